@@ -13,7 +13,7 @@ import (
 
 // FuzzRead holds that a script is read or refused, in bounded time, and that whoever wrote it is told where.
 func FuzzRead(f *testing.F) {
-	for _, pattern := range []string{"*.star", "../scenarios/testdata/recipes/*.star"} {
+	for _, pattern := range []string{"recipes/*.star", "../scenarios/testdata/recipes/*.star"} {
 		files, _ := filepath.Glob(pattern)
 		if len(files) < 19 {
 			f.Fatalf("%s: %d files", pattern, len(files))

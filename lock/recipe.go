@@ -56,12 +56,12 @@ var order = []string{"persistent", "herd", "children", "queue", "queue-unchecked
 	"redlock-unchecked", "redlock-abandoned", "table", "table-lease", "table-fenced",
 	"table-connection"}
 
-//go:embed *.star
+//go:embed recipes/*.star
 var library embed.FS
 
 // Library opens the scripts that come with the program.
 func Library(file string) (string, error) {
-	text, err := library.ReadFile(file)
+	text, err := library.ReadFile("recipes/" + file)
 	return string(text), err
 }
 
