@@ -7,6 +7,7 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
+	"lockstep/internal/live"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -19,52 +20,41 @@ var _ zk.Client = (*client)(nil)
 // do gives a request to the library and blocks the task until it is answered. If the
 // library has left a watch, w fires with it.
 func (c *client) do(k *call, w *watch, ask func(*gozk.Conn) (<-chan libraryEvent, error)) error {
-	t := c.p.enter()
-	defer c.p.leave()
+	t := c.p.Enter()
+	defer c.p.Leave()
 	for c.closing || !c.primed && !c.over() {
 		c.held = append(c.held, t)
-		c.block(t)
+		t.Block()
 	}
 	if c.over() {
 		return c.overError()
 	}
-	k.cause = c.p.cause
+	k.cause = c.p.Cause
 	c.entering = append(c.entering, k)
 	c.inLibrary++
-	c.p.calls++
-	c.p.release()
-	c.w.mu.Unlock()
-	ch, err := ask(c.lib)
-	c.w.mu.Lock()
-	c.left(k)
-	c.inLibrary--
-	if ch != nil && !c.p.dead {
-		c.keep(w, ch)
-	}
-	c.p.calls--
-	t.cause = c.cause
-	if k.recv >= 0 {
-		t.cause = k.recv
-	}
-	c.p.want(t)
-	if !t.await() {
-		panic(unwound{})
-	}
+	var err error
+	t.Call(func() int {
+		c.w.rt.Mu.Unlock()
+		var ch <-chan libraryEvent
+		ch, err = ask(c.lib)
+		c.w.rt.Mu.Lock()
+		c.left(k)
+		c.inLibrary--
+		if ch != nil && !c.p.Dead {
+			c.keep(w, ch)
+		}
+		if k.recv >= 0 {
+			return k.recv
+		}
+		return c.cause
+	})
 	return c.verdict(k, err)
-}
-
-// block gives the baton away until somebody wants the task to have it again.
-func (c *client) block(t *task) {
-	c.p.release()
-	if !t.await() {
-		panic(unwound{})
-	}
 }
 
 // left notes that a call is written, or never will be.
 func (c *client) left(k *call) {
 	c.entering = slices.DeleteFunc(c.entering, func(other *call) bool { return other == k })
-	c.m.cond.Broadcast()
+	c.m.Cond.Broadcast()
 }
 
 // keep remembers a watch that the library has set. Its event may have come already.
@@ -112,8 +102,19 @@ func (c *client) plain(k *call, ask func(*gozk.Conn) error) error {
 	return c.do(k, nil, func(lib *gozk.Conn) (<-chan libraryEvent, error) { return nil, ask(lib) })
 }
 
+// watch is a source that one of the library's watch channels fires.
+type watch struct {
+	live.Source
+	kind trace.WatchKind
+	ch   <-chan libraryEvent
+	saw  zk.Event
+}
+
+// Event is what the watch saw.
+func (w *watch) Event() zk.Event { return w.saw }
+
 func (c *client) newWatch(path string, kind trace.WatchKind) *watch {
-	return &watch{source: source{p: c.p, kind: latch, about: path, text: path}, path: path, kind: kind}
+	return &watch{Source: live.Source{Process: c.p, Path: path, Text: path}, kind: kind}
 }
 
 func (c *client) in(path string) string { return c.w.chroot.in(path) }
@@ -310,9 +311,9 @@ func (c *client) AddAuth(scheme string, auth []byte) error {
 	return c.plain(newCall(zk.OpAuth, ""), func(lib *gozk.Conn) error {
 		err := lib.AddAuth(scheme, auth)
 		if err == nil {
-			c.w.mu.Lock()
+			c.w.rt.Mu.Lock()
 			c.identities++
-			c.w.mu.Unlock()
+			c.w.rt.Mu.Unlock()
 		}
 		return err
 	})
@@ -348,14 +349,14 @@ func (c *client) Sync(path string) error {
 }
 
 func (c *client) Session() int64 {
-	c.p.enter()
-	defer c.p.leave()
+	c.p.Enter()
+	defer c.p.Leave()
 	return c.session
 }
 
 func (c *client) State() zk.State {
-	c.p.enter()
-	defer c.p.leave()
+	c.p.Enter()
+	defer c.p.Leave()
 	return c.state
 }
 
@@ -364,25 +365,20 @@ func (c *client) Lost() zk.Source { return c.lost }
 func (c *client) Disconnected() zk.Source { return c.disconnected }
 
 func (c *client) Close() error {
-	t := c.p.enter()
-	defer c.p.leave()
+	t := c.p.Enter()
+	defer c.p.Leave()
 	for c.closing {
 		c.held = append(c.held, t)
-		c.block(t)
+		t.Block()
 	}
 	if c.over() {
 		return c.overError()
 	}
-	cause := c.p.cause
-	c.p.calls++
-	c.p.release()
-	err := c.closeSession(cause)
-	c.p.calls--
-	t.cause = c.cause
-	c.p.want(t)
-	if !t.await() {
-		panic(unwound{})
-	}
+	var err error
+	t.Call(func() int {
+		err = c.closeSession(c.p.Cause)
+		return c.cause
+	})
 	return err
 }
 
@@ -390,12 +386,12 @@ func (c *client) Close() error {
 // if not, nobody can be told, and the servers keep the session until it expires.
 func (c *client) closeSession(cause int) error {
 	c.closing = true // no other request is sent from now on
-	for c.primed && c.inLibrary > 0 && !c.p.dead {
-		c.m.cond.Wait()
+	for c.primed && c.inLibrary > 0 && !c.p.Dead {
+		c.m.Cond.Wait()
 	}
 	c.closing = false
 	switch {
-	case c.p.dead || c.over():
+	case c.p.Dead || c.over():
 		return nil
 	case !c.primed:
 		if c.conn != nil {
@@ -410,12 +406,12 @@ func (c *client) closeSession(cause int) error {
 	c.closing = true
 	c.entering = append(c.entering, k)
 	c.retire()
-	for k.recv < 0 && conn.nearOpen && !c.p.dead {
-		c.m.cond.Wait()
+	for k.recv < 0 && conn.nearOpen && !c.p.Dead {
+		c.m.Cond.Wait()
 	}
 	c.left(k)
 	c.closing = false
-	if c.p.dead {
+	if c.p.Dead {
 		return nil
 	}
 	c.end(zk.StateClosed)

@@ -7,7 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/netfault"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 	"lockstep/zk"
 	"lockstep/zk/bare"
 	"lockstep/zk/hearsay"
@@ -38,14 +40,14 @@ type conn struct {
 	lingers           time.Time // how long the socket may stay open after that
 	session           *session  // nil until the server has named it
 
-	up         []item
+	up         netfault.Queue[item]
 	asked      int64  // the session that the library asked for
 	greeted    bool   // its connect request has been written
 	unanswered []*ask // passed to the server, in order
 	ping       int    // the event of the newest ping's arrival
 	newest     int    // the event of the newest arrival of all
 
-	down      []item
+	down      netfault.Queue[item]
 	opening   int       // the event of the connect request's arrival
 	connectBy time.Time // when the library gives up on a connection that is not opened
 	opened    bool      // the library has read the connect reply
@@ -59,8 +61,7 @@ type conn struct {
 // item is something on its way.
 type item struct {
 	msg   trace.Msg
-	send  int // its event
-	due   time.Time
+	send  int    // its event
 	frame []byte // nil for a hangup
 	ask   *ask   // of a request; of a reply: what it answers
 	reply zk.Reply
@@ -84,41 +85,35 @@ const connectTimeout = time.Second
 
 // newConn puts the tap between the library and a socket.
 func newConn(c *client, server int, far net.Conn) *conn {
-	c.at = c.w.servers[server].node
+	c.at = c.w.servers[server].ID
 	x := &conn{w: c.w, m: c.m, c: c, server: server, far: far, nearOpen: true, farOpen: true,
 		connectBy: time.Now().Add(connectTimeout), ping: -1, newest: -1, opening: -1, recv: -1, notice: -1}
 	x.watches = hearsay.NewWatches(x.showWatch)
 	x.w.conns = append(x.w.conns, x)
-	x.w.running.Add(2)
-	go x.pumpUp()
-	go x.pumpDown()
+	x.w.rt.Running.Go(x.pumpUp)
+	x.w.rt.Running.Go(x.pumpDown)
 	return x
 }
 
-func (x *conn) node() trace.Node { return x.w.servers[x.server].node }
-func (x *conn) link() *link      { return &x.m.links[x.server] }
-
-// dueNow is when something sent at this moment may arrive.
-func (x *conn) dueNow() time.Time { return time.Now().Add(x.link().delay) }
+func (x *conn) node() trace.Node    { return x.w.servers[x.server].ID }
+func (x *conn) link() netfault.Link { return *x.m.Link(x.w.servers[x.server].Node) }
 
 func (x *conn) sendUp(it item, cause int) {
-	it.send = x.w.add(trace.Event{Kind: trace.Send, Node: x.m.node, Peer: x.node(), Cause: cause, Msg: it.msg})
-	it.due = x.dueNow()
+	it.send = x.w.rt.Message(trace.Send, x.m.ID, x.node(), cause, it.msg)
 	if it.msg.Class == trace.Open {
 		x.c.connecting()
-		if x.link().cut {
+		if x.link().Cut {
 			x.loseUp(it) // a connection cannot be made
 			return
 		}
 	}
-	x.up = append(x.up, it)
-	x.m.cond.Broadcast()
+	x.up.Push(x.link(), it)
+	x.m.Cond.Broadcast()
 }
 
 // sendDown records that the server has sent something.
 func (x *conn) sendDown(it *item, cause int) {
-	it.send = x.w.add(trace.Event{Kind: trace.Send, Node: x.node(), Peer: x.m.node, Cause: cause, Msg: it.msg})
-	it.due = x.dueNow()
+	it.send = x.w.rt.Message(trace.Send, x.node(), x.m.ID, cause, it.msg)
 }
 
 // enqueue lets the library have what the server has sent.
@@ -127,26 +122,26 @@ func (x *conn) enqueue(it item) {
 		x.unread(it)
 		return
 	}
-	x.down = append(x.down, it)
-	x.m.cond.Broadcast()
+	x.down.Push(x.link(), it)
+	x.m.Cond.Broadcast()
 }
 
 // unread disposes of what the library will not read. The end of a connection whose session
 // is over still arrives at the process's machine; everything else is lost.
 func (x *conn) unread(it item) {
-	if it.frame == nil && (x.c.over() || x.sessionClosed()) && !x.c.p.dead {
-		x.w.add(trace.Event{Kind: trace.Recv, Node: x.m.node, Peer: x.node(), Cause: it.send, Msg: it.msg})
+	if it.frame == nil && (x.c.over() || x.sessionClosed()) && !x.c.p.Dead {
+		x.w.rt.Message(trace.Recv, x.m.ID, x.node(), it.send, it.msg)
 		return
 	}
 	x.loseDown(it)
 }
 
 func (x *conn) loseUp(it item) {
-	x.w.add(trace.Event{Kind: trace.Lost, Node: x.node(), Peer: x.m.node, Cause: it.send, Msg: it.msg})
+	x.w.rt.Message(trace.Lost, x.node(), x.m.ID, it.send, it.msg)
 }
 
 func (x *conn) loseDown(it item) {
-	x.w.add(trace.Event{Kind: trace.Lost, Node: x.m.node, Peer: x.node(), Cause: it.send, Msg: it.msg})
+	x.w.rt.Message(trace.Lost, x.m.ID, x.node(), it.send, it.msg)
 }
 
 // written handles a frame of the library's.
@@ -175,10 +170,7 @@ func (x *conn) written(body []byte) {
 		it.ask.call, cause = k, k.cause
 	}
 	x.sendUp(it, cause)
-	if x.link().dropRequest && it.msg.Class == trace.Request {
-		for i := range x.m.links { // others stay whole
-			x.m.links[i].dropRequest = false
-		}
+	if it.msg.Class == trace.Request && x.m.TakeDrop(x.w.servers[x.server].Node, fault.DropRequest) {
 		x.snap()
 	}
 }
@@ -197,9 +189,8 @@ func (c *client) written(req zk.Request) *call {
 
 // pumpUp passes to the server what is on its way there.
 func (x *conn) pumpUp() {
-	defer x.w.running.Done()
-	x.w.mu.Lock()
-	defer x.w.mu.Unlock()
+	x.w.rt.Mu.Lock()
+	defer x.w.rt.Mu.Unlock()
 	for {
 		it, ok := x.nextUp()
 		if !ok {
@@ -209,12 +200,12 @@ func (x *conn) pumpUp() {
 			x.lingers = time.Now().Add(lingerFor)
 			break
 		}
-		x.w.mu.Unlock()
+		x.w.rt.Mu.Unlock()
 		x.far.Write(it.frame) // if that fails, pumpDown finds out
-		x.w.mu.Lock()
+		x.w.rt.Mu.Lock()
 	}
 	for x.farOpen && len(x.unanswered) > 0 && time.Now().Before(x.lingers) {
-		x.m.waitUntil(x.lingers)
+		netfault.Wait(x.m.Cond, x.lingers)
 	}
 	x.closeFar()
 }
@@ -226,15 +217,12 @@ func (x *conn) nextUp() (item, bool) {
 		if !x.farOpen {
 			return item{}, false
 		}
-		var alarm time.Time
-		if len(x.up) > 0 && (!x.link().cut || x.w.closing) {
-			it := x.up[0]
-			if alarm = it.due; !alarm.After(time.Now()) || x.w.closing {
-				x.up = x.up[1:]
-				x.arriveUp(it)
-				return it, true
-			}
+		if x.up.Ready(x.link()) || len(x.up) > 0 && x.w.rt.Closing {
+			it := x.up.Pop()
+			x.arriveUp(it)
+			return it, true
 		}
+		alarm := x.up.Due(x.link())
 		if !x.nearOpen && !x.hungUp && len(x.up) == 0 {
 			// The session is over, and it is for the server to close the connection.
 			if x.lingers.IsZero() {
@@ -244,12 +232,12 @@ func (x *conn) nextUp() (item, bool) {
 				return item{}, false
 			}
 		}
-		x.m.waitUntil(alarm)
+		netfault.Wait(x.m.Cond, alarm)
 	}
 }
 
 func (x *conn) arriveUp(it item) {
-	n := x.w.add(trace.Event{Kind: trace.Recv, Node: x.node(), Peer: x.m.node, Cause: it.send, Msg: it.msg})
+	n := x.w.rt.Message(trace.Recv, x.node(), x.m.ID, it.send, it.msg)
 	if it.frame != nil {
 		x.newest = n
 		if x.session != nil {
@@ -269,12 +257,11 @@ func (x *conn) arriveUp(it item) {
 
 // pumpDown reads what the server sends.
 func (x *conn) pumpDown() {
-	defer x.w.running.Done()
 	in := bufio.NewReader(x.far)
 	greeted := false
 	for {
 		body, err := wire.ReadFrame(in, bare.MaxReply)
-		x.w.mu.Lock()
+		x.w.rt.Mu.Lock()
 		if err == nil {
 			if greeted {
 				err = x.received(body)
@@ -285,10 +272,10 @@ func (x *conn) pumpDown() {
 		}
 		if err != nil {
 			x.serverGone()
-			x.w.mu.Unlock()
+			x.w.rt.Mu.Unlock()
 			return
 		}
-		x.w.mu.Unlock()
+		x.w.rt.Mu.Unlock()
 	}
 }
 
@@ -364,34 +351,23 @@ func (x *conn) answered(it item, hdr zk.Header, body []byte) error {
 	x.sendDown(&it, a.At)
 	x.watches.Answered(a.Req, hdr)
 	x.apply(a.Ask, hdr, reply)
-	if x.link().dropReply && it.msg.Class == trace.Reply {
-		for i := range x.m.links { // others stay whole
-			x.m.links[i].dropReply = false
-		}
+	if it.msg.Class == trace.Reply && x.m.TakeDrop(x.w.servers[x.server].Node, fault.DropReply) {
 		x.loseDown(it)
 		x.snap()
 		return nil
 	}
 	x.enqueue(it)
-	x.m.cond.Broadcast()
+	x.m.Cond.Broadcast()
 	return nil
 }
 
 // loseAll loses what is on its way, in one direction or both.
 func (x *conn) loseAll(up, down bool) {
-	if up {
-		lost := x.up
-		x.up = nil
-		for _, it := range lost {
-			x.loseUp(it)
-		}
+	for up && len(x.up) > 0 {
+		x.loseUp(x.up.Pop())
 	}
-	if down {
-		lost := x.down
-		x.down = nil
-		for _, it := range lost {
-			x.unread(it)
-		}
+	for down && len(x.down) > 0 {
+		x.unread(x.down.Pop())
 	}
 }
 
@@ -413,16 +389,16 @@ func (x *conn) hangUpOn(cause int) {
 
 // serverGone handles the end of what the server sends.
 func (x *conn) serverGone() {
-	for x.m.seized && !x.w.closing {
-		x.m.cond.Wait() // what follows from the session's end comes after it
+	for x.m.seized && !x.w.rt.Closing {
+		x.m.Cond.Wait() // what follows from the session's end comes after it
 	}
 	if !x.farOpen {
 		return // it was closed from here
 	}
 	x.closeFar()
 	cause := x.newest
-	if s := &x.w.servers[x.server]; s.life == trace.Crashed {
-		cause = s.fault
+	if s := &x.w.servers[x.server]; s.Life == trace.Crashed {
+		cause = s.LastFault
 	}
 	if s := x.session; s != nil && s.conn == x {
 		s.connectionEnded()
@@ -446,8 +422,8 @@ func (x *conn) closeFar() {
 	x.unanswered = nil
 	x.watches.End()
 	x.w.conns = slices.DeleteFunc(x.w.conns, func(other *conn) bool { return other == x })
-	x.m.cond.Broadcast()
-	x.w.stir()
+	x.m.Cond.Broadcast()
+	x.w.rt.Notify()
 }
 
 // abandon takes the library's end away. What it had written still arrives, and then the end
@@ -462,8 +438,8 @@ func (x *conn) abandon() {
 		x.hungUp = true
 		x.sendUp(item{msg: trace.Msg{Class: trace.Hangup}}, x.c.cause)
 	}
-	x.m.cond.Broadcast()
-	x.w.stir()
+	x.m.Cond.Broadcast()
+	x.w.rt.Notify()
 }
 
 func (x *conn) sessionClosed() bool { return x.session != nil && x.session.over }
@@ -475,9 +451,10 @@ func (x *conn) shut() {
 	if x.farOpen && x.session != nil && !x.session.over && !x.hungUp {
 		const xid = 1<<31 - 1 // the library's count up from 1
 		frame := wire.AppendFrame(nil, wire.AppendRequest(nil, xid, &zk.CloseRequest{}))
-		x.up = []item{{frame: frame, ask: &ask{Ask: hearsay.Ask{Xid: xid, Req: &zk.CloseRequest{}, At: -1}}}}
+		x.up = nil
+		x.up.Push(x.link(), item{frame: frame, ask: &ask{Ask: hearsay.Ask{Xid: xid, Req: &zk.CloseRequest{}, At: -1}}})
 	} else {
 		x.closeFar()
 	}
-	x.m.cond.Broadcast()
+	x.m.Cond.Broadcast()
 }

@@ -10,6 +10,8 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
+	"lockstep/internal/live"
+	"lockstep/internal/netfault"
 	"lockstep/trace"
 	"lockstep/zk"
 	"lockstep/zk/zktrace"
@@ -31,7 +33,7 @@ import (
 // entered the library but was not written yet would then survive in its queue. So a read
 // fails only once every request that has entered is written; see conn.fail.
 type client struct {
-	p      *Process
+	p      *live.Process
 	m      *member
 	w      *World
 	lib    *gozk.Conn
@@ -45,16 +47,16 @@ type client struct {
 	closing bool       // the session's end has been asked for
 	retired bool       // the library is being closed
 
-	entering     []*call // given to the library, not written yet
-	inLibrary    int     // calls that the library has not returned from
-	held         []*task // whose requests may not flow yet
+	entering     []*call      // given to the library, not written yet
+	inLibrary    int          // calls that the library has not returned from
+	held         []*live.Task // whose requests may not flow yet
 	watches      []*watch
 	identities   int // that the library presents again on every connection
 	awaitAuths   int // of those, not answered yet
 	awaitWatches int // watches that setWatches has not restored yet
 	cause        int // the event that the library acts on by itself, −1 for none
 
-	lost, disconnected *source
+	lost, disconnected *live.Source
 }
 
 // call is one request of a task.
@@ -92,31 +94,29 @@ func (h *hosts) Next() (string, bool) {
 	return strconv.Itoa(h.at), again
 }
 
-// connect opens a process's session.
-func (p *Process) connect() error {
-	w := p.m.w
-	c := &client{p: p, m: p.m, w: w, state: zk.StateDisconnected, at: trace.NoNode, cause: -1,
-		lost:         &source{p: p, kind: latch, text: "the end of the session"},
-		disconnected: &source{p: p, kind: level, text: "the connection to break"},
+// Connect opens a process's session.
+func (w service) Connect(p *live.Process) error {
+	c := &client{p: p, m: w.members[p.Node.Index], w: w.World, state: zk.StateDisconnected, at: trace.NoNode, cause: -1,
+		lost:         &live.Source{Process: p, Text: "the end of the session"},
+		disconnected: &live.Source{Process: p, Text: "the connection to break"},
 	}
-	p.client = c
-	// w.mu is held, which keeps the library's goroutines from calling back before c is complete.
+	// w.rt.Mu is held, which keeps the library's goroutines from calling back before c is complete.
 	lib, events, err := gozk.Connect([]string{"tap"}, w.cfg.Timeout,
-		gozk.WithHostProvider(&hosts{len(w.servers), p.m.first - 1, -1}),
+		gozk.WithHostProvider(&hosts{len(w.servers), p.Node.Index%len(w.servers) - 1, -1}), // each tries another server first
 		gozk.WithDialer(c.dial),
 		gozk.WithEventCallback(c.hear),
 		gozk.WithLogger(silence{}), gozk.WithLogInfo(false))
 	if err != nil {
 		return err
 	}
-	c.lib, c.events = lib, events
+	c.lib, c.events, c.m.client = lib, events, c
 	return nil
 }
 
 func (c *client) over() bool { return c.state == zk.StateExpired || c.state == zk.StateClosed }
 
 // gone reports whether the library must not connect any more.
-func (c *client) gone() bool { return c.over() || c.p.dead || c.retired }
+func (c *client) gone() bool { return c.over() || c.p.Dead || c.retired }
 
 var errGone = errors.New("the session has ended")
 
@@ -126,29 +126,29 @@ func (c *client) dial(_, number string, timeout time.Duration) (net.Conn, error)
 	if err != nil {
 		return nil, err
 	}
-	c.w.mu.Lock()
-	defer c.w.mu.Unlock()
+	c.w.rt.Mu.Lock()
+	defer c.w.rt.Mu.Unlock()
 	// The library has given up the former connection and failed what was asked on it. Once
 	// those calls have returned, it is certain which watches it will set anew.
-	for !c.gone() && (c.m.life == trace.Paused || c.m.seized || c.inLibrary > 0) {
-		c.m.cond.Wait()
+	for !c.gone() && (c.m.Life == trace.Paused || c.m.seized || c.inLibrary > 0) {
+		c.m.Cond.Wait()
 	}
 	c.poll(c.cause)
 	c.awaitWatches = c.distinctWatches()
 	c.awaitAuths = c.identities
-	if limit := time.Now().Add(timeout); c.m.links[i].cut && !c.gone() {
+	if limit := time.Now().Add(timeout); c.m.Link(c.w.servers[i].Node).Cut && !c.gone() {
 		c.unheard(i)
 		for !c.gone() && time.Now().Before(limit) {
-			c.m.waitUntil(limit)
+			netfault.Wait(c.m.Cond, limit)
 		}
 		return nil, os.ErrDeadlineExceeded
 	}
 	if c.gone() {
 		return nil, errGone
 	}
-	c.w.mu.Unlock()
-	far, err := (&net.Dialer{Timeout: timeout}).DialContext(c.w.ctx, "tcp", c.w.servers[i].addr)
-	c.w.mu.Lock()
+	c.w.rt.Mu.Unlock()
+	far, err := (&net.Dialer{Timeout: timeout}).DialContext(c.w.rt.Ctx, "tcp", c.w.servers[i].addr)
+	c.w.rt.Mu.Lock()
 	switch {
 	case err != nil && !c.gone():
 		c.unheard(i)
@@ -166,23 +166,20 @@ func (c *client) dial(_, number string, timeout time.Duration) (net.Conn, error)
 // unheard records an attempt to connect that no server will ever know of.
 func (c *client) unheard(server int) {
 	msg := zktrace.Open(&zk.ConnectRequest{Session: c.session})
-	node := c.w.servers[server].node
+	node := c.w.servers[server].ID
 	c.at = node
-	n := c.w.add(trace.Event{Kind: trace.Send, Node: c.m.node, Peer: node, Cause: c.cause, Msg: msg})
+	n := c.w.rt.Message(trace.Send, c.m.ID, node, c.cause, msg)
 	c.connecting()
-	c.w.add(trace.Event{Kind: trace.Lost, Node: node, Peer: c.m.node, Cause: n, Msg: msg})
+	c.w.rt.Message(trace.Lost, node, c.m.ID, n, msg)
 }
 
 // connecting notes an attempt to connect. The first shows that the session is being opened,
 // and lets the program begin.
 func (c *client) connecting() {
 	if c.session == 0 {
-		c.m.show(func(s *trace.Proc) { s.View = trace.Connecting })
+		c.m.Show(func(s *trace.Proc) { s.View = trace.Connecting })
 	}
-	if p := c.p; !p.begun {
-		p.begun = true
-		p.spawn(func() { c.w.cfg.Program(p) }, true)
-	}
+	c.p.Run(func() { c.w.cfg.Program(&Process{c.p.Env(), c}) })
 }
 
 // hear is the library's callback.
@@ -190,10 +187,10 @@ func (c *client) hear(e gozk.Event) {
 	if e.Type != gozk.EventSession {
 		return
 	}
-	c.w.mu.Lock()
-	defer c.w.mu.Unlock()
-	for c.m.life == trace.Paused && !c.gone() {
-		c.m.cond.Wait()
+	c.w.rt.Mu.Lock()
+	defer c.w.rt.Mu.Unlock()
+	for c.m.Life == trace.Paused && !c.gone() {
+		c.m.Cond.Wait()
 	}
 	if c.gone() {
 		return
@@ -217,15 +214,15 @@ func (c *client) become(state zk.State) {
 	if c.conn != nil {
 		cause = c.conn.recv
 	}
-	c.cause = c.m.event(trace.Event{Kind: trace.Told, Peer: c.at, Cause: cause})
-	c.m.show(func(s *trace.Proc) { s.View, s.Session = zktrace.State(state), c.session })
-	c.m.cond.Broadcast()
+	c.cause = c.w.rt.Add(trace.Event{Kind: trace.Told, Node: c.m.ID, Peer: c.at, Cause: cause})
+	c.m.Show(func(s *trace.Proc) { s.View, s.Session = zktrace.State(state), c.session })
+	c.m.Cond.Broadcast()
 }
 
 func (c *client) connected() {
 	c.session = c.conn.session.id
 	c.become(zk.StateConnected)
-	c.disconnected.unfire()
+	c.disconnected.Reset()
 	c.prime(c.cause)
 }
 
@@ -243,8 +240,7 @@ func (c *client) letGo(cause int) {
 	held := c.held
 	c.held = nil
 	for _, t := range held {
-		t.cause = cause
-		c.p.want(t)
+		t.Wake(cause)
 	}
 }
 
@@ -252,8 +248,8 @@ func (c *client) disconnect() {
 	c.primed = false
 	c.become(zk.StateDisconnected)
 	c.conn = nil
-	c.disconnected.fire(c.cause)
-	c.p.unpark(time.Time{})
+	c.disconnected.Fire(c.cause)
+	c.p.FireOverdue(time.Time{})
 }
 
 // end makes the session's end known to every task. It is final.
@@ -268,17 +264,17 @@ func (c *client) end(state zk.State) {
 	for _, w := range watches {
 		c.void(w)
 	}
-	c.disconnected.unfire()
-	c.lost.fire(c.cause)
+	c.disconnected.Reset()
+	c.lost.Fire(c.cause)
 	c.letGo(c.cause)
-	c.p.unpark(time.Time{})
+	c.p.FireOverdue(time.Time{})
 	c.retire()
 }
 
 // void fires a watch because its session is over.
 func (c *client) void(w *watch) {
 	w.saw = zk.Event{Type: zk.EventSession, State: c.state}
-	w.fire(c.cause)
+	w.Fire(c.cause)
 }
 
 // die takes the library away from a process that has stopped.
@@ -296,20 +292,18 @@ func (c *client) retire() {
 		return
 	}
 	c.retired = true
-	c.m.cond.Broadcast()
-	c.w.running.Add(1)
-	go func() {
-		defer c.w.running.Done()
-		c.w.mu.Lock()
+	c.m.Cond.Broadcast()
+	c.w.rt.Running.Go(func() {
+		c.w.rt.Mu.Lock()
 		for c.inLibrary > 0 { // closing under a call's feet would race with its reply
-			c.m.cond.Wait()
+			c.m.Cond.Wait()
 		}
 		lib, events := c.lib, c.events
-		c.w.mu.Unlock()
+		c.w.rt.Mu.Unlock()
 		lib.Close()
 		for range events {
 		}
-	}()
+	})
 }
 
 // poll fires the watches whose channels have got their event. The library fills the
@@ -326,7 +320,7 @@ func (c *client) take(w *watch, cause int) bool {
 			return true // the session is over, which is told in another way
 		}
 		w.saw = zk.Event{Type: zk.EventType(e.Type), State: zk.State(e.State), Path: c.w.chroot.out(e.Path)}
-		w.fire(cause)
+		w.Fire(cause)
 		return true
 	default:
 		return false
@@ -341,7 +335,7 @@ func (c *client) distinctWatches() int {
 	}
 	distinct := map[key]bool{}
 	for _, w := range c.watches {
-		distinct[key{w.path, w.kind}] = true
+		distinct[key{w.Path, w.kind}] = true
 	}
 	return len(distinct)
 }

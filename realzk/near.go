@@ -7,6 +7,7 @@ import (
 	"os"
 	"time"
 
+	"lockstep/internal/netfault"
 	"lockstep/trace"
 	"lockstep/zk"
 	"lockstep/zk/hearsay"
@@ -29,10 +30,10 @@ const mostWritten = 4 << 20
 
 // Write takes what the library sends.
 func (x *conn) Write(b []byte) (int, error) {
-	x.w.mu.Lock()
-	defer x.w.mu.Unlock()
-	for x.nearOpen && x.m.life == trace.Paused {
-		x.m.cond.Wait()
+	x.w.rt.Mu.Lock()
+	defer x.w.rt.Mu.Unlock()
+	for x.nearOpen && x.m.Life == trace.Paused {
+		x.m.Cond.Wait()
 	}
 	if !x.nearOpen {
 		return 0, net.ErrClosed
@@ -56,8 +57,8 @@ func (x *conn) Write(b []byte) (int, error) {
 // Read gives the library what has arrived, frame by frame. When it asks for the next, it is
 // done with the one before, and the watches that that one fired have fired.
 func (x *conn) Read(b []byte) (int, error) {
-	x.w.mu.Lock()
-	defer x.w.mu.Unlock()
+	x.w.rt.Mu.Lock()
+	defer x.w.rt.Mu.Unlock()
 	r := &x.read
 	if len(r.rest) == 0 {
 		x.c.poll(x.notice)
@@ -75,20 +76,18 @@ func (x *conn) awaitFrame() error {
 	r := &x.read
 	for x.nearOpen {
 		var alarm time.Time
-		if x.m.life != trace.Paused {
+		if x.m.Life != trace.Paused {
 			limit := r.deadline
 			if !x.opened {
 				limit = x.connectBy
 			}
-			now := time.Now()
-			arrived := len(x.down) > 0 && !x.link().cut && !x.down[0].due.After(now)
+			arrived, due := x.down.Ready(x.link()), x.down.Due(x.link())
 			switch {
-			case !limit.IsZero() && (arrived && x.down[0].due.After(limit) || !arrived && !limit.After(now)):
+			case !limit.IsZero() && (arrived && due.After(limit) || !arrived && !limit.After(time.Now())):
 				return x.fail(os.ErrDeadlineExceeded)
 			case arrived:
-				it := x.down[0]
-				x.c.p.unpark(it.due)
-				x.down = x.down[1:]
+				x.c.p.FireOverdue(due)
+				it := x.down.Pop()
 				x.arriveDown(it)
 				if it.frame == nil {
 					return x.fail(io.EOF)
@@ -96,14 +95,12 @@ func (x *conn) awaitFrame() error {
 				r.rest = it.frame
 				return nil
 			}
-			x.c.p.unpark(time.Time{})
-			if alarm = limit; len(x.down) > 0 && !x.link().cut && (alarm.IsZero() || x.down[0].due.Before(alarm)) {
-				alarm = x.down[0].due
-			}
+			x.c.p.FireOverdue(time.Time{})
+			alarm = netfault.Earliest(limit, due)
 		}
 		r.idle = true
-		x.w.stir()
-		x.m.waitUntil(alarm)
+		x.w.rt.Notify()
+		netfault.Wait(x.m.Cond, alarm)
 		r.idle = false
 	}
 	return net.ErrClosed
@@ -115,14 +112,14 @@ func (x *conn) awaitFrame() error {
 func (x *conn) fail(err error) error {
 	x.c.primed = false
 	for x.nearOpen && len(x.c.entering) > 0 {
-		x.m.cond.Wait()
+		x.m.Cond.Wait()
 	}
 	return err
 }
 
 // arriveDown lets an item arrive at the process.
 func (x *conn) arriveDown(it item) {
-	n := x.w.add(trace.Event{Kind: trace.Recv, Node: x.m.node, Peer: x.node(), Cause: it.send, Msg: it.msg})
+	n := x.w.rt.Message(trace.Recv, x.m.ID, x.node(), it.send, it.msg)
 	x.recv = n
 	switch {
 	case it.event != nil:
@@ -133,7 +130,7 @@ func (x *conn) arriveDown(it item) {
 	case it.frame != nil && it.msg.Class == trace.Opened:
 		x.opened = true
 	}
-	x.m.cond.Broadcast()
+	x.m.Cond.Broadcast()
 }
 
 // answer gives a reply to whom it is for, just before the library reads it.
@@ -153,38 +150,24 @@ func (c *client) answer(it item, n int) {
 
 // announce shows at once that a wait is over which an event is about to end.
 func (c *client) announce(e *zk.Event) {
-	for _, t := range c.p.tasks {
-		if !t.main {
-			continue
-		}
-		for _, w := range c.watches {
-			if w.path == e.Path && hearsay.Fires(w.kind, e.Type) && waitsFor(t, &w.source) {
-				c.m.noLongerWaits()
-			}
+	for _, w := range c.watches {
+		if w.Path == e.Path && hearsay.Fires(w.kind, e.Type) && c.p.Awaits(&w.Source) {
+			c.m.ShowAwake()
 		}
 	}
-}
-
-func waitsFor(t *task, s *source) bool {
-	for _, other := range t.waits {
-		if other == s {
-			return true
-		}
-	}
-	return false
 }
 
 // Close is the library's giving up.
 func (x *conn) Close() error {
-	x.w.mu.Lock()
-	defer x.w.mu.Unlock()
+	x.w.rt.Mu.Lock()
+	defer x.w.rt.Mu.Unlock()
 	x.abandon()
 	return nil
 }
 
 func (x *conn) SetReadDeadline(t time.Time) error {
-	x.w.mu.Lock()
-	defer x.w.mu.Unlock()
+	x.w.rt.Mu.Lock()
+	defer x.w.rt.Mu.Unlock()
 	x.read.deadline = t
 	return nil
 }

@@ -16,10 +16,9 @@ import (
 // because these can go without anybody asking for it. Its lists are never counted.
 type observer struct {
 	w      *World
-	ended  chan struct{}
 	signal chan struct{} // there is a directory to list
 
-	// Guarded by w.mu.
+	// Guarded by w.rt.Mu.
 	dirs   map[string]*directory
 	listed *sync.Cond // a directory has been listed
 	none   error      // why there is no server, nil while there is one
@@ -31,8 +30,8 @@ type observer struct {
 type directory struct{ asked, done int }
 
 func newObserver(w *World) *observer {
-	return &observer{w: w, ended: make(chan struct{}), signal: make(chan struct{}, 1),
-		dirs: map[string]*directory{}, listed: sync.NewCond(&w.mu)}
+	return &observer{w: w, signal: make(chan struct{}, 1),
+		dirs: map[string]*directory{}, listed: sync.NewCond(&w.rt.Mu)}
 }
 
 // watch begins to observe a directory.
@@ -72,15 +71,15 @@ func (o *observer) anyStale() bool {
 
 // event is called by the reader of the observer's connection.
 func (o *observer) event(e zk.Event) {
-	o.w.mu.Lock()
-	defer o.w.mu.Unlock()
+	o.w.rt.Mu.Lock()
+	defer o.w.rt.Mu.Unlock()
 	o.refresh(o.w.chroot.out(e.Path))
 }
 
 // next gives a directory to list, and which request for it that answers.
 func (o *observer) next() (dir string, asked int, ok bool) {
-	o.w.mu.Lock()
-	defer o.w.mu.Unlock()
+	o.w.rt.Mu.Lock()
+	defer o.w.rt.Mu.Unlock()
 	stale := make([]string, 0, 1)
 	for dir := range o.dirs {
 		if o.isStale(dir) {
@@ -99,8 +98,7 @@ const reconnectPause = 250 * time.Millisecond
 // run observes until the world is closed. It begins with the connection that prepared the
 // world, and makes another when that breaks.
 func (o *observer) run(own *bare.Session) {
-	defer close(o.ended)
-	ctx := o.w.ctx
+	ctx := o.w.rt.Ctx
 	for {
 		o.serve(ctx, own)
 		if ctx.Err() != nil {
@@ -118,20 +116,20 @@ func (o *observer) run(own *bare.Session) {
 				o.reached(err)
 			}
 		}
-		o.w.mu.Lock()
+		o.w.rt.Mu.Lock()
 		for dir := range o.dirs {
 			o.refresh(dir)
 		}
-		o.w.mu.Unlock()
+		o.w.rt.Mu.Unlock()
 	}
 }
 
 // reached notes whether there is a server.
 func (o *observer) reached(err error) {
-	o.w.mu.Lock()
-	defer o.w.mu.Unlock()
+	o.w.rt.Mu.Lock()
+	defer o.w.rt.Mu.Unlock()
 	if (err == nil) != (o.none == nil) {
-		o.since = o.w.now()
+		o.since = o.w.rt.Now()
 	}
 	o.none = err
 }
@@ -154,12 +152,12 @@ func (o *observer) serve(ctx context.Context, own *bare.Session) {
 			return
 		}
 		hdr, reply, err := own.Ask(&zk.GetChildrenRequest{Path: o.w.chroot.in(dir), Watch: true, WantStat: true})
-		o.w.mu.Lock()
+		o.w.rt.Mu.Lock()
 		switch {
 		case errors.Is(err, zk.ErrNoNode):
 			delete(o.dirs, dir)
 		case err != nil:
-			o.w.mu.Unlock()
+			o.w.rt.Mu.Unlock()
 			return
 		default:
 			list := reply.(*zk.ChildrenReply)
@@ -169,7 +167,7 @@ func (o *observer) serve(ctx context.Context, own *bare.Session) {
 			d.asked = asked // what this list has shown needs no other
 		}
 		o.listed.Broadcast()
-		o.w.stir()
-		o.w.mu.Unlock()
+		o.w.rt.Notify()
+		o.w.rt.Mu.Unlock()
 	}
 }

@@ -18,8 +18,7 @@ const (
 
 // pulse measures until the world is closed, or one of its servers is broken: then they are late for a reason.
 func (w *World) pulse() {
-	defer w.running.Done()
-	own, err := w.dialAny(w.ctx, "measuring", nil)
+	own, err := w.dialAny(w.rt.Ctx, "measuring", nil)
 	if err != nil {
 		return // there is nobody to measure
 	}
@@ -27,17 +26,17 @@ func (w *World) pulse() {
 	for {
 		begun := time.Now()
 		select {
-		case <-w.ctx.Done():
+		case <-w.rt.Ctx.Done():
 			return
 		case <-time.After(pulseEvery):
 		}
 		_, _, err := own.Ask(&zk.SyncRequest{Path: "/"})
-		w.mu.Lock()
+		w.rt.Mu.Lock()
 		over := err != nil || w.broken
-		if !w.broken && w.ctx.Err() == nil { // no answer in time is the latest of all
+		if !w.broken && w.rt.Ctx.Err() == nil { // no answer in time is the latest of all
 			w.late = max(w.late, time.Since(begun)-pulseEvery)
 		}
-		w.mu.Unlock()
+		w.rt.Mu.Unlock()
 		if over {
 			return
 		}

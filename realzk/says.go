@@ -22,31 +22,30 @@ const (
 
 // interview asks all servers again and again, and records an answer that is new.
 func (w *World) interview() {
-	defer w.running.Done()
 	again := time.NewTicker(askServersEvery)
 	defer again.Stop()
 	last := make([]trace.Report, len(w.servers))
 	for {
 		for i := range w.servers {
-			w.mu.Lock()
-			s := w.servers[i]
-			w.mu.Unlock()
-			if s.life != trace.Alive {
+			w.rt.Mu.Lock()
+			s, life := w.servers[i], w.servers[i].Life
+			w.rt.Mu.Unlock()
+			if life != trace.Alive {
 				last[i] = trace.Report{}
 				continue
 			}
 			said := w.ask(i)
-			w.mu.Lock()
-			if said != last[i] && w.servers[i].life == trace.Alive && w.ctx.Err() == nil {
+			w.rt.Mu.Lock()
+			if said != last[i] && w.servers[i].Life == trace.Alive && w.rt.Ctx.Err() == nil {
 				last[i] = said
-				w.add(trace.Event{Kind: trace.Work, Node: s.node, Peer: trace.NoNode, Cause: -1, Work: trace.Deed{What: trace.Reports}})
-				said.At = w.now()
-				w.change(func(t *trace.Trace) { t.SetReport(s.node, said) })
+				w.rt.Add(trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: -1, Work: trace.Deed{What: trace.Reports}})
+				said.At = w.rt.Now()
+				w.rt.Change(func(t *trace.Trace) { t.SetReport(s.ID, said) })
 			}
-			w.mu.Unlock()
+			w.rt.Mu.Unlock()
 		}
 		select {
-		case <-w.ctx.Done():
+		case <-w.rt.Ctx.Done():
 			return
 		case <-again.C:
 		}
@@ -60,7 +59,7 @@ var modes = map[string]trace.ServerMode{"leader": trace.LeaderMode, "follower": 
 // ask asks one server. Unless it is configured to, a ZooKeeper answers none of these questions but srvr: the
 // rest is told by the connections that the processes have to it.
 func (w *World) ask(i int) trace.Report {
-	ctx, cancel := context.WithTimeout(w.ctx, answersWithin)
+	ctx, cancel := context.WithTimeout(w.rt.Ctx, answersWithin)
 	defer cancel()
 	var failed error
 	answer := func(word string) (string, bool) {
@@ -86,8 +85,8 @@ func (w *World) ask(i int) trace.Report {
 	case modes[mode] == trace.NoMode:
 		return trace.Report{Mode: trace.Refuses, Why: strings.Join(strings.Fields(about), " ")}
 	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
+	w.rt.Mu.Lock()
+	defer w.rt.Mu.Unlock()
 	connected, watches, open, owning := w.tapped(i)
 	if hasCons {
 		connected = nil
@@ -134,7 +133,7 @@ func (w *World) owners(sessions []int64) []trace.Node {
 	for _, m := range w.members {
 		for _, id := range sessions {
 			if s := w.sessions[id]; s != nil && s.m == m {
-				nodes = append(nodes, m.node)
+				nodes = append(nodes, m.ID)
 				break
 			}
 		}

@@ -53,12 +53,12 @@ func (s *session) touch(event int) {
 // show puts the session into the trace. When exactly it ends, only the servers' clocks tell, so the
 // latest moment is shown.
 func (s *session) show(state trace.SessionState) {
-	now := trace.Session{State: state, Client: s.m.node, Timeout: int32(s.timeout.Milliseconds())}
+	now := trace.Session{State: state, Client: s.m.ID, Timeout: int32(s.timeout.Milliseconds())}
 	if state == trace.SessionOpen {
-		now.Deadline = s.w.now().Add(s.timing().LatestExpiry())
+		now.Deadline = s.w.rt.Now().Add(s.timing().LatestExpiry())
 	}
 	id := s.id
-	s.w.change(func(t *trace.Trace) { t.SetSession(id, now) })
+	s.w.rt.Change(func(t *trace.Trace) { t.SetSession(id, now) })
 }
 
 // close notes that the client has ended the session, by a transaction that also deleted its
@@ -95,7 +95,7 @@ func (s *session) expire(zxid int64) int {
 	if s.seized {
 		cause = s.fault
 	}
-	n := s.w.add(trace.Event{Kind: trace.Expired, Node: s.conn.node(), Peer: s.m.node, Cause: cause, Inferred: true})
+	n := s.w.rt.Add(trace.Event{Kind: trace.Expired, Node: s.conn.node(), Peer: s.m.ID, Cause: cause, Inferred: true})
 	s.expired = n
 	s.show(trace.SessionTimeout)
 	for _, path := range s.w.tree.OwnedBy(s.id) {
@@ -134,39 +134,37 @@ func (w *World) haunt(s *session) {
 	s.haunted = true
 	patience := func() time.Duration { return s.timing().LatestExpiry() + AskAfter + w.late }
 	wait := time.Until(s.heard) + patience()
-	w.running.Add(1)
-	go func() {
-		defer w.running.Done()
+	w.rt.Running.Go(func() {
 		for {
 			select {
 			case <-time.After(wait):
-			case <-w.ctx.Done():
+			case <-w.rt.Ctx.Done():
 				return
 			}
-			w.mu.Lock()
+			w.rt.Mu.Lock()
 			done := s.over || len(w.tree.OwnedBy(s.id)) > 0 || s.conn.farOpen
 			req := zk.ConnectRequest{Timeout: int32(s.timeout.Milliseconds()), Session: s.id, Password: s.password}
 			addr := w.askable(s.conn.server)
-			w.mu.Unlock()
+			w.rt.Mu.Unlock()
 			var err error
 			if !done {
 				var r *bare.Session
-				if r, err = bare.Dial(w.ctx, addr, req, nil); err == nil { // it lives, and the question has given it another timeout
+				if r, err = bare.Dial(w.rt.Ctx, addr, req, nil); err == nil { // it lives, and the question has given it another timeout
 					r.HangUp()
 				}
 			}
-			w.mu.Lock()
+			w.rt.Mu.Lock()
 			if errors.Is(err, bare.ErrUnknown) {
 				s.expire(0)
 				done = true
 			}
 			s.haunted = !done && err == nil
 			wait = patience()
-			w.stir()
-			w.mu.Unlock()
+			w.rt.Notify()
+			w.rt.Mu.Unlock()
 			if done {
 				return
 			}
 		}
-	}()
+	})
 }

@@ -5,29 +5,14 @@ import (
 	"lockstep/zk"
 )
 
-// Settled reports whether nothing of the lock's own traffic is under way, every process
+// Quiet reports whether nothing of the lock's own traffic is under way, every process
 // waits or is at an end, nobody who can reach a server is still looking for one, and every
 // waiter's watch is armed on the newest state. What a cut link or a paused process holds back
-// does not count: it comes only when somebody mends it.
+// does not count: it comes only when somebody mends it.Value.
 //
 // It never reports true too early: no write that was answered has an event still to come,
 // no event or reply is between a server and a task, and no task is about to run.
-func (w *World) Settled() bool {
-	for {
-		if !w.evaluating {
-			w.flush()
-		}
-		w.mu.Lock()
-		written := len(w.unwritten) == 0 && len(w.recorded) == 0
-		settled := written && w.settled()
-		w.mu.Unlock()
-		if written || w.evaluating {
-			return settled
-		}
-	}
-}
-
-func (w *World) settled() bool {
+func (w service) Quiet() bool {
 	for _, m := range w.members {
 		if !m.quiet() {
 			return false
@@ -43,32 +28,32 @@ func (w *World) settled() bool {
 
 // quiet reports whether a process waits for others, or for nothing any more.
 func (m *member) quiet() bool {
-	p := m.proc
-	if p == nil || m.life != trace.Alive {
+	p := m.Process
+	if p == nil || m.Life != trace.Alive {
 		return true
 	}
-	if !p.begun || p.holder != nil || len(p.ready) > 0 {
+	if p.Runnable() {
 		return false
 	}
 	if m.cutOff() {
 		return true
 	}
-	c := p.client
-	if p.calls > 0 || len(c.held) > 0 {
+	c := m.client
+	if p.Calls > 0 || len(c.held) > 0 {
 		return false
 	}
 	if !c.primed && !c.over() {
 		return false // it will connect, and then learn what it has missed
 	}
 	x := c.conn
-	if x == nil || !x.nearOpen || !x.opened || x.link().cut {
+	if x == nil || !x.nearOpen || !x.opened || x.link().Cut {
 		return true
 	}
 	if !x.read.idle {
 		return false // the library is at work on something that it has read
 	}
 	for _, it := range x.down {
-		if it.msg.Class.Own() {
+		if it.Value.msg.Class.Own() {
 			return false
 		}
 	}
@@ -77,9 +62,9 @@ func (m *member) quiet() bool {
 
 // owes reports whether a request is on its way to the server, or an answer is to come.
 func (x *conn) owes() bool {
-	if !x.link().cut {
+	if !x.link().Cut {
 		for _, it := range x.up {
-			if it.ask != nil && it.ask.Xid != zk.XidPing {
+			if it.Value.ask != nil && it.Value.ask.Xid != zk.XidPing {
 				return true
 			}
 		}

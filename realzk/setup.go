@@ -135,10 +135,10 @@ func (w *World) prepare(own *bare.Session) error {
 		}
 		stats[i] = reply.(*zk.StatReply).Stat
 	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.start = time.Now()
-	w.add(trace.Event{Kind: trace.Work, Node: w.servers[0].node, Peer: trace.NoNode, Cause: -1, Work: trace.Deed{What: trace.SetUp}})
+	w.rt.Mu.Lock()
+	defer w.rt.Mu.Unlock()
+	w.rt.Epoch = time.Now()
+	w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Work: trace.Deed{What: trace.SetUp}})
 	for i, z := range znodes {
 		w.tree.Found(z.Path, &stats[i], trace.NoNode)
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/live"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -35,35 +36,35 @@ func newTap(t *testing.T) *tapped {
 	w := newWorld(Config{Servers: []string{"tap:1"}, Processes: []string{"c1", "c2"}, Timeout: 3 * time.Second,
 		Tick: time.Second, Keep: true, Program: func(*Process) {}})
 	w.chroot = "/top"
-	w.mu.Lock()
-	w.add(trace.Event{Kind: trace.Work, Node: w.servers[0].node, Peer: trace.NoNode, Cause: -1, Work: trace.Deed{What: trace.SetUp}})
+	w.rt.Mu.Lock()
+	w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Work: trace.Deed{What: trace.SetUp}})
 	w.tree.Found("/lock", &zk.Stat{Czxid: 2, Mzxid: 2, Pzxid: 2}, trace.NoNode)
 	w.observer.dirs["/lock"] = &directory{}
-	w.mu.Unlock()
+	w.rt.Mu.Unlock()
 	t.Cleanup(func() {
-		w.mu.Lock()
-		w.closing = true
-		for _, x := range slices.Clone(w.conns) {
-			x.nearOpen = false
-			x.closeFar()
+		err := w.rt.Shutdown(func() {
+			for _, x := range slices.Clone(w.conns) {
+				x.nearOpen = false
+				x.closeFar()
+			}
+		})
+		if err != nil {
+			t.Error(err)
 		}
-		w.mu.Unlock()
-		w.cancel()
-		w.running.Wait()
 	})
 	return tap(t, w, w.members[0])
 }
 
 func tap(t *testing.T, w *World, m *member) *tapped {
 	near, far := net.Pipe()
-	p := &Process{m: m, begun: true, cause: -1, orders: map[string]*source{}, timers: map[*timer]struct{}{}}
+	w.rt.Mu.Lock()
+	defer w.rt.Mu.Unlock()
+	p := m.NewProcess()
 	c := &client{p: p, m: m, w: w, cause: -1, retired: true, at: trace.NoNode,
-		lost: &source{p: p}, disconnected: &source{p: p, kind: level}}
-	p.client, m.proc = c, p
-	w.mu.Lock()
-	defer w.mu.Unlock()
+		lost: &live.Source{Process: p}, disconnected: &live.Source{Process: p}}
+	m.client, m.Process = c, p
 	c.conn = newConn(c, 0, far)
-	return &tapped{t: t, w: w, m: m, x: c.conn, Mutex: &w.mu, server: near}
+	return &tapped{t: t, w: w, m: m, x: c.conn, Mutex: &w.rt.Mu, server: near}
 }
 
 // write is the library's: the server's end must be read before the next.
@@ -134,9 +135,9 @@ func (k *tapped) open() {
 
 // story is the trace, one line an event, without times.
 func (k *tapped) story() string {
-	k.w.flush()
+	k.w.rt.Flush()
 	var b strings.Builder
-	t := k.w.trace
+	t := k.w.Trace()
 	c := t.Cursor()
 	for {
 		e, ok := c.Next()
@@ -248,8 +249,8 @@ func TestTrace(t *testing.T) {
 31 send zk c1 hangup because of 28
 32 recv c1 zk hangup because of 31
 `)
-	zkNode, _ := k.w.trace.NodeNamed("zk")
-	c := k.w.trace.Cursor()
+	zkNode, _ := k.w.Trace().NodeNamed("zk")
+	c := k.w.Trace().Cursor()
 	c.Seek(8)
 	if z, want := c.State().Znodes[trace.ZnodeKey{Server: zkNode, Path: "/lock/lock-0000000000"}], (trace.Znode{
 		Mode: trace.EphemeralZnode, Owner: sid, Czxid: 5, Mzxid: 5, Pzxid: 5}); z != want {
@@ -267,7 +268,7 @@ func TestTrace(t *testing.T) {
 		!armed[trace.WatchKey{Server: zkNode, Session: sid, Path: "/lock/none", Kind: trace.ExistWatch}] {
 		t.Errorf("armed are %v", armed)
 	}
-	end := k.w.trace.Head()
+	end := k.w.Trace().Head()
 	if len(end.Watches) != 0 || len(end.InFlight) != 0 || len(end.Znodes) != 2 || end.Sessions[sid].State != trace.SessionEnded {
 		t.Errorf("at the end there are watches %v, messages %v, znodes %v, sessions %v", end.Watches, end.InFlight, end.Znodes, end.Sessions)
 	}
@@ -281,13 +282,13 @@ func TestCutHolds(t *testing.T) {
 	k := newTap(t)
 	k.open()
 	k.Lock()
-	k.m.cut(0, true)
+	k.m.Link(k.w.servers[0].Node).Cut = true
 	k.Unlock()
 	k.write(wire.AppendRequest(nil, zk.XidPing, &zk.PingRequest{}))
 	k.send(event(zk.EventDeleted, "/top/lock/a"))
 	k.Lock()
 	for len(k.x.down) == 0 {
-		k.m.cond.Wait()
+		k.m.Cond.Wait()
 	}
 	k.Unlock()
 	k.wantStory(`
@@ -301,12 +302,12 @@ func TestCutHolds(t *testing.T) {
 `)
 	other := tap(t, k.w, k.w.members[1])
 	k.Lock()
-	other.m.cut(0, true)
+	other.m.Link(k.w.servers[0].Node).Cut = true
 	k.Unlock()
 	other.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{}))
 	k.Lock()
-	k.m.cut(0, false)
-	k.m.cond.Broadcast()
+	k.m.Link(k.w.servers[0].Node).Cut = false
+	k.m.Cond.Broadcast()
 	k.Unlock()
 	k.receive()
 	k.read()
@@ -329,11 +330,9 @@ func TestCutHolds(t *testing.T) {
 func TestDroppedReply(t *testing.T) {
 	k := newTap(t)
 	k.open()
-	k.Lock()
-	if err := k.w.inject(fault.Fault{Kind: fault.DropReply, Node: "c1"}, k.m, ""); err != nil {
+	if err := k.w.Inject(fault.Fault{Kind: fault.DropReply, Node: "c1"}); err != nil {
 		t.Fatal(err)
 	}
-	k.Unlock()
 	k.request(&zk.PingRequest{}) // a pong is not a reply
 	k.send(wire.AppendReply(nil, zk.Header{Xid: zk.XidPing, Zxid: 4}, nil))
 	k.read()
@@ -352,10 +351,10 @@ func TestDroppedReply(t *testing.T) {
 `; !strings.Contains(story, want) {
 		t.Errorf("the trace is\n%s", story)
 	}
-	if z := k.w.trace.Head().Znodes[trace.ZnodeKey{Server: 2, Path: "/lock/a"}]; z.Czxid != 5 || z.Size != 4 {
+	if z := k.w.Trace().Head().Znodes[trace.ZnodeKey{Server: 2, Path: "/lock/a"}]; z.Czxid != 5 || z.Size != 4 {
 		t.Errorf("the znode is %+v", z)
 	}
-	if n := len(k.w.trace.Head().InFlight); n != 0 {
+	if n := len(k.w.Trace().Head().InFlight); n != 0 {
 		t.Errorf("%d messages are in flight\n%s", n, story)
 	}
 }
@@ -382,7 +381,7 @@ func TestExpiryByTheServersHangup(t *testing.T) {
 		if got := strings.Contains(story, "9 expired zk c1 (inferred) because of 6\n10 send zk c1 hangup because of 9\n"); got != silent {
 			t.Errorf("after silence: %v; the trace is\n%s", silent, story)
 		}
-		if _, there := k.w.trace.Head().Znodes[trace.ZnodeKey{Server: 2, Path: "/lock/a"}]; there == silent {
+		if _, there := k.w.Trace().Head().Znodes[trace.ZnodeKey{Server: 2, Path: "/lock/a"}]; there == silent {
 			t.Errorf("after silence: %v; its ephemeral is there: %v", silent, there)
 		}
 	}
@@ -489,14 +488,14 @@ func FuzzTap(f *testing.F) {
 		k.Lock()
 		delete(k.w.observer.dirs, "/lock") // nobody is there to list it
 		k.x.written(up)
-		it := k.x.up[0]
+		it := k.x.up.Pop()
 		k.x.up = nil
 		k.x.arriveUp(it)
 		if k.x.received(down) == nil {
 			k.x.received(down)
 		}
 		k.Unlock()
-		k.w.flush()
+		k.w.rt.Flush()
 		k.w.Settled()
 	})
 }

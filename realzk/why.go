@@ -3,6 +3,7 @@ package realzk
 import (
 	"time"
 
+	"lockstep/internal/netfault"
 	"lockstep/trace"
 	"lockstep/zk"
 	"lockstep/zk/hearsay"
@@ -13,9 +14,9 @@ func (w *World) showZnode(path string, z trace.Znode) {
 	if z.Mode == trace.EphemeralZnode {
 		w.observer.watch(zk.Parent(path))
 	}
-	w.change(func(t *trace.Trace) {
+	w.rt.Change(func(t *trace.Trace) {
 		for _, s := range w.servers {
-			t.SetZnode(s.node, path, z)
+			t.SetZnode(s.ID, path, z)
 		}
 	})
 }
@@ -25,13 +26,13 @@ func (x *conn) showWatch(key hearsay.WatchKey, armed bool) {
 		return
 	}
 	name := trace.WatchKey{Server: x.node(), Session: x.session.id, Path: key.Path, Kind: key.Kind}
-	x.w.change(func(t *trace.Trace) { t.SetWatch(name, armed) })
+	x.w.rt.Change(func(t *trace.Trace) { t.SetWatch(name, armed) })
 }
 
 // apply changes what is known as a reply tells.
 func (x *conn) apply(a hearsay.Ask, hdr zk.Header, reply zk.Reply) {
 	if x.session != nil {
-		a.By = hearsay.Client{Node: x.m.node, Session: x.session.id}
+		a.By = hearsay.Client{Node: x.m.ID, Session: x.session.id}
 		x.w.tree.Apply(a, hdr, reply)
 		if _, closes := a.Req.(*zk.CloseRequest); closes && hdr.Err == zk.OK {
 			x.session.close(hdr.Zxid, a.At)
@@ -45,7 +46,7 @@ func (w *World) asked(yield func(hearsay.Ask) bool) {
 	for _, x := range w.conns {
 		for _, a := range x.unanswered {
 			if x.session != nil {
-				a.By = hearsay.Client{Node: x.m.node, Session: x.session.id}
+				a.By = hearsay.Client{Node: x.m.ID, Session: x.session.id}
 			}
 			if !yield(a.Ask) {
 				return
@@ -78,8 +79,8 @@ func (x *conn) why(e zk.Event) int {
 		// A child is gone with its session. Which one, the list tells.
 		x.w.observer.refresh(e.Path)
 		limit := time.Now().Add(listWithin)
-		for x.w.observer.isStale(e.Path) && time.Now().Before(limit) && !x.w.closing {
-			waitUntil(x.w.observer.listed, limit)
+		for x.w.observer.isStale(e.Path) && time.Now().Before(limit) && !x.w.rt.Closing {
+			netfault.Wait(x.w.observer.listed, limit)
 		}
 		cause, _ = x.known(e)
 	}
@@ -106,11 +107,11 @@ func (w *World) missing(path string) int {
 		return s.expire(0)
 	}
 	deed := trace.Deed{What: trace.Vanishes, Path: path}
-	switch w.trace.Head().Znodes[trace.ZnodeKey{Server: w.servers[0].node, Path: path}].Mode {
+	switch w.Trace().Head().Znodes[trace.ZnodeKey{Server: w.servers[0].ID, Path: path}].Mode {
 	case trace.ContainerZnode, trace.TTLZnode:
 		deed.What = trace.Clears
 	}
-	n := w.add(trace.Event{Kind: trace.Work, Node: w.servers[0].node, Peer: trace.NoNode, Cause: -1, Inferred: true, Work: deed})
+	n := w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Inferred: true, Work: deed})
 	w.tree.Deleted(path, 0, n)
 	w.observer.refresh(zk.Parent(path))
 	return n

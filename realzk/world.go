@@ -7,12 +7,9 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
-	"sync"
 	"time"
 
-	"lockstep/lock/resource"
-	"lockstep/trace"
+	"lockstep/internal/live"
 	"lockstep/zk"
 	"lockstep/zk/hearsay"
 )
@@ -71,47 +68,35 @@ func (c *Config) check() error {
 // World is a run against real servers. The exported methods are for its driver: one
 // goroutine, one call at a time.
 type World struct {
+	driver
+	rt     *live.World
 	cfg    Config
 	chroot chroot
 	tick   time.Duration
-	start  time.Time
 	// ensemble: there are several servers, also if only one of them was named.
 	ensemble bool
 	servers  []server
 	members  []*member
-	news     chan struct{}
-
-	writing sync.Mutex // guards what is written to the trace; the driver alone writes
 
 	// Of the driver alone.
-	trace      *trace.Trace
-	unwritten  []entry
-	evaluating bool // a condition of RunUntil
 	closeError error
 	closed     bool
 
-	// mu guards everything below, and all of members, processes, clients and connections.
-	mu       sync.Mutex
-	recorded []entry
-	events   int // recorded so far
-	closing  bool
-	halted   error // a program is wrong, and the run goes on no more
+	// rt.Mu guards everything below, and all of members, clients and connections.
 	tree     *hearsay.Tree
-	resource trace.Node // NoNode: there is none
-	account  resource.Account
 	sessions map[int64]*session
 	conns    []*conn // those of which something may still come, oldest first
 	observer *observer
-	timeout  time.Duration                // the session timeout that the servers grant
-	between  map[trace.LinkKey]trace.Link // what is wrong between servers
-	broken   bool                         // something was, or with a server
-	late     time.Duration                // by which a server has answered late at most: see pulse
-	skipped  map[string]bool              // directories in which a znode is missing that a request under way may have deleted
-
-	running sync.WaitGroup // every goroutine that belongs to a process or a connection
-	ctx     context.Context
-	cancel  context.CancelFunc
+	timeout  time.Duration   // the session timeout that the servers grant
+	broken   bool            // a fault has hit a server, or a link between two
+	late     time.Duration   // by which a server has answered late at most: see pulse
+	skipped  map[string]bool // directories in which a znode is missing that a request under way may have deleted
 }
+
+type driver = live.Driver
+
+// service implements live.Service without adding to the exported methods of World.
+type service struct{ *World }
 
 // New connects to the ensemble and prepares a world in it. No process runs yet. If ctx ends
 // before New returns, nothing is left on the servers; afterwards ctx has no influence. An
@@ -126,7 +111,7 @@ func New(ctx context.Context, cfg Config) (*World, error) {
 		if err == nil {
 			return w, nil
 		}
-		w.cancel()
+		w.rt.Shutdown(func() {})
 		// Servers of one's own may be in the middle of an election, after whatever was done to them before.
 		if cfg.Machines == nil || !errors.As(err, new(*UnusableError)) || time.Since(begun) > electionWithin {
 			return nil, err
@@ -138,29 +123,21 @@ func New(ctx context.Context, cfg Config) (*World, error) {
 // newWorld builds a world that knows no server by more than its name.
 func newWorld(cfg Config) *World {
 	w := &World{
-		cfg: cfg, chroot: chroot(cmp.Or(cfg.Znode, NewZnode("/"))), tick: cfg.Tick, timeout: cfg.Timeout, start: time.Now(),
-		trace: trace.New(cfg.Keep), news: make(chan struct{}, 1),
+		cfg: cfg, chroot: chroot(cmp.Or(cfg.Znode, NewZnode("/"))), tick: cfg.Tick, timeout: cfg.Timeout,
 		sessions: map[int64]*session{}, skipped: map[string]bool{},
-		between: map[trace.LinkKey]trace.Link{}, account: resource.Open(),
 	}
-	w.trace.Places = cfg.Locks
 	w.tree = hearsay.NewTree(w.showZnode)
-	w.ctx, w.cancel = context.WithCancel(context.Background())
-	for i, name := range cfg.Processes {
-		w.members = append(w.members, &member{
-			w: w, name: name, node: w.trace.AddNode(name, trace.Process), cond: sync.NewCond(&w.mu),
-			links: make([]link, len(cfg.Servers)), first: i % max(len(cfg.Servers), 1),
-		})
+	names := slices.Repeat([]string{"zk"}, len(cfg.Servers))
+	for i := 0; i < len(names) && len(names) > 1; i++ {
+		names[i] += strconv.Itoa(i + 1)
 	}
-	for i, addr := range cfg.Servers {
-		name := "zk"
-		if len(cfg.Servers) > 1 {
-			name += strconv.Itoa(i + 1)
-		}
-		w.servers = append(w.servers, server{addr: WithPort(addr), node: w.trace.AddNode(name, trace.Server), fault: -1})
+	w.rt = live.New(live.Config{Clients: cfg.Processes, Servers: names, Locks: cfg.Locks, Keep: cfg.Keep, Resource: cfg.Resource}, service{w})
+	w.driver = w.rt.Driver()
+	for _, n := range w.rt.Clients {
+		w.members = append(w.members, &member{Node: n, w: w})
 	}
-	if w.resource = trace.NoNode; cfg.Resource {
-		w.resource = w.trace.AddNode(resource.NameAmong(cfg.Processes), trace.Resource)
+	for i, n := range w.rt.Servers {
+		w.servers = append(w.servers, server{n, WithPort(cfg.Servers[i])})
 	}
 	w.observer = newObserver(w)
 	return w
@@ -185,12 +162,10 @@ func (w *World) open(ctx context.Context) error {
 		}
 		return err
 	}
-	go w.observer.run(own)
-	w.running.Add(1)
-	go w.pulse()
+	w.rt.Running.Go(func() { w.observer.run(own) })
+	w.rt.Running.Go(w.pulse)
 	if w.cfg.Ask {
-		w.running.Add(1)
-		go w.interview()
+		w.rt.Running.Go(w.interview)
 	}
 	return nil
 }
@@ -198,68 +173,15 @@ func (w *World) open(ctx context.Context) error {
 // Name is what results call this backend.
 func (w *World) Name() string { return "zk" }
 
-// Trace is what has happened, up to what the last call has written into it.
-func (w *World) Trace() *trace.Trace { return w.trace }
-
 // Timing is what the servers really use.
 func (w *World) Timing() zk.Timing {
-	w.mu.Lock()
-	defer w.mu.Unlock()
+	w.rt.Mu.Lock()
+	defer w.rt.Mu.Unlock()
 	return w.timing()
 }
 
 func (w *World) timing() zk.Timing {
 	return zk.Timing{Tick: w.tick, Timeout: w.timeout, Ensemble: w.ensemble, Slack: max(UsualSlack, w.late)}
-}
-
-// Say puts a line of the narrator into the trace.
-func (w *World) Say(text string) {
-	w.mu.Lock()
-	w.add(trace.Event{Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: text})
-	w.mu.Unlock()
-	w.flush()
-}
-
-// member finds a process by its name.
-func (w *World) member(name string) (*member, error) {
-	for _, m := range w.members {
-		if m.name == name {
-			return m, nil
-		}
-	}
-	return nil, fmt.Errorf("unknown client %q; expected one of %s", name, strings.Join(w.cfg.Processes, ", "))
-}
-
-// Start lets a process begin its program.
-func (w *World) Start(process string) error {
-	m, err := w.member(process)
-	if err != nil {
-		return err
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if m.proc != nil {
-		return fmt.Errorf("%s has already been started", process)
-	}
-	return m.begin()
-}
-
-// Order gives a process an order.
-func (w *World) Order(process, order string) error {
-	m, err := w.member(process)
-	if err != nil {
-		return err
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	switch {
-	case m.proc == nil:
-		return fmt.Errorf("%s %s: it has not been started", order, process)
-	case m.life == trace.Crashed:
-		return fmt.Errorf("%s %s: it has crashed", order, process)
-	}
-	m.proc.order(order).fire(-1)
-	return nil
 }
 
 // Close ends every process and its session, closes all connections, and removes from the
@@ -269,30 +191,16 @@ func (w *World) Close() error {
 		return w.closeError
 	}
 	w.closed = true
-	w.flush()
-	w.mu.Lock()
-	w.closing = true
-	for _, m := range w.members {
-		if m.proc != nil {
-			m.proc.kill()
+	w.closeError = w.rt.Shutdown(func() {
+		for _, m := range w.members {
+			if m.client != nil {
+				m.client.die()
+			}
 		}
-	}
-	for _, c := range slices.Clone(w.conns) {
-		c.shut()
-	}
-	w.mu.Unlock()
-	w.cancel()
-	ended := make(chan struct{})
-	go func() {
-		w.running.Wait()
-		<-w.observer.ended
-		close(ended)
-	}()
-	select {
-	case <-ended:
-	case <-time.After(cleanUpWithin):
-		w.closeError = errors.New("cannot stop a client because its program never makes a blocking call")
-	}
+		for _, c := range slices.Clone(w.conns) {
+			c.shut()
+		}
+	})
 	if w.cfg.Machines == nil {
 		w.closeError = errors.Join(w.closeError, w.cleanUp())
 	} else {

@@ -284,7 +284,7 @@ func (c *conn) forget() {
 		c.timer.Stop()
 	}
 	for _, p := range c.out.held {
-		c.server.record.loses(p.arrives)
+		c.server.record.loses(p.Value.arrives)
 	}
 	delete(c.server.conns, c)
 }

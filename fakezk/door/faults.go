@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/netfault"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
@@ -55,15 +56,11 @@ func (s *Server) onLink(kind fault.Kind, session int64, by time.Duration) {
 		hit = slices.Collect(maps.Keys(s.links))
 	}
 	for _, id := range hit {
-		s.change(id, func(l *link) {
-			switch kind {
-			case fault.Cut, fault.Heal:
-				l.cut = kind == fault.Cut
-			case fault.Delay:
-				l.delay = by
-			case fault.DropRequest, fault.DropReply:
-				l.drop = kind
+		s.change(id, func(l *netfault.Link) {
+			if kind == fault.DropRequest || kind == fault.DropReply { // it replaces a pending drop
+				*l = netfault.Link{Cut: l.Cut, Delay: l.Delay}
 			}
+			l.Apply(kind, by)
 		})
 	}
 	s.record.fails(kind, session, by)
@@ -103,7 +100,7 @@ func (s *Server) find(name string) (sessions []int64) {
 		slices.Sort(sessions)
 		return sessions
 	}
-	if slices.Contains(s.host.sessions(), session) || s.links[session] != nil && session != everybody { // it may be gone, and still cut off
+	if slices.Contains(s.host.sessions(), session) || s.links[session] != (netfault.Link{}) && session != everybody { // it may be gone, and still cut off
 		return []int64{session}
 	}
 	return nil

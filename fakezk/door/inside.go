@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/netfault"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -145,7 +146,7 @@ func (s inside) expire(session int64) error {
 
 // greet gives a client its session.
 func (s inside) greet(c *conn, r *zk.ConnectRequest) {
-	if cut, _ := s.link(r.Session); cut || s.down {
+	if s.link(r.Session).Cut || s.down {
 		s.hangUp(c) // nobody gets through a cut link; who tries again finds out when it is healed
 		return
 	}
@@ -228,10 +229,13 @@ func (s *Server) drops(session int64, r zk.Request) (what fault.Kind) {
 		return 0
 	}
 	for _, id := range []int64{session, everybody} {
-		if l := s.links[id]; l != nil && l.drop != 0 {
-			s.change(id, func(l *link) { what, l.drop = l.drop, 0 })
-			break
-		}
+		s.change(id, func(l *netfault.Link) {
+			for _, kind := range []fault.Kind{fault.DropRequest, fault.DropReply} {
+				if what == 0 && l.TakeDrop(kind) {
+					what = kind
+				}
+			}
+		})
 	}
 	return what
 }

@@ -268,8 +268,8 @@ func (r *record) fails(kind fault.Kind, session int64, by time.Duration) {
 		}
 		r.cause = r.add(trace.Event{Kind: trace.Fault, Node: g.node, Peer: r.node, Cause: -1, Fault: kind, By: by})
 		if kind.OnLink() {
-			cut, delay := r.s.link(g.session)
-			r.t.SetLink(key, trace.Link{Cut: cut, Delay: trace.Time(delay)})
+			l := r.s.link(g.session)
+			r.t.SetLink(key, trace.Link{Cut: l.Cut, Delay: trace.Time(l.Delay)})
 		}
 	}
 }

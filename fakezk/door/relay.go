@@ -197,7 +197,7 @@ func (r *relay) hear(c *conn, piece []byte) {
 			break
 		}
 		x := r.known[q.Session]
-		if cut, _ := r.link(q.Session); cut || x != nil && x.forced { // it would take back a session that is being ended
+		if r.link(q.Session).Cut || x != nil && x.forced { // it would take back a session that is being ended
 			r.hangUp(c)
 			return
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/netfault"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -24,9 +25,9 @@ type Server struct {
 	began     time.Time  // the time 0
 	listeners []net.Listener
 	conns     map[*conn]struct{}
-	of        map[int64]*conn // the connection of a session
-	ready     []*outlet       // something has come for them
-	links     map[int64]*link // of sessions that a fault has hit; everybody's is that of all
+	of        map[int64]*conn         // the connection of a session
+	ready     []*outlet               // something has come for them
+	links     map[int64]netfault.Link // of sessions that a fault has hit; everybody's is that of all
 	closed    bool
 
 	record   *record // nil: nothing is kept
@@ -66,7 +67,7 @@ func New(o zkcore.Options, log func(string)) *Server {
 }
 
 func newServer(log func(string)) *Server {
-	return &Server{log: log, began: time.Now(), conns: map[*conn]struct{}{}, of: map[int64]*conn{}, links: map[int64]*link{}}
+	return &Server{log: log, began: time.Now(), conns: map[*conn]struct{}{}, of: map[int64]*conn{}, links: map[int64]netfault.Link{}}
 }
 
 // Serve lets in who connects to a listener, until the server is closed. beyond are the real servers that they are led to,

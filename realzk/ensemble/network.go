@@ -5,26 +5,29 @@ import (
 	"fmt"
 	"net/netip"
 	"time"
+
+	"lockstep/internal/netfault"
+	"lockstep/trace/fault"
 )
 
 // A network is what lies between the servers of an ensemble: a link for each two of them,
 // and a proxy for each one that leads its connections over them.
 type network struct {
-	links   map[[2]int]*link // by the indexes of the servers, the lower first
+	links   map[[2]int]*netfault.Relay // by the indexes of the servers, the lower first
 	proxies []*proxy
 }
 
 func newNetwork(all []ports) (*network, error) {
-	n := &network{links: map[[2]int]*link{}}
+	n := &network{links: map[[2]int]*netfault.Relay{}}
 	owner := map[int]int{} // of the ports that servers talk to each other at
 	for i, p := range all {
 		owner[p.quorum], owner[p.election] = i, i
 		for j := range i {
-			n.links[[2]int{j, i}] = newLink()
+			n.links[[2]int{j, i}] = netfault.NewRelay()
 		}
 	}
 	for i := range all {
-		p, err := newProxy(func(target netip.AddrPort) *link {
+		p, err := newProxy(func(target netip.AddrPort) *netfault.Relay {
 			j, ok := owner[int(target.Port())]
 			if !ok || !target.Addr().IsLoopback() {
 				return nil
@@ -41,7 +44,7 @@ func newNetwork(all []ports) (*network, error) {
 }
 
 // link is that between two servers, nil if it is one and the same.
-func (n *network) link(a, b int) *link { return n.links[[2]int{min(a, b), max(a, b)}] }
+func (n *network) link(a, b int) *netfault.Relay { return n.links[[2]int{min(a, b), max(a, b)}] }
 
 // flags tell the Java of server i to use its proxy. Without the last one, empty as it is,
 // Java would connect to loopback addresses itself.
@@ -74,8 +77,10 @@ func (n *network) close() {
 // what was held. Clients still reach both.
 func (e *Ensemble) Cut(a, b int, cut bool) error {
 	l, err := e.linkBetween(a, b)
-	if err == nil {
-		l.cut(cut)
+	if err == nil && cut {
+		l.Apply(fault.Cut, 0)
+	} else if err == nil {
+		l.Apply(fault.Heal, 0)
 	}
 	return err
 }
@@ -90,7 +95,7 @@ func (e *Ensemble) Delay(a, b int, d time.Duration) error {
 	if d < 0 {
 		return fmt.Errorf("ensemble: the delay %v must not be negative", d)
 	}
-	l.slow(d)
+	l.Apply(fault.Delay, d)
 	return nil
 }
 
@@ -99,7 +104,7 @@ func (e *Ensemble) Cuts() [][2]int {
 	var cuts [][2]int
 	for a := range e.servers {
 		for b := a + 1; b < len(e.servers); b++ {
-			if e.network.link(a, b).isCut() {
+			if e.network.link(a, b).Link().Cut {
 				cuts = append(cuts, [2]int{a, b})
 			}
 		}
@@ -107,7 +112,7 @@ func (e *Ensemble) Cuts() [][2]int {
 	return cuts
 }
 
-func (e *Ensemble) linkBetween(a, b int) (*link, error) {
+func (e *Ensemble) linkBetween(a, b int) (*netfault.Relay, error) {
 	if err := errors.Join(e.known(a), e.known(b)); err != nil {
 		return nil, err
 	}

@@ -1,16 +1,16 @@
 package ensemble
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"io"
 	"net"
 	"net/netip"
 	"os"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"lockstep/internal/netfault"
 )
 
 // A proxy makes the connections of one server to the others for it, so that they can be
@@ -20,15 +20,15 @@ import (
 // Which server a connection goes to shows in its port.
 type proxy struct {
 	listener net.Listener
-	route    func(netip.AddrPort) *link // nil for where no other server is
-	used     atomic.Bool                // a connection to another server was wished for
+	route    func(netip.AddrPort) *netfault.Relay // nil for where no other server is
+	used     atomic.Bool                          // a connection to another server was wished for
 
 	ctx  context.Context // ends with the proxy
 	stop context.CancelFunc
 	wg   sync.WaitGroup
 }
 
-func newProxy(route func(netip.AddrPort) *link) (*proxy, error) {
+func newProxy(route func(netip.AddrPort) *netfault.Relay) (*proxy, error) {
 	l, err := net.Listen("tcp4", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (p *proxy) serve(from net.Conn) {
 	var both sync.WaitGroup
 	for _, way := range [][2]net.Conn{{from, to}, {to, from}} {
 		both.Go(func() {
-			if carry(ctx, way[0], way[1].(*net.TCPConn), l) != nil {
+			if l.Copy(ctx, way[1].(*net.TCPConn), way[0]) != nil {
 				broken()
 			}
 		})
@@ -110,7 +110,7 @@ func closeWith(ctx context.Context, c net.Conn) func() {
 
 // knock lets a wish to connect travel. It returns false if the client gives up: it will
 // try anew, and what it gave up must not knock later.
-func knock(ctx context.Context, from net.Conn, l *link) bool {
+func knock(ctx context.Context, from net.Conn, l *netfault.Relay) bool {
 	ctx, gone := context.WithCancel(ctx)
 	defer gone()
 	listening := make(chan struct{})
@@ -121,59 +121,9 @@ func knock(ctx context.Context, from net.Conn, l *link) bool {
 			gone()
 		}
 	}()
-	l.travel(ctx, l.arrival())
+	l.Cross(ctx)
 	from.SetReadDeadline(time.Unix(1, 0))
 	<-listening
 	from.SetReadDeadline(time.Time{})
 	return ctx.Err() == nil
-}
-
-// What is on the way is bounded: while a link is cut, a sender's buffers soon are full, as
-// they are in a network that loses everything.
-const (
-	pieceSize   = 16 << 10
-	piecesOnWay = 64
-)
-
-// A piece is a part of a stream on its way.
-type piece struct {
-	bytes []byte
-	at    time.Time // when it arrives, if the link is whole
-	err   error     // why it is the last one
-}
-
-// carry carries one direction of a connection to its end, which travels like the bytes
-// before it. An error means that the connection is of no use any more.
-func carry(ctx context.Context, from net.Conn, to *net.TCPConn, l *link) error {
-	way := make(chan piece, piecesOnWay)
-	go func() {
-		defer close(way)
-		buffer := make([]byte, pieceSize)
-		for {
-			n, err := from.Read(buffer)
-			select {
-			case way <- piece{bytes.Clone(buffer[:n]), l.arrival(), err}:
-			case <-ctx.Done():
-				return
-			}
-			if err != nil {
-				return
-			}
-		}
-	}()
-	for p := range way {
-		if !l.travel(ctx, p.at) {
-			return ctx.Err()
-		}
-		if _, err := to.Write(p.bytes); err != nil {
-			return err
-		}
-		if p.err == io.EOF {
-			return to.CloseWrite()
-		}
-		if p.err != nil {
-			return p.err
-		}
-	}
-	return ctx.Err()
 }

@@ -8,25 +8,28 @@ import (
 	"os"
 	"testing"
 	"time"
+
+	"lockstep/internal/netfault"
+	"lockstep/trace/fault"
 )
 
 // road is a proxy with one link, which leads to a listener.
 type road struct {
 	*testing.T
 	proxy *proxy
-	link  *link
+	link  *netfault.Relay
 	there net.Listener
 }
 
 func newRoad(t *testing.T) *road {
-	r := &road{T: t, link: newLink()}
+	r := &road{T: t, link: netfault.NewRelay()}
 	var err error
 	if r.there, err = net.Listen("tcp4", "127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { r.there.Close() })
 	port := r.there.Addr().(*net.TCPAddr).Port
-	r.proxy, err = newProxy(func(target netip.AddrPort) *link {
+	r.proxy, err = newProxy(func(target netip.AddrPort) *netfault.Relay {
 		if int(target.Port()) == port {
 			return r.link
 		}
@@ -127,8 +130,8 @@ func TestProxyCut(t *testing.T) {
 	r := newRoad(t)
 	from, to := r.connect()
 	doomed, survivor := r.connect()
-	r.link.cut(true)
-	r.link.cut(true) // once more changes nothing
+	r.link.Apply(fault.Cut, 0)
+	r.link.Apply(fault.Cut, 0) // once more changes nothing
 	r.send(from, "hello")
 	r.send(to, "good day")
 	doomed.Close()
@@ -142,7 +145,7 @@ func TestProxyCut(t *testing.T) {
 	impatient.CloseWrite()
 	r.over(impatient)
 
-	r.link.cut(false)
+	r.link.Apply(fault.Heal, 0)
 	r.receive(to, "hello")
 	r.receive(from, "good day")
 	r.over(survivor)
@@ -161,12 +164,12 @@ func TestProxyDelayKeepsOrder(t *testing.T) {
 	r := newRoad(t)
 	from, to := r.connect()
 	const delay = 60 * time.Millisecond
-	r.link.slow(delay)
+	r.link.Apply(fault.Delay, delay)
 	begun := time.Now()
 	r.send(from, "first ")
 	r.send(to, "answer")
 	r.receive(from, "answer") // so the first has been taken, too, or is before the next one
-	r.link.slow(0)
+	r.link.Apply(fault.Delay, 0)
 	r.send(from, "second")
 	r.receive(to, "first second")
 	if took := time.Since(begun); took < delay {
@@ -185,7 +188,7 @@ func TestProxyRefuses(t *testing.T) {
 func TestProxyCloses(t *testing.T) {
 	r := newRoad(t)
 	from, to := r.connect()
-	r.link.cut(true)
+	r.link.Apply(fault.Cut, 0)
 	r.send(from, "never read")
 	held := r.knock(r.there.Addr().(*net.TCPAddr).Port)
 	idle, err := net.Dial("tcp4", r.proxy.listener.Addr().String())

@@ -1,0 +1,135 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"lockstep/trace"
+)
+
+// Driver has the methods that a scenario's script uses. One goroutine calls them.
+type Driver struct{ w *World }
+
+// Driver returns the world's driver. It does not need the mutex.
+func (w *World) Driver() Driver { return Driver{w} }
+
+// Trace returns the events up to the driver's last call.
+func (d Driver) Trace() *trace.Trace { return d.w.trace }
+
+// Snapshot returns a copy of the trace. Any goroutine may call it.
+func (d Driver) Snapshot() *trace.Trace {
+	d.w.traceMu.Lock()
+	defer d.w.traceMu.Unlock()
+	return d.w.trace.Snapshot()
+}
+
+// Say adds a line of narration to the trace.
+func (d Driver) Say(text string) {
+	d.w.Mu.Lock()
+	d.w.Add(trace.Event{Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: text})
+	d.w.Mu.Unlock()
+	d.w.Flush()
+}
+
+// Start starts a client's program.
+func (d Driver) Start(process string) error {
+	d.w.Mu.Lock()
+	defer d.w.Mu.Unlock()
+	switch n, err := d.w.client(process); {
+	case err != nil:
+		return err
+	case n.Process != nil:
+		return fmt.Errorf("%s has already been started", process)
+	default:
+		return n.start()
+	}
+}
+
+// Order fires the client's source for an order; see [Env.Order].
+func (d Driver) Order(process, order string) error {
+	d.w.Mu.Lock()
+	defer d.w.Mu.Unlock()
+	n, err := d.w.client(process)
+	switch {
+	case err != nil:
+		return err
+	case n.Process == nil:
+		return fmt.Errorf("%s %s: it has not been started", order, process)
+	case n.Life == trace.Crashed:
+		return fmt.Errorf("%s %s: it has crashed", order, process)
+	}
+	n.Process.order(order).Fire(-1)
+	return nil
+}
+
+// RunUntil waits until the condition holds, and reports false if the run ends first. The condition
+// may read the trace and is evaluated after every event. A nil condition never holds.
+func (d Driver) RunUntil(ctx context.Context, condition func() bool) (bool, error) {
+	w := d.w
+	w.evaluating = true
+	defer func() { w.evaluating = false }()
+	holds := func() bool { return condition != nil && condition() }
+	for !holds() {
+		halted := w.collect()
+		for len(w.unwritten) > 0 {
+			if w.writeNext(); holds() {
+				return true, nil
+			}
+		}
+		err := cmp.Or(ctx.Err(), halted)
+		if err != nil {
+			return false, err
+		}
+		w.Mu.Lock()
+		left, current := w.service.Remaining(), len(w.buffered) == 0
+		w.Mu.Unlock()
+		if left <= 0 && current {
+			if holds() {
+				break
+			}
+			if left, err = w.service.Finish(ctx); err != nil || left <= 0 {
+				return false, err
+			}
+		}
+		w.sleep(ctx, left)
+	}
+	return true, nil
+}
+
+// RunFor lets the world run for a duration.
+func (d Driver) RunFor(ctx context.Context, duration time.Duration) error {
+	for end := time.Now().Add(duration); ; d.w.sleep(ctx, time.Until(end)) {
+		err := cmp.Or(ctx.Err(), d.w.collect())
+		if d.w.Flush(); err != nil || time.Until(end) <= 0 {
+			return err
+		}
+	}
+}
+
+// sleep waits for Notify, up to a limit.
+func (w *World) sleep(ctx context.Context, limit time.Duration) {
+	select {
+	case <-w.wake:
+	case <-time.After(limit):
+	case <-ctx.Done():
+	}
+}
+
+// Settled reports whether the trace is up to date, no lock traffic is in flight and no task can
+// run. Messages held back by a partition or a pause do not count.
+func (d Driver) Settled() bool {
+	for w := d.w; ; {
+		if !w.evaluating {
+			w.Flush()
+		}
+		w.Mu.Lock()
+		current := len(w.unwritten) == 0 && len(w.buffered) == 0
+		settled := current && w.service.Quiet()
+		w.Mu.Unlock()
+		if current || w.evaluating {
+			return settled
+		}
+	}
+}

@@ -1,0 +1,128 @@
+package live
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/lock"
+	"lockstep/lock/resource"
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+// Env is a program's view of its process. [lock.Env] documents most of its methods.
+type Env struct{ p *Process }
+
+var _ lock.Env = Env{}
+
+// Env returns the environment for the process's program.
+func (p *Process) Env() Env { return Env{p} }
+
+func (e Env) Name() string                                 { return e.p.Node.Name }
+func (e Env) After(d time.Duration) zk.Source              { return e.p.startTimer(d, false) }
+func (e Env) Pause(d time.Duration) zk.Source              { return e.p.startTimer(d, true) }
+func (e Env) Passed(since lock.Mark, d time.Duration) bool { return time.Duration(e.Mark()-since) >= d }
+
+func (e Env) Stop(timer zk.Source) {
+	e.p.Enter()
+	defer e.p.Leave()
+	s, _ := timer.(*Source)
+	e.p.stopTimer(s)
+}
+
+func (e Env) Wait(sources ...zk.Source) zk.Source {
+	p, list, path := e.p, make([]*Source, len(sources)), ""
+	for i, s := range sources {
+		if own, ok := s.(interface{ source() *Source }); ok && own.source().Process == p {
+			list[i], path = own.source(), cmp.Or(path, own.source().Path)
+		} else if s != nil {
+			panic(fmt.Sprintf("live: %v is not a source of this process", s))
+		}
+	}
+	t := p.Enter()
+	defer p.Leave()
+	if i := slices.IndexFunc(list, (*Source).take); i >= 0 {
+		return sources[i]
+	}
+	if t == p.main && p.Node.shown.CanWait() {
+		p.w.Add(trace.Event{Kind: trace.Wait, Node: p.Node.ID, Peer: trace.NoNode, Cause: p.Cause})
+		p.Node.Show(func(s *trace.Proc) { s.Waiting, s.WaitOn = true, path })
+	}
+	t.waits = list
+	t.Block()
+	return sources[slices.Index(list, t.woken)]
+}
+
+func (e Env) Unique() string {
+	e.p.Enter()
+	defer e.p.Leave()
+	e.p.Node.tokens++
+	return fmt.Sprintf("%s#%d", e.Name(), e.p.Node.tokens)
+}
+
+func (e Env) Mark() lock.Mark {
+	e.p.Enter()
+	defer e.p.Leave()
+	return lock.Mark(e.p.w.Now())
+}
+
+// Now returns the client's wall clock, including clock jumps.
+func (e Env) Now() time.Time {
+	e.p.Enter()
+	defer e.p.Leave()
+	return time.Now().Add(e.p.Node.skew)
+}
+
+func (e Env) Go(_ string, task func()) {
+	e.p.Enter()
+	defer e.p.Leave()
+	e.p.spawn(task)
+}
+
+func (e Env) Stand(file string, line int) {
+	e.p.Enter()
+	defer e.p.Leave()
+	e.p.Node.spot = trace.Spot{File: file, Line: int32(line)}
+}
+
+func (e Env) Halt(why error) {
+	e.p.Enter()
+	defer e.p.Leave()
+	w := e.p.w
+	w.halted = cmp.Or(w.halted, fmt.Errorf("%s, at %v s: %w", e.Name(), w.Now(), why))
+	text, _, _ := strings.Cut(why.Error(), "\n")
+	e.p.setPhase(trace.Failed, trace.Hold{}, text)
+	panic(killed{})
+}
+
+// Phase records the progress of the client's job; see [trace.Proc.Enter].
+func (e Env) Phase(phase trace.ProcPhase, part trace.Hold, why string) {
+	e.p.Enter()
+	defer e.p.Leave()
+	e.p.Node.spot = trace.Spot{}
+	e.p.setPhase(phase, part, why)
+}
+
+// Order returns a source that fires once each time the script gives the client this order.
+func (e Env) Order(name string) zk.Source {
+	e.p.Enter()
+	defer e.p.Leave()
+	return e.p.order(name)
+}
+
+// Use accesses the protected resource. It is in memory, so an access is immediate and unaffected by faults.
+func (e Env) Use(a resource.Access) (holds int64, err error) {
+	e.p.Enter()
+	defer e.p.Leave()
+	w, client := e.p.w, e.p.Node.ID
+	deliver := func(from, to trace.Node, msg trace.Msg) {
+		e.p.Cause = w.Message(trace.Recv, to, from, w.Message(trace.Send, from, to, e.p.Cause, msg), msg)
+	}
+	result := w.account.Use(a)
+	deliver(client, w.resource, a.Describe())
+	deliver(w.resource, client, result.Describe())
+	return result.Holds, result.Err()
+}

@@ -1,0 +1,174 @@
+package live
+
+import (
+	"fmt"
+	"slices"
+
+	"lockstep/trace"
+)
+
+// Process is one run of a client's program. It schedules the program's tasks.
+type Process struct {
+	Node  *Node
+	Dead  bool // crashed or shut down
+	Calls int  // tasks in Task.Call
+	Cause int  // the event that the running task reacts to, or -1
+
+	w       *World
+	main    *Task
+	tasks   []*Task // unfinished, oldest first
+	running *Task
+	ready   []*Task
+	orders  map[string]*Source
+	timers  map[*Source]*timer
+	overdue []*timer // expired during a pause
+}
+
+// Task is one goroutine of a process.
+type Task struct {
+	p     *Process
+	turn  chan struct{}
+	waits []*Source // non-nil during Env.Wait
+	woken *Source
+	cause int // the event that made it ready, or -1
+}
+
+// killed is the panic that unwinds the tasks of a dead process.
+type killed struct{}
+
+// Run starts the main task, unless it has been started.
+func (p *Process) Run(program func()) {
+	if p.main == nil {
+		p.main = p.spawn(program)
+	}
+}
+
+// Runnable reports whether a task is running or about to run.
+func (p *Process) Runnable() bool { return p.main == nil || p.running != nil || len(p.ready) > 0 }
+
+// Finished reports whether all tasks have returned.
+func (p *Process) Finished() bool { return p.main != nil && len(p.tasks) == 0 }
+
+// Awaits reports whether the main task is waiting for s.
+func (p *Process) Awaits(s *Source) bool { return p.main != nil && slices.Contains(p.main.waits, s) }
+
+func (p *Process) spawn(code func()) *Task {
+	t := &Task{p: p, turn: make(chan struct{}, 1)}
+	p.tasks = append(p.tasks, t)
+	p.w.Running.Go(func() {
+		defer func() { t.exit(recover()) }()
+		<-t.turn
+		p.Enter()
+		p.Leave()
+		code()
+	})
+	t.Wake(-1)
+	return t
+}
+
+func (t *Task) exit(panicked any) {
+	p := t.p
+	p.w.Mu.Lock()
+	defer p.w.Mu.Unlock()
+	if _, unwound := panicked.(killed); panicked != nil && !unwound && !p.Dead {
+		p.setPhase(trace.Failed, trace.Hold{}, fmt.Sprintf("panic: %v", panicked))
+	}
+	p.tasks = slices.DeleteFunc(p.tasks, func(other *Task) bool { return other == t })
+	p.yield()
+}
+
+func (p *Process) setPhase(phase trace.ProcPhase, part trace.Hold, why string) {
+	p.Cause = p.w.Add(trace.Event{Kind: trace.Phase, Node: p.Node.ID, Peer: trace.NoNode, Cause: p.Cause, Text: why})
+	p.Node.Show(func(s *trace.Proc) { *s = s.Enter(phase, part, p.w.Now()) })
+}
+
+// Enter begins every call that a program makes. It acquires the mutex, waits out a pause and
+// returns the calling task. The caller must defer Leave.
+func (p *Process) Enter() *Task {
+	p.w.Mu.Lock()
+	t := p.running
+	if !p.Dead && t != nil && p.Node.Life == trace.Paused {
+		p.ready = slices.Insert(p.ready, 0, t)
+		p.yield()
+		t.awaitTurn()
+	}
+	switch {
+	case p.Dead:
+		p.Leave()
+		panic(killed{})
+	case t == nil:
+		p.Leave()
+		panic("live: called by a goroutine that is not a task of the process")
+	}
+	return t
+}
+
+// Leave releases the mutex.
+func (p *Process) Leave() { p.w.Mu.Unlock() }
+
+// Block suspends the running task until Wake, which is required even if the process dies.
+func (t *Task) Block() {
+	t.p.yield()
+	t.resume()
+}
+
+// Wake makes a blocked task ready because of an event, or -1.
+func (t *Task) Wake(cause int) {
+	t.waits, t.cause = nil, cause
+	t.p.ready = append(t.p.ready, t)
+	t.p.dispatch()
+}
+
+// Call lets other tasks run during a call into a client library. The function must release the
+// mutex while it blocks. It returns the event that completed the call.
+func (t *Task) Call(call func() (cause int)) {
+	t.p.Calls++
+	t.p.yield()
+	t.Wake(call())
+	t.p.Calls--
+	t.resume()
+}
+
+func (t *Task) resume() {
+	if t.awaitTurn(); t.p.Dead {
+		panic(killed{})
+	}
+}
+
+func (t *Task) awaitTurn() {
+	t.p.w.Mu.Unlock()
+	<-t.turn
+	t.p.w.Mu.Lock()
+	if t.cause >= 0 {
+		t.p.Cause, t.cause = t.cause, -1
+	}
+}
+
+func (p *Process) yield() {
+	p.running = nil
+	p.dispatch()
+	p.w.Notify()
+}
+
+// dispatch runs the next ready task, unless one is running or the process is paused.
+func (p *Process) dispatch() {
+	if p.running == nil && len(p.ready) > 0 && (p.Node.Life != trace.Paused || p.Dead) {
+		p.running, p.ready = p.ready[0], p.ready[1:]
+		p.running.turn <- struct{}{}
+	}
+}
+
+// kill cancels all timers and unwinds all tasks. Their deferred calls have no effect.
+func (p *Process) kill() {
+	p.Dead, p.overdue = true, nil
+	for s := range p.timers {
+		p.stopTimer(s)
+	}
+	for _, t := range p.tasks {
+		if t.waits != nil {
+			t.Wake(-1)
+		}
+	}
+	p.dispatch()
+	p.Node.Cond.Broadcast()
+}

@@ -1,0 +1,102 @@
+package live
+
+import (
+	"sync"
+	"time"
+
+	"lockstep/trace"
+)
+
+// recorder buffers events until the driver writes them to the trace. The trace is therefore safe
+// to read between the driver's calls, although the world keeps running.
+type recorder struct {
+	Epoch   time.Time // time zero of the trace
+	Closing bool      // nothing more is recorded
+
+	buffered []entry
+	events   int
+	wake     chan struct{}
+
+	// Only the driver writes these fields, without World.Mu.
+	traceMu    sync.Mutex // excludes Snapshot
+	trace      *trace.Trace
+	unwritten  []entry
+	evaluating bool // a condition of RunUntil is being evaluated
+}
+
+// entry is an event and its state changes. Without an event, they belong to the previous one.
+type entry struct {
+	event   *trace.Event
+	changes []func(*trace.Trace)
+}
+
+// Now returns the time of the run.
+func (w *World) Now() trace.Time { return trace.Time(time.Since(w.Epoch)) }
+
+// Add records an event at the current time and returns its number.
+func (w *World) Add(e trace.Event) int {
+	if !w.Closing {
+		e.At = w.Now()
+		w.buffered = append(w.buffered, entry{event: &e})
+		if e.Node >= 0 && int(e.Node) < len(w.Clients) {
+			w.Clients[e.Node].showSpot()
+		}
+		w.Notify()
+	}
+	w.events++
+	return w.events - 1
+}
+
+// Message records that a message was sent, received or lost at a node.
+func (w *World) Message(kind trace.Kind, at, peer trace.Node, cause int, msg trace.Msg) int {
+	return w.Add(trace.Event{Kind: kind, Node: at, Peer: peer, Cause: cause, Msg: msg})
+}
+
+// Change records a state change of the latest event.
+func (w *World) Change(change func(*trace.Trace)) {
+	if w.Closing {
+		return
+	}
+	if len(w.buffered) == 0 {
+		w.buffered = append(w.buffered, entry{})
+	}
+	last := &w.buffered[len(w.buffered)-1]
+	last.changes = append(last.changes, change)
+	w.Notify()
+}
+
+// Notify wakes the driver, so that it evaluates its condition again.
+func (w *World) Notify() {
+	select {
+	case w.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Flush writes all recorded events to the trace. Only the driver calls it, without the mutex.
+func (w *World) Flush() {
+	for w.collect(); len(w.unwritten) > 0; {
+		w.writeNext()
+	}
+}
+
+// collect hands the buffered entries to the driver, and returns the program error, if any.
+func (w *World) collect() error {
+	w.Mu.Lock()
+	defer w.Mu.Unlock()
+	w.unwritten, w.buffered = append(w.unwritten, w.buffered...), nil
+	return w.halted
+}
+
+func (w *World) writeNext() {
+	w.traceMu.Lock()
+	defer w.traceMu.Unlock()
+	e := w.unwritten[0]
+	w.unwritten = w.unwritten[1:]
+	if e.event != nil {
+		w.trace.Add(e.event)
+	}
+	for _, change := range e.changes {
+		change(w.trace)
+	}
+}

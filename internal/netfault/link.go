@@ -1,0 +1,44 @@
+// Package netfault injects partitions, delays and drops into real connections.
+//
+// A [Link] holds the faults between two nodes, and a [Queue] holds what is in flight in one
+// direction of a connection. The caller synchronizes both, so that it can record a delivery in the
+// same critical section. [Relay] combines them for byte streams that need no recording.
+package netfault
+
+import (
+	"time"
+
+	"lockstep/trace/fault"
+)
+
+// Link is the state of the network between two nodes. The zero value is a healthy link.
+type Link struct {
+	Cut   bool          // nothing arrives until the link heals, as with TCP retransmission
+	Delay time.Duration // added in each direction
+
+	dropRequest, dropReply bool
+}
+
+// Apply injects a fault. Only a delay uses by.
+func (l *Link) Apply(kind fault.Kind, by time.Duration) {
+	switch kind {
+	case fault.Cut, fault.Heal:
+		l.Cut = kind == fault.Cut
+	case fault.Delay:
+		l.Delay = by
+	case fault.DropRequest:
+		l.dropRequest = true
+	case fault.DropReply:
+		l.dropReply = true
+	}
+}
+
+// TakeDrop reports whether a DropRequest or DropReply fault is pending, and clears it.
+func (l *Link) TakeDrop(kind fault.Kind) (pending bool) {
+	if kind == fault.DropRequest {
+		pending, l.dropRequest = l.dropRequest, false
+	} else {
+		pending, l.dropReply = l.dropReply, false
+	}
+	return pending
+}
