@@ -3,6 +3,7 @@ package check
 import (
 	"errors"
 
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 )
 
@@ -41,10 +42,12 @@ const MostFaults = 15
 // appliesTo reports whether the fault exists on the plan's service.
 func (f Fault) appliesTo(p *scenarios.Plan) bool {
 	switch f {
-	case Deletion, partition:
-		return !p.Keyed()
+	case Deletion:
+		return serviceOf(p).Tree
+	case partition:
+		return serviceOf(p).Topology == service.Quorum
 	case Takeover, clockJump:
-		return p.Keyed()
+		return serviceOf(p).Leases
 	}
 	return true
 }

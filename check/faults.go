@@ -18,7 +18,7 @@ func (m *model) faultMoves(w *world, list []move) []move {
 			list = append(list, inject(f, i, arg))
 		}
 	}
-	keyed := m.plan.Keyed()
+	on := serviceOf(m.plan)
 	for i := range w.clients {
 		c := &w.clients[i]
 		if c.Finished || c.Halted != nil {
@@ -28,7 +28,7 @@ func (m *model) faultMoves(w *world, list []move) []move {
 		if w.hasTwin(i, i-1) {
 			continue
 		}
-		add(keyed && w.owns(i) || !keyed && !w.history[i].expired, Expiry, i, 0)
+		add(on.Leases && w.owns(i) || on.Sessions && !w.history[i].expired, Expiry, i, 0)
 		pending := len(c.Calls)
 		if c.Offline {
 			pending = 0
@@ -75,7 +75,7 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 	case f == Crash:
 		m.crash(w, i)
 		m.happen(w, store.Op{Kind: store.EndSession, Session: session}, false)
-	case f == Expiry && !m.plan.Keyed():
+	case f == Expiry && serviceOf(m.plan).Sessions:
 		w.history[i].expired = true
 		m.happen(w, store.Op{Kind: store.EndSession, Session: session}, false)
 		m.closeConnection(w, i)

@@ -36,7 +36,7 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 				p.Recipe.FailsWith(e.Text) {
 				return msg.T("hint.try-lock")
 			}
-		case p.Keyed() || e.Kind != trace.Recv || m.Class != trace.Reply:
+		case !serviceOf(p).Tree || e.Kind != trace.Recv || m.Class != trace.Reply:
 		case m.Op == trace.Create && m.Err == "":
 			parents[znode{e.Node, path.Base(m.Text)}] = path.Dir(m.Path)
 		case m.Err != "":

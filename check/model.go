@@ -76,19 +76,10 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	setup := instrumented.Setup(0, false)
 	m.locks = setup.Locks
 	_, m.background = recipe.Uses("background")
-	switch recipe.On {
-	case lock.ZooKeeper:
+	if serviceOf(p).Sessions {
 		m.hold = math.MaxInt64 / 2 // a session lasts as long as its client
-		// The language has no reflection, so a recipe cannot observe what it does not name.
-		m.server, err = store.NewZooKeeper(zk.Tree(setup.Locks, setup.Tree), len(p.Processes)*(o.Budget[Restart]+1), store.Counters{
-			Zxid: o.Zxids || recipe.Mentions(".czxid"), Version: recipe.Mentions(".version"),
-			Sequence: recipe.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL"),
-		})
-	case lock.Database:
-		m.server, err = store.NewDatabase(recipe.Table, p.World.Redis.Lease)
-	default:
-		m.server = store.NewRedis(p.World.Redis.Lease)
 	}
+	m.server, err = serviceModels[recipe.On].newStore(recipe, &setup, o)
 	if recipe.Mentions("unique") {
 		m.tokens = newTokenIndex(p.Processes)
 	}
@@ -98,7 +89,8 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 			m.automata = append(m.automata, m.automata[i-1])
 			continue
 		}
-		m.automata = append(m.automata, client.New(client.Config{Name: name, Program: setup.Program, Service: recipe.On, Delayed: m.delayed,
+		m.automata = append(m.automata, client.New(client.Config{Name: name, Program: setup.Program, Delayed: m.delayed,
+			Service: serviceOf(p), Connect: serviceModels[recipe.On].place,
 			Unmodelled: func(operation string, at trace.Spot) {
 				m.cannotModel(msg.T("unmodelled.operation", "at", position(recipe, at), "operation", operation))
 			}}))

@@ -6,9 +6,6 @@ import (
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
-	"lockstep/fakedb"
-	"lockstep/fakeredis"
-	"lockstep/fakezk"
 	"lockstep/lock/resource"
 	"lockstep/lock/simenv"
 	"lockstep/scenarios"
@@ -163,7 +160,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		}
 	case c.Message != nil && from < len(m.history) && (class == trace.Request || class == trace.Close):
 		changes := m.inspect(server)
-		if m.noteInterference(from, changes); m.timestamps && m.plan.Keyed() && len(changes) > 0 {
+		if m.noteInterference(from, changes); m.timestamps && serviceOf(m.plan).Leases && len(changes) > 0 {
 			store.MarkOutdated(changes, c.Message.Describe().Text, m.serverTime(server), m.plan.World.Redis.Lease)
 		}
 		if m.served(from, znode, changes); m.proc(from).Life == trace.Crashed {
@@ -202,7 +199,7 @@ func (m *monitor) inspectServers() {
 // serverTime returns a server's wall clock in Unix milliseconds.
 func (m *monitor) serverTime(k int) int64 {
 	at := m.world.Place(m.serverNode(k))
-	if s, ok := m.world.Node(at.Node()).(*fakeredis.Server); ok {
+	if s, ok := m.world.Node(at.Node()).(interface{ Now(sim.Place) int64 }); ok {
 		return s.Now(at)
 	}
 	return simenv.Epoch.UnixMilli() + at.Clock().Milliseconds()
@@ -210,23 +207,14 @@ func (m *monitor) serverTime(k int) int64 {
 
 // inspect accounts for the leases that have run out on a server, and returns its other changes since the last call.
 func (m *monitor) inspect(k int) []store.Change {
-	var records []store.Record
-	switch s := m.world.Node(m.serverNode(k)).(type) {
-	case *fakezk.Server:
-		records = store.ZnodeRecords(s.Core())
-	case *fakedb.Server:
-		records = store.RowRecords(s.Engine())
-	case *fakeredis.Server:
-		if m.world.Life(m.serverNode(k)) != trace.Crashed {
-			records = store.KeyRecords(s.Core())
-		}
-		for i := 0; i < len(records) && k > 0; i++ {
-			records[i].Name += "@" + m.plan.Servers[k]
-		}
+	node := m.serverNode(k)
+	records := serviceModels[m.plan.Recipe.On].records(m.world.Node(node), m.world.Life(node) == trace.Crashed)
+	for i := 0; i < len(records) && k > 0; i++ {
+		records[i].Name += "@" + m.plan.Servers[k]
 	}
 	now, before := m.serverTime(k), m.records[k]
 	over := func(r store.Record) bool {
-		return r.Passed(now) || r.Kind == store.Volatile && r.End < now && m.plan.Keyed()
+		return r.Passed(now) || r.Kind == store.Volatile && r.End < now && serviceOf(m.plan).Leases
 	}
 	if slices.ContainsFunc(before, over) {
 		before = slices.DeleteFunc(slices.Clone(before), over)

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockstep/fakeredis"
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 )
 
@@ -76,7 +76,7 @@ func InOrder(p *scenarios.Plan) bool { return p.Recipe.InOrder && len(p.Locks) =
 // beyondSearch says why only random runs can check a plan, or returns "".
 func beyondSearch(p *scenarios.Plan, o *Options) string {
 	switch {
-	case p.Recipe.On == lock.RedisMasters:
+	case serviceOf(p).Topology == service.Independent:
 		return msg.T("beyond.masters")
 	case needsReplicas(p):
 		at, _ := p.Recipe.Uses("replicated")
@@ -112,7 +112,7 @@ func deployed(p *scenarios.Plan, o *Options) *scenarios.Plan {
 		w.Servers, w.Tick, w.Timeout = 3, 2*time.Second, 4*time.Second
 	case needsReplicas(p) && w.Servers == 1:
 		w.Servers, w.Redis.Sentinels, w.Redis.DownAfter = 3, 3, 2*time.Second
-	case !p.Keyed() && o.Partitions == 0: // a client reconnects before its session expires
+	case serviceOf(p).Sessions && o.Partitions == 0: // a client reconnects before its session expires
 		w.Timeout = max(w.Timeout, 6*time.Second)
 		w.Tick = max(w.Tick, 500*time.Millisecond)
 	}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockstep/check/internal/store"
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -19,7 +19,7 @@ var simulatorFaults = map[Fault]fault.Kind{Crash: fault.Crash, Restart: fault.Re
 func (r *timedRun) strike(f scheduledFault) bool {
 	i := f.target % len(r.clients)
 	client, server := r.plan.Processes[i], r.plan.Servers[f.target%r.plan.World.Servers]
-	if leader, err := r.sim.Leader(); err == nil && r.plan.Recipe.On == lock.Redis {
+	if leader, err := r.sim.Leader(); err == nil && serviceOf(r.plan).Topology == service.Replicated {
 		server = leader
 	}
 	switch {
@@ -44,7 +44,7 @@ func (r *timedRun) strike(f scheduledFault) bool {
 		return false
 	case f.kind == Restart:
 		return r.outage(fault.Fault{Kind: fault.Crash, Node: client}, fault.Restart, f.downtime)
-	case f.kind == Expiry && r.plan.Keyed():
+	case f.kind == Expiry && serviceOf(r.plan).Leases:
 		if r.longestLease() == 0 || r.history[i].wrote == "" {
 			return false
 		}

@@ -126,7 +126,7 @@ func (m *model) replay(c *counterexample, o *Options, p *scenarios.Plan, grace t
 	}
 	// The schedule sends no heartbeats, so sessions must outlast it.
 	recorded := *r.plan
-	if w := &recorded.World; !p.Keyed() && 3*elapsed > w.Timeout {
+	if w := &recorded.World; serviceOf(p).Sessions && 3*elapsed > w.Timeout {
 		w.Tick = (elapsed + time.Second).Truncate(time.Second)
 		w.Timeout = 3 * w.Tick
 	}

@@ -73,10 +73,10 @@ func (r *replay) simulateFault(mv move) {
 		for k := range r.trackers {
 			r.deliver(k)
 		}
-	case f == Expiry && !r.plan.Keyed():
+	case f == Expiry && serviceOf(r.plan).Sessions:
 		r.strike(fault.Expire, node)
 		r.deliver(i)
-	case f == Crash && !r.plan.Keyed():
+	case f == Crash && serviceOf(r.plan).Sessions:
 		r.strike(fault.Crash, node)
 		if !r.state.history[i].expired {
 			r.do(scenarios.Step{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Expire, Node: r.plan.Processes[i]}})
@@ -210,7 +210,7 @@ func (r *replay) expire(rec store.Record) {
 	if r.skip(d); rec.Kind != store.Container {
 		r.say(messagesFor(r.plan).T("run.expiry", "name", rec.Of))
 	}
-	if !r.plan.Keyed() {
+	if serviceOf(r.plan).Tree {
 		r.fireTimer(server, scenarios.Step{Text: "sweep"})
 	} else if _, pending := r.inFlight(server, trace.NoNode); pending {
 		r.take(server, trace.NoNode)

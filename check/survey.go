@@ -38,7 +38,7 @@ func Survey(p *scenarios.Plan) []Case {
 		}
 	}
 	cases = append(cases, Case{Name: "timeout", Flags: "--crash 0 --give-up 1s", Workload: Workload{Timeout: time.Second}})
-	if _, renews := p.Recipe.Uses("background"); renews && p.Keyed() {
+	if _, renews := p.Recipe.Uses("background"); renews && serviceOf(p).Leases {
 		hold := 3 * p.World.Redis.Lease
 		cases = append(cases, Case{Name: "long-hold", Flags: fmt.Sprintf("--crash 0 --hold %v", hold), Workload: Workload{Hold: hold}})
 	}

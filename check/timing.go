@@ -241,7 +241,7 @@ func indexAfter(index int, kept uint64) int {
 // workTime returns how far the server's clock may advance while a client holds the lock by a timestamp. The recipe
 // decides when a timestamp is too old, and this shows whether that can be during a normal hold.
 func (m *model) workTime(w *world, i int) (d time.Duration) {
-	if c := &w.clients[i]; !c.CanProceed || c.worked || len(c.Holds) == 0 || len(c.Calls) > 0 || !m.plan.Keyed() {
+	if c := &w.clients[i]; !c.CanProceed || c.worked || len(c.Holds) == 0 || len(c.Calls) > 0 || !serviceOf(m.plan).Leases {
 		return 0
 	}
 	for k := range w.server.Records {

@@ -13,7 +13,7 @@ import (
 var msg = i18n.Area("check")
 
 func messagesFor(p *scenarios.Plan) i18n.Messages {
-	return msg.For([...]string{lock.ZooKeeper: "zookeeper", lock.Redis: "redis", lock.RedisMasters: "redis", lock.Database: "database"}[p.Recipe.On])
+	return msg.For(serviceOf(p).Messages)
 }
 
 // Label returns the verdict as it is displayed, such as PASS.
@@ -176,14 +176,14 @@ func (out *Outcome) assumptions() []string {
 		all = append(all, messagesFor(p).T("assume.server"))
 	}
 	switch {
-	case !p.Keyed() || !out.leases && !out.randomOnly:
+	case !serviceOf(p).Leases || !out.leases && !out.randomOnly:
 		all = append(all, msg.T("assume.any-hold"))
 	case holdTime(p) < p.World.Redis.Lease && (out.Found() == nil || !out.Found().disturbed) && b[Expiry] == 0:
 		all = append(all, msg.T("assume.lease", "hold", holdTime(p), "lease", p.World.Redis.Lease))
 	default:
 		all = append(all, msg.T("assume.hold", "hold", holdTime(p), "lease", p.World.Redis.Lease))
 	}
-	if !p.Keyed() && b[LostRequest]+b[LostReply]+b[LostConnection] > 0 {
+	if serviceOf(p).Sessions && b[LostRequest]+b[LostReply]+b[LostConnection] > 0 {
 		all = append(all, msg.T("assume.session"))
 	}
 	if out.timedOut {
@@ -195,8 +195,8 @@ func (out *Outcome) assumptions() []string {
 	if len(p.Processes) == 1 && out.Mistake == nil {
 		all = append(all, msg.T("assume.alone"))
 	}
-	if p.Recipe.On == lock.Database {
-		all = append(all, msg.T("assume.isolation"))
+	for _, key := range serviceOf(p).Assumptions {
+		all = append(all, msg.T(key))
 	}
 	return all
 }

@@ -16,7 +16,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene/svg"
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
 )
@@ -115,10 +115,12 @@ var simulators = []string{"simulator", "database"}
 
 // needs is the simulator for a run and what its reader can make of it: that for databases has an SQLite, and is larger.
 func needs(p *scenarios.Plan) string {
-	if p.MayUse(lock.Database) {
-		return "database"
+	for on, d := range service.All() {
+		if d.Simulator != simulators[0] && p.MayUse(on) {
+			return d.Simulator
+		}
 	}
-	return "simulator"
+	return simulators[0]
 }
 
 // ErrNoSimulator says that the program cannot write a playground.

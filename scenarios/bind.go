@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/fakeredis"
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace"
@@ -125,7 +126,7 @@ func (b *binder) seed(n *node) {
 }
 
 func (b *binder) world(n *node) {
-	on := b.plan.Recipe.On
+	on := b.plan.service()
 	w := defaultWorld(on)
 	if n != nil {
 		fields, _ := b.fields(n, "a world", []string{"servers", "tick", "timeout", "latency", "jitter", "tree",
@@ -137,7 +138,7 @@ func (b *binder) world(n *node) {
 		b.duration(fields["jitter"], 0, &w.Jitter)
 		b.tree(fields["tree"], &w.Tree)
 		r := &w.Redis
-		if on == lock.Redis && w.Servers > 1 {
+		if on.Topology == service.Replicated && w.Servers > 1 {
 			r.Sentinels = 3
 		}
 		b.int(fields["sentinels"], 0, mostServers, &r.Sentinels)
@@ -154,24 +155,23 @@ func (b *binder) world(n *node) {
 			}
 		}
 	}
-	if on != lock.Redis {
+	if on.Topology != service.Replicated {
 		w.Redis.Sentinels = 0
 	}
-	if on == lock.Database {
-		w.Servers, w.Redis.Disk = 1, fakeredis.Always // what it has committed
+	if on.Topology == service.Standalone {
+		w.Servers = 1
+	}
+	if on.Durable {
+		w.Redis.Disk = fakeredis.Always
 	}
 	b.plan.World = w
-	b.plan.Servers = ServerNames(on, w)
+	b.plan.Servers = on.ServerNames(w.Servers, w.Redis.Sentinels)
 }
 
 // defaultWorld is a world that the scenario says nothing about.
-func defaultWorld(on lock.Service) World {
-	w := World{Servers: 1, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: time.Millisecond,
-		Redis: Redis{Lease: 10 * time.Second, Patience: 3 * time.Second, DownAfter: 30 * time.Second}}
-	if on == lock.RedisMasters {
-		w.Servers, w.Redis.Patience = 5, 50*time.Millisecond
-	}
-	return w
+func defaultWorld(on *service.Descriptor) World {
+	return World{Servers: on.Servers, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: time.Millisecond,
+		Redis: Redis{Lease: 10 * time.Second, Patience: on.Patience, DownAfter: 30 * time.Second}}
 }
 
 // disk reads when servers write to disk.
@@ -260,7 +260,7 @@ func (b *binder) process(n *node) {
 		b.wrong(n, "invalid client name "+quote(word), properNameWanted)
 	case meaning != "":
 		b.wrong(n, nameClash("client", word, meaning), "")
-	case serverName(b.plan.Recipe.On).MatchString(word):
+	case b.plan.service().Reserved.MatchString(word):
 		b.wrong(n, nameClash("client", word, "the name of a server"), "")
 	case param:
 		b.wrong(n, nameClash("client", word, "the name of a parameter"), "")
@@ -277,7 +277,7 @@ func (b *binder) process(n *node) {
 func sampleResult(p *Plan) *Result {
 	r := &Result{Requests: map[string]int{"total": 0}, Failed: map[string]int{}, timing: zk.Timing{Tick: p.World.Tick, Timeout: p.World.Timeout}}
 	for _, op := range trace.Ops() {
-		if op.IsCommand() == p.Keyed() {
+		if op.IsCommand() != p.service().Tree {
 			r.Requests[op.String()] = 0
 			r.Failed[op.String()] = 0
 		}

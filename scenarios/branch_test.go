@@ -348,25 +348,27 @@ func TestConsequenceOfCrash(t *testing.T) {
 		if err := play.follow(context.Background(), nil, func() bool { return play.Trace().Len() < at }, nil); err != nil {
 			rt.Fatal(err)
 		}
-		m := newMoment(r, play, at)
+		m, now, c := r.moment(play, at), play.world.world.Now(), r.Trace.Cursor()
+		c.Seek(at)
+		state := c.State()
 		for _, kind := range []fault.Kind{fault.Crash, fault.Pause, fault.Cut} {
-			for _, n := range m.state.Believers() {
-				f := fault.Fault{Kind: kind, Node: m.name(n)}
-				session, open := m.session(n)
+			for _, n := range state.Believers() {
+				f := fault.Fault{Kind: kind, Node: r.Trace.Name(n)}
+				open := state.Sessions[state.Procs[n].Session].State == trace.SessionOpen
 				if !open || play.world.Can(f) != nil {
 					continue
 				}
-				from, to := m.expiry(n, session, kind != fault.Cut)
-				told := m.freed(n)
+				from, to := m.Expiry(n, kind != fault.Cut)
+				told := m.Successor(n)
 				b := branch(t, r, Move{At: at, Fault: &f})
 				expired := b.Trace.Summary().Proc(n).Expired
 				if mended(b, at) {
 					continue
 				}
-				if expired < m.now.Add(from) || expired > m.now.Add(to) {
-					rt.Fatalf("%v at %d (%v): expired at %v, foretold from %v to %v", f, at, m.now, expired, m.now.Add(from), m.now.Add(to))
+				if expired < now.Add(from) || expired > now.Add(to) {
+					rt.Fatalf("%v at %d (%v): expired at %v, foretold from %v to %v", f, at, now, expired, now.Add(from), now.Add(to))
 				}
-				if i := slices.IndexFunc(r.Plan.Processes, func(name string) bool { return told == m.say("then.next", "who", name) }); i >= 0 {
+				if i := slices.IndexFunc(r.Plan.Processes, func(name string) bool { return told == faultText.T("then.next", "who", name) }); i >= 0 {
 					next := r.Plan.Processes[i]
 					before := 0
 					for _, l := range b.Trace.Summary().Landmarks {

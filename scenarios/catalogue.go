@@ -1,11 +1,11 @@
 package scenarios
 
 import (
-	"lockstep/internal/i18n"
+	"lockstep/scenarios/internal/whatif"
 	"lockstep/trace/story"
 )
 
-var faultText = i18n.Area("faults")
+var faultText = whatif.Messages
 
 // English contains the descriptions of the faults and events that [Recording.Possible] offers.
 var English = story.Catalogue(faultText.All())

@@ -47,7 +47,7 @@ func TestEndedAfterALongPause(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer play.Close()
-	steps(t, play, toTheEnd)
+	takeSteps(t, play, toTheEnd)
 	if got := play.Result().Acquired; !slices.Equal(got, []string{"c1", "c2"}) {
 		t.Errorf("acquired: %v", got)
 	}

@@ -15,14 +15,14 @@ func TestOneFingerprintOneFuture(t *testing.T) {
 	same := 0
 	for name, plan := range variants(t) {
 		t.Run(name, func(t *testing.T) {
-			length := steps(t, start(t, plan), toTheEnd)
+			length := takeSteps(t, start(t, plan), toTheEnd)
 			rapid.Check(t, func(r *rapid.T) {
 				play, err := NewPlay(plan, 1)
 				if err != nil {
 					r.Fatal(err)
 				}
 				defer play.Close()
-				steps(t, play, rapid.IntRange(0, length-1).Draw(r, "step"))
+				takeSteps(t, play, rapid.IntRange(0, length-1).Draw(r, "step"))
 				w := play.world.world
 				choices := w.Choices()
 				if len(choices) < 2 {

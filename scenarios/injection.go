@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/scenarios/internal/whatif"
 	"lockstep/trace/fault"
 )
 
@@ -40,9 +41,6 @@ func (b *binder) fault(kind fault.Kind, n *node) fault.Fault {
 	return f
 }
 
-// onSession lists the faults of a client's session: a server has none.
-var onSession = []fault.Kind{fault.DropRequest, fault.DropReply, fault.Disconnect, fault.Expire, fault.Close}
-
 // suffers reads the node of a fault.
 func (b *binder) suffers(kind fault.Kind, n *node) string {
 	word, ok := b.word(n)
@@ -50,7 +48,7 @@ func (b *binder) suffers(kind fault.Kind, n *node) string {
 		return word
 	}
 	what, words, nodes := "client or server", []string{TheHolder, TheLeader, AllServers}, slices.Concat(b.plan.Processes, b.plan.Servers)
-	if slices.Contains(onSession, kind) {
+	if slices.Contains(whatif.ClientOnly, kind) {
 		what, words, nodes = "client", words[:1], b.plan.Processes
 	}
 	if !slices.Contains(words, word) {

@@ -70,7 +70,7 @@ func (p *Plan) job(me Process) {
 	w := &worker{Process: me, plan: p, locks: map[string]*lock.Lock{}}
 	for _, name := range p.Locks {
 		at := me.Place()
-		at.Name, at.Lease = p.placeOf(name), p.World.Redis.Lease
+		at.Name, at.Lease = p.service().Path(name), p.World.Redis.Lease
 		w.locks[name] = p.Recipe.New(me, at)
 	}
 	if err := w.all(p.Job(me.Name())); err != nil {
@@ -87,18 +87,6 @@ func (p *Plan) job(me Process) {
 		c.Close()
 	}
 	me.Phase(trace.Done, trace.Hold{}, "")
-}
-
-// placeOf is where a lock lives: its znode, or its key.
-func (p *Plan) placeOf(name string) string {
-	at, below := Root, "/"
-	if p.Keyed() {
-		at, below = Key, ":"
-	}
-	if name == "" {
-		return at
-	}
-	return at + below + name
 }
 
 // inWords is why a process gives up its job.
@@ -189,7 +177,7 @@ func (w *worker) acquire(t *Task) error {
 // wants is what a task acquires or gives back.
 func (w *worker) wants(t *Task) held {
 	l := w.locks[t.Lock]
-	return held{l, t.Mode, trace.Hold{Lock: w.plan.placeOf(t.Lock), Share: int32(l.Wants(t.Mode))}}
+	return held{l, t.Mode, trace.Hold{Lock: w.plan.service().Path(t.Lock), Share: int32(l.Wants(t.Mode))}}
 }
 
 func (w *worker) release(t *Task) error {

@@ -44,9 +44,6 @@ func (p *Plan) Chosen() []string {
 	return all
 }
 
-// Keyed reports whether the lock is a key on Redis or a row in a database, and not a znode: it has no session then.
-func (p *Plan) Keyed() bool { return p.Recipe.On != lock.ZooKeeper }
-
 // seed is what chance decides with: what is asked for, or the scenario says, or else 1.
 func (p *Plan) seed(asked uint64) uint64 { return cmp.Or(asked, p.Seed, 1) }
 

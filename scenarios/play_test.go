@@ -47,7 +47,7 @@ func start(t testing.TB, p *Plan) *Play {
 	return play
 }
 
-func steps(t testing.TB, p *Play, most int) int {
+func takeSteps(t testing.TB, p *Play, most int) int {
 	t.Helper()
 	for n := 0; ; n++ {
 		if n == most {
@@ -79,7 +79,7 @@ func TestPlayIsRun(t *testing.T) {
 	for name, plan := range variants(t) {
 		t.Run(name, func(t *testing.T) {
 			play := start(t, plan)
-			steps(t, play, toTheEnd)
+			takeSteps(t, play, toTheEnd)
 			world, want := simulated(t, plan, 1)
 			var b bytes.Buffer
 			trace.WriteJSON(&b, world.Trace())
@@ -99,7 +99,7 @@ func TestCloneAnywhere(t *testing.T) {
 	for name, plan := range variants(t) {
 		t.Run(name, func(t *testing.T) {
 			whole := start(t, plan)
-			length := steps(t, whole, toTheEnd)
+			length := takeSteps(t, whole, toTheEnd)
 			want := events(t, whole)
 			rapid.Check(t, func(r *rapid.T) {
 				play, err := NewPlay(plan, 1)
@@ -108,7 +108,7 @@ func TestCloneAnywhere(t *testing.T) {
 				}
 				defer play.Close()
 				at := rapid.IntRange(0, length-1).Draw(r, "step")
-				steps(t, play, at)
+				takeSteps(t, play, at)
 				alone, branch := play.Clone(), play.Clone()
 				defer alone.Close()
 				defer branch.Close()
@@ -116,8 +116,8 @@ func TestCloneAnywhere(t *testing.T) {
 					r.Fatalf("fingerprint of the clone %x, of the original %x", b, a)
 				}
 				wander(r, branch)
-				steps(t, alone, toTheEnd)
-				steps(t, play, toTheEnd)
+				takeSteps(t, alone, toTheEnd)
+				takeSteps(t, play, toTheEnd)
 				if !bytes.Equal(events(t, play), want) {
 					r.Fatal("the original went on differently")
 				}
@@ -160,9 +160,9 @@ func TestNoGoroutineIsLeft(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			steps(t, play, at)
+			takeSteps(t, play, at)
 			clone := play.Clone()
-			steps(t, clone, 5)
+			takeSteps(t, clone, 5)
 			clone.Close()
 			play.Close()
 		}
@@ -177,7 +177,7 @@ func TestSeekAnywhere(t *testing.T) {
 	for name, plan := range variants(t) {
 		t.Run(name, func(t *testing.T) {
 			play := start(t, plan)
-			steps(t, play, toTheEnd)
+			takeSteps(t, play, toTheEnd)
 			var states []string
 			c := play.Trace().Cursor()
 			for {

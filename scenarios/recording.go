@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -27,7 +28,7 @@ type Recording struct {
 	StaleLines bool
 
 	boundaries boundaries
-	rounds     *rounds
+	retries    *steps.Retries
 	stops      []Stop // nil until somebody asks
 	acts       []act
 	again      *again // fills these two, where the run was not performed here; else nil
@@ -96,7 +97,7 @@ func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress fu
 	r.Result = play.Result()
 	r.Result.diverged = len(moves) > 0
 	r.Questions = play.run.questions(r.Result)
-	r.Beats, r.rounds = beats(r.Trace)
+	r.Beats, r.retries = steps.Beats(r.Trace)
 	r.LeftOut = play.run.leftOut
 	r.acts = play.acts
 	return r, nil

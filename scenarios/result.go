@@ -185,10 +185,8 @@ func resultOf(p *Plan, b performed, seed uint64) *Result {
 	if a := view.AccountAt(t, t.Len()); a != nil {
 		r.Account = Account{a.Holds, a.Due, a.Lost()}
 	}
-	if !p.Keyed() {
-		for _, op := range shownOps {
-			r.Requests[op.String()] = 0
-		}
+	for _, op := range p.service().Reported {
+		r.Requests[op.String()] = 0
 	}
 	for _, op := range trace.Ops() {
 		if n := c.Requests[op]; n > 0 {
@@ -233,9 +231,6 @@ func shown(params map[string]any) map[string]any {
 	}
 	return m
 }
-
-// shownOps are counted in every result of a lock on ZooKeeper, also when there were none.
-var shownOps = []trace.Op{trace.Create, trace.Delete, trace.Exists, trace.GetChildren}
 
 // procEnv is a process as expectations see it.
 type procEnv struct {

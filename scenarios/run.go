@@ -18,7 +18,7 @@ func (p *Plan) Setup(seed uint64, keep bool) Setup {
 	recipe := p.Recipe
 	locks := map[string]int{}
 	for _, name := range p.Locks {
-		locks[p.placeOf(name)] = recipe.Places
+		locks[p.service().Path(name)] = recipe.Places
 	}
 	return Setup{
 		Processes: p.Processes, Program: p.job, On: recipe.On, Servers: p.World.Servers, Tree: p.World.Tree,

@@ -10,6 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"lockstep/internal/service"
 	"lockstep/lock"
 )
 
@@ -94,7 +95,7 @@ func saveWorld(on lock.Service, w World) savedWorld {
 		}
 		s.Tree = append(s.Tree, item)
 	}
-	if r := &w.Redis; on != lock.ZooKeeper {
+	if r := &w.Redis; service.Of(on).Leases {
 		s.Lease, s.Patience, s.Disk, s.Lag, s.DownAfter = show(r.Lease), show(r.Patience), r.Disk.String(), show(r.Lag), show(r.DownAfter)
 		s.Drift, s.Sentinels = r.Drift, &r.Sentinels
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/tracefile"
@@ -23,7 +24,7 @@ import (
 // Recorded is a run that has been performed somewhere, with all its events, as a recording.
 func Recorded(p *Plan, r *Result, t *trace.Trace) *Recording {
 	rec := &Recording{Plan: p, Seed: r.Seed, Trace: t, Result: r, Questions: r.questions, again: &again{}}
-	rec.Beats, rec.rounds = beats(t)
+	rec.Beats, rec.retries = steps.Beats(t)
 	return rec
 }
 
@@ -187,7 +188,7 @@ func (s *savedRun) open(t *trace.Trace) (*Recording, error) {
 		return nil, err
 	}
 	r := &Recording{Plan: p, Seed: s.Seed, Trace: t, again: &again{}}
-	r.Beats, r.rounds = beats(t)
+	r.Beats, r.retries = steps.Beats(t)
 	done := outcome{backend: s.Backend, trace: t}
 	for _, c := range []struct {
 		field, text string

@@ -6,9 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"lockstep/fakeredis"
 	"lockstep/fakezk"
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -32,33 +31,13 @@ func Simulate(s Setup, histories bool) (*Simulation, error) {
 	t := trace.New(s.Keep)
 	t.Places = s.Locks
 	w := sim.New(t, sim.Options{Seed: s.Seed, Latency: s.Latency, Jitter: s.Jitter, Histories: histories})
-	if s.On == lock.ZooKeeper {
-		// The servers end the session of whoever is silent.
-		times := zk.Timing{Tick: s.Tick, Timeout: min(max(s.Timeout, 2*s.Tick), 20*s.Tick), Ensemble: s.Servers > 1}
-		if err := addEnsemble(w, &s); err != nil {
-			return nil, err
-		}
-		addResource(w, &s)
-		return &Simulation{w, times, times.Timeout + 2*times.Tick}, nil
+	d, c := service.Of(s.On), s.config()
+	if err := d.Populate(w, c); err != nil {
+		return nil, err
 	}
-	// A lease ends, by a clock that may be slow, or the master is replaced, and then somebody tries again.
-	rest := s.Redis.Lease*100/time.Duration(100+min(s.Redis.Drift, 0)) + s.Redis.Patience
-	if s.Redis.Sentinels > 0 {
-		rest = max(rest, s.Redis.DownAfter+fakeredis.Failover+s.Redis.Patience)
-	}
-	if s.On == lock.Database {
-		if err := addDatabase(w, &s); err != nil {
-			return nil, err
-		}
-	} else {
-		addRedis(w, &s)
-	}
-	addResource(w, &s)
-	return &Simulation{w, zk.Timing{Tick: s.Tick, Timeout: s.Redis.Lease}, rest + retries}, nil
+	timing, quiet := d.Timing(c)
+	return &Simulation{w, timing, quiet}, nil
 }
-
-// retries is time for whoever tries again and again.
-const retries = 2 * time.Second
 
 // simulation is what a run takes step by step, also if something stands before it.
 func (s *Simulation) simulation() *Simulation { return s }
@@ -157,7 +136,7 @@ func (s *Simulation) rested() bool {
 	if idle <= s.rest || sum.Seeking > 0 && idle <= s.rest+fakezk.Reconnect {
 		return false
 	}
-	return !s.world.TriesAgain(changed, retries)
+	return !s.world.TriesAgain(changed, service.RetryWindow)
 }
 
 // elections is for how many ticks servers may elect: who leads waits ten for a majority, and then they begin anew.

@@ -187,7 +187,7 @@ func (b *binder) details(t *Task, n, value *node, others map[string]*node) {
 		}
 	case doDelete:
 		if need("the path of a znode") {
-			if word, ok := b.word(value); ok && (b.plan.Keyed() || !zk.ValidPath(word) || word == "/") {
+			if word, ok := b.word(value); ok && (!b.plan.service().Tree || !zk.ValidPath(word) || word == "/") {
 				b.wrong(value, "cannot delete "+quote(word), "a ZooKeeper path such as "+Root+"/lock-0000000000")
 			} else {
 				t.Znode = word

@@ -27,7 +27,8 @@ const witnessBackend = "serve"
 // witnessed is the plan that such a run would have had. A file has none.
 func witnessed(t *trace.Trace) *Plan {
 	p := &Plan{Scenario: &Scenario{File: witnessBackend, Title: faultText.T("witness.title"), Goal: faultText.T("witness.goal")},
-		Recipe: new(lock.Recipe), World: defaultWorld(lock.ZooKeeper), Params: map[string]any{}}
+		Recipe: new(lock.Recipe), Params: map[string]any{}}
+	p.World = defaultWorld(p.service())
 	for _, n := range t.Nodes {
 		if n.Serves() {
 			p.Servers = append(p.Servers, n.Name)

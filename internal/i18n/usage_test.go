@@ -144,7 +144,7 @@ func TestWrappedCallsHaveMessages(t *testing.T) {
 		{"trace/story/why*.go", "narration", "why.", `\b[wk]\.(?:(?:add|gather)\([^,"]+, |(?:say|does|plural)\()`},
 		{"trace/story/*.go", "story", "", `Catalogue\.Say\(|return say\(`},
 		{"tui/pane/*.go", "pane", "", `\bm\.(?:label\(|forms\(|fitting\([^,"]+, )`},
-		{"scenarios/*.go", "faults", "", `\bm\.say\(`},
+		{"scenarios/internal/whatif/*.go", "faults", "", `\bm\.say\(`},
 	} {
 		paths, _ := filepath.Glob("../../" + c.glob)
 		call, area, checked := regexp.MustCompile(`(?:`+c.call+`)"([^"]+)"[,)]`), Area(c.area), 0

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockstep/internal/service"
 	"lockstep/lock"
 )
 
@@ -65,7 +66,7 @@ func (t *Table) Fprint(w io.Writer) {
 	for i, name := range t.Locks {
 		r, _ := lock.Find(name)
 		if last := len(groups) - 1; last >= 0 && len(groups[last]) < mostColumns {
-			if before, _ := lock.Find(t.Locks[groups[last][0]]); (before.On == lock.ZooKeeper) == (r.On == lock.ZooKeeper) {
+			if before, _ := lock.Find(t.Locks[groups[last][0]]); service.Of(before.On).Leases == service.Of(r.On).Leases {
 				groups[last] = append(groups[last], i)
 				continue
 			}

@@ -1,9 +1,10 @@
 package told
 
 import (
+	"cmp"
 	"strings"
 
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 )
 
@@ -16,11 +17,9 @@ func Address(site string, rec *scenarios.Recording, link string) string {
 	if site == "" {
 		return "#" + link
 	}
-	page := Playground
+	page := cmp.Or(service.Of(rec.Plan.Recipe.On).Playground, Playground)
 	if lesson := rec.Plan.Scenario.Lesson(); lesson != "" {
 		page = lesson + ".html"
-	} else if rec.Plan.Recipe.On == lock.Database {
-		page = "table.html"
 	}
 	return strings.TrimSuffix(site, "/") + "/" + page + "#" + link
 }

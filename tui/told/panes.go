@@ -3,7 +3,7 @@ package told
 import (
 	"slices"
 
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -30,7 +30,7 @@ func Panes(rec *scenarios.Recording) (panes [NumPanes]pane.Pane, opened [NumPane
 	if view.HaveKeys(rec.Trace) {
 		panes[Znodes], panes[Sessions] = pane.NewKeys(), pane.NewLeases()
 	}
-	if rec.Plan.Recipe.On == lock.Database {
+	if service.Of(rec.Plan.Recipe.On).Rows {
 		panes[Znodes] = pane.NewRows()
 	}
 	locks := rec.Plan.UsesLock()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/check/internal/store"
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/scenarios"
@@ -97,7 +98,8 @@ type Transition struct {
 type Config struct {
 	Name    string
 	Program func(scenarios.Process) // must use an instrumented recipe
-	Service lock.Service
+	Service *service.Descriptor
+	Connect func(Libraries) lock.Place
 	Delayed bool // messages from the server arrive in transitions of their own
 	// Unmodelled is called for an operation that the automaton does not represent faithfully.
 	Unmodelled func(operation string, at trace.Spot)

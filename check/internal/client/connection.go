@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"lockstep/check/internal/store"
-	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -86,10 +85,10 @@ func (p *process) failCalls(reply *store.Message) {
 }
 
 func (p *process) hangup() {
-	if p.Service == lock.ZooKeeper && !p.connected {
+	if p.Service.Sessions && !p.connected {
 		return
 	}
-	p.severed = p.severed || p.Service == lock.Database && p.connected && len(p.calls) == 0
+	p.severed = p.severed || p.Service.Transactions && p.connected && len(p.calls) == 0
 	p.connected = false
 	p.failCalls(nil)
 	for _, s := range p.subscriptions {
@@ -104,7 +103,7 @@ func (p *process) hangup() {
 		}
 	}
 	p.inbox = nil
-	if p.Service == lock.ZooKeeper {
+	if p.Service.Sessions {
 		p.proc.View = trace.Disconnected
 		p.fire(&p.broken)
 	}

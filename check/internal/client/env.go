@@ -167,14 +167,17 @@ func (e env) Use(a resource.Access) (int64, error) {
 	return 0, resource.Verdict{Refused: e.refused}.Err()
 }
 
-func (e env) Place() lock.Place {
-	switch e.Service {
-	case lock.ZooKeeper:
-		return lock.Place{ZK: zkClient{p: e.process}}
-	case lock.Database:
-		return lock.Place{Database: sqlClient{e.process}}
-	}
-	c := &redisClient{p: e.process}
+func (e env) Place() lock.Place { return e.Connect(Libraries{e.process}) }
+
+// Libraries creates a process's client for each service.
+type Libraries struct{ p *process }
+
+func (l Libraries) ZooKeeper() lock.Place { return lock.Place{ZK: zkClient{p: l.p}} }
+
+func (l Libraries) Database() lock.Place { return lock.Place{Database: sqlClient(l)} }
+
+func (l Libraries) Redis() lock.Place {
+	c := &redisClient{p: l.p}
 	c.Commands = redis.Commands{Doer: c}
 	return lock.Place{Redis: []redis.Client{c}}
 }

@@ -55,7 +55,7 @@ type unwind struct{}
 func newProcess(a *Automaton) *process {
 	p := &process{Automaton: a, order: source{kind: queue, name: "order"}}
 	p.lost.name, p.broken.name = "lost", "disconnected"
-	if a.Service == lock.ZooKeeper {
+	if a.Service.Sessions {
 		p.proc.View, p.connected = trace.Connected, true
 	}
 	p.tracker = Tracker{Process: env{p}, Report: func(e Event) { p.events = append(p.events, e) }}

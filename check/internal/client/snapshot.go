@@ -20,7 +20,7 @@ func (p *process) snapshot() *State {
 		return &State{Key: "halted " + p.halted.Error(), Halted: p.halted}
 	}
 	sessionOver := p.sessionError() != nil
-	if len(p.tasks) == 0 && (sessionOver || p.Service != lock.ZooKeeper && p.Service != lock.Database) {
+	if len(p.tasks) == 0 && (sessionOver || !p.Service.Sessions && !p.Service.Transactions) {
 		return p.finished(p.proc)
 	}
 	s := &State{Proc: p.proc, Access: p.access, Busy: p.tracker.Busy(), CanReceive: len(p.inbox) > 0,

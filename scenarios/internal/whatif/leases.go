@@ -1,77 +1,70 @@
-package scenarios
+package whatif
 
 import (
 	"slices"
 	"strconv"
 
 	"lockstep/fakeredis"
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
 )
 
-// onRedis reports whether the lock is a key.
-func (m *moment) onRedis() bool { return view.HaveKeys(m.play.Trace()) }
-
-// owner is who has the lock's key at most masters; NoNode if that is nobody.
-func (m *moment) owner() trace.Node { return m.view.Owner() }
-
-// thenOfKey says what will follow from a fault of a process that wants a lock on Redis: how long its key stays,
-// and who can get it then.
-func (m *moment) thenOfKey(n trace.Node, f fault.Fault) string {
+// leaseConsequence predicts how long a client's lease outlasts a fault, and who can acquire afterwards.
+func (m *Moment) leaseConsequence(n trace.Node, f fault.Fault) string {
 	p, key := m.proc(n), "redis."+f.Kind.String()
 	words := []string{"by", m.teller.Seconds(f.By)}
-	switch owns := m.owner() == n; f.Kind {
+	switch owns := m.view.Owner() == n; f.Kind {
 	case fault.Crash, fault.Pause, fault.Cut, fault.Restart:
 		if !owns {
 			key += ".free"
 			break
 		}
-		if master, lost := m.diedWith(n); lost {
+		if master, lost := m.lostWithMaster(n); lost {
 			key += ".lost"
 			words = append(words, "master", m.name(master))
 			break
 		}
 		end := m.view.Of(n).Ends
 		left := max(0, end.Sub(m.now))
-		if words = append(words, "in", m.seconds(left, left), "then", m.tries(n)); end == trace.Forever {
+		if words = append(words, "in", m.seconds(left, left), "then", m.contenders(n)); end == trace.Forever {
 			key += ".ever"
 		} else if f.Kind != fault.Crash && p.Believes() {
 			key += ".holds"
 		}
 	case fault.Resume, fault.Heal:
-		if other := m.owner(); p.Believes() && other != trace.NoNode && !owns {
+		if other := m.view.Owner(); p.Believes() && other != trace.NoNode && !owns {
 			key += ".late"
 			words = append(words, "owner", m.name(other))
 		}
 	case fault.JumpClock:
-		if m.play.run.plan.Recipe.On == lock.RedisMasters {
+		if m.service.Topology == service.Independent {
 			key += ".counts"
 		}
 	}
-	if m.talk[key] == "" {
+	if m.messages[key] == "" {
 		key = f.Kind.String()
 	}
 	return m.say(key, words...)
 }
 
-// diedWith gives the server that a process's key has died with, if nobody else has it.
-func (m *moment) diedWith(owner trace.Node) (master trace.Node, lost bool) {
+// lostWithMaster reports whether the only copy of a client's key was on a master that has crashed.
+func (m *Moment) lostWithMaster(owner trace.Node) (master trace.Node, lost bool) {
 	masters := view.Masters(m.state)
-	if len(masters) != 1 || m.proc(masters[0]).Life != trace.Crashed || m.play.run.plan.World.Redis.Disk != fakeredis.Never {
+	if len(masters) != 1 || m.proc(masters[0]).Life != trace.Crashed || m.config.Redis.Disk != fakeredis.Never {
 		return trace.NoNode, false
 	}
 	for at, key := range m.state.Keys {
-		if at.Server != masters[0] && at.Name == Key && key.Owner == owner {
+		if at.Server != masters[0] && at.Name == m.service.Root && key.Owner == owner {
 			return trace.NoNode, false
 		}
 	}
 	return masters[0], true
 }
 
-// tries says who can get the lock when a process's key is gone.
-func (m *moment) tries(after trace.Node) string {
+// contenders describes who can acquire the lock once a client's key is gone.
+func (m *Moment) contenders(after trace.Node) string {
 	var others []trace.Node
 	for _, n := range m.queue {
 		if n != after && m.proc(n).Life == trace.Alive {
@@ -87,12 +80,11 @@ func (m *moment) tries(after trace.Node) string {
 	return m.say("then.first")
 }
 
-// thenOfRedis says what will follow from a fault of a Redis server or a sentinel.
-func (m *moment) thenOfRedis(n trace.Node, f fault.Fault) string {
-	key := "redis." + f.Kind.String() + "." + m.duty(n)
-	world := m.play.run.plan.World.Redis
-	words := []string{"by", m.teller.Seconds(f.By), "in", m.seconds(world.DownAfter, world.DownAfter+fakeredis.Failover), "lost", ""}
-	has := m.state.Keys[trace.KeyKey{Server: n, Name: Key}]
+// storeConsequence predicts the effect of a fault on a master, replica, sentinel or database.
+func (m *Moment) storeConsequence(n trace.Node, f fault.Fault) string {
+	key := "redis." + f.Kind.String() + "." + m.storeRole(n)
+	words := []string{"by", m.teller.Seconds(f.By), "in", m.seconds(m.config.DownAfter, m.config.DownAfter+fakeredis.Failover), "lost", ""}
+	has := m.state.Keys[trace.KeyKey{Server: n, Name: m.service.Root}]
 	owned := has.Kind != trace.NoKey && has.Owner != trace.NoNode
 	if owned {
 		words = append(words, "owner", m.name(has.Owner))
@@ -100,10 +92,10 @@ func (m *moment) thenOfRedis(n trace.Node, f fault.Fault) string {
 	switch f.Kind {
 	case fault.Crash, fault.Pause, fault.Cut:
 		if owned {
-			words[5] = m.lost(n, has, f.Kind == fault.Crash)
+			words[5] = m.keyFate(n, has, f.Kind == fault.Crash)
 		}
 	case fault.Restart:
-		if d := m.state.Duties[n].Kind; d == trace.Master && world.Disk == fakeredis.Never {
+		if d := m.state.Duties[n].Kind; d == trace.Master && m.config.Redis.Disk == fakeredis.Never {
 			key = "redis.restart.empty"
 		}
 	case fault.JumpClock:
@@ -116,15 +108,15 @@ func (m *moment) thenOfRedis(n trace.Node, f fault.Fault) string {
 		}
 	}
 	for _, general := range []string{"redis." + f.Kind.String() + ".server", f.Kind.String()} {
-		if m.talk[key] == "" {
+		if m.messages[key] == "" {
 			key = general
 		}
 	}
 	return m.say(key, words...)
 }
 
-// duty is what a server does, as sentences about it are named.
-func (m *moment) duty(n trace.Node) string {
+// storeRole returns the message key for a server's role.
+func (m *Moment) storeRole(n trace.Node) string {
 	masters := view.Masters(m.state)
 	alive := 0
 	for _, s := range masters {
@@ -149,19 +141,18 @@ func (m *moment) duty(n trace.Node) string {
 		return "few"
 	case !slices.Contains(masters, n):
 		return "former"
-	case sentinels > m.play.run.plan.World.Redis.Sentinels/2:
+	case sentinels > m.config.Sentinels/2:
 		return "watched"
 	}
 	return "alone"
 }
 
-// lost says what becomes of a lock whose server does not answer any more: whether a replica has it, and how
-// many of several masters still do.
-func (m *moment) lost(n trace.Node, has trace.Key, crash bool) string {
+// keyFate describes whether a key survives its server on a replica or on other masters.
+func (m *Moment) keyFate(n trace.Node, has trace.Key, crash bool) string {
 	owner := m.name(has.Owner)
 	if masters := view.Masters(m.state); len(masters) > 1 {
 		left := slices.DeleteFunc(slices.Clone(masters), func(s trace.Node) bool {
-			k := m.state.Keys[trace.KeyKey{Server: s, Name: Key}]
+			k := m.state.Keys[trace.KeyKey{Server: s, Name: m.service.Root}]
 			return s == n || m.proc(s).Life != trace.Alive || k.Kind == trace.NoKey || k.Owner != has.Owner
 		})
 		return m.say("lost.keys", "owner", owner, "n", strconv.Itoa(len(left)), "of", strconv.Itoa(len(masters)))
@@ -170,7 +161,7 @@ func (m *moment) lost(n trace.Node, has trace.Key, crash bool) string {
 	for s, d := range m.state.Duties {
 		if d.Kind == trace.Replica && d.Of == n && m.proc(s).Life == trace.Alive {
 			replicas++
-			if m.state.Keys[trace.KeyKey{Server: s, Name: Key}].Text == has.Text {
+			if m.state.Keys[trace.KeyKey{Server: s, Name: m.service.Root}].Text == has.Text {
 				copies++
 			}
 		}
@@ -182,17 +173,17 @@ func (m *moment) lost(n trace.Node, has trace.Key, crash bool) string {
 		return m.say("lost.not", "owner", owner)
 	case crash && has.Kind == trace.OpenRow:
 		return m.say("rows.lost", "owner", owner)
-	case crash && m.play.run.plan.World.Redis.Disk == fakeredis.Never:
+	case crash && m.config.Redis.Disk == fakeredis.Never:
 		return m.say("lost.memory", "owner", owner)
 	}
 	return ""
 }
 
-// aboutRedis says what a Redis server does that runs.
-func (m *moment) aboutRedis(n trace.Node) string {
+// storeStatus describes a running server.
+func (m *Moment) storeStatus(n trace.Node) string {
 	words := []string{"who", m.name(n), "n", strconv.Itoa(len(view.Masters(m.state)))}
 	if of := m.state.Duties[n].Of; of != trace.NoNode {
 		words = append(words, "owner", m.name(of))
 	}
-	return m.say("about."+m.duty(n), words...)
+	return m.say("about."+m.storeRole(n), words...)
 }

@@ -1,4 +1,4 @@
-package scenarios
+package whatif
 
 import (
 	"strings"
@@ -8,26 +8,25 @@ import (
 	"lockstep/trace/story"
 )
 
-// then says what will follow from a fault, as far as it can be told from the state at that moment:
-// from the session's deadline, the znodes that go with it, and who watches them.
-func (m *moment) then(n trace.Node, f fault.Fault) string {
+// Consequence predicts the effect of a fault from the current deadlines, owners and watches.
+func (m *Moment) Consequence(n trace.Node, f fault.Fault) string {
 	switch server := m.isServer(n); {
-	case server && m.onRedis():
-		return m.thenOfRedis(n, f)
+	case server && m.service.Leases:
+		return m.storeConsequence(n, f)
 	case server:
-		return m.thenOfServer(n, f)
-	case m.talk["rows."+f.Kind.String()] != "" && m.view.Of(n) != nil && m.view.Of(n).Open:
-		return m.say("rows."+f.Kind.String(), "then", m.tries(n))
-	case m.onRedis() && f.Kind != fault.DropRequest && f.Kind != fault.DropReply && f.Kind != fault.Disconnect && !(f.Kind == fault.Delay && f.By == 0):
-		return m.thenOfKey(n, f)
+		return m.quorumConsequence(n, f)
+	case m.messages["rows."+f.Kind.String()] != "" && m.view.Of(n) != nil && m.view.Of(n).Open:
+		return m.say("rows."+f.Kind.String(), "then", m.contenders(n))
+	case m.service.Leases && f.Kind != fault.DropRequest && f.Kind != fault.DropReply && f.Kind != fault.Disconnect && !(f.Kind == fault.Delay && f.By == 0):
+		return m.leaseConsequence(n, f)
 	}
 	p := m.proc(n)
 	key := f.Kind.String()
 	session, open := m.session(n)
-	words := []string{"by", m.teller.Seconds(f.By), "bases", m.bases(n)}
+	words := []string{"by", m.teller.Seconds(f.By), "bases", m.ephemeralNames(n)}
 	ends := func(arrives bool) {
-		from, to := m.expiry(n, session, arrives)
-		words = append(words, "in", m.seconds(from, to), "then", m.freed(n))
+		from, to := m.Expiry(n, arrives)
+		words = append(words, "in", m.seconds(from, to), "then", m.Successor(n))
 	}
 	late := p.Session != 0 && !open && (p.View == trace.Connected || p.View == trace.Disconnected)
 	switch f.Kind {
@@ -40,14 +39,14 @@ func (m *moment) then(n trace.Node, f fault.Fault) string {
 		}
 		ends(f.Kind != fault.Cut)
 		if f.Kind == fault.Cut {
-			left := max(0, m.silence(n, session))
+			left := max(0, m.untilDisconnected(n, session))
 			words = append(words, "silence", m.seconds(left, left))
 		}
 		if f.Kind != fault.Crash && p.Believes() {
 			key += ".holds"
 		}
 	case fault.Expire, fault.Close:
-		if len(m.passing(n)) == 0 {
+		if len(m.ephemerals(n)) == 0 {
 			return m.say(key + ".free")
 		}
 		ends(false)
@@ -55,7 +54,7 @@ func (m *moment) then(n trace.Node, f fault.Fault) string {
 			key += ".holds"
 		}
 	case fault.Restart:
-		if open && len(m.passing(n)) > 0 {
+		if open && len(m.ephemerals(n)) > 0 {
 			ends(true)
 			key += ".owner"
 		}
@@ -72,7 +71,7 @@ func (m *moment) then(n trace.Node, f fault.Fault) string {
 			key += ".off"
 		}
 	case fault.DropRequest, fault.DropReply:
-		for _, c := range m.way {
+		for _, c := range m.pending {
 			if c.From == n && c.Message != nil && c.Message.Tag().Class == trace.Request {
 				e := trace.Event{Kind: trace.Send, Node: n, Peer: c.Node, Cause: -1, Msg: c.Message.Describe()}
 				key += ".of"
@@ -84,10 +83,10 @@ func (m *moment) then(n trace.Node, f fault.Fault) string {
 	return m.say(key, words...)
 }
 
-// bases are the names of the znodes that go with a process's session.
-func (m *moment) bases(n trace.Node) string {
+// ephemeralNames lists the names of a client's ephemeral znodes.
+func (m *Moment) ephemeralNames(n trace.Node) string {
 	var bases []string
-	for _, c := range m.passing(n) {
+	for _, c := range m.ephemerals(n) {
 		bases = append(bases, story.Called(c.Name))
 	}
 	return strings.Join(bases, ", ")

@@ -1,4 +1,4 @@
-package scenarios
+package steps
 
 import (
 	"slices"
@@ -6,15 +6,13 @@ import (
 	"lockstep/trace"
 )
 
-// beats finds where each beat of a run begins: a request with its reply and what follows at once is one, so are a
-// fault, an expiry, and what the narrator says. What only keeps sessions going, or tries again in vain, belongs to
-// the beat before.
-func beats(t *trace.Trace) ([]int, *rounds) {
-	f := beatFinder{t: t, begins: []int{0}, wants: trace.NoNode, starting: map[trace.Node]bool{}, asked: map[trace.Node]int{}, commands: map[trace.Node]command{}, rounds: &rounds{by: map[trace.Node]*tries{}}}
+// Beats returns the first event of each beat. Heartbeats and failed retries belong to the preceding beat.
+func Beats(t *trace.Trace) ([]int, *Retries) {
+	f := beatFinder{t: t, begins: []int{0}, wants: trace.NoNode, starting: map[trace.Node]bool{}, asked: map[trace.Node]int{}, commands: map[trace.Node]command{}, retries: &Retries{by: map[trace.Node]*attempts{}}}
 	for c := t.Cursor(); ; {
 		e, ok := c.Next()
 		if !ok {
-			return f.begins, f.rounds
+			return f.begins, f.retries
 		}
 		if e.N > 0 && f.begin(e, c.State()) {
 			f.begins = append(f.begins, f.first(e))
@@ -29,17 +27,17 @@ func beats(t *trace.Trace) ([]int, *rounds) {
 	}
 }
 
-// beatFinder is what has to be known of the events before.
+// beatFinder holds the state of the scan.
 type beatFinder struct {
 	t        *trace.Trace
 	begins   []int
 	before   trace.Event
-	newest   trace.Event            // that a beat began with
-	starting map[trace.Node]bool    // who has started, and not yet done anything
+	newest   trace.Event            // the first event of the latest beat
+	starting map[trace.Node]bool    // clients that have started but not yet acted
 	asked    map[trace.Node]int     // the newest request of each process
-	wants    trace.Node             // who has just entered a phase: its first request belongs to that beat
-	commands map[trace.Node]command // of Redis: the newest of each process, since it entered its phase
-	rounds   *rounds
+	wants    trace.Node             // the client that just entered a phase; its first request joins that beat
+	commands map[trace.Node]command // each client's latest command in its current phase
+	retries  *Retries
 }
 
 type command struct {
@@ -47,8 +45,8 @@ type command struct {
 	to   trace.Node
 }
 
-// first is the event that a beat begins with: of a request that answers what has just reached its process, that,
-// unless it belongs to the beat before, as the reply to what that began with does.
+// first returns the first event of the beat that e begins. For a request, that is the message that prompted it, unless
+// that message is the previous beat's reply.
 func (f *beatFinder) first(e *trace.Event) int {
 	if e.Kind != trace.Send || e.Cause != f.before.N || f.before.Kind != trace.Recv {
 		return e.N
@@ -66,7 +64,7 @@ func (f *beatFinder) begin(e *trace.Event, s *trace.State) bool {
 	case trace.Send:
 		switch {
 		case e.Msg.Class == trace.Access:
-			return e.Msg.Op == trace.Set // what was read before is no step of its own
+			return e.Msg.Op == trace.Set // the preceding read is not a beat
 		case e.Msg.Class != trace.Request || e.Msg.Again:
 			return false
 		case e.Msg.Op.IsCommand():
@@ -87,14 +85,14 @@ func (f *beatFinder) begin(e *trace.Event, s *trace.State) bool {
 	case trace.Told:
 		return s.Procs[e.Node].View == trace.Disconnected || s.Procs[e.Node].View == trace.SessionExpired
 	case trace.Expired:
-		// A key may go only when somebody asks for it.
+		// A key may expire lazily, during a command.
 		asked := f.before.Kind == trace.Recv && f.before.Node == e.Node && f.before.Msg.Op.IsCommand()
 		return !asked && !f.echoes(e)
 	case trace.Work:
 		if f.starts(e, s) {
 			return f.newest.At != e.At || !f.echoes(e)
 		}
-		// A failover begins so, or an attempt at one.
+		// A failover attempt begins.
 		return (e.Work.What == trace.Suspects || e.Work.What == trace.Campaigns) && !f.echoes(e)
 	case trace.Fault, trace.Say:
 		return true
@@ -102,8 +100,7 @@ func (f *beatFinder) begin(e *trace.Event, s *trace.State) bool {
 	return false
 }
 
-// starts reports whether a process starts that has no session to open: that alone is no step, and belongs to what it
-// does first.
+// starts reports whether a client without a session starts. The start joins the client's first action.
 func (f *beatFinder) starts(e *trace.Event, s *trace.State) bool {
 	if e.Work.What != trace.Starts || f.t.Nodes[e.Node].Role != trace.Process || s.Procs[e.Node].View != trace.NoSession {
 		return false
@@ -112,14 +109,14 @@ func (f *beatFinder) starts(e *trace.Event, s *trace.State) bool {
 	return true
 }
 
-// together reports whether two let go at once: that each does so tells little of what comes of it.
+// together reports whether two clients release at the same time.
 func (f *beatFinder) together(e *trace.Event, s *trace.State) bool {
 	n := &f.newest
 	return n.Kind == trace.Phase && n.At == e.At && n.Node != e.Node && s.Procs[n.Node].Phase == trace.Releasing
 }
 
-// commanded reports whether a beat begins with a command. Who asks one server after the other for the same does one
-// thing, and who stops listening has heard what it wanted.
+// commanded reports whether a command begins a beat. Unsubscribing does not, nor does sending the same command to the next
+// server.
 func (f *beatFinder) commanded(e *trace.Event) bool {
 	if e.Msg.Aim == trace.Deafen {
 		return false
@@ -130,27 +127,27 @@ func (f *beatFinder) commanded(e *trace.Event) bool {
 	return known && (last.text != now.text || last.to == now.to)
 }
 
-// echoes reports whether one of several servers does what the newest beat began with at another.
+// echoes reports whether a server repeats what another did at the start of the latest beat.
 func (f *beatFinder) echoes(e *trace.Event) bool {
 	n := &f.newest
 	return (e.Key != "" || e.Kind == trace.Work) && n.Kind == e.Kind && n.Key == e.Key && n.Work == e.Work && n.Peer == e.Peer &&
 		n.Node != e.Node
 }
 
-// late finds an earlier event that a beat begins with, because of what has come of it by now.
+// late returns an earlier event that e shows to be the start of a beat.
 func (f *beatFinder) late(e *trace.Event, c *trace.Cursor) (first int, worth bool) {
 	if e.Node == trace.NoNode {
 		return 0, false
 	}
 	if c.Trace().Nodes[e.Node].Role == trace.Process {
 		phase := c.State().Procs[e.Node].Phase
-		if first, worth := f.rounds.add(e, phase); worth || e.Kind != trace.Phase {
+		if first, worth := f.retries.add(e, phase); worth || e.Kind != trace.Phase {
 			return first, worth
 		}
-		// The answer that gives a process the lock may come when others have done something since it asked.
+		// Other clients may have acted between the request and the reply that grants the lock.
 		return e.Cause, phase == trace.Holding && f.newest.Node != e.Node && f.before.N == e.Cause && f.before.Msg.Op.IsCommand()
 	}
-	for _, change := range e.Changes { // a sentinel corrects who took itself for the master
+	for _, change := range e.Changes { // a sentinel demotes a former master
 		if d, ok := change.(*trace.DutyChange); ok && d.Old.Kind == trace.Master && d.New.Kind == trace.Replica && e.Cause >= 0 {
 			return e.Cause, true
 		}
@@ -158,8 +155,7 @@ func (f *beatFinder) late(e *trace.Event, c *trace.Cursor) (first int, worth boo
 	return 0, false
 }
 
-// insert notes the beginning of a beat among those that are known. That a key expires is part of the beat in which
-// another sets it.
+// insert adds a beat. It absorbs later beats that begin with the expiry of a key.
 func (f *beatFinder) insert(first int, c *trace.Cursor) {
 	i, known := slices.BinarySearch(f.begins, first)
 	if known {

@@ -1,0 +1,69 @@
+package check
+
+import (
+	"lockstep/check/internal/client"
+	"lockstep/check/internal/store"
+	"lockstep/fakedb"
+	"lockstep/fakeredis"
+	"lockstep/fakezk"
+	"lockstep/internal/service"
+	"lockstep/lock"
+	"lockstep/scenarios"
+	"lockstep/sim"
+	"lockstep/zk"
+)
+
+// serviceModel is the checker's part of a service's descriptor.
+type serviceModel struct {
+	// newStore returns the server that the search explores.
+	newStore func(recipe *lock.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error)
+	// records lists what a simulated server holds.
+	records func(server sim.Node, crashed bool) []store.Record
+	// place returns a client's connections during the search.
+	place func(client.Libraries) lock.Place
+}
+
+var serviceModels = [...]serviceModel{
+	lock.ZooKeeper: {
+		newStore: func(recipe *lock.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error) {
+			// The language has no reflection, so a recipe cannot observe what it does not name.
+			return store.NewZooKeeper(zk.Tree(setup.Locks, setup.Tree), len(setup.Processes)*(o.Budget[Restart]+1), store.Counters{
+				Zxid: o.Zxids || recipe.Mentions(".czxid"), Version: recipe.Mentions(".version"),
+				Sequence: recipe.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL"),
+			})
+		},
+		records: func(server sim.Node, _ bool) []store.Record {
+			if s, standalone := server.(*fakezk.Server); standalone {
+				return store.ZnodeRecords(s.Core())
+			}
+			return nil
+		},
+		place: client.Libraries.ZooKeeper,
+	},
+	lock.Redis:        redisModel,
+	lock.RedisMasters: redisModel,
+	lock.Database: {
+		newStore: func(recipe *lock.Recipe, setup *scenarios.Setup, _ *Options) (*store.Model, error) {
+			return store.NewDatabase(recipe.Table, setup.Redis.Lease)
+		},
+		records: func(server sim.Node, _ bool) []store.Record {
+			return store.RowRecords(server.(*fakedb.Server).Engine())
+		},
+		place: client.Libraries.Database,
+	},
+}
+
+var redisModel = serviceModel{
+	newStore: func(_ *lock.Recipe, setup *scenarios.Setup, _ *Options) (*store.Model, error) {
+		return store.NewRedis(setup.Redis.Lease), nil
+	},
+	records: func(server sim.Node, crashed bool) []store.Record {
+		if s, ok := server.(*fakeredis.Server); ok && !crashed {
+			return store.KeyRecords(s.Core())
+		}
+		return nil
+	},
+	place: client.Libraries.Redis,
+}
+
+func serviceOf(p *scenarios.Plan) *service.Descriptor { return service.Of(p.Recipe.On) }

@@ -1,0 +1,35 @@
+package service
+
+import (
+	"regexp"
+
+	"lockstep/fakedb"
+	"lockstep/lock"
+	"lockstep/sim"
+	"lockstep/trace"
+)
+
+var database = &Descriptor{
+	Messages: "database", Root: "lock", Separator: ":", Simulator: "database", Playground: "table.html",
+	Assumptions: []string{"assume.isolation"},
+	Rows:        true, Leases: true, Transactions: true, Durable: true,
+	Topology: Standalone, Servers: 1, Patience: defaultPatience,
+	Reserved: regexp.MustCompile(`^db$`), single: "db",
+	NewClient: func(c *Config, servers []trace.Node, protected trace.Node) *sim.Proc {
+		run := func(p *fakedb.Process) { c.Program(&Client{p.Env, lock.Place{Database: p.Database()}, protected}) }
+		return fakedb.NewProcess(run, servers[0], c.Patience)
+	},
+	Timing: leaseTiming, populate: populateDatabase,
+}
+
+func populateDatabase(d *Descriptor, w *sim.World, c *Config) error {
+	servers, protected := c.nodes(1)
+	for _, name := range c.Clients {
+		w.Add(name, trace.Process, d.NewClient(c, servers, protected))
+	}
+	db, err := fakedb.NewServer(c.Table)
+	if err == nil {
+		w.Start(w.Add(d.single, trace.Server, db))
+	}
+	return err
+}

@@ -1,0 +1,60 @@
+package service
+
+import (
+	"cmp"
+	"regexp"
+	"time"
+
+	"lockstep/fakeredis"
+	"lockstep/lock"
+	"lockstep/sim"
+	"lockstep/trace"
+)
+
+var redisServerName = regexp.MustCompile(`^(redis|[rs][0-9]+)$`)
+
+func redis(topology Topology, servers int, patience time.Duration) *Descriptor {
+	return &Descriptor{
+		Messages: "redis", Root: "lock", Separator: ":", Simulator: "simulator",
+		Leases:   true,
+		Topology: topology, Servers: servers, Patience: patience,
+		Reserved: redisServerName, single: "redis", prefix: "r",
+		NewClient: func(c *Config, masters []trace.Node, protected trace.Node) *sim.Proc {
+			return newRedisClient(c, masters, nil, protected)
+		},
+		Timing: leaseTiming, populate: populateRedis,
+	}
+}
+
+func newRedisClient(c *Config, masters, sentinels []trace.Node, protected trace.Node) *sim.Proc {
+	run := func(p *fakeredis.Process) { c.Program(&Client{p.Env, lock.Place{Redis: p.Redis()}, protected}) }
+	return fakeredis.NewProcess(run, fakeredis.Servers{Masters: masters, Sentinels: sentinels, Patience: c.Patience})
+}
+
+func populateRedis(d *Descriptor, w *sim.World, c *Config) error {
+	nodes, protected := c.nodes(c.Servers + c.Sentinels)
+	servers, sentinels := nodes[:c.Servers:c.Servers], nodes[c.Servers:]
+	masters := servers
+	if d.Topology == Replicated {
+		masters = servers[:1]
+	}
+	for _, name := range c.Clients {
+		w.Add(name, trace.Process, newRedisClient(c, masters, sentinels, protected))
+	}
+	names := d.ServerNames(c.Servers, c.Sentinels)
+	for i := range servers {
+		o := c.Redis
+		if o.Master = trace.NoNode; i >= len(masters) {
+			o.Master = masters[0]
+		}
+		w.Add(names[i], trace.Server, fakeredis.NewServer(o))
+	}
+	watch := fakeredis.Watch{Servers: servers, Sentinels: sentinels, DownAfter: c.DownAfter, Seed: cmp.Or(c.Seed, 1)}
+	for _, name := range names[len(servers):] {
+		w.Add(name, trace.Server, fakeredis.NewSentinel(watch))
+	}
+	for _, n := range nodes {
+		w.Start(n)
+	}
+	return nil
+}

@@ -1,0 +1,103 @@
+// Package service describes the services that a lock can use: ZooKeeper, Redis and a SQL database.
+//
+// Code that depends on the service reads a field of its [Descriptor] instead of comparing [lock.Service] values.
+package service
+
+import (
+	"iter"
+	"regexp"
+	"strconv"
+	"time"
+
+	"lockstep/lock"
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+// Descriptor holds what differs between services.
+type Descriptor struct {
+	Messages        string     // the variant of messages to use: see package i18n
+	Root, Separator string     // the default lock is at Root, and a named lock at Root+Separator+name
+	Reported        []trace.Op // requests that a result lists even if none was sent
+	Simulator       string     // the build of the browser simulator that includes the service
+	Playground      string     // the page of the site that runs users' recipes, if not the default one
+	Assumptions     []string   // message keys of assumptions that every verdict states
+
+	Tree         bool // the data is a tree of znodes
+	Rows         bool // the data is a table
+	Sessions     bool // a client has a session, which survives reconnection and ends by expiry
+	Leases       bool // a lock expires after the world's lease unless it is renewed
+	Transactions bool // the server rolls back a connection's work when the connection closes
+	Durable      bool // acknowledged writes always survive a crash
+
+	Topology Topology
+	Servers  int           // the default number of servers
+	Patience time.Duration // the default reply timeout
+
+	Reserved       *regexp.Regexp // matches every name that a server can have
+	single, prefix string         // the name of a lone server, and the prefix of numbered ones
+
+	// NewClient returns a simulated client of the given servers. Protected is the node of the protected resource.
+	NewClient func(c *Config, servers []trace.Node, protected trace.Node) *sim.Proc
+	// Timing returns the timeouts in effect, and the idle time after which no server will act on its own.
+	Timing func(c *Config) (timing zk.Timing, quiet time.Duration)
+	// populate adds the clients and then the servers to a world.
+	populate func(d *Descriptor, w *sim.World, c *Config) error
+}
+
+// Topology says how a service's servers relate to each other.
+type Topology uint8
+
+const (
+	Standalone  Topology = iota // there is always exactly one server
+	Quorum                      // the servers elect a leader and commit by majority
+	Replicated                  // a master replicates asynchronously, and sentinels replace it
+	Independent                 // the servers do not communicate
+)
+
+var descriptors = [...]*Descriptor{
+	lock.ZooKeeper:    zooKeeper,
+	lock.Redis:        redis(Replicated, 1, defaultPatience),
+	lock.RedisMasters: redis(Independent, 5, 50*time.Millisecond),
+	lock.Database:     database,
+}
+
+const defaultPatience = 3 * time.Second
+
+// Of returns the descriptor of a service.
+func Of(s lock.Service) *Descriptor { return descriptors[s] }
+
+// All iterates over the services in order.
+func All() iter.Seq2[lock.Service, *Descriptor] {
+	return func(yield func(lock.Service, *Descriptor) bool) {
+		for i, d := range descriptors {
+			if !yield(lock.Service(i), d) {
+				return
+			}
+		}
+	}
+}
+
+// Path returns the znode, key or row of the lock with the given name. The default lock has no name.
+func (d *Descriptor) Path(name string) string {
+	if name == "" {
+		return d.Root
+	}
+	return d.Root + d.Separator + name
+}
+
+// ServerNames returns the names of the servers, followed by those of the sentinels.
+func (d *Descriptor) ServerNames(servers, sentinels int) []string {
+	if servers+sentinels == 1 || d.Topology == Standalone {
+		return []string{d.single}
+	}
+	var names []string
+	for i := range servers {
+		names = append(names, d.prefix+strconv.Itoa(i+1))
+	}
+	for i := range sentinels {
+		names = append(names, "s"+strconv.Itoa(i+1))
+	}
+	return names
+}

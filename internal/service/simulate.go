@@ -1,0 +1,73 @@
+package service
+
+import (
+	"time"
+
+	"lockstep/fakeredis"
+	"lockstep/lock"
+	"lockstep/lock/resource"
+	"lockstep/lock/simenv"
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+// Config describes a simulated deployment. Package scenarios documents the settings.
+type Config struct {
+	Clients            []string
+	Program            func(*Client)
+	Servers, Sentinels int
+	Resource           bool
+	Seed               uint64
+
+	Locks                                     map[string]int
+	Tree                                      []zk.Znode
+	Table                                     string
+	Tick, Timeout, Lease, Patience, DownAfter time.Duration
+	Redis                                     fakeredis.Options
+}
+
+// Client is a simulated client as its program sees it.
+type Client struct {
+	simenv.Env
+	place     lock.Place
+	protected trace.Node
+}
+
+// Place returns the client's connections.
+func (c *Client) Place() lock.Place { return c.place }
+
+// Use accesses the protected resource.
+func (c *Client) Use(a resource.Access) (int64, error) {
+	return resource.Use(c.Runtime, c.protected, a)
+}
+
+// Populate adds the clients, servers, sentinels and protected resource to an empty world, in that order.
+// It starts all but the clients.
+func (d *Descriptor) Populate(w *sim.World, c *Config) error {
+	err := d.populate(d, w, c)
+	if err == nil && c.Resource {
+		w.Start(w.Add(resource.NameAmong(c.Clients), trace.Resource, resource.NewNode()))
+	}
+	return err
+}
+
+// nodes returns the count nodes that follow the clients, and the node after those.
+func (c *Config) nodes(count int) (nodes []trace.Node, next trace.Node) {
+	for next = trace.Node(len(c.Clients)); len(nodes) < count; next++ {
+		nodes = append(nodes, next)
+	}
+	return nodes, next
+}
+
+// RetryWindow is the time allowed for a polling client to try again.
+const RetryWindow = 2 * time.Second
+
+// leaseTiming allows for a lease to expire on a slow clock, or for a failover, and then for a retry.
+func leaseTiming(c *Config) (zk.Timing, time.Duration) {
+	quiet := c.Lease * 100 / time.Duration(100+min(c.Redis.Drift, 0))
+	if c.Sentinels > 0 {
+		quiet = max(quiet, c.DownAfter+fakeredis.Failover)
+	}
+	return zk.Timing{Tick: c.Tick, Timeout: c.Lease}, quiet + c.Patience + RetryWindow
+}

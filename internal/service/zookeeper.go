@@ -1,0 +1,68 @@
+package service
+
+import (
+	"regexp"
+	"slices"
+	"time"
+
+	"lockstep/fakezk"
+	"lockstep/fakezk/zkcore"
+	"lockstep/lock"
+	"lockstep/lock/simenv"
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+var zooKeeper = &Descriptor{
+	Messages: "zookeeper", Root: "/lock", Separator: "/", Simulator: "simulator",
+	Reported: []trace.Op{trace.Create, trace.Delete, trace.Exists, trace.GetChildren},
+	Tree:     true, Sessions: true,
+	Topology: Quorum, Servers: 1, Patience: defaultPatience,
+	Reserved: regexp.MustCompile(`^zk[0-9]*$`), single: "zk", prefix: "zk",
+	NewClient: func(c *Config, servers []trace.Node, protected trace.Node) *sim.Proc {
+		run := func(p *fakezk.Process) { c.Program(&Client{p.Env, lock.Place{ZK: p.ZK()}, protected}) }
+		return fakezk.NewProcess(run, servers, c.Timeout)
+	},
+	Timing: func(c *Config) (zk.Timing, time.Duration) {
+		t := zk.Timing{Tick: c.Tick, Timeout: min(max(c.Timeout, 2*c.Tick), 20*c.Tick), Ensemble: c.Servers > 1}
+		return t, t.Timeout + 2*t.Tick
+	},
+	populate: populateEnsemble,
+}
+
+func populateEnsemble(d *Descriptor, w *sim.World, c *Config) error {
+	nodes, protected := c.nodes(c.Servers)
+	for i, name := range c.Clients {
+		first := i % len(nodes) // spread the clients over the servers
+		w.Add(name, trace.Process, d.NewClient(c, slices.Concat(nodes[first:], nodes[:first]), protected))
+	}
+	o := zkcore.Options{ServerID: 1, Tick: c.Tick.Milliseconds(), Seed: c.Seed, Epoch: simenv.Epoch.UnixMilli()}
+	names, tree := d.ServerNames(c.Servers, 0), zk.Tree(c.Locks, c.Tree)
+	if len(nodes) == 1 {
+		return startWithTree(w, nodes, names, tree, fakezk.NewServer(o))
+	}
+	members, err := fakezk.NewEnsemble(nodes, o)
+	if err != nil {
+		return err
+	}
+	return startWithTree(w, nodes, names, tree, members...)
+}
+
+type treeServer interface {
+	sim.Node
+	Provide(sim.Place, ...zk.Znode) error
+}
+
+func startWithTree[S treeServer](w *sim.World, nodes []trace.Node, names []string, tree []zk.Znode, servers ...S) error {
+	for i, server := range servers {
+		w.Add(names[i], trace.Server, server)
+	}
+	for i, server := range servers {
+		if err := server.Provide(w.Place(nodes[i]), tree...); err != nil {
+			return err
+		}
+		w.Start(nodes[i])
+	}
+	return nil
+}

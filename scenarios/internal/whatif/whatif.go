@@ -1,0 +1,131 @@
+// Package whatif lists the faults and events that are possible at a point of a run, and predicts their effects.
+package whatif
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// With more than fewProcesses clients, faults are offered only for holders and a few waiting or faulty clients.
+const (
+	fewProcesses = 6
+	firstWaiters = 2
+	someBroken   = 4
+)
+
+// ClientOnly lists the faults that do not apply to servers.
+var ClientOnly = []fault.Kind{fault.DropRequest, fault.DropReply, fault.Disconnect, fault.Expire, fault.Close}
+
+func (m *Moment) manyClients() bool { return len(m.config.Clients) > fewProcesses }
+
+// Relevant returns the nodes to offer faults for, most instructive first. It includes those named in follow.
+func (m *Moment) Relevant(follow []string) []trace.Node {
+	var broken, rest, servers []trace.Node
+	for i, info := range m.world.Trace().Nodes {
+		switch n, p := trace.Node(i), m.state.Procs[i]; {
+		case n == m.servers.Leader:
+			servers = slices.Insert(servers, 0, n)
+		case info.Role == trace.Server:
+			servers = append(servers, n)
+		case p.Life != trace.Alive || m.linkOf(n) != (trace.Link{}):
+			broken = append(broken, n)
+		case p.Phase != trace.Unborn && p.Phase != trace.Done:
+			rest = append(rest, n)
+		}
+	}
+	waiters := m.queue
+	if m.manyClients() {
+		waiters = waiters[:min(firstWaiters, len(waiters))]
+		broken = broken[:min(someBroken, len(broken))]
+		rest = nil
+	}
+	var followed []trace.Node
+	for _, name := range follow {
+		if n, ok := m.world.Trace().NodeNamed(name); ok {
+			followed = append(followed, n)
+		}
+	}
+	var all []trace.Node
+	for _, n := range slices.Concat(m.state.Believers(), waiters, followed, broken, rest, servers) {
+		if !slices.Contains(all, n) {
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
+// offered lists the faults in menu order, recoveries first.
+var offered = []fault.Fault{
+	{Kind: fault.Restart}, {Kind: fault.Resume}, {Kind: fault.Heal},
+	{Kind: fault.Crash}, {Kind: fault.Pause}, {Kind: fault.Cut}, {Kind: fault.Expire}, {Kind: fault.DropReply}, {Kind: fault.DropRequest},
+	{Kind: fault.Delay, By: time.Second}, {Kind: fault.Close}, {Kind: fault.JumpClock, By: 10 * time.Second},
+}
+
+// Faults returns the faults that can be injected at a node.
+func (m *Moment) Faults(n trace.Node) (faults []fault.Fault) {
+	server := m.isServer(n)
+	for _, f := range offered {
+		f.Node = m.name(n)
+		if server && slices.Contains(ClientOnly, f.Kind) || !m.observable(n, f) || m.world.Can(f) != nil {
+			continue
+		}
+		if f.Kind == fault.Delay && m.linkOf(n).Delay > 0 {
+			f.By = 0
+		}
+		faults = append(faults, f)
+	}
+	return faults
+}
+
+// observable reports whether a fault would have a visible effect. Most have none on a node that is not running.
+func (m *Moment) observable(n trace.Node, f fault.Fault) bool {
+	switch p := m.proc(n); {
+	case p.Life == trace.Crashed:
+		return f.Kind == fault.Restart
+	case !m.isServer(n):
+		return p.Phase != trace.Unborn
+	}
+	return true
+}
+
+// Event describes a message or timer that could be handled next. From is empty for a timer.
+type Event struct {
+	Node, From, Text, Due string
+	rank                  int
+}
+
+// Events describes the choices: the lock's messages, then other messages, then timers. With many clients, it lists
+// only the timers of the given nodes.
+func (m *Moment) Events(choices []sim.Choice, who []trace.Node) (picks []Event) {
+	for _, c := range choices {
+		if c.Message == nil && m.manyClients() && !slices.Contains(who, c.Node) {
+			continue
+		}
+		p := Event{Node: m.name(c.Node), From: m.name(c.From), Due: m.say("due.now")}
+		if left := c.Due.Sub(m.world.Now()); left > 0 {
+			p.Due = m.say("due.in", "in", m.seconds(left, left))
+		}
+		switch {
+		case c.Message == nil:
+			p.rank = 2
+			p.Text = m.say("timer."+m.world.Meaning(c), "at", m.name(c.Node))
+		case !c.Message.Tag().Class.Own():
+			p.rank = 1
+			fallthrough
+		default:
+			e := trace.Event{Kind: trace.Send, Node: c.From, Peer: c.Node, Cause: -1, Msg: c.Message.Describe()}
+			if c.Cause < m.at { // the recording knows its cause
+				e = m.cursor.At(c.Cause)
+			}
+			p.Text = m.say("pick.message", "from", m.name(c.From), "at", m.name(c.Node), "what", m.teller.Message(m.cursor, &e))
+		}
+		picks = append(picks, p)
+	}
+	slices.SortStableFunc(picks, func(a, b Event) int { return cmp.Compare(a.rank, b.rank) })
+	return picks
+}

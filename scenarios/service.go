@@ -1,0 +1,33 @@
+package scenarios
+
+import (
+	"lockstep/fakeredis"
+	"lockstep/internal/service"
+	"lockstep/lock"
+	"lockstep/sim"
+	"lockstep/trace"
+)
+
+func (p *Plan) service() *service.Descriptor { return service.Of(p.Recipe.On) }
+
+// Keyed reports whether the lock is a Redis key or a database row rather than a znode.
+func (p *Plan) Keyed() bool { return !p.service().Tree }
+
+// ServerNames returns the names of a world's servers in node order: zk, redis or db for a lone server, and otherwise
+// zk1, zk2, … or r1, r2, … followed by the sentinels s1, s2, ….
+func ServerNames(on lock.Service, w World) []string {
+	return service.Of(on).ServerNames(w.Servers, w.Redis.Sentinels)
+}
+
+// Client returns a simulated client of the given servers. Protected is the node of the protected resource, if any.
+func (s *Setup) Client(servers []trace.Node, protected trace.Node) *sim.Proc {
+	return service.Of(s.On).NewClient(s.config(), servers, protected)
+}
+
+func (s *Setup) config() *service.Config {
+	r := s.Redis
+	return &service.Config{Clients: s.Processes, Program: func(c *service.Client) { s.Program(c) },
+		Servers: s.Servers, Sentinels: r.Sentinels, Resource: s.Resource, Seed: s.Seed, Locks: s.Locks, Tree: s.Tree, Table: s.Table,
+		Tick: s.Tick, Timeout: s.Timeout, Lease: r.Lease, Patience: r.Patience, DownAfter: r.DownAfter,
+		Redis: fakeredis.Options{Disk: r.Disk, Lag: r.Lag, Drift: r.Drift}}
+}
