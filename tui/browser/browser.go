@@ -63,7 +63,7 @@ type Model struct {
 
 // New makes the browser. The first lesson that the reader has not finished is chosen.
 func New(opts Options) (*Model, error) {
-	m := &Model{opts: opts, look: opts.Look, progress: opts.Progress}
+	m := &Model{filter: newInput(""), opts: opts, look: opts.Look, progress: opts.Progress}
 	if m.opts.Context == nil {
 		m.opts.Context = context.Background()
 	}

@@ -20,11 +20,11 @@ var actions = map[string]func(*Model) tea.Cmd{
 	"pgup": page(-1), "ctrl+u": page(-1), "ctrl+b": page(-1),
 	"J": scroll(1), "K": scroll(-1),
 	"/":   func(m *Model) tea.Cmd { m.typing = true; return nil },
-	"esc": func(m *Model) tea.Cmd { m.filter = input{}; m.sift(); return nil },
+	"esc": func(m *Model) tea.Cmd { m.filter = newInput(""); m.sift(); return nil },
 	"m":   func(m *Model) tea.Cmd { m.Map(); return nil },
 	"r":   (*Model).real,
 	"e":   (*Model).editParams,
-	"o":   func(m *Model) tea.Cmd { m.overlay = &opening{}; return nil },
+	"o":   func(m *Model) tea.Cmd { m.overlay = &opening{path: newInput("")}; return nil },
 	"tab": func(m *Model) tea.Cmd { m.showText = !m.showText; return nil },
 	"R":   func(m *Model) tea.Cmd { m.overlay = resetting{}; return nil },
 	"?":   func(m *Model) tea.Cmd { m.overlay = helping{}; return nil },
@@ -81,7 +81,7 @@ func (m *Model) real() tea.Cmd {
 func (m *Model) filterKey(msg tea.KeyMsg) tea.Cmd {
 	switch msg.String() {
 	case "esc":
-		m.typing, m.filter = false, input{}
+		m.typing, m.filter = false, newInput("")
 		m.sift()
 	case "enter":
 		m.typing = false

@@ -30,7 +30,7 @@ func (roads) key(m *Model, msg tea.KeyMsg) tea.Cmd {
 
 // take leads the reader along a way, which counts from 1; 0 is that through all lessons.
 func (m *Model) take(way int) {
-	m.way, m.filter = way, input{}
+	m.way, m.filter = way, newInput("")
 	if err := m.progress.Take(way); err != nil && !m.unsaved {
 		m.unsaved = true
 		m.fail(messages.T("progress.unsaved", "why", err.Error()))

@@ -141,7 +141,7 @@ func (m *Model) add(s *scenarios.Scenario) {
 	} else {
 		m.entries[at] = e
 	}
-	m.filter = input{}
+	m.filter = newInput("")
 	m.sift()
 	m.choose(at)
 }
