@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/backend"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
@@ -96,11 +97,9 @@ func bound(t *testing.T, lesson string, values map[string]string) *scenarios.Pla
 
 func world(t *testing.T, p *scenarios.Plan, e *ensemble.Ensemble) *realzk.World {
 	t.Helper()
-	s := p.Setup(1, true)
-	w, err := realzk.New(t.Context(), realzk.Config{
-		Servers: e.Addrs(), Processes: s.Processes, Program: func(p *realzk.Process) { s.Program(p) },
-		Tree: s.Tree, Locks: s.Locks, Timeout: s.Timeout, Keep: s.Keep, Ask: true,
-	})
+	cfg := backend.ZooKeeperConfig(p.Setup(1, true), e.Addrs())
+	cfg.Ask = true
+	w, err := realzk.New(t.Context(), cfg)
 	if err != nil {
 		t.Fatal(err)
 	}

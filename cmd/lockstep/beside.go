@@ -17,7 +17,7 @@ func compareOnScreen(cmd *cobra.Command, b *bench, names []string, sizes []int, 
 	var entrants []compare.Entrant
 	var plans []*scenarios.Plan
 	for _, name := range names {
-		s := b.entrants[name].scenario
+		s := b.entrants[name]
 		plan, err := b.flags.bind(s)
 		if err != nil {
 			return err

@@ -69,7 +69,7 @@ func (b *bench) asTheyAre(cmd *cobra.Command, names []string) error {
 	var results []*scenarios.Result
 	var failed error
 	for _, name := range names {
-		plan, err := b.flags.bind(b.entrants[name].scenario)
+		plan, err := b.flags.bind(b.entrants[name])
 		if err != nil {
 			return err
 		}

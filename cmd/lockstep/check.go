@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/check"
+	"lockstep/internal/export"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/tui"
@@ -24,7 +25,7 @@ type checking struct {
 	time      time.Duration
 	strict    bool
 	allFaults bool
-	save      newFile
+	save      export.File
 	tui       bool
 	screen    screenFlags
 
@@ -32,7 +33,7 @@ type checking struct {
 }
 
 func newCheck() *cobra.Command {
-	c := checking{save: newFile{flag: "save"}}
+	c := checking{save: export.File{Flag: "save"}}
 	cmd := &cobra.Command{
 		Use:   "check LOCK|SCENARIO",
 		Short: "Model-check a lock under every interleaving and fault",
@@ -76,8 +77,8 @@ it is also 2 if the check is inconclusive.`,
 	f.IntVar(&c.memory, "memory", 1000, "stop the search when its states use this many megabytes")
 	f.DurationVar(&c.time, "time", 0, "time limit for the check (default unlimited)")
 	f.BoolVar(&c.strict, "strict", false, "exit with status 2 if the check is inconclusive")
-	f.StringVar(&c.save.path, "save", "", "write the counterexample to this scenario file")
-	f.BoolVar(&c.save.force, "force", false, "let --save overwrite an existing file")
+	f.StringVar(&c.save.Path, "save", "", "write the counterexample to this scenario file")
+	f.BoolVar(&c.save.Force, "force", false, "let --save overwrite an existing file")
 	f.BoolVar(&c.tui, "tui", false, "open the counterexample in the player")
 	f.StringArrayVar(&c.set, "set", nil, "set a scenario parameter, as in n=5 (repeatable)")
 	formatFlag(cmd, &c.format, "text", "json")
@@ -154,8 +155,8 @@ func (c *checking) ready(cmd *cobra.Command) error {
 			return fmt.Errorf("--tui %w", err)
 		}
 	}
-	if c.save.path != "" {
-		return c.save.free()
+	if c.save.Path != "" {
+		return c.save.Check()
 	}
 	return nil
 }

@@ -38,12 +38,12 @@ func (c *checking) report(cmd *cobra.Command, out *check.Outcome) error {
 	if text && !c.tui {
 		printCounterexample(w, f)
 	}
-	if c.save.path != "" {
-		if err := c.save.write(cmd.Context(), f.Run.Save); err != nil {
+	if c.save.Path != "" {
+		if err := c.save.Write(cmd.Context(), f.Run.Save); err != nil {
 			return err
 		}
 		if text {
-			fmt.Fprintf(w, "\n%s\n", checkText.T("saved", "command", invocation()+" play "+shellWord(c.save.path)))
+			fmt.Fprintf(w, "\n%s\n", checkText.T("saved", "command", invocation()+" play "+shellWord(c.save.Path)))
 		}
 	}
 	if c.tui {

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
+
+	"lockstep/internal/costs"
 )
 
 func newCompare() *cobra.Command {
@@ -66,18 +68,18 @@ they will differ. A chart shows the scenarios that have a parameter n.`,
 				return compareOnScreen(cmd, b, args, ns, noQuiz)
 			}
 			b.progress = cmd.ErrOrStderr()
-			defer leaving(c.place, cmd)
+			defer c.target.Close()
 			if !b.sized() && !cmd.Flags().Changed("n") {
 				return b.asTheyAre(cmd, args)
 			}
-			cmp, err := b.tabulate(args, ns)
+			table, err := costs.Measure(args, ns, b.cost)
 			if err != nil {
 				return err
 			}
 			if c.format == "json" {
-				return printJSON(cmd.OutOrStdout(), cmp)
+				return printJSON(cmd.OutOrStdout(), table)
 			}
-			cmp.print(cmd.OutOrStdout())
+			printCosts(cmd.OutOrStdout(), table)
 			return nil
 		},
 	}

@@ -7,11 +7,12 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/costs"
 	"lockstep/trace/story"
 )
 
-// print writes the table, a chart of it, and which lock is cheaper from which size on.
-func (c *comparison) print(w io.Writer) {
+// printCosts writes the table, a chart of it, and which lock is cheaper from which size on.
+func printCosts(w io.Writer, c *costs.Table) {
 	paint := newPainter()
 	width := 10
 	for _, name := range c.Scenarios {
@@ -31,7 +32,7 @@ func (c *comparison) print(w io.Writer) {
 		fmt.Fprintln(w)
 	}
 	fmt.Fprintln(w)
-	c.chart(w, paint)
+	printChart(w, c, paint)
 	fmt.Fprintln(w)
 	for _, x := range c.Crossovers {
 		switch {
@@ -57,8 +58,8 @@ func (c *comparison) print(w io.Writer) {
 // chartWidth is how many cells the longest bar takes.
 const chartWidth = 48
 
-// chart draws a bar for each scenario at each size, all to one scale.
-func (c *comparison) chart(w io.Writer, paint painter) {
+// printChart draws a bar for each scenario at each size, all to one scale.
+func printChart(w io.Writer, c *costs.Table, paint painter) {
 	most, name := 1, 0
 	for _, r := range c.Rows {
 		for _, k := range r.Costs {

@@ -13,6 +13,8 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
+
+	"lockstep/internal/supervise"
 )
 
 // An ensemble in the background belongs to another process of this program, in a session of
@@ -47,7 +49,7 @@ func startDetached(cmd *cobra.Command, f startFlags) error {
 	child.Dir = "/" // it must not keep a folder in use that is none of its own
 	child.Env = append(os.Environ(), wholePaths("TMPDIR", "XDG_RUNTIME_DIR", "JAVA_HOME", "ZOOKEEPER_HOME")...)
 	child.ExtraFiles = []*os.File{theirs}
-	ownSession(child)
+	supervise.Detach(child)
 	err = child.Start()
 	theirs.Close()
 	if err != nil {

@@ -4,18 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"lockstep/fakezk/door"
-	"lockstep/realzk"
+	"lockstep/internal/backend"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/remote"
-	"lockstep/zk"
 )
 
 // startFlags say what to start.
@@ -77,7 +74,7 @@ Otherwise, set ZOOKEEPER_HOME to the directory of an unpacked release.`,
 }
 
 func (f *startFlags) check() error {
-	if !slices.Contains(ensembleSizes, f.servers) {
+	if !slices.Contains(backend.EnsembleSizes, f.servers) {
 		return fmt.Errorf("--servers %d: expected 1, 3 or 5", f.servers)
 	}
 	if f.tick < shortestTick || f.tick > longestTick {
@@ -133,7 +130,7 @@ func (f *startFlags) run(ctx context.Context, tell func(news) error) error {
 		owner.Close(nil)
 		return whyEnded(ctx, err)
 	}
-	front, addrs, err := f.open(e)
+	front, addrs, err := backend.Proxy(e, f.tick)
 	if err == nil {
 		owner.Started(e, f.tick, addrs, front.Suffer)
 		err = tell(news{Up: &address{owner.Name(), remote.ConnectString(addrs), e.Dir()}})
@@ -148,23 +145,6 @@ func (f *startFlags) run(ctx context.Context, tell func(news) error) error {
 		return &exitError{serverUnusable, stopErr}
 	}
 	return whyEnded(ctx, err)
-}
-
-// open lets clients in: each server has an address at which they are led to it, so that what they have with it can be broken.
-func (f *startFlags) open(e *ensemble.Ensemble) (front *door.Server, addrs []string, err error) {
-	front = door.Lead(door.Beyond{
-		Servers: e.Addrs(),
-		Timing:  zk.Timing{Tick: f.tick, Ensemble: f.servers > 1, Slack: realzk.UsualSlack},
-	}, func(string) {}) // that a server which was killed cannot be reached is no news
-	for _, server := range e.Addrs() {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return front, nil, err
-		}
-		front.Serve(l, server)
-		addrs = append(addrs, l.Addr().String())
-	}
-	return front, addrs, nil
 }
 
 // whyEnded is the error that an ensemble has ended with: none if that was asked for, a

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
 	"lockstep/scenarios"
 )
 
@@ -20,7 +21,7 @@ const (
 // common are the flags of every command that runs scenarios.
 type common struct {
 	on     string
-	place  *place // what on says, once the flags are read
+	target *backend.Target // what on says, once the flags are read
 	set    []string
 	seed   uint64
 	format string
@@ -33,12 +34,17 @@ func (c *common) register(cmd *cobra.Command, formats ...string) {
 	f.Uint64Var(&c.seed, "seed", 0, seedUsage)
 	cmd.RegisterFlagCompletionFunc("set", completeParams)
 	checkFirst(cmd, func() (err error) {
-		if c.place, err = parsePlace(c.on); err == nil {
-			c.place.say = func(format string, args ...any) { cmd.PrintErrf("lockstep: "+format+"\n", args...) }
+		if c.target, err = backend.Parse(c.on); err == nil {
+			c.target.Log = logTo(cmd)
 		}
 		return err
 	})
 	formatFlag(cmd, &c.format, formats...)
+}
+
+// logTo returns a function that prints a diagnostic.
+func logTo(cmd *cobra.Command) func(string) {
+	return func(text string) { cmd.PrintErrln("lockstep:", text) }
 }
 
 // formatFlag adds the flag that says what to print.
@@ -55,7 +61,7 @@ func formatFlag(cmd *cobra.Command, format *string, formats ...string) {
 
 // registerOn adds the flag that says where to run.
 func registerOn(cmd *cobra.Command, on *string, normally string) {
-	cmd.Flags().StringVar(on, "on", normally, "where to run: "+places)
+	cmd.Flags().StringVar(on, "on", normally, "where to run: "+backend.Usage)
 	all := []string{"sim", "ensemble:1", "ensemble:3", "ensemble:5", "zk://"}
 	cmd.RegisterFlagCompletionFunc("on", cobra.FixedCompletions(all, cobra.ShellCompDirectiveNoSpace))
 }
@@ -104,7 +110,7 @@ func (c *common) values(more ...string) (map[string]string, error) {
 
 // perform runs a plan where --on says. The caller closes the backend.
 func (c *common) perform(ctx context.Context, p *scenarios.Plan, keep bool) (*scenarios.Result, scenarios.Backend, error) {
-	b, err := c.place.backend(ctx, p.Setup(c.seed, keep))
+	b, err := c.target.Open(ctx, p.Setup(c.seed, keep))
 	if err != nil {
 		return nil, nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"os"
 	"runtime"
 
+	"lockstep/internal/backend"
 	"lockstep/tui/userio"
 )
 
@@ -53,6 +54,9 @@ func Main() int {
 		return status.code
 	}
 	fmt.Fprintln(os.Stderr, "lockstep:", err)
+	if errors.As(err, new(backend.UnavailableError)) {
+		return serverUnusable
+	}
 	return inputWrong
 }
 

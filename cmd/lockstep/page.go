@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/export"
 	"lockstep/page"
 	"lockstep/scenarios"
 )
@@ -16,7 +17,7 @@ import (
 func newPage() *cobra.Command {
 	var c common
 	var all, playground bool
-	out := newFile{flag: "output"}
+	out := export.File{Flag: "output"}
 	cmd := &cobra.Command{
 		Use:   "page SCENARIO",
 		Short: "Export a run as an interactive web page",
@@ -45,14 +46,14 @@ directory. The pages include the playground if the simulator is available.`,
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
-			case out.path == "" && all:
+			case out.Path == "" && all:
 				return errors.New("page --all: missing output directory; add -o DIRECTORY")
-			case out.path == "":
+			case out.Path == "":
 				return fmt.Errorf("page %s: missing output file; add -o FILE", args[0])
 			case all:
 				return writeSite(cmd, out, playground)
 			}
-			if err := out.free(); err != nil {
+			if err := out.Check(); err != nil {
 				return err
 			}
 			rec, err := c.recorded(cmd, args[0])
@@ -62,12 +63,12 @@ directory. The pages include the playground if the simulator is available.`,
 			if err != nil {
 				return err
 			}
-			return out.write(cmd.Context(), func(w io.Writer) error { return page.Write(cmd.Context(), w, rec, playground) })
+			return out.Write(cmd.Context(), func(w io.Writer) error { return page.Write(cmd.Context(), w, rec, playground) })
 		},
 	}
 	f := cmd.Flags()
-	f.StringVarP(&out.path, "output", "o", "", "`path` of the output file, or of the directory with --all")
-	f.BoolVar(&out.force, "force", false, "overwrite existing files")
+	f.StringVarP(&out.Path, "output", "o", "", "`path` of the output file, or of the directory with --all")
+	f.BoolVar(&out.Force, "force", false, "overwrite existing files")
 	f.BoolVar(&all, "all", false, "export every lesson, with an index page")
 	f.BoolVar(&playground, "playground", false, "embed the simulator so that readers can change the run (adds 6 to 10 MB)")
 	f.StringArrayVar(&c.set, "set", nil, setUsage)
@@ -98,19 +99,19 @@ func (c *common) recorded(cmd *cobra.Command, name string) (*scenarios.Recording
 var hasSimulator = page.HasSimulator
 
 // writeSite writes the pages of all lessons into a folder.
-func writeSite(cmd *cobra.Command, folder newFile, needPlayground bool) error {
+func writeSite(cmd *cobra.Command, folder export.File, needPlayground bool) error {
 	if !hasSimulator() {
 		if needPlayground {
 			return page.ErrNoSimulator
 		}
 		cmd.PrintErrf("lockstep: warning: the pages will have no playground: %v\n", page.ErrNoSimulator)
 	}
-	if err := os.MkdirAll(folder.path, 0o777); err != nil {
-		return folder.named(err)
+	if err := os.MkdirAll(folder.Path, 0o777); err != nil {
+		return folder.Wrap(err)
 	}
 	return page.Site(cmd.Context(), func(name string, content func(io.Writer) error) error {
 		file := folder
-		file.path = filepath.Join(folder.path, name)
-		return file.write(cmd.Context(), content)
+		file.Path = filepath.Join(folder.Path, name)
+		return file.Write(cmd.Context(), content)
 	})
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -9,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
+	"lockstep/internal/export"
 	"lockstep/scenarios"
 	"lockstep/tui"
 	"lockstep/tui/progress"
@@ -55,7 +58,7 @@ func newPlay() *cobra.Command {
 	var f screenFlags
 	var set []string
 	var on string
-	save := newFile{flag: "save"}
+	save := export.File{Flag: "save"}
 	cmd := &cobra.Command{
 		Use:   "play SCENARIO",
 		Short: "Step through a scenario interactively",
@@ -83,14 +86,14 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 			if isRun(args[0]) {
 				return playSaved(cmd, args[0], &f)
 			}
-			where, err := parsePlace(on)
+			where, err := backend.Parse(on)
 			if err != nil {
 				return err
 			}
 			switch {
-			case save.path != "" && !where.real():
-				return fmt.Errorf("--save %s: play only saves runs on real servers (--on); use run --save for a simulated run", save.path)
-			case save.path != "":
+			case save.Path != "" && !where.Real():
+				return fmt.Errorf("--save %s: play only saves runs on real servers (--on); use run --save for a simulated run", save.Path)
+			case save.Path != "":
 				if err := freeTrace(save); err != nil {
 					return err
 				}
@@ -106,7 +109,8 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 			if err := needTerminal(args[0]); err != nil {
 				return err
 			}
-			if where.real() {
+			if where.Real() {
+				where.Log = logTo(cmd)
 				return watch(cmd, plan, where, &f, save)
 			}
 			lesson := ""
@@ -118,7 +122,7 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 	}
 	f.register(cmd)
 	cmd.Flags().StringArrayVar(&set, "set", nil, setUsage)
-	cmd.Flags().StringVar(&save.path, "save", "", "on exit, save the run to a .trace `file` (with --on)")
+	cmd.Flags().StringVar(&save.Path, "save", "", "on exit, save the run to a .trace `file` (with --on)")
 	cmd.MarkFlagFilename("save", traceSuffix[1:])
 	cmd.RegisterFlagCompletionFunc("set", completeParams)
 	registerOn(cmd, &on, "sim")
@@ -147,10 +151,17 @@ func needTerminal(name string) error {
 
 // browse opens the browser of lessons.
 func browse(cmd *cobra.Command, f *screenFlags) error {
-	servers := &place{count: 3}
-	defer leaving(servers, cmd)
+	target, err := backend.Parse("ensemble:3")
+	if err != nil {
+		return err
+	}
+	defer func() { target.Log = logTo(cmd); target.Close() }()
 	opts := f.options(cmd)
-	opts.Real = servers.realFromLessons(f.seed)
+	opts.Real = func(ctx context.Context, plan *scenarios.Plan, show func(string)) (*scenarios.Live, func(), error) {
+		target.Log = show
+		target.Progress = func(ready, of int) { show(fmt.Sprintf("starting ZooKeeper: %d of %d servers ready", ready, of)) }
+		return target.Follow(ctx, plan, f.seed)
+	}
 	app, err := tui.Browse(cmd.Context(), opts)
 	if err != nil {
 		return err

@@ -11,21 +11,23 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/fakezk/door"
+	"lockstep/internal/capture"
+	"lockstep/internal/export"
 	"lockstep/tui"
 )
 
 // reception is where programs of somebody's are let in, to a server that Lockstep is or to real ones, and what is seen of them there.
 type reception struct {
 	listen string
-	save   newFile
+	save   export.File
 	screen bool
 }
 
 func (r *reception) register(cmd *cobra.Command, usual string) {
 	cmd.Flags().StringVar(&r.listen, "listen", usual, "address to listen on; port 0 selects a free port")
-	cmd.Flags().StringVar(&r.save.path, "save", "", "record client activity to this .trace file")
+	cmd.Flags().StringVar(&r.save.Path, "save", "", "record client activity to this .trace file")
 	cmd.Flags().BoolVar(&r.screen, "tui", false, "show client activity live in the terminal")
-	cmd.Flags().BoolVar(&r.save.force, "force", false, "overwrite the --save file if it exists")
+	cmd.Flags().BoolVar(&r.save.Force, "force", false, "overwrite the --save file if it exists")
 	cmd.MarkFlagFilename("save", traceSuffix[1:])
 	cmd.RegisterFlagCompletionFunc("listen", cobra.FixedCompletions([]string{usual, "127.0.0.1:0"}, cobra.ShellCompDirectiveNoFileComp))
 }
@@ -38,7 +40,7 @@ func (r *reception) check(cmd *cobra.Command, command []string) error {
 	if _, _, err := net.SplitHostPort(r.listen); err != nil {
 		return fmt.Errorf("--listen %s: expected host:port, as in %s", r.listen, usualAddress)
 	}
-	if r.save.path != "" {
+	if r.save.Path != "" {
 		if err := freeTrace(r.save); err != nil {
 			return err
 		}
@@ -77,15 +79,15 @@ func (r *reception) open(cmd *cobra.Command, command []string, w welcome) (err e
 	s := w.serve(told.add)
 	defer s.Close()
 	addr := l.Addr().(*net.TCPAddr)
-	seen := &witness{Server: s, tick: w.tick}
-	if r.save.path != "" || r.screen {
-		s.Record(roomForClients, fmt.Sprintf(w.finds, addr))
+	seen := &capture.Source{Server: s, Tick: w.tick}
+	if r.save.Path != "" || r.screen {
+		s.Record(capture.Limits, fmt.Sprintf(w.finds, addr))
 	}
-	if r.save.path != "" {
+	if r.save.Path != "" {
 		// The saver has its own notices, so that server warnings cannot crowd them out.
 		notices := &remarks{cmd: cmd, wait: r.screen}
 		defer notices.flush()
-		finish := startCheckpoints(&witness{Server: s, tick: w.tick}, r.save, notices.add)
+		finish := capture.StartCheckpoints(&capture.Source{Server: s, Tick: w.tick}, r.save, notices.add)
 		defer func() { err = cmp.Or(finish(), err) }() // a signal or a failed command must not hide a failed save
 	}
 	s.Serve(l)

@@ -8,12 +8,13 @@ import (
 
 	"lockstep/fakezk/door"
 	"lockstep/internal/connstr"
+	"lockstep/internal/export"
 	"lockstep/realzk"
 )
 
 func newRecord() *cobra.Command {
 	var data bool
-	r := reception{save: newFile{flag: "save"}}
+	r := reception{save: export.File{Flag: "save"}}
 	cmd := &cobra.Command{
 		Use:   "record SERVERS [-- COMMAND…]",
 		Short: "Record the traffic between clients and a real ZooKeeper ensemble",
@@ -55,7 +56,7 @@ the servers.`,
 			if err := r.check(cmd, command); err != nil {
 				return err
 			}
-			if r.save.path == "" && !r.screen {
+			if r.save.Path == "" && !r.screen {
 				return fmt.Errorf("record %s: specify --save FILE or --tui", args[0])
 			}
 			timing, err := realzk.Timing(cmd.Context(), servers)

@@ -102,12 +102,12 @@ or l to list holders and waiters.`,
 				}
 				return how.recording(cmd, rec)
 			}
-			defer leaving(c.place, cmd)
+			defer c.target.Close()
 			others, err := plan.Others()
 			if err != nil {
 				return err
 			}
-			if len(others) > 0 && how.both() && !c.place.real() && !c.sets(s.Beside) {
+			if len(others) > 0 && how.both() && !c.target.Real() && !c.sets(s.Beside) {
 				return runEach(cmd, &c, &how, append([]*scenarios.Plan{plan}, others...))
 			}
 			_, err = runOne(cmd, &c, &how, plan)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/export"
 	"lockstep/internal/textfile"
 	"lockstep/scenarios"
 )
@@ -20,11 +21,11 @@ func isTrace(name string) bool { return textfile.HasExt(name, traceSuffix) }
 func isRun(name string) bool { return isTrace(name) || scenarios.IsLink(name) }
 
 // freeTrace says what is wrong with the file that a run is to be saved in, before there is a run.
-func freeTrace(f newFile) error {
-	if !isTrace(f.path) {
-		return fmt.Errorf("--%s %s: the file name must end in %s", f.flag, f.path, traceSuffix)
+func freeTrace(f export.File) error {
+	if !isTrace(f.Path) {
+		return fmt.Errorf("--%s %s: the file name must end in %s", f.Flag, f.Path, traceSuffix)
 	}
-	return f.free()
+	return f.Check()
 }
 
 // interruptible is a file whose reading ends with a context.

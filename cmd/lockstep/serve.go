@@ -14,6 +14,7 @@ import (
 
 	"lockstep/fakezk/door"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/export"
 	"lockstep/tui/userio"
 )
 
@@ -25,7 +26,7 @@ var addressVariables = []string{"ZOOKEEPER", "ZK_CONNECT", "ZOOKEEPER_CONNECT"}
 
 func newServe() *cobra.Command {
 	var tick time.Duration
-	r := reception{save: newFile{flag: "save"}}
+	r := reception{save: export.File{Flag: "save"}}
 	cmd := &cobra.Command{
 		Use:   "serve [-- COMMAND…]",
 		Short: "Run an in-memory ZooKeeper server for tests",

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/check"
+	"lockstep/internal/export"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -16,7 +17,7 @@ import (
 type telling struct {
 	format              *string
 	detail, quiet, step bool
-	cast, save          newFile
+	cast, save          export.File
 	force               bool
 	from, to            int // steps, of a diagram; 0: all
 	besideName          string
@@ -38,8 +39,8 @@ func (t *telling) register(cmd *cobra.Command) {
 		return completeScenarios(cmd, nil, prefix)
 	})
 
-	f.StringVar(&t.cast.path, "cast", "", "write an asciinema recording of the player to `file`")
-	f.StringVar(&t.save.path, "save", "", "save the run to a .trace `file` that play, run and page can open")
+	f.StringVar(&t.cast.Path, "cast", "", "write an asciinema recording of the player to `file`")
+	f.StringVar(&t.save.Path, "save", "", "save the run to a .trace `file` that play, run and page can open")
 	f.BoolVar(&t.force, "force", false, "overwrite an existing --cast or --save file")
 	cmd.MarkFlagFilename("cast", "cast")
 	cmd.MarkFlagFilename("save", traceSuffix[1:])
@@ -50,8 +51,8 @@ func (t *telling) register(cmd *cobra.Command) {
 
 // ready says, before anything runs, what cannot be written later.
 func (t *telling) ready() error {
-	t.cast.flag, t.save.flag = "cast", "save"
-	t.cast.force, t.save.force = t.force, t.force
+	t.cast.Flag, t.save.Flag = "cast", "save"
+	t.cast.Force, t.save.Force = t.force, t.force
 	switch {
 	case t.from != 0 && *t.format != "mermaid":
 		return errors.New("--from requires --format mermaid")
@@ -61,9 +62,9 @@ func (t *telling) ready() error {
 		return errors.New("--beside requires --format svg")
 	case t.noQuiz && !t.step:
 		return errors.New("--no-quiz requires --step")
-	case t.cast.path != "":
-		return t.cast.free()
-	case t.save.path != "":
+	case t.cast.Path != "":
+		return t.cast.Check()
+	case t.save.Path != "":
 		return freeTrace(t.save)
 	case t.force:
 		return errors.New("--force requires --cast or --save")
@@ -72,22 +73,22 @@ func (t *telling) ready() error {
 }
 
 // wholly reports whether it takes a recording, rather than a trace that grows.
-func (t *telling) wholly() bool { return t.step || t.cast.path != "" }
+func (t *telling) wholly() bool { return t.step || t.cast.Path != "" }
 
 // events reports whether it takes the trace's events.
 func (t *telling) events() bool {
-	return t.save.path != "" || *t.format == "events" || *t.format == "mermaid" || *t.format == "svg" || *t.format == "text" && !t.quiet
+	return t.save.Path != "" || *t.format == "events" || *t.format == "mermaid" || *t.format == "svg" || *t.format == "text" && !t.quiet
 }
 
 // both reports whether a run that stands beside another can be told with it.
-func (t *telling) both() bool { return *t.format == "text" && t.save.path == "" }
+func (t *telling) both() bool { return *t.format == "text" && t.save.Path == "" }
 
 // recording tells a recording.
 func (t *telling) recording(cmd *cobra.Command, rec *scenarios.Recording) error {
 	switch {
 	case t.step:
 		return walkThrough(cmd, rec, t.detail, t.noQuiz)
-	case t.cast.path != "":
+	case t.cast.Path != "":
 		return writeCast(cmd, t.cast, rec)
 	}
 	if err := t.keep(cmd, rec.SaveTrace); err != nil {
@@ -115,10 +116,10 @@ func (t *telling) run(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Result
 
 // keep writes the run to the file of --save, if it is given.
 func (t *telling) keep(cmd *cobra.Command, save func(io.Writer) error) error {
-	if t.save.path == "" {
+	if t.save.Path == "" {
 		return nil
 	}
-	return t.save.write(cmd.Context(), save)
+	return t.save.Write(cmd.Context(), save)
 }
 
 // status is the error that gives the exit status of a run whose expectations do not all hold.
@@ -137,9 +138,9 @@ func (t *telling) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Resu
 	case "events":
 		return trace.WriteJSON(out, tr)
 	case "mermaid":
-		return writeMermaid(out, scenarios.Recorded(p, r, tr), t.from, t.to)
+		return export.Mermaid(out, scenarios.Recorded(p, r, tr), t.from, t.to)
 	case "svg":
-		return writeSVG(out, t.to, append([]*scenarios.Recording{scenarios.Recorded(p, r, tr)}, t.beside...)...)
+		return export.SVG(out, t.to, append([]*scenarios.Recording{scenarios.Recorded(p, r, tr)}, t.beside...)...)
 	}
 	if !t.quiet {
 		if !t.again {
@@ -154,4 +155,19 @@ func (t *telling) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Resu
 		fmt.Fprintf(out, "\n%s\n", hint)
 	}
 	return nil
+}
+
+// writeCast writes the cast of a run, and says what the run came to.
+func writeCast(cmd *cobra.Command, file export.File, rec *scenarios.Recording) error {
+	if rec.Stopped != nil {
+		return rec.Stopped
+	}
+	if n := len(rec.Stops()); n > export.MaxFrames {
+		return fmt.Errorf("--cast %s: the run needs %d frames, but the limit is %d; use --set to make it smaller", file.Path, n, export.MaxFrames)
+	}
+	if err := file.Write(cmd.Context(), func(w io.Writer) error { return export.Cast(w, rec) }); err != nil {
+		return err
+	}
+	printResult(cmd.Context(), cmd.OutOrStdout(), rec.Plan, rec.Result, false)
+	return status(rec.Result)
 }

@@ -2,19 +2,13 @@ package main
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"sync"
-	"time"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/sync/errgroup"
 
+	"lockstep/internal/verify"
 	"lockstep/scenarios"
-	"lockstep/scenarios/agreement"
 )
 
 func newVerify() *cobra.Command {
@@ -35,7 +29,7 @@ A --set value applies to each scenario that has that parameter.`,
   lockstep verify herd --set n=20 --on zk://127.0.0.1:2181`,
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, names []string) error {
-			if !c.place.real() {
+			if !c.target.Real() {
 				return fmt.Errorf("--on %s: verify needs real servers; use ensemble:1, ensemble:3, ensemble:5 or zk://host:port,…", c.on)
 			}
 			if len(names) == 0 {
@@ -45,15 +39,15 @@ A --set value applies to each scenario that has that parameter.`,
 			if err != nil {
 				return err
 			}
-			defer leaving(c.place, cmd)
-			verified, err := verifyAll(cmd.Context(), &c, plans)
+			defer c.target.Close()
+			verified, err := verify.All(cmd.Context(), c.target, plans, c.seed, verifyProgress(cmd, len(plans)))
 			if c.format == "json" {
 				err = cmp.Or(err, printJSON(cmd.OutOrStdout(), verified))
 			} else if len(verified) > 0 {
 				printVerified(cmd.OutOrStdout(), verified, len(plans), c.on)
 			}
 			for _, v := range verified {
-				if !v.Agrees && v.LeftOut == "" && err == nil {
+				if !v.Agrees && v.Skipped == "" && err == nil {
 					err = &exitError{expectationFailed, nil}
 				}
 			}
@@ -104,114 +98,33 @@ func (c *common) bindAll(cmd *cobra.Command, names []string) ([]*scenarios.Plan,
 	return plans, nil
 }
 
-// verified is how the comparison of one scenario ended.
-type verified struct {
-	Scenario string `json:"scenario"`
-	Title    string `json:"title"`
-	Agrees   bool   `json:"agrees"`
-	LeftOut  string `json:"left_out,omitempty"` // why it was not compared
-	Failed   string `json:"failed,omitempty"`   // why it could not be performed
-	*agreement.Report
-}
-
-// atOnce is how many scenarios run on the real servers at the same time: most of a run is waiting.
-const atOnce = 3
-
-// verifyAll compares every plan. Those whose servers have the same tick share them; those that break
-// servers run alone, after the others. When it is interrupted, or the servers cannot be used, it gives those that
-// were compared until then.
-func verifyAll(ctx context.Context, c *common, plans []*scenarios.Plan) ([]verified, error) {
-	v := &verifier{c: c, results: make([]*verified, len(plans))}
-	for _, tick := range ticks(plans) {
-		together, within := errgroup.WithContext(ctx)
-		together.SetLimit(atOnce)
-		var alone []int
-		for i, p := range plans {
-			switch {
-			case p.World.Tick != tick:
-			case p.BreaksServers():
-				alone = append(alone, i)
-			default:
-				together.Go(func() error { return v.verify(within, i, p) })
-			}
+// verifyProgress returns a function that logs each result as it arrives.
+func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
+	done := 0
+	return func(r *verify.Result) {
+		outcome := "differed"
+		switch {
+		case r.Agrees:
+			outcome = "matched"
+		case r.Skipped != "":
+			outcome = "skipped"
+		case r.Failed != "":
+			outcome = "failed"
 		}
-		if err := together.Wait(); err != nil {
-			return v.done(), err
-		}
-		for _, i := range alone {
-			if err := v.verify(ctx, i, plans[i]); err != nil {
-				return v.done(), err
-			}
-		}
+		done++
+		cmd.PrintErrf("lockstep: %d of %d: %s: %s\n", done, total, r.Scenario, outcome)
 	}
-	return v.done(), nil
-}
-
-// verifier compares scenarios, and tells how far it has come.
-type verifier struct {
-	c       *common
-	mu      sync.Mutex
-	results []*verified // nil: not yet
-}
-
-// verify compares one plan. An error is about all of them.
-func (v *verifier) verify(ctx context.Context, i int, p *scenarios.Plan) error {
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
-	result := &verified{Scenario: p.Scenario.Name(), Title: p.Scenario.Title}
-	outcome := "differed"
-	r, err := agreement.Verify(ctx, p, v.c.seed, v.c.place.backend)
-	var leftOut *agreement.LeftOut
-	switch {
-	case errors.As(err, &leftOut):
-		result.LeftOut, outcome = leftOut.Error(), "skipped"
-	case err != nil && (ctx.Err() != nil || errors.As(err, new(*exitError))):
-		return err
-	case err != nil:
-		result.Failed, outcome = err.Error(), "failed"
-	case r.OK():
-		result.Agrees, outcome = true, "matched"
-	}
-	result.Report = r
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	v.results[i] = result
-	v.c.place.tell("%d of %d: %s: %s", len(v.done()), len(v.results), result.Scenario, outcome)
-	return nil
-}
-
-// done lists what has been compared, in the order of the plans.
-func (v *verifier) done() []verified {
-	all := []verified{}
-	for _, r := range v.results {
-		if r != nil {
-			all = append(all, *r)
-		}
-	}
-	return all
-}
-
-// ticks are those of some plans, each once.
-func ticks(plans []*scenarios.Plan) []time.Duration {
-	var all []time.Duration
-	for _, p := range plans {
-		if !slices.Contains(all, p.World.Tick) {
-			all = append(all, p.World.Tick)
-		}
-	}
-	return all
 }
 
 // printVerified prints what was compared, of so many scenarios.
-func printVerified(w io.Writer, all []verified, of int, on string) {
+func printVerified(w io.Writer, all []*verify.Result, of int, on string) {
 	paint := newPainter()
 	agree, differ, leftOut := 0, 0, 0
 	for _, v := range all {
 		switch {
-		case v.LeftOut != "":
+		case v.Skipped != "":
 			leftOut++
-			fmt.Fprintf(w, "- %s: skipped: %s\n\n", v.Scenario, v.LeftOut)
+			fmt.Fprintf(w, "- %s: skipped: %s\n\n", v.Scenario, v.Skipped)
 			continue
 		case v.Failed != "":
 			differ++

@@ -3,6 +3,7 @@ package compat
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -83,6 +84,9 @@ func writeAPI(t *testing.T, m *apidiff.Module) {
 	writeFile(t, "testdata/api.zip", b.Bytes())
 }
 
+// releasedIn maps a package to the one that declared its JSON types in the release.
+var releasedIn = map[string]string{"costs": "main", "verify": "main"}
+
 // jsonKeys returns the keys in all json struct tags, as "package:key". It skips the page packages, whose
 // JSON is only read by scripts of the same build.
 func jsonKeys(t *testing.T, all []*packages.Package) map[string]bool {
@@ -96,7 +100,7 @@ func jsonKeys(t *testing.T, all []*packages.Package) map[string]bool {
 					continue
 				}
 				if key, _, _ := strings.Cut(reflect.StructTag(strings.Trim(field.Tag.Value, "`")).Get("json"), ","); key != "" && key != "-" {
-					keys[p.Name+":"+key] = true
+					keys[cmp.Or(releasedIn[p.Name], p.Name)+":"+key] = true
 				}
 			}
 		}

@@ -1,23 +1,21 @@
 package ensemble
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"strconv"
 	"sync"
 	"time"
+
+	"lockstep/internal/supervise"
 )
 
 // Ensemble is a running set of servers.
 type Ensemble struct {
 	dir     string
-	keep    bool // dir was the caller's
-	guard   *guard
+	guard   *supervise.Guard
 	servers []*server
 	network *network // nil for one server
 	release func()   // lets go of the ports; nil before they are picked
@@ -52,7 +50,7 @@ func Start(ctx context.Context, cfg Config) (*Ensemble, error) {
 		if err == nil {
 			return e, nil
 		}
-		if attempt == attempts || !errors.Is(err, errEnded) {
+		if attempt == attempts || !errors.Is(err, supervise.ErrExited) {
 			return nil, fmt.Errorf("ensemble: %w", err)
 		}
 	}
@@ -72,20 +70,15 @@ func start(ctx context.Context, install Install, cfg Config) (*Ensemble, error) 
 
 // prepare makes the folder and its guard.
 func prepare(cfg Config) (*Ensemble, error) {
-	e := &Ensemble{keep: cfg.Dir != ""}
-	// Neither the servers nor the guard work in the current folder, so the path must be whole.
-	dir, err := filepath.Abs(cmp.Or(cfg.Dir, os.TempDir()))
+	if cfg.Dir == "" {
+		guard, dir, err := supervise.NewTempGuard("lockstep-ensemble-")
+		return &Ensemble{dir: dir, guard: guard}, err
+	}
+	dir, err := filepath.Abs(cfg.Dir) // the servers run in other directories
 	if err != nil {
 		return nil, err
 	}
-	if !e.keep {
-		e.dir = filepath.Join(dir, "lockstep-ensemble-"+strconv.FormatUint(rand.Uint64(), 36))
-		if e.guard, err = newGuard(e.dir); err != nil {
-			err = fmt.Errorf("cannot create a data directory in %s (set TMPDIR to use another location): %w", dir, err)
-		}
-		return e, err
-	}
-	e.dir = dir
+	e := &Ensemble{dir: dir}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
@@ -94,7 +87,7 @@ func prepare(cfg Config) (*Ensemble, error) {
 		return nil, err
 	}
 	defer claimed.Close() // the guard has it, too, and outlives the servers
-	e.guard, err = newGuard("", claimed)
+	e.guard, err = supervise.NewGuard("", claimed)
 	return e, err
 }
 
@@ -173,7 +166,7 @@ func (e *Ensemble) Stop() error {
 	if e.release != nil {
 		e.release()
 	}
-	if err := e.guard.release(); err != nil {
+	if err := e.guard.Close(); err != nil {
 		e.stopErr = fmt.Errorf("ensemble: stopping: %w", err)
 	}
 	return e.stopErr

@@ -1,6 +1,10 @@
 package ensemble
 
-import "fmt"
+import (
+	"fmt"
+
+	"lockstep/internal/supervise"
+)
 
 // ports are the ports of one server.
 type ports struct {
@@ -12,7 +16,7 @@ type ports struct {
 // serverPorts picks loopback ports for n servers, and gives a function that lets go of
 // them once the servers are gone for good.
 func serverPorts(n int) ([]ports, func(), error) {
-	free, release, err := reservePorts(3 * n)
+	free, release, err := supervise.ReservePorts(3 * n)
 	if err != nil {
 		return nil, nil, fmt.Errorf("no free loopback port: %w", err)
 	}

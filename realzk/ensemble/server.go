@@ -1,7 +1,6 @@
 package ensemble
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/internal/supervise"
 	"lockstep/zk/fourletter"
 )
 
@@ -22,12 +22,12 @@ type server struct {
 	addr    string
 	install Install
 	flags   []string // what Java is told besides javaFlags
-	guard   *guard
+	guard   *supervise.Guard
 
 	mu     sync.Mutex
-	proc   *process // the newest
-	killed bool     // proc was ended by kill
-	paused bool     // proc was suspended
+	proc   *supervise.Process // the newest
+	killed bool               // proc was ended by kill
+	paused bool               // proc was suspended
 }
 
 // The Java heap is small and the compiler's first tier is enough: start-up matters
@@ -42,7 +42,7 @@ var javaFlags = []string{
 const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 
 // newServer writes the files of server id, which must not run. Data that is there stays.
-func newServer(install Install, g *guard, cfg Config, id int, all []ports) (*server, error) {
+func newServer(install Install, g *supervise.Guard, cfg Config, id int, all []ports) (*server, error) {
 	s := &server{
 		id:      id,
 		dir:     filepath.Join(cfg.Dir, fmt.Sprintf("server%d", id)),
@@ -67,15 +67,10 @@ func newServer(install Install, g *guard, cfg Config, id int, all []ports) (*ser
 // start starts the process; there must be none alive. The server does not answer yet
 // when this returns.
 func (s *server) start() error {
-	log, err := os.OpenFile(s.logFile(), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	defer log.Close() // the process has its own
 	args := append([]string(nil), javaFlags...)
 	args = append(args, s.flags...)
 	args = append(args, "-cp", strings.Join(s.install.Classpath, string(os.PathListSeparator)), mainClass, s.configFile())
-	proc, err := spawn(s.guard, s.dir, log, s.install.Java, args...)
+	proc, err := s.guard.Start(s.dir, s.install.Java, args...)
 	if err != nil {
 		return fmt.Errorf("starting server %d: %w", s.id, err)
 	}
@@ -86,16 +81,15 @@ func (s *server) start() error {
 }
 
 func (s *server) configFile() string { return filepath.Join(s.dir, "zoo.cfg") }
-func (s *server) logFile() string    { return filepath.Join(s.dir, "server.log") }
 
 // state says how the server is, and gives its newest process.
-func (s *server) state() (State, *process) {
+func (s *server) state() (State, *supervise.Process) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case s.proc == nil || s.killed:
 		return Killed, s.proc
-	case !s.proc.alive():
+	case !s.proc.Alive():
 		return Ended, s.proc
 	case s.paused:
 		return Paused, s.proc
@@ -111,7 +105,7 @@ func (s *server) kill() {
 	s.killed = true // before it is gone, so that nobody takes it for an end of its own
 	s.mu.Unlock()
 	if proc != nil {
-		proc.kill()
+		proc.Kill()
 	}
 }
 
@@ -119,20 +113,12 @@ func (s *server) kill() {
 func (s *server) suspend(paused bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	how := wake
-	if paused {
-		how = suspend
-	}
-	if err := s.proc.signal(how); err != nil {
+	if err := s.proc.SetPaused(paused); err != nil {
 		return fmt.Errorf("server %d: %w", s.id, err)
 	}
 	s.paused = paused
 	return nil
 }
-
-// errEnded is why a server never became ready: most often another process took one of
-// its ports.
-var errEnded = errors.New("exited during startup")
 
 const (
 	answerWithin = 500 * time.Millisecond
@@ -142,18 +128,7 @@ const (
 // awaitReady returns when the server serves clients, alone or as a member of a quorum.
 func (s *server) awaitReady(ctx context.Context) error {
 	_, proc := s.state()
-	for {
-		if _, err := s.ask(ctx); err == nil {
-			return nil
-		}
-		select {
-		case <-proc.ended:
-			return s.failure(errEnded)
-		case <-ctx.Done():
-			return s.failure(fmt.Errorf("not ready: %w", context.Cause(ctx)))
-		case <-time.After(askEvery):
-		}
-	}
+	return s.named(proc.Await(ctx, func() bool { _, err := s.ask(ctx); return err == nil }))
 }
 
 // ask asks the server how it is. Without an error it serves requests.
@@ -167,13 +142,16 @@ func (s *server) ask(ctx context.Context) (srvr, error) {
 	return parseSrvr(answer)
 }
 
-// failure adds the end of the server's log to why.
-func (s *server) failure(why error) error {
-	const most = 2000
-	log, _ := os.ReadFile(s.logFile()) // without a log the reason stands alone
-	if len(log) > most {
-		log = log[len(log)-most:]
+// named adds the server's identity to a non-nil error.
+func (s *server) named(err error) error {
+	if err == nil {
+		return nil
 	}
-	log = bytes.TrimSpace(log)
-	return fmt.Errorf("ZooKeeper server %d at %s: %w; last lines of its log:\n%s", s.id, s.addr, why, log)
+	return fmt.Errorf("ZooKeeper server %d at %s: %w", s.id, s.addr, err)
+}
+
+// exitError describes a server that exited without being killed.
+func (s *server) exitError() error {
+	_, proc := s.state()
+	return s.named(proc.WithLog(errors.New("exited unexpectedly")))
 }

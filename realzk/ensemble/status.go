@@ -2,7 +2,6 @@ package ensemble
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -69,7 +68,7 @@ func (s *server) status(ctx context.Context) Status {
 	state, proc := s.state()
 	status := Status{Addr: s.addr, State: state}
 	if proc != nil {
-		status.PID = proc.pid()
+		status.PID = proc.PID()
 	}
 	if state != Running {
 		return status
@@ -132,7 +131,7 @@ func (e *Ensemble) beyondHelp(all []Status) error {
 	if ended < 0 || 2*living > len(all) {
 		return nil
 	}
-	return fmt.Errorf("ensemble: no leader: %w", e.servers[ended].failure(errors.New("exited unexpectedly")))
+	return fmt.Errorf("ensemble: no leader: %w", e.servers[ended].exitError())
 }
 
 // leader is the index of the one that leads, -1 if there is none, and how many take
@@ -161,7 +160,7 @@ func (e *Ensemble) AwaitReady(ctx context.Context) error {
 		ready := leaders == 1
 		for i, s := range all {
 			if s.State == Ended {
-				return fmt.Errorf("ensemble: %w", e.servers[i].failure(errors.New("exited unexpectedly")))
+				return fmt.Errorf("ensemble: %w", e.servers[i].exitError())
 			}
 			ready = ready && s.Err == nil
 		}

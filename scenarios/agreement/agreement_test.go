@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/backend"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
@@ -137,10 +138,9 @@ var simulatedOnly = []string{
 func agrees(t *testing.T, p *scenarios.Plan, e *ensemble.Ensemble) {
 	t.Helper()
 	r, err := agreement.Verify(t.Context(), p, 1, func(ctx context.Context, s scenarios.Setup) (scenarios.Backend, error) {
-		return realzk.New(ctx, realzk.Config{
-			Servers: e.Addrs(), Processes: s.Processes, Program: func(p *realzk.Process) { s.Program(p) },
-			Tree: s.Tree, Locks: s.Locks, Timeout: s.Timeout, Keep: s.Keep, Machines: e, Resource: s.Resource,
-		})
+		cfg := backend.ZooKeeperConfig(s, e.Addrs())
+		cfg.Machines = e
+		return realzk.New(ctx, cfg)
 	})
 	if slices.Contains(simulatedOnly, p.Scenario.Name()) {
 		if !errors.As(err, new(*agreement.LeftOut)) {

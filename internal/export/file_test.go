@@ -1,4 +1,4 @@
-package main
+package export
 
 import (
 	"context"
@@ -13,20 +13,20 @@ import (
 func TestNewFileExists(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "run.trace")
 	whole := func(w io.Writer) error { _, err := io.WriteString(w, "whole"); return err }
-	f := newFile{"save", path, false}
-	if err := errors.Join(f.free(), f.write(context.Background(), whole)); err != nil {
+	f := File{"save", path, false}
+	if err := errors.Join(f.Check(), f.Write(context.Background(), whole)); err != nil {
 		t.Fatal(err)
 	}
-	for _, err := range []error{f.free(), f.write(context.Background(), whole)} {
+	for _, err := range []error{f.Check(), f.Write(context.Background(), whole)} {
 		if err == nil || !strings.Contains(err.Error(), "file already exists; use --force to overwrite it") {
 			t.Error(err)
 		}
 	}
-	if err := (newFile{"save", filepath.Join(filepath.Dir(path), "no", "run.trace"), false}).free(); !errors.Is(err, os.ErrNotExist) {
+	if err := (File{"save", filepath.Join(filepath.Dir(path), "no", "run.trace"), false}).Check(); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a folder that is not there: %v", err)
 	}
-	f.force = true
-	if err := errors.Join(f.free(), f.write(context.Background(), whole)); err != nil {
+	f.Force = true
+	if err := errors.Join(f.Check(), f.Write(context.Background(), whole)); err != nil {
 		t.Error(err)
 	}
 }

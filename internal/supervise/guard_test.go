@@ -1,6 +1,6 @@
 //go:build unix
 
-package ensemble
+package supervise
 
 import (
 	"os"
@@ -21,8 +21,8 @@ func startSleeper(t *testing.T) *exec.Cmd {
 }
 
 func TestGuardKillsAndRemoves(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "it's a -folder; with $(odd) name")
-	g, err := newGuard(dir)
+	dir := filepath.Join(t.TempDir(), "it's a -directory; with $(odd) name")
+	g, err := NewGuard(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func TestGuardKillsAndRemoves(t *testing.T) {
 	if err := two.Process.Signal(syscall.SIGSTOP); err != nil { // SIGKILL ends it all the same
 		t.Fatal(err)
 	}
-	if err := g.release(); err != nil {
+	if err := g.Close(); err != nil {
 		t.Fatal(err)
 	}
 	for _, cmd := range []*exec.Cmd{one, two} {
@@ -48,12 +48,12 @@ func TestGuardKillsAndRemoves(t *testing.T) {
 		}
 	}
 	if _, err := os.Stat(dir); !os.IsNotExist(err) {
-		t.Errorf("the folder is still there (%v)", err)
+		t.Errorf("the directory is still there (%v)", err)
 	}
 }
 
 func TestGuardSparesWhatWasDropped(t *testing.T) {
-	g, err := newGuard("")
+	g, err := NewGuard("")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,7 +62,7 @@ func TestGuardSparesWhatWasDropped(t *testing.T) {
 		t.Fatal(err)
 	}
 	g.drop(cmd.Process.Pid)
-	if err := g.release(); err != nil {
+	if err := g.Close(); err != nil {
 		t.Fatal(err)
 	}
 	cmd.Process.Signal(syscall.SIGTERM) // still there to take it
@@ -72,10 +72,10 @@ func TestGuardSparesWhatWasDropped(t *testing.T) {
 	}
 }
 
-// Somebody kills the guard. The folder goes all the same.
-func TestFolderOfADeadGuard(t *testing.T) {
+// Somebody kills the guard. The directory goes all the same.
+func TestDirectoryOfADeadGuard(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "servers")
-	g, err := newGuard(dir)
+	g, err := NewGuard(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,19 +85,19 @@ func TestFolderOfADeadGuard(t *testing.T) {
 	if err := g.cmd.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
-	if err := g.release(); err != nil {
+	if err := g.Close(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(dir); !os.IsNotExist(err) {
-		t.Errorf("the folder is still there (%v)", err)
+		t.Errorf("the directory is still there (%v)", err)
 	}
 }
 
 // What was there before is not the guard's to remove.
-func TestGuardNeedsAFolderOfItsOwn(t *testing.T) {
+func TestGuardNeedsADirectoryOfItsOwn(t *testing.T) {
 	dir := t.TempDir()
-	if _, err := newGuard(dir); err == nil || !strings.Contains(err.Error(), dir) {
-		t.Errorf("a guard for a folder that is there: %v, want an error that names it", err)
+	if _, err := NewGuard(dir); err == nil || !strings.Contains(err.Error(), dir) {
+		t.Errorf("a guard for a directory that is there: %v, want an error that names it", err)
 	}
 	if _, err := os.Stat(dir); err != nil {
 		t.Error(err)

@@ -1,12 +1,11 @@
 //go:build !linux
 
-package ensemble
+package supervise
 
 import "net"
 
-// reservePorts picks n loopback ports that nobody uses at this moment. Somebody may take
-// one before the server does, so starting must be prepared to fail and try again.
-func reservePorts(n int) ([]int, func(), error) {
+// ReservePorts picks n free loopback ports. Another process may take one before the server listens on it.
+func ReservePorts(n int) ([]int, func(), error) {
 	var picked []int
 	for range n {
 		l, err := net.Listen("tcp4", "127.0.0.1:0")

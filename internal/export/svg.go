@@ -1,4 +1,4 @@
-package main
+package export
 
 import (
 	"fmt"
@@ -10,8 +10,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// writeSVG draws the topology of runs side by side. Steps start at 1; step 0 selects each run's key scene.
-func writeSVG(out io.Writer, step int, runs ...*scenarios.Recording) error {
+// SVG draws the topology of runs side by side. Steps start at 1; step 0 selects each run's key scene.
+func SVG(out io.Writer, step int, runs ...*scenarios.Recording) error {
 	width := svg.Wide
 	if len(runs) > 1 {
 		width = svg.Half

@@ -1,4 +1,4 @@
-package main
+package capture
 
 import (
 	"bytes"
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/export"
 	"lockstep/scenarios"
 	"lockstep/tui/userio"
 )
@@ -17,53 +18,58 @@ import (
 // checkpointInterval is the shortest time between two saves of a live recording.
 const checkpointInterval = time.Second
 
-// traceSaver saves successive versions of a recording that cannot be repeated. If the requested
+// saver saves successive versions of a recording that cannot be repeated. If the requested
 // file becomes unwritable, or another program takes its name, it switches to a new file.
-type traceSaver struct {
-	file    newFile
+type saver struct {
+	file    export.File
 	notify  func(string)
 	written os.FileInfo // the file as it was after the last save
 	last    *scenarios.Recording
 }
 
-func (s *traceSaver) save(rec *scenarios.Recording) error {
+// Save writes a recording that cannot be repeated. If file is unwritable, it uses another and calls notify.
+func Save(rec *scenarios.Recording, file export.File, notify func(string)) error {
+	return (&saver{file: file, notify: notify}).save(rec)
+}
+
+func (s *saver) save(rec *scenarios.Recording) error {
 	ours := s.unchanged()
 	if ours && rec == s.last {
 		return nil
 	}
 	var encoded bytes.Buffer
 	if err := rec.SaveTrace(&encoded); err != nil {
-		return s.file.named(err)
+		return s.file.Wrap(err)
 	}
 	content := func(w io.Writer) error {
 		_, err := w.Write(encoded.Bytes())
 		return err
 	}
 	file := s.file
-	file.force = file.force || ours
-	if err := file.write(context.Background(), content); err != nil {
-		path, ok := writeElsewhere(file.path, content)
+	file.Force = file.Force || ours
+	if err := file.Write(context.Background(), content); err != nil {
+		path, ok := writeElsewhere(file.Path, content)
 		if !ok {
 			return err
 		}
 		s.notify(fmt.Sprintf("%v\nThe recording was saved to %s instead.", err, path))
-		s.file.path = path
+		s.file.Path = path
 	}
 	s.last = rec
-	s.written, _ = os.Stat(s.file.path) // if this fails, the next save does not overwrite the file
+	s.written, _ = os.Stat(s.file.Path) // if this fails, the next save does not overwrite the file
 	return nil
 }
 
 // unchanged reports whether the file is still the one that save last wrote.
-func (s *traceSaver) unchanged() bool {
-	now, err := os.Stat(s.file.path)
+func (s *saver) unchanged() bool {
+	now, err := os.Stat(s.file.Path)
 	return err == nil && s.written != nil && os.SameFile(now, s.written) &&
 		now.Size() == s.written.Size() && now.ModTime().Equal(s.written.ModTime())
 }
 
 // writeElsewhere writes a new file next to path, in the working directory, or in the temporary directory.
 func writeElsewhere(path string, content func(io.Writer) error) (string, bool) {
-	pattern := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)) + "-*" + traceSuffix
+	pattern := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)) + "-*.trace"
 	for _, dir := range []string{filepath.Dir(path), ".", os.TempDir()} {
 		f, err := os.CreateTemp(dir, pattern)
 		if err != nil {
@@ -78,10 +84,10 @@ func writeElsewhere(path string, content func(io.Writer) error) (string, bool) {
 	return "", false
 }
 
-// startCheckpoints saves a server's recording periodically. The returned function stops the
+// StartCheckpoints saves a server's recording periodically. The returned function stops the
 // checkpoints and saves the final version.
-func startCheckpoints(w *witness, file newFile, notify func(string)) (finish func() error) {
-	saver := &traceSaver{file: file, notify: notify}
+func StartCheckpoints(w *Source, file export.File, notify func(string)) (finish func() error) {
+	s := &saver{file: file, notify: notify}
 	warnedFull := false
 	save := func() error {
 		rec, full, err := w.Look()
@@ -92,12 +98,12 @@ func startCheckpoints(w *witness, file newFile, notify func(string)) (finish fun
 		if len(rec.Plan.Processes) == 0 {
 			return nil
 		}
-		return saver.save(rec)
+		return s.save(rec)
 	}
 	stop, stopped := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(stopped)
-		if info, err := os.Stat(file.path); err == nil && !info.Mode().IsRegular() {
+		if info, err := os.Stat(file.Path); err == nil && !info.Mode().IsRegular() {
 			return // a pipe or device can be written only once
 		}
 		for pause, failing := checkpointInterval, false; ; {
@@ -119,8 +125,8 @@ func startCheckpoints(w *witness, file newFile, notify func(string)) (finish fun
 		close(stop)
 		<-stopped
 		err := save()
-		if err == nil && saver.last == nil {
-			notify(fmt.Sprintf("no client connected, so %s was not written", file.path))
+		if err == nil && s.last == nil {
+			notify(fmt.Sprintf("no client connected, so %s was not written", file.Path))
 		}
 		return err
 	}

@@ -1,4 +1,4 @@
-package main
+package export
 
 import (
 	"bufio"
@@ -12,12 +12,11 @@ import (
 	"lockstep/tui/told"
 )
 
-// noteWidth is how wide a note is, which Mermaid does not wrap.
+// noteWidth is the column at which notes wrap. Mermaid does not wrap them itself.
 const noteWidth = 60
 
-// writeMermaid draws the steps of a run as a sequence diagram in the language of Mermaid. Steps count from 1; from and to may
-// be 0, for the first and the last.
-func writeMermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
+// Mermaid draws a sequence diagram of a range of steps, which start at 1. Zero selects the first or last step.
+func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
 	last := len(rec.Stops())
 	if to == 0 {
 		to = last
@@ -30,7 +29,7 @@ func writeMermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
 	fmt.Fprintln(w, "sequenceDiagram")
 	columns := run.Columns()
 	for i, c := range columns {
-		fmt.Fprintf(w, "  participant n%d as %s\n", i, mermaid(c.Name))
+		fmt.Fprintf(w, "  participant n%d as %s\n", i, escape(c.Name))
 	}
 	for i, step := range run.Steps() {
 		for _, r := range step.Rows {
@@ -46,12 +45,12 @@ func writeMermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
 }
 
 func drawMermaid(w io.Writer, r *pane.Row, last int) {
-	arrow, text := map[pane.Way]string{pane.Sent: "->>", pane.Flying: "--)", pane.Astray: "-x"}[r.Way], mermaid(r.Text)
+	arrow, text := map[pane.Way]string{pane.Sent: "->>", pane.Flying: "--)", pane.Astray: "-x"}[r.Way], escape(r.Text)
 	switch {
 	case r.Way == pane.Told:
 		lines := look.Wrap(r.Text, noteWidth)
 		for i := range lines {
-			lines[i] = mermaid(lines[i])
+			lines[i] = escape(lines[i])
 		}
 		fmt.Fprintf(w, "  Note over n0,n%d: %s\n", last, strings.Join(lines, "<br/>"))
 	case arrow == "":
@@ -68,5 +67,5 @@ func drawMermaid(w io.Writer, r *pane.Row, last int) {
 	}
 }
 
-// mermaid is a text in which nothing means anything to Mermaid.
-var mermaid = strings.NewReplacer("#", "#35;", ";", "#59;", "%", "#37;", "<", "#lt;", ">", "#gt;", "&", "#amp;").Replace
+// escape quotes Mermaid's special characters.
+var escape = strings.NewReplacer("#", "#35;", ";", "#59;", "%", "#37;", "<", "#lt;", ">", "#gt;", "&", "#amp;").Replace

@@ -1,4 +1,4 @@
-package ensemble
+package supervise
 
 import (
 	"fmt"
@@ -9,7 +9,7 @@ import (
 // A server listens at a reserved port, and again after it was killed, though nobody else
 // is ever given it.
 func TestReservedPortIsTheServers(t *testing.T) {
-	picked, release, err := reservePorts(1)
+	picked, release, err := ReservePorts(1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,16 +1,14 @@
-package ensemble
+package supervise
 
 import (
 	"os"
 	"syscall"
 )
 
-// reservePorts picks n loopback ports that nobody uses and keeps everybody from being given
-// one: a killed server must find its ports free when it is restarted, however many
-// connections were made meanwhile. A port is held by a socket that is bound and does not
-// listen. Linux lets a server listen there all the same if both have set SO_REUSEADDR, as
-// Java does, and never gives a bound port to who asks for any.
-func reservePorts(n int) (picked []int, release func(), err error) {
+// ReservePorts picks n free loopback ports and reserves them until release is called, so that a killed server
+// can restart on its port. Each is held by a bound socket that does not listen. Linux never assigns such a port,
+// but lets a server that sets SO_REUSEADDR listen on it, as Java and Redis do.
+func ReservePorts(n int) (picked []int, release func(), err error) {
 	var sockets []int
 	release = func() {
 		for _, s := range sockets {

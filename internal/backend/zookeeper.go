@@ -1,0 +1,104 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"net"
+	"time"
+
+	"lockstep/fakezk/door"
+	"lockstep/realzk"
+	"lockstep/realzk/ensemble"
+	"lockstep/scenarios"
+	"lockstep/zk"
+)
+
+// ZooKeeperConfig returns the configuration of a run on the given servers.
+func ZooKeeperConfig(s scenarios.Setup, addrs []string) realzk.Config {
+	return realzk.Config{
+		Servers: addrs, Processes: s.Processes, Program: func(p *realzk.Process) { s.Program(p) },
+		Tree: s.Tree, Locks: s.Locks, Timeout: s.Timeout, Keep: s.Keep, Resource: s.Resource,
+	}
+}
+
+func (t *Target) openZooKeeper(ctx context.Context, s scenarios.Setup) (scenarios.LiveBackend, error) {
+	cfg := ZooKeeperConfig(s, t.addrs)
+	cfg.Ask = t.stats
+	var sweep *sweeper
+	if len(t.addrs) > 0 {
+		cfg.Znode = realzk.NewZnode(t.chroot)
+		sweep = startSweeper(t.addrs, cfg.Znode)
+	} else {
+		e, err := t.startEnsemble(ctx, s.Tick)
+		if err != nil {
+			return nil, unavailable(ctx, err)
+		}
+		cfg.Servers, cfg.Machines, cfg.Tick = e.Addrs(), e, s.Tick
+	}
+	w, err := realzk.New(ctx, cfg)
+	if err == nil {
+		return &zooKeeperRun{w, t, sweep}, nil
+	}
+	t.finishCleanup(sweep, leftovers(err))
+	if errors.As(err, new(*realzk.UnusableError)) {
+		err = UnavailableError{err}
+	}
+	return nil, err
+}
+
+// startEnsemble returns the temporary ensemble. It replaces one that has a different tick.
+func (t *Target) startEnsemble(ctx context.Context, tick time.Duration) (*ensemble.Ensemble, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.ensemble != nil && t.tick == tick {
+		return t.ensemble, t.ensemble.AwaitReady(ctx)
+	}
+	t.Close()
+	if _, err := ensemble.Find(); err != nil {
+		return nil, err
+	}
+	t.logf("%s", messages.N("starting.zookeeper", t.size, "tick", tick.String()))
+	start := time.Now()
+	e, err := ensemble.Start(ctx, ensemble.Config{Servers: t.size, TickTime: tick, Progress: t.Progress})
+	if err != nil {
+		return nil, err
+	}
+	t.ensemble, t.tick = e, tick
+	t.logf("ready after %.1f s", time.Since(start).Seconds())
+	return e, nil
+}
+
+// zooKeeperRun is a run whose cleanup failures are logged instead of failing the run.
+type zooKeeperRun struct {
+	*realzk.World
+	target *Target
+	sweep  *sweeper // nil on a temporary ensemble
+}
+
+func (r *zooKeeperRun) RunUntil(ctx context.Context, condition func() bool) (bool, error) {
+	met, err := r.World.RunUntil(ctx, condition)
+	return met, unavailable(ctx, err)
+}
+
+func (r *zooKeeperRun) Close() error {
+	r.target.finishCleanup(r.sweep, r.World.Close())
+	return nil
+}
+
+// Proxy puts a proxy in front of each server, so that faults can be injected into client connections.
+// The caller must close it, even after an error.
+func Proxy(e *ensemble.Ensemble, tick time.Duration) (proxy *door.Server, addrs []string, err error) {
+	proxy = door.Lead(door.Beyond{
+		Servers: e.Addrs(),
+		Timing:  zk.Timing{Tick: tick, Ensemble: len(e.Addrs()) > 1, Slack: realzk.UsualSlack},
+	}, func(string) {}) // a killed server is expected to be unreachable
+	for _, server := range e.Addrs() {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			return proxy, nil, err
+		}
+		proxy.Serve(l, server)
+		addrs = append(addrs, l.Addr().String())
+	}
+	return proxy, addrs, nil
+}

@@ -1,0 +1,99 @@
+// Package costs compares the traffic of locks as the number of clients grows.
+package costs
+
+import (
+	"lockstep/scenarios"
+	"lockstep/tui/chart"
+)
+
+// Table holds the cost of each scenario at each size.
+type Table struct {
+	Scenarios  []string    `json:"scenarios"`
+	Rows       []Row       `json:"rows"`
+	Crossovers []Crossover `json:"crossovers"`
+}
+
+// Row holds the costs for N clients.
+type Row struct {
+	N     int    `json:"n"`
+	Costs []Cost `json:"costs"` // one for each scenario
+}
+
+// Cost is the traffic of one run.
+type Cost struct {
+	Requests    int `json:"requests"`
+	WatchEvents int `json:"watch_events"`
+	Messages    int `json:"messages"`
+	Waiting     int `json:"waiting"` // clients that never acquired the lock
+}
+
+// Of returns the cost of a run.
+func Of(r *scenarios.Result) Cost {
+	return Cost{r.Requests["total"], r.WatchEvents, r.Messages, len(r.Waiting)}
+}
+
+// Crossover says that To needs fewer requests than From with N or more clients.
+type Crossover struct {
+	From    string `json:"from"`
+	To      string `json:"to"`
+	N       int    `json:"n"`
+	Cheaper string `json:"cheaper"` // set instead of N if one is cheaper at every size
+	// Stuck lists the scenarios that leave clients waiting forever, whose costs cannot be compared.
+	Stuck []string `json:"stuck,omitempty"`
+}
+
+// Measure runs each scenario at the sizes ns, and at the sizes in between that locate the crossovers.
+func Measure(names []string, ns []int, run func(name string, n int) (Cost, error)) (*Table, error) {
+	measured := map[[2]int]Cost{} // by size and column
+	figures := chart.New(names, ns)
+	for n, column, more := figures.Next(); more; n, column, more = figures.Next() {
+		k, err := run(names[column], n)
+		if err != nil {
+			return nil, err
+		}
+		measured[[2]int{n, column}] = k
+		figure := k.Requests
+		if k.Waiting > 0 {
+			figure = chart.Stuck
+		}
+		figures.Set(n, column, figure)
+	}
+	table := &Table{Scenarios: names, Crossovers: []Crossover{}}
+	for _, n := range ns {
+		r := Row{N: n}
+		for column := range names {
+			r.Costs = append(r.Costs, measured[[2]int{n, column}])
+		}
+		table.Rows = append(table.Rows, r)
+	}
+	for column := 1; column < len(names); column++ {
+		table.Crossovers = append(table.Crossovers, table.crossover(figures, column))
+	}
+	return table, nil
+}
+
+// crossover compares a scenario with the first one.
+func (c *Table) crossover(figures *chart.Chart, column int) Crossover {
+	x := Crossover{From: c.Scenarios[0], To: c.Scenarios[column]}
+	largest := c.Rows[len(c.Rows)-1].Costs
+	for _, of := range []int{0, column} {
+		if largest[of].Waiting > 0 {
+			x.Stuck = append(x.Stuck, c.Scenarios[of])
+		}
+	}
+	if x.Stuck != nil {
+		return x
+	}
+	n, cheaper, turns := figures.Turn(column)
+	switch {
+	case turns && cheaper == 0:
+		x.From, x.To, x.N = x.To, x.From, n
+	case turns:
+		x.N = n
+	case largest[column].Requests < largest[0].Requests:
+		x.Cheaper = x.To
+	default:
+		x.Cheaper = x.From
+	}
+	return x
+}

@@ -1,0 +1,91 @@
+package export
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/lipgloss"
+	"github.com/muesli/termenv"
+
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+	"lockstep/tui/player"
+)
+
+// MaxFrames is the number of steps above which an asciicast is too large to be useful.
+const MaxFrames = 5_000
+
+const (
+	castWidth, castHeight = 100, 30
+	frameTime             = 800 * time.Millisecond
+)
+
+// caster encodes screens in asciicast version 2. It reads no clock, so the output is reproducible.
+type caster struct {
+	out    *json.Encoder
+	at     time.Duration
+	screen []string // the previous frame
+}
+
+// Cast writes an asciicast of the player, with one frame per step.
+func Cast(w io.Writer, rec *scenarios.Recording) error {
+	b := bufio.NewWriterSize(w, 1<<16)
+	c := &caster{out: json.NewEncoder(b)}
+	c.out.SetEscapeHTML(false)
+	header := struct {
+		Version int    `json:"version"`
+		Width   int    `json:"width"`
+		Height  int    `json:"height"`
+		Title   string `json:"title"`
+	}{2, castWidth, castHeight, rec.Plan.Scenario.Title}
+	if err := c.out.Encode(header); err != nil {
+		return err
+	}
+	r := lipgloss.NewRenderer(io.Discard)
+	r.SetColorProfile(termenv.ANSI256)
+	r.SetHasDarkBackground(true)
+	l := look.New(r, false)
+	p := player.New(rec, player.Options{Look: l, NoQuiz: true})
+	p.SetSize(castWidth, castHeight)
+	for i := range rec.Stops() {
+		if err := c.emit("m", fmt.Sprintf("step %d", i+1)); err != nil {
+			return err
+		}
+		if err := c.draw(l.Ground(p.View())); err != nil {
+			return err
+		}
+		p.Update(tea.KeyMsg{Type: tea.KeyRight})
+	}
+	if err := c.emit("o", ""); err != nil { // keeps the last frame visible
+		return err
+	}
+	return b.Flush()
+}
+
+// draw writes the lines that changed and advances the time.
+func (c *caster) draw(view string) error {
+	lines := strings.Split(view, "\n")
+	var b strings.Builder
+	if c.screen == nil {
+		b.WriteString("\x1b[?25l\x1b[2J")
+	}
+	for i, line := range lines {
+		if i >= len(c.screen) || c.screen[i] != line {
+			fmt.Fprintf(&b, "\x1b[%d;1H%s", i+1, line)
+		}
+	}
+	c.screen = lines
+	err := c.emit("o", b.String())
+	c.at += frameTime
+	return err
+}
+
+// emit writes terminal output ("o") or a marker ("m").
+func (c *caster) emit(kind, text string) error {
+	return c.out.Encode([]any{json.Number(fmt.Sprintf("%d.%d", c.at/time.Second, c.at%time.Second/(100*time.Millisecond))), kind, text})
+}

@@ -1,0 +1,126 @@
+package supervise
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+)
+
+// A Guard is a small shell process that cleans up after this process, however it exits. It reads the IDs
+// of the live children from a pipe. When the pipe closes, it kills them and removes their directory.
+// The guard also creates that directory, so that there is no moment at which it could be leaked.
+//
+// A parent-death signal would not do: it exists only on Linux, is tied to a thread, and removes no files.
+type Guard struct {
+	cmd *exec.Cmd
+	dir string // what it removes, if anything
+
+	mu   sync.Mutex
+	pipe io.WriteCloser
+	live []int
+}
+
+// guardScript takes the directory as $1, which may be empty. It retries the removal because a dying
+// server may still be writing.
+const guardScript = `
+trap '' HUP INT TERM PIPE
+test -z "$1" || mkdir -m 700 -- "$1" || exit
+echo ready
+exec >/dev/null 2>&1
+live=
+while read -r line; do live=$line; done
+test -z "$live" || kill -KILL $live
+test -n "$1" || exit 0
+for try in 1 2 3 4 5 6 7 8 9 10; do
+	rm -rf -- "$1" && exit 0
+	sleep 0.2
+done
+exit 1
+`
+
+// NewTempGuard starts a guard for a new temporary directory, and returns its absolute path.
+func NewTempGuard(prefix string) (*Guard, string, error) {
+	dir, err := filepath.Abs(filepath.Join(os.TempDir(), prefix+strconv.FormatUint(rand.Uint64(), 36)))
+	if err != nil {
+		return nil, "", err
+	}
+	g, err := NewGuard(dir)
+	if err != nil {
+		err = fmt.Errorf("cannot create a data directory in %s (set TMPDIR to use another location): %w", filepath.Dir(dir), err)
+	}
+	return g, dir, err
+}
+
+// NewGuard starts a guard that creates dir, unless it is "", and keeps files open until it has cleaned up.
+func NewGuard(dir string, files ...*os.File) (*Guard, error) {
+	g := &Guard{cmd: exec.Command("/bin/sh", "-c", guardScript, "sh", dir), dir: dir}
+	g.cmd.Dir = "/"
+	g.cmd.ExtraFiles = files
+	Detach(g.cmd)
+	var err error
+	if g.pipe, err = g.cmd.StdinPipe(); err != nil {
+		return nil, err
+	}
+	stdout, err := g.cmd.StdoutPipe()
+	if err != nil {
+		return nil, err
+	}
+	g.cmd.Stderr = g.cmd.Stdout
+	if err := g.cmd.Start(); err != nil {
+		return nil, fmt.Errorf("starting the cleanup process: %w", err)
+	}
+	output, err := io.ReadAll(stdout)
+	if string(output) == "ready\n" {
+		return g, nil
+	}
+	g.pipe.Close()
+	g.cmd.Wait()
+	if len(output) == 0 { // Ctrl-C reached it before it detached
+		return nil, fmt.Errorf("cleanup process: %w", errors.Join(ErrExited, err))
+	}
+	return nil, errors.New(strings.TrimSpace(string(output)))
+}
+
+// add puts a process under the guard. Once it returns nil, the process cannot outlive
+// this one.
+func (g *Guard) add(pid int) error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.live = append(g.live, pid)
+	return g.sendPIDs()
+}
+
+// drop forgets a process that has exited, because its ID may be reused.
+func (g *Guard) drop(pid int) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.live = slices.DeleteFunc(g.live, func(p int) bool { return p == pid })
+	g.sendPIDs() // fails only if the guard has exited
+}
+
+func (g *Guard) sendPIDs() error {
+	line := strings.Trim(fmt.Sprint(g.live), "[]") + "\n"
+	if _, err := io.WriteString(g.pipe, line); err != nil {
+		return fmt.Errorf("cannot contact the cleanup process: %w", err)
+	}
+	return nil
+}
+
+// Close cleans up and waits for the guard to exit. Kill the children first, in case the guard itself was killed.
+func (g *Guard) Close() error {
+	g.mu.Lock()
+	g.pipe.Close()
+	g.mu.Unlock()
+	if err := g.cmd.Wait(); err != nil && g.dir != "" {
+		return os.RemoveAll(g.dir)
+	}
+	return nil
+}

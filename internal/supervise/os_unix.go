@@ -1,0 +1,13 @@
+//go:build unix
+
+package supervise
+
+import (
+	"os/exec"
+	"syscall"
+)
+
+const sigStop, sigContinue = syscall.SIGSTOP, syscall.SIGCONT
+
+// Detach runs cmd in its own session, so that it receives no signals from the terminal.
+func Detach(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} }

@@ -1,0 +1,110 @@
+// Package supervise runs local server processes that cannot outlive this process, and reserves ports for them.
+package supervise
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"time"
+)
+
+// ErrExited reports a process that exited before it was ready, usually because its port was taken.
+var ErrExited = errors.New("exited during startup")
+
+// A Process is a child that its guard kills when this process exits.
+type Process struct {
+	cmd  *exec.Cmd
+	log  string
+	done chan struct{}
+}
+
+// Start runs a program in dir and appends its output to the file server.log there.
+func (g *Guard) Start(dir, program string, args ...string) (*Process, error) {
+	// The shell waits until the guard knows its process ID, and then executes the program.
+	// If this process dies first, the pipe closes and the shell exits.
+	args = append([]string{"-c", `read -r go && exec "$@"`, "sh", program}, args...)
+	p := &Process{exec.Command("/bin/sh", args...), filepath.Join(dir, "server.log"), make(chan struct{})}
+	log, err := os.OpenFile(p.log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	defer log.Close()
+	p.cmd.Dir, p.cmd.Stdout, p.cmd.Stderr = dir, log, log
+	Detach(p.cmd)
+	pipe, err := p.cmd.StdinPipe()
+	if err != nil {
+		return nil, err
+	}
+	if err := p.cmd.Start(); err != nil {
+		return nil, err
+	}
+	err = g.add(p.PID())
+	if err == nil {
+		if _, failed := io.WriteString(pipe, "go\n"); failed != nil {
+			err = fmt.Errorf("%w: %v", ErrExited, failed)
+		}
+	}
+	pipe.Close()
+	go func() {
+		p.cmd.Wait() // the log says why it exited
+		g.drop(p.PID())
+		close(p.done)
+	}()
+	if err != nil {
+		p.Kill()
+		return nil, err
+	}
+	return p, nil
+}
+
+// PID returns the process ID.
+func (p *Process) PID() int { return p.cmd.Process.Pid }
+
+// Alive reports whether the process is running or paused.
+func (p *Process) Alive() bool {
+	select {
+	case <-p.done:
+		return false
+	default:
+		return true
+	}
+}
+
+// Kill sends SIGKILL and waits for the process to exit.
+func (p *Process) Kill() {
+	p.cmd.Process.Kill() // fails only if it has already exited
+	<-p.done
+}
+
+// SetPaused sends SIGSTOP or SIGCONT.
+func (p *Process) SetPaused(paused bool) error {
+	if paused {
+		return p.cmd.Process.Signal(sigStop)
+	}
+	return p.cmd.Process.Signal(sigContinue)
+}
+
+// Await polls until ready returns true. It fails if the process exits or ctx ends first.
+func (p *Process) Await(ctx context.Context, ready func() bool) error {
+	for !ready() {
+		select {
+		case <-p.done:
+			return p.WithLog(ErrExited)
+		case <-ctx.Done():
+			return p.WithLog(fmt.Errorf("not ready: %w", context.Cause(ctx)))
+		case <-time.After(25 * time.Millisecond):
+		}
+	}
+	return nil
+}
+
+// WithLog appends the end of the process's log to err.
+func (p *Process) WithLog(err error) error {
+	log, _ := os.ReadFile(p.log) // err is still useful without it
+	return fmt.Errorf("%w; last lines of its log:\n%s", err, bytes.TrimSpace(log[max(0, len(log)-2000):]))
+}
