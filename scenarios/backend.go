@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/trace"
@@ -70,7 +71,7 @@ type LiveBackend interface {
 
 // OnlySimulated says why no real servers can provide this, nil if they can.
 func (s *Setup) OnlySimulated() error {
-	if s.On != lock.ZooKeeper {
+	if !service.Of(s.On).Real {
 		return fmt.Errorf("the lock uses %v, but only ZooKeeper locks can run on real servers", s.On)
 	}
 	for _, z := range s.Tree {

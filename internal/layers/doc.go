@@ -1,0 +1,2 @@
+// Package layers tests the structural rules in docs/architecture.md.
+package layers
