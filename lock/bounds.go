@@ -121,12 +121,12 @@ func makeGuards() starlark.StringDict {
 			return do(t, args)
 		})
 	}
-	for _, op := range []syntax.Token{syntax.PLUS, syntax.STAR, syntax.PERCENT, syntax.PIPE, syntax.IN, syntax.NOT_IN} {
+	for _, op := range []syntax.Token{syntax.PLUS, syntax.STAR, syntax.PERCENT, syntax.PIPE, syntax.IN, syntax.NOT_IN, syntax.EQL, syntax.NEQ} {
 		guard(op.String(), func(t *starlark.Thread, args starlark.Tuple) (starlark.Value, error) {
 			if err := spend(t, cost(op, args[0], args[1])); err != nil {
 				return nil, err
 			}
-			return starlark.Binary(op, args[0], args[1])
+			return applyOperator(op, args[0], args[1])
 		})
 	}
 	// Of an assignment that changes a value, the guard stands for what is added.
@@ -143,6 +143,7 @@ func makeGuards() starlark.StringDict {
 		return args[0], spend(t, sizeOf(args[0]))
 	})
 	guard(member, memberOf)
+	guard(fieldGuard, requireField)
 	return all
 }
 
@@ -153,7 +154,7 @@ func memberOf(_ *starlark.Thread, args starlark.Tuple) (v starlark.Value, err er
 		v, err = x.Attr(name)
 	}
 	if v == nil && err == nil {
-		return nil, problem("%s has no .%s field or method", args[0].Type(), name)
+		return nil, unknownField(args[0], name)
 	}
 	if b, ok := v.(*starlark.Builtin); ok && !is[*names](args[0]) {
 		return guarded(b).BindReceiver(args[0]), err
@@ -203,6 +204,9 @@ var growing = func() map[string]bool {
 
 // cost is what an operator takes.
 func cost(op syntax.Token, x, y starlark.Value) int {
+	if op == syntax.EQL || op == syntax.NEQ {
+		return 0
+	}
 	a, b := sizeOf(x), sizeOf(y)
 	switch op {
 	case syntax.STAR:
@@ -302,8 +306,11 @@ func replace(place reflect.Value) {
 	case *syntax.SliceExpr:
 		with = call(sliced, e.Lbrack, e)
 	case *syntax.DotExpr:
+		name := &syntax.Literal{Token: syntax.STRING, TokenPos: e.NamePos, Value: e.Name.Name}
 		if growing[e.Name.Name] {
-			with = call(member, e.NamePos, e.X, &syntax.Literal{Token: syntax.STRING, TokenPos: e.NamePos, Value: e.Name.Name})
+			with = call(member, e.NamePos, e.X, name)
+		} else if id, ok := e.X.(*syntax.Ident); !ok || id.Name != "my" {
+			e.X = call(fieldGuard, e.Dot, e.X, name)
 		}
 	}
 	if with != nil {

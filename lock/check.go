@@ -211,6 +211,9 @@ func (m *module) unknown(name string, names []string) *flaw {
 	if hint := hintFor("name." + name); hint != "" {
 		return problem("undefined: %s; %s", name, hint)
 	}
+	if slices.Contains(catchable[m.on], canonicalErrorName(name)) {
+		return problem("undefined: %s; %s", name, hints.T("error.unquoted", "name", name))
+	}
 	for on, words := range vocabulary {
 		if words[name] != nil {
 			return problem("undefined: %s; this built-in requires service = %q, but the recipe uses %v", name, serviceWords[on], m.on)

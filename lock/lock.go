@@ -167,7 +167,7 @@ func (l *Lock) call(name string) (starlark.Value, error) {
 // outcome tells what has happened in the world from what is wrong with the script.
 func (l *Lock) outcome(err error) error {
 	var h happened
-	if err == nil || errors.As(err, &h) {
+	if err == nil || errors.As(err, &h) && asUnsupported(err) == nil {
 		return h.error
 	}
 	l.env.Halt(l.recipe.blame(err))

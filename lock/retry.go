@@ -43,7 +43,7 @@ func surely(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		return nil, err
 	case is[lost](v):
 		return starlark.False, nil
-	case retried && l.mayHaveReleased && !bool(v.Truth()):
+	case retried && l.mayHaveReleased && !is[*caught](v) && !bool(v.Truth()):
 		return starlark.True, nil
 	}
 	return v, nil

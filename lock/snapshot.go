@@ -171,6 +171,8 @@ func (s *Snapshot) value(v starlark.Value) {
 		s.value(v.receiver)
 	case *names:
 		s.printf("%v %q %v %q %q %q", v.number, v.prefix, v.old, v.list, v.sought, v.before)
+	case *caught:
+		s.printf("error %q", v.err)
 	case znode:
 		s.printf("%v", v.Stat)
 	case source:

@@ -56,8 +56,8 @@ func quoted(words []string) []string {
 
 // fault says what is wrong at a place of the script.
 func (s Source) fault(at syntax.Position, err error) *mistake.Error {
-	var f *flaw
-	if !errors.As(err, &f) {
+	f := asUnsupported(err)
+	if f == nil && !errors.As(err, &f) {
 		f = inWords(err.Error())
 	}
 	lines := strings.Split(s.Text, "\n")

@@ -17,14 +17,15 @@ type word struct {
 	name   string
 	params []param
 	many   int  // the parameter that takes any number of arguments, −1: none
-	passes bool // all other arguments are for the function that is its first
+	passes bool // all other arguments are for the function that it calls
+	callee int  // the parameter that holds that function
 	do     func(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 
 	receiver starlark.Value // of a method; nil for a function
 }
 
 // mostParams is how many parameters a word has: with an array of them a call needs no memory.
-const mostParams = 4
+const mostParams = 8
 
 // arguments are those of a call: one for each parameter, nil where none was given, and the others in order.
 type arguments struct {
@@ -60,7 +61,8 @@ var kinds = map[string]kind{
 	"channel":   {"a string", is[starlark.String]},
 	"text":      {"a string or a number", isText},
 	"value":     {"a string or a number", isText},
-	"why":       {"a string", func(v starlark.Value) bool { return isText(v) || is[lost](v) }},
+	"why":       {"a string", func(v starlark.Value) bool { return isText(v) || is[lost](v) || is[*caught](v) }},
+	"errors":    {"an error name or a list of error names", func(v starlark.Value) bool { return isText(v) || is[starlark.Iterable](v) }},
 	"mode":      {mistake.Either(keys(modes)), is[mode]},
 	"ms":        {"a number of milliseconds, up to one year", isTime},
 	"px":        {"a number of milliseconds, up to one year", isTime},
@@ -104,7 +106,7 @@ func called(use string) *word {
 			w.many = len(w.params)
 		}
 		if one == "…" {
-			w.passes = true
+			w.passes, w.callee = true, len(w.params)-1
 		} else if one != "" {
 			w.params = append(w.params, param{one, kinds[one], named})
 		}
@@ -124,7 +126,7 @@ func (w *word) use() string {
 		default:
 			list = append(list, p.name)
 		}
-		if w.passes && i == 0 {
+		if w.passes && i == w.callee {
 			list = append(list, "…")
 		}
 	}
@@ -169,8 +171,9 @@ func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []sta
 	case w.many >= 0:
 		n := copy(a.of[:w.many], args)
 		a.rest = args[n:]
-	case w.passes && len(args) > 0:
-		a.of[0], a.rest = args[0], args[1:]
+	case w.passes:
+		n := copy(a.of[:w.callee+1], args)
+		a.rest = args[n:]
 	case len(args) > len(w.params):
 		return nil, w.misused("too many arguments in call to " + w.name)
 	default:
@@ -269,6 +272,9 @@ func (w *word) examine(m *module, args []syntax.Expr, end syntax.Position, compl
 		given[p] = true
 		if known := m.value(v); known != nil {
 			err := w.fits(p, known)
+			if err == nil && w.params[p].name == "errors" {
+				_, err = parseErrorNames(m.on, known)
+			}
 			if err == nil && w.params[p].name == "script" {
 				err = m.lua(v)
 			}
@@ -287,7 +293,7 @@ func (w *word) examine(m *module, args []syntax.Expr, end syntax.Position, compl
 		}
 	}
 	if w.passes {
-		if inner := m.word(args[0]); inner != nil {
+		if inner := m.word(args[w.callee]); inner != nil {
 			inner.examine(m, others, end, complain)
 		}
 	}

@@ -36,6 +36,7 @@ func init() {
 		"attempt(function, …)":           attempt,
 		"surely(function, …, until = …)": surely,
 		"retry(function, …, until = …)":  retry,
+		"catch(errors, function, …)":     catch,
 		"fail(why)":                      fail,
 	})
 	for on, own := range [...]func(map[string]starlark.Value){ZooKeeper: zookeeperWords, Redis: redisWords, RedisMasters: mastersWords,
@@ -238,6 +239,8 @@ func attempt(_ *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 
 func fail(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
 	switch {
+	case is[*caught](a.of[0]):
+		return nil, happened{a.of[0].(*caught).err}
 	case !is[lost](a.of[0]):
 		return nil, happened{explicitFailure(textOf(a.of[0]))}
 	case l.at.ZK != nil:

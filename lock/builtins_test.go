@@ -1,0 +1,71 @@
+package lock
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"lockstep/zk"
+)
+
+// haltEnv records the diagnostic that stops a run.
+type haltEnv struct {
+	Env
+	halted error
+}
+
+func (*haltEnv) Name() string      { return "c1" }
+func (*haltEnv) Stand(string, int) {}
+func (e *haltEnv) Halt(why error)  { e.halted = why }
+
+// A recipe may use the name of any built-in for itself, so adding a built-in breaks no recipe.
+func TestRecipesMayShadowBuiltins(t *testing.T) {
+	for on, builtins := range vocabulary {
+		header := fmt.Sprintf("service = %q\ntable = \"t (name TEXT)\"\ndef release(my): pass\n", serviceWords[on])
+		for name := range builtins {
+			for _, c := range []struct{ query, text string }{
+				{"", "@ = 'own'\ndef acquire(my): return @"},
+				{"?@='own'", "@ = 1\ndef acquire(my): return @"},
+				{"", "def acquire(my): return @(z = 'own')\ndef @(z): return z"},
+				{"", "def f(@): return @\ndef acquire(my): return WRAP(f, @ = 'own')"},
+				{"", "load('lib.star', '@')\ndef acquire(my): return @('own')"},
+				{"", "def acquire(my):\n  @ = my.@ or 'own'\n  my.@ = @\n  return my.@"},
+			} {
+				expand := strings.NewReplacer("@", name, "WRAP", "attempt").Replace
+				files := map[string]string{"main.star": c.text, "lib.star": "def @(z): return z"}
+				r, err := Read(expand("main.star"+c.query), func(file string) (string, error) { return header + expand(files[file]), nil })
+				if err != nil {
+					t.Fatalf("%s: %v", expand(c.text), err)
+				}
+				l := r.New(&haltEnv{}, Place{})
+				if err := l.Acquire(); err != nil || l.Because() != "own" {
+					t.Errorf("%s: got %q, %v", expand(c.text), l.Because(), err)
+				}
+			}
+		}
+	}
+}
+
+type syncUnsupported struct{ error }
+
+func (syncUnsupported) Unsupported() (string, string) { return "sync", "get" }
+func (e syncUnsupported) Unwrap() error               { return e.error }
+
+type clientWithoutSync struct{ zk.Client }
+
+func (clientWithoutSync) Lost() zk.Source   { return nil }
+func (clientWithoutSync) Sync(string) error { return syncUnsupported{zk.ErrNoNode} }
+
+func TestUnsupportedCannotBeCaught(t *testing.T) {
+	for _, call := range []string{"sync()", "attempt(sync)", "surely(sync)", `catch("NoNode", sync)`} {
+		r, err := Parse(Source{File: "a.star", Text: "def release(my): pass\ndef acquire(my): " + call}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		env := &haltEnv{}
+		r.New(env, Place{ZK: clientWithoutSync{}}).Acquire()
+		if got := fmt.Sprint(env.halted); !strings.Contains(got, "a.star:2:") || !strings.Contains(got, "sync is unsupported in Lockstep; use get") {
+			t.Errorf("%s: %s", call, got)
+		}
+	}
+}

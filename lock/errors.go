@@ -1,0 +1,176 @@
+package lock
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+
+	"lockstep/mistake"
+	"lockstep/redis"
+	"lockstep/zk"
+)
+
+// catchable lists the error names that catch accepts on each service.
+var catchable = map[Service][]string{
+	ZooKeeper: {"BadArguments", "BadVersion", "ConnectionLoss", "NoAuth", "NoChildrenForEphemerals", "NoNode", "NodeExists",
+		"NotEmpty", "SessionExpired"},
+
+	Redis:        redisErrors,
+	RedisMasters: redisErrors,
+
+	Database: {"23505", "unique_violation"},
+}
+
+var redisErrors = []string{"ERR", "EXECABORT", "LOADING", "READONLY", "WRONGTYPE"}
+
+// namedError is a server error that has several names, such as a condition name and a SQLSTATE. The first is preferred.
+type namedError interface {
+	error
+	ErrorNames() []string
+}
+
+// unsupportedError reports a request that a real server accepts but Lockstep does not model. It stops the run at the
+// line of the request, and a recipe cannot catch it. An empty feature means that the error is an ordinary one.
+type unsupportedError interface {
+	error
+	Unsupported() (feature, alternative string)
+}
+
+// unsupported returns the diagnostic for a feature outside the model. The alternative may be empty.
+func unsupported(feature, alternative string) *flaw {
+	if alternative == "" {
+		return problem("%s", hints.T("unsupported", "feature", feature))
+	}
+	return problem("%s", hints.T("unsupported.alternative", "feature", feature, "alternative", alternative))
+}
+
+// asUnsupported returns the diagnostic for an [unsupportedError], and nil for any other error.
+func asUnsupported(err error) *flaw {
+	if e, ok := errors.AsType[unsupportedError](err); ok {
+		if feature, alternative := e.Unsupported(); feature != "" {
+			return unsupported(feature, alternative)
+		}
+	}
+	return nil
+}
+
+// errorNames returns the names by which a recipe can catch err.
+func errorNames(err error) []string {
+	if asUnsupported(err) != nil {
+		return nil
+	}
+	if e, ok := errors.AsType[namedError](err); ok {
+		return e.ErrorNames()
+	}
+	if e, ok := errors.AsType[redis.Error](err); ok {
+		return []string{e.Code()}
+	}
+	if errors.Is(err, ErrSessionLost) {
+		err = zk.ErrSessionExpired
+	}
+	if e, ok := errors.AsType[zk.Error](err); ok {
+		return []string{e.Error()}
+	}
+	return nil
+}
+
+// canonicalErrorName removes the suffix that client libraries add, as in BadVersionError and BadVersionException.
+func canonicalErrorName(name string) string {
+	return strings.TrimSuffix(strings.TrimSuffix(name, "Error"), "Exception")
+}
+
+// parseErrorNames validates the first argument of catch: a name, or a list or tuple of names.
+func parseErrorNames(on Service, v starlark.Value) (names []string, err error) {
+	list, ok := v.(starlark.Iterable)
+	if !ok {
+		list = starlark.Tuple{v}
+	}
+	for item := range starlark.Elements(list) {
+		name := canonicalErrorName(textOf(item))
+		if !slices.Contains(catchable[on], name) {
+			f := wrong("unknown error name "+shown(item), mistake.Either(catchable[on]))
+			f.suggestion = mistake.Nearest(name, catchable[on])
+			return nil, f
+		}
+		names = append(names, name)
+	}
+	return names, nil
+}
+
+func hasErrorName(err error, names []string) bool {
+	return len(names) > 0 && slices.ContainsFunc(errorNames(err), func(name string) bool { return slices.Contains(names, name) })
+}
+
+// catchKey is the thread-local key of the names that the enclosing calls of catch have listed.
+const catchKey = "catch"
+
+// catching reports whether an enclosing catch names err. A built-in that normally turns err into None or False must
+// then return the error.
+func catching(t *starlark.Thread, err error) bool {
+	names, _ := t.Local(catchKey).([]string)
+	return hasErrorName(err, names)
+}
+
+func catch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
+	names, err := parseErrorNames(l.recipe.On, a.of[0])
+	if err != nil {
+		return nil, err
+	}
+	outer, _ := t.Local(catchKey).([]string)
+	t.SetLocal(catchKey, slices.Concat(outer, names))
+	v, err := starlark.Call(t, a.of[1], a.rest, a.named)
+	t.SetLocal(catchKey, outer)
+	if h, ok := errors.AsType[happened](err); ok && hasErrorName(h, names) {
+		return &caught{err: h.error}, nil
+	}
+	return v, err
+}
+
+// caught is the result of catch after an error. It is false, and equal to each of the error's names.
+type caught struct {
+	opaque
+	err error
+}
+
+func (c *caught) String() string     { return errorNames(c.err)[0] }
+func (*caught) Type() string         { return "error" }
+func (*caught) Truth() starlark.Bool { return false }
+func (*caught) AttrNames() []string  { return []string{"message", "name"} }
+
+func (c *caught) Attr(name string) (starlark.Value, error) {
+	switch name {
+	case "name":
+		return starlark.String(c.String()), nil
+	case "message":
+		return starlark.String(c.err.Error()), nil
+	}
+	return nil, nil
+}
+
+func (c *caught) equals(v starlark.Value) bool {
+	return hasErrorName(c.err, []string{canonicalErrorName(textOf(v))})
+}
+
+// applyOperator evaluates an operator. Starlark itself never finds values of different types equal, so this compares a
+// caught error with a name.
+func applyOperator(op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
+	equality := op == syntax.EQL || op == syntax.NEQ
+	if equality && is[*caught](y) {
+		x, y = y, x
+	}
+	c, isError := x.(*caught)
+	switch {
+	case equality && isError:
+		return starlark.Bool(c.equals(y) == (op == syntax.EQL)), nil
+	case equality:
+		result, err := starlark.Compare(op, x, y)
+		return starlark.Bool(result), err
+	case isError && is[starlark.Iterable](y) && (op == syntax.IN || op == syntax.NOT_IN):
+		items := slices.Collect(starlark.Elements(y.(starlark.Iterable)))
+		return starlark.Bool(slices.ContainsFunc(items, c.equals) == (op == syntax.IN)), nil
+	}
+	return starlark.Binary(op, x, y)
+}

@@ -1,0 +1,36 @@
+package lock
+
+import (
+	"slices"
+
+	"go.starlark.net/starlark"
+
+	"lockstep/mistake"
+)
+
+// fieldGuard is the name under which compiled recipes call requireField.
+const fieldGuard = ".?"
+
+// requireField returns its first argument if that has the field named by the second. It does not read a listed field,
+// because reading one may block.
+func requireField(_ *starlark.Thread, args starlark.Tuple) (starlark.Value, error) {
+	name := string(args[1].(starlark.String))
+	if x, ok := args[0].(starlark.HasAttrs); ok {
+		if !is[starlark.Iterable](x) && slices.Contains(x.AttrNames(), name) {
+			return x, nil
+		}
+		if v, err := x.Attr(name); v != nil || err != nil {
+			return x, err
+		}
+	}
+	return nil, unknownField(args[0], name)
+}
+
+// unknownField reports that v has no such field, and lists those that it has.
+func unknownField(v starlark.Value, name string) *flaw {
+	f := problem("%s has no .%s field or method", v.Type(), name)
+	if x, ok := v.(starlark.HasAttrs); ok {
+		f.expected, f.suggestion = mistake.Either(x.AttrNames()), mistake.Nearest(name, x.AttrNames())
+	}
+	return f
+}
