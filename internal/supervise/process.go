@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"syscall"
 	"time"
 )
 
@@ -79,6 +80,17 @@ func (p *Process) Alive() bool {
 func (p *Process) Kill() {
 	p.cmd.Process.Kill() // fails only if it has already exited
 	<-p.done
+}
+
+// Terminate sends SIGTERM and waits for the process to exit.
+func (p *Process) Terminate() error {
+	p.cmd.Process.Signal(syscall.SIGTERM) // fails only if it has already exited
+	select {
+	case <-p.done:
+		return nil
+	case <-time.After(20 * time.Second):
+		return p.WithLog(errors.New("did not exit after SIGTERM"))
+	}
 }
 
 // SetPaused sends SIGSTOP or SIGCONT.

@@ -1,0 +1,123 @@
+package rediscluster
+
+import (
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+// MasterName is the name under which the sentinels monitor the master.
+const MasterName = "lock"
+
+// Config describes a cluster. Nodes are numbered from 0: first the servers, then the sentinels.
+type Config struct {
+	Servers, Sentinels int
+	Replicated         bool          // the other servers replicate server 0; otherwise, all are masters
+	DownAfter          time.Duration // down-after-milliseconds; 0 is Redis's default
+	Disk               string        // "everysec" or "always" enables the append-only file; "" or "never" disables it
+	Options            []string      // additional lines of each server's redis.conf
+
+	// Public holds the address of a proxy for each node. The nodes then contact each other only through
+	// these. If it is nil, they connect directly.
+	Public []string
+}
+
+func (c Config) validate() error {
+	switch nodes := c.Servers + c.Sentinels; {
+	case c.Servers < 1 || c.Sentinels < 0:
+		return fmt.Errorf("invalid cluster size: %d servers and %d sentinels", c.Servers, c.Sentinels)
+	case c.Public != nil && len(c.Public) != nodes:
+		return fmt.Errorf("got %d public addresses for %d nodes", len(c.Public), nodes)
+	}
+	for _, addr := range c.Public {
+		if _, _, err := net.SplitHostPort(addr); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// replicas returns the number of servers that replicate server 0.
+func (c Config) replicas() int {
+	if c.Replicated {
+		return c.Servers - 1
+	}
+	return 0
+}
+
+// SentinelID returns the run ID of the sentinel that is node i. Its first eight characters are unique.
+func SentinelID(i int) string { return strings.Repeat(fmt.Sprintf("%08x", i), 5) }
+
+// public returns the address at which other nodes reach node i.
+func (c *Cluster) public(i int) (host, port string) {
+	addr := c.Addr(i)
+	if c.cfg.Public != nil {
+		addr = c.cfg.Public[i]
+	}
+	host, port, _ = net.SplitHostPort(addr) // checked by validate
+	return host, port
+}
+
+// endpoint returns the public address of node i as redis.conf spells it.
+func (c *Cluster) endpoint(i int) string {
+	host, port := c.public(i)
+	return host + " " + port
+}
+
+// writeConfig creates the directory and configuration file of node i. Redis rewrites the file after a failover.
+func (c *Cluster) writeConfig(i int) error {
+	lines := []string{"bind 127.0.0.1", fmt.Sprint("port ", c.ports[i])}
+	if i < c.cfg.Servers {
+		lines = append(lines, c.serverConfig(i)...)
+	} else {
+		lines = append(lines, c.sentinelConfig(i)...)
+	}
+	if err := os.Mkdir(c.nodeDir(i), 0o700); err != nil {
+		return err
+	}
+	return os.WriteFile(c.configFile(i), []byte(strings.Join(lines, "\n")+"\n"), 0o600)
+}
+
+func (c *Cluster) serverConfig(i int) []string {
+	host, port := c.public(i)
+	lines := []string{
+		`save ""`,
+		"rdb-del-sync-files yes",     // or a replica without persistence would restart with its last full copy
+		"repl-diskless-sync-delay 0", // the default delays the first copy by 5 s
+		"replica-announce-ip " + host,
+		"replica-announce-port " + port,
+	}
+	if disk := c.cfg.Disk; disk != "" && disk != "never" {
+		lines = append(lines, "appendonly yes", "appendfsync "+disk)
+	}
+	if c.cfg.Replicated && i > 0 {
+		lines = append(lines, "replicaof "+c.endpoint(0))
+	}
+	return append(lines, c.cfg.Options...)
+}
+
+func (c *Cluster) sentinelConfig(i int) []string {
+	host, port := c.public(i)
+	lines := []string{
+		"sentinel myid " + SentinelID(i),
+		"sentinel announce-ip " + host,
+		"sentinel announce-port " + port,
+		fmt.Sprintf("sentinel monitor %s %s %d", MasterName, c.endpoint(0), c.cfg.Sentinels/2+1),
+	}
+	if c.cfg.DownAfter > 0 {
+		lines = append(lines, fmt.Sprintf("sentinel down-after-milliseconds %s %d", MasterName, max(1, c.cfg.DownAfter.Milliseconds())))
+	}
+	// Listing the other sentinels saves the 2 s that discovery takes.
+	for peer := c.cfg.Servers; peer < len(c.ports); peer++ {
+		if peer != i {
+			lines = append(lines, fmt.Sprintf("sentinel known-sentinel %s %s %s", MasterName, c.endpoint(peer), SentinelID(peer)))
+		}
+	}
+	return lines
+}
+
+func (c *Cluster) nodeDir(i int) string    { return filepath.Join(c.dir, fmt.Sprint("node", i)) }
+func (c *Cluster) configFile(i int) string { return filepath.Join(c.nodeDir(i), "redis.conf") }
