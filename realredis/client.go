@@ -10,6 +10,7 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
+	"lockstep/internal/resp"
 	"lockstep/redis"
 )
 
@@ -59,7 +60,7 @@ func (c *Client) Do(command ...string) (redis.Reply, error) {
 	if err != nil {
 		return failure(err)
 	}
-	return decode(cmd.Val())
+	return resp.Decode(cmd.Val())
 }
 
 // failure tells a server's refusal from no answer.

@@ -16,11 +16,11 @@ import (
 // entry matches.
 var layers = []struct{ name, packages string }{
 	{"shared types", `trace zk redis database mistake internal/i18n internal/connstr internal/lockname internal/textfile
-		internal/literal internal/instrument internal/netfault internal/supervise`},
+		internal/literal internal/instrument internal/netfault internal/supervise internal/resp internal/rediscmd`},
 	{"runtimes", "lock sim internal/live"},
-	{"services", "fakezk fakeredis fakedb realzk realredis"},
+	{"services", "fakezk fakeredis fakedb realzk realredis internal/rediscluster"},
 	{"descriptors", "internal/service"},
-	{"execution", "scenarios check internal/backend internal/verify"},
+	{"execution", "scenarios check internal/backend internal/liveredis internal/verify"},
 	{"front ends", `tui page zktest internal/scene internal/export internal/costs internal/capture
 		internal/compat internal/doccheck internal/exercisetest internal/layers`},
 	{"commands", "cmd"},
@@ -33,7 +33,7 @@ const (
 )
 
 // Only these files and packages may name a particular service.
-const descriptors = "lock fakezk fakeredis fakedb realzk realredis internal/service internal/backend check/services.go"
+const descriptors = "lock fakezk fakeredis fakedb realzk realredis internal/service internal/backend internal/liveredis check/services.go"
 
 // match returns the length of the longest entry of the list that covers name, or 0.
 func match(list, name string) (longest int) {

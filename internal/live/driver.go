@@ -108,6 +108,20 @@ func (d Driver) RunFor(ctx context.Context, duration time.Duration) error {
 	}
 }
 
+// AwaitBlocked lets the clients react to a step of the script before its next step, as in the
+// simulator. It waits for a second at most. Only the driver calls it, without the mutex.
+func (w *World) AwaitBlocked() {
+	defer w.Flush()
+	for end := time.Now().Add(time.Second); time.Now().Before(end); w.sleep(w.Ctx, time.Until(end)) {
+		w.Mu.Lock()
+		runnable := w.AnyProcess((*Process).Runnable)
+		w.Mu.Unlock()
+		if !runnable {
+			return
+		}
+	}
+}
+
 // sleep waits for Notify, up to a limit.
 func (w *World) sleep(ctx context.Context, limit time.Duration) {
 	select {

@@ -27,9 +27,12 @@ func (e Env) Pause(d time.Duration) zk.Source              { return e.p.startTim
 func (e Env) Passed(since lock.Mark, d time.Duration) bool { return time.Duration(e.Mark()-since) >= d }
 
 func (e Env) Stop(timer zk.Source) {
-	e.p.Enter()
+	t := e.p.Enter()
 	defer e.p.Leave()
 	s, _ := timer.(*Source)
+	if t.pause != nil && t.pause.source == s {
+		t.pause = nil
+	}
 	e.p.stopTimer(s)
 }
 
@@ -45,14 +48,16 @@ func (e Env) Wait(sources ...zk.Source) zk.Source {
 	t := p.Enter()
 	defer p.Leave()
 	if i := slices.IndexFunc(list, (*Source).take); i >= 0 {
+		t.Repeating = list[i].periodic
 		return sources[i]
 	}
-	if t == p.main && p.Node.shown.CanWait() {
+	if shown := p.Node.shown; t == p.main && shown.CanWait() && !(shown.Waiting && shown.WaitOn == path) {
 		p.w.Add(trace.Event{Kind: trace.Wait, Node: p.Node.ID, Peer: trace.NoNode, Cause: p.Cause})
 		p.Node.Show(func(s *trace.Proc) { s.Waiting, s.WaitOn = true, path })
 	}
 	t.waits = list
 	t.Block()
+	t.Repeating = t.woken.periodic
 	return sources[slices.Index(list, t.woken)]
 }
 
@@ -92,7 +97,7 @@ func (e Env) Halt(why error) {
 	e.p.Enter()
 	defer e.p.Leave()
 	w := e.p.w
-	w.halted = cmp.Or(w.halted, fmt.Errorf("%s, at %v s: %w", e.Name(), w.Now(), why))
+	w.Halt(fmt.Errorf("%s, at %v s: %w", e.Name(), w.Now(), why))
 	text, _, _ := strings.Cut(why.Error(), "\n")
 	e.p.setPhase(trace.Failed, trace.Hold{}, text)
 	panic(killed{})
@@ -100,7 +105,7 @@ func (e Env) Halt(why error) {
 
 // Phase records the progress of the client's job; see [trace.Proc.Enter].
 func (e Env) Phase(phase trace.ProcPhase, part trace.Hold, why string) {
-	e.p.Enter()
+	e.p.Enter().Repeating = false
 	defer e.p.Leave()
 	e.p.Node.spot = trace.Spot{}
 	e.p.setPhase(phase, part, why)

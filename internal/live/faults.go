@@ -13,6 +13,9 @@ import (
 
 // Check returns an error if the backend can never inject the fault.
 func (d Driver) Check(f fault.Fault) error {
+	if name := d.Trace().Name(d.w.resource); name != "" && (f.Node == name || f.Peer == name) {
+		return errors.New("faults of the protected resource can only be simulated")
+	}
 	f = d.w.clientFirst(f)
 	if f.Kind.OnLink() && f.Peer != "" && d.w.Server(f.Peer) == nil {
 		return fmt.Errorf("a client has no link to %q; expected a server: %s", f.Peer, names(d.w.Servers))

@@ -26,6 +26,10 @@ type Process struct {
 
 // Task is one goroutine of a process.
 type Task struct {
+	// Repeating reports whether Env.Pause ended its last wait, so that it is retrying or renewing.
+	Repeating bool
+
+	pause *timer // its last Env.Pause, unless that was stopped
 	p     *Process
 	turn  chan struct{}
 	waits []*Source // non-nil during Env.Wait

@@ -15,7 +15,8 @@ type Source struct {
 	Path    string // the znode or channel, if any
 	Counted bool   // each Fire ends one wait; otherwise the source stays fired until Reset
 
-	fired int
+	fired    int
+	periodic bool // a timer for a retry or a renewal, which does not keep the run alive
 }
 
 func (s *Source) String() string  { return s.Text }
@@ -27,7 +28,7 @@ func (s *Source) Fire(cause int) {
 	p := s.Process
 	for _, t := range p.tasks {
 		if slices.Contains(t.waits, s) && s.take() {
-			if t.woken = s; t == p.main {
+			if t.woken = s; t == p.main && !s.periodic { // a client that polls is still waiting
 				p.Node.ShowAwake()
 			}
 			t.Wake(cause)
@@ -38,6 +39,9 @@ func (s *Source) Fire(cause int) {
 
 // Reset makes later waits block again.
 func (s *Source) Reset() { s.fired = 0 }
+
+// Pending returns how many waits a counted source can still end.
+func (s *Source) Pending() int { return s.fired }
 
 // take reports whether the source ends a wait.
 func (s *Source) take() bool {
@@ -58,18 +62,21 @@ func (p *Process) order(name string) *Source {
 }
 
 type timer struct {
-	source   *Source
-	clock    *time.Timer
-	due      time.Time
-	cause    int
-	periodic bool // for a retry or a renewal, which does not keep the run alive
+	source  *Source
+	clock   *time.Timer
+	due     time.Time
+	cause   int
+	started trace.Time
 }
 
 func (p *Process) startTimer(d time.Duration, periodic bool) *Source {
-	p.Enter()
+	task := p.Enter()
 	defer p.Leave()
-	s := &Source{Process: p, Text: fmt.Sprintf("%v to pass", d)}
-	t := &timer{source: s, due: time.Now().Add(d), cause: p.Cause, periodic: periodic}
+	s := &Source{Process: p, Text: fmt.Sprintf("%v to pass", d), periodic: periodic}
+	t := &timer{source: s, due: time.Now().Add(d), cause: p.Cause, started: p.w.Now()}
+	if periodic {
+		task.pause = t
+	}
 	p.timers[s] = t
 	t.clock = time.AfterFunc(d, func() {
 		p.w.Mu.Lock()
@@ -107,9 +114,22 @@ func (p *Process) FireOverdue(until time.Time) {
 // Sleeping reports whether a timer is pending that keeps the run alive.
 func (p *Process) Sleeping() bool {
 	for _, t := range p.timers {
-		if !t.periodic {
+		if !t.source.periodic {
 			return true
 		}
 	}
 	return false
+}
+
+// LastRetry returns when the last retry or renewal is due that was scheduled before a time.
+func (w *World) LastRetry(before trace.Time) (due trace.Time) {
+	w.AnyProcess(func(p *Process) bool {
+		for _, t := range p.tasks {
+			if t.pause != nil && t.pause.started < before {
+				due = max(due, trace.Time(t.pause.due.Sub(w.Epoch)))
+			}
+		}
+		return false
+	})
+	return due
 }

@@ -9,6 +9,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -61,7 +62,7 @@ type World struct {
 	service  Service
 	cancel   context.CancelFunc
 	links    map[trace.LinkKey]*netfault.Link
-	halted   error // the first program error
+	halted   error // see Halt
 	resource trace.Node
 	account  resource.Account
 }
@@ -110,6 +111,17 @@ func names(nodes []*Node) string {
 		all = append(all, n.Name)
 	}
 	return strings.Join(all, ", ")
+}
+
+// AnyProcess reports whether the process of a running client satisfies a condition.
+func (w *World) AnyProcess(condition func(*Process) bool) bool {
+	return slices.ContainsFunc(w.Clients, func(n *Node) bool { return n.Process != nil && n.Life == trace.Alive && condition(n.Process) })
+}
+
+// Halt ends the run with an error.
+func (w *World) Halt(err error) {
+	w.halted = cmp.Or(w.halted, err)
+	w.Notify()
 }
 
 const shutdownTimeout = 5 * time.Second

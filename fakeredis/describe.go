@@ -1,0 +1,43 @@
+package fakeredis
+
+import (
+	"lockstep/fakeredis/rdcore"
+	"lockstep/redis"
+	"lockstep/trace"
+)
+
+// These functions give runs on real servers the same trace entries as simulated ones.
+
+// DescribeCommand returns the trace message of a command. Again marks a retry or a renewal.
+func DescribeCommand(words []string, again bool) trace.Msg {
+	return newCommand(words, again).Describe()
+}
+
+// KeyEffect is what a command did to its first key.
+type KeyEffect struct {
+	Written  bool
+	NewValue bool  // more than the TTL changed
+	TTL      int64 // afterwards, as PTTL reports it
+}
+
+// DescribeReply returns the trace message of the reply to a command.
+func DescribeReply(words []string, again bool, r redis.Reply, effect KeyEffect) trace.Msg {
+	c := newCommand(words, again)
+	onlyRenewed := c.aim == trace.Take && !effect.NewValue && r.Kind == redis.Integer && r.Int == 0
+	return (&answer{to: c, reply: r, wrote: effect.Written && !onlyRenewed, lives: effect.TTL}).Describe()
+}
+
+// DescribeKey returns the trace entry, without an expiry, of the key that a command would create.
+func DescribeKey(t *trace.Trace, create ...string) trace.Key {
+	shown, core := trace.Key{Kind: trace.StringKey, Text: "…", Owner: trace.NoNode, Expires: trace.Forever}, rdcore.New()
+	core.Do(0, create...)
+	for _, k := range core.All() {
+		if shown.Text = k.Text; k.Fields > 0 {
+			shown.Kind = trace.HashKey
+		}
+	}
+	if owners := t.Tokens(shown.Text); len(owners) > 0 {
+		shown.Owner = owners[0]
+	}
+	return shown
+}

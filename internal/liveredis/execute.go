@@ -1,0 +1,185 @@
+package liveredis
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	goredis "github.com/redis/go-redis/v9"
+
+	"lockstep/fakeredis"
+	"lockstep/redis"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+type result struct {
+	reply redis.Reply
+	err   error
+}
+
+// arrive handles a request that has crossed the network.
+func (c *conn) arrive(r *request, event int) {
+	r.received, c.accepted, c.queued = event, true, append(c.queued, r)
+	c.executeQueued()
+}
+
+// executeQueued sends requests to Redis until one blocks.
+func (c *conn) executeQueued() {
+	for c.running == nil && len(c.queued) > 0 {
+		r := c.queued[0]
+		c.running, c.queued = r, c.queued[1:]
+		r.before, r.result = c.server.keys[r.msg.Path], make(chan result, 1)
+		if err := c.execute(r); err != nil {
+			c.closeServerEnd(r.received)
+		}
+		c.server.observe(r.received)
+	}
+}
+
+var subscriptionCommands = map[string]func(*goredis.PubSub, context.Context, ...string) error{
+	"SUBSCRIBE": (*goredis.PubSub).Subscribe, "UNSUBSCRIBE": (*goredis.PubSub).Unsubscribe,
+}
+
+func (c *conn) execute(r *request) (err error) {
+	s, k, user := c.server, &c.commands, recipeUser
+	method := subscriptionCommands[strings.ToUpper(r.words[0])]
+	if method != nil {
+		k = &c.pubsub
+	}
+	if s.sentinel {
+		user = ""
+	}
+	if *k == nil {
+		if *k, err = s.dial(user); err != nil {
+			return err
+		}
+	}
+	socket := *k
+	if method != nil {
+		if err := socket.subscribe(method, r.words[1:]...); err != nil {
+			return err
+		}
+		count, err := c.forwardMessages(-1)
+		r.result <- result{redis.Number(int64(count)), err}
+		return nil
+	}
+	s.w.rt.Running.Go(func() {
+		reply, err := socket.request(r.words)
+		r.result <- result{reply, err}
+		s.w.net.wake()
+	})
+	return nil
+}
+
+// awaitCommands waits until Redis has answered every command, or reports its client as blocked.
+func (s *server) awaitCommands() error {
+	defer s.w.net.wake() // the loop below consumes signals
+	for deadline := time.Now().Add(responseTimeout); time.Now().Before(deadline); {
+		running := 0
+		for c := range s.clients {
+			if c.running != nil && len(c.running.result) == 0 {
+				running++
+			}
+		}
+		if running == 0 {
+			return nil
+		}
+		select {
+		case <-s.w.net.signal:
+		case <-time.After(time.Millisecond):
+			info, err := s.admin.query("INFO", "clients")
+			if err != nil || strings.Contains(info.Text, fmt.Sprintf("\nblocked_clients:%d\r", running)) {
+				return err
+			}
+		}
+	}
+	return context.DeadlineExceeded
+}
+
+// hasNews reports whether Redis has sent something that the client must be told.
+func (c *conn) hasNews() bool {
+	return c.pubsub.pending() || c.running == nil && c.commands.pending() || c.running != nil && len(c.running.result) > 0
+}
+
+// mayPublish reports whether the request could have published a message. A message that this misses
+// is still delivered, but without its cause.
+func (r *request) mayPublish() bool {
+	return r != nil && slices.ContainsFunc(r.words, func(word string) bool {
+		return strings.EqualFold(word, "EXEC") || strings.Contains(strings.ToUpper(word), "PUBLISH")
+	})
+}
+
+// forwardAll sends the clients what Redis has sent them because of an event, or -1.
+func (s *server) forwardAll(cause int) {
+	published := false
+	for c := range s.clients {
+		published = published || c.running.mayPublish()
+	}
+	for c := range s.clients {
+		if c.pubsub.pending() || c.pubsub != nil && published {
+			if _, err := c.forwardMessages(cause); err != nil {
+				c.closeServerEnd(cause)
+			}
+		}
+	}
+	for c := range s.clients {
+		if r := c.running; r != nil && len(r.result) > 0 {
+			c.forwardReply(r, <-r.result)
+		} else if r == nil && c.commands.pending() {
+			c.closeServerEnd(cause)
+		}
+	}
+	for c := range s.clients {
+		c.executeQueued()
+	}
+}
+
+func (c *conn) forwardMessages(cause int) (subscriptions int, err error) {
+	messages, subscriptions, err := c.pubsub.receive()
+	for _, m := range messages {
+		c.down.send(cause, packet{msg: &trace.Msg{Class: trace.Notice, Path: m.Channel, Text: m.Payload}, deliver: func(event int) {
+			for _, s := range c.subs {
+				if s.Path == m.Channel {
+					s.deliver(m.Payload, event)
+				}
+			}
+		}})
+	}
+	return subscriptions, err
+}
+
+func (c *conn) forwardReply(r *request, got result) {
+	if c.running = nil; got.err != nil {
+		c.closeServerEnd(r.received)
+		return
+	}
+	s, shown := c.server, got.reply
+	if master := s.w.serverAt(word(shown, 1)); s.sentinel && master != nil {
+		shown = redis.Text(master.Name)
+	}
+	after := s.keys[r.msg.Path]
+	described := fakeredis.DescribeReply(r.words, r.msg.Again, shown, fakeredis.KeyEffect{
+		Written: after.writes != r.before.writes, NewValue: after.Text != r.before.Text || after.Kind != r.before.Kind, TTL: after.ttl(s.w.rt.Now()),
+	})
+	c.down.send(r.received, packet{msg: &described, deliver: func(event int) { c.answer(got.reply, event) }})
+	if described.Class == trace.Reply && c.client.TakeDrop(s.Node, fault.DropReply) {
+		c.reset(r.received)
+	}
+}
+
+// closeServerEnd closes the server's end. Replies in flight still reach the client.
+func (c *conn) closeServerEnd(cause int) {
+	if !c.up.closed {
+		c.closeSockets()
+		c.down.send(cause, packet{msg: hangup, deliver: func(event int) { c.abandon(event, nil) }})
+	}
+}
+
+func (c *conn) closeSockets() {
+	c.commands.close()
+	c.pubsub.close()
+	c.up.closed, c.running, c.queued = true, nil, nil
+}

@@ -1,0 +1,40 @@
+package rediscmd
+
+import (
+	"slices"
+	"strconv"
+)
+
+// Transaction is MULTI, some commands and EXEC. Clients write them together, so Lockstep treats them as one request,
+// whose reply is that of EXEC.
+type Transaction struct {
+	// Watched lists the keys that the caller has watched. If those watches have ended with their connection, the
+	// transaction is aborted as if a key had changed.
+	Watched  []string
+	Commands [][]string
+}
+
+// Words encodes the transaction for redis.Doer: MULTI, then the watched keys and each command, prefixed by their lengths.
+func (t Transaction) Words() []string {
+	words := []string{"MULTI"}
+	for _, group := range slices.Concat([][]string{t.Watched}, t.Commands) {
+		words = append(append(words, strconv.Itoa(len(group))), group...)
+	}
+	return words
+}
+
+// ParseTransaction reverses [Transaction.Words]. It reports false for any other request.
+func ParseTransaction(words []string) (Transaction, bool) {
+	if len(words) < 2 || words[0] != "MULTI" {
+		return Transaction{}, false
+	}
+	var groups [][]string
+	for rest := words[1:]; len(rest) > 0; {
+		n, err := strconv.Atoi(rest[0])
+		if err != nil || n < 0 || n >= len(rest) || n == 0 && groups != nil {
+			return Transaction{}, false
+		}
+		groups, rest = append(groups, rest[1:1+n]), rest[1+n:]
+	}
+	return Transaction{groups[0], groups[1:]}, true
+}

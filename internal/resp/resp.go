@@ -1,0 +1,109 @@
+// Package resp reads version 2 of the Redis serialization protocol.
+package resp
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"lockstep/redis"
+)
+
+const maxDepth = 1000
+
+// Decode parses exactly one value.
+func Decode(data []byte) (redis.Reply, error) {
+	value, raw, err := Read(bufio.NewReader(bytes.NewReader(data)))
+	if err == nil && len(raw) < len(data) {
+		return redis.Reply{}, malformed(string(data[len(raw):]), "no data after the value")
+	}
+	return value, err
+}
+
+// Read returns the next value and its encoding. A command is an array of strings.
+func Read(in *bufio.Reader) (redis.Reply, []byte, error) {
+	var raw bytes.Buffer
+	value, err := read(in, &raw, 0)
+	return value, raw.Bytes(), err
+}
+
+func read(in *bufio.Reader, raw *bytes.Buffer, depth int) (value redis.Reply, err error) {
+	line, err := in.ReadString('\n')
+	if err != nil {
+		return value, err
+	}
+	raw.WriteString(line)
+	text, complete := strings.CutSuffix(line[1:], "\r\n")
+	n, notNumber := strconv.ParseInt(text, 10, 64)
+	switch kind := line[0]; {
+	case !complete:
+		return value, malformed(line, "a line that ends in CR LF")
+	case kind == '+':
+		return redis.Reply{Kind: redis.Status, Text: text}, nil
+	case kind == '-':
+		return redis.Fail(redis.Error(text)), nil
+	case kind == ':' && notNumber == nil:
+		return redis.Number(n), nil
+	case kind != '$' && kind != '*' || notNumber != nil || n < -1:
+		return value, malformed(line, "a status, an error, an integer, a string or an array")
+	case n == -1:
+		return value, nil
+	case kind == '$':
+		start := raw.Len()
+		if _, err := io.CopyN(raw, in, n+2); err != nil {
+			return value, err
+		}
+		if text, complete = strings.CutSuffix(string(raw.Bytes()[start:]), "\r\n"); !complete {
+			return value, malformed(line, "a string of the declared length")
+		}
+		return redis.Text(text), nil
+	case depth == maxDepth:
+		return value, malformed(line, "less deeply nested arrays")
+	}
+	for value.Kind = redis.Array; n > 0 && err == nil; n-- {
+		var item redis.Reply
+		item, err = read(in, raw, depth+1)
+		value.Items = append(value.Items, item)
+	}
+	return value, err
+}
+
+// ReadSnapshot returns the encoding of the snapshot that follows FULLRESYNC on a replication
+// connection. The snapshot has either a length or an end marker, and no final CR LF.
+func ReadSnapshot(in *bufio.Reader) ([]byte, error) {
+	line, err := in.ReadString('\n')
+	if err != nil {
+		return nil, err
+	}
+	raw := bytes.NewBufferString(line)
+	if marker, ok := strings.CutPrefix(strings.TrimSpace(line), "$EOF:"); ok {
+		for err == nil && !bytes.HasSuffix(raw.Bytes()[len(line):], []byte(marker)) {
+			_, err = io.CopyN(raw, in, 1)
+		}
+		return raw.Bytes(), err
+	}
+	n, err := strconv.ParseUint(strings.TrimSpace(line[1:]), 10, 63)
+	if line[0] != '$' || err != nil {
+		return nil, malformed(line, "the length of a snapshot")
+	}
+	_, err = io.CopyN(raw, in, int64(n))
+	return raw.Bytes(), err
+}
+
+// Words returns the elements of an array as text.
+func Words(array redis.Reply) []string {
+	words := make([]string, len(array.Items))
+	for i, item := range array.Items {
+		if words[i] = item.Text; item.Kind == redis.Integer {
+			words[i] = strconv.FormatInt(item.Int, 10)
+		}
+	}
+	return words
+}
+
+func malformed(found, expected string) error {
+	return fmt.Errorf("invalid Redis protocol data %.40q: expected %s", found, expected)
+}
