@@ -56,7 +56,7 @@ func Area(name string) *Catalog {
 		if err != nil {
 			panic(err) // the files are embedded, so this is a programming error
 		}
-		m, err := parse(path, string(data))
+		m, err := Parse(path, string(data))
 		if err != nil {
 			panic(err)
 		}

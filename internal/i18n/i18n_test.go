@@ -20,7 +20,7 @@ braces = {crash: {who}} {} {
 
 func TestFormat(t *testing.T) {
 	for _, data := range []string{sample, "\ufeff" + strings.ReplaceAll(sample, "\n", "\r\n")} {
-		m, err := parse("x", data)
+		m, err := Parse("x", data)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,7 +65,7 @@ func TestParseErrors(t *testing.T) {
 		"a = 1\n\n  b":  "x:3: indented line",
 		`a = "b" and c`: "x:1: text that starts with a quote",
 	} {
-		if _, err := parse("x", data); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := Parse("x", data); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", data, err, want)
 		}
 	}
@@ -74,8 +74,8 @@ func TestParseErrors(t *testing.T) {
 func FuzzParse(f *testing.F) {
 	f.Add(sample)
 	f.Fuzz(func(t *testing.T, data string) {
-		m, _ := parse("x", data)
-		crlf, _ := parse("x", strings.ReplaceAll(data, "\n", "\r\n"))
+		m, _ := Parse("x", data)
+		crlf, _ := Parse("x", strings.ReplaceAll(data, "\n", "\r\n"))
 		if !maps.Equal(m, crlf) {
 			t.Errorf("LF gives %q, CRLF gives %q", m, crlf)
 		}

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// parse reads a message file. It accepts CRLF line endings and a byte order mark.
-func parse(path, data string) (Messages, error) {
+// Parse reads a message file. It accepts CRLF line endings and a byte order mark.
+func Parse(path, data string) (Messages, error) {
 	m := make(Messages, strings.Count(data, "\n"))
 	number, last := 0, "" // last is the key that an indented line continues
 	for raw := range strings.Lines(strings.TrimPrefix(data, "\ufeff")) {

@@ -1,0 +1,88 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/internal/i18n"
+)
+
+// texts holds the English entries by the name of their file in a language folder.
+type texts map[string][]entry
+
+// extract collects all translatable text in the repository.
+func extract(root string) (texts, error) {
+	t := texts{}
+	for _, source := range []struct {
+		pattern string
+		read    func(name, data string) error
+	}{
+		{messagesDir + "/en/*.txt", t.messages},
+		{"lock/recipes/*.star", t.recipe},
+		{"scenarios/lessons/*.yaml", t.lesson},
+		{"scenarios/matrix/matrix.yaml", t.lesson},
+		{"scenarios/claims/claims.yaml", t.claims},
+	} {
+		paths, _ := filepath.Glob(filepath.Join(root, source.pattern))
+		if len(paths) == 0 {
+			return nil, fmt.Errorf("no files match %s; run this command from the root of the repository", source.pattern)
+		}
+		for _, path := range paths {
+			data, err := os.ReadFile(path)
+			if err == nil {
+				err = source.read(strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)), string(data))
+			}
+			if err != nil {
+				return nil, fmt.Errorf("%s: %w", path, err)
+			}
+		}
+	}
+	return t, nil
+}
+
+// optionalMark is the comment that exempts the rest of an English message file from translation.
+const optionalMark = "# Translation is optional."
+
+func (t texts) messages(area, data string) error {
+	m, err := i18n.Parse(area, data)
+	note, optional := "", false
+	for line := range strings.Lines(data) {
+		key, _, _ := strings.Cut(line, "=")
+		if key = strings.TrimRight(key, " "); m.Has(key) {
+			t[area+".txt"] = append(t[area+".txt"], entry{key: key, english: m[key], note: note, optional: optional || strings.Contains(key, "[one]")})
+			note = ""
+		} else if comment, ok := strings.CutPrefix(line, "#"); ok {
+			note = strings.TrimSpace(note + comment)
+			optional = optional || strings.HasPrefix(line, optionalMark)
+		}
+	}
+	return err
+}
+
+var (
+	placeholder = regexp.MustCompile(`\{\w+\}`)
+	word        = regexp.MustCompile(`[A-Za-z]{2,}`)
+)
+
+// words returns the words of a text, without placeholders and names such as c1.
+func words(text string) []string {
+	return word.FindAllString(placeholder.ReplaceAllString(text, ""), -1)
+}
+
+// slug derives an unused key from the first words of a text. Unlike a number, it survives insertions.
+func (t texts) slug(file, text string) string {
+	all := words(strings.ToLower(text))
+	for n := min(3, len(all)); ; n++ {
+		key := strings.Join(all[:min(n, len(all))], "-")
+		if n > len(all) {
+			key += fmt.Sprint("-", n-len(all)+1)
+		}
+		if !slices.ContainsFunc(t[file], func(e entry) bool { return e.key == key }) {
+			return key
+		}
+	}
+}

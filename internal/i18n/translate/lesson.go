@@ -1,0 +1,83 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/goccy/go-yaml"
+
+	"lockstep/internal/i18n"
+)
+
+// lesson extracts the prose of a scenario. Keys are the scenario's own, numbered where they can repeat.
+func (t texts) lesson(name, data string) error {
+	var root yaml.MapSlice
+	err := yaml.UnmarshalWithOptions([]byte(data), &root, yaml.UseOrderedMap())
+	file, counts := "lessons/"+name+".txt", map[string]int{}
+	add := func(key, text string, shared bool) { err = errors.Join(err, t.template(file, key, text, shared)) }
+	numbered := func(key string) string {
+		counts[key]++
+		return fmt.Sprint(key, counts[key])
+	}
+	var tags []string
+	walk("", "", root, func(parent, key, text string) {
+		switch {
+		case parent == "choices" || key == "choices":
+			add(numbered("choice"), text, false) // "yes" and "none" depend on the question
+		case parent == "scripts" || key == "lock" && strings.Contains(text, "\n"):
+			err = errors.Join(err, t.recipe(name, text))
+		case parent == "mend" && key == "ask":
+			add("exercise", text, true)
+		case key == "tags":
+			tags = append(tags, text)
+		case key == "about":
+			add("param."+parent, text, true)
+		case key == "text":
+			i18n.MapParagraphs(text, func(paragraph string) string {
+				add(numbered(key), paragraph, true)
+				return paragraph
+			})
+		case key == "title", key == "chapter", key == "goal", parent == "card" && (key == "term" || strings.Contains(text, " ")):
+			add(key, text, true)
+		case key == "say", key == "conclude", key == "stop", key == "ask", key == "because", key == "hints":
+			add(numbered(strings.TrimSuffix(key, "s")), text, true)
+		}
+	})
+	add("tags", strings.Join(tags, ", "), false)
+	return err
+}
+
+// walk visits each string in a YAML value with its two innermost mapping keys.
+func walk(parent, key string, value any, visit func(parent, key, text string)) {
+	switch v := value.(type) {
+	case string:
+		visit(parent, key, v)
+	case []any:
+		for _, item := range v {
+			walk(parent, key, item, visit)
+		}
+	case yaml.MapSlice:
+		for _, item := range v {
+			walk(key, fmt.Sprint(item.Key), item.Value, visit)
+		}
+	}
+}
+
+func (t texts) claims(_, data string) error {
+	const file = "lessons/claims.txt"
+	var claims []struct {
+		Says string
+		Runs []struct{ If, Saw string }
+	}
+	err := yaml.Unmarshal([]byte(data), &claims)
+	for _, c := range claims {
+		key := t.slug(file, c.Says)
+		err = errors.Join(err, t.template(file, key, c.Says, true))
+		for i, r := range c.Runs {
+			err = errors.Join(err, t.template(file, fmt.Sprint(key, ".if", i+1), r.If, true),
+				t.template(file, fmt.Sprint(key, ".saw", i+1), r.Saw, true))
+		}
+	}
+	return err
+}
