@@ -7,6 +7,8 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 	"github.com/charmbracelet/x/ansi"
+
+	"lockstep/internal/cells"
 )
 
 // Role is what a piece of text stands for; the theme says how that looks.
@@ -86,7 +88,7 @@ func (l *Look) Paint(role Role, text string) string {
 }
 
 // Width is how many cells a line takes.
-func Width(s string) int { return ansi.StringWidth(s) }
+func Width(s string) int { return cells.Width(s) }
 
 // Cut shortens a line to at most w cells, and shows that it did.
 func (l *Look) Cut(s string, w int) string {
@@ -118,18 +120,9 @@ func (l *Look) FitAll(lines []string, w, h int) []string {
 	return out
 }
 
-// unbroken is a hyphen at which no line ends.
-const unbroken = "\u2011"
-
 // Wrap breaks text into lines of at most w cells, between words where it can: the name of a znode stays
 // whole at its hyphen.
-func Wrap(s string, w int) []string {
-	if w <= 0 {
-		return nil
-	}
-	wrapped := ansi.Wrap(strings.ReplaceAll(s, "-", unbroken), w, " ")
-	return strings.Split(strings.ReplaceAll(wrapped, unbroken, "-"), "\n")
-}
+func Wrap(s string, w int) []string { return cells.Wrap(s, w) }
 
 // Wrap breaks text into lines as [Wrap] does, and draws each by itself.
 func (l *Look) Wrap(role Role, s string, w int) []string {

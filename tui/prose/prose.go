@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
-	"github.com/charmbracelet/x/cellbuf"
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
@@ -77,10 +76,10 @@ func (p *page) block(n ast.Node, w int) (lines []string) {
 	case *ast.ThematicBreak:
 		return []string{strings.Repeat("-", min(w, 8))}
 	case *ast.Heading:
-		return p.wrap(p.inline(n, p.style(look.Voice).Bold()), w)
+		return look.Wrap(p.inline(n, p.style(look.Voice).Bold()), w)
 	case *ast.Paragraph, *ast.TextBlock:
 		if !strings.HasPrefix(string(n.Lines().Value(p.source)), "|") { // a table is drawn as it is written
-			return p.wrap(p.inline(n, nil), w)
+			return look.Wrap(p.inline(n, nil), w)
 		}
 	}
 	for _, l := range strings.Split(strings.TrimSuffix(string(n.Lines().Value(p.source)), "\n"), "\n") {
@@ -123,7 +122,7 @@ func (p *page) inline(in ast.Node, s ansi.Style) string {
 				b.WriteString(p.inline(n, s.Bold()))
 			}
 		case *ast.CodeSpan:
-			code := strings.ReplaceAll(p.inline(n, p.style(look.Voice)), "-", hyphen)
+			code := p.inline(n, p.style(look.Voice))
 			if !p.look.Styled() {
 				code = "`" + code + "`"
 			}
@@ -139,18 +138,6 @@ func (p *page) inline(in ast.Node, s ansi.Style) string {
 		}
 	}
 	return b.String()
-}
-
-// hyphen stands for one at which no line may be broken, while lines are broken.
-const hyphen = "\ue000"
-
-// wrap breaks words into lines. A blank may hang over the edge where a line was broken.
-func (p *page) wrap(words string, w int) []string {
-	lines := strings.Split(strings.ReplaceAll(cellbuf.Wrap(words, w, ""), hyphen, "-"), "\n")
-	for i := range lines {
-		lines[i] = ansi.Truncate(lines[i], w, "")
-	}
-	return lines
 }
 
 // style is that of a role's colour.

@@ -1,0 +1,172 @@
+// Package cells pads and wraps text by its width in terminal cells. Characters of ambiguous width,
+// such as box-drawing characters, take one cell in every locale.
+package cells
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/rivo/uniseg"
+)
+
+// Width returns the number of cells that a line takes. Escape sequences take none.
+func Width(s string) int {
+	if printableASCII(s) {
+		return len(s)
+	}
+	return ansi.StringWidth(s)
+}
+
+func printableASCII(s string) bool {
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > '~' {
+			return false
+		}
+	}
+	return true
+}
+
+// Pad appends spaces to make s at least w cells wide.
+func Pad(s string, w int) string { return s + strings.Repeat(" ", max(0, w-Width(s))) }
+
+// PadLeft is like Pad, but aligns s to the right.
+func PadLeft(s string, w int) string { return strings.Repeat(" ", max(0, w-Width(s))) + s }
+
+// Segments splits a line where it may be broken. Each segment keeps its trailing spaces.
+//
+// Next to a wide character, the Unicode line breaking rules apply. Elsewhere a line breaks only
+// after spaces, which keeps paths, flags and names such as lock-0001 whole.
+func Segments(line string) []string {
+	if printableASCII(line) && !strings.Contains(line+" ", "  ") { // the common case, several times faster
+		return strings.SplitAfter(line, " ")
+	}
+	var allowed map[int]bool // by offset in the text without escape sequences
+	var segments []string
+	start, offset, previous, previousWidth := 0, 0, "", 0
+	for i := 0; i < len(line); {
+		cluster, width := next(line[i:])
+		if cluster[0] != ansi.ESC {
+			breaks := previous == " " && cluster != " "
+			if width > 1 || previousWidth > 1 {
+				if allowed == nil {
+					allowed = unicodeBreaks(ansi.Strip(line))
+				}
+				breaks = allowed[offset]
+			}
+			if breaks {
+				segments, start = append(segments, line[start:i]), i
+			}
+			offset, previous, previousWidth = offset+len(cluster), cluster, width
+		}
+		i += len(cluster)
+	}
+	return append(segments, line[start:])
+}
+
+// next returns the first character or escape sequence of s, and its width.
+func next(s string) (string, int) {
+	switch {
+	case s[0] == ansi.ESC:
+		_, _, n, _ := ansi.DecodeSequence(s, ansi.NormalState, nil)
+		return s[:max(n, 1)], 0
+	case s[0] < utf8.RuneSelf && (len(s) == 1 || s[1] < utf8.RuneSelf):
+		return s[:1], 1
+	}
+	return ansi.FirstGraphemeCluster(s, ansi.GraphemeWidth)
+}
+
+func unicodeBreaks(text string) map[int]bool {
+	breaks := map[int]bool{}
+	for rest, state := text, -1; rest != ""; {
+		_, rest, _, state = uniseg.FirstLineSegmentInString(rest, state)
+		breaks[len(text)-len(rest)] = true
+	}
+	return breaks
+}
+
+// Wrap breaks text into lines of at most w cells. A segment that is wider than that is split.
+// A text style that spans a break is closed and reopened.
+func Wrap(text string, w int) []string {
+	if w <= 0 {
+		return nil
+	}
+	var lines []string
+	for paragraph := range strings.SplitSeq(text, "\n") {
+		if len(paragraph) <= w { // no character has more cells than bytes
+			lines = append(lines, trimRight(paragraph))
+			continue
+		}
+		start, end, used := 0, 0, 0
+		add := func(piece string, width int) {
+			if used > 0 && used+width > w && used+Width(trimRight(piece)) > w {
+				lines, start, used = append(lines, trimRight(paragraph[start:end])), end, 0
+			}
+			end, used = end+len(piece), used+width
+		}
+		for _, segment := range Segments(paragraph) {
+			if width := Width(segment); width <= w {
+				add(segment, width)
+				continue
+			}
+			for _, piece := range split(segment, w) {
+				add(piece, Width(piece))
+			}
+		}
+		lines = append(lines, trimRight(paragraph[start:]))
+	}
+	return carryStyles(lines)
+}
+
+// trimRight removes trailing spaces, even if escape sequences follow them.
+func trimRight(s string) string {
+	if strings.IndexByte(s, ansi.ESC) < 0 {
+		return strings.TrimRight(s, " ")
+	}
+	return ansi.Truncate(s, Width(strings.TrimRight(ansi.Strip(s), " ")), "")
+}
+
+// split cuts a segment into pieces of at most w cells. A wide character inside a segment is
+// usually closing punctuation, so it takes the last narrow character with it to the next piece.
+func split(segment string, w int) (pieces []string) {
+	start, narrow, used := 0, 0, 0
+	for i := 0; i < len(segment); {
+		cluster, width := next(segment[i:])
+		if used+width > w && used > 0 && width > 0 && cluster != " " {
+			end := i
+			if width > 1 && narrow > start && Width(segment[narrow:i])+width <= w {
+				end = narrow
+			}
+			pieces, start, used = append(pieces, segment[start:end]), end, Width(segment[end:i])
+		}
+		if width == 1 {
+			narrow = i
+		}
+		i, used = i+len(cluster), used+width
+	}
+	return append(pieces, segment[start:])
+}
+
+// carryStyles assumes that styles do not nest.
+func carryStyles(lines []string) []string {
+	open := ""
+	for i := range lines {
+		lines[i], open = open+lines[i], ""
+		if at := strings.LastIndex(lines[i], "\x1b["); at >= 0 {
+			if style, _ := next(lines[i][at:]); style != ansi.ResetStyle && style != "\x1b[0m" {
+				lines[i], open = lines[i]+ansi.ResetStyle, style
+			}
+		}
+	}
+	return lines
+}
+
+// SentenceEnds returns the byte offset after each sentence of a text but the last.
+func SentenceEnds(text string) (ends []int) {
+	for i, r := range text {
+		if end := i + utf8.RuneLen(r); end < len(text) && (r == '。' || r == '.' && text[end] == ' ') {
+			ends = append(ends, end)
+		}
+	}
+	return ends
+}

@@ -1,0 +1,45 @@
+package cells
+
+import (
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+)
+
+func TestWrap(t *testing.T) {
+	for _, c := range []struct {
+		text string
+		w    int
+		want string
+	}{
+		{"c1 creates /locks/lock-0001 now", 20, "c1 creates|/locks/lock-0001 now"},
+		{"  a b\n\nc", 4, "  a|b||c"},
+		{"会话过期，锁被释放。", 8, "会话过|期，锁被|释放。"},
+		{"这是监听（watch）。", 12, "这是监听|（watch）。"},
+		{"创建 lock-0001。", 12, "创建|lock-0001。"},
+		{"abcdefgh。", 8, "abcdefg|h。"},
+		{"\x1b[1m羊群效应\x1b[m。", 8, "\x1b[1m羊群效\x1b[m|\x1b[1m应\x1b[m。"},
+		{"──│● ok", 7, "──│● ok"},
+	} {
+		if got := strings.Join(Wrap(c.text, c.w), "|"); got != c.want {
+			t.Errorf("Wrap(%q, %d) = %q, want %q", c.text, c.w, got, c.want)
+		}
+	}
+}
+
+func TestWrapFitsAndLosesNothing(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		text := rapid.StringOf(rapid.RuneFrom([]rune("ab- 锁节，。（）“é🔒"))).Draw(t, "text")
+		w := rapid.IntRange(2, 12).Draw(t, "w")
+		lines := Wrap(text, w)
+		for _, line := range lines {
+			if Width(line) > w {
+				t.Fatalf("%q is too wide", line)
+			}
+		}
+		if strings.ReplaceAll(strings.Join(lines, ""), " ", "") != strings.ReplaceAll(text, " ", "") {
+			t.Fatalf("got %q", lines)
+		}
+	})
+}
