@@ -34,7 +34,7 @@ simulator:
 
 # site writes a static site with a page for each lesson.
 site: simulator
-	go run ./cmd/lockstep page --all --force -o site
+	go run ./cmd/lockstep page --all --lang en --force -o site
 
 check: check-js
 	@unformatted=$$(gofmt -l . | grep -v '^node_modules/'); if [ -n "$$unformatted" ]; then echo "gofmt would change:"; echo "$$unformatted"; exit 1; fi

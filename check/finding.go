@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -44,10 +45,10 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 	f.disturbed, f.interference = m.disturbed || m.outlived, m.interference
 	p, s := *plan, *plan.Scenario
 	// The player opens at the narrator's first words, so they must come before everything else.
-	found := msg.T("run.found", "violation", f.describe(plan))
+	found := msg.English().T("run.found", "violation", f.describe(storedMessages(plan)))
 	p.Script = append([]scenarios.Step{{Kind: scenarios.Say, Text: found}}, m.script...)
-	p.Scenario, p.Expect, p.Card, p.Text = &s, nil, scenarios.Card{Term: msg.T("run.chapter"), Means: found}, ""
-	s.Title, s.Chapter, s.Goal = p.Recipe.Name, msg.T("run.chapter"), msg.T("run.goal")
+	p.Scenario, p.Expect, p.Card, p.Text = &s, nil, scenarios.Card{Term: msg.English().T("run.chapter"), Means: found}, ""
+	s.Title, s.Chapter, s.Goal = p.Recipe.Name, msg.English().T("run.chapter"), msg.English().T("run.goal")
 	s.Tags, s.Beside = nil, ""
 	if f.What != Halted {
 		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish, Text: f.ending()})
@@ -62,15 +63,15 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 func (f *Finding) ending() string {
 	switch {
 	case f.livelock:
-		return msg.T("run.end.cycle")
+		return msg.English().T("run.end.cycle")
 	case f.What == Stuck && f.random:
-		return msg.T("run.end.stall", "minutes", stallTime.Minutes())
+		return msg.English().T("run.end.stall", "minutes", stallTime.Minutes())
 	case f.timesOut:
-		return msg.T("run.end.locked-out", "who", f.client)
+		return msg.English().T("run.end.locked-out", "who", f.client)
 	case f.What == Stuck:
-		return msg.T("run.end.deadlock")
+		return msg.English().T("run.end.deadlock")
 	}
-	return msg.T("run.end")
+	return msg.English().T("run.end")
 }
 
 var wrongKeys = [...]string{Nothing: "none", TooMany: "exclusion", Stuck: "progress", Refused: "error", Overwritten: "lost-update",
@@ -88,19 +89,19 @@ func (f *Finding) String() string {
 	if f.Run == nil {
 		return f.What.String()
 	}
-	return f.describe(f.Run.Plan)
+	return f.describe(messagesFor(f.Run.Plan))
 }
 
-func (f *Finding) describe(p *scenarios.Plan) string {
+func (f *Finding) describe(text i18n.Messages) string {
 	switch {
 	case f.What == Untrue:
-		return msg.T("violation.named-invariant", "invariant", f.Says)
+		return text.T("violation.named-invariant", "invariant", f.Says)
 	case f.livelock:
-		return msg.T("violation.livelock")
+		return text.T("violation.livelock")
 	case f.timesOut:
-		return msg.T("violation.locked-out")
+		return text.T("violation.locked-out")
 	}
-	return f.What.describe(p)
+	return text.T("violation." + wrongKeys[f.What])
 }
 
 // Because explains the end of the counterexample, with a hint for common mistakes. It returns "" if the run says enough.
@@ -117,7 +118,7 @@ func (f *Finding) cause() string {
 	case f.What == Halted:
 		return f.Run.Stopped.Error()
 	case f.What == Refused && f.failure.At.Line > 0:
-		return msg.T("because.error", "at", position(f.Run.Plan.Recipe, f.failure.At), "function", f.failure.Function, "who", f.client, "error", f.failure.Err)
+		return msg.T("because.error", "at", position(f.Run.Plan.Recipe, f.failure.At), "function", f.failure.Function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
 	case f.What == Overtaken:
 		return msg.T("because.overtaken", "who", f.client)
 	case f.What == TooMany && f.resources != nil:

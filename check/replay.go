@@ -156,7 +156,7 @@ const maxLaps = 20_000
 
 // confirmLivelock repeats the cycle, and keeps one lap in the script. It returns the time at which that lap ends.
 func (r *replay) confirmLivelock(c *counterexample) (elapsed time.Duration) {
-	r.say(msg.T("run.cycle"))
+	r.say(msg.English().T("run.cycle"))
 	progress, end, shown := r.progress, r.now()+2*r.longestLease(), 0
 	for lap := 0; r.err == nil && r.progress == progress && (lap < 3 || r.now() < end && lap < maxLaps); lap++ {
 		for _, mv := range c.cycle {

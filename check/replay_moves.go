@@ -160,7 +160,7 @@ func (r *replay) fireOwn(i, index int) {
 		r.err = errDiverged
 	case timers[index].Deadline:
 		r.skip(r.due[i][index] - r.now() + r.plan.World.Latency)
-		r.say(msg.T("run.deadline", "who", r.plan.Processes[i], "after", timers[index].After))
+		r.say(msg.English().T("run.deadline", "who", r.plan.Processes[i], "after", timers[index].After))
 	default:
 		number := 1
 		for _, t := range timers[:index] {
@@ -208,7 +208,7 @@ func (r *replay) expire(rec store.Record) {
 		r.vanished([]store.Change{{Record: rec, What: store.Removed}}, false)
 	}
 	if r.skip(d); rec.Kind != store.Container {
-		r.say(messagesFor(r.plan).T("run.expiry", "name", rec.Of))
+		r.say(storedMessages(r.plan).T("run.expiry", "name", rec.Of))
 	}
 	if serviceOf(r.plan).Tree {
 		r.fireTimer(server, scenarios.Step{Text: "sweep"})
@@ -223,7 +223,7 @@ func (r *replay) expireSession(i int, znode string) {
 		if r.proc(i).View == trace.SessionClosed {
 			r.strike(fault.Expire, trace.Node(i))
 		} else {
-			r.say(msg.T("run.former", "who", r.plan.Processes[i]))
+			r.say(msg.English().T("run.former", "who", r.plan.Processes[i]))
 			r.order(scenarios.ExpireFormer, i)
 		}
 		r.inspectServers()

@@ -3,9 +3,9 @@ package check
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -65,6 +65,6 @@ func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
 			all.doubt(reason)
 		}
 	}
-	return slices.Concat(detail("properties", strings.Join(first.properties(), ", ")), detail("bounds", msg.T("survey.bounds", "n", len(p.Processes))),
+	return slices.Concat(detail("properties", i18n.Items(first.properties()...)), detail("bounds", msg.T("survey.bounds", "n", len(p.Processes))),
 		detail("assumptions", first.assumptions()...), detail("limits", all.reasons()...), all.unreached())
 }

@@ -16,6 +16,11 @@ func messagesFor(p *scenarios.Plan) i18n.Messages {
 	return msg.For(serviceOf(p).Messages)
 }
 
+// storedMessages returns the messages for text that becomes part of a counterexample.
+func storedMessages(p *scenarios.Plan) i18n.Messages {
+	return msg.English().For(serviceOf(p).Messages)
+}
+
 // Label returns the verdict as it is displayed, such as PASS.
 func (s Status) Label() string { return msg.T("status." + strings.ReplaceAll(string(s), " ", "-")) }
 
@@ -82,7 +87,7 @@ func (out *Outcome) bounds(again int) string {
 	if again > 0 {
 		parts = append(parts, msg.N("bounds.again", again))
 	}
-	return strings.Join(parts, ", ")
+	return i18n.Clauses(parts...)
 }
 
 // rounds returns how many times every client repeats its job.
@@ -120,7 +125,7 @@ type Detail struct {
 // Details says what a verdict covers and what it leaves out. mixed says whether the plans came from [Mixes].
 func (out *Outcome) Details(again int, mixed bool) (all []Detail) {
 	add := func(label string, lines ...string) { all = append(all, detail(label, lines...)...) }
-	add("properties", strings.Join(out.properties(), ", "))
+	add("properties", i18n.Items(out.properties()...))
 	add("bounds", out.bounds(again))
 	if mixed {
 		add("modes", Mixed(out.Plan.Recipe))

@@ -18,7 +18,7 @@ import (
 var hints = i18n.Area("recipe")
 
 // hintFor returns the advice stored under key, or "" if there is none.
-func hintFor(key string) string { return hints.All()[key] }
+func hintFor(key string) string { return hints.English()[key] }
 
 // syntax converts a parser error into a diagnostic.
 func (s Source) syntax(err error) *mistake.Error {

@@ -64,7 +64,7 @@ func Write(ctx context.Context, w io.Writer, rec *scenarios.Recording, playgroun
 			return err
 		}
 	}
-	return write(w, run, with, code, "")
+	return write(w, run, with, code, "", "")
 }
 
 // lessonScript returns the code of a lesson page, without the editor.
@@ -140,15 +140,15 @@ func program(name string) (string, error) {
 }
 
 // write writes the page. What it shows of a run is data: a browser takes none of it for markup or for a script.
-// If shared is set, it is the URL of a script that the inline script loads.
-func write(w io.Writer, r *facts.Run, simulator, script, shared string) error {
+// If shared is set, it is the URL of a script that the inline script loads. languages is the markup of the language switch.
+func write(w io.Writer, r *facts.Run, simulator, script, shared, languages string) error {
 	data, err := json.Marshal(r) // < is written as \u003c, so no text can end its element
 	if err != nil {
 		return err
 	}
 	if len(data) > mostBytes && r.Topology != nil { // the sequence diagram alone may fit
 		r.Topology, r.Comparison, r.Others = nil, nil, nil
-		return write(w, r, simulator, script, shared)
+		return write(w, r, simulator, script, shared, languages)
 	}
 	if len(data) > mostBytes {
 		return fmt.Errorf("the page would be %d MB, but the limit is %d MB; use smaller parameter values", len(data)>>20, mostBytes>>20)
@@ -160,13 +160,13 @@ func write(w io.Writer, r *facts.Run, simulator, script, shared string) error {
 		may = " 'strict-dynamic'"
 	}
 	return fill(w, frame, style, script, may, "{{title}}", html.EscapeString(r.Title), "{{about}}", html.EscapeString(r.About), "{{facts}}", string(data),
-		"{{simulator}}", simulator, "{{shared}}", shared)
+		"{{simulator}}", simulator, "{{shared}}", shared, "{{languages}}", languages)
 }
 
 // fill completes a page. Its policy lets nothing run but the script that belongs here, and may let that do more.
 func fill(w io.Writer, frame, style, script, may string, pairs ...string) error {
 	style = svg.PageStyle() + style
-	pairs = append(pairs, "{{style}}", style, "{{script}}", script,
+	pairs = append(pairs, "{{style}}", style, "{{script}}", script, "{{lang}}", i18n.Language(), "{{credit}}", html.EscapeString(i18n.Credit()),
 		"{{policy}}", "default-src 'none'; base-uri 'none'; form-action 'none'; style-src "+hash(style)+"; script-src "+hash(script)+may)
 	for key, text := range msg.All() {
 		pairs = append(pairs, "{{say:"+key+"}}", html.EscapeString(text))

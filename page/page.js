@@ -153,7 +153,7 @@ function code(i) {
 
 // What happened, and why
 
-const bare = s => s.toLowerCase().split(/[ ,;[\]]+/).filter(Boolean).join(" ");
+const bare = s => s.toLowerCase().split(/[ ,;，、；[\]]+/).filter(Boolean).join(" ");
 const right = q => bare(given[q]) === bare(run.asks[q].answer);
 const open = i => i < card ? steps[i].asks.find(q => given[q] === undefined) : undefined;
 
@@ -182,11 +182,13 @@ function verdict(q) {
 function ending() {
   const answered = Object.keys(given).map(Number);
   const score = { right: answered.filter(right).length, of: answered.length };
-  const ways = (run.next || []).filter(([to]) => opens(to) && !(run.comparison && (to.startsWith("#") || following()))).flatMap(way => [" · ", link(...way)]).slice(1);
+  const ways = (run.next || []).filter(([to]) => opens(to) && !(run.comparison && (to.startsWith("#") || following()))).flatMap(([to, text]) => [" · ", link(sibling(to), text)]).slice(1);
   return [make("h2", "", run.term || say("summary")), run.comparison && lessonUI.comparisonSummary(run.comparison, say), ...(run.end || []).map(p => part(p, "p")),
     score.of ? make("p", "", say("score", score)) : "", ways.length ? make("p", "", say("onward") + " ", ...ways) : ""].filter(Boolean);
 }
 
+// sibling returns the address of a page of the site in this page's language. All of them end as the index does.
+const sibling = to => to.startsWith("#") ? to : own.home.replace("index", to.replace(/\.html$/, ""));
 const following = () => lessonUI.nextRun(run.comparison);
 let opens = to => own.home && !to.startsWith("#"); // a page of the site; only a playground performs runs
 
@@ -290,7 +292,7 @@ function switchView() {
 
 // Playback allows time to read each step, and pauses at questions and at the summary.
 const playback = new lessonUI.Playback($("play"), say, {
-  duration: () => 1200 + 20 * steps[place].why.length,
+  duration: () => 1200 + 110 * steps[place].length,
   advance() {
     go(place === card ? 0 : place + 1);
     return place < card && open(place) === undefined;
@@ -314,7 +316,7 @@ function sources() {
 function about(word) {
   const list = make("dl", "", ...(run.words || []).flatMap(([name, means]) => [make("dt", "", name), make("dd", "", means)]));
   dialog(make("h2", "", run.title), ...(run.text || []).map(element), ...sources(), make("h2", "", say("glossary")), list, make("h2", "", say("keys")),
-    make("p", "faint", say("keys.page") + more));
+    make("p", "faint", say("keys.page") + more), make("p", "faint", document.body.dataset.credit));
   if (word !== undefined) list.children[2 * word].scrollIntoView();
 }
 
@@ -372,6 +374,7 @@ addEventListener("touchend", e => {
 addEventListener("beforeprint", () => { lanes(card - 1); for (const li of $("rows").children) li.hidden = false; fill($("why"), ...ending()); });
 addEventListener("afterprint", () => go(place));
 
+for (const a of document.querySelectorAll("a[hreflang]")) a.onclick = a.onpointerdown = () => { a.hash = address(); };
 $("back").onclick = back;
 $("next").onclick = next;
 $("view").onclick = switchView;

@@ -33,7 +33,7 @@ async function ask(question) {
   const worker = await (simulator ||= load());
   const answer = await new Promise((answered, failed) => {
     waiting.push({ answered, failed });
-    worker.postMessage(JSON.stringify({ link: run.link, step: place + 1, ...question }));
+    worker.postMessage(JSON.stringify({ link: run.link, step: place + 1, lang: document.documentElement.lang, ...question }));
   });
   if (answer.error) throw new Error(answer.error);
   return answer;

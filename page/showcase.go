@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
 	"lockstep/scenarios"
@@ -21,19 +22,20 @@ type showcase struct {
 // showcaseLock has one run of a lesson for each size.
 type showcaseLock struct {
 	Name     string      `json:"name"`
+	Page     string      `json:"page"`
 	Title    string      `json:"title"`
 	Requests []int       `json:"requests"`
 	Films    []*svg.Film `json:"films"`
 }
 
-func newShowcase(ctx context.Context) (*showcase, error) {
+func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
 	s := &showcase{Sizes: []int{2, 3, 4, 5, 10, 20, 30, 50, 75, 100}, Say: msg.All()}
 	for _, name := range []string{"herd", "queue"} {
 		lesson, err := scenarios.Lesson(name)
 		if err != nil {
 			return nil, err
 		}
-		l := showcaseLock{Name: name, Title: lesson.Title}
+		l := showcaseLock{Name: name, Page: name + suffix, Title: i18n.Text(lesson.Title)}
 		for _, n := range s.Sizes {
 			plan, err := lesson.Bind(map[string]string{"n": strconv.Itoa(n)})
 			if err != nil {

@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/told"
 )
@@ -36,12 +37,13 @@ const sharedScript = "lesson.js"
 // entry is a lesson in the list of all.
 type entry struct {
 	Name string // of its page, without .html
+	File string
 	*scenarios.Scenario
 	First bool // of its chapter
 }
 
-var entries = template.Must(template.New("").Parse(`{{range .}}{{if .First}}<h2>{{.Chapter}}</h2>
-{{end}}<a href="{{.Name}}.html" data-lesson="{{.Name}}" data-about="{{.Name}} {{.Chapter}}"><b>{{.Title}}</b> <span>{{.Goal}}</span> <small>{{range $i, $tag := .Tags}}{{if $i}}, {{end}}{{$tag}}{{end}}</small></a>
+var entries = template.Must(template.New("").Funcs(template.FuncMap{"text": i18n.Text}).Parse(`{{range .}}{{if .First}}<h2>{{text .Chapter}}</h2>
+{{end}}<a href="{{.File}}" data-lesson="{{.Name}}" data-about="{{.Name}} {{text .Chapter}}"><b>{{text .Title}}</b> <span>{{text .Goal}}</span> <small>{{range $i, $tag := .DisplayTags}}{{if $i}}, {{end}}{{$tag}}{{end}}</small></a>
 {{end}}`))
 
 // HasSimulator reports whether this build includes the browser simulators, which the playground needs.
@@ -57,17 +59,23 @@ func HasSimulator() bool {
 // Site writes a page for each lesson, and one that lists them. If the program has a simulator for them, readers can change the
 // runs. write makes a file of a site's.
 func Site(ctx context.Context, write func(name string, content func(io.Writer) error) error) error {
-	var all []entry
-	chapter := ""
-	for _, name := range scenarios.Names() {
-		s, err := scenarios.Lesson(name)
-		if err != nil {
-			return err
-		}
-		all = append(all, entry{name, s, s.Chapter != chapter})
-		chapter = s.Chapter
+	s := site{write: write, primary: i18n.Language()}
+	if err := s.writeScripts(); err != nil {
+		return err
 	}
-	playground, invitation := HasSimulator(), ""
+	return s.writePages(ctx)
+}
+
+// site writes the files of a site.
+type site struct {
+	write     func(name string, content func(io.Writer) error) error
+	primary   string   // the language whose pages have no tag in their names
+	languages []string // those that the language switch offers
+}
+
+// writeScripts writes the files that all pages share.
+func (s site) writeScripts() error {
+	playground := HasSimulator()
 	for _, name := range simulators {
 		if !playground {
 			break
@@ -76,7 +84,7 @@ func Site(ctx context.Context, write func(name string, content func(io.Writer) e
 		if err != nil {
 			return err
 		}
-		err = write(name+".js", func(w io.Writer) error {
+		err = s.write(name+".js", func(w io.Writer) error {
 			_, err := io.WriteString(w, editorBundle+"loaded("+program+");\n")
 			return err
 		})
@@ -84,29 +92,43 @@ func Site(ctx context.Context, write func(name string, content func(io.Writer) e
 			return err
 		}
 	}
+	return s.write(sharedScript, func(w io.Writer) error {
+		_, err := io.WriteString(w, lessonScript(playground))
+		return err
+	})
+}
+
+// writePages writes the index and the lessons in the display language.
+func (s site) writePages(ctx context.Context) error {
+	playground, invitation, suffix := HasSimulator(), "", s.suffix(i18n.Language())
+	var all []entry
+	chapter := ""
+	for _, name := range scenarios.Names() {
+		lesson, err := scenarios.Lesson(name)
+		if err != nil {
+			return err
+		}
+		all = append(all, entry{name, name + suffix, lesson, lesson.Chapter != chapter})
+		chapter = lesson.Chapter
+	}
 	if playground {
 		own, err := scenarios.OfLock("queue")
 		if err != nil {
 			return err
 		}
-		e := entry{strings.TrimSuffix(told.Playground, ".html"), own, true}
-		if err := e.write(ctx, playground, write); err != nil {
+		name := strings.TrimSuffix(told.Playground, ".html")
+		e := entry{name, name + suffix, own, true}
+		if err := e.write(ctx, playground, s); err != nil {
 			return err
 		}
-		invitation = `<a href="` + told.Playground + `">` + template.HTMLEscapeString(msg.T("index.playground")) + `</a>`
-	}
-	if err := write(sharedScript, func(w io.Writer) error {
-		_, err := io.WriteString(w, lessonScript(playground))
-		return err
-	}); err != nil {
-		return err
+		invitation = `<a href="` + e.File + `">` + template.HTMLEscapeString(msg.T("index.playground")) + `</a>`
 	}
 	var list strings.Builder
 	if err := entries.Execute(&list, all); err != nil {
 		return err
 	}
-	err := write("index.html", func(w io.Writer) error {
-		showcase, err := newShowcase(ctx)
+	err := s.write("index"+suffix, func(w io.Writer) error {
+		showcase, err := newShowcase(ctx, suffix)
 		if err != nil {
 			return err
 		}
@@ -115,19 +137,19 @@ func Site(ctx context.Context, write func(name string, content func(io.Writer) e
 			return err
 		}
 		return fill(w, indexFrame, indexStyle, homeBundle+indexScript, "", "{{showcase}}", string(data),
-			"{{list}}", list.String(), "{{invitation}}", invitation)
+			"{{list}}", list.String(), "{{invitation}}", invitation, "{{languages}}", s.languageLinks("index"))
 	})
 	for _, e := range all {
 		if err != nil {
 			return err
 		}
-		err = e.write(ctx, playground, write)
+		err = e.write(ctx, playground, s)
 	}
 	return err
 }
 
 // write writes the page of a lesson, which leads to the list and to the next one.
-func (e *entry) write(ctx context.Context, playground bool, file func(name string, content func(io.Writer) error) error) error {
+func (e *entry) write(ctx context.Context, playground bool, s site) error {
 	plan, err := e.Bind(nil)
 	if err != nil {
 		return err
@@ -140,12 +162,12 @@ func (e *entry) write(ctx context.Context, playground bool, file func(name strin
 	if err != nil {
 		return err
 	}
-	run.Home = "index.html"
+	run.Home = "index" + s.suffix(i18n.Language())
 	with := nothing
 	if playground {
 		with = `"` + needs(plan) + `.js"`
 	}
 	// The checksum keeps a browser from using the cached script of an older site.
 	shared := fmt.Sprintf("%s?%x", sharedScript, crc32.ChecksumIEEE([]byte(lessonScript(playground))))
-	return file(e.Name+".html", func(w io.Writer) error { return write(w, run, with, loaderBundle, shared) })
+	return s.write(e.File, func(w io.Writer) error { return write(w, run, with, loaderBundle, shared, s.languageLinks(e.Name)) })
 }

@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"lockstep/internal/i18n"
 )
 
 // Words returns the correct answer for display: the label of the choice with that value,
@@ -37,8 +39,10 @@ func (a Asked) prediction() Prediction {
 }
 
 // Right reports whether a chosen label or a typed answer is correct, ignoring case, commas and spaces.
-func (a Asked) Right(answer string) bool { return bare(answer) == bare(a.Words()) }
+func (a Asked) Right(answer string) bool {
+	return bare(answer) == bare(a.Words()) || a.Question != nil && bare(answer) == bare(i18n.Choice(a.Ask, a.Words()))
+}
 
 func bare(s string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return strings.ContainsRune(" ,;[]", r) }), " ")
+	return strings.Join(strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return strings.ContainsRune(" ,;[]，、；", r) }), " ")
 }

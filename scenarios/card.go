@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"unicode/utf8"
+
+	"lockstep/internal/i18n"
 )
 
 // Card says at the end what a lesson has taught, and what to do next. It is empty if the scenario has none.
@@ -133,9 +135,12 @@ func (c Card) Tell(runs ...*Result) []string {
 	if c.Term == "" {
 		return nil
 	}
-	texts := append([]string{c.Term + ": " + c.Means}, c.Saw(runs...)...)
+	texts := []string{i18n.Labelled(i18n.Text(c.Term), i18n.Text(c.Means))}
+	for _, line := range c.Saw(runs...) {
+		texts = append(texts, i18n.Text(line))
+	}
 	if c.Hint != "" {
-		texts = append(texts, "Next: "+c.Hint)
+		texts = append(texts, i18n.Display.T("next", "text", i18n.Text(c.Hint)))
 	}
 	return texts
 }

@@ -8,4 +8,4 @@ import (
 var faultText = whatif.Messages
 
 // English contains the descriptions of the faults and events that [Recording.Possible] offers.
-var English = story.Catalogue(faultText.All())
+var English = story.Catalogue(faultText.English())

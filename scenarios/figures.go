@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
 
@@ -17,23 +18,23 @@ type Figure struct {
 // Figures compare runs.
 func Figures(runs ...*Result) []Figure {
 	var all []Figure
-	add := func(label string, value func(*Result) string) {
-		f := Figure{Label: label}
+	add := func(key string, value func(*Result) string) {
+		f := Figure{Label: i18n.Display.T("figure." + key)}
 		for _, r := range runs {
 			f.Values = append(f.Values, value(r))
 		}
 		all = append(all, f)
 	}
-	add("max concurrent holders", func(r *Result) string { return strconv.Itoa(r.MaxHolders) })
-	add("mutual exclusion violations", func(r *Result) string { return strconv.Itoa(len(r.Violations)) })
+	add("holders", func(r *Result) string { return strconv.Itoa(r.MaxHolders) })
+	add("violations", func(r *Result) string { return strconv.Itoa(len(r.Violations)) })
 	if slices.ContainsFunc(runs, func(r *Result) bool { return r.Account.Due > 0 }) {
-		add("account balance", func(r *Result) string { return strconv.FormatInt(r.Account.Holds, 10) })
-		add("lost from the account", func(r *Result) string { return strconv.FormatInt(r.Account.Lost, 10) })
+		add("balance", func(r *Result) string { return strconv.FormatInt(r.Account.Holds, 10) })
+		add("lost", func(r *Result) string { return strconv.FormatInt(r.Account.Lost, 10) })
 	}
 	add("acquisitions", func(r *Result) string { return strconv.Itoa(len(r.Acquired)) })
-	add("server downtime", func(r *Result) string { return fmt.Sprintf("%.2f s", float64(r.UnservedMS)/1000) })
+	add("downtime", func(r *Result) string { return fmt.Sprintf("%.2f s", float64(r.UnservedMS)/1000) })
 	add("requests", func(r *Result) string { return strconv.Itoa(r.Requests["total"]) })
-	add("messages between servers", func(r *Result) string { return strconv.Itoa(r.PeerMessages) })
+	add("peer", func(r *Result) string { return strconv.Itoa(r.PeerMessages) })
 	return all
 }
 

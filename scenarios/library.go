@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
 	"lockstep/lock"
 	"lockstep/mistake"
@@ -137,14 +137,14 @@ func irregular(mode fs.FileMode) string {
 	return "not a regular file"
 }
 
-// Titled is a text in which lessons are called by their titles, as in a list of them, and not by their names.
-func Titled(text string) string { return titles().Replace(text) }
+// Titled returns a lesson's text for display: translated, and with the names of lessons replaced by their titles.
+func Titled(text string) string { return titles().Replace(i18n.Markdown(text)) }
 
-var titles = sync.OnceValue(func() *strings.Replacer {
+var titles = i18n.Cached(func() *strings.Replacer {
 	var pairs []string
 	for _, name := range order {
 		if s, err := Lesson(name); err == nil {
-			pairs = append(pairs, "`"+name+"`", "“"+s.Title+"”")
+			pairs = append(pairs, "`"+name+"`", i18n.Quoted(i18n.Text(s.Title)))
 		}
 	}
 	return strings.NewReplacer(pairs...)

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"lockstep/scenarios/internal/whatif"
+	"lockstep/trace/story"
 )
 
 // Options are what a person could do at some point of a run.
@@ -59,7 +60,7 @@ func (r *Recording) Possible(ctx context.Context, at int, follow ...string) (*Op
 	for _, n := range nodes {
 		g := Group{Node: r.Trace.Name(n), About: m.Status(n)}
 		for _, f := range m.Faults(n) {
-			g.Options = append(g.Options, Option{Move{At: at, Fault: &f}, f.String(), m.Consequence(n, f)})
+			g.Options = append(g.Options, Option{Move{At: at, Fault: &f}, story.FaultName(f), m.Consequence(n, f)})
 		}
 		if len(g.Options) > 0 {
 			o.Groups = append(o.Groups, g)

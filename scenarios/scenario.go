@@ -1,10 +1,11 @@
 package scenarios
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
+
+	"lockstep/internal/i18n"
 )
 
 // Scenario is a file that has been read and found right. Bind gives its parameters their
@@ -31,7 +32,7 @@ type Scenario struct {
 
 // About reports whether every word is somewhere in what a reader can know about the scenario beforehand, or in what else is given.
 func (s *Scenario) About(words string, more ...string) bool {
-	return HasWords(strings.Join(slices.Concat([]string{s.Name(), s.Title, s.Chapter, s.Goal}, s.Tags, more), "\n"), words)
+	return Matches(words, append([]string{s.Name(), s.Title, s.Chapter, s.Goal, strings.Join(s.Tags, ", ")}, more...)...)
 }
 
 // HasWords reports whether every word is somewhere in a text.
@@ -101,30 +102,33 @@ func (p Param) Choices() []string {
 }
 
 // Allowed says which values the parameter takes: "an integer from 1 to 100".
-func (p Param) Allowed() string {
-	if len(p.OneOf) > 0 {
-		words := make([]string, len(p.OneOf))
-		for i, v := range p.OneOf {
-			words[i] = show(v)
-		}
-		return "one of " + strings.Join(words, ", ")
-	}
-	if p.Min == nil && p.Max == nil {
-		return p.Type.String()
-	}
-	what, example := p.Type.String(), ""
-	if p.Type == Duration {
-		what, example = "a duration", ", such as "+show(p.Default)
+func (p Param) Allowed() string { return p.allowed(i18n.Source) }
+
+// DisplayAllowed is like Allowed, in the display language.
+func (p Param) DisplayAllowed() string { return p.allowed(i18n.Language()) }
+
+func (p Param) allowed(language string) string {
+	text, what := i18n.Display.In(language), i18n.TextIn(language, p.Type.String())
+	switch {
+	case len(p.OneOf) > 0:
+		return text.T("allowed.one_of", "values", strings.Join(p.Choices(), ", "))
+	case p.Min == nil && p.Max == nil:
+		return what
+	case p.Type == Duration:
+		what = text.T("allowed.duration")
 	}
 	switch {
 	case p.Max == nil:
-		what += " of at least " + show(p.Min)
+		what = text.T("allowed.min", "type", what, "min", show(p.Min))
 	case p.Min == nil:
-		what += " of at most " + show(p.Max)
+		what = text.T("allowed.max", "type", what, "max", show(p.Max))
 	default:
-		what += fmt.Sprintf(" from %s to %s", show(p.Min), show(p.Max))
+		what = text.T("allowed.range", "type", what, "min", show(p.Min), "max", show(p.Max))
 	}
-	return what + example
+	if p.Type == Duration {
+		return text.T("allowed.example", "allowed", what, "example", show(p.Default))
+	}
+	return what
 }
 
 // accepts reports whether a value of the parameter's type is one that it takes.

@@ -26,7 +26,7 @@ const witnessBackend = "serve"
 
 // witnessed is the plan that such a run would have had. A file has none.
 func witnessed(t *trace.Trace) *Plan {
-	p := &Plan{Scenario: &Scenario{File: witnessBackend, Title: faultText.T("witness.title"), Goal: faultText.T("witness.goal")},
+	p := &Plan{Scenario: &Scenario{File: witnessBackend, Title: English.Say("witness.title"), Goal: English.Say("witness.goal")},
 		Recipe: new(lock.Recipe), Params: map[string]any{}}
 	p.World = defaultWorld(p.service())
 	for _, n := range t.Nodes {

@@ -10,7 +10,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/trace/story"
 	"lockstep/tui/compare"
 	"lockstep/tui/loading"
 	"lockstep/tui/quiz"
@@ -65,6 +67,8 @@ func (a *App) compare(left, right *scenarios.Recording, opts compare.Options) te
 	return a.push(compare.New(left, right, opts))
 }
 
+var comparisonText = i18n.Area("comparison")
+
 // names are what two runs are called: by their scenarios, and by what is different about them if
 // those are the same.
 func names(left, right *scenarios.Recording) [2]string {
@@ -79,13 +83,13 @@ func names(left, right *scenarios.Recording) [2]string {
 			}
 		}
 		if r.Parent == other && r.Plan != other.Plan {
-			return name + ", " + compare.English.Say("branch.lock", "file", r.Plan.Lock)
+			return name + ", " + comparisonText.T("branch.lock", "file", r.Plan.Lock)
 		}
 		if len(r.Moves) > len(other.Moves) {
 			if f := r.Moves[len(r.Moves)-1].Fault; f != nil {
-				return name + ", " + f.String()
+				return name + ", " + story.FaultName(*f)
 			}
-			return name + ", " + compare.English.Say("branch")
+			return name + ", " + comparisonText.T("branch")
 		}
 		return name
 	}

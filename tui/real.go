@@ -11,6 +11,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 )
@@ -117,7 +118,7 @@ func (s *starting) View() string {
 	l := s.app.look
 	lines := make([]string, s.h)
 	if s.h > 0 {
-		lines[0] = " " + l.Paint(look.Title, s.plan.Scenario.Title)
+		lines[0] = " " + l.Paint(look.Title, i18n.Text(s.plan.Scenario.Title))
 		lines[s.h/2] = " " + fmt.Sprintf("%s, %d s", s.said.Load(), int(time.Since(s.begun).Seconds()))
 		lines[s.h-1] = " " + l.Paint(look.Key, "esc") + " " + l.Paint(look.Faint, messages.T("stop"))
 	}

@@ -36,6 +36,8 @@ func (s *welcome) Update(msg tea.Msg) tea.Cmd {
 				s.app.browser.Map()
 			}
 			return s.app.pop()
+		case "L":
+			i18n.Use(i18n.Next())
 		case "q":
 			s.app.pop()
 			return s.app.pop()
@@ -72,5 +74,18 @@ func (s *welcome) View() string {
 	for _, k := range [][2]string{{"→", "begin"}, {"l", "list"}, {"q", "leave"}} {
 		keys += l.Paint(look.Key, l.Spell(k[0])) + "  " + messages.T("welcome."+k[1]) + "     "
 	}
-	return strings.Join(l.FitAll(append(lines, strings.TrimRight(keys, " ")), s.w, s.h), "\n")
+	indent := strings.Repeat(" ", margin)
+	lines = append(lines, strings.TrimRight(keys, " "), "", indent+l.Paint(look.Key, "L")+"  "+s.otherLanguage(), "")
+	for _, line := range l.Wrap(look.Faint, i18n.Credit(), w) {
+		lines = append(lines, indent+line)
+	}
+	return strings.Join(l.FitAll(lines, s.w, s.h), "\n")
+}
+
+// otherLanguage names the language that L selects. A terminal that is limited to ASCII gets its tag.
+func (s *welcome) otherLanguage() string {
+	if s.app.opts.ASCII {
+		return i18n.Next()
+	}
+	return i18n.Name(i18n.Next())
 }

@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -20,7 +22,7 @@ func runEach(cmd *cobra.Command, c *common, how *telling, plans []*scenarios.Pla
 		value := fmt.Sprint(p.Params[p.Scenario.Beside])
 		name := p.Scenario.Beside + " = " + value
 		if i > 0 {
-			fmt.Fprintf(out, "\n\nThe same scenario with %s\n\n", name)
+			fmt.Fprintf(out, "\n\n%s\n\n", i18n.Display.T("beside.again", "setting", name))
 			how.again = true
 		}
 		r, err := runOne(cmd, c, how, p)
@@ -46,19 +48,19 @@ func printBeside(w io.Writer, names []string, results []*scenarios.Result) {
 		width = 0
 		for _, f := range append(figures, scenarios.Figure{Values: names}) {
 			for _, v := range f.Values {
-				width = max(width, len(v))
+				width = max(width, cells.Width(v))
 			}
 		}
 	}
 	line := func(label string, values []string) {
-		fmt.Fprintf(w, "  %-34s", label)
+		fmt.Fprint(w, "  ", cells.Pad(label, 34))
 		for _, v := range values {
-			fmt.Fprintf(w, "  %*s", width, v)
+			fmt.Fprint(w, "  ", cells.PadLeft(v, width))
 		}
 		fmt.Fprintln(w)
 	}
 	fmt.Fprintln(w)
-	line("side by side", names)
+	line(i18n.Display.T("beside.title"), names)
 	for _, f := range figures {
 		line(f.Label, f.Values)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockstep/check"
+	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -61,7 +62,7 @@ func paintStatus(s check.Status, text string) string {
 func printHanging(w io.Writer, label string, indent int, paragraphs ...string) {
 	for _, paragraph := range paragraphs {
 		for _, line := range look.Wrap(paragraph, verdictWidth-indent) {
-			fmt.Fprintf(w, "%-*s%s\n", indent, label, line)
+			fmt.Fprintln(w, cells.Pad(label, indent)+line)
 			label = ""
 		}
 	}
@@ -79,7 +80,7 @@ func (c *checking) printVerdict(w io.Writer, out *check.Outcome) {
 
 func printDetails(w io.Writer, details []check.Detail) {
 	for _, d := range details {
-		printHanging(w, d.Label+":", 15, d.Lines...)
+		printHanging(w, strings.TrimSpace(i18n.Labelled(d.Label, "")), 15, d.Lines...)
 	}
 }
 
@@ -124,7 +125,7 @@ func (c *checking) survey(ctx context.Context, cmd *cobra.Command, name string, 
 			commands = append(commands, "  "+row.Command)
 		}
 		if len(rows) == 0 {
-			fmt.Fprintf(w, "%-17s%s\n", checkText.T("survey.case"), checkText.T("survey.verdict"))
+			fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), 17), checkText.T("survey.verdict"))
 		}
 		printSurveyRow(w, one.Name, out)
 		outcomes, rows = append(outcomes, out), append(rows, row)
@@ -148,10 +149,10 @@ func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
 	case len(out.Unfired) > 0:
 		note = checkText.T("survey.never-fired")
 	case status == check.Pass:
-		fmt.Fprintf(w, "%-17s%s\n", name, paintStatus(status, status.Label()))
+		fmt.Fprintf(w, "%s%s\n", cells.Pad(name, 17), paintStatus(status, status.Label()))
 		return
 	}
-	printHanging(w, fmt.Sprintf("%-17s%s", name, paintStatus(status, fmt.Sprintf("%-15s", status.Label()))), 32, note)
+	printHanging(w, cells.Pad(name, 17)+paintStatus(status, cells.Pad(status.Label(), 15)), 32, note)
 }
 
 // sharedFlags repeats the flags that apply to every row of a survey.

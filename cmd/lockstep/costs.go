@@ -7,7 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/cells"
 	"lockstep/internal/costs"
+	"lockstep/internal/i18n"
 	"lockstep/trace/story"
 )
 
@@ -18,10 +20,10 @@ func printCosts(w io.Writer, c *costs.Table) {
 	for _, name := range c.Scenarios {
 		width = max(width, len(name)+2)
 	}
-	fmt.Fprintf(w, "Requests and watch events for n clients to acquire the lock once each\n\n")
+	fmt.Fprintf(w, "%s\n\n", i18n.Display.T("costs.title"))
 	fmt.Fprintf(w, "%7s", "n")
 	for _, name := range c.Scenarios {
-		fmt.Fprintf(w, "  %*s %9s", width, name, "events")
+		fmt.Fprintf(w, "  %s %s", cells.PadLeft(name, width), cells.PadLeft(i18n.Display.T("costs.events"), 9))
 	}
 	fmt.Fprintln(w)
 	for _, r := range c.Rows {
@@ -37,20 +39,15 @@ func printCosts(w io.Writer, c *costs.Table) {
 	for _, x := range c.Crossovers {
 		switch {
 		case x.Stuck != nil:
-			verb := "leaves"
-			if len(x.Stuck) > 1 {
-				verb = "leave"
-			}
-			fmt.Fprintf(w, "%s %s clients waiting forever, so the costs cannot be compared.\n",
-				paint.bad(story.List(x.Stuck)), verb)
+			fmt.Fprintln(w, i18n.Display.N("costs.stuck", len(x.Stuck), "locks", paint.bad(story.List(x.Stuck))))
 		case x.Cheaper != "":
 			other := x.From
 			if other == x.Cheaper {
 				other = x.To
 			}
-			fmt.Fprintf(w, "%s needs no more requests than %s at any size shown.\n", paint.good(x.Cheaper), other)
+			fmt.Fprintln(w, i18n.Display.T("costs.cheaper", "lock", paint.good(x.Cheaper), "other", other))
 		default:
-			fmt.Fprintf(w, "With %d or more clients, %s needs fewer requests than %s.\n", x.N, paint.good(x.To), x.From)
+			fmt.Fprintln(w, i18n.Display.N("costs.crossover", x.N, "lock", paint.good(x.To), "other", x.From))
 		}
 	}
 }
@@ -69,7 +66,7 @@ func printChart(w io.Writer, c *costs.Table, paint painter) {
 	for _, s := range c.Scenarios {
 		name = max(name, len(s))
 	}
-	fmt.Fprintln(w, "requests")
+	fmt.Fprintln(w, i18n.Display.T("figure.requests"))
 	for _, r := range c.Rows {
 		for i, k := range r.Costs {
 			n := ""

@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/scenarios/claims"
 )
@@ -58,8 +60,8 @@ func listed(w io.Writer, words string, text func(*scenarios.Scenario) string) (f
 		if !s.About(words, text(s)) {
 			continue
 		}
-		begin(s.Chapter)
-		fmt.Fprintf(w, "  %-18s %-46s %s\n", name, s.Title, strings.Join(s.Tags, ", "))
+		begin(i18n.Text(s.Chapter))
+		fmt.Fprintf(w, "  %-18s %s %s\n", name, cells.Pad(i18n.Text(s.Title), 46), i18n.Items(s.DisplayTags()...))
 	}
 	if words != "" {
 		all, err := claims.All()
@@ -67,9 +69,9 @@ func listed(w io.Writer, words string, text func(*scenarios.Scenario) string) (f
 			return false, err
 		}
 		for _, c := range all {
-			if scenarios.HasWords(c.Says, words) {
-				begin("Common claims (run lockstep claims to test them)")
-				fmt.Fprintln(w, "  "+c.Says)
+			if scenarios.Matches(words, c.Says) {
+				begin(i18n.Display.T("list.claims"))
+				fmt.Fprintln(w, "  "+i18n.Text(c.Says))
 			}
 		}
 	}

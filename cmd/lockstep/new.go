@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -67,16 +68,12 @@ func begin(cmd *cobra.Command, from, name string) error {
 			return err
 		}
 	}
-	cmd.Printf(`Created %s (the lock recipe) and %s (a scenario that runs it).
-
-Step through the scenario, and press E to edit the recipe:
-  %[3]s play %[2]s
-Print the whole run:
-  %[3]s run %[2]s
-`, files[0], files[1], invocation())
+	cmd.Printf("%s\n\n", i18n.Display.T("new.created", "recipe", files[0], "scenario", files[1]))
+	cmd.Printf("%s\n  %s play %s\n", i18n.Display.T("new.play"), invocation(), files[1])
+	cmd.Printf("%s\n  %s run %s\n", i18n.Display.T("new.run"), invocation(), files[1])
 	// Some lessons, such as barrier, have a recipe that is not a lock.
 	if r, err := lock.Parse(lock.Source{File: files[0], Text: script}, lock.Library); err == nil && r.IsLock() {
-		cmd.Printf("Check the recipe for bugs under every kind of fault:\n  %s check %s --all-faults\n", invocation(), files[0])
+		cmd.Printf("%s\n  %s check %s --all-faults\n", i18n.Display.T("new.check"), invocation(), files[0])
 	}
 	return nil
 }

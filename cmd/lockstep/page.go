@@ -31,7 +31,8 @@ the lock's code. This needs the browser simulator, which is included when you
 build Lockstep with "make install".
 
 With --all, the command writes an index and a page for each lesson to a
-directory. The pages include the playground if the simulator is available.`,
+directory. The pages include the playground if the simulator is available.
+Each page is written in every language; --lang chooses that of index.html.`,
 		Example: `  lockstep page herd -o herd.html
   lockstep page queue --set n=3 -o queue.html
   lockstep page my-lock.star -o my-lock.html
@@ -109,7 +110,7 @@ func writeSite(cmd *cobra.Command, folder export.File, needPlayground bool) erro
 	if err := os.MkdirAll(folder.Path, 0o777); err != nil {
 		return folder.Wrap(err)
 	}
-	return page.Site(cmd.Context(), func(name string, content func(io.Writer) error) error {
+	return page.MultilingualSite(cmd.Context(), func(name string, content func(io.Writer) error) error {
 		file := folder
 		file.Path = filepath.Join(folder.Path, name)
 		return file.Write(cmd.Context(), content)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/quiz"
 )
@@ -24,12 +25,13 @@ func (q *listened) put(events int) string {
 		return ""
 	}
 	q.open, q.Replies[i].Asked = i, true
-	text := runText.T("quiz.question", "question", strings.TrimSpace(q.Questions[i].Ask))
+	text := runText.T("quiz.question", "question", strings.TrimSpace(i18n.Text(q.Questions[i].Ask)))
 	for k, choice := range q.Questions[i].Choices {
+		choice = i18n.Choice(q.Questions[i].Ask, choice)
 		if q.Questions[i].Numbered() {
 			choice = fmt.Sprintf("%d: %s", k+1, choice)
 		}
-		text += " " + strings.TrimSuffix(choice, ".") + "."
+		text += " " + i18n.Sentence(strings.TrimSuffix(choice, "."))
 	}
 	if !q.explained {
 		q.explained = true
@@ -49,12 +51,13 @@ func (q *listened) take(text string) {
 
 // judge says how the answer to a question compares with that of the run, and why.
 func judge(asked scenarios.Asked, given string) string {
-	verdict := runText.T("quiz.wrong", "given", given, "answer", asked.Words())
+	answer, chosen := i18n.Choice(asked.Ask, asked.Words()), i18n.Choice(asked.Ask, given)
+	verdict := runText.T("quiz.wrong", "given", chosen, "answer", answer)
 	switch {
 	case given == "":
-		verdict = runText.T("quiz.skipped", "answer", asked.Words())
+		verdict = runText.T("quiz.skipped", "answer", answer)
 	case asked.Right(given):
-		verdict = runText.T("quiz.right", "given", given)
+		verdict = runText.T("quiz.right", "given", chosen)
 	}
-	return strings.TrimSpace(verdict + " " + asked.Because)
+	return strings.TrimSpace(i18n.Sentences(verdict, i18n.Text(asked.Because)))
 }

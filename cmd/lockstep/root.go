@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui"
 )
 
@@ -48,7 +49,7 @@ The check and locks commands describe their own exit statuses.`,
 				return err
 			}
 			cmd.Println()
-			cmd.Println("Try one of these commands:")
+			cmd.Println(i18n.Display.T("list.try"))
 			cmd.Println()
 			cmd.Println(strings.ReplaceAll(cmd.Example, "  lockstep ", "  "+invocation()+" "))
 			return nil
@@ -56,6 +57,7 @@ The check and locks commands describe their own exit statuses.`,
 	}
 	root.SetOut(out)
 	root.SetFlagErrorFunc(wrongFlag)
+	addLanguageFlag(root)
 	screen.register(root)
 	addGroup(root, "Learn", newList(), newPlay(), newRun(), newCompare(), newClaims(), newPage())
 	addGroup(root, "Write your own lock", newNew(), newCheck())

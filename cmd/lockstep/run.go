@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -153,11 +154,11 @@ func tell(w io.Writer, t *trace.Trace, detail bool) error {
 // printLesson prints the lesson's text.
 func printLesson(w io.Writer, p *scenarios.Plan) {
 	const width = 88
-	fmt.Fprintf(w, "%s\n\n", p.Scenario.Title)
+	fmt.Fprintf(w, "%s\n\n", i18n.Text(p.Scenario.Title))
 	if p.Text == "" {
 		return
 	}
-	for _, line := range prose.New(look.Lines(lipgloss.DefaultRenderer())).Draw(p.Text, width) {
+	for _, line := range prose.New(look.Lines(lipgloss.DefaultRenderer())).Draw(i18n.Markdown(p.Text), width) {
 		fmt.Fprintln(w, strings.TrimRight("  "+line, " "))
 	}
 	fmt.Fprintln(w)

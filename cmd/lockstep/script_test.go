@@ -12,7 +12,15 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"lockstep": func() { os.Exit(Main()) }})
+	testscript.Main(inEnglish{m}, map[string]func(){"lockstep": func() { os.Exit(Main()) }})
+}
+
+// inEnglish runs the tests, and the programs that they start, independently of the developer's locale.
+type inEnglish struct{ *testing.M }
+
+func (m inEnglish) Run() int {
+	os.Setenv("LC_ALL", "C.UTF-8")
+	return m.M.Run()
 }
 
 // The scripts in testdata use the program as a person does, a topic a file.

@@ -59,7 +59,8 @@ func outcomeLines(r *scenarios.Result) []string {
 		lines = append(lines, describeCrash(crash, r.Violations))
 	}
 	for _, q := range r.Predictions {
-		lines = append(lines, strings.TrimSpace("? "+runText.T("question", "question", q.Ask, "answer", q.Label, "reason", q.Because)))
+		lines = append(lines, strings.TrimSpace("? "+runText.T("question", "question", i18n.Text(q.Ask),
+			"answer", i18n.Choice(q.Ask, q.Label), "reason", i18n.Text(q.Because))))
 	}
 	return lines
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -42,7 +43,7 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 		Width   int    `json:"width"`
 		Height  int    `json:"height"`
 		Title   string `json:"title"`
-	}{2, castWidth, castHeight, rec.Plan.Scenario.Title}
+	}{2, castWidth, castHeight, i18n.Text(rec.Plan.Scenario.Title)}
 	if err := c.out.Encode(header); err != nil {
 		return err
 	}

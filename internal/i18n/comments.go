@@ -1,6 +1,7 @@
 package i18n
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 	"sync"
@@ -35,4 +36,28 @@ func MapComments(source string, f func(string) string) string {
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// Comments translates the comments of a recipe. The returned function turns the translated comments
+// in an edited copy back into English, so that files and links do not depend on the language.
+func Comments(source string) (translated string, restore func(edited string) string) {
+	if Language() == Source {
+		return source, func(edited string) string { return edited }
+	}
+	originals := map[string]string{}
+	MapComments(source, func(comment string) string {
+		originals[comment] = comment
+		return comment
+	})
+	translated = MapComments(source, func(comment string) string {
+		text := Text(comment)
+		if other, taken := originals[text]; taken && other != comment {
+			return comment // it could not be restored
+		}
+		originals[text] = comment
+		return text
+	})
+	return translated, func(edited string) string {
+		return MapComments(edited, func(comment string) string { return cmp.Or(originals[comment], comment) })
+	}
 }

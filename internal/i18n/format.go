@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
 )
 
 // Messages maps keys to message templates.
@@ -66,21 +67,40 @@ func Expand[V any](template string, args ...V) (text string, missing []string) {
 	b.Grow(len(template))
 	for {
 		before, after, found := strings.Cut(template, "{")
-		b.WriteString(before)
 		if !found {
+			b.WriteString(before)
 			return b.String(), missing
 		}
 		if name, rest, closed := strings.Cut(after, "}"); closed && isPlaceholder(name) {
 			if value, ok := lookup(name, args); ok {
+				before, template = closeGaps(before, value, rest)
+				b.WriteString(before)
 				b.WriteString(value)
-				template = rest
 				continue
 			}
 			missing = append(missing, name)
 		}
+		b.WriteString(before)
 		b.WriteByte('{')
 		template = after
 	}
+}
+
+// closeGaps removes the spaces around a placeholder where they would separate two characters of a
+// script that uses none. A translator cannot know whether a value will be in Latin letters.
+func closeGaps(before, value, after string) (string, string) {
+	joins := func(left, right string) bool {
+		last, _ := utf8.DecodeLastRuneInString(left)
+		first, _ := utf8.DecodeRuneInString(right)
+		return unspaced(last) && unspaced(first)
+	}
+	if text, ok := strings.CutSuffix(before, " "); ok && joins(text, value) {
+		before = text
+	}
+	if text, ok := strings.CutPrefix(after, " "); ok && joins(value, text) {
+		after = text
+	}
+	return before, after
 }
 
 func isPlaceholder(name string) bool {

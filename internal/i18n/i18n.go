@@ -1,7 +1,6 @@
 // Package i18n holds the text that Lockstep displays.
 //
-// Messages are embedded from messages/LANGUAGE/AREA.txt. English (en) is the only language so far.
-// A file looks like this:
+// Messages are embedded from messages/LANGUAGE/AREA.txt. A file looks like this:
 //
 //	# A comment.
 //	acquired = {who} holds the lock.
@@ -27,63 +26,76 @@
 //
 // Write whole sentences, and never base a decision on the text of a message.
 //
+// Text that is stored, in a scenario, trace, link or JSON result, is always English. [Text] translates
+// it when it is displayed. docs/translating.md describes the folders of other languages.
+//
 // This package's tests check every call with a literal key against the files. To cover computed
 // keys too, a missing message or placeholder value panics in any test binary. In the program, the
 // key or placeholder is displayed instead.
 package i18n
 
 import (
-	"embed"
 	"maps"
 	"strings"
-	"sync"
 )
-
-//go:embed messages
-var files embed.FS
 
 // Catalog is the set of messages of one area. It is safe for concurrent use.
 type Catalog struct {
-	load     func() Messages
-	variants sync.Map // service name → Messages
+	file      string
+	languages cache[string, Messages]
+	variants  cache[[2]string, Messages] // by language and service
 }
 
-// Area returns the catalog of messages/en/NAME.txt. The file is parsed on first use.
+var areas cache[string, *Catalog]
+
+// Area returns the catalog of messages/LANGUAGE/NAME.txt. Each file is parsed on first use.
 func Area(name string) *Catalog {
-	return &Catalog{load: sync.OnceValue(func() Messages {
-		path := "messages/en/" + name + ".txt"
-		data, err := files.ReadFile(path)
-		if err != nil {
-			panic(err) // the files are embedded, so this is a programming error
-		}
-		m, err := Parse(path, string(data))
-		if err != nil {
-			panic(err)
-		}
-		return m
-	})}
+	return areas.get(name, func() *Catalog { return &Catalog{file: name + ".txt"} })
 }
 
-// All returns every message by key. The map is shared between callers.
-func (c *Catalog) All() Messages { return c.load() }
+// All returns every message in the display language, by key. The map is shared between callers.
+func (c *Catalog) All() Messages { return c.In(Language()) }
+
+// English returns the messages for text that is stored.
+func (c *Catalog) English() Messages { return c.In(Source) }
+
+// In returns the messages in a language. A missing or outdated translation falls back to English.
+func (c *Catalog) In(tag string) Messages {
+	return c.languages.get(tag, func() Messages {
+		if tag == Source {
+			return read(tag, c.file)
+		}
+		english, translated := c.English(), Messages{}
+		for key, t := range translations(tag, c.file) {
+			if english.Has(key) && t.english == english[key] {
+				translated[key] = t.text
+			}
+		}
+		m := maps.Clone(english)
+		for key := range m {
+			if text, ok := translated[strings.Replace(key, singular, "", 1)]; ok {
+				m[key] = text // the general form also serves for one
+			}
+		}
+		maps.Copy(m, translated)
+		return m
+	})
+}
 
 // T formats a message; see [Messages.T].
-func (c *Catalog) T(key string, args ...any) string { return c.load().T(key, args...) }
+func (c *Catalog) T(key string, args ...any) string { return c.All().T(key, args...) }
 
 // N formats a message that depends on a count; see [Messages.N].
-func (c *Catalog) N(key string, n int, args ...any) string { return c.load().N(key, n, args...) }
+func (c *Catalog) N(key string, n int, args ...any) string { return c.All().N(key, n, args...) }
 
 // Has reports whether the message exists.
-func (c *Catalog) Has(key string) bool { return c.load().Has(key) }
+func (c *Catalog) Has(key string) bool { return c.All().Has(key) }
 
 // For returns the messages with a service's variants in place of the defaults.
 // The map is shared between callers.
 func (c *Catalog) For(service string) Messages {
-	m, ok := c.variants.Load(service)
-	if !ok {
-		m, _ = c.variants.LoadOrStore(service, c.load().For(service))
-	}
-	return m.(Messages)
+	tag := Language()
+	return c.variants.get([2]string{tag, service}, func() Messages { return c.In(tag).For(service) })
 }
 
 // For returns a copy of m with a service's variants in place of the defaults.

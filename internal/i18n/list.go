@@ -4,6 +4,9 @@ import "strings"
 
 var common = Area("common")
 
+// Display holds the messages that several packages use to present stored data.
+var Display = Area("display")
+
 // List joins names as in "c2, c3 and c4". Names after the eighth are only counted.
 func List(names []string) string {
 	const most = 8

@@ -41,3 +41,11 @@ func MapParagraphs(markdown string, f func(string) string) string {
 	flush()
 	return strings.Join(out, "\n")
 }
+
+// Markdown translates a lesson's introduction paragraph by paragraph; see [Text].
+func Markdown(english string) string {
+	if Language() == Source {
+		return english
+	}
+	return MapParagraphs(english, Text)
+}

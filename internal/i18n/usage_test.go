@@ -21,7 +21,7 @@ func baseKey(key string) string {
 }
 
 func TestVariantsAreComplete(t *testing.T) {
-	entries, err := files.ReadDir("messages/en")
+	entries, err := embedded.ReadDir("messages/en")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,8 +64,11 @@ func TestCallsMatchMessages(t *testing.T) {
 		areas := declaredAreas(nodes)
 		for _, node := range nodes {
 			receiver, method, args := splitCall(node)
-			if inner, name, _ := splitCall(receiver); name == "For" {
+			if inner, name, _ := splitCall(receiver); name == "For" || name == "English" {
 				receiver = inner
+			}
+			if qualified, ok := receiver.(*ast.SelectorExpr); ok && qualified.Sel.Name == "Display" {
+				receiver = qualified.Sel
 			}
 			id, ok := receiver.(*ast.Ident)
 			if !ok || areas[id.Name] == nil || method != "T" && method != "N" || literal(args[0]) == "" {
@@ -103,7 +106,7 @@ func TestCallsMatchMessages(t *testing.T) {
 
 // declaredAreas finds declarations of the form var NAME = Area("...").
 func declaredAreas(nodes []ast.Node) map[string]Messages {
-	areas := map[string]Messages{}
+	areas := map[string]Messages{"Display": Display.All()}
 	for _, node := range nodes {
 		if spec, ok := node.(*ast.ValueSpec); ok {
 			for i, value := range spec.Values {

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -85,7 +84,7 @@ func (s *Scene) Text() string {
 	lines := []string{s.Headline, s.Outlook}
 	status := func(name string, facts ...string) {
 		if facts = slices.DeleteFunc(facts, isEmpty); len(facts) > 0 {
-			lines = append(lines, msg.T("text.status", "name", name, "status", strings.Join(facts, ", ")))
+			lines = append(lines, msg.T("text.status", "name", name, "status", i18n.Clauses(facts...)))
 		}
 	}
 	for _, c := range s.Clients {
@@ -124,7 +123,7 @@ func (s *Scene) Text() string {
 		lines = append(lines, msg.N("text.messages", len(s.Messages)))
 	}
 	lines = append(lines, msg.T("text.counts", "requests", s.Requests, "notifications", s.Notifications))
-	return strings.Join(slices.DeleteFunc(lines, isEmpty), " ")
+	return i18n.Sentences(lines...)
 }
 
 func isEmpty(s string) bool { return s == "" }

@@ -18,7 +18,7 @@ import (
 	"lockstep/tui/told"
 )
 
-var msg = i18n.Area("page")
+var msg, summary = i18n.Area("page"), i18n.Area("summary")
 
 // Run is what a page knows of a run. What a step leaves out is as it was in the one before.
 type Run struct {
@@ -65,6 +65,7 @@ type column struct {
 type step struct {
 	At       string            `json:"at"`
 	Why      string            `json:"why"`
+	Length   int               `json:"length"`         // of Why, in words
 	Mark     *part             `json:"mark,omitempty"` // its landmark
 	Signs    []part            `json:"signs,omitempty"`
 	Rows     []row             `json:"rows,omitempty"`
@@ -147,13 +148,17 @@ func Tell(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if plan.Scenario.Beside == "" { // otherwise the comparison shows the other runs
 		t.Try(ctx)
 	}
-	r := &Run{Title: plan.Scenario.Title, Chapter: plan.Scenario.Chapter, Term: t.Card().Term, End: Parts(t.Says(false)), Say: maps.Clone(msg.All()), Sources: plan.Scenario.Sources, About: plan.Scenario.Goal}
+	r := &Run{Title: i18n.Text(plan.Scenario.Title), Chapter: i18n.Text(plan.Scenario.Chapter), Term: i18n.Text(t.Card().Term),
+		End: Parts(t.Says(false)), Say: maps.Clone(msg.All()), Sources: plan.Scenario.Sources, About: i18n.Text(plan.Scenario.Goal)}
 	if r.Link, _ = rec.Link(0); len(r.Link) > mostLink {
 		r.Link = ""
 	}
 	r.Edited, r.Warning = rec.Edited(), told.AcquireFailure(rec.Result)
 	if t.ToMend() {
-		r.Mend = append([]string{plan.Mend.Ask}, plan.Mend.Hints...)
+		r.Mend = []string{i18n.Text(plan.Mend.Ask)}
+		for _, hint := range plan.Mend.Hints {
+			r.Mend = append(r.Mend, i18n.Text(hint))
+		}
 	}
 	var err error
 	if r.Next, err = onward(plan); err != nil {
@@ -163,10 +168,10 @@ func Tell(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Words = append(r.Words, [2]string{w.Name, w.Means})
 	}
 	for _, key := range []string{"right", "wrong", "unanswered", "verify.running"} {
-		r.Say[key] = told.English[key]
+		r.Say[key] = summary.All()[key]
 	}
-	r.Say["score"] = told.English.Say("end.score", "score", told.English["score"])
-	for _, l := range plan.Recipe.Listing() {
+	r.Say["score"] = summary.T("end.score", "score", summary.All()["score"])
+	for _, l := range pane.Listing(plan.Recipe) {
 		r.Code = append(r.Code, [3]any{l.Number, l.Code, l.Comment})
 	}
 	for _, c := range t.Columns() {
@@ -191,7 +196,11 @@ func Tell(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		}
 	}
 	for i, q := range rec.Questions {
-		r.Asks = append(r.Asks, question{q.Ask, q.Choices, q.Words(), q.Because})
+		shown := question{Ask: i18n.Text(q.Ask), Answer: i18n.Choice(q.Ask, q.Words()), Because: i18n.Text(q.Because)}
+		for _, choice := range q.Choices {
+			shown.Choices = append(shown.Choices, i18n.Choice(q.Ask, choice))
+		}
+		r.Asks = append(r.Asks, shown)
 		at := &r.Steps[rec.StopOf(q.Event)]
 		at.Asks = append(at.Asks, i)
 	}
@@ -208,7 +217,7 @@ func onward(plan *scenarios.Plan) (all [][2]string, err error) {
 			return nil, nil // a value that does not go with this run's others
 		}
 		if link, err := other.Link(); err == nil { // else it is too long
-			all = append(all, [2]string{"#" + link, told.English.Say("end.same", "values", strings.Join(next.Settings(), " "))})
+			all = append(all, [2]string{"#" + link, summary.T("end.same", "values", strings.Join(next.Settings(), " "))})
 		}
 		next = other.Next()
 	}
@@ -217,7 +226,7 @@ func onward(plan *scenarios.Plan) (all [][2]string, err error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, [2]string{next.Lesson + ".html", lesson.Title})
+		all = append(all, [2]string{next.Lesson + ".html", i18n.Text(lesson.Title)})
 	}
 	return all, nil
 }
@@ -245,7 +254,7 @@ type guide struct {
 
 // step is what is new in a step.
 func (g *guide) step(s told.Step) step {
-	out := step{At: s.Moment.Now().String(), Why: s.Why, Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
+	out := step{At: s.Moment.Now().String(), Why: s.Why, Length: i18n.Words(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
 	for _, p := range s.Panes {
 		var lines []Line
 		for _, l := range p.Says(s.Moment) {

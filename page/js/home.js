@@ -10,7 +10,7 @@ import { Topology } from "./topology.js";
  * page.showcase in Go.
  * @type {{
  *   sizes: number[],
- *   locks: {name: string, title: string, requests: number[], films: import("./topology.js").Film[]}[],
+ *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[]}[],
  *   say: Record<string, string>,
  * }}
  */
@@ -66,8 +66,8 @@ phaseButtons.forEach((button, i) =>
 );
 
 byId("figures").prepend(
-  ...locks.map(({ name, title }, i) =>
-    html("figure", { id: name }, html("figcaption", {}, html("a", { href: `${name}.html` }, title)), views[i].element),
+  ...locks.map(({ name, page, title }, i) =>
+    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element),
   ),
 );
 slider.max = String(sizes.length - 1);

@@ -7,9 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"lockstep/check"
+	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/mistake"
 	"lockstep/page/facts"
@@ -47,6 +49,7 @@ type Question struct {
 	Values map[string]string `json:"values"`
 	Text   string            `json:"text"`
 	Node   string            `json:"node"` // a node whose faults are offered even among many clients
+	Lang   string            `json:"lang"` // if set, becomes the display language of the process
 }
 
 // Answer answers a question, both in JSON. What goes wrong is an answer, too.
@@ -54,6 +57,9 @@ func (s *Simulator) Answer(ctx context.Context, question []byte) []byte {
 	var q Question
 	var answer any
 	err := json.Unmarshal(question, &q)
+	if slices.Contains(i18n.Languages(), q.Lang) {
+		i18n.Use(q.Lang)
+	}
 	if err == nil {
 		answer, err = s.answer(ctx, &q)
 	}
@@ -178,8 +184,9 @@ func (r *run) ideas(ctx context.Context, step int, node string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := ideas{Lock: r.Plan.Recipe.Whole()}
-	for _, of := range append(options.Groups, scenarios.Group{About: told.English["picks"], Options: options.Picks}) {
+	var all ideas
+	all.Lock, _ = i18n.Comments(r.Plan.Recipe.Whole())
+	for _, of := range append(options.Groups, scenarios.Group{About: told.Say(facts.Look, "picks"), Options: options.Picks}) {
 		for _, link := range []bool{false, true} {
 			g := group{Node: of.Node, Link: link, About: of.About}
 			for _, o := range of.Options {
@@ -197,9 +204,11 @@ func (r *run) ideas(ctx context.Context, step int, node string) (any, error) {
 	}
 	now := r.Plan.Values()
 	for _, p := range r.Plan.Scenario.Params {
-		v := value{Name: p.Name, About: p.About, Value: now[p.Name]}
-		if v.Choices = p.Choices(); v.Choices == nil {
-			v.About = strings.TrimPrefix(v.About+": "+p.Allowed(), ": ")
+		v := value{Name: p.Name, About: i18n.Text(p.About), Value: now[p.Name]}
+		if v.Choices = p.Choices(); v.Choices == nil && v.About == "" {
+			v.About = p.DisplayAllowed()
+		} else if v.Choices == nil {
+			v.About = i18n.Labelled(v.About, p.DisplayAllowed())
 		}
 		all.Values = append(all.Values, v)
 	}
@@ -264,7 +273,8 @@ func (r *run) lint(script string) []diagnostic {
 
 // lock changes the run's lock.
 func (s *Simulator) lock(ctx context.Context, r *run, script string) (any, error) {
-	plan, err := r.Plan.WithScript(r.scriptName(), script)
+	_, restore := i18n.Comments(r.Plan.Recipe.Whole())
+	plan, err := r.Plan.WithScript(r.scriptName(), restore(script))
 	if err != nil {
 		return nil, first(err)
 	}
@@ -284,7 +294,7 @@ func (s *Simulator) with(ctx context.Context, rec *scenarios.Recording, plan *sc
 		}
 		rec, at = next, n
 		if at < 0 {
-			c.Said = facts.Parts([]pane.Part{{Text: told.English["lock.same"]}})
+			c.Said = facts.Parts([]pane.Part{{Text: told.Say(facts.Look, "lock.same")}})
 		} else {
 			c.Said = facts.Parts([]pane.Part{ending(rec).Outcome("lock.differs")})
 		}

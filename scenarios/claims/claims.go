@@ -87,7 +87,7 @@ func (c *Claim) Verdict() string {
 		if !r.Speaks {
 			against = true
 		} else if r.If != "" {
-			when = append(when, r.If)
+			when = append(when, i18n.Text(r.If))
 		}
 	}
 	switch {

@@ -42,7 +42,7 @@ var Faults = describe(nothing, "holder-crash", "holder-slow", "holder-pause", "h
 func describe(names ...string) []Fault {
 	var faults []Fault
 	for _, name := range names {
-		faults = append(faults, Fault{name, msg.T("fault." + name), msg.T("fault." + name + ".about")})
+		faults = append(faults, Fault{name, msg.English().T("fault." + name), msg.English().T("fault." + name + ".about")})
 	}
 	return faults
 }

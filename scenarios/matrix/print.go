@@ -5,34 +5,33 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
 	"lockstep/internal/service"
 	"lockstep/lock"
 )
 
-// What a cell says. Words in capitals are bad news.
-const (
-	twoHold = "2 HOLD" // at once, and a former holder's write was accepted or could have been
-	stuck   = "STUCK"  // nobody ever gets the lock again
-	gone    = "LOST"   // the lock was free while its holder worked, and nobody happened to take it
-	fenced  = "fenced" // two believed that they hold, and the late write was refused
-)
+// What a cell can say.
+func twoHold() string { return i18n.Display.T("matrix.overlap") } // and a late write was or could have been accepted
+func stuck() string   { return i18n.Display.T("matrix.stuck") }   // no client ever gets the lock again
+func gone() string    { return i18n.Display.T("matrix.lost") }    // the lock was free while its holder worked
+func fenced() string  { return i18n.Display.T("matrix.fenced") }  // the late write of a second holder was refused
 
 func (c *Cell) text() string {
 	switch {
 	case c.Fault == nothing && c.Acquired == 0:
-		return stuck
+		return stuck()
 	case c.Fault == nothing:
 		return fmt.Sprintf("%.1f", float64(c.Requests)/float64(c.Acquired))
 	case !c.Kept() && c.Refused > 0 && c.Late == 0:
-		return fenced
+		return fenced()
 	case !c.Kept():
-		return twoHold
+		return twoHold()
 	case len(c.Waiting) > 0:
-		return stuck
+		return stuck()
 	case c.Lost > 0:
-		return gone
+		return gone()
 	}
 	return span(c.UnheldMS)
 }
@@ -50,10 +49,10 @@ func legend() string {
 	return "- " + strings.Join([]string{
 		msg.T("legend.requests"),
 		msg.T("legend.time"),
-		msg.T("legend.overlap", "label", twoHold),
-		msg.T("legend.fenced", "label", fenced),
-		msg.T("legend.lost", "label", gone),
-		msg.T("legend.stuck", "label", stuck),
+		msg.T("legend.overlap", "label", twoHold()),
+		msg.T("legend.fenced", "label", fenced()),
+		msg.T("legend.lost", "label", gone()),
+		msg.T("legend.stuck", "label", stuck()),
 	}, "\n- ")
 }
 
@@ -80,7 +79,7 @@ func (t *Table) Fprint(w io.Writer) {
 		}
 		fmt.Fprintln(w)
 		for j := range t.Faults {
-			line := pad(t.Faults[j].Title, 24)
+			line := pad(i18n.Text(t.Faults[j].Title), 24)
 			for _, i := range columns {
 				line += pad(t.Cells[i][j].text(), max(10, len(t.Locks[i])+1))
 			}
@@ -92,21 +91,21 @@ func (t *Table) Fprint(w io.Writer) {
 }
 
 func pad(s string, width int) string {
-	return s + strings.Repeat(" ", max(1, width-utf8.RuneCountInString(s)))
+	return cells.Pad(s+" ", width)
 }
 
 // Markdown writes the table with a row for each lock and a column for each fault.
 func (t *Table) Markdown(w io.Writer) {
-	fmt.Fprint(w, "| lock |")
+	fmt.Fprintf(w, "| %s |", i18n.Display.T("matrix.lock"))
 	for i := range t.Faults {
-		fmt.Fprintf(w, " %s |", t.Faults[i].Title)
+		fmt.Fprintf(w, " %s |", i18n.Text(t.Faults[i].Title))
 	}
 	fmt.Fprintf(w, "\n| --- |%s\n", strings.Repeat(" --- |", len(t.Faults)))
 	for i, name := range t.Locks {
 		fmt.Fprintf(w, "| `%s` |", name)
 		for j := range t.Faults {
 			text := t.Cells[i][j].text()
-			if slices.Contains([]string{twoHold, stuck, gone}, text) {
+			if slices.Contains([]string{twoHold(), stuck(), gone()}, text) {
 				text = "**" + text + "**"
 			}
 			fmt.Fprintf(w, " %s |", text)
@@ -115,11 +114,11 @@ func (t *Table) Markdown(w io.Writer) {
 	}
 	fmt.Fprintf(w, "\n## %s\n\n%s\n\n## %s\n\n", msg.T("heading.legend"), legend(), msg.T("heading.faults"))
 	for i := range t.Faults {
-		fmt.Fprintf(w, "- **%s**: %s\n", t.Faults[i].Title, t.Faults[i].About)
+		fmt.Fprintf(w, "- **%s**: %s\n", i18n.Text(t.Faults[i].Title), i18n.Text(t.Faults[i].About))
 	}
 	fmt.Fprintf(w, "\n## %s\n\n", msg.T("heading.locks"))
 	for _, name := range t.Locks {
 		r, _ := lock.Find(name)
-		fmt.Fprintf(w, "- `%s`, on %v: %s.\n", name, r.On, r.Title)
+		fmt.Fprintf(w, "- %s\n", i18n.Sentence(i18n.Display.T("matrix.recipe", "name", name, "service", r.On, "title", i18n.Text(r.Title))))
 	}
 }

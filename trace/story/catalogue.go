@@ -2,7 +2,6 @@ package story
 
 import (
 	"maps"
-	"sync"
 
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -36,20 +35,29 @@ func (c Catalogue) InRows(own Catalogue) Catalogue {
 var storyText = i18n.Area("story")
 
 // English contains the transcript lines and step explanations in English.
-var English = func() Catalogue {
-	all := Catalogue(i18n.Area("narration").All())
-	maps.Copy(all, storyText.All())
-	return all
-}()
+var English = catalogueIn(i18n.Source)
 
-var databaseEnglish = sync.OnceValue(func() Catalogue { return English.InRows(nil) })
+func catalogueIn(tag string) Catalogue {
+	all := maps.Clone(i18n.Area("narration").In(tag))
+	maps.Copy(all, storyText.In(tag))
+	return Catalogue(all)
+}
 
-// Of returns an English Teller that uses the terms of the trace's service.
+var displayCatalogue = i18n.Cached(func() Catalogue {
+	if tag := i18n.Language(); tag != i18n.Source {
+		return catalogueIn(tag)
+	}
+	return English
+})
+
+var databaseCatalogue = i18n.Cached(func() Catalogue { return displayCatalogue().InRows(nil) })
+
+// Of returns a Teller that uses the display language and the terms of the trace's service.
 func Of(t *trace.Trace) Teller {
 	for _, d := range t.Head().Duties {
 		if d.Kind == trace.Database {
-			return Teller{Catalogue: databaseEnglish(), Rows: true}
+			return Teller{Catalogue: databaseCatalogue(), Rows: true}
 		}
 	}
-	return Teller{Catalogue: English}
+	return Teller{Catalogue: displayCatalogue()}
 }

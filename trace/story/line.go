@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -96,10 +97,10 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		if l.Sort, ok = Bad, true; Mends(e) {
 			l.Sort, sign = Mend, "✓ "
 		}
-		l.Text = sign + t.Catalogue.Say("fault", "text", c.Trace().FaultOf(e).String())
+		l.Text = sign + t.Catalogue.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))
 	case trace.Say:
 		l.Sort, ok = Voice, true
-		l.Text = e.Text
+		l.Text = Narration(e.Text)
 	case trace.Work:
 		l.Text = t.work(c, e)
 		l.Sort, ok = Plain, t.Detailed
@@ -336,11 +337,11 @@ func (t Teller) phase(c *trace.Cursor, e *trace.Event, l *Line) bool {
 			return t.goesOn(e, l)
 		}
 		l.Sort = Hold
-		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lock(c, p.Part), "why", e.Text)
+		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lock(c, p.Part), "why", i18n.Text(e.Text))
 		if holders := state.Believers(); c.Trace().Overheld(state.Procs) {
 			l.Sort = Bad
-			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lock(c, p.Part), "why", e.Text, "count", fmt.Sprint(len(holders)),
-				"names", strings.Join(nodeNames(c, holders), ", "))
+			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lock(c, p.Part), "why", i18n.Text(e.Text), "count", fmt.Sprint(len(holders)),
+				"names", i18n.Items(nodeNames(c, holders)...))
 		}
 	case trace.Releasing:
 		l.Text = t.Catalogue.Say("phase.releasing", "lock", t.lock(c, p.Part))
@@ -348,7 +349,7 @@ func (t Teller) phase(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		l.Text = t.Catalogue.Say("phase.running", "what", e.Text)
 	case trace.Failed:
 		l.Sort = Bad
-		l.Text = t.Catalogue.Say("phase.failed", "why", e.Text)
+		l.Text = t.Catalogue.Say("phase.failed", "why", i18n.Text(e.Text))
 	case trace.Done:
 		if !t.Detailed {
 			return false
@@ -363,7 +364,7 @@ func (t Teller) phase(c *trace.Cursor, e *trace.Event, l *Line) bool {
 // goesOn says why a process goes on with its job, if something has gone wrong in it.
 func (t Teller) goesOn(e *trace.Event, l *Line) bool {
 	if e.Text != "" {
-		l.Text = t.Catalogue.Say("phase.goes.on", "why", e.Text)
+		l.Text = t.Catalogue.Say("phase.goes.on", "why", i18n.Text(e.Text))
 	}
 	return e.Text != ""
 }
@@ -487,7 +488,7 @@ func (t Teller) expired(c *trace.Cursor, e *trace.Event) string {
 		}
 	}
 	if len(gone) > 0 {
-		text = t.Catalogue.Say("expired.deletes", "expiry", text, "bases", strings.Join(distinctNames(gone), ", "))
+		text = t.Catalogue.Say("expired.deletes", "expiry", text, "bases", i18n.Items(distinctNames(gone)...))
 	}
 	return text
 }

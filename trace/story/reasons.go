@@ -2,7 +2,8 @@ package story
 
 import (
 	"slices"
-	"strings"
+
+	"lockstep/internal/i18n"
 )
 
 // Reasons are sentences in the order in which they are told.
@@ -33,7 +34,7 @@ func (r Reasons) Text(most int) string {
 		if len(kept) > 0 && (len(kept) >= most || r[i].weight <= small && r[kept[0]].weight > r[i].weight) {
 			break
 		}
-		if n := len(strings.Fields(r[i].text)); len(kept) == 0 || words+n <= mostWords {
+		if n := i18n.Words(r[i].text); len(kept) == 0 || words+n <= mostWords {
 			kept, words = append(kept, i), words+n
 		}
 	}
@@ -42,7 +43,7 @@ func (r Reasons) Text(most int) string {
 	for i, at := range kept {
 		texts[i] = r[at].text
 	}
-	return strings.Join(texts, " ")
+	return i18n.Sentences(texts...)
 }
 
 // small is the weight of what need not be told.

@@ -3,8 +3,8 @@ package story
 import (
 	"slices"
 	"sort"
-	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
 
@@ -29,7 +29,7 @@ func (t Teller) Step(c *trace.Cursor, from, told int, alike []trace.Node) Reason
 	if len(recap) == 0 {
 		return reasons
 	}
-	return slices.Insert(reasons, 0, sentence{strings.Join(recap, " "), recapWeight})
+	return slices.Insert(reasons, 0, sentence{i18n.Sentences(recap...), recapWeight})
 }
 
 // recapWeight ranks the summary with an acquisition, so that it outlasts details of the last action.

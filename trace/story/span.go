@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace/fault"
 )
 
@@ -11,13 +12,13 @@ import (
 func Span(d time.Duration) string {
 	switch {
 	case d < time.Second:
-		return fmt.Sprintf("%d ms", d.Milliseconds())
+		return i18n.Display.T("milliseconds", "n", d.Milliseconds())
 	case d < 10*time.Second:
-		return fmt.Sprintf("%.2f s", d.Truncate(10*time.Millisecond).Seconds())
+		return i18n.Display.T("seconds", "n", fmt.Sprintf("%.2f", d.Truncate(10*time.Millisecond).Seconds()))
 	case d < 2*time.Minute:
-		return fmt.Sprintf("%.1f s", d.Truncate(100*time.Millisecond).Seconds())
+		return i18n.Display.T("seconds", "n", fmt.Sprintf("%.1f", d.Truncate(100*time.Millisecond).Seconds()))
 	case d < 10*time.Minute:
-		return fmt.Sprintf("%d s", int(d.Seconds()))
+		return i18n.Display.T("seconds", "n", int(d.Seconds()))
 	}
 	return fault.Duration(d.Truncate(time.Second))
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -41,7 +42,7 @@ func (t Teller) Standing(c *trace.Cursor) string {
 func (t Teller) holders(c *trace.Cursor, v *view.View) string {
 	key, names := "standing.holds", nodeNames(c, c.State().Believers())
 	if len(names) > 1 && c.Trace().Overheld(c.State().Procs) {
-		return t.Catalogue.Say("violation", "count", fmt.Sprint(len(names)), "names", strings.Join(names, ", "))
+		return t.Catalogue.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.Items(names...))
 	}
 	if len(names) == 0 {
 		key = "standing.first"

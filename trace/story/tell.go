@@ -39,6 +39,15 @@ func Write(w io.Writer, t *trace.Trace, teller Teller, paint func(Sort, string) 
 // Requests says how many requests there were, by kind: "48 requests: 10 create, 19
 // getChildren, 9 exists, 10 delete".
 func Requests(requests, failed map[string]int) string {
+	total := storyText.N("requests", requests["total"])
+	if kinds := RequestKinds(requests, failed); kinds != "" {
+		return i18n.Labelled(total, kinds)
+	}
+	return total
+}
+
+// RequestKinds is like [Requests] without the total. It returns "" if there were no requests.
+func RequestKinds(requests, failed map[string]int) string {
 	var kinds []string
 	for kind, n := range requests {
 		if n > 0 && kind != "total" {
@@ -58,11 +67,7 @@ func Requests(requests, failed map[string]int) string {
 		}
 		kinds[i] = storyText.N(key, requests[kind], "op", Operation(kind), "failed", failed[kind])
 	}
-	total := storyText.N("requests", requests["total"])
-	if len(kinds) == 0 {
-		return total
-	}
-	return total + ": " + strings.Join(kinds, ", ")
+	return i18n.Clauses(kinds...)
 }
 
 // List joins names: "c2, c3 and c4", or the first few of many.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -167,7 +168,7 @@ func (w *why) add(weight int, key string, words ...string) {
 
 // addText adds sentences that are kept or omitted together.
 func (w *why) addText(weight int, sentences ...string) {
-	text := strings.Join(sentences, " ")
+	text := i18n.Sentences(sentences...)
 	if !w.told[text] {
 		w.told[text] = true
 		w.sentences = append(w.sentences, sentence{text, weight})
@@ -182,7 +183,7 @@ func (w *why) event(e *trace.Event) {
 	}
 	switch e.Kind {
 	case trace.Say:
-		w.sentences = append(w.sentences, sentence{e.Text, 9})
+		w.sentences = append(w.sentences, sentence{Narration(e.Text), 9})
 	case trace.Fault:
 		w.fault(e)
 	case trace.Expired:

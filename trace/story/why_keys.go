@@ -3,9 +3,9 @@ package story
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
 
@@ -255,7 +255,7 @@ func (k *keyed) rest(a *ask, no, silent []*answer, waits bool) string {
 	} else {
 		say("silent", silent)
 	}
-	return strings.Join(sentences, " ")
+	return i18n.Sentences(sentences...)
 }
 
 // toldBy are who is told of what a server has done in an event, which may lie before the step.

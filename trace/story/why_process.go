@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
 
@@ -17,7 +18,7 @@ func (w *why) process(e *trace.Event, p *trace.ProcChange) {
 			if p.Acquires() {
 				w.holds(e, p)
 			} else if e.Text != "" {
-				w.add(6, "goes.on", "who", who, "why", e.Text)
+				w.add(6, "goes.on", "who", who, "why", i18n.Text(e.Text))
 			}
 		case trace.Running:
 			w.add(4, "runs", "who", who, "what", e.Text)
@@ -33,7 +34,7 @@ func (w *why) process(e *trace.Event, p *trace.ProcChange) {
 			}
 			w.add(small, key, "who", who)
 		case trace.Failed:
-			w.add(7, "failed", "who", who, "why", e.Text)
+			w.add(7, "failed", "who", who, "why", i18n.Text(e.Text))
 		case trace.Done:
 			w.add(1, "done", "who", who)
 		}
@@ -83,7 +84,7 @@ func (w *why) opened() int { return len(w.s.Sessions) }
 // holds explains why a process holds: because of what it has just learned.
 func (w *why) holds(e *trace.Event, p *trace.ProcChange) {
 	n := p.Node
-	words := []string{"who", w.name(n), "why", e.Text, "lock", w.t.lock(w.c, p.New.Part)}
+	words := []string{"who", w.name(n), "why", i18n.Text(e.Text), "lock", w.t.lock(w.c, p.New.Part)}
 	if cause := e.Cause; cause >= 0 && w.c.At(cause).Msg.Class == trace.Notice {
 		for _, v := range w.violations {
 			if other := slices.IndexFunc(v.Believers, func(b trace.Node) bool { return b != n }); v.Event == e.N && other >= 0 {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -74,7 +75,7 @@ func (k *keyed) event(e *trace.Event) {
 	}
 	switch e.Kind {
 	case trace.Say:
-		k.sentences = append(k.sentences, sentence{e.Text, 9})
+		k.sentences = append(k.sentences, sentence{Narration(e.Text), 9})
 	case trace.Fault:
 		k.keyFault(e)
 	case trace.Expired:
@@ -140,7 +141,7 @@ func (k *keyed) phase(e *trace.Event, p *trace.ProcChange) {
 	case trace.Holding, trace.Idle:
 		if !p.Acquires() {
 			if e.Text != "" {
-				k.add(6, "goes.on", "who", who, "why", e.Text)
+				k.add(6, "goes.on", "who", who, "why", i18n.Text(e.Text))
 			}
 			break
 		}
@@ -156,11 +157,11 @@ func (k *keyed) phase(e *trace.Event, p *trace.ProcChange) {
 		} else if len(k.violations) > 0 {
 			weight = 5 // that says it, too
 		}
-		k.add(weight, key, "who", who, "why", e.Text, "lock", k.t.lock(k.c, p.New.Part))
+		k.add(weight, key, "who", who, "why", i18n.Text(e.Text), "lock", k.t.lock(k.c, p.New.Part))
 	case trace.Releasing:
 		k.add(small, "redis.releases", "who", who)
 	case trace.Failed:
-		k.add(5, "failed", "who", who, "why", e.Text)
+		k.add(5, "failed", "who", who, "why", i18n.Text(e.Text))
 	case trace.Done:
 		k.add(small, "done", "who", who)
 	}

@@ -3,6 +3,7 @@ package browser
 import (
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/scenarios/claims"
 )
@@ -25,7 +26,7 @@ func claimed(lessons []*entry) ([]*entry, error) {
 				return nil, err
 			}
 		}
-		e := &entry{chapter: messages.T("claims"), claim: &c}
+		e := &entry{chapter: English.Say("claims"), claim: &c}
 		e.plays(r, read[r.Lesson])
 		entries = append(entries, e)
 	}
@@ -35,13 +36,14 @@ func claimed(lessons []*entry) ([]*entry, error) {
 // plays lets the entry start a run that judges its claim.
 func (e *entry) plays(r *claims.Run, s *scenarios.Scenario) {
 	shown := *s
-	shown.Title, shown.Goal, shown.Tags = e.claim.Says, messages.T("claims.ask"), nil
+	shown.Title, shown.Goal, shown.Tags = e.claim.Says, English.Say("claims.ask"), nil
 	e.scenario, e.values = &shown, r.Set
 }
 
 // judged is the verdict, and what there was to see. From now on the entry starts the run that speaks against the claim, if one does.
 func (m *Model) judged(e *entry) string {
-	c := e.claim
+	c := *e.claim
+	c.Runs = slices.Clone(c.Runs) // Judge fills in their templates
 	if err := c.Judge(m.opts.Context); err != nil {
 		return err.Error()
 	}
@@ -52,7 +54,7 @@ func (m *Model) judged(e *entry) string {
 		}
 		e.plays(&c.Runs[against], s)
 	}
-	text := "**" + c.Verdict() + ".**\n\n"
+	text := "**" + i18n.Sentence(c.Verdict()) + "**\n\n"
 	for _, r := range c.Runs {
 		text += "- " + r.Saw + "\n"
 	}

@@ -3,6 +3,7 @@ package browser
 import (
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/scenarios/claims"
 	"lockstep/tui/look"
@@ -16,6 +17,7 @@ type entry struct {
 	chapter  string            // what it is listed under
 	values   map[string]string // of the parameters that the reader has changed
 	body     string            // the lesson's text with these values, "" if not yet known
+	language string            // of the verdict in the body of a claim
 	claim    *claims.Claim     // what articles say, if the entry is about that; nil
 }
 
@@ -24,8 +26,8 @@ func (e *entry) plan() (*scenarios.Plan, error) { return e.scenario.Bind(e.value
 
 // body is the lesson's text, Markdown, with the values of the parameters in it.
 func (m *Model) body(e *entry) string {
-	if e.body == "" && e.claim != nil {
-		e.body = m.judged(e)
+	if e.claim != nil && (e.body == "" || e.language != i18n.Language()) {
+		e.body, e.language = m.judged(e), i18n.Language()
 	}
 	if e.body == "" {
 		e.body = e.scenario.Text

@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/tui/look"
@@ -133,7 +134,7 @@ func (f *form) view(m *Model, w, h int) []string {
 		} else {
 			lines = append(lines, "  "+name+m.look.Cut(f.fields[i].String(), room))
 		}
-		for _, line := range look.Wrap(about(p)+messages.T("param", "allowed", p.Allowed(), "default", show(p.Default)), w-8) {
+		for _, line := range look.Wrap(about(p)+messages.T("param", "allowed", p.DisplayAllowed(), "default", show(p.Default)), w-8) {
 			lines = append(lines, "    "+m.look.Paint(look.Faint, line))
 		}
 		for _, e := range f.errs {
@@ -154,7 +155,7 @@ func (f *form) view(m *Model, w, h int) []string {
 	}
 	// What is being typed stays in sight.
 	top := max(0, min(to-m.boxRoom(messages.T(f.keys()), w, h), from))
-	return m.box(messages.T("form", "title", f.entry.scenario.Title), lines[top:], messages.T(f.keys()), w, h)
+	return m.box(messages.T("form", "title", i18n.Text(f.entry.scenario.Title)), lines[top:], messages.T(f.keys()), w, h)
 }
 
 // about is what a parameter is for, before what it may be.
@@ -162,7 +163,7 @@ func about(p scenarios.Param) string {
 	if p.About == "" {
 		return ""
 	}
-	return p.About + ": "
+	return i18n.Labelled(i18n.Text(p.About), "")
 }
 
 // wrong is an error, in as many lines as it needs.

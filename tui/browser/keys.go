@@ -5,6 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui/look"
 )
 
@@ -26,6 +27,7 @@ var actions = map[string]func(*Model) tea.Cmd{
 	"e":   (*Model).editParams,
 	"o":   func(m *Model) tea.Cmd { m.overlay = &opening{path: newInput("")}; return nil },
 	"tab": func(m *Model) tea.Cmd { m.showText = !m.showText; return nil },
+	"L":   func(*Model) tea.Cmd { i18n.Use(i18n.Next()); return nil },
 	"R":   func(m *Model) tea.Cmd { m.overlay = resetting{}; return nil },
 	"?":   func(m *Model) tea.Cmd { m.overlay = helping{}; return nil },
 	"q":   func(m *Model) tea.Cmd { return func() tea.Msg { return Quit{} } },

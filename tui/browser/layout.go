@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 )
@@ -88,7 +89,7 @@ func (m *Model) lines() []string {
 func (m *Model) header() string {
 	lessons, of := scenarios.Names(), ""
 	if way := m.Way(); way != nil {
-		lessons, of = way.Lessons, way.Title+": "
+		lessons, of = way.Lessons, i18n.Labelled(i18n.Text(way.Title), "")
 	}
 	right := of + messages.T("count", "done", strconv.Itoa(m.seen(lessons)), "all", strconv.Itoa(len(lessons))) + " "
 	left := " " + m.look.Paint(look.Title, messages.T("name"))
@@ -123,7 +124,7 @@ func (m *Model) ends(left, right string) string {
 func (m *Model) textView(r rect) []string {
 	title, lines := "", []string(nil)
 	if e := m.entry(); e != nil {
-		title, lines = e.scenario.Title, m.textLines(e, r.w-4)
+		title, lines = i18n.Text(e.scenario.Title), m.textLines(e, r.w-4)
 	}
 	room := max(0, r.h-2)
 	m.textTop = max(0, min(m.textTop, len(lines)-room))
@@ -145,11 +146,11 @@ func (m *Model) textLines(e *entry, w int) []string {
 	w = min(w, widest)
 	s := e.scenario
 	var lines []string
-	for _, line := range look.Wrap(s.Goal, w) {
+	for _, line := range look.Wrap(i18n.Text(s.Goal), w) {
 		lines = append(lines, m.look.Paint(look.Title, line))
 	}
 	if len(s.Tags) > 0 {
-		for _, line := range look.Wrap(strings.Join(s.Tags, ", "), w) {
+		for _, line := range look.Wrap(i18n.Items(s.DisplayTags()...), w) {
 			lines = append(lines, m.look.Paint(look.Faint, line))
 		}
 	}
@@ -197,7 +198,7 @@ func (m *Model) paramLines(w int) []string {
 		}
 		line := m.look.Paint(role, p.Name+" = "+value) + m.look.Paint(look.Faint, "  "+m.choices(p, value))
 		lines = append(lines, m.look.Cut(line, w))
-		for _, l := range look.Wrap(p.About, max(1, w-2)) {
+		for _, l := range look.Wrap(i18n.Text(p.About), max(1, w-2)) {
 			if l != "" {
 				lines = append(lines, m.look.Paint(look.Faint, "  "+l))
 			}
@@ -208,7 +209,7 @@ func (m *Model) paramLines(w int) []string {
 
 // choices says in a few words which values a parameter takes, and which it had by itself.
 func (m *Model) choices(p scenarios.Param, value string) string {
-	words := p.Type.String()
+	words := i18n.Text(p.Type.String())
 	switch {
 	case len(p.OneOf) > 0:
 		words = ""

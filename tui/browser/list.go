@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui/look"
 )
 
@@ -31,7 +32,7 @@ func (m *Model) rows(shown []int, w, detail int) []row {
 			if chapter = e.chapter; len(rows) > 0 {
 				rows = append(rows, row{-1, ""})
 			}
-			rows = append(rows, row{-1, m.look.Paint(look.Title, m.look.Cut(e.chapter, w))})
+			rows = append(rows, row{-1, m.look.Paint(look.Title, m.look.Cut(i18n.Text(e.chapter), w))})
 		}
 		for _, line := range m.entryLines(e, i == m.chosen, w, detail) {
 			rows = append(rows, row{i, line})
@@ -49,7 +50,7 @@ func (m *Model) entryLines(e *entry, chosen bool, w, detail int) []string {
 	}
 	sign, role := m.sign(e)
 	var lines []string
-	for i, line := range look.Wrap(e.scenario.Title, max(1, w-margin)) {
+	for i, line := range look.Wrap(i18n.Text(e.scenario.Title), max(1, w-margin)) {
 		switch {
 		case chosen && i == 0:
 			lines = append(lines, m.look.Paint(look.Select, m.look.Fit(mark+" "+sign+" "+line, w)))
@@ -67,9 +68,9 @@ func (m *Model) entryLines(e *entry, chosen bool, w, detail int) []string {
 		}
 	}
 	if detail >= withGoal {
-		below(e.scenario.Goal)
+		below(i18n.Text(e.scenario.Goal))
 	}
-	tags := fitting(e.scenario.Tags, w-margin)
+	tags := fitting(e.scenario.DisplayTags(), w-margin)
 	if detail >= withTags && tags != "" {
 		below(tags)
 	}
@@ -83,9 +84,9 @@ func (m *Model) entryLines(e *entry, chosen bool, w, detail int) []string {
 // the entry is there.
 func (m *Model) found(e *entry, w int) string {
 	var tags []string
-	for _, tag := range e.scenario.Tags {
+	for _, tag := range e.scenario.DisplayTags() {
 		for _, word := range strings.Fields(strings.ToLower(m.filter.String())) {
-			if strings.Contains(strings.ToLower(tag), word) && !strings.Contains(strings.ToLower(e.scenario.Title), word) {
+			if strings.Contains(strings.ToLower(tag), word) && !strings.Contains(strings.ToLower(i18n.Text(e.scenario.Title)), word) {
 				tags = append(tags, tag)
 				break
 			}
@@ -97,7 +98,7 @@ func (m *Model) found(e *entry, w int) string {
 // fitting are as many tags as fit into a line. None is cut.
 func fitting(tags []string, w int) string {
 	for n := len(tags); n > 0; n-- {
-		line := strings.Join(tags[:n], ", ")
+		line := i18n.Items(tags[:n]...)
 		if n < len(tags) {
 			line += " +" + strconv.Itoa(len(tags)-n)
 		}

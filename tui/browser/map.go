@@ -7,6 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
@@ -71,8 +72,8 @@ func (roads) view(m *Model, w, h int) []string {
 			if m.progress.Of(e.lesson) < progress.Done {
 				continue
 			}
-			if plan, err := e.plan(); err == nil && !slices.Contains(terms, plan.Card.Term) {
-				terms = append(terms, plan.Card.Term)
+			if plan, err := e.plan(); err == nil && !slices.Contains(terms, i18n.Text(plan.Card.Term)) {
+				terms = append(terms, i18n.Text(plan.Card.Term))
 			}
 		}
 		mark := m.look.Signs.Branch
@@ -81,12 +82,12 @@ func (roads) view(m *Model, w, h int) []string {
 		} else if i == len(m.entries) || m.entries[i].lesson == "" {
 			mark = m.look.Signs.BottomLeft
 		}
-		line := m.look.Paint(look.Faint, mark+m.look.Signs.Horizontal) + " " + m.look.Fit(chapter, chapters) + m.look.Fit(signs.String(), 9)
+		line := m.look.Paint(look.Faint, mark+m.look.Signs.Horizontal) + " " + m.look.Fit(i18n.Text(chapter), chapters) + m.look.Fit(signs.String(), 9)
 		lines = append(lines, line+m.look.Paint(look.Holder, fitting(terms, w-4-look.Width(line))))
 	}
 	lines = append(lines, "")
 	for i, way := range scenarios.Ways {
-		text := messages.T("map.way", "title", way.Title, "for", way.For, "seen", strconv.Itoa(m.seen(way.Lessons)), "of", strconv.Itoa(len(way.Lessons)))
+		text := messages.T("map.way", "title", i18n.Text(way.Title), "for", i18n.Text(way.For), "seen", strconv.Itoa(m.seen(way.Lessons)), "of", strconv.Itoa(len(way.Lessons)))
 		lines = append(lines, m.look.Paint(look.Key, strconv.Itoa(i+1))+"  "+text)
 	}
 	lines = append(lines, m.look.Paint(look.Key, "0")+"  "+messages.T("map.all"))

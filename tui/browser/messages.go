@@ -8,4 +8,4 @@ import (
 var messages = i18n.Area("browser")
 
 // English holds the messages of the lesson browser, by key.
-var English = story.Catalogue(messages.All())
+var English = story.Catalogue(messages.English())

@@ -129,7 +129,7 @@ func path(typed string) string {
 
 // add puts a file under the lessons, in place of what was read from it before, and chooses it.
 func (m *Model) add(s *scenarios.Scenario) {
-	e := &entry{scenario: s, chapter: messages.T("own")}
+	e := &entry{scenario: s, chapter: English.Say("own")}
 	at := len(m.entries)
 	for i, old := range m.entries {
 		if old.lesson == "" && whole(old.scenario.File) == whole(s.File) {

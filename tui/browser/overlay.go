@@ -76,7 +76,8 @@ func (helping) view(m *Model, w, h int) []string {
 	var lines []string
 	for _, k := range []struct{ keys, does string }{
 		{"enter", "help.enter"}, {"j k arrows", "help.choose"}, {"space pgup", "help.page"}, {"/", "help.filter"},
-		{"m", "help.map"}, {"r", "help.real"}, {"e", "help.params"}, {"o", "help.open"}, {"tab", "help.tab"}, {"R", "help.reset"}, {"q", "help.quit"}, {"mouse", "help.mouse"},
+		{"m", "help.map"}, {"r", "help.real"}, {"e", "help.params"}, {"o", "help.open"}, {"tab", "help.tab"}, {"L", "help.language"},
+		{"R", "help.reset"}, {"q", "help.quit"}, {"mouse", "help.mouse"},
 	} {
 		for i, line := range look.Wrap(messages.T(k.does), max(1, w-4-column)) {
 			key := ""

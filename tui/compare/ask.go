@@ -7,6 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui/quiz"
 )
 
@@ -77,7 +78,8 @@ func (m *Model) ask(of []query) bool {
 	m.asking = &asking{quiz.Put(m.look, run.quiz.Questions[i]), of}
 	m.asking.About = m.say("guess", "name", run.short())
 	if other := m.other(run); run.quiz.Shares(other.quiz, i) && other.quiz.Replies[i].Given != "" {
-		m.asking.About = m.say("guess.and", "given", other.quiz.Replies[i].Given, "other", other.short(), "name", run.short())
+		m.asking.About = m.say("guess.and", "given", i18n.Choice(run.quiz.Questions[i].Ask, other.quiz.Replies[i].Given),
+			"other", other.short(), "name", run.short())
 	}
 	return true
 }

@@ -1,6 +1,9 @@
 package compare
 
-import "lockstep/scenarios"
+import (
+	"lockstep/scenarios"
+	"lockstep/trace/story"
+)
 
 // branchName says in a few words what a run is beside the one that it leaves: what it began with.
 func (m *Model) branchName(rec *scenarios.Recording) string {
@@ -12,7 +15,7 @@ func (m *Model) branchName(rec *scenarios.Recording) string {
 	}
 	switch move := rec.Moves[len(rec.Moves)-1]; {
 	case move.Fault != nil:
-		return move.Fault.String()
+		return story.FaultName(*move.Fault)
 	case move.Pick.From != "":
 		return m.say("branch.pick", "from", move.Pick.From, "to", move.Pick.Node)
 	default:

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -124,11 +125,11 @@ func (m *Model) outcomes(h int) []string {
 	title, card := m.say("outcome"), m.left.rec.Plan.Card
 	if card.Term != "" && m.left.rec.Plan.Scenario.Name() == m.right.rec.Plan.Scenario.Name() {
 		var taught []string
-		for _, line := range look.Wrap(card.Means, m.w-4) {
+		for _, line := range look.Wrap(i18n.Text(card.Means), m.w-4) {
 			taught = append(taught, " "+line)
 		}
 		if len(taught)+len(lines)+2 <= h {
-			title, lines = strings.ToUpper(card.Term), append(taught, lines...)
+			title, lines = strings.ToUpper(i18n.Text(card.Term)), append(taught, lines...)
 		}
 	}
 	return m.look.Box(title, lines, m.w, len(lines)+2, false)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -99,7 +100,7 @@ func (m *Model) header() string {
 	for _, form := range []struct{ title, right string }{{"title", full}, {"title.short", full}, {"title.short", place}} {
 		left, right = " "+m.look.Paint(look.Title, m.say(form.title, "left", m.left.name, "right", m.right.name)), form.right
 		if len(m.sides) > 2 {
-			left = " " + m.look.Paint(look.Title, m.look.Spell(m.left.rec.Plan.Scenario.Title))
+			left = " " + m.look.Paint(look.Title, m.look.Spell(i18n.Text(m.left.rec.Plan.Scenario.Title)))
 		}
 		if look.Width(left)+1+look.Width(right) <= m.w {
 			break
@@ -225,7 +226,7 @@ func (m *Model) counts(s *side, w int) string {
 		requests[op.String()] = c.Requests[op]
 	}
 	total, events := m.count("requests", c.Total()), m.count("events", c.Notices)
-	if _, kinds, ok := strings.Cut(story.Requests(requests, nil), ": "); ok {
+	if kinds := story.RequestKinds(requests, nil); kinds != "" {
 		if text := m.say("asked.kinds", "requests", total, "kinds", kinds, "events", events); look.Width(text) <= w {
 			return text
 		}
@@ -246,7 +247,7 @@ func (m *Model) figures(h int) []string {
 	case m.chart == nil:
 		return m.explained(h)
 	}
-	lines := m.chart.Lines(m.look, English, m.w-4, m.log)
+	lines := m.chart.Lines(m.look, story.Catalogue(msg.All()), m.w-4, m.log)
 	rows := min(h-3, len(lines)-1)
 	title := "chart.title"
 	if m.log {

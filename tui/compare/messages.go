@@ -8,4 +8,4 @@ import (
 var msg = i18n.Area("comparison")
 
 // English holds the messages of the comparison, by key.
-var English = story.Catalogue(msg.All())
+var English = story.Catalogue(msg.English())

@@ -3,8 +3,8 @@ package compare
 import (
 	"slices"
 	"sort"
-	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -134,7 +134,7 @@ func (m *Model) outcome(s *side, marks []trace.Landmark, to int) string {
 	if end < to {
 		parts = append(parts, m.say("more"))
 	}
-	return strings.Join(parts, ", ")
+	return i18n.Clauses(parts...)
 }
 
 // tells reports whether anybody will still be told in the round that begins with a landmark. That of a crash goes

@@ -12,7 +12,7 @@ import (
 var msg = i18n.Area("tui")
 
 // English holds the messages of lists, by key.
-var English = story.Catalogue(msg.All())
+var English = story.Catalogue(msg.English())
 
 // Lines is which row of a list is on which line of its box.
 type Lines struct {

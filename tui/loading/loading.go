@@ -10,6 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -97,7 +98,7 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = w, h }
 func (m *Model) View() string {
 	lines := make([]string, m.h)
 	if m.h > 0 {
-		lines[0] = " " + m.look.Paint(look.Title, m.plan.Scenario.Title)
+		lines[0] = " " + m.look.Paint(look.Title, i18n.Text(m.plan.Scenario.Title))
 		lines[m.h/2] = " " + m.Line()
 		lines[m.h-1] = " " + m.look.Paint(look.Key, "esc") + " " + m.look.Paint(look.Faint, msg.T("stop"))
 	}

@@ -14,15 +14,15 @@ import (
 
 // Keys shows what each Redis server has: whose each key is, how long it will live, what the newest step
 // changed, and what a replica does not have yet. It takes the place of the znodes.
-type Keys struct{ words story.Catalogue }
+type Keys struct{ service string }
 
-func NewKeys() *Keys { return &Keys{story.Catalogue(paneText.All())} }
+func NewKeys() *Keys { return &Keys{} }
 
 // NewRows is the same for the rows of a database.
-func NewRows() *Keys { return &Keys{story.Catalogue(paneText.For("database"))} }
+func NewRows() *Keys { return &Keys{"database"} }
 
-func (k *Keys) Name() string { return k.words["keys.name"] }
-func (k *Keys) Help() string { return k.words["keys.help"] }
+func (k *Keys) Name() string { return paneText.For(k.service).T("keys.name") }
+func (k *Keys) Help() string { return paneText.For(k.service).T("keys.help") }
 
 // keyRow is a key of a server, or that it has none.
 type keyRow struct {

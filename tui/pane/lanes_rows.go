@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -161,10 +162,10 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 			r.who = w.m.process(e.Node, e.Peer)
 		}
 		f := w.m.Trace().FaultOf(e)
-		text, kind := plain(f.String()), f.Kind.String()
+		text, kind := plain(story.FaultName(f)), story.FaultKind(f.Kind)
 		brief := text
 		if f.Kind.Timed() { // how much goes first, then who
-			brief = kind + " " + plain(f.Node)
+			brief = i18n.Display.T("fault", "kind", kind, "node", plain(f.Node))
 		}
 		word, _, _ := strings.Cut(kind, " ")
 		return is(shape, sign, role, "lane.fault", "text", text, "brief", brief, "kind", kind, "word", word)
@@ -173,7 +174,7 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 			return is(local, s.Expiry, look.Note, "lane.clears", "name", znode(e.Work.Path))
 		}
 	case trace.Say:
-		return is(voice, "", look.Voice, "", "text", e.Text)
+		return is(voice, "", look.Voice, "", "text", story.Narration(e.Text))
 	}
 	return r, false
 }
@@ -223,7 +224,7 @@ func (w *walker) phase(e *trace.Event, is maker) (row, bool) {
 		if phase != trace.Failed {
 			key = "lane.goes.on"
 		}
-		text := plain(e.Text)
+		text := plain(i18n.Text(e.Text))
 		return is(local, s.Fault, look.Bad, key, "text", text, "short", w.m.Look.Cut(text, shortReason))
 	}
 	return row{}, false

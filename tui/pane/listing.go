@@ -1,8 +1,10 @@
 package pane
 
 import (
+	"strings"
 	"sync"
 
+	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/trace"
 )
@@ -13,17 +15,35 @@ type listing struct {
 	at    map[trace.Spot]int // the place of each line in the listing
 }
 
-var listings sync.Map // by recipe
+var listings = i18n.Cached(func() *sync.Map { return new(sync.Map) }) // by recipe
+
+// Listing returns a recipe's listing with its comments in the display language.
+func Listing(r *lock.Recipe) []lock.Line {
+	lines := r.Listing()
+	texts := make([]string, len(lines))
+	for i, l := range lines {
+		texts[i] = l.Code + l.Comment
+	}
+	translated, _ := i18n.Comments(strings.Join(texts, "\n"))
+	for i, text := range strings.SplitN(translated, "\n", len(lines)) {
+		if comment, ok := strings.CutPrefix(text, lines[i].Code); ok {
+			lines[i].Comment = comment
+		} else { // a docstring, or a comment inside Lua or SQL
+			lines[i].Code, lines[i].Comment = text, ""
+		}
+	}
+	return lines
+}
 
 func listingOf(r *lock.Recipe) *listing {
-	if l, ok := listings.Load(r); ok {
+	if l, ok := listings().Load(r); ok {
 		return l.(*listing)
 	}
-	l := &listing{r.Listing(), map[trace.Spot]int{}}
+	l := &listing{Listing(r), map[trace.Spot]int{}}
 	for i, line := range l.lines {
 		l.at[trace.Spot{File: line.File, Line: int32(line.Number)}] = i
 	}
-	listings.Store(r, l)
+	listings().Store(r, l)
 	return l
 }
 

@@ -46,7 +46,7 @@ func (s *Source) difference(m *Moment, w, h int) []string {
 func functions(r *lock.Recipe) []lock.Line {
 	var lines []lock.Line
 	within := false
-	for _, l := range r.Listing() {
+	for _, l := range Listing(r) {
 		if code := strings.TrimSpace(l.Code); code != "" {
 			if within = code != l.Code && within || strings.HasPrefix(code, "def "); within {
 				l.Code = strings.TrimRight(l.Code, " ") + strings.Repeat(" ", min(2, len(l.Comment)))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/internal/cells"
 	"lockstep/trace"
 	"lockstep/tui/look"
 )
@@ -169,8 +170,8 @@ func (m *Moment) wrapCode(code, comment string, role look.Role, w int) []string 
 		for first := true; strings.TrimSpace(text) != ""; first = false {
 			if !first || len(rows) > 0 {
 				text = strings.TrimLeft(text, " ")
-				word := text // the indent shrinks to make room for the first word
-				if end := strings.IndexAny(text, " "+joints); end >= 0 {
+				word := cells.Segments(text)[0] // the indent shrinks to make room for the first word
+				if end := strings.IndexAny(word, " "+joints); end >= 0 {
 					word = text[:end+1]
 				}
 				text = indent[:max(0, min(len(indent), w-look.Width(word)))] + text
@@ -189,12 +190,19 @@ func (m *Moment) wrapCode(code, comment string, role look.Role, w int) []string 
 // joints are what code can be broken behind.
 const joints = "(,{"
 
-// breakAt returns the byte offset at which to break a line that is wider than w cells: before a space,
+// breakAt returns the byte offset at which to break a line that is wider than w cells: between words,
 // or else after a joint or a dot, or else after the last character that fits.
 func breakAt(text string, w int) int {
 	fits := len(ansi.Truncate(text, w, ""))
 	indent := len(text) - len(strings.TrimLeft(text, " #"))
-	if at := strings.LastIndexByte(text[:min(fits+1, len(text))], ' '); at > indent {
+	at, start := 0, 0
+	for _, segment := range cells.Segments(text) {
+		if end := start + len(strings.TrimRight(segment, " ")); end <= fits {
+			at = end
+		}
+		start += len(segment)
+	}
+	if at > indent {
 		return at
 	}
 	for _, after := range []string{joints, "."} {

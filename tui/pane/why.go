@@ -1,8 +1,9 @@
 package pane
 
 import (
-	"strings"
+	"slices"
 
+	"lockstep/internal/cells"
 	"lockstep/tui/look"
 )
 
@@ -40,8 +41,8 @@ func (m *Moment) paragraph(text string, w, h int) []string {
 		return lines
 	}
 	more := " " + m.Look.Signs.Ellipsis
-	for end := strings.LastIndex(text, ". "); end > 0; end = strings.LastIndex(text[:end], ". ") {
-		if kept := look.Wrap(text[:end+1]+more, w); len(kept) <= h {
+	for _, end := range slices.Backward(cells.SentenceEnds(text)) {
+		if kept := look.Wrap(text[:end]+more, w); len(kept) <= h {
 			return kept
 		}
 	}

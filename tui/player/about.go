@@ -5,6 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/prose"
@@ -21,7 +22,7 @@ func aboutLesson(m *Model) tea.Cmd {
 		explain := func(title string, words []told.Word) {
 			list := ""
 			for _, word := range words {
-				list += "- **" + word.Name + "**: " + word.Means + "\n"
+				list += "- " + i18n.Labelled("**"+word.Name+"**", word.Means) + "\n"
 			}
 			if list != "" {
 				lines = append(append(lines, m.look.Paint(look.Title, m.say(title))), terms.Draw(list, w)...)
@@ -31,7 +32,7 @@ func aboutLesson(m *Model) tea.Cmd {
 		if explain("about.new", b.newWords()); len(lines) > 0 {
 			lines = append(lines, "")
 		}
-		lines = append(append(lines, m.look.Paint(look.Title, b.rec.Plan.Scenario.Title)), look.Wrap(b.rec.Plan.Scenario.Goal, w)...)
+		lines = append(append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title))), look.Wrap(i18n.Text(b.rec.Plan.Scenario.Goal), w)...)
 		lines = append(lines, "")
 		if text := b.rec.Plan.Text; text != "" {
 			lines = append(append(lines, lesson.Draw(scenarios.Titled(text), w)...), "")
@@ -58,10 +59,7 @@ func (b *branch) newWords() []told.Word {
 func (m *Model) sayNewWords(room int) string {
 	said, names := "", ""
 	for _, w := range m.at().newWords() {
-		if names != "" {
-			names += ", "
-		}
-		names += w.Name
+		names = i18n.Items(names, w.Name)
 		more := m.say("word.new", "words", names)
 		if look.Width(more) > room {
 			break

@@ -8,7 +8,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/trace/story"
 )
 
 // enterBranch records what happens after a move, and then goes on in it at the same point.
@@ -22,7 +24,7 @@ func (m *Model) enterBranch(move scenarios.Move) tea.Cmd {
 			return nil
 		}
 		m.addBranch(rec)
-		m.notice = strings.TrimSpace(m.say("notice.branch", "what", name) + " " + m.end().Why())
+		m.notice = i18n.Sentences(m.say("notice.branch", "what", name), m.end().Why())
 		return nil
 	})
 }
@@ -54,7 +56,7 @@ func (b *branch) lastMove() scenarios.Move { return b.rec.Moves[len(b.rec.Moves)
 func (m *Model) moveName(move scenarios.Move) string {
 	switch {
 	case move.Fault != nil:
-		return move.Fault.String()
+		return story.FaultName(*move.Fault)
 	case move.Pick != nil && move.Pick.From != "":
 		return m.say("move.pick", "from", move.Pick.From, "to", move.Pick.Node)
 	case move.Pick != nil:

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/scene/term"
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/story"
 	"lockstep/trace/view"
 )
 
@@ -65,7 +66,7 @@ func (m *Model) livePicker(clicked *term.Target) *faultPicker {
 	}
 	offer(now.Servers().Shown, m.say("breaks.server"), ofServer)
 	p.inject = func(m *Model, f fault.Fault) tea.Cmd {
-		return start(m, f.String(), func(context.Context, func(int)) (string, error) {
+		return start(m, story.FaultName(f), func(context.Context, func(int)) (string, error) {
 			return m.breaker.Suffer(f)
 		}, func(m *Model, done string, err error) tea.Cmd {
 			m.Join() // to see what comes of it

@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
 	"lockstep/tui/userio"
 )
@@ -25,7 +26,7 @@ func (m *Model) SaveDraft() string {
 	if !ok || e.area.Value() == e.before {
 		return ""
 	}
-	text := e.area.Value()
+	text := e.restore(e.area.Value())
 	draft, err := userio.WriteNew(e.file+draftSuffix, []byte(text))
 	if err != nil {
 		draft, err = userio.WriteNew(filepath.Join(os.TempDir(), filepath.Base(e.file)+draftSuffix), []byte(text))
@@ -45,7 +46,9 @@ func (e *editor) offerDraft(m *Model) {
 		return
 	}
 	m.overlay = &question{m.say("draft.restore", "file", typed(draft)), func(m *Model) tea.Cmd {
-		e.load(textfile.Decode(string(text)), 1)
+		code, restore := i18n.Comments(textfile.Decode(string(text)))
+		e.restore = restore
+		e.load(code, 1)
 		e.draft, m.overlay = draft, e
 		if info, err := os.Stat(e.file); err == nil && info.ModTime().After(written) {
 			e.onDisk = "" // the draft predates the file, so saving it is a conflict

@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/bubbles/textarea"
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
 	"lockstep/tui/userio"
 )
@@ -23,6 +24,8 @@ type editor struct {
 	onDisk string // the file's bytes when it was opened
 	draft  string // the draft file that was restored, if any
 	area   textarea.Model
+
+	restore func(string) string // turns the translated comments back into those of the file
 }
 
 // openEditor opens the editor at a line of a file.
@@ -38,6 +41,7 @@ func (m *Model) openEditor(file string, line int) tea.Cmd {
 	e.area.Cursor.SetMode(cursor.CursorStatic) // nothing on the screen moves by itself
 	e.area.Focus()
 	code := textfile.ExpandTabs(textfile.Decode(e.onDisk))
+	code, e.restore = i18n.Comments(code)
 	e.load(code, line)
 	if e.before = e.area.Value(); e.before != code { // the text area drops invalid characters and excess lines
 		m.notice = m.say("notice.lock.fixed", "why", m.say("lock.unsupported", "file", typed(file)))
@@ -140,7 +144,7 @@ func (e *editor) overwrite(m *Model) tea.Cmd {
 }
 
 func (e *editor) write(m *Model) tea.Cmd {
-	text := strings.TrimRight(e.area.Value(), "\n") + "\n"
+	text := strings.TrimRight(e.restore(e.area.Value()), "\n") + "\n"
 	if strings.Contains(e.onDisk, "\r\n") {
 		text = strings.ReplaceAll(text, "\n", "\r\n")
 	}

@@ -7,6 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -139,7 +140,7 @@ func (e *ending) view(m *Model, w, h int) []string {
 	inner := w - 4
 	title := m.say("title.end")
 	if term := m.end().Card().Term; term != "" {
-		title = strings.ToUpper(term)
+		title = strings.ToUpper(i18n.Text(term))
 	}
 	offers := e.offers(m, inner)
 	room := h - 2 - len(offers)
@@ -161,7 +162,7 @@ func (e *ending) offers(m *Model, w int) []string {
 		all = append(all, m.look.Paint(look.Key, key)+" "+text)
 	}
 	if e.next != nil && e.next.Scenario != plan.Scenario {
-		offer("enter", m.say("offer.next", "title", e.next.Scenario.Title))
+		offer("enter", m.say("offer.next", "title", i18n.Text(e.next.Scenario.Title)))
 	} else if e.next != nil {
 		offer("enter", told.Say(m.look, "end.same", "values", strings.Join(plan.Next().Settings(), " ")))
 	} else if m.opts.After != nil {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui/look"
 )
 
@@ -13,7 +14,8 @@ import (
 // if there is something else to tell the run by: see [Model.differs].
 func (m *Model) header() string {
 	s := m.at().rec.Plan.Scenario
-	title := [][]string{{m.say("app"), s.Chapter, s.Title}, {m.say("app"), s.Title}, {s.Title}}
+	name := i18n.Text(s.Title)
+	title := [][]string{{m.say("app"), i18n.Text(s.Chapter), name}, {m.say("app"), name}, {name}}
 	on := m.differs(m.w)
 	for _, c := range []struct {
 		left  [][]string
@@ -33,7 +35,7 @@ func (m *Model) header() string {
 	}
 	right := m.differs(m.w/2) + m.when("header.time")
 	room := max(0, m.w-look.Width(right))
-	return m.look.Fit(m.look.Paint(look.Title, m.look.Cut(" "+s.Title, room-1)), room) + m.look.Cut(right, m.w)
+	return m.look.Fit(m.look.Paint(look.Title, m.look.Cut(" "+name, room-1)), room) + m.look.Cut(right, m.w)
 }
 
 // differs says, in about w cells, what makes this run another than the lesson's own: other values, real servers, a branch.

@@ -15,8 +15,6 @@ import (
 // mostEvents bounds all branches together: they take about 800 MB then.
 const mostEvents = 24_000_000
 
-var errTooLong = errors.New(msg.T("job.toolong"))
-
 // room is how many events a new branch may have.
 func (m *Model) room() int {
 	events := mostEvents
@@ -51,7 +49,7 @@ func start[R any](m *Model, name string, work func(context.Context, func(events 
 		result, err := work(ctx, func(events int) {
 			j.events.Store(int64(events))
 			if events > room {
-				cancel(errTooLong)
+				cancel(errors.New(msg.T("job.toolong")))
 			}
 		})
 		if errors.Is(err, context.Canceled) {

@@ -62,6 +62,7 @@ func bindings() []binding {
 		{[]string{"m"}, "m", "key.pick", helpOnly, pickMenu},
 		{[]string{"W"}, "W", "key.save", helpOnly, save},
 		{[]string{"y"}, "y", "key.link", helpOnly, link},
+		{[]string{"L"}, "L", "key.language", helpOnly, switchLanguage},
 		{[]string{"1"}, "1", "key.lanes", helpOnly, open(lanesPane)},
 		{[]string{"2"}, "2", "key.queue", helpOnly, open(queuePane)},
 		{[]string{"3"}, "3", "key.znodes", helpOnly, open(znodesPane)},

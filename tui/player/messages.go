@@ -8,4 +8,4 @@ import (
 var msg = i18n.Area("player")
 
 // English holds the messages of the player, by key.
-var English = story.Catalogue(msg.All())
+var English = story.Catalogue(msg.English())

@@ -164,6 +164,9 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 // player.
 func (m *Model) key(msg tea.KeyMsg) tea.Cmd {
 	m.notice = ""
+	if msg.String() == "L" && m.overlaySurvivesSwitch() {
+		return switchLanguage(m)
+	}
 	if m.overlay != nil {
 		return m.overlay.key(m, msg)
 	}

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/scene/term"
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/story"
 	"lockstep/trace/view"
 	"lockstep/tui/look"
 )
@@ -157,15 +158,15 @@ func (p *faultPicker) view(m *Model, w, h int) []string {
 		rows = max(rows, len(t.faults))
 	}
 	for _, f := range target.faults {
-		width = max(width, look.Width(f.String())+2)
+		width = max(width, look.Width(story.FaultName(f.Fault))+2)
 	}
 	narrow := slices.ContainsFunc(target.faults, func(f faultChoice) bool {
 		return margin+width+look.Width(scene.DescribeFault(f.Fault)) > inner
 	})
 	for i, f := range target.faults {
-		key, name, about, role := faultKeys[f.Kind]+" ", m.look.Fit(f.String(), width), scene.DescribeFault(f.Fault), look.Bad
+		key, name, about, role := faultKeys[f.Kind]+" ", m.look.Fit(story.FaultName(f.Fault), width), scene.DescribeFault(f.Fault), look.Bad
 		if narrow {
-			name = m.look.Fit(f.Kind.String(), len(fault.DropRequest.String())+2)
+			name = m.look.Fit(story.FaultKind(f.Kind), look.Width(story.FaultKind(fault.DropRequest))+2)
 		}
 		if f.Kind.Mends() {
 			role = look.Mend

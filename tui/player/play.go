@@ -5,6 +5,8 @@ import (
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
 )
 
 // speeds are how long a step without words stays on the screen while the run plays.
@@ -25,7 +27,7 @@ type tick struct{ clock int }
 func (m *Model) dwell() time.Duration {
 	const second = 4
 	text := m.why.Whole(m.moment()) + " " + strings.Join(m.aboutReader(m.w), " ")
-	return speeds[m.speed].step * time.Duration(second+len(strings.Fields(text))) / second
+	return speeds[m.speed].step * time.Duration(second+i18n.Words(text)) / second
 }
 
 func (m *Model) startClock() tea.Cmd {

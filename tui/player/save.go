@@ -14,7 +14,7 @@ import (
 	"lockstep/tui/userio"
 )
 
-var notInNames = regexp.MustCompile(`[^A-Za-z0-9]+`)
+var notInNames = regexp.MustCompile(`[^\pL0-9]+`)
 
 // save asks for the file to write to: a branch becomes a scenario that does the same again, and a run
 // that cannot be done again is kept as it was.

@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 )
@@ -108,7 +109,7 @@ func (m *Model) Mended() bool { return m.mended }
 
 // task tells the reader what to do with the lesson's lock.
 func (m *Model) task() {
-	m.tell(remark{Text: m.at().rec.Plan.Mend.Ask}, remark{Role: look.Faint, Text: m.say("mend.how")})
+	m.tell(remark{Text: i18n.Text(m.at().rec.Plan.Mend.Ask)}, remark{Role: look.Faint, Text: m.say("mend.how")})
 }
 
 // toMend reports whether the run on the screen has a lock that the reader is still asked to mend.
@@ -122,7 +123,7 @@ func (m *Model) solved(b *branch) bool {
 // nextHint is that for the lesson's task, "" if there is none.
 func (m *Model) nextHint() string {
 	if b := m.at(); b.hints < len(b.rec.Plan.Mend.Hints) {
-		return b.rec.Plan.Mend.Hints[b.hints]
+		return i18n.Text(b.rec.Plan.Mend.Hints[b.hints])
 	}
 	return ""
 }

@@ -4,6 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/trace/fault"
+	"lockstep/trace/story"
 	"lockstep/tui/look"
 )
 
@@ -100,7 +101,7 @@ func (m *Model) aboutReader(w int) []string {
 }
 
 func (m *Model) sayTurn(f fault.Fault) string {
-	return m.say("turn", "key", faultKeys[f.Kind], "fault", f.String())
+	return m.say("turn", "key", faultKeys[f.Kind], "fault", story.FaultName(f))
 }
 
 // readWhy opens the whole why, for which the box may be too low; at the end both what the run came

@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
@@ -110,7 +111,7 @@ func (q *Question) Click(line int) string {
 // the choices can be left out.
 func (q *Question) View(w, h int) []string {
 	inner := max(1, w-4)
-	lines := append(look.Wrap(q.asked.Ask, inner), q.look.Wrap(look.Title, q.About, inner)...)
+	lines := append(look.Wrap(i18n.Text(q.asked.Ask), inner), q.look.Wrap(look.Title, q.About, inner)...)
 	title := Say(q.look, "title")
 	if len(q.asked.Choices) == 0 {
 		q.input.Width = max(1, inner-4)
@@ -138,7 +139,7 @@ func (q *Question) choice(i, w int) []string {
 		number = strconv.Itoa(i+1) + "  "
 	}
 	margin := 2 + look.Width(number)
-	lines := look.Wrap(q.asked.Choices[i], max(1, w-margin-1))
+	lines := look.Wrap(i18n.Choice(q.asked.Ask, q.asked.Choices[i]), max(1, w-margin-1))
 	for n, l := range lines {
 		lead := strings.Repeat(" ", margin)
 		switch {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -93,7 +94,7 @@ func (s *Sheet) Turns(from, to int) bool {
 func (s *Sheet) Said(l *look.Look, n int) string {
 	for i := len(s.Questions) - 1; i >= 0; i-- {
 		if given := s.Replies[i].Given; given != "" && s.Questions[i].Event < n && n < s.shown[i] {
-			return Say(l, "said", "given", given)
+			return Say(l, "said", "given", i18n.Choice(s.Questions[i].Ask, given))
 		}
 	}
 	return ""
@@ -131,7 +132,8 @@ func (s *Sheet) verdict(l *look.Look, i int, why string, w int) []string {
 	default:
 		role, sign, key = look.Bad, l.Signs.Fault, "wrong"
 	}
-	text := sign + " " + told.Say(l, key, "answer", q.Words(), "given", given) + " " + why
+	result := told.Say(l, key, "answer", i18n.Choice(q.Ask, q.Words()), "given", i18n.Choice(q.Ask, given))
+	text := sign + " " + i18n.Sentences(result, i18n.Text(why))
 	return l.Wrap(role, strings.TrimSpace(text), w)
 }
 

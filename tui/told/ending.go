@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -47,7 +48,7 @@ func (e *End) Says(short bool) (all []pane.Part) {
 			all = append(all, pane.Part{Text: text})
 		}
 	}
-	say(card.Means)
+	say(i18n.Text(card.Means))
 	if e.Witnessed() {
 		say(e.say("end.witnessed", "n", strconv.Itoa(len(e.Plan.Processes)), "requests", story.Thousands(e.Result.Requests["total"])))
 	}
@@ -57,11 +58,11 @@ func (e *End) Says(short bool) (all []pane.Part) {
 	}
 	if card.Term != "" {
 		for _, text := range card.Saw(runs...) {
-			all = append(all, pane.Part{Role: look.Fresh, Text: text})
+			all = append(all, pane.Part{Role: look.Fresh, Text: i18n.Text(text)})
 		}
 	}
 	if card.Hint != "" {
-		say(e.say("end.hint", "text", card.Hint))
+		say(e.say("end.hint", "text", i18n.Text(card.Hint)))
 	}
 	if why := e.Why(); why != "" {
 		all = append(all, e.bad(why))

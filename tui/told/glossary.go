@@ -115,12 +115,12 @@ func Words(rec *scenarios.Recording) []Word {
 			first--
 			introduced[rec.StopOf(first)]++
 		}
-		words = append(words, Word{card.Term, card.Means, first})
+		words = append(words, Word{i18n.Text(card.Term), i18n.Text(card.Means), first})
 	}
 	used, occasions := termUses(rec.Trace)
 	for i, entry := range glossary {
 		w := Word{glossaryText.T(entry.key), glossaryText.T(entry.key + ".means"), Never}
-		if !used[i] || strings.EqualFold(w.Name, card.Term) {
+		if !used[i] || strings.EqualFold(glossaryText.English().T(entry.key), card.Term) {
 			continue
 		}
 		for _, event := range occasions[i] {

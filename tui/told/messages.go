@@ -9,7 +9,7 @@ import (
 var msg = i18n.Area("summary")
 
 // English holds the messages of run summaries and verdicts, by key.
-var English = story.Catalogue(msg.All())
+var English = story.Catalogue(msg.English())
 
 // Say formats a message in the character set of l. The pairs alternate between placeholder names and values.
 func Say(l *look.Look, key string, pairs ...string) string {

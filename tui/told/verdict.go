@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/check"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -17,7 +18,7 @@ func AcquireFailure(r *scenarios.Result) string {
 	if r.AcquireError == "" {
 		return ""
 	}
-	return msg.T("outcome.errors", "error", r.AcquireError)
+	return msg.T("outcome.errors", "error", i18n.Text(r.AcquireError))
 }
 
 // outcome describes the run, and reports whether the lock failed in it.
@@ -53,7 +54,7 @@ func (e *End) outcome() (text string, failed bool) {
 // one run is not a verdict on the lock.
 func (e *End) Outcome(sentence string) pane.Part {
 	text, failed := e.outcome()
-	part := pane.Part{Text: e.say(sentence) + " " + text}
+	part := pane.Part{Text: i18n.Sentences(e.say(sentence), text)}
 	if failed {
 		part.Role = look.Bad
 	}
@@ -107,7 +108,7 @@ func (e *End) Verdict(v *check.Outcome, err error) []pane.Part {
 		role, sign, key = look.Bad, e.Look.Signs.Fault, "mend.failed"
 	}
 	if e.exercise() {
-		text = e.say(key) + " " + text
+		text = i18n.Sentences(e.say(key), text)
 	}
 	all := []pane.Part{{Role: role, Text: sign + " " + text}}
 	if err != nil || result == fail && v.Mistake == nil {
@@ -118,10 +119,10 @@ func (e *End) Verdict(v *check.Outcome, err error) []pane.Part {
 			all = append(all, pane.Part{Text: why})
 		}
 		if _, failed := e.outcome(); !failed && e.Edited() {
-			all[0].Text += " " + e.say("verify.elsewhere")
+			all[0].Text = i18n.Sentences(all[0].Text, e.say("verify.elsewhere"))
 		}
 	}
-	return append(all, pane.Part{Role: look.Faint, Text: check.Bounds(v.Plan, v.Budget, e.Plan.Mend.Again) + "."})
+	return append(all, pane.Part{Role: look.Faint, Text: i18n.Sentence(check.Bounds(v.Plan, v.Budget, e.Plan.Mend.Again))})
 }
 
 // ToMend reports whether the scenario asks the user to fix this run's lock.

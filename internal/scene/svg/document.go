@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"lockstep/internal/i18n"
 )
 
 //go:embed style.css
@@ -64,11 +66,11 @@ func Write(w io.Writer, panels ...Panel) error {
 	var titles, texts []string
 	width, height := padding, 0
 	for _, p := range panels {
-		name := label{p.Title, "strong heading", 24}.fit(float64(p.Width)).at(point{float64(p.Width) / 2, -18})
+		name := label{i18n.Text(p.Title), "strong heading", 24}.fit(float64(p.Width)).at(point{float64(p.Width) / 2, -18})
 		Element{Tag: "g", Attrs: attrs{"transform": fmt.Sprintf("translate(%d %d)", width, heading)},
 			Children: append([]Element{name}, p.Shapes...)}.writeXML(&body)
 		width, height = width+p.Width+padding, max(height, heading+p.Height+padding/2)
-		titles, texts = append(titles, p.Title), append(texts, p.Title+": "+p.Text)
+		titles, texts = append(titles, i18n.Text(p.Title)), append(texts, i18n.Text(p.Title)+": "+p.Text)
 	}
 	var head strings.Builder
 	title(strings.Join(titles, " · ")).writeXML(&head)

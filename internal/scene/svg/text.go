@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/charmbracelet/x/ansi"
+	"lockstep/internal/cells"
 )
 
 const (
@@ -24,8 +24,10 @@ func textWidth(text string) (width float64) {
 			width += 0.74
 		case r <= unicode.MaxASCII:
 			width += 0.62
+		case unicode.IsLetter(r) && cells.Width(string(r)) == 2:
+			width++ // ideographs are square in every font
 		default:
-			width += 0.7 * float64(ansi.StringWidth(string(r)))
+			width += 0.7 * float64(cells.Width(string(r)))
 		}
 	}
 	return width
@@ -54,11 +56,9 @@ func (l label) wrap(width float64) []label {
 	if widest*l.size*0.85 <= width {
 		return lines
 	}
-	for i, r := range l.text {
-		if r != ' ' {
-			continue
-		}
-		first, second := l.text[:i], l.text[i+1:]
+	segments := cells.Segments(l.text)
+	for i := 1; i < len(segments); i++ {
+		first, second := strings.TrimRight(strings.Join(segments[:i], ""), " "), strings.Join(segments[i:], "")
 		if w := max(textWidth(first), textWidth(second)); w < widest {
 			size := min(l.size, width/w)
 			lines, widest = []label{{first, l.class, size}, {second, l.class, size}}, w

@@ -38,8 +38,7 @@ func clientLabel(c scene.Client, w int) string {
 	if c.Notified && c.State == scene.Waiting {
 		return fit(w, msg.T("notified"))
 	}
-	first, _, _ := strings.Cut(c.Label, " ")
-	return fit(w, c.Label, strings.TrimSuffix(first, ","))
+	return fit(w, c.Label, c.Label[:strings.IndexAny(c.Label+" ", " ,，（")])
 }
 
 // clientNote returns what is wrong with a client, and how long its session has left, in at most w cells.

@@ -1,0 +1,113 @@
+package i18n
+
+import (
+	"embed"
+	"io/fs"
+	"iter"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+)
+
+//go:embed messages
+var embedded embed.FS
+
+// files holds the language folders. Tests replace it.
+var files fs.FS = embedded
+
+// Source is the language that all text is written and stored in.
+const Source = "en"
+
+var current atomic.Pointer[string]
+
+// Language returns the tag of the display language.
+func Language() string {
+	if tag := current.Load(); tag != nil {
+		return *tag
+	}
+	return Source
+}
+
+// Use sets the display language of the whole process, and returns a function that restores the previous one.
+func Use(tag string) (restore func()) {
+	previous := current.Swap(&tag)
+	return func() { current.Store(previous) }
+}
+
+// Languages returns the tags of the available languages, starting with [Source].
+func Languages() []string {
+	tags := []string{Source}
+	folders, _ := fs.ReadDir(files, "messages")
+	for _, f := range folders {
+		if f.IsDir() && f.Name() != Source {
+			tags = append(tags, f.Name())
+		}
+	}
+	return tags
+}
+
+// Next returns the language that a switch selects after the current one.
+func Next() string {
+	tags := Languages()
+	return tags[(slices.Index(tags, Language())+1)%len(tags)]
+}
+
+// Name returns what a language calls itself, or its tag if it does not say.
+func Name(tag string) string {
+	const key = "language.name"
+	if name := common.In(tag)[key]; tag == Source || name != common.English()[key] {
+		return name
+	}
+	return tag
+}
+
+// Credit says who or what translated the display language. It is empty for English.
+func Credit() string { return common.T("language.credit") }
+
+// Cached returns a function that calls f once for each display language.
+func Cached[T any](f func() T) func() T {
+	var values cache[string, T]
+	return func() T { return values.get(Language(), f) }
+}
+
+type cache[K comparable, V any] struct{ values sync.Map }
+
+func (c *cache[K, V]) get(key K, compute func() V) V {
+	v, ok := c.values.Load(key)
+	if !ok {
+		v, _ = c.values.LoadOrStore(key, compute())
+	}
+	return v.(V)
+}
+
+// read parses a file of a language folder. A missing file is empty.
+func read(tag, name string) Messages {
+	path := "messages/" + tag + "/" + name
+	data, _ := fs.ReadFile(files, path)
+	m, err := Parse(path, string(data))
+	if err != nil {
+		panic(err) // the files are embedded, and tests parse all of them
+	}
+	return m
+}
+
+// A translation is a text and the English text that it was recorded for.
+type translation struct{ english, text string }
+
+// translations yields the recorded entries of a file by key, except those with an unknown placeholder.
+func translations(tag, name string) iter.Seq2[string, translation] {
+	return func(yield func(string, translation) bool) {
+		sources := read(tag, "sources/"+name)
+		for key, text := range read(tag, name) {
+			_, english, recorded := strings.Cut(sources[key], " ")
+			_, names := Expand[string](text)
+			unknown := func(name string) bool {
+				return !strings.Contains(english, "{"+name+"}") && (name != "n" || !strings.Contains(key, singular))
+			}
+			if recorded && !slices.ContainsFunc(names, unknown) && !yield(key, translation{english, text}) {
+				return
+			}
+		}
+	}
+}

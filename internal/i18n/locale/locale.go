@@ -1,0 +1,46 @@
+// Package locale chooses the display language. It is separate from i18n to keep the tables of
+// golang.org/x/text out of the browser simulator.
+package locale
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/language"
+
+	"lockstep/internal/i18n"
+)
+
+// Parse returns the available language that a tag or locale name selects, such as zh for zh_CN.UTF-8.
+func Parse(name string) (string, error) {
+	available := i18n.Languages()
+	if slices.Contains(available, name) {
+		return name, nil
+	}
+	if wanted, err := language.Parse(name[:strings.IndexAny(name+".", ".@")]); err == nil {
+		// Parents share a script: zh-CN leads to zh, but zh-TW leads to zh-Hant.
+		for ; !wanted.IsRoot(); wanted = wanted.Parent() {
+			if slices.Contains(available, wanted.String()) {
+				return wanted.String(), nil
+			}
+		}
+	}
+	for i, tag := range available {
+		available[i] += " (" + i18n.Name(tag) + ")"
+	}
+	return "", fmt.Errorf("unknown language %q; the available languages are %s", name, strings.Join(available, ", "))
+}
+
+// System returns the language of the POSIX locale. It returns English if that language is not
+// available, or if the locale's encoding is not UTF-8.
+func System(getenv func(string) string) string {
+	name := cmp.Or(getenv("LC_ALL"), getenv("LC_MESSAGES"), getenv("LANG"), "C")
+	name, encoding, explicit := strings.Cut(name, ".")
+	if name == "C" || explicit && !strings.HasPrefix(strings.ToLower(strings.ReplaceAll(encoding, "-", "")), "utf8") {
+		return i18n.Source
+	}
+	tag, _ := Parse(name)
+	return cmp.Or(tag, i18n.Source)
+}

@@ -1,0 +1,24 @@
+package locale
+
+import "testing"
+
+func TestSystem(t *testing.T) {
+	for _, c := range []struct{ all, messages, lang, want string }{
+		{"", "", "", "en"},
+		{"", "", "zh_CN.UTF-8", "zh"},
+		{"", "", "zh_SG.utf8@pinyin", "zh"},
+		{"", "", "zh-Hans-CN", "zh"},
+		{"", "zh_CN", "en_US.UTF-8", "zh"},
+		{"C.UTF-8", "zh_CN", "zh_CN", "en"},
+		{"POSIX", "", "zh_CN", "en"},
+		{"tlh", "", "zh_CN", "en"},
+		{"", "", "zh_TW.UTF-8", "en"},
+		{"", "", "zh_CN.GBK", "en"},
+		{"", "", "../zh", "en"},
+	} {
+		env := map[string]string{"LC_ALL": c.all, "LC_MESSAGES": c.messages, "LANG": c.lang}
+		if got := System(func(name string) string { return env[name] }); got != c.want {
+			t.Errorf("%v: got %s, want %s", env, got, c.want)
+		}
+	}
+}

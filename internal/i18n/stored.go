@@ -1,0 +1,162 @@
+package i18n
+
+import (
+	"cmp"
+	"io/fs"
+	"slices"
+	"strings"
+)
+
+// storedMessages lists, by file, the key prefixes of messages that end up in traces, results or
+// exported values. They are formatted in English, and [Text] translates them later.
+var storedMessages = map[string][]string{
+	"browser.txt": {"claims", "own"},
+	"check.txt":   {"run.", "violation."},
+	"display.txt": {"stored."},
+	"faults.txt":  {"answer.", "witness."},
+	"matrix.txt":  {"fault."},
+	"recipe.txt":  {"entry."},
+}
+
+// Text translates stored English text, such as a lesson's title or the narration in a trace. It
+// looks the text up by its content, so any text that a user has written or changed is returned as it is.
+func Text(english string) string { return TextIn(Language(), english) }
+
+// TextIn is like [Text] for a given language.
+func TextIn(tag, english string) string {
+	if tag == Source {
+		return english
+	}
+	if text, p := phrasebookOf(tag).translate(english); p != nil {
+		return text
+	}
+	return english
+}
+
+// Choice translates an answer to a quiz question. Both arguments are in English.
+func Choice(question, label string) string {
+	if Language() == Source {
+		return label
+	}
+	book := phrasebookOf(Language())
+	if _, asked := book.translate(question); asked != nil {
+		// Lessons may share a question, so prefer the file that translates it, but try all.
+		for _, sameFile := range []bool{true, false} {
+			for _, p := range book.choices {
+				if text, ok := book.apply(p, label); ok && sameFile == (p.file == asked.file) {
+					return text
+				}
+			}
+		}
+	}
+	return Text(label)
+}
+
+// A phrasebook finds translations by their English text.
+type phrasebook struct {
+	exact     map[string]*phrase
+	templates []*phrase // those with placeholders, longest first
+	choices   []*phrase
+}
+
+type phrase struct {
+	translation
+	file  string
+	names []string // the placeholders of the English text, in order
+}
+
+var phrasebooks cache[string, *phrasebook]
+
+func phrasebookOf(tag string) *phrasebook {
+	return phrasebooks.get(tag, func() *phrasebook {
+		book := &phrasebook{exact: map[string]*phrase{}}
+		var all []*phrase
+		load := func(file string, prefixes ...string) {
+			for key, t := range translations(tag, file) {
+				p := &phrase{translation: t, file: file}
+				_, p.names = Expand[string](t.english)
+				if strings.TrimRight(key, "0123456789.") == "choice" {
+					book.choices = append(book.choices, p)
+				} else if slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
+					all = append(all, p)
+				}
+			}
+		}
+		lessons, _ := fs.ReadDir(files, "messages/"+tag+"/lessons")
+		for _, f := range lessons {
+			load("lessons/"+f.Name(), "")
+		}
+		for file, prefixes := range storedMessages {
+			load(file, prefixes...)
+		}
+		longestFirst := func(a, b *phrase) int {
+			return cmp.Or(len(b.english)-len(a.english), strings.Compare(a.text, b.text), strings.Compare(a.file, b.file))
+		}
+		slices.SortFunc(all, longestFirst)
+		slices.SortFunc(book.choices, longestFirst)
+		for _, p := range all {
+			if p.names == nil {
+				book.exact[p.english] = p
+			} else {
+				book.templates = append(book.templates, p)
+			}
+		}
+		return book
+	})
+}
+
+// maxPhrase bounds the work spent on text from untrusted files. No translated paragraph is longer.
+const maxPhrase = 2000
+
+// translate returns a nil phrase if there is no translation.
+func (b *phrasebook) translate(english string) (string, *phrase) {
+	if english == "" || len(english) > maxPhrase {
+		return "", nil
+	}
+	english = strings.ReplaceAll(strings.TrimRight(english, "\n "), "\n", " ")
+	if p := b.exact[english]; p != nil {
+		return p.text, p
+	}
+	if p := b.exact[english+"."]; p != nil { // a recipe's title is its docstring without the full stop
+		return strings.TrimRight(p.text, ".。"), p
+	}
+	for _, p := range b.templates {
+		if text, ok := b.apply(p, english); ok {
+			return text, p
+		}
+	}
+	return "", nil
+}
+
+// apply translates a text that was made by filling in the phrase's English template. A value must
+// be a single word, a quotation or a phrase of its own, so that it cannot swallow a user's edit.
+func (b *phrasebook) apply(p *phrase, text string) (string, bool) {
+	if p.names == nil {
+		return p.text, text == p.english
+	}
+	before, template, _ := strings.Cut(p.english, "{"+p.names[0]+"}")
+	text, ok := strings.CutPrefix(text, before)
+	var args []string
+	for i := 0; ok && i < len(p.names); i++ {
+		quoted := strings.HasSuffix(before, `"`) || strings.HasSuffix(before, "“")
+		rest := strings.TrimLeft(text, " ")
+		padding, value := text[:len(text)-len(rest)], "" // padding aligns the figures of a summary
+		if i+1 < len(p.names) {
+			before, template, _ = strings.Cut(template, "{"+p.names[i+1]+"}")
+			value, text, ok = strings.Cut(rest, before)
+		} else {
+			value, ok = strings.CutSuffix(rest, template)
+		}
+		if ok && !quoted && strings.Contains(value, " ") {
+			value, _ = b.translate(value)
+		}
+		earlier, repeated := lookup(p.names[i], args)
+		ok = ok && value != "" && (!repeated || earlier == padding+value)
+		args = append(args, p.names[i], padding+value)
+	}
+	if !ok {
+		return "", false
+	}
+	text, _ = Expand(p.text, args...)
+	return text, true
+}

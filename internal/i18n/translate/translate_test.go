@@ -1,0 +1,54 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestWorkflow(t *testing.T) {
+	root := t.TempDir()
+	write := func(name, data string) {
+		path := filepath.Join(root, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, []byte(data), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	// expect runs a command, which must succeed only if no output is wanted.
+	expect := func(command string, want ...string) {
+		t.Helper()
+		var out strings.Builder
+		if err := run(&out, root, strings.Fields(command)); (err == nil) != (want == nil) {
+			t.Fatalf("%s: error %v\n%s", command, err, &out)
+		}
+		for _, w := range want {
+			if !strings.Contains(out.String(), w) {
+				t.Fatalf("%s: no %q in:\n%s", command, w, &out)
+			}
+		}
+	}
+	const english, translated = messagesDir + "/en/area.txt", messagesDir + "/xx/area.txt"
+	write(english, "holds = {who} holds it.\n"+optionalMark+"\nother = text")
+	write("lock/recipes/a.star", `why = "%d masters granted it"  # count the votes`)
+	write("scenarios/lessons/a.yaml", `script: [say: "{{n}} wait{{n > 1 ? ' for ' + string(2 * n) + ' ms' : 's'}}."]`)
+	write("scenarios/matrix/matrix.yaml", "title: Matrix")
+	write("scenarios/claims/claims.yaml", "- says: Locks are safe.")
+	expect("todo xx", "holds = {who} holds it.", "say1.1 = {n} wait for {v1} ms.", "say1.2 = {n} waits.",
+		"= count the votes", "= {v1} masters granted it", "locks-are-safe = ")
+
+	write(translated, "holds = {whom} 持有\nold = 旧")
+	expect("todo xx area", "PLACEHOLDERS", "UNUSED")
+	write(translated, "holds = {who} 持有")
+	expect("todo xx area", "UNRECORDED")
+	expect("record xx area")
+
+	write(english, "holds = {who} holds the lock.")
+	expect("record xx area", "area.txt")
+	expect("todo xx area", "OUTDATED, was: {who} holds it.")
+	expect("confirm xx area")
+	expect("todo xx area")
+}

@@ -1,0 +1,48 @@
+package page
+
+import (
+	"context"
+	"fmt"
+	"html"
+	"io"
+	"strings"
+
+	"lockstep/internal/i18n"
+)
+
+// MultilingualSite is like [Site], but writes each page in every language, with links between the
+// translations. Pages in the display language are called NAME.html, and the others NAME.TAG.html.
+//
+// It changes the display language while it runs, so nothing else may format text at the same time.
+func MultilingualSite(ctx context.Context, write func(name string, content func(io.Writer) error) error) error {
+	s := site{write: write, primary: i18n.Language(), languages: i18n.Languages()}
+	err := s.writeScripts()
+	for _, tag := range s.languages {
+		if err != nil {
+			break
+		}
+		restore := i18n.Use(tag)
+		err = s.writePages(ctx)
+		restore()
+	}
+	return err
+}
+
+// suffix returns the ending of the page names in a language.
+func (s site) suffix(tag string) string {
+	if tag == s.primary {
+		return ".html"
+	}
+	return "." + tag + ".html"
+}
+
+// languageLinks returns the markup of the links from a page to its translations.
+func (s site) languageLinks(name string) string {
+	var b strings.Builder
+	for _, tag := range s.languages {
+		if tag != i18n.Language() {
+			fmt.Fprintf(&b, ` <a href="%s" hreflang="%s" lang="%[2]s">%s</a>`, name+s.suffix(tag), tag, html.EscapeString(i18n.Name(tag)))
+		}
+	}
+	return b.String()
+}

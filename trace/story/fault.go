@@ -1,0 +1,33 @@
+package story
+
+import (
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/trace/fault"
+)
+
+// FaultName names a fault in the display language. In English, this is how a script spells it.
+func FaultName(f fault.Fault) string {
+	key := "fault"
+	if f.Kind.OnLink() && f.Peer != "" {
+		key += ".link"
+	}
+	if f.Kind.Timed() {
+		key += ".timed"
+	}
+	return i18n.Display.T(key, "kind", FaultKind(f.Kind), "node", f.Node, "peer", f.Peer, "by", fault.Duration(f.By))
+}
+
+// FaultKind names a kind of fault in the display language.
+func FaultKind(k fault.Kind) string {
+	return i18n.Display.T("fault." + strings.ReplaceAll(k.String(), " ", "_"))
+}
+
+// Narration translates the text of a Say event. A quiz question is stored after a question mark.
+func Narration(text string) string {
+	if question, ok := strings.CutPrefix(text, "? "); ok {
+		return "? " + i18n.Text(question)
+	}
+	return i18n.Text(text)
+}
