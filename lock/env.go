@@ -56,3 +56,6 @@ type Env interface {
 
 // Mark is a moment that a process remembered.
 type Mark int64
+
+// lineTracer is an Env that does not always need Stand to be called. Finding the line is costly.
+type lineTracer interface{ NeedsLine() bool }

@@ -16,7 +16,8 @@ type Lock struct {
 	recipe *Recipe
 	my     my
 	main   *starlark.Thread
-	lost   zk.Source // the end of its session; nil where there are none
+	tracer lineTracer // nil if the Env always needs the line
+	lost   zk.Source  // the end of its session; nil where there are none
 
 	busy    bool        // the process is in one of the calls below, not only in a task beside it
 	giveUp  []zk.Source // while it acquires
@@ -54,6 +55,7 @@ func (r *Recipe) New(env Env, at Place) *Lock {
 	l.my = my{name: env.Name(), lock: at.Name, lease: at.Lease}
 	l.main = l.thread()
 	l.probe, _ = env.(Probe)
+	l.tracer, _ = env.(lineTracer)
 	if at.ZK != nil {
 		l.lost = at.ZK.Lost()
 	}

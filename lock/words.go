@@ -96,7 +96,7 @@ func (l *Lock) asks(t *starlark.Thread) error {
 	if l.threads != nil {
 		hiddenOf(t).blocked++
 	}
-	if t == l.main || !l.busy {
+	if (t == l.main || !l.busy) && (l.tracer == nil || l.tracer.NeedsLine()) {
 		at := here(t)
 		l.env.Stand(at.Filename(), int(at.Line))
 	}

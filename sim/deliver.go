@@ -5,11 +5,10 @@ import "lockstep/trace"
 // How messages and timers get to their nodes, or get lost.
 
 func (w *World) send(from, to trace.Node, m Message) int {
-	tag := m.Tag()
-	n := w.record(trace.Send, from, to, w.cause, m, tag)
 	w.seq++
-	it := item{due: w.now.Add(w.opts.Latency), seq: w.seq, node: to, from: from, msg: m, cause: n,
-		tag: tag, beat: tag.Routine()}
+	it := item{due: w.now.Add(w.opts.Latency), seq: w.seq, node: to, from: from, msg: m, cause: w.cause, tag: m.Tag()}
+	n := w.record(trace.Send, from, to, &it)
+	it.cause, it.beat = n, it.tag.Routine()
 	it.deaf = w.hangingUp(&it)
 	if w.plain {
 		w.schedule(&it)
@@ -59,7 +58,7 @@ func (w *World) perform(it *item) {
 		w.refuse(it)
 	case it.msg != nil:
 		w.notices(it)
-		w.cause = w.record(trace.Recv, it.node, it.from, it.cause, it.msg, it.tag)
+		w.cause = w.record(trace.Recv, it.node, it.from, it)
 		at.node.Recv(Place{w, it.node}, it.from, it.msg)
 	case at.life == trace.Alive && at.birth == it.life:
 		at.node.Fire(Place{w, it.node}, it.timer)
@@ -76,7 +75,7 @@ func (w *World) refuse(it *item) {
 // lose records that a message, which is on no agenda any more, never arrives.
 func (w *World) lose(it *item) {
 	w.notices(it)
-	w.record(trace.Lost, it.node, it.from, it.cause, it.msg, it.tag)
+	w.record(trace.Lost, it.node, it.from, it)
 }
 
 // notices ends what a hangup has begun, once it has arrived or is lost.
@@ -106,11 +105,11 @@ func (w *World) hangingUp(it *item) bool {
 }
 
 // record puts what happens to a message into the trace.
-func (w *World) record(kind trace.Kind, node, peer trace.Node, cause int, m Message, tag trace.Tag) int {
-	if !w.trace.Kept() && tag.Class != trace.Accessed {
-		return w.trace.Message(kind, w.now, node, peer, tag)
+func (w *World) record(kind trace.Kind, node, peer trace.Node, it *item) int {
+	if !w.trace.Kept() && it.tag.Class != trace.Accessed {
+		return w.trace.Message(kind, w.now, node, peer, it.tag)
 	}
-	return w.trace.Add(&trace.Event{At: w.now, Kind: kind, Node: node, Peer: peer, Cause: cause, Msg: m.Describe()})
+	return w.trace.Add(&trace.Event{At: w.now, Kind: kind, Node: node, Peer: peer, Cause: it.cause, Msg: it.msg.Describe()})
 }
 
 // account counts what is to come by itself: by = 1 when an item is on the agenda, −1 when it

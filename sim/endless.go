@@ -28,6 +28,7 @@ const (
 // clientTally counts a client's calls since the last progress.
 type clientTally struct {
 	phases, calls  int
+	total          int        // calls, including polls
 	spot           trace.Spot // where it made its last call
 	active, paused trace.Time // the last activity before its last pause, and the time of that pause
 }
@@ -60,11 +61,20 @@ func (g *growth) sample(size, scans, allowed int) {
 // Broken returns the error that stopped the simulation, such as an infinite loop, or nil.
 func (w *World) Broken() error { return w.broken }
 
+// suspectCalls is the number of calls without progress from which a client might be blamed for a loop.
+const suspectCalls = 8
+
+// NeedsLine reports whether the next call should be preceded by Stand. A run that discards its events needs the line
+// only to report an infinite loop.
+func (r *Runtime) NeedsLine() bool { return r.proc.needsLine() }
+
+func (p *Proc) needsLine() bool { return p.tally.total >= suspectCalls || p.Trace().Kept() }
+
 // counts follows what a process asks for.
 func (p *Proc) counts(r request) {
 	all, own := &p.w.tally, &p.tally
 	if own.phases != all.phases {
-		own.phases, own.calls = all.phases, 0
+		own.phases, own.calls, own.total = all.phases, 0, 0
 	}
 	switch r := r.(type) {
 	case phaseRequest:
@@ -89,7 +99,9 @@ func (p *Proc) counts(r request) {
 		own.active, own.paused = active, p.Now()
 	}
 	own.calls++
-	own.spot = p.runtime.spot
+	if own.total++; p.needsLine() {
+		own.spot = p.runtime.spot
+	}
 	if all.calls++; all.calls > mostCalls {
 		p.w.broken = p.w.blame(p, "")
 	} else if all.unsampled++; all.unsampled == sampleEvery {

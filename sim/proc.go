@@ -197,9 +197,9 @@ func (p *Proc) Fingerprint(h *Hash) {
 }
 
 // State is what the trace shows of the process.
-func (p *Proc) State() trace.Proc {
-	return p.Trace().Head().Procs[p.Node()]
-}
+func (p *Proc) State() trace.Proc { return *p.traced() }
+
+func (p *Proc) traced() *trace.Proc { return &p.Trace().Head().Procs[p.Node()] }
 
 // SetState changes what the trace shows.
 func (p *Proc) SetState(change func(*trace.Proc)) {

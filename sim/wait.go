@@ -59,11 +59,10 @@ func (p *Proc) wait(task int, r *waitRequest) Answer {
 		}
 	}
 	p.tasks[task].waits = r.ids
-	if s := p.State(); task == 0 && s.CanWait() && !(s.Waiting && !p.woke && s.WaitOn == r.about) {
+	if s := p.traced(); task == 0 && s.CanWait() && !(s.Waiting && !p.woke && s.WaitOn == r.about) {
 		p.woke = false
 		p.EventBecause(p.Cause(), trace.Event{Kind: trace.Wait, Peer: trace.NoNode})
-		s.Waiting, s.WaitOn = true, r.about
-		p.Trace().SetProc(p.Node(), s)
+		p.Trace().SetWaiting(p.Node(), true, r.about)
 	}
 	return nil
 }
@@ -93,7 +92,7 @@ func (p *Proc) FireSource(id uint32, value Answer) {
 func (p *Proc) wake(task int, f firedSource) {
 	p.tasks[task].waits = nil
 	// Who only tries again after a pause is still waiting.
-	if task == 0 && p.State().Waiting && !isPause(f.id) {
+	if task == 0 && p.traced().Waiting && !isPause(f.id) {
 		p.woke = true
 		p.shows()
 	}
@@ -108,9 +107,9 @@ func (p *Proc) shows() {
 	}
 	if p.woke {
 		p.woke = false
-		p.SetState(func(s *trace.Proc) { s.Waiting, s.WaitOn = false, "" })
+		p.Trace().SetWaiting(p.Node(), false, "")
 	}
-	if p.runtime != nil {
+	if p.runtime != nil && p.Trace().Kept() {
 		p.Trace().SetSpot(p.Node(), p.runtime.spot)
 	}
 }

@@ -275,6 +275,22 @@ func (t *Trace) SetProc(n Node, p Proc) {
 	}
 }
 
+// SetWaiting records whether a process waits, and for which path. It is a faster form of SetProc for the most
+// frequent change.
+func (t *Trace) SetWaiting(n Node, waiting bool, path string) {
+	p := &t.head.Procs[n]
+	if t.keep {
+		next := *p
+		next.Waiting, next.WaitOn = waiting, path
+		t.SetProc(n, next)
+		return
+	}
+	if waiting && !p.Waiting {
+		t.summary.of(n).waited = true
+	}
+	p.Waiting, p.WaitOn = waiting, path
+}
+
 // SetSpot reports where in its recipe a process is.
 func (t *Trace) SetSpot(n Node, s Spot) {
 	if !t.keep {
