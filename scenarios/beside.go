@@ -78,7 +78,11 @@ func (p *Plan) Repair() *lock.Recipe {
 
 // MayUse tells whether the lock is on a service, or would be with another choice.
 func (p *Plan) MayUse(service lock.Service) bool {
-	on := func(p *Plan) bool { return p.Recipe.On == service }
+	return p.orVariant(func(p *Plan) bool { return p.Recipe.On == service })
+}
+
+// orVariant reports whether a predicate is true of the plan, or would be with another choice for one parameter.
+func (p *Plan) orVariant(on func(*Plan) bool) bool {
 	return on(p) || slices.ContainsFunc(p.Scenario.Params, func(param Param) bool {
 		others, _ := p.others(param)
 		return slices.ContainsFunc(others, on)

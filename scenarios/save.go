@@ -9,9 +9,6 @@ import (
 	"strings"
 
 	"github.com/goccy/go-yaml"
-
-	"lockstep/internal/service"
-	"lockstep/lock"
 )
 
 // Save writes a scenario that is this run: performed anywhere, it gives the same events. Its script
@@ -50,7 +47,7 @@ type savedFile struct {
 	Text      any                   `yaml:"text,omitempty"`
 	Params    map[string]savedParam `yaml:"params,omitempty"`
 	Seed      uint64                `yaml:"seed,omitempty"`
-	World     savedWorld            `yaml:"world"`
+	World     yaml.MapSlice         `yaml:"world"`
 	Lock      any                   `yaml:"lock"`
 	Locks     []string              `yaml:"locks,omitempty,flow"`
 	Scripts   map[string]any        `yaml:"scripts,omitempty"`
@@ -69,37 +66,24 @@ type savedCard struct {
 	Next  any `yaml:"next,omitempty"`
 }
 
-type savedWorld struct {
-	Servers int           `yaml:"servers"`
-	Tick    string        `yaml:"tick"`
-	Timeout string        `yaml:"timeout"`
-	Latency string        `yaml:"latency"`
-	Jitter  string        `yaml:"jitter"`
-	Tree    yaml.MapSlice `yaml:"tree,omitempty"`
-
-	Lease     string `yaml:"lease,omitempty"`
-	Patience  string `yaml:"patience,omitempty"`
-	Disk      string `yaml:"disk,omitempty"`
-	Lag       string `yaml:"lag,omitempty"`
-	Drift     int    `yaml:"drift,omitempty"`
-	Sentinels *int   `yaml:"sentinels,omitempty"`
-	DownAfter string `yaml:"down_after,omitempty"`
-}
-
-func saveWorld(on lock.Service, w World) savedWorld {
-	s := savedWorld{Servers: w.Servers, Tick: show(w.Tick), Timeout: show(w.Timeout), Latency: show(w.Latency), Jitter: show(w.Jitter)}
+// saveWorld lists the settings that affect the plan.
+func saveWorld(p *Plan) yaml.MapSlice {
+	w, r := p.World, p.World.Redis
+	var tree yaml.MapSlice
 	for _, z := range w.Tree {
 		item := yaml.MapItem{Key: z.Path, Value: asYAML(string(z.Data))}
 		if z.Next != 0 {
 			item.Value = yaml.MapSlice{{Key: "next", Value: z.Next}, {Key: "text", Value: item.Value}}
 		}
-		s.Tree = append(s.Tree, item)
+		tree = append(tree, item)
 	}
-	if r := &w.Redis; service.Of(on).Leases {
-		s.Lease, s.Patience, s.Disk, s.Lag, s.DownAfter = show(r.Lease), show(r.Patience), r.Disk.String(), show(r.Lag), show(r.DownAfter)
-		s.Drift, s.Sentinels = r.Drift, &r.Sentinels
-	}
-	return s
+	return slices.DeleteFunc(yaml.MapSlice{
+		{Key: "servers", Value: w.Servers}, {Key: "tick", Value: show(w.Tick)}, {Key: "timeout", Value: show(w.Timeout)},
+		{Key: "latency", Value: show(w.Latency)}, {Key: "jitter", Value: show(w.Jitter)}, {Key: "tree", Value: tree},
+		{Key: "lease", Value: show(r.Lease)}, {Key: "patience", Value: show(r.Patience)}, {Key: "disk", Value: r.Disk.String()},
+		{Key: "lag", Value: show(r.Lag)}, {Key: "drift", Value: r.Drift}, {Key: "sentinels", Value: r.Sentinels},
+		{Key: "down_after", Value: show(r.DownAfter)},
+	}, func(item yaml.MapItem) bool { return !p.reads(item.Key.(string)) || item.Key == "tree" && tree == nil })
 }
 
 // savedParam is a parameter that has only one value left.
@@ -129,7 +113,7 @@ func (r *Recording) file() savedFile {
 	f := savedFile{
 		Title: asYAML(title), Chapter: asYAML(s.Chapter), Source: s.Sources,
 		Goal: asYAML(s.Goal), Tags: allAsYAML(s.Tags), Lock: asYAML(p.Lock), Scripts: s.carries(), Processes: p.Processes,
-		World:  saveWorld(p.Recipe.On, p.World),
+		World:  saveWorld(p),
 		Expect: allAsYAML(r.facts()),
 	}
 	if r.Seed != 1 || p.World.Jitter > 0 {

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 
+	"lockstep/internal/service"
 	"lockstep/internal/textfile"
 	"lockstep/lock"
 )
@@ -178,8 +179,7 @@ params:
   hold: {default: 5s, min: 1ms, max: 1h, about: how long each client holds the lock}
 
 processes: = n
-world: {tick: 500ms, timeout: 2s}       # a session expires after 2 s without a heartbeat
-lock: %s
+%slock: %s
 job: {hold: = hold}
 
 script:
@@ -228,7 +228,11 @@ func OfLock(name string) (*Scenario, error) {
 }
 
 func aboutAlone(r *lock.Recipe, script string) []byte {
-	return fmt.Appendf(nil, alone, quotedYAML(r.Title), quotedYAML(script))
+	world := ""
+	if service.Of(r.On).Sessions {
+		world = "world: {tick: 500ms, timeout: 2s}       # a session expires after 2 s without a heartbeat\n"
+	}
+	return fmt.Appendf(nil, alone, quotedYAML(r.Title), world, quotedYAML(script))
 }
 
 // quotedYAML puts a text into quotes where YAML needs them.

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -87,8 +89,25 @@ func (c *common) bind(s *scenarios.Scenario, more ...string) (*scenarios.Plan, e
 	if err != nil {
 		return nil, err
 	}
-	return s.Bind(values)
+	return bindAndWarn(s, values)
 }
+
+// bindAndWarn binds a scenario, and prints its warnings the first time.
+func bindAndWarn(s *scenarios.Scenario, values map[string]string) (*scenarios.Plan, error) {
+	plan, err := s.Bind(values)
+	if err != nil {
+		return nil, err
+	}
+	if _, printed := warned.LoadOrStore(s, true); !printed {
+		for _, w := range plan.Warnings() {
+			fmt.Fprintln(os.Stderr, "lockstep:", w)
+		}
+	}
+	return plan, nil
+}
+
+// warned is the set of scenarios whose warnings have been printed.
+var warned sync.Map
 
 // sets reports whether --set gives a parameter a value.
 func (c *common) sets(name string) bool {

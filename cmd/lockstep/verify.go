@@ -89,7 +89,7 @@ func (c *common) bindAll(cmd *cobra.Command, names []string) ([]*scenarios.Plan,
 				its[p.Name] = v
 			}
 		}
-		plan, err := s.Bind(its)
+		plan, err := bindAndWarn(s, its)
 		if err != nil {
 			return nil, err
 		}

@@ -13,6 +13,7 @@ var database = &Descriptor{
 	Messages: "database", Root: "lock", Separator: ":", Simulator: "database", Playground: "table.html",
 	Assumptions: []string{"assume.isolation"},
 	Rows:        true, Leases: true, Transactions: true, Durable: true,
+	Settings: []string{"latency", "jitter", "lease", "patience"},
 	Topology: Standalone, Servers: 1, Patience: defaultPatience,
 	Reserved: regexp.MustCompile(`^db$`), single: "db",
 	NewClient: func(c *Config, servers []trace.Node, protected trace.Node) *sim.Proc {

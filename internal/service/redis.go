@@ -13,10 +13,11 @@ import (
 
 var redisServerName = regexp.MustCompile(`^(redis|[rs][0-9]+)$`)
 
-func redis(topology Topology, servers int, patience time.Duration) *Descriptor {
+func redis(topology Topology, servers int, patience time.Duration, settings ...string) *Descriptor {
 	return &Descriptor{
 		Messages: "redis", Root: "lock", Separator: ":", Simulator: "simulator",
 		Leases:   true,
+		Settings: append([]string{"servers", "latency", "jitter", "lease", "patience", "disk", "drift"}, settings...),
 		Topology: topology, Servers: servers, Patience: patience,
 		Reserved: redisServerName, single: "redis", prefix: "r",
 		NewClient: func(c *Config, masters []trace.Node, protected trace.Node) *sim.Proc {

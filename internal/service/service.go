@@ -22,6 +22,7 @@ type Descriptor struct {
 	Reported        []trace.Op // requests that a result lists even if none was sent
 	Simulator       string     // the build of the browser simulator that includes the service
 	Playground      string     // the page of the site that runs users' recipes, if not the default one
+	Settings        []string   // the keys of a scenario's world that have an effect
 	Assumptions     []string   // message keys of assumptions that every verdict states
 
 	Tree         bool // the data is a tree of znodes
@@ -59,7 +60,7 @@ const (
 
 var descriptors = [...]*Descriptor{
 	lock.ZooKeeper:    zooKeeper,
-	lock.Redis:        redis(Replicated, 1, defaultPatience),
+	lock.Redis:        redis(Replicated, 1, defaultPatience, "lag", "sentinels", "down_after"),
 	lock.RedisMasters: redis(Independent, 5, 50*time.Millisecond),
 	lock.Database:     database,
 }

@@ -1,0 +1,41 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Warnings lists the keys of the scenario's world that have no effect on the lock's service. It omits a key that
+// another choice of parameters would use.
+func (p *Plan) Warnings() (warnings []*Error) {
+	world := p.Scenario.sections["world"]
+	if world == nil || p.Scenario.acceptsAnyLock() {
+		return nil
+	}
+	for _, f := range world.fields {
+		if p.mayRead(f.key) {
+			continue
+		}
+		w := p.Scenario.source.fault(f.pos, fmt.Sprintf("warning: %q has no effect on a lock that uses %v; the keys that apply are %s",
+			f.key, p.Recipe.On, strings.Join(p.service().Settings, ", ")), "")
+		w.File = p.Scenario.Place()
+		warnings = append(warnings, w)
+	}
+	return warnings
+}
+
+// reads reports whether a key of the world affects the plan. A recipe for any service can read my.lease.
+func (p *Plan) reads(key string) bool {
+	return slices.Contains(p.service().Settings, key) || key == "lease" && p.Recipe.Mentions(".lease")
+}
+
+func (p *Plan) mayRead(key string) bool {
+	return p.orVariant(func(p *Plan) bool { return p.reads(key) })
+}
+
+// acceptsAnyLock reports whether the lock is the value of an unrestricted parameter.
+func (s *Scenario) acceptsAnyLock() bool {
+	name, computed := strings.CutPrefix(s.sections["lock"].text, "=")
+	return computed && slices.ContainsFunc(s.Params, func(p Param) bool { return p.Name == strings.TrimSpace(name) && p.OneOf == nil })
+}
