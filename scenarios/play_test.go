@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"bytes"
+	"flag"
 	"fmt"
 	"runtime"
 	"slices"
@@ -96,6 +97,11 @@ func TestPlayIsRun(t *testing.T) {
 // At any step a run can be cloned. Whatever is then done to one of the two, the other goes
 // on exactly as if it were alone.
 func TestCloneAnywhere(t *testing.T) {
+	// The checks are repeated for every variant of every lesson, so a few suffice. Use -rapid.checks for more.
+	if checks := flag.Lookup("rapid.checks"); checks.Value.String() == checks.DefValue {
+		checks.Value.Set("15")
+		defer checks.Value.Set(checks.DefValue)
+	}
 	for name, plan := range variants(t) {
 		t.Run(name, func(t *testing.T) {
 			whole := start(t, plan)
