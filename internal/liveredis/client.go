@@ -117,8 +117,11 @@ func (c *client) Subscribe(channel string) (redis.Subscription, error) {
 func (s *subscription) start(t *live.Task) error {
 	master, err := s.client.findMaster(t)
 	if err == nil {
+		s.Reset()
 		s.conn, master.subs = master, append(master.subs, s)
-		_, err = master.call(t, "SUBSCRIBE", s.Path)
+		if _, err = master.call(t, "SUBSCRIBE", s.Path); err != nil {
+			s.Reset() // a failed attempt must not end the next wait
+		}
 	}
 	return err
 }

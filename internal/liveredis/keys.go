@@ -19,8 +19,9 @@ const keyEvents = "__keyevent@0__:"
 // key is the last observed state of a key. Its kind is NoKey after a deletion.
 type key struct {
 	trace.Key
-	event  int // the last event that wrote it
-	writes int // notifications other than expiry
+	event   int  // the last event that wrote it
+	writes  int  // notifications other than expiry
+	expired bool // its expiry has been recorded
 }
 
 // ttl returns what PTTL would.
@@ -49,25 +50,30 @@ func (s *server) keysChanged(events []*goredis.Message, cause int) error {
 	for _, e := range events {
 		name, k := e.Payload, s.keys[e.Payload]
 		if e.Channel == keyEvents+"expired" {
-			s.expire(name, k)
+			s.expire(name, false)
 			continue
 		}
-		k.writes++
+		k.writes, k.expired = k.writes+1, false
 		s.keys[name], s.cause, written = k, cause, append(written, name)
 	}
 	return s.readKeys(written, cause)
 }
 
-func (s *server) expire(name string, k key) {
-	if k.Kind == trace.NoKey { // it expired before it could be read
-		k.Owner, k.event = trace.NoNode, -1
+func (s *server) expire(name string, inferred bool) {
+	k := s.keys[name]
+	e := trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: k.event, Inferred: inferred,
+		Work: trace.Deed{What: trace.KeyExpires, Path: name}}
+	switch {
+	case k.expired:
+		return
+	case k.Kind == trace.NoKey: // it expired before it could be read
+		e.Cause = -1
+	case k.Owner != trace.NoNode:
+		e.Kind, e.Peer, e.Key, e.Work = trace.Expired, k.Owner, name, trace.Deed{}
 	}
-	if k.Owner == trace.NoNode {
-		s.cause = s.w.work(s.Node, k.event, trace.Deed{What: trace.KeyExpires, Path: name})
-	} else {
-		s.cause = s.w.rt.Add(trace.Event{Kind: trace.Expired, Node: s.ID, Peer: k.Owner, Cause: k.event, Key: name})
-	}
+	s.cause = s.w.rt.Add(e)
 	s.setKey(name, trace.Key{}, s.cause)
+	s.keys[name] = key{writes: k.writes, expired: true}
 }
 
 // readAllKeys is for changes without notifications: a restart or a full synchronization.
@@ -76,7 +82,15 @@ func (s *server) readAllKeys(cause int) error {
 	if err != nil {
 		return err
 	}
-	return s.readKeys(slices.AppendSeq(resp.Words(names), maps.Keys(s.keys)), cause)
+	present := resp.Words(names)
+	// A master may expire a key just after a restart or a promotion, before anything is subscribed.
+	emptied := cause == s.LastFault && s.w.setup.Redis.Disk == fakeredis.Never
+	for _, name := range slices.Sorted(maps.Keys(s.keys)) {
+		if s.duty.Kind == trace.Master && !emptied && s.keys[name].ttl(s.w.rt.Now()) == 0 && !slices.Contains(present, name) {
+			s.expire(name, true)
+		}
+	}
+	return s.readKeys(slices.AppendSeq(present, maps.Keys(s.keys)), cause)
 }
 
 // readKeyScript returns a key's type, contents and expiry in Unix milliseconds, or -1.
@@ -114,7 +128,7 @@ func (s *server) readKeys(names []string, cause int) error {
 
 func (s *server) setKey(name string, k trace.Key, cause int) {
 	if old := s.keys[name]; old.Key != k {
-		s.keys[name] = key{k, cause, old.writes}
+		s.keys[name] = key{Key: k, event: cause, writes: old.writes}
 		s.w.rt.Change(func(t *trace.Trace) { t.SetKey(s.ID, name, k) })
 	}
 }

@@ -51,14 +51,18 @@ func (n *network) wake() {
 	}
 }
 
-// run delivers messages until the world closes, and calls poll before each.
+// run delivers messages until the world closes, and calls poll between batches.
 func (n *network) run(poll func()) {
 	for n.rt.Ctx.Err() == nil {
 		var alarm <-chan time.Time
 		n.rt.Mu.Lock()
 		if !n.rt.Closing {
 			poll()
-			n.deliverNext()
+			for range len(n.active) { // bounded, so that clients and the script get the mutex
+				if !n.deliverNext() {
+					break
+				}
+			}
 		}
 		if p, due := n.next(); p != nil {
 			alarm = time.After(time.Until(due))
@@ -138,6 +142,12 @@ func (p *pipe) due() time.Time {
 		return time.Time{}
 	}
 	return p.queue.Due(*p.from.Link(p.to))
+}
+
+// immediate reports whether a packet sent now would arrive within a millisecond.
+func (p *pipe) immediate() bool {
+	link := p.from.Link(p.to)
+	return len(p.queue) == 0 && !p.closed && p.to.Life == trace.Alive && !link.Cut && link.Delay+p.net.latency+p.net.jitter <= time.Millisecond
 }
 
 // discard loses all packets in flight.

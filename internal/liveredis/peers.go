@@ -106,7 +106,9 @@ func (c *peerConn) describeAnswer(answer redis.Reply) *trace.Msg {
 
 // received records the effects of a peer's message that has just been written to the server.
 func (s *server) received(m *trace.Msg, event int) {
-	s.cause = event
+	if s.cause = event; s.sentinel && m.Op != trace.NewMaster {
+		return // it acts on its own timer, and publishes what it decides
+	}
 	s.inspect(event, func() error {
 		// The reply comes at the end of an iteration of Redis's event loop that has read the message.
 		role, err := s.admin.query("ROLE")

@@ -17,6 +17,7 @@ import (
 // peerConn is a connection from a replica or a sentinel through a server's proxy.
 type peerConn struct {
 	caller, callee peerEnd
+	crashes        int         // of the callee when the connection was made
 	replication    bool        // the caller is a replica
 	backlog        *pipe       // holds the replication stream for the configured lag
 	questions      []trace.Msg // unanswered requests for a sentinel's opinion or vote
@@ -26,10 +27,14 @@ type peerConn struct {
 // peerEnd is one end of a peerConn.
 type peerEnd struct {
 	server  *server // for the caller, the callee until the caller has identified itself
-	crashes int     // of the server when the connection was made
 	socket  net.Conn
 	inbound *pipe
+	last    trace.Msg // the last recorded message from this end to a sentinel
+	lastAt  time.Time
 }
+
+// repeatInterval limits how often a message is recorded that sentinels repeat ten times a second.
+const repeatInterval = time.Second
 
 // frame is a unit of peer traffic: a value, a whole transaction, a snapshot or a keepalive.
 type frame struct {
@@ -60,7 +65,8 @@ func (s *server) servePeer(caller net.Conn) {
 	}
 	local := func() *pipe { return &pipe{net: w.net, from: s.Node, to: s.Node} }
 	w.rt.Mu.Lock()
-	c := &peerConn{caller: peerEnd{s, s.crashes, caller, local()}, callee: peerEnd{s, s.crashes, callee, local()}, backlog: local()}
+	c := &peerConn{crashes: s.crashes, backlog: local(),
+		caller: peerEnd{server: s, socket: caller, inbound: local()}, callee: peerEnd{server: s, socket: callee, inbound: local()}}
 	w.rt.Mu.Unlock()
 	c.backlog.delay = w.setup.Redis.Lag
 	w.rt.Running.Go(func() { c.relay(w, &c.callee, &c.caller) })
@@ -74,8 +80,11 @@ func (c *peerConn) relay(w *world, from, to *peerEnd) {
 	in := frameReader{Reader: bufio.NewReader(from.socket)}
 	for f, err := in.next(); err == nil; f, err = in.next() {
 		w.rt.Mu.Lock()
-		c.forward(from, to, f)
+		queued := c.enqueue(from, to, f)
 		w.rt.Mu.Unlock()
+		if !queued {
+			to.write(f)
+		}
 	}
 	w.rt.Mu.Lock()
 	defer w.rt.Mu.Unlock()
@@ -85,7 +94,9 @@ func (c *peerConn) relay(w *world, from, to *peerEnd) {
 	to.inbound.send(-1, packet{deliver: func(int) { disconnect() }, lost: disconnect})
 }
 
-func (c *peerConn) forward(from, to *peerEnd, f frame) {
+// enqueue sends a frame over the network. It reports false for a heartbeat that nothing holds back:
+// these are most of the traffic, and on a busy machine they would delay the recorded messages.
+func (c *peerConn) enqueue(from, to *peerEnd, f frame) bool {
 	if from == &c.caller && c.caller.server == c.callee.server && len(f.values) > 0 {
 		c.identify(resp.Words(f.values[0]))
 	}
@@ -94,8 +105,15 @@ func (c *peerConn) forward(from, to *peerEnd, f frame) {
 	if s.w.started && !to.inbound.closed {
 		k.msg = c.describe(from, f)
 	}
+	if k.msg != nil && to.server.sentinel {
+		if *k.msg == from.last && time.Since(from.lastAt) < repeatInterval {
+			k.msg = nil
+		} else {
+			from.last, from.lastAt = *k.msg, time.Now()
+		}
+	}
 	if k.msg != nil {
-		if s.Life == trace.Alive {
+		if s.Life == trace.Alive && (from == &c.caller || !s.sentinel) {
 			s.observe(-1) // the decision or expiry behind the message is recorded first
 		}
 		k.deliver = func(event int) {
@@ -106,14 +124,18 @@ func (c *peerConn) forward(from, to *peerEnd, f frame) {
 	cause := s.cause
 	stream := from == &c.callee && c.replication && len(f.values) > 0 && f.values[0].Kind == redis.Array
 	if !stream || !s.w.started || c.backlog.delay == 0 {
+		if k.msg == nil && to.inbound.immediate() {
+			return false
+		}
 		to.inbound.send(cause, k)
-		return
+		return true
 	}
 	c.backlog.send(-1, packet{deliver: func(int) {
-		if s.crashes == from.crashes { // otherwise the write is lost with the master
+		if s.crashes == c.crashes { // otherwise the write is lost with the master
 			to.inbound.send(cause, k)
 		}
 	}})
+	return true
 }
 
 // identify recognizes the caller by its handshake, and puts the connection on their link.

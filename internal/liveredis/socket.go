@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -110,6 +111,10 @@ func (k *socket) close() {
 
 // do sends a command. An error means that there was no reply.
 func (k *socket) do(ctx context.Context, words ...string) (redis.Reply, error) {
+	if name := strings.ToUpper(words[0]); name == "AUTH" || name == "HELLO" || name == "RESET" {
+		// These change the connection's user, and an ACL cannot forbid them.
+		return redis.Fail(redis.Error("NOPERM a recipe cannot run " + name)), nil
+	}
 	args := make([]any, len(words))
 	for i, word := range words {
 		args[i] = word

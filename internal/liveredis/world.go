@@ -121,6 +121,9 @@ func (w *world) startRecording() error {
 
 // poll handles what the servers have sent on their own initiative.
 func (w *world) poll() {
+	if w.started && w.net.late > responseTimeout {
+		w.rt.Halt(errors.New(msg.T("overloaded", "late", w.net.late.Round(time.Second).String())))
+	}
 	for _, s := range w.servers {
 		if s.Life == trace.Alive && s.events != nil && s.hasNews() {
 			s.observe(-1)

@@ -15,7 +15,13 @@ type Packet[T any] struct {
 type Queue[T any] []Packet[T]
 
 // Push sends a message with the link's current delay.
-func (q *Queue[T]) Push(l Link, v T) { *q = append(*q, Packet[T]{v, time.Now().Add(l.Delay)}) }
+func (q *Queue[T]) Push(l Link, v T) {
+	due := time.Now().Add(l.Delay)
+	if n := len(*q); n > 0 && due.Before((*q)[n-1].due) {
+		due = (*q)[n-1].due
+	}
+	*q = append(*q, Packet[T]{v, due})
+}
 
 // Due returns when the next message arrives, or the zero time if there is none or the link is cut.
 func (q Queue[T]) Due(l Link) time.Time {
