@@ -237,6 +237,7 @@ func (s *Sentinel) correct(p sim.Place) {
 func (s *Sentinel) replaced(p sim.Place, master trace.Node, epoch int64) {
 	s.master, s.epoch = master, epoch
 	s.election.epoch = max(s.election.epoch, epoch)
+	s.election.since = 0 // only a failover that did not complete delays the next one
 	s.of(master).heard = p.Now()
 	s.calm()
 	s.show(p)

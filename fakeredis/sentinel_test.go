@@ -155,3 +155,16 @@ func TestPartition(t *testing.T) {
 	s.run(20 * time.Second)
 	s.expect("set: true <nil>", "get: before <nil>")
 }
+
+// A completed failover does not delay the next one.
+func TestRepeatedFailovers(t *testing.T) {
+	s := newStage(t, group{servers: 4, sentinels: 3, patience: time.Second}, set("x", "1"))
+	s.run(2 * time.Second)
+	for _, masters := range [][2]string{{"r1", "r2"}, {"r2", "r3"}, {"r3", "r4"}} {
+		s.inject(fault.Fault{Kind: fault.Crash, Node: masters[0]})
+		s.run(8 * time.Second)
+		if got := s.duty(masters[1]); got != "master " {
+			t.Fatalf("8 s after %s crashed, %s is %s", masters[0], masters[1], got)
+		}
+	}
+}
