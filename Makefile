@@ -131,6 +131,11 @@ conformance:
 	LOCKSTEP_REAL=require go test ./fakezk/conformance -run '^TestConformance$$' -count=1 -v -timeout $(DURATION) \
 	  -rapid.seed=$(SEED) -rapid.checks=$(SEQUENCES) -conformance.operations=$(OPERATIONS)
 
+# agreement compares every lesson between the simulator and real servers. make test compares a sample.
+.PHONY: agreement
+agreement:
+	LOCKSTEP_REAL=require go test ./scenarios/agreement -run '^TestLessonsAgree$$' -count=1 -v -timeout 1h -agreement.all
+
 # kazoo runs kazoo's test suite against lockstep serve. The script lists the excluded tests, with reasons.
 kazoo:
 	go run ./cmd/lockstep serve -- /usr/bin/python3 cmd/lockstep/testdata/kazoosuite.py

@@ -69,10 +69,10 @@ type LiveBackend interface {
 	Snapshot() *trace.Trace
 }
 
-// OnlySimulated says why no real servers can provide this, nil if they can.
+// OnlySimulated says why a real ZooKeeper cannot provide this setup, or returns nil.
 func (s *Setup) OnlySimulated() error {
-	if !service.Of(s.On).Real {
-		return fmt.Errorf("the lock uses %v, but only ZooKeeper locks can run on real servers", s.On)
+	if !service.Of(s.On).Tree {
+		return fmt.Errorf("the lock uses %v, not ZooKeeper", s.On)
 	}
 	for _, z := range s.Tree {
 		if z.Next != 0 {

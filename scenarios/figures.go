@@ -25,6 +25,14 @@ func Figures(runs ...*Result) []Figure {
 		}
 		all = append(all, f)
 	}
+	if slices.ContainsFunc(runs, func(r *Result) bool { return r.Backend != simBackend }) {
+		add("servers", func(r *Result) string {
+			if r.Backend == simBackend {
+				return i18n.Display.T("figure.simulated")
+			}
+			return i18n.Display.T("figure.real")
+		})
+	}
 	add("holders", func(r *Result) string { return strconv.Itoa(r.MaxHolders) })
 	add("violations", func(r *Result) string { return strconv.Itoa(len(r.Violations)) })
 	if slices.ContainsFunc(runs, func(r *Result) bool { return r.Account.Due > 0 }) {
@@ -32,10 +40,18 @@ func Figures(runs ...*Result) []Figure {
 		add("lost", func(r *Result) string { return strconv.FormatInt(r.Account.Lost, 10) })
 	}
 	add("acquisitions", func(r *Result) string { return strconv.Itoa(len(r.Acquired)) })
-	add("downtime", func(r *Result) string { return fmt.Sprintf("%.2f s", float64(r.UnservedMS)/1000) })
+	add("downtime", func(r *Result) string { return r.serverFigure(fmt.Sprintf("%.2f s", float64(r.UnservedMS)/1000)) })
 	add("requests", func(r *Result) string { return strconv.Itoa(r.Requests["total"]) })
-	add("peer", func(r *Result) string { return strconv.Itoa(r.PeerMessages) })
+	add("peer", func(r *Result) string { return r.serverFigure(strconv.Itoa(r.PeerMessages)) })
 	return all
+}
+
+// serverFigure returns value, unless the run used a real ensemble, whose elections and internal traffic are not recorded.
+func (r *Result) serverFigure(value string) string {
+	if r.Backend != simBackend && r.timing.Ensemble {
+		return i18n.Display.T("figure.unmeasured")
+	}
+	return value
 }
 
 // unserved is for how long, all in all, no process could be served because servers had stopped.

@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
 	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -25,7 +27,12 @@ func runEach(cmd *cobra.Command, c *common, how *telling, plans []*scenarios.Pla
 			fmt.Fprintf(out, "\n\n%s\n\n", i18n.Display.T("beside.again", "setting", name))
 			how.again = true
 		}
-		r, err := runOne(cmd, c, how, p)
+		flags := *c
+		if !backend.HasRealServers(p) && c.target.Real() && slices.ContainsFunc(plans, backend.HasRealServers) {
+			fmt.Fprintf(out, "%s\n\n", i18n.Display.T("beside.simulated"))
+			flags.target = new(backend.Target)
+		}
+		r, err := runOne(cmd, &flags, how, p)
 		if r == nil {
 			return err
 		}
@@ -75,11 +82,11 @@ func (b *bench) asTheyAre(cmd *cobra.Command, names []string) error {
 		if err != nil {
 			return err
 		}
-		r, backend, err := b.perform(plan)
+		r, world, err := b.perform(plan)
 		if err != nil {
 			return err
 		}
-		closing(backend, cmd)
+		closing(world, cmd)
 		if err := status(r); err != nil {
 			failed = err
 		}

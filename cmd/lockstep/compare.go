@@ -32,7 +32,7 @@ they will differ. A chart shows the scenarios that have a parameter n.`,
   lockstep compare herd queue --tui
   lockstep compare queue my-branch.yaml --tui
   lockstep compare --matrix
-  lockstep compare herd queue --n 2,5,10 --on ensemble:3`,
+  lockstep compare herd queue --n 2,5,10 --on real`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if all {
 				return nil

@@ -13,7 +13,7 @@ import (
 
 // perform runs a plan without keeping its events, and reports progress if that takes long.
 func (b *bench) perform(p *scenarios.Plan) (*scenarios.Result, scenarios.Backend, error) {
-	backend, err := b.flags.target.Open(b.ctx, p.Setup(b.flags.seed, false))
+	backend, err := b.flags.target.Open(b.ctx, p, p.Setup(b.flags.seed, false))
 	if err != nil {
 		return nil, nil, err
 	}

@@ -64,7 +64,7 @@ func formatFlag(cmd *cobra.Command, format *string, formats ...string) {
 // registerOn adds the flag that says where to run.
 func registerOn(cmd *cobra.Command, on *string, normally string) {
 	cmd.Flags().StringVar(on, "on", normally, "where to run: "+backend.Usage)
-	all := []string{"sim", "ensemble:1", "ensemble:3", "ensemble:5", "zk://"}
+	all := []string{"sim", "real", "ensemble:1", "ensemble:3", "ensemble:5", "zk://"}
 	cmd.RegisterFlagCompletionFunc("on", cobra.FixedCompletions(all, cobra.ShellCompDirectiveNoSpace))
 }
 
@@ -129,7 +129,7 @@ func (c *common) values(more ...string) (map[string]string, error) {
 
 // perform runs a plan where --on says. The caller closes the backend.
 func (c *common) perform(ctx context.Context, p *scenarios.Plan, keep bool) (*scenarios.Result, scenarios.Backend, error) {
-	b, err := c.target.Open(ctx, p.Setup(c.seed, keep))
+	b, err := c.target.Open(ctx, p, p.Setup(c.seed, keep))
 	if err != nil {
 		return nil, nil, err
 	}

@@ -74,7 +74,7 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
   lockstep play herd --set n=10
   lockstep play my-scenario.yaml --no-quiz
   lockstep play my-lock.star
-  lockstep play queue --on ensemble:3 --save real.trace
+  lockstep play redis-failover --on real --save real.trace
   lockstep play queue.trace
   lockstep play https://example.org/locks/queue.html#lesson=queue,step=4`,
 		Args:              oneScenario,
@@ -151,15 +151,14 @@ func needTerminal(name string) error {
 
 // browse opens the browser of lessons.
 func browse(cmd *cobra.Command, f *screenFlags) error {
-	target, err := backend.Parse("ensemble:3")
+	target, err := backend.Parse("real")
 	if err != nil {
 		return err
 	}
 	defer func() { target.Log = logTo(cmd); target.Close() }()
 	opts := f.options(cmd)
 	opts.Real = func(ctx context.Context, plan *scenarios.Plan, show func(string)) (*scenarios.Live, func(), error) {
-		target.Log = show
-		target.Progress = func(ready, of int) { show(fmt.Sprintf("starting ZooKeeper: %d of %d servers ready", ready, of)) }
+		target.Log, target.Progress = show, show
 		return target.Follow(ctx, plan, f.seed)
 	}
 	app, err := tui.Browse(cmd.Context(), opts)

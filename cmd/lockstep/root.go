@@ -18,7 +18,7 @@ func newRoot(out io.Writer) *cobra.Command {
 		Use:   "lockstep",
 		Short: "See how distributed locks work and how they fail",
 		Long: `Lockstep teaches distributed locks by running them step by step, on simulated
-ZooKeeper, Redis and database servers or on a real ZooKeeper ensemble.
+ZooKeeper, Redis and database servers or on real ZooKeeper and Redis servers.
 Run it without a command to browse the lessons.
 
 Exit status:
@@ -62,7 +62,7 @@ The check and locks commands describe their own exit statuses.`,
 	addGroup(root, "Learn", newList(), newPlay(), newRun(), newCompare(), newClaims(), newPage())
 	addGroup(root, "Write your own lock", newNew(), newCheck())
 	addGroup(root, "Test and debug real applications", newServe(), newRecord(), newCtl(), newLocks())
-	addGroup(root, "Run real ZooKeeper servers", newEnsemble(), newVerify())
+	addGroup(root, "Run real servers", newEnsemble(), newVerify())
 	root.AddCommand(newSweep())
 	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", ".FlagUsagesWrapped 80 "))
 	return root

@@ -39,8 +39,9 @@ Output formats:
            shows a problem, or else the one with the most waiting clients
 
 A lesson that compares services, such as failover, runs once per service. It
-runs only once if you choose a service (--set service=zookeeper), use real
-servers, save the run, or select a format other than text.
+runs only once if you choose a service (--set service=zookeeper), save the run,
+or select a format other than text. With --on real, ZooKeeper and Redis run on
+real servers, and the database is simulated.
 
 With --step, each step is printed on one line, which suits screen readers.
 Press Enter for the next step. Type b to go back, d to see the step's messages,
@@ -57,6 +58,7 @@ or l to list holders and waiters.`,
   lockstep run queue --cast queue.cast
   lockstep run queue --save queue.trace
   lockstep run - < my-scenario.yaml
+  lockstep run redis-failover --on real
   lockstep run herd --on ensemble:3
   lockstep run herd --on zk://127.0.0.1:2181`,
 		Args:              oneScenario,
@@ -108,7 +110,7 @@ or l to list holders and waiters.`,
 			if err != nil {
 				return err
 			}
-			if len(others) > 0 && how.both() && !c.target.Real() && !c.sets(s.Beside) {
+			if len(others) > 0 && how.both() && c.target.AnyService() && !c.sets(s.Beside) {
 				return runEach(cmd, &c, &how, append([]*scenarios.Plan{plan}, others...))
 			}
 			_, err = runOne(cmd, &c, &how, plan)

@@ -4,33 +4,36 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
 	"lockstep/internal/verify"
 	"lockstep/scenarios"
 )
 
 func newVerify() *cobra.Command {
-	c := common{on: "ensemble:3"}
+	c := common{on: "real"}
 	cmd := &cobra.Command{
 		Use:   "verify [SCENARIO…]",
 		Short: "Check that the simulator agrees with real servers",
-		Long: `Run each scenario in the simulator and on a real ensemble, then compare the
+		Long: `Run each scenario in the simulator and on real servers, then compare the
 requests, lock holders, order of events and timing. Counts and order must match,
 and times must fall within the expected bounds. If the runs disagree, verify
 reports the first difference and exits with status 1.
 
-With no arguments, it verifies every lesson that can run on ZooKeeper.
+With no arguments, it verifies every lesson that can run on real servers.
+Redis lessons are skipped if Redis is not installed, unless you pass --on real.
 A --set value applies to each scenario that has that parameter.`,
 		Example: `  lockstep verify
-  lockstep verify queue session-expiry
+  lockstep verify queue redis-failover
   lockstep verify --set timeout=2s --set tick=500ms
   lockstep verify herd --set n=20 --on zk://127.0.0.1:2181`,
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, names []string) error {
 			if !c.target.Real() {
-				return fmt.Errorf("--on %s: verify needs real servers; use ensemble:1, ensemble:3, ensemble:5 or zk://host:port,…", c.on)
+				return fmt.Errorf("--on %s: verify needs real servers; use real, ensemble:1, ensemble:3, ensemble:5 or zk://host:port,…", c.on)
 			}
 			if len(names) == 0 {
 				names = scenarios.Names()
@@ -39,6 +42,7 @@ A --set value applies to each scenario that has that parameter.`,
 			if err != nil {
 				return err
 			}
+			c.target.SkipMissing = !cmd.Flags().Changed("on") && slices.ContainsFunc(plans, backend.UsesEnsemble)
 			defer c.target.Close()
 			verified, err := verify.All(cmd.Context(), c.target, plans, c.seed, verifyProgress(cmd, len(plans)))
 			if c.format == "json" {
@@ -139,6 +143,9 @@ func printVerified(w io.Writer, all []*verify.Result, of int, on string) {
 		}
 		v.Fprint(w, false)
 		fmt.Fprintln(w)
+	}
+	if on == "real" {
+		on = "real servers"
 	}
 	fmt.Fprintf(w, "Simulator compared with %s: %s matched", on, count(agree, "scenario"))
 	if differ > 0 {

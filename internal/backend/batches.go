@@ -2,18 +2,22 @@ package backend
 
 import (
 	"slices"
-	"time"
 
 	"lockstep/scenarios"
 )
 
-// Batches groups the indexes of plans that can run concurrently. Plans with the same tick share an
+// Batches groups the indexes of plans that can run concurrently. ZooKeeper plans can share an
 // ensemble, but a plan that injects server faults needs it for itself.
 func (t *Target) Batches(plans []*scenarios.Plan) [][]int {
 	var byEnsemble [][][]int // the first batch of each ensemble is the shared one
-	index := map[time.Duration]int{}
+	var independent []int    // plans that start their own servers
+	index := map[ensembleShape]int{}
 	for i, p := range plans {
-		key := p.World.Tick
+		if !UsesEnsemble(p) {
+			independent = append(independent, i)
+			continue
+		}
+		key := t.shapeFor(p)
 		if _, ok := index[key]; !ok {
 			index[key], byEnsemble = len(byEnsemble), append(byEnsemble, [][]int{nil})
 		}
@@ -23,5 +27,5 @@ func (t *Target) Batches(plans []*scenarios.Plan) [][]int {
 			byEnsemble[e][0] = append(byEnsemble[e][0], i)
 		}
 	}
-	return slices.Concat(byEnsemble...)
+	return append(slices.Concat(byEnsemble...), independent)
 }

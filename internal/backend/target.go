@@ -9,11 +9,9 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"time"
 
 	"lockstep/internal/connstr"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 )
@@ -21,18 +19,23 @@ import (
 var messages = i18n.Area("backend")
 
 // Usage describes the values that Parse accepts.
-const Usage = "sim (the simulator), ensemble:1, ensemble:3 or ensemble:5 (temporary real servers), " +
-	"or zk://host:port[,…][/chroot] (an existing ensemble)"
+const Usage = "sim (the simulator), real (temporary ZooKeeper or Redis servers, as the scenario needs), " +
+	"ensemble:1, ensemble:3 or ensemble:5 (temporary ZooKeeper servers), or zk://host:port[,…][/chroot] (an existing ensemble)"
 
 // EnsembleSizes are the supported numbers of ZooKeeper servers. An even number would tolerate no additional crash.
 var EnsembleSizes = []int{1, 3, 5}
 
-// A Target is where scenarios run. A temporary ensemble starts with the first run that needs it,
+// A Target is where scenarios run. The zero value is the simulator.
+// A temporary ensemble starts with the first run that needs it,
 // is shared with later runs, and stops in Close.
 type Target struct {
-	Log      func(string)        // receives progress reports and cleanup failures; may be nil
-	Progress func(ready, of int) // called while an ensemble starts; may be nil
+	Log      func(string) // receives progress reports and cleanup failures; may be nil
+	Progress func(string) // receives frequent updates while an ensemble starts; may be nil
 
+	// SkipMissing makes a service other than ZooKeeper unsupported, rather than unavailable, if it is not installed.
+	SkipMissing bool
+
+	auto   bool     // start whatever each scenario needs
 	addrs  []string // of an existing ensemble
 	chroot string
 	size   int  // of the temporary ensemble
@@ -40,13 +43,7 @@ type Target struct {
 
 	mu       sync.Mutex // guards the fields below
 	ensemble *ensemble.Ensemble
-	tick     time.Duration
-}
-
-// realServers maps each service that can run on real servers to the function that opens a run.
-// It is not part of the service descriptors because the WebAssembly build imports those.
-var realServers = map[lock.Service]func(*Target, context.Context, scenarios.Setup) (scenarios.LiveBackend, error){
-	lock.ZooKeeper: (*Target).openZooKeeper,
+	shape    ensembleShape
 }
 
 // Parse parses a value of --on. It starts no servers.
@@ -56,6 +53,8 @@ func Parse(on string) (*Target, error) {
 	switch {
 	case on == "sim":
 		return &Target{}, nil
+	case on == "real":
+		return &Target{auto: true}, nil
 	case strings.HasPrefix(on, "zk://"):
 		conn, err := connstr.Parse(on)
 		if err != nil {
@@ -69,27 +68,23 @@ func Parse(on string) (*Target, error) {
 }
 
 // Real reports whether the target uses real servers.
-func (t *Target) Real() bool { return t.size > 0 || len(t.addrs) > 0 }
+func (t *Target) Real() bool { return t.auto || t.size > 0 || len(t.addrs) > 0 }
 
-// Open returns the backend for one run. The caller must close it.
-func (t *Target) Open(ctx context.Context, s scenarios.Setup) (scenarios.Backend, error) {
+// AnyService reports whether the target is not restricted to ZooKeeper.
+func (t *Target) AnyService() bool { return t.auto || !t.Real() }
+
+// Open returns the backend for one run of p, whose setup is s. The caller must close it.
+func (t *Target) Open(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (scenarios.Backend, error) {
 	if !t.Real() {
 		return scenarios.Simulate(s, false)
 	}
-	return t.openReal(ctx, s)
-}
-
-func (t *Target) openReal(ctx context.Context, s scenarios.Setup) (scenarios.LiveBackend, error) {
-	if err := s.OnlySimulated(); err != nil {
-		return nil, fmt.Errorf("this scenario requires --on sim: %w", err)
-	}
-	return realServers[s.On](t, ctx, s)
+	return t.openReal(ctx, p, s)
 }
 
 // Follow starts a run on real servers that can be viewed while it proceeds. The caller must call stop.
 func (t *Target) Follow(ctx context.Context, p *scenarios.Plan, seed uint64) (run *scenarios.Live, stop func(), err error) {
 	t.stats = true
-	b, err := t.openReal(ctx, p.Setup(seed, true))
+	b, err := t.openReal(ctx, p, p.Setup(seed, true))
 	if err != nil {
 		return nil, nil, cmp.Or(ctx.Err(), err)
 	}

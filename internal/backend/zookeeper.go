@@ -1,9 +1,12 @@
 package backend
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net"
+	"slices"
 	"time"
 
 	"lockstep/fakezk/door"
@@ -13,6 +16,35 @@ import (
 	"lockstep/zk"
 )
 
+var zooKeeperServers = driver{
+	ensemble:  true,
+	installed: func() error { _, err := ensemble.Find(); return err },
+	supports:  func(p *scenarios.Plan) error { s := p.Setup(0, false); return s.OnlySimulated() },
+	open:      (*Target).openZooKeeper,
+}
+
+// An ensembleShape is what runs must have in common to share an ensemble.
+type ensembleShape struct {
+	servers int
+	tick    time.Duration
+}
+
+// shapeFor chooses the ensemble for p. Unless --on gives the size, it has three servers or as many as p depends on.
+func (t *Target) shapeFor(p *scenarios.Plan) ensembleShape {
+	servers := 3
+	if p.World.Servers > 1 || p.BreaksServers() || namesServer(p, p.Script) {
+		servers = p.World.Servers
+	}
+	return ensembleShape{cmp.Or(t.size, servers), p.World.Tick}
+}
+
+// namesServer reports whether a step injects a fault into the link to a particular server.
+func namesServer(p *scenarios.Plan, steps []scenarios.Step) bool {
+	return slices.ContainsFunc(steps, func(s scenarios.Step) bool {
+		return slices.Contains(p.Servers, s.Fault.Peer) || namesServer(p, s.Do)
+	})
+}
+
 // ZooKeeperConfig returns the configuration of a run on the given servers.
 func ZooKeeperConfig(s scenarios.Setup, addrs []string) realzk.Config {
 	return realzk.Config{
@@ -21,7 +53,7 @@ func ZooKeeperConfig(s scenarios.Setup, addrs []string) realzk.Config {
 	}
 }
 
-func (t *Target) openZooKeeper(ctx context.Context, s scenarios.Setup) (scenarios.LiveBackend, error) {
+func (t *Target) openZooKeeper(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (scenarios.LiveBackend, error) {
 	cfg := ZooKeeperConfig(s, t.addrs)
 	cfg.Ask = t.stats
 	var sweep *sweeper
@@ -29,7 +61,7 @@ func (t *Target) openZooKeeper(ctx context.Context, s scenarios.Setup) (scenario
 		cfg.Znode = realzk.NewZnode(t.chroot)
 		sweep = startSweeper(t.addrs, cfg.Znode)
 	} else {
-		e, err := t.startEnsemble(ctx, s.Tick)
+		e, err := t.startEnsemble(ctx, t.shapeFor(p))
 		if err != nil {
 			return nil, unavailable(ctx, err)
 		}
@@ -46,25 +78,26 @@ func (t *Target) openZooKeeper(ctx context.Context, s scenarios.Setup) (scenario
 	return nil, err
 }
 
-// startEnsemble returns the temporary ensemble. It replaces one that has a different tick.
-func (t *Target) startEnsemble(ctx context.Context, tick time.Duration) (*ensemble.Ensemble, error) {
+// startEnsemble returns the temporary ensemble. It replaces one that has a different shape.
+func (t *Target) startEnsemble(ctx context.Context, shape ensembleShape) (*ensemble.Ensemble, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.ensemble != nil && t.tick == tick {
+	if t.ensemble != nil && t.shape == shape {
 		return t.ensemble, t.ensemble.AwaitReady(ctx)
 	}
 	t.Close()
-	if _, err := ensemble.Find(); err != nil {
-		return nil, err
-	}
-	t.logf("%s", messages.N("starting.zookeeper", t.size, "tick", tick.String()))
+	t.logf("%s", messages.N("starting.zookeeper", shape.servers, "tick", shape.tick.String()))
 	start := time.Now()
-	e, err := ensemble.Start(ctx, ensemble.Config{Servers: t.size, TickTime: tick, Progress: t.Progress})
+	e, err := ensemble.Start(ctx, ensemble.Config{Servers: shape.servers, TickTime: shape.tick, Progress: func(ready, total int) {
+		if t.Progress != nil {
+			t.Progress(messages.T("starting.progress", "ready", ready, "total", total))
+		}
+	}})
 	if err != nil {
 		return nil, err
 	}
-	t.ensemble, t.tick = e, tick
-	t.logf("ready after %.1f s", time.Since(start).Seconds())
+	t.ensemble, t.shape = e, shape
+	t.logf("%s", messages.T("ready", "seconds", fmt.Sprintf("%.1f", time.Since(start).Seconds())))
 	return e, nil
 }
 

@@ -101,14 +101,20 @@ func (c *Cluster) serverConfig(i int) []string {
 
 func (c *Cluster) sentinelConfig(i int) []string {
 	host, port := c.public(i)
+	quorum := c.cfg.Sentinels/2 + 1
 	lines := []string{
 		"sentinel myid " + SentinelID(i),
 		"sentinel announce-ip " + host,
 		"sentinel announce-port " + port,
-		fmt.Sprintf("sentinel monitor %s %s %d", MasterName, c.endpoint(0), c.cfg.Sentinels/2+1),
+		fmt.Sprintf("sentinel monitor %s %s %d", MasterName, c.endpoint(0), quorum),
 	}
-	if c.cfg.DownAfter > 0 {
-		lines = append(lines, fmt.Sprintf("sentinel down-after-milliseconds %s %d", MasterName, max(1, c.cfg.DownAfter.Milliseconds())))
+	if downAfter := c.cfg.DownAfter; downAfter > 0 {
+		// On one machine, all sentinels can start an election at the same instant. Each then votes for itself,
+		// and they retry only after six minutes. Those that the quorum does not need wait longer and break the tie.
+		if i-c.cfg.Servers >= quorum {
+			downAfter += time.Second
+		}
+		lines = append(lines, fmt.Sprintf("sentinel down-after-milliseconds %s %d", MasterName, max(1, downAfter.Milliseconds())))
 	}
 	// Listing the other sentinels saves the 2 s that discovery takes.
 	for peer := c.cfg.Servers; peer < len(c.ports); peer++ {

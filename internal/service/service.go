@@ -30,7 +30,6 @@ type Descriptor struct {
 	Sessions     bool // a client has a session, which survives reconnection and ends by expiry
 	Leases       bool // a lock expires after the world's lease unless it is renewed
 	Transactions bool // the server rolls back a connection's work when the connection closes
-	Real         bool // Lockstep can run it on real servers
 	Durable      bool // acknowledged writes always survive a crash
 
 	Topology Topology

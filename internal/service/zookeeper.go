@@ -17,7 +17,7 @@ import (
 var zooKeeper = &Descriptor{
 	Messages: "zookeeper", Root: "/lock", Separator: "/", Simulator: "simulator",
 	Reported: []trace.Op{trace.Create, trace.Delete, trace.Exists, trace.GetChildren},
-	Tree:     true, Sessions: true, Real: true,
+	Tree:     true, Sessions: true,
 	Settings: []string{"servers", "latency", "jitter", "tick", "timeout", "tree"},
 	Topology: Quorum, Servers: 1, Patience: defaultPatience,
 	Reserved: regexp.MustCompile(`^zk[0-9]*$`), single: "zk", prefix: "zk",

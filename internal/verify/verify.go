@@ -25,7 +25,7 @@ type Result struct {
 }
 
 // parallelRuns limits concurrent runs, which spend most of their time waiting.
-const parallelRuns = 3
+const parallelRuns = 6
 
 // All compares the plans and returns the results in the same order. It calls progress after each plan.
 // If ctx ends or the servers become unavailable, it returns the results so far with an error.
@@ -57,11 +57,18 @@ func one(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed uint64)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	report, err := agreement.Verify(ctx, p, seed, t.Open)
-	r := &Result{Scenario: p.Scenario.Name(), Title: p.Scenario.Title, Report: report}
+	r := &Result{Scenario: p.Scenario.Name(), Title: p.Scenario.Title}
+	err := t.Supports(p)
+	if err != nil {
+		r.Skipped = err.Error()
+		return r, nil
+	}
+	r.Report, err = agreement.Run(ctx, p, seed, func(ctx context.Context, s scenarios.Setup) (scenarios.Backend, error) {
+		return t.Open(ctx, p, s)
+	})
 	switch {
 	case err == nil:
-		r.Agrees = report.OK()
+		r.Agrees = r.OK()
 	case errors.As(err, new(*agreement.LeftOut)):
 		r.Skipped = err.Error()
 	case ctx.Err() != nil || errors.As(err, new(backend.UnavailableError)):

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -54,10 +55,14 @@ func (r *Report) OK() bool {
 // Compare compares two runs of a plan whose events were kept.
 func Compare(p *scenarios.Plan, sim, real Side) *Report {
 	r := &Report{Plan: p}
-	r.counts(sim.Result, real.Result)
+	r.counts(sim, real)
 	r.holders(p.Recipe.InOrder, sim.Result, real.Result)
 	r.landmarks(p.Recipe.InOrder, sim.Trace, real.Trace)
-	r.times(sim, real)
+	if service.Of(p.Recipe.On).Sessions {
+		r.times(sim, real)
+	} else {
+		r.acquisitionTimes(sim, real)
+	}
 	r.expectations(sim.Result, real.Result)
 	if !r.OK() {
 		r.First = r.firstDifference(p.Recipe.InOrder, sim, real)
@@ -72,20 +77,30 @@ func (r *Report) same(what string, sim, real any) {
 }
 
 // counts compares what was sent.
-func (r *Report) counts(sim, real *scenarios.Result) {
-	total := "total"
-	r.same("requests", sim.Requests[total], real.Requests[total])
+func (r *Report) counts(simSide, realSide Side) {
+	sim, real := simSide.Result, realSide.Result
+	simPolls, realPolls := pollingIn(simSide.Trace), pollingIn(realSide.Trace)
+	anyPolled := len(simPolls.ops) > 0
+	r.count("requests", sim.Requests["total"], real.Requests["total"], anyPolled)
 	for _, op := range trace.Ops() {
-		name := op.String()
-		if s, e := sim.Requests[name], real.Requests[name]; s > 0 || e > 0 {
-			r.same("  "+story.Operation(name), s, e)
+		name, polled := op.String(), simPolls.ops[op]
+		label := "  " + story.Operation(name)
+		s, e := sim.Requests[name], real.Requests[name]
+		if s > 0 || e > 0 {
+			r.count(label, s, e, polled)
+		}
+		if s, e := s-simPolls.acquiring[op], e-realPolls.acquiring[op]; polled && s+e > 0 {
+			r.same(label+" outside acquire", s, e)
 		}
 		if s, e := sim.Failed[name], real.Failed[name]; s > 0 || e > 0 {
-			r.same("  "+story.Operation(name)+" failed", s, e)
+			r.count(label+" failed", s, e, polled)
 		}
 	}
 	r.same("watch events", sim.WatchEvents, real.WatchEvents)
-	r.same("messages", sim.Messages, real.Messages)
+	r.count("messages", sim.Messages, real.Messages, anyPolled)
+	if !service.Of(r.Plan.Recipe.On).Sessions {
+		return
+	}
 	r.same("sessions opened", sim.Session.Open, real.Session.Open)
 	r.same("sessions closed", sim.Session.Close, real.Session.Close)
 	r.same("sessions expired", sim.Session.Expired, real.Session.Expired)

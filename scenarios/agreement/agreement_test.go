@@ -6,15 +6,10 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"lockstep/internal/backend"
-	"lockstep/realzk"
-	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/scenarios/agreement"
 	"lockstep/trace/fault"
@@ -25,90 +20,6 @@ import (
 func TestMain(m *testing.M) {
 	flag.Set("test.parallel", "8")
 	os.Exit(m.Run())
-}
-
-// quick are values that make a lesson shorter: as little as it allows, and not less than a busy machine stands. Where
-// servers break, sessions keep their timeout: a client that looks for a server tries for one second and pauses for
-// another, and would lose a session of two by chance.
-func quick(t *testing.T, name string) map[string]string {
-	values, shorter := map[string]string{}, map[string]time.Duration{"timeout": 2 * time.Second, "tick": tick}
-	if bind(t, name, nil).BreaksServers() {
-		delete(shorter, "timeout")
-	}
-	for _, p := range lesson(t, name).Params {
-		if short, ok := shorter[p.Name]; ok {
-			if least, ok := p.Min.(time.Duration); ok {
-				short = max(short, least)
-			}
-			values[p.Name] = short.String()
-		}
-	}
-	return values
-}
-
-const tick = 500 * time.Millisecond
-
-// Every lesson runs on three real servers as it runs in the simulated world.
-func TestLessonsAgree(t *testing.T) {
-	t.Parallel()
-	plans := map[time.Duration][]*scenarios.Plan{} // by the servers' tick, which some lessons do not leave open
-	for _, name := range scenarios.Names() {
-		p := bind(t, name, quick(t, name))
-		plans[p.World.Tick] = append(plans[p.World.Tick], p)
-	}
-	for tick, plans := range plans {
-		t.Run(fmt.Sprint("tick ", tick), func(t *testing.T) {
-			t.Parallel()
-			allAgree(t, plans, ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: tick}))
-		})
-	}
-}
-
-// allAgree runs plans at the same time, and then those alone that break servers.
-func allAgree(t *testing.T, plans []*scenarios.Plan, e *ensemble.Ensemble) {
-	var breaking []*scenarios.Plan
-	t.Run("together", func(t *testing.T) {
-		for _, p := range plans {
-			if p.BreaksServers() {
-				breaking = append(breaking, p)
-				continue
-			}
-			t.Run(p.Scenario.Name(), func(t *testing.T) {
-				t.Parallel()
-				agrees(t, p, e)
-			})
-		}
-	})
-	for _, p := range breaking {
-		t.Run(p.Scenario.Name(), func(t *testing.T) {
-			if err := e.AwaitReady(t.Context()); err != nil {
-				t.Fatal(err)
-			}
-			agrees(t, p, e)
-		})
-	}
-}
-
-// The message counts agree for many contenders, and the repaired recipe agrees too.
-func TestCountsAgree(t *testing.T) {
-	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
-	type run struct {
-		name   string
-		values map[string]string
-	}
-	runs := []run{{"predecessor-died", map[string]string{"fixed": "true"}}, {"children", map[string]string{"n": "20"}}}
-	for _, n := range []int{2, 10, 50} {
-		for _, name := range []string{"herd", "queue"} {
-			runs = append(runs, run{name, map[string]string{"n": fmt.Sprint(n)}})
-		}
-	}
-	for _, r := range runs {
-		t.Run(fmt.Sprint(r.name, r.values), func(t *testing.T) {
-			t.Parallel()
-			agrees(t, bind(t, r.name, r.values), e)
-		})
-	}
 }
 
 func lesson(t *testing.T, name string) *scenarios.Scenario {
@@ -127,33 +38,6 @@ func bind(t *testing.T, name string, values map[string]string) *scenarios.Plan {
 		t.Fatal(err)
 	}
 	return p
-}
-
-// simulatedOnly lists the lessons that cannot run on a real ZooKeeper. All others must run and agree.
-var simulatedOnly = []string{
-	"failover", "missed-unlock", "redis-delete", "redis-expire", "redis-failover", "redis-lock", "redis-read-write", "redisson-twice",
-	"redlock", "redlock-clock", "redlock-error", "redlock-pause", "redlock-restart", "redlock-slow", "table", "table-connection", "watchdog",
-}
-
-func agrees(t *testing.T, p *scenarios.Plan, e *ensemble.Ensemble) {
-	t.Helper()
-	r, err := agreement.Verify(t.Context(), p, 1, func(ctx context.Context, s scenarios.Setup) (scenarios.Backend, error) {
-		cfg := backend.ZooKeeperConfig(s, e.Addrs())
-		cfg.Machines = e
-		return realzk.New(ctx, cfg)
-	})
-	if slices.Contains(simulatedOnly, p.Scenario.Name()) {
-		if !errors.As(err, new(*agreement.LeftOut)) {
-			t.Errorf("listed in simulatedOnly, but Verify returned %v", err)
-		}
-		return
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !r.OK() {
-		t.Error("\n" + report(r, true))
-	}
 }
 
 func report(r *agreement.Report, onlyDifferences bool) string {
@@ -303,4 +187,19 @@ func runWith(t *testing.T, p *scenarios.Plan, seed uint64) agreement.Side {
 		t.Fatal(err)
 	}
 	return agreement.SideOf(r, b)
+}
+
+// Polling may vary between runs, but a lease of another length is a difference.
+func TestPollingAndLeases(t *testing.T) {
+	p := bind(t, "redis-lock", nil)
+	sim := run(t, p)
+	for lease, want := range map[string]string{"10400ms": "", "14s": "time between acquisitions", "60s": "factor of 2"} {
+		other := run(t, bind(t, "redis-lock", map[string]string{"lease": lease}))
+		if other.Result.Messages == sim.Result.Messages {
+			t.Fatalf("lease %s: the number of retries did not change", lease)
+		}
+		if r := agreement.Compare(p, sim, other); r.OK() != (want == "") || !strings.Contains(report(r, true), want) {
+			t.Errorf("lease %s:\n%s", lease, report(r, false))
+		}
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/fakeredis"
 	"lockstep/realzk"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -134,4 +135,36 @@ func (s Side) hit(n trace.Node, kind fault.Kind) trace.Time {
 		}
 	}
 	return -1
+}
+
+// acquisitionTimes compares the intervals between acquisitions, which leases and failovers determine,
+// and reports the one that differs most.
+func (r *Report) acquisitionTimes(sim, real Side) {
+	s, e := sim.acquisitionIntervals(), real.acquisitionIntervals()
+	if len(s) == 0 || len(s) != len(e) {
+		return // holders reports a different number
+	}
+	worst := 0
+	for i := range s {
+		if (s[i] - e[i]).Abs() > (s[worst] - e[worst]).Abs() {
+			worst = i
+		}
+	}
+	tolerance := time.Second + real.Timing.Slack // the second covers a retry interval
+	if r.Plan.World.Redis.Sentinels > 0 && sim.brokenServers() {
+		tolerance += fakeredis.Failover
+	}
+	r.Rows = append(r.Rows, Row{What: "time between acquisitions (worst)", Sim: seconds(s[worst]), Real: seconds(e[worst]),
+		Rule: "within " + seconds(tolerance), OK: (s[worst] - e[worst]).Abs() <= tolerance})
+}
+
+// acquisitionIntervals returns the time to each acquisition from the previous one, or from the start.
+func (s Side) acquisitionIntervals() (intervals []time.Duration) {
+	var last trace.Time
+	for _, l := range s.Trace.Summary().Landmarks {
+		if l.Mark == trace.AcquiredMark {
+			intervals, last = append(intervals, l.At.Sub(last)), l.At
+		}
+	}
+	return intervals
 }

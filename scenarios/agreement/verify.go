@@ -17,19 +17,24 @@ func (e *LeftOut) Unwrap() error { return e.Why }
 // World makes a world for one run on real servers.
 type World func(context.Context, scenarios.Setup) (scenarios.Backend, error)
 
-// Verify runs a plan in the simulated world and on real servers, and compares the runs. The error is
-// a *LeftOut if one of the two worlds lacks something that the plan needs.
+// Verify is like [Run], for a world that provides only ZooKeeper.
 func Verify(ctx context.Context, p *scenarios.Plan, seed uint64, real World) (*Report, error) {
+	setup := p.Setup(seed, false)
+	if err := setup.OnlySimulated(); err != nil {
+		return nil, &LeftOut{err}
+	}
+	return Run(ctx, p, seed, real)
+}
+
+// Run runs a plan in the simulated world and on real servers, and compares the runs. The error is
+// a *LeftOut if one of the two worlds lacks something that the plan needs.
+func Run(ctx context.Context, p *scenarios.Plan, seed uint64, real World) (*Report, error) {
 	sim := func(_ context.Context, s scenarios.Setup) (scenarios.Backend, error) {
 		b, err := scenarios.Simulate(s, false)
 		if err != nil {
 			return nil, &LeftOut{err}
 		}
 		return b, nil
-	}
-	setup := p.Setup(seed, false)
-	if err := setup.OnlySimulated(); err != nil {
-		return nil, &LeftOut{err}
 	}
 	s, err := side(ctx, p, seed, sim)
 	if err != nil {

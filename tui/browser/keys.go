@@ -71,11 +71,6 @@ func (m *Model) real() tea.Cmd {
 		m.fail(err.Error())
 		return nil
 	}
-	setup := plan.Setup(m.opts.Seed, false)
-	if err := setup.OnlySimulated(); err != nil {
-		m.fail(messages.T("real.not", "why", err.Error()))
-		return nil
-	}
 	return func() tea.Msg { return Real{plan} }
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/fakeredis/redistest"
 	"lockstep/realzk/ensemble/ensembletest"
 )
 
@@ -111,16 +112,18 @@ func TestRealServersFromTheLessons(t *testing.T) {
 
 // Lessons are compared in both worlds. What a world lacks is left out, and said.
 func TestVerify(t *testing.T) {
+	redistest.Require(t)
 	ensembletest.Require(t)
 	t.Parallel()
 	dir, env := temporary(t)
-	term := startTerminal(t, env, "verify", "queue", "redis-lock", "leader-failover", "--on", "ensemble:3")
-	term.wait("1 of 3: redis-lock: skipped")
-	term.wait("2 of 3: queue: matched")
+	term := startTerminal(t, env, "verify", "queue", "table", "redisson-twice", "leader-failover")
+	term.wait("1 of 4: queue: matched")
+	term.wait("table: skipped")
+	term.wait("redisson-twice: matched")
 	term.wait(" queue: The queue")
 	term.wait("c1 c2 c3 c4 c5")
 	term.wait(" leader-failover: Leader failover")
-	term.wait("2 scenarios matched, 1 skipped.")
+	term.wait("3 scenarios matched, 1 skipped.")
 	term.ends(0)
 	if all := term.written.String(); !strings.Contains(all, "starting 3 ZooKeeper servers") { // before or after what is left out
 		t.Errorf("it does not say that it starts servers: %q", all)

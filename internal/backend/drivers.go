@@ -1,0 +1,68 @@
+package backend
+
+import (
+	"context"
+	"errors"
+
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+// A driver runs one service on real servers.
+type driver struct {
+	ensemble  bool // runs share the target's ensemble; otherwise, each starts its own servers
+	installed func() error
+	supports  func(*scenarios.Plan) error
+	open      func(*Target, context.Context, *scenarios.Plan, scenarios.Setup) (scenarios.LiveBackend, error)
+}
+
+// drivers lists the services that can run on real servers. It is not part of the service descriptors
+// because the WebAssembly build imports those.
+var drivers = map[lock.Service]driver{
+	lock.ZooKeeper:    zooKeeperServers,
+	lock.Redis:        redisServers,
+	lock.RedisMasters: redisServers,
+}
+
+// HasRealServers reports whether the service of p's lock can run on real servers.
+func HasRealServers(p *scenarios.Plan) bool {
+	_, ok := drivers[p.Recipe.On]
+	return ok
+}
+
+// Supports returns the reason why the target cannot run p, or nil. It starts no servers, so
+// scenarios.Feasible may still reject individual steps.
+func (t *Target) Supports(p *scenarios.Plan) error {
+	d, ok := drivers[p.Recipe.On]
+	switch {
+	case !t.Real():
+		return nil
+	case !ok:
+		return errors.New(messages.English().T("unsupported.service", "service", p.Recipe.On.String()))
+	case !d.ensemble && !t.auto:
+		return errors.New(messages.English().T("unsupported.target", "service", p.Recipe.On.String()))
+	}
+	if err := d.supports(p); err != nil {
+		return err
+	}
+	if t.SkipMissing && !d.ensemble {
+		return d.installed()
+	}
+	return nil
+}
+
+func (t *Target) openReal(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (scenarios.LiveBackend, error) {
+	if err := t.Supports(p); err != nil {
+		return nil, errors.New(messages.English().T("unsupported", "name", p.Scenario.Name(), "reason", err.Error()))
+	}
+	d := drivers[s.On]
+	if len(t.addrs) == 0 {
+		if err := d.installed(); err != nil {
+			return nil, UnavailableError{err}
+		}
+	}
+	return d.open(t, ctx, p, s)
+}
+
+// UsesEnsemble reports whether p would run on ZooKeeper servers.
+func UsesEnsemble(p *scenarios.Plan) bool { return drivers[p.Recipe.On].ensemble }

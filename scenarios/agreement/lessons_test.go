@@ -1,0 +1,120 @@
+package agreement_test
+
+import (
+	"flag"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/fakeredis/redistest"
+	"lockstep/internal/backend"
+	"lockstep/internal/verify"
+	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/scenarios"
+)
+
+var allLessons = flag.Bool("agreement.all", false, "compare every lesson, with its default parameters")
+
+// simulatedOnly lists the lessons that cannot run on real servers, with the reason that users see.
+// All other lessons must run and agree.
+var simulatedOnly = map[string]string{
+	"redlock-clock":    "clock",
+	"table":            "uses a database",
+	"table-connection": "uses a database",
+}
+
+// sample has a lesson for each topology and kind of fault. Each group runs on its own servers.
+var sample = map[string][]string{
+	"zookeeper": {"queue", "session-expiry", "crash-ephemeral", "gc-pause", "second-try", "silent-partition", "read-write", "leader-failover"},
+	"redis":     {"redis-failover", "redis-lock", "redisson-twice", "redlock-restart"},
+}
+
+func newTarget(t *testing.T, on string) *backend.Target {
+	target, err := backend.Parse(on)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(target.Close)
+	return target
+}
+
+func TestSimulatedOnlyLessons(t *testing.T) {
+	target := newTarget(t, "real")
+	for _, name := range slices.AppendSeq(scenarios.Names(), maps.Keys(simulatedOnly)) {
+		err, reason := target.Supports(bind(t, name, nil)), simulatedOnly[name]
+		if (err == nil) != (reason == "") || err != nil && !strings.Contains(err.Error(), reason) {
+			t.Errorf("%s: got %v, but simulatedOnly has %q", name, err, reason)
+		}
+	}
+}
+
+func TestLessonsAgree(t *testing.T) {
+	ensembletest.Require(t)
+	redistest.Require(t)
+	t.Parallel()
+	groups := sample
+	if *allLessons {
+		groups = map[string][]string{"all": scenarios.Names()}
+	}
+	for group, names := range groups {
+		t.Run(group, func(t *testing.T) {
+			t.Parallel()
+			var plans []*scenarios.Plan
+			for _, name := range names {
+				p := bind(t, name, nil)
+				if !*allLessons {
+					p = bind(t, name, shortTimeouts(p))
+				}
+				plans = append(plans, p)
+			}
+			allAgree(t, "real", plans)
+		})
+	}
+}
+
+// shortTimeouts returns the shortest timeouts that a lesson allows and a busy machine can meet.
+func shortTimeouts(p *scenarios.Plan) map[string]string {
+	shorter := map[string]time.Duration{"timeout": 2 * time.Second, "tick": 500 * time.Millisecond, "down_after": 3 * time.Second}
+	if p.BreaksServers() {
+		delete(shorter, "timeout") // finding another server can take 2 s
+	}
+	values := map[string]string{}
+	for _, param := range p.Scenario.Params {
+		if short, ok := shorter[param.Name]; ok {
+			least, _ := param.Min.(time.Duration)
+			values[param.Name] = max(short, least).String()
+		}
+	}
+	return values
+}
+
+// Message counts agree for many clients, and for a fixed recipe.
+func TestCountsAgree(t *testing.T) {
+	ensembletest.Require(t)
+	t.Parallel()
+	plans := []*scenarios.Plan{bind(t, "predecessor-died", map[string]string{"fixed": "true"}), bind(t, "children", map[string]string{"n": "20"})}
+	for _, n := range []string{"2", "10", "50"} {
+		plans = append(plans, bind(t, "herd", map[string]string{"n": n}), bind(t, "queue", map[string]string{"n": n}))
+	}
+	allAgree(t, "ensemble:1", plans)
+}
+
+func allAgree(t *testing.T, on string, plans []*scenarios.Plan) {
+	agreed := 0
+	_, err := verify.All(t.Context(), newTarget(t, on), plans, 1, func(r *verify.Result) {
+		switch {
+		case r.Agrees:
+			agreed++
+		case r.Report != nil:
+			t.Errorf("%s %v:\n%s", r.Scenario, r.Plan.Params, report(r.Report, true))
+		case simulatedOnly[r.Scenario] == "":
+			t.Errorf("%s did not run: %s%s", r.Scenario, r.Skipped, r.Failed)
+		}
+	})
+	if err != nil {
+		t.Error(err)
+	}
+	t.Logf("%d of %d agree", agreed, len(plans))
+}

@@ -1,0 +1,51 @@
+package agreement
+
+import "lockstep/trace"
+
+// pollThreshold is how many times a client must repeat a request, without being notified in between, to be polling.
+// Two is too few: a client that subscribes checks once before and once after.
+const pollThreshold = 3
+
+// polling describes the requests whose number depends on timing.
+type polling struct {
+	ops       map[trace.Op]bool // the operations that some client polled with
+	acquiring map[trace.Op]int  // the requests that were sent during an acquire
+}
+
+func pollingIn(t *trace.Trace) polling {
+	type request struct {
+		server trace.Node
+		op     trace.Op
+		path   string
+	}
+	p := polling{map[trace.Op]bool{}, map[trace.Op]int{}}
+	repeats := map[trace.Node]map[request]int{}
+	for c := t.Cursor(); ; {
+		e, ok := c.Next()
+		switch {
+		case !ok:
+			return p
+		case e.Kind != trace.Send && e.Kind != trace.Recv || t.Nodes[e.Node].Role != trace.Process:
+		case c.State().Procs[e.Node].Phase != trace.Acquiring || e.Msg.Class == trace.Notice:
+			delete(repeats, e.Node)
+		case e.Msg.Class == trace.Request:
+			if repeats[e.Node] == nil {
+				repeats[e.Node] = map[request]int{}
+			}
+			r := request{e.Peer, e.Msg.Op, e.Msg.Path}
+			p.acquiring[r.op]++
+			if repeats[e.Node][r]++; repeats[e.Node][r] >= pollThreshold {
+				p.ops[r.op] = true
+			}
+		}
+	}
+}
+
+// count compares a number of messages, which must be equal unless it includes polling.
+func (r *Report) count(what string, sim, real int, polled bool) {
+	r.same(what, sim, real)
+	if polled {
+		row := &r.Rows[len(r.Rows)-1]
+		row.Rule, row.OK = "polling: within a factor of 2", max(sim, real) <= 2*min(sim, real)
+	}
+}
