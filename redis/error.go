@@ -16,6 +16,8 @@ const (
 	ErrReadOnly Error = "READONLY You can't write against a read only replica."
 	// ErrLoading: the server was started a moment ago and still reads what it had saved.
 	ErrLoading Error = "LOADING Redis is loading the dataset in memory"
+	// ErrNoScript: the script of an EVALSHA is not in the server's cache.
+	ErrNoScript Error = "NOSCRIPT No matching script. Please use EVAL."
 )
 
 func (e Error) Error() string { return string(e) }

@@ -7,7 +7,8 @@ import (
 
 // Clone gives a copy that knows nothing of the original, and nobody of it: it has no observer.
 func (c *Core) Clone() *Core {
-	d := &Core{keys: copied(c.keys), replica: c.replica}
+	d := &Core{keys: copied(c.keys), replica: c.replica,
+		scripts: maps.Clone(c.scripts), watches: maps.Clone(c.watches), waiters: slices.Clone(c.waiters)}
 	if c.channels != nil {
 		d.channels = make(channels, len(c.channels))
 		for channel, clients := range c.channels {
@@ -28,6 +29,9 @@ func (c *Core) Keys() Keys { return Keys{copied(c.keys)} }
 func (c *Core) Load(k Keys) {
 	gone := slices.Sorted(maps.Keys(c.keys))
 	c.keys = copied(k.keys)
+	for w := range c.watches {
+		c.watches[w] = true
+	}
 	if c.observer == nil {
 		return
 	}
@@ -43,7 +47,7 @@ func copied(keys map[string]*value) map[string]*value {
 	m := make(map[string]*value, len(keys))
 	for key, v := range keys {
 		w := *v
-		w.hash = maps.Clone(v.hash)
+		w.hash, w.members = maps.Clone(v.hash), slices.Clone(v.members)
 		m[key] = &w
 	}
 	return m

@@ -2,8 +2,11 @@ package rdcore
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
+	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 )
 
@@ -43,6 +46,68 @@ func init() { // run asks for scripts, which ask for commands
 		"PUBLISH":   {3, false, (*Core).publish},
 		"TIME":      {1, false, (*Core).time},
 		"EVAL":      {-3, false, (*Core).eval},
+		"SETEX":     {4, true, setWithTTL("setex", "EX")},
+		"PSETEX":    {4, true, setWithTTL("psetex", "PX")},
+		"GETSET":    {3, true, (*Core).getSet},
+		"GETDEL":    {2, true, (*Core).getDel},
+		"GETRANGE":  {4, false, (*Core).getRange},
+		"MGET":      {-2, false, (*Core).mget},
+		"MSET":      {-3, true, (*Core).mset},
+		"MSETNX":    {-3, true, (*Core).msetNX},
+		"DECRBY":    {3, true, (*Core).decrBy},
+		"UNLINK":    {-2, true, (*Core).del},
+		"KEYS":      {2, false, (*Core).matchKeys},
+		"TYPE":      {2, false, (*Core).typeOf},
+		"PERSIST":   {2, true, (*Core).persist},
+		"EXPIREAT":  {-3, true, (*Core).expireAtSecond},
+		"HSETNX":    {4, true, (*Core).hsetNX},
+		"HMSET":     {-4, true, (*Core).hmset},
+		"HMGET":     {-3, false, (*Core).hmget},
+		"HKEYS":     {2, false, hashColumn(0)},
+		"HVALS":     {2, false, hashColumn(1)},
+		"EVALSHA":   {-3, false, (*Core).evalSHA},
+		"SCRIPT":    {-2, false, (*Core).script},
+		"WATCH":     {-2, false, (*Core).watch},
+		"UNWATCH":   {1, false, (*Core).unwatch},
+
+		"LPUSH":      {-3, true, left.push},
+		"RPUSH":      {-3, true, right.push},
+		"LPOP":       {-2, true, left.pop},
+		"RPOP":       {-2, true, right.pop},
+		"LMOVE":      {5, true, (*Core).lmove},
+		"RPOPLPUSH":  {3, true, (*Core).rpopLPush},
+		"BLPOP":      {-3, true, blocking(left.popAny)},
+		"BRPOP":      {-3, true, blocking(right.popAny)},
+		"BLMOVE":     {6, true, blocking((*Core).lmove)},
+		"BRPOPLPUSH": {4, true, blocking((*Core).rpopLPush)},
+		"LLEN":       {2, false, cardinality(ListKind)},
+		"LINDEX":     {3, false, (*Core).lindex},
+		"LPOS":       {-3, false, (*Core).lpos},
+		"LRANGE":     {4, false, (*Core).lrange},
+		"LREM":       {4, true, (*Core).lrem},
+		"LTRIM":      {4, true, (*Core).ltrim},
+
+		"SADD":      {-3, true, (*Core).sadd},
+		"SREM":      {-3, true, removeMembers(SetKind, "SREM")},
+		"SCARD":     {2, false, cardinality(SetKind)},
+		"SISMEMBER": {3, false, (*Core).sisMember},
+		"SMEMBERS":  {2, false, (*Core).smembers},
+
+		"ZADD":             {-4, true, (*Core).zadd},
+		"ZINCRBY":          {4, true, (*Core).zincrBy},
+		"ZREM":             {-3, true, removeMembers(SortedSetKind, "ZREM")},
+		"ZCARD":            {2, false, cardinality(SortedSetKind)},
+		"ZSCORE":           {3, false, (*Core).zscore},
+		"ZRANK":            {3, false, (*Core).zrank},
+		"ZCOUNT":           {4, false, (*Core).zcount},
+		"ZRANGE":           {-4, false, rangeQuery{}.run},
+		"ZREVRANGE":        {-4, false, rangeQuery{reverse: true}.run},
+		"ZRANGEBYSCORE":    {-4, false, rangeQuery{scores: true}.run},
+		"ZREMRANGEBYSCORE": {4, true, removeRange(byScore, "ZREMRANGEBYSCORE")},
+		"ZREMRANGEBYRANK":  {4, true, removeRange(byIndex, "ZREMRANGEBYRANK")},
+		"ZPOPMIN":          {-2, true, zpop(left, "ZPOPMIN")},
+		"ZPOPMAX":          {-2, true, zpop(right, "ZPOPMAX")},
+		"ZINTERSTORE":      {-4, true, (*Core).zinterStore},
 	}
 }
 
@@ -51,21 +116,40 @@ func (cmd command) takes(words int) bool {
 	return words == cmd.arity || cmd.arity < 0 && words >= -cmd.arity
 }
 
+// Commands returns the names of the implemented commands, sorted.
+func Commands() []string { return slices.Sorted(maps.Keys(commands)) }
+
 // run carries out a command.
 func (c *Core) run(words []string) redis.Reply {
-	if len(words) == 0 {
-		return redis.Fail("ERR empty command")
-	}
-	cmd, ok := c.lookUp(strings.ToUpper(words[0]))
-	switch {
-	case !ok:
-		return unknown(words)
-	case !cmd.takes(len(words)):
-		return wrongNumber(words[0])
-	case cmd.writes && c.replica && !c.applying:
-		return redis.Fail(redis.ErrReadOnly)
+	cmd, r := c.admit(words)
+	if failed(r) {
+		return r
 	}
 	return cmd.run(c, words[1:])
+}
+
+// admit makes the checks that Redis makes before it runs or queues a command.
+func (c *Core) admit(words []string) (command, redis.Reply) {
+	if len(words) == 0 {
+		return command{}, redis.Fail("ERR empty command")
+	}
+	name := strings.ToUpper(words[0])
+	cmd, ok := c.lookUp(name)
+	switch {
+	case !ok && rediscmd.Omitted(name) != nil:
+		return cmd, rediscmd.Omitted(name).Reply()
+	case !ok:
+		return cmd, unknown(words)
+	case !cmd.takes(len(words)):
+		return cmd, wrongNumber(name)
+	case cmd.writes && c.replica && !c.applying:
+		return cmd, redis.Fail(redis.ErrReadOnly)
+	}
+	return cmd, redis.OK
+}
+
+func unsupported(feature, alternative string) redis.Reply {
+	return (&rediscmd.UnsupportedError{Feature: feature, Alternative: alternative}).Reply()
 }
 
 func unknown(words []string) redis.Reply {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 )
 
@@ -13,20 +14,27 @@ import (
 type Core struct {
 	keys     map[string]*value
 	channels channels
+	scripts  map[string]string // by SHA-1
+	watches  map[watch]bool    // true once the key has changed
+	waiters  []waiter          // longest waiting first
 	replica  bool
 	observer Observer
 	tracer   func(command string)
 
 	// Of the call at hand.
 	now      int64
-	applying bool // what comes from the master
+	client   int64
+	ready    []string // lists that were written while clients were blocked
+	applying bool     // what comes from the master
 	outcome  Outcome
 }
 
-// value is what there is at a key: a string, or a hash.
+// value is what there is at a key.
 type value struct {
+	kind     Kind
+	members  []member // of a list, set or sorted set; never empty
 	text     string
-	hash     map[string]string // nil for a string; never empty
+	hash     map[string]string // nil for other kinds; never empty
 	volatile bool              // it expires
 	expires  int64             // the last millisecond in which it is there
 }
@@ -38,6 +46,9 @@ type Outcome struct {
 	Effects [][]string
 	// Pushes are the messages to this server's own subscribers, in order.
 	Pushes []Push
+	// Blocked means that there is no reply yet. A later outcome has it among its Wakeups.
+	Blocked bool
+	Wakeups []Wakeup
 }
 
 // Push is a message to a subscriber.
@@ -51,8 +62,25 @@ func New() *Core { return &Core{keys: map[string]*value{}} }
 
 // Do carries out a command that a client sent: its name and what follows.
 func (c *Core) Do(now int64, command ...string) Outcome {
+	return c.Serve(now, noClient, command...)
+}
+
+// noClient is the sender of commands that have no connection. They never block.
+const noClient = -1
+
+// Serve is Do for a connected client, which can also watch keys and block.
+func (c *Core) Serve(now, client int64, command ...string) Outcome {
 	c.begin(now, false)
-	c.outcome.Reply = c.run(command)
+	c.client = client
+	if t, ok := rediscmd.ParseTransaction(command); ok {
+		c.outcome.Reply = c.exec(t)
+	} else {
+		c.outcome.Reply = c.run(command)
+	}
+	if c.outcome.Reply.Kind == redis.Nil && client != noClient && rediscmd.IsBlockingPop(strings.ToUpper(command[0])) {
+		c.waiters, c.outcome.Blocked = append(c.waiters, waiter{client, command}), true
+	}
+	c.wakeWaiters()
 	return c.outcome
 }
 
@@ -80,27 +108,44 @@ func (c *Core) effect(command ...string) {
 	}
 }
 
-// changed tells the observer of a key's new state.
+// changed records a write for watchers, blocked clients and the observer.
 func (c *Core) changed(key string, v *value) {
+	c.touch(key)
+	if v.kind == ListKind && len(c.waiters) > 0 {
+		c.ready = append(c.ready, key)
+	}
+	c.show(key, v)
+}
+
+// show tells the observer of a key's state.
+func (c *Core) show(key string, v *value) {
 	if c.observer != nil {
 		c.observer.KeyChanged(key, v.describe())
 	}
 }
 
 func (v *value) describe() Key {
-	shown := Key{Text: v.text, Fields: len(v.hash), Volatile: v.volatile, Expires: v.expires}
-	if v.hash != nil {
-		var fields []string
-		for _, field := range slices.Sorted(maps.Keys(v.hash)) {
-			fields = append(fields, field+"="+v.hash[field])
-		}
-		shown.Text = strings.Join(fields, " ")
+	shown := Key{Kind: v.kind, Text: v.text, Fields: len(v.hash) + len(v.members), Volatile: v.volatile, Expires: v.expires}
+	if v.kind == StringKind {
+		return shown
 	}
+	parts := make([]string, 0, shown.Fields)
+	for _, field := range slices.Sorted(maps.Keys(v.hash)) {
+		parts = append(parts, field+"="+v.hash[field])
+	}
+	for _, m := range v.members {
+		if v.kind == SortedSetKind {
+			m.name += "=" + formatScore(m.score)
+		}
+		parts = append(parts, m.name)
+	}
+	shown.Text = strings.Join(parts, " ")
 	return shown
 }
 
 // drop takes a key away.
 func (c *Core) drop(key string, expired bool) {
+	c.touch(key)
 	delete(c.keys, key)
 	if c.observer != nil {
 		c.observer.KeyDeleted(key, expired)

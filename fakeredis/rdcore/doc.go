@@ -6,6 +6,6 @@
 // Writes are replicated by effect: a TTL becomes an absolute time, a script becomes the writes it made, and an expiry
 // becomes a DEL. A replica therefore never depends on its own clock.
 //
-// Only commands that locks use are implemented. SET has no GET or KEEPTTL option, there is one database, and keys are
-// never evicted.
+// Only commands that locks use are implemented. Any other valid command or option gets an UNSUPPORTED error, which a
+// script cannot catch. There is one database, and keys are never evicted.
 package rdcore

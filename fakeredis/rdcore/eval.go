@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 	"lockstep/redis/lua"
 )
@@ -20,27 +21,76 @@ func (c *Core) eval(args []string) redis.Reply {
 	case n < 0:
 		return redis.Fail("ERR Number of keys can't be negative")
 	}
-	script, err := lua.Read(args[0])
-	if err != nil {
-		return redis.Fail(redis.Error("ERR Error compiling script (new function): " + err.Error()))
+	script, r := c.load(args[0])
+	if failed(r) {
+		return r
 	}
 	return script.Run(c.scripted, args[2:2+n], args[2+n:])
 }
 
+// load compiles and caches a script. The reply is its SHA-1.
+func (c *Core) load(text string) (*lua.Script, redis.Reply) {
+	script, err := lua.Read(text)
+	if err != nil {
+		return nil, redis.Fail(redis.Error("ERR Error compiling script (new function): " + err.Error()))
+	}
+	if c.scripts == nil {
+		c.scripts = map[string]string{}
+	}
+	c.scripts[script.SHA()] = text
+	return script, redis.Text(script.SHA())
+}
+
+// evalSHA is EVALSHA sha keys key … argument …
+func (c *Core) evalSHA(args []string) redis.Reply {
+	text, ok := c.scripts[strings.ToLower(args[0])]
+	if !ok {
+		return redis.Fail(redis.ErrNoScript)
+	}
+	return c.eval(append([]string{text}, args[1:]...))
+}
+
+// script is SCRIPT LOAD text, SCRIPT EXISTS sha … or SCRIPT FLUSH.
+func (c *Core) script(args []string) redis.Reply {
+	switch sub := strings.ToUpper(args[0]); {
+	case sub == "LOAD" && len(args) == 2:
+		_, r := c.load(args[1])
+		return r
+	case sub == "EXISTS" && len(args) > 1:
+		var found []redis.Reply
+		for _, sha := range args[1:] {
+			_, ok := c.scripts[strings.ToLower(sha)]
+			found = append(found, flag(ok))
+		}
+		return array(found...)
+	case sub == "LOAD" || sub == "EXISTS":
+		return wrongNumber("script|" + sub)
+	case sub == "FLUSH":
+		c.FlushScripts()
+		return redis.OK
+	case sub == "KILL" || sub == "DEBUG" || sub == "HELP":
+		return unsupported("SCRIPT "+sub, "")
+	}
+	return redis.Fail(redis.Error("ERR unknown subcommand '" + args[0] + "'. Try SCRIPT HELP."))
+}
+
+// FlushScripts empties the script cache, which is neither persisted nor replicated.
+func (c *Core) FlushScripts() { c.scripts = nil }
+
 // unscripted are the commands that scripts may not use.
-var unscripted = []string{"EVAL", "SUBSCRIBE", "UNSUBSCRIBE", "WAIT"}
+var unscripted = []string{"EVAL", "EVALSHA", "SCRIPT", "SUBSCRIBE", "UNSUBSCRIBE", "WAIT", "WATCH", "UNWATCH", "MULTI", "EXEC", "DISCARD"}
 
 // scripted carries out a command of a script.
 func (c *Core) scripted(words []string) redis.Reply {
 	name := strings.ToUpper(words[0])
 	cmd, ok := c.lookUp(name)
 	switch {
-	case slices.Contains(unscripted, name):
-		return redis.Fail("ERR This Redis command is not allowed from script")
-	case !ok:
-		return redis.Fail(redis.Error("ERR Unknown Redis command called from script: the simulated server does not support " + name))
-	case !cmd.takes(len(words)):
+	case ok && !cmd.takes(len(words)):
 		return redis.Fail("ERR Wrong number of args calling Redis command from script")
+	case slices.Contains(unscripted, name) || rediscmd.IsBlockingPop(name):
+		return redis.Fail("ERR This Redis command is not allowed from script")
+	case !ok && rediscmd.Omitted(name) == nil:
+		return redis.Fail("ERR Unknown Redis command called from script")
 	}
 	return c.run(words)
 }

@@ -34,6 +34,7 @@ var scripts = []string{
 	`return redis.call("get")`, `return redis.call()`, `return redis.pcall()`, `return redis.call({})`, `return redis.call("get", nil)`, `return redis.call("get", true)`,
 	`return redis.call("eval", "return 1", 0)`, `return redis.call("subscribe", "x")`, `return redis.call("wait", 1, 1)`,
 	`error(redis.pcall("incr", KEYS[1]))`, `error(redis.pcall("incr", KEYS[1]).err)`,
+	`return {pcall(redis.call, "incr", KEYS[1])}`, `return {pcall(math.max, 1, 2)}`, `return {pcall(error, "x", 0)}`, `return redis.pcall("nonsense")`,
 	// Errors of the script.
 	`error("boom")`, `error("boom", 0)`, `error({err = "MY boom"})`, `assert(false)`, `assert(nil, "msg")`, `assert(redis.call("get", "none"), "lock gone")`,
 	`x = 1`, `return x`, `return x.y`, `KEYS = 1`, `string.foo = 1`, `redis.call = nil`, `function f() end`,

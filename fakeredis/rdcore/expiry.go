@@ -10,10 +10,10 @@ import (
 )
 
 // pexpire is PEXPIRE key ms [condition …], expireIn is EXPIRE with seconds.
-func (c *Core) pexpire(args []string) redis.Reply  { return c.expireAfter("pexpire", 1, args) }
-func (c *Core) expireIn(args []string) redis.Reply { return c.expireAfter("expire", 1000, args) }
+func (c *Core) pexpire(args []string) redis.Reply  { return c.expireAfter("pexpire", c.now, 1, args) }
+func (c *Core) expireIn(args []string) redis.Reply { return c.expireAfter("expire", c.now, 1000, args) }
 
-func (c *Core) expireAfter(name string, unit int64, args []string) redis.Reply {
+func (c *Core) expireAfter(name string, base, unit int64, args []string) redis.Reply {
 	when, err := condition(args[2:])
 	if err != "" {
 		return redis.Fail(err)
@@ -22,24 +22,32 @@ func (c *Core) expireAfter(name string, unit int64, args []string) redis.Reply {
 	switch {
 	case !ok:
 		return redis.Fail(errNotInteger)
-	case n > maxMillis/unit || n < -maxMillis/unit && unit > 1 || n*unit > maxMillis-c.now:
+	case n > maxMillis/unit || n < -maxMillis/unit && unit > 1 || n*unit > maxMillis-base:
 		return redis.Fail(redis.Error("ERR invalid expire time in '" + name + "' command"))
 	}
-	return c.expireAt(args[0], c.now+n*unit, when)
+	return c.expireAt(args[0], base+n*unit, when)
 }
 
-// pexpireAt is PEXPIREAT key moment [condition …].
-func (c *Core) pexpireAt(args []string) redis.Reply {
-	when, err := condition(args[2:])
-	if err != "" {
-		return redis.Fail(err)
-	}
-	at, ok := integer(args[1])
-	if !ok {
-		return redis.Fail(errNotInteger)
-	}
-	return c.expireAt(args[0], at, when)
+// pexpireAt is PEXPIREAT key moment [condition …], and expireAtSecond is EXPIREAT.
+func (c *Core) pexpireAt(args []string) redis.Reply { return c.expireAfter("pexpireat", 0, 1, args) }
+func (c *Core) expireAtSecond(args []string) redis.Reply {
+	return c.expireAfter("expireat", 0, 1000, args)
 }
+
+// persist is PERSIST key.
+func (c *Core) persist(args []string) redis.Reply {
+	v := c.find(args[0])
+	if v == nil || !v.volatile {
+		return flag(false)
+	}
+	v.volatile, v.expires = false, 0
+	c.effect("PERSIST", args[0])
+	c.changed(args[0], v)
+	return flag(true)
+}
+
+// MoveExpiry changes when a volatile key expires. It stands for the passing of time, so it is not a write.
+func (c *Core) MoveExpiry(key string, at int64) { c.keys[key].expires = at }
 
 // conditions are for a new expiry. What does not expire yet counts as expiring after everything.
 type conditions struct{ nx, xx, gt, lt bool }

@@ -12,7 +12,7 @@ import (
 func (c *Core) open(key string) (*value, redis.Reply) {
 	v, wrong := c.hash(key)
 	if v == nil && !failed(wrong) {
-		v = &value{hash: map[string]string{}}
+		v = &value{kind: HashKind, hash: map[string]string{}}
 		c.keys[key] = v
 	}
 	return v, wrong
@@ -143,4 +143,47 @@ func (c *Core) hlen(args []string) redis.Reply {
 		return redis.Number(0)
 	}
 	return redis.Number(int64(len(v.hash)))
+}
+
+// hsetNX is HSETNX key field value.
+func (c *Core) hsetNX(args []string) redis.Reply {
+	if c.hexists(args).Int == 1 {
+		return flag(false)
+	}
+	return c.hset(args)
+}
+
+// hmset is HMSET key field value …
+func (c *Core) hmset(args []string) redis.Reply {
+	if len(args)%2 == 0 {
+		return wrongNumber("hmset")
+	}
+	if r := c.hset(args); failed(r) {
+		return r
+	}
+	return redis.OK
+}
+
+// hmget is HMGET key field …
+func (c *Core) hmget(args []string) redis.Reply {
+	return c.with(HashKind, args[0], func(*value) redis.Reply {
+		var values []redis.Reply
+		for _, field := range args[1:] {
+			values = append(values, c.hget([]string{args[0], field}))
+		}
+		return array(values...)
+	})
+}
+
+// hashColumn implements HKEYS (column 0) and HVALS (column 1).
+func hashColumn(column int) handler {
+	return func(c *Core, args []string) redis.Reply {
+		r := c.hgetAll(args)
+		var items []redis.Reply
+		for pair := range slices.Chunk(r.Items, 2) {
+			items = append(items, pair[column])
+		}
+		r.Items = items
+		return r
+	}
 }

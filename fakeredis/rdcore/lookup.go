@@ -26,7 +26,7 @@ func (v *value) over(now int64) bool { return v.volatile && now > v.expires }
 // text gives the string at a key, nil if there is nothing.
 func (c *Core) text(key string) (*value, redis.Reply) {
 	v := c.find(key)
-	if v != nil && v.hash != nil {
+	if v != nil && v.kind != StringKind {
 		return nil, redis.Fail(redis.ErrWrongType)
 	}
 	return v, redis.Reply{}
@@ -35,7 +35,7 @@ func (c *Core) text(key string) (*value, redis.Reply) {
 // hash gives the hash at a key, nil if there is nothing.
 func (c *Core) hash(key string) (*value, redis.Reply) {
 	v := c.find(key)
-	if v != nil && v.hash == nil {
+	if v != nil && v.kind != HashKind {
 		return nil, redis.Fail(redis.ErrWrongType)
 	}
 	return v, redis.Reply{}

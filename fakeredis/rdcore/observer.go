@@ -16,17 +16,18 @@ type Observer interface {
 
 // Key is what there is to know of a key.
 type Key struct {
-	Text     string // the string; of a hash its fields, "c1#1=2 …", in the order of their names
-	Fields   int    // of a hash; 0 for a string
+	Text     string // the string; or the fields or members in order, with their values or scores: "c1#1=2 …"
+	Fields   int    // or members; 0 for a string
 	Volatile bool   // it expires
 	Expires  int64  // the last millisecond in which it is there, by the server's wall clock
+	Kind     Kind
 }
 
 // Show tells the observer of every key, as if it had just changed: it may know until when keys live by
 // another clock.
 func (c *Core) Show() {
 	for _, key := range slices.Sorted(maps.Keys(c.keys)) {
-		c.changed(key, c.keys[key])
+		c.show(key, c.keys[key])
 	}
 }
 

@@ -30,8 +30,10 @@ func (c *Core) Unsubscribe(client int64, channel string) {
 	}
 }
 
-// Leave undoes all of a client's subscriptions: its connection is gone.
+// Leave undoes all of a client's subscriptions, watches and waits: its connection is gone.
 func (c *Core) Leave(client int64) {
+	c.Unblock(client)
+	c.dropWatches(client)
 	for channel := range c.channels { // in any order: it makes no difference
 		c.Unsubscribe(client, channel)
 	}

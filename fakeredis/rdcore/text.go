@@ -1,68 +1,97 @@
 package rdcore
 
 import (
+	"math"
+	"slices"
 	"strconv"
 	"strings"
 
 	"lockstep/redis"
 )
 
-// set is SET key value [NX | XX] [EX s | PX ms | PXAT moment].
+type setOptions struct {
+	nx, xx, get  bool
+	unit, amount string // of the expiry; KEEPTTL counts as a unit
+}
+
+// set is SET key value [NX | XX] [GET] [EX s | PX ms | EXAT s | PXAT ms | KEEPTTL].
 func (c *Core) set(args []string) redis.Reply {
-	key, text := args[0], args[1]
-	var onlyNew, onlyOld bool
-	unit, amount := "", ""
+	var o setOptions
 	for i := 2; i < len(args); i++ {
 		switch option := strings.ToUpper(args[i]); {
-		case option == "NX" && !onlyOld:
-			onlyNew = true
-		case option == "XX" && !onlyNew:
-			onlyOld = true
-		case (option == "EX" || option == "PX" || option == "PXAT") && (unit == "" || unit == option) && i+1 < len(args):
+		case option == "NX" && !o.xx:
+			o.nx = true
+		case option == "XX" && !o.nx:
+			o.xx = true
+		case option == "GET":
+			o.get = true
+		case option == "IFEQ" || option == "IFNE": // added after Redis 7
+			return unsupported("SET "+option, "EVAL")
+		case o.unit != "" && o.unit != option:
+			return redis.Fail(errSyntax)
+		case option == "KEEPTTL":
+			o.unit = option
+		case (option == "EX" || option == "PX" || option == "EXAT" || option == "PXAT") && i+1 < len(args):
 			i++
-			unit, amount = option, args[i]
+			o.unit, o.amount = option, args[i]
 		default:
 			return redis.Fail(errSyntax)
 		}
 	}
-	v := &value{text: text, volatile: unit != ""}
-	if v.volatile {
-		expires, err := c.deadline(unit, amount)
-		if err != "" {
-			return redis.Fail(err)
-		}
-		v.expires = expires
-	}
-	if there := c.find(key) != nil; onlyNew && there || onlyOld && !there {
-		return redis.Reply{}
-	}
-	c.store(key, v)
-	return redis.OK
+	return c.setString("set", args[0], args[1], o)
 }
 
-// deadline is when a key expires that is to live for so long, or until then.
-func (c *Core) deadline(unit, amount string) (int64, redis.Error) {
-	const invalid redis.Error = "ERR invalid expire time in 'set' command"
+func (c *Core) setString(command, key, text string, o setOptions) redis.Reply {
+	v := &value{text: text, volatile: o.unit != "" && o.unit != "KEEPTTL"}
+	if v.volatile {
+		var err redis.Error
+		if v.expires, err = c.deadline(command, o.unit, o.amount); err != "" {
+			return redis.Fail(err)
+		}
+	}
+	done, refused := redis.OK, redis.Reply{}
+	if o.get {
+		done = c.get([]string{key})
+		refused = done
+	}
+	switch old := c.find(key); {
+	case failed(refused), o.nx && old != nil, o.xx && old == nil:
+		return refused
+	case o.unit == "KEEPTTL" && old != nil:
+		v.volatile, v.expires = old.volatile, old.expires
+		c.keys[key] = v
+		c.effect("SET", key, text, "KEEPTTL")
+		c.changed(key, v)
+	default:
+		c.store(key, v)
+	}
+	return done
+}
+
+// deadline converts an expiry option to Unix milliseconds.
+func (c *Core) deadline(command, unit, amount string) (int64, redis.Error) {
 	n, ok := integer(amount)
 	if !ok {
 		return 0, errNotInteger
 	}
-	if n <= 0 {
-		return 0, invalid
+	scale, base := int64(1), c.now
+	if strings.HasPrefix(unit, "EX") {
+		scale = 1000
 	}
-	switch unit {
-	case "PXAT":
-		return n, ""
-	case "EX":
-		if n > maxMillis/1000 {
-			return 0, invalid
-		}
-		n *= 1000
+	if strings.HasSuffix(unit, "AT") {
+		base = 0
 	}
-	if n > maxMillis-c.now {
-		return 0, invalid
+	if n <= 0 || n > (maxMillis-base)/scale {
+		return 0, redis.Error("ERR invalid expire time in '" + command + "' command")
 	}
-	return c.now + n, ""
+	return base + n*scale, ""
+}
+
+// setWithTTL implements SETEX and PSETEX key ttl value.
+func setWithTTL(command, unit string) handler {
+	return func(c *Core, args []string) redis.Reply {
+		return c.setString(command, args[0], args[2], setOptions{unit: unit, amount: args[1]})
+	}
 }
 
 const maxMillis = 1<<63 - 1
@@ -132,4 +161,83 @@ func (c *Core) add(key string, by int64, command ...string) redis.Reply {
 	c.effect(command...)
 	c.changed(key, v)
 	return redis.Number(n)
+}
+
+// decrBy is DECRBY key number.
+func (c *Core) decrBy(args []string) redis.Reply {
+	by, ok := integer(args[1])
+	if !ok {
+		return redis.Fail(errNotInteger)
+	}
+	if by == math.MinInt64 {
+		return redis.Fail("ERR decrement would overflow")
+	}
+	return c.add(args[0], -by, "DECRBY", args[0], args[1])
+}
+
+// getSet is GETSET key value.
+func (c *Core) getSet(args []string) redis.Reply {
+	return c.setString("getset", args[0], args[1], setOptions{get: true})
+}
+
+// getDel is GETDEL key.
+func (c *Core) getDel(args []string) redis.Reply {
+	r := c.get(args)
+	if r.Kind == redis.Bulk {
+		c.del(args)
+	}
+	return r
+}
+
+// getRange is GETRANGE key start end. Unlike LRANGE, it treats an end before the first byte as the first byte.
+func (c *Core) getRange(args []string) redis.Reply {
+	start, ok1 := integer(args[1])
+	end, ok2 := integer(args[2])
+	if !ok1 || !ok2 {
+		return redis.Fail(errNotInteger)
+	}
+	return c.with(StringKind, args[0], func(v *value) redis.Reply {
+		n := len(v.text)
+		from, to := max(fromEnd(start, n), 0), min(max(fromEnd(end, n), 0), int64(n-1))
+		if from > to || start < 0 && end < start {
+			return redis.Text("")
+		}
+		return redis.Text(v.text[from : to+1])
+	})
+}
+
+// mget is MGET key … A key of another kind reads as nil.
+func (c *Core) mget(keys []string) redis.Reply {
+	values := make([]redis.Reply, len(keys))
+	for i := range keys {
+		if r := c.get(keys[i:]); !failed(r) {
+			values[i] = r
+		}
+	}
+	return array(values...)
+}
+
+// mset is MSET key value …
+func (c *Core) mset(args []string) redis.Reply {
+	if len(args)%2 != 0 {
+		return wrongNumber("mset")
+	}
+	for pair := range slices.Chunk(args, 2) {
+		c.set(pair)
+	}
+	return redis.OK
+}
+
+// msetNX is MSETNX key value … It sets all of the keys or none.
+func (c *Core) msetNX(args []string) redis.Reply {
+	if len(args)%2 != 0 {
+		return wrongNumber("msetnx")
+	}
+	for pair := range slices.Chunk(args, 2) {
+		if c.find(pair[0]) != nil {
+			return flag(false)
+		}
+	}
+	c.mset(args)
+	return flag(true)
 }

@@ -39,7 +39,7 @@ var costs = map[string]func(*lua.LState) float64{
 }
 
 func init() {
-	for _, name := range append(strings.Fields(`assert error ipairs next pairs select tonumber tostring type
+	for _, name := range append(strings.Fields(`assert error ipairs next pairs pcall select tonumber tostring type
 		math.abs math.ceil math.floor math.fmod math.max math.min math.modf math.pow math.sqrt
 		redis.call redis.error_reply redis.pcall redis.replicate_commands redis.status_reply
 		string.byte string.char string.len string.lower string.reverse string.sub string.upper`), joined) {
@@ -48,8 +48,12 @@ func init() {
 }
 
 // leftOut are names that a real server has besides.
-var leftOut = strings.Fields(`bit cjson cmsgpack collectgarbage coroutine getmetatable load loadstring pcall rawequal rawget rawset
+var leftOut = strings.Fields(`bit cjson cmsgpack collectgarbage coroutine getmetatable load loadstring rawequal rawget rawset
 	setmetatable struct xpcall`)
+
+// alternatives are the nearest replacements for what is left out.
+var alternatives = map[string]string{"xpcall": "pcall", "string.format": "a .. b", "string.gsub": "string.match", "table.getn": "#t",
+	"table.unpack": "unpack", "math.random": "ARGV", "math.huge": "1/0", "cjson": "HSET", "cmsgpack": "HSET", "struct": "HSET"}
 
 // filling is what it takes to make places before a key.
 func filling(key lua.LValue) float64 {
@@ -119,6 +123,7 @@ func newMachine() *machine {
 	}
 	m.globals = m.NewTable()
 	m.globals.RawSetString("_G", m.globals)
+	m.SetGlobal("pcall", m.NewFunction(m.pcall))
 	own := m.own()
 	for name, cost := range costs {
 		library, short, ok := strings.Cut(name, ".")
@@ -150,7 +155,8 @@ func newMachine() *machine {
 		library := m.globals.RawGetString(name).(*lua.LTable)
 		library.Metatable = m.meta(m.NewFunction(func(L *lua.LState) int {
 			if missing := L.ToString(2); name != "_G" || slices.Contains(leftOut, missing) {
-				L.RaiseError("the simulated server does not support %s", strings.TrimPrefix(name+"."+missing, "_G."))
+				feature := strings.TrimPrefix(name+"."+missing, "_G.")
+				m.refuse(feature, alternatives[feature])
 			}
 			L.RaiseError("Script attempted to access nonexistent global variable '%s'", L.ToString(2))
 			return 0

@@ -11,6 +11,7 @@ import (
 
 	lua "github.com/yuin/gopher-lua"
 
+	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 )
 
@@ -25,6 +26,8 @@ type machine struct {
 	globals *lua.LTable
 	redis   func(command []string) redis.Reply
 	steps   float64 // no product is too large for it
+
+	unsupported *rediscmd.UnsupportedError // ends the script, even under pcall
 }
 
 var machines = sync.Pool{New: func() any { return newMachine() }}
@@ -37,7 +40,7 @@ var (
 func init() { close(stop) }
 
 func (m *machine) Done() <-chan struct{} {
-	if m.steps++; m.over() {
+	if m.steps++; m.over() || m.unsupported != nil {
 		return stop
 	}
 	return nil
@@ -67,7 +70,9 @@ func (s *Script) Run(call func(command []string) redis.Reply, keys, args []strin
 		return 0
 	}))
 	var failed *lua.ApiError
-	if !errors.As(m.PCall(0, 0, nil), &failed) {
+	if err := m.PCall(0, 0, nil); m.unsupported != nil {
+		return m.unsupported.Reply()
+	} else if !errors.As(err, &failed) {
 		machines.Put(m)
 		return reply
 	} else if m.over() {
@@ -122,7 +127,44 @@ func (m *machine) command(L *lua.LState) lua.LValue {
 			return m.single("err", "ERR Lua redis lib command arguments must be strings or integers")
 		}
 	}
-	return m.value(m.redis(words))
+	r := m.redis(words)
+	if e := rediscmd.AsUnsupported(r); e != nil {
+		m.refuse(e.Feature, e.Alternative)
+	}
+	return m.value(r)
+}
+
+// refuse ends the script because it uses something that is not simulated.
+func (m *machine) refuse(feature, alternative string) {
+	m.unsupported = &rediscmd.UnsupportedError{Feature: feature, Alternative: alternative}
+	for level := 0; m.unsupported.Line <= 0; level++ {
+		frame, ok := m.GetStack(level)
+		if !ok {
+			break
+		}
+		if _, err := m.GetInfo("l", frame, lua.LNil); err == nil {
+			m.unsupported.Line = frame.CurrentLine
+		}
+	}
+	m.RaiseError("%v", m.unsupported)
+}
+
+// pcall is Lua's pcall. As in Redis, the error of a command is returned as a string.
+func (m *machine) pcall(L *lua.LState) int {
+	L.CheckAny(1)
+	failed, ok := errors.AsType[*lua.ApiError](L.PCall(L.GetTop()-1, lua.MultRet, nil))
+	if !ok {
+		L.Insert(lua.LTrue, 1)
+		return L.GetTop()
+	}
+	m.spend(float64(len(failed.StackTrace)))
+	cause := failed.Object
+	if t, ok := cause.(*lua.LTable); ok && t.RawGetString("err") != lua.LNil {
+		cause = t.RawGetString("err")
+	}
+	L.Push(lua.LFalse)
+	L.Push(cause)
+	return 2
 }
 
 // value is what a script gets for a reply.

@@ -31,6 +31,21 @@ type Script struct {
 	sum  string // the name by which a server knows it
 }
 
+// SHA returns the name by which EVALSHA finds the script.
+func (s *Script) SHA() string { return s.sum }
+
+// Find returns the recently read script with a given SHA-1, or nil. It lets a trace describe an EVALSHA.
+func Find(sha string) *Script {
+	read.Lock()
+	defer read.Unlock()
+	for _, once := range read.texts {
+		if s, _ := once(); s != nil && s.sum == sha {
+			return s
+		}
+	}
+	return nil
+}
+
 const longestTitle = 50
 
 // Error says where a text is no Lua.

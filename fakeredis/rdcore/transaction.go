@@ -1,0 +1,86 @@
+package rdcore
+
+import (
+	"maps"
+	"slices"
+
+	"lockstep/internal/rediscmd"
+	"lockstep/redis"
+)
+
+// watch is a client's WATCH on one key.
+type watch struct {
+	client int64
+	key    string
+}
+
+// watch is WATCH key …
+func (c *Core) watch(keys []string) redis.Reply {
+	if c.watches == nil {
+		c.watches = map[watch]bool{}
+	}
+	for _, key := range keys {
+		c.find(key) // an expiry that is already due does not count as a change
+		if w := (watch{c.client, key}); !c.watches[w] {
+			c.watches[w] = false
+		}
+	}
+	return redis.OK
+}
+
+// unwatch is UNWATCH.
+func (c *Core) unwatch([]string) redis.Reply {
+	c.dropWatches(c.client)
+	return redis.OK
+}
+
+func (c *Core) dropWatches(client int64) {
+	maps.DeleteFunc(c.watches, func(w watch, _ bool) bool { return w.client == client })
+}
+
+// touch records a write to a key, even one that leaves the same value.
+func (c *Core) touch(key string) {
+	for w := range c.watches {
+		if w.key == key {
+			c.watches[w] = true
+		}
+	}
+}
+
+// conflicts reports whether a watched key has changed or expired, or an expected watch is missing.
+func (c *Core) conflicts(expected []string) bool {
+	for w, changed := range c.watches {
+		if v := c.keys[w.key]; w.client == c.client && (changed || v != nil && v.over(c.now)) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(expected, func(key string) bool {
+		_, watched := c.watches[watch{c.client, key}]
+		return !watched
+	})
+}
+
+// exec runs a transaction. A command that fails at run time does not stop or undo the others.
+func (c *Core) exec(t rediscmd.Transaction) redis.Reply {
+	conflict := c.conflicts(t.Watched)
+	c.dropWatches(c.client)
+	for _, words := range t.Commands {
+		if _, r := c.admit(words); rediscmd.AsUnsupported(r) != nil {
+			return r
+		} else if failed(r) {
+			return redis.Fail("EXECABORT Transaction discarded because of previous errors.")
+		}
+	}
+	if conflict {
+		return redis.Reply{}
+	}
+	var replies []redis.Reply
+	for _, words := range t.Commands {
+		r := c.run(words)
+		if rediscmd.AsUnsupported(r) != nil {
+			return r
+		}
+		replies = append(replies, r)
+	}
+	return array(replies...)
+}
