@@ -58,7 +58,7 @@ var comment = regexp.MustCompile(`(?m) *# .*$`)
 // TestDifferential checks generated recipes with each engine alone. The search must never pass what a random run
 // breaks, and a restyling must never change its verdict.
 func TestDifferential(t *testing.T) {
-	builtIns, seen := lock.Recipes(), map[string]bool{}
+	builtIns, seen := append(lock.Recipes(), redisBases(t)...), map[string]bool{}
 	verdicts, services, styles := map[Status]int{}, map[lock.Service]int{}, map[string]int{}
 	refuted, clusters := 0, 0
 	for seed := *firstSeed; len(seen) < *recipeCount; seed++ {

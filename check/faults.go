@@ -36,7 +36,7 @@ func (m *model) faultMoves(w *world, list []move) []move {
 		for executed := range pending + 1 {
 			add(true, Restart, i, executed)
 			add(executed < pending, LostRequest, i, executed)
-			add(executed > 0, LostReply, i, executed)
+			add(executed > 0 || c.Woken, LostReply, i, executed)
 			add(c.Connected || pending > 0, LostConnection, i, executed)
 		}
 	}

@@ -36,7 +36,7 @@ func (w *world) obligatory(mv move) bool {
 // mayRecur reports whether a move can lie on a fair cycle.
 func (m *model) mayRecur(w *world, mv move) bool {
 	_, isFault := mv.fault()
-	return !isFault && mv.kind != proceed && mv.kind != serveLate && m.timely(w, mv) && !m.brieflyBlocked(w, mv)
+	return !isFault && !m.clockHeld(w, mv) && mv.kind != proceed && mv.kind != serveLate && m.timely(w, mv) && !m.brieflyBlocked(w, mv)
 }
 
 // brieflyBlocked reports whether a move is a statement that meets a transaction in progress. A real database would

@@ -44,7 +44,14 @@ func (m *model) lockedOut(w *world, enabled []move) (who int) {
 		if !ok {
 			break
 		}
-		s.apply(s.w, mv)
+		if s.apply(s.w, mv); mv.kind == fire && !renewed { // it may have given a TTL to what was in its way
+			for k, r := range s.w.server.Records {
+				if r.Kind == store.Volatile && !m.protected(s.w, k) {
+					s.apply(s.w, move{kind: expireRecord, arg: uint16(k)})
+					break
+				}
+			}
+		}
 	}
 	if !s.abandoned || !s.slept {
 		return -1
@@ -64,6 +71,9 @@ func (r *replay) confirmLockOut(c *counterexample) {
 		timers := r.world.Timers(node, "wake")
 		if _, sent := r.inFlight(r.serverNode(0), node); sent {
 			r.take(r.serverNode(0), node)
+			r.deliver(c.client)
+		} else if len(r.world.BlockTimers(node)) > 0 && !slices.ContainsFunc(timers, func(t sim.Choice) bool { return t.Due <= r.world.Now() }) {
+			r.fireTimer(node, scenarios.Step{Text: "block"})
 			r.deliver(c.client)
 		} else if len(timers) > 0 {
 			first := slices.MinFunc(timers, func(a, b sim.Choice) int { return cmp.Compare(a.Due, b.Due) })

@@ -18,19 +18,21 @@ import (
 
 // model is the transition system that the exhaustive search explores.
 type model struct {
-	ctx         context.Context
-	plan        *scenarios.Plan
-	recipe      *lock.Recipe // instrumented
-	rules       *rules
-	hold        time.Duration // the longest that a client holds the lock
-	background  bool          // the recipe starts background tasks
-	delayed     bool
-	locks       map[string]int
-	server      *store.Model
-	automata    []*client.Automaton // by client; interchangeable clients share one
-	tokens      *tokenIndex         // nil if the recipe makes no tokens
-	timing      map[timingQuery]time.Duration
-	abstraction lock.Abstraction
+	ctx          context.Context
+	plan         *scenarios.Plan
+	recipe       *lock.Recipe // instrumented
+	rules        *rules
+	hold         time.Duration // the longest that a client holds the lock
+	background   bool          // the recipe starts background tasks
+	delayed      bool
+	wallClock    bool // the recipe uses wall_clock()
+	promptStamps bool // see clockHeld
+	locks        map[string]int
+	server       *store.Model
+	automata     []*client.Automaton // by client; interchangeable clients share one
+	tokens       *tokenIndex         // nil if the recipe makes no tokens
+	timing       map[timingQuery]time.Duration
+	abstraction  lock.Abstraction
 
 	// What the search has come across.
 	unmodelled   []string
@@ -40,6 +42,8 @@ type model struct {
 	leases       bool
 	timestamps   bool
 	clockRead    *trace.Spot
+	unsupported  string // see unsupportedReason; it ends the search
+	keepsClock   bool
 }
 
 // world is one state of the model, unpacked so that moves can change it.
@@ -80,6 +84,11 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 		m.hold = math.MaxInt64 / 2 // a session lasts as long as its client
 	}
 	m.server, err = serviceModels[recipe.On].newStore(recipe, &setup, o)
+	if _, m.wallClock = recipe.Uses("wall_clock"); m.wallClock && err == nil {
+		m.server.ExposeClock()
+		m.promptStamps = o.Budget[Expiry] == 0
+		m.delayed = m.delayed || !m.promptStamps // a client may also stall before it reads its clock
+	}
 	if recipe.Mentions("unique") {
 		m.tokens = newTokenIndex(p.Processes)
 	}
@@ -165,7 +174,13 @@ func (m *model) input(w *world, i int, in client.Input) {
 	if m.tokens != nil {
 		in.Tokens = m.tokens.inUse(w, i, in.Message)
 	}
+	if m.wallClock {
+		in.Now = w.server.Now()
+	}
 	t := m.automata[i].Step(c.State, in)
+	if t.ClockRead != nil {
+		m.noteWallClock(i, c.State, in, t)
+	}
 	c.State = t.To
 	for k := range t.Events {
 		if w.event(i, &t.Events[k]); t.Events[k].Kind == client.Released {
@@ -175,6 +190,9 @@ func (m *model) input(w *world, i int, in client.Input) {
 		}
 	}
 	if w.holds[i] = c.Holds; c.Halted != nil {
+		if reason := unsupportedReason(c.Halted); reason != "" {
+			m.unsupported = reason
+		}
 		w.report(violation{what: Halted, client: i})
 	}
 	if w.observe != nil {
@@ -239,8 +257,12 @@ func (m *model) serve(w *world, i int, kind store.OpKind) {
 // happen applies a server transition that no client asked for.
 func (m *model) happen(w *world, op store.Op, byOperator bool) {
 	e := m.server.Apply(w.server, op)
+	advanced := w.server.Now() != e.To.Now()
 	w.server = e.To
 	w.vanished(e.Changes, byOperator)
+	if m.wallClock && advanced {
+		m.postponeStarts(w)
+	}
 	m.notify(w, e.Notifications)
 }
 

@@ -165,6 +165,8 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		}
 		if m.served(from, znode, changes); m.proc(from).Life == trace.Crashed {
 			m.stopped(from)
+		} else if b, ok := m.world.Node(c.Node).(sim.Blocker); ok && b.Blocks(c.From) {
+			m.trackers[from].Waiting()
 		}
 	default:
 		m.vanished(m.inspect(server), m.deletions > 0 && from == len(m.history))

@@ -122,6 +122,9 @@ func (m *model) dependsOnTTL(w *world, i int) bool {
 
 // apply makes a move. Any violation that it causes is left in w.found.
 func (m *model) apply(w *world, mv move) {
+	if m.clockHeld(w, mv) {
+		return
+	}
 	i := int(mv.client)
 	c := &w.clients[i]
 	c.started = c.started || mv.byClient()
@@ -141,7 +144,11 @@ func (m *model) apply(w *world, mv move) {
 		m.input(w, i, client.Input{Kind: client.Reconnect, Arg: bit(w.history[i].expired)})
 	case fire:
 		m.age(w, i, int(mv.arg))
-		m.input(w, i, client.Input{Kind: client.Fire, Arg: uint32(mv.arg)})
+		if c.Timers[mv.arg].OnServer {
+			m.happen(w, store.Op{Kind: store.TimeOut, Session: w.session(i)}, false)
+		} else {
+			m.input(w, i, client.Input{Kind: client.Fire, Arg: uint32(mv.arg)})
+		}
 	case proceed:
 		m.input(w, i, client.Input{Kind: client.Proceed})
 	case access:

@@ -32,6 +32,10 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 		if err != nil {
 			return err
 		}
+		if reason := unsupportedReason(run.world.Broken()); reason != "" {
+			r.doubt(reason)
+			break
+		}
 		steps += run.steps
 		what := run.found.what
 		if run.finished {
@@ -170,7 +174,7 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 // longestSleep returns the time until the last timer of any client fires.
 func (r *timedRun) longestSleep() (d time.Duration) {
 	for i := range r.clients {
-		for _, t := range r.world.Timers(trace.Node(i), "wake") {
+		for _, t := range append(r.world.Timers(trace.Node(i), "wake"), r.world.BlockTimers(trace.Node(i))...) {
 			d = max(d, time.Duration(t.Due)-r.now())
 		}
 	}

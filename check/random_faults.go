@@ -34,7 +34,11 @@ func (r *timedRun) strike(f scheduledFault) bool {
 		for k := range r.history {
 			r.history[k].expired = r.history[k].expired || r.timestamps
 		}
-		return r.try(fault.Fault{Kind: fault.JumpClock, Node: server, By: r.longestLease() + time.Second})
+		node := server
+		if usesWallClock(r.plan) && f.messages%2 == 0 {
+			node = client
+		}
+		return r.try(fault.Fault{Kind: fault.JumpClock, Node: node, By: r.longestLease() + time.Second})
 	case f.kind == partition:
 		for k := range r.history {
 			r.history[k].expired = true // any session may expire now

@@ -183,7 +183,7 @@ func (r *replay) move(mv move) {
 	r.simulate(mv)
 	r.model.apply(r.state, mv)
 	for i := range r.trackers {
-		if !r.model.delayed {
+		if !r.model.delayed && !r.state.clients[i].CanReceive {
 			r.deliver(i)
 		}
 		if c, ok := r.inFlight(r.serverNode(0), trace.Node(i)); ok && c.Message.Tag().Class == trace.Close && r.state.clients[i].Finished {

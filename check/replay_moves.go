@@ -158,13 +158,15 @@ func (r *replay) fireOwn(i, index int) {
 	switch {
 	case timers[index].After == lock.LoopDeadline:
 		r.err = errDiverged
+	case timers[index].OnServer:
+		r.fireTimer(trace.Node(i), scenarios.Step{Text: "block"})
 	case timers[index].Deadline:
 		r.skip(r.due[i][index] - r.now() + r.plan.World.Latency)
 		r.say(msg.English().T("run.deadline", "who", r.plan.Processes[i], "after", timers[index].After))
 	default:
 		number := 1
 		for _, t := range timers[:index] {
-			if !t.Deadline {
+			if !t.Deadline && !t.OnServer {
 				number++
 			}
 		}
@@ -212,7 +214,7 @@ func (r *replay) expire(rec store.Record) {
 	}
 	if serviceOf(r.plan).Tree {
 		r.fireTimer(server, scenarios.Step{Text: "sweep"})
-	} else if _, pending := r.inFlight(server, trace.NoNode); pending {
+	} else if next, pending := r.inFlight(server, trace.NoNode); pending && !slices.Contains(r.world.Timers(server, "block"), next) {
 		r.take(server, trace.NoNode)
 	}
 	r.inspectServers()

@@ -69,7 +69,9 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 	return s.result, nil
 }
 
-func (s *searcher) done() bool { return s.result.Mistake != nil || s.tooCoarse || s.ctx.Err() != nil }
+func (s *searcher) done() bool {
+	return s.result.Mistake != nil || s.tooCoarse || s.unsupported != "" || s.ctx.Err() != nil
+}
 
 // explore builds the state graph. If a limit stops it, it returns a sentence that says so.
 func (s *searcher) explore() (limit string) {
@@ -106,7 +108,7 @@ func (s *searcher) explore() (limit string) {
 		g.first = append(g.first, uint32(len(g.edges)))
 		s.checkProgress(state, w, enabled)
 	}
-	return ""
+	return s.unsupported
 }
 
 func (s *searcher) checkProgress(state int, w *world, enabled []move) {

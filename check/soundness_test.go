@@ -66,7 +66,7 @@ func TestSearchAlone(t *testing.T) {
 		"timeout hides no TTL":    {onRedis("for _ in range(30):\n    if set(my.lock, my.token, nx = True): return\n    pause(50)\nfail('timeout')"), Fail, "stays unavailable"},
 		"seconds as milliseconds": {onRedis("while not set(my.lock, my.token, nx = True, px = 30):\n    pause(100)"), FencingNeeded, ""},
 		"steals an old lease":     {onRedis(poll + `    eval("if redis.call('pttl', KEYS[1]) < 7000 then redis.call('del', KEYS[1]) end", [my.lock], [])`), Fail, "more clients"},
-		"swallowed command":       {onRedis(`eval("redis.pcall('xadd', KEYS[1])", [my.lock], [])` + "\n" + poll), Inconclusive, "mine.star:9: the exhaustive search does not model XADD"},
+		"swallowed command":       {onRedis(`eval("redis.pcall('xadd', KEYS[1])", [my.lock], [])` + "\n" + poll), Inconclusive, "mine.star:9:9: XADD (line 1 of the Lua script) is unsupported"},
 		"client clock":            {onRedis("now = clock\nnow()\n" + poll), Inconclusive, "mine.star:10: the exhaustive search does not model clock()"},
 		"growing variable":        {onRedis("n = 0\nwhile not take(my):\n    n += 1\n    pause(10)\nmy.fence = n"), Inconclusive, "n (mine.star:9) keeps growing"},
 		"growing key":             {onRedis(poll + "    incr('misses')"), Inconclusive, `key "misses" keeps growing`},
@@ -187,6 +187,7 @@ func TestFaultyBuiltIns(t *testing.T) {
 		"go-zookeeper": {"queue-marked", "lost-request"}, "queue-unseen": {"queue", "no-faults"}, "queue-by-name": {"queue", "no-faults"},
 		"queue-staying": {"queue", "timeout"}, "article": {"queue", "no-faults"}, "readwrite-any": {"readwrite", "no-faults"},
 		"readwrite-hasty": {"readwrite", "no-faults"}, "multi-greedy": {"multi", "timeout"}, "redis-naive": {"redis", "crash"},
+		"redis-tickets": {"redis-tickets-atomic", "no-faults"}, "redis-takeover": {"redis-takeover-atomic", "crash"},
 	}
 	onlyDelay := map[string]string{
 		"redisson-late":     "a waiter that misses the release sleeps until the lease would have ended",
@@ -204,7 +205,7 @@ func TestFaultyBuiltIns(t *testing.T) {
 			continue
 		}
 		twin, clients := twins[r.Name], 2
-		if r.Name == "queue-unchecked" || twin.row == "timeout" {
+		if r.Name == "queue-unchecked" || twin.row == "timeout" || r.Name == "redis-tickets" || r.Name == "redis-takeover" {
 			clients = 3
 		}
 		p := builtIn(t, r.Name, clients)

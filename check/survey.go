@@ -33,7 +33,7 @@ func Survey(p *scenarios.Plan) []Case {
 		if c.faults[f] = 1; f == partition {
 			c.Flags, c.Workload.Writes = c.Flags+" --writes", true
 		}
-		if f.appliesTo(p) && (f != partition || p.Recipe.Defines("holds")) && (f != clockJump || beyondSearch(p, &Options{}) != "") {
+		if f.appliesTo(p) && (f != partition || p.Recipe.Defines("holds")) && (f != clockJump || usesWallClock(p) || beyondSearch(p, &Options{}) != "") {
 			cases = append(cases, c)
 		}
 	}

@@ -244,6 +244,9 @@ func (m *model) workTime(w *world, i int) (d time.Duration) {
 	if c := &w.clients[i]; !c.CanProceed || c.worked || len(c.Holds) == 0 || len(c.Calls) > 0 || !serviceOf(m.plan).Leases {
 		return 0
 	}
+	if slices.ContainsFunc(w.clients, func(c clientState) bool { return c.worked }) && w.competingTimestamps() {
+		return 0 // another holder would exceed its hold time
+	}
 	for k := range w.server.Records {
 		if w.server.Records[k].Kind == store.Timestamp && m.protected(w, k) {
 			d = max(d, m.oldestAge(w, i, k))

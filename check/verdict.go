@@ -191,6 +191,9 @@ func (out *Outcome) assumptions() []string {
 	if serviceOf(p).Sessions && b[LostRequest]+b[LostReply]+b[LostConnection] > 0 {
 		all = append(all, msg.T("assume.session"))
 	}
+	if usesWallClock(p) && out.faults[clockJump] == 0 {
+		all = append(all, msg.T("assume.clocks"))
+	}
 	if out.timedOut {
 		all = append(all, msg.T("assume.timeout"))
 	}

@@ -17,10 +17,7 @@ type shown struct {
 }
 
 func (s *shown) KeyChanged(name string, v rdcore.Key) {
-	key := trace.Key{Kind: trace.StringKey, Text: v.Text, Owner: s.set[name].owner, Expires: trace.Forever}
-	if v.Fields > 0 {
-		key.Kind = trace.HashKey
-	}
+	key := trace.Key{Kind: keyKinds[v.Kind], Text: v.Text, Owner: s.set[name].owner, Expires: trace.Forever}
 	if v.Volatile {
 		key.Expires = 0
 	}

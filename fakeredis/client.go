@@ -2,9 +2,9 @@ package fakeredis
 
 import (
 	"errors"
-	"fmt"
 	"time"
 
+	"lockstep/internal/rediscmd"
 	"lockstep/lock/simenv"
 	"lockstep/redis"
 	"lockstep/sim"
@@ -48,10 +48,11 @@ func (p *Process) Redis() []redis.Client { return p.clients }
 // answers.
 type client struct {
 	redis.Commands
-	rt     *sim.Runtime
-	o      Servers
-	master trace.Node // NoNode: a sentinel has to be asked
-	subs   []*subscription
+	rt      *sim.Runtime
+	o       Servers
+	master  trace.Node // NoNode: a sentinel has to be asked
+	subs    []*subscription
+	blocked bool // a task is in a blocking pop
 }
 
 var _ redis.Client = (*client)(nil)
@@ -63,16 +64,14 @@ func newClient(rt *sim.Runtime, master trace.Node, o Servers) *client {
 }
 
 // Do sends one command and gives its reply.
-func (c *client) Do(words ...string) (redis.Reply, error) { return c.do(c.o.Patience, words...) }
-
-func (c *client) do(patience time.Duration, words ...string) (redis.Reply, error) {
+func (c *client) Do(words ...string) (redis.Reply, error) {
 	if err := c.find(); err != nil {
 		return redis.Reply{}, err
 	}
 	if err := c.subscribeAnew(); err != nil {
 		return redis.Reply{}, err
 	}
-	r, err := c.ask(c.master, patience, words...)
+	r, err := c.ask(c.master, rediscmd.ReplyTimeout(c.o.Patience, words), words...)
 	if len(c.o.Sentinels) > 0 && (err != nil || r.Kind == redis.Failure && redis.Error(r.Text).Code() == redis.ErrReadOnly.Code()) {
 		c.master = trace.NoNode // it may be somebody else by now
 	}
@@ -81,12 +80,25 @@ func (c *client) do(patience time.Duration, words ...string) (redis.Reply, error
 
 // ask sends a command to a node.
 func (c *client) ask(node trace.Node, patience time.Duration, words ...string) (redis.Reply, error) {
+	if c.blocked {
+		return redis.Reply{}, rediscmd.ErrBlocked
+	}
+	pops := rediscmd.IsBlockingPop(words[0])
+	if pops {
+		limit, _ := rediscmd.BlockTime(words)
+		c.rt.WillBlock(limit)
+		c.blocked = true
+		defer func() { c.blocked = false }()
+	}
 	m, err := c.rt.Ask(node, newCommand(words, c.rt.Again()), patience)
 	switch {
 	case errors.Is(err, sim.ErrSilence):
 		return redis.Reply{}, redis.ErrTimeout
 	case err != nil:
 		return redis.Reply{}, redis.ErrConnectionLost
+	}
+	if pops {
+		c.rt.Unblocked(m.(*answer).routine)
 	}
 	return m.(*answer).reply, nil
 }
@@ -105,17 +117,4 @@ func (c *client) find() error {
 		}
 	}
 	return redis.ErrNoMaster
-}
-
-// Wait has its own time to wait besides that for a reply.
-func (c *client) Wait(replicas int, timeout time.Duration) (int, error) {
-	patience := c.o.Patience + timeout
-	if c.o.Patience == 0 || timeout == 0 {
-		patience = 0
-	}
-	r, err := c.do(patience, "WAIT", fmt.Sprint(replicas), redis.Millis(timeout))
-	if err == nil && r.Kind == redis.Failure {
-		return 0, redis.Error(r.Text)
-	}
-	return int(r.Int), err
 }

@@ -31,13 +31,8 @@ func DescribeReply(words []string, again bool, r redis.Reply, effect KeyEffect) 
 func DescribeKey(t *trace.Trace, create ...string) trace.Key {
 	shown, core := trace.Key{Kind: trace.StringKey, Text: "…", Owner: trace.NoNode, Expires: trace.Forever}, rdcore.New()
 	core.Do(0, create...)
-	for _, k := range core.All() {
-		if shown.Text = k.Text; k.Fields > 0 {
-			shown.Kind = trace.HashKey
-		}
-	}
-	if owners := t.Tokens(shown.Text); len(owners) > 0 {
-		shown.Owner = owners[0]
+	for name, k := range core.All() {
+		shown = traceKey(t, name, k)
 	}
 	return shown
 }

@@ -1,11 +1,14 @@
 package fakeredis
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"lockstep/fakeredis/rdcore"
+	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 	"lockstep/redis/lua"
 	"lockstep/sim"
@@ -18,13 +21,24 @@ type command struct {
 	again  bool        // it only repeats an earlier one
 	script *lua.Script // what it runs, nil if that is none
 	aim    trace.Aim   // what it does for a lock
+	op     trace.Op
 }
 
 func newCommand(words []string, again bool) *command {
-	m := &command{words: words, again: again, aim: aims[words[0]]}
-	if words[0] == "EVAL" && len(words) > 2 {
+	m := &command{words: words, again: again, aim: aims[words[0]], op: trace.Command(words[0])}
+	switch name := words[0]; {
+	case name == "EVAL" && len(words) > 2:
 		m.script, _ = lua.Read(words[1])
 		m.aim = aimOf(m.script)
+	case name == "EVALSHA" && len(words) > 2:
+		m.script = lua.Find(words[1])
+		m.aim, m.op = aimOf(m.script), trace.Command("EVAL")
+	case name == "SET" && len(words) > 3 && (slices.Contains(words[3:], "XX") || slices.Contains(words[3:], "GET")):
+		m.aim = trace.NoAim
+	case rediscmd.IsBlockingPop(name):
+		m.aim = trace.Block
+	case m.op == trace.Other && m.aim == trace.NoAim:
+		m.aim = trace.Plain
 	}
 	return m
 }
@@ -36,6 +50,8 @@ type answer struct {
 	// Of a script: whether it has changed its first key, and how long that lives then, as PTTL tells.
 	wrote bool
 	lives int64
+
+	routine bool // a blocking pop has timed out, so what follows is a retry
 }
 
 // news is a message that was published.
@@ -48,7 +64,7 @@ func (m *command) Tag() trace.Tag {
 	if m.words[0] == sentinelCommand {
 		return trace.Tag{Class: trace.Upkeep, Op: trace.Command(sentinelCommand), Again: m.again}
 	}
-	return trace.Tag{Class: trace.Request, Op: trace.Command(m.words[0]), Again: m.again}
+	return trace.Tag{Class: trace.Request, Op: m.op, Again: m.again}
 }
 
 func (m *command) Describe() trace.Msg {
@@ -58,7 +74,8 @@ func (m *command) Describe() trace.Msg {
 
 // aims are what commands do for a lock.
 var aims = map[string]trace.Aim{"SET": trace.Take, "PEXPIRE": trace.Limit, "DEL": trace.Wipe, "INCR": trace.Draw, "WAIT": trace.Copies,
-	"SUBSCRIBE": trace.Listen, "UNSUBSCRIBE": trace.Deafen, sentinelCommand: trace.FindMaster}
+	"SUBSCRIBE": trace.Listen, "UNSUBSCRIBE": trace.Deafen, sentinelCommand: trace.FindMaster,
+	"SETNX": trace.Take, "UNLINK": trace.Wipe, "MULTI": trace.Transact}
 
 // scriptAims are what scripts do for a lock: that of the first line whose commands a script has. Nobody puts a single command into a
 // script, so it looks first whose the lock is.
@@ -71,9 +88,25 @@ var scriptAims = []struct {
 	{[]string{"PEXPIRE"}, trace.Renew}, {[]string{"EXPIRE"}, trace.Renew},
 }
 
+var (
+	synonyms = map[string]string{"UNLINK": "DEL", "SETEX": "SET", "PSETEX": "SET", "MSET": "SET", "MSETNX": "SET", "GETSET": "SET",
+		"HSETNX": "HSET", "HMSET": "HSET"}
+	collectionWrite = regexp.MustCompile(`PUSH|POP|MOVE|ADD|REM|ZINCRBY`)
+)
+
 func aimOf(s *lua.Script) trace.Aim {
+	if s == nil {
+		return trace.NoAim
+	}
+	var commands []string
+	for _, name := range s.Commands {
+		if collectionWrite.MatchString(name) {
+			return trace.NoAim
+		} // it may acquire the lock, join a queue or wake a waiter
+		commands = append(commands, cmp.Or(synonyms[name], name))
+	}
 	for _, a := range scriptAims {
-		if s != nil && !slices.ContainsFunc(a.commands, func(c string) bool { return !slices.Contains(s.Commands, c) }) {
+		if !slices.ContainsFunc(a.commands, func(c string) bool { return !slices.Contains(commands, c) }) {
 			return a.aim
 		}
 	}
@@ -82,28 +115,31 @@ func aimOf(s *lua.Script) trace.Aim {
 
 // lives is the time to live that the command gives a key, in milliseconds. What a script gives is told by its answer.
 func (m *command) lives() (ms int64) {
-	at := 0
+	at, unit := 0, int64(1)
 	switch m.words[0] {
 	case "PEXPIRE":
 		at = 2
 	case "SET":
 		at = slices.Index(m.words, "PX") + 1
+		if at == 0 {
+			at, unit = slices.Index(m.words, "EX")+1, 1000
+		}
 	}
 	if at > 0 && at < len(m.words) {
 		ms, _ = strconv.ParseInt(m.words[at], 10, 64)
 	}
-	return ms
+	return ms * unit
 }
 
 // key is what the command is about, "" if that is no key.
 func (m *command) key() string {
 	at := 1
 	switch m.words[0] {
-	case "EVAL":
+	case "EVAL", "EVALSHA":
 		if at = 3; len(m.words) > 2 && m.words[2] == "0" {
 			return ""
 		}
-	case "WAIT", sentinelCommand:
+	case "WAIT", "MULTI", "SCRIPT", "KEYS", sentinelCommand:
 		return ""
 	}
 	if at < len(m.words) {
@@ -114,7 +150,17 @@ func (m *command) key() string {
 
 // String is the command as people write it: of a script its title, or else its commands.
 func (m *command) String() string {
-	if m.words[0] != "EVAL" || len(m.words) < 3 {
+	if t, ok := rediscmd.ParseTransaction(m.words); ok {
+		parts := []string{"MULTI"}
+		for _, words := range t.Commands {
+			parts = append(parts, newCommand(words, false).String())
+		}
+		return strings.Join(append(parts, "EXEC"), "; ")
+	}
+	if m.words[0] == "SCRIPT" && len(m.words) > 2 {
+		return "SCRIPT " + m.words[1] + " …"
+	}
+	if m.op != trace.Command("EVAL") || len(m.words) < 3 {
 		return strings.Join(m.words, " ")
 	}
 	name := "…"
@@ -134,6 +180,7 @@ func (m *command) Fingerprint(h *sim.Hash) {
 
 func (m *answer) Tag() trace.Tag {
 	t := m.to.Tag()
+	t.Again = t.Again && (m.to.aim != trace.Block || m.reply.Kind == redis.Nil)
 	if t.Failed = m.reply.Kind == redis.Failure || m.refused() != ""; t.Class == trace.Upkeep {
 		t.Class = trace.UpkeepDone
 	} else {
@@ -151,19 +198,27 @@ func (m *answer) Describe() trace.Msg {
 		msg.Err = redis.Error(m.reply.Text).Code()
 	case m.to.script != nil:
 		msg.Number = m.lives
+	case m.to.aim == trace.Take: // the 1 of SETNX is not a TTL
+		msg.Number = 0
+	case (m.to.aim == trace.Block || m.to.aim == trace.Transact) && m.reply.Kind != redis.Nil:
+		msg.Number = 1 // it neither timed out nor was aborted
 	}
 	return msg
 }
 
 // refused is why the command has done nothing, although the reply is no error. A script that has not changed its key has refused.
 func (m *answer) refused() string {
-	if m.to.words[0] == "SET" && m.reply.Kind == redis.Nil || m.to.script != nil && m.reply.Kind != redis.Failure && !m.wrote {
+	if m.to.words[0] == "SET" && m.reply.Kind == redis.Nil || m.to.words[0] == "SETNX" && m.reply.Int == 0 ||
+		m.to.script != nil && m.reply.Kind != redis.Failure && !m.wrote {
 		return m.to.aim.Refused()
 	}
 	return ""
 }
 
-func (m *answer) Fingerprint(h *sim.Hash) { h.String(m.reply.String()) }
+func (m *answer) Fingerprint(h *sim.Hash) {
+	h.String(m.reply.String())
+	h.Bool(m.routine)
+}
 
 func (m *news) Tag() trace.Tag { return trace.Tag{Class: trace.Notice} }
 

@@ -22,17 +22,10 @@ func (o observer) KeyChanged(key string, k rdcore.Key) {
 	}
 	p := o.s.place
 	t := p.Trace()
-	owner := trace.NoNode
-	if owners := t.Tokens(k.Text); len(owners) > 0 {
-		owner = owners[0]
-	}
-	o.s.set[key] = setting{t.Len() - 1, owner, k.Text}
+	shown := traceKey(t, key, k)
+	o.s.set[key] = setting{t.Len() - 1, shown.Owner, k.Text}
 	if !t.Kept() {
 		return
-	}
-	shown := trace.Key{Kind: trace.StringKey, Text: k.Text, Owner: owner, Expires: trace.Forever}
-	if k.Fields > 0 {
-		shown.Kind = trace.HashKey
 	}
 	if k.Volatile { // it is there until the end of that millisecond
 		shown.Expires = o.s.when(p, k.Expires+1)
@@ -53,4 +46,19 @@ func (o observer) KeyDeleted(key string, expired bool) {
 	}
 	delete(o.s.set, key)
 	p.Trace().SetKey(p.Node(), key, trace.Key{})
+}
+
+var keyKinds = [...]trace.KeyKind{rdcore.StringKind: trace.StringKey, rdcore.HashKind: trace.HashKey, rdcore.ListKind: trace.ListKey,
+	rdcore.SetKind: trace.SetKey, rdcore.SortedSetKind: trace.SortedSetKey}
+
+// traceKey returns a key as a trace shows it, except for its expiry. A collection under another name than a lock's
+// has no owner, because it usually lists waiters.
+func traceKey(t *trace.Trace, name string, k rdcore.Key) trace.Key {
+	key := trace.Key{Kind: keyKinds[k.Kind], Text: k.Text, Owner: trace.NoNode, Expires: trace.Forever}
+	if _, isLock := t.Places[name]; isLock || !key.Kind.HasMembers() {
+		if owners := t.Tokens(k.Text); len(owners) > 0 {
+			key.Owner = owners[0]
+		}
+	}
+	return key
 }

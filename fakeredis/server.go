@@ -48,6 +48,7 @@ type guest struct {
 	wrote  int64      // the offset of its last write
 	waits  *waiting   // its WAIT, nil if there is none
 	behind []*command // what came after that
+	pop    *blockedPop
 }
 
 // Kinds of timers.
@@ -57,6 +58,7 @@ const (
 	timerJoin                // a replica looks for its master
 	timerWait                // Arg: the WAIT whose time is over
 	timerLag                 // what has been kept for long enough goes to the replicas
+	timerPop                 // Arg: the blocking pop whose time is over
 )
 
 const expiryInterval = 100 * time.Millisecond
@@ -76,6 +78,7 @@ func (s *Server) Start(p sim.Place) {
 			s.leave(s.guests[0].client)
 		}
 		s.core.Load(s.disk)
+		s.core.FlushScripts()
 		s.ticks = false
 		s.forget()
 	}
@@ -167,13 +170,18 @@ func (s *Server) command(p sim.Place, g *guest, c *command) {
 		s.answer(p, g, c, redis.Number(0))
 	default:
 		s.subject, s.wrote, s.newValue = c.key(), false, false
-		out := s.core.Do(s.now(p), c.words...)
+		out := s.core.Serve(s.now(p), int64(g.client), c.words...)
 		if len(out.Effects) > 0 {
 			s.spread(p, out.Effects)
 			g.wrote = s.written
 		}
 		s.push(p, out.Pushes)
-		s.answer(p, g, c, out.Reply)
+		if out.Blocked {
+			s.block(p, g, c)
+		} else {
+			s.answer(p, g, c, out.Reply)
+		}
+		s.wake(p, out.Wakeups)
 	}
 }
 
@@ -209,6 +217,8 @@ func (s *Server) Fire(p sim.Place, t sim.Timer) {
 		s.join(p)
 	case timerWait:
 		s.waited(p, t.Arg)
+	case timerPop:
+		s.timeOut(p, t)
 	case timerLag:
 		s.flush(p)
 	}

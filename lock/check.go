@@ -208,6 +208,9 @@ func (m *module) names() []string {
 
 // unknown says that there is no such name, and what there is instead.
 func (m *module) unknown(name string, names []string) *flaw {
+	if f := unknownRedisName(m.on, name); f != nil {
+		return f
+	}
 	if hint := hintFor("name." + name); hint != "" {
 		return problem("undefined: %s; %s", name, hint)
 	}

@@ -9,7 +9,6 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/mistake"
-	"lockstep/redis"
 	"lockstep/zk"
 )
 
@@ -23,8 +22,6 @@ var catchable = map[Service][]string{
 
 	Database: {"23505", "unique_violation"},
 }
-
-var redisErrors = []string{"ERR", "EXECABORT", "LOADING", "READONLY", "WRONGTYPE"}
 
 // namedError is a server error that has several names, such as a condition name and a SQLSTATE. The first is preferred.
 type namedError interface {
@@ -42,9 +39,24 @@ type unsupportedError interface {
 // unsupported returns the diagnostic for a feature outside the model. The alternative may be empty.
 func unsupported(feature, alternative string) *flaw {
 	if alternative == "" {
-		return problem("%s", hints.T("unsupported", "feature", feature))
+		return limitation(hints.T("unsupported", "feature", feature))
 	}
-	return problem("%s", hints.T("unsupported.alternative", "feature", feature, "alternative", alternative))
+	return limitation(hints.T("unsupported.alternative", "feature", feature, "alternative", alternative))
+}
+
+func limitation(message string) *flaw { return &flaw{found: message, unsupported: true} }
+
+// unsupportedHalt is a diagnostic that also matches [errors.ErrUnsupported], so that the checker does not blame the recipe.
+type unsupportedHalt struct{ error }
+
+func (h unsupportedHalt) Unwrap() []error { return []error{h.error, errors.ErrUnsupported} }
+
+// haltReason returns the diagnostic with which err stops a run.
+func (r *Recipe) haltReason(err error) error {
+	if f, ok := errors.AsType[*flaw](err); ok && f.unsupported || asUnsupported(err) != nil {
+		return unsupportedHalt{r.blame(err)}
+	}
+	return r.blame(err)
 }
 
 // asUnsupported returns the diagnostic for an [unsupportedError], and nil for any other error.
@@ -65,8 +77,8 @@ func errorNames(err error) []string {
 	if e, ok := errors.AsType[namedError](err); ok {
 		return e.ErrorNames()
 	}
-	if e, ok := errors.AsType[redis.Error](err); ok {
-		return []string{e.Code()}
+	if names := redisErrorNames(err); names != nil {
+		return names
 	}
 	if errors.Is(err, ErrSessionLost) {
 		err = zk.ErrSessionExpired

@@ -38,6 +38,7 @@ type Lock struct {
 	timePassed      bool           // the running entry point has seen a timer fire or a deadline pass
 	probe           Probe          // nil unless the Env implements it
 	threads         []*hiddenState // only for an instrumented recipe
+	watchers        []*pipeline    // by Redis server: the pipeline whose watches the connection has
 }
 
 var (
@@ -172,7 +173,7 @@ func (l *Lock) outcome(err error) error {
 	if err == nil || errors.As(err, &h) && asUnsupported(err) == nil {
 		return h.error
 	}
-	l.env.Halt(l.recipe.blame(err))
+	l.env.Halt(l.recipe.haltReason(err))
 	return err
 }
 

@@ -50,6 +50,11 @@ func (s *Snapshot) Add(l *Lock) {
 			s.value(n)
 		}
 	}
+	for _, p := range l.watchers {
+		if p != nil {
+			s.value(p)
+		}
+	}
 	for _, h := range l.threads {
 		if h.thread.CallStackDepth() > 0 {
 			s.thread(h)
@@ -177,6 +182,8 @@ func (s *Snapshot) value(v starlark.Value) {
 		s.printf("%v", v.Stat)
 	case source:
 		s.printf("%v %s", v.absent, s.Source(v.Source))
+	case *pipeline:
+		s.pipeline(v)
 	case *subscription:
 		s.printf("%v %s", v.over, s.Source(v.Subscription))
 	case *deadline:

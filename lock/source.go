@@ -35,7 +35,10 @@ func (s Source) check() *mistake.Error {
 }
 
 // flaw is something wrong with a script, whose place whoever finds it need not know.
-type flaw struct{ found, expected, suggestion string }
+type flaw struct {
+	found, expected, suggestion string
+	unsupported                 bool // the recipe may be right, but Lockstep cannot run it
+}
 
 func (f *flaw) Error() string { return f.found }
 

@@ -31,6 +31,7 @@ func init() {
 		"pause(ms)":                      pause,
 		"deadline(ms)":                   makeDeadline,
 		"clock()":                        clock,
+		"wall_clock()":                   wallClock,
 		"unique()":                       unique,
 		"background(function, …)":        background,
 		"attempt(function, …)":           attempt,

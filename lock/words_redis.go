@@ -2,136 +2,110 @@ package lock
 
 import (
 	"slices"
+	"strings"
 
 	"go.starlark.net/starlark"
 
+	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 )
 
-// client is a server of Redis, for the words that ask it. Without one it is the only server.
-type client struct{ redis.Client }
-
-func (c client) of(l *Lock) redis.Client {
-	if c.Client != nil {
-		return c.Client
-	}
-	return l.at.Redis[0]
+// request is a command and the conversion of its reply.
+type request struct {
+	words  []string
+	decode decoder
 }
 
-// keyWords are those that any server answers.
-func (c client) keyWords() map[string]deed {
-	return map[string]deed{
-		"set(key, value, nx = …, px = …)": c.set,
-		"get(key)":                        c.get,
-		"delete(key)":                     c.delete,
-		"incr(key)":                       c.incr,
-		"expire(key, ms)":                 c.expire,
-		"eval(script, keys, arguments)":   c.eval,
+// commandTarget is a server or a pipeline.
+type commandTarget interface {
+	submit(l *Lock, t *starlark.Thread, r request) (starlark.Value, error)
+}
+
+// client is the index of a server in Place.Redis.
+type client int
+
+// do sends a command. An error reply is returned both as a reply and as an error.
+func (c client) do(l *Lock, t *starlark.Thread, words ...string) (redis.Reply, error) {
+	if err := l.asks(t); err != nil {
+		return redis.Reply{}, err
 	}
+	r, err := redis.Do(l.at.Redis[c], words...)
+	return r, redisError(r, err)
+}
+
+func (c client) submit(l *Lock, t *starlark.Thread, r request) (starlark.Value, error) {
+	reply, err := c.do(l, t, r.words...)
+	if err != nil {
+		return nil, err
+	}
+	if reply.Kind == redis.Nil && rediscmd.IsBlockingPop(r.words[0]) && t == l.main {
+		if l.timePassed = true; len(l.giveUp) > 0 { // the job's own timeout may have passed meanwhile
+			return l.wait(t, nil, starlark.MakeInt(0))
+		}
+	}
+	return r.decode(r.words, reply), nil
+}
+
+func (c client) methods() methodSet {
+	return methodSet{c, map[string]deed{"pipeline(transaction = …)": c.pipeline, "register_script(script)": c.registerScript}}
+}
+
+// methodSet is every command, bound to a target, and the target's own methods by signature.
+type methodSet struct {
+	target commandTarget
+	own    map[string]deed
+}
+
+func nameOf(signature string) string { return signature[:strings.IndexByte(signature, '(')] }
+
+func (s methodSet) names() (names []string) {
+	for _, signature := range keys(s.own) {
+		names = append(names, nameOf(signature))
+	}
+	for _, c := range redisCommands {
+		names = append(names, nameOf(c.signature))
+	}
+	return names
+}
+
+// find returns nil if there is no such method.
+func (s methodSet) find(name string, receiver starlark.Value) starlark.Value {
+	var w *word
+	for signature, do := range s.own {
+		if nameOf(signature) == name {
+			w = redisWord(signature, do)
+		}
+	}
+	if i := slices.IndexFunc(redisCommands, func(c redisCommand) bool { return nameOf(c.signature) == name }); i >= 0 {
+		w = redisCommands[i].bind(s.target)
+	}
+	if w == nil {
+		return nil
+	}
+	w.receiver = receiver
+	return w
 }
 
 func redisWords(to map[string]starlark.Value) {
-	define(to, client{}.keyWords())
-	define(to, map[string]deed{
-		"publish(channel, text)": publish,
-		"subscribe(channel)":     subscribe,
-		"replicated(count, ms)":  replicated,
-	})
+	methods := client(0).methods()
+	for _, name := range methods.names() {
+		to[name] = methods.find(name, nil)
+	}
+	define(to, map[string]deed{"subscribe(channel)": subscribe, "replicated(count, ms)": replicated, "sha1(script)": scriptSHA})
 }
 
 func mastersWords(to map[string]starlark.Value) {
-	define(to, map[string]deed{"masters()": masters})
+	define(to, map[string]deed{"masters()": masters, "sha1(script)": scriptSHA})
 }
 
-func (c client) set(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	var options []redis.SetOption
-	if a.of[2] == starlark.True {
-		options = append(options, redis.NX)
-	}
-	if ttl := a.of[3]; ttl != nil && ttl != starlark.None {
-		options = append(options, redis.PX(millis(ttl)))
-	}
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	done, err := c.of(l).Set(textOf(a.of[0]), textOf(a.of[1]), options...)
-	return given(starlark.Bool(done), err)
-}
-
-func (c client) get(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	text, there, err := c.of(l).Get(textOf(a.of[0]))
-	if !there && err == nil {
-		return starlark.None, nil
-	}
-	return given(starlark.String(text), err)
-}
-
-func (c client) delete(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	n, err := c.of(l).Del(textOf(a.of[0]))
-	return given(starlark.Bool(n > 0), err)
-}
-
-func (c client) incr(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	n, err := c.of(l).Incr(textOf(a.of[0]))
-	return given(starlark.MakeInt64(n), err)
-}
-
-func (c client) expire(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	there, err := c.of(l).PExpire(textOf(a.of[0]), millis(a.of[1]))
-	return given(starlark.Bool(there), err)
-}
-
-func (c client) eval(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	r, err := c.of(l).Eval(string(a.of[0].(starlark.String)), texts(a.of[1]), texts(a.of[2])...)
-	return given(replied(r), err)
-}
-
-// replied is a server's reply as a value.
-func replied(r redis.Reply) starlark.Value {
-	switch r.Kind {
-	case redis.Nil:
-		return starlark.None
-	case redis.Integer:
-		return starlark.MakeInt64(r.Int)
-	case redis.Array:
-		var list []starlark.Value
-		for _, item := range r.Items {
-			list = append(list, replied(item))
+// texts converts a list or tuple. An omitted argument is empty.
+func texts(v starlark.Value) (list []string) {
+	if items, ok := v.(starlark.Iterable); ok {
+		for one := range starlark.Elements(items) {
+			list = append(list, textOf(one))
 		}
-		return starlark.NewList(list)
-	}
-	return starlark.String(r.Text)
-}
-
-func texts(v starlark.Value) []string {
-	var list []string
-	for one := range starlark.Elements(v.(*starlark.List)) {
-		list = append(list, textOf(one))
 	}
 	return list
-}
-
-func publish(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	n, err := l.at.Redis[0].Publish(textOf(a.of[0]), textOf(a.of[1]))
-	return given(starlark.MakeInt(n), err)
 }
 
 func subscribe(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
@@ -140,7 +114,7 @@ func subscribe(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 	}
 	s, err := l.at.Redis[0].Subscribe(textOf(a.of[0]))
 	if err != nil {
-		return nil, happened{err}
+		return nil, redisError(redis.Reply{}, err)
 	}
 	n := &subscription{Subscription: s}
 	l.news = append(l.news, n)
@@ -160,7 +134,7 @@ func (s *subscription) Attr(name string) (starlark.Value, error) {
 		if err := l.asks(t); err != nil {
 			return nil, err
 		}
-		return given(starlark.None, s.close())
+		return starlark.None, redisError(redis.Reply{}, s.close())
 	}
 	return w, nil
 }
@@ -172,27 +146,27 @@ func replicated(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error
 	}
 	n, _ := starlark.AsInt32(a.of[0])
 	n, err := l.at.Redis[0].Wait(n, millis(a.of[1]))
-	return given(starlark.MakeInt(n), err)
+	return starlark.MakeInt(n), redisError(redis.Reply{}, err)
 }
 
 // master is one of several servers.
 type master struct {
 	opaque
-	words map[string]starlark.Value
+	methods methodSet
+	names   []string
 }
 
 func masters(l *Lock, _ *starlark.Thread, _ arguments) (starlark.Value, error) {
 	if l.masters == nil {
-		for _, c := range l.at.Redis {
-			m := master{words: map[string]starlark.Value{}}
-			define(m.words, client{c}.keyWords())
-			l.masters = append(l.masters, m)
+		names := client(0).methods().names()
+		for i := range l.at.Redis {
+			l.masters = append(l.masters, &master{methods: client(i).methods(), names: names})
 		}
 	}
 	return starlark.NewList(slices.Clone(l.masters)), nil
 }
 
-func (master) String() string                             { return "master" }
-func (master) Type() string                               { return "master" }
-func (m master) AttrNames() []string                      { return keys(m.words) }
-func (m master) Attr(name string) (starlark.Value, error) { return m.words[name], nil }
+func (*master) String() string                             { return "master" }
+func (*master) Type() string                               { return "master" }
+func (m *master) AttrNames() []string                      { return m.names }
+func (m *master) Attr(name string) (starlark.Value, error) { return m.methods.find(name, m), nil }

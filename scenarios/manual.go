@@ -16,7 +16,7 @@ import (
 func (k StepKind) manual() bool { return k >= Fire && k <= Finish }
 
 // namedTimers are the timers that a fire step can name. A client's own timers are numbered from 1, oldest first.
-var namedTimers = []string{"retry", "sweep"}
+var namedTimers = []string{"retry", "sweep", "block"}
 
 func (b *binder) manualStep(s *Step, action string, value *node) {
 	switch s.Kind = StepKind(slices.Index(kindNames[:], action)); s.Kind {
@@ -112,6 +112,9 @@ func (s *Simulation) fire(step *Step) error {
 		meaning, index = "wake", step.Count-1
 	}
 	timers := s.world.Timers(n, meaning)
+	if meaning == "block" {
+		timers = s.world.BlockTimers(n)
+	}
 	if index >= len(timers) {
 		return fmt.Errorf("fire: %s has no such timer pending", step.Pick.Node)
 	}

@@ -71,6 +71,9 @@ func (p *Proc) handle(task int, r request) Answer {
 		}
 		p.After(r.d, Timer{timerWake, int64(r.id)}, isPause(r.id))
 		return begin{}
+	case blockRequest:
+		p.tasks[task].pause = pause{pauseBit, p.Now(), p.Now().Add(r.limit)}
+		return begin{}
 	case *askRequest:
 		p.ask(task, r)
 		return nil

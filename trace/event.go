@@ -220,11 +220,14 @@ const (
 	Listen         // hear from now on what is published
 	Deafen         // and no more
 	FindMaster     // ask a sentinel
+	Plain          // a command without an Op of its own, whose purpose is unknown
+	Block          // wait for an element of a list
+	Transact       // run commands between MULTI and EXEC
 	numAims
 )
 
 var aimNames = [numAims]string{"", "take", "enter", "limit", "renew", "free", "leave", "wipe", "draw", "copies", "listen",
-	"deafen", "find_master"}
+	"deafen", "find_master", "plain", "block", "transact"}
 
 func (a Aim) String() string { return aimNames[a] }
 
@@ -265,6 +268,9 @@ type Msg struct {
 	Zxid   int64     // the transaction that it reports, 0 if none
 	Number int64     // a number that it carries: a time to live in ms, an answer, an epoch, how many children there are
 }
+
+// IsCommand reports whether the message is a command of Redis or a database, or the reply to one.
+func (m *Msg) IsCommand() bool { return m.Op.IsCommand() || m.Aim != NoAim }
 
 // A list of children is long, and is sent again and again: of more than mostNames names a trace has the first few.
 const mostNames, fewNames = 6, 3

@@ -143,11 +143,17 @@ const (
 	HashKey
 	Row     // of a database's table
 	OpenRow // that a transaction has made or changed, and may still undo
+	ListKey
+	SetKey
+	SortedSetKey
 )
 
-var keyNames = [...]string{"", "string", "hash", "row", "open row"}
+var keyNames = [...]string{"", "string", "hash", "row", "open row", "list", "set", "sorted set"}
 
 func (k KeyKind) String() string { return keyNames[k] }
+
+// HasMembers reports whether the value is a list, set or sorted set.
+func (k KeyKind) HasMembers() bool { return k == ListKey || k == SetKey || k == SortedSetKey }
 
 // Key is what a Redis server has at a key, or a database in a row.
 type Key struct {

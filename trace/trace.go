@@ -36,6 +36,8 @@ type Trace struct {
 	Places  map[string]int
 	summary Summary
 	ended   map[int64]bool // sessions: see EndSession
+
+	hadKey, hadOwner bool // see Anonymous
 }
 
 type snapshot struct {
@@ -101,11 +103,15 @@ func (t *Trace) Owners(k Key) []Node {
 	switch {
 	case k.Kind == NoKey || k.Owner == NoNode:
 		return nil
-	case k.Kind != HashKey:
+	case k.Kind != HashKey && !k.Kind.HasMembers():
 		return []Node{k.Owner}
 	}
 	return t.Tokens(k.Text)
 }
+
+// Anonymous reports whether the run has keys but none ever contained a client's token. The servers' state then does not
+// say who holds a lock.
+func (t *Trace) Anonymous() bool { return t.hadKey && !t.hadOwner }
 
 // Tokens are the processes whose tokens stand in a text of words.
 func (t *Trace) Tokens(text string) (all []Node) {
@@ -340,6 +346,9 @@ func (t *Trace) SetSession(id int64, s Session) {
 func (t *Trace) SetKey(server Node, name string, k Key) {
 	if !t.keep {
 		return
+	}
+	if k.Kind != NoKey {
+		t.hadKey, t.hadOwner = true, t.hadOwner || k.Owner != NoNode
 	}
 	key := KeyKey{server, name}
 	if old := t.head.Keys[key]; old != k {

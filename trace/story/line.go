@@ -184,7 +184,7 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 		"n", fmt.Sprint(m.Number), "token", token(m.Number)}
 	say := func(key string) string { return strings.TrimSpace(t.Catalogue.Say(key, words...)) }
 	known := func(key string) bool { _, ok := t.Catalogue[key]; return ok }
-	if m.Op.IsCommand() {
+	if m.IsCommand() {
 		return t.Command(m)
 	}
 	class := m.Class
@@ -409,7 +409,7 @@ func (t Teller) wait(c *trace.Cursor, n trace.Node) string {
 		return t.Catalogue.Say("wait.nobody", "base", Called(w.On))
 	case w.Way == view.Watches:
 		return t.Catalogue.Say("wait.owner", "owner", c.Trace().Name(w.Claim.Owner), "base", Called(w.On))
-	case w.Way == view.Listens || w.Way == view.Asks && len(view.Masters(c.State())) > 0:
+	case w.Way == view.Listens || w.Way == view.Pops || w.Way == view.Asks && len(view.Masters(c.State())) > 0:
 		return t.waitForKey(c, n, v, w.On)
 	}
 	return t.Catalogue.Say("wait")

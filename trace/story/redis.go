@@ -21,7 +21,7 @@ func (t Teller) Command(m *trace.Msg) string {
 	if m.Class == trace.Reply || m.Class == trace.UpkeepDone {
 		key = "reply.command"
 	}
-	if m.Aim != trace.NoAim && m.Op == trace.Command("EVAL") {
+	if m.Aim != trace.NoAim && (m.Op == trace.Command("EVAL") || m.Op == trace.Other) {
 		what = m.Aim.String()
 	}
 	forms := []string{fmt.Sprintf("%s.%s.%d", key, what, m.Number), key + "." + what, key}
@@ -60,7 +60,9 @@ func (t Teller) waitForKey(c *trace.Cursor, n trace.Node, v *view.View, on strin
 	masters := view.Masters(s)
 	silent := len(masters) == 1 && (s.Procs[masters[0]].Life != trace.Alive || s.Links[trace.NewLinkKey(n, masters[0])].Cut)
 	key := "wait.key"
-	switch {
+	switch list, blocked := s.Procs[n].BlockedOn(); {
+	case blocked:
+		key, words = "wait.pop", append(words, "list", list)
 	case on != "" && owner == trace.NoNode:
 		key = "wait.news.nobody"
 	case on != "":

@@ -40,6 +40,10 @@ func (k *keyed) command(e *trace.Event) {
 	if k.isServer(who) {
 		who, server = server, who
 	}
+	if e.Msg.Aim == trace.Block {
+		k.blockingPop(e, who, server)
+		return
+	}
 	request := *e
 	if e.Msg.Class == trace.Reply {
 		request = origin(k.c, *e)

@@ -60,6 +60,8 @@ func (k *keyed) became(a *ask) (weight int, key string, words []string) {
 		return k.unheard(a, was, words)
 	}
 	switch {
+	case k.literal(a, b, was):
+		return k.literally(a, b, words)
 	case takes(a.Aim):
 		return k.takes(a, b, was, words)
 	case a.Aim == trace.Limit:
@@ -146,6 +148,8 @@ func (k *keyed) takes(a *ask, b *answer, was trace.Key, words []string) (int, st
 			}
 		}
 		switch {
+		case a.Op == trace.Other && !a.Again: // SETNX; the value may contain its own expiry time
+			key = "takes.plain"
 		case a.Again && k.before.State().Procs[a.who].WaitOn != "": // it was listening
 			key = "takes.again.listened"
 		case a.Again:
@@ -162,7 +166,10 @@ func (k *keyed) takes(a *ask, b *answer, was trace.Key, words []string) (int, st
 		return 6, key, words
 	}
 	owner := k.s.Procs[max(0, was.Owner)]
+	_, blocked := k.s.Procs[a.who].BlockedOn()
 	switch {
+	case blocked || k.triesOtherwise(a, b):
+		return 6, "takes.refused", words
 	case k.s.Procs[a.who].WaitOn != "":
 		return 6, "takes.not.waits", words
 	case k.next(a.who, b.heard) == ".SUBSCRIBE":

@@ -48,12 +48,16 @@ func (v *View) keyClaims() []Claim {
 	}
 	masters := Masters(v.s)
 	ends, open := map[owned][]trace.Time{}, map[owned]bool{}
+	rank := map[owned]int{} // in a list or sorted set
 	for at, key := range v.s.Keys {
 		if !slices.Contains(masters, at.Server) {
 			continue
 		}
-		for _, n := range v.t.Owners(key) {
+		for i, n := range v.t.Owners(key) {
 			o := owned{at.Name, n}
+			if key.Kind.HasMembers() {
+				rank[o] = max(rank[o], i)
+			}
 			ends[o] = append(ends[o], key.Expires)
 			open[o] = key.Kind == trace.OpenRow
 		}
@@ -61,7 +65,7 @@ func (v *View) keyClaims() []Claim {
 	var claims []Claim
 	for o, ends := range ends {
 		claims = append(claims, Claim{Lock: o.name, Name: o.name, Owner: o.owner, Ends: lastsUntil(ends, len(masters)), Leased: true,
-			Has: len(ends), Of: len(masters), order: int64(len(masters) - len(ends)), Open: open[o]})
+			Has: len(ends), Of: len(masters), order: int64(len(masters)-len(ends))<<32 + int64(rank[o]), Open: open[o]})
 	}
 	return claims
 }

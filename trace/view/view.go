@@ -186,7 +186,7 @@ func (v *View) Line() []trace.Node {
 // Stale reports whether a process believes that it holds a lock, and has no claim to it.
 func (v *View) Stale(n trace.Node) bool {
 	p := &v.s.Procs[n]
-	if !p.Believes() {
+	if !p.Believes() || v.t.Anonymous() {
 		return false
 	}
 	for h := range p.Holds.All() {
@@ -209,6 +209,7 @@ const (
 	Asks           // again and again
 	Dazed          // what it watched has gone already, and the event is on its way to it
 	Expects        // what it watches is not there: nobody is in its way, and only the creation of that wakes it
+	Pops           // it is blocked until a list has an element
 )
 
 // Wait is how a process waits.
@@ -267,6 +268,9 @@ func (v *View) Turn(i int) Wait {
 
 // waitOn tells what it means that a process waits for something to happen to a znode, or on a channel.
 func (v *View) waitOn(n trace.Node, on string) Wait {
+	if list, blocked := v.s.Procs[n].BlockedOn(); blocked {
+		return Wait{Way: Pops, On: list}
+	}
 	if !IsZnode(on) {
 		return Wait{Way: Listens, On: on}
 	}

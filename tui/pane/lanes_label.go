@@ -83,7 +83,7 @@ func (m *Moment) message(msg *trace.Msg) wording {
 	switch {
 	case msg.Class == trace.Peer:
 		return m.peerMessage(msg)
-	case msg.Op.IsCommand():
+	case msg.IsCommand():
 		return m.commandMessage(msg)
 	}
 	pairs := []string{"path", plain(msg.Path), "name", znode(msg.Path), "made", znode(msg.Text),

@@ -2,6 +2,7 @@ package pane
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/trace"
 )
@@ -14,6 +15,11 @@ func (m *Moment) commandMessage(msg *trace.Msg) wording {
 	if msg.Aim != trace.NoAim && msg.Op == trace.Command("EVAL") {
 		what = msg.Aim.String()
 	}
+	if msg.Op == trace.Other && msg.Class == trace.Request {
+		what, _, _ = strings.Cut(plain(msg.Text), " ")
+	} else if msg.Op == trace.Other {
+		what = msg.Aim.String()
+	}
 	key := "lane.command." + what
 	if msg.Class == trace.Reply || msg.Class == trace.UpkeepDone {
 		key = "lane.answer." + what
@@ -22,7 +28,7 @@ func (m *Moment) commandMessage(msg *trace.Msg) wording {
 			key = "lane.answer.refused"
 		case msg.Err != "":
 			key = "lane.answer.error"
-		case msg.Aim == trace.Wipe && msg.Number == 0:
+		case (msg.Aim == trace.Wipe || msg.Aim == trace.Block || msg.Aim == trace.Transact) && msg.Number == 0:
 			key += ".0"
 		}
 	}
@@ -61,7 +67,7 @@ const severalRows = 6
 // stands where the first was sent, so that no reply comes before it.
 func (g *gatherer) asksSeveral(r *row) bool {
 	_, apart := g.chain[r.event]
-	if r.shape != arrow || !r.msg.Op.IsCommand() || apart || r.event >= g.m.From && g.m.N()-g.m.From <= 1 {
+	if r.shape != arrow || !r.msg.IsCommand() || apart || r.event >= g.m.From && g.m.N()-g.m.From <= 1 {
 		return false
 	}
 	for i := len(g.rows) - 1; i >= max(0, len(g.rows)-severalRows); i-- {

@@ -246,6 +246,9 @@ func (w *walker) violates(event int) bool {
 func (w *walker) wait(e *trace.Event, is maker) (row, bool) {
 	s, state := w.m.Look.Signs, w.m.State()
 	on := changeOf(e).New.WaitOn
+	if _, blocked := changeOf(e).New.BlockedOn(); blocked {
+		return is(local, s.Waits, look.Waiter, "lane.waits.pop")
+	}
 	if on != "" && !view.IsZnode(on) {
 		return is(local, s.Waits, look.Waiter, "lane.waits.news")
 	}

@@ -171,7 +171,7 @@ func (m *Moment) queueFooter(rows []contender, done []string, w int) []string {
 		}
 	}
 	switch owner := m.View().Owner(); {
-	case waiting < 2 || placed:
+	case waiting < 2 || placed || way == view.Pops:
 	case way == view.Asks || way == view.Listens:
 		lines = append(lines, m.fitting(w, "queue.unordered.asks"))
 	case owner == trace.NoNode:
@@ -444,6 +444,8 @@ func (m *Moment) waits(n trace.Node) string {
 		return "queue.tries.some"
 	case w.Way == view.Asks:
 		return "queue.tries"
+	case w.Way == view.Pops:
+		return "queue.pops"
 	case w.Way == view.Listens:
 		return "queue.listens"
 	case w.Way == view.Expects:

@@ -84,7 +84,9 @@ func set[C trace.Change](is func(C) bool) func(e, _ *trace.Event) bool {
 }
 
 // isKey tells a key on Redis from a row.
-func isKey(k trace.Key) bool { return k.Kind == trace.StringKey || k.Kind == trace.HashKey }
+func isKey(k trace.Key) bool {
+	return k.Kind == trace.StringKey || k.Kind == trace.HashKey || k.Kind.HasMembers()
+}
 
 // sent looks for a message.
 func sent(is func(*trace.Msg) bool) func(e, _ *trace.Event) bool {

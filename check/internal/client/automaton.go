@@ -41,12 +41,15 @@ type Input struct {
 	// Tokens has a bit for each of this client's tokens that exists anywhere in the system. unique() returns the
 	// lowest free one, so a loop that makes a token for each attempt is still a cycle.
 	Tokens uint64
+	// Now is what wall_clock() returns. It is 0 for a recipe that does not use it.
+	Now int64
 }
 
 // Timer is a pending timer or deadline.
 type Timer struct {
 	After    time.Duration
 	Deadline bool
+	OnServer bool // the timeout of a blocking pop
 }
 
 // Call is a request that the server has not executed yet.
@@ -72,6 +75,8 @@ type State struct {
 	Watching   bool // the main task waits for a ZooKeeper watch
 	CanProceed bool
 	CanReceive bool
+	Stamped    bool // one of Calls carries a fresh reading of the wall clock
+	Woken      bool // the reply to a blocking pop is in flight
 	Offline    bool // a ZooKeeper client has to reconnect
 	Connected  bool
 	Background bool // a background task exists
@@ -92,6 +97,8 @@ type Transition struct {
 	To     *State
 	Events []Event
 	Kept   uint64 // a bit for each earlier timer that is still pending; new timers follow those
+
+	ClockRead *trace.Spot // where it called wall_clock(), if it did
 }
 
 // Config describes a client.
@@ -155,6 +162,7 @@ func (a *Automaton) Step(from *State, in Input) *Transition {
 		before := slices.Clone(p.timers)
 		p.feed(in)
 		t.To, t.Events = a.intern(p.snapshot(), from, in), p.events
+		t.ClockRead = p.clockRead
 		for i, timer := range before {
 			if slices.Contains(p.timers, timer) {
 				t.Kept |= 1 << i

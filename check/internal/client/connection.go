@@ -15,6 +15,7 @@ type connection struct {
 	connected bool    // a ZooKeeper session is connected, or another server has answered on this connection
 	severed   bool    // the connection to a database broke between two statements
 
+	pop           *blockedPop
 	watches       []*source
 	subscriptions []*subscription
 	lost, broken  source // see zk.Client.Lost and Disconnected
@@ -26,6 +27,7 @@ type call struct {
 	key     string
 	watch   *source
 	reply   *store.Message
+	stamped bool // it carries a time that was just read from the wall clock
 }
 
 func (p *process) receive() {
@@ -90,6 +92,7 @@ func (p *process) hangup() {
 	}
 	p.severed = p.severed || p.Service.Transactions && p.connected && len(p.calls) == 0
 	p.connected = false
+	p.abortBlockingPop()
 	p.failCalls(nil)
 	for _, s := range p.subscriptions {
 		if !s.ended {

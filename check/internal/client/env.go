@@ -20,6 +20,7 @@ const (
 	latch sourceKind = iota
 	jobTimer
 	pauseTimer
+	serverTimer
 	deadline
 	dataWatch
 	existWatch

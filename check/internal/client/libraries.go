@@ -5,6 +5,7 @@ import (
 
 	"lockstep/check/internal/store"
 	"lockstep/database"
+	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -129,6 +130,9 @@ func (c *redisClient) Do(words ...string) (redis.Reply, error) {
 }
 
 func (c *redisClient) send(words ...string) (redis.Reply, error) {
+	if c.p.inBlockingPop() {
+		return redis.Reply{}, rediscmd.ErrBlocked
+	}
 	if m := c.p.call(store.Request{Command: words}, nil); m != nil {
 		return m.Redis, nil
 	}

@@ -37,6 +37,9 @@ type process struct {
 	work    int // operations caused by the current input
 	halted  error
 	stopped bool
+
+	now       int64 // see Input.Now
+	clockRead *trace.Spot
 }
 
 type task struct {
@@ -65,13 +68,12 @@ func newProcess(a *Automaton) *process {
 // feed handles an input and runs the tasks until all are blocked.
 func (p *process) feed(in Input) {
 	p.events, p.tokens, p.work = nil, in.Tokens, 0
+	p.now, p.clockRead = in.Now, nil
 	switch in.Kind {
 	case Start:
 		p.spawn(func() { p.Program(&p.tracker) }).main = true
 	case Reply, Notify:
-		if p.inbox = append(p.inbox, in); !p.Delayed {
-			p.receive()
-		}
+		p.deliver(in)
 	case Receive:
 		p.receive()
 	case Fire:
@@ -144,6 +146,7 @@ func (p *process) note(facts ...any) { p.journal = fmt.Appendln(p.journal, facts
 func (p *process) call(r store.Request, watch *source) *store.Message {
 	c := &call{task: p.current, watch: watch}
 	c.request, c.key = p.request(r)
+	c.stamped = p.clockRead != nil && store.HasTimestamp(c.key)
 	p.calls = append(p.calls, c)
 	p.block()
 	return c.reply

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/check/internal/store"
 	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -55,7 +56,7 @@ func (p *process) snapshot() *State {
 	p.timers = slices.DeleteFunc(p.timers, func(t *source) bool { return t.kind == deadline && !slices.Contains(e.sources, t) })
 	for _, t := range p.timers {
 		e.add("timer", e.source(t))
-		s.Timers = append(s.Timers, Timer{t.after, t.kind == deadline})
+		s.Timers = append(s.Timers, Timer{t.after, t.kind == deadline, t.kind == serverTimer})
 	}
 	if len(s.Timers) > maxTimers {
 		e.Opaque = "more than 64 pending timers"
@@ -73,13 +74,18 @@ func (p *process) describeConnection(s *State, e *encoder) {
 		e.add("inbox", fmt.Sprintf("%p %v %s", in.Message, *in.Message, in.Message.ZK))
 		if in.Kind == Reply {
 			answered++
+			s.Woken = s.Woken || in.Message.Topic == store.Wakeup
 		}
 	}
 	for i, c := range p.calls {
-		e.add("call", slices.Index(p.tasks, c.task), c.key, c.watch != nil)
+		e.add("call", slices.Index(p.tasks, c.task), c.key, c.watch != nil, c.stamped)
 		switch {
+		case i >= answered && p.pop != nil:
+			e.add("blocked")
+			s.topics = append(s.topics, store.Wakeup)
 		case i >= answered:
 			s.Calls = append(s.Calls, Call{c.request, c.task.at})
+			s.Stamped = s.Stamped || c.stamped
 		case c.watch != nil:
 			s.topics = append(s.topics, c.watch.name)
 		case len(c.request.Command) == 2 && c.request.Command[0] == "SUBSCRIBE":

@@ -133,6 +133,9 @@ const horizon = 10 * 365 * 24 * 3600 * 1000
 
 var longNumber = regexp.MustCompile(`[0-9]{10,}`)
 
+// HasTimestamp reports whether a text contains a Unix time.
+func HasTimestamp(text string) bool { return latestTimestamp(text) != 0 }
+
 // latestTimestamp finds the latest Unix time in a value, in seconds, milliseconds or microseconds. It returns
 // milliseconds, or 0 if there is none.
 func latestTimestamp(value string) (latest int64) {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
+	"strings"
 	"time"
 
 	"lockstep/fakeredis/rdcore"
@@ -22,13 +22,30 @@ const (
 )
 
 // redisCommands declares how each command is modelled. Running any other command prevents a pass.
-var redisCommands = map[string]timeUse{
-	"SET": timeless, "SETNX": timeless, "GET": timeless, "INCR": timeless, "INCRBY": timeless, "DECR": timeless,
-	"DEL": timeless, "EXISTS": timeless, "PUBLISH": timeless, "EVAL": timeless,
-	"HSET": timeless, "HGET": timeless, "HGETALL": timeless, "HEXISTS": timeless, "HINCRBY": timeless, "HDEL": timeless, "HLEN": timeless,
-	"EXPIRE": readsTTL, "PEXPIRE": readsTTL, "PEXPIREAT": readsTTL, // for their GT and LT options
-	"TTL": readsTTL, "PTTL": readsTTL, "TIME": readsClock,
-}
+var redisCommands = func() map[string]timeUse {
+	all := map[string]timeUse{}
+	for use, names := range map[timeUse]string{
+		timeless: `SET SETNX SETEX PSETEX GET GETSET GETDEL GETRANGE MGET MSET MSETNX INCR INCRBY DECR DECRBY
+			DEL UNLINK EXISTS KEYS TYPE PERSIST PUBLISH EVAL EVALSHA SCRIPT WATCH UNWATCH
+			HSET HSETNX HMSET HGET HMGET HGETALL HKEYS HVALS HEXISTS HINCRBY HDEL HLEN
+			LPUSH RPUSH LPOP RPOP LMOVE RPOPLPUSH BLPOP BRPOP BLMOVE BRPOPLPUSH LLEN LINDEX LPOS LRANGE LREM LTRIM
+			SADD SREM SCARD SISMEMBER SMEMBERS ZADD ZINCRBY ZREM ZCARD ZSCORE ZRANK ZCOUNT ZRANGE ZREVRANGE
+			ZRANGEBYSCORE ZREMRANGEBYSCORE ZREMRANGEBYRANK ZPOPMIN ZPOPMAX ZINTERSTORE`,
+		readsTTL:   "TTL PTTL EXPIRE PEXPIRE EXPIREAT PEXPIREAT", // the last four for their GT and LT options
+		readsClock: "TIME",
+	} {
+		for name := range strings.FieldsSeq(names) {
+			all[name] = use
+		}
+	}
+	return all
+}()
+
+// Wakeup is the topic of the notification that carries the reply to a blocking pop.
+const Wakeup = "\x00wakeup"
+
+// TimedOut reports whether a [Wakeup] carries no element.
+func (m *Message) TimedOut() bool { return m.Redis.Kind == redis.Nil }
 
 // AlmostExpired is the least TTL that keys have left under [ServeLate].
 const AlmostExpired = 47 * time.Millisecond
@@ -54,7 +71,7 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 	setExpiry := func(end func(Record) int64) {
 		for _, r := range KeyRecords(s.core) {
 			if r.Kind == Volatile {
-				s.core.Do(from.now, "PEXPIREAT", r.Name, strconv.FormatInt(end(r), 10))
+				s.core.MoveExpiry(r.Name, end(r))
 			}
 		}
 	}
@@ -80,6 +97,9 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 		s.core.Do(from.now, "DEL", from.Records[op.Arg].Name)
 	case Advance:
 		setExpiry(func(r Record) int64 { return r.End + op.Arg })
+	case TimeOut:
+		s.core.Unblock(int64(op.Session))
+		e.Notifications = []Notification{{int(op.Session), &Message{Topic: Wakeup}}}
 	case Failover:
 		s.core = rdcore.New()
 		clear(s.subscribed)
@@ -109,9 +129,9 @@ func (s *redisServer) serve(op Op, now int64, e *Effect) {
 			e.ReadsClock = true
 		}
 	})
-	out := s.core.Do(now, words...)
+	out := s.core.Serve(now, int64(op.Session), words...)
 	s.core.SetTracer(nil)
-	e.Reply.Redis = out.Reply
+	e.Reply.Redis, e.Reply.Blocks = out.Reply, out.Blocked
 	for _, write := range out.Effects {
 		if write[0] != "PUBLISH" {
 			e.rewritten = append(e.rewritten, write[1])
@@ -123,10 +143,13 @@ func (s *redisServer) serve(op Op, now int64, e *Effect) {
 	for _, p := range out.Pushes {
 		e.Notifications = append(e.Notifications, Notification{int(p.To), &Message{Topic: p.Channel}})
 	}
+	for _, w := range out.Wakeups {
+		e.Notifications = append(e.Notifications, Notification{int(w.To), &Message{Topic: Wakeup, Redis: w.Reply}})
+	}
 }
 
 func (s *redisServer) inspect() ([]Record, string) {
-	return KeyRecords(s.core), fmt.Sprint(s.subscribed) // fmt sorts the keys of a map
+	return KeyRecords(s.core), fmt.Sprint(s.subscribed, s.core.Hidden()) // fmt sorts the keys of a map
 }
 
 // KeyRecords returns the records of a Redis server.

@@ -32,6 +32,8 @@ type Message struct {
 
 	Event zk.EventType // of a znode
 	Topic string       // the znode or channel that a notification is about
+
+	Blocks bool // not a reply: the request waits on the server until a [Wakeup]
 }
 
 // Notification is a message that the server sends unprompted.
@@ -55,6 +57,7 @@ const (
 	Remove                   // the record with index Arg expires or is deleted
 	Advance                  // the clock advances by Arg milliseconds; TTLs do not
 	Failover                 // the server restarts with only its durable data
+	TimeOut                  // the blocking pop of Session times out
 )
 
 // Op is a server transition.
@@ -93,6 +96,13 @@ type State struct {
 	server  server
 	next    map[Op]*Effect
 }
+
+// Now returns the server's clock in Unix milliseconds.
+func (s *State) Now() int64 { return s.now }
+
+// ExposeClock makes absolute times part of every state, because clients read the clock themselves. It must be called
+// before the first transition.
+func (m *Model) ExposeClock() { m.States[0].exposed = true }
 
 // server adapts the core of a service.
 type server interface {
@@ -189,7 +199,7 @@ func (m *Model) message(x *Message) *Message {
 	if x == nil {
 		return nil
 	}
-	key := fmt.Sprintf("%v %#v %#v %#v %d %s", x.Err, x.ZK, x.Redis, x.SQL, x.Event, x.Topic)
+	key := fmt.Sprintf("%v %#v %#v %#v %d %s %v", x.Err, x.ZK, x.Redis, x.SQL, x.Event, x.Topic, x.Blocks)
 	if m.messages[key] == nil {
 		m.messages[key] = x
 	}

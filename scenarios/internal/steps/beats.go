@@ -67,7 +67,7 @@ func (f *beatFinder) begin(e *trace.Event, s *trace.State) bool {
 			return e.Msg.Op == trace.Set // the preceding read is not a beat
 		case e.Msg.Class != trace.Request || e.Msg.Again:
 			return false
-		case e.Msg.Op.IsCommand():
+		case e.Msg.IsCommand():
 			return f.commanded(e)
 		}
 		begin := e.Node != f.wants
@@ -86,7 +86,7 @@ func (f *beatFinder) begin(e *trace.Event, s *trace.State) bool {
 		return s.Procs[e.Node].View == trace.Disconnected || s.Procs[e.Node].View == trace.SessionExpired
 	case trace.Expired:
 		// A key may expire lazily, during a command.
-		asked := f.before.Kind == trace.Recv && f.before.Node == e.Node && f.before.Msg.Op.IsCommand()
+		asked := f.before.Kind == trace.Recv && f.before.Node == e.Node && f.before.Msg.IsCommand()
 		return !asked && !f.echoes(e)
 	case trace.Work:
 		if f.starts(e, s) {
@@ -145,7 +145,7 @@ func (f *beatFinder) late(e *trace.Event, c *trace.Cursor) (first int, worth boo
 			return first, worth
 		}
 		// Other clients may have acted between the request and the reply that grants the lock.
-		return e.Cause, phase == trace.Holding && f.newest.Node != e.Node && f.before.N == e.Cause && f.before.Msg.Op.IsCommand()
+		return e.Cause, phase == trace.Holding && f.newest.Node != e.Node && f.before.N == e.Cause && f.before.Msg.IsCommand()
 	}
 	for _, change := range e.Changes { // a sentinel demotes a former master
 		if d, ok := change.(*trace.DutyChange); ok && d.Old.Kind == trace.Master && d.New.Kind == trace.Replica && e.Cause >= 0 {

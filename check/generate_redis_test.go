@@ -1,0 +1,33 @@
+package check
+
+import (
+	"os"
+	"testing"
+
+	"lockstep/lock"
+)
+
+func init() {
+	mutations = append(mutations, rewrites(
+		`\bsetnx\(`, "set(", `nx = True`, "xx = True", `\bex = `, "px = ", `\bgetset\(`, "setnx(", `"MSETNX"`, `"MSET"`, `psetex`, "setex",
+		`\bblpop\b`, "brpop", `blpop, my\.lock, 0`, "blpop, my.lock, 2", `my\.signal, EXPIRE`, "my.signal, 0", `"permit"`, `"permit", "permit"`,
+		`\.watch\(my\.lock`, `.watch("other"`, `pipe\.multi\(\)`, "pipe.unwatch()", `catch\("WatchError", `, "attempt(",
+		`\bzrank\(`, "zscore(", `>= places`, "> places", `"incr"`, `"decr"`,
+		`wall_clock\(\) \+ my\.lease`, "wall_clock()", `< wall_clock\(\)`, "< wall_clock() + 8000", `< wall_clock\(\)`, "< wall_clock() // 1000",
+	)...)
+}
+
+// redisBases returns recipes with the Redis operations that no built-in lock uses.
+func redisBases(t *testing.T) (bases []*lock.Recipe) {
+	for _, name := range []string{"redis/token-list", "redis/watch", "redis/getset", "ports/python-redis-lock", "ports/bsm-redislock"} {
+		r, err := lock.Read("testdata/"+name+".star", func(file string) (string, error) {
+			text, err := os.ReadFile(file)
+			return string(text), err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		bases = append(bases, r)
+	}
+	return bases
+}

@@ -1,0 +1,50 @@
+package client
+
+import (
+	"slices"
+
+	"lockstep/check/internal/store"
+	"lockstep/internal/rediscmd"
+)
+
+// blockedPop is a call that the server has executed but will answer later.
+type blockedPop struct {
+	timeout *source // runs on the server; nil if there is none
+}
+
+// deliver queues a message from the server. The reply that ends a blocking pop always arrives in a transition of its
+// own, so that it can be lost.
+func (p *process) deliver(in Input) {
+	switch {
+	case in.Message.Blocks:
+		p.enterBlockingPop(p.calls[len(p.calls)-1]) // no request can follow it
+	case in.Message.Topic == store.Wakeup:
+		p.cancel(p.pop.timeout)
+		p.proc.Waiting = p.proc.Waiting && in.Message.TimedOut()
+		p.pop, p.inbox = nil, append(p.inbox, Input{Kind: Reply, Message: in.Message})
+	default:
+		if p.inbox = append(p.inbox, in); !p.Delayed && len(p.inbox) == 1 {
+			p.receive()
+		}
+	}
+}
+
+func (p *process) enterBlockingPop(c *call) {
+	p.pop, p.connected = &blockedPop{}, true
+	if limit, _ := rediscmd.BlockTime(c.request.Command); limit > 0 {
+		p.pop.timeout = p.timer(serverTimer, limit)
+	}
+	p.proc.Waiting = p.proc.CanWait()
+	p.tracker.Waiting()
+}
+
+func (p *process) abortBlockingPop() {
+	if p.pop != nil {
+		p.cancel(p.pop.timeout)
+		p.pop = nil
+	}
+}
+
+func (p *process) inBlockingPop() bool {
+	return slices.ContainsFunc(p.calls, func(c *call) bool { return rediscmd.IsBlockingPop(c.request.Command[0]) })
+}

@@ -1,0 +1,22 @@
+package client
+
+import (
+	"time"
+
+	"lockstep/lock"
+)
+
+// WallClock implements lock.WallClock.
+func (t *Tracker) WallClock() time.Time {
+	if c, ok := t.Process.(lock.WallClock); ok {
+		return c.WallClock()
+	}
+	return t.Now()
+}
+
+func (e env) WallClock() time.Time {
+	if e.clockRead == nil {
+		e.clockRead = new(e.current.at)
+	}
+	return time.UnixMilli(e.now)
+}

@@ -1,0 +1,76 @@
+package lock
+
+import (
+	"errors"
+	"strings"
+
+	"lockstep/internal/rediscmd"
+	"lockstep/redis"
+)
+
+// redisErrors are the codes of Redis, and then the exceptions of redis-py without their suffix.
+var redisErrors = []string{"ERR", "EXECABORT", "LOADING", "NOSCRIPT", "READONLY", "WRONGTYPE",
+	"BusyLoading", "Connection", "ExecAbort", "NoScript", "ReadOnly", "Redis", "Response", "Timeout", "Watch"}
+
+var errWatch = errors.New("WatchError: the transaction was aborted")
+
+var redisExceptions = map[string]string{"EXECABORT": "ExecAbort", "LOADING": "BusyLoading", "NOSCRIPT": "NoScript", "READONLY": "ReadOnly"}
+
+// redisErrorNames returns the names of an error of a Redis server or client, and nil for any other.
+func redisErrorNames(err error) []string {
+	switch e, byServer := errors.AsType[redis.Error](err); {
+	case byServer && redisExceptions[e.Code()] != "":
+		return []string{e.Code(), redisExceptions[e.Code()], "Response", "Redis"}
+	case byServer:
+		return []string{e.Code(), "Response", "Redis"}
+	case errors.Is(err, errWatch):
+		return []string{"WatchError", "Watch", "Redis"}
+	case errors.Is(err, redis.ErrTimeout):
+		return []string{"TimeoutError", "Timeout", "Redis"}
+	case errors.Is(err, redis.ErrConnectionLost), errors.Is(err, redis.ErrNoMaster):
+		return []string{"ConnectionError", "Connection", "Redis"}
+	}
+	return nil
+}
+
+// redisError converts the outcome of a request into the error of a built-in, or nil.
+func redisError(r redis.Reply, err error) error {
+	switch e := rediscmd.AsUnsupported(r); {
+	case e != nil && e.Line > 0:
+		return unsupported(hints.T("redis.in-script", "feature", e.Feature, "line", e.Line), e.Alternative)
+	case e != nil:
+		return unsupported(e.Feature, e.Alternative)
+	case errors.Is(err, rediscmd.ErrBlocked):
+		return limitation(hints.T("redis.blocked"))
+	case err != nil:
+		return happened{err}
+	case r.Kind == redis.Failure:
+		return happened{redis.Error(r.Text)}
+	}
+	return nil
+}
+
+// connectionCommands change the state of a connection, so each has a built-in that keeps track of that.
+var connectionCommands = map[string]string{
+	"WATCH": "pipeline().watch(key)", "UNWATCH": "pipeline().unwatch()", "MULTI": "pipeline().multi()", "EXEC": "pipeline().execute()",
+	"DISCARD": "pipeline().reset()", "SUBSCRIBE": "subscribe(channel)", "UNSUBSCRIBE": "subscribe(channel).close()",
+	"WAIT": "replicated(count, ms)",
+}
+
+// unknownRedisName explains an undefined name that Redis or redis-py has. It returns nil for any other.
+func unknownRedisName(on Service, name string) *flaw {
+	if on != Redis && on != RedisMasters {
+		return nil
+	}
+	command := strings.ToUpper(name)
+	if hint := hintFor("redis.name." + name); hint != "" {
+		return problem("undefined: %s; %s", name, hint)
+	}
+	if use := connectionCommands[command]; use != "" && vocabulary[Redis][name] == nil {
+		return problem("undefined: %s; use %s", name, use)
+	}
+	if e := rediscmd.Omitted(command); e != nil && e.Alternative != "" {
+		return unsupported(name, strings.ToLower(e.Alternative))
+	}
+	return nil
+}

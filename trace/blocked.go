@@ -1,0 +1,28 @@
+package trace
+
+import "strings"
+
+// listPrefix distinguishes a list from a channel in [Proc.WaitOn].
+const listPrefix = "list "
+
+// BlockedOn returns the list for which the client waits in a blocking pop.
+func (p Proc) BlockedOn() (list string, blocked bool) { return strings.CutPrefix(p.WaitOn, listPrefix) }
+
+// Block records that a server holds back its reply to a client until a list has an element.
+func (t *Trace) Block(at Time, client Node, list string, cause int) {
+	p := t.head.Procs[client]
+	if p.CanWait() && p.Life != Crashed && p.WaitOn != listPrefix+list {
+		t.Add(&Event{At: at, Kind: Wait, Node: client, Peer: NoNode, Cause: cause})
+		p.Waiting, p.WaitOn = true, listPrefix+list
+		t.SetProc(client, p)
+	}
+}
+
+// Unblock reverses [Trace.Block], as part of the latest event.
+func (t *Trace) Unblock(client Node) {
+	p := t.head.Procs[client]
+	if _, blocked := p.BlockedOn(); blocked {
+		p.Waiting, p.WaitOn = false, ""
+		t.SetProc(client, p)
+	}
+}
