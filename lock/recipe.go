@@ -52,7 +52,8 @@ var parts = []part{{"acquire", true}, {"release", true}, {"give_up", false}, {"s
 
 // order is that in which the recipes that come with the program are taught.
 var order = []string{"persistent", "herd", "children", "queue", "queue-unchecked", "queue-marked", "queue-reclaimed", "queue-asking",
-	"queue-syncing", "fenced", "reentrant", "go-zookeeper", "queue-unseen", "queue-by-name", "queue-staying", "article", "readwrite", "readwrite-any", "readwrite-hasty", "semaphore", "multi", "multi-greedy", "redis", "redis-naive", "redis-wait", "redis-fenced", "redis-readwrite", "redisson", "redisson-late", "redlock",
+	"queue-syncing", "fenced", "reentrant", "go-zookeeper", "queue-unseen", "queue-by-name", "queue-staying", "article", "readwrite", "readwrite-any", "readwrite-hasty", "semaphore", "multi", "multi-greedy", "redis", "redis-naive", "redis-wait", "redis-fenced", "redis-readwrite", "redisson", "redisson-late",
+	"redis-tickets", "redis-tickets-atomic", "redis-takeover", "redis-takeover-atomic", "redlock",
 	"redlock-unchecked", "redlock-abandoned", "table", "table-lease", "table-fenced",
 	"table-connection"}
 

@@ -1,0 +1,49 @@
+title: A semaphore in a sorted set
+chapter: Locks in Redis
+goal: Find out how a semaphore with two permits admits three clients.
+tags: [redis, semaphore, sorted set, faulty recipe]
+source: https://github.com/josiahcarlson/redis-in-action/blob/00744ccb3c745be49d6b8a095fd730faabebbd48/python/ch06_listing_source.py
+text: |
+  A service accepts two connections at a time, so its clients share a semaphore. Each client has a
+  numbered ticket in a **sorted set**, and the two lowest tickets hold the permits.
+
+  The service occasionally reports a third connection, although no client has crashed and no message
+  has been lost. Find the cause and fix the lock. To keep the code short, it does not reclaim the
+  permits of crashed clients.
+params:
+  fixed: {default: false, about: run the solution}
+processes: [A, B, C]
+lock: "= fixed ? 'redis-tickets-atomic' : 'redis-tickets'"
+script:
+  - say: Three clients compete for two permits, which go to the lowest tickets in a sorted set. A has a slow network.
+  - delay: {node: A, by: 1s}
+  - start: A
+  - wait: 1500ms
+  - predict:
+      ask: B and C are about to request permits too. How many clients will end up holding one?
+      choices: ["1", "2", "3"]
+      answer: = max_holders
+      because: Each client enters as soon as it finds fewer than two tickets ahead of its own.
+  - start: B
+  - until: B holds
+  - start: C
+  - until: A holds
+  - conclude: "{{fixed ? 'A and B hold the permits, and C waits behind them in the sorted set.' : 'Three clients hold two permits, although each one checked its rank in the sorted set.'}}"
+  - release: B
+  - until: C holds
+  - release: C
+  - release: A
+expect:
+  - "max_holders == (fixed ? 2 : 3)"
+  - len(acquired) == 3
+card:
+  term: Sorted set
+  means: A Redis value whose members are ordered by score. A member's rank is the number of members ahead of it.
+  saw: "2 permits, max concurrent holders: {{max_holders}}"
+  next: {fixed: true}
+mend:
+  ask: Fix the semaphore so that at most two clients hold a permit.
+  hints:
+    - Compare the order of the tickets with the order in which they appeared in the sorted set.
+    - When C checked its rank, A had the lowest ticket but had not added it yet.
+    - Run `INCR` and `ZADD` in one Lua script, with `eval(script, keys, arguments)`.

@@ -1,0 +1,54 @@
+title: Taking over a stale lock
+chapter: Locks in Redis
+goal: Find out how two clients acquire a lock after its holder crashes.
+tags: [redis, lease, stale lock, faulty recipe]
+source: https://github.com/redis/redis-doc/blob/029c381d062108b9e2b91f41758b849ab22a5b23/commands/setnx.md
+text: |
+  This lock uses no TTL. The holder writes an expiry time into the key, and a waiter that finds a
+  **stale lock**, one whose time has passed, takes it over.
+
+  After a holder crashes, two other clients sometimes run the same job at once. Their clocks agree,
+  and both are within their leases. Find the cause and fix the lock.
+params:
+  fixed: {default: false, about: run the solution}
+processes: [A, B, C]
+lock: "= fixed ? 'redis-takeover-atomic' : 'redis-takeover'"
+script:
+  - start: A
+  - until: A holds
+  - crash: A
+  - wait: 10500ms
+  - say: A has crashed and its expiry time has passed, leaving a stale lock. B and C want it, and B has a slow network.
+  - delay: {node: B, by: 500ms}
+  - start: B
+  - wait: 1900ms
+  - start: C
+  - until: C holds
+  - predict:
+      ask: C has taken over the lock, and B is still trying. Which clients will think they hold it?
+      choices:
+        b: only B
+        c: only C
+        both: B and C
+      answer: "= B.holds ? 'both' : 'c'"
+      because: Both clients found the same stale lock, and each one tries to take it over.
+  - wait: 3s
+  - conclude: "{{fixed ? 'Only C took over the stale lock, and B is waiting for its turn.' : 'B and C both took over the stale lock, and both think they hold it.'}}"
+  - release: C
+  - until: B holds
+  - release: B
+expect:
+  - acquired == ["A", "C", "B"]
+  - "max_holders == (fixed ? 1 : 2)"
+card:
+  term: Stale lock
+  means: A lock that is still stored on the server after its holder's time has run out.
+  saw: "max concurrent holders: {{max_holders}}"
+  next: {fixed: true}
+mend:
+  ask: Fix the lock so that exactly one client takes over after a crash.
+  breaks: {crash: 1}
+  hints:
+    - Whose key did B read, and whose key did it delete?
+    - The key can change between `get` and `delete`.
+    - Replace the value only if it is still the one you read. Use a Lua script, or `pipeline()` with `watch`.
