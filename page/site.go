@@ -150,6 +150,10 @@ func (s site) writePages(ctx context.Context) error {
 
 // write writes the page of a lesson, which leads to the list and to the next one.
 func (e *entry) write(ctx context.Context, playground bool, s site) error {
+	return s.write(e.File, func(w io.Writer) error { return e.render(ctx, w, playground, s) })
+}
+
+func (e *entry) render(ctx context.Context, w io.Writer, playground bool, s site) error {
 	plan, err := e.Bind(nil)
 	if err != nil {
 		return err
@@ -169,5 +173,5 @@ func (e *entry) write(ctx context.Context, playground bool, s site) error {
 	}
 	// The checksum keeps a browser from using the cached script of an older site.
 	shared := fmt.Sprintf("%s?%x", sharedScript, crc32.ChecksumIEEE([]byte(lessonScript(playground))))
-	return s.write(e.File, func(w io.Writer) error { return write(w, run, with, loaderBundle, shared, s.languageLinks(e.Name)) })
+	return write(w, run, with, loaderBundle, shared, s.languageLinks(e.Name))
 }
