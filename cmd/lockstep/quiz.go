@@ -31,11 +31,11 @@ func (q *listened) put(events int) string {
 		if q.Questions[i].Numbered() {
 			choice = fmt.Sprintf("%d: %s", k+1, choice)
 		}
-		text += " " + i18n.Sentence(strings.TrimSuffix(choice, "."))
+		text = i18n.Sentences(text, i18n.Sentence(strings.TrimSuffix(choice, ".")))
 	}
 	if !q.explained {
 		q.explained = true
-		text += " " + runText.T("quiz.how")
+		text = i18n.Sentences(text, runText.T("quiz.how"))
 	}
 	return text
 }

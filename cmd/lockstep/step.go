@@ -155,7 +155,7 @@ func (w *walk) tell() {
 	}
 	for _, i := range step.Answers {
 		if i < len(w.quiz.Questions) {
-			text += " " + judge(w.quiz.Questions[i], w.quiz.Replies[i].Given)
+			text = i18n.Sentences(text, judge(w.quiz.Questions[i], w.quiz.Replies[i].Given))
 		}
 	}
 	fmt.Fprintf(w.out, "%s (%v s)\n", text, w.cursor.State().At)

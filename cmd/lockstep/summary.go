@@ -114,20 +114,20 @@ func lessonLines(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) []
 
 // describeCrash says how a server's crash affected the clients.
 func describeCrash(c scenarios.ServerCrash, violations []scenarios.Violation) string {
-	text := runText.T("crash", "server", c.Server, "at", fmt.Sprintf("%.3f", float64(c.AtMS)/1000)) + " "
+	text := runText.T("crash", "server", c.Server, "at", fmt.Sprintf("%.3f", float64(c.AtMS)/1000))
 	switch {
 	case c.ServedAfterMS < 0:
-		return text + runText.T("crash.down")
+		return i18n.Sentences(text, runText.T("crash.down"))
 	case c.ServedAfterMS > 0:
-		text += runText.T("crash.outage", "ms", c.ServedAfterMS) + " "
+		text = i18n.Sentences(text, runText.T("crash.outage", "ms", c.ServedAfterMS))
 	}
 	if c.AcquiredAfterMS < 0 {
-		return text + runText.T("crash.unheld")
+		return i18n.Sentences(text, runText.T("crash.unheld"))
 	}
 	for _, v := range violations {
 		if v.FromMS == c.AtMS+c.AcquiredAfterMS {
-			return text + runText.T("crash.overlap", "ms", c.AcquiredAfterMS, "client", v.Believers[0])
+			return i18n.Sentences(text, runText.T("crash.overlap", "ms", c.AcquiredAfterMS, "client", v.Believers[0]))
 		}
 	}
-	return text + runText.T("crash.next", "ms", c.AcquiredAfterMS)
+	return i18n.Sentences(text, runText.T("crash.next", "ms", c.AcquiredAfterMS))
 }

@@ -38,26 +38,40 @@ func MapComments(source string, f func(string) string) string {
 	return strings.Join(lines, "\n")
 }
 
-// Comments translates the comments of a recipe. The returned function turns the translated comments
+// reason matches a string that a recipe returns or fails with, unless it is a format.
+var reason = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?:return |fail\()"[^"\\%\n]+"`) })
+
+// mapProse is like [MapComments], but also replaces reasons.
+func mapProse(source string, f func(string) string) string {
+	return reason().ReplaceAllStringFunc(MapComments(source, f), func(code string) string {
+		keyword, text, _ := strings.Cut(strings.TrimSuffix(code, `"`), `"`)
+		if identifier := !strings.ContainsFunc(text, func(r rune) bool { return r == ' ' || r > '~' }); identifier {
+			return code
+		}
+		return keyword + `"` + f(text) + `"`
+	})
+}
+
+// Comments translates the comments and reasons of a recipe. The returned function turns the translations
 // in an edited copy back into English, so that files and links do not depend on the language.
 func Comments(source string) (translated string, restore func(edited string) string) {
 	if Language() == Source {
 		return source, func(edited string) string { return edited }
 	}
 	originals := map[string]string{}
-	MapComments(source, func(comment string) string {
+	mapProse(source, func(comment string) string {
 		originals[comment] = comment
 		return comment
 	})
-	translated = MapComments(source, func(comment string) string {
+	translated = mapProse(source, func(comment string) string {
 		text := Text(comment)
-		if other, taken := originals[text]; taken && other != comment {
+		if other, taken := originals[text]; taken && other != comment || strings.Count(text, `"`) > strings.Count(comment, `"`) {
 			return comment // it could not be restored
 		}
 		originals[text] = comment
 		return text
 	})
 	return translated, func(edited string) string {
-		return MapComments(edited, func(comment string) string { return cmp.Or(originals[comment], comment) })
+		return mapProse(edited, func(comment string) string { return cmp.Or(originals[comment], comment) })
 	}
 }

@@ -44,6 +44,7 @@ func TestTranslation(t *testing.T) {
 		{Text("5 clients need left."), "需要 left 的有 5 个。"},
 		{Text("  5 clients need left."), "需要 left 的有   5 个。"},
 		{Text("Because it crashes."), "原因是它崩溃。"},
+		{Text("  it   crashes"), "它崩溃"},
 		{Choice("Can it?", "yes"), "能"},
 		{Choice("Will it?", "yes"), "会"},
 		{Choice("Should it?", "yes"), "yes"},
@@ -65,12 +66,13 @@ x = "# it crashes"  # it crashes
 y = """
     return #KEYS -- Will it?
 """  # it dies
+fail("Because it dies.")
 `
 
 func TestComments(t *testing.T) {
 	useSample(t)
 	got, restore := Comments(sampleRecipe)
-	if want := strings.NewReplacer("Can it?", "能吗？", "Will it?", "会吗？", " # it crashes", " # 它崩溃").Replace(sampleRecipe); got != want {
+	if want := strings.NewReplacer("Because it dies.", "原因是它崩溃。", "Can it?", "能吗？", "Will it?", "会吗？", " # it crashes", " # 它崩溃").Replace(sampleRecipe); got != want {
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
 	if got := restore("# 我的\n" + got); got != "# 我的\n"+sampleRecipe {

@@ -125,6 +125,9 @@ func (b *phrasebook) translate(english string) (string, *phrase) {
 			return text, p
 		}
 	}
+	if unpadded := strings.Join(strings.Fields(english), " "); unpadded != english {
+		return b.translate(unpadded)
+	}
 	return "", nil
 }
 

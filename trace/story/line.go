@@ -260,7 +260,7 @@ func (t Teller) mode(m *trace.Msg) string {
 	if m.Append {
 		flags = append(flags, t.Catalogue.Say("mode.append"))
 	}
-	return strings.Join(flags, " ")
+	return i18n.Sentences(flags...)
 }
 
 // list is the list of children that a reply has, or the first few of many.

@@ -35,7 +35,7 @@ func (t Teller) Command(m *trace.Msg) string {
 	}
 	for _, form := range forms {
 		if t.Catalogue[form] != "" {
-			return t.Catalogue.Say(form, words...)
+			return t.Catalogue.Say(form, append([]string{"text", commandText(m)}, words...)...)
 		}
 	}
 	return m.Text

@@ -20,18 +20,18 @@ var listings = i18n.Cached(func() *sync.Map { return new(sync.Map) }) // by reci
 // Listing returns a recipe's listing with its comments in the display language.
 func Listing(r *lock.Recipe) []lock.Line {
 	lines := r.Listing()
-	texts := make([]string, len(lines))
-	for i, l := range lines {
-		texts[i] = l.Code + l.Comment
-	}
-	translated, _ := i18n.Comments(strings.Join(texts, "\n"))
-	for i, text := range strings.SplitN(translated, "\n", len(lines)) {
-		if comment, ok := strings.CutPrefix(text, lines[i].Code); ok {
-			lines[i].Comment = comment
-		} else { // a docstring, or a comment inside Lua or SQL
-			lines[i].Code, lines[i].Comment = text, ""
+	translate := func(part func(*lock.Line) *string) {
+		texts := make([]string, len(lines))
+		for i := range lines {
+			texts[i] = *part(&lines[i])
+		}
+		translated, _ := i18n.Comments(strings.Join(texts, "\n"))
+		for i, text := range strings.SplitN(translated, "\n", len(lines)) {
+			*part(&lines[i]) = text
 		}
 	}
+	translate(func(l *lock.Line) *string { return &l.Comment })
+	translate(func(l *lock.Line) *string { return &l.Code }) // docstrings, reasons, and comments inside Lua or SQL
 	return lines
 }
 

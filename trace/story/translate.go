@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/trace"
 	"lockstep/trace/fault"
 )
 
@@ -30,4 +31,19 @@ func Narration(text string) string {
 		return "? " + i18n.Text(question)
 	}
 	return i18n.Text(text)
+}
+
+// commandText translates the prose in a command or statement: the title of a script, or a reply
+// such as "2 rows". Other text is data.
+func commandText(m *trace.Msg) string {
+	verb, rest, severalWords := strings.Cut(m.Text, " ")
+	if m.Class == trace.Reply && (severalWords || m.Text == "done") {
+		return i18n.Text(m.Text)
+	}
+	if rest, ok := strings.CutPrefix(rest, `"`); ok {
+		if title, args, ok := strings.Cut(rest, `"`); ok {
+			return verb + ` "` + i18n.Text(title) + `"` + args
+		}
+	}
+	return m.Text
 }

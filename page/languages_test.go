@@ -1,0 +1,64 @@
+package page_test
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/page"
+	"lockstep/realzk/realtest"
+	"lockstep/scenarios"
+)
+
+func TestLanguageSwitch(t *testing.T) {
+	if !page.HasSimulator() {
+		realtest.Need(t, "A playground", page.ErrNoSimulator)
+	}
+	site, needed := t.TempDir(), regexp.MustCompile(`^(lesson|simulator|crash-persistent)\.`)
+	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
+		if !needed.MatchString(name) {
+			return nil
+		}
+		out, err := os.Create(filepath.Join(site, name))
+		if err != nil {
+			return err
+		}
+		defer out.Close()
+		return content(out)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Parallel() // only now, because writing the site changes the language of the process
+	b := start(t)
+	b.do(chromedp.Navigate("file://" + filepath.Join(site, "crash-persistent.html")))
+	b.await(`document.querySelector("#why p")`)
+	b.press(kb.ArrowRight, 1)
+	// Follow the link with Navigate, which waits for the new page.
+	b.do(chromedp.Navigate(run(b, chromedp.Evaluate[string](`(a => (a.dispatchEvent(new Event("pointerdown")), a.href))(document.querySelector("[hreflang=zh]"))`))))
+	b.shows(1)
+	expect(b, `document.documentElement.lang`, "zh")
+
+	b.do(chromedp.KeyEvent(kb.End))
+	b.await(`document.querySelector('#why a[href="crash-ephemeral.zh.html"]')`)
+	b.openEditor()
+	b.await(`editor.state.doc.toString().includes("崩溃")`)
+	b.edit("PERSISTENT", "EPHEMERAL")
+	b.until(".verdict", "✓")
+	if text := b.text("#why"); regexp.MustCompile(`[a-z]+ [a-z]+ [a-z]+`).MatchString(text) {
+		t.Errorf("English in %q", text)
+	}
+	rec, _, err := scenarios.OpenLink(t.Context(), b.address(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := rec.Plan.Recipe.Whole(), strings.Replace(rec.Origin().Plan.Recipe.Whole(), "PERSISTENT", "EPHEMERAL", 1); got != want {
+		t.Errorf("the link contains:\n%s\nwant:\n%s", got, want)
+	}
+}

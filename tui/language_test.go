@@ -1,0 +1,175 @@
+package tui
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/rivo/uniseg"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/player"
+	"lockstep/tui/uitest"
+)
+
+// These tests change the language of the process, so they must not run in parallel with others.
+
+var (
+	// english matches words that occur in nearly every English sentence, but not in names or commands.
+	english            = regexp.MustCompile(`[ │]([Tt]he|an|is|are|was|has|of|to|its?|and|by|with|without|clients?) [a-z]`)
+	leadingPunctuation = regexp.MustCompile(`(?m)(^|│) *[，。、；：？！）]`)
+)
+
+// checkScreen checks an 80×24 screen for English, bad line breaks and misaligned pane borders.
+func checkScreen(t *testing.T, screen string) {
+	t.Helper()
+	for _, re := range []*regexp.Regexp{english, leadingPunctuation} {
+		if found := re.FindString(screen); found != "" {
+			t.Fatalf("found %q:\n%s", found, screen)
+		}
+	}
+	var grid [][]rune // measured with another library than the screens use
+	for line := range strings.SplitSeq(screen, "\n") {
+		var row []rune
+		for _, r := range line {
+			if row = append(row, r); r > '~' && uniseg.StringWidth(string(r)) == 2 {
+				row = append(row, ' ')
+			}
+		}
+		if grid = append(grid, row); len(row) != 80 {
+			t.Fatalf("line %d is %d cells wide:\n%s", len(grid), len(row), screen)
+		}
+	}
+	for y, row := range grid[:len(grid)-1] {
+		for x, r := range row {
+			outer, between := x == 0 || x == len(row)-1, row[0] == '╭' && row[len(row)-1] == '╮' && r != '│'
+			if !strings.ContainsRune("╭╮│", r) || !outer && !between {
+				continue
+			}
+			end := y + 1
+			for end < len(grid)-1 && grid[end][x] == '│' {
+				end++
+			}
+			if !strings.ContainsRune("╰╯", grid[end][x]) {
+				t.Fatalf("the border in column %d breaks at line %d:\n%s", x+1, end+1, screen)
+			}
+		}
+	}
+}
+
+func TestEveryStepInChinese(t *testing.T) {
+	defer i18n.Use("zh")()
+	for _, name := range scenarios.Names() {
+		t.Run(name, func(t *testing.T) {
+			rec := uitest.Record(t, name)
+			for _, view := range []string{"", "esc T 3"} {
+				m := player.New(rec, player.Options{})
+				m.SetSize(80, 24)
+				for _, key := range strings.Fields(view) {
+					m.Update(uitest.Key(key))
+				}
+				for range len(rec.Stops()) + 2*len(rec.Questions) {
+					if checkScreen(t, m.View()); m.AtEnd() {
+						break
+					}
+					m.Update(uitest.Key("enter")) // also answers a question
+				}
+				if !m.AtEnd() {
+					t.Fatalf("the lesson did not end:\n%s", m.View())
+				}
+				m.Update(uitest.Key("right"))
+				checkScreen(t, m.View())
+			}
+		})
+	}
+}
+
+func TestLessonListInChinese(t *testing.T) {
+	defer i18n.Use("en")()
+	r := browse(t, Options{})
+	r.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	r.press("L", "羊群效应")
+	for range len(scenarios.Names()) + 2 { // and two claims
+		checkScreen(t, r.View())
+		r.press("j")
+	}
+	r.press("k")
+	r.press("L", "Is this claim true?", "True if")
+	r.press("/")
+	r.press("惊群", "The herd effect")
+}
+
+func TestSwitchKeepsTheStepAndTheAnswers(t *testing.T) {
+	defer i18n.Use("en")()
+	for _, name := range []string{"crash-ephemeral", "table"} {
+		rec := uitest.Record(t, name)
+		after := func(language string, steps int, key string) string {
+			i18n.Use(language)
+			m := player.New(rec, player.Options{})
+			m.SetSize(100, 80)
+			m.Update(uitest.Key("s"))
+			for range steps {
+				m.Update(uitest.Key("enter"))
+			}
+			m.View()
+			m.Update(uitest.Key(key))
+			return m.View()
+		}
+		for steps := range len(rec.Stops()) + 2 {
+			switched := after("en", steps, "L")
+			if want := after(i18n.Languages()[1], steps, "ctrl+u"); switched != want {
+				t.Fatalf("%s: after switching:\n%s\nwant:\n%s", name, switched, want)
+			}
+		}
+	}
+}
+
+// A session with an edit and a counterexample must leave the same files and link in both languages.
+func TestStoredDataIgnoresTheLanguage(t *testing.T) {
+	session := func(language, comment string) (stored []string) {
+		defer i18n.Use(language)()
+		dir := t.TempDir()
+		plan := uitest.Record(t, "crash-persistent").Plan
+		r := &reader{T: t, App: Play(t.Context(), plan, "crash-persistent", Options{NoQuiz: true, Locks: dir, Progress: filepath.Join(dir, "progress.json")})}
+		r.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+		r.perform(r.Init())
+		r.press("E", comment)
+		for _, key := range []string{"end", "enter", "# 我的注释", "ctrl+s", "enter"} {
+			r.press(key)
+		}
+		rec := r.top().(*player.Model).Recording()
+		if rec.Plan.Scenario.Chapter != "Counterexample" {
+			t.Fatalf("no counterexample:\n%s", r.View())
+		}
+		if language == "zh" {
+			checkScreen(t, r.View())
+		}
+		link, err := rec.Link(0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var trace bytes.Buffer
+		if err := rec.SaveTrace(&trace); err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range []string{"persistent.star", "progress.json"} {
+			data, err := os.ReadFile(filepath.Join(dir, name))
+			if err != nil {
+				t.Fatal(err)
+			}
+			stored = append(stored, string(data))
+		}
+		return append(stored, link, trace.String())
+	}
+	want := session("en", "never deleted")
+	for i, got := range session("zh", "持有") {
+		if got != want[i] {
+			t.Errorf("Chinese: %.2000q\nEnglish: %.2000q", got, want[i])
+		}
+	}
+}
