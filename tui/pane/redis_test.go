@@ -96,3 +96,15 @@ func TestRetriesAreOneRow(t *testing.T) {
 	}
 	contains(t, pane.NewLanes(), m, 58, 12, "▸ ┃            ├─ SET lock c2#1 NX PX 10000 ────▶│")
 }
+
+// A promoted replica is a master before the sentinels confirm it, but it has not been replaced.
+func TestPromotedReplica(t *testing.T) {
+	m := uitest.At(uitest.Record(t, "redis-failover"), 1)
+	r2, _ := m.Cursor.Trace().NodeNamed("r2")
+	for m.Cursor.State().Duties[r2].Kind != trace.Master {
+		if _, ok := m.Cursor.Next(); !ok {
+			t.Fatal("r2 was not promoted")
+		}
+	}
+	contains(t, pane.NewServers(), m, 58, 6, "r2 master    has no key")
+}

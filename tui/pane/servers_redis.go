@@ -21,12 +21,22 @@ func (m *Moment) knows(n trace.Node) wording {
 		return say(m.thinks(n))
 	case d.Kind == trace.Replica && known && s.Procs[d.Of].Life == trace.Alive && key.Text != of.Text:
 		return say("behind")
-	case d.Kind == trace.Master && !slices.Contains(masters, n):
+	case d.Kind == trace.Master && !slices.Contains(masters, n) && m.lastPromoted() != n:
 		return say("mistaken")
 	case there && key.Owner != trace.NoNode:
 		return say("has")
 	}
 	return say("empty")
+}
+
+// lastPromoted returns the replica that most recently became a master. The sentinels confirm that a little later.
+func (m *Moment) lastPromoted() trace.Node {
+	for i := m.N() - 1; i >= max(0, m.N()-mostAsked); i-- {
+		if e := m.Cursor.At(i); e.Kind == trace.Recv && e.Msg.Op == trace.Promote {
+			return e.Node
+		}
+	}
+	return trace.NoNode
 }
 
 // thinks is what a sentinel thinks of the master: the newest that it has concluded since it knows it.
