@@ -3,6 +3,7 @@ package fakeredis
 import (
 	"lockstep/fakeredis/rdcore"
 	"lockstep/redis"
+	"lockstep/redis/lua"
 	"lockstep/trace"
 )
 
@@ -10,6 +11,9 @@ import (
 
 // DescribeCommand returns the trace message of a command. Again marks a retry or a renewal.
 func DescribeCommand(words []string, again bool) trace.Msg {
+	if len(words) == 3 && words[0] == "SCRIPT" {
+		lua.Read(words[2]) // lets a later EVALSHA be described
+	}
 	return newCommand(words, again).Describe()
 }
 

@@ -5,6 +5,9 @@ import "strings"
 // listPrefix distinguishes a list from a channel in [Proc.WaitOn].
 const listPrefix = "list "
 
+// ListWait returns the [Proc.WaitOn] of a client that is blocked on a list.
+func ListWait(list string) string { return listPrefix + list }
+
 // BlockedOn returns the list for which the client waits in a blocking pop.
 func (p Proc) BlockedOn() (list string, blocked bool) { return strings.CutPrefix(p.WaitOn, listPrefix) }
 

@@ -51,9 +51,8 @@ func (e Env) Wait(sources ...zk.Source) zk.Source {
 		t.Repeating = list[i].periodic
 		return sources[i]
 	}
-	if shown := p.Node.shown; t == p.main && shown.CanWait() && !(shown.Waiting && shown.WaitOn == path) {
-		p.w.Add(trace.Event{Kind: trace.Wait, Node: p.Node.ID, Peer: trace.NoNode, Cause: p.Cause})
-		p.Node.Show(func(s *trace.Proc) { s.Waiting, s.WaitOn = true, path })
+	if t == p.main {
+		p.Node.ShowWaiting(path, p.Cause)
 	}
 	t.waits = list
 	t.Block()

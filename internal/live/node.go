@@ -60,6 +60,14 @@ func (n *Node) Show(update func(*trace.Proc)) {
 	}
 }
 
+// ShowWaiting records that the client waits for the lock, unless the trace already says so.
+func (n *Node) ShowWaiting(path string, cause int) {
+	if n.shown.CanWait() && !(n.shown.Waiting && n.shown.WaitOn == path) {
+		n.w.Add(trace.Event{Kind: trace.Wait, Node: n.ID, Peer: trace.NoNode, Cause: cause})
+		n.Show(func(s *trace.Proc) { s.Waiting, s.WaitOn = true, path })
+	}
+}
+
 // ShowAwake records that the client is no longer waiting.
 func (n *Node) ShowAwake() { n.Show(func(s *trace.Proc) { s.Waiting, s.WaitOn = false, "" }) }
 

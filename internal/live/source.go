@@ -121,6 +121,11 @@ func (p *Process) Sleeping() bool {
 	return false
 }
 
+// WillRetry announces a wait that times out on the server. It counts for LastRetry like Env.Pause.
+func (t *Task) WillRetry(after time.Duration) {
+	t.pause = &timer{started: t.p.w.Now(), due: time.Now().Add(after)}
+}
+
 // LastRetry returns when the last retry or renewal is due that was scheduled before a time.
 func (w *World) LastRetry(before trace.Time) (due trace.Time) {
 	w.AnyProcess(func(p *Process) bool {

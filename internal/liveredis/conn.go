@@ -46,6 +46,9 @@ type request struct {
 	result   chan result // from Redis
 }
 
+// pops reports whether the request is a blocking pop, such as BLPOP.
+func (r *request) pops() bool { return r.msg.Aim == trace.Block }
+
 var hangup = &trace.Msg{Class: trace.Hangup}
 
 func newConn(client *live.Node, s *server) *conn {
@@ -57,6 +60,9 @@ func newConn(client *live.Node, s *server) *conn {
 
 // call sends a command and blocks the task until the reply, a timeout or the end of the connection.
 func (c *conn) call(t *live.Task, words ...string) (redis.Reply, error) {
+	if slices.ContainsFunc(c.unanswered, (*request).pops) {
+		return redis.Reply{}, rediscmd.ErrBlocked
+	}
 	blocks, _ := rediscmd.BlockTime(words)
 	patience, cause := rediscmd.ReplyTimeout(c.server.w.setup.Redis.Patience, words), c.client.Process.Cause
 	r := &request{words: words, msg: fakeredis.DescribeCommand(words, t.Repeating), blocks: blocks, task: t,
@@ -67,7 +73,12 @@ func (c *conn) call(t *live.Task, words ...string) (redis.Reply, error) {
 	if patience > 0 {
 		r.timeout.send(-1, packet{deliver: func(int) { c.hangUp(cause, r) }})
 	}
-	t.Block()
+	if r.pops() {
+		t.WillRetry(blocks)
+	}
+	if t.Block(); r.pops() && r.err == nil {
+		t.Repeating = r.reply.Kind == redis.Nil
+	}
 	return r.reply, r.err
 }
 

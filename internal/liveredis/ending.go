@@ -53,7 +53,8 @@ func (w *world) busy() bool {
 	return w.rt.AnyProcess(func(p *live.Process) bool { return p.Runnable() || p.Sleeping() }) ||
 		w.net.inFlight(func(m *trace.Msg) bool { return m.Class.Own() && !m.Again }) ||
 		slices.ContainsFunc(w.conns, func(c *conn) bool {
-			return c.running != nil && c.running.blocks > 0 && !c.running.msg.Again && c.server.Life == trace.Alive
+			r := c.running
+			return r != nil && r.blocks > 0 && !r.pops() && !r.msg.Again && c.server.Life == trace.Alive
 		})
 }
 

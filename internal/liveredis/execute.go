@@ -36,6 +36,9 @@ func (c *conn) executeQueued() {
 			c.closeServerEnd(r.received)
 		}
 		c.server.observe(r.received)
+		if c.running == r && r.pops() && !c.down.closed {
+			c.client.ShowWaiting(trace.ListWait(r.msg.Path), r.received)
+		}
 	}
 }
 
@@ -108,7 +111,7 @@ func (c *conn) hasNews() bool {
 // is still delivered, but without its cause.
 func (r *request) mayPublish() bool {
 	return r != nil && slices.ContainsFunc(r.words, func(word string) bool {
-		return strings.EqualFold(word, "EXEC") || strings.Contains(strings.ToUpper(word), "PUBLISH")
+		return word == "EVALSHA" || strings.Contains(strings.ToUpper(word), "PUBLISH")
 	})
 }
 
@@ -125,9 +128,14 @@ func (s *server) forwardAll(cause int) {
 			}
 		}
 	}
+	for c := range s.clients { // a command is answered before those that it unblocks
+		if r := c.running; r != nil && r.received == cause && len(r.result) > 0 {
+			c.forwardReply(r, <-r.result, cause)
+		}
+	}
 	for c := range s.clients {
 		if r := c.running; r != nil && len(r.result) > 0 {
-			c.forwardReply(r, <-r.result)
+			c.forwardReply(r, <-r.result, cause)
 		} else if r == nil && c.commands.pending() {
 			c.closeServerEnd(cause)
 		}
@@ -151,7 +159,7 @@ func (c *conn) forwardMessages(cause int) (subscriptions int, err error) {
 	return subscriptions, err
 }
 
-func (c *conn) forwardReply(r *request, got result) {
+func (c *conn) forwardReply(r *request, got result, cause int) {
 	if c.running = nil; got.err != nil {
 		c.closeServerEnd(r.received)
 		return
@@ -164,7 +172,14 @@ func (c *conn) forwardReply(r *request, got result) {
 	described := fakeredis.DescribeReply(r.words, r.msg.Again, shown, fakeredis.KeyEffect{
 		Written: after.writes != r.before.writes, NewValue: after.Text != r.before.Text || after.Kind != r.before.Kind, TTL: after.ttl(s.w.rt.Now()),
 	})
-	c.down.send(r.received, packet{msg: &described, deliver: func(event int) { c.answer(got.reply, event) }})
+	woken := r.pops() && got.reply.Kind != redis.Nil && cause > r.received
+	if !woken {
+		cause = r.received
+	}
+	c.down.send(cause, packet{msg: &described, deliver: func(event int) { c.answer(got.reply, event) }})
+	if woken && !c.down.closed {
+		c.client.ShowAwake()
+	}
 	if described.Class == trace.Reply && c.client.TakeDrop(s.Node, fault.DropReply) {
 		c.reset(r.received)
 	}

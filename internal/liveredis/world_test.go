@@ -67,10 +67,11 @@ func history(tr *trace.Trace) string {
 
 // histories lists what the history of a scenario must contain, in order.
 var histories = map[string][]string{
-	"expiry":     {`redis work starts: master`, `redis recv SET: lock="a#1"`, `redis expired: lock=""`},
-	"lost-reply": {`redis recv INCR: n="1"`, `redis recv INCR: n="2"`},
-	"pubsub":     {`redis recv EVAL: lock="a#1=1"`, `redis recv EVAL: lock=""`},
-	"lag":        {`r2 work starts: replica r1`, `r2 recv copy_write: lock="a#1"`, `r1 fault: lock=""`, `r2 recv copy_all: lock=`},
+	"expiry":      {`redis work starts: master`, `redis recv SET: lock="a#1"`, `redis expired: lock=""`},
+	"transaction": {`k="other"`, `k="mine"`, `list="x y"`, `set="x y"`, `sorted="y=1 x=2.5"`},
+	"lost-reply":  {`redis recv INCR: n="1"`, `redis recv INCR: n="2"`},
+	"pubsub":      {`redis recv EVAL: lock="a#1=1"`, `redis recv EVAL: lock=""`},
+	"lag":         {`r2 work starts: replica r1`, `r2 recv copy_write: lock="a#1"`, `r1 fault: lock=""`, `r2 recv copy_all: lock=`},
 	"failover": {"s1 work starts: sentinel r1", "suspects r1", "agrees r1", "campaigns r1", "chooses r2", ": master",
 		": sentinel r2", `r2 recv SET: lock="b#`},
 }
