@@ -58,7 +58,7 @@ var comment = regexp.MustCompile(`(?m) *# .*$`)
 // TestDifferential checks generated recipes with each engine alone. The search must never pass what a random run
 // breaks, and a restyling must never change its verdict.
 func TestDifferential(t *testing.T) {
-	builtIns, seen := append(lock.Recipes(), redisBases(t)...), map[string]bool{}
+	builtIns, seen := slices.Concat(lock.Recipes(), redisBases(t), databaseBases(t)), map[string]bool{}
 	verdicts, services, styles := map[Status]int{}, map[lock.Service]int{}, map[string]int{}
 	refuted, clusters := 0, 0
 	for seed := *firstSeed; len(seen) < *recipeCount; seed++ {
@@ -69,6 +69,9 @@ func TestDifferential(t *testing.T) {
 		}
 		clients := 3
 		if base.Modes() != nil || base.Mentions("background") {
+			clients = 2
+		}
+		if strings.Contains(text, "COMMIT") && seed%4 > 0 { // transactions take many steps
 			clients = 2
 		}
 		p, err := recipePlan(text, clients)

@@ -23,7 +23,7 @@ func (w *world) busyClient() int {
 // the lock forever. Of its timers only the oldest counts: any timer that never fires ends up the oldest.
 func (w *world) obligatory(mv move) bool {
 	switch mv.kind {
-	case serve, receive, reconnect, access, expireRecord, expireSession:
+	case serve, timeOut, receive, reconnect, access, expireRecord, expireSession:
 		return true
 	case fire:
 		return mv.arg == 0
@@ -36,26 +36,7 @@ func (w *world) obligatory(mv move) bool {
 // mayRecur reports whether a move can lie on a fair cycle.
 func (m *model) mayRecur(w *world, mv move) bool {
 	_, isFault := mv.fault()
-	return !isFault && !m.clockHeld(w, mv) && mv.kind != proceed && mv.kind != serveLate && m.timely(w, mv) && !m.brieflyBlocked(w, mv)
-}
-
-// brieflyBlocked reports whether a move is a statement that meets a transaction in progress. A real database would
-// queue the statement, so it cannot be unlucky forever.
-func (m *model) brieflyBlocked(w *world, mv move) bool {
-	if mv.kind != serve || w.clients[mv.client].Calls[0].SQL == "" || !m.preview(w, int(mv.client)).Blocked {
-		return false
-	}
-	for i := range w.clients {
-		if i != int(mv.client) && w.owns(i) {
-			return m.cachedTiming(w, move{kind: serve, client: uint8(i)}, func(s *solo) bool {
-				for next, ok := s.next(maxSoloMoves); ok && s.w.owns(i); next, ok = s.next(maxSoloMoves) {
-					s.apply(s.w, next)
-				}
-				return !s.w.owns(i)
-			})
-		}
-	}
-	return false
+	return !isFault && !m.clockHeld(w, mv) && mv.kind != proceed && mv.kind != serveLate && m.timely(w, mv)
 }
 
 // obligation identifies an obligatory move across states.

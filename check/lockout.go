@@ -72,8 +72,8 @@ func (r *replay) confirmLockOut(c *counterexample) {
 		if _, sent := r.inFlight(r.serverNode(0), node); sent {
 			r.take(r.serverNode(0), node)
 			r.deliver(c.client)
-		} else if len(r.world.BlockTimers(node)) > 0 && !slices.ContainsFunc(timers, func(t sim.Choice) bool { return t.Due <= r.world.Now() }) {
-			r.fireTimer(node, scenarios.Step{Text: "block"})
+		} else if held := r.world.BlockTimers(node); len(held) > 0 && !slices.ContainsFunc(timers, func(t sim.Choice) bool { return t.Due <= r.world.Now() }) {
+			r.fireOnServer(c.client, r.world.Meaning(held[0]))
 			r.deliver(c.client)
 		} else if len(timers) > 0 {
 			first := slices.MinFunc(timers, func(a, b sim.Choice) int { return cmp.Compare(a.Due, b.Due) })

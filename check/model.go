@@ -205,29 +205,31 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 	if closes(call) {
 		kind, w.history[i].expired = store.EndSession, true
 	}
+	if call.Canceled && w.cancels(i) {
+		kind = store.Cancel
+	}
 	op := store.Op{Kind: kind, Session: w.session(i), Request: call.Request}
 	if kind == store.ServeLate {
 		op.Arg = m.leastTTL(w).Milliseconds()
 	}
-	e := m.server.Apply(w.server, op)
+	e, resumed := m.server.Apply(w.server, op), w.server.Running(op.Session)
 	w.server = e.To
 	znode := ""
 	if w.history[i].deleted != "" {
 		znode = zktrace.Request(call.ZK).Path
 	}
-	w.served(i, znode, e.Changes)
+	if resumed {
+		w.changed(i, e.Changes)
+	} else {
+		w.served(i, znode, e.Changes)
+	}
 	for _, name := range e.Extends {
 		w.clients[i].leased, w.clients[i].leaseAge = w.clients[i].leased.with(name), 0
 	}
 	if e.Unmodelled != "" {
 		m.cannotModel(msg.T("unmodelled.operation", "at", position(m.recipe, call.At), "operation", e.Unmodelled))
 	}
-	if e.TableLock {
-		m.cannotModel(msg.T("unmodelled.table-lock", "at", position(m.recipe, call.At)))
-	}
-	if e.Unisolated {
-		m.cannotModel(msg.T("unmodelled.isolation", "at", position(m.recipe, call.At)))
-	}
+	m.noteWait(w, i, call.At)
 	if e.ReadsClock && m.clockRead == nil {
 		m.clockRead = new(call.At)
 	}
@@ -251,7 +253,9 @@ func closes(call client.Call) bool {
 func (m *model) serve(w *world, i int, kind store.OpKind) {
 	e := m.execute(w, i, w.clients[i].Calls[0], kind)
 	m.notify(w, e.Notifications)
-	m.input(w, i, client.Input{Kind: client.Reply, Message: e.Reply})
+	if e.Reply != nil {
+		m.input(w, i, client.Input{Kind: client.Reply, Message: e.Reply})
+	}
 }
 
 // happen applies a server transition that no client asked for.

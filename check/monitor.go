@@ -25,6 +25,7 @@ type monitor struct {
 	err      error
 	trackers []*client.Tracker // nil until a client starts
 	records  [][]store.Record  // by server
+	requests []sim.Message     // the latest of each client that has reached a server
 
 	progress     int // counts events that bring a client further
 	abandoned    int // counts failed acquires
@@ -43,7 +44,8 @@ func newMonitor(p *scenarios.Plan, r *rules, seed uint64, deletions int) (*monit
 		}
 		p = p.WithOperator(name, slices.Repeat([]string{scenarios.Root + "/unused"}, deletions))
 	}
-	m := &monitor{judge: newJudge(r, n), plan: p, trackers: make([]*client.Tracker, n), records: make([][]store.Record, len(p.Servers))}
+	m := &monitor{judge: newJudge(r, n), plan: p, trackers: make([]*client.Tracker, n), requests: make([]sim.Message, n),
+		records: make([][]store.Record, len(p.Servers))}
 	setup := p.Setup(seed, false)
 	job := setup.Program
 	setup.Program = func(process scenarios.Process) {
@@ -146,10 +148,15 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		znode = c.Message.Describe().Path
 	}
 	running := m.world.Life(c.Node) == trace.Alive
+	resumed := m.resumedClient(c)
 	take()
 	from, server := int(c.From), int(c.Node-m.serverNode(0))
 	switch {
 	case c.Message != nil && class.Heartbeat() || !running:
+	case resumed >= 0:
+		if m.changed(resumed, m.requestChanges(server, resumed)); m.proc(resumed).Life == trace.Crashed {
+			m.stopped(resumed)
+		}
 	case server < 0:
 		if c.Message != nil && class == trace.Hangup && int(c.Node) < len(m.history) {
 			m.dequeue(int(c.Node))
@@ -159,10 +166,8 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 			m.accessed(from, q.Message.(resource.Access))
 		}
 	case c.Message != nil && from < len(m.history) && (class == trace.Request || class == trace.Close):
-		changes := m.inspect(server)
-		if m.noteInterference(from, changes); m.timestamps && serviceOf(m.plan).Leases && len(changes) > 0 {
-			store.MarkOutdated(changes, c.Message.Describe().Text, m.serverTime(server), m.plan.World.Redis.Lease)
-		}
+		m.requests[from] = c.Message
+		changes := m.requestChanges(server, from)
 		if m.served(from, znode, changes); m.proc(from).Life == trace.Crashed {
 			m.stopped(from)
 		} else if b, ok := m.world.Node(c.Node).(sim.Blocker); ok && b.Blocks(c.From) {

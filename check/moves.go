@@ -21,6 +21,7 @@ type moveKind uint8
 const (
 	serve     moveKind = iota // the server executes the client's first request
 	serveLate                 // the same, just before the keys expire
+	timeOut                   // the server ends a statement that has waited too long for a lock
 	receive                   // a delayed message reaches the client
 	reconnect
 	fire          // timer arg fires, or deadline arg passes
@@ -95,7 +96,8 @@ func (m *model) clientMoves(w *world, i int, list []move) []move {
 	add(c.CanReceive, receive, 0)
 	add(c.Offline, reconnect, 0)
 	if len(c.Calls) > 0 && !c.Offline {
-		add(true, serve, 0)
+		add(w.canServe(i), serve, 0)
+		add(w.canTimeOut(i), timeOut, 0)
 		add(c.Calls[0].Command != nil && m.dependsOnTTL(w, i), serveLate, 0)
 	}
 	add(c.Access != nil || c.lateWrite, access, 0)
@@ -138,6 +140,8 @@ func (m *model) apply(w *world, mv move) {
 		m.serve(w, i, store.Serve)
 	case serveLate:
 		m.serve(w, i, store.ServeLate)
+	case timeOut:
+		m.serve(w, i, store.TimeOut)
 	case receive:
 		m.input(w, i, client.Input{Kind: client.Receive})
 	case reconnect:

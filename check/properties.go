@@ -248,6 +248,12 @@ func (j *judge) served(i int, znode string, changes []store.Change) {
 		}
 		c.requested = true
 	}
+	j.changed(i, changes)
+}
+
+// changed records what a client's request has written and removed.
+func (j *judge) changed(i int, changes []store.Change) {
+	c := &j.history[i]
 	for _, change := range changes {
 		if change.What == store.Removed {
 			j.forget(change.Name, nil)

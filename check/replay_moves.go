@@ -28,8 +28,11 @@ func (r *replay) simulate(mv move) {
 		if _, sent := r.inFlight(server, node); !sent {
 			r.deliver(i)
 		}
-		r.take(server, node)
+		r.advance(i)
+	case timeOut:
+		r.fireOnServer(i, "block")
 	case receive:
+		r.exchangeNotices(i)
 		if _, sent := r.inFlight(node, server); sent {
 			r.take(node, server)
 		}
@@ -83,8 +86,12 @@ func (r *replay) simulateFault(mv move) {
 			r.inspectServers()
 		}
 	default:
-		for range mv.arg {
-			r.take(server, node)
+		for k := range mv.arg {
+			if k == 0 {
+				r.advance(i)
+			} else {
+				r.take(server, node)
+			}
 		}
 		if f == Crash || f == Restart {
 			r.crash(i, f == Restart)
@@ -214,7 +221,7 @@ func (r *replay) expire(rec store.Record) {
 	}
 	if serviceOf(r.plan).Tree {
 		r.fireTimer(server, scenarios.Step{Text: "sweep"})
-	} else if next, pending := r.inFlight(server, trace.NoNode); pending && !slices.Contains(r.world.Timers(server, "block"), next) {
+	} else if next, pending := r.inFlight(server, trace.NoNode); pending && r.resumedClient(next) < 0 && !slices.Contains(r.world.Timers(server, "block"), next) {
 		r.take(server, trace.NoNode)
 	}
 	r.inspectServers()

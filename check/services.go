@@ -44,7 +44,7 @@ var serviceModels = [...]serviceModel{
 	lock.RedisMasters: redisModel,
 	lock.Database: {
 		newStore: func(recipe *lock.Recipe, setup *scenarios.Setup, _ *Options) (*store.Model, error) {
-			return store.NewDatabase(recipe.Table, setup.Redis.Lease)
+			return store.NewDatabase(recipe.Table, recipe.Whole(), setup.Redis.Lease)
 		},
 		records: func(server sim.Node, _ bool) []store.Record {
 			return store.RowRecords(server.(*fakedb.Server).Engine())

@@ -73,8 +73,11 @@ func (s *solo) next(limit int) (move, bool) {
 		mv.kind = reconnect
 	case c.Access != nil:
 		mv.kind = access
-	case len(c.Calls) > 0 && !timerDue:
+	case len(c.Calls) > 0 && !timerDue && s.w.canServe(s.client):
 		mv.kind, s.now = serve, s.now+soloRoundTrip
+	case !timerDue && s.w.canTimeOut(s.client):
+		mv.kind, s.slept = timeOut, true
+		s.now += time.Duration(s.w.server.Wait(s.w.session(s.client)).Limit) * time.Millisecond
 	case len(s.due) > 0:
 		first := slices.Min(s.due)
 		mv.kind, mv.arg, s.now, s.slept = fire, uint16(slices.Index(s.due, first)), max(s.now, first), true

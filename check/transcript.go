@@ -21,7 +21,9 @@ func (f *Finding) Transcript() iter.Seq[story.Line] {
 		for e, ok := c.Next(); ok; e, ok = c.Next() {
 			event := *e
 			event.Msg.Aim = trace.NoAim // show what the server replied, not what that would mean in a correct lock
-			if e.Msg.IsCommand() && !event.Msg.IsCommand() {
+			if e.Msg.Aim.AboutWait() {
+				event.Msg.Aim = e.Msg.Aim
+			} else if e.Msg.IsCommand() && !event.Msg.IsCommand() {
 				event.Msg.Aim = trace.Plain
 			}
 			if event.Msg.Err == e.Msg.Aim.Refused() {

@@ -1,23 +1,24 @@
-// Package database defines the client interface for locks in a SQL table, and an [Engine] that executes statements on
-// an in-memory SQLite database.
+// Package database defines the client interface for SQL locks, and an [Engine] that models PostgreSQL's locking at
+// READ COMMITTED.
 //
-// An engine keeps a log of its changes, so a clone is cheap and replays the log on first use. The ncruces/go-sqlite3
-// driver gives each connection its own now() and can limit a statement by steps instead of by time.
+// The engine keeps rows, transactions and locks in plain Go values, so a clone is cheap. SQLite holds no state: it
+// evaluates each step of a statement on the rows that the engine hands it.
 package database
 
 import (
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"lockstep/internal/sqlplan"
 )
 
 // Client is a process's connection to a database. If it breaks, the server undoes what the process has not committed. The next
 // statement fails then, and the one after that makes another connection.
 type Client interface {
-	// Do carries out one statement. Its values take the places of the question marks: texts, int64 and nil.
+	// Do carries out one statement. Its values take the places of the question marks: strings, int64, float64 and nil.
 	Do(statement string, values ...any) (Result, error)
 }
 
@@ -26,16 +27,35 @@ type Result struct {
 	Columns []string // of Rows; nil if the statement gives none
 	Rows    [][]any
 	Changed int64 // how many rows are new, other, or gone
+
+	RolledBack bool // a COMMIT found its transaction aborted
 }
+
+// Statement is a statement with its values and options.
+type Statement struct {
+	Text   string
+	Values []any
+	Options
+}
+
+// Options change how a statement runs.
+type Options struct {
+	// NoWait undoes a statement that would wait, and returns ErrBusy. The transaction stays usable.
+	NoWait bool
+	// Stepwise lets other sessions run before a statement commits itself. See [ProbesLocks].
+	Stepwise bool
+}
+
+var probes = regexp.MustCompile(`(?i)\bnowait\b|\bskip\s+locked\b|try_advisory|_timeout\s*(=|to\b)`)
+
+// ProbesLocks reports whether a text contains SQL that can meet a lock without waiting for it. Only such SQL can
+// observe the locks that a statement holds just before it commits itself.
+func ProbesLocks(text string) bool { return probes.MatchString(text) }
 
 // blank is what stands for a space in SQL.
 const blank = `(?:\s|--[^\n]*|/\*.*?\*/)`
 
-var (
-	begins = regexp.MustCompile(`(?s)^` + blank + `*(\w*)`)
-	// parts are what stays as it is (what is quoted), what stands for a space, and a question mark, which may have a number.
-	parts = regexp.MustCompile(`(?s)('[^']*'|"[^"]*")|(` + blank + `+)|\?(\d*)`)
-)
+var begins = regexp.MustCompile(`(?s)^` + blank + `*(\w*)`)
 
 // Verb is what a statement does: its first word.
 func Verb(statement string) string {
@@ -49,25 +69,15 @@ func Counts(verb string) bool {
 
 // Plain is a statement on one line: without comments, and with values in the places of its question marks, if there are any.
 func Plain(statement string, values ...any) string {
-	next := 0
-	text := parts.ReplaceAllStringFunc(statement, func(part string) string {
-		found := parts.FindStringSubmatch(part)
-		switch {
-		case found[1] != "":
-			return part
-		case found[2] != "":
-			return " "
-		case found[3] != "":
-			next, _ = strconv.Atoi(found[3])
-		default:
-			next++
-		}
-		if next < 1 || next > len(values) {
-			return part
-		}
-		return Literal(values[next-1])
-	})
-	return strings.Trim(text, " ;")
+	return sqlplan.Inline(statement, literals(values))
+}
+
+func literals(values []any) []string {
+	all := make([]string, len(values))
+	for i, v := range values {
+		all[i] = Literal(v)
+	}
+	return all
 }
 
 // Literal is a value as SQL has it.
@@ -75,34 +85,20 @@ func Literal(v any) string {
 	switch v := v.(type) {
 	case nil:
 		return "NULL"
+	case float64:
+		return strconv.FormatFloat(v, 'f', -1, 64)
 	case string:
 		return "'" + strings.ReplaceAll(v, "'", "''") + "'"
 	}
 	return fmt.Sprint(v)
 }
 
-// Error is what a database says that does not do what it was asked for.
-type Error string
-
-func (e Error) Error() string { return string(e) }
-
-// ErrBusy: somebody else's transaction is in the way. Nothing was done, and nothing is wrong.
-const ErrBusy Error = "database is locked"
-
-// ErrNone is what a page says that has a simulator without SQLite.
-const ErrNone Error = "this page does not include the SQL engine; open a database lesson such as table.html"
-
-var (
-	// ErrConnectionLost: the connection broke before the answer, or none could be made.
-	ErrConnectionLost = errors.New("database: connection lost")
-	// ErrTimeout: the answer did not come in time.
-	ErrTimeout = errors.New("database: request timed out")
-)
-
 // Row is a row of the table that locks are in. Its first column names it.
 type Row struct {
 	Name    string
 	Columns []string // the others
 	Values  []any
-	Open    bool // it is part of a transaction that is not committed
+	Open    bool    // it is part of a transaction that is not committed
+	Subject string  // like Name, but skipping a serial column that precedes a unique key
+	Holders []int64 // the clients that have written or locked it
 }

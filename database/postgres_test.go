@@ -3,243 +3,239 @@
 package database_test
 
 import (
-	"bufio"
 	"errors"
+	"flag"
 	"fmt"
-	"io"
+	"math/rand/v2"
 	"os"
-	"os/exec"
-	"os/user"
-	"path/filepath"
-	"strconv"
+	"slices"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
 
 	"lockstep/database"
-	"lockstep/realzk/realtest"
 )
 
-// What becomes of a lock when its holder, its connection or its server dies is the same in a real PostgreSQL.
+var sequences = flag.Int("database.sequences", 40, "number of random sequences for TestPostgres")
+
+const (
+	waits        = "waits"
+	deadlock     = "40P01"
+	defaultTable = "locks (name TEXT PRIMARY KEY, owner TEXT UNIQUE, n INT)"
+)
+
+// pair runs the same statements on the engine and on PostgreSQL, and fails the test if any outcome differs.
+type pair struct {
+	*postgres
+	engine  *database.Engine
+	now     int64
+	waiting []string
+	last    map[string]string // the outcome of each client's latest statement
+	log     []string
+}
+
+func newPair(t *testing.T, server *postgres, table string) *pair {
+	server.T = t
+	engine, err := database.New(table)
+	if err != nil {
+		t.Fatal(err)
+	}
+	server.do(observer, "DROP TABLE IF EXISTS locks")
+	if reply := server.do(observer, "CREATE TABLE "+table); reply != "#0" {
+		t.Fatalf("CREATE TABLE: %s", reply)
+	}
+	p := &pair{postgres: server, engine: engine, now: 1_800_000_000_000, last: map[string]string{}}
+	t.Cleanup(func() {
+		for client := range p.last {
+			if t.Failed() || slices.Contains(p.waiting, client) {
+				server.disconnect(client)
+			} else {
+				server.do(client, "ROLLBACK; DISCARD ALL")
+			}
+		}
+	})
+	return p
+}
+
+func id(client string) int64 { return int64(client[0]) }
+
+// finish continues a statement in the engine until it is done or blocked, and formats the outcome like psql.read.
+func (p *pair) finish(client string, step database.Step) string {
+	for !step.Done {
+		if p.engine.Blocked(id(client)) {
+			return waits
+		}
+		step = p.onClone(func(e *database.Engine) database.Step { return e.Resume(id(client), p.now) })
+	}
+	if e, _ := errors.AsType[database.Error](step.Err); e.ErrorNames() != nil {
+		return e.ErrorNames()[1]
+	} else if step.Err != nil {
+		return step.Err.Error()
+	} else if step.Rows == nil {
+		return fmt.Sprint("#", step.Changed)
+	}
+	var rows []string
+	for _, row := range step.Rows {
+		var values []string
+		for _, v := range row {
+			values = append(values, strings.Trim(database.Literal(v), "'"))
+		}
+		rows = append(rows, strings.Join(values, "|"))
+	}
+	return strings.Join(rows, ",")
+}
+
+// onClone replaces the engine with a clone that has taken a step, which must leave the original as it was.
+func (p *pair) onClone(take func(*database.Engine) database.Step) database.Step {
+	original, before := p.engine, p.engine.Fingerprint()
+	p.engine = original.Clone()
+	step := take(p.engine)
+	if original.Fingerprint() != before {
+		p.Fatal("a clone changed its original")
+	}
+	return step
+}
+
+// run performs a statement or "disconnect", and compares the outcomes of all unfinished statements.
+func (p *pair) run(client, statement string) {
+	p.log, p.now = append(p.log, client+": "+statement), p.now+1
+	real := map[string]string{}
+	switch statement {
+	case "disconnect":
+		p.disconnect(client)
+		p.engine.Leave(id(client))
+		p.last[client], p.waiting = "", slices.DeleteFunc(p.waiting, func(c string) bool { return c == client })
+	default:
+		p.client(client).send(statement)
+		p.waiting = slices.Insert(p.waiting, 0, client)
+		p.last[client] = p.finish(client, p.onClone(func(e *database.Engine) database.Step {
+			return e.Start(id(client), p.now, database.Statement{Text: statement})
+		}))
+		if w := p.engine.Wait(id(client), p.now); w != nil && w.Timeout != "" {
+			real[client], p.last[client] = <-p.client(client).replies, p.finish(client, p.engine.Interrupt(id(client), w.Timeout))
+		}
+	}
+	for _, c := range p.waiting {
+		if real[c] == "" {
+			real[c] = p.outcome(c)
+		}
+	}
+	for _, c := range slices.Repeat(p.waiting, len(p.waiting)) {
+		if w := p.engine.Wait(id(c), p.now); w != nil && w.Deadlock && real[c] == deadlock { // timing chooses the victim
+			p.last[c] = p.finish(c, p.engine.Interrupt(id(c), database.ErrDeadlock))
+		} else if p.last[c] == waits {
+			p.last[c] = p.finish(c, database.Step{})
+		}
+	}
+	for _, c := range p.waiting {
+		if p.log = append(p.log, fmt.Sprintf("    %s ==> %s", c, real[c])); p.last[c] != real[c] {
+			p.Fatalf("%s\nbut the engine gives %s", strings.Join(p.log, "\n"), p.last[c])
+		}
+	}
+	p.waiting = slices.DeleteFunc(p.waiting, func(c string) bool { return p.last[c] != waits })
+}
+
 func TestPostgres(t *testing.T) {
 	t.Parallel()
 	server := startPostgres(t)
-	const insert, dies, restarts = "INSERT INTO locks VALUES ('lock', '%s') ON CONFLICT DO NOTHING", "dies", "the server crashes and starts again"
-	for name, steps := range map[string][]struct{ who, does, want string }{
-		"a committed row outlives its owner": {
-			{"a", insert, "1"}, {"a", dies, ""}, {"b", insert, "0"}, {"b", "DELETE FROM locks", "1"}, {"b", insert, "1"}},
-		"and the server": {
-			{"a", insert, "1"}, {"", restarts, ""}, {"b", insert, "0"}},
-		"an open transaction ends with its owner": {
-			{"a", "BEGIN", ""}, {"a", insert, "1"}, {"a", dies, ""}, {"b", insert, "1"}},
-		"and with the server, which does not tell": {
-			{"a", "BEGIN", ""}, {"a", insert, "1"}, {"", restarts, ""}, {"b", insert, "1"}, {"a", "COMMIT", lost}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			for what, db := range map[string]base{"PostgreSQL": server.clear(t), "the engine": newFake(t)} {
-				for _, s := range steps {
-					got := ""
-					switch s.does {
-					case dies:
-						db.dies(s.who)
-					case restarts:
-						db.restarts()
-					default:
-						got = db.do(s.who, strings.Replace(s.does, "%s", s.who, 1))
-					}
-					if got != s.want {
-						t.Errorf("%s: %s %s: got %q, want %q", what, s.who, s.does, got, s.want)
-					}
+	t.Run("scripted", func(t *testing.T) { testScripts(t, server) })
+	t.Run("random", func(t *testing.T) { testRandom(t, server) })
+	t.Run("restart", func(t *testing.T) {
+		p := newPair(t, server, defaultTable)
+		for _, s := range []string{"INSERT INTO locks (name) VALUES ('x')", "BEGIN", "INSERT INTO locks (name) VALUES ('y')", "SELECT pg_advisory_lock(1)"} {
+			p.run("a", s)
+		}
+		p.restart()
+		p.engine.Restart()
+		if p.run("z", "SELECT name FROM locks"); p.last["z"] != "x" || p.do("a", "COMMIT") != lost {
+			t.Error("only the committed row must survive")
+		}
+		p.kill("a")
+		p.run("z", "SELECT pg_try_advisory_lock(1)")
+	})
+}
+
+// A script has a title and then lines of the form "client: statement ==> outcome". Without a statement, the outcome
+// is that of the client's previous one. A first line that starts with "table:" replaces the default table.
+func testScripts(t *testing.T, server *postgres) {
+	data, err := os.ReadFile("testdata/sequences.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for script := range strings.SplitSeq(strings.TrimSpace(string(data)), "\n\n") {
+		lines := strings.Split(script, "\n")
+		t.Run(lines[0], func(t *testing.T) {
+			table := defaultTable
+			if own, ok := strings.CutPrefix(lines[1], "table: "); ok {
+				table, lines = own, lines[1:]
+			}
+			p := newPair(t, server, table)
+			for _, line := range lines[1:] {
+				action, want, stated := strings.Cut(line, " ==> ")
+				client, statement, ok := strings.Cut(action, ": ")
+				if ok {
+					p.run(client, statement)
+				}
+				if stated && p.last[client] != want {
+					t.Errorf("%s: both give %s", line, p.last[client])
 				}
 			}
 		})
 	}
 }
 
-// base is a database with a table of locks, whose clients have names.
-type base interface {
-	// do carries out a statement, and says how many rows it has changed, or lost.
-	do(client, statement string) string
-	dies(client string)
-	restarts()
+var templates = []string{
+	"BEGIN", "BEGIN", "BEGIN", "BEGIN", "BEGIN", "COMMIT", "COMMIT", "ROLLBACK", "SAVEPOINT s", "<ROLLBACK TO|RELEASE> s",
+	"SELECT * FROM locks ORDER BY name",
+	"INSERT INTO locks VALUES (KEY, OWNER, 0)",
+	"INSERT INTO locks VALUES (KEY, OWNER, 0), (KEY, NULL, 1) ON CONFLICT <|(name)|(owner)> DO NOTHING RETURNING name",
+	"INSERT INTO locks VALUES (KEY, OWNER, 0) ON CONFLICT (name) DO UPDATE SET n = locks.n + 1 <|, owner = excluded.owner> <|WHERE locks.n = 0> RETURNING n",
+	"INSERT INTO locks SELECT KEY, NULL, 0 WHERE NOT EXISTS (SELECT 1 FROM locks WHERE n = 1)",
+	"UPDATE locks SET n = n + 1 WHERE name = KEY <|AND n = 0|AND n % 2 = 1> RETURNING n",
+	"UPDATE locks SET n = (SELECT sum(n) + 1 FROM locks) WHERE name = KEY RETURNING n",
+	"UPDATE locks SET <owner = OWNER|name = KEY|n = 0> WHERE name = KEY",
+	"UPDATE locks SET n = 1 - n WHERE name BETWEEN 'a' AND KEY",
+	"UPDATE locks SET n = 1 WHERE name = (SELECT name FROM locks WHERE n = 0 ORDER BY name LIMIT 1 FOR UPDATE <|SKIP LOCKED>) RETURNING name",
+	"DELETE FROM locks WHERE name = KEY <|AND n = 0> RETURNING *",
+	"SELECT * FROM locks WHERE name = KEY FOR <UPDATE|SHARE|NO KEY UPDATE> <||NOWAIT|SKIP LOCKED>",
+	"SELECT * FROM locks WHERE n = 0 ORDER BY name <|DESC> <|LIMIT 1> FOR UPDATE <||NOWAIT|SKIP LOCKED>",
+	"SELECT pg_<|try_>advisory_<|xact_>lock<||_shared>(<1|2>)",
+	"SELECT pg_advisory_unlock<(1)|(2)|_shared(1)|_all()>",
+	"LOCK TABLE locks IN <SHARE|EXCLUSIVE|SHARE ROW EXCLUSIVE|ACCESS EXCLUSIVE|ROW SHARE|SHARE UPDATE EXCLUSIVE> MODE <||NOWAIT>",
 }
 
-const lost = "the connection is gone"
-
-// fake is the engine with the habits of a server.
-type fake struct {
-	*testing.T
-	*database.Engine
-	open map[string]bool // 0: it is gone, and the client has not heard
+// randomStatement picks a template, and one alternative from each <a|b>.
+func randomStatement(rng *rand.Rand) string {
+	s := strings.NewReplacer("KEY UPDATE", "KEY UPDATE", "KEY", "<'x'|'y'|'z'>", "OWNER", "<NULL|'p'|'q'>").Replace(templates[rng.IntN(len(templates))])
+	for end := strings.Index(s, ">"); end >= 0; end = strings.Index(s, ">") {
+		start := strings.LastIndex(s[:end], "<")
+		options := strings.Split(s[start+1:end], "|")
+		s = s[:start] + options[rng.IntN(len(options))] + s[end+1:]
+	}
+	return s
 }
 
-func newFake(t *testing.T) *fake {
-	e, err := database.New("locks (name TEXT PRIMARY KEY, owner TEXT)")
-	if err != nil {
-		t.Fatal(err)
+func testRandom(t *testing.T, server *postgres) {
+	seen := map[string]int{}
+	for seed := range uint64(*sequences) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			p, rng := newPair(t, server, defaultTable), rand.New(rand.NewPCG(seed, 0))
+			p.run("a", "INSERT INTO locks VALUES ('x', NULL, 0), ('y', NULL, 0)")
+			p.run("a", "BEGIN")
+			p.run("b", "BEGIN")
+			for range 40 {
+				free := slices.DeleteFunc([]string{"a", "b"}, func(c string) bool { return p.last[c] == waits })
+				client, statement := free[rng.IntN(len(free))], randomStatement(rng)
+				if p.last[client] == "25P02" {
+					statement = []string{"COMMIT", "ROLLBACK", "ROLLBACK TO s"}[rng.IntN(3)]
+				}
+				p.run(client, statement)
+				seen[p.last[client]]++
+			}
+		})
 	}
-	return &fake{t, e, map[string]bool{}}
-}
-
-func (f *fake) do(client, statement string) string {
-	if open, ever := f.open[client]; ever && !open {
-		return lost
-	}
-	f.open[client] = true
-	r, err := f.Do(int64(client[0]), 0, statement)
-	if err != nil {
-		f.Fatal(err)
-	}
-	if statement == "BEGIN" {
-		return ""
-	}
-	return strconv.FormatInt(r.Changed, 10)
-}
-
-func (f *fake) dies(client string) { f.Leave(int64(client[0])) }
-
-func (f *fake) restarts() {
-	for client := range f.open {
-		f.Leave(int64(client[0]))
-		f.open[client] = false
-	}
-}
-
-// postgres is a server of the test's own. It listens on a socket in its folder, and on no port.
-type postgres struct {
-	*testing.T
-	folder, programs string
-	as               *syscall.SysProcAttr
-	server           *exec.Cmd
-	clients          map[string]*psql
-}
-
-// psql is a client in a process of its own.
-type psql struct {
-	*exec.Cmd
-	in  io.Writer
-	out *bufio.Scanner
-}
-
-func startPostgres(t *testing.T) *postgres {
-	t.Helper()
-	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin")
-	if len(found) == 0 {
-		realtest.Need(t, "a real PostgreSQL", errors.New("there is none in /usr/lib/postgresql"))
-	}
-	folder, err := os.MkdirTemp("", "postgres") // another user cannot enter that of the test
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { os.RemoveAll(folder) })
-	p := &postgres{T: t, programs: found[len(found)-1], folder: folder}
-	if os.Geteuid() == 0 { // as whom it does not run
-		u, err := user.Lookup("postgres")
-		if err != nil {
-			t.Fatal(err)
-		}
-		uid, _ := strconv.Atoi(u.Uid)
-		gid, _ := strconv.Atoi(u.Gid)
-		p.as = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}}
-		if err := os.Chown(folder, uid, gid); err != nil {
-			t.Fatal(err)
+	for _, outcome := range []string{waits, "23505", "25P02", "55P03"} {
+		if t.Logf("%s: %d times", outcome, seen[outcome]); seen[outcome] == 0 {
+			t.Errorf("no statement had the outcome %s", outcome)
 		}
 	}
-	if out, err := p.command("initdb", "-D", "data", "-A", "trust", "-U", "lock", "--no-sync", "--locale=C").CombinedOutput(); err != nil {
-		t.Fatalf("initdb: %v\n%s", err, out)
-	}
-	p.start()
-	t.Cleanup(p.stop)
-	p.do("", "CREATE TABLE locks (name TEXT PRIMARY KEY, owner TEXT)")
-	return p
-}
-
-func (p *postgres) command(program string, args ...string) *exec.Cmd {
-	c := exec.Command(filepath.Join(p.programs, program), args...)
-	c.Dir, c.SysProcAttr = p.folder, p.as
-	return c
-}
-
-// start starts the server, and waits until it answers.
-func (p *postgres) start() {
-	p.clients = map[string]*psql{}
-	p.server = p.command("postgres", "-D", "data", "-k", p.folder, "-c", "listen_addresses=", "-c", "fsync=off")
-	if err := p.server.Start(); err != nil {
-		p.Fatal(err)
-	}
-	for began := time.Now(); p.command("psql", "-h", p.folder, "-U", "lock", "-c", "SELECT 1", "postgres").Run() != nil; time.Sleep(10 * time.Millisecond) {
-		if time.Since(began) > time.Minute {
-			p.Fatal("PostgreSQL does not answer")
-		}
-	}
-}
-
-// stop ends the server as a crash does: it writes nothing more.
-func (p *postgres) stop() {
-	p.server.Process.Signal(syscall.SIGQUIT)
-	p.server.Wait()
-}
-
-// clear is the server for another test, with an empty table.
-func (p *postgres) clear(t *testing.T) *postgres {
-	p.T = t
-	for client := range p.clients {
-		p.dies(client)
-	}
-	p.do("", "DELETE FROM locks")
-	return p
-}
-
-func (p *postgres) client(name string) *psql {
-	if c := p.clients[name]; c != nil {
-		return c
-	}
-	c := &psql{Cmd: p.command("psql", "-h", p.folder, "-U", "lock", "-X", "-A", "-t", "postgres")}
-	var err error
-	if c.in, err = c.StdinPipe(); err != nil {
-		p.Fatal(err)
-	}
-	out, err := c.StdoutPipe()
-	if err != nil {
-		p.Fatal(err)
-	}
-	c.Stderr = c.Stdout
-	c.out = bufio.NewScanner(out)
-	if err := c.Start(); err != nil {
-		p.Fatal(err)
-	}
-	p.clients[name] = c
-	return c
-}
-
-func (p *postgres) do(client, statement string) string {
-	c := p.client(client)
-	fmt.Fprintf(c.in, "%s;\n\\echo .\n", statement)
-	said := ""
-	for c.out.Scan() && c.out.Text() != "." {
-		said = c.out.Text()
-	}
-	said = said[strings.LastIndex(said, " ")+1:]
-	if _, err := strconv.Atoi(said); err != nil && statement != "BEGIN" {
-		return lost
-	} else if err != nil {
-		return ""
-	}
-	return said
-}
-
-func (p *postgres) dies(client string) {
-	if c := p.clients[client]; c != nil {
-		c.Process.Kill()
-		c.Wait()
-		delete(p.clients, client)
-	}
-}
-
-func (p *postgres) restarts() {
-	p.stop()
-	clients := p.clients
-	p.start()
-	p.clients = clients
 }

@@ -25,12 +25,13 @@ func (s *Server) Keys() iter.Seq2[string, trace.Key] {
 
 // Lapse ends the time of a row, or the connection whose transaction it is in.
 func (s *Server) Lapse(p sim.Place, name string) {
-	if row := s.rows[name]; row.Kind == trace.OpenRow {
+	if row := s.rows[name]; row.Kind.Transient() {
 		s.core.Leave(int64(row.Owner))
 	} else {
 		s.core.Set(name, Ends, 0)
 	}
 	s.show(p, true)
+	s.schedule(p)
 }
 
 // Known feeds h with what clients can observe. Rows is the part of it that they can ask for.
@@ -43,13 +44,15 @@ func (s *Server) Known(h *sim.Hash) (rows uint64) {
 	}
 	h.Int(s.core.Writer())
 	rows = h.Sum()
-	for _, client := range s.core.Begun() {
-		h.Int(client)
-	}
-	guests := slices.SortedFunc(slices.Values(s.guests), func(a, b sim.Connection) int { return cmp.Compare(a.Peer, b.Peer) })
-	for _, g := range guests {
-		h.Int(int64(g.Peer))
-		h.Int(int64(g.Conn))
+	h.String(s.core.Fingerprint())
+	for _, c := range slices.SortedFunc(slices.Values(s.connections), func(a, b connection) int { return cmp.Compare(a.Peer, b.Peer) }) {
+		h.Int(int64(c.Peer))
+		h.Int(int64(c.Conn))
+		for _, st := range c.pending {
+			st.Fingerprint(h)
+			h.Bool(st.deferred)
+			h.Bool(st.canceled)
+		}
 	}
 	return rows
 }

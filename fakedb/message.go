@@ -1,6 +1,7 @@
 package fakedb
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -15,12 +16,12 @@ import (
 
 // statement is what a client asks of the server.
 type statement struct {
-	text   string
-	values []any
-	verb   string
-	again  bool   // it only repeats an earlier one
-	row    string // that it is about
-	aim    trace.Aim
+	database.Statement
+	id    int // unique within a process
+	verb  string
+	again bool   // it only repeats an earlier one
+	row   string // that it is about
+	aim   trace.Aim
 }
 
 // isToken reports whether a value tells whose a lock is.
@@ -33,8 +34,9 @@ var where = regexp.MustCompile(`(?i) where `)
 
 // newStatement sees from a statement what it does for a lock. Who writes its own token takes the lock, and who only compares with it
 // gives the lock back, or makes it last longer. What names no row is about the one before.
-func newStatement(text string, values []any, again bool, before string) *statement {
-	m := &statement{text: text, values: values, verb: database.Verb(text), again: again, row: before}
+func newStatement(s database.Statement, id int, again bool, before string) *statement {
+	text, values := s.Text, s.Values
+	m := &statement{Statement: s, id: id, verb: database.Verb(text), again: again, row: before}
 	for _, v := range values {
 		if name, ok := v.(string); ok && !isToken(v) {
 			m.row = name
@@ -54,6 +56,10 @@ func newStatement(text string, values []any, again bool, before string) *stateme
 		}
 	case "DELETE", "COMMIT", "END", "ROLLBACK":
 		m.aim = trace.Free
+	default:
+		if trace.Command(m.verb) == trace.Other {
+			m.aim = trace.Plain
+		}
 	}
 	return m
 }
@@ -69,31 +75,33 @@ func (m *statement) Describe() trace.Msg {
 
 // String is the statement with its values. If it begins with a comment, that is its title, and stands there instead.
 func (m *statement) String() string {
-	comment, titled := strings.CutPrefix(strings.TrimSpace(m.text), "--")
+	comment, titled := strings.CutPrefix(strings.TrimSpace(m.Text), "--")
 	if !titled {
-		return database.Plain(m.text, m.values...)
+		return database.Plain(m.Text, m.Values...)
 	}
 	title, _, _ := strings.Cut(comment, "\n")
 	text := m.verb + " " + strconv.Quote(strings.TrimSpace(title))
-	for _, v := range m.values {
+	for _, v := range m.Values {
 		text += " " + database.Literal(v)
 	}
 	return text
 }
 
 func (m *statement) Fingerprint(h *sim.Hash) {
-	h.String(m.text)
-	for _, v := range m.values {
+	h.String(m.Text)
+	h.Bool(m.NoWait)
+	for _, v := range m.Values {
 		h.String(database.Literal(v))
 	}
 }
 
 // answer is what comes of a statement.
 type answer struct {
-	to     *statement
-	result database.Result
-	err    error
-	lives  int64 // for how many milliseconds the row lasts now; −1: for ever
+	to      *statement
+	result  database.Result
+	err     error
+	lives   int64 // for how many milliseconds the row lasts now; −1: for ever
+	expired bool  // a timeout ended the wait, so another attempt is a routine retry
 }
 
 func (m *answer) Tag() trace.Tag {
@@ -128,7 +136,9 @@ func (m *answer) String() string {
 	case m.result.Columns != nil && len(m.result.Rows) == 0:
 		return "no row"
 	case m.result.Columns != nil:
-		return strings.Trim(fmt.Sprint(m.result.Rows), "[]")
+		return cmp.Or(strings.Trim(fmt.Sprint(m.result.Rows), "[]"), "done") // a void function returns an empty string
+	case m.result.RolledBack:
+		return "ROLLBACK"
 	case m.result.Changed == 0:
 		return "done"
 	case m.result.Changed == 1:

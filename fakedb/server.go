@@ -15,11 +15,13 @@ import (
 
 // Server is a database as a node of the world.
 type Server struct {
-	core   *database.Engine
-	guests []sim.Connection     // who is connected, in the order in which they came
-	rows   map[string]trace.Key // as the trace has them
-	set    map[string]int       // the event in which each was written last
-	over   int64                // when the first time in a row is over, by the server's clock; 0: none is
+	core        *database.Engine
+	connections []connection         // in order of arrival
+	timers      int64                // counts the timers of statements
+	clock       int64                // see StatementClock
+	rows        map[string]trace.Key // as the trace has them
+	set         map[string]int       // the event in which each was written last
+	over        int64                // when the first time in a row is over, by the server's clock; 0: none is
 }
 
 // NewServer makes a server with a table: see [database.New].
@@ -30,10 +32,8 @@ func NewServer(table string) (*Server, error) {
 
 // Start begins to serve, with what is committed.
 func (s *Server) Start(p sim.Place) {
-	for _, g := range s.guests {
-		s.core.Leave(int64(g.Peer))
-	}
-	s.guests, s.over = nil, 0
+	s.core.Restart()
+	s.connections, s.over = nil, 0
 	p.Trace().SetDuty(p.Node(), trace.Duty{Kind: trace.Database, Of: trace.NoNode})
 	s.show(p, true)
 }
@@ -43,58 +43,34 @@ const Ends = "ends"
 
 func now(p sim.Place) int64 { return simenv.Epoch.UnixMilli() + p.Clock().Milliseconds() }
 
-// Connections are those to clients.
-func (s *Server) Connections() []sim.Connection { return slices.Clone(s.guests) }
+const (
+	timerOver int32 = iota // the lease in a row ends; only the trace changes
+	timerResume
+	timerDeadlock
+	timerTimeout
+)
 
-func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
-	switch m := m.(type) {
-	case *sim.Question:
-		s.greet(sim.Connection{Peer: from, Conn: m.Conn})
-		asked := m.Message.(*statement)
-		a := &answer{to: asked, lives: -1}
-		a.result, a.err = s.core.Do(int64(from), now(p), asked.text, asked.values...)
-		s.show(p, true)
-		if row := s.rows[asked.row]; row.Kind != trace.NoKey && row.Expires != trace.Forever && row.Expires > p.Now() {
-			a.lives = row.Expires.Sub(p.Now()).Milliseconds()
-		}
-		p.Send(from, &sim.Answered{Conn: m.Conn, Message: a})
-	case sim.Hangup:
-		if slices.Contains(s.guests, sim.Connection{Peer: from, Conn: m.Conn}) {
-			s.part(from)
-			s.show(p, true)
-		}
-	}
-}
+var timerMeanings = [...]string{timerOver: "expire", timerResume: "resume", timerDeadlock: "deadlock", timerTimeout: "block"}
 
-// greet notes a client's connection. A new one takes the place of the last.
-func (s *Server) greet(c sim.Connection) {
-	if !slices.Contains(s.guests, c) {
-		s.part(c.Peer)
-		s.guests = append(s.guests, c)
-	}
-}
-
-func (s *Server) part(client trace.Node) {
-	s.core.Leave(int64(client))
-	s.guests = slices.DeleteFunc(s.guests, func(g sim.Connection) bool { return g.Peer == client })
-}
-
-// timerOver fires when the time in a row is over. The database does nothing then: from now on somebody else may write its name there.
-const timerOver int32 = 0
-
+// Fire handles a timer.
 func (s *Server) Fire(p sim.Place, t sim.Timer) {
-	if t.Arg == s.over {
+	if c := s.connection(s.BlockedClient(t)); c != nil {
+		s.fireStatementTimer(p, c, t.Kind)
+	} else if s.Meaning(t) != sim.Stale {
 		s.ClockMoved(p)
 	}
 }
 
-// Meaning says what a timer is for, or that it is of no use any more.
+// Meaning says what a timer is for, or that it is stale.
 func (s *Server) Meaning(t sim.Timer) string {
-	if t.Arg != s.over {
-		return sim.Stale
+	if t.Kind == timerOver && t.Arg == s.over || s.BlockedClient(t) != trace.NoNode {
+		return timerMeanings[t.Kind]
 	}
-	return "expire"
+	return sim.Stale
 }
+
+// EntryCount returns the number of rows, which the simulator uses to detect runaway loops.
+func (s *Server) EntryCount() int { return s.core.RowCount() }
 
 // ClockMoved tells the trace until when rows last now.
 func (s *Server) ClockMoved(p sim.Place) {
@@ -134,7 +110,16 @@ func (s *Server) show(p sim.Place, written bool) {
 			}
 			shown.Owner = trace.NoNode
 		}
-		rows[row.Name] = shown
+		name := row.Name
+		for n := 2; rows[name].Kind != trace.NoKey; n++ { // the first column need not be unique
+			name = fmt.Sprintf("%s (%d)", row.Name, n)
+		}
+		if rows[name] = shown; !row.Open && row.Holders != nil {
+			rows[trace.RowLock(name)] = heldLock(t, row.Holders)
+		}
+	}
+	for name, holders := range s.core.Locks() {
+		rows[name] = heldLock(t, holders)
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.rows)) {
 		if _, there := rows[name]; !there {
@@ -156,6 +141,15 @@ func (s *Server) show(p sim.Place, written bool) {
 	}
 }
 
+// heldLock describes a lock on a row, on the table or on an advisory key.
+func heldLock(t *trace.Trace, holders []int64) trace.Key {
+	var names []string
+	for _, client := range holders {
+		names = append(names, t.Name(trace.Node(client)))
+	}
+	return trace.Key{Kind: trace.HeldLock, Text: strings.Join(names, ", "), Owner: trace.Node(holders[0]), Expires: trace.Forever}
+}
+
 // never is when a row ends that says nothing of that.
 const never = -1
 
@@ -171,13 +165,18 @@ func keyOf(t *trace.Trace, row database.Row) (k trace.Key, ends int64) {
 		switch {
 		case v == nil:
 		case row.Columns[i] == Ends:
-			ends, _ = v.(int64)
+			whole, _ := v.(int64)
+			fraction, _ := v.(float64)
+			ends = whole + int64(fraction)
 		case isText:
 			said = append(said, text)
 			k.Owner = max(k.Owner, t.Whose(text))
 		default:
-			said = append(said, fmt.Sprintf("%s %v", row.Columns[i], v))
+			said = append(said, row.Columns[i]+" "+database.Literal(v))
 		}
+	}
+	if row.Open && k.Owner == trace.NoNode {
+		k.Owner = trace.Node(row.Holders[0])
 	}
 	k.Text = strings.Join(said, ", ")
 	return k, ends
@@ -186,7 +185,10 @@ func keyOf(t *trace.Trace, row database.Row) (k trace.Key, ends int64) {
 // Clone copies the server.
 func (s *Server) Clone() sim.Node {
 	c := *s
-	c.core, c.guests = s.core.Clone(), slices.Clone(s.guests)
+	c.core, c.connections = s.core.Clone(), slices.Clone(s.connections)
+	for i := range c.connections {
+		c.connections[i].pending = slices.Clone(c.connections[i].pending)
+	}
 	c.rows, c.set = maps.Clone(s.rows), maps.Clone(s.set)
 	return &c
 }

@@ -126,7 +126,11 @@ func makeGuards() starlark.StringDict {
 			if err := spend(t, cost(op, args[0], args[1])); err != nil {
 				return nil, err
 			}
-			return applyOperator(op, args[0], args[1])
+			x, y, err := sqlOperands(t, op, args[0], args[1])
+			if err != nil {
+				return nil, err
+			}
+			return applyOperator(op, x, y)
 		})
 	}
 	// Of an assignment that changes a value, the guard stands for what is added.

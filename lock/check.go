@@ -151,18 +151,27 @@ func (m *module) lua(e syntax.Expr) error {
 	return t.within(no.Line, no.Column, notLua(no))
 }
 
-// sql does the same for SQL that is called with so many values.
-func (m *module) sql(e syntax.Expr, values int) error {
-	table, ok := m.texts["table"]
-	if !ok {
-		return nil
+// sql checks a statement, given the arguments that follow it.
+func (m *module) sql(e syntax.Expr, args []syntax.Expr) error {
+	table := ""
+	if known, ok := m.texts["table"]; ok {
+		table = known.Value.(string)
+	} else if m.declared("service") == nil || slices.Contains(m.names(), "table") {
+		return nil // only the run knows the table
 	}
+	values := slices.DeleteFunc(slices.Clone(args), func(a syntax.Expr) bool {
+		b, ok := a.(*syntax.BinaryExpr)
+		return ok && b.Op == syntax.EQ
+	})
 	t := m.text(e)
-	at, err := database.Check(table.Value.(string), t.Value.(string), values)
+	at, err := database.Check(table, t.Value.(string), len(values))
 	if err == nil {
 		return nil
 	}
-	f := problem("invalid SQL: %v (the table is %q)", err, table.Value)
+	f := sqlProblem(err)
+	if !f.unsupported && table != "" {
+		f = problem("invalid SQL: %v (the table is %q)", err, table)
+	}
 	if l, i := textfile.FindLookalike(err.Error()); i >= 0 {
 		f = problem("invalid SQL: %s", l.Message())
 	}

@@ -8,6 +8,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/database"
 	"lockstep/mistake"
 	"lockstep/zk"
 )
@@ -20,7 +21,7 @@ var catchable = map[Service][]string{
 	Redis:        redisErrors,
 	RedisMasters: redisErrors,
 
-	Database: {"23505", "unique_violation"},
+	Database: database.ErrorNames(),
 }
 
 // namedError is a server error that has several names, such as a condition name and a SQLSTATE. The first is preferred.

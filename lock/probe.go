@@ -6,6 +6,7 @@ import (
 
 	"go.starlark.net/starlark"
 
+	"lockstep/database"
 	"lockstep/trace"
 )
 
@@ -52,6 +53,6 @@ func (l *Lock) describeReturn(function string, v starlark.Value, err error) Retu
 		}
 	}
 	_, r.Explicit = r.Err.(explicitFailure)
-	r.TimedOut = r.Err == ErrGaveUp || r.Explicit && l.timePassed
+	r.TimedOut = r.Err == ErrGaveUp || function == "acquire" && database.TimedOut(r.Err) || r.Explicit && l.timePassed
 	return r
 }

@@ -310,7 +310,7 @@ func (m *module) describe(r *Recipe) error {
 				return "a string containing a table definition"
 			}
 			if _, err := database.New(r.Table); err != nil && !errors.Is(err, database.ErrNone) {
-				return "a valid table definition (SQLite: " + err.Error() + ")"
+				return "a supported table definition (" + err.Error() + ")"
 			}
 			return ""
 		}},
@@ -320,9 +320,6 @@ func (m *module) describe(r *Recipe) error {
 				return one(m.fault(syntax.Start(a.RHS), wrong("invalid value "+m.globals[says.name].String()+" for "+says.name, expected)))
 			}
 		}
-	}
-	if m.on == Database && m.globals["table"] == nil {
-		return one(m.fault(syntax.Start(m.declared("service").RHS), wrong("missing table definition", `a line such as table = "locks (name TEXT PRIMARY KEY, owner TEXT)"`)))
 	}
 	isLock := m.globals["acquire"] != nil || m.globals["release"] != nil || len(r.Runs()) == 0
 	for _, f := range parts {

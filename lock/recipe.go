@@ -22,6 +22,8 @@ type Recipe struct {
 	Sources []Source // the script, and then those that it takes functions from
 
 	globals starlark.StringDict
+	probed  sync.Once
+	probes  bool // see database.ProbesLocks
 	counted sync.Once
 	lines   int    // see Lines
 	values  string // overridden constants: see Read

@@ -279,7 +279,7 @@ func (w *word) examine(m *module, args []syntax.Expr, end syntax.Position, compl
 				err = m.lua(v)
 			}
 			if err == nil && w.params[p].name == "statement" {
-				err = m.sql(v, len(args)-1)
+				err = m.sql(v, args[i+1:])
 			}
 			if err != nil {
 				complain(syntax.Start(v), err)

@@ -2,66 +2,174 @@ package lock
 
 import (
 	"errors"
+	"fmt"
+	"math"
+	"slices"
 
 	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
 
 	"lockstep/database"
+	"lockstep/zk"
 )
 
 func databaseWords(to map[string]starlark.Value) {
-	define(to, map[string]deed{"sql(statement, value …)": sql})
+	kinds["parameter"] = kind{"a string, a number, True, False or None", func(v starlark.Value) bool {
+		return isText(v) || isFlag(v) || v == starlark.None
+	}}
+	kinds["wait"] = kind{"True or False", isFlag}
+	define(to, map[string]deed{"sql(statement, parameter …, wait = …)": sql})
 }
 
-// sql gives the rows that a statement gives, or how many it has changed, and of any other whether it was carried out. While somebody
-// else's transaction is in the way, nothing is.
+// statementRunner is a [database.Client] that accepts options. It cancels a statement that waits for a lock once one of
+// the sources has fired.
+type statementRunner interface {
+	Run(s database.Statement, cancel ...zk.Source) (database.Result, error)
+}
+
+// sql returns the rows of a query, the number of rows that a write changed, or whether any other statement took effect.
 func sql(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	values := make([]any, len(a.rest))
-	for i, v := range a.rest {
-		switch v := v.(type) {
-		case starlark.Int:
-			n, ok := v.Int64()
-			if !ok {
-				return nil, problem("integer %v does not fit in 64 bits", v)
-			}
-			values[i] = n
-		case starlark.Float: // a time
-			values[i] = int64(v)
-		default:
-			values[i] = textOf(v)
+	s := database.Statement{Text: string(a.of[0].(starlark.String))}
+	s.NoWait, s.Stepwise = a.of[2] == starlark.False, l.probesLocks()
+	for _, v := range a.rest {
+		value, err := toSQL(v)
+		if err != nil {
+			return nil, err
 		}
+		s.Values = append(s.Values, value)
 	}
-	statement := string(a.of[0].(starlark.String))
-	r, err := l.at.Database.Do(statement, values...)
+	r, err := l.runStatement(t, s)
 	busy := errors.Is(err, database.ErrBusy)
-	if busy {
-		r, err = database.Result{}, nil
-	}
 	switch {
+	case err != nil && !busy:
+		return nil, l.statementError(t, err)
 	case r.Columns != nil:
-	case database.Counts(database.Verb(statement)):
-		return given(starlark.MakeInt64(r.Changed), err)
+	case database.Counts(database.Verb(s.Text)):
+		return starlark.MakeInt64(r.Changed), nil
 	default:
-		return given(starlark.Bool(!busy), err)
+		return starlark.Bool(!busy && !r.RolledBack), nil
 	}
 	rows := make([]starlark.Value, len(r.Rows))
 	for i, row := range r.Rows {
 		columns := make(starlark.Tuple, len(row))
 		for j, v := range row {
-			switch v := v.(type) {
-			case string:
-				columns[j] = starlark.String(v)
-			case int64:
-				columns[j] = starlark.MakeInt64(v)
-			default:
-				columns[j] = starlark.None
-			}
+			columns[j] = fromSQL(v)
 		}
 		rows[i] = columns
 	}
-	return given(starlark.NewList(rows), err)
+	return starlark.NewList(rows), nil
+}
+
+func (l *Lock) probesLocks() bool {
+	r := l.recipe
+	r.probed.Do(func() {
+		r.probes = slices.ContainsFunc(r.Sources, func(s Source) bool { return database.ProbesLocks(s.Text) })
+	})
+	return r.probes
+}
+
+func (l *Lock) runStatement(t *starlark.Thread, s database.Statement) (database.Result, error) {
+	switch runner, ok := l.at.Database.(statementRunner); {
+	case !ok:
+		return l.at.Database.Do(s.Text, s.Values...)
+	case t == l.main:
+		return runner.Run(s, l.giveUp...)
+	default:
+		return runner.Run(s)
+	}
+}
+
+// statementError separates the errors that a recipe can handle from those that stop the run.
+func (l *Lock) statementError(t *starlark.Thread, err error) error {
+	if _, rejected := errors.AsType[database.Rejection](err); rejected {
+		return sqlProblem(err)
+	}
+	if err == database.ErrCanceled {
+		return happened{ErrGaveUp}
+	}
+	l.timePassed = l.timePassed || t == l.main && database.TimedOut(err)
+	if names := errorNames(err); names != nil && !catching(t, err) && (err == database.ErrDuplicate || err == database.ErrLockNotAvailable) {
+		err = fmt.Errorf("%w; to handle it, write catch(%q, sql, …)", err, names[0])
+	}
+	return happened{err}
+}
+
+// sqlProblem returns the diagnostic for a statement that the database rejects.
+func sqlProblem(err error) *flaw {
+	if errors.Is(err, errors.ErrUnsupported) {
+		return limitation(err.Error())
+	}
+	return problem("invalid SQL: %v", err)
+}
+
+func toSQL(v starlark.Value) (any, error) {
+	switch v := boolAsInt(v).(type) {
+	case starlark.NoneType:
+		return nil, nil
+	case starlark.Int:
+		if n, ok := v.Int64(); ok {
+			return n, nil
+		}
+		return nil, problem("integer %v does not fit in 64 bits", v)
+	case starlark.Float:
+		if f := float64(v); !math.IsInf(f, 0) && !math.IsNaN(f) {
+			return f, nil
+		}
+		return nil, unsupported("the number "+v.String()+" in SQL", "a finite number")
+	}
+	return textOf(v), nil
+}
+
+func fromSQL(v any) starlark.Value {
+	switch v := v.(type) {
+	case string:
+		return starlark.String(v)
+	case int64:
+		return starlark.MakeInt64(v)
+	case float64:
+		return starlark.Float(v)
+	}
+	return starlark.None
+}
+
+func boolAsInt(v starlark.Value) starlark.Value {
+	switch v, isBool := v.(starlark.Bool); {
+	case isBool && bool(v):
+		return starlark.MakeInt(1)
+	case isBool:
+		return starlark.MakeInt(0)
+	}
+	return v
+}
+
+// sqlOperands prepares the operands of a comparison. SQL booleans arrive as 1 and 0, so a database recipe compares
+// True and False with those numbers as Python does, also within a row or a list of rows.
+func sqlOperands(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (_, _ starlark.Value, err error) {
+	l, _ := t.Local(process).(*Lock)
+	if l == nil || l.at.Database == nil || is[*starlark.Dict](y) || !slices.Contains([]syntax.Token{syntax.EQL, syntax.NEQ, syntax.IN, syntax.NOT_IN}, op) {
+		return x, y, nil
+	}
+	if err := spend(t, weigh(x, mostSteps, 0)+weigh(y, mostSteps, 0)); err != nil {
+		return nil, nil, err
+	}
+	return boolsAsInts(x), boolsAsInts(y), nil
+}
+
+func boolsAsInts(v starlark.Value) starlark.Value {
+	if !is[starlark.Tuple](v) && !is[*starlark.List](v) {
+		return boolAsInt(v)
+	}
+	var items starlark.Tuple
+	for item := range starlark.Elements(v.(starlark.Iterable)) {
+		items = append(items, boolsAsInts(item))
+	}
+	if is[starlark.Tuple](v) {
+		return items
+	}
+	return starlark.NewList(items)
 }
 
 // isQuery reports whether a statement with this result only reads.

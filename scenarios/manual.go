@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/goccy/go-yaml"
 
@@ -16,7 +17,10 @@ import (
 func (k StepKind) manual() bool { return k >= Fire && k <= Finish }
 
 // namedTimers are the timers that a fire step can name. A client's own timers are numbered from 1, oldest first.
-var namedTimers = []string{"retry", "sweep", "block"}
+var namedTimers = append([]string{"retry", "sweep"}, requestTimers...)
+
+// requestTimers run on a server, for a request that it holds back. A fire step names the client.
+var requestTimers = []string{"block", "resume", "deadlock"}
 
 func (b *binder) manualStep(s *Step, action string, value *node) {
 	switch s.Kind = StepKind(slices.Index(kindNames[:], action)); s.Kind {
@@ -39,7 +43,7 @@ func (b *binder) manualStep(s *Step, action string, value *node) {
 		if n, err := strconv.Atoi(timer.text); err == nil && n > 0 {
 			s.Count = n
 		} else if s.Text = timer.text; !slices.Contains(namedTimers, s.Text) {
-			b.wrong(timer, timer.String(), "retry, sweep or a positive integer")
+			b.wrong(timer, timer.String(), strings.Join(namedTimers, ", ")+" or a positive integer")
 		}
 	}
 }
@@ -112,8 +116,8 @@ func (s *Simulation) fire(step *Step) error {
 		meaning, index = "wake", step.Count-1
 	}
 	timers := s.world.Timers(n, meaning)
-	if meaning == "block" {
-		timers = s.world.BlockTimers(n)
+	if slices.Contains(requestTimers, meaning) {
+		timers = slices.DeleteFunc(s.world.BlockTimers(n), func(c sim.Choice) bool { return s.world.Meaning(c) != meaning })
 	}
 	if index >= len(timers) {
 		return fmt.Errorf("fire: %s has no such timer pending", step.Pick.Node)

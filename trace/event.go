@@ -223,11 +223,16 @@ const (
 	Plain          // a command without an Op of its own, whose purpose is unknown
 	Block          // wait for an element of a list
 	Transact       // run commands between MULTI and EXEC
+	Defer          // the database will reply once the statement has its lock
+	Cancel         // stop waiting for that lock
 	numAims
 )
 
 var aimNames = [numAims]string{"", "take", "enter", "limit", "renew", "free", "leave", "wipe", "draw", "copies", "listen",
-	"deafen", "find_master", "plain", "block", "transact"}
+	"deafen", "find_master", "plain", "block", "transact", "defer", "cancel"}
+
+// AboutWait reports whether a message only concerns a statement that waits for a lock.
+func (a Aim) AboutWait() bool { return a == Defer || a == Cancel }
 
 func (a Aim) String() string { return aimNames[a] }
 
@@ -313,11 +318,12 @@ const (
 	Abandons  // the replica About that was chosen has not become the master
 	Replaces  // About says that it is the master now, instead of Before
 	Clears    // the znode Path, a container or one with a time to live: nobody needs it any more
+	Resumes   // a database continues the statement of About
 	numWorks
 )
 
 var workNames = [numWorks]string{"", "starts", "set_up", "commits", "reports", "vanishes", "key_expires", "suspects", "agrees",
-	"answers", "campaigns", "chooses", "despairs", "abandons", "replaces", "clears"}
+	"answers", "campaigns", "chooses", "despairs", "abandons", "replaces", "clears", "resumes"}
 
 func (w What) String() string { return workNames[w] }
 

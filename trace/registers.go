@@ -146,9 +146,16 @@ const (
 	ListKey
 	SetKey
 	SortedSetKey
+	HeldLock // a database's lock on a row, a table or an advisory key; its text lists the holders
 )
 
-var keyNames = [...]string{"", "string", "hash", "row", "open row", "list", "set", "sorted set"}
+var keyNames = [...]string{"", "string", "hash", "row", "open row", "list", "set", "sorted set", "held lock"}
+
+// Transient reports whether the key ends with its owner's connection.
+func (k KeyKind) Transient() bool { return k == OpenRow || k == HeldLock }
+
+// RowLock returns the name of the [HeldLock] on a row.
+func RowLock(row string) string { return "row(" + row + ")" }
 
 func (k KeyKind) String() string { return keyNames[k] }
 

@@ -103,6 +103,14 @@ func (t *Trace) Owners(k Key) []Node {
 	switch {
 	case k.Kind == NoKey || k.Owner == NoNode:
 		return nil
+	case k.Kind == HeldLock:
+		var holders []Node
+		for name := range strings.SplitSeq(k.Text, ", ") {
+			if n, known := t.names[name]; known {
+				holders = append(holders, n)
+			}
+		}
+		return holders
 	case k.Kind != HashKey && !k.Kind.HasMembers():
 		return []Node{k.Owner}
 	}

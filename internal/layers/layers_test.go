@@ -15,7 +15,7 @@ import (
 // A package may import its own layer and those listed before it. An entry covers its subdirectories, unless a longer
 // entry matches.
 var layers = []struct{ name, packages string }{
-	{"shared types", `trace zk redis database mistake internal/cells internal/i18n internal/connstr internal/lockname internal/textfile
+	{"shared types", `trace zk redis database internal/sqlplan mistake internal/cells internal/i18n internal/connstr internal/lockname internal/textfile
 		internal/literal internal/instrument internal/netfault internal/supervise internal/resp internal/rediscmd`},
 	{"runtimes", "lock sim internal/live"},
 	{"services", "fakezk fakeredis fakedb realzk realredis internal/rediscluster"},

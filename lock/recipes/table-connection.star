@@ -7,7 +7,7 @@ def acquire(my):
     my.token, begun = unique(), False
     while True:
         begun = begun or attempt(sql, "BEGIN")
-        got = begun and attempt(sql, "INSERT INTO locks VALUES (?, ?)", my.lock, my.token)
+        got = begun and attempt(sql, "INSERT INTO locks VALUES (?, ?)", my.lock, my.token, wait = False)
         if got:
             return "its open transaction inserted the row"
         begun = begun and got != LOST   # losing the connection aborts the transaction

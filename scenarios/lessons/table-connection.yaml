@@ -20,8 +20,8 @@ text: |
   `pg_advisory_lock` and MySQL's `GET_LOCK`, need no row and survive a rollback. They are also
   released when the connection closes, so the same three faults affect them.
 
-  The simulation uses SQLite, which allows one writing transaction at a time and rejects the others.
-  PostgreSQL and MySQL block only the transactions that need the same row.
+  A second insert of the same row normally waits until the first transaction ends. This recipe passes
+  `wait = False` and polls instead. Transactions that write other rows are not affected.
 params:
   breaks: {default: database, oneof: [process, network, database], about: what fails while c1 holds the lock}
 processes: 2

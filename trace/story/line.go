@@ -104,7 +104,7 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 	case trace.Work:
 		l.Text = t.work(c, e)
 		l.Sort, ok = Plain, t.Detailed
-		if what := e.Work.What; what >= trace.Suspects {
+		if what := e.Work.What; what >= trace.Suspects && what != trace.Resumes {
 			l.Sort, ok = Other, ok || what != trace.Agrees && what != trace.Campaigns && what != trace.Abandons
 		}
 	}
@@ -155,7 +155,7 @@ func (t Teller) message(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	default:
 		told = false
 	}
-	if !told || repeats(&e.Msg) {
+	if !told || repeats(&e.Msg) || e.Msg.Aim.AboutWait() && !fromProcess {
 		if !t.Detailed && !corrects(e) {
 			return false
 		}

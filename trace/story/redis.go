@@ -21,7 +21,7 @@ func (t Teller) Command(m *trace.Msg) string {
 	if m.Class == trace.Reply || m.Class == trace.UpkeepDone {
 		key = "reply.command"
 	}
-	if m.Aim != trace.NoAim && (m.Op == trace.Command("EVAL") || m.Op == trace.Other) {
+	if m.Aim.AboutWait() || m.Aim != trace.NoAim && (m.Op == trace.Command("EVAL") || m.Op == trace.Other) {
 		what = m.Aim.String()
 	}
 	forms := []string{fmt.Sprintf("%s.%s.%d", key, what, m.Number), key + "." + what, key}
@@ -56,6 +56,9 @@ func repeats(m *trace.Msg) bool { return m.Again && m.Err != trace.TooLate }
 // waitForKey says what a process waits for: the news that a lock is free, or only the next try.
 func (t Teller) waitForKey(c *trace.Cursor, n trace.Node, v *view.View, on string) string {
 	s, owner := c.State(), v.Owner()
+	if blockers := v.Blockers(n, on); blockers != nil {
+		return t.Catalogue.Say("wait.statement", "owner", c.Trace().Name(blockers[0].Owner), "name", on)
+	}
 	words := []string{"channel", on, "owner", c.Trace().Name(owner)}
 	masters := view.Masters(s)
 	silent := len(masters) == 1 && (s.Procs[masters[0]].Life != trace.Alive || s.Links[trace.NewLinkKey(n, masters[0])].Cut)

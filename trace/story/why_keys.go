@@ -44,6 +44,9 @@ func (k *keyed) became(a *ask) (weight int, key string, words []string) {
 		return k.votes(a)
 	}
 	b := a.answers[len(a.answers)-1] // a command that got no answer may have gone to another server then
+	if weight, key, words = k.statementOutcome(a, b); key != "" {
+		return weight, key, words
+	}
 	server := k.name(b.server)
 	words = []string{"server", server, "text", b.text, "what", a.Text}
 	was := k.was(b.server, a.Path, b.handled)
@@ -150,7 +153,7 @@ func (k *keyed) takes(a *ask, b *answer, was trace.Key, words []string) (int, st
 		switch {
 		case a.Op == trace.Other && !a.Again: // SETNX; the value may contain its own expiry time
 			key = "takes.plain"
-		case a.Again && k.before.State().Procs[a.who].WaitOn != "": // it was listening
+		case a.Again && k.before.State().Procs[a.who].WaitOn != "" && k.s.Duties[b.server].Kind != trace.Database: // it was listening
 			key = "takes.again.listened"
 		case a.Again:
 			key = "takes.again"
@@ -170,7 +173,7 @@ func (k *keyed) takes(a *ask, b *answer, was trace.Key, words []string) (int, st
 	switch {
 	case blocked || k.triesOtherwise(a, b):
 		return 6, "takes.refused", words
-	case k.s.Procs[a.who].WaitOn != "":
+	case k.s.Procs[a.who].WaitOn != "" && k.s.Duties[b.server].Kind != trace.Database:
 		return 6, "takes.not.waits", words
 	case k.next(a.who, b.heard) == ".SUBSCRIBE":
 		return 6, "takes.not.listens", words

@@ -70,7 +70,7 @@ func (w *why) explainKeys(from int) Reasons {
 
 // event explains one event, or notes it for later.
 func (k *keyed) event(e *trace.Event) {
-	if k.access(e) {
+	if k.access(e) || k.statementEvent(e) {
 		return
 	}
 	switch e.Kind {
@@ -104,18 +104,20 @@ func (k *keyed) message(e *trace.Event) {
 		k.news(e)
 	case m.Class == trace.Request || m.Class == trace.Reply || m.Class == trace.Upkeep || m.Class == trace.UpkeepDone:
 		k.command(e)
-	case m.Class == trace.Hangup && undoes(e):
+	case m.Class == trace.Hangup && undoes(e, trace.HeldLock):
+		k.add(8, "sql.disconnected", "who", k.name(e.Peer))
+	case m.Class == trace.Hangup && undoes(e, trace.OpenRow):
 		k.add(8, "redis.undone", "who", k.name(e.Peer))
 	case m.Class == trace.Hangup && k.single:
 		k.add(small-1, "redis.hangup", "who", k.name(e.Node), "peer", k.name(e.Peer))
 	}
 }
 
-// undoes reports whether a row goes with a connection.
-func undoes(e *trace.Event) bool {
+// undoes reports whether a row or lock goes with a connection.
+func undoes(e *trace.Event, kind trace.KeyKind) bool {
 	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
 		k, ok := change.(*trace.KeyChange)
-		return ok && k.Old.Kind == trace.OpenRow
+		return ok && k.Old.Kind == kind
 	})
 }
 

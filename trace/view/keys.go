@@ -59,7 +59,7 @@ func (v *View) keyClaims() []Claim {
 				rank[o] = max(rank[o], i)
 			}
 			ends[o] = append(ends[o], key.Expires)
-			open[o] = key.Kind == trace.OpenRow
+			open[o] = key.Kind.Transient()
 		}
 	}
 	var claims []Claim
@@ -78,4 +78,14 @@ func lastsUntil(ends []trace.Time, masters int) trace.Time {
 		return ends[spare]
 	}
 	return ends[len(ends)-1]
+}
+
+// Blockers returns the other clients' claims on the row or database lock for which a client's statement waits.
+func (v *View) Blockers(n trace.Node, name string) (claims []Claim) {
+	for _, c := range v.Claims() {
+		if c.Open && c.Owner != n && (c.Name == name || c.Name == trace.RowLock(name)) {
+			claims = append(claims, c)
+		}
+	}
+	return claims
 }

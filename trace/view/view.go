@@ -300,6 +300,10 @@ func (v *View) InWay(n trace.Node) []Claim {
 		return nil
 	case Watches:
 		return []Claim{w.Claim}
+	case Listens:
+		if blockers := v.Blockers(n, w.On); blockers != nil {
+			return blockers
+		}
 	}
 	claims := v.Claims()
 	own, has := v.own[n]

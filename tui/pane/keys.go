@@ -130,6 +130,8 @@ func (m *Moment) value(r *keyRow, w int) string {
 // lives says how long a key still lives.
 func (m *Moment) lives(r *keyRow, w int) string {
 	switch left := r.key.Expires.Sub(m.Now()); {
+	case r.key.Kind == trace.HeldLock:
+		return m.fitting(w, "keys.held")
 	case r.key.Kind == trace.OpenRow:
 		return m.fitting(w, "keys.open")
 	case r.key.Expires == trace.Forever:
@@ -201,6 +203,7 @@ func (m *Moment) keyChanges() (marks map[trace.KeyKey]string, gone map[trace.Key
 			marks[at] = "keys.new"
 		case expired[at]: // a row stays
 			marks[at] = "keys.expired"
+		case old.Kind == trace.OpenRow && now.Kind == trace.Row: // its transaction has ended
 		case jumped[at]:
 			marks[at] = "keys.jumped"
 		default:

@@ -12,7 +12,7 @@ import (
 // commandMessage says a command or its reply.
 func (m *Moment) commandMessage(msg *trace.Msg) wording {
 	what := msg.Op.String()
-	if msg.Aim != trace.NoAim && msg.Op == trace.Command("EVAL") {
+	if msg.Aim.AboutWait() || msg.Aim != trace.NoAim && msg.Op == trace.Command("EVAL") {
 		what = msg.Aim.String()
 	}
 	if msg.Op == trace.Other && msg.Class == trace.Request {

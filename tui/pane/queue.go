@@ -163,15 +163,17 @@ func (m *Moment) moreWait(rows []contender, seen []int, more int) string {
 func (m *Moment) queueFooter(rows []contender, done []string, w int) []string {
 	var lines []string
 	waiting, placed, way := 0, false, view.NotWaiting
+	blocked := false // in a database's own queue
 	for i := range rows {
 		if rows[i].wait {
 			waiting++
 			placed = placed || rows[i].claim != nil
-			way = m.View().Wait(rows[i].node).Way
+			wait := m.View().Wait(rows[i].node)
+			way, blocked = wait.Way, m.View().Blockers(rows[i].node, wait.On) != nil
 		}
 	}
 	switch owner := m.View().Owner(); {
-	case waiting < 2 || placed || way == view.Pops:
+	case waiting < 2 || placed || way == view.Pops || blocked:
 	case way == view.Asks || way == view.Listens:
 		lines = append(lines, m.fitting(w, "queue.unordered.asks"))
 	case owner == trace.NoNode:

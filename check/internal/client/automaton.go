@@ -55,7 +55,8 @@ type Timer struct {
 // Call is a request that the server has not executed yet.
 type Call struct {
 	*store.Request
-	At trace.Spot
+	At       trace.Spot
+	Canceled bool // the client no longer wants to wait for a lock
 }
 
 // State is a client that is blocked or finished.
@@ -213,7 +214,7 @@ func (a *Automaton) intern(s, parent *State, in Input) *State {
 }
 
 func (a *Automaton) request(r store.Request) (*store.Request, string) {
-	key := fmt.Sprintf("%#v %q %q %#v", r.ZK, r.Command, r.SQL, r.Values)
+	key := fmt.Sprintf("%#v %q %q %#v %v", r.ZK, r.Command, r.SQL, r.Values, r.Options)
 	if a.requests[key] == nil {
 		a.requests[key] = &r
 	}

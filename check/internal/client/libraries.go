@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"lockstep/check/internal/store"
-	"lockstep/database"
 	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 	"lockstep/trace"
@@ -167,15 +166,4 @@ func (s *subscription) Close() error {
 	}
 	_, err := s.client.send("UNSUBSCRIBE", s.name)
 	return err
-}
-
-type sqlClient struct{ p *process }
-
-func (c sqlClient) Do(statement string, values ...any) (database.Result, error) {
-	if c.p.severed {
-		c.p.severed = false
-	} else if m := c.p.call(store.Request{SQL: statement, Values: values}, nil); m != nil {
-		return m.SQL, m.Err
-	}
-	return database.Result{}, database.ErrConnectionLost
 }

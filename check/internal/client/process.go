@@ -43,13 +43,14 @@ type process struct {
 }
 
 type task struct {
-	main   bool
-	resume func() (struct{}, bool)
-	yield  func(struct{}) bool
-	stop   func()
-	waits  []*source
-	woken  *source
-	at     trace.Spot
+	main    bool
+	resume  func() (struct{}, bool)
+	yield   func(struct{}) bool
+	stop    func()
+	waits   []*source
+	woken   *source
+	cancels []*source // for its SQL statement
+	at      trace.Spot
 }
 
 // unwind is the panic that ends the coroutine of a stopped process.

@@ -47,6 +47,9 @@ func (p *process) snapshot() *State {
 		s.Background = s.Background || !t.main
 		s.CanProceed = s.CanProceed || slices.Contains(t.waits, &p.order)
 		e.add("task")
+		for _, c := range t.cancels {
+			e.add("cancel", e.source(c))
+		}
 		for _, w := range t.waits {
 			e.add(e.source(w))
 			s.Watching = s.Watching || t.main && p.connected && slices.Contains(p.watches, w)
@@ -84,7 +87,7 @@ func (p *process) describeConnection(s *State, e *encoder) {
 			e.add("blocked")
 			s.topics = append(s.topics, store.Wakeup)
 		case i >= answered:
-			s.Calls = append(s.Calls, Call{c.request, c.task.at})
+			s.Calls = append(s.Calls, Call{c.request, c.task.at, slices.ContainsFunc(c.task.cancels, (*source).fired)})
 			s.Stamped = s.Stamped || c.stamped
 		case c.watch != nil:
 			s.topics = append(s.topics, c.watch.name)

@@ -2,137 +2,126 @@ package store
 
 import (
 	"fmt"
-	"maps"
-	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"lockstep/database"
 )
 
+// sqlServer runs one step of a statement for each Serve. The request stays pending until a step has a reply.
 type sqlServer struct {
-	engine    *database.Engine
-	hasKey    bool               // the table has a unique key
-	counter   string             // of AUTOINCREMENT
-	committed []Record           // the rows when no transaction was last writing
-	open      map[int64][]string // by session: the distinct statements of its transaction, with their outcomes
+	engine *database.Engine
+	// matched has, for each UPDATE and DELETE, bit 0 if it has matched one row and bit 1 if it has matched several.
+	// All states share it.
+	matched       map[*Request]uint8
+	reusesSerials bool
 }
 
-// NewDatabase models a database that runs transactions serializably.
-func NewDatabase(table string, lease time.Duration) (*Model, error) {
+// NewDatabase models PostgreSQL at READ COMMITTED, for a recipe with the given source text.
+func NewDatabase(table, source string, lease time.Duration) (*Model, error) {
 	engine, err := database.New(table)
 	if err != nil {
 		return nil, err
 	}
-	return newModel(&sqlServer{engine: engine, hasKey: uniqueKey.MatchString(table), open: map[int64][]string{}}, lease), nil
+	s := &sqlServer{engine, map[*Request]uint8{}, !engine.ReadsSerial(strings.Replace(source, table, "", 1))}
+	if s.reusesSerials {
+		engine.ReuseSerials()
+	}
+	return newModel(s, lease), nil
 }
 
-func (s *sqlServer) clone() server {
-	return &sqlServer{s.engine.Clone(), s.hasKey, s.counter, s.committed, maps.Clone(s.open)}
+func (s *sqlServer) clone() server { return &sqlServer{s.engine.Clone(), s.matched, s.reusesSerials} }
+
+// Wait describes the lock that a session's SQL statement waits for, or returns nil.
+func (s *State) Wait(session int32) *database.Wait {
+	if db, ok := s.server.(*sqlServer); ok {
+		return db.engine.Wait(int64(session), s.now)
+	}
+	return nil
 }
 
-// ignores reports whether a transition changes nothing, which saves opening the database.
-func (s *sqlServer) ignores(op Op) bool {
-	return len(s.open) == 0 && (op.Kind == Disconnect || op.Kind == EndSession || op.Kind == Failover)
+// Running reports whether a session's SQL statement has started and is not done.
+func (s *State) Running(session int32) bool {
+	db, ok := s.server.(*sqlServer)
+	return ok && db.engine.Running(int64(session))
 }
 
 func (s *sqlServer) apply(op Op, from *State, e *Effect) {
-	switch op.Kind {
-	case Serve:
-		s.serve(int64(op.Session), op.Request, from, e)
+	var step database.Step
+	switch session, wait := int64(op.Session), from.Wait(op.Session); op.Kind {
 	case Disconnect, EndSession:
-		s.engine.Leave(int64(op.Session))
+		s.engine.Leave(session)
 	case Failover:
-		for _, session := range s.engine.Begun() {
-			s.engine.Leave(session)
+		s.engine.Restart()
+	case Cancel:
+		step = s.engine.Interrupt(session, database.ErrCanceled)
+	case TimeOut:
+		step = s.engine.Interrupt(session, wait.Timeout)
+	case Serve:
+		switch r := op.Request; {
+		case !s.engine.Running(session):
+			step = s.engine.Start(session, from.now, database.Statement{Text: r.SQL, Values: r.Values, Options: r.Options})
+		case wait != nil && wait.Deadlock:
+			step = s.engine.Interrupt(session, database.ErrDeadlock)
+		default:
+			step = s.engine.Resume(session, from.now)
+		}
+		e.Unmodelled = s.unmodelled(op.Request, step)
+	}
+	if e.ReadsClock, e.clock, e.rewritten = step.Clock != 0, step.Clock, step.Written; step.Done {
+		e.Reply = &Message{SQL: step.Result, Err: step.Err}
+	}
+}
+
+// unmodelled names what a statement does that the steps and states of the model may miss.
+func (s *sqlServer) unmodelled(r *Request, step database.Step) string {
+	switch s.matched[r] |= uint8(min(step.Matched, 2)); {
+	case step.UsesRowID:
+		return "rowid"
+	case s.matched[r] == 3:
+		return "an UPDATE or DELETE that matches sometimes one row and sometimes several"
+	case !r.Options.Stepwise && database.ProbesLocks(r.SQL), s.reusesSerials && s.engine.ReadsSerial(r.SQL):
+		return "a keyword or column name that is put together at run time"
+	}
+	return ""
+}
+
+func (s *sqlServer) inspect() ([]Record, string) { return RowRecords(s.engine), s.engine.Fingerprint() }
+
+// literals formats values so that timestamps can be found in them.
+func literals(rows ...[]any) (text string) {
+	for _, row := range rows {
+		for _, v := range row {
+			text += database.Literal(v) + ", "
 		}
 	}
-	begun := s.engine.Begun()
-	maps.DeleteFunc(s.open, func(session int64, _ []string) bool { return !slices.Contains(begun, session) })
+	return text
 }
 
-var (
-	subquery   = regexp.MustCompile(`(?i)\bselect\b.*\bfrom\b`)
-	uniqueKey  = regexp.MustCompile(`(?i)\b(primary|unique)\b`)
-	locksTable = regexp.MustCompile(`(?i)^begin .*\b(immediate|exclusive)\b`)
-)
-
-// independent reports whether a blocked write concerns only rows that the transaction in its way has not changed.
-func (s *sqlServer) independent(session int64, r *Request, now int64) bool {
-	writer := s.engine.Writer()
-	if writer < 0 || writer == session || slices.ContainsFunc(s.open[writer], locksTable.MatchString) {
-		return false
-	}
-	locked, alone := Diff(s.committed, RowRecords(s.engine)), s.engine.Clone()
-	alone.Leave(writer)
-	if result, _ := alone.Do(session, now, r.SQL, r.Values...); result.Changed == 0 {
-		return false
-	}
-	changes := slices.DeleteFunc(Diff(s.committed, RowRecords(alone)), func(c Change) bool { return c.Kind == Transaction })
-	return len(changes) > 0 && (!s.hasKey && database.Verb(r.SQL) == "INSERT" || len(locked) > 1 && !slices.ContainsFunc(changes, func(c Change) bool {
-		return slices.ContainsFunc(locked, func(l Change) bool { return l.Name == c.Name })
-	}))
-}
-
-func (s *sqlServer) serve(session int64, r *Request, from *State, e *Effect) {
-	exclusive, clockReads := s.engine.Writer() == session, s.engine.ClockReads()
-	before := RowRecords(s.engine)
-	result, err := s.engine.Do(session, from.now, r.SQL, r.Values...)
-	e.Reply, e.ReadsClock = &Message{SQL: result, Err: err}, s.engine.ClockReads() > clockReads
-
-	e.Blocked = err == database.ErrBusy
-	e.TableLock = e.Blocked && s.independent(session, r, from.now)
-
-	verb, past := database.Verb(r.SQL), s.open[session]
-	if result.Changed > 0 && !exclusive {
-		hasRead := slices.ContainsFunc(past, func(entry string) bool { return strings.HasPrefix(entry, "SELECT") })
-		e.Unisolated = hasRead || subquery.MatchString(database.Plain(r.SQL))
-	}
-	if entry := fmt.Sprintf("%s %s: %v", verb, database.Plain(r.SQL, r.Values...), err); !slices.Contains(past, entry) {
-		s.open[session] = append(slices.Clip(past), entry)
-	}
-	if result.Changed > 0 {
-		e.rewritten = s.rewrittenRows(before)
-	}
-}
-
-// rewrittenRows names the rows that a successful write changed. If it left all values as they were, as a renewal does
-// while the clock stands still, it may have been any of them.
-func (s *sqlServer) rewrittenRows(before []Record) (names []string) {
-	for _, c := range Diff(before, RowRecords(s.engine)) {
-		names = append(names, c.Name)
-	}
-	if names == nil {
-		for _, r := range before {
-			names = append(names, r.Name)
-		}
-	}
-	return names
-}
-
-func (s *sqlServer) inspect() ([]Record, string) {
-	records := RowRecords(s.engine)
-	if s.engine.Writer() < 0 {
-		counter, _ := s.engine.Do(-1, 0, "SELECT seq FROM sqlite_sequence") // exists only with AUTOINCREMENT
-		s.committed, s.counter = slices.Clone(records), fmt.Sprint(counter.Rows)
-	}
-	return records, fmt.Sprint(s.committed, s.counter, s.open)
-}
-
-// RowRecords returns the records of a database. Rows with the same first column form one record.
+// RowRecords returns the records of a database. Rows with the same subject form one record.
 func RowRecords(engine *database.Engine) (records []Record) {
 	rows, _ := engine.Rows()
 	for _, row := range rows {
-		value := fmt.Sprintf("%#v", row.Values)
-		if i := Find(records, row.Name); i >= 0 {
+		value := literals(row.Values)
+		if i := Find(records, row.Subject); i >= 0 {
 			records[i].Value, records[i].Nested = records[i].Value+value, true
 		} else {
-			records = append(records, Record{Name: row.Name, Of: row.Name, Value: value})
+			records = append(records, Record{Name: row.Subject, Of: row.Subject, Value: value})
 		}
 	}
-	if session := engine.Writer(); session >= 0 {
-		records = append(records, Record{Name: "(transaction)", Kind: Transaction, Session: int(session)})
+	for _, session := range engine.Lockers() {
+		records = append(records, Record{Name: fmt.Sprintf("(locks of session %d)", session), Kind: Transaction, Session: int(session)})
 	}
 	return records
+}
+
+// MarkStalled finds the writes that are [Outdated] because their statement read an old time. In a transaction, now()
+// is the time of BEGIN.
+func MarkStalled(changes []Change, clock, now int64, lease time.Duration) {
+	for i, c := range changes {
+		at := latestTimestamp(c.Value)
+		if c.What == Written && clock != 0 && (clock < at && at <= now || clock == at && at < now-lease.Milliseconds()) {
+			changes[i].What = Outdated
+		}
+	}
 }

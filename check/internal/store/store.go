@@ -21,6 +21,7 @@ type Request struct {
 	Command []string
 	SQL     string
 	Values  []any
+	Options database.Options
 }
 
 // Message is a reply or a notification. Equal messages share a pointer.
@@ -57,7 +58,8 @@ const (
 	Remove                   // the record with index Arg expires or is deleted
 	Advance                  // the clock advances by Arg milliseconds; TTLs do not
 	Failover                 // the server restarts with only its durable data
-	TimeOut                  // the blocking pop of Session times out
+	TimeOut                  // the blocking pop or blocked statement of Session times out
+	Cancel                   // Session cancels its blocked statement
 )
 
 // Op is a server transition.
@@ -71,17 +73,15 @@ type Op struct {
 // Effect is the outcome of an [Op].
 type Effect struct {
 	To            *State
-	Reply         *Message
+	Reply         *Message // nil if a SQL statement needs more steps
 	Notifications []Notification
 	Changes       []Change
 	Extends       []string // records whose lifetime starts again
 	ReadsTTL      bool     // the outcome may differ under ServeLate
 	ReadsClock    bool
 	Unmodelled    string // a command that the model does not cover
-	Blocked       bool   // another transaction kept the statement from running
-	TableLock     bool   // and a database with row locks would have let it run
-	Unisolated    bool   // the statement depends on a read that READ COMMITTED would not protect
 
+	clock     int64    // see database.Step.Clock
 	rewritten []string // records that were written, perhaps with the same contents
 }
 
@@ -140,10 +140,6 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 	}
 	e, next, now := &Effect{}, from.server.clone(), from.now
 	from.next[op] = e
-	if db, ok := next.(*sqlServer); ok && db.ignores(op) {
-		e.To = from
-		return e
-	}
 	if op.Kind == Remove && from.Records[op.Arg].Kind == Timestamp {
 		op = Op{Kind: Advance, Arg: max(0, from.Records[op.Arg].End-now) + ClockJump.Milliseconds()}
 	} else if op.Kind == Advance && slices.ContainsFunc(from.Records, func(r Record) bool { return r.Passed(now + op.Arg) }) {
@@ -157,9 +153,10 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 	records = Track(from.Records, records, now, m.lease)
 	e.Changes = Diff(from.Records, records)
 	if from.exposed && op.Request != nil {
-		MarkOutdated(e.Changes, fmt.Sprint(*op.Request), now, m.lease)
+		MarkOutdated(e.Changes, fmt.Sprint(*op.Request)+literals(op.Request.Values), now, m.lease)
 	}
-	exposed := from.exposed || e.Reply != nil && latestTimestamp(fmt.Sprint(e.Reply.Redis, e.Reply.SQL)) != 0
+	MarkStalled(e.Changes, e.clock, now, m.lease)
+	exposed := from.exposed || e.Reply != nil && latestTimestamp(fmt.Sprint(e.Reply.Redis)+literals(e.Reply.SQL.Rows...)) != 0
 	e.To = m.intern(&State{Records: records, now: now, exposed: exposed, server: next}, rest)
 	for _, r := range records {
 		if slices.Contains(e.rewritten, r.Of) && !slices.ContainsFunc(e.Changes, func(c Change) bool { return c.Name == r.Name }) {
@@ -188,8 +185,7 @@ func (m *Model) intern(s *State, rest string) *State {
 	if known := m.byKey[s.Key]; known != nil {
 		return known
 	}
-	// A clone holds no open database, and takes far less memory than the original.
-	s.ID, s.server, s.next = uint32(len(m.States)), s.server.clone(), map[Op]*Effect{}
+	s.ID, s.next = uint32(len(m.States)), map[Op]*Effect{}
 	m.States, m.byKey[s.Key] = append(m.States, s), s
 	m.Bytes += 4096 + 8*len(key)
 	return s

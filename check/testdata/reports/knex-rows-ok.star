@@ -19,6 +19,4 @@ def acquire(my):
         pause(1000)
 
 def release(my):
-    # PostgreSQL would wait for an open transaction; SQLite needs a retry.
-    while not sql("update knex_migrations_lock set is_locked = 0"):
-        pause(10)
+    sql("update knex_migrations_lock set is_locked = 0")

@@ -65,6 +65,8 @@ func (f *beatFinder) begin(e *trace.Event, s *trace.State) bool {
 		switch {
 		case e.Msg.Class == trace.Access:
 			return e.Msg.Op == trace.Set // the preceding read is not a beat
+		case e.Msg.Aim == trace.Cancel:
+			return e.Msg.Class == trace.Upkeep
 		case e.Msg.Class != trace.Request || e.Msg.Again:
 			return false
 		case e.Msg.IsCommand():

@@ -171,7 +171,7 @@ func (m *Moment) keyFate(n trace.Node, has trace.Key, crash bool) string {
 		return m.say("lost.never", "owner", owner)
 	case copies > 0:
 		return m.say("lost.not", "owner", owner)
-	case crash && has.Kind == trace.OpenRow:
+	case crash && has.Kind.Transient():
 		return m.say("rows.lost", "owner", owner)
 	case crash && m.config.Redis.Disk == fakeredis.Never:
 		return m.say("lost.memory", "owner", owner)

@@ -1,0 +1,40 @@
+package client
+
+import (
+	"slices"
+
+	"lockstep/check/internal/store"
+	"lockstep/database"
+	"lockstep/zk"
+)
+
+type sqlClient struct{ p *process }
+
+func (c sqlClient) Do(statement string, values ...any) (database.Result, error) {
+	return c.Run(database.Statement{Text: statement, Values: values})
+}
+
+// Run sends a statement. The model cancels it if it is blocked after one of the sources has fired; see Call.Canceled.
+func (c sqlClient) Run(s database.Statement, cancel ...zk.Source) (database.Result, error) {
+	if c.p.severed {
+		c.p.severed = false
+		return database.Result{}, database.ErrConnectionLost
+	}
+	t := c.p.current
+	for _, s := range cancel {
+		if s != nil {
+			t.cancels = append(t.cancels, baseOf(s))
+		}
+	}
+	defer func() { t.cancels = nil }()
+	m := c.p.call(store.Request{SQL: s.Text, Values: s.Values, Options: s.Options}, nil)
+	if m == nil {
+		return database.Result{}, database.ErrConnectionLost
+	}
+	if m.Err == database.ErrCanceled {
+		t.cancels[slices.IndexFunc(t.cancels, (*source).fired)].take()
+	}
+	return m.SQL, m.Err
+}
+
+func (s *source) fired() bool { return s.signals > 0 }

@@ -1,0 +1,112 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/check/internal/client"
+	"lockstep/check/internal/store"
+	"lockstep/scenarios"
+	"lockstep/sim"
+	"lockstep/trace"
+)
+
+// A SQL statement may take several serve moves, and stays its client's first call until the last of them. While it waits
+// for a lock, a serve move can only fail it, as the victim of a deadlock or because the client has canceled it.
+
+// canServe reports whether the server can advance a client's first request.
+func (w *world) canServe(i int) bool {
+	wait := w.server.Wait(w.session(i))
+	return wait == nil || wait.Deadlock || w.clients[i].Calls[0].Canceled
+}
+
+// canTimeOut reports whether a client's statement waits under a lock_timeout or statement_timeout.
+func (w *world) canTimeOut(i int) bool {
+	wait := w.server.Wait(w.session(i))
+	return wait != nil && wait.Timeout != "" && !w.clients[i].Calls[0].Canceled
+}
+
+// cancels reports whether the next serve move cancels a client's statement.
+func (w *world) cancels(i int) bool {
+	return w.clients[i].Calls[0].Canceled && w.server.Wait(w.session(i)) != nil
+}
+
+// noteWait accounts for a statement that has started to wait for a lock.
+func (m *model) noteWait(w *world, i int, at trace.Spot) {
+	wait := w.server.Wait(w.session(i))
+	if wait == nil {
+		return
+	}
+	if w.event(i, &client.Event{Kind: client.Waited, Holds: w.holds[i]}); w.inOrder && !wait.Ordered {
+		m.cannotModel(msg.T("unmodelled.row-order", "at", position(m.recipe, at)))
+	}
+	for _, invariant := range m.plan.Always {
+		if strings.Contains(invariant.Text, "wait") {
+			m.cannotModel(msg.T("unmodelled.waiting", "at", position(m.recipe, at)))
+		}
+	}
+}
+
+// advance makes the simulator's counterpart of a serve move.
+func (r *replay) advance(i int) {
+	r.exchangeNotices(i)
+	switch wait := r.state.server.Wait(r.state.session(i)); {
+	case !r.state.server.Running(r.state.session(i)):
+		r.take(r.serverNode(0), trace.Node(i))
+	case wait == nil || r.state.cancels(i):
+		r.fireOnServer(i, "resume")
+	case wait.Deadlock:
+		r.fireOnServer(i, "deadlock")
+	}
+}
+
+// fireOnServer fires the server's timer for a request that it has held back.
+func (r *replay) fireOnServer(i int, meaning string) {
+	timers := r.world.BlockTimers(trace.Node(i))
+	k := slices.IndexFunc(timers, func(t sim.Choice) bool { return r.world.Meaning(t) == meaning })
+	if k < 0 {
+		r.err = errDiverged
+		return
+	}
+	r.observe(timers[k], func() { r.fireTimer(trace.Node(i), scenarios.Step{Text: meaning}) })
+}
+
+// exchangeNotices delivers the messages about waiting statements, for which the model has no moves.
+func (r *replay) exchangeNotices(i int) {
+	deliver := func(to, from trace.Node) bool {
+		c, sent := r.inFlight(to, from)
+		if sent = sent && c.Message.Describe().Aim.AboutWait(); sent {
+			r.take(to, from)
+		}
+		return sent
+	}
+	for deliver(trace.Node(i), r.serverNode(0)) || deliver(r.serverNode(0), trace.Node(i)) {
+	}
+}
+
+// statementServer is a simulated server that runs statements in steps.
+type statementServer interface {
+	sim.Blocker
+	StatementClock() int64
+}
+
+// resumedClient returns the client whose statement a choice continues, or -1.
+func (m *monitor) resumedClient(c sim.Choice) int {
+	if s, ok := m.world.Node(c.Node).(statementServer); ok && c.Message == nil {
+		return int(s.BlockedClient(c.Timer))
+	}
+	return -1
+}
+
+// requestChanges returns what a request, or a step of one, has changed on a server.
+func (m *monitor) requestChanges(server, by int) []store.Change {
+	changes := m.inspect(server)
+	m.noteInterference(by, changes)
+	if m.timestamps && serviceOf(m.plan).Leases && len(changes) > 0 && m.requests[by] != nil {
+		store.MarkOutdated(changes, m.requests[by].Describe().Text, m.serverTime(server), m.plan.World.Redis.Lease)
+	}
+	if s, ok := m.world.Node(m.serverNode(server)).(statementServer); ok {
+		store.MarkStalled(changes, s.StatementClock(), m.serverTime(server), m.plan.World.Redis.Lease)
+	}
+	return changes
+}

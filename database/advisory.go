@@ -1,0 +1,75 @@
+package database
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/sqlplan"
+)
+
+// advisoryFunctions each have a variant that ends in _shared. They take one or two integers.
+var advisoryFunctions = []string{"pg_advisory_lock", "pg_try_advisory_lock", "pg_advisory_xact_lock", "pg_try_advisory_xact_lock", "pg_advisory_unlock"}
+
+const unlockAll = "pg_advisory_unlock_all"
+
+// callAdvisory makes at most one call in each step. SQLite cannot suspend a query, so each step evaluates it from the
+// start, and the earlier calls only repeat their results.
+func (x *execution) callAdvisory(function string, key []any) (any, error) {
+	switch x.calls++; {
+	case x.calls <= len(x.returned):
+		return x.returned[x.calls-1], nil
+	case x.calls > maxResultRows:
+		return nil, exceeded(maxResultRows, "advisory lock calls in a statement")
+	case x.acted:
+		return nil, errPaused
+	}
+	result, err := x.applyAdvisory(function, key)
+	if err == nil {
+		x.returned, x.acted = with(x.returned, result), true
+	}
+	return result, err
+}
+
+func (x *execution) applyAdvisory(function string, key []any) (_ any, err error) {
+	const void, no, yes = "", int64(0), int64(1)
+	for i, part := range key {
+		if key[i], err = convert(part, sqlplan.Integer); err != nil {
+			return nil, &sqlplan.Error{What: "an advisory lock needs an integer key; write " + function + "(hashtext(?))", Certain: true}
+		} else if part == nil {
+			return nil, nil
+		}
+	}
+	c := claim{resource{kind: advisoryLock, key: strings.Join(literals(key), ",")}, sqlplan.Exclusive}
+	if strings.HasSuffix(function, "_shared") {
+		c.mode = sqlplan.Share
+	}
+	if function == unlockAll {
+		x.advisory = nil
+		return void, nil
+	}
+	if strings.Contains(function, "_unlock") {
+		i := slices.Index(x.advisory, c)
+		if i < 0 {
+			return no, nil
+		}
+		x.advisory = slices.Concat(x.advisory[:i], x.advisory[i+1:])
+		return yes, nil
+	}
+	try := strings.Contains(function, "_try_")
+	switch err := x.await(c, !try); {
+	case err == ErrLockNotAvailable:
+		return no, nil
+	case err != nil:
+		return nil, err
+	case len(x.advisory)+len(x.locks) >= maxHeld:
+		return nil, exceeded(maxHeld, "locks in a session")
+	case strings.Contains(function, "_xact_"):
+		x.hold(c)
+	default:
+		x.advisory = with(x.advisory, c)
+	}
+	if try {
+		return yes, nil
+	}
+	return void, nil
+}

@@ -1,0 +1,119 @@
+package database
+
+import (
+	"errors"
+	"strings"
+
+	"lockstep/internal/sqlplan"
+)
+
+// Error is an error that the database reports. If PostgreSQL has the same error, the text ends with its SQLSTATE.
+type Error string
+
+func (e Error) Error() string { return string(e) }
+
+const (
+	// ErrBusy means that a statement did nothing because it would have had to wait. See [Options].
+	ErrBusy Error = "database is locked"
+	// ErrNone comes from a browser simulator that was built without SQLite.
+	ErrNone Error = "this page does not include the SQL engine; open a database lesson such as table.html"
+
+	ErrDuplicate        Error = "duplicate key value violates unique constraint (SQLSTATE 23505)"
+	ErrLockNotAvailable Error = "could not obtain lock (SQLSTATE 55P03)"
+	ErrDeadlock         Error = "deadlock detected (SQLSTATE 40P01)"
+	ErrLockTimeout      Error = "canceling statement due to lock timeout (SQLSTATE 55P03)"
+	ErrStatementTimeout Error = "canceling statement due to statement timeout (SQLSTATE 57014)"
+	ErrCanceled         Error = "canceling statement due to user request (SQLSTATE 57014)"
+
+	errAborted       Error = "current transaction is aborted, commands ignored until end of transaction block (SQLSTATE 25P02)"
+	errNoTransaction Error = "this statement can only be used in transaction blocks (SQLSTATE 25P01)"
+	errNoSavepoint   Error = "savepoint does not exist (SQLSTATE 3B001)"
+	errNotNull       Error = "null value violates not-null constraint (SQLSTATE 23502)"
+	errCheck         Error = "new row violates check constraint (SQLSTATE 23514)"
+	errTwice         Error = "ON CONFLICT DO UPDATE command cannot affect row a second time (SQLSTATE 21000)"
+	errSeveralRows   Error = "more than one row returned by a subquery used as an expression (SQLSTATE 21000)"
+	errTooLong       Error = "value too long for its column (SQLSTATE 22001)"
+	errOutOfRange    Error = "number out of range (SQLSTATE 22003)"
+	errDivision      Error = "division by zero (SQLSTATE 22012)"
+)
+
+var (
+	// ErrConnectionLost means that the connection broke before the reply, or could not be made.
+	ErrConnectionLost = errors.New("database: connection lost")
+	// ErrTimeout means that the reply did not arrive in time.
+	ErrTimeout = errors.New("database: request timed out")
+)
+
+// TimedOut reports whether the server ended a statement because of lock_timeout or statement_timeout.
+func TimedOut(err error) bool {
+	return errors.Is(err, ErrLockTimeout) || errors.Is(err, ErrStatementTimeout)
+}
+
+// conditions pairs PostgreSQL's condition names with their SQLSTATEs. Code that retries deadlocks usually retries
+// serialization failures too, so that name is accepted although the model never reports it.
+var conditions = [][2]string{
+	{"unique_violation", "23505"}, {"lock_not_available", "55P03"}, {"deadlock_detected", "40P01"}, {"query_canceled", "57014"},
+	{"in_failed_sql_transaction", "25P02"}, {"no_active_sql_transaction", "25P01"}, {"invalid_savepoint_specification", "3B001"},
+	{"not_null_violation", "23502"}, {"check_violation", "23514"}, {"cardinality_violation", "21000"},
+	{"string_data_right_truncation", "22001"}, {"numeric_value_out_of_range", "22003"}, {"division_by_zero", "22012"},
+	{"invalid_text_representation", "22P02"}, {"serialization_failure", "40001"},
+}
+
+// ErrorNames returns every condition name and SQLSTATE that a recipe can catch.
+func ErrorNames() (names []string) {
+	for _, c := range conditions {
+		names = append(names, c[:]...)
+	}
+	return names
+}
+
+// ErrorNames returns the error's condition name and SQLSTATE, or nil.
+func (e Error) ErrorNames() []string {
+	for _, c := range conditions {
+		if strings.HasSuffix(string(e), "(SQLSTATE "+c[1]+")") {
+			return c[:]
+		}
+	}
+	return nil
+}
+
+// Rejection is the error for a statement that is wrong or outside the model, whatever other clients do.
+type Rejection struct{ cause sqlplan.Error }
+
+func (r Rejection) Error() string { return r.cause.Error() }
+
+// Unwrap returns the same text as an [Error].
+func (r Rejection) Unwrap() error { return Error(r.Error()) }
+
+// Is matches [errors.ErrUnsupported] unless the statement is certainly wrong.
+func (r Rejection) Is(target error) bool { return target == errors.ErrUnsupported && !r.cause.Certain }
+
+// Unsupported names the feature that the model lacks and the nearest alternative. Both are empty for a mistake.
+func (r Rejection) Unsupported() (feature, alternative string) {
+	if r.cause.Instead == "" {
+		return "", ""
+	}
+	return r.cause.What, r.cause.Instead
+}
+
+// exported converts the planner's errors to rejections.
+func exported(err error) error {
+	if e, ok := err.(*sqlplan.Error); ok {
+		return Rejection{*e}
+	}
+	return err
+}
+
+// convert applies a type, with PostgreSQL's errors.
+func convert(v any, to sqlplan.Type) (any, error) {
+	converted, ok := to.Convert(v)
+	switch text, isText := v.(string); {
+	case ok:
+		return converted, nil
+	case !isText:
+		return nil, errOutOfRange
+	case to >= sqlplan.Timestamp:
+		return nil, sqlplan.UnreadableTime(0, text)
+	}
+	return nil, Error("invalid input syntax for a number or boolean: " + Literal(v) + " (SQLSTATE 22P02)")
+}

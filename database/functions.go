@@ -1,0 +1,182 @@
+//go:build !js || sqlite
+
+package database
+
+import (
+	"cmp"
+	"errors"
+	"hash/crc32"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ncruces/go-sqlite3"
+
+	"lockstep/internal/sqlplan"
+)
+
+// builtins are SQLite's deterministic functions that PostgreSQL either lacks or evaluates in the same way.
+var builtins = strings.Fields(`abs avg ceil ceiling char coalesce concat concat_ws count dense_rank first_value floor glob group_concat hex
+	if ifnull iif instr lag last_value lead length lower ltrim max min nullif octet_length pow power printf quote rank replace round
+	row_number rtrim sign string_agg sum total trim trunc typeof unicode upper zeroblob`)
+
+// function is a SQL function with a range of argument counts.
+type function struct {
+	least, most int
+	call        func(x *execution, arguments []any) (any, error)
+}
+
+var functions = map[string]function{
+	"now":                 {0, 0, func(x *execution, _ []any) (any, error) { return x.readClock(x.began), nil }},
+	"statement_timestamp": {0, 0, func(x *execution, _ []any) (any, error) { return x.readClock(x.started), nil }},
+	"clock_timestamp":     {0, 0, func(x *execution, _ []any) (any, error) { return x.readClock(x.now), nil }},
+	"greatest":            {1, 8, extreme(1)},
+	"least":               {1, 8, extreme(-1)},
+	"like":                {2, 3, strict(like)},
+	"substr":              {2, 3, strict(substring)},
+	"substring":           {2, 3, strict(substring)},
+	"hashtext":            {1, 1, strict(func(a []any) (any, error) { return int64(int32(crc32.ChecksumIEEE([]byte(asText(a[0]))))), nil })},
+	sqlplan.CastFunction: {2, 2, strict(func(a []any) (any, error) {
+		to, _ := a[1].(int64)
+		return convert(a[0], sqlplan.Type(to))
+	})},
+	sqlplan.DivisorFunction: {1, 1, strict(func(a []any) (any, error) {
+		if a[0] == int64(0) || a[0] == 0.0 {
+			return nil, errDivision
+		}
+		return a[0], nil
+	})},
+	sqlplan.WholeFunction: {1, 1, strict(func(a []any) (any, error) {
+		if _, fraction := wholeNumbers(a)[0].(float64); fraction {
+			return nil, &sqlplan.Error{What: "the remainder of a fraction", Instead: "use floor() first"}
+		}
+		return a[0], nil
+	})},
+	sqlplan.SingleFunction: {2, 2, func(_ *execution, a []any) (any, error) {
+		if count, _ := a[1].(int64); count > 1 {
+			return nil, errSeveralRows
+		}
+		return a[0], nil
+	}},
+}
+
+func init() {
+	define := func(name string, least, most int) {
+		functions[name] = function{least, most, func(x *execution, key []any) (any, error) { return x.callAdvisory(name, key) }}
+	}
+	define(unlockAll, 0, 0)
+	for _, name := range advisoryFunctions {
+		define(name, 1, 2)
+		define(name+"_shared", 1, 2)
+	}
+}
+
+// strict returns a function that gives NULL if any argument is NULL.
+func strict(f func([]any) (any, error)) func(*execution, []any) (any, error) {
+	return func(_ *execution, arguments []any) (any, error) {
+		if slices.Contains(arguments, nil) {
+			return nil, nil
+		}
+		return f(arguments)
+	}
+}
+
+func asText(v any) string {
+	text, _ := sqlplan.Text.Convert(v)
+	return text.(string)
+}
+
+// extreme returns greatest or least, which ignore NULL.
+func extreme(sign int) func(*execution, []any) (any, error) {
+	return func(_ *execution, arguments []any) (best any, _ error) {
+		for _, v := range arguments {
+			if v != nil && (best == nil || compare(v, best) == sign) {
+				best = v
+			}
+		}
+		return best, nil
+	}
+}
+
+// like is case-sensitive and escapes with a backslash by default, unlike SQLite's.
+func like(a []any) (any, error) {
+	pattern, escape := asText(a[0]), asText(append(a, `\`)[2])
+	if len(pattern) > maxPatternBytes {
+		return nil, exceeded(maxPatternBytes, "bytes in a LIKE pattern")
+	}
+	expression, escaped := "(?s)^", false
+	for _, r := range pattern {
+		switch {
+		case !escaped && string(r) == escape:
+			escaped = true
+		case !escaped && r == '%':
+			expression += ".*"
+		case !escaped && r == '_':
+			expression += "."
+		default:
+			expression, escaped = expression+regexp.QuoteMeta(string(r)), false
+		}
+	}
+	return regexp.MatchString(expression+"$", asText(a[1]))
+}
+
+// substring accepts only the arguments on which PostgreSQL and SQLite agree.
+func substring(a []any) (any, error) {
+	text := []rune(asText(a[0]))
+	start, _ := a[1].(int64)
+	length, ok := append(a, int64(len(text)))[2].(int64)
+	if start < 1 || length < 0 || !ok {
+		return nil, &sqlplan.Error{What: "this form of substr", Instead: "use a start from 1 and a length from 0"}
+	}
+	text = text[min(start-1, int64(len(text))):]
+	return string(text[:min(length, int64(len(text)))]), nil
+}
+
+func (c *connection) defineFunctions() (err error) {
+	c.Limit(sqlite3.LIMIT_LIKE_PATTERN_LENGTH, maxPatternBytes)
+	for name, f := range functions {
+		for n := f.least; n <= f.most; n++ {
+			err = errors.Join(err, c.CreateFunction(name, n, sqlite3.INNOCUOUS, c.adapt(f)))
+		}
+	}
+	return err
+}
+
+func (c *connection) adapt(f function) sqlite3.ScalarFunction {
+	return func(ctx sqlite3.Context, values ...sqlite3.Value) {
+		arguments := make([]any, len(values))
+		for i, v := range values {
+			arguments[i] = goValue(v)
+		}
+		result, err := f.call(c.current, arguments)
+		switch result := result.(type) {
+		case string:
+			ctx.ResultText(result)
+		case int64:
+			ctx.ResultInt64(result)
+		case float64:
+			ctx.ResultFloat(result)
+		case bool:
+			ctx.ResultBool(result)
+		}
+		c.failure = cmp.Or(c.failure, err)
+		ctx.ResultError(err)
+	}
+}
+
+func (c *connection) authorize(action sqlite3.AuthorizerActionCode, table, name, _, _ string) sqlite3.AuthorizerReturnCode {
+	allowed := false
+	switch action {
+	case sqlite3.AUTH_SELECT, sqlite3.AUTH_RECURSIVE, sqlite3.AUTH_READ:
+		allowed = true
+	case sqlite3.AUTH_INSERT, sqlite3.AUTH_UPDATE, sqlite3.AUTH_DELETE:
+		allowed = table == c.table.Name
+	case sqlite3.AUTH_FUNCTION:
+		name = strings.ToLower(name)
+		allowed = functions[name].call != nil || slices.Contains(builtins, name)
+	}
+	if !allowed {
+		return sqlite3.AUTH_DENY
+	}
+	return sqlite3.AUTH_OK
+}

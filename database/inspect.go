@@ -1,0 +1,136 @@
+package database
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/sqlplan"
+)
+
+// latest returns the newest version of each row, committed or not.
+func (e *Engine) latest() rowSet {
+	rows := e.rows
+	for _, s := range e.sessions {
+		rows = rows.apply(s.writes)
+	}
+	return rows
+}
+
+// Rows returns the first 100 rows, with uncommitted changes applied. The error is always nil.
+func (e *Engine) Rows() ([]Row, error) {
+	var columns []string
+	for _, c := range e.table.Columns {
+		columns = append(columns, c.Name)
+	}
+	latest := e.latest()
+	rows := make([]Row, min(len(latest), maxResultRows))
+	for i, r := range latest[:len(rows)] {
+		rows[i] = Row{Name: r.name(), Subject: e.subject(r), Columns: columns[1:], Values: wholeNumbers(r.values[1:]), Open: e.rows.find(r.id) != r}
+		for _, s := range e.sessions {
+			if s.writes.find(r.id) != nil || slices.ContainsFunc(s.locks, claim{resource{kind: rowLock, id: r.id}, sqlplan.Exclusive}.conflicts) {
+				rows[i].Holders = append(rows[i].Holders, s.client)
+			}
+		}
+	}
+	return rows, nil
+}
+
+// RowCount returns the number of rows, including uncommitted ones.
+func (e *Engine) RowCount() int { return len(e.latest()) }
+
+// ClockReads returns a counter that grows whenever a statement reads the time.
+func (e *Engine) ClockReads() int { return e.clockReads }
+
+func (e *Engine) clients(wanted func(*session) bool) (all []int64) {
+	for _, s := range e.sessions {
+		if wanted(s) {
+			all = append(all, s.client)
+		}
+	}
+	return all
+}
+
+// Begun returns the clients that are in a transaction.
+func (e *Engine) Begun() []int64 { return e.clients(func(s *session) bool { return s.status >= open }) }
+
+// Writer returns the first client that has uncommitted writes, or -1.
+func (e *Engine) Writer() int64 {
+	return append(e.clients(func(s *session) bool { return len(s.writes) > 0 }), nobody)[0]
+}
+
+// deliberate reports whether a lock is more than the table lock that every statement takes.
+func (c claim) deliberate() bool { return c.kind != tableLock || c.mode > sqlplan.RowExclusive }
+
+// Lockers returns the clients that hold a lock beyond the end of a statement, and so may rely on their connection.
+func (e *Engine) Lockers() []int64 {
+	return e.clients(func(s *session) bool {
+		return len(s.advisory) > 0 || s.status >= open && slices.ContainsFunc(s.locks, claim.deliberate)
+	})
+}
+
+// Locks returns the holders of each advisory lock and explicit table lock, by its name.
+func (e *Engine) Locks() map[string][]int64 {
+	locks := map[string][]int64{}
+	for _, s := range e.sessions {
+		for _, c := range slices.Concat(s.locks, s.advisory) {
+			if c.queued() && c.deliberate() {
+				name := e.nameOf(c.resource)
+				locks[name] = slices.Compact(append(locks[name], s.client))
+			}
+		}
+	}
+	return locks
+}
+
+// nameOf returns the name under which Rows or Locks lists a resource.
+func (e *Engine) nameOf(r resource) string {
+	switch r.kind {
+	case tableLock:
+		return "table(" + e.table.Name + ")"
+	case advisoryLock:
+		return "advisory(" + r.key + ")"
+	}
+	for _, row := range slices.Concat(e.latest(), e.rows) {
+		if r.kind == rowLock && row.id == r.id || r.kind == keyLock && row.keys[r.id] == r.key {
+			return row.name()
+		}
+	}
+	return strings.Trim(r.key, "'")
+}
+
+// Running reports whether a client has a statement that is not done.
+func (e *Engine) Running(client int64) bool {
+	s := e.session(client)
+	return s != nil && s.plan != nil
+}
+
+// Blocked reports whether a client's statement waits for a lock.
+func (e *Engine) Blocked(client int64) bool {
+	s := e.session(client)
+	return s != nil && s.blocked()
+}
+
+// Wait describes a blocked statement.
+type Wait struct {
+	For      string // the name of a row or lock
+	Ordered  bool   // PostgreSQL grants this lock in the order of the requests
+	Deadlock bool
+	Timeout  Error // ends the wait after Limit milliseconds; empty if nothing does
+	Limit    int64
+}
+
+// Wait describes what a client's statement waits for at a given time, or returns nil if it is not blocked.
+func (e *Engine) Wait(client, now int64) *Wait {
+	s := e.session(client)
+	if s == nil || !s.blocked() {
+		return nil
+	}
+	w := &Wait{For: e.nameOf(s.awaited.resource), Ordered: s.awaited.queued(), Deadlock: e.waitsForItself(s, false)}
+	if s.settings.lock > 0 {
+		w.Timeout, w.Limit = ErrLockTimeout, s.settings.lock
+	}
+	if left := max(0, s.started+s.settings.statement-now); s.settings.statement > 0 && (w.Timeout == "" || left <= w.Limit) {
+		w.Timeout, w.Limit = ErrStatementTimeout, left
+	}
+	return w
+}

@@ -1,0 +1,207 @@
+//go:build unix
+
+package database_test
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"os/user"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"lockstep/realzk/realtest"
+)
+
+// postgres is a server of the test's own. It listens on a socket in its folder, and on no port.
+type postgres struct {
+	*testing.T
+	folder, programs string
+	as               *syscall.SysProcAttr
+	server           *exec.Cmd
+	clients          map[string]*psql
+}
+
+// psql is a client in a process of its own.
+type psql struct {
+	*exec.Cmd
+	in      io.Writer
+	replies chan string
+	pid     string // of its server process
+}
+
+func startPostgres(t *testing.T) *postgres {
+	t.Helper()
+	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin")
+	if len(found) == 0 {
+		realtest.Need(t, "a real PostgreSQL", errors.New("there is none in /usr/lib/postgresql"))
+	}
+	folder, err := os.MkdirTemp("", "postgres") // another user cannot enter that of the test
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.RemoveAll(folder) })
+	p := &postgres{T: t, programs: found[len(found)-1], folder: folder, clients: map[string]*psql{}}
+	if os.Geteuid() == 0 { // as whom it does not run
+		u, err := user.Lookup("postgres")
+		if err != nil {
+			t.Fatal(err)
+		}
+		uid, _ := strconv.Atoi(u.Uid)
+		gid, _ := strconv.Atoi(u.Gid)
+		p.as = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}}
+		if err := os.Chown(folder, uid, gid); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if out, err := p.command("initdb", "-D", "data", "-A", "trust", "-U", "lock", "--no-sync", "--locale=C").CombinedOutput(); err != nil {
+		t.Fatalf("initdb: %v\n%s", err, out)
+	}
+	p.start()
+	t.Cleanup(func() {
+		p.stop()
+		for name := range p.clients {
+			p.kill(name)
+		}
+	})
+	return p
+}
+
+func (p *postgres) command(program string, args ...string) *exec.Cmd {
+	c := exec.Command(filepath.Join(p.programs, program), args...)
+	c.Dir, c.SysProcAttr = p.folder, p.as
+	return c
+}
+
+// start starts the server, and waits until it answers.
+func (p *postgres) start() {
+	// The model visits rows in the order of the primary key, as an index scan does.
+	p.server = p.command("postgres", "-D", "data", "-k", p.folder, "-c", "listen_addresses=", "-c", "fsync=off", "-c", "timezone=UTC",
+		"-c", "deadlock_timeout=10ms", "-c", "client_connection_check_interval=10ms", "-c", "enable_seqscan=off", "-c", "enable_bitmapscan=off", "-c", "jit=off")
+	if err := p.server.Start(); err != nil {
+		p.Fatal(err)
+	}
+	for began := time.Now(); p.command("psql", "-h", p.folder, "-U", "lock", "-c", "SELECT 1", "postgres").Run() != nil; time.Sleep(10 * time.Millisecond) {
+		if time.Since(began) > time.Minute {
+			p.Fatal("PostgreSQL does not answer")
+		}
+	}
+}
+
+// stop ends the server as a crash does: it writes nothing more.
+func (p *postgres) stop() {
+	p.server.Process.Signal(syscall.SIGQUIT)
+	p.server.Wait()
+}
+
+func (p *postgres) client(name string) *psql {
+	if c := p.clients[name]; c != nil {
+		return c
+	}
+	c := &psql{Cmd: p.command("psql", "-h", p.folder, "-U", "lock", "-X", "-A", "-t", "-q", "-P", "null=NULL", "postgres"), replies: make(chan string, 2)}
+	var err error
+	if c.in, err = c.StdinPipe(); err != nil {
+		p.Fatal(err)
+	}
+	out, err := c.StdoutPipe()
+	if err != nil {
+		p.Fatal(err)
+	}
+	if err := c.Start(); err != nil {
+		p.Fatal(err)
+	}
+	go c.read(out)
+	p.clients[name] = c
+	c.pid = p.do(name, "SELECT pg_backend_pid()")
+	return c
+}
+
+func (c *psql) send(statement string) {
+	fmt.Fprintf(c.in, "%s;\n\\echo done :SQLSTATE :ROW_COUNT\n", statement)
+}
+
+// read turns the output of each statement into its SQLSTATE, its rows, or else its row count. Booleans become 1 and 0.
+func (c *psql) read(out io.Reader) {
+	var rows []string
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		status := strings.Split(lines.Text(), " ")
+		switch {
+		case len(status) != 3 || status[0] != "done":
+			values := strings.Split(lines.Text(), "|")
+			for i, v := range values {
+				if v == "t" || v == "f" {
+					values[i] = strconv.Itoa(strings.Index("ft", v))
+				}
+			}
+			rows = append(rows, strings.Join(values, "|"))
+			continue
+		case status[1] == "":
+			c.replies <- lost
+		case status[1] != "00000":
+			c.replies <- status[1]
+		case rows != nil:
+			c.replies <- strings.Join(rows, ",")
+		default:
+			c.replies <- "#" + status[2]
+		}
+		rows = nil
+	}
+	c.replies <- lost
+}
+
+const lost = "connection lost"
+
+func (p *postgres) do(client, statement string) string {
+	c := p.client(client)
+	c.send(statement)
+	return <-c.replies
+}
+
+// observer is the client that sets up tables and watches the others.
+const observer = "observer"
+
+func (p *postgres) kill(client string) {
+	if c := p.clients[client]; c != nil {
+		c.Process.Kill()
+		c.Wait()
+		delete(p.clients, client)
+	}
+}
+
+// disconnect kills a client, and returns when the server has released its locks.
+func (p *postgres) disconnect(client string) {
+	pid := p.client(client).pid
+	for p.kill(client); p.do(observer, "SELECT count(*) FROM pg_locks WHERE pid = "+pid) != "0"; {
+		time.Sleep(time.Millisecond)
+	}
+}
+
+func (p *postgres) restart() {
+	p.stop()
+	p.kill(observer)
+	p.start()
+}
+
+// outcome waits until a client's statement is done, or blocked by clients that are not blocked by it in turn.
+func (p *postgres) outcome(client string) string {
+	c := p.client(client)
+	for {
+		select {
+		case reply := <-c.replies:
+			return reply
+		case <-time.After(2 * time.Millisecond):
+		}
+		const stuck = `SELECT count(*) > 0 FROM pg_stat_activity WHERE pid = ANY (pg_blocking_pids(%[1]s)) AND (state LIKE 'idle%%'
+			OR cardinality(pg_blocking_pids(pid)) > 0 AND %[1]s <> ALL (pg_blocking_pids(pid)))`
+		if p.do(observer, fmt.Sprintf(stuck, c.pid)) == "1" {
+			return waits
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package database
+
+import (
+	"regexp"
+	"slices"
+)
+
+// numbers returns 0 and the integers in a column, including those of uncommitted and proposed rows.
+func (e *Engine) numbers(column int) []int64 {
+	rows, numbers := slices.Concat(e.rows, e.latest()), []int64{0}
+	for _, s := range e.sessions {
+		rows = append(rows, s.todo...)
+	}
+	for _, r := range rows {
+		n, _ := r.values[column].(int64)
+		numbers = append(numbers, n)
+	}
+	return numbers
+}
+
+func (e *Engine) nextSerial(column int) (n int64) {
+	if !e.reuseSerials {
+		e.sequence++
+		return e.sequence
+	}
+	for used := e.numbers(column); slices.Contains(used, n); {
+		n++
+	}
+	return n
+}
+
+// ReuseSerials makes a serial column take the lowest free number, so that a loop of failed inserts has finitely many
+// states. No statement that [Engine.ReadsSerial] may run afterwards.
+func (e *Engine) ReuseSerials() { e.reuseSerials = true }
+
+// ReadsSerial reports whether the SQL in a text may depend on the value of a serial column.
+func (e *Engine) ReadsSerial(text string) bool {
+	for _, c := range e.table.Columns {
+		if c.Serial && (wildcard.MatchString(text) || slices.ContainsFunc(identifier.FindAllString(text, -1), c.HasName)) {
+			return true
+		}
+	}
+	return false
+}
+
+var (
+	// wildcard matches SQL that uses columns without naming them.
+	wildcard   = regexp.MustCompile(`(?i)(select|distinct|all|returning|[,.])\s*\*|into\s+[^\s(]+(\s+as\s+\w+)?\s+(values|select)|natural`)
+	identifier = regexp.MustCompile(`[\pL\w]+`)
+)

@@ -1,0 +1,288 @@
+//go:build !js || sqlite
+
+package database
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"strings"
+	"sync"
+
+	"github.com/ncruces/go-sqlite3"
+
+	"lockstep/internal/sqlplan"
+)
+
+const (
+	maxValueBytes      = 8000
+	maxPatternBytes    = 50  // one instruction compares a whole value with a LIKE pattern
+	maxPages           = 256 // of the rows that an INSERT proposes
+	maxExpressionDepth = 150
+	maxUnions          = 16
+	maxCachedTables    = 8
+	maxCachedPlans     = 200
+)
+
+// sqlite evaluates queries for all engines that have the same table.
+type sqlite struct {
+	mu sync.Mutex
+	*connection
+}
+
+// connection is separate from sqlite because SQLite's callbacks keep it reachable until it is closed.
+type connection struct {
+	*sqlite3.Conn
+	table    *sqlplan.Table
+	plans    map[string]*sqlplan.Plan
+	prepared map[string]*sqlite3.Stmt
+	loaded   map[string]rowSet // by schema; missing if the contents are unknown
+
+	current *execution
+	failure error // of one of our functions in the current query
+}
+
+var (
+	cacheMutex sync.Mutex
+	cache      = map[string]*sqlite{}
+)
+
+func openTable(definition string) (*sqlplan.Table, evaluator, error) {
+	cacheMutex.Lock()
+	defer cacheMutex.Unlock()
+	if db := cache[definition]; db != nil {
+		return db.table, db, nil
+	}
+	table, err := sqlplan.ParseTable(definition)
+	if err != nil {
+		return nil, nil, err
+	}
+	c := &connection{table: table, plans: map[string]*sqlplan.Plan{}, prepared: map[string]*sqlite3.Stmt{}, loaded: map[string]rowSet{}}
+	if c.Conn, err = sqlite3.Open(":memory:"); err != nil {
+		return nil, nil, err
+	}
+	if err := c.configure(); err != nil {
+		c.close()
+		return nil, nil, c.explain(err, nil)
+	}
+	db := &sqlite{connection: c}
+	runtime.AddCleanup(db, (*connection).close, c)
+	if len(cache) == maxCachedTables {
+		clear(cache)
+	}
+	cache[definition] = db
+	return table, db, nil
+}
+
+func (c *connection) configure() error {
+	if err := c.defineFunctions(); err != nil {
+		return err
+	}
+	c.Limit(sqlite3.LIMIT_EXPR_DEPTH, maxExpressionDepth)
+	c.Limit(sqlite3.LIMIT_COMPOUND_SELECT, maxUnions)
+	script := "PRAGMA temp_store = memory;"
+	for _, schema := range []string{sqlplan.Snapshot, sqlplan.Target, sqlplan.Proposed, sqlplan.Locked} {
+		if schema != sqlplan.Snapshot {
+			script += "ATTACH ':memory:' AS " + schema + ";"
+		}
+		if c.table.Name != "" {
+			script += c.table.Create(schema).String() + ";"
+		}
+	}
+	if err := c.Exec(script + fmt.Sprintf("PRAGMA %s.max_page_count = %d", sqlplan.Proposed, maxPages)); err != nil {
+		return err
+	}
+	c.Limit(sqlite3.LIMIT_LENGTH, maxValueBytes)
+	if err := c.SetAuthorizer(c.authorize); err != nil || c.table.Name == "" {
+		return err
+	}
+	_, err := c.prepare(c.table.Expressions().String())
+	return err
+}
+
+func (c *connection) forget() {
+	for _, s := range c.prepared {
+		s.Close()
+	}
+	clear(c.prepared)
+	clear(c.plans)
+}
+
+func (c *connection) close() {
+	c.forget()
+	c.Close()
+}
+
+func (c *connection) prepare(query string) (s *sqlite3.Stmt, err error) {
+	if s = c.prepared[query]; s == nil {
+		if s, _, err = c.Prepare(query); err == nil {
+			c.prepared[query] = s
+		}
+	}
+	return s, err
+}
+
+func (db *sqlite) plan(statement string, values int) (p *sqlplan.Plan, err error) {
+	db.mu.Lock()
+	defer db.mu.Unlock()
+	if p = db.plans[statement]; p == nil {
+		if p, err = db.table.Plan(statement); err != nil {
+			return nil, err
+		}
+		if max(len(db.plans), len(db.prepared)) >= maxCachedPlans {
+			db.forget()
+		}
+		for _, q := range p.Queries() {
+			if _, err := db.prepare(q.String()); err != nil {
+				return nil, db.explain(err, q)
+			}
+		}
+		db.plans[statement] = p
+	}
+	if p.Values != values {
+		return nil, &sqlplan.Error{What: fmt.Sprintf("wrong number of values: want %d, got %d", p.Values, values), Certain: true}
+	}
+	return p, nil
+}
+
+func (db *sqlite) evaluate(x *execution, q sqlplan.Query, contents map[string]rowSet, result string) (Result, error) {
+	db.mu.Lock()
+	defer db.mu.Unlock()
+	db.current, db.failure = x, nil
+	defer func() { db.current = nil }()
+	for schema, rows := range contents {
+		if err := db.load(schema, rows); err != nil {
+			return Result{}, db.explain(err, nil)
+		}
+	}
+	delete(db.loaded, result)
+	r, err := db.run(budget{context.Background(), &x.budget}, q.String(), x.Values...)
+	if changed := db.Changes(); err == nil && result != "" && changed > 0 {
+		r, err = db.run(context.Background(), "SELECT *, _rowid_ FROM "+db.table.In(result))
+		r.Changed = changed
+	}
+	if db.failure != nil {
+		return r, db.failure
+	}
+	return r, db.explain(err, q)
+}
+
+// load makes a copy of the table hold the given rows. It keeps those at the start that are already there.
+func (c *connection) load(schema string, rows rowSet) error {
+	old, known := c.loaded[schema]
+	same, lastKept := 0, int64(-1)
+	for ; same < min(len(old), len(rows)) && old[same] == rows[same]; same++ {
+		lastKept = rows[same].id
+	}
+	if c.table.Name == "" || known && same == len(old) && same == len(rows) {
+		return nil
+	}
+	delete(c.loaded, schema)
+	if _, err := c.run(context.Background(), "DELETE FROM "+c.table.In(schema)+" WHERE _rowid_ NOT BETWEEN 0 AND ?", lastKept); err != nil {
+		return err
+	}
+	insert := "INSERT INTO " + c.table.In(schema) + " ("
+	for _, column := range c.table.Columns {
+		insert += sqlplan.Quote(column.Name) + ", "
+	}
+	insert += "_rowid_) VALUES (" + strings.Repeat("?, ", len(c.table.Columns)) + "?)"
+	for _, r := range rows[same:] {
+		if _, err := c.run(context.Background(), insert, with(r.values, any(r.id))...); err != nil {
+			return err
+		}
+	}
+	c.loaded[schema] = rows
+	return nil
+}
+
+// budget is a context that ends after a number of checks, so that no clock decides when a query is too long.
+type budget struct {
+	context.Context
+	left *int
+}
+
+func (b budget) Err() error {
+	if *b.left--; *b.left < 0 {
+		return context.Canceled
+	}
+	return nil
+}
+
+func (c *connection) run(ctx context.Context, query string, values ...any) (r Result, err error) {
+	s, err := c.prepare(query)
+	if err != nil {
+		return r, err
+	}
+	defer s.Reset()
+	for i, v := range values[:min(len(values), s.BindCount())] {
+		switch v := v.(type) {
+		case string:
+			err = s.BindText(i+1, v)
+		case int64:
+			err = s.BindInt64(i+1, v)
+		case float64:
+			err = s.BindFloat(i+1, v)
+		default:
+			err = s.BindNull(i + 1)
+		}
+		if err != nil {
+			return r, err
+		}
+	}
+	for i := range s.ColumnCount() {
+		r.Columns = append(r.Columns, s.ColumnName(i))
+	}
+	s.Status(sqlite3.STMTSTATUS_VM_STEP, true) // or earlier runs would shift the checks
+	defer c.SetInterrupt(c.SetInterrupt(ctx))
+	for s.Step() {
+		row := make([]any, len(r.Columns))
+		for i := range row {
+			row[i] = goValue(s.ColumnValue(i))
+		}
+		r.Rows = append(r.Rows, row)
+	}
+	return r, s.Err()
+}
+
+func goValue(v sqlite3.Value) any {
+	switch v.Type() {
+	case sqlite3.NULL:
+		return nil
+	case sqlite3.INTEGER:
+		return v.Int64()
+	case sqlite3.FLOAT:
+		return v.Float()
+	}
+	return v.Text()
+}
+
+// explain converts an error that SQLite reported for a query.
+func (c *connection) explain(err error, q sqlplan.Query) error {
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, sqlite3.CONSTRAINT_NOTNULL):
+		return errNotNull
+	case errors.Is(err, sqlite3.CONSTRAINT_CHECK):
+		return errCheck
+	case errors.Is(err, sqlite3.INTERRUPT):
+		return &sqlplan.Error{What: "the statement exceeded the step limit"}
+	}
+	at := 0
+	if e, ok := errors.AsType[*sqlite3.Error](err); ok && e.SQL() != "" {
+		at = q.Origin(len(q.String()) - len(e.SQL()))
+	}
+	text := strings.TrimPrefix(strings.TrimPrefix(err.Error(), "sqlite3: "), "SQL logic error: ")
+	switch cause, name, _ := strings.Cut(text, ": "); {
+	case cause == "no such function", cause == "not authorized to use function":
+		return sqlplan.UnknownFunction(at, name)
+	case cause == "no such table":
+		return c.table.UnknownTable(at, name)
+	case cause == "no such column":
+		return &sqlplan.Error{At: at, What: text, Certain: true}
+	case name == "syntax error":
+		return sqlplan.Unreadable(at, strings.Trim(strings.TrimPrefix(cause, "near "), `"`))
+	}
+	return &sqlplan.Error{At: at, What: strings.ReplaceAll(text, "table "+sqlplan.Proposed+".", "table ")}
+}

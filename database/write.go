@@ -1,0 +1,156 @@
+package database
+
+import (
+	"slices"
+
+	"lockstep/internal/sqlplan"
+)
+
+func (x *execution) writeRows() error {
+	if x.plan.Kind == sqlplan.Insert {
+		return x.eachRow(x.insert)
+	}
+	return x.eachRow(func(r *row) error { return x.change(r.id, nil) })
+}
+
+// rewrite evaluates the statement on one row, and returns its next version, or nil if it does not match. For
+// ON CONFLICT DO UPDATE, proposed holds the excluded row.
+func (x *execution) rewrite(old *row, proposed rowSet) (*row, error) {
+	r, err := x.sql.evaluate(x, x.plan.Main, x.contents(rowSet{old}, proposed), sqlplan.Target)
+	switch {
+	case err != nil || r.Changed == 0:
+		return nil, err
+	case len(r.Rows) == 0:
+		return &row{id: old.id}, nil
+	}
+	return x.newRow(old.id, r.Rows[0])
+}
+
+// change locks a row and evaluates the statement again on its latest version. Subqueries still see the snapshot.
+func (x *execution) change(id int64, proposed rowSet) error {
+	old, err := x.lockLatest(id, sqlplan.Exclusive, true)
+	if old == nil || err != nil {
+		return err
+	}
+	next, err := x.rewrite(old, proposed)
+	if next == nil {
+		return err
+	}
+	if err := x.store(old, next); err != nil {
+		return err
+	}
+	if x.result.Changed++; next.values == nil {
+		next = old
+	}
+	return x.output(x.plan.Returning, next)
+}
+
+func keyOf(r *row, key int) resource { return resource{keyLock, int64(key), r.keys[key]} }
+
+// duplicate waits for the transactions that have written a key of r, and returns the other row that has it, or nil.
+func (x *execution) duplicate(r *row, key int) (*row, error) {
+	if r.keys[key] == "" {
+		return nil, nil
+	}
+	if !x.holds(claim{keyOf(r, key), sqlplan.RowExclusive}) {
+		if err := x.await(claim{keyOf(r, key), sqlplan.Exclusive}, true); err != nil {
+			return nil, err
+		}
+	}
+	for _, other := range x.visible() {
+		if other.id != r.id && other.keys[key] == r.keys[key] {
+			return other, nil
+		}
+	}
+	return nil, nil
+}
+
+// store replaces a version of a row, after checking its unique keys one by one.
+func (x *execution) store(old, next *row) error {
+	for key := range old.keys {
+		x.hold(claim{keyOf(old, key), sqlplan.RowExclusive})
+	}
+	for key := range next.keys {
+		if other, err := x.duplicate(next, key); err != nil {
+			return err
+		} else if other != nil {
+			return ErrDuplicate
+		}
+		x.hold(claim{keyOf(next, key), sqlplan.RowExclusive})
+	}
+	x.writes, x.touched = x.writes.merge(next), with(x.touched, next.id)
+	if next.values != nil {
+		x.step.Written = append(x.step.Written, x.subject(next))
+	} else if x.rows.find(next.id) == nil { // no other session has seen the row
+		x.writes = slices.DeleteFunc(x.writes, func(r *row) bool { return r == next })
+		x.locks = slices.DeleteFunc(slices.Clone(x.locks), func(c claim) bool { return c.kind == rowLock && c.id == next.id })
+	}
+	return nil
+}
+
+// propose computes the rows of an INSERT from its snapshot.
+func (x *execution) propose() error {
+	r, err := x.sql.evaluate(x, x.plan.Propose, x.contents(nil, nil), sqlplan.Proposed)
+	switch {
+	case err != nil:
+		return err
+	case len(r.Rows) > maxResultRows:
+		return exceeded(maxResultRows, "rows")
+	case len(x.rows)+len(x.writes) >= maxTableRows:
+		return exceeded(maxTableRows, "rows in the table")
+	}
+	for _, values := range r.Rows {
+		for i, c := range x.table.Columns {
+			switch {
+			case values[i] != nil:
+			case c.Serial: // a higher number may be committed first
+				values[i], x.acted = x.nextSerial(i), true
+			case c.RowID:
+				values[i] = slices.Max(x.numbers(i)) + 1
+			}
+		}
+		proposed, err := x.newRow(0, values)
+		if err != nil {
+			return err
+		}
+		x.todo = with(x.todo, proposed)
+	}
+	return nil
+}
+
+func (x *execution) insert(proposed *row) error {
+	// Inserting into an empty table checks NOT NULL and CHECK.
+	if r, err := x.sql.evaluate(x, x.plan.Main, x.contents(nil, rowSet{proposed}), sqlplan.Target); r.Changed == 0 || err != nil {
+		return err
+	}
+	for key := range proposed.keys {
+		if x.plan.Conflict == sqlplan.Fail || x.plan.Arbiter >= 0 && x.plan.Arbiter != key {
+			continue
+		}
+		switch other, err := x.duplicate(proposed, key); {
+		case err != nil:
+			return err
+		case other == nil:
+		case x.plan.Conflict == sqlplan.DoNothing:
+			return nil
+		case x.plan.Conflict == sqlplan.Replace:
+			if _, err = x.lockLatest(other.id, sqlplan.Exclusive, true); err == nil {
+				err = x.store(other, &row{id: other.id})
+			}
+			if err != nil {
+				return err
+			}
+		case slices.Contains(x.touched, other.id):
+			return errTwice
+		default:
+			return x.change(other.id, rowSet{proposed})
+		}
+	}
+	inserted := &row{x.lastID + 1, proposed.values, proposed.keys}
+	if err := x.store(&row{}, inserted); err != nil {
+		return err
+	}
+	x.lastID++
+	x.result.Changed++
+	return x.output(x.plan.Returning, inserted)
+}

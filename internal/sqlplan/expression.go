@@ -1,0 +1,294 @@
+package sqlplan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Translated expressions call these functions, which the evaluator must define.
+const (
+	CastFunction    = "lockstep_cast"    // (value, Type) applies Type.Convert
+	DivisorFunction = "lockstep_divisor" // (value) fails if the value is zero
+	WholeFunction   = "lockstep_whole"   // (value) fails if the value has a fraction
+	SingleFunction  = "lockstep_single"  // (value, count) fails if the count is above 1
+)
+
+const (
+	arithmetic  = "+|-|*|/|%"
+	comparisons = "=|==|<>|!=|<|>|<=|>="
+	// keywords can precede a parenthesis without being the name of a function.
+	keywords = "SELECT|WHERE|AND|OR|NOT|IN|IS|ON|SET|BY|CASE|WHEN|THEN|ELSE|FROM|VALUES|RETURNING|LIMIT|OFFSET|HAVING|BETWEEN|LIKE|DEFAULT|DISTINCT"
+	utc      = "'utc'|'gmt'"
+)
+
+// translate rewrites the expressions that SQLite lacks or would evaluate differently from PostgreSQL.
+func (t *Table) translate(q Query) (Query, error) {
+	q = slices.Clone(q)
+	var err error
+	for i := range q {
+		if q[i].kind == group {
+			if q[i].inner, err = t.translate(q[i].inner); err != nil {
+				return nil, err
+			}
+		}
+	}
+	var out Query
+	for len(q) > 0 {
+		if out, err = t.translateNext(out, &q); err != nil {
+			return nil, err
+		}
+	}
+	if err := checkPrecedence(out); err != nil {
+		return nil, err
+	}
+	return orderNulls(guardDivisors(t.inferTypes(out))), nil
+}
+
+// translateNext moves one construct from the front of q to the end of out.
+func (t *Table) translateNext(out Query, q *Query) (_ Query, err error) {
+	first, second := q.get(0), q.get(1)
+	arguments := second.inner
+	var next Query
+	switch {
+	case q.take("public|pg_catalog ."), q.take("AT TIME ZONE " + utc):
+	case arguments.match(0, utc+" ,") > 0 && q.take("timezone ()"):
+		next = parenthesized(arguments[2:])
+	case q.take("AT TIME ZONE"), q.take("timezone ()"):
+		err = first.unsupported("a time zone other than 'UTC'", "use now()")
+	case len(arguments) > 0 && q.take("now|CURRENT_TIMESTAMP|LOCALTIMESTAMP ()"):
+		err = first.unsupported(first.text+" with a precision", "use now()")
+	case q.take("CURRENT_TIMESTAMP|LOCALTIMESTAMP"), q.take("transaction_timestamp ()"):
+		q.take("()")
+		next = call("now")
+	case q.take("extract ()"):
+		if !arguments.take("epoch|'epoch' FROM") {
+			err = first.unsupported("extracting a field other than epoch", useNow)
+		}
+		next = parenthesized(parenthesized(arguments), sql("/ 1000.0"))
+	case q.take("to_timestamp ()"):
+		next = cast(append(Query{second}, sql("* 1000")...), Timestamp)
+	case q.take("make_interval ()"):
+		next, err = makeInterval(first, arguments)
+	case q.take("INTERVAL <text>"):
+		if unit := q.get(0); q.take("SECOND|MINUTE|HOUR|DAY|MONTH|YEAR") {
+			second.text = strings.TrimSuffix(second.text, "'") + " " + unit.text + "'"
+		}
+		next, err = timeLiteral(second, Interval)
+	case q.match(0, "TIMESTAMP WITH|WITHOUT TIME ZONE <text>") > 0:
+		next, err = timeLiteral(q.get(4), Timestamp)
+		*q = (*q)[5:]
+	case q.take("TIMESTAMP|TIMESTAMPTZ <text>"):
+		next, err = timeLiteral(second, Timestamp)
+	case first.is("INTERVAL") && (second.kind == number || second.kind == parameter || second.kind == group || q.get(2).is("SECOND|MINUTE|HOUR|DAY")):
+		err = first.unsupported("INTERVAL without a quoted value", "write interval '30 seconds' or ? * interval '1 second'")
+	case arguments.has("AS") && q.take("CAST ()"):
+		as := arguments.find("AS")
+		name := arguments[as+1:]
+		if next, err = castTo(arguments[:as], &name); err == nil && len(name) > 0 {
+			err = Unreadable(name[0].at, name[0].text)
+		}
+	case q.take("::"):
+		start := out.operandStart()
+		if start < 0 || out[start].is("END|OVER|FILTER") {
+			return nil, first.unsupported(":: after this expression", "write CAST(value AS type)")
+		}
+		next, err = castTo(out[start:], q)
+		out = out[:start]
+	default:
+		next, *q = Query{first}, (*q)[1:]
+	}
+	return append(out, next...), err
+}
+
+// cast converts a value. SQLite's own CAST then gives the result an affinity, so that it compares like a column.
+func cast(value Query, to Type) Query {
+	converted := call(CastFunction, value, sql(fmt.Sprint(to)))
+	if to == Text || to == Integer || to == Real {
+		return call("CAST", append(converted, sql("AS "+affinities[to])...))
+	}
+	return converted
+}
+
+func castTo(value Query, typeName *Query) (Query, error) {
+	to, length, err := typeName.takeType()
+	if length > 0 {
+		return call("substr", cast(value, to), sql(fmt.Sprint("1, ", length))), err
+	}
+	return cast(value, to), err
+}
+
+func timeLiteral(literal token, t Type) (Query, error) {
+	ms, ok := t.Convert(literal.unquoted())
+	if !ok {
+		return nil, UnreadableTime(literal.at, literal.unquoted())
+	}
+	return parenthesized(sql(fmt.Sprint(ms))), nil
+}
+
+func makeInterval(name token, arguments Query) (Query, error) {
+	sum := sql("0")
+	for _, a := range arguments.list() {
+		unit := unitLength(a.get(0).text)
+		if unit == 0 || !a.take("_ =>") {
+			return nil, name.unsupported("this form of make_interval", "write make_interval(secs => ?)")
+		}
+		sum = slices.Concat(sum, sql(fmt.Sprint("+ ", unit, " *")), parenthesized(a))
+	}
+	return cast(sum, Interval), nil
+}
+
+// operandStart returns the index of the literal, column, call or parenthesis with which q ends.
+func (q Query) operandStart() int {
+	i := len(q) - 1
+	if before := q.get(i - 1); q.get(i).kind == group && before.kind == word && !before.is(keywords) {
+		i--
+	}
+	for q.get(i - 1).is(".") {
+		i -= 2
+	}
+	return i
+}
+
+// operandEnd returns the index after the operand that starts at i.
+func (q Query) operandEnd(i int) int {
+	for q.get(i).is("+|-") {
+		i++
+	}
+	if q.get(i).is("CASE") {
+		for i++; i < len(q) && !q[i].is("END"); {
+			i = q.operandEnd(i)
+		}
+	}
+	for q.get(i + 1).is(".") {
+		i += 2
+	}
+	for q.get(i).kind == word && q.get(i+1).kind == group || q.get(i+1).is("OVER|FILTER") {
+		i++
+	}
+	return min(i+1, len(q))
+}
+
+// inferTypes converts strings and placeholders to the type that their context calls for. SQLite would read '30 seconds'
+// as 30, and would rank any string above any number.
+func (t *Table) inferTypes(q Query) (out Query) {
+	for i, v := range q {
+		to, before, after := Untyped, q.get(i-1), q.get(i+1)
+		switch {
+		case v.kind == group && before.is("IN") && !v.inner.has("SELECT"):
+			items := v.inner.list()
+			for k, item := range items {
+				if to := t.comparedWith(q.get(i-2-q.match(i-2, "NOT")), before); to != Untyped {
+					items[k] = cast(item, to)
+				}
+			}
+			v.inner = commaSeparated(items)
+		case v.kind != text && v.kind != parameter, before.text == "||", after.text == "||":
+		case before.is(arithmetic) || after.is(arithmetic):
+			to = Operand
+		case q.match(i-3, "count|sum|length () "+comparisons) > 0:
+			to = Operand
+		case before.is(comparisons + "|BETWEEN"):
+			to = t.comparedWith(q.get(i-2), before)
+		case q.match(i-3, "BETWEEN _ AND") > 0:
+			to = t.comparedWith(q.get(i-4), q[i-3])
+		case after.is(comparisons):
+			to = t.comparedWith(q.get(q.operandEnd(i+2)-1), after)
+		case v.kind == text && slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Type == Timestamp }):
+			if _, ok := parseTimestamp(v.unquoted()); ok { // as in coalesce(expires, '-infinity')
+				to = Timestamp
+			}
+		}
+		if to == Untyped {
+			out = append(out, v)
+		} else {
+			out = append(out, cast(Query{v}, to)...)
+		}
+	}
+	return out
+}
+
+// comparedWith returns the conversion for a value that is compared with an expression, given its last token.
+func (t *Table) comparedWith(other, operator token) Type {
+	switch i := t.column(other); {
+	case i >= 0 && t.Columns[i].Type == Boolean:
+		return Boolean
+	case other.kind == number:
+		return Operand
+	case i >= 0 && t.Columns[i].Type >= Timestamp:
+		return Operand // the column may be the end of a difference
+	case i >= 0 && t.Columns[i].Type <= Text, other.kind == text, other.kind == parameter, operator.is("=|==|<>|!=|IN"):
+		return Untyped
+	}
+	return Compared
+}
+
+// guardDivisors makes division by zero an error, which is NULL in SQLite. It also keeps % from truncating fractions.
+func guardDivisors(q Query) (out Query) {
+	for i := 0; i < len(q); i++ {
+		if !q[i].is("/|%") || i == 0 || i+1 == len(q) {
+			out = append(out, q[i])
+			continue
+		}
+		end := q.operandEnd(i + 1)
+		divisor := call(DivisorFunction, guardDivisors(q[i+1:end]))
+		if q[i].is("%") {
+			start := max(0, out.operandStart())
+			for out.get(start - 1).is("*|/|%") {
+				start = max(0, out[:start-1].operandStart())
+			}
+			if divisor = call(WholeFunction, divisor); !out[start:].has("END|OVER|FILTER") {
+				out = slices.Concat(out[:start], call(WholeFunction, out[start:]))
+			}
+		}
+		out, i = slices.Concat(out, q[i:i+1], divisor), end-1
+	}
+	return out
+}
+
+// guardSubqueries makes it an error if a subquery that stands for one value has several rows. SQLite takes the first.
+func guardSubqueries(q Query) Query {
+	q, inFrom := slices.Clone(q), false
+	for i, t := range q {
+		if t.is("FROM|SELECT|WHERE|ON|GROUP|ORDER|RETURNING") {
+			inFrom = t.is("FROM") && !q.get(i-1).is("DISTINCT")
+		}
+		inner, before := guardSubqueries(t.inner), q.get(i-1)
+		isValue := !inFrom && (i == 0 || before.kind == symbol || before.is(keywords) && !before.is("IN"))
+		if columns := inner[:inner.find("FROM")]; isValue && columns.get(0).is("SELECT") && !columns.has(",") && !columns.get(1).is("*") {
+			inner = slices.Concat(sql("WITH lockstep_rows(v) AS"), parenthesized(inner), sql("SELECT "+SingleFunction+"(max(v), count(*)) FROM lockstep_rows"))
+		}
+		q[i].inner = inner
+	}
+	return q
+}
+
+// checkPrecedence rejects || next to arithmetic. It binds more tightly in SQLite, and less tightly in PostgreSQL.
+func checkPrecedence(q Query) error {
+	for i, t := range q {
+		if t.text == "||" && (q.get(q[:i].operandStart()-1).is(arithmetic) || q.get(q.operandEnd(i+1)).is(arithmetic)) {
+			return t.unsupported("|| next to an arithmetic operator", "put the arithmetic in parentheses")
+		}
+	}
+	return nil
+}
+
+// orderNulls sorts NULL above all other values. SQLite sorts it below them.
+func orderNulls(q Query) Query {
+	start := q.find("ORDER BY") + 2
+	if start >= len(q) {
+		return q
+	}
+	end := start + q[start:].find("LIMIT|OFFSET|FOR|ON|RETURNING|ROWS|RANGE|GROUPS")
+	terms := q[start:end].list()
+	for i, term := range terms {
+		switch {
+		case term.has("NULLS"):
+		case term.has("DESC"):
+			terms[i] = slices.Concat(term, sql("NULLS FIRST"))
+		default:
+			terms[i] = slices.Concat(term, sql("NULLS LAST"))
+		}
+	}
+	return slices.Concat(q[:start], commaSeparated(terms), q[end:])
+}

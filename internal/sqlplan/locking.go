@@ -1,0 +1,87 @@
+package sqlplan
+
+import "slices"
+
+// Locking is a SELECT with FOR UPDATE or FOR SHARE. The rest of the statement finds its rows in Locked.
+type Locking struct {
+	Mode       Mode
+	NoWait     bool
+	SkipLocked bool
+	Scan       Query // lists the candidates in Snapshot, with their row IDs in the last column
+	Recheck    Query // returns a row if the one in Target still qualifies
+	Limit      Query // returns how many rows to lock; nil for all
+}
+
+const lockingClause = "FOR UPDATE|SHARE|NO"
+
+// extractLocking plans the locking SELECT of a statement, if any, and replaces it with a read of Locked.
+//
+// PostgreSQL runs a subquery only when it needs the result. A locking subquery is therefore accepted only where it
+// chooses the rows of a write.
+func (p *Plan) extractLocking(q Query, t *Table) (_ Query, err error) {
+	if q.get(0).is("SELECT") && q.has(lockingClause) {
+		q, err = p.locking(q, t)
+	} else if q.get(q.find(verbs)).is("UPDATE|DELETE") {
+		i := q.operandEnd(q.find("WHERE")+1) + 1
+		if q.match(0, "WITH _ AS") > 0 {
+			i = q.find("()")
+		}
+		if sub := q.get(i).inner; q.get(i-1).is("=|IN|AS|MATERIALIZED") && sub.get(0).is("SELECT") && sub.has(lockingClause) {
+			q[i].inner, err = p.locking(sub, t)
+		}
+	}
+	for q, i := range q.all {
+		if err == nil && q.match(i, lockingClause) > 0 {
+			err = q[i].unsupported("a locking SELECT in this position", useOwnCall)
+		}
+	}
+	return q, err
+}
+
+func (p *Plan) locking(q Query, t *Table) (Query, error) {
+	l, start := &Locking{Mode: Exclusive}, q.find(lockingClause)
+	keyword, rest := q[start], q[start:]
+	if rest.take("FOR SHARE") {
+		l.Mode = Share
+	} else if !rest.take("FOR UPDATE") {
+		rest.take("FOR NO KEY UPDATE")
+	}
+	rest.take("OF _")
+	l.NoWait = rest.take("NOWAIT")
+	l.SkipLocked = !l.NoWait && rest.take("SKIP LOCKED")
+	if len(rest) > 0 && !rest[0].is("LIMIT|OFFSET") {
+		return nil, rest[0].unsupported("FOR UPDATE "+rest.String(), "use NOWAIT, SKIP LOCKED or SET lock_timeout")
+	}
+	q = slices.Concat(q[:start], rest)
+	from := q.find("FROM")
+	for q.get(from-1).is("DISTINCT") && from < len(q) {
+		from += 1 + q[from+1:].find("FROM")
+	}
+	if from == len(q) {
+		return q, nil
+	}
+	columns, rest := q[:from], q[from+1:]
+	if q.get(1).is("DISTINCT") || q.has("GROUP|HAVING|UNION|INTERSECT|EXCEPT") || aggregates(columns) {
+		return nil, keyword.unsupported("FOR UPDATE with an aggregate, DISTINCT or UNION", "PostgreSQL rejects it too, so select the rows and count them with len()")
+	}
+	if rest.get(0).kind == group || rest[:rest.find("WHERE|ORDER")].has("JOIN|,") || rest.has("OFFSET") || rest.has("LIMIT _ ,") {
+		return nil, keyword.unsupported("FOR UPDATE with a join, a subquery in FROM or OFFSET", "select from the table alone, with WHERE, ORDER BY and LIMIT")
+	}
+	table, err := t.takeReference(&rest)
+	if err != nil {
+		return nil, err
+	}
+	if i := rest.find("LIMIT"); i < len(rest) {
+		l.Limit, rest = append(sql("SELECT"), cast(rest[i+1:], Integer)...), rest[:i]
+	}
+	l.Scan = slices.Concat(columns, sql(", _rowid_ FROM"), table(Snapshot), guardSubqueries(rest))
+	l.Recheck = slices.Concat(columns, sql("FROM"), table(Target), rest)
+	p.Locking, p.TableLock = l, RowShare
+	return slices.Concat(columns, sql("FROM"), table(Locked)), nil
+}
+
+// aggregates reports whether a select list combines several rows, other than in a subquery.
+func aggregates(q Query) bool {
+	return q.has("count|sum|total|avg|min|max|group_concat|string_agg|OVER ()") ||
+		slices.ContainsFunc(q, func(t token) bool { return !t.inner.get(0).is("SELECT") && aggregates(t.inner) })
+}

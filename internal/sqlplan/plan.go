@@ -1,0 +1,260 @@
+package sqlplan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Kind is a kind of statement.
+type Kind uint8
+
+const (
+	Select Kind = iota
+	Insert
+	Update
+	Delete
+	Begin
+	Commit
+	Rollback
+	Savepoint
+	Release
+	RollbackTo
+	LockTable
+	Set
+)
+
+// Writes reports whether the statement changes rows.
+func (k Kind) Writes() bool { return k == Insert || k == Update || k == Delete }
+
+// Conflict is what an INSERT does about a duplicate key.
+type Conflict uint8
+
+const (
+	Fail Conflict = iota
+	DoNothing
+	DoUpdate
+	Replace
+)
+
+// Plan describes how to run a statement.
+type Plan struct {
+	Kind      Kind
+	Values    int // how many its placeholders need
+	TableLock Mode
+	NoWait    bool // LOCK TABLE fails instead of waiting
+
+	Locking   *Locking // runs first
+	Propose   Query    // fills Proposed
+	Main      Query    // a SELECT, or a write to Target
+	Returning Query    // reads Target
+
+	Conflict Conflict
+	Arbiter  int // the index of the key that ON CONFLICT names, or -1
+
+	ReadsSnapshot bool // the statement needs Snapshot after it has started
+	UsesRowID     bool
+
+	Name    string // of a savepoint or setting
+	Local   bool   // the setting ends with the transaction
+	Timeout int64  // its value in milliseconds
+}
+
+// Queries returns all queries of the plan.
+func (p *Plan) Queries() []Query {
+	all := []Query{p.Propose, p.Main, p.Returning}
+	if l := p.Locking; l != nil {
+		all = append(all, l.Scan, l.Recheck, l.Limit)
+	}
+	return slices.DeleteFunc(all, func(q Query) bool { return q == nil })
+}
+
+const verbs = "SELECT|VALUES|INSERT|REPLACE|UPDATE|DELETE"
+
+// Plan plans a statement. Any error is an [*Error].
+func (t *Table) Plan(statement string) (*Plan, error) {
+	q, values, err := tokenize(statement)
+	if err != nil {
+		return nil, err
+	}
+	if err := refuse(q, 0, refusedStatements); err != nil {
+		return nil, err
+	}
+	if err := refuseAnywhere(q); err != nil {
+		return nil, err
+	}
+	if q.tableReferences() > maxTables {
+		return nil, &Error{What: fmt.Sprintf("more than %d table references", maxTables)}
+	}
+	p := &Plan{Values: values, Arbiter: -1}
+	if !q[0].is("WITH|" + verbs) {
+		return p, p.control(q, t)
+	}
+	if err := refuseAnywhere(q, refusal{"DEFAULT ,|WHERE|RETURNING", "DEFAULT as a value", useDefault}); err != nil {
+		return nil, err
+	}
+	if q, err = t.translate(q); err != nil {
+		return nil, err
+	}
+	if q, err = p.extractLocking(q, t); err != nil {
+		return nil, err
+	}
+	q = guardSubqueries(q)
+	if verb := q.find(verbs); verb == len(q) || q[verb].is("SELECT|VALUES") {
+		if p.Main = q; q.has("INTO") {
+			return nil, q[q.find("INTO")].unsupported("SELECT … INTO", "assign the result of sql() to a variable")
+		}
+	} else if err := p.write(q[:verb], q[verb:], t); err != nil {
+		return nil, err
+	}
+	return p, p.analyze(t)
+}
+
+const useDefault = "leave the column out, or write its value"
+
+func (q Query) tableReferences() (n int) {
+	inFrom := false
+	for i, t := range q {
+		if t.is("FROM|SELECT|WHERE|GROUP|ORDER|CONFLICT|RETURNING") {
+			inFrom = t.is("FROM")
+		}
+		if t.kind == group && inFrom && q.get(i-1).is("FROM|JOIN|,") && !t.inner.get(0).is("SELECT|VALUES|WITH") {
+			t.inner = append(sql("FROM"), t.inner...)
+		}
+		if n += t.inner.tableReferences(); inFrom && t.is("FROM|JOIN|,") || t.is("IN") && q.get(i+1).kind != group {
+			n++
+		}
+	}
+	return n
+}
+
+// analyze finds out what the queries read.
+func (p *Plan) analyze(t *Table) error {
+	var advisory token
+	for _, query := range p.Queries() {
+		for q, i := range query.all {
+			switch v := q[i]; {
+			case (v.names(t.Name) || v.kind == text && q.get(i-1).is("FROM|JOIN")) && !q.get(i+1).is("."):
+				p.ReadsSnapshot, p.TableLock = true, max(p.TableLock, AccessShare)
+			case v.is("rowid|oid|_rowid_") && t.column(v) < 0:
+				p.UsesRowID = true
+			case v.is("DEFAULT") && i == len(q)-1:
+				return v.unsupported("DEFAULT as a value", useDefault)
+			case v.isName() && strings.Contains(strings.ToLower(v.text), "_advisory_") && v.at > 0 && q.get(i+1).kind == group:
+				if advisory = v; q.get(i - 1).is("FROM") {
+					return v.unsupported("a function in FROM", "write SELECT "+v.text+"(key)")
+				}
+			}
+		}
+	}
+	if p.Locking != nil && p.UsesRowID {
+		return &Error{What: "rowid with FOR UPDATE", Instead: "use the primary key"}
+	}
+	p.ReadsSnapshot = p.ReadsSnapshot || p.Locking != nil && p.Kind.Writes()
+	if advisory.kind != none && p.TableLock != NoLock { // PostgreSQL's planner decides for which rows it is called
+		return advisory.unsupported(advisory.text+"() in a statement that uses the table", "run SELECT "+advisory.text+"(key) on its own")
+	}
+	return nil
+}
+
+// UnknownTable returns the error for a name that is not the table's.
+func (t *Table) UnknownTable(at int, name string) *Error {
+	if t.Name == "" {
+		return &Error{At: at, What: `missing table definition; add one such as table = "` + name + ` (name TEXT PRIMARY KEY, owner TEXT)"`, Certain: true}
+	}
+	return &Error{At: at, What: "no such table: " + name, Certain: true}
+}
+
+func (t *Table) expect(name token) error {
+	if t.Name == "" || !name.names(t.Name) {
+		return t.UnknownTable(name.at, name.unquoted())
+	}
+	return nil
+}
+
+// takeReference removes the table's name and alias from the front of q. The result refers to a copy under that alias.
+func (t *Table) takeReference(q *Query) (func(schema string) Query, error) {
+	q.take("ONLY")
+	if err := t.expect(q.get(0)); err != nil {
+		return nil, err
+	}
+	*q = (*q)[1:]
+	alias := ""
+	const clauses = "SET|WHERE|VALUES|SELECT|WITH|DEFAULT|USING|ORDER|GROUP|LIMIT|OFFSET|FOR|JOIN|RETURNING"
+	if q.take("AS"); q.get(0).isName() && !q.get(0).is(clauses) && (len(*q) == 1 || q.get(1).is(clauses+"|()|,")) {
+		alias, *q = " AS "+q.get(0).text, (*q)[1:]
+	}
+	return func(schema string) Query { return sql(t.In(schema) + alias) }, nil
+}
+
+func (p *Plan) write(with, q Query, t *Table) error {
+	head := q
+	switch p.TableLock = RowExclusive; {
+	case q.take("UPDATE"):
+		p.Kind = Update
+	case q.take("DELETE FROM"):
+		p.Kind = Delete
+	case q.take("INSERT OR IGNORE INTO"):
+		p.Kind, p.Conflict = Insert, DoNothing
+	case q.take("INSERT OR REPLACE INTO"), q.take("REPLACE INTO"):
+		p.Kind, p.Conflict = Insert, Replace
+	case q.take("INSERT INTO"), q.take("INSERT OR ABORT|FAIL|ROLLBACK INTO"):
+		p.Kind = Insert
+	default:
+		near := q[min(1, len(q)-1)]
+		return Unreadable(near.at, near.text)
+	}
+	head = head[:len(head)-len(q)]
+	table, err := t.takeReference(&q)
+	if err != nil {
+		return err
+	}
+	if i := q.find("RETURNING"); i < len(q) {
+		joined := q[q[:i].find("FROM"):i]
+		for list, k := range q[i:].all {
+			if list.get(k+1).is(".") && p.Kind == Update && joined[:joined.find("WHERE")].has(list[k].text) {
+				return list[k].unsupported("RETURNING a column from the FROM clause", "read it first with SELECT … FOR UPDATE")
+			}
+		}
+		p.Returning, q = slices.Concat(with, sql("SELECT"), q[i+1:], sql("FROM"), table(Target)), q[:i]
+	}
+	switch limit := q.get(q.find("ORDER|LIMIT")); {
+	case p.Kind == Insert:
+		i := q.find("ON CONFLICT")
+		source := q[:i]
+		if last := source.get(i - 1); last.inner.get(0).is("SELECT") && source[0].kind == group && i <= 2 {
+			source = slices.Concat(source[:i-1], last.inner)
+		}
+		if n := len(source.get(1).inner.list()); source.match(0, "VALUES ()") > 0 && n < len(t.Columns) { // the others get their defaults
+			var names []Query
+			for _, c := range t.Columns[:n] {
+				names = append(names, sql(Quote(c.Name)))
+			}
+			source = append(parenthesized(commaSeparated(names)), source...)
+		}
+		p.Propose = slices.Concat(with, sql("INSERT INTO"), table(Proposed), source)
+		err = p.onConflict(q[i:], t)
+		q = append(sql("SELECT * FROM "+t.In(Proposed)+" WHERE 1"), q[i:]...)
+	case limit.kind != none:
+		err = limit.unsupported(head[0].text+" with ORDER BY or LIMIT", "write WHERE name = (SELECT name FROM … LIMIT 1 FOR UPDATE)")
+	case q.get(0).is("USING|JOIN|,"):
+		err = q[0].unsupported(head[0].text+" with a join", "write WHERE name IN (SELECT …)")
+	}
+	p.Main = slices.Concat(with, head, table(Target), q)
+	return err
+}
+
+func (p *Plan) onConflict(q Query, t *Table) error {
+	if !q.take("ON CONFLICT") {
+		return nil
+	}
+	if p.Conflict != Fail || q.has("ON CONFLICT") {
+		return q.get(0).unsupported("more than one conflict clause", "use a single ON CONFLICT")
+	}
+	if p.Conflict = DoNothing; q.has("DO UPDATE") {
+		p.Conflict = DoUpdate
+	}
+	columns := slices.Sorted(slices.Values(t.columnsOf(q.get(0).inner)))
+	p.Arbiter = slices.IndexFunc(t.Keys, func(key []int) bool { return slices.Equal(key, columns) })
+	return nil
+}

@@ -1,0 +1,312 @@
+// Package sqlplan splits a PostgreSQL statement into queries that SQLite can evaluate, and says which locks it needs.
+//
+// It is not a SQL parser. It finds clauses by their keywords, rewrites the expressions that SQLite would read
+// differently, and rejects what the model in package database does not cover. SQLite checks the rest of the syntax.
+package sqlplan
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Error says why a statement cannot run.
+type Error struct {
+	At      int    // a byte offset in the statement
+	What    string // the mistake, or the unsupported feature
+	Instead string // for an unsupported feature, the nearest alternative
+	Certain bool   // PostgreSQL would reject the statement too
+}
+
+func (e *Error) Error() string {
+	if e.Instead == "" {
+		return e.What
+	}
+	return e.What + " is unsupported in Lockstep; " + e.Instead
+}
+
+// Unreadable is the error for a token that neither this package nor SQLite understands.
+func Unreadable(at int, near string) *Error {
+	return &Error{At: at, What: fmt.Sprintf("near %q: the syntax is either wrong or unsupported in Lockstep", near)}
+}
+
+type tokenKind uint8
+
+// The kinds from space to symbol follow the groups of tokenPattern.
+const (
+	none tokenKind = iota
+	space
+	text
+	quoted
+	number
+	parameter
+	word
+	symbol
+	group // tokens in parentheses
+)
+
+var tokenPattern = regexp.MustCompile(`(?s)^(?:(\s+|--[^\n]*|/\*.*?\*/)|((?:'[^']*')+)|((?:"[^"]*")+|` + "`[^`]*`)" +
+	`|(0[xX][[:xdigit:]]+|(?:\d[\d_]*\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)|(\?\d*|\$\w+|[:@][A-Za-z_]\w*|%s\b|%\(\w+\)s)|([\pL_][\pL\w$]*)` +
+	`|(/\*|<=>|->>?|::|:=|=>|[<>!=]=|<>|<<|>>|\|\||&&|@>|<@|!~|.))`)
+
+type token struct {
+	kind  tokenKind
+	text  string
+	at    int
+	inner Query // of a group
+}
+
+// Query is a sequence of tokens that remember their positions in the original statement.
+type Query []token
+
+// scan splits a statement into tokens, including spaces and comments.
+func scan(statement string) (q Query) {
+	for at := 0; at < len(statement); {
+		match, kind := tokenPattern.FindStringSubmatchIndex(statement[at:]), space
+		for match[2*kind] < 0 {
+			kind++
+		}
+		q = append(q, token{kind: kind, text: statement[at : at+match[1]], at: at})
+		at += match[1]
+	}
+	return q
+}
+
+// numbering assigns positions to placeholders. A name takes the next position when it first appears.
+type numbering struct {
+	count int
+	names map[string]int
+}
+
+func (n *numbering) position(placeholder string) int {
+	position, err := strconv.Atoi(placeholder[1:])
+	switch {
+	case err == nil:
+	case placeholder == "?" || placeholder == "%s":
+		position = n.count + 1
+	default:
+		if n.names[placeholder] == 0 {
+			n.names[placeholder] = n.count + 1
+		}
+		position = n.names[placeholder]
+	}
+	n.count = max(n.count, position)
+	return position
+}
+
+// Inline returns a statement on one line, without comments, and with literals in place of its placeholders.
+func Inline(statement string, literals []string) string {
+	var b strings.Builder
+	n := numbering{names: map[string]int{}}
+	q := scan(statement)
+	for i, t := range q {
+		switch t.kind {
+		case space:
+			if t.text = " "; q.get(i-1).kind == space {
+				continue
+			}
+		case parameter:
+			if k := n.position(t.text); k >= 1 && k <= len(literals) {
+				t.text = literals[k-1]
+			}
+		}
+		b.WriteString(t.text)
+	}
+	return strings.Trim(b.String(), " ;")
+}
+
+// These limits keep a statement within SQLite's stack and memory.
+const (
+	maxLength = 2000 // bytes
+	maxDepth  = 12
+	maxTables = 16 // references in FROM clauses; SQLite copies a WITH query for each
+)
+
+// tokenize nests parentheses and spells every placeholder as ?N. It also returns the number of values needed.
+func tokenize(statement string) (Query, int, error) {
+	if len(statement) > maxLength {
+		return nil, 0, &Error{What: fmt.Sprintf("the statement is longer than %d bytes", maxLength)}
+	}
+	open, n := Query{{}}, numbering{names: map[string]int{}}
+	for _, t := range scan(statement) {
+		switch {
+		case t.kind == space:
+			continue
+		case t.kind == parameter:
+			t.text = "?" + strconv.Itoa(n.position(t.text))
+		case t.is("(") && len(open) > maxDepth:
+			return nil, 0, &Error{At: t.at, What: fmt.Sprintf("more than %d levels of parentheses", maxDepth)}
+		case t.is("("):
+			open = append(open, token{kind: group, text: "()", at: t.at})
+			continue
+		case t.is(")") && len(open) > 1:
+			t, open = open[len(open)-1], open[:len(open)-1]
+		case t.is("/*|)|'|\"|`"):
+			return nil, 0, &Error{At: t.at, What: "unmatched " + t.text, Certain: true}
+		case t.kind == symbol && t.text[0] > '~' || strings.ContainsRune(t.text, 0):
+			return nil, 0, &Error{At: t.at, What: "unexpected character " + t.text}
+		}
+		top := &open[len(open)-1]
+		top.inner = append(top.inner, t)
+	}
+	if len(open) > 1 {
+		return nil, 0, &Error{At: open[1].at, What: "unmatched (", Certain: true}
+	}
+	q := open[0].inner
+	for q.get(len(q) - 1).is(";") {
+		q = q[:len(q)-1]
+	}
+	if len(q) == 0 {
+		return nil, 0, &Error{What: "no statement"}
+	}
+	return q, n.count, nil
+}
+
+// is reports whether the token is one of the alternatives, which are separated by |. An alternative is a keyword, a
+// symbol, "()" for a group, "<text>" for a string, or "_" for any token.
+func (t token) is(alternatives string) bool {
+	for a := range strings.SplitSeq(alternatives, "|") {
+		if t.kind != none && (a == "_" || a == "<text>" && t.kind == text || strings.EqualFold(a, t.text)) {
+			return true
+		}
+	}
+	return false
+}
+
+func (t token) isName() bool { return t.kind == word || t.kind == quoted }
+
+// unquoted returns the contents of a string or the spelling of a name.
+func (t token) unquoted() string {
+	if t.kind != text && t.kind != quoted {
+		return t.text
+	}
+	quote := t.text[:1]
+	return strings.ReplaceAll(t.text[1:len(t.text)-1], quote+quote, quote)
+}
+
+func (t token) names(name string) bool { return t.isName() && strings.EqualFold(t.unquoted(), name) }
+
+func (t token) unsupported(what, instead string) error {
+	return &Error{At: t.at, What: what, Instead: instead}
+}
+
+// get returns the zero token for an index that is out of range.
+func (q Query) get(i int) token {
+	if i < 0 || i >= len(q) {
+		return token{}
+	}
+	return q[i]
+}
+
+// match returns the length of a space-separated pattern if it occurs at index i, and otherwise 0.
+func (q Query) match(i int, pattern string) (n int) {
+	for p := range strings.FieldsSeq(pattern) {
+		if !q.get(i + n).is(p) {
+			return 0
+		}
+		n++
+	}
+	return n
+}
+
+// find returns the index of a pattern outside parentheses, or len(q).
+func (q Query) find(pattern string) int {
+	for i := range q {
+		if q.match(i, pattern) > 0 {
+			return i
+		}
+	}
+	return len(q)
+}
+
+func (q Query) has(pattern string) bool { return q.find(pattern) < len(q) }
+
+// take removes a pattern from the front, and reports whether it was there.
+func (q *Query) take(pattern string) bool {
+	n := q.match(0, pattern)
+	*q = (*q)[n:]
+	return n > 0
+}
+
+// remove deletes the first occurrence of a pattern, and reports whether there was one.
+func (q *Query) remove(pattern string) bool {
+	i := q.find(pattern)
+	n := q.match(i, pattern)
+	*q = slices.Concat((*q)[:i], (*q)[i+n:])
+	return n > 0
+}
+
+// list splits q at its commas.
+func (q Query) list() (items []Query) {
+	for i := q.find(","); i < len(q); i = q.find(",") {
+		items, q = append(items, q[:i]), q[i+1:]
+	}
+	return append(items, q)
+}
+
+func commaSeparated(items []Query) (q Query) {
+	for i, item := range items {
+		if i > 0 {
+			q = append(q, token{kind: symbol, text: ","})
+		}
+		q = append(q, item...)
+	}
+	return q
+}
+
+// all yields every token at any depth, as its enclosing sequence and its index.
+func (q Query) all(yield func(Query, int) bool) { q.walk(yield) }
+
+func (q Query) walk(yield func(Query, int) bool) bool {
+	for i := range q {
+		if !yield(q, i) || !q[i].inner.walk(yield) {
+			return false
+		}
+	}
+	return true
+}
+
+// sql returns generated text as a single token.
+func sql(s string) Query { return Query{{kind: word, text: s}} }
+
+func parenthesized(parts ...Query) Query {
+	return Query{{kind: group, text: "()", inner: slices.Concat(parts...)}}
+}
+
+func call(function string, arguments ...Query) Query {
+	return append(sql(function), parenthesized(commaSeparated(arguments))...)
+}
+
+func (q Query) render(emit func(text string, at int)) {
+	for i, t := range q {
+		if i > 0 && t.kind != group {
+			emit(" ", 0)
+		}
+		if t.kind == group {
+			emit("(", t.at)
+			t.inner.render(emit)
+			emit(")", 0)
+		} else {
+			emit(t.text, t.at)
+		}
+	}
+}
+
+func (q Query) String() string {
+	var b strings.Builder
+	q.render(func(text string, _ int) { b.WriteString(text) })
+	return b.String()
+}
+
+// Origin converts a byte offset in q.String() to one in the original statement.
+func (q Query) Origin(offset int) (origin int) {
+	q.render(func(text string, at int) {
+		if offset >= 0 && at > 0 {
+			origin = at
+		}
+		offset -= len(text)
+	})
+	return origin
+}

@@ -1,0 +1,161 @@
+package sqlplan
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A refusal describes valid PostgreSQL or MySQL that is outside the model. If what is empty, the matching tokens name it.
+type refusal struct{ pattern, what, instead string }
+
+const (
+	useInterval   = "write now() + interval '30 seconds'"
+	useNow        = "use now() or extract(epoch from now())"
+	usePlainTypes = "use text, number, boolean and timestamp columns"
+	useOwnCall    = "run it as a statement of its own, inside BEGIN and COMMIT"
+	useStarlark   = "compute the value in the recipe and pass it with ?"
+)
+
+// refusedStatements match at the start of a statement.
+var refusedStatements = []refusal{
+	{"CREATE|ALTER|DROP", "", `declare the table and its keys with table = "locks (name TEXT PRIMARY KEY, owner TEXT)"`},
+	{"TRUNCATE", "", "use DELETE FROM"},
+	{"MERGE", "", "use INSERT … ON CONFLICT (name) DO UPDATE"},
+	{"LISTEN|NOTIFY|UNLISTEN", "", "poll with pause(ms), or wait in SELECT pg_advisory_lock(key)"},
+	{"LOCK|UNLOCK TABLES", "", "use BEGIN, LOCK TABLE name IN EXCLUSIVE MODE and COMMIT"},
+	{"DISCARD", "", "use SELECT pg_advisory_unlock_all()"},
+	{"DO|CALL|PERFORM|DECLARE|FETCH|CLOSE|PREPARE|EXECUTE|DEALLOCATE", "", "write the logic in the recipe, with one sql() call for each statement"},
+	{"SHOW|EXPLAIN|ANALYZE|VACUUM|COPY|GRANT|REVOKE|COMMENT|REINDEX|CHECKPOINT|REFRESH|TABLE|USE|XA|KILL|FLUSH|DESCRIBE|PRAGMA|ATTACH|DETACH", "",
+		"use SELECT, INSERT, UPDATE, DELETE, LOCK TABLE or transaction control"},
+	{"()", "a statement in parentheses", "remove the parentheses"},
+	{"INSERT IGNORE", "", "use INSERT … ON CONFLICT DO NOTHING"},
+	{"INSERT|REPLACE INTO _ SET", "INSERT … SET", "use INSERT … VALUES"},
+	{"UPDATE OR|IGNORE", "", "use a plain UPDATE and catch unique_violation"},
+}
+
+// refusedClauses match anywhere.
+var refusedClauses = []refusal{
+	{";", "more than one statement in a call", "call sql() once for each statement"},
+	{"ISOLATION LEVEL SERIALIZABLE|REPEATABLE", "an isolation level above READ COMMITTED", "use SELECT … FOR UPDATE or LOCK TABLE"},
+	{"ON DUPLICATE KEY UPDATE", "", "use ON CONFLICT (name) DO UPDATE SET"},
+	{"ON CONFLICT ON CONSTRAINT", "", "list the columns, as in ON CONFLICT (name)"},
+	{"LOCK IN SHARE MODE", "", "use FOR SHARE"},
+	{"FOR KEY SHARE", "", "use FOR SHARE"},
+	{"FETCH FIRST|NEXT", "", "use LIMIT"},
+	{"LIMIT ALL|NULL", "", "leave out the LIMIT"},
+	{"DISTINCT ON", "", "use GROUP BY, or ORDER BY with LIMIT 1"},
+	{"FROM DUAL", "", "leave out the FROM clause"},
+	{"LATERAL", "", "use a subquery in WHERE"},
+	{"=|<>|!=|<|>|<=|>= ANY|ALL|SOME ()", "a comparison with ANY or ALL", "use IN (…), min() or max()"},
+	{"ARRAY|[", "an array", "use one row for each element, or IN (…)"},
+	{"->|->>|@>|<@|&&|#|^|@|$|:=", "", useStarlark},
+	{"DIV|MOD|XOR", "", "use /, % or <>"},
+	{"generate_series|unnest", "", "list the rows with VALUES"},
+	{"<=>", "", "use IS NOT DISTINCT FROM"},
+	{"ILIKE|RLIKE|REGEXP|SIMILAR|~|!~ _", "this kind of pattern matching", "use LIKE, with lower() if needed"},
+	{"<text> <text>", "a string in several parts", "join the parts with ||"},
+	{"COLLATE", "", "use lower()"},
+	{"E|X|B|N <text>", "a string with a prefix", "pass the value with ?"},
+	{"DATE|TIME <text>", "a date or time literal", useNow},
+	{"CURRENT_DATE|CURRENT_TIME|LOCALTIME|UTC_TIMESTAMP", "", useNow},
+	{"CURRENT_USER|SESSION_USER", "", "pass my.name with ?"},
+	{"ctid|xmin|xmax", "", "use the primary key or a version column"},
+	{"pg_locks|pg_stat_activity|information_schema|performance_schema", "", "use SELECT pg_try_advisory_lock(key), or keep track of the lock in my"},
+}
+
+// refusedDefinitions match in a table definition.
+var refusedDefinitions = []refusal{
+	{"REFERENCES", "a foreign key", "leave it out, since a recipe has only one table"},
+	{"EXCLUDE USING|()", "an exclusion constraint", "use UNIQUE"},
+	{"DEFERRABLE", "", "use an immediate constraint"},
+	{"NULLS NOT DISTINCT", "", "make the column NOT NULL"},
+	{"AS ()", "a generated column", "set the column in each statement"},
+	{"IDENTITY ()", "an identity column with options", "use BIGSERIAL"},
+	{"ON UPDATE", "", "set the column in each UPDATE"},
+	{"ON CONFLICT", "ON CONFLICT in a table definition", "add ON CONFLICT to each INSERT"},
+	{"UNIQUE KEY|INDEX", "", "write UNIQUE (column)"},
+}
+
+func refuse(q Query, i int, refusals []refusal) error {
+	for _, r := range refusals {
+		if n := q.match(i, r.pattern); n > 0 {
+			if r.what == "" {
+				r.what = q[i : i+n].String()
+			}
+			return q[i].unsupported(r.what, r.instead)
+		}
+	}
+	return nil
+}
+
+var clockFunction = regexp.MustCompile(`(?i)\b(now|(clock|statement|transaction|current)_timestamp|localtimestamp)\b`)
+
+func refuseAnywhere(q Query, refusals ...refusal) error {
+	refusals = slices.Concat(refusals, refusedClauses)
+	for q, i := range q.all {
+		if err := refuse(q, i, refusals); err != nil {
+			return err
+		}
+		switch t := q[i]; {
+		case t.inner.get(0).is("INSERT|UPDATE|DELETE"):
+			return t.inner[0].unsupported(t.inner[0].text+" inside WITH", useOwnCall)
+		case t.is("CHECK") && clockFunction.MatchString(q.get(i+1).inner.String()):
+			return t.unsupported("a CHECK that reads the clock", "test the time in WHERE")
+		case t.is("round") && q.get(i+1).inner.has(", -"):
+			return t.unsupported("round() with negative digits", "divide before rounding")
+		case t.is("OFFSET") && !q[:i].has("LIMIT"):
+			return t.unsupported("OFFSET without a preceding LIMIT", "write LIMIT 100 OFFSET 1")
+		case t.is("substring|trim") && q.get(i+1).inner.has("FROM|FOR"):
+			return t.unsupported(t.text+"(… FROM …)", "separate the arguments with commas")
+		case q.match(i, "FROM|JOIN|INTO|UPDATE _ .") > 0 && !q[i+1].is("public|pg_catalog") && !q.get(i-1).is("DISTINCT|epoch"):
+			return q[i+1].unsupported("the schema "+q[i+1].text, "write the table's name without a schema")
+		case q.get(i+1).kind == group && functionAdvice(t) != "":
+			return UnknownFunction(t.at, t.text)
+		}
+	}
+	return nil
+}
+
+func functionAdvice(name token) string {
+	switch {
+	case name.is("get_lock|is_free_lock|is_used_lock"):
+		return "use pg_advisory_lock(hashtext(?)) or pg_try_advisory_lock(hashtext(?))"
+	case name.is("release_lock|release_all_locks"):
+		return "use pg_advisory_unlock(hashtext(?)) or pg_advisory_unlock_all()"
+	case name.is("date_add|date_sub|adddate|addtime|timestampadd"):
+		return useInterval
+	case name.is("timestampdiff|timediff|age"):
+		return "subtract the timestamps, as in now() - locked_at > interval '30 seconds'"
+	case name.is("unix_timestamp|sysdate|date_part|date_trunc|timeofday|julianday|unixepoch|strftime"):
+		return useNow
+	case name.is("pg_sleep|sleep"):
+		return "use pause(ms)"
+	case name.is("random|rand|uuid|gen_random_uuid|uuid_generate_v4|pg_backend_pid|connection_id"):
+		return "pass unique() with ?"
+	case name.is("nextval|currval|lastval|last_insert_id|last_insert_rowid|txid_current|pg_current_xact_id"):
+		return "use a BIGSERIAL or version column with RETURNING"
+	case name.is("set_config"):
+		return "use SET lock_timeout = '1s'"
+	case name.is("md5|crc32|hashtextextended"):
+		return "use hashtext()"
+	case name.is("position|overlay|left|right|convert|to_char"):
+		return useStarlark
+	}
+	return ""
+}
+
+// UnknownFunction returns the error for a call that the model cannot evaluate.
+func UnknownFunction(at int, name string) *Error {
+	e := &Error{At: at, What: name + "()", Instead: functionAdvice(token{kind: word, text: name})}
+	switch lower := strings.ToLower(name); {
+	case e.Instead != "":
+	case strings.Contains(lower, "lock"):
+		e.Instead = "use pg_advisory_lock, pg_try_advisory_lock, pg_advisory_xact_lock or pg_advisory_unlock"
+	case strings.Contains(lower, "time") || strings.Contains(lower, "date"):
+		e.Instead = useNow
+	default:
+		e.Instead = useStarlark
+	}
+	return e
+}
