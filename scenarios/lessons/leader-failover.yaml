@@ -13,7 +13,7 @@ text: |
     servers has the sessions and znodes on disk.
   - No client can acquire or release the lock until a new leader is elected.
   - The clients reconnect with their existing sessions and restore their watches. The server
-    notifies them of changes they missed.
+    notifies them if a watched znode is no longer as they last saw it.
   - Every client keeps its position in the queue.
 
   A real three-server ensemble on one machine elects a new leader in about half a second. A

@@ -9,7 +9,7 @@ text: |
   could later form a majority without it, and the write would be lost.
 
   - The clients are disconnected and cannot reconnect.
-  - c1 still holds the lock, because no other client can acquire it.
+  - c1 still holds the lock, because no other client can acquire it. It cannot tell this from a partition, so it should pause.
   - No session expires during the outage. Only a leader expires sessions, and a new leader restarts
     every session timer.
   - When a second server returns, there is a majority again and service resumes.

@@ -49,7 +49,7 @@ expect:
   - "len(waiting) == (fixed ? 0 : 2)"
 card:
   term: Circular wait
-  means: A deadlock in which each client waits for the next one in a cycle. It cannot occur if clients wait only for earlier arrivals.
+  means: Each client waits for the next one in a cycle, causing a deadlock. It cannot occur if clients wait only for earlier arrivals.
   saw: "clients that got the lock: {{len(acquired)}} of 3, blocked forever: {{len(waiting)}}"
   next: {fixed: true}
 mend:

@@ -52,4 +52,4 @@ expect:
 card:
   term: Starvation
   means: A client waits indefinitely because other clients keep getting the lock first.
-  saw: "max concurrent readers: {{max_holders}}; wim waited {{wim.acquired_ms}} ms"
+  saw: "max concurrent readers: {{max_holders}}; wim acquired at {{wim.acquired_ms}} ms"

@@ -12,7 +12,7 @@ text: |
 
   - The server expires the session no earlier than T after c1's last message.
   - c1 detects the disconnection 2/3 T after the server's last message. If it stops within another
-    **1/3 T**, it stops in time.
+    **1/3 T**, less the network delay, it stops in time.
   - If c1 waits for **another full T**, it stops at 5/3 T, and two clients act as the holder for up
     to 2/3 T. Apache Curator once had this bug.
 
