@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/fakezk/door"
+	"lockstep/internal/capture"
 	"lockstep/internal/connstr"
 	"lockstep/realzk/ensemble/remote"
 	"lockstep/trace/fault"
@@ -120,7 +121,7 @@ In an ensemble, SERVER is "leader", "follower" or a name such as zk1.
 
 // whose gives the address of the server that is meant, or the name of the ensemble: the one that is named, or the only one.
 func whose(cmd *cobra.Command, server, name string) (addr, ensemble string, err error) {
-	if server = cmp.Or(server, os.Getenv(addressVariables[0])); server != "" && name == "" {
+	if server = cmp.Or(server, os.Getenv(capture.AddressVariables[0])); server != "" && name == "" {
 		return server, "", nil
 	}
 	live, err := runningEnsembles(cmd)

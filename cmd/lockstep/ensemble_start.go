@@ -1,26 +1,21 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
-	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/remote"
 )
 
 // startFlags say what to start.
 type startFlags struct {
-	servers    int
-	tick       time.Duration
-	dir        string
-	name       string
+	backend.NamedEnsemble
 	detach     bool
 	background bool // this is the process that another one has detached
 }
@@ -54,17 +49,18 @@ Otherwise, set ZOOKEEPER_HOME to the directory of an unpacked release.`,
 			}
 			switch {
 			case f.background:
-				return inBackground(cmd, f)
+				return f.RunDetached(cmd.Context())
 			case f.detach:
-				return startDetached(cmd, f)
+				return backend.Detach(cmd.Context(), (&console{cmd}).tell, "ensemble", "start", "--background",
+					"--servers", strconv.Itoa(f.Servers), "--tick", f.Tick.String(), "--dir", f.Dir, "--name", f.Name)
 			}
-			return f.run(cmd.Context(), (&console{cmd: cmd}).tell)
+			return f.Run(cmd.Context(), (&console{cmd: cmd}).tell)
 		},
 	}
-	cmd.Flags().IntVar(&f.servers, "servers", 1, "number of servers: 1, 3 or 5")
-	cmd.Flags().DurationVar(&f.tick, "tick", 2*time.Second, "ZooKeeper's tickTime; session timeouts range from 2 to 20 ticks")
-	cmd.Flags().StringVar(&f.dir, "dir", "", "keep data and logs in this `directory` (default: a temporary directory, removed on exit)")
-	cmd.Flags().StringVar(&f.name, "name", "", "name of the ensemble (default: the lowest unused number)")
+	cmd.Flags().IntVar(&f.Servers, "servers", 1, "number of servers: 1, 3 or 5")
+	cmd.Flags().DurationVar(&f.Tick, "tick", 2*time.Second, "ZooKeeper's tickTime; session timeouts range from 2 to 20 ticks")
+	cmd.Flags().StringVar(&f.Dir, "dir", "", "keep data and logs in this `directory` (default: a temporary directory, removed on exit)")
+	cmd.Flags().StringVar(&f.Name, "name", "", "name of the ensemble (default: the lowest unused number)")
 	cmd.Flags().BoolVar(&f.detach, "detach", false, "run in the background")
 	cmd.Flags().BoolVar(&f.background, "background", false, "")
 	cmd.Flags().MarkHidden("background")
@@ -74,99 +70,31 @@ Otherwise, set ZOOKEEPER_HOME to the directory of an unpacked release.`,
 }
 
 func (f *startFlags) check() error {
-	if !slices.Contains(backend.EnsembleSizes, f.servers) {
-		return fmt.Errorf("--servers %d: expected 1, 3 or 5", f.servers)
+	if !slices.Contains(backend.EnsembleSizes, f.Servers) {
+		return fmt.Errorf("--servers %d: expected 1, 3 or 5", f.Servers)
 	}
-	if f.tick < shortestTick || f.tick > longestTick {
-		return fmt.Errorf("--tick %v: expected a duration from %v to %v, such as 2s", f.tick, shortestTick, longestTick)
+	if f.Tick < shortestTick || f.Tick > longestTick {
+		return fmt.Errorf("--tick %v: expected a duration from %v to %v, such as 2s", f.Tick, shortestTick, longestTick)
 	}
-	if f.name != "" {
-		if err := remote.CheckName(f.name); err != nil {
+	if f.Name != "" {
+		if err := remote.CheckName(f.Name); err != nil {
 			return fmt.Errorf("--name %w", err)
 		}
 	}
-	if f.dir != "" {
-		dir, err := filepath.Abs(f.dir)
+	if f.Dir != "" {
+		dir, err := filepath.Abs(f.Dir)
 		if err != nil {
-			return fmt.Errorf("--dir %s: %w", f.dir, err)
+			return fmt.Errorf("--dir %s: %w", f.Dir, err)
 		}
-		f.dir = dir
+		f.Dir = dir
 	}
 	return nil
 }
 
-// news is what there is to tell of an ensemble that starts.
-type news struct {
-	Ready int      `json:"ready"` // so many servers serve clients by now
-	Of    int      `json:"of"`
-	Up    *address `json:"up,omitempty"` // it has started
-}
-
-// address is where an ensemble is.
-type address struct {
-	Name    string `json:"name"`
-	Connect string `json:"connect"`
-	Dir     string `json:"dir"`
-}
-
-// run starts servers, tells how that goes, and stops them when ctx ends or another process
-// asks for it. What cannot be told ends them too.
-func (f *startFlags) run(ctx context.Context, tell func(news) error) error {
-	owner, ctx, err := remote.Listen(ctx, f.name)
-	if err != nil {
-		return &exitError{serverUnusable, err}
-	}
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	e, err := ensemble.Start(ctx, ensemble.Config{
-		Servers: f.servers, TickTime: f.tick, Dir: f.dir,
-		Progress: func(ready, of int) {
-			if err := tell(news{Ready: ready, Of: of}); err != nil {
-				cancel(err)
-			}
-		},
-	})
-	if err != nil {
-		owner.Close(nil)
-		return whyEnded(ctx, err)
-	}
-	front, addrs, err := backend.Proxy(e, f.tick)
-	if err == nil {
-		owner.Started(e, f.tick, addrs, front.Suffer)
-		err = tell(news{Up: &address{owner.Name(), remote.ConnectString(addrs), e.Dir()}})
-	}
-	if err == nil {
-		<-ctx.Done()
-	}
-	front.Close()
-	stopErr := e.Stop()
-	owner.Close(stopErr)
-	if stopErr != nil {
-		return &exitError{serverUnusable, stopErr}
-	}
-	return whyEnded(ctx, err)
-}
-
-// whyEnded is the error that an ensemble has ended with: none if that was asked for, a
-// signal, or err.
-func whyEnded(ctx context.Context, err error) error {
-	var signalled *signalError
-	cause := context.Cause(ctx)
-	switch {
-	case errors.Is(cause, remote.ErrStopAsked):
-		return nil
-	case errors.As(cause, &signalled):
-		return signalled
-	case cause != nil:
-		return cause
-	}
-	return &exitError{serverUnusable, err}
-}
-
-// console tells news to a person. The connect string alone goes to standard output.
+// console prints the progress of an ensemble. The connect string alone goes to standard output.
 type console struct{ cmd *cobra.Command }
 
-func (c *console) tell(n news) error {
+func (c *console) tell(n backend.Startup) error {
 	errs, self := c.cmd.PrintErrf, invocation()
 	switch {
 	case n.Up == nil && n.Ready == 0:

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/capture"
 	"lockstep/internal/connstr"
 	"lockstep/internal/textfile"
 	"lockstep/realzk/stuck"
@@ -94,7 +95,7 @@ and 3 if no server is reachable.`,
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
 			known := []string{usualAddress}
-			if addr := os.Getenv(addressVariables[0]); addr != "" {
+			if addr := os.Getenv(capture.AddressVariables[0]); addr != "" {
 				known = []string{addr}
 			}
 			return known, cobra.ShellCompDirectiveNoFileComp

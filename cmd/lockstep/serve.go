@@ -3,10 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
-	"os/signal"
-	"slices"
 	"syscall"
 	"time"
 
@@ -14,15 +11,12 @@ import (
 
 	"lockstep/fakezk/door"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/capture"
 	"lockstep/internal/export"
-	"lockstep/tui/userio"
 )
 
 // usualAddress is where clients look for a ZooKeeper.
 const usualAddress = "127.0.0.1:2181"
-
-// addressVariables are what programs are used to read the address of their ZooKeeper from.
-var addressVariables = []string{"ZOOKEEPER", "ZK_CONNECT", "ZOOKEEPER_CONNECT"}
 
 func newServe() *cobra.Command {
 	var tick time.Duration
@@ -76,35 +70,7 @@ live. The recording is saved periodically and again on exit.`,
 
 // runBeside runs a command that uses the server, and ends as it does.
 func runBeside(command []string, addr string) error {
-	child := exec.Command(command[0], command[1:]...)
-	child.Stdin, child.Stdout, child.Stderr = os.Stdin, os.Stdout, os.Stderr
-	child.Env = os.Environ()
-	for _, name := range addressVariables {
-		child.Env = append(child.Env, name+"="+addr)
-	}
-	told := make(chan os.Signal, 10)
-	for _, s := range passedOn() {
-		if !signal.Ignored(s) {
-			signal.Notify(told, s)
-		}
-	}
-	defer signal.Stop(told)
-	if err := child.Start(); err != nil {
-		return err
-	}
-	over := make(chan struct{})
-	go func() {
-		for {
-			select {
-			case s := <-told:
-				child.Process.Signal(s) // it may have ended
-			case <-over:
-				return
-			}
-		}
-	}()
-	err := userio.Lend(child.Wait)
-	close(over)
+	err := capture.RunClient(command, addr)
 	var failed *exec.ExitError
 	if !errors.As(err, &failed) {
 		return err
@@ -113,14 +79,4 @@ func runBeside(command []string, addr string) error {
 		return &exitError{code: (&signalError{status.Signal()}).status()}
 	}
 	return &exitError{code: failed.ExitCode()}
-}
-
-// passedOn are the signals that a command beside must be told of. What is typed at a terminal reaches everybody there.
-func passedOn() []os.Signal {
-	signals := []os.Signal{syscall.SIGTERM, syscall.SIGHUP, syscall.SIGINT}
-	if terminal, err := os.Open("/dev/tty"); err == nil {
-		terminal.Close()
-		return slices.Delete(signals, 2, 3)
-	}
-	return signals
 }

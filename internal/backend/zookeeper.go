@@ -118,9 +118,9 @@ func (r *zooKeeperRun) Close() error {
 	return nil
 }
 
-// Proxy puts a proxy in front of each server, so that faults can be injected into client connections.
+// startProxy puts a proxy in front of each server, so that faults can be injected into client connections.
 // The caller must close it, even after an error.
-func Proxy(e *ensemble.Ensemble, tick time.Duration) (proxy *door.Server, addrs []string, err error) {
+func startProxy(e *ensemble.Ensemble, tick time.Duration) (proxy *door.Server, addrs []string, err error) {
 	proxy = door.Lead(door.Beyond{
 		Servers: e.Addrs(),
 		Timing:  zk.Timing{Tick: tick, Ensemble: len(e.Addrs()) > 1, Slack: realzk.UsualSlack},

@@ -85,7 +85,7 @@ func writeAPI(t *testing.T, m *apidiff.Module) {
 }
 
 // releasedIn maps a package to the one that declared its JSON types in the release.
-var releasedIn = map[string]string{"costs": "main", "export": "main", "verify": "main"}
+var releasedIn = map[string]string{"backend": "main", "costs": "main", "export": "main", "verify": "main"}
 
 // jsonKeys returns the keys in all json struct tags, as "package:key". It skips the page packages, whose
 // JSON is only read by scripts of the same build.

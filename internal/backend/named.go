@@ -1,0 +1,76 @@
+package backend
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"lockstep/realzk/ensemble"
+	"lockstep/realzk/ensemble/remote"
+)
+
+// NamedEnsemble is a ZooKeeper ensemble that other processes can find, control and stop.
+type NamedEnsemble struct {
+	Servers   int
+	Tick      time.Duration
+	Dir, Name string // chosen automatically if empty
+}
+
+// Startup reports the progress of a NamedEnsemble.
+type Startup struct {
+	Ready int      `json:"ready"`
+	Of    int      `json:"of"`
+	Up    *Address `json:"up,omitempty"` // set in the last report
+}
+
+// Address locates a running ensemble.
+type Address struct {
+	Name    string `json:"name"`
+	Connect string `json:"connect"`
+	Dir     string `json:"dir"`
+}
+
+// Run starts the servers. It stops them when ctx ends, when report fails or, returning nil, when another process asks.
+func (n NamedEnsemble) Run(ctx context.Context, report func(Startup) error) error {
+	owner, ctx, err := remote.Listen(ctx, n.Name)
+	if err != nil {
+		return UnavailableError{err}
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	e, err := ensemble.Start(ctx, ensemble.Config{
+		Servers: n.Servers, TickTime: n.Tick, Dir: n.Dir,
+		Progress: func(ready, of int) {
+			if err := report(Startup{Ready: ready, Of: of}); err != nil {
+				cancel(err)
+			}
+		},
+	})
+	if err != nil {
+		owner.Close(nil)
+		return stopCause(ctx, err)
+	}
+	proxy, addrs, err := startProxy(e, n.Tick)
+	if err == nil {
+		owner.Started(e, n.Tick, addrs, proxy.Suffer)
+		err = report(Startup{Up: &Address{owner.Name(), remote.ConnectString(addrs), e.Dir()}})
+	}
+	if err == nil {
+		<-ctx.Done()
+	}
+	proxy.Close()
+	stopErr := e.Stop()
+	owner.Close(stopErr)
+	if stopErr != nil {
+		return UnavailableError{stopErr}
+	}
+	return stopCause(ctx, err)
+}
+
+func stopCause(ctx context.Context, err error) error {
+	if errors.Is(context.Cause(ctx), remote.ErrStopAsked) {
+		return nil
+	}
+	return cmp.Or[error](context.Cause(ctx), UnavailableError{err})
+}

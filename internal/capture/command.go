@@ -1,0 +1,44 @@
+package capture
+
+import (
+	"os"
+	"os/exec"
+	"os/signal"
+	"slices"
+	"syscall"
+
+	"lockstep/tui/userio"
+)
+
+// AddressVariables are the environment variables from which programs commonly read their ZooKeeper address.
+var AddressVariables = []string{"ZOOKEEPER", "ZK_CONNECT", "ZOOKEEPER_CONNECT"}
+
+// RunClient runs a command with addr in its environment, and forwards signals to it.
+func RunClient(command []string, addr string) error {
+	child := exec.Command(command[0], command[1:]...)
+	child.Stdin, child.Stdout, child.Stderr, child.Env = os.Stdin, os.Stdout, os.Stderr, os.Environ()
+	for _, name := range AddressVariables {
+		child.Env = append(child.Env, name+"="+addr)
+	}
+	forwarded := []os.Signal{syscall.SIGTERM, syscall.SIGHUP}
+	if terminal, err := os.Open("/dev/tty"); err == nil {
+		terminal.Close() // the terminal sends Ctrl-C to the command itself
+	} else {
+		forwarded = append(forwarded, syscall.SIGINT)
+	}
+	signals := make(chan os.Signal, 10)
+	defer close(signals)
+	for _, s := range slices.DeleteFunc(forwarded, signal.Ignored) {
+		signal.Notify(signals, s)
+	}
+	defer signal.Stop(signals)
+	if err := child.Start(); err != nil {
+		return err
+	}
+	go func() {
+		for s := range signals {
+			child.Process.Signal(s) // the command may have exited
+		}
+	}()
+	return userio.Lend(child.Wait)
+}
