@@ -26,7 +26,7 @@ type Finding struct {
 	interference string
 	steps        int
 
-	random, livelock, timesOut, longLease, disturbed bool
+	random, livelock, timesOut, longLease, disturbed, fencedOut bool
 }
 
 // Steps returns the length of the counterexample.
@@ -35,6 +35,7 @@ func (f *Finding) Steps() int { return f.steps }
 // record completes a finding by running a monitor's script as a scenario. It returns nil if that fails.
 func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, seed uint64) *Finding {
 	v := m.found
+	f.fencedOut = v.fencedOut
 	f.What, f.Says, f.failure, f.client = v.what, v.invariant, v.failure, plan.Processes[v.client]
 	if t := m.trackers[v.client]; t != nil {
 		f.function = t.Function
@@ -96,6 +97,8 @@ func (f *Finding) describe(text i18n.Messages) string {
 	switch {
 	case f.What == Untrue:
 		return text.T("violation.named-invariant", "invariant", f.Says)
+	case f.fencedOut:
+		return text.T("violation.token-order")
 	case f.livelock:
 		return text.T("violation.livelock")
 	case f.timesOut:

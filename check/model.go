@@ -99,6 +99,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 			continue
 		}
 		m.automata = append(m.automata, client.New(client.Config{Name: name, Program: setup.Program, Delayed: m.delayed,
+			Visible: visibleToClient(recipe),
 			Service: serviceOf(p), Connect: serviceModels[recipe.On].place,
 			Unmodelled: func(operation string, at trace.Spot) {
 				m.cannotModel(msg.T("unmodelled.operation", "at", position(recipe, at), "operation", operation))
@@ -176,6 +177,9 @@ func (m *model) input(w *world, i int, in client.Input) {
 	}
 	if m.wallClock {
 		in.Now = w.server.Now()
+	}
+	if in.Kind == client.Start {
+		in.Session = m.server.SessionID(w.session(i)) // distinct IDs also keep clients from being twins
 	}
 	t := m.automata[i].Step(c.State, in)
 	if t.ClockRead != nil {

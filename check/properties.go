@@ -34,6 +34,7 @@ type violation struct {
 	what      Wrong
 	client    int
 	failure   lock.Return // for Refused
+	fencedOut bool        // for Refused; see clientHistory
 	invariant string      // for Untrue
 }
 
@@ -72,6 +73,7 @@ type clientHistory struct {
 	expired   bool // its session has expired
 	outdated  bool // it stalled for so long that the timestamp it wrote had already expired
 	upToDate  bool // it has seen the account's latest balance
+	fencedOut bool // the account rejected its latest request although it had not lost the lock; see rules.tokenOrder
 }
 
 // fifo tracks first come, first served. A client has arrived once it waits or has created a sequential znode. It is
@@ -111,7 +113,9 @@ type rules struct {
 	inOrder      bool
 	usesAccount  bool
 	maxRequests  int
-	strictErrors bool // outliving a lease does not excuse an error
+	strictErrors bool   // outliving a lease does not excuse an error
+	operators    uint16 // see operators
+	tokenOrder   bool   // znodes may be deleted, which is no excuse for rejecting the token of the next holder
 
 	acquired bool
 	excused  bool // an error was put down to an outlived lease
@@ -121,7 +125,8 @@ type rules struct {
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
 	return &rules{places: p.Recipe.Places, inOrder: InOrder(p), usesAccount: p.UsesAccount(), maxRequests: o.requestLimit(p),
-		strictErrors: o.strictErrors}
+		strictErrors: o.strictErrors, operators: operators(p),
+		tokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && (o.Budget[Deletion] > 0 || operators(p) != 0)}
 }
 
 func newJudge(r *rules, clients int) judge {
@@ -157,7 +162,9 @@ func (j *judge) event(i int, e *client.Event) {
 			j.dequeue(i)
 		}
 	case client.Failed:
-		if !j.disturbed && j.outlived && !j.strictErrors {
+		if c.fencedOut {
+			j.report(violation{what: Refused, client: i, fencedOut: true})
+		} else if !j.disturbed && j.outlived && !j.strictErrors {
 			j.excused = true
 		} else if !j.disturbed {
 			j.report(violation{what: Refused, client: i, failure: e.Failure})
@@ -228,6 +235,11 @@ func sharesResource(a, b client.Hold) bool {
 
 // served records that the server executed a client's request, which was about the given znode, if any.
 func (j *judge) served(i int, znode string, changes []store.Change) {
+	if j.operators&(1<<i) != 0 {
+		j.disturbed = true
+		j.vanished(changes, true)
+		return
+	}
 	c := &j.history[i]
 	if c.acquiring && len(j.holds[i]) == 0 && c.deleted != "" && (znode == c.deleted || znode == path.Dir(c.deleted)) {
 		c.deleted = ""
@@ -261,6 +273,9 @@ func (j *judge) changed(i int, changes []store.Change) {
 		}
 		if c.wrote = c.wrote.with(change.Name); change.What == store.Written && c.lost.has(change.Name) {
 			c.lost = ""
+		}
+		if c.acquiring && change.Name == c.deleted {
+			c.deleted = "" // a multi has created it again
 		}
 		if change.Kind == store.Timestamp || change.What == store.Outdated {
 			c.outdated = change.What == store.Outdated
@@ -321,7 +336,10 @@ func (j *judge) stopped(i int) {
 
 // accessed records a request to the account, and reports whether the account refuses it.
 func (j *judge) accessed(i int, a resource.Access) (refused bool) {
-	if a.Sum = 0; j.account.Use(a).Refused {
+	a.Sum = 0
+	refused = j.account.Use(a).Refused
+	j.history[i].fencedOut = refused && j.tokenOrder && len(j.holds[i]) > 0 && !j.history[i].stale()
+	if refused {
 		return true
 	}
 	if a.Write {

@@ -100,7 +100,7 @@ func (m *model) replay(c *counterexample, o *Options, p *scenarios.Plan, grace t
 	defer mon.close()
 	r := &replay{monitor: mon, model: m, state: m.initial(o.Budget), due: make([][]time.Duration, len(p.Processes)), grace: grace}
 	r.state.observe = func(i int, t *client.Transition) { r.due[i] = dueTimes(r.due[i], t.Kept, t.To.Timers, r.now()) }
-	if len(p.Always) > 0 {
+	if len(p.Always) > 0 || m.server.SessionID(0) != 0 { // sessions get their IDs in the same order as in the model
 		r.startAll(func() bool { return false })
 	}
 	shown := func() bool { return r.found.what == c.what }

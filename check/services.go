@@ -26,11 +26,7 @@ type serviceModel struct {
 var serviceModels = [...]serviceModel{
 	lock.ZooKeeper: {
 		newStore: func(recipe *lock.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error) {
-			// The language has no reflection, so a recipe cannot observe what it does not name.
-			return store.NewZooKeeper(zk.Tree(setup.Locks, setup.Tree), len(setup.Processes)*(o.Budget[Restart]+1), store.Counters{
-				Zxid: o.Zxids || recipe.Mentions(".czxid"), Version: recipe.Mentions(".version"),
-				Sequence: recipe.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL"),
-			})
+			return store.NewZooKeeper(zk.Tree(setup.Locks, setup.Tree), len(setup.Processes)*(o.Budget[Restart]+1), visibleStat(recipe, o))
 		},
 		records: func(server sim.Node, _ bool) []store.Record {
 			if s, standalone := server.(*fakezk.Server); standalone {

@@ -20,8 +20,9 @@ type (
 
 type (
 	stateAnswer struct {
-		state   zk.State
-		session int64
+		state       zk.State
+		session     int64
+		reconnected bool
 	}
 	eventAnswer zk.Event
 )
@@ -29,6 +30,7 @@ type (
 func (a *stateAnswer) Fingerprint(h *sim.Hash) {
 	h.Int(int64(a.state))
 	h.Int(a.session)
+	h.Bool(a.reconnected)
 }
 
 func (a *eventAnswer) Fingerprint(h *sim.Hash) {

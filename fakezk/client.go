@@ -35,6 +35,10 @@ type client struct {
 
 	lost, disconnected uint32 // sources; 0 until somebody asks for them
 
+	stateWatches    []*stateWatch
+	awaitingSession []int // tasks
+	reconnected     bool
+
 	queued []call // not sent yet
 	auth   []*zk.AuthRequest
 
@@ -121,13 +125,22 @@ func (c *client) Recv(p *sim.Proc, from trace.Node, m sim.Message) {
 func (c *client) Call(p *sim.Proc, task int, request any) {
 	switch r := request.(type) {
 	case *stateRequest:
-		p.Answer(task, &stateAnswer{c.state, c.session})
+		p.Answer(task, c.status())
+	case *awaitSessionRequest:
+		if c.session == 0 && !c.over() {
+			c.awaitingSession = append(c.awaitingSession, task)
+		} else {
+			p.Answer(task, c.status())
+		}
+	case *stateWatch:
+		c.watchState(p, r)
+		p.Answer(task, c.status())
 	case *sourcesRequest:
 		c.lost, c.disconnected = r.lost, r.disconnected
 		if c.state != zk.StateConnected && !c.over() && c.session != 0 {
 			p.FireSource(c.disconnected, nil)
 		}
-		p.Answer(task, &stateAnswer{c.state, c.session})
+		p.Answer(task, c.status())
 	case *serverRequest:
 		q := call{task, &r.requestMsg, r.watch}
 		switch {
@@ -223,6 +236,7 @@ func (c *client) become(p *sim.Proc, state zk.State) {
 	c.state = state
 	p.Event(trace.Event{Kind: trace.Told, Peer: c.server})
 	p.SetState(func(s *trace.Proc) { s.View, s.Session = zktrace.State(state), c.session })
+	c.announceState(p)
 }
 
 // Can says whether the client can close its session.
@@ -249,6 +263,7 @@ func (c *client) Clone() sim.Library {
 	d.auth = slices.Clip(c.auth)
 	d.data, d.exist, d.child = c.data.clone(), c.exist.clone(), c.child.clone()
 	d.added = slices.Clone(c.added)
+	d.stateWatches, d.awaitingSession = slices.Clone(c.stateWatches), slices.Clip(c.awaitingSession)
 	return &d
 }
 
@@ -259,6 +274,7 @@ func (c *client) Fingerprint(h *sim.Hash) {
 	h.Int(int64(c.conn))
 	h.Bool(c.dialing)
 	h.Bool(c.primed)
+	h.Bool(c.reconnected)
 	h.Time(c.heard)
 	h.Int(c.lastZxid)
 	for _, calls := range [][]call{c.sent, c.queued} {

@@ -53,6 +53,7 @@ func (c *client) opened(p *sim.Proc, m *openedMsg) {
 		c.end(p, zk.StateExpired, zk.ErrSessionExpired)
 		return
 	}
+	c.reconnected = c.session != 0
 	c.session, c.password = m.reply.Session, m.reply.Password
 	c.timeout = time.Duration(m.reply.Timeout) * time.Millisecond
 	c.heard = p.Now()

@@ -312,7 +312,7 @@ func replace(place reflect.Value) {
 	case *syntax.DotExpr:
 		name := &syntax.Literal{Token: syntax.STRING, TokenPos: e.NamePos, Value: e.Name.Name}
 		if growing[e.Name.Name] {
-			with = call(member, e.NamePos, e.X, name)
+			with = call(member, e.Dot, e.X, name)
 		} else if id, ok := e.X.(*syntax.Ident); !ok || id.Name != "my" {
 			e.X = call(fieldGuard, e.Dot, e.X, name)
 		}

@@ -1,6 +1,7 @@
 package lock
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -42,8 +43,8 @@ func (m *module) check() error {
 		case *syntax.DotExpr:
 			if id, ok := n.X.(*syntax.Ident); ok && id.Name == "my" {
 				reads = append(reads, n.Name)
-			} else if hint := hintFor("name." + n.Name.Name); hint != "" {
-				complain(n.NamePos, problem(".%s is not supported; %s", n.Name.Name, hint))
+			} else if name := n.Name.Name; name == "format" || name == "replace" { // their results can be arbitrarily large
+				complain(n.Name.NamePos, problem(".%s is not supported; %s", name, hintFor("name."+name)))
 			}
 		case *syntax.CallExpr:
 			for _, a := range n.Args {
@@ -63,6 +64,9 @@ func (m *module) check() error {
 			w := wrong("my."+f.Name+" is never assigned", "one of my."+strings.Join(keys(m.fields), ", my."))
 			if near := mistake.Nearest(f.Name, keys(m.fields)); near != "" {
 				w.suggestion = "my." + near
+			}
+			if hint := m.hint(f.Name); hint != "" {
+				w = problem("%s; %s", w.found, hint)
 			}
 			complain(f.NamePos, w)
 		}
@@ -215,12 +219,15 @@ func (m *module) names() []string {
 	return slices.Compact(names)
 }
 
+// hint returns advice on a name from the client libraries of the module's service, or "".
+func (m *module) hint(name string) string { return hintFor(serviceWords[m.on] + ".name." + name) }
+
 // unknown says that there is no such name, and what there is instead.
 func (m *module) unknown(name string, names []string) *flaw {
 	if f := unknownRedisName(m.on, name); f != nil {
 		return f
 	}
-	if hint := hintFor("name." + name); hint != "" {
+	if hint := cmp.Or(m.hint(name), hintFor("name."+name)); hint != "" {
 		return problem("undefined: %s; %s", name, hint)
 	}
 	if slices.Contains(catchable[m.on], canonicalErrorName(name)) {

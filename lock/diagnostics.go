@@ -115,6 +115,7 @@ var interpreterHints = []struct {
 	{regexp.MustCompile(`index -?\d+ out of range`), "starlark.index"},
 	{regexp.MustCompile(`^can't assign to \.\S+ field| referenced before assignment$`), "starlark.field"},
 	{regexp.MustCompile(` does not associate with `), "starlark.chain"},
+	{regexp.MustCompile(`^got (string|NoneType) in sequence assignment`), "starlark.unpack"},
 }
 
 // inWords converts an interpreter message into a flaw, adding advice where there is any.

@@ -2,8 +2,11 @@ package lock
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
+
+	"go.starlark.net/starlark"
 )
 
 // The manual has every word, as it is written.
@@ -20,6 +23,24 @@ func TestDocsHaveEveryWord(t *testing.T) {
 			if !strings.Contains(string(docs), "`"+name+"`") {
 				t.Errorf("%s is missing", name)
 			}
+		}
+	}
+}
+
+// The manual also has Starlark's own functions, the error names, and the fields and methods of ZooKeeper's values.
+func TestDocsHaveEveryName(t *testing.T) {
+	docs, err := os.ReadFile("../docs/recipes.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := slices.DeleteFunc(guards.Keys(), func(name string) bool { return !starlark.Universe.Has(name) })
+	names = append(names, catchable[ZooKeeper]...)
+	for _, field := range slices.Concat(statFieldNames, new(source).AttrNames(), new(caught).AttrNames(), new(multiRequest).AttrNames()) {
+		names = append(names, "."+field)
+	}
+	for _, name := range names {
+		if !strings.Contains(string(docs), "`"+name+"`") && !strings.Contains(string(docs), "`"+name+"(") {
+			t.Errorf("%s is missing", name)
 		}
 	}
 }

@@ -167,21 +167,27 @@ func (c *caught) equals(v starlark.Value) bool {
 	return hasErrorName(c.err, []string{canonicalErrorName(textOf(v))})
 }
 
+// namedValue is a value that can be compared with its name.
+type namedValue interface {
+	starlark.Value
+	equals(starlark.Value) bool
+}
+
 // applyOperator evaluates an operator. Starlark itself never finds values of different types equal, so this compares a
-// caught error with a name.
+// [namedValue] with a name.
 func applyOperator(op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
 	equality := op == syntax.EQL || op == syntax.NEQ
-	if equality && is[*caught](y) {
+	if equality && is[namedValue](y) {
 		x, y = y, x
 	}
-	c, isError := x.(*caught)
+	c, named := x.(namedValue)
 	switch {
-	case equality && isError:
+	case equality && named:
 		return starlark.Bool(c.equals(y) == (op == syntax.EQL)), nil
 	case equality:
 		result, err := starlark.Compare(op, x, y)
 		return starlark.Bool(result), err
-	case isError && is[starlark.Iterable](y) && (op == syntax.IN || op == syntax.NOT_IN):
+	case named && is[starlark.Iterable](y) && (op == syntax.IN || op == syntax.NOT_IN):
 		items := slices.Collect(starlark.Elements(y.(starlark.Iterable)))
 		return starlark.Bool(slices.ContainsFunc(items, c.equals) == (op == syntax.IN)), nil
 	}

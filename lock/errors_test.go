@@ -24,6 +24,12 @@ func play(t *testing.T, recipe, script string) string {
 	if err != nil {
 		return "stopped: " + err.Error()
 	}
+	if r.Stopped != nil {
+		return "stopped: " + r.Stopped.Error()
+	}
+	if r.Result.AcquireError == "" && !r.Result.OK() {
+		return "the script did not finish"
+	}
 	return r.Result.AcquireError
 }
 

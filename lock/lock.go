@@ -36,6 +36,8 @@ type Lock struct {
 	resources       []string       // see Resources
 	mayHaveReleased bool           // the latest reply was to a delete, eval or SQL write: see surely
 	timePassed      bool           // the running entry point has seen a timer fire or a deadline pass
+	stopped         bool           // the recipe has closed its session
+	comparedStats   bool           // see znode.CompareSameType
 	probe           Probe          // nil unless the Env implements it
 	threads         []*hiddenState // only for an instrumented recipe
 	watchers        []*pipeline    // by Redis server: the pipeline whose watches the connection has
@@ -60,6 +62,9 @@ func (r *Recipe) New(env Env, at Place) *Lock {
 	if at.ZK != nil {
 		l.lost = at.ZK.Lost()
 	}
+	if c, ok := at.ZK.(zk.StateWatcher); ok && r.usesSession {
+		c.AwaitSession()
+	}
 	_, l.broken = l.call("start")
 	return l
 }
@@ -70,6 +75,9 @@ func (r *Recipe) New(env Env, at Place) *Lock {
 func (l *Lock) Acquire(giveUp ...zk.Source) error {
 	if l.broken != nil {
 		return l.broken
+	}
+	if l.stopped {
+		l.halt("acquire", problem("%s", hints.T("zookeeper.stopped")))
 	}
 	l.giveUp = giveUp
 	why, err := l.call("acquire")

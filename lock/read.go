@@ -51,6 +51,9 @@ func (r *reader) recipe(src Source) (*Recipe, error) {
 	}
 	recipe := &Recipe{Name: src.File, Title: m.title, On: m.on, Places: 1, Sources: r.sources, globals: m.globals,
 		values: r.values, analysis: r.analysis}
+	for _, file := range r.modules {
+		recipe.usesSession = recipe.usesSession || file.usesSession()
+	}
 	if err := m.describe(recipe); err != nil {
 		return nil, err
 	}

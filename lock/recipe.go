@@ -28,6 +28,8 @@ type Recipe struct {
 	lines   int    // see Lines
 	values  string // overridden constants: see Read
 
+	usesSession bool // see module.usesSession
+
 	analysis *instrument.Analysis // nil unless the recipe is instrumented
 	reached  []bool               // by statement
 	widen    bool

@@ -40,6 +40,12 @@ type Variable struct {
 // Add appends the state of a lock.
 func (s *Snapshot) Add(l *Lock) {
 	s.printf("lock %d %q %v %v;", l.held, l.my.mode, l.timePassed, l.broken != nil)
+	if l.stopped {
+		s.printf("stopped;")
+	}
+	if l.comparedStats {
+		s.Opaque = "stat == stat"
+	}
 	for _, f := range slices.SortedFunc(slices.Values(l.my.fields), func(a, b field) int { return strings.Compare(a.name, b.name) }) {
 		if f.value != starlark.None && (f.name == "fence" || l.recipe.analysis.Fields[f.name]) {
 			s.variable("my."+f.name, trace.Spot{}, f.value)
@@ -149,7 +155,7 @@ func (s *Snapshot) value(v starlark.Value) {
 	case nil:
 	case starlark.String:
 		s.Key = append(append(strconv.AppendInt(s.Key, int64(len(v)), 10), '"'), v...)
-	case starlark.NoneType, starlark.Bool, starlark.Int, starlark.Float, starlark.Bytes, lost, mode, *my:
+	case starlark.NoneType, starlark.Bool, starlark.Int, starlark.Float, starlark.Bytes, lost, mode, connectionState, *my:
 		s.Key = append(s.Key, v.String()...)
 	case starlark.Tuple:
 		s.Key = append(s.Key, 't')
@@ -180,10 +186,13 @@ func (s *Snapshot) value(v starlark.Value) {
 		s.printf("error %q", v.err)
 	case znode:
 		s.printf("%v", v.Stat)
-	case source:
-		s.printf("%v %s", v.absent, s.Source(v.Source))
 	case *pipeline:
 		s.pipeline(v)
+	case *multiRequest:
+		v.snapshot(s)
+	case *source:
+		s.printf("%v %d %s", v.absent, v.event, s.Source(v.Source))
+		s.value(v.stat)
 	case *subscription:
 		s.printf("%v %s", v.over, s.Source(v.Subscription))
 	case *deadline:

@@ -103,22 +103,10 @@ func (mode) Freeze()                 {}
 func (mode) Truth() starlark.Bool    { return true }
 func (m mode) Hash() (uint32, error) { return uint32(m), nil }
 
-// source is something to wait for.
-type source struct {
-	opaque
-	zk.Source
-	absent bool // there is no such znode: it fires when there is one
-}
-
-// Truth lets a script ask whether there is what it watches. One that does not may wait for ever, as it would in any language.
-func (s source) Truth() starlark.Bool { return starlark.Bool(!s.absent) }
-
-func (source) Type() string { return "watch" }
-
 // sourceOf is what the world knows a value as that can be waited for, nil if it cannot.
 func sourceOf(v starlark.Value) zk.Source {
 	switch v := v.(type) {
-	case source:
+	case *source:
 		return v.Source
 	case *subscription:
 		return v.Subscription
@@ -142,26 +130,6 @@ func (s *subscription) close() error {
 	}
 	s.over = true
 	return s.Close()
-}
-
-// znode is what exists tells.
-type znode struct {
-	opaque
-	zk.Stat
-}
-
-func (znode) String() string      { return "znode" }
-func (znode) Type() string        { return "znode" }
-func (znode) AttrNames() []string { return []string{"czxid", "version"} }
-
-func (z znode) Attr(name string) (starlark.Value, error) {
-	switch name {
-	case "czxid":
-		return starlark.MakeInt64(z.Czxid), nil
-	case "version":
-		return starlark.MakeInt(int(z.Version)), nil
-	}
-	return nil, nil
 }
 
 // deadline is a moment to come.

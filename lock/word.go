@@ -22,6 +22,9 @@ type word struct {
 	do     func(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 
 	receiver starlark.Value // of a method; nil for a function
+
+	aliases    map[string][]string // other names of parameters
+	hintPrefix string              // of the messages with advice on unknown arguments
 }
 
 // mostParams is how many parameters a word has: with an array of them a call needs no memory.
@@ -63,14 +66,12 @@ var kinds = map[string]kind{
 	"value":     {"a string or a number", isText},
 	"why":       {"a string", func(v starlark.Value) bool { return isText(v) || is[lost](v) || is[*caught](v) }},
 	"errors":    {"an error name or a list of error names", func(v starlark.Value) bool { return isText(v) || is[starlark.Iterable](v) }},
-	"mode":      {mistake.Either(keys(modes)), is[mode]},
 	"ms":        {"a number of milliseconds, up to one year", isTime},
 	"px":        {"a number of milliseconds, up to one year", isTime},
 	"ttl":       {"a positive number of milliseconds, up to one year", func(v starlark.Value) bool { return isTime(v) && isCount(v) && v != starlark.MakeInt(0) }},
 	"timeout":   {"a number of milliseconds, up to one year", isTime},
 	"count":     {"a non-negative integer", isCount},
 	"nx":        {"True or False", isFlag},
-	"parents":   {"True or False", isFlag},
 	"names":     {"the result of children() or a list of names", func(v starlark.Value) bool { return is[*names](v) || is[*starlark.List](v) }},
 	"script":    {"a string containing Lua code", is[starlark.String]},
 	"statement": {"a string containing an SQL statement", is[starlark.String]},
@@ -141,7 +142,7 @@ const passed = -2
 // takes finds which parameter an argument is for: the one at a place, or with a name. −1: none.
 func (w *word) takes(place int, name string) int {
 	if name != "" {
-		place = slices.IndexFunc(w.params, func(p param) bool { return p.name == name })
+		place = slices.IndexFunc(w.params, func(p param) bool { return p.name == name || slices.Contains(w.aliases[p.name], name) })
 		if place >= 0 && (w.params[place].named || !w.passes) {
 			return place
 		}
@@ -185,7 +186,7 @@ func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []sta
 		case p == passed:
 			a.named = append(a.named, n)
 		case p < 0 || a.of[p] != nil:
-			return nil, w.misused(fmt.Sprintf("unexpected argument %q in call to %s", name, w.name))
+			return nil, w.unexpected(name)
 		default:
 			a.of[p] = n[1]
 		}
@@ -218,6 +219,15 @@ func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []sta
 
 func (w *word) misused(found string) *flaw { return wrong(found, w.use()) }
 
+// unexpected reports a keyword argument that the built-in does not take.
+func (w *word) unexpected(name string) *flaw {
+	found := fmt.Sprintf("unexpected argument %q in call to %s", name, w.name)
+	if hint := hintFor(w.hintPrefix + w.name + "." + name); hint != "" {
+		return problem("%s; %s", found, hint)
+	}
+	return w.misused(found)
+}
+
 // fits says what is wrong with an argument, nil if it is right. Nil is one that was left out.
 func (w *word) fits(i int, v starlark.Value) error {
 	p := &w.params[i]
@@ -226,6 +236,8 @@ func (w *word) fits(i int, v starlark.Value) error {
 		return nil
 	case v == nil:
 		return w.misused(fmt.Sprintf("missing argument %q in call to %s", p.name, w.name))
+	case is[starlark.Bytes](v) && !p.kind.fits(v):
+		return problem("%s", hints.T("bytes", "function", w.name))
 	case !p.kind.fits(v):
 		return wrong(fmt.Sprintf("cannot use %s as the %s argument of %s", shown(v), p.name, w.name), p.kind.is)
 	}
@@ -259,7 +271,7 @@ func (w *word) examine(m *module, args []syntax.Expr, end syntax.Position, compl
 			others = append(others, a)
 			continue
 		case p < 0 && name != "":
-			f := w.misused(fmt.Sprintf("unexpected argument %q in call to %s", name, w.name))
+			f := w.unexpected(name)
 			for _, p := range w.params {
 				f.suggestion = cmp.Or(f.suggestion, mistake.Nearest(name, []string{p.name}))
 			}
@@ -291,6 +303,9 @@ func (w *word) examine(m *module, args []syntax.Expr, end syntax.Position, compl
 			complain(end, err)
 			return
 		}
+	}
+	if w.name == "create" && len(args) == 1 {
+		complain(end, errNoMode)
 	}
 	if w.passes {
 		if inner := m.word(args[w.callee]); inner != nil {

@@ -166,6 +166,8 @@ func (l *Lock) wait(t *starlark.Thread, on starlark.Tuple, timeout starlark.Valu
 			// The end of a session fires its watches too: they saw nothing.
 			if w, ok := got.(zk.Watch); ok && w.Event().Type == zk.EventSession {
 				return nil, happened{ErrSessionLost}
+			} else if s, isWatch := v.(*source); ok && isWatch {
+				s.event = w.Event().Type
 			}
 			return v, nil
 		}
@@ -244,13 +246,13 @@ func fail(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
 		return nil, happened{a.of[0].(*caught).err}
 	case !is[lost](a.of[0]):
 		return nil, happened{explicitFailure(textOf(a.of[0]))}
-	case l.at.ZK != nil:
-		return nil, happened{zk.ErrConnectionLoss}
-	case l.at.Database != nil:
-		return nil, happened{database.ErrConnectionLost}
 	}
-	return nil, happened{redis.ErrConnectionLost}
+	return nil, happened{connectionErrors[l.recipe.On]}
 }
+
+// connectionErrors are the errors that fail(LOST) stands for.
+var connectionErrors = [...]error{ZooKeeper: zk.ErrConnectionLoss, Redis: redis.ErrConnectionLost, RedisMasters: redis.ErrConnectionLost,
+	Database: database.ErrConnectionLost}
 
 // textOf is a value as a server gets it.
 func textOf(v starlark.Value) string {

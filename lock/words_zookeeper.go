@@ -3,6 +3,7 @@ package lock
 import (
 	"go.starlark.net/starlark"
 
+	"lockstep/mistake"
 	"lockstep/zk"
 )
 
@@ -10,18 +11,77 @@ func zookeeperWords(to map[string]starlark.Value) {
 	for name, m := range modes {
 		to[name] = mode(m)
 	}
-	define(to, map[string]deed{
-		"create(name, mode, parents = …, ttl = …)": create,
-		"delete(name)":             deleteZnode,
-		"exists(name)":             exists,
-		"watch(name)":              watch,
-		"get(name)":                getZnode,
-		"set(name, text)":          setZnode,
-		"children(name = …)":       children,
-		"watch_children(name = …)": watchChildren,
-		"by_number(names, prefix)": byNumber,
-		"sync()":                   syncServer,
+	for _, state := range []connectionState{stateConnected, stateSuspended, stateReconnected} {
+		to[string(state)] = starlark.String(state)
+	}
+	defineZooKeeper(to, map[string]deed{
+		createSignature:                create,
+		"ensure_path(name)":            ensurePath,
+		"delete(name, version = …)":    deleteZnode,
+		"exists(name)":                 exists,
+		"watch(name)":                  watch,
+		"get(name, stat = …)":          getZnode,
+		"watch_data(name)":             watchData,
+		"set(name, text, version = …)": setZnode,
+		"children(name = …)":           children,
+		"get_children(name = …)":       children,
+		"watch_children(name = …)":     watchChildren,
+		"by_number(names, prefix)":     byNumber,
+		"sync(name = …)":               syncServer,
+		"transaction()":                newMultiRequest,
+		"session_id()":                 sessionID,
+		"stop()":                       closeSession,
+		"state()":                      currentState,
+		"watch_state(state = …)":       watchState,
 	})
+}
+
+// zooKeeperKinds take precedence over the common kinds of parameters.
+var zooKeeperKinds = map[string]kind{
+	"mode":      {mistake.Either(keys(modes)), isModeOrData},
+	"parents":   {"True, False or CONTAINER (pass data as value = …)", func(v starlark.Value) bool { return isFlag(v) || is[mode](v) && v == mode(zk.Container) }},
+	"value":     {"a string or a number", isText},
+	"version":   {"a version such as stat.version, or -1 for any", isVersion},
+	"state":     {"CONNECTED, SUSPENDED, RECONNECTED or LOST", func(v starlark.Value) bool { return clientStates[connectionState(textOf(v))] != nil }},
+	"ephemeral": {"True or False", isFlag},
+	"sequence":  {"True or False", isFlag},
+	"stat":      {"True or False", isFlag},
+}
+
+// zooKeeperAliases are the names that client libraries have for a parameter.
+var zooKeeperAliases = map[string][]string{"name": {"path"}, "parents": {"makepath"}, "value": {"data"}, "text": {"value", "data"}}
+
+func defineZooKeeper(to map[string]starlark.Value, builtins map[string]deed) {
+	for signature, do := range builtins {
+		w := called(signature)
+		w.do, w.aliases, w.hintPrefix = do, zooKeeperAliases, "zookeeper.argument."
+		for i, p := range w.params {
+			if k, ok := zooKeeperKinds[p.name]; ok {
+				w.params[i].kind = k
+			}
+		}
+		to[w.name] = w
+	}
+}
+
+func isOmitted(v starlark.Value) bool { return v == nil || v == starlark.None }
+
+func isVersion(v starlark.Value) bool {
+	n, err := starlark.AsInt32(v)
+	return err == nil && n >= zk.AnyVersion
+}
+
+func versionOf(v starlark.Value) int32 {
+	if isOmitted(v) {
+		return zk.AnyVersion
+	}
+	n, _ := starlark.AsInt32(v)
+	return int32(n)
+}
+
+// expected reports whether err is the outcome that a built-in returns as None or False.
+func expected(t *starlark.Thread, err error, outcome zk.Error) bool {
+	return err == outcome && !catching(t, err)
 }
 
 // paths are the last names whose paths were made: most are asked for again.
@@ -49,61 +109,18 @@ func (l *Lock) path(name starlark.Value) string {
 
 // directory is the lock's own znode, or one that a script names.
 func (l *Lock) directory(name starlark.Value) string {
-	if name == nil || name == starlark.None {
+	if isOmitted(name) {
 		return l.at.Name
 	}
 	return l.path(name)
-}
-
-// withTTL are the modes of znodes that last for a while.
-var withTTL = map[zk.Mode]zk.Mode{zk.Persistent: zk.PersistentTTL, zk.PersistentSequential: zk.PersistentSequentialTTL}
-
-func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.asks(t); err != nil {
-		return nil, err
-	}
-	path, kind := l.path(a.of[0]), zk.Mode(a.of[1].(mode))
-	var options []zk.CreateOption
-	if a.of[3] != nil {
-		lasting, ok := withTTL[kind]
-		if !ok {
-			return nil, wrong("cannot use ttl with "+a.of[1].String(), "PERSISTENT or PERSISTENT_SEQUENTIAL")
-		}
-		kind, options = lasting, []zk.CreateOption{zk.WithTTL(millis(a.of[3]).Milliseconds())}
-	}
-	made, err := l.at.ZK.Create(path, nil, kind, options...)
-	if err == zk.ErrNoNode && a.of[2] == starlark.True {
-		remember(t, starlark.True)
-		if err = l.provide(zk.Parent(path)); err == nil {
-			made, err = l.at.ZK.Create(path, nil, kind, options...)
-		}
-	}
-	if err == zk.ErrNodeExists && !kind.IsSequential() { // which happens only when the numbers have run out
-		return starlark.None, nil
-	}
-	return given(starlark.String(zk.Base(made)), err)
-}
-
-// provide makes a znode, and those that it lies below, unless they are there.
-func (l *Lock) provide(path string) error {
-	_, err := l.at.ZK.Create(path, nil, zk.Persistent)
-	if err == zk.ErrNoNode {
-		if err = l.provide(zk.Parent(path)); err == nil {
-			return l.provide(path)
-		}
-	}
-	if err == zk.ErrNodeExists {
-		return nil
-	}
-	return err
 }
 
 func deleteZnode(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	err := l.at.ZK.Delete(l.path(a.of[0]), -1)
-	if err == zk.ErrNoNode {
+	err := l.at.ZK.Delete(l.path(a.of[0]), versionOf(a.of[1]))
+	if expected(t, err, zk.ErrNoNode) {
 		return starlark.False, nil
 	}
 	return given(starlark.True, err)
@@ -117,35 +134,61 @@ func exists(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if !there && err == nil {
 		return starlark.None, nil
 	}
-	return given(znode{Stat: stat}, err)
+	return given(l.stat(stat), err)
 }
 
 func watch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	_, there, w, err := l.at.ZK.ExistsW(l.path(a.of[0]))
-	return given(source{Source: w, absent: !there}, err)
+	stat, there, w, err := l.at.ZK.ExistsW(l.path(a.of[0]))
+	return given(l.znodeWatch(w, stat, there), err)
 }
 
 func getZnode(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	data, _, err := l.at.ZK.Get(l.path(a.of[0]))
-	if err == zk.ErrNoNode {
-		return starlark.None, nil
+	data, stat, err := l.at.ZK.Get(l.path(a.of[0]))
+	result := starlark.Tuple{starlark.String(data), l.stat(stat)}
+	if expected(t, err, zk.ErrNoNode) {
+		result, err = starlark.Tuple{starlark.None, starlark.None}, nil
 	}
-	return given(starlark.String(data), err)
+	if a.of[1] == starlark.True {
+		return given(result, err)
+	}
+	return given(result[0], err)
+}
+
+func watchData(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
+	if err := l.asks(t); err != nil {
+		return nil, err
+	}
+	data, stat, w, err := l.at.ZK.GetW(l.path(a.of[0]))
+	if expected(t, err, zk.ErrNoNode) {
+		return starlark.Tuple{starlark.None, starlark.None, starlark.None}, nil
+	}
+	return given(starlark.Tuple{starlark.String(data), l.stat(stat), l.znodeWatch(w, stat, true)}, err)
+}
+
+func (l *Lock) znodeWatch(w zk.Watch, stat zk.Stat, found bool) *source {
+	s := &source{Source: w, absent: !found}
+	if found && l.recipe.mayRead("stat") {
+		s.stat = l.stat(stat)
+	}
+	return s
 }
 
 func setZnode(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	_, err := l.at.ZK.Set(l.path(a.of[0]), []byte(textOf(a.of[1])), -1)
-	if err == zk.ErrNoNode {
+	stat, err := l.at.ZK.Set(l.path(a.of[0]), []byte(textOf(a.of[1])), versionOf(a.of[2]))
+	if expected(t, err, zk.ErrNoNode) {
 		return starlark.False, nil
+	}
+	if a.of[2] != nil {
+		return given(l.stat(stat), err)
 	}
 	return given(starlark.True, err)
 }
@@ -171,7 +214,7 @@ func watchChildren(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, er
 	if err != nil {
 		return nil, happened{err}
 	}
-	return starlark.Tuple{l.list(list), source{Source: w}}, nil
+	return starlark.Tuple{l.list(list), &source{Source: w}}, nil
 }
 
 // list is what a script gets of the children's names.
@@ -191,9 +234,9 @@ func (l *Lock) forget() {
 	}
 }
 
-func syncServer(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, error) {
+func syncServer(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	return given(starlark.True, l.at.ZK.Sync(l.at.Name))
+	return given(starlark.True, l.at.ZK.Sync(l.directory(a.of[0])))
 }

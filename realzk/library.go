@@ -57,6 +57,9 @@ type client struct {
 	cause        int // the event that the library acts on by itself, −1 for none
 
 	lost, disconnected *live.Source
+
+	stateWatches []stateWatch
+	reconnected  bool
 }
 
 // call is one request of a task.
@@ -216,10 +219,12 @@ func (c *client) become(state zk.State) {
 	}
 	c.cause = c.w.rt.Add(trace.Event{Kind: trace.Told, Node: c.m.ID, Peer: c.at, Cause: cause})
 	c.m.Show(func(s *trace.Proc) { s.View, s.Session = zktrace.State(state), c.session })
+	c.announceState()
 	c.m.Cond.Broadcast()
 }
 
 func (c *client) connected() {
+	c.reconnected = c.session != 0
 	c.session = c.conn.session.id
 	c.become(zk.StateConnected)
 	c.disconnected.Reset()

@@ -240,7 +240,7 @@ func (c *conn) client() hearsay.Client {
 
 // shown is what a record has of a message.
 func (r *relay) shown(m trace.Msg) trace.Msg {
-	if !r.beyond.Data && (m.Op == trace.Get || m.Op == trace.Set) {
+	if !r.beyond.Data && (m.Op == trace.Get || m.Op == trace.Set || m.Op == trace.Create && m.Class == trace.Request) {
 		m.Text = ""
 	}
 	return m

@@ -197,7 +197,13 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 	case trace.Hangup:
 		return strings.TrimSpace(say("hangup") + " " + m.Err)
 	case trace.Request:
+		version, conditional := m.Version()
 		switch key := "request." + m.Op.String(); {
+		case conditional:
+			words = append(words, "version", fmt.Sprint(version))
+			return say(key + ".version")
+		case m.Op == trace.Create && m.Text != "":
+			return say("request.create.data")
 		case m.Watch && known(key+".watch"):
 			return say(key + ".watch")
 		case known(key):
@@ -210,6 +216,8 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 			return say("reply.exists.no")
 		case m.Op == trace.Create && m.Err == "NodeExists":
 			return say("reply.taken")
+		case m.Op == trace.Multi && m.Err != "" && m.Text != "":
+			return say("reply.multi.error")
 		case m.Err != "":
 			return say("reply.error")
 		case m.Op == trace.Get && m.Text == "": // the data is null or was not recorded
@@ -315,6 +323,8 @@ func (t Teller) notice(c *trace.Cursor, e *trace.Event, words []string) string {
 			key = "notice.because.children"
 		case doing.Msg.Op == trace.Create:
 			key = "notice.because.create"
+		case doing.Msg.Op == trace.Multi:
+			key = "notice.because.multi"
 		case doing.Msg.Op == trace.Set:
 			key = "notice.because.set"
 		}

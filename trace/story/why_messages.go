@@ -25,6 +25,12 @@ func (w *why) received(e *trace.Event) {
 		w.gather(e.Node, w.does(key, e.Node, e.N), "base", Called(m.Path), "owner", w.ownerOf(m.Path))
 	case m.Op == trace.Delete && m.Err == "NoNode":
 		w.add(6, "deletes.gone", "who", who, "base", Called(m.Path))
+	case m.Op == trace.Multi && m.Err == "":
+		w.add(6, "multi", "who", who, "operations", origin(w.c, *e).Msg.Text)
+	case m.Op == trace.Multi && m.Text != "":
+		w.add(6, "multi.error", "who", who, "operation", m.Text, "err", m.Err)
+	case m.Err == "BadVersion" && (m.Op == trace.Set || m.Op == trace.Delete):
+		w.add(6, "bad_version", "who", who, "op", Operation(m.Op.String()), "base", Called(m.Path))
 	case m.Err != "" && (m.Op != trace.Exists || m.Err != "NoNode"):
 		w.add(4, "error", "who", who, "op", Operation(m.Op.String()), "err", m.Err)
 	case m.Op == trace.Create && sequential(m.Text):

@@ -42,6 +42,9 @@ func messageKey(msg *trace.Msg) string {
 		if paneText.Has(key+".watch") && msg.Watch {
 			key += ".watch"
 		}
+		if _, conditional := msg.Version(); conditional {
+			key += ".version"
+		}
 	case msg.Class == trace.Reply, auth && msg.Class == trace.UpkeepDone:
 		key = "lane.reply." + msg.Op.String()
 		ok := paneText.Has(key)
@@ -90,6 +93,9 @@ func (m *Moment) message(msg *trace.Msg) wording {
 		"op", story.Operation(msg.Op.String()), "err", plain(msg.Err), "class", msg.Class.String()}
 	pairs = append(pairs, "list", m.children(msg), "len", strconv.FormatInt(msg.Number, 10), "mode", modeLetters(msg),
 		"event", m.label("event."+msg.Op.String()), "text", plain(msg.Text[:min(len(msg.Text), longestText)]))
+	if version, conditional := msg.Version(); conditional {
+		pairs = append(pairs, "version", strconv.FormatInt(version, 10))
+	}
 	forms := m.forms(messageKey(msg), pairs...)
 	forms.usual = slices.DeleteFunc(forms.usual, func(s string) bool { return s == "" })
 	if len(forms.usual) == 0 {

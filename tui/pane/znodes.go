@@ -68,6 +68,9 @@ func (*Znodes) Says(m *Moment) []Line {
 			owner = m.who(n)
 		}
 		line := Line{{role, m.called(t)}, {look.Faint, m.label("znodes.kind." + kind(t.znode))}, {role, owner}}
+		if version := m.version(t.znode); version != "" {
+			line = append(line, Part{look.Faint, version})
+		}
 		if t.mark != "" {
 			line = append(line, Part{mark, m.label(t.mark)})
 		}
@@ -283,6 +286,14 @@ func kind(z trace.Znode) string {
 	return "P"
 }
 
+// version labels the data version of a znode. It returns "" if the data has never been set.
+func (m *Moment) version(z trace.Znode) string {
+	if z.Version <= 0 {
+		return ""
+	}
+	return m.label("znodes.version", "n", strconv.Itoa(int(z.Version)))
+}
+
 // zxid writes a transaction's number: of an ensemble's, whose upper half is the epoch, as servers log it.
 func (m *Moment) zxid(z int64) string {
 	if z>>32 == 0 && !m.Servers().Several() {
@@ -331,6 +342,9 @@ func (m *Moment) drawTwigs(twigs []twig, seen []int, w int) []string {
 		}
 		if zxid > 0 {
 			line += "  " + m.Look.Paint(look.Faint, m.Look.Fit(zxids[k], zxid))
+		}
+		if version := m.version(t.znode); version != "" && look.Width(line)+look.Width(version)+5 <= w {
+			line += "  " + m.Look.Paint(look.Faint, version)
 		}
 		if t.mark != "" {
 			sign := m.Look.Signs.ToLeft

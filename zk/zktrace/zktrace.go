@@ -4,6 +4,7 @@ package zktrace
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"lockstep/trace"
@@ -75,9 +76,13 @@ func RequestTag(r zk.Request) trace.Tag {
 func Request(r zk.Request) trace.Msg {
 	tag := RequestTag(r)
 	m := trace.Msg{Class: tag.Class, Op: tag.Op, Path: path(r)}
+	m.SetVersion(zk.VersionOf(r))
 	switch r := r.(type) {
 	case *zk.CreateRequest:
 		m.Mode, m.Append = Mode(r.Mode), r.Mode.IsSequential()
+		if len(r.Data) > 0 {
+			m.Text = preview(r.Data)
+		}
 	case *zk.ExistsRequest:
 		m.Watch = r.Watch
 	case *zk.GetDataRequest:
@@ -133,6 +138,12 @@ func Reply(r zk.Request, h zk.Header, body zk.Reply) trace.Msg {
 		m.SetNames(b.Children)
 	case *zk.DataReply:
 		m.Text = preview(b.Data)
+	case *zk.MultiReply:
+		if multi, ok := r.(*zk.MultiRequest); ok {
+			if i := slices.IndexFunc(b.Results, func(r zk.Result) bool { return r.Err != zk.OK }); i >= 0 && i < len(multi.Ops) {
+				m.Text = operations(multi.Ops[i : i+1]) // the one that failed
+			}
+		}
 	}
 	return m
 }
@@ -212,6 +223,9 @@ func operations(ops []zk.Request) string {
 	texts := make([]string, len(ops))
 	for i, op := range ops {
 		texts[i] = op.Op().String() + " " + path(op)
+		if version := zk.VersionOf(op); version != zk.AnyVersion {
+			texts[i] += fmt.Sprintf(" version=%d", version)
+		}
 	}
 	return strings.Join(texts, ", ")
 }

@@ -233,6 +233,9 @@ func (r *run) tap(session int64, m trace.Msg) fault.Kind {
 // plain leaves out what libraries draw at random for the names of their znodes, and what order comes from that.
 func plain(m trace.Msg) trace.Msg {
 	m.Path, m.Text = random.ReplaceAllString(m.Path, ""), random.ReplaceAllString(m.Text, "")
+	if m.Op == trace.Create && m.Class == trace.Request {
+		m.Text = "" // the data may identify the host
+	}
 	if m.Op == trace.GetChildren && m.Class == trace.Reply {
 		names := m.Names()
 		slices.Sort(names)

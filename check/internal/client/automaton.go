@@ -43,6 +43,8 @@ type Input struct {
 	Tokens uint64
 	// Now is what wall_clock() returns. It is 0 for a recipe that does not use it.
 	Now int64
+	// Session is the ID of the ZooKeeper session that Start opens, or 0 if the recipe cannot observe it.
+	Session int64
 }
 
 // Timer is a pending timer or deadline.
@@ -109,6 +111,7 @@ type Config struct {
 	Service *service.Descriptor
 	Connect func(Libraries) lock.Place
 	Delayed bool // messages from the server arrive in transitions of their own
+	Visible Visible
 	// Unmodelled is called for an operation that the automaton does not represent faithfully.
 	Unmodelled func(operation string, at trace.Spot)
 }

@@ -19,6 +19,10 @@ type connection struct {
 	watches       []*source
 	subscriptions []*subscription
 	lost, broken  source // see zk.Client.Lost and Disconnected
+
+	session      int64 // see Input.Session
+	reconnected  bool  // see Visible.Reconnection
+	stateWatches []*source
 }
 
 type call struct {
@@ -62,6 +66,9 @@ func (p *process) notify(m *store.Message) {
 			// An offline client never learns of a znode that was created and deleted again.
 			w.missed = w.kind != existWatch || m.Event != zk.EventDeleted
 		}
+		if w.name == m.Topic && w.missed && p.Visible.EventTypes {
+			w.event = w.eventType(m.Event)
+		}
 	}
 	if p.connected {
 		p.fireWatches()
@@ -87,8 +94,11 @@ func (p *process) failCalls(reply *store.Message) {
 }
 
 func (p *process) hangup() {
-	if p.Service.Sessions && !p.connected {
-		return
+	if p.Service.Sessions {
+		if !p.connected {
+			return
+		}
+		p.enter(trace.Disconnected)
 	}
 	p.severed = p.severed || p.Service.Transactions && p.connected && len(p.calls) == 0
 	p.connected = false
@@ -107,7 +117,6 @@ func (p *process) hangup() {
 	}
 	p.inbox = nil
 	if p.Service.Sessions {
-		p.proc.View = trace.Disconnected
 		p.fire(&p.broken)
 	}
 }
@@ -120,12 +129,14 @@ func (p *process) reconnect(expired bool) {
 		p.endSession(trace.SessionExpired)
 		return
 	}
-	p.proc.View, p.connected, p.broken.signals = trace.Connected, true, 0
+	p.enter(trace.Connected)
+	p.connected, p.broken.signals = true, 0
 	p.fireWatches()
 }
 
 func (p *process) endSession(view trace.View) {
-	p.proc.View, p.connected, p.broken.signals, p.inbox = view, false, 0, nil
+	p.enter(view)
+	p.connected, p.broken.signals, p.inbox = false, 0, nil
 	p.failCalls(&store.Message{Err: p.sessionError()})
 	for _, w := range p.watches {
 		w.ended, w.missed = true, true

@@ -36,6 +36,9 @@ type source struct {
 	signals int
 	missed  bool // a watch was triggered while the client was offline
 	ended   bool // a watch was ended by its session, or a subscription by its connection
+
+	event  zk.EventType // see Visible.EventTypes
+	states []zk.State   // that a watch on the connection state waits for
 }
 
 func (s *source) String() string { return s.name }
@@ -45,7 +48,7 @@ func (s *source) Event() zk.Event {
 	if s.ended {
 		return zk.Event{Type: zk.EventSession}
 	}
-	return zk.Event{Type: zk.EventDataChanged, Path: s.name} // recipes cannot tell znode events apart
+	return zk.Event{Type: s.event, Path: s.name}
 }
 
 func baseOf(s zk.Source) *source {

@@ -20,6 +20,7 @@ type zkClient struct {
 // ask returns the zero reply with an error.
 func ask[R any](p *process, r zk.Request, watch *source) (reply R, err error) {
 	if err := p.sessionError(); err != nil {
+		p.spend()
 		return reply, err
 	}
 	byJob := p.current.main && p.tracker.Function == ""
@@ -94,13 +95,6 @@ func (c zkClient) Sync(path string) error {
 
 func (c zkClient) Lost() zk.Source         { return &c.p.lost }
 func (c zkClient) Disconnected() zk.Source { return &c.p.broken }
-
-func (c zkClient) State() zk.State {
-	if c.p.proc.View == trace.Disconnected {
-		return zk.StateDisconnected
-	}
-	return zk.StateConnected
-}
 
 func (c zkClient) Close() error {
 	if c.p.proc.View == trace.Disconnected { // the server keeps the session until it expires

@@ -72,6 +72,7 @@ func (p *process) feed(in Input) {
 	p.now, p.clockRead = in.Now, nil
 	switch in.Kind {
 	case Start:
+		p.session = in.Session
 		p.spawn(func() { p.Program(&p.tracker) }).main = true
 	case Reply, Notify:
 		p.deliver(in)

@@ -72,6 +72,7 @@ func (p *process) snapshot() *State {
 }
 
 func (p *process) describeConnection(s *State, e *encoder) {
+	e.add(p.session, p.reconnected)
 	answered := 0
 	for _, in := range p.inbox {
 		e.add("inbox", fmt.Sprintf("%p %v %s", in.Message, *in.Message, in.Message.ZK))
@@ -98,6 +99,10 @@ func (p *process) describeConnection(s *State, e *encoder) {
 	for _, sub := range p.subscriptions {
 		e.add("subscription", e.source(sub.source))
 		s.topics = append(s.topics, sub.name)
+	}
+	p.stateWatches = slices.DeleteFunc(p.stateWatches, func(w *source) bool { return !slices.Contains(e.sources, w) })
+	for _, w := range p.stateWatches {
+		e.add("state watch", e.source(w))
 	}
 	p.watches = slices.DeleteFunc(p.watches, func(w *source) bool { return !slices.Contains(e.sources, w) })
 	for _, w := range p.watches {

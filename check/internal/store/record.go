@@ -33,6 +33,7 @@ type Record struct {
 	TTL     time.Duration // the lifetime when it was last written
 	End     int64         // when it expires, in Unix milliseconds
 	Nested  bool          // it has children, fields or several rows
+	Czxid   int64         // tells a znode from one that replaced it in the same multi
 
 	// For a Timestamp that was not in the future when written. Only the recipe knows how long it is good for.
 	OpenEnded bool
@@ -73,13 +74,13 @@ func Find(records []Record, name string) int {
 // Diff lists the changes between two sets of records.
 func Diff(before, after []Record) (changes []Change) {
 	for _, r := range before {
-		if Find(after, r.Name) < 0 {
+		if i := Find(after, r.Name); i < 0 || after[i].Czxid != r.Czxid {
 			changes = append(changes, Change{r, Removed})
 		}
 	}
 	for _, r := range after {
 		switch i := Find(before, r.Name); {
-		case i < 0 || before[i].Value != r.Value:
+		case i < 0 || before[i].Value != r.Value || before[i].Czxid != r.Czxid:
 			changes = append(changes, Change{r, Written})
 		case before[i].End != r.End:
 			changes = append(changes, Change{r, Renewed})

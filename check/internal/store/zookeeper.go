@@ -12,17 +12,25 @@ import (
 	"lockstep/zk"
 )
 
-// Counters says which of ZooKeeper's ever-growing counters a recipe can observe. The others are not part of the state.
-type Counters struct{ Zxid, Version, Sequence bool }
+// VisibleStat says which metadata of znodes a recipe can observe. The rest is zero in replies and is not part of the
+// state, because most of it grows without bound.
+type VisibleStat struct {
+	Czxid, Mzxid, Pzxid bool
+	Version, Cversion   bool
+	Sessions            bool // the IDs of owners and of the client's own session
+	Sizes               bool // dataLength and numChildren
+	Times               bool // ctime and mtime, which are not modelled
+	Sequence            bool // the counter for sequential names
+}
 
 type zooKeeper struct {
 	core     *zkcore.Core
 	sessions []int64 // never closed: ending one only deletes its znodes, so that equal trees are equal states
-	visible  Counters
+	visible  VisibleStat
 }
 
 // NewZooKeeper models a standalone ZooKeeper server.
-func NewZooKeeper(tree []zk.Znode, sessions int, visible Counters) (*Model, error) {
+func NewZooKeeper(tree []zk.Znode, sessions int, visible VisibleStat) (*Model, error) {
 	s := &zooKeeper{core: zkcore.New(zkcore.Options{ServerID: 1, Epoch: simenv.Epoch.UnixMilli()}), visible: visible}
 	for range sessions {
 		reply, _ := s.core.Connect(0, &zk.ConnectRequest{})
@@ -65,9 +73,42 @@ func (s *zooKeeper) apply(op Op, from *State, e *Effect) {
 
 func (s *zooKeeper) serve(session int32, r zk.Request, e *Effect) *Message {
 	header, reply, _ := s.core.Request(0, s.sessions[session], 1, r, s)
+	s.checkModelled(r, e)
 	if header.Err != zk.OK {
 		return &Message{Err: header.Err}
 	}
+	multi, ok := r.(*zk.MultiRequest)
+	if !ok {
+		return &Message{ZK: s.succeeded(r, reply, e)}
+	}
+	for _, op := range multi.Ops {
+		s.checkModelled(op, e)
+	}
+	results, err := zk.MultiOutcome(reply.(*zk.MultiReply))
+	if err != nil {
+		return &Message{Err: err}
+	}
+	for i, op := range multi.Ops {
+		results[i].Reply = s.succeeded(op, results[i].Reply, e)
+	}
+	return &Message{ZK: reply}
+}
+
+// checkModelled prevents a pass if the outcome of a request depends on something that is not part of the state.
+func (s *zooKeeper) checkModelled(r zk.Request, e *Effect) {
+	create, _ := r.(*zk.CreateRequest)
+	switch {
+	case !s.visible.Version && zk.VersionOf(r) != zk.AnyVersion:
+		e.Unmodelled = `a version passed without "version ="`
+	case !s.visible.Sequence && create != nil && create.Mode.IsSequential():
+		e.Unmodelled = `a sequence flag passed without "sequence ="`
+	case s.visible.Times && slices.Contains([]zk.Op{zk.OpExists, zk.OpGetData, zk.OpSetData}, r.Op()):
+		e.Unmodelled = "the ctime or mtime of a znode"
+	}
+}
+
+// succeeded records the effects of an operation, and returns the visible part of its reply.
+func (s *zooKeeper) succeeded(r zk.Request, reply zk.Reply, e *Effect) zk.Reply {
 	notify := func(event zk.EventType, path string) {
 		e.Notifications = append(e.Notifications, Notification{Everyone, &Message{Event: event, Topic: path}})
 	}
@@ -81,7 +122,7 @@ func (s *zooKeeper) serve(session int32, r zk.Request, e *Effect) *Message {
 		notify(zk.EventChildrenChanged, zk.Parent(r.Path))
 	case *zk.SetDataRequest:
 		notify(zk.EventDataChanged, r.Path)
-		e.rewritten, e.Extends = []string{r.Path}, []string{r.Path}
+		e.rewritten, e.Extends = append(e.rewritten, r.Path), append(e.Extends, r.Path)
 	}
 	switch r := reply.(type) {
 	case *zk.CreateReply:
@@ -93,17 +134,33 @@ func (s *zooKeeper) serve(session int32, r zk.Request, e *Effect) *Message {
 	case *zk.ChildrenReply:
 		reply = &zk.ChildrenReply{Children: slices.Clone(r.Children)}
 	}
-	return &Message{ZK: reply}
+	return reply
 }
 
-func (s *zooKeeper) observable(stat zk.Stat) (seen zk.Stat) {
-	if s.visible.Zxid {
-		seen.Czxid = stat.Czxid
+func (s *zooKeeper) observable(stat zk.Stat) zk.Stat {
+	v := &s.visible
+	return zk.Stat{
+		Czxid: keepIf(v.Czxid, stat.Czxid), Mzxid: keepIf(v.Mzxid, stat.Mzxid), Pzxid: keepIf(v.Pzxid, stat.Pzxid),
+		Ctime: keepIf(v.Times, stat.Ctime), Mtime: keepIf(v.Times, stat.Mtime),
+		Version: keepIf(v.Version, stat.Version), Cversion: keepIf(v.Cversion, stat.Cversion),
+		DataLength: keepIf(v.Sizes, stat.DataLength), NumChildren: keepIf(v.Sizes, stat.NumChildren),
+		EphemeralOwner: keepIf(v.Sessions, stat.EphemeralOwner),
 	}
-	if s.visible.Version {
-		seen.Version = stat.Version
+}
+
+func keepIf[T any](visible bool, value T) (zero T) {
+	if visible {
+		return value
 	}
-	return seen
+	return zero
+}
+
+// SessionID returns the ZooKeeper ID of a session, or 0 if the recipe cannot observe it.
+func (m *Model) SessionID(session int32) int64 {
+	if s, ok := m.States[0].server.(*zooKeeper); ok && s.visible.Sessions {
+		return s.sessions[session]
+	}
+	return 0
 }
 
 func (s *zooKeeper) inspect() ([]Record, string) {
@@ -117,9 +174,9 @@ func (s *zooKeeper) inspect() ([]Record, string) {
 		if s.visible.Sequence {
 			stat.Cversion = z.Stat.Cversion
 		}
-		rest = fmt.Appendf(rest, "%d,%d,%d,%d;", z.Mode, stat.Czxid, stat.Version, stat.Cversion)
+		rest = fmt.Appendf(rest, "%d,%d,%d,%d,%d,%d;", z.Mode, stat.Czxid, stat.Mzxid, stat.Pzxid, stat.Version, stat.Cversion)
 	}
-	if s.visible.Zxid {
+	if s.visible.Czxid || s.visible.Mzxid || s.visible.Pzxid {
 		rest = fmt.Append(rest, s.core.Zxid())
 	}
 	return records, string(rest)
@@ -144,7 +201,7 @@ func znodes(core *zkcore.Core) (all []zkcore.Znode) {
 }
 
 func znodeRecord(z *zkcore.Znode) Record {
-	r := Record{Name: z.Path, Of: z.Path, Value: string(z.Data), Nested: z.Stat.NumChildren > 0, TTL: time.Duration(z.TTL) * time.Millisecond}
+	r := Record{Name: z.Path, Of: z.Path, Czxid: z.Stat.Czxid, Value: string(z.Data), Nested: z.Stat.NumChildren > 0, TTL: time.Duration(z.TTL) * time.Millisecond}
 	switch {
 	case z.Mode == zk.Ephemeral:
 		r.Kind = Ephemeral

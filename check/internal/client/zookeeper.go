@@ -1,0 +1,77 @@
+package client
+
+import (
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+var _ zk.StateWatcher = zkClient{}
+
+// Visible says which details of a ZooKeeper client its recipe can observe. The others are not part of the state.
+type Visible struct{ EventTypes, Reconnection bool }
+
+func (c zkClient) GetW(path string) ([]byte, zk.Stat, zk.Watch, error) {
+	w := &source{kind: dataWatch, name: path}
+	reply, err := ask[zk.DataReply](c.p, &zk.GetDataRequest{Path: path}, w)
+	return reply.Data, reply.Stat, w, err
+}
+
+func (c zkClient) Multi(ops ...zk.Request) ([]zk.Result, error) {
+	reply, err := ask[zk.MultiReply](c.p, &zk.MultiRequest{Ops: ops}, nil)
+	return reply.Results, err
+}
+
+func (c zkClient) Session() int64    { return c.p.session }
+func (c zkClient) Reconnected() bool { return c.p.reconnected }
+func (zkClient) AwaitSession()       {} // a client starts connected
+
+func (c zkClient) State() zk.State {
+	switch c.p.proc.View {
+	case trace.Disconnected:
+		return zk.StateDisconnected
+	case trace.SessionExpired:
+		return zk.StateExpired
+	case trace.SessionClosed:
+		return zk.StateClosed
+	}
+	return zk.StateConnected
+}
+
+func (c zkClient) WatchState(includeCurrent bool, states ...zk.State) zk.Source {
+	c.p.spend()
+	w := &source{states: states}
+	if includeCurrent && slices.Contains(states, c.State()) {
+		c.p.fire(w)
+	} else {
+		c.p.stateWatches = append(c.p.stateWatches, w)
+	}
+	return w
+}
+
+// enter changes the connection state and fires the watches on it.
+func (p *process) enter(view trace.View) {
+	p.proc.View = view
+	p.reconnected = p.Visible.Reconnection && view == trace.Connected
+	for _, w := range p.stateWatches {
+		if slices.Contains(w.states, zkClient{p: p}.State()) {
+			p.fire(w)
+		}
+	}
+	p.stateWatches = slices.DeleteFunc(p.stateWatches, func(w *source) bool { return w.signals > 0 })
+}
+
+// eventType returns what a triggered watch reports if latest is the last change to its znode. After a reconnect the
+// server looks only at the present tree, so a znode that was deleted and created again counts as changed.
+func (s *source) eventType(latest zk.EventType) zk.EventType {
+	switch {
+	case s.kind == existWatch:
+		return zk.EventCreated
+	case latest == zk.EventDeleted:
+		return zk.EventDeleted
+	case s.kind == childWatch:
+		return zk.EventChildrenChanged
+	}
+	return zk.EventDataChanged
+}

@@ -1,0 +1,42 @@
+package check
+
+import (
+	"slices"
+
+	"lockstep/check/internal/client"
+	"lockstep/check/internal/store"
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+// visibleStat finds the metadata of znodes that can affect a recipe. The language has no reflection, so a recipe
+// cannot observe what it does not name.
+func visibleStat(r *lock.Recipe, o *Options) store.VisibleStat {
+	_, session := r.Uses("session_id")
+	return store.VisibleStat{
+		Czxid: o.Zxids || r.Mentions(".czxid"), Mzxid: r.Mentions(".mzxid"), Pzxid: r.Mentions(".pzxid"),
+		Version: r.Mentions(".version") || r.PassesVersions(), Cversion: r.Mentions(".cversion"),
+		Sessions: session || r.Mentions(".ephemeralOwner"),
+		Sizes:    r.Mentions(".dataLength", ".numChildren"), Times: r.Mentions(".ctime", ".mtime"),
+		Sequence: r.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL", "sequence"),
+	}
+}
+
+func visibleToClient(r *lock.Recipe) client.Visible {
+	_, state := r.Uses("state")
+	return client.Visible{EventTypes: r.Mentions(".type"), Reconnection: state}
+}
+
+// operators returns a bit for each client whose job deletes znodes and never uses the lock.
+func operators(p *scenarios.Plan) (set uint16) {
+	for i, name := range p.Processes {
+		if job := p.Job(name); hasTask(job, "delete") && !hasTask(job, "acquire") && !hasTask(job, "run") {
+			set |= 1 << i
+		}
+	}
+	return set
+}
+
+func hasTask(job []scenarios.Task, does string) bool {
+	return slices.ContainsFunc(job, func(t scenarios.Task) bool { return t.Does == does || hasTask(t.Do, does) || hasTask(t.Else, does) })
+}

@@ -1,0 +1,99 @@
+package lock
+
+import (
+	"slices"
+
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+
+	"lockstep/zk"
+)
+
+// connectionState is the result of state(). It has kazoo's three states and Curator's RECONNECTED.
+type connectionState string
+
+const (
+	stateConnected   connectionState = "CONNECTED"
+	stateSuspended   connectionState = "SUSPENDED"
+	stateReconnected connectionState = "RECONNECTED"
+	stateLost        connectionState = "LOST"
+)
+
+var clientStates = map[connectionState][]zk.State{
+	stateConnected:   {zk.StateConnected},
+	stateReconnected: {zk.StateConnected},
+	stateSuspended:   {zk.StateDisconnected},
+	stateLost:        {zk.StateExpired, zk.StateClosed},
+}
+
+func (s connectionState) String() string      { return string(s) }
+func (connectionState) Type() string          { return "connection state" }
+func (connectionState) Freeze()               {}
+func (connectionState) Truth() starlark.Bool  { return true }
+func (connectionState) Hash() (uint32, error) { return opaque{}.Hash() }
+
+// equals accepts a constant or its name. A client that has reconnected is also CONNECTED.
+func (s connectionState) equals(v starlark.Value) bool {
+	return textOf(v) == string(s) || s == stateReconnected && v == starlark.String(stateConnected)
+}
+
+// usesSession reports whether a file refers to a built-in that concerns the session. Such a recipe starts only once
+// the client has connected, so that there always is a session.
+func (m *module) usesSession() (found bool) {
+	syntax.Walk(m.tree, func(n syntax.Node) bool {
+		if id, ok := n.(*syntax.Ident); ok && slices.Contains([]string{"session_id", "state", "stop", "watch_state"}, id.Name) {
+			found = found || m.word(id) != nil
+		}
+		return !found
+	})
+	return found
+}
+
+func (l *Lock) stateWatcher() (zk.StateWatcher, error) {
+	c, ok := l.at.ZK.(zk.StateWatcher)
+	if !ok {
+		return nil, problem("the ZooKeeper client does not implement zk.StateWatcher")
+	}
+	return c, nil
+}
+
+func sessionID(l *Lock, _ *starlark.Thread, _ arguments) (starlark.Value, error) {
+	return starlark.MakeInt64(l.at.ZK.Session()), nil
+}
+
+func currentState(l *Lock, _ *starlark.Thread, _ arguments) (starlark.Value, error) {
+	c, err := l.stateWatcher()
+	if err != nil {
+		return nil, err
+	}
+	switch state := c.State(); {
+	case state == zk.StateDisconnected:
+		return stateSuspended, nil
+	case state != zk.StateConnected:
+		return stateLost, nil
+	case c.Reconnected():
+		return stateReconnected, nil
+	}
+	return stateConnected, nil
+}
+
+func watchState(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+	c, err := l.stateWatcher()
+	if err != nil {
+		return nil, err
+	}
+	if isOmitted(a.of[0]) {
+		return &source{Source: c.WatchState(false, zk.StateConnected, zk.StateDisconnected, zk.StateExpired, zk.StateClosed)}, nil
+	}
+	state := connectionState(textOf(a.of[0]))
+	return &source{Source: c.WatchState(state != stateReconnected, clientStates[state]...)}, nil
+}
+
+func closeSession(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, error) {
+	if err := l.asks(t); err != nil {
+		return nil, err
+	}
+	l.stopped = true
+	_ = l.at.ZK.Close() // as in kazoo, a failure is not reported
+	return starlark.None, nil
+}

@@ -1,0 +1,145 @@
+package lock
+
+import (
+	"slices"
+
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+
+	"lockstep/zk"
+)
+
+// multiRequest is the result of transaction(). It collects the operations of a multi, like kazoo's TransactionRequest.
+type multiRequest struct {
+	opaque
+	ops []zk.Request
+}
+
+// maxMultiOps bounds the memory of a transaction.
+const maxMultiOps = 1000
+
+func newMultiRequest(*Lock, *starlark.Thread, arguments) (starlark.Value, error) {
+	return &multiRequest{}, nil
+}
+
+func (m *multiRequest) methods() map[string]starlark.Value {
+	methods := map[string]starlark.Value{}
+	defineZooKeeper(methods, map[string]deed{
+		createSignature:                     m.create,
+		"delete(name, version = …)":         m.delete,
+		"set_data(name, text, version = …)": m.setData,
+		"check(name, version)":              m.check,
+		"commit()":                          m.commit,
+	})
+	return methods
+}
+
+func (*multiRequest) String() string        { return "transaction" }
+func (*multiRequest) Type() string          { return "transaction" }
+func (m *multiRequest) AttrNames() []string { return keys(m.methods()) }
+
+func (m *multiRequest) Attr(name string) (starlark.Value, error) {
+	w, ok := m.methods()[name].(*word)
+	if !ok {
+		return nil, nil
+	}
+	w.receiver = m
+	return w, nil
+}
+
+func (m *multiRequest) add(op zk.Request) (starlark.Value, error) {
+	if len(m.ops) == maxMultiOps {
+		return nil, problem("a transaction can have at most %d operations", maxMultiOps)
+	}
+	m.ops = append(m.ops, op)
+	return m, nil
+}
+
+func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+	r, err := l.createRequest(a)
+	switch _, parents := parentMode(a); {
+	case err != nil:
+		return nil, err
+	case parents:
+		return nil, problem("%s", hints.T("zookeeper.transaction.parents"))
+	case r.Code != zk.OpCreate: // go-zookeeper, which runs recipes on real servers, cannot send these
+		return nil, problem("%s", hints.T("zookeeper.transaction.mode"))
+	}
+	return m.add(&r)
+}
+
+func (m *multiRequest) delete(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+	return m.add(&zk.DeleteRequest{Path: l.path(a.of[0]), Version: versionOf(a.of[1])})
+}
+
+func (m *multiRequest) setData(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+	return m.add(&zk.SetDataRequest{Path: l.path(a.of[0]), Data: []byte(textOf(a.of[1])), Version: versionOf(a.of[2])})
+}
+
+func (m *multiRequest) check(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+	return m.add(&zk.CheckRequest{Path: l.path(a.of[0]), Version: versionOf(a.of[1])})
+}
+
+// commit keeps the operations, so that retry can send them again.
+func (m *multiRequest) commit(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, error) {
+	if len(m.ops) == 0 {
+		return starlark.NewList(nil), nil
+	}
+	if err := l.asks(t); err != nil {
+		return nil, err
+	}
+	results, err := l.at.ZK.Multi(slices.Clone(m.ops)...)
+	values := make([]starlark.Value, len(results))
+	for i, r := range results {
+		switch reply := r.Reply.(type) {
+		case *zk.CreateReply:
+			values[i] = starlark.String(zk.Base(reply.Path))
+		case *zk.StatReply:
+			values[i] = l.stat(reply.Stat)
+		default:
+			values[i] = starlark.True
+		}
+	}
+	return given(starlark.NewList(values), err)
+}
+
+// snapshot encodes the operations. Data also appears as text, where the checker looks for tokens.
+func (m *multiRequest) snapshot(s *Snapshot) {
+	if s.printf("transaction"); s.reference(m) {
+		return
+	}
+	for _, op := range m.ops {
+		s.printf("%#v %s", op, op)
+	}
+}
+
+// versionPosition is the index of the version parameter of each ZooKeeper write.
+var versionPosition = map[string]int{"set": 2, "set_data": 2, "delete": 1, "check": 1}
+
+// PassesVersions reports whether a call in the recipe passes a version to a ZooKeeper write, directly or through a
+// wrapper such as retry. It misses a positional version if the built-in has been given another name.
+func (r *Recipe) PassesVersions() (found bool) {
+	r.walk(func(n syntax.Node) {
+		call, ok := n.(*syntax.CallExpr)
+		if !ok {
+			return
+		}
+		positional := []syntax.Expr{call.Fn}
+		for _, arg := range call.Args {
+			if b, ok := arg.(*syntax.BinaryExpr); ok && b.Op == syntax.EQ {
+				found = found || b.X.(*syntax.Ident).Name == "version"
+			} else {
+				positional = append(positional, arg)
+			}
+		}
+		for i, e := range positional {
+			if dot, ok := e.(*syntax.DotExpr); ok {
+				e = dot.Name
+			}
+			if id, ok := e.(*syntax.Ident); ok && versionPosition[id.Name] > 0 {
+				found = found || len(positional[i+1:]) > versionPosition[id.Name]
+			}
+		}
+	})
+	return found
+}

@@ -1,0 +1,54 @@
+package realzk
+
+import (
+	"slices"
+
+	"lockstep/internal/live"
+	"lockstep/zk"
+)
+
+var _ zk.StateWatcher = (*client)(nil)
+
+// stateWatch fires when the client enters one of the states.
+type stateWatch struct {
+	*live.Source
+	states []zk.State
+}
+
+func (c *client) AwaitSession() {
+	t := c.p.Enter()
+	defer c.p.Leave()
+	for c.session == 0 && !c.over() {
+		c.held = append(c.held, t)
+		t.Block()
+	}
+}
+
+func (c *client) Reconnected() bool {
+	c.p.Enter()
+	defer c.p.Leave()
+	return c.reconnected
+}
+
+func (c *client) WatchState(includeCurrent bool, states ...zk.State) zk.Source {
+	c.p.Enter()
+	defer c.p.Leave()
+	source := &live.Source{Process: c.p, Text: "a change of the connection state"}
+	if includeCurrent && slices.Contains(states, c.state) {
+		source.Fire(c.cause)
+	} else {
+		c.stateWatches = append(c.stateWatches, stateWatch{source, states})
+	}
+	return source
+}
+
+// announceState fires the watches for the state that the client has just entered.
+func (c *client) announceState() {
+	c.stateWatches = slices.DeleteFunc(c.stateWatches, func(w stateWatch) bool {
+		entered := slices.Contains(w.states, c.state)
+		if entered {
+			w.Fire(c.cause)
+		}
+		return entered
+	})
+}
