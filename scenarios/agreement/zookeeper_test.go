@@ -1,0 +1,27 @@
+package agreement_test
+
+import (
+	"testing"
+
+	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/scenarios"
+)
+
+func TestZooKeeperOperations(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.Find("testdata/zookeeper-operations.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err := scenarios.Record(t.Context(), p, 0, nil, nil); err != nil || !r.Result.OK() {
+		t.Fatalf("%s fails in the simulator (error: %v)", s.File, err)
+	}
+	t.Run("real", func(t *testing.T) {
+		ensembletest.Require(t)
+		allAgree(t, "ensemble:1", []*scenarios.Plan{p, bind(t, "all-standby", map[string]string{"fixed": "true"})})
+	})
+}

@@ -1,0 +1,64 @@
+title: The rejected controller
+chapter: Common recipe bugs
+goal: Find out why a newly elected controller cannot write.
+tags: [exercise, Kafka, leader election, fencing token, epoch]
+source: https://github.com/apache/kafka/pull/5101
+text: |
+  This exercise is based on a race that Kafka's developers found in their controller election.
+
+  The broker that creates the `controller` znode manages the cluster. Each controller takes the next
+  **epoch** from a counter and uses it as a fencing token. Here the protected resource is an account,
+  which rejects any epoch lower than the highest it has seen.
+
+  An administrator can force a new election by deleting the znode. The old controller may carry on
+  for a while, and the epoch is meant to make that harmless.
+
+  Watch the run, work out what goes wrong, and fix the code. `fixed=true` shows a solution.
+params:
+  fixed: {default: false, about: use the solution}
+processes:
+  c1: [wait, acquire, hold, read, write, release]
+  c2: [acquire, hold, read, write, release]
+  admin: [delete: /lock/controller]
+world:
+  tree: {/epoch: "0"}
+lock: "= fixed ? 'controller-atomic.star' : 'controller.star'"
+script:
+  - start: c1
+  - until: settled
+  - say: c1 runs for controller over a slow network. Every controller needs an epoch, which it sends with each write.
+  - delay: {node: c1, by: 500ms}
+  - go on: c1
+  - wait: 2s
+  - say: An administrator forces a new election, and c2 takes part.
+  - start: admin
+  - until: admin done
+  - start: c2
+  - until: c2 holds
+  - until: c1 holds
+  - predict:
+      ask: c2 is now the elected controller. c1 and then c2 will update the account. Will c2 succeed?
+      choices:
+        accepted: yes, its update is accepted
+        rejected: no, it is rejected
+      answer: "= c2.phase == 'failed' ? 'rejected' : 'accepted'"
+      because: The account does not know who won the election. It only compares epochs.
+  - release: c1
+  - until: c1 done
+  - release: c2
+  - until: settled
+  - conclude: "{{fixed ? 'The elected controller has the highest epoch, so the account accepted its update.' : 'The account accepted the epoch of the deposed controller and rejected that of the elected one.'}}"
+expect:
+  - "c2.phase == (fixed ? 'done' : 'failed')"
+  - "account.holds == (fixed ? 170 : 150)"
+card:
+  term: Epoch
+  means: A number that identifies one leader's term. It works as a fencing token only if a later leader always has a higher one.
+  saw: "updates accepted: {{writes.accepted}} of 2"
+  next: {fixed: true}
+mend:
+  ask: Fix the election so that the account never rejects the elected controller, whenever the administrator acts.
+  hints:
+    - Compare the order in which the clients were elected with the order of their epochs.
+    - Is c1 still the controller when it raises the epoch? Can it be sure?
+    - Read the epoch first. Then use one `transaction()` to `create` the znode and `set_data` on the epoch with its version.
