@@ -60,6 +60,7 @@ var comment = regexp.MustCompile(`(?m) *# .*$`)
 func TestDifferential(t *testing.T) {
 	builtIns, seen := slices.Concat(lock.Recipes(), redisBases(t), databaseBases(t)), map[string]bool{}
 	verdicts, services, styles := map[Status]int{}, map[lock.Service]int{}, map[string]int{}
+	builtIns = append(builtIns, zooKeeperBases(t)...)
 	refuted, clusters := 0, 0
 	for seed := *firstSeed; len(seen) < *recipeCount; seed++ {
 		rng, base := rand.New(rand.NewPCG(seed, 24)), builtIns[seed%uint64(len(builtIns))]
@@ -68,7 +69,7 @@ func TestDifferential(t *testing.T) {
 			text = mutate(text, rng)
 		}
 		clients := 3
-		if base.Modes() != nil || base.Mentions("background") {
+		if base.Modes() != nil || base.Mentions("background", "watch_state", "transaction") {
 			clients = 2
 		}
 		if strings.Contains(text, "COMMIT") && seed%4 > 0 { // transactions take many steps

@@ -59,7 +59,7 @@ var restylings = []restyling{
 	{name: "field names", changes: rewrites(`my\.(place|token|id)\b`, "my.clock_$1", `\bdeparture\b`, "replicated_")},
 	{name: "constants", changes: rewrites(`pause\(200\)`, "pause(RETRY_MS)", `"lock-"`, "PREFIX", `my\.mode == "read"`, "my.mode in SHARED"),
 		suffix: "RETRY_MS = 200\nPREFIX = 'lock-'\nSHARED = ('read',)\n"},
-	{name: "helper functions", changes: rewrites(`\bpause\(`, "back_off(", `\bwatch\(`, "observe("),
+	{name: "helper functions", changes: rewrites(`\bpause\(`, "back_off(", `([^.\w])watch\(`, "${1}observe("),
 		suffix: "def back_off(ms):\n    for part in [ms]:\n        pause(part)\n"},
 	{name: "closures", changes: rewrites(`^def acquire\(my\)`, "def take_lock(my)"),
 		suffix: "def acquire(my):\n    def run():\n        return take_lock(my)\n    return [f() for f in [run]][0]\n"},

@@ -77,7 +77,7 @@ func (l *Lock) Acquire(giveUp ...zk.Source) error {
 		return l.broken
 	}
 	if l.stopped {
-		l.halt("acquire", problem("%s", hints.T("zookeeper.stopped")))
+		l.env.Halt(l.recipe.needsSecondSession())
 	}
 	l.giveUp = giveUp
 	why, err := l.call("acquire")

@@ -97,3 +97,9 @@ func closeSession(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, err
 	_ = l.at.ZK.Close() // as in kazoo, a failure is not reported
 	return starlark.None, nil
 }
+
+// needsSecondSession is the diagnostic for an acquire after stop().
+func (r *Recipe) needsSecondSession() error {
+	return unsupportedHalt{r.fault(r.globals["acquire"].(*starlark.Function).Position(),
+		unsupported("opening a second session after stop()", "delete(name) to release the lock"))}
+}

@@ -63,7 +63,7 @@ func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlar
 	case parents:
 		return nil, problem("%s", hints.T("zookeeper.transaction.parents"))
 	case r.Code != zk.OpCreate: // go-zookeeper, which runs recipes on real servers, cannot send these
-		return nil, problem("%s", hints.T("zookeeper.transaction.mode"))
+		return nil, unsupported("a container or TTL znode in a transaction", "a separate create")
 	}
 	return m.add(&r)
 }

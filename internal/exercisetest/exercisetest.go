@@ -42,8 +42,8 @@ func Answers(t testing.TB) []Answer {
 		}
 		all = append(all, Answer{name, wrong, false}, Answer{name, right, true})
 	}
-	if len(all) < 2*13 {
-		t.Fatalf("found %d exercises, want at least 13", len(all)/2)
+	if len(all) < 2*17 {
+		t.Fatalf("found %d exercises, want at least 17", len(all)/2)
 	}
 	return all
 }
