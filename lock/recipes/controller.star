@@ -1,5 +1,7 @@
 """A controller election that uses an epoch as its fencing token."""
 
+faulty = True
+
 EPOCH = "/epoch"
 
 def acquire(my):

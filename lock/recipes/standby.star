@@ -1,5 +1,7 @@
 """An active/standby election that retries after a connection loss."""
 
+faulty = True
+
 def acquire(my):
     while not retry(create, "active", EPHEMERAL):
         change = retry(watch, "active")

@@ -36,7 +36,7 @@ func (e *End) outcome() (text string, failed bool) {
 	switch {
 	case r.AcquireError != "":
 		return AcquireFailure(r), true
-	case len(r.Violations) > 0:
+	case len(r.Violations) > 0 && !e.overlapIsHarmless():
 		return e.say("outcome.broken", "n", strconv.Itoa(r.MaxHolders)), true
 	case len(r.Waiting) > 0 && len(holders) > 0:
 		return e.say("outcome.queued", "holders", story.List(holders), "who", story.List(r.Waiting)), false
@@ -46,8 +46,16 @@ func (e *End) outcome() (text string, failed bool) {
 		return e.say("outcome.errored", "who", story.List(errored)), e.exercise() && !e.injected()
 	case len(r.Acquired) == 0:
 		return e.say("outcome.unused"), false
+	case len(r.Violations) > 0:
+		return e.say("outcome.overlap", "n", strconv.Itoa(r.MaxHolders)), false
 	}
 	return e.say("outcome.holds"), false
+}
+
+// overlapIsHarmless reports whether an answer to an exercise kept the account correct. No lock can keep a former holder
+// from thinking that it still holds the lock, and the check reports any other overlap.
+func (e *End) overlapIsHarmless() bool {
+	return e.exercise() && e.Result.Writes.Accepted > 0 && e.Result.Account.Lost == 0
 }
 
 // Outcome describes the run after the introductory message with the given key. It carries no pass or fail sign, because
