@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"lockstep/scenarios"
 )
@@ -59,6 +60,31 @@ def release(my):
 		}
 		if got := outcome(mustSearch(t, bound(t, s, 0, "n", "2"), Options{Budget: c.Budget})); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+// Counterexamples with waiting statements must replay, also when replies arrive late or an acquire is canceled.
+func TestBlockedStatementsReplay(t *testing.T) {
+	const lock, unlock = `sql("SELECT pg_advisory_lock(1)")`, `sql("SELECT pg_advisory_unlock(1)")`
+	for name, c := range map[string]struct {
+		acquire, release string
+		giveUp           time.Duration
+		want             Status
+	}{
+		"correct":                      {lock, unlock, time.Second, Pass},
+		"taken twice":                  {lock + "; " + lock, unlock, 0, Fail},
+		"an ignored timeout":           {`sql("SET lock_timeout = 100"); catch("55P03", lambda: ` + lock + ")", unlock, 0, Fail},
+		"give_up waits for the holder": {lock, unlock + "\ndef give_up(my): " + lock, time.Second, Fail},
+	} {
+		p, err := recipePlan("service = 'database'\ndef acquire(my): "+c.acquire+"\ndef release(my): "+c.release, 3)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, late := range []bool{false, true} {
+			if out := mustCheck(t, p, Workload{Timeout: c.giveUp}, Options{Runs: -1, Late: late}); out.Status() != c.want {
+				t.Errorf("%s, late replies %v: %s %v", name, late, out.Verdict(p), out.Doubts)
+			}
 		}
 	}
 }

@@ -39,6 +39,9 @@ type evaluator interface {
 // or is empty for a database that has only advisory locks.
 func New(table string) (*Engine, error) {
 	t, sql, err := openTable(table)
+	if !Available {
+		return nil, err
+	}
 	return &Engine{table: t, sql: sql}, exported(err)
 }
 

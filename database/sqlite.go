@@ -25,6 +25,9 @@ const (
 	maxCachedPlans     = 200
 )
 
+// Available reports whether this build includes SQLite. Testing it lets the linker drop code that needs an [Engine].
+const Available = true
+
 // sqlite evaluates queries for all engines that have the same table.
 type sqlite struct {
 	mu sync.Mutex
@@ -151,16 +154,21 @@ func (db *sqlite) evaluate(x *execution, q sqlplan.Query, contents map[string]ro
 	defer db.mu.Unlock()
 	db.current, db.failure = x, nil
 	defer func() { db.current = nil }()
+	query := q.String()
 	for schema, rows := range contents {
+		if !strings.Contains(query, db.table.In(schema)) && (schema != sqlplan.Snapshot || !x.plan.ReadsSnapshot) {
+			continue
+		}
 		if err := db.load(schema, rows); err != nil {
 			return Result{}, db.explain(err, nil)
 		}
 	}
-	delete(db.loaded, result)
-	r, err := db.run(budget{context.Background(), &x.budget}, q.String(), x.Values...)
-	if changed := db.Changes(); err == nil && result != "" && changed > 0 {
-		r, err = db.run(context.Background(), "SELECT *, _rowid_ FROM "+db.table.In(result))
-		r.Changed = changed
+	r, err := db.run(budget{context.Background(), &x.budget}, query, x.Values...)
+	if changed := db.Changes(); result != "" && (changed > 0 || err != nil) {
+		if delete(db.loaded, result); err == nil {
+			r, err = db.run(context.Background(), "SELECT *, _rowid_ FROM "+db.table.In(result))
+			r.Changed = changed
+		}
 	}
 	if db.failure != nil {
 		return r, db.failure

@@ -4,5 +4,7 @@ package database
 
 import "lockstep/internal/sqlplan"
 
-// Most pages leave out SQLite, which would make the simulator half as large again.
+// Available is false for most pages, because SQLite would make their simulator half as large again.
+const Available = false
+
 func openTable(string) (*sqlplan.Table, evaluator, error) { return nil, nil, ErrNone }

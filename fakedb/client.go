@@ -68,7 +68,7 @@ func (c *client) Run(st database.Statement, cancel ...zk.Source) (database.Resul
 
 // await waits without a time limit for the reply to a deferred statement.
 func (c *client) await(d *deferral, cancel []zk.Source) (sim.Message, error) {
-	reply := simenv.Source{Source: c.rt.Listen(c.server, d.of.topic()).About(d.on)}
+	reply := simenv.Source{Source: c.rt.ListenForReply(c.server, d.of.topic(), d.on)}
 	if d.limit > 0 {
 		c.rt.WillBlock(d.limit)
 	}
@@ -84,6 +84,6 @@ func (c *client) await(d *deferral, cancel []zk.Source) (sim.Message, error) {
 	if !ok {
 		return nil, sim.ErrHungUp
 	}
-	c.rt.Unblocked(a.expired)
+	c.rt.Unblocked(a.expired || d.of.again && a.err != database.ErrCanceled)
 	return a, nil
 }

@@ -150,7 +150,7 @@ func (s *Server) schedule(p sim.Place) {
 		if c := &s.connections[i]; len(c.pending) > 0 && !c.scheduled && (c.pending[0].canceled || !s.Blocks(c.Peer)) {
 			s.timers++
 			c.timer, c.scheduled = s.timers, true
-			p.After(stepTime, sim.Timer{Kind: timerResume, Arg: c.timer}, false)
+			p.After(stepTime, sim.Timer{Kind: timerResume, Arg: c.timer}, c.pending[0].again)
 		}
 	}
 }
@@ -171,6 +171,11 @@ func (s *Server) fireStatementTimer(p sim.Place, c *connection, kind int32) {
 		s.report(p, c, s.core.Interrupt(client, c.timeout))
 	}
 	s.schedule(p)
+}
+
+// Working implements [sim.Worker].
+func (s *Server) Working() bool {
+	return slices.ContainsFunc(s.connections, func(c connection) bool { return c.scheduled && !c.pending[0].again })
 }
 
 // Blocks reports whether a client's statement waits for a lock.

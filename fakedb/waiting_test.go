@@ -38,6 +38,16 @@ func TestWaitingStatements(t *testing.T) {
 			[]string{"asks the database to cancel", "gave up"}},
 		"a background task shares the connection": {advisory + "\n  def start(my): background(lambda: [pause(500), sql('SELECT 42')])",
 			contend + "wait: 10s, release: c1, wait: 1s]", "len(acquired) == 2, messages == 10", []string{"(SELECT 42) and has not replied yet"}},
+		"a run does not settle within a statement": {rowLock, "processes: 1\nscript: [start: c1, until: settled, crash: c1]", "len(acquired) == 1", nil},
+		"a run ends although waits keep timing out": {`
+  def acquire(my):
+    sql("SET lock_timeout = '2s'")
+    while not catch("55P03", sql, "SELECT pg_advisory_lock(7)"): pass
+  def release(my): pass`, contend + "release: c1, until: ended]", "len(waiting) == 1", nil},
+		"a run ends although pollers keep blocking each other": {`
+  def acquire(my):
+    while sql("BEGIN") and sql("LOCK locks") and sql("COMMIT"): pause(1)
+  def release(my): pass`, "processes: 3\nworld: {lease: 1s, patience: 100ms}\nscript: [start: all, until: ended]", "len(waiting) == 3", nil},
 		"a deadlock has one victim": {rowLock, `locks: [x, y]
 processes:
   c1: [acquire: x, hold: 1s, acquire: y, release: y, release: x]

@@ -17,6 +17,33 @@ func (r *Runtime) WillBlock(limit time.Duration) { r.Call(blockRequest{limit}) }
 // Unblocked sets [Runtime.Again] after such a request.
 func (r *Runtime) Unblocked(again bool) { r.current.again = again }
 
+// ListenForReply is [Runtime.Listen] for a reply that the server has deferred. The trace shows the process as waiting on
+// a name, unless the request is a routine retry: then the wait counts as part of its polling.
+func (r *Runtime) ListenForReply(from trace.Node, name, on string) *Source {
+	s := r.NewSource(Token, on)
+	if r.Again() {
+		s.id, s.path = s.id|pauseBit, false
+	}
+	r.Call(listenRequest{from, topic{name, s.id}})
+	return s
+}
+
+// Worker is a server that takes several steps to execute a request.
+type Worker interface {
+	// Working reports whether a request other than a routine retry is between two steps.
+	Working() bool
+}
+
+// working reports whether a running server is in the middle of a request.
+func (w *World) working() bool {
+	for i := len(w.nodes) - 1; i >= 0 && w.trace.Nodes[i].Serves(); i-- {
+		if s, ok := w.nodes[i].node.(Worker); ok && w.nodes[i].life == trace.Alive && s.Working() {
+			return true
+		}
+	}
+	return false
+}
+
 // Deliberate reports whether the current timer was fired by [World.Fire].
 func (p Place) Deliberate() bool { return p.w.deliberate }
 

@@ -38,12 +38,6 @@ func (r *Runtime) NewSource(kind SourceKind, about string) *Source {
 // ID is what the library fires it by.
 func (s *Source) ID() uint32 { return s.id }
 
-// About sets what the trace shows a waiting process to wait on.
-func (s *Source) About(name string) *Source {
-	s.path, s.text = true, name
-	return s
-}
-
 // Named says what is awaited, where that is not a path.
 func (s *Source) Named(text string) *Source {
 	s.path, s.text = false, text

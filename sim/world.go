@@ -97,7 +97,7 @@ func (w *World) Life(id trace.Node) trace.Life { return w.nodes[id].life }
 
 // Quiet reports whether no message is under way, heartbeats aside: whatever has changed,
 // everybody who wants to know has been told.
-func (w *World) Quiet() bool { return w.inFlight == 0 }
+func (w *World) Quiet() bool { return w.inFlight == 0 && !w.working() }
 
 // Idle is how long nothing but heartbeats has happened. While a process sleeps, or a
 // script's timer is set, something is still to come, and it is 0.

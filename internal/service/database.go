@@ -3,6 +3,7 @@ package service
 import (
 	"regexp"
 
+	sqldb "lockstep/database"
 	"lockstep/fakedb"
 	"lockstep/lock"
 	"lockstep/sim"
@@ -24,6 +25,9 @@ var database = &Descriptor{
 }
 
 func populateDatabase(d *Descriptor, w *sim.World, c *Config) error {
+	if !sqldb.Available {
+		return sqldb.ErrNone
+	}
 	servers, protected := c.nodes(1)
 	for _, name := range c.Clients {
 		w.Add(name, trace.Process, d.NewClient(c, servers, protected))

@@ -134,7 +134,9 @@ func (p *Plan) analyze(t *Table) error {
 	for _, query := range p.Queries() {
 		for q, i := range query.all {
 			switch v := q[i]; {
-			case (v.names(t.Name) || v.kind == text && q.get(i-1).is("FROM|JOIN")) && !q.get(i+1).is("."):
+			case v.is(".") && strings.EqualFold(q.get(i+1).unquoted(), t.Name) && t.column(q.get(i+1)) < 0:
+				return v.unsupported("the schema "+q.get(i-1).text, "write the table's name without a schema")
+			case (v.names(t.Name) || v.kind == text && q.get(i-1).is("FROM|JOIN|,|IN") && q[:i].has("FROM") && strings.EqualFold(v.unquoted(), t.Name)) && !q.get(i+1).is("."):
 				p.ReadsSnapshot, p.TableLock = true, max(p.TableLock, AccessShare)
 			case v.is("rowid|oid|_rowid_") && t.column(v) < 0:
 				p.UsesRowID = true

@@ -20,7 +20,7 @@ type sqlServer struct {
 // NewDatabase models PostgreSQL at READ COMMITTED, for a recipe with the given source text.
 func NewDatabase(table, source string, lease time.Duration) (*Model, error) {
 	engine, err := database.New(table)
-	if err != nil {
+	if !database.Available || err != nil {
 		return nil, err
 	}
 	s := &sqlServer{engine, map[*Request]uint8{}, !engine.ReadsSerial(strings.Replace(source, table, "", 1))}
