@@ -192,7 +192,7 @@ func (p *postgres) restart() {
 // outcome waits until a client's statement is done, or blocked by clients that are not blocked by it in turn.
 func (p *postgres) outcome(client string) string {
 	c := p.client(client)
-	for {
+	for sightings := 0; ; {
 		select {
 		case reply := <-c.replies:
 			return reply
@@ -200,7 +200,11 @@ func (p *postgres) outcome(client string) string {
 		}
 		const stuck = `SELECT count(*) > 0 FROM pg_stat_activity WHERE pid = ANY (pg_blocking_pids(%[1]s)) AND (state LIKE 'idle%%'
 			OR cardinality(pg_blocking_pids(pid)) > 0 AND %[1]s <> ALL (pg_blocking_pids(pid)))`
-		if p.do(observer, fmt.Sprintf(stuck, c.pid)) == "1" {
+		// The query is not atomic, so it can be wrong while a deadlock is being resolved. It is repeated after the
+		// blockers have been seen at rest.
+		if p.do(observer, fmt.Sprintf(stuck, c.pid)) != "1" {
+			sightings = 0
+		} else if sightings++; sightings == 3 {
 			return waits
 		}
 	}
