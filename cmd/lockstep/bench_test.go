@@ -13,6 +13,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
+	"lockstep/internal/i18n"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 )
@@ -125,4 +126,16 @@ func memory(b testing.TB, pid int) float64 {
 		b.Fatal(err)
 	}
 	return float64(kB) / 1024
+}
+
+func BenchmarkStartup(b *testing.B) {
+	for _, language := range i18n.Languages() {
+		b.Run(language, func(b *testing.B) {
+			for b.Loop() {
+				if err := exec.Command("lockstep", "list", "--lang", language).Run(); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
 }
