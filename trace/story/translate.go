@@ -36,14 +36,22 @@ func Narration(text string) string {
 // commandText translates the prose in a command or statement: the title of a script, or a reply
 // such as "2 rows". Other text is data.
 func commandText(m *trace.Msg) string {
-	verb, rest, severalWords := strings.Cut(m.Text, " ")
-	if m.Class == trace.Reply && (severalWords || m.Text == "done") {
-		return i18n.Text(m.Text)
+	if m.Class == trace.Reply {
+		return replyText(m.Text)
 	}
+	verb, rest, _ := strings.Cut(m.Text, " ")
 	if rest, ok := strings.CutPrefix(rest, `"`); ok {
 		if title, args, ok := strings.Cut(rest, `"`); ok {
 			return verb + ` "` + i18n.Text(title) + `"` + args
 		}
 	}
 	return m.Text
+}
+
+// replyText leaves a single word alone, because it is probably a selected value.
+func replyText(text string) string {
+	if text == "done" || strings.Contains(text, " ") {
+		return i18n.Text(text)
+	}
+	return text
 }

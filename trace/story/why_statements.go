@@ -37,7 +37,7 @@ func (k *keyed) statementEvent(e *trace.Event) bool {
 // statementOutcome finds the sentence for a statement whose effect is on locks and transactions. The key is "" for any
 // other request.
 func (k *keyed) statementOutcome(a *ask, b *answer) (weight int, key string, words []string) {
-	words = []string{"what", a.Text, "text", b.text}
+	words = []string{"what", a.Text, "text", replyText(b.text)}
 	switch {
 	case k.s.Duties[b.server].Kind != trace.Database || b.lost:
 		return 0, "", nil
