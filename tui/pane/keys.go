@@ -37,6 +37,9 @@ type keyRow struct {
 func (*Keys) View(m *Moment, w, h int) []string {
 	rows := m.keyRows()
 	seen := fold(len(rows), h, func(i int) bool { return rows[i].mark != "" || rows[i].key.Kind != trace.NoKey })
+	if len(seen) == 0 && len(rows) > 0 { // one key says more than a count
+		seen = []int{max(0, slices.IndexFunc(rows, func(r keyRow) bool { return r.name == scenarios.Key }))}
+	}
 	var servers, names, values, lives []string
 	for _, i := range seen {
 		r := &rows[i]
@@ -75,7 +78,7 @@ func (*Keys) View(m *Moment, w, h int) []string {
 		}
 		lines = append(lines, line)
 	}
-	if more := len(rows) - len(seen); more > 0 {
+	if more := len(rows) - len(seen); more > 0 && len(lines) < h {
 		lines = append(lines, m.more(w, "more", more))
 	}
 	return m.Look.FitAll(lines, w, h)
