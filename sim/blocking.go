@@ -15,7 +15,11 @@ type blockRequest struct{ limit time.Duration }
 func (r *Runtime) WillBlock(limit time.Duration) { r.Call(blockRequest{limit}) }
 
 // Unblocked sets [Runtime.Again] after such a request.
-func (r *Runtime) Unblocked(again bool) { r.current.again = again }
+func (r *Runtime) Unblocked(again bool) {
+	if r.current.again = again; !again {
+		r.WillBlock(0) // nothing is left to wait for
+	}
+}
 
 // ListenForReply is [Runtime.Listen] for a reply that the server has deferred. The trace shows the process as waiting on
 // a name, unless the request is a routine retry: then the wait counts as part of its polling.
