@@ -26,6 +26,7 @@ type model struct {
 	background   bool          // the recipe starts background tasks
 	delayed      bool
 	wallClock    bool // the recipe uses wall_clock()
+	expiries     int  // the budget of Expiry faults
 	promptStamps bool // see clockHeld
 	locks        map[string]int
 	server       *store.Model
@@ -74,7 +75,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 		return nil, err
 	}
 	m := &model{ctx: ctx, plan: standalone(p), recipe: recipe, rules: newRules(p, o), hold: holdTime(p),
-		delayed: o.Late || len(p.Always) > 0, timing: map[timingQuery]time.Duration{}, abstraction: a}
+		delayed: o.Late || len(p.Always) > 0, timing: map[timingQuery]time.Duration{}, abstraction: a, expiries: o.Budget[Expiry]}
 	instrumented := *m.plan
 	instrumented.Recipe = recipe
 	setup := instrumented.Setup(0, false)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -122,6 +123,20 @@ func builtIn(t testing.TB, name string, clients int) *scenarios.Plan {
 		t.Fatal(err)
 	}
 	return p
+}
+
+func TestOneStallOutlastsSeveralLeases(t *testing.T) {
+	text, err := os.ReadFile("testdata/ports/bsm-redislock.star")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := recipePlan(string(text), 2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if out := mustCheck(t, p, Workload{}, Options{Budget: Budget{Expiry: 1}, Runs: -1}); out.Status() != FencingNeeded {
+		t.Error(out.Verdict(p))
+	}
 }
 
 func TestMultiIsCheckedForExclusion(t *testing.T) {

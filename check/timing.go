@@ -180,12 +180,17 @@ func (m *model) leastTTL(w *world) time.Duration {
 func (m *model) protected(w *world, k int) bool {
 	r := &w.server.Records[k]
 	for i := range w.clients {
-		if r.Kind != store.Container && w.history[i].wrote.has(r.Name) &&
+		if r.Kind != store.Container && w.history[i].wrote.has(r.Name) && !m.stalled(w, i) &&
 			m.cachedTiming(w, move{expireRecord, uint8(i), uint16(k)}, func(s *solo) bool { return s.keepsAlive(r) }) {
 			return true
 		}
 	}
 	return false
+}
+
+// stalled reports whether a client has lost a lease after an Expiry fault. The same stall can outlast its other leases.
+func (m *model) stalled(w *world, i int) bool {
+	return int(w.left[Expiry]) < m.expiries && w.history[i].lost != ""
 }
 
 func (s *solo) keepsAlive(r *store.Record) bool {
