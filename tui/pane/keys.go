@@ -117,7 +117,7 @@ func (r *keyRow) roles() (key, mark look.Role) {
 // value is what a key has. Where there is no room for that, it is who shares it.
 func (m *Moment) value(r *keyRow, w int) string {
 	owners := m.Trace().Owners(r.key)
-	if text := clean(r.key.Text); look.Width(text) <= w || r.key.Kind != trace.HashKey && !r.key.Kind.HasMembers() || len(owners) == 0 {
+	if text := clean(r.key.Text); look.Width(text) <= w || r.key.Kind == trace.Row || r.key.Kind == trace.OpenRow || len(owners) == 0 {
 		return text
 	}
 	var names []string
