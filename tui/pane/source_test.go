@@ -41,7 +41,7 @@ func record(t *testing.T, text string) *scenarios.Recording {
 // asks is what the line has on which a process makes a request.
 var asks = map[string]string{
 	"create": "create", "get_children": "children(", "exists": "watch(|exists(", "delete": "delete", "sync": "sync()", "SET": "set,|m.set(", "PEXPIRE": "expire(",
-	"DEL": "delete(", "INCR": "incr(", "WAIT": "replicated,", "EVAL": "eval,", "SUBSCRIBE": "subscribe|eval,", /* anew, with its next request */
+	"DEL": "delete(", "INCR": "incr(", "WAIT": "replicated,", "EVAL": "eval,|eval(", "SUBSCRIBE": "subscribe|eval,", /* anew, with its next request */
 	"UNSUBSCRIBE": "", // by itself, when the acquire has ended
 	"INSERT":      "INSERT|TAKE", "UPDATE": "UPDATE", "DELETE": "DELETE", "BEGIN": "BEGIN", "ROLLBACK": "ROLLBACK",
 }
