@@ -136,10 +136,14 @@ func redisKind(name string) kind {
 
 func isListOrTuple(v starlark.Value) bool { return is[*starlark.List](v) || is[starlark.Tuple](v) }
 
+// redisAliases are the parameter names of redis-py. There is none for the time of expire, which would be in seconds.
+var redisAliases = map[string][]string{"key": {"name"}, "names": {"keys"}, "seconds": {"time"}, "ms": {"time_ms"},
+	"text": {"message"}, "arguments": {"args"}}
+
 // redisWord is [called] with the parameter kinds of Redis.
 func redisWord(signature string, do deed) *word {
 	w := called(signature)
-	w.do = do
+	w.do, w.aliases, w.hintPrefix = do, redisAliases, "redis.argument."
 	for i := range w.params {
 		w.params[i].kind = redisKind(w.params[i].name)
 	}

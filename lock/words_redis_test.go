@@ -42,14 +42,15 @@ func TestRedisDiagnostics(t *testing.T) {
 		`eval("return pcall(redis.call, 'spop', 'k')", [], [])`:                    "SPOP (line 1 of the Lua script) is unsupported",
 		`eval("pcall(function() return cjson.encode(1) end)", [], [])`:             "cjson (line 1 of the Lua script) is unsupported",
 		`pipeline().execute_command("GETEX", "k").execute(raise_on_error = False)`: "GETEX is unsupported",
-		`bzpopmin("k")`:                    "use blpop",
-		`watch("k")`:                       "use pipeline().watch(key)",
-		`execute_command("multi")`:         "use pipeline().multi()",
-		`time.time()`:                      "use wall_clock()",
-		`eval("return 1", 1, "k", "v")`:    "eval(script, keys, arguments)",
-		`pipeline().get("k").multi()`:      "call watch first",
-		`background(get, "k"); blpop("l")`: "while another task is in a blocking pop is unsupported",
-		`p = pipeline(); p.watch("a"); pipeline().watch("b"); p.execute()`: "a second transaction",
+		`set(name = "k", value = 1, pxat = 5)`:                                     `use execute_command("SET", key, value, "PXAT", ms)`,
+		`bzpopmin("k")`:                                                            "use blpop",
+		`watch("k")`:                                                               "use pipeline().watch(key)",
+		`execute_command("multi")`:                                                 "use pipeline().multi()",
+		`time.time()`:                                                              "use wall_clock()",
+		`eval("return 1", 1, "k", "v")`:                                            "eval(script, keys, arguments)",
+		`pipeline().get("k").multi()`:                                              "call watch first",
+		`background(get, "k"); blpop("l")`:                                         "while another task is in a blocking pop is unsupported",
+		`p = pipeline(); p.watch("a"); pipeline().watch("b"); p.execute()`:         "a second transaction",
 	} {
 		if got := evaluate(t, "redis", code); !strings.Contains(got, "test.yaml:") || !strings.Contains(got, want) {
 			t.Errorf("%s\n got %s\nwant %s", code, got, want)
