@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// A natural first draft either acquires and releases its lock, or fails with the spelling to use.
+// A natural first draft acquires and releases its lock, blocks as it would on a real server, or fails with the spelling to use.
 func TestDrafts(t *testing.T) {
 	read := func(file string) string {
 		text, err := os.ReadFile(file)
@@ -33,6 +33,7 @@ func TestDrafts(t *testing.T) {
 		got := play(t, read(draft), "start: c1, until: c1 holds, release: c1, until: c1 done")
 		switch want := want[filepath.Base(draft)]; {
 		case want == "runs" && got == "":
+		case want == "blocks" && play(t, read(draft), "start: c1, until: c1 waits") == "":
 		case want != "runs" && strings.HasPrefix(got, "stopped: ") && strings.Contains(got, want):
 		default:
 			t.Errorf("%s: got %q, want %q", draft, got, want)
