@@ -4,8 +4,8 @@
 
 in_order = True
 
-def new_lock(path, owner):
-    return {"path": path, "owner": owner, "prefix": unique() + "__lock__", "ready": False, "tried": False, "node": None}
+def new_lock(my, path):
+    return {"path": path, "owner": my.name, "prefix": unique() + "__lock__", "ready": False, "tried": False, "node": None}
 
 def find_own(lock):
     own = [child for child in get_children(lock["path"]) if child.startswith(lock["prefix"])]
@@ -36,7 +36,7 @@ def unlock(lock):
     lock["node"] = None
 
 def start(my):
-    my.mutex = new_lock(my.lock, my.name)
+    my.mutex = new_lock(my, my.lock)
 
 def acquire(my):
     retry(contend, my.mutex)

@@ -36,7 +36,7 @@ def enter(my):
         prepare(my)
     if exists(my.node):
         return True
-    my.mutex = new_lock(my.lock + "-__lock__", my.name)
+    my.mutex = new_lock(my, my.lock + "-__lock__")
     retry(contend, my.mutex)
     result = attempt(await_lease, my)
     retry(unlock, my.mutex)
