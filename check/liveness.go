@@ -66,7 +66,7 @@ type component struct {
 }
 
 func (s *searcher) findLivelock() {
-	if s.done() {
+	if s.done() || s.clockFrozen() {
 		return
 	}
 	type livelock struct {

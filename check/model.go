@@ -62,6 +62,7 @@ type clientState struct {
 	*client.State
 	leased    nameSet       // records whose lifetime it has started or renewed
 	leaseAge  time.Duration // how long it has slept since, while holding the lock; see model.age
+	waited    nameSet       // each leased record, once for every hold that it has waited through; see model.ageWaiters
 	lateToken int64         // of a write to the account that outlives a crash
 	lateWrite bool
 	restarts  uint8
@@ -230,6 +231,9 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 	}
 	for _, name := range e.Extends {
 		w.clients[i].leased, w.clients[i].leaseAge = w.clients[i].leased.with(name), 0
+		for k := range w.clients {
+			w.clients[k].waited = w.clients[k].waited.without(name)
+		}
 	}
 	if e.Unmodelled != "" {
 		m.cannotModel(msg.T("unmodelled.operation", "at", position(m.recipe, call.At), "operation", e.Unmodelled))
@@ -300,11 +304,14 @@ func (m *model) settle(w *world) {
 		if c.leased == "" || len(c.Holds) == 0 {
 			c.leaseAge = 0
 		}
-		if leased := c.leased; leased != "" {
-			c.leased = ""
+		if leased, waited := c.leased, c.waited; leased != "" {
+			c.leased, c.waited = "", ""
 			for _, r := range w.server.Records {
 				if r.TTL > 0 && leased.has(r.Name) && w.history[i].wrote.has(r.Name) {
 					c.leased = c.leased.with(r.Name)
+					for range waited.count(r.Name) {
+						c.waited = c.waited.withAnother(r.Name)
+					}
 				}
 			}
 		}

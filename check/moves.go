@@ -154,6 +154,7 @@ func (m *model) apply(w *world, mv move) {
 			m.input(w, i, client.Input{Kind: client.Fire, Arg: uint32(mv.arg)})
 		}
 	case proceed:
+		m.ageWaiters(w, i)
 		m.input(w, i, client.Input{Kind: client.Proceed})
 	case access:
 		if c.lateWrite {

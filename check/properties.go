@@ -49,6 +49,18 @@ func (s nameSet) with(name string) nameSet {
 	if s.has(name) {
 		return s
 	}
+	return s.withAnother(name)
+}
+
+func (s nameSet) count(name string) int {
+	if s == "" {
+		return 0
+	}
+	return strings.Count(string(s), "\x00"+name+"\x01")
+}
+
+// withAnother adds a name even if it is present, for use with count.
+func (s nameSet) withAnother(name string) nameSet {
 	all := append(strings.SplitAfter(string(s), "\x01"), "\x00"+name+"\x01")
 	slices.Sort(all)
 	return nameSet(strings.Join(all, ""))
@@ -58,7 +70,7 @@ func (s nameSet) without(name string) nameSet {
 	if !s.has(name) {
 		return s
 	}
-	return nameSet(strings.Replace(string(s), "\x00"+name+"\x01", "", 1))
+	return nameSet(strings.ReplaceAll(string(s), "\x00"+name+"\x01", ""))
 }
 
 // clientHistory is what the properties need to know about a client's past.

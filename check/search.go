@@ -171,7 +171,7 @@ func (s *searcher) conclude(limit string) {
 			r.doubt(msg.T("limit.growing", "value", name))
 		}
 	}
-	if s.clockRead != nil && !s.timestamps {
+	if s.clockFrozen() {
 		r.doubt(msg.T("unmodelled.clock", "at", position(s.recipe, *s.clockRead)))
 	}
 	for _, reason := range s.unmodelled {

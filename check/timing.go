@@ -140,6 +140,31 @@ func (m *model) age(w *world, i, timer int) {
 	c.leaseAge = min(c.leaseAge+c.Timers[timer].After, limit)
 }
 
+// ageWaiters accounts for a hold that ends. It has used up part of each TTL that a waiter started earlier and that
+// neither of them renews, such as that of a shared queue.
+func (m *model) ageWaiters(w *world, holder int) {
+	if len(w.clients[holder].Holds) != 1 { // nested holds share their time
+		return
+	}
+	for i := range w.clients {
+		c := &w.clients[i]
+		if c.leased == "" || !w.history[i].acquiring || len(c.Holds) > 0 {
+			continue
+		}
+		for k, r := range w.server.Records {
+			if r.Kind == store.Volatile && c.leased.has(r.Name) && m.timeLeft(c, &r) > m.hold &&
+				!m.protectedBy(w, i, k) && m.oldestAge(w, holder, k) == m.hold {
+				c.waited = c.waited.withAnother(r.Name)
+			}
+		}
+	}
+}
+
+// timeLeft returns what remains of a record's TTL after the holds that a client has waited through.
+func (m *model) timeLeft(c *clientState, r *store.Record) time.Duration {
+	return r.TTL - time.Duration(c.waited.count(r.Name))*m.hold
+}
+
 // oldestAge returns how old record k gets before a holder renews it or releases the lock.
 func (m *model) oldestAge(w *world, i, k int) time.Duration {
 	return m.cachedDuration(w, move{work, uint8(i), uint16(k)}, func(s *solo) time.Duration {
@@ -168,7 +193,7 @@ func (m *model) leastTTL(w *world) time.Duration {
 		}
 		for i := range w.clients {
 			if len(w.clients[i].Holds) > 0 && w.history[i].wrote.has(r.Name) {
-				least = min(least, r.TTL-m.oldestAge(w, i, k))
+				least = min(least, m.timeLeft(&w.clients[i], &r)-m.oldestAge(w, i, k))
 			}
 		}
 	}
@@ -180,8 +205,7 @@ func (m *model) leastTTL(w *world) time.Duration {
 func (m *model) protected(w *world, k int) bool {
 	r := &w.server.Records[k]
 	for i := range w.clients {
-		if r.Kind != store.Container && w.history[i].wrote.has(r.Name) && !m.stalled(w, i) &&
-			m.cachedTiming(w, move{expireRecord, uint8(i), uint16(k)}, func(s *solo) bool { return s.keepsAlive(r) }) {
+		if r.Kind != store.Container && w.history[i].wrote.has(r.Name) && !m.stalled(w, i) && m.protectedBy(w, i, k) {
 			return true
 		}
 	}
@@ -193,19 +217,24 @@ func (m *model) stalled(w *world, i int) bool {
 	return int(w.left[Expiry]) < m.expiries && w.history[i].lost != ""
 }
 
+func (m *model) protectedBy(w *world, i, k int) bool {
+	return m.cachedTiming(w, move{expireRecord, uint8(i), uint16(k)}, func(s *solo) bool { return s.keepsAlive(&w.server.Records[k]) })
+}
+
 func (s *solo) keepsAlive(r *store.Record) bool {
 	c := &s.w.clients[s.client]
-	if c.Proc.Phase == trace.Releasing && s.hold >= r.TTL && !s.background {
+	left := s.timeLeft(c, r)
+	if c.Proc.Phase == trace.Releasing && s.hold >= left && !s.background {
 		return false // the hold may have used up the whole lease
 	}
 	age, acquiring := c.leaseAge, c.Proc.Phase == trace.Acquiring && len(c.Holds) == 0
 	for {
 		// A lease that the client has only joined may be of any age. If it cannot last, it expires during the hold.
-		if c.Proc.Phase == trace.Holding && (acquiring && !s.slept || c.leased.has(r.Name) && s.now+s.hold < r.TTL) {
+		if c.Proc.Phase == trace.Holding && (acquiring && !s.slept || c.leased.has(r.Name) && s.now+s.hold < left) {
 			return true
 		}
 		mv, ok := s.next(maxSoloMoves)
-		if !ok || age+s.now >= r.TTL {
+		if !ok || age+s.now >= left {
 			return false
 		}
 		if s.renews(mv, r.Name) {

@@ -40,6 +40,10 @@ func (m *model) clockHeld(w *world, mv move) bool {
 		slices.ContainsFunc(w.clients, func(c clientState) bool { return c.started && c.Stamped })
 }
 
+// clockFrozen reports whether the recipe reads a clock that never advances, because the model recognizes no stored
+// timestamp. A cycle of states may then be an ordinary wait for time to pass.
+func (m *model) clockFrozen() bool { return m.clockRead != nil && !m.timestamps }
+
 // postponeStarts lets the clients that have not moved start at the current time, as they do in a replay.
 func (m *model) postponeStarts(w *world) {
 	for i := range w.clients {

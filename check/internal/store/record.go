@@ -132,18 +132,22 @@ func MarkOutdated(changes []Change, request string, now int64, lease time.Durati
 // horizon is ten years in milliseconds. A later timestamp means "never".
 const horizon = 10 * 365 * 24 * 3600 * 1000
 
-var longNumber = regexp.MustCompile(`[0-9]{10,}`)
+// longNumber matches ten or more digits, or a float of that size as Starlark and Lua print it.
+var longNumber = regexp.MustCompile(`[0-9]\.[0-9]+e\+(?:09|1[0-8])|[0-9]{10,}`)
 
 // HasTimestamp reports whether a text contains a Unix time.
 func HasTimestamp(text string) bool { return latestTimestamp(text) != 0 }
 
-// latestTimestamp finds the latest Unix time in a value, in seconds, milliseconds or microseconds. It returns
-// milliseconds, or 0 if there is none.
+// latestTimestamp finds the latest Unix time in a value, in seconds, milliseconds, microseconds or nanoseconds.
+// It returns milliseconds, or 0 if there is none.
 func latestTimestamp(value string) (latest int64) {
 	epoch := simenv.Epoch.UnixMilli()
 	for _, digits := range longNumber.FindAllString(value, -1) {
-		n, _ := strconv.ParseInt(digits, 10, 64)
-		for _, ms := range []int64{min(n, epoch) * 1000, n, n / 1000} {
+		n, err := strconv.ParseInt(digits, 10, 64)
+		if f, _ := strconv.ParseFloat(digits, 64); err != nil && f < 1<<62 {
+			n = int64(f)
+		}
+		for _, ms := range []int64{min(n, epoch) * 1000, n, n / 1e3, n / 1e6} {
 			if ms > epoch-ClockJump.Milliseconds() && ms < epoch+horizon {
 				latest = max(latest, ms)
 			}
@@ -164,7 +168,7 @@ func relativeTimes(text string, now int64) string {
 	slices.Sort(old)
 	return longNumber.ReplaceAllStringFunc(text, func(digits string) string {
 		switch at := latestTimestamp(digits); {
-		case at == 0 || len(digits) > 13 && !strings.HasSuffix(digits, "000"): // the clock has no microseconds
+		case at == 0 || strings.Contains(digits, "e") || len(digits) > 13 && !strings.HasSuffix(digits, "000"): // the clock has no microseconds
 			return digits
 		case slices.Contains(old, at):
 			return fmt.Sprintf("old(%d, %d)", slices.Index(old, at), len(digits))
