@@ -178,7 +178,7 @@ func (t *Table) inferTypes(q Query) (out Query) {
 		case v.kind == group && before.is("IN") && !v.inner.has("SELECT"):
 			items := v.inner.list()
 			for k, item := range items {
-				if to := t.comparedWith(q.get(i-2-q.match(i-2, "NOT")), before); to != Untyped {
+				if to := t.comparedWith(q, i-2-q.match(i-2, "NOT"), before); to != Untyped {
 					items[k] = cast(item, to)
 				}
 			}
@@ -186,14 +186,12 @@ func (t *Table) inferTypes(q Query) (out Query) {
 		case v.kind != text && v.kind != parameter, before.text == "||", after.text == "||":
 		case before.is(arithmetic) || after.is(arithmetic):
 			to = Operand
-		case q.match(i-3, "count|sum|length () "+comparisons) > 0:
-			to = Operand
 		case before.is(comparisons + "|BETWEEN"):
-			to = t.comparedWith(q.get(i-2), before)
+			to = t.comparedWith(q, i-2, before)
 		case q.match(i-3, "BETWEEN _ AND") > 0:
-			to = t.comparedWith(q.get(i-4), q[i-3])
+			to = t.comparedWith(q, i-4, q[i-3])
 		case after.is(comparisons):
-			to = t.comparedWith(q.get(q.operandEnd(i+2)-1), after)
+			to = t.comparedWith(q, q.operandEnd(i+2)-1, after)
 		case v.kind == text && slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Type == Timestamp }):
 			if _, ok := parseTimestamp(v.unquoted()); ok { // as in coalesce(expires, '-infinity')
 				to = Timestamp
@@ -208,8 +206,12 @@ func (t *Table) inferTypes(q Query) (out Query) {
 	return out
 }
 
-// comparedWith returns the conversion for a value that is compared with an expression, given its last token.
-func (t *Table) comparedWith(other, operator token) Type {
+// comparedWith returns the conversion for a value that is compared with the expression that ends at q[last].
+func (t *Table) comparedWith(q Query, last int, operator token) Type {
+	other := q.get(last)
+	if to := t.resultType(q, last); other.kind == group && to != Untyped {
+		return to
+	}
 	switch i := t.column(other); {
 	case i >= 0 && t.Columns[i].Type == Boolean:
 		return Boolean
@@ -221,6 +223,32 @@ func (t *Table) comparedWith(other, operator token) Type {
 		return Untyped
 	}
 	return Compared
+}
+
+// resultType returns Operand if the operand that ends at q[last] is known to be a number, Boolean if it is known to be a
+// boolean, and otherwise Untyped.
+func (t *Table) resultType(q Query, last int) Type {
+	v, function := q.get(last), q.get(last-1)
+	switch i := t.column(v); {
+	case v.kind == number, i >= 0 && (t.Columns[i].Type == Integer || t.Columns[i].Type == Real):
+		return Operand
+	case i >= 0 && t.Columns[i].Type == Boolean:
+		return Boolean
+	case v.kind != group:
+	case function.is("count|sum|avg|length|abs|floor|ceil|round|hashtext"):
+		return Operand
+	case function.is("EXISTS"), q.callsAdvisory(last-1) && (function.contains("_try_") || function.contains("_unlock")):
+		return Boolean
+	case function.kind != word || function.is(keywords+"|coalesce|nullif|min|max|greatest|least"):
+		first := v.inner[:v.inner.find(",|FROM|WHERE|AS|LIMIT")]
+		if first.has(comparisons) && !first.has("CASE") {
+			return Boolean
+		}
+		if !slices.ContainsFunc(first, func(t token) bool { return t.text == "||" }) {
+			return t.resultType(first, len(first)-1)
+		}
+	}
+	return Untyped
 }
 
 // guardDivisors makes division by zero an error, which is NULL in SQLite. It also keeps % from truncating fractions.

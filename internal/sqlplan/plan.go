@@ -1,6 +1,7 @@
 package sqlplan
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -93,6 +94,7 @@ func (t *Table) Plan(statement string) (*Plan, error) {
 	if err := refuseAnywhere(q, refusal{"DEFAULT ,|WHERE|RETURNING", "DEFAULT as a value", useDefault}); err != nil {
 		return nil, err
 	}
+	original := q
 	if q, err = t.translate(q); err != nil {
 		return nil, err
 	}
@@ -107,7 +109,7 @@ func (t *Table) Plan(statement string) (*Plan, error) {
 	} else if err := p.write(q[:verb], q[verb:], t); err != nil {
 		return nil, err
 	}
-	return p, p.analyze(t)
+	return p, cmp.Or(p.analyze(t), checkAdvisoryCalls(original, ""))
 }
 
 const useDefault = "leave the column out, or write its value"
@@ -142,7 +144,7 @@ func (p *Plan) analyze(t *Table) error {
 				p.UsesRowID = true
 			case v.is("DEFAULT") && i == len(q)-1:
 				return v.unsupported("DEFAULT as a value", useDefault)
-			case v.isName() && strings.Contains(strings.ToLower(v.text), "_advisory_") && v.at > 0 && q.get(i+1).kind == group:
+			case q.callsAdvisory(i):
 				if advisory = v; q.get(i - 1).is("FROM") {
 					return v.unsupported("a function in FROM", "write SELECT "+v.text+"(key)")
 				}

@@ -175,6 +175,8 @@ func (t token) is(alternatives string) bool {
 	return false
 }
 
+func (t token) contains(lower string) bool { return strings.Contains(strings.ToLower(t.text), lower) }
+
 func (t token) isName() bool { return t.kind == word || t.kind == quoted }
 
 // unquoted returns the contents of a string or the spelling of a name.

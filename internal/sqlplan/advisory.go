@@ -1,0 +1,30 @@
+package sqlplan
+
+// callsAdvisory reports whether q[i] starts a call of an advisory lock function.
+func (q Query) callsAdvisory(i int) bool {
+	name := q.get(i)
+	return name.isName() && name.contains("_advisory_") && name.at > 0 && q.get(i+1).kind == group
+}
+
+// checkAdvisoryCalls rejects an advisory lock call that SQLite may make more or less often than PostgreSQL. SQLite copies
+// or drops the columns of a subquery, and evaluates both sides of AND and OR. If q is already in such a place, outer names it.
+func checkAdvisoryCalls(q Query, outer string) error {
+	place := outer
+	for i, t := range q {
+		within := place
+		switch {
+		case t.is("AND|OR"):
+			place = "after AND or OR"
+		case t.is(","):
+			place = outer
+		case t.inner.get(0).is("SELECT|VALUES|WITH"):
+			within = "in a subquery"
+		case place != "" && q.callsAdvisory(i):
+			return t.unsupported(t.text+"() "+place, "run SELECT "+t.text+"(key) on its own")
+		}
+		if err := checkAdvisoryCalls(t.inner, within); err != nil {
+			return err
+		}
+	}
+	return nil
+}
