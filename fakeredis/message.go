@@ -40,6 +40,9 @@ func newCommand(words []string, again bool) *command {
 	case m.op == trace.Other && m.aim == trace.NoAim:
 		m.aim = trace.Plain
 	}
+	if m.script != nil && m.key() == "" { // only its effect on KEYS[1] tells whether a script has succeeded
+		m.aim = trace.NoAim
+	}
 	return m
 }
 
