@@ -157,6 +157,9 @@ func (m *module) lua(e syntax.Expr) error {
 
 // sql checks a statement, given the arguments that follow it.
 func (m *module) sql(e syntax.Expr, args []syntax.Expr) error {
+	if i := slices.IndexFunc(args, isDriverStyle); i >= 0 {
+		return m.fault(syntax.Start(args[i]), problem("%s", hints.T("sql.parameters")))
+	}
 	table := ""
 	if known, ok := m.texts["table"]; ok {
 		table = known.Value.(string)

@@ -50,7 +50,7 @@ func (r *reader) recipe(src Source) (*Recipe, error) {
 		return nil, err
 	}
 	recipe := &Recipe{Name: src.File, Title: m.title, On: m.on, Places: 1, Sources: r.sources, globals: m.globals,
-		values: r.values, analysis: r.analysis}
+		values: r.values, analysis: r.analysis, warnings: r.warnings}
 	for _, file := range r.modules {
 		recipe.usesSession = recipe.usesSession || file.usesSession()
 	}
@@ -67,6 +67,7 @@ type reader struct {
 	sources []Source
 	modules map[string]*module // by file; nil while it is being read
 
+	warnings []*mistake.Error
 	analysis *instrument.Analysis // nil unless the files are to be instrumented
 }
 
@@ -135,6 +136,7 @@ func (r *reader) read(src Source) (m *module, err error) {
 	if err := m.check(); err != nil {
 		return nil, err
 	}
+	r.warnings = append(r.warnings, m.warnings()...)
 	if r.analysis != nil {
 		r.analysis.File(m.tree)
 	}

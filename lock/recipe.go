@@ -8,6 +8,7 @@ import (
 	"go.starlark.net/starlark"
 
 	"lockstep/internal/instrument"
+	"lockstep/mistake"
 )
 
 // Recipe is a lock as its script describes it: what one process does to get it and to give it back.
@@ -29,6 +30,8 @@ type Recipe struct {
 	values  string // overridden constants: see Read
 
 	usesSession bool // see module.usesSession
+
+	warnings []*mistake.Error
 
 	analysis *instrument.Analysis // nil unless the recipe is instrumented
 	reached  []bool               // by statement

@@ -105,6 +105,19 @@ func sqlProblem(err error) *flaw {
 	return problem("invalid SQL: %v", err)
 }
 
+// isDriverStyle reports whether an argument of sql passes parameters as Python drivers do: in a collection or by name.
+func isDriverStyle(argument syntax.Expr) bool {
+	switch a := argument.(type) {
+	case *syntax.ParenExpr:
+		return isDriverStyle(a.X)
+	case *syntax.TupleExpr, *syntax.ListExpr, *syntax.DictExpr:
+		return true
+	case *syntax.BinaryExpr:
+		return a.Op == syntax.EQ && a.X.(*syntax.Ident).Name != "wait"
+	}
+	return false
+}
+
 func toSQL(v starlark.Value) (any, error) {
 	switch v := boolAsInt(v).(type) {
 	case starlark.NoneType:

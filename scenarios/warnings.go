@@ -6,12 +6,13 @@ import (
 	"strings"
 )
 
-// Warnings lists the keys of the scenario's world that have no effect on the lock's service. It omits a key that
-// another choice of parameters would use.
+// Warnings lists the recipe's warnings, and the keys of the scenario's world that have no effect on the lock's service.
+// It omits a key that another choice of parameters would use.
 func (p *Plan) Warnings() (warnings []*Error) {
+	warnings = p.Recipe.Warnings()
 	world := p.Scenario.sections["world"]
 	if world == nil || p.Scenario.acceptsAnyLock() {
-		return nil
+		return warnings
 	}
 	for _, f := range world.fields {
 		if p.mayRead(f.key) {

@@ -1,0 +1,104 @@
+package lock
+
+import (
+	"slices"
+
+	"go.starlark.net/resolve"
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+
+	"lockstep/mistake"
+	"lockstep/redis"
+)
+
+// Warnings lists code that runs, but does not mean what it would with a Python client.
+func (r *Recipe) Warnings() []*mistake.Error { return slices.Clone(r.warnings) }
+
+// warnings finds values that can never equal a server's reply. The module must have been checked.
+func (m *module) warnings() (all []*mistake.Error) {
+	assigned := soleAssignments(m.tree)
+	syntax.Walk(m.tree, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.Literal:
+			if n.Token == syntax.BYTES {
+				all = append(all, m.fault(n.TokenPos, problem("%s", hints.T("warning.bytes"))))
+			}
+		case *syntax.BinaryExpr:
+			if n.Op != syntax.EQL && n.Op != syntax.NEQ {
+				break
+			}
+			result, constant := n.X, m.value(n.Y)
+			if constant == nil {
+				result, constant = n.Y, m.value(n.X)
+			}
+			if id, ok := result.(*syntax.Ident); ok {
+				result = assigned[id.Binding.(*resolve.Binding).First]
+			}
+			if call, ok := result.(*syntax.CallExpr); ok && constant != nil {
+				if warning := m.redisMismatch(call, constant); warning != "" {
+					all = append(all, m.fault(n.OpPos, problem("%s", warning)))
+				}
+			}
+		}
+		return true
+	})
+	return all
+}
+
+// soleAssignments maps each variable that is assigned only where it is declared to its value.
+func soleAssignments(tree *syntax.File) map[*syntax.Ident]syntax.Expr {
+	values := map[*syntax.Ident]syntax.Expr{}
+	forget := func(n syntax.Node) bool {
+		if id, ok := n.(*syntax.Ident); ok && id.Binding != nil {
+			delete(values, id.Binding.(*resolve.Binding).First)
+		}
+		return true
+	}
+	syntax.Walk(tree, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.ForStmt:
+			syntax.Walk(n.Vars, forget)
+		case *syntax.AssignStmt:
+			syntax.Walk(n.LHS, forget)
+			if id, ok := n.LHS.(*syntax.Ident); ok {
+				values[id] = n.RHS
+			}
+		}
+		return true
+	})
+	return values
+}
+
+// redisMismatch returns a warning if a call sends a Redis command, and exactly one of its result and a constant is a boolean.
+func (m *module) redisMismatch(call *syntax.CallExpr, constant starlark.Value) string {
+	w, args := m.word(call.Fn), call.Args
+	if w != nil && (w.name == "retry" || w.name == "attempt") {
+		w, args = m.word(args[0]), args[1:]
+	}
+	if w == nil || w != vocabulary[Redis][w.name] {
+		return ""
+	}
+	i := slices.IndexFunc(redisCommands, func(c redisCommand) bool { return nameOf(c.signature) == w.name })
+	if i < 0 {
+		return ""
+	}
+	words := []string{w.name} // decoders look only at the number of words and at options
+	for place, a := range args {
+		name := ""
+		if b, ok := a.(*syntax.BinaryExpr); ok && b.Op == syntax.EQ {
+			name = b.X.(*syntax.Ident).Name
+		}
+		if p := w.takes(place, name); p >= 0 && w.params[p].name == "get" {
+			return "" // the type depends on its value
+		} else if p >= 0 {
+			words = append(words, "")
+		}
+	}
+	switch boolean := isFlag(redisCommands[i].decode(words, redis.Number(1))); {
+	case boolean && (isText(constant) || constant == starlark.None):
+		return hints.T("warning.boolean", "function", w.name, "value", shown(constant))
+	case !boolean && isFlag(constant):
+		return hints.T("warning.not-boolean", "function", w.name, "value", shown(constant))
+	}
+	return ""
+}
