@@ -3,6 +3,7 @@ package check
 import (
 	"fmt"
 	"testing"
+	"time"
 )
 
 // Three holds of 5 s each must fit into the TTL of a queue, unless the waiters renew it.
@@ -45,6 +46,34 @@ def release(my):
 		out := checkText(t, fmt.Sprintf(recipe, format), Workload{}, Options{Budget: crash, Runs: 20})
 		if out.Status() != want {
 			t.Errorf("%s: %s", format, out.Verdict(out.Plan))
+		}
+	}
+}
+
+// A hold of a minute is safe only if the background task really extends the lease.
+func TestWhatRenewsALease(t *testing.T) {
+	const body = `def renew():
+    pause(3000)
+    while eval("local k = KEYS[1] if redis.call('get', k) == ARGV[1] then %s return 1 end", [my.lock], [my.token]):
+        pause(3000)
+while not take(my):
+    pause(500)
+background(renew)`
+	for renewal, want := range map[string]Status{
+		"redis.call('pexpire', k, 10000, 'GT')":                                     Pass,
+		"redis.call('pexpire', k, 10000, 'LT')":                                     FencingNeeded,
+		"redis.call('pexpire', k, 10000, 'NX')":                                     FencingNeeded,
+		"redis.call('set', k, ARGV[1], 'KEEPTTL')":                                  FencingNeeded,
+		"redis.call('set', k, ARGV[1], 'KEEPTTL') redis.call('expire', 'x', 10)":    FencingNeeded,
+		"redis.call('set', k, ARGV[1], 'KEEPTTL') redis.call('expire', k, 9, 'NX')": FencingNeeded,
+		"redis.call('pexpire', k, redis.call('pttl', k))":                           FencingNeeded,
+	} {
+		p, err := recipePlan(onRedis(fmt.Sprintf(body, renewal)), 2)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if out := mustCheck(t, p, Workload{Hold: time.Minute}, Options{Runs: -1}); out.Status() != want {
+			t.Errorf("%s: %s", renewal, out.Verdict(out.Plan))
 		}
 	}
 }

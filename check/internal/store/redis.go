@@ -78,7 +78,8 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 	switch op.Kind {
 	case Serve:
 		if s.serve(op, from.now, e); e.ReadsTTL {
-			e.Extends = e.rewritten // it may have found the TTL long enough; ServeLate shows what it does otherwise
+			// A write may have found the TTL long enough; ServeLate shows what it does otherwise.
+			e.Extends = slices.Concat(e.rewritten, toppedUp(op, from))
 		}
 	case ServeLate:
 		soon := from.now + op.Arg
@@ -86,6 +87,9 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 		s.serve(op, from.now, e)
 		setExpiry(func(r Record) int64 {
 			if i := Find(from.Records, r.Name); i >= 0 && r.End == soon && from.Records[i].Kind == Volatile {
+				if from.Records[i].End > soon { // writing the same expiry again is no renewal
+					e.Extends = slices.DeleteFunc(e.Extends, func(name string) bool { return name == r.Name })
+				}
 				return from.Records[i].End
 			}
 			return r.End
@@ -104,6 +108,19 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 		s.core = rdcore.New()
 		clear(s.subscribed)
 	}
+}
+
+// toppedUp returns the keys whose full TTL a request would restore a millisecond later. While the clock stands still, a
+// renewal such as PEXPIRE GT finds nothing to do.
+func toppedUp(op Op, from *State) (keys []string) {
+	later := from.server.clone().(*redisServer)
+	later.serve(op, from.now+1, &Effect{})
+	for _, r := range KeyRecords(later.core) {
+		if i := Find(from.Records, r.Name); i >= 0 && r.End > from.Records[i].End {
+			keys = append(keys, r.Name)
+		}
+	}
+	return keys
 }
 
 func (s *redisServer) serve(op Op, now int64, e *Effect) {
