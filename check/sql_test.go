@@ -1,8 +1,11 @@
 package check
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -86,5 +89,17 @@ func TestBlockedStatementsReplay(t *testing.T) {
 				t.Errorf("%s, late replies %v: %s %v", name, late, out.Verdict(p), out.Doubts)
 			}
 		}
+	}
+}
+
+func TestAdvisoryLockIsNotCalledARow(t *testing.T) {
+	out := checkText(t, `service = "database"
+def acquire(my):
+    while not sql("SELECT pg_try_advisory_lock(1)")[0][0]:
+        pause(100)
+def release(my):
+    pass`, Workload{}, Options{})
+	if got := fmt.Sprint(slices.Collect(out.Found().Transcript())); !strings.Contains(got, "holds a database lock") {
+		t.Error(got)
 	}
 }

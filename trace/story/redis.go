@@ -76,6 +76,8 @@ func (t Teller) waitForKey(c *trace.Cursor, n trace.Node, v *view.View, on strin
 		key = "wait.own"
 	case owner == trace.NoNode:
 		key = "wait.again"
+	case v.Of(owner) != nil && v.Of(owner).Open: // it may be an advisory or table lock
+		key = "wait.locked"
 	}
 	return t.Catalogue.Say(key, words...)
 }
