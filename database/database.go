@@ -44,6 +44,9 @@ type Options struct {
 	NoWait bool
 	// Stepwise lets other sessions run before a statement commits itself. See [ProbesLocks].
 	Stepwise bool
+	// SQLite lets a statement run whole on SQLite if the model refuses it, rejects one of its values, or would match or
+	// sort differently. See [Step.Dialect].
+	SQLite bool
 }
 
 var probes = regexp.MustCompile(`(?i)\bnowait\b|\bskip\s+locked\b|try_advisory|_timeout\s*(=|to\b)`)

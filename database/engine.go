@@ -33,6 +33,10 @@ type evaluator interface {
 	// evaluate runs a query on the given contents of the table's copies. If result names a copy, it returns the rows
 	// of that copy afterwards, with their IDs in the last column.
 	evaluate(x *execution, q sqlplan.Query, contents map[string]rowSet, result string) (Result, error)
+	// planWhole returns nil unless SQLite accepts both the table and the statement as they are written.
+	planWhole(statement string, values int) *sqlplan.Plan
+	// evaluateWhole runs such a plan on the given rows, and also returns the table's contents afterwards.
+	evaluateWhole(x *execution, rows rowSet) (Result, [][]any, error)
 }
 
 // New returns an empty database. The table is written as in CREATE TABLE, such as "locks (name TEXT PRIMARY KEY, owner TEXT)",
@@ -52,7 +56,9 @@ func Check(table, statement string, values int) (at int, err error) {
 	if err != nil {
 		return 0, nil
 	}
-	_, err = sql.plan(statement, values)
+	if _, err = sql.plan(statement, values); err != nil && sql.planWhole(statement, values) != nil {
+		return 0, nil
+	}
 	if e, ok := err.(*sqlplan.Error); ok {
 		at = e.At
 	}
@@ -80,7 +86,8 @@ type Step struct {
 	// Matched is how many rows an UPDATE or DELETE found, if it would change a single row in the same step as it
 	// finds it. That hides no interleaving as long as the statement can never find several.
 	Matched   int
-	UsesRowID bool // the result may depend on row IDs, which [Engine.Fingerprint] leaves out
+	UsesRowID bool   // the result may depend on row IDs, which [Engine.Fingerprint] leaves out
+	Dialect   string // why the statement followed SQLite and not PostgreSQL, if it did
 }
 
 // Start takes the first step of a statement, at a time in milliseconds. The client's previous statement must be done.
@@ -95,9 +102,13 @@ func (e *Engine) Start(client, now int64, st Statement) Step {
 	}
 	plan, err := e.sql.plan(st.Text, len(st.Values))
 	s.statement = statement{Statement: st, plan: plan, started: now, before: s.work}
-	if err != nil {
+	if err != nil && st.SQLite {
+		e.fallBack(s, err)
+	}
+	if s.plan == nil {
 		return e.finish(s, Step{Err: err})
 	}
+	s.NoWait = s.NoWait || st.SQLite && s.plan.Kind == sqlplan.Begin // BEGIN IMMEDIATE reports a busy table
 	return e.Resume(client, now)
 }
 
@@ -116,7 +127,11 @@ func (e *Engine) Resume(client, now int64) Step {
 	x := &execution{Engine: e, session: s, now: now, reserved: s.awaited, budget: maxChecks + checksPerRow*len(e.rows)}
 	s.awaited, s.granted = claim{}, false
 	err := x.run()
-	x.step.Clock, x.step.UsesRowID = s.clock, s.plan.UsesRowID
+	if s.SQLite && dialectError(err) {
+		e.fallBack(s, err)
+		return e.Resume(client, now)
+	}
+	x.step.Clock, x.step.UsesRowID, x.step.Dialect = s.clock, s.plan.UsesRowID, s.dialect()
 	switch {
 	case err == errBlocked && s.NoWait:
 		err = ErrBusy
@@ -165,7 +180,7 @@ func (e *Engine) finish(s *session, step Step) Step {
 
 // Do runs a whole statement at a time in milliseconds. It returns [ErrBusy] instead of waiting.
 func (e *Engine) Do(client, now int64, statement string, values ...any) (Result, error) {
-	step := e.Start(client, now, Statement{statement, values, Options{NoWait: true}})
+	step := e.Start(client, now, Statement{statement, values, Options{NoWait: true, SQLite: true}})
 	for !step.Done {
 		step = e.Resume(client, now)
 	}

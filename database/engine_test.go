@@ -84,7 +84,7 @@ func FuzzStatement(f *testing.F) {
 		"WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n) INSERT INTO locks (name) SELECT i FROM n LIMIT 900",
 		"UPDATE locks SET owner = printf('%.*c', 9000, 'x')", "CREATE TABLE a (b)", "ALTER TABLE locks RENAME TO a", "DROP TABLE locks",
 		"UPDATE locks l SET ends = (now() + interval '1 s')::int % 2 WHERE name = (SELECT name FROM locks ORDER BY 1 LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING *",
-		"SELECT pg_advisory_lock(1), CAST('1' AS int) / 2", "SET LOCAL lock_timeout = '1s'", "LOCK locks IN SHARE MODE", "INSERT INTO locks VALUES ('a', 'b', 1)"} {
+		"UPDATE OR REPLACE locks SET rowid = 3, name = x'41'", "SELECT pg_advisory_lock(1), CAST('1' AS int) / 2", "SET LOCAL lock_timeout = '1s'", "LOCK locks IN SHARE MODE", "INSERT INTO locks VALUES ('a', 'b', 1)"} {
 		f.Add(statement, statement)
 	}
 	f.Fuzz(func(t *testing.T, one, other string) {
@@ -254,13 +254,18 @@ func TestRefusals(t *testing.T) {
 		"a (b INT) ENGINE=InnoDB":              "the table option ENGINE is unsupported",
 		"a (b INT, UNIQUE KEY k (b))":          "write UNIQUE (column)",
 	} {
-		if _, err := New(table); err == nil || !strings.Contains(err.Error(), want) {
+		e, err := New(table)
+		if err == nil { // SQLite accepts the table, so the refusal comes with the first PostgreSQL statement
+			_, err = e.Do(1, 0, "SELECT * FROM a FOR UPDATE")
+		}
+		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", table, err, want)
 		}
 	}
 }
 
-// Each line of the file has a statement and a part of the alternative that its error must offer.
+// Each line of the file has a statement and a part of the alternative that its error must offer. One that is
+// marked "sqlite:" is refused only without Options.SQLite.
 func TestUnsupported(t *testing.T) {
 	data, err := os.ReadFile("testdata/unsupported.txt")
 	if err != nil {
@@ -268,7 +273,8 @@ func TestUnsupported(t *testing.T) {
 	}
 	for line := range strings.Lines(string(data)) {
 		statement, want, _ := strings.Cut(strings.TrimSpace(line), " ==> ")
-		_, err := engine(t).Do(1, 0, statement)
+		statement, validSQLite := strings.CutPrefix(statement, "sqlite: ")
+		err := engine(t).Start(1, 0, Statement{Text: statement, Options: Options{SQLite: !validSQLite}}).Err
 		r, _ := err.(Rejection)
 		if _, alternative := r.Unsupported(); want == "" || !strings.Contains(alternative, want) {
 			t.Errorf("%s: got %v, want an alternative with %q", statement, err, want)
@@ -278,6 +284,7 @@ func TestUnsupported(t *testing.T) {
 
 func FuzzTable(f *testing.F) {
 	f.Add(table)
+	f.Add("locks (name DATE PRIMARY KEY ON CONFLICT IGNORE DEFAULT 1, n AS (2)) WITHOUT ROWID")
 	f.Add("locks (name BIGSERIAL, owner VARCHAR(9) DEFAULT 'a' CHECK (owner <> ''), at TIMESTAMP(3) DEFAULT now(), PRIMARY KEY (name, at))")
 	f.Fuzz(func(t *testing.T, table string) {
 		if e, err := New(table); err == nil {

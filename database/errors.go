@@ -113,7 +113,9 @@ func convert(v any, to sqlplan.Type) (any, error) {
 	case !isText:
 		return nil, errOutOfRange
 	case to >= sqlplan.Timestamp:
-		return nil, sqlplan.UnreadableTime(0, text)
+		e := sqlplan.UnreadableTime(0, text)
+		e.Misread = to != sqlplan.Timestamp && strings.ContainsAny(text, "0123456789")
+		return nil, e
 	}
 	return nil, Error("invalid input syntax for a number or boolean: " + Literal(v) + " (SQLSTATE 22P02)")
 }

@@ -74,7 +74,7 @@ func (f *fingerprint) work(w work) {
 }
 
 func (f *fingerprint) statement(s *statement) {
-	f.add(s.Text, literals(s.Values), s.Options, s.started, s.clock, s.phase, s.limit, literals(s.returned), s.result.Changed, s.granted)
+	f.add(s.Text, literals(s.Values), s.Options, s.started, s.clock, s.phase, s.limit, literals(s.returned), s.result.Changed, s.granted, s.dialect())
 	f.claims(s.awaited)
 	f.work(s.before)
 	f.rows(s.snapshot)

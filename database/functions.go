@@ -32,7 +32,7 @@ var functions = map[string]function{
 	"clock_timestamp":     {0, 0, func(x *execution, _ []any) (any, error) { return x.readClock(x.now), nil }},
 	"greatest":            {1, 8, extreme(1)},
 	"least":               {1, 8, extreme(-1)},
-	"like":                {2, 3, strict(like)},
+	"like":                {2, 3, checkedLike},
 	"substr":              {2, 3, strict(substring)},
 	"substring":           {2, 3, strict(substring)},
 	"hashtext":            {1, 1, strict(func(a []any) (any, error) { return int64(int32(crc32.ChecksumIEEE([]byte(asText(a[0]))))), nil })},
@@ -98,6 +98,21 @@ func extreme(sign int) func(*execution, []any) (any, error) {
 	}
 }
 
+// checkedLike notices when SQLite's LIKE would give another answer.
+func checkedLike(x *execution, a []any) (any, error) {
+	matches, err := strict(like)(x, a)
+	if x.SQLite && matches != nil {
+		folded := []any{"", "", ""}
+		for i, v := range a {
+			folded[i] = strings.ToLower(asText(v))
+		}
+		if other, _ := like(folded); other != matches {
+			return nil, errLike
+		}
+	}
+	return matches, err
+}
+
 // like is case-sensitive and escapes with a backslash by default, unlike SQLite's.
 func like(a []any) (any, error) {
 	pattern, escape := asText(a[0]), asText(append(a, `\`)[2])
@@ -133,7 +148,6 @@ func substring(a []any) (any, error) {
 }
 
 func (c *connection) defineFunctions() (err error) {
-	c.Limit(sqlite3.LIMIT_LIKE_PATTERN_LENGTH, maxPatternBytes)
 	for name, f := range functions {
 		for n := f.least; n <= f.most; n++ {
 			err = errors.Join(err, c.CreateFunction(name, n, sqlite3.INNOCUOUS, c.adapt(f)))

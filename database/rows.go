@@ -15,6 +15,9 @@ type row struct {
 	keys   []string // its value for each unique key; "" if that contains NULL
 }
 
+// blob is a binary value in a row. Clients receive it as a string.
+type blob string
+
 // rowSet is sorted by ID.
 type rowSet []*row
 
@@ -73,17 +76,22 @@ func (e *Engine) newRow(id int64, values []any) (_ *row, err error) {
 			return nil, errNotNull
 		}
 	}
+	r.keys = e.keysOf(r.values)
+	return r, nil
+}
+
+func (e *Engine) keysOf(values []any) (keys []string) {
 	for _, columns := range e.table.Keys {
 		var key []any
 		for _, i := range columns {
-			key = append(key, r.values[i])
+			key = append(key, values[i])
 		}
 		if slices.Contains(key, nil) {
 			key = nil
 		}
-		r.keys = append(r.keys, strings.Join(literals(key), ", "))
+		keys = append(keys, strings.Join(literals(key), ", "))
 	}
-	return r, nil
+	return keys
 }
 
 // byKey orders rows as a scan of the first unique index does.
@@ -109,12 +117,14 @@ func compare(a, b any) int {
 	return cmp.Or(cmp.Compare(number(a), number(b)), cmp.Compare(fmt.Sprint(a), fmt.Sprint(b)))
 }
 
-// wholeNumbers returns the values with each whole float64 as an int64.
+// wholeNumbers returns the values with each whole float64 as an int64, and each blob as a string.
 func wholeNumbers(values []any) []any {
 	values = slices.Clone(values)
 	for i, v := range values {
 		if f, ok := v.(float64); ok && f > -1<<63 && f < 1<<63 && f == float64(int64(f)) {
 			values[i] = int64(f)
+		} else if b, ok := v.(blob); ok {
+			values[i] = string(b)
 		}
 	}
 	return values

@@ -32,6 +32,8 @@ const Available = true
 type sqlite struct {
 	mu sync.Mutex
 	*connection
+	definition string
+	refusal    error // why the model does not cover the table, which then exists only in verbatim
 }
 
 // connection is separate from sqlite because SQLite's callbacks keep it reachable until it is closed.
@@ -41,6 +43,7 @@ type connection struct {
 	plans    map[string]*sqlplan.Plan
 	prepared map[string]*sqlite3.Stmt
 	loaded   map[string]rowSet // by schema; missing if the contents are unknown
+	verbatim *verbatim         // opened when it is first needed
 
 	current *execution
 	failure error // of one of our functions in the current query
@@ -57,33 +60,59 @@ func openTable(definition string) (*sqlplan.Table, evaluator, error) {
 	if db := cache[definition]; db != nil {
 		return db.table, db, nil
 	}
-	table, err := sqlplan.ParseTable(definition)
-	if err != nil {
-		return nil, nil, err
+	c, refusal := openModel(definition)
+	if refusal != nil {
+		v := openVerbatim(definition)
+		if v == nil {
+			return nil, nil, refusal
+		}
+		var err error
+		if c, err = openModel(""); err != nil {
+			v.close()
+			return nil, nil, err
+		}
+		c.table, c.verbatim = v.table, v
 	}
-	c := &connection{table: table, plans: map[string]*sqlplan.Plan{}, prepared: map[string]*sqlite3.Stmt{}, loaded: map[string]rowSet{}}
-	if c.Conn, err = sqlite3.Open(":memory:"); err != nil {
-		return nil, nil, err
-	}
-	if err := c.configure(); err != nil {
-		c.close()
-		return nil, nil, c.explain(err, nil)
-	}
-	db := &sqlite{connection: c}
+	db := &sqlite{connection: c, definition: definition, refusal: refusal}
 	runtime.AddCleanup(db, (*connection).close, c)
 	if len(cache) == maxCachedTables {
 		clear(cache)
 	}
 	cache[definition] = db
-	return table, db, nil
+	return db.table, db, nil
+}
+
+func openModel(definition string) (*connection, error) {
+	table, err := sqlplan.ParseTable(definition)
+	if err != nil {
+		return nil, err
+	}
+	c, err := connect(table)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.configure(); err != nil {
+		c.close()
+		return nil, c.explain(err, nil)
+	}
+	return c, nil
+}
+
+func connect(table *sqlplan.Table) (c *connection, err error) {
+	c = &connection{table: table, plans: map[string]*sqlplan.Plan{}, prepared: map[string]*sqlite3.Stmt{}, loaded: map[string]rowSet{}}
+	if c.Conn, err = sqlite3.Open(":memory:"); err != nil {
+		return nil, err
+	}
+	c.Limit(sqlite3.LIMIT_LIKE_PATTERN_LENGTH, maxPatternBytes)
+	c.Limit(sqlite3.LIMIT_EXPR_DEPTH, maxExpressionDepth)
+	c.Limit(sqlite3.LIMIT_COMPOUND_SELECT, maxUnions)
+	return c, nil
 }
 
 func (c *connection) configure() error {
 	if err := c.defineFunctions(); err != nil {
 		return err
 	}
-	c.Limit(sqlite3.LIMIT_EXPR_DEPTH, maxExpressionDepth)
-	c.Limit(sqlite3.LIMIT_COMPOUND_SELECT, maxUnions)
 	script := "PRAGMA temp_store = memory;"
 	for _, schema := range []string{sqlplan.Snapshot, sqlplan.Target, sqlplan.Proposed, sqlplan.Locked} {
 		if schema != sqlplan.Snapshot {
@@ -113,6 +142,9 @@ func (c *connection) forget() {
 }
 
 func (c *connection) close() {
+	if c.verbatim != nil {
+		c.verbatim.close()
+	}
 	c.forget()
 	c.Close()
 }
@@ -133,6 +165,15 @@ func (db *sqlite) plan(statement string, values int) (p *sqlplan.Plan, err error
 		if p, err = db.table.Plan(statement); err != nil {
 			return nil, err
 		}
+		if db.refusal != nil && p.Values != values {
+			return nil, wrongCount(p, values)
+		}
+		if e, ok := db.refusal.(*sqlplan.Error); ok && p.Main != nil && p.TableLock != sqlplan.NoLock {
+			if _, err := db.verbatim.prepare(statement); err != nil && !NeedsPostgres(statement) {
+				return nil, db.explain(err, nil)
+			}
+			return nil, &sqlplan.Error{What: "in the table definition, " + e.What, Instead: e.Instead}
+		}
 		if max(len(db.plans), len(db.prepared)) >= maxCachedPlans {
 			db.forget()
 		}
@@ -144,9 +185,13 @@ func (db *sqlite) plan(statement string, values int) (p *sqlplan.Plan, err error
 		db.plans[statement] = p
 	}
 	if p.Values != values {
-		return nil, &sqlplan.Error{What: fmt.Sprintf("wrong number of values: want %d, got %d", p.Values, values), Certain: true}
+		return nil, wrongCount(p, values)
 	}
 	return p, nil
+}
+
+func wrongCount(p *sqlplan.Plan, values int) error {
+	return &sqlplan.Error{What: fmt.Sprintf("wrong number of values: want %d, got %d", p.Values, values), Certain: true}
 }
 
 func (db *sqlite) evaluate(x *execution, q sqlplan.Query, contents map[string]rowSet, result string) (Result, error) {
@@ -227,6 +272,8 @@ func (c *connection) run(ctx context.Context, query string, values ...any) (r Re
 		switch v := v.(type) {
 		case string:
 			err = s.BindText(i+1, v)
+		case blob:
+			err = s.BindBlob(i+1, []byte(v))
 		case int64:
 			err = s.BindInt64(i+1, v)
 		case float64:
@@ -246,7 +293,11 @@ func (c *connection) run(ctx context.Context, query string, values ...any) (r Re
 	for s.Step() {
 		row := make([]any, len(r.Columns))
 		for i := range row {
-			row[i] = goValue(s.ColumnValue(i))
+			if s.ColumnType(i) == sqlite3.BLOB {
+				row[i] = blob(s.ColumnRawBlob(i))
+			} else {
+				row[i] = goValue(s.ColumnValue(i))
+			}
 		}
 		r.Rows = append(r.Rows, row)
 	}

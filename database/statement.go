@@ -38,6 +38,7 @@ type statement struct {
 	clock   int64 // see Step.Clock
 	before  work
 	phase   phase
+	cause   error // see Step.Dialect
 
 	snapshot rowSet
 	todo     []*row
@@ -83,10 +84,13 @@ func (x *execution) start() error {
 	if err := x.admit(); err != nil {
 		return err
 	}
-	if mode := x.plan.TableLock; mode != sqlplan.NoLock {
+	if mode := x.tableMode(); mode != sqlplan.NoLock {
 		if err := x.lock(claim{mode: mode}, !x.plan.NoWait); err != nil {
 			return err
 		}
+	}
+	if err := x.checkDialect(); err != nil {
+		return err
 	}
 	if x.plan.ReadsSnapshot {
 		x.snapshot = x.visible()
@@ -178,6 +182,8 @@ func (x *execution) read() (err error) {
 	switch x.plan.Kind {
 	case sqlplan.Select:
 		return x.output(x.plan.Main)
+	case sqlplan.Unsplit:
+		return x.runWhole()
 	case sqlplan.Insert:
 		err = x.propose()
 	case sqlplan.Update, sqlplan.Delete:

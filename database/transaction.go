@@ -20,7 +20,7 @@ type session struct {
 	client     int64
 	status     status
 	began      int64       // the value of now()
-	savepoints []savepoint // the first is the start of the transaction
+	savepoints []savepoint // the first is the start of the transaction, and has a name if SAVEPOINT began it
 	advisory   []claim     // session-level locks, once for each time they were taken
 	work
 	statement
@@ -95,6 +95,8 @@ func (x *execution) control() error {
 			switch {
 			case i == 0 || point.name != p.Name:
 				continue
+			case p.Kind == sqlplan.Release && i == 1 && x.savepoints[0].name != "":
+				x.commit(x.session)
 			case p.Kind == sqlplan.Release:
 				x.savepoints = x.savepoints[:i]
 			default:
@@ -111,11 +113,14 @@ func (x *execution) control() error {
 	return nil
 }
 
-// admit returns the error for a statement that the state of the transaction rules out.
+// admit returns the error for a statement that the state of the transaction rules out. In SQLite, SAVEPOINT can
+// begin a transaction.
 func (s *session) admit() error {
 	switch k := s.plan.Kind; {
 	case s.status == aborted && k != sqlplan.Commit && k != sqlplan.Rollback && k != sqlplan.RollbackTo:
 		return errAborted
+	case s.status == implicit && k == sqlplan.Savepoint && s.SQLite:
+		s.status, s.savepoints, s.cause = open, []savepoint{{s.plan.Name, s.work}}, errNoTransaction
 	case s.status == implicit && (k == sqlplan.Savepoint || k == sqlplan.Release || k == sqlplan.RollbackTo || k == sqlplan.LockTable):
 		return errNoTransaction
 	}

@@ -103,6 +103,11 @@ func (x *execution) propose() error {
 		for i, c := range x.table.Columns {
 			switch {
 			case values[i] != nil:
+				if n, _ := values[i].(int64); c.Ordered && !x.reuseSerials { // AUTOINCREMENT continues after it
+					x.sequence = max(x.sequence, n)
+				}
+			case c.Ordered:
+				values[i] = x.nextSerial(i)
 			case c.Serial: // a higher number may be committed first
 				values[i], x.acted = x.nextSerial(i), true
 			case c.RowID:

@@ -40,6 +40,9 @@ func TestSQLResults(t *testing.T) {
 		`sql("BEGIN"); catch("22012", sql, "SELECT 1 / 0"); [catch("25P02", sql, "SELECT 1"), sql("COMMIT")]`:                        "= [in_failed_sql_transaction, False]",
 		`attempt(sql, "SELECT " + "GET_LOCK('a', 1)")`:                                                                               "GET_LOCK() is unsupported in Lockstep; use pg_advisory_lock",
 		`background(sql, "LISTEN " + "a"); pause(100)`:                                                                               "LISTEN is unsupported",
+		`[True == 1, sql("BEGIN") == 1, sql("DELETE FROM t") == False]`:                                                              "= [False, False, False]",
+		`sql("SELECT 1 / 0, 'a' = 'A' COLLATE NOCASE")`:                                                                              "= [(None, 1)]",
+		`sql("SELECT * FROM t FOR UPDATE"); sql("SELECT 'a' COLLATE NOCASE")`:                                                        "COLLATE is unsupported",
 		`sql("SELECT now() + ?", "1 month")`:                                                                                         "the time value '1 month' is unsupported",
 	} {
 		if got := evaluate(t, "database", code); !strings.Contains(got, want) {

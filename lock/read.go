@@ -53,6 +53,7 @@ func (r *reader) recipe(src Source) (*Recipe, error) {
 		values: r.values, analysis: r.analysis, warnings: r.warnings}
 	for _, file := range r.modules {
 		recipe.usesSession = recipe.usesSession || file.usesSession()
+		recipe.needsPostgres = recipe.needsPostgres || m.on == Database && file.needsPostgres()
 	}
 	if err := m.describe(recipe); err != nil {
 		return nil, err

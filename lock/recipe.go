@@ -29,7 +29,8 @@ type Recipe struct {
 	lines   int    // see Lines
 	values  string // overridden constants: see Read
 
-	usesSession bool // see module.usesSession
+	usesSession   bool // see module.usesSession
+	needsPostgres bool // see module.needsPostgres
 
 	warnings []*mistake.Error
 

@@ -33,7 +33,7 @@ func sql(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		return nil, err
 	}
 	s := database.Statement{Text: string(a.of[0].(starlark.String))}
-	s.NoWait, s.Stepwise = a.of[2] == starlark.False, l.probesLocks()
+	s.NoWait, s.Stepwise, s.SQLite = a.of[2] == starlark.False, l.probesLocks(), !l.recipe.needsPostgres
 	for _, v := range a.rest {
 		value, err := toSQL(v)
 		if err != nil {
@@ -61,6 +61,24 @@ func sql(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		rows[i] = columns
 	}
 	return starlark.NewList(rows), nil
+}
+
+// needsPostgres reports whether a file catches errors or has SQL that cannot have been written for SQLite.
+func (m *module) needsPostgres() (found bool) {
+	syntax.Walk(m.tree, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.ExprStmt:
+			_, docstring := n.X.(*syntax.Literal)
+			return !docstring
+		case *syntax.Literal:
+			text, _ := n.Value.(string)
+			found = found || database.NeedsPostgres(text)
+		case *syntax.Ident:
+			found = found || n.Name == "catch" && m.word(n) != nil
+		}
+		return !found
+	})
+	return found
 }
 
 func (l *Lock) probesLocks() bool {
@@ -158,11 +176,11 @@ func boolAsInt(v starlark.Value) starlark.Value {
 	return v
 }
 
-// sqlOperands prepares the operands of a comparison. SQL booleans arrive as 1 and 0, so a database recipe compares
+// sqlOperands prepares the operands of a comparison. SQL booleans arrive as 1 and 0, so a PostgreSQL recipe compares
 // True and False with those numbers as Python does, also within a row or a list of rows.
 func sqlOperands(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (_, _ starlark.Value, err error) {
 	l, _ := t.Local(process).(*Lock)
-	if l == nil || l.at.Database == nil || is[*starlark.Dict](y) || !slices.Contains([]syntax.Token{syntax.EQL, syntax.NEQ, syntax.IN, syntax.NOT_IN}, op) {
+	if l == nil || l.at.Database == nil || !l.recipe.needsPostgres || is[*starlark.Dict](y) || !slices.Contains([]syntax.Token{syntax.EQL, syntax.NEQ, syntax.IN, syntax.NOT_IN}, op) {
 		return x, y, nil
 	}
 	if err := spend(t, weigh(x, mostSteps, 0)+weigh(y, mostSteps, 0)); err != nil {

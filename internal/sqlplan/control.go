@@ -44,6 +44,9 @@ const readCommitted = "ISOLATION LEVEL READ COMMITTED|UNCOMMITTED"
 // control plans a statement that SQLite does not evaluate.
 func (p *Plan) control(q Query, t *Table) error {
 	verb, usage := q[0], strings.ToUpper(q[0].text)
+	if i := len(q) - 1; verb.is("BEGIN|COMMIT|END|ROLLBACK") && q.get(i-1).is("TRANSACTION") && q[i].isName() && !q[i].is("DEFERRABLE|TO") {
+		q = q[:i] // SQLite ignores the name of a transaction
+	}
 	switch {
 	case q.take("BEGIN"), q.take("START TRANSACTION"):
 		if p.Kind, usage = Begin, "BEGIN"; q.take("IMMEDIATE") {

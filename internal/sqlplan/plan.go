@@ -23,6 +23,7 @@ const (
 	RollbackTo
 	LockTable
 	Set
+	Unsplit // see [Whole]
 )
 
 // Writes reports whether the statement changes rows.
@@ -55,6 +56,7 @@ type Plan struct {
 
 	ReadsSnapshot bool // the statement needs Snapshot after it has started
 	UsesRowID     bool
+	Sorted        []int // the columns in which a NULL would sort differently in SQLite
 
 	Name    string // of a savepoint or setting
 	Local   bool   // the setting ends with the transaction
@@ -87,7 +89,7 @@ func (t *Table) Plan(statement string) (*Plan, error) {
 	if q.tableReferences() > maxTables {
 		return nil, &Error{What: fmt.Sprintf("more than %d table references", maxTables)}
 	}
-	p := &Plan{Values: values, Arbiter: -1}
+	p := &Plan{Values: values, Arbiter: -1, Sorted: t.sortedColumns(q)}
 	if !q[0].is("WITH|" + verbs) {
 		return p, p.control(q, t)
 	}

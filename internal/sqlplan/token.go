@@ -18,6 +18,7 @@ type Error struct {
 	What    string // the mistake, or the unsupported feature
 	Instead string // for an unsupported feature, the nearest alternative
 	Certain bool   // PostgreSQL would reject the statement too
+	Misread bool   // SQLite would accept the statement but misread it, as it takes '1 month' for 1
 }
 
 func (e *Error) Error() string {

@@ -78,7 +78,7 @@ var refusedDefinitions = []refusal{
 	{"AS ()", "a generated column", "set the column in each statement"},
 	{"IDENTITY ()", "an identity column with options", "use BIGSERIAL"},
 	{"ON UPDATE", "", "set the column in each UPDATE"},
-	{"ON CONFLICT", "ON CONFLICT in a table definition", "add ON CONFLICT to each INSERT"},
+	{"ON CONFLICT", "a constraint with ON CONFLICT", "add ON CONFLICT to each INSERT"},
 	{"UNIQUE KEY|INDEX", "", "write UNIQUE (column)"},
 }
 

@@ -76,6 +76,8 @@ func (s *sqlServer) apply(op Op, from *State, e *Effect) {
 // unmodelled names what a statement does that the steps and states of the model may miss.
 func (s *sqlServer) unmodelled(r *Request, step database.Step) string {
 	switch s.matched[r] |= uint8(min(step.Matched, 2)); {
+	case step.Dialect != "":
+		return "SQL that runs as in SQLite (" + step.Dialect + ")"
 	case step.UsesRowID:
 		return "rowid"
 	case s.matched[r] == 3:

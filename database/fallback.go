@@ -1,0 +1,148 @@
+package database
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+
+	"lockstep/internal/sqlplan"
+)
+
+var postgresOnly = regexp.MustCompile(`(?is)\bpg_\w+\s*\(|^\s*(lock\s+table\s+\S+\s*(in\s|nowait|;|$)|start\s+transaction|set\s.*_timeout)|` +
+	`\b(select|insert|update|delete)\s.*(\sfor\s+(update|share|no\s+key)\b|\binterval\s*'|\b(clock_timestamp|make_interval|extract)\s*\()`)
+
+// NeedsPostgres reports whether a text has locking or time syntax that PostgreSQL accepts and SQLite does not.
+func NeedsPostgres(text string) bool { return postgresOnly.MatchString(text) }
+
+// These errors restart a statement that has [Options.SQLite] set. No client sees them.
+var (
+	errRowID     = errors.New("rowid")
+	errNullOrder = errors.New("ORDER BY on NULL values")
+	errLike      = errors.New("LIKE with different case or a backslash")
+)
+
+// checkDialect returns an error if SQLite may give the statement another result than the model would.
+func (x *execution) checkDialect() error {
+	if !x.SQLite {
+		return nil
+	}
+	if x.plan.UsesRowID {
+		return errRowID
+	}
+	for _, column := range x.plan.Sorted {
+		if rows := x.visible(); len(rows) > 1 && slices.ContainsFunc(rows, func(r *row) bool { return r.values[column] == nil }) {
+			return errNullOrder
+		}
+	}
+	return nil
+}
+
+// dialectError reports whether SQLite might run a statement that the model has stopped with err.
+func dialectError(err error) bool {
+	switch e := err.(type) {
+	case *sqlplan.Error:
+		return e.Instead != "" && !e.Misread
+	case Error: // classes 21 and 22 are cardinality violations and data exceptions
+		names := e.ErrorNames()
+		return e == errNotNull || names != nil && names[1] < "23"
+	}
+	return err == errRowID || err == errNullOrder || err == errLike
+}
+
+// fallBack undoes a statement and prepares to run it whole on SQLite. If SQLite rejects it, the plan stays as it is.
+func (e *Engine) fallBack(s *session, cause error) {
+	s.work, s.SQLite = s.before, false
+	s.statement = statement{Statement: s.Statement, plan: s.plan, started: s.started, before: s.before, returned: s.returned}
+	if whole := e.sql.planWhole(s.Text, len(s.Values)); whole != nil {
+		s.plan, s.cause = whole, cause
+	}
+}
+
+// dialect names what has made a statement follow SQLite, or returns "".
+func (s *statement) dialect() string {
+	if e, ok := s.cause.(*sqlplan.Error); ok {
+		return e.What
+	} else if s.cause != nil {
+		return s.cause.Error()
+	}
+	return ""
+}
+
+// tableMode returns the table lock that a statement needs. A transaction that has written under row locks keeps to
+// them, because an upgrade would deadlock with the writers that wait for it.
+func (s *session) tableMode() sqlplan.Mode {
+	if s.plan.Kind == sqlplan.Unsplit && s.holds(claim{mode: sqlplan.RowExclusive}) {
+		return sqlplan.RowExclusive
+	}
+	return s.plan.TableLock
+}
+
+// runWhole runs a statement on all visible rows in one step. If it must wait for a row, it later starts again.
+func (x *execution) runWhole() error {
+	before, writes := x.visible(), x.writes
+	result, contents, err := x.sql.evaluateWhole(x, before)
+	switch {
+	case len(result.Rows) > maxResultRows:
+		return exceeded(maxResultRows, "rows")
+	case len(contents) > maxTableRows:
+		return exceeded(maxTableRows, "rows in the table")
+	case err == nil && result.Changed > 0:
+		err = x.replaceRows(before, x.identify(before, contents))
+	}
+	if err != nil {
+		x.writes, x.touched, x.step.Written = writes, nil, nil
+		return err
+	}
+	for i, values := range result.Rows {
+		result.Rows[i] = wholeNumbers(values)
+	}
+	x.result = result
+	return nil
+}
+
+// identify converts SQLite's rows to versions. A row without a rowid in its last column is known by its primary key.
+func (x *execution) identify(before rowSet, contents [][]any) (after rowSet) {
+	ids, latest := map[string]int64{}, x.latest()
+	for _, r := range before {
+		if len(r.keys) > 0 {
+			ids[r.keys[0]] = r.id
+		}
+	}
+	for _, values := range contents {
+		x.lastID = max(x.lastID, idOf(values))
+	}
+	for _, values := range contents {
+		r, last := &row{id: idOf(values), keys: x.keysOf(values)}, len(values)-1
+		if r.values = values[:last]; values[last] == nil && len(r.keys) > 0 {
+			r.id = ids[r.keys[0]]
+		}
+		if r.id <= 0 || before.find(r.id) == nil && latest.find(r.id) != nil {
+			x.lastID++
+			r.id = x.lastID
+		}
+		i, _ := after.index(r.id)
+		after = slices.Insert(after, i, r)
+	}
+	return after
+}
+
+// replaceRows stores the difference between two states of the table. Old versions go first, which frees their keys.
+func (x *execution) replaceRows(before, after rowSet) (err error) {
+	missing := func(r *row, from rowSet) bool {
+		other := from.find(r.id)
+		return other == nil || !slices.Equal(wholeNumbers(r.values), wholeNumbers(other.values))
+	}
+	for _, r := range before {
+		if err == nil && missing(r, after) {
+			if _, err = x.lockLatest(r.id, sqlplan.Exclusive, true); err == nil {
+				err = x.store(r, &row{id: r.id})
+			}
+		}
+	}
+	for _, r := range after {
+		if err == nil && missing(r, before) {
+			err = x.store(&row{}, r)
+		}
+	}
+	return err
+}

@@ -1,0 +1,75 @@
+package database
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+)
+
+// replay returns the result of each statement of a case, and then the committed rows.
+func replay(table, setup, statements string) string {
+	e, err := New(table)
+	if err != nil {
+		return "invalid table"
+	}
+	if setup != "" {
+		e.Do(1, 1, setup)
+	}
+	var results []string
+	for i, statement := range append(strings.Split(statements, " ;; "), "other: SELECT * FROM locks ORDER BY 1 NULLS FIRST") {
+		client := int64(1)
+		if rest, ok := strings.CutPrefix(statement, "other: "); ok {
+			client, statement = 2, rest
+		}
+		statement, words, _ := strings.Cut(statement, " <- ")
+		var values []any
+		for _, word := range strings.Fields(words) {
+			values = append(values, word)
+		}
+		r, err := e.Do(client, int64(1000+i), statement, values...)
+		_, invalid := Check(table, statement, len(values))
+		result := fmt.Sprint(r.Changed)
+		switch {
+		case errors.Is(err, ErrBusy):
+			result = "busy"
+		case err != nil || invalid != nil:
+			result = "error"
+		case r.Columns != nil:
+			for _, row := range r.Rows {
+				for k, v := range row {
+					row[k] = Literal(v)
+				}
+			}
+			result = fmt.Sprint(r.Rows)
+		}
+		results = append(results, result)
+	}
+	return strings.Join(results, "; ")
+}
+
+func TestReleasedSQL(t *testing.T) {
+	data, err := os.ReadFile("testdata/released.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var table, setup string
+	for line := range strings.SplitSeq(strings.TrimSpace(string(data)), "\n") {
+		switch key, rest, _ := strings.Cut(line, " "); key {
+		case "#":
+		case "table:":
+			table, setup = rest, ""
+		case "setup:":
+			setup = rest
+		default:
+			statements, want, _ := strings.Cut(line, " ==> ")
+			if _, now, differs := strings.Cut(want, " now: "); differs {
+				want = now
+			}
+			if got := replay(table, setup, statements); got != want {
+				t.Errorf("%s: %s\n got %s\nwant %s", table, statements, got, want)
+			}
+		}
+	}
+}

@@ -1,0 +1,168 @@
+//go:build !js || sqlite
+
+package database
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ncruces/go-sqlite3"
+
+	"lockstep/internal/sqlplan"
+)
+
+// verbatim is a connection with the table as the recipe wrote it, and with SQLite's own functions.
+type verbatim struct {
+	*connection
+	stored        []int  // the columns that are not generated
+	insert, dump  string // both have the row ID last, if the table has a separate one
+	autoincrement bool
+	trusted       bool // the current statement is ours
+}
+
+// volatile functions depend on the machine's clock, on chance, or on other users of the connection.
+var volatile = strings.Fields(`random randomblob date time datetime julianday unixepoch strftime timediff
+	current_date current_time last_insert_rowid changes total_changes`)
+
+// openVerbatim returns nil if SQLite rejects the definition.
+func openVerbatim(definition string) *verbatim {
+	if !sqlplan.IsDefinition(definition) {
+		return nil
+	}
+	c, err := connect(&sqlplan.Table{})
+	if err != nil {
+		return nil
+	}
+	v := &verbatim{connection: c, trusted: true}
+	now := c.adapt(functions["clock_timestamp"])
+	if errors.Join(c.CreateFunction("now", 0, sqlite3.INNOCUOUS, now), c.CreateFunction("current_timestamp", 0, sqlite3.INNOCUOUS, now),
+		c.SetAuthorizer(v.authorize), c.Exec(fmt.Sprintf("PRAGMA temp_store = memory; PRAGMA max_page_count = %d; CREATE TABLE %s", maxPages, definition)),
+		v.describe()) != nil {
+		c.close()
+		return nil
+	}
+	c.Limit(sqlite3.LIMIT_LENGTH, maxValueBytes)
+	return v
+}
+
+func (v *verbatim) authorize(action sqlite3.AuthorizerActionCode, _, name, _, _ string) sqlite3.AuthorizerReturnCode {
+	if action == sqlite3.AUTH_FUNCTION && slices.Contains(volatile, strings.ToLower(name)) || action == sqlite3.AUTH_PRAGMA && !v.trusted {
+		return sqlite3.AUTH_DENY
+	}
+	return sqlite3.AUTH_OK
+}
+
+// describe asks SQLite for the table's name and columns.
+func (v *verbatim) describe() error {
+	t := v.table
+	tables, err := v.run(context.Background(), "SELECT name FROM sqlite_schema WHERE type = 'table'")
+	if len(tables.Rows) == 0 {
+		return errors.Join(err, errors.ErrUnsupported)
+	}
+	t.Name, v.autoincrement = asText(tables.Rows[0][0]), len(tables.Rows) > 1
+	name := sqlplan.Quote(t.Name)
+	columns, err := v.run(context.Background(), "PRAGMA table_xinfo("+name+")")
+	if err != nil {
+		return err
+	}
+	var names []string
+	for i, info := range columns.Rows {
+		column, fallback, primary, generated := asText(info[1]), info[4], info[5] != int64(0), info[6] != int64(0)
+		if t.Columns = append(t.Columns, sqlplan.Column{Name: column}); primary {
+			t.Keys = [][]int{append(slices.Concat(t.Keys...), i)}
+		}
+		if !generated {
+			v.stored, names = append(v.stored, i), append(names, sqlplan.Quote(column))
+		}
+		if fallback != nil { // SQLite does not authorize the functions of a default
+			if _, err := v.prepare("SELECT " + asText(fallback)); err != nil && !strings.Contains(err.Error(), "no such column") {
+				return err
+			}
+		}
+	}
+	v.dump = "SELECT *, NULL FROM " + name
+	if s, err := v.prepare("SELECT _rowid_ FROM " + name); err == nil && !slices.Contains(names, sqlplan.Quote(s.ColumnName(0))) {
+		v.dump, names = "SELECT *, _rowid_ FROM "+name, append(names, "_rowid_")
+	}
+	v.insert = "INSERT INTO " + name + " (" + strings.Join(names, ", ") + ") VALUES (?" + strings.Repeat(", ?", len(names)-1) + ")"
+	_, err = v.prepare(v.insert)
+	return err
+}
+
+func (db *sqlite) planWhole(statement string, values int) *sqlplan.Plan {
+	db.mu.Lock()
+	defer db.mu.Unlock()
+	if db.verbatim == nil {
+		db.verbatim = openVerbatim(db.definition)
+	}
+	v := db.verbatim
+	if v == nil {
+		return nil
+	}
+	p := v.plans[statement]
+	if p == nil {
+		if p = sqlplan.Whole(statement); p == nil {
+			return nil
+		}
+		if max(len(v.plans), len(v.prepared)) >= maxCachedPlans {
+			v.forget()
+		}
+		if _, err := v.prepare(p.Main.String()); err != nil {
+			return nil
+		}
+		v.plans[statement] = p
+	}
+	if p.Values != values {
+		return nil
+	}
+	return p
+}
+
+func (db *sqlite) evaluateWhole(x *execution, rows rowSet) (result Result, contents [][]any, err error) {
+	db.mu.Lock()
+	defer db.mu.Unlock()
+	v := db.verbatim
+	v.current = x
+	defer func() { v.current = nil }()
+	do := func(query string, values ...any) (r Result) {
+		if err == nil {
+			r, err = v.run(context.Background(), query, values...)
+		}
+		return r
+	}
+	err = v.Exec("PRAGMA ignore_check_constraints = 1") // a CHECK may read the clock
+	if do("DELETE FROM " + sqlplan.Quote(v.table.Name)); v.autoincrement {
+		do("DELETE FROM sqlite_sequence")
+		do("INSERT INTO sqlite_sequence VALUES (?, ?)", v.table.Name, x.sequence)
+	}
+	for _, r := range rows {
+		var values []any
+		for _, i := range v.stored {
+			values = append(values, r.values[i])
+		}
+		do(v.insert, append(values, r.id)...)
+	}
+	if err = errors.Join(err, v.Exec("PRAGMA ignore_check_constraints = 0")); err == nil {
+		before := v.TotalChanges()
+		v.trusted = false
+		result, err = v.run(budget{context.Background(), &x.budget}, x.plan.Main.String(), x.Values...)
+		result.Changed, v.trusted = v.TotalChanges()-before, true
+	}
+	if contents = do(v.dump).Rows; v.autoincrement && !x.reuseSerials {
+		for _, values := range do("SELECT seq FROM sqlite_sequence").Rows {
+			x.sequence = idOf(values)
+		}
+	}
+	switch {
+	case errors.Is(err, sqlite3.CONSTRAINT_UNIQUE), errors.Is(err, sqlite3.CONSTRAINT_PRIMARYKEY), errors.Is(err, sqlite3.CONSTRAINT_ROWID):
+		return result, nil, ErrDuplicate
+	case errors.Is(err, sqlite3.MISMATCH), errors.Is(err, sqlite3.CONSTRAINT_DATATYPE):
+		if _, reported := errors.AsType[Error](exported(x.cause)); reported {
+			return result, nil, x.cause
+		}
+	}
+	return result, contents, v.explain(err, nil)
+}

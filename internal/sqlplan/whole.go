@@ -1,0 +1,52 @@
+package sqlplan
+
+import "strings"
+
+// Whole plans a query or write that SQLite is to run as it is written. It returns nil for any other statement, and for
+// one that exceeds a limit.
+func Whole(statement string) *Plan {
+	q, values, err := tokenize(statement)
+	if err != nil || !q[0].is("WITH|"+verbs) || q.has(";") || q.tableReferences() > maxTables {
+		return nil
+	}
+	var b strings.Builder
+	for _, t := range scan(statement) {
+		if t.is("::") { // SQLite would read it as part of a placeholder
+			return nil
+		}
+		if t.kind == parameter && strings.TrimRight(t.text, "0123456789") == "$" {
+			t.text = "?" + t.text[1:]
+		}
+		b.WriteString(t.text)
+	}
+	p := &Plan{Kind: Unsplit, Values: values, Main: sql(b.String()), TableLock: Exclusive}
+	if q.get(q.find(verbs)).is("SELECT|VALUES") {
+		p.TableLock = AccessShare
+	}
+	return p
+}
+
+// IsDefinition reports whether a text is a single table definition with a column list, within the limits of a statement.
+func IsDefinition(definition string) bool {
+	q, _, err := tokenize(definition)
+	return err == nil && !q.has(";|AS")
+}
+
+// sortedColumns returns the columns that a statement may sort by without saying where NULL goes.
+func (t *Table) sortedColumns(statement Query) (columns []int) {
+	for q, i := range statement.all {
+		if q.match(i, "ORDER BY") == 0 {
+			continue
+		}
+		q = q[i+2:]
+		for _, term := range q[:q.find("LIMIT|ON|RETURNING")].list() {
+			indirect := t.column(term.get(0)) < 0 && !term.get(1).is(".") // a position, an alias or a call
+			for k, c := range t.Columns {
+				if !term.has("NULLS") && (indirect || term.has(c.Name+"|"+Quote(c.Name))) {
+					columns = append(columns, k)
+				}
+			}
+		}
+	}
+	return columns
+}
