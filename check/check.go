@@ -107,13 +107,18 @@ func (out *Outcome) Uncontended() bool {
 // exerciseClients is enough for most bugs, where the scenario lets the number be chosen.
 const exerciseClients = 3
 
-// Task checks the exercise of a scenario with the faults that it names. Without an exercise, one client may crash.
-func Task(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+// AddExerciseFaults sets the budget of each fault that the plan's exercise names.
+func (o *Options) AddExerciseFaults(p *scenarios.Plan) {
 	for f, kind := range simulatorFaults {
 		if n, named := p.Mend.Breaks[kind]; named {
 			o.Budget[f] = n
 		}
 	}
+}
+
+// Task checks the exercise of a scenario with the faults that it names. Without an exercise, one client may crash.
+func Task(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+	o.AddExerciseFaults(p)
 	if p.Mend.Ask == "" {
 		o.Budget[Crash] = 1
 	}

@@ -10,10 +10,11 @@ import (
 
 // Mend is the task to mend the scenario's lock. It is empty if there is none.
 type Mend struct {
-	Ask    string             // what the lock should do
-	Hints  []string           // each says more than the one before
-	Breaks map[fault.Kind]int // what may break, how often and anywhere, while the lock must hold
-	Again  int                // how often who has failed begins again
+	Ask     string             // what the lock should do
+	Hints   []string           // each says more than the one before
+	Breaks  map[fault.Kind]int // what may break, how often and anywhere, while the lock must hold
+	Again   int                // how often who has failed begins again
+	Default bool               // lockstep check also injects Breaks unless it is given a fault flag
 
 	Requests int // so many may be made to get the lock; 0: any number
 }
@@ -24,7 +25,7 @@ var breakable = []string{fault.Crash.String(), fault.Restart.String(), fault.Exp
 const mostHints = 3
 
 func (b *binder) mend(n *node) Mend {
-	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests"}, "ask", "hints")
+	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default"}, "ask", "hints")
 	if !ok {
 		return Mend{}
 	}
@@ -38,6 +39,7 @@ func (b *binder) mend(n *node) Mend {
 			m.Hints = append(m.Hints, b.text(item))
 		}
 	}
+	b.yes(fields["default"], &m.Default)
 	b.int(fields["again"], 0, mostHints, &m.Again)
 	b.int(fields["requests"], 1, math.MaxInt32, &m.Requests)
 	if breaks := fields["breaks"]; breaks != nil && breaks.kind != mapping {

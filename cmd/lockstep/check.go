@@ -29,7 +29,8 @@ type checking struct {
 	tui       bool
 	screen    screenFlags
 
-	bare bool // the argument is a recipe, not a scenario
+	anyFault bool // a fault flag was given
+	bare     bool // the argument is a recipe, not a scenario
 }
 
 func newCheck() *cobra.Command {
@@ -130,9 +131,8 @@ func (c *checking) ready(cmd *cobra.Command) error {
 	const billion = 1_000_000_000
 	bounds := []bound{{"again", c.again, 0, check.MostFaults}, {"clients", c.clients, 1, check.MaxClients},
 		{"rounds", c.workload.Rounds, 1, 100}, {"runs", c.options.Runs, 1, billion}}
-	anyFault := false
 	for _, f := range c.faultFlags() {
-		bounds, anyFault = append(bounds, bound{f.name, *f.count, 0, check.MostFaults}), anyFault || cmd.Flags().Changed(f.name)
+		bounds, c.anyFault = append(bounds, bound{f.name, *f.count, 0, check.MostFaults}), c.anyFault || cmd.Flags().Changed(f.name)
 	}
 	for _, b := range bounds {
 		if cmd.Flags().Changed(b.name) && (b.value < b.low || b.value > b.high) {
@@ -147,7 +147,7 @@ func (c *checking) ready(cmd *cobra.Command) error {
 	if longest := 1000 * time.Hour; max(c.workload.Hold, c.workload.Timeout) > longest {
 		return fmt.Errorf("--hold and --give-up must not exceed %v", longest)
 	}
-	if c.options.MostBytes = min(c.memory, billion) << 20; !anyFault {
+	if c.options.MostBytes = min(c.memory, billion) << 20; !c.anyFault {
 		c.options.Budget[check.Crash] = 1
 	}
 	if c.tui {
@@ -177,6 +177,9 @@ func (c *checking) run(cmd *cobra.Command, name string) error {
 	}
 	if c.allFaults {
 		return c.survey(ctx, cmd, name, p)
+	}
+	if p.Mend.Default && !c.anyFault {
+		c.options.AddExerciseFaults(p)
 	}
 	out, err := c.check(ctx, p, c.workload, c.options)
 	if err == nil {

@@ -13,7 +13,7 @@ text: |
   In this run one connection breaks briefly. No client crashes, and no session expires.
 
   Watch the run, work out what goes wrong, and fix the code. `fixed=true` shows a solution.
-  `lockstep check all-standby --lost-reply 1` finds the shortest run that fails.
+  `lockstep check all-standby` finds the shortest run that fails.
 params:
   fixed: {default: false, about: use the solution}
 processes: 2
@@ -51,6 +51,7 @@ card:
 mend:
   ask: Fix the election so that exactly one client becomes active, even if a request or a reply is lost.
   breaks: {drop reply: 1, drop request: 1}
+  default: true
   hints:
     - Which client is c1 waiting for?
     - A request can succeed even though its reply is lost. What does the server answer when that request is repeated?
