@@ -168,40 +168,8 @@ func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []sta
 		return nil, problem("cannot call %s at the top level; call it from a function such as acquire", w.name)
 	}
 	var a arguments
-	switch {
-	case w.many >= 0:
-		n := copy(a.of[:w.many], args)
-		a.rest = args[n:]
-	case w.passes:
-		n := copy(a.of[:w.callee+1], args)
-		a.rest = args[n:]
-	case len(args) > len(w.params):
-		return nil, w.misused("too many arguments in call to " + w.name)
-	default:
-		copy(a.of[:], args)
-	}
-	for _, n := range named {
-		name := string(n[0].(starlark.String))
-		switch p := w.takes(0, name); {
-		case p == passed:
-			a.named = append(a.named, n)
-		case p < 0 || a.of[p] != nil:
-			return nil, w.unexpected(name)
-		default:
-			a.of[p] = n[1]
-		}
-	}
-	for i := range w.params {
-		if err := w.fits(i, a.of[i]); err != nil {
-			return nil, err
-		}
-	}
-	if w.many >= 0 {
-		for _, v := range a.rest {
-			if err := w.fits(w.many, v); err != nil {
-				return nil, err
-			}
-		}
+	if err := w.bind(&a, args, named); err != nil {
+		return nil, err
 	}
 	if l.threads != nil {
 		defer hiddenOf(t).discard(t.CallStackDepth())
@@ -215,6 +183,49 @@ func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []sta
 		l.mayHaveReleased = w.name == "delete" || w.name == "eval" || w.name == "sql" && !isQuery(a.of[0], v)
 	}
 	return v, err
+}
+
+// bind assigns the arguments of a call to the parameters, and checks their types.
+func (w *word) bind(a *arguments, args starlark.Tuple, named []starlark.Tuple) error {
+	switch {
+	case w.many >= 0:
+		n := copy(a.of[:w.many], args)
+		a.rest = args[n:]
+	case w.passes:
+		n := copy(a.of[:w.callee+1], args)
+		a.rest = args[n:]
+	case len(args) > len(w.params):
+		return w.misused("too many arguments in call to " + w.name)
+	default:
+		copy(a.of[:], args)
+	}
+	for _, n := range named {
+		name := string(n[0].(starlark.String))
+		switch p := w.takes(0, name); {
+		case p == passed:
+			a.named = append(a.named, n)
+		case p < 0 || a.of[p] != nil:
+			return w.unexpected(name)
+		default:
+			a.of[p] = n[1]
+		}
+	}
+	for i := range w.params {
+		if a.of[i] == nil && w.params[i].named {
+			continue
+		}
+		if err := w.fits(i, a.of[i]); err != nil {
+			return err
+		}
+	}
+	if w.many >= 0 {
+		for _, v := range a.rest {
+			if err := w.fits(w.many, v); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 func (w *word) misused(found string) *flaw { return wrong(found, w.use()) }

@@ -27,7 +27,7 @@ func isModeOrData(v starlark.Value) bool {
 }
 
 // createRequest interprets the arguments of createSignature.
-func (l *Lock) createRequest(a arguments) (r zk.CreateRequest, err error) {
+func (l *Lock) createRequest(a *arguments) (r zk.CreateRequest, err error) {
 	if !slices.ContainsFunc(a.of[1:], func(v starlark.Value) bool { return v != nil }) {
 		return r, errNoMode
 	}
@@ -65,7 +65,7 @@ func (l *Lock) createRequest(a arguments) (r zk.CreateRequest, err error) {
 }
 
 // parentMode returns the mode for missing parents, and whether the call asks for them.
-func parentMode(a arguments) (zk.Mode, bool) {
+func parentMode(a *arguments) (zk.Mode, bool) {
 	if m, ok := a.of[2].(mode); ok {
 		return zk.Mode(m), true
 	}
@@ -73,7 +73,7 @@ func parentMode(a arguments) (zk.Mode, bool) {
 }
 
 func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	r, err := l.createRequest(a)
+	r, err := l.createRequest(&a)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		options = append(options, zk.WithTTL(r.TTL))
 	}
 	made, err := l.at.ZK.Create(r.Path, r.Data, r.Mode, options...)
-	for kind, parents := parentMode(a); parents && err == zk.ErrNoNode; { // a parent may be deleted again at any time
+	for kind, parents := parentMode(&a); parents && err == zk.ErrNoNode; { // a parent may be deleted again at any time
 		if err := l.createPath(zk.Parent(r.Path), kind); err != nil {
 			return nil, happened{err}
 		}

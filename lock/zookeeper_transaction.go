@@ -56,8 +56,8 @@ func (m *multiRequest) add(op zk.Request) (starlark.Value, error) {
 }
 
 func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	r, err := l.createRequest(a)
-	switch _, parents := parentMode(a); {
+	r, err := l.createRequest(&a)
+	switch _, parents := parentMode(&a); {
 	case err != nil:
 		return nil, err
 	case parents:
