@@ -2,6 +2,7 @@ package page
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"html"
 	"io"
@@ -45,4 +46,23 @@ func (s site) languageLinks(name string) string {
 		}
 	}
 	return b.String()
+}
+
+// translationJSON returns the display language for the simulator, which embeds only English.
+func translationJSON() string {
+	data, _ := json.Marshal(map[string]any{"tag": i18n.Language(), "files": i18n.Folder(i18n.Language())})
+	return string(data)
+}
+
+// translationScript names the file of a site that holds the result of translationJSON.
+func translationScript() string { return "simulator." + i18n.Language() + ".js" }
+
+func (s site) writeTranslation() error {
+	if i18n.Language() == i18n.Source {
+		return nil
+	}
+	return s.write(translationScript(), func(w io.Writer) error {
+		_, err := io.WriteString(w, "translated("+translationJSON()+");\n")
+		return err
+	})
 }

@@ -153,6 +153,12 @@ func write(w io.Writer, r *facts.Run, simulator, script, shared, languages strin
 	if len(data) > mostBytes {
 		return fmt.Errorf("the page would be %d MB, but the limit is %d MB; use smaller parameter values", len(data)>>20, mostBytes>>20)
 	}
+	translation := "null"
+	if simulator != nothing && i18n.Language() != i18n.Source {
+		if translation = `"` + translationScript() + `"`; shared == "" {
+			translation = translationJSON()
+		}
+	}
 	may := ""
 	if simulator != nothing {
 		may = " 'strict-dynamic' 'wasm-unsafe-eval'; worker-src blob:"
@@ -160,7 +166,7 @@ func write(w io.Writer, r *facts.Run, simulator, script, shared, languages strin
 		may = " 'strict-dynamic'"
 	}
 	return fill(w, frame, style, script, may, "{{title}}", html.EscapeString(r.Title), "{{about}}", html.EscapeString(r.About), "{{facts}}", string(data),
-		"{{simulator}}", simulator, "{{shared}}", shared, "{{languages}}", languages)
+		"{{simulator}}", simulator, "{{shared}}", shared, "{{languages}}", languages, "{{translation}}", translation)
 }
 
 // fill completes a page. Its policy lets nothing run but the script that belongs here, and may let that do more.

@@ -5,16 +5,21 @@
 let simulator; // a promise of the worker
 const waiting = []; // who has asked it, in that order
 
-function load() {
-  const within = JSON.parse($("simulator").textContent);
-  const program = Array.isArray(within) ? Promise.resolve(within) : new Promise((done, failed) => {
-    self.loaded = done;
+// resource returns the JSON value in an element. A string there names a script that passes the value to a callback.
+function resource(id, callback) {
+  const within = JSON.parse($(id).textContent);
+  return typeof within !== "string" ? Promise.resolve(within) : new Promise((done, failed) => {
+    self[callback] = done;
     const script = make("script");
     script.src = within;
     script.onerror = () => failed(new Error(say("simulator.missing", { file: within })));
     document.head.append(script);
   });
-  return program.then(([code, data]) => new Promise((ready, failed) => {
+}
+
+function load() {
+  const parts = Promise.all([resource("simulator", "loaded"), resource("translation", "translated")]);
+  return parts.then(([[code, data], translation]) => new Promise((ready, failed) => {
     const worker = new Worker(URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
     worker.onerror = e => {
       simulator = undefined; // the next question starts another
@@ -24,7 +29,7 @@ function load() {
       worker.onmessage = ({ data }) => waiting.shift().answered(JSON.parse(data));
       ready(worker);
     };
-    worker.postMessage(data);
+    worker.postMessage([data, translation]);
   }));
 }
 
@@ -33,7 +38,7 @@ async function ask(question) {
   const worker = await (simulator ||= load());
   const answer = await new Promise((answered, failed) => {
     waiting.push({ answered, failed });
-    worker.postMessage(JSON.stringify({ link: run.link, step: place + 1, lang: document.documentElement.lang, ...question }));
+    worker.postMessage(JSON.stringify({ link: run.link, step: place + 1, ...question }));
   });
   if (answer.error) throw new Error(answer.error);
   return answer;

@@ -112,6 +112,9 @@ func (s site) writePages(ctx context.Context) error {
 		chapter = lesson.Chapter
 	}
 	if playground {
+		if err := s.writeTranslation(); err != nil {
+			return err
+		}
 		own, err := scenarios.OfLock("queue")
 		if err != nil {
 			return err

@@ -1,7 +1,6 @@
 package i18n
 
 import (
-	"embed"
 	"io/fs"
 	"iter"
 	"slices"
@@ -10,10 +9,7 @@ import (
 	"sync/atomic"
 )
 
-//go:embed messages
-var embedded embed.FS
-
-// files holds the language folders. Tests replace it.
+// files holds the language folders.
 var files fs.FS = embedded
 
 // Source is the language that all text is written and stored in.
@@ -45,6 +41,18 @@ func Languages() []string {
 		}
 	}
 	return tags
+}
+
+// Folder returns the contents of a language's files, by path.
+func Folder(tag string) map[string]string {
+	folder := map[string]string{}
+	fs.WalkDir(files, "messages/"+tag, func(path string, _ fs.DirEntry, _ error) error {
+		if data, err := fs.ReadFile(files, path); err == nil { // not a directory
+			folder[path] = string(data)
+		}
+		return nil
+	})
+	return folder
 }
 
 // Next returns the language that a switch selects after the current one.

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"lockstep/check"
@@ -49,7 +48,6 @@ type Question struct {
 	Values map[string]string `json:"values"`
 	Text   string            `json:"text"`
 	Node   string            `json:"node"` // a node whose faults are offered even among many clients
-	Lang   string            `json:"lang"` // if set, becomes the display language of the process
 }
 
 // Answer answers a question, both in JSON. What goes wrong is an answer, too.
@@ -57,9 +55,6 @@ func (s *Simulator) Answer(ctx context.Context, question []byte) []byte {
 	var q Question
 	var answer any
 	err := json.Unmarshal(question, &q)
-	if slices.Contains(i18n.Languages(), q.Lang) {
-		i18n.Use(q.Lang)
-	}
 	if err == nil {
 		answer, err = s.answer(ctx, &q)
 	}
