@@ -1,0 +1,62 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/yuin/goldmark"
+
+	"lockstep/internal/i18n"
+	"lockstep/lock"
+)
+
+const repository = "../../.."
+
+func TestTranslationsAreComplete(t *testing.T) {
+	for _, language := range i18n.Languages()[1:] {
+		var todo strings.Builder
+		if err := run(&todo, repository, []string{"todo", language}); err != nil {
+			t.Errorf("%s: %v; see docs/translating.md\n%s", language, err, &todo)
+		}
+	}
+}
+
+// Every lesson text must be found again once its values are filled in, and its emphasis must be valid Markdown.
+func TestLessonTextsAreDisplayed(t *testing.T) {
+	for _, language := range i18n.Languages()[1:] {
+		files, err := load(repository, language)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, f := range files {
+			for _, e := range f.entries {
+				text, ok := f.translations[e.key]
+				if !ok || !e.shared || text == e.english {
+					continue
+				}
+				english := placeholder.ReplaceAllString(e.english, "1.5s")
+				var html strings.Builder
+				shown := i18n.TextIn(language, english)
+				if err := goldmark.Convert([]byte(shown), &html); err != nil || shown == english || strings.Contains(html.String(), "**") {
+					t.Errorf("%s/%s: %s is displayed as %s", language, f.name, e.key, &html)
+				}
+			}
+		}
+	}
+}
+
+func TestRecipesSurviveTheEditor(t *testing.T) {
+	for _, language := range i18n.Languages()[1:] {
+		t.Cleanup(i18n.Use(language))
+		for _, r := range lock.Recipes() {
+			source := r.Whole()
+			translated, restore := i18n.Comments(source)
+			if _, err := lock.Parse(lock.Source{File: r.Name + ".star", Text: translated}, lock.Library); err != nil {
+				t.Errorf("%s: %v", language, err)
+			}
+			if translated == source || restore(translated) != source {
+				t.Errorf("%s: %s is shown as:\n%s\nand saved as:\n%s", language, r.Name, translated, restore(translated))
+			}
+		}
+	}
+}
