@@ -2,7 +2,12 @@
 
 package i18n
 
-import "embed"
+import (
+	"embed"
+	"testing"
+)
 
 //go:embed messages
 var embedded embed.FS
+
+var inTest = testing.Testing()

@@ -1,9 +1,6 @@
 package i18n
 
-import (
-	"embed"
-	"testing/fstest"
-)
+import "embed"
 
 // The browser simulator embeds only English, so that its size does not grow with each language.
 //
@@ -12,12 +9,9 @@ var embedded embed.FS
 
 // Install adds a language from the result of [Folder], and selects it.
 func Install(tag string, folder map[string]string) {
-	all := fstest.MapFS{}
-	for _, f := range []map[string]string{Folder(Source), folder} {
-		for path, data := range f {
-			all[path] = &fstest.MapFile{Data: []byte(data)}
-		}
-	}
-	files = all
+	installed = folder
 	Use(tag)
 }
+
+// inTest is constant here, which keeps package testing out of the simulator.
+const inTest = false

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"testing"
 	"unicode/utf8"
 )
 
@@ -52,7 +51,7 @@ func Format[V any](m Messages, key string, args ...V) string {
 }
 
 func failInTests(problem string) {
-	if testing.Testing() {
+	if inTest {
 		panic("i18n: " + problem)
 	}
 }

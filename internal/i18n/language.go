@@ -1,6 +1,7 @@
 package i18n
 
 import (
+	"cmp"
 	"io/fs"
 	"iter"
 	"slices"
@@ -11,6 +12,9 @@ import (
 
 // files holds the language folders.
 var files fs.FS = embedded
+
+// installed holds, by path, the files of a language that is not embedded.
+var installed map[string]string
 
 // Source is the language that all text is written and stored in.
 const Source = "en"
@@ -93,7 +97,7 @@ func (c *cache[K, V]) get(key K, compute func() V) V {
 func read(tag, name string) Messages {
 	path := "messages/" + tag + "/" + name
 	data, _ := fs.ReadFile(files, path)
-	m, err := Parse(path, string(data))
+	m, err := Parse(path, cmp.Or(installed[path], string(data)))
 	if err != nil {
 		panic(err) // the files are embedded, and tests parse all of them
 	}

@@ -86,6 +86,11 @@ func phrasebookOf(tag string) *phrasebook {
 		for _, f := range lessons {
 			load("lessons/"+f.Name(), "")
 		}
+		for path := range installed {
+			if name, ok := strings.CutPrefix(path, "messages/"+tag+"/lessons/"); ok {
+				load("lessons/"+name, "")
+			}
+		}
 		for file, prefixes := range storedMessages {
 			load(file, prefixes...)
 		}
