@@ -80,7 +80,16 @@ func (b *browser) read(content func(io.Writer) error) {
 	if err := content(out); err != nil {
 		b.Fatal(err)
 	}
-	b.do(chromedp.Navigate("file://" + file))
+	b.navigate("file://" + file)
+}
+
+// navigate opens a URL and waits for its scripts. chromedp.Navigate can return early if the
+// previous page rewrites its address at the same time.
+func (b *browser) navigate(url string) {
+	b.Helper()
+	run(b, chromedp.Evaluate[bool](`typeof resting === "number" && clearTimeout(resting), true`))
+	b.do(chromedp.Navigate(url))
+	b.await(fmt.Sprintf(`location.pathname === new URL(%q).pathname && document.readyState === "complete"`, url))
 }
 
 func (b *browser) do(steps ...chromedp.Action[chromedp.Void]) {

@@ -37,11 +37,11 @@ func TestLanguageSwitch(t *testing.T) {
 	}
 	t.Parallel() // only now, because writing the site changes the language of the process
 	b := start(t)
-	b.do(chromedp.Navigate("file://" + filepath.Join(site, "crash-persistent.html")))
+	b.navigate("file://" + filepath.Join(site, "crash-persistent.html"))
 	b.await(`document.querySelector("#why p")`)
 	b.press(kb.ArrowRight, 1)
-	// Follow the link with Navigate, which waits for the new page.
-	b.do(chromedp.Navigate(run(b, chromedp.Evaluate[string](`(a => (a.dispatchEvent(new Event("pointerdown")), a.href))(document.querySelector("[hreflang=zh]"))`))))
+	// Follow the link with navigate, which waits for the new page.
+	b.navigate(run(b, chromedp.Evaluate[string](`(a => (a.dispatchEvent(new Event("pointerdown")), a.href))(document.querySelector("[hreflang=zh]"))`)))
 	b.shows(1)
 	expect(b, `document.documentElement.lang`, "zh")
 

@@ -50,8 +50,8 @@ func TestSize(t *testing.T) {
 			t.Errorf("%s has %d bytes, want at most %d", what, size[0], size[1])
 		}
 	}
-	if n := strings.Count(herd.String(), "</script>"); n != 3 {
-		t.Errorf("%d scripts end in the page, want 3", n)
+	if n := strings.Count(herd.String(), "</script>"); n != 4 {
+		t.Errorf("%d scripts end in the page, want 4", n)
 	}
 }
 

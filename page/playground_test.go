@@ -75,7 +75,7 @@ func TestPlayground(t *testing.T) {
 		t.Fatal(err)
 	}
 	realtest.Need(t, "A playground", made)
-	open := func(name string) { b.do(chromedp.Navigate("file://" + filepath.Join(site, name))) }
+	open := func(name string) { b.navigate("file://" + filepath.Join(site, name)) }
 
 	b.index(open)
 
@@ -148,7 +148,8 @@ func TestPlayground(t *testing.T) {
 // A link that is made to harm is an error, in words.
 func (b *browser) harmed(page string) {
 	b.Helper()
-	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(page+`#lesson=%3Cimg+src=x+onerror=console.log(1)%3E,step=1`))
+	b.navigate("about:blank")
+	b.navigate(page + `#lesson=%3Cimg+src=x+onerror=console.log(1)%3E,step=1`)
 	if got := b.until("#why", "unknown lesson"); !strings.Contains(got, `"<img src=x onerror=console.log(1)>"`) {
 		b.Errorf("a harmful link says %s", got)
 	}
@@ -166,7 +167,8 @@ func (b *browser) same() {
 		b.Fatalf("%s: %v", link, err)
 	}
 	before := b.text("#count")
-	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(link))
+	b.navigate("about:blank")
+	b.navigate(link)
 	b.await(`address() === location.hash`)
 	b.compare(at(rec, step-1))
 	if now := b.text("#count"); now != before {
