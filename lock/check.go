@@ -243,7 +243,26 @@ func (m *module) unknown(name string, names []string) *flaw {
 	}
 	w := problem("undefined: %s", name)
 	w.suggestion = mistake.Nearest(name, names)
+	if hint := m.receiverHint(name); hint != "" && (w.suggestion == "" || len(name) <= 2 || vocabulary[m.on][w.suggestion] != nil) {
+		return problem("undefined: %s; %s", name, hint)
+	}
 	return w
+}
+
+// receiverHint returns advice for a name that is used like the client object of a library, as in zk.create, or "".
+func (m *module) receiverHint(name string) (hint string) {
+	syntax.Walk(m.tree, func(n syntax.Node) bool {
+		if dot, ok := n.(*syntax.DotExpr); ok && hint == "" {
+			if id, ok := dot.X.(*syntax.Ident); ok && id.Name == name {
+				method := dot.Name.Name
+				if hint = m.hint(method); hint == "" && vocabulary[m.on][method] != nil {
+					hint = hints.T("receiver", "function", method)
+				}
+			}
+		}
+		return true
+	})
+	return hint
 }
 
 func keys[V any](m map[string]V) []string {

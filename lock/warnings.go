@@ -14,7 +14,7 @@ import (
 // Warnings lists code that runs, but does not mean what it would with a Python client.
 func (r *Recipe) Warnings() []*mistake.Error { return slices.Clone(r.warnings) }
 
-// warnings finds values that can never equal a server's reply. The module must have been checked.
+// warnings finds values that can never equal a server's reply, and times in the wrong unit. The module must have been checked.
 func (m *module) warnings() (all []*mistake.Error) {
 	assigned := soleAssignments(m.tree)
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
@@ -23,6 +23,8 @@ func (m *module) warnings() (all []*mistake.Error) {
 			if n.Token == syntax.BYTES {
 				all = append(all, m.fault(n.TokenPos, problem("%s", hints.T("warning.bytes"))))
 			}
+		case *syntax.CallExpr:
+			all = append(all, m.unitWarnings(n, assigned)...)
 		case *syntax.BinaryExpr:
 			if n.Op != syntax.EQL && n.Op != syntax.NEQ {
 				break
@@ -84,10 +86,7 @@ func (m *module) redisMismatch(call *syntax.CallExpr, constant starlark.Value) s
 	}
 	words := []string{w.name} // decoders look only at the number of words and at options
 	for place, a := range args {
-		name := ""
-		if b, ok := a.(*syntax.BinaryExpr); ok && b.Op == syntax.EQ {
-			name = b.X.(*syntax.Ident).Name
-		}
+		name, _ := splitArgument(a)
 		if p := w.takes(place, name); p >= 0 && w.params[p].name == "get" {
 			return "" // the type depends on its value
 		} else if p >= 0 {

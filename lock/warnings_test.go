@@ -10,18 +10,26 @@ import (
 
 func TestWarnings(t *testing.T) {
 	for code, want := range map[string]string{
-		`set("k", 1, nx = True) == None`:       "3:28: warning: set returns True or False",
-		`0 == setnx("k", 1)`:                   "setnx returns True or False",
-		`n = retry(delete, "k"); n != 1`:       "delete returns True or False",
-		`exists("k") == False`:                 "the result of exists never equals False",
-		`zrange("k", 0, 1) == True`:            "the result of zrange never equals True",
-		`get("k") == b"held"`:                  "b prefix",
-		`set("k", 1, get = True) == None`:      "",
-		`delete("k", "l") == 2`:                "",
-		`attempt(delete, "k") == LOST`:         "",
-		`n = delete("k"); n = int(n); n == 1`:  "",
-		`setnx = lambda: 0; setnx() == 0`:      "",
-		`catch("ERR", setnx, "k", 1) == "ERR"`: "",
+		`set("k", 1, nx = True) == None`:               "3:28: warning: set returns True or False",
+		`0 == setnx("k", 1)`:                           "setnx returns True or False",
+		`n = retry(delete, "k"); n != 1`:               "delete returns True or False",
+		`exists("k") == False`:                         "the result of exists never equals False",
+		`zrange("k", 0, 1) == True`:                    "the result of zrange never equals True",
+		`get("k") == b"held"`:                          "b prefix",
+		`set("k", 1, get = True) == None`:              "",
+		`expire("k", 10)`:                              "write 10000 for 10 s",
+		`n = 600; catch("ERR", retry, expire, "k", n)`: "write 600000 for 600 s",
+		`pause(0.07)`:                                  "write 70 for 0.07 s",
+		`wait(timeout = 0.5)`:                          "write 500 for",
+		`set("k", 1, ex = my.lease)`:                   "my.lease // 1000",
+		`expire("k", 5000); expire("k", 0)`:            "",
+		`pexpire("k", 10); expire("k", ms = 10)`:       "",
+		`blpop("k", 0.5); wait(timeout = my.lease)`:    "",
+		`delete("k", "l") == 2`:                        "",
+		`attempt(delete, "k") == LOST`:                 "",
+		`n = delete("k"); n = int(n); n == 1`:          "",
+		`setnx = lambda: 0; setnx() == 0`:              "",
+		`catch("ERR", setnx, "k", 1) == "ERR"`:         "",
 	} {
 		r, err := lock.Parse(lock.Source{File: "mine.star", Text: "service = 'redis'\ndef f(my):\n    " + code}, nil)
 		if err != nil {
@@ -44,6 +52,31 @@ func TestDriverStyleParameters(t *testing.T) {
 	} {
 		if got := evaluate(t, "database", c.code); !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.code, got, c.want)
+		}
+	}
+}
+
+func TestClientLibraryAdvice(t *testing.T) {
+	for _, c := range []struct{ service, code, want string }{
+		{"zookeeper", `zk.ensure_path("a")`, "call ensure_path(…) directly"},
+		{"zookeeper", `client.client_id`, "use session_id()"},
+		{"redis", `r.setnx("k", 1)`, "call setnx(…) directly"},
+		{"redis", `batch = pipeline(); bacth.get("k")`, "did you mean batch"},
+		{"database", `cur.execute("SELECT 1")`, "use sql(statement"},
+		{"database", `conn.commit()`, `sql("BEGIN")`},
+		{"database", `sql("SELECT 1").fetchone()`, "sql(…)[0]"},
+		{"database", `sql("DELETE FROM t").rowcount`, "number of changed rows"},
+	} {
+		if got := evaluate(t, c.service, c.code); !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %q, want %q", c.code, got, c.want)
+		}
+	}
+}
+
+func TestBackgroundErrorPosition(t *testing.T) {
+	for _, call := range []string{`background(pause, [])`, `background(background, len, 1)`, `background(retry, execute_command, "SPOP", "k")`} {
+		if got := evaluate(t, "redis", call+"; pause(100)"); !strings.Contains(got, "test.yaml:10:") {
+			t.Errorf("%s: got %q, want an error at line 10", call, got)
 		}
 	}
 }

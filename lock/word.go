@@ -272,10 +272,7 @@ func (w *word) examine(m *module, args []syntax.Expr, end syntax.Position, compl
 	given := make([]bool, len(w.params))
 	var others []syntax.Expr
 	for i, a := range args {
-		name, v := "", a
-		if b, ok := a.(*syntax.BinaryExpr); ok && b.Op == syntax.EQ {
-			name, v = b.X.(*syntax.Ident).Name, b.Y
-		}
+		name, v := splitArgument(a)
 		p := w.takes(i, name)
 		switch {
 		case p == passed:

@@ -111,8 +111,12 @@ func here(t *starlark.Thread) syntax.Position {
 			return f.Position()
 		}
 	}
-	return syntax.Position{}
+	origin, _ := t.Local(originKey).(syntax.Position)
+	return origin
 }
+
+// originKey names the thread-local position of the background call that started a task.
+const originKey = "origin"
 
 // given makes what a server answers into what a word gives.
 func given(v starlark.Value, err error) (starlark.Value, error) {
@@ -209,10 +213,16 @@ func unique(l *Lock, _ *starlark.Thread, _ arguments) (starlark.Value, error) {
 }
 
 // background runs a function beside the rest of the process. What goes wrong in the world ends it alone.
-func background(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+func background(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	a.rest = slices.Clone(a.rest) // the caller reuses its operand stack before the task starts
+	origin := here(t)
 	l.env.Go("background", func() {
-		_, err := starlark.Call(l.thread(), a.of[0], a.rest, a.named)
+		task := l.thread()
+		task.SetLocal(originKey, origin)
+		_, err := starlark.Call(task, a.of[0], a.rest, a.named)
+		if e, ok := errors.AsType[*starlark.EvalError](err); ok { // a built-in has no position of its own
+			e.CallStack = slices.Insert(e.CallStack, 0, starlark.CallFrame{Name: "background", Pos: origin})
+		}
 		if l.outcome(err) != nil && l.probe != nil {
 			l.probe.TaskFailed(l.describeReturn("background", nil, err))
 		}
