@@ -1,5 +1,11 @@
 package fakeredis
 
+import (
+	"maps"
+
+	"lockstep/fakeredis/rdcore"
+)
+
 // Disk is when a server writes to disk what it has done (appendfsync). What is on disk is there again after a
 // crash.
 type Disk uint8
@@ -26,6 +32,20 @@ func (s *Server) stored() {
 
 func (s *Server) save() {
 	if s.o.Disk != Never {
-		s.disk = s.core.Keys()
+		s.disk = s.snapshot()
 	}
+}
+
+// snapshot is an immutable copy of a server's keys, for its disk or for a replica.
+type snapshot struct {
+	rdcore.Keys
+	set map[string]setting
+}
+
+func (s *Server) snapshot() snapshot { return snapshot{s.core.Keys(), maps.Clone(s.set)} }
+
+// restore replaces all keys. Each keeps the event that set its expiry.
+func (s *Server) restore(from snapshot) {
+	s.core.Load(from.Keys)
+	maps.Copy(s.set, from.set)
 }

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/fakeredis/rdcore"
 	"lockstep/internal/rediscmd"
 	"lockstep/redis"
 	"lockstep/redis/lua"
@@ -267,7 +266,7 @@ type peer struct {
 	n       int64
 	about   trace.Node
 	effects [][]string
-	keys    rdcore.Keys // of a whole copy
+	keys    snapshot // of a whole copy
 }
 
 func (m *peer) Tag() trace.Tag {

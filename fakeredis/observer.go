@@ -5,11 +5,12 @@ import (
 	"lockstep/trace"
 )
 
-// setting is when a key was set or renewed last, and by whom.
+// setting is what the trace needs to know about a key's past.
 type setting struct {
-	event int
-	owner trace.Node
-	text  string
+	event   int // that set its current expiry
+	owner   trace.Node
+	text    string
+	expires int64
 }
 
 // observer puts what changes in a core into the trace. That a key expires is an event in every trace.
@@ -23,7 +24,14 @@ func (o observer) KeyChanged(key string, k rdcore.Key) {
 	p := o.s.place
 	t := p.Trace()
 	shown := traceKey(t, key, k)
-	o.s.set[key] = setting{t.Len() - 1, shown.Owner, k.Text}
+	set := setting{event: t.Len() - 1, owner: shown.Owner, text: k.Text}
+	if k.Volatile {
+		set.expires = k.Expires
+		if old := o.s.set[key]; old.expires == set.expires {
+			set.event = old.event
+		}
+	}
+	o.s.set[key] = set
 	if !t.Kept() {
 		return
 	}

@@ -99,12 +99,12 @@ func (s *Server) hears(p sim.Place, from trace.Node, m *peer) {
 	case join:
 		if s.master == trace.NoNode {
 			s.copies = append(slices.DeleteFunc(s.copies, func(c copied) bool { return c.node == from }), copied{node: from})
-			p.Send(from, &peer{kind: whole, n: s.written, keys: s.core.Keys()})
+			p.Send(from, &peer{kind: whole, n: s.written, keys: s.snapshot()})
 		}
 	case whole:
 		if from == s.master {
 			s.linked, s.written = true, m.n
-			s.core.Load(m.keys)
+			s.restore(m.keys)
 			s.save()
 			s.tellOffset(p)
 		}

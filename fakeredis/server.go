@@ -38,7 +38,7 @@ type Server struct {
 	wrote    bool
 	newValue bool // it has changed the value, not only the TTL
 	replication
-	disk rdcore.Keys // what is there again after a crash
+	disk snapshot // what is there again after a crash
 }
 
 // guest is a client's connection.
@@ -77,7 +77,7 @@ func (s *Server) Start(p sim.Place) {
 		for len(s.guests) > 0 {
 			s.leave(s.guests[0].client)
 		}
-		s.core.Load(s.disk)
+		s.restore(s.disk)
 		s.core.FlushScripts()
 		s.ticks = false
 		s.forget()
@@ -231,9 +231,7 @@ func (s *Server) ClockMoved(p sim.Place) {
 		return
 	}
 	s.enter(p)
-	set := maps.Clone(s.set)
 	s.core.Show()
-	s.set = set
 }
 
 // alarm sets the timer by which a master deletes what has expired.

@@ -239,3 +239,32 @@ func TestNoAnswer(t *testing.T) {
 		t.Errorf("x is %s, want 5", got)
 	}
 }
+
+// An expiry is caused by the command that set the TTL, not by a later write or a restart.
+func TestCauseOfExpiry(t *testing.T) {
+	for _, disk := range []fakeredis.Disk{fakeredis.Always, fakeredis.EverySecond} {
+		s := newStage(t, group{servers: 1, Options: fakeredis.Options{Disk: disk}}, func(s *stage, p *fakeredis.Process) {
+			p.Redis()[0].Set("x", "1", redis.PX(5*time.Second))
+			p.Wait(p.After(500 * time.Millisecond))
+			p.Redis()[0].Incr("x")
+			if disk == fakeredis.EverySecond { // the crash loses this renewal
+				p.Wait(p.After(time.Second))
+				p.Redis()[0].Set("x", "3", redis.PX(time.Minute))
+			}
+		})
+		s.run(1600 * time.Millisecond)
+		s.inject(fault.Fault{Kind: fault.Crash, Node: "r1"})
+		s.inject(fault.Fault{Kind: fault.Restart, Node: "r1"})
+		s.run(5 * time.Second)
+		var age time.Duration
+		c := s.w.Trace().Cursor()
+		for n := range s.w.Trace().Len() {
+			if e := c.At(n); e.Kind == trace.Work && e.Work.What == trace.KeyExpires {
+				age = e.At.Sub(c.At(e.Cause).At)
+			}
+		}
+		if age.Truncate(200*time.Millisecond) != 5*time.Second {
+			t.Errorf("disk %v: the key expired %v after its cause, want 5 s", disk, age)
+		}
+	}
+}
