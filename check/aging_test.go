@@ -77,3 +77,86 @@ background(renew)`
 		}
 	}
 }
+
+// Two permits serve four clients in two holds of 5 s.
+func TestOverlappingHoldsAgeATTLOnce(t *testing.T) {
+	const semaphore = `service = "redis"
+places = 2
+def share(my):
+    return 1
+def acquire(my):
+    pipeline().rpush(my.lock, my.name).pexpire(my.lock, %d).execute()
+    while my.name not in lrange(my.lock, 0, 1):
+        pause(500)
+def release(my):
+    if not lrem(my.lock, 1, my.name):
+        blpop("never")`
+	for ttl, want := range map[int]Status{8000: Fail, 12000: Pass} {
+		p, err := recipePlan(fmt.Sprintf(semaphore, ttl), 4)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if out := mustCheck(t, p, Workload{}, Options{Runs: -1}); out.Status() != want {
+			t.Errorf("%d ms: %s", ttl, out.Verdict(out.Plan))
+		}
+	}
+}
+
+// A lease must cover the hold of 5 s and the sleeps around it, even if the client checks that it is still the owner.
+func TestSleepsUseUpALease(t *testing.T) {
+	const recipe = `service = "redis"
+def acquire(my):
+    while True:
+        if set(my.lock, my.name, nx = True, px = 7000):
+            %s
+            if get(my.lock) == my.name:
+                return
+        pause(500)
+def release(my):
+    %s
+    if get(my.lock) == my.name:
+        pause(1000)
+        delete(my.lock)`
+	for _, c := range []struct {
+		before, after string
+		want          Status
+	}{
+		{"pause(500)", "", Pass},
+		{"pause(3000)", "", Fail},
+		{"pause(1500)", "", Fail},
+		{"pause(700); pause(700)", "", Fail},
+		{`blpop("none", 3)`, "", Fail},
+		{"pause(3000); pexpire(my.lock, 7000)", "", Pass},
+		{"", "pause(1500)", Fail},
+		{"", "pexpire(my.lock, 7000); pause(1500)", Pass},
+	} {
+		out := checkText(t, fmt.Sprintf(recipe, c.before, c.after), Workload{}, Options{Runs: -1})
+		if out.Status() != c.want {
+			t.Errorf("%+v: %s", c, out.Verdict(out.Plan))
+		}
+	}
+}
+
+func TestSleepInTransaction(t *testing.T) {
+	const recipe = `service = "database"
+table = "locks (name TEXT PRIMARY KEY, owner TEXT, ends TIMESTAMPTZ)"
+def acquire(my):
+    sql("INSERT INTO locks (name) VALUES ('a') ON CONFLICT DO NOTHING")
+    taken = 0
+    while not taken:
+        sql("BEGIN")
+        pause(3000)
+        taken = sql("UPDATE locks SET owner = ?, ends = now() + %d WHERE ends IS NULL OR ends < clock_timestamp()", my.name)
+        sql("COMMIT")
+def release(my):
+    sql("UPDATE locks SET owner = NULL, ends = NULL WHERE owner = ?", my.name)`
+	for lease, want := range map[int]Status{7000: Inconclusive, 12000: Pass} {
+		p, err := recipePlan(fmt.Sprintf(recipe, lease), 2)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if out := mustCheck(t, p, Workload{}, Options{Runs: -1}); out.Status() != want {
+			t.Errorf("%d ms: %s", lease, out.Verdict(out.Plan))
+		}
+	}
+}

@@ -24,6 +24,7 @@ type model struct {
 	rules        *rules
 	hold         time.Duration // the longest that a client holds the lock
 	background   bool          // the recipe starts background tasks
+	shared       bool          // several clients may hold the lock at once
 	delayed      bool
 	wallClock    bool // the recipe uses wall_clock()
 	expiries     int  // the budget of Expiry faults
@@ -53,6 +54,7 @@ type world struct {
 	clients []clientState
 	server  *store.State
 	left    [Faults]uint8
+	alone   bool // it belongs to a solo run, which keeps its own time
 
 	// observe, if set, is called for each transition of a client.
 	observe func(i int, t *client.Transition)
@@ -60,9 +62,9 @@ type world struct {
 
 type clientState struct {
 	*client.State
+	aging
 	leased    nameSet       // records whose lifetime it has started or renewed
 	leaseAge  time.Duration // how long it has slept since, while holding the lock; see model.age
-	waited    nameSet       // each leased record, once for every hold that it has waited through; see model.ageWaiters
 	lateToken int64         // of a write to the account that outlives a crash
 	lateWrite bool
 	restarts  uint8
@@ -81,6 +83,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	instrumented.Recipe = recipe
 	setup := instrumented.Setup(0, false)
 	m.locks = setup.Locks
+	m.shared = recipe.Mentions("share")
 	_, m.background = recipe.Uses("background")
 	if serviceOf(p).Sessions {
 		m.hold = math.MaxInt64 / 2 // a session lasts as long as its client
@@ -190,6 +193,9 @@ func (m *model) input(w *world, i int, in client.Input) {
 	c.State = t.To
 	for k := range t.Events {
 		if w.event(i, &t.Events[k]); t.Events[k].Kind == client.Released {
+			for other := range w.clients {
+				w.clients[other].counted &^= 1 << i
+			}
 			if c.worked = false; !c.Background { // a background task may go on renewing
 				w.history[i].wrote = ""
 			}
@@ -230,10 +236,7 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 		w.served(i, znode, e.Changes)
 	}
 	for _, name := range e.Extends {
-		w.clients[i].leased, w.clients[i].leaseAge = w.clients[i].leased.with(name), 0
-		for k := range w.clients {
-			w.clients[k].waited = w.clients[k].waited.without(name)
-		}
+		m.renewed(w, i, name)
 	}
 	if e.Unmodelled != "" {
 		m.cannotModel(msg.T("unmodelled.operation", "at", position(m.recipe, call.At), "operation", e.Unmodelled))
@@ -304,16 +307,17 @@ func (m *model) settle(w *world) {
 		if c.leased == "" || len(c.Holds) == 0 {
 			c.leaseAge = 0
 		}
-		if leased, waited := c.leased, c.waited; leased != "" {
-			c.leased, c.waited = "", ""
+		if leased, spent := c.leased, c.spent; leased != "" {
+			c.leased, c.spent = "", ""
 			for _, r := range w.server.Records {
 				if r.TTL > 0 && leased.has(r.Name) && w.history[i].wrote.has(r.Name) {
 					c.leased = c.leased.with(r.Name)
-					for range waited.count(r.Name) {
-						c.waited = c.waited.withAnother(r.Name)
-					}
+					c.spent = c.spent.with(r.Name, spent.get(r.Name))
 				}
 			}
+		}
+		if c.leased == "" || !w.history[i].acquiring {
+			c.counted = 0
 		}
 	}
 	w.checkInvariants(m.plan, func(i int) trace.Proc { return w.clients[i].Proc })

@@ -147,6 +147,7 @@ func (m *model) apply(w *world, mv move) {
 	case reconnect:
 		m.input(w, i, client.Input{Kind: client.Reconnect, Arg: bit(w.history[i].expired)})
 	case fire:
+		m.noteSleepInTransaction(w, i)
 		m.age(w, i, int(mv.arg))
 		if c.Timers[mv.arg].OnServer {
 			m.happen(w, store.Op{Kind: store.TimeOut, Session: w.session(i)}, false)

@@ -49,18 +49,6 @@ func (s nameSet) with(name string) nameSet {
 	if s.has(name) {
 		return s
 	}
-	return s.withAnother(name)
-}
-
-func (s nameSet) count(name string) int {
-	if s == "" {
-		return 0
-	}
-	return strings.Count(string(s), "\x00"+name+"\x01")
-}
-
-// withAnother adds a name even if it is present, for use with count.
-func (s nameSet) withAnother(name string) nameSet {
 	all := append(strings.SplitAfter(string(s), "\x01"), "\x00"+name+"\x01")
 	slices.Sort(all)
 	return nameSet(strings.Join(all, ""))

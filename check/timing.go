@@ -33,6 +33,7 @@ type solo struct {
 
 func (m *model) runAlone(from *world, i int) *solo {
 	s := &solo{model: m, w: m.newWorld().set(from), client: i, due: dueTimes(nil, 0, from.clients[i].Timers, 0)}
+	s.w.alone = true
 	s.w.observe = func(k int, t *client.Transition) {
 		if k != i {
 			return
@@ -131,6 +132,7 @@ func (m *model) age(w *world, i, timer int) {
 			return
 		}
 	}
+	m.ageSleeper(w, i, c.Timers[timer].After)
 	var limit time.Duration
 	for _, r := range w.server.Records {
 		if c.leased.has(r.Name) && (r.OpenEnded || r.TTL <= m.hold) {
@@ -138,31 +140,6 @@ func (m *model) age(w *world, i, timer int) {
 		}
 	}
 	c.leaseAge = min(c.leaseAge+c.Timers[timer].After, limit)
-}
-
-// ageWaiters accounts for a hold that ends. It has used up part of each TTL that a waiter started earlier and that
-// neither of them renews, such as that of a shared queue.
-func (m *model) ageWaiters(w *world, holder int) {
-	if len(w.clients[holder].Holds) != 1 { // nested holds share their time
-		return
-	}
-	for i := range w.clients {
-		c := &w.clients[i]
-		if c.leased == "" || !w.history[i].acquiring || len(c.Holds) > 0 {
-			continue
-		}
-		for k, r := range w.server.Records {
-			if r.Kind == store.Volatile && c.leased.has(r.Name) && m.timeLeft(c, &r) > m.hold &&
-				!m.protectedBy(w, i, k) && m.oldestAge(w, holder, k) == m.hold {
-				c.waited = c.waited.withAnother(r.Name)
-			}
-		}
-	}
-}
-
-// timeLeft returns what remains of a record's TTL after the holds that a client has waited through.
-func (m *model) timeLeft(c *clientState, r *store.Record) time.Duration {
-	return r.TTL - time.Duration(c.waited.count(r.Name))*m.hold
 }
 
 // oldestAge returns how old record k gets before a holder renews it or releases the lock.
@@ -224,8 +201,8 @@ func (m *model) protectedBy(w *world, i, k int) bool {
 func (s *solo) keepsAlive(r *store.Record) bool {
 	c := &s.w.clients[s.client]
 	left := s.timeLeft(c, r)
-	if c.Proc.Phase == trace.Releasing && s.hold >= left && !s.background {
-		return false // the hold may have used up the whole lease
+	if left <= 0 {
+		return false
 	}
 	age, acquiring := c.leaseAge, c.Proc.Phase == trace.Acquiring && len(c.Holds) == 0
 	for {

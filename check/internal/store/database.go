@@ -2,6 +2,7 @@ package store
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,6 +47,12 @@ func (s *State) Running(session int32) bool {
 	return ok && db.engine.Running(int64(session))
 }
 
+// InTransaction reports whether a session has an open SQL transaction.
+func (s *State) InTransaction(session int32) bool {
+	db, ok := s.server.(*sqlServer)
+	return ok && slices.Contains(db.engine.Begun(), int64(session))
+}
+
 func (s *sqlServer) apply(op Op, from *State, e *Effect) {
 	var step database.Step
 	switch session, wait := int64(op.Session), from.Wait(op.Session); op.Kind {
@@ -67,6 +74,9 @@ func (s *sqlServer) apply(op Op, from *State, e *Effect) {
 			step = s.engine.Resume(session, from.now)
 		}
 		e.Unmodelled = s.unmodelled(op.Request, step)
+	}
+	if step.Clock != 0 {
+		e.ClockLag = time.Duration(from.now-step.Clock) * time.Millisecond
 	}
 	if e.ReadsClock, e.clock, e.rewritten = step.Clock != 0, step.Clock, step.Written; step.Done {
 		e.Reply = &Message{SQL: step.Result, Err: step.Err}

@@ -79,7 +79,8 @@ type Effect struct {
 	Extends       []string // records whose lifetime starts again
 	ReadsTTL      bool     // the outcome may differ under ServeLate
 	ReadsClock    bool
-	Unmodelled    string // a command that the model does not cover
+	ClockLag      time.Duration // the age of the time that a SQL statement read
+	Unmodelled    string        // a command that the model does not cover
 
 	clock     int64    // see database.Step.Clock
 	rewritten []string // records that were written, perhaps with the same contents
