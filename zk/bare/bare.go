@@ -100,6 +100,7 @@ func greet(nc net.Conn, req *zk.ConnectRequest) (*zk.ConnectReply, error) {
 }
 
 func (s *Session) read() {
+	defer close(s.replies) // Ask still receives a reply that arrived before the end
 	defer close(s.Ended)
 	in := bufio.NewReader(s.nc)
 	for {
@@ -168,7 +169,10 @@ func (s *Session) Ask(req zk.Request) (zk.Header, zk.Reply, error) {
 	limit := time.NewTimer(answerWithin)
 	defer limit.Stop()
 	select {
-	case body := <-s.replies:
+	case body, open := <-s.replies:
+		if !open {
+			return zk.Header{}, nil, errors.New("the server closed the connection")
+		}
 		hdr, reply, err := wire.DecodeReply(body, req.Op())
 		if err == nil && hdr.Xid != xid {
 			err = fmt.Errorf("the reply has xid %d, expected %d", hdr.Xid, xid)
@@ -181,8 +185,6 @@ func (s *Session) Ask(req zk.Request) (zk.Header, zk.Reply, error) {
 			return hdr, nil, hdr.Err
 		}
 		return hdr, reply, nil
-	case <-s.Ended:
-		return zk.Header{}, nil, errors.New("the server closed the connection")
 	case <-limit.C:
 		s.nc.Close()
 		return zk.Header{}, nil, errSilent

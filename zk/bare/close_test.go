@@ -1,0 +1,48 @@
+package bare
+
+import (
+	"net"
+	"testing"
+
+	"lockstep/zk"
+	"lockstep/zk/wire"
+)
+
+// slowWriter returns from Write only after the session has seen the connection close.
+type slowWriter struct {
+	net.Conn
+	session *Session
+}
+
+func (c *slowWriter) Write(p []byte) (int, error) {
+	n, err := c.Conn.Write(p)
+	if c.session != nil {
+		<-c.session.Ended
+	}
+	return n, err
+}
+
+func TestReplyBeforeDisconnectIsDelivered(t *testing.T) {
+	for range 20 { // select chooses at random among ready channels
+		client, server := net.Pipe()
+		go func() {
+			defer server.Close()
+			for _, reply := range [][]byte{
+				wire.AppendConnectReply(nil, &zk.ConnectReply{Session: 1, Timeout: 600_000}),
+				wire.AppendReply(nil, zk.Header{Xid: 1, Zxid: 7}, nil),
+			} {
+				wire.ReadFrame(server, wire.MaxFrame)
+				server.Write(wire.AppendFrame(nil, reply))
+			}
+		}()
+		conn := &slowWriter{Conn: client}
+		s, err := Open(t.Context(), conn, zk.ConnectRequest{}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		conn.session = s
+		if zxid, err := s.Close(); zxid != 7 || err != nil {
+			t.Fatalf("Close() = %d, %v; want 7, nil", zxid, err)
+		}
+	}
+}
