@@ -35,6 +35,9 @@ func (t *Text) Draw(source string, w int) []string {
 		p := page{look: t.look, source: []byte(t.look.Spell(source))}
 		t.lines = p.blocks(goldmark.DefaultParser().Parse(text.NewReader(p.source)), w)
 	}
+	for i, line := range t.lines {
+		t.lines[i] = ansi.Truncate(line, w, "") // a wide character cannot be wrapped into one cell
+	}
 	return t.lines
 }
 
