@@ -28,12 +28,12 @@ func TestNoRealServers(t *testing.T) {
 	}
 	tried = ""
 	r.press("enter")
-	r.press("r", "the lock uses independent", "simulator")
-	if tried != "" {
-		t.Errorf("%q was tried", tried)
+	r.press("r", "apt install")
+	if tried != "redlock" {
+		t.Errorf("tried %q, want redlock: the backend decides what it can run", tried)
 	}
 	r.press("x")
-	r.press("?", "three-server ZooKeeper")
+	r.press("?", "ZooKeeper or Redis")
 }
 
 // While the servers start, it is said how far they are, and a key stops it.

@@ -19,7 +19,7 @@ const usage = `usage: translate COMMAND LANGUAGE [PREFIX...]
   record   record the English source of new and edited translations
   confirm  like record, but also accept unedited translations of changed English text
 
-A PREFIX, such as pane or lessons/redis, selects files in the language folder.`
+  PREFIX   selects files in the language folder, such as pane or lessons/redis`
 
 func main() {
 	if err := run(os.Stdout, ".", os.Args[1:]); err != nil {
