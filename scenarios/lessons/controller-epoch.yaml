@@ -37,7 +37,7 @@ script:
   - until: c2 holds
   - until: c1 holds
   - predict:
-      ask: c2 is now the elected controller. c1 and then c2 will update the account. Will c2 succeed?
+      ask: c2 is now the elected controller. c1 and then c2 will write, each with its own epoch. Will c2 succeed?
       choices:
         accepted: yes, its update is accepted
         rejected: no, it is rejected
