@@ -63,7 +63,7 @@ compat:
 
 # race runs the packages that share state between goroutines under the race detector.
 # It skips their slowest tests. race-build only fills the build cache.
-RACE = ./fakezk/door ./zktest ./realzk ./realzk/stuck ./realzk/ensemble/remote ./tui/userio
+RACE = ./internal/liveredis ./fakezk/door ./zktest ./realzk ./realzk/stuck ./realzk/ensemble/remote ./tui/userio
 RACEFLAGS = -race -vet=off -gcflags='github.com/ncruces/...=-N -l -dwarf=false' # optimising SQLite takes long
 race:
 	go test $(RACEFLAGS) -short -skip '^TestServers' $(RACE)
