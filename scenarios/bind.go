@@ -200,7 +200,7 @@ func (b *binder) locks(n *node) {
 	for _, item := range b.list(n, "lock names") {
 		switch word, ok := b.word(item); {
 		case !ok:
-		case !properName.MatchString(word):
+		case !isProperName(word):
 			b.wrong(item, "invalid lock name "+quote(word), properNameWanted)
 		case slices.Contains(names, word):
 			b.wrong(item, "duplicate lock "+quote(word), "")
@@ -256,7 +256,7 @@ func (b *binder) process(n *node) {
 	}
 	_, param := b.plan.Params[word]
 	switch meaning := taken(word); {
-	case !properName.MatchString(word):
+	case !isProperName(word):
 		b.wrong(n, "invalid client name "+quote(word), properNameWanted)
 	case meaning != "":
 		b.wrong(n, nameClash("client", word, meaning), "")

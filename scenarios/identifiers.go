@@ -4,10 +4,15 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 )
 
-// properName matches the names of clients, locks and parameters.
-var properName = regexp.MustCompile(`^\pL(?:[\pL\p{Nd}_-]{0,30}[\pL\p{Nd}_])?$`)
+var namePattern = regexp.MustCompile(`^\pL[\pL\p{Nd}_-]*$`)
+
+// isProperName reports whether a client, lock or parameter can have the name.
+func isProperName(name string) bool {
+	return namePattern.MatchString(name) && !strings.HasSuffix(name, "-") && utf8.RuneCountInString(name) <= 32
+}
 
 const properNameWanted = "up to 32 letters, digits, underscores or hyphens, starting with a letter"
 

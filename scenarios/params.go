@@ -63,7 +63,7 @@ func (b *binder) declare(n *node) {
 		case i >= mostParams:
 			b.wrongAt(f.pos, tooMany("parameters", mostParams), "")
 			return
-		case !properName.MatchString(f.key):
+		case !isProperName(f.key):
 			b.wrongAt(f.pos, "invalid parameter name "+quote(f.key), properNameWanted)
 		case meaning != "":
 			b.wrongAt(f.pos, nameClash("parameter", f.key, meaning), "")

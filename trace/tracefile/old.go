@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"lockstep/trace"
@@ -172,13 +173,13 @@ func (o *old) message(m *trace.Msg, aim trace.Aim) {
 
 // told is how a message or a conclusion was written: a pattern whose groups are whom it was about and numbers.
 type told struct {
-	pattern *regexp.Regexp
+	pattern func() *regexp.Regexp // compiled on first use
 	op      trace.Op
 	what    trace.What
 }
 
 func form(pattern string, op trace.Op, what trace.What) told {
-	return told{regexp.MustCompile("^" + pattern + "$"), op, what}
+	return told{sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile("^" + pattern + "$") }), op, what}
 }
 
 // Groups: s is a server by its id, n one by its name, b another, e an epoch, c a count, o another, x a session, z a zxid.
@@ -213,12 +214,12 @@ var works = []told{
 // match finds how a text was written, and gives its groups by name.
 func match(text string, forms []told) (told, map[string]string) {
 	for _, f := range forms {
-		found := f.pattern.FindStringSubmatch(text)
+		found := f.pattern().FindStringSubmatch(text)
 		if found == nil {
 			continue
 		}
 		groups := map[string]string{}
-		for i, name := range f.pattern.SubexpNames() {
+		for i, name := range f.pattern().SubexpNames() {
 			groups[name] = found[i]
 		}
 		return f, groups
