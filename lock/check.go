@@ -167,8 +167,8 @@ func (m *module) sql(e syntax.Expr, args []syntax.Expr) error {
 		return nil // only the run knows the table
 	}
 	values := slices.DeleteFunc(slices.Clone(args), func(a syntax.Expr) bool {
-		b, ok := a.(*syntax.BinaryExpr)
-		return ok && b.Op == syntax.EQ
+		keyword, _ := splitArgument(a)
+		return keyword != ""
 	})
 	t := m.text(e)
 	at, err := database.Check(table, t.Value.(string), len(values))

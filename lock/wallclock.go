@@ -14,8 +14,7 @@ type WallClock interface {
 // wallClock returns the client's time in Unix milliseconds.
 func wallClock(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, error) {
 	if l.threads != nil { // the checker reports the line
-		at := here(t)
-		l.env.Stand(at.Filename(), int(at.Line))
+		l.reportLine(t)
 	}
 	now := l.env.Now
 	if c, ok := l.env.(WallClock); ok {

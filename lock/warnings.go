@@ -80,8 +80,8 @@ func (m *module) redisMismatch(call *syntax.CallExpr, constant starlark.Value) s
 	if w == nil || w != vocabulary[Redis][w.name] {
 		return ""
 	}
-	i := slices.IndexFunc(redisCommands, func(c redisCommand) bool { return nameOf(c.signature) == w.name })
-	if i < 0 {
+	command := findRedisCommand(w.name)
+	if command == nil {
 		return ""
 	}
 	words := []string{w.name} // decoders look only at the number of words and at options
@@ -93,7 +93,7 @@ func (m *module) redisMismatch(call *syntax.CallExpr, constant starlark.Value) s
 			words = append(words, "")
 		}
 	}
-	switch boolean := isFlag(redisCommands[i].decode(words, redis.Number(1))); {
+	switch boolean := isFlag(command.decode(words, redis.Number(1))); {
 	case boolean && (isText(constant) || constant == starlark.None):
 		return hints.T("warning.boolean", "function", w.name, "value", shown(constant))
 	case !boolean && isFlag(constant):

@@ -1,8 +1,6 @@
 package lock
 
 import (
-	"slices"
-
 	"go.starlark.net/resolve"
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
@@ -19,7 +17,7 @@ func (m *module) unitWarnings(call *syntax.CallExpr, assigned map[*syntax.Ident]
 	if w == nil {
 		return nil
 	}
-	onRedis := slices.ContainsFunc(redisCommands, func(c redisCommand) bool { return nameOf(c.signature) == w.name })
+	onRedis := findRedisCommand(w.name) != nil
 	for place, arg := range args {
 		keyword, e := splitArgument(arg)
 		p := w.takes(place, keyword)

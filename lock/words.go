@@ -98,10 +98,15 @@ func (l *Lock) asks(t *starlark.Thread) error {
 		hiddenOf(t).blocked++
 	}
 	if (t == l.main || !l.busy) && (l.tracer == nil || l.tracer.NeedsLine()) {
-		at := here(t)
-		l.env.Stand(at.Filename(), int(at.Line))
+		l.reportLine(t)
 	}
 	return nil
+}
+
+// reportLine tells the Env which line a thread is executing.
+func (l *Lock) reportLine(t *starlark.Thread) {
+	at := here(t)
+	l.env.Stand(at.Filename(), int(at.Line))
 }
 
 // here is where in the script a thread is.
@@ -197,8 +202,7 @@ func makeDeadline(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, err
 // clock gives the process's own time in milliseconds. Only differences mean something.
 func clock(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, error) {
 	if l.threads != nil { // the checker reports the line
-		at := here(t)
-		l.env.Stand(at.Filename(), int(at.Line))
+		l.reportLine(t)
 	}
 	l.timePassed = l.busy
 	now := l.env.Now()

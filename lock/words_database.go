@@ -130,10 +130,9 @@ func isDriverStyle(argument syntax.Expr) bool {
 		return isDriverStyle(a.X)
 	case *syntax.TupleExpr, *syntax.ListExpr, *syntax.DictExpr:
 		return true
-	case *syntax.BinaryExpr:
-		return a.Op == syntax.EQ && a.X.(*syntax.Ident).Name != "wait"
 	}
-	return false
+	keyword, _ := splitArgument(argument)
+	return keyword != "" && keyword != "wait"
 }
 
 func toSQL(v starlark.Value) (any, error) {
@@ -179,8 +178,11 @@ func boolAsInt(v starlark.Value) starlark.Value {
 // sqlOperands prepares the operands of a comparison. SQL booleans arrive as 1 and 0, so a PostgreSQL recipe compares
 // True and False with those numbers as Python does, also within a row or a list of rows.
 func sqlOperands(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (_, _ starlark.Value, err error) {
+	if op != syntax.EQL && op != syntax.NEQ && op != syntax.IN && op != syntax.NOT_IN {
+		return x, y, nil
+	}
 	l, _ := t.Local(process).(*Lock)
-	if l == nil || l.at.Database == nil || !l.recipe.needsPostgres || is[*starlark.Dict](y) || !slices.Contains([]syntax.Token{syntax.EQL, syntax.NEQ, syntax.IN, syntax.NOT_IN}, op) {
+	if l == nil || l.at.Database == nil || !l.recipe.needsPostgres || is[*starlark.Dict](y) {
 		return x, y, nil
 	}
 	if err := spend(t, weigh(x, mostSteps, 0)+weigh(y, mostSteps, 0)); err != nil {

@@ -76,8 +76,8 @@ func (s methodSet) find(name string, receiver starlark.Value) starlark.Value {
 			w = redisWord(signature, do)
 		}
 	}
-	if i := slices.IndexFunc(redisCommands, func(c redisCommand) bool { return nameOf(c.signature) == name }); i >= 0 {
-		w = redisCommands[i].bind(s.target)
+	if c := findRedisCommand(name); c != nil {
+		w = c.bind(s.target)
 	}
 	if w == nil {
 		return nil

@@ -253,3 +253,11 @@ func exactText(v starlark.Value) string {
 	}
 	return textOf(v)
 }
+
+// findRedisCommand returns the command behind a built-in, or nil.
+func findRedisCommand(name string) *redisCommand {
+	if i := slices.IndexFunc(redisCommands, func(c redisCommand) bool { return nameOf(c.signature) == name }); i >= 0 {
+		return &redisCommands[i]
+	}
+	return nil
+}

@@ -126,8 +126,8 @@ func (r *Recipe) PassesVersions() (found bool) {
 		}
 		positional := []syntax.Expr{call.Fn}
 		for _, arg := range call.Args {
-			if b, ok := arg.(*syntax.BinaryExpr); ok && b.Op == syntax.EQ {
-				found = found || b.X.(*syntax.Ident).Name == "version"
+			if keyword, _ := splitArgument(arg); keyword != "" {
+				found = found || keyword == "version"
 			} else {
 				positional = append(positional, arg)
 			}

@@ -14,10 +14,9 @@ func (p Proc) BlockedOn() (list string, blocked bool) { return strings.CutPrefix
 // Block records that a server holds back its reply to a client until a list has an element.
 func (t *Trace) Block(at Time, client Node, list string, cause int) {
 	p := t.head.Procs[client]
-	if p.CanWait() && p.Life != Crashed && p.WaitOn != listPrefix+list {
+	if p.CanWait() && p.Life != Crashed && p.WaitOn != ListWait(list) {
 		t.Add(&Event{At: at, Kind: Wait, Node: client, Peer: NoNode, Cause: cause})
-		p.Waiting, p.WaitOn = true, listPrefix+list
-		t.SetProc(client, p)
+		t.SetWaiting(client, true, ListWait(list))
 	}
 }
 
@@ -25,7 +24,6 @@ func (t *Trace) Block(at Time, client Node, list string, cause int) {
 func (t *Trace) Unblock(client Node) {
 	p := t.head.Procs[client]
 	if _, blocked := p.BlockedOn(); blocked {
-		p.Waiting, p.WaitOn = false, ""
-		t.SetProc(client, p)
+		t.SetWaiting(client, false, "")
 	}
 }

@@ -59,7 +59,7 @@ func (p *process) enter(view trace.View) {
 			p.fire(w)
 		}
 	}
-	p.stateWatches = slices.DeleteFunc(p.stateWatches, func(w *source) bool { return w.signals > 0 })
+	p.stateWatches = slices.DeleteFunc(p.stateWatches, (*source).fired)
 }
 
 // eventType returns what a triggered watch reports if latest is the last change to its znode. After a reconnect the
