@@ -1,7 +1,6 @@
 package check
 
 import (
-	"os"
 	"testing"
 
 	"lockstep/lock"
@@ -10,14 +9,7 @@ import (
 // databaseBases are the recipes from which TestDifferential derives mutants that wait for locks in a database.
 func databaseBases(t *testing.T) (bases []*lock.Recipe) {
 	for _, name := range []string{"blocking-insert", "for-update", "nowait", "advisory", "lock-timeout", "lock-table", "quartz-fixed", "surrogate-key"} {
-		r, err := lock.Read(name+".star", func(file string) (string, error) {
-			text, err := os.ReadFile("testdata/database/" + file)
-			return string(text), err
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		bases = append(bases, r)
+		bases = append(bases, readBase(t, "database/"+name))
 	}
 	return bases
 }

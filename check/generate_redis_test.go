@@ -1,7 +1,6 @@
 package check
 
 import (
-	"os"
 	"testing"
 
 	"lockstep/lock"
@@ -20,14 +19,7 @@ func init() {
 // redisBases returns recipes with the Redis operations that no built-in lock uses.
 func redisBases(t *testing.T) (bases []*lock.Recipe) {
 	for _, name := range []string{"redis/token-list", "redis/watch", "redis/getset", "ports/python-redis-lock", "ports/bsm-redislock"} {
-		r, err := lock.Read("testdata/"+name+".star", func(file string) (string, error) {
-			text, err := os.ReadFile(file)
-			return string(text), err
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		bases = append(bases, r)
+		bases = append(bases, readBase(t, name))
 	}
 	return bases
 }

@@ -2,9 +2,15 @@ package check
 
 import (
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
+	"testing"
+
+	"lockstep/lock"
 )
 
 // rewrite replaces a pattern in a recipe.
@@ -83,4 +89,18 @@ func (r *restyling) apply(text string) string {
 		styled += "\nobserve = lambda name: watch(name)"
 	}
 	return fmt.Sprintf("%s\n%s", styled, r.suffix)
+}
+
+// readBase reads the recipe testdata/FILE.star, which may load files from its own directory.
+func readBase(t *testing.T, file string) *lock.Recipe {
+	t.Helper()
+	dir, name := filepath.Split("testdata/" + file + ".star")
+	r, err := lock.Read(name, func(name string) (string, error) {
+		text, err := fs.ReadFile(os.DirFS(dir), name)
+		return string(text), err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
 }

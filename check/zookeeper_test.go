@@ -1,9 +1,6 @@
 package check
 
 import (
-	"io/fs"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -14,15 +11,7 @@ import (
 func zooKeeperBases(t *testing.T) (bases []*lock.Recipe) {
 	for _, file := range []string{"ports/kafka-controller", "ports/hadoop-elector", "ports/curator-latch", "ports/kazoo-lock",
 		"zookeeper/compare-and-set", "zookeeper/parents", "../../lock/recipes/standby-owner"} {
-		dir, name := filepath.Split("testdata/" + file + ".star")
-		r, err := lock.Read(name, func(name string) (string, error) {
-			text, err := fs.ReadFile(os.DirFS(dir), name)
-			return string(text), err
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		bases = append(bases, r)
+		bases = append(bases, readBase(t, file))
 	}
 	return bases
 }

@@ -2,7 +2,6 @@ package page_test
 
 import (
 	"io"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
+	"lockstep/tui/userio"
 )
 
 func TestLanguageSwitch(t *testing.T) {
@@ -25,12 +25,7 @@ func TestLanguageSwitch(t *testing.T) {
 		if !needed.MatchString(name) {
 			return nil
 		}
-		out, err := os.Create(filepath.Join(site, name))
-		if err != nil {
-			return err
-		}
-		defer out.Close()
-		return content(out)
+		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -17,6 +16,7 @@ import (
 	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
+	"lockstep/tui/userio"
 )
 
 // until waits until an element says something, and gives all that it says then.
@@ -64,12 +64,7 @@ func TestPlayground(t *testing.T) {
 		if name == "simulator.js" {
 			made = nil
 		}
-		out, err := os.Create(filepath.Join(site, name))
-		if err != nil {
-			return err
-		}
-		defer out.Close()
-		return content(out)
+		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
 	})
 	if err != nil {
 		t.Fatal(err)
