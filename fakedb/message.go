@@ -100,7 +100,7 @@ type answer struct {
 	to      *statement
 	result  database.Result
 	err     error
-	lives   int64 // for how many milliseconds the row lasts now; −1: for ever
+	lives   int64 // the row's remaining lease in milliseconds, or -1 if it has none
 	expired bool  // a timeout ended the wait, so another attempt is a routine retry
 }
 

@@ -259,7 +259,7 @@ func TestSignalWhilePrinting(t *testing.T) {
 func TestStepIntoFullDisk(t *testing.T) {
 	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
 	if err != nil {
-		t.Skip(err)
+		t.Skipf("this system has no /dev/full to simulate a full disk: %v", err)
 	}
 	defer full.Close()
 	cmd := program(t, "run", "queue", "--step")

@@ -79,7 +79,7 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 	case Serve:
 		if s.serve(op, from.now, e); e.ReadsTTL {
 			// A write may have found the TTL long enough; ServeLate shows what it does otherwise.
-			e.Extends = slices.Concat(e.rewritten, toppedUp(op, from))
+			e.Extends = slices.Concat(e.rewritten, renewableKeys(op, from))
 		}
 	case ServeLate:
 		soon := from.now + op.Arg
@@ -110,9 +110,9 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 	}
 }
 
-// toppedUp returns the keys whose full TTL a request would restore a millisecond later. While the clock stands still, a
+// renewableKeys returns the keys whose full TTL a request would restore a millisecond later. While the clock stands still, a
 // renewal such as PEXPIRE GT finds nothing to do.
-func toppedUp(op Op, from *State) (keys []string) {
+func renewableKeys(op Op, from *State) (keys []string) {
 	later := from.server.clone().(*redisServer)
 	later.serve(op, from.now+1, &Effect{})
 	for _, r := range KeyRecords(later.core) {
