@@ -117,25 +117,21 @@ func hasErrorName(err error, names []string) bool {
 	return len(names) > 0 && slices.ContainsFunc(errorNames(err), func(name string) bool { return slices.Contains(names, name) })
 }
 
-// catchKey is the thread-local key of the names that the enclosing calls of catch have listed.
-const catchKey = "catch"
-
 // catching reports whether an enclosing catch names err. A built-in that normally turns err into None or False must
 // then return the error.
 func catching(t *starlark.Thread, err error) bool {
-	names, _ := t.Local(catchKey).([]string)
-	return hasErrorName(err, names)
+	return hasErrorName(err, taskOf(t).catching)
 }
 
 func catch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	names, err := parseErrorNames(l.recipe.On, a.of[0])
+	names, err := parseErrorNames(l.recipe.On, a.of(0))
 	if err != nil {
 		return nil, err
 	}
-	outer, _ := t.Local(catchKey).([]string)
-	t.SetLocal(catchKey, slices.Concat(outer, names))
-	v, err := starlark.Call(t, a.of[1], a.rest, a.named)
-	t.SetLocal(catchKey, outer)
+	outer := taskOf(t).catching
+	taskOf(t).catching = slices.Concat(outer, names)
+	v, err := starlark.Call(t, a.of(1), a.rest(), a.named)
+	taskOf(t).catching = outer
 	if h, ok := errors.AsType[happened](err); ok && hasErrorName(h, names) {
 		return &caught{err: h.error}, nil
 	}

@@ -71,18 +71,20 @@ type operand struct {
 	value starlark.Value
 }
 
-const hiddenKey = "hidden"
-
-// hiddenOf returns nil unless t runs an instrumented recipe.
-func hiddenOf(t *starlark.Thread) *hiddenState {
-	h, _ := t.Local(hiddenKey).(*hiddenState)
-	return h
+// doInstrumented runs a built-in with its arguments as part of the client's state.
+func (w *word) doInstrumented(t *starlark.Thread, a arguments, named []starlark.Tuple) (starlark.Value, error) {
+	defer taskOf(t).hidden.discard(t.CallStackDepth())
+	remember(t, a.positional...)
+	for _, n := range named {
+		remember(t, n...)
+	}
+	return w.do(taskOf(t).lock, t, a)
 }
 
 // remember makes values part of the client's state until the running built-in returns. A built-in that blocks more
 // than once must remember whatever decides its next step, apart from its arguments.
 func remember(t *starlark.Thread, values ...starlark.Value) {
-	if h := hiddenOf(t); h != nil {
+	if h := taskOf(t).hidden; h != nil {
 		h.operands = append(h.operands, operand{t.CallStackDepth(), starlark.Tuple(slices.Clone(values))})
 	}
 }
@@ -95,7 +97,7 @@ func (h *hiddenState) discard(depth int) {
 // instrumentation holds the functions that instrumented code calls.
 var instrumentation = starlark.StringDict{
 	instrument.Statement: starlark.NewBuiltin(instrument.Statement, func(t *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (starlark.Value, error) {
-		if h := hiddenOf(t); h != nil {
+		if h := taskOf(t).hidden; h != nil {
 			id, _ := starlark.AsInt32(args[0])
 			h.lock.recipe.reached[id] = true
 			h.discard(t.CallStackDepth() - 1)
@@ -103,7 +105,7 @@ var instrumentation = starlark.StringDict{
 		return starlark.True, nil
 	}),
 	instrument.Operand: starlark.NewBuiltin(instrument.Operand, func(t *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (starlark.Value, error) {
-		if h := hiddenOf(t); h != nil {
+		if h := taskOf(t).hidden; h != nil {
 			h.operands = append(h.operands, operand{t.CallStackDepth() - 1, args[0]})
 		}
 		return args[0], nil

@@ -56,7 +56,7 @@ var (
 func (r *Recipe) New(env Env, at Place) *Lock {
 	l := &Lock{env: env, at: at, recipe: r}
 	l.my = my{name: env.Name(), lock: at.Name, lease: at.Lease}
-	l.main = l.thread()
+	l.main = newThread(l)
 	l.probe, _ = env.(Probe)
 	l.tracer, _ = env.(lineTracer)
 	if at.ZK != nil {

@@ -20,7 +20,7 @@ const shortLoop = 4
 func loopWrapper(name string) *starlark.Builtin {
 	return starlark.NewBuiltin(name, func(t *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (starlark.Value, error) {
 		sequence, ok := args[0].(starlark.Iterable)
-		if h := hiddenOf(t); h != nil && ok {
+		if h := taskOf(t).hidden; h != nil && ok {
 			return &loop{Iterable: sequence, owner: h, blocked: h.blocked, mayWiden: name == instrument.Repeat && h.lock.recipe.widen}, nil
 		}
 		return args[0], nil

@@ -34,13 +34,13 @@ type names struct {
 }
 
 func byNumber(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	n := &names{number: true, series: seriesOf(string(a.of[1].(starlark.String))), size: -1}
-	if from, ok := a.of[0].(*names); ok {
+	n := &names{number: true, series: seriesOf(string(a.of(1).(starlark.String))), size: -1}
+	if from, ok := a.of(0).(*names); ok {
 		n.listing = from.listing
 		return n, nil
 	}
 	n.listing = &listing{l: l}
-	for v := range starlark.Elements(a.of[0].(*starlark.List)) {
+	for v := range starlark.Elements(a.of(0).(*starlark.List)) {
 		s, ok := v.(starlark.String)
 		if !ok {
 			return nil, problem("by_number needs a list of strings, but the list contains %s", shown(v))

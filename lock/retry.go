@@ -8,7 +8,7 @@ var retryPause = starlark.MakeInt(200)
 // repeat calls a function until it gets a reply, and returns LOST if the deadline passes first. The flag reports that
 // the reply came before the deadline, but not on the first attempt.
 func (l *Lock) repeat(t *starlark.Thread, a arguments) (v starlark.Value, retried bool, err error) {
-	until, _ := a.of[1].(*deadline)
+	until, _ := a.of(1).(*deadline)
 	for {
 		if v, err = attempt(l, t, a); err != nil {
 			return nil, false, err

@@ -21,20 +21,13 @@ type word struct {
 	callee int  // the parameter that holds that function
 	do     func(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 
+	required   int     // how many parameters there are, up to the last that needs an argument
+	byPosition binding // for calls without keyword arguments
+
 	receiver starlark.Value // of a method; nil for a function
 
 	aliases    map[string][]string // other names of parameters
 	hintPrefix string              // of the messages with advice on unknown arguments
-}
-
-// mostParams is how many parameters a word has: with an array of them a call needs no memory.
-const mostParams = 8
-
-// arguments are those of a call: one for each parameter, nil where none was given, and the others in order.
-type arguments struct {
-	of    [mostParams]starlark.Value
-	rest  starlark.Tuple
-	named []starlark.Tuple
 }
 
 func (w *word) String() string        { return w.name }
@@ -110,6 +103,12 @@ func called(use string) *word {
 			w.passes, w.callee = true, len(w.params)-1
 		} else if one != "" {
 			w.params = append(w.params, param{one, kinds[one], named})
+			if w.many < 0 && !w.passes {
+				w.byPosition.fixed++
+			}
+			if !named && !many {
+				w.required = len(w.params)
+			}
 		}
 	}
 	return w
@@ -163,69 +162,24 @@ func (w *word) takes(place int, name string) int {
 
 // CallInternal runs the word for the process that calls it.
 func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []starlark.Tuple) (starlark.Value, error) {
-	l, _ := t.Local(process).(*Lock)
+	l := taskOf(t).lock
 	if l == nil {
 		return nil, problem("cannot call %s at the top level; call it from a function such as acquire", w.name)
 	}
-	var a arguments
-	if err := w.bind(&a, args, named); err != nil {
+	a, err := w.bind(args, named)
+	if err != nil {
 		return nil, err
 	}
-	if l.threads != nil {
-		defer hiddenOf(t).discard(t.CallStackDepth())
-		remember(t, args...)
-		for _, n := range named {
-			remember(t, n...)
-		}
+	var v starlark.Value
+	if taskOf(t).hidden == nil {
+		v, err = w.do(l, t, a)
+	} else {
+		v, err = w.doInstrumented(t, a, named)
 	}
-	v, err := w.do(l, t, a)
 	if !w.passes {
-		l.mayHaveReleased = w.name == "delete" || w.name == "eval" || w.name == "sql" && !isQuery(a.of[0], v)
+		l.mayHaveReleased = w.name == "delete" || w.name == "eval" || w.name == "sql" && !isQuery(a.of(0), v)
 	}
 	return v, err
-}
-
-// bind assigns the arguments of a call to the parameters, and checks their types.
-func (w *word) bind(a *arguments, args starlark.Tuple, named []starlark.Tuple) error {
-	switch {
-	case w.many >= 0:
-		n := copy(a.of[:w.many], args)
-		a.rest = args[n:]
-	case w.passes:
-		n := copy(a.of[:w.callee+1], args)
-		a.rest = args[n:]
-	case len(args) > len(w.params):
-		return w.misused("too many arguments in call to " + w.name)
-	default:
-		copy(a.of[:], args)
-	}
-	for _, n := range named {
-		name := string(n[0].(starlark.String))
-		switch p := w.takes(0, name); {
-		case p == passed:
-			a.named = append(a.named, n)
-		case p < 0 || a.of[p] != nil:
-			return w.unexpected(name)
-		default:
-			a.of[p] = n[1]
-		}
-	}
-	for i := range w.params {
-		if a.of[i] == nil && w.params[i].named {
-			continue
-		}
-		if err := w.fits(i, a.of[i]); err != nil {
-			return err
-		}
-	}
-	if w.many >= 0 {
-		for _, v := range a.rest {
-			if err := w.fits(w.many, v); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }
 
 func (w *word) misused(found string) *flaw { return wrong(found, w.use()) }
@@ -242,17 +196,20 @@ func (w *word) unexpected(name string) *flaw {
 // fits says what is wrong with an argument, nil if it is right. Nil is one that was left out.
 func (w *word) fits(i int, v starlark.Value) error {
 	p := &w.params[i]
-	switch {
-	case v == nil && (p.named || i == w.many), v == starlark.None && p.named:
+	if p.named && isOmitted(v) || v == nil && i == w.many || v != nil && p.kind.fits(v) {
 		return nil
+	}
+	return w.badArgument(p, v)
+}
+
+func (w *word) badArgument(p *param, v starlark.Value) error {
+	switch {
 	case v == nil:
 		return w.misused(fmt.Sprintf("missing argument %q in call to %s", p.name, w.name))
-	case is[starlark.Bytes](v) && !p.kind.fits(v):
+	case is[starlark.Bytes](v):
 		return problem("%s", hints.T("bytes", "function", w.name))
-	case !p.kind.fits(v):
-		return wrong(fmt.Sprintf("cannot use %s as the %s argument of %s", shown(v), p.name, w.name), p.kind.is)
 	}
-	return nil
+	return wrong(fmt.Sprintf("cannot use %s as the %s argument of %s", shown(v), p.name, w.name), p.kind.is)
 }
 
 // shown is a value in an error.

@@ -59,29 +59,6 @@ func define(to map[string]starlark.Value, words map[string]deed) {
 	}
 }
 
-// process is what a thread has its Lock as.
-const process = "process"
-
-// thread makes one for a task of the process.
-func (l *Lock) thread() *starlark.Thread {
-	t := newThread(l)
-	if l.recipe.analysis != nil {
-		h := &hiddenState{thread: t, lock: l}
-		t.SetLocal(hiddenKey, h)
-		l.threads = append(l.threads, h)
-	}
-	return t
-}
-
-func newThread(l *Lock) *starlark.Thread {
-	t := &starlark.Thread{OnMaxSteps: tooLong}
-	t.SetMaxExecutionSteps(mostSteps)
-	if l != nil {
-		t.SetLocal(process, l)
-	}
-	return t
-}
-
 // asks is called before everything that blocks. The world is told where its process stands, and what the script has
 // computed until now is not counted any more; what it keeps is looked at now and then.
 func (l *Lock) asks(t *starlark.Thread) error {
@@ -94,8 +71,8 @@ func (l *Lock) asks(t *starlark.Thread) error {
 		return errNoReturn
 	}
 	t.Steps = 0
-	if l.threads != nil {
-		hiddenOf(t).blocked++
+	if h := taskOf(t).hidden; h != nil {
+		h.blocked++
 	}
 	if (t == l.main || !l.busy) && (l.tracer == nil || l.tracer.NeedsLine()) {
 		l.reportLine(t)
@@ -116,12 +93,8 @@ func here(t *starlark.Thread) syntax.Position {
 			return f.Position()
 		}
 	}
-	origin, _ := t.Local(originKey).(syntax.Position)
-	return origin
+	return taskOf(t).origin
 }
-
-// originKey names the thread-local position of the background call that started a task.
-const originKey = "origin"
 
 // given makes what a server answers into what a word gives.
 func given(v starlark.Value, err error) (starlark.Value, error) {
@@ -138,10 +111,10 @@ func millis(v starlark.Value) time.Duration {
 
 // wait blocks until one of the sources has fired, and gives it; None when the time is over.
 func wait(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if len(a.rest) == 0 && (a.of[1] == nil || a.of[1] == starlark.None) {
+	if len(a.rest()) == 0 && (a.of(1) == nil || a.of(1) == starlark.None) {
 		return nil, wrong("wait needs a source or a timeout", "wait(source …, timeout = …)")
 	}
-	return l.wait(t, a.rest, a.of[1])
+	return l.wait(t, a.rest(), a.of(1))
 }
 
 func (l *Lock) wait(t *starlark.Thread, on starlark.Tuple, timeout starlark.Value) (starlark.Value, error) {
@@ -192,11 +165,11 @@ func (l *Lock) wait(t *starlark.Thread, on starlark.Tuple, timeout starlark.Valu
 }
 
 func pause(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	return l.wait(t, nil, a.of[0])
+	return l.wait(t, nil, a.of(0))
 }
 
 func makeDeadline(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	return &deadline{lock: l, since: l.env.Mark(), d: millis(a.of[0])}, nil
+	return &deadline{lock: l, since: l.env.Mark(), d: millis(a.of(0))}, nil
 }
 
 // clock gives the process's own time in milliseconds. Only differences mean something.
@@ -218,12 +191,12 @@ func unique(l *Lock, _ *starlark.Thread, _ arguments) (starlark.Value, error) {
 
 // background runs a function beside the rest of the process. What goes wrong in the world ends it alone.
 func background(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	a.rest = slices.Clone(a.rest) // the caller reuses its operand stack before the task starts
+	a.positional = slices.Clone(a.positional) // the caller reuses its operand stack before the task starts
 	origin := here(t)
 	l.env.Go("background", func() {
-		task := l.thread()
-		task.SetLocal(originKey, origin)
-		_, err := starlark.Call(task, a.of[0], a.rest, a.named)
+		thread := newThread(l)
+		taskOf(thread).origin = origin
+		_, err := starlark.Call(thread, a.of(0), a.rest(), a.named)
 		if e, ok := errors.AsType[*starlark.EvalError](err); ok { // a built-in has no position of its own
 			e.CallStack = slices.Insert(e.CallStack, 0, starlark.CallFrame{Name: "background", Pos: origin})
 		}
@@ -247,7 +220,7 @@ func unanswered(err error) bool {
 }
 
 func attempt(_ *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	v, err := starlark.Call(t, a.of[0], a.rest, a.named)
+	v, err := starlark.Call(t, a.of(0), a.rest(), a.named)
 	if unanswered(err) {
 		return lost{}, nil
 	}
@@ -256,10 +229,10 @@ func attempt(_ *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 
 func fail(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
 	switch {
-	case is[*caught](a.of[0]):
-		return nil, happened{a.of[0].(*caught).err}
-	case !is[lost](a.of[0]):
-		return nil, happened{explicitFailure(textOf(a.of[0]))}
+	case is[*caught](a.of(0)):
+		return nil, happened{a.of(0).(*caught).err}
+	case !is[lost](a.of(0)):
+		return nil, happened{explicitFailure(textOf(a.of(0)))}
 	}
 	return nil, happened{connectionErrors[l.recipe.On]}
 }

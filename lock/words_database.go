@@ -32,9 +32,9 @@ func sql(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	s := database.Statement{Text: string(a.of[0].(starlark.String))}
-	s.NoWait, s.Stepwise, s.SQLite = a.of[2] == starlark.False, l.probesLocks(), !l.recipe.needsPostgres
-	for _, v := range a.rest {
+	s := database.Statement{Text: string(a.of(0).(starlark.String))}
+	s.NoWait, s.Stepwise, s.SQLite = a.of(2) == starlark.False, l.probesLocks(), !l.recipe.needsPostgres
+	for _, v := range a.rest() {
 		value, err := toSQL(v)
 		if err != nil {
 			return nil, err
@@ -181,7 +181,7 @@ func sqlOperands(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (_, _
 	if op != syntax.EQL && op != syntax.NEQ && op != syntax.IN && op != syntax.NOT_IN {
 		return x, y, nil
 	}
-	l, _ := t.Local(process).(*Lock)
+	l := taskOf(t).lock
 	if l == nil || l.at.Database == nil || !l.recipe.needsPostgres || is[*starlark.Dict](y) {
 		return x, y, nil
 	}

@@ -112,7 +112,7 @@ func subscribe(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	s, err := l.at.Redis[0].Subscribe(textOf(a.of[0]))
+	s, err := l.at.Redis[0].Subscribe(textOf(a.of(0)))
 	if err != nil {
 		return nil, redisError(redis.Reply{}, err)
 	}
@@ -144,8 +144,8 @@ func replicated(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	n, _ := starlark.AsInt32(a.of[0])
-	n, err := l.at.Redis[0].Wait(n, millis(a.of[1]))
+	n, _ := starlark.AsInt32(a.of(0))
+	n, err := l.at.Redis[0].Wait(n, millis(a.of(1)))
 	return starlark.MakeInt(n), redisError(redis.Reply{}, err)
 }
 

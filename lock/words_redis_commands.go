@@ -162,7 +162,7 @@ func (c redisCommand) bind(to commandTarget) *word {
 	w.do = func(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		var words []string
 		for _, item := range template {
-			words = append(words, encodeItem(w, &a, item)...)
+			words = append(words, encodeItem(w, a, item)...)
 		}
 		switch {
 		case w.name == "execute_command": // as in redis-py, the name may include a subcommand
@@ -188,7 +188,7 @@ func (c redisCommand) bind(to commandTarget) *word {
 //	X:name  the keyword X, then the argument
 //	#name   the length of a list, then its items; the values of a dict follow WEIGHTS
 //	~name   a dict with each value before its key
-func encodeItem(w *word, a *arguments, item string) (words []string) {
+func encodeItem(w *word, a arguments, item string) (words []string) {
 	name, fallback, _ := strings.Cut(strings.TrimLeft(item, "#~"), "=")
 	if keyword, rest, ok := strings.Cut(name, ":"); ok {
 		words, name = []string{keyword}, rest
@@ -197,9 +197,9 @@ func encodeItem(w *word, a *arguments, item string) (words []string) {
 	if i < 0 {
 		return []string{item}
 	}
-	v, format := a.of[i], exactText
+	v, format := a.of(i), exactText
 	if i == w.many && v == nil {
-		v = a.rest
+		v = a.rest()
 	}
 	if slices.Contains([]string{"value", "text", "arguments", "ms", "px", "when"}, name) {
 		format = textOf

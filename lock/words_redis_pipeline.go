@@ -20,7 +20,7 @@ type pipeline struct {
 }
 
 func (c client) pipeline(_ *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	return &pipeline{server: c, transaction: a.of[0] != starlark.False}, nil
+	return &pipeline{server: c, transaction: a.of(0) != starlark.False}, nil
 }
 
 func (*pipeline) String() string { return "pipeline" }
@@ -75,7 +75,7 @@ func (p *pipeline) watch(l *Lock, t *starlark.Thread, a arguments) (starlark.Val
 	if err := p.claim(l, t); err != nil {
 		return nil, err
 	}
-	names := append([]string{textOf(a.of[0])}, texts(a.rest)...)
+	names := append([]string{textOf(a.of(0))}, texts(a.rest())...)
 	l.watchers[p.server], p.watched = p, slices.Compact(slices.Sorted(slices.Values(append(p.watched, names...))))
 	return p.server.submit(l, t, request{append([]string{"WATCH"}, names...), asBool})
 }
@@ -122,7 +122,7 @@ func (p *pipeline) execute(l *Lock, t *starlark.Thread, a arguments) (starlark.V
 	results := make([]starlark.Value, len(queue))
 	for i, r := range replies[:len(queue)] {
 		err := redisError(r, nil)
-		if h, ok := err.(happened); ok && a.of[0] == starlark.False {
+		if h, ok := err.(happened); ok && a.of(0) == starlark.False {
 			results[i] = &caught{err: h.error}
 		} else if err != nil {
 			return nil, err

@@ -12,7 +12,7 @@ import (
 )
 
 func scriptSHA(_ *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	script, err := lua.Read(textOf(a.of[0]))
+	script, err := lua.Read(textOf(a.of(0)))
 	if err != nil {
 		return nil, problem("Lua syntax error: %v", err)
 	}
@@ -26,17 +26,17 @@ func (c client) registerScript(_ *Lock, _ *starlark.Thread, source arguments) (s
 		if err != nil {
 			return nil, err
 		}
-		names := texts(a.of[0])
-		call := request{slices.Concat([]string{"EVALSHA", textOf(sha), strconv.Itoa(len(names))}, names, texts(a.of[1])), asIs}
+		names := texts(a.of(0))
+		call := request{slices.Concat([]string{"EVALSHA", textOf(sha), strconv.Itoa(len(names))}, names, texts(a.of(1))), asIs}
 		if v, err := c.submit(l, t, call); !errors.Is(err, redis.ErrNoScript) {
 			return v, err
 		}
 		remember(t, starlark.True)
-		if _, err := c.do(l, t, "SCRIPT", "LOAD", textOf(source.of[0])); err != nil {
+		if _, err := c.do(l, t, "SCRIPT", "LOAD", textOf(source.of(0))); err != nil {
 			return nil, err
 		}
 		return c.submit(l, t, call)
 	})
-	w.receiver = source.of[0]
+	w.receiver = source.of(0)
 	return w, nil
 }

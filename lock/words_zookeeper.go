@@ -119,7 +119,7 @@ func deleteZnode(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, erro
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	err := l.at.ZK.Delete(l.path(a.of[0]), versionOf(a.of[1]))
+	err := l.at.ZK.Delete(l.path(a.of(0)), versionOf(a.of(1)))
 	if expected(t, err, zk.ErrNoNode) {
 		return starlark.False, nil
 	}
@@ -130,7 +130,7 @@ func exists(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	stat, there, err := l.at.ZK.Exists(l.path(a.of[0]))
+	stat, there, err := l.at.ZK.Exists(l.path(a.of(0)))
 	if !there && err == nil {
 		return starlark.None, nil
 	}
@@ -141,7 +141,7 @@ func watch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	stat, there, w, err := l.at.ZK.ExistsW(l.path(a.of[0]))
+	stat, there, w, err := l.at.ZK.ExistsW(l.path(a.of(0)))
 	return given(l.znodeWatch(w, stat, there), err)
 }
 
@@ -149,12 +149,12 @@ func getZnode(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) 
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	data, stat, err := l.at.ZK.Get(l.path(a.of[0]))
+	data, stat, err := l.at.ZK.Get(l.path(a.of(0)))
 	result := starlark.Tuple{starlark.String(data), l.stat(stat)}
 	if expected(t, err, zk.ErrNoNode) {
 		result, err = starlark.Tuple{starlark.None, starlark.None}, nil
 	}
-	if a.of[1] == starlark.True {
+	if a.of(1) == starlark.True {
 		return given(result, err)
 	}
 	return given(result[0], err)
@@ -164,7 +164,7 @@ func watchData(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	data, stat, w, err := l.at.ZK.GetW(l.path(a.of[0]))
+	data, stat, w, err := l.at.ZK.GetW(l.path(a.of(0)))
 	if expected(t, err, zk.ErrNoNode) {
 		return starlark.Tuple{starlark.None, starlark.None, starlark.None}, nil
 	}
@@ -183,11 +183,11 @@ func setZnode(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) 
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	stat, err := l.at.ZK.Set(l.path(a.of[0]), []byte(textOf(a.of[1])), versionOf(a.of[2]))
+	stat, err := l.at.ZK.Set(l.path(a.of(0)), []byte(textOf(a.of(1))), versionOf(a.of(2)))
 	if expected(t, err, zk.ErrNoNode) {
 		return starlark.False, nil
 	}
-	if a.of[2] != nil {
+	if a.of(2) != nil {
 		return given(l.stat(stat), err)
 	}
 	return given(starlark.True, err)
@@ -198,7 +198,7 @@ func children(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) 
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	list, err := l.at.ZK.Children(l.directory(a.of[0]))
+	list, err := l.at.ZK.Children(l.directory(a.of(0)))
 	if err != nil {
 		return nil, happened{err}
 	}
@@ -210,7 +210,7 @@ func watchChildren(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, er
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	list, w, err := l.at.ZK.ChildrenW(l.directory(a.of[0]))
+	list, w, err := l.at.ZK.ChildrenW(l.directory(a.of(0)))
 	if err != nil {
 		return nil, happened{err}
 	}
@@ -238,5 +238,5 @@ func syncServer(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	return given(starlark.True, l.at.ZK.Sync(l.directory(a.of[0])))
+	return given(starlark.True, l.at.ZK.Sync(l.directory(a.of(0))))
 }

@@ -27,11 +27,11 @@ func isModeOrData(v starlark.Value) bool {
 }
 
 // createRequest interprets the arguments of createSignature.
-func (l *Lock) createRequest(a *arguments) (r zk.CreateRequest, err error) {
-	if !slices.ContainsFunc(a.of[1:], func(v starlark.Value) bool { return v != nil }) {
+func (l *Lock) createRequest(a arguments) (r zk.CreateRequest, err error) {
+	if len(a.positional) < 2 && !slices.ContainsFunc(a.keywords[1:], func(v starlark.Value) bool { return v != nil }) {
 		return r, errNoMode
 	}
-	second, ttl, value, ephemeral, sequence := a.of[1], a.of[3], a.of[4], a.of[5], a.of[6]
+	second, ttl, value, ephemeral, sequence := a.of(1), a.of(3), a.of(4), a.of(5), a.of(6)
 	kind := zk.Persistent
 	switch second := second.(type) {
 	case mode:
@@ -55,25 +55,25 @@ func (l *Lock) createRequest(a *arguments) (r zk.CreateRequest, err error) {
 		data = []byte(textOf(value))
 	}
 	if isOmitted(ttl) {
-		return zk.MakeCreate(l.path(a.of[0]), data, kind, nil, 0), nil
+		return zk.MakeCreate(l.path(a.of(0)), data, kind, nil, 0), nil
 	}
 	lasting, ok := withTTL[kind]
 	if !ok {
 		return r, wrong("cannot use ttl with "+mode(kind).String(), "PERSISTENT or PERSISTENT_SEQUENTIAL")
 	}
-	return zk.MakeCreate(l.path(a.of[0]), data, lasting, nil, millis(ttl).Milliseconds()), nil
+	return zk.MakeCreate(l.path(a.of(0)), data, lasting, nil, millis(ttl).Milliseconds()), nil
 }
 
 // parentMode returns the mode for missing parents, and whether the call asks for them.
-func parentMode(a *arguments) (zk.Mode, bool) {
-	if m, ok := a.of[2].(mode); ok {
+func parentMode(a arguments) (zk.Mode, bool) {
+	if m, ok := a.of(2).(mode); ok {
 		return zk.Mode(m), true
 	}
-	return zk.Persistent, a.of[2] == starlark.True
+	return zk.Persistent, a.of(2) == starlark.True
 }
 
 func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	r, err := l.createRequest(&a)
+	r, err := l.createRequest(a)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		options = append(options, zk.WithTTL(r.TTL))
 	}
 	made, err := l.at.ZK.Create(r.Path, r.Data, r.Mode, options...)
-	for kind, parents := parentMode(&a); parents && err == zk.ErrNoNode; { // a parent may be deleted again at any time
+	for kind, parents := parentMode(a); parents && err == zk.ErrNoNode; { // a parent may be deleted again at any time
 		if err := l.createPath(zk.Parent(r.Path), kind); err != nil {
 			return nil, happened{err}
 		}
@@ -117,7 +117,7 @@ func ensurePath(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
-	return given(l.ensurePath(l.path(a.of[0])))
+	return given(l.ensurePath(l.path(a.of(0))))
 }
 
 // ensurePath makes the same requests as kazoo. It returns the znode's name if it created it, and True otherwise.

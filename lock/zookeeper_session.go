@@ -82,10 +82,10 @@ func watchState(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error
 	if err != nil {
 		return nil, err
 	}
-	if isOmitted(a.of[0]) {
+	if isOmitted(a.of(0)) {
 		return &source{Source: c.WatchState(false, zk.StateConnected, zk.StateDisconnected, zk.StateExpired, zk.StateClosed)}, nil
 	}
-	state := connectionState(textOf(a.of[0]))
+	state := connectionState(textOf(a.of(0)))
 	return &source{Source: c.WatchState(state != stateReconnected, clientStates[state]...)}, nil
 }
 

@@ -56,8 +56,8 @@ func (m *multiRequest) add(op zk.Request) (starlark.Value, error) {
 }
 
 func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	r, err := l.createRequest(&a)
-	switch _, parents := parentMode(&a); {
+	r, err := l.createRequest(a)
+	switch _, parents := parentMode(a); {
 	case err != nil:
 		return nil, err
 	case parents:
@@ -69,15 +69,15 @@ func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlar
 }
 
 func (m *multiRequest) delete(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	return m.add(&zk.DeleteRequest{Path: l.path(a.of[0]), Version: versionOf(a.of[1])})
+	return m.add(&zk.DeleteRequest{Path: l.path(a.of(0)), Version: versionOf(a.of(1))})
 }
 
 func (m *multiRequest) setData(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	return m.add(&zk.SetDataRequest{Path: l.path(a.of[0]), Data: []byte(textOf(a.of[1])), Version: versionOf(a.of[2])})
+	return m.add(&zk.SetDataRequest{Path: l.path(a.of(0)), Data: []byte(textOf(a.of(1))), Version: versionOf(a.of(2))})
 }
 
 func (m *multiRequest) check(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	return m.add(&zk.CheckRequest{Path: l.path(a.of[0]), Version: versionOf(a.of[1])})
+	return m.add(&zk.CheckRequest{Path: l.path(a.of(0)), Version: versionOf(a.of(1))})
 }
 
 // commit keeps the operations, so that retry can send them again.
