@@ -252,7 +252,7 @@ func (s *Server) reply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMsg {
 	if reply == nil {
 		return &replyMsg{req: m.req, hdr: hdr, body: body}
 	}
-	*reply = replyMsg{req: m.req, hdr: hdr, body: body}
+	reply.req, reply.hdr, reply.body = m.req, hdr, body
 	if _, ok := body.(*zk.ChildrenReply); ok {
 		reply.listing = s.core.Listing()
 	}

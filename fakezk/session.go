@@ -14,16 +14,16 @@ import (
 // calling task. It can set persistent watches. What it takes and gives is the caller's own,
 // as on a real connection: neither the server nor a history sees what becomes of it.
 type Session struct {
-	rt                 *sim.Runtime
-	lost, disconnected simenv.Source
-
-	reply    replyMsg // room for the answer to one request at a time
+	rt       *sim.Runtime
 	promised bool     // to a request that is under way, or was when its connection broke
+	reply    replyMsg // room for the answer to one request at a time
 
 	creates slot[zk.CreateRequest]
-	deletes slot[zk.DeleteRequest]
 	exists  slot[zk.ExistsRequest]
+	deletes slot[zk.DeleteRequest]
 	lists   slot[zk.GetChildrenRequest]
+
+	lost, disconnected simenv.Source
 }
 
 var _ zk.PersistentWatcher = (*Session)(nil)
@@ -46,59 +46,49 @@ func (s *Session) connect(rt *sim.Runtime) {
 	rt.Call(&sourcesRequest{s.lost.ID(), s.disconnected.ID()})
 }
 
-// asked is a request and its body, in one piece.
-type asked[T any] struct {
+// slot holds a request and its body. A session reuses its slots unless a history or a clone may refer to them.
+type slot[T any] struct {
 	serverRequest
 	body T
 }
 
-// slot is where one request of a kind at a time can be, where neither a history nor a clone of
-// the world can hold on to it.
-type slot[T any] struct {
-	asked[T]
-	taken bool
+// take returns the slot, or a new one if it is in use.
+func (s *slot[T]) take() *slot[T] {
+	if s.req != nil {
+		return new(slot[T])
+	}
+	return s
 }
 
-// ask sends a request, whose watch, if it leaves one, fires a source; and waits for the reply.
-func ask[T any, P interface {
-	*T
-	zk.Request
-}](s *Session, slot *slot[T], body T, watch uint32) (zk.Reply, error) {
-	a := &slot.asked
-	if slot.taken {
-		a = new(asked[T])
-	}
-	slot.taken = true
-	a.body = body
-	a.serverRequest = serverRequest{requestMsg{req: P(&a.body)}, watch}
+// send sends a request in r and waits for the reply. If the request sets a watch, that fires the given source.
+func (s *Session) send(r *serverRequest, body zk.Request, watch uint32) (zk.Reply, error) {
+	r.xid, r.req, r.reply, r.watch = 0, body, nil, watch
 	if !s.promised && !s.rt.Remembered() {
-		s.promised = true
-		a.requestMsg.reply = &s.reply
+		s.promised, r.reply = true, &s.reply
 	}
-	m := s.rt.Call(&a.serverRequest).(*replyMsg)
-	reply, err := m.body, m.hdr.Err
+	m := s.rt.Call(r).(*replyMsg)
+	reply, code := m.body, m.hdr.Err
 	if m == &s.reply {
 		// It was answered, so nothing of it is under way any more. A list is copied before anybody else runs.
 		if m.listing != nil {
 			m.listing.Release()
 		}
-		s.promised, s.reply = false, replyMsg{}
-		if a == &slot.asked {
-			slot.taken = false
-		}
+		s.promised, m.body, m.listing, r.req = false, nil, nil, nil
 	}
-	if err != zk.OK {
-		return nil, err
+	switch code { // a constant becomes an error without an allocation
+	case zk.OK:
+		return reply, nil
+	case zk.ErrNodeExists:
+		return nil, zk.ErrNodeExists
+	case zk.ErrNoNode:
+		return nil, zk.ErrNoNode
 	}
-	return reply, nil
+	return nil, code
 }
 
-// askOnce is ask for requests that are too rare for a slot.
-func askOnce[T any, P interface {
-	*T
-	zk.Request
-}](s *Session, body T, watch uint32) (zk.Reply, error) {
-	return ask[T, P](s, new(slot[T]), body, watch)
+// sendRare is send for requests that are too rare to have a slot.
+func (s *Session) sendRare(body zk.Request, watch uint32) (zk.Reply, error) {
+	return s.send(new(serverRequest), body, watch)
 }
 
 func (s *Session) newWatch(path string) watch {
@@ -106,57 +96,58 @@ func (s *Session) newWatch(path string) watch {
 }
 
 func (s *Session) Create(path string, data []byte, mode zk.Mode, opts ...zk.CreateOption) (string, error) {
-	r := zk.MakeCreate(path, bytes.Clone(data), mode, nil, 0)
-	if len(opts) > 0 {
-		r = refined(r, opts)
+	r := s.creates.take()
+	r.body = zk.MakeCreate(path, bytes.Clone(data), mode, nil, 0)
+	for _, opt := range opts {
+		opt(&r.body)
 	}
-	b, err := ask(s, &s.creates, r, 0)
+	b, err := s.send(&r.serverRequest, &r.body, 0)
 	if err != nil {
 		return "", err
 	}
 	return b.(*zk.CreateReply).Path, nil
 }
 
-// refined applies the options. It stands apart because what they are handed must be on the heap.
-func refined(r zk.CreateRequest, opts []zk.CreateOption) zk.CreateRequest {
-	for _, opt := range opts {
-		opt(&r)
-	}
-	return r
-}
-
 func (s *Session) Delete(path string, version int32) error {
-	_, err := ask(s, &s.deletes, zk.DeleteRequest{Path: path, Version: version}, 0)
+	r := s.deletes.take()
+	r.body = zk.DeleteRequest{Path: path, Version: version}
+	_, err := s.send(&r.serverRequest, &r.body, 0)
 	return err
 }
 
-func (s *Session) Exists(path string) (zk.Stat, bool, error) {
-	return existence(ask(s, &s.exists, zk.ExistsRequest{Path: path}, 0))
+func (s *Session) Exists(path string) (stat zk.Stat, found bool, err error) {
+	found, err = s.readStat(path, 0, &stat)
+	return
 }
 
-func (s *Session) ExistsW(path string) (zk.Stat, bool, zk.Watch, error) {
+func (s *Session) ExistsW(path string) (stat zk.Stat, found bool, _ zk.Watch, err error) {
 	w := s.newWatch(path)
-	stat, ok, err := existence(ask(s, &s.exists, zk.ExistsRequest{Path: path, Watch: true}, w.ID()))
-	return stat, ok, w, err
+	found, err = s.readStat(path, w.ID(), &stat)
+	return stat, found, w, err
 }
 
-func existence(b zk.Reply, err error) (zk.Stat, bool, error) {
+// readStat sends an exists request, which sets a watch unless watch is 0.
+func (s *Session) readStat(path string, watch uint32, stat *zk.Stat) (found bool, err error) {
+	r := s.exists.take()
+	r.body = zk.ExistsRequest{Path: path, Watch: watch != 0}
+	b, err := s.send(&r.serverRequest, &r.body, watch)
 	switch err {
 	case nil:
-		return b.(*zk.StatReply).Stat, true, nil
+		*stat = b.(*zk.StatReply).Stat
+		return true, nil
 	case zk.ErrNoNode:
-		return zk.Stat{}, false, nil
+		return false, nil
 	}
-	return zk.Stat{}, false, err
+	return false, err
 }
 
 func (s *Session) Get(path string) ([]byte, zk.Stat, error) {
-	return data(askOnce(s, zk.GetDataRequest{Path: path}, 0))
+	return data(s.sendRare(&zk.GetDataRequest{Path: path}, 0))
 }
 
 func (s *Session) GetW(path string) ([]byte, zk.Stat, zk.Watch, error) {
 	w := s.newWatch(path)
-	b, stat, err := data(askOnce(s, zk.GetDataRequest{Path: path, Watch: true}, w.ID()))
+	b, stat, err := data(s.sendRare(&zk.GetDataRequest{Path: path, Watch: true}, w.ID()))
 	return b, stat, w, err
 }
 
@@ -169,7 +160,7 @@ func data(b zk.Reply, err error) ([]byte, zk.Stat, error) {
 }
 
 func (s *Session) Set(path string, data []byte, version int32) (zk.Stat, error) {
-	return stat(askOnce(s, zk.SetDataRequest{Path: path, Data: bytes.Clone(data), Version: version}, 0))
+	return stat(s.sendRare(&zk.SetDataRequest{Path: path, Data: bytes.Clone(data), Version: version}, 0))
 }
 
 func stat(b zk.Reply, err error) (zk.Stat, error) {
@@ -180,16 +171,19 @@ func stat(b zk.Reply, err error) (zk.Stat, error) {
 }
 
 func (s *Session) Children(path string) ([]string, error) {
-	return names(ask(s, &s.lists, zk.GetChildrenRequest{Path: path}, 0))
+	return s.children(path, 0)
 }
 
 func (s *Session) ChildrenW(path string) ([]string, zk.Watch, error) {
 	w := s.newWatch(path)
-	children, err := names(ask(s, &s.lists, zk.GetChildrenRequest{Path: path, Watch: true}, w.ID()))
+	children, err := s.children(path, w.ID())
 	return children, w, err
 }
 
-func names(b zk.Reply, err error) ([]string, error) {
+func (s *Session) children(path string, watch uint32) ([]string, error) {
+	r := s.lists.take()
+	r.body = zk.GetChildrenRequest{Path: path, Watch: watch != 0}
+	b, err := s.send(&r.serverRequest, &r.body, watch)
 	if err != nil {
 		return nil, err
 	}
@@ -211,7 +205,7 @@ func (s *Session) Recycle(children []string) {
 }
 
 func (s *Session) GetACL(path string) ([]zk.ACL, zk.Stat, error) {
-	b, err := askOnce(s, zk.GetACLRequest{Path: path}, 0)
+	b, err := s.sendRare(&zk.GetACLRequest{Path: path}, 0)
 	if err != nil {
 		return nil, zk.Stat{}, err
 	}
@@ -220,16 +214,16 @@ func (s *Session) GetACL(path string) ([]zk.ACL, zk.Stat, error) {
 }
 
 func (s *Session) SetACL(path string, acl []zk.ACL, version int32) (zk.Stat, error) {
-	return stat(askOnce(s, zk.SetACLRequest{Path: path, ACL: acl, Version: version}, 0))
+	return stat(s.sendRare(&zk.SetACLRequest{Path: path, ACL: acl, Version: version}, 0))
 }
 
 func (s *Session) AddAuth(scheme string, auth []byte) error {
-	_, err := askOnce(s, zk.AuthRequest{Scheme: scheme, Auth: auth}, 0)
+	_, err := s.sendRare(&zk.AuthRequest{Scheme: scheme, Auth: auth}, 0)
 	return err
 }
 
 func (s *Session) Multi(ops ...zk.Request) ([]zk.Result, error) {
-	b, err := askOnce(s, zk.MultiRequest{Ops: ops}, 0)
+	b, err := s.sendRare(&zk.MultiRequest{Ops: ops}, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -237,18 +231,18 @@ func (s *Session) Multi(ops ...zk.Request) ([]zk.Result, error) {
 }
 
 func (s *Session) Sync(path string) error {
-	_, err := askOnce(s, zk.SyncRequest{Path: path}, 0)
+	_, err := s.sendRare(&zk.SyncRequest{Path: path}, 0)
 	return err
 }
 
 func (s *Session) AddWatch(path string, mode zk.AddWatchMode) (zk.Watch, error) {
 	w := watch{simenv.Source{Source: s.rt.NewSource(sim.Token, path)}}
-	_, err := askOnce(s, zk.AddWatchRequest{Path: path, Mode: mode}, w.ID())
+	_, err := s.sendRare(&zk.AddWatchRequest{Path: path, Mode: mode}, w.ID())
 	return w, err
 }
 
 func (s *Session) RemoveWatches(path string, kind zk.WatcherType) error {
-	_, err := askOnce(s, zk.RemoveWatchesRequest{Path: path, Type: kind}, 0)
+	_, err := s.sendRare(&zk.RemoveWatchesRequest{Path: path, Type: kind}, 0)
 	return err
 }
 
@@ -261,6 +255,6 @@ func (s *Session) Lost() zk.Source { return s.lost }
 func (s *Session) Disconnected() zk.Source { return s.disconnected }
 
 func (s *Session) Close() error {
-	_, err := askOnce(s, zk.CloseRequest{}, 0)
+	_, err := s.sendRare(&zk.CloseRequest{}, 0)
 	return err
 }

@@ -3,7 +3,6 @@ package fakezk
 import (
 	"slices"
 	"sort"
-	"strings"
 
 	"lockstep/sim"
 )
@@ -19,24 +18,30 @@ type armed struct {
 
 // find gives where the watches of a path begin, or would.
 func (t watchTable) find(path string) int {
-	i, _ := slices.BinarySearchFunc(t, path, func(a armed, path string) int { return strings.Compare(a.path, path) })
-	return i
+	return sort.Search(len(t), func(i int) bool { return t[i].path >= path })
 }
 
 func (t *watchTable) add(path string, source uint32) {
+	if len(*t) == 0 {
+		*t = append(*t, armed{path, source})
+		return
+	}
 	i := sort.Search(len(*t), func(i int) bool { return (*t)[i].path > path })
 	*t = slices.Insert(*t, i, armed{path, source})
 }
 
 // fire fires the watches of a path, which are then gone.
 func (t *watchTable) fire(p *sim.Proc, path string, seen *eventAnswer) {
+	if len(*t) == 0 {
+		return
+	}
 	from := t.find(path)
 	to := from
 	for to < len(*t) && (*t)[to].path == path {
 		p.FireSource((*t)[to].source, seen)
 		to++
 	}
-	*t = slices.Delete(*t, from, to)
+	*t = append((*t)[:from], (*t)[to:]...)
 }
 
 // remove drops the watches of a path without firing them.

@@ -56,10 +56,15 @@ func (c *Core) apply(t, op *Txn, out Sink, want bool) zk.Reply {
 	return nil
 }
 
+// statReply reuses the previous reply if it is equal, because many clients often ask for the same znode.
 func (c *Core) statReply(at int32) *zk.StatReply {
-	reply := c.stats.New()
-	c.tree.nodes[at].fillStat(&reply.Stat)
-	return reply
+	var stat zk.Stat
+	c.tree.nodes[at].fillStat(&stat)
+	if c.lastStat == nil || c.lastStat.Stat != stat {
+		c.lastStat = c.stats.New()
+		c.lastStat.Stat = stat
+	}
+	return c.lastStat
 }
 
 // applyCreate is DataTree.createNode.

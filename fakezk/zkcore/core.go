@@ -37,10 +37,11 @@ type Core struct {
 	led         int64 // the zxid with which it began to lead: nothing has it
 	applied     int64 // the last zxid applied
 
-	txn     Txn     // of the request at hand, so that none is allocated
-	scratch []int32 // for sorting positions
-	stats   slab.Of[zk.StatReply]
-	listing *Listing // of the last list of children
+	txn      Txn     // of the request at hand, so that none is allocated
+	scratch  []int32 // for sorting positions
+	stats    slab.Of[zk.StatReply]
+	lastStat *zk.StatReply
+	listing  *Listing // of the last list of children
 }
 
 // token stands for a Core as the owner of the sets it may change in place. A set with

@@ -64,12 +64,16 @@ func class(op zk.Op) (request, reply trace.Class) {
 // RequestTag is what is counted of a request.
 func RequestTag(r zk.Request) trace.Tag {
 	op := r.Op()
-	t := trace.Tag{Op: Op(op)}
-	t.Class, _ = class(op)
-	if t.Class != trace.Request && t.Class != trace.Upkeep {
-		t.Op = trace.NoOp
+	request, _ := class(op)
+	return trace.Tag{Class: request, Op: countedOp(op)}
+}
+
+// countedOp is Op, except for heartbeats and the closing of a session, which are not operations.
+func countedOp(op zk.Op) trace.Op {
+	if op == zk.OpPing || op == zk.OpCloseSession {
+		return trace.NoOp
 	}
-	return t
+	return Op(op)
 }
 
 // Request describes a request.
@@ -116,12 +120,8 @@ func path(r zk.Request) string {
 // ReplyTag is what is counted of the answer to a request.
 func ReplyTag(r zk.Request, h zk.Header, body zk.Reply) trace.Tag {
 	op := r.Op()
-	t := trace.Tag{Op: Op(op), Failed: failure(op, h, body) != zk.OK}
-	_, t.Class = class(op)
-	if t.Class != trace.Reply && t.Class != trace.UpkeepDone {
-		t.Op = trace.NoOp
-	}
-	return t
+	_, reply := class(op)
+	return trace.Tag{Class: reply, Op: countedOp(op), Failed: failure(op, h, body) != zk.OK}
 }
 
 // Reply describes the answer to a request.
