@@ -117,10 +117,21 @@ func hasErrorName(err error, names []string) bool {
 	return len(names) > 0 && slices.ContainsFunc(errorNames(err), func(name string) bool { return slices.Contains(names, name) })
 }
 
+// catchScope holds the error names of a running call of catch.
+type catchScope struct {
+	names []string
+	outer *catchScope
+}
+
 // catching reports whether an enclosing catch names err. A built-in that normally turns err into None or False must
 // then return the error.
 func catching(t *starlark.Thread, err error) bool {
-	return hasErrorName(err, taskOf(t).catching)
+	for c := taskOf(t).catch; c != nil; c = c.outer {
+		if hasErrorName(err, c.names) {
+			return true
+		}
+	}
+	return false
 }
 
 func catch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
@@ -128,10 +139,10 @@ func catch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err != nil {
 		return nil, err
 	}
-	outer := taskOf(t).catching
-	taskOf(t).catching = slices.Concat(outer, names)
+	outer := taskOf(t).catch
+	taskOf(t).catch = &catchScope{names, outer}
 	v, err := starlark.Call(t, a.of(1), a.rest(), a.named)
-	taskOf(t).catching = outer
+	taskOf(t).catch = outer
 	if h, ok := errors.AsType[happened](err); ok && hasErrorName(h, names) {
 		return &caught{err: h.error}, nil
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
 
 	"lockstep/mistake"
 )
@@ -36,4 +37,14 @@ func unknownField(v starlark.Value, name string) *flaw {
 		f.expected, f.suggestion = mistake.Either(x.AttrNames()), mistake.Nearest(name, x.AttrNames())
 	}
 	return f
+}
+
+// readsField reports whether a file has an expression of the form x.name, which is the only way to read a field.
+func (m *module) readsField(name string) (found bool) {
+	syntax.Walk(m.tree, func(n syntax.Node) bool {
+		dot, ok := n.(*syntax.DotExpr)
+		found = found || ok && dot.Name.Name == name
+		return !found
+	})
+	return found
 }

@@ -11,36 +11,38 @@ import (
 
 // Lock is one process's part in a lock: its script does what it is asked for. It belongs to one process.
 type Lock struct {
-	env    Env
-	at     Place
-	recipe *Recipe
-	my     my
-	main   *starlark.Thread
-	tracer lineTracer // nil if the Env always needs the line
-	lost   zk.Source  // the end of its session; nil where there are none
+	// The fields that every request uses come first, so that they share cache lines.
+	main            *starlark.Thread
+	tracer          lineTracer // nil if the Env always needs the line
+	recipe          *Recipe
+	listed          *listing // the newest list of children
+	made            uint64   // see asks
+	steps           uint64   // counted towards maxCallSteps
+	busy            bool     // the process is in one of the calls below, not only in a task beside it
+	mayHaveReleased bool     // the latest reply was to a delete, eval or SQL write: see surely
+	paths           paths
+	at              Place
 
-	busy    bool        // the process is in one of the calls below, not only in a task beside it
+	env     Env
+	probe   Probe       // nil unless the Env implements it
+	lost    zk.Source   // the end of its session; nil where there are none
 	giveUp  []zk.Source // while it acquires
-	news    []*subscription
-	listed  *listing // the newest list of children
 	sources []zk.Source
-	paths   paths
+
+	my      my
+	news    []*subscription
 	masters []starlark.Value
 	held    int       // how often it has been acquired
 	because string    // why it holds
 	zero    time.Time // of its clock
-	made    uint64    // see asks
-	steps   uint64    // counted towards maxCallSteps
 	broken  error     // what start came to
 
-	resources       []string       // see Resources
-	mayHaveReleased bool           // the latest reply was to a delete, eval or SQL write: see surely
-	timePassed      bool           // the running entry point has seen a timer fire or a deadline pass
-	stopped         bool           // the recipe has closed its session
-	comparedStats   bool           // see znode.CompareSameType
-	probe           Probe          // nil unless the Env implements it
-	threads         []*hiddenState // only for an instrumented recipe
-	watchers        []*pipeline    // by Redis server: the pipeline whose watches the connection has
+	resources     []string       // see Resources
+	timePassed    bool           // the running entry point has seen a timer fire or a deadline pass
+	stopped       bool           // the recipe has closed its session
+	comparedStats bool           // see znode.CompareSameType
+	threads       []*hiddenState // only for an instrumented recipe
+	watchers      []*pipeline    // by Redis server: the pipeline whose watches the connection has
 }
 
 var (
@@ -166,13 +168,18 @@ func (l *Lock) call(name string) (starlark.Value, error) {
 	}
 	l.busy, l.steps = true, 0
 	v, err := starlark.Call(l.main, f, starlark.Tuple{&l.my}, nil)
+	return v, l.leave(name, v, err)
+}
+
+// leave cleans up after a function of the script has returned, and returns its outcome.
+func (l *Lock) leave(name string, v starlark.Value, err error) error {
 	l.busy = false
 	l.forget()
 	if l.probe != nil {
 		l.probe.Leave(l, l.describeReturn(name, v, err))
 	}
 	l.timePassed = false
-	return v, l.outcome(err)
+	return l.outcome(err)
 }
 
 // outcome tells what has happened in the world from what is wrong with the script.

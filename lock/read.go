@@ -3,6 +3,7 @@ package lock
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -50,11 +51,7 @@ func (r *reader) recipe(src Source) (*Recipe, error) {
 		return nil, err
 	}
 	recipe := &Recipe{Name: src.File, Title: m.title, On: m.on, Places: 1, Sources: r.sources, globals: m.globals,
-		values: r.values, analysis: r.analysis, warnings: r.warnings}
-	for _, file := range r.modules {
-		recipe.usesSession = recipe.usesSession || file.usesSession()
-		recipe.needsPostgres = recipe.needsPostgres || m.on == Database && file.needsPostgres()
-	}
+		values: r.values, analysis: r.analysis, warnings: r.warnings, features: r.features}
 	if err := m.describe(recipe); err != nil {
 		return nil, err
 	}
@@ -67,6 +64,8 @@ type reader struct {
 	values  string // for the first file: "places=3&size=2"
 	sources []Source
 	modules map[string]*module // by file; nil while it is being read
+
+	features
 
 	warnings []*mistake.Error
 	analysis *instrument.Analysis // nil unless the files are to be instrumented
@@ -142,6 +141,11 @@ func (r *reader) read(src Source) (m *module, err error) {
 		r.analysis.File(m.tree)
 	}
 	bound(m.tree)
+	r.usesSession = r.usesSession || m.usesSession()
+	r.needsPostgres = r.needsPostgres || m.on == Database && m.needsPostgres()
+	r.readsStat = r.readsStat || m.readsField("stat")
+	linked := m.link()
+	loaded[m.linkedModule()] = linked
 	program, err := starlark.FileProgram(m.tree, predeclared[m.on].Has)
 	if err != nil {
 		return nil, one(src.fault(syntax.MakePosition(nil, 1, 1), err))
@@ -151,6 +155,7 @@ func (r *reader) read(src Source) (m *module, err error) {
 	if m.globals, err = program.Init(thread, predeclared[m.on]); err != nil {
 		return nil, one(blame(r.sources, err))
 	}
+	maps.DeleteFunc(m.globals, func(name string, _ starlark.Value) bool { return linked.Has(name) })
 	m.globals.Freeze()
 	r.modules[src.File] = m
 	return m, nil

@@ -29,14 +29,20 @@ type Recipe struct {
 	lines   int    // see Lines
 	values  string // overridden constants: see Read
 
-	usesSession   bool // see module.usesSession
-	needsPostgres bool // see module.needsPostgres
+	features
 
 	warnings []*mistake.Error
 
 	analysis *instrument.Analysis // nil unless the recipe is instrumented
 	reached  []bool               // by statement
 	widen    bool
+}
+
+// features records what any of a recipe's files uses.
+type features struct {
+	usesSession   bool // see module.usesSession
+	needsPostgres bool // see module.needsPostgres
+	readsStat     bool // otherwise watches omit their stat, which saves allocations and checker states
 }
 
 // IsLock reports whether it can be acquired. Other scripts only have functions that processes run.

@@ -192,7 +192,8 @@ func (s *Snapshot) value(v starlark.Value) {
 		v.snapshot(s)
 	case *source:
 		s.printf("%v %d %s", v.absent, v.event, s.Source(v.Source))
-		s.value(v.stat)
+		stat, _ := v.Attr("stat")
+		s.value(stat)
 	case *subscription:
 		s.printf("%v %s", v.over, s.Source(v.Subscription))
 	case *deadline:

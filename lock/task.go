@@ -4,16 +4,14 @@ import (
 	"unsafe"
 
 	"go.starlark.net/starlark"
-	"go.starlark.net/syntax"
 )
 
 // task is an interpreter thread, with the state that built-ins keep for it. Every thread in this package is part of a task.
 type task struct {
-	thread   starlark.Thread // must be the first field: see taskOf
-	lock     *Lock           // nil for code that runs outside a client, such as a file's top level
-	hidden   *hiddenState    // nil unless the recipe is instrumented
-	catching []string        // the error names that the enclosing calls of catch have listed
-	origin   syntax.Position // the call of background that started the task
+	thread starlark.Thread // must be the first field: see taskOf
+	lock   *Lock           // nil for code that runs outside a client, such as a file's top level
+	hidden *hiddenState    // nil unless the recipe is instrumented
+	catch  *catchScope     // the innermost running call of catch
 }
 
 // taskOf returns the task that contains a thread. Every built-in needs it, and Thread.Local would cost a lookup in a

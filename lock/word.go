@@ -14,6 +14,12 @@ import (
 
 // word is a call that recipes can make.
 type word struct {
+	*definition
+	constants arguments // set if the value stands for one call with constant arguments: see link
+}
+
+// definition is the signature and implementation of a built-in.
+type definition struct {
 	name   string
 	params []param
 	many   int  // the parameter that takes any number of arguments, −1: none
@@ -92,7 +98,7 @@ const mostMillis = 366 * 24 * 3600 * 1000
 // called makes a word of how it is written: "set(key, value, nx = …, px = …)".
 func called(use string) *word {
 	name, list, _ := strings.Cut(strings.TrimSuffix(use, ")"), "(")
-	w := &word{name: name, many: -1}
+	w := &word{definition: &definition{name: name, many: -1}}
 	for one := range strings.SplitSeq(list, ",") {
 		one, _, named := strings.Cut(strings.TrimSpace(one), " = ")
 		one, many := strings.CutSuffix(one, " …")
@@ -161,16 +167,17 @@ func (w *word) takes(place int, name string) int {
 }
 
 // CallInternal runs the word for the process that calls it.
-func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []starlark.Tuple) (starlark.Value, error) {
+func (w *word) CallInternal(t *starlark.Thread, args starlark.Tuple, named []starlark.Tuple) (v starlark.Value, err error) {
 	l := taskOf(t).lock
 	if l == nil {
 		return nil, problem("cannot call %s at the top level; call it from a function such as acquire", w.name)
 	}
-	a, err := w.bind(args, named)
-	if err != nil {
-		return nil, err
+	a := w.constants
+	if a.binding == nil {
+		if a, err = w.bind(args, named); err != nil {
+			return nil, err
+		}
 	}
-	var v starlark.Value
 	if taskOf(t).hidden == nil {
 		v, err = w.do(l, t, a)
 	} else {

@@ -93,8 +93,12 @@ func here(t *starlark.Thread) syntax.Position {
 			return f.Position()
 		}
 	}
-	return taskOf(t).origin
+	origin, _ := t.Local(originKey).(syntax.Position)
+	return origin
 }
+
+// originKey names the thread-local position of the background call that started a task.
+const originKey = "origin"
 
 // given makes what a server answers into what a word gives.
 func given(v starlark.Value, err error) (starlark.Value, error) {
@@ -146,10 +150,14 @@ func (l *Lock) wait(t *starlark.Thread, on starlark.Tuple, timeout starlark.Valu
 	for i, v := range on {
 		if got == sources[i] {
 			// The end of a session fires its watches too: they saw nothing.
-			if w, ok := got.(zk.Watch); ok && w.Event().Type == zk.EventSession {
-				return nil, happened{ErrSessionLost}
-			} else if s, isWatch := v.(*source); ok && isWatch {
-				s.event = w.Event().Type
+			if w, ok := got.(zk.Watch); ok {
+				event := w.Event().Type
+				if event == zk.EventSession {
+					return nil, happened{ErrSessionLost}
+				}
+				if s, ok := v.(*source); ok {
+					s.event = event
+				}
 			}
 			return v, nil
 		}
@@ -195,7 +203,7 @@ func background(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error
 	origin := here(t)
 	l.env.Go("background", func() {
 		thread := newThread(l)
-		taskOf(thread).origin = origin
+		thread.SetLocal(originKey, origin)
 		_, err := starlark.Call(thread, a.of(0), a.rest(), a.named)
 		if e, ok := errors.AsType[*starlark.EvalError](err); ok { // a built-in has no position of its own
 			e.CallStack = slices.Insert(e.CallStack, 0, starlark.CallFrame{Name: "background", Pos: origin})

@@ -1,6 +1,8 @@
 package lock
 
 import (
+	intern "unique"
+
 	"go.starlark.net/starlark"
 
 	"lockstep/mistake"
@@ -81,14 +83,12 @@ func versionOf(v starlark.Value) int32 {
 
 // expected reports whether err is the outcome that a built-in returns as None or False.
 func expected(t *starlark.Thread, err error, outcome zk.Error) bool {
-	return err == outcome && !catching(t, err)
+	code, ok := err.(zk.Error)
+	return ok && code == outcome && !catching(t, err)
 }
 
-// paths are the last names whose paths were made: most are asked for again.
-type paths struct {
-	known [2]struct{ name, path string }
-	next  int
-}
+// paths caches the paths of the two newest names. A recipe usually makes several requests for the same znode.
+type paths [2]struct{ name, path string }
 
 // path is that of a znode: below the lock's own unless it begins with a slash.
 func (l *Lock) path(name starlark.Value) string {
@@ -96,15 +96,14 @@ func (l *Lock) path(name starlark.Value) string {
 	if len(n) > 0 && n[0] == '/' {
 		return n
 	}
-	for _, k := range l.paths.known {
-		if k.name == n && k.path != "" {
+	for i := range l.paths {
+		if k := &l.paths[i]; k.name == n && k.path != "" {
 			return k.path
 		}
 	}
-	k := &l.paths.known[l.paths.next]
-	l.paths.next = 1 - l.paths.next
-	k.name, k.path = n, zk.Join(l.at.Name, n)
-	return k.path
+	l.paths[1] = l.paths[0]
+	l.paths[0].name, l.paths[0].path = n, intern.Make(zk.Join(l.at.Name, n)).Value() // clients share one copy
+	return l.paths[0].path
 }
 
 // directory is the lock's own znode, or one that a script names.
@@ -142,7 +141,7 @@ func watch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		return nil, err
 	}
 	stat, there, w, err := l.at.ZK.ExistsW(l.path(a.of(0)))
-	return given(l.znodeWatch(w, stat, there), err)
+	return given(l.znodeWatch(w, &stat, there), err)
 }
 
 func getZnode(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
@@ -168,13 +167,13 @@ func watchData(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 	if expected(t, err, zk.ErrNoNode) {
 		return starlark.Tuple{starlark.None, starlark.None, starlark.None}, nil
 	}
-	return given(starlark.Tuple{starlark.String(data), l.stat(stat), l.znodeWatch(w, stat, true)}, err)
+	return given(starlark.Tuple{starlark.String(data), l.stat(stat), l.znodeWatch(w, &stat, true)}, err)
 }
 
-func (l *Lock) znodeWatch(w zk.Watch, stat zk.Stat, found bool) *source {
+func (l *Lock) znodeWatch(w zk.Watch, stat *zk.Stat, found bool) *source {
 	s := &source{Source: w, absent: !found}
-	if found && l.recipe.mayRead("stat") {
-		s.stat = l.stat(stat)
+	if found && l.recipe.readsStat {
+		s.stat = &znode{Stat: *stat, lock: l}
 	}
 	return s
 }

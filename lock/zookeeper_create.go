@@ -26,23 +26,21 @@ func isModeOrData(v starlark.Value) bool {
 	return is[mode](v)
 }
 
-// createRequest interprets the arguments of createSignature.
-func (l *Lock) createRequest(a arguments) (r zk.CreateRequest, err error) {
+// createMode validates the arguments of createSignature, and returns the mode that they select.
+func createMode(a arguments) (kind zk.Mode, err error) {
 	if len(a.positional) < 2 && !slices.ContainsFunc(a.keywords[1:], func(v starlark.Value) bool { return v != nil }) {
-		return r, errNoMode
+		return 0, errNoMode
 	}
-	second, ttl, value, ephemeral, sequence := a.of(1), a.of(3), a.of(4), a.of(5), a.of(6)
-	kind := zk.Persistent
-	switch second := second.(type) {
+	ephemeral, sequence := a.of(5), a.of(6)
+	switch second := a.of(1).(type) {
 	case mode:
 		if kind = zk.Mode(second); !isOmitted(ephemeral) || !isOmitted(sequence) {
-			return r, problem("%s", hints.T("zookeeper.create.mode"))
+			return 0, problem("%s", hints.T("zookeeper.create.mode"))
 		}
 	case starlark.String:
-		if !isOmitted(value) {
-			return r, problem("%s", hints.T("zookeeper.create.value"))
+		if !isOmitted(a.of(4)) {
+			return 0, problem("%s", hints.T("zookeeper.create.value"))
 		}
-		value = second
 	}
 	if ephemeral == starlark.True {
 		kind |= zk.Ephemeral
@@ -50,19 +48,29 @@ func (l *Lock) createRequest(a arguments) (r zk.CreateRequest, err error) {
 	if sequence == starlark.True {
 		kind |= zk.PersistentSequential
 	}
-	var data []byte
-	if !isOmitted(value) {
-		data = []byte(textOf(value))
-	}
-	if isOmitted(ttl) {
-		return zk.MakeCreate(l.path(a.of(0)), data, kind, nil, 0), nil
+	if isOmitted(a.of(3)) {
+		return kind, nil
 	}
 	lasting, ok := withTTL[kind]
 	if !ok {
-		return r, wrong("cannot use ttl with "+mode(kind).String(), "PERSISTENT or PERSISTENT_SEQUENTIAL")
+		return 0, wrong("cannot use ttl with "+mode(kind).String(), "PERSISTENT or PERSISTENT_SEQUENTIAL")
 	}
-	return zk.MakeCreate(l.path(a.of(0)), data, lasting, nil, millis(ttl).Milliseconds()), nil
+	return lasting, nil
 }
+
+// createData returns the new znode's data, which is either the second argument or the one named value.
+func createData(a arguments) []byte {
+	if text, ok := a.of(1).(starlark.String); ok {
+		return []byte(text)
+	}
+	if value := a.of(4); !isOmitted(value) {
+		return []byte(textOf(value))
+	}
+	return nil
+}
+
+// createTTL returns the new znode's time to live in milliseconds, or 0.
+func createTTL(a arguments) int64 { return millis(a.of(3)).Milliseconds() }
 
 // parentMode returns the mode for missing parents, and whether the call asks for them.
 func parentMode(a arguments) (zk.Mode, bool) {
@@ -73,25 +81,30 @@ func parentMode(a arguments) (zk.Mode, bool) {
 }
 
 func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	r, err := l.createRequest(a)
+	kind, err := createMode(a)
 	if err != nil {
 		return nil, err
 	}
 	if err := l.asks(t); err != nil {
 		return nil, err
 	}
+	path, data := l.path(a.of(0)), createData(a)
 	var options []zk.CreateOption
-	if r.Mode.IsTTL() {
-		options = append(options, zk.WithTTL(r.TTL))
+	if kind.IsTTL() {
+		options = append(options, zk.WithTTL(createTTL(a)))
 	}
-	made, err := l.at.ZK.Create(r.Path, r.Data, r.Mode, options...)
-	for kind, parents := parentMode(a); parents && err == zk.ErrNoNode; { // a parent may be deleted again at any time
-		if err := l.createPath(zk.Parent(r.Path), kind); err != nil {
+	made, err := l.at.ZK.Create(path, data, kind, options...)
+	for err == zk.ErrNoNode { // a parent may be deleted again at any time
+		parentKind, parents := parentMode(a)
+		if !parents {
+			break
+		}
+		if err := l.createPath(zk.Parent(path), parentKind); err != nil {
 			return nil, happened{err}
 		}
-		made, err = l.at.ZK.Create(r.Path, r.Data, r.Mode, options...)
+		made, err = l.at.ZK.Create(path, data, kind, options...)
 	}
-	if expected(t, err, zk.ErrNodeExists) && !r.Mode.IsSequential() { // a sequential name collides only after the counter overflows
+	if expected(t, err, zk.ErrNodeExists) && !kind.IsSequential() { // a sequential name collides only after the counter overflows
 		return starlark.None, nil
 	}
 	return given(starlark.String(zk.Base(made)), err)

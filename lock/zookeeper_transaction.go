@@ -56,7 +56,8 @@ func (m *multiRequest) add(op zk.Request) (starlark.Value, error) {
 }
 
 func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	r, err := l.createRequest(a)
+	kind, err := createMode(a)
+	r := zk.NewCreate(l.path(a.of(0)), createData(a), kind, nil, createTTL(a))
 	switch _, parents := parentMode(a); {
 	case err != nil:
 		return nil, err
@@ -65,7 +66,7 @@ func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlar
 	case r.Code != zk.OpCreate: // go-zookeeper, which runs recipes on real servers, cannot send these
 		return nil, unsupported("a container or TTL znode in a transaction", "a separate create")
 	}
-	return m.add(&r)
+	return m.add(r)
 }
 
 func (m *multiRequest) delete(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {

@@ -57,9 +57,9 @@ func (z znode) CompareSameType(op syntax.Token, other starlark.Value, _ int) (bo
 type source struct {
 	opaque
 	zk.Source
-	absent bool           // the znode does not exist, and the watch fires when it is created
-	stat   starlark.Value // when the watch was set; nil if there is none
-	event  zk.EventType   // set when wait returns the watch
+	stat   *znode       // when the watch was set; nil if there is none
+	event  zk.EventType // set when wait returns the watch
+	absent bool         // the znode does not exist, and the watch fires when it is created
 }
 
 // eventTypes are named as in kazoo's EventType.
@@ -73,7 +73,7 @@ func (*source) AttrNames() []string    { return []string{"stat", "type"} }
 func (s *source) Attr(name string) (starlark.Value, error) {
 	switch {
 	case name == "stat" && s.stat != nil:
-		return s.stat, nil
+		return *s.stat, nil
 	case name == "type" && s.event != 0:
 		return eventTypes[s.event], nil
 	case name == "stat" || name == "type":
@@ -81,6 +81,3 @@ func (s *source) Attr(name string) (starlark.Value, error) {
 	}
 	return nil, nil
 }
-
-// mayRead reports whether the recipe may read a field. Leaving out the others saves the checker states.
-func (r *Recipe) mayRead(field string) bool { return r.analysis == nil || r.analysis.Fields[field] }

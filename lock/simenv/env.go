@@ -2,7 +2,6 @@
 package simenv
 
 import (
-	"fmt"
 	"time"
 
 	"lockstep/lock"
@@ -25,17 +24,17 @@ func (s Source) Base() *sim.Source { return s.Source }
 func (e Env) Order(name string) zk.Source { return Source{e.Runtime.Order(name)} }
 
 func (e Env) Wait(sources ...zk.Source) zk.Source {
-	list := e.List(len(sources))
-	for _, s := range sources {
+	list := e.List(len(sources))[:len(sources)]
+	for i, s := range sources {
 		switch s := s.(type) {
 		case nil:
-			list = append(list, nil)
+			list[i] = nil
 		case Source:
-			list = append(list, s.Source)
+			list[i] = s.Source
 		case interface{ Base() *sim.Source }:
-			list = append(list, s.Base())
+			list[i] = s.Base()
 		default:
-			panic(fmt.Sprintf("simenv: a process waits for %v, which is no source of its world", s))
+			panic("simenv: the source does not belong to a simulation: " + s.String())
 		}
 	}
 	return sources[e.Runtime.Wait(list...)]

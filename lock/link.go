@@ -1,0 +1,64 @@
+package lock
+
+import (
+	"strconv"
+
+	"go.starlark.net/resolve"
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+)
+
+// link does once what the interpreter would repeat on every call: it looks up the built-ins that a file uses, and binds
+// constant arguments. It returns the results by name, and adds a statement that loads them from linkedModule.
+func (m *module) link() starlark.StringDict {
+	linked := starlark.StringDict{}
+	syntax.Walk(m.tree, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.CallExpr:
+			if w := m.withConstants(n); w != nil {
+				name := w.name + "#" + strconv.Itoa(len(linked))
+				linked[name] = w
+				n.Fn, n.Args = &syntax.Ident{NamePos: syntax.Start(n), Name: name}, nil
+			}
+		case *syntax.Ident:
+			if b, ok := n.Binding.(*resolve.Binding); ok && b.Scope == resolve.Predeclared {
+				linked[n.Name] = predeclared[m.on][n.Name]
+			}
+		}
+		return true
+	})
+	top := syntax.MakePosition(&m.File, 1, 1)
+	load := &syntax.LoadStmt{Load: top, Module: &syntax.Literal{Value: m.linkedModule()}, Rparen: top}
+	for _, name := range linked.Keys() {
+		load.To = append(load.To, &syntax.Ident{NamePos: top, Name: name})
+	}
+	load.From = load.To
+	m.tree.Stmts = append([]syntax.Stmt{load}, m.tree.Stmts...)
+	return linked
+}
+
+// linkedModule returns a name that none of the file's own load statements has, because a file cannot load itself.
+func (m *module) linkedModule() string { return m.File }
+
+// withConstants returns the built-in that a call refers to, with its arguments bound. It returns nil unless all
+// arguments are valid positional constants.
+func (m *module) withConstants(call *syntax.CallExpr) *word {
+	w := m.word(call.Fn)
+	if w == nil || len(call.Args) == 0 {
+		return nil
+	}
+	args := make(starlark.Tuple, len(call.Args))
+	for i, e := range call.Args {
+		if l, ok := e.(*syntax.Literal); ok && l.Token == syntax.BYTES {
+			return nil // m.value would return a string
+		}
+		if args[i] = m.value(e); args[i] == nil {
+			return nil
+		}
+	}
+	a, err := w.bind(args, nil)
+	if err != nil {
+		return nil
+	}
+	return &word{w.definition, a}
+}
