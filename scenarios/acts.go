@@ -38,12 +38,12 @@ func (p *Play) mark(s *Step) { p.act(s, func() error { return nil }) }
 // proceed takes the step that is due first. It reports false if there is none.
 func (p *Play) proceed() bool {
 	w := p.world.world
-	events, now := p.Trace().Len(), w.Now()
+	events, now := w.Trace().Len(), w.Now()
 	if !w.Step() {
 		return false
 	}
 	switch {
-	case p.Trace().Len() > events:
+	case w.Trace().Len() > events:
 		p.since, p.loose = w.Now(), 0
 	case w.Now() > now:
 		p.loose = 1

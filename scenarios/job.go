@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/trace"
@@ -67,26 +68,46 @@ type held struct {
 // recipe has left behind.
 func (p *Plan) job(me Process) {
 	me.Phase(trace.Idle, trace.Hold{}, "")
+	w := p.newWorker(me)
+	if err := w.all(p.Job(me.Name())); err != nil {
+		w.abandon(err)
+	} else {
+		w.finish()
+	}
+}
+
+// newWorker starts the recipe once for each of the plan's locks.
+func (p *Plan) newWorker(me Process) *worker {
 	w := &worker{Process: me, plan: p, locks: map[string]*lock.Lock{}}
+	var env lock.Env = me
+	if c, ok := me.(*service.Client); ok {
+		env = c.Env // saves an indirection on every request
+	}
 	for _, name := range p.Locks {
 		at := me.Place()
 		at.Name, at.Lease = p.service().Path(name), p.World.Redis.Lease
-		w.locks[name] = p.Recipe.New(me, at)
+		w.locks[name] = p.Recipe.New(env, at)
 	}
-	if err := w.all(p.Job(me.Name())); err != nil {
-		me.Phase(trace.Failed, trace.Hold{}, inWords(err))
-		if err != errLostWhileHolding { // the session may live, and with it the place in the queue
-			for _, h := range slices.Backward(w.holds) {
-				h.Wants(h.mode)
-				h.Release()
-			}
+	return w
+}
+
+// abandon reports a failed job and releases its locks.
+func (w *worker) abandon(err error) {
+	w.Phase(trace.Failed, trace.Hold{}, inWords(err))
+	if err != errLostWhileHolding { // the session may live, and with it the place in the queue
+		for _, h := range slices.Backward(w.holds) {
+			h.Wants(h.mode)
+			h.Release()
 		}
-		return
 	}
-	if c := me.Place().ZK; c != nil {
+}
+
+// finish closes the session, if there is one, and reports a completed job.
+func (w *worker) finish() {
+	if c := w.Place().ZK; c != nil {
 		c.Close()
 	}
-	me.Phase(trace.Done, trace.Hold{}, "")
+	w.Phase(trace.Done, trace.Hold{}, "")
 }
 
 // inWords is why a process gives up its job.
@@ -129,20 +150,11 @@ func (w *worker) do(t *Task) error {
 	case doRead:
 		return w.use(resource.Access{})
 	case doWrite:
-		if n := len(w.holds); n > 0 {
-			if holds, err := w.holds[n-1].Holds(); err != nil || !holds {
-				return errNotSure
-			}
-		}
-		return w.use(resource.Access{Write: true, Sum: w.account + w.plan.deposit(w.Name())})
+		return w.write()
 	case doRun:
-		w.Phase(trace.Running, trace.Hold{}, t.Run)
-		if err := w.locks[t.Lock].Run(t.Run); err != nil {
-			return err
-		}
-		w.rest("")
+		return w.run(t)
 	case doDelete:
-		return w.Place().ZK.Delete(t.Znode, -1)
+		return w.delete(t.Znode)
 	case doRepeat:
 		for range t.Times {
 			if err := w.all(t.Do); err != nil {
@@ -154,6 +166,27 @@ func (w *worker) do(t *Task) error {
 	}
 	return nil
 }
+
+// write deposits into the account, unless the recipe finds that the lock may be lost.
+func (w *worker) write() error {
+	if n := len(w.holds); n > 0 {
+		if holds, err := w.holds[n-1].Holds(); err != nil || !holds {
+			return errNotSure
+		}
+	}
+	return w.use(resource.Access{Write: true, Sum: w.account + w.plan.deposit(w.Name())})
+}
+
+func (w *worker) run(t *Task) error {
+	w.Phase(trace.Running, trace.Hold{}, t.Run)
+	if err := w.locks[t.Lock].Run(t.Run); err != nil {
+		return err
+	}
+	w.rest("")
+	return nil
+}
+
+func (w *worker) delete(path string) error { return w.Place().ZK.Delete(path, zk.AnyVersion) }
 
 func (w *worker) acquire(t *Task) error {
 	h := w.wants(t)

@@ -106,6 +106,14 @@ func (p *Play) step(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
+// drain takes at most limit steps after which the script has nothing to do, check or record. It returns their number.
+func (p *Play) drain(limit int) int {
+	if p.world == nil || p.wait == nil || !p.wait.drains || len(p.run.always) > 0 || p.run.act != nil {
+		return 0
+	}
+	return p.world.world.Drain(limit)
+}
+
 // goOn lets a world with a time of its own go on until the script can.
 func (p *Play) goOn(ctx context.Context) error {
 	w, held := p.wait, true

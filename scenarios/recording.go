@@ -108,6 +108,7 @@ type stoppedError struct{ error }
 
 // follow lets a run go its way, with moves at their points, until it is over or between says that
 // it is enough. between is called wherever the world stands between two steps, before a move there.
+// It may be nil, which is faster.
 func (p *Play) follow(ctx context.Context, moves []Move, between func() bool, progress func(events int)) error {
 	p.progress = progress
 	for steps := 0; ; steps++ {
@@ -119,8 +120,11 @@ func (p *Play) follow(ctx context.Context, moves []Move, between func() bool, pr
 				return &stoppedError{err}
 			}
 		}
+		if between == nil && len(moves) == 0 {
+			steps += p.drain(0xfff - steps&0xfff)
+		}
 		for {
-			if !between() {
+			if between != nil && !between() {
 				return nil
 			}
 			if len(moves) == 0 || p.Trace().Len() < moves[0].At {

@@ -35,7 +35,7 @@ func Run(ctx context.Context, p *Plan, b Backend, seed uint64, progress ...func(
 	if err != nil {
 		return nil, err
 	}
-	err = play.follow(ctx, nil, func() bool { return true }, func(events int) {
+	err = play.follow(ctx, nil, nil, func(events int) {
 		for _, tell := range progress {
 			tell(events)
 		}
@@ -97,11 +97,12 @@ type asked struct {
 
 // waiting says what the world must do before the script can go on.
 type waiting struct {
-	step  *Step
-	until func() bool   // nil: to come to rest
-	pause time.Duration // or to let this time pass
-	event int           // or to let so many events happen, whether it rests or not; until says so too
-	over  bool          // nothing: the run is over
+	step   *Step
+	until  func() bool   // nil: to come to rest
+	pause  time.Duration // or to let this time pass
+	event  int           // or to let so many events happen, whether it rests or not; until says so too
+	drains bool          // it cannot end while a client's message is in flight
+	over   bool          // nothing: the run is over
 }
 
 func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
@@ -155,7 +156,7 @@ func (r *runner) next() (*waiting, error) {
 	case r.completing:
 		return &waiting{until: r.canContinue}, nil
 	case r.pc == len(r.code):
-		return &waiting{}, nil
+		return &waiting{drains: true}, nil
 	}
 	in := r.code[r.pc]
 	if in.step == nil { // the end of a repeat
@@ -178,11 +179,11 @@ func (r *runner) next() (*waiting, error) {
 	case Until:
 		switch s.Until.State {
 		case Ended:
-			return &waiting{step: s}, nil
+			return &waiting{step: s, drains: true}, nil
 		case Happened:
 			return &waiting{step: s, until: r.condition(s.Until), event: s.Until.Event}, nil
 		}
-		return &waiting{step: s, until: r.condition(s.Until)}, nil
+		return &waiting{step: s, until: r.condition(s.Until), drains: s.Until.State == Settled}, nil
 	case Wait:
 		return &waiting{step: s, pause: s.For}, nil
 	case Say, Predict:

@@ -6,7 +6,12 @@ import "lockstep/trace"
 
 func (w *World) send(from, to trace.Node, m Message) int {
 	w.seq++
-	it := item{due: w.now.Add(w.opts.Latency), seq: w.seq, node: to, from: from, msg: m, cause: w.cause, tag: m.Tag()}
+	due := w.now.Add(w.opts.Latency)
+	it := item{due: due, seq: w.seq, node: to, from: from, msg: m, cause: w.cause}
+	it.tag = m.Tag() // a call inside the literal would make the compiler copy the item
+	if it.tag.Op == trace.GetChildren && it.tag.Class == trace.Request {
+		w.tally.listings++
+	}
 	n := w.record(trace.Send, from, to, &it)
 	it.cause, it.beat = n, it.tag.Routine()
 	it.deaf = w.hangingUp(&it)

@@ -82,10 +82,6 @@ func (p *Proc) counts(r request) {
 		return
 	case goRequest:
 		all.tasks++
-	case interface{ Tag() trace.Tag }:
-		if r.Tag().Op == trace.GetChildren {
-			all.listings++
-		}
 	case afterRequest:
 		if !isPause(r.id) {
 			break

@@ -36,23 +36,20 @@ type Answer interface{ Fingerprint(*Hash) }
 type Proc struct {
 	// What a step touches comes first and lies close together, because each message is for another
 	// process, and thousands of them do not fit into the nearer caches.
-	lib     Library
-	Place            // of the present step
-	runtime *Runtime // nil in a clone until it must run
-	tasks   []taskState
-	ready   []told        // answers whose tasks have not been resumed yet
-	fired   []firedSource // sources that fired while no task was waiting for them
-	room    struct {      // where tasks and ready begin
-		tasks [1]taskState
-		ready [2]told
-	}
+	lib       Library
+	Place                   // of the present step
+	runtime   *Runtime      // nil in a clone until it must run
+	lines     []line        // to nodes that it has asked something itself: see ask.go
+	ready     []told        // answers whose tasks have not been resumed yet
+	readyRoom [1]told       // the initial storage of ready
+	woke      bool          // it waits no longer, which the trace does not show yet
+	tally     clientTally   // of what it asked for
+	fired     []firedSource // sources that fired while no task was waiting for them
+	tasks     []taskState
+	taskRoom  [1]taskState // the initial storage of tasks
 
-	lines     []line // to nodes that it has asked something itself: see ask.go
-	dialed    int    // connections so far
-	questions int64  // so far
-
-	tally clientTally // of what it asked for
-	woke  bool        // it waits no longer, which the trace does not show yet
+	dialed    int   // connections so far
+	questions int64 // so far
 
 	program Program
 	failed  string // what a panic of the program said
@@ -95,7 +92,7 @@ func (p *Proc) Start(at Place) {
 	// Connections go on being numbered: what is still under way to the former life is not for this one.
 	*p = Proc{program: p.program, lib: p.lib, Place: at, told: *NewHash(), dialed: p.dialed}
 	p.runtime = newRuntime(p)
-	p.tasks, p.ready = p.room.tasks[:], p.room.ready[:0]
+	p.tasks, p.ready = p.taskRoom[:], p.readyRoom[:0]
 	p.lib.Start(p)
 	p.ready = append(p.ready, told{0, begin{}})
 	p.run()

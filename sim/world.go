@@ -146,6 +146,15 @@ func (w *World) Step() bool {
 	return true
 }
 
+// Drain takes at most limit steps while a client's message is in flight, and returns their number.
+// Before each of these steps, the world is neither quiet nor idle.
+func (w *World) Drain(limit int) (steps int) {
+	for ; steps < limit && w.busy > 0 && w.broken == nil && w.pop(&w.step); steps++ {
+		w.perform(&w.step)
+	}
+	return steps
+}
+
 // Advance moves the time on where nothing happens. It must not pass over a step.
 func (w *World) Advance(to trace.Time) {
 	if at, ok := w.NextAt(); ok && at < to {
