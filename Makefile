@@ -8,7 +8,7 @@
 PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock postgresql chromium
 PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 
-.PHONY: all differential spin install compat race race-build cross commands deps test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper crowd histories
+.PHONY: all differential spin speed install compat race race-build cross commands deps test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper crowd histories
 
 all: check test
 
@@ -112,6 +112,13 @@ libraries:
 RECIPES = 2000
 differential:
 	go test ./check -run '^TestDifferential$$' -count=1 -v -timeout 2h -check.recipes=$(RECIPES)
+
+# speed compares the simulator's CPU time with that of the commit BASELINE, on Linux.
+BASELINE = 5b368fb
+speed:
+	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(BASELINE) | tar -x -C "$$dir" && \
+	  go build -C "$$dir" -o old ./cmd/lockstep && go build -o "$$dir/new" ./cmd/lockstep && \
+	  go test ./cmd/lockstep -run '^$$' -bench Herd -benchtime 21x -baseline "$$dir/old" -candidate "$$dir/new"
 
 # spin compares the checker's CPU time with that of the Spin model checker.
 spin:

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"runtime"
 	"strings"
 
 	"github.com/charmbracelet/lipgloss"
@@ -124,6 +125,10 @@ or l to list holders and waiters.`,
 
 // runOne performs a plan, and tells it.
 func runOne(cmd *cobra.Command, c *common, how *telling, plan *scenarios.Plan) (*scenarios.Result, error) {
+	if !c.target.Real() && !how.events() {
+		// A simulation is sequential. With idle threads available, the scheduler keeps moving it to a core with a cold cache.
+		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	}
 	result, b, err := c.perform(cmd.Context(), plan, how.events())
 	if err != nil {
 		return nil, err
