@@ -2,22 +2,19 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
-	"lockstep/fakezk/door"
+	"lockstep/internal/backend"
 	"lockstep/internal/capture"
 	"lockstep/internal/connstr"
+	"lockstep/mistake"
 	"lockstep/realzk/ensemble/remote"
 	"lockstep/trace/fault"
-	"lockstep/zk/fourletter"
 )
 
 func newCtl() *cobra.Command {
@@ -69,7 +66,7 @@ In an ensemble, SERVER is "leader", "follower" or a name such as zk1.
 			}
 			line := strings.Join(args, " ")
 			if name != "" {
-				reply, err := ask(cmd.Context(), name, remote.Request{Do: remote.Break, Fault: line})
+				reply, err := backend.ControlEnsemble(cmd.Context(), name, remote.Request{Do: remote.Break, Fault: line})
 				if err == nil {
 					cmd.Println(reply.Done)
 				}
@@ -79,25 +76,9 @@ In an ensemble, SERVER is "leader", "follower" or a name such as zk1.
 			if err != nil {
 				return fmt.Errorf("ctl: %w", err)
 			}
-			// A lock path is relative to the chroot, as it is for the clients.
-			server, line = target.Servers[0], strings.Replace(line, " /", " "+target.Chroot+"/", 1)
-			ctx, cancel := context.WithTimeout(cmd.Context(), 10*time.Second)
-			defer cancel()
-			answer, err := fourletter.Ask(ctx, server, "ctl "+line+"\n")
-			if cmd.Context().Err() != nil {
-				return cmd.Context().Err()
-			}
-			if err == nil && answer == "" {
-				err = errors.New("the server does not accept ctl commands")
-			}
-			if err != nil {
-				return &exitError{serverUnusable, fmt.Errorf("cannot reach a Lockstep server at %s: %w", server, err)}
-			}
-			if why, refused := strings.CutPrefix(answer, door.Refused); refused {
-				return errors.New(strings.TrimSpace(why))
-			}
-			cmd.Print(answer)
-			return nil
+			reply, err := backend.ControlServer(cmd.Context(), target.Servers[0], target.Chroot, line)
+			cmd.Print(reply)
+			return err
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			switch strings.Join(args, " ") {
@@ -129,13 +110,9 @@ func whose(cmd *cobra.Command, server, name string) (addr, ensemble string, err 
 		return "", "", err
 	}
 	if name == "" {
-		nc, err := net.DialTimeout("tcp", usualAddress, time.Second)
-		if err == nil {
-			nc.Close()
-		}
 		switch {
-		case err == nil && len(live) > 0:
-			return "", "", fmt.Errorf("both a server at %s and an ensemble are running; choose one with --server %[1]s or --name %s", usualAddress, oneOf(live))
+		case len(live) > 0 && backend.Listening(usualAddress):
+			return "", "", fmt.Errorf("both a server at %s and an ensemble are running; choose one with --server %[1]s or --name %s", usualAddress, mistake.Either(live))
 		case len(live) == 0:
 			return usualAddress, "", nil
 		}

@@ -1,13 +1,12 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
+	"lockstep/mistake"
 	"lockstep/realzk/ensemble/remote"
 )
 
@@ -58,7 +57,7 @@ func controlEnsemble(cmd *cobra.Command, name string, r remote.Request) error {
 	if err != nil {
 		return err
 	}
-	reply, err := ask(cmd.Context(), which, r)
+	reply, err := backend.ControlEnsemble(cmd.Context(), which, r)
 	if err != nil {
 		return err
 	}
@@ -77,9 +76,8 @@ func knownSubcommand(cmd *cobra.Command, args []string) error {
 			names = append(names, c.Name())
 		}
 	}
-	last := len(names) - 1
-	return fmt.Errorf("unknown command %q; expected %s or %s after %s",
-		cmd.Name()+" "+args[0], strings.Join(names[:last], ", "), names[last], cmd.Name())
+	return fmt.Errorf("unknown command %q; expected %s after %s",
+		cmd.Name()+" "+args[0], mistake.Either(names), cmd.Name())
 }
 
 // theEnsemble is the name of the one that is meant: the one that a flag names, or the only
@@ -95,14 +93,14 @@ func theEnsemble(cmd *cobra.Command, name string) (string, error) {
 	case name == "" && len(live) == 1:
 		return live[0], nil
 	case name == "":
-		return "", fmt.Errorf("%d ensembles are running; choose one with --name %s", len(live), oneOf(live))
+		return "", fmt.Errorf("%d ensembles are running; choose one with --name %s", len(live), mistake.Either(live))
 	}
 	for _, l := range live {
 		if l == name {
 			return name, nil
 		}
 	}
-	return "", &exitError{serverUnusable, fmt.Errorf("--name %s: no such ensemble; expected %s", name, oneOf(live))}
+	return "", &exitError{serverUnusable, fmt.Errorf("--name %s: no such ensemble; expected %s", name, mistake.Either(live))}
 }
 
 // runningEnsembles lists the ensembles of this user, and says which ones are no more.
@@ -119,30 +117,6 @@ func runningEnsembles(cmd *cobra.Command) ([]string, error) {
 
 func noEnsemble() error {
 	return &exitError{serverUnusable, fmt.Errorf("no ensemble is running; start one with: %s ensemble start --detach", invocation())}
-}
-
-func oneOf(names []string) string {
-	last := len(names) - 1
-	if last == 0 {
-		return names[0]
-	}
-	return strings.Join(names[:last], ", ") + " or " + names[last]
-}
-
-// ask sends a request to an ensemble.
-func ask(ctx context.Context, name string, r remote.Request) (remote.Reply, error) {
-	reply, err := remote.Ask(ctx, name, r)
-	switch {
-	case ctx.Err() != nil:
-		return reply, ctx.Err()
-	case err != nil:
-		return reply, &exitError{serverUnusable, err}
-	case reply.Error == "":
-		return reply, nil
-	case r.Do == remote.Break: // what was asked for cannot be
-		return reply, errors.New(reply.Error)
-	}
-	return reply, &exitError{serverUnusable, errors.New(reply.Error)}
 }
 
 // nameFlag registers the flag that says which ensemble is meant.

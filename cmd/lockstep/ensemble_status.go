@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
 	"lockstep/realzk/ensemble/remote"
 )
 
@@ -62,7 +63,7 @@ func statuses(cmd *cobra.Command, name string) ([]*remote.Status, error) {
 		}
 	}
 	for _, n := range names {
-		reply, err := ask(cmd.Context(), n, remote.Request{Do: remote.Report})
+		reply, err := backend.ControlEnsemble(cmd.Context(), n, remote.Request{Do: remote.Report})
 		if err != nil {
 			return nil, err
 		}

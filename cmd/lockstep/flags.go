@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
+	"lockstep/mistake"
 	"lockstep/scenarios"
 )
 
@@ -55,7 +56,7 @@ func formatFlag(cmd *cobra.Command, format *string, formats ...string) {
 	cmd.RegisterFlagCompletionFunc("format", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp))
 	checkFirst(cmd, func() error {
 		if !slices.Contains(formats, *format) {
-			return fmt.Errorf("--format %s: expected %s", *format, oneOf(formats))
+			return fmt.Errorf("--format %s: expected %s", *format, mistake.Either(formats))
 		}
 		return nil
 	})

@@ -6,15 +6,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/fakezk/door"
+	"lockstep/internal/capture"
 	"lockstep/internal/connstr"
-	"lockstep/internal/export"
-	"lockstep/realzk"
 )
 
 func newRecord() *cobra.Command {
 	var data bool
-	r := reception{save: export.File{Flag: "save"}}
+	var r listenFlags
 	cmd := &cobra.Command{
 		Use:   "record SERVERS [-- COMMAND…]",
 		Short: "Record the traffic between clients and a real ZooKeeper ensemble",
@@ -56,25 +54,14 @@ the servers.`,
 			if err := r.check(cmd, command); err != nil {
 				return err
 			}
-			if r.save.Path == "" && !r.screen {
+			if r.Save.Path == "" && !r.FullScreen {
 				return fmt.Errorf("record %s: specify --save FILE or --tui", args[0])
 			}
-			timing, err := realzk.Timing(cmd.Context(), servers)
-			if cmd.Context().Err() != nil {
-				return cmd.Context().Err()
-			}
+			proxy, err := capture.Proxy(cmd.Context(), servers, data)
 			if err != nil {
-				return &exitError{serverUnusable, err}
+				return err
 			}
-			return r.open(cmd, command, welcome{
-				chroot: target.Chroot,
-				tick:   timing.Tick,
-				ready:  fmt.Sprintf("The proxy is forwarding connections to %s.", strings.Join(servers, ", ")),
-				finds:  fmt.Sprintf("The proxy at %%s forwards connections to %s.", strings.ReplaceAll(strings.Join(servers, ", "), "%", "%%")),
-				serve: func(log func(string)) *door.Server {
-					return door.Lead(door.Beyond{Servers: servers, Timing: timing, Data: data}, log)
-				},
-			})
+			return r.serve(cmd, proxy, command, target.Chroot, "The proxy is forwarding connections to "+strings.Join(servers, ", ")+".")
 		},
 	}
 	r.register(cmd, "127.0.0.1:2182")

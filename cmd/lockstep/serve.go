@@ -9,10 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/fakezk/door"
-	"lockstep/fakezk/zkcore"
 	"lockstep/internal/capture"
-	"lockstep/internal/export"
 )
 
 // usualAddress is where clients look for a ZooKeeper.
@@ -20,7 +17,7 @@ const usualAddress = "127.0.0.1:2181"
 
 func newServe() *cobra.Command {
 	var tick time.Duration
-	r := reception{save: export.File{Flag: "save"}}
+	var r listenFlags
 	cmd := &cobra.Command{
 		Use:   "serve [-- COMMAND…]",
 		Short: "Run an in-memory ZooKeeper server for tests",
@@ -53,14 +50,7 @@ live. The recording is saved periodically and again on exit.`,
 			if err := r.check(cmd, command); err != nil {
 				return err
 			}
-			return r.open(cmd, command, welcome{
-				tick:  tick,
-				ready: "The ZooKeeper test server is ready.",
-				finds: "The server is listening on %s.",
-				serve: func(log func(string)) *door.Server {
-					return door.New(zkcore.Options{ServerID: 1, Tick: tick.Milliseconds(), Refuse: true, Seed: uint64(time.Now().UnixNano())}, log)
-				},
-			})
+			return r.serve(cmd, capture.InMemory(tick), command, "", "The ZooKeeper test server is ready.")
 		},
 	}
 	r.register(cmd, usualAddress)

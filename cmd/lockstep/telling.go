@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/export"
+	"lockstep/internal/linemode"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -87,7 +89,7 @@ func (t *telling) both() bool { return *t.format == "text" && t.save.Path == "" 
 func (t *telling) recording(cmd *cobra.Command, rec *scenarios.Recording) error {
 	switch {
 	case t.step:
-		return walkThrough(cmd, rec, t.detail, t.noQuiz)
+		return t.stepThrough(cmd, rec)
 	case t.cast.Path != "":
 		return writeCast(cmd, t.cast, rec)
 	}
@@ -101,6 +103,18 @@ func (t *telling) recording(cmd *cobra.Command, rec *scenarios.Recording) error 
 		return rec.Stopped
 	}
 	return status(rec.Result)
+}
+
+// stepThrough prints a recording one step at a time.
+func (t *telling) stepThrough(cmd *cobra.Command, rec *scenarios.Recording) error {
+	ctx, out := cmd.Context(), cmd.OutOrStdout()
+	printLesson(out, rec.Plan)
+	err := linemode.Run(ctx, cmd.InOrStdin(), out, rec, linemode.Options{Detail: t.detail, NoQuiz: t.noQuiz,
+		PrintSummary: func() { printResult(ctx, out, rec.Plan, rec.Result, t.detail) }})
+	if errors.Is(err, linemode.ErrQuit) {
+		return nil
+	}
+	return cmp.Or(err, rec.Stopped, status(rec.Result))
 }
 
 // run tells what has just been performed.

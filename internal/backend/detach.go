@@ -67,9 +67,9 @@ func Detach(ctx context.Context, report func(Startup) error, args ...string) err
 	child.Wait()
 	switch {
 	case r.Error == "":
-		return unavailable(ctx, fmt.Errorf("the background process exited: %v", child.ProcessState))
+		return Unavailable(ctx, fmt.Errorf("the background process exited: %v", child.ProcessState))
 	case r.Code == codeUnavailable:
-		return unavailable(ctx, errors.New(r.Error))
+		return Unavailable(ctx, errors.New(r.Error))
 	}
 	return cmp.Or(ctx.Err(), errors.New(r.Error))
 }

@@ -23,7 +23,7 @@ func (t *Target) openRedis(ctx context.Context, _ *scenarios.Plan, s scenarios.S
 	t.logf("%s", what)
 	b, err := liveredis.New(ctx, s)
 	if err != nil {
-		return nil, unavailable(ctx, err)
+		return nil, Unavailable(ctx, err)
 	}
 	return b, nil
 }

@@ -117,8 +117,8 @@ type UnavailableError struct{ error }
 
 func (e UnavailableError) Unwrap() error { return e.error }
 
-// unavailable wraps a non-nil error in an UnavailableError, unless ctx has ended.
-func unavailable(ctx context.Context, err error) error {
+// Unavailable wraps a non-nil error in an UnavailableError, unless ctx has ended.
+func Unavailable(ctx context.Context, err error) error {
 	if err == nil {
 		return nil
 	}

@@ -63,7 +63,7 @@ func (t *Target) openZooKeeper(ctx context.Context, p *scenarios.Plan, s scenari
 	} else {
 		e, err := t.startEnsemble(ctx, t.shapeFor(p))
 		if err != nil {
-			return nil, unavailable(ctx, err)
+			return nil, Unavailable(ctx, err)
 		}
 		cfg.Servers, cfg.Machines, cfg.Tick = e.Addrs(), e, s.Tick
 	}
@@ -110,7 +110,7 @@ type zooKeeperRun struct {
 
 func (r *zooKeeperRun) RunUntil(ctx context.Context, condition func() bool) (bool, error) {
 	met, err := r.World.RunUntil(ctx, condition)
-	return met, unavailable(ctx, err)
+	return met, Unavailable(ctx, err)
 }
 
 func (r *zooKeeperRun) Close() error {

@@ -1,4 +1,4 @@
-// Package capture records the clients of a running server and saves the recording as it grows.
+// Package capture serves real clients, records them and saves the recording as it grows.
 package capture
 
 import (
@@ -9,8 +9,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// Limits bounds a recording to about 100 MB.
-var Limits = door.Room{Events: 2_000_000, Clients: 20_000, Locks: 1000}
+// limits bounds a recording to about 100 MB.
+var limits = door.Room{Events: 2_000_000, Clients: 20_000, Locks: 1000}
 
 // Source turns a server's trace into recordings.
 type Source struct {
@@ -24,7 +24,7 @@ func (w *Source) Look() (rec *scenarios.Recording, over bool, err error) {
 	t, full := w.Recorded()
 	if full {
 		err = fmt.Errorf("recording stopped at %v s because it reached its limit (%d events, %d sessions or %d locks)",
-			t.End(), Limits.Events, Limits.Clients, Limits.Locks)
+			t.End(), limits.Events, limits.Clients, limits.Locks)
 	}
 	if w.last == nil || w.last.Trace.Len() < t.Len() || full && w.last.Stopped == nil {
 		w.last = scenarios.Witnessed(t, w.Tick, err)

@@ -84,9 +84,9 @@ func writeElsewhere(path string, content func(io.Writer) error) (string, bool) {
 	return "", false
 }
 
-// StartCheckpoints saves a server's recording periodically. The returned function stops the
+// startCheckpoints saves a server's recording periodically. The returned function stops the
 // checkpoints and saves the final version.
-func StartCheckpoints(w *Source, file export.File, notify func(string)) (finish func() error) {
+func startCheckpoints(w *Source, file export.File, notify func(string)) (finish func() error) {
 	s := &saver{file: file, notify: notify}
 	warnedFull := false
 	save := func() error {

@@ -21,7 +21,7 @@ var layers = []struct{ name, packages string }{
 	{"services", "fakezk fakeredis fakedb realzk realredis internal/rediscluster"},
 	{"descriptors", "internal/service"},
 	{"execution", "scenarios check internal/backend internal/liveredis internal/verify"},
-	{"front ends", `tui page zktest internal/scene internal/export internal/costs internal/capture
+	{"front ends", `tui page zktest internal/scene internal/export internal/costs internal/capture internal/linemode
 		internal/compat internal/doccheck internal/exercisetest internal/layers`},
 	{"commands", "cmd"},
 }

@@ -1,4 +1,4 @@
-package main
+package linemode
 
 import (
 	"fmt"
@@ -10,16 +10,18 @@ import (
 	"lockstep/tui/quiz"
 )
 
-// listened are the questions of a lesson that is listened to, each a line.
-type listened struct {
+var runText = i18n.Area("run")
+
+// quizState tracks a lesson's questions and the user's answers.
+type quizState struct {
 	*quiz.Sheet
 	open      int  // the question that waits for an answer, -1 for none
-	explained bool // how to answer
+	explained bool // the instructions have been printed
 }
 
-// put puts the question that is asked after so many events, in one line with its choices; "" if there is none that
-// has not been put before.
-func (q *listened) put(events int) string {
+// ask opens the question that is due after the given number of events, and returns it with its choices. It returns "" if
+// no new question is due.
+func (q *quizState) ask(events int) string {
 	i, ok := q.Next(events-1, events)
 	if !ok {
 		return ""
@@ -40,8 +42,8 @@ func (q *listened) put(events int) string {
 	return text
 }
 
-// take notes an answer to the open question.
-func (q *listened) take(text string) {
+// answer records the answer to the open question.
+func (q *quizState) answer(text string) {
 	asked := q.Questions[q.open]
 	if k, err := strconv.Atoi(text); err == nil && k >= 1 && k <= len(asked.Choices) && asked.Numbered() {
 		text = asked.Choices[k-1]
@@ -49,8 +51,8 @@ func (q *listened) take(text string) {
 	q.Replies[q.open].Given = text
 }
 
-// judge says how the answer to a question compares with that of the run, and why.
-func judge(asked scenarios.Asked, given string) string {
+// feedback compares an answer with the run's outcome, and gives the reason.
+func feedback(asked scenarios.Asked, given string) string {
 	answer, chosen := i18n.Choice(asked.Ask, asked.Words()), i18n.Choice(asked.Ask, given)
 	verdict := runText.T("quiz.wrong", "given", chosen, "answer", answer)
 	switch {

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"fmt"
+	"net"
+
+	"github.com/spf13/cobra"
+
+	"lockstep/internal/capture"
+	"lockstep/tui"
+)
+
+// listenFlags are the flags that serve and record share.
+type listenFlags struct{ capture.Options }
+
+func (r *listenFlags) register(cmd *cobra.Command, usual string) {
+	r.Save.Flag = "save"
+	cmd.Flags().StringVar(&r.Listen, "listen", usual, "address to listen on; port 0 selects a free port")
+	cmd.Flags().StringVar(&r.Save.Path, "save", "", "record client activity to this .trace file")
+	cmd.Flags().BoolVar(&r.FullScreen, "tui", false, "show client activity live in the terminal")
+	cmd.Flags().BoolVar(&r.Save.Force, "force", false, "overwrite the --save file if it exists")
+	cmd.MarkFlagFilename("save", traceSuffix[1:])
+	cmd.RegisterFlagCompletionFunc("listen", cobra.FixedCompletions([]string{usual, "127.0.0.1:0"}, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// check says what is wrong with the flags, before anything begins.
+func (r *listenFlags) check(cmd *cobra.Command, command []string) error {
+	if len(command) > 0 && !cmd.Flags().Changed("listen") {
+		r.Listen = "127.0.0.1:0"
+	}
+	if _, _, err := net.SplitHostPort(r.Listen); err != nil {
+		return fmt.Errorf("--listen %s: expected host:port, as in %s", r.Listen, usualAddress)
+	}
+	if r.Save.Path != "" {
+		if err := freeTrace(r.Save); err != nil {
+			return err
+		}
+	}
+	if r.FullScreen && len(command) > 0 {
+		return fmt.Errorf("%s --tui -- %s: --tui cannot share the terminal with a command; run the command in another terminal, or use --save instead",
+			cmd.Name(), command[0])
+	}
+	if r.FullScreen {
+		if err := tui.Undrawable(); err != nil {
+			return fmt.Errorf("%s --tui %w", cmd.Name(), err)
+		}
+	}
+	return nil
+}
+
+// serve runs an endpoint until the command exits or, if there is none, until the user stops it.
+func (r *listenFlags) serve(cmd *cobra.Command, e capture.Endpoint, command []string, chroot, ready string) error {
+	r.Log = logTo(cmd)
+	return e.Serve(cmd.Context(), r.Options, func(addr string, source *capture.Source) error {
+		if r.FullScreen {
+			return tui.Watch(cmd.Context(), source, (&screenFlags{}).options(cmd)).Run()
+		}
+		if addr += chroot; len(command) > 0 {
+			return runBeside(command, addr)
+		}
+		cmd.PrintErrf("%s Press Ctrl-C to stop.\n\n", ready)
+		if _, err := fmt.Fprintln(cmd.OutOrStdout(), addr); err != nil {
+			return err
+		}
+		at := ""
+		if addr != usualAddress {
+			at = " --server " + addr
+		}
+		cmd.PrintErrf("\nTo inject a fault, run this in another terminal:\n\n  %s ctl expire /path/to/lock%s\n\n", invocation(), at)
+		<-cmd.Context().Done()
+		return cmd.Context().Err()
+	})
+}

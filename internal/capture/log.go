@@ -1,0 +1,33 @@
+package capture
+
+import "sync"
+
+// maxHeldLines bounds a held log, because servers often repeat a warning.
+const maxHeldLines = 20
+
+// log serializes diagnostics. While a full-screen view has the terminal, it holds them until flush.
+type log struct {
+	print func(string)
+	hold  bool
+
+	mu   sync.Mutex
+	held []string
+}
+
+func (l *log) add(text string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.hold {
+		l.print(text)
+	} else if len(l.held) < maxHeldLines {
+		l.held = append(l.held, text)
+	}
+}
+
+func (l *log) flush() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, text := range l.held {
+		l.print(text)
+	}
+}

@@ -1,0 +1,182 @@
+// Package linemode steps through a recording with one line of output per step, for "run --step".
+// It only appends lines, which suits screen readers.
+package linemode
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/tui/quiz"
+)
+
+var stepText = i18n.Area("step")
+
+// Options configures [Run].
+type Options struct {
+	Detail       bool // print each step's messages
+	NoQuiz       bool
+	PrintSummary func() // called on reaching the end of the recording or the input
+}
+
+type stepper struct {
+	Options
+	out    io.Writer
+	rec    *scenarios.Recording
+	teller story.Teller
+
+	stops  []scenarios.Stop
+	at     int // the current step, counted from 1
+	cursor *trace.Cursor
+	quiz   quizState
+	over   bool // the summary has been printed
+}
+
+// Run reads commands from in until the recording or the input ends. It returns [ErrQuit] if the user quits.
+func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Recording, o Options) error {
+	s := &stepper{Options: o, out: out, rec: rec, stops: rec.Stops(), cursor: rec.Trace.Cursor(), teller: story.Of(rec.Trace)}
+	s.teller.Detailed = o.Detail
+	questions := rec.Questions
+	if o.NoQuiz {
+		questions = nil
+	}
+	s.quiz = quizState{Sheet: quiz.New(questions, s.stops), open: -1}
+	fmt.Fprintln(out, stepText.T("intro"))
+	return s.loop(ctx, readLines(in))
+}
+
+// readLines reads in the background, so that the caller can be interrupted. It closes the channel at the end of the input.
+func readLines(r io.Reader) <-chan string {
+	typed := make(chan string)
+	go func() {
+		defer close(typed)
+		in := bufio.NewReader(r)
+		for {
+			line, err := in.ReadString('\n')
+			if err == nil || line != "" {
+				typed <- strings.TrimSpace(line)
+			}
+			if err != nil {
+				return
+			}
+		}
+	}()
+	return typed
+}
+
+// ErrQuit reports that the user quit.
+var ErrQuit = errors.New("quit")
+
+// loop executes commands until the lesson or the input ends.
+func (s *stepper) loop(ctx context.Context, typed <-chan string) error {
+	s.forward()
+	for {
+		var text string
+		var ok bool
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case text, ok = <-typed:
+		}
+		switch {
+		case !ok && !s.over: // print the summary anyway, to explain the exit status
+			if s.at < len(s.stops) {
+				fmt.Fprintln(s.out, stepText.T("eof"))
+			}
+			s.finish()
+			return nil
+		case !ok, text == "" && s.over:
+			return nil
+		case text == "":
+			s.forward()
+		case text == "?":
+			fmt.Fprintln(s.out, stepText.T("keys"))
+		case text == "q":
+			return ErrQuit
+		case text == "l":
+			fmt.Fprintln(s.out, s.teller.Standing(s.cursor))
+		case text == "d":
+			s.printMessages()
+		case text == "b":
+			s.back()
+		case s.quiz.open >= 0:
+			s.quiz.answer(text)
+			s.forward()
+		default:
+			fmt.Fprintln(s.out, stepText.T("unknown", "command", strconv.Quote(text)))
+		}
+	}
+}
+
+// forward prints the next step.
+func (s *stepper) forward() {
+	s.quiz.open = -1
+	if s.at < len(s.stops) {
+		s.at++
+		s.printStep()
+	}
+	if s.at == len(s.stops) && s.quiz.open < 0 {
+		s.finish()
+	}
+}
+
+// back prints the previous step.
+func (s *stepper) back() {
+	if s.at < 2 {
+		fmt.Fprintln(s.out, stepText.T("first"))
+		return
+	}
+	s.quiz.open, s.over = -1, false
+	s.at--
+	s.printStep()
+}
+
+// printStep prints the current step or its question. The time comes last, so that a listener can skip it.
+func (s *stepper) printStep() {
+	step := s.stops[s.at-1]
+	s.cursor.Seek(step.N)
+	text := step.Explain(s.teller, s.cursor)
+	if ask := s.quiz.ask(s.cursor.N()); ask != "" {
+		text = ask
+	}
+	for _, i := range step.Answers {
+		if i < len(s.quiz.Questions) {
+			text = i18n.Sentences(text, feedback(s.quiz.Questions[i], s.quiz.Replies[i].Given))
+		}
+	}
+	fmt.Fprintf(s.out, "%s (%v s)\n", text, s.cursor.State().At)
+	if s.Detail {
+		s.printMessages()
+	}
+}
+
+// printMessages prints one line for each event of the current step.
+func (s *stepper) printMessages() {
+	c := s.rec.Trace.Cursor()
+	for c.Seek(s.stops[s.at-1].From); c.N() < s.cursor.N(); {
+		e, ok := c.Next()
+		if !ok {
+			return
+		}
+		if line, ok := s.teller.Tell(c, e); ok {
+			fmt.Fprintln(s.out, " ", strings.Join(strings.Fields(line.Format(0)), " "))
+		}
+	}
+}
+
+// finish prints the summary and the quiz score.
+func (s *stepper) finish() {
+	s.over = true
+	s.PrintSummary()
+	if right, of := s.quiz.Score(s.cursor.N()); of > 0 {
+		fmt.Fprintln(s.out, " ", stepText.T("score", "right", right, "total", of))
+	}
+}
