@@ -104,8 +104,8 @@ func (w *worker) abandon(err error) {
 
 // finish closes the session, if there is one, and reports a completed job.
 func (w *worker) finish() {
-	if c := w.Place().ZK; c != nil {
-		c.Close()
+	if w.plan.service().Sessions {
+		w.Place().ZK.Close()
 	}
 	w.Phase(trace.Done, trace.Hold{}, "")
 }
@@ -287,8 +287,8 @@ func (w *worker) enough(t *Task) zk.Source {
 // hold keeps what the process has for a time, or until it is told to go on.
 func (w *worker) hold(t *Task) error {
 	enough := w.enough(t)
-	if c := w.Place().ZK; c != nil {
-		return w.holdSession(c, enough, t.StepBack)
+	if w.plan.service().Sessions {
+		return w.holdSession(w.Place().ZK, enough, t.StepBack)
 	}
 	// Other servers tell the holder nothing: its last word was that it has the lock.
 	var patience zk.Source

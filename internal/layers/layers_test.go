@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path"
@@ -16,7 +17,7 @@ import (
 // entry matches.
 var layers = []struct{ name, packages string }{
 	{"shared types", `trace zk redis database internal/sqlplan mistake internal/cells internal/i18n internal/connstr internal/lockname internal/textfile
-		internal/literal internal/instrument internal/netfault internal/supervise internal/resp internal/rediscmd`},
+		internal/literal internal/instrument internal/netfault internal/supervise internal/resp internal/rediscmd internal/service/traits`},
 	{"runtimes", "lock sim internal/live"},
 	{"services", "fakezk fakeredis fakedb realzk realredis internal/rediscluster"},
 	{"descriptors", "internal/service"},
@@ -33,7 +34,7 @@ const (
 )
 
 // Only these files and packages may name a particular service.
-const descriptors = "lock fakezk fakeredis fakedb realzk realredis internal/service internal/backend internal/liveredis check/services.go"
+const descriptors = "lock redis fakezk fakeredis fakedb realzk realredis internal/service internal/backend internal/liveredis check/services.go"
 
 // match returns the length of the longest entry of the list that covers name, or 0.
 func match(list, name string) (longest int) {
@@ -53,6 +54,12 @@ func layerOf(name string) int {
 		}
 	}
 	return layer
+}
+
+// identifiesService reports whether comparing with e amounts to asking which service is in use.
+func identifiesService(e ast.Expr) bool {
+	return slices.Contains([]string{"trace.Database", "traits.ZooKeeper", "traits.Redis", "traits.Database",
+		`"zookeeper"`, `"redis"`, `"database"`}, types.ExprString(e))
 }
 
 // violations lists the rules that a source file breaks.
@@ -76,6 +83,10 @@ func violations(t *testing.T, name string, source []byte) (found []string) {
 			if pure && match("net crypto/rand", imported) > 0 && imported != "net/url" && imported != "net/netip" {
 				found = append(found, "must be deterministic, but imports "+imported)
 			}
+		case *ast.BinaryExpr:
+			if (identifiesService(n.X) || identifiesService(n.Y)) && match(descriptors, name) == 0 {
+				found = append(found, "tests "+types.ExprString(n)+" instead of a trait in the service's descriptor")
+			}
 		case *ast.GoStmt:
 			if pure {
 				found = append(found, "must be deterministic, but starts a goroutine")
@@ -85,7 +96,7 @@ func violations(t *testing.T, name string, source []byte) (found []string) {
 			if x, ok := n.X.(*ast.Ident); ok {
 				used = x.Name + "." + used
 			}
-			named := slices.Contains([]string{"lock.ZooKeeper", "lock.Redis", "lock.RedisMasters", "lock.Database"}, used)
+			named := slices.Contains([]string{"lock.ZooKeeper", "lock.Redis", "lock.RedisMasters", "lock.Database", "view.HaveKeys"}, used)
 			if (named || n.Sel.Name == "Keyed" && used != "pane.Keyed") && match(descriptors, name) == 0 {
 				found = append(found, "uses "+used+" instead of the service's descriptor")
 			}
@@ -130,6 +141,9 @@ func TestViolationsAreFound(t *testing.T) {
 		{"internal/unlisted/a.go", "", "no layer"},
 		{"tui/a.go", "var _ = on == lock.Redis", "descriptor"},
 		{"check/a.go", "var _ = m.plan.Keyed()", "descriptor"},
+		{"trace/story/a.go", "var _ = duty.Kind != trace.Database", "trait"},
+		{"tui/a.go", "var _ = traits.Of(t) == traits.Redis", "trait"},
+		{"page/a.go", `var _ = d.Messages == "redis"`, "trait"},
 		{"sim/a.go", "var _ = time.Now()", "deterministic"},
 		{"fakedb/a.go", "func f() { go f() }", "deterministic"},
 	} {

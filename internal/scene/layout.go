@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/view"
 	"lockstep/zk"
@@ -35,7 +36,7 @@ type position struct{ column, row int }
 // NewLayout assigns positions for the events that t has now.
 func NewLayout(t *trace.Trace) *Layout {
 	l := &Layout{trace: t, column: map[trace.Node]int{}, private: map[string]position{},
-		leases: map[string]time.Duration{}, hasKeys: view.HaveKeys(t)}
+		leases: map[string]time.Duration{}, hasKeys: !traits.Of(t).Tree}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {
 			l.column[trace.Node(n)] = len(l.clients)

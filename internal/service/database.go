@@ -5,17 +5,17 @@ import (
 
 	sqldb "lockstep/database"
 	"lockstep/fakedb"
+	"lockstep/internal/service/traits"
 	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/trace"
 )
 
 var database = &Descriptor{
-	Messages: "database", Root: "lock", Separator: ":", Simulator: "database", Playground: "table.html",
+	Traits: traits.Database, Root: "lock", Separator: ":", Simulator: "database", Playground: "table.html",
 	Assumptions: []string{"assume.isolation"},
-	Rows:        true, Leases: true, Transactions: true, Durable: true,
-	Settings: []string{"latency", "jitter", "lease", "patience"},
-	Topology: Standalone, Servers: 1, Patience: defaultPatience,
+	Settings:    []string{"latency", "jitter", "lease", "patience"},
+	Topology:    Standalone, Servers: 1, Patience: defaultPatience,
 	Reserved: regexp.MustCompile(`^db$`), single: "db",
 	NewClient: func(c *Config, servers []trace.Node, protected trace.Node) *sim.Proc {
 		run := func(p *fakedb.Process) { c.Program(&Client{p.Env, lock.Place{Database: p.Database()}, protected}) }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/fakeredis"
+	"lockstep/internal/service/traits"
 	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -15,8 +16,7 @@ var redisServerName = regexp.MustCompile(`^(redis|[rs][0-9]+)$`)
 
 func redis(topology Topology, servers int, patience time.Duration, settings ...string) *Descriptor {
 	return &Descriptor{
-		Messages: "redis", Root: "lock", Separator: ":", Simulator: "simulator",
-		Leases:   true,
+		Traits: traits.Redis, Root: "lock", Separator: ":", Simulator: "simulator",
 		Settings: append([]string{"servers", "latency", "jitter", "lease", "patience", "disk", "drift"}, settings...),
 		Topology: topology, Servers: servers, Patience: patience,
 		Reserved: redisServerName, single: "redis", prefix: "r",

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"lockstep/internal/service/traits"
 	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -17,20 +18,14 @@ import (
 
 // Descriptor holds what differs between services.
 type Descriptor struct {
-	Messages        string     // the variant of messages to use: see package i18n
+	*traits.Traits
+
 	Root, Separator string     // the default lock is at Root, and a named lock at Root+Separator+name
 	Reported        []trace.Op // requests that a result lists even if none was sent
 	Simulator       string     // the build of the browser simulator that includes the service
 	Playground      string     // the page of the site that runs users' recipes, if not the default one
 	Settings        []string   // the keys of a scenario's world that have an effect
 	Assumptions     []string   // message keys of assumptions that every verdict states
-
-	Tree         bool // the data is a tree of znodes
-	Rows         bool // the data is a table
-	Sessions     bool // a client has a session, which survives reconnection and ends by expiry
-	Leases       bool // a lock expires after the world's lease unless it is renewed
-	Transactions bool // the server rolls back a connection's work when the connection closes
-	Durable      bool // acknowledged writes always survive a crash
 
 	Topology Topology
 	Servers  int           // the default number of servers

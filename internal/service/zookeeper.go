@@ -7,6 +7,7 @@ import (
 
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/service/traits"
 	"lockstep/lock"
 	"lockstep/lock/simenv"
 	"lockstep/sim"
@@ -15,9 +16,8 @@ import (
 )
 
 var zooKeeper = &Descriptor{
-	Messages: "zookeeper", Root: "/lock", Separator: "/", Simulator: "simulator",
+	Traits: traits.ZooKeeper, Root: "/lock", Separator: "/", Simulator: "simulator",
 	Reported: []trace.Op{trace.Create, trace.Delete, trace.Exists, trace.GetChildren},
-	Tree:     true, Sessions: true,
 	Settings: []string{"servers", "latency", "jitter", "tick", "timeout", "tree"},
 	Topology: Quorum, Servers: 1, Patience: defaultPatience,
 	Reserved: regexp.MustCompile(`^zk[0-9]*$`), single: "zk", prefix: "zk",

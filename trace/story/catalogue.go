@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 )
 
@@ -27,7 +28,7 @@ func (c Catalogue) plural(key string, n int) string { return i18n.Messages(c).Pl
 // InRows returns a copy of c for database locks. Each message "KEY@database" replaces "KEY", and
 // the messages in own replace both.
 func (c Catalogue) InRows(own Catalogue) Catalogue {
-	rows := Catalogue(i18n.Messages(c).For("database"))
+	rows := Catalogue(i18n.Messages(c).For(traits.Database.Messages))
 	maps.Copy(rows, own)
 	return rows
 }
@@ -43,21 +44,17 @@ func catalogueIn(tag string) Catalogue {
 	return Catalogue(all)
 }
 
-var displayCatalogue = i18n.Cached(func() Catalogue {
-	if tag := i18n.Language(); tag != i18n.Source {
-		return catalogueIn(tag)
+// displayCatalogues holds each service's catalogue in the display language.
+var displayCatalogues = i18n.Cached(func() map[*traits.Traits]Catalogue {
+	base, all := i18n.Messages(catalogueIn(i18n.Language())), map[*traits.Traits]Catalogue{}
+	for _, service := range traits.All {
+		all[service] = Catalogue(base.For(service.Messages))
 	}
-	return English
+	return all
 })
-
-var databaseCatalogue = i18n.Cached(func() Catalogue { return displayCatalogue().InRows(nil) })
 
 // Of returns a Teller that uses the display language and the terms of the trace's service.
 func Of(t *trace.Trace) Teller {
-	for _, d := range t.Head().Duties {
-		if d.Kind == trace.Database {
-			return Teller{Catalogue: databaseCatalogue(), Rows: true}
-		}
-	}
-	return Teller{Catalogue: displayCatalogue()}
+	service := traits.Of(t)
+	return Teller{Catalogue: displayCatalogues()[service], Rows: service.Rows}
 }

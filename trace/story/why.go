@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -31,7 +32,7 @@ func (t Teller) Reasons(c *trace.Cursor, from int, alike ...trace.Node) Reasons 
 func (t Teller) reasons(c *trace.Cursor, from int) Reasons {
 	v := view.At(c)
 	servers := v.Servers()
-	w := &why{t: t, c: c, s: c.State(), view: v, server: servers.Shown, servers: servers, told: map[string]bool{},
+	w := &why{t: t, service: traits.Of(c.Trace()), c: c, s: c.State(), view: v, server: servers.Shown, servers: servers, told: map[string]bool{},
 		because: map[trace.Node]bool{}, notices: map[int][]trace.Node{}, lists: map[string]bool{}, wokenBy: map[int]int{},
 		creations: map[trace.Node]*creations{}}
 	if c.N() == 0 {
@@ -39,7 +40,7 @@ func (t Teller) reasons(c *trace.Cursor, from int) Reasons {
 	}
 	w.violations = violationsFrom(c, from)
 	w.single = c.N()-from <= 1
-	if view.HaveKeys(c.Trace()) {
+	if !w.service.Tree {
 		w.first = from
 		return w.explainKeys(from)
 	}
@@ -81,6 +82,7 @@ const mostTold, mostClose = 2000, 40
 // why gathers sentences about a step. Those that say more take the place of those that say less.
 type why struct {
 	t         Teller
+	service   *traits.Traits
 	c         *trace.Cursor
 	s         *trace.State
 	server    trace.Node // whose tree is looked at

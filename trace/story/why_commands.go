@@ -10,7 +10,7 @@ import (
 // literal reports whether an answered command fits none of the usual steps of a lock, so that it is better described
 // by its reply and effect than by a purpose.
 func (k *keyed) literal(a *ask, b *answer, was trace.Key) bool {
-	if k.duty(b.server).Kind == trace.Database {
+	if k.service.Statements {
 		return false
 	}
 	if b.err != "" && b.err != a.Aim.Refused() {
@@ -71,5 +71,5 @@ func (k *keyed) blockingPop(e *trace.Event, who, server trace.Node) {
 // triesOtherwise reports whether a refused client follows up with another command, instead of polling or subscribing.
 func (k *keyed) triesOtherwise(a *ask, b *answer) bool {
 	next := k.next(a.who, b.heard)
-	return k.duty(b.server).Kind != trace.Database && slices.Contains([]string{".other", ".GET", ".PTTL", ".DEL"}, next)
+	return !k.service.Statements && slices.Contains([]string{".other", ".GET", ".PTTL", ".DEL"}, next)
 }

@@ -153,7 +153,7 @@ func (k *keyed) takes(a *ask, b *answer, was trace.Key, words []string) (int, st
 		switch {
 		case a.Op == trace.Other && !a.Again: // SETNX; the value may contain its own expiry time
 			key = "takes.plain"
-		case a.Again && k.before.State().Procs[a.who].WaitOn != "" && k.s.Duties[b.server].Kind != trace.Database: // it was listening
+		case a.Again && k.before.State().Procs[a.who].WaitOn != "" && k.service.Channels: // it was listening
 			key = "takes.again.listened"
 		case a.Again:
 			key = "takes.again"
@@ -173,7 +173,7 @@ func (k *keyed) takes(a *ask, b *answer, was trace.Key, words []string) (int, st
 	switch {
 	case blocked || k.triesOtherwise(a, b):
 		return 6, "takes.refused", words
-	case k.s.Procs[a.who].WaitOn != "" && k.s.Duties[b.server].Kind != trace.Database:
+	case k.s.Procs[a.who].WaitOn != "" && k.service.Channels:
 		return 6, "takes.not.waits", words
 	case k.next(a.who, b.heard) == ".SUBSCRIBE":
 		return 6, "takes.not.listens", words

@@ -39,7 +39,7 @@ func (k *keyed) statementEvent(e *trace.Event) bool {
 func (k *keyed) statementOutcome(a *ask, b *answer) (weight int, key string, words []string) {
 	words = []string{"what", a.Text, "text", replyText(b.text)}
 	switch {
-	case k.s.Duties[b.server].Kind != trace.Database || b.lost:
+	case !k.service.Statements || b.lost:
 		return 0, "", nil
 	case b.handled >= 0 && b.heard == 0:
 		return small, "sql.running", words

@@ -5,18 +5,12 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 )
 
 // HaveKeys reports whether a run's servers have keys or rows in place of znodes, and leases in place of sessions.
-func HaveKeys(t *trace.Trace) bool {
-	for _, d := range t.Head().Duties {
-		if d.Kind == trace.Master || d.Kind == trace.Replica || d.Kind == trace.Database {
-			return true
-		}
-	}
-	return false
-}
+func HaveKeys(t *trace.Trace) bool { return !traits.Of(t).Tree }
 
 // Masters are the servers that give a lock: the master that the sentinels watch, several that know nothing
 // of each other, or a database.

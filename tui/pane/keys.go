@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/service/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -19,7 +20,7 @@ type Keys struct{ service string }
 func NewKeys() *Keys { return &Keys{} }
 
 // NewRows is the same for the rows of a database.
-func NewRows() *Keys { return &Keys{"database"} }
+func NewRows() *Keys { return &Keys{traits.Database.Messages} }
 
 func (k *Keys) Name() string { return paneText.For(k.service).T("keys.name") }
 func (k *Keys) Help() string { return paneText.For(k.service).T("keys.help") }

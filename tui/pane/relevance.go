@@ -3,9 +3,9 @@ package pane
 import (
 	"slices"
 
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // topics is a set of the parts of a system that a step involves.
@@ -66,7 +66,7 @@ func (m *Moment) findTopics() topics {
 	stops, at := m.Rec.Stops(), m.Rec.StopOf(from)
 	if at == 0 { // keep the opening screen simple
 		found |= serversTopic
-		if view.HaveKeys(m.Trace()) || len(m.places()) > 0 {
+		if !traits.Of(m.Trace()).Tree || len(m.places()) > 0 {
 			found |= dataTopic
 		}
 		if questions := m.Rec.Questions; len(questions) == 0 || questions[0].Event != from {

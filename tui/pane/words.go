@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -15,7 +16,7 @@ var paneText = i18n.Area("pane")
 // messages returns the pane text for the run's service.
 func (m *Moment) messages() i18n.Messages {
 	if m.Teller.Rows {
-		return paneText.For("database")
+		return paneText.For(traits.Database.Messages)
 	}
 	return paneText.All()
 }

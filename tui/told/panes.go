@@ -3,10 +3,9 @@ package told
 import (
 	"slices"
 
-	"lockstep/internal/service"
+	"lockstep/internal/service/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
 	"lockstep/tui/pane"
 )
 
@@ -27,11 +26,14 @@ const (
 func Panes(rec *scenarios.Recording) (panes [NumPanes]pane.Pane, opened [NumPanes]bool) {
 	panes = [NumPanes]pane.Pane{pane.NewLanes(), pane.NewQueue(), pane.NewZnodes(), pane.NewSessions(), pane.NewCounts(),
 		pane.NewServers(), pane.NewAccount(), pane.NewSource()}
-	if view.HaveKeys(rec.Trace) {
-		panes[Znodes], panes[Sessions] = pane.NewKeys(), pane.NewLeases()
-	}
-	if service.Of(rec.Plan.Recipe.On).Rows {
+	service := traits.Of(rec.Trace)
+	if service.Rows {
 		panes[Znodes] = pane.NewRows()
+	} else if !service.Tree {
+		panes[Znodes] = pane.NewKeys()
+	}
+	if service.Leases {
+		panes[Sessions] = pane.NewLeases()
 	}
 	locks := rec.Plan.UsesLock()
 	opened[Lanes], opened[Queue], opened[Znodes] = true, locks, !locks

@@ -1,0 +1,41 @@
+// Package traits holds the part of each service's descriptor that views need. It depends only on the trace, so it also
+// describes saved runs and recordings of real clients, which may have no recipe.
+package traits
+
+import "lockstep/trace"
+
+// Traits describes a service's data and guarantees.
+type Traits struct {
+	Messages string // the variant of messages to use: see package i18n
+
+	Tree         bool // the data is a tree of znodes; otherwise the trace shows it as keys
+	Rows         bool // the data is a table
+	Statements   bool // requests are SQL statements
+	Channels     bool // a client can subscribe to a channel
+	Sessions     bool // a client has a session, which survives reconnection and ends by expiry
+	Leases       bool // a lock expires after the world's lease unless it is renewed
+	Transactions bool // the server rolls back a connection's work when the connection closes
+	Durable      bool // acknowledged writes always survive a crash
+}
+
+// The traits of each service.
+var (
+	ZooKeeper = &Traits{Messages: "zookeeper", Tree: true, Sessions: true}
+	Redis     = &Traits{Messages: "redis", Channels: true, Leases: true}
+	Database  = &Traits{Messages: "database", Rows: true, Statements: true, Leases: true, Transactions: true, Durable: true}
+
+	All = []*Traits{ZooKeeper, Redis, Database}
+)
+
+// Of identifies a trace's service by the roles of its servers. A standalone ZooKeeper server reports no role.
+func Of(t *trace.Trace) *Traits {
+	for _, d := range t.Head().Duties {
+		switch d.Kind {
+		case trace.Master, trace.Replica:
+			return Redis
+		case trace.Database:
+			return Database
+		}
+	}
+	return ZooKeeper
+}
