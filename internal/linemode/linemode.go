@@ -144,6 +144,9 @@ func (s *stepper) printStep() {
 	step := s.stops[s.at-1]
 	s.cursor.Seek(step.N)
 	text := step.Explain(s.teller, s.cursor)
+	if step.N == 0 { // the player's text refers to an arrow key
+		text = stepText.T("begin")
+	}
 	if ask := s.quiz.ask(s.cursor.N()); ask != "" {
 		text = ask
 	}
