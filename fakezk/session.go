@@ -60,7 +60,7 @@ func (s *slot[T]) take() *slot[T] {
 	return s
 }
 
-// send sends a request in r and waits for the reply. If the request sets a watch, that fires the given source.
+// send sends a request, using r as storage, and waits for the reply. A watch that it sets fires the given source.
 func (s *Session) send(r *serverRequest, body zk.Request, watch uint32) (zk.Reply, error) {
 	r.xid, r.req, r.reply, r.watch = 0, body, nil, watch
 	if !s.promised && !s.rt.Remembered() {

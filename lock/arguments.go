@@ -7,7 +7,7 @@ const maxParams = 8
 
 // arguments holds the arguments of a call to a built-in. It fits in registers, which keeps each client's stack small.
 type arguments struct {
-	positional starlark.Tuple
+	positional starlark.Tuple // never modified, so a built-in may keep it
 	*binding
 }
 

@@ -39,8 +39,8 @@ func unknownField(v starlark.Value, name string) *flaw {
 	return f
 }
 
-// readsField reports whether a file has an expression of the form x.name, which is the only way to read a field.
-func (m *module) readsField(name string) (found bool) {
+// mentionsField reports whether a file has an expression of the form x.name, which is the only way to read a field.
+func (m *module) mentionsField(name string) (found bool) {
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
 		dot, ok := n.(*syntax.DotExpr)
 		found = found || ok && dot.Name.Name == name

@@ -143,7 +143,7 @@ func (r *reader) read(src Source) (m *module, err error) {
 	bound(m.tree)
 	r.usesSession = r.usesSession || m.usesSession()
 	r.needsPostgres = r.needsPostgres || m.on == Database && m.needsPostgres()
-	r.readsStat = r.readsStat || m.readsField("stat")
+	r.readsStat = r.readsStat || m.mentionsField("stat")
 	linked := m.link()
 	loaded[m.linkedModule()] = linked
 	program, err := starlark.FileProgram(m.tree, predeclared[m.on].Has)

@@ -27,7 +27,7 @@ type definition struct {
 	callee int  // the parameter that holds that function
 	do     func(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error)
 
-	required   int     // how many parameters there are, up to the last that needs an argument
+	required   int     // the index of the last required parameter, plus one
 	byPosition binding // for calls without keyword arguments
 
 	receiver starlark.Value // of a method; nil for a function

@@ -199,7 +199,6 @@ func unique(l *Lock, _ *starlark.Thread, _ arguments) (starlark.Value, error) {
 
 // background runs a function beside the rest of the process. What goes wrong in the world ends it alone.
 func background(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	a.positional = slices.Clone(a.positional) // the caller reuses its operand stack before the task starts
 	origin := here(t)
 	l.env.Go("background", func() {
 		thread := newThread(l)

@@ -106,7 +106,7 @@ func (p *Play) step(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// drain takes at most limit steps after which the script has nothing to do, check or record. It returns their number.
+// drain takes up to limit steps that the script need not observe, and returns their number.
 func (p *Play) drain(limit int) int {
 	if p.world == nil || p.wait == nil || !p.wait.drains || len(p.run.always) > 0 || p.run.act != nil {
 		return 0

@@ -101,7 +101,7 @@ type waiting struct {
 	until  func() bool   // nil: to come to rest
 	pause  time.Duration // or to let this time pass
 	event  int           // or to let so many events happen, whether it rests or not; until says so too
-	drains bool          // it cannot end while a client's message is in flight
+	drains bool          // the wait cannot end while a client's message is in flight
 	over   bool          // nothing: the run is over
 }
 

@@ -36,7 +36,7 @@ type clientTally struct {
 // tally counts all calls, and the growth of the state, since the last progress.
 type tally struct {
 	phases, calls       int
-	unsampled, listings int // all calls, and getChildren calls, since the last sample
+	unsampled, listings int // calls made, and getChildren requests sent, since the last sample
 	tasks               int // background tasks started
 	znodes, others      growth
 	servers             []int // indexes into World.nodes

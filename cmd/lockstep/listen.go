@@ -13,34 +13,34 @@ import (
 // listenFlags are the flags that serve and record share.
 type listenFlags struct{ capture.Options }
 
-func (r *listenFlags) register(cmd *cobra.Command, usual string) {
-	r.Save.Flag = "save"
-	cmd.Flags().StringVar(&r.Listen, "listen", usual, "address to listen on; port 0 selects a free port")
-	cmd.Flags().StringVar(&r.Save.Path, "save", "", "record client activity to this .trace file")
-	cmd.Flags().BoolVar(&r.FullScreen, "tui", false, "show client activity live in the terminal")
-	cmd.Flags().BoolVar(&r.Save.Force, "force", false, "overwrite the --save file if it exists")
+func (f *listenFlags) register(cmd *cobra.Command, defaultAddr string) {
+	f.Save.Flag = "save"
+	cmd.Flags().StringVar(&f.Listen, "listen", defaultAddr, "address to listen on; port 0 selects a free port")
+	cmd.Flags().StringVar(&f.Save.Path, "save", "", "record client activity to this .trace file")
+	cmd.Flags().BoolVar(&f.FullScreen, "tui", false, "show client activity live in the terminal")
+	cmd.Flags().BoolVar(&f.Save.Force, "force", false, "overwrite the --save file if it exists")
 	cmd.MarkFlagFilename("save", traceSuffix[1:])
-	cmd.RegisterFlagCompletionFunc("listen", cobra.FixedCompletions([]string{usual, "127.0.0.1:0"}, cobra.ShellCompDirectiveNoFileComp))
+	cmd.RegisterFlagCompletionFunc("listen", cobra.FixedCompletions([]string{defaultAddr, "127.0.0.1:0"}, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// check says what is wrong with the flags, before anything begins.
-func (r *listenFlags) check(cmd *cobra.Command, command []string) error {
+// check validates the flags.
+func (f *listenFlags) check(cmd *cobra.Command, command []string) error {
 	if len(command) > 0 && !cmd.Flags().Changed("listen") {
-		r.Listen = "127.0.0.1:0"
+		f.Listen = "127.0.0.1:0"
 	}
-	if _, _, err := net.SplitHostPort(r.Listen); err != nil {
-		return fmt.Errorf("--listen %s: expected host:port, as in %s", r.Listen, usualAddress)
+	if _, _, err := net.SplitHostPort(f.Listen); err != nil {
+		return fmt.Errorf("--listen %s: expected host:port, as in %s", f.Listen, usualAddress)
 	}
-	if r.Save.Path != "" {
-		if err := freeTrace(r.Save); err != nil {
+	if f.Save.Path != "" {
+		if err := freeTrace(f.Save); err != nil {
 			return err
 		}
 	}
-	if r.FullScreen && len(command) > 0 {
+	if f.FullScreen && len(command) > 0 {
 		return fmt.Errorf("%s --tui -- %s: --tui cannot share the terminal with a command; run the command in another terminal, or use --save instead",
 			cmd.Name(), command[0])
 	}
-	if r.FullScreen {
+	if f.FullScreen {
 		if err := tui.Undrawable(); err != nil {
 			return fmt.Errorf("%s --tui %w", cmd.Name(), err)
 		}
@@ -49,10 +49,10 @@ func (r *listenFlags) check(cmd *cobra.Command, command []string) error {
 }
 
 // serve runs an endpoint until the command exits or, if there is none, until the user stops it.
-func (r *listenFlags) serve(cmd *cobra.Command, e capture.Endpoint, command []string, chroot, ready string) error {
-	r.Log = logTo(cmd)
-	return e.Serve(cmd.Context(), r.Options, func(addr string, source *capture.Source) error {
-		if r.FullScreen {
+func (f *listenFlags) serve(cmd *cobra.Command, e capture.Endpoint, command []string, chroot, ready string) error {
+	f.Log = logTo(cmd)
+	return e.Serve(cmd.Context(), f.Options, func(addr string, source *capture.Source) error {
+		if f.FullScreen {
 			return tui.Watch(cmd.Context(), source, (&screenFlags{}).options(cmd)).Run()
 		}
 		if addr += chroot; len(command) > 0 {

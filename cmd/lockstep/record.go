@@ -12,7 +12,7 @@ import (
 
 func newRecord() *cobra.Command {
 	var data bool
-	var r listenFlags
+	var f listenFlags
 	cmd := &cobra.Command{
 		Use:   "record SERVERS [-- COMMAND…]",
 		Short: "Record the traffic between clients and a real ZooKeeper ensemble",
@@ -51,20 +51,20 @@ the servers.`,
 				return fmt.Errorf("record: %w", err)
 			}
 			servers, command := target.Servers, args[1:]
-			if err := r.check(cmd, command); err != nil {
+			if err := f.check(cmd, command); err != nil {
 				return err
 			}
-			if r.Save.Path == "" && !r.FullScreen {
+			if f.Save.Path == "" && !f.FullScreen {
 				return fmt.Errorf("record %s: specify --save FILE or --tui", args[0])
 			}
 			proxy, err := capture.Proxy(cmd.Context(), servers, data)
 			if err != nil {
 				return err
 			}
-			return r.serve(cmd, proxy, command, target.Chroot, "The proxy is forwarding connections to "+strings.Join(servers, ", ")+".")
+			return f.serve(cmd, proxy, command, target.Chroot, "The proxy is forwarding connections to "+strings.Join(servers, ", ")+".")
 		},
 	}
-	r.register(cmd, "127.0.0.1:2182")
+	f.register(cmd, "127.0.0.1:2182")
 	cmd.Flags().BoolVar(&data, "data", false, "also record the first 32 bytes of znode data")
 	return cmd
 }

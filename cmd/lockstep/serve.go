@@ -17,7 +17,7 @@ const usualAddress = "127.0.0.1:2181"
 
 func newServe() *cobra.Command {
 	var tick time.Duration
-	var r listenFlags
+	var f listenFlags
 	cmd := &cobra.Command{
 		Use:   "serve [-- COMMAND…]",
 		Short: "Run an in-memory ZooKeeper server for tests",
@@ -47,13 +47,13 @@ live. The recording is saved periodically and again on exit.`,
 			if tick < shortestTick || tick > longestTick {
 				return fmt.Errorf("--tick %v: expected a duration from %v to %v, such as 2s", tick, shortestTick, longestTick)
 			}
-			if err := r.check(cmd, command); err != nil {
+			if err := f.check(cmd, command); err != nil {
 				return err
 			}
-			return r.serve(cmd, capture.InMemory(tick), command, "", "The ZooKeeper test server is ready.")
+			return f.serve(cmd, capture.InMemory(tick), command, "", "The ZooKeeper test server is ready.")
 		},
 	}
-	r.register(cmd, usualAddress)
+	f.register(cmd, usualAddress)
 	cmd.Flags().DurationVar(&tick, "tick", 2*time.Second, "ZooKeeper's tickTime; session timeouts range from 2 to 20 ticks")
 	return cmd
 }
