@@ -28,6 +28,9 @@ func ControlServer(ctx context.Context, addr, chroot, fault string) (string, err
 	limited, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	reply, err := fourletter.Ask(limited, addr, "ctl "+strings.Replace(fault, " /", " "+chroot+"/", 1)+"\n")
+	if ctx.Err() != nil {
+		return "", ctx.Err()
+	}
 	if err == nil && reply == "" {
 		err = errors.New("the server does not accept ctl commands")
 	}
@@ -37,17 +40,19 @@ func ControlServer(ctx context.Context, addr, chroot, fault string) (string, err
 	if reason, refused := strings.CutPrefix(reply, door.Refused); refused {
 		return "", errors.New(strings.TrimSpace(reason))
 	}
-	return reply, ctx.Err()
+	return reply, nil
 }
 
 // ControlEnsemble sends a request to a named ensemble.
 func ControlEnsemble(ctx context.Context, name string, r remote.Request) (remote.Reply, error) {
 	reply, err := remote.Ask(ctx, name, r)
 	switch {
+	case ctx.Err() != nil:
+		return reply, ctx.Err()
 	case err != nil:
 		return reply, Unavailable(ctx, err)
 	case reply.Error == "":
-		return reply, ctx.Err()
+		return reply, nil
 	case r.Do == remote.Break: // the fault is invalid, but the servers are fine
 		return reply, errors.New(reply.Error)
 	}

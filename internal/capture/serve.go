@@ -37,7 +37,7 @@ func InMemory(tick time.Duration) Endpoint {
 // Proxy returns a proxy for real servers, which must be reachable. It records znode data only if data is set.
 func Proxy(ctx context.Context, servers []string, data bool) (Endpoint, error) {
 	timing, err := realzk.Timing(ctx, servers)
-	if err != nil {
+	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return Endpoint{}, backend.Unavailable(ctx, err)
 	}
 	return Endpoint{
