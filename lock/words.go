@@ -115,7 +115,7 @@ func millis(v starlark.Value) time.Duration {
 
 // wait blocks until one of the sources has fired, and gives it; None when the time is over.
 func wait(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if len(a.rest()) == 0 && (a.of(1) == nil || a.of(1) == starlark.None) {
+	if len(a.rest()) == 0 && isOmitted(a.of(1)) {
 		return nil, wrong("wait needs a source or a timeout", "wait(source …, timeout = …)")
 	}
 	return l.wait(t, a.rest(), a.of(1))
@@ -131,7 +131,7 @@ func (l *Lock) wait(t *starlark.Thread, on starlark.Tuple, timeout starlark.Valu
 		sources = append(sources, sourceOf(v))
 	}
 	var over zk.Source
-	if timeout != nil && timeout != starlark.None {
+	if !isOmitted(timeout) {
 		over = l.env.Pause(millis(timeout))
 	}
 	sources = append(sources, over, l.lost)

@@ -11,6 +11,16 @@ import (
 
 const createSignature = "create(name, mode = …, parents = …, ttl = …, value = …, ephemeral = …, sequence = …)"
 
+// The indexes of the optional parameters in createSignature.
+const (
+	modeParam = iota + 1
+	parentsParam
+	ttlParam
+	valueParam
+	ephemeralParam
+	sequenceParam
+)
+
 // errNoMode rejects a create that has only a name, where a persistent znode is more often an oversight than a choice.
 var errNoMode = wrong(`missing argument "mode" in call to create`, zooKeeperKinds["mode"].is)
 
@@ -31,14 +41,14 @@ func createMode(a arguments) (kind zk.Mode, err error) {
 	if len(a.positional) < 2 && !slices.ContainsFunc(a.keywords[1:], func(v starlark.Value) bool { return v != nil }) {
 		return 0, errNoMode
 	}
-	ephemeral, sequence := a.of(5), a.of(6)
-	switch second := a.of(1).(type) {
+	ephemeral, sequence := a.of(ephemeralParam), a.of(sequenceParam)
+	switch second := a.of(modeParam).(type) {
 	case mode:
 		if kind = zk.Mode(second); !isOmitted(ephemeral) || !isOmitted(sequence) {
 			return 0, problem("%s", hints.T("zookeeper.create.mode"))
 		}
 	case starlark.String:
-		if !isOmitted(a.of(4)) {
+		if !isOmitted(a.of(valueParam)) {
 			return 0, problem("%s", hints.T("zookeeper.create.value"))
 		}
 	}
@@ -48,7 +58,7 @@ func createMode(a arguments) (kind zk.Mode, err error) {
 	if sequence == starlark.True {
 		kind |= zk.PersistentSequential
 	}
-	if isOmitted(a.of(3)) {
+	if isOmitted(a.of(ttlParam)) {
 		return kind, nil
 	}
 	lasting, ok := withTTL[kind]
@@ -60,24 +70,24 @@ func createMode(a arguments) (kind zk.Mode, err error) {
 
 // createData returns the new znode's data, which is either the second argument or the one named value.
 func createData(a arguments) []byte {
-	if text, ok := a.of(1).(starlark.String); ok {
+	if text, ok := a.of(modeParam).(starlark.String); ok {
 		return []byte(text)
 	}
-	if value := a.of(4); !isOmitted(value) {
+	if value := a.of(valueParam); !isOmitted(value) {
 		return []byte(textOf(value))
 	}
 	return nil
 }
 
 // createTTL returns the new znode's time to live in milliseconds, or 0.
-func createTTL(a arguments) int64 { return millis(a.of(3)).Milliseconds() }
+func createTTL(a arguments) int64 { return millis(a.of(ttlParam)).Milliseconds() }
 
 // parentMode returns the mode for missing parents, and whether the call asks for them.
 func parentMode(a arguments) (zk.Mode, bool) {
-	if m, ok := a.of(2).(mode); ok {
+	if m, ok := a.of(parentsParam).(mode); ok {
 		return zk.Mode(m), true
 	}
-	return zk.Persistent, a.of(2) == starlark.True
+	return zk.Persistent, a.of(parentsParam) == starlark.True
 }
 
 func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {

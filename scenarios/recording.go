@@ -110,9 +110,10 @@ type stoppedError struct{ error }
 // it is enough. between is called wherever the world stands between two steps, before a move there.
 // It may be nil, which is faster.
 func (p *Play) follow(ctx context.Context, moves []Move, between func() bool, progress func(events int)) error {
+	const checkEvery = 4096 // steps between checks for cancellation and size
 	p.progress = progress
 	for steps := 0; ; steps++ {
-		if steps&0xfff == 0 {
+		if steps%checkEvery == 0 {
 			if err := ctx.Err(); err != nil {
 				return err
 			}
@@ -121,7 +122,7 @@ func (p *Play) follow(ctx context.Context, moves []Move, between func() bool, pr
 			}
 		}
 		if between == nil && len(moves) == 0 {
-			steps += p.drain(0xfff - steps&0xfff)
+			steps += p.drain(checkEvery - 1 - steps%checkEvery)
 		}
 		for {
 			if between != nil && !between() {

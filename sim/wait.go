@@ -61,7 +61,7 @@ func (p *Proc) wait(task int, r *waitRequest) Answer {
 	p.tasks[task].waits = r.ids
 	if s := p.traced(); task == 0 && s.CanWait() && !(s.Waiting && !p.woke && s.WaitOn == r.about) {
 		p.woke = false
-		p.Trace().Add(&trace.Event{At: p.Now(), Kind: trace.Wait, Node: p.node, Peer: trace.NoNode, Cause: p.Cause()})
+		p.EventBecause(p.Cause(), trace.Event{Kind: trace.Wait, Peer: trace.NoNode})
 		p.Trace().SetWaiting(p.Node(), true, r.about)
 	}
 	return nil

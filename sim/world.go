@@ -149,8 +149,8 @@ func (w *World) Step() bool {
 // Drain takes at most limit steps while a client's message is in flight, and returns their number.
 // Before each of these steps, the world is neither quiet nor idle.
 func (w *World) Drain(limit int) (steps int) {
-	for ; steps < limit && w.busy > 0 && w.broken == nil && w.pop(&w.step); steps++ {
-		w.perform(&w.step)
+	for steps < limit && w.busy > 0 && w.Step() {
+		steps++
 	}
 	return steps
 }
