@@ -44,17 +44,24 @@ func catalogueIn(tag string) Catalogue {
 	return Catalogue(all)
 }
 
-// displayCatalogues holds each service's catalogue in the display language.
-var displayCatalogues = i18n.Cached(func() map[*traits.Traits]Catalogue {
-	base, all := i18n.Messages(catalogueIn(i18n.Language())), map[*traits.Traits]Catalogue{}
+func displayCatalogue() Catalogue {
+	if tag := i18n.Language(); tag != i18n.Source {
+		return catalogueIn(tag)
+	}
+	return English
+}
+
+// serviceCatalogues builds each service's variant of the display catalogue on first use.
+var serviceCatalogues = func() map[*traits.Traits]func() Catalogue {
+	all := map[*traits.Traits]func() Catalogue{}
 	for _, service := range traits.All {
-		all[service] = Catalogue(base.For(service.Messages))
+		all[service] = i18n.Cached(func() Catalogue { return Catalogue(i18n.Messages(displayCatalogue()).For(service.Messages)) })
 	}
 	return all
-})
+}()
 
 // Of returns a Teller that uses the display language and the terms of the trace's service.
 func Of(t *trace.Trace) Teller {
 	service := traits.Of(t)
-	return Teller{Catalogue: displayCatalogues()[service], Rows: service.Rows}
+	return Teller{Catalogue: serviceCatalogues[service](), Rows: service.Rows}
 }
