@@ -110,8 +110,8 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 	}
 }
 
-// renewableKeys returns the keys whose full TTL a request would restore a millisecond later. While the clock stands still, a
-// renewal such as PEXPIRE GT finds nothing to do.
+// renewableKeys returns the keys whose full TTL a request would restore a millisecond later. Until the clock advances, a
+// renewal such as PEXPIRE GT has no effect.
 func renewableKeys(op Op, from *State) (keys []string) {
 	later := from.server.clone().(*redisServer)
 	later.serve(op, from.now+1, &Effect{})
