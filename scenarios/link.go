@@ -22,7 +22,7 @@ import (
 
 // A link identifies a run, and a step of it, in one line:
 //
-//	lesson=queue,set=n=3,move=57+crash+c1,step=12
+//	lesson=queue,set=n=3,move=57+inject+crash+c1,step=12
 //
 // It is the fragment of a URL, so browsers do not send it to a server, and it uses only characters that shells and chat
 // programs leave unchanged. Opening a link replays the run and, if no step is given, goes to the last move. A run that
@@ -156,6 +156,9 @@ func (l *link) String() string {
 	}
 	for _, m := range l.moves {
 		text := strconv.Itoa(m.At)
+		if m.Fault != nil && m.Lasting {
+			text += " " + injectKeyword
+		}
 		if !m.isEditMarker() {
 			text += " " + m.String()
 		} else if m.Complete {
@@ -299,6 +302,7 @@ func parseMove(text string) (Move, error) {
 		m.Pick = &Pick{node, from}
 		return m, nil
 	}
+	action, m.Lasting = strings.CutPrefix(action, injectKeyword+" ")
 	f, err := fault.Read(action)
 	m.Fault = &f
 	return m, err

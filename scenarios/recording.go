@@ -53,6 +53,9 @@ type Move struct {
 
 	// Complete lets every client finish its job after the script ends. It applies only to a move without Fault or Pick.
 	Complete bool
+	// Lasting keeps the rest of the script from undoing or hiding the fault: an impaired holder keeps working, and
+	// healthy clients still release the lock. It applies only to a move with Fault.
+	Lasting bool
 }
 
 // isEditMarker reports whether the move has neither a fault nor a pick, and so marks where an edited lock diverges.

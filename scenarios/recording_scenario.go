@@ -135,7 +135,7 @@ func (r *Recording) scenarioFile() savedFile {
 	} else {
 		f.Text, f.Card = escapeOptional(p.Text), r.savedCard()
 	}
-	if len(p.Locks) > 1 {
+	if p.Locks[0] != "" { // the scenario names its locks
 		f.Locks = p.Locks
 	}
 	f.Job = savedTasks(p.Jobs[""])

@@ -62,6 +62,7 @@ type savedMove struct {
 	Take  *savedPick  `json:"take,omitempty"`
 
 	Complete bool `json:"complete,omitempty"`
+	Lasting  bool `json:"lasting,omitempty"`
 }
 
 type savedFault struct {
@@ -144,7 +145,7 @@ func toSavedMove(m Move) savedMove {
 	if m.Fault.Kind.Timed() {
 		f.By = formatValue(m.Fault.By)
 	}
-	return savedMove{At: m.At, Fault: f}
+	return savedMove{At: m.At, Fault: f, Lasting: m.Lasting}
 }
 
 // jsonSafe converts infinities and NaN, which JSON cannot represent, to strings.
@@ -281,6 +282,7 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 	if !ok {
 		return move, fmt.Errorf("unknown fault %q", m.Fault.Kind)
 	}
+	move.Lasting = m.Lasting
 	move.Fault = &fault.Fault{Kind: kind, Node: m.Fault.Node, Peer: m.Fault.From}
 	if m.Fault.By != "" {
 		by, err := time.ParseDuration(m.Fault.By)

@@ -85,6 +85,7 @@ type runner struct {
 	// completeJobs makes clients finish their jobs after the script ends, and completing is set once they have started
 	// doing so. See run_completion.go.
 	completeJobs, completing bool
+	lasting                  lastingState // see run_lasting.go
 	// actionHook, if not nil, intercepts every action. It must call its second argument to perform the action.
 	actionHook func(*Step, func() error) error
 }
@@ -156,7 +157,7 @@ func (r *runner) next() (*waitSpec, error) {
 	switch {
 	case r.pc == len(r.code) && r.ended:
 		return r.continueNextClient()
-	case r.completing:
+	case r.completing, r.pc == len(r.code) && r.releasesHolders():
 		return &waitSpec{until: r.canContinue}, nil
 	case r.pc == len(r.code):
 		return &waitSpec{canDrain: true}, nil
@@ -172,6 +173,16 @@ func (r *runner) next() (*waitSpec, error) {
 		}
 		return nil, nil
 	}
+	if r.lasting.active {
+		if w, handled, err := r.adaptStep(in.step); handled {
+			return w, err
+		}
+	}
+	return r.execute(in)
+}
+
+// execute executes the script step of an instruction, or returns what the script must wait for first.
+func (r *runner) execute(in instruction) (*waitSpec, error) {
 	switch s := in.step; s.Kind {
 	case Repeat:
 		if s.Count == 0 {

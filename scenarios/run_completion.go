@@ -21,19 +21,23 @@ func (s *Simulation) awaitsOrder(client string) bool {
 }
 
 // nextUnfinished returns a client that is waiting for an order to continue its job. It returns false if there is none
-// or completeJobs is not set. Lock holders come first, because an idle client that continues closes its session, which
-// removes any znode that it has leaked.
+// that the runner should continue. Lock holders come first, because an idle client that continues closes its session,
+// which removes any znode that it has leaked. Other clients are continued only if completeJobs is set.
 func (r *runner) nextUnfinished() (client string, ok bool) {
-	if !r.completeJobs {
+	if !r.completeJobs && !r.releasesHolders() {
 		return "", false
 	}
 	world, t := r.backend.(dryRunner), r.backend.Trace()
+	ready := func(client string) bool { return world.awaitsOrder(client) && !r.impaired(client) }
 	for _, n := range t.Summary().Believers {
-		if world.awaitsOrder(t.Name(n)) {
+		if ready(t.Name(n)) {
 			return t.Name(n), true
 		}
 	}
-	if i := slices.IndexFunc(r.plan.Processes, world.awaitsOrder); i >= 0 {
+	if !r.completeJobs {
+		return "", false
+	}
+	if i := slices.IndexFunc(r.plan.Processes, ready); i >= 0 {
 		return r.plan.Processes[i], true
 	}
 	return "", false

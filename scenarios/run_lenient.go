@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 
 	"lockstep/trace/fault"
 )
@@ -55,7 +56,10 @@ func (s *Simulation) Told(process string) bool {
 // canOrder reports whether a "release" or "go on" step would have an effect on a client now.
 func (r *runner) canOrder(client string) bool {
 	world := r.backend.(dryRunner)
-	return world.CanOrder(client) == nil || r.completeJobs && world.awaitsOrder(client)
+	if r.impaired(client) {
+		return false
+	}
+	return world.CanOrder(client) == nil || (r.completeJobs || r.lasting.active) && world.awaitsOrder(client)
 }
 
 // canPerform reports whether the step can be performed now.
@@ -96,12 +100,18 @@ func (r *runner) alreadyOrdered(s *Step) bool {
 }
 
 // resolveTarget returns the client that a step's target refers to. It returns false if the target is [TheHolder] and no
-// client holds the lock.
+// client holds the lock, apart from clients that the user has impaired.
 func (r *runner) resolveTarget(target string) (client string, ok bool) {
-	if target == TheHolder {
-		return r.holder()
+	if target != TheHolder {
+		return target, true
 	}
-	return target, true
+	t := r.backend.Trace()
+	for _, n := range t.Summary().Believers {
+		if !r.impaired(t.Name(n)) {
+			return t.Name(n), true
+		}
+	}
+	return "", false
 }
 
 // skip records a step as skipped. For a "release" step with several targets, it still sends the order to the clients
@@ -114,6 +124,9 @@ func (r *runner) skip(s *Step) {
 		for _, target := range s.Targets {
 			if target == TheHolder || !r.canOrder(target) || r.order(target) != nil {
 				text += " " + target
+			}
+			if r.impaired(target) {
+				r.lasting.withheld = append(slices.Clip(r.lasting.withheld), target)
 			}
 		}
 		text = "release" + text

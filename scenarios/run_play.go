@@ -213,6 +213,9 @@ func (p *Play) Move(m Move) error {
 	if m.Complete {
 		return nil
 	}
+	if m.Fault != nil && m.Lasting {
+		return p.injectLasting(*m.Fault)
+	}
 	if m.Fault != nil {
 		return p.Inject(*m.Fault)
 	}

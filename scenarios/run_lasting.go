@@ -1,0 +1,158 @@
+package scenarios
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// A script is written for a run without the user's fault. Followed blindly, it would release a partitioned holder
+// before its session expires, or heal the partition. After a [Move] with Lasting set, the runner therefore adapts the
+// script:
+//
+//   - It skips the steps that involve an impaired node, and the faults that would undo the user's.
+//   - It announces the script's remaining faults, so that they are not mistaken for effects of the user's.
+//   - It releases healthy holders whose turn the script did not foresee.
+
+// injectKeyword precedes the fault of a lasting move in a link.
+const injectKeyword = "inject"
+
+var branchText = i18n.Area("branch")
+
+// A lastingFault is a user's fault that is still in effect.
+type lastingFault struct {
+	fault.Fault
+	session int64 // the target's session when the fault was injected
+}
+
+// lastingState is the runner's record of the user's lasting moves. Its slices are shared between clones, and so are
+// never modified in place.
+type lastingState struct {
+	active   bool // whether a lasting move has been applied
+	faults   []lastingFault
+	withheld []string // impaired clients that the script would have released
+	lingered bool     // whether the script has paused for an overlap; see adaptStep
+}
+
+// injectLasting injects the fault of a lasting move. A client that recovers then receives the order that it missed.
+func (p *Play) injectLasting(f fault.Fault) error {
+	r := p.runner
+	session := r.proc(f.Node).Session
+	if err := p.Inject(f); err != nil {
+		return err
+	}
+	if p.wait != nil && p.wait.duration == 0 {
+		p.wait = nil // reconsider the current step
+	}
+	l := &r.lasting
+	l.active = true
+	l.faults = slices.DeleteFunc(slices.Clone(l.faults), func(old lastingFault) bool { return old.Node == f.Node && undoes(f, old.Fault) })
+	if !f.Kind.IsRecovery() {
+		l.faults = append(l.faults, lastingFault{f, session})
+		return nil
+	}
+	i := slices.Index(l.withheld, f.Node)
+	if i < 0 || r.impaired(f.Node) {
+		return nil
+	}
+	l.withheld = slices.Delete(slices.Clone(l.withheld), i, i+1)
+	if !r.canOrder(f.Node) {
+		return nil
+	}
+	return r.order(f.Node)
+}
+
+// undoes reports whether f ends the effect of an earlier fault with the same target.
+func undoes(f, earlier fault.Fault) bool {
+	undo := earlier.Kind.Spec().Undo
+	return undo != nil && *undo == f.Kind ||
+		f.Kind == fault.Restart && earlier.Kind == fault.Pause ||
+		f.Kind == fault.Delay && earlier.Kind == fault.Delay
+}
+
+// proc returns the current state of a node, or the zero value if there is no such node.
+func (r *runner) proc(name string) trace.Proc {
+	t := r.backend.Trace()
+	if n, ok := t.NodeNamed(name); ok {
+		return t.Head().Procs[n]
+	}
+	return trace.Proc{}
+}
+
+// impaired reports whether the user has crashed, paused or partitioned a node, or ended its current session.
+func (r *runner) impaired(name string) bool {
+	return slices.ContainsFunc(r.lasting.faults, func(f lastingFault) bool {
+		return f.Node == name && (f.Kind.Spec().Undo != nil || f.Kind.Needs(fault.Sessions) && r.proc(name).Session == f.session)
+	})
+}
+
+// interferes reports whether the scripted fault f would undo or hide one of the user's faults.
+func (r *runner) interferes(f fault.Fault) bool {
+	if !f.Kind.IsRecovery() && r.impaired(f.Node) {
+		return true
+	}
+	isServer := func(name string) bool { return slices.Contains(r.plan.Servers, name) }
+	return slices.ContainsFunc(r.lasting.faults, func(own lastingFault) bool {
+		sharesLink := f.Kind.OnLink() && (f.Peer == own.Node || f.Peer == "" && isServer(f.Node) && isServer(own.Node))
+		return (f.Node == own.Node || sharesLink) && undoes(f, own.Fault)
+	})
+}
+
+// adaptStep adjusts script step s to the user's lasting faults. If it reports that it has handled the step, the runner
+// does not execute the step now, and waits for w unless that is nil.
+func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
+	switch {
+	case r.mustSkip(s):
+		r.skip(s)
+		r.pc++
+		return nil, true, nil
+	case s.Kind == Inject && r.canPerform(s):
+		r.announceFault()
+		return nil, false, nil
+	case s.Kind != Release:
+		return nil, false, nil
+	case r.canPerform(s):
+		// Scripts often release a holder as soon as it acquires the lock, which would make an overlap last no time.
+		holders := r.backend.Trace().Summary().Believers
+		isImpaired := func(n trace.Node) bool { return r.impaired(r.backend.Trace().Name(n)) }
+		if r.lasting.lingered || !slices.ContainsFunc(holders, isImpaired) {
+			return nil, false, nil
+		}
+		r.lasting.lingered = true
+		return &waitSpec{step: s, duration: min(time.Second, r.backend.Timing().Timeout/4)}, true, nil
+	case r.canContinue(): // the lock went to another client than the script expects
+		holder, _ := r.nextUnfinished()
+		return nil, true, r.order(holder)
+	}
+	return &waitSpec{step: s, until: func() bool { return r.canPerform(s) || r.canContinue() }}, true, nil
+}
+
+// mustSkip reports whether step s involves an impaired node, would undo a user's fault, or repairs a fault that is not
+// in effect.
+func (r *runner) mustSkip(s *Step) bool {
+	switch s.Kind {
+	case Until:
+		return r.impaired(s.Until.Who) && !r.condition(s.Until)()
+	case Release:
+		return slices.ContainsFunc(s.Targets, r.impaired)
+	case Inject:
+		f, err := r.resolveFault(s.Fault)
+		return err == nil && r.interferes(f) || s.Fault.Kind.IsRecovery() && !r.canPerform(s)
+	}
+	return false
+}
+
+// announceFault narrates that the next fault is the script's rather than the user's.
+func (r *runner) announceFault() {
+	s := &Step{Kind: Say, Text: branchText.English().T("scripted")}
+	r.do(s, func() error { r.backend.Say(s.Text); return nil })
+}
+
+// releasesHolders reports whether the runner releases healthy holders that the script has missed. It does so after a
+// lasting move, unless the script never releases a lock.
+func (r *runner) releasesHolders() bool {
+	return r.lasting.active && slices.ContainsFunc(r.code, func(in instruction) bool { return in.step != nil && in.step.Kind == Release })
+}

@@ -1,0 +1,134 @@
+package scenarios
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// lastingMove returns a lasting move that injects a fault, which is given in script syntax.
+func lastingMove(t testing.TB, at int, text string) Move {
+	t.Helper()
+	f, err := fault.Read(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Move{At: at, Fault: &f, Lasting: true}
+}
+
+// faultsOf lists the faults of a run. Those that the run announces as scripted are in brackets.
+func faultsOf(r *Recording) string {
+	var all []string
+	c := r.Trace.Cursor()
+	for _, l := range r.Trace.Summary().Landmarks {
+		if e := c.At(l.Event); l.Mark == trace.FaultMark {
+			text := r.Trace.FaultOf(&e).String()
+			if c.At(l.Event-1).Text == branchText.English().T("scripted") {
+				text = "[" + text + "]"
+			}
+			all = append(all, text)
+		}
+	}
+	return strings.Join(all, ", ")
+}
+
+func TestScriptAdaptsToLastingFault(t *testing.T) {
+	for _, c := range []struct {
+		lesson, fault    string
+		faults, acquired string
+		holders          int
+		stillHolding     string
+	}{
+		{"queue", "cut c1", "cut c1", "[c1 c2 c3 c4 c5]", 2, "[c1]"},
+		{"queue", "pause c1", "pause c1", "[c1 c2 c3 c4 c5]", 2, "[c1]"},
+		{"queue", "expire c1", "expire c1", "[c1 c2 c3 c4 c5]", 2, "[]"},
+		{"queue", "crash c3", "crash c3", "[c1 c2 c4 c5]", 1, "[]"},
+		{"session-expiry", "cut c1", "cut c1", "[c1 c2 c3]", 2, "[c1]"},
+		{"session-expiry", "crash c2", "crash c2, [cut c1], [heal c1]", "[c1 c3]", 1, "[]"},
+		{"crash-persistent", "close c1", "close c1", "[c1]", 1, "[]"},
+		{"crash-persistent", "pause c2", "pause c2, [crash c1]", "[c1]", 1, "[]"},
+		{"election", "pause c1", "pause c1", "[c1 c2]", 2, "[c1 c2]"},
+		{"watchdog", "cut c1", "cut c1", "[c1 c2]", 2, "[c1]"},
+	} {
+		r := recordLesson(t, c.lesson, nil)
+		b := mustBranch(t, r, lastingMove(t, allWaitingAt(t, r), c.fault))
+		var holding []string
+		for _, n := range b.Trace.Head().Holders() {
+			holding = append(holding, b.Trace.Name(n))
+		}
+		got := fmt.Sprintln(faultsOf(b), b.Result.Acquired, b.Result.MaxHolders, holding)
+		if want := fmt.Sprintln(c.faults, c.acquired, c.holders, c.stillHolding); got != want {
+			t.Errorf("%s, %s:\n got %swant %s", c.lesson, c.fault, got, want)
+		}
+		if c.holders > 1 && b.Result.OverlapMS < 100 {
+			t.Errorf("%s, %s: the overlap lasts only %d ms", c.lesson, c.fault, b.Result.OverlapMS)
+		}
+	}
+}
+
+// A holder that recovers in time receives the release that it missed.
+func TestRecoveredHolderReleases(t *testing.T) {
+	r := recordLesson(t, "read-write", nil)
+	b := mustBranch(t, r, lastingMove(t, r.Questions[0].Event, "pause ann"))
+	b = mustBranch(t, b, lastingMove(t, b.LeftOut[0].Event+1, "resume ann"))
+	if !slices.Equal(b.Result.Acquired, r.Result.Acquired) || len(b.Result.Violations) > 0 || b.Trace.Head().Holders() != nil {
+		t.Errorf("acquired %v, violations %v, final holders %v", b.Result.Acquired, b.Result.Violations, b.Trace.Head().Holders())
+	}
+}
+
+// Links, trace files and saved scenarios reproduce both kinds of fault move, which give different runs.
+func TestLastingMoveRoundTrip(t *testing.T) {
+	r := recordLesson(t, "session-expiry", nil)
+	for _, text := range []string{"cut c1", "crash c2"} {
+		for lasting, keyword := range map[bool]string{false: "", true: "inject+"} {
+			m := lastingMove(t, r.Boundary(allWaitingAt(t, r)), text)
+			m.Lasting = lasting
+			b := mustBranch(t, r, m)
+			link, err := b.Link(0)
+			if want := fmt.Sprintf("move=%d+%s%s", m.At, keyword, escape(text)); err != nil || !strings.HasSuffix(link, want) {
+				t.Fatalf("got link %s, %v; want suffix %s", link, err, want)
+			}
+			linked, _, err := OpenLink(t.Context(), link, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var traceFile, scenarioFile bytes.Buffer
+			if err := errors.Join(b.SaveTrace(&traceFile), b.Save(&scenarioFile)); err != nil {
+				t.Fatal(err)
+			}
+			opened, err := OpenTrace(&traceFile)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for form, got := range map[string]*Recording{
+				"link":     linked,
+				"trace":    mustRecord(t, opened.Plan, opened.Moves...),
+				"scenario": mustRecord(t, mustBind(t, mustParse(t, scenarioFile.String()), nil)),
+			} {
+				if at, differ := trace.BehaviorDifference(got.Trace, b.Trace); differ {
+					t.Errorf("%s: the %s differs at event %d", link, form, at)
+				}
+			}
+		}
+	}
+}
+
+func TestSaveWithOneNamedLock(t *testing.T) {
+	const text = "title: One\nchapter: Test\ngoal: Test.\nlock: queue\nlocks: [orders]\nprocesses: 2\nscript:\n  - start: all\n  - until: settled\n  - release: holder\n"
+	r := mustRecord(t, mustBind(t, mustParse(t, text), nil))
+	b := mustBranch(t, r, lastingMove(t, allWaitingAt(t, r), "crash c1"))
+	var file bytes.Buffer
+	if err := b.Save(&file); err != nil {
+		t.Fatal(err)
+	}
+	saved := mustRecord(t, mustBind(t, mustParse(t, file.String()), nil))
+	if at, differ := trace.BehaviorDifference(saved.Trace, b.Trace); differ {
+		t.Errorf("the saved scenario differs at event %d:\n%s", at, &file)
+	}
+}
