@@ -101,6 +101,8 @@ func (f *Finding) describe(text i18n.Messages) string {
 		return text.T("violation.named-invariant", "invariant", f.Says)
 	case f.fencedOut:
 		return text.T("violation.token-order")
+	case f.What == UnexpectedError && f.failure.Function == "background":
+		return text.T("violation.background")
 	case f.livelock:
 		return text.T("violation.livelock")
 	case f.lockedOut:

@@ -70,7 +70,7 @@ func (m *model) enabledMoves(w *world, list []move) []move {
 			} else if w.faultsLeft[Expiry] > 0 {
 				list = append(list, move{kind: expireEarly, arg: uint16(k)})
 			}
-		case r.Kind == store.Ephemeral && !abandoned[owner] && (w.clients[owner].Finished || r.Session != int(w.session(owner))):
+		case r.Kind == store.Ephemeral && !abandoned[owner] && (w.sessionAbandoned(owner) || r.Session != int(w.session(owner))):
 			list, abandoned[owner] = append(list, move{expireSession, uint8(owner), uint16(k)}), true
 		}
 	}

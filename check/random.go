@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"sort"
 	"time"
@@ -90,7 +91,12 @@ type action struct {
 
 func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, s schedule, stopAtFencing bool) (*timedRun, error) {
 	p, deletions := *plan, 0
-	p.World.Jitter = s.jitter
+	p.World.Jitter, p.Jobs = s.jitter, maps.Clone(p.Jobs)
+	for i, c := range s.clients {
+		if name := p.Processes[i]; c.stays {
+			p.Jobs[name] = withIdleEnd(plan).Job(name)
+		}
+	}
 	for _, f := range s.faults {
 		if f.kind == Deletion {
 			deletions++
@@ -188,7 +194,7 @@ func (r *timedRun) scheduleTriggered() {
 		if r.proc(i).Holds == "" {
 			r.releaseAt[i] = 0
 		}
-		if r.releaseScheduled[i] || !r.world.AwaitsOrder(trace.Node(i), scenarios.GoOn) {
+		if r.releaseScheduled[i] || r.staysIdle(i) || !r.world.AwaitsOrder(trace.Node(i), scenarios.GoOn) {
 			continue
 		}
 		if r.releaseScheduled[i] = true; r.releaseAt[i] == 0 { // nested holds share one release time

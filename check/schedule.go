@@ -18,6 +18,7 @@ type schedule struct {
 
 type clientSchedule struct {
 	absent      bool
+	stays       bool // the client stays connected after its last release
 	start, hold time.Duration
 }
 
@@ -58,6 +59,9 @@ func randomSchedule(p *scenarios.Plan, o *Options, hold time.Duration, seed uint
 			}
 		}
 	}
+	for i := range s.clients {
+		s.clients[i].stays = rng.IntN(3) == 0 && closesAfterRelease(p, p.Job(p.Processes[i]))
+	}
 	return s
 }
 
@@ -74,6 +78,9 @@ func (s schedule) simplifications(dropClients bool) (all []func(*schedule) bool)
 	}
 	for i := range slices.Backward(s.clients) {
 		all = append(all, func(s *schedule) bool { s.clients[i].absent = true; return dropClients })
+		if s.clients[i].stays {
+			all = append(all, func(s *schedule) bool { s.clients[i].stays = false; return true })
+		}
 	}
 	for _, unit := range []time.Duration{1000 * time.Hour, time.Second, 10 * time.Millisecond} {
 		all = append(all, func(s *schedule) bool { return shorten(&s.jitter, unit) })

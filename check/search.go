@@ -45,6 +45,7 @@ type searcher struct {
 
 	unconfirmed [NeedsFencing + 1]int // number of consecutive failed replays, by kind of violation
 	tooCoarse   bool
+	needsIdle   bool // the search must start over with clients that stay connected; see model.reliesOnClose
 }
 
 func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstraction) (*Result, error) {
@@ -55,6 +56,9 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 	defer m.close()
 	s := &searcher{model: m, options: o, graph: newGraph(len(p.Processes)), result: &Result{Requests: o.requestLimit(p)}}
 	limit := s.explore()
+	if s.needsIdle && s.result.Mistake == nil {
+		return search(ctx, withIdleEnd(p), o, a)
+	}
 	if limit == "" {
 		s.findLivelock()
 		limit = s.limitReached()
@@ -70,7 +74,7 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 }
 
 func (s *searcher) done() bool {
-	return s.result.Mistake != nil || s.tooCoarse || s.unsupportedFeature != "" || s.ctx.Err() != nil
+	return s.result.Mistake != nil || s.tooCoarse || s.needsIdle || s.unsupportedFeature != "" || s.ctx.Err() != nil
 }
 
 // explore builds the state graph. If a limit or an unsupported feature stops it, it returns a message that describes
@@ -113,6 +117,7 @@ func (s *searcher) explore() (limit string) {
 }
 
 func (s *searcher) checkProgress(state int, w *world, enabled []move) {
+	s.needsIdle = s.reliesOnClose(w)
 	if stuck := w.busyClient(); stuck >= 0 && !slices.ContainsFunc(enabled, w.isObligatory) {
 		s.confirm(violation{kind: Stuck, client: stuck}, state, counterexample{})
 	}

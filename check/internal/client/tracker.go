@@ -5,9 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/database"
 	"lockstep/lock"
-	"lockstep/redis"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -88,12 +86,11 @@ func (t *Tracker) Leave(l *lock.Lock, r lock.Return) {
 	}
 }
 
-// TaskFailed implements lock.Probe. It reports a Failed event if a background task ended with an error reply from Redis
-// or a database, and ignores other errors.
+// TaskFailed implements lock.Probe. It reports a Failed event unless the task ended with the client's ZooKeeper session
+// or connection, as every task does when the job ends.
 func (t *Tracker) TaskFailed(r lock.Return) {
-	_, byRedis := errors.AsType[redis.Error](r.Err)
-	_, bySQL := errors.AsType[database.Error](r.Err)
-	if byRedis || bySQL {
+	ended := []error{lock.ErrSessionLost, zk.ErrSessionClosing, zk.ErrSessionExpired, zk.ErrConnectionLoss}
+	if !slices.ContainsFunc(ended, func(err error) bool { return errors.Is(r.Err, err) }) {
 		t.Report(Event{Kind: Failed, Holds: t.Holds, Failure: r})
 	}
 }

@@ -1,0 +1,50 @@
+package check
+
+import (
+	"slices"
+
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// A client closes its session when its job ends. That deletes its ephemeral znodes and stops its background tasks, and
+// so hides a release that leaves either behind. A real client may stay connected, which the checker represents by a
+// final "wait" task: a client that holds no lock may wait forever.
+
+// closesAfterRelease reports whether a client that runs the job closes its session right after using the lock.
+func closesAfterRelease(p *scenarios.Plan, job []scenarios.Task) bool {
+	return serviceOf(p).Sessions && hasTask(job, "release") && job[len(job)-1].Does != "wait"
+}
+
+// withIdleEnd returns a copy of p in which each client waits for an order before it closes its session.
+func withIdleEnd(p *scenarios.Plan) *scenarios.Plan {
+	return mapJobs(p, func(job []scenarios.Task) []scenarios.Task {
+		if !closesAfterRelease(p, job) {
+			return job
+		}
+		return append(slices.Clip(job), scenarios.Task{Does: "wait"})
+	})
+}
+
+// reliesOnClose reports whether the end of a client's job is about to clean up after the recipe. Until that happens, an
+// idle client is indistinguishable from a finished one, so the search can omit the states that [withIdleEnd] adds.
+func (m *model) reliesOnClose(w *world) bool {
+	for i := range w.clients {
+		c := &w.clients[i]
+		closing := c.Finished || !c.Busy && slices.ContainsFunc(c.Calls, isCloseRequest)
+		if (c.Background || closing && w.ownsRecords(i)) && closesAfterRelease(m.plan, m.plan.Job(m.plan.Processes[i])) {
+			return true
+		}
+	}
+	return false
+}
+
+// staysIdle reports whether client i of a random run is idle and has chosen to remain so.
+func (r *timedRun) staysIdle(i int) bool {
+	return r.clients[i].stays && r.proc(i).Phase == trace.Idle && r.world.AwaitsOrder(trace.Node(i), scenarios.GoOn)
+}
+
+// sessionAbandoned reports whether client i has stopped using its current session, which the server may still keep.
+func (w *world) sessionAbandoned(i int) bool {
+	return w.clients[i].Finished || w.clients[i].Proc.View == trace.SessionClosed
+}
