@@ -95,7 +95,11 @@ func closeSession(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, err
 		return nil, err
 	}
 	l.sessionClosed = true
-	_ = l.place.ZK.Close() // as in kazoo, a failure is not reported
+	// As in kazoo, a failure is not reported. If the request is lost, the second call keeps the client from reconnecting,
+	// so that the session expires.
+	if l.place.ZK.Close() == zk.ErrConnectionLoss {
+		_ = l.place.ZK.Close()
+	}
 	return starlark.None, nil
 }
 
