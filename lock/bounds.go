@@ -50,9 +50,15 @@ const maxValueDepth = 1000
 // deepSize returns the size in steps of v and everything it contains. It stops early, with a result greater than limit,
 // if v is too large or too deeply nested.
 func deepSize(v starlark.Value, limit, depth int) int {
+	if names, ok := v.(*childNames); ok {
+		if names.items == nil {
+			return 1 + len(names.list)
+		}
+		v = names.items
+	}
 	n := shallowSize(v)
 	inner, ok := v.(starlark.Iterable)
-	if !ok || n > limit || is[*childNames](v) || v.Type() == "range" {
+	if !ok || n > limit || v.Type() == "range" {
 		return n
 	}
 	if depth == maxValueDepth {
@@ -77,6 +83,8 @@ func deepSize(v starlark.Value, limit, depth int) int {
 func shallowSize(v starlark.Value) int {
 	switch v := v.(type) {
 	case starlark.String:
+		return 1 + len(v)/16
+	case starlark.Bytes:
 		return 1 + len(v)/16
 	case starlark.Int:
 		if _, small := v.Int64(); small {
@@ -111,24 +119,22 @@ func (l *Lock) retainedSize(t *starlark.Thread) int {
 // the latter are not valid identifiers, so a recipe cannot refer to them.
 var guards = makeGuards()
 
-// The names of the guards for slicing and for method selection.
+// The names of the guards for slicing, for hashing a key and for method selection.
 const (
 	sliceGuard  = "[:]"
+	keyGuard    = "[]"
 	methodGuard = "."
 )
 
 func makeGuards() starlark.StringDict {
-	all := starlark.StringDict{}
-	for _, name := range []string{"abs", "all", "any", "bool", "dict", "enumerate", "float", "int", "len", "list", "max", "min", "range",
-		"reversed", "sorted", "str", "tuple", "type", "zip"} {
-		all[name] = guardBuiltin(starlark.Universe[name].(*starlark.Builtin))
-	}
+	all := standardFunctions()
 	guard := func(name string, impl func(*starlark.Thread, starlark.Tuple) (starlark.Value, error)) {
 		all[name] = starlark.NewBuiltin(name, func(t *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (starlark.Value, error) {
 			return impl(t, args)
 		})
 	}
-	for _, op := range []syntax.Token{syntax.PLUS, syntax.STAR, syntax.PERCENT, syntax.PIPE, syntax.IN, syntax.NOT_IN, syntax.EQL, syntax.NEQ} {
+	for _, op := range []syntax.Token{syntax.PLUS, syntax.STAR, syntax.PERCENT, syntax.PIPE, syntax.IN, syntax.NOT_IN, syntax.EQL, syntax.NEQ,
+		syntax.LT, syntax.LE, syntax.GT, syntax.GE} {
 		guard(op.String(), func(t *starlark.Thread, args starlark.Tuple) (starlark.Value, error) {
 			if err := chargeSteps(t, operatorCost(op, args[0], args[1])); err != nil {
 				return nil, err
@@ -137,7 +143,7 @@ func makeGuards() starlark.StringDict {
 			if err != nil {
 				return nil, err
 			}
-			return applyOperator(op, x, y)
+			return applyOperator(t, op, x, y)
 		})
 	}
 	// The guard of an augmented assignment receives the target's value and the right operand. It charges for the
@@ -154,71 +160,17 @@ func makeGuards() starlark.StringDict {
 	guard(sliceGuard, func(t *starlark.Thread, args starlark.Tuple) (starlark.Value, error) {
 		return args[0], chargeSteps(t, shallowSize(args[0]))
 	})
+	guard(keyGuard, func(t *starlark.Thread, args starlark.Tuple) (starlark.Value, error) {
+		return args[0], chargeSteps(t, deepSize(args[0], maxSteps, 0)-1)
+	})
 	guard(methodGuard, guardedAttr)
 	guard(fieldGuard, requireField)
 	return all
 }
 
-// guardedAttr evaluates x.name, given x and name. If the result is one of Starlark's own methods, it returns a guarded
-// version.
-func guardedAttr(_ *starlark.Thread, args starlark.Tuple) (v starlark.Value, err error) {
-	name := string(args[1].(starlark.String))
-	if x, ok := args[0].(starlark.HasAttrs); ok {
-		v, err = x.Attr(name)
-	}
-	if v == nil && err == nil {
-		return nil, unknownField(args[0], name)
-	}
-	if b, ok := v.(*starlark.Builtin); ok && !is[*childNames](args[0]) {
-		return guardBuiltin(b).BindReceiver(args[0]), err
-	}
-	return v, err
-}
-
-// guardBuiltin wraps b so that each call is charged for the size of its receiver and positional arguments. The
-// arguments of "len", "type", "bool" and "range" are not charged.
-func guardBuiltin(b *starlark.Builtin) *starlark.Builtin {
-	return starlark.NewBuiltin(b.Name(), func(t *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, kwargs []starlark.Tuple) (starlark.Value, error) {
-		steps := 0
-		if r := b.Receiver(); r != nil {
-			steps = shallowSize(r)
-		}
-		for _, v := range args {
-			switch b.Name() {
-			case "len", "type", "bool", "range":
-				continue
-			case "str":
-				steps += deepSize(v, maxSteps, 0)
-			case "join":
-				steps += deepSize(v, maxSteps, 0) + steps*shallowSize(v)
-			default:
-				steps += shallowSize(v)
-			}
-		}
-		if err := chargeSteps(t, steps); err != nil {
-			return nil, err
-		}
-		return b.CallInternal(t, args, kwargs)
-	})
-}
-
-// costlyMethods is the set of string, list and dict methods whose cost may grow with the size of the receiver.
-var costlyMethods = func() map[string]bool {
-	all := map[string]bool{}
-	for _, v := range []starlark.HasAttrs{starlark.String(""), &starlark.List{}, &starlark.Dict{}} {
-		for _, name := range v.AttrNames() {
-			all[name] = true
-		}
-	}
-	for _, name := range []string{"append", "pop", "get", "setdefault", "clear", "popitem"} {
-		delete(all, name)
-	}
-	return all
-}()
-
 // operatorCost returns the number of steps to charge for x op y.
 func operatorCost(op syntax.Token, x, y starlark.Value) int {
-	if op == syntax.EQL || op == syntax.NEQ {
+	if isComparison(op) { // applyOperator charges for it
 		return 0
 	}
 	a, b := shallowSize(x), shallowSize(y)
@@ -239,7 +191,7 @@ func operatorCost(op syntax.Token, x, y starlark.Value) int {
 			return a + deepSize(y, maxSteps, 0)
 		}
 	case syntax.IN, syntax.NOT_IN:
-		return b
+		return b + deepSize(x, maxSteps, 0) - 1
 	}
 	return a + b
 }
@@ -264,6 +216,10 @@ func guardChildren(node reflect.Value) {
 	if node.Kind() != reflect.Struct {
 		return
 	}
+	var target syntax.Expr
+	if a, ok := node.Addr().Interface().(*syntax.AssignStmt); ok {
+		target, _ = instrument.CopyTarget(a.LHS) // before it contains guards; see hoistTargets
+	}
 	for i := range node.NumField() {
 		f, name := node.Field(i), node.Type().Field(i).Name
 		switch {
@@ -284,10 +240,25 @@ func guardChildren(node reflect.Value) {
 			}
 		}
 	}
-	if a, ok := node.Addr().Interface().(*syntax.AssignStmt); ok && guards[a.Op.String()] != nil {
-		target, _ := instrument.CopyTarget(a.LHS)
-		a.RHS = guardCall(a.Op.String(), a.OpPos, target, a.RHS)
+	switch n := node.Addr().Interface().(type) {
+	case *syntax.AssignStmt:
+		if guards[n.Op.String()] != nil {
+			n.RHS = guardCall(n.Op.String(), n.OpPos, target, n.RHS)
+		}
+	case *syntax.IndexExpr:
+		n.Y = guardKey(n.Y)
+	case *syntax.DictEntry:
+		n.Key = guardKey(n.Key)
 	}
+}
+
+// guardKey guards an index or a dict key unless it is certainly cheap to hash.
+func guardKey(key syntax.Expr) syntax.Expr {
+	b, binary := key.(*syntax.BinaryExpr)
+	if _, literal := key.(*syntax.Literal); literal || binary && b.Op == syntax.MINUS {
+		return key
+	}
+	return guardCall(keyGuard, syntax.Start(key), key)
 }
 
 // guardExpr replaces the expression in slot with a call of a guard, if it needs one.

@@ -224,10 +224,10 @@ func (l *Lock) newChildNames(children []string) *childNames {
 	return &childNames{childList: l.children}
 }
 
-// recycleChildren marks the latest list of children as stale, and returns its memory to the ZooKeeper client if that
-// can reuse it. A long queue would otherwise allocate many long lists.
+// recycleChildren marks the latest list of children as stale if it is long, and returns its memory to the ZooKeeper
+// client if that can reuse it. A long queue would otherwise allocate many long lists.
 func (l *Lock) recycleChildren() {
-	if n := l.children; n != nil {
+	if n := l.children; n != nil && len(n.list) > maxKeptChildren {
 		if c, ok := l.place.ZK.(interface{ Recycle(children []string) }); ok {
 			c.Recycle(n.list)
 		}

@@ -6,10 +6,15 @@ import (
 	"strings"
 
 	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
 )
 
-// childList is a list of children as returned by the ZooKeeper client. It is valid until the recipe lists children
-// again, waits or returns from an entry point; after that the client may reuse its memory.
+// maxKeptChildren is the length of the longest list of children that stays valid indefinitely. Thousands of waiting
+// clients could not each keep a list of all the others.
+const maxKeptChildren = 256
+
+// childList is a list of children as returned by the ZooKeeper client. If it is longer than maxKeptChildren, it is valid
+// only until the recipe lists children again, waits or returns from an entry point; the client then reuses its memory.
 type childList struct {
 	lock  *Lock
 	list  []string
@@ -18,13 +23,15 @@ type childList struct {
 
 // childNames is the Starlark value that holds the names from the "children", "watch_children" and "by_number"
 // built-ins. The result of "by_number" is ordered by sequence number, but it is sorted only on demand: its length, its
-// first name and the predecessor of a name are found in a single pass.
+// first name and the predecessor of a name are found in a single pass. An operation that needs an ordinary list
+// calls asList, after which that list holds the value.
 type childNames struct {
 	opaqueValue
 	*childList
 	bySequence bool // keep only matching names, in order of sequence number
 	prefixMatcher
 	sorted []string
+	items  *starlark.List // nil until asList is called
 
 	// Results of the latest scan.
 	size        int    // number of matching names; -1 before the first scan
@@ -36,12 +43,12 @@ type childNames struct {
 
 func byNumber(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
 	n := &childNames{bySequence: true, prefixMatcher: newPrefixMatcher(string(a.get(1).(starlark.String))), size: -1}
-	if from, ok := a.get(0).(*childNames); ok {
+	if from, ok := a.get(0).(*childNames); ok && from.items == nil {
 		n.childList = from.childList
 		return n, nil
 	}
 	n.childList = &childList{lock: l}
-	for v := range starlark.Elements(a.get(0).(*starlark.List)) {
+	for v := range starlark.Elements(a.get(0).(starlark.Iterable)) {
 		s, ok := v.(starlark.String)
 		if !ok {
 			return nil, diagnosticf("by_number needs a list of strings, but the list contains %s", describeValue(v))
@@ -51,8 +58,39 @@ func byNumber(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) 
 	return n, nil
 }
 
-func (*childNames) String() string { return "children()" }
-func (*childNames) Type() string   { return "list of children" }
+func (n *childNames) String() string { return n.asList().String() }
+
+// Type must not return "list", because the interpreter would then assume a *starlark.List in comparisons.
+func (*childNames) Type() string { return "list of children" }
+
+// asList converts n to an ordinary list, which the recipe may modify.
+func (n *childNames) asList() *starlark.List {
+	if n.items == nil {
+		n.items = starlark.NewList(slices.Collect(starlark.Elements(n)))
+	}
+	return n.items
+}
+
+// plainList returns the ordinary list behind a list of children, and any other value unchanged.
+func plainList(v starlark.Value) starlark.Value {
+	if n, ok := v.(*childNames); ok {
+		return n.asList()
+	}
+	return v
+}
+
+// Binary implements concatenation and repetition.
+func (n *childNames) Binary(op syntax.Token, other starlark.Value, side starlark.Side) (starlark.Value, error) {
+	switch {
+	case op != syntax.PLUS && op != syntax.STAR:
+		return nil, nil
+	case side == starlark.Left:
+		return starlark.Binary(op, n.asList(), plainList(other))
+	}
+	return starlark.Binary(op, plainList(other), n.asList())
+}
+
+func (n *childNames) SetIndex(i int, v starlark.Value) error { return n.asList().SetIndex(i, v) }
 
 // checkValid halts the run if the list is stale, which means that its memory may have been reused.
 func (n *childNames) checkValid() {
@@ -123,6 +161,9 @@ func (n *childNames) names() []string {
 }
 
 func (n *childNames) Len() int {
+	if n.items != nil {
+		return n.items.Len()
+	}
 	n.checkValid()
 	if !n.bySequence {
 		return len(n.list)
@@ -137,6 +178,8 @@ func (n *childNames) Truth() starlark.Bool { return n.Len() > 0 }
 
 func (n *childNames) Index(i int) starlark.Value {
 	switch {
+	case n.items != nil:
+		return n.items.Index(i)
 	case n.bySequence && i == 0:
 		return starlark.String(n.first)
 	case n.bySequence && i == n.targetIndex-1:
@@ -146,6 +189,9 @@ func (n *childNames) Index(i int) starlark.Value {
 }
 
 func (n *childNames) Slice(start, end, step int) starlark.Value {
+	if n.items != nil {
+		return n.items.Slice(start, end, step)
+	}
 	var list []starlark.Value
 	for i := start; (end-i)*step > 0; i += step {
 		list = append(list, starlark.String(n.names()[i]))
@@ -153,7 +199,12 @@ func (n *childNames) Slice(start, end, step int) starlark.Value {
 	return starlark.NewList(list)
 }
 
-func (n *childNames) Iterate() starlark.Iterator { return &nameIterator{slices.Clone(n.names())} }
+func (n *childNames) Iterate() starlark.Iterator {
+	if n.items != nil {
+		return n.items.Iterate()
+	}
+	return &nameIterator{slices.Clone(n.names())}
+}
 
 type nameIterator struct{ remaining []string }
 
@@ -169,6 +220,9 @@ func (*nameIterator) Done() {}
 
 // indexOf returns the index of name, or -1 if it is absent.
 func (n *childNames) indexOf(name string) int {
+	if n.items != nil {
+		return slices.Index(slices.Collect(n.items.Elements()), starlark.Value(starlark.String(name)))
+	}
 	if !n.bySequence {
 		n.checkValid()
 		return slices.Index(n.list, name)
@@ -181,24 +235,28 @@ func (n *childNames) indexOf(name string) int {
 
 // Has implements Starlark's "in" operator.
 func (n *childNames) Has(v starlark.Value) (bool, error) {
+	if n.items != nil {
+		return n.items.Has(v)
+	}
 	s, ok := v.(starlark.String)
 	return ok && n.indexOf(string(s)) >= 0, nil
 }
 
-func (*childNames) AttrNames() []string { return []string{"index"} }
+func (*childNames) AttrNames() []string { return new(starlark.List).AttrNames() }
 
 func (n *childNames) Attr(name string) (starlark.Value, error) {
 	if name != "index" {
-		return nil, nil
+		return n.asList().Attr(name)
 	}
 	return starlark.NewBuiltin(name, n.index).BindReceiver(n), nil
 }
 
 // index implements the list's "index" method. Recipes normally use it to find the client's own znode, so it fails with
 // [ErrPlaceLost] if the name is missing.
-func (n *childNames) index(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (starlark.Value, error) {
+func (n *childNames) index(t *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, kwargs []starlark.Tuple) (starlark.Value, error) {
 	if len(args) != 1 || !is[starlark.String](args[0]) {
-		return nil, newDiagnostic("index takes one string argument", "names.index(name)")
+		method, _ := n.asList().Attr("index")
+		return guardBuiltin(method.(*starlark.Builtin)).CallInternal(t, args, kwargs)
 	}
 	if i := n.indexOf(string(args[0].(starlark.String))); i >= 0 {
 		return starlark.MakeInt(i), nil

@@ -26,7 +26,7 @@ func TestZooKeeperDiagnostics(t *testing.T) {
 		`transaction().create("x", makepath=True)`: "ensure_path",
 		`watch_state("EXPIRED")`:                   "RECONNECTED or LOST",
 		`client_id[0]`:                             "use session_id()",
-		`"{}".format(1)`:                           "test.yaml:10:",
+		`"{}".frmat(1)`:                            "test.yaml:10:",
 	} {
 		got, _, _ := strings.Cut(evaluate(t, "zookeeper", code), "\n")
 		if !strings.HasPrefix(got, "stopped: ") || !strings.Contains(got, want) {

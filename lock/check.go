@@ -45,8 +45,6 @@ func (m *module) check() error {
 		case *syntax.DotExpr:
 			if isIdent(n.X, "my") {
 				reads = append(reads, n.Name)
-			} else if name := n.Name.Name; name == "format" || name == "replace" { // these methods can return arbitrarily large strings
-				report(n.Name.NamePos, diagnosticf(".%s is not supported; %s", name, hintFor("name."+name)))
 			}
 		case *syntax.CallExpr:
 			for _, a := range n.Args {
@@ -243,7 +241,7 @@ func (m *module) undefinedName(name string, names []string) *diagnostic {
 	}
 	d := diagnosticf("undefined: %s", name)
 	d.suggestion = mistake.Nearest(name, names)
-	if hint := m.receiverHint(name); hint != "" && (d.suggestion == "" || len(name) <= 2 || serviceBuiltins[m.service][d.suggestion] != nil) {
+	if hint := m.receiverHint(name); hint != "" && (d.suggestion == "" || len(name) <= 2 || predeclared[m.service].Has(d.suggestion)) {
 		return diagnosticf("undefined: %s; %s", name, hint)
 	}
 	return d

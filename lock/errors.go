@@ -187,7 +187,7 @@ type namedValue interface {
 
 // applyOperator evaluates x op y. Unlike in plain Starlark, the operators "==", "!=", "in" and "not in" treat a
 // [namedValue] as equal to its name.
-func applyOperator(op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
+func applyOperator(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
 	equality := op == syntax.EQL || op == syntax.NEQ
 	if equality && is[namedValue](y) {
 		x, y = y, x
@@ -197,11 +197,16 @@ func applyOperator(op syntax.Token, x, y starlark.Value) (starlark.Value, error)
 	case equality && named:
 		return starlark.Bool(c.equals(y) == (op == syntax.EQL)), nil
 	case equality:
-		result, err := starlark.Compare(op, x, y)
-		return starlark.Bool(result), err
+		same, err := equal(t, x, y, starlark.CompareLimit)
+		return starlark.Bool(same == (op == syntax.EQL)), err
+	case isComparison(op):
+		return compareOrder(t, op, plainList(x), plainList(y))
 	case named && is[starlark.Iterable](y) && (op == syntax.IN || op == syntax.NOT_IN):
 		items := slices.Collect(starlark.Elements(y.(starlark.Iterable)))
 		return starlark.Bool(slices.ContainsFunc(items, c.equals) == (op == syntax.IN)), nil
+	case (op == syntax.IN || op == syntax.NOT_IN) && isContainer(x) && (is[*starlark.List](y) || is[starlark.Tuple](y)):
+		found, err := contains(t, y.(starlark.Iterable), x)
+		return starlark.Bool(found == (op == syntax.IN)), err
 	}
 	return starlark.Binary(op, x, y)
 }

@@ -118,16 +118,16 @@ func (l *Lock) Acquire(giveUp ...zk.Source) error {
 	switch result := result.(type) {
 	case starlark.String:
 		l.reason = string(result)
-	case starlark.NoneType:
+	case starlark.NoneType, starlark.Bool:
 		l.reason = "acquire returned"
 	default:
-		l.haltOnResult("acquire", newDiagnostic("acquire returned "+result.String(), `a string or None (to give up, call fail("reason"))`))
+		l.haltOnResult("acquire", newDiagnostic("acquire returned "+result.String(), "a string, True or None, or False to give up"))
 	}
 	return nil
 }
 
 // Reason returns the recipe's explanation of why the client holds the lock: the string that its "acquire" function last
-// returned, or the text "acquire returned" if the result was None.
+// returned, or the text "acquire returned" if the result was None or True.
 func (l *Lock) Reason() string { return l.reason }
 
 // Release undoes one successful call of [Lock.Acquire]. It returns [ErrNotHeld] if there is none to undo.
@@ -194,8 +194,14 @@ func (l *Lock) call(name string) (starlark.Value, error) {
 	}
 	l.inEntryPoint, l.callSteps = true, 0
 	v, err := starlark.Call(l.mainThread, f, starlark.Tuple{&l.vars}, nil)
+	if name == "acquire" && is[starlark.Bool](v) && v == starlark.False {
+		v, err = nil, operationError{errReturnedFalse}
+	}
 	return v, l.finishCall(name, v, err)
 }
+
+// errReturnedFalse is the error of an "acquire" function that returns False, as a Python lock does when it gives up.
+const errReturnedFalse = failError("acquire returned False")
 
 // finishCall cleans up after an entry point has returned, notifies the probe, and returns the error for the caller.
 func (l *Lock) finishCall(name string, v starlark.Value, err error) error {

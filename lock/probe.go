@@ -45,7 +45,7 @@ func (e failError) Error() string { return string(e) }
 
 func (l *Lock) describeReturn(function string, v starlark.Value, err error) Return {
 	r := Return{Function: function, Err: l.handleError(err)}
-	if _, reason := v.(starlark.String); v != nil && !(function == "acquire" && (reason || v == starlark.None)) {
+	if _, reason := v.(starlark.String); v != nil && !(function == "acquire" && (reason || v == starlark.None || isBool(v))) {
 		r.Result = fmt.Sprint(v.Type(), v.Truth())
 	}
 	if function != "acquire" && function != "holds" {
@@ -57,6 +57,10 @@ func (l *Lock) describeReturn(function string, v starlark.Value, err error) Retu
 				r.At = trace.Spot{File: f.Pos.Filename(), Line: f.Pos.Line}
 			}
 		}
+	}
+	if r.Err == errReturnedFalse && r.At.Line == 0 {
+		at := l.recipe.globals[function].(*starlark.Function).Position()
+		r.At = trace.Spot{File: at.Filename(), Line: at.Line}
 	}
 	_, r.Explicit = r.Err.(failError)
 	r.TimedOut = r.Err == ErrGaveUp || function == "acquire" && database.TimedOut(r.Err) || r.Explicit && l.timePassed

@@ -135,6 +135,7 @@ func (r *reader) readModule(src Source) (m *module, err error) {
 	if err != nil {
 		return nil, err
 	}
+	m.tree.Stmts = hoistTargets(m.tree.Stmts)
 	if err := m.check(); err != nil {
 		return nil, err
 	}
@@ -158,7 +159,9 @@ func (r *reader) readModule(src Source) (m *module, err error) {
 	if m.globals, err = program.Init(thread, predeclared[m.service]); err != nil {
 		return nil, errorList(locateError(r.sources, err))
 	}
-	maps.DeleteFunc(m.globals, func(name string, _ starlark.Value) bool { return linked.Has(name) })
+	maps.DeleteFunc(m.globals, func(name string, _ starlark.Value) bool {
+		return linked.Has(name) || strings.HasPrefix(name, temporaryPrefix)
+	})
 	m.globals.Freeze()
 	r.dialect.recordSetting(m)
 	r.modules[src.File] = m

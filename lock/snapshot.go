@@ -183,6 +183,12 @@ func (s *Snapshot) writeValue(v starlark.Value) {
 		s.printf("%s", v.name)
 		s.writeValue(v.receiver)
 	case *childNames:
+		if v.items != nil {
+			s.printf("children")
+			s.writeValue(v.items)
+			break
+		}
+		s.writeReference(v) // it may be modified later, so aliases matter
 		s.printf("%v %q %v %q %q %q", v.bySequence, v.prefix, v.stale, v.list, v.target, v.predecessor)
 	case *caughtError:
 		s.printf("error %q", v.err)
