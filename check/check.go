@@ -3,7 +3,6 @@ package check
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"lockstep/scenarios"
 )
@@ -14,6 +13,10 @@ type Outcome struct {
 	Plan    *scenarios.Plan
 	Budget  Budget
 	Certain int // largest number of clients for which the search was conclusive and found no bug
+
+	// Only [Exercise] sets these fields.
+	Property scenarios.Property // the part of the goal that Mistake violates
+	Notes    []string           // ways in which a right answer is wasteful
 
 	faults [numAllFaults]int
 }
@@ -90,7 +93,7 @@ func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *
 	if out.Runs > 0 && !out.everAcquired {
 		out.addDoubt(msg.T("doubt.never-acquired"))
 	}
-	if out.Uncontended() {
+	if out.Uncontended() && o.goal.together == 0 { // a test of sharing need not exhaust the permits
 		out.Certain = 0
 		out.addDoubt(msg.T("doubt.uncontended", "n", len(out.Plan.Processes), "places", out.Plan.Recipe.Places))
 	}
@@ -107,35 +110,6 @@ func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *
 func (out *Outcome) Uncontended() bool {
 	return out.Mistake == nil && out.Complete && out.everAcquired && len(out.Plan.Processes) > 1 && out.Plan.Recipe.Places > 1 &&
 		out.totalPermits <= out.Plan.Recipe.Places
-}
-
-// exerciseClients is the number of clients that Exercise checks if the scenario lets that number vary. A semaphore may
-// need more. Three clients are enough to expose most bugs.
-const exerciseClients = 3
-
-// AddExerciseFaults sets o.Budget to the number of faults of each kind that the plan's exercise specifies. It ignores
-// the kinds that have no equivalent [Fault].
-func (o *Options) AddExerciseFaults(p *scenarios.Plan) {
-	for kind, n := range p.Mend.Breaks {
-		if f := slices.IndexFunc(faultTable[:], func(s faultSpec) bool { return s.kind != nil && *s.kind == kind }); f >= 0 {
-			o.Budget[f] = n
-		}
-	}
-}
-
-// Exercise checks a scenario's exercise under the faults that the exercise names. If the scenario has no exercise, one
-// client may crash.
-func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
-	o.AddExerciseFaults(p)
-	if p.Mend.Ask == "" {
-		o.Budget[Crash] = 1
-	}
-	o.Runs = cmp.Or(o.Runs, crossCheckRuns/2) // keep interactive checks fast, even in a browser
-	reduced, err := Plan(p.LimitClients(max(exerciseClients, ContendingClients(p))), p.Mend.Again)
-	if err != nil {
-		return nil, err
-	}
-	return Run(ctx, [][]*scenarios.Plan{{reduced}}, o)
 }
 
 // ContendingClients returns the number of clients needed to exceed the lock's permits. It returns 0 if the lock has

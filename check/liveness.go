@@ -30,7 +30,17 @@ func (w *world) isObligatory(mv move) bool {
 	case fire:
 		return mv.arg == 0
 	case proceed:
-		return len(w.clients[mv.client].Holds) > 0
+		return w.mustRelease(int(mv.client))
+	}
+	return false
+}
+
+// releaseIsDue reports whether a holder is able and obliged to continue its job.
+func (w *world) releaseIsDue() bool {
+	for i := range w.clients {
+		if w.clients[i].CanProceed && w.mustRelease(i) {
+			return true
+		}
 	}
 	return false
 }
@@ -81,8 +91,7 @@ func (s *searcher) findLivelock() {
 	for states := range s.components() {
 		entry := slices.Min(states)
 		busy := s.graph.load(int(entry), w).busyClient()
-		mustRelease := slices.ContainsFunc(w.clients, func(c clientState) bool { return c.CanProceed && len(c.Holds) > 0 })
-		if busy >= 0 && !mustRelease && s.buildComponent(states).fairCycle(entry, true) != nil {
+		if busy >= 0 && !w.releaseIsDue() && s.buildComponent(states).fairCycle(entry, true) != nil {
 			found = append(found, livelock{entry, busy, slices.Clone(states)})
 		}
 	}

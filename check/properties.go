@@ -122,6 +122,7 @@ type rules struct {
 	strictErrors    bool   // report an error even if outlivedLease is set
 	operatorSet     uint16 // bit set of the clients that only delete znodes; see operatorSet
 	checkTokenOrder bool   // the account must accept the next holder's token even after a znode is deleted
+	goal            goal
 
 	everAcquired bool
 	excusedError bool // an error went unreported because outlivedLease was set
@@ -131,7 +132,7 @@ type rules struct {
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
 	return &rules{maxPermits: p.Recipe.Places, inOrder: InOrder(p), usesAccount: p.UsesAccount(), maxRequests: o.requestLimit(p),
-		strictErrors: o.strictErrors, operatorSet: operatorSet(p),
+		strictErrors: o.strictErrors, operatorSet: operatorSet(p), goal: o.goal,
 		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && (o.Budget[Deletion] > 0 || operatorSet(p) != 0)}
 }
 
@@ -148,6 +149,7 @@ func (pc *propertyChecker) report(v violation) {
 func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 	c := &pc.history[i]
 	pc.holds[i] = e.Holds
+	pc.checkAcquire(i, e)
 	switch e.Kind {
 	case client.AcquireStarted:
 		if c.acquiring = true; len(e.Holds) == 0 {
@@ -272,6 +274,7 @@ func (pc *propertyChecker) noteRequest(i int, znode string, changes []store.Chan
 
 // noteChanges records the writes and removals that a request from client i caused.
 func (pc *propertyChecker) noteChanges(i int, changes []store.Change) {
+	pc.checkUnrelated(i, changes)
 	c := &pc.history[i]
 	for _, change := range changes {
 		if change.Type == store.Removed {

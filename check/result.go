@@ -32,6 +32,7 @@ type Options struct {
 
 	ignoreDelays bool // an earlier search in this check had to use lock.Abstraction.IgnoreDelays
 	strictErrors bool // report errors even after a holder's lease has expired; see rules.strictErrors
+	goal         goal
 }
 
 func (o *Options) requestLimit(p *scenarios.Plan) int { return cmp.Or(o.Requests, p.Mend.Requests) }

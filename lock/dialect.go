@@ -57,10 +57,13 @@ func (r *Recipe) reread(rd *reader) (*Recipe, error) {
 		return "", fs.ErrNotExist
 	}
 	c, err := rd.readRecipe(r.Sources[0])
-	if err == nil {
-		c.Name = r.Name
+	if err != nil {
+		return nil, err
 	}
-	return c, err
+	if c.Name, c.InOrder = r.Name, r.InOrder; r.sharingFrom != nil {
+		c.adoptSharing(r.sharingFrom)
+	}
+	return c, nil
 }
 
 // readsDialect reports whether the file uses a global named "dialect" other than by assigning to it or loading it. The

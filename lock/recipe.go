@@ -27,8 +27,9 @@ type Recipe struct {
 	probesOnce  sync.Once
 	probesLocks bool // whether database.ProbesLocks is true of any source; set by probesOnce
 	linesOnce   sync.Once
-	lines       int    // cached result of Lines
-	overrides   string // overridden constants; see Read
+	lines       int     // cached result of Lines
+	overrides   string  // overridden constants; see Read
+	sharingFrom *Recipe // source of Places and "share", or nil; see WithSharingOf
 
 	features
 

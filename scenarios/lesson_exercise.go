@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace/fault"
 )
@@ -17,6 +18,11 @@ type Exercise struct {
 	Default bool               // whether "lockstep check" injects Breaks when it is given no fault flag
 
 	Requests int // maximum requests per acquire, or 0 for no limit
+
+	// Solution is the reference answer, or nil. Its "places" and "share" apply to every answer.
+	Solution *lock.Recipe
+
+	trials []trialSpec // see Plan.Trials
 }
 
 // exerciseFaults lists the faults that the model checker can inject at any step.
@@ -25,7 +31,7 @@ var exerciseFaults = []string{fault.Crash.String(), fault.Restart.String(), faul
 const maxHints = 3
 
 func (b *binder) exercise(n *node) Exercise {
-	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default"}, "ask", "hints")
+	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties"}, "ask", "hints")
 	if !ok {
 		return Exercise{}
 	}
@@ -42,18 +48,35 @@ func (b *binder) exercise(n *node) Exercise {
 	b.optionalBool(fields["default"], &ex.Default)
 	b.int(fields["again"], 0, maxHints, &ex.Again)
 	b.int(fields["requests"], 1, math.MaxInt32, &ex.Requests)
-	if breaks := fields["breaks"]; breaks != nil && breaks.kind != mappingNode {
-		b.report(breaks, breaks.String(), "a mapping of faults to counts, such as {crash: 1}")
-	} else if breaks != nil {
-		for _, f := range breaks.fields {
-			times := 0
-			b.int(f.value, 1, maxHints, &times)
-			if kind, known := fault.Parse(f.key); known && slices.Contains(exerciseFaults, f.key) {
-				ex.Breaks[kind] = times
-			} else {
-				b.reportAt(f.pos, "unsupported fault "+quote(f.key), mistake.Either(exerciseFaults))
-			}
+	if breaks := fields["breaks"]; breaks != nil {
+		ex.Breaks = b.faultCounts(breaks)
+	}
+	if solution := fields["solution"]; solution != nil {
+		ex.Solution = b.solution(solution)
+	}
+	if properties := fields["properties"]; properties != nil {
+		for _, item := range b.list(properties, "properties") {
+			ex.trials = append(ex.trials, b.trial(item))
 		}
 	}
 	return ex
+}
+
+// faultCounts parses the value of a "breaks" key.
+func (b *binder) faultCounts(n *node) map[fault.Kind]int {
+	counts := map[fault.Kind]int{}
+	if n.kind != mappingNode {
+		b.report(n, n.String(), "a mapping of faults to counts, such as {crash: 1}")
+		return counts
+	}
+	for _, f := range n.fields {
+		times := 0
+		b.int(f.value, 1, maxHints, &times)
+		if kind, known := fault.Parse(f.key); known && slices.Contains(exerciseFaults, f.key) {
+			counts[kind] = times
+		} else {
+			b.reportAt(f.pos, "unsupported fault "+quote(f.key), mistake.Either(exerciseFaults))
+		}
+	}
+	return counts
 }

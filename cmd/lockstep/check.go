@@ -28,6 +28,7 @@ type checkCommand struct {
 	save      export.File
 	tui       bool
 	screen    screenFlags
+	exercise  string
 
 	anyFault bool // a fault flag was given
 	isRecipe bool // the argument is a built-in lock or a .star file, not a scenario
@@ -50,16 +51,26 @@ LOCK is a built-in lock or a .star file. A SCENARIO supplies the clients, their 
 and any invariants; its script is ignored. Without a fault flag, one client may crash.
 
 The exit status is 1 for FAIL, 2 if the lock cannot be checked, and otherwise 0. With --strict,
-it is also 2 if the check is inconclusive.`,
+it is also 2 if the check is inconclusive.
+
+With --exercise, the arguments are .star files to grade as answers to the exercise of a lesson or
+scenario file. Each is RIGHT, WRONG, INCONCLUSIVE or INVALID, and the exit status is 1 unless all
+are right. For a single answer, --tui and --save open and save the counterexample.`,
 		Example: `  lockstep check queue
   lockstep check my-lock.star --all-faults
   lockstep check queue --clients 5 --crash 1
   lockstep check queue-marked --lost-reply 1 --again 1
   lockstep check redis-naive --expiry 1 --tui
-  lockstep check two-locks --save deadlock.yaml`,
-		Args:              requireOneScenario,
+  lockstep check two-locks --save deadlock.yaml
+  lockstep check --exercise sorted-by-name answers/*.star`,
+		Args:              c.checkArgs,
 		ValidArgsFunction: completeLocks,
-		RunE:              func(cmd *cobra.Command, args []string) error { return c.run(cmd, args[0]) },
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("exercise") {
+				return c.gradeAll(cmd, args)
+			}
+			return c.run(cmd, args[0])
+		},
 	}
 	f := cmd.Flags()
 	f.IntVar(&c.clients, "clients", 0, "number of clients (default 3, or as in the scenario)")
@@ -81,9 +92,11 @@ it is also 2 if the check is inconclusive.`,
 	f.StringVar(&c.save.Path, "save", "", "write the counterexample to this scenario file")
 	f.BoolVar(&c.save.Force, "force", false, "let --save overwrite an existing file")
 	f.BoolVar(&c.tui, "tui", false, "open the counterexample in the player")
+	f.StringVar(&c.exercise, "exercise", "", "grade the files as answers to the exercise of this lesson or scenario")
 	f.StringArrayVar(&c.set, "set", nil, "set a scenario parameter, as in n=5 (repeatable)")
 	addFormatFlag(cmd, &c.format, "text", "json")
 	cmd.RegisterFlagCompletionFunc("set", completeParams)
+	cmd.RegisterFlagCompletionFunc("exercise", completeExercises)
 	cmd.MarkFlagFilename("save", "yaml")
 	markExclusive(cmd, "all-faults", "save", "tui")
 	for _, fault := range c.faultFlags() {

@@ -40,12 +40,20 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 	if text && !c.tui {
 		printCounterexample(w, f)
 	}
+	return c.showCounterexample(cmd, f)
+}
+
+// showCounterexample saves or opens the run of a finding, as the flags specify. The finding may be nil.
+func (c *checkCommand) showCounterexample(cmd *cobra.Command, f *check.Finding) error {
+	if f == nil {
+		return nil
+	}
 	if c.save.Path != "" {
 		if err := c.save.Write(cmd.Context(), f.Run.Save); err != nil {
 			return err
 		}
-		if text {
-			fmt.Fprintf(w, "\n%s\n", checkText.T("saved", "command", invocation()+" play "+shellQuote(c.save.Path)))
+		if c.format == "text" {
+			fmt.Fprintf(cmd.OutOrStdout(), "\n%s\n", checkText.T("saved", "command", invocation()+" play "+shellQuote(c.save.Path)))
 		}
 	}
 	if c.tui {

@@ -1,0 +1,158 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+)
+
+var gradeText = i18n.Area("grade")
+
+const (
+	// exerciseClients is the number of clients that Exercise checks if the scenario lets that number vary. A semaphore
+	// may need more. Three clients are enough to expose most bugs.
+	exerciseClients = 3
+
+	// The limits of each trial. They do not depend on the machine or the front end, so neither does a grade.
+	trialStates, trialBytes, trialRuns = 100_000, 100 << 20, 10
+	// unprovableStates replaces trialStates after an inconclusive trial, when only a violation can change the grade.
+	unprovableStates = 10_000
+)
+
+// AddExerciseFaults sets o.Budget to the number of faults of each kind that the plan's exercise specifies. It ignores
+// the kinds that have no equivalent [Fault].
+func (o *Options) AddExerciseFaults(p *scenarios.Plan) {
+	for kind, n := range p.Mend.Breaks {
+		if f := slices.IndexFunc(faultTable[:], func(s faultSpec) bool { return s.kind != nil && *s.kind == kind }); f >= 0 {
+			o.Budget[f] = n
+		}
+	}
+}
+
+// Exercise grades the plan's lock as an answer to the scenario's exercise. It checks each of [scenarios.Plan.Trials].
+// The answer is right if the outcome [Result.Holds]. The options can lower the grader's limits but not raise them.
+//
+// If the scenario has no exercise, Exercise checks the lock with the scenario's clients, one of which may crash.
+func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+	if p.Mend.Ask == "" {
+		o.Budget[Crash] = 1
+		o.Runs = cmp.Or(o.Runs, crossCheckRuns/2) // keep interactive checks fast, even in a browser
+		return runPlan(ctx, p.LimitClients(max(exerciseClients, ContendingClients(p))), o)
+	}
+	o.MostStates, o.MostBytes = min(cmp.Or(o.MostStates, trialStates), trialStates), min(cmp.Or(o.MostBytes, trialBytes), trialBytes)
+	o.Runs = cmp.Or(o.Runs, trialRuns)
+	p, err := answerPlan(p)
+	if err != nil {
+		return nil, err
+	}
+	out, err := runTrials(ctx, p, o)
+	if err != nil || !out.Holds() {
+		return out, err
+	}
+	if err := out.runScripts(ctx, p); err != nil || !out.Holds() {
+		return out, err
+	}
+	out.Notes = wasteNotes(ctx, p)
+	return out, ctx.Err()
+}
+
+func runPlan(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+	p, err := Plan(p, p.Mend.Again)
+	if err != nil {
+		return nil, err
+	}
+	return Run(ctx, [][]*scenarios.Plan{{p}}, o)
+}
+
+// answerPlan returns a copy of p with few clients, in which the exercise rather than the answer says which clients may
+// hold the lock together and whether their order matters.
+func answerPlan(p *scenarios.Plan) (*scenarios.Plan, error) {
+	recipe, err := p.Recipe.WithSharingOf(cmp.Or(p.Mend.Solution, p.Recipe))
+	if err != nil {
+		return nil, err
+	}
+	if p.Mend.HasProperties() {
+		recipe.InOrder = hasTrial(p, scenarios.FIFO)
+	}
+	c := *p
+	c.Recipe = recipe
+	c = *c.LimitClients(max(exerciseClients, ContendingClients(&c)))
+	c.Recipe, c.Mend = recipe, p.Mend
+	return &c, nil
+}
+
+func hasTrial(p *scenarios.Plan, property scenarios.Property) bool {
+	return slices.ContainsFunc(p.Trials(), func(t scenarios.Trial) bool { return t.Property == property })
+}
+
+// runTrials returns the outcome of the first trial that fails, or else of the first that is inconclusive, or else of
+// the first trial.
+func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcome, _ error) {
+	for _, t := range p.Trials() {
+		options := o
+		options.AddExerciseFaults(t.Plan)
+		options.goal, options.Apart = goalOf(t), o.Apart || t.Together != nil
+		out, err := runPlan(ctx, t.Plan, options)
+		if err != nil {
+			return nil, err
+		}
+		if out.Mistake == nil && p.Mend.HasProperties() && options.Budget[Expiry] == 0 && operatorSet(t.Plan) == 0 {
+			out.Mistake = out.Fencing // no fault took the lock away, so the answer let it expire under its holder
+		}
+		if out.Mistake != nil {
+			out.Property = violatedProperty(t.Property, out)
+			return out, nil
+		}
+		if worst == nil || worst.Holds() && !out.Holds() {
+			worst = out
+		}
+		if !out.Holds() {
+			o.MostStates = min(o.MostStates, unprovableStates)
+		}
+	}
+	return worst, nil
+}
+
+// These properties are part of every exercise, but have no trials of their own.
+const noErrors, requestLimit, invariants, scriptedRun scenarios.Property = "errors", "requests", "invariants", "script"
+
+// violatedProperty returns the property that best describes the violation that a trial of the tested property found.
+func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Property {
+	switch what := out.Mistake.What; {
+	case what == Overtaken:
+		return scenarios.FIFO
+	case what == RuntimeError:
+		return noErrors
+	case what == TooManyRequests:
+		return requestLimit
+	case what == InvariantViolated && tested != scenarios.UnrelatedZnodes:
+		return invariants
+	case what == LostUpdate:
+		return scenarios.Fencing
+	case tested == scenarios.Reentry, tested == scenarios.Downgrade:
+		return tested
+	case what == TooManyHolders, what == NeedsFencing:
+		return scenarios.Exclusion
+	}
+	general := tested == scenarios.Exclusion || tested == scenarios.FIFO || tested == scenarios.Progress
+	switch {
+	case !general && (tested != scenarios.Recovery || out.Budget != Budget{}):
+		return tested
+	case out.Mistake.What == Stuck:
+		return scenarios.Progress
+	}
+	return noErrors
+}
+
+// Verdict is like [Result.Verdict], with a further line for out.Property and for each of out.Notes.
+func (out *Outcome) Verdict(p *scenarios.Plan) string {
+	lines := []string{out.Result.Verdict(p)}
+	if key := string(out.Property); key != "" {
+		lines = append(lines, gradeText.T("violated", "property", gradeText.T("name."+key), "rule", gradeText.T("rule."+key)))
+	}
+	return strings.Join(append(lines, out.Notes...), "\n")
+}

@@ -1,0 +1,120 @@
+package check
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"time"
+
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// This file holds the single simulator runs that complete the grade of an answer that has passed its trials.
+
+// runScripts records in out any failure that only a timed run can show. If the exercise has no properties, the
+// scenario's script stands in for them. Otherwise the script is not used, because its timing suits only one lock. If
+// the goal includes reuse, the lock must not rely on its lease to become available after a release.
+func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
+	if !p.Mend.HasProperties() {
+		return out.runScript(ctx, p, scriptedRun)
+	}
+	if !serviceOf(p).Leases || !hasTrial(p, scenarios.Reuse) {
+		return nil
+	}
+	acquire, release := firstRound(p)
+	impatient := acquire
+	impatient.For = p.World.Redis.Lease / 2
+	later := scenarios.Task{Does: "wait", For: p.World.Redis.Lease / 4}
+	return out.runScript(ctx, unscripted(p, []scenarios.Task{acquire, release}, []scenarios.Task{later, impatient, release}), scenarios.Reuse)
+}
+
+// runScript runs p until every client has finished or is stuck, and attributes any failure to the given property.
+func (out *Outcome) runScript(ctx context.Context, p *scenarios.Plan, property scenarios.Property) error {
+	run, err := scenarios.Record(ctx, p, 0, []scenarios.Move{{Complete: true}}, nil)
+	if err != nil {
+		return err
+	}
+	f, r := &Finding{Run: run, steps: len(p.Script)}, run.Result
+	switch {
+	case run.Stopped != nil:
+		f.What = RuntimeError
+	case len(r.Violations) > 0 && (r.Writes.Accepted == 0 || r.Account.Lost != 0): // fencing makes an overlap harmless
+		f.What = TooManyHolders
+	case len(r.Waiting) > 0:
+		f.What, f.client, f.function = Stuck, r.Waiting[0], "acquire"
+	case r.AcquireError != "" || slices.ContainsFunc(run.Trace.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed }):
+		f.What = UnexpectedError
+	default:
+		return nil
+	}
+	out.Mistake, out.Property, out.Plan, out.Budget, out.faults = f, property, p, Budget{}, [numAllFaults]int{}
+	return nil
+}
+
+// firstRound returns the first acquire in the plan's jobs, without its timeout, and the matching release.
+func firstRound(p *scenarios.Plan) (acquire, release scenarios.Task) {
+	acquire = scenarios.Task{Does: "acquire", Lock: p.Locks[0]}
+	job := p.Job(p.Processes[0])
+	if i := slices.IndexFunc(job, func(t scenarios.Task) bool { return t.Does == "acquire" }); i >= 0 {
+		acquire.Lock, acquire.Mode = job[i].Lock, job[i].Mode
+	}
+	release = acquire
+	release.Does = "release"
+	return acquire, release
+}
+
+// unscripted returns a copy of p that has one client for each job, and only starts them all.
+func unscripted(p *scenarios.Plan, jobs ...[]scenarios.Task) *scenarios.Plan {
+	c := *p.Untimed(0) // marks the plan as different from its scenario
+	c.Processes, c.Always, c.Expect, c.Card = nil, nil, nil, scenarios.Card{}
+	for i := range jobs {
+		c.Processes = append(c.Processes, "c"+strconv.Itoa(i+1))
+	}
+	c.Script = []scenarios.Step{{Kind: scenarios.Start, Targets: []string{scenarios.AllProcesses}}}
+	return c.WithJobs(jobs)
+}
+
+// wasteNotes describes how a right answer is more wasteful than the exercise's solution, if there is one.
+func wasteNotes(ctx context.Context, p *scenarios.Plan) []string {
+	if p.Mend.Solution == nil {
+		return nil
+	}
+	reference := *p
+	reference.Recipe = p.Mend.Solution
+	answer, ok := measureCost(ctx, p)
+	solution, solutionOK := measureCost(ctx, &reference)
+	switch {
+	case !ok || !solutionOK:
+	case answer.polls && !solution.polls:
+		return []string{gradeText.T("note.polls")}
+	case answer.needlessWakeups > solution.needlessWakeups:
+		return []string{gradeText.T("note.herd")}
+	case answer.duration > solution.duration+time.Second:
+		return []string{gradeText.T("note.slow")}
+	}
+	return nil
+}
+
+// cost describes a run in which several clients contend for the lock.
+type cost struct {
+	polls           bool // longer holds cause more requests
+	needlessWakeups int
+	duration        time.Duration
+}
+
+// measureCost runs the plan's lock with short and with long holds. It returns false if either run fails.
+func measureCost(ctx context.Context, p *scenarios.Plan) (c cost, ok bool) {
+	acquire, release := firstRound(p)
+	var requests [2]int
+	for i, hold := range []time.Duration{p.World.Redis.Lease / 10, p.World.Redis.Lease / 2} {
+		job := []scenarios.Task{acquire, {Does: "hold", For: hold}, release}
+		r, err := scenarios.Count(ctx, unscripted(p, slices.Repeat([][]scenarios.Task{job}, max(exerciseClients, ContendingClients(p)+1))...), 0)
+		if err != nil {
+			return c, false
+		}
+		requests[i], c.needlessWakeups, c.duration = r.Requests["total"], r.InVain, time.Duration(r.DurationMS)*time.Millisecond
+	}
+	c.polls = requests[1] > requests[0]
+	return c, true
+}

@@ -1,0 +1,65 @@
+package check
+
+import (
+	"slices"
+
+	"lockstep/check/internal/client"
+	"lockstep/check/internal/store"
+	"lockstep/scenarios"
+)
+
+// goal holds the rules that a trial of an exercise adds to the usual properties. The zero value adds none.
+type goal struct {
+	together    uint16  // bit set of the clients that must be able to hold the lock at once
+	unrelated   nameSet // znodes that no request may change
+	znode       string  // znode that a client must create in order to acquire the lock, or ""
+	mustAcquire bool    // a fault does not excuse an acquire that ends the job with an error
+}
+
+func goalOf(t scenarios.Trial) goal {
+	g := goal{znode: t.Znode, mustAcquire: t.Property == scenarios.Recovery}
+	for i, name := range t.Plan.Processes {
+		if slices.Contains(t.Together, name) {
+			g.together |= 1 << i
+		}
+	}
+	for _, z := range t.Plan.World.Tree {
+		if t.Property == scenarios.UnrelatedZnodes {
+			g.unrelated = g.unrelated.with(z.Path)
+		}
+	}
+	return g
+}
+
+// checkUnrelated reports a violation if client i has changed or deleted an unrelated znode.
+func (pc *propertyChecker) checkUnrelated(i int, changes []store.Change) {
+	for _, change := range changes {
+		if pc.goal.unrelated.has(change.Name) {
+			pc.report(violation{kind: InvariantViolated, client: i, invariant: "unchanged(" + change.Name + ")"})
+		}
+	}
+}
+
+// checkAcquire reports a violation if the event ends an acquire in a way that the goal does not allow.
+func (pc *propertyChecker) checkAcquire(i int, e *client.Event) {
+	if z := pc.goal.znode; z != "" && e.Kind == client.Acquired && !pc.sawFault && !pc.history[i].writtenRecords.has(z) {
+		pc.report(violation{kind: InvariantViolated, client: i, invariant: "holder.created(" + z + ")"})
+	}
+	if pc.goal.mustAcquire && e.Kind == client.Failed && e.Failure.Function == "acquire" && !pc.outlivedLease {
+		pc.report(violation{kind: UnexpectedError, client: i, failure: e.Failure})
+	}
+}
+
+// mustRelease reports whether client i holds the lock and must eventually release it. A client in goal.together may
+// keep the lock for as long as only other such clients want it, so a lock that makes them take turns fails to progress.
+func (w *world) mustRelease(i int) bool {
+	if holds := len(w.clients[i].Holds) > 0; !holds || w.goal.together&(1<<i) == 0 {
+		return holds
+	}
+	for k := range w.clients {
+		if c := &w.clients[k]; w.goal.together&(1<<k) == 0 && (c.Busy || len(c.Holds) > 0) {
+			return true
+		}
+	}
+	return false
+}

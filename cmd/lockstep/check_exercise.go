@@ -1,0 +1,192 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"lockstep/check"
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
+	"lockstep/internal/textfile"
+	"lockstep/lock"
+	"lockstep/mistake"
+	"lockstep/scenarios"
+)
+
+var gradeText = i18n.Area("grade")
+
+// A grade is the result for one answer, as encoded in JSON.
+type grade struct {
+	File           string   `json:"file"`
+	Grade          string   `json:"grade"`              // right, wrong, inconclusive or invalid
+	Property       string   `json:"property,omitempty"` // name of the violated property
+	Reason         string   `json:"reason,omitempty"`
+	Notes          []string `json:"notes,omitempty"`
+	Counterexample string   `json:"counterexample,omitempty"` // link that the play command opens
+
+	status  check.Status
+	finding *check.Finding
+}
+
+// gradeFlags lists the flags of the check command that apply to --exercise. The exercise determines the rest.
+var gradeFlags = []string{"exercise", "format", "set", "save", "force", "tui", "strict"}
+
+func (c *checkCommand) checkArgs(cmd *cobra.Command, args []string) (err error) {
+	switch {
+	case !cmd.Flags().Changed("exercise"):
+		return requireOneScenario(cmd, args)
+	case len(args) == 0:
+		return errors.New("check --exercise: expected an exercise and at least one answer, as in --exercise sorted-by-name answer.star")
+	case len(args) > 1 && (c.tui || c.save.Path != ""):
+		return errors.New("--tui and --save show one counterexample, so they take one answer")
+	}
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Changed && !slices.Contains(gradeFlags, f.Name) && cmd.Root().PersistentFlags().Lookup(f.Name) == nil {
+			err = fmt.Errorf("--exercise and --%s cannot be used together: the exercise sets its own clients, faults and limits", f.Name)
+		}
+	})
+	return err
+}
+
+// exerciseNames returns the names of the lessons that have an exercise.
+func exerciseNames() []string {
+	return slices.DeleteFunc(scenarios.Names(), func(name string) bool {
+		s, err := scenarios.Lesson(name)
+		if err != nil {
+			return true
+		}
+		p, err := s.Bind(nil)
+		return err != nil || p.Mend.Ask == ""
+	})
+}
+
+func completeExercises(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	return exerciseNames(), cobra.ShellCompDirectiveDefault
+}
+
+func (c *checkCommand) loadExercise(cmd *cobra.Command) (*scenarios.Plan, error) {
+	if !scenarios.IsPath(c.exercise) && !slices.Contains(scenarios.Names(), c.exercise) {
+		names := exerciseNames()
+		if suggestion := mistake.Nearest(c.exercise, names); suggestion != "" {
+			return nil, fmt.Errorf("unknown exercise %q%s", c.exercise, mistake.DidYouMean(suggestion))
+		}
+		return nil, fmt.Errorf("unknown exercise %q; the exercises are %s", c.exercise, strings.Join(names, ", "))
+	}
+	s, err := loadScenario(cmd, c.exercise)
+	if err != nil {
+		return nil, err
+	}
+	p, err := c.bind(s)
+	if err == nil && p.Mend.Ask == "" {
+		err = fmt.Errorf(`%s has no exercise; give a scenario with a "mend" key, or one of %s`, c.exercise, strings.Join(exerciseNames(), ", "))
+	}
+	return p, err
+}
+
+// gradeAll grades each file as an answer to the exercise, and prints the grades.
+func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status error) {
+	if err := c.validate(cmd); err != nil {
+		return err
+	}
+	exercise, err := c.loadExercise(cmd)
+	if err != nil {
+		return err
+	}
+	var grades []grade
+	for _, file := range files {
+		g := gradeFile(cmd.Context(), exercise, file)
+		if err := cmd.Context().Err(); err != nil {
+			return err
+		}
+		if grades = append(grades, g); g.status != check.Pass {
+			status = &exitError{code: exitCheckFailed}
+		}
+		if c.format == "text" {
+			g.print(cmd.OutOrStdout())
+		}
+		if err := c.showCounterexample(cmd, g.finding); err != nil {
+			return err
+		}
+		grades[len(grades)-1].finding = nil // do not keep a recording for every file
+	}
+	if c.format == "json" {
+		if err := printJSON(cmd.OutOrStdout(), map[string]any{"exercise": c.exercise, "answers": grades}); err != nil {
+			return err
+		}
+	}
+	return status
+}
+
+func gradeFile(ctx context.Context, exercise *scenarios.Plan, file string) grade {
+	p, err := loadAnswer(exercise, file)
+	if err != nil {
+		return grade{File: file, Grade: "invalid", Reason: err.Error(), status: check.Fail}
+	}
+	out, err := check.Exercise(ctx, p, check.Options{})
+	switch {
+	case err != nil:
+		return grade{File: file, Grade: "inconclusive", Reason: err.Error(), status: check.Inconclusive}
+	case out.Holds():
+		return grade{File: file, Grade: "right", Notes: out.Notes, status: check.Pass}
+	}
+	_, details, _ := strings.Cut(out.Verdict(out.Plan), "\n")
+	if out.Mistake == nil {
+		return grade{File: file, Grade: "inconclusive", Reason: strings.ReplaceAll(details, "\n", " "), status: check.Inconclusive}
+	}
+	cause, _, _ := strings.Cut(out.Mistake.Explanation(), "\n")
+	if cause == "" {
+		cause = i18n.Sentence(out.Summary())
+	}
+	link, _ := out.Mistake.Run.Link(0) // a run that is too long for a link is still wrong
+	return grade{File: file, Grade: "wrong", Property: string(out.Property), Reason: i18n.JoinSentences(details, cause),
+		Counterexample: link, status: check.Fail, finding: out.Mistake}
+}
+
+var plainRecipeName = regexp.MustCompile(`^[\pL\pN_][\pL\pN_.-]*\.star$`)
+
+// loadAnswer returns the exercise's plan with the code in the file as its lock.
+func loadAnswer(exercise *scenarios.Plan, file string) (*scenarios.Plan, error) {
+	f, err := scenarios.OpenFile(file)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	const maxBytes = 1 << 20 // more than a recipe may have, so a longer file is rejected rather than truncated
+	code, err := io.ReadAll(io.LimitReader(f, maxBytes))
+	if err != nil {
+		return nil, err
+	}
+	// The name goes into the scenario's text, and must not hide a built-in recipe that the answer loads.
+	name := filepath.Base(file)
+	if _, err := lock.Library(name); err == nil || !plainRecipeName.MatchString(name) {
+		name = "answer.star"
+	}
+	p, err := exercise.WithScript(name, textfile.Decode(string(code)))
+	if err != nil {
+		return nil, err
+	}
+	if p.Lock != name { // a parameter that selects the lock can override the edit
+		return nil, fmt.Errorf("the scenario does not use %s as its lock", file)
+	}
+	p.Mend = exercise.Mend // the answer may have the same file name as the solution
+	return p, nil
+}
+
+// print prints the grade on one line.
+func (g *grade) print(w io.Writer) {
+	line := g.File
+	if reason, _, _ := strings.Cut(g.Reason+strings.Join(g.Notes, " "), "\n"); reason != "" {
+		line += ": " + strings.TrimPrefix(reason, g.File+": ")
+	}
+	line = strings.Map(func(r rune) rune { return max(r, ' ') }, line) // a file's name or message may have control characters
+	fmt.Fprintln(w, paintStatus(g.status, cells.Pad(gradeText.T(g.Grade), 13))+line)
+}

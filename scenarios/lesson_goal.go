@@ -1,0 +1,200 @@
+package scenarios
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/lock"
+	"lockstep/trace/fault"
+	"lockstep/zk"
+)
+
+// A Property names a part of an exercise's goal.
+type Property string
+
+// These are the properties that an exercise can list.
+const (
+	Exclusion       Property = "exclusion"        // no more clients hold the lock than it allows
+	Progress        Property = "progress"         // no client waits forever
+	FIFO            Property = "fifo"             // clients acquire the lock in order of arrival
+	Sharing         Property = "sharing"          // the clients in Trial.Together can hold the lock at once
+	Reuse           Property = "reuse"            // a release frees the lock, and the client can acquire it again
+	Reentry         Property = "reentry"          // a holder can acquire the lock again
+	Downgrade       Property = "downgrade"        // a writer can become a reader without admitting another writer
+	Recovery        Property = "recovery"         // every surviving client acquires the lock despite faults
+	Timeouts        Property = "timeouts"         // a client that gives up blocks no other client
+	Fencing         Property = "fencing"          // the account accepts the current holder and loses no update
+	UnrelatedZnodes Property = "unrelated-znodes" // the initial znodes are ignored and left unchanged
+)
+
+var propertyNames = []string{string(Exclusion), string(Progress), string(FIFO), string(Sharing), string(Reuse), string(Reentry),
+	string(Downgrade), string(Recovery), string(Timeouts), string(Fencing), string(UnrelatedZnodes)}
+
+// A Trial is a workload that tests one property of an exercise.
+type Trial struct {
+	Property Property
+	Plan     *Plan    // the clients, jobs and initial znodes; its Mend.Breaks holds the faults
+	Together []string // clients that must be able to hold the lock at once
+	Znode    string   // znode that each holder must have created, or ""
+}
+
+// A trialSpec is an entry of an exercise's "properties". Its nil fields default to those of the scenario.
+type trialSpec struct {
+	property  Property
+	processes []string
+	jobs      map[string][]Task
+	tree      []zk.Znode
+	breaks    map[fault.Kind]int
+	together  []string
+	znode     string
+}
+
+// HasProperties reports whether the exercise states its goal as properties.
+func (ex *Exercise) HasProperties() bool { return len(ex.trials) > 0 }
+
+// Trials returns the trials of the plan's exercise in the order in which they are listed. If none of them uses the
+// scenario's own clients, a trial of mutual exclusion with those clients comes last.
+func (p *Plan) Trials() (all []Trial) {
+	specs := p.Mend.trials
+	if !slices.ContainsFunc(specs, func(s trialSpec) bool { return s.processes == nil }) {
+		specs = append(slices.Clip(specs), trialSpec{property: Exclusion})
+	}
+	for _, s := range specs {
+		c := *p
+		if s.processes != nil {
+			c.Processes, c.Jobs, c.Always, c.Mend.Breaks, c.Mend.Again = s.processes, s.jobs, nil, nil, 0
+		}
+		if s.tree != nil {
+			c.World.Tree = s.tree
+		}
+		if s.breaks != nil {
+			c.Mend.Breaks = s.breaks
+		}
+		all = append(all, Trial{s.property, &c, s.together, s.znode})
+	}
+	return all
+}
+
+// solution loads the reference solution of an exercise: a built-in recipe or a recipe file.
+func (b *binder) solution(n *node) *lock.Recipe {
+	name, ok := b.word(n)
+	if !ok {
+		return nil
+	}
+	r, ok := lock.Find(name)
+	if !ok && !lock.IsScript(name) {
+		b.reportUnknown(n, "lock", name, lock.Names())
+		return nil
+	}
+	if !ok {
+		open := b.recipes.open
+		if b.isLesson { // the user's edit must not replace a file that the solution loads
+			open = lock.Library
+		}
+		var err error
+		if r, err = lock.Read(name, open); err != nil {
+			b.report(n, "cannot load the solution "+quote(name)+": "+err.Error(), "")
+			return nil
+		}
+	}
+	if !r.IsLock() {
+		b.report(n, "the solution does not define acquire and release", "")
+	}
+	return r
+}
+
+// trial parses an entry of "properties": the name of a property, or a mapping from that name to a workload.
+func (b *binder) trial(n *node) (s trialSpec) {
+	name, fields := n, map[string]*node{}
+	if n.kind == mappingNode && len(n.fields) == 1 {
+		f := n.fields[0]
+		if name = (&node{kind: scalarNode, pos: f.pos, text: f.key}); f.value.kind != nullNode {
+			fields, _ = b.fields(f.value, "a workload", []string{"processes", "job", "tree", "breaks", "together", "znode"})
+		}
+	}
+	if name.kind != scalarNode {
+		b.report(n, n.String(), "the name of a property, or a mapping from one such name to a workload")
+		return s
+	}
+	if !slices.Contains(propertyNames, name.text) {
+		b.reportUnknown(name, "property", name.text, propertyNames)
+		return s
+	}
+	s.property = Property(name.text)
+	b.trialClients(&s, fields["processes"], fields["job"])
+	if n := fields["tree"]; n != nil {
+		s.tree = []zk.Znode{}
+		b.tree(n, &s.tree)
+	}
+	if n := fields["breaks"]; n != nil {
+		s.breaks = b.faultCounts(n)
+	}
+	if n := fields["znode"]; n != nil {
+		var ok bool
+		if s.znode, ok = b.word(n); ok && !zk.ValidPath(s.znode) {
+			b.report(n, "invalid znode path "+quote(s.znode), "an absolute path such as "+Root+"/leader")
+		}
+	}
+	switch together := fields["together"]; {
+	case s.property == Sharing && together == nil:
+		b.report(name, `"sharing" requires the key "together"`, "the clients that must be able to hold the lock at once")
+	case s.property != Sharing && together != nil:
+		b.report(together, `"together" applies only to "sharing"`, "")
+	case s.property == FIFO && len(b.plan.Locks) > 1:
+		b.report(name, `"fifo" applies only to a scenario with one lock`, "")
+	case together != nil:
+		s.together = b.clientList(together, s.processes)
+	}
+	return s
+}
+
+// trialClients parses the clients and the default job of a trial. A trial that has a job but no clients gets two.
+func (b *binder) trialClients(s *trialSpec, processes, job *node) {
+	defaultJob := s.property.defaultJob(b.plan.Locks[0])
+	if processes == nil && job == nil && defaultJob == nil {
+		return
+	}
+	defer func(p *Plan, unknown bool) { b.plan, b.clientsUnknown = p, unknown }(b.plan, b.clientsUnknown)
+	c := *b.plan
+	b.plan = &c
+	if job != nil || defaultJob == nil {
+		defaultJob = b.job(job)
+	}
+	c.Processes, c.Jobs = processNames(2), map[string][]Task{"": defaultJob}
+	if processes != nil {
+		c.Processes = nil
+		b.processes(processes)
+	}
+	s.processes, s.jobs = c.Processes, c.Jobs
+}
+
+// clientList parses a list of names that must be among the given clients, or the scenario's if clients is nil.
+func (b *binder) clientList(n *node, clients []string) (names []string) {
+	if clients == nil {
+		clients = b.plan.Processes
+	}
+	for _, item := range b.list(n, "client names") {
+		name, ok := b.word(item)
+		if ok && !slices.Contains(clients, name) {
+			b.reportUnknown(item, "client", name, clients)
+		}
+		names = append(names, name)
+	}
+	return names
+}
+
+// defaultJob returns the job that tests the property on the named lock, or nil if the scenario's own jobs do. Each job
+// ends with the client still connected, so that closing its session cannot clean up after the recipe.
+func (p Property) defaultJob(name string) []Task {
+	acquire, hold, release, stay := Task{Does: doAcquire, Lock: name}, Task{Does: doHold}, Task{Does: doRelease, Lock: name}, Task{Does: doWait}
+	switch p {
+	case Reuse:
+		return []Task{acquire, hold, release, acquire, hold, release, stay}
+	case Reentry:
+		return []Task{acquire, acquire, acquire, release, hold, release, acquire, release, hold, release, acquire, hold, release, stay}
+	case Timeouts:
+		attempt := Task{Does: doTry, Do: []Task{{Does: doAcquire, Lock: name, For: 2 * time.Second}, hold, release}}
+		return []Task{attempt, stay, acquire, hold, release, stay}
+	}
+	return nil
+}
