@@ -39,11 +39,11 @@ func redisErrorNames(err error) []string {
 func redisError(r redis.Reply, err error) error {
 	switch e := rediscmd.AsUnsupported(r); {
 	case e != nil && e.Line > 0:
-		return unsupported(messages.T("redis.in-script", "feature", e.Feature, "line", e.Line), e.Alternative)
+		return unsupported(messages.English().T("redis.in-script", "feature", e.Feature, "line", e.Line), e.Alternative)
 	case e != nil:
 		return unsupported(e.Feature, e.Alternative)
 	case errors.Is(err, rediscmd.ErrBlocked):
-		return unsupportedDiagnostic(messages.T("redis.blocked"))
+		return unsupportedDiagnostic(messages.English().T("redis.blocked"))
 	case err != nil:
 		return operationError{err}
 	case r.Kind == redis.Failure:

@@ -43,7 +43,7 @@ func (p *pipeline) submit(l *Lock, t *starlark.Thread, r redisRequest) (starlark
 		return p.server.submit(l, t, r)
 	}
 	if len(p.queue) == maxQueued {
-		return nil, diagnosticf("%s", messages.T("redis.pipeline.full", "limit", maxQueued))
+		return nil, diagnosticf("%s", messages.English().T("redis.pipeline.full", "limit", maxQueued))
 	}
 	p.queue = append(p.queue, r)
 	return p, nil
@@ -58,7 +58,7 @@ func (p *pipeline) claimConnection(l *Lock, t *starlark.Thread) error {
 	}
 	previous := l.watchingPipelines[p.server]
 	if previous != p && p.watched != nil {
-		return unsupportedDiagnostic(messages.T("redis.pipeline.overlap"))
+		return unsupportedDiagnostic(messages.English().T("redis.pipeline.overlap"))
 	}
 	if previous == nil || previous == p {
 		return nil
@@ -72,7 +72,7 @@ func (p *pipeline) claimConnection(l *Lock, t *starlark.Thread) error {
 
 func (p *pipeline) watch(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if p.multi {
-		return nil, diagnosticf("%s", messages.T("redis.pipeline.order"))
+		return nil, diagnosticf("%s", messages.English().T("redis.pipeline.order"))
 	}
 	if err := p.claimConnection(l, t); err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (p *pipeline) reset(l *Lock, t *starlark.Thread, a arguments) (starlark.Val
 
 func (p *pipeline) begin(*Lock, *starlark.Thread, arguments) (starlark.Value, error) {
 	if p.multi || p.queue != nil {
-		return nil, diagnosticf("%s", messages.T("redis.pipeline.order"))
+		return nil, diagnosticf("%s", messages.English().T("redis.pipeline.order"))
 	}
 	p.multi = true
 	return starlark.None, nil

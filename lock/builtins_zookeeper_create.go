@@ -47,11 +47,11 @@ func createMode(a arguments) (mode zk.Mode, err error) {
 	switch second := a.get(modeParam).(type) {
 	case znodeMode:
 		if mode = zk.Mode(second); !isOmitted(ephemeral) || !isOmitted(sequence) {
-			return 0, diagnosticf("%s", messages.T("zookeeper.create.mode"))
+			return 0, diagnosticf("%s", messages.English().T("zookeeper.create.mode"))
 		}
 	case starlark.String:
 		if !isOmitted(a.get(valueParam)) {
-			return 0, diagnosticf("%s", messages.T("zookeeper.create.value"))
+			return 0, diagnosticf("%s", messages.English().T("zookeeper.create.value"))
 		}
 	}
 	if ephemeral == starlark.True {

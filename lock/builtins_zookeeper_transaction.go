@@ -63,7 +63,7 @@ func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlar
 	case err != nil:
 		return nil, err
 	case parents:
-		return nil, diagnosticf("%s", messages.T("zookeeper.transaction.parents"))
+		return nil, diagnosticf("%s", messages.English().T("zookeeper.transaction.parents"))
 	case r.Code != zk.OpCreate: // go-zookeeper, which runs recipes on real servers, cannot send these
 		return nil, unsupported("a container or TTL znode in a transaction", "a separate create")
 	}

@@ -24,10 +24,10 @@ import (
 func (m *module) check() error {
 	builtins := serviceBuiltins[m.service]
 	known := func(name string) bool { return builtins[name] != nil || guards[name] != nil }
-	if err := resolve.File(m.tree, known, isConstant); err != nil {
-		return mistake.Tidy(m.resolveErrors(err, m.definedNames()))
-	}
 	var all mistake.Errors
+	if err := resolve.File(m.tree, known, isConstant); err != nil {
+		all = m.resolveErrors(err, m.definedNames())
+	}
 	report := func(at syntax.Position, err error) {
 		located, ok := err.(*mistake.Error)
 		if !ok {
@@ -71,7 +71,7 @@ func (m *module) check() error {
 			report(f.NamePos, b)
 		}
 	}
-	return mistake.Tidy(all)
+	return sortErrors(all)
 }
 
 func isConstant(name string) bool { return name == "None" || name == "True" || name == "False" }
@@ -151,7 +151,7 @@ func (m *module) checkLua(e syntax.Expr) error {
 // arguments. If the table is not known until run time, checkSQL checks only how those arguments are passed.
 func (m *module) checkSQL(e syntax.Expr, args []syntax.Expr) error {
 	if i := slices.IndexFunc(args, isDriverStyle); i >= 0 {
-		return m.errorAt(syntax.Start(args[i]), diagnosticf("%s", messages.T("sql.parameters")))
+		return m.errorAt(syntax.Start(args[i]), diagnosticf("%s", messages.English().T("sql.parameters")))
 	}
 	table := ""
 	if known, ok := m.literals["table"]; ok {
@@ -232,7 +232,7 @@ func (m *module) undefinedName(name string, names []string) *diagnostic {
 		return diagnosticf("undefined: %s; %s", name, hint)
 	}
 	if slices.Contains(catchableErrors[m.service], canonicalErrorName(name)) {
-		return diagnosticf("undefined: %s; %s", name, messages.T("error.unquoted", "name", name))
+		return diagnosticf("undefined: %s; %s", name, messages.English().T("error.unquoted", "name", name))
 	}
 	for service, builtins := range serviceBuiltins {
 		if builtins[name] != nil {
@@ -254,7 +254,7 @@ func (m *module) receiverHint(name string) (hint string) {
 		if dot, ok := n.(*syntax.DotExpr); ok && hint == "" && isIdent(dot.X, name) {
 			method := dot.Name.Name
 			if hint = m.hint(method); hint == "" && serviceBuiltins[m.service][method] != nil {
-				hint = messages.T("receiver", "function", method)
+				hint = messages.English().T("receiver", "function", method)
 			}
 		}
 		return true

@@ -58,6 +58,10 @@ type Env interface {
 // Mark is an opaque point in time, returned by [Env.Mark].
 type Mark int64
 
+// printer is an optional interface of an [Env] that records the output of "print". The model checker's search discards
+// that output.
+type printer interface{ Print(text string) }
+
 // lineTracer is an optional interface of an [Env]. Finding the current line is costly, so a Lock skips the call of
 // Stand before a request or wait if NeedsLine returns false.
 type lineTracer interface{ NeedsLine() bool }

@@ -40,9 +40,9 @@ type unsupportedError interface {
 // unsupported returns the diagnostic for a feature outside the model. The alternative may be empty.
 func unsupported(feature, alternative string) *diagnostic {
 	if alternative == "" {
-		return unsupportedDiagnostic(messages.T("unsupported", "feature", feature))
+		return unsupportedDiagnostic(messages.English().T("unsupported", "feature", feature))
 	}
-	return unsupportedDiagnostic(messages.T("unsupported.alternative", "feature", feature, "alternative", alternative))
+	return unsupportedDiagnostic(messages.English().T("unsupported.alternative", "feature", feature, "alternative", alternative))
 }
 
 func unsupportedDiagnostic(message string) *diagnostic {
@@ -59,6 +59,9 @@ func (e unsupportedHaltError) Unwrap() []error { return []error{e.error, errors.
 func (r *Recipe) haltReason(err error) error {
 	if f, ok := errors.AsType[*diagnostic](err); ok && f.unsupported || asUnsupported(err) != nil {
 		return unsupportedHaltError{locateError(r.Sources, err)}
+	}
+	if isInvalidCode(err) {
+		return invalidCodeError{r.editFor(locateError(r.Sources, err))}
 	}
 	return locateError(r.Sources, err)
 }

@@ -32,8 +32,11 @@ func requireField(_ *starlark.Thread, args starlark.Tuple) (starlark.Value, erro
 func unknownField(v starlark.Value, name string) *diagnostic {
 	f := diagnosticf("%s has no .%s field or method", v.Type(), name)
 	if hint := hintFor("field." + name); hint != "" {
-		return diagnosticf("%s; %s", f.found, hint)
+		f.found, f.invalid = f.found+"; "+hint, true
+		return f
 	}
+	// A request returns one of these values instead of its usual result, so the lock has overlooked an outcome.
+	f.invalid = !is[starlark.NoneType](v) && !isBool(v) && !is[lostReply](v) && !is[*caughtError](v)
 	if x, ok := v.(starlark.HasAttrs); ok {
 		f.expected, f.suggestion = mistake.Either(x.AttrNames()), mistake.Nearest(name, x.AttrNames())
 	}

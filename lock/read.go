@@ -98,6 +98,7 @@ func (r *reader) readModule(src Source) (m *module, err error) {
 		return nil, errorList(err)
 	}
 	src = src.dedent()
+	isMain := len(r.sources) == 0
 	r.sources = append(r.sources, src)
 	r.modules[src.File] = nil
 	defer func() { // the parser and the compiler may panic on extreme input
@@ -105,40 +106,11 @@ func (r *reader) readModule(src Source) (m *module, err error) {
 			m, err = nil, errorList(src.errorAt(syntax.MakePosition(nil, 1, 1), diagnosticf("cannot parse the file as Starlark")))
 		}
 	}()
-	m = &module{Source: src, literals: map[string]stringLiteral{}, fields: map[string]bool{}}
-	for _, field := range predefinedFields {
-		m.fields[field] = true
-	}
-	if m.tree, err = fileOptions.Parse(src.File, src.Text, 0); err != nil {
-		return nil, errorList(src.syntaxError(err))
-	}
-	if err := src.checkIndentation(m.tree); err != nil {
-		return nil, errorList(err)
-	}
-	if len(r.sources) == 1 {
-		if err := m.applyOverrides(r.overrides); err != nil {
-			return nil, err
-		}
-	}
-	m.title = titleOf(m.tree)
-	for _, stmt := range m.tree.Stmts {
-		if a, ok := stmt.(*syntax.AssignStmt); ok && definedName(a) != "" {
-			if l, ok := a.RHS.(*syntax.Literal); ok && l.Token == syntax.STRING {
-				m.literals[definedName(a)] = stringLiteral{src, l}
-			}
-		}
-	}
-	if err := m.readService(); err != nil {
-		return nil, errorList(err)
-	}
-	loaded, err := r.load(m)
+	m, loaded, err := r.checkModule(src, isMain)
 	if err != nil {
-		return nil, err
+		return nil, r.withEdits(src, isMain, err)
 	}
-	m.tree.Stmts = hoistTargets(m.tree.Stmts)
-	if err := m.check(); err != nil {
-		return nil, err
-	}
+	r.warnings = append(r.warnings, src.runtimeEditWarnings()...)
 	r.warnings = append(r.warnings, m.warnings()...)
 	r.dialect.isVariable = r.dialect.isVariable || m.readsDialect()
 	if r.analysis != nil {
@@ -166,6 +138,42 @@ func (r *reader) readModule(src Source) (m *module, err error) {
 	r.dialect.recordSetting(m)
 	r.modules[src.File] = m
 	return m, nil
+}
+
+// checkModule parses a file, reads the files that it loads, and checks it statically. It also returns the globals of
+// the loaded files, by file name.
+func (r *reader) checkModule(src Source, isMain bool) (m *module, loaded map[string]starlark.StringDict, err error) {
+	m = &module{Source: src, literals: map[string]stringLiteral{}, fields: map[string]bool{}}
+	for _, field := range predefinedFields {
+		m.fields[field] = true
+	}
+	if m.tree, err = fileOptions.Parse(src.File, src.Text, 0); err != nil {
+		return nil, nil, errorList(src.syntaxError(err))
+	}
+	if err := src.checkIndentation(m.tree); err != nil {
+		return nil, nil, errorList(err)
+	}
+	if isMain {
+		if err := m.applyOverrides(r.overrides); err != nil {
+			return nil, nil, err
+		}
+	}
+	m.title = titleOf(m.tree)
+	for _, stmt := range m.tree.Stmts {
+		if a, ok := stmt.(*syntax.AssignStmt); ok && definedName(a) != "" {
+			if l, ok := a.RHS.(*syntax.Literal); ok && l.Token == syntax.STRING {
+				m.literals[definedName(a)] = stringLiteral{src, l}
+			}
+		}
+	}
+	if err := m.readService(); err != nil {
+		return nil, nil, errorList(err)
+	}
+	if loaded, err = r.load(m); err != nil {
+		return nil, nil, err
+	}
+	m.tree.Stmts = hoistTargets(m.tree.Stmts)
+	return m, loaded, m.check()
 }
 
 // errorList wraps a single error in a [mistake.Errors].

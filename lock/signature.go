@@ -219,7 +219,7 @@ func (b *builtin) badArgument(p *param, v starlark.Value) error {
 	case v == nil:
 		return b.usageError(fmt.Sprintf("missing argument %q in call to %s", p.name, b.name))
 	case is[starlark.Bytes](v):
-		return diagnosticf("%s", messages.T("bytes", "function", b.name))
+		return diagnosticf("%s", messages.English().T("bytes", "function", b.name))
 	}
 	return newDiagnostic(fmt.Sprintf("cannot use %s as the %s argument of %s", describeValue(v), p.name, b.name), p.kind.description)
 }
@@ -250,6 +250,10 @@ func (b *builtin) checkCall(m *module, args []syntax.Expr, end syntax.Position, 
 			continue
 		case p < 0 && name != "":
 			f := b.unexpectedKeyword(name)
+			if other, ok := serviceBuiltins[Redis][b.name].(*builtin); ok && m.findAssignment("service") == nil && other.paramIndex(i, name) >= 0 {
+				report(syntax.Start(a), diagnosticf("%s; %s", f.found, hintFor("edit.service")))
+				return
+			}
 			for _, p := range b.params {
 				f.suggestion = cmp.Or(f.suggestion, mistake.Nearest(name, []string{p.name}))
 			}

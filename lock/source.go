@@ -38,6 +38,7 @@ func (s Source) check() *mistake.Error {
 type diagnostic struct {
 	found, expected, suggestion string
 	unsupported                 bool // the recipe may be right, but Lockstep cannot run it
+	invalid                     bool // the code can never run; see ErrInvalidCode
 }
 
 func (d *diagnostic) Error() string { return d.found }

@@ -20,6 +20,7 @@ func standardFunctions() starlark.StringDict {
 		"max", "min", "ord", "range", "repr", "reversed", "sorted", "str", "tuple", "zip"} {
 		all[name] = guardBuiltin(starlark.Universe[name].(*starlark.Builtin))
 	}
+	all["print"] = starlark.NewBuiltin("print", printValues)
 	all["type"] = starlark.NewBuiltin("type", typeName)
 	return all
 }

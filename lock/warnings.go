@@ -7,6 +7,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/lock/internal/instrument"
 	"lockstep/mistake"
 	"lockstep/redis"
 )
@@ -15,33 +16,36 @@ import (
 // that behaves differently with a Python client, or a "dialect" setting that is ignored.
 func (r *Recipe) Warnings() []*mistake.Error { return slices.Clone(r.warnings) }
 
-// warnings returns the warnings for one file. It warns about bytes literals, about times in the wrong unit, and about
-// comparisons between a Redis reply and a constant that can never be equal. The module must have been checked.
+// warningAt returns a warning with the message of the given key.
+func (m *module) warningAt(at syntax.Position, key string, args ...any) *mistake.Error {
+	return m.errorAt(at, diagnosticf("%s", messages.English().T(key, args...)))
+}
+
+// warnings returns the warnings for one file. It warns about bytes literals, about times in the wrong unit, about
+// comparisons between a Redis reply and a constant that can never be equal, and about kazoo's habits. The module must
+// have been checked.
 func (m *module) warnings() (all []*mistake.Error) {
-	assigned := soleAssignments(m.tree)
+	assigned := findAssignments(m.tree)
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
 		switch n := n.(type) {
 		case *syntax.Literal:
 			if n.Token == syntax.BYTES {
-				all = append(all, m.errorAt(n.TokenPos, diagnosticf("%s", messages.T("warning.bytes"))))
+				all = append(all, m.warningAt(n.TokenPos, "warning.bytes"))
 			}
 		case *syntax.CallExpr:
 			all = append(all, m.unitWarnings(n, assigned)...)
 		case *syntax.BinaryExpr:
-			if n.Op != syntax.EQL && n.Op != syntax.NEQ {
-				break
+			if warning := m.comparisonWarning(n, assigned); warning != "" {
+				all = append(all, m.errorAt(n.OpPos, diagnosticf("%s", warning)))
 			}
-			result, constant := n.X, m.constantValue(n.Y)
-			if constant == nil {
-				result, constant = n.Y, m.constantValue(n.X)
+		case *syntax.DefStmt:
+			if n.Name.Name == "acquire" && returnsTrue(n) && mayReturnNone(n.Body) {
+				all = append(all, m.warningAt(n.Name.NamePos, "warning.none"))
 			}
-			if id, ok := result.(*syntax.Ident); ok {
-				result = assigned[id.Binding.(*resolve.Binding).First]
-			}
-			if call, ok := result.(*syntax.CallExpr); ok && constant != nil {
-				if warning := m.redisMismatch(call, constant); warning != "" {
-					all = append(all, m.errorAt(n.OpPos, diagnosticf("%s", warning)))
-				}
+		}
+		if m.service == ZooKeeper {
+			if key := m.kazooHabit(n, assigned); key != "" {
+				all = append(all, m.warningAt(syntax.Start(n), key))
 			}
 		}
 		return true
@@ -49,29 +53,132 @@ func (m *module) warnings() (all []*mistake.Error) {
 	return all
 }
 
-// soleAssignments finds the variables that are assigned only once. It returns a map from the identifier that declares
-// each variable to the expression assigned to it.
-func soleAssignments(tree *syntax.File) map[*syntax.Ident]syntax.Expr {
-	values := map[*syntax.Ident]syntax.Expr{}
-	forget := func(n syntax.Node) bool {
-		if id, ok := n.(*syntax.Ident); ok && id.Binding != nil {
-			delete(values, id.Binding.(*resolve.Binding).First)
+// assignments maps each variable, and each field of "my", to the expressions that are assigned to it. A nil expression
+// stands for an unknown value.
+type assignments map[any][]syntax.Expr
+
+// variableKey returns the key of e in [assignments], or nil if e is neither a variable nor a field of "my".
+func variableKey(e syntax.Expr) any {
+	switch e := e.(type) {
+	case *syntax.Ident:
+		if b, ok := e.Binding.(*resolve.Binding); ok && b.First != nil {
+			return b.First
 		}
-		return true
+	case *syntax.DotExpr:
+		if isIdent(e.X, "my") {
+			return e.Name.Name
+		}
+	}
+	return nil
+}
+
+func findAssignments(tree *syntax.File) assignments {
+	all := assignments{}
+	add := func(lhs, value syntax.Expr) {
+		for _, target := range instrument.Targets(lhs) {
+			if target != lhs {
+				value = nil
+			}
+			if key := variableKey(target); key != nil {
+				all[key] = append(all[key], value)
+			}
+		}
 	}
 	syntax.Walk(tree, func(n syntax.Node) bool {
 		switch n := n.(type) {
 		case *syntax.ForStmt:
-			syntax.Walk(n.Vars, forget)
+			add(n.Vars, nil)
 		case *syntax.AssignStmt:
-			syntax.Walk(n.LHS, forget)
-			if id, ok := n.LHS.(*syntax.Ident); ok {
-				values[id] = n.RHS
+			if n.Op == syntax.EQ {
+				add(n.LHS, n.RHS)
+			} else {
+				add(n.LHS, nil)
 			}
 		}
 		return true
 	})
-	return values
+	return all
+}
+
+// sources returns the expressions that may give e its value: those assigned to it, or else e itself.
+func (a assignments) sources(e syntax.Expr) []syntax.Expr {
+	e = withoutParens(e)
+	if values := a[variableKey(e)]; values != nil {
+		return values
+	}
+	return []syntax.Expr{e}
+}
+
+// sourceCalls returns the calls that may give e its value. It returns nil if e has other sources than calls and
+// constants, such as an initial None.
+func (m *module) sourceCalls(e syntax.Expr, assigned assignments) (calls []*syntax.CallExpr) {
+	for _, source := range assigned.sources(e) {
+		if call, ok := source.(*syntax.CallExpr); ok {
+			calls = append(calls, call)
+		} else if m.constantValue(source) == nil {
+			return nil
+		}
+	}
+	return calls
+}
+
+// comparisonWarning returns a warning if e compares a constant with Redis replies that never equal it, and otherwise "".
+func (m *module) comparisonWarning(e *syntax.BinaryExpr, assigned assignments) (warning string) {
+	result, constant := e.X, m.constantValue(e.Y)
+	if constant == nil {
+		result, constant = e.Y, m.constantValue(e.X)
+	}
+	if e.Op != syntax.EQL && e.Op != syntax.NEQ || constant == nil {
+		return ""
+	}
+	for _, call := range m.sourceCalls(result, assigned) {
+		if warning = m.redisMismatch(call, constant); warning == "" {
+			break
+		}
+	}
+	return warning
+}
+
+// returnsTrue reports whether a function has the statement "return True".
+func returnsTrue(def *syntax.DefStmt) bool {
+	return hasStatement(def.Body, func(r *syntax.ReturnStmt) bool { return isIdent(r.Result, "True") })
+}
+
+// mayReturnNone reports whether a function's body returns None or may end without a return statement.
+func mayReturnNone(body []syntax.Stmt) bool {
+	return mayComplete(body) || hasStatement(body, func(r *syntax.ReturnStmt) bool { return r.Result == nil || isIdent(r.Result, "None") })
+}
+
+// mayComplete reports whether execution may reach the end of a block.
+func mayComplete(block []syntax.Stmt) bool {
+	if len(block) == 0 {
+		return true
+	}
+	switch last := block[len(block)-1].(type) {
+	case *syntax.ReturnStmt:
+		return false
+	case *syntax.ExprStmt:
+		call, ok := last.X.(*syntax.CallExpr)
+		return !ok || !isIdent(call.Fn, "fail")
+	case *syntax.IfStmt:
+		return mayComplete(last.True) || mayComplete(last.False)
+	case *syntax.WhileStmt:
+		return !isIdent(last.Cond, "True") || hasStatement(last.Body, func(b *syntax.BranchStmt) bool { return b.Token == syntax.BREAK })
+	}
+	return true
+}
+
+// hasStatement reports whether a block has a matching statement outside its nested functions.
+func hasStatement[S syntax.Stmt](block []syntax.Stmt, matches func(S) bool) (found bool) {
+	for _, s := range block {
+		syntax.Walk(s, func(n syntax.Node) bool {
+			s, ok := n.(S)
+			found = found || ok && matches(s)
+			_, nested := n.(*syntax.DefStmt)
+			return !found && !nested
+		})
+	}
+	return found
 }
 
 // redisMismatch checks a comparison between the result of a Redis command and a constant. If one is a boolean and the
@@ -99,9 +206,9 @@ func (m *module) redisMismatch(call *syntax.CallExpr, constant starlark.Value) s
 	}
 	switch boolean := isBool(command.decode(argv, redis.Number(1))); {
 	case boolean && (isStringOrNumber(constant) || constant == starlark.None):
-		return messages.T("warning.boolean", "function", b.name, "value", describeValue(constant))
+		return messages.English().T("warning.boolean", "function", b.name, "value", describeValue(constant))
 	case !boolean && isBool(constant):
-		return messages.T("warning.not-boolean", "function", b.name, "value", describeValue(constant))
+		return messages.English().T("warning.not-boolean", "function", b.name, "value", describeValue(constant))
 	}
 	return ""
 }

@@ -1,18 +1,45 @@
 package lock
 
 import (
-	"go.starlark.net/resolve"
+	"math"
+	"strconv"
+
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
 	"lockstep/mistake"
 )
 
-// maxLikelySeconds is the largest TTL that is more plausible in seconds than in milliseconds.
-const maxLikelySeconds = 600
+// isLikelySeconds reports whether a TTL is more plausible in seconds than in milliseconds: it is short, or a whole
+// number of minutes but not of half seconds.
+func isLikelySeconds(n float64) bool {
+	return n < 1000 || math.Mod(n, 60) == 0 && math.Mod(n, 500) != 0
+}
+
+// numberOf returns the value of e if it is a product of numbers and of variables with only one value, and otherwise 0.
+func (m *module) numberOf(e syntax.Expr, assigned assignments) float64 {
+	sources := assigned.sources(e)
+	if len(sources) != 1 {
+		return 0
+	}
+	if product, ok := sources[0].(*syntax.BinaryExpr); ok && product.Op == syntax.STAR {
+		if product != e {
+			assigned = nil // follow only one assignment, which rules out cycles
+		}
+		return m.numberOf(product.X, assigned) * m.numberOf(product.Y, assigned)
+	}
+	n, _ := starlark.AsFloat(m.constantValue(sources[0]))
+	return n
+}
+
+// isInSeconds reports whether e converts milliseconds to seconds.
+func (m *module) isInSeconds(e syntax.Expr) bool {
+	quotient, ok := e.(*syntax.BinaryExpr)
+	return ok && (quotient.Op == syntax.SLASH || quotient.Op == syntax.SLASHSLASH) && isLease(quotient.X) && m.numberOf(quotient.Y, nil) == 1000
+}
 
 // unitWarnings returns a warning for each argument of a call that seems to confuse seconds and milliseconds.
-func (m *module) unitWarnings(call *syntax.CallExpr, assigned map[*syntax.Ident]syntax.Expr) (all []*mistake.Error) {
+func (m *module) unitWarnings(call *syntax.CallExpr, assigned assignments) (all []*mistake.Error) {
 	b, args := m.callee(call)
 	if b == nil {
 		return nil
@@ -24,25 +51,25 @@ func (m *module) unitWarnings(call *syntax.CallExpr, assigned map[*syntax.Ident]
 		if p < 0 || keyword == "ms" {
 			continue
 		}
-		if id, ok := e.(*syntax.Ident); ok {
-			e = assigned[id.Binding.(*resolve.Binding).First]
-		}
-		n, _ := starlark.AsFloat(m.constantValue(e))
+		n := m.numberOf(e, assigned)
+		e = assigned.sources(e)[0]
 		param, key := b.params[p].name, ""
 		switch {
 		case onRedis && (param == "ex" || param == "seconds" || param == "timeout"):
 			if isLease(e) {
 				key = "warning.seconds"
 			}
+		case b.name == "expire" && param == "ms" && m.isInSeconds(e):
+			key = "warning.expire.lease"
 		case n <= 0:
-		case b.name == "expire" && param == "ms" && n <= maxLikelySeconds:
+		case b.name == "expire" && param == "ms" && isLikelySeconds(n):
 			key = "warning.expire"
 		case (param == "ms" || param == "timeout") && n < 1:
 			key = "warning.milliseconds"
 		}
 		if key != "" {
-			text := messages.T(key, "function", b.name, "parameter", param, "value", n, "ms", float32(n*1000))
-			all = append(all, m.errorAt(syntax.Start(arg), diagnosticf("%s", text)))
+			ms := strconv.FormatFloat(n*1000, 'f', -1, 32)
+			all = append(all, m.warningAt(syntax.Start(arg), key, "function", b.name, "parameter", param, "value", n, "ms", ms))
 		}
 	}
 	return all

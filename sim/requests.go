@@ -32,8 +32,9 @@ type (
 		start int64
 		d     time.Duration
 	}
-	goRequest   struct{}
-	haltRequest struct{ err error }
+	goRequest    struct{}
+	printRequest struct{ text string }
+	haltRequest  struct{ err error }
 )
 
 // Answers to the requests above.
@@ -90,6 +91,9 @@ func (p *Proc) handle(task int, r taskRequest) Answer {
 	case phaseRequest:
 		p.Event(trace.Event{Kind: trace.Phase, Peer: trace.NoNode, Text: r.text})
 		p.SetState(func(s *trace.Proc) { *s = s.Enter(r.phase, r.hold, p.Now()) })
+		return emptyAnswer{}
+	case printRequest:
+		p.EventWithCause(p.Cause(), trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Prints, Path: r.text}})
 		return emptyAnswer{}
 	case haltRequest:
 		p.halt(r.err)

@@ -93,6 +93,9 @@ func (r *Runtime) close() {
 // Stand records the file and line from which the program makes its next call.
 func (r *Runtime) Stand(file string, line int) { r.pos = trace.Spot{File: file, Line: int32(line)} }
 
+// Print records a line of the program's output in the trace.
+func (r *Runtime) Print(text string) { r.Call(printRequest{text}) }
+
 // Halt stops the simulation because of an error in the program. It does not return.
 func (r *Runtime) Halt(err error) { r.Call(haltRequest{err}) }
 

@@ -326,11 +326,12 @@ const (
 	Replaces       // About has replaced Before as the master
 	ZnodeReaped    // the server deletes the unused container or TTL znode Path
 	Resumes        // a database resumes the blocked statement of client About
+	Prints         // a recipe prints the text in Path
 	numWorkKinds
 )
 
 var workNames = [numWorkKinds]string{"", "starts", "set_up", "commits", "reports", "vanishes", "key_expires", "suspects", "agrees",
-	"answers", "campaigns", "chooses", "despairs", "abandons", "replaces", "clears", "resumes"}
+	"answers", "campaigns", "chooses", "despairs", "abandons", "replaces", "clears", "resumes", "prints"}
 
 func (w WorkKind) String() string { return workNames[w] }
 

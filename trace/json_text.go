@@ -18,7 +18,7 @@ var workText = map[WorkKind]string{
 	KeyExpires: "{path} expires", Suspects: "thinks that {about} is down", Agrees: "knows that {about} is down: {count} of {of} think so",
 	Answers: "{about} answers again", Campaigns: "wants to replace {about}", Chooses: "is elected, and chooses {about}",
 	FindsNoReplica: "finds no replica that could replace {about}", Abandons: "waits for {about} no longer",
-	Replaces: "{about} is the master now, instead of {before}",
+	Replaces: "{about} is the master now, instead of {before}", Prints: "prints {path}",
 }
 
 var peerText = map[Op]string{

@@ -92,6 +92,14 @@ func (e Env) Stand(file string, line int) {
 	e.process.Node.pos = trace.Spot{File: file, Line: int32(line)}
 }
 
+// Print records a line of the recipe's output in the trace.
+func (e Env) Print(text string) {
+	e.process.Enter()
+	defer e.process.Leave()
+	e.process.world.Add(trace.Event{Kind: trace.Work, Node: e.process.Node.ID, Peer: trace.NoNode, Cause: e.process.Cause,
+		Work: trace.WorkInfo{What: trace.Prints, Path: text}})
+}
+
 func (e Env) Halt(reason error) {
 	e.process.Enter()
 	defer e.process.Leave()

@@ -161,7 +161,7 @@ func (c code) operandAfter(i int) int {
 // mayRequest reports whether c calls anything but a few functions that send no request.
 func (c code) mayRequest() bool {
 	return slices.ContainsFunc(callPattern.FindAllStringSubmatch(c.mask, -1), func(m []string) bool {
-		return !slices.Contains([]string{"len", "str", "int", "print", "format"}, m[1])
+		return !slices.Contains([]string{"len", "str", "int", "print", "format", "index"}, m[1])
 	})
 }
 
