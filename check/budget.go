@@ -64,8 +64,10 @@ func (f Fault) appliesTo(p *scenarios.Plan) bool {
 		return serviceOf(p).Tree
 	case partition:
 		return serviceOf(p).Topology == service.Quorum
-	case Takeover, clockJump:
+	case Takeover:
 		return serviceOf(p).Leases
+	case clockJump:
+		return serviceOf(p).Leases || usesWallClock(p)
 	}
 	return true
 }

@@ -53,15 +53,15 @@ func (u *leaseUsage) charge(name string, d time.Duration) {
 
 // timeLeft returns what remains of a record's TTL for a client. The client's current hold is deducted only once it is
 // releasing the lock; see elapsedHold.
-func (m *model) timeLeft(c *clientState, r *store.Record) time.Duration {
-	return r.TTL - c.timeUsed.get(r.Name) - m.elapsedHold(c)
+func (m *model) timeLeft(w *world, i int, r *store.Record) time.Duration {
+	return r.TTL - w.clients[i].timeUsed.get(r.Name) - m.elapsedHold(w, i)
 }
 
 // elapsedHold returns the hold time to deduct from a client's leases. It is maxHold if the client is releasing the lock
 // and the recipe has no background task that could have renewed them, and 0 otherwise.
-func (m *model) elapsedHold(c *clientState) time.Duration {
-	if c.Proc.Phase == trace.Releasing && !m.hasBackground {
-		return m.maxHold
+func (m *model) elapsedHold(w *world, i int) time.Duration {
+	if w.clients[i].Proc.Phase == trace.Releasing && !m.hasBackground {
+		return m.maxHold[i]
 	}
 	return 0
 }
@@ -74,7 +74,7 @@ func (m *model) noteRenewal(w *world, i int, name string) {
 			c.timeUsed, c.countedHolders = c.timeUsed.with(name, 0), 0
 		}
 	}
-	w.clients[i].charge(name, -m.elapsedHold(&w.clients[i])) // the elapsed hold does not count against the new lease
+	w.clients[i].charge(name, -m.elapsedHold(w, i)) // the elapsed hold does not count against the new lease
 }
 
 // ageWaiterLeases adds the duration of a finished hold to the time used on each waiter's leases. This affects a TTL
@@ -94,9 +94,9 @@ func (m *model) ageWaiterLeases(w *world, holder int) {
 			continue
 		}
 		for k, r := range w.server.Records {
-			if r.Kind == store.Volatile && c.leases.has(r.Name) && m.timeLeft(c, &r) > m.maxHold &&
-				!m.isProtectedBy(w, i, k) && m.peakAge(w, holder, k) == m.maxHold {
-				c.charge(r.Name, m.maxHold)
+			if r.Kind == store.Volatile && c.leases.has(r.Name) && m.timeLeft(w, i, &r) > m.maxHold[i] &&
+				!m.isProtectedBy(w, i, k) && m.peakAge(w, holder, k) == m.maxHold[holder] {
+				c.charge(r.Name, m.maxHold[holder])
 				c.countedHolders = admitted
 			}
 		}
@@ -124,8 +124,8 @@ func (m *model) ageSleeperLeases(w *world, i int, d time.Duration) {
 		return
 	}
 	for k, r := range w.server.Records {
-		if c.leases.has(r.Name) && m.timeLeft(c, &r) > 0 && (!m.isProtectedBy(w, i, k) || m.expiresDuringRelease(w, i, k)) && m.canFinishAlone(w, i) {
-			c.charge(r.Name, min(d, m.timeLeft(c, &r)))
+		if c.leases.has(r.Name) && m.timeLeft(w, i, &r) > 0 && (!m.isProtectedBy(w, i, k) || m.expiresDuringRelease(w, i, k)) && m.canFinishAlone(w, i) {
+			c.charge(r.Name, min(d, m.timeLeft(w, i, &r)))
 		}
 	}
 }
@@ -143,14 +143,8 @@ func (m *model) canFinishAlone(w *world, i int) bool {
 		return false
 	}
 	return m.cachedBool(w, move{kind: proceed, client: uint8(i)}, func(s *soloRun) bool {
-		for s.state.clients[i].Proc.Phase == phase {
-			mv, ok := s.next(maxSoloMoves)
-			if !ok {
-				return false
-			}
-			s.apply(s.state, mv)
-		}
-		return !s.acquireFailed
+		s.finishPhase(maxSoloMoves, nil)
+		return s.state.clients[i].Proc.Phase != phase && !s.acquireFailed
 	})
 }
 
@@ -159,11 +153,11 @@ func (m *model) canFinishAlone(w *world, i int) bool {
 func (m *model) expiresDuringRelease(w *world, i, k int) bool {
 	return !m.hasBackground && m.cachedBool(w, move{expireEarly, uint8(i), uint16(k)}, func(s *soloRun) bool {
 		c, r := &s.state.clients[i], &w.server.Records[k]
-		for left, held := m.timeLeft(c, r), false; c.leases.has(r.Name); {
+		for left, held := m.timeLeft(s.state, i, r), false; c.leases.has(r.Name); {
 			mv, ok := s.next(maxSoloMoves)
 			if c.CanProceed && !held {
 				mv, ok, held = move{kind: proceed, client: uint8(i)}, true, true
-				s.now += m.maxHold
+				s.now += m.maxHold[i]
 			}
 			if !ok || s.now >= left || s.renews(mv, r.Name) {
 				return s.now >= left
@@ -190,7 +184,7 @@ func (m *model) noteSleepInTransaction(w *world, i int) {
 			if mv.kind == serve && s.slept {
 				e := s.preview(s.state, i)
 				if slices.ContainsFunc(e.To.Records, func(r store.Record) bool {
-					return slices.Contains(e.Renewals, r.Name) && r.TTL+e.ClockLag <= s.now+m.maxHold
+					return slices.Contains(e.Renewals, r.Name) && r.TTL+e.ClockLag <= s.now+m.maxHold[i]
 				}) {
 					m.noteUnmodelled(msg.T("unmodelled.transaction-time", "at", position(m.recipe, s.state.clients[i].Calls[0].At)))
 					return true

@@ -103,6 +103,7 @@ def release(my):
 }
 
 // A lease must cover the hold of 5 s and the sleeps around it, even if the client checks that it is still the owner.
+// In the inconclusive cases the lease runs out, but the next client sleeps too long to be harmed within the bounds.
 func TestSleepsConsumeLease(t *testing.T) {
 	const recipe = `service = "redis"
 def acquire(my):
@@ -123,8 +124,8 @@ def release(my):
 	}{
 		{"pause(500)", "", Pass},
 		{"pause(3000)", "", Fail},
-		{"pause(1500)", "", Fail},
-		{"pause(700); pause(700)", "", Fail},
+		{"pause(1500)", "", Inconclusive},
+		{"pause(700); pause(700)", "", Inconclusive},
 		{`blpop("none", 3)`, "", Fail},
 		{"pause(3000); pexpire(my.lock, 7000)", "", Pass},
 		{"", "pause(1500)", Fail},

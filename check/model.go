@@ -2,7 +2,6 @@ package check
 
 import (
 	"context"
-	"math"
 	"reflect"
 	"slices"
 	"time"
@@ -22,13 +21,14 @@ type model struct {
 	plan              *scenarios.Plan
 	recipe            *lock.Recipe // instrumented copy of the plan's recipe
 	rules             *rules
-	maxHold           time.Duration // longest hold in the plan; effectively unlimited if the service has sessions
-	hasBackground     bool          // the recipe starts background tasks
-	sharedLock        bool          // several clients may hold the lock at once
-	delayedDelivery   bool          // replies and notifications are delivered in separate moves
-	readsWallClock    bool          // the recipe uses wall_clock()
-	expiryBudget      int           // budget of Expiry faults
-	instantTimestamps bool          // a fresh clock reading in a request stops the clock; see blocksClockAdvance
+	maxHold           []time.Duration // each client's longest hold; forever if the service has sessions
+	bounds            timeBounds      // limits that a replayed counterexample must obey
+	hasBackground     bool            // the recipe starts background tasks
+	sharedLock        bool            // several clients may hold the lock at once
+	delayedDelivery   bool            // replies and notifications are delivered in separate moves
+	readsWallClock    bool            // the recipe uses wall_clock()
+	expiryBudget      int             // budget of Expiry faults
+	instantTimestamps bool            // a fresh clock reading in a request stops the clock; see blocksClockAdvance
 	locks             map[string]int
 	server            *store.Model
 	automata          []*client.Automaton // indexed by client; interchangeable clients share one
@@ -38,14 +38,15 @@ type model struct {
 
 	// The remaining fields record what the search has encountered.
 	unmodelledReasons  []string
-	faultsFired        [NumFaults]bool // for each kind of fault, whether a move has injected it
-	sleptWithLease     bool            // a client with a lease slept while holding the lock or before a non-crash fault
-	sawWidenedLoop     bool            // a widened loop's deadline was pending; see lock.Abstraction.WidenLoops
-	sawLeases          bool            // the server had a record with a TTL or a stored timestamp
-	sawTimestamps      bool            // the server had a stored timestamp
-	clockRead          *trace.Spot     // position of the first wall_clock() reading, or nil
-	unsupportedFeature string          // description of an unsupported feature that ended the search, or ""
-	keepsClockReading  bool            // a client's variables depend on a clock reading; see noteWallClock
+	outOfBounds        [NeedsFencing + 1]string // by kind of violation, how the first rejected replay exceeded the bounds
+	faultsFired        [NumFaults]bool          // for each kind of fault, whether a move has injected it
+	sleptWithLease     bool                     // a client with a lease slept while holding the lock or before a non-crash fault
+	sawWidenedLoop     bool                     // a widened loop's deadline was pending; see lock.Abstraction.WidenLoops
+	sawLeases          bool                     // the server had a record with a TTL or a stored timestamp
+	sawTimestamps      bool                     // the server had a stored timestamp
+	clockRead          *trace.Spot              // position of the first wall_clock() reading, or nil
+	unsupportedFeature string                   // description of an unsupported feature that ended the search, or ""
+	keepsClockReading  bool                     // a client's variables depend on a clock reading; see noteWallClock
 }
 
 // world is one state of the model, unpacked so that moves can modify it.
@@ -77,7 +78,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	if err != nil {
 		return nil, err
 	}
-	m := &model{ctx: ctx, plan: standalonePlan(p), recipe: recipe, rules: newRules(p, o), maxHold: holdTime(p),
+	m := &model{ctx: ctx, plan: standalonePlan(p), recipe: recipe, rules: newRules(p, o), maxHold: holdTimes(p), bounds: newTimeBounds(p, o),
 		delayedDelivery: o.Late || len(p.Always) > 0, timingCache: map[timingQuery]time.Duration{}, abstraction: a, expiryBudget: o.Budget[Expiry]}
 	instrumented := *m.plan
 	instrumented.Recipe = recipe
@@ -86,7 +87,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	m.sharedLock = recipe.Mentions("share")
 	_, m.hasBackground = recipe.Uses("background")
 	if serviceOf(p).Sessions {
-		m.maxHold = math.MaxInt64 / 2 // a live client keeps its session, so it may hold the lock indefinitely
+		m.maxHold = slices.Repeat([]time.Duration{forever}, len(p.Processes)) // a live client keeps its session, so it may hold the lock indefinitely
 	}
 	m.server, err = serviceModels[recipe.On].newStore(recipe, &setup, o)
 	if _, m.readsWallClock = recipe.Uses("wall_clock"); m.readsWallClock && err == nil {

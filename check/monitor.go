@@ -27,6 +27,9 @@ type monitor struct {
 	records      [][]store.Record  // indexed by server
 	lastRequests []sim.Message     // each client's latest request to reach a server
 
+	bounds    timeBounds
+	stopwatch stopwatch
+
 	progress       int // number of client events other than AcquireBlocked
 	failedAcquires int
 	deletions      int
@@ -36,7 +39,7 @@ type monitor struct {
 
 // newMonitor starts a simulation of the plan. If deletions is positive, it adds an operator process that can delete
 // that many znodes.
-func newMonitor(p *scenarios.Plan, r *rules, seed uint64, deletions int) (*monitor, error) {
+func newMonitor(p *scenarios.Plan, r *rules, b timeBounds, seed uint64, deletions int) (*monitor, error) {
 	n := len(p.Processes)
 	if deletions > 0 {
 		name := "operator"
@@ -45,8 +48,9 @@ func newMonitor(p *scenarios.Plan, r *rules, seed uint64, deletions int) (*monit
 		}
 		p = p.WithOperator(name, slices.Repeat([]string{scenarios.Root + "/unused"}, deletions))
 	}
-	m := &monitor{propertyChecker: newPropertyChecker(r, n), plan: p, trackers: make([]*client.Tracker, n), lastRequests: make([]sim.Message, n),
+	m := &monitor{propertyChecker: newPropertyChecker(r, n), plan: p, bounds: b, trackers: make([]*client.Tracker, n), lastRequests: make([]sim.Message, n),
 		records: make([][]store.Record, len(p.Servers))}
+	m.stopwatch.clients = make([]clientTimes, n)
 	setup := p.Setup(seed, false)
 	job := setup.Program
 	setup.Program = func(process scenarios.Process) {
@@ -90,6 +94,8 @@ func (m *monitor) handleClientEvent(i int, e *client.Event) {
 	}
 	m.handleEvent(i, e)
 	switch e.Kind {
+	case client.AcquireStarted:
+		m.startAcquire(i, len(e.Holds) > 0)
 	case client.AcquireBlocked:
 		return
 	case client.Released:
@@ -103,6 +109,7 @@ func (m *monitor) handleClientEvent(i int, e *client.Event) {
 // perform executes a step and appends it to the script.
 func (m *monitor) perform(s scenarios.Step) {
 	if m.err == nil && m.world.Err() == nil {
+		m.measureDelays(&s)
 		m.script, m.err = append(m.script, s), m.sim.Perform(&s)
 		m.checkState()
 	}
@@ -197,6 +204,7 @@ func (m *monitor) checkState() {
 		m.report(violation{kind: RuntimeError})
 	}
 	m.checkInvariants(m.plan, m.proc)
+	m.measureHolds()
 }
 
 func (m *monitor) inspectServers() {

@@ -155,6 +155,7 @@ func (m *model) apply(w *world, mv move) {
 			m.applyInput(w, i, client.Input{Kind: client.Fire, Arg: uint32(mv.arg)})
 		}
 	case proceed:
+		m.noteStaleReadings(w, i)
 		m.ageWaiterLeases(w, i)
 		m.applyInput(w, i, client.Input{Kind: client.Proceed})
 	case access:
@@ -167,7 +168,10 @@ func (m *model) apply(w *world, mv move) {
 	case advanceClock:
 		m.applyServerOp(w, store.Op{Kind: store.Advance, Arg: m.clockAdvance(w, i).Milliseconds()}, false)
 		c.clockAdvanced = true
-	case expireRecord, expireEarly:
+	case expireEarly:
+		w.noteStall()
+		fallthrough
+	case expireRecord:
 		m.applyServerOp(w, store.Op{Kind: store.Remove, Arg: int64(mv.arg)}, false)
 	case expireSession:
 		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: int32(w.server.Records[mv.arg].Session)}, false)

@@ -67,6 +67,9 @@ type clientHistory struct {
 	// lostRecords holds the records that the client wrote but that have since been removed by an expiry or a fault. It
 	// excludes container znodes and znodes that an operator deleted.
 	lostRecords nameSet
+	// shortenedRecords holds the written records whose lifetime another client has since cut short. If one of them
+	// expires without a fault, the recipe is to blame, so it does not count as lost.
+	shortenedRecords nameSet
 	// deletedZnode is the client's znode that an operator deleted, or "". It is cleared once a waiting client makes a
 	// request that could detect the deletion.
 	deletedZnode string
@@ -281,6 +284,7 @@ func (pc *propertyChecker) noteChanges(i int, changes []store.Change) {
 			pc.forget(change.Name, nil)
 			continue
 		}
+		pc.noteLifetime(i, &change)
 		if c.writtenRecords = c.writtenRecords.with(change.Name); change.Type == store.Written && c.lostRecords.has(change.Name) {
 			c.lostRecords = ""
 		}
@@ -292,6 +296,23 @@ func (pc *propertyChecker) noteChanges(i int, changes []store.Change) {
 			pc.outlivedLease = pc.outlivedLease || c.wroteStaleTimestamp
 		}
 		c.hasArrived = c.hasArrived || c.hasRequested && isSequential(change.Name)
+	}
+}
+
+// noteLifetime records whether client i's write cuts short a lease that other clients rely on.
+func (pc *propertyChecker) noteLifetime(i int, change *store.Change) {
+	pc.history[i].shortenedRecords = pc.history[i].shortenedRecords.without(change.Name)
+	for k := range pc.history {
+		if c := &pc.history[k]; change.Shortened && k != i && len(pc.holds[k]) > 0 && c.writtenRecords.has(change.Name) {
+			c.shortenedRecords = c.shortenedRecords.with(change.Name)
+		}
+	}
+}
+
+// noteStall records that an Expiry fault lets leases run out. It excuses a holder even if its lease was cut short.
+func (pc *propertyChecker) noteStall() {
+	for i := range pc.history {
+		pc.history[i].shortenedRecords = ""
 	}
 }
 
@@ -309,7 +330,7 @@ func (pc *propertyChecker) noteRemovals(changes []store.Change, byOperator bool)
 		}
 		pc.forget(change.Name, func(i int) {
 			switch c := &pc.history[i]; {
-			case change.Kind == store.Container:
+			case change.Kind == store.Container, c.shortenedRecords.has(change.Name):
 				return
 			case byOperator:
 				c.deletedZnode = change.Name
@@ -331,12 +352,13 @@ func (pc *propertyChecker) forget(name string, onWriter func(client int)) {
 				onWriter(i)
 			}
 		}
+		pc.history[i].shortenedRecords = pc.history[i].shortenedRecords.without(name)
 	}
 }
 
 // noteFault records that client i was affected by a fault and is still running.
 func (pc *propertyChecker) noteFault(i int) {
-	pc.sawFault = true
+	pc.sawFault, pc.history[i].shortenedRecords = true, ""
 	pc.dequeue(i)
 }
 

@@ -23,15 +23,17 @@ const (
 // randomRuns performs seeded runs in the ordinary simulator and adds their outcome to r. If progressProved is true, it
 // does not report a stalled run as stuck, because the recipe must merely be waiting for longer than stallTime.
 func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, progressProved bool, r *Result) error {
-	hold := holdTime(p)
+	holds, bounds := holdTimes(p), newTimeBounds(p, o)
 	p = randomRunPlan(p, o)
 	if o.Partitions > 0 {
-		hold = max(hold, 2*p.World.Timeout)
+		for i := range holds {
+			holds[i] = max(holds[i], 2*p.World.Timeout)
+		}
 	}
 	rules, steps := newRules(p, o), 0
 	for seed := 1; seed <= runs && steps < runs*avgRunSteps && r.Mistake == nil && ctx.Err() == nil; seed++ {
-		s, wantFencing := randomSchedule(p, o, hold, uint64(seed)), r.Fencing == nil
-		run, err := runSchedule(ctx, p, rules, s, wantFencing)
+		s, wantFencing := randomSchedule(p, o, holds, uint64(seed)), r.Fencing == nil
+		run, err := runSchedule(ctx, p, rules, bounds, s, wantFencing)
 		if err != nil {
 			return err
 		}
@@ -50,9 +52,13 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 		if kind == NoViolation || *r.findingSlot(kind) != nil || kind == Stuck && progressProved {
 			continue
 		}
+		if excess := run.outOfBounds(); excess != "" {
+			r.rejectRun(kind.describe(p), excess)
+			continue
+		}
 		s = s.shrink(kind != Stuck, func(s schedule) bool {
-			simpler, err := runSchedule(ctx, p, rules, s, kind == NeedsFencing)
-			if err == nil && simpler.violation.kind == kind {
+			simpler, err := runSchedule(ctx, p, rules, bounds, s, kind == NeedsFencing)
+			if err == nil && simpler.violation.kind == kind && simpler.outOfBounds() == "" {
 				run = simpler
 			}
 			return run == simpler
@@ -89,7 +95,7 @@ type action struct {
 	run func()
 }
 
-func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, s schedule, stopAtFencing bool) (*timedRun, error) {
+func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, bounds timeBounds, s schedule, stopAtFencing bool) (*timedRun, error) {
 	p, deletions := *plan, 0
 	p.World.Jitter, p.Jobs = s.jitter, maps.Clone(p.Jobs)
 	for i, c := range s.clients {
@@ -102,7 +108,7 @@ func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, s sche
 			deletions++
 		}
 	}
-	m, err := newMonitor(&p, rules, s.seed, deletions)
+	m, err := newMonitor(&p, rules, bounds, s.seed, deletions)
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ func (r *timedRun) injectScheduled(f scheduledFault) bool {
 			r.history[k].sessionExpired = r.history[k].sessionExpired || r.sawTimestamps
 		}
 		node := server
-		if usesWallClock(r.plan) && f.afterMessages%2 == 0 {
+		if usesWallClock(r.plan) && (f.afterMessages%2 == 0 || !serviceOf(r.plan).Leases) {
 			node = client
 		}
 		return r.tryInject(fault.Fault{Kind: fault.JumpClock, Node: node, By: r.longestLease() + time.Second})

@@ -1,13 +1,13 @@
 package check
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
-	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -23,44 +23,73 @@ type counterexample struct {
 // replay applies the moves of a counterexample to both the model and the simulator, one move at a time.
 type replay struct {
 	*monitor
-	model       *model
-	state       *world
-	due         [][]time.Duration // due times of each client's timers in the model
-	gracePeriod time.Duration     // assumed delay before the recipe treats a stored timestamp as expired
+	pacing
+	model *model
+	state *world
+	due   [][]time.Duration // due times of each client's timers in the model
+}
+
+// pacing specifies the durations that a replay uses where the model leaves them open.
+type pacing struct {
+	gracePeriod  time.Duration // assumed delay before the recipe treats a stored timestamp as expired
+	fullHolds    int           // number of holds, counting from the last, that last as long as they may; the others end at once
+	lateArrivals bool          // while no client uses the lock, time passes until a lease is about to run out
+	relaxed      bool          // longLease and half of it replace the default lease and hold time
 }
 
 var errDiverged = errors.New("the simulator diverged from the model")
 
-// defaultLease is the lease of a scenario that does not choose one.
-const defaultLease = 10 * time.Second
-
-// reproduce returns the finding for a counterexample, or nil if the simulator does not reproduce it.
+// reproduce returns the finding for a counterexample, or nil if the simulator does not reproduce it within the bounds.
 func (m *model) reproduce(c *counterexample, o *Options) *Finding {
-	if f := m.replay(c, o, m.plan, 0); f != nil {
-		return f
-	}
-	for _, grace := range []time.Duration{time.Minute, time.Hour, store.ClockJump} {
+	for _, grace := range []time.Duration{0, time.Minute, time.Hour, store.ClockJump} {
+		if f := m.replayWithinBounds(c, o, grace); f != nil {
+			return f
+		}
 		if !m.sawTimestamps {
 			break
-		}
-		if f := m.replay(c, o, m.plan, grace); f != nil {
-			return f
 		}
 	}
 	if later := m.postponeExpiries(c, o); later != nil {
 		return m.reproduce(later, o)
 	}
-	// Retry with a longer lease, because the counterexample may take more time than the default lease allows.
-	if !m.sawLeases || c.kind == NeedsFencing || m.plan.World.Redis.Lease != defaultLease {
+	if c.kind == NeedsFencing || !m.mayRelax(o) {
 		return nil
 	}
-	longer := *m.plan
-	longer.World.Redis.Lease = 10 * time.Minute
-	f := m.replay(c, o, &longer, 0)
-	if f != nil {
-		f.longLease = true
+	f, _ := m.replay(c, o, pacing{relaxed: true})
+	return f
+}
+
+// replayWithinBounds replays a counterexample in as little time as possible. If that makes a hold too long, because a
+// lease must run out during it, it tries to let that time pass earlier: before clients arrive, or during other holds.
+func (m *model) replayWithinBounds(c *counterexample, o *Options, grace time.Duration) *Finding {
+	f, excess := m.replay(c, o, pacing{gracePeriod: grace})
+	if excess == "" {
+		return f
+	}
+	m.outOfBounds[c.kind] = cmp.Or(m.outOfBounds[c.kind], excess)
+	for n := countReleases(c.path); n > 0 && f == nil; n-- {
+		f, _ = m.replay(c, o, pacing{gracePeriod: grace, fullHolds: n})
+	}
+	if f == nil {
+		f, _ = m.replay(c, o, pacing{gracePeriod: grace, lateArrivals: true})
 	}
 	return f
+}
+
+func countReleases(path []move) (n int) {
+	for _, mv := range path {
+		if mv.kind == proceed {
+			n++
+		}
+	}
+	return n
+}
+
+// mayRelax reports whether a counterexample may use a longer lease and longer holds, which the verdict then prints as
+// its bounds. That requires that both have their default values and that the recipe does not set a lease of its own.
+func (m *model) mayRelax(o *Options) bool {
+	return !o.HoldChosen && m.plan.World.Redis.Lease == defaultLease && (!m.sawLeases || m.recipe.Mentions(".lease")) &&
+		m.bounds.maxHolds != nil && !slices.ContainsFunc(m.bounds.maxHolds, func(d time.Duration) bool { return d != defaultHold })
 }
 
 // postponeExpiries returns a variant of c in which each expiry occurs as late as the violation allows, or nil if no
@@ -88,33 +117,38 @@ func (m *model) postponeExpiries(c *counterexample, o *Options) (later *countere
 	return later
 }
 
-func (m *model) replay(c *counterexample, o *Options, p *scenarios.Plan, grace time.Duration) *Finding {
+// replay returns the finding for a counterexample. If the simulator reproduces the violation but exceeds the bounds, it
+// returns a description of the excess instead.
+func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, excess string) {
+	p, bounds := new(*m.plan), m.bounds
+	if pace.relaxed {
+		p.World.Redis.Lease, bounds.maxHolds = longLease, slices.Repeat([]time.Duration{longLease / 2}, len(p.Processes))
+	}
 	deletions := 0
 	for _, mv := range c.path {
 		if f, ok := mv.fault(); ok && f == Deletion {
 			deletions++
 		}
 	}
-	mon, err := newMonitor(p, newRules(p, o), 1, deletions)
+	mon, err := newMonitor(p, newRules(p, o), bounds, 1, deletions)
 	if err != nil {
-		return nil
+		return nil, ""
 	}
 	defer mon.close()
-	r := &replay{monitor: mon, model: m, state: m.initialState(o.Budget), due: make([][]time.Duration, len(p.Processes)), gracePeriod: grace}
+	r := &replay{monitor: mon, model: m, state: m.initialState(o.Budget), due: make([][]time.Duration, len(p.Processes)), pacing: pace}
 	r.state.onTransition = func(i int, t *client.Transition) { r.due[i] = dueTimes(r.due[i], t.KeptTimers, t.To.Timers, r.now()) }
 	// The model starts every client at once. Do the same if invariants or session IDs could reveal the difference.
 	if len(p.Always) > 0 || m.server.SessionID(0) != 0 {
 		r.startAll(func() bool { return false })
 	}
 	reproduced := func() bool { return r.violation.kind == c.kind }
-	for _, mv := range c.path {
-		if !reproduced() {
-			r.applyMove(mv)
-		}
+	for k := 0; k < len(c.path) && !reproduced(); k++ {
+		r.passTime(c.path[k:])
+		r.applyMove(c.path[k])
 	}
 	r.startAll(reproduced)
-	f := &Finding{steps: len(c.path) + len(c.cycle), livelock: c.cycle != nil, lockedOut: c.lockedOut}
-	elapsed := r.now()
+	f = &Finding{steps: len(c.path) + len(c.cycle), livelock: c.cycle != nil, lockedOut: c.lockedOut, longLease: pace.relaxed && m.sawLeases}
+	elapsed, excess := r.now(), r.outOfBounds()
 	switch {
 	case c.cycle != nil:
 		elapsed = r.confirmLivelock(c)
@@ -124,8 +158,12 @@ func (m *model) replay(c *counterexample, o *Options, p *scenarios.Plan, grace t
 	case c.kind == Stuck && r.deadlocked():
 		r.report(c.violation)
 	}
-	if r.err != nil || !reproduced() {
-		return nil
+	// With longer holds, any lock that takes over from a slow holder would fail.
+	if r.err != nil || !reproduced() || pace.relaxed && (r.stopwatch.liveExpiry || r.interference != "") {
+		return nil, ""
+	}
+	if excess != "" {
+		return nil, excess
 	}
 	// The recorded script sends no heartbeats, so the session timeout must outlast it.
 	recorded := *r.plan
@@ -133,7 +171,17 @@ func (m *model) replay(c *counterexample, o *Options, p *scenarios.Plan, grace t
 		w.Tick = (elapsed + time.Second).Truncate(time.Second)
 		w.Timeout, w.TimeoutRange = 3*w.Tick, zk.TimeoutRange{}
 	}
-	return f.record(m.ctx, r.monitor, &recorded, 1)
+	return f.record(m.ctx, r.monitor, &recorded, 1), ""
+}
+
+// passTime advances the clock before the first of the remaining moves, as the replay's pacing specifies.
+func (r *replay) passTime(remaining []move) {
+	switch {
+	case r.lateArrivals:
+		r.skipTime(r.spareIdleTime())
+	case remaining[0].kind == proceed && countReleases(remaining) <= r.fullHolds:
+		r.skipTime(r.spareHoldTime())
+	}
 }
 
 func (r *replay) startAll(done func() bool) {
@@ -194,16 +242,5 @@ func (r *replay) applyMove(mv move) {
 		if c, ok := r.inFlight(r.serverNode(0), trace.Node(i)); ok && c.Message.Tag().Class == trace.Close && r.state.clients[i].Finished {
 			r.exchange(i, func(trace.Class) bool { return true })
 		}
-		if r.err == nil && len(r.holds[i]) > 0 && r.history[i].lostLock() && !r.state.history[i].lostLock() && r.lostLease(i) {
-			r.err = errDiverged // the replay took so long that a holder's lease expired
-		}
 	}
-}
-
-// lostLease reports whether the simulator has diverged from the model by removing one of client i's records. Only
-// records that the model protects from expiry count; see model.isProtected.
-func (r *replay) lostLease(i int) bool {
-	return slices.ContainsFunc(r.state.server.Records, func(rec store.Record) bool {
-		return r.history[i].lostRecords.has(rec.Name) && r.model.isProtected(r.state, store.Find(r.state.server.Records, rec.Name))
-	})
 }

@@ -47,7 +47,10 @@ func (r *replay) simulate(mv move) {
 		r.accessAccount(i)
 	case advanceClock:
 		r.skipTime(r.model.clockAdvance(r.state, i))
-	case expireRecord, expireEarly:
+	case expireEarly:
+		r.noteStall()
+		fallthrough
+	case expireRecord:
 		r.expire(r.counterpart(mv))
 	case expireSession:
 		r.expireSession(i, r.counterpart(mv).Name)

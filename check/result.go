@@ -13,6 +13,10 @@ type Options struct {
 	Budget   Budget
 	Requests int // maximum requests per acquire; 0 uses the scenario's limit, if any
 
+	// HoldChosen means that the user chose the plan's hold time. A counterexample then obeys it even on ZooKeeper, or
+	// if it equals the default.
+	HoldChosen bool
+
 	// Only random runs cover partitions and clock jumps, so a check with either never passes.
 	Partitions int // maximum number of times that a ZooKeeper server is partitioned
 	ClockJumps int // maximum number of times that a clock jumps past the expiry of all leases
@@ -66,7 +70,8 @@ type Result struct {
 	ignoredDelays     bool // the search used lock.Abstraction.IgnoreDelays
 	everAcquired      bool
 	sawLeases         bool
-	totalPermits      int // sum of the clients' peak permits; see rules.peakPermits
+	holdLimited       bool // a run with a longer hold was rejected
+	totalPermits      int  // sum of the clients' peak permits; see rules.peakPermits
 	firedInRandomRuns [numAllFaults]bool
 }
 
@@ -119,6 +124,7 @@ func (r *Result) merge(other *Result) {
 	r.Complete, r.Mistake, r.Fencing = r.Complete && other.Complete, other.Mistake, cmp.Or(r.Fencing, other.Fencing)
 	r.everAcquired, r.sawLeases, r.totalPermits = r.everAcquired || other.everAcquired, r.sawLeases || other.sawLeases, max(r.totalPermits, other.totalPermits)
 	r.hitLimit, r.sawTimeout, r.ignoredDelays = other.hitLimit, r.sawTimeout || other.sawTimeout, r.ignoredDelays || other.ignoredDelays
+	r.holdLimited = r.holdLimited || other.holdLimited
 	r.Unreached, r.Unfired = intersect(r.Unreached, other.Unreached), intersect(r.Unfired, other.Unfired)
 	for _, reason := range other.Doubts {
 		r.addDoubt(reason.Error())

@@ -32,16 +32,16 @@ type scheduledFault struct {
 
 // randomSchedule returns the schedule for a seed. It draws delays from several time scales, because races appear when
 // events are a few messages apart, and lease bugs when they are seconds apart.
-func randomSchedule(p *scenarios.Plan, o *Options, hold time.Duration, seed uint64) schedule {
+func randomSchedule(p *scenarios.Plan, o *Options, holds []time.Duration, seed uint64) schedule {
 	rng := rand.New(rand.NewPCG(seed, 0))
 	s := schedule{seed: seed}
 	s.jitter = min([]time.Duration{0, 2, 5, 40}[rng.IntN(4)]*time.Millisecond, p.World.Redis.Patience/4, p.World.Redis.Lease/200)
 	duration := func() time.Duration {
-		scales := []time.Duration{8 * (p.World.Latency + s.jitter), 500 * time.Millisecond, 2 * hold}
+		scales := []time.Duration{8 * (p.World.Latency + s.jitter), 500 * time.Millisecond, 2 * slices.Max(holds)}
 		return time.Duration(rng.Int64N(int64(scales[rng.IntN(len(scales))]) + 1)).Round(100 * time.Microsecond)
 	}
 	together := rng.IntN(3) == 0
-	for range p.Processes {
+	for _, hold := range holds {
 		c := clientSchedule{start: duration(), hold: min(duration(), hold)}
 		if together {
 			c.start = 0

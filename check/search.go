@@ -186,8 +186,11 @@ func (s *searcher) finishResult(limit string) {
 		r.addDoubt(reason)
 	}
 	for kind, n := range s.unconfirmed {
-		if n > 0 {
-			r.addDoubt(msg.T("doubt.unconfirmed", "violation", ViolationKind(kind).describe(s.plan)))
+		switch violation := ViolationKind(kind).describe(s.plan); {
+		case n > 0 && s.outOfBounds[kind] != "":
+			r.rejectRun(violation, s.outOfBounds[kind])
+		case n > 0:
+			r.addDoubt(msg.T("doubt.unconfirmed", "violation", violation))
 		}
 	}
 	if !r.Complete {

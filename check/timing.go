@@ -141,8 +141,8 @@ func (m *model) ageLeases(w *world, i, timer int) {
 	m.ageSleeperLeases(w, i, c.Timers[timer].After)
 	var limit time.Duration
 	for _, r := range w.server.Records {
-		if c.leases.has(r.Name) && (r.OpenEnded || r.TTL <= m.maxHold) {
-			limit = max(limit, min(r.TTL, m.maxHold))
+		if c.leases.has(r.Name) && (r.OpenEnded || r.TTL <= m.maxHold[i]) {
+			limit = max(limit, min(r.TTL, m.maxHold[i]))
 		}
 	}
 	c.leaseAge = min(c.leaseAge+c.Timers[timer].After, limit)
@@ -154,8 +154,8 @@ func (m *model) peakAge(w *world, i, k int) time.Duration {
 	return m.cachedDuration(w, move{advanceClock, uint8(i), uint16(k)}, func(s *soloRun) time.Duration {
 		for age := w.clients[i].leaseAge; ; {
 			mv, ok := s.next(maxSoloMoves)
-			if !ok || age+s.now >= m.maxHold {
-				return m.maxHold
+			if !ok || age+s.now >= m.maxHold[i] {
+				return m.maxHold[i]
 			}
 			if s.renews(mv, w.server.Records[k].Name) {
 				return (age + s.now).Truncate(10 * soloRoundTrip)
@@ -177,7 +177,7 @@ func (m *model) minTTL(w *world) time.Duration {
 		}
 		for i := range w.clients {
 			if len(w.clients[i].Holds) > 0 && w.history[i].writtenRecords.has(r.Name) {
-				least = min(least, m.timeLeft(&w.clients[i], &r)-m.peakAge(w, i, k))
+				least = min(least, m.timeLeft(w, i, &r)-m.peakAge(w, i, k))
 			}
 		}
 	}
@@ -209,7 +209,7 @@ func (m *model) isProtectedBy(w *world, i, k int) bool {
 
 func (s *soloRun) keepsAlive(r *store.Record) bool {
 	c := &s.state.clients[s.client]
-	left := s.timeLeft(c, r)
+	left := s.timeLeft(s.state, s.client, r)
 	if left <= 0 {
 		return false
 	}
@@ -217,7 +217,7 @@ func (s *soloRun) keepsAlive(r *store.Record) bool {
 	for {
 		// The age of a lease that the client shares but did not start is unknown. Assume that the lease lasts until the
 		// client acquires the lock. If it is too short, it will expire during the hold instead.
-		if c.Proc.Phase == trace.Holding && (acquiring && !s.slept || c.leases.has(r.Name) && s.now+s.maxHold < left) {
+		if c.Proc.Phase == trace.Holding && (acquiring && !s.slept || c.leases.has(r.Name) && s.now+s.maxHold[s.client] < left) {
 			return true
 		}
 		mv, ok := s.next(maxSoloMoves)

@@ -183,14 +183,7 @@ func (out *Outcome) assumptions() []string {
 	if !out.randomOnly {
 		all = append(all, messagesFor(p).T("assume.server"))
 	}
-	switch {
-	case !serviceOf(p).Leases || !out.sawLeases && !out.randomOnly:
-		all = append(all, msg.T("assume.any-hold"))
-	case holdTime(p) < p.World.Redis.Lease && (out.Found() == nil || !out.Found().sawFault) && b[Expiry] == 0:
-		all = append(all, msg.T("assume.lease", "hold", holdTime(p), "lease", p.World.Redis.Lease))
-	default:
-		all = append(all, msg.T("assume.hold", "hold", holdTime(p), "lease", p.World.Redis.Lease))
-	}
+	all = append(all, out.holdAssumptions()...)
 	if serviceOf(p).Sessions && b[LostRequest]+b[LostReply]+b[LostConnection] > 0 {
 		all = append(all, msg.T("assume.session"))
 	}
@@ -211,6 +204,29 @@ func (out *Outcome) assumptions() []string {
 	}
 	for _, key := range serviceOf(p).Assumptions {
 		all = append(all, msg.T(key))
+	}
+	return all
+}
+
+// holdAssumptions describes how long the clients hold the lock.
+func (out *Outcome) holdAssumptions() []string {
+	p, f := out.Plan, out.Found()
+	hold, lease, key := holdTime(p), p.World.Redis.Lease, "assume.hold"
+	switch usesLeases := serviceOf(p).Leases && (out.sawLeases || out.randomOnly); {
+	case f != nil && f.longLease:
+		hold, lease = longLease/2, longLease
+	case !usesLeases && (!out.holdLimited || out.Mistake != nil):
+		return []string{msg.T("assume.any-hold")}
+	case !usesLeases:
+		key = "assume.hold-only"
+	case hold < lease && (f == nil || !f.sawFault) && out.Budget[Expiry] == 0:
+		key = "assume.lease"
+	}
+	all := []string{msg.T(key, "hold", hold, "lease", lease)}
+	for i, d := range holdTimes(p) {
+		if d > 0 && d < holdTime(p) {
+			all = append(all, msg.T("assume.shorter-hold", "who", p.Processes[i], "hold", d))
+		}
 	}
 	return all
 }

@@ -102,11 +102,14 @@ func modeJobs(p *scenarios.Plan) (jobs [][]scenarios.Task) {
 	return jobs
 }
 
-// holdTime returns the longest time for which a client holds a lock. A hold whose length is left to the script counts
-// as half a lease.
-func holdTime(p *scenarios.Plan) (longest time.Duration) {
+// holdTime returns the longest time for which any client holds a lock.
+func holdTime(p *scenarios.Plan) time.Duration { return slices.Max(append(holdTimes(p), 0)) }
+
+// holdTimes returns the longest time for which each client holds a lock. A hold whose length is left to the script
+// counts as half a lease.
+func holdTimes(p *scenarios.Plan) (all []time.Duration) {
 	var depth int
-	var held time.Duration
+	var held, longest time.Duration
 	var walk func([]scenarios.Task, int)
 	walk = func(tasks []scenarios.Task, times int) {
 		for _, t := range tasks {
@@ -130,10 +133,11 @@ func holdTime(p *scenarios.Plan) (longest time.Duration) {
 		}
 	}
 	for _, name := range p.Processes {
-		depth = 0
+		depth, longest = 0, 0
 		walk(p.Job(name), 1)
+		all = append(all, longest.Round(time.Millisecond))
 	}
-	return longest.Round(time.Millisecond)
+	return all
 }
 
 // totalAcquires returns the number of acquires that all clients make if none fails.

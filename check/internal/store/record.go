@@ -51,6 +51,12 @@ func (r *Record) TimestampExpired(now int64) bool {
 	return r.Kind == Timestamp && r.ExpiresAt <= now
 }
 
+// expiresBefore reports whether r has a known expiry time that is earlier than that of old, its previous version.
+func (r *Record) expiresBefore(old *Record) bool {
+	expires := r.Kind == Volatile || r.Kind == Timestamp && !r.OpenEnded
+	return expires && (r.ExpiresAt < old.ExpiresAt || old.ExpiresAt == 0)
+}
+
 // ChangeType specifies what happened to a record.
 type ChangeType uint8
 
@@ -64,7 +70,8 @@ const (
 // Change describes a write or removal. It holds the record as it is after the write, or as it was before the removal.
 type Change struct {
 	Record
-	Type ChangeType
+	Type      ChangeType
+	Shortened bool // the write makes the record expire earlier than it would have
 }
 
 // Find returns the index of the named record, or -1.
@@ -76,15 +83,17 @@ func Find(records []Record, name string) int {
 func Diff(before, after []Record) (changes []Change) {
 	for _, r := range before {
 		if i := Find(after, r.Name); i < 0 || after[i].Czxid != r.Czxid {
-			changes = append(changes, Change{r, Removed})
+			changes = append(changes, Change{Record: r, Type: Removed})
 		}
 	}
 	for _, r := range after {
 		switch i := Find(before, r.Name); {
-		case i < 0 || before[i].Value != r.Value || before[i].Czxid != r.Czxid:
-			changes = append(changes, Change{r, Written})
+		case i < 0 || before[i].Czxid != r.Czxid:
+			changes = append(changes, Change{Record: r, Type: Written})
+		case before[i].Value != r.Value:
+			changes = append(changes, Change{r, Written, r.expiresBefore(&before[i])})
 		case before[i].ExpiresAt != r.ExpiresAt:
-			changes = append(changes, Change{r, Renewed})
+			changes = append(changes, Change{r, Renewed, r.expiresBefore(&before[i])})
 		}
 	}
 	return changes

@@ -101,6 +101,9 @@ type State struct {
 // Now returns the server's clock in Unix milliseconds.
 func (s *State) Now() int64 { return s.now }
 
+// ClockExposed reports whether clients may have read the clock.
+func (s *State) ClockExposed() bool { return s.clockExposed }
+
 // ExposeClock makes absolute times part of every state, which is necessary if clients read the clock themselves. It
 // must be called before the first transition.
 func (m *Model) ExposeClock() { m.States[0].clockExposed = true }
@@ -161,7 +164,7 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 	e.To = m.intern(&State{Records: records, now: now, clockExposed: exposed, server: next}, rest)
 	for _, r := range records {
 		if slices.Contains(e.writtenSubjects, r.Subject) && !slices.ContainsFunc(e.Changes, func(c Change) bool { return c.Name == r.Name }) {
-			e.Changes = append(e.Changes, Change{r, Renewed})
+			e.Changes = append(e.Changes, Change{Record: r, Type: Renewed})
 		}
 		if r.Kind == Timestamp && slices.Contains(e.writtenSubjects, r.Subject) && (e.ReadsClock || !slices.Contains(from.Records, r)) {
 			e.Renewals = append(e.Renewals, r.Name)
