@@ -95,9 +95,9 @@ func (d *dialectState) recordSetting(m *module) {
 	case PostgreSQL:
 		d.declared, d.ignoredWarning = PostgreSQL, nil
 	case SQLite:
-		d.declared, d.ignoredWarning = SQLite, m.errorAt(at, diagnosticf("%s", messages.T("warning.dialect.variable")))
+		d.declared, d.ignoredWarning = SQLite, m.errorAt(at, diagnosticf("%s", messages.English().T("warning.dialect.variable")))
 	default:
-		d.invalidWarning = m.errorAt(at, diagnosticf("%s", messages.T("warning.dialect.unknown", "value", describeValue(value))))
+		d.invalidWarning = m.errorAt(at, diagnosticf("%s", messages.English().T("warning.dialect.unknown", "value", describeValue(value))))
 	}
 }
 

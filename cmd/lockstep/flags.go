@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/mistake"
 	"lockstep/scenarios"
@@ -104,7 +105,7 @@ func bindAndWarn(s *scenarios.Scenario, values map[string]string) (*scenarios.Pl
 	}
 	if _, printed := warnedScenarios.LoadOrStore(s, true); !printed {
 		for _, w := range plan.Warnings() {
-			fmt.Fprintln(os.Stderr, "lockstep:", w)
+			fmt.Fprintln(os.Stderr, "lockstep:", i18n.Diagnostic(w.Error()))
 		}
 	}
 	return plan, nil

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"os"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/tui/userio"
 )
@@ -42,7 +43,7 @@ func Main() int {
 		}
 		return status.code
 	}
-	fmt.Fprintln(os.Stderr, "lockstep:", err)
+	fmt.Fprintln(os.Stderr, "lockstep:", i18n.Diagnostic(err.Error()))
 	if errors.As(err, new(backend.UnavailableError)) || backend.IsLimit(err) {
 		return exitServerUnavailable
 	}

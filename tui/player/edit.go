@@ -17,6 +17,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
+	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/scenarios"
@@ -150,14 +151,11 @@ func (m *Model) rerun() tea.Cmd {
 		if posErr, ok := errors.AsType[*mistake.Error](err); ok && posErr.File == filepath.Base(b.lockFile) {
 			b.errorLine = posErr.Line
 		}
-		if all, ok := errors.AsType[mistake.Errors](err); ok {
-			err = all[0] // report one error at a time
-		}
 		switch {
 		case errors.Is(err, context.Canceled):
 			m.notice = m.format("notice.stopped")
 		case err != nil:
-			m.showFeedback(paragraph{Role: look.Bad, Text: err.Error()}, paragraph{Text: m.format("lock.wrong")})
+			m.showFeedback(paragraph{Role: look.Bad, Text: errorText(err)}, paragraph{Text: m.format("lock.wrong")})
 		case r.Recording == nil:
 			m.notice = m.format("notice.lock.same")
 		default:
@@ -165,6 +163,24 @@ func (m *Model) rerun() tea.Cmd {
 		}
 		return nil
 	})
+}
+
+// errorText describes a recipe's errors in the display language. To save space, only the first has its source line.
+func errorText(err error) string {
+	text := err.Error()
+	if all, ok := errors.AsType[mistake.Errors](err); ok {
+		text = all[0].Error()
+		for _, e := range all[1:] {
+			text += "\n" + headline(e)
+		}
+	}
+	return i18n.Diagnostic(text)
+}
+
+// headline returns an error's position and message.
+func headline(e *mistake.Error) string {
+	line, _, _ := strings.Cut(e.Error(), "\n")
+	return line
 }
 
 // enterRerun switches to a run with edited lock code. It moves to the first step that differs from the previous run, or
@@ -185,6 +201,9 @@ func (m *Model) enterRerun(r rerunResult) tea.Cmd {
 		b.quiz.Inherit(old.quiz, r.firstDiff)
 		b.seekStep(b.rec.StopOf(r.firstDiff))
 		paragraphs = append(paragraphs, m.report().Outcome("lock.differs"))
+	}
+	for _, warning := range b.rec.Plan.Recipe.Warnings() {
+		paragraphs = append(paragraphs, paragraph{Text: i18n.Diagnostic(headline(warning))})
 	}
 	if filepath.Dir(b.lockFile) == m.opts.Locks {
 		paragraphs = append(paragraphs, paragraph{Text: m.format("lock.copy", "file", shellPath(b.lockFile))})
