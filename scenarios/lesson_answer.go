@@ -36,7 +36,7 @@ func (a AskedQuestion) AnswerText() string {
 
 // prediction returns the question and its answer as a Result reports them.
 func (a AskedQuestion) prediction() Prediction {
-	return Prediction{Ask: a.Ask, Answer: a.Answer, Label: a.AnswerText(), Because: a.Because, Event: a.Event}
+	return Prediction{Ask: a.Ask, Answer: a.Answer, Label: a.AnswerText(), Because: a.Because, Event: a.Event, Withdrawn: a.Withdrawn}
 }
 
 // IsCorrect reports whether a chosen label or a typed answer matches [AskedQuestion.AnswerText] or its translation. It

@@ -19,6 +19,7 @@ type Card struct {
 	Compare     *RunRef // the run to compare with this one, or nil for the default comparison
 	Try         *RunRef // suggested parameter values for the same scenario, or nil
 	observation template
+	premise     *Expectation // when the card describes a run, or nil for always
 }
 
 // A RunRef refers to another run: a lesson, or the same scenario with other parameter values.
@@ -37,12 +38,12 @@ func (ref *RunRef) Settings() []string {
 }
 
 func (b *binder) card(n *node) Card {
-	fields, ok := b.fields(n, "a card", []string{"term", "means", "saw", "next", "compare", "try"}, "term", "means")
+	fields, ok := b.fields(n, "a card", []string{"term", "means", "saw", "next", "compare", "try", "when"}, "term", "means")
 	if !ok {
 		return Card{}
 	}
 	c := Card{Term: b.line(fields["term"]), Means: b.text(fields["means"]), observation: b.template(fields["saw"]),
-		Compare: b.runRef(fields["compare"])}
+		Compare: b.runRef(fields["compare"]), premise: b.optionalCondition(fields["when"])}
 	if next := fields["next"]; next != nil && next.kind == scalarNode && !slices.Contains(lessonOrder, next.text) {
 		c.Hint = b.text(next)
 	} else {
@@ -150,7 +151,7 @@ func (c Card) Lines(runs ...*Result) []string {
 }
 
 // Observations returns the card's "saw" text for each of the runs, with the values padded so that they align. It omits
-// runs that did not finish, and returns nil if the card has no such text.
+// runs that did not finish or in which the card's premise failed, and returns nil if the card has no such text.
 func (c Card) Observations(runs ...*Result) []string {
 	widths := make([]int, len(c.observation.parts))
 	for _, r := range runs {
@@ -165,6 +166,12 @@ func (c Card) Observations(runs ...*Result) []string {
 		}
 	}
 	return lines
+}
+
+// Describes reports whether the card applies to a run: the user has not changed it, the lock did not fail in every
+// attempt, and the card's premise held.
+func (c Card) Describes(r *Result) bool {
+	return !r.diverged && r.AcquireError == "" && !r.premiseFailed
 }
 
 // Diverged reports whether a fault, a reordering or an edit has made the run differ from the one that the scenario's

@@ -61,7 +61,9 @@ func (b *binder) question(n *node) *Question {
 func (b *binder) choices(n *node) (values, labels []string) {
 	if n.kind != mappingNode || len(n.fields) == 0 {
 		for _, item := range b.list(n, "choices") {
-			labels = append(labels, b.text(item))
+			if label := b.text(item); !slices.Contains(labels, label) { // computed labels can coincide
+				labels = append(labels, label)
+			}
 		}
 		return nil, labels
 	}

@@ -66,13 +66,19 @@ func stripPlan(p *Plan) Plan {
 	return c
 }
 
+func stripExpectation(e *Expectation) *Expectation {
+	if e == nil {
+		return nil
+	}
+	return &Expectation{Pos: e.Pos, Text: e.Text}
+}
+
 func stripSteps(steps []Step) []Step {
 	var list []Step
 	for _, s := range steps {
 		s.Do = stripSteps(s.Do)
-		if s.Check != nil {
-			s.Check = &Expectation{Pos: s.Check.Pos, Text: s.Check.Text}
-		}
+		s.Check = stripExpectation(s.Check)
+		s.premise = premise{stripExpectation(s.premise.when), stripExpectation(s.premise.finally)}
 		if s.Predict != nil {
 			q := *s.Predict
 			q.Answer = &Answer{Pos: q.Answer.Pos, Text: q.Answer.Text}

@@ -126,4 +126,6 @@ type Step struct {
 	Predict   *Question
 	Check     *Expectation
 	Pick      Pick
+
+	premise premise // when the text of a Say or Predict step is true
 }

@@ -85,6 +85,7 @@ func (b *binder) bind(values map[string]string) {
 		b.report(s["lock"], "a job acquires the lock, but the recipe does not define acquire and release", "")
 	}
 	b.initResultScopes()
+	b.addNegotiatedTimeout()
 	if n := s["text"]; n != nil && n.kind == scalarNode {
 		b.plan.Text = b.text(n)
 	}
@@ -168,6 +169,15 @@ func (b *binder) world(n *node) {
 	}
 	b.plan.World = w
 	b.plan.Servers = svc.ServerNames(w.Servers, w.Redis.Sentinels)
+}
+
+// addNegotiatedTimeout lets the remaining sections refer to the session timeout that the servers grant, unless a
+// parameter has the same name.
+func (b *binder) addNegotiatedTimeout() {
+	w := b.plan.World
+	values := map[string]any{"session_timeout": w.TimeoutRange.Negotiate(w.Timeout, w.Tick)}
+	maps.Copy(values, b.params.values)
+	b.params.values = values
 }
 
 // timeoutRange parses the limits on session timeouts. The world's tick must already be set.

@@ -74,6 +74,7 @@ func (b *binder) step(n *node) []Step {
 	switch action.key {
 	case "say", "conclude":
 		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.key == "conclude"
+		s.premise = b.premise(blocks)
 	case "start":
 		s.Kind, s.Targets = Start, b.targets(value, AllProcesses, NextProcess)
 	case "until":
@@ -93,7 +94,7 @@ func (b *binder) step(n *node) []Step {
 	case "expect":
 		s.Kind, s.Check = Check, b.expectation(value, b.results)
 	case "predict":
-		s.Kind, s.Predict = Predict, b.question(value)
+		s.Kind, s.Predict, s.premise = Predict, b.question(value), b.premise(blocks)
 	case "repeat":
 		s.Kind = Repeat
 		b.int(value, 0, maxExpandedSteps, &s.Count)
@@ -107,13 +108,13 @@ func (b *binder) step(n *node) []Step {
 	return []Step{s}
 }
 
-// action returns the field that holds a step's action, and the values of its "do" and "else" keys. It records an error
+// action returns the field that holds a step's action, and the values of its other keys. It records an error
 // if the step does not have exactly one action, or has a key that its action does not allow.
 func (b *binder) action(n *node) (action field, blocks map[string]*node, ok bool) {
 	blocks = map[string]*node{}
 	for _, f := range n.fields {
 		switch {
-		case f.key == "do" || f.key == "else":
+		case f.key == "do" || f.key == "else" || slices.Contains(premiseKeys, f.key):
 			blocks[f.key] = f.value
 		case !slices.Contains(stepKeywords, f.key):
 			b.reportUnknown(&node{pos: f.pos}, "step", f.key, stepKeywords)
@@ -129,7 +130,7 @@ func (b *binder) action(n *node) (action field, blocks map[string]*node, ok bool
 		b.report(n, "step has no action", mistake.Either(stepKeywords))
 		return field{}, nil, false
 	}
-	allowed := map[string][]string{"repeat": {"do"}, "if": {"do", "else"}}[action.key]
+	allowed := map[string][]string{"repeat": {"do"}, "if": {"do", "else"}, "say": premiseKeys, "conclude": premiseKeys, "predict": premiseKeys}[action.key]
 	for _, f := range n.fields {
 		if _, other := blocks[f.key]; other && !slices.Contains(allowed, f.key) {
 			b.reportAt(f.pos, fmt.Sprintf("%q cannot be used with %q", f.key, action.key), "")

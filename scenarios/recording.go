@@ -78,6 +78,9 @@ type AskedQuestion struct {
 	Event  int // number of events before the question
 	Answer any // computed from the rest of the run
 	Told   int // number of the event that reveals the answer, or 0 for the end of the run
+	// Withdrawn is set if the question must not be shown: its premise did not hold, its answer is not among its choices,
+	// or the user changed the run before the answer was revealed.
+	Withdrawn bool
 }
 
 // Record runs a plan in the simulator and applies the moves, which must be sorted by At. After the first move, script

@@ -147,6 +147,9 @@ func (r *Recording) scenarioFile() savedFile {
 	script := scriptWriter{file: &f, params: p.Params, events: r.Boundary(0)}
 	for _, a := range r.actions {
 		script.add(a)
+		if (a.step.Kind == Say || a.step.Kind == Predict) && r.Trace.Withdrawn(a.eventsAfter-1) {
+			script.withdrawLast()
+		}
 	}
 	for _, a := range p.Always {
 		script.keepParams(a.formula)
@@ -158,10 +161,10 @@ func (r *Recording) scenarioFile() savedFile {
 	return f
 }
 
-// savedCard returns the lesson's card with the observation for this run filled in, or nil if there is no card.
+// savedCard returns the lesson's card with the observation for this run filled in, or nil if no card applies.
 func (r *Recording) savedCard() *savedCard {
 	c := r.Plan.Card
-	if c.Term == "" {
+	if c.Term == "" || r.Result.premiseFailed {
 		return nil
 	}
 	return &savedCard{asYAML(c.Term), escapeTemplate(c.Means), escapeOptional(r.Result.Saw), escapeOptional(c.Hint)}

@@ -35,6 +35,12 @@ func (w *scriptWriter) add(a action) {
 	w.last = &Step{Kind: a.step.Kind, Targets: slices.Clone(a.step.Targets)}
 }
 
+// withdrawLast gives the last step a premise that never holds.
+func (w *scriptWriter) withdrawLast() {
+	last := &w.file.Script[len(w.file.Script)-1]
+	*last = append(*last, yaml.MapItem{Key: "when", Value: false})
+}
+
 // advanceTo writes the steps that advance the run to a position. It reports whether any were needed.
 func (w *scriptWriter) advanceTo(at runPosition) bool {
 	before := len(w.file.Script)

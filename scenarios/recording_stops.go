@@ -54,6 +54,9 @@ func (r *Recording) findStops() (stops []Stop) {
 		stops = append(stops, Stop{From: s.From, N: s.End, Told: s.NarrateFrom, Alike: s.Clients})
 	}
 	for i, q := range r.Questions {
+		if q.Withdrawn {
+			continue
+		}
 		revealing := slices.IndexFunc(stops, func(s Stop) bool { return q.Told > 0 && s.N > q.Told })
 		if revealing < 0 {
 			revealing = len(stops) - 1

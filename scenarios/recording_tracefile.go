@@ -44,6 +44,7 @@ type savedRun struct {
 	Stopped      string             `json:"stopped,omitempty"`
 	Skipped      []savedSkippedStep `json:"left_out,omitempty"`
 	Questions    []savedQuestion    `json:"questions,omitempty"`
+	Withdrawn    []int              `json:"withdrawn,omitempty"` // narration that is not shown; see trace.Trace.Withdraw
 	Expectations []savedExpectation `json:"expectations,omitempty"`
 }
 
@@ -112,6 +113,7 @@ func (r *Recording) metadata() *savedRun {
 	if s := r.Plan.Scenario; s.source != nil {
 		meta.Scenario = savedSource{s.File, s.isLesson, strings.Join(s.source.lines, "\n"), s.recipes.all()}
 	}
+	meta.Withdrawn = r.Trace.WithdrawnEvents()
 	meta.Legacy, meta.Dialect = r.Trace.Legacy, r.Plan.impliedDialect()
 	if !r.StaleLines {
 		meta.Recipe = r.Plan.recipeDigest()
@@ -220,11 +222,21 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 	for _, e := range s.Expectations {
 		r.Result.Expectations = append(r.Result.Expectations, ExpectationResult(e))
 	}
+	for i, n := range s.Withdrawn {
+		if n < 0 || n >= t.Len() {
+			return nil, metadataError(fmt.Sprintf("withdrawn[%d]", i), fmt.Sprint(n), fmt.Sprintf("an event number below %d", t.Len()))
+		}
+		t.Withdraw(n)
+	}
 	for i, q := range s.Questions {
 		if q.Event < 0 || q.Event >= t.Len() {
 			return nil, metadataError(fmt.Sprintf("questions[%d].event", i), fmt.Sprint(q.Event), fmt.Sprintf("an event number below %d", t.Len()))
 		}
-		r.Questions = append(r.Questions, AskedQuestion{&Question{Ask: q.Ask, Choices: q.Choices, Values: q.Values, Because: q.Because}, q.Event, q.Answer, q.RevealedAt})
+		question := &Question{Ask: q.Ask, Choices: q.Choices, Values: q.Values, Because: q.Because}
+		if r.Stopped == nil && !question.offers(q.Answer) { // older files do not list withdrawn events
+			t.Withdraw(q.Event)
+		}
+		r.Questions = append(r.Questions, AskedQuestion{question, q.Event, q.Answer, q.RevealedAt, t.Withdrawn(q.Event)})
 		if r.Stopped == nil {
 			r.Result.Predictions = append(r.Result.Predictions, r.Questions[i].prediction())
 		}

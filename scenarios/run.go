@@ -73,6 +73,7 @@ type runner struct {
 	expectations   []ExpectationResult
 	invariants     []invariantMonitor
 	questionStates []questionState
+	forecasts      []forecast
 	lastLeader     string // the server that TheLeader last resolved to, or ""
 	ended          bool   // whether the script is done and the backend is inactive, or a "stop" step has run
 
@@ -128,6 +129,7 @@ func (r *runner) clone(b Backend) *runner {
 		c.invariants[i].states = slices.Clone(c.invariants[i].states)
 	}
 	c.questionStates = slices.Clip(r.questionStates)
+	c.forecasts = slices.Clip(r.forecasts)
 	c.skipped = slices.Clip(r.skipped)
 	return &c
 }
@@ -261,6 +263,7 @@ func (r *runner) finish() *Result {
 		}
 		result.Predictions = append(result.Predictions, q.answer)
 	}
+	r.withdrawFalseText(result.Predictions, env)
 	result.questions = r.questions(result)
 	result.setObservation(r.plan.Card, env)
 	return result
@@ -270,7 +273,7 @@ func (r *runner) finish() *Result {
 func (r *runner) questions(result *Result) []AskedQuestion {
 	var all []AskedQuestion
 	for i, q := range r.questionStates {
-		question := AskedQuestion{Question: q.question, Event: q.event, Told: q.revealedAt}
+		question := AskedQuestion{Question: q.question, Event: q.event, Told: q.revealedAt, Withdrawn: r.backend.Trace().Withdrawn(q.event)}
 		if i < len(result.Predictions) {
 			question.Answer = result.Predictions[i].Answer
 		}

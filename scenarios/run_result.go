@@ -46,13 +46,17 @@ type Result struct {
 	Saw string `json:"saw,omitempty"`
 
 	diverged       bool
+	premiseFailed  bool // the premise of the lesson's card did not hold
 	timing         zk.Timing
 	questions      []AskedQuestion // parallel to Predictions
 	observedValues []string        // values of the expressions in Saw; nil if the run did not finish
 }
 
-// setObservation fills in Saw from the card's template and the results in env.
+// setObservation fills in Saw from the card's template and the results in env, if the card's premise holds.
 func (r *Result) setObservation(c Card, env map[string]any) {
+	if r.premiseFailed = !c.premise.holds(env); r.premiseFailed {
+		return
+	}
 	r.observedValues = c.observation.values(env)
 	r.Saw = strings.TrimSpace(c.observation.render(r.observedValues, make([]int, len(r.observedValues))))
 }
@@ -102,6 +106,8 @@ type Prediction struct {
 	Label   string `json:"label"` // Answer as shown to the learner
 	Because string `json:"because,omitempty"`
 	Event   int    `json:"event"` // number of events before the question
+	// Withdrawn is set if the question is not shown, because it does not fit this run.
+	Withdrawn bool `json:"withdrawn,omitempty"`
 }
 
 // A ServerCrash describes a server's crash and the recovery from it.
@@ -263,10 +269,15 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 		"waiting": r.Waiting, "violations": len(r.Violations), "overlap_ms": int(r.OverlapMS),
 		"T": int(r.timing.Timeout.Milliseconds()), "tick": int(r.timing.Tick.Milliseconds()),
 		"latest_expiry": int(r.timing.LatestExpiry().Milliseconds()),
-		"slack":         int(r.timing.Slack.Milliseconds()), "script_lines": 0,
+		"slack":         int(r.timing.Slack.Milliseconds()), "script_lines": 0, "holders": []string{},
 	}
 	if t != nil {
 		env["script_lines"] = p.Recipe.Lines()
+		holders := []string{}
+		for _, n := range t.Summary().Believers {
+			holders = append(holders, t.Name(n))
+		}
+		env["holders"] = holders
 	}
 	for name := range p.Params { // a parameter shadows the result of the same name; see reservedResults
 		if !slices.Contains(worldResults, name) {

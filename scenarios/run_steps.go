@@ -47,21 +47,6 @@ func (r *runner) do(s *Step, fn func() error) error {
 	return r.actionHook(s, fn)
 }
 
-// narrate adds the text of a "say", "conclude" or "predict" step to the trace. It also records the question of a
-// "predict" step, and answers the open questions after a "conclude" step.
-func (r *runner) narrate(s *Step) {
-	text := s.Text
-	if s.Kind == Predict {
-		t := r.backend.Trace()
-		r.questionStates = append(r.questionStates, questionState{question: s.Predict, event: t.Len(), acquisitions: len(t.Summary().Acquired)})
-		text = "? " + s.Predict.Ask
-	}
-	r.do(s, func() error { r.backend.Say(text); return nil })
-	if s.Concludes {
-		r.answerQuestions()
-	}
-}
-
 func (r *runner) start(s *Step) error {
 	for _, target := range s.Targets {
 		names := []string{target}

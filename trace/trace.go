@@ -39,6 +39,7 @@ type Trace struct {
 	Places        map[string]int
 	summary       Summary
 	endedSessions map[int64]bool // IDs of the sessions passed to EndSession
+	withdrawn     *eventSet      // events passed to Withdraw
 
 	hadKey, hadOwner bool // whether a key was ever set, and whether one had an owner; see Anonymous
 }
@@ -50,7 +51,7 @@ type snapshot struct {
 
 // New returns an empty trace. If keep is false, the trace maintains its counts and summary but discards the events.
 func New(keep bool) *Trace {
-	t := &Trace{keepEvents: keep, names: map[string]Node{}, tables: newTables(), head: newState(), Places: map[string]int{}}
+	t := &Trace{keepEvents: keep, names: map[string]Node{}, tables: newTables(), head: newState(), Places: map[string]int{}, withdrawn: &eventSet{}}
 	t.summary.unheldSince = -1
 	t.tail.tables = t.tables
 	t.snapshots = []snapshot{{0, newState()}}
@@ -159,6 +160,7 @@ func (t *Trace) Clone() *Trace {
 	c.head = t.head.Clone()
 	c.summary = t.summary.clone()
 	c.endedSessions = maps.Clone(t.endedSessions)
+	c.withdrawn = t.withdrawn.clone()
 	return &c
 }
 

@@ -66,6 +66,9 @@ func outcomeLines(r *scenarios.Result) []string {
 		lines = append(lines, describeCrash(crash, r.Violations))
 	}
 	for _, q := range r.Predictions {
+		if q.Withdrawn {
+			continue
+		}
 		lines = append(lines, strings.TrimSpace("? "+runText.T("question", "question", i18n.Text(q.Ask),
 			"answer", i18n.Choice(q.Ask, q.Label), "reason", i18n.Text(q.Because))))
 	}
@@ -100,8 +103,11 @@ func lessonLines(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) []
 	if suggested, err := p.RunSuggested(ctx, r); suggested != nil && err == nil {
 		runs = append(runs, suggested)
 	}
-	lines := p.Card.Lines(runs...)
-	if len(lines) > 0 {
+	var lines []string
+	if p.Card.Describes(r) {
+		lines = p.Card.Lines(runs...)
+	}
+	if p.Card.Term != "" {
 		switch next := p.Next(); {
 		case next == nil || p.Card.Hint != "":
 		case next.Lesson != "":

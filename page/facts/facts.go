@@ -200,6 +200,10 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		}
 	}
 	for i, q := range rec.Questions {
+		if q.Withdrawn {
+			r.Asks = append(r.Asks, question{}) // no step refers to it
+			continue
+		}
 		shown := question{Ask: i18n.Text(q.Ask), Answer: i18n.Choice(q.Ask, q.AnswerText()), Because: i18n.Text(q.Because)}
 		for _, choice := range q.Choices {
 			shown.Choices = append(shown.Choices, i18n.Choice(q.Ask, choice))

@@ -31,6 +31,7 @@ script:
   - go on: c1
   - wait: 2s
   - say: An administrator forces a new election, and c2 takes part.
+    finally: admin.phase == 'done' and c2.started_ms >= 0
   - start: admin
   - until: admin done
   - start: c2
@@ -43,11 +44,14 @@ script:
         rejected: no, it is rejected
       answer: "= c2.phase == 'failed' ? 'rejected' : 'accepted'"
       because: The account does not know who won the election. It only compares epochs.
+    when: c1.holds and c2.holds
+    finally: c2.phase in ['done', 'failed'] and writes.accepted > 0
   - release: c1
   - until: c1 done
   - release: c2
   - until: settled
   - conclude: "{{fixed ? 'The elected controller has the highest epoch, so the account accepted its update.' : 'The account accepted the epoch of the deposed controller and rejected that of the elected one.'}}"
+    finally: "fixed ? writes.accepted == 2 : writes.accepted == 1 and c2.phase == 'failed'"
 expect:
   - "c2.phase == (fixed ? 'done' : 'failed')"
   - "account.holds == (fixed ? 170 : 150)"

@@ -10,8 +10,9 @@ text: |
   the session that created it, and the server deletes it when that session is closed or expires.
 
   A session expires when the server receives no heartbeat for the session timeout, which is
-  {{timeout}} here. The server checks sessions once per *tick* ({{tick}}), so expiry can be up to
-  one tick late. With several servers, it can take another half tick.
+  {{session_timeout}} here. The server checks sessions once per *tick* ({{tick}}), so expiry can be up to
+  one tick late. With several servers, it can take another half tick. The server limits the timeout
+  that the clients request ({{timeout}}) to between 2 and 20 ticks.
 
   A shorter timeout frees the lock sooner after a crash, but it is also more likely to take the lock
   from a holder that is still running. The next lesson, `session-expiry`, shows that case.
@@ -38,10 +39,13 @@ script:
         forever: forever
       answer: "= len(acquired) > 1 ? 'expiry' : session.expired > 0 ? 'forever' : 'none'"
       because: The server waits for the full session timeout, because c1 might still be running and could reconnect.
+    when: holders == ['c1'] and len(waiting) > 0
+    finally: c1.expired_ms >= 0 and len(acquired) > 1
   - crash: c1
   - until: somebody holds
   - until: settled
   - conclude: When c1's session expired, the server deleted its ephemeral znode. Another client acquired the lock, so there is no deadlock.
+    when: c1.expired_ms >= 0 and len(acquired) > 1
   - repeat: = n - 1
     do:
       - release: holder
@@ -58,3 +62,4 @@ card:
   term: Ephemeral znode
   means: A znode that the server deletes when its session is closed or expires. It prevents a crashed holder from blocking other clients forever.
   saw: the lock became available {{float(c1.expired_ms - c1.crashed_ms) / 1000}} s after c1 crashed
+  when: c1.crashed_ms >= 0 and c1.expired_ms >= 0 and len(acquired) > 1

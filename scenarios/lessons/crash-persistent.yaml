@@ -30,9 +30,13 @@ script:
         forever: forever
       answer: "= len(acquired) > 1 ? 'expiry' : session.expired > 0 ? 'forever' : 'none'"
       because: Only the holder deletes the znode, and c1 has crashed.
+    when: holders == ['c1'] and len(waiting) > 0
+    finally: acquired == ['c1']
   - crash: c1
   - until: ended
   - conclude: The znode still exists, and no client will delete it, so the others wait forever. This is a deadlock.
+    when: acquired == ['c1'] and len(waiting) > 0
+    finally: acquired == ['c1']
 expect:
   - max_holders == 1
   - session.expired == 1

@@ -36,10 +36,13 @@ script:
       choices: ["0", "1", "{{max(2, n - 1)}}"]
       answer: = watch_events - (n - 1) * (n - 2) / 2
       because: Every member has a child watch on the group, and the new znode triggers all of them.
+    when: watch_events == (n - 1) * (n - 2) / 2
   - start: next
   - until: settled
   - conclude: Every member was notified and fetched the list again, so they all know about the newcomer. This is service discovery.
+    when: watch_events == n * (n - 1) / 2
   - say: c2 crashes. It will be removed from the list automatically.
+    finally: c2.crashed_ms >= 0 and c2.expired_ms >= 0
   - crash: c2
   - until: ended
 expect:

@@ -23,6 +23,8 @@ script:
   - start: w2
   - until: w2 waits
   - say: w1 holds the write lock, and w2 is waiting for it. w1 will now downgrade to a read lock.
+    when: holders == ['w1'] and w2.waits
+    finally: "count(acquired, # == 'w1') == 2"
   - predict:
       ask: How long will w2 wait?
       choices:
@@ -30,16 +32,21 @@ script:
         read: until w1 stops reading
       answer: "= w2.acquired_ms < 0 ? 'not yet' : w1.released_ms < 0 or violations > 0 ? 'write' : 'read'"
       because: w2 proceeds as soon as w1's write znode is deleted, whether or not w1 is still reading.
+    when: holders == ['w1'] and w2.waits
+    finally: "violations == (fixed ? 0 : 1)"
   - go on: w1
   - until: settled
   - if: = fixed
     do:
       - say: w1 is now reading, but it has kept its write znode, so w2 is still waiting.
+        when: acquired == ['w1', 'w1'] and w2.waits
       - release: w1
       - until: w2 holds
       - conclude: "The downgrade was safe: w2 got the lock only after w1 finished reading."
+        when: w2.holds and violations == 0
     else:
       - conclude: The downgrade let w2 acquire the lock. It can now change the data that w1 is reading.
+        when: w1.holds and w2.holds
       - wait: 1s
       - release: w1
       - until: settled

@@ -33,18 +33,23 @@ script:
   - start: c3
   - until: settled
   - say: "This is a leader election: c1 acquired the lock, so it is the leader. c2 is next in line."
+    when: holders == ['c1'] and c2.waits
   - pause: c1
   - predict:
       ask: If c1 stays paused past its session timeout, how many clients will think they are the leader?
       choices: ["1", "2", "3"]
       answer: = max_holders
       because: c2 is elected when c1's session expires, but a paused client cannot find that out.
+    when: holders == ['c1']
+    finally: c1.expired_ms >= 0 and c2.acquired_ms >= 0
   - until: c2 holds
   - until: settled
   - conclude: c1 resumes, unaware that c2 has replaced it as leader.
+    when: c1.holds and c2.holds
   - resume: c1
   - until: ended
   - say: c1 stepped down only after it reconnected. Until then, it could have acted as a second leader.
+    when: not c1.holds and max_holders > 1
 expect:
   - session.expired == 1
   - max_holders == 2

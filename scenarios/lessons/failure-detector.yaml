@@ -40,9 +40,11 @@ script:
   - start: m
   - until: settled
   - say: w1 and w2 have registered, and m is notified if either znode is deleted. This makes m a failure detector.
+    when: m.waits
   - crash: w1
   - until: ended
   - say: w2 is healthy, but it now pauses for {{pause}} to collect garbage.
+    when: w2.view == 'connected'
   - pause: w2
   - predict:
       ask: What will m see just before w2 resumes?
@@ -51,6 +53,7 @@ script:
         missing: w2 has disappeared
       answer: "= session.expired > 1 ? 'missing' : 'present'"
       because: The server expires a session after {{timeout}} without a heartbeat, whatever the cause.
+    when: w1.expired_ms >= 0 and w2.expired_ms < 0
   - wait: = pause
   - resume: w2
   - until: ended
@@ -62,4 +65,5 @@ card:
   term: Failure detector
   means: A component that suspects a client has crashed when its heartbeats stop. A shorter timeout detects crashes sooner but raises more false alarms.
   saw: "timeout {{timeout}}: crash detected after {{round((w1.expired_ms - w1.crashed_ms) / 1000)}} s, false alarms {{session.expired - 1}}"
+  when: w1.crashed_ms >= 0 and w1.expired_ms >= 0
   try: {timeout: 20s}

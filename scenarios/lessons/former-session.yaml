@@ -27,14 +27,18 @@ script:
       - start: next
       - until: settled
   - say: c1 holds the lock, and c2 is waiting for it.
+    when: holders == ['c1'] and c2.waits
   - wait: 1s
   - if: = orderly
     do:
       - say: c1 closes its session before it exits.
+        when: c1.view == 'connected'
       - close: c1
       - wait: 10ms
     else:
       - say: c1 crashes while holding the lock.
+        when: c1.holds
+        finally: c1.crashed_ms >= 0
   - crash: c1
   - wait: 1s
   - predict:
@@ -44,12 +48,16 @@ script:
         waits: it must wait
       answer: "= max_holders == 2 ? 'holds' : 'waits'"
       because: An ephemeral znode belongs to a session, and c1 now has a new one. A recipe that checks only the znode's name misses the difference.
+    when: c1.crashed
+    finally: "max_holders == (fixed or orderly ? 1 : 2)"
   - say: c1 restarts.
+    when: c1.crashed
   - restart: c1
   - wait: 100ms
   - if: = not orderly
     do:
       - say: c1 has a new session, but the znode from its old session still exists. This is a stale znode.
+        when: c1.view == 'connected' and c1.expired_ms < 0
   - until: c2 holds
   - wait: 1s
   - release: c2

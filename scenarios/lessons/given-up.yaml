@@ -26,6 +26,7 @@ script:
       - start: next
       - until: settled
   - say: c1 holds the lock, with c2 and c3 queued behind it. c2 has set a two-second timeout.
+    when: holders == ['c1'] and waiting == ['c2', 'c3']
   - wait: 3s
   - predict:
       ask: c2 has given up, and c1 is about to release the lock. Which client gets it next?
@@ -35,17 +36,22 @@ script:
         none: neither
       answer: "= c3.holds ? 'c3' : c1.phase == 'done' ? 'none' : 'c1'"
       because: c3 watches c2's znode, so it can move up only after that znode is deleted.
+    when: holders == ['c1'] and waiting == ['c3']
   - release: c1
   - until: c1 done
   - until: settled
   - if: = fixed
     do:
       - conclude: c2 deleted its znode after the timeout, so c3 moved up and acquired the lock after c1.
+        when: acquired == ['c1', 'c3']
       - go on: c2
     else:
       - conclude: c2 stopped waiting after the timeout but left its znode in the queue. The lock is free, yet c3 is still blocked.
+        when: holders == [] and waiting == ['c3']
       - wait: 3s
       - say: The znode is deleted only when c2 exits and closes its session.
+        when: c3.waits
+        finally: c3.acquired_ms >= 0 and c2.phase == 'done'
       - go on: c2
       - until: c3 holds
   - release: c3

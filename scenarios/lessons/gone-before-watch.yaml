@@ -27,6 +27,7 @@ script:
   - go on: c2
   - wait: 4s
   - say: c2 has found c1 ahead of it and is about to watch c1's znode. Its requests take a second to reach the server.
+    when: holders == ['c1'] and 'c2' in waiting
   - predict:
       ask: c1 releases the lock right now. What happens to c2?
       choices:
@@ -34,6 +35,8 @@ script:
         blocked: it waits forever
       answer: "= c2.holds ? 'acquires' : c2.waits ? 'blocked' : 'nothing yet'"
       because: The znode is deleted before the watch is set. c2 finds out only if it checks the result of exists.
+    when: holders == ['c1'] and 'c2' in waiting
+    finally: watch_events == 0
   - release: c1
   - until: c1 done
   - wait: 1s
@@ -42,10 +45,13 @@ script:
     do:
       - until: c2 holds
       - conclude: "c2 handled the race condition: it saw that the znode was missing and checked the queue again."
+        when: c2.holds and watch_events == 0
       - release: c2
     else:
       - until: c2 waits
       - conclude: This is a race condition. The lock is free, but c2 is watching a znode that will never exist again.
+        when: holders == [] and c2.waits
+        finally: c2.waits
 expect:
   - "acquired == (fixed ? ['c1', 'c2'] : ['c1'])"
   - "len(waiting) == (fixed ? 0 : 1)"

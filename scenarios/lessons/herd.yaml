@@ -23,7 +23,7 @@ params:
 processes: = n
 lock: herd
 script:
-  - say: "{{n}} clients need the same lock. They request it from the ZooKeeper server, zk, one at a time."
+  - say: "{{n == 1 ? 'One client needs a lock. It requests it from the ZooKeeper server, zk.' : string(n) + ' clients need the same lock. They request it from the ZooKeeper server, zk, one at a time.'}}"
   - repeat: = n
     do:
       - start: next
@@ -33,9 +33,12 @@ script:
       choices: ["0", "1", "{{max(2, n - 2)}}"]
       answer: = in_vain
       because: The server notifies every client that watches the znode, but only one can create it again.
+    when: holders == ['c1'] and len(waiting) > 0
+    finally: watch_events >= n * (n - 1) / 2
   - release: holder
   - until: settled
-  - conclude: The release woke every waiter, but only one got the lock. This is the herd effect.
+  - conclude: "{{n == 1 ? 'No client was waiting, so the release woke nobody.' : n == 2 ? 'The release woke the only waiter, which got the lock. The herd effect needs more waiters.' : 'The release woke every waiter, but only one got the lock. This is the herd effect.'}}"
+    when: watch_events == n - 1 and len(acquired) == min(n, 2)
   - repeat: = n - 1
     do:
       - release: holder
@@ -49,7 +52,8 @@ expect:
 card:
   term: Herd effect
   means: A release wakes every waiter, although only one of them can get the lock.
-  saw: "{{n}} clients: {{watch_events}} wakeups, {{in_vain}} unnecessary, {{requests.total}} requests"
+  saw: "{{n}} clients: {{watch_events}} {{watch_events == 1 ? 'wakeup' : 'wakeups'}}, {{in_vain}} unnecessary, {{requests.total}} requests"
+  when: watch_events > 0
   next: queue
   compare: queue
   try: {n: 100}

@@ -35,11 +35,13 @@ script:
       - start: next
       - until: settled
   - say: "{{servers > 1 ? 'The lock is replicated on ' + string(servers) + ' servers, one of which is the leader. ' : ''}}c1 holds the lock, and the other clients are waiting."
+    when: holders == ['c1'] and len(waiting) == n - 1
   - wait: 1s
   - say: The leader crashes.
   - crash: leader
   - until: c1 disconnected
   - say: c1 has lost its connection but not its session. It now tries to release the lock.
+    when: c1.holds and c1.expired_ms < 0
   - release: c1
   - predict:
       ask: Once there is a leader again, which client gets the lock next?
@@ -50,11 +52,14 @@ script:
         c3: c3
       answer: "= len(acquired) > 1 ? acquired[1] : 'none'"
       because: A majority of the servers has the queue on disk, so every client keeps its position.
+    when: len(acquired) == 1
+    finally: len(acquired) > 1 and acquired[1] == 'c2'
   - wait: 500ms
   - say: The crashed server restarts.
   - restart: leader
   - until: c2 holds
   - conclude: "{{servers > 2 ? 'Another server took over as leader, and c2 acquired the lock. This is a failover.' : 'The server has recovered, and c2 holds the lock.'}}"
+    when: holders == ['c2']
   - until: settled
   - repeat: = n - 1
     do:

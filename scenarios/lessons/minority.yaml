@@ -13,6 +13,9 @@ text: |
   - No session expires during the outage. Only a leader expires sessions, and a new leader restarts
     every session timer.
   - When a second server returns, there is a majority again and service resumes.
+
+  The session timeout is {{session_timeout}} here: the clients request {{timeout}}, and ZooKeeper grants
+  between 2 and 20 ticks of {{tick}}.
 params:
   timeout: {default: 6s, min: 2s, max: 1h, about: session timeout requested by the clients}
   tick: {default: 2s, min: 50ms, max: 1m, about: interval between session expiry checks (tickTime)}
@@ -28,8 +31,11 @@ script:
       - start: next
       - until: settled
   - say: c1 holds the lock, and c2 is waiting for it.
+    when: holders == ['c1'] and c2.waits
   - wait: 1s
   - say: Two of the three servers are about to crash. c1 will then try to release the lock.
+    when: c1.holds
+    finally: c1.released_ms >= 0
   - predict:
       ask: When will c2 get the lock?
       choices:
@@ -38,13 +44,17 @@ script:
         quorum: when a second server returns
       answer: "= session.expired > 0 ? 'expiry' : c2.acquired_ms - c1.disconnected_ms > T ? 'quorum' : 'now'"
       because: Without a quorum there is no leader, so no write can commit and no session can expire.
+    when: c1.holds and c2.waits
+    finally: c2.acquired_ms >= 0 and session.expired == 0
   - crash: zk3
   - crash: zk2
   - until: c1 disconnected
   - say: ZooKeeper needs a majority of its servers, called a quorum. With only one running, c1's release has to wait.
+    when: c1.holds
   - release: c1
   - wait: "= (timeout < tick * 2 ? tick * 2 : timeout) * 2"
-  - say: The outage has lasted twice the session timeout, yet no session has expired. Now a second server restarts.
+  - say: "The outage has lasted {{(timeout > session_timeout ? timeout : session_timeout) * 2}}, yet no session has expired, although the session timeout is {{session_timeout}}. Now a second server restarts."
+    when: session.expired == 0 and c2.acquired_ms < 0
   - restart: zk2
   - until: c2 holds
   - release: c2

@@ -27,6 +27,7 @@ script:
   - start: c2
   - until: settled
   - say: c2 requests two locks together as a multi-lock. It has acquired “left” and is waiting for “right”, which c1 holds.
+    when: c1.holds and c2.waits
   - start: c3
   - until: settled
   - predict:
@@ -36,15 +37,19 @@ script:
         "no": "no"
       answer: "= c3.acquired_ms < 0 ? (duration_ms < 2000 ? 'not yet' : 'no') : c3.acquired_ms - c3.started_ms < 5000 ? 'yes' : 'no'"
       because: c3 can proceed only if c2 releases “left” after the timeout.
+    when: c2.waits and c3.waits
   - wait: 5s
   - if: = fixed
     do:
       - conclude: c2 could not get both locks, so it released the first. A multi-lock is all or nothing.
+        when: c2.acquired_ms < 0 and c3.holds
     else:
       - conclude: c2 timed out but kept “left”, so c3 is waiting for a lock that no client is using.
+        when: waiting == ['c3']
       - go on: c2
       - until: c3 holds
       - say: The lock became available only when c2 closed its session.
+        when: c3.holds and c2.view == 'closed'
   - release: [c1, c3]
 expect:
   - acquired == ["c1", "c3"]

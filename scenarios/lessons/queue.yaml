@@ -22,7 +22,7 @@ params:
 processes: = n
 lock: queue
 script:
-  - say: "{{n}} clients request the lock, one at a time. Each gets a number that marks its position in the queue."
+  - say: "{{n == 1 ? 'One client requests the lock. It gets a number that marks its position in the queue.' : string(n) + ' clients request the lock, one at a time. Each gets a number that marks its position in the queue.'}}"
   - repeat: = n
     do:
       - start: next
@@ -32,9 +32,12 @@ script:
       choices: [any of them, c2, "c{{n}}"]
       answer: = next_holder
       because: Only the client that watches c1's znode is notified, and its sequence number is now the lowest.
+    when: holders == ['c1'] and len(waiting) > 0
+    finally: len(acquired) > 1 and acquired[1] == 'c2' and in_vain == 0
   - release: holder
   - until: settled
-  - conclude: The release woke only one client, because each waiter watches only the znode just before its own. This is a predecessor watch.
+  - conclude: "{{n == 1 ? 'No client was waiting, so the release woke nobody.' : 'The release woke only one client, because each waiter watches only the znode just before its own. This is a predecessor watch.'}}"
+    when: watch_events == min(n - 1, 1) and len(acquired) == min(n, 2)
   - repeat: = n - 1
     do:
       - release: holder
@@ -49,7 +52,8 @@ expect:
 card:
   term: Predecessor watch
   means: Each client watches only the znode just before its own, so a release wakes only the next waiter.
-  saw: "{{n}} clients: {{watch_events}} wakeups, {{in_vain}} unnecessary, {{requests.total}} requests"
+  saw: "{{n}} clients: {{watch_events}} {{watch_events == 1 ? 'wakeup' : 'wakeups'}}, {{in_vain}} unnecessary, {{requests.total}} requests"
+  when: watch_events > 0
   next: crash-persistent
   compare: herd
   try: {n: 100}

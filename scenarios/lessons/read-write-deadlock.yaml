@@ -25,6 +25,7 @@ script:
       - start: next
       - until: settled
   - say: w1 holds the write lock. The reader ann is next in the queue, followed by the writer w2.
+    when: holders == ['w1'] and ann.waits and w2.waits
   - predict:
       ask: When w1 releases the lock, which client gets it next?
       choices:
@@ -33,17 +34,21 @@ script:
         none: neither
       answer: "= ann.holds or ann.released_ms >= 0 ? 'ann' : w1.phase == 'done' ? 'none' : 'w1'"
       because: ann is now first in the queue, but it gets the lock only if the recipe ignores writers that arrived later.
+    when: holders == ['w1'] and ann.waits and w2.waits
   - release: w1
   - until: w1 done
   - until: settled
   - if: = fixed
     do:
       - conclude: ann holds the lock, and w2 waits. A circular wait is impossible, because clients wait only for lower sequence numbers.
+        when: holders == ['ann'] and w2.waits
       - release: ann
       - until: w2 holds
       - release: w2
     else:
       - conclude: ann is waiting for w2, and w2 is waiting for ann. This is a circular wait, so neither will get the lock.
+        when: holders == [] and ann.waits and w2.waits
+        finally: len(waiting) == 2
 expect:
   - "acquired == (fixed ? ['w1', 'ann', 'w2'] : ['w1'])"
   - "len(waiting) == (fixed ? 0 : 2)"

@@ -23,9 +23,11 @@ script:
   - start: ben
   - until: settled
   - say: ann and ben are readers with no writer ahead of them, so both hold the lock. This is a shared lock.
+    when: ann.holds and ben.holds
   - start: wim
   - until: settled
   - say: wim is a writer, so it must wait for both readers to finish.
+    when: ann.holds and ben.holds and wim.waits
   - predict:
       ask: Another reader, cat, is about to arrive. When will it get the lock?
       choices:
@@ -33,6 +35,8 @@ script:
         later: after wim
       answer: "= 'cat' not in acquired ? 'not yet' : cat.acquired_ms < wim.acquired_ms or wim.acquired_ms < 0 ? 'now' : 'later'"
       because: wim is ahead of cat in the queue. If readers could overtake a writer, the writer might never get the lock.
+    when: wim.waits
+    finally: acquired == ['ann', 'ben', 'wim', 'cat']
   - start: cat
   - until: settled
   - release: ann
@@ -40,9 +44,11 @@ script:
   - release: ben
   - until: wim holds
   - say: Both readers have finished, so wim has exclusive access.
+    when: holders == ['wim']
   - release: wim
   - until: cat holds
   - conclude: cat got the lock only after wim released it. The queue serves readers and writers in order of arrival.
+    when: acquired == ['ann', 'ben', 'wim', 'cat'] and violations == 0
   - release: cat
 expect:
   - violations == 0

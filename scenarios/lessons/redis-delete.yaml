@@ -21,12 +21,14 @@ processes: [A, B, C]
 lock: "= fixed ? 'redis' : 'redis-naive'"
 script:
   - say: Client A takes a ten-second lease, but its work needs eleven seconds.
+    finally: A.acquired_ms >= 0
   - start: A
   - until: A holds
   - wait: 9s
   - start: B
   - until: B holds
   - say: A's lease has expired and B holds the lock, but A is still working.
+    when: A.holds and B.holds
   - start: C
   - until: settled
   - wait: 800ms
@@ -38,9 +40,11 @@ script:
         both: B and C
       answer: "= len(acquired) == 3 ? 'both' : 'b'"
       because: The key now belongs to B. If A deletes it, C can acquire the lock while B is still working.
+    when: A.holds and B.holds and 'C' in waiting
   - release: A
   - wait: 1s
   - conclude: "{{fixed ? \"The tokens did not match, so the server kept B's key. This is a compare-and-delete.\" : \"A deleted B's key. A compare-and-delete, which checks the token first, would have left it intact.\"}}"
+    when: "holders == (fixed ? ['B'] : ['B', 'C'])"
   - release: B
   - until: C holds
   - release: C

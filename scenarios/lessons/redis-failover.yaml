@@ -40,11 +40,13 @@ script:
   - until: A holds
   - wait: 10ms
   - say: "A holds the lock. {{wait ? 'It used WAIT to confirm that r2 has the key.' : 'Acknowledging a write before the replicas have it is called asynchronous replication.'}}"
+    when: holders == ['A']
   - predict:
       ask: r1 is about to crash, and B will request the lock from r2. How many clients will then think they hold it?
       choices: ["1", "2"]
       answer: = max_holders
       because: r2 has only the writes that r1 sent before it crashed.
+    when: holders == ['A']
   - crash: leader
   - start: B
   - wait: = down_after + duration("10s")

@@ -4,8 +4,8 @@ goal: See how a single Redis key with an expiry time works as a lock.
 tags: [redis, setnx, lease, polling]
 source: https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
-  `SET lock c1#1 NX PX 10000` sets the key only if it does **not** exist, with a time to live (TTL)
-  of ten seconds. The client that sets the key holds the lock. The value is a unique token that lets
+  `SET lock c1#1 NX PX {{ms(lease)}}` sets the key only if it does **not** exist, with a time to live (TTL)
+  of {{lease}}. The client that sets the key holds the lock. The value is a unique token that lets
   the holder recognize its own key.
 
   - **Waiters poll.** There is no queue and no notification. The first client to retry after a
@@ -27,7 +27,7 @@ world:
   drift: = drift
 lock: redis
 script:
-  - say: In Redis, a lock is a key. The first client to set it holds the lock, and the others retry five times a second.
+  - say: "In Redis, a lock is a key. The first client to set it holds the lock, and the others retry five times a second.{{drift > 0 ? ' The clock of the server runs ' + string(drift) + '% fast, so keys expire early.' : drift < 0 ? ' The clock of the server runs ' + string(-drift) + '% slow, so keys expire late.' : ''}}"
   - repeat: 3
     do:
       - start: next
@@ -36,6 +36,8 @@ script:
     do:
       - wait: = work
       - say: c1 is about to release the lock. The first client to retry will get it.
+        when: holders == ['c1'] and len(waiting) == 2
+        finally: c1.released_ms >= 0 and len(acquired) > 1
       - release: c1
       - until: somebody holds
       - predict:
@@ -46,18 +48,23 @@ script:
             never: never
           answer: "= len(acquired) < 3 ? 'never' : 'expiry'"
           because: Redis does not track whether the holder is alive. It deletes the key when the TTL elapses.
+        when: len(holders) == 1 and len(waiting) == 1
+        finally: len(acquired) == 3
     else:
       - predict:
-          ask: c1 works for {{work}}, and its key expires after {{lease}}. How many clients will think they hold the lock at the same time?
+          ask: c1 works for {{work}}, and its key expires after {{duration('1ms') * round(ms(lease) * 100 / (100 + drift))}}. How many clients will think they hold the lock at the same time?
           choices: ["1", "2"]
           answer: = max_holders
           because: Redis deletes the key when the TTL elapses, even if the holder is still working.
+        when: holders == ['c1']
       - wait: = work
       - release: c1
   - say: The holder crashes without deleting its key.
+    when: len(holders) == 1
   - crash: holder
   - until: somebody holds
   - conclude: The crashed client's lock was valid only for a limited time. Such a lock is called a lease.
+    when: "len(acquired) == 3 and any([c1, c2, c3], #.crashed)"
   - wait: 1s
   - release: holder
 expect:

@@ -19,6 +19,7 @@ processes:
 lock: redis-readwrite
 script:
   - say: The reader ann arrives first, so the writer wim will have to wait.
+    finally: len(acquired) > 0 and acquired[0] == 'ann'
   - start: ann
   - until: ann holds
   - start: wim
@@ -31,6 +32,8 @@ script:
         later: after wim
       answer: "= ben.acquired_ms < 0 ? 'not yet' : ben.acquired_ms < wim.acquired_ms or wim.acquired_ms < 0 ? 'now' : 'later'"
       because: Nothing records that wim is waiting. The script checks only whether a writer currently holds the lock.
+    when: ann.holds and 'wim' in waiting
+    finally: len(acquired) > 1 and acquired[1] == 'ben'
   - start: ben
   - until: ben holds
   - wait: 500ms
@@ -41,6 +44,7 @@ script:
   - release: ben
   - wait: 500ms
   - conclude: ben and cat both arrived after wim, but wim is still waiting. This is starvation.
+    when: "'ben' in acquired and 'cat' in acquired and 'wim' in waiting"
   - release: cat
   - until: wim holds
   - wait: 1s

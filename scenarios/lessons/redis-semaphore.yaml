@@ -24,11 +24,13 @@ script:
       choices: ["1", "2", "3"]
       answer: = max_holders
       because: Each client enters as soon as it finds fewer than two tickets ahead of its own.
+    finally: "max_holders == (fixed ? 2 : 3)"
   - start: B
   - until: B holds
   - start: C
   - until: A holds
   - conclude: "{{fixed ? 'A and B hold the permits, and C waits behind them in the sorted set.' : 'Three clients hold two permits, although each one checked its rank in the sorted set.'}}"
+    when: "fixed ? A.holds and B.holds and 'C' in waiting : len(holders) == 3"
   - release: B
   - until: C holds
   - release: C

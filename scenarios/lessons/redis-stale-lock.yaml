@@ -19,6 +19,7 @@ script:
   - crash: A
   - wait: 10500ms
   - say: A has crashed and its expiry time has passed, leaving a stale lock. B and C want it, and B has a slow network.
+    when: A.crashed and acquired == ['A']
   - delay: {node: B, by: 500ms}
   - start: B
   - wait: 1900ms
@@ -32,8 +33,10 @@ script:
         both: B and C
       answer: "= B.holds ? 'both' : 'c'"
       because: Both clients found the same stale lock, and each one tries to take it over.
+    when: holders == ['C'] and 'B' in waiting
   - wait: 3s
   - conclude: "{{fixed ? 'Only C took over the stale lock, and B is waiting for its turn.' : 'B and C both took over the stale lock, and both think they hold it.'}}"
+    when: "fixed ? holders == ['C'] and 'B' in waiting : B.holds and C.holds"
   - release: C
   - until: B holds
   - release: B

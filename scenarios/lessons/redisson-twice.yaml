@@ -22,6 +22,8 @@ script:
   - start: c2
   - until: c2 waits
   - say: c1 already holds the lock and is about to acquire it again. The server stores a hold count in the key.
+    when: holders == ['c1']
+    finally: "count(acquired, # == 'c1') == 2"
   - go on: c1
   - until: settled
   - predict:
@@ -32,12 +34,16 @@ script:
         expiry: when the lease expires
       answer: "= c2.acquired_ms < 0 ? 'not yet' : c2.acquired_ms - c1.released_ms < 1000 ? 'now' : c2.acquired_ms - c1.released_ms < 10000 ? 'release' : 'expiry'"
       because: The hold count was 2, and the lock becomes available only when it reaches 0.
+    when: acquired == ['c1', 'c1'] and 'c2' in waiting
+    finally: c2.acquired_ms - c1.released_ms >= 1000
   - go on: c1
   - wait: 2s
   - say: The hold count is now 1, so c1 still holds the lock.
+    when: holders == ['c1'] and c1.released_ms >= 0
   - go on: c1
   - until: c2 holds
   - conclude: The second release lowered the count to 0. Only then did the script delete the key and notify c2.
+    when: acquired == ['c1', 'c1', 'c2'] and violations == 0
   - release: c2
 expect:
   - acquired == ["c1", "c1", "c2"]
@@ -46,3 +52,4 @@ card:
   term: Hold count
   means: The number of acquires that the holder has not yet matched with a release. Redisson stores it in the lock's key.
   saw: "c1 acquired the lock {{count(acquired, # == 'c1')}} times; c2 got it {{c2.acquired_ms - c1.released_ms}} ms after the first release"
+  when: acquired == ['c1', 'c1', 'c2']

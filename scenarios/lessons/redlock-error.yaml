@@ -24,11 +24,13 @@ script:
         expiry: after its own keys expire
       answer: "= c1.acquired_ms > 1000 ? 'expiry' : 'now'"
       because: Three masters are enough, but only if the client does not abandon the attempt at the first error.
+    finally: c1.acquired_ms >= 0
   - start: c1
   - wait: 5s
   - if: = not fixed
     do:
       - say: c1 abandoned the attempt and left its key on four masters. The result is an orphaned lock, which has no holder.
+        when: c1.acquired_ms < 0
   - restart: r5
   - until: c1 holds
   - release: c1

@@ -29,9 +29,11 @@ script:
     do:
       - wait: 950ms
       - say: Four masters have confirmed c1's key, and the fifth reply is in flight.
+        when: "'c1' in waiting"
     else:
       - until: c1 holds
       - say: c1 has acquired the lock and is about to start its work.
+        when: c1.holds
   - pause: c1
   - wait: 11s
   - say: c1 has been paused for eleven seconds, longer than its lease. A process pause like this can happen at any point.
@@ -40,9 +42,11 @@ script:
       choices: ["1", "2"]
       answer: = max_holders
       because: c1 can detect the pause only if it checks the clock afterward.
+    finally: c2.acquired_ms >= 0
   - start: c2
   - until: c2 holds
   - say: c1 resumes, unaware that c2 now holds the lock.
+    when: c2.holds
   - resume: c1
   - wait: 2s
   - release: c2

@@ -28,6 +28,7 @@ script:
   - start: c1
   - until: c1 holds
   - say: c1 holds the lock on r1, r2 and r3, a bare majority. The machine that runs r3 is about to fail.
+    when: holders == ['c1']
   - crash: r3
   - if: = not fixed
     do:
@@ -40,12 +41,15 @@ script:
       choices: ["1", "2"]
       answer: = max_holders
       because: c2 needs three masters that do not have c1's key. r4 and r5 are free, so the outcome depends on r3.
+    when: holders == ['c1']
   - start: c2
   - wait: 5s
   - if: = not fixed
     do:
       - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not yet on disk. A durable write would have survived the crash.'}}"
+        when: "max_holders == (disk == 'always' ? 1 : 2)"
   - say: c1 has finished its work.
+    when: c1.holds
   - release: c1
   - until: c2 holds
   - if: = fixed

@@ -34,6 +34,7 @@ script:
         "no": "no"
       answer: "= len(acquired) > 0 ? 'yes' : 'no'"
       because: A client needs at least three of the five masters. Two clients cannot both have three at the same time.
+    finally: (c1.acquired_ms >= 0) == (down < 3)
   - if: = down > 0
     do: [{crash: r5}]
   - if: = down > 1
@@ -49,6 +50,7 @@ script:
   - if: = down < 3
     do:
       - conclude: c1 set its key on a majority of the masters, so it holds the lock. This algorithm is called Redlock.
+        when: c1.holds
   - start: c2
   - wait: 1s
   - if: = down < 3

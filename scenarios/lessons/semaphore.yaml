@@ -7,7 +7,7 @@ source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#sc_WatchSemantics
 text: |
   Suppose a database accepts a limited number of connections. A **semaphore** enforces the limit
-  with a fixed number of permits, {{places}} in this run. A client must hold a permit to connect.
+  with a fixed number of permits. This run has {{places}}. A client must hold a permit to connect.
 
   The recipe is a variant of the queue lock: a client gets a permit if the number of znodes ahead of
   it is less than {{places}}. Any holder may release its permit first, so waiters watch all the
@@ -28,9 +28,11 @@ script:
       choices: ["0", "1", "{{places}}", "{{n - 1}}"]
       answer: "= len(acquired) > places ? places : 'not yet'"
       because: One permit becomes available, and the next client in the queue takes it.
+    when: len(holders) == places and len(waiting) > 0
   - release: holder
   - until: settled
-  - conclude: The semaphore passed the permit to the next client in the queue, but it woke every waiter to do so.
+  - conclude: "{{n <= places ? 'There were enough permits for every client, so nobody waited.' : n == places + 1 ? 'The semaphore passed the permit to the only waiter.' : 'The semaphore passed the permit to the next client in the queue, but it woke every waiter to do so.'}}"
+    when: "n <= places ? len(acquired) == n : len(acquired) == places + 1 and watch_events >= n - places"
   - repeat: = n - 1
     do:
       - release: holder
@@ -42,5 +44,5 @@ expect:
 card:
   term: Semaphore
   means: A lock with a fixed number of permits. A semaphore with one permit is an ordinary exclusive lock.
-  saw: "{{n}} clients, {{places}} permits: max holders {{max_holders}}, unnecessary wakeups {{in_vain}}"
+  saw: "{{n}} clients, {{places}} {{places == 1 ? 'permit' : 'permits'}}: max holders {{max_holders}}, unnecessary wakeups {{in_vain}}"
   try: {places: 4}

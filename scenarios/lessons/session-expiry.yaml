@@ -22,6 +22,9 @@ text: |
   A server cannot distinguish a crashed holder from an unreachable one, so the application needs its
   own safeguards. The holder can stop working when it is disconnected, and the protected resource
   can reject writes from former holders (see `gc-pause`).
+
+  The session timeout is {{session_timeout}} here: the clients request {{timeout}}, and ZooKeeper grants
+  between 2 and 20 ticks of {{tick}}.
 params:
   timeout: {default: 6s, min: 300ms, max: 1h, about: session timeout requested by the clients}
   tick: {default: 2s, min: 50ms, max: 1m, about: interval between session expiry checks (tickTime)}
@@ -36,6 +39,7 @@ script:
       - start: next
       - until: settled
   - say: c1 holds the lock. c2 is waiting for c1, and c3 is waiting for c2.
+    when: holders == ['c1'] and c2.waits and c3.waits
   - wait: = timeout / 2
   - say: A network partition separates c1 from the server.
   - cut: c1
@@ -45,8 +49,11 @@ script:
       choices: ["0", "1", "2", "3"]
       answer: = max_holders
       because: The server can pass the lock to c2, but it cannot notify c1.
+    when: holders == ['c1'] and c1.view == 'disconnected'
+    finally: c2.acquired_ms >= 0
   - until: c2 holds
   - conclude: The lock passed to c2 because the server stopped receiving c1's heartbeats. This is session expiry, and c1 is unaware of it.
+    when: c1.holds and c2.holds
   - wait: = timeout / 2
   - say: The partition heals.
   - heal: c1

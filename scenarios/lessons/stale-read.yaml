@@ -35,11 +35,13 @@ script:
   - start: c2
   - until: settled
   - say: c1 holds the lock and is connected to zk1. c2 is waiting and is connected to zk2.
+    when: holders == ['c1'] and c2.waits
   - say: zk1 is partitioned from the other servers. It keeps serving c1 until it detects the failure.
   - cut: {node: zk1, from: zk2}
   - cut: {node: zk1, from: zk3}
   - until: c2 holds
   - say: zk1 still answers c1's heartbeats, so c1 has no reason to suspect that it has lost the lock.
+    when: c1.holds and c1.view == 'connected'
   - predict:
       ask: "c1 {{fixed ? 'calls sync, then ' : ''}}asks zk1 whether its znode still exists. What reply does it get?"
       choices:
@@ -48,9 +50,12 @@ script:
         none: no reply
       answer: "= writes.late > 0 ? 'exists' : 'none'"
       because: zk1 answers from the data it had before the partition, unless c1 calls sync first.
+    when: c1.holds and c2.holds
+    finally: "writes.late == (fixed ? 0 : 1)"
   - release: c1
   - wait: 1s
   - conclude: "{{fixed ? 'The sync cannot complete during the partition, so c1 avoids a stale read.' : 'zk1 reported a znode that had already been deleted. c1 trusted this stale read and wrote without the lock.'}}"
+    finally: "writes.late == (fixed ? 0 : 1)"
   - release: c2
   - wait: 10s
   - say: The partition heals.

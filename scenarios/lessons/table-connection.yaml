@@ -30,6 +30,7 @@ job:
   hold: 5s
 script:
   - say: c1 takes the lock by inserting a row in a transaction that it does not commit.
+    finally: c1.acquired_ms >= 0
   - start: c1
   - until: c1 holds
   - start: c2
@@ -43,6 +44,8 @@ script:
         hours: not for hours
       answer: "= c2.acquired_ms < 0 ? 'hours' : c2.acquired_ms < 4000 ? 'soon' : 'release'"
       because: "{{breaks == 'process' ? 'The operating system closes the connection, and the database rolls back the transaction.' : breaks == 'network' ? 'Neither side closes the connection, so the transaction stays open.' : 'Only committed data survives a database restart.'}}"
+    when: holders == ['c1'] and 'c2' in waiting
+    finally: "len(acquired) == (breaks == 'network' ? 1 : 2)"
   - if: = breaks == 'process'
     do: [crash: c1]
   - if: = breaks == 'network'
@@ -51,6 +54,7 @@ script:
     do: [crash: db, wait: 1s, restart: db]
   - wait: 2s
   - conclude: The uncommitted row is a transaction-scoped lock. It lasts exactly as long as the database keeps the transaction open.
+    when: "len(acquired) == (breaks == 'network' ? 1 : 2)"
   - until: ended
 expect:
   - "max_holders == (breaks == 'database' ? 2 : 1)"

@@ -27,6 +27,8 @@ script:
   - until: settled
   - wait: 1s
   - say: c1 is about to release the lock. The first client to retry will get it.
+    when: holders == ['c1'] and len(waiting) == 2
+    finally: c1.released_ms >= 0 and len(acquired) > 1
   - release: c1
   - until: somebody holds
   - wait: 1s
@@ -38,6 +40,8 @@ script:
         never: never
       answer: "= len(acquired) == 3 ? 'expiry' : c2.crashed or c3.crashed ? 'never' : 'not yet'"
       because: "{{fixed ? 'Once the row expires, another client can take it over, whether or not its owner is alive.' : 'The row has no expiry time, so it stays until an operator deletes it.'}}"
+    when: len(holders) == 1 and len(waiting) == 1
+    finally: "len(acquired) == (fixed ? 3 : 2)"
   - crash: holder
   - if: = fixed
     do:
@@ -46,6 +50,7 @@ script:
       - release: holder
     else: [wait: 1s]
   - conclude: "{{fixed ? 'The orphaned row expired, so no manual cleanup was needed.' : 'The row is committed, but its owner has crashed. This orphaned row blocks every other client.'}}"
+    when: "len(acquired) == (fixed ? 3 : 2) and (c2.crashed or c3.crashed)"
   - until: ended
 expect:
   - max_holders == 1

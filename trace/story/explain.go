@@ -189,7 +189,7 @@ func (x *explainer) explainEvent(e *trace.Event) {
 	}
 	switch e.Kind {
 	case trace.Say:
-		x.sentences = append(x.sentences, sentence{Narration(e.Text), 9})
+		x.explainNarration(e)
 	case trace.Fault:
 		x.explainFault(e)
 	case trace.Expired:

@@ -76,7 +76,7 @@ func (k *keyExplainer) explainEvent(e *trace.Event) {
 	}
 	switch e.Kind {
 	case trace.Say:
-		k.sentences = append(k.sentences, sentence{Narration(e.Text), 9})
+		k.explainNarration(e)
 	case trace.Fault:
 		k.explainKeyFault(e)
 	case trace.Expired:

@@ -90,7 +90,7 @@ func (x *explainer) addFault(e *trace.Event, weight int, key string, args ...str
 func (x *explainer) wasAnnounced(e *trace.Event) bool {
 	for n := e.N - 1; n >= max(x.firstEvent, e.N-maxShortStepEvents); n-- {
 		if past := x.cursor.At(n); past.Kind == trace.Say {
-			return past.At == e.At
+			return past.At == e.At && !x.cursor.Trace().Withdrawn(n)
 		}
 	}
 	return false

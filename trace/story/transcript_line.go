@@ -100,8 +100,8 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		}
 		l.Text = sign + t.Catalogue.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))
 	case trace.Say:
-		l.Sort, ok = Narrator, true
-		l.Text = Narration(e.Text)
+		l.Sort = Narrator
+		l.Text, ok = narrationLine(c, e)
 	case trace.Work:
 		l.Text = t.describeWork(c, e)
 		l.Sort, ok = Plain, t.Detailed

@@ -163,6 +163,7 @@ func (m *Model) drawRun(s *side, w, h int) []string {
 	}
 	lines := indent(status)
 	if room := h - 2 - len(lines); m.topologyVisible {
+		s.topology.Asking = m.prompt != nil
 		lines = append(s.topology.View(m.moment(s), w-2, max(0, room)), lines...)
 	} else if inner >= minDiagramWidth && room >= minDiagramHeight {
 		lines = append(lines, s.sequence.View(m.moment(s), w-2, room)...)

@@ -179,7 +179,9 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 			return newRow(shapeLocal, s.Expiry, look.Note, "lane.clears", "name", znodeName(e.Work.Path))
 		}
 	case trace.Say:
-		return newRow(shapeNarration, "", look.Voice, "", "text", story.Narration(e.Text))
+		if !w.m.Trace().Withdrawn(e.N) {
+			return newRow(shapeNarration, "", look.Voice, "", "text", story.Narration(e.Text))
+		}
 	}
 	return r, false
 }

@@ -43,7 +43,7 @@ func New(questions []scenarios.AskedQuestion, steps []scenarios.Stop) *Sheet {
 // is cleared, because the runs may diverge.
 func (s *Sheet) Inherit(from *Sheet, n int) {
 	for i := range min(len(s.Questions), len(from.Questions)) {
-		if s.Questions[i].Event >= n {
+		if s.Questions[i].Event >= n || s.Questions[i].Withdrawn {
 			continue
 		}
 		if s.Replies[i] = from.Replies[i]; from.revealAt[i] > n {
@@ -55,7 +55,7 @@ func (s *Sheet) Inherit(from *Sheet, n int) {
 // Next returns the index of the first unasked question whose event is in the range [from, to).
 func (s *Sheet) Next(from, to int) (int, bool) {
 	for i, q := range s.Questions {
-		if !s.Replies[i].Asked && q.Event >= from && q.Event < to {
+		if !s.Replies[i].Asked && !q.Withdrawn && q.Event >= from && q.Event < to {
 			return i, true
 		}
 	}
@@ -74,7 +74,10 @@ func (s *Sheet) LatestPending(n int) (int, bool) {
 }
 
 // Pending reports whether, after n events, question i has been neither answered by the user nor revealed by the run.
-func (s *Sheet) Pending(i, n int) bool { return s.Replies[i].Given == "" && n < s.revealAt[i] }
+// A withdrawn question is never pending.
+func (s *Sheet) Pending(i, n int) bool {
+	return !s.Questions[i].Withdrawn && s.Replies[i].Given == "" && n < s.revealAt[i]
+}
 
 // Shares reports whether question i has the same text and choices in both sheets.
 func (s *Sheet) Shares(other *Sheet, i int) bool {
@@ -85,7 +88,7 @@ func (s *Sheet) Shares(other *Sheet, i int) bool {
 // ChangesBetween reports whether a question is asked or its answer revealed between two event counts.
 func (s *Sheet) ChangesBetween(from, to int) bool {
 	for i, q := range s.Questions {
-		if q.Event >= from && q.Event < to || s.revealAt[i] > from && s.revealAt[i] <= to {
+		if !q.Withdrawn && (q.Event >= from && q.Event < to || s.revealAt[i] > from && s.revealAt[i] <= to) {
 			return true
 		}
 	}
@@ -108,7 +111,7 @@ func (s *Sheet) Prediction(l *look.Look, n int) string {
 func (s *Sheet) Verdicts(l *look.Look, n, w int) []string {
 	var lines []string
 	for i, q := range s.Questions {
-		if s.revealAt[i] == n {
+		if s.revealAt[i] == n && !q.Withdrawn {
 			lines = append(lines, s.verdict(l, i, q.Because, w)...)
 		}
 	}

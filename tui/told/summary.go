@@ -2,10 +2,13 @@ package told
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -25,10 +28,9 @@ func (e *End) format(key string, pairs ...string) string { return Format(e.Look,
 // session or it was saved with changes.
 func (e *End) modified() bool { return e.Changed || e.Result.Diverged() }
 
-// Card returns the lesson's summary. It returns the zero value if the user changed the run or every attempt to acquire
-// the lock failed, because the summary does not apply to such a run.
+// Card returns the lesson's summary. It returns the zero value if the summary does not apply to the run.
 func (e *End) Card() scenarios.Card {
-	if e.modified() || e.Result.AcquireError != "" {
+	if e.Changed || !e.Plan.Card.Describes(e.Result) {
 		return scenarios.Card{}
 	}
 	return e.Plan.Card
@@ -38,9 +40,9 @@ func (e *End) faultPart(text string) pane.Part {
 	return pane.Part{Role: look.Bad, Text: e.Look.Signs.Fault + " " + text}
 }
 
-// Summary returns the lesson's conclusion, its key figures and any failed expectations. For a run that the user
-// changed, it returns the outcome and the counts instead. If short is true, failed expectations are counted instead of
-// listed.
+// Summary returns the lesson's conclusion, its key figures and any failed expectations. If the conclusion does not
+// apply to the run, it returns the outcome and the counts instead. If short is true, failed expectations are counted
+// instead of listed.
 func (e *End) Summary(short bool) (all []pane.Part) {
 	lesson := e.Card()
 	if failure := AcquireFailure(e.Result); failure != "" && !e.modified() {
@@ -71,11 +73,50 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 		all = append(all, e.faultPart(reason))
 	}
 	if e.modified() {
-		return append(all, e.Outcome("end.changed"), pane.Part{Role: look.Fresh, Text: e.format("end.counts",
-			"acquired", story.Thousands(len(e.Result.Acquired)), "requests", story.Thousands(e.Result.Requests["total"]),
-			"messages", story.Thousands(e.Result.Messages))})
+		return append(all, e.Outcome("end.changed"), e.counts())
+	}
+	if lesson.Term != e.Plan.Card.Term && e.Result.AcquireError == "" {
+		all = append(all, e.Outcome("end.other"), e.counts())
 	}
 	return append(all, e.FailedExpectations(short)...)
+}
+
+// counts returns the run's totals.
+func (e *End) counts() pane.Part {
+	key := "end.counts"
+	if !e.Plan.UsesLock() {
+		key = "end.counts.unlocked"
+	}
+	return pane.Part{Role: look.Fresh, Text: e.format(key, "acquired", story.Thousands(len(e.Result.Acquired)),
+		"requests", story.Thousands(e.Result.Requests["total"]), "messages", story.Thousands(e.Result.Messages))}
+}
+
+// jobOutcome describes a run in which no job uses a lock, such as a barrier, by how each client's job ended.
+func (e *End) jobOutcome() string {
+	groups := map[string][]string{}
+	for n, name := range e.Plan.Processes {
+		var key string
+		switch p := e.Trace.Head().Procs[n]; {
+		case p.Phase == trace.Done:
+			key = "outcome.jobs.done"
+		case p.Life == trace.Crashed:
+			key = "outcome.jobs.crashed"
+		case p.Phase == trace.Failed:
+			key = "outcome.errored"
+		case p.Life == trace.Paused:
+			key = "outcome.jobs.paused"
+		case p.Waits():
+			key = "outcome.jobs.waiting"
+		default:
+			key = "outcome.jobs.unfinished"
+		}
+		groups[key] = append(groups[key], name)
+	}
+	var sentences []string
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		sentences = append(sentences, e.format(key, "who", story.List(groups[key])))
+	}
+	return i18n.JoinSentences(sentences...)
 }
 
 // FailedExpectations describes the scenario's expectations that were not met. If short is true, it only counts them.

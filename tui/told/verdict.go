@@ -34,6 +34,8 @@ func (e *End) outcome() (text string, failed bool) {
 		}
 	}
 	switch {
+	case !e.Plan.UsesLock():
+		return e.jobOutcome(), len(errored) > 0 && e.isExercise() && !e.hasInjectedFaults()
 	case r.AcquireError != "":
 		return AcquireFailure(r), true
 	case len(r.Violations) > 0 && !e.overlapIsHarmless():

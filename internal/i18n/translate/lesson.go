@@ -39,7 +39,7 @@ func (c corpus) addLesson(name, data string) error {
 				add(numbered(key), paragraph, true)
 				return paragraph
 			})
-		case key == "title", key == "chapter", key == "goal", parent == "card" && (key == "term" || strings.Contains(text, " ")):
+		case key == "title", key == "chapter", key == "goal", parent == "card" && key != "when" && (key == "term" || strings.Contains(text, " ")):
 			add(key, text, true)
 		case key == "say", key == "conclude", key == "stop", key == "ask", key == "because", key == "hints":
 			add(numbered(strings.TrimSuffix(key, "s")), text, true)

@@ -11,6 +11,7 @@ import (
 // Pane is the topology view as a pane of the player or the comparison. The zero value is ready to use.
 type Pane struct {
 	Selected *Target // target to highlight, or nil
+	Asking   bool    // a quiz question is open, so the outlook is hidden: it could give away the answer
 
 	rec    *scenarios.Recording
 	layout *scene.Layout // cached layout of rec
@@ -38,5 +39,9 @@ func (p *Pane) Draw(m *pane.Moment, w, h int) *Picture {
 	if p.rec != m.Rec {
 		p.rec, p.layout = m.Rec, scene.NewLayout(m.Trace())
 	}
-	return Draw(p.layout.At(m.Cursor, m.From), m.Look, w, h, p.Selected)
+	s := *p.layout.At(m.Cursor, m.From)
+	if p.Asking {
+		s.Outlook = ""
+	}
+	return Draw(&s, m.Look, w, h, p.Selected)
 }
