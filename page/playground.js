@@ -74,7 +74,7 @@ function changes() {
   const before = own.link.split(",");
   const made = run.link.split(",").filter(p => !before.includes(p) && /^(set|seed|move|lock)=/.test(p)).map(p => {
     const [key, value] = [p.slice(0, p.indexOf("=")), decodeURIComponent(p.slice(p.indexOf("=") + 1).replaceAll("+", " "))];
-    return { set: value, seed: say("changed.seed", { seed: value }), move: value.replace(/^\d+ ?(complete$)?/, ""), lock: say("changed.lock") }[key];
+    return { set: value, seed: say("changed.seed", { seed: value }), move: value.replace(/^\d+ ?(complete$|inject )?/, ""), lock: say("changed.lock") }[key];
   }).filter(Boolean);
   return run === own || own.others?.includes(run) ? [] : [make("span", "note", made.join(" · ") || say("changed.other")), " ", link("#" + own.link, say("changed.undo"))];
 }
@@ -118,7 +118,8 @@ async function ideas(target) {
   try {
     const all = await ask({ ask: "ideas", node: target?.node });
     dialog(make("h2", "", say("whatif.faults")),
-      lessonUI.faultPicker(all.groups || [], target, say, () => $("about").close()),
+      lessonUI.faultPicker(all.groups || [], target, say, () => $("about").close(),
+        async text => (await ask({ ask: "preview", text })).outcome),
       ...(all.values && !target ? [make("h2", "", say("whatif.params")), values(all.values)] : []));
     $("text").querySelector(target ? ".ideas a" : ".targets button")?.focus();
   } catch (e) {

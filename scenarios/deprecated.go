@@ -83,9 +83,18 @@ func (l *Live) Over() <-chan struct{} { return l.Done() }
 // Deprecated: Use [Plan.Overrides].
 func (p *Plan) Chosen() []string { return p.Overrides() }
 
-// Deprecated: Use [Recording.OptionsAt].
+// Deprecated: Use [Recording.OptionsAt], and [Recording.Preview] for the consequence of a fault.
 func (r *Recording) Possible(ctx context.Context, at int, follow ...string) (*Options, error) {
-	return r.OptionsAt(ctx, at, follow...)
+	o, err := r.OptionsAt(ctx, at, follow...)
+	if err != nil {
+		return o, err
+	}
+	for _, g := range o.Groups {
+		for i := range g.Options {
+			g.Options[i].Then, _ = r.Preview(ctx, g.Options[i].Move) // a branch that fails has no description
+		}
+	}
+	return o, ctx.Err()
 }
 
 // Deprecated: Use [NewRecording].

@@ -3,12 +3,12 @@ package scenarios
 import (
 	"context"
 
-	"lockstep/scenarios/internal/whatif"
+	"lockstep/scenarios/internal/choices"
 	"lockstep/trace/story"
 )
 
-// English contains the descriptions of the faults and events that [Recording.OptionsAt] offers.
-var English = story.Catalogue(whatif.Messages.English())
+// English contains the descriptions of the nodes and events that [Recording.OptionsAt] offers.
+var English = story.Catalogue(choices.Messages.English())
 
 // Options lists the moves that are available at one point of a run.
 type Options struct {
@@ -28,7 +28,7 @@ type Group struct {
 type Option struct {
 	Move Move
 	Text string // the fault in script syntax, or a description of the step
-	Then string // the consequence of the move, or "" if it is obvious
+	Then string // when the step is due; for the consequence of a fault, see Recording.Preview
 }
 
 // Faults returns the options of all groups.
@@ -59,29 +59,23 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 	if err := play.runWithMoves(ctx, r.movesBefore(at), before, nil); err != nil {
 		return nil, err
 	}
-	m := r.moment(play, at)
+	setup := r.Plan.Setup(r.Seed, false)
+	m := choices.At(r.Trace, at, play.world.world, r.Plan.service(), setup.config())
 	o := &Options{At: at}
 	nodes := m.Relevant(follow)
 	for _, n := range nodes {
 		g := Group{Node: r.Trace.Name(n), About: m.Status(n)}
 		for _, f := range m.Faults(n) {
-			g.Options = append(g.Options, Option{Move{At: at, Fault: &f}, story.FaultName(f), m.Consequence(n, f)})
+			g.Options = append(g.Options, Option{Move: Move{At: at, Fault: &f, Lasting: true}, Text: story.FaultName(f)})
 		}
 		if len(g.Options) > 0 {
 			o.Groups = append(o.Groups, g)
 		}
 	}
 	play.runner.lenient = true // Play.Move sets lenient too, so this yields the choices that it accepts
-	choices, err := play.Choices()
-	for _, e := range m.Events(choices, nodes) {
+	pending, err := play.Choices()
+	for _, e := range m.Events(pending, nodes) {
 		o.Picks = append(o.Picks, Option{Move{At: at, Pick: &Pick{e.Node, e.From}}, e.Text, e.Due})
 	}
 	return o, err
-}
-
-// moment returns the state of the run after the given number of events, from which the available moves are computed.
-// The caller must have advanced play to that point.
-func (r *Recording) moment(play *Play, at int) *whatif.Moment {
-	setup, w := r.Plan.Setup(r.Seed, false), r.Plan.World
-	return whatif.At(r.Trace, at, play.world.world, r.Plan.service(), setup.config(), w.Latency+w.Jitter)
 }

@@ -27,7 +27,15 @@ func formatOptions(options []Option) string {
 	return b.String()
 }
 
-// In a queue of two clients, every fault on the holder has a described consequence.
+// optionNames lists the texts of the options.
+func optionNames(options []Option) string {
+	var names []string
+	for _, o := range options {
+		names = append(names, o.Text)
+	}
+	return strings.Join(names, ", ")
+}
+
 func TestOptionsInQueue(t *testing.T) {
 	r := recordLesson(t, "queue", map[string]string{"n": "2"})
 	at := r.Questions[0].Event
@@ -39,18 +47,9 @@ func TestOptionsInQueue(t *testing.T) {
 	if got := strings.Join(status, "; "); got != "c1 holds the lock; c2 is waiting for c1; zk is the server" {
 		t.Errorf("groups: %s", got)
 	}
-	const want = `crash c1: Its session expires in 8.0 s. Then c2 acquires the lock.
-pause c1: Its session expires in 8.0 s, but it still thinks it holds the lock. Then c2 acquires the lock.
-cut c1: It disconnects in 4.0 s but still thinks it holds the lock. Its session expires in 8.0 s. Then c2 acquires the lock.
-expire c1: The server deletes lock-0, but the client still thinks it holds the lock. Then c2 acquires the lock.
-drop reply c1: The server processes its next request, but the reply is lost.
-drop request c1: Its next request never reaches the server.
-delay c1 by 1s: Each message to or from it takes 1 s longer.
-close c1: Closing the session deletes lock-0. Then c2 acquires the lock.
-jump clock c1 by 10s: Its wall clock jumps ahead by 10 s, which does not affect sessions.
-`
-	if got := formatOptions(o.Groups[0].Options); got != want {
-		t.Errorf("options for the holder:\n%s", got)
+	const want = "crash c1, pause c1, cut c1, expire c1, drop reply c1, drop request c1, delay c1 by 1s, close c1, jump clock c1 by 10s"
+	if got := optionNames(o.Groups[0].Options); got != want {
+		t.Errorf("options for the holder: %s", got)
 	}
 	if got := formatOptions(o.Picks); !strings.HasPrefix(got, "c1 → zk: delete lock-0: due in 1 ms\n") {
 		t.Errorf("picks:\n%s", got)
@@ -61,7 +60,7 @@ jump clock c1 by 10s: Its wall clock jumps ahead by 10 s, which does not affect 
 	if first := after.Groups[0].Options[0]; first.Text != "crash c2" && first.Text != "restart c1" {
 		t.Errorf("after the crash: %s", formatOptions(after.Faults()))
 	}
-	if !strings.Contains(formatOptions(after.Faults()), "restart c1: The server keeps lock-0 until the old session expires in 8.0 s.\n") {
+	if !strings.Contains(optionNames(after.Faults()), "restart c1") {
 		t.Errorf("after the crash: %s", formatOptions(after.Faults()))
 	}
 	// Faults can still be injected after the run has ended.
@@ -106,8 +105,8 @@ func TestEveryOptionCanBeApplied(t *testing.T) {
 	}
 }
 
-// The consequence of losing a server depends on whether it is the leader and whether the others form a quorum.
-func TestConsequencesOfServerFaults(t *testing.T) {
+// The status of a server gives its role in the ensemble.
+func TestServerStatus(t *testing.T) {
 	r := recordLesson(t, "minority", nil)
 	crashes := func(n int) int { // returns the event count after the nth crash
 		for _, l := range r.Trace.Summary().Landmarks {
@@ -120,29 +119,13 @@ func TestConsequencesOfServerFaults(t *testing.T) {
 		t.Fatal("too few servers crash")
 		return 0
 	}
-	const (
-		elects = "Writes stop until a new leader is elected."
-		loses  = "The ensemble loses its quorum. No requests are served and no sessions expire."
-	)
 	for _, c := range []struct {
 		at     int
 		status string
-		want   []string
 	}{
-		{r.Stops()[0].N, "zk3 is the leader; zk1 follows zk3; zk2 follows zk3", []string{
-			"crash zk3: Its clients move to another server. " + elects,
-			"crash zk1: Its clients move to another server. The ensemble keeps running.",
-			"pause zk2: Its clients get no replies and move to another server after 4.0 s.",
-			"cut zk1: Its clients get no replies and move to another server after 4.0 s.",
-		}},
-		{crashes(1), "zk1 has no leader; zk2 has no leader; zk3 has crashed", []string{
-			"crash zk1: " + loses, "cut zk2: " + loses,
-			"crash c1: Sessions cannot expire without a leader. A new leader restarts every session timeout.",
-		}},
-		{crashes(2), "zk1 has no leader; zk2 has crashed; zk3 has crashed", []string{
-			"restart zk3: The ensemble regains its quorum and elects a leader.",
-			"pause zk1: Nothing changes, because the ensemble has already lost its quorum.",
-		}},
+		{r.Stops()[0].N, "zk3 is the leader; zk1 follows zk3; zk2 follows zk3"},
+		{crashes(1), "zk1 has no leader; zk2 has no leader; zk3 has crashed"},
+		{crashes(2), "zk1 has no leader; zk2 has crashed; zk3 has crashed"},
 	} {
 		o := mustOptions(t, r, c.at)
 		var status []string
@@ -153,11 +136,6 @@ func TestConsequencesOfServerFaults(t *testing.T) {
 		}
 		if got := strings.Join(status, "; "); got != c.status {
 			t.Errorf("after %d events: %s; want %s", c.at, got, c.status)
-		}
-		for _, want := range c.want {
-			if got := formatOptions(o.Faults()); !strings.Contains(got, want+"\n") {
-				t.Errorf("after %d events: missing %q in\n%s", c.at, want, got)
-			}
 		}
 	}
 }
@@ -181,46 +159,19 @@ func TestOptionsHaveNoPlaceholders(t *testing.T) {
 	}
 }
 
-// On Redis there are no sessions to expire. The consequences of a fault depend on the key and the servers that store
-// it.
+// On Redis there are no sessions to expire.
 func TestOptionsOnRedis(t *testing.T) {
 	r := recordLesson(t, "redis-failover", nil)
 	o := mustOptions(t, r, r.Beats[4]) // A holds the lock
-	if got := formatOptions(o.Groups[0].Options); got != `crash A: Its key expires in 120.0 s.
-pause A: Its key expires in 120.0 s, but it still thinks it holds the lock.
-cut A: Its key expires in 120.0 s, but it still thinks it holds the lock.
-drop reply A: The server processes its next request, but the reply is lost.
-drop request A: Its next request never reaches the server.
-delay A by 1s: Each message to or from it takes 1 s longer.
-jump clock A by 10s: Its clock jumps ahead by 10 s, but TTLs depend on the server's clock.
-` {
-		t.Errorf("options for the holder:\n%s", got)
-	}
-	for at, want := range map[int]string{
-		r.Beats[4]: "crash r1: The sentinels promote a replica in 5.0–10.0 s. No replica has A's key, so the lock is lost.\n",
-		r.Beats[8]: "restart r1: It restarts with no data, because persistence is disabled.\n",
-	} {
-		if got := formatOptions(mustOptions(t, r, at).Faults()); !strings.Contains(got, want) {
-			t.Errorf("missing %sin\n%s", want, got)
-		}
-	}
-	if got := formatOptions(mustOptions(t, r, r.Beats[6]).Faults()); !strings.Contains(got, "crash A: Its lock was already lost when r1 crashed.\n") {
-		t.Errorf("after the only server with the key crashed:\n%s", got)
-	}
-	r = recordLesson(t, "redis-expire", nil)
-	if got := formatOptions(mustOptions(t, r, r.Beats[5]).Faults()); !strings.Contains(got, "crash c1: Its key has no TTL, so the lock is never released.") {
-		t.Errorf("options for a key without a TTL:\n%s", got)
-	}
-	r = recordLesson(t, "redlock-restart", nil)
-	if got := formatOptions(mustOptions(t, r, r.Beats[5]).Faults()); !strings.Contains(got, "crash r1: The other masters still form a majority. c1's key remains on 2 of 5 masters.\n") {
-		t.Errorf("options with a majority left:\n%s", got)
+	if got := optionNames(o.Groups[0].Options); got != "crash A, pause A, cut A, drop reply A, drop request A, delay A by 1s, jump clock A by 10s" {
+		t.Errorf("options for the holder: %s", got)
 	}
 	for _, lesson := range []string{"redis-lock", "redis-failover", "redlock", "watchdog"} {
 		r := recordLesson(t, lesson, nil)
 		for _, n := range r.Beats {
 			o := mustOptions(t, r, n)
 			for _, option := range append(o.Faults(), o.Picks...) {
-				if strings.ContainsAny(option.Text+option.Then, "{}") || option.Text == "" || option.Then == "" || strings.Contains(option.Text, "a timer of") {
+				if strings.ContainsAny(option.Text+option.Then, "{}") || option.Text == "" || option.Then == "" && option.Move.Fault == nil || strings.Contains(option.Text, "a timer of") {
 					t.Errorf("%s at %d: %q, %q", lesson, n, option.Text, option.Then)
 				}
 			}

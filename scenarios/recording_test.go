@@ -11,7 +11,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/scenarios/internal/whatif"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -329,72 +328,6 @@ script:
   - repeat: 3
     do: [{wait: 7s}, {release: holder}, {until: settled}]
 `
-
-// The predicted expiry time and next holder after a fault on the holder match the branch.
-func TestPredictedFaultConsequences(t *testing.T) {
-	names := []string{"queue", "children", "crash-ephemeral", "session-expiry", "herd", "three servers"}
-	runs := map[string]*Recording{}
-	for _, name := range names[:len(names)-1] {
-		runs[name] = mustRecord(t, lessonPlans(t)[name])
-	}
-	runs["three servers"] = mustRecord(t, mustBind(t, mustParse(t, threeServerScenario), nil))
-	rapid.Check(t, func(rt *rapid.T) {
-		r := runs[rapid.SampledFrom(names).Draw(rt, "lesson")]
-		at := r.Boundary(rapid.IntRange(0, r.Trace.Len()).Draw(rt, "at"))
-		play, err := newPlay(r.Plan.Setup(r.Seed, false), r.Plan, false)
-		if err != nil {
-			rt.Fatal(err)
-		}
-		defer play.Close()
-		if err := play.runWithMoves(context.Background(), nil, func() bool { return play.Trace().Len() < at }, nil); err != nil {
-			rt.Fatal(err)
-		}
-		m, now, c := r.moment(play, at), play.world.world.Now(), r.Trace.Cursor()
-		c.Seek(at)
-		state := c.State()
-		for _, kind := range []fault.Kind{fault.Crash, fault.Pause, fault.Cut} {
-			for _, n := range state.Holders() {
-				f := fault.Fault{Kind: kind, Node: r.Trace.Name(n)}
-				open := state.Sessions[state.Procs[n].Session].State == trace.SessionOpen
-				if !open || play.world.Can(f) != nil {
-					continue
-				}
-				from, to := m.Expiry(n, kind != fault.Cut)
-				successor := m.Successor(n)
-				b := mustBranch(t, r, Move{At: at, Fault: &f})
-				expired := b.Trace.Summary().Proc(n).Expired
-				if hasLaterFault(b, at) {
-					continue
-				}
-				if expired < now.Add(from) || expired > now.Add(to) {
-					rt.Fatalf("%v at %d (%v): expired at %v, predicted from %v to %v", f, at, now, expired, now.Add(from), now.Add(to))
-				}
-				if i := slices.IndexFunc(r.Plan.Processes, func(name string) bool { return successor == whatif.Messages.T("then.next", "who", name) }); i >= 0 {
-					next := r.Plan.Processes[i]
-					before := 0
-					for _, l := range b.Trace.Summary().Landmarks {
-						if l.Mark == trace.AcquiredMark && l.Event < at {
-							before++
-						}
-					}
-					if len(b.Result.Acquired) <= before || b.Result.Acquired[before] != next {
-						rt.Fatalf("%v at %d: predicted %s, acquired %v", f, at, next, b.Result.Acquired)
-					}
-				}
-			}
-		}
-	})
-}
-
-// hasLaterFault reports whether the script injects a fault or a recovery after the given event.
-func hasLaterFault(r *Recording, event int) bool {
-	for _, l := range r.Trace.Summary().Landmarks {
-		if l.Mark == trace.FaultMark && l.Event > event {
-			return true
-		}
-	}
-	return false
-}
 
 // Messages between servers about clients that have given up do not keep a run from ending.
 func TestRunEndsDespiteServerActivity(t *testing.T) {

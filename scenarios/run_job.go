@@ -102,7 +102,7 @@ func (p *Plan) newWorker(proc Process) *worker {
 // abandon records that the job has failed, and releases the client's locks. It skips the releases if the session
 // expired while the client was holding the locks.
 func (w *worker) abandon(err error) {
-	w.Phase(trace.Failed, trace.Hold{}, failureReason(err))
+	w.Phase(trace.Failed, trace.Hold{}, w.failureReason(err))
 	if err != errLostWhileHolding { // the session, and with it the locks, may still be alive
 		for _, h := range slices.Backward(w.holds) {
 			h.SetMode(h.mode)
@@ -120,8 +120,10 @@ func (w *worker) finish() {
 }
 
 // failureReason describes the error that ended a job or a "try" task.
-func failureReason(err error) string {
+func (w *worker) failureReason(err error) string {
 	switch {
+	case w.plan.service().Sessions && w.Place().ZK.State() == zk.StateClosed:
+		return "its session was closed"
 	case errors.Is(err, zk.ErrSessionExpired):
 		return "its session expired"
 	case errors.Is(err, zk.ErrConnectionLoss):
@@ -264,7 +266,7 @@ func (w *worker) try(t *Task) error {
 			h.Release()
 		}
 	}
-	w.endPhase(failureReason(err))
+	w.endPhase(w.failureReason(err))
 	return w.doAll(t.Else)
 }
 

@@ -72,6 +72,20 @@ func TestScriptAdaptsToLastingFault(t *testing.T) {
 	}
 }
 
+// A fault without any effect leaves every ZooKeeper lesson's acquisitions as they are.
+func TestHarmlessLastingFault(t *testing.T) {
+	for name, p := range lessonPlans(t) {
+		if !p.service().Sessions {
+			continue
+		}
+		r := mustRecord(t, p)
+		b := mustBranch(t, r, lastingMove(t, 0, "jump clock "+p.Processes[0]+" by 1s"))
+		if !slices.Equal(b.Result.Acquired, r.Result.Acquired) || b.Result.MaxHolders != r.Result.MaxHolders {
+			t.Errorf("%s: got acquisitions %v and %d holders, want %v and %d", name, b.Result.Acquired, b.Result.MaxHolders, r.Result.Acquired, r.Result.MaxHolders)
+		}
+	}
+}
+
 // A holder that recovers in time receives the release that it missed.
 func TestRecoveredHolderReleases(t *testing.T) {
 	r := recordLesson(t, "read-write", nil)

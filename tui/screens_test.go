@@ -75,7 +75,7 @@ var captures = []capture{
 	},
 	{
 		"faults",
-		80, 24, launchPlay("queue"), append(rightKeys(4), "f", " "), []string{"Its session expires in 8.0 s"},
+		80, 24, launchPlay("queue"), append(rightKeys(4), "f", " "), []string{"After 8.0 s: c1's session expires"},
 	},
 	{
 		"branch",

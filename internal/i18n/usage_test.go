@@ -147,7 +147,7 @@ func TestWrappedCallsHaveMessages(t *testing.T) {
 		{"trace/story/explain*.go", "narration", "why.", `\b[xk]\.(?:(?:add|addToGroup)\([^,"]+, |(?:format|actionKey|plural)\()`},
 		{"trace/story/*.go", "story", "", `Catalogue\.Say\(|return format\(`},
 		{"tui/pane/*.go", "pane", "", `\bm\.(?:label\(|forms\(|fitLabel\([^,"]+, )`},
-		{"scenarios/internal/whatif/*.go", "faults", "", `\bm\.say\(`},
+		{"scenarios/internal/choices/*.go", "faults", "", `\bm\.say\(`},
 	} {
 		paths, _ := filepath.Glob("../../" + c.glob)
 		call, area, checked := regexp.MustCompile(`(?:`+c.call+`)"([^"]+)"[,)]`), Area(c.area), 0

@@ -72,6 +72,9 @@ func (b *builder) outlook() string {
 	if names := b.clientNames(func(c *Client) bool { return c.Notified }); len(names) > 0 {
 		return clientSentence("outlook.notified", names)
 	}
+	if text := b.obstacle(); text != "" {
+		return text
+	}
 	if names := b.clientNames(func(c *Client) bool { return c.Next }); len(names) > 0 {
 		if b.Alarm { // the holder may never release the lock
 			return clientSentence("outlook.waiting", names)

@@ -9,7 +9,7 @@ import { html } from "./dom.js";
 
 /**
  * simulator.idea and simulator.group in Go.
- * @typedef {{text: string, then: string, link: string, mends?: boolean}} Idea
+ * @typedef {{text: string, then: string, link: string, mends?: boolean, fault?: string}} Idea
  * @typedef {Target & {about: string, ideas: Idea[]}} Group
  */
 
@@ -18,15 +18,28 @@ import { html } from "./dom.js";
  * @param {Target | undefined} target selected at first; the default is the first group
  * @param {import("./dom.js").Say} say
  * @param {() => void} onChoose called before the browser follows a fault's link
+ * @param {(fault: string) => Promise<string>} preview describes what follows a fault
  */
-export function faultPicker(groups, target, say, onChoose) {
+export function faultPicker(groups, target, say, onChoose, preview) {
   const list = html("div", { class: "ideas", "aria-live": "polite" });
 
   /** @param {Idea} idea */
-  function item({ text, then, link, mends }) {
+  function item({ text, then, link, mends, fault }) {
     const anchor = html("a", { href: `#${link}`, class: mends ? "mend" : "" }, html("b", {}, text), " ", html("span", { class: "faint" }, then));
     anchor.addEventListener("click", onChoose);
-    return anchor;
+    return fault ? html("div", { class: "fault" }, anchor, outcome(fault)) : anchor;
+  }
+
+  /**
+   * Returns a disclosure that stays closed until the user has had a chance to predict the outcome.
+   * @param {string} fault
+   */
+  function outcome(fault) {
+    const text = html("p", { class: "note" }, say("running"));
+    const details = html("details", {}, html("summary", { class: "faint" }, say("fault.outcome")), text);
+    const load = async () => (text.textContent = await preview(fault).catch(error => error.message));
+    details.addEventListener("toggle", load, { once: true });
+    return details;
   }
 
   /** @param {Group} group */

@@ -15,6 +15,7 @@ import (
 	"lockstep/mistake"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
+	"lockstep/trace/fault"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
 )
@@ -42,7 +43,7 @@ const maxStates = 300_000
 
 // A Request is a request from a page. Ask names the operation, which determines the other fields that are used.
 type Request struct {
-	Ask    string            `json:"ask"` // "open", "ideas", "set", "lint", "lock" or "check"
+	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "lint", "lock" or "check"
 	Link   string            `json:"link"`
 	Step   int               `json:"step"`
 	Values map[string]string `json:"values"`
@@ -88,6 +89,8 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 		return r.open(ctx, s.progress)
 	case "ideas":
 		return r.options(ctx, req.Step, req.Node)
+	case "preview":
+		return r.preview(ctx, req.Step, req.Text)
 	case "lint":
 		return r.lint(req.Text), nil
 	case "set":
@@ -97,7 +100,7 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 	case "check":
 		return r.check(ctx)
 	}
-	return nil, fmt.Errorf("unknown request %q; expected open, ideas, set, lint, lock or check", req.Ask)
+	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, set, lint, lock or check", req.Ask)
 }
 
 // loadRun returns the run for a link, from the cache if possible.
@@ -162,6 +165,7 @@ type option struct {
 	Description string `json:"then"`
 	Repairs     bool   `json:"mends,omitempty"`
 	Link        string `json:"link"`
+	Fault       string `json:"fault,omitempty"` // the text of a "preview" request for this option
 }
 
 type param struct {
@@ -171,9 +175,24 @@ type param struct {
 	Choices     []string `json:"choices,omitempty"`
 }
 
-func (r *run) options(ctx context.Context, step int, node string) (any, error) {
+// eventsAt returns the number of events up to the end of a step, which counts from 1.
+func (r *run) eventsAt(step int) int {
 	stops := r.Stops()
-	options, err := r.OptionsAt(ctx, stops[max(1, min(step, len(stops)))-1].N, node)
+	return stops[max(1, min(step, len(stops)))-1].N
+}
+
+// preview describes the branch that starts with a fault at the given step. The fault is in script syntax.
+func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
+	f, err := fault.Read(text)
+	if err != nil {
+		return nil, err
+	}
+	outcome, err := r.Preview(ctx, scenarios.Move{At: r.eventsAt(step), Fault: &f, Lasting: true})
+	return map[string]string{"outcome": outcome}, err
+}
+
+func (r *run) options(ctx context.Context, step int, node string) (any, error) {
+	options, err := r.OptionsAt(ctx, r.eventsAt(step), node)
 	if err != nil {
 		return nil, err
 	}
@@ -188,10 +207,11 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 			g := optionGroup{Node: group.Node, Link: link, Description: group.About}
 			for _, o := range group.Options {
 				if f := o.Move.Fault; link == (f != nil && f.Kind.OnLink()) {
+					item := option{Text: o.Text, Description: o.Then, Link: linkTo(o.Move)}
 					if f != nil {
-						o.Then = scene.DescribeFault(*f)
+						item.Description, item.Repairs, item.Fault = scene.DescribeFault(*f), f.Kind.IsRecovery(), f.String()
 					}
-					g.Options = append(g.Options, option{o.Text, o.Then, f != nil && f.Kind.IsRecovery(), linkTo(o.Move)})
+					g.Options = append(g.Options, item)
 				}
 			}
 			if g.Options != nil {

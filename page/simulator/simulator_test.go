@@ -18,6 +18,7 @@ type response struct {
 	Groups      []optionGroup
 	Values      []param
 	Lock        string
+	Outcome     string
 }
 
 func (a response) message() string { return fmt.Sprint(a.Said, a.Error) }
@@ -48,6 +49,24 @@ func TestOptionsLinkToRuns(t *testing.T) {
 			if o := send(t, &s, Request{Ask: "open", Link: i.Link}); o.Error != "" || o.Step < step || len(o.Steps) < o.Step {
 				t.Errorf("%s: %s opens at step %d of %d: %s", g.Description, i.Text, o.Step, len(o.Steps), o.Error)
 			}
+		}
+	}
+}
+
+// A fault's preview describes the run that its link opens.
+func TestPreview(t *testing.T) {
+	var s Simulator
+	const link, step = "lesson=queue", 5
+	cut := send(t, &s, Request{Ask: "ideas", Link: link, Step: step}).Groups[1].Options[0]
+	if !strings.HasSuffix(cut.Link, "+inject+cut+c1") {
+		t.Errorf("link = %s", cut.Link)
+	}
+	if a := send(t, &s, Request{Ask: "preview", Link: link, Step: step, Text: cut.Fault}); !strings.Contains(a.Outcome, "c2 acquires the lock while c1 still thinks") {
+		t.Errorf("outcome = %q, error = %q", a.Outcome, a.Error)
+	}
+	for _, text := range []string{"", "burn c1", "crash c9", "heal c1"} {
+		if a := send(t, &s, Request{Ask: "preview", Link: link, Step: step, Text: text}); a.Error == "" {
+			t.Errorf("%q: got outcome %q, want an error", text, a.Outcome)
 		}
 	}
 }
@@ -97,7 +116,7 @@ func TestInvalidRequests(t *testing.T) {
 		{Request{Ask: "set", Link: "lesson=herd", Values: map[string]string{"n": "0"}}, "expected an integer from 1"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my):\n    while True:\n        pass\n\ndef release(my):\n    pass\n"}, "steps"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my:"}, "herd.star:1:16"},
-		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, set, lint, lock or check"},
+		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, set, lint, lock or check"},
 	} {
 		var s Simulator
 		if a := send(t, &s, c.req); !strings.Contains(a.Error, c.want) {

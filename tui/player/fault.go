@@ -89,13 +89,13 @@ func (m *Model) branchPicker(o *scenarios.Options) *faultPicker {
 	p := &faultPicker{title: m.format("title.faults", "t", m.currentBranch().timeAt(o.At).String()), hint: m.format("keys.faults")}
 	for _, g := range o.Groups {
 		for _, option := range g.Options {
-			p.add(m, *option.Move.Fault, g.About, option.Then)
+			p.add(m, *option.Move.Fault, g.About)
 		}
 	}
 	next, scripted := m.scriptedFault()
 	isScripted := func(f fault.Fault) bool { return scripted && f == next }
 	if scripted && !p.selectMatching(isScripted) { // not among the options, for example if its client has not started
-		p.add(m, next, m.format("faults.next"), "")
+		p.add(m, next, m.format("faults.next"))
 		p.selectMatching(isScripted)
 	}
 	p.inject = func(m *Model, f fault.Fault) tea.Cmd {
@@ -103,7 +103,14 @@ func (m *Model) branchPicker(o *scenarios.Options) *faultPicker {
 			m.closeOverlay()
 			return nextStep(m)
 		}
-		return m.enterBranch(scenarios.Move{At: o.At, Fault: &f})
+		return m.enterBranch(scenarios.Move{At: o.At, Fault: &f, Lasting: true})
+	}
+	rec, scriptedAt := m.currentBranch().rec, m.currentBranch().eventCount()
+	p.preview = func(ctx context.Context, f fault.Fault) (string, error) {
+		if isScripted(f) {
+			return rec.Preview(ctx, scenarios.Move{At: scriptedAt})
+		}
+		return rec.Preview(ctx, scenarios.Move{At: o.At, Fault: &f, Lasting: true})
 	}
 	p.reorder = func(m *Model) tea.Cmd { return m.showPicks(o) }
 	return p

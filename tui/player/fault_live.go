@@ -47,7 +47,7 @@ func (m *Model) livePicker(clicked *topology.Target) *faultPicker {
 			if link.Delay == 0 { // if the link is already delayed, leave the amount zero to remove the delay
 				f.By = kind.Spec().Amount
 			}
-			p.add(m, f, about, "")
+			p.add(m, f, about)
 		}
 	}
 	clientFaults, serverFaults := m.injector.Faults()

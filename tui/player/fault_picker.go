@@ -1,6 +1,7 @@
 package player
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -20,8 +21,11 @@ import (
 type faultPicker struct {
 	title, hint   string
 	targets       []faultTarget
-	target, fault int  // indices of the selected target and fault
-	revealed      bool // the outcome of the selected fault is shown
+	target, fault int    // indices of the selected target and fault
+	outcome       string // the preview of the selected fault, or "" until the user asks for it
+	// preview describes the branch that a fault would start. It runs in the background, and is nil in a live run.
+	preview       func(context.Context, fault.Fault) (string, error)
+	cancelPreview context.CancelFunc // nil until a preview has been started
 	inject        func(*Model, fault.Fault) tea.Cmd
 	reorder       func(*Model) tea.Cmd // opens the list of pending messages; nil in a live run
 	tabs          []int                // index of the target at each column of the tab line
@@ -30,17 +34,12 @@ type faultPicker struct {
 type faultTarget struct {
 	topology.Target
 	name, description string
-	faults            []faultChoice
-}
-
-type faultChoice struct {
-	fault.Fault
-	outcome string
+	faults            []fault.Fault
 }
 
 // add lists fault f under its target, which is a node or the node's link, and creates the target if necessary. The
 // description argument states what the node is doing, and is used only for a new target.
-func (p *faultPicker) add(m *Model, f fault.Fault, description, outcome string) {
+func (p *faultPicker) add(m *Model, f fault.Fault, description string) {
 	t := m.currentBranch().rec.Trace
 	node, _ := t.NodeNamed(f.Node)
 	target := topology.Target{Node: node, Link: f.Kind.OnLink()}
@@ -54,7 +53,7 @@ func (p *faultPicker) add(m *Model, f fault.Fault, description, outcome string) 
 		}
 		i, p.targets = len(p.targets), append(p.targets, faultTarget{Target: target, name: name, description: description})
 	}
-	p.targets[i].faults = append(p.targets[i].faults, faultChoice{f, outcome})
+	p.targets[i].faults = append(p.targets[i].faults, f)
 }
 
 func (p *faultPicker) index(t topology.Target) int {
@@ -65,7 +64,7 @@ func (p *faultPicker) index(t topology.Target) int {
 func (p *faultPicker) selectMatching(match func(fault.Fault) bool) bool {
 	for i, t := range p.targets {
 		for j, f := range t.faults {
-			if match(f.Fault) {
+			if match(f) {
 				p.selectFault(i, j)
 				return true
 			}
@@ -98,10 +97,11 @@ func (p *faultPicker) open(m *Model, clicked *topology.Target) {
 
 func (p *faultPicker) selectFault(target, fault int) {
 	p.target = (target + len(p.targets)) % len(p.targets)
-	p.fault, p.revealed = max(0, min(fault, len(p.targets[p.target].faults)-1)), false
+	p.fault = max(0, min(fault, len(p.targets[p.target].faults)-1))
+	p.clearPreview()
 }
 
-func (p *faultPicker) selected() faultChoice { return p.targets[p.target].faults[p.fault] }
+func (p *faultPicker) selected() fault.Fault { return p.targets[p.target].faults[p.fault] }
 
 func (*faultPicker) isBottomOverlay() {}
 
@@ -110,6 +110,7 @@ func (p *faultPicker) keyHints(*Model) string { return p.hint }
 func (p *faultPicker) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch name := k.String(); name {
 	case "esc", "q":
+		p.clearPreview()
 		m.closeOverlay()
 	case "left", "shift+tab":
 		p.selectFault(p.target-1, 0)
@@ -124,7 +125,7 @@ func (p *faultPicker) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	case "down", "j":
 		p.selectFault(p.target, p.fault+1)
 	case " ":
-		p.revealed = true
+		return p.startPreview(m)
 	case "m":
 		if p.reorder != nil {
 			return p.reorder(m)
@@ -133,7 +134,7 @@ func (p *faultPicker) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		current := p.selected()
 		if name == "enter" || name == current.Kind.Spec().Key ||
 			p.selectMatching(func(f fault.Fault) bool { return f.Node == current.Node && f.Kind.Spec().Key == name }) {
-			return p.inject(m, p.selected().Fault)
+			return p.inject(m, p.selected())
 		}
 	}
 	return nil
@@ -146,7 +147,7 @@ func (p *faultPicker) clickAt(m *Model, x, y int) tea.Cmd {
 	case i == -1 && x >= 0 && x < len(p.tabs):
 		p.selectFault(p.tabs[x], 0)
 	case i == p.fault:
-		return p.inject(m, p.selected().Fault)
+		return p.inject(m, p.selected())
 	case i >= 0 && i < len(p.targets[p.target].faults):
 		p.selectFault(p.target, i)
 	}
@@ -160,13 +161,13 @@ func (p *faultPicker) view(m *Model, w, h int) []string {
 		rows = max(rows, len(t.faults))
 	}
 	for _, f := range target.faults {
-		width = max(width, look.Width(story.FaultName(f.Fault))+2)
+		width = max(width, look.Width(story.FaultName(f))+2)
 	}
-	narrow := slices.ContainsFunc(target.faults, func(f faultChoice) bool {
-		return itemMargin+width+look.Width(scene.DescribeFault(f.Fault)) > inner
+	narrow := slices.ContainsFunc(target.faults, func(f fault.Fault) bool {
+		return itemMargin+width+look.Width(scene.DescribeFault(f)) > inner
 	})
 	for i, f := range target.faults {
-		key, name, about, role := f.Kind.Spec().Key+" ", m.look.Fit(story.FaultName(f.Fault), width), scene.DescribeFault(f.Fault), look.Bad
+		key, name, about, role := f.Kind.Spec().Key+" ", m.look.Fit(story.FaultName(f), width), scene.DescribeFault(f), look.Bad
 		if narrow {
 			name = m.look.Fit(story.FaultKind(f.Kind), look.Width(story.FaultKind(fault.DropRequest))+2)
 		}
@@ -179,8 +180,8 @@ func (p *faultPicker) view(m *Model, w, h int) []string {
 		}
 		lines = append(lines, line)
 	}
-	if p.revealed {
-		lines = append(lines, m.look.Wrap(look.Note, m.look.Transliterate(p.selected().outcome), inner)...)
+	if p.outcome != "" {
+		lines = append(lines, m.look.Wrap(look.Note, m.look.Transliterate(p.outcome), inner)...)
 	}
 	lines = m.look.FitAll(lines, inner, min(max(len(lines), 1+rows), h-2))
 	return m.fullWidthBox(m.format("faults.title", "title", p.title, "about", target.description), lines)

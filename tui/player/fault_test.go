@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockstep/trace"
+	"lockstep/tui/uitest"
 )
 
 func TestFaultMenu(t *testing.T) {
@@ -53,14 +54,23 @@ func TestPickMenu(t *testing.T) {
 
 // The outcome of a fault is hidden until the user asks for it, and is then shown in full.
 func TestFaultOutcomeIsShownInFull(t *testing.T) {
-	const outcome = "It disconnects in 4.0 s but still thinks it holds the lock. Its session expires in 8.0 s."
+	const outcome = "After 4.0 s: c1 disconnects. After 8.0 s: c1's session expires, lock-0 is deleted, c2 acquires the lock while c1 still thinks it holds it."
 	for _, size := range [][2]int{{80, 24}, {60, 18}} {
 		d := atFirstHolder(t)
 		d.m.SetSize(size[0], size[1])
-		d.press("f", "right").expect("▸ x cut c1", "space outcome", "esc back").expectAbsent("It disconnects")
+		d.press("f", "right").expect("▸ x cut c1", "space outcome", "esc back").expectAbsent("c1 disconnects")
 		if !strings.Contains(flatten(d.press(" ").screen()), outcome) {
 			t.Errorf("the outcome is incomplete:\n%s", d.screen())
 		}
-		d.press("down").expectAbsent("It disconnects", "The server processes").press(" ").expect("The server processes its next request")
+		d.press("down").expectAbsent("c1 disconnects", "the reply to c1").press(" ").expect("c1's delete request is lost")
 	}
+}
+
+// The picker responds while a preview is running, and ignores the preview of a fault that is no longer selected.
+func TestLatePreviewIsIgnored(t *testing.T) {
+	d := atFirstHolder(t).press("f")
+	pending := d.update(uitest.Key(" "))
+	d.expect("Working").press("down").expect("▸ p pause c1").expectAbsent("Working")
+	d.run(pending)
+	d.expectAbsent("session expires", "canceled")
 }

@@ -150,6 +150,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return m.handleTick(msg)
 	case jobMsg:
 		return m.handleJob(msg)
+	case previewMsg:
+		msg.show()
 	case alternativeMsg:
 		m.handleAlternative(msg)
 	case editorExitMsg:

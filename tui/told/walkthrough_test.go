@@ -118,7 +118,11 @@ func TestDatabaseRunsUseDatabaseTerms(t *testing.T) {
 			t.Fatalf("no faults are possible: %v", err)
 		}
 		for _, option := range options.Faults() {
-			check(option.Then)
+			outcome, err := rec.Preview(t.Context(), option.Move)
+			if err != nil {
+				t.Fatal(err)
+			}
+			check(outcome)
 			branch, err := rec.Branch(t.Context(), option.Move, nil)
 			if err != nil {
 				t.Fatal(err)

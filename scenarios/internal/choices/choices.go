@@ -1,5 +1,5 @@
-// Package whatif lists the faults and events that are possible at a point of a run, and predicts their effects.
-package whatif
+// Package choices lists the faults and events that are possible at a point of a run.
+package choices
 
 import (
 	"cmp"
@@ -97,7 +97,7 @@ func (m *Moment) Events(choices []sim.Choice, who []trace.Node) (picks []Event) 
 		}
 		p := Event{Node: m.name(c.Node), From: m.name(c.From), Due: m.say("due.now")}
 		if left := c.Due.Sub(m.world.Now()); left > 0 {
-			p.Due = m.say("due.in", "in", m.seconds(left, left))
+			p.Due = m.say("due.in", "in", m.formatDuration(left))
 		}
 		switch {
 		case c.Message == nil:

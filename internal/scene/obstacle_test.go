@@ -1,0 +1,45 @@
+package scene_test
+
+import (
+	"slices"
+	"testing"
+
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/tui/uitest"
+)
+
+func TestOutlookNamesWhatBlocksWaiters(t *testing.T) {
+	for _, c := range []struct {
+		lesson string
+		faults []string
+		want   string
+	}{
+		{"herd", []string{"drop reply c2"}, "c2 left lock-node behind, which blocks c3, c4 and c5."},
+		{"crash-persistent", []string{"close c1"}, "c1 left lock-node behind, which blocks c2, c3 and c4."},
+		{"queue", []string{"crash zk"}, "c2, c3, c4 and c5 cannot proceed: zk is down."},
+		{"redis-lock", []string{"pause redis"}, "c3 cannot proceed: redis is down."},
+		{"leader-failover", []string{"crash zk1", "crash zk2"}, "5 clients cannot proceed: zk1 and zk2 are down."},
+	} {
+		rec := uitest.Record(t, c.lesson)
+		moves := make([]scenarios.Move, len(c.faults))
+		for i, text := range c.faults {
+			f, err := fault.Read(text)
+			if err != nil {
+				t.Fatal(err)
+			}
+			moves[i] = scenarios.Move{At: rec.Questions[0].Event, Fault: &f, Lasting: true}
+		}
+		branch, err := scenarios.Record(t.Context(), rec.Plan, rec.Seed, moves, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var outlooks []string
+		eachStep(branch, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { outlooks = append(outlooks, s.Outlook) })
+		if !slices.Contains(outlooks, c.want) {
+			t.Errorf("%s, %v: no step has the outlook %q: %q", c.lesson, c.faults, c.want, outlooks)
+		}
+	}
+}

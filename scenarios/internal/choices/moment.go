@@ -1,0 +1,72 @@
+package choices
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/service"
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/trace/view"
+)
+
+// Messages holds the descriptions of nodes and pending events.
+var Messages = i18n.Area("faults")
+
+// Moment is a point of a run, with both its recorded state and its simulated world.
+type Moment struct {
+	at       int
+	world    *sim.World
+	service  *service.Descriptor
+	config   *service.Config
+	cursor   *trace.Cursor
+	state    *trace.State
+	teller   story.Teller
+	view     *view.View
+	queue    []trace.Node // the waiting clients, in order
+	servers  *view.Servers
+	messages story.Catalogue
+}
+
+// At returns the moment after the first at events of a trace. The world must have been replayed to that point.
+func At(t *trace.Trace, at int, w *sim.World, on *service.Descriptor, c *service.Config) *Moment {
+	m := &Moment{at: at, world: w, service: on, config: c, cursor: t.Cursor(),
+		teller: story.Of(t), messages: story.Catalogue(Messages.For(on.Messages))}
+	m.cursor.Seek(at)
+	m.state, m.view = m.cursor.State(), view.At(m.cursor)
+	m.servers = m.view.Servers()
+	m.queue = slices.DeleteFunc(m.view.Queue(), func(n trace.Node) bool { return m.proc(n).Phase != trace.Acquiring })
+	return m
+}
+
+func (m *Moment) name(n trace.Node) string     { return m.world.Trace().Name(n) }
+func (m *Moment) isServer(n trace.Node) bool   { return m.world.Trace().Nodes[n].Role == trace.Server }
+func (m *Moment) proc(n trace.Node) trace.Proc { return m.state.Procs[n] }
+
+func (m *Moment) say(key string, pairs ...string) string {
+	return strings.TrimSpace(m.messages.Say(key, pairs...))
+}
+
+// linkOf combines the faults on all links of a node.
+func (m *Moment) linkOf(n trace.Node) trace.Link {
+	var l trace.Link
+	for k, state := range m.state.Links {
+		if k.A == n || k.B == n {
+			l.Cut = l.Cut || state.Cut
+			l.Delay = max(l.Delay, state.Delay)
+		}
+	}
+	return l
+}
+
+// formatDuration formats a rounded duration.
+func (m *Moment) formatDuration(d time.Duration) string {
+	if d < time.Second {
+		return m.say("milliseconds", "n", strconv.FormatInt(d.Round(time.Millisecond).Milliseconds(), 10))
+	}
+	return m.say("seconds", "n", strconv.FormatFloat(d.Seconds(), 'f', 1, 64))
+}

@@ -1,0 +1,219 @@
+// Package preview summarizes what follows a fault in a recorded run. [Of] collects typed facts from the trace, and
+// [Outcome.Text] turns them into sentences. It is intended for Lockstep's own use.
+package preview
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/view"
+)
+
+// Kind is the type of a [Fact]. The subject is the fault's target or, if that is a server, a client that holds the lock.
+type Kind uint8
+
+// The kinds of fact. Except for LaterFault, an outcome has only the first fact of each kind.
+const (
+	LaterFault     Kind = iota // the run injects Fault
+	RequestLost                // the subject's request Op is dropped
+	ReplyLost                  // the reply to the subject's request Op is dropped
+	Disconnects                // the subject notices that it is disconnected
+	Reconnects                 // the subject is connected again
+	SessionExpires             // the server expires the subject's session
+	LeaseExpires               // the subject's key or row Name expires on Server
+	ZnodeDeleted               // the subject's znode Name is deleted after its session has ended
+	LearnsOfExpiry             // the subject learns that its session has expired
+	Releases                   // the subject calls release on lock Name
+	WritesLate                 // Node writes to the protected resource after it has lost the lock
+	WriteRejected              // the protected resource rejects a write by Node
+	Fails                      // the job of Node fails for Reason
+	Leads                      // Node becomes the leader of an ensemble
+	Promoted                   // the replica Node becomes a master
+	Acquires                   // Node acquires lock Name
+	Overlaps                   // Node acquires lock Name, although the Holders leave no permit for it
+)
+
+// A Fact is an event that follows the fault.
+type Fact struct {
+	Kind    Kind
+	Event   int           // index in the trace
+	After   time.Duration // time since the fault
+	Node    trace.Node    // the client or server concerned
+	Server  trace.Node
+	Name    string
+	Op      trace.Op
+	Reason  string
+	Fault   fault.Fault
+	Holders []trace.Node
+}
+
+// An Outcome describes the rest of a run after a fault.
+type Outcome struct {
+	Trace *trace.Trace
+	Facts []Fact // in event order
+
+	Waiting []trace.Node // clients that are still acquiring a lock when the run ends
+	Stale   []trace.Node // clients that wrongly think they hold a lock when the run ends
+
+	// Unchanged is set if the run without the fault has the same facts and the same acquisitions at the same times.
+	Unchanged bool
+}
+
+// maxLaterFaults limits the number of LaterFault facts in an outcome.
+const maxLaterFaults = 3
+
+// Of returns the outcome of the fault that is event number at of t. Unless it is nil, original is the run without the
+// fault, which must have the same first at events.
+func Of(t *trace.Trace, at int, original *trace.Trace) *Outcome {
+	c := t.Cursor()
+	c.Seek(at)
+	start := scan{fault: c.At(at)}
+	start.subject = start.fault.Node
+	if holders := c.State().Holders(); t.Nodes[start.subject].Role != trace.Process {
+		start.subject = append(holders, trace.NoNode)[0]
+	}
+	branch := start.run(t, at+1)
+	if original != nil && len(branch.acquisitions) > 0 {
+		other := start.run(original, at)
+		branch.Unchanged = slices.Equal(branch.acquisitions, other.acquisitions) && slices.EqualFunc(branch.Facts, other.Facts, sameFact) &&
+			slices.Equal(branch.Waiting, other.Waiting) && slices.Equal(branch.Stale, other.Stale)
+	}
+	return &branch.Outcome
+}
+
+func sameFact(a, b Fact) bool { return a.Kind == b.Kind && a.Node == b.Node && a.After == b.After }
+
+// A scan collects the outcome of a fault in one pass over the events.
+type scan struct {
+	Outcome
+	fault        trace.Event
+	subject      trace.Node
+	acquisitions []acquisition
+}
+
+type acquisition struct {
+	node trace.Node
+	at   trace.Time
+}
+
+// run returns a copy of s that has scanned the events of t, starting at the given one.
+func (s scan) run(t *trace.Trace, from int) *scan {
+	s.Trace = t
+	c := t.Cursor()
+	c.Seek(from)
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		s.addEvent(e, c)
+		for _, change := range e.Changes {
+			s.addChange(e, change)
+		}
+	}
+	end := view.At(c)
+	for i, p := range c.State().Procs {
+		if p.Phase == trace.Acquiring && p.Life != trace.Crashed {
+			s.Waiting = append(s.Waiting, trace.Node(i))
+		}
+		if end.Stale(trace.Node(i)) {
+			s.Stale = append(s.Stale, trace.Node(i))
+		}
+	}
+	return &s
+}
+
+// count returns the number of facts of a kind.
+func (o *Outcome) count(kind Kind) (n int) {
+	for i := range o.Facts {
+		if o.Facts[i].Kind == kind {
+			n++
+		}
+	}
+	return n
+}
+
+// add records a fact about event e, unless there are enough of its kind.
+func (s *scan) add(e *trace.Event, f Fact) {
+	if n := s.count(f.Kind); n == 0 || f.Kind == LaterFault && n < maxLaterFaults {
+		f.Event, f.After = e.N, e.At.Sub(s.fault.At)
+		s.Facts = append(s.Facts, f)
+	}
+}
+
+func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
+	switch {
+	case e.Kind == trace.Fault:
+		s.add(e, Fact{Kind: LaterFault, Node: e.Node, Fault: s.Trace.FaultOf(e)})
+	case e.Kind == trace.Send && e.Msg.Class == trace.Accessed && e.Msg.Op == trace.Set:
+		if e.Msg.Err != "" {
+			s.add(e, Fact{Kind: WriteRejected, Node: e.Peer})
+		} else if view.At(c).Stale(e.Peer) {
+			s.add(e, Fact{Kind: WritesLate, Node: e.Peer})
+		}
+	case s.subject == trace.NoNode:
+	case e.Kind == trace.Expired && e.Peer == s.subject && e.Key == "":
+		s.add(e, Fact{Kind: SessionExpires, Node: s.subject})
+	case e.Kind == trace.Expired && e.Peer == s.subject:
+		s.add(e, Fact{Kind: LeaseExpires, Node: s.subject, Server: e.Node, Name: e.Key})
+	case e.Kind != trace.Lost:
+	case s.fault.Fault == fault.DropRequest && e.Msg.Class == trace.Request && e.Peer == s.subject:
+		s.add(e, Fact{Kind: RequestLost, Node: s.subject, Op: e.Msg.Op})
+	case s.fault.Fault == fault.DropReply && e.Msg.Class == trace.Reply && e.Node == s.subject:
+		s.add(e, Fact{Kind: ReplyLost, Node: s.subject, Op: e.Msg.Op})
+	}
+}
+
+func (s *scan) addChange(e *trace.Event, change trace.Change) {
+	switch c := change.(type) {
+	case *trace.ProcChange:
+		if c.Node == s.subject && c.Old.View != c.New.View {
+			s.addSessionUpdate(e, c)
+		}
+		if c.Old.Phase != c.New.Phase {
+			s.addPhase(e, c)
+		}
+	case *trace.ZnodeChange:
+		sessionEnded := s.fault.Fault == fault.Close || s.count(SessionExpires) > 0
+		if sessionEnded && c.New.Mode == trace.NoZnode && c.Old.Owner != 0 && c.Old.Maker == s.subject {
+			s.add(e, Fact{Kind: ZnodeDeleted, Node: s.subject, Name: c.Key.Path})
+		}
+	case *trace.DutyChange:
+		if c.New.Kind == trace.Leading && c.Old.Kind != trace.Leading {
+			s.add(e, Fact{Kind: Leads, Node: c.Server})
+		} else if c.New.Kind == trace.Master && c.Old.Kind == trace.Replica {
+			s.add(e, Fact{Kind: Promoted, Node: c.Server})
+		}
+	}
+}
+
+func (s *scan) addSessionUpdate(e *trace.Event, c *trace.ProcChange) {
+	switch {
+	case c.New.View == trace.Disconnected:
+		s.add(e, Fact{Kind: Disconnects, Node: c.Node})
+	case c.New.View == trace.Connected && c.Old.View == trace.Disconnected:
+		s.add(e, Fact{Kind: Reconnects, Node: c.Node})
+	case c.New.View == trace.SessionExpired:
+		s.add(e, Fact{Kind: LearnsOfExpiry, Node: c.Node})
+	}
+}
+
+func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
+	f := Fact{Node: c.Node, Name: c.New.Part.Lock}
+	switch {
+	case c.Acquires():
+		s.acquisitions = append(s.acquisitions, acquisition{c.Node, e.At})
+		f.Kind = Acquires
+		violations := s.Trace.Summary().Violations
+		if i := slices.IndexFunc(violations, func(v trace.Overlap) bool { return v.Event == e.N }); i >= 0 {
+			f.Kind = Overlaps
+			f.Holders = slices.DeleteFunc(slices.Clone(violations[i].Believers), func(n trace.Node) bool { return n == c.Node })
+		}
+		if s.count(Overlaps) == 0 { // later acquisitions add nothing to an overlap
+			s.add(e, f)
+		}
+	case c.New.Phase == trace.Releasing && c.Node == s.subject:
+		f.Kind = Releases
+		s.add(e, f)
+	case c.New.Phase == trace.Failed && (c.Node != s.subject || s.count(LearnsOfExpiry) == 0):
+		s.add(e, Fact{Kind: Fails, Node: c.Node, Reason: e.Text})
+	}
+}

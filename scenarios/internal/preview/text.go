@@ -1,0 +1,115 @@
+package preview
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+var msg = i18n.Area("branch")
+
+// Text describes the outcome in the display language. Facts with the same rounded time share a sentence.
+func (o *Outcome) Text() string {
+	if o.Unchanged {
+		return msg.T("unchanged")
+	}
+	var sentences, clauses []string
+	for i, f := range o.Facts {
+		clauses = append(clauses, o.clause(f))
+		if when := formatDelay(f.After); i+1 == len(o.Facts) || formatDelay(o.Facts[i+1].After) != when {
+			sentences = append(sentences, msg.T("when", "when", when, "what", i18n.JoinClauses(clauses...)))
+			clauses = nil
+		}
+	}
+	if len(o.Stale) > 0 && o.count(Overlaps) == 0 {
+		sentences = append(sentences, msg.N("end.stale", len(o.Stale), "who", o.names(o.Stale)))
+	}
+	if len(o.Waiting) > 0 {
+		sentences = append(sentences, msg.N("end.waiting", len(o.Waiting), "who", o.names(o.Waiting)))
+	}
+	if len(sentences) == 0 {
+		return msg.T("nothing")
+	}
+	return i18n.JoinSentences(sentences...)
+}
+
+// TooLarge returns the text that replaces the outcome of a run that is too large to preview.
+func TooLarge() string { return msg.T("toolarge") }
+
+func (o *Outcome) clause(f Fact) string {
+	who, lock := o.Trace.Name(f.Node), msg.T("lock")
+	if len(o.Trace.Places) > 1 {
+		lock = f.Name
+	}
+	switch f.Kind {
+	case LaterFault:
+		return msg.T("fact.fault", "fault", story.FaultName(f.Fault))
+	case RequestLost:
+		return msg.T("fact.request", "request", describeRequest(who, f.Op))
+	case ReplyLost:
+		return msg.T("fact.reply", "request", describeRequest(who, f.Op))
+	case Disconnects:
+		return msg.T("fact.disconnects", "who", who)
+	case Reconnects:
+		return msg.T("fact.reconnects", "who", who)
+	case SessionExpires:
+		return msg.T("fact.session", "who", who)
+	case LeaseExpires:
+		return msg.T("fact.lease", "who", who, "server", o.Trace.Name(f.Server))
+	case ZnodeDeleted:
+		return msg.T("fact.deleted", "znode", story.ShortName(f.Name))
+	case LearnsOfExpiry:
+		return msg.T("fact.learns", "who", who)
+	case Releases:
+		return msg.T("fact.releases", "who", who)
+	case WritesLate:
+		return msg.T("fact.write.late", "who", who)
+	case WriteRejected:
+		return msg.T("fact.write.rejected", "who", who)
+	case Fails:
+		return msg.T("fact.fails", "who", who, "why", i18n.Text(f.Reason))
+	case Leads:
+		return msg.T("fact.leads", "who", who)
+	case Promoted:
+		return msg.T("fact.promoted", "who", who)
+	case Acquires:
+		return msg.T("fact.acquires", "who", who, "lock", lock)
+	}
+	return msg.N("fact.overlaps", len(f.Holders), "who", who, "lock", lock, "holders", o.names(f.Holders))
+}
+
+func describeRequest(who string, op trace.Op) string {
+	if op == trace.Other {
+		return msg.T("request", "who", who)
+	}
+	return msg.T("request.named", "who", who, "op", story.Operation(op.String()))
+}
+
+// names lists the nodes by name, or gives their number if there are many.
+func (o *Outcome) names(nodes []trace.Node) string {
+	const maxNamed = 4
+	if len(nodes) > maxNamed {
+		return msg.T("clients", "n", len(nodes))
+	}
+	var names []string
+	for _, n := range slices.Sorted(slices.Values(nodes)) {
+		names = append(names, o.Trace.Name(n))
+	}
+	return i18n.List(names)
+}
+
+// formatDelay describes the time since the fault, rounded to a millisecond below one second and to a tenth of a second
+// above.
+func formatDelay(d time.Duration) string {
+	switch d = d.Round(time.Millisecond); {
+	case d == 0:
+		return msg.T("when.now")
+	case d < time.Second:
+		return msg.T("when.milliseconds", "n", int(d.Milliseconds()))
+	}
+	return msg.T("when.seconds", "n", strconv.FormatFloat(d.Seconds(), 'f', 1, 64))
+}

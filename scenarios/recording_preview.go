@@ -1,0 +1,67 @@
+package scenarios
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"lockstep/scenarios/internal/preview"
+	"lockstep/trace"
+)
+
+// maxPreviewEvents is the length of the longest run that is previewed.
+const maxPreviewEvents = 100_000
+
+var errTooLargeToPreview = errors.New("the run is too large to preview")
+
+// Preview runs the branch that [Recording.Branch] returns for the fault m, and describes what follows the fault. If m
+// has no fault, Preview describes what follows r's own fault, which must be event number m.At. If the run is too large,
+// the text only says so.
+func (r *Recording) Preview(ctx context.Context, m Move) (string, error) {
+	outcome, err := r.outcome(ctx, m)
+	switch {
+	case errors.Is(err, errTooLargeToPreview):
+		return preview.TooLarge(), nil
+	case err != nil:
+		return "", err
+	}
+	return outcome.Text(), nil
+}
+
+// outcome returns the facts that [Recording.Preview] describes.
+func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, error) {
+	if r.Trace.Len() > maxPreviewEvents {
+		return nil, errTooLargeToPreview
+	}
+	if m.Fault == nil {
+		if m.At < 0 || m.At >= r.Trace.Len() || r.Trace.Cursor().At(m.At).Kind != trace.Fault {
+			return nil, fmt.Errorf("event %d is not a fault", m.At)
+		}
+		return preview.Of(r.Trace, m.At, nil), nil
+	}
+	if err := r.checkBranchable(ctx, m.At, nil); err != nil {
+		return nil, err
+	}
+	m.At = r.Boundary(m.At)
+	limited, cancel := context.WithCancel(ctx)
+	defer cancel()
+	branch, err := Record(limited, r.Plan, r.Seed, append(slices.Clone(r.movesBefore(m.At)), m), func(events int) {
+		if events > maxPreviewEvents {
+			cancel()
+		}
+	})
+	switch {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case limited.Err() != nil:
+		return nil, errTooLargeToPreview
+	case err != nil:
+		return nil, err
+	case branch.Stopped != nil:
+		return nil, branch.Stopped
+	case branch.Trace.Len() <= m.At: // a run that stopped with an error has a last boundary that no move reaches
+		return nil, fmt.Errorf("the run ends before event %d", m.At)
+	}
+	return preview.Of(branch.Trace, m.At, r.Trace), nil
+}

@@ -1,0 +1,105 @@
+package scenarios
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"lockstep/scenarios/internal/preview"
+	"lockstep/trace"
+)
+
+func TestPreviewText(t *testing.T) {
+	for _, c := range []struct{ lesson, fault, want string }{
+		{"queue", "crash c1", "After 8.0 s: c1's session expires, lock-0 is deleted, c2 acquires the lock."},
+		{"queue", "cut c1", "After 4.0 s: c1 disconnects. After 8.0 s: c1's session expires, lock-0 is deleted, c2 acquires the lock while c1 still thinks it holds it."},
+		{"queue", "expire c1", "At once: c1's session expires, lock-0 is deleted. After 1 ms: c1 disconnects. After 3 ms: c2 acquires the lock while c1 still thinks it holds it. After 1.0 s: c1 is told that its session has expired."},
+		{"queue", "close c1", "After 1 ms: lock-0 is deleted. After 2 ms: c1 fails (its session was closed). After 4 ms: c2 acquires the lock."},
+		{"queue", "drop request c1", "At once: c1 calls release, c1's delete request is lost. After 1 ms: c1 disconnects. After 1.0 s: c1 reconnects, c2 acquires the lock."},
+		{"queue", "jump clock c1 by 10s", "Clients acquire the lock in the same order and at the same times as without this fault."},
+		{"queue", "crash zk", "After 1 ms: c1 disconnects, c1 calls release. At the end, c2, c3, c4 and c5 are still waiting for the lock."},
+		{"crash-persistent", "pause c2", "After 3.0 s: the script injects “crash c1”. After 8.0 s: c2's session expires. At the end, c2, c3 and c4 are still waiting for the lock."},
+		{"gc-pause", "cut c1", "After 4.0 s: c1 disconnects. After 5.0 s: c1 calls release. After 8.0 s: c1's session expires, lock-0 is deleted, c2 acquires the lock."},
+		{"redis-lock", "pause c1", "After 10.1 s: c1's lease expires on redis, c2 acquires the lock while c1 still thinks it holds it."},
+		{"redis-lock", "crash redis", "After 3.0 s: c1 calls release. After 10.1 s: c1 fails (lock is not held). At the end, c2 and c3 are still waiting for the lock."},
+		{"table-connection", "crash c1", "After 202 ms: c2 acquires the lock. After 1.0 s: the script injects “crash db”. After 2.0 s: the script injects “restart db”. After 5.2 s: c2 fails (the connection was lost before the release was confirmed)."},
+	} {
+		r := recordLesson(t, c.lesson, nil)
+		if got, err := r.Preview(t.Context(), lastingMove(t, allWaitingAt(t, r), c.fault)); err != nil || got != c.want {
+			t.Errorf("%s, %s:\n got %q, %v\nwant %q", c.lesson, c.fault, got, err, c.want)
+		}
+	}
+}
+
+// The expiry, next holder and overlap in a preview match the summary of the branch.
+func TestPreviewMatchesBranch(t *testing.T) {
+	runs := []*Recording{mustRecord(t, mustBind(t, mustParse(t, threeServerScenario), nil))}
+	for _, name := range []string{"queue", "children", "crash-ephemeral", "session-expiry", "herd", "redis-lock"} {
+		runs = append(runs, recordLesson(t, name, nil))
+	}
+	marks := map[preview.Kind]trace.Mark{preview.SessionExpires: trace.ExpiryMark, preview.LeaseExpires: trace.ExpiryMark,
+		preview.Acquires: trace.AcquiredMark, preview.Overlaps: trace.ViolationMark, preview.Fails: trace.FailedMark}
+	rapid.Check(t, func(rt *rapid.T) {
+		r := runs[rapid.IntRange(0, len(runs)-1).Draw(rt, "run")]
+		m := randomMove(rt, r)
+		if m == nil || m.Fault == nil {
+			return
+		}
+		outcome, err := r.outcome(t.Context(), *m)
+		if err != nil {
+			rt.Fatal(err)
+		}
+		b := mustBranch(t, r, *m)
+		start, landmarks := b.timeAt(m.At), b.Trace.Summary().Landmarks
+		for _, f := range outcome.Facts {
+			if mark, ok := marks[f.Kind]; ok && !slices.Contains(landmarks, trace.Landmark{Event: f.Event, At: start.Add(f.After), Mark: mark, Node: f.Node}) {
+				rt.Fatalf("%v at %d: the branch has no event for %+v", m, m.At, f)
+			}
+		}
+		for _, mark := range []trace.Mark{trace.AcquiredMark, trace.ViolationMark} {
+			i := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == mark && l.Event > m.At })
+			if i >= 0 && !slices.ContainsFunc(outcome.Facts, func(f preview.Fact) bool { return f.Event == landmarks[i].Event }) {
+				rt.Fatalf("%v at %d: the preview omits %+v", m, m.At, landmarks[i])
+			}
+		}
+	})
+}
+
+func TestPreviewOfScriptedFault(t *testing.T) {
+	r := recordLesson(t, "session-expiry", nil)
+	landmarks := r.Trace.Summary().Landmarks
+	cut := landmarks[slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })].Event
+	if got, err := r.Preview(t.Context(), Move{At: cut}); err != nil || !strings.Contains(got, "the script injects “heal c1”") {
+		t.Errorf("got %q, %v", got, err)
+	}
+	for _, at := range []int{-1, cut + 1, r.Trace.Len()} {
+		if got, err := r.Preview(t.Context(), Move{At: at}); err == nil {
+			t.Errorf("at %d: got %q, want an error", at, got)
+		}
+	}
+}
+
+func TestPreviewLimits(t *testing.T) {
+	large := recordLesson(t, "herd", map[string]string{"n": "200"})
+	if got, err := large.Preview(t.Context(), lastingMove(t, 100, "crash c1")); err != nil || got != preview.TooLarge() {
+		t.Errorf("large run: got %q, %v", got, err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := recordLesson(t, "queue", nil).Preview(ctx, lastingMove(t, 100, "crash c1")); !errors.Is(err, context.Canceled) {
+		t.Errorf("canceled: got %v", err)
+	}
+}
+
+// The deprecated Possible still gives the consequence of each fault.
+func TestPossibleHasConsequences(t *testing.T) {
+	r := recordLesson(t, "queue", nil)
+	o, err := r.Possible(t.Context(), allWaitingAt(t, r))
+	if err != nil || !strings.Contains(o.Faults()[0].Then, "c2 acquires the lock") {
+		t.Errorf("got %+v, %v", o, err)
+	}
+}

@@ -1,0 +1,50 @@
+package player
+
+import (
+	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/tui/uitest"
+)
+
+// faultMenuKeys opens the fault picker, previews several faults and closes it.
+var faultMenuKeys = []string{"f", " ", "down", " ", "right", " ", "end", " ", "esc"}
+
+// BenchmarkFaultMenu measures a key in the fault picker, including its background work, halfway through each lesson.
+func BenchmarkFaultMenu(b *testing.B) {
+	for _, lesson := range scenarios.Names() {
+		b.Run(lesson, func(b *testing.B) {
+			m := halfway(uitest.Record(b, lesson))
+			for b.Loop() {
+				for _, key := range faultMenuKeys {
+					runCmd(m, m.Update(uitest.Key(key)))
+					m.View()
+				}
+			}
+			b.ReportMetric(b.Elapsed().Seconds()*1e3/float64(b.N*len(faultMenuKeys)), "ms/key")
+		})
+	}
+}
+
+// BenchmarkFaultMenuCrowd measures how long a key in the fault picker blocks the interface with a thousand clients. It
+// excludes the background work.
+func BenchmarkFaultMenuCrowd(b *testing.B) {
+	m := halfway(uitest.Record(b, "queue", "n", "1000"))
+	for b.Loop() {
+		for _, key := range faultMenuKeys {
+			cmd := m.Update(uitest.Key(key))
+			m.View()
+			b.StopTimer()
+			runCmd(m, cmd)
+			b.StartTimer()
+		}
+	}
+	b.ReportMetric(b.Elapsed().Seconds()*1e3/float64(b.N*len(faultMenuKeys)), "ms/key")
+}
+
+func halfway(rec *scenarios.Recording) *Model {
+	m := New(rec, Options{NoQuiz: true})
+	m.SetSize(80, 24)
+	m.currentBranch().seekStep(m.currentBranch().steps.count() / 2)
+	return m
+}
