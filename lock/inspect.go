@@ -57,15 +57,23 @@ func (r *Recipe) FailsWith(message string) (found bool) {
 
 // walk calls visit for each syntax node in the recipe's files.
 func (r *Recipe) walk(visit func(syntax.Node)) {
+	for _, file := range r.syntaxTrees() {
+		syntax.Walk(file, func(n syntax.Node) bool {
+			visit(n)
+			return true
+		})
+	}
+}
+
+// syntaxTrees parses and resolves the recipe's files again.
+func (r *Recipe) syntaxTrees() (files []*syntax.File) {
 	for _, src := range r.Sources {
 		file, err := fileOptions.Parse(src.File, src.Text, 0)
 		if err != nil {
 			panic(err) // the file has already been parsed successfully
 		}
 		_ = resolve.File(file, predeclared[r.On].Has, isConstant) // the file has already been resolved successfully
-		syntax.Walk(file, func(n syntax.Node) bool {
-			visit(n)
-			return true
-		})
+		files = append(files, file)
 	}
+	return files
 }

@@ -14,15 +14,16 @@ type Abstraction struct {
 	// WidenLoops stops a long retry loop such as "for _ in range(100)" from counting its iterations. Instead, the loop
 	// ends when a deadline of [LoopDeadline] passes. A few states then represent any number of retries.
 	WidenLoops bool
-	// IgnoreDelays leaves out variables that affect only the arguments of "pause" and "fail", such as a backoff
-	// counter.
+	// IgnoreDelays leaves out variables that affect only the length of a pause, such as a backoff counter. Those that
+	// affect only messages are always left out.
 	IgnoreDelays bool
 }
 
 // Instrumented returns a copy of the recipe that supports [Snapshot] and records which statements run.
 // Unlike other recipes, the copy is not safe for concurrent use.
 func (r *Recipe) Instrumented(a Abstraction) (*Recipe, error) {
-	c, err := r.reread(&reader{analysis: instrument.New(a.IgnoreDelays), features: features{dialect: dialectState{implied: r.dialect.implied}}})
+	analysis := instrument.New(instrument.NewProgram(r.syntaxTrees()).Relevance(a.IgnoreDelays))
+	c, err := r.reread(&reader{analysis: analysis, features: features{dialect: dialectState{implied: r.dialect.implied}}})
 	if err != nil {
 		return nil, err
 	}
@@ -106,6 +107,7 @@ var instrumentation = starlark.StringDict{
 		}
 		return args[0], nil
 	}),
-	instrument.Loop:   loopWrapper(instrument.Loop),
-	instrument.Repeat: loopWrapper(instrument.Repeat),
+	instrument.Subscript: starlark.NewBuiltin(instrument.Subscript, watchSubscript),
+	instrument.Loop:      loopWrapper(instrument.Loop),
+	instrument.Repeat:    loopWrapper(instrument.Repeat),
 }

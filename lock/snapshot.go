@@ -48,7 +48,7 @@ func (s *Snapshot) Add(l *Lock) {
 	}
 	for _, f := range slices.SortedFunc(slices.Values(l.vars.fields), func(a, b field) int { return strings.Compare(a.name, b.name) }) {
 		if f.value != starlark.None && (f.name == "fence" || l.recipe.analysis.Fields[f.name]) {
-			s.writeVariable("my."+f.name, trace.Spot{}, f.value)
+			s.writeVariable("my."+f.name, trace.Spot{}, blankUnless(l.recipe.analysis.Relevance.Field(f.name), f.value))
 		}
 	}
 	for _, n := range l.subscriptions {
@@ -112,9 +112,24 @@ func (s *Snapshot) writeFrame(f starlark.DebugFrame, a *instrument.Analysis) {
 			v = cellContent(v)
 		}
 		if captured || !analyzed || live[b.Name] {
-			s.writeVariable(b.Name, trace.Spot{File: at.File, Line: b.Pos.Line}, v)
+			s.writeVariable(b.Name, trace.Spot{File: at.File, Line: b.Pos.Line}, blankUnless(a.Relevance.Variable(instrument.SiteOf(b.Pos)), v))
 		}
 	}
+}
+
+// blankUnless returns v if it is relevant. Otherwise it replaces a number or string with the zero value of its type.
+func blankUnless(relevant bool, v starlark.Value) starlark.Value {
+	if !relevant {
+		switch v.(type) {
+		case starlark.Int:
+			return starlark.MakeInt(0)
+		case starlark.Float:
+			return starlark.Float(0)
+		case starlark.String:
+			return starlark.String("")
+		}
+	}
+	return v
 }
 
 // cellContent reads a variable that a closure has captured. The interpreter's debugging API returns the cell, and

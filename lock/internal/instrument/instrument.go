@@ -17,7 +17,8 @@ const (
 	Statement = "·statement" // called with an index into Analysis.Statements before each statement; returns True
 	Operand   = "·operand"   // returns its argument, which stays on the operand stack during a later call
 	Loop      = "·loop"      // wraps the sequence of a "for" loop or comprehension
-	Repeat    = "·repeat"    // replaces Loop if the loop variable is never read
+	Repeat    = "·repeat"    // replaces Loop if the loop variable is irrelevant
+	Subscript = "·subscript" // wraps a value that is indexed or sliced
 )
 
 // Site is a source position that can be compared with == and used as a map key.
@@ -37,15 +38,16 @@ type Analysis struct {
 	Live   map[Site]Names
 	Fields Names // names of the attributes that are read anywhere
 
-	ignoreDelays  bool
+	Relevance    *Relevance
+	CutsSequence bool // set by the implementation of Subscript
+
 	heads         map[syntax.Node]Names // variables that are live at the head of each loop
 	readsVariable map[*syntax.ForStmt]bool
 }
 
-// New returns an empty analysis. If ignoreDelays is true, using a variable to compute the argument of pause() or fail()
-// does not make the variable live.
-func New(ignoreDelays bool) *Analysis {
-	return &Analysis{ignoreDelays: ignoreDelays,
+// New returns an empty analysis for the program that r describes.
+func New(r *Relevance) *Analysis {
+	return &Analysis{Relevance: r,
 		Live: map[Site]Names{}, Fields: Names{}, heads: map[syntax.Node]Names{}, readsVariable: map[*syntax.ForStmt]bool{}}
 }
 
@@ -147,6 +149,12 @@ func instrumentExpr(e syntax.Expr) {
 	}
 	if !isShortCircuit(e) {
 		instrumentSequence(operands(e))
+		switch e := e.(type) {
+		case *syntax.IndexExpr:
+			e.X = newCall(Subscript, e.X)
+		case *syntax.SliceExpr:
+			e.X = newCall(Subscript, e.X)
+		}
 		return
 	}
 	for _, x := range operands(e) {
@@ -155,11 +163,12 @@ func instrumentExpr(e syntax.Expr) {
 }
 
 func instrumentComprehension(e *syntax.Comprehension) {
-	if !hasCall(e) {
-		return
-	}
+	calls := hasCall(e)
 	for _, x := range operands(e) {
 		instrumentExpr(*x)
+	}
+	if !calls {
+		return
 	}
 	for _, c := range e.Clauses {
 		if loop, ok := c.(*syntax.ForClause); ok {

@@ -35,15 +35,8 @@ func (a *Analysis) liveBlock(body []syntax.Stmt, live Names, loop loopExits) Nam
 func (a *Analysis) liveStatement(s syntax.Stmt, live Names, loop loopExits) Names {
 	switch s := s.(type) {
 	case *syntax.AssignStmt:
-		if id, ok := s.LHS.(*syntax.Ident); ok && a.ignoreDelays && !live[id.Name] && !isCaptured(id) && isPure(s.RHS) &&
-			(s.Op == syntax.EQ || s.Op == syntax.STAR_EQ) { // "+=" is excluded because it may extend an aliased list
-			return live
-		}
 		if s.Op == syntax.EQ {
 			return a.liveExpr(s.RHS, a.liveTargets(s.LHS, live))
-		}
-		if n, ok := s.RHS.(*syntax.Literal); ok && n.Token == syntax.INT && s.Op == syntax.PLUS_EQ {
-			return a.liveOperands(operands(s.LHS), live) // incrementing a counter does not by itself make it live
 		}
 		return a.liveExpr(s.RHS, a.liveExpr(s.LHS, a.liveExpr(s.RHS, live)))
 	case *syntax.BranchStmt:
@@ -74,33 +67,11 @@ func (a *Analysis) liveStatement(s syntax.Stmt, live Names, loop loopExits) Name
 		return a.liveExpr(s.X, a.fixpoint(s, func(head Names) Names {
 			body := a.liveBlock(s.Body, head, loopExits{live, head})
 			id, simple := s.Vars.(*syntax.Ident)
-			a.readsVariable[s] = !simple || body[id.Name] || isCaptured(id)
+			a.readsVariable[s] = !simple || (body[id.Name] || isCaptured(id)) && a.Relevance.relevant[variableSlot(id)]
 			return union(live, a.liveTargets(s.Vars, body))
 		}))
 	}
 	return live
-}
-
-// isPure reports whether an expression has no side effects and does not index anything.
-func isPure(e syntax.Expr) bool {
-	switch e := e.(type) {
-	case *syntax.CallExpr:
-		if !callsBuiltin(e, "min", "max", "int", "float", "abs", "str") {
-			return false
-		}
-	case *syntax.IndexExpr, *syntax.LambdaExpr, *syntax.Comprehension:
-		return false
-	}
-	return !slices.ContainsFunc(operands(e), func(x *syntax.Expr) bool { return !isPure(*x) })
-}
-
-func callsBuiltin(e *syntax.CallExpr, names ...string) bool {
-	id, ok := e.Fn.(*syntax.Ident)
-	if !ok || !slices.Contains(names, id.Name) {
-		return false
-	}
-	b, resolved := id.Binding.(*resolve.Binding)
-	return resolved && b.Scope == resolve.Predeclared
 }
 
 func isCaptured(id *syntax.Ident) bool {
@@ -139,9 +110,6 @@ func (a *Analysis) liveExpr(e syntax.Expr, live Names) Names {
 	case *syntax.CallExpr:
 		at := SiteOf(e.Lparen)
 		a.Live[at] = union(a.Live[at], live)
-		if a.ignoreDelays && callsBuiltin(e, "pause", "fail") && len(e.Args) == 1 && isPure(e.Args[0]) {
-			return live
-		}
 	case *syntax.LambdaExpr:
 		a.liveExpr(e.Body, nil)
 	case *syntax.Comprehension:
