@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"lockstep/scenarios"
 )
@@ -29,7 +30,9 @@ const crossCheckRuns, fallbackRuns = 100, 500
 // of sizes holds the [Mixes] for one number of clients, smallest first; see [PlansBySize]. Run reports a counterexample
 // with as few clients as possible, and prefers one without faults.
 func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
-	out, err := searchSizes(ctx, sizes, o)
+	searchCtx, cancel := reserveTimeForRuns(ctx, &o)
+	defer cancel()
+	out, err := searchSizes(searchCtx, sizes, o)
 	if err != nil {
 		return nil, err
 	}
@@ -44,6 +47,15 @@ func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, e
 		}
 	}
 	return out, nil
+}
+
+// reserveTimeForRuns returns the context for a search. If ctx has a deadline, the search must leave a quarter of the
+// remaining time for the random runs.
+func reserveTimeForRuns(ctx context.Context, o *Options) (context.Context, context.CancelFunc) {
+	if deadline, limited := ctx.Deadline(); limited && o.Runs >= 0 {
+		return context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/4))
+	}
+	return ctx, func() {}
 }
 
 func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
