@@ -15,6 +15,7 @@ type graph struct {
 	size    int
 	chunks  [][]uint32 // rows, each followed by its parent state and the move from that parent
 	slots   []uint64   // hash table; each slot holds a row's hash (high 32 bits) and index+1 (low 32 bits)
+	ranks   *rankIndex // nil unless counters are compared by rank
 
 	// edges[firstEdge[s]:firstEdge[s+1]] are the successors of state s that may lie on a fair cycle.
 	firstEdge, edges []uint32
@@ -94,6 +95,11 @@ func (g *graph) add(w *world, parent int, mv move) int {
 			return state
 		}
 	}
+	if g.ranks != nil {
+		if state, found := g.ranks.find(row); found {
+			return state
+		}
+	}
 	if g.size%chunkRows == 0 {
 		g.chunks = append(g.chunks, make([]uint32, chunkRows*(g.width+2)))
 	}
@@ -153,5 +159,5 @@ func (g *graph) successors(state uint32) []uint32 {
 
 func (g *graph) memoryUsage() int {
 	const perValue = 320
-	return 8*len(g.slots) + 4*(len(g.chunks)*chunkRows*(g.width+2)+cap(g.firstEdge)+cap(g.edges)) + perValue*(len(g.clients.values)+len(g.shared.values))
+	return g.ranks.memoryUsage() + 8*len(g.slots) + 4*(len(g.chunks)*chunkRows*(g.width+2)+cap(g.firstEdge)+cap(g.edges)) + perValue*(len(g.clients.values)+len(g.shared.values))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/check/internal/client"
+	"lockstep/check/internal/store"
 )
 
 // This file detects livelocks. Because jobs are finite, a client that returns to an earlier state has made no progress.
@@ -54,14 +55,25 @@ func (m *model) mayRecur(w *world, mv move) bool {
 // obligation identifies an obligatory move across states.
 type obligation struct {
 	move   move
-	record string
+	record recordIdentity
 }
 
 func (w *world) obligationOf(mv move) obligation {
 	if mv.hasClient() {
 		return obligation{move: mv}
 	}
-	return obligation{move{kind: mv.kind}, w.server.Records[mv.arg].Name}
+	return obligation{move{kind: mv.kind}, identify(w.server.Records, int(mv.arg))}
+}
+
+// removedObligations returns the obligations to expire the records that a move has removed. Another record may take
+// over their identity.
+func removedObligations(before, after *store.State) (list []obligation) {
+	for k, r := range before.Records {
+		if r.CanExpire() && store.Find(after.Records, r.Name) < 0 {
+			list = append(list, obligation{move{kind: expireRecord}, identify(before.Records, k)})
+		}
+	}
+	return list
 }
 
 // arc is a move within a strongly connected component.
@@ -91,7 +103,7 @@ func (s *searcher) findLivelock() {
 	for states := range s.components() {
 		entry := slices.Min(states)
 		busy := s.graph.load(int(entry), w).busyClient()
-		if busy >= 0 && !w.releaseIsDue() && s.buildComponent(states).fairCycle(entry, true) != nil {
+		if busy >= 0 && !w.releaseIsDue() && s.canSleepOnTime(states) && s.buildComponent(states).fairCycle(entry, true) != nil {
 			found = append(found, livelock{entry, busy, slices.Clone(states)})
 		}
 	}
@@ -180,6 +192,7 @@ func (s *searcher) buildComponent(states []uint32) *component {
 			if _, inside := c.arcs[to]; inside {
 				fulfils = []obligation{w.obligationOf(mv)}
 				s.apply(next.copyFrom(w), mv)
+				fulfils = append(fulfils, removedObligations(w.server, next.server)...)
 				c.arcs[state] = append(c.arcs[state], arc{mv, to, fulfils, mv.kind == fire && w.clients[mv.client].Timers[mv.arg].Deadline})
 			}
 		}

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"lockstep/check/internal/store"
 )
 
 // These limits detect a variable or record that grows without bound. The search counts the distinct values that each
@@ -48,6 +50,9 @@ func (s *searcher) valuesOnPath(state int) map[trackedValue]map[string]bool {
 		t := trackedValue{name, limit}
 		if values[t] == nil {
 			values[t] = map[string]bool{}
+		}
+		if s.graph.ranks != nil {
+			value, _ = store.ExtractCounters(value)
 		}
 		values[t][value] = true
 	}

@@ -21,6 +21,8 @@ type VisibleStat struct {
 	Sizes               bool // dataLength and numChildren
 	Times               bool // ctime and mtime, which are not modeled
 	Sequence            bool // the counter for sequential names
+
+	Offset CounterSet // counters that clients see with an offset; see ExtractCounters
 }
 
 type zkServer struct {
@@ -29,6 +31,8 @@ type zkServer struct {
 	// servers with equal trees are in equal states.
 	sessions []int64
 	visible  VisibleStat
+
+	cachedCounters []znodeCounters
 }
 
 // NewZooKeeper returns a model of a standalone ZooKeeper server.
@@ -51,7 +55,9 @@ func NewZooKeeper(tree []zk.Znode, sessions int, visible VisibleStat) (*Model, e
 	return newModel(s, 0), nil
 }
 
-func (s *zkServer) clone() server { return &zkServer{s.core.Clone(), s.sessions, s.visible} }
+func (s *zkServer) clone() server {
+	return &zkServer{core: s.core.Clone(), sessions: s.sessions, visible: s.visible}
+}
 
 // Event and Expiring implement zkcore.Sink. They do nothing, because the core holds no watches and its sessions never
 // time out.
@@ -61,7 +67,7 @@ func (*zkServer) Expiring(int64)        {}
 func (s *zkServer) apply(op Op, from *State, e *Effect) {
 	switch op.Kind {
 	case Serve:
-		if e.Reply = s.serve(op.Session, op.Request.ZK, e); e.Reply.Err != nil {
+		if e.Reply = s.serve(op.Session, s.removeOffset(op.Request.ZK), e); e.Reply.Err != nil {
 			s.core = from.server.(*zkServer).core // roll back: a failed write would only consume a zxid
 		}
 	case EndSession:
@@ -142,7 +148,7 @@ func (s *zkServer) completeOp(r zk.Request, reply zk.Reply, e *Effect) zk.Reply 
 }
 
 func (s *zkServer) maskStat(stat zk.Stat) zk.Stat {
-	v := &s.visible
+	v, stat := &s.visible, s.addOffsets(stat)
 	return zk.Stat{
 		Czxid: keepIf(v.Czxid, stat.Czxid), Mzxid: keepIf(v.Mzxid, stat.Mzxid), Pzxid: keepIf(v.Pzxid, stat.Pzxid),
 		Ctime: keepIf(v.Times, stat.Ctime), Mtime: keepIf(v.Times, stat.Mtime),
@@ -176,12 +182,12 @@ func (s *zkServer) inspect() ([]Record, string) {
 		records = append(records, r)
 		stat := s.maskStat(z.Stat)
 		if s.visible.Sequence {
-			stat.Cversion = z.Stat.Cversion
+			stat.Cversion = s.sequenceState(z.Stat)
 		}
 		rest = fmt.Appendf(rest, "%d,%d,%d,%d,%d,%d;", z.Mode, stat.Czxid, stat.Mzxid, stat.Pzxid, stat.Version, stat.Cversion)
 	}
 	if s.visible.Czxid || s.visible.Mzxid || s.visible.Pzxid {
-		rest = fmt.Append(rest, s.core.Zxid())
+		rest = fmt.Append(rest, s.offsetZxid(s.core.Zxid()))
 	}
 	return records, string(rest)
 }
