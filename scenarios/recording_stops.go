@@ -50,7 +50,13 @@ func (r *Recording) findStops() (stops []Stop) {
 	for _, q := range r.Questions {
 		questions = append(questions, q.Event)
 	}
-	for _, s := range steps.Group(r.Trace, r.Beats, questions) {
+	var faults []int // other moves keep the step numbers that released links refer to
+	for _, m := range r.Moves {
+		if m.Lasting {
+			faults = append(faults, m.At)
+		}
+	}
+	for _, s := range steps.Group(r.Trace, r.Beats, questions, faults) {
 		stops = append(stops, Stop{From: s.From, N: s.End, Told: s.NarrateFrom, Alike: s.Clients})
 	}
 	for i, q := range r.Questions {

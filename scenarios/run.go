@@ -107,6 +107,7 @@ type waitSpec struct {
 	duration time.Duration // if positive, the time to wait
 	event    int           // if positive, the event count to wait for, even if only heartbeats remain
 	canDrain bool          // whether messages in flight may be delivered without checking the condition
+	retry    bool          // whether to execute the step again, rather than pass it, once the condition holds
 	runOver  bool          // whether the run is over, so that there is nothing to wait for
 }
 
@@ -239,7 +240,7 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 	case w.until != nil && !satisfied:
 		r.fail(w.step, "until "+w.step.Until.String(), "the run ended first")
 		r.pc = len(r.code)
-	case w.step.Kind == Until || w.step.Kind == Wait:
+	case w.step.Kind == Until && !w.retry || w.step.Kind == Wait:
 		r.pc++
 	}
 }

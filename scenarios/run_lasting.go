@@ -112,6 +112,8 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 	case s.Kind == Inject && r.canPerform(s):
 		r.announceFault()
 		return nil, false, nil
+	case s.Kind == Until && s.Until.State == Holds:
+		return r.awaitHolder(s)
 	case s.Kind != Release:
 		return nil, false, nil
 	case r.canPerform(s):
@@ -128,6 +130,44 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 		return nil, true, r.order(holder)
 	}
 	return &waitSpec{step: s, until: func() bool { return r.canPerform(s) || r.canContinue() }}, true, nil
+}
+
+// awaitHolder handles a step that waits for a client to hold the lock. Meanwhile it releases unplanned holders, which
+// would otherwise outstay their leases.
+func (r *runner) awaitHolder(s *Step) (w *waitSpec, handled bool, err error) {
+	holds := r.condition(s.Until)
+	if holds() {
+		return nil, false, nil
+	}
+	if holder, ok := r.unplannedHolder(s); ok {
+		return nil, true, r.order(holder)
+	}
+	return &waitSpec{step: s, retry: true, until: func() bool {
+		_, ok := r.unplannedHolder(s)
+		return ok || holds()
+	}}, true, nil
+}
+
+// unplannedHolder returns a healthy holder that is ready to release the lock and that the rest of the script ignores.
+// Step s is waiting for a client to hold the lock.
+func (r *runner) unplannedHolder(s *Step) (client string, ok bool) {
+	t := r.backend.Trace()
+	client, ok = r.nextUnfinished()
+	if !ok || !r.backend.Settled() {
+		return "", false
+	}
+	for link, state := range t.Head().Links {
+		if state.Cut && (t.Name(link.A) == client || t.Name(link.B) == client) {
+			return "", false
+		}
+	}
+	if awaited := r.proc(s.Until.Who).Phase; awaited == trace.Failed || awaited == trace.Done {
+		return client, true // the script is stuck at this step
+	}
+	isClient := func(target string) bool { return target == client || target == TheHolder }
+	return client, !slices.ContainsFunc(r.code[r.pc:], func(in instruction) bool {
+		return in.step != nil && (slices.ContainsFunc(in.step.Targets, isClient) || isClient(in.step.Fault.Node))
+	})
 }
 
 // mustSkip reports whether step s involves an impaired node, would undo a user's fault, or repairs a fault that is not

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/story"
 )
 
 // lastingMove returns a lasting move that injects a fault, which is given in script syntax.
@@ -82,6 +83,31 @@ func TestHarmlessLastingFault(t *testing.T) {
 		b := mustBranch(t, r, lastingMove(t, 0, "jump clock "+p.Processes[0]+" by 1s"))
 		if !slices.Equal(b.Result.Acquired, r.Result.Acquired) || b.Result.MaxHolders != r.Result.MaxHolders {
 			t.Errorf("%s: got acquisitions %v and %d holders, want %v and %d", name, b.Result.Acquired, b.Result.MaxHolders, r.Result.Acquired, r.Result.MaxHolders)
+		}
+	}
+}
+
+// A holder that the script does not expect releases the lock before its lease expires.
+func TestUnplannedHolderReleases(t *testing.T) {
+	r := recordLesson(t, "redis-stale-lock", nil)
+	b := mustBranch(t, r, lastingMove(t, 13, "restart A"))
+	if len(b.Result.Acquired) < 3 || b.Result.Acquired[1] != "A" || b.Result.MaxHolders != 1 {
+		t.Errorf("got acquisitions %v and %d holders", b.Result.Acquired, b.Result.MaxHolders)
+	}
+}
+
+// The user's fault is narrated in a step of its own, even next to narration or a scripted fault.
+func TestLastingFaultIsNarrated(t *testing.T) {
+	r := recordLesson(t, "crash-persistent", nil)
+	for _, stop := range r.Stops()[1:] {
+		for _, option := range mustOptions(t, r, stop.N).Faults() {
+			b := mustBranch(t, r, option.Move)
+			step, c := b.Stops()[b.StopOf(option.Move.At)], b.Trace.Cursor()
+			c.Seek(step.N)
+			text := step.Explain(story.Of(b.Trace), c)
+			if step.From != option.Move.At || option.Move.Fault.Kind == fault.Close && !strings.Contains(text, "close") {
+				t.Errorf("%s at %d: the step starts at %d and says %q", option.Text, option.Move.At, step.From, text)
+			}
 		}
 	}
 }

@@ -68,8 +68,8 @@ func (h *history) observe(n trace.Node, a action) bool {
 }
 
 // segments merges related beats (see the package documentation) into segments, and marks the segments that show
-// something new. The slice questions holds the numbers of the events that ask a question.
-func segments(t *trace.Trace, beats []Step, questions []int) []segment {
+// something new. See [Group] for questions and userFaults.
+func segments(t *trace.Trace, beats []Step, questions, userFaults []int) []segment {
 	history := history{map[sequence]int{}, map[trace.Node][]action{}, map[trace.Node]int{}}
 	violations := t.Summary().Violations
 	c := t.Cursor()
@@ -109,7 +109,7 @@ func segments(t *trace.Trace, beats []Step, questions []int) []segment {
 			}
 			seg.novel = seg.novel || slices.ContainsFunc(e.Changes, isRoleChange)
 		}
-		if last := &all[len(all)-1]; seg.continues(last) {
+		if last := &all[len(all)-1]; seg.continues(last) && !slices.Contains(userFaults, seg.From) {
 			last.End, last.novel, last.injectsFault = seg.End, last.novel || seg.novel, last.injectsFault || seg.injectsFault
 			continue
 		}

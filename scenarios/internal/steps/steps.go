@@ -20,10 +20,10 @@ type Step struct {
 	Clients     []trace.Node // clients whose repeated actions are summarized; nil if the step has no summary
 }
 
-// Group divides a trace into steps. Both slices hold event numbers: beatStarts has the first event of each beat (see
-// [Beats]), and questions has the events that ask a question.
-func Group(t *trace.Trace, beatStarts, questions []int) []Step {
-	segs := segments(t, visibleBeats(t, beatStarts, questions), questions)
+// Group divides a trace into steps. The slices hold event numbers: beatStarts has the first event of each beat (see
+// [Beats]), questions has the events that ask a question, and userFaults has faults that must start a step.
+func Group(t *trace.Trace, beatStarts, questions, userFaults []int) []Step {
+	segs := segments(t, visibleBeats(t, beatStarts, questions), questions, userFaults)
 	steps := []Step{segs[0].Step}
 	for i := 1; i < len(segs); {
 		nextNew := i
@@ -32,7 +32,8 @@ func Group(t *trace.Trace, beatStarts, questions []int) []Step {
 		}
 		// Segments that show nothing new join the next novel segment if they have the same client or no client.
 		split := nextNew
-		for split > i && nextNew < len(segs) && (segs[split-1].client == trace.NoNode || segs[split-1].client == segs[nextNew].client) {
+		canJoin := nextNew < len(segs) && !slices.Contains(userFaults, segs[nextNew].From)
+		for split > i && canJoin && (segs[split-1].client == trace.NoNode || segs[split-1].client == segs[nextNew].client) {
 			split--
 		}
 		if split > i {
