@@ -93,19 +93,9 @@ func hasTrial(p *scenarios.Plan, property scenarios.Property) bool {
 // the first trial.
 func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcome, _ error) {
 	for _, t := range p.Trials() {
-		options := o
-		options.AddExerciseFaults(t.Plan)
-		options.goal, options.Apart = goalOf(t), o.Apart || t.Together != nil
-		out, err := runPlan(ctx, t.Plan, options)
-		if err != nil {
-			return nil, err
-		}
-		if out.Mistake == nil && p.Mend.HasProperties() && options.Budget[Expiry] == 0 && operatorSet(t.Plan) == 0 {
-			out.Mistake = out.Fencing // no fault took the lock away, so the answer let it expire under its holder
-		}
-		if out.Mistake != nil {
-			out.Property = violatedProperty(t.Property, out)
-			return out, nil
+		out, err := runTrial(ctx, t, o)
+		if err != nil || out.Mistake != nil {
+			return out, err
 		}
 		if worst == nil || worst.Holds() && !out.Holds() {
 			worst = out
@@ -116,6 +106,31 @@ func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcom
 	}
 	return worst, nil
 }
+
+func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, error) {
+	o.AddExerciseFaults(t.Plan)
+	o.goal, o.Apart = goalOf(t), o.Apart || t.Together != nil
+	searchOnly := o
+	searchOnly.Runs = -1
+	out, err := runPlan(ctx, t.Plan, searchOnly)
+	if err == nil && out.Mistake == nil && !out.unbounded && !out.hitLimit { // random runs of an endless answer are very slow
+		err = out.crossCheck(ctx, []*scenarios.Plan{out.Plan}, &o)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if out.Mistake == nil && t.Plan.Mend.HasProperties() && o.Budget[Expiry] == 0 && operatorSet(t.Plan) == 0 {
+		out.Mistake = out.Fencing // no fault took the lock away, so the answer let it expire under its holder
+	}
+	if out.Mistake != nil {
+		out.Property = violatedProperty(t.Property, out)
+		out.Mistake.unshared = out.Property == scenarios.Sharing && out.Mistake.What == Stuck && out.Mistake.endsWithHolder()
+	}
+	return out, nil
+}
+
+// endsWithHolder reports whether a client holds the lock at the end of the finding's run.
+func (f *Finding) endsWithHolder() bool { return len(f.Run.Trace.Summary().Believers) > 0 }
 
 // These properties are part of every exercise, but have no trials of their own.
 const noErrors, requestLimit, invariants, scriptedRun scenarios.Property = "errors", "requests", "invariants", "script"

@@ -25,6 +25,7 @@ type Finding struct {
 	resources    []string // resources of the client's most recent hold
 	interference string
 	steps        int
+	unshared     bool // the client waits for a holder with which it should share the lock
 
 	fromRandomRun, livelock, lockedOut, longLease, sawFault, fencedOut bool
 }
@@ -127,6 +128,8 @@ func (f *Finding) cause() string {
 		return f.Run.Stopped.Error()
 	case f.What == UnexpectedError && f.failure.At.Line > 0:
 		return msg.T("because.error", "at", position(f.Run.Plan.Recipe, f.failure.At), "function", f.failure.Function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
+	case f.unshared:
+		return gradeText.T("unshared", "who", f.client)
 	case f.What == Overtaken:
 		return msg.T("because.overtaken", "who", f.client)
 	case f.What == TooManyHolders && f.resources != nil:

@@ -46,10 +46,15 @@ func (m *Model) startCheck(rec *scenarios.Recording) tea.Cmd {
 	if m.cancelCheck != nil {
 		m.cancelCheck()
 	}
-	ctx, cancel := context.WithTimeout(m.opts.Context, checkTimeout)
+	ctx, cancel := context.WithCancel(m.opts.Context)
 	m.cancelCheck, m.checking = cancel, rec
 	return func() tea.Msg {
 		defer cancel()
+		if rec.Plan.Mend.Ask == "" { // a grade has its own limits, and must not depend on the machine's speed
+			var stop context.CancelFunc
+			ctx, stop = context.WithTimeout(ctx, checkTimeout)
+			defer stop()
+		}
 		v := &verdict{rec: rec}
 		v.Outcome, v.err = check.Exercise(ctx, rec.Plan, check.Options{MostStates: maxStates})
 		if errors.Is(v.err, context.Canceled) {
