@@ -144,11 +144,11 @@ func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Propert
 		return noErrors
 	case what == TooManyRequests:
 		return requestLimit
-	case what == InvariantViolated && tested != scenarios.UnrelatedZnodes:
+	case what == InvariantViolated && slices.ContainsFunc(out.Plan.Always, func(a scenarios.Always) bool { return a.Text == out.Mistake.Says }):
 		return invariants
 	case what == LostUpdate:
 		return scenarios.Fencing
-	case tested == scenarios.Reentry, tested == scenarios.Downgrade:
+	case what == InvariantViolated, tested == scenarios.Reentry, tested == scenarios.Downgrade:
 		return tested
 	case what == TooManyHolders, what == NeedsFencing:
 		return scenarios.Exclusion

@@ -1,40 +1,92 @@
 package check
 
 import (
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"lockstep/scenarios"
 )
 
-// Every exercise's original lock must fail the check and its fixed version must pass, so that a correct solution is
-// accepted.
+func lessonPlan(t *testing.T, name string) *scenarios.Plan {
+	t.Helper()
+	s, err := scenarios.Lesson(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func gradeAnswer(t *testing.T, lesson, code string) *Outcome {
+	t.Helper()
+	p, err := lessonPlan(t, lesson).WithScript("answer.star", code)
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := Exercise(t.Context(), p, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out
+}
+
 func TestExercisesFailUntilFixed(t *testing.T) {
 	exercises := 0
 	for _, name := range scenarios.Names() {
-		s, err := scenarios.Lesson(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		p, err := s.Bind(nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		p := lessonPlan(t, name)
 		if p.Mend.Ask == "" {
 			continue
 		}
 		exercises++
-		if out, err := Exercise(t.Context(), p, Options{}); err != nil || out.Mistake == nil {
-			t.Errorf("%s: no violation found; %v", name, err)
-		}
-		fixed, err := s.Bind(map[string]string{"fixed": "true"})
-		if err != nil { // the lesson has no fixed version
-			continue
-		}
-		if out, err := Exercise(t.Context(), fixed, Options{}); err != nil || out.Mistake != nil || !out.Complete || len(out.Doubts) > 0 {
-			t.Errorf("%s: the fixed lock does not pass; %v, %v", name, err, out.Verdict(out.Plan))
-		}
+		t.Run(name, func(t *testing.T) {
+			if !p.Mend.HasProperties() || p.Mend.Solution == nil {
+				t.Fatal("the exercise lacks properties or a solution")
+			}
+			if out, err := Exercise(t.Context(), p, Options{}); err != nil || out.Mistake == nil {
+				t.Errorf("no violation found in the original lock; %v", err)
+			}
+			if out := gradeAnswer(t, name, p.Mend.Solution.Inlined()); out.Status() != Pass || out.Notes != nil {
+				t.Errorf("the solution does not pass: %s", out.Verdict(out.Plan))
+			}
+		})
 	}
-	if exercises < 12 {
-		t.Errorf("found %d exercises, want at least 12", exercises)
+	if exercises < 17 {
+		t.Errorf("found %d exercises, want at least 17", exercises)
+	}
+}
+
+// TestAnswers grades the files LESSON.right-NAME.star and LESSON.wrong-NAME.star. A comment "# Feedback: TEXT" in a
+// file gives text that the verdict must contain.
+func TestAnswers(t *testing.T) {
+	files, err := filepath.Glob("testdata/exercises/*")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no answers found; %v", err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			lesson, rest, _ := strings.Cut(filepath.Base(file), ".")
+			grade, _, _ := strings.Cut(rest, "-")
+			want, ok := map[string]Status{"right": Pass, "wrong": Fail}[grade]
+			code, err := os.ReadFile(file)
+			if err != nil || !ok {
+				t.Fatalf("want a readable file named LESSON.right-NAME.star or LESSON.wrong-NAME.star; %v", err)
+			}
+			_, feedback, _ := strings.Cut(string(code), "# Feedback: ")
+			feedback, _, _ = strings.Cut(feedback, "\n")
+			out := gradeAnswer(t, lesson, string(code))
+			if verdict := out.Verdict(out.Plan); out.Status() != want || !strings.Contains(verdict, feedback) {
+				t.Fatalf("got %s\nwant %s %s", verdict, want.Label(), feedback)
+			}
+			if want == Fail {
+				if _, err := out.Mistake.Run.Link(0); err != nil || out.Property == "" {
+					t.Errorf("want a property and a link to the counterexample; got %q, %v", out.Property, err)
+				}
+			}
+		})
 	}
 }

@@ -53,10 +53,16 @@ card:
   saw: "clients that became active: {{len(acquired)}}, still on standby: {{len(waiting)}}"
   next: {fixed: true}
 mend:
-  ask: Fix the election so that exactly one client becomes active, even if a request or a reply is lost.
+  ask: Fix the election so that exactly one client is active at a time and each gets its turn, even if requests or replies are lost.
   breaks: {drop reply: 1, drop request: 1}
   default: true
   hints:
     - Which client is c1 waiting for?
     - A request can succeed even though its reply is lost. What does the server answer when that request is repeated?
     - Before waiting, compare `change.stat.ephemeralOwner` with `session_id()`.
+  solution: standby-owner.star
+  properties:
+    - recovery
+    - recovery: {processes: [kim, al], breaks: {drop reply: 2}}
+    - exclusion: {processes: 3}
+    - reuse: {breaks: {drop reply: 1}}

@@ -56,9 +56,15 @@ card:
   saw: "max concurrent holders: {{max_holders}}"
   next: {fixed: true}
 mend:
-  ask: Fix all three bugs. The lock must work even if c2 times out or any client crashes.
+  ask: Fix all three bugs. The lock must work even if a client times out and tries again later, or crashes.
   hints:
     - Which part of a znode's name records the order of arrival?
     - What does `watch` return if the znode has just been deleted?
     - What happens to a client's znode when the client gives up?
   breaks: {crash: 1}
+  solution: queue
+  properties:
+    - recovery
+    - exclusion: {processes: [zoe, c10, al]}
+    - timeouts
+    - reuse

@@ -61,8 +61,16 @@ card:
   saw: "updates accepted: {{writes.accepted}} of 2"
   next: {fixed: true}
 mend:
-  ask: Fix the election so that the account never rejects the elected controller, whenever the administrator acts.
+  ask: Fix the election so that the account never rejects the elected controller or loses an update, whenever the administrator deletes the controller znode.
   hints:
     - Compare the order in which the clients were elected with the order of their epochs.
     - Is c1 still the controller when it raises the epoch? Can it be sure?
     - Read the epoch first. Then use one `transaction()` to `create` the znode and `set_data` on the epoch with its version.
+  solution: controller-atomic.star
+  properties:
+    - fencing: {znode: /lock/controller}
+    - fencing:
+        job: {writes: true}
+        processes: {kim: null, al: null, zoe: null, admin: [delete: /lock/controller]}
+    - reuse:
+        job: [acquire, read, write, release, acquire, hold, read, write, release, wait]

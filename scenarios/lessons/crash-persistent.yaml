@@ -53,3 +53,8 @@ mend:
     - A crashed client cannot delete its znode. What else could delete it?
     - The server deletes a znode automatically if it belongs to a session that expires.
     - Replace `PERSISTENT` with `EPHEMERAL`.
+  solution: herd
+  properties:
+    - recovery
+    - recovery: {processes: [kim, al, zoe], breaks: {crash: 2}}
+    - reuse

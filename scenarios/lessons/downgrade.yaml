@@ -60,8 +60,23 @@ card:
   saw: "{{violations == 0 ? 'no other client held the write lock' : 'w2 held the write lock for ' + string(overlap_ms) + ' ms'}} while w1 was reading"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that no other client can write while w1 is reading.
+  ask: Fix the lock so that no other client can write while a former writer is reading. Ordinary readers must still share the lock.
   hints:
     - Which of w1's znodes is w2 watching?
     - It is watching the write znode. The read znode is behind w2 in the queue.
     - Keep the write znode until w1 has finished reading.
+  solution: readwrite
+  properties:
+    - downgrade
+    - downgrade:
+        job: [acquire: write, acquire: read, release: write, hold, release: read, acquire: write, hold, release: write, wait]
+        processes: {kim: null, al: null}
+    - downgrade:
+        processes:
+          kim: [acquire: write, hold, acquire: read, release: write, hold, release: read, wait]
+          al: [acquire: read, hold, release: read, wait]
+          zoe: [acquire: write, hold, release: write, wait]
+    - sharing:
+        job: [acquire: read, hold, release: read, wait]
+        processes: {r1: null, r2: null, w: [acquire: write, hold, release: write, wait]}
+        together: [r1, r2]

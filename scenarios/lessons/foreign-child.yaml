@@ -52,8 +52,15 @@ card:
   saw: "clients that got the lock: {{len(acquired)}}, blocked by the note: {{len(waiting)}}"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that it works even when its parent has unrelated children.
+  ask: Fix the lock so that it admits one client at a time, whatever unrelated children its parent has. Leave those children unchanged.
   hints:
     - What does `children()` return?
     - It returns every child, because the server does not know which ones belong to the lock.
     - "`by_number(children(), \"\")` omits names that have no sequence number."
+  solution: queue
+  properties:
+    - unrelated-znodes
+    - unrelated-znodes:
+        processes: [zoe, c10, al]
+        tree: {/lock/README: "", /lock/config: "7", /lock/on-call: Anna, /lock/zone: west}
+    - reuse: {tree: {}}

@@ -73,9 +73,14 @@ card:
   saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that a restarted client relies only on a znode from its current session.
+  ask: Fix the lock so that a restarted client gets it again, but relies only on a znode from its current session.
   breaks: {restart: 1}
   hints:
     - Which session owns the znode that c1 finds after it restarts?
     - The old session owns it. When that session expires, the znode is deleted and another client gets the lock.
     - Always create a new znode instead of reusing one, as the `queue` recipe does.
+  solution: queue
+  properties:
+    - recovery
+    - recovery: {processes: [zoe, c10, c1], breaks: {restart: 1}}
+    - reuse

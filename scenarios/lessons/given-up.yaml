@@ -64,8 +64,13 @@ card:
   saw: "{{c3.acquired_ms < 0 ? 'c3 never got the lock' : 'c3 got the lock ' + string(c3.acquired_ms - c1.released_ms) + ' ms after c1 released it'}}"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that c3 acquires it after c1, even though c2 has given up.
+  ask: Fix the lock so that c3 acquires it after c1, even though c2 has given up. Any client may give up and try again later.
   hints:
     - What is c3 waiting for after c2 gives up?
     - It is still watching c2's znode. The server does not know that c2 has stopped waiting.
     - Define `give_up(my)`, which runs after a failed acquire, and delete the znode there.
+  solution: queue
+  properties:
+    - timeouts: {processes: {c1: [acquire, hold, release], c2: null, c3: [acquire, hold, release]}}
+    - timeouts: {processes: [kim, al]}
+    - reuse

@@ -61,8 +61,13 @@ card:
   saw: "clients that got the lock: {{len(acquired)}} of 2, blocked forever: {{len(waiting)}}"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that c2 acquires it even if its predecessor is deleted just before the watch is set.
+  ask: Fix the lock so that a client acquires it in its turn even if its predecessor releases the lock or crashes just before the watch is set.
   hints:
     - What does `watch` return if the znode does not exist?
     - It returns a false value. Waiting on that value blocks until the znode is created.
     - Wait only if the result is true. Otherwise, call `children()` again.
+  solution: queue
+  properties:
+    - progress
+    - recovery: {processes: [kim, al, zoe], breaks: {crash: 1}}
+    - reuse

@@ -60,8 +60,27 @@ card:
   saw: "c3 waited {{(c3.acquired_ms < 0 ? duration_ms : c3.acquired_ms) - c3.started_ms}} ms for an unused lock"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that c3 acquires “left” after c2 times out.
+  ask: Fix the lock so that a client that times out keeps none of its locks and can try again. Clients may name their locks in any order, and must not wait for locks that they did not name.
   hints:
     - What does c2 still hold when it times out?
     - It still has a znode under `left`. Only c2 knows that the znode is no longer needed.
     - Define `give_up(my)`, which runs after a failed acquire, and release the acquired locks there.
+  solution: multi
+  properties:
+    - timeouts:
+        processes:
+          kim: [acquire: right, hold, release: right, acquire: left+right, release: left+right]
+          al: [try: [acquire: {mode: left+right, within: 2s}, release: left+right], wait, acquire: left, hold, release: left, wait]
+    - timeouts:
+        processes:
+          kim: [acquire: left, hold, release: left, acquire: right+left, release: right+left]
+          al: [try: [acquire: {mode: right+left, within: 2s}, release: right+left], wait]
+    - progress:
+        processes:
+          kim: [acquire: left+right, hold, release: left+right, wait]
+          al: [acquire: right+left, hold, release: right+left, wait]
+    - sharing:
+        processes:
+          kim: [acquire: left, hold, release: left]
+          al: [acquire: right, hold, release: right]
+        together: [kim, al]

@@ -59,9 +59,14 @@ card:
   saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that c3 waits until it is first in the queue, even if another client crashes.
+  ask: Fix the lock so that c3 waits until it is first in the queue, even if other clients crash. Keep the order of arrival.
   breaks: {crash: 1}
   hints:
     - What does the notification tell c3?
     - It says only that the predecessor was deleted. `children()` shows which clients are still in the queue.
     - Use a loop that calls `children()` again after each wakeup.
+  solution: queue
+  properties:
+    - recovery: {processes: [zoe, c10, al], breaks: {crash: 1}}
+    - fifo: {breaks: {crash: 2}}
+    - reuse

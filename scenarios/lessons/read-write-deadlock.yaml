@@ -63,3 +63,22 @@ mend:
     - Which client is the reader waiting for, and which is waiting for the reader?
     - The reader is waiting for a writer that arrived later. It should ignore later arrivals.
     - "`queue[:queue.index(place)]` contains only the earlier znodes."
+  solution: readwrite
+  properties:
+    - progress
+    - sharing:
+        job: [acquire: read, hold, release: read, wait]
+        processes: {r1: null, r2: null, w: [acquire: write, hold, release: write, wait]}
+        together: [r1, r2]
+    - sharing:
+        job: [acquire: read, hold, release: read]
+        processes: [kim, al, zoe]
+        together: [kim, al, zoe]
+    - reuse:
+        processes:
+          kim: [acquire: read, hold, release: read, acquire: write, hold, release: write, wait]
+          al: [acquire: write, hold, release: write, acquire: read, hold, release: read, wait]
+    - reuse:
+        processes:
+          kim: [acquire: read, release: read, acquire: read, hold, release: read, wait]
+          al: [acquire: write, release: write, acquire: write, hold, release: write, wait]

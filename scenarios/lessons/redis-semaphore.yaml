@@ -44,8 +44,13 @@ card:
   saw: "2 permits, max concurrent holders: {{max_holders}}"
   next: {fixed: true}
 mend:
-  ask: Fix the semaphore so that at most two clients hold a permit.
+  ask: Fix the semaphore so that two clients can hold a permit at once, but never three.
   hints:
     - Compare the order of the tickets with the order in which they appeared in the sorted set.
     - When C checked its rank, A had the lowest ticket but had not added it yet.
     - Run `INCR` and `ZADD` in one Lua script, with `eval(script, keys, arguments)`.
+  solution: redis-tickets-atomic
+  properties:
+    - exclusion
+    - sharing: {processes: [kim, al, zoe], together: [kim, al]}
+    - reuse: {processes: {kim: null, al: [acquire, hold, release], zoe: [acquire, hold, release]}}

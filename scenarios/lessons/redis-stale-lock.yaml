@@ -49,9 +49,13 @@ card:
   saw: "max concurrent holders: {{max_holders}}"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that exactly one client takes over after a crash.
+  ask: Fix the lock so that exactly one client takes over after a crash. A holder may keep the lock for its whole lease, and a release must free it at once.
   breaks: {crash: 1}
   hints:
     - Whose key did B read, and whose key did it delete?
     - The key can change between `get` and `delete`.
     - Replace the value only if it is still the one you read. Use a Lua script, or `pipeline()` with `watch`.
+  solution: redis-takeover-atomic
+  properties:
+    - recovery
+    - reuse: {processes: [kim, al]}

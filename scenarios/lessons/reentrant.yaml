@@ -67,8 +67,12 @@ card:
   saw: "successful acquires by c1: {{count(acquired, # == 'c1')}} of 2, clients blocked forever: {{len(waiting)}}"
   next: {fixed: true}
 mend:
-  ask: Make the lock reentrant, so that its holder can acquire it again and must release it once per acquire.
+  ask: Make the lock reentrant, so that its holder can acquire it again any number of times and must release it once per acquire.
   hints:
     - How can a client tell that it holds the lock without asking the server?
     - It can keep a counter. A field such as `my.count` keeps its value between calls.
     - If the count is above 0, `acquire` only increments it. `release` decrements it and deletes the znode when it reaches 0.
+  solution: reentrant
+  properties:
+    - reentry: {processes: [kim, al]}
+    - exclusion: {processes: 3}

@@ -60,9 +60,18 @@ card:
   when: c1.waits or c1.acquired_ms >= 0
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that the retry succeeds no matter when the first attempt loses its connection.
+  ask: Fix the lock so that the retry succeeds no matter when the first attempt loses its connection. Other clients may be using the lock.
   breaks: {drop request: 1}
   hints:
     - Which znode is ahead of c1's second znode in the queue?
     - It is c1's first znode. That attempt failed, but the session is still alive.
     - Delete it in `give_up(my)`, which runs after a failed acquire.
+  solution: reentrant
+  properties:
+    - recovery
+    - recovery: {breaks: {drop reply: 1}}
+    - recovery:                         # no release, because the task concerns only faults in acquire
+        job: [{try: [acquire], else: [acquire]}, hold]
+        processes: [kim, al]
+        breaks: {drop reply: 1}
+    - reuse

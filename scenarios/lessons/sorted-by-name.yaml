@@ -56,3 +56,7 @@ mend:
     - Which part of a znode's name records the order of arrival?
     - Only the sequence number does, but `sorted` compares whole names.
     - "`by_number(children(), \"\")` returns the names sorted by sequence number."
+  solution: queue
+  properties:
+    - fifo: {processes: [zoe, c10, al]}
+    - reuse

@@ -91,14 +91,17 @@ const (
 
 // judge combines the model checker's result with the outcome of the displayed run, and returns the verdict and its
 // explanation. An edited lock passes only if it succeeds in both, because the check is bounded and can miss a failure
-// that needs more clients or other faults.
+// that needs more clients or other faults. The exception is an exercise with properties, in which the lesson's script
+// has no say: it was timed for the original lock, and may keep another one beyond its lease.
 func (e *End) judge(v *check.Outcome, err error) (_ verdict, reason string) {
 	_, failed := e.outcome()
 	failed = failed && e.Edited() || e.Stopped != nil
 	switch {
 	case err == nil && v.Mistake != nil:
 		return fail, v.Verdict(v.Plan)
-	case !e.hasInjectedFaults() && (failed && e.isExercise() || e.Result.AcquireError != ""):
+	case err == nil && v.Holds() && failed && e.Plan.Mend.HasProperties() && !e.hasInjectedFaults():
+		return pass, i18n.JoinSentences(v.Verdict(v.Plan), i18n.Area("grade").T("script-differs"))
+	case !e.hasInjectedFaults() && (failed && e.isExercise() && !e.Plan.Mend.HasProperties() || e.Result.AcquireError != ""):
 		return fail, e.format("verify.run")
 	case err != nil:
 		return inconclusive, e.format("verify.not", "why", err.Error())

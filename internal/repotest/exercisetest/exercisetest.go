@@ -34,10 +34,7 @@ func Answers(t testing.TB) []Answer {
 		}
 		code := p.Recipe.Inlined()
 		wrong := strings.Replace(code, "def acquire(my):\n", "def acquire(my):\n    exists(\"unrelated\")\n", 1)
-		right := strings.ReplaceAll(code, "PERSISTENT", "EPHEMERAL") // solution to the one exercise that has no "fixed" parameter
-		if fixed, err := s.Bind(map[string]string{"fixed": "true"}); err == nil {
-			right = fixed.Recipe.Inlined()
-		}
+		right := p.Mend.Solution.Inlined()
 		if wrong == code || right == code {
 			t.Fatalf("%s: cannot derive answers from\n%s", name, code)
 		}

@@ -1,0 +1,3 @@
+# Feedback: holder.created
+
+load("fenced.star", "acquire", "release")       # the administrator cannot force an election

@@ -1,0 +1,3 @@
+# Feedback: property: sharing
+
+load("queue.star", "acquire", "release")

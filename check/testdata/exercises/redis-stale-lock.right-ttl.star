@@ -1,0 +1,3 @@
+load("redis.star", "acquire", "release")
+
+service = "redis"
