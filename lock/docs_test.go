@@ -9,18 +9,28 @@ import (
 	"go.starlark.net/starlark"
 )
 
+// manualFor returns the tutorial and the reference of one service.
+func manualFor(t *testing.T, service Service) (text string) {
+	reference := [...]string{ZooKeeper: "zookeeper", Redis: "redis", RedisMasters: "redis", Database: "sql"}[service]
+	for _, name := range []string{"recipes", "recipes-" + reference} {
+		page, err := os.ReadFile("../docs/" + name + ".md")
+		if err != nil {
+			t.Fatal(err)
+		}
+		text += string(page)
+	}
+	return text
+}
+
 // The manual lists the exact signature of every built-in.
 func TestDocsListAllBuiltins(t *testing.T) {
-	docs, err := os.ReadFile("../docs/recipes.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, builtins := range serviceBuiltins {
+	for service, builtins := range serviceBuiltins {
+		docs := manualFor(t, Service(service))
 		for name, v := range builtins {
 			if b, ok := v.(*builtin); ok {
 				name = b.signature()
 			}
-			if !strings.Contains(string(docs), "`"+name+"`") {
+			if !strings.Contains(docs, "`"+name+"`") {
 				t.Errorf("%s is missing", name)
 			}
 		}
@@ -29,17 +39,14 @@ func TestDocsListAllBuiltins(t *testing.T) {
 
 // The manual also lists Starlark's own functions, the error names, and the fields and methods of ZooKeeper's values.
 func TestDocsListErrorsAndFields(t *testing.T) {
-	docs, err := os.ReadFile("../docs/recipes.md")
-	if err != nil {
-		t.Fatal(err)
-	}
+	docs := manualFor(t, ZooKeeper)
 	names := slices.DeleteFunc(guards.Keys(), func(name string) bool { return !starlark.Universe.Has(name) })
 	names = append(names, catchableErrors[ZooKeeper]...)
 	for _, field := range slices.Concat(statFieldNames, new(watchValue).AttrNames(), new(caughtError).AttrNames(), new(multiRequest).AttrNames()) {
 		names = append(names, "."+field)
 	}
 	for _, name := range names {
-		if !strings.Contains(string(docs), "`"+name+"`") && !strings.Contains(string(docs), "`"+name+"(") {
+		if !strings.Contains(docs, "`"+name+"`") && !strings.Contains(docs, "`"+name+"(") {
 			t.Errorf("%s is missing", name)
 		}
 	}
