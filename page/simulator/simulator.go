@@ -61,7 +61,7 @@ func (s *Simulator) Handle(ctx context.Context, request []byte) []byte {
 		resp, err = s.dispatch(ctx, &req)
 	}
 	if err != nil {
-		resp = map[string]string{"error": err.Error()}
+		resp = map[string]string{"error": i18n.Diagnostic(err.Error())}
 	}
 	text, _ := json.Marshal(resp)
 	return text
@@ -269,22 +269,25 @@ type diagnostic struct {
 	Message string `json:"message"`
 }
 
-// lint returns the errors that can be found without running script. If none of the errors has a position in the script,
-// they are reported together at its start.
+// lint returns the errors that can be found without running script, or else its warnings. If none of the errors has a
+// position in the script, they are reported together at its start.
 func (r *run) lint(script string) []diagnostic {
 	found := []diagnostic{}
-	_, err := r.Plan.WithScript(r.scriptName(), script)
+	plan, err := r.Plan.WithScript(r.scriptName(), script)
 	all, _ := errors.AsType[mistake.Errors](err)
 	if single, ok := errors.AsType[*mistake.Error](err); ok && all == nil {
 		all = mistake.Errors{single}
 	}
+	if err == nil {
+		all = plan.Recipe.Warnings()
+	}
 	for _, e := range all {
 		if e.File == r.scriptName() {
-			found = append(found, diagnostic{e.Line, e.Column, e.Message()})
+			found = append(found, diagnostic{e.Line, e.Column, i18n.Diagnostic(e.Message())})
 		}
 	}
 	if err != nil && len(found) == 0 {
-		found = append(found, diagnostic{1, 1, err.Error()})
+		found = append(found, diagnostic{1, 1, i18n.Diagnostic(err.Error())})
 	}
 	return found
 }

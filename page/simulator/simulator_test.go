@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -121,6 +122,16 @@ func TestInvalidRequests(t *testing.T) {
 		var s Simulator
 		if a := send(t, &s, c.req); !strings.Contains(a.Error, c.want) {
 			t.Errorf("%s %s: %s, want %s", c.req.Ask, c.req.Link, a.message(), c.want)
+		}
+	}
+}
+
+func TestLintIsTranslated(t *testing.T) {
+	defer i18n.Use("zh")()
+	for body, want := range map[string]string{"creat()": "未定义：creat", "pause(0.5)": "警告：pause"} {
+		request, _ := json.Marshal(Request{Ask: "lint", Link: "lesson=queue", Text: "def release(my): pass\ndef acquire(my): " + body})
+		if got := string(new(Simulator).Handle(t.Context(), request)); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %q", body, got, want)
 		}
 	}
 }

@@ -234,6 +234,8 @@ func (x *explainer) explainWork(e *trace.Event) {
 		x.explainCommit(e)
 	case e.Work.What == trace.ZnodeReaped:
 		x.add(6, "clears", "base", ShortName(e.Work.Path))
+	case e.Work.What == trace.Prints:
+		x.explainPrint(e)
 	case e.Work.What == trace.Reports || e.Work.What == trace.ZnodeDeleted:
 	case x.isServer(e.Node) && x.servers.Replicated():
 		x.add(minorWeight, "setup.several", x.ensembleArgs()...)
@@ -242,4 +244,8 @@ func (x *explainer) explainWork(e *trace.Event) {
 	default:
 		x.add(minorWeight, "starts", "who", x.name(e.Node))
 	}
+}
+
+func (x *explainer) explainPrint(e *trace.Event) {
+	x.add(minorWeight, "prints", "who", x.name(e.Node), "text", e.Work.Path)
 }

@@ -84,7 +84,11 @@ func (k *keyExplainer) explainEvent(e *trace.Event) {
 	case trace.Send, trace.Recv, trace.Lost:
 		k.dispatchMessage(e)
 	case trace.Work:
-		k.explainStartOrDecision(e)
+		if e.Work.What == trace.Prints {
+			k.explainPrint(e)
+		} else {
+			k.explainStartOrDecision(e)
+		}
 	case trace.Wait:
 		k.add(minorWeight-1, "redis.waits", "who", k.name(e.Node), "what", k.teller.describeWait(k.cursor, e.Node))
 	case trace.Phase:

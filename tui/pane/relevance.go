@@ -105,7 +105,7 @@ func (m *Moment) eventTopics(e *trace.Event) topics {
 		return serversTopic
 	case e.Kind == trace.Fault, e.Kind == trace.Expired:
 		return dataTopic | lifetimeTopic | serversTopic
-	case e.Kind == trace.Work && e.Work.What >= trace.Suspects && e.Work.What != trace.Resumes:
+	case e.Kind == trace.Work && e.Work.What >= trace.Suspects && e.Work.What < trace.Resumes:
 		return dataTopic | serversTopic
 	case e.Kind == trace.Recv && e.Msg.Class == trace.Close && slices.ContainsFunc(e.Changes, isZnodeChange):
 		return lifetimeTopic
