@@ -37,7 +37,11 @@ func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, e
 		return nil, err
 	}
 	if out.Mistake == nil {
-		return out, out.crossCheck(ctx, sizes[len(sizes)-1], &o)
+		out.noteUntriedModes(sizes[len(sizes)-1])
+		if err := out.crossCheck(ctx, sizes[len(sizes)-1], &o); err != nil || out.Mistake != nil {
+			return out, err
+		}
+		return out.checkVariants(ctx, sizes, o)
 	}
 	if o.Budget != (Budget{}) {
 		const maxStates = 50_000 // the verdict is known, so limit the search for a simpler counterexample

@@ -59,6 +59,9 @@ type obligation struct {
 }
 
 func (w *world) obligationOf(mv move) obligation {
+	if mv.kind == serve {
+		mv.arg = 0 // the server must answer, but in no particular order
+	}
 	if mv.hasClient() {
 		return obligation{move: mv}
 	}

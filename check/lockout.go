@@ -2,62 +2,176 @@ package check
 
 import (
 	"cmp"
+	"math"
 	"slices"
+	"time"
 
+	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
 )
 
-// findLockedOutClient detects a lock that has become permanently unavailable, which a timeout in acquire would
-// otherwise hide. It returns a client whose acquire times out although no other client is active, or -1 if there is
-// none. Only a client that has just started to acquire or is blocked on a watch qualifies, because a polling client may
-// have used up its time while the lock was legitimately held.
-func (m *model) findLockedOutClient(w *world, enabled []move) (waiter int) {
-	waiter = slices.IndexFunc(w.clients, func(c clientState) bool { return c.Busy })
-	if waiter < 0 || !w.clients[waiter].FreshAcquire && !w.clients[waiter].Watching {
+// A timeout in acquire is normally harmless, but it can also hide a deadlock. It is a violation if the lock stayed free
+// and the waiter, running alone, would not have acquired it with more time either.
+
+// findLockedOutClient returns a client whose acquire times out needlessly while no other client is active, or -1 if
+// there is none.
+func (m *model) findLockedOutClient(w *world, enabled []move) int {
+	waiter := w.loneWaiter(enabled)
+	if waiter < 0 {
 		return -1
 	}
-	for i, c := range w.clients {
-		if len(c.Holds) > 0 || c.Busy && i != waiter {
+	run := m.waitAlone(w, waiter)
+	if !run.acquireFailed {
+		for _, at := range run.sleeps {
+			m.retryingWaits[at] = m.retryingWaits[at] || len(run.state.clients[waiter].Holds) > 0
+		}
+		return -1
+	}
+	if len(run.sleeps) == 0 {
+		return -1
+	}
+	// A client that retries after each sleep may have used up its time while the lock was held. It is to blame only if
+	// it had its whole timeout. Any other client is to blame if it completed a round of polling in vain, or if it was
+	// waiting for a notification that never came.
+	first := run.sleeps[0]
+	polled, retries := slices.Contains(run.sleeps[1:], first), m.retryingWaits[first]
+	if w.clients[waiter].FreshAcquire || run.timedOut && (polled && run.passedDeadline || !retries && (polled || run.listened)) {
+		return waiter
+	}
+	return -1
+}
+
+// loneWaiter returns the only client that wants the lock, provided that no client holds it and nothing is left to
+// expire. Otherwise it returns -1.
+func (w *world) loneWaiter(enabled []move) int {
+	waiter := w.busyClient()
+	if waiter < 0 || w.clients[waiter].Proc.Phase != trace.Acquiring {
+		return -1
+	}
+	for i := range w.clients {
+		if c := &w.clients[i]; len(c.Holds) > 0 || c.Busy && i != waiter {
 			return -1
 		}
 	}
-	hasLease := slices.ContainsFunc(w.server.Records, func(r store.Record) bool { return r.CanExpire() })
 	for _, mv := range enabled {
 		_, isFault := mv.fault()
 		switch {
-		case isFault, mv.hasClient() && int(mv.client) == waiter, mv.kind == proceed, mv.kind == fire && hasLease:
+		case isFault, mv.hasClient() && int(mv.client) == waiter, mv.kind == proceed, mv.kind == fire && w.hasLease():
 		default:
 			return -1
 		}
 	}
-	s := m.newSoloRun(w, waiter)
-	for c := &s.state.clients[waiter]; c.Proc.Phase == trace.Acquiring && !s.acquireFailed; {
-		mv, ok := s.next(4 * maxSoloMoves)
-		if !ok && len(s.path) == 4*maxSoloMoves && len(s.due) > 0 { // skip to the end of a long timeout
-			mv, ok = move{fire, uint8(waiter), uint16(slices.Index(s.due, slices.Max(s.due)))}, true
-			s.path, s.slept = append(s.path, mv), true
-		} else if !ok {
-			mv, ok = s.next(5 * maxSoloMoves)
-		}
+	return waiter
+}
+
+func (w *world) hasLease() bool {
+	return slices.ContainsFunc(w.server.Records, func(r store.Record) bool { return r.CanExpire() })
+}
+
+// loneWait is the rest of an acquire during which no other client moves.
+type loneWait struct {
+	*soloRun
+	sleeps         []trace.Spot // positions of the waits that ran until their timeout
+	listened       bool         // the first of these waits could also have been ended by the server
+	passedDeadline bool         // a deadline or the job's timeout passed, counted from the start of the run
+	timedOut       bool
+}
+
+// waitAlone runs a client until its acquire ends or it is blocked for good.
+func (m *model) waitAlone(w *world, waiter int) *loneWait {
+	run := &loneWait{soloRun: m.newSoloRun(w, waiter)}
+	track := run.state.onTransition
+	run.state.onTransition = func(i int, t *client.Transition) {
+		track(i, t)
+		run.timedOut = run.timedOut || slices.ContainsFunc(t.Events, func(e client.Event) bool { return e.Failure.TimedOut })
+	}
+	for c := &run.state.clients[waiter]; c.Proc.Phase == trace.Acquiring && !run.acquireFailed; {
+		mv, ok := run.nextMove()
 		if !ok {
 			break
 		}
-		if s.apply(s.state, mv); mv.kind == fire && !hasLease { // the client may have set a TTL on the record that blocks it
-			for k, r := range s.state.server.Records {
-				if r.Kind == store.Volatile && !m.isProtected(s.state, k) {
-					s.apply(s.state, move{kind: expireRecord, arg: uint16(k)})
-					break
-				}
-			}
+		if mv.kind == fire {
+			run.passedDeadline = run.passedDeadline || c.Timers[mv.arg].Deadline || c.Timers[mv.arg].OfJob
+		}
+		if mv.kind == timeOut || mv.kind == fire && !c.Timers[mv.arg].Deadline {
+			run.listened = run.listened || run.sleeps == nil && (c.Listening || mv.kind == timeOut)
+			run.sleeps = append(run.sleeps, c.At)
+		}
+		if run.apply(run.state, mv); mv.kind == fire && !w.hasLease() {
+			run.expireNewLease()
 		}
 	}
-	if !s.acquireFailed || !s.slept {
-		return -1
+	return run
+}
+
+// nextMove returns the client's next move. The job's timeout comes only when the client has nothing else to try, and
+// the end of a long wait is skipped.
+func (run *loneWait) nextMove() (move, bool) {
+	const limit, never = 4 * maxSoloMoves, math.MaxInt64 / 2
+	for k, t := range run.state.clients[run.client].Timers {
+		if t.OfJob {
+			run.due[k] = never
+		}
 	}
-	return waiter
+	if len(run.path) == limit && len(run.due) > 0 {
+		mv := move{fire, uint8(run.client), uint16(slices.Index(run.due, slices.Max(run.due)))}
+		run.path = append(run.path, mv)
+		return mv, true
+	}
+	return run.next(limit + maxSoloMoves)
+}
+
+// expireNewLease lets a record expire, because the client may have set a TTL on the record that blocks it.
+func (run *loneWait) expireNewLease() {
+	for k, r := range run.state.server.Records {
+		if r.Kind == store.Volatile && !run.isProtected(run.state, k) {
+			run.apply(run.state, move{kind: expireRecord, arg: uint16(k)})
+			return
+		}
+	}
+}
+
+// idleWait watches a random run for a needless timeout. It cannot ask what the waiter would do with more time, so it
+// reports only a long acquire that the recipe itself ends, and that had the lock to itself almost throughout.
+type idleWait struct {
+	started   [MaxClients]time.Duration // start of each client's latest acquire
+	contended time.Duration             // latest time at which anything could have kept a waiter from the lock; 0 in a replay
+}
+
+// noteContention must be called before each step of a random run, with the time of that step.
+func (m *monitor) noteContention(until time.Duration) {
+	busy := 0
+	for i, t := range m.trackers {
+		switch {
+		case t == nil:
+		case m.proc(i).Life == trace.Crashed:
+			busy += 2 * int(boolToUint32(serviceOf(m.plan).Sessions)) // its session may still be open
+		case len(m.holds[i]) > 0:
+			busy += 2
+		case t.Busy():
+			busy++
+		}
+	}
+	if busy != 1 || m.sawFault || m.sawTimestamps || m.longestLease() > 0 {
+		m.idleWait.contended = until
+	}
+}
+
+// checkTimeout reports a violation if the event is a needless timeout of client i.
+func (m *monitor) checkTimeout(i int, e *client.Event) {
+	const minWait = 10 * time.Second
+	if e.Kind == client.AcquireStarted {
+		m.idleWait.started[i] = m.now()
+	}
+	if m.idleWait.contended == 0 || e.Kind != client.AcquireAbandoned || !e.Failure.TimedOut || !e.Failure.Explicit {
+		return
+	}
+	if free := m.now() - m.idleWait.contended; free >= minWait && free >= (m.now()-m.idleWait.started[i])/10*9 {
+		m.report(violation{kind: Stuck, client: i, lockedOut: true})
+	}
 }
 
 // confirmLockOut runs the counterexample's client alone, and reports the violation if its acquire fails. If the wait is

@@ -35,9 +35,12 @@ type model struct {
 	tokens            *tokenIndex         // nil if the recipe does not use unique()
 	timingCache       map[timingQuery]time.Duration
 	abstraction       lock.Abstraction
+	unorderedListings map[trace.Spot]bool // see lock.Recipe.UnorderedListings
 
 	// The remaining fields record what the search has encountered.
 	unmodelledReasons  []string
+	retryingWaits      map[trace.Spot]bool      // waits after whose timeout a lone client has acquired the lock
+	sampledOrders      bool                     // a listing had too many children to try every order
 	outOfBounds        [NeedsFencing + 1]string // by kind of violation, how the first rejected replay exceeded the bounds
 	faultsFired        [NumFaults]bool          // for each kind of fault, whether a move has injected it
 	sleptWithLease     bool                     // a client with a lease slept while holding the lock or before a non-crash fault
@@ -83,7 +86,8 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	instrumented := *m.plan
 	instrumented.Recipe = recipe
 	setup := instrumented.Setup(0, false)
-	m.locks = setup.Locks
+	m.locks, m.retryingWaits = setup.Locks, map[trace.Spot]bool{}
+	m.unorderedListings, _ = recipe.UnorderedListings()
 	m.sharedLock = recipe.Mentions("share")
 	_, m.hasBackground = recipe.Uses("background")
 	if serviceOf(p).Sessions {

@@ -33,6 +33,8 @@ type monitor struct {
 	progress       int // number of client events other than AcquireBlocked
 	failedAcquires int
 	deletions      int
+	childOrder     []int // order that the script has set; see setChildOrder
+	idleWait       idleWait
 	sawTimestamps  bool
 	interference   string // description of the latest request that deleted another client's record
 }
@@ -93,6 +95,7 @@ func (m *monitor) handleClientEvent(i int, e *client.Event) {
 		}
 	}
 	m.handleEvent(i, e)
+	m.checkTimeout(i, e)
 	switch e.Kind {
 	case client.AcquireStarted:
 		m.startAcquire(i, len(e.Holds) > 0)

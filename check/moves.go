@@ -19,7 +19,7 @@ type move struct {
 type moveKind uint8
 
 const (
-	serve     moveKind = iota // the server executes the client's first pending request
+	serve     moveKind = iota // the server executes the client's first pending request; for arg, see childOrders
 	serveLate                 // like serve, but just before the keys expire
 	timeOut                   // the server aborts a statement that has waited too long for a lock
 	receive                   // a delayed message reaches the client
@@ -96,7 +96,9 @@ func (m *model) clientMoves(w *world, i int, list []move) []move {
 	add(c.CanReceive, receive, 0)
 	add(c.Offline, reconnect, 0)
 	if len(c.Calls) > 0 && !c.Offline {
-		add(w.canServe(i), serve, 0)
+		for order := range max(1, len(m.childOrders(w, i))) {
+			add(w.canServe(i), serve, order)
+		}
 		add(w.canTimeOut(i), timeOut, 0)
 		add(c.Calls[0].Command != nil && m.dependsOnTTL(w, i), serveLate, 0)
 	}
@@ -137,7 +139,7 @@ func (m *model) apply(w *world, mv move) {
 	}
 	switch mv.kind {
 	case serve:
-		m.serve(w, i, store.Serve)
+		m.serveInOrder(w, i, int(mv.arg))
 	case serveLate:
 		m.serve(w, i, store.ServeLate)
 	case timeOut:

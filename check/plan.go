@@ -43,6 +43,11 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 	if _, err := Plan(p, retries); err != nil {
 		return nil, err
 	}
+	if mixed {
+		if err := checkDefaultMode(p); err != nil {
+			return nil, err
+		}
+	}
 	const maxMixes = 500
 	for n, mixes, uses := 1, 1, len(p.JobVariants()); mixed && n <= len(p.Processes); n++ {
 		if p.Recipe.DeclaredModes() != nil {

@@ -35,6 +35,7 @@ type violation struct {
 	client    int
 	failure   lock.Return // the failed call, if kind is UnexpectedError
 	fencedOut bool        // the error is a rejected fencing token; see clientHistory.fencedOut
+	lockedOut bool        // the client timed out on a free lock, if kind is Stuck
 	invariant string      // text of the invariant, if kind is InvariantViolated
 }
 

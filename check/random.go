@@ -31,8 +31,12 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 		}
 	}
 	rules, steps := newRules(p, o), 0
+	shuffle := p.World.Servers == 1 && observesChildOrder(p)
 	for seed := 1; seed <= runs && steps < runs*avgRunSteps && r.Mistake == nil && ctx.Err() == nil; seed++ {
 		s, wantFencing := randomSchedule(p, o, holds, uint64(seed)), r.Fencing == nil
+		if shuffle {
+			s.order = randomChildOrder(s.seed)
+		}
 		run, err := runSchedule(ctx, p, rules, bounds, s, wantFencing)
 		if err != nil {
 			return err
@@ -115,6 +119,9 @@ func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, bounds
 	defer m.close()
 	s.faults = slices.Clone(s.faults)
 	r := &timedRun{monitor: m, schedule: s, releaseAt: make([]time.Duration, len(s.clients)), releaseScheduled: make([]bool, len(s.clients))}
+	if s.order != nil {
+		r.setChildOrder(s.order)
+	}
 	if deletions > 0 {
 		r.performFor(scenarios.Start, len(s.clients))
 	}
@@ -159,6 +166,7 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 		case len(r.agenda) > 0 && (!pending || time.Duration(next.Due) > r.agenda[0].due):
 			a := r.agenda[0]
 			r.agenda = r.agenda[1:]
+			r.noteContention(a.due)
 			r.world.Advance(trace.Time(a.due))
 			r.waitUntil(a.due)
 			a.run()
@@ -179,6 +187,7 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 			if next.Message != nil && !next.Message.Tag().Routine() {
 				r.messages++
 			}
+			r.noteContention(max(r.now(), time.Duration(next.Due)))
 			r.observe(next, func() { r.world.Step() })
 		}
 	}

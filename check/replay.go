@@ -15,9 +15,8 @@ import (
 // counterexample is a violation in the model, which may or may not be possible in real time.
 type counterexample struct {
 	violation
-	path      []move
-	cycle     []move // repeating moves of a livelock; nil otherwise
-	lockedOut bool   // the lock is permanently unavailable; see model.findLockedOutClient
+	path  []move
+	cycle []move // repeating moves of a livelock; nil otherwise
 }
 
 // replay applies the moves of a counterexample to both the model and the simulator, one move at a time.

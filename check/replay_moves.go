@@ -28,6 +28,7 @@ func (r *replay) simulate(mv move) {
 		if _, sent := r.inFlight(server, node); !sent {
 			r.deliver(i)
 		}
+		r.orderChildren(mv)
 		r.simulateServe(i)
 	case timeOut:
 		r.fireOnServer(i, "block")

@@ -34,6 +34,7 @@ type Options struct {
 	// Progress, if set, is called regularly during the search.
 	Progress func(Size)
 
+	skipVariants bool // do not call Outcome.checkVariants
 	ignoreDelays bool // an earlier search in this check had to use lock.Abstraction.IgnoreDelays
 	strictErrors bool // report errors even after a holder's lease has expired; see rules.strictErrors
 	goal         goal
@@ -62,6 +63,7 @@ type Result struct {
 	Unreached []int   // lines of the recipe that never ran
 	Unfired   []Fault // requested faults that were never injected
 
+	coverage
 	randomOnly        bool
 	hitLimit          bool // the search reached one of the caller's limits
 	unbounded         bool
@@ -70,6 +72,7 @@ type Result struct {
 	ignoredDelays     bool // the search used lock.Abstraction.IgnoreDelays
 	everAcquired      bool
 	sawLeases         bool
+	sampledOrders     bool // a listing had too many children to try every order
 	holdLimited       bool // a run with a longer hold was rejected
 	totalPermits      int  // sum of the clients' peak permits; see rules.peakPermits
 	firedInRandomRuns [numAllFaults]bool
@@ -125,6 +128,7 @@ func (r *Result) merge(other *Result) {
 	r.everAcquired, r.sawLeases, r.totalPermits = r.everAcquired || other.everAcquired, r.sawLeases || other.sawLeases, max(r.totalPermits, other.totalPermits)
 	r.hitLimit, r.sawTimeout, r.ignoredDelays = other.hitLimit, r.sawTimeout || other.sawTimeout, r.ignoredDelays || other.ignoredDelays
 	r.holdLimited = r.holdLimited || other.holdLimited
+	r.sampledOrders = r.sampledOrders || other.sampledOrders
 	r.Unreached, r.Unfired = intersect(r.Unreached, other.Unreached), intersect(r.Unfired, other.Unfired)
 	for _, reason := range other.Doubts {
 		r.addDoubt(reason.Error())

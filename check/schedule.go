@@ -14,6 +14,7 @@ type schedule struct {
 	jitter  time.Duration
 	clients []clientSchedule
 	faults  []scheduledFault
+	order   []int // order in which the server lists children, or nil for its own
 }
 
 type clientSchedule struct {
@@ -72,6 +73,9 @@ func (s schedule) simplifications(dropClients bool) (all []func(*schedule) bool)
 		before := *d
 		*d = d.Truncate(unit)
 		return *d != before
+	}
+	if s.order != nil {
+		all = append(all, func(s *schedule) bool { s.order = nil; return true })
 	}
 	for k := range slices.Backward(s.faults) {
 		all = append(all, func(s *schedule) bool { s.faults = slices.Delete(s.faults, k, k+1); return true })

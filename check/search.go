@@ -122,7 +122,7 @@ func (s *searcher) checkProgress(state int, w *world, enabled []move) {
 		s.confirm(violation{kind: Stuck, client: stuck}, state, counterexample{})
 	}
 	if stuck := s.findLockedOutClient(w, enabled); stuck >= 0 {
-		s.confirm(violation{kind: Stuck, client: stuck}, state, counterexample{lockedOut: true})
+		s.confirm(violation{kind: Stuck, client: stuck, lockedOut: true}, state, counterexample{})
 	}
 }
 
@@ -167,7 +167,7 @@ func (s *searcher) confirm(v violation, state int, c counterexample) {
 func (s *searcher) finishResult(limit string) {
 	r := s.result
 	r.Complete = limit == "" && r.Mistake == nil
-	r.sawLeases, r.everAcquired = s.sawLeases, s.rules.everAcquired
+	r.sawLeases, r.everAcquired, r.sampledOrders = s.sawLeases, s.rules.everAcquired, s.sampledOrders
 	r.excusedError, r.sawTimeout, r.ignoredDelays = s.rules.excusedError, s.rules.sawTimeout, s.abstraction.IgnoreDelays
 	if r.Mistake != nil {
 		return

@@ -21,6 +21,7 @@ type Case struct {
 // Options returns o with its faults replaced by those of the case.
 func (c *Case) Options(o Options) Options {
 	o.Budget, o.Partitions, o.ClockJumps = Budget(c.faults[:NumFaults]), c.faults[partition], c.faults[clockJump]
+	o.skipVariants = c.faults != [numAllFaults]int{} || c.Workload != Workload{} // the case without faults covers them
 	return o
 }
 

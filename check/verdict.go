@@ -193,6 +193,7 @@ func (out *Outcome) assumptions() []string {
 	if out.sawTimeout {
 		all = append(all, msg.T("assume.timeout"))
 	}
+	all = append(all, out.environmentAssumptions()...)
 	if out.ignoredDelays {
 		all = append(all, msg.T("assume.any-delay"))
 	}

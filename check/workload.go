@@ -1,7 +1,6 @@
 package check
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -78,9 +77,8 @@ func Mixes(p *scenarios.Plan) []*scenarios.Plan {
 	return all
 }
 
-// modeJobs returns the jobs that exercise the lock's modes. It includes a downgrade only if a short search shows that a
-// single client can perform it twice. If the recipe declares its modes, there is one job for each of them and no
-// downgrade.
+// modeJobs returns the jobs that exercise the lock's modes. It includes a downgrade only if the lock supports one.
+// If the recipe declares its modes, there is one job for each of them and no downgrade.
 func modeJobs(p *scenarios.Plan) (jobs [][]scenarios.Task) {
 	all := p.JobVariants()
 	for i, job := range all {
@@ -90,10 +88,7 @@ func modeJobs(p *scenarios.Plan) (jobs [][]scenarios.Task) {
 		}
 		if downgrade {
 			job = Workload{Hold: holdTime(p) / 3}.applyToTasks(job) // the three holds of a downgrade add up to one full hold
-			alone := *p
-			alone.Processes = p.Processes[:1]
-			r, err := Search(context.Background(), alone.WithJobs([][]scenarios.Task{slices.Concat(job, job)}), Options{MostStates: 500})
-			if err != nil || !r.Complete {
+			if !supportsDowngrade(p, job) {
 				continue
 			}
 		}

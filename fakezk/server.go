@@ -36,6 +36,7 @@ type Server struct {
 	lastPong      *replyMsg                // last ping reply sent, reused while its header is unchanged
 	forcingExpiry bool                     // the current step is an injected session expiry
 	requester     trace.Node               // client whose request was executed last, or trace.NoNode
+	childOrder    []int                    // see OrderChildren; nil for the order of the core
 }
 
 // A serverSession holds the session state that the core does not track.
@@ -257,6 +258,9 @@ func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMs
 			s.lastPong = &replyMsg{req: m.req, hdr: hdr, body: body}
 		}
 		return s.lastPong
+	}
+	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil {
+		body = s.reorder(*children)
 	}
 	reply := m.reply
 	if reply == nil {

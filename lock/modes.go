@@ -9,7 +9,7 @@ import (
 )
 
 // Modes returns the values of my.mode that the recipe distinguishes from the default. If the recipe declares its modes,
-// Modes returns those. Otherwise it infers them, starting with the strings that the recipe compares with my.mode. It
+// Modes returns those. Otherwise it infers them, starting with [Recipe.ComparedModes]. It
 // then tries every other string in the source as a mode, and adds the string if the recipe's "share" function returns a
 // new number of permits for it.
 func (r *Recipe) Modes() []string {
@@ -19,22 +19,11 @@ func (r *Recipe) Modes() []string {
 	}
 	var literals []string
 	r.walk(func(n syntax.Node) {
-		switch n := n.(type) {
-		case *syntax.Literal:
+		if n, ok := n.(*syntax.Literal); ok {
 			literals = append(literals, r.stringConstants(n)...)
-		case *syntax.BinaryExpr:
-			if !slices.Contains([]syntax.Token{syntax.EQL, syntax.NEQ, syntax.IN, syntax.NOT_IN}, n.Op) {
-				return
-			}
-			for _, sides := range [][2]syntax.Expr{{n.X, n.Y}, {n.Y, n.X}} {
-				if field, ok := sides[0].(*syntax.DotExpr); ok && field.Name.Name == "mode" {
-					modes = append(modes, r.stringConstants(sides[1])...)
-				}
-			}
 		}
 	})
-	slices.Sort(modes)
-	modes = slices.Compact(modes)
+	modes = r.ComparedModes()
 	shares := map[string]bool{"": true, r.permitsFor(""): true}
 	for i, mode := range slices.Concat(modes, literals) {
 		if share := r.permitsFor(mode); !shares[share] {

@@ -86,14 +86,15 @@ const (
 	Check                   // evaluate the expectation Check at this point
 	Take                    // take the simulator step Pick, even if another is due first
 
-	Fire         // fire a timer of Pick.Node, selected by name (Text) or by number (Count)
-	Skip         // advance the clock by For, so that pending simulator steps run late
-	ExpireFormer // expire the oldest session that each target had before a restart
-	Finish       // narrate Text and end the run
+	Fire          // fire a timer of Pick.Node, selected by name (Text) or by number (Count)
+	Skip          // advance the clock by For, so that pending simulator steps run late
+	ExpireFormer  // expire the oldest session that each target had before a restart
+	Finish        // narrate Text and end the run
+	OrderChildren // make the server list children in the order Order
 )
 
 var stepKindNames = [...]string{"say", "start", "until", "release", "repeat", "wait", "inject", "predict", "expect", "take",
-	"fire", "skip", "expire former", "stop"}
+	"fire", "skip", "expire former", "stop", "order children"}
 
 // String returns the name of the kind, such as "start".
 func (k StepKind) String() string { return stepKindNames[k] }
@@ -126,6 +127,7 @@ type Step struct {
 	Predict   *Question
 	Check     *Expectation
 	Pick      Pick
+	Order     []int // see [fakezk.Server.OrderChildren]
 
 	premise premise // when the text of a Say or Predict step is true
 }

@@ -16,7 +16,7 @@ const (
 
 // stepKeywords lists the actions that a step can have. Each step has exactly one.
 var stepKeywords = append([]string{"say", "conclude", "start", "until", "release", "go on", "repeat", "if", "wait", "take", "predict", "expect",
-	"fire", "skip", "expire former", "stop"},
+	"fire", "skip", "expire former", "stop", "order children"},
 	fault.Words()...)
 
 func (b *binder) script(n *node) {
@@ -89,7 +89,7 @@ func (b *binder) step(n *node) []Step {
 		b.duration(value, 1, &s.For)
 	case "take":
 		s.Kind, s.Pick = Take, b.pick(value)
-	case "fire", "skip", "expire former", "stop":
+	case "fire", "skip", "expire former", "stop", "order children":
 		b.manualStep(&s, action.key, value)
 	case "expect":
 		s.Kind, s.Check = Check, b.expectation(value, b.results)

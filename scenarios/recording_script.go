@@ -102,7 +102,7 @@ func (w *scriptWriter) writeAction(s *Step) {
 		} else {
 			w.writeStep(f.Kind.String(), fields)
 		}
-	case Fire, Skip, ExpireFormer, Finish:
+	case Fire, Skip, ExpireFormer, Finish, OrderChildren:
 		w.writeStep(s.Kind.String(), s.manualValue())
 	case Predict:
 		w.writeQuestion(s.Predict)

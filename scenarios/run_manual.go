@@ -1,7 +1,9 @@
 package scenarios
 
 import (
+	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,10 +14,10 @@ import (
 	"lockstep/sim"
 )
 
-// This file implements the manual steps: "fire", "skip", "expire former" and "stop". They work only in the simulator,
-// and saved counterexamples use them to reproduce an exact schedule.
+// This file implements the manual steps: "fire", "skip", "expire former", "stop" and "order children". They work only in
+// the simulator, and saved counterexamples use them to reproduce an exact schedule.
 
-func (k StepKind) isManual() bool { return k >= Fire && k <= Finish }
+func (k StepKind) isManual() bool { return k >= Fire && k <= OrderChildren }
 
 // namedTimers lists the timers that a "fire" step can select by name. Timers that a client's program has set are
 // selected by number instead, counting from 1 for the oldest.
@@ -33,6 +35,14 @@ func (b *binder) manualStep(s *Step, action string, value *node) {
 		s.Text = b.text(value)
 	case ExpireFormer:
 		s.Targets = b.targets(value)
+	case OrderChildren:
+		for _, item := range b.list(value, "ranks, such as [2, 1]") {
+			rank := 0
+			if b.int(item, 1, math.MaxInt32, &rank); rank > 0 && slices.Contains(s.Order, rank) {
+				b.report(item, "duplicate rank "+item.text, "")
+			}
+			s.Order = append(s.Order, rank)
+		}
 	case Fire:
 		fields, _ := b.fields(value, "a timer to fire", []string{"at", "timer"}, "at", "timer")
 		at, timer := fields["at"], fields["timer"]
@@ -60,6 +70,8 @@ func (s *Step) manualValue() any {
 		return escapeTemplate(s.Text)
 	case ExpireFormer:
 		return s.Targets
+	case OrderChildren:
+		return s.Order
 	}
 	var timer any = s.Text
 	if s.Count > 0 {
@@ -96,6 +108,12 @@ func (s *Simulation) Perform(step *Step) error {
 		return s.Take(step.Pick)
 	case Fire:
 		return s.fire(step)
+	case OrderChildren:
+		server, ok := s.world.Node(s.Trace().Server()).(*fakezk.Server)
+		if !ok {
+			return errors.New("order children: this step needs a standalone ZooKeeper server")
+		}
+		server.OrderChildren(step.Order)
 	case Start, Release, ExpireFormer:
 		act := map[StepKind]func(string) error{
 			Start: s.Start, Release: func(name string) error { return s.Order(name, GoOn) }, ExpireFormer: s.expireFormer,

@@ -22,7 +22,7 @@ func (r *runner) perform(s *Step) (bool, error) {
 		return r.inject(s)
 	case Take:
 		return true, r.do(s, func() error { return r.backend.(stepper).Take(s.Pick) })
-	case Fire, Skip, ExpireFormer, Finish:
+	case Fire, Skip, ExpireFormer, Finish, OrderChildren:
 		return r.performManual(s)
 	case Check:
 		r.do(s, func() error {

@@ -53,6 +53,7 @@ type Input struct {
 type Timer struct {
 	After    time.Duration
 	Deadline bool
+	OfJob    bool // the timer belongs to the job, as the timeout of an acquire does
 	OnServer bool // the timer is the server-side timeout of a blocking pop
 }
 
@@ -68,6 +69,7 @@ type State struct {
 	ID        uint32
 	Key       string
 	Proc      trace.Proc // fully populated only with Config.DelayedDelivery
+	At        trace.Spot // position of the main task
 	Holds     []Hold
 	Calls     []Call
 	Access    *resource.Access // request in flight to the account, or nil
@@ -77,7 +79,7 @@ type State struct {
 
 	Busy           bool // the client is in a call that must return; see Tracker.Busy
 	FreshAcquire   bool // an acquire has started and has received no input yet
-	Watching       bool // the main task is waiting for a ZooKeeper watch to fire
+	Listening      bool // the main task is waiting for a watch, a subscription or a blocking pop
 	CanProceed     bool
 	CanReceive     bool
 	SendsTimestamp bool // one of Calls carries a fresh reading of the wall clock

@@ -52,14 +52,16 @@ func (p *process) snapshot() *State {
 		}
 		for _, w := range t.waits {
 			e.add(e.source(w))
-			s.Watching = s.Watching || t.isMain && p.connected && slices.Contains(p.watches, w)
+		}
+		if t.isMain {
+			s.At, s.Listening = t.pos, p.pop != nil || p.connected && slices.ContainsFunc(t.waits, p.firedByServer)
 		}
 	}
 	p.encodeConnection(s, e)
 	p.timers = slices.DeleteFunc(p.timers, func(t *source) bool { return t.kind == deadline && !slices.Contains(e.sources, t) })
 	for _, t := range p.timers {
 		e.add("timer", e.source(t))
-		s.Timers = append(s.Timers, Timer{t.delay, t.kind == deadline, t.kind == serverTimer})
+		s.Timers = append(s.Timers, Timer{After: t.delay, Deadline: t.kind == deadline, OfJob: t.kind == jobTimer, OnServer: t.kind == serverTimer})
 	}
 	if len(s.Timers) > maxTimers {
 		e.Opaque = "more than 64 pending timers"
@@ -69,6 +71,11 @@ func (p *process) snapshot() *State {
 	}
 	s.Key, s.Variables = string(e.Key), append(e.Variables, lock.Variable{Name: "background()", Value: fmt.Sprint(len(p.tasks))})
 	return s
+}
+
+// firedByServer reports whether s is a watch or a subscription.
+func (p *process) firedByServer(s *source) bool {
+	return slices.Contains(p.watches, s) || slices.ContainsFunc(p.subscriptions, func(sub *subscription) bool { return sub.source == s })
 }
 
 func (p *process) encodeConnection(s *State, e *encoder) {

@@ -121,13 +121,14 @@ type Model struct {
 	States []*State
 	Bytes  int // estimated memory use
 
-	lease    time.Duration
-	byKey    map[string]*State
-	messages map[string]*Message
+	lease     time.Duration
+	byKey     map[string]*State
+	messages  map[string]*Message
+	reordered map[*Message][]*Message // see Reorder
 }
 
 func newModel(s server, lease time.Duration) *Model {
-	m := &Model{lease: lease, byKey: map[string]*State{}, messages: map[string]*Message{}}
+	m := &Model{lease: lease, byKey: map[string]*State{}, messages: map[string]*Message{}, reordered: map[*Message][]*Message{}}
 	records, rest := s.inspect()
 	m.intern(&State{Records: records, now: simenv.Epoch.UnixMilli(), server: s}, rest)
 	return m

@@ -1,0 +1,55 @@
+package store
+
+import (
+	"slices"
+
+	"lockstep/zk"
+)
+
+// MaxPermuted is the largest number of children that [ChildOrders] arranges in every possible order.
+const MaxPermuted = 4
+
+// ChildOrders returns orders in which to list n children. An order gives the rank of each name in sorted order,
+// counting from 1, and the first order is the sorted one. For more than [MaxPermuted] children, the result has only the
+// rotations of that order and their reversals, which put each name first and last, and each pair both ways around.
+func ChildOrders(n int) (orders [][]int) {
+	if n <= MaxPermuted {
+		return permutations(n)
+	}
+	for first := range n {
+		forward, backward := make([]int, n), make([]int, n)
+		for i := range n {
+			forward[i] = (first+i)%n + 1
+			backward[n-1-i] = forward[i]
+		}
+		orders = append(orders, forward, backward)
+	}
+	return orders
+}
+
+func permutations(n int) (all [][]int) {
+	if n == 0 {
+		return [][]int{nil}
+	}
+	for _, shorter := range permutations(n - 1) {
+		for at := n - 1; at >= 0; at-- {
+			all = append(all, slices.Insert(slices.Clone(shorter), at, n))
+		}
+	}
+	return all
+}
+
+// Reorder returns a reply to getChildren with its names in the order that has the given index in [ChildOrders].
+func (m *Model) Reorder(reply *Message, order int) *Message {
+	if m.reordered[reply] == nil {
+		sorted := slices.Sorted(slices.Values(reply.ZK.(*zk.ChildrenReply).Children))
+		for _, ranks := range ChildOrders(len(sorted)) {
+			names := make([]string, len(ranks))
+			for i, rank := range ranks {
+				names[i] = sorted[rank-1]
+			}
+			m.reordered[reply] = append(m.reordered[reply], m.internMessage(&Message{ZK: &zk.ChildrenReply{Children: names}}))
+		}
+	}
+	return m.reordered[reply][order]
+}
