@@ -38,7 +38,7 @@ func (f *Finding) Steps() int { return f.steps }
 // be recorded or does not end as expected.
 func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, seed uint64) *Finding {
 	v := m.violation
-	f.fencedOut = v.fencedOut
+	f.fencedOut, f.lockedOut = v.fencedOut, f.lockedOut || v.lockedOut
 	f.What, f.Says, f.failure, f.client = v.kind, v.invariant, v.failure, plan.Processes[v.client]
 	if t := m.trackers[v.client]; t != nil {
 		f.function = t.Function
@@ -68,7 +68,7 @@ func (f *Finding) closingText() string {
 	switch {
 	case f.livelock:
 		return msg.English().T("run.end.cycle")
-	case f.What == Stuck && f.fromRandomRun:
+	case f.What == Stuck && f.fromRandomRun && !f.lockedOut:
 		return msg.English().T("run.end.stall", "minutes", stallTime.Minutes())
 	case f.lockedOut:
 		return msg.English().T("run.end.locked-out", "who", f.client)
@@ -116,6 +116,9 @@ func (f *Finding) describe(text i18n.Messages) string {
 // to add to the transcript.
 func (f *Finding) Explanation() string {
 	lines := []string{f.cause()}
+	if hint := defaultModeHint(f.Run.Plan); hint != "" {
+		lines = append(lines, hint)
+	}
 	if f.longLease {
 		lines = append(lines, msg.T("because.long-lease", "lease", f.Run.Plan.World.Redis.Lease))
 	}
