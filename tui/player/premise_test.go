@@ -1,0 +1,35 @@
+package player
+
+import (
+	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/trace/fault"
+)
+
+func TestOpenQuestionHidesOutlook(t *testing.T) {
+	d := openLesson(t, "queue", Options{})
+	d.press("T", "right", "right", "right", "right", "right").expect("what do you think?").expectAbsent("Next to wake")
+	d.press("esc").expect("Next to wake: c2")
+}
+
+func TestWithdrawnQuestionIsNotAsked(t *testing.T) {
+	d := openLesson(t, "semaphore", Options{}, "places", "5")
+	for range d.m.currentBranch().rec.Stops() {
+		d.expectAbsent("what do you think?", "The answer is", "woke every waiter").press("right")
+	}
+}
+
+func TestSummaryWithoutPremise(t *testing.T) {
+	d := openLesson(t, "herd", Options{}, "n", "1")
+	d.run(d.m.Finish())
+	d.expect("This run does not show the effect").expectAbsent("1 clients", "wakes every waiter")
+}
+
+func TestSummaryOfBarrierAfterFault(t *testing.T) {
+	d := openLesson(t, "barrier", Options{NoQuiz: true})
+	at := d.m.currentBranch().rec.Questions[0].Event
+	d.run(d.m.enterBranch(scenarios.Move{At: at, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}))
+	d.run(d.m.Finish())
+	d.expect("c1 crashed.", "c2, c3 and c4 finished.").expectAbsent("acquired the lock", "Acquisitions")
+}
