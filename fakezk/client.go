@@ -129,6 +129,9 @@ func (c *client) Call(p *sim.Proc, task int, request any) {
 	switch r := request.(type) {
 	case *stateRequest:
 		p.Answer(task, c.status())
+	case *reconnectRequest:
+		c.reconnect(p)
+		p.Answer(task, c.status())
 	case *awaitSessionRequest:
 		if c.session == 0 && !c.sessionEnded() {
 			c.awaitingSession = append(c.awaitingSession, task)

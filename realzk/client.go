@@ -150,16 +150,20 @@ func (c *client) Create(path string, data []byte, mode zk.Mode, opts ...zk.Creat
 	if !mode.Valid() || !zk.ValidPath(fullPath) {
 		return "", zk.ErrBadArguments
 	}
+	target := c.resolve(path)
+	if mode.IsSequential() && path == "/" { // name a child of the chroot, not a sibling
+		target += "/"
+	}
 	var created string
 	err := c.doWithoutWatch(newCall(r.Code, path), func(lib *gozk.Conn) (err error) {
 		flags, acl := int32(mode), toLibraryACL(r.ACL)
 		switch r.Code {
 		case zk.OpCreateContainer:
-			created, err = lib.CreateContainer(c.resolve(path), data, flags, acl)
+			created, err = lib.CreateContainer(target, data, flags, acl)
 		case zk.OpCreateTTL:
-			created, err = lib.CreateTTL(c.resolve(path), data, flags, acl, time.Duration(r.TTL)*time.Millisecond)
+			created, err = lib.CreateTTL(target, data, flags, acl, time.Duration(r.TTL)*time.Millisecond)
 		default:
-			created, err = lib.Create(c.resolve(path), data, flags, acl)
+			created, err = lib.Create(target, data, flags, acl)
 		}
 		return err
 	})

@@ -113,7 +113,7 @@ func (w *World) explainDropped(addr string, err error) error {
 
 // haltIfDisabled ends the run if a reply shows that the server has turned off a feature that the request needs.
 func (cn *conn) haltIfDisabled(op zk.Op, code zk.Error) {
-	if op == zk.OpCreateTTL && code == zk.ErrUnimplemented {
+	if op == zk.OpCreateTTL && code == zk.ErrUnimplemented && !cn.world.cfg.AllowNoTTL {
 		cn.world.rt.Halt(&LimitError{ExtendedTypesEnabled, fmt.Sprintf("%s has TTL znodes turned off, which is ZooKeeper's default; "+
 			"set %s=true in zoo.cfg on every server, or use --on real", cn.world.servers[cn.server].addr, ExtendedTypesEnabled)})
 	}

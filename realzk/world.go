@@ -35,6 +35,8 @@ type Config struct {
 	Machines Machines
 	// Dialer holds the credentials and TLS settings for all connections. It may be nil.
 	Dialer *zkclient.Dialer
+	// AllowNoTTL lets the run continue after a server has rejected a TTL znode because they are turned off.
+	AllowNoTTL bool
 }
 
 // maxTimeout is the longest session timeout that can be requested. The protocol encodes it as a 32-bit number of

@@ -9,6 +9,7 @@
 //   - [Count] runs a plan in the simulator and returns its [Result].
 //   - [Record] also keeps the events, in a [Recording] that can be inspected, branched and saved.
 //   - [Run] runs a plan on any [Backend]: a [Simulation] or real servers.
+//   - [NewShell] starts a session of typed zkCli commands.
 //   - [OpenTrace] and [OpenLink] load a run that was saved or shared.
 //
 // # Source files
@@ -20,6 +21,7 @@
 //   - plan: binding a scenario to a plan, and deriving variants of a plan
 //   - run: the script runner, clients' jobs, backends and results
 //   - recording: steps, branches, replays, trace files and saved scenarios
+//   - shell: typed zkCli commands and faults, as moves
 //   - link: encoding runs as links
 //   - lesson: the built-in lessons, learning paths, questions, cards and exercises
 //

@@ -26,11 +26,12 @@ import (
 //
 // It is the fragment of a URL, so browsers do not send it to a server, and it uses only characters that shells and chat
 // programs leave unchanged. Opening a link replays the run and, if no step is given, goes to the last move. A run that
-// cannot be replayed is embedded in full. Lockstep sets exactly one of lesson, scenario and run.
+// cannot be replayed is embedded in full. Lockstep sets exactly one of lesson, scenario, run and shell.
 type link struct {
 	lesson      string // name of an embedded lesson
 	scenario    string // key in files of the scenario's source
 	run         []byte // contents of a trace file
+	shell       bool   // whether the run is a shell session, whose moves are compressed
 	lock        string // key in files of the recipe that replaces the lesson's lock
 	files       map[string]string
 	packedFiles string       // the files map, compressed and encoded by pack
@@ -50,7 +51,7 @@ const (
 
 var errDamagedLink = errors.New("the data is damaged or truncated; copy the whole link again")
 
-var linkKeys = []string{"lesson", "scenario", "run", "lock", "files", "dialect", "set", "seed", "move", "step"}
+var linkKeys = []string{"lesson", "scenario", "run", "shell", "lock", "files", "dialect", "set", "seed", "move", "step"}
 
 // Link encodes the run for [OpenLink]. The step is 1-based; 0 omits it.
 func (r *Recording) Link(step int) (string, error) {
@@ -84,6 +85,8 @@ func (r *Recording) link() (*link, error) {
 		err := r.SaveTrace(&file)
 		l.run = file.Bytes()
 		return l, err
+	case r.IsShell():
+		return &link{shell: true, moves: r.Moves}, nil
 	case r.Plan.forChecker:
 		err := r.Save(&file)
 		l.scenario = linkedFile
@@ -154,17 +157,12 @@ func (l *link) String() string {
 	if l.seed != 0 {
 		add("seed", strconv.FormatUint(l.seed, 10))
 	}
-	for _, m := range l.moves {
-		text := strconv.Itoa(m.At)
-		if m.Fault != nil && m.Lasting {
-			text += " " + injectKeyword
+	if l.shell {
+		add("shell", packShellMoves(l.moves))
+	} else {
+		for _, m := range l.moves {
+			add("move", escape(formatMove(m)))
 		}
-		if !m.isEditMarker() {
-			text += " " + m.String()
-		} else if m.Complete {
-			text += " " + completeKeyword
-		}
-		add("move", escape(text))
 	}
 	add("files", l.packedFiles)
 	if l.step > 0 {
@@ -238,7 +236,7 @@ func parseLink(text string) (*link, error) {
 			return nil, fmt.Errorf("invalid link field %s: %w", quote(part), err)
 		}
 	}
-	if size := len(l.lesson) + len(l.scenario) + len(l.run); size == 0 {
+	if size := len(l.lesson) + len(l.scenario) + len(l.run); size == 0 && !l.shell {
 		return nil, fmt.Errorf("the link has no lesson, scenario or run; expected %s", linkHint)
 	}
 	return l, nil
@@ -259,6 +257,9 @@ func (l *link) parseField(key, value string) (err error) {
 		}
 	case "run":
 		l.run, err = unpack(value)
+	case "shell":
+		l.shell = true
+		l.moves, err = unpackShellMoves(value)
 	case "files":
 		var files []byte
 		if files, err = unpack(value); err == nil {
@@ -277,7 +278,7 @@ func (l *link) parseField(key, value string) (err error) {
 		}
 	case "move":
 		var m Move
-		if m, err = parseMove(value); len(l.moves) == maxLinkMoves {
+		if m, err = parseMove(value); len(l.moves) >= maxLinkMoves {
 			return fmt.Errorf("a link can have at most %d moves", maxLinkMoves)
 		}
 		l.moves = append(l.moves, m)
@@ -285,7 +286,23 @@ func (l *link) parseField(key, value string) (err error) {
 	return err
 }
 
-// parseMove parses an event number followed by the output of [Move.String].
+// formatMove returns a move's event number, followed by its action.
+func formatMove(m Move) string {
+	text := strconv.Itoa(m.At)
+	switch {
+	case m.Command != "":
+		return text + " " + commandMarker + m.Command
+	case m.Fault != nil && m.Lasting:
+		return text + " " + injectKeyword + " " + m.String()
+	case !m.isEditMarker():
+		return text + " " + m.String()
+	case m.Complete:
+		return text + " " + completeKeyword
+	}
+	return text
+}
+
+// parseMove reverses formatMove.
 func parseMove(text string) (Move, error) {
 	number, action, _ := strings.Cut(text, " ")
 	at, err := strconv.Atoi(number)
@@ -294,6 +311,10 @@ func parseMove(text string) (Move, error) {
 		return m, errors.New("expected an event number and an action, as in 57+crash+c1")
 	}
 	if m.Complete = action == completeKeyword; m.Complete || action == "" {
+		return m, nil
+	}
+	if command, ok := strings.CutPrefix(action, commandMarker); ok {
+		m.Command = command
 		return m, nil
 	}
 	if pick, ok := strings.CutPrefix(action, "take "); ok {
@@ -328,6 +349,9 @@ func OpenLink(ctx context.Context, text string, progress func(events int)) (*Rec
 func (l *link) replay(ctx context.Context, progress func(events int)) (*Recording, error) {
 	if l.run != nil {
 		return OpenTrace(bytes.NewReader(l.run))
+	}
+	if l.shell {
+		return recordShell(ctx, l.moves)
 	}
 	s, err := l.loadScenario()
 	if err != nil {

@@ -28,7 +28,7 @@ func (s *Setup) Client(servers []trace.Node, protected trace.Node) *sim.Proc {
 func (s *Setup) config() *service.Config {
 	r := s.Redis
 	return &service.Config{Clients: s.Processes, Program: func(c *service.Client) { s.Program(c) },
-		Servers: s.Servers, Sentinels: r.Sentinels, HasResource: s.Resource, Seed: s.Seed, Locks: s.Locks, Tree: s.Tree, Table: s.Table,
+		Servers: s.Servers, Sentinels: r.Sentinels, HasResource: s.Resource, Seed: s.Seed, NoTTL: s.Shell, Locks: s.Locks, Tree: s.Tree, Table: s.Table,
 		Tick: s.Tick, Timeout: s.Timeout, TimeoutRange: s.TimeoutRange, Lease: r.Lease, RequestTimeout: r.Patience, DownAfter: r.DownAfter,
 		Redis: fakeredis.Options{Disk: r.Disk, Lag: r.Lag, Drift: r.Drift}}
 }

@@ -44,12 +44,14 @@ func (r *Recording) Origin() *Recording {
 	return r
 }
 
-// A Move is a user's intervention in a run. It sets at most one of Fault and Pick. A move with neither marks the point
-// at which an edited lock diverges, and turns off narration.
+// A Move is a user's intervention in a run. It sets at most one of Fault, Pick and Command. A move with none marks the
+// point at which an edited lock diverges, and turns off narration.
 type Move struct {
 	At    int          // number of preceding events; see Recording.Boundary
 	Fault *fault.Fault // the fault or recovery to inject
 	Pick  *Pick        // the simulator step to take next
+	// Command is a line that was typed in a [Shell]. It runs when the previous command has finished.
+	Command string
 
 	// Complete lets every client finish its job after the script ends. It applies only to a move without Fault or Pick.
 	Complete bool
@@ -58,8 +60,8 @@ type Move struct {
 	Lasting bool
 }
 
-// isEditMarker reports whether the move has neither a fault nor a pick, and so marks where an edited lock diverges.
-func (m Move) isEditMarker() bool { return m.Fault == nil && m.Pick == nil }
+// isEditMarker reports whether the move has no fault, pick or command, and so marks where an edited lock diverges.
+func (m Move) isEditMarker() bool { return m.Fault == nil && m.Pick == nil && m.Command == "" }
 
 // String describes the move, in script syntax for a fault or a pick.
 func (m Move) String() string {
@@ -68,6 +70,8 @@ func (m Move) String() string {
 		return m.Fault.String()
 	case m.Pick != nil:
 		return m.Pick.String()
+	case m.Command != "":
+		return m.Command
 	}
 	return "edited lock code"
 }
@@ -122,6 +126,9 @@ const progressInterval = 4096
 // step boundary, before applying any move there, and stops early if atBoundary returns false. If atBoundary is nil,
 // simulator steps can be taken in batches, which is faster.
 func (p *Play) runWithMoves(ctx context.Context, moves []Move, atBoundary func() bool, progress func(events int)) error {
+	if p.shell != nil {
+		return p.shell.replay(ctx, moves, atBoundary)
+	}
 	p.progress = progress
 	for steps := 0; ; steps++ {
 		if steps%progressInterval == 0 {

@@ -36,6 +36,7 @@ type savedRun struct {
 	Recipe       string             `json:"recipe,omitempty"`  // hash of the recipe files that are not embedded; see recipeDigest
 	Legacy       bool               `json:"legacy,omitempty"`  // whether the trace came from a file of version 1 or 2
 	Dialect      lock.Dialect       `json:"dialect,omitempty"` // SQL dialect for recipes that declare none
+	Shell        bool               `json:"shell,omitempty"`   // whether the run is a shell session, which has no scenario
 	Backend      string             `json:"backend"`
 	Seed         uint64             `json:"seed"`
 	Tick         string             `json:"tick"`
@@ -64,6 +65,8 @@ type savedMove struct {
 
 	Complete bool `json:"complete,omitempty"`
 	Lasting  bool `json:"lasting,omitempty"`
+
+	Command string `json:"command,omitempty"`
 }
 
 type savedFault struct {
@@ -107,7 +110,7 @@ func (r *Recording) SaveTrace(w io.Writer) error {
 
 func (r *Recording) metadata() *savedRun {
 	meta := &savedRun{
-		Params: r.Plan.Values(), Backend: r.Result.Backend, Seed: r.Seed,
+		Params: r.Plan.Values(), Backend: r.Result.Backend, Seed: r.Seed, Shell: r.IsShell(),
 		Tick: formatValue(r.Result.timing.Tick), Timeout: formatValue(r.Result.timing.Timeout),
 	}
 	if s := r.Plan.Scenario; s.source != nil {
@@ -138,6 +141,8 @@ func (r *Recording) metadata() *savedRun {
 
 func toSavedMove(m Move) savedMove {
 	switch {
+	case m.Command != "":
+		return savedMove{At: m.At, Command: m.Command}
 	case m.isEditMarker():
 		return savedMove{At: m.At, Complete: m.Complete}
 	case m.Pick != nil:
@@ -253,6 +258,9 @@ func (s *savedRun) plan(t *trace.Trace) (*Plan, error) {
 	if s.Backend == captureBackendName {
 		return capturePlan(t), nil
 	}
+	if s.Shell {
+		return savedShellPlan(t)
+	}
 	recipes := newRecipeFiles("", s.Scenario.Scripts)
 	recipes.dialect = s.Dialect
 	scenario, err := parse(s.Scenario.File, []byte(s.Scenario.YAML), recipes)
@@ -282,6 +290,8 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 	switch {
 	case m.At < 0 || m.At > t.Len():
 		return move, fmt.Errorf("an action at event %d of %d", m.At, t.Len())
+	case m.Command != "":
+		return Move{At: m.At, Command: m.Command}, nil
 	case m.Take != nil && m.Fault == nil:
 		move.Pick = &Pick{currentName(t, m.Take.At), currentName(t, m.Take.From)}
 		return move, nil

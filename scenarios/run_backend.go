@@ -102,4 +102,8 @@ type Setup struct {
 	Resource  bool   // whether there is a resource that the lock protects
 
 	TimeoutRange zk.TimeoutRange // session timeouts that the servers grant
+
+	// Shell is set if the clients run typed commands. Simulated servers then reject TTL znodes, as real ones do by
+	// default, and such a rejection does not end a run on real servers.
+	Shell bool
 }

@@ -18,6 +18,7 @@ type Play struct {
 	world  *Simulation // nil on a live backend, where a step lasts until the script can continue
 	live   LiveBackend // nil in the simulator
 	runner *runner
+	shell  *shellRun // applies the moves of a shell session; nil for a scenario
 	// progress, if not nil, is called periodically with the number of events so far.
 	progress func(events int)
 
@@ -35,6 +36,10 @@ func NewPlay(p *Plan, seed uint64) (*Play, error) { return newPlay(p.Setup(seed,
 // newPlay starts a run in a new simulation. If histories is false, the run cannot be cloned but uses much less memory.
 // See [Simulate].
 func newPlay(s Setup, p *Plan, histories bool) (*Play, error) {
+	var shell *shellRun
+	if p.Scenario.isShell {
+		shell = newShellRun(p, &s)
+	}
 	w, err := Simulate(s, histories)
 	if err != nil {
 		return nil, err
@@ -45,6 +50,9 @@ func newPlay(s Setup, p *Plan, histories bool) (*Play, error) {
 		return nil, err
 	}
 	play.runner.actionHook = play.recordAction
+	if play.shell = shell; shell != nil {
+		shell.play, shell.backend = play, w
+	}
 	return play, nil
 }
 
@@ -201,6 +209,9 @@ func (p *Play) Inject(f fault.Fault) error {
 // Move applies a user's move at the current point. From then on, script steps that are not possible wait or are
 // skipped. Any move other than a Pick also turns off narration and questions.
 func (p *Play) Move(m Move) error {
+	if m.Command != "" {
+		return fmt.Errorf("%s: only a shell session can have commands", quote(m.Command))
+	}
 	p.runner.lenient = true
 	p.runner.silent = p.runner.silent || m.Pick == nil
 	p.runner.completeJobs = p.runner.completeJobs || m.Complete

@@ -13,6 +13,7 @@ import (
 type Scenario struct {
 	File       string
 	isLesson   bool   // whether it is an embedded lesson, for which File is not a path on disk
+	isShell    bool   // whether it stands in for a shell session, which has no source
 	editedLock string // name of the user's recipe that replaces the lock, or ""
 	Title      string
 	Chapter    string // the heading under which the lesson is listed

@@ -17,6 +17,7 @@ var storedMessages = map[string][]string{
 	"faults.txt":  {"answer.", "witness."},
 	"matrix.txt":  {"fault."},
 	"recipe.txt":  {"entry."},
+	"shell.txt":   {"plan."},
 }
 
 // Text translates stored English text, such as a lesson's title or the narration in a trace. It

@@ -17,7 +17,7 @@ type Config struct {
 	Clients            []string
 	Program            func(*Client)
 	Servers, Sentinels int
-	HasResource        bool
+	HasResource, NoTTL bool
 	Seed               uint64
 
 	Locks                                           map[string]int

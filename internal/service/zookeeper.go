@@ -38,7 +38,8 @@ func populateEnsemble(d *Descriptor, w *sim.World, c *Config) error {
 		first := i % len(nodes) // spread the clients over the servers
 		w.Add(name, trace.Process, d.NewClient(c, slices.Concat(nodes[first:], nodes[:first]), resourceNode))
 	}
-	o := zkcore.Options{ServerID: 1, Tick: c.Tick.Milliseconds(), TimeoutRange: c.TimeoutRange, Seed: c.Seed, Epoch: simenv.Epoch.UnixMilli()}
+	o := zkcore.Options{ServerID: 1, Tick: c.Tick.Milliseconds(), TimeoutRange: c.TimeoutRange, Seed: c.Seed, NoTTL: c.NoTTL,
+		Epoch: simenv.Epoch.UnixMilli()}
 	names, tree := d.ServerNames(c.Servers, 0), zk.InitialTree(c.Locks, c.Tree)
 	if len(nodes) == 1 {
 		return startWithTree(w, nodes, names, tree, fakezk.NewServer(o))

@@ -1,0 +1,310 @@
+// Package zkcli interprets the commands of zkCli, ZooKeeper 3.8's command-line client, and prints what zkCli prints.
+// It works with any [zk.Client]. Where zkCli is surprising, it behaves the same and adds a hint.
+package zkcli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/lock"
+	"lockstep/mistake"
+	"lockstep/zk"
+)
+
+var msg = i18n.Area("shell")
+
+// Output receives what a [Terminal] prints.
+type Output interface {
+	// Print receives text that zkCli prints, without the final newline.
+	Print(text string)
+	// Hint receives advice. The function returns it in the current display language.
+	Hint(text func() string)
+}
+
+// Optional methods of a [zk.Client].
+type (
+	requester interface {
+		Do(zk.Request) (zk.Reply, error)
+	}
+	reconnecter interface{ Reconnect() }
+)
+
+// A Terminal holds the state of one zkCli process. It is not safe for concurrent use.
+type Terminal struct {
+	// NeedsSession is set if a command needs a new session that the client cannot open itself. The caller must then
+	// provide a new client and clear the field.
+	NeedsSession bool
+	// Exited is set by the quit command.
+	Exited bool
+
+	out    Output
+	env    lock.Env
+	client zk.Client
+
+	history      []string
+	muted        bool // set by "printwatches off"
+	hasConnected bool // whether the first connection event, which is not printed, has occurred
+	authFailed   bool
+	watches      map[watch]bool
+	watchMode    zk.AddWatchMode // zkCli reuses the last mode of addWatch as its default
+}
+
+// New returns a terminal that prints to out.
+func New(out Output) *Terminal {
+	return &Terminal{out: out, watches: map[watch]bool{}, watchMode: zk.WatchPersistentRecursive}
+}
+
+// Run executes one command line. It must be called from a task of the process that env and client belong to.
+func (t *Terminal) Run(env lock.Env, client zk.Client, line string) {
+	t.env, t.client = env, client
+	t.history = append(t.history, line)
+	t.execute(Split(line))
+	if strings.ContainsAny(line, "“”‘’") {
+		t.hint("hint.curly_quotes")
+	}
+	if strings.ContainsAny(line, "\u00a0\u3000") || strings.Contains(line, " –") || strings.Contains(line, " —") {
+		t.hint("hint.lookalike")
+	}
+}
+
+func (t *Terminal) print(format string, args ...any) { t.out.Print(fmt.Sprintf(format, args...)) }
+
+func (t *Terminal) hint(key string, args ...any) {
+	t.out.Hint(func() string { return msg.T(key, args...) })
+}
+
+// execute runs a command and prints its error, if any.
+func (t *Terminal) execute(words []string) {
+	if len(words) == 0 {
+		t.printUsage()
+		t.print("No command entered")
+		return
+	}
+	c := find(words[0])
+	if c == nil {
+		t.reportUnknown(words[0])
+		return
+	}
+	var err error
+	if c.local != nil {
+		err = c.local(t, words[1:])
+	}
+	switch {
+	case err != nil || t.Exited:
+	case !t.alive(): // zkCli checks this even after a command that needs no session
+		t.print("Not connected")
+		t.hint("hint.not_connected")
+	case c.run != nil:
+		err = t.parseAndRun(c, words[1:])
+	}
+	if err != nil {
+		t.report(c, err)
+	}
+}
+
+// alive reports whether the session is open, as far as the client knows.
+func (t *Terminal) alive() bool {
+	state := t.client.State()
+	return t.NeedsSession || !t.authFailed && state != zk.StateExpired && state != zk.StateClosed
+}
+
+func (t *Terminal) parseAndRun(c *command, words []string) error {
+	if c.ignoresArguments {
+		words = nil
+	}
+	a, err := c.options.parse(words)
+	if err != nil {
+		return err
+	}
+	if a.has('?') {
+		t.print("usage: ls [options] path\n -?   help\n -R   recurse\n -s   stat\n -w   watch")
+	}
+	if len(a.operands) < c.operands {
+		return errUsage
+	}
+	if c.watchForm != "" && len(a.operands) > 1 {
+		t.print("'%s path [watch]' has been deprecated. Please use '%s %s' instead.", c.name, c.name, c.watchForm)
+		t.hint("hint.old_watch")
+		words = slices.Clone(words)
+		words[1] = "-w" // zkCli overwrites this word even if it is the path
+		if a, err = c.options.parse(words); err != nil {
+			return err
+		}
+	}
+	return c.run(t, a)
+}
+
+func (t *Terminal) printUsage() {
+	t.print("ZooKeeper -server host:port -client-configuration properties-file cmd args")
+	for _, c := range commands {
+		t.print("\t%s %s", c.name, c.usage)
+	}
+}
+
+// ShellWords lists the commands that the shell adds to those of zkCli, apart from faults.
+var ShellWords = []string{"sleep", "undo", "reset", "save", "link", "help"}
+
+// replacements maps commands of older releases and of other shells to zkCli's equivalents.
+var replacements = map[string]string{"rmr": "deleteall", "ls2": "ls -s", "rm": "delete", "mkdir": "create", "cat": "get", "exit": "quit"}
+
+func (t *Terminal) reportUnknown(name string) {
+	t.printUsage()
+	t.print("Command not found: Command not found %s", name)
+	names := slices.Concat(Names(), ShellWords)
+	nearest := mistake.Nearest(name, names)
+	if i := slices.IndexFunc(names, func(n string) bool { return strings.EqualFold(n, name) }); i >= 0 {
+		nearest = names[i]
+	}
+	switch {
+	case name == "help":
+		t.hint("hint.help")
+	case replacements[name] != "":
+		t.hint("hint.replaced", "old", name, "new", replacements[name])
+	case nearest != "":
+		t.hint("hint.nearest", "command", nearest)
+	}
+}
+
+func (t *Terminal) showHistory([]string) error {
+	for i := max(0, len(t.history)-11); i < len(t.history); i++ {
+		t.print("%d - %s", i, t.history[i])
+	}
+	return nil
+}
+
+func (t *Terminal) redo(words []string) error {
+	if len(words) == 0 {
+		return nil
+	}
+	i, err := strconv.ParseInt(words[0], 0, 32)
+	last := len(t.history) - 1
+	switch {
+	case err != nil:
+		return numberError(words[0])
+	case i < 0 || int(i) >= last:
+		return cliError("Command index out of range")
+	}
+	words = Split(t.history[i])
+	if len(words) > 0 && words[0] == "redo" {
+		return cliError("No redoing redos")
+	}
+	t.history[last] = t.history[i]
+	t.execute(words)
+	return nil
+}
+
+func (t *Terminal) printWatches(words []string) error {
+	switch {
+	case len(words) > 0:
+		t.muted = words[0] != "on"
+	case t.muted:
+		t.print("printwatches is off")
+	default:
+		t.print("printwatches is on")
+	}
+	return nil
+}
+
+// errUsage makes the terminal print the command's syntax.
+var errUsage = errors.New("invalid operands")
+
+// errUnsupported reports a command that the client has no method for.
+var errUnsupported = errors.New("unsupported by the client")
+
+// A keeperError is an error code with the path that caused it, which is empty if there is none.
+type keeperError struct {
+	code zk.Error
+	path string
+}
+
+// withPath adds a path to an error code from the client.
+func withPath(err error, path string) error {
+	if code, ok := errors.AsType[zk.Error](err); ok {
+		return keeperError{code, path}
+	}
+	return err
+}
+
+// Error returns the message of Java's KeeperException.
+func (e keeperError) Error() string {
+	text := "KeeperErrorCode = " + e.code.Error()
+	switch e.code {
+	case zk.ErrNoWatcher:
+		text = "KeeperErrorCode = No such watcher"
+	case zk.ErrSessionExpired, zk.ErrSessionClosing:
+		text = "KeeperErrorCode = Session expired"
+	}
+	if e.path != "" {
+		text += " for " + e.path
+	}
+	return text
+}
+
+// errorPrefixes holds the text that zkCli prints before the path, for the errors that it rewords.
+var errorPrefixes = map[zk.Error]string{
+	zk.ErrNoNode:                 "Node does not exist: ",
+	zk.ErrNoChildrenForEphemeral: "Ephemerals cannot have children: ",
+	zk.ErrNodeExists:             "Node already exists: ",
+	zk.ErrNotEmpty:               "Node not empty: ",
+	zk.ErrInvalidACL:             "Acl is not valid : ",
+	zk.ErrNoAuth:                 "Insufficient permission : ",
+	zk.ErrBadArguments:           "Arguments are not valid : ",
+	zk.ErrBadVersion:             "version No is not valid : ",
+}
+
+// report prints a command's error, and a hint if one helps.
+func (t *Terminal) report(c *command, err error) {
+	switch e := err.(type) {
+	case keeperError:
+		t.reportCode(c, e)
+	case numberError:
+		t.print("%v", e)
+		t.hint("hint.number")
+	case unknownOptionError:
+		t.print("%v", e)
+		t.hint("hint.option", "usage", c.name+" "+c.usage)
+	default:
+		switch err {
+		case errUsage:
+			t.print("%s %s", c.name, c.usage)
+		case errUnsupported:
+			t.hint("hint.unsupported", "command", c.name)
+		case errRelativePath:
+			t.print("%v", err)
+			t.hint("hint.relative")
+		default:
+			t.print("%v", err)
+		}
+	}
+}
+
+func (t *Terminal) reportCode(c *command, e keeperError) {
+	switch prefix, reworded := errorPrefixes[e.code]; {
+	case !reworded:
+		t.print("%v", e)
+	case e.path == "":
+		t.print("%snull", prefix)
+	default:
+		t.print("%s%s", prefix, e.path)
+	}
+	switch {
+	case e.code == zk.ErrNoNode && c.name == "create":
+		t.hint("hint.parent", "parent", zk.Parent(e.path))
+	case e.code == zk.ErrUnimplemented && c.name == "create":
+		t.hint("hint.ttl")
+	case e.code == zk.ErrInvalidACL && e.path == "" && c.name == "create":
+		t.hint("hint.third_operand")
+	case e.code == zk.ErrInvalidACL:
+		t.hint("hint.acl")
+	case e.code == zk.ErrNotEmpty:
+		t.hint("hint.not_empty", "path", e.path)
+	case e.code == zk.ErrBadVersion:
+		t.hint("hint.bad_version", "path", e.path)
+	case e.code == zk.ErrConnectionLoss:
+		t.hint("hint.connection_loss")
+	}
+}

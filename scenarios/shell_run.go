@@ -1,0 +1,403 @@
+package scenarios
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	"lockstep/lock"
+	"lockstep/scenarios/internal/zkcli"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/zk"
+)
+
+// This file executes the moves of a shell session. The same code runs a command when it is typed and when it is
+// replayed.
+
+// shellPlan returns the plan of a shell session with the given number of clients. It has no lock and no script.
+func shellPlan(clients int) *Plan {
+	p := &Plan{Scenario: &Scenario{File: "shell", Title: shellText.English().T("plan.title"), Goal: shellText.English().T("plan.goal"), isShell: true},
+		Recipe: new(lock.Recipe), Params: map[string]any{}}
+	p.World = defaultWorld(p.service())
+	p.Servers = ServerNames(p.Recipe.On, p.World)
+	for i := range clients {
+		p.Processes = append(p.Processes, "c"+strconv.Itoa(i+1))
+	}
+	return p
+}
+
+// IsShell reports whether the run consists of typed commands; see [Shell].
+func (r *Recording) IsShell() bool { return r.Plan.Scenario.isShell }
+
+// A shellRun applies moves to a backend whose clients run zkCli.
+type shellRun struct {
+	plan    *Plan
+	backend Backend
+	play    *Play // nil on real servers
+	clients map[string]*shellClient
+	entries []ShellEntry // one for each command so far
+	cursor  *trace.Cursor
+	seen    int // number of events that have been reported
+
+	// During a replay, pending holds the moves that remain, and atBoundary is called between simulator steps.
+	pending    []Move
+	atBoundary func() bool
+	intervened bool // whether the last move was not a command
+}
+
+// A shellClient connects the driver to one client's process, which has its own goroutine on real servers.
+type shellClient struct {
+	job     atomic.Pointer[func(Process)] // the work in progress, or nil
+	console *console                      // nil until the client starts; the driver may use it only while job is nil
+}
+
+func (c *shellClient) idle() bool { return c.job.Load() == nil }
+
+// A console is a zkCli process and the output that has not been reported yet.
+type console struct {
+	*zkcli.Terminal
+	name   string
+	lines  []ShellLine
+	events []zk.Event // notifications that the terminal has yet to print
+}
+
+func newConsole(name string) *console {
+	c := &console{name: name}
+	c.Terminal = zkcli.New(c)
+	return c
+}
+
+func (c *console) Print(text string) {
+	c.lines = append(c.lines, ShellLine{ShellOutput, c.name, func() string { return text }})
+}
+
+func (c *console) Hint(text func() string) {
+	c.lines = append(c.lines, ShellLine{ShellHint, c.name, text})
+}
+
+// newShellRun returns a run of a shell plan, and changes the setup to provide its clients.
+func newShellRun(p *Plan, s *Setup) *shellRun {
+	r := &shellRun{plan: p, clients: map[string]*shellClient{}}
+	for _, name := range p.Processes {
+		r.clients[name] = new(shellClient)
+	}
+	s.Program, s.Shell, s.Keep = r.serve, true, true // notifications are read from the events
+	return r
+}
+
+// serve is the program of every client. It runs one job for each order.
+func (r *shellRun) serve(p Process) {
+	p.Phase(trace.Idle, trace.Hold{}, "")
+	for c := r.clients[p.Name()]; ; {
+		p.Wait(p.Order(GoOn))
+		if job := c.job.Load(); job != nil {
+			(*job)(p)
+			c.job.CompareAndSwap(job, nil)
+		}
+	}
+}
+
+// errReplayStopped ends a replay when atBoundary returns false.
+var errReplayStopped = errors.New("the replay was stopped")
+
+// replay opens the first session and applies the moves. It implements [Play.runWithMoves] for a shell plan.
+func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() bool) error {
+	r.pending, r.atBoundary = moves, atBoundary
+	defer func() { r.pending, r.atBoundary = nil, nil }()
+	r.cursor = r.backend.Trace().Cursor()
+	r.backend.Say(shellText.English().T("plan.opening"))
+	err := r.open(ctx, defaultShellClient)
+	r.collect(defaultShellClient, nil)
+	for err == nil && (len(r.pending) > 0 || r.intervened) {
+		switch {
+		case r.intervened: // let the consequences unfold, as in a scenario
+			err = r.simulate(ctx, maxShellWait, r.play.world.quiescent)
+			r.collect(defaultShellClient, nil)
+			r.intervened = false
+		case r.pending[0].Command == "":
+			err = r.applyPending()
+		default:
+			command := r.pending[0].Command
+			r.pending = r.pending[1:]
+			err = r.execute(ctx, command)
+		}
+	}
+	if err == errReplayStopped {
+		return nil
+	}
+	return err
+}
+
+// applyPending applies the next move, which the user made in the player rather than by typing.
+func (r *shellRun) applyPending() error {
+	m := r.pending[0]
+	r.pending = r.pending[1:]
+	m.Lasting, r.intervened = false, true // a shell has no script that could undo a fault
+	if err := r.play.Move(m); err != nil || m.Fault == nil {
+		return err
+	}
+	r.noteFault(*m.Fault)
+	return nil
+}
+
+// execute runs a command and appends its entry. If it returns a [refusal], the command had no effect.
+func (r *shellRun) execute(ctx context.Context, line string) error {
+	c, err := parseShellCommand(line, r.plan.Processes)
+	if err == nil {
+		err = r.check(c)
+	}
+	if err != nil {
+		return err
+	}
+	if r.play == nil {
+		line = zkcli.Redact(line)
+	}
+	entry := ShellEntry{Command: line, From: r.backend.Trace().Len()}
+	r.backend.Say("> " + line)
+	switch {
+	case c.fault != nil:
+		if err = r.inject(*c.fault); err == nil {
+			err = r.settle(ctx)
+		}
+	case c.sleep > 0:
+		if err = r.sleep(ctx, c.sleep); err == nil {
+			err = r.settle(ctx)
+		}
+	default:
+		err = r.runInTerminal(ctx, c.client, c.text)
+	}
+	if err != nil {
+		return err
+	}
+	effects := &shellEffects{slept: c.sleep, isFault: c.fault != nil, usedWatches: map[trace.Node]bool{}}
+	entry.Lines = append(r.collect(c.client, effects), ShellLine{Kind: ShellEffect, text: effects.sentence})
+	entry.To = r.seen
+	r.entries = append(r.entries, entry)
+	return nil
+}
+
+// check returns a refusal if the command cannot run now.
+func (r *shellRun) check(c shellCommand) error {
+	t := r.backend.Trace()
+	switch {
+	case len(r.entries) >= MaxShellCommands:
+		return shellError("error.too_many", "max", MaxShellCommands)
+	case c.fault != nil:
+		return r.checkFault(*c.fault)
+	case c.sleep > 0:
+		if r.play != nil && c.sleep > maxShellTime-r.play.world.world.Now().Sub(0) {
+			return shellError("error.too_late", "max", formatValue(maxShellTime))
+		}
+		return nil
+	}
+	node, _ := t.NodeNamed(c.client)
+	words := zkcli.Split(c.text)
+	switch life := t.Head().Procs[node].Life; {
+	case life == trace.Crashed:
+		return shellError("error.crashed", "who", c.client)
+	case life == trace.Paused:
+		return shellError("error.paused", "who", c.client)
+	case !r.clients[c.client].idle():
+		return shellError("error.busy", "who", c.client)
+	case r.play == nil && len(words) > 1 && words[0] == "connect":
+		return shellError("error.connect_host")
+	}
+	return nil
+}
+
+func (r *shellRun) checkFault(f fault.Fault) error {
+	err := r.backend.Check(f)
+	if err == nil && r.play != nil {
+		err = r.play.world.world.Can(f)
+	}
+	if err != nil {
+		return shellError("error.fault", "reason", err.Error())
+	}
+	return nil
+}
+
+func (r *shellRun) inject(f fault.Fault) error {
+	if err := r.backend.Inject(f); err != nil {
+		return shellError("error.fault", "reason", err.Error()) // real servers cannot check a fault in advance
+	}
+	r.noteFault(f)
+	return nil
+}
+
+// noteFault gives a client that has crashed a new terminal, for use after its restart.
+func (r *shellRun) noteFault(f fault.Fault) {
+	if c := r.clients[f.Node]; c != nil && f.Kind == fault.Crash {
+		c.job.Store(nil)
+		c.console = newConsole(f.Node)
+	}
+}
+
+// open starts a client's zkCli, unless it is running.
+func (r *shellRun) open(ctx context.Context, name string) error {
+	c := r.clients[name]
+	switch {
+	case c.console == nil:
+		c.console = newConsole(name)
+		if err := r.backend.Start(name); err != nil {
+			return err
+		}
+		return r.settle(ctx)
+	case c.console.Exited:
+		console := newConsole(name)
+		c.console = console
+		return r.runJob(ctx, name, func(p Process) { console.Reconnect(p.Place().ZK) })
+	}
+	return nil
+}
+
+func (r *shellRun) runInTerminal(ctx context.Context, name, text string) error {
+	if err := r.open(ctx, name); err != nil {
+		return err
+	}
+	console := r.clients[name].console
+	return r.runJob(ctx, name, func(p Process) { console.Run(p, p.Place().ZK, text) })
+}
+
+// runJob runs a function in a client's process, and waits for its effects.
+func (r *shellRun) runJob(ctx context.Context, name string, job func(Process)) error {
+	c := r.clients[name]
+	c.job.Store(&job)
+	if err := r.backend.Order(name, GoOn); err != nil {
+		return err
+	}
+	if err := r.await(ctx, c.idle); err != nil {
+		return err
+	}
+	if c.idle() && c.console.NeedsSession { // a real client gets a new session only in a new process
+		c.console.NeedsSession = false
+		for _, kind := range []fault.Kind{fault.Crash, fault.Restart} {
+			if err := r.backend.Inject(fault.Fault{Kind: kind, Node: name}); err != nil {
+				return err
+			}
+		}
+	}
+	return r.settle(ctx)
+}
+
+func (r *shellRun) settle(ctx context.Context) error { return r.await(ctx, r.backend.Settled) }
+
+const (
+	// maxShellWait limits the wait for a reply or for the network to settle, which faults can prolong indefinitely.
+	maxShellWait = 30 * time.Second
+	// shellPollInterval is how often a condition is checked on real servers.
+	shellPollInterval = 5 * time.Millisecond
+)
+
+// await lets time pass until the condition holds, or for at most maxShellWait.
+func (r *shellRun) await(ctx context.Context, done func() bool) error {
+	if r.play != nil {
+		return r.simulate(ctx, maxShellWait, done)
+	}
+	for range maxShellWait / shellPollInterval {
+		if err := r.backend.RunFor(ctx, shellPollInterval); err != nil || done() {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *shellRun) sleep(ctx context.Context, d time.Duration) error {
+	if r.play == nil {
+		return r.backend.RunFor(ctx, d)
+	}
+	return r.simulate(ctx, d, func() bool { return false })
+}
+
+// simulate takes simulator steps until the condition holds or the duration has passed. It applies the pending faults
+// and picks as they become due.
+func (r *shellRun) simulate(ctx context.Context, limit time.Duration, done func() bool) error {
+	w := r.play.world.world
+	for end := w.Now().Add(limit); ; {
+		if r.atBoundary != nil && !r.atBoundary() {
+			return errReplayStopped
+		}
+		switch due, ok := w.NextAt(); {
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case w.Err() != nil:
+			return w.Err()
+		case len(r.pending) > 0 && r.pending[0].Command == "" && r.pending[0].At <= w.Trace().Len():
+			if err := r.applyPending(); err != nil {
+				return err
+			}
+		case done():
+			return nil
+		case !ok || due > end:
+			w.Advance(end)
+			return nil
+		default:
+			w.Step()
+		}
+	}
+}
+
+// collect reports the events since the last call. It returns the terminals' output, starting with that of the given
+// client. It also adds the events to effects, unless that is nil.
+func (r *shellRun) collect(first string, effects *shellEffects) (lines []ShellLine) {
+	t := r.backend.Trace()
+	for ; r.seen < t.Len(); r.seen++ {
+		e := r.cursor.At(r.seen)
+		if effects != nil {
+			effects.add(t, &e)
+		}
+		if event, ok := watcherEvent(&e); ok {
+			c := r.clients[t.Name(e.Node)].console
+			c.events = append(c.events, event)
+		}
+	}
+	for _, name := range slices.Concat([]string{first}, r.plan.Processes) {
+		c := r.clients[name]
+		if c.console == nil || !c.idle() {
+			continue
+		}
+		for _, event := range c.console.events {
+			c.console.Notify(event)
+		}
+		lines = append(lines, c.console.lines...)
+		c.console.lines, c.console.events = nil, nil
+	}
+	return lines
+}
+
+var (
+	notificationTypes = map[trace.Op]zk.EventType{
+		trace.Create: zk.EventCreated, trace.Delete: zk.EventDeleted, trace.Set: zk.EventDataChanged, trace.GetChildren: zk.EventChildrenChanged,
+	}
+	connectionStates = map[trace.View]zk.State{
+		trace.Connected: zk.StateConnected, trace.Disconnected: zk.StateDisconnected,
+		trace.SessionExpired: zk.StateExpired, trace.SessionClosed: zk.StateClosed,
+	}
+)
+
+// watcherEvent returns the event that a client's watcher receives at e, if there is one.
+func watcherEvent(e *trace.Event) (zk.Event, bool) {
+	if e.Kind == trace.Recv && e.Msg.Class == trace.Notice {
+		kind, ok := notificationTypes[e.Msg.Op]
+		return zk.Event{Type: kind, State: zk.StateConnected, Path: e.Msg.Path}, ok
+	}
+	for _, change := range e.Changes {
+		if c, ok := change.(*trace.ProcChange); ok && e.Kind == trace.SessionUpdate && c.Old.View != c.New.View {
+			state, ok := connectionStates[c.New.View]
+			return zk.Event{Type: zk.EventSession, State: state}, ok
+		}
+	}
+	return zk.Event{}, false
+}
+
+// A refusal is the error for a line that the shell did not execute. It is formatted in the display language.
+type refusal func() string
+
+func (r refusal) Error() string { return r() }
+
+func shellError(key string, args ...any) error {
+	return refusal(shellNote(key, args...))
+}
