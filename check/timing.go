@@ -19,6 +19,8 @@ const (
 	// maxSoloMoves limits the length of a solo run. If a run reaches the limit, the caller assumes the outcome that
 	// allows more behaviors.
 	maxSoloMoves = 500
+	// maxSoloRecords ends a solo run that keeps creating records, because each move takes time quadratic in their number.
+	maxSoloRecords = 100
 )
 
 // soloRun runs one client with its real durations while the other clients are suspended.
@@ -71,7 +73,7 @@ func (s *soloRun) next(maxMoves int) (move, bool) {
 	c, mv := &s.state.clients[s.client], move{client: uint8(s.client)}
 	timerDue := len(s.due) > 0 && slices.Min(s.due) <= s.now
 	switch {
-	case len(s.path) >= maxMoves || s.ctx.Err() != nil:
+	case len(s.path) >= maxMoves || len(s.state.server.Records) > maxSoloRecords || s.ctx.Err() != nil:
 		return mv, false
 	case c.CanReceive:
 		mv.kind = receive
