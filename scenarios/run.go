@@ -163,7 +163,7 @@ func (r *runner) next() (*waitSpec, error) {
 	case r.completing, r.pc == len(r.code) && r.releasesHolders():
 		return &waitSpec{until: r.canContinue}, nil
 	case r.pc == len(r.code):
-		return &waitSpec{canDrain: true}, nil
+		return &waitSpec{until: r.pollingLimit(), canDrain: true}, nil
 	}
 	in := r.code[r.pc]
 	if in.step == nil { // the jump at the end of a "repeat" step
@@ -196,7 +196,7 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 	case Until:
 		switch s.Until.State {
 		case Ended:
-			return &waitSpec{step: s, canDrain: true}, nil
+			return &waitSpec{step: s, until: r.pollingLimit(), canDrain: true}, nil
 		case Happened:
 			return &waitSpec{step: s, until: r.condition(s.Until), event: s.Until.Event}, nil
 		}
@@ -234,6 +234,8 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 	switch {
 	case w.step == nil:
 		r.ended = true
+	case w.step.Kind == Until && w.step.Until.State == Ended:
+		r.pc++
 	case w.until != nil && !satisfied && r.lenient:
 		r.skip(w.step)
 		r.pc++

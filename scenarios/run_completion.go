@@ -1,6 +1,9 @@
 package scenarios
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // A script is written for one lock. With an edited lock it may end while a client still holds the lock and others are
 // queued, which looks like a deadlock. After a [Move] with Complete set, the runner therefore lets every client finish
@@ -61,4 +64,20 @@ func (r *runner) canContinue() bool {
 	}
 	_, ok := r.nextUnfinished()
 	return ok
+}
+
+// pollingLimit returns a condition that cuts short a wait for the end of the run. An answer to an exercise may poll, and
+// then the run never becomes inactive. The condition is true once the clients have been active for a long time without
+// any key event. It is nil for any other lock, and if a job has a timed pause that could explain the delay.
+func (r *runner) pollingLimit() func() bool {
+	p := r.plan
+	isAnswer := p.Mend.Ask != "" && !p.forChecker && (r.completeJobs || p.Scenario.editedLock != "")
+	if !isAnswer || p.hasTask(func(t *Task) bool { return t.Does != doAcquire && t.For > 0 }) {
+		return nil
+	}
+	return func() bool {
+		sum := r.backend.Trace().Summary()
+		n := len(sum.Landmarks)
+		return n > 0 && sum.Active.Sub(sum.Landmarks[n-1].At) > 2*p.World.Timeout+15*time.Second
+	}
 }

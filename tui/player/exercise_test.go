@@ -54,6 +54,23 @@ func solveDeadlockExercise(t *testing.T) *driver {
 	return d.submit(strings.ReplaceAll(d.m.currentBranch().rec.Plan.Recipe.Inlined(), "PERSISTENT", "EPHEMERAL"))
 }
 
+// A right answer is accepted even if the lesson's script does not suit it.
+func TestUnusualAnswersAreFixes(t *testing.T) {
+	const poll = "def acquire(my):\n    while not create(\"mutex\", EPHEMERAL):\n        pause(500)\n\ndef release(my):\n    delete(\"mutex\")\n"
+	const ttl = "load(\"redis.star\", \"acquire\", \"release\")\nservice = \"redis\"\n"
+	for _, test := range []struct{ lesson, code, note string }{
+		{"crash-persistent", poll, "this lock polls"},
+		{"gone-before-watch", poll, "this lock polls"},
+		{"redis-stale-lock", ttl, "does not count"},
+	} {
+		d, _ := openEditable(t, test.lesson)
+		d.m.SetSize(200, 40)
+		if d.submit(test.code).expect("✓ Fixed.", test.note); !d.m.Solved() {
+			t.Errorf("%s: the answer did not solve the exercise", test.lesson)
+		}
+	}
+}
+
 func TestFixedRunCanBeReopened(t *testing.T) {
 	rec := solveDeadlockExercise(t).m.Recording()
 	if len(rec.Result.Acquired) != 4 {
