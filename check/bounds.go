@@ -66,15 +66,15 @@ func acquireTimeout(job []scenarios.Task) (longest time.Duration) {
 // stopwatch measures a simulated run against its timeBounds.
 //
 // A hold includes any time by which the client is late in releasing the lock. It also includes the time by which the
-// client is late in acquiring a free lock, if it has written a record and a live client's lease runs out as a result.
+// client is late in acquiring a free lock, once it has written a record that may block the others.
 // A client is late while one of its messages or timers is overdue, so the recipe's own sleeps never count.
 type stopwatch struct {
-	clients      []clientTimes
-	measuredTo   time.Duration
-	stalls       int    // number of steps in which a hold exceeded its limit
-	liveExpiry   bool   // the lease of a live client has run out
-	longHold     string // description of the latest hold that exceeded its limit
-	lateSleeping string // description of a sleep that ended after the acquire should have timed out
+	clients       []clientTimes
+	measuredTo    time.Duration
+	stalls        int    // number of steps in which a hold exceeded its limit
+	liveExpiry    bool   // the lease of a live client has run out
+	longHold      string // description of the latest hold that exceeded its limit
+	missedTimeout string // description of a sleep that ended after the acquire should have timed out
 }
 
 type clientTimes struct {
@@ -88,7 +88,7 @@ func (m *monitor) outOfBounds() string {
 	if m.stopwatch.stalls > m.bounds.stalls {
 		return m.stopwatch.longHold
 	}
-	return m.stopwatch.lateSleeping
+	return m.stopwatch.missedTimeout
 }
 
 // rejectRun records that a run had a violation but exceeded the bounds. See monitor.outOfBounds for excess.
@@ -137,42 +137,55 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 		return
 	}
 	m.measureHolds()
-	end := m.now() + step.For
-	if i := slices.Index(m.plan.Processes, step.Pick.Node); step.Count > 0 && i >= 0 && i < len(m.bounds.timeouts) {
-		end = max(end, m.measureSleep(i, step.Count-1))
+	d := step.For
+	if i := slices.Index(m.plan.Processes[:len(m.history)], step.Pick.Node); step.Kind == scenarios.Fire && i >= 0 {
+		d = m.measureSleep(i, step)
 	}
-	expires := m.liveLeaseEndsWithin(end - m.now())
-	m.stopwatch.liveExpiry = m.stopwatch.liveExpiry || expires
-	free := !slices.ContainsFunc(m.stopwatch.clients, func(c clientTimes) bool { return c.countFrom == 0 })
+	live, abandoned := m.leasesEndingWithin(d)
+	m.stopwatch.liveExpiry = m.stopwatch.liveExpiry || live
+	// While a hold or an abandoned lease takes up the time, it does not matter whether a waiter is late.
+	waitersMatter := (live || !abandoned) && !slices.ContainsFunc(m.stopwatch.clients, func(c clientTimes) bool { return c.countFrom == 0 })
 	for i := range m.bounds.maxHolds {
 		c, p := &m.stopwatch.clients[i], m.proc(i)
-		blocksOthers := len(m.holds[i]) > 0 || p.Phase == trace.Releasing || expires && free && m.history[i].writtenRecords != ""
+		blocksOthers := len(m.holds[i]) > 0 || p.Phase == trace.Releasing || waitersMatter && m.history[i].writtenRecords != ""
 		if p.Life == trace.Alive && blocksOthers {
 			c.countFrom = min(c.countFrom, m.nextDue(i))
 		}
 	}
 }
 
-// measureSleep returns the due time of client i's timer with the given index, and records whether the client's acquire
-// times out before then.
-func (m *monitor) measureSleep(i, index int) (due time.Duration) {
-	timers := m.world.Timers(trace.Node(i), "wake")
-	if index >= len(timers) {
-		return 0
+// measureSleep returns the time until the sleep or blocking request that a Fire step ends for client i is due. It
+// records whether the client's acquire times out before then.
+func (m *monitor) measureSleep(i int, step *scenarios.Step) time.Duration {
+	node := trace.Node(i)
+	timers := m.world.Timers(node, "wake")
+	var due time.Duration
+	if step.Count > 0 && step.Count <= len(timers) {
+		due = time.Duration(timers[step.Count-1].Due)
 	}
-	due, timeout := time.Duration(timers[index].Due), m.bounds.timeouts[i]
-	if m.history[i].acquiring && timers[0].Due < timers[index].Due && due-m.stopwatch.clients[i].acquireStart > timeout {
-		m.stopwatch.lateSleeping = msg.T("exceeds.timeout", "who", m.plan.Processes[i], "timeout", timeout)
+	for _, t := range m.world.BlockTimers(node) {
+		if m.world.Meaning(t) == step.Text {
+			due = time.Duration(t.Due)
+		}
 	}
-	return due
+	timeout := m.bounds.timeouts[i]
+	timeoutPending := m.history[i].acquiring && len(timers) > 0 && time.Duration(timers[0].Due) < due // it is the oldest timer
+	if timeoutPending && due-m.stopwatch.clients[i].acquireStart > timeout {
+		m.stopwatch.missedTimeout = msg.T("exceeds.timeout", "who", m.plan.Processes[i], "timeout", timeout)
+	}
+	return max(0, due-m.now())
 }
 
-// liveLeaseEndsWithin reports whether a lease that a live client relies on runs out within d.
-func (m *monitor) liveLeaseEndsWithin(d time.Duration) bool {
-	return slices.ContainsFunc(m.records[0], func(r store.Record) bool {
-		return r.CanExpire() && r.Kind != store.Container && m.timeLeft(0, &r) <= d &&
-			slices.ContainsFunc(m.history, func(c clientHistory) bool { return c.writtenRecords.has(r.Name) })
-	})
+// leasesEndingWithin reports whether a lease that a live client relies on runs out within d, and whether any other
+// lease does.
+func (m *monitor) leasesEndingWithin(d time.Duration) (live, abandoned bool) {
+	for _, r := range m.records[0] {
+		if r.CanExpire() && r.Kind != store.Container && m.timeLeft(0, &r) <= d {
+			reliedOn := slices.ContainsFunc(m.history, func(c clientHistory) bool { return c.writtenRecords.has(r.Name) })
+			live, abandoned = live || reliedOn, abandoned || !reliedOn
+		}
+	}
+	return live, abandoned
 }
 
 // nextDue returns the time at which client i's next message, sleep or step of a SQL statement is due, or forever.
