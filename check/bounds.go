@@ -224,8 +224,8 @@ func (m *monitor) spareHoldTime() time.Duration {
 	return min(spare, m.spareLeaseTime())
 }
 
-// spareIdleTime returns how much time can pass before a lease is about to run out. It returns 0 if there is no lease, or
-// if a client holds the lock or relies on a record.
+// spareIdleTime returns how much time can pass before a lease is about to run out or, if there is none, until the
+// server's next sweep of expired znodes. It returns 0 if a client holds the lock or relies on a record.
 func (m *monitor) spareIdleTime() time.Duration {
 	for i := range m.history {
 		if len(m.holds[i]) > 0 || m.history[i].writtenRecords != "" {
@@ -234,6 +234,9 @@ func (m *monitor) spareIdleTime() time.Duration {
 	}
 	if spare := m.spareLeaseTime(); spare != forever {
 		return spare
+	}
+	if sweeps := m.world.Timers(m.serverNode(0), "sweep"); len(sweeps) > 0 {
+		return time.Duration(sweeps[0].Due) - m.now()
 	}
 	return 0
 }
