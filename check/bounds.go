@@ -225,10 +225,10 @@ func (m *monitor) spareHoldTime() time.Duration {
 }
 
 // spareIdleTime returns how much time can pass before a lease is about to run out or, if there is none, until the
-// server's next sweep of expired znodes. It returns 0 if a client holds the lock or relies on a record.
+// server's next sweep of expired znodes. It returns 0 if a client is using the lock or relies on a record.
 func (m *monitor) spareIdleTime() time.Duration {
 	for i := range m.history {
-		if len(m.holds[i]) > 0 || m.history[i].writtenRecords != "" {
+		if len(m.holds[i]) > 0 || m.proc(i).Phase == trace.Releasing || m.history[i].writtenRecords != "" {
 			return 0
 		}
 	}
