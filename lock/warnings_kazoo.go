@@ -22,7 +22,7 @@ func (m *module) kazooHabit(n syntax.Node, assigned assignments) string {
 		return "warning.kazoo.path"
 	case from(m.usedAsPair(n), m.getsOnlyData):
 		return "warning.kazoo.get"
-	case m.ignoresExistingZnode(n):
+	case m.ignoresExistingZnode(n) && slices.Contains(m.definedNames(), "acquire"): // only a lock needs one owner
 		return "warning.kazoo.exists"
 	}
 	return ""

@@ -1,4 +1,0 @@
-def acquire(my):
-    print("hello")
-def release(my):
-    pass
