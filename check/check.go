@@ -80,7 +80,7 @@ func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Ou
 			} else {
 				out.merge(r)
 			}
-			o.ignoreDelays = r.ignoredDelays
+			o.ignoreDelays, o.ranked = r.ignoredDelays, r.ranked
 			fencing = cmp.Or(fencing, r.Fencing)
 			if out.Fencing = fencing; !out.Complete {
 				return out, nil

@@ -24,8 +24,8 @@ func (m *model) faultMoves(w *world, list []move) []move {
 		if c.Finished || c.HaltErr != nil {
 			continue
 		}
-		add(!w.hasTwin(i, i+1), Crash, i, 0)
-		if w.hasTwin(i, i-1) {
+		add(!m.hasTwin(w, i, i+1), Crash, i, 0)
+		if m.hasTwin(w, i, i-1) {
 			continue
 		}
 		add(svc.Leases && w.ownsRecords(i) || svc.Sessions && !w.history[i].sessionExpired, Expiry, i, 0)

@@ -33,6 +33,7 @@ type model struct {
 	server            *store.Model
 	automata          []*client.Automaton // indexed by client; interchangeable clients share one
 	tokens            *tokenIndex         // nil if the recipe does not use unique()
+	tokenTwins        [MaxClients]bool    // the client differs from the previous one only in the name in its tokens
 	timingCache       map[timingQuery]time.Duration
 	abstraction       lock.Abstraction
 	unorderedListings map[trace.Spot]bool // see lock.Recipe.UnorderedListings
@@ -102,11 +103,14 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	if recipe.Mentions("unique") {
 		m.tokens = newTokenIndex(p.Processes)
 	}
-	symmetric := !o.Apart && m.tokens == nil && len(p.Always) == 0 && !recipe.Mentions(".name")
+	symmetric := !o.Apart && len(p.Always) == 0 && !recipe.Mentions(".name") && (m.tokens == nil || recipe.Unobserved().Tokens)
 	for i, name := range p.Processes {
 		if symmetric && i > 0 && reflect.DeepEqual(p.Job(name), p.Job(p.Processes[i-1])) {
-			m.automata = append(m.automata, m.automata[i-1])
-			continue
+			if m.tokens == nil {
+				m.automata = append(m.automata, m.automata[i-1])
+				continue
+			}
+			m.tokenTwins[i] = err == nil && m.server.SessionID(0) == 0
 		}
 		m.automata = append(m.automata, client.New(client.Config{Name: name, Program: setup.Program, DelayedDelivery: m.delayedDelivery,
 			Visible: visibleToClient(recipe),

@@ -55,7 +55,7 @@ func (mv move) hasClient() bool {
 // enabledMoves appends the moves that are enabled in w to list.
 func (m *model) enabledMoves(w *world, list []move) []move {
 	for i := range w.clients {
-		if !w.hasTwin(i, i-1) {
+		if !m.hasTwin(w, i, i-1) {
 			list = m.clientMoves(w, i, list)
 		}
 	}
@@ -82,8 +82,15 @@ func (m *model) enabledMoves(w *world, list []move) []move {
 
 // hasTwin reports whether clients i and k are interchangeable and have not made a move yet. The search lets only the
 // first of such clients move and only the last crash, which omits runs that differ only in the clients' names.
-func (w *world) hasTwin(i, k int) bool {
-	return k >= 0 && k < len(w.clients) && !w.clients[i].started && w.clients[i] == w.clients[k] && w.history[i] == w.history[k]
+func (m *model) hasTwin(w *world, i, k int) bool {
+	if k < 0 || k >= len(w.clients) || w.clients[i].started {
+		return false
+	}
+	twin := w.clients[k]
+	if m.tokenTwins[max(i, k)] && twin.ID == w.clients[i].ID { // each has its own automaton
+		twin.State = w.clients[i].State
+	}
+	return w.clients[i] == twin && w.history[i] == w.history[k]
 }
 
 func (m *model) clientMoves(w *world, i int, list []move) []move {

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"regexp"
 	"slices"
 	"time"
 
@@ -200,14 +199,14 @@ func (r *replay) skipTime(d time.Duration) {
 	}
 }
 
-var tokenNumber = regexp.MustCompile(`#[0-9]+`)
-
 // counterpart finds the model's record with index mv.arg in the simulator. It returns the zero Record if the simulator
-// has no such record. Token numbers are ignored, because the model and the simulator may assign them differently.
+// has no such record.
 func (r *replay) counterpart(mv move) store.Record {
-	name := tokenNumber.ReplaceAllString(r.state.server.Records[mv.arg].Name, "#")
-	if k := slices.IndexFunc(r.records[0], func(rec store.Record) bool { return tokenNumber.ReplaceAllString(rec.Name, "#") == name }); k >= 0 {
-		return r.records[0][k]
+	id := identify(r.state.server.Records, int(mv.arg))
+	for k, rec := range r.records[0] {
+		if identify(r.records[0], k) == id {
+			return rec
+		}
 	}
 	return store.Record{}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"lockstep/check/internal/store"
 	"lockstep/scenarios"
 )
 
@@ -34,10 +35,12 @@ type Options struct {
 	// Progress, if set, is called regularly during the search.
 	Progress func(Size)
 
-	skipVariants bool // do not call Outcome.checkVariants
-	ignoreDelays bool // an earlier search in this check had to use lock.Abstraction.IgnoreDelays
-	strictErrors bool // report errors even after a holder's lease has expired; see rules.strictErrors
-	goal         goal
+	skipVariants  bool             // do not call Outcome.checkVariants
+	ignoreDelays  bool             // an earlier search in this check had to use lock.Abstraction.IgnoreDelays
+	ranked        store.CounterSet // counters that the search compares by rank; see rankIndex
+	exactCounters bool             // comparing counters by rank has failed
+	strictErrors  bool             // report errors even after a holder's lease has expired; see rules.strictErrors
+	goal          goal
 }
 
 func (o *Options) requestLimit(p *scenarios.Plan) int { return cmp.Or(o.Requests, p.Mend.Requests) }
@@ -69,7 +72,8 @@ type Result struct {
 	unbounded         bool
 	excusedError      bool // an error went unreported because a holder's lease had expired
 	sawTimeout        bool
-	ignoredDelays     bool // the search used lock.Abstraction.IgnoreDelays
+	ignoredDelays     bool             // the search used lock.Abstraction.IgnoreDelays
+	ranked            store.CounterSet // counters that the search compared by rank
 	everAcquired      bool
 	sawLeases         bool
 	sampledOrders     bool // a listing had too many children to try every order

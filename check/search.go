@@ -18,11 +18,11 @@ func Search(ctx context.Context, p *scenarios.Plan, o Options) (*Result, error) 
 	if reason := unsearchableReason(p, &o); reason != "" {
 		return &Result{Requests: o.requestLimit(p), Doubts: []error{errors.New(reason)}, randomOnly: true}, nil
 	}
-	r, err := search(ctx, p, &o, lock.Abstraction{WidenLoops: true, IgnoreDelays: o.ignoreDelays})
+	r, err := search(ctx, p, &o, lock.Abstraction{WidenLoops: true, IgnoreDelays: o.ignoreDelays || serviceOf(p).Sessions})
 	if err == errTooCoarse {
 		r, err = search(ctx, p, &o, lock.Abstraction{})
 	}
-	if err == nil && r.unbounded { // the growing value may be only a backoff counter
+	if err == nil && r.unbounded && !r.ignoredDelays { // the growing value may be only a backoff counter
 		if coarse, err := search(ctx, p, &o, lock.Abstraction{WidenLoops: true, IgnoreDelays: true}); err == nil && (coarse.Holds() || coarse.Mistake != nil) {
 			r = coarse
 		}
@@ -45,6 +45,7 @@ type searcher struct {
 
 	unconfirmed [NeedsFencing + 1]int // number of consecutive failed replays, by kind of violation
 	tooCoarse   bool
+	counters    counterMonitor
 	needsIdle   bool // the search must start over with clients that stay connected; see model.reliesOnClose
 }
 
@@ -55,7 +56,11 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 	}
 	defer m.close()
 	s := &searcher{model: m, options: o, graph: newGraph(len(p.Processes)), result: &Result{Requests: o.requestLimit(p)}}
+	s.monitorCounters()
 	limit := s.explore()
+	if other := s.counters.restartWith; other != nil && s.result.Mistake == nil {
+		return search(ctx, p, other, a)
+	}
 	if s.needsIdle && s.result.Mistake == nil {
 		return search(ctx, withIdleEnd(p), o, a)
 	}
@@ -66,7 +71,7 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 	switch {
 	case errors.Is(ctx.Err(), context.Canceled):
 		return nil, ctx.Err()
-	case s.tooCoarse, a.IgnoreDelays && m.sleptWithLease && s.result.Mistake == nil:
+	case s.tooCoarse, a.IgnoreDelays && m.recipe.IgnoresDelays() && m.sleptWithLease && s.result.Mistake == nil:
 		return nil, errTooCoarse
 	}
 	s.finishResult(limit)
@@ -74,7 +79,7 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 }
 
 func (s *searcher) done() bool {
-	return s.result.Mistake != nil || s.tooCoarse || s.needsIdle || s.unsupportedFeature != "" || s.ctx.Err() != nil
+	return s.result.Mistake != nil || s.tooCoarse || s.counters.restartWith != nil || s.needsIdle || s.unsupportedFeature != "" || s.ctx.Err() != nil
 }
 
 // explore builds the state graph. If a limit or an unsupported feature stops it, it returns a message that describes
@@ -103,6 +108,7 @@ func (s *searcher) explore() (limit string) {
 		for _, mv := range enabled {
 			s.apply(next.copyFrom(w), mv)
 			s.result.Steps++
+			s.checkCounters(state, w.server, next.server)
 			if to := g.add(next, state, mv); s.mayRecur(w, mv) {
 				g.edges = append(g.edges, uint32(to))
 			}
@@ -168,7 +174,8 @@ func (s *searcher) finishResult(limit string) {
 	r := s.result
 	r.Complete = limit == "" && r.Mistake == nil
 	r.sawLeases, r.everAcquired, r.sampledOrders = s.sawLeases, s.rules.everAcquired, s.sampledOrders
-	r.excusedError, r.sawTimeout, r.ignoredDelays = s.rules.excusedError, s.rules.sawTimeout, s.abstraction.IgnoreDelays
+	r.excusedError, r.sawTimeout, r.ignoredDelays = s.rules.excusedError, s.rules.sawTimeout, s.abstraction.IgnoreDelays && s.recipe.IgnoresDelays()
+	r.ranked = s.options.ranked
 	if r.Mistake != nil {
 		return
 	}

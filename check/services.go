@@ -26,7 +26,9 @@ type serviceModel struct {
 var serviceModels = [...]serviceModel{
 	lock.ZooKeeper: {
 		newStore: func(recipe *lock.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error) {
-			return store.NewZooKeeper(zk.InitialTree(setup.Locks, setup.Tree), len(setup.Processes)*(o.Budget[Restart]+1), visibleStat(recipe, o))
+			visible := visibleStat(recipe, o)
+			visible.Offset = o.ranked
+			return store.NewZooKeeper(zk.InitialTree(setup.Locks, setup.Tree), len(setup.Processes)*(o.Budget[Restart]+1), visible)
 		},
 		records: func(server sim.Node, _ bool) []store.Record {
 			if s, standalone := server.(*fakezk.Server); standalone {

@@ -1,0 +1,62 @@
+package check
+
+import (
+	"slices"
+
+	"lockstep/check/internal/store"
+	"lockstep/scenarios"
+	"lockstep/zk"
+)
+
+// counterMonitor decides when a search must start over to compare counters in the other way. A search uses exact
+// numbers until a counter grows more than it would without retries.
+type counterMonitor struct {
+	rankable     store.CounterSet // counters that are part of the state, but whose values do not matter
+	maxGrowth    int
+	newestServer uint32   // ID of the newest server state whose growth was checked
+	restartWith  *Options // nil while the search can continue
+}
+
+func (s *searcher) monitorCounters() {
+	p, o := s.plan, s.options
+	if o.ranked != (store.CounterSet{}) {
+		s.graph.ranks = &rankIndex{graph: s.graph, states: map[string]int{}, templates: map[string]uint32{}}
+		return
+	}
+	if !serviceOf(p).Tree || o.exactCounters {
+		return
+	}
+	u, v := s.recipe.Unobserved(), visibleStat(s.recipe, o)
+	s.counters.rankable = store.CounterSet{
+		store.Sequence: u.Sequences && v.Sequence && !v.Cversion && !fixesSequenceNumbers(p),
+		store.Version:  u.Versions && v.Version,
+		store.Zxid:     u.Zxids && (v.Czxid || v.Mzxid || v.Pzxid),
+	}
+	s.counters.maxGrowth = totalAcquires(p) + 1
+	for _, n := range o.Budget {
+		s.counters.maxGrowth += n
+	}
+}
+
+// fixesSequenceNumbers reports whether a plan may refer to particular sequence numbers, or starts near their overflow.
+func fixesSequenceNumbers(p *scenarios.Plan) bool {
+	const maxStart = 10_000
+	return slices.ContainsFunc(p.Setup(0, false).Tree, func(z zk.Znode) bool { return isSequential(z.Path) || z.Next < 0 || z.Next > maxStart }) ||
+		slices.ContainsFunc(p.Processes, func(name string) bool { return hasTask(p.Job(name), "delete") })
+}
+
+// checkCounters examines a move from the given state, which changed the server from before to after.
+func (s *searcher) checkCounters(state int, before, after *store.State) {
+	switch c := &s.counters; {
+	case s.graph.ranks != nil:
+		if s.options.ranked[store.Sequence] && s.recipe.CutsSequence() || before != after && !s.graph.ranks.areHighest(before.Incremented(after), state) {
+			c.restartWith = new(*s.options)
+			c.restartWith.ranked, c.restartWith.exactCounters = store.CounterSet{}, true
+		}
+	case c.rankable != store.CounterSet{} && after.ID > c.newestServer:
+		if c.newestServer = after.ID; s.server.Growth(after, c.rankable) > c.maxGrowth {
+			c.restartWith = new(*s.options)
+			c.restartWith.ranked = c.rankable
+		}
+	}
+}
