@@ -35,14 +35,17 @@ func (r *Recording) Real() bool { return r.Result.Backend != simBackendName }
 // Captured reports whether the recording was captured from real clients, without a script. See [FromCapture].
 func (r *Recording) Captured() bool { return r.Result.Backend == captureBackendName }
 
-// CheckEditable returns an error if the run is known to be read-only. For a run that was loaded from a file, a nil
-// result is provisional until a replay has reproduced the trace.
+// CheckEditable returns an error if the run is known to be read-only or has no lock code. For a run that was loaded
+// from a file, a nil result is provisional until a replay has reproduced the trace.
 func (r *Recording) CheckEditable() error {
 	if r.Captured() {
 		return errCapturedRun
 	}
 	if r.Real() {
 		return errRealRun
+	}
+	if r.IsShell() {
+		return errors.New("a shell session has no lock code; continue it with lockstep shell")
 	}
 	if r.replay != nil && r.replay.TryLock() { // the mutex is held during a replay, which this method must not wait for
 		defer r.replay.Unlock()

@@ -90,6 +90,9 @@ func TestShellReopens(t *testing.T) {
 		}
 	}
 
+	if saved.CheckEditable() == nil {
+		t.Error("a shell session offers lock code to edit")
+	}
 	if options, err := saved.OptionsAt(t.Context(), s.Entries()[2].From); err != nil || len(options.Faults()) == 0 {
 		t.Errorf("OptionsAt = %v, %v; want some faults", options, err)
 	}
