@@ -216,10 +216,14 @@ func (s *soloRun) keepsAlive(r *store.Record) bool {
 		return false
 	}
 	age, acquiring := c.leaseAge, c.Proc.Phase == trace.Acquiring && len(c.Holds) == 0
+	hold := s.maxHold[s.client]
+	if len(c.Holds) > 0 { // while the client releases one of several holds, left already allows for all of them
+		hold -= s.elapsedHold(s.state, s.client)
+	}
 	for {
 		// The age of a lease that the client shares but did not start is unknown. Assume that the lease lasts until the
 		// client acquires the lock. If it is too short, it will expire during the hold instead.
-		if c.Proc.Phase == trace.Holding && (acquiring && !s.slept || c.leases.has(r.Name) && s.now+s.maxHold[s.client] < left) {
+		if c.Proc.Phase == trace.Holding && (acquiring && !s.slept || c.leases.has(r.Name) && s.now+hold < left) {
 			return true
 		}
 		mv, ok := s.next(maxSoloMoves)
