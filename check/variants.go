@@ -32,7 +32,8 @@ type coverage struct {
 
 // checkVariants checks the variants of the plans. It returns the outcome for a variant that has a bug, or else out.
 func (out *Outcome) checkVariants(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
-	if o.skipVariants || out.Plan.Mend.HasProperties() { // an exercise specifies its own trials
+	// An exercise specifies its own trials, and a finding for the requested bounds takes precedence.
+	if o.skipVariants || out.Plan.Mend.HasProperties() || out.Fencing != nil {
 		return out, nil
 	}
 	clients := max(2, ContendingClients(out.Plan))
