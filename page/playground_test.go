@@ -85,6 +85,8 @@ func TestPlayground(t *testing.T) {
 	b.awaitText(".ideas", "delay c1")
 	b.do(chromedp.KeyEvent(kb.Escape), chromedp.Click(chromedp.CSS("[data-node=c1]")))
 	b.awaitText(".ideas", "crash c1")
+	b.click(".ideas summary", "Outcome")
+	b.awaitText(".ideas details p", "c1's session expires")
 	b.click(".ideas a", "crash c1")
 	b.awaitText("#why", "c1 crashes")
 	expect(b, countExpr(".crashed[data-node=c1]"), 1)
