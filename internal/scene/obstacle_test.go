@@ -11,7 +11,7 @@ import (
 	"lockstep/tui/uitest"
 )
 
-func TestOutlookNamesWhatBlocksWaiters(t *testing.T) {
+func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {
 	for _, c := range []struct {
 		lesson string
 		faults []string
@@ -36,10 +36,10 @@ func TestOutlookNamesWhatBlocksWaiters(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var outlooks []string
-		eachStep(branch, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { outlooks = append(outlooks, s.Outlook) })
-		if !slices.Contains(outlooks, c.want) {
-			t.Errorf("%s, %v: no step has the outlook %q: %q", c.lesson, c.faults, c.want, outlooks)
+		var captions []string
+		eachStep(branch, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { captions = append(captions, s.Headline, s.Outlook) })
+		if !slices.Contains(captions, c.want) {
+			t.Errorf("%s, %v: no step has the caption %q: %q", c.lesson, c.faults, c.want, captions)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/internal/i18n"
@@ -59,7 +60,7 @@ func (b *builder) headline() (text string, alarm bool) {
 	case len(holders) == 0 && !b.hasLock:
 		return "", false
 	case len(holders) == 0:
-		return msg.T("headline.free"), false
+		return cmp.Or(b.obstacle(), msg.T("headline.free")), false
 	case len(b.state.Holders()) == 0:
 		return clientSentence("headline.first", holders), false
 	case len(b.trace.Places) > 1:
@@ -72,8 +73,12 @@ func (b *builder) outlook() string {
 	if names := b.clientNames(func(c *Client) bool { return c.Notified }); len(names) > 0 {
 		return clientSentence("outlook.notified", names)
 	}
-	if text := b.obstacle(); text != "" {
-		return text
+	switch obstacle := b.obstacle(); {
+	case obstacle == "":
+	case obstacle == b.Headline:
+		return ""
+	default:
+		return obstacle
 	}
 	if names := b.clientNames(func(c *Client) bool { return c.Next }); len(names) > 0 {
 		if b.Alarm { // the holder may never release the lock
