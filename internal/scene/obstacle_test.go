@@ -37,7 +37,9 @@ func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {
 			t.Fatal(err)
 		}
 		var captions []string
-		eachStep(branch, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { captions = append(captions, s.Headline, s.Outlook) })
+		eachStep(branch, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+			captions = append(captions, s.Headline, s.Outlook)
+		})
 		if !slices.Contains(captions, c.want) {
 			t.Errorf("%s, %v: no step has the caption %q: %q", c.lesson, c.faults, c.want, captions)
 		}

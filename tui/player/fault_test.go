@@ -62,7 +62,7 @@ func TestFaultOutcomeIsShownInFull(t *testing.T) {
 		if !strings.Contains(flatten(d.press(" ").screen()), outcome) {
 			t.Errorf("the outcome is incomplete:\n%s", d.screen())
 		}
-		d.press("down").expectAbsent("c1 disconnects", "the reply to c1").press(" ").expect("c1's delete request is lost")
+		d.press("down").expectAbsent("c1 disconnects", "the reply to c1").press(" ").expect("After 17 ms: the reply to")
 	}
 }
 
