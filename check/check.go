@@ -15,9 +15,7 @@ type Outcome struct {
 	Budget  Budget
 	Certain int // largest number of clients for which the search was conclusive and found no bug
 
-	// Only [Exercise] sets these fields.
-	Property scenarios.Property // the part of the goal that Mistake violates
-	Notes    []string           // ways in which a right answer is wasteful
+	Property scenarios.Property // the part of the goal that Mistake violates; set only by [Exercise]
 
 	faults [numAllFaults]int
 }

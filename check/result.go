@@ -61,6 +61,7 @@ type Result struct {
 	Mistake  *Finding // a violation that is a bug in the lock
 	Fencing  *Finding // a violation that can be made harmless only by fencing tokens
 	Doubts   []error  // reasons why finding no violation does not prove the lock correct
+	Notes    []string // ways in which a right answer is wasteful; set only by [Exercise]
 
 	Runs      int     // number of completed random runs
 	Unreached []int   // lines of the recipe that never ran
