@@ -1,0 +1,42 @@
+package sweep
+
+import (
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+	"lockstep/tui/told"
+)
+
+// A display holds what the learner sees of an experiment.
+type display struct {
+	rec     *scenarios.Recording
+	preview string // of the learner's fault, if any
+	branch  int    // number of events before the learner's fault, or 0
+	steps   []step // the steps that end after the branch point
+	summary []string
+}
+
+// A step holds what is displayed for the events in [From, N).
+type step struct {
+	scenarios.Stop
+	number    int
+	narration string
+	picture   *scene.Scene
+}
+
+// show walks through a run as the terminal and the pages do.
+func show(rec *scenarios.Recording, preview string) *display {
+	d := &display{rec: rec, preview: preview}
+	if len(rec.Moves) > 0 {
+		d.branch = rec.Moves[0].At
+	}
+	w, layout := told.NewWalkthrough(rec, nil), scene.NewLayout(rec.Trace)
+	for i, s := range w.Steps() {
+		if s.N > d.branch {
+			d.steps = append(d.steps, step{s.Stop, i + 1, s.Why, layout.At(s.Moment.Cursor, s.From)})
+		}
+	}
+	for _, part := range w.Summary(true) {
+		d.summary = append(d.summary, part.Text)
+	}
+	return d
+}
