@@ -9,7 +9,7 @@
 //   - [Count] runs a plan in the simulator and returns its [Result].
 //   - [Record] also keeps the events, in a [Recording] that can be inspected, branched and saved.
 //   - [Run] runs a plan on any [Backend]: a [Simulation] or real servers.
-//   - [NewShell] starts a session of typed zkCli commands.
+//   - [NewShell] starts a session of typed zkCli commands, and [NewTaskShell] one with a goal.
 //   - [OpenTrace] and [OpenLink] load a run that was saved or shared.
 //
 // # Source files
@@ -21,7 +21,7 @@
 //   - plan: binding a scenario to a plan, and deriving variants of a plan
 //   - run: the script runner, clients' jobs, backends and results
 //   - recording: steps, branches, replays, trace files and saved scenarios
-//   - shell: typed zkCli commands and faults, as moves
+//   - shell: typed zkCli commands and faults, as moves, and guided tasks
 //   - link: encoding runs as links
 //   - lesson: the built-in lessons, learning paths, questions, cards and exercises
 //

@@ -33,7 +33,8 @@ type Shell struct {
 
 	run       *shellRun
 	moves     []Move
-	discarded []Move // the moves before the last reset, which undo restores
+	discarded []Move     // the moves before the last reset, which undo restores
+	judge     *taskJudge // nil if there is no task
 }
 
 // A ShellEntry is a line of input with its output.
@@ -48,11 +49,12 @@ type ShellEntry struct {
 type ShellLineKind uint8
 
 const (
-	ShellOutput ShellLineKind = iota // what zkCli prints
-	ShellHint                        // advice about zkCli's behavior
-	ShellEffect                      // the sentence that explains a command's effect
-	ShellNote                        // the result of a command such as "undo" or "link"
-	ShellError                       // the reason why a line was not executed
+	ShellOutput   ShellLineKind = iota // what zkCli prints
+	ShellHint                          // advice about zkCli's behavior
+	ShellEffect                        // the sentence that explains a command's effect
+	ShellNote                          // the result of a command such as "undo" or "link"
+	ShellError                         // the reason why a line was not executed
+	ShellProgress                      // a change in the progress of the task
 )
 
 // A ShellLine is a piece of output.
@@ -122,6 +124,8 @@ func (s *Shell) Load(ctx context.Context, r *Recording) error {
 	switch {
 	case !r.IsShell():
 		return shellError("error.not_shell")
+	case s.judge != nil:
+		return errors.New("a saved session cannot be loaded into a task")
 	case s.Real():
 		for _, m := range r.Moves {
 			if m.Command == "" {
@@ -187,6 +191,7 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 	}
 	var note func() string
 	var err error
+	before := s.Progress()
 	_, text := cutClient(line)
 	switch words := zkcli.Split(text); {
 	case strings.TrimSpace(line) == "" || strings.HasPrefix(strings.TrimSpace(line), "#"):
@@ -196,6 +201,10 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 		}
 	case len(line) <= MaxShellLine && len(words) > 0 && shellActions[words[0]] != nil:
 		note, err = shellActions[words[0]](s, ctx, words[1:])
+	case len(words) == 1 && taskActions[words[0]] != nil && s.judge == nil:
+		err = refusal(func() string { return taskText.T("none", "command", words[0]) })
+	case len(words) == 1 && taskActions[words[0]] != nil:
+		note = taskActions[words[0]](s.judge, before)
 	default:
 		if err = s.append(ctx, line); err == nil {
 			entry = s.run.entries[len(s.run.entries)-1]
@@ -207,6 +216,7 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 	} else if note != nil {
 		entry.Lines = []ShellLine{{Kind: ShellNote, text: note}}
 	}
+	entry.Lines = slices.Concat(entry.Lines, s.progressLines(before))
 	return entry, err
 }
 
@@ -217,6 +227,7 @@ func (s *Shell) append(ctx context.Context, line string) error {
 		return errors.Join(err, s.restart(context.WithoutCancel(ctx), s.moves))
 	}
 	if err == nil {
+		s.judge.forget(len(s.moves))
 		entry := s.run.entries[len(s.run.entries)-1]
 		s.moves, s.discarded = append(s.moves, Move{At: entry.From, Command: entry.Command}), nil
 	}
@@ -238,7 +249,7 @@ func (s *Shell) undo(ctx context.Context, args []string) (func() string, error) 
 		return nil, shellError("error.real")
 	case len(args) > 0:
 		return nil, shellError("error.operands", "command", "undo")
-	case n > 0:
+	case n > len(s.setupMoves()):
 		return shellNote("note.undone", "command", s.moves[n-1].String()), s.restart(ctx, s.moves[:n-1])
 	case s.discarded == nil:
 		return nil, shellError("error.nothing_to_undo")
@@ -256,10 +267,14 @@ func (s *Shell) reset(ctx context.Context, args []string) (func() string, error)
 		return nil, shellError("error.real")
 	case len(args) > 0:
 		return nil, shellError("error.operands", "command", "reset")
-	case len(s.moves) > 0:
+	case len(s.moves) > len(s.setupMoves()):
 		s.discarded = s.moves
 	}
-	return shellNote("note.reset"), s.restart(ctx, nil)
+	note := shellNote("note.reset")
+	if s.judge != nil {
+		note = func() string { return taskText.T("reset") }
+	}
+	return note, s.restart(ctx, s.setupMoves())
 }
 
 func (s *Shell) save(ctx context.Context, args []string) (func() string, error) {

@@ -84,6 +84,9 @@ func (s *Shell) Complete(line string) (lines []string) {
 	switch words, t := strings.Fields(before), s.Trace(); {
 	case len(words) == 0:
 		candidates = slices.Concat(zkcli.Names(), zkcli.ShellWords, fault.Words())
+		if s.judge != nil {
+			candidates = append(candidates, sortedKeys(taskActions)...)
+		}
 	case isFault(words, nil):
 		for n, node := range t.Nodes {
 			if node.Serves() || t.Head().Procs[n].Phase != trace.NotStarted {

@@ -5,11 +5,13 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"strings"
 
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/linemode"
+	"lockstep/internal/textfile"
 	"lockstep/scenarios"
 	"lockstep/tui/userio"
 )
@@ -19,7 +21,7 @@ func newShellCmd() *cobra.Command {
 	var force bool
 	var security securityFlags
 	cmd := &cobra.Command{
-		Use:   "shell [SAVED]",
+		Use:   "shell [TASK | SAVED]",
 		Short: "Type zkCli commands and inject faults",
 		Long: `Run the commands of zkCli, ZooKeeper's command-line client, on a simulated or
 real server. One sentence explains the effect of each command. Lockstep's own
@@ -33,16 +35,21 @@ Besides zkCli's commands, the shell accepts:
   save FILE     write the session as a trace file
   link          print a link to the session
 
+TASK is a guided task, which adds the commands goal, hint and solution: tree,
+ephemeral, watch, version, lock, herd, queue, fencing, or a .yaml file.
+
 SAVED is a trace file or a link to continue from. With --on, its commands are
 repeated on real servers.
 
 A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 		Example: `  lockstep shell
+  lockstep shell tree
   lockstep shell < tutorial.txt
   lockstep shell session.trace
   lockstep shell session.trace --on real
   lockstep shell --on zk://127.0.0.1:2181`,
-		Args: cobra.MaximumNArgs(1),
+		Args:              cobra.MaximumNArgs(1),
+		ValidArgsFunction: cobra.FixedCompletions(scenarios.TaskNames(), cobra.ShellCompDirectiveDefault),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx := cmd.Context()
 			if on == "real" {
@@ -54,14 +61,19 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 			}
 			target.Log = logTo(cmd)
 			defer target.Close()
-			saved, err := openSavedShell(cmd, args)
+			task, saved, err := openShellArg(cmd, args)
 			if err != nil {
 				return err
 			}
 			var shell *scenarios.Shell
-			if target.Real() {
+			switch {
+			case task != nil && target.Real():
+				return errors.New("tasks run only in the simulator; save the session, then repeat it with lockstep shell FILE --on real")
+			case task != nil:
+				shell, err = scenarios.NewTaskShell(ctx, task)
+			case target.Real():
 				shell, err = scenarios.NewRealShell(ctx, target.Open)
-			} else {
+			default:
 				shell, err = scenarios.NewShell(ctx)
 			}
 			if err != nil {
@@ -85,17 +97,20 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 	return cmd
 }
 
-// openSavedShell opens the session that the arguments name. It returns nil if there are none.
-func openSavedShell(cmd *cobra.Command, args []string) (*scenarios.Recording, error) {
-	if len(args) == 0 {
-		return nil, nil
+// openShellArg opens the task or the saved session that the arguments name, if any.
+func openShellArg(cmd *cobra.Command, args []string) (*scenarios.ShellTask, *scenarios.Recording, error) {
+	switch {
+	case len(args) == 0:
+		return nil, nil, nil
+	case isSavedRun(args[0]):
+		rec, _, err := openSavedRun(cmd, args[0])
+		if err == nil && !rec.IsShell() {
+			err = errors.New("this run is not a shell session; open it with run or play")
+		}
+		return nil, rec, err
+	case strings.Contains(args[0], ".") && !textfile.HasExt(args[0], ".yaml", ".yml"):
+		return nil, nil, errors.New(args[0] + " is not a task, a trace file or a link; to run the commands in a text file, use lockstep shell < FILE")
 	}
-	if !isSavedRun(args[0]) {
-		return nil, errors.New(args[0] + " is not a trace file or a link; to run the commands in a text file, use lockstep shell < FILE")
-	}
-	rec, _, err := openSavedRun(cmd, args[0])
-	if err == nil && !rec.IsShell() {
-		err = errors.New("this run is not a shell session; open it with run or play")
-	}
-	return rec, err
+	task, err := scenarios.FindTask(cmd.Context(), args[0])
+	return task, nil, err
 }

@@ -22,6 +22,12 @@ func Shell(ctx context.Context, shell *scenarios.Shell, saved *scenarios.Recordi
 			return err
 		}
 	}
+	if task := shell.Task(); task != nil {
+		text := strings.Join([]string{i18n.Text(task.Title), task.Introduction(), i18n.Text(task.Goal), task.Summary(shell.Progress())}, "\n")
+		if _, err := io.WriteString(out, "# "+strings.ReplaceAll(text, "\n", "\n# ")+"\n"); err != nil {
+			return err
+		}
+	}
 	reader := bufio.NewReaderSize(in, 4*scenarios.MaxShellLine)
 	for {
 		if prompt {

@@ -1,0 +1,184 @@
+package scenarios
+
+import (
+	"context"
+	"embed"
+	"errors"
+	"fmt"
+	"io"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/mistake"
+)
+
+//go:embed tasks/*.yaml
+var taskFS embed.FS
+
+var taskOrder = []string{"tree", "ephemeral", "watch", "version", "lock", "herd", "queue", "fencing"}
+
+// TaskNames returns the names of the built-in tasks in teaching order.
+func TaskNames() []string { return slices.Clone(taskOrder) }
+
+// FindTask returns the built-in task with the given name or, if [IsPath] reports true, the task in that file.
+func FindTask(ctx context.Context, nameOrFile string) (*ShellTask, error) {
+	if IsPath(nameOrFile) {
+		f, err := OpenFile(nameOrFile)
+		if err != nil {
+			return nil, err
+		}
+		defer f.Close()
+		src, err := io.ReadAll(io.LimitReader(f, maxFileBytes+1))
+		if err != nil {
+			return nil, err
+		}
+		return ParseTask(ctx, nameOrFile, src)
+	}
+	file := "tasks/" + nameOrFile + ".yaml"
+	src, err := taskFS.ReadFile(file)
+	if err != nil {
+		return nil, fmt.Errorf("unknown task %q%s; the tasks are %s", nameOrFile,
+			mistake.DidYouMean(mistake.Nearest(nameOrFile, taskOrder)), strings.Join(taskOrder, ", "))
+	}
+	b, task := parseTask(file, src) // the tests play the solution
+	task.Name = nameOrFile
+	_, err = b.scenario()
+	return task, err
+}
+
+// ParseTask reads a task file, and verifies that its solution solves it. Errors in the file are of type [Errors].
+func ParseTask(ctx context.Context, file string, src []byte) (*ShellTask, error) {
+	b, task := parseTask(mistake.Visible(file), src)
+	if len(b.errs) == 0 {
+		if err := b.playSolution(ctx, task); err != nil {
+			return nil, err
+		}
+	}
+	if _, err := b.scenario(); err != nil {
+		return nil, err
+	}
+	return task, nil
+}
+
+var taskKeys = []string{"title", "goal", "tags", "text", "setup", "steps", "conclude", "solution", "par"}
+
+const maxTaskSteps = 20
+
+func parseTask(file string, src []byte) (*binder, *ShellTask) {
+	text, root, errs := parseYAML(file, src)
+	b, task := &binder{Scenario: &Scenario{File: file, source: text}, errs: errs}, new(ShellTask)
+	if root == nil {
+		return b, task
+	}
+	b.sections, _ = b.fields(root, "a task", taskKeys, "title", "goal", "steps", "solution")
+	task.Title, task.Goal, task.Conclusion = b.line(b.sections["title"]), b.line(b.sections["goal"]), b.line(b.sections["conclude"])
+	task.Tags = b.lines(b.sections["tags"], "tags")
+	if n := b.sections["text"]; n != nil && b.checkText(n) {
+		task.Text = strings.TrimSpace(n.text)
+	}
+	task.Setup, task.Solution = b.shellCommands(b.sections["setup"]), b.shellCommands(b.sections["solution"])
+	task.Par = len(task.Solution)
+	if n := b.sections["par"]; n != nil {
+		if task.Par, _ = strconv.Atoi(n.text); task.Par < 1 || task.Par > MaxShellCommands {
+			b.report(n, n.String(), fmt.Sprintf("a number of commands from 1 to %d", MaxShellCommands))
+		}
+	}
+	if n := b.sections["steps"]; n != nil {
+		if len(n.items) > maxTaskSteps {
+			b.report(n, tooManyMessage("steps", maxTaskSteps), "")
+		}
+		in := scope{values: operation{}.fields()}
+		for _, item := range b.list(n, "steps") {
+			task.Steps = append(task.Steps, b.taskStep(item, in))
+		}
+	}
+	return b, task
+}
+
+// lines parses a list of single-line strings, or one such string. It returns nil if n is nil.
+func (b *binder) lines(n *node, itemKind string) (lines []string) {
+	switch {
+	case n == nil:
+	case n.kind == scalarNode:
+		lines = append(lines, b.line(n))
+	default:
+		for _, item := range b.list(n, itemKind) {
+			lines = append(lines, b.line(item))
+		}
+	}
+	return lines
+}
+
+// shellCommands parses a block of text with one command on each line, or a list of commands.
+func (b *binder) shellCommands(n *node) (commands []string) {
+	if n == nil || n.kind != scalarNode {
+		return b.lines(n, "commands")
+	}
+	for line := range strings.Lines(n.text) {
+		if line = strings.TrimSpace(cleanShellLine(line)); line != "" && !strings.HasPrefix(line, "#") {
+			commands = append(commands, line)
+		}
+	}
+	return commands
+}
+
+var stepNamePattern = regexp.MustCompile(`^[A-Za-z]\w*$`)
+
+// taskStep parses a step, and adds its name to the scope of the later steps.
+func (b *binder) taskStep(n *node, in scope) TaskStep {
+	fields, _ := b.fields(n, "a step", []string{"say", "name", "when", "unless", "hints"}, "say", "when")
+	step := TaskStep{Text: b.line(fields["say"]), Hints: b.lines(fields["hints"], "hints"), name: b.line(fields["name"]),
+		when: b.stepCondition(fields["when"], in), unless: b.stepCondition(fields["unless"], in)}
+	switch _, taken := in.lookup(step.name); {
+	case step.name == "":
+	case taken || slices.Contains(allowedFunctions, step.name):
+		b.report(fields["name"], "the name "+quote(step.name)+" is already in use", "")
+	case !stepNamePattern.MatchString(step.name):
+		b.report(fields["name"], fields["name"].String(), "a name of letters, digits and underscores")
+	default:
+		in.values[step.name] = operation{}
+	}
+	return step
+}
+
+func (b *binder) stepCondition(n *node, in scope) *formula {
+	if n == nil {
+		return nil
+	}
+	f, _, ok := b.resultExpr(n, in)
+	if ok && (f.resultType == nil || f.resultType.Kind() != reflect.Bool) {
+		b.report(n, "the expression returns "+describeType(f.resultType), "a boolean")
+	}
+	return f
+}
+
+// playSolution reports a command of the setup or the solution that the shell refuses, and the first step that the
+// solution does not complete. It returns an error only if the shell fails.
+func (b *binder) playSolution(ctx context.Context, task *ShellTask) error {
+	s, err := NewShell(ctx)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	s.judge = newTaskJudge(task)
+	for i, line := range slices.Concat(task.Setup, task.Solution) {
+		err := s.append(ctx, line)
+		if _, refused := errors.AsType[refusal](err); refused {
+			section := b.sections["solution"]
+			if i < len(task.Setup) {
+				section = b.sections["setup"]
+			}
+			b.reportAt(b.source.locate(section, line), err.Error(), "")
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+	if p := s.Progress(); !p.Solved {
+		b.report(b.sections["steps"].items[p.Steps], fmt.Sprintf("the solution does not complete step %d", p.Steps+1), "")
+	}
+	return nil
+}

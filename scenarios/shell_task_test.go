@@ -1,0 +1,164 @@
+package scenarios_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"lockstep/scenarios"
+)
+
+func newTaskShell(t testing.TB, name string) *scenarios.Shell {
+	task, err := scenarios.FindTask(t.Context(), name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenarios.NewTaskShell(t.Context(), task)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(s.Close)
+	return s
+}
+
+const (
+	threeQueued  = "create -e -s /queue/n-|c2: create -e -s /queue/n-|c3: create -e -s /queue/n-|"
+	twoReleases  = "|delete /queue/n-0000000000|c2: delete /queue/n-0000000001"
+	threeWatches = "c2: stat -w /lock|c3: stat -w /lock|c4: stat -w /lock|"
+	lockLost     = "expire c1|c2: create -e /lock|c2: set /data c2|connect|"
+)
+
+// taskRoutes holds, for each task, routes other than its solution. Commands are separated by "|".
+var taskRoutes = map[string]struct{ right, wrong []string }{
+	"tree": {
+		[]string{"c7: create /城|c7: create -s /城/n|c7: create /城/b|c7: set /城/b 'x y'|get -s /城/b"},
+		[]string{"create /a x|create /b x|c2: get /a", "create /a|create /a/b x|create /a/c x|get /a/b",
+			"create /a|create /a/b x|delete /a/b|create /a/c x|c2: get /a/c", "create /a|create /a/b|create /a/c|c2: get /a/b"},
+	},
+	"ephemeral": {
+		[]string{"c3: create -s -e /w|c3: close", "create -e /a|expire c1", "create -e /a|delete /a|create -e /a|cut c1|sleep 1m"},
+		[]string{"create -e /a|delete /a|close", "create -e /a|crash c1|sleep 1s", "create /a|crash c1|sleep 10s", "create -e /a|c2: close"},
+	},
+	"watch": {
+		[]string{"ls -w /|c2: create /a|c2: delete /a", "stat -w /new|create /new|set /new x", "c2: get /config true|delete /config|create /config",
+			"get -w /config|set /config a|get -w /config|set /config b|set /config c"},
+		[]string{"addWatch /config|set /config a|set /config b", "ls -w /config|create /config/a|set /config b", "set /config a|set /config b",
+			"c2: get -w /config|set /config a|c2: close|set /config b", "get -w /config|set /config a|set -v 9 /config b"},
+	},
+	"version": {
+		[]string{"create /n|c3: set /n a|c3: set /n b|set /n c -v 1|set -v 2 /n c"},
+		[]string{"set /counter 1|c2: set -v 99 /counter 1|c2: set -v 1 /counter 2", "set /counter 1|c2: set /counter 1 0|c2: set /counter 2 1",
+			"set /counter 1|c2: set -v 0 /counter 1|c2: set /counter 2", "set /counter 1|set -v 0 /counter 1|set -v 1 /counter 2"},
+	},
+	"lock": {
+		[]string{"c5: create -e /m me|get -w /m|create -e /m|crash c5|sleep 10s|create -e /m",
+			"create -e /l|c2: create -e /l|c2: ls -w /|deleteall /l|c2: create -e /l"},
+		[]string{"create /l|c2: create /l|c2: stat -w /l|delete /l|c2: create /l", "create -e /l|c2: create -e /l|delete /l|c2: create -e /l",
+			"create -e /l|c2: create -e /l|c2: stat -w /l|c2: delete /l|c2: create -e /l"},
+	},
+	"herd": {
+		[]string{"c5: get -w /lock|c6: ls -w /|c7: addWatch /lock|close|c7: create -e /lock|c6: create -e /lock|c5: create -e /lock"},
+		[]string{"delete /lock|c2: create -e /lock|c3: create -e /lock|c4: create -e /lock",
+			threeWatches + "delete /lock|c2: create -e /lock|c3: create -e /lock|c3: create -e /lock",
+			threeWatches + "set /lock x|delete /lock|c2: create -e /lock|c3: create -e /lock|c4: create -e /lock"},
+	},
+	"queue": {
+		[]string{"c4: create -s -e /z|c3: create -s -e /b|c3: get -w /z0000000001|c2: create -es /a|c4: close|c2: get -w /b0000000002|expire c3"},
+		[]string{threeQueued + "c2: stat -w /queue/n-0000000000|c3: stat -w /queue/n-0000000000|c3: stat -w /queue/n-0000000001" + twoReleases,
+			threeQueued + "c2: ls -w /queue|delete /queue/n-0000000000|c3: ls -w /queue|c2: delete /queue/n-0000000001",
+			threeQueued + "c3: stat -w /queue/n-0000000000|c3: stat -w /queue/n-0000000001" + twoReleases,
+			"create -e /queue/n-0000000000|c2: create -e /queue/n-0000000001|c3: create -e /queue/n-0000000002|" +
+				"c2: stat -w /queue/n-0000000000|c3: stat -w /queue/n-0000000001" + twoReleases},
+	},
+	"fencing": {
+		[]string{lockLost + "set -v 1 /data x", "cut c1|sleep 20s|c9: create -e /lock|c9: set -v 1 /data y|heal c1|sleep 5s|connect|set -v 1 /data x"},
+		[]string{lockLost + "set /data x", lockLost + "set -v 99 /data x", lockLost + "set /data x|set -v 1 /data x",
+			"expire c1|c2: create -e /lock|c2: set /data c2|set -v 1 /data x", "delete /lock|" + lockLost + "set -v 1 /data x",
+			"expire c1|c2: set /data c2|connect|set -v 1 /data x"},
+	},
+}
+
+func TestTaskRoutes(t *testing.T) {
+	for _, name := range scenarios.TaskNames() {
+		t.Run(name, func(t *testing.T) {
+			s := newTaskShell(t, name)
+			task, routes := s.Task(), taskRoutes[name]
+			typeLines(t, s, task.Solution...)
+			if got, want := s.Progress(), (scenarios.TaskProgress{Steps: len(task.Steps), Commands: task.Par, Solved: true}); got != want {
+				t.Errorf("after the solution, progress = %+v, want %+v", got, want)
+			}
+			for want, list := range map[bool][]string{true: routes.right, false: routes.wrong} {
+				if len(list) == 0 {
+					t.Errorf("no route with solved = %t", want)
+				}
+				for _, route := range list {
+					typeLines(t, s, strings.Split("reset|"+route, "|")...)
+					if p := s.Progress(); p.Solved != want || want && p.Commands != strings.Count(route, "|")+1 {
+						t.Errorf("%s: progress = %+v, want solved = %t", route, p, want)
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestTaskCommands(t *testing.T) {
+	s := newTaskShell(t, "watch")
+	for _, c := range [][2]string{
+		{"undo", "nothing to undo"}, {"hint", "Hint 1 of 1: get, stat and ls"}, {"get -w /config", "Done. Step 2 of 3"},
+		{"hint", "Hint 1 of 2"}, {"hint", "Hint 2 of 2"}, {"set /config a", "Step 3 of 3"}, {"set /config b", "Solved in 3 commands (par 3)."},
+		{"undo", "Step 3 of 3"}, {"ls /", "changed nothing.]"}, {"set /config b", "Solved in 4 commands"},
+		{"reset", "Step 1 of 3"}, {"undo", "Solved in 4 commands"}, {"reset", "back at its start"}, {"get /config", "v1"},
+		{"goal", "Goal: Show that"}, {"solution", "c2: get -w /config"},
+	} {
+		if got := typeLines(t, s, c[0]); !strings.Contains(got, c[1]) {
+			t.Errorf("%s: got %s, want %q", c[0], got, c[1])
+		}
+	}
+}
+
+const smallTask = `title: T
+goal: G
+steps:
+  - {say: S, name: made, when: op == "create"}
+  - {say: S, when: op == "set" && path == made.path}
+solution: |
+  create /a
+  set /a x
+`
+
+func TestTaskErrors(t *testing.T) {
+	if task, err := scenarios.ParseTask(t.Context(), "t.yaml", []byte(smallTask)); err != nil || task.Par != 2 {
+		t.Fatalf("got %+v, %v, want a task with par 2", task, err)
+	}
+	for _, c := range [][3]string{
+		{"made.path", "made.pth", "t.yaml:5:48: undefined: made.pth"},
+		{"name: made", "name: path", `t.yaml:4:20: the name "path" is already in use`},
+		{`op == "create"`, "op", "a boolean"},
+		{"set /a x", "get /a", "the solution does not complete step 2"},
+		{"set /a x", "c99: ls /", "t.yaml:8:3: There is no client c99"},
+		{"goal: G", "goal: G\npar: many", "t.yaml:3:6"},
+		{"steps:", "step:", `unknown key "step"`},
+	} {
+		_, err := scenarios.ParseTask(t.Context(), "t.yaml", []byte(strings.Replace(smallTask, c[0], c[1], 1)))
+		if err == nil || !strings.Contains(err.Error(), c[2]) {
+			t.Errorf("with %s: got %v, want %q", c[1], err, c[2])
+		}
+	}
+}
+
+func FuzzParseTask(f *testing.F) {
+	f.Add([]byte(smallTask))
+	for _, name := range scenarios.TaskNames() {
+		src, err := os.ReadFile("tasks/" + name + ".yaml")
+		if err != nil {
+			f.Fatal(err)
+		}
+		f.Add(src)
+	}
+	f.Fuzz(func(t *testing.T, src []byte) {
+		if task, err := scenarios.ParseTask(t.Context(), "t.yaml", src); err == nil && (len(task.Steps) == 0 || task.Par < 1) {
+			t.Errorf("accepted %+v", task)
+		}
+	})
+}
