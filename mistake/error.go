@@ -42,9 +42,12 @@ func (e *Error) Message() string {
 //	  ^
 func (e *Error) Error() string {
 	var b strings.Builder
-	if e.Line > 0 {
+	switch {
+	case e.Line > 0:
 		fmt.Fprintf(&b, "%s:%d:%d: ", e.File, e.Line, e.Column)
-	} else {
+	case strings.HasSuffix(e.Found, "parameter "+e.Param): // do not name it twice
+		fmt.Fprintf(&b, "%s: ", e.File)
+	default:
 		fmt.Fprintf(&b, "%s: parameter %s: ", e.File, e.Param)
 	}
 	b.WriteString(e.Message())

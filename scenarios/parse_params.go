@@ -231,7 +231,7 @@ func (b *binder) assignParams(values map[string]string) {
 		if slices.Contains(names, given) {
 			continue
 		}
-		e := &Error{File: b.File, Param: given, Found: "no such parameter", Expected: mistake.Either(names), Suggestion: mistake.Nearest(given, names)}
+		e := &Error{File: b.File, Param: given, Found: "there is no parameter " + given, Expected: mistake.Either(names), Suggestion: mistake.Nearest(given, names)}
 		if len(names) == 0 {
 			e.Found, e.Expected = "this scenario has no parameters", ""
 		}

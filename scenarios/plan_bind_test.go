@@ -226,9 +226,9 @@ func TestBindErrors(t *testing.T) {
 		{map[string]string{"timeout": "6"}, `test.yaml: parameter timeout: missing unit in duration 6; write 6s for seconds or 6ms for milliseconds`},
 		{map[string]string{"fixed": "maybe"}, `test.yaml: parameter fixed: invalid value "maybe"; expected true or false`},
 		{map[string]string{"recipe": "children"}, `test.yaml: parameter recipe: invalid value "children"; expected one of queue, herd`},
-		{map[string]string{"timout": "6s"}, `test.yaml: parameter timout: no such parameter (did you mean timeout?)`},
+		{map[string]string{"timout": "6s"}, `test.yaml: there is no parameter timout (did you mean timeout?)`},
 		{map[string]string{"x": "1", "fixed": "1"}, "test.yaml: parameter fixed: invalid value \"1\"; expected true or false\n" +
-			"test.yaml: parameter x: no such parameter; expected n, timeout, fixed or recipe"},
+			"test.yaml: there is no parameter x; expected n, timeout, fixed or recipe"},
 		{map[string]string{"timeout": "10s"}, `test.yaml:16:9: invalid duration 3.333333333s; expected a whole number of milliseconds
     tick: = timeout / 3
           ^`},

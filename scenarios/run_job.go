@@ -3,6 +3,7 @@ package scenarios
 import (
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/internal/service"
@@ -202,7 +203,7 @@ func (w *worker) delete(path string) error { return w.Place().ZK.Delete(path, zk
 
 func (w *worker) acquire(t *Task) error {
 	h := w.prepare(t)
-	w.Phase(trace.Acquiring, h.hold, "")
+	w.Phase(trace.Acquiring, h.hold, strings.Join(h.Resources(), ", "))
 	var timeouts []zk.Source
 	if t.For > 0 {
 		timeouts = append(timeouts, w.After(t.For))
@@ -233,7 +234,7 @@ func (w *worker) release(t *Task) error {
 			break
 		}
 	}
-	w.Phase(trace.Releasing, h.hold, "")
+	w.Phase(trace.Releasing, h.hold, strings.Join(h.Resources(), ", "))
 	if err := h.Release(); err != nil {
 		return err
 	}

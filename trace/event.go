@@ -359,7 +359,7 @@ type Event struct {
 	By       time.Duration // the amount of a timed fault, such as a delay
 	Work     WorkInfo      // set for Work events
 	Key      string        // for Expired events, the expired key or row; "" for a session
-	Text     string        // narration, or the reason that a process gave for a phase change
+	Text     string        // narration, a process's reason for a phase change, or the resources that it requests or releases
 	Inferred bool          // deduced from other observations, not seen on the wire
 	Changes  []Change
 }

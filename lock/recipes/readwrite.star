@@ -19,8 +19,10 @@ def enter(my, in_the_way):
 def read(my, in_the_way):
     if my.reads == 0:
         my.reading = create("read-", EPHEMERAL_SEQUENTIAL)
-    if my.reads == 0 and my.writes == 0:
-        wait_for(in_the_way, my.reading, "write-")
+    if my.reads > 0 or my.writes > 0:
+        my.reads += 1
+        return "it is already a holder, so it skips the wait"
+    wait_for(in_the_way, my.reading, "write-")
     my.reads += 1
     return "no writer is ahead of it"
 

@@ -22,19 +22,20 @@ const maxSentences = 4
 // those clients repeated earlier actions before these events. [Teller.Step] also describes the outcome of such
 // repetitions.
 func (t Teller) Reasons(c *trace.Cursor, from int, repeaters ...trace.Node) Reasons {
-	reasons := t.reasons(c, from)
+	reasons := t.reasons(c, from, nil)
 	if len(repeaters) > 0 {
 		reasons = slices.Insert(reasons, 0, sentence{t.formatRecap(c, "other", repeaters), groupWeight})
 	}
 	return reasons
 }
 
-func (t Teller) reasons(c *trace.Cursor, from int) Reasons {
+// reasons explains the given earlier events, followed by those in the range [from, c.N()).
+func (t Teller) reasons(c *trace.Cursor, from int, earlier []trace.Event) Reasons {
 	v := view.At(c)
 	servers := v.Servers()
 	x := &explainer{teller: t, service: traits.Of(c.Trace()), cursor: c, state: c.State(), view: v, server: servers.Shown, servers: servers, seen: map[string]bool{},
 		holdExplained: map[trace.Node]bool{}, notices: map[int][]trace.Node{}, firedWatches: map[string]bool{}, wakeupCounts: map[int]int{},
-		creations: map[trace.Node]*creations{}}
+		creations: map[trace.Node]*creations{}, writeExplained: map[int]bool{}}
 	if c.N() == 0 {
 		return Reasons{{x.format("begin"), 0}}
 	}
@@ -42,15 +43,16 @@ func (t Teller) reasons(c *trace.Cursor, from int) Reasons {
 	x.singleEvent = c.N()-from <= 1
 	if !x.service.Tree {
 		x.firstEvent = from
-		return x.explainKeys(from)
+		return x.explainKeys(from, earlier)
 	}
 	first := max(from, c.N()-maxEvents)
 	x.firstEvent, x.shortStep = first, c.N()-first <= maxShortStepEvents
-	events := make([]trace.Event, 0, c.N()-first)
+	events := slices.Grow(earlier, c.N()-first)
 	for n := first; n < c.N(); n++ {
-		e := c.At(n)
-		events = append(events, e)
-		if e.Kind == trace.Send && e.Msg.Class == trace.Notice {
+		events = append(events, c.At(n))
+	}
+	for i := range events {
+		if e := &events[i]; e.Kind == trace.Send && e.Msg.Class == trace.Notice {
 			x.notices[e.Cause] = append(x.notices[e.Cause], e.Peer)
 			x.firedWatches[e.Msg.Path] = x.firedWatches[e.Msg.Path] || e.Msg.Op == trace.GetChildren
 		}
@@ -82,21 +84,22 @@ const maxEvents, maxShortStepEvents = 2000, 40
 // An explainer collects the weighted sentences that explain one step. Its methods handle ZooKeeper, and [keyExplainer]
 // extends it for Redis and databases.
 type explainer struct {
-	teller        Teller
-	service       *traits.Traits
-	cursor        *trace.Cursor
-	state         *trace.State
-	server        trace.Node // the ZooKeeper server whose znode tree is examined
-	servers       *view.Servers
-	view          *view.View
-	groups        []group
-	sentences     Reasons
-	creations     map[trace.Node]*creations
-	holdExplained map[trace.Node]bool    // clients whose reason for holding the lock is already explained
-	notices       map[int][]trace.Node   // recipients of watch events or published messages, by the index of the triggering event
-	firedWatches  map[string]bool        // paths with watch events in this step; true if a child watch fired
-	noticesByZxid map[int64][]trace.Node // recipients of watch events, by zxid; computed lazily
-	wakeupCounts  map[int]int            // cached number of watch events, by the index of the triggering event
+	teller         Teller
+	service        *traits.Traits
+	cursor         *trace.Cursor
+	state          *trace.State
+	server         trace.Node // the ZooKeeper server whose znode tree is examined
+	servers        *view.Servers
+	view           *view.View
+	groups         []group
+	sentences      Reasons
+	creations      map[trace.Node]*creations
+	holdExplained  map[trace.Node]bool    // clients whose reason for holding the lock is already explained
+	writeExplained map[int]bool           // requests whose replies need no sentence, by the index of their arrival
+	notices        map[int][]trace.Node   // recipients of watch events or published messages, by the index of the triggering event
+	firedWatches   map[string]bool        // paths with watch events in this step; true if a child watch fired
+	noticesByZxid  map[int64][]trace.Node // recipients of watch events, by zxid; computed lazily
+	wakeupCounts   map[int]int            // cached number of watch events, by the index of the triggering event
 	// violations holds the violations of mutual exclusion that start in this step. Sentences about their causes get a
 	// higher weight.
 	violations       []trace.Overlap

@@ -112,6 +112,18 @@ func (k *keyExplainer) countRepeat(client, server trace.Node, purpose trace.Aim)
 			k.failedRetries[client] = map[trace.Node]int{}
 		}
 		k.failedRetries[client][server]++
+		k.retrying[client] = true
+	}
+}
+
+// discountLastRetry removes a client's latest attempt from its failed retries. With several masters, no single reply
+// shows that an attempt succeeds, so every attempt is counted until the client acquires the lock.
+func (k *keyExplainer) discountLastRetry(client trace.Node) {
+	if !k.retrying[client] {
+		return
+	}
+	for server := range k.failedRetries[client] {
+		k.failedRetries[client][server]--
 	}
 }
 

@@ -45,13 +45,48 @@ func (k *keyExplainer) genericOutcome(cmd *command, res *result, args []string) 
 			shown = c
 		}
 	}
-	switch {
-	case shown == nil:
+	if shown == nil {
 		return 5, "command", args
-	case shown.New.Kind == trace.NoKey:
-		return 6, "command.deleted", append(args, "changed", shown.Key.Name)
 	}
-	return 6, "command.wrote", append(args, "changed", shown.Key.Name, "value", shown.New.Text)
+	args = append(args, "changed", shown.Key.Name)
+	switch {
+	case shown.New.Kind == trace.NoKey:
+		return 6, "command.deleted", args
+	case cmd.Aim == trace.Increment:
+		return 6, "command.counted", args
+	}
+	// The member must occur in the command, because the text of a large key is abbreviated.
+	if key, member, score := memberChange(shown); key != "" && slices.Contains(strings.Fields(cmd.Text), member) {
+		return 6, key, append(args, "member", member, "score", score)
+	}
+	return 6, "command.wrote", append(args, "value", shown.New.Text)
+}
+
+// memberChange describes a change that adds or removes one member of a set or sorted set. For any other change, the
+// message key is "".
+func memberChange(c *trace.KeyChange) (key, member, score string) {
+	if c.New.Kind != trace.SetKey && c.New.Kind != trace.SortedSetKey {
+		return "", "", ""
+	}
+	without := func(a, b string) []string {
+		others := strings.Fields(b)
+		return slices.DeleteFunc(strings.Fields(a), func(member string) bool { return slices.Contains(others, member) })
+	}
+	added, removed := without(c.New.Text, c.Old.Text), without(c.Old.Text, c.New.Text)
+	if len(added)+len(removed) != 1 {
+		return "", "", ""
+	}
+	member = slices.Concat(added, removed)[0]
+	if at := strings.LastIndexByte(member, '='); at >= 0 && c.New.Kind == trace.SortedSetKey {
+		member, score = member[:at], member[at+1:]
+	}
+	switch {
+	case len(removed) > 0:
+		return "command.removed", member, score
+	case score != "":
+		return "command.scored", member, score
+	}
+	return "command.added", member, score
 }
 
 // explainBlockingPop explains the request or reply of BLPOP or a similar blocking command.

@@ -23,7 +23,8 @@ type keyExplainer struct {
 	// explained in full, while other repetitions are only counted. It is NoNode if there is no such process, or once
 	// its attempt has acquired or renewed the lock.
 	firstRepeater trace.Node
-	failedRetries map[trace.Node]map[trace.Node]int // repeated acquire attempts, by client and server; with one master, only failed ones
+	failedRetries map[trace.Node]map[trace.Node]int // number of failed retries, by client and server
+	retrying      map[trace.Node]bool               // clients whose latest attempt to acquire the lock is counted in failedRetries
 	renewals      map[trace.Node]int                // number of lease renewals, by client
 }
 
@@ -32,9 +33,10 @@ type keyExplainer struct {
 const maxScannedEvents = 30_000
 
 // explainKeys implements [Teller.Reasons] for locks on Redis or a database.
-func (x *explainer) explainKeys(from int) Reasons {
+func (x *explainer) explainKeys(from int, earlier []trace.Event) Reasons {
 	k := &keyExplainer{explainer: x, masters: view.Masters(x.state), firstRepeater: trace.NoNode,
-		hangups: map[[2]trace.Node]int{}, failedRetries: map[trace.Node]map[trace.Node]int{}, renewals: map[trace.Node]int{}}
+		hangups: map[[2]trace.Node]int{}, failedRetries: map[trace.Node]map[trace.Node]int{}, renewals: map[trace.Node]int{},
+		retrying: map[trace.Node]bool{}}
 	var events []trace.Event
 	for n := from; n < min(x.cursor.N(), from+maxScannedEvents) && len(events) < maxEvents; n++ {
 		e := x.cursor.At(n)
@@ -42,12 +44,15 @@ func (x *explainer) explainKeys(from int) Reasons {
 			continue
 		}
 		events = append(events, e)
-		if e.Kind == trace.Send && e.Msg.Class == trace.Notice {
-			x.notices[e.Cause] = append(x.notices[e.Cause], e.Peer)
-		}
 	}
 	if len(events) > 0 && events[0].Kind == trace.Send && events[0].Msg.Again {
 		k.firstRepeater = events[0].Node
+	}
+	events = append(earlier, events...)
+	for i := range events {
+		if e := &events[i]; e.Kind == trace.Send && e.Msg.Class == trace.Notice {
+			x.notices[e.Cause] = append(x.notices[e.Cause], e.Peer)
+		}
 	}
 	for n := max(0, from-maxEvents); n < from; n++ {
 		e := x.cursor.At(n)
@@ -141,7 +146,8 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 	who := k.name(p.Node)
 	switch p.New.Phase {
 	case trace.Acquiring:
-		k.add(minorWeight, "wants", "who", who, "lock", k.teller.lockName(k.cursor, p.New.Part))
+		delete(k.retrying, p.Node)
+		k.add(minorWeight, "wants", "who", who, "lock", k.teller.lockName(k.cursor, e))
 	case trace.Holding, trace.Idle:
 		if !p.Acquires() {
 			if e.Text != "" {
@@ -154,6 +160,7 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 		}
 		key, weight := "holds.so", 7
 		if len(k.masters) > 1 {
+			k.discountLastRetry(p.Node)
 			key = "holds"
 			if len(k.violations) > 0 && !k.view.HasLock(p.Node) {
 				key = "redis.believes"
@@ -161,7 +168,7 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 		} else if len(k.violations) > 0 {
 			weight = 5 // the sentence about the violation implies the acquisition
 		}
-		k.add(weight, key, "who", who, "why", i18n.Text(e.Text), "lock", k.teller.lockName(k.cursor, p.New.Part))
+		k.add(weight, key, "who", who, "why", i18n.Text(e.Text), "lock", k.teller.lockName(k.cursor, e))
 	case trace.Releasing:
 		k.add(minorWeight, "redis.releases", "who", who)
 	case trace.Failed:
@@ -178,9 +185,11 @@ func (k *keyExplainer) explainRepeats() {
 	}
 	for _, n := range slices.Sorted(maps.Keys(k.failedRetries)) {
 		retries := slices.Max(slices.Collect(maps.Values(k.failedRetries[n])))
-		if k.ownsKey(n) {
+		switch {
+		case retries == 0:
+		case k.ownsKey(n) && !k.state.Procs[n].IsHolder():
 			k.add(5, "redis.vain.own", "who", k.name(n), "times", k.formatRepeatCount(retries))
-		} else {
+		default:
 			k.addToGroup(n, "redis.vain", "times", k.formatRepeatCount(retries)).weight = 3
 		}
 	}

@@ -11,7 +11,13 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 	cause := k.cursor.At(max(0, e.Cause))
 	// Use the TTL from when the key was set, because the server's clock may have jumped since.
 	ttl, elapsed := k.keyBefore(e.Node, e.Key, e.Cause+1).Expires.Sub(cause.At), e.At.Sub(cause.At)
-	args := []string{"owner", k.name(e.Peer), "key", e.Key, "live", k.teller.Seconds(ttl.Round(100 * time.Millisecond))}
+	// That TTL is in true time. If the server's clock drifts, it differs from the one that the client requested.
+	live, requested := ttl.Round(100*time.Millisecond), k.requestedTTL(&cause)
+	drifts := requested > 0 && (requested-ttl).Abs() > max(requested/200, minDrift)
+	if drifts {
+		live = requested
+	}
+	args := []string{"owner", k.name(e.Peer), "key", e.Key, "live", k.teller.Seconds(live)}
 	key, weight := "redis.expires", 9
 	switch {
 	case cause.Kind == trace.Fault: // the key was restored on restart, so the time it was set is unknown
@@ -19,6 +25,11 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 	case elapsed < ttl:
 		key = "redis.expires.early"
 		args = append(args, "lived", k.seconds(elapsed))
+	case drifts:
+		if key = "redis.expires.fast"; ttl > requested {
+			key = "redis.expires.slow"
+		}
+		args = append(args, "lived", k.seconds(ttl.Round(10*time.Millisecond)))
 	}
 	if len(k.violations) > 0 {
 		weight = causeWeight
@@ -31,6 +42,26 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 	case p.IsHolder() && len(k.violations) == 0:
 		k.add(8, "redis.expires.believes", args...)
 	}
+}
+
+// minDrift is the smallest error in a TTL that is attributed to the server's clock. The expiry times of real servers are
+// measured, and so are slightly imprecise.
+const minDrift = 50 * time.Millisecond
+
+// requestedTTL returns the TTL that a request asks for, or 0 if it is unknown.
+func (k *keyExplainer) requestedTTL(request *trace.Event) time.Duration {
+	m := &request.Msg
+	if request.Kind != trace.Recv || m.Class != trace.Request || !isAcquire(m.Aim) && m.Aim != trace.Renew && m.Aim != trace.SetTTL {
+		return 0
+	}
+	millis := m.Number
+	// For a script, only the reply contains the TTL.
+	for n := request.N + 1; millis == 0 && m.Aim != trace.SetTTL && n < min(k.cursor.N(), request.N+maxShortStepEvents); n++ {
+		if e := k.cursor.At(n); e.Kind == trace.Send && e.Msg.Class == trace.Reply && e.Cause == request.N {
+			millis = e.Msg.Number
+		}
+	}
+	return time.Duration(millis) * time.Millisecond
 }
 
 // explainKeyFault explains a fault and its effect on keys.

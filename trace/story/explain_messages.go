@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/trace"
+	"lockstep/trace/view"
 )
 
 // This file explains ZooKeeper messages and their effect on the receiver.
@@ -18,11 +19,8 @@ func (x *explainer) explainReceive(e *trace.Event) {
 	case m.Class != trace.Reply:
 		x.add(minorWeight-1, "arrives", "who", who, "what", x.teller.Message(x.cursor, e))
 	case m.Op == trace.Create && m.Err == "NodeExists":
-		key := "taken"
-		if x.wasWoken(e) {
-			key = "in_vain"
-		}
-		x.addToGroup(e.Node, x.actionKey(key, e.Node, e.N), "base", ShortName(m.Path), "owner", x.creatorName(m.Path))
+		x.explainNodeExists(e)
+	case len(x.writeExplained) > 0 && x.writeExplained[origin(x.cursor, *e).N]:
 	case m.Op == trace.Delete && m.Err == "NoNode":
 		x.add(6, "deletes.gone", "who", who, "base", ShortName(m.Path))
 	case m.Op == trace.Multi && m.Err == "":
@@ -44,12 +42,54 @@ func (x *explainer) explainReceive(e *trace.Event) {
 	case m.Op == trace.Exists:
 		x.explainExists(e)
 	case m.Op == trace.Set:
-		x.explainData(e, "set", origin(x.cursor, *e).Msg.Text)
+		x.addText(4, x.describeData(e.Node, m.Path, "set", origin(x.cursor, *e).Msg.Text))
 	case m.Op == trace.Get:
-		x.explainData(e, "got", m.Text)
+		if !x.explainUnreportedWait(e) {
+			x.addText(4, x.describeData(e.Node, m.Path, "got", m.Text))
+		}
 	default:
 		x.add(minorWeight, "arrives", "who", who, "what", x.teller.Message(x.cursor, e))
 	}
+}
+
+// explainNodeExists explains why a create request fails with NodeExists.
+func (x *explainer) explainNodeExists(e *trace.Event) {
+	path, who := e.Msg.Path, x.name(e.Node)
+	args := []string{"base", ShortName(path), "owner", x.creatorName(path)}
+	switch {
+	case origin(x.cursor, *e).Msg.Append:
+		key := "taken.sequential"
+		if _, exists := x.state.Znodes[trace.ZnodeKey{Server: x.server, Path: path + lastSequenceNumber}]; exists {
+			key = "taken.exhausted"
+		}
+		x.add(8, key, "who", who, "parent", trace.Parent(path), "number", lastSequenceNumber)
+	case x.creatorName(path) == who:
+		x.add(6, "taken.own", append(args, "who", who)...)
+	case x.wasWoken(e):
+		x.addToGroup(e.Node, x.actionKey("in_vain", e.Node, e.N), args...)
+	default:
+		x.addToGroup(e.Node, x.actionKey("taken", e.Node, e.N), args...)
+	}
+}
+
+// lastSequenceNumber is the value at which a parent's counter stops, since ZooKeeper 3.6.
+const lastSequenceNumber = "2147483647"
+
+// explainUnreportedWait explains the watch that a successful read sets, if its client is a recorded one, which reports
+// no waits. It reports whether it did so.
+func (x *explainer) explainUnreportedWait(reply *trace.Event) bool {
+	n, path := reply.Node, reply.Msg.Path
+	if x.state.Procs[n].Phase != trace.NotStarted || !origin(x.cursor, *reply).Msg.Watch {
+		return false
+	}
+	if wait := x.view.Wait(n); wait.Way == view.Watches && wait.On == path && wait.Claim.Owner != n {
+		x.explainWait(n)
+	} else if reply.Msg.Op == trace.Get {
+		x.addText(4, x.describeData(n, path, "got", reply.Msg.Text), x.format("got.watch"))
+	} else {
+		x.add(4, "exists", "who", x.name(n), "base", ShortName(path))
+	}
+	return true
 }
 
 // creations lists the znodes that one client creates in a step.
@@ -75,12 +115,13 @@ func (x *explainer) explainCreate(e *trace.Event) {
 	}
 }
 
-// explainData explains the reply to getData or setData. The value is empty if it is null or was not recorded.
-func (x *explainer) explainData(e *trace.Event, key, value string) {
+// describeData returns a sentence about a getData or setData request. The value is empty if it is null or was not
+// recorded.
+func (x *explainer) describeData(client trace.Node, path, key, value string) string {
 	if value == "" {
 		key += ".bare"
 	}
-	x.add(4, key, "who", x.name(e.Node), "base", ShortName(e.Msg.Path), "text", value)
+	return x.format(key, "who", x.name(client), "base", ShortName(path), "text", value)
 }
 
 // explainExists explains the reply to an "exists" request. A positive reply can be stale if the server has lost contact
@@ -96,7 +137,9 @@ func (x *explainer) explainExists(e *trace.Event) {
 	case missing:
 		x.add(3, x.actionKey("gone", e.Node, e.N), args...)
 	case watch:
-		x.add(minorWeight, "exists", args...)
+		if !x.explainUnreportedWait(e) {
+			x.add(minorWeight, "exists", args...)
+		}
 	case exists:
 		x.add(7, "exists.now", append(args, "server", x.name(e.Peer))...)
 	default:

@@ -23,7 +23,7 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 		case trace.Running:
 			x.add(4, "runs", "who", who, "what", e.Text)
 		case trace.Acquiring:
-			x.add(minorWeight, "wants", "who", who, "lock", x.teller.lockName(x.cursor, p.New.Part))
+			x.add(minorWeight, "wants", "who", who, "lock", x.teller.lockName(x.cursor, e))
 		case trace.Releasing:
 			key := "releases"
 			switch {
@@ -85,7 +85,7 @@ func (x *explainer) numSessions() int { return len(x.state.Sessions) }
 // acquisition directly follows a watch event.
 func (x *explainer) explainAcquisition(e *trace.Event, p *trace.ProcChange) {
 	n := p.Node
-	args := []string{"who", x.name(n), "why", i18n.Text(e.Text), "lock", x.teller.lockName(x.cursor, p.New.Part)}
+	args := []string{"who", x.name(n), "why", i18n.Text(e.Text), "lock", x.teller.lockName(x.cursor, e)}
 	if cause := e.Cause; cause >= 0 && x.cursor.At(cause).Msg.Class == trace.Notice {
 		for _, v := range x.violations {
 			if other := slices.IndexFunc(v.Believers, func(b trace.Node) bool { return b != n }); v.Event == e.N && other >= 0 {

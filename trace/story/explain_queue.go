@@ -99,10 +99,12 @@ func (x *explainer) predecessors(list *trace.Event, claim *view.Claim) []string 
 		return ahead
 	}
 	for _, c := range x.view.Claims() {
-		if c.Lock == claim.Lock && c.Name == claim.Name {
+		if c.Name == claim.Name {
 			break
 		}
-		ahead = append(ahead, c.Name)
+		if trace.Parent(c.Name) == trace.Parent(claim.Name) {
+			ahead = append(ahead, c.Name)
+		}
 	}
 	return ahead
 }

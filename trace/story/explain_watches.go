@@ -28,19 +28,51 @@ func (x *explainer) explainChanges(e, request *trace.Event) bool {
 		case list:
 			key = "fires.list"
 		}
-		weight := 6
-		if len(x.violations) > 0 && len(notified) > 0 {
+		weight, deletion := 6, x.describeDeletion(request)
+		owner := x.unawareOwner(e, request, notified)
+		if owner != trace.NoNode {
+			weight, deletion = 8, x.format("deletes.other", append(args, "owner", x.name(owner))...)
+		}
+		if len(x.violations) > 0 && (len(notified) > 0 || owner != trace.NoNode) {
 			weight = causeWeight
 		}
-		x.addText(weight, x.describeDeletion(request), x.format(x.plural(key, len(notified)), args...))
-	case m.Op == trace.Create && len(notified) > 0 && x.watchedDirectly(m.Path):
-		x.add(6, "creates.expected", args...)
-	case m.Op == trace.Create && len(notified) > 0:
+		x.addText(weight, deletion, x.format(x.plural(key, len(notified)), args...))
+	case len(notified) == 0:
+		return false
+	case m.Op == trace.Create && x.watchedDirectly(m.Path):
+		x.writeExplained[request.N] = true
+		x.add(6, "creates.expected", append(args, "mode", x.teller.createMode(m))...)
+	case m.Op == trace.Create:
 		x.add(6, "creates.told", args...)
+	case m.Op == trace.Set:
+		x.writeExplained[request.N] = true
+		x.addText(6, x.describeData(request.Peer, m.Path, "set", m.Text), x.format("fires.some", args...))
+	case m.Op == trace.Multi:
+		x.writeExplained[request.N] = true
+		x.addText(6, x.format("multi", append(args, "operations", m.Text)...), x.format("fires.some", args...))
 	default:
 		return false
 	}
 	return true
+}
+
+// unawareOwner returns the client that loses its ephemeral znode or its lock in e, through another client's request and
+// without a notification. It returns NoNode if there is no such client.
+func (x *explainer) unawareOwner(e, request *trace.Event, notified []trace.Node) trace.Node {
+	for _, change := range e.Changes {
+		z, ok := change.(*trace.ZnodeChange)
+		if !ok || z.Key.Path != request.Msg.Path {
+			continue
+		}
+		owner := z.Old.Maker
+		if owner == trace.NoNode || owner == request.Peer || slices.Contains(notified, owner) {
+			continue
+		}
+		if z.Old.Mode == trace.EphemeralZnode || x.state.Procs[owner].IsHolder() {
+			return owner
+		}
+	}
+	return trace.NoNode
 }
 
 // watchedDirectly reports whether the znode at path has a data or existence watch. It also reports true if a watch of

@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 	"sort"
+	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -10,20 +11,26 @@ import (
 
 // Step explains the step that consists of the events in the range [from, c.N()). Events at index detailFrom or later
 // are explained in full. In the earlier events, the clients in repeaters repeated actions from previous steps, and only
-// the outcome for each client is described.
+// the outcome for each client is described. Writes by other clients are explained wherever they occur.
 func (t Teller) Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) Reasons {
-	reasons := t.reasons(c, max(from, detailFrom))
+	detailFrom = max(from, detailFrom)
+	reasons := t.reasons(c, detailFrom, outsideWrites(c, from, detailFrom, repeaters))
 	if len(repeaters) == 0 {
 		return reasons
 	}
-	byOutcome := groupByOutcome(c, from, max(from, detailFrom), repeaters)
+	byOutcome := groupByOutcome(c, from, detailFrom, repeaters)
 	var recap []string
 	for _, outcome := range []string{"released", "cycled", "reacquired", "acquired", "requested", "waiting", "other"} {
 		if nodes := byOutcome[outcome]; len(nodes) > 0 {
 			recap = append(recap, t.formatRecap(c, outcome, nodes))
 		}
 	}
-	if len(repeaters) == 1 && (detailFrom <= from || len(recap) == 0) { // the client repeats what another client has just done
+	if len(repeaters) == 1 && (detailFrom == from || len(recap) == 0) { // the client repeats what another client has just done
+		subject := c.Trace().Name(repeaters[0]) + " "
+		if i := slices.IndexFunc(reasons, func(s sentence) bool { return s.weight > minorWeight && strings.HasPrefix(s.text, subject) }); i >= 0 {
+			reasons[i].text = t.Catalogue.Say("why.recap.likewise", "sentence", reasons[i].text)
+			return reasons
+		}
 		recap = []string{t.formatRecap(c, "same", repeaters)}
 	}
 	if len(recap) == 0 {
@@ -62,12 +69,7 @@ func groupByOutcome(c *trace.Cursor, from, detailFrom int, clients []trace.Node)
 			released[l.Node] = l.Event
 		}
 	}
-	explained := map[trace.Node]bool{} // clients that act in the rest of the step
-	for n := max(detailFrom, c.N()-maxEvents); n < c.N(); n++ {
-		if e := c.At(n); !e.Kind.HasMsg() || e.Msg.Class.IsLockTraffic() && !e.Msg.Again {
-			explained[e.Node] = true
-		}
-	}
+	explained := activeNodes(c, detailFrom)
 	groups, start := map[string][]trace.Node{}, c.At(from).At
 	for _, n := range clients {
 		outcome, p := "other", c.State().Procs[n]
@@ -90,4 +92,54 @@ func groupByOutcome(c *trace.Cursor, from, detailFrom int, clients []trace.Node)
 		groups[outcome] = append(groups[outcome], n)
 	}
 	return groups
+}
+
+// activeNodes returns the nodes that do more than routine work in the range of events [from, c.N()).
+func activeNodes(c *trace.Cursor, from int) map[trace.Node]bool {
+	active := map[trace.Node]bool{}
+	for n := max(from, c.N()-maxEvents); n < c.N(); n++ {
+		if e := c.At(n); !e.Kind.HasMsg() || e.Msg.Class.IsLockTraffic() && !e.Msg.Again {
+			active[e.Node] = true
+		}
+	}
+	return active
+}
+
+// outsideWrites returns the events in the range [from, detailFrom) that result from writes which the step would not
+// mention otherwise, such as an operator's deletion of a znode. It leaves out the writes of the repeaters, and of the
+// users of a lock that act later in the step.
+func outsideWrites(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) []trace.Event {
+	if from = max(from, detailFrom-maxEvents); from == detailFrom {
+		return nil
+	}
+	active := activeNodes(c, detailFrom)
+	isOutsider := func(n trace.Node) bool {
+		return !slices.Contains(repeaters, n) && (!active[n] || c.State().Procs[n].Part.Lock == "")
+	}
+	var events []trace.Event
+	writes := map[int]bool{} // by the index of the request's arrival
+	for n := from; n < detailFrom; n++ {
+		e := c.At(n)
+		changesData := slices.ContainsFunc(e.Changes, isDataChange)
+		if !changesData && len(writes) == 0 {
+			continue
+		}
+		request := origin(c, e)
+		if changesData && request.N >= from && request.Kind == trace.Recv && request.Msg.Class != trace.Peer && !request.Msg.Again && isOutsider(request.Peer) {
+			writes[request.N] = true
+		}
+		if writes[request.N] {
+			events = append(events, e)
+		}
+	}
+	return events
+}
+
+// isDataChange reports whether change affects a znode, a key or a row.
+func isDataChange(change trace.Change) bool {
+	switch change.(type) {
+	case *trace.ZnodeChange, *trace.KeyChange:
+		return true
+	}
+	return false
 }

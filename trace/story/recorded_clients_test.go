@@ -136,3 +136,27 @@ func TestListingConcernsTheListedZnode(t *testing.T) {
 		}
 	}
 }
+
+func TestTruncatedListingCountsOnlyItsOwnQueue(t *testing.T) {
+	tr, server, a, b := severalLocks()
+	tr.Places["/big"] = 1
+	for i, path := range []string{"/big/n-0000000000", "/mutex/n-0000000002"} {
+		tr.SetZnode(server, path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(a), Maker: a, Czxid: int64(i + 5)})
+	}
+	request := tr.deliver(b, server, -1, trace.Msg{Class: trace.Request, Op: trace.GetChildren, Path: "/mutex"})
+	tr.deliver(server, b, request, trace.Msg{Class: trace.Reply, Op: trace.GetChildren, Path: "/mutex", Text: "n-0000000002", Number: 3})
+	if got, want := Of(tr.Trace).Explain(cursorAtEnd(tr.Trace), request), "finds one znode ahead"; !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestRecordedWatchIsExplained(t *testing.T) {
+	for _, op := range []trace.Op{trace.Get, trace.Exists} {
+		tr, server, _, b := severalLocks()
+		request := tr.deliver(b, server, -1, trace.Msg{Class: trace.Request, Op: op, Path: "/mutex/n-0000000000", Watch: true})
+		tr.deliver(server, b, request, trace.Msg{Class: trace.Reply, Op: op, Path: "/mutex/n-0000000000"})
+		if got, want := Of(tr.Trace).Explain(cursorAtEnd(tr.Trace), request), "b watches its predecessor, a's n-0."; !strings.Contains(got, want) {
+			t.Errorf("%v: got %q, want %q", op, got, want)
+		}
+	}
+}

@@ -349,20 +349,20 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		if !t.Detailed {
 			return false // the first request already implies this phase
 		}
-		l.Text = t.Catalogue.Say("phase.acquiring", "lock", t.lockName(c, p.Part))
+		l.Text = t.Catalogue.Say("phase.acquiring", "lock", t.lockName(c, e))
 	case trace.Holding:
 		if !slices.ContainsFunc(e.Changes, isAcquisition) {
 			return t.recoveryLine(e, l)
 		}
 		l.Sort = Hold
-		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lockName(c, p.Part), "why", i18n.Text(e.Text))
+		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Text(e.Text))
 		if holders := state.Holders(); c.Trace().ExceedsPermits(state.Procs) {
 			l.Sort = Bad
-			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, p.Part), "why", i18n.Text(e.Text), "count", fmt.Sprint(len(holders)),
+			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Text(e.Text), "count", fmt.Sprint(len(holders)),
 				"names", i18n.JoinItems(nodeNames(c, holders)...))
 		}
 	case trace.Releasing:
-		l.Text = t.Catalogue.Say("phase.releasing", "lock", t.lockName(c, p.Part))
+		l.Text = t.Catalogue.Say("phase.releasing", "lock", t.lockName(c, e))
 	case trace.Running:
 		l.Text = t.Catalogue.Say("phase.running", "what", e.Text)
 	case trace.Failed:
@@ -385,19 +385,6 @@ func (t Teller) recoveryLine(e *trace.Event, l *Line) bool {
 		l.Text = t.Catalogue.Say("phase.goes.on", "why", i18n.Text(e.Text))
 	}
 	return e.Text != ""
-}
-
-// lockName returns a phrase for the lock or semaphore permit that hold refers to. It includes the lock's name only if
-// the run has several locks.
-func (t Teller) lockName(c *trace.Cursor, hold trace.Hold) string {
-	key, name := "lock", hold.Lock
-	if len(c.Trace().Places) > 1 {
-		key, name = "lock.named", name[strings.LastIndexAny(name, "/:")+1:]
-	}
-	if hold.Share > 0 {
-		key += ".place"
-	}
-	return t.Catalogue.Say(key, "name", name)
 }
 
 func nodeNames(c *trace.Cursor, nodes []trace.Node) []string {

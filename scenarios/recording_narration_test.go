@@ -1,0 +1,115 @@
+package scenarios
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+// explanations returns the texts of a recording's steps, one per line.
+func explanations(r *Recording) string {
+	var b strings.Builder
+	c := r.Trace.Cursor()
+	for _, stop := range r.Stops() {
+		c.Seek(stop.N)
+		fmt.Fprintln(&b, stop.Explain(story.Of(r.Trace), c))
+	}
+	return b.String()
+}
+
+// recordBody records a scenario that lacks only its title, chapter and goal.
+func recordBody(t *testing.T, body string) *Recording {
+	t.Helper()
+	s, err := Read("test.yaml", strings.NewReader("title: T\nchapter: C\ngoal: G\n"+body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := Record(t.Context(), p, 0, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestLessonNarration(t *testing.T) {
+	for _, c := range []struct {
+		lesson         string
+		values         map[string]string
+		want, unwanted string
+	}{
+		{"downgrade", nil, "it is already a holder, so it skips the wait", "no writer is ahead"},
+		{"redis-lock", map[string]string{"work": "8s", "drift": "50"}, "runs fast, so c1's 10 s lease expires after only 6.67 s", "first client to retry will"},
+		{"redis-lock", map[string]string{"drift": "-50"}, "10 s lease takes 20 s to expire", "TTL of 20 s"},
+		{"redis-lock", nil, "expires after its TTL of 10 s", "clock"},
+		{"barrier", nil, "c4 creates the ephemeral znode ready, so the server sends NodeCreated", "creates the ephemeral znode ready."},
+		{"read-write", nil, "Likewise, ben releases the lock by deleting read-1.", "does the same"},
+		{"multi-lock", nil, "c3 now holds “left”.", "a share"},
+		{"all-standby", nil, "its own earlier create succeeded", "c1 tries to create active but gets NodeExists, because c1"},
+		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},
+	} {
+		if got := explanations(recordLesson(t, c.lesson, c.values)); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
+			t.Errorf("%s %v: want %q and not %q in\n%s", c.lesson, c.values, c.want, c.unwanted, got)
+		}
+	}
+}
+
+func TestStepsIncludeTheirCause(t *testing.T) {
+	const (
+		operator = "processes: {c1: , c2: , admin: [delete: /lock/lock-0000000000]}\nlock: queue\n"
+		script   = "script: [start: c1, until: c1 holds, start: c2, until: settled, start: admin, until: settled]\n"
+		deletion = "admin deletes c1's lock-0, but c1 is not notified."
+	)
+	watcher := func(write string) string {
+		return `processes: {c1: [run: look], c2: [run: change]}
+script: [start: c1, until: settled, start: c2, until: settled]
+lock: |
+  def look(my):
+      create("x", PERSISTENT)
+      wait(watch("x"))
+  def change(my):
+      ` + write + "\n"
+	}
+	for name, c := range map[string]struct{ body, want string }{
+		"operator":             {operator + script, deletion},
+		"operator in ensemble": {operator + script + "world: {servers: 3}\n", deletion},
+		"no watcher":           {operator + "script: [start: c1, until: c1 holds, start: admin, until: settled, start: c2, until: settled]\n", deletion},
+		"setData":              {watcher(`set("x", "new")`), "to the znode x. The server notifies c1. c1 wakes up"},
+		"exhausted counter": {"world: {tree: {/lock: {next: 2147483646}}}\nlock: queue\nprocesses: 3\n" +
+			"script: [{repeat: 3, do: [start: next, until: settled]}]\n", "The counter of /lock is exhausted"},
+	} {
+		if got := explanations(recordBody(t, c.body)); !strings.Contains(got, c.want) {
+			t.Errorf("%s: want %q in\n%s", name, c.want, got)
+		}
+	}
+}
+
+func TestSuccessfulRetryIsNotCountedAsFailed(t *testing.T) {
+	r := recordBody(t, "lock: redlock\nprocesses: 2\n"+
+		"script: [start: c1, until: c1 holds, start: c2, wait: 1s, release: c1, until: c2 holds]\n")
+	c := r.Trace.Cursor()
+	c.Seek(r.Trace.Len())
+	from, failed := 0, 0 // the start of c2's first attempt, and the number of retries that r1 refuses
+	for n := range c.N() {
+		switch e := c.At(n); {
+		case e.Kind != trace.Recv || e.Msg.Aim != trace.Take || e.Msg.Err == "" || r.Trace.Name(e.Peer) != "r1":
+		case e.Msg.Again:
+			failed++
+		default:
+			from = n
+		}
+	}
+	reasons, got := story.Of(r.Trace).Reasons(c, from), ""
+	for i := range reasons {
+		got += reasons[i:i+1].String() + "\n"
+	}
+	if want := fmt.Sprintf("c2 retries %d more times without success.", failed); !strings.Contains(got, want) {
+		t.Errorf("want %q in\n%s", want, got)
+	}
+}

@@ -1,0 +1,59 @@
+package story
+
+import (
+	"sort"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+)
+
+// lockName returns a phrase for what a process requests, acquires or releases in e: a lock, a share of one, or the
+// resources that a multi-lock names. It includes a lock's name only if the run has several locks.
+func (t Teller) lockName(c *trace.Cursor, e *trace.Event) string {
+	change := trace.ProcChange{New: c.State().Procs[e.Node]}
+	for _, other := range e.Changes {
+		if p, ok := other.(*trace.ProcChange); ok && p.Node == e.Node {
+			change = *p
+		}
+	}
+	hold := change.New.Part
+	key, name := "lock", hold.Lock
+	if len(c.Trace().Places) > 1 {
+		key, name = "lock.named", name[strings.LastIndexAny(name, "/:")+1:]
+	}
+	if hold.Share == 0 {
+		return t.Catalogue.Say(key, "name", name)
+	}
+	resources := e.Text
+	if change.Acquires() || change.New.Phase == trace.Holding {
+		resources = requestedResources(c, e, change.Old.Since)
+	}
+	if resources == "" {
+		return t.Catalogue.Say(key+".place", "name", name)
+	}
+	names := strings.Split(resources, ", ")
+	for i, name := range names {
+		names[i] = i18n.Quote(name)
+	}
+	return List(names)
+}
+
+// requestedResources returns the resources that the process of an acquisition requested at the given time, or "" if it
+// named none.
+func requestedResources(c *trace.Cursor, acquisition *trace.Event, at trace.Time) string {
+	end := sort.Search(acquisition.N, func(n int) bool { return c.At(n).At > at })
+	for n := end - 1; n >= max(0, end-maxEvents); n-- {
+		e := c.At(n)
+		if e.Kind != trace.Phase || e.Node != acquisition.Node {
+			continue
+		}
+		for _, change := range e.Changes {
+			if p, ok := change.(*trace.ProcChange); ok && p.New.Phase == trace.Acquiring {
+				return e.Text
+			}
+		}
+		break
+	}
+	return ""
+}
