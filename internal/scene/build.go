@@ -19,10 +19,11 @@ const maxLookBackEvents = 2_000
 type builder struct {
 	*Layout
 	*Scene
-	cursor  *trace.Cursor
-	state   *trace.State
-	view    *view.View
-	entries map[string]int // index in Entries, by path
+	cursor   *trace.Cursor
+	state    *trace.State
+	view     *view.View
+	entries  map[string]int // index in Entries, by path
+	inFlight []trace.Event  // the Send events of the messages in flight, in order
 }
 
 // At returns the scene at c, which must be a cursor of the layout's trace. The current step starts at the event
@@ -31,18 +32,28 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	state := c.State()
 	b := &builder{Layout: l, cursor: c, state: state, view: view.At(c), entries: map[string]int{},
 		Scene: &Scene{Requests: state.Counts.Total(), Notifications: state.Counts.Notices}}
+	for _, n := range slices.Sorted(maps.Keys(state.InFlight)) {
+		b.inFlight = append(b.inFlight, c.At(n))
+	}
 	b.addClients()
 	b.addServers()
+	b.addAccount(from)
 	b.addLinks()
+	b.addConnections()
 	b.addEntries()
 	b.addWatches()
 	b.addMessages()
 	b.addDelivered(from)
+	b.addSuspendedWatches()
 	slices.SortFunc(b.Edges, func(x, y Edge) int {
-		return cmp.Or(cmp.Compare(x.Entry, y.Entry), cmp.Compare(x.Client, y.Client), cmp.Compare(x.Kind, y.Kind))
+		return cmp.Or(cmp.Compare(x.Entry, y.Entry), cmp.Compare(x.Client, y.Client), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Scope, y.Scope))
 	})
 	b.Edges = slices.Compact(b.Edges)
-	l.place(b.Scene)
+	if b.Tree = l.isTree(); b.Tree {
+		b.addTree(from)
+	} else {
+		l.place(b.Scene)
+	}
 	b.Headline, b.Alarm = b.headline()
 	b.Outlook = b.outlook()
 	return b.Scene
@@ -51,39 +62,6 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 func newTimer(left, total time.Duration, draining bool) *Timer {
 	left = max(left, 0)
 	return &Timer{Left: left, Total: max(total, left, 1), Draining: draining, Label: story.Span(left)}
-}
-
-func (b *builder) addLinks() {
-	for key, link := range b.state.Links {
-		switch {
-		case link.Cut:
-			b.Links = append(b.Links, Link{key.A, key.B, true, msg.T("partitioned")})
-		case link.Delay > 0:
-			b.Links = append(b.Links, Link{key.A, key.B, false, msg.T("delayed", "time", story.Span(link.Delay.Sub(0)))})
-		}
-	}
-	slices.SortFunc(b.Links, func(x, y Link) int { return cmp.Or(cmp.Compare(x.A, y.A), cmp.Compare(x.B, y.B)) })
-}
-
-func (b *builder) addMessages() {
-	for _, n := range slices.Sorted(maps.Keys(b.state.InFlight)) {
-		e := b.cursor.At(n)
-		m := Message{From: e.Node, To: e.Peer}
-		switch e.Msg.Class {
-		case trace.Notice:
-			m.Label, m.Notification = msg.T("message.notification"), true
-			b.notify(e.Peer, e.Msg.Path)
-		case trace.Reply, trace.Accessed:
-			m.Label = msg.T("message.reply")
-		case trace.Request, trace.Access:
-			m.Label = story.Operation(e.Msg.Op.String())
-		case trace.Peer:
-			m.Label = msg.T("message.peer")
-		default:
-			continue
-		}
-		b.Messages = append(b.Messages, m)
-	}
 }
 
 // addDelivered marks the clients that received a notification during the step, within its last maxLookBackEvents
@@ -99,23 +77,30 @@ func (b *builder) addDelivered(from int) {
 	}
 	for n := from; n < end; n++ {
 		if e := b.cursor.At(n); e.Kind == trace.Recv && e.Msg.Class == trace.Notice {
-			b.notify(e.Node, e.Msg.Path)
+			b.notify(e.Node, &e.Msg)
 		}
 	}
 }
 
 // notify marks client n as notified, and adds an edge from the entry that the notification is about. In ZooKeeper, that
-// entry is the znode at path. On a service with keys, it is the key of the lock that the client has requested.
-func (b *builder) notify(n trace.Node, path string) {
+// entry is the watched znode. On a service with keys, it is the key of the lock that the client has requested.
+//
+// There is no edge if the reported change has since been reversed. For example, a znode that was created after the
+// deletion of its namesake did not cause the notification.
+func (b *builder) notify(n trace.Node, notice *trace.Msg) {
 	column, ok := b.column[n]
 	if !ok {
 		return
 	}
 	b.Clients[column].Notified = true
+	path := notice.Path
+	exists := b.znode(path).Mode != trace.NoZnode
+	reversed := notice.Op == trace.Delete && exists || notice.Op == trace.Create && !exists
 	if b.hasKeys {
 		path = b.keyWantedBy(n)
+		_, reversed = slices.BinarySearchFunc(b.view.Claims(), path, func(c view.Claim, key string) int { return cmp.Compare(c.Lock, key) })
 	}
-	if path != "" {
+	if path != "" && !reversed {
 		b.connect(Notifies, n, path)
 	}
 }

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -40,7 +41,7 @@ func (b *builder) connect(kind EdgeKind, n trace.Node, path string) *Entry {
 	i := b.entry(path)
 	e := &b.Entries[i]
 	if column, ok := b.column[n]; ok {
-		b.Edges = append(b.Edges, Edge{kind, column, i})
+		b.Edges = append(b.Edges, Edge{Kind: kind, Client: column, Entry: i})
 		if kind == Watches && b.changesOnRelease(path) && b.Clients[column].State != Crashed {
 			b.Clients[column].Next = true
 		}
@@ -106,18 +107,24 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 	}
 }
 
-// addWatches adds an edge for each watch that a client has on the servers, and for each client that waits for a lock by
-// other means, such as a subscription, a blocked request or polling.
+var watchScopes = map[trace.WatchKind]string{trace.ChildWatch: "children", trace.RecursiveWatch: "subtree"}
+
+// addWatches adds an edge for each watch that a client has on a running server, and for each client that waits for a
+// lock by other means, such as a subscription, a blocked request or polling.
 func (b *builder) addWatches() {
-	watchers := map[string][]trace.Node{}
-	for w := range b.state.Watches {
-		if n := b.state.Client(w.Session); n != trace.NoNode {
-			watchers[w.Path] = append(watchers[w.Path], n)
+	byPath := func(x, y trace.WatchKey) int { return cmp.Compare(x.Path, y.Path) }
+	for _, w := range slices.SortedFunc(maps.Keys(b.state.Watches), byPath) {
+		n := b.state.Client(w.Session)
+		if _, isClient := b.column[n]; !isClient {
+			continue
 		}
-	}
-	for _, path := range slices.Sorted(maps.Keys(watchers)) {
-		for _, n := range watchers[path] {
-			b.connect(Watches, n, path)
+		if b.state.Procs[w.Server].Life != trace.Crashed {
+			b.connect(Watches, n, w.Path)
+			if b.isTree() {
+				b.Edges[len(b.Edges)-1].Scope = watchScopes[w.Kind]
+			}
+		} else if b.isTree() && b.state.Procs[n].View != trace.Connected {
+			b.connect(Suspended, n, w.Path)
 		}
 	}
 	for _, n := range b.clients {
@@ -133,6 +140,27 @@ func (b *builder) addWatches() {
 			if lock := b.trace.LockOf(c.Lock); c.First && (lock == "" || lock == p.Part.Lock) {
 				b.connect(kind, n, c.Name)
 			}
+		}
+	}
+}
+
+// addSuspendedWatches adds an edge for each client that waits for a watch which has not fired and which no running
+// server has. A server forgets the watches of a connection that closes, and a crashed server forgets them all.
+func (b *builder) addSuspendedWatches() {
+	served := map[trace.Node]bool{} // clients whose watch is set or has fired
+	for _, e := range b.Edges {
+		if e.Kind == Watches || e.Kind == Suspended {
+			served[b.clients[e.Client]] = true
+		}
+	}
+	for _, m := range b.Messages {
+		served[m.To] = served[m.To] || m.Notification
+	}
+	for _, c := range b.Clients {
+		p := b.state.Procs[c.Node]
+		if !served[c.Node] && !c.Notified && c.State != Crashed && p.Waits() && view.IsZnode(p.WaitOn) &&
+			b.state.Sessions[p.Session].State == trace.SessionOpen {
+			b.connect(Suspended, c.Node, p.WaitOn)
 		}
 	}
 }

@@ -29,23 +29,39 @@ type Layout struct {
 	privateRows int
 	leases      map[string]time.Duration // the longest lease of each key in the events read
 	hasKeys     bool
-	hasLock     bool // some client requests a lock
+	hasLock     bool                     // some client requests a lock
+	hasRecipe   bool                     // some client runs a recipe
+	contacts    map[trace.Node][]contact // the servers that each client turns to, in order
 }
+
+// A contact is the first of a series of messages that a client sends to one server.
+type contact struct {
+	event  int
+	server trace.Node
+}
+
+// isTree reports whether the run is drawn as a tree of znodes.
+func (l *Layout) isTree() bool { return !l.hasKeys && !l.hasRecipe }
 
 type position struct{ column, row int }
 
 // NewLayout returns the layout for t, based on the events recorded so far. It reads at most maxLayoutEvents events.
 func NewLayout(t *trace.Trace) *Layout {
 	l := &Layout{trace: t, column: map[trace.Node]int{}, private: map[string]position{},
-		leases: map[string]time.Duration{}, hasKeys: !traits.Of(t).Tree}
+		contacts: map[trace.Node][]contact{}, leases: map[string]time.Duration{}, hasKeys: !traits.Of(t).Tree}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {
 			l.column[trace.Node(n)] = len(l.clients)
 			l.clients = append(l.clients, trace.Node(n))
 		}
 	}
+	usage := l.scan()
+	if l.isTree() {
+		return l
+	}
+	l.orderClients(usage)
 	freeFrom := map[position]int{}
-	for _, u := range l.scan() {
+	for _, u := range usage {
 		column, owned := l.column[u.creator]
 		switch {
 		case u.directory && !u.watched:
@@ -73,7 +89,7 @@ type pathUsage struct {
 }
 
 // scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
-// l.leases and l.hasLock.
+// l.leases, l.contacts, l.hasLock and l.hasRecipe.
 func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
@@ -87,6 +103,7 @@ func (l *Layout) scan() []*pathUsage {
 			return byPath[path]
 		}
 		e := c.At(n)
+		l.noteContact(&e)
 		for _, change := range e.Changes {
 			switch change := change.(type) {
 			case *trace.ZnodeChange:
@@ -100,6 +117,7 @@ func (l *Layout) scan() []*pathUsage {
 				u.creator, u.last = z.Maker, maxLayoutEvents
 			case *trace.ProcChange:
 				l.hasLock = l.hasLock || change.New.Phase == trace.Acquiring
+				l.hasRecipe = l.hasRecipe || change.New.Phase != trace.NotStarted && change.New.Phase != trace.Idle
 			case *trace.WatchChange:
 				use(change.Key.Path).watched = true
 			case *trace.KeyChange:
@@ -113,6 +131,15 @@ func (l *Layout) scan() []*pathUsage {
 		}
 	}
 	return order
+}
+
+func (l *Layout) noteContact(e *trace.Event) {
+	if e.Kind != trace.Send || e.Msg.Class != trace.Request && e.Msg.Class != trace.Open {
+		return
+	}
+	if earlier := l.contacts[e.Node]; len(earlier) == 0 || earlier[len(earlier)-1].server != e.Peer {
+		l.contacts[e.Node] = append(earlier, contact{e.N, e.Peer})
+	}
 }
 
 func isSequential(path string) bool { return view.IsZnode(path) && zk.SequenceNumber(path) != "" }
@@ -162,4 +189,5 @@ func (l *Layout) place(s *Scene) {
 		}
 		put(&s.Entries[i], position{column, 0})
 	}
+	orderQueues(s)
 }

@@ -55,6 +55,8 @@ func (b *builder) clientState(n trace.Node) (State, string) {
 	switch {
 	case p.Life == trace.Crashed:
 		return Crashed, msg.T("crashed")
+	case b.view.Stale(n) && b.isQueued(n):
+		return Stale, msg.T("client.early")
 	case b.view.Stale(n):
 		return Stale, msg.T("client.stale")
 	case p.IsHolder() && p.Waits():
@@ -79,6 +81,12 @@ func (b *builder) clientState(n trace.Node) (State, string) {
 	return Idle, ""
 }
 
+// isQueued reports whether client n still has a znode that waits for its turn. If the client thinks that it holds the
+// lock, it has not lost it, but entered too early.
+func (b *builder) isQueued(n trace.Node) bool {
+	return slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Owner == n && !c.First && !c.Former && !c.Leased })
+}
+
 // sessionTimer returns the time until a session expires. It returns nil unless the session is open, its deadline is
 // known and a server can expire it.
 func (b *builder) sessionTimer(id int64) *Timer {
@@ -97,7 +105,7 @@ func (b *builder) addServers() {
 			continue
 		}
 		n := trace.Node(i)
-		s, role := Server{Node: n, Name: info.Name}, b.serverRole(n)
+		s, role := Server{Node: n, Name: info.Name, Resource: info.Role == trace.Resource}, b.serverRole(n)
 		switch life := b.state.Procs[n].Life; {
 		case life == trace.Crashed:
 			s.Label, s.Down = msg.T("crashed"), true
@@ -106,10 +114,8 @@ func (b *builder) addServers() {
 		case roleLabels[role] != "":
 			s.Label, s.Leader = msg.T(roleLabels[role]), role == trace.Leading || role == trace.Master
 		}
-		if info.Role == trace.Resource {
-			s.Note = b.describeBalance()
-		} else if (role == trace.Master || role == trace.Replica) && len(b.view.Servers().Nodes) > 1 {
-			s.Note = b.describeKeys(n)
+		if (role == trace.Master || role == trace.Replica) && len(b.view.Servers().Nodes) > 1 {
+			s.Note, s.Brief = b.describeKeys(n)
 		}
 		b.Servers = append(b.Servers, s)
 	}
@@ -129,30 +135,27 @@ func (b *builder) serverRole(n trace.Node) trace.DutyKind {
 	return b.state.Duties[n].Kind
 }
 
-func (b *builder) describeBalance() string {
-	switch a := view.AccountAt(b.trace, b.cursor.N()); {
-	case a == nil:
-		return ""
-	case a.Lost() > 0:
-		return msg.T("account.lost", "balance", a.Holds, "lost", a.Lost())
-	default:
-		return msg.T("account", "balance", a.Holds)
-	}
-}
-
-// describeKeys returns a note that lists the owners of the keys on a server, or states that no key has an owner.
-func (b *builder) describeKeys(server trace.Node) string {
+// describeKeys returns a note that lists the owners of the keys on a server, or states that no key has an owner. The keys
+// of a crashed server are lost if none of them still counts as a claim.
+func (b *builder) describeKeys(server trace.Node) (note, brief string) {
 	var owners []string
+	lost := b.state.Procs[server].Life == trace.Crashed
 	for at, key := range b.state.Keys {
-		if at.Server == server {
-			for _, n := range b.trace.Owners(key) {
-				owners = append(owners, b.trace.Name(n))
-			}
+		if at.Server != server {
+			continue
+		}
+		for _, n := range b.trace.Owners(key) {
+			owners = append(owners, b.trace.Name(n))
+			lost = lost && !slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Name == at.Name && c.Owner == n })
 		}
 	}
 	if len(owners) == 0 {
-		return msg.T("server.empty")
+		return msg.T("server.empty"), msg.T("server.empty")
+	}
+	key := "server.key"
+	if lost {
+		key = "server.lost"
 	}
 	slices.Sort(owners)
-	return msg.T("server.key", "who", i18n.List(slices.Compact(owners)))
+	return msg.T(key, "who", i18n.List(slices.Compact(owners))), msg.T(key + ".short")
 }

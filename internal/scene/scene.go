@@ -9,9 +9,13 @@
 //	servers          in trace order
 //	shared entries   names that clients compete for, and watched directories
 //	private entries  znodes that are sequential or named after their owner, in the owner's column
-//	clients          one column each, in trace order
+//	clients          one column each, in the order in which they first join a queue
 //
-// Watches on a shared entry therefore form a star, and watches on predecessors form a chain.
+// Watches on a shared entry therefore form a star, and watches on predecessors form a chain. A queue always reads from
+// left to right, even if that moves a znode out of its owner's column.
+//
+// If the clients run no recipe, because they are recorded or typed into a shell, the scene is instead the whole tree of
+// znodes; see [Scene.Outline].
 //
 // Labels are in scene.txt under internal/i18n/messages.
 package scene
@@ -33,6 +37,11 @@ type Scene struct {
 	Edges    []Edge    `json:"edges,omitempty"`
 	Links    []Link    `json:"links,omitempty"`
 	Messages []Message `json:"messages,omitempty"`
+	Writes   []Message `json:"writes,omitempty"` // writes that the protected resource answered in this step
+
+	Connections []Connection `json:"connections,omitempty"`
+
+	Tree bool `json:"tree,omitempty"` // the entries form a tree, and have no slots
 
 	SharedSlots int `json:"sharedSlots"` // width of the band of shared entries
 	PrivateRows int `json:"privateRows"` // height of the band of private entries
@@ -67,6 +76,7 @@ type Client struct {
 	State    State      `json:"state"`
 	Label    string     `json:"label,omitempty"`    // the state in a word or two
 	Note     string     `json:"note,omitempty"`     // a fault or connection problem, such as "paused"
+	Token    string     `json:"token,omitempty"`    // describes its fencing token
 	Conflict bool       `json:"conflict,omitempty"` // one of too many simultaneous holders
 	Notified bool       `json:"notified,omitempty"` // notified in this step, after the step's last release
 	Next     bool       `json:"next,omitempty"`     // will be notified when a current holder releases the lock
@@ -86,12 +96,14 @@ type Timer struct {
 
 // Server is a server, a sentinel or the protected resource.
 type Server struct {
-	Node   trace.Node `json:"node"`
-	Name   string     `json:"name"`
-	Label  string     `json:"label,omitempty"` // its role, or "crashed" or "paused"
-	Note   string     `json:"note,omitempty"`  // the owners of its keys, or the account balance
-	Leader bool       `json:"leader,omitempty"`
-	Down   bool       `json:"down,omitempty"`
+	Node     trace.Node `json:"node"`
+	Name     string     `json:"name"`
+	Label    string     `json:"label,omitempty"` // its role, or "crashed" or "paused"
+	Note     string     `json:"note,omitempty"`  // the owners of its keys, or the account balance
+	Brief    string     `json:"brief,omitempty"` // a shorter form of Note
+	Resource bool       `json:"resource,omitempty"`
+	Leader   bool       `json:"leader,omitempty"`
+	Down     bool       `json:"down,omitempty"`
 }
 
 // Entry is a znode, key or row.
@@ -100,12 +112,14 @@ type Entry struct {
 	Name    string `json:"name"`
 	Label   string `json:"label"`             // kind or status, such as "ephemeral" or "deleted"
 	Shared  bool   `json:"shared,omitempty"`  // in the shared band
-	Slot    int    `json:"slot"`              // index in the shared band if Shared, otherwise the owner's column
+	Slot    int    `json:"slot"`              // index in the shared band if Shared, otherwise a client's column
 	Row     int    `json:"row,omitempty"`     // row in the private band
 	Grants  bool   `json:"grants,omitempty"`  // the servers consider the owner a lock holder
 	Tied    bool   `json:"tied,omitempty"`    // lasts only as long as a session, connection or lease
 	Missing bool   `json:"missing,omitempty"` // does not exist, but is watched or has just been deleted
 	Timer   *Timer `json:"timer,omitempty"`   // time left on the lease, or on the owner's expiring session
+
+	changed bool // in a tree, the step created, modified or deleted the znode
 }
 
 // EdgeKind is the relation of a client to an entry.
@@ -113,10 +127,11 @@ type EdgeKind string
 
 // The kinds of edge.
 const (
-	Owns     EdgeKind = "owns"
-	Watches  EdgeKind = "watches" // a ZooKeeper watch, a Redis subscription or a blocked request
-	Polls    EdgeKind = "polls"
-	Notifies EdgeKind = "notifies" // the client is notified about the entry; the arrow points to the client
+	Owns      EdgeKind = "owns"
+	Watches   EdgeKind = "watches"   // a ZooKeeper watch, a Redis subscription or a blocked request
+	Suspended EdgeKind = "suspended" // a watch that no running server has; the client sets it again when it reconnects
+	Polls     EdgeKind = "polls"
+	Notifies  EdgeKind = "notifies" // the client is notified about the entry; the arrow points to the client
 )
 
 // Edge connects a client and an entry, by their indexes in the scene.
@@ -124,6 +139,15 @@ type Edge struct {
 	Kind   EdgeKind `json:"kind"`
 	Client int      `json:"client"`
 	Entry  int      `json:"entry"`
+	Scope  string   `json:"scope,omitempty"` // in a tree, "children" or "subtree" if a watch covers them instead of the znode
+}
+
+// Connection joins a client to a server that it uses, or a master or leader to a server that replicates it.
+type Connection struct {
+	From       trace.Node `json:"from"`
+	To         trace.Node `json:"to"`
+	Replicates bool       `json:"replicates,omitempty"`
+	Broken     bool       `json:"broken,omitempty"` // replication has stopped
 }
 
 // Link is a network link that is partitioned or delayed.
@@ -140,6 +164,8 @@ type Message struct {
 	To           trace.Node `json:"to"`
 	Label        string     `json:"label"`
 	Notification bool       `json:"notification,omitempty"`
+	Blocked      bool       `json:"blocked,omitempty"`  // a partition keeps it from its recipient
+	Rejected     bool       `json:"rejected,omitempty"` // the protected resource rejected the write
 }
 
 // Name returns the name of a client or server, or "" if the scene has no node n.

@@ -12,6 +12,7 @@ import (
 	"lockstep/trace"
 	"lockstep/trace/view"
 	"lockstep/tui/uitest"
+	"lockstep/zk"
 )
 
 func eachStep(rec *scenarios.Recording, visit func(scenarios.Stop, *trace.Cursor, *scene.Scene)) {
@@ -81,7 +82,9 @@ func checkOwners(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 func checkWatches(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 	state, want := c.State(), map[relation]bool{}
 	for w := range state.Watches {
-		want[relation{state.Client(w.Session), w.Path}] = true
+		if state.Procs[w.Server].Life != trace.Crashed {
+			want[relation{state.Client(w.Session), w.Path}] = true
+		}
 	}
 	for n, p := range state.Procs {
 		for at, key := range state.Keys {
@@ -111,7 +114,7 @@ func checkRecipients(t *testing.T, stop scenarios.Stop, c *trace.Cursor, s *scen
 		e := c.At(n)
 		if class := e.Msg.Class; class.IsLockTraffic() || class == trace.Peer || class == trace.Access || class == trace.Accessed {
 			want = append(want, [2]trace.Node{e.Node, e.Peer})
-			notified[e.Peer] = notified[e.Peer] || class == trace.Notice
+			notified[e.Peer] = notified[e.Peer] || class == trace.Notice && !c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut
 		}
 	}
 	for _, m := range s.Messages {
@@ -142,9 +145,21 @@ func checkHolders(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 
 func checkPositions(t *testing.T, s *scene.Scene, earlier map[string]string) {
 	taken := map[string]bool{}
+	displaced := map[string]bool{} // directories in which a znode has left its owner's column to keep the queue in order
+	for _, edge := range s.Edges {
+		if e := s.Entries[edge.Entry]; edge.Kind == scene.Owns && !e.Shared && e.Slot != edge.Client {
+			displaced[trace.Parent(e.Path)] = true
+		}
+	}
 	for _, e := range s.Entries {
+		for _, other := range s.Entries {
+			if a, b := zk.SequenceNumber(e.Path), zk.SequenceNumber(other.Path); a != "" && a < b && trace.Parent(e.Path) == trace.Parent(other.Path) &&
+				slices.Compare([]int{e.Slot, e.Row}, []int{other.Slot, other.Row}) >= 0 {
+				t.Errorf("%s is not to the left of %s", e.Path, other.Path)
+			}
+		}
 		at := fmt.Sprint(e.Shared, e.Slot, e.Row, s.SharedSlots, s.PrivateRows)
-		if was, seen := earlier[e.Path]; taken[at] || seen && was != at {
+		if was, seen := earlier[e.Path]; taken[at] || seen && was != at && !displaced[trace.Parent(e.Path)] {
 			t.Errorf("%s is at %s (taken: %v), and was at %s", e.Path, at, taken[at], was)
 		}
 		taken[at], earlier[e.Path] = true, at

@@ -52,7 +52,11 @@ func (b *builder) headline() (text string, alarm bool) {
 			return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
 		}
 		if ring := b.view.Deadlock(c.Owner); ring != nil {
-			return clientSentence("headline.deadlock", b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })), true
+			names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
+			if b.Tree { // a watch does not prove that a client is blocked
+				return clientSentence("headline.cycle", names), len(names) > 1
+			}
+			return clientSentence("headline.deadlock", names), true
 		}
 	}
 	holders := b.clientNames(func(c *Client) bool { return c.State == Holding })
@@ -99,21 +103,24 @@ func (s *Scene) Text() string {
 		}
 	}
 	for _, c := range s.Clients {
-		if c.Note != "" || c.State == Crashed || c.State == Failed {
-			status(c.Name, c.Label, c.Note)
+		if c.Note != "" || c.Token != "" || c.State == Crashed || c.State == Failed {
+			status(c.Name, c.Label, c.Note, c.Token)
 		}
 	}
 	const maxEntries = 8
 	for i, e := range s.Entries[:min(len(s.Entries), maxEntries)] {
+		if s.Tree {
+			e.Name = e.Path
+		}
 		status(e.Name, e.Label)
-		for _, kind := range []EdgeKind{Owns, Watches, Polls} {
+		for _, kind := range []EdgeKind{Owns, Watches, Suspended, Polls} {
 			var names []string
 			for _, edge := range s.Edges {
 				if edge.Entry == i && edge.Kind == kind {
 					names = append(names, s.Clients[edge.Client].Name)
 				}
 			}
-			if len(names) > 0 {
+			if names = slices.Compact(names); len(names) > 0 {
 				lines = append(lines, clientSentence("text."+string(kind), names))
 			}
 		}
@@ -129,6 +136,9 @@ func (s *Scene) Text() string {
 	}
 	for _, l := range s.Links {
 		status(msg.T("text.link", "a", s.Name(l.A), "b", s.Name(l.B)), l.Label)
+	}
+	for _, w := range s.Writes {
+		status(s.Name(w.From), w.Label)
 	}
 	if len(s.Messages) > 0 {
 		lines = append(lines, msg.N("text.messages", len(s.Messages)))

@@ -116,3 +116,6 @@ func (x *explainer) nextHolder(e *trace.Event) trace.Node {
 	}
 	return trace.NoNode
 }
+
+// Token formats a fencing token.
+func Token(n int64) string { return formatToken(n) }

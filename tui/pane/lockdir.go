@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 )
 
@@ -20,7 +21,7 @@ func (m *Moment) root() string {
 	return root
 }
 
-// lockEntries returns the znodes under the lock's directory, sorted by name.
+// lockEntries returns the znodes under the lock's directory, in sequence order.
 func (m *Moment) lockEntries() []lockEntry {
 	var entries []lockEntry
 	root := m.root()
@@ -29,7 +30,7 @@ func (m *Moment) lockEntries() []lockEntry {
 			entries = append(entries, lockEntry{name, z})
 		}
 	}
-	slices.SortFunc(entries, func(a, b lockEntry) int { return strings.Compare(a.name, b.name) })
+	slices.SortFunc(entries, func(a, b lockEntry) int { return lockname.ComparePaths(a.name, b.name) })
 	return entries
 }
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 	"lockstep/tui/look"
 	"lockstep/zk"
@@ -115,7 +116,7 @@ func (m *Moment) znodeRows() []znodeRow {
 		rows = append(rows, znodeRow{entry, marks[entry.name]})
 	}
 	for _, entry := range deleted {
-		i := sort.Search(len(rows), func(i int) bool { return rows[i].name >= entry.name })
+		i := sort.Search(len(rows), func(i int) bool { return lockname.ComparePaths(rows[i].name, entry.name) >= 0 })
 		rows = slices.Insert(rows, i, znodeRow{entry, "znodes.gone"})
 	}
 	return rows

@@ -6,12 +6,12 @@ package svg
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
-	"lockstep/trace"
 )
 
 var msg = i18n.Area("svg")
@@ -43,10 +43,17 @@ type painter struct {
 func Draw(s *scene.Scene, width int) Picture {
 	p := &painter{layout: newLayout(s, float64(width)), Scene: s}
 	p.drawCaption()
+	p.drawStore()
+	p.drawConnections()
+	p.drawEdges()
 	p.drawLinks()
 	p.drawMessages()
-	p.drawEdges()
-	p.drawEntries()
+	if s.Tree {
+		p.drawTree()
+	} else {
+		p.drawEntries()
+	}
+	p.drawQueueEnds()
 	p.drawClients()
 	p.drawServers()
 	p.drawLegend()
@@ -64,13 +71,20 @@ func (p *painter) drawCaption() {
 	headline := p.cell(0, 1, 2, p.width, 36)
 	p.add("headline", classIf(p.Alarm, "alarm"), headline.stack(label{p.Headline, "strong", 20})...)
 	p.add("outlook", "outlook", p.cell(0, 1, 38, p.width, 20).stack(label{p.Outlook, "", 16})...)
-	if !p.clientsAsDots {
-		heading := label{msg.T("stored"), "muted start", 12}
-		if len(p.Servers) > 1 {
-			heading.text = msg.T("stored.several")
-		}
-		p.add("store", "", p.store.rect("store", 10), heading.elementAt(point{2 * margin, captionHeight + 11}))
+}
+
+// drawStore draws the area that holds the entries. A standalone server encloses it.
+func (p *painter) drawStore() {
+	if p.clientsAsDots {
+		return
 	}
+	heading, class := label{msg.T("stored.several"), "muted start", 12}, ""
+	at := p.store.add(gap-p.store.w/2, p.headerHeight()/2-p.store.h/2)
+	if i := slices.IndexFunc(p.Servers, func(s scene.Server) bool { return s.Node == p.host }); i >= 0 {
+		heading.text, class = msg.T("stored"), classes("host", classIf(p.Servers[i].Down, "down"))
+		at.x += p.nodes[p.host].w + gap
+	}
+	p.add("store", class, p.store.rect("store", 10), heading.fit(p.store.x+p.store.w/2-at.x).elementAt(at))
 }
 
 // arrow returns the line and the head of an arrow along c. In a dense picture, the head is omitted.
@@ -91,7 +105,7 @@ func (p *painter) drawEdges() {
 		if !hasClient || !hasEntry {
 			continue
 		}
-		points := p.route(from, to)
+		points := p.route(from, to, e.Kind)
 		if e.Kind == scene.Notifies {
 			slices.Reverse(points)
 		}
@@ -100,72 +114,7 @@ func (p *painter) drawEdges() {
 			parts = append(parts, straight(points[last-1], points[last]).head(10))
 		}
 		class := classes(string(e.Kind), classIf(owns && entry.Grants, "grants"), classIf(owns && !entry.Tied, "untied"), classIf(p.isDense(), "dense"))
-		p.add(fmt.Sprint(e.Kind, " ", client.Name, " ", entry.Path), class, parts...)
-	}
-}
-
-// curveBetween returns the curve from node a to node b, and reports whether the picture shows both.
-func (p *painter) curveBetween(a, b trace.Node) (curve, bool) {
-	from, hasFrom := p.nodes[a]
-	to, hasTo := p.nodes[b]
-	return p.connect(from, to), hasFrom && hasTo
-}
-
-// hitArea returns an invisible line that is wide enough to click.
-func hitArea(c curve) Element {
-	e := c.line()
-	e.Attrs["class"] = "hit"
-	return e
-}
-
-func (p *painter) drawLinks() {
-	if len(p.Servers) == 1 && !p.clientsAsDots { // with several servers or a ring of clients, healthy links would add clutter
-		for _, client := range p.Clients {
-			c, _ := p.curveBetween(client.Node, p.Servers[0].Node)
-			p.add("wire "+client.Name, "wire", c.line(), hitArea(c))["data-link"] = client.Name
-		}
-	}
-	for _, l := range p.Links {
-		c, ok := p.curveBetween(l.A, l.B)
-		if !ok {
-			continue
-		}
-		sign := label{l.Label, "halo", 12}
-		if l.Cut {
-			sign = label{"✕", "halo strong", 18}
-		}
-		target := l.A // link faults are listed under the client, if there is one
-		if p.nodes[l.B].y < p.nodes[l.A].y {
-			target = l.B
-		}
-		p.add(fmt.Sprint("link ", l.A, l.B), "link", title(l.Label), c.line(), hitArea(c), sign.elementAt(c.pointAt(0.5)))["data-link"] = p.Name(target)
-	}
-}
-
-// drawMessages draws one arrow for each pair of sender and recipient, with a label if there is room. It skips
-// notifications that an edge already shows.
-func (p *painter) drawMessages() {
-	notified := map[trace.Node]bool{} // clients whose notification is shown by an edge
-	for _, e := range p.Edges {
-		if _, shown := p.entries[e.Entry]; shown && e.Kind == scene.Notifies {
-			notified[p.Clients[e.Client].Node] = true
-		}
-	}
-	drawn := map[string]bool{}
-	var labelled []point
-	for _, m := range p.Messages {
-		key := "message " + p.Name(m.From) + " " + p.Name(m.To)
-		c, ok := p.curveBetween(m.From, m.To)
-		if !ok || drawn[key] || m.Notification && notified[m.To] {
-			continue
-		}
-		drawn[key] = true
-		parts, middle := p.arrow(c), c.pointAt(0.5)
-		crowded := slices.ContainsFunc(labelled, func(q point) bool { return q.distance(middle) < 80 })
-		if !p.clientsAsDots && !crowded && c.from.y != c.to.y {
-			parts, labelled = append(parts, label{m.Label, "halo", 13}.fit(78).elementAt(middle)), append(labelled, middle)
-		}
-		p.add(key, classes("message", classIf(p.isDense(), "dense")), parts...)
+		p.add(fmt.Sprint(e.Kind, " ", client.Name, " ", entry.Path, e.Scope), class, parts...)
 	}
 }
 
@@ -197,13 +146,54 @@ func (p *painter) drawEntries() {
 			if e.Timer != nil {
 				e.Label = i18n.JoinClauses(e.Label, strings.ReplaceAll(e.Timer.Label, " ", "\u00a0"))
 			}
-			parts = slices.Concat(parts, timerBar(b, e.Timer), interior(b).stack(label{e.Name, "strong", 17}, label{e.Label, "", 14}))
+			parts = slices.Concat(parts, timerBar(b, e.Timer), interior(b).stack(label{entryName(e, interior(b).w), "strong", 17}, label{e.Label, "", 14}))
 		}
 		if !p.isDense() {
 			parts = append(parts, title(e.Path))
 		}
-		p.add("entry "+e.Path, classes("entry", classIf(e.Grants, "grants"), classIf(e.Missing, "missing")), parts...)
+		p.add("entry "+e.Path, entryClass(e), parts...)
 	}
+}
+
+func entryClass(e scene.Entry) string {
+	return classes("entry", classIf(e.Grants, "grants"), classIf(e.Missing, "missing"))
+}
+
+// entryName returns the name of an entry or, if that cannot fit in width, its sequence number.
+func entryName(e scene.Entry, width float64) string {
+	if number := e.Number(); number != "" && textWidth(e.Name)*minFontSize > width {
+		return number
+	}
+	return e.Name
+}
+
+// drawQueueEnds names the first and the last znode of the queue inside a ring, whose entries are too small for text.
+func (p *painter) drawQueueEnds() {
+	if !p.clientsAsDots {
+		return
+	}
+	var queue []scene.Edge // in queue order, like the entries
+	for _, e := range p.Edges {
+		if entry := &p.Entries[e.Entry]; e.Kind == scene.Owns && !entry.Shared && entry.Number() != "" &&
+			(queue == nil || path.Dir(entry.Path) == path.Dir(p.Entries[queue[0].Entry].Path)) {
+			queue = append(queue, e)
+		}
+	}
+	if len(queue) < 2 {
+		return
+	}
+	draw := func(key string, e scene.Edge, offset float64) {
+		at := p.store.add(0, offset)
+		var parts []Element
+		if b, shown := p.entries[e.Entry]; shown {
+			parts = append(parts, polyline(box{at, 150, 22}.border(b.point), b.point))
+		}
+		text := msg.T(key, "entry", p.Entries[e.Entry].Name, "who", p.Clients[e.Client].Name)
+		p.add(key, "pointer", append(parts, label{text, "halo", 14}.fit(190).elementAt(at))...)
+	}
+	offset := 16 + float64(min(p.SharedSlots, 2)*entryHeight)/2
+	draw("head", queue[0], -offset)
+	draw("tail", queue[len(queue)-1], offset)
 }
 
 // stateSymbol returns a symbol for the most important client states, so that they can be told apart without color. It
@@ -221,17 +211,20 @@ func stateSymbol(c scene.Client) string {
 }
 
 func (p *painter) drawClients() {
-	for _, c := range p.Clients[:min(len(p.Clients), maxClients)] {
-		b := p.nodes[c.Node]
+	for _, c := range p.Clients {
+		b, shown := p.nodes[c.Node]
+		if !shown {
+			continue
+		}
 		var parts []Element
 		if p.clientsAsDots {
 			parts = p.dot(b, c)
 		} else {
 			name := strings.TrimSpace(stateSymbol(c) + "\u00a0" + c.Name)
-			texts := interior(b).stack(label{name, "strong", 18}, label{c.Label, "", 14}, label{c.Note, "strong", 14})
+			texts := interior(b).stack(label{name, "strong", 18}, label{c.Label, "", 14}, label{c.Note, "strong", 14}, label{c.Token, "", 14})
 			parts = slices.Concat([]Element{b.rect("body", 14)}, timerBar(b, c.Session), texts)
 		}
-		parts = append(parts, title(classes(c.Name, c.Label, c.Note)))
+		parts = append(parts, title(classes(c.Name, c.Label, c.Note, c.Token)))
 		class := classes("client", string(c.State), classIf(c.Conflict, "conflict"), classIf(c.Notified, "notified"), classIf(c.Paused || c.CutOff, "unreachable"))
 		p.add("node "+c.Name, class, parts...)["data-node"] = c.Name
 	}
@@ -254,7 +247,11 @@ func (p *painter) dot(b box, c scene.Client) []Element {
 func (p *painter) drawServers() {
 	for _, s := range p.Servers {
 		b := p.nodes[s.Node]
-		texts := box{b.point, b.w - 4, b.h - 3}.stack(label{s.Name, "strong", 16}, label{s.Label, "", 13}, label{s.Note, "", 13})
+		labels := []label{{s.Name, "strong", 16}, {s.Label, "", 13}, {s.Note, "", 13}}
+		if s.Node == p.host {
+			labels = []label{{classes(s.Name, s.Label), "strong", 16}}
+		}
+		texts := box{b.point, b.w - 4, b.h - 3}.stack(labels...)
 		class := classes("server", classIf(s.Leader, "leader"), classIf(s.Down, "down"))
 		p.add("node "+s.Name, class, append([]Element{title(classes(s.Name, s.Label, s.Note)), b.rect("body", 5)}, texts...)...)["data-node"] = s.Name
 	}
@@ -272,7 +269,27 @@ func (p *painter) drawLegend() {
 		waits = scene.Polls
 	}
 	kinds := []string{string(scene.Owns), string(waits), string(scene.Notifies), "message", "timer"}
-	column := min(100, p.columnWidth(len(kinds)))
+	p.drawLegendRow(kinds, 100)
+	kinds = nil
+	if slices.ContainsFunc(p.Edges, func(e scene.Edge) bool { return e.Kind == scene.Suspended }) {
+		kinds = append(kinds, string(scene.Suspended))
+	}
+	if slices.ContainsFunc(p.Connections, func(c scene.Connection) bool { return c.Replicates }) {
+		kinds = append(kinds, "replicates")
+	}
+	if len(kinds) > 0 {
+		p.drawLegendRow(kinds, 150)
+	}
+	if n := len(p.Clients) + len(p.Servers) - len(p.nodes); n > 0 {
+		p.footnote("omitted", msg.N("omitted.clients", n))
+	}
+	if n := len(p.Entries) - len(p.entries); n > 0 && len(p.Clients) <= maxClients {
+		p.footnote("omitted entries", msg.N("omitted.entries", n))
+	}
+}
+
+func (p *painter) drawLegendRow(kinds []string, maxColumn float64) {
+	column := min(maxColumn, p.columnWidth(len(kinds)))
 	for i, kind := range kinds {
 		start := point{p.width/2 + column*(float64(i)-float64(len(kinds))/2), p.bottom + 10}
 		sample := straight(start, start.add(18, 0)).line()
@@ -282,9 +299,4 @@ func (p *painter) drawLegend() {
 		p.add("legend "+kind, "legend "+kind, sample, label{msg.T("legend." + kind), "muted start", 13}.fit(column-24).elementAt(start.add(22, 0)))
 	}
 	p.bottom += 24
-	if n := len(p.Clients) - maxClients; n > 0 {
-		p.footnote("omitted", msg.N("omitted.clients", n))
-	} else if n := len(p.Entries) - len(p.entries); n > 0 {
-		p.footnote("omitted", msg.N("omitted.entries", n))
-	}
 }

@@ -53,6 +53,11 @@ func (c curve) pointAt(t float64) point {
 	return c.from.interpolate(c.control, t).interpolate(c.control.interpolate(c.to, t), t)
 }
 
+// prefix returns the part of the curve from its start to pointAt(t).
+func (c curve) prefix(t float64) curve {
+	return curve{c.from, c.from.interpolate(c.control, t), c.pointAt(t)}
+}
+
 func (c curve) line() Element {
 	if c == straight(c.from, c.to) {
 		return polyline(c.from, c.to)

@@ -2,6 +2,7 @@ package svg
 
 import (
 	"math"
+	"slices"
 
 	"lockstep/internal/scene"
 	"lockstep/trace"
@@ -14,6 +15,7 @@ const (
 	entryHeight    = 50
 	clientHeight   = 68
 	serverHeight   = 50
+	hostHeight     = 26
 	minColumnWidth = 62 // clients are drawn as dots if their columns would be narrower
 	ringHeight     = 250
 
@@ -24,9 +26,9 @@ const (
 	maxPrivateRows = 4
 )
 
-// layout maps a scene's slots to coordinates. From the top, a picture has a caption, the entries,
-// the clients, the servers and a legend. If the clients fit in a row, edges leave them upwards and messages downwards,
-// so the two do not cross. Otherwise, the clients form a ring around the entries.
+// layout maps a scene's slots to coordinates. From the top, a picture has a caption, the entries, the clients, the
+// servers and a legend. A standalone server is instead drawn around the entries. If the clients do not fit in a row,
+// they form a ring around the entries. A tree has a layout of its own; see placeTree.
 type layout struct {
 	width         float64
 	bottom        float64 // lower edge of the content placed so far
@@ -35,25 +37,65 @@ type layout struct {
 	nodes         map[trace.Node]box // boxes of the clients and servers
 	entries       map[int]box        // keyed by index in Scene.Entries
 
+	host trace.Node // the server that encloses the entries, or trace.NoNode
+
 	privateTop, clientColumnWidth float64 // set only if the clients are in a row
+
+	rows   []scene.Row // set only for a tree
+	indent float64     // indentation for each level of the tree
 }
 
 func newLayout(s *scene.Scene, width float64) *layout {
 	width = max(width, float64(len(s.Servers)*minColumnWidth+2*margin))
-	l := &layout{width: width, bottom: captionHeight, nodes: map[trace.Node]box{}, entries: map[int]box{}}
-	if l.clientsAsDots = l.columnWidth(len(s.Clients)) < minColumnWidth; l.clientsAsDots {
+	l := &layout{width: width, bottom: captionHeight, nodes: map[trace.Node]box{}, entries: map[int]box{}, host: trace.NoNode}
+	l.clientsAsDots = !s.Tree && l.columnWidth(len(s.Clients)) < minColumnWidth
+	below := s.Servers
+	if stores := slices.DeleteFunc(slices.Clone(below), func(s scene.Server) bool { return s.Resource }); len(stores) == 1 && !l.clientsAsDots {
+		const hostWidth = 120
+		l.host = stores[0].Node
+		l.nodes[l.host] = box{point{2*margin + hostWidth/2, l.bottom + gap + hostHeight/2}, hostWidth, hostHeight}
+		below = slices.DeleteFunc(slices.Clone(below), func(s scene.Server) bool { return !s.Resource })
+	}
+	switch {
+	case s.Tree:
+		l.placeTree(s)
+	case l.clientsAsDots:
 		l.placeRing(s)
-	} else {
+	default:
 		l.placeRows(s)
 	}
-	for i, server := range s.Servers {
-		l.nodes[server.Node] = l.cell(i, len(s.Servers), l.bottom, 130, serverHeight)
+	l.placeServers(below)
+	return l
+}
+
+// placeServers adds a row of servers at the bottom.
+func (l *layout) placeServers(servers []scene.Server) {
+	const messageRoom = 46
+	if len(servers) == 0 {
+		return
+	}
+	if !l.clientsAsDots {
+		l.bottom += messageRoom
+	}
+	for i, server := range servers {
+		maxWidth := 130.0
+		if server.Resource {
+			maxWidth = 200
+		}
+		l.nodes[server.Node] = l.cell(i, len(servers), l.bottom, maxWidth, serverHeight)
 	}
 	l.bottom += serverHeight + gap
-	if len(s.Servers) > 1 {
+	if len(servers) > 1 {
 		l.bottom += arcDepth
 	}
-	return l
+}
+
+// headerHeight returns the room at the top of the store for its heading and its host.
+func (l *layout) headerHeight() float64 {
+	if l.host == trace.NoNode {
+		return 22
+	}
+	return hostHeight + 2*gap
 }
 
 func (l *layout) columnWidth(count int) float64 { return (l.width - 2*margin) / float64(max(1, count)) }
@@ -65,7 +107,11 @@ func (l *layout) cell(i, count int, top, maxWidth, height float64) box {
 }
 
 func (l *layout) placeRows(s *scene.Scene) {
-	const heading, rowHeight, edgeRoom, messageRoom = 22, entryHeight + 14, 48, 52
+	const rowHeight = entryHeight + 14
+	heading, edgeRoom := l.headerHeight(), 48.0
+	if l.host != trace.NoNode { // messages run beside the edges
+		edgeRoom = 84
+	}
 	slots, depth := min(s.SharedSlots, maxSharedSlots), min(s.PrivateRows, maxPrivateRows)
 	perRow := 1 // a client's entries are placed side by side if they fit, so that edges avoid them
 	if depth > 1 && l.columnWidth(len(s.Clients)*depth) >= minColumnWidth {
@@ -85,14 +131,14 @@ func (l *layout) placeRows(s *scene.Scene) {
 			l.entries[i] = l.cell(e.Slot*perRow+e.Row%perRow, len(s.Clients)*perRow, y, 150, entryHeight)
 		}
 	}
-	l.store = l.cell(0, 1, l.bottom, l.width, float64(heading+routingGap+rows*rowHeight-gap))
+	l.store = l.cell(0, 1, l.bottom, l.width, heading+float64(routingGap+rows*rowHeight-gap))
 	l.store.w = l.width - margin
 	l.privateTop, l.clientColumnWidth = top+float64(routingGap+min(slots, 1)*rowHeight), l.columnWidth(len(s.Clients))
 	l.bottom += l.store.h + edgeRoom
 	for i, c := range s.Clients {
 		l.nodes[c.Node] = l.cell(i, len(s.Clients), l.bottom, 130, clientHeight)
 	}
-	l.bottom += clientHeight + messageRoom
+	l.bottom += clientHeight + gap
 }
 
 func (l *layout) placeRing(s *scene.Scene) {
@@ -133,7 +179,10 @@ func (l *layout) connect(from, to box) curve {
 
 // route returns the points of an edge from a client to an entry. If other rows of entries lie in between, the edge
 // passes through the gap between two columns.
-func (l *layout) route(client, entry box) []point {
+func (l *layout) route(client, entry box, kind scene.EdgeKind) []point {
+	if l.rows != nil {
+		return l.routeToRow(client, entry, kind)
+	}
 	bottom := l.store.y + l.store.h/2
 	if l.clientsAsDots || bottom-entry.y < entryHeight {
 		c := l.connect(client, entry)

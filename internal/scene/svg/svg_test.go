@@ -12,6 +12,7 @@ import (
 
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/trace"
 	"lockstep/tui/uitest"
 )
 
@@ -98,9 +99,76 @@ func checkArrows(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 		}
 		check(fmt.Sprintf("%s %s %s", e.Kind, client.Name, s.Entries[e.Entry].Path), from, to)
 	}
-	for _, m := range s.Messages {
-		if !m.Notification {
-			check("message "+s.Name(m.From)+" "+s.Name(m.To), l.nodes[m.From], l.nodes[m.To])
+	area := func(n trace.Node) box {
+		if n == l.host {
+			return l.store
+		}
+		return l.nodes[n]
+	}
+	for _, m := range slices.Concat(s.Writes, s.Messages) {
+		from, to := area(m.From), area(m.To)
+		if m.Blocked {
+			link, _ := l.curveBetween(m.From, m.To)
+			to = box{link.pointAt(cutPosition), 16, 16}
+		}
+		replacedByWrite := slices.ContainsFunc(s.Writes, func(w scene.Message) bool { return w.To == m.From && w.From == m.To })
+		if (!m.Notification || m.Blocked) && !replacedByWrite {
+			check("message "+s.Name(m.From)+" "+s.Name(m.To), from, to)
+		}
+	}
+}
+
+func TestBlockedMessageStopsAtPartition(t *testing.T) {
+	for _, lesson := range []string{"queue", "leader-failover"} {
+		s := scenes(t, lesson)[0]
+		client, server := s.Clients[0].Node, s.Servers[0].Node
+		s.Links = []scene.Link{{A: client, B: server, Cut: true}}
+		s.Messages = []scene.Message{{From: client, To: server, Blocked: true}, {From: server, To: client, Blocked: true, Notification: true}}
+		checkArrows(t, s, newLayout(s, Wide), Draw(s, Wide))
+	}
+}
+
+func texts(elements []Element) (all []string) {
+	for _, e := range elements {
+		if e.Tag == "text" {
+			all = append(all, e.Text)
+		}
+		all = append(all, texts(e.Children)...)
+	}
+	return all
+}
+
+func TestNarrowLabelsAreWhole(t *testing.T) {
+	for i, s := range scenes(t, "leader-failover") {
+		for _, text := range texts(Draw(s, Narrow).Shapes) {
+			if strings.Contains(text, "…") {
+				t.Errorf("step %d has the label %q", i+1, text)
+			}
+		}
+	}
+}
+
+func TestRingNamesHeadAndTail(t *testing.T) {
+	if !slices.ContainsFunc(scenes(t, "queue", "n", "100"), func(s *scene.Scene) bool {
+		all := texts(Draw(s, Wide).Shapes)
+		return slices.Contains(all, "head: lock-0 (c1)") && slices.Contains(all, "tail: lock-99 (c100)")
+	}) {
+		t.Error("no step names both ends of the queue")
+	}
+}
+
+func TestTreeLayout(t *testing.T) {
+	rec := uitest.RecordShell(t, "create /lock", "create -e -s /lock/lock-", "c2: create -e -s /lock/lock-", "c2: ls -w /lock", "c2: get -w /lock")
+	c := rec.Trace.Cursor()
+	c.Seek(rec.Trace.Len())
+	s := scene.NewLayout(rec.Trace).At(c, 0)
+	for _, width := range []int{Narrow, Wide} {
+		l := newLayout(s, float64(width))
+		checkBoxes(t, s, l, Draw(s, width))
+		for _, row := range l.rows[1:] {
+			if child, parent := l.entries[row.Entry], l.entries[l.rows[row.Parent].Entry]; child.y <= parent.y || child.w >= parent.w {
+				t.Errorf("%s is not indented below its parent", row.Name)
+			}
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"unicode"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/scene"
 )
 
 const (
@@ -39,9 +40,12 @@ type label struct {
 	size        float64
 }
 
-// fit reduces the font size, down to minFontSize, until the label fits in width. If that is not enough, it elides the
-// middle of the text, because names tend to differ at the end.
+// fit reduces the font size, down to minFontSize, until the label fits in width. If that is not enough, it abbreviates
+// status words, and then elides the middle of the text, because names tend to differ at the end.
 func (l label) fit(width float64) label {
+	if textWidth(l.text)*minFontSize > width {
+		l.text = scene.Abbreviate(l.text)
+	}
 	l.size = max(minFontSize, float64(int(min(l.size, width/max(0.1, textWidth(l.text))))))
 	runes := []rune(l.text)
 	for keep := min(len(runes)-1, int(width)); keep >= 0 && textWidth(l.text)*l.size > width; keep-- {

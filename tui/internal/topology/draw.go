@@ -29,7 +29,7 @@ var asciiReplacer = strings.NewReplacer(
 	"╭", "+", "╮", "+", "╰", "+", "╯", "+", "┏", "+", "┓", "+", "┗", "+", "┛", "+",
 	"┣", "+", "┫", "+", "┳", "+", "┻", "+", "╋", "+", "┼", "+", "━", "=", "┃", "|",
 	"╔", "#", "╗", "#", "╚", "#", "╝", "#", "═", "#", "║", "#",
-	"▼", "v", "·", ".", "░", "-", "╳", "X", "…", "~")
+	"├", "+", "△", "^", "▼", "v", "·", ".", "░", "-", "╳", "X", "…", "~")
 
 // text draws s at column x of line y, in ASCII if the look requires it.
 func (p *Picture) text(x, y int, s string, role look.Role) {

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/internal/scene"
@@ -144,10 +145,20 @@ func (p *Picture) drawEntry(e scene.Entry, r rect) {
 	case name == e.Name:
 		p.box(r, border{"[", "]", 4: frame[4]}, role, join(" ", name, entryLabel(e, r.w-3-look.Width(name))))
 	case e.Missing:
-		p.centered(r, 0, "✗"+abbreviate(e.Name, r.w-1), role)
+		p.centered(r, 0, "✗"+shortEntryName(e, r.w-1), role)
 	default:
-		p.centered(r, 0, abbreviate(e.Name, r.w), role)
+		p.centered(r, 0, shortEntryName(e, r.w), role)
 	}
+}
+
+// shortEntryName shortens the name of an entry to w cells. If too little of the name would remain, it returns only the
+// sequence number.
+func shortEntryName(e scene.Entry, w int) string {
+	const minElidedWidth = 8
+	if number := e.Number(); number != "" && w < min(minElidedWidth, look.Width(e.Name)) {
+		return abbreviate(number, w)
+	}
+	return abbreviate(e.Name, w)
 }
 
 func (p *Picture) drawClient(g *graph, i int) {
@@ -158,6 +169,7 @@ func (p *Picture) drawClient(g *graph, i int) {
 	}
 	symbol, frame := clientSymbol(c), thinBorder
 	name, role := symbol.sign+" "+c.Name, p.beginTarget(Target{Node: c.Node}, symbol.role)
+	name = cmp.Or(fit(r.w-2, join("  ", name, c.Token)), name)
 	switch c.State {
 	case scene.Holding, scene.Stale:
 		frame = doubleBorder

@@ -72,7 +72,7 @@ func (p *Picture) drawEntryList(r rect) {
 	for line, i := range order[:shown] {
 		e := s.Entries[i]
 		name, role := "["+abbreviate(e.Name, r.w-2)+"]", entryRole(e)
-		waiters, fired := join(", ", p.describeEdges(i, scene.Watches), p.describeEdges(i, scene.Polls)), p.describeEdges(i, scene.Notifies)
+		waiters, fired := join(", ", p.describeEdges(i, scene.Watches), p.describeEdges(i, scene.Suspended), p.describeEdges(i, scene.Polls)), p.describeEdges(i, scene.Notifies)
 		if fired != "" {
 			role = look.Note
 		}

@@ -54,7 +54,7 @@ func clientNote(c scene.Client, w int) string {
 		return fit(w, msg.T("expired"), c.Note)
 	}
 	if t == nil || !t.Draining {
-		return fit(w, c.Note)
+		return fit(w, c.Note, scene.Abbreviate(c.Note))
 	}
 	return fit(w, i18n.JoinClauses(c.Note, msg.T("session", "timer", gauge(t))), join(" ", c.Note, gauge(t)), join(" ", c.Note, t.Label), t.Label)
 }
@@ -69,7 +69,7 @@ func gauge(t *scene.Timer) string {
 // entryLabel returns the label and timer of an entry, or as much of them as fits in w cells.
 func entryLabel(e scene.Entry, w int) string {
 	if e.Timer == nil {
-		return fit(w, e.Label)
+		return fit(w, e.Label, scene.Abbreviate(e.Label))
 	}
 	return fit(w, e.Label+" "+gauge(e.Timer), e.Label+" "+e.Timer.Label, e.Label, e.Timer.Label)
 }
@@ -84,4 +84,5 @@ func entryRole(e scene.Entry) look.Role {
 	return look.Normal
 }
 
-var edgeRoles = map[scene.EdgeKind]look.Role{scene.Owns: look.Normal, scene.Watches: look.Waiter, scene.Polls: look.Faint, scene.Notifies: look.Note}
+var edgeRoles = map[scene.EdgeKind]look.Role{scene.Owns: look.Normal, scene.Watches: look.Waiter, scene.Polls: look.Faint,
+	scene.Suspended: look.Faint, scene.Notifies: look.Note}

@@ -2,7 +2,8 @@
 //
 // From top to bottom, a picture has a caption, the counters, the servers, the figure and a line for network traffic.
 // The figure is a graph if every client can have a column, and otherwise a list of entries above a grid of clients,
-// which shrink to dots. Every state has a symbol as well as a color.
+// which shrink to dots. For a scene that is a tree, it is an outline above a list of clients.
+// Every state has a symbol as well as a color.
 package topology
 
 import (
@@ -60,7 +61,15 @@ func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target) *Picture {
 	}
 	bottom -= footer
 	figure, legend := rect{0, top, w, bottom - top}, msg.T("legend.lines")
-	if len(s.Clients) > 0 && figure.h > 0 && !p.drawGraph(figure) {
+	if slices.ContainsFunc(s.Edges, func(e scene.Edge) bool { return e.Kind == scene.Suspended }) {
+		legend = fit(w-2, legend+"  "+msg.T("legend.suspended"), legend)
+	}
+	switch {
+	case figure.h <= 0:
+	case s.Tree:
+		p.drawTree(figure)
+		legend = msg.T("legend.tree")
+	case len(s.Clients) > 0 && !p.drawGraph(figure):
 		p.drawGrid(figure)
 		legend = msg.T("legend.dots")
 	}
@@ -135,7 +144,7 @@ func (p *Picture) drawCounters(y int) {
 	p.text(p.width-1-min(room, look.Width(text)), y, text, look.Fresh)
 }
 
-// drawTraffic draws the faulty links and the messages in flight, and reports whether there are any.
+// drawTraffic draws the faulty links, the writes and the messages in flight, and reports whether there are any.
 func (p *Picture) drawTraffic(y int) bool {
 	s, x := p.scene, 1
 	if len(s.Links) > 0 {
@@ -151,15 +160,32 @@ func (p *Picture) drawTraffic(y int) bool {
 		p.text(x, y, text, look.Bad)
 		x += look.Width(text) + 3
 	}
+	if len(s.Writes) > 0 {
+		var writes routes
+		role := look.Fresh
+		for _, m := range s.Writes {
+			writes.add(s.Name(m.From), "─▶", s.Name(m.To), m.Label)
+			if m.Rejected {
+				role = look.Bad
+			}
+		}
+		text := fit(p.width-1-x, writes.format(true), writes.format(false))
+		p.text(x, y, text, role)
+		x += look.Width(text) + 3
+	}
 	if len(s.Messages) > 0 {
 		var messages routes
 		for _, m := range s.Messages {
-			messages.add(s.Name(m.From), "┄▷", s.Name(m.To), m.Label)
+			arrow := "┄▷"
+			if m.Blocked {
+				arrow = "┄╳"
+			}
+			messages.add(s.Name(m.From), arrow, s.Name(m.To), m.Label)
 		}
 		p.text(x, y, fit(p.width-1-x, msg.T("flight", "messages", messages.format(true)),
 			msg.T("flight", "messages", messages.format(false)), msg.N("flight.count", len(s.Messages))), look.Note)
 	}
-	return len(s.Links)+len(s.Messages) > 0
+	return len(s.Links)+len(s.Writes)+len(s.Messages) > 0
 }
 
 // routes groups links or messages that share a label and one end.
@@ -173,7 +199,7 @@ type route struct {
 func (rs *routes) add(from, arrow, to, label string) {
 	for i := range *rs {
 		switch r := &(*rs)[i]; {
-		case r.label != label:
+		case r.label != label, r.arrow != arrow:
 		case slices.Contains(r.from, from) && slices.Contains(r.to, to):
 			return
 		case len(r.from) == 1 && r.from[0] == from:

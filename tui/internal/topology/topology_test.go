@@ -2,6 +2,7 @@ package topology
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -125,13 +126,57 @@ func TestFailuresAreVisibleWithoutColour(t *testing.T) {
 		"crash-persistent": {"✗ c1", "persistent", "never expires"},
 		"crash-ephemeral":  {"✗ c1", "ephemeral ▇", "expires in"},
 		"session-expiry":   {"2 HOLDERS", "! c1", "! c2", "STALE HOLDER", "session expired", "c1 ─╳─ zk"},
-		"redis-failover":   {"2 HOLDERS", "✗r1 crashed", "★r2 master", "key: A", "key: B"},
+		"redis-failover":   {"2 HOLDERS", "✗r1 crashed", "★r2 master", "key lost: A", "key: B"},
 	} {
 		if !slices.ContainsFunc(scenes(t, lesson), func(s *scene.Scene) bool {
 			_, text := draw(t, s, uitest.TruncationLook(), 78, 13)
 			return !slices.ContainsFunc(want, func(w string) bool { return !strings.Contains(text, w) })
 		}) {
 			t.Errorf("%s: no step shows all of %q", lesson, want)
+		}
+	}
+}
+
+func TestTree(t *testing.T) {
+	lines := []string{"create /lock", "create -e -s /lock/lock-", "c2: create -e -s /lock/lock-", "c2: ls -w /lock", "create /" + strings.Repeat("锁", 60)}
+	for depth := range 12 {
+		lines = append(lines, "create "+strings.Repeat("/deep", depth+1))
+	}
+	rec := uitest.RecordShell(t, lines...)
+	c := rec.Trace.Cursor()
+	c.Seek(rec.Trace.Len())
+	s := scene.NewLayout(rec.Trace).At(c, c.N())
+	for w := 0; w < 120; w += 7 {
+		for h := range 26 {
+			draw(t, s, uitest.TruncationLook(), w, h)
+		}
+	}
+	_, text := draw(t, s, uitest.TruncationLook(), 78, 11)
+	want := regexp.MustCompile(`lock +persistent  ◁┄ children watched by c2 *\n.*├ lock-0000000000 +ephemeral ━ c1 *\n.*╰ lock-0000000001 +ephemeral ━ c2`)
+	if !want.MatchString(text) || !strings.Contains(text, " more") {
+		t.Errorf("the tree does not match %s, or does not count the omitted znodes:\n%s", want, text)
+	}
+	if _, text := draw(t, s, &look.Look{Signs: look.ASCII}, 78, 11); strings.ContainsAny(text, "├╰│━◁┄…") {
+		t.Errorf("not ASCII:\n%s", text)
+	}
+}
+
+func TestNarrowPanesStayReadable(t *testing.T) {
+	for _, c := range []struct {
+		lesson string
+		w, h   int
+		want   []string
+	}{
+		{"queue", 38, 11, []string{"✗#0", "lock-1"}},
+		{"failover", 24, 12, []string{"key: c1", "no key", "s1"}},
+		{"failover", 78, 9, []string{"r1 key: c1", "r2 no key"}},
+		{"leader-failover", 78, 12, []string{"△", "suspended watch"}},
+	} {
+		if !slices.ContainsFunc(scenes(t, c.lesson), func(s *scene.Scene) bool {
+			_, text := draw(t, s, uitest.TruncationLook(), c.w, c.h)
+			return !slices.ContainsFunc(c.want, func(w string) bool { return !strings.Contains(text, w) })
+		}) {
+			t.Errorf("%s at %dx%d: no step shows all of %q", c.lesson, c.w, c.h, c.want)
 		}
 	}
 }

@@ -25,7 +25,7 @@ type net struct {
 func (g *graph) nets(s *scene.Scene) []*net {
 	var nets []*net
 	connected := map[[2]int]bool{}
-	for _, kind := range []scene.EdgeKind{scene.Owns, scene.Watches, scene.Polls, scene.Notifies} {
+	for _, kind := range []scene.EdgeKind{scene.Owns, scene.Watches, scene.Suspended, scene.Polls, scene.Notifies} {
 		for _, e := range s.Edges {
 			ends := [2]int{e.Client, e.Entry}
 			if e.Kind != kind || kind == scene.Notifies && connected[ends] { // draw a notification only if no other edge joins the pair
@@ -119,7 +119,7 @@ var (
 	thinStrokes   = []rune("   │ ╯╮┤ ╰╭├─┴┬┼")
 	dottedStrokes = []rune("   ┆ ╯╮┤ ╰╭├┄┴┬┼")
 	strokes       = map[scene.EdgeKind][]rune{scene.Owns: heavyStrokes, scene.Notifies: thinStrokes,
-		scene.Watches: dottedStrokes, scene.Polls: dottedStrokes}
+		scene.Watches: dottedStrokes, scene.Suspended: dottedStrokes, scene.Polls: dottedStrokes}
 )
 
 // directions returns the directions in which the net leaves the cell at column x on line y of the channel.
@@ -162,6 +162,8 @@ func (p *Picture) drawWires(nets []*net, channel rect) {
 					text = "▼"
 				case y == 0 && d&up != 0 && (n.kind == scene.Watches || n.kind == scene.Polls):
 					text = "▲"
+				case y == 0 && d&up != 0 && n.kind == scene.Suspended:
+					text = "△"
 				}
 				p.text(x, channel.y+y, text, role)
 			}

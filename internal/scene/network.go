@@ -1,0 +1,86 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/trace/view"
+)
+
+func (b *builder) addLinks() {
+	for key, link := range b.state.Links {
+		switch {
+		case link.Cut:
+			b.Links = append(b.Links, Link{key.A, key.B, true, msg.T("partitioned")})
+		case link.Delay > 0:
+			b.Links = append(b.Links, Link{key.A, key.B, false, msg.T("delayed", "time", story.Span(link.Delay.Sub(0)))})
+		}
+	}
+	slices.SortFunc(b.Links, func(x, y Link) int { return cmp.Or(cmp.Compare(x.A, y.A), cmp.Compare(x.B, y.B)) })
+}
+
+// addConnections adds a connection from each client to the servers that it uses, and from each master or leader to the
+// servers that replicate it.
+func (b *builder) addConnections() {
+	for _, n := range b.clients {
+		for _, server := range b.serversUsedBy(n) {
+			b.Connections = append(b.Connections, Connection{From: n, To: server})
+		}
+	}
+	for _, n := range b.view.Servers().Nodes {
+		d := b.state.Duties[n]
+		if (d.Kind == trace.Replica || d.Kind == trace.Following) && d.Of != trace.NoNode {
+			broken := b.state.Procs[n].Life != trace.Alive || b.state.Procs[d.Of].Life != trace.Alive || b.isCut(n, d.Of)
+			b.Connections = append(b.Connections, Connection{From: d.Of, To: n, Replicates: true, Broken: broken})
+		}
+	}
+}
+
+// serversUsedBy returns the only server, all the independent masters, or else the server that client n last contacted.
+func (b *builder) serversUsedBy(n trace.Node) []trace.Node {
+	if servers := b.view.Servers().Nodes; len(servers) == 1 {
+		return servers
+	}
+	p := b.state.Procs[n]
+	if p.Life == trace.Crashed || p.View == trace.Disconnected || b.cursor.N() > maxLayoutEvents {
+		return nil
+	}
+	for _, c := range slices.Backward(b.contacts[n]) {
+		if c.event >= b.cursor.N() || b.state.Duties[c.server].Kind == trace.Sentinel {
+			continue
+		}
+		if masters := view.Masters(b.state); len(masters) > 1 {
+			return masters
+		}
+		return []trace.Node{c.server}
+	}
+	return nil
+}
+
+func (b *builder) isCut(x, y trace.Node) bool { return b.state.Links[trace.NewLinkKey(x, y)].Cut }
+
+func (b *builder) addMessages() {
+	for _, e := range b.inFlight {
+		m := Message{From: e.Node, To: e.Peer, Blocked: b.isCut(e.Node, e.Peer)}
+		switch e.Msg.Class {
+		case trace.Notice:
+			m.Label, m.Notification = msg.T("message.notification"), true
+			if !m.Blocked {
+				b.notify(e.Peer, &e.Msg)
+			}
+		case trace.Reply, trace.Accessed:
+			m.Label = msg.T("message.reply")
+		case trace.Request:
+			m.Label = story.Operation(e.Msg.Op.String())
+		case trace.Access:
+			m.Label = describeAccess(&e.Msg)
+		case trace.Peer:
+			m.Label = msg.T("message.peer")
+		default:
+			continue
+		}
+		b.Messages = append(b.Messages, m)
+	}
+}

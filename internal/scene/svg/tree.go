@@ -1,0 +1,78 @@
+package svg
+
+import (
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/scene"
+)
+
+const (
+	maxTreeRows    = 24
+	maxTreeClients = 12
+	treeRowHeight  = 38
+)
+
+// placeTree lays out a znode tree as an outline inside the server, with the clients in a column on its right.
+func (l *layout) placeTree(s *scene.Scene) {
+	const padding, clientRow = 10, clientHeight + gap
+	l.rows = s.Outline(maxTreeRows)
+	clientWidth, edgeRoom := min(130, l.width/5), l.width/7
+	left, right := float64(margin), l.width-margin-clientWidth-edgeRoom
+	top := l.bottom + l.headerHeight()
+	deepest := 1
+	for _, row := range l.rows {
+		deepest = max(deepest, row.Depth)
+	}
+	l.indent = min(22, (right-left)/3/float64(deepest))
+	for i, row := range l.rows {
+		x := left + padding + float64(row.Depth)*l.indent
+		w := right - padding - x
+		l.entries[row.Entry] = box{point{x + w/2, top + float64(i)*(treeRowHeight+gap) + treeRowHeight/2}, w, treeRowHeight}
+	}
+	clients := s.Clients[:min(len(s.Clients), maxTreeClients)]
+	height := max(top-l.bottom+float64(len(l.rows)*(treeRowHeight+gap))+gap, float64(len(clients)*clientRow))
+	l.store = box{point{(left + right) / 2, l.bottom + height/2}, right - left, height}
+	for i, c := range clients {
+		y := l.bottom + height*(float64(i)+0.5)/float64(len(clients))
+		l.nodes[c.Node] = box{point{l.width - margin - clientWidth/2, y}, clientWidth, clientHeight}
+	}
+	l.bottom += height + gap
+}
+
+// routeToRow returns the points of an edge from a client to a row of the tree. The edge runs level inside the server,
+// so that it does not cross the other rows.
+func (l *layout) routeToRow(client, row box, kind scene.EdgeKind) []point {
+	offset := map[scene.EdgeKind]float64{scene.Watches: -10, scene.Suspended: -10, scene.Notifies: 10}[kind]
+	return []point{client.add(-client.w/2, offset), {l.store.x + l.store.w/2 + gap, row.y + offset}, row.add(row.w/2, offset)}
+}
+
+// drawTree draws each row with a line to its parent.
+func (p *painter) drawTree() {
+	for _, row := range p.rows {
+		e := p.Entries[row.Entry]
+		b := p.entries[row.Entry]
+		left := b.add(-b.w/2, 0)
+		if row.Parent >= 0 {
+			parent := p.entries[p.rows[row.Parent].Entry]
+			x := left.x - p.indent/2
+			p.add("branch "+e.Path, "branch", polyline(point{x, parent.y + parent.h/2}, point{x, b.y}, left))
+		}
+		parts := []Element{b.rect("body", 2), title(e.Path)}
+		name := label{row.Name, "strong start", 15}.fit(b.w - 2*gap)
+		if details := rowDetails(e, row); details == "" {
+			parts = append(parts, name.elementAt(left.add(gap, 0)))
+		} else {
+			parts = append(parts, name.elementAt(left.add(gap, -8)), label{details, "start", 12}.fit(b.w-2*gap).elementAt(left.add(gap, 9)))
+		}
+		p.add("entry "+e.Path, entryClass(e), parts...)
+	}
+}
+
+func rowDetails(e scene.Entry, row scene.Row) string {
+	timer := ""
+	if e.Timer != nil {
+		timer = e.Timer.Label
+	}
+	return i18n.JoinClauses(slices.DeleteFunc([]string{e.Label, row.Owner, timer, row.Watchers}, func(s string) bool { return s == "" })...)
+}

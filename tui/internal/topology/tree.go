@@ -1,0 +1,110 @@
+package topology
+
+import (
+	"strings"
+
+	"lockstep/internal/scene"
+	"lockstep/tui/look"
+)
+
+// drawTree draws the znodes as an outline, with one line for each, above a list of the clients.
+func (p *Picture) drawTree(r rect) {
+	s := p.scene
+	r.x, r.w = r.x+1, r.w-2
+	clientLines := p.clientLines(r.w)
+	clientLines = clientLines[:min(len(clientLines), (r.h+1)/3)]
+	room := r.h - len(clientLines)
+	for y, line := range clientLines {
+		x := r.x
+		for _, item := range line {
+			p.text(x, r.y+room+y, item.text, p.beginTarget(item.target, item.role))
+			x += look.Width(item.text) + clientSpacing
+		}
+	}
+	p.canvas.Tag = nil
+	rows := s.Outline(room)
+	if len(rows) < len(s.Entries) && room > 1 {
+		rows = s.Outline(room - 1)
+		p.text(r.x, r.y+len(rows), fit(r.w, msg.N("more", len(s.Entries)-len(rows))), look.Faint)
+	}
+	guides, nameWidth := treeGuides(rows, r.w/3), 0
+	for i, row := range rows {
+		nameWidth = max(nameWidth, look.Width(guides[i]+row.Name))
+	}
+	nameWidth = min(nameWidth, max(r.w*2/5, r.w-detailsWidth))
+	for i, row := range rows {
+		e, indent := s.Entries[row.Entry], look.Width(guides[i])
+		p.text(r.x, r.y+i, guides[i], look.Faint)
+		p.text(r.x+indent, r.y+i, abbreviate(row.Name, nameWidth-indent), entryRole(e))
+		p.drawRowDetails(rect{r.x + nameWidth + 2, r.y + i, r.w - nameWidth - 2, 1}, e, row)
+	}
+}
+
+const (
+	clientSpacing = 3  // cells between the clients below a tree
+	detailsWidth  = 42 // cells that a long name leaves for the details of its row
+)
+
+// drawRowDetails draws a znode's kind, owner and watchers. The kind is the first to be omitted if r is narrow.
+func (p *Picture) drawRowDetails(r rect, e scene.Entry, row scene.Row) {
+	owner, watchers := "", ""
+	if row.Owner != "" {
+		owner = "━ " + row.Owner
+	}
+	if row.Watchers != "" {
+		watchers = fit(r.w-look.Width(owner)-2, "◁┄ "+row.Watchers, "◁┄")
+	}
+	w := r.w
+	if watchers != "" {
+		w -= look.Width(watchers) + 2
+	}
+	text := fit(w, join(" ", entryLabel(e, w-look.Width(owner)-1), owner), owner)
+	p.text(r.x, r.y, text, entryRole(e))
+	if text != "" {
+		r.x += look.Width(text) + 2
+	}
+	p.text(r.x, r.y, watchers, look.Waiter)
+}
+
+// treeGuides returns the lines that join each row to its parent. A guide that is wider than w loses its left end.
+func treeGuides(rows []scene.Row, w int) []string {
+	guides, stems := make([]string, len(rows)), make([]string, len(rows))
+	for i, row := range rows {
+		if row.Parent < 0 {
+			continue
+		}
+		branch, stem := "├ ", "│ "
+		if row.Last {
+			branch, stem = "╰ ", "  "
+		}
+		guides[i], stems[i] = stems[row.Parent]+branch, stems[row.Parent]+stem
+		if cells := []rune(guides[i]); len(cells) > w {
+			guides[i] = "…" + string(cells[len(cells)-max(0, w-1):])
+		}
+	}
+	return guides
+}
+
+// A clientItem is the text that stands for a client below a tree.
+type clientItem struct {
+	text   string
+	role   look.Role
+	target Target
+}
+
+// clientLines breaks the list of clients into lines of w cells.
+func (p *Picture) clientLines(w int) [][]clientItem {
+	var lines [][]clientItem
+	used := w
+	for _, c := range p.scene.Clients {
+		symbol := clientSymbol(c)
+		name := symbol.sign + " " + c.Name
+		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), clientNote(c, w/2)), abbreviate(name, w)))
+		if used+look.Width(text) > w || lines == nil {
+			lines, used = append(lines, nil), 0
+		}
+		lines[len(lines)-1] = append(lines[len(lines)-1], clientItem{text, symbol.role, Target{Node: c.Node}})
+		used += look.Width(text) + clientSpacing
+	}
+	return lines
+}
