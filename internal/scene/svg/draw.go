@@ -182,18 +182,18 @@ func (p *painter) drawQueueEnds() {
 	if len(queue) < 2 {
 		return
 	}
-	draw := func(key string, e scene.Edge, offset float64) {
-		at := p.store.add(0, offset)
+	width := p.store.w * 0.38
+	draw := func(key string, e scene.Edge, side float64) {
+		at := p.store.add(side*(width+gap)/2, -12-float64(min(p.SharedSlots, 2)*entryHeight)/2)
 		var parts []Element
 		if b, shown := p.entries[e.Entry]; shown {
-			parts = append(parts, polyline(box{at, 150, 22}.border(b.point), b.point))
+			parts = append(parts, polyline(box{at, width * 0.8, 22}.border(b.point), b.point))
 		}
 		text := msg.T(key, "entry", p.Entries[e.Entry].Name, "who", p.Clients[e.Client].Name)
-		p.add(key, "pointer", append(parts, label{text, "halo", 14}.fit(190).elementAt(at))...)
+		p.add(key, "pointer", append(parts, label{text, "halo", 14}.fit(width).elementAt(at))...)
 	}
-	offset := 16 + float64(min(p.SharedSlots, 2)*entryHeight)/2
-	draw("head", queue[0], -offset)
-	draw("tail", queue[len(queue)-1], offset)
+	draw("head", queue[0], 1)
+	draw("tail", queue[len(queue)-1], -1)
 }
 
 // stateSymbol returns a symbol for the most important client states, so that they can be told apart without color. It
