@@ -3,8 +3,10 @@ package check
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
+	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -27,7 +29,26 @@ const crossCheckRuns, fallbackRuns = 100, 500
 // Run checks a lock with the exhaustive search and then, unless the search finds a bug, with random runs. Each element
 // of sizes holds the [Mixes] for one number of clients, smallest first; see [PlansBySize]. Run reports a counterexample
 // with as few clients as possible, and prefers one without faults.
+//
+// If a client reaches code that can never run, Run returns an error that matches [lock.ErrInvalidCode].
 func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
+	return rejectInvalidCode(findViolation(ctx, sizes, o))
+}
+
+// rejectInvalidCode turns a counterexample that stops at invalid code into an error, because it is no verdict on the lock.
+func rejectInvalidCode(out *Outcome, err error) (*Outcome, error) {
+	if err == nil && out.Mistake.stoppedBy(lock.ErrInvalidCode) {
+		return nil, out.Mistake.Run.Stopped
+	}
+	return out, err
+}
+
+// stoppedBy reports whether the finding's run halted with an error that matches target. f may be nil.
+func (f *Finding) stoppedBy(target error) bool {
+	return f != nil && f.Run != nil && errors.Is(f.Run.Stopped, target)
+}
+
+func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
 	searchCtx, cancel := reserveTimeForRuns(ctx, &o)
 	defer cancel()
 	out, err := searchSizes(searchCtx, sizes, o)

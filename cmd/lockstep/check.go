@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -240,9 +239,6 @@ func (c *checkCommand) check(ctx context.Context, p *scenarios.Plan, w check.Wor
 	defer done()
 	o.Progress = report
 	out, err := check.Run(ctx, sizes, o)
-	if err == nil && out.Mistake != nil && out.Mistake.Run != nil && errors.Is(out.Mistake.Run.Stopped, lock.ErrInvalidCode) {
-		return nil, out.Mistake.Run.Stopped // an input error, and no verdict on the lock
-	}
 	if err == nil && c.isRecipe && out.Uncontended() && p.Recipe.Places >= check.MaxClients {
 		return nil, fmt.Errorf("cannot check %s: %w", p.Recipe.Name, out.Doubts[len(out.Doubts)-1])
 	}

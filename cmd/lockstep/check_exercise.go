@@ -127,12 +127,17 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 }
 
 func gradeFile(ctx context.Context, exercise *scenarios.Plan, file string) grade {
+	invalid := func(err error) grade {
+		return grade{File: file, Grade: "invalid", Reason: err.Error(), status: check.Fail}
+	}
 	p, err := loadAnswer(exercise, file)
 	if err != nil {
-		return grade{File: file, Grade: "invalid", Reason: err.Error(), status: check.Fail}
+		return invalid(err)
 	}
 	out, err := check.Exercise(ctx, p, check.Options{})
 	switch {
+	case errors.Is(err, lock.ErrInvalidCode):
+		return invalid(err)
 	case err != nil:
 		return grade{File: file, Grade: "inconclusive", Reason: err.Error(), status: check.Inconclusive}
 	case out.Holds():
