@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -35,6 +36,7 @@ func (o *Options) AddExerciseFaults(p *scenarios.Plan) {
 
 // Exercise grades the plan's lock as an answer to the scenario's exercise. It checks each of [scenarios.Plan.Trials].
 // The answer is right if the outcome [Result.Holds]. The options can lower the grader's limits but not raise them.
+// As in [Run], invalid code is an error.
 //
 // If the scenario has no exercise, Exercise checks the lock with the scenario's clients, one of which may crash.
 func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
@@ -50,10 +52,10 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 		return nil, err
 	}
 	out, err := runTrials(ctx, p, o)
-	if err != nil || !out.Holds() {
-		return out, err
+	if err == nil && out.Mistake == nil && out.Complete { // a timed run can also refute an answer that is in doubt
+		err = out.runScripts(ctx, p)
 	}
-	if err := out.runScripts(ctx, p); err != nil || !out.Holds() {
+	if out, err = rejectInvalidCode(out, err); err != nil || !out.Holds() {
 		return out, err
 	}
 	out.Notes = wasteNotes(ctx, p)
@@ -92,7 +94,7 @@ func hasTrial(p *scenarios.Plan, property scenarios.Property) bool {
 // runTrials returns the outcome of the first trial that fails, or else of the first that is inconclusive, or else of
 // the first trial.
 func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcome, _ error) {
-	for _, t := range p.Trials() {
+	for _, t := range append(p.Trials(), laterSequenceTrial(p)...) {
 		out, err := runTrial(ctx, t, o)
 		if err != nil || out.Mistake != nil {
 			return out, err
@@ -105,6 +107,20 @@ func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcom
 		}
 	}
 	return worst, nil
+}
+
+// laterSequenceTrial returns a copy of the first suitable trial in which sequence numbers do not start at 0, or nil if
+// there is none. For an exercise without properties, Outcome.checkVariants does the same.
+func laterSequenceTrial(p *scenarios.Plan) []scenarios.Trial {
+	for _, t := range p.Trials() {
+		if !p.Mend.HasProperties() || len(t.Plan.Mend.Breaks) > 0 || len(t.Plan.Processes) < 2 {
+			continue
+		}
+		if t.Plan = withLaterSequence(t.Plan); t.Plan != nil {
+			return []scenarios.Trial{t}
+		}
+	}
+	return nil
 }
 
 func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, error) {
@@ -140,6 +156,8 @@ func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Propert
 	switch what := out.Mistake.What; {
 	case what == Overtaken:
 		return scenarios.FIFO
+	case out.Mistake.stoppedBy(lock.ErrAcquireAfterStop):
+		return scenarios.Reuse
 	case what == RuntimeError:
 		return noErrors
 	case what == TooManyRequests:

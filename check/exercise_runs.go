@@ -8,34 +8,76 @@ import (
 
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 )
 
-// This file holds the single simulator runs that complete the grade of an answer that has passed its trials.
+// This file holds the single simulator runs that complete the grade of an answer that has failed no trial.
 
 // runScripts records in out any failure that only a timed run can show. If the exercise has no properties, the
 // scenario's script stands in for them. Otherwise the script is not used, because its timing suits only one lock. If
-// the goal includes reuse, the lock must not rely on its lease to become available after a release.
+// the goal includes reuse, the lock must not rely on its lease to become available after a release, not even
+// if that release follows a contested takeover from a crashed holder.
 func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	if !p.Mend.HasProperties() {
-		return out.runScript(ctx, p, scriptedRun)
+		f, err := scriptFailure(ctx, p)
+		out.setScriptFailure(f, p, scriptedRun)
+		return err
 	}
 	if !serviceOf(p).Leases || !hasTrial(p, scenarios.Reuse) {
 		return nil
 	}
 	acquire, release := firstRound(p)
-	impatient := acquire
-	impatient.For = p.World.Redis.Lease / 2
-	later := scenarios.Task{Does: "wait", For: p.World.Redis.Lease / 4}
-	return out.runScript(ctx, unscripted(p, []scenarios.Task{acquire, release}, []scenarios.Task{later, impatient, release}), scenarios.Reuse)
+	timed := unscripted(p, []scenarios.Task{acquire, release}, latecomerJob(p))
+	f, err := scriptFailure(ctx, timed)
+	if err == nil && f == nil && slices.ContainsFunc(p.Trials(), allowsCrash) {
+		timed = contestedTakeover(p)
+		if f, err = scriptFailure(ctx, timed); f != nil && f.What == Stuck {
+			return nil // the run may have ended before a long lease did, and the trials have covered recovery
+		}
+	}
+	if latecomer := timed.Processes[len(timed.Processes)-1]; f != nil && f.What == UnexpectedError && f.client == latecomer {
+		f.stillTaken = !slices.Contains(f.Run.Result.Acquired, latecomer)
+	}
+	out.setScriptFailure(f, timed, scenarios.Reuse)
+	return err
 }
 
-// runScript runs p until every client has finished or is stuck, and attributes any failure to the given property.
-func (out *Outcome) runScript(ctx context.Context, p *scenarios.Plan, property scenarios.Property) error {
+func allowsCrash(t scenarios.Trial) bool { return t.Plan.Mend.Breaks[fault.Crash] > 0 }
+
+// latecomerJob returns a job that starts just after a release, and fails if the lock stays taken until a lease expires.
+func latecomerJob(p *scenarios.Plan) []scenarios.Task {
+	acquire, release := firstRound(p)
+	acquire.For = p.World.Redis.Lease / 2
+	return []scenarios.Task{{Does: "wait", For: p.World.Redis.Lease / 4}, acquire, release}
+}
+
+// contestedTakeover returns a plan in which two clients find the lock of a crashed holder at the same time. A latecomer
+// starts when the winner has released it.
+func contestedTakeover(p *scenarios.Plan) *scenarios.Plan {
+	acquire, release := firstRound(p)
+	job := []scenarios.Task{acquire, {Does: "hold", For: p.World.Redis.Lease / 10}, release}
+	p = unscripted(p, job, job, job, latecomerJob(p))
+	holder, rivals, latecomer := p.Processes[0], p.Processes[1:3], p.Processes[3]
+	p.Script = []scenarios.Step{
+		{Kind: scenarios.Start, Targets: []string{holder}},
+		{Kind: scenarios.Until, Until: scenarios.Condition{Who: holder, State: scenarios.Holds}},
+		{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Crash, Node: holder}},
+		{Kind: scenarios.Wait, For: 2 * p.World.Redis.Lease},
+		{Kind: scenarios.Start, Targets: rivals},
+		{Kind: scenarios.Until, Until: scenarios.Condition{Who: scenarios.Somebody, State: scenarios.Done}},
+		{Kind: scenarios.Start, Targets: []string{latecomer}},
+	}
+	return p
+}
+
+// scriptFailure runs p until every client has finished or is stuck. It returns the failure, or nil if there is none.
+func scriptFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
 	run, err := scenarios.Record(ctx, p, 0, []scenarios.Move{{Complete: true}}, nil)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	f, r := &Finding{Run: run, steps: len(p.Script)}, run.Result
+	failed := slices.IndexFunc(run.Trace.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed })
 	switch {
 	case run.Stopped != nil:
 		f.What = RuntimeError
@@ -43,13 +85,26 @@ func (out *Outcome) runScript(ctx context.Context, p *scenarios.Plan, property s
 		f.What = TooManyHolders
 	case len(r.Waiting) > 0:
 		f.What, f.client, f.function = Stuck, r.Waiting[0], "acquire"
-	case r.AcquireError != "" || slices.ContainsFunc(run.Trace.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed }):
+	case failed >= 0:
+		f.What, f.client = UnexpectedError, run.Trace.Name(trace.Node(failed))
+	case r.AcquireError != "":
 		f.What = UnexpectedError
 	default:
-		return nil
+		return nil, nil
+	}
+	return f, nil
+}
+
+// setScriptFailure records f, the result of scriptFailure for p, as a violation of the given property.
+func (out *Outcome) setScriptFailure(f *Finding, p *scenarios.Plan, property scenarios.Property) {
+	if f == nil {
+		return
+	}
+	if reason := unsupportedReason(f.Run.Stopped); reason != "" {
+		out.addDoubt(reason)
+		return
 	}
 	out.Mistake, out.Property, out.Plan, out.Budget, out.faults = f, property, p, Budget{}, [numAllFaults]int{}
-	return nil
 }
 
 // firstRound returns the first acquire in the plan's jobs, without its timeout, and the matching release.

@@ -1,11 +1,14 @@
 package check
 
 import (
+	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -44,6 +47,12 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 		}
 		exercises++
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			for grade, least := range map[string]int{"right": 2, "wrong": 3} {
+				if files, _ := filepath.Glob("testdata/exercises/" + name + "." + grade + "-*.star"); len(files) < least {
+					t.Errorf("TestAnswers has %d %s answers, want at least %d", len(files), grade, least)
+				}
+			}
 			if !p.Mend.HasProperties() || p.Mend.Solution == nil {
 				t.Fatal("the exercise lacks properties or a solution")
 			}
@@ -60,6 +69,27 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 	}
 }
 
+func TestInvalidCodeIsAnError(t *testing.T) {
+	p, err := lessonPlan(t, "sorted-by-name").WithScript("answer.star", "def acquire(my):\n    my.name.push(1)\ndef release(my):\n    pass\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Exercise(t.Context(), p, Options{}); !errors.Is(err, lock.ErrInvalidCode) {
+		t.Errorf("Exercise: got %v, want lock.ErrInvalidCode", err)
+	}
+	if _, err := runPlan(t.Context(), p, Options{}); !errors.Is(err, lock.ErrInvalidCode) {
+		t.Errorf("Run: got %v, want lock.ErrInvalidCode", err)
+	}
+}
+
+func TestExerciseStopsWhenCanceled(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	if _, err := Exercise(ctx, lessonPlan(t, "sorted-by-name"), Options{Progress: func(Size) { cancel() }}); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want context.Canceled", err)
+	}
+}
+
 // TestAnswers grades the files LESSON.right-NAME.star and LESSON.wrong-NAME.star. A comment "# Feedback: TEXT" in a
 // file gives text that the verdict must contain.
 func TestAnswers(t *testing.T) {
@@ -69,6 +99,7 @@ func TestAnswers(t *testing.T) {
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
+			t.Parallel()
 			lesson, rest, _ := strings.Cut(filepath.Base(file), ".")
 			grade, _, _ := strings.Cut(rest, "-")
 			want, ok := map[string]Status{"right": Pass, "wrong": Fail}[grade]
@@ -83,7 +114,8 @@ func TestAnswers(t *testing.T) {
 				t.Fatalf("got %s\nwant %s %s", verdict, want.Label(), feedback)
 			}
 			if want == Fail {
-				if _, err := out.Mistake.Run.Link(0); err != nil || out.Property == "" {
+				// A run that halts at a runtime error cannot be saved, so it has no link.
+				if _, err := out.Mistake.Run.Link(0); err != nil && out.Mistake.What != RuntimeError || out.Property == "" {
 					t.Errorf("want a property and a link to the counterexample; got %q, %v", out.Property, err)
 				}
 			}

@@ -26,6 +26,7 @@ type Finding struct {
 	interference string
 	steps        int
 	unshared     bool // the client waits for a holder with which it should share the lock
+	stillTaken   bool // the client timed out although the lock had been released
 
 	fromRandomRun, livelock, lockedOut, longLease, sawFault, fencedOut bool
 }
@@ -133,6 +134,8 @@ func (f *Finding) cause() string {
 		return msg.T("because.error", "at", position(f.Run.Plan.Recipe, f.failure.At), "function", f.failure.Function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
 	case f.unshared:
 		return gradeText.T("unshared", "who", f.client)
+	case f.stillTaken:
+		return gradeText.T("still-taken", "who", f.client)
 	case f.What == Overtaken:
 		return msg.T("because.overtaken", "who", f.client)
 	case f.What == TooManyHolders && f.resources != nil:

@@ -1,10 +1,12 @@
 package check
 
 import (
+	"errors"
 	"slices"
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
+	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -14,10 +16,11 @@ type goal struct {
 	unrelated   nameSet // znodes that no request may change
 	znode       string  // znode that a client must create in order to acquire the lock, or ""
 	mustAcquire bool    // a fault does not excuse an acquire that ends the job with an error
+	keepSession bool    // a client that is to acquire the lock again must not have closed its session
 }
 
 func goalOf(t scenarios.Trial) goal {
-	g := goal{znode: t.Znode, mustAcquire: t.Property == scenarios.Recovery}
+	g := goal{znode: t.Znode, mustAcquire: t.Property == scenarios.Recovery, keepSession: hasTrial(t.Plan, scenarios.Reuse)}
 	for i, name := range t.Plan.Processes {
 		if slices.Contains(t.Together, name) {
 			g.together |= 1 << i
@@ -29,6 +32,11 @@ func goalOf(t scenarios.Trial) goal {
 		}
 	}
 	return g
+}
+
+// forbids reports whether a halt at an unsupported feature violates the goal, rather than leaving the verdict open.
+func (g *goal) forbids(halt error) bool {
+	return g.keepSession && errors.Is(halt, lock.ErrAcquireAfterStop)
 }
 
 // checkUnrelated reports a violation if client i has changed or deleted an unrelated znode.

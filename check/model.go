@@ -211,7 +211,7 @@ func (m *model) applyInput(w *world, i int, in client.Input) {
 		}
 	}
 	if w.holds[i] = c.Holds; c.HaltErr != nil {
-		if reason := unsupportedReason(c.HaltErr); reason != "" {
+		if reason := unsupportedReason(c.HaltErr); reason != "" && !w.goal.forbids(c.HaltErr) {
 			m.unsupportedFeature = reason
 		}
 		w.report(violation{kind: RuntimeError, client: i})

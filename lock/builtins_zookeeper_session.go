@@ -1,6 +1,7 @@
 package lock
 
 import (
+	"errors"
 	"slices"
 
 	"go.starlark.net/starlark"
@@ -103,8 +104,16 @@ func closeSession(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, err
 	return starlark.None, nil
 }
 
+// ErrAcquireAfterStop matches the reason for halting a run at an acquire by a client whose recipe has called "stop".
+// That reason also matches [errors.ErrUnsupported], because a recipe cannot open a second session.
+var ErrAcquireAfterStop = errors.New("acquire after stop()")
+
+type acquireAfterStopError struct{ error }
+
+func (e acquireAfterStopError) Unwrap() []error { return []error{e.error, ErrAcquireAfterStop} }
+
 // secondSessionError returns the error for an attempt to acquire the lock after the recipe has called "stop".
 func (r *Recipe) secondSessionError() error {
-	return unsupportedHaltError{r.errorAt(r.globals["acquire"].(*starlark.Function).Position(),
-		unsupported("opening a second session after stop()", "delete(name) to release the lock"))}
+	return unsupportedHaltError{acquireAfterStopError{r.errorAt(r.globals["acquire"].(*starlark.Function).Position(),
+		unsupported("opening a second session after stop()", "delete(name) to release the lock"))}}
 }

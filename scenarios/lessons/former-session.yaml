@@ -73,7 +73,7 @@ card:
   saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that a restarted client gets it again, but relies only on a znode from its current session.
+  ask: Fix the lock so that a restarted client gets it again, but relies only on a znode from its current session. A client may also crash and never return.
   breaks: {restart: 1}
   hints:
     - Which session owns the znode that c1 finds after it restarts?
@@ -83,4 +83,5 @@ mend:
   properties:
     - recovery
     - recovery: {processes: [zoe, c10, c1], breaks: {restart: 1}}
+    - recovery: {processes: [kim, al], breaks: {crash: 1}}
     - reuse

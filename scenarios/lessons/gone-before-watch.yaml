@@ -61,7 +61,7 @@ card:
   saw: "clients that got the lock: {{len(acquired)}} of 2, blocked forever: {{len(waiting)}}"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that a client acquires it in its turn even if its predecessor releases the lock or crashes just before the watch is set.
+  ask: Fix the lock so that a client acquires it even if its predecessor releases the lock or crashes just before the watch is set.
   hints:
     - What does `watch` return if the znode does not exist?
     - It returns a false value. Waiting on that value blocks until the znode is created.

@@ -1,0 +1,13 @@
+# Right: only sequential znodes with the lock's prefix are contenders.
+load("queue.star", "give_up", "release")
+
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)

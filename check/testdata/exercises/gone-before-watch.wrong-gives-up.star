@@ -1,0 +1,14 @@
+# Wrong: the client must acquire the lock when its predecessor is missing, not fail.
+load("queue.star", "give_up", "release")
+
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if not departure:
+            return False
+        wait(departure)
