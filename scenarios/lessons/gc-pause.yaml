@@ -40,7 +40,7 @@ script:
   - until: c1 holds
   - start: c2
   - wait: 1s
-  - say: c1 holds the lock and has read the account balance. c2 is waiting.
+  - say: "c1 holds the lock and has read the account balance{{fenced ? ', using the fencing token that came with the lock' : ''}}. c2 is waiting."
     when: holders == ['c1'] and 'c2' in waiting
   - pause: c1
   - wait: = pause

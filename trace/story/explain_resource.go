@@ -58,13 +58,15 @@ func (x *explainer) explainAccess(e *trace.Event) bool {
 	switch other := x.nextHolder(e); {
 	case e.Kind == trace.Lost:
 		x.add(3, "lost", args...)
+	case e.Kind == trace.Send && m.Class == trace.Access && m.Op == trace.Get && m.Number != 0: // a new holder reads first
+		x.add(9, "resource.token", append(args, "token", Token(m.Number))...)
 	case !answered && !x.singleEvent:
 	case e.Kind == trace.Send:
 		x.add(minorWeight, "sends", args...)
 	case !answered:
 		x.add(minorWeight, "arrives", args...)
 	case m.Err != "":
-		x.add(9, "resource.refuses", append(args, "token", fmt.Sprint(x.cursor.At(x.cursor.At(replySendIndex(e)).Cause).Msg.Number))...)
+		x.add(9, "resource.refuses", append(args, "token", Token(x.cursor.At(x.cursor.At(replySendIndex(e)).Cause).Msg.Number))...)
 	case m.Number != 0:
 		x.explainBalance(e, other, args)
 	case m.Op != trace.Set:
@@ -116,6 +118,3 @@ func (x *explainer) nextHolder(e *trace.Event) trace.Node {
 	}
 	return trace.NoNode
 }
-
-// Token formats a fencing token.
-func Token(n int64) string { return formatToken(n) }

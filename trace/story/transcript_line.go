@@ -181,7 +181,7 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 	m := &e.Msg
 	args := []string{"path", m.Path, "base", ShortName(m.Path), "text", m.Text, "name", createdName(m),
 		"op", Operation(m.Op.String()), "err", m.Err, "mode", t.createMode(m), "list", t.childList(m),
-		"n", fmt.Sprint(m.Number), "token", formatToken(m.Number)}
+		"n", fmt.Sprint(m.Number), "token", Token(m.Number)}
 	format := func(key string) string { return strings.TrimSpace(t.Catalogue.Say(key, args...)) }
 	if m.IsCommand() {
 		return t.Command(m)
@@ -287,9 +287,9 @@ func (t Teller) childList(m *trace.Msg) string {
 	return "[" + strings.Join(names, " ") + "]"
 }
 
-// formatToken formats a fencing token. A value that exceeds 32 bits is assumed to be a zxid and is shown in
+// Token formats a fencing token. A value that exceeds 32 bits is assumed to be a zxid and is shown in
 // hexadecimal.
-func formatToken(n int64) string {
+func Token(n int64) string {
 	if n > math.MaxUint32 {
 		return Zxid(n)
 	}
