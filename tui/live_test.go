@@ -84,7 +84,7 @@ func TestWatchClients(t *testing.T) {
 	refresh("c2 is the client at", "c1  lock-0  is first in line")
 	d.press("end", "c2  lock-1  is first in line", "the znode lock-0 was deleted.")
 
-	d.press("T", "c2 is first in the queue.", "lock-1", "FIRST")
+	d.press("T", "c2 is first in the queue.", "lock-0000000001", "FIRST")
 	d.press("T")
 	d.press("f")
 	d.press("end", "the server", "c crash zk")
