@@ -1,0 +1,153 @@
+package told
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rogpeppe/go-internal/diff"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/service/traits"
+	"lockstep/lock"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+	"lockstep/tui/pane"
+)
+
+var exerciseText = i18n.Area("exercise")
+
+// Introduction returns the definitions that a newcomer needs before the first step of a run. It returns nil unless the
+// run is a lesson about ZooKeeper.
+func Introduction(rec *scenarios.Recording) []Term {
+	if rec.Plan.Scenario.Lesson() == "" || !traits.Of(rec.Trace).Tree {
+		return nil
+	}
+	terms := []Term{{Name: exerciseText.T("zookeeper"), Means: exerciseText.T("zookeeper.means")}}
+	for _, key := range []string{"znode", "session", "ephemeral"} {
+		terms = append(terms, Term{Name: glossaryText.T(key), Means: glossaryText.T(key + ".means")})
+	}
+	return terms
+}
+
+// Hints returns the hints of the run's exercise, numbered and in Markdown.
+func (e *End) Hints() []string {
+	var hints []string
+	for i, hint := range e.Plan.Mend.Hints {
+		hints = append(hints, exerciseText.T("hint", "n", i+1, "of", len(e.Plan.Mend.Hints), "text", i18n.Text(hint)))
+	}
+	return hints
+}
+
+// solution returns the reference answer to the run's exercise. If the scenario names none, it returns the correct lock
+// that one of its parameters selects, or nil.
+func (e *End) solution() *lock.Recipe {
+	if e.Plan.Mend.Solution != nil {
+		return e.Plan.Mend.Solution
+	}
+	if repair := e.Origin().Plan.Repair(); repair != nil && !repair.Faulty {
+		return repair
+	}
+	return nil
+}
+
+// HasSolution reports whether the run has an exercise with a known solution.
+func (e *End) HasSolution() bool { return e.NeedsFix() && e.solution() != nil }
+
+// SolutionDiff returns a unified diff from code to the solution, and a sentence that introduces it. Lines that differ
+// only in their comments count as equal. code may be translated. HasSolution must be true.
+func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
+	from, fromCode := comparableLines(code)
+	to, toCode := comparableLines(e.solution().Inlined())
+	unified := diff.Diff("", fromCode, "", toCode)
+	if unified == nil {
+		return exerciseText.T("solution.same"), nil
+	}
+	const headerLines = 3
+	var i, j int // the current lines of from and to, counting from 1
+	for _, line := range slices.Collect(strings.Lines(string(unified)))[headerLines:] {
+		switch line[0] {
+		case '@':
+			fmt.Sscanf(line, "@@ -%d,%d +%d", &i, new(int), &j)
+			if j > 1 {
+				lines = append(lines, pane.Part{Role: look.Faint, Text: e.Look.Signs.Ellipsis})
+			}
+		case '-':
+			lines = append(lines, pane.Part{Role: look.Bad, Text: "- " + from[i-1]})
+			i++
+		case '+':
+			lines = append(lines, pane.Part{Role: look.Mend, Text: "+ " + to[j-1]})
+			j++
+		default:
+			lines = append(lines, pane.Part{Text: "  " + to[j-1]})
+			i, j = i+1, j+1
+		}
+	}
+	return exerciseText.T("solution.legend"), lines
+}
+
+// comparableLines returns the lines of a recipe in the display language, and the same lines as one text without comments.
+func comparableLines(source string) (lines []string, code []byte) {
+	source, _ = i18n.TranslateRecipe(strings.TrimRight(strings.ReplaceAll(source, "\r\n", "\n"), " \n"))
+	for line := range strings.SplitSeq(i18n.MapComments(source, func(string) string { return "" }), "\n") {
+		code = fmt.Appendln(code, strings.TrimRight(line, " #"))
+	}
+	return strings.Split(source, "\n"), code
+}
+
+// A referenceEntry is an example of a call, with the key of its description in exerciseText.
+type referenceEntry struct{ call, key string }
+
+// serviceReference lists the most useful built-ins of each service, by the name of its message variant.
+var serviceReference = map[string][]referenceEntry{
+	"zookeeper": {
+		{"create(name, mode)", "zookeeper.create"},
+		{"PERSISTENT, EPHEMERAL", "zookeeper.modes"},
+		{"delete(name)", "zookeeper.delete"},
+		{"children()", "zookeeper.children"},
+		{"by_number(names, prefix)", "zookeeper.sort"},
+		{"watch(name)", "zookeeper.watch"},
+		{"wait(source)", "wait"},
+		{"exists(name)", "zookeeper.exists"},
+		{"get(name)", "zookeeper.get"},
+		{"set(name, text)", "zookeeper.set"},
+		{"session_id()", "zookeeper.session"},
+		{"transaction()", "zookeeper.transaction"},
+	},
+	"redis": {
+		{"set(key, value, nx = True, px = ms)", "redis.set"},
+		{"setnx(key, value)", "redis.setnx"},
+		{"get(key)", "redis.get"},
+		{"getset(key, value)", "redis.getset"},
+		{"delete(key)", "redis.delete"},
+		{"expire(key, ms)", "redis.expire"},
+		{"eval(script, keys, arguments)", "redis.eval"},
+		{"subscribe(channel)", "redis.subscribe"},
+		{"publish(channel, text)", "redis.publish"},
+		{"wait(source)", "wait"},
+		{"wall_clock()", "clock"},
+	},
+	"database": {
+		{"sql(statement, parameter …)", "database.sql"},
+		{"wall_clock()", "clock"},
+	},
+}
+
+var commonReference = []referenceEntry{
+	{"pause(ms)", "pause"},
+	{"unique()", "unique"},
+	{"retry(function, …)", "retry"},
+	{"surely(function, …)", "surely"},
+	{"catch(errors, function, …)", "catch"},
+	{"fail(why)", "fail"},
+	{"give_up(my)", "cleanup"},
+}
+
+// Reference returns a short reference of the functions that the run's recipe can use. Each entry is in Markdown.
+func (e *End) Reference() []string {
+	var entries []string
+	for _, f := range slices.Concat(serviceReference[traits.Of(e.Trace).Messages], commonReference) {
+		entries = append(entries, "**`"+f.call+"`** "+exerciseText.T(f.key))
+	}
+	return entries
+}
