@@ -66,7 +66,27 @@ func (a *App) compare(left, right *scenarios.Recording, opts compare.Options) te
 	}); ok {
 		opts.Quiz = [2]*quiz.Sheet{p.Quiz(left), p.Quiz(right)}
 	}
+	opts.Open = func(rec *scenarios.Recording, step int) tea.Cmd {
+		p := a.newPlayer(rec)
+		p.GoToStep(step)
+		return a.push(p)
+	}
 	return a.push(compare.New(left, right, opts))
+}
+
+// updateCoveredComparisons passes the results of background work to the comparisons below the active screen.
+func (a *App) updateCoveredComparisons(msg tea.Msg) tea.Cmd {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg:
+		return nil
+	}
+	var cmds []tea.Cmd
+	for _, s := range a.screens {
+		if c, ok := s.(*compare.Model); ok && s != a.top() {
+			cmds = append(cmds, c.Update(msg))
+		}
+	}
+	return tea.Batch(cmds...)
 }
 
 var comparisonText = i18n.Area("comparison")

@@ -29,6 +29,9 @@ type Options struct {
 
 	Third     *scenarios.Recording // an optional third run
 	ThirdName string
+
+	// Open shows one run by itself at the given step, counting from 1. It may be nil.
+	Open func(rec *scenarios.Recording, step int) tea.Cmd
 }
 
 // DefaultSizes lists the client counts that the chart shows by default.
@@ -60,7 +63,8 @@ type Model struct {
 	progress    string       // progress text for the running measurement, or ""
 	logScale    bool         // use a logarithmic scale for the chart
 	chartHidden bool
-	chartOffset int // lines by which the chart is scrolled
+	swapped     bool // show the chart where the explanation is the default, and the reverse
+	chartOffset int  // lines by which the chart is scrolled
 
 	helpVisible bool
 	notice      string // replaces the key hints until the next key press

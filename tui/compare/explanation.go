@@ -13,7 +13,7 @@ import (
 // Minimum and maximum height of an explanation box, including its frame.
 const minExplanationHeight, maxExplanationHeight = 4, 7
 
-// drawExplanation renders the area below the runs when there is no chart, in at most h lines. At the last step it shows
+// drawExplanation renders the area below the runs in place of a chart, in at most h lines. At the last step it shows
 // the results table, if that fits. Otherwise it explains each run's current step. It returns nil if there is no room or
 // nothing to show.
 func (m *Model) drawExplanation(h int) []string {
@@ -65,12 +65,12 @@ func (m *Model) drawNarration(h int) []string {
 	if !m.topologyVisible && len(lines) == 0 {
 		return nil
 	}
-	return m.look.Box(m.format("why"), lines, m.w, h, false)
+	return m.look.Box(m.explanationTitle(), lines, m.w, h, false)
 }
 
 func (m *Model) drawRunExplanation(s *side, w, h int) []string {
 	lines := pane.NewWhy().View(m.moment(s), w-4, h-2)
-	return m.look.Box(m.format("why"), indent(lines), w, h, false)
+	return m.look.Box(m.explanationTitle(), indent(lines), w, h, false)
 }
 
 // drawResults renders a table of the runs' results. If the first two runs use the same scenario, its summary precedes
@@ -128,4 +128,12 @@ func (m *Model) drawResults(h int) []string {
 		}
 	}
 	return m.look.Box(title, lines, m.w, len(lines)+2, false)
+}
+
+// explanationTitle returns the title of an explanation box. It names the key for the chart, if it hides one.
+func (m *Model) explanationTitle() string {
+	if m.chart == nil || !m.showsExplanation() {
+		return m.format("why")
+	}
+	return m.format("why") + "  " + m.format("chart.show")
 }

@@ -1,8 +1,10 @@
 package compare
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
 	"slices"
+	"strconv"
+
+	tea "github.com/charmbracelet/bubbletea"
 )
 
 // A binding associates keys with an action. The status bar, the help screen and the key handler all use the same
@@ -20,11 +22,13 @@ var bindings = []binding{
 	{[]string{"left", "h"}, "←", "key.prev", "help.prev", func(m *Model) { m.step(-1) }},
 	{[]string{"n"}, "n", "key.landmark", "help.landmark", func(m *Model) { m.seekKeyEvent(1) }},
 	{[]string{"N"}, "N", "", "help.unlandmark", func(m *Model) { m.seekKeyEvent(-1) }},
+	{nil, "1-3", "key.open", "help.open", nil},
 	{[]string{"T"}, "T", "key.view", "help.view", func(m *Model) { m.topologyVisible = !m.topologyVisible }},
 	{[]string{"d"}, "d", "key.difference", "help.difference", (*Model).seekDifference},
 	{[]string{"="}, "=", "key.sync", "help.sync", (*Model).toggleAlignment},
 	{[]string{"p"}, "p", "", "help.predict", (*Model).predict},
-	{[]string{"L"}, "L", "key.scale", "help.scale", func(m *Model) { m.logScale = !m.logScale }},
+	{[]string{"L"}, "L", "key.scale", "help.scale", (*Model).toggleScale},
+	{[]string{"w"}, "w", "", "help.swap", func(m *Model) { m.swapped, m.chartHidden = !m.swapped, false }},
 	{[]string{"c"}, "c", "", "help.chart", func(m *Model) { m.chartHidden = !m.chartHidden }},
 	{[]string{"up", "k"}, "↑/↓", "", "help.scroll", func(m *Model) { m.chartOffset = max(0, m.chartOffset-1) }},
 	{[]string{"down", "j"}, "", "", "", func(m *Model) { m.chartOffset++ }},
@@ -56,6 +60,12 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		}
 	case "q", "esc":
 		return m.quit()
+	case "1", "2", "3":
+		return m.openRun(int(name[0] - '1'))
+	case "f", "E", "V", "y", "i", "s", "m", "W": // the player's keys
+		if m.opts.Open != nil {
+			m.notice = m.format("open.first", "key", name, "keys", m.runKeys())
+		}
 	}
 	for _, b := range bindings {
 		if slices.Contains(b.keys, name) {
@@ -64,6 +74,46 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		}
 	}
 	return nil
+}
+
+// runKeys returns the range of keys that open a run.
+func (m *Model) runKeys() string { return "1-" + strconv.Itoa(len(m.sides)) }
+
+// openRun shows run i by itself, at its current step.
+func (m *Model) openRun(i int) tea.Cmd {
+	if m.opts.Open == nil || i >= len(m.sides) {
+		return nil
+	}
+	return m.opts.Open(m.sides[i].rec, m.sides[i].index+1)
+}
+
+func (m *Model) toggleScale() {
+	if m.chart == nil {
+		m.notice = m.format("chart.none")
+		return
+	}
+	m.logScale = !m.logScale
+	if m.showsExplanation() { // reveal the chart
+		m.swapped = !m.swapped
+	}
+}
+
+// availableBindings returns the bindings that have an effect in this comparison.
+func (m *Model) availableBindings() (all []binding) {
+	for _, b := range bindings {
+		switch b.help {
+		case "help.scale", "help.swap", "help.scroll":
+			if m.chart == nil {
+				continue
+			}
+		case "help.open":
+			if b.label = m.runKeys(); m.opts.Open == nil {
+				continue
+			}
+		}
+		all = append(all, b)
+	}
+	return all
 }
 
 func (m *Model) quit() tea.Cmd {

@@ -19,6 +19,7 @@ const (
 	minTextHeight                     = 6   // lines that a run needs without a diagram
 	minDiagramWidth, minDiagramHeight = 34, 3
 	minSummaryHeight                  = 32 // minimum height for showing the round summary below a topology
+	minChartAndExplanationHeight      = 36
 	minTopologyHeight                 = 8
 )
 
@@ -55,7 +56,11 @@ func (m *Model) drawBottom(body int) []string {
 			room -= m.frameHeight(s, m.w)
 		}
 	}
-	return m.drawChart(room)
+	lines := m.drawChart(room)
+	if m.chart != nil && lines != nil && m.h >= minChartAndExplanationHeight && room-len(lines) >= minExplanationHeight {
+		lines = append(m.drawExplanation(min(room-len(lines), maxExplanationHeight)), lines...)
+	}
+	return lines
 }
 
 // minRunHeight returns the number of lines that a run needs at width w, including its frame.
@@ -239,14 +244,24 @@ func (m *Model) moment(s *side) *pane.Moment {
 		Teller: story.Of(s.rec.Trace), Follow: trace.NoNode}
 }
 
-// drawChart renders the chart in at most h lines, or the explanation if there is no chart. It returns nil if the user
-// has hidden this area or h is too small.
+// showsExplanation reports whether the explanation takes the chart's place. By default, it does so between the first
+// and the last step, unless the screen has room for both.
+func (m *Model) showsExplanation() bool {
+	return m.h < minChartAndExplanationHeight && (m.index > 0 && !m.atLastStep()) != m.swapped
+}
+
+// drawChart renders the chart or the explanation in at most h lines. It returns nil if the user has hidden this area or
+// h is too small.
 func (m *Model) drawChart(h int) []string {
 	switch {
 	case m.chartHidden || h < 4:
 		return nil
 	case m.chart == nil:
 		return m.drawExplanation(h)
+	case m.showsExplanation():
+		if lines := m.drawExplanation(h); lines != nil {
+			return lines
+		}
 	}
 	lines := m.chart.Lines(m.look, story.Catalogue(msg.All()), m.w-4, m.logScale)
 	rows := min(h-3, len(lines)-1)
@@ -284,7 +299,7 @@ func (m *Model) statusBar() string {
 	}
 	last := m.hint("?", "key.help") + m.hint("q", "key.quit") // reserve room for the help and quit keys
 	line := ""
-	for _, b := range bindings {
+	for _, b := range m.availableBindings() {
 		if hint := m.hint(b.label, b.hint); b.hint != "" && look.Width(line)+look.Width(hint)+look.Width(last) <= m.w {
 			line += hint
 		}
@@ -303,8 +318,7 @@ func (m *Model) hint(key, text string) string {
 func (m *Model) helpBox(h int) []string {
 	var lines []string
 	width := 0
-	for _, b := range append(bindings[:len(bindings):len(bindings)],
-		binding{label: "q", help: "help.quit"}) {
+	for _, b := range append(m.availableBindings(), binding{label: "q", help: "help.quit"}) {
 		if b.help == "" {
 			continue
 		}
