@@ -60,6 +60,8 @@ type App struct {
 	w, h    int
 	err     error // the error that Run returns
 
+	needsIntroduction bool // this is the first launch, and the basic terms have not been defined yet
+
 	lastNotice  string   // the last progress notice shown
 	exitNotices []string // printed once the terminal is restored
 }
@@ -69,7 +71,9 @@ func newApp(ctx context.Context, opts Options) *App {
 	if r == nil {
 		r = lipgloss.NewRenderer(io.Discard)
 	}
-	return &App{ctx: ctx, opts: opts, look: look.New(r, opts.ASCII), progress: progress.Open(opts.Progress)}
+	a := &App{ctx: ctx, opts: opts, look: look.New(r, opts.ASCII), progress: progress.Open(opts.Progress)}
+	a.needsIntroduction = opts.Progress != "" && a.progress.Fresh()
+	return a
 }
 
 // Browse returns an app that starts with the lesson browser.
@@ -202,7 +206,7 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 	case player.Quit, browser.Quit:
 		return a.pop()
 	}
-	cmd := a.top().Update(msg)
+	cmd := tea.Batch(a.top().Update(msg), a.updateCoveredComparisons(msg))
 	a.trackProgress()
 	return cmd
 }
@@ -253,10 +257,12 @@ func (a *App) loadNext(plan *scenarios.Plan) tea.Cmd {
 // play opens the player. If the scenario compares several runs and its parameters have their default values, play opens
 // the comparison on top of the player.
 func (a *App) play(rec *scenarios.Recording) tea.Cmd {
-	cmd := a.push(a.newPlayer(rec))
+	p := a.newPlayer(rec)
+	cmd := a.push(p)
 	if rec.Plan.Scenario.Beside != "" && len(rec.Plan.Overrides()) == 0 {
-		cmd = tea.Batch(cmd, a.openComparison(rec))
+		return tea.Batch(cmd, a.openComparison(rec))
 	}
+	a.needsIntroduction = a.needsIntroduction && !p.Introduce()
 	return cmd
 }
 

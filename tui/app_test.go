@@ -158,7 +158,7 @@ func TestFirstLessonsNeedFewKeystrokes(t *testing.T) {
 func TestAdvanceToNextLesson(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "progress.json")
 	d := startBrowser(t, Options{Progress: path, NoQuiz: true})
-	d.press("enter", "The herd", "why")
+	d.press("enter", "The herd", "before you start")
 	if got := progress.Open(path).Of("herd"); got != progress.Opened {
 		t.Errorf("an opened lesson is %v, want Opened", got)
 	}

@@ -157,7 +157,7 @@ func TestStoredDataIgnoresLanguage(t *testing.T) {
 		if err := rec.SaveTrace(&trace); err != nil {
 			t.Fatal(err)
 		}
-		for _, name := range []string{"persistent.star", "progress.json"} {
+		for _, name := range []string{"exercise-crash-persistent/persistent.star", "progress.json"} {
 			data, err := os.ReadFile(filepath.Join(dir, name))
 			if err != nil {
 				t.Fatal(err)

@@ -23,9 +23,9 @@ type branch struct {
 	isCounterexample bool              // the run is a counterexample for the parent's lock
 	saved            bool              // quitting does not lose the branch, so no warning is needed
 	lockFile         string            // the file in which the user edits the lock, or ""
-	hintsShown       int               // number of hints shown so far
 	verdict          *verdict          // result of checking the lock, or nil
 	errorLine        int               // line of the last error in lockFile, or 0
+	lastError        string            // message of that error, or ""
 	visited          []bool            // for each step, whether the user has visited it
 	numVisited       int               // number of steps visited
 	explanations     explanationCache  // cached explanations of the steps

@@ -4,23 +4,26 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/i18n"
-	"lockstep/internal/textfile"
 	"lockstep/tui/userio"
 )
 
-const draftSuffix = ".draft"
+const (
+	draftSuffix  = ".draft"
+	draftPattern = `\.draft(-\d+)?` // matches the suffix of any draft
+)
 
 // SaveDraft writes unsaved text in the built-in editor to a draft next to the edited file or, failing that, in the
 // temporary directory. It returns a notice for the user, or "" if there was nothing to save.
 func (m *Model) SaveDraft() string {
 	top := m.overlay
-	if q, ok := top.(*confirmDialog); ok {
-		top = q.previous
+	switch o := top.(type) {
+	case *confirmDialog:
+		top = o.previous
+	case *pager:
+		top = o.previous
 	}
 	e, ok := top.(*editor)
 	if !ok || e.area.Value() == e.original {
@@ -40,36 +43,20 @@ func (m *Model) SaveDraft() string {
 
 // offerDraft asks whether to restore the file's newest draft. A declined draft stays on disk.
 func (e *editor) offerDraft(m *Model) {
-	draft, modTime := newestDraft(e.file)
+	draft, modTime := newestFile(filepath.Dir(e.file), regexp.QuoteMeta(filepath.Base(e.file))+draftPattern)
 	text, err := os.ReadFile(draft)
 	if err != nil {
 		return
 	}
 	m.overlay = &confirmDialog{m.format("draft.restore", "file", shellPath(draft)), func(m *Model) tea.Cmd {
-		code, restore := i18n.TranslateRecipe(textfile.Decode(string(text)))
-		e.restoreComments = restore
-		e.load(code, 1)
+		code := e.translate(string(text))
+		e.change(false, func() { e.load(code, 1) })
 		e.draft, m.overlay = draft, e
 		if info, err := os.Stat(e.file); err == nil && info.ModTime().After(modTime) {
 			e.onDisk = "" // the file is newer than the draft, so saving must report a conflict
 		}
 		return nil
 	}, e}
-}
-
-func newestDraft(file string) (draft string, modTime time.Time) {
-	isDraft := regexp.MustCompile(`^(.*)\` + draftSuffix + `(-\d+)?$`)
-	dir := filepath.Dir(file)
-	entries, _ := os.ReadDir(dir) // an unreadable directory offers no drafts
-	for _, entry := range entries {
-		if match := isDraft.FindStringSubmatch(entry.Name()); match == nil || match[1] != filepath.Base(file) {
-			continue
-		}
-		if info, err := entry.Info(); err == nil && info.Mode().IsRegular() && !info.ModTime().Before(modTime) {
-			draft, modTime = filepath.Join(dir, entry.Name()), info.ModTime()
-		}
-	}
-	return draft, modTime
 }
 
 // removeDraft deletes the draft file that the editor's text was restored from, if any.

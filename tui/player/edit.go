@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
-	"strconv"
 	"strings"
 	"syscall"
 
@@ -18,7 +17,6 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -40,10 +38,7 @@ func editLock(m *Model) tea.Cmd {
 		return nil
 	}
 	if b.lockFile == "" {
-		b.lockFile = b.rec.Plan.LockFile()
-	}
-	if b.lockFile == "" {
-		file, err := copyRecipe(m.opts.Context, m.opts.Locks, b.rec.Plan.Recipe)
+		file, err := m.chooseLockFile()
 		if err != nil {
 			m.notice = m.format("notice.lock.fixed", "why", err.Error())
 			return nil
@@ -84,32 +79,6 @@ func (c terminalCmd) SetStdout(w io.Writer) { c.Stdout = w }
 func (c terminalCmd) SetStderr(w io.Writer) { c.Stderr = w }
 func (c terminalCmd) Run() error            { return userio.LendTerminal(c.Cmd.Run) }
 
-// copyRecipe writes a recipe to a new file in dir and returns the file's path. It reuses an existing copy with the same
-// contents.
-func copyRecipe(ctx context.Context, dir string, r *lock.Recipe) (string, error) {
-	if dir == "" {
-		return "", errors.New(msg.T("lock.nofolder"))
-	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", err
-	}
-	text := r.Inlined()
-	name, _, _ := strings.Cut(filepath.Base(r.Name), ".")
-	for i, suffix := 2, ""; ; i, suffix = i+1, "-"+strconv.Itoa(i) {
-		file := filepath.Join(dir, name+suffix+".star")
-		err := userio.WriteFile(ctx, file, false, func(w io.Writer) error {
-			_, err := io.WriteString(w, text)
-			return err
-		})
-		if !errors.Is(err, fs.ErrExist) {
-			return file, err
-		}
-		if old, err := os.ReadFile(file); err == nil && string(old) == text {
-			return file, nil
-		}
-	}
-}
-
 // editorExitMsg reports that the external editor has exited.
 type editorExitMsg struct{ err error }
 
@@ -147,9 +116,9 @@ func (m *Model) rerun() tea.Cmd {
 		}
 		return r, err
 	}, func(m *Model, r rerunResult, err error) tea.Cmd {
-		b.errorLine = 0
+		b.errorLine, b.lastError = 0, ""
 		if posErr, ok := errors.AsType[*mistake.Error](err); ok && posErr.File == filepath.Base(b.lockFile) {
-			b.errorLine = posErr.Line
+			b.errorLine, b.lastError = posErr.Line, i18n.Diagnostic(headline(posErr))
 		}
 		switch {
 		case errors.Is(err, context.Canceled):
@@ -188,7 +157,7 @@ func headline(e *mistake.Error) string {
 func (m *Model) enterRerun(r rerunResult) tea.Cmd {
 	old := m.currentBranch()
 	b := m.newBranch(r.Recording, m.current)
-	b.follow, b.lockFile, b.hintsShown = old.follow, old.lockFile, old.hintsShown
+	b.follow, b.lockFile = old.follow, old.lockFile
 	b.saved = old.saved || old.parent < 0 // the change is already saved in the lock file
 	m.branches = append(m.branches, b)
 	m.current = len(m.branches) - 1
@@ -205,7 +174,7 @@ func (m *Model) enterRerun(r rerunResult) tea.Cmd {
 	for _, warning := range b.rec.Plan.Recipe.Warnings() {
 		paragraphs = append(paragraphs, paragraph{Text: i18n.Diagnostic(headline(warning))})
 	}
-	if filepath.Dir(b.lockFile) == m.opts.Locks {
+	if filepath.Dir(b.lockFile) == m.copyDir() {
 		paragraphs = append(paragraphs, paragraph{Text: m.format("lock.copy", "file", shellPath(b.lockFile))})
 	}
 	m.showFeedback(paragraphs...)
@@ -244,6 +213,9 @@ func (*feedback) isBottomOverlay() {}
 
 func (f *feedback) keyHints(m *Model) string {
 	text := m.format("keys.lock")
+	if m.report().HasSolution() {
+		text = m.format("keys.solution") + text
+	}
 	if m.nextHint() != "" && !m.solvesExercise(m.currentBranch()) {
 		text = m.format("keys.hint") + text
 	}
@@ -260,10 +232,16 @@ func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	case name == "h" && len(m.currentBranch().rec.Plan.Mend.Hints) > 0:
 		if hint := m.nextHint(); hint != "" {
 			f.paragraphs = append(f.paragraphs, paragraph{Role: look.Note, Text: hint})
-			m.currentBranch().hintsShown++
+			m.hintsShown++
 			f.endsWithHint = true
 		}
 		return nil
+	case name == "S" && m.report().HasSolution():
+		m.showSolution(m.savedCode())
+		return nil
+	case name == "R" && m.report().NeedsFix() && m.branches[0].rec.Plan.LockFile() == "":
+		m.closeOverlay()
+		return restartExercise(m)
 	case slices.Contains([]string{"enter", "esc", "right", "l", " "}, name): // these keys only close the overlay, to reveal the explanation
 	case m.actions[name] != nil:
 		m.closeOverlay()

@@ -14,6 +14,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
+	"lockstep/tui/look"
 	"lockstep/tui/userio"
 )
 
@@ -24,8 +25,8 @@ type editor struct {
 	onDisk   string // the file's bytes when it was opened
 	draft    string // the draft file that was restored, if any
 	area     textarea.Model
-
-	restoreComments func(string) string // undoes the translation of comments
+	history  *editHistory
+	guide    guide
 }
 
 // openEditor opens the editor at a line of a file.
@@ -35,13 +36,16 @@ func (m *Model) openEditor(file string, line int) tea.Cmd {
 		m.notice = m.format("notice.lock.fixed", "why", err.Error())
 		return nil
 	}
-	e := &editor{file: file, onDisk: string(text), area: textarea.New()}
+	if m.histories[file] == nil {
+		m.histories[file] = &editHistory{}
+	}
+	e := &editor{file: file, onDisk: string(text), area: textarea.New(), history: m.histories[file]}
+	e.history.typing = false
 	e.area.MaxHeight, e.area.MaxWidth, e.area.Prompt = 999, 0, "" // line numbers have three digits
 	e.area.FocusedStyle = textarea.Style{}
 	e.area.Cursor.SetMode(cursor.CursorStatic) // no blinking, so that an idle screen needs no timer
 	e.area.Focus()
-	code := textfile.ExpandTabs(textfile.Decode(e.onDisk))
-	code, e.restoreComments = i18n.TranslateRecipe(code)
+	code := e.translate(e.onDisk)
 	e.load(code, line)
 	if e.original = e.area.Value(); e.original != code { // the text area has dropped invalid characters or excess lines
 		m.notice = m.format("notice.lock.fixed", "why", m.format("lock.unsupported", "file", shellPath(file)))
@@ -50,6 +54,21 @@ func (m *Model) openEditor(file string, line int) tea.Cmd {
 	m.overlay = e
 	e.offerDraft(m)
 	return nil
+}
+
+// translate converts the contents of a file to the text that the editor shows.
+func (e *editor) translate(contents string) string {
+	code, restore := i18n.TranslateRecipe(textfile.ExpandTabs(textfile.Decode(contents)))
+	e.history.restorers = append(e.history.restorers, restore)
+	return code
+}
+
+// restoreComments undoes the translation of comments.
+func (e *editor) restoreComments(code string) string {
+	for _, restore := range e.history.restorers {
+		code = restore(code)
+	}
+	return code
 }
 
 // load replaces the text and moves the cursor to a line.
@@ -71,6 +90,30 @@ func (e *editor) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		}
 	case "ctrl+s":
 		return e.save(m)
+	case "ctrl+z":
+		e.travel(&e.history.undo, &e.history.redo)
+	case "ctrl+y":
+		e.travel(&e.history.redo, &e.history.undo)
+	case "ctrl+r":
+		e.change(false, func() { e.load(e.translate(m.originalCode(e.file)), 1) })
+		m.notice = m.format("notice.reset")
+	case "ctrl+g":
+		if e.guide.top = 0; m.report().NeedsFix() && m.nextHint() != "" {
+			m.hintsShown++
+		}
+	case "ctrl+l":
+		m.showSolution(e.area.Value())
+	case "ctrl+o":
+		e.guide.top = e.guide.next
+	default:
+		e.change(isTyping(k), func() { e.edit(k) })
+	}
+	return nil
+}
+
+// edit handles a key that changes the text or moves the cursor.
+func (e *editor) edit(k tea.KeyMsg) {
+	switch k.String() {
 	case "tab":
 		e.area.InsertString("    ")
 	case "enter":
@@ -90,7 +133,6 @@ func (e *editor) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	default:
 		e.area, _ = e.area.Update(k)
 	}
-	return nil
 }
 
 // textBeforeCursor returns the current line up to the cursor.
@@ -163,10 +205,19 @@ func (e *editor) write(m *Model) tea.Cmd {
 	return m.rerun()
 }
 
-func (e *editor) view(m *Model, _, h int) []string {
-	w := m.w // use the full width, because code has long lines
+func (e *editor) view(m *Model, w, h int) []string {
+	guideWidth, guideHeight := e.guide.size(m, w, h)
+	panel := e.guide.view(m, guideWidth, guideHeight)
+	if guideWidth < w {
+		return look.Beside(e.codeView(m, w-guideWidth, h), panel)
+	}
+	return append(e.codeView(m, w, h-guideHeight), panel...)
+}
+
+func (e *editor) codeView(m *Model, w, h int) []string {
 	e.area.SetWidth(max(1, w-4))
 	e.area.SetHeight(max(1, h-2))
+	e.area.View()                  // the text area can scroll only within the lines that it has rendered
 	e.area, _ = e.area.Update(nil) // scroll the cursor into view
-	return m.frame(shellPath(e.file), strings.Split(e.area.View(), "\n"), w, h)
+	return m.look.Box(shellPath(e.file), m.inset(strings.Split(e.area.View(), "\n")), w, h, true)
 }

@@ -68,15 +68,17 @@ type Model struct {
 	speed    int // index into speeds
 	tickID   int // incremented to invalidate pending playback ticks
 
-	exerciseSolved bool                 // the user has solved the lesson's exercise
-	checking       *scenarios.Recording // the run whose lock is being checked, or nil
-	cancelCheck    func()               // cancels the most recent check; may be nil
+	histories      map[string]*editHistory // by file
+	hintsShown     int                     // number of hints revealed so far
+	exerciseSolved bool                    // the user has solved the lesson's exercise
+	checking       *scenarios.Recording    // the run whose lock is being checked, or nil
+	cancelCheck    func()                  // cancels the most recent check; may be nil
 }
 
 // New returns a player positioned at the first step of rec. If rec is a modified run, the player opens it as a branch
 // of the original.
 func New(rec *scenarios.Recording, opts Options) *Model {
-	m := &Model{opts: opts, speed: normalSpeed}
+	m := &Model{opts: opts, speed: normalSpeed, histories: map[string]*editHistory{}}
 	m.look = cmp.Or(opts.Look, &look.Look{Signs: look.Unicode})
 	m.opts.Context = cmp.Or(opts.Context, context.Background())
 	m.panes, m.explanation = newPanes(rec), pane.NewWhy()

@@ -8,9 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
-	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
 // A verdict is the result of model checking a run's lock. The check runs in the background, so the user can keep
@@ -113,29 +111,6 @@ func (m *Model) verdictFeedback(v *verdict) *feedback {
 
 // Solved reports whether the user has solved the lesson's exercise with an edited lock that passes the check.
 func (m *Model) Solved() bool { return m.exerciseSolved }
-
-// showExercise shows the instructions for the lesson's exercise.
-func (m *Model) showExercise() {
-	m.showFeedback(paragraph{Text: i18n.Text(m.currentBranch().rec.Plan.Mend.Ask)}, paragraph{Role: look.Faint, Text: m.format("mend.how")})
-}
-
-// hasOpenExercise reports whether the current run has an exercise that its lock does not solve yet.
-func (m *Model) hasOpenExercise() bool {
-	return m.report().NeedsFix() && !m.solvesExercise(m.currentBranch())
-}
-
-// solvesExercise reports whether a branch's lock is a confirmed solution to the exercise.
-func (m *Model) solvesExercise(b *branch) bool {
-	return b.verdict != nil && b.verdict.err == nil && m.branchReport(b).Solved(b.verdict.Outcome)
-}
-
-// nextHint returns the next hint for the exercise, or "" if there are no more.
-func (m *Model) nextHint() string {
-	if b := m.currentBranch(); b.hintsShown < len(b.rec.Plan.Mend.Hints) {
-		return i18n.Text(b.rec.Plan.Mend.Hints[b.hintsShown])
-	}
-	return ""
-}
 
 // openCounterexample opens a finding's run as a new branch.
 func (m *Model) openCounterexample(f *check.Finding) {

@@ -1,0 +1,41 @@
+package tui
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/tui/uitest"
+)
+
+func TestFirstLaunchDefinesTerms(t *testing.T) {
+	opts := Options{Progress: filepath.Join(t.TempDir(), "progress.json")}
+	d := startBrowser(t, opts)
+	d.press("enter", "ZooKeeper: A service", "znode: A node", "session: The state", "5 clients need the same lock")
+	d.press("right", "step 2/")
+	d = startBrowser(t, opts)
+	if d.press("enter", "step 1/"); strings.Contains(uitest.Plain(d.View()), "before you start") {
+		t.Error("the second launch repeats the introduction")
+	}
+}
+
+func TestOpenOneRunOfComparison(t *testing.T) {
+	d := startPlayer(t, "failover")
+	d.press("L", "no chart")
+	d.press("right", "1-3 open")
+	d.press("f", "Press 1-3 to open one")
+	d.press("1", "service=redis", "step 2/")
+	d.press("f", "what if")
+	d.press("esc")
+	d.press("q", "1-3 open")
+}
+
+func TestComparisonNarratesSteps(t *testing.T) {
+	d := startPlayer(t, "herd")
+	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	d.press("c", "requests for n clients")
+	d.press("right", "w: chart", "creates")
+	d.press("w", "requests for n clients")
+}

@@ -1,0 +1,136 @@
+package player
+
+import (
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/lock"
+	"lockstep/tui/userio"
+)
+
+// copyDir returns the directory for copies of the current lock, or "" if there is none. Each exercise has its own, so
+// that a later session can find the user's answer.
+func (m *Model) copyDir() string {
+	if m.opts.Locks == "" || !m.report().NeedsFix() {
+		return m.opts.Locks
+	}
+	return filepath.Join(m.opts.Locks, "exercise-"+m.branches[0].rec.Plan.Scenario.Name())
+}
+
+// chooseLockFile returns the file in which to edit the current lock: the user's own file, an earlier answer to the
+// exercise, a copy with unsaved changes, or a new copy.
+func (m *Model) chooseLockFile() (string, error) {
+	plan := m.currentBranch().rec.Plan
+	if file := plan.LockFile(); file != "" {
+		return file, nil
+	}
+	if file := m.resumableCopy(); file != "" {
+		if m.isChanged(file) {
+			m.notice = m.format("notice.resumed")
+		}
+		return file, nil
+	}
+	if draft, _ := newestFile(m.copyDir(), copyPattern(plan.Recipe)+draftPattern); draft != "" && !m.Recording().Edited() {
+		if file := draft[:strings.LastIndex(draft, draftSuffix)]; m.isChanged(file) { // a new copy would hide the draft
+			return file, nil
+		}
+	}
+	return copyRecipe(m.opts.Context, m.copyDir(), plan.Recipe)
+}
+
+// resumableCopy returns the most recently saved answer to the current exercise. It returns "" if there is none, or if
+// the run already uses an edited lock.
+func (m *Model) resumableCopy() string {
+	rec := m.currentBranch().rec
+	if m.copyDir() == m.opts.Locks || rec.Edited() || rec.Plan.LockFile() != "" {
+		return ""
+	}
+	file, _ := newestFile(m.copyDir(), copyPattern(rec.Plan.Recipe))
+	return file
+}
+
+// isChanged reports whether a copy differs from the original lock.
+func (m *Model) isChanged(file string) bool {
+	text, err := os.ReadFile(file)
+	return err == nil && string(text) != m.originalCode(file)
+}
+
+// originalCode returns the text that a lock file had before the user's edits.
+func (m *Model) originalCode(file string) string {
+	plan := m.branches[0].rec.Plan
+	if plan.LockFile() == file {
+		return plan.Recipe.Sources[0].Text
+	}
+	return plan.Recipe.Inlined()
+}
+
+// restartExercise edits a fresh copy of the exercise's original lock. Earlier answers stay on disk.
+func restartExercise(m *Model) tea.Cmd {
+	file, err := copyRecipe(m.opts.Context, m.copyDir(), m.branches[0].rec.Plan.Recipe)
+	if err != nil {
+		m.notice = m.format("notice.lock.fixed", "why", err.Error())
+		return nil
+	}
+	b := m.currentBranch()
+	b.lockFile, b.errorLine, b.lastError = file, 0, ""
+	return editLock(m)
+}
+
+func copyName(r *lock.Recipe) string {
+	name, _, _ := strings.Cut(filepath.Base(r.Name), ".")
+	return name
+}
+
+// copyPattern returns a regular expression for the file names of a recipe's copies.
+func copyPattern(r *lock.Recipe) string { return regexp.QuoteMeta(copyName(r)) + `(-\d+)?\.star` }
+
+// copyRecipe writes a recipe to a new file in dir and returns the file's path. It reuses an existing copy with the same
+// contents.
+func copyRecipe(ctx context.Context, dir string, r *lock.Recipe) (string, error) {
+	if dir == "" {
+		return "", errors.New(msg.T("lock.nofolder"))
+	}
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", err
+	}
+	text := r.Inlined()
+	for i, suffix := 2, ""; ; i, suffix = i+1, "-"+strconv.Itoa(i) {
+		file := filepath.Join(dir, copyName(r)+suffix+".star")
+		err := userio.WriteFile(ctx, file, false, func(w io.Writer) error {
+			_, err := io.WriteString(w, text)
+			return err
+		})
+		if !errors.Is(err, fs.ErrExist) {
+			return file, err
+		}
+		if old, err := os.ReadFile(file); err == nil && string(old) == text {
+			return file, nil
+		}
+	}
+}
+
+// newestFile returns the most recently modified regular file in dir whose whole name matches a regular expression, or
+// "" if there is none.
+func newestFile(dir, pattern string) (file string, modTime time.Time) {
+	name := regexp.MustCompile("^" + pattern + "$")
+	entries, _ := os.ReadDir(dir) // an unreadable directory has no files to offer
+	for _, entry := range entries {
+		if !name.MatchString(entry.Name()) {
+			continue
+		}
+		if info, err := entry.Info(); err == nil && info.Mode().IsRegular() && !info.ModTime().Before(modTime) {
+			file, modTime = filepath.Join(dir, entry.Name()), info.ModTime()
+		}
+	}
+	return file, modTime
+}

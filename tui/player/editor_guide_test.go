@@ -1,0 +1,102 @@
+package player
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockstep/internal/repotest/exercisetest"
+)
+
+func (d *driver) editorText() string { return d.m.overlay.(*editor).area.Value() }
+
+// words returns the letters and digits on the screen, so that a comparison ignores wrapping and markup.
+func words(text string) string { return regexp.MustCompile(`[^\pL\pN]`).ReplaceAllString(text, "") }
+
+func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
+	for _, a := range exercisetest.Answers(t) {
+		if !a.Correct {
+			continue
+		}
+		d, _ := openEditable(t, a.Lesson)
+		d.m.SetSize(80, 24)
+		exercise := d.m.Recording().Plan.Mend
+		d.press("E").expect("ctrl+g hint")
+		for _, hint := range exercise.Hints {
+			if strings.Contains(words(d.screen()), words(hint)) {
+				t.Errorf("%s: a hint is shown too early: %s", a.Lesson, hint)
+			}
+			if screen := words(d.press("ctrl+g").screen()); !strings.Contains(screen, words(hint)) || !strings.Contains(screen, words(exercise.Ask)) {
+				t.Errorf("%s: the task or the hint %q is missing:\n%s", a.Lesson, hint, d.screen())
+			}
+		}
+		for !d.shows("give_up(my) Define") && !d.shows("`give_up(my)` Define") {
+			d.press("ctrl+o")
+		}
+		d.expectAbsent("ctrl+g").press("ctrl+l").expect("Lines marked - are in your code").press("esc")
+		d.m.overlay.(*editor).area.SetValue(a.Code)
+		d.press("ctrl+l").expect("same as the solution")
+	}
+}
+
+func TestSolutionIsADiff(t *testing.T) {
+	d, _ := openEditable(t, "crash-persistent")
+	d.press("G", "m").expect("S solution").press("S").
+		expect(`-     while not create("lock-node", PERSISTENT)`, `+     while not create("lock-node", EPHEMERAL)`)
+	d.press("esc").expect("h hint")
+	d, _ = openEditable(t, "queue")
+	d.press("E").expectAbsent("solution", "hint").press("ctrl+l", "ctrl+g").expect("create(name, mode)")
+}
+
+func TestUndoRedoAndReset(t *testing.T) {
+	d, _ := openEditable(t, "crash-persistent")
+	original := d.press("E").editorText()
+	want := func(prefix string) {
+		t.Helper()
+		if got := d.editorText(); got != prefix+original {
+			t.Fatalf("want %q before the original code, got:\n%s", prefix, got)
+		}
+	}
+	d.typeText("# one two").press("enter", "ctrl+z", "ctrl+z")
+	want("# one ")
+	d.press("ctrl+y", "ctrl+y", "ctrl+y")
+	want("# one two\n")
+	d.press("ctrl+s", "E", "ctrl+r")
+	want("")
+	d.press("ctrl+z", "ctrl+z") // the history outlasts saving
+	want("# one two")
+	d.press("!", "ctrl+y") // undo restores the cursor, and an edit clears the redo steps
+	want("# one two!")
+}
+
+func TestExerciseResumes(t *testing.T) {
+	d, copies := openEditable(t, "crash-persistent")
+	restart := func() *driver { return openLesson(t, "crash-persistent", Options{NoQuiz: true, Locks: copies}) }
+	file := d.press("E", "# saved", "enter", "ctrl+s").m.currentBranch().lockFile
+	d.press("E", "# unsaved", "enter", "ctrl+l").m.SaveDraft() // while the solution is open
+
+	d = restart().press("G", "m").expect("E continues your earlier answer").press("E", "y").expect("# saved", "# unsaved")
+	if d.press("ctrl+r").expectAbsent("# saved"); d.m.currentBranch().lockFile != file {
+		t.Errorf("editing %s, want %s", d.m.currentBranch().lockFile, file)
+	}
+	restart().press("G", "m", "R").expect("ctrl+s").expectAbsent("# saved")
+	if text, err := os.ReadFile(file); err != nil || !strings.HasPrefix(string(text), "# saved") {
+		t.Errorf("starting again lost the earlier answer: %v", err)
+	}
+}
+
+func TestDraftOfEditedCopyIsOffered(t *testing.T) {
+	d, copies := openEditable(t, "queue")
+	d.press("E", "# saved", "enter", "ctrl+s", "E", "# unsaved", "enter").m.SaveDraft()
+	openLesson(t, "queue", Options{NoQuiz: true, Locks: copies}).press("E", "y").expect("# saved", "# unsaved")
+}
+
+func TestGuideFitsEveryScreen(t *testing.T) {
+	d, _ := openEditable(t, "controller-epoch")
+	d.press("E", "creat(", "ctrl+s", "E")
+	for _, size := range [][2]int{{minWidth, minHeight}, {119, 24}, {120, minHeight}, {200, 60}} {
+		d.m.SetSize(size[0], size[1])
+		d.press("ctrl+g", "ctrl+o", "ctrl+l", "esc").expect("creat(", "ctrl+o more")
+	}
+}

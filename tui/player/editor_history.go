@@ -1,0 +1,58 @@
+package player
+
+import (
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+)
+
+// A snapshot is the text of the editor and the position of its cursor, counting from 0.
+type snapshot struct {
+	text         string
+	line, column int
+}
+
+// editHistory holds the states that undo and redo restore, with the most recent last. The player keeps one for each
+// file, so that it outlasts saving and running the code.
+type editHistory struct {
+	undo, redo []snapshot
+	restorers  []func(string) string // undo the translation of each text that was loaded
+	typing     bool                  // the last key typed part of a word, so the next such key joins its undo step
+}
+
+const maxUndoSteps = 500
+
+func (e *editor) snapshot() snapshot {
+	at := e.area.LineInfo()
+	return snapshot{e.area.Value(), e.area.Line(), at.StartColumn + at.ColumnOffset}
+}
+
+// change applies an edit, and records an undo step if the text changes. typing is true if the edit types part of a word.
+func (e *editor) change(typing bool, edit func()) {
+	h, before := e.history, e.snapshot()
+	edit()
+	changed := e.area.Value() != before.text
+	if changed {
+		if h.redo = nil; !typing || !h.typing {
+			h.undo = append(h.undo[max(0, len(h.undo)+1-maxUndoSteps):], before)
+		}
+	}
+	h.typing = changed && typing
+}
+
+func isTyping(k tea.KeyMsg) bool {
+	return k.Type == tea.KeyRunes && !k.Paste && !k.Alt && strings.TrimSpace(string(k.Runes)) != ""
+}
+
+// travel restores the last state in from, if there is one, and appends the current state to to.
+func (e *editor) travel(from, to *[]snapshot) {
+	last := len(*from) - 1
+	if last < 0 {
+		return
+	}
+	s := (*from)[last]
+	*from, *to = (*from)[:last], append(*to, e.snapshot())
+	e.history.typing = false
+	e.load(s.text, s.line+1)
+	e.area.SetCursor(s.column)
+}

@@ -1,0 +1,93 @@
+package player
+
+import (
+	"os"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/textfile"
+	"lockstep/tui/look"
+)
+
+// showExercise shows the instructions for the lesson's exercise, and the hints revealed so far.
+func (m *Model) showExercise() {
+	f := &feedback{paragraphs: []paragraph{{Text: i18n.Text(m.currentBranch().rec.Plan.Mend.Ask)}, {Role: look.Faint, Text: m.format("mend.how")}}}
+	if file := m.resumableCopy(); file != "" && m.isChanged(file) {
+		f.paragraphs = append(f.paragraphs, paragraph{Role: look.Faint, Text: m.format("mend.resume")})
+	}
+	for _, hint := range m.revealedHints() {
+		f.paragraphs = append(f.paragraphs, paragraph{Role: look.Note, Text: hint})
+	}
+	m.overlay = f
+}
+
+// hasOpenExercise reports whether the current run has an exercise that its lock does not solve yet.
+func (m *Model) hasOpenExercise() bool {
+	return m.report().NeedsFix() && !m.solvesExercise(m.currentBranch())
+}
+
+// solvesExercise reports whether a branch's lock is a confirmed solution to the exercise.
+func (m *Model) solvesExercise(b *branch) bool {
+	return b.verdict != nil && b.verdict.err == nil && m.branchReport(b).Solved(b.verdict.Outcome)
+}
+
+func (m *Model) revealedHints() []string {
+	hints := m.report().Hints()
+	return hints[:min(m.hintsShown, len(hints))]
+}
+
+// nextHint returns the next hint for the exercise, or "" if there are no more.
+func (m *Model) nextHint() string {
+	if hints := m.report().Hints(); m.hintsShown < len(hints) {
+		return hints[m.hintsShown]
+	}
+	return ""
+}
+
+// savedCode returns the user's latest saved answer, or the run's lock code if there is none.
+func (m *Model) savedCode() string {
+	file := m.currentBranch().lockFile
+	if file == "" {
+		file = m.resumableCopy()
+	}
+	if text, err := os.ReadFile(file); err == nil {
+		return textfile.ExpandTabs(textfile.Decode(string(text)))
+	}
+	return m.currentBranch().rec.Plan.Recipe.Inlined()
+}
+
+// showSolution shows a diff from code to the exercise's solution, if it has one. Closing the diff restores the current
+// overlay.
+func (m *Model) showSolution(code string) {
+	if !m.report().HasSolution() {
+		return
+	}
+	legend, diff := m.report().SolutionDiff(code)
+	m.overlay = &pager{title: m.format("title.solution"), maxWidth: 120, previous: m.overlay, text: func(m *Model, w int) []string {
+		lines := append(m.look.Wrap(look.Faint, m.look.Transliterate(legend), w), "")
+		for _, line := range diff {
+			for _, row := range wrapDiffLine(m.look.Transliterate(line.Text), w) {
+				lines = append(lines, m.look.Paint(line.Role, row))
+			}
+		}
+		return lines
+	}}
+}
+
+// wrapDiffLine wraps a line of a diff to w cells. Continuation lines are indented beyond the line's code.
+func wrapDiffLine(line string, w int) []string {
+	if look.Width(line) <= w {
+		return []string{line}
+	}
+	const extra = 4
+	indent := min(len(line)-len(strings.TrimLeft(line[1:], " ")), w/2)
+	rows := look.Wrap(line[indent:], w-indent-extra)
+	for i := range rows {
+		if i == 0 {
+			rows[i] = line[:indent] + rows[i]
+		} else {
+			rows[i] = strings.Repeat(" ", indent+extra) + rows[i]
+		}
+	}
+	return rows
+}
