@@ -258,6 +258,7 @@ function go(to, said = []) {
   document.body.classList.toggle("asking", open(place) !== undefined);
   playback.setPlaying(false); // playback resumes only after its own steps
   if (place === card && run.lesson && !following()) lessonUI.markCompleted(run.lesson);
+  lessonUI.showIntroduction(place === 0 ? run.introduction : undefined);
   panes(i); code(i);
   if (stage.show(run.topology, i, playback.speed)) lanes(i);
   $("place").value = place;

@@ -131,7 +131,17 @@ async function ideas(target) {
 
 let editing = false;
 let editor; // the CodeMirror view
-let draft; // what has been typed and not been run
+
+async function solution(text) {
+  const link = run.origin ?? run.link;
+  dialog(make("p", "faint", say("loading")));
+  try {
+    const help = await ask({ ask: "editor", link });
+    dialog(...lessonUI.solutionView(await ask({ ask: "solution", link, text: text ?? lessonUI.loadDraft(help, link) }), say));
+  } catch (e) {
+    dialog(wrong(e));
+  }
+}
 
 async function edit() {
   editing = true;
@@ -143,12 +153,16 @@ async function edit() {
   const host = make("div"), said = make("div");
   host.id = "editor";
   said.role = "status";
+  said.tabIndex = 0;
+  let help;
   const change = async () => {
     fill(said, make("p", "faint", say("running")));
     try {
-      const { link, said: news } = await ask({ ask: "lock", link: run.origin ?? run.link, text: editor.state.doc.toString() });
+      const from = run.origin ?? run.link, text = editor.state.doc.toString();
+      const { link, said: news } = await ask({ ask: "lock", link: from, text });
       fill(said);
-      draft = undefined;
+      lessonUI.commitDraft(help.name, from);
+      if (text !== editor.state.doc.toString()) lessonUI.saveDraft(help.name, link, editor.state.doc.toString());
       follow(link, lines(news));
     } catch (e) {
       fill(said, wrong(e));
@@ -156,7 +170,7 @@ async function edit() {
   };
   const lint = async text => {
     const found = await ask({ ask: "lint", link: run.origin ?? run.link, text }).catch(e => [{ line: 1, column: 1, message: e.message }]);
-    if (found.length && text === editor.state.doc.toString()) fill(said, make("pre", "bad", say("diagnostic", found[0])));
+    if (found.length && text === editor.state.doc.toString()) fill(said, make("pre", found[0].warning ? "waiter" : "bad", say("diagnostic", found[0])));
     return found;
   };
   const leave = () => {
@@ -164,15 +178,21 @@ async function edit() {
     editor.destroy();
     document.body.classList.remove("editing");
     code(Math.min(place, card - 1));
+    $("code").focus();
   };
   try {
-    const { lock } = await ask({ ask: "ideas" });
-    const actions = make("div", "", button(say("run"), change), button(say("done"), leave), said);
+    const link = run.origin ?? run.link;
+    help = await ask({ ask: "editor", link });
+    const text = lessonUI.loadDraft(help, link);
+    const actions = make("div", "", button(say("run"), change), button(say("undo"), () => editorUI.undo(editor)),
+      button(say("reset"), () => editorUI.replaceText(editor, help.original)), button(say("done"), leave), said);
     actions.id = "actions";
     fill($("code"), host, actions);
     editor?.destroy();
-    const onChange = text => { draft = text; fill(said); };
-    editor = editorUI.openEditor(host, { text: draft ?? lock, label: say("recipe"), lint, onChange, onRun: change, onClose: leave });
+    fill(said, make("p", "faint", text === help.lock ? say("keys.editor") : say("draft.resumed")));
+    fill($("guide"), ...lessonUI.guideView(help, say, () => solution(editor.state.doc.toString())));
+    const onChange = text => { lessonUI.saveDraft(help.name, run.origin ?? run.link, text); fill(said); };
+    editor = editorUI.openEditor(host, { text, label: say("recipe"), lint, onChange, onRun: change, onClose: leave, onHelp: () => $("guide").focus() });
   } catch (e) {
     fill($("code"), wrong(e));
   }
@@ -213,10 +233,7 @@ code = i => {
 
 // task asks the reader to mend the lock, as the lesson does.
 function task() {
-  const [ask, ...hints] = run.mend, given = make("div", "faint");
-  const hint = button(say("hint"), () => { given.append(make("p", "", hints.shift())); hint.hidden = !hints.length; });
-  hint.hidden = !hints.length;
-  return make("div", "task", make("p", "", ask), given, make("p", "choices", button(say("fix"), edit), hint));
+  return make("div", "task", ...lessonUI.taskView(run.exercise, say, () => solution(), button(say("fix"), edit)));
 }
 
 opens = to => own.home || to.startsWith("#");
@@ -224,7 +241,7 @@ opens = to => own.home || to.startsWith("#");
 const ended = ending;
 ending = () => {
   const [title, ...rest] = ended();
-  return [title, ...(run.edited ? [checked()] : []), ...rest, ...(run.mend && !run.solved ? [task()] : [])];
+  return [title, ...(run.edited ? [checked()] : []), ...rest, ...(run.exercise && !run.solved ? [task()] : [])];
 };
 
 const changed = make("p");

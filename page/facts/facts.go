@@ -34,12 +34,15 @@ type Run struct {
 	Asks    []question        `json:"asks,omitempty"`  // quiz questions
 	Term    string            `json:"term,omitempty"`  // the term that the lesson teaches
 	End     []part            `json:"end,omitempty"`   // summary shown after the last step
-	Mend    []string          `json:"mend,omitempty"`  // the exercise's task, followed by its hints
+	Mend    []string          `json:"mend,omitempty"`  // the exercise's task, followed by its hints; pages use Exercise
 	Words   [][2]string       `json:"words,omitempty"` // glossary terms and their definitions
 	Code    [][3]any          `json:"code,omitempty"`  // line number, code and comment of each line
 	Say     map[string]string `json:"say"`             // interface messages, by key
 	Home    string            `json:"home,omitempty"`  // URL of the lesson index
 	Next    [][2]string       `json:"next,omitempty"`  // URL and title of each suggested next run
+
+	Exercise     *Exercise   `json:"exercise,omitempty"`
+	Introduction [][2]string `json:"introduction,omitempty"` // terms and definitions for a new user
 
 	Sources []string `json:"sources,omitempty"`
 	Edited  bool     `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
@@ -158,11 +161,14 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Link = ""
 	}
 	r.Edited, r.Warning = rec.Edited(), told.AcquireFailure(rec.Result)
-	if t.NeedsFix() {
-		r.Mend = []string{i18n.Text(plan.Mend.Ask)}
+	if r.Exercise = NewExercise(&t.End); r.Exercise != nil {
+		r.Mend = []string{r.Exercise.Task}
 		for _, hint := range plan.Mend.Hints {
 			r.Mend = append(r.Mend, i18n.Text(hint))
 		}
+	}
+	for _, term := range told.Introduction(rec) {
+		r.Introduction = append(r.Introduction, [2]string{term.Name, term.Means})
 	}
 	var err error
 	if r.Next, err = nextRuns(plan); err != nil {

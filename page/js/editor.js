@@ -1,15 +1,17 @@
 // The recipe editor, built on CodeMirror. It is delivered with the simulator.
 
-import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from "@codemirror/commands";
 import { HighlightStyle, StreamLanguage, bracketMatching, indentUnit, syntaxHighlighting } from "@codemirror/language";
 import { python } from "@codemirror/legacy-modes/mode/python";
 import { linter } from "@codemirror/lint";
 import { EditorView, highlightActiveLineGutter, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
+export { undo } from "@codemirror/commands";
+
 /**
- * An error in a recipe (simulator.diagnostic in Go). Lines and columns start at 1; columns count code points.
- * @typedef {{line: number, column: number, message: string}} Diagnostic
+ * An error or warning in a recipe (simulator.diagnostic in Go). Lines and columns start at 1; columns count code points.
+ * @typedef {{line: number, column: number, message: string, warning?: boolean}} Diagnostic
  */
 
 const highlighting = HighlightStyle.define([
@@ -30,6 +32,7 @@ const theme = EditorView.theme({
   ".cm-tooltip": { background: "var(--raised)", borderColor: "var(--hair)", maxWidth: "30rem" },
   // The default underline is an image, which the page's content security policy forbids.
   ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--bad)", color: "var(--bad)" },
+  ".cm-lintRange-warning": { backgroundImage: "none", textDecoration: "underline dotted 2px var(--waiter)" },
 });
 
 /**
@@ -38,11 +41,21 @@ const theme = EditorView.theme({
  * @param {Diagnostic} diagnostic
  * @returns {import("@codemirror/lint").Diagnostic}
  */
-function locate(state, { line, column, message }) {
+function locate(state, { line, column, message, warning }) {
   const row = state.doc.line(Math.max(1, Math.min(line, state.doc.lines)));
   const offset = row.from + [...row.text].slice(0, Math.max(0, column - 1)).join("").length;
   const { from, to } = state.wordAt(offset) ?? row;
-  return { from, to, message, severity: "error" };
+  return { from, to, message, severity: warning ? "warning" : "error" };
+}
+
+/**
+ * Replaces the whole text as one step that can be undone, and focuses the editor.
+ * @param {EditorView} view
+ * @param {string} text
+ */
+export function replaceText(view, text) {
+  view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, annotations: isolateHistory.of("full") });
+  view.focus();
 }
 
 /**
@@ -55,8 +68,9 @@ function locate(state, { line, column, message }) {
  * @param {(text: string) => void} options.onChange
  * @param {() => void} options.onRun
  * @param {() => void} options.onClose
+ * @param {() => void} options.onHelp moves the focus to the help, because Tab indents
  */
-export function openEditor(host, { text, label, lint, onChange, onRun, onClose }) {
+export function openEditor(host, { text, label, lint, onChange, onRun, onClose, onHelp }) {
   /** @type {(key: string, action: () => void) => import("@codemirror/view").KeyBinding} */
   const bind = (key, action) => ({
     key,
@@ -73,15 +87,16 @@ export function openEditor(host, { text, label, lint, onChange, onRun, onClose }
       lineNumbers(),
       highlightActiveLineGutter(),
       history(),
+      EditorView.lineWrapping,
       bracketMatching(),
       StreamLanguage.define(python),
       indentUnit.of("    "),
       syntaxHighlighting(highlighting),
       theme,
-      keymap.of([bind("Mod-Enter", onRun), bind("Mod-s", onRun), bind("Escape", onClose)]),
+      keymap.of([bind("Mod-Enter", onRun), bind("Mod-s", onRun), bind("Escape", onClose), bind("F1", onHelp)]),
       keymap.of([indentWithTab, ...defaultKeymap, ...historyKeymap]),
       linter(async ({ state }) => (await lint(state.doc.toString())).map(found => locate(state, found))),
-      EditorView.contentAttributes.of({ "aria-label": label }),
+      EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
       EditorView.updateListener.of(update => {
         if (update.docChanged) onChange(update.state.doc.toString());
       }),

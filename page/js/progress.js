@@ -20,3 +20,12 @@ export function isCompleted(lesson) {
     return false;
   }
 }
+
+/** Reports whether the user has completed any lesson. */
+export function hasProgress() {
+  try {
+    return Object.keys(localStorage).some(key => key.startsWith(prefix));
+  } catch {
+    return false;
+  }
+}

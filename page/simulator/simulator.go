@@ -12,6 +12,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
+	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
@@ -43,7 +44,7 @@ const maxStates = 300_000
 
 // A Request is a request from a page. Ask names the operation, which determines the other fields that are used.
 type Request struct {
-	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "lint", "lock" or "check"
+	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "editor", "solution", "lint", "lock" or "check"
 	Link   string            `json:"link"`
 	Step   int               `json:"step"`
 	Values map[string]string `json:"values"`
@@ -91,6 +92,10 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 		return r.options(ctx, req.Step, req.Node)
 	case "preview":
 		return r.preview(ctx, req.Step, req.Text)
+	case "editor":
+		return r.editor(), nil
+	case "solution":
+		return r.solution(req.Text)
 	case "lint":
 		return r.lint(req.Text), nil
 	case "set":
@@ -100,7 +105,7 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 	case "check":
 		return r.check(ctx)
 	}
-	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, set, lint, lock or check", req.Ask)
+	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, set, editor, solution, lint, lock or check", req.Ask)
 }
 
 // loadRun returns the run for a link, from the cache if possible.
@@ -148,7 +153,6 @@ func (r *run) open(ctx context.Context, progress func(events int)) (any, error) 
 type optionsResponse struct {
 	Groups []optionGroup `json:"groups"` // moves available at the step
 	Params []param       `json:"values"`
-	Lock   string        `json:"lock"` // source code of the recipe
 }
 
 // An optionGroup holds the faults that can be injected into a node or into its network link. If Node is empty, it holds
@@ -201,7 +205,6 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 		return nil, err
 	}
 	var all optionsResponse
-	all.Lock, _ = i18n.TranslateRecipe(r.Plan.Recipe.Inlined())
 	for _, group := range append(options.Groups, scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}) {
 		for _, link := range []bool{false, true} {
 			g := optionGroup{Node: group.Node, Link: link, Description: group.About}
@@ -262,11 +265,12 @@ func (r *run) scriptName() string {
 	return name + ".star"
 }
 
-// diagnostic is an error that the editor marks in the recipe.
+// diagnostic is an error or a warning that the editor marks in the recipe.
 type diagnostic struct {
 	Line    int    `json:"line"`
 	Column  int    `json:"column"`
 	Message string `json:"message"`
+	Warning bool   `json:"warning,omitempty"`
 }
 
 // lint returns the errors that can be found without running script, or else its warnings. If none of the errors has a
@@ -283,19 +287,25 @@ func (r *run) lint(script string) []diagnostic {
 	}
 	for _, e := range all {
 		if e.File == r.scriptName() {
-			found = append(found, diagnostic{e.Line, e.Column, i18n.Diagnostic(e.Message())})
+			found = append(found, diagnostic{e.Line, e.Column, i18n.Diagnostic(e.Message()), err == nil})
 		}
 	}
 	if err != nil && len(found) == 0 {
-		found = append(found, diagnostic{1, 1, i18n.Diagnostic(err.Error())})
+		found = append(found, diagnostic{1, 1, i18n.Diagnostic(err.Error()), false})
 	}
 	return found
 }
 
 // editLock reruns r with script as its recipe.
 func (s *Simulator) editLock(ctx context.Context, r *run, script string) (any, error) {
-	_, restore := i18n.TranslateRecipe(r.Plan.Recipe.Inlined())
-	plan, err := r.Plan.WithScript(r.scriptName(), restore(script))
+	sources := []*lock.Recipe{r.Plan.Recipe, r.Origin().Plan.Recipe, r.Plan.Mend.Solution} // where translated text can come from
+	for _, source := range sources {
+		if source != nil {
+			_, restore := i18n.TranslateRecipe(source.Inlined())
+			script = restore(script)
+		}
+	}
+	plan, err := r.Plan.WithScript(r.scriptName(), script)
 	if err != nil {
 		return nil, firstError(err)
 	}

@@ -42,7 +42,7 @@ func TestOptionsLinkToRuns(t *testing.T) {
 	var s Simulator
 	const link, step = "lesson=queue,set=n=3", 4
 	all := send(t, &s, Request{Ask: "ideas", Link: link, Step: step})
-	if len(all.Groups) < 4 || !strings.Contains(all.Lock, "def acquire(my):") || len(all.Values) == 0 || all.Values[0].Value != "3" {
+	if len(all.Groups) < 4 || len(all.Values) == 0 || all.Values[0].Value != "3" {
 		t.Fatalf("options = %+v", all)
 	}
 	for _, g := range all.Groups {
@@ -75,7 +75,7 @@ func TestPreview(t *testing.T) {
 // Changing parameters keeps an edited recipe and drops the user's moves.
 func TestSetKeepsEditAndDropsMoves(t *testing.T) {
 	var s Simulator
-	script := send(t, &s, Request{Ask: "ideas", Link: "lesson=queue"}).Lock
+	script := send(t, &s, Request{Ask: "editor", Link: "lesson=queue"}).Lock
 	a := send(t, &s, Request{Ask: "lock", Link: "lesson=queue,move=60+crash+c1", Text: strings.Replace(script, "while True:", "if True:", 1)})
 	if !strings.Contains(a.message(), "Your edit changes the run") {
 		t.Errorf("after an edit: message = %s", a.message())
@@ -97,7 +97,7 @@ func TestEveryRecipeIsEditable(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		var s Simulator
 		link := "lesson=" + lesson
-		a := send(t, &s, Request{Ask: "lock", Link: link, Text: send(t, &s, Request{Ask: "ideas", Link: link}).Lock + "\n# mine\n"})
+		a := send(t, &s, Request{Ask: "lock", Link: link, Text: send(t, &s, Request{Ask: "editor", Link: link}).Lock + "\n# mine\n"})
 		if a.Error != "" || !strings.Contains(a.message(), "does not change this run") {
 			t.Errorf("%s: %s", lesson, a.message())
 		} else if o := send(t, &s, Request{Ask: "open", Link: a.Link}); o.Error != "" {
@@ -117,7 +117,8 @@ func TestInvalidRequests(t *testing.T) {
 		{Request{Ask: "set", Link: "lesson=herd", Values: map[string]string{"n": "0"}}, "expected an integer from 1"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my):\n    while True:\n        pass\n\ndef release(my):\n    pass\n"}, "steps"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my:"}, "herd.star:1:16"},
-		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, set, lint, lock or check"},
+		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, set, editor, solution, lint, lock or check"},
+		{Request{Ask: "solution", Link: "lesson=herd"}, "no exercise"},
 	} {
 		var s Simulator
 		if a := send(t, &s, c.req); !strings.Contains(a.Error, c.want) {

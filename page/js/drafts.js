@@ -1,0 +1,72 @@
+// Keeps the editor's text in local storage, so that reloading or closing the page loses no edit.
+
+const prefix = "lockstep.draft.";
+
+/**
+ * The drafts that could not be stored. Sandboxed frames and some privacy settings forbid storage.
+ * @type {Map<string, string>}
+ */
+const unstored = new Map();
+
+/** Whether the latest edit is neither stored nor part of a run's link. */
+let atRisk = false;
+
+addEventListener("beforeunload", event => {
+  if (atRisk) event.preventDefault();
+});
+
+/**
+ * Returns the key of the text that was typed over a run's lock. An empty link gives the scenario's key, which holds the
+ * latest text typed in any of its runs.
+ * @param {string} name identifies the scenario and its original lock
+ * @param {string} link the run's link
+ */
+const keyOf = (name, link) => prefix + name + (link.match(/,files=[^,]*/)?.[0] ?? "");
+
+/**
+ * Returns the text to continue editing in a run: a draft, or else the run's lock.
+ * @param {{name: string, lock: string, original: string}} code simulator.editorResponse in Go
+ * @param {string} link
+ */
+export function loadDraft({ name, lock, original }, link) {
+  const key = keyOf(name, lock === original ? "" : link);
+  try {
+    return unstored.get(key) ?? localStorage.getItem(key) ?? lock;
+  } catch {
+    return lock;
+  }
+}
+
+/**
+ * @param {string} name
+ * @param {string} link
+ * @param {string} text
+ */
+export function saveDraft(name, link, text) {
+  for (const key of [keyOf(name, link), keyOf(name, "")]) {
+    try {
+      localStorage.setItem(key, text);
+      unstored.delete(key);
+    } catch {
+      unstored.set(key, text);
+      atRisk = true;
+    }
+  }
+}
+
+/**
+ * Notes that a run's draft has become a run of its own, so that going back to the earlier run shows that run's code.
+ * @param {string} name
+ * @param {string} link the earlier run's link
+ */
+export function commitDraft(name, link) {
+  atRisk = false;
+  const key = keyOf(name, link);
+  if (key === keyOf(name, "")) return;
+  unstored.delete(key);
+  try {
+    localStorage.removeItem(key);
+  } catch {
+    // Storage is unavailable.
+  }
+}

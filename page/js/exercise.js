@@ -1,0 +1,82 @@
+// Help for an exercise: its task, hints and solution, and the function reference next to the editor.
+
+import { html } from "./dom.js";
+
+/** @typedef {import("./dom.js").Say} Say */
+
+/**
+ * facts.Exercise in Go.
+ * @typedef {{task: string, hints?: string[], hasSolution?: boolean}} Exercise
+ */
+
+/**
+ * The number of hints revealed so far, by task. The summary and the editor share it.
+ * @type {Map<string, number>}
+ */
+const revealed = new Map();
+
+/**
+ * Formats the code spans in a text, which may be marked as bold.
+ * @param {string} text
+ */
+const withCode = text => text.split(/(?:\*\*)?`([^`]+)`(?:\*\*)?/).map((span, i) => (i % 2 ? html("code", {}, span) : span));
+
+/**
+ * @param {string} label
+ * @param {() => void} action
+ */
+function button(label, action) {
+  const element = html("button", {}, label);
+  element.addEventListener("click", action);
+  return element;
+}
+
+/**
+ * Returns the task, the hints revealed so far, and buttons for more help.
+ * @param {Exercise} exercise
+ * @param {Say} say
+ * @param {() => void} showSolution
+ * @param {HTMLElement[]} buttons buttons that precede the others
+ */
+export function taskView({ task, hints = [], hasSolution }, say, showSolution, ...buttons) {
+  /** @param {string} hint */
+  const paragraph = hint => html("p", { tabindex: -1 }, ...withCode(hint));
+  const shown = html("div", { class: "hints", "aria-live": "polite" }, ...hints.slice(0, revealed.get(task) ?? 0).map(paragraph));
+  const more = button(say("hint"), () => {
+    const hint = paragraph(hints[shown.children.length]);
+    shown.append(hint);
+    revealed.set(task, Math.max(revealed.get(task) ?? 0, shown.children.length));
+    if (shown.children.length === hints.length) {
+      hint.focus(); // before the focused button disappears
+      more.hidden = true;
+    }
+    hint.scrollIntoView({ block: "nearest" });
+  });
+  more.hidden = shown.children.length === hints.length;
+  const solution = hasSolution ? [button(say("solution.show"), showSolution)] : [];
+  return [html("p", {}, ...withCode(task)), shown, html("p", { class: "choices" }, ...buttons, more, ...solution)];
+}
+
+/**
+ * Returns the contents of the panel next to the editor.
+ * @param {{exercise?: Exercise, reference: string[]}} help simulator.editorResponse in Go
+ * @param {Say} say
+ * @param {() => void} showSolution
+ */
+export function guideView({ exercise, reference }, say, showSolution) {
+  return [
+    ...(exercise ? [html("h2", {}, say("guide.task")), ...taskView(exercise, say, showSolution)] : []),
+    html("h2", {}, say("guide.functions")),
+    html("ul", {}, ...reference.map(entry => html("li", {}, ...withCode(entry)))),
+  ];
+}
+
+/**
+ * Returns the diff from the user's code to the solution.
+ * @param {{legend: string, diff?: (string | [string, string])[]}} solution simulator.solutionResponse in Go
+ * @param {Say} say
+ */
+export function solutionView({ legend, diff = [] }, say) {
+  const lines = diff.map(line => (typeof line === "string" ? html("code", {}, line) : html("code", { class: line[1] }, line[0])));
+  return [html("h2", {}, say("solution")), html("p", {}, legend), html("div", { class: "diff" }, ...lines)];
+}
