@@ -28,12 +28,12 @@ var bindings = []binding{
 	{[]string{"="}, "=", "key.sync", "help.sync", (*Model).toggleAlignment},
 	{[]string{"p"}, "p", "", "help.predict", (*Model).predict},
 	{[]string{"L"}, "L", "key.scale", "help.scale", (*Model).toggleScale},
-	{[]string{"w"}, "w", "", "help.swap", func(m *Model) { m.swapped, m.chartHidden = !m.swapped, false }},
-	{[]string{"c"}, "c", "", "help.chart", func(m *Model) { m.chartHidden = !m.chartHidden }},
+	{[]string{"w"}, "", "", "", func(m *Model) { m.swapped, m.chartHidden = !m.swapped, false }},
+	{[]string{"c"}, "c/w", "", "help.chart", func(m *Model) { m.chartHidden = !m.chartHidden }},
 	{[]string{"up", "k"}, "↑/↓", "", "help.scroll", func(m *Model) { m.chartOffset = max(0, m.chartOffset-1) }},
 	{[]string{"down", "j"}, "", "", "", func(m *Model) { m.chartOffset++ }},
-	{[]string{"home", "g"}, "g", "", "help.home", func(m *Model) { m.seek(0) }},
-	{[]string{"end", "G"}, "G", "", "help.end", func(m *Model) { m.seek(len(m.positions) - 1) }},
+	{[]string{"home", "g"}, "g/G", "", "help.home", func(m *Model) { m.seek(0) }},
+	{[]string{"end", "G"}, "", "", "", func(m *Model) { m.seek(len(m.positions) - 1) }},
 }
 
 func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
@@ -102,7 +102,7 @@ func (m *Model) toggleScale() {
 func (m *Model) availableBindings() (all []binding) {
 	for _, b := range bindings {
 		switch b.help {
-		case "help.scale", "help.swap", "help.scroll":
+		case "help.scale", "help.scroll":
 			if m.chart == nil {
 				continue
 			}
