@@ -53,8 +53,8 @@ func TestHelpInExercise(t *testing.T) {
 	run(b, chromedp.Evaluate[bool](`$("about").close(), editor.focus(), true`))
 
 	original := run(b, chromedp.Evaluate[string](code))
-	const typed = "x = b'1'\n"
-	b.do(chromedp.KeyEvent("x = b'1'\r"))
+	const typed = "x = b'1' #" // a bytes literal, which gets a warning
+	b.do(chromedp.KeyEvent(typed))
 	b.await(`editor.dom.querySelector(".cm-lintRange-warning") && !editor.dom.querySelector(".cm-lintRange-error")`)
 	b.do(chromedp.KeyEvent(kb.Escape))
 	expect(b, `document.activeElement.id`, "code")
