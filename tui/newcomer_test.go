@@ -26,7 +26,12 @@ func TestOpenOneRunOfComparison(t *testing.T) {
 	d.press("L", "no chart")
 	d.press("right", "1-3 open")
 	d.press("f", "Press 1-3 to open one")
-	d.press("1", "service=redis", "step 2/")
+	for range 3 {
+		d.press("right")
+	}
+	if d.press("1", "sentinel", "f fault"); strings.Contains(uitest.Plain(d.View()), "step 1/") {
+		t.Error("the run did not open at the comparison's step")
+	}
 	d.press("f", "what if")
 	d.press("esc")
 	d.press("q", "1-3 open")
