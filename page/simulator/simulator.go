@@ -359,7 +359,7 @@ func (r *run) check(ctx context.Context) (any, error) {
 	found, err := check.Exercise(ctx, r.Plan, check.Options{MostStates: maxStates})
 	c := changeResponse{Message: facts.Parts(newSummary(r.Recording).Verdict(found, err))}
 	c.Solved = err == nil && newSummary(r.Recording).Solved(found)
-	if err == nil && found.Found() != nil {
+	if err == nil && found.Found() != nil && found.Found().Run.Stopped == nil { // a halted run has no link
 		c.Link, err = found.Found().Run.Link(0)
 		return c, err
 	}
