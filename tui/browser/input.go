@@ -4,7 +4,6 @@ import (
 	"github.com/charmbracelet/bubbles/cursor"
 	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/tui/look"
 )
@@ -31,11 +30,4 @@ func (i *input) handleKey(msg tea.KeyMsg) bool {
 }
 
 // view draws the text around the cursor in at most w cells.
-func (i *input) view(l *look.Look, w int) string {
-	text, at := []rune(i.String()), i.field.Position()
-	from := at
-	for from > 0 && look.Width(string(text[from-1:at])) < w {
-		from--
-	}
-	return ansi.Truncate(string(text[from:at])+l.Paint(look.Focus, l.Signs.Vertical)+string(text[at:]), w, "")
-}
+func (i *input) view(l *look.Look, w int) string { return l.Input(i.String(), i.field.Position(), w) }

@@ -1,0 +1,148 @@
+package shell
+
+import (
+	"strings"
+
+	"github.com/charmbracelet/bubbles/cursor"
+	"github.com/charmbracelet/bubbles/textinput"
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+)
+
+func newInput() textinput.Model {
+	input := textinput.New()
+	input.CharLimit = 2*scenarios.MaxShellLine + 1 // a line that is cut off is still too long for the shell to execute
+	input.Cursor.SetMode(cursor.CursorStatic)
+	input.KeyMap.Paste.SetEnabled(false) // the terminal pastes
+	input.Focus()
+	return input
+}
+
+func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
+	leaving := m.leaving
+	m.notice, m.leaving = "", false
+	if msg.Paste {
+		return m.paste(string(msg.Runes))
+	}
+	switch msg.Type {
+	case tea.KeyEnter, tea.KeyCtrlJ:
+		return m.submit()
+	case tea.KeyTab:
+		m.complete()
+	case tea.KeyUp, tea.KeyCtrlP:
+		m.moveInHistory(-1)
+	case tea.KeyDown, tea.KeyCtrlN:
+		m.moveInHistory(1)
+	case tea.KeyPgUp:
+		m.scrollBy(m.h / 2)
+	case tea.KeyPgDown:
+		m.scrollBy(-m.h / 2)
+	case tea.KeyCtrlC:
+		m.interrupt()
+	case tea.KeyCtrlZ:
+		return tea.Suspend
+	case tea.KeyEsc:
+		if leaving || !m.Busy() && (m.commands == 0 || m.progress.Solved) {
+			return send(Quit{})
+		}
+		m.notice, m.leaving = messages.T("leave"), true
+	default:
+		if msg.Type == tea.KeyCtrlD && !m.Busy() {
+			return send(Quit{})
+		}
+		m.input, _ = m.input.Update(msg)
+	}
+	return nil
+}
+
+// interrupt cancels the running and waiting commands or, if there are none, clears the prompt.
+func (m *Model) interrupt() {
+	if !m.running() {
+		m.setLine("")
+	} else if m.queue = nil; m.cancel != nil && !m.polling {
+		m.cancel()
+	}
+}
+
+func (m *Model) setLine(line string) {
+	m.input.SetValue(line)
+	m.input.CursorEnd()
+}
+
+// submit queues the line in the prompt.
+func (m *Model) submit() tea.Cmd {
+	line := m.input.Value()
+	m.setLine("")
+	m.scroll, m.recall = 0, len(m.history)
+	switch word := strings.TrimSpace(line); {
+	case word == "":
+		return nil
+	case word == "next" && m.nextTask() != "":
+		return send(Next(m.nextTask()))
+	}
+	if n := len(m.history); n == 0 || m.history[n-1] != line {
+		m.history, m.recall = append(m.history, line), n+1
+	}
+	m.queue = append(m.queue, execute(line))
+	return m.startJob()
+}
+
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+// paste submits each complete line of the text, and leaves the rest in the prompt.
+func (m *Model) paste(text string) tea.Cmd {
+	var cmds []tea.Cmd
+	for line := range strings.Lines(lineEnds.Replace(text)) {
+		line, complete := strings.CutSuffix(line, "\n")
+		m.input, _ = m.input.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line), Paste: true})
+		if complete {
+			cmds = append(cmds, m.submit())
+		}
+	}
+	return tea.Batch(cmds...)
+}
+
+func (m *Model) moveInHistory(delta int) {
+	if m.recall == len(m.history) {
+		m.draft = m.input.Value()
+	}
+	if m.recall = max(0, min(m.recall+delta, len(m.history))); m.recall < len(m.history) {
+		m.setLine(m.history[m.recall])
+	} else {
+		m.setLine(m.draft)
+	}
+}
+
+// complete extends the word before the cursor as far as all candidates agree. If that adds nothing, it lists them.
+func (m *Model) complete() {
+	if m.running() { // the session is not available
+		return
+	}
+	text, at := []rune(m.input.Value()), m.input.Position()
+	before := string(text[:at])
+	m.mu.Lock()
+	lines := m.session.Complete(before)
+	m.mu.Unlock()
+	if len(lines) == 0 {
+		return
+	}
+	common := []rune(lines[0])
+	for !strings.HasPrefix(lines[len(lines)-1], string(common)) { // the lines are sorted
+		common = common[:len(common)-1]
+	}
+	wordStart := strings.LastIndexAny(before, " \t") + 1
+	switch {
+	case len(lines) == 1 && !strings.HasPrefix(lines[0][wordStart:], "/"): // a path may continue with a child
+		common = append(common, ' ')
+	case len(lines) > 1 && len(common) == at:
+		for i := range lines {
+			lines[i] = lines[i][wordStart:]
+		}
+		m.print(look.Faint, strings.Join(lines, "  "))
+		m.scroll = 0
+	}
+	m.input.SetValue(string(common) + string(text[at:]))
+	m.input.SetCursor(len(common))
+}

@@ -1,0 +1,255 @@
+// Package shell implements the screen of the interactive shell: a prompt and its output beside the topology, under the
+// goal of the task if there is one.
+package shell
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/charmbracelet/bubbles/textinput"
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+	"lockstep/tui/player"
+)
+
+var messages = i18n.Area("prompt")
+
+// Messages that the screen sends to the app.
+type (
+	// Quit asks to close the screen.
+	Quit struct{}
+	// Next asks to replace the screen with the built-in task of this name.
+	Next string
+)
+
+// Model is the state of the screen. Commands run in the background, one at a time, and the screen draws a snapshot that
+// is taken after each.
+type Model struct {
+	look *look.Look
+	w, h int
+
+	ctx     context.Context
+	stop    context.CancelFunc // ends ctx
+	mu      sync.Mutex         // held while session is in use
+	session *scenarios.Shell
+	task    *scenarios.ShellTask // nil in the sandbox
+	real    bool
+
+	queue   []job              // jobs that have not started
+	cancel  context.CancelFunc // cancels the running job; nil if there is none
+	polling bool               // the running job only looks for notifications
+	snapshot
+
+	input   textinput.Model
+	history []string
+	recall  int    // index of the history line in the prompt, or len(history) for the draft
+	draft   string // the line that was being typed before the history was opened
+	notice  string // replaces the key bar until the next key press
+	leaving bool   // the last key was Esc, and another closes the screen
+
+	output []paragraph
+	scroll int // number of output lines below the visible ones
+}
+
+// A job uses the session, and returns the entries to show.
+type job func(context.Context, *scenarios.Shell) ([]scenarios.ShellEntry, error)
+
+// A snapshot is what the screen shows of the session.
+type snapshot struct {
+	scene    *scene.Scene
+	progress scenarios.TaskProgress
+	commands int // number of commands in effect, excluding the task's setup
+}
+
+type (
+	jobDone struct {
+		model   *Model
+		entries []scenarios.ShellEntry
+		err     error
+		snapshot
+	}
+	pollDue struct{ model *Model }
+)
+
+// pollInterval is how often real servers are checked for notifications and expiries.
+const pollInterval = 250 * time.Millisecond
+
+// New returns a screen for a session, which it takes over. If saved is not nil, the screen first repeats that session.
+func New(ctx context.Context, session *scenarios.Shell, saved *scenarios.Recording, l *look.Look) *Model {
+	m := &Model{look: l, session: session, task: session.Task(), real: session.Real(), input: newInput()}
+	m.ctx, m.stop = context.WithCancel(ctx)
+	m.snapshot = takeSnapshot(session)
+	switch {
+	case m.task != nil:
+		m.print(look.Normal, m.task.Introduction())
+	case saved == nil:
+		m.print(look.Normal, messages.T("introduction"))
+	default:
+		m.queue = []job{func(ctx context.Context, s *scenarios.Shell) ([]scenarios.ShellEntry, error) {
+			err := s.Load(ctx, saved)
+			return slices.Clone(s.Entries()), err
+		}}
+	}
+	return m
+}
+
+func takeSnapshot(s *scenarios.Shell) snapshot {
+	from, commands := s.Trace().Len(), len(s.Entries())
+	if commands > 0 {
+		from = s.Entries()[commands-1].From
+	}
+	if s.Task() != nil {
+		commands -= len(s.Task().Setup)
+	}
+	return snapshot{scene.Latest(s.Trace(), from), s.Progress(), commands}
+}
+
+// Init starts loading the saved session and, on real servers, polling.
+func (m *Model) Init() tea.Cmd { return tea.Batch(m.startJob(), m.schedulePoll()) }
+
+// Close cancels the running command and closes the session.
+func (m *Model) Close() {
+	m.stop()
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.session != nil {
+		m.session.Close()
+		m.session = nil
+	}
+}
+
+// SetSize sets the size of the screen.
+func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
+
+// Task returns the task, or nil in the sandbox.
+func (m *Model) Task() *scenarios.ShellTask { return m.task }
+
+// Progress returns the progress in the task, and the number of commands that the user has in effect.
+func (m *Model) Progress() (scenarios.TaskProgress, int) { return m.progress, m.commands }
+
+// Notify shows a message in the output.
+func (m *Model) Notify(text string) { m.print(look.Bad, text) }
+
+// Busy reports whether Ctrl-C has a command to cancel or a line to clear.
+func (m *Model) Busy() bool { return m.running() || m.input.Value() != "" }
+
+func (m *Model) running() bool { return m.cancel != nil && !m.polling || len(m.queue) > 0 }
+
+// Update handles a message.
+func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	switch msg := msg.(type) {
+	case tea.KeyMsg:
+		return m.handleKey(msg)
+	case tea.MouseMsg:
+		m.scrollBy(map[tea.MouseButton]int{tea.MouseButtonWheelUp: 3, tea.MouseButtonWheelDown: -3}[msg.Button])
+	case jobDone:
+		if msg.model == m {
+			return m.finishJob(msg)
+		}
+	case pollDue:
+		if msg.model == m {
+			return tea.Batch(m.poll(), m.schedulePoll())
+		}
+	}
+	return nil
+}
+
+// execute returns the job for a line of input.
+func execute(line string) job {
+	return func(ctx context.Context, s *scenarios.Shell) ([]scenarios.ShellEntry, error) {
+		entry, err := s.Execute(ctx, line)
+		return []scenarios.ShellEntry{entry}, err
+	}
+}
+
+func (m *Model) schedulePoll() tea.Cmd {
+	if !m.real {
+		return nil
+	}
+	return tea.Tick(pollInterval, func(time.Time) tea.Msg { return pollDue{m} })
+}
+
+func (m *Model) poll() tea.Cmd {
+	if m.cancel != nil {
+		return nil
+	}
+	m.queue, m.polling = append(m.queue, execute("")), true
+	return m.startJob()
+}
+
+// startJob starts the next job, unless one is running.
+func (m *Model) startJob() tea.Cmd {
+	if m.cancel != nil || len(m.queue) == 0 {
+		return nil
+	}
+	next := m.queue[0]
+	ctx, cancel := context.WithCancel(m.ctx)
+	m.queue, m.cancel = m.queue[1:], cancel
+	return func() tea.Msg {
+		defer cancel()
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		if m.session == nil {
+			return nil
+		}
+		entries, err := next(ctx, m.session)
+		return jobDone{m, entries, err, takeSnapshot(m.session)}
+	}
+}
+
+func (m *Model) finishJob(done jobDone) tea.Cmd {
+	polled := m.polling
+	m.cancel, m.polling, m.snapshot = nil, false, done.snapshot
+	var copyLink tea.Cmd
+	for _, entry := range done.entries {
+		m.printEntry(entry)
+		if entry.Quit {
+			return send(Quit{})
+		}
+		if link := linkIn(entry); link != "" {
+			copyLink, m.notice = send(player.Link(link)), messages.T("copied")
+		}
+	}
+	switch {
+	case done.err == nil:
+	case !errors.Is(done.err, context.Canceled):
+		m.queue = nil
+		if n := len(m.output); !polled || n == 0 || m.output[n-1].text != done.err.Error() { // report a lasting failure once
+			m.print(look.Bad, done.err.Error())
+		}
+	case !polled:
+		m.print(look.Bad, messages.T("canceled"))
+	}
+	return tea.Batch(m.startJob(), copyLink)
+}
+
+// linkIn returns the link that an entry has printed, or "".
+func linkIn(entry scenarios.ShellEntry) string {
+	if strings.TrimSpace(entry.Command) != "link" || len(entry.Lines) == 0 || entry.Lines[0].Kind != scenarios.ShellNote {
+		return ""
+	}
+	_, link, _ := strings.Cut(entry.Lines[0].String(), "\n")
+	return link
+}
+
+// nextTask returns the name of the task that follows this one, or "" if there is none.
+func (m *Model) nextTask() string {
+	names := scenarios.TaskNames()
+	if m.task == nil {
+		return ""
+	}
+	if i := slices.Index(names, m.task.Name) + 1; i > 0 && i < len(names) {
+		return names[i]
+	}
+	return ""
+}
+
+func send(msg tea.Msg) tea.Cmd { return func() tea.Msg { return msg } }

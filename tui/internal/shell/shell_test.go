@@ -1,0 +1,160 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/player"
+	"lockstep/tui/uitest"
+)
+
+// A driver presses keys and runs the resulting commands.
+type driver struct {
+	testing.TB
+	*Model
+	sent []tea.Msg // messages for the app
+}
+
+// open starts a task, or the sandbox if the name is empty, at 80 by 24.
+func open(t testing.TB, name string) *driver {
+	session, err := scenarios.NewShell(t.Context())
+	if name != "" && err == nil {
+		session.Close()
+		var task *scenarios.ShellTask
+		if task, err = scenarios.FindTask(t.Context(), name); err == nil {
+			session, err = scenarios.NewTaskShell(t.Context(), task)
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &driver{TB: t, Model: New(t.Context(), session, nil, uitest.TruncationLook())}
+	t.Cleanup(d.Close)
+	d.SetSize(80, 24)
+	return d
+}
+
+func (d *driver) run(cmd tea.Cmd) {
+	if cmd == nil {
+		return
+	}
+	switch msg := cmd().(type) {
+	case tea.BatchMsg:
+		for _, cmd := range msg {
+			d.run(cmd)
+		}
+	case jobDone:
+		d.run(d.Update(msg))
+	default:
+		d.sent = append(d.sent, msg)
+	}
+}
+
+func (d *driver) press(keys ...string) *driver {
+	for _, key := range keys {
+		d.run(d.Update(uitest.Key(key)))
+	}
+	return d
+}
+
+func (d *driver) paste(text string) *driver {
+	d.run(d.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true}))
+	return d
+}
+
+// expect checks that the screen contains each text or, if the text starts with "-", that it does not.
+func (d *driver) expect(texts ...string) *driver {
+	d.Helper()
+	uitest.CheckSize(d, d.View(), d.w, d.h)
+	for _, text := range texts {
+		text, absent := strings.CutPrefix(text, "-")
+		if screen := uitest.Plain(d.View()); strings.Contains(screen, text) == absent {
+			d.Fatalf("want %q present = %t:\n%s", text, !absent, screen)
+		}
+	}
+	return d
+}
+
+func TestPrompt(t *testing.T) {
+	d := open(t, "")
+	d.press("cre", "tab").expect("> create │").press("/城市", "enter").expect("Created /城市")
+	d.press("create /城堡", "enter", "ls /城", "tab").expect("/城堡  /城市").press("市 -s", "left", "left", "left", "left").expect("> ls /城│市 -s")
+	d.press("up").expect("> create /城堡│").press("up", "up").expect("> create /城市│").press("down", "down").expect("> ls /城市 -s│")
+	d.press("ctrl+c").expect("> │")
+	d.paste("[zk: localhost:2181(CONNECTED) 0] create /a\r\n\r\ncreate /a/b\rget /").expect("Created /a/b", "> get /│")
+	d.press("ctrl+c", "help", "enter").expect("-Created /a/b").press("pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup").expect("Type zkCli commands")
+	d.paste("get /\x1b[2J" + strings.Repeat("x", 100_000) + "\n").expect("longer than 4096")
+	if d.press("link", "enter"); len(d.sent) != 1 || !scenarios.IsLink(string(d.sent[0].(player.Link))) {
+		t.Fatalf("link sent %v", d.sent)
+	}
+	if d.press("esc").expect("Esc again").press("esc"); len(d.sent) != 2 || d.sent[1] != (Quit{}) {
+		t.Errorf("Esc sent %v", d.sent[1:])
+	}
+}
+
+func TestTopologyFollowsSession(t *testing.T) {
+	d := open(t, "")
+	d.paste("create -e /a\nc3: stat -w /a\n")
+	if s := d.scene; len(s.Clients) != 2 || s.Clients[1].Name != "c3" || len(s.Edges) != 2 {
+		t.Errorf("clients %v and edges %v, want c1 as the owner and c3 as a watcher", s.Clients, s.Edges)
+	}
+	if d.paste("expire c1\n").expect("[c3] WATCHER::"); !d.scene.Clients[1].Notified {
+		t.Error("c3 is not shown as notified")
+	}
+	if d.paste("undo\nundo\n"); len(d.scene.Clients) != 1 || len(d.scene.Edges) != 1 {
+		t.Errorf("after undo: clients %v and edges %v", d.scene.Clients, d.scene.Edges)
+	}
+}
+
+func TestKeysWorkWhileCommandRuns(t *testing.T) {
+	d := open(t, "")
+	pending := d.press("sleep 1h").Update(uitest.Key("enter"))
+	d.press("create /a", "enter", "ls", "tab").expect("> ls│").press("ctrl+c")
+	d.run(pending)
+	d.expect("Canceled.", "-Created /a", "> ls│").press(" /", "enter").expect("[zookeeper]")
+}
+
+func TestTasksFitTheScreen(t *testing.T) {
+	defer i18n.Use(i18n.Language())
+	for _, language := range i18n.Languages() {
+		i18n.Use(language)
+		for _, name := range scenarios.TaskNames() {
+			d := open(t, name)
+			goal := string([]rune(i18n.Text(d.task.Goal))[:12])
+			for _, line := range d.task.Solution {
+				d.expect(goal, "-"+uitest.TruncationMark).press("hint", "enter", line, "enter")
+			}
+			d.expect(goal, "✓ "+d.task.Summary(scenarios.TaskProgress{Commands: d.task.Par, Solved: true}))
+			for _, size := range [][2]int{{0, 0}, {20, 5}, {minWidth, minHeight}, {200, 60}} {
+				d.SetSize(size[0], size[1])
+				d.expect()
+			}
+		}
+	}
+}
+
+// BenchmarkLongSession measures the time from Enter to the next frame after 500 commands.
+func BenchmarkLongSession(b *testing.B) {
+	for _, task := range []string{"", "lock"} {
+		d := open(b, task)
+		for i := range 100 {
+			d.paste(fmt.Sprintf("create -e /n%d x\nc2: create -e /n%[1]d\nc3: get -w /n%[1]d\nset /n%[1]d y\nsleep 1s\n", i))
+		}
+		enter := func(line string) { d.press(line, "enter").View() }
+		for name, lines := range map[string][2]string{"command": {"set /n1 z", "undo"}, "undo": {"undo", "set /n1 z"}} {
+			b.Run(name+"/task="+task, func(b *testing.B) {
+				for range b.N {
+					enter(lines[0])
+					b.StopTimer()
+					enter(lines[1])
+					b.StartTimer()
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,151 @@
+package shell
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/mistake"
+	"lockstep/scenarios"
+	"lockstep/tui/internal/topology"
+	"lockstep/tui/look"
+)
+
+const (
+	minWidth, minHeight = 60, 16
+	maxTopologyWidth    = 70
+	maxParagraphs       = 20_000 // older output is dropped
+	promptSign          = "> "
+)
+
+// A paragraph is a line of output, before wrapping.
+type paragraph struct {
+	role look.Role
+	text string
+}
+
+func (m *Model) print(role look.Role, text string) {
+	for line := range strings.SplitSeq(strings.ReplaceAll(text, "\t", "  "), "\n") {
+		m.output = append(m.output, paragraph{role, mistake.Visible(line)})
+	}
+	m.output = m.output[max(0, len(m.output)-maxParagraphs):]
+}
+
+var lineRoles = map[scenarios.ShellLineKind]look.Role{
+	scenarios.ShellHint: look.Waiter, scenarios.ShellEffect: look.Voice, scenarios.ShellNote: look.Note,
+	scenarios.ShellError: look.Bad, scenarios.ShellProgress: look.Holder,
+}
+
+// printEntry prints a command and its output. Lockstep's own lines are marked as in the piped shell, so that they can be
+// told from zkCli's without colors.
+func (m *Model) printEntry(entry scenarios.ShellEntry) {
+	if entry.Command != "" {
+		m.print(look.Title, promptSign+entry.Command)
+	}
+	for _, line := range entry.Lines {
+		text := strings.Trim(line.String(), "\n")
+		switch {
+		case line.Kind == scenarios.ShellHint:
+			m.print(look.Waiter, "hint: "+text)
+		case line.Kind != scenarios.ShellOutput:
+			m.print(lineRoles[line.Kind], "# "+text)
+		case text == "":
+		case entry.Command == "" || line.Client != entry.Client():
+			m.print(look.Note, "["+line.Client+"] "+text)
+		default:
+			m.print(look.Normal, text)
+		}
+	}
+}
+
+// scrollBy scrolls toward older output if delta is positive. View enforces the upper limit.
+func (m *Model) scrollBy(delta int) { m.scroll = max(0, m.scroll+delta) }
+
+// View renders the screen.
+func (m *Model) View() string {
+	l := m.look
+	if m.w < minWidth || m.h < minHeight {
+		return strings.Join(l.FitAll(look.Wrap(messages.T("small", "w", minWidth, "h", minHeight), m.w), m.w, m.h), "\n")
+	}
+	top := append([]string{m.header()}, m.goalLines()...)
+	h, right := m.h-len(top)-2, min(m.w/2, maxTopologyWidth)
+	output, title := m.outputLines(m.w-right-2, h-2), messages.T("output")
+	if m.scroll > 0 {
+		title = l.Transliterate(messages.N("output.scrolled", m.scroll))
+	}
+	body := look.Beside(l.Box(title, output, m.w-right, h, true),
+		l.Box(messages.T("tree"), topology.Draw(m.scene, l, right-2, h-2, nil).Lines(), right, h, false))
+	prompt := " " + l.Paint(look.Key, promptSign) + l.Input(m.input.Value(), m.input.Position(), m.w-len(promptSign)-2)
+	return strings.Join(l.FitAll(slices.Concat(top, body, []string{prompt, m.footer()}), m.w, m.h), "\n")
+}
+
+func (m *Model) header() string {
+	title, status := messages.T("sandbox"), messages.T("simulated")
+	if m.task != nil {
+		title, status = i18n.Text(m.task.Title), messages.T("score", "n", m.progress.Commands, "par", m.task.Par)
+	} else if m.real {
+		status = messages.T("real")
+	}
+	return m.look.Fit(" "+m.look.Paint(look.Title, title), m.w-look.Width(status)-1) + m.look.Paint(look.Faint, status)
+}
+
+// goalLines renders the task's goal and its current step, each in at most a fifth of the screen.
+func (m *Model) goalLines() (lines []string) {
+	if m.task == nil {
+		return nil
+	}
+	sign, role := m.look.Signs.Point, look.Key
+	if m.progress.Solved {
+		sign, role = m.look.Signs.Mend, look.Holder
+	}
+	for _, p := range []paragraph{{look.Normal, i18n.Text(m.task.Goal)}, {role, sign + " " + m.task.Summary(m.progress)}} {
+		wrapped := m.look.Wrap(p.role, p.text, m.w-2)
+		for _, line := range m.look.FitAll(wrapped, m.w-2, min(len(wrapped), m.h/5)) {
+			lines = append(lines, " "+line)
+		}
+	}
+	return lines
+}
+
+// outputLines returns the visible part of the output. It wraps only the paragraphs from there to the end.
+func (m *Model) outputLines(w, h int) []string {
+	var reversed []string
+	for _, p := range slices.Backward(m.output) {
+		if len(reversed) >= m.scroll+h {
+			break
+		}
+		lines := m.look.Wrap(p.role, m.look.Transliterate(p.text), w)
+		slices.Reverse(lines)
+		reversed = append(reversed, lines...)
+	}
+	m.scroll = min(m.scroll, max(0, len(reversed)-h))
+	visible := reversed[m.scroll:min(len(reversed), m.scroll+h)]
+	slices.Reverse(visible)
+	return visible
+}
+
+// footer renders a notice, or as many key hints as fit.
+func (m *Model) footer() string {
+	if m.notice != "" {
+		return " " + m.notice
+	}
+	hints := [][2]string{{"help", "key.help"}, {"tab", "key.complete"}, {"↑/↓", "key.history"}, {"pgup", "key.scroll"}}
+	switch {
+	case m.real && m.running():
+		hints = [][2]string{{"ctrl+c", "key.cancel"}}
+	case m.progress.Solved && m.nextTask() != "":
+		hints = slices.Insert(hints, 0, [2]string{"next", "key.next"})
+	case m.task != nil && !m.progress.Solved:
+		hints = slices.Insert(hints, 0, [2]string{"hint", "key.hint"})
+	}
+	draw := func(key, label string) string {
+		return m.look.Paint(look.Key, m.look.Transliterate(key)) + " " + m.look.Paint(look.Faint, messages.T(label))
+	}
+	line, end := " ", draw("esc", "key.leave")
+	for _, hint := range hints {
+		if next := line + draw(hint[0], hint[1]) + "  "; look.Width(next+end) < m.w {
+			line = next
+		}
+	}
+	return line + end
+}

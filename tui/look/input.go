@@ -1,0 +1,13 @@
+package look
+
+import "github.com/charmbracelet/x/ansi"
+
+// Input draws the part of a text field around its cursor, in at most w cells. The cursor is before rune number at. It
+// is drawn as a bar, so that it is visible without colors.
+func (l *Look) Input(value string, at, w int) string {
+	text, from := []rune(value), at
+	for from > 0 && Width(string(text[from-1:at])) < w {
+		from--
+	}
+	return ansi.Truncate(string(text[from:at])+l.Paint(Focus, l.Signs.Vertical)+string(text[at:]), w, "")
+}
