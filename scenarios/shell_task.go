@@ -102,7 +102,7 @@ func (s *Shell) progressLines(before TaskProgress) []ShellLine {
 		case now.Steps < before.Steps:
 			return taskText.T("back", "step", task.Summary(now))
 		}
-		return taskText.T("next", "step", task.Summary(now))
+		return taskText.T("next", "done", now.Steps, "step", task.Summary(now))
 	}}}
 }
 

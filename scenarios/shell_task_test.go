@@ -105,7 +105,7 @@ func TestTaskRoutes(t *testing.T) {
 func TestTaskCommands(t *testing.T) {
 	s := newTaskShell(t, "watch")
 	for _, c := range [][2]string{
-		{"undo", "nothing to undo"}, {"hint", "Hint 1 of 1: get, stat and ls"}, {"get -w /config", "Done. Step 2 of 3"},
+		{"undo", "nothing to undo"}, {"hint", "Hint 1 of 1: get, stat and ls"}, {"get -w /config", "Step 1 is done. Step 2 of 3"},
 		{"hint", "Hint 1 of 2"}, {"hint", "Hint 2 of 2"}, {"set /config a", "Step 3 of 3"}, {"set /config b", "Solved in 3 commands (par 3)."},
 		{"undo", "Step 3 of 3"}, {"ls /", "changed nothing.]"}, {"set /config b", "Solved in 4 commands"},
 		{"reset", "Step 1 of 3"}, {"undo", "Solved in 4 commands"}, {"reset", "back at its start"}, {"get /config", "v1"},

@@ -12,7 +12,8 @@ import (
 
 var messages = i18n.Area("tui")
 
-// welcomeScreen is shown to users who have not opened a lesson yet. A single key starts the first lesson.
+// welcomeScreen is shown to users who have not opened a lesson yet. A single key starts the first lesson or the
+// first task.
 type welcomeScreen struct {
 	app  *App
 	w, h int
@@ -31,6 +32,9 @@ func (s *welcomeScreen) Update(msg tea.Msg) tea.Cmd {
 		switch msg.String() {
 		case "right", "enter", " ":
 			return s.startFirstLesson()
+		case "t":
+			s.app.pop()
+			return s.app.openShell(scenarios.TaskNames()[0], ShellSaver(s.app.ctx, false))
 		case "l", "esc":
 			if s.app.browser != nil {
 				s.app.browser.ShowPaths()
@@ -71,7 +75,7 @@ func (s *welcomeScreen) View() string {
 		lines = append(lines, "")
 	}
 	keys := strings.Repeat(" ", margin)
-	for _, k := range [][2]string{{"→", "begin"}, {"l", "list"}, {"q", "leave"}} {
+	for _, k := range [][2]string{{"→", "begin"}, {"t", "task"}, {"l", "list"}, {"q", "leave"}} {
 		keys += l.Paint(look.Key, l.Transliterate(k[0])) + "  " + messages.T("welcome."+k[1]) + "     "
 	}
 	indent := strings.Repeat(" ", margin)

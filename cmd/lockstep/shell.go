@@ -2,8 +2,6 @@ package main
 
 import (
 	"errors"
-	"io"
-	"io/fs"
 	"os"
 	"strings"
 
@@ -13,19 +11,20 @@ import (
 	"lockstep/cmd/lockstep/internal/linemode"
 	"lockstep/internal/textfile"
 	"lockstep/scenarios"
-	"lockstep/tui/userio"
+	"lockstep/tui"
 )
 
 func newShellCmd() *cobra.Command {
 	var on string
-	var force bool
+	var force, plain bool
+	var screen screenFlags
 	var security securityFlags
 	cmd := &cobra.Command{
 		Use:   "shell [TASK | SAVED]",
 		Short: "Type zkCli commands and inject faults",
 		Long: `Run the commands of zkCli, ZooKeeper's command-line client, on a simulated or
 real server. One sentence explains the effect of each command. Lockstep's own
-lines start with # or hint:.
+lines start with # or hint:. In a terminal, the znode tree is drawn beside them.
 
 Besides zkCli's commands, the shell accepts:
   c2: COMMAND   run a command in another session; the default is c1
@@ -79,20 +78,20 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 			if err != nil {
 				return err
 			}
-			defer shell.Close()
-			shell.Save = func(name string, content func(io.Writer) error) error {
-				err := userio.WriteFile(ctx, name, force, content)
-				if errors.Is(err, fs.ErrExist) {
-					return errors.New("the file already exists; choose another name, or start the shell with --force")
-				}
-				return err
-			}
+			shell.Save = tui.ShellSaver(ctx, force)
 			in, isFile := cmd.InOrStdin().(*os.File)
-			return linemode.Shell(ctx, shell, saved, cmd.InOrStdin(), cmd.OutOrStdout(), isFile && term.IsTerminal(in.Fd()))
+			interactive := isFile && term.IsTerminal(in.Fd())
+			if interactive && !plain && tui.CheckTerminal() == nil {
+				return tui.RunShell(ctx, shell, saved, screen.options(cmd))
+			}
+			defer shell.Close()
+			return linemode.Shell(ctx, shell, saved, cmd.InOrStdin(), cmd.OutOrStdout(), interactive)
 		},
 	}
 	addOnFlag(cmd, &on, "sim")
 	cmd.Flags().BoolVar(&force, "force", false, "let save overwrite an existing file")
+	cmd.Flags().BoolVar(&plain, "plain", false, "print plain lines, as with piped input, instead of filling the terminal")
+	screen.registerLook(cmd)
 	security.register(cmd)
 	return cmd
 }

@@ -12,13 +12,14 @@ import (
 
 // A Row is one line of the outline of a znode tree.
 type Row struct {
-	Entry    int    // index in Scene.Entries
-	Name     string // the last element of the path
-	Depth    int    // 0 for the root
-	Parent   int    // index of the parent's row, or -1 for the root
-	Last     bool   // no later row has the same parent
-	Owner    string // name of the client whose session owns the znode, or ""
-	Watchers string // describes the watches on the znode and the notifications about it
+	Entry        int      // index in Scene.Entries
+	Name         string   // the last element of the path
+	Depth        int      // 0 for the root
+	Parent       int      // index of the parent's row, or -1 for the root
+	Last         bool     // no later row has the same parent
+	Owner        string   // name of the client whose session owns the znode, or ""
+	Watchers     string   // describes the watches on the znode and the notifications about it
+	WatcherNames []string // the clients that Watchers describes
 }
 
 // addTree adds an entry for every znode, and notes the znodes that the step has changed. The step starts at the event
@@ -102,6 +103,12 @@ func (s *Scene) Outline(limit int) []Row {
 		if j := slices.IndexFunc(edges[i], func(e Edge) bool { return e.Kind == Owns }); j >= 0 {
 			row.Owner = s.Clients[edges[i][j].Client].Name
 		}
+		for _, e := range edges[i] {
+			if e.Kind != Owns {
+				row.WatcherNames = append(row.WatcherNames, s.Clients[e.Client].Name)
+			}
+		}
+		row.WatcherNames = slices.Compact(row.WatcherNames)
 		rowOf[path], rows = len(rows), append(rows, row)
 	}
 	return rows

@@ -214,3 +214,16 @@ func TestBranchWithSlowServer(t *testing.T) {
 	d.press("end").expect("end of run").press("n").expect("There are no later key events.").press("left", "g").expect("step 1/")
 	d.press("b", "up", "enter").expect("Switched to branch “main”.")
 }
+
+func TestSaveShellBranch(t *testing.T) {
+	t.Chdir(t.TempDir())
+	d := openRecording(t, uitest.RecordShell(t, "create -e /a", "c2: stat -w /a"), Options{NoQuiz: true})
+	d.press("G").crashHolder().press("W").expect("shell-crash-c1.trace").press("enter").expect("lockstep play shell-crash-c1.trace")
+	saved, err := scenarios.OpenTrace(strings.NewReader(readFile(t, "shell-crash-c1.trace")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := saved.Trace.Len(), d.m.Recording().Trace.Len(); got != want || len(saved.Moves) != 3 {
+		t.Errorf("saved %d events and the moves %v, want %d events and 3 moves", got, saved.Moves, want)
+	}
+}

@@ -30,15 +30,22 @@ func promptSave(m *Model) tea.Cmd {
 	case m.current == 0:
 		m.notice = m.format("notice.save.main")
 	default:
-		m.promptFileName(name+"-"+strings.Trim(nonAlphanumeric.ReplaceAllString(strings.ReplaceAll(m.branchName(m.current), "'", ""), "-"), "-")+".yaml", nil)
+		suffix := ".yaml"
+		if m.savesTrace() {
+			suffix = ".trace"
+		}
+		m.promptFileName(name+"-"+strings.Trim(nonAlphanumeric.ReplaceAllString(strings.ReplaceAll(m.branchName(m.current), "'", ""), "-"), "-")+suffix, nil)
 	}
 	return nil
 }
 
+// savesTrace reports whether the current run is saved as a trace file. No scenario can reproduce a shell session.
+func (m *Model) savesTrace() bool { return m.current == 0 || m.currentBranch().rec.IsShell() }
+
 // promptFileName asks for the file to write. A non-nil err is shown as the reason that the previous attempt failed.
 func (m *Model) promptFileName(name string, err error) {
 	title, about := "title.save", "save.about"
-	if m.current == 0 {
+	if m.savesTrace() {
 		title, about = "title.save.trace", "save.about.trace"
 	}
 	p := m.newPrompt(m.format(title), m.format(about), name, func(m *Model, file string) tea.Cmd {
@@ -60,7 +67,7 @@ func (m *Model) promptFileName(name string, err error) {
 func (m *Model) saveTo(file string, overwrite bool) {
 	var text bytes.Buffer
 	write, saved := m.currentBranch().rec.Save, "notice.saved"
-	if m.current == 0 {
+	if m.savesTrace() {
 		write, saved = m.currentBranch().rec.SaveTrace, "notice.saved.trace"
 		file = strings.TrimSuffix(file, ".trace") + ".trace" // trace files are recognized by this suffix
 	}
@@ -84,7 +91,7 @@ func (m *Model) saveTo(file string, overwrite bool) {
 		return
 	}
 	m.currentBranch().saved = true
-	if m.current > 0 && !strings.ContainsAny(file, `/\`) && !strings.HasSuffix(file, ".yaml") && !strings.HasSuffix(file, ".yml") {
+	if !m.savesTrace() && !strings.ContainsAny(file, `/\`) && !strings.HasSuffix(file, ".yaml") && !strings.HasSuffix(file, ".yml") {
 		file = "./" + file // a bare name would be taken for a lesson
 	}
 	m.notice = m.format(saved, "file", file)

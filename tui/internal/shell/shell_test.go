@@ -103,6 +103,7 @@ func TestTopologyFollowsSession(t *testing.T) {
 	if s := d.scene; len(s.Clients) != 2 || s.Clients[1].Name != "c3" || len(s.Edges) != 2 {
 		t.Errorf("clients %v and edges %v, want c1 as the owner and c3 as a watcher", s.Clients, s.Edges)
 	}
+	d.paste("create -e -s /a-long-name-\nc3: stat -w /a-long-name-0000000001\n").expect("━ c1  ◁┄ c3").paste("undo\nundo\n")
 	if d.paste("expire c1\n").expect("[c3] WATCHER::"); !d.scene.Clients[1].Notified {
 		t.Error("c3 is not shown as notified")
 	}

@@ -52,7 +52,7 @@ func (p *Picture) drawRowDetails(r rect, e scene.Entry, row scene.Row) {
 		owner = "━ " + row.Owner
 	}
 	if row.Watchers != "" {
-		watchers = fit(r.w-look.Width(owner)-2, "◁┄ "+row.Watchers, "◁┄")
+		watchers = fit(r.w-look.Width(owner)-2, "◁┄ "+row.Watchers, "◁┄ "+strings.Join(row.WatcherNames, " "), "◁┄")
 	}
 	w := r.w
 	if watchers != "" {
