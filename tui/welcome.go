@@ -75,11 +75,12 @@ func (s *welcomeScreen) View() string {
 		lines = append(lines, "")
 	}
 	keys := strings.Repeat(" ", margin)
-	for _, k := range [][2]string{{"→", "begin"}, {"t", "task"}, {"l", "list"}, {"q", "leave"}} {
+	for _, k := range [][2]string{{"→", "begin"}, {"l", "list"}, {"q", "leave"}} {
 		keys += l.Paint(look.Key, l.Transliterate(k[0])) + "  " + messages.T("welcome."+k[1]) + "     "
 	}
 	indent := strings.Repeat(" ", margin)
-	lines = append(lines, strings.TrimRight(keys, " "), "", indent+l.Paint(look.Key, "L")+"  "+s.otherLanguage(), "")
+	lines = append(lines, strings.TrimRight(keys, " "), indent+l.Paint(look.Key, "t")+"  "+messages.T("welcome.task"),
+		"", indent+l.Paint(look.Key, "L")+"  "+s.otherLanguage(), "")
 	for _, line := range l.Wrap(look.Faint, i18n.Credit(), w) {
 		lines = append(lines, indent+line)
 	}
