@@ -68,9 +68,9 @@ func (p *painter) add(key, class string, children ...Element) attrs {
 }
 
 func (p *painter) drawCaption() {
-	headline := p.cell(0, 1, 2, p.width, 36)
+	headline := p.cell(0, 1, 2, p.width, 34)
 	p.add("headline", classIf(p.Alarm, "alarm"), headline.stack(label{p.Headline, "strong", 20})...)
-	p.add("outlook", "outlook", p.cell(0, 1, 38, p.width, 20).stack(label{p.Outlook, "", 16})...)
+	p.add("outlook", "outlook", p.cell(0, 1, 35, p.width, 26).stack(label{p.Outlook, "", 16})...)
 }
 
 // drawStore draws the area that holds the entries. A standalone server encloses it.
