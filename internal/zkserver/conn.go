@@ -34,6 +34,7 @@ type conn struct {
 	readDone      bool  // the read loop has finished
 
 	traced *tracedClient // nil unless recording
+	manual *ManualConn   // set if the caller delivers the output
 
 	in, out delayQueue // messages held back by a fault
 	timer   *time.Timer

@@ -38,8 +38,13 @@ type heldMessage struct {
 	arrival *trace.Event // event to record on delivery, or nil
 }
 
-// hold queues data if the link has a fault or earlier messages are still queued. It reports whether it did so.
+// hold queues data if the connection is manual, the link has a fault or earlier messages are still queued. It reports
+// whether it did so.
 func (c *conn) hold(q *delayQueue, data []byte, arrival *trace.Event) bool {
+	if c.manual != nil {
+		c.manual.held = append(c.manual.held, heldMessage{slices.Clone(data), arrival})
+		return true
+	}
 	l := c.server.link(c.session)
 	if l == (netfault.Link{}) && len(q.messages) == 0 {
 		return false

@@ -12,3 +12,5 @@ var sigStop, sigContinue = os.Kill, os.Kill
 
 // Detach does nothing on systems without sessions.
 func Detach(*exec.Cmd) {}
+
+func killGroup(int) {}

@@ -1,0 +1,292 @@
+package program
+
+import (
+	"bytes"
+	"cmp"
+	"flag"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/check"
+	"lockstep/realzk/realtest"
+	"lockstep/scenarios"
+)
+
+var all = flag.Bool("all", false, "check every variant in every language, with the default number of schedules")
+
+// build writes the scaffold of a language to a temporary directory and compiles it. If subjects is set, the locks in
+// testdata replace the example. It returns the command, without the name of the Java class or Python file.
+func build(t *testing.T, language string, subjects bool) (command []string, dir string) {
+	t.Helper()
+	dir = t.TempDir()
+	s, err := NewScaffold(language)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var sources []string
+	write := func(name, text string) {
+		path := filepath.Join(dir, filepath.Base(name))
+		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		sources = append(sources, path)
+	}
+	for name, text := range s.Files {
+		if !subjects || strings.HasPrefix(strings.ToLower(filepath.Base(name)), "lockstep.") {
+			write(name, text)
+		}
+	}
+	if names, _ := filepath.Glob("testdata/" + language + "/*"); subjects {
+		for _, name := range names {
+			text, err := os.ReadFile(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			write(name, string(text))
+		}
+	}
+	var compile []string
+	switch language {
+	case "go":
+		command = []string{filepath.Join(dir, "lock")}
+		compile = []string{"go", "build", "-o", command[0]}
+	case "python":
+		realtest.Need(t, "kazoo", exec.Command(python(), "-c", "import kazoo").Run())
+		return []string{python()}, dir
+	case "java":
+		classes := dir + ":" + javaLibraries()
+		for _, name := range []string{"curator-client", "curator-framework", "curator-recipes", "guava"} {
+			jar := "/usr/share/java/" + name + ".jar"
+			_, err := os.Stat(jar)
+			realtest.Need(t, "Curator", err)
+			classes += ":" + jar
+		}
+		_, err := exec.LookPath("javac")
+		realtest.Need(t, "a JDK", err)
+		command = []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classes}
+		compile = []string{"javac", "-J-XX:TieredStopAtLevel=1", "-cp", classes, "-d", dir}
+	}
+	if out, err := exec.Command(compile[0], append(compile[1:], sources...)...).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return command, dir
+}
+
+func options(command ...string) Options {
+	return Options{Command: command, Clients: 3, Rounds: 2, Patience: DefaultPatience}
+}
+
+func mustCheck(t *testing.T, o Options) *Outcome {
+	t.Helper()
+	out, err := Check(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("%s %q", out.Verdict(), slices.Concat(out.doubts(), out.notes()))
+	if f := out.Finding; f != nil {
+		t.Logf("%v, %d times: %q", f.Schedule, f.reproduced, f.Explanation())
+	}
+	return out
+}
+
+// expect checks the outcome of a search. want is "" for a correct lock.
+func expect(t *testing.T, out *Outcome, want property, lesson string) {
+	t.Helper()
+	f := out.Finding
+	switch {
+	case f == nil && want == "":
+		if least := min(cmp.Or(out.options.Runs, minRuns), minRuns); out.clean < least {
+			t.Errorf("%d schedules finished, want at least %d", out.clean, least)
+		}
+	case f == nil:
+		t.Errorf("found no violation, want %s", string(want))
+	case f.property != want || lesson != "" && f.lesson != lesson:
+		t.Errorf("found %s with the lesson %q, want %q with %q", string(f.property), f.lesson, string(want), lesson)
+	default:
+		var saved bytes.Buffer
+		if err := f.Run.SaveTrace(&saved); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := scenarios.OpenTrace(&saved); err != nil {
+			t.Errorf("the saved counterexample does not open: %v", err)
+		}
+		if _, err := scenarios.Lesson(cmp.Or(f.lesson, "queue")); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+var variants = []struct {
+	name             string
+	languages, inCI  string // languages that have the variant, and those that are checked without -all
+	violates         property
+	lesson, notePart string
+}{
+	{"correct", "go java python", "go", "", "", ""},
+	{"gone", "go java python", "go", progress, "gone-before-watch", ""},
+	{"no-recheck", "go java python", "go python", exclusion, "predecessor-died", ""},
+	{"lost-create", "go java python", "go", progress, "second-try", ""},
+	{"timeout-leak", "go java python", "go", cleanup, "given-up", ""},
+	{"persistent", "go java python", "", cleanup, "", ""},
+	{"by-name", "go java python", "", exclusion, "sorted-by-name", ""},
+	{"herd", "go java python", "go", "", "", "woke 2 waiters"},
+	{"library", "java python", "java python", "", "", ""},
+	{"library", "go", "", cleanup, "second-try", ""},
+	{"poll-1", "go python", "", "", "", ""},
+	{"poll-5", "go python", "", "", "", ""},
+	{"gone-recheck-5", "go", "", "", "", ""},
+	{"static", "go java", "", "", "", "a process for each client"},
+	{"singleton", "go", "", "", "", "a process for each client"},
+	{"no-release", "go", "", cleanup, "", ""},
+	{"single", "go", "go", "", "", "woke 2 waiters"},
+	{"single-retry", "go", "go", exclusion, "", ""},
+	{"single-spin", "go", "", cleanup, "", ""},
+	{"single-error", "go", "go", noErrors, "", ""},
+}
+
+func TestVariants(t *testing.T) {
+	t.Parallel()
+	for _, language := range Languages {
+		t.Run(language, func(t *testing.T) {
+			t.Parallel()
+			base, dir := build(t, language, true)
+			for _, v := range variants {
+				if !strings.Contains(v.inCI, language) && !(*all && strings.Contains(v.languages, language)) {
+					continue
+				}
+				t.Run(v.name, func(t *testing.T) {
+					t.Parallel()
+					args := map[string][]string{"go": {v.name}, "java": {"MyLock", v.name}, "python": {filepath.Join(dir, "lock.py"), v.name}}[language]
+					if language == "java" && v.name == "library" {
+						args = []string{"CuratorLock"}
+					}
+					o := options(slices.Concat(base, args)...)
+					switch {
+					case *all:
+					case v.violates != "":
+						o.Patience = 3 * time.Second
+					case language != "go":
+						o.Runs = 18 // each fault with each aim
+					}
+					if v.name == "single-spin" {
+						o.Budget = &check.Budget{check.Crash: 1} // it also has the bug of single-retry
+					}
+					out := mustCheck(t, o)
+					expect(t, out, v.violates, v.lesson)
+					if notes := fmt.Sprint(out.doubts(), out.notes()); !strings.Contains(notes, v.notePart) || v.name == "correct" && out.notes() != nil {
+						t.Errorf("the notes are %s, want %q", notes, v.notePart)
+					}
+				})
+			}
+		})
+	}
+}
+
+func TestScaffoldsAreCorrect(t *testing.T) {
+	t.Parallel()
+	for _, language := range Languages {
+		if !*all && language != "go" {
+			continue // TestVariants covers the other adapters
+		}
+		t.Run(language, func(t *testing.T) {
+			t.Parallel()
+			command, dir := build(t, language, false)
+			args := map[string][]string{"java": {"LockCheck"}, "python": {filepath.Join(dir, "lock_check.py")}}[language]
+			o := options(append(command, args...)...)
+			if !*all {
+				o.Runs = 18
+			}
+			expect(t, mustCheck(t, o), "", "")
+		})
+	}
+}
+
+func TestOptions(t *testing.T) {
+	t.Parallel()
+	command, _ := build(t, "go", true)
+	lock := command[0]
+	t.Run("a schedule tests a fix", func(t *testing.T) {
+		t.Parallel()
+		o := options(lock, "no-recheck")
+		found := mustCheck(t, o)
+		if found.Finding == nil {
+			t.Fatal("found no violation")
+		}
+		var err error
+		if o.Schedule, err = ParseSchedule(found.Finding.Schedule.String()); err != nil {
+			t.Fatal(err)
+		}
+		again := mustCheck(t, o)
+		expect(t, again, exclusion, "predecessor-died")
+		var transcript strings.Builder
+		for line := range (&check.Finding{Run: again.Finding.Run}).Transcript() {
+			transcript.WriteString(line.Text)
+		}
+		if !strings.Contains(transcript.String(), "c1 prints “queued as") {
+			t.Errorf("the trace lacks the program's output: %s", &transcript)
+		}
+		o.Command = []string{lock, "correct"}
+		if fixed := mustCheck(t, o); fixed.Finding != nil || fixed.clean != numReplays {
+			t.Errorf("the fixed lock has the verdict %q", fixed.Verdict())
+		}
+	})
+	t.Run("fault flags limit the faults", func(t *testing.T) {
+		t.Parallel()
+		o := options(lock, "no-recheck")
+		o.Budget, o.Runs = new(check.Budget), 30
+		expect(t, mustCheck(t, o), "", "")
+	})
+	t.Run("static state with isolation", func(t *testing.T) {
+		t.Parallel()
+		o := options(lock, "static")
+		o.Isolate, o.Runs = true, 4
+		expect(t, mustCheck(t, o), "", "")
+	})
+	t.Run("listen", func(t *testing.T) {
+		t.Parallel()
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		address := l.Addr().String()
+		o := options(lock, "no-recheck", address)
+		o.Listen, o.Budget = address, &check.Budget{check.Crash: 1}
+		if _, err := Check(t.Context(), o); err == nil || !strings.Contains(err.Error(), "the port is in use") {
+			t.Errorf("with the port taken, got the error %v", err)
+		}
+		l.Close()
+		expect(t, mustCheck(t, o), exclusion, "predecessor-died")
+	})
+}
+
+func TestBadPrograms(t *testing.T) {
+	t.Parallel()
+	const answer = `while read id call; do echo "@lockstep $id %s"; done`
+	for _, c := range []struct{ script, want string }{
+		{"echo 'Lock.java:3: error' >&2; exit 1", "(exit status 1)\nIts last output:\n  Lock.java:3: error"},
+		{"cat >/dev/null", `did not answer "0 ping"`},
+		{fmt.Sprintf(answer, "ok"), "never connected"},
+		{fmt.Sprintf(answer, "error no driver"), "open failed on c1: no driver"},
+		{fmt.Sprintf(answer, "fine"), `answered "fine"`},
+		{"yes 'a line of the log that the program keeps repeating'", "floods its output"},
+		{"cat /dev/zero", "floods its output"},
+	} {
+		t.Run(c.want, func(t *testing.T) {
+			t.Parallel()
+			o := options("sh", "-c", c.script)
+			if strings.Contains(c.want, "ping") {
+				o.Patience = 100 * time.Millisecond
+			}
+			if _, err := Check(t.Context(), o); err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Errorf("got the error %v, want %q", err, c.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,209 @@
+package program
+
+import (
+	"bufio"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/internal/zkserver"
+	"lockstep/trace"
+	"lockstep/zk"
+	"lockstep/zk/wire"
+	"lockstep/zk/zktrace"
+)
+
+// A client is one user of the lock in one run.
+type client struct {
+	index   int
+	id      string // ID in the protocol
+	name    string // name in the trace
+	node    trace.Node
+	process *process
+
+	phase           trace.ProcPhase // NotStarted while open is in progress
+	rounds, retries int             // acquires that remain, and failed ones that may be repeated
+	links           []*link
+	requests        []request // received but not yet processed
+
+	fault        action // the latest fault other than a timeout, or 0
+	timed        bool   // the latest acquire has a timeout
+	timedOut     bool
+	crashed      bool
+	stale        bool // its session has expired, and it has had no chance to notice
+	reconnecting bool
+	robbed       bool // another client has deleted its znode
+
+	lastRequest        trace.Msg
+	waitsOn            string // the znode that its last request watches, until a notification is delivered
+	notified           bool   // a notification has been delivered since its last request
+	startedAt, queueAt int    // step numbers at which it called acquire and joined the queue, or 0
+	repeats            int    // steps since the run last made progress
+	printed            int    // lines of output in the trace
+
+	activeAt   ticks // when it last sent or received something
+	activeTime time.Time
+}
+
+// A link is a connection of a client.
+type link struct {
+	*zkserver.ManualConn
+	nc net.Conn
+}
+
+type request struct {
+	link  *link
+	frame []byte
+	msg   trace.Msg
+}
+
+// busy reports whether a call is in progress.
+func (c *client) busy() bool {
+	return !c.crashed && (c.phase == trace.NotStarted || c.phase == trace.Acquiring || c.phase == trace.Releasing)
+}
+
+func (c *client) in(phase trace.ProcPhase) bool { return !c.crashed && c.phase == phase }
+
+// active reports whether the client is using the lock.
+func (c *client) active() bool { return c.busy() || c.in(trace.Holding) }
+
+func (c *client) connected() bool {
+	return slices.ContainsFunc(c.links, func(l *link) bool { return !l.Closed() })
+}
+
+// usesOldConnection reports whether the client has used the lock without ever connecting, as happens if the program
+// keeps its first connection in a static field.
+func (c *client) usesOldConnection() bool { return c.startedAt > 0 && len(c.links) == 0 }
+
+// held returns the number of messages of a class that await delivery to the client.
+func (c *client) held(class trace.Class) (n int) {
+	for _, l := range c.links {
+		n += l.Held(class)
+	}
+	return n
+}
+
+// next returns the client's next request, or a message of class Hangup if there is none.
+func (c *client) next() trace.Msg {
+	if len(c.requests) == 0 {
+		return trace.Msg{Class: trace.Hangup}
+	}
+	return c.requests[0].msg
+}
+
+// readConn passes a connection's frames to the run. c is nil if all clients share a port. After the run has ended, it
+// keeps the connection open and ignores requests, so that an abandoned client neither spins nor reconnects.
+func (r *run) readConn(c *client, nc net.Conn) {
+	defer nc.Close()
+	in, l := bufio.NewReader(nc), &link{nc: nc}
+	frame, err := wire.ReadFrameInto(nil, in, wire.MaxFrame)
+	if err != nil {
+		return
+	}
+	hello, err := wire.DecodeConnectRequest(frame)
+	if err != nil {
+		return
+	}
+	r.post(func() {
+		if c == nil {
+			c = r.identify(hello.Session)
+		}
+		if c != nil {
+			l.ManualConn, c.links = r.server.Connect(c.node, nc), append(c.links, l)
+			r.receive(c, request{l, frame, zktrace.Open(hello)})
+		}
+	})
+	for {
+		q := request{link: l, msg: trace.Msg{Class: trace.Hangup}}
+		if q.frame, err = wire.ReadFrameInto(nil, in, wire.MaxFrame); err != nil {
+			q.frame = nil
+		} else if xid, decoded, err := wire.DecodeRequest(q.frame); err != nil {
+			q.msg = trace.Msg{Class: trace.Request, Op: trace.Other}
+		} else if q.msg = zktrace.Request(decoded); q.msg.Class == trace.Ping {
+			pong := wire.AppendReply(nil, zk.Header{Xid: xid}, nil)
+			nc.Write(append([]byte{0, 0, 0, byte(len(pong))}, pong...)) // the next read reports any failure
+			continue
+		}
+		running := r.post(func() { r.receive(c, q) })
+		if q.frame == nil || !running && q.msg.Class == trace.Close {
+			return
+		}
+	}
+}
+
+// identify returns the client that has connected to the shared port, or nil if it belongs to an earlier run.
+func (r *run) identify(session int64) *client {
+	if session != 0 {
+		return r.clientAt(r.state().Client(session))
+	}
+	for _, matches := range []func(*client) bool{
+		func(c *client) bool { return c.in(trace.NotStarted) },
+		func(c *client) bool { return !c.connected() && c.busy() && !c.reconnecting },
+		func(c *client) bool { return !c.connected() && c.fault == expire },
+		(*client).busy,
+	} {
+		if found := r.filter(matches); len(found) == 1 {
+			return found[0]
+		} else if len(found) > 1 {
+			r.abandon(msg.T("abandoned.ambiguous"))
+			break
+		}
+	}
+	return nil
+}
+
+// receive queues a request until the scheduler selects it.
+func (r *run) receive(c *client, q request) {
+	if c == nil || c.crashed || q.link.Closed() {
+		return
+	}
+	expected := c.busy() || !c.active() && len(r.claimsOf(c)) > 0 // a library may clean up in the background
+	if expected && c.phase != trace.NotStarted && !c.timed && !c.reconnecting && len(c.requests) == 0 {
+		r.observeSleep(r.silence(c))
+	}
+	c.reconnecting = c.reconnecting && q.msg.Class != trace.Open
+	c.requests = append(c.requests, q)
+	r.touch(c)
+	r.serveRoutine(c)
+}
+
+// serveRoutine processes the requests whose order is not worth exploring: those of open, and a library's own traffic.
+func (r *run) serveRoutine(c *client) {
+	for len(c.requests) > 0 {
+		m := c.next()
+		routine := m.New || m.Class == trace.Upkeep || m.Class == trace.Hangup || strings.HasPrefix(m.Path, "/zookeeper/")
+		if !routine && c.phase != trace.NotStarted {
+			return
+		}
+		r.process(c, 0)
+		r.flush(c)
+	}
+}
+
+// flush delivers a client's held messages in one write, and closes the connections that the server has ended.
+func (r *run) flush(c *client) {
+	if c.held(trace.Notice) > 0 {
+		c.notified = true
+		defer r.stopWaiting(c)
+	}
+	for _, l := range c.links {
+		if data := l.Deliver(); len(data) > 0 {
+			l.nc.SetWriteDeadline(time.Now().Add(r.Patience))
+			l.nc.Write(data) // the reader reports any failure
+			l.nc.SetWriteDeadline(time.Time{})
+		}
+		if l.Closed() {
+			l.nc.Close()
+		}
+	}
+	c.requests = slices.DeleteFunc(c.requests, func(q request) bool { return q.link.Closed() })
+	r.touch(c)
+}
+
+// discard loses a client's held messages.
+func (c *client) discard() {
+	for _, l := range c.links {
+		l.Discard()
+	}
+}

@@ -1,0 +1,123 @@
+package program
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+// A layout describes the znodes of a lock. It is learned from a client that runs alone.
+type layout struct {
+	lock    string   // the lock's path in the trace
+	parents []string // znodes that the lock needs but does not create
+	// claims holds the claimKey of each znode that acquire creates and that is deleted by the end of release. Other
+	// znodes, such as parents and counters, are meant to stay.
+	claims map[string]bool
+}
+
+// claimKey returns the same string for all sequential znodes of one parent, and otherwise the path.
+func claimKey(path string) string {
+	if zk.SequenceNumber(path) != "" {
+		return zk.Parent(path) + "/"
+	}
+	return path
+}
+
+// claims returns the paths of the znodes with which clients hold or queue for the lock, and their creators.
+func (r *run) claims() map[string]*client {
+	claims := map[string]*client{}
+	for key, z := range r.state().Znodes {
+		likely := len(r.layout.claims) == 0 && (z.Mode == trace.EphemeralZnode || zk.SequenceNumber(key.Path) != "")
+		if c := r.clientAt(z.Maker); c != nil && (likely || r.layout.claims[claimKey(key.Path)]) {
+			claims[key.Path] = c
+		}
+	}
+	return claims
+}
+
+func (r *run) znode(path string) (trace.Znode, bool) {
+	z, ok := r.state().Znodes[trace.ZnodeKey{Server: r.server.Trace().Server(), Path: path}]
+	return z, ok
+}
+
+// learnLayout runs one client alone. It returns an error if the program cannot be checked at all, and leaves any bug in
+// the lock to the search.
+func (ch *checker) learnLayout(ctx context.Context, h *host) error {
+	p := ch.confirmPace()
+	p.alone, p.showOutput = true, false
+	for retry := false; ; retry = true {
+		r, err := ch.runAlone(ctx, h, p, retry)
+		if err != nil {
+			return err
+		}
+		c := r.clients[0]
+		missing := ch.layout.learn(r.server.Trace(), r.violation != nil)
+		switch {
+		case len(c.links) == 0:
+			cause := ""
+			if r.violation != nil {
+				cause = "\n" + r.violation.explanation[0]
+			}
+			return c.process.errorf("the program never connected to the address that it was given; if the lock has a fixed address, use --listen%s", cause)
+		case missing != "" && !slices.Contains(ch.layout.parents, missing) && len(ch.layout.parents) < 4:
+			ch.layout.parents = append(ch.layout.parents, missing)
+		case len(r.steps) == 1 && r.violation != nil:
+			return c.process.errorf("the program could not open a client: %s", r.violation.explanation[0])
+		default:
+			return nil
+		}
+	}
+}
+
+// runAlone runs one client in h or, for a retry, in a new process, because the failure may have left state behind.
+func (ch *checker) runAlone(ctx context.Context, h *host, p pace, retry bool) (r *run, err error) {
+	if retry {
+		if h, err = ch.startHost(ctx, 1); err != nil {
+			return nil, err
+		}
+		defer h.stop()
+	}
+	return ch.execute(ctx, h, p, nil, plainStrategy(1)), context.Cause(ctx)
+}
+
+// learn sets the lock and the claims from the trace of a single client. It returns a znode that the client needed but
+// never created, or "".
+func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
+	var needed, created []string
+	existed, isParent := map[string]bool{"/": true}, map[string]bool{}
+	cursor := t.Cursor()
+	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
+		if m := e.Msg; e.Kind == trace.Send && m.Class == trace.Request && zk.ValidPath(m.Path+"x") {
+			if m.Op == trace.Create {
+				needed = append(needed, zk.Parent(m.Path+"x"))
+			} else if failed && m.Op == trace.GetChildren {
+				needed = append(needed, m.Path)
+			}
+		}
+		for _, key := range slices.SortedFunc(maps.Keys(cursor.State().Znodes), func(a, b trace.ZnodeKey) int { return len(a.Path) - len(b.Path) }) {
+			if !existed[key.Path] && cursor.State().Znodes[key].Maker != trace.NoNode {
+				created = append(created, key.Path)
+			}
+			existed[key.Path], isParent[zk.Parent(key.Path)] = true, true
+		}
+	}
+	l.claims, l.lock = map[string]bool{}, "/"
+	for _, path := range created {
+		_, remains := t.Head().Znodes[trace.ZnodeKey{Server: t.Server(), Path: path}]
+		if !remains && !isParent[path] {
+			l.claims[claimKey(path)] = true
+		}
+		if len(l.claims) == 0 || l.claims[claimKey(path)] {
+			if l.lock = path; zk.SequenceNumber(path) != "" {
+				l.lock = zk.Parent(path)
+			}
+		}
+	}
+	if i := slices.IndexFunc(needed, func(path string) bool { return !existed[path] }); i >= 0 {
+		return needed[i]
+	}
+	return ""
+}

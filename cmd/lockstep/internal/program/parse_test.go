@@ -1,0 +1,55 @@
+package program
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/trace"
+)
+
+func TestParseLine(t *testing.T) {
+	answers, output := parseLine("queued... @lockstep 1 okwoken@lockstep 2 error no node\r")
+	if want := []answer{{"1", "ok", ""}, {"2", "error", "no node"}}; !slices.Equal(answers, want) || output != "queued... woken" {
+		t.Errorf("got %q and the output %q", answers, output)
+	}
+}
+
+func FuzzParseLine(f *testing.F) {
+	f.Add("a\x1b[1m@lockstep 1 ok@lockstep \xff")
+	f.Fuzz(func(t *testing.T, line string) {
+		answers, output := parseLine(line)
+		if len(answers) != strings.Count(line, marker) {
+			t.Errorf("got %d answers", len(answers))
+		}
+		if problem, _ := trace.FindUnprintable(displayLine(output)); problem != "" {
+			t.Errorf("the output contains %s", problem)
+		}
+	})
+}
+
+func TestParseScheduleErrors(t *testing.T) {
+	for text, want := range map[string]string{"": "step 1: unknown step", "1o,2a": "step 2: at most", "1o,1o": "step 2: at most", "1o,1Rfly": `operation "fly"`} {
+		if _, err := ParseSchedule(text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got the error %v, want %q", text, err, want)
+		}
+	}
+}
+
+func FuzzParseSchedule(f *testing.F) {
+	f.Add("1o,2o,1a,1Rcreate,2t,2w,2a,1C")
+	f.Fuzz(func(t *testing.T, text string) {
+		s, err := ParseSchedule(text)
+		if err != nil {
+			return
+		}
+		if s.String() != text {
+			t.Errorf("prints as %q", s)
+		}
+		for _, simpler := range s.simplifications() {
+			if _, err := ParseSchedule(simpler.String()); err != nil {
+				t.Errorf("the simplification %v is invalid: %v", simpler, err)
+			}
+		}
+	})
+}

@@ -1,0 +1,224 @@
+package program
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+	"unicode"
+
+	"lockstep/internal/real/supervise"
+)
+
+const (
+	marker = "@lockstep "
+	pingID = "0" // never opened
+
+	// A process floods its output if it prints more than outputAllowance bytes, plus outputPerCall for each call.
+	outputAllowance, outputPerCall = 8 << 20, 64 << 10
+
+	maxLineLen = 200 // longer lines of output are truncated for display
+	tailLines  = 20
+)
+
+// An answer is the program's reply to a call.
+type answer struct {
+	id     string
+	result string // "ok", "timeout", "unsupported", "error", or "" if the answer is malformed
+	text   string
+}
+
+// parseLine splits a line of standard output into answers and the program's own output. Threads print concurrently and
+// without newlines, so other text can surround an answer.
+func parseLine(line string) (answers []answer, output string) {
+	parts := strings.Split(line, marker)
+	output = parts[0]
+	for _, part := range parts[1:] {
+		var a answer
+		a.id, a.text, _ = strings.Cut(part, " ")
+		for _, result := range []string{"ok", "timeout", "unsupported", "error"} {
+			if rest, ok := strings.CutPrefix(a.text, result); ok {
+				a.result, a.text = result, strings.TrimSpace(rest)
+				break
+			}
+		}
+		if a.result != "" && a.result != "error" {
+			output, a.text = output+a.text, ""
+		}
+		answers = append(answers, a)
+	}
+	return answers, strings.TrimRight(output, " \t\r\n")
+}
+
+// displayLine shortens a line of the program's output and makes it safe for a terminal.
+func displayLine(line string) string {
+	if len(line) > maxLineLen {
+		line = line[:maxLineLen] + "…"
+	}
+	return strings.Map(func(r rune) rune {
+		if !unicode.IsPrint(r) {
+			return ' '
+		}
+		return r
+	}, strings.ToValidUTF8(line, ""))
+}
+
+// A process is a running copy of the user's program.
+type process struct {
+	group *supervise.Group
+	fail  func(error) // aborts the check
+
+	mu       sync.Mutex
+	handlers map[string]func(answer) // by client ID
+	onOutput func(line string)
+	tail     []string // the latest lines of output
+	credit   int      // bytes that the process may still print
+	stopped  bool
+}
+
+func startProcess(guard *supervise.Guard, command []string, fail func(error)) (*process, error) {
+	p := &process{fail: fail, handlers: map[string]func(answer){}, credit: outputAllowance}
+	var readers sync.WaitGroup
+	var outputs [2]*os.File
+	for i := range outputs {
+		r, w, err := os.Pipe()
+		if err != nil {
+			return nil, err
+		}
+		defer w.Close()
+		outputs[i] = w
+		readers.Go(func() { p.read(r, i == 0) })
+	}
+	var err error
+	if p.group, err = guard.StartGroup(command, outputs[0], outputs[1]); err != nil {
+		return nil, err
+	}
+	drained := make(chan struct{})
+	go func() { readers.Wait(); close(drained) }()
+	go func() {
+		status := p.group.Wait()
+		select {
+		case <-drained:
+		case <-time.After(5 * time.Second): // a daemon has inherited the pipes
+		}
+		p.abort("the program exited before the check was complete (%v)", status)
+	}()
+	return p, nil
+}
+
+// read handles one of the process's output streams until it ends.
+func (p *process) read(pipe *os.File, hasAnswers bool) {
+	defer pipe.Close()
+	in := bufio.NewReader(meteredReader{pipe, p})
+	for {
+		line, err := in.ReadString('\n')
+		var answers []answer
+		if line = strings.TrimRight(line, "\r\n"); hasAnswers {
+			answers, line = parseLine(line)
+		}
+		if line != "" {
+			p.addOutput(displayLine(line))
+		}
+		for _, a := range answers {
+			p.dispatch(a)
+		}
+		if err == errFlood {
+			p.abort("the program floods its output (more than %d MB); reduce its logging", outputAllowance>>20)
+		}
+		if err != nil {
+			return
+		}
+	}
+}
+
+var errFlood = errors.New("too much output")
+
+// A meteredReader fails with errFlood once a process has used up its credit.
+type meteredReader struct {
+	r io.Reader
+	p *process
+}
+
+func (m meteredReader) Read(b []byte) (int, error) {
+	n, err := m.r.Read(b)
+	m.p.mu.Lock()
+	defer m.p.mu.Unlock()
+	if m.p.credit -= n; m.p.credit < 0 {
+		return 0, errFlood
+	}
+	return n, err
+}
+
+func (p *process) addOutput(line string) {
+	p.mu.Lock()
+	p.tail = append(p.tail[max(0, len(p.tail)+1-tailLines):], line)
+	onOutput := p.onOutput
+	p.mu.Unlock()
+	if onOutput != nil {
+		onOutput(line)
+	}
+}
+
+func (p *process) dispatch(a answer) {
+	p.mu.Lock()
+	handle := p.handlers[a.id]
+	p.mu.Unlock()
+	switch {
+	case handle == nil: // the client has been closed
+	case a.result == "":
+		p.abort("the program answered %q; expected ok, timeout, unsupported or error TEXT", displayLine(a.text))
+	default:
+		handle(a)
+	}
+}
+
+// subscribe sets the receivers of a client's answers and of the process's output. Either may be nil.
+func (p *process) subscribe(id string, onAnswer func(answer), onOutput func(string)) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.handlers[id], p.onOutput = onAnswer, onOutput; onAnswer == nil {
+		delete(p.handlers, id)
+	}
+}
+
+func (p *process) call(id, call string) {
+	if id != pingID {
+		p.mu.Lock()
+		p.credit += outputPerCall
+		p.mu.Unlock()
+	}
+	io.WriteString(p.group.Stdin, id+" "+call+"\n") // an exit or a missing answer is reported separately
+}
+
+// errorf returns an error that ends with the process's latest output.
+func (p *process) errorf(format string, args ...any) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	text := fmt.Sprintf(format, args...)
+	if len(p.tail) == 0 {
+		return errors.New(text + "\nIt printed nothing.")
+	}
+	return errors.New(strings.Join(slices.Concat([]string{text + "\nIts last output:"}, p.tail), "\n  "))
+}
+
+// abort ends the check with an error, unless the process has been stopped.
+func (p *process) abort(format string, args ...any) {
+	p.mu.Lock()
+	stopped := p.stopped
+	p.mu.Unlock()
+	if !stopped {
+		p.fail(p.errorf(format, args...))
+	}
+}
+
+func (p *process) stop() {
+	p.mu.Lock()
+	p.stopped = true
+	p.mu.Unlock()
+	p.group.Kill()
+}

@@ -1,0 +1,150 @@
+package program
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/check"
+	"lockstep/trace"
+)
+
+// An action is something that the scheduler does to a client. Its value is its letter in a printed schedule.
+type action byte
+
+const (
+	open         action = 'o'
+	acquire      action = 'a'
+	try          action = 't' // acquire with a timeout
+	awaitTimeout action = 'w' // wait until a timed acquire gives up
+	release      action = 'r'
+	serve        action = 's' // process the client's next request and deliver the reply
+	serveLate    action = 'h' // process the request, but hold the reply
+	deliver      action = 'd' // deliver the held notifications and replies
+	crash        action = 'C'
+	expire       action = 'E'
+	disconnect   action = 'D'
+	loseRequest  action = 'Q'
+	loseReply    action = 'R'
+)
+
+// faultActions holds the action for each supported fault.
+var faultActions = [check.NumFaults]action{
+	check.Crash: crash, check.Expiry: expire, check.LostConnection: disconnect, check.LostRequest: loseRequest, check.LostReply: loseReply,
+}
+
+// Supports reports whether a fault can be injected into a program.
+func Supports(f check.Fault) bool { return f < check.NumFaults && faultActions[f] != 0 }
+
+// isFault reports whether the action is a fault. A timeout counts as one.
+func (a action) isFault() bool { return a == try || slices.Contains(faultActions[:], a) }
+
+type step struct {
+	client int
+	action action
+	op     trace.Op // for loseRequest and loseReply, the operation that is affected
+}
+
+// A Schedule is a sequence of steps. Its text form is like "1o,2o,1a,1Rcreate,2a".
+type Schedule []step
+
+func (s Schedule) String() string {
+	words := make([]string, len(s))
+	for i, st := range s {
+		if words[i] = fmt.Sprintf("%d%c", st.client+1, st.action); st.op != trace.NoOp {
+			words[i] += st.op.String()
+		}
+	}
+	return strings.Join(words, ",")
+}
+
+var stepPattern = regexp.MustCompile(`^([1-9][0-9]?)(?:([oatwrshdCED])|([QR])(.+))$`)
+
+// ParseSchedule parses the result of [Schedule.String].
+func ParseSchedule(text string) (s Schedule, err error) {
+	opened := 0
+	for i, word := range strings.Split(text, ",") {
+		m := stepPattern.FindStringSubmatch(word)
+		if m == nil {
+			return nil, fmt.Errorf("step %d: unknown step %q", i+1, word)
+		}
+		number, _ := strconv.Atoi(m[1])
+		st := step{client: number - 1, action: action((m[2] + m[3])[0])}
+		if m[4] != "" {
+			ops := trace.Ops()
+			at := slices.IndexFunc(ops, func(op trace.Op) bool { return op.String() == m[4] })
+			if at < 0 {
+				return nil, fmt.Errorf("step %d: unknown operation %q", i+1, m[4])
+			}
+			st.op = ops[at]
+		}
+		if st.action == open {
+			opened++
+		}
+		if number > min(opened, check.MaxClients) || st.action == open && number != opened {
+			return nil, fmt.Errorf("step %d: at most %d clients can be used, and each must first be opened, in order", i+1, check.MaxClients)
+		}
+		s = append(s, st)
+	}
+	return s, nil
+}
+
+func (s Schedule) count(match func(step) bool) (n int) {
+	for _, st := range s {
+		if match(st) {
+			n++
+		}
+	}
+	return n
+}
+
+func (s Schedule) clients() int { return s.count(func(st step) bool { return st.action == open }) }
+func (s Schedule) faults() int  { return s.count(func(st step) bool { return st.action.isFault() }) }
+
+// simplerThan prefers fewer faults, and then fewer steps.
+func (s Schedule) simplerThan(other Schedule) bool {
+	return cmp.Or(s.faults()-other.faults(), len(s)-len(other)) < 0
+}
+
+// simplifications returns variants of s that lack a client, a round or a fault.
+func (s Schedule) simplifications() (all []Schedule) {
+	without := func(drop func(i int, st step) bool) (rest Schedule) {
+		for i, st := range s {
+			if !drop(i, st) {
+				rest = append(rest, st)
+			}
+		}
+		return rest
+	}
+	started := map[int]bool{}
+	for at, this := range s {
+		switch {
+		case this.action == open && s.clients() > 1:
+			rest := without(func(_ int, st step) bool { return st.client == this.client })
+			for i := range rest {
+				if rest[i].client > this.client {
+					rest[i].client--
+				}
+			}
+			all = append(all, rest)
+		case this.action == acquire || this.action == try:
+			if started[this.client] {
+				all = append(all,
+					without(func(i int, st step) bool { return st.client == this.client && i >= at }),
+					without(func(i int, st step) bool { return st.client == this.client && i < at && st.action != open }))
+			}
+			started[this.client] = true
+		}
+		if this.action.isFault() {
+			plain := slices.Clone(s)
+			if plain[at] = (step{client: this.client, action: serve}); this.action == try {
+				plain[at].action = acquire
+			}
+			all = append(all, plain, s[:at+1])
+		}
+	}
+	return all
+}

@@ -1,0 +1,230 @@
+// This program has a queue lock and a single-znode lock. The first argument selects a variant, and the optional second
+// one is a hard-coded address.
+package main
+
+import (
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"log"
+	"math"
+	"net"
+	"os"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+)
+
+const dir = "/lock"
+
+var (
+	variant = os.Args[1]
+	acl     = zk.WorldACL(zk.PermAll)
+	first   atomic.Pointer[zk.Conn]
+	static  atomic.Value // the latest znode of any client in this process
+)
+
+type lock struct {
+	conn   *zk.Conn
+	mine   string
+	closed atomic.Bool
+}
+
+func main() {
+	serve(func(address string) (client, error) {
+		if len(os.Args) > 2 {
+			address = os.Args[2]
+		}
+		conn, err := connect(address)
+		if err != nil {
+			return client{}, err
+		}
+		l := &lock{conn: conn}
+		c := client{tryAcquire: l.acquire, release: l.release, close: func() { l.closed.Store(true); conn.Close() }}
+		c.acquire = func() error { _, err := c.tryAcquire(math.MaxInt64); return err }
+		if variant == "library" {
+			library := zk.NewLock(conn, dir, acl)
+			c = client{acquire: library.Lock, release: library.Unlock, close: conn.Close}
+		} else if strings.HasPrefix(variant, "single") {
+			c.tryAcquire, c.release = l.acquireSingle, l.releaseSingle
+		}
+		if variant == "singleton" {
+			c.close = nil
+			return c, nil
+		}
+		_, _, err = conn.Exists(dir)
+		return c, err
+	})
+}
+
+// connect returns a new connection or, in the variant "singleton", the first one.
+func connect(address string) (conn *zk.Conn, err error) {
+	if variant == "singleton" && first.Load() != nil {
+		return first.Load(), nil
+	}
+	conn, _, err = zk.Connect([]string{address}, 10*time.Second, zk.WithLogger(log.New(io.Discard, "", 0)))
+	first.CompareAndSwap(nil, conn)
+	return conn, err
+}
+
+func (l *lock) lost(err error) bool {
+	return !l.closed.Load() && (err == zk.ErrConnectionClosed || err == zk.ErrNoServer || errors.As(err, new(net.Error)))
+}
+
+func (l *lock) children() ([]string, error) {
+	for {
+		if names, _, err := l.conn.Children(dir); !l.lost(err) {
+			return names, err
+		}
+	}
+}
+
+func (l *lock) enqueue() error {
+	prefix, flags := rand.Text()[:8]+"-", int32(zk.FlagEphemeral|zk.FlagSequence)
+	if variant == "persistent" {
+		flags = zk.FlagSequence
+	}
+	for {
+		path, err := l.conn.Create(dir+"/"+prefix, nil, flags, acl)
+		if l.mine = strings.TrimPrefix(path, dir+"/"); !l.lost(err) {
+			return err
+		}
+		if variant == "lost-create" {
+			continue
+		}
+		names, err := l.children()
+		if err != nil {
+			return err
+		}
+		for _, l.mine = range names {
+			if strings.HasPrefix(l.mine, prefix) {
+				return nil
+			}
+		}
+	}
+}
+
+func (l *lock) acquire(timeout time.Duration) (bool, error) {
+	deadline := time.After(timeout)
+	if err := l.enqueue(); err != nil {
+		return false, err
+	}
+	static.Store(l.mine)
+	fmt.Print("queued as ", l.mine, "... ") // no newline
+	for {
+		names, err := l.children()
+		if err != nil {
+			return false, err
+		}
+		slices.SortFunc(names, func(a, b string) int { return strings.Compare(a[9:], b[9:]) })
+		if variant == "by-name" {
+			slices.Sort(names)
+		}
+		at := slices.Index(names, l.mine)
+		if at < 0 {
+			return false, zk.ErrSessionExpired
+		} else if at == 0 {
+			return true, nil
+		} else if variant == "herd" {
+			at = 1
+		}
+		if seconds, ok := strings.CutPrefix(variant, "poll-"); ok {
+			pause, _ := time.ParseDuration(seconds + "s")
+			time.Sleep(pause)
+			continue
+		}
+		exists, _, changed, err := l.conn.ExistsW(dir + "/" + names[at-1])
+		if l.lost(err) || err == nil && !exists && !strings.HasPrefix(variant, "gone") {
+			continue
+		} else if err != nil {
+			return false, err
+		}
+		var recheck <-chan time.Time
+		if variant == "gone-recheck-5" { // correct, but slow
+			recheck = time.After(5 * time.Second)
+		}
+		select {
+		case e := <-changed:
+			if variant == "no-recheck" && e.Type == zk.EventNodeDeleted {
+				return true, nil
+			}
+		case <-recheck:
+		case <-deadline:
+			if variant == "timeout-leak" {
+				return false, nil
+			}
+			return false, l.release()
+		}
+	}
+}
+
+func (l *lock) release() error {
+	switch variant {
+	case "static":
+		return l.delete(dir + "/" + static.Load().(string))
+	case "no-release":
+		return nil
+	}
+	return l.delete(dir + "/" + l.mine)
+}
+
+func (l *lock) delete(path string) error {
+	for {
+		if err := l.conn.Delete(path, -1); err == zk.ErrNoNode {
+			return nil
+		} else if !l.lost(err) {
+			return err
+		}
+	}
+}
+
+// acquireSingle takes the single-znode lock.
+func (l *lock) acquireSingle(timeout time.Duration) (bool, error) {
+	deadline, flags := time.After(timeout), int32(zk.FlagEphemeral)
+	if variant == "single-spin" {
+		flags = 0
+	}
+	for {
+		_, err := l.conn.Create(dir, nil, flags, acl)
+		switch {
+		case err == nil:
+			return true, nil
+		case err == zk.ErrNodeExists && variant == "single-error":
+			return false, err
+		case err != zk.ErrNodeExists && !l.lost(err):
+			return false, err
+		case variant == "single-spin":
+			continue
+		}
+		exists, stat, changed, err := l.conn.ExistsW(dir)
+		if l.lost(err) || err == nil && !exists {
+			continue
+		} else if err != nil || stat.EphemeralOwner == l.conn.SessionID() {
+			return err == nil, err
+		}
+		select {
+		case <-changed:
+		case <-deadline:
+			return false, nil
+		}
+	}
+}
+
+func (l *lock) releaseSingle() error {
+	if variant == "single-retry" || variant == "single-spin" {
+		return l.delete(dir)
+	}
+	for {
+		exists, stat, err := l.conn.Exists(dir)
+		if exists && err == nil && stat.EphemeralOwner == l.conn.SessionID() {
+			err = l.conn.Delete(dir, -1)
+		}
+		if !l.lost(err) {
+			return err
+		}
+	}
+}

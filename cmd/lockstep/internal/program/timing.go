@@ -1,0 +1,202 @@
+package program
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"lockstep/trace"
+)
+
+// Lockstep cannot see whether a silent client is blocked, asleep or short of CPU time. This file holds the two kinds of
+// guess that follow from that. Guessing when to take the next step is harmless, because a wrong guess only selects
+// another legal schedule. Guessing that a run has stalled is not, so it needs much longer, and a confirmation.
+
+const (
+	// DefaultPatience is how long a run must make no progress to count as stuck.
+	DefaultPatience = 12 * time.Second
+
+	defaultTimeout = 200 * time.Millisecond // of a timed acquire
+	reconnectTime  = 4 * time.Second        // libraries pause for up to 2 s before they reconnect
+
+	longWait    = 5 // multiple of the patience for a program that is starting, or may be in its first long sleep
+	openWait    = 3 // multiple of the patience for a client that is connecting
+	sleepFactor = 3 // the patience is at least this multiple of the longest sleep that has been seen
+	minRepeats  = 3 // repeated steps that show that a client is retrying
+)
+
+// A pace holds the waiting times of a run.
+type pace struct {
+	grace      time.Duration // silence after which a client that has set a watch is assumed to wait
+	quiet      ticks         // silence after which the run continues without any other client
+	patience   ticks         // time without progress after which the run has stalled
+	alone      bool          // there is no contention, so there is no reason to sleep
+	showOutput bool          // each client has its own process, whose output belongs in the trace
+}
+
+func (ch *checker) searchPace() pace {
+	p := pace{grace: 3 * time.Millisecond, quiet: 6, patience: toTicks(ch.Patience)}
+	if !ch.patient {
+		p.patience /= 4
+	}
+	return p
+}
+
+func (ch *checker) confirmPace() pace {
+	return pace{grace: 2 * tick, quiet: 40, patience: toTicks(ch.Patience), showOutput: true}
+}
+
+func (ch *checker) timeout() time.Duration { return cmp.Or(ch.GiveUp, defaultTimeout) }
+
+// observeSleep records that a client has sent a request after a silence.
+func (ch *checker) observeSleep(t ticks) {
+	for old := ch.longestSleep.Load(); int64(t) > old && !ch.longestSleep.CompareAndSwap(old, int64(t)); {
+		old = ch.longestSleep.Load()
+	}
+}
+
+func (r *run) touch(c *client)         { c.activeAt, c.activeTime = r.host.now(), time.Now() }
+func (r *run) silence(c *client) ticks { return r.host.now() - c.activeAt }
+
+// wait handles events until the condition holds or the run is over.
+func (r *run) wait(until func() bool) {
+	for pause := r.grace; ; {
+		for n := len(r.events); n > 0 && !r.over(); n-- {
+			(<-r.events)()
+		}
+		if r.over() || until() {
+			return
+		}
+		select {
+		case f := <-r.events:
+			f()
+			pause = r.grace
+		case <-time.After(pause):
+			pause = tick
+		}
+	}
+}
+
+// settle waits until every client has probably reacted to the latest step.
+func (r *run) settle() {
+	r.wait(func() bool { return !slices.ContainsFunc(r.clients, r.reacting) })
+	for _, c := range r.clients {
+		if !r.over() && c.waitsOn != "" && c.in(trace.Acquiring) && !r.state().Procs[c.node].Waiting && len(c.requests)+c.held(trace.Reply) == 0 {
+			r.server.Record(trace.Event{Kind: trace.Wait, Node: c.node})
+			r.server.Trace().SetWaiting(c.node, true, displayLine(c.waitsOn))
+		}
+	}
+}
+
+func (r *run) stopWaiting(c *client) {
+	if c.waitsOn = ""; r.state().Procs[c.node].Waiting {
+		r.server.Trace().SetWaiting(c.node, false, "")
+	}
+}
+
+// reacting reports whether a client is likely to send a request or an answer soon.
+func (r *run) reacting(c *client) bool {
+	switch {
+	case len(c.requests) > 0 || c.held(trace.Reply) > 0:
+		return false
+	case c.reconnecting:
+		return r.silence(c) <= toTicks(reconnectTime)
+	case !c.busy():
+		return false
+	case c.waitsOn != "":
+		return time.Since(c.activeTime) < r.grace
+	}
+	return r.silence(c) <= r.quiet
+}
+
+// replayWait returns the silence after which a replay stops expecting a client to act.
+func (r *run) replayWait(c *client) ticks {
+	switch {
+	case c.crashed:
+		return -1
+	case c.reconnecting || c.busy() && (c.waitsOn == "" || c.timed):
+		return r.patienceFor(c)
+	}
+	return r.quiet
+}
+
+// A stall tracks how long a run has made no progress. A step makes progress unless it repeats one that was taken since
+// the last change of a phase or of the lock's znodes.
+type stall struct {
+	since    ticks
+	seen     map[string]bool
+	progress int // number of steps that have made progress
+
+	// Once the repetition is evident, it is cut from the counterexample at this point.
+	trace *trace.Trace
+	steps int
+}
+
+func (r *run) resetStall() {
+	r.stall.seen = map[string]bool{}
+	r.noteProgress()
+}
+
+func (r *run) noteProgress() {
+	r.stall.since, r.stall.trace = r.host.now(), nil
+	for _, c := range r.clients {
+		c.repeats = 0
+	}
+}
+
+func (r *run) stepKey(st step) string {
+	m := r.clients[st.client].next()
+	return fmt.Sprint(st, m.Class, m.Op, m.Path)
+}
+
+func (r *run) isRepeat(st step) bool { return r.stall.seen[r.stepKey(st)] }
+
+// countStep must be called before a step is executed.
+func (r *run) countStep(st step) {
+	if !r.isRepeat(st) {
+		r.stall.seen[r.stepKey(st)] = true
+		r.stall.progress++
+		r.noteProgress()
+		return
+	}
+	c := r.clients[st.client]
+	if c.repeats++; c.repeats > 2*minRepeats && r.stall.trace == nil {
+		r.stall.trace, r.stall.steps = r.server.Trace().Clone(), len(r.steps)-1
+	}
+}
+
+// patienceFor returns how long a client may take to make progress.
+func (r *run) patienceFor(c *client) ticks {
+	limit, full := r.patience, toTicks(r.Patience)
+	switch {
+	case !c.busy() && !c.reconnecting:
+	case c.phase == trace.NotStarted || len(c.links) == 0:
+		limit *= openWait
+	case !r.usesWatches.Load() && !r.alone && c.repeats < minRepeats: // a lock that polls, at an unknown interval
+		limit = longWait * full
+	case c.reconnecting:
+		limit = full
+	}
+	if c.timed {
+		limit += toTicks(r.timeout())
+	}
+	return max(limit, sleepFactor*ticks(r.longestSleep.Load()))
+}
+
+// stalled reports whether the run has made no progress for too long, although no client holds the lock.
+func (r *run) stalled() bool {
+	opening := r.clients[len(r.clients)-1].phase == trace.NotStarted
+	if !opening && slices.ContainsFunc(r.enabled(), func(st step) bool { return !r.isRepeat(st) }) {
+		return false
+	}
+	return !slices.ContainsFunc(r.clients, func(c *client) bool { return r.host.now()-r.stall.since <= r.patienceFor(c) })
+}
+
+// finished reports whether all clients are done and have cleaned up.
+func (r *run) finished() bool {
+	if slices.ContainsFunc(r.clients, func(c *client) bool { return c.active() || !c.crashed && c.rounds > 0 }) {
+		return false
+	}
+	return len(r.layout.claims) == 0 || len(r.claims()) == 0
+}
