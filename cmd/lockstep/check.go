@@ -29,6 +29,7 @@ type checkCommand struct {
 	tui       bool
 	screen    screenFlags
 	exercise  string
+	program   programFlags
 
 	anyFault bool // a fault flag was given
 	isRecipe bool // the argument is a built-in lock or a .star file, not a scenario
@@ -37,7 +38,7 @@ type checkCommand struct {
 func newCheckCmd() *cobra.Command {
 	c := checkCommand{save: export.File{Flag: "save"}}
 	cmd := &cobra.Command{
-		Use:   "check LOCK|SCENARIO",
+		Use:   "check LOCK|SCENARIO | check -- COMMAND...",
 		Short: "Model-check a lock under every interleaving and fault",
 		Long: `Explore every interleaving of a lock's clients, with faults at every step, and then try
 random schedules in the simulator. The verdict is one of:
@@ -53,6 +54,10 @@ and any invariants; its script is ignored. Without a fault flag, one client may 
 The exit status is 1 for FAIL, 2 if the lock cannot be checked, and otherwise 0. With --strict,
 it is also 2 if the check is inconclusive.
 
+COMMAND is a program that uses a real ZooKeeper client; "lockstep new --for java" writes one.
+Lockstep orders its requests in 200 random schedules (--runs) of up to 2 rounds, and without a
+fault flag it tries each kind of fault. This can find a bug, but the verdict is never PASS.
+
 With --exercise, the arguments are .star files to grade as answers to the exercise of a lesson or
 scenario file. Each is RIGHT, WRONG, INCONCLUSIVE or INVALID, and the exit status is 1 unless all
 are right. For a single answer, --tui and --save open and save the counterexample.`,
@@ -62,10 +67,17 @@ are right. For a single answer, --tui and --save open and save the counterexampl
   lockstep check queue-marked --lost-reply 1 --again 1
   lockstep check redis-naive --expiry 1 --tui
   lockstep check two-locks --save deadlock.yaml
+  lockstep check -- python3 lock_check.py
   lockstep check --exercise sorted-by-name answers/*.star`,
 		Args:              c.checkArgs,
 		ValidArgsFunction: completeLocks,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if isProgram(cmd, args) {
+				return c.checkProgram(cmd, args)
+			}
+			if err := rejectFlags(cmd, programOnlyFlags, "applies only to a program, as in check -- COMMAND"); err != nil {
+				return err
+			}
 			if cmd.Flags().Changed("exercise") {
 				return c.gradeAll(cmd, args)
 			}
@@ -89,11 +101,12 @@ are right. For a single answer, --tui and --save open and save the counterexampl
 	f.IntVar(&c.memoryMB, "memory", 1000, "stop the search when its states use this many megabytes")
 	f.DurationVar(&c.timeLimit, "time", 0, "time limit for the check (default unlimited)")
 	f.BoolVar(&c.strict, "strict", false, "exit with status 2 if the check is inconclusive")
-	f.StringVar(&c.save.Path, "save", "", "write the counterexample to this scenario file")
+	f.StringVar(&c.save.Path, "save", "", "write the counterexample to this scenario file, or .trace file for a COMMAND")
 	f.BoolVar(&c.save.Force, "force", false, "let --save overwrite an existing file")
 	f.BoolVar(&c.tui, "tui", false, "open the counterexample in the player")
 	f.StringVar(&c.exercise, "exercise", "", "grade the files as answers to the exercise of this lesson or scenario")
 	f.StringArrayVar(&c.set, "set", nil, "set a scenario parameter, as in n=5 (repeatable)")
+	c.program.register(f)
 	addFormatFlag(cmd, &c.format, "text", "json")
 	cmd.RegisterFlagCompletionFunc("set", completeParams)
 	cmd.RegisterFlagCompletionFunc("exercise", completeExercises)

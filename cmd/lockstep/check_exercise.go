@@ -42,6 +42,8 @@ var gradeFlags = []string{"exercise", "format", "set", "save", "force", "tui", "
 
 func (c *checkCommand) checkArgs(cmd *cobra.Command, args []string) (err error) {
 	switch {
+	case isProgram(cmd, args):
+		return nil
 	case !cmd.Flags().Changed("exercise"):
 		return requireOneScenario(cmd, args)
 	case len(args) == 0:

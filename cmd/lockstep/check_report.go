@@ -48,8 +48,13 @@ func (c *checkCommand) showCounterexample(cmd *cobra.Command, f *check.Finding) 
 	if f == nil {
 		return nil
 	}
+	return c.showRun(cmd, f.Run, f.Run.Save)
+}
+
+// showRun saves a run with the given function or opens it, as the flags specify.
+func (c *checkCommand) showRun(cmd *cobra.Command, run *scenarios.Recording, save func(io.Writer) error) error {
 	if c.save.Path != "" {
-		if err := c.save.Write(cmd.Context(), f.Run.Save); err != nil {
+		if err := c.save.Write(cmd.Context(), save); err != nil {
 			return err
 		}
 		if c.format == "text" {
@@ -57,7 +62,7 @@ func (c *checkCommand) showCounterexample(cmd *cobra.Command, f *check.Finding) 
 		}
 	}
 	if c.tui {
-		return tui.Show(cmd.Context(), f.Run, 0, c.screen.options(cmd)).Run()
+		return tui.Show(cmd.Context(), run, 0, c.screen.options(cmd)).Run()
 	}
 	return nil
 }
@@ -80,12 +85,16 @@ func printHanging(w io.Writer, label string, indent int, paragraphs ...string) {
 
 func (c *checkCommand) printVerdict(w io.Writer, out *check.Outcome) {
 	paragraphs := strings.Split(out.Verdict(out.Plan), "\n")
-	for _, line := range look.Wrap(paragraphs[0], verdictWidth) {
-		fmt.Fprintln(w, paintStatus(out.Status(), line))
-	}
+	printHeadline(w, out.Status(), paragraphs[0])
 	printHanging(w, "", 0, paragraphs[1:]...)
 	fmt.Fprintln(w)
 	printDetails(w, out.Details(c.retries, c.isRecipe))
+}
+
+func printHeadline(w io.Writer, status check.Status, text string) {
+	for _, line := range look.Wrap(text, verdictWidth) {
+		fmt.Fprintln(w, paintStatus(status, line))
+	}
 }
 
 func printDetails(w io.Writer, details []check.Detail) {
@@ -94,12 +103,16 @@ func printDetails(w io.Writer, details []check.Detail) {
 	}
 }
 
-func printCounterexample(w io.Writer, f *check.Finding) {
+func printSteps(w io.Writer, f *check.Finding) {
 	fmt.Fprintf(w, "\n%s\n", checkText.T("counterexample"))
 	paint, width := newPainter(), story.Width(f.Run.Trace)
 	for line := range f.Transcript() {
 		fmt.Fprintln(w, paint.line(line.Sort, line.Format(width)))
 	}
+}
+
+func printCounterexample(w io.Writer, f *check.Finding) {
+	printSteps(w, f)
 	if reason := f.Explanation(); reason != "" {
 		fmt.Fprintf(w, "\n%s\n", reason)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/cmd/lockstep/internal/program"
 	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
 	"lockstep/lock"
@@ -18,17 +19,19 @@ import (
 )
 
 func newNewCmd() *cobra.Command {
-	name := "my-lock"
+	name, language := "my-lock", ""
 	cmd := &cobra.Command{
 		Use:   "new [FROM]",
 		Short: "Create a lock recipe and a scenario from a template",
 		Long: `Create a lock recipe (NAME.star) and a scenario that runs it (NAME.yaml) in the current directory.
 
 FROM is the bundled recipe or lesson to copy. The default is the queue recipe.
-Existing files are never overwritten.`,
+With --for, create instead an example lock in Java, Python or Go, and the adapter
+that lets "lockstep check" run it. Existing files are never overwritten.`,
 		Example: `  lockstep new
   lockstep new redis
-  lockstep new predecessor-died --name dead`,
+  lockstep new predecessor-died --name dead
+  lockstep new --for java`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 {
 				return fmt.Errorf("new %s: expected at most one recipe or lesson", strings.Join(args, " "))
@@ -37,11 +40,17 @@ Existing files are never overwritten.`,
 		},
 		ValidArgsFunction: completeTemplates,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("for") {
+				return createProgram(cmd, language, args)
+			}
 			return createFromTemplate(cmd, strings.Join(args, ""), name)
 		},
 	}
 	cmd.Flags().StringVar(&name, "name", name, "base name of the new files")
 	cmd.RegisterFlagCompletionFunc("name", cobra.NoFileCompletions)
+	cmd.Flags().StringVar(&language, "for", "", "create a program in this `language`: "+strings.Join(program.Languages, ", "))
+	cmd.RegisterFlagCompletionFunc("for", cobra.FixedCompletions(program.Languages, cobra.ShellCompDirectiveNoFileComp))
+	markExclusive(cmd, "for", "name")
 	return cmd
 }
 

@@ -136,7 +136,7 @@ var variants = []struct {
 	{"timeout-leak", "go java python", "go", cleanup, "given-up", ""},
 	{"persistent", "go java python", "", cleanup, "", ""},
 	{"by-name", "go java python", "", exclusion, "sorted-by-name", ""},
-	{"herd", "go java python", "go", "", "", "woke 2 waiters"},
+	{"herd", "go java python", "", "", "", "woke 2 waiters"},
 	{"library", "java python", "java python", "", "", ""},
 	{"library", "go", "", cleanup, "second-try", ""},
 	{"poll-1", "go python", "", "", "", ""},

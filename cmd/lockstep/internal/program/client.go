@@ -29,12 +29,13 @@ type client struct {
 
 	fault        action // the latest fault other than a timeout, or 0
 	timed        bool   // the latest acquire has a timeout
-	timedOut     bool
+	timedOut     bool   // any acquire has timed out
 	crashed      bool
 	stale        bool // its session has expired, and it has had no chance to notice
 	reconnecting bool
 	robbed       bool // another client has deleted its znode
 
+	oldClaims          []string // its znodes from before the latest acquire
 	lastRequest        trace.Msg
 	waitsOn            string // the znode that its last request watches, until a notification is delivered
 	notified           bool   // a notification has been delivered since its last request

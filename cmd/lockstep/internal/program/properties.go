@@ -167,7 +167,7 @@ func (r *run) reportStall() {
 	for _, path := range slices.Sorted(maps.Keys(claims)) {
 		if z, _ := r.znode(path); z.Mode == trace.TTLZnode {
 			r.abandon(msg.T("abandoned.ttl"))
-		} else if owner := claims[path]; !owner.busy() {
+		} else if owner := claims[path]; !owner.busy() || slices.Contains(owner.oldClaims, path) {
 			blocked := ""
 			if len(busy) > 0 {
 				blocked = msg.T("because.blocked", "who", busy[0].name, "call", callNames[busy[0].phase])

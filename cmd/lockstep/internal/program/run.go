@@ -172,7 +172,7 @@ func (r *run) apply(st step) {
 	switch st.action {
 	case acquire, try:
 		c.rounds--
-		c.timed, c.timedOut, c.robbed, c.startedAt, c.queueAt = st.action == try, false, false, len(r.steps), 0
+		c.timed, c.robbed, c.startedAt, c.queueAt, c.oldClaims = st.action == try, false, len(r.steps), 0, r.claimsOf(c)
 		r.setPhase(c, trace.Acquiring, "")
 		if c.timed {
 			c.process.call(c.id, fmt.Sprint("try ", max(1, r.timeout().Milliseconds())))

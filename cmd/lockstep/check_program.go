@@ -1,0 +1,181 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/charmbracelet/x/term"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/i18n"
+	"lockstep/internal/textfile"
+	"lockstep/scenarios"
+)
+
+var programText = i18n.Area("program")
+
+// programFlags holds the flags that apply only to "check -- COMMAND".
+type programFlags struct {
+	listen, schedule string
+	patience         time.Duration
+	isolate          bool
+}
+
+var (
+	programOnlyFlags = []string{"listen", "schedule", "patience", "isolate"}
+	recipeOnlyFlags  = []string{"hold", "writes", "requests", "states", "memory", "set"}
+)
+
+func (p *programFlags) register(f *pflag.FlagSet) {
+	f.StringVar(&p.listen, "listen", "", "serve a COMMAND's clients at this loopback address, for a lock that hard-codes it")
+	f.StringVar(&p.schedule, "schedule", "", "replay this schedule, as printed with a COMMAND's counterexample")
+	f.DurationVar(&p.patience, "patience", program.DefaultPatience, "time without progress after which a COMMAND's client is stuck")
+	f.BoolVar(&p.isolate, "isolate", false, "give each of a COMMAND's clients its own process, for a lock with static state")
+}
+
+// isProgram reports whether the arguments of check are a command. A single argument that names a lock, lesson, recipe
+// or scenario is not.
+func isProgram(cmd *cobra.Command, args []string) bool {
+	if cmd.ArgsLenAtDash() != 0 || len(args) == 0 || cmd.Flags().Changed("exercise") {
+		return false
+	}
+	if len(args) > 1 {
+		return true
+	}
+	if _, err := exec.LookPath(args[0]); err != nil || textfile.HasExt(args[0], ".star", ".yaml", ".yml") {
+		return false
+	}
+	find := scenarios.ForLock
+	if scenarios.IsPath(args[0]) {
+		find = scenarios.Find
+	}
+	_, err := find(args[0])
+	return err != nil
+}
+
+// rejectFlags returns an error if any of the named flags is set.
+func rejectFlags(cmd *cobra.Command, names []string, reason string) error {
+	if i := slices.IndexFunc(names, cmd.Flags().Changed); i >= 0 {
+		return fmt.Errorf("--%s %s", names[i], reason)
+	}
+	return nil
+}
+
+// programOptions validates the flags and returns the options for checking a command.
+func (c *checkCommand) programOptions(cmd *cobra.Command, command []string) (o program.Options, err error) {
+	unsupported := slices.Clone(recipeOnlyFlags)
+	for f, flag := range c.faultFlags() {
+		if !program.Supports(check.Fault(f)) {
+			unsupported = append(unsupported, flag.name)
+		}
+	}
+	if err := cmp.Or(rejectFlags(cmd, unsupported, "applies only to recipes and scenarios, not to a program"), c.validate(cmd)); err != nil {
+		return o, err
+	}
+	if c.save.Path != "" {
+		if err := checkTraceFile(c.save); err != nil {
+			return o, err
+		}
+	}
+	p := c.program
+	if p.patience < time.Second || p.patience > 5*time.Minute {
+		return o, fmt.Errorf("--patience %v: expected a duration from 1s to 5m", p.patience)
+	}
+	if c.workload.Timeout > time.Minute {
+		return o, fmt.Errorf("--give-up %v: a program waits in real time, so the limit is 1m", c.workload.Timeout)
+	}
+	o = program.Options{Command: command, Clients: cmp.Or(c.clients, 3), Rounds: 2, Again: c.retries, GiveUp: c.workload.Timeout,
+		Runs: c.options.Runs, Time: c.timeLimit, Patience: p.patience, Listen: p.listen, Isolate: p.isolate}
+	if cmd.Flags().Changed("rounds") {
+		o.Rounds = c.workload.Rounds
+	}
+	if c.anyFault {
+		o.Budget = &c.options.Budget
+	}
+	if cmd.Flags().Changed("schedule") {
+		if o.Schedule, err = program.ParseSchedule(p.schedule); err != nil {
+			return o, fmt.Errorf("--schedule: %w", err)
+		}
+	}
+	return o, nil
+}
+
+// checkProgram implements "check -- COMMAND".
+func (c *checkCommand) checkProgram(cmd *cobra.Command, command []string) error {
+	o, err := c.programOptions(cmd, command)
+	if err != nil {
+		return err
+	}
+	var done func()
+	o.Progress, done = statusProgress(cmd)
+	out, err := program.Check(cmd.Context(), o)
+	if done(); err != nil {
+		return err
+	}
+	w, f := cmd.OutOrStdout(), out.Finding
+	if c.format == "text" {
+		printHeadline(w, out.Status(), out.Verdict())
+		fmt.Fprintln(w)
+		printDetails(w, out.Details())
+	} else if err := printJSON(w, out.Report()); err != nil {
+		return err
+	}
+	switch {
+	case f == nil && c.strict:
+		return &exitError{code: exitInvalidInput}
+	case f == nil:
+		return nil
+	case c.format == "text":
+		c.printProgramFinding(cmd, f, command)
+	}
+	return cmp.Or[error](c.showRun(cmd, f.Run, f.Run.SaveTrace), &exitError{code: exitCheckFailed})
+}
+
+func (c *checkCommand) printProgramFinding(cmd *cobra.Command, f *program.Finding, command []string) {
+	w := cmd.OutOrStdout()
+	if !c.tui {
+		printSteps(w, &check.Finding{Run: f.Run})
+	}
+	fmt.Fprintln(w)
+	printHanging(w, "", 0, f.Explanation()...)
+	if f.Lesson() != "" {
+		fmt.Fprintf(w, "\n%s\n  %s play %s\n", programText.T("next.lesson"), invocation(), f.Lesson())
+	}
+	args := []string{"check", "--schedule", f.Schedule.String()}
+	for _, name := range []string{"listen", "patience", "give-up"} {
+		if flag := cmd.Flags().Lookup(name); flag.Changed {
+			args = append(args, "--"+name, flag.Value.String())
+		}
+	}
+	fmt.Fprintf(w, "\n%s\n  %s %s\n", programText.T("next.rerun"), invocation(), shellJoin(slices.Concat(args, []string{"--"}, command)))
+}
+
+func shellJoin(args []string) string {
+	words := make([]string, len(args))
+	for i, arg := range args {
+		words[i] = shellQuote(arg)
+	}
+	return strings.Join(words, " ")
+}
+
+// statusProgress is like [terminalProgress]. If standard error is not a terminal, it prints a line every 10 seconds.
+func statusProgress(cmd *cobra.Command) (report func(string), done func()) {
+	if term.IsTerminal(os.Stderr.Fd()) {
+		return terminalProgress(time.Second, func(status string) string { return status })
+	}
+	last := time.Now()
+	return func(status string) {
+		if time.Since(last) > 10*time.Second {
+			last = time.Now()
+			logTo(cmd)(status)
+		}
+	}, func() {}
+}
