@@ -226,9 +226,10 @@ func TestIndexSearchAndEscaping(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.do(chromedp.SendKeys(chromedp.CSS("#search"), "fencing pause"))
-	if got, want := b.text("main"), "Holder failures GC pauses and fencing tokens See"; !strings.HasPrefix(got, want) || strings.Contains(got, "herd") {
+	if got, want := b.text("main"), "GC pauses and fencing tokens See"; !strings.HasPrefix(got, want) || strings.Contains(got, "herd") {
 		t.Errorf("the search finds %q, want %q and no others", got, want)
 	}
+	b.checkSearchRanking()
 
 	const markup = `</script><img src=x onerror="console.log(1)"><script>console.log(2)</script>`
 	s, err := scenarios.Read("harm.yaml", strings.NewReader(strings.ReplaceAll(`

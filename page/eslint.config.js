@@ -3,7 +3,7 @@ import globals from "globals";
 
 export default [
   // Generated files, and the classic scripts, which share one global scope.
-  { ignores: ["dist/", "worker/", "{page,playground,index}.js"] },
+  { ignores: ["dist/", "worker/", "{page,playground}.js"] },
   js.configs.recommended,
   { rules: { eqeqeq: "error", "no-shadow": "error", "no-var": "error", "prefer-const": "error" } },
   { files: ["bundle.js"], languageOptions: { globals: globals.node } },

@@ -105,7 +105,7 @@ func pageData(ctx context.Context, rec *scenarios.Recording) (*facts.Run, error)
 func runData(ctx context.Context, rec *scenarios.Recording) (*facts.Run, error) {
 	run, err := facts.NewRun(ctx, rec)
 	if err == nil {
-		run.Text = markdownElements(scenarios.ExpandTitles(rec.Plan.Text))
+		run.Text = markdownElements(scenarios.ExpandTitles(rec.Plan.Text) + "\n\n" + rec.Plan.Scenario.DisplayQuestions())
 	}
 	return run, err
 }

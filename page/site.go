@@ -22,9 +22,6 @@ var indexTemplate string
 //go:embed index.css
 var indexStyle string
 
-//go:embed index.js
-var indexScript string
-
 //go:embed dist/home.min.js
 var homeBundle string
 
@@ -43,7 +40,7 @@ type indexEntry struct {
 }
 
 var entriesTemplate = template.Must(template.New("").Funcs(template.FuncMap{"text": i18n.Text}).Parse(`{{range .}}{{if .First}}<h2>{{text .Chapter}}</h2>
-{{end}}<a href="{{.File}}" data-lesson="{{.Name}}" data-about="{{.Name}} {{text .Chapter}}"><b>{{text .Title}}</b> <span>{{text .Goal}}</span> <small>{{range $i, $tag := .DisplayTags}}{{if $i}}, {{end}}{{$tag}}{{end}}</small></a>
+{{end}}<a href="{{.File}}" data-lesson="{{.Name}}"><b>{{text .Title}}</b> <span>{{text .Goal}}</span>{{range .Questions}} <i>{{text .}}</i>{{end}} <small>{{range $i, $tag := .DisplayTags}}{{if $i}}, {{end}}{{$tag}}{{end}}</small></a>
 {{end}}`))
 
 // HasSimulator reports whether this build includes the browser simulators, which the playground needs.
@@ -141,7 +138,11 @@ func (s site) writePages(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return fillTemplate(w, indexTemplate, indexStyle, homeBundle+indexScript, "", "{{showcase}}", string(data),
+		index, err := scenarios.SearchIndex()
+		if err != nil {
+			return err
+		}
+		return fillTemplate(w, indexTemplate, indexStyle, homeBundle, "", "{{showcase}}", string(data), "{{index}}", string(index),
 			"{{list}}", list.String(), "{{invitation}}", playgroundLink, "{{languages}}", s.languageLinks("index"))
 	})
 	for _, e := range all {

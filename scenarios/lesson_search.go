@@ -16,6 +16,19 @@ func (s *Scenario) DisplayTags() []string {
 	return s.Tags
 }
 
+// DisplayQuestions returns the questions that the scenario answers as Markdown in the display language: a heading and a
+// list. It returns "" if there are none.
+func (s *Scenario) DisplayQuestions() string {
+	if len(s.Questions) == 0 {
+		return ""
+	}
+	text := "**" + i18n.Display.T("lesson.questions") + "**\n\n"
+	for _, question := range s.Questions {
+		text += "- " + i18n.Text(question) + "\n"
+	}
+	return text
+}
+
 // Matches reports whether every word of the query occurs in one of the English texts or in a translation of one,
 // ignoring case. An ASCII query searches only English and the display language.
 func Matches(query string, texts ...string) bool {

@@ -9,8 +9,8 @@ import (
 )
 
 // sectionNames lists the top-level keys of a scenario file in their conventional order.
-var sectionNames = []string{"title", "chapter", "goal", "tags", "source", "text", "params", "beside", "seed", "world",
-	"lock", "locks", "scripts", "processes", "job", "script", "always", "expect", "card", "mend"}
+var sectionNames = []string{"title", "chapter", "goal", "tags", "questions", "source", "text", "params", "beside", "seed",
+	"world", "lock", "locks", "scripts", "processes", "job", "script", "always", "expect", "card", "mend"}
 
 // Parse reads and validates a scenario. It checks the default parameter values, and then up to 16 other values, one
 // parameter at a time: the other value of a boolean, each value in a "oneof" list, and the "min" and "max" bounds.
@@ -88,6 +88,11 @@ func (b *binder) header(root *node) {
 				b.report(item, "duplicate tag "+quote(tag), "")
 			}
 			b.Tags = append(b.Tags, tag)
+		}
+	}
+	if n := sections["questions"]; n != nil {
+		for _, item := range b.list(n, "questions") {
+			b.Questions = append(b.Questions, b.line(item))
 		}
 	}
 	if n := sections["text"]; n != nil && b.checkText(n) {

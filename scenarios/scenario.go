@@ -19,6 +19,7 @@ type Scenario struct {
 	Chapter    string // the heading under which the lesson is listed
 	Goal       string // the learning objective
 	Tags       []string
+	Questions  []string // what users ask that the scenario answers, in their words
 	Source     string   // the first of Sources, or ""
 	Sources    []string // URLs of the documentation and bug reports that the scenario is based on
 	Text       string   // the lesson's text in Markdown, with {{expressions}} unevaluated

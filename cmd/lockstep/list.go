@@ -19,65 +19,77 @@ func newListCmd() *cobra.Command {
 		Use:   "list",
 		Short: "List the lessons",
 		Example: `  lockstep list
-  lockstep list --find "service discovery"`,
+  lockstep list --find "why is my ephemeral node still there?"`,
 		Args: requireNoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return listLessons(cmd.OutOrStdout(), query) },
 	}
-	cmd.Flags().StringVar(&query, "find", "", "list only the lessons that match these `words`")
+	cmd.Flags().StringVar(&query, "find", "", "list the lessons that match a question or a few `words`, best first")
 	return cmd
 }
 
-// listLessons prints the name, title and tags of the lessons that match a query, grouped by chapter. If nothing
-// matches, it repeats the search with the full text of each lesson.
+// listLessons prints the lessons by chapter or, given a query, the lessons and claims that match it.
 func listLessons(w io.Writer, query string) error {
-	if found, err := printMatches(w, query, func(*scenarios.Scenario) string { return "" }); found || err != nil {
-		return err
+	if strings.TrimSpace(query) != "" {
+		return printMatches(w, query)
 	}
-	found, err := printMatches(w, query, func(s *scenarios.Scenario) string { return s.Text })
-	if err == nil && !found {
-		err = fmt.Errorf("--find %q: no lessons match; run lockstep list to see them all", query)
-	}
-	return err
-}
-
-// printMatches prints the lessons that match a query, and reports whether it printed anything. The extraText function
-// returns additional text to search for each lesson. If the query is not empty, matching claims are printed too.
-func printMatches(w io.Writer, query string, extraText func(*scenarios.Scenario) string) (found bool, err error) {
 	chapter := ""
-	startChapter := func(next string) {
-		if next == chapter {
-			return
-		}
-		if chapter != "" {
-			fmt.Fprintln(w)
-		}
-		chapter = next
-		fmt.Fprintln(w, chapter)
-	}
 	for _, name := range scenarios.Names() {
 		s, err := scenarios.Lesson(name)
 		if err != nil {
-			return false, err
+			return err
 		}
-		if !s.Matches(query, extraText(s)) {
-			continue
-		}
-		startChapter(i18n.Text(s.Chapter))
-		fmt.Fprintf(w, "  %-18s %s %s\n", name, cells.Pad(i18n.Text(s.Title), 46), i18n.JoinItems(s.DisplayTags()...))
-	}
-	if query != "" {
-		all, err := claims.All()
-		if err != nil {
-			return false, err
-		}
-		for _, c := range all {
-			if scenarios.Matches(query, c.Says) {
-				startChapter(i18n.Display.T("list.claims"))
-				fmt.Fprintln(w, "  "+i18n.Text(c.Says))
+		if s.Chapter != chapter {
+			if chapter != "" {
+				fmt.Fprintln(w)
 			}
+			chapter = s.Chapter
+			fmt.Fprintln(w, i18n.Text(chapter))
+		}
+		printListEntry(w, s)
+	}
+	return nil
+}
+
+// nameWidth is the width of the column of lesson names.
+const nameWidth = 18
+
+func printListEntry(w io.Writer, s *scenarios.Scenario) {
+	fmt.Fprintf(w, "  %-*s %s %s\n", nameWidth, s.Name(), cells.Pad(i18n.Text(s.Title), 46), i18n.JoinItems(s.DisplayTags()...))
+}
+
+// printMatches prints the lessons that match a query, best first, and then the claims that contain all of its words.
+func printMatches(w io.Writer, query string) error {
+	matches := scenarios.Search(query)
+	for _, match := range matches {
+		s, err := scenarios.Lesson(match.Lesson)
+		if err != nil {
+			return err
+		}
+		printListEntry(w, s)
+		if match.Question != "" {
+			fmt.Fprintf(w, "  %*s %s\n", nameWidth, "", i18n.Text(match.Question))
 		}
 	}
-	return chapter != "", nil
+	all, err := claims.All()
+	if err != nil {
+		return err
+	}
+	var statements []string
+	for _, c := range all {
+		if scenarios.Matches(query, c.Says) {
+			statements = append(statements, i18n.Text(c.Says))
+		}
+	}
+	switch {
+	case len(statements) == 0 && len(matches) == 0:
+		return fmt.Errorf("--find %q: no lessons match; run lockstep list to see them all", query)
+	case len(statements) == 0:
+		return nil
+	case len(matches) > 0:
+		fmt.Fprintln(w)
+	}
+	fmt.Fprintf(w, "%s\n  %s\n", i18n.Display.T("list.claims"), strings.Join(statements, "\n  "))
+	return nil
 }
 
 // completeScenarios completes lesson names and file paths.

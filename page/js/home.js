@@ -1,9 +1,10 @@
-// The index page: the herd lock beside the queue lock, and progress through the lessons.
+// The index page: the herd lock beside the queue lock, the search, and progress through the lessons.
 
 import { chart } from "./chart.js";
 import { byId, html } from "./dom.js";
 import { Playback } from "./playback.js";
 import { isCompleted } from "./progress.js";
+import { search } from "./search.js";
 import { Topology } from "./topology.js";
 
 /**
@@ -35,8 +36,19 @@ function draw() {
   byId("chart").replaceChildren(chart(sizes, locks, selected, say));
 }
 
+const list = byId("list");
+const chapters = [...list.children];
+const lessons = [...list.querySelectorAll("[data-lesson]")];
+const searchBox = /** @type {HTMLInputElement} */ (byId("search"));
+const index = JSON.parse(byId("index").textContent ?? "");
+
+/** Lists the lessons that match the search, best first, or all of them by chapter if it is empty. */
+function showMatches() {
+  list.replaceChildren(...(searchBox.value.trim() ? search(index, searchBox.value).map(i => lessons[i]) : chapters));
+  byId("none").hidden = list.children.length > 0;
+}
+
 function showProgress() {
-  const lessons = [...document.querySelectorAll("[data-lesson]")];
   let done = 0;
   for (const lesson of lessons) {
     lesson.querySelector(".completed")?.remove();
@@ -73,6 +85,7 @@ byId("figures").prepend(
 slider.max = String(sizes.length - 1);
 slider.valueAsNumber = sizes.indexOf(initialClients);
 slider.addEventListener("input", draw);
+searchBox.addEventListener("input", showMatches);
 addEventListener("pageshow", showProgress); // also fires when Back restores the page
 addEventListener("storage", showProgress);
 draw();

@@ -2,6 +2,9 @@ title: Every client on standby
 chapter: Common recipe bugs
 goal: Find out why an election ends without a leader.
 tags: [exercise, Hadoop, leader election, connection loss]
+questions:
+  - Why is there no leader, with every node on standby?
+  - Why do I get NodeExists after reconnecting, for a node that I created myself?
 source: https://github.com/apache/hadoop/blob/00e37c8ed9aa37ef9b357d5668dd5984860ef5d4/hadoop-common-project/hadoop-common/src/main/java/org/apache/hadoop/ha/ActiveStandbyElector.java
 text: |
   This exercise is based on a failure that Hadoop's `ActiveStandbyElector` guards against.

@@ -2,6 +2,9 @@ title: "Exercise: find three bugs"
 chapter: Common recipe bugs
 goal: Find and fix three bugs in a short lock recipe.
 tags: [faulty recipe, two holders, deadlock]
+questions:
+  - Is the lock code that I copied from a blog correct?
+  - What are the common mistakes in a homemade lock?
 source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
 text: |
   Many articles show a lock like this one. It is short and passes a quick test, but it contains

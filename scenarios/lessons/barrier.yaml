@@ -2,6 +2,9 @@ title: Barriers
 chapter: Beyond locks
 goal: See how clients wait for each other, and what happens if one never arrives.
 tags: [barrier, rendezvous, watches, crash]
+questions:
+  - How do I make clients wait until all of them are ready?
+  - Can I watch a node that does not exist yet?
 source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_doubleBarriers
 text: |
   Four clients share a job, and none may start until all have arrived. Each creates a znode and

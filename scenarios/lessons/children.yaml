@@ -2,6 +2,9 @@ title: Child watches
 chapter: Waiting for a lock
 goal: See the herd effect return when every waiter watches the whole queue.
 tags: [herd effect, sequential znodes]
+questions:
+  - Why not set a watch on the parent node with getChildren?
+  - When does NodeChildrenChanged fire?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#sc_WatchSemantics

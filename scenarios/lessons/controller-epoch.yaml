@@ -2,6 +2,9 @@ title: The rejected controller
 chapter: Common recipe bugs
 goal: Find out why a newly elected controller cannot write.
 tags: [exercise, Kafka, leader election, fencing token, epoch]
+questions:
+  - What is Kafka's controller epoch for?
+  - Why are the new leader's writes rejected?
 source: https://github.com/apache/kafka/pull/5101
 text: |
   This exercise is based on a race that Kafka's developers found in their controller election.

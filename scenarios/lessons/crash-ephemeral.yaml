@@ -2,6 +2,10 @@ title: Ephemeral znodes
 chapter: Holder failures
 goal: See how a lock becomes available again after its holder crashes.
 tags: [ephemeral znodes, session expiry]
+questions:
+  - Why is my ephemeral node still there?
+  - Why is an ephemeral node not deleted immediately after the client is killed?
+  - How long does it take to release the lock after a crash?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#Ephemeral+Nodes
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions

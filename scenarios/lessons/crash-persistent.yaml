@@ -2,6 +2,10 @@ title: Deadlock after a crash
 chapter: Holder failures
 goal: See what happens to the waiters when the lock holder crashes.
 tags: [deadlock, persistent znodes]
+questions:
+  - Why is the lock never released?
+  - Why is the lock stuck after its holder crashed?
+  - Why should a lock use an ephemeral node instead of a persistent one?
 source: https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#Ephemeral+Nodes
 text: |
   This is the lock from the lesson `herd` with one difference: the znode is *persistent*. It exists

@@ -2,6 +2,9 @@ title: Service discovery
 chapter: Beyond locks
 goal: See how clients find each other, and what each membership change costs.
 tags: [service discovery, naming service, group membership, herd effect, ephemeral znodes]
+questions:
+  - How do I use ZooKeeper as a service registry?
+  - How do clients learn that a service has gone offline?
 source: https://zookeeper.apache.org/doc/current/recipes.html#sc_outOfTheBox
 text: |
   Clients that work together need to find each other. Each one registers by creating an

@@ -2,6 +2,9 @@ title: Downgrading a write lock
 chapter: Advanced locks
 goal: See how a writer can become a reader without letting another writer in.
 tags: [read/write lock, downgrade, faulty recipe]
+questions:
+  - Can I turn a write lock into a read lock?
+  - Why did a writer get in while I held the read lock?
 source: https://issues.apache.org/jira/browse/CURATOR-621
 text: |
   w1 has finished writing and wants to read the result before another client changes it. It acquires

@@ -2,6 +2,10 @@ title: Leader election
 chapter: Beyond locks
 goal: See how clients elect a leader, and why two can briefly think they are the leader.
 tags: [leader election, two leaders, session expiry, pause]
+questions:
+  - How do I elect a leader among my processes?
+  - Why are there two leaders at the same time?
+  - Can leader election end in split brain?
 source: https://zookeeper.apache.org/doc/current/recipes.html#sc_leaderElection
 text: |
   Three clients can run a job, but only one should run it at a time. They use a lock that is never

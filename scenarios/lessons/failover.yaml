@@ -2,6 +2,9 @@ title: Database, Redis or ZooKeeper?
 chapter: Choosing a lock
 goal: Compare how the three services protect a lock when a server crashes, and at what cost.
 tags: [failover, database, redis, zookeeper, comparison]
+questions:
+  - Should I choose Redis, ZooKeeper or a database for locks?
+  - What is the difference between Redis and ZooKeeper locks?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html#sc_atomicBroadcast
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/

@@ -2,6 +2,10 @@ title: Failure detection
 chapter: Beyond locks
 goal: See how long it takes to detect a crash, and why a slow client looks like a crashed one.
 tags: [failure detection, cluster membership, heartbeat, session expiry, false suspicion]
+questions:
+  - How does ZooKeeper detect that a client is dead?
+  - What session timeout should I choose?
+  - Why was a healthy worker reported as dead?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_outOfTheBox
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions

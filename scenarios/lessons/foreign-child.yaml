@@ -2,6 +2,9 @@ title: Unrelated child znodes
 chapter: Common recipe bugs
 goal: See why a lock must ignore znodes that are not part of its queue.
 tags: [foreign znode, faulty recipe, deadlock]
+questions:
+  - Why can no client get the lock after I added a node under the lock path?
+  - Can I store other data under a lock's parent node?
 source: https://github.com/go-zookeeper/zk/issues/44
 text: |
   An operator has added a znode named `about` under the lock's parent to document what the lock is

@@ -2,6 +2,9 @@ title: Cleaning up after a timeout
 chapter: Common recipe bugs
 goal: See why a client that stops waiting must delete its znode.
 tags: [timeout, orphaned znode, faulty recipe]
+questions:
+  - Why is the lock blocked after an acquire timed out?
+  - How do I write tryLock with a timeout?
 source: https://github.com/zk-ruby/zk/issues/49
 text: |
   c2 waits for the lock for two seconds, then gives up and moves on to other work.

@@ -2,6 +2,10 @@ title: The herd effect
 chapter: Waiting for a lock
 goal: See what a release costs when every waiter watches the same znode.
 tags: [herd effect, thundering herd, watches, mutex]
+questions:
+  - What is the herd effect?
+  - Why do all clients wake up when the lock is released?
+  - What is the simplest way to build a lock with ZooKeeper?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkWatches

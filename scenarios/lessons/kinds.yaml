@@ -2,6 +2,10 @@ title: Znode types
 chapter: Beyond locks
 goal: See which znodes the server deletes automatically, and when.
 tags: [kinds of znodes, znode types, container znodes, TTL znodes, persistent znodes, ephemeral znodes, parent znode, orphan]
+questions:
+  - What is the difference between persistent, ephemeral, container and TTL nodes?
+  - Why are the empty parent nodes of my locks piling up?
+  - Can an ephemeral node have children?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#Container+Nodes
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#TTL+Nodes

@@ -2,6 +2,9 @@ title: Leader failover
 chapter: Server failures
 goal: See what happens to a lock when the ZooKeeper leader crashes.
 tags: [failover, leader, sessions]
+questions:
+  - Do I lose my lock when the ZooKeeper leader goes down?
+  - Does my session survive when I reconnect to another server?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html#sc_leaderElection
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions

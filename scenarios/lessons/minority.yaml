@@ -2,6 +2,10 @@ title: Losing the quorum
 chapter: Server failures
 goal: See what happens to a lock when two of three servers crash.
 tags: [quorum, minority, partition, split brain]
+questions:
+  - What happens when most of the ZooKeeper servers are down?
+  - How many server failures can a cluster of three tolerate?
+  - How does ZooKeeper prevent split brain?
 source: https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html#sc_quorum
 text: |
   c1 holds the lock and c2 is waiting when two of the three servers crash. The third is healthy and

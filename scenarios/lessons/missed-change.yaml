@@ -2,6 +2,10 @@ title: One-time watches
 chapter: Beyond locks
 goal: See how a client can miss a change between one watch and the next.
 tags: [watches, configuration, one-time trigger]
+questions:
+  - Why does my watcher fire only once?
+  - Can a watch miss an update?
+  - Do I have to register the watch again after each event?
 source: https://zookeeper.apache.org/doc/r3.8.0/zookeeperProgrammers.html#ch_zkWatches
 text: |
   Many applications keep their configuration in ZooKeeper. c1 reads a setting and watches it for

@@ -2,6 +2,9 @@ title: Lost wakeups
 chapter: Locks in Redis
 goal: See how a client can miss a release and keep waiting for a free lock.
 tags: [redis, redisson, publish and subscribe, missed wakeup]
+questions:
+  - Why does Redisson keep waiting after the lock was released?
+  - Can a subscriber miss the unlock message?
 source: https://github.com/redisson/redisson/issues/3891
 text: |
   Instead of polling, waiters subscribe to a channel on which the holder announces the release.

@@ -2,6 +2,9 @@ title: Multi-locks
 chapter: Advanced locks
 goal: See what happens to the first lock when acquiring the second one times out.
 tags: [multi-lock, timeout, several locks]
+questions:
+  - How do I lock several resources, all or nothing?
+  - Why is the first lock still held after the second one timed out?
 source: https://curator.apache.org/docs/recipes-multi-shared-lock
 text: |
   A **multi-lock** treats several locks as one. A client that requests `left` and `right` should get

@@ -2,6 +2,9 @@ title: When a predecessor crashes
 chapter: Common recipe bugs
 goal: See why a waiter must check the queue again after every wakeup.
 tags: [two holders, predecessor watch, faulty recipe]
+questions:
+  - What happens if a waiter in the middle of the queue crashes?
+  - Why call getChildren again after the previous node is deleted?
 source: https://github.com/Netflix/curator/issues/115
 text: |
   Four clients are in the queue when the second one, c2, crashes. Its session expires and its znode

@@ -2,6 +2,11 @@ title: The queue lock
 chapter: Waiting for a lock
 goal: Avoid the herd effect by having each client watch only its predecessor.
 tags: [predecessor watch, sequential znodes]
+questions:
+  - How does a ZooKeeper lock work?
+  - How do I build a fair lock with ephemeral sequential nodes?
+  - Why does Curator's InterProcessMutex watch only the previous node?
+  - How do I avoid the herd effect?
 source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
 text: |
   Each client creates an *ephemeral sequential* znode. The server appends an increasing sequence

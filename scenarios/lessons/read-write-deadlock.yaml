@@ -2,6 +2,9 @@ title: Read/write deadlock
 chapter: Advanced locks
 goal: See how a reader and a writer can end up waiting for each other.
 tags: [read/write lock, deadlock, faulty recipe]
+questions:
+  - Why do a reader and a writer wait for each other?
+  - Which node should a reader watch?
 source: https://github.com/python-zk/kazoo/issues/649
 text: |
   A writer holds the lock. A reader is next in the queue, followed by a second writer.

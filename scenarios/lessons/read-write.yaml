@@ -2,6 +2,9 @@ title: Read/write locks
 chapter: Advanced locks
 goal: See how readers share a lock while writers get exclusive access.
 tags: [read/write lock, shared lock]
+questions:
+  - How do I build a read/write lock with ZooKeeper?
+  - Can several readers share a lock?
 source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#Shared+Locks
 text: |
   Readers do not interfere with each other, so they can **share** the lock. A writer needs exclusive

@@ -2,6 +2,9 @@ title: Releasing an expired lock
 chapter: Locks in Redis
 goal: See how a late release can delete another client's lock.
 tags: [redis, lease, compare and delete]
+questions:
+  - Why did my client delete someone else's lock?
+  - Why does unlocking need a Lua script and a unique value?
 source:
   - https://github.com/laravel/framework/issues/26213
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/

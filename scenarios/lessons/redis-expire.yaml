@@ -2,6 +2,9 @@ title: Setting the TTL atomically
 chapter: Locks in Redis
 goal: See how a crash between two commands leaves a lock that never expires.
 tags: [redis, lease, crash]
+questions:
+  - Why does my Redis lock never expire?
+  - Is SETNX followed by EXPIRE safe?
 source:
   - https://github.com/redis/redis-py/issues/818
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/

@@ -2,6 +2,9 @@ title: Redis failover
 chapter: Locks in Redis
 goal: See how a lock can be lost when a Redis master crashes.
 tags: [redis, failover, replication, sentinel, two holders]
+questions:
+  - Is the lock lost when the Redis master goes down?
+  - Is a Redis lock safe with Sentinel or replicas?
 source:
   - https://github.com/redisson/redisson/issues/2669
   - https://redis.io/docs/latest/commands/wait/

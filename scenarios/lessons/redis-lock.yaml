@@ -2,6 +2,9 @@ title: Redis locks and leases
 chapter: Locks in Redis
 goal: See how a single Redis key with an expiry time works as a lock.
 tags: [redis, setnx, lease, polling]
+questions:
+  - How do I build a lock with Redis SET NX?
+  - How long should the TTL of a Redis lock be?
 source: https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
   `SET lock c1#1 NX PX {{ms(lease)}}` sets the key only if it does **not** exist, with a time to live (TTL)

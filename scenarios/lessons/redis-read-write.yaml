@@ -2,6 +2,9 @@ title: Writer starvation
 chapter: Locks in Redis
 goal: See how readers can keep a writer waiting when a lock has no queue.
 tags: [redis, read/write lock, shared lock, starvation]
+questions:
+  - Why does my writer never get the lock?
+  - Is a read/write lock in Redis fair?
 source: https://redisson.pro/docs/data-and-services/locks-and-synchronizers/
 text: |
   The key is a hash with one field per holder. An atomic script checks the current holders, then

@@ -2,6 +2,9 @@ title: A semaphore in a sorted set
 chapter: Locks in Redis
 goal: Find out how a semaphore with two permits admits three clients.
 tags: [redis, semaphore, sorted set, faulty recipe]
+questions:
+  - How do I build a counting semaphore in Redis?
+  - Why does my semaphore admit too many clients?
 source: https://github.com/josiahcarlson/redis-in-action/blob/00744ccb3c745be49d6b8a095fd730faabebbd48/python/ch06_listing_source.py
 text: |
   A service accepts two connections at a time, so its clients share a semaphore. Each client has a

@@ -2,6 +2,9 @@ title: Taking over a stale lock
 chapter: Locks in Redis
 goal: Find out how two clients acquire a lock after its holder crashes.
 tags: [redis, lease, stale lock, faulty recipe]
+questions:
+  - Is it safe to take over an expired lock with GETSET or DEL?
+  - Can I store a timestamp as the value of a lock?
 source: https://github.com/redis/redis-doc/blob/029c381d062108b9e2b91f41758b849ab22a5b23/commands/setnx.md
 text: |
   This lock uses no TTL. The holder writes an expiry time into the key, and a waiter that finds a

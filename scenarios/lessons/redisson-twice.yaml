@@ -2,6 +2,9 @@ title: Reentrant locks in Redis
 chapter: Locks in Redis
 goal: See how the server counts nested acquires by the same client.
 tags: [redis, redisson, reentrant lock]
+questions:
+  - How does Redisson make a lock reentrant?
+  - Why is the Redis key still there after one unlock?
 source: https://redisson.pro/docs/data-and-services/locks-and-synchronizers/
 text: |
   This lock is a Redis *hash*, a key that contains named fields. The field name identifies the

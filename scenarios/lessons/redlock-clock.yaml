@@ -2,6 +2,9 @@ title: Redlock and clock jumps
 chapter: Redlock
 goal: See how a change to one server's clock breaks mutual exclusion.
 tags: [redis, redlock, clock skew, two holders]
+questions:
+  - What happens to a lock when the system clock jumps?
+  - Does Redlock depend on synchronized clocks?
 source:
   - https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/

@@ -2,6 +2,9 @@ title: Redlock error handling
 chapter: Redlock
 goal: See how a client can lock itself out by abandoning its keys.
 tags: [redis, redlock, error, orphan]
+questions:
+  - Why does Redlock fail when only one server is down?
+  - Why unlock on every master after a failed attempt?
 source: https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
   c1 sets its key on r1 through r4, but r5 does not reply. The client treats this **error** as fatal

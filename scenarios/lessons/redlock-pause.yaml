@@ -2,6 +2,9 @@ title: Redlock and process pauses
 chapter: Redlock
 goal: See what happens when a client pauses while it is acquiring the lock.
 tags: [redis, redlock, pause, two holders]
+questions:
+  - Is Redlock safe?
+  - Why does Kleppmann say that a pause breaks Redlock?
 source: https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html
 text: |
   c1 sets its key on all five masters, but **pauses** before it reads the last reply. The keys

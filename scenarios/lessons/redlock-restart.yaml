@@ -2,6 +2,9 @@ title: Redlock and restarts
 chapter: Redlock
 goal: See how one master that restarts without its data breaks mutual exclusion.
 tags: [redis, redlock, persistence, restart, two holders]
+questions:
+  - Does Redlock need persistence (AOF with fsync)?
+  - Why should a crashed master delay its restart?
 source: https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
   c1 can reach only r1, r2 and r3, and sets its key on all three. Then r3 crashes and restarts.

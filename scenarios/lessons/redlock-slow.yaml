@@ -2,6 +2,9 @@ title: Redlock validity time
 chapter: Redlock
 goal: See how one slow master can use up the entire lease.
 tags: [redis, redlock, timeout, two holders]
+questions:
+  - Why does Redlock subtract the elapsed time from the TTL?
+  - What if one Redis master is slow?
 source:
   - https://github.com/go-redsync/redsync/issues/72
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/

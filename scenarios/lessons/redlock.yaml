@@ -2,6 +2,9 @@ title: The Redlock algorithm
 chapter: Redlock
 goal: See how a lock on five Redis masters survives a server crash.
 tags: [redis, redlock, quorum]
+questions:
+  - How does Redlock work?
+  - Why does Redlock need five Redis masters?
 source: https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
   A lock on one master can be lost when that master crashes. Redlock uses **five** independent

@@ -2,6 +2,9 @@ title: Reentrant locks
 chapter: Advanced locks
 goal: See what happens when a client acquires a lock that it already holds.
 tags: [reentrant lock, re-entrant, deadlock]
+questions:
+  - Is a ZooKeeper lock reentrant?
+  - Why does my thread hang when it acquires the same lock twice?
 source: https://github.com/Netflix/curator/issues/75
 text: |
   In a large program, a function that holds a lock can easily call another function that acquires

@@ -2,6 +2,9 @@ title: Retrying after connection loss
 chapter: Common recipe bugs
 goal: See how a failed acquire can leave a znode that blocks the retry.
 tags: [connection loss, orphaned znode, go-zookeeper, deadlock]
+questions:
+  - How should I handle ConnectionLoss while acquiring a lock?
+  - Why does a retry leave a duplicate sequential node?
 source: https://github.com/samuel/go-zookeeper/issues/229
 text: |
   c1 creates its znode, then loses its connection during `getChildren`. The acquire fails with

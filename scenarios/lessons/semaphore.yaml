@@ -2,6 +2,9 @@ title: Semaphores
 chapter: Advanced locks
 goal: See how to limit the number of clients that use a resource at the same time.
 tags: [semaphore, herd effect]
+questions:
+  - How do I limit the number of concurrent clients?
+  - How do I let N clients hold a lock?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#sc_WatchSemantics

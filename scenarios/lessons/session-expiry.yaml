@@ -2,6 +2,11 @@ title: Session expiry
 chapter: Holder failures
 goal: See how a partitioned client can lose the lock without knowing it.
 tags: [session expiry, session timeout, partition, two holders]
+questions:
+  - What happens to my lock when the session expires?
+  - Can two clients hold a ZooKeeper lock at the same time?
+  - Why did my ephemeral node disappear by itself while the client was running?
+  - Why do I get SessionExpired only after reconnecting?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions
   - https://github.com/apache/zookeeper/pull/2058

@@ -2,6 +2,9 @@ title: Working while disconnected
 chapter: Holder failures
 goal: Find out how long a holder can safely keep working after it is disconnected.
 tags: [partition, session expiry, two holders, suspended]
+questions:
+  - Do I still hold the lock while I am disconnected?
+  - What should I do when Curator's connection state is SUSPENDED or LOST?
 source: https://issues.apache.org/jira/browse/CURATOR-460
 text: |
   c1 holds the lock when a partition cuts it off from every server. No server can notify c1 that its

@@ -2,6 +2,10 @@ title: Sorting by sequence number
 chapter: Common recipe bugs
 goal: See why a queue must be sorted by sequence number instead of by name.
 tags: [sequential znodes, two holders, faulty recipe]
+questions:
+  - Why are there gaps in the sequence numbers?
+  - What happens when the sequence number overflows?
+  - Does getChildren return the nodes in sorted order?
 source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
 text: |
   In the `queue-by-name` recipe, each client uses its own name as the prefix of its znode. The
@@ -12,6 +16,13 @@ text: |
   the lock.
 
   With `fixed=true`, the recipe compares only the sequence numbers.
+
+  Sequence numbers can have **gaps**: the parent counts every child ever created under it, sequential
+  or not, and a deleted znode leaves a hole. Find the predecessor in the list, not by subtracting one.
+
+  The counter can also **overflow**. Before ZooKeeper 3.6, 2147483647 is followed by negative numbers.
+  Later versions stay at 2147483647, so a create fails with `NodeExists` while that name is in use.
+  Deleting and recreating the parent restarts the counter at 0.
 params:
   fixed: {default: false, about: compare only the sequence numbers}
 processes: 2

@@ -2,6 +2,10 @@ title: Stale reads
 chapter: Server failures
 goal: See why reading its own znode does not prove that a client holds the lock.
 tags: [partition, stale read, sync, two holders]
+questions:
+  - Can ZooKeeper return stale data?
+  - When do I need to call sync before a read?
+  - How do I check that I still hold the lock?
 source: https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html#sc_consistency
 text: |
   c1 holds the lock. As a precaution, it checks that its znode still exists before it writes to the

@@ -2,6 +2,9 @@ title: Transaction-scoped locks
 chapter: Locks in a database
 goal: See when a database releases a lock automatically, and why the holder may not notice.
 tags: [database, sql, transaction, advisory lock, select for update, connection, two holders, partition]
+questions:
+  - Can I use SELECT FOR UPDATE or an advisory lock as a distributed lock?
+  - Is a database lock released when the connection closes?
 source: https://www.postgresql.org/docs/current/explicit-locking.html#ADVISORY-LOCKS
 text: |
   A database rolls back an open transaction when its connection closes. c1 uses this as a lock: it

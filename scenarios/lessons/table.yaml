@@ -2,6 +2,9 @@ title: A row as a lock
 chapter: Locks in a database
 goal: See how a database row works as a lock, and what happens when its holder crashes.
 tags: [database, sql, table, unique row, lease, crash]
+questions:
+  - How do I use a database table as a lock?
+  - Who deletes the lock row if its holder crashes?
 source: https://github.com/lukas-krecan/ShedLock
 text: |
   If a service already has a database, a **row** can serve as a lock. The lock's name is the primary

@@ -2,6 +2,9 @@ title: Lock ordering
 chapter: Advanced locks
 goal: See how two correct locks can deadlock when they are acquired in different orders.
 tags: [deadlock, lock order, several locks]
+questions:
+  - Why do two clients deadlock when each takes two locks?
+  - In what order should I acquire several locks?
 source: https://www.postgresql.org/docs/current/explicit-locking.html#LOCKING-DEADLOCKS
 text: |
   To transfer money between two accounts, a client must lock both. c1 transfers from `left` to

@@ -2,6 +2,9 @@ title: Lease renewal
 chapter: Locks in Redis
 goal: See how a watchdog keeps a lease alive, and how a pause defeats it.
 tags: [redis, redisson, lease, pause, two holders]
+questions:
+  - What if the Redis lock expires while my job is still running?
+  - How does Redisson's watchdog renew a lock?
 source:
   - https://github.com/redisson/redisson/issues/5698
   - https://redisson.pro/docs/data-and-services/locks-and-synchronizers/

@@ -2,6 +2,10 @@ title: How a write is replicated
 chapter: Beyond locks
 goal: See when a write commits, and why a client can still read the old value.
 tags: [quorum, replication, zab, atomic broadcast, consistency, stale read]
+questions:
+  - How does ZAB commit a write?
+  - Is ZooKeeper strongly consistent?
+  - Why does another client not see my write yet?
 source: https://zookeeper.apache.org/doc/current/zookeeperInternals.html
 text: |
   Three servers, called an *ensemble*, each keep a copy of the tree. c1 is connected to zk1 and

@@ -179,10 +179,10 @@ func TestFilterLessons(t *testing.T) {
 		d.press(k)
 	}
 	d.check("predecessor", "The queue", "▸ · When a predecessor crashes", "-The herd") // matched by their tags
-	d.press("up", "▸ · The queue")
-	d.press("down", "▸ · When a predecessor crashes")
+	d.press("down", "▸ · The queue")
+	d.press("up", "▸ · When a predecessor crashes")
 	d.press("enter", "lessons: predecessor", "▸ · When a predecessor crashes", "enter start")
-	d.press("k", "▸ · The queue")
+	d.press("j", "▸ · The queue")
 	d.press("esc", "-lessons:", "The herd", "▸ · The queue")
 	d.press("/")
 	d.press("xyz", "No lessons match")
@@ -192,6 +192,22 @@ func TestFilterLessons(t *testing.T) {
 	d.press("esc", "The herd")
 	d.press("/")
 	d.press("whole child queue", "▸ · Child watches", "-The herd")
+}
+
+func TestFilterRanksLikeSearch(t *testing.T) {
+	const query = "ephemeral node not deleted"
+	d := newDriver(t, 160, 60)
+	d.press("/")
+	d.press(query, "▸ · Ephemeral znodes", "Questions that this lesson answers", "Why is my ephemeral node still there?")
+	matches := scenarios.Search(query)
+	if len(d.visible) != len(matches) {
+		t.Fatalf("the list has %d entries, want %v", len(d.visible), matches)
+	}
+	for i, match := range matches {
+		if got := d.entries[d.visible[i]].lesson; got != match.Lesson {
+			t.Errorf("entry %d is %s, want %s", i, got, match.Lesson)
+		}
+	}
 }
 
 func TestParameterForm(t *testing.T) {

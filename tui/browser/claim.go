@@ -38,6 +38,7 @@ func claimEntries(lessons []*entry) ([]*entry, error) {
 func (e *entry) setRun(r *claims.Run, s *scenarios.Scenario) {
 	titled := *s
 	titled.Title, titled.Goal, titled.Tags = e.claim.Says, English.Say("claims.ask"), nil
+	titled.Questions = nil
 	e.scenario, e.values = &titled, r.Set
 }
 

@@ -2,6 +2,7 @@ package browser
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -18,6 +19,7 @@ type entry struct {
 	values   map[string]string // parameter values that the user has changed
 	body     string            // cached result of Model.body, or ""
 	language string            // language of a claim's cached body
+	question string            // the question that the latest search matched, or ""
 	claim    *claims.Claim     // nil unless the entry is a claim
 }
 
@@ -94,29 +96,43 @@ func (m *Model) selectUnfinished(from int) {
 	m.selectIndex(at)
 }
 
-// applyFilter recomputes the visible entries. If no entry matches the filter, it searches again and includes the full
-// text of each lesson.
-func (m *Model) applyFilter() {
-	if m.filterEntries(func(*entry) string { return "" }); len(m.visible) == 0 {
-		m.filterEntries(func(e *entry) string { return e.scenario.Text })
-	}
-}
+// isFiltered reports whether the list shows the results of a search.
+func (m *Model) isFiltered() bool { return strings.TrimSpace(m.filter.String()) != "" }
 
-// filterEntries sets the visible entries to those that match the filter. The string that extraText returns for an entry
-// is searched too. If the filter is empty and a learning path is selected, only the lessons of that path are visible.
-func (m *Model) filterEntries(extraText func(*entry) string) {
+// applyFilter recomputes the visible entries. With a filter, it selects the best match. Without one, it keeps the
+// selection, and shows only the lessons of the learning path if one is selected.
+func (m *Model) applyFilter() {
 	previous := m.selectedEntry()
-	m.visible, m.top, m.textTop = m.visible[:0], 0, 0
-	at := 0
+	m.visible, m.selected, m.top, m.textTop = m.visible[:0], 0, 0, 0
+	if m.isFiltered() {
+		m.showMatches(m.filter.String())
+		return
+	}
 	for i, e := range m.entries {
-		offPath := m.learningPath > 0 && m.filter.String() == "" && !slices.Contains(m.LearningPath().Lessons, e.lesson)
-		if offPath || !e.scenario.Matches(m.filter.String(), e.chapter, extraText(e)) {
+		if m.learningPath > 0 && !slices.Contains(m.LearningPath().Lessons, e.lesson) {
 			continue
 		}
 		if e == previous {
-			at = len(m.visible)
+			m.selected = len(m.visible)
 		}
 		m.visible = append(m.visible, i)
 	}
-	m.selected = at
+}
+
+// showMatches lists the lessons that match a query, best first, and then the claims and files that contain all of its
+// words.
+func (m *Model) showMatches(query string) {
+	for _, match := range scenarios.Search(query) {
+		i := slices.IndexFunc(m.entries, func(e *entry) bool { return e.lesson == match.Lesson })
+		m.entries[i].question, m.visible = match.Question, append(m.visible, i)
+	}
+	for i, e := range m.entries {
+		texts := append([]string{e.chapter}, e.scenario.Questions...)
+		if e.claim == nil {
+			texts = append(texts, e.scenario.Text)
+		}
+		if e.lesson == "" && e.scenario.Matches(query, texts...) {
+			m.visible = append(m.visible, i)
+		}
+	}
 }

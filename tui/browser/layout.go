@@ -142,7 +142,7 @@ func (m *Model) textView(r rect) []string {
 	return m.look.Box(title, indent(lines), r.w, r.h, m.w < sideBySideWidth && m.h < stackedHeight)
 }
 
-// textLines renders an entry's goal, tags, text and sources.
+// textLines renders an entry's goal, tags, text, questions and sources.
 func (m *Model) textLines(e *entry, w int) []string {
 	w = min(w, maxTextWidth)
 	s := e.scenario
@@ -152,6 +152,9 @@ func (m *Model) textLines(e *entry, w int) []string {
 	}
 	lines = append(lines, "")
 	lines = append(lines, m.text.Draw(scenarios.ExpandTitles(m.body(e)), w)...)
+	if questions := s.DisplayQuestions(); questions != "" {
+		lines = append(append(lines, ""), m.text.Draw(questions, w)...)
+	}
 	if len(s.Sources) > 0 {
 		lines = append(lines, "")
 	}

@@ -24,13 +24,14 @@ const (
 	maxDetail = withGoal
 )
 
-// rows renders the given entries and their chapter headings, in lines of at most w cells.
+// rows renders the given entries and their chapter headings, in lines of at most w cells. Lessons that a search has
+// ranked have no headings.
 func (m *Model) rows(visible []int, w, detail int) []row {
 	var rows []row
 	chapter := ""
 	for i, index := range visible {
 		e := m.entries[index]
-		if e.chapter != chapter {
+		if ranked := m.isFiltered() && e.lesson != ""; !ranked && e.chapter != chapter {
 			if chapter = e.chapter; len(rows) > 0 {
 				rows = append(rows, row{-1, ""})
 			}
@@ -44,7 +45,7 @@ func (m *Model) rows(visible []int, w, detail int) []row {
 }
 
 // entryLines renders one entry: the selection marker, the progress symbol and the title, followed by the requested
-// detail and by any tags that explain a filter match.
+// detail and by the tags or the question that explain a filter match.
 func (m *Model) entryLines(e *entry, selected bool, w, detail int) []string {
 	const margin = 4 // width of the marker and the symbol
 	mark := " "
@@ -79,6 +80,8 @@ func (m *Model) entryLines(e *entry, selected bool, w, detail int) []string {
 	}
 	if matched := m.matchingTags(e, w-margin); matched != "" && !(detail >= withTags && strings.Contains(tags, matched)) {
 		addDetail(matched)
+	} else if m.isFiltered() && e.question != "" {
+		addDetail(i18n.Text(e.question))
 	}
 	return lines
 }
@@ -120,8 +123,9 @@ func (m *Model) listRows(r rect) ([]row, int) {
 		all[i] = i
 	}
 	w, room := r.w-4, r.h-2
-	detail := maxDetail
-	for detail > titleOnly && len(m.rows(all, w, detail)) > room {
+	detail, unfiltered := maxDetail, *m
+	unfiltered.filter = newInput("")
+	for detail > titleOnly && len(unfiltered.rows(all, w, detail)) > room {
 		detail--
 	}
 	rows := m.rows(m.visible, w, detail)

@@ -37,6 +37,9 @@ func openAbout(m *Model) tea.Cmd {
 		if text := b.rec.Plan.Text; text != "" {
 			lines = append(append(lines, lesson.Draw(scenarios.ExpandTitles(text), w)...), "")
 		}
+		if questions := b.rec.Plan.Scenario.DisplayQuestions(); questions != "" {
+			lines = append(append(lines, lesson.Draw(questions, w)...), "")
+		}
 		if sources := b.rec.Plan.Scenario.Sources; len(sources) > 0 {
 			lines = append(lines, m.look.Paint(look.Title, m.format("about.sources")))
 			for _, source := range sources {

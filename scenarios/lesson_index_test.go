@@ -1,0 +1,69 @@
+package scenarios
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/i18n"
+)
+
+func bestMatch(query string) Match {
+	if matches := Search(query); len(matches) > 0 {
+		return matches[0]
+	}
+	return Match{}
+}
+
+func TestSearchAnswersQueries(t *testing.T) {
+	data, err := os.ReadFile("testdata/queries.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(data)) {
+		if query, want, ok := strings.Cut(line, "\t"); ok && !slices.Contains(strings.Fields(want), bestMatch(query).Lesson) {
+			t.Errorf("%s: got %v, want first %s", query, Search(query), want)
+		}
+	}
+}
+
+func TestSearchFindsEveryLesson(t *testing.T) {
+	for _, name := range Names() {
+		s, err := Lesson(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(s.Questions) == 0 {
+			t.Errorf("%s lists no questions", name)
+		}
+		if got := bestMatch(name).Lesson; got != name {
+			t.Errorf("%s: %s comes first", name, got)
+		}
+		for _, question := range s.Questions {
+			for _, language := range i18n.Languages() {
+				query := i18n.TextIn(language, question)
+				if got := bestMatch(query); got.Lesson != name {
+					t.Errorf("%s: got %v, want %s", query, got, name)
+				}
+			}
+		}
+	}
+}
+
+func TestSearchRejectsUnrelatedQueries(t *testing.T) {
+	for _, query := range []string{"", "xyzzy", "???", "\xff", "why is the", "banana bread recipe oven", "今天天气很好"} {
+		if got := Search(query); len(got) > 0 {
+			t.Errorf("%q: got %v", query, got)
+		}
+	}
+}
+
+func FuzzSearch(f *testing.F) {
+	f.Add("zk临时节点 isn't deleted?")
+	f.Fuzz(func(t *testing.T, query string) {
+		if a, b := Search(query), Search(" "+query+" "); !slices.Equal(a, b) {
+			t.Errorf("outer spaces change %v to %v", a, b)
+		}
+	})
+}
