@@ -84,6 +84,9 @@ func (s *Scenario) passages() (passages []search.Passage, questions []string) {
 		}
 	}
 	add(titleWeight, s.Name())
+	if p, err := s.Bind(nil); err == nil { // most lessons take the name of their service for granted
+		add(tagWeight, p.service().Messages)
+	}
 	var texts []string
 	for _, language := range languages {
 		translate := func(english string) string { return i18n.TextIn(language, english) }

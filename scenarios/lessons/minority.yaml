@@ -4,7 +4,7 @@ goal: See what happens to a lock when two of three servers crash.
 tags: [quorum, minority, partition, split brain]
 questions:
   - What happens when most of the ZooKeeper servers are down?
-  - How many server failures can a cluster of three tolerate?
+  - What is the minimum number of servers that a cluster needs to keep running?
   - How does ZooKeeper prevent split brain?
 source: https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html#sc_quorum
 text: |

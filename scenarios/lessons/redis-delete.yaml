@@ -4,6 +4,7 @@ goal: See how a late release can delete another client's lock.
 tags: [redis, lease, compare and delete]
 questions:
   - Why did my client delete someone else's lock?
+  - Why does unlock say that the lock is not held by the current thread?
   - Why does unlocking need a Lua script and a unique value?
 source:
   - https://github.com/laravel/framework/issues/26213

@@ -4,6 +4,7 @@ goal: See how a partitioned client can lose the lock without knowing it.
 tags: [session expiry, session timeout, partition, two holders]
 questions:
   - What happens to my lock when the session expires?
+  - Do I lose the lock in a network partition?
   - Can two clients hold a ZooKeeper lock at the same time?
   - Why did my ephemeral node disappear by itself while the client was running?
   - Why do I get SessionExpired only after reconnecting?
