@@ -54,7 +54,7 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 	p.Script = append([]scenarios.Step{{Kind: scenarios.Say, Text: found}}, m.script...)
 	p.Scenario, p.Expect, p.Card, p.Text = &s, nil, scenarios.Card{Term: msg.English().T("run.chapter"), Means: found}, ""
 	s.Title, s.Chapter, s.Goal = p.Recipe.Name, msg.English().T("run.chapter"), msg.English().T("run.goal")
-	s.Tags, s.Beside = nil, ""
+	s.Tags, s.Questions, s.Beside = nil, nil, ""
 	if f.What != RuntimeError {
 		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish, Text: f.closingText()})
 	}

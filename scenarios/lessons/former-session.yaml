@@ -2,6 +2,9 @@ title: Stale znodes after a restart
 chapter: Holder failures
 goal: See why a restarted client must not reuse the znode from its previous session.
 tags: [restart, session, ephemeral, two holders]
+questions:
+  - Why does my old ephemeral node still exist after a restart?
+  - Why does my ephemeral node disappear shortly after a restart?
 source: https://issues.apache.org/jira/browse/CURATOR-604
 text: |
   c1 holds the lock, crashes and restarts a second later. Its old znode **still exists**, because

@@ -2,6 +2,9 @@ title: Watching a deleted znode
 chapter: Common recipe bugs
 goal: See the race between listing the queue and setting a watch.
 tags: [race condition, watches, missed wakeup, faulty recipe]
+questions:
+  - What if the previous node is deleted before I set the watch?
+  - Why does my watch never fire, although the lock is free?
 source: https://github.com/Netflix/curator/issues/115
 text: |
   c2 has a slow connection. It calls `getChildren`, finds c1 ahead of it and calls `exists` to watch

@@ -121,6 +121,9 @@ func TestClaimEntries(t *testing.T) {
 	for _, c := range "unique key" {
 		d.press(string(c))
 	}
+	for range scenarios.Search("unique key") {
+		d.press("down")
+	}
 	d.check("the claim", "▸ · A row with a unique key", "Is this claim true?", "True if nothing fails.", "crashed, and its row", "fault = holder-crash")
 	d.press("enter")
 	d.press("enter")
