@@ -6,6 +6,7 @@ questions:
   - Why is my ephemeral node still there?
   - Why is an ephemeral node not deleted immediately after the client is killed?
   - How long does it take to release the lock after a crash?
+  - Why is an ephemeral node not removed until the session is closed or expires?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#Ephemeral+Nodes
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions

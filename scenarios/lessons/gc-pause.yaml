@@ -2,6 +2,10 @@ title: GC pauses and fencing tokens
 chapter: Holder failures
 goal: See how a paused holder can corrupt data, and how fencing prevents it.
 tags: [pause, two holders, fencing token, session expiry]
+questions:
+  - Can a long GC pause make me lose the lock?
+  - What is a fencing token, and do I need one?
+  - How do I stop a former holder from corrupting data?
 source:
   - https://hbase.apache.org/book.html#trouble.rs.runtime.zkexpired
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions
