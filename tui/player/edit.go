@@ -14,6 +14,7 @@ import (
 	"syscall"
 
 	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/check"
 	"lockstep/internal/i18n"
@@ -272,6 +273,10 @@ func wrapWithSource(text string, w int) []string {
 	for line := range strings.SplitSeq(text, "\n") {
 		if !strings.HasPrefix(line, "  ") {
 			lines = append(lines, look.Wrap(line, w)...)
+			continue
+		}
+		if !strings.Contains(text, "^") { // a command, whose path must be shown whole
+			lines = append(lines, strings.Split(ansi.Hardwrap(line, w, true), "\n")...)
 			continue
 		}
 		lines = append(lines, line)

@@ -100,3 +100,10 @@ func TestGuideFitsEveryScreen(t *testing.T) {
 		d.press("ctrl+g", "ctrl+o", "ctrl+l", "esc").expect("creat(", "ctrl+o more")
 	}
 }
+
+func TestLongCommandIsNotCut(t *testing.T) {
+	const command = "  lockstep play ~/.config/lockstep/locks/exercise-crash-persistent/persistent.star"
+	if lines := wrapWithSource(command, 76); len(lines) != 2 || strings.Join(lines, "") != command {
+		t.Errorf("lines = %q", lines)
+	}
+}

@@ -37,7 +37,7 @@ func (introduction) view(m *Model, w, h int) []string {
 		lines = append(lines, look.Wrap(m.look.Transliterate(i18n.WithLabel(m.look.Paint(look.Title, term.Name), term.Means)), w-4)...)
 	}
 	why := m.explanationLines(w - 4)
-	lines = m.look.FitAll(lines, w-4, max(0, min(len(lines)+1, h-2-len(why))))
-	lines = append(lines, why...)
-	return m.fullWidthBox(m.format("title.introduction"), lines[:min(len(lines), max(0, h-2))])
+	why = m.fullWidthBox(m.explanation.Name(), why[:min(len(why), max(0, h/2-2))])
+	lines = m.look.FitAll(lines, w-4, max(0, min(len(lines), h-2-len(why))))
+	return append(m.fullWidthBox(m.format("title.introduction"), lines), why...)
 }
