@@ -16,6 +16,7 @@ var storedMessages = map[string][]string{
 	"display.txt": {"stored."},
 	"faults.txt":  {"answer.", "witness."},
 	"matrix.txt":  {"fault."},
+	"program.txt": {"run.", "violation."},
 	"recipe.txt":  {"entry."},
 	"shell.txt":   {"plan."},
 }
