@@ -143,7 +143,7 @@ func (s site) writePages(ctx context.Context) error {
 			return err
 		}
 		return fillTemplate(w, indexTemplate, indexStyle, homeBundle, "", "{{showcase}}", string(data), "{{index}}", string(index),
-			"{{list}}", list.String(), "{{invitation}}", playgroundLink, "{{languages}}", s.languageLinks("index"))
+			"{{list}}", list.String(), "{{paths}}", pathsHTML(all), "{{invitation}}", playgroundLink, "{{languages}}", s.languageLinks("index"))
 	})
 	for _, e := range all {
 		if err != nil {
