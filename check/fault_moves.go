@@ -60,6 +60,10 @@ func deletable(r *store.Record, locks map[string]int) bool {
 	return false
 }
 
+func (f Fault) breaksOnlyConnection() bool {
+	return f == LostRequest || f == LostReply || f == LostConnection
+}
+
 func (m *model) applyFault(w *world, f Fault, i, arg int) {
 	c, session := &w.clients[i], w.session(i)
 	switch {
@@ -85,7 +89,7 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 			notifications = append(notifications, m.execute(w, i, call, store.Serve).Notifications...)
 		}
 		m.applyServerOp(w, store.Op{Kind: store.Disconnect, Session: session}, false)
-		if w.noteFault(i); f == Restart {
+		if w.noteFault(i, f.breaksOnlyConnection()); f == Restart {
 			m.crash(w, i)
 			c.State, c.restarts, c.clockAdvanced = m.automata[i].States[0], c.restarts+1, false
 			m.applyInput(w, i, client.Input{Kind: client.Start})
@@ -107,7 +111,7 @@ func (m *model) crash(w *world, i int) {
 // closeConnection closes client i's connection from the server's side. Messages that the server has already sent still
 // arrive.
 func (m *model) closeConnection(w *world, i int) {
-	w.noteFault(i)
+	w.noteFault(i, false)
 	for w.clients[i].started = true; w.clients[i].CanReceive; {
 		m.applyInput(w, i, client.Input{Kind: client.Receive})
 	}

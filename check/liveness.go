@@ -106,7 +106,13 @@ func (s *searcher) findLivelock() {
 	for states := range s.components() {
 		entry := slices.Min(states)
 		busy := s.graph.load(int(entry), w).busyClient()
-		if busy >= 0 && !w.releaseIsDue() && s.canSleepOnTime(states) && s.buildComponent(states).fairCycle(entry, true) != nil {
+		if busy < 0 || w.releaseIsDue() {
+			continue
+		}
+		isFair := func() bool { return s.buildComponent(states).fairCycle(entry, true) != nil }
+		if !s.canSleepOnTime(states) {
+			s.result.slowLivelock = s.result.slowLivelock || isFair()
+		} else if isFair() {
 			found = append(found, livelock{entry, busy, slices.Clone(states)})
 		}
 	}

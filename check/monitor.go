@@ -127,13 +127,13 @@ func (m *monitor) inject(f fault.Fault) {
 	switch {
 	case i < 0:
 		for k := range m.history {
-			m.noteFault(k)
+			m.noteFault(k, false)
 		}
 	case f.Kind == fault.Crash:
 		m.noteStop(i)
 	default:
 		m.history[i].sessionExpired = m.history[i].sessionExpired || f.Kind == fault.Expire
-		m.noteFault(i)
+		m.noteFault(i, f.Kind == fault.DropRequest || f.Kind == fault.DropReply || f.Kind == fault.Disconnect)
 	}
 	m.perform(scenarios.Step{Kind: scenarios.Inject, Fault: f})
 	m.inspectServers()
@@ -144,7 +144,7 @@ func (m *monitor) deleteZnode(path string) {
 	operator := len(m.history)
 	m.plan.Job(m.plan.Processes[operator])[2*m.deletions+1].Znode = path
 	m.deletions++
-	m.sawFault = true
+	m.sawFault, m.faultAffectsAll = true, true
 	m.performFor(scenarios.Release, operator)
 }
 

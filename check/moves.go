@@ -143,6 +143,7 @@ func (m *model) apply(w *world, mv move) {
 	if isFault {
 		w.faultsLeft[f]--
 		m.faultsFired[f], w.sawFault = true, w.sawFault || f != Crash
+		w.faultAffectsAll = w.faultAffectsAll || f != Crash && !f.breaksOnlyConnection()
 	}
 	switch mv.kind {
 	case serve:

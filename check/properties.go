@@ -78,6 +78,7 @@ type clientHistory struct {
 
 	requests            int32 // number of requests by the current acquire; counted only if there is a limit
 	acquiring           bool
+	disconnected        bool // a fault has broken the client's connection, which explains its errors
 	sessionExpired      bool
 	wroteStaleTimestamp bool // the client stalled until the timestamp that it wrote had already expired
 	upToDate            bool // the client has seen the account's latest balance
@@ -102,9 +103,10 @@ func (c *clientHistory) lostLock() bool {
 
 // sharedHistory holds the facts about the whole run's past that the properties depend on.
 type sharedHistory struct {
-	account       resource.Account
-	sawFault      bool // a fault that can explain errors has occurred; a client crash does not count
-	outlivedLease bool // a holder has lost a record or its session, or a client wrote an expired timestamp
+	account         resource.Account
+	sawFault        bool // a fault other than a client crash has occurred
+	faultAffectsAll bool // a fault can explain the errors of any client; a broken connection does not count
+	outlivedLease   bool // a holder has lost a record or its session, or a client wrote an expired timestamp
 }
 
 // propertyChecker evaluates the safety properties during a run. The exhaustive search and the simulated runs feed it
@@ -128,10 +130,11 @@ type rules struct {
 	checkTokenOrder bool   // the account must accept the next holder's token even after a znode is deleted
 	goal            goal
 
-	everAcquired bool
-	excusedError bool // an error went unreported because outlivedLease was set
-	sawTimeout   bool
-	peakPermits  [MaxClients]int // most permits in any one hold of each client; a hold on resources counts as all
+	everAcquired  bool
+	excusedError  bool // an error went unreported because outlivedLease was set
+	sawTimeout    bool
+	sawFaultError bool            // an error went unreported because a fault explains it
+	peakPermits   [MaxClients]int // most permits in any one hold of each client; a hold on resources counts as all
 }
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
@@ -174,13 +177,21 @@ func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 			pc.dequeue(i)
 		}
 	case client.Failed:
-		if c.fencedOut {
-			pc.report(violation{kind: UnexpectedError, client: i, fencedOut: true})
-		} else if !pc.sawFault && pc.outlivedLease && !pc.strictErrors {
-			pc.excusedError = true
-		} else if !pc.sawFault {
-			pc.report(violation{kind: UnexpectedError, client: i, failure: e.Failure})
-		}
+		pc.checkFailure(i, e)
+	}
+}
+
+// checkFailure reports a violation if nothing explains the error with which a job or task of client i has failed.
+func (pc *propertyChecker) checkFailure(i int, e *client.Event) {
+	switch c := &pc.history[i]; {
+	case c.fencedOut:
+		pc.report(violation{kind: UnexpectedError, client: i, fencedOut: true})
+	case pc.faultAffectsAll || c.disconnected:
+		pc.sawFaultError = true
+	case pc.outlivedLease && !pc.strictErrors:
+		pc.excusedError = true
+	default:
+		pc.report(violation{kind: UnexpectedError, client: i, failure: e.Failure})
 	}
 }
 
@@ -249,7 +260,7 @@ func sharesResource(a, b client.Hold) bool {
 // noteRequest records that the server executed a request from client i. znode is the request's path, or "".
 func (pc *propertyChecker) noteRequest(i int, znode string, changes []store.Change) {
 	if pc.operatorSet&(1<<i) != 0 {
-		pc.sawFault = true
+		pc.sawFault, pc.faultAffectsAll = true, true
 		pc.noteRemovals(changes, true)
 		return
 	}
@@ -357,8 +368,14 @@ func (pc *propertyChecker) forget(name string, onWriter func(client int)) {
 	}
 }
 
-// noteFault records that client i was affected by a fault and is still running.
-func (pc *propertyChecker) noteFault(i int) {
+// noteFault records that client i was affected by a fault and is still running. If the fault only broke the client's
+// connection, it does not explain the errors of other clients.
+func (pc *propertyChecker) noteFault(i int, onlyConnection bool) {
+	if onlyConnection {
+		pc.history[i].disconnected = true
+	} else {
+		pc.faultAffectsAll = true
+	}
 	pc.sawFault, pc.history[i].shortenedRecords = true, ""
 	pc.dequeue(i)
 }

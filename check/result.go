@@ -68,6 +68,7 @@ type Result struct {
 	Unfired   []Fault // requested faults that were never injected
 
 	coverage
+	tolerance
 	randomOnly        bool
 	hitLimit          bool // the search reached one of the caller's limits
 	unbounded         bool
@@ -132,6 +133,7 @@ func (r *Result) merge(other *Result) {
 	r.Complete, r.Mistake, r.Fencing = r.Complete && other.Complete, other.Mistake, cmp.Or(r.Fencing, other.Fencing)
 	r.everAcquired, r.sawLeases, r.totalPermits = r.everAcquired || other.everAcquired, r.sawLeases || other.sawLeases, max(r.totalPermits, other.totalPermits)
 	r.hitLimit, r.sawTimeout, r.ignoredDelays = other.hitLimit, r.sawTimeout || other.sawTimeout, r.ignoredDelays || other.ignoredDelays
+	r.tolerance.add(other.tolerance)
 	r.holdLimited = r.holdLimited || other.holdLimited
 	r.sampledOrders = r.sampledOrders || other.sampledOrders
 	r.Unreached, r.Unfired = intersect(r.Unreached, other.Unreached), intersect(r.Unfired, other.Unfired)

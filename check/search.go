@@ -175,7 +175,7 @@ func (s *searcher) finishResult(limit string) {
 	r.Complete = limit == "" && r.Mistake == nil
 	r.sawLeases, r.everAcquired, r.sampledOrders = s.sawLeases, s.rules.everAcquired, s.sampledOrders
 	r.excusedError, r.sawTimeout, r.ignoredDelays = s.rules.excusedError, s.rules.sawTimeout, s.abstraction.IgnoreDelays && s.recipe.IgnoresDelays()
-	r.ranked = s.options.ranked
+	r.ranked, r.sawFaultError = s.options.ranked, s.rules.sawFaultError
 	if r.Mistake != nil {
 		return
 	}

@@ -59,10 +59,12 @@ func WorstStatus(outcomes []*Outcome) Status {
 
 // SurveyDetails is like [Outcome.Details], but combines the outcomes of all cases of a [Survey].
 func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
-	first := outcomes[0]
+	first := *outcomes[0]
+	first.Result = new(*first.Result)
 	all := &Outcome{Plan: p, Result: &Result{Unreached: slices.Clone(first.Unreached)}}
 	for _, out := range outcomes {
 		all.Unreached = intersect(all.Unreached, out.Unreached)
+		first.tolerance.add(out.tolerance)
 		for _, reason := range out.reasons() {
 			all.addDoubt(reason)
 		}

@@ -41,6 +41,9 @@ func (out *Outcome) checkVariants(ctx context.Context, sizes [][]*scenarios.Plan
 	if size < 0 {
 		size = len(sizes) - 1
 	}
+	if out.sawLeases || out.randomOnly {
+		out.measureHandover(ctx, sizes[size][0], clients)
+	}
 	o = new(Case).Options(o)
 	o.Requests, o.MostStates = 0, min(cmp.Or(o.MostStates, variantStates), variantStates)
 	if o.Runs >= 0 {
@@ -139,5 +142,9 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(out.sampledOrders, envMsg.T("assume.child-order", "n", store.MaxPermuted))
 	add(out.randomOnly && observesChildOrder(p), envMsg.T("assume.hash-order"))
 	add(out.untriedModes != nil, envMsg.T("assume.modes", "modes", quoteModes(out.untriedModes)))
+	add(ContendingClients(p) > 2, envMsg.T("assume.permits"))
+	add(out.sawFaultError, envMsg.T("assume.fault-errors"))
+	add(out.slowLivelock, envMsg.T("assume.slow-livelock", "pause", longSleep))
+	add(out.slowHandover > 0, envMsg.T("assume.slow-handover", "delay", out.slowHandover))
 	return all
 }

@@ -1,0 +1,72 @@
+package check
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/lock"
+)
+
+// editedRecipe returns a built-in recipe in which the first occurrence of from is replaced.
+func editedRecipe(t *testing.T, name, from, to string) string {
+	t.Helper()
+	r, _ := lock.Find(name)
+	if !strings.Contains(r.Inlined(), from) {
+		t.Fatalf("%s does not contain %q", name, from)
+	}
+	return strings.Replace(r.Inlined(), from, to, 1)
+}
+
+// After a lost reply, this lock commits its row, and every other client fails with a duplicate key from then on.
+func TestLostReplyDoesNotExcuseErrorsOfOtherClients(t *testing.T) {
+	p, err := recipePlan(editedRecipe(t, "table-connection", "begun = begun and got != LOST", "pass"), 2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := Options{Budget: Budget{LostReply: 1}}
+	for engine, r := range map[string]*Result{"search": mustSearch(t, p, o), "random runs": checkWithRandomRuns(t, p, Workload{}, o, 200)} {
+		if r.Mistake == nil || r.Mistake.What != UnexpectedError {
+			t.Fatalf("%s: %s", engine, r.Verdict(p))
+		}
+		checkSavedCounterexample(t, r.Mistake)
+	}
+}
+
+func TestToleratedBehaviorIsListedOnlyWhenItOccurs(t *testing.T) {
+	const livelock, handover, faultError, permit = "pause of 50ms or more", "a waiter needed at least", "error after a fault", "no permit is left"
+	builtIn := func(name string) string { return editedRecipe(t, name, "", "") }
+	for _, test := range []struct {
+		name, recipe string
+		budget       Budget
+		want         string
+	}{
+		{"backoff", readBase(t, "retries/backoff").Inlined(), noFaults, livelock},
+		{"empty release", editedRecipe(t, "redis", "if not give_up(my)", "if False"), noFaults, handover},
+		{"silent release", editedRecipe(t, "redisson", `redis.call("publish", KEYS[2], ARGV[1])`, ""), noFaults, handover},
+		{"lost request", builtIn("queue"), oneLostRequest, faultError},
+		{"semaphore", builtIn("semaphore"), noFaults, permit},
+		{"queue", builtIn("queue"), oneCrash, ""},
+		{"redis", builtIn("redis"), oneCrash, ""},
+		{"redis-wait", builtIn("redis-wait"), noFaults, ""},
+	} {
+		out := checkText(t, test.recipe, Workload{}, Options{Budget: test.budget, Runs: -1})
+		got := strings.Join(out.assumptions(), "\n")
+		for _, text := range []string{livelock, handover, faultError, permit} {
+			if strings.Contains(got, text) != (text == test.want) {
+				t.Errorf("%s: want only %q, but the assumptions are:\n%s", test.name, test.want, got)
+			}
+		}
+	}
+}
+
+func TestSurveyListsWhatAnyCaseTolerated(t *testing.T) {
+	p := builtInPlan(t, "queue", 2)
+	outcomes := []*Outcome{mustCheck(t, p, Workload{}, Options{Runs: -1}), mustCheck(t, p, Workload{}, Options{Budget: oneLostRequest, Runs: -1})}
+	var lines []string
+	for _, d := range SurveyDetails(p, outcomes) {
+		lines = append(lines, d.Lines...)
+	}
+	if got := strings.Join(lines, "\n"); !strings.Contains(got, "error after a fault") || outcomes[0].sawFaultError {
+		t.Errorf("only the survey should mention the error:\n%s", got)
+	}
+}
