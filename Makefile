@@ -8,7 +8,7 @@
 PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock postgresql chromium
 PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 
-.PHONY: all differential spin speed install compat race race-build cross commands deps test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper crowd histories
+.PHONY: all differential mutants spin speed install compat race race-build cross commands deps test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper crowd histories
 
 all: check test
 
@@ -112,6 +112,13 @@ libraries:
 RECIPES = 2000
 differential:
 	go test ./check -run '^TestEnginesAgreeOnGeneratedRecipes$$' -count=1 -v -timeout 2h -check.recipes=$(RECIPES)
+
+# mutants checks that the checker rejects every mutant of the correct built-in locks, or that the mutant is listed in
+# check/testdata/surviving-mutants.txt. make test checks a sample.
+#   make mutants LOCKS='queue|redis'
+LOCKS = .*
+mutants:
+	GOGC=400 go test ./check -run '^TestMutants$$/^($(LOCKS))$$' -count=1 -v -timeout 2h -check.mutants=1
 
 # speed compares the simulator's CPU time with that of the commit BASELINE, on Linux.
 BASELINE = 5b368fb

@@ -15,7 +15,7 @@ import (
 
 var (
 	recipeCount = flag.Int("check.recipes", 120, "number of recipes for TestEnginesAgreeOnGeneratedRecipes")
-	firstSeed   = flag.Uint64("check.seed", 0, "first seed for TestEnginesAgreeOnGeneratedRecipes")
+	firstSeed   = flag.Uint64("check.seed", 0, "first seed for TestEnginesAgreeOnGeneratedRecipes, and seed for the sample of TestMutants")
 )
 
 // recipePlan wraps the text of a recipe in the scenario that "lockstep check" uses for a bare recipe.
