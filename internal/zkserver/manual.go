@@ -17,7 +17,7 @@ type Manual struct{ s *Server }
 
 // NewManual returns a server whose trace begins with the given narration.
 func NewManual(narration string) *Manual {
-	s := New(zkcore.Options{Tick: (30 * time.Minute).Milliseconds(), Refuse: true}, func(string) {})
+	s := New(zkcore.Options{TimeoutRange: zk.TimeoutRange{Min: time.Hour, Max: time.Hour}, Refuse: true}, func(string) {})
 	s.nextSweep = math.MaxInt64
 	s.Record(RecordLimits{Events: math.MaxInt, Clients: math.MaxInt, Locks: math.MaxInt}, narration)
 	return &Manual{s}

@@ -143,7 +143,7 @@ var variants = []struct {
 	{"poll-5", "go python", "", "", "", ""},
 	{"gone-recheck-5", "go", "", "", "", ""},
 	{"static", "go java", "", "", "", "a process for each client"},
-	{"singleton", "go", "", "", "", "a process for each client"},
+	{"one-connection", "go", "", "", "", "a process for each client"},
 	{"no-release", "go", "", cleanup, "", ""},
 	{"single", "go", "go", "", "", "woke 2 waiters"},
 	{"single-retry", "go", "go", exclusion, "", ""},
@@ -263,6 +263,8 @@ func TestOptions(t *testing.T) {
 		}
 		l.Close()
 		expect(t, mustCheck(t, o), exclusion, "predecessor-died")
+		o.Command[1], o.Budget, o.Runs = "correct", &check.Budget{check.Expiry: 1}, 6
+		expect(t, mustCheck(t, o), "", "")
 	})
 }
 

@@ -138,8 +138,9 @@ func (r *run) identify(session int64) *client {
 	if session != 0 {
 		return r.clientAt(r.state().Client(session))
 	}
+	opening := r.alone || r.layout.connectsInOpen || r.clients[len(r.clients)-1].in(trace.NotStarted)
 	for _, matches := range []func(*client) bool{
-		func(c *client) bool { return c.in(trace.NotStarted) },
+		func(c *client) bool { return c.in(trace.NotStarted) || opening && len(c.links) == 0 },
 		func(c *client) bool { return !c.connected() && c.busy() && !c.reconnecting },
 		func(c *client) bool { return !c.connected() && c.fault == expire },
 		(*client).busy,

@@ -13,6 +13,9 @@ import (
 type layout struct {
 	lock    string   // the lock's path in the trace
 	parents []string // znodes that the lock needs but does not create
+
+	connectsInOpen bool // a client connects without waiting for acquire; learned only for a shared port
+
 	// claims holds the claimKey of each znode that acquire creates and that is deleted by the end of release. Other
 	// znodes, such as parents and counters, are meant to stay.
 	claims map[string]bool

@@ -148,6 +148,9 @@ func (out *Outcome) bounds() string {
 	if o.Again > 0 {
 		parts = append(parts, checkText.N("bounds.again", o.Again))
 	}
+	if o.GiveUp > 0 {
+		parts = append(parts, "--give-up "+o.GiveUp.String())
+	}
 	return i18n.JoinClauses(parts...)
 }
 

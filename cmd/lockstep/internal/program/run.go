@@ -246,6 +246,13 @@ func (r *run) open() {
 	if r.wait(func() bool { return !c.busy() || r.stalled() }); c.busy() && !r.over() {
 		r.reportStall()
 	}
+	// Libraries connect in the background. On a shared port, only the order of connections shows whose they are.
+	if r.fixedPort != nil && r.alone {
+		r.wait(func() bool { return len(c.links) > 0 || r.silence(c) > r.quiet })
+		r.layout.connectsInOpen = len(c.links) > 0
+	} else if r.layout.connectsInOpen {
+		r.wait(func() bool { return len(c.links) > 0 || r.silence(c) > r.patience })
+	}
 }
 
 func (r *run) recordOutput(c *client, line string) {

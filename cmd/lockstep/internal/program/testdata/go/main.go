@@ -52,18 +52,16 @@ func main() {
 		} else if strings.HasPrefix(variant, "single") {
 			c.tryAcquire, c.release = l.acquireSingle, l.releaseSingle
 		}
-		if variant == "singleton" {
+		if variant == "one-connection" {
 			c.close = nil
-			return c, nil
 		}
-		_, _, err = conn.Exists(dir)
-		return c, err
+		return c, nil // the library is still connecting
 	})
 }
 
-// connect returns a new connection or, in the variant "singleton", the first one.
+// connect returns a new connection or, in the variant "one-connection", the first one.
 func connect(address string) (conn *zk.Conn, err error) {
-	if variant == "singleton" && first.Load() != nil {
+	if variant == "one-connection" && first.Load() != nil {
 		return first.Load(), nil
 	}
 	conn, _, err = zk.Connect([]string{address}, 10*time.Second, zk.WithLogger(log.New(io.Discard, "", 0)))
