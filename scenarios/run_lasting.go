@@ -16,6 +16,7 @@ import (
 //   - It skips the steps that involve an impaired node, and the faults that would undo the user's.
 //   - It announces the script's remaining faults, so that they are not mistaken for effects of the user's.
 //   - It releases healthy holders whose turn the script did not foresee.
+//   - It stops waiting for clients that poll for something that the fault has prevented.
 
 // injectKeyword precedes the fault of a lasting move in a link.
 const injectKeyword = "inject"
@@ -35,6 +36,9 @@ type lastingState struct {
 	faults   []lastingFault
 	withheld []string // impaired clients that the script would have released
 	lingered bool     // whether the script has paused for an overlap; see adaptStep
+
+	progress trace.Landmark // the latest key event that pollsInVain has seen
+	requests int            // the number of requests up to then
 }
 
 // injectLasting injects the fault of a lasting move. A client that recovers then receives the order that it missed.
@@ -195,4 +199,25 @@ func (r *runner) announceFault() {
 // lasting move, unless the script never releases a lock.
 func (r *runner) releasesHolders() bool {
 	return r.lasting.active && slices.ContainsFunc(r.code, func(in instruction) bool { return in.step != nil && in.step.Kind == Release })
+}
+
+// Clients poll in vain if they send this many requests over this much time, without a key event. Expiries do not count,
+// because a client on a slow link can lose one session after another.
+const (
+	maxVainRequests = 20
+	maxVainTime     = 2 * time.Minute
+)
+
+// pollsInVain reports whether clients seem to poll forever after a lasting move. Such a run never becomes inactive. The
+// routine retries of a lock do not count, because they do not keep a run active.
+func (r *runner) pollsInVain() bool {
+	if !r.lasting.active {
+		return false
+	}
+	t, l := r.backend.Trace(), &r.lasting
+	s, requests := t.Summary(), t.Head().Counts.Total()
+	if last := s.Landmarks[len(s.Landmarks)-1]; last != l.progress && last.Mark != trace.ExpiryMark {
+		l.progress, l.requests = last, requests
+	}
+	return requests-l.requests >= maxVainRequests && s.Active.Sub(l.progress.At) > max(maxVainTime, 4*r.backend.Timing().Timeout)
 }

@@ -172,3 +172,12 @@ func TestSaveWithOneNamedLock(t *testing.T) {
 		t.Errorf("the saved scenario differs at event %d:\n%s", at, &file)
 	}
 }
+
+// The readers poll for a write that the fault prevents.
+func TestLastingFaultEndsEndlessPolling(t *testing.T) {
+	for _, m := range []Move{lastingMove(t, 70, "cut c1"), lastingMove(t, 49, "delay zk3 by 1s")} {
+		if b := mustBranch(t, recordLesson(t, "write", nil), m); b.Stopped != nil || b.Trace.End().Sub(0) > 3*maxVainTime {
+			t.Errorf("%v: the run ends at %v with error %v", m, b.Trace.End(), b.Stopped)
+		}
+	}
+}

@@ -173,7 +173,8 @@ func (s *scan) addChange(e *trace.Event, change trace.Change) {
 		}
 	case *trace.ZnodeChange:
 		sessionEnded := s.fault.Fault == fault.Close || s.count(SessionExpires) > 0
-		if sessionEnded && c.New.Mode == trace.NoZnode && c.Old.Owner != 0 && c.Old.Maker == s.subject {
+		replicated := e.Kind == trace.Recv && e.Msg.Class == trace.Peer // the leader deleted the znode earlier
+		if sessionEnded && !replicated && c.New.Mode == trace.NoZnode && c.Old.Owner != 0 && c.Old.Maker == s.subject {
 			s.add(e, Fact{Kind: ZnodeDeleted, Node: s.subject, Name: c.Key.Path})
 		}
 	case *trace.DutyChange:
