@@ -48,7 +48,7 @@ func (b *builder) headline() (text string, alarm bool) {
 		who := b.trace.Name(c.Owner)
 		if crashed := b.state.Procs[c.Owner].Life == trace.Crashed; crashed && !e.Tied {
 			return msg.T("headline.orphan", "who", who, "entry", e.Name), true
-		} else if crashed && e.Timer != nil {
+		} else if crashed && e.Timer != nil && e.Timer.Left > 0 {
 			return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
 		}
 		if ring := b.view.Deadlock(c.Owner); ring != nil {

@@ -53,8 +53,11 @@ func (x *explainer) notifiedOfTransaction(zxid int64) []trace.Node {
 }
 
 // pendingWatchers returns the clients whose watches a transaction will fire on servers that have not applied it yet.
+// It ignores servers that are down or partitioned, because they may never apply it.
 func (x *explainer) pendingWatchers(zxid int64, changes []trace.Change) []trace.Node {
-	lagging := func(n trace.Node) bool { return x.state.Procs[n].Life != trace.Crashed && x.servers.Zxid(n) < zxid }
+	lagging := func(n trace.Node) bool {
+		return x.state.Procs[n].Life == trace.Alive && !x.servers.CutOff(x.state, n) && x.servers.Zxid(n) < zxid
+	}
 	if !slices.ContainsFunc(x.servers.Nodes, lagging) {
 		return nil
 	}

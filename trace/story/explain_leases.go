@@ -84,7 +84,7 @@ func (k *keyExplainer) isPartitioned(n trace.Node) bool { return k.servers.CutOf
 // partitioned.
 func (k *keyExplainer) explainRemainingLease(n trace.Node, crashed bool) {
 	claim := k.view.ClaimOf(n)
-	if claim == nil || !claim.First {
+	if claim == nil || !claim.First || claim.Ends <= k.state.At { // a server that is down keeps its expired keys
 		return
 	}
 	key := "redis.stays"

@@ -95,10 +95,12 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 		return 6, "frees" + k.publishSuffix(cmd, notified), args
 	case cmd.Aim == trace.ForceDelete:
 		switch {
+		case old.Kind != trace.NoKey && old.Owner != cmd.client:
+			return causeWeight, "wipes.other", args
+		case k.phaseAt(cmd.client, res.handleEvent) == trace.Acquiring: // not a release
+			return k.genericOutcome(cmd, res, args)
 		case old.Kind == trace.NoKey:
 			return 6, "frees.not.gone", args
-		case old.Owner != cmd.client:
-			return causeWeight, "wipes.other", args
 		}
 		return 6, "wipes", args
 	case cmd.Aim == trace.Increment:

@@ -65,17 +65,42 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 			x.add(6, "disconnected.holds", "who", who)
 		}
 	case trace.SessionExpired:
-		key := "expired.learns"
-		switch p.Old.Phase {
-		case trace.Failed: // the process had already stopped using the lock
-			key = "expired.learns.idle"
-		case trace.Acquiring:
-			key = "expired.learns.waiting"
-		case trace.Running:
-			key = "expired.learns.free"
-		}
-		x.add(7, key, "who", who)
+		x.explainExpiredReply(p)
 	}
+}
+
+// explainExpiredReply explains a server's reply that a client's session has expired. The reply is the same for any
+// session that cannot be resumed.
+func (x *explainer) explainExpiredReply(p *trace.ProcChange) {
+	key := "expired.learns"
+	switch state := x.state.Sessions[p.Old.Session].State; {
+	case state == trace.SessionOpen && x.servers.RolesKnown():
+		// A leader refuses a session as soon as it proposes to end it, even if it has no quorum to commit that.
+		x.addToGroup(p.Node, "expired.uncommitted").weight = 8
+		return
+	case state == trace.SessionEnded:
+		key = "expired.closed"
+	case p.Old.Phase == trace.Failed: // the process had already stopped using the lock
+		key = "expired.learns.idle"
+	case p.Old.Phase == trace.Acquiring:
+		key = "expired.learns.waiting"
+	case p.Old.Phase == trace.Running, p.Old.Phase == trace.Idle && p.Old.Holds == "":
+		key = "expired.learns.free"
+	}
+	x.add(7, key, "who", x.name(p.Node))
+}
+
+// phaseAt returns the phase of process n just after the event with the given index.
+func (x *explainer) phaseAt(n trace.Node, event int) trace.ProcPhase {
+	// If the process's state has changed since then, the first change records its earlier phase.
+	for at := event + 1; at < x.cursor.N(); at++ {
+		for _, change := range x.cursor.At(at).Changes {
+			if p, ok := change.(*trace.ProcChange); ok && p.Node == n {
+				return p.Old.Phase
+			}
+		}
+	}
+	return x.state.Procs[n].Phase
 }
 
 // numSessions returns the number of sessions opened so far.

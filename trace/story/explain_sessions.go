@@ -100,6 +100,9 @@ func (x *explainer) wasAnnounced(e *trace.Event) bool {
 // its znode.
 func (x *explainer) explainDeadline(n trace.Node, s trace.Session) {
 	key, remaining, timeout := "deadline", s.Deadline.Sub(x.state.At), time.Duration(s.Timeout)*time.Millisecond
+	if remaining <= 0 { // the step has reached the deadline, and the expiry is explained when it happens
+		return
+	}
 	if x.state.Procs[n].Life == trace.Crashed {
 		key += ".crash"
 	}
@@ -123,7 +126,8 @@ func (x *explainer) explainExpiry(e *trace.Event) {
 	args := []string{"who", x.name(e.Peer), "gone", List(deleted), "names", List(nodeNames(x.cursor, notified)), "timeout", x.teller.Seconds(timeout)}
 	key := "expired.forced"
 	if e.Cause >= 0 {
-		// The cause is the client's last message, unless the expiry was injected as a fault.
+		// The cause is the client's last message, unless the expiry was injected as a fault. It is then the fault or, in an
+		// ensemble, the message that commits it.
 		if last := x.cursor.At(e.Cause); last.Kind != trace.Fault {
 			key = "expired"
 			if x.servers.Replicated() {
@@ -135,6 +139,9 @@ func (x *explainer) explainExpiry(e *trace.Event) {
 			if former {
 				key = "expired.former"
 			}
+			if e.At.Sub(last.At) < timeout && x.expiryWasInjected(e) {
+				key = "expired.forced"
+			}
 			args = append(args, "heard", last.At.String())
 		}
 	}
@@ -143,7 +150,11 @@ func (x *explainer) explainExpiry(e *trace.Event) {
 	case len(deleted) > 0 && len(notified) > 0 && len(x.violations) > 0:
 		x.add(causeWeight, "expired.cause", args...)
 	case len(deleted) > 0 && len(notified) == 0:
-		x.add(8, "expired.gone", args...)
+		if waiters := x.describeUnreachableWaiters(e); waiters != "" {
+			x.addText(8, x.format("deletes", "who", x.name(e.Node), "base", List(deleted)), waiters)
+		} else {
+			x.add(8, "expired.gone", args...)
+		}
 	case len(deleted) > 0:
 		x.add(8, "expired.told", args...)
 	default:
@@ -152,8 +163,26 @@ func (x *explainer) explainExpiry(e *trace.Event) {
 		}
 	}
 	if p.IsHolder() && !x.view.HasLock(e.Peer) {
-		x.add(8, "expired.believes", args...)
+		key = "expired.believes"
+		if slices.Contains(notified, e.Peer) { // of the deletion, but not of the expiry
+			key = "fault.believes"
+		}
+		x.add(8, key, args...)
 	}
+}
+
+// expiryWasInjected reports whether a fault has ordered the client's session to expire since its previous expiry.
+func (x *explainer) expiryWasInjected(expiry *trace.Event) bool {
+	for _, l := range slices.Backward(x.cursor.Trace().Summary().Landmarks) {
+		switch {
+		case l.Event >= expiry.N || l.Node != expiry.Peer:
+		case l.Mark == trace.ExpiryMark:
+			return false
+		case l.Mark == trace.FaultMark && x.cursor.At(l.Event).Fault == fault.Expire:
+			return true
+		}
+	}
+	return false
 }
 
 func (x *explainer) sessionTimeout(session int64) time.Duration {

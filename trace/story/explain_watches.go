@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -36,7 +37,11 @@ func (x *explainer) explainChanges(e, request *trace.Event) bool {
 		if len(x.violations) > 0 && (len(notified) > 0 || owner != trace.NoNode) {
 			weight = causeWeight
 		}
-		x.addText(weight, deletion, x.format(x.plural(key, len(notified)), args...))
+		effect := x.format(x.plural(key, len(notified)), args...)
+		if len(notified) == 0 {
+			effect = cmp.Or(x.describeUnreachableWaiters(e), effect)
+		}
+		x.addText(weight, deletion, effect)
 	case len(notified) == 0:
 		return false
 	case m.Op == trace.Create && x.watchedDirectly(m.Path):
@@ -75,6 +80,25 @@ func (x *explainer) unawareOwner(e, request *trace.Event, notified []trace.Node)
 	return trace.NoNode
 }
 
+// describeUnreachableWaiters returns a sentence about the clients that still wait for a znode that e deletes, or "" if
+// there are none. The caller must have found that e notifies no client.
+func (x *explainer) describeUnreachableWaiters(e *trace.Event) string {
+	var waiters []trace.Node
+	for n, p := range x.state.Procs {
+		deletesAwaited := func(change trace.Change) bool {
+			z, ok := change.(*trace.ZnodeChange)
+			return ok && z.New.Mode == trace.NoZnode && z.Key.Path == p.WaitOn
+		}
+		if p.Waits() && x.state.Sessions[p.Session].State == trace.SessionOpen && slices.ContainsFunc(e.Changes, deletesAwaited) {
+			waiters = append(waiters, trace.Node(n))
+		}
+	}
+	if len(waiters) == 0 {
+		return ""
+	}
+	return x.format(x.plural("fires.unreachable", len(waiters)), "names", List(nodeNames(x.cursor, waiters)))
+}
+
 // watchedDirectly reports whether the znode at path has a data or existence watch. It also reports true if a watch of
 // any kind fired on that path in this step.
 func (x *explainer) watchedDirectly(path string) bool {
@@ -85,19 +109,8 @@ func (x *explainer) watchedDirectly(path string) bool {
 // describeDeletion returns a sentence about a delete request. It calls the deletion a release only if the client was
 // releasing a lock when the request arrived.
 func (x *explainer) describeDeletion(request *trace.Event) string {
-	phase := x.state.Procs[request.Peer].Phase
-	// If the client's state has changed since the request, the first change records its earlier phase.
-search:
-	for n := request.N + 1; n < x.cursor.N(); n++ {
-		for _, change := range x.cursor.At(n).Changes {
-			if p, ok := change.(*trace.ProcChange); ok && p.Node == request.Peer {
-				phase = p.Old.Phase
-				break search
-			}
-		}
-	}
 	key := "deletes"
-	if phase == trace.Releasing {
+	if x.phaseAt(request.Peer, request.N) == trace.Releasing {
 		key += ".releasing"
 	}
 	return x.format(key, "who", x.name(request.Peer), "base", ShortName(request.Msg.Path))

@@ -1,6 +1,7 @@
 package told
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -39,7 +40,7 @@ func (e *End) outcome() (text string, failed bool) {
 	case r.AcquireError != "":
 		return AcquireFailure(r), true
 	case len(r.Violations) > 0 && !e.overlapIsHarmless():
-		return e.format("outcome.broken", "n", strconv.Itoa(r.MaxHolders)), true
+		return e.format("outcome.broken", "n", strconv.Itoa(e.largestOverlap())), true
 	case len(r.Waiting) > 0 && len(holders) > 0:
 		return e.format("outcome.queued", "holders", story.List(holders), "who", story.List(r.Waiting)), false
 	case len(r.Waiting) > 0:
@@ -49,9 +50,27 @@ func (e *End) outcome() (text string, failed bool) {
 	case len(r.Acquired) == 0:
 		return e.format("outcome.unused"), false
 	case len(r.Violations) > 0:
-		return e.format("outcome.overlap", "n", strconv.Itoa(r.MaxHolders)), false
+		return e.format("outcome.overlap", "n", strconv.Itoa(e.largestOverlap())), false
 	}
 	return e.format("outcome.holds"), false
+}
+
+// largestOverlap returns the largest number of clients in a violation. If a lock has several permits, more clients may
+// have shared it legitimately at another time.
+func (e *End) largestOverlap() (n int) {
+	if e.Result.MaxHolders > slices.Max(slices.Collect(maps.Values(e.Trace.Places))) {
+		return e.Result.MaxHolders
+	}
+	c := e.Trace.Cursor()
+	for _, l := range e.Trace.Summary().Landmarks {
+		if l.Mark != trace.AcquiredMark {
+			continue
+		}
+		if c.Seek(l.Event + 1); e.Trace.ExceedsPermits(c.State().Procs) {
+			n = max(n, min(len(c.State().Holders()), e.Result.MaxHolders))
+		}
+	}
+	return n
 }
 
 // overlapIsHarmless reports whether overlapping holders are acceptable in this run. That is the case if the lock is the
