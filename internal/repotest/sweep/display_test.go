@@ -3,6 +3,8 @@ package sweep
 import (
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/trace/story"
+	"lockstep/tui/look"
 	"lockstep/tui/told"
 )
 
@@ -29,13 +31,15 @@ func show(rec *scenarios.Recording, preview string) *display {
 	if len(rec.Moves) > 0 {
 		d.branch = rec.Moves[0].At
 	}
-	w, layout := told.NewWalkthrough(rec, nil), scene.NewLayout(rec.Trace)
-	for i, s := range w.Steps() {
+	c, teller, layout := rec.Trace.Cursor(), story.Of(rec.Trace), scene.NewLayout(rec.Trace)
+	for i, s := range rec.Stops() {
 		if s.N > d.branch {
-			d.steps = append(d.steps, step{s.Stop, i + 1, s.Why, layout.At(s.Moment.Cursor, s.From)})
+			c.Seek(s.N)
+			d.steps = append(d.steps, step{s, i + 1, s.Explain(teller, c), layout.At(c, s.From)})
 		}
 	}
-	for _, part := range w.Summary(true) {
+	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
+	for _, part := range end.Summary(true) {
 		d.summary = append(d.summary, part.Text)
 	}
 	return d

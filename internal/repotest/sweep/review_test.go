@@ -14,7 +14,7 @@ import (
 
 var (
 	seed      = flag.Uint64("sweep.seed", 1, "seed for drawing experiments")
-	reviewDir = flag.String("sweep.review", "", "directory in which to write experiments for review")
+	reviewDir = flag.String("sweep.review", "", "directory in which to write experiments for review, or those with false statements")
 	reviewN   = flag.Int("sweep.n", 3, "number of experiments to write for review")
 )
 
@@ -31,23 +31,30 @@ func TestWriteForReview(t *testing.T) {
 	if dir == "" {
 		dir = t.TempDir()
 	}
+	for written := map[string]bool{}; len(written) < *reviewN; {
+		x := drawExperiment(t, rng, maxClients)
+		if rec, preview := x.run(t); rec != nil {
+			writeForReview(t, dir, x, show(rec, preview))
+			written[x.String()] = true
+		}
+	}
+}
+
+// writeForReview writes the file of one experiment.
+func writeForReview(t *testing.T, dir string, x experiment, d *display) {
+	t.Helper()
+	text, name := reviewText(x, d), fmt.Sprintf("%s %s=%s.txt", x.lesson, x.param, x.value)
+	if x.base != nil {
+		name = fmt.Sprintf("%s %d %s.txt", x.lesson, x.step+1, x.fault.Text)
+	}
+	if !strings.Contains(text, "NARRATION") || !strings.Contains(text, "=>") {
+		t.Errorf("%v: no narration or no events:\n%s", x, text)
+	}
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		t.Fatal(err)
 	}
-	for written := 0; written < *reviewN; {
-		x := drawExperiment(t, rng, maxClients)
-		rec, preview := x.run(t)
-		if rec == nil {
-			continue
-		}
-		text := reviewText(x, show(rec, preview))
-		if !strings.Contains(text, "NARRATION") || !strings.Contains(text, "=>") {
-			t.Errorf("%v: no narration or no events:\n%s", x, text)
-		}
-		written++
-		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("%02d-%s.txt", written, x.lesson)), []byte(text), 0o666); err != nil {
-			t.Fatal(err)
-		}
+	if err := os.WriteFile(filepath.Join(dir, strings.ReplaceAll(name, " ", "_")), []byte(text), 0o666); err != nil {
+		t.Fatal(err)
 	}
 }
 

@@ -1,0 +1,326 @@
+package sweep
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/trace"
+)
+
+// This file derives the truth about a run from its raw events. It must not use trace/view, trace/story, or the state
+// and summary that package trace computes, because the display is built on those.
+
+// A verb says what happened in a fact.
+type verb int
+
+const (
+	requests verb = iota
+	acquires
+	overlaps // holds a lock when an acquisition exceeds its permits
+	releases
+	fails
+	disconnects
+	reconnects
+	learnsOfExpiry
+	losesSession
+	losesLease // on the server in fact.what
+	creates    // the znode in fact.what
+	losesZnode // the znode in fact.what, which it had created, is deleted
+	setsKey
+	losesKey
+	isRefused  // a server refuses its request, or answers with an error
+	isNotified // a server sends it a notification about fact.what
+	wakes      // receives a notification about fact.what
+	losesRequest
+	losesReply
+	writes // to the protected resource
+	writeIsRejected
+	suffers // the fault in fact.what
+	leads
+	isPromoted
+)
+
+// A fact is something that happened to a node.
+type fact struct {
+	who      string
+	verb     verb
+	what     string
+	event    int
+	at       trace.Time
+	watchers []string // for losesZnode, the clients that watched the znode or its parent's children
+}
+
+// A fold is the state of a run after some of its events, with the facts so far.
+type fold struct {
+	names   []string
+	permits map[string]int
+
+	events   int
+	now      trace.Time
+	facts    []fact
+	procs    map[string]trace.Proc
+	duties   map[string]trace.Duty
+	sessions map[int64]trace.Session
+	watches  map[trace.WatchKey]bool
+	keys     map[trace.KeyKey]trace.Key
+	znodes   map[string]trace.Znode // the committed tree: a change counts from when the first server applies it
+	created  map[znodeID]bool
+
+	requests, notifications, messages, maxHolders int
+}
+
+// A znodeID distinguishes successive znodes with the same path.
+type znodeID struct {
+	path  string
+	czxid int64
+}
+
+func newFold(t *trace.Trace) *fold {
+	f := &fold{permits: t.Places, procs: map[string]trace.Proc{}, duties: map[string]trace.Duty{}, sessions: map[int64]trace.Session{},
+		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{}}
+	for _, n := range t.Nodes {
+		f.names = append(f.names, n.Name)
+	}
+	return f
+}
+
+// rawEvents returns all the events of a trace.
+func rawEvents(t *trace.Trace) []trace.Event {
+	events, c := make([]trace.Event, t.Len()), t.Cursor()
+	for n := range events {
+		events[n] = c.At(n)
+	}
+	return events
+}
+
+// advance applies those of the events that f has not seen yet, and returns f.
+func (f *fold) advance(events []trace.Event) *fold {
+	for ; f.events < len(events); f.events++ {
+		e := &events[f.events]
+		f.now = e.At
+		f.applyEvent(e)
+		for _, change := range e.Changes {
+			f.applyChange(change)
+		}
+	}
+	return f
+}
+
+func (f *fold) name(n trace.Node) string {
+	if n == trace.NoNode {
+		return ""
+	}
+	return f.names[n]
+}
+
+func (f *fold) note(n trace.Node, v verb, what string) {
+	f.facts = append(f.facts, fact{who: f.name(n), verb: v, what: what, event: f.events, at: f.now})
+}
+
+func (f *fold) applyEvent(e *trace.Event) {
+	switch m := &e.Msg; {
+	case e.Kind == trace.Send:
+		f.applySend(e.Peer, m)
+	case e.Kind == trace.Recv && m.Class == trace.Notice:
+		f.note(e.Node, wakes, m.Path)
+	case e.Kind == trace.Lost && m.Class == trace.Request:
+		f.note(e.Peer, losesRequest, "")
+	case e.Kind == trace.Lost && m.Class == trace.Reply:
+		f.note(e.Node, losesReply, "")
+	case e.Kind == trace.Expired && e.Key == "":
+		f.note(e.Peer, losesSession, "")
+	case e.Kind == trace.Expired:
+		f.note(e.Peer, losesLease, f.name(e.Node))
+	case e.Kind == trace.Fault:
+		f.note(e.Node, suffers, e.Fault.String())
+	}
+}
+
+func (f *fold) applySend(to trace.Node, m *trace.Msg) {
+	switch m.Class {
+	case trace.Request:
+		f.requests++
+		f.messages++
+	case trace.Reply:
+		f.messages++
+		if m.Err != "" {
+			f.note(to, isRefused, m.Path)
+		}
+	case trace.Notice:
+		f.notifications++
+		f.messages++
+		f.note(to, isNotified, m.Path)
+	case trace.Accessed:
+		if m.Err != "" {
+			f.note(to, writeIsRejected, "")
+		} else if m.Op == trace.Set {
+			f.note(to, writes, "")
+		}
+	}
+}
+
+func (f *fold) applyChange(change trace.Change) {
+	switch c := change.(type) {
+	case *trace.ProcChange:
+		f.applyProc(c)
+	case *trace.ZnodeChange:
+		f.applyZnode(c.Key.Path, c.Old, c.New)
+	case *trace.SessionChange:
+		f.sessions[c.ID] = c.New
+	case *trace.WatchChange:
+		f.watches[c.Key] = c.Armed
+	case *trace.KeyChange:
+		f.keys[c.Key] = c.New
+		for n, name := range f.names {
+			if ownsKey(name, c.New) {
+				f.note(trace.Node(n), setsKey, f.name(c.Key.Server))
+			} else if ownsKey(name, c.Old) {
+				f.note(trace.Node(n), losesKey, f.name(c.Key.Server))
+			}
+		}
+	case *trace.DutyChange:
+		f.duties[f.name(c.Server)] = c.New
+		if c.New.Kind == trace.Leading {
+			f.note(c.Server, leads, "")
+		} else if c.New.Kind == trace.Master && c.Old.Kind == trace.Replica {
+			f.note(c.Server, isPromoted, "")
+		}
+	}
+}
+
+var (
+	phaseVerbs = map[trace.ProcPhase]verb{trace.Acquiring: requests, trace.Releasing: releases, trace.Failed: fails}
+	viewVerbs  = map[trace.View]verb{trace.Disconnected: disconnects, trace.Connected: reconnects, trace.SessionExpired: learnsOfExpiry}
+)
+
+func (f *fold) applyProc(c *trace.ProcChange) {
+	f.procs[f.name(c.Node)] = c.New
+	if v, ok := phaseVerbs[c.New.Phase]; ok && c.New.Phase != c.Old.Phase {
+		f.note(c.Node, v, "")
+	}
+	if v, ok := viewVerbs[c.New.View]; ok && c.New.View != c.Old.View && c.Old.View != trace.Connecting {
+		f.note(c.Node, v, "")
+	}
+	if len(c.New.Holds) > len(c.Old.Holds) {
+		f.note(c.Node, acquires, c.New.Part.Lock)
+		conflicting := f.conflicting()
+		f.maxHolders = max(f.maxHolders, len(conflicting))
+		for _, name := range conflicting {
+			f.note(trace.Node(slices.Index(f.names, name)), overlaps, "")
+		}
+	}
+}
+
+func (f *fold) applyZnode(path string, before, after trace.Znode) {
+	current, exists := f.znodes[path]
+	switch id := (znodeID{path, after.Czxid}); {
+	case after.Mode != trace.NoZnode && !f.created[id]:
+		f.created[id], f.znodes[path] = true, after
+		f.note(after.Maker, creates, path)
+	case after.Mode == trace.NoZnode && exists && current.Czxid == before.Czxid:
+		delete(f.znodes, path)
+		f.note(before.Maker, losesZnode, path)
+		f.facts[len(f.facts)-1].watchers = f.clients(func(name string) bool {
+			return f.hasWatch(name, path, false) || f.hasWatch(name, path[:max(1, strings.LastIndex(path, "/"))], true)
+		})
+	}
+}
+
+// ownsKey reports whether a key or row contains a token of the client, or a database lock is granted to it. A row
+// keeps its text when its lease expires, but loses its owner.
+func ownsKey(client string, k trace.Key) bool {
+	return k.Owner != trace.NoNode && slices.ContainsFunc(strings.Fields(k.Text), func(word string) bool {
+		return strings.HasPrefix(word, client+"#") || k.Kind == trace.HeldLock && strings.TrimSuffix(word, ",") == client
+	})
+}
+
+// clients returns the names of the nodes that satisfy a condition.
+func (f *fold) clients(match func(name string) bool) []string {
+	return slices.DeleteFunc(slices.Clone(f.names), func(name string) bool { return !match(name) })
+}
+
+// believes reports whether a client thinks that it holds a lock.
+func (f *fold) believes(client string) bool {
+	p := f.procs[client]
+	return p.Holds != "" && !f.crashed(client) && p.View != trace.SessionExpired && p.View != trace.SessionClosed
+}
+
+func (f *fold) crashed(node string) bool { return f.procs[node].Life == trace.Crashed }
+
+// wants reports whether a client is inside acquire.
+func (f *fold) wants(client string) bool {
+	return f.procs[client].Phase == trace.Acquiring && !f.crashed(client)
+}
+
+// waits reports whether a client is blocked.
+func (f *fold) waits(client string) bool { return f.procs[client].Waiting && !f.crashed(client) }
+
+// conflicting returns the clients that think they hold a lock of which too many permits are taken.
+func (f *fold) conflicting() (all []string) {
+	for lock, total := range f.permits {
+		taken := map[string]int{}
+		for _, client := range f.clients(f.believes) {
+			for hold := range strings.FieldsSeq(string(f.procs[client].Holds)) {
+				if name, share, shared := strings.Cut(hold, "="); name == lock && shared {
+					n, _ := strconv.Atoi(share)
+					taken[client] = max(taken[client], n)
+				} else if name == lock {
+					taken[client] = total
+				}
+			}
+		}
+		sum := 0
+		for _, n := range taken {
+			sum += n
+		}
+		if sum > total {
+			all = slices.AppendSeq(all, maps.Keys(taken))
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(all)))
+}
+
+// hasWatch reports whether a server has a watch for the client on a znode or on its children. A crashed server has none.
+func (f *fold) hasWatch(client, path string, children bool) bool {
+	for w, armed := range f.watches {
+		if armed && w.Path == path && (w.Kind == trace.ChildWatch) == children && f.name(f.sessions[w.Session].Client) == client && !f.crashed(f.name(w.Server)) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasEntry reports whether the servers store a znode, key or row for the client.
+func (f *fold) hasEntry(client string) bool {
+	for _, z := range f.znodes {
+		if f.name(z.Maker) == client {
+			return true
+		}
+	}
+	for _, k := range f.keys {
+		if ownsKey(client, k) {
+			return true
+		}
+	}
+	return false
+}
+
+// uncontested reports whether the servers clearly grant the client its only lock: no other client has an entry, and
+// its own is a znode of its current session or a key on every master.
+func (f *fold) uncontested(client string) bool {
+	if len(f.permits) != 1 || !slices.Equal(f.clients(f.hasEntry), []string{client}) {
+		return false
+	}
+	for _, z := range f.znodes {
+		if f.name(z.Maker) == client && z.Owner == f.procs[client].Session {
+			return true
+		}
+	}
+	copies := map[string]bool{}
+	for at, k := range f.keys {
+		copies[f.name(at.Server)] = copies[f.name(at.Server)] || ownsKey(client, k)
+	}
+	return len(f.keys) > 0 && len(f.clients(func(server string) bool { return f.duties[server].Kind == trace.Master && !copies[server] })) == 0
+}

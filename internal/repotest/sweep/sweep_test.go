@@ -1,0 +1,137 @@
+package sweep
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+var (
+	all     = flag.Bool("sweep.all", false, "inject every offered fault at every step")
+	samples = flag.Int("sweep.faults", 6, "number of random faults for each lesson, unless -sweep.all is set")
+)
+
+// A report adds up the audits of many experiments.
+type report struct {
+	sync.Mutex
+	lessons, experiments int
+	checked              map[kind]int
+	unchecked            map[string]int
+	findings             map[string][]string // by class
+}
+
+func (r *report) add(x experiment, a *audit) {
+	r.Lock()
+	defer r.Unlock()
+	r.experiments++
+	for k, n := range a.checked {
+		r.checked[k] += n
+	}
+	for surface, n := range a.unchecked {
+		r.unchecked[surface] += n
+	}
+	for _, f := range a.findings {
+		r.findings[f.class] = append(r.findings[f.class], fmt.Sprintf("%q\n\t\tat step %d of %v", f.text, f.step, x))
+	}
+}
+
+// experimentsOf returns the experiments to run on a lesson: each parameter at its bounds, and all or some of the faults.
+func experimentsOf(t *testing.T, lesson string) []experiment {
+	maxClients, base := 8, recordLesson(t, lesson)
+	var faults []experiment
+	if *all {
+		maxClients = 100
+		for step := range base.Stops() {
+			faults = append(faults, faultsAt(t, base, step)...)
+		}
+	} else {
+		rng := rand.New(rand.NewPCG(*seed, uint64(slices.Index(scenarios.Names(), lesson))))
+		for range *samples {
+			if offered := faultsAt(t, base, rng.IntN(len(base.Stops()))); len(offered) > 0 {
+				faults = append(faults, pick(rng, offered))
+			}
+		}
+	}
+	return append(faults, paramBounds(t, lesson, maxClients)...)
+}
+
+// TestSweep checks the display of experiments on every lesson against their raw events.
+func TestSweep(t *testing.T) {
+	r := &report{checked: map[kind]int{}, unchecked: map[string]int{}, findings: map[string][]string{}}
+	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
+	for _, lesson := range scenarios.Names() {
+		t.Run(lesson, func(t *testing.T) {
+			r.lessons++
+			t.Parallel()
+			for _, x := range experimentsOf(t, lesson) {
+				rec, preview := x.run(t)
+				if rec == nil {
+					continue
+				}
+				var base *trace.Trace
+				if x.base != nil {
+					base = x.base.Trace
+				}
+				d := show(rec, preview)
+				a := auditDisplay(d, base)
+				r.add(x, a)
+				if len(a.findings) > 0 && *reviewDir != "" {
+					writeForReview(t, *reviewDir, x, d)
+				}
+			}
+		})
+	}
+}
+
+// requiredKinds lists the topics that must be checked on each surface, so that the sweep cannot pass because it no
+// longer recognizes the text.
+var requiredKinds = map[string][]string{
+	"preview":   {holding, waiting, deleting, failing, timing},
+	"headline":  {holding, waiting, notifying, failing, timing},
+	"narration": {holding, waiting, notifying, deleting, failing, counting, timing},
+	"picture":   {holding, waiting, notifying, deleting, failing, counting},
+	"summary":   {holding, waiting, failing, counting},
+	"quiz":      {answering},
+}
+
+func (r *report) print(t *testing.T) {
+	t.Logf("%d experiments on %d lessons", r.experiments, r.lessons)
+	for _, surface := range slices.Sorted(maps.Keys(requiredKinds)) {
+		var counts []string
+		for _, topic := range requiredKinds[surface] {
+			n := r.checked[kind{surface, topic}]
+			counts = append(counts, fmt.Sprintf("%s: %d", topic, n))
+			if n == 0 && r.lessons == len(scenarios.Names()) {
+				t.Errorf("%s: no statement about %s was checked", surface, topic)
+			}
+		}
+		t.Logf("%s checks: %s; messages without a rule: %d", surface, strings.Join(counts, ", "), r.unchecked[surface])
+	}
+	const maxExamples = 3
+	for _, class := range slices.Sorted(maps.Keys(r.findings)) {
+		found := r.findings[class]
+		t.Errorf("%d false statements in %s, such as:\n\t%s", len(found), class, strings.Join(found[:min(maxExamples, len(found))], "\n\t"))
+	}
+}
+
+// A rule must not silently stop applying when a message is renamed.
+func TestRulesNameExistingMessages(t *testing.T) {
+	for _, s := range [][]*surface{{previews, previewClauses}, {headlines}, {narrations}, {situations}, {summaries}} {
+		patterns := slices.Concat(s[0].grammar.patterns, s[len(s)-1].grammar.patterns)
+		for _, r := range s[0].rules {
+			for keys := range strings.FieldsSeq(r.keys) {
+				if !slices.ContainsFunc(patterns, func(p pattern) bool { return rule{keys: keys}.covers(p.key) }) {
+					t.Errorf("%s: no message matches %s", s[0].name, keys)
+				}
+			}
+		}
+	}
+}
