@@ -120,6 +120,12 @@ LOCKS = .*
 mutants:
 	GOGC=400 go test ./check -run '^TestMutants$$/^($(LOCKS))$$' -count=1 -v -timeout 2h -check.mutants=1
 
+# sweep checks what each lesson displays against the raw events, for every offered fault and parameter bound.
+.PHONY: sweep
+LESSONS = .*
+sweep:
+	go test ./internal/repotest/sweep -run '^TestSweep$$/^($(LESSONS))$$' -count=1 -v -timeout 1h -sweep.all
+
 # speed compares the simulator's CPU time with that of the commit BASELINE, on Linux.
 BASELINE = 5b368fb
 speed:

@@ -93,6 +93,11 @@ func (x *explainer) describeUnreachableWaiters(e *trace.Event) string {
 			waiters = append(waiters, trace.Node(n))
 		}
 	}
+	for n := range x.state.InFlight { // an earlier notification may still be on its way
+		if sent := x.cursor.At(n); sent.Msg.Class == trace.Notice {
+			waiters = slices.DeleteFunc(waiters, func(w trace.Node) bool { return w == sent.Peer })
+		}
+	}
 	if len(waiters) == 0 {
 		return ""
 	}
