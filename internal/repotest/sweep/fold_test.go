@@ -35,6 +35,7 @@ const (
 	wakes      // receives a notification about fact.what
 	losesRequest
 	losesReply
+	losesNotification
 	writes // to the protected resource
 	writeIsRejected
 	suffers // the fault in fact.what
@@ -129,6 +130,8 @@ func (f *fold) applyEvent(e *trace.Event) {
 		f.note(e.Peer, losesRequest, "")
 	case e.Kind == trace.Lost && m.Class == trace.Reply:
 		f.note(e.Node, losesReply, "")
+	case e.Kind == trace.Lost && m.Class == trace.Notice:
+		f.note(e.Node, losesNotification, "")
 	case e.Kind == trace.Expired && e.Key == "":
 		f.note(e.Peer, losesSession, "")
 	case e.Kind == trace.Expired:

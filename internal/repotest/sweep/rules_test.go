@@ -131,7 +131,7 @@ var headlineRules = []rule{
 	}},
 }
 
-// awaitsNotification reports whether more notifications have been sent to a client than it has received.
+// awaitsNotification reports whether a notification is on its way to a client.
 func (f *fold) awaitsNotification(client string) bool {
 	balance := map[verb]int{}
 	for _, fact := range f.facts {
@@ -139,7 +139,7 @@ func (f *fold) awaitsNotification(client string) bool {
 			balance[fact.verb]++
 		}
 	}
-	return balance[isNotified] > balance[wakes]
+	return balance[isNotified] > balance[wakes]+balance[losesNotification]
 }
 
 var narrationRules = []rule{
