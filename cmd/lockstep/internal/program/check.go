@@ -112,14 +112,14 @@ func Check(ctx context.Context, o Options) (*Outcome, error) {
 	if err := ch.learnLayout(ctx, ch.host); err != nil {
 		return nil, err
 	}
-	out := &Outcome{options: o}
+	out := &Outcome{options: ch.Options, layout: ch.layout}
 	if o.Schedule != nil {
 		ch.stopHost()
 		ch.confirm(ctx, out, o.Schedule, "")
 	} else {
 		ch.searchAndConfirm(ctx, out)
 	}
-	out.parents, out.isolated, out.noTimeouts = ch.layout.parents, ch.isolation > sharedProcess, ch.noTimeouts.Load()
+	out.isolated, out.noTimeouts = ch.isolation > sharedProcess, ch.noTimeouts.Load()
 	return out, context.Cause(ctx)
 }
 

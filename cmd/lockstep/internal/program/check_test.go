@@ -249,6 +249,15 @@ func TestOptions(t *testing.T) {
 		o.Isolate, o.Runs = true, 4
 		expect(t, mustCheck(t, o), "", "")
 	})
+	t.Run("release closes the session", func(t *testing.T) {
+		t.Parallel()
+		o := options(lock, "closes")
+		o.Budget, o.Runs = new(check.Budget), 12
+		out := mustCheck(t, o)
+		if expect(t, out, "", ""); out.Report().Rounds != 1 {
+			t.Errorf("checked %d rounds, want 1", out.Report().Rounds)
+		}
+	})
 	t.Run("listen", func(t *testing.T) {
 		t.Parallel()
 		l, err := net.Listen("tcp", "127.0.0.1:0")

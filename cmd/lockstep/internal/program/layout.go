@@ -14,6 +14,7 @@ type layout struct {
 	lock    string   // the lock's path in the trace
 	parents []string // znodes that the lock needs but does not create
 
+	singleUse      bool // release closes the session, and a second acquire fails
 	connectsInOpen bool // a client connects without waiting for acquire; learned only for a shared port
 
 	// claims holds the claimKey of each znode that acquire creates and that is deleted by the end of release. Other
@@ -52,7 +53,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 	p := ch.confirmPace()
 	p.alone, p.showOutput = true, false
 	for retry := false; ; retry = true {
-		r, err := ch.runAlone(ctx, h, p, retry)
+		r, err := ch.runAlone(ctx, h, p, retry, 1)
 		if err != nil {
 			return err
 		}
@@ -69,21 +70,27 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 			ch.layout.parents = append(ch.layout.parents, missing)
 		case len(r.steps) == 1 && r.violation != nil:
 			return c.process.errorf("the program could not open a client: %s", r.violation.explanation[0])
+		case r.violation == nil && !c.connected(): // release has closed the session
+			again, err := ch.runAlone(ctx, h, p, true, 2)
+			if err == nil && again.violation != nil {
+				ch.layout.singleUse, ch.Rounds = true, 1
+			}
+			return err
 		default:
 			return nil
 		}
 	}
 }
 
-// runAlone runs one client in h or, for a retry, in a new process, because the failure may have left state behind.
-func (ch *checker) runAlone(ctx context.Context, h *host, p pace, retry bool) (r *run, err error) {
+// runAlone runs one client in h or, for a retry, in a new process, because the earlier run may have left state behind.
+func (ch *checker) runAlone(ctx context.Context, h *host, p pace, retry bool, rounds int) (r *run, err error) {
 	if retry {
 		if h, err = ch.startHost(ctx, 1); err != nil {
 			return nil, err
 		}
 		defer h.stop()
 	}
-	return ch.execute(ctx, h, p, nil, plainStrategy(1)), context.Cause(ctx)
+	return ch.execute(ctx, h, p, nil, plainStrategy(rounds)), context.Cause(ctx)
 }
 
 // learn sets the lock and the claims from the trace of a single client. It returns a znode that the client needed but

@@ -25,7 +25,7 @@ type Outcome struct {
 	totals
 	options    Options
 	rejected   []property // violations that did not recur
-	parents    []string
+	layout     layout
 	isolated   bool
 	noTimeouts bool
 }
@@ -159,7 +159,10 @@ func (out *Outcome) assumptions() []string {
 	if !out.isolated && out.Finding == nil && out.options.Schedule == nil {
 		all = append(all, msg.T("assume.shared"))
 	}
-	for _, path := range out.parents {
+	if out.layout.singleUse {
+		all = append(all, msg.T("assume.single-use"))
+	}
+	for _, path := range out.layout.parents {
 		all = append(all, msg.T("assume.parent", "path", path))
 	}
 	if out.options.Clients == 1 {

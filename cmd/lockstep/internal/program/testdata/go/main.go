@@ -52,6 +52,9 @@ func main() {
 		} else if strings.HasPrefix(variant, "single") {
 			c.tryAcquire, c.release = l.acquireSingle, l.releaseSingle
 		}
+		if variant == "closes" {
+			c.release = func() error { defer c.close(); return l.release() }
+		}
 		if variant == "one-connection" {
 			c.close = nil
 		}
