@@ -8,6 +8,7 @@ import (
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
+	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -123,19 +124,12 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 	if pace.relaxed {
 		p.World.Redis.Lease, bounds.maxHolds = longLease, slices.Repeat([]time.Duration{longLease / 2}, len(p.Processes))
 	}
-	deletions := 0
-	for _, mv := range c.path {
-		if f, ok := mv.fault(); ok && f == Deletion {
-			deletions++
-		}
-	}
-	mon, err := newMonitor(p, newRules(p, o), bounds, 1, deletions)
+	r, err := m.newReplay(p, o, bounds, c.path)
 	if err != nil {
 		return nil, ""
 	}
-	defer mon.close()
-	r := &replay{monitor: mon, model: m, state: m.initialState(o.Budget), due: make([][]time.Duration, len(p.Processes)), pacing: pace}
-	r.state.onTransition = func(i int, t *client.Transition) { r.due[i] = dueTimes(r.due[i], t.KeptTimers, t.To.Timers, r.now()) }
+	defer r.close()
+	r.pacing = pace
 	// The model starts every client at once. Do the same if invariants or session IDs could reveal the difference.
 	if len(p.Always) > 0 || m.server.SessionID(0) != 0 {
 		r.startAll(func() bool { return false })
@@ -171,6 +165,23 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 		w.Timeout, w.TimeoutRange = 3*w.Tick, zk.TimeoutRange{}
 	}
 	return f.record(m.ctx, r.monitor, &recorded, 1), ""
+}
+
+// newReplay starts a simulation of p in which the moves of a path can be applied. The caller must close it.
+func (m *model) newReplay(p *scenarios.Plan, o *Options, bounds timeBounds, path []move) (*replay, error) {
+	deletions := 0
+	for _, mv := range path {
+		if f, ok := mv.fault(); ok && f == Deletion {
+			deletions++
+		}
+	}
+	mon, err := newMonitor(p, newRules(p, o), bounds, 1, deletions)
+	if err != nil {
+		return nil, err
+	}
+	r := &replay{monitor: mon, model: m, state: m.initialState(o.Budget), due: make([][]time.Duration, len(p.Processes))}
+	r.state.onTransition = func(i int, t *client.Transition) { r.due[i] = dueTimes(r.due[i], t.KeptTimers, t.To.Timers, r.now()) }
+	return r, nil
 }
 
 // passTime advances the clock before the first of the remaining moves, as the replay's pacing specifies.

@@ -10,15 +10,19 @@ import (
 // Transcript returns the narration of the counterexample. Unlike a lesson's narration, it includes retries and
 // renewals, because any of them may cause the violation. It omits a retry or renewal only if it repeats an earlier one
 // and nothing else has happened in between.
-func (f *Finding) Transcript() iter.Seq[story.Line] {
+func (f *Finding) Transcript() iter.Seq[story.Line] { return narrateFrom(f.Run.Trace, 0) }
+
+// narrateFrom implements [Finding.Transcript] for the events of t that start at index from.
+func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
 	type message struct {
 		node      trace.Node
 		kind      trace.Kind
 		text, err string
 	}
 	return func(yield func(story.Line) bool) {
-		narrator, shown := story.Of(f.Run.Trace), map[message]bool{}
-		c := f.Run.Trace.Cursor()
+		narrator, shown := story.Of(t), map[message]bool{}
+		c := t.Cursor()
+		c.Seek(from)
 		for e, ok := c.Next(); ok; e, ok = c.Next() {
 			event := *e
 			event.Msg.Aim = trace.NoAim // show the raw reply, not its meaning in a correct lock
@@ -32,7 +36,7 @@ func (f *Finding) Transcript() iter.Seq[story.Line] {
 			}
 			if event.Msg.Again = false; e.Msg.Again {
 				m := message{e.Node, e.Kind, digitsPattern.ReplaceAllString(e.Msg.Text, ""), e.Msg.Err}
-				if shown[m] && !f.leadsToProgress(e.Node, e.N+1) {
+				if shown[m] && !leadsToProgress(t, e.Node, e.N+1) {
 					continue
 				}
 				shown[m] = true
@@ -50,10 +54,10 @@ func (f *Finding) Transcript() iter.Seq[story.Line] {
 
 // leadsToProgress reports whether a client is about to change its phase. It scans about 200 events, beginning at index
 // start, and returns false if the client first sleeps and then sends another message.
-func (f *Finding) leadsToProgress(node trace.Node, start int) bool {
-	c := f.Run.Trace.Cursor()
+func leadsToProgress(t *trace.Trace, node trace.Node, start int) bool {
+	c := t.Cursor()
 	last := c.At(start - 1).At
-	for i := start; i < f.Run.Trace.Len(); i++ {
+	for i := start; i < t.Len(); i++ {
 		switch e := c.At(i); {
 		case e.Node != node:
 		case e.Kind == trace.Phase:

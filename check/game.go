@@ -1,0 +1,144 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+// maxGameStates limits each search for a win.
+const maxGameStates = 20_000
+
+// game lets a player, instead of the search, choose the moves of a model.
+type game struct {
+	*model
+	options Options
+}
+
+func newGame(ctx context.Context, c *scenarios.Challenge) (*game, error) {
+	g := &game{options: Options{Apart: true, MostStates: maxGameStates}} // the player may move any client first
+	for _, flag := range slices.Sorted(maps.Keys(c.Faults)) {
+		f := slices.IndexFunc(faultTable[:NumFaults], func(s faultSpec) bool { return s.flag == flag })
+		if f < 0 || !slices.Contains([]Fault{Crash, LostReply, Expiry}, Fault(f)) {
+			return nil, fmt.Errorf("challenge %s: unsupported fault %q; expected crash, lost-reply or expiry", c.Name, flag)
+		}
+		g.options.Budget[f] = c.Faults[flag]
+	}
+	p, err := c.Plan()
+	if err == nil {
+		p, err = Plan(p, c.Retries)
+	}
+	if err == nil {
+		g.model, err = newModel(ctx, p, &g.options, lock.Abstraction{})
+	}
+	return g, err
+}
+
+// stateAfter returns the state to which a path leads.
+func (g *game) stateAfter(path []move) *world {
+	w := g.initialState(g.options.Budget)
+	for _, mv := range path {
+		w.violation = violation{}
+		g.apply(w, mv)
+	}
+	return w
+}
+
+// violationIn returns the violation that the last move caused, or else a deadlock in the state.
+func (g *game) violationIn(w *world) violation {
+	if stuck := w.busyClient(); w.violation.kind == NoViolation && stuck >= 0 && !slices.ContainsFunc(g.enabledMoves(w, nil), w.isObligatory) {
+		return violation{kind: Stuck, client: stuck}
+	}
+	return w.violation
+}
+
+// confirmWin returns the finding for a violation at the end of a path, or nil if there is no violation or the simulator
+// does not reproduce it.
+func (g *game) confirmWin(v violation, path []move) *Finding {
+	if v.kind == NoViolation {
+		return nil
+	}
+	return g.reproduce(&counterexample{violation: v, path: path}, &g.options)
+}
+
+// shortestWin returns the fewest moves that win after the given ones. If it finds none, both results are nil only if
+// none exists; otherwise doubt says why the search cannot tell.
+func (g *game) shortestWin(played []move) (rest []move, doubt error) {
+	states, w, next := newGraph(len(g.automata)), g.stateAfter(played), g.newWorld()
+	if g.violationIn(w).kind != NoViolation {
+		doubt = errors.New(gameText.T("doubt.unconfirmed"))
+	}
+	states.add(w, 0, move{})
+	for state := 0; state < states.size; state++ {
+		if states.size > g.options.MostStates || g.ctx.Err() != nil {
+			return nil, errors.New(gameText.T("doubt.limit"))
+		}
+		for _, mv := range g.enabledMoves(states.load(state, w), nil) {
+			g.apply(next.copyFrom(w), mv)
+			if v := g.violationIn(next); v.kind != NoViolation {
+				if rest = append(states.path(state), mv); g.confirmWin(v, slices.Concat(played, rest)) != nil {
+					return rest, nil
+				}
+				doubt = errors.New(gameText.T("doubt.unconfirmed"))
+			}
+			states.edges = append(states.edges, uint32(states.add(next, state, mv)))
+		}
+		states.firstEdge = append(states.firstEdge, uint32(len(states.edges)))
+	}
+	for range (&searcher{model: g.model, graph: states, result: new(Result)}).components() {
+		return nil, errors.New(gameText.T("doubt.cycle")) // it may be a livelock, which no finite game can show
+	}
+	if len(g.unmodelledReasons) > 0 {
+		doubt = errors.New(g.unmodelledReasons[0])
+	}
+	return nil, doubt
+}
+
+// moveNames holds the names of the moves that are not faults. Links contain them.
+var moveNames = map[moveKind]string{serve: "request", reconnect: "reconnect", proceed: "release", fire: "timer", expireSession: "abandon"}
+
+// moveName returns the word for a kind of move, which is also the key of its message.
+func moveName(mv move) string {
+	if f, isFault := mv.fault(); isFault {
+		return f.String()
+	}
+	return moveNames[mv.kind]
+}
+
+// moveID returns the text that stands for a move in links and on the command line, such as "c1.crash".
+func (g *game) moveID(mv move) string {
+	id := g.plan.Processes[mv.client] + "." + moveName(mv)
+	if (mv.kind == serve || mv.kind == fire) && mv.arg > 0 {
+		id += fmt.Sprint(mv.arg + 1)
+	}
+	return id
+}
+
+// parseMoves returns the moves with the given IDs, and the finding if they win.
+func (g *game) parseMoves(ids []string) (path []move, win *Finding, err error) {
+	w := g.stateAfter(nil)
+	for i, id := range ids {
+		enabled := g.enabledMoves(w, nil)
+		var allowed []string
+		for _, mv := range enabled {
+			allowed = append(allowed, g.moveID(mv))
+		}
+		k := slices.Index(allowed, id)
+		switch {
+		case win != nil || allowed == nil:
+			return nil, nil, errors.New(gameText.T("error.over", "n", i+1, "move", fmt.Sprintf("%.40q", id)))
+		case k < 0:
+			return nil, nil, errors.New(gameText.T("error.move", "n", i+1, "move", fmt.Sprintf("%.40q", id), "allowed", i18n.JoinItems(allowed...)))
+		}
+		w.violation, path = violation{}, append(path, enabled[k])
+		g.apply(w, enabled[k])
+		win = g.confirmWin(g.violationIn(w), path)
+	}
+	return path, win, nil
+}

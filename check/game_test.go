@@ -1,0 +1,156 @@
+package check
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/scenarios"
+)
+
+func findChallenge(t *testing.T, name string) *scenarios.Challenge {
+	t.Helper()
+	c, err := scenarios.FindChallenge(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+func playMoves(t *testing.T, c *scenarios.Challenge, moves ...string) *Position {
+	t.Helper()
+	p, err := Play(t.Context(), c, moves)
+	if err != nil {
+		t.Fatalf("%s after %v: %v", c.Name, moves, err)
+	}
+	return p
+}
+
+func TestHintsWinEachChallenge(t *testing.T) {
+	want := map[string]struct {
+		par       int
+		violation ViolationKind
+	}{"queue-by-name": {4, TooManyHolders}, "persistent": {4, Stuck}, "queue-unseen": {7, Stuck},
+		"queue-unchecked": {7, TooManyHolders}, "queue": {5, NeedsFencing}, "go-zookeeper": {9, Stuck}}
+	for _, name := range scenarios.ChallengeNames() {
+		c := findChallenge(t, name)
+		p := playMoves(t, c)
+		for p.Outlook == Winnable && len(p.Moves) < p.Par {
+			p = playMoves(t, c, append(p.Moves, p.Best)...)
+		}
+		if p.Outlook != Won || len(p.Moves) != want[name].par || p.Par != want[name].par || !strings.Contains(p.Verdict[0], want[name].violation.String()) {
+			t.Errorf("%s: %v leads to %s with par %d: %q", name, p.Moves, p.Outlook, p.Par, p.Verdict)
+		} else if _, err := p.Run.Link(0); err != nil {
+			t.Errorf("%s: the winning run has no link: %v", name, err)
+		}
+		if _, err := scenarios.Lesson(c.Lesson); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+// expand turns "c1 c2.crash" into move IDs. A client's name alone stands for its request.
+func expand(moves string) (ids []string) {
+	for id := range strings.FieldsSeq(moves) {
+		if !strings.Contains(id, ".") {
+			id += ".request"
+		}
+		ids = append(ids, id)
+	}
+	return ids
+}
+
+func TestOtherRoutesAndDeadEnds(t *testing.T) {
+	for _, test := range []struct{ name, win, deadEnd string }{
+		{"queue-by-name", "c2 c2 c1 c1", "c1"},
+		{"persistent", "c2 c1 c1 c2.release c2.crash", "c1 c2.crash"},
+		{"queue-unseen", "c2 c2 c1 c1 c2.release c2 c1", "c1 c1 c2 c2 c2"},
+		{"queue-unchecked", "c3 c3 c2 c2 c2 c1 c1 c1 c2.crash", "c1 c1 c1.crash"},
+		{"queue", "c2 c2 c1 c1 c1 c2.expiry c1", "c1 c1 c1.expiry c1.reconnect"},
+		{"go-zookeeper", "c2 c2.lost-reply c2.reconnect c2 c2 c2 c1 c1 c1", "c1.lost-reply"},
+	} {
+		c := findChallenge(t, test.name)
+		if p := playMoves(t, c, expand(test.win)...); p.Outlook != Won || p.Choices != nil {
+			t.Errorf("%s: %s leads to %s, want a win", test.name, test.win, p.Outlook)
+		}
+		moves := expand(test.deadEnd)
+		if p := playMoves(t, c, moves...); p.Outlook != DeadEnd || p.Best != "" {
+			t.Errorf("%s: %s leads to %s, want a dead end", test.name, test.deadEnd, p.Outlook)
+		}
+		if p := playMoves(t, c, moves[:len(moves)-1]...); p.Outlook != Winnable {
+			t.Errorf("%s: undoing the last move of %s leads to %s", test.name, test.deadEnd, p.Outlook)
+		}
+	}
+}
+
+// TestEveryPositionIsPlayable visits each state of each challenge once.
+func TestEveryPositionIsPlayable(t *testing.T) {
+	for _, name := range scenarios.ChallengeNames() {
+		g, err := newGame(t.Context(), findChallenge(t, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer g.close()
+		states := newGraph(len(g.automata))
+		states.add(g.stateAfter(nil), 0, move{})
+		for state := 0; state < states.size; state++ {
+			path, p := states.path(state), new(Position)
+			w := g.stateAfter(path)
+			if err := g.simulate(p, path); err != nil {
+				t.Fatalf("%s after %v: %v", name, path, err)
+			}
+			if v := g.violationIn(w); v.kind != NoViolation {
+				if g.confirmWin(v, path) == nil {
+					t.Fatalf("%s: %v does not win although %v", name, path, v.kind)
+				}
+				continue
+			}
+			var marked []string
+			for _, line := range g.code(p.Trace.Head()) {
+				marked = append(marked, line.Clients...)
+			}
+			for i, who := range g.plan.Processes {
+				if c := w.clients[i]; (c.Busy || len(c.Holds) > 0) && !slices.Contains(marked, who) {
+					t.Fatalf("%s after %v: %s has no current line", name, path, who)
+				}
+			}
+			seen := map[string]bool{}
+			for _, c := range g.choices(w, p.Trace) {
+				if seen[c.ID] || seen[c.Text] || strings.HasSuffix(c.Text, " ") {
+					t.Fatalf("%s after %v: ambiguous choice %v", name, path, c)
+				}
+				seen[c.ID], seen[c.Text] = true, true
+			}
+			for _, mv := range g.enabledMoves(w, nil) {
+				next := g.newWorld().copyFrom(w)
+				g.apply(next, mv)
+				states.add(next, state, mv)
+			}
+		}
+	}
+}
+
+func TestLimitIsNotADeadEnd(t *testing.T) {
+	g, err := newGame(t.Context(), findChallenge(t, "queue-unchecked"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer g.close()
+	g.options.MostStates = 5
+	var p Position
+	if g.advise(&p, nil); p.Outlook != Undecided || !strings.Contains(p.Verdict[0], "limit") {
+		t.Errorf("got %s: %q", p.Outlook, p.Verdict)
+	}
+}
+
+func TestImpossibleMoves(t *testing.T) {
+	for moves, want := range map[string]string{
+		"c3":                      `move 1, "c3.request", is not possible; expected one of c1.request, c2.request, c1.crash, c2.crash`,
+		"c1 c1.crash c2.crash":    `move 3, "c2.crash", is not possible`,
+		"c1 c1.crash c2 c2 c2.no": `move 5, "c2.no", comes after the end`,
+	} {
+		if _, err := Play(t.Context(), findChallenge(t, "persistent"), expand(moves)); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", moves, err, want)
+		}
+	}
+}

@@ -1,0 +1,8 @@
+title: Break a correct lock
+goal: Make two clients think that they hold the lock. You may expire one session.
+tags: [challenge, session expiry, fencing token]
+lock: queue
+clients: 2
+faults: {expiry: 1}
+conclude: A client learns of its expiry too late. No lock can prevent that, so the resource must check fencing tokens.
+lesson: gc-pause
