@@ -8,7 +8,7 @@
 PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock postgresql chromium
 PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 
-.PHONY: all differential mutants spin speed install compat race race-build cross commands deps test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper crowd histories
+.PHONY: all differential mutants spin speed install compat race race-build cross commands deps test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper programs crowd histories
 
 all: check test
 
@@ -168,6 +168,10 @@ crowd:
 # gozookeeper runs go-zookeeper's test suite against lockstep serve. The test lists exclusions, with reasons.
 gozookeeper:
 	go test ./cmd/lockstep -run '^TestServePassesGoZookeeperTests$$' -count=1 -gozookeeper
+
+# programs checks every variant of the test locks in Java, Python and Go with "check -- COMMAND".
+programs:
+	go test ./cmd/lockstep/internal/program -count=1 -timeout 30m -parallel 4 -all
 
 # histories injects random faults into three real servers and checks the histories with porcupine.
 # SEED=0 picks a random seed. The trace of each failure is saved in TRACES.
