@@ -19,6 +19,7 @@ var Ways = []LearningPath{
 		"stale-read", "redis-lock", "redis-failover", "redlock", "table", "table-connection", "failover"}},
 	{Title: "Twenty minutes", For: "you run a lock in production", Lessons: []string{"session-expiry", "former-session", "gc-pause", "second-try",
 		"leader-failover", "redis-failover", "failover"}},
+	{Title: "Hands-on", For: "you learn by typing commands", Activities: append(taskKeysInOrder(), SandboxKey)},
 }
 
 // SandboxKey identifies the shell without a task in learning paths and progress files.

@@ -51,6 +51,8 @@ type Model struct {
 	filter        input
 	editingFilter bool // the filter has the keyboard focus
 	learningPath  int  // number of the selected learning path, counting from 1; 0 for all lessons
+	// activities holds, for each entry that is not played as a recording, the message that asks the app to start it.
+	activities map[*entry]tea.Msg
 
 	text     *prose.Text
 	textTop  int  // first visible line of the lesson text
@@ -64,7 +66,7 @@ type Model struct {
 
 // New returns a browser with the first unfinished lesson, if any, selected.
 func New(opts Options) (*Model, error) {
-	m := &Model{filter: newInput(""), opts: opts, progress: opts.Progress}
+	m := &Model{filter: newInput(""), opts: opts, progress: opts.Progress, activities: map[*entry]tea.Msg{}}
 	m.opts.Context = cmp.Or(opts.Context, context.Background())
 	m.look = cmp.Or(opts.Look, &look.Look{Signs: look.Unicode})
 	if m.progress == nil {
@@ -79,6 +81,9 @@ func New(opts Options) (*Model, error) {
 	}
 	claimList, err := claimEntries(m.entries)
 	if err != nil {
+		return nil, err
+	}
+	if err := m.addShellActivities(); err != nil {
 		return nil, err
 	}
 	m.entries = append(m.entries, claimList...)

@@ -119,7 +119,7 @@ func (m *Model) applyFilter() {
 	}
 }
 
-// showMatches lists the lessons that match a query, best first, and then the claims and files that contain all of its
+// showMatches lists the lessons that match a query, best first, and then the other entries that contain all of its
 // words.
 func (m *Model) showMatches(query string) {
 	for _, match := range scenarios.Search(query) {
@@ -131,7 +131,7 @@ func (m *Model) showMatches(query string) {
 		if e.claim == nil {
 			texts = append(texts, e.scenario.Text)
 		}
-		if e.lesson == "" && e.scenario.Matches(query, texts...) {
+		if (e.lesson == "" || m.activities[e] != nil) && e.scenario.Matches(query, texts...) {
 			m.visible = append(m.visible, i)
 		}
 	}

@@ -51,6 +51,9 @@ func (m *Model) startSelected() tea.Cmd {
 	if e == nil {
 		return nil
 	}
+	if open := m.activities[e]; open != nil {
+		return func() tea.Msg { return open }
+	}
 	plan, err := e.plan()
 	if err != nil {
 		m.showError(err.Error())
@@ -63,6 +66,10 @@ func (m *Model) startSelected() tea.Cmd {
 func (m *Model) startReal() tea.Cmd {
 	e := m.selectedEntry()
 	if e == nil || !m.opts.Real {
+		return nil
+	}
+	if m.activities[e] != nil {
+		m.showError(messages.T("activity.simulated"))
 		return nil
 	}
 	plan, err := e.plan()

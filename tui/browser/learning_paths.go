@@ -37,12 +37,14 @@ func (m *Model) selectPath(n int) {
 	m.selectUnfinished(0)
 }
 
-// LearningPath returns the selected learning path, or nil if there is none.
+// LearningPath returns the selected learning path, or nil if there is none. Its Lessons include its activities.
 func (m *Model) LearningPath() *scenarios.LearningPath {
 	if m.learningPath == 0 {
 		return nil
 	}
-	return &scenarios.Ways[m.learningPath-1]
+	path := scenarios.Ways[m.learningPath-1]
+	path.Lessons, path.Activities = path.Items(), nil
+	return &path
 }
 
 // countFinished returns the number of the given lessons that the user has finished.
@@ -66,7 +68,7 @@ func (pathsDialog) view(m *Model, w, h int) []string {
 			e := m.entries[i]
 			sign, role := m.progressSymbol(e)
 			symbols.WriteString(m.look.Paint(role, sign))
-			if m.progress.Of(e.lesson) < progress.Done {
+			if m.progress.Of(e.lesson) < progress.Done || m.activities[e] != nil {
 				continue
 			}
 			if plan, err := e.plan(); err == nil && !slices.Contains(terms, i18n.Text(plan.Card.Term)) {
@@ -84,11 +86,11 @@ func (pathsDialog) view(m *Model, w, h int) []string {
 	}
 	lines = append(lines, "")
 	for i, lp := range scenarios.Ways {
-		text := messages.T("map.way", "title", i18n.Text(lp.Title), "for", i18n.Text(lp.For), "seen", strconv.Itoa(m.countFinished(lp.Lessons)), "of", strconv.Itoa(len(lp.Lessons)))
+		text := messages.T("map.way", "title", i18n.Text(lp.Title), "for", i18n.Text(lp.For), "seen", strconv.Itoa(m.countFinished(lp.Items())), "of", strconv.Itoa(len(lp.Items())))
 		lines = append(lines, m.look.Paint(look.Key, strconv.Itoa(i+1))+"  "+text)
 	}
 	lines = append(lines, m.look.Paint(look.Key, "0")+"  "+messages.T("map.all"))
-	if lp := m.LearningPath(); lp != nil && m.countFinished(lp.Lessons) == len(lp.Lessons) {
+	if lp := m.LearningPath(); lp != nil && m.countFinished(lp.Items()) == len(lp.Items()) {
 		lines = append(lines, "", messages.T("map.done"))
 	}
 	return m.box(messages.T("map"), lines, messages.T("map.keys"), w, h)
