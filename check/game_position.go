@@ -25,6 +25,7 @@ type Position struct {
 	Verdict []string `json:"verdict"` // paragraphs that explain any outlook other than Winnable
 	Best    string   `json:"best"`    // ID of the first move of a shortest win, if the outlook is Winnable
 	Hint    string   `json:"hint"`    // a sentence that recommends Best
+	Lesson  string   `json:"lesson"`  // label of the lesson to which a win leads
 
 	Code   []CodeLine `json:"code"`
 	Events []string   `json:"events"` // narration of the last move
@@ -47,9 +48,10 @@ const (
 
 // A Choice is a move that the player can make.
 type Choice struct {
-	ID    string `json:"id"`
-	Text  string `json:"text"`
-	Fault bool   `json:"fault"`
+	ID     string `json:"id"`
+	Client string `json:"client"`
+	Text   string `json:"text"`
+	Fault  bool   `json:"fault"`
 }
 
 // A CodeLine is a line of the lock's code, with the clients that are about to run it or are blocked in it.
@@ -78,13 +80,25 @@ func Play(ctx context.Context, c *scenarios.Challenge, moves []string) (*Positio
 	w := g.stateAfter(path)
 	p.Score, p.Code = g.score(p, w), g.code(p.Trace.Head())
 	if win != nil {
-		p.Outlook, p.Run = Won, win.Run
-		p.Verdict = []string{gameText.N("won", len(moves), "par", p.Par, "violation", win), i18n.JoinSentences(win.cause(), i18n.Text(c.Conclusion))}
-	} else {
-		p.Choices = g.choices(w, p.Trace)
-		g.advise(p, path)
+		return p, p.setWin(c, win)
 	}
+	p.Choices = g.choices(w, p.Trace)
+	g.advise(p, path)
 	return p, ctx.Err()
+}
+
+func (p *Position) setWin(c *scenarios.Challenge, win *Finding) error {
+	lesson, err := c.LessonPlan()
+	if err != nil {
+		return err
+	}
+	key := "lesson"
+	if lesson.Mend.Ask != "" {
+		key = "exercise"
+	}
+	p.Outlook, p.Run, p.Lesson = Won, win.Run, gameText.T(key, "title", i18n.Text(lesson.Scenario.Title))
+	p.Verdict = []string{gameText.T("won", "n", len(p.Moves), "par", p.Par, "violation", win), i18n.JoinSentences(win.cause(), i18n.Text(c.Conclusion))}
+	return nil
 }
 
 // simulate replays a path in the simulator, and stores the run and the narration of its last move in p.
@@ -148,7 +162,7 @@ func (g *game) choices(w *world, t *trace.Trace) (all []Choice) {
 		if mv.kind == serve && mv.arg > 0 {
 			text = gameText.T("move.reordered", "move", text, "n", mv.arg+1)
 		}
-		all = append(all, Choice{g.moveID(mv), text, isFault})
+		all = append(all, Choice{g.moveID(mv), who, text, isFault})
 	}
 	return all
 }

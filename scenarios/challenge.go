@@ -3,6 +3,8 @@ package scenarios
 import (
 	"embed"
 	"fmt"
+	"net/url"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -60,6 +62,39 @@ func (c *Challenge) Plan() (*Plan, error) {
 		return nil, err
 	}
 	return s.Bind(map[string]string{"n": strconv.Itoa(c.Clients)})
+}
+
+// LessonPlan returns the plan of the lesson to which a win leads.
+func (c *Challenge) LessonPlan() (*Plan, error) {
+	s, err := Lesson(c.Lesson)
+	if err != nil {
+		return nil, err
+	}
+	return s.Bind(nil)
+}
+
+// Page returns the name of the challenge's page on the site, without a suffix.
+func (c *Challenge) Page() string { return challengePagePrefix + c.Name }
+
+const challengePagePrefix = "challenge-"
+
+// Link returns the address of the position after the given moves. site is the base URL of the pages, or "".
+func (c *Challenge) Link(site string, moves []string) string {
+	if site != "" {
+		site = strings.TrimSuffix(site, "/") + "/"
+	}
+	return site + c.Page() + ".html#" + strings.Join(moves, ",")
+}
+
+// OpenChallenge returns the challenge with the given name, or the challenge and the moves of a [Challenge.Link].
+func OpenChallenge(nameOrLink string) (*Challenge, []string, error) {
+	address, fragment, _ := strings.Cut(strings.TrimSpace(nameOrLink), "#")
+	page, _, _ := strings.Cut(path.Base(address), ".") // drops the language tag too
+	c, err := FindChallenge(strings.TrimPrefix(page, challengePagePrefix))
+	if unescaped, err := url.PathUnescape(fragment); err == nil {
+		fragment = unescaped
+	}
+	return c, strings.FieldsFunc(fragment, func(r rune) bool { return r == ',' }), err
 }
 
 // Next returns the name of the following challenge, or "" if c is the last.

@@ -63,9 +63,7 @@ func ShellSaver(ctx context.Context, overwrite bool) saveFunc {
 func (a *App) openShell(name string, save saveFunc) tea.Cmd {
 	session, err := a.newSession(name)
 	if err != nil {
-		a.closeScreens()
-		a.err = err
-		return tea.Quit
+		return a.fail(err)
 	}
 	session.Save = save
 	return a.push(&shellScreen{shell.New(a.ctx, session, nil, a.look), a, save})
@@ -97,6 +95,18 @@ func (a *App) trackShell(s *shell.Model) {
 	default:
 		key = scenarios.TaskKey(task.Name)
 	}
+	a.reach(key, state)
+}
+
+// fail ends the app with an error.
+func (a *App) fail(err error) tea.Cmd {
+	a.closeScreens()
+	a.err = err
+	return tea.Quit
+}
+
+// reach saves the progress in an activity other than a lesson.
+func (a *App) reach(key string, state progress.State) {
 	if a.browser != nil && state >= progress.Done {
 		a.browser.MarkFinished(key)
 	}

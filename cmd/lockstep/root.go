@@ -59,7 +59,7 @@ The check and locks commands describe their own exit statuses.`,
 	root.SetFlagErrorFunc(flagError)
 	addLanguageFlag(root)
 	screen.register(root)
-	addGroup(root, "Learn", newListCmd(), newPlayCmd(), newRunCmd(), newShellCmd(), newCompareCmd(), newClaimsCmd(), newPageCmd())
+	addGroup(root, "Learn", newListCmd(), newPlayCmd(), newRunCmd(), newShellCmd(), newChallengeCmd(), newCompareCmd(), newClaimsCmd(), newPageCmd())
 	addGroup(root, "Write your own lock", newNewCmd(), newCheckCmd())
 	addGroup(root, "Test and debug real applications", newServeCmd(), newRecordCmd(), newCtlCmd(), newLocksCmd())
 	addGroup(root, "Run real servers", newEnsembleCmd(), newVerifyCmd())

@@ -1,5 +1,5 @@
 title: Leave an orphan
-goal: Make a client wait forever. You may lose one reply; a failed acquire is retried.
+goal: Make a client wait forever. You may lose one reply. Failed clients retry.
 tags: [challenge, connection loss, orphaned znode]
 lock: go-zookeeper
 clients: 2

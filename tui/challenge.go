@@ -1,0 +1,79 @@
+package tui
+
+import (
+	"context"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/check"
+	"lockstep/scenarios"
+	"lockstep/tui/internal/challenge"
+	"lockstep/tui/progress"
+)
+
+// RunChallenge plays a challenge in the terminal, starting after the given moves.
+func RunChallenge(ctx context.Context, c *scenarios.Challenge, moves []string, opts Options) error {
+	a := newApp(ctx, opts)
+	m, err := challenge.New(ctx, c, moves, a.look, opts.Base)
+	if err != nil {
+		return err
+	}
+	a.screens = []screen{&challengeScreen{m, a}}
+	return a.Run()
+}
+
+// openChallenge opens the challenge with the given name.
+func (a *App) openChallenge(name string) tea.Cmd {
+	c, err := scenarios.FindChallenge(name)
+	if err != nil {
+		return a.fail(err)
+	}
+	m, err := challenge.New(a.ctx, c, nil, a.look, a.opts.Base)
+	if err != nil {
+		return a.fail(err)
+	}
+	return a.push(&challengeScreen{m, a})
+}
+
+// challengeScreen adds navigation and saved progress to a challenge.
+type challengeScreen struct {
+	*challenge.Model
+	app *App
+}
+
+func (s *challengeScreen) Update(msg tea.Msg) tea.Cmd {
+	a := s.app
+	switch msg := msg.(type) {
+	case challenge.Quit:
+		return a.pop()
+	case challenge.Next:
+		a.pop()
+		return a.openChallenge(string(msg))
+	case challenge.Replay:
+		a.lesson = ""
+		return a.play(msg.Run)
+	case challenge.Lesson:
+		plan, err := s.Challenge.LessonPlan()
+		if err != nil {
+			return a.fail(err)
+		}
+		return a.loadNext(plan)
+	}
+	before := s.Position
+	cmd := s.Model.Update(msg)
+	if s.Position != before {
+		s.trackProgress()
+	}
+	return cmd
+}
+
+// trackProgress saves the progress in the challenge. A win within par earns a star.
+func (s *challengeScreen) trackProgress() {
+	p, state := s.Position, progress.Opened
+	if p.Outlook == check.Won && len(p.Moves) <= p.Par {
+		state = progress.Solved
+	} else if p.Outlook == check.Won {
+		state = progress.Done
+	}
+	s.app.reach(scenarios.ChallengeKey(s.Challenge.Name), state)
+}

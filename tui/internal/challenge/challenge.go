@@ -1,0 +1,163 @@
+// Package challenge implements the screen on which the learner schedules clients and faults to break a lock.
+package challenge
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/check"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+	"lockstep/tui/player"
+)
+
+var messages = i18n.Area("challenge")
+
+// Messages that the screen sends to the app.
+type (
+	// Quit asks to close the screen.
+	Quit struct{}
+	// Next asks to replace the screen with the challenge of this name.
+	Next string
+	// Lesson asks to replace the screen with the lesson of this name.
+	Lesson string
+	// Replay asks to open the winning run in the player.
+	Replay struct{ Run *scenarios.Recording }
+)
+
+// Model is the state of the screen.
+type Model struct {
+	Challenge *scenarios.Challenge
+	Position  *check.Position
+
+	ctx  context.Context
+	look *look.Look
+	site string // base URL of links, or ""
+	w, h int
+
+	selected int    // index of the selected option
+	notice   string // shown until the next move
+	fullCode bool   // the code fills the screen
+	scroll   int    // first visible row of the full code
+}
+
+// New returns a screen that shows a challenge after the given moves.
+func New(ctx context.Context, c *scenarios.Challenge, moves []string, l *look.Look, site string) (*Model, error) {
+	p, err := check.Play(ctx, c, moves)
+	return &Model{Challenge: c, Position: p, ctx: ctx, look: l, site: site}, err
+}
+
+// Init does nothing.
+func (m *Model) Init() tea.Cmd { return nil }
+
+// SetSize sets the size of the screen.
+func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
+
+// Notify shows a message until the next move.
+func (m *Model) Notify(text string) { m.notice = text }
+
+// An option is a line of the menu: a move or, after a win, a message to the app.
+type option struct {
+	check.Choice
+	msg tea.Msg
+}
+
+func (m *Model) options() (all []option) {
+	p := m.Position
+	for _, c := range p.Choices {
+		all = append(all, option{Choice: c})
+	}
+	if p.Outlook != check.Won {
+		return all
+	}
+	all = []option{{check.Choice{Text: p.Lesson}, Lesson(m.Challenge.Lesson)}, {check.Choice{Text: messages.T("replay")}, Replay{p.Run}}}
+	if next, err := scenarios.FindChallenge(m.Challenge.Next()); err == nil {
+		all = append(all, option{check.Choice{Text: messages.T("next", "title", i18n.Text(next.Title))}, Next(next.Name)})
+	}
+	return all
+}
+
+// Update handles a key press.
+func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	k, ok := msg.(tea.KeyMsg)
+	if !ok || k.Paste {
+		return nil
+	}
+	if m.fullCode {
+		m.handleCodeKey(k.String())
+		return nil
+	}
+	moves := m.Position.Moves
+	switch key := k.String(); key {
+	case "up", "k":
+		m.selected = max(0, m.selected-1)
+	case "down", "j":
+		m.selected = max(0, min(m.selected+1, len(m.options())-1))
+	case "enter", " ":
+		return m.choose(m.selected)
+	case "u", "left", "backspace":
+		m.show(moves[:max(0, len(moves)-1)])
+	case "r":
+		m.show(nil)
+	case "h", "?":
+		m.notice = m.Position.Hint
+		m.selected = max(0, slices.IndexFunc(m.Position.Choices, func(c check.Choice) bool { return c.ID == m.Position.Best }))
+	case "c":
+		m.fullCode, m.scroll = true, 0
+	case "y":
+		m.notice = messages.T("copied")
+		return send(player.Link(m.Challenge.Link(m.site, moves)))
+	case "L":
+		i18n.Use(i18n.NextLanguage())
+		m.show(moves)
+	case "q", "esc":
+		return send(Quit{})
+	default:
+		if n, err := strconv.Atoi(key); err == nil {
+			return m.choose(n - 1)
+		}
+	}
+	return nil
+}
+
+func (m *Model) handleCodeKey(key string) {
+	switch key {
+	case "up", "k":
+		m.scroll = max(0, m.scroll-1)
+	case "down", "j":
+		m.scroll++ // View enforces the limit
+	case "c", "q", "esc", "enter":
+		m.fullCode = false
+	}
+}
+
+// choose takes the option with index i, if there is one.
+func (m *Model) choose(i int) tea.Cmd {
+	options := m.options()
+	if i < 0 || i >= len(options) {
+		return nil
+	}
+	if options[i].msg != nil {
+		return send(options[i].msg)
+	}
+	m.show(append(slices.Clip(m.Position.Moves), options[i].ID))
+	// Stay with the same client, so that Enter runs it step by step.
+	m.selected = max(0, slices.IndexFunc(m.Position.Choices, func(c check.Choice) bool { return c.Client == options[i].Client && !c.Fault }))
+	return nil
+}
+
+// show goes to the position after the given moves.
+func (m *Model) show(moves []string) {
+	p, err := check.Play(m.ctx, m.Challenge, moves)
+	if err != nil {
+		m.notice = err.Error()
+		return
+	}
+	m.Position, m.selected, m.notice = p, 0, ""
+}
+
+func send(msg tea.Msg) tea.Cmd { return func() tea.Msg { return msg } }
