@@ -195,7 +195,10 @@ func (g *game) code(state *trace.State) (lines []CodeLine) {
 		}
 	}
 	for _, line := range g.plan.Recipe.Listing() {
-		if text := strings.TrimRight(line.Code, " "); strings.HasPrefix(text, "def ") || strings.HasPrefix(text, " ") {
+		switch text := strings.TrimRight(line.Code, " "); {
+		case line.Number == 0 && lines != nil: // the heading of a loaded file
+			lines = append(lines, CodeLine{Text: "# " + line.File})
+		case strings.HasPrefix(text, "load("), strings.HasPrefix(text, "def "), strings.HasPrefix(text, " "):
 			lines = append(lines, CodeLine{text, clientsAt[trace.Spot{File: line.File, Line: int32(line.Number)}]})
 		}
 	}

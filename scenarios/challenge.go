@@ -88,9 +88,11 @@ func (c *Challenge) Link(site string, moves []string) string {
 
 // OpenChallenge returns the challenge with the given name, or the challenge and the moves of a [Challenge.Link].
 func OpenChallenge(nameOrLink string) (*Challenge, []string, error) {
-	address, fragment, _ := strings.Cut(strings.TrimSpace(nameOrLink), "#")
-	page, _, _ := strings.Cut(path.Base(address), ".") // drops the language tag too
-	c, err := FindChallenge(strings.TrimPrefix(page, challengePagePrefix))
+	name, fragment, _ := strings.Cut(strings.TrimSpace(nameOrLink), "#")
+	if page, isPage := strings.CutPrefix(path.Base(name), challengePagePrefix); isPage {
+		name, _, _ = strings.Cut(page, ".") // drops the language tag too
+	}
+	c, err := FindChallenge(name)
 	if unescaped, err := url.PathUnescape(fragment); err == nil {
 		fragment = unescaped
 	}

@@ -19,7 +19,8 @@ var Ways = []LearningPath{
 		"stale-read", "redis-lock", "redis-failover", "redlock", "table", "table-connection", "failover"}},
 	{Title: "Twenty minutes", For: "you run a lock in production", Lessons: []string{"session-expiry", "former-session", "gc-pause", "second-try",
 		"leader-failover", "redis-failover", "failover"}},
-	{Title: "Hands-on", For: "you learn by typing commands", Activities: append(taskKeysInOrder(), SandboxKey)},
+	{Title: "Hands-on", For: "you learn by typing commands",
+		Activities: slices.Concat(progressKeys(taskOrder, TaskKey), []string{SandboxKey}, progressKeys(challengeOrder, ChallengeKey))},
 }
 
 // SandboxKey identifies the shell without a task in learning paths and progress files.
@@ -28,9 +29,9 @@ const SandboxKey = "shell:sandbox"
 // TaskKey identifies a built-in task in learning paths and progress files. No lesson's name contains a colon.
 func TaskKey(name string) string { return "task:" + name }
 
-func taskKeysInOrder() (keys []string) {
-	for _, name := range taskOrder {
-		keys = append(keys, TaskKey(name))
+func progressKeys(names []string, key func(string) string) (keys []string) {
+	for _, name := range names {
+		keys = append(keys, key(name))
 	}
 	return keys
 }

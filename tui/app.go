@@ -203,6 +203,8 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 	case player.Done:
 		a.browser.ShowPaths()
 		return a.pop()
+	case browser.OpenChallenge:
+		return a.openChallenge(string(msg))
 	case browser.OpenShell:
 		return a.openShell(msg.Task, ShellSaver(a.ctx, false))
 	case player.Quit, browser.Quit:

@@ -36,10 +36,10 @@ func TestTasksSaveProgress(t *testing.T) {
 	expect("Solved in 4", "ls /", "enter", "ls /", "enter", "create -e /a", "enter", "close", "enter")
 	expect("Step 1 of 3", "next", "enter", "ls /", "enter")
 	expect("lessons", "esc", "esc")
-	expect("Hands-on: 2 of 9 done", "m", "3")
+	expect("Hands-on: 2 of 15 done", "m", "3")
 	expect("▸ ◐ A one-time watch")
 	expect("Step 1 of 3", "enter")
-	expect("Lockstep shell", "esc", "G", "enter")
+	expect("Lockstep shell", "esc", "G", "k", "k", "k", "k", "k", "k", "enter")
 	expect("✓ Sandbox", "ls /", "enter", "esc", "esc")
 	for name, want := range map[string]progress.State{"tree": progress.Solved, "ephemeral": progress.Done, "watch": progress.Opened, "lock": progress.New} {
 		if got := progress.Open(file).Of(scenarios.TaskKey(name)); got != want {

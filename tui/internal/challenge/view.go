@@ -15,7 +15,7 @@ import (
 
 const minWidth, minHeight = 60, 20
 
-// View renders the code and the picture, above the menu and the narration of the last move.
+// View renders the code and the menu, beside the picture and the narration of the last move.
 func (m *Model) View() string {
 	l, p := m.look, m.Position
 	if m.w < minWidth || m.h < minHeight {
@@ -35,11 +35,8 @@ func (m *Model) View() string {
 		if p.Outlook == check.Won {
 			lower = 5
 		}
-		right, upper := m.w-left, room-lower
-		picture := topology.Draw(scene.Latest(p.Trace, p.From), l, right-2, upper-2, nil).Lines()
-		lines = slices.Concat(lines,
-			look.Beside(l.Box(codeTitle, m.codeExcerpt(left-2, upper-2), left, upper, false), l.Box(messages.T("picture"), picture, right, upper, false)),
-			look.Beside(m.menu(left, lower), m.events(right, lower)), status)
+		code := l.Box(codeTitle, m.codeExcerpt(left-2, room-lower-2), left, room-lower, false)
+		lines = slices.Concat(lines, look.Beside(append(code, m.menu(left, lower)...), m.state(m.w-left, room)), status)
 	}
 	return strings.Join(l.FitAll(append(lines, m.footer()), m.w, m.h), "\n")
 }
@@ -135,6 +132,17 @@ func (m *Model) menu(w, h int) []string {
 		title += fmt.Sprintf(" (%d/%d)", m.selected+1, len(rows))
 	}
 	return m.look.Box(title, rows[max(0, m.selected-h+3):], w, h, true)
+}
+
+// state renders the picture and, until the verdict replaces it, the narration.
+func (m *Model) state(w, h int) []string {
+	var events []string
+	if m.Position.Outlook != check.Won {
+		events = m.events(w, h*3/10)
+	}
+	h -= len(events)
+	picture := topology.Draw(scene.Latest(m.Position.Trace, m.Position.From), m.look, w-2, h-2, nil).Lines()
+	return append(m.look.Box(messages.T("picture"), picture, w, h, false), events...)
 }
 
 // events renders the narration of the last move, or as many of its final sentences as fit.

@@ -1,0 +1,72 @@
+package tui
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/progress"
+	"lockstep/tui/uitest"
+)
+
+func TestChallengesFromTheList(t *testing.T) {
+	defer i18n.Use("en")()
+	file := filepath.Join(t.TempDir(), "progress.json")
+	app, err := Browse(t.Context(), Options{Progress: file})
+	if err != nil {
+		t.Fatal(err)
+	}
+	app.pop() // the welcome screen
+	d := &driver{T: t, App: app}
+	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	expect := func(want string, keys ...string) {
+		t.Helper()
+		for _, key := range keys {
+			d.send(uitest.Key(key))
+		}
+		if screen := uitest.Plain(d.View()); !strings.Contains(screen, want) {
+			t.Fatalf("after %q, no %q in:\n%s", keys, want, screen)
+		}
+	}
+	expect("Break this lock", "m", "3", "G", "k", "k", "k", "k", "k")
+	expect("c1,c2▸  my.place = create(", "enter")
+	expect("Dead end", "9", "0", "1")
+	expect("死路", "L")
+	expect("A win is 4 moves away", "L", "u", "u", "h")
+	expect("You broke the lock in 4 moves", "enter", "h", "enter", "h", "enter", "h", "enter")
+	expect("Counterexample", "2")
+	expect("Lock everyone out", "q", "3")
+	expect("You broke the lock in 5 moves", "2", "1", "1", "1", "3")
+	expect("persistent", "enter")
+	if app.lesson != "crash-persistent" {
+		t.Errorf("the win leads to the lesson %q", app.lesson)
+	}
+	for name, want := range map[string]progress.State{"queue-by-name": progress.Solved, "persistent": progress.Done, "queue": progress.New} {
+		if got := progress.Open(file).Of(scenarios.ChallengeKey(name)); got != want {
+			t.Errorf("%s has the state %d, want %d", name, got, want)
+		}
+	}
+}
+
+func TestChallengeFitsAnyWindow(t *testing.T) {
+	app := newApp(t.Context(), Options{ASCII: true})
+	app.openChallenge("queue-unchecked")
+	d := &driver{T: t, App: app}
+	for _, key := range strings.Fields("1 1 2 3 3 3 c down esc 4") {
+		d.send(uitest.Key(key))
+		for _, size := range [][2]int{{0, 0}, {20, 5}, {60, 20}, {200, 60}, {80, 24}} {
+			d.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+			screen := uitest.Plain(d.View())
+			if size[0] >= 60 && (strings.Count(screen, "\n") != size[1]-1 || !strings.Contains(screen, "esc ")) {
+				t.Fatalf("after %s at %v:\n%s", key, size, screen)
+			}
+			if i := strings.IndexFunc(screen, func(r rune) bool { return r > '~' }); i >= 0 {
+				t.Fatalf("after %s at %v, not ASCII: %.20s", key, size, screen[i:])
+			}
+		}
+	}
+}
