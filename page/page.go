@@ -161,15 +161,9 @@ func writePage(w io.Writer, r *facts.Run, simulator, script, shared, languages s
 	if len(data) > maxDataBytes {
 		return fmt.Errorf("the page would be %d MB, but the limit is %d MB; use smaller parameter values", len(data)>>20, maxDataBytes>>20)
 	}
-	translation := "null"
-	if simulator != noSimulator && i18n.Language() != i18n.SourceLanguage {
-		if translation = `"` + translationFile() + `"`; shared == "" {
-			translation = translationJSON()
-		}
-	}
-	extraPolicy := ""
+	translation, extraPolicy := "null", ""
 	if simulator != noSimulator {
-		extraPolicy = " 'strict-dynamic' 'wasm-unsafe-eval'; worker-src blob:"
+		translation, extraPolicy = translationResource(shared != ""), simulatorPolicy
 	} else if shared != "" {
 		extraPolicy = " 'strict-dynamic'"
 	}

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"fmt"
 	"html"
 	"slices"
@@ -10,22 +11,21 @@ import (
 	"lockstep/scenarios"
 )
 
-// pathsHTML returns the index's list of learning paths, which link to the given lessons. It omits a path that has no
-// lesson, because its activities need a terminal.
-func pathsHTML(lessons []indexEntry) string {
+// pathsHTML returns the index's list of learning paths, which link to the given entries. It omits the items that have
+// no entry, and a path that has no other.
+func pathsHTML(entries []indexEntry) string {
 	var b strings.Builder
 	for _, path := range scenarios.Ways {
-		if len(path.Lessons) == 0 {
-			continue
-		}
-		title := msg.T("index.path", "title", i18n.Text(path.Title), "for", i18n.Text(path.For), "n", len(path.Lessons))
-		fmt.Fprintf(&b, "<details><summary>%s</summary><ol>\n", html.EscapeString(title))
-		for _, name := range path.Lessons {
-			if i := slices.IndexFunc(lessons, func(e indexEntry) bool { return e.Name == name }); i >= 0 {
-				fmt.Fprintf(&b, "<li><a href=\"%s\">%s</a></li>\n", html.EscapeString(lessons[i].File), html.EscapeString(i18n.Text(lessons[i].Title)))
+		var items []string
+		for _, key := range path.Items() {
+			if i := slices.IndexFunc(entries, func(e indexEntry) bool { return cmp.Or(e.Key, e.Name) == key }); i >= 0 {
+				items = append(items, fmt.Sprintf("<li data-item=\"%s\">%s</li>\n", html.EscapeString(key), entries[i].link(i18n.Text(entries[i].Title))))
 			}
 		}
-		b.WriteString("</ol></details>\n")
+		if items != nil {
+			title := msg.T("index.path", "title", i18n.Text(path.Title), "for", i18n.Text(path.For), "n", len(items))
+			fmt.Fprintf(&b, "<details><summary>%s</summary><ol>\n%s</ol></details>\n", html.EscapeString(title), strings.Join(items, ""))
+		}
 	}
 	return b.String()
 }

@@ -2,47 +2,10 @@
 // The playground: a reader changes the run or its lock. Whatever comes of it is a run with a link of its own, so the browser's
 // Back undoes it. Runs are performed by the simulator, in a worker that is started when it is first needed.
 
-let simulator; // a promise of the worker
-const waiting = []; // who has asked it, in that order
-
-// resource returns the JSON value in an element. A string there names a script that passes the value to a callback.
-function resource(id, callback) {
-  const within = JSON.parse($(id).textContent);
-  return typeof within !== "string" ? Promise.resolve(within) : new Promise((done, failed) => {
-    self[callback] = done;
-    const script = make("script");
-    script.src = within;
-    script.onerror = () => failed(new Error(say("simulator.missing", { file: within })));
-    document.head.append(script);
-  });
-}
-
-function load() {
-  const parts = Promise.all([resource("simulator", "loaded"), resource("translation", "translated")]);
-  return parts.then(([[code, data], translation]) => new Promise((ready, failed) => {
-    const worker = new Worker(URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
-    worker.onerror = e => {
-      simulator = undefined; // the next question starts another
-      for (const w of [{ failed }, ...waiting.splice(0)]) w.failed(new Error(say("simulator.stopped", { why: e.message })));
-    };
-    worker.onmessage = () => {
-      worker.onmessage = ({ data }) => waiting.shift().answered(JSON.parse(data));
-      ready(worker);
-    };
-    worker.postMessage([data, translation]);
-  }));
-}
+const simulator = new lessonUI.Simulator(say);
 
 // ask asks the simulator about the run on the page, or another one.
-async function ask(question) {
-  const worker = await (simulator ||= load());
-  const answer = await new Promise((answered, failed) => {
-    waiting.push({ answered, failed });
-    worker.postMessage(JSON.stringify({ link: run.link, step: place + 1, ...question }));
-  });
-  if (answer.error) throw new Error(answer.error);
-  return answer;
-}
+const ask = question => simulator.ask({ link: run.link, step: place + 1, ...question });
 
 const wrong = e => make("pre", "bad", e.message);
 const lines = said => said ? [make("div", "news", ...said.map(p => part(p, "p")))] : [];

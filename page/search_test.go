@@ -35,7 +35,7 @@ func (b *browser) checkSearchRanking() {
 		const box = document.getElementById("search");
 		box.value = query;
 		box.dispatchEvent(new Event("input"));
-		return [query, ...[...document.querySelectorAll("main a")].map(a => a.dataset.lesson)].join(" ");
+		return [query, ...[...document.querySelectorAll("main [data-lesson]")].map(a => a.dataset.lesson)].join(" ");
 	})`, list)))
 	for i := range want {
 		if got[i] != want[i] {

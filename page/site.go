@@ -31,16 +31,20 @@ var loaderBundle string
 // sharedScript is the file from which a site's lesson pages load their code.
 const sharedScript = "lesson.js"
 
-// An indexEntry describes a page that the site's index links to: a lesson or the playground.
+// An indexEntry describes a page that the site's index links to: a lesson, the playground or an activity.
 type indexEntry struct {
-	Name string // page name, without ".html"
-	File string
-	*scenarios.Scenario
-	First bool // first lesson of its chapter
+	Name                string // page name, without ".html"
+	File                string
+	*scenarios.Scenario      // for an activity, only a description
+	First               bool // first entry of its chapter
+
+	Key      string        // identifies an activity in learning paths and in the saved progress
+	activity *activityPage // nil unless the entry is an activity
+	next     string        // file of the activity that follows this one, or ""
 }
 
 var entriesTemplate = template.Must(template.New("").Funcs(template.FuncMap{"text": i18n.Text}).Parse(`{{range .}}{{if .First}}<h2>{{text .Chapter}}</h2>
-{{end}}<a href="{{.File}}" data-lesson="{{.Name}}"><b>{{text .Title}}</b> <span>{{text .Goal}}</span>{{range .Questions}} <i>{{text .}}</i>{{end}} <small>{{range $i, $tag := .DisplayTags}}{{if $i}}, {{end}}{{$tag}}{{end}}</small></a>
+{{end}}<a href="{{.File}}" {{if .Key}}data-activity="{{.Key}}"{{else}}data-lesson="{{.Name}}"{{end}}><b>{{text .Title}}</b> <span>{{text .Goal}}</span>{{range .Questions}} <i>{{text .}}</i>{{end}} <small>{{range $i, $tag := .DisplayTags}}{{if $i}}, {{end}}{{$tag}}{{end}}</small></a>
 {{end}}`))
 
 // HasSimulator reports whether this build includes the browser simulators, which the playground needs.
@@ -54,8 +58,8 @@ func HasSimulator() bool {
 }
 
 // Site writes a static website: a page for each lesson, an index, and the files that they share. If the build includes
-// the simulator, the site also has a playground, and the pages let users change the runs. Site calls write to create
-// each file.
+// the simulator, the site also has a playground, the shell and its tasks, and the pages let users change the runs. Site
+// calls write to create each file.
 func Site(ctx context.Context, write func(name string, content func(io.Writer) error) error) error {
 	s := site{write: write, primary: i18n.Language()}
 	if err := s.writeScripts(); err != nil {
@@ -96,10 +100,10 @@ func (s site) writeText(name, text string) error {
 	})
 }
 
-// writePages writes the index, the lessons and, if the build includes the simulator, the playground, all in the display
-// language.
+// writePages writes the index, the lessons and, if the build includes the simulator, the playground and the
+// activities, all in the display language.
 func (s site) writePages(ctx context.Context) error {
-	playground, playgroundLink, suffix := HasSimulator(), "", s.suffix(i18n.Language())
+	playground, invitation, suffix := HasSimulator(), "", s.suffix(i18n.Language())
 	var all []indexEntry
 	chapter := ""
 	for _, name := range scenarios.Names() {
@@ -107,7 +111,7 @@ func (s site) writePages(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		all = append(all, indexEntry{name, name + suffix, lesson, lesson.Chapter != chapter})
+		all = append(all, indexEntry{Name: name, File: name + suffix, Scenario: lesson, First: lesson.Chapter != chapter})
 		chapter = lesson.Chapter
 	}
 	if playground {
@@ -119,11 +123,16 @@ func (s site) writePages(ctx context.Context) error {
 			return err
 		}
 		name := strings.TrimSuffix(told.Playground, ".html")
-		e := indexEntry{name, name + suffix, scenario, true}
+		e := indexEntry{Name: name, File: name + suffix, Scenario: scenario}
 		if err := e.write(ctx, playground, s); err != nil {
 			return err
 		}
-		playgroundLink = `<a href="` + e.File + `">` + template.HTMLEscapeString(msg.T("index.playground")) + `</a>`
+		shells, err := shellEntries(ctx, suffix)
+		if err != nil {
+			return err
+		}
+		all = append(all, shells...)
+		invitation = shells[0].link(shellText.T("invitation")) + " " + e.link(msg.T("index.playground"))
 	}
 	var list strings.Builder
 	if err := entriesTemplate.Execute(&list, all); err != nil {
@@ -143,7 +152,7 @@ func (s site) writePages(ctx context.Context) error {
 			return err
 		}
 		return fillTemplate(w, indexTemplate, indexStyle, homeBundle, "", "{{showcase}}", string(data), "{{index}}", string(index),
-			"{{list}}", list.String(), "{{paths}}", pathsHTML(all), "{{invitation}}", playgroundLink, "{{languages}}", s.languageLinks("index"))
+			"{{list}}", list.String(), "{{paths}}", pathsHTML(all), "{{invitation}}", invitation, "{{languages}}", s.languageLinks("index"))
 	})
 	for _, e := range all {
 		if err != nil {
@@ -154,12 +163,21 @@ func (s site) writePages(ctx context.Context) error {
 	return err
 }
 
+// link returns the HTML for a link to the entry's page.
+func (e *indexEntry) link(text string) string {
+	return `<a href="` + template.HTMLEscapeString(e.File) + `">` + template.HTMLEscapeString(text) + `</a>`
+}
+
 // write renders the entry's page and writes it to the site.
 func (e *indexEntry) write(ctx context.Context, playground bool, s site) error {
 	return s.write(e.File, func(w io.Writer) error { return e.render(ctx, w, playground, s) })
 }
 
 func (e *indexEntry) render(ctx context.Context, w io.Writer, playground bool, s site) error {
+	home := "index" + s.suffix(i18n.Language())
+	if e.activity != nil {
+		return e.activity.write(w, placement{home, e.next, s.languageLinks(e.Name)})
+	}
 	plan, err := e.Bind(nil)
 	if err != nil {
 		return err
@@ -172,7 +190,7 @@ func (e *indexEntry) render(ctx context.Context, w io.Writer, playground bool, s
 	if err != nil {
 		return err
 	}
-	run.Home = "index" + s.suffix(i18n.Language())
+	run.Home = home
 	simulator := noSimulator
 	if playground {
 		simulator = `"` + simulatorFor(plan) + `.js"`

@@ -13,6 +13,7 @@ var taskText = i18n.Area("task")
 // A ShellTask is a goal to reach by typing commands in a [Shell]. Its texts are in the language of its file.
 type ShellTask struct {
 	Name       string // "" unless the task is built in
+	Source     string // the text of its file
 	Title      string
 	Goal       string
 	Text       string // the introduction

@@ -69,7 +69,7 @@ const maxTaskSteps = 20
 
 func parseTask(file string, src []byte) (*binder, *ShellTask) {
 	text, root, errs := parseYAML(file, src)
-	b, task := &binder{Scenario: &Scenario{File: file, source: text}, errs: errs}, new(ShellTask)
+	b, task := &binder{Scenario: &Scenario{File: file, source: text}, errs: errs}, &ShellTask{Source: string(src)}
 	if root == nil {
 		return b, task
 	}

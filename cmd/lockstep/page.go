@@ -30,17 +30,24 @@ With --playground, readers can also inject faults, change parameters and edit
 the lock's code. This needs the browser simulator, which is included when you
 build Lockstep with "make install".
 
+"page shell" exports the interactive shell, and "page shell TASK" a guided task.
+The page of a simulated shell session continues it. These need the simulator too.
+
 With --all, the command writes an index and a page for each lesson to a
-directory. The pages include the playground if the simulator is available.
+directory, with the playground, shell and tasks if the simulator is available.
 Each page is written in every language; --lang chooses that of index.html.`,
 		Example: `  lockstep page herd -o herd.html
   lockstep page queue --set n=3 -o queue.html
   lockstep page my-lock.star -o my-lock.html
   lockstep page broken.trace -o broken.html
+  lockstep page shell queue -o task.html
   lockstep page --all -o site`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if all {
 				return requireNoArgs(cmd, args)
+			}
+			if len(args) == 2 && args[0] == shellArg {
+				return nil
 			}
 			return requireOneScenario(cmd, args)
 		},
@@ -57,14 +64,11 @@ Each page is written in every language; --lang chooses that of index.html.`,
 			if err := out.Check(); err != nil {
 				return err
 			}
-			rec, err := c.loadRecording(cmd, args[0])
-			if err == nil {
-				err = rec.Stopped
-			}
+			write, err := c.pageFor(cmd, args, playground)
 			if err != nil {
 				return err
 			}
-			return out.Write(cmd.Context(), func(w io.Writer) error { return page.Write(cmd.Context(), w, rec, playground) })
+			return out.Write(cmd.Context(), write)
 		},
 	}
 	f := cmd.Flags()

@@ -7,6 +7,9 @@
  * @typedef {(key: string, values?: Attributes) => string} Say
  */
 
+/** @type {(messages: Record<string, string>) => Say} */
+export const formatter = messages => (key, values = {}) => messages[key].replace(/{(\w+)}/g, (_, name) => String(values[name]));
+
 /**
  * @template {Element} T
  * @param {T} element

@@ -1,7 +1,7 @@
 // The index page: the herd lock beside the queue lock, the search, and progress through the lessons.
 
 import { chart } from "./chart.js";
-import { byId, html } from "./dom.js";
+import { byId, formatter, html } from "./dom.js";
 import { Playback } from "./playback.js";
 import { isCompleted } from "./progress.js";
 import { search } from "./search.js";
@@ -17,8 +17,7 @@ import { Topology } from "./topology.js";
  */
 const { sizes, locks, say: messages } = JSON.parse(byId("showcase").textContent ?? "");
 
-/** @type {import("./dom.js").Say} */
-const say = (key, values = {}) => messages[key].replace(/{(\w+)}/g, (_, name) => String(values[name]));
+const say = formatter(messages);
 
 const initialClients = 5;
 const phaseMilliseconds = 2200;
@@ -39,23 +38,36 @@ function draw() {
 const list = byId("list");
 const chapters = [...list.children];
 const lessons = [...list.querySelectorAll("[data-lesson]")];
+const activities = [...list.querySelectorAll("[data-activity]")];
 const searchBox = /** @type {HTMLInputElement} */ (byId("search"));
 const index = JSON.parse(byId("index").textContent ?? "");
 
-/** Lists the lessons that match the search, best first, or all of them by chapter if it is empty. */
+/**
+ * Returns the lessons that match a query, best first, and then the activities that contain all of its words.
+ * @param {string} query
+ */
+function matches(query) {
+  const words = query.toLowerCase().split(/\s+/);
+  const containsAll = (/** @type {Element} */ entry) => words.every(word => entry.textContent?.toLowerCase().includes(word));
+  return [...search(index, query).map(i => lessons[i]), ...activities.filter(containsAll)];
+}
+
+/** Lists what matches the search, or everything by chapter if it is empty. */
 function showMatches() {
-  list.replaceChildren(...(searchBox.value.trim() ? search(index, searchBox.value).map(i => lessons[i]) : chapters));
+  list.replaceChildren(...(searchBox.value.trim() ? matches(searchBox.value) : chapters));
   byId("none").hidden = list.children.length > 0;
 }
 
 function showProgress() {
-  let done = 0;
-  for (const lesson of lessons) {
-    lesson.querySelector(".completed")?.remove();
-    if (!isCompleted(lesson.getAttribute("data-lesson") ?? "")) continue;
-    lesson.prepend(html("small", { class: "completed" }, say("index.completed")));
-    done++;
+  for (const entry of [...lessons, ...activities]) {
+    entry.querySelector(".completed")?.remove();
+    if (!isCompleted(entry.getAttribute("data-lesson") ?? entry.getAttribute("data-activity") ?? "")) continue;
+    entry.prepend(html("small", { class: "completed" }, say("index.completed")));
   }
+  for (const item of document.querySelectorAll("[data-item]")) {
+    item.classList.toggle("done", isCompleted(item.getAttribute("data-item") ?? ""));
+  }
+  const done = lessons.filter(lesson => lesson.querySelector(".completed")).length;
   const of = lessons.length;
   byId("progress").replaceChildren(html("progress", { value: done, max: of }), say("index.progress", { done, of }));
 }

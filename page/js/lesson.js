@@ -7,4 +7,5 @@ export { faultPicker } from "./faults.js";
 export { showIntroduction } from "./introduction.js";
 export { Playback } from "./playback.js";
 export { markCompleted } from "./progress.js";
+export { Simulator } from "./simulator.js";
 export { Stage } from "./stage.js";

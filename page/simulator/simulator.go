@@ -24,6 +24,7 @@ import (
 // A Simulator records runs on request and caches the most recent ones. The zero value is ready to use.
 type Simulator struct {
 	runs     []*run
+	shell    *scenarios.Shell // the session of a shell page, or nil
 	progress func(events int)
 }
 
@@ -44,7 +45,7 @@ const maxStates = 300_000
 
 // A Request is a request from a page. Ask names the operation, which determines the other fields that are used.
 type Request struct {
-	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "editor", "solution", "lint", "lock" or "check"
+	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "editor", "solution", "lint", "lock", "check" or "shell.…"
 	Link   string            `json:"link"`
 	Step   int               `json:"step"`
 	Values map[string]string `json:"values"`
@@ -81,6 +82,9 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 			err = context.Cause(ctx)
 		}
 	}()
+	if strings.HasPrefix(req.Ask, "shell.") {
+		return s.dispatchShell(ctx, req)
+	}
 	r, err := s.loadRun(ctx, req.Link)
 	if err != nil {
 		return nil, err

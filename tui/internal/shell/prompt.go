@@ -9,6 +9,7 @@ import (
 
 	"lockstep/scenarios"
 	"lockstep/tui/look"
+	"lockstep/tui/told"
 )
 
 func newInput() textinput.Model {
@@ -121,28 +122,13 @@ func (m *Model) complete() {
 		return
 	}
 	text, at := []rune(m.input.Value()), m.input.Position()
-	before := string(text[:at])
 	m.mu.Lock()
-	lines := m.session.Complete(before)
+	completed, candidates := told.ShellCompletion(m.session, string(text[:at]))
 	m.mu.Unlock()
-	if len(lines) == 0 {
-		return
-	}
-	common := []rune(lines[0])
-	for !strings.HasPrefix(lines[len(lines)-1], string(common)) { // the lines are sorted
-		common = common[:len(common)-1]
-	}
-	wordStart := strings.LastIndexAny(before, " \t") + 1
-	switch {
-	case len(lines) == 1 && !strings.HasPrefix(lines[0][wordStart:], "/"): // a path may continue with a child
-		common = append(common, ' ')
-	case len(lines) > 1 && len(common) == at:
-		for i := range lines {
-			lines[i] = lines[i][wordStart:]
-		}
-		m.print(look.Faint, strings.Join(lines, "  "))
+	if candidates != nil {
+		m.print(look.Faint, strings.Join(candidates, "  "))
 		m.scroll = 0
 	}
-	m.input.SetValue(string(common) + string(text[at:]))
-	m.input.SetCursor(len(common))
+	m.input.SetValue(completed + string(text[at:]))
+	m.input.SetCursor(len([]rune(completed)))
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
+	"lockstep/tui/told"
 )
 
 var messages = i18n.Area("prompt")
@@ -102,14 +102,11 @@ func New(ctx context.Context, session *scenarios.Shell, saved *scenarios.Recordi
 }
 
 func takeSnapshot(s *scenarios.Shell) snapshot {
-	from, commands := s.Trace().Len(), len(s.Entries())
-	if commands > 0 {
-		from = s.Entries()[commands-1].From
-	}
+	commands := len(s.Entries())
 	if s.Task() != nil {
 		commands -= len(s.Task().Setup)
 	}
-	return snapshot{scene.Latest(s.Trace(), from), s.Progress(), commands}
+	return snapshot{told.ShellScene(s), s.Progress(), commands}
 }
 
 // Init starts loading the saved session and, on real servers, polling.
@@ -214,7 +211,7 @@ func (m *Model) finishJob(done jobDone) tea.Cmd {
 		if entry.Quit {
 			return send(Quit{})
 		}
-		if link := linkIn(entry); link != "" {
+		if link := told.ShellLink(entry); link != "" {
 			copyLink, m.notice = send(player.Link(link)), messages.T("copied")
 		}
 	}
@@ -229,15 +226,6 @@ func (m *Model) finishJob(done jobDone) tea.Cmd {
 		m.print(look.Bad, messages.T("canceled"))
 	}
 	return tea.Batch(m.startJob(), copyLink)
-}
-
-// linkIn returns the link that an entry has printed, or "".
-func linkIn(entry scenarios.ShellEntry) string {
-	if strings.TrimSpace(entry.Command) != "link" || len(entry.Lines) == 0 || entry.Lines[0].Kind != scenarios.ShellNote {
-		return ""
-	}
-	_, link, _ := strings.Cut(entry.Lines[0].String(), "\n")
-	return link
 }
 
 // nextTask returns the name of the task that follows this one, or "" if there is none.

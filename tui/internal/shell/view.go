@@ -9,13 +9,13 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
+	"lockstep/tui/told"
 )
 
 const (
 	minWidth, minHeight = 60, 16
 	maxTopologyWidth    = 70
 	maxParagraphs       = 20_000 // older output is dropped
-	promptSign          = "> "
 )
 
 // A paragraph is a line of output, before wrapping.
@@ -31,30 +31,9 @@ func (m *Model) print(role look.Role, text string) {
 	m.output = m.output[max(0, len(m.output)-maxParagraphs):]
 }
 
-var lineRoles = map[scenarios.ShellLineKind]look.Role{
-	scenarios.ShellHint: look.Waiter, scenarios.ShellEffect: look.Voice, scenarios.ShellNote: look.Note,
-	scenarios.ShellError: look.Bad, scenarios.ShellProgress: look.Holder,
-}
-
-// printEntry prints a command and its output. Lockstep's own lines are marked as in the piped shell, so that they can be
-// told from zkCli's without colors.
 func (m *Model) printEntry(entry scenarios.ShellEntry) {
-	if entry.Command != "" {
-		m.print(look.Title, promptSign+entry.Command)
-	}
-	for _, line := range entry.Lines {
-		text := strings.Trim(line.String(), "\n")
-		switch {
-		case line.Kind == scenarios.ShellHint:
-			m.print(look.Waiter, "hint: "+text)
-		case line.Kind != scenarios.ShellOutput:
-			m.print(lineRoles[line.Kind], "# "+text)
-		case text == "":
-		case entry.Command == "" || line.Client != entry.Client():
-			m.print(look.Note, "["+line.Client+"] "+text)
-		default:
-			m.print(look.Normal, text)
-		}
+	for _, part := range told.ShellOutput(entry) {
+		m.print(part.Role, part.Text)
 	}
 }
 
@@ -75,7 +54,7 @@ func (m *Model) View() string {
 	}
 	body := look.Beside(l.Box(title, output, m.w-right, h, true),
 		l.Box(messages.T("tree"), topology.Draw(m.scene, l, right-2, h-2, nil).Lines(), right, h, false))
-	prompt := " " + l.Paint(look.Key, promptSign) + l.Input(m.input.Value(), m.input.Position(), m.w-len(promptSign)-2)
+	prompt := " " + l.Paint(look.Key, told.ShellPrompt) + l.Input(m.input.Value(), m.input.Position(), m.w-len(told.ShellPrompt)-2)
 	return strings.Join(l.FitAll(slices.Concat(top, body, []string{prompt, m.footer()}), m.w, m.h), "\n")
 }
 

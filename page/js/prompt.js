@@ -1,0 +1,97 @@
+// The shell's command line. It is a text area, because an input element would drop the line breaks of pasted text.
+
+const maxHistory = 500;
+
+export class Prompt {
+  /** @type {string[]} submitted lines, oldest first */
+  history = [];
+
+  /** The number of lines that the user has gone back in the history. */
+  #recalled = 0;
+
+  /** The line that was being typed before the history was opened. */
+  #draft = "";
+
+  #field;
+  #handlers;
+
+  /**
+   * @param {HTMLTextAreaElement} field
+   * @param {object} handlers
+   * @param {(line: string) => void} handlers.submit
+   * @param {(line: string) => Promise<string>} handlers.complete returns the line with its last word completed
+   * @param {() => void} handlers.cancel
+   * @param {() => void} handlers.change called when the text has changed
+   */
+  constructor(field, handlers) {
+    this.#field = field;
+    this.#handlers = handlers;
+    field.addEventListener("keydown", event => {
+      const action = this.#actionFor(event);
+      if (!action) return;
+      event.preventDefault();
+      action();
+    });
+    field.addEventListener("input", () => {
+      const lines = this.text.split("\n");
+      const unfinished = lines.pop() ?? "";
+      if (lines.length > 0) field.value = unfinished;
+      for (const line of lines) this.#send(line);
+      handlers.change();
+    });
+  }
+
+  get text() {
+    return this.#field.value;
+  }
+
+  set text(text) {
+    this.#field.value = text;
+    this.#handlers.change();
+  }
+
+  /** @param {KeyboardEvent} event */
+  #actionFor({ key, keyCode, isComposing, shiftKey, ctrlKey, altKey, metaKey }) {
+    if (isComposing || keyCode === 229) return undefined; // the key belongs to an input method; Safari sets only keyCode
+    if (key === "Enter") return () => this.submit();
+    if (shiftKey || ctrlKey || altKey || metaKey) return undefined;
+    return {
+      Tab: this.text ? () => this.complete() : undefined, // in an empty prompt, Tab moves the focus
+      ArrowUp: () => this.recall(1),
+      ArrowDown: () => this.recall(-1),
+      Escape: () => {
+        this.text = "";
+        this.#handlers.cancel();
+      },
+    }[key];
+  }
+
+  submit() {
+    this.#send(this.text);
+    this.text = "";
+  }
+
+  /** @param {string} line */
+  #send(line) {
+    this.#recalled = 0;
+    if (!line.trim()) return;
+    if (line !== this.history.at(-1)) this.history = [...this.history, line].slice(-maxHistory);
+    this.#handlers.submit(line);
+  }
+
+  /** @param {number} delta positive for older lines */
+  recall(delta) {
+    if (this.#recalled === 0) this.#draft = this.text;
+    this.#recalled = Math.max(0, Math.min(this.#recalled + delta, this.history.length));
+    this.text = this.history[this.history.length - this.#recalled] ?? this.#draft;
+  }
+
+  /** Completes the word before the cursor, unless the user types on in the meantime. */
+  async complete() {
+    const { value, selectionStart } = this.#field;
+    const completed = await this.#handlers.complete(value.slice(0, selectionStart));
+    if (this.text !== value) return;
+    this.text = completed + value.slice(selectionStart);
+    this.#field.setSelectionRange(completed.length, completed.length);
+  }
+}

@@ -1,0 +1,212 @@
+// The shell page: a prompt and its output beside the topology, under the goal of the task if there is one.
+// The page stores the lines that the user has typed, and restores a session by running them again.
+
+import { byId, formatter, html } from "./dom.js";
+import { LivePicture } from "./picture.js";
+import { markCompleted } from "./progress.js";
+import { Prompt } from "./prompt.js";
+import { Simulator } from "./simulator.js";
+import { loadState, saveState } from "./storage.js";
+
+/**
+ * facts.Line and simulator.shellResponse in Go.
+ * @typedef {(string | [text: string, role: string])[]} Entry
+ * @typedef {{
+ *   entries?: Entry[], picture: import("./picture.js").Picture,
+ *   commands: number, score?: string, summary?: string, solved?: boolean,
+ *   link?: string, file?: {name: string, content: string},
+ * }} Response
+ */
+
+/**
+ * page.shellData in Go.
+ * @type {{id: string, key: string, task: string, link: string, introduction: string, messages: Record<string, string>}}
+ */
+const page = JSON.parse(byId("data").textContent ?? "");
+const message = formatter(page.messages);
+
+/** The number of entries in the output beyond which the oldest are dropped. */
+const maxEntries = 2000;
+
+/** The link of the session that the user's lines continue, or "". */
+const link = location.hash.slice(1) || page.link;
+const storageKey = `lockstep.shell.${page.id}.${link}`;
+
+/** @type {{executed?: string[], waiting?: string[], history?: string[], draft?: string}} */
+const stored = loadState(storageKey) ?? {};
+
+/** The lines that restore the session. */
+let executed = stored.executed ?? [];
+
+/** The submitted lines that have no response yet. */
+const waiting = stored.waiting ?? [];
+
+/** @type {Response | undefined} the latest response, or undefined if the session must be opened */
+let current;
+
+const output = byId("output");
+const field = /** @type {HTMLTextAreaElement} */ (byId("prompt"));
+const nextTask = /** @type {HTMLAnchorElement} */ (byId("next"));
+const picture = new LivePicture(byId("picture"));
+const simulator = new Simulator(message);
+
+field.value = stored.draft ?? field.value;
+const prompt = new Prompt(field, { submit, complete, cancel: () => waiting.splice(1), change: store });
+prompt.history = stored.history ?? [];
+
+function store() {
+  saveState(storageKey, { executed, waiting, history: prompt.history, draft: prompt.text });
+}
+
+/** @param {Entry} entry */
+function entryElement(entry) {
+  const paragraphs = entry.map(part => (typeof part === "string" ? html("p", {}, part) : html("p", { class: part[1] }, part[0])));
+  return html("div", {}, ...paragraphs);
+}
+
+/** @param {...HTMLElement} elements */
+function print(...elements) {
+  output.append(...elements);
+  while (output.childElementCount > maxEntries) output.firstElementChild?.remove();
+  output.scrollTop = output.scrollHeight;
+}
+
+/** @param {unknown} error */
+const describe = error => (error instanceof Error ? error.message : String(error));
+
+/** @param {Response} response */
+function show(response) {
+  current = response;
+  picture.show(response.picture);
+  byId("progress").hidden = !response.summary;
+  byId("summary").textContent = response.summary ?? "";
+  byId("summary").classList.toggle("solved", Boolean(response.solved));
+  byId("score").textContent = response.score ?? "";
+  nextTask.hidden = !response.solved;
+}
+
+let jobs = Promise.resolve();
+let unfinishedJobs = 0;
+
+/**
+ * Runs a job after the earlier ones, on an open session. If it fails, the next job opens the session again.
+ * @param {() => Promise<void>} [job]
+ */
+function enqueue(job) {
+  unfinishedJobs++;
+  document.body.classList.add("busy");
+  jobs = jobs.then(async () => {
+    try {
+      if (!current) await open();
+      await job?.();
+    } catch (error) {
+      current = undefined;
+      waiting.length = 0;
+      store();
+      print(entryElement([[describe(error), "bad"]]));
+    }
+    document.body.classList.toggle("busy", --unfinishedJobs > 0);
+  });
+  return jobs;
+}
+
+/** Opens the session and repeats the lines that have been executed. If the link is invalid, it starts without it. */
+async function open() {
+  /** @type {Entry[]} */
+  const entries = [[page.introduction]];
+  /** @type {Response} */
+  let response = await simulator.ask({ ask: "shell.open", text: page.task });
+  try {
+    if (link) response = await simulator.ask({ ask: "shell.open", text: page.task, link });
+  } catch (error) {
+    entries.push([[message("link.failed", { why: describe(error) }), "bad"]]);
+  }
+  entries.push(...(response.entries ?? []));
+  for (const text of executed) {
+    response = await simulator.ask({ ask: "shell.run", text });
+    entries.push(...(response.entries ?? []));
+  }
+  show(response);
+  output.replaceChildren();
+  print(...entries.slice(-maxEntries).map(entryElement));
+}
+
+/** @param {string} line */
+function submit(line) {
+  if (line.trim() === "next" && nextTask.getAttribute("href")) {
+    location.assign(nextTask.href);
+    return;
+  }
+  waiting.push(line);
+  enqueue(executeNext);
+}
+
+async function executeNext() {
+  const [text] = waiting;
+  if (text === undefined) return; // canceled
+  const before = current;
+  /** @type {Response} */
+  const response = await simulator.ask({ ask: "shell.run", text });
+  waiting.shift();
+  if (!response.link && !response.file) executed.push(text);
+  // The first command after a reset discards the old session for good, so its lines need not be repeated any more.
+  const startsOver = before?.commands === 0 && response.commands === 1 && !/\bundo\b/.test(text);
+  if (startsOver && executed.includes("reset")) executed = ["reset", text];
+  store();
+  if (page.key && (page.task ? response.solved && !before?.solved : response.commands > 0)) markCompleted(page.key);
+  show(response);
+  print(...(response.entries ?? []).map(entryElement));
+  if (response.file) download(response.file);
+  if (response.link) share(response.link);
+}
+
+/** @param {string} text */
+async function complete(text) {
+  let completed = text;
+  await enqueue(async () => {
+    const { line, candidates } = await simulator.ask({ ask: "shell.complete", text });
+    completed = line;
+    if (candidates) print(entryElement([[candidates.join("  "), "faint"]]));
+  });
+  return completed;
+}
+
+/** @param {{name: string, content: string}} file the content is in base64 */
+function download({ name, content }) {
+  const href = URL.createObjectURL(new Blob([Uint8Array.from(atob(content), c => c.charCodeAt(0))], { type: "application/octet-stream" }));
+  html("a", { href, download: name }).click();
+}
+
+/** @param {string} fragment */
+function share(fragment) {
+  const { href } = new URL(`#${fragment}`, location.href);
+  print(html("p", { class: "note" }, `# ${message("link.note")}\n`, html("a", { href }, href)));
+  navigator.clipboard?.writeText(href).then(
+    () => print(html("p", { class: "note" }, `# ${message("link.copied")}`)),
+    () => {}, // the link is on the screen
+  );
+}
+
+for (const button of document.querySelectorAll("button")) {
+  if (button.matches(".task")) button.hidden = !page.task;
+  button.addEventListener("mousedown", event => event.preventDefault()); // keep the focus in the prompt
+  const { command } = button.dataset;
+  if (command) button.addEventListener("click", () => submit(command));
+}
+byId("line").addEventListener("submit", event => {
+  event.preventDefault();
+  prompt.submit();
+});
+byId("complete").addEventListener("click", () => prompt.complete());
+byId("previous").addEventListener("click", () => prompt.recall(1));
+output.addEventListener("click", () => {
+  if (getSelection()?.isCollapsed) field.focus();
+});
+for (const a of document.querySelectorAll("a")) {
+  if (a.hreflang) a.hash = location.hash;
+}
+addEventListener("hashchange", () => location.reload());
+
+print(entryElement([page.introduction]));
+enqueue();
+waiting.forEach(() => enqueue(executeNext));

@@ -1,0 +1,84 @@
+package page
+
+import (
+	"context"
+	_ "embed"
+	"fmt"
+	"hash/crc32"
+	"html"
+	"io"
+	"maps"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+)
+
+//go:embed shell.html
+var shellTemplate string
+
+//go:embed shell.css
+var shellStyle string
+
+//go:embed dist/shell.min.js
+var shellBundle string
+
+var promptText, shellText = i18n.Area("prompt"), i18n.Area("shellpage")
+
+// shellData is the data of a shell page. The script js/shell.js reads it.
+type shellData struct {
+	ID           string            `json:"id"`  // identifies the page's session in the browser's storage, in any language
+	Key          string            `json:"key"` // identifies the page in the saved progress; "" for a user's task
+	Task         string            `json:"task"`
+	Link         string            `json:"link"`
+	Introduction string            `json:"introduction"`
+	Messages     map[string]string `json:"messages"`
+}
+
+// WriteShell writes a page with the interactive shell and the simulator that it needs. The task is nil for the sandbox.
+// If link is not empty, the page continues the session that it encodes.
+func WriteShell(w io.Writer, task *scenarios.ShellTask, link string) error {
+	return shellPage(task, link).write(w, placement{})
+}
+
+func shellPage(task *scenarios.ShellTask, link string) activityPage {
+	data := shellData{Key: scenarios.SandboxKey, Link: link, Introduction: promptText.T("introduction"), Messages: maps.Clone(shellText.All())}
+	p := activityPage{template: shellTemplate, style: shellStyle, script: shellBundle, data: &data,
+		title: promptText.T("sandbox"), about: i18n.Display.T("stored.sandbox.goal")}
+	if task != nil {
+		p.title, p.about = i18n.Text(task.Title), i18n.Text(task.Goal)
+		data.Key, data.Task, data.Introduction = "", task.Source, task.Introduction()
+		if task.Name != "" {
+			data.Key = scenarios.TaskKey(task.Name)
+		}
+	}
+	data.ID = fmt.Sprintf("%x", crc32.ChecksumIEEE([]byte(data.Task)))
+	for _, key := range []string{"link.failed", "simulator.missing", "simulator.stopped"} {
+		data.Messages[key] = msg.All()[key]
+	}
+	for key, text := range shellText.All() {
+		p.pairs = append(p.pairs, "{{shell:"+key+"}}", html.EscapeString(text))
+	}
+	return p
+}
+
+// shellEntries returns the index entries of the built-in tasks and the sandbox. Each leads on to the next.
+func shellEntries(ctx context.Context, suffix string) (entries []indexEntry, err error) {
+	english := i18n.Display.English()
+	add := func(name, key string, task *scenarios.ShellTask, about scenarios.Scenario) {
+		p := shellPage(task, "")
+		about.Chapter = english.T("stored.tasks")
+		entries = append(entries, indexEntry{Name: name, File: name + suffix, Scenario: &about, First: entries == nil, Key: key, activity: &p})
+	}
+	for _, name := range scenarios.TaskNames() {
+		task, err := scenarios.FindTask(ctx, name)
+		if err != nil {
+			return nil, err
+		}
+		add("task-"+name, scenarios.TaskKey(name), task, scenarios.Scenario{Title: task.Title, Goal: task.Goal, Tags: task.Tags})
+	}
+	add("shell", scenarios.SandboxKey, nil, scenarios.Scenario{Title: english.T("stored.sandbox"), Goal: english.T("stored.sandbox.goal")})
+	for i, next := range entries[1:] {
+		entries[i].next = next.File
+	}
+	return entries, nil
+}

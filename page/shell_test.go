@@ -1,0 +1,116 @@
+package page_test
+
+import (
+	"fmt"
+	"io"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/page"
+	"lockstep/realzk/realtest"
+	"lockstep/scenarios"
+	"lockstep/tui/userio"
+)
+
+// awaitShell waits until the shell has answered everything.
+func (b *browser) awaitShell() {
+	b.Helper()
+	b.await(`document.querySelector("#picture svg") && !document.body.matches(".busy")`)
+}
+
+// typeKeys types into the shell's prompt and waits for the answers.
+func (b *browser) typeKeys(keys ...string) {
+	b.Helper()
+	for _, k := range keys {
+		if k == kb.Enter { // chromedp.KeyEvent would also insert a line break, although the page cancels the key
+			run(b, chromedp.Evaluate[bool](`document.activeElement.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter"}))`))
+		} else {
+			b.do(chromedp.KeyEvent(k))
+		}
+		b.awaitShell()
+	}
+}
+
+func (b *browser) paste(text string) {
+	b.Helper()
+	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`document.execCommand("insertText", false, %q)`, text)))
+	b.awaitShell()
+}
+
+// TestShellPages plays a task on a phone's screen, reloads it in the other language, and continues from its link on a
+// standalone page.
+func TestShellPages(t *testing.T) {
+	if !page.HasSimulator() {
+		realtest.Need(t, "A shell page", page.ErrNoSimulator)
+	}
+	site, needed := t.TempDir(), regexp.MustCompile(`^(simulator|task-watch)\.|^index\.html`)
+	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
+		if !needed.MatchString(name) {
+			return nil
+		}
+		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Parallel() // not earlier, because writing the site changes the process's language
+	b := startBrowser(t)
+	b.do(chromedp.EmulateViewport(390, 844))
+	open := func(name string) { b.navigate("file://" + filepath.Join(site, name)) }
+	const prompt, markup = `document.getElementById("prompt").value`, "<img/src=x>"
+
+	open("task-watch.html")
+	b.awaitShell()
+	b.awaitText("#summary", "Step 1 of 3")
+	b.typeKeys("c2: get -w /con", kb.Tab)
+	expect(b, prompt, "c2: get -w /config")
+	b.typeKeys(kb.Enter)
+	b.awaitText("#output", "c2 will be notified once when /config changes")
+	expect(b, countExpr("#picture .watches:not(.legend)"), 1)
+	b.click("button", "Hint")
+	b.awaitText("#output", "Hint 1 of 2")
+	b.paste("[zk: localhost:2181(CONNECTED) 0] set /config " + markup + "\r\nreset\r\nundo\r\nget /con")
+	b.awaitText("#summary", "Step 3 of 3")
+	expect(b, countExpr("img"), 0)
+	expect(b, `document.documentElement.scrollWidth <= innerWidth && document.documentElement.scrollHeight <= innerHeight`, true)
+
+	open("task-watch.zh.html")
+	b.awaitShell()
+	b.awaitText("#output", markup)
+	expect(b, prompt, "get /con")
+	b.typeKeys(kb.ArrowUp)
+	expect(b, prompt, "undo")
+	b.typeKeys(kb.Escape, "set /config 锁", kb.Enter, "link", kb.Enter)
+	expect(b, `document.getElementById("next").checkVisibility() && document.getElementById("next").getAttribute("href")`, "task-version.zh.html")
+	if text := b.text("header"); regexp.MustCompile(`[a-z]+ [a-z]+ [a-z]+`).MatchString(text) {
+		t.Errorf("English in %q", text)
+	}
+	link := b.text("#output a")
+	rec, _, err := scenarios.OpenLink(t.Context(), link, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, m := range rec.Moves {
+		got = append(got, m.Command)
+	}
+	if want := []string{"create /config v1", "c2: get -w /config", "set /config " + markup, "set /config 锁"}; !slices.Equal(got, want) {
+		t.Errorf("the link has the commands %q, want %q", got, want)
+	}
+
+	open("index.html")
+	b.awaitText(`[data-activity="task:watch"]`, "Completed")
+	expect(b, `document.querySelector("#paths .done a").getAttribute("href")`, "task-watch.html")
+
+	_, fragment, _ := strings.Cut(link, "#")
+	b.load(func(w io.Writer) error { return page.WriteShell(w, nil, fragment) })
+	b.awaitShell()
+	b.typeKeys("undo", kb.Enter, "get /config", kb.Enter)
+	b.awaitText("#output > :last-child", markup)
+}
