@@ -80,7 +80,7 @@ func (t *Table) Fprint(w io.Writer) {
 		}
 		fmt.Fprintln(w)
 		for j := range t.Faults {
-			line := pad(i18n.Text(t.Faults[j].Title), 24)
+			line := pad(t.heading(j), 24)
 			for _, i := range columns {
 				line += pad(t.Cells[i][j].text(), max(10, len(t.Locks[i])+1))
 			}
@@ -95,16 +95,28 @@ func pad(s string, width int) string {
 	return cells.Pad(s+" ", width)
 }
 
-// Markdown writes the table with a row for each lock and a column for each fault.
-func (t *Table) Markdown(w io.Writer) {
-	fmt.Fprintf(w, "| %s |", i18n.Display.T("matrix.lock"))
-	for i := range t.Faults {
-		fmt.Fprintf(w, " %s |", i18n.Text(t.Faults[i].Title))
+// heading returns the label of the fault with index j. It names the unit if the fault's cells do not.
+func (t *Table) heading(j int) string {
+	title := i18n.Text(t.Faults[j].Title)
+	if t.Faults[j].Name == noFault {
+		return msg.T("heading.requests", "fault", title)
 	}
-	fmt.Fprintf(w, "\n| --- |%s\n", strings.Repeat(" --- |", len(t.Faults)))
+	return title
+}
+
+// maxMarkdownColumns is the number of faults shown side by side in Markdown.
+const maxMarkdownColumns = 6
+
+// markdownBlock writes a table with a row for each lock and a column for each fault with an index in [from, to).
+func (t *Table) markdownBlock(w io.Writer, from, to int) {
+	fmt.Fprintf(w, "| %s |", i18n.Display.T("matrix.lock"))
+	for j := from; j < to; j++ {
+		fmt.Fprintf(w, " %s |", t.heading(j))
+	}
+	fmt.Fprintf(w, "\n| --- |%s\n", strings.Repeat(" --- |", to-from))
 	for i, name := range t.Locks {
 		fmt.Fprintf(w, "| `%s` |", name)
-		for j := range t.Faults {
+		for j := from; j < to; j++ {
 			text := t.Cells[i][j].text()
 			if slices.Contains([]string{overlapLabel(), stuckLabel(), lostLabel()}, text) {
 				text = "**" + text + "**"
@@ -113,7 +125,16 @@ func (t *Table) Markdown(w io.Writer) {
 		}
 		fmt.Fprintln(w)
 	}
-	fmt.Fprintf(w, "\n## %s\n\n%s\n\n## %s\n\n", msg.T("heading.legend"), legend(), msg.T("heading.faults"))
+	fmt.Fprintln(w)
+}
+
+// Markdown writes the table with a row for each lock and a column for each fault. It starts a new block after
+// maxMarkdownColumns faults.
+func (t *Table) Markdown(w io.Writer) {
+	for from := 0; from < len(t.Faults); from += maxMarkdownColumns {
+		t.markdownBlock(w, from, min(from+maxMarkdownColumns, len(t.Faults)))
+	}
+	fmt.Fprintf(w, "## %s\n\n%s\n\n## %s\n\n", msg.T("heading.legend"), legend(), msg.T("heading.faults"))
 	for i := range t.Faults {
 		fmt.Fprintf(w, "- **%s**: %s\n", i18n.Text(t.Faults[i].Title), i18n.Text(t.Faults[i].About))
 	}
