@@ -15,7 +15,7 @@ import (
 	"lockstep/trace/fault"
 )
 
-var update = flag.Bool("update", false, "regenerate docs/libraries.md")
+var update = flag.Bool("update", false, "regenerate docs/libraries.md and testdata/results.md")
 
 // A library is a lock implementation covered by the generated page.
 type library struct {
@@ -25,14 +25,15 @@ type library struct {
 	parallelism    int // number of concurrent trials, for a library that runs in real time
 }
 
-// TestLibrariesDocIsUpToDate checks that docs/libraries.md matches the results of the trials. The sections of libraries that are not
+// The generated files are a summary for the manual, and the outcome of every trial with the traces of the failures.
+const (
+	summaryFile = "../../docs/libraries.md"
+	resultsFile = "testdata/results.md"
+)
+
+// TestLibrariesDocIsUpToDate checks that the generated files match the results of the trials. The results of libraries that are not
 // installed are left unchanged.
 func TestLibrariesDocIsUpToDate(t *testing.T) {
-	const file = "../../docs/libraries.md"
-	current, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
 	page := preface + "| library |"
 	for _, c := range columns {
 		page += " " + c.title + " |"
@@ -40,9 +41,10 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 	page += "\n| --- |" + strings.Repeat(" --- |", len(columns)) + "\n"
 	libraries := []library{goZookeeper, goReconnecting, kazoo, curator}
 	rows, sections := make([]string, len(libraries)), make([]string, len(libraries))
+	summary, results := readFile(t, summaryFile), readFile(t, resultsFile)
 	t.Run("libraries", func(t *testing.T) {
 		for i, l := range libraries {
-			rows[i], sections[i] = l.extract(string(current))
+			rows[i], sections[i] = l.extract(summary, results)
 			t.Run(l.name, func(t *testing.T) {
 				t.Parallel()
 				l.require(t)
@@ -53,18 +55,37 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 			})
 		}
 	})
-	page += strings.Join(rows, "") + legend + strings.Join(sections, "")
+	page += strings.Join(rows, "") + legend
+	for _, l := range libraries {
+		page += "\n## " + l.name + "\n\n" + l.advice + "\n"
+	}
+	checkGolden(t, summaryFile, page)
+	checkGolden(t, resultsFile, resultsPreface+strings.Join(sections, ""))
+}
+
+func readFile(t *testing.T, file string) string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// checkGolden fails unless file contains want. With -update, it rewrites the file instead.
+func checkGolden(t *testing.T, file, want string) {
+	t.Helper()
 	if *update {
-		if err := os.WriteFile(file, []byte(page), 0o666); err != nil {
+		if err := os.WriteFile(file, []byte(want), 0o666); err != nil {
 			t.Fatal(err)
 		}
-	} else if string(current) != page {
+	} else if got := readFile(t, file); got != want {
 		same := 0
-		for same < min(len(current), len(page)) && current[same] == page[same] {
+		for same < min(len(got), len(want)) && got[same] == want[same] {
 			same++
 		}
 		t.Errorf("%s:%d is out of date; run make libraries. The new text continues:\n%.500s",
-			file, 1+strings.Count(page[:same], "\n"), page[1+strings.LastIndex(page[:same], "\n"):])
+			file, 1+strings.Count(want[:same], "\n"), want[1+strings.LastIndex(want[:same], "\n"):])
 	}
 }
 
@@ -87,13 +108,13 @@ func (l library) require(t *testing.T) {
 	}
 }
 
-// extract returns the library's summary row and section from an existing page.
-func (l library) extract(page string) (row, section string) {
-	if _, after, found := strings.Cut(page, "\n| "+l.name+" |"); found {
+// extract returns the library's row from an existing summary, and its section from the existing results.
+func (l library) extract(summary, results string) (row, section string) {
+	if _, after, found := strings.Cut(summary, "\n| "+l.name+" |"); found {
 		after, _, _ = strings.Cut(after, "\n")
 		row = "| " + l.name + " |" + after + "\n"
 	}
-	if _, after, found := strings.Cut(page, "\n## "+l.name+"\n"); found {
+	if _, after, found := strings.Cut(results, "\n## "+l.name+"\n"); found {
 		after, _, _ = strings.Cut(after, "\n## ")
 		section = "\n## " + l.name + "\n" + after
 	}
@@ -156,7 +177,7 @@ func (l library) report(t *testing.T) (row, section string) {
 		}
 		row += " " + strings.Join(texts, ", ") + " |"
 	}
-	section = "\n## " + l.name + "\n\n" + l.advice + "\n\n" + tableHeader + table.String()
+	section = "\n## " + l.name + "\n\n" + tableHeader + table.String()
 	for _, f := range failures {
 		section += fmt.Sprintf("\n<details><summary>Trace: %s (%s)</summary>\n\n```text\n%s\n```\n\n</details>\n",
 			strings.ReplaceAll(f.location, "`", ""), strings.Join(f.faults, ", "), strings.Join(f.fromDivergence(baseline.lines()), "\n"))
