@@ -19,8 +19,8 @@ var updateCommands = flag.Bool("update-commands", false, "regenerate docs/comman
 
 const referencePreface = `# Command reference
 
-This page is generated from the help text by ` + "`make commands`. `lockstep COMMAND --help`" + ` also prints examples.
-Every command accepts --lang. Other [shared flags](#shared-flags) are described once, at the end.
+This page is generated from the help text by ` + "`make commands`. Every command accepts `--lang` and `--help`." + `
+Other [shared flags](#shared-flags) are described once, at the end.
 `
 
 func TestCommandReference(t *testing.T) {
@@ -59,6 +59,9 @@ func commandReference(root *cobra.Command) string {
 	var shared []flagDoc
 	for _, cmd := range commands {
 		text := strings.TrimSuffix(cmd.UseLine(), " [flags]") + "\n\n" + cmp.Or(cmd.Long, cmd.Short)
+		if cmd.HasExample() {
+			text += "\n\nExamples:\n" + cmd.Example
+		}
 		fmt.Fprintf(&page, "\n## %s\n\n```text\n%s\n```\n", cmd.CommandPath(), text)
 		var own []flagDoc
 		var sharedNames []string
