@@ -16,11 +16,11 @@ import (
 // and its expectations state the run's results. Save writes nothing if the run is incomplete, cannot be replayed or is
 // too long for a scenario file.
 func (r *Recording) Save(w io.Writer) error {
-	if r.IsShell() {
-		return errors.New("a shell session cannot be saved as a scenario; save it as a trace file")
-	}
 	if r.Stopped != nil {
 		return fmt.Errorf("cannot save an incomplete run: %w", r.Stopped)
+	}
+	if r.IsShell() {
+		return errors.New("a shell session cannot be saved as a scenario; save it as a trace file")
 	}
 	if err := r.ensureReplayed(context.Background(), nil); err != nil {
 		return err

@@ -94,7 +94,8 @@ func TestLessonListInChinese(t *testing.T) {
 	d := startBrowser(t, Options{})
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	d.press("L", "羊群效应")
-	for range len(scenarios.Names()) + 2 { // the two extra entries are claims
+	const sandbox, claims = 1, 2
+	for range len(scenarios.Names()) + len(scenarios.TaskNames()) + sandbox + len(scenarios.ChallengeNames()) + claims {
 		checkScreen(t, d.View())
 		d.press("j")
 	}
