@@ -4,10 +4,13 @@ import (
 	"context"
 	"errors"
 	"io"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"lockstep/page"
+	"lockstep/realzk/realtest"
 )
 
 func TestSiteWithoutSimulator(t *testing.T) {
@@ -28,5 +31,29 @@ func TestSiteWithoutSimulator(t *testing.T) {
 	}
 	if _, err := export("--playground"); !errors.Is(err, page.ErrNoSimulator) {
 		t.Errorf("with --playground: got %v", err)
+	}
+}
+
+func TestPageSelectsShell(t *testing.T) {
+	if !page.HasSimulator() {
+		realtest.Need(t, "A shell page", page.ErrNoSimulator)
+	}
+	file := filepath.Join(t.TempDir(), "page.html")
+	for args, want := range map[string]string{
+		"shell":                                `"key":"shell:sandbox"`,
+		"tree":                                 `"key":"task:tree"`,
+		"shell queue":                          `"key":"task:queue"`,
+		"queue":                                `"lesson":"queue"`,
+		"../../scenarios/tasks/herd.yaml":      `"key":"","task":"title: `,
+		"shell=4jI0ULBTSC5KTSxJVdBP5AIEAAD__w": `"link":"shell=`,
+	} {
+		root := newRootCmd(io.Discard)
+		root.SetArgs(append([]string{"page", "--force", "-o", file}, strings.Fields(args)...))
+		if err := root.ExecuteContext(t.Context()); err != nil {
+			t.Fatalf("page %s: %v", args, err)
+		}
+		if data, err := os.ReadFile(file); err != nil || !strings.Contains(string(data), want) {
+			t.Errorf("page %s: the page lacks %s (error: %v)", args, want, err)
+		}
 	}
 }

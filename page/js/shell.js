@@ -68,6 +68,10 @@ function entryElement(entry) {
 function print(...elements) {
   output.append(...elements);
   while (output.childElementCount > maxEntries) output.firstElementChild?.remove();
+  scrollToEnd();
+}
+
+function scrollToEnd() {
   output.scrollTop = output.scrollHeight;
 }
 
@@ -77,12 +81,15 @@ const describe = error => (error instanceof Error ? error.message : String(error
 /** @param {Response} response */
 function show(response) {
   current = response;
-  picture.show(response.picture);
   byId("progress").hidden = !response.summary;
   byId("summary").textContent = response.summary ?? "";
   byId("summary").classList.toggle("solved", Boolean(response.solved));
   byId("score").textContent = response.score ?? "";
   nextTask.hidden = !response.solved;
+  const znodes = () => [...byId("picture").querySelectorAll('[data-key^="entry "]')];
+  const unchanged = new Set(znodes());
+  picture.show(response.picture);
+  znodes().findLast(znode => !unchanged.has(znode))?.scrollIntoView({ block: "nearest" });
 }
 
 let jobs = Promise.resolve();
@@ -205,6 +212,7 @@ output.addEventListener("click", () => {
 for (const a of document.querySelectorAll("a")) {
   if (a.hreflang) a.hash = location.hash;
 }
+new ResizeObserver(scrollToEnd).observe(output); // for example, when a phone's keyboard opens
 addEventListener("hashchange", () => location.reload());
 
 print(entryElement([page.introduction]));
