@@ -13,7 +13,7 @@ import (
 // the root keeps its full path, and a znode more than two levels deep is prefixed with its parent's name, as in
 // left/lock-12.
 func ShortName(path string) string {
-	if strings.LastIndexByte(path, '/') == 0 {
+	if strings.LastIndexByte(path, '/') == 0 || strings.HasSuffix(path, "/") { // a sequential znode may have no prefix
 		return path
 	}
 	name := trace.Base(path)

@@ -426,7 +426,7 @@ func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	key := "told." + change.New.View.String()
 	switch change.New.View {
 	case trace.Connected:
-		if change.Old.Session != 0 {
+		if change.Old.Session != 0 && change.Old.Session == change.New.Session {
 			key = "told.reconnected"
 		}
 	case trace.Disconnected:
