@@ -43,7 +43,7 @@ func createProgram(cmd *cobra.Command, language string, args []string) error {
 	}
 	command := invocation() + " check -- " + shellJoin(s.Command)
 	if s.Build != nil {
-		command = shellJoin(s.Build) + " && " + command
+		command = shellJoin(s.Build) + " " + s.Sources + " && " + command
 	}
 	cmd.Printf("%s\n\n%s\n  %s\n", programText.T("new.created", "files", i18n.List(names), "file", s.Main), programText.T("new.check"), command)
 	return nil

@@ -23,7 +23,7 @@ var all = flag.Bool("all", false, "check every variant in every language, with t
 
 // build writes the scaffold of a language to a temporary directory and compiles it. If subjects is set, the locks in
 // testdata replace the example. It returns the command, without the name of the Java class or Python file.
-func build(t *testing.T, language string, subjects bool) (command []string, dir string) {
+func build(t testing.TB, language string, subjects bool) (command []string, dir string) {
 	t.Helper()
 	dir = t.TempDir()
 	s, err := NewScaffold(language)
@@ -123,6 +123,23 @@ func expect(t *testing.T, out *Outcome, want property, lesson string) {
 	}
 }
 
+func mustParse(t *testing.T, schedule string) Schedule {
+	t.Helper()
+	s, err := ParseSchedule(schedule)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func transcript(f *Finding) string {
+	var text strings.Builder
+	for line := range (&check.Finding{Run: f.Run}).Transcript() {
+		text.WriteString(line.Text)
+	}
+	return text.String()
+}
+
 var variants = []struct {
 	name             string
 	languages, inCI  string // languages that have the variant, and those that are checked without -all
@@ -137,6 +154,7 @@ var variants = []struct {
 	{"persistent", "go java python", "", cleanup, "", ""},
 	{"by-name", "go java python", "", exclusion, "sorted-by-name", ""},
 	{"herd", "go java python", "", "", "", "woke 2 waiters"},
+	{"wrong-watch", "go", "go", "", "", "It polls"},
 	{"library", "java python", "java python", "", "", ""},
 	{"library", "go", "", cleanup, "second-try", ""},
 	{"poll-1", "go python", "", "", "", ""},
@@ -219,18 +237,11 @@ func TestOptions(t *testing.T) {
 		if found.Finding == nil {
 			t.Fatal("found no violation")
 		}
-		var err error
-		if o.Schedule, err = ParseSchedule(found.Finding.Schedule.String()); err != nil {
-			t.Fatal(err)
-		}
+		o.Schedule = mustParse(t, found.Finding.Schedule.String())
 		again := mustCheck(t, o)
 		expect(t, again, exclusion, "predecessor-died")
-		var transcript strings.Builder
-		for line := range (&check.Finding{Run: again.Finding.Run}).Transcript() {
-			transcript.WriteString(line.Text)
-		}
-		if !strings.Contains(transcript.String(), "c1 prints “queued as") {
-			t.Errorf("the trace lacks the program's output: %s", &transcript)
+		if text := transcript(again.Finding); !strings.Contains(text, "c1 prints “queued as") {
+			t.Errorf("the trace lacks the program's output: %s", text)
 		}
 		o.Command = []string{lock, "correct"}
 		if fixed := mustCheck(t, o); fixed.Finding != nil || fixed.clean != numReplays {
@@ -249,32 +260,67 @@ func TestOptions(t *testing.T) {
 		o.Isolate, o.Runs = true, 4
 		expect(t, mustCheck(t, o), "", "")
 	})
-	t.Run("release closes the session", func(t *testing.T) {
+	for _, variant := range []string{"closes", "closes-one"} {
+		t.Run("release "+variant, func(t *testing.T) {
+			t.Parallel()
+			o := options(lock, variant)
+			o.Budget, o.Runs = new(check.Budget), 12
+			out := mustCheck(t, o)
+			if expect(t, out, "", ""); out.Report().Rounds != 1 {
+				t.Errorf("checked %d rounds, want 1", out.Report().Rounds)
+			}
+		})
+	}
+	t.Run("two sessions on a shared port", func(t *testing.T) {
 		t.Parallel()
-		o := options(lock, "closes")
-		o.Budget, o.Runs = new(check.Budget), 12
+		o := options(lock, "closes-one")
+		o.Listen, o.Budget, o.Runs = "127.0.0.1:0", &check.Budget{check.Crash: 1}, 12
 		out := mustCheck(t, o)
-		if expect(t, out, "", ""); out.Report().Rounds != 1 {
-			t.Errorf("checked %d rounds, want 1", out.Report().Rounds)
+		if expect(t, out, "", ""); out.layout.linksInOpen != 2 {
+			t.Errorf("attributed %d connections to each client, want 2", out.layout.linksInOpen)
 		}
 	})
-	t.Run("listen", func(t *testing.T) {
+	t.Run("a new session is not a reconnection", func(t *testing.T) {
 		t.Parallel()
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
+		o := options(lock, "no-release")
+		o.Schedule, o.Patience = mustParse(t, "1o,2o,1a,1E,1a,2a"), 3*time.Second
+		out := mustCheck(t, o)
+		if out.Finding == nil {
+			t.Fatal("found no violation")
 		}
-		address := l.Addr().String()
-		o := options(lock, "no-recheck", address)
-		o.Listen, o.Budget = address, &check.Budget{check.Crash: 1}
-		if _, err := Check(t.Context(), o); err == nil || !strings.Contains(err.Error(), "the port is in use") {
-			t.Errorf("with the port taken, got the error %v", err)
+		if text := transcript(out.Finding); strings.Count(text, "opens a session") != 3 {
+			t.Errorf("the trace does not show three sessions: %s", text)
 		}
-		l.Close()
-		expect(t, mustCheck(t, o), exclusion, "predecessor-died")
-		o.Command[1], o.Budget, o.Runs = "correct", &check.Budget{check.Expiry: 1}, 6
-		expect(t, mustCheck(t, o), "", "")
 	})
+	t.Run("a client polls its own znode", func(t *testing.T) {
+		t.Parallel()
+		o := options(lock, "single-spin")
+		o.Schedule, o.Patience = mustParse(t, "1o,1a,1Rcreate"), 2*time.Second
+		out := mustCheck(t, o)
+		if expect(t, out, progress, "second-try"); out.Finding != nil && !strings.Contains(fmt.Sprint(out.Finding.Explanation()), "its own znode") {
+			t.Error("the explanation does not mention the client's own znode")
+		}
+	})
+}
+
+// TestListen is not parallel, because another test could take the port between two checks.
+func TestListen(t *testing.T) {
+	command, _ := build(t, "go", true)
+	lock := command[0]
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	address := l.Addr().String()
+	o := options(lock, "no-recheck", address)
+	o.Listen, o.Budget = address, &check.Budget{check.Crash: 1}
+	if _, err := Check(t.Context(), o); err == nil || !strings.Contains(err.Error(), "the port is in use") {
+		t.Errorf("with the port taken, got the error %v", err)
+	}
+	l.Close()
+	expect(t, mustCheck(t, o), exclusion, "predecessor-died")
+	o.Command[1], o.Budget, o.Runs = "correct", &check.Budget{check.Expiry: 1}, 6
+	expect(t, mustCheck(t, o), "", "")
 }
 
 func TestBadPrograms(t *testing.T) {

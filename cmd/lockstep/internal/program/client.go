@@ -138,9 +138,15 @@ func (r *run) identify(session int64) *client {
 	if session != 0 {
 		return r.clientAt(r.state().Client(session))
 	}
-	opening := r.alone || r.layout.connectsInOpen || r.clients[len(r.clients)-1].in(trace.NotStarted)
+	if r.alone {
+		return r.clients[0]
+	}
+	expected := r.layout.linksInOpen
+	if r.clients[len(r.clients)-1].in(trace.NotStarted) {
+		expected = max(expected, 1)
+	}
 	for _, matches := range []func(*client) bool{
-		func(c *client) bool { return c.in(trace.NotStarted) || opening && len(c.links) == 0 },
+		func(c *client) bool { return c.in(trace.NotStarted) || len(c.links) < expected },
 		func(c *client) bool { return !c.connected() && c.busy() && !c.reconnecting },
 		func(c *client) bool { return !c.connected() && c.fault == expire },
 		(*client).busy,

@@ -14,8 +14,8 @@ type layout struct {
 	lock    string   // the lock's path in the trace
 	parents []string // znodes that the lock needs but does not create
 
-	singleUse      bool // release closes the session, and a second acquire fails
-	connectsInOpen bool // a client connects without waiting for acquire; learned only for a shared port
+	singleUse   bool // release closes a session, and a second acquire fails
+	linksInOpen int  // connections that a client makes without waiting for acquire; learned only for a shared port
 
 	// claims holds the claimKey of each znode that acquire creates and that is deleted by the end of release. Other
 	// znodes, such as parents and counters, are meant to stay.
@@ -70,7 +70,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 			ch.layout.parents = append(ch.layout.parents, missing)
 		case len(r.steps) == 1 && r.violation != nil:
 			return c.process.errorf("the program could not open a client: %s", r.violation.explanation[0])
-		case r.violation == nil && !c.connected(): // release has closed the session
+		case r.violation == nil && slices.ContainsFunc(c.links, (*link).Closed): // release has closed a session
 			again, err := ch.runAlone(ctx, h, p, true, 2)
 			if err == nil && again.violation != nil {
 				ch.layout.singleUse, ch.Rounds = true, 1

@@ -36,6 +36,7 @@ type totals struct {
 	abandoned map[string]int // by reason
 	injected  map[action]bool
 	unfair    bool
+	polls     bool
 	wakeups   int
 }
 
@@ -51,7 +52,7 @@ func (t *totals) add(r *result) {
 			t.injected[st.action] = true
 		}
 	}
-	t.unfair, t.wakeups = t.unfair || r.unfair, max(t.wakeups, r.wakeups)
+	t.unfair, t.polls, t.wakeups = t.unfair || r.unfair, t.polls || r.polls, max(t.wakeups, r.wakeups)
 }
 
 // A Finding is a confirmed violation.
@@ -223,6 +224,9 @@ func (out *Outcome) doubts() (all []string) {
 func (out *Outcome) notes() (all []string) {
 	if out.unfair {
 		all = append(all, msg.T("note.unfair"))
+	}
+	if out.polls {
+		all = append(all, msg.T("note.polls"))
 	}
 	if out.wakeups > 1 {
 		all = append(all, msg.T("note.herd", "n", out.wakeups))

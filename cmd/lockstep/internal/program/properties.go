@@ -72,6 +72,7 @@ func (r *run) serve(c *client, drop fault.Kind) {
 func (r *run) observeAcquireRequest(c *client, m trace.Msg) {
 	c.lastRequest, c.notified = m, false
 	c.stale = c.stale && (m.Op == trace.Delete || m.Op == trace.Set) // other replies show the state of the lock
+	r.polls = r.polls || c.repeats >= minRepeats && r.steps.faults() == 0
 	if m.Watch {
 		r.usesWatches.Store(true)
 	}
@@ -190,7 +191,9 @@ func (r *run) reportStall() {
 func (r *run) reportStuck(busy []*client) {
 	blocked := func(c *client) string { return msg.T("because.blocked", "who", c.name, "call", callNames[c.phase]) }
 	for _, c := range busy {
-		if mine := r.claimsOf(c); len(mine) > 1 || slices.Contains(mine, c.waitsOn) {
+		mine := r.claimsOf(c)
+		pollsOwn := c.repeats > 0 && slices.Contains(mine, c.lastRequest.Path)
+		if len(mine) > 1 || slices.Contains(mine, c.waitsOn) || pollsOwn {
 			r.report(progress, faultLesson(c, "queue"), blocked(c), msg.T("because.own", "who", c.name, "name", story.ShortName(mine[0])))
 		} else if r.missedDeletion(c) {
 			r.report(progress, "gone-before-watch", blocked(c), checkText.T("because.missed", "who", c.name, "znode", story.ShortName(c.lastRequest.Path)))

@@ -40,6 +40,7 @@ type result struct {
 	abandoned string
 	trace     *trace.Trace
 	unfair    bool
+	polls     bool
 	wakeups   int // most waiters that one release has notified
 }
 
@@ -248,10 +249,10 @@ func (r *run) open() {
 	}
 	// Libraries connect in the background. On a shared port, only the order of connections shows whose they are.
 	if r.fixedPort != nil && r.alone {
-		r.wait(func() bool { return len(c.links) > 0 || r.silence(c) > r.quiet })
-		r.layout.connectsInOpen = len(c.links) > 0
-	} else if r.layout.connectsInOpen {
-		r.wait(func() bool { return len(c.links) > 0 || r.silence(c) > r.patience })
+		r.wait(func() bool { return r.silence(c) > r.quiet || len(c.links) > 0 && r.silence(c) > r.quiet/4 })
+		r.layout.linksInOpen = len(c.links)
+	} else {
+		r.wait(func() bool { return len(c.links) >= r.layout.linksInOpen || r.silence(c) > r.patience })
 	}
 }
 

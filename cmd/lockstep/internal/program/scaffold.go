@@ -25,6 +25,7 @@ type Scaffold struct {
 	Files   map[string]string // contents by path
 	Main    string            // the file that the user edits
 	Build   []string          // command that compiles the files, or nil
+	Sources string            // shell pattern that follows Build
 	Command []string          // command to check
 }
 
@@ -35,7 +36,8 @@ func NewScaffold(language string) (*Scaffold, error) {
 	switch language {
 	case "java":
 		classes := "classes" + string(filepath.ListSeparator) + javaLibraries()
-		s.Main, s.Build = "LockCheck.java", []string{"javac", "-cp", classes, "-sourcepath", ".", "-d", "classes", "LockCheck.java"}
+		s.Main, s.Build = "LockCheck.java", []string{"javac", "-cp", classes, "-sourcepath", javaSourcePath(), "-d", "classes"}
+		s.Sources = "*.java" // the source path misses a copied file that still declares its package
 		s.Command = []string{"java", "-XX:TieredStopAtLevel=1", "-cp", classes, "LockCheck"}
 	case "python":
 		s.Main = "lock_check.py"
@@ -57,6 +59,16 @@ func NewScaffold(language string) (*Scaffold, error) {
 		s.Files[name] = string(text)
 		return err
 	})
+}
+
+// javaSourcePath returns the current directory and the source directory of a project in it.
+func javaSourcePath() string {
+	for _, dir := range []string{filepath.Join("src", "main", "java"), "src"} {
+		if info, err := os.Stat(dir); err == nil && info.IsDir() {
+			return "." + string(filepath.ListSeparator) + dir
+		}
+	}
+	return "."
 }
 
 // javaLibraries returns a class path that should contain the ZooKeeper client.

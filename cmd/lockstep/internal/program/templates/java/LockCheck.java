@@ -1,9 +1,10 @@
 /** The program that "lockstep check" runs. */
 public class LockCheck {
     public static void main(String[] args) throws Exception {
-        Lockstep.serve(address -> {
-            // EDIT: connect one client to address ("host:port") and create your lock.
-            ExampleLock lock = new ExampleLock(address, "/lock");
+        Lockstep.serve(connectString -> {
+            // EDIT: create your lock with a new connection. If it takes a client, pass
+            // new org.apache.zookeeper.ZooKeeper(connectString, 30_000, event -> {}).
+            ExampleLock lock = new ExampleLock(connectString, "/lock");
             return new Lockstep.Lock(
                 () -> lock.acquire(Long.MAX_VALUE), // EDIT: block until the lock is held.
                 () -> lock.release(),               // EDIT: release it.

@@ -14,7 +14,7 @@ public final class Lockstep {
     /** Tries to acquire the lock, and returns false after the given number of milliseconds. */
     public interface TimedAction { boolean run(long millis) throws Exception; }
 
-    public interface Opener { Lock open(String address) throws Exception; }
+    public interface Opener { Lock open(String connectString) throws Exception; }
 
     /** One client's lock. tryAcquire is null if the lock has no timeout. */
     public static final class Lock {
@@ -37,7 +37,8 @@ public final class Lockstep {
             try {
                 switch (words[1]) {
                     case "ping": break;
-                    case "open": lock = opener.open(words[2]); break;
+                    // With only one address, the ZooKeeper client sleeps for an extra second before it reconnects.
+                    case "open": lock = opener.open(words[2] + "," + words[2]); break;
                     case "acquire": lock.acquire.run(); break;
                     case "release": lock.release.run(); break;
                     case "try":

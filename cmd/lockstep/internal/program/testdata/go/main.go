@@ -52,13 +52,16 @@ func main() {
 		} else if strings.HasPrefix(variant, "single") {
 			c.tryAcquire, c.release = l.acquireSingle, l.releaseSingle
 		}
-		if variant == "closes" {
+		if strings.HasPrefix(variant, "closes") {
 			c.release = func() error { defer c.close(); return l.release() }
+		}
+		if variant == "closes-one" { // has a second session, which stays open
+			_, err = connect(address)
 		}
 		if variant == "one-connection" {
 			c.close = nil
 		}
-		return c, nil // the library is still connecting
+		return c, err // the library is still connecting
 	})
 }
 
@@ -137,6 +140,9 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 			pause, _ := time.ParseDuration(seconds + "s")
 			time.Sleep(pause)
 			continue
+		}
+		if variant == "wrong-watch" { // safe, but never waits
+			names[at-1] = "null"
 		}
 		exists, _, changed, err := l.conn.ExistsW(dir + "/" + names[at-1])
 		if l.lost(err) || err == nil && !exists && !strings.HasPrefix(variant, "gone") {
