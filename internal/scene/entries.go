@@ -42,7 +42,7 @@ func (b *builder) connect(kind EdgeKind, n trace.Node, path string) *Entry {
 	e := &b.Entries[i]
 	if column, ok := b.column[n]; ok {
 		b.Edges = append(b.Edges, Edge{Kind: kind, Client: column, Entry: i})
-		if p := b.state.Procs[n]; kind == Watches && b.changesOnRelease(path) && (p.CanWait() || p.Phase == trace.NotStarted) && p.Life != trace.Crashed {
+		if p := b.state.Procs[n]; kind == Watches && b.changesOnRelease(path) && (p.Waits() || p.Phase == trace.NotStarted) && p.Life == trace.Alive {
 			b.Clients[column].Next = true
 		}
 	}

@@ -51,7 +51,7 @@ func (b *builder) headline() (text string, alarm bool) {
 		} else if crashed && e.Timer != nil && e.Timer.Left > 0 {
 			return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
 		}
-		if ring := b.view.Deadlock(c.Owner); ring != nil {
+		if ring := b.view.Deadlock(c.Owner); ring != nil && b.outage() == "" {
 			names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
 			if b.Tree { // a watch does not prove that a client is blocked
 				return clientSentence("headline.cycle", names), len(names) > 1
@@ -67,10 +67,17 @@ func (b *builder) headline() (text string, alarm bool) {
 		return cmp.Or(b.obstacle(), msg.T("headline.free")), false
 	case len(b.state.Holders()) == 0:
 		return clientSentence("headline.first", holders), false
-	case len(b.trace.Places) > 1:
+	case b.hasSeveralLocks():
 		return clientSentence("headline.several", holders), false
 	}
 	return clientSentence("headline.held", holders), false
+}
+
+// hasSeveralLocks reports whether the run has more than one lock. A multi-lock is declared as one, but has a queue for
+// each of its parts.
+func (b *builder) hasSeveralLocks() bool {
+	claims := b.view.Claims()
+	return len(b.trace.Places) > 1 || len(claims) > 0 && claims[0].Lock != claims[len(claims)-1].Lock
 }
 
 func (b *builder) outlook() string {

@@ -162,11 +162,11 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 		if len(k.masters) > 1 {
 			k.discountLastRetry(p.Node)
 			key = "holds"
-			if len(k.violations) > 0 && !k.view.HasLock(p.Node) {
-				key = "redis.believes"
-			}
 		} else if len(k.violations) > 0 {
 			weight = 5 // the sentence about the violation implies the acquisition
+		}
+		if k.isStale(p.Node) {
+			key, weight = "believes", 9
 		}
 		k.add(weight, key, "who", who, "why", i18n.Text(e.Text), "lock", k.teller.lockName(k.cursor, e))
 	case trace.Releasing:

@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"time"
 
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -21,6 +22,9 @@ func (x *explainer) explainReceive(e *trace.Event) {
 	case m.Op == trace.Create && m.Err == "NodeExists":
 		x.explainNodeExists(e)
 	case len(x.writeExplained) > 0 && x.writeExplained[origin(x.cursor, *e).N]:
+	case isWrite(m) && m.Err == "" && x.isLate(e):
+		request := origin(x.cursor, *e)
+		x.add(6, "late", "who", who, "what", x.teller.Message(x.cursor, &request))
 	case m.Op == trace.Delete && m.Err == "NoNode":
 		x.add(6, "deletes.gone", "who", who, "base", ShortName(m.Path))
 	case m.Op == trace.Multi && m.Err == "":
@@ -50,6 +54,25 @@ func (x *explainer) explainReceive(e *trace.Event) {
 	default:
 		x.add(minorWeight, "arrives", "who", who, "what", x.teller.Message(x.cursor, e))
 	}
+}
+
+func isWrite(m *trace.Msg) bool {
+	return m.Op == trace.Create || m.Op == trace.Delete || m.Op == trace.Set || m.Op == trace.SetACL || m.Op == trace.Multi
+}
+
+// lateReplyDelay is the time in transit from which a reply counts as late.
+const lateReplyDelay = 100 * time.Millisecond
+
+// isLate reports whether a reply that a client receives was slow, or was overtaken by a fault. The request that it
+// answers must then not be narrated as if it took effect now.
+func (x *explainer) isLate(reply *trace.Event) bool {
+	if reply.Cause < 0 {
+		return false
+	}
+	if reply.At.Sub(x.cursor.At(reply.Cause).At) >= lateReplyDelay {
+		return true
+	}
+	return slices.ContainsFunc(landmarksIn(x.cursor, reply.Cause, reply.N), func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })
 }
 
 // explainNodeExists explains why a create request fails with NodeExists.
@@ -191,11 +214,10 @@ func (x *explainer) explainRequest(e *trace.Event) {
 		return
 	}
 	what := x.teller.Message(x.cursor, e)
-	write := m.Op == trace.Create || m.Op == trace.Delete || m.Op == trace.Set || m.Op == trace.SetACL || m.Op == trace.Multi
 	switch {
 	case x.servers.Replicated() && m.Op == trace.Sync:
 		x.add(4, "syncs", "server", x.name(e.Node), "who", x.name(e.Peer))
-	case x.servers.Replicated() && (write || m.Class == trace.Close):
+	case x.servers.Replicated() && (isWrite(m) || m.Class == trace.Close):
 		x.add(minorWeight, "needs.quorum", "server", x.name(e.Node), "who", x.name(e.Peer), "what", what)
 	case x.servers.Replicated() && m.Class == trace.Request:
 		x.add(minorWeight, "reads", "server", x.name(e.Node), "who", x.name(e.Peer), "what", what)

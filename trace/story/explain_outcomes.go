@@ -63,7 +63,12 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 	if args = append(args, "owner", k.ownerName(old)); !res.received {
 		return k.pendingOutcome(cmd, old, args)
 	}
-	switch {
+	switch reply := k.cursor.At(res.replyEvent); {
+	case reply.Cause < k.firstEvent && k.isLate(&reply): // a reply sent in this step is explained at its sending
+		if res.text != "" && k.isGeneric(cmd, res, old) {
+			return 5, "late.text", args
+		}
+		return 6, "late", args
 	case k.isGeneric(cmd, res, old):
 		return k.genericOutcome(cmd, res, args)
 	case isAcquire(cmd.Aim):
@@ -203,7 +208,7 @@ func (k *keyExplainer) quorumOutcome(cmd *command) (int, string, []string) {
 	case isAcquire(cmd.Aim) && pending:
 		return 5, "votes.some", args
 	case isAcquire(cmd.Aim) && len(granted) == 0:
-		return 6, "votes.none", args
+		return 6, "votes.none", append(args, "asked", fmt.Sprint(len(cmd.results)))
 	case isAcquire(cmd.Aim) && len(granted) < k.quorum():
 		return 6, "votes.few", args
 	case isAcquire(cmd.Aim) && (p.Phase == trace.Acquiring || p.Phase == trace.Failed):

@@ -80,11 +80,9 @@ func (x *explainer) explainExpiredReply(p *trace.ProcChange) {
 		return
 	case state == trace.SessionEnded:
 		key = "expired.closed"
-	case p.Old.Phase == trace.Failed: // the process had already stopped using the lock
-		key = "expired.learns.idle"
 	case p.Old.Phase == trace.Acquiring:
 		key = "expired.learns.waiting"
-	case p.Old.Phase == trace.Running, p.Old.Phase == trace.Idle && p.Old.Holds == "":
+	case p.Old.Phase == trace.Failed, p.Old.Phase == trace.Running, p.Old.Phase == trace.Idle && p.Old.Holds == "":
 		key = "expired.learns.free"
 	}
 	x.add(7, key, "who", x.name(p.Node))
@@ -122,10 +120,17 @@ func (x *explainer) explainAcquisition(e *trace.Event, p *trace.ProcChange) {
 		return
 	}
 	key := "holds"
-	if x.holdExplained[n] {
+	if x.isStale(n) {
+		key = "believes"
+	} else if x.holdExplained[n] {
 		key = "holds.so"
 	}
 	x.add(7, key, args...)
+}
+
+// isStale reports whether process n ends the step thinking that it holds a lock which the servers do not grant it.
+func (x *explainer) isStale(n trace.Node) bool {
+	return x.state.Procs[n].IsHolder() && !x.view.HasLock(n)
 }
 
 // explainViolations explains the violations of mutual exclusion that start in this step.

@@ -67,7 +67,8 @@ func (x *explainer) faultKey(e *trace.Event, preferred ...string) string {
 	switch {
 	case !x.hasMessage(key):
 		return "fault.other"
-	case e.Peer != trace.NoNode && (len(x.servers.Nodes) > 1 || x.isServer(e.Node)):
+	case (e.Fault == fault.Cut || e.Fault == fault.Delay) && len(linkedPeers(e)) > 0, // the node's other links are unaffected
+		e.Peer != trace.NoNode && (len(x.servers.Nodes) > 1 || x.isServer(e.Node)):
 		return x.variant(key, ".link")
 	case x.isServer(e.Node):
 		return x.variant(key, ".server")
@@ -77,13 +78,28 @@ func (x *explainer) faultKey(e *trace.Event, preferred ...string) string {
 	return key
 }
 
+// linkedPeers returns the nodes whose links to e.Node are affected by the fault e.
+func linkedPeers(e *trace.Event) []trace.Node {
+	if e.Peer != trace.NoNode {
+		return []trace.Node{e.Peer}
+	}
+	var peers []trace.Node
+	for _, change := range e.Changes {
+		if link, ok := change.(*trace.LinkChange); ok {
+			peers = append(peers, link.Key.A, link.Key.B)
+		}
+	}
+	slices.Sort(peers)
+	return slices.DeleteFunc(slices.Compact(peers), func(n trace.Node) bool { return n == e.Node })
+}
+
 // addFault adds a sentence about a fault. If the narrator has just announced the fault, it prefers the variant of the
 // message that describes only the effect.
 func (x *explainer) addFault(e *trace.Event, weight int, key string, args ...string) {
 	if x.wasAnnounced(e) {
 		key = x.variant(key, ".effect")
 	}
-	x.add(weight, key, append(args, "who", x.name(e.Node), "peer", x.name(e.Peer), "text", x.cursor.Trace().FaultOf(e).String())...)
+	x.add(weight, key, append(args, "who", x.name(e.Node), "peer", List(nodeNames(x.cursor, linkedPeers(e))), "text", x.cursor.Trace().FaultOf(e).String())...)
 }
 
 // wasAnnounced reports whether the fault e was preceded by narration in the same step and at the same time.
@@ -130,7 +146,7 @@ func (x *explainer) explainExpiry(e *trace.Event) {
 		// ensemble, the message that commits it.
 		if last := x.cursor.At(e.Cause); last.Kind != trace.Fault {
 			key = "expired"
-			if x.servers.Replicated() {
+			if x.servers.Replicated() { // the leader learns of contacts indirectly, and an election restarts every timer
 				key = "expired.leader"
 			}
 			if e.At.Sub(last.At) < timeout {

@@ -18,12 +18,9 @@ func (t Teller) Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.No
 	if len(repeaters) == 0 {
 		return reasons
 	}
-	byOutcome := groupByOutcome(c, from, detailFrom, repeaters)
 	var recap []string
-	for _, outcome := range []string{"released", "cycled", "reacquired", "acquired", "requested", "waiting", "other"} {
-		if nodes := byOutcome[outcome]; len(nodes) > 0 {
-			recap = append(recap, t.formatRecap(c, outcome, nodes))
-		}
+	for _, o := range outcomes(c, from, detailFrom, repeaters) {
+		recap = append(recap, t.formatRecap(c, o.key, o.clients))
 	}
 	if len(repeaters) == 1 && (detailFrom == from || len(recap) == 0) { // the client repeats what another client has just done
 		subject := c.Trace().Name(repeaters[0]) + " "
@@ -52,46 +49,91 @@ func (t Teller) formatRecap(c *trace.Cursor, outcome string, nodes []trace.Node)
 	return t.Catalogue.Say(key, "who", List(nodeNames(c, nodes)), "lock", t.Catalogue.Say(lock))
 }
 
-// groupByOutcome groups clients by their outcome, such as "acquired" or "released", in the range of events [from,
-// detailFrom). A client that did not request, acquire or release a lock is omitted if it acts again later in the step.
-func groupByOutcome(c *trace.Cursor, from, detailFrom int, clients []trace.Node) map[string][]trace.Node {
-	marks := c.Trace().Summary().Landmarks
-	index := func(event int) int {
-		return sort.Search(len(marks), func(i int) bool { return marks[i].Event >= event })
+// An outcome is what some clients did, such as "acquired" or "released".
+type outcome struct {
+	key     string
+	clients []trace.Node
+}
+
+// maxHandovers limits the number of sentences about acquisitions and releases in a summary of repeated actions.
+const maxHandovers = 4
+
+// outcomes returns what the clients did in the range of events [from, detailFrom): first the acquisitions and releases
+// in order, and then the state of the remaining clients. A client that did not request, acquire or release a lock is
+// omitted if it acts again later in the step.
+func outcomes(c *trace.Cursor, from, detailFrom int, clients []trace.Node) []outcome {
+	isListed, tookTurn := map[trace.Node]bool{}, map[trace.Node]bool{}
+	for _, n := range clients {
+		isListed[n] = true
 	}
-	// The index of each client's last acquisition and release; 0 if there was none.
-	acquired, released := map[trace.Node]int{}, map[trace.Node]int{}
-	for _, l := range marks[index(from):index(detailFrom)] {
-		switch l.Mark {
-		case trace.AcquiredMark:
-			acquired[l.Node] = l.Event
-		case trace.ReleasedMark:
-			released[l.Node] = l.Event
+	var marks []trace.Landmark
+	for _, l := range landmarksIn(c, from, detailFrom) {
+		if isListed[l.Node] && (l.Mark == trace.AcquiredMark || l.Mark == trace.ReleasedMark) {
+			marks, tookTurn[l.Node] = append(marks, l), true
 		}
 	}
 	explained := activeNodes(c, detailFrom)
 	groups, start := map[string][]trace.Node{}, c.At(from).At
 	for _, n := range clients {
-		outcome, p := "other", c.State().Procs[n]
-		switch a, r := acquired[n], released[n]; {
-		case a > 0 && r > a:
-			outcome = "cycled"
-		case a > 0 && r > 0:
-			outcome = "reacquired"
-		case a > 0:
-			outcome = "acquired"
-		case r > 0:
-			outcome = "released"
+		key := "other"
+		switch p := c.State().Procs[n]; {
+		case tookTurn[n]:
+			key = "mixed"
 		case p.WantsLock() && p.Since >= start:
-			outcome = "requested"
+			key = "requested"
 		case explained[n]:
 			continue
 		case p.Waiting:
-			outcome = "waiting"
+			key = "waiting"
 		}
-		groups[outcome] = append(groups[outcome], n)
+		groups[key] = append(groups[key], n)
 	}
-	return groups
+	all := handovers(marks)
+	if len(all) > maxHandovers {
+		all = []outcome{{"mixed", groups["mixed"]}}
+	}
+	for _, key := range []string{"requested", "waiting", "other"} {
+		if len(groups[key]) > 0 {
+			all = append(all, outcome{key, groups[key]})
+		}
+	}
+	return all
+}
+
+// handovers describes a sequence of acquisitions and releases. It merges only adjacent ones, so it preserves their order.
+func handovers(marks []trace.Landmark) []outcome {
+	var all []outcome
+	for len(marks) > 0 {
+		first, key, length := marks[0], "released", 1
+		for length < len(marks) && marks[length].Node == first.Node {
+			length++
+		}
+		switch last := marks[length-1]; {
+		case first.Mark == trace.AcquiredMark && last.Mark == trace.ReleasedMark:
+			key = "cycled"
+		case first.Mark == trace.AcquiredMark:
+			key = "acquired"
+		case last.Mark == trace.AcquiredMark:
+			key = "reacquired"
+		}
+		if len(all) == 0 || all[len(all)-1].key != key {
+			all = append(all, outcome{key: key})
+		}
+		if o := &all[len(all)-1]; !slices.Contains(o.clients, first.Node) {
+			o.clients = append(o.clients, first.Node)
+		}
+		marks = marks[length:]
+	}
+	return all
+}
+
+// landmarksIn returns the landmarks of the events in the range [from, to).
+func landmarksIn(c *trace.Cursor, from, to int) []trace.Landmark {
+	marks := c.Trace().Summary().Landmarks
+	index := func(event int) int {
+		return sort.Search(len(marks), func(i int) bool { return marks[i].Event >= event })
+	}
+	return marks[index(from):index(max(from, to))]
 }
 
 // activeNodes returns the nodes that do more than routine work in the range of events [from, c.N()).

@@ -349,6 +349,9 @@ func (v *View) Deadlock(n trace.Node) []trace.Node {
 			if (c.Former || c.Leased) && c.Ends != trace.Forever {
 				continue
 			}
+			if c.Leased && c.Owner == next[0] && v.state.Procs[c.Owner].Part.Share != 0 {
+				continue // a client's own entry in a shared key need not be what blocks it
+			}
 			if c.Owner == n {
 				cycle := []trace.Node{next[0]}
 				for cycle[0] != n {

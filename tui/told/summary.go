@@ -53,7 +53,9 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 			all = append(all, pane.Part{Text: text})
 		}
 	}
-	add(i18n.Text(lesson.Means))
+	if lesson.Means != "" { // without a label, a definition can be mistaken for the outcome of this run
+		add(e.format("end.definition", "text", i18n.Text(lesson.Means)))
+	}
 	if e.Captured() {
 		add(e.format("end.witnessed", "n", strconv.Itoa(len(e.Plan.Processes)), "requests", story.Thousands(e.Result.Requests["total"])))
 	}

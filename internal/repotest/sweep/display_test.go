@@ -14,6 +14,7 @@ type display struct {
 	preview string // of the learner's fault, if any
 	branch  int    // number of events before the learner's fault, or 0
 	steps   []step // the steps that end after the branch point
+	term    string // the title of the summary
 	summary []string
 }
 
@@ -39,6 +40,7 @@ func show(rec *scenarios.Recording, preview string) *display {
 		}
 	}
 	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
+	d.term = end.Card().Term
 	for _, part := range end.Summary(true) {
 		d.summary = append(d.summary, part.Text)
 	}

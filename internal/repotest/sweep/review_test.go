@@ -93,6 +93,7 @@ func reviewText(x experiment, d *display) string {
 	}
 	b.WriteString("\n--- End\n")
 	writeEvents(&b, d.rec.Trace, next, d.rec.Trace.Len())
+	show("TERM THAT THE LESSON TEACHES", d.term)
 	show("SUMMARY", strings.Join(d.summary, " "))
 	return b.String()
 }

@@ -143,9 +143,13 @@ func (f *fold) awaitsNotification(client string) bool {
 }
 
 var narrationRules = []rule{
-	{holding, "why.holds why.holds.* why.redis.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
+	{holding, "why.holds why.holds.* why.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
 	{holding, "why.recap.released why.recap.cycled why.recap.reacquired why.releases why.releases.*", happened("who", releases)},
 	{holding, "why.deletes.releasing why.redis.frees why.redis.frees.* why.redis.wipes why.redis.votes.frees", func(c claim) bool { return c.each("who", did(c.facts, releases)) }},
+	{holding, "why.holds why.holds.so", func(c claim) bool { // a client without an entry only thinks that it holds the lock
+		return c.each("who", func(name string) bool { return !c.believes(name) || c.hasEntry(name) })
+	}},
+	{holding, "why.recap.mixed", happened("who", acquires, releases)},
 	{holding, "why.violation", happened("names", overlaps)},
 	{holding, "why.fault.believes why.expired.believes why.disconnected.holds why.violation.unaware why.redis.unaware", believedInStep},
 	{holding, "why.redis.expires.believes", is("owner", (*fold).believes)},
@@ -224,7 +228,7 @@ var narrationRules = []rule{
 		}
 		return false
 	}},
-	{timing, "why.expired why.expired.leader", func(c claim) bool {
+	{timing, "why.expired", func(c claim) bool {
 		heard, _ := parseDuration(c.args["heard"] + "s")
 		timeout, _ := parseDuration(c.args["timeout"])
 		return c.now.Sub(0) >= heard+timeout

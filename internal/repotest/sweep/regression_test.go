@@ -1,0 +1,53 @@
+package sweep
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Each experiment once displayed a statement that its events did not support.
+func TestMisleadingStatements(t *testing.T) {
+	for _, test := range []struct {
+		name, lesson string
+		step         int // after which the fault is injected, or 0 to set fixed=true instead
+		fault        string
+		want, wrong  string
+	}{
+		{"expiry after an election", "minority", 4, "pause c2", "The leader's 6 s timer for c2 runs out", "last heard"},
+		{"retry without an expiry", "missed-unlock", 4, "jump clock c2 by 10s", "c2 stops waiting and retries", "lease runs out"},
+		{"clock of a client without a key", "missed-unlock", 4, "jump clock c2 by 10s", "TTLs are unaffected", "Its key"},
+		{"slow reply", "controller-epoch", 0, "", "c1 only now learns that its earlier request", "c1 holds the lock: its epoch"},
+		{"reply overtaken by a fault", "redisson-twice", 6, "drop reply c1", "c1 only now receives the reply", "publishes a release message to c2"},
+		{"outage is no deadlock", "redis-semaphore", 6, "crash redis", "redis is down", "DEADLOCK"},
+		{"own entry in a semaphore", "redis-semaphore", 0, "", "each have a claim on it", "DEADLOCK"},
+		{"abandoned attempt", "redlock-error", 1, "crash r1", "c1 has asked 1 of 5 masters", "each master in turn"},
+		{"delay of some links", "redis-failover", 10, "delay s1 by 1s", "s1 exchanges with r1, r2, s2 and s3", "to and from"},
+		{"definition", "redlock-error", 0, "", "SUMMARY: Definition: Keys left behind", "SUMMARY: Keys"},
+		{"key on a minority", "redlock-slow", 6, "delay c1 by 0s", "c1 and c2 each have a claim on it", "own it"},
+		{"overlapping holders", "semaphore", 1, "close c2", "c4 acquires the lock. c3 releases the lock. c5 acquires", "c4 acquires and releases"},
+		{"several locks", "multi-lock", 0, "", "c1 and c3 hold locks", "hold the lock"},
+		{"no lock", "barrier", 2, "expire c1", "its session has expired", "using the lock"},
+		{"message lost in a pause", "gc-pause", 3, "jump clock c1 by 10s", "c1 continues from where it stopped", "delivered in order"},
+		{"no znodes to keep", "crash-ephemeral", 4, "drop request c3", "so it keeps its session.", "and znodes"},
+		{"paused before any request", "queue", 3, "pause c2", "c2 had requested the lock but not acquired it", "blocked waiting"},
+		{"lost notification", "children", 10, "cut c3", "No running server has c3's watch on it", "is suspended"},
+		{"paused watcher", "read-write", 4, "pause wim", "Notification sent to wim", "wim is notified"},
+		{"lost request", "watchdog", 13, "drop request c1", "A request from c1 to redis gets no reply", "does not respond"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			x := experiment{lesson: test.lesson, param: "fixed", value: "true"}
+			if test.step > 0 {
+				faults := faultsAt(t, recordLesson(t, test.lesson), test.step-1)
+				i := slices.IndexFunc(faults, func(x experiment) bool { return x.fault.Text == test.fault })
+				if i < 0 {
+					t.Fatalf("step %d does not offer %q", test.step, test.fault)
+				}
+				x = faults[i]
+			}
+			if text := reviewText(x, show(x.run(t))); !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {
+				t.Errorf("want %q and not %q in:\n%s", test.want, test.wrong, text)
+			}
+		})
+	}
+}
