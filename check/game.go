@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,14 +16,18 @@ import (
 // maxGameStates limits each search for a win.
 const maxGameStates = 20_000
 
-// game lets a player, instead of the search, choose the moves of a model.
-type game struct {
+// A Game lets a player, instead of the search, choose the moves of a challenge. It holds no position, only the model,
+// whose memoized transitions make later positions fast. It is not safe for concurrent use.
+type Game struct {
 	*model
-	options Options
+	challenge *scenarios.Challenge
+	options   Options
+	par       int
 }
 
-func newGame(ctx context.Context, c *scenarios.Challenge) (*game, error) {
-	g := &game{options: Options{Apart: true, MostStates: maxGameStates}} // the player may move any client first
+// NewGame prepares a challenge, and finds its par.
+func NewGame(ctx context.Context, c *scenarios.Challenge) (*Game, error) {
+	g := &Game{challenge: c, options: Options{Apart: true, MostStates: maxGameStates}} // the player may move any client first
 	for _, flag := range slices.Sorted(maps.Keys(c.Faults)) {
 		f := slices.IndexFunc(faultTable[:NumFaults], func(s faultSpec) bool { return s.flag == flag })
 		if f < 0 || !slices.Contains([]Fault{Crash, LostReply, Expiry}, Fault(f)) {
@@ -37,11 +42,19 @@ func newGame(ctx context.Context, c *scenarios.Challenge) (*game, error) {
 	if err == nil {
 		g.model, err = newModel(ctx, p, &g.options, lock.Abstraction{})
 	}
-	return g, err
+	if err != nil {
+		return nil, err
+	}
+	defer g.close()
+	solution, doubt := g.shortestWin(nil)
+	if g.par = len(solution); g.par == 0 {
+		return nil, cmp.Or(ctx.Err(), doubt, fmt.Errorf("challenge %s cannot be won", c.Name))
+	}
+	return g, nil
 }
 
 // stateAfter returns the state to which a path leads.
-func (g *game) stateAfter(path []move) *world {
+func (g *Game) stateAfter(path []move) *world {
 	w := g.initialState(g.options.Budget)
 	for _, mv := range path {
 		w.violation = violation{}
@@ -51,7 +64,7 @@ func (g *game) stateAfter(path []move) *world {
 }
 
 // violationIn returns the violation that the last move caused, or else a deadlock in the state.
-func (g *game) violationIn(w *world) violation {
+func (g *Game) violationIn(w *world) violation {
 	if stuck := w.busyClient(); w.violation.kind == NoViolation && stuck >= 0 && !slices.ContainsFunc(g.enabledMoves(w, nil), w.isObligatory) {
 		return violation{kind: Stuck, client: stuck}
 	}
@@ -60,7 +73,7 @@ func (g *game) violationIn(w *world) violation {
 
 // confirmWin returns the finding for a violation at the end of a path, or nil if there is no violation or the simulator
 // does not reproduce it.
-func (g *game) confirmWin(v violation, path []move) *Finding {
+func (g *Game) confirmWin(v violation, path []move) *Finding {
 	if v.kind == NoViolation {
 		return nil
 	}
@@ -69,7 +82,7 @@ func (g *game) confirmWin(v violation, path []move) *Finding {
 
 // shortestWin returns the fewest moves that win after the given ones. If it finds none, both results are nil only if
 // none exists; otherwise doubt says why the search cannot tell.
-func (g *game) shortestWin(played []move) (rest []move, doubt error) {
+func (g *Game) shortestWin(played []move) (rest []move, doubt error) {
 	states, w, next := newGraph(len(g.automata)), g.stateAfter(played), g.newWorld()
 	if g.violationIn(w).kind != NoViolation {
 		doubt = errors.New(gameText.T("doubt.unconfirmed"))
@@ -112,7 +125,7 @@ func moveName(mv move) string {
 }
 
 // moveID returns the text that stands for a move in links and on the command line, such as "c1.crash".
-func (g *game) moveID(mv move) string {
+func (g *Game) moveID(mv move) string {
 	id := g.plan.Processes[mv.client] + "." + moveName(mv)
 	if (mv.kind == serve || mv.kind == fire) && mv.arg > 0 {
 		id += fmt.Sprint(mv.arg + 1)
@@ -121,7 +134,7 @@ func (g *game) moveID(mv move) string {
 }
 
 // parseMoves returns the moves with the given IDs, and the finding if they win.
-func (g *game) parseMoves(ids []string) (path []move, win *Finding, err error) {
+func (g *Game) parseMoves(ids []string) (path []move, win *Finding, err error) {
 	w := g.stateAfter(nil)
 	for i, id := range ids {
 		enabled := g.enabledMoves(w, nil)

@@ -60,27 +60,23 @@ type CodeLine struct {
 	Clients []string `json:"clients"`
 }
 
-// Play returns the position of a challenge after the moves with the given IDs. Any violation that the simulator
+// Play returns the position after the moves with the given IDs. Any violation that the simulator
 // reproduces wins. To undo a move, call Play without it.
-func Play(ctx context.Context, c *scenarios.Challenge, moves []string) (*Position, error) {
-	g, err := newGame(ctx, c)
-	if err != nil {
-		return nil, err
-	}
-	defer g.close()
+func (g *Game) Play(ctx context.Context, moves []string) (*Position, error) {
+	g.ctx = ctx
+	defer g.close() // stops the clients' coroutines, which restart on demand
 	path, win, err := g.parseMoves(moves)
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), err)
 	}
-	solution, _ := g.shortestWin(nil)
-	p := &Position{Moves: append([]string{}, moves...), Par: len(solution)}
+	p := &Position{Moves: append([]string{}, moves...), Par: g.par}
 	if err := g.simulate(p, path); err != nil {
 		return nil, err
 	}
 	w := g.stateAfter(path)
 	p.Score, p.Code = g.score(p, w), g.code(p.Trace.Head())
 	if win != nil {
-		return p, p.setWin(c, win)
+		return p, p.setWin(g.challenge, win)
 	}
 	p.Choices = g.choices(w, p.Trace)
 	g.advise(p, path)
@@ -102,7 +98,7 @@ func (p *Position) setWin(c *scenarios.Challenge, win *Finding) error {
 }
 
 // simulate replays a path in the simulator, and stores the run and the narration of its last move in p.
-func (g *game) simulate(p *Position, path []move) error {
+func (g *Game) simulate(p *Position, path []move) error {
 	r, err := g.newReplay(g.plan, &g.options, g.bounds, path)
 	if err != nil {
 		return err
@@ -136,7 +132,7 @@ func (g *game) simulate(p *Position, path []move) error {
 	return r.err
 }
 
-func (g *game) score(p *Position, w *world) string {
+func (g *Game) score(p *Position, w *world) string {
 	score := gameText.T("score", "n", len(p.Moves), "par", p.Par)
 	left := 0
 	for _, n := range w.faultsLeft {
@@ -148,7 +144,7 @@ func (g *game) score(p *Position, w *world) string {
 	return score
 }
 
-func (g *game) choices(w *world, t *trace.Trace) (all []Choice) {
+func (g *Game) choices(w *world, t *trace.Trace) (all []Choice) {
 	requests := map[string]story.Line{} // each client's latest request
 	for line := range narrateFrom(t, 0) {
 		if line.Arrow == "→" {
@@ -168,7 +164,7 @@ func (g *game) choices(w *world, t *trace.Trace) (all []Choice) {
 }
 
 // advise sets the outlook and the hint of a position that has not been won.
-func (g *game) advise(p *Position, path []move) {
+func (g *Game) advise(p *Position, path []move) {
 	switch rest, doubt := g.shortestWin(path); {
 	case rest != nil:
 		p.Outlook, p.Best = Winnable, g.moveID(rest[0])
@@ -183,7 +179,7 @@ func (g *game) advise(p *Position, path []move) {
 
 // code returns the lock's functions with the clients' positions. It omits comments, which would give the bug away, and
 // adds a line before release for the clients that hold the lock.
-func (g *game) code(state *trace.State) (lines []CodeLine) {
+func (g *Game) code(state *trace.State) (lines []CodeLine) {
 	clientsAt, holders := map[trace.Spot][]string{}, CodeLine{Text: gameText.T("holding")}
 	for i, name := range g.plan.Processes {
 		switch proc := state.Procs[i]; {

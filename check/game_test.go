@@ -8,20 +8,25 @@ import (
 	"lockstep/scenarios"
 )
 
-func findChallenge(t *testing.T, name string) *scenarios.Challenge {
+func newTestGame(t testing.TB, name string) *Game {
 	t.Helper()
 	c, err := scenarios.FindChallenge(name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return c
+	g, err := NewGame(t.Context(), c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(g.close)
+	return g
 }
 
-func playMoves(t *testing.T, c *scenarios.Challenge, moves ...string) *Position {
+func playMoves(t testing.TB, g *Game, moves ...string) *Position {
 	t.Helper()
-	p, err := Play(t.Context(), c, moves)
+	p, err := g.Play(t.Context(), moves)
 	if err != nil {
-		t.Fatalf("%s after %v: %v", c.Name, moves, err)
+		t.Fatalf("%s after %v: %v", g.challenge.Name, moves, err)
 	}
 	return p
 }
@@ -33,17 +38,17 @@ func TestHintsWinEachChallenge(t *testing.T) {
 	}{"queue-by-name": {4, TooManyHolders}, "persistent": {4, Stuck}, "queue-unseen": {7, Stuck},
 		"queue-unchecked": {7, TooManyHolders}, "queue": {5, NeedsFencing}, "go-zookeeper": {9, Stuck}}
 	for _, name := range scenarios.ChallengeNames() {
-		c := findChallenge(t, name)
-		p := playMoves(t, c)
+		g := newTestGame(t, name)
+		p := playMoves(t, g)
 		for p.Outlook == Winnable && len(p.Moves) < p.Par {
-			p = playMoves(t, c, append(p.Moves, p.Best)...)
+			p = playMoves(t, g, append(p.Moves, p.Best)...)
 		}
 		if p.Outlook != Won || len(p.Moves) != want[name].par || p.Par != want[name].par || !strings.Contains(p.Verdict[0], want[name].violation.String()) {
 			t.Errorf("%s: %v leads to %s with par %d: %q", name, p.Moves, p.Outlook, p.Par, p.Verdict)
 		} else if _, err := p.Run.Link(0); err != nil {
 			t.Errorf("%s: the winning run has no link: %v", name, err)
 		}
-		if _, err := scenarios.Lesson(c.Lesson); err != nil {
+		if _, err := scenarios.Lesson(g.challenge.Lesson); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -69,15 +74,15 @@ func TestOtherRoutesAndDeadEnds(t *testing.T) {
 		{"queue", "c2 c2 c1 c1 c1 c2.expiry c1", "c1 c1 c1.expiry c1.reconnect"},
 		{"go-zookeeper", "c2 c2.lost-reply c2.reconnect c2 c2 c2 c1 c1 c1", "c1.lost-reply"},
 	} {
-		c := findChallenge(t, test.name)
-		if p := playMoves(t, c, expand(test.win)...); p.Outlook != Won || p.Choices != nil {
+		g := newTestGame(t, test.name)
+		if p := playMoves(t, g, expand(test.win)...); p.Outlook != Won || p.Choices != nil {
 			t.Errorf("%s: %s leads to %s, want a win", test.name, test.win, p.Outlook)
 		}
 		moves := expand(test.deadEnd)
-		if p := playMoves(t, c, moves...); p.Outlook != DeadEnd || p.Best != "" {
+		if p := playMoves(t, g, moves...); p.Outlook != DeadEnd || p.Best != "" {
 			t.Errorf("%s: %s leads to %s, want a dead end", test.name, test.deadEnd, p.Outlook)
 		}
-		if p := playMoves(t, c, moves[:len(moves)-1]...); p.Outlook != Winnable {
+		if p := playMoves(t, g, moves[:len(moves)-1]...); p.Outlook != Winnable {
 			t.Errorf("%s: undoing the last move of %s leads to %s", test.name, test.deadEnd, p.Outlook)
 		}
 	}
@@ -86,11 +91,7 @@ func TestOtherRoutesAndDeadEnds(t *testing.T) {
 // TestEveryPositionIsPlayable visits each state of each challenge once.
 func TestEveryPositionIsPlayable(t *testing.T) {
 	for _, name := range scenarios.ChallengeNames() {
-		g, err := newGame(t.Context(), findChallenge(t, name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer g.close()
+		g := newTestGame(t, name)
 		states := newGraph(len(g.automata))
 		states.add(g.stateAfter(nil), 0, move{})
 		for state := 0; state < states.size; state++ {
@@ -131,11 +132,7 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 }
 
 func TestLimitIsNotADeadEnd(t *testing.T) {
-	g, err := newGame(t.Context(), findChallenge(t, "queue-unchecked"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer g.close()
+	g := newTestGame(t, "queue-unchecked")
 	g.options.MostStates = 5
 	var p Position
 	if g.advise(&p, nil); p.Outlook != Undecided || !strings.Contains(p.Verdict[0], "limit") {
@@ -149,8 +146,16 @@ func TestImpossibleMoves(t *testing.T) {
 		"c1 c1.crash c2.crash":    `move 3, "c2.crash", is not possible`,
 		"c1 c1.crash c2 c2 c2.no": `move 5, "c2.no", comes after the end`,
 	} {
-		if _, err := Play(t.Context(), findChallenge(t, "persistent"), expand(moves)); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := newTestGame(t, "persistent").Play(t.Context(), expand(moves)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", moves, err, want)
 		}
+	}
+}
+
+// BenchmarkMove measures the response to a move in the largest challenge.
+func BenchmarkMove(b *testing.B) {
+	g := newTestGame(b, "queue-unchecked")
+	for b.Loop() {
+		playMoves(b, g, "c1.request")
 	}
 }

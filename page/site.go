@@ -9,6 +9,7 @@ import (
 	"html/template"
 	"io"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -131,7 +132,11 @@ func (s site) writePages(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		all = append(all, shells...)
+		challenges, err := challengeEntries(suffix)
+		if err != nil {
+			return err
+		}
+		all = slices.Concat(all, shells, challenges)
 		invitation = shells[0].link(shellText.T("invitation")) + " " + e.link(msg.T("index.playground"))
 	}
 	var list strings.Builder

@@ -47,7 +47,11 @@ given moves, and the moves that are possible there.`,
 			if !plain && !hint && tui.CheckTerminal() == nil {
 				return tui.RunChallenge(cmd.Context(), c, moves, screen.options(cmd))
 			}
-			p, err := check.Play(cmd.Context(), c, moves)
+			game, err := check.NewGame(cmd.Context(), c)
+			if err != nil {
+				return err
+			}
+			p, err := game.Play(cmd.Context(), moves)
 			if err != nil {
 				return err
 			}

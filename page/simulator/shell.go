@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
@@ -35,6 +36,13 @@ type shellResponse struct {
 type picture struct {
 	Wide   *svg.Film `json:"wide"`
 	Narrow *svg.Film `json:"narrow"`
+}
+
+func newPicture(s *scene.Scene) picture {
+	p := picture{svg.NewFilm(svg.Half), svg.NewFilm(svg.Narrow)}
+	p.Wide.Add(s)
+	p.Narrow.Add(s)
+	return p
 }
 
 type savedFile struct {
@@ -152,15 +160,12 @@ func runCommand(ctx context.Context, shell *scenarios.Shell, line string) (any, 
 }
 
 func newShellResponse(shell *scenarios.Shell, entries ...scenarios.ShellEntry) *shellResponse {
-	resp := &shellResponse{Picture: picture{svg.NewFilm(svg.Half), svg.NewFilm(svg.Narrow)}, Commands: len(userEntries(shell))}
+	resp := &shellResponse{Picture: newPicture(told.ShellScene(shell)), Commands: len(userEntries(shell))}
 	for _, entry := range entries {
 		if parts := told.ShellOutput(entry); parts != nil {
 			resp.Entries = append(resp.Entries, facts.Parts(parts))
 		}
 	}
-	scene := told.ShellScene(shell)
-	resp.Picture.Wide.Add(scene)
-	resp.Picture.Narrow.Add(scene)
 	if task := shell.Task(); task != nil {
 		progress := shell.Progress()
 		resp.Score = promptText.T("score", "n", progress.Commands, "par", task.Par)

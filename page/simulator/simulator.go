@@ -26,6 +26,9 @@ type Simulator struct {
 	runs     []*run
 	shell    *scenarios.Shell // the session of a shell page, or nil
 	progress func(events int)
+
+	challenge string // name of the challenge that game plays, or ""
+	game      *check.Game
 }
 
 type run struct {
@@ -45,7 +48,7 @@ const maxStates = 300_000
 
 // A Request is a request from a page. Ask names the operation, which determines the other fields that are used.
 type Request struct {
-	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "editor", "solution", "lint", "lock", "check" or "shell.…"
+	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "editor", "solution", "lint", "lock", "check", "challenge" or "shell.…"
 	Link   string            `json:"link"`
 	Step   int               `json:"step"`
 	Values map[string]string `json:"values"`
@@ -82,6 +85,9 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 			err = context.Cause(ctx)
 		}
 	}()
+	if req.Ask == "challenge" {
+		return s.playChallenge(ctx, req.Link)
+	}
 	if strings.HasPrefix(req.Ask, "shell.") {
 		return s.dispatchShell(ctx, req)
 	}

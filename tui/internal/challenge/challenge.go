@@ -35,6 +35,7 @@ type Model struct {
 	Position  *check.Position
 
 	ctx  context.Context
+	game *check.Game
 	look *look.Look
 	site string // base URL of links, or ""
 	w, h int
@@ -47,8 +48,12 @@ type Model struct {
 
 // New returns a screen that shows a challenge after the given moves.
 func New(ctx context.Context, c *scenarios.Challenge, moves []string, l *look.Look, site string) (*Model, error) {
-	p, err := check.Play(ctx, c, moves)
-	return &Model{Challenge: c, Position: p, ctx: ctx, look: l, site: site}, err
+	game, err := check.NewGame(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	p, err := game.Play(ctx, moves)
+	return &Model{Challenge: c, Position: p, ctx: ctx, game: game, look: l, site: site}, err
 }
 
 // Init does nothing.
@@ -152,7 +157,7 @@ func (m *Model) choose(i int) tea.Cmd {
 
 // show goes to the position after the given moves.
 func (m *Model) show(moves []string) {
-	p, err := check.Play(m.ctx, m.Challenge, moves)
+	p, err := m.game.Play(m.ctx, moves)
 	if err != nil {
 		m.notice = err.Error()
 		return

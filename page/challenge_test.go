@@ -1,0 +1,60 @@
+package page_test
+
+import (
+	"io"
+	"path/filepath"
+	"regexp"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"lockstep/page"
+	"lockstep/realzk/realtest"
+	"lockstep/tui/userio"
+)
+
+// TestChallengePages reaches a dead end, undoes it, wins by hints in the other language, and replays the win.
+func TestChallengePages(t *testing.T) {
+	if !page.HasSimulator() {
+		realtest.Need(t, "A challenge page", page.ErrNoSimulator)
+	}
+	site, needed := t.TempDir(), regexp.MustCompile(`^(simulator|challenge-persistent)\.|^(index\.html|lesson\.js|playground\.zh\.html)`)
+	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
+		if !needed.MatchString(name) {
+			return nil
+		}
+		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Parallel() // not earlier, because writing the site changes the process's language
+	b := startBrowser(t)
+	open := func(name string) { b.navigate("file://" + filepath.Join(site, name)) }
+
+	open("challenge-persistent.html#c9.crash")
+	b.awaitText("#status", `move 1, "c9.crash", is not possible`)
+	b.click("#reset", "")
+	b.awaitText("#lines .current", "c1,c2▸    while not create(")
+	b.click("#choices button", "crash c2")
+	b.awaitText("#status", "Dead end")
+	b.do(chromedp.KeyEvent("u"))
+	b.awaitText("#score", "moves: 0")
+	b.do(chromedp.KeyEvent("2"))
+	b.awaitText("#status", "c2 HOLDS the lock")
+
+	b.navigate(run(b, chromedp.Evaluate[string](`document.querySelector("a[hreflang=zh]").href`)))
+	for _, moves := range []string{"1", "2", "3"} {
+		b.awaitText("#score", "步数："+moves+" ")
+		b.click("#hint", "")
+		b.click("#choices .best", "")
+	}
+	b.awaitText("#status", "你用 4 步攻破了这把锁")
+	b.await(`document.querySelector("#lesson").href.endsWith("/crash-persistent.zh.html")`)
+	b.navigate(run(b, chromedp.Evaluate[string](`document.querySelector("#replay").href`)))
+	b.awaitText("#why", "有客户端永远等待")
+
+	open("index.html")
+	b.await(`document.querySelector("[data-activity='challenge:persistent'] .completed")`)
+	b.await(`document.querySelector("[data-item='challenge:persistent'].done")`)
+}

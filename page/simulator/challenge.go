@@ -1,0 +1,40 @@
+package simulator
+
+import (
+	"context"
+
+	"lockstep/check"
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+)
+
+// challengeResponse is the response to a "challenge" request.
+type challengeResponse struct {
+	*check.Position
+	Picture picture `json:"picture"`
+	Replay  string  `json:"replay"` // link of the winning run, or ""
+}
+
+// playChallenge returns the position that a challenge's link describes.
+func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error) {
+	c, moves, err := scenarios.OpenChallenge(link)
+	if err != nil {
+		return nil, err
+	}
+	if s.challenge != c.Name {
+		game, err := check.NewGame(ctx, c)
+		if err != nil {
+			return nil, err
+		}
+		s.challenge, s.game = c.Name, game
+	}
+	p, err := s.game.Play(ctx, moves)
+	if err != nil {
+		return nil, err
+	}
+	resp := challengeResponse{Position: p, Picture: newPicture(scene.Latest(p.Trace, p.From))}
+	if p.Run != nil {
+		resp.Replay, err = p.Run.Link(0)
+	}
+	return resp, err
+}
