@@ -292,15 +292,29 @@ func TestOptions(t *testing.T) {
 			t.Errorf("the trace does not show three sessions: %s", text)
 		}
 	})
-	t.Run("a client polls its own znode", func(t *testing.T) {
+	t.Run("a lost wakeup recurs", func(t *testing.T) {
 		t.Parallel()
-		o := options(lock, "single-spin")
-		o.Schedule, o.Patience = mustParse(t, "1o,1a,1Rcreate"), 2*time.Second
+		o := options(lock, "late-wait")
+		o.Budget, o.Runs, o.Patience = new(check.Budget), 12, 2*time.Second
 		out := mustCheck(t, o)
-		if expect(t, out, progress, "second-try"); out.Finding != nil && !strings.Contains(fmt.Sprint(out.Finding.Explanation()), "its own znode") {
-			t.Error("the explanation does not mention the client's own znode")
+		if expect(t, out, progress, "queue"); len(out.rejected) > 0 {
+			t.Errorf("%d violations did not recur", len(out.rejected))
 		}
 	})
+	for _, c := range []struct{ variant, schedule, lesson, cause string }{
+		{"single-spin", "1o,1a,1Rcreate", "second-try", "its own znode"},
+		{"ignores-event", "1o,2o,1a,1s,1s,2a,2s,2s,2s", "queue", "has sent no request since"},
+	} {
+		t.Run("stuck "+c.variant, func(t *testing.T) {
+			t.Parallel()
+			o := options(lock, c.variant)
+			o.Schedule, o.Patience = mustParse(t, c.schedule), 2*time.Second
+			out := mustCheck(t, o)
+			if expect(t, out, progress, c.lesson); out.Finding != nil && !strings.Contains(fmt.Sprint(out.Finding.Explanation()), c.cause) {
+				t.Errorf("the explanation lacks %q", c.cause)
+			}
+		})
+	}
 }
 
 // TestListen is not parallel, because another test could take the port between two checks.

@@ -191,12 +191,20 @@ func (r *run) reportStall() {
 func (r *run) reportStuck(busy []*client) {
 	blocked := func(c *client) string { return msg.T("because.blocked", "who", c.name, "call", callNames[c.phase]) }
 	for _, c := range busy {
+		if r.over() {
+			return
+		}
 		mine := r.claimsOf(c)
 		pollsOwn := c.repeats > 0 && slices.Contains(mine, c.lastRequest.Path)
 		if len(mine) > 1 || slices.Contains(mine, c.waitsOn) || pollsOwn {
 			r.report(progress, faultLesson(c, "queue"), blocked(c), msg.T("because.own", "who", c.name, "name", story.ShortName(mine[0])))
 		} else if r.missedDeletion(c) {
 			r.report(progress, "gone-before-watch", blocked(c), checkText.T("because.missed", "who", c.name, "znode", story.ShortName(c.lastRequest.Path)))
+		} else if c.notified && c.in(trace.Acquiring) && r.steps.faults() == 0 {
+			// The event may have come before the client began to wait. A slower replay repeats that race only if the
+			// event arrives together with the reply.
+			r.steps.holdLastReply(c.index)
+			r.report(progress, "queue", blocked(c), msg.T("because.ignored", "who", c.name))
 		}
 	}
 	c := busy[max(0, slices.IndexFunc(busy, func(c *client) bool { return c.waitsOn == "" }))]

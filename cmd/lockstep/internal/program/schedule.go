@@ -104,6 +104,16 @@ func (s Schedule) count(match func(step) bool) (n int) {
 func (s Schedule) clients() int { return s.count(func(st step) bool { return st.action == open }) }
 func (s Schedule) faults() int  { return s.count(func(st step) bool { return st.action.isFault() }) }
 
+// holdLastReply delays the reply to a client's last request until the next delivery.
+func (s Schedule) holdLastReply(client int) {
+	for i, st := range slices.Backward(s) {
+		if st.client == client && (st.action == serve || st.action == serveLate) {
+			s[i].action = serveLate
+			return
+		}
+	}
+}
+
 // simplerThan prefers fewer faults, and then fewer steps.
 func (s Schedule) simplerThan(other Schedule) bool {
 	return cmp.Or(s.faults()-other.faults(), len(s)-len(other)) < 0

@@ -150,6 +150,15 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 		} else if err != nil {
 			return false, err
 		}
+		if variant == "ignores-event" {
+			changed = nil
+		} else if variant == "late-wait" { // loses an event that comes before it begins to wait
+			select {
+			case <-changed:
+				changed = nil
+			case <-time.After(50 * time.Millisecond):
+			}
+		}
 		var recheck <-chan time.Time
 		if variant == "gone-recheck-5" { // correct, but slow
 			recheck = time.After(5 * time.Second)
