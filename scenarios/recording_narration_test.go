@@ -95,21 +95,24 @@ func TestSuccessfulRetryIsNotCountedAsFailed(t *testing.T) {
 		"script: [start: c1, until: c1 holds, start: c2, wait: 1s, release: c1, until: c2 holds]\n")
 	c := r.Trace.Cursor()
 	c.Seek(r.Trace.Len())
-	from, failed := 0, 0 // the start of c2's first attempt, and the number of retries that r1 refuses
+	from, refused := 0, 0 // the start of c2's first attempt, and the last retry that r1 refuses
 	for n := range c.N() {
 		switch e := c.At(n); {
 		case e.Kind != trace.Recv || e.Msg.Aim != trace.Take || e.Msg.Err == "" || r.Trace.Name(e.Peer) != "r1":
 		case e.Msg.Again:
-			failed++
+			refused = n
 		default:
 			from = n
 		}
 	}
-	reasons, got := story.Of(r.Trace).Reasons(c, from), ""
-	for i := range reasons {
-		got += reasons[i:i+1].String() + "\n"
-	}
-	if want := fmt.Sprintf("c2 retries %d more times without success.", failed); !strings.Contains(got, want) {
-		t.Errorf("want %q in\n%s", want, got)
+	for end, want := range map[int]bool{refused + 1: true, r.Trace.Len(): false} {
+		c.Seek(end)
+		reasons, got := story.Of(r.Trace).Reasons(c, from), ""
+		for i := range reasons {
+			got += reasons[i:i+1].String() + "\n"
+		}
+		if strings.Contains(got, "c2 retries without success.") != want {
+			t.Errorf("up to event %d, want a failed retry: %t; got\n%s", end, want, got)
+		}
 	}
 }

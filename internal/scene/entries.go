@@ -21,7 +21,7 @@ func (b *builder) entry(path string) int {
 	z := b.znode(path)
 	e := Entry{Path: path, Name: path, Label: msg.T(znodeLabels[z.Mode]), Missing: z.Mode == trace.NoZnode, Tied: z.Owner != 0}
 	if !b.hasKeys {
-		e.Name = story.ShortName(path)
+		e.Name, e.unowned = story.ShortName(path), !e.Tied
 	}
 	if timer := b.sessionTimer(z.Owner); timer != nil && timer.Draining {
 		e.Timer = timer

@@ -119,6 +119,7 @@ type Entry struct {
 	Missing bool   `json:"missing,omitempty"` // does not exist, but is watched or has just been deleted
 	Timer   *Timer `json:"timer,omitempty"`   // time left on the lease, or on the owner's expiring session
 
+	unowned bool // a znode that is not ephemeral, and so has a creator but no owner
 	changed bool // in a tree, the step created, modified or deleted the znode
 }
 

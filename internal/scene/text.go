@@ -127,8 +127,12 @@ func (s *Scene) Text() string {
 					names = append(names, s.Clients[edge.Client].Name)
 				}
 			}
+			key := "text." + string(kind)
+			if kind == Owns && e.unowned {
+				key = "text.created"
+			}
 			if names = slices.Compact(names); len(names) > 0 {
-				lines = append(lines, clientSentence("text."+string(kind), names))
+				lines = append(lines, clientSentence(key, names))
 			}
 		}
 		if e.Timer != nil {

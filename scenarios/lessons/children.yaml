@@ -56,6 +56,6 @@ expect:
 card:
   term: Child watch
   means: A watch that fires when a child of a znode is created or deleted. If every waiter sets one, each arrival and each release wakes them all.
-  saw: "{{watch_events}} wakeups, {{in_vain}} unnecessary, {{requests.total}} requests"
+  saw: "{{watch_events}} notifications, {{in_vain}} unnecessary, {{requests.total}} requests"
   when: n > 1
   next: crash-persistent

@@ -34,7 +34,7 @@ script:
         write: until w1 stops writing
         read: until w1 stops reading
       answer: "= w2.acquired_ms < 0 ? 'not yet' : w1.released_ms < 0 or violations > 0 ? 'write' : 'read'"
-      because: w2 proceeds as soon as w1's write znode is deleted, whether or not w1 is still reading.
+      because: w2 proceeds as soon as w1's write znode is deleted. It waits for the read only if w1 keeps that znode until it stops reading.
     when: holders == ['w1'] and w2.waits
     finally: "violations == (fixed ? 0 : 1)"
   - go on: w1

@@ -14,7 +14,7 @@ type command struct {
 	client         trace.Node
 	sentenceIndex  int        // index reserved for its sentence in explainer.sentences, or -1
 	startedEarlier bool       // some servers replied before the step began
-	start          trace.Time // time of the first request
+	start          trace.Time // time at which the client sent the first request
 	end            trace.Time // time of the latest event that belongs to the command
 	results        []*result
 }
@@ -42,7 +42,7 @@ func isRelease(purpose trace.Aim) bool {
 	return purpose == trace.Free || purpose == trace.FreeAndPublish
 }
 
-// recordCommand adds a message to the command that it belongs to, or counts it as a repetition. It ignores messages on
+// recordCommand adds a message to the command that it belongs to, or records it as a repetition. It ignores messages on
 // a connection that the client has abandoned. Blocking pops, replies from sentinels and most messages in single-event
 // steps are explained immediately instead.
 func (k *keyExplainer) recordCommand(e *trace.Event) {
@@ -76,7 +76,7 @@ func (k *keyExplainer) recordCommand(e *trace.Event) {
 	case e.Msg.Class == trace.Upkeep:
 	case repeated && !k.singleEvent:
 		if finished {
-			k.countRepeat(client, server, request.Msg.Aim)
+			k.recordRepeat(e, &request, client, server)
 		}
 	default:
 		k.recordResult(e, &request, client, server, finished)
@@ -102,28 +102,15 @@ func (k *keyExplainer) reserveSentence(cmd *command) {
 	k.sentences = append(k.sentences, sentence{})
 }
 
-// countRepeat counts a repeated lease renewal or a failed retry.
-func (k *keyExplainer) countRepeat(client, server trace.Node, purpose trace.Aim) {
-	switch {
-	case purpose == trace.Renew:
-		k.renewals[client]++
-	case isAcquire(purpose):
-		if k.failedRetries[client] == nil {
-			k.failedRetries[client] = map[trace.Node]int{}
-		}
-		k.failedRetries[client][server]++
-		k.retrying[client] = true
-	}
-}
-
-// discountLastRetry removes a client's latest attempt from its failed retries. With several masters, no single reply
-// shows that an attempt succeeds, so every attempt is counted until the client acquires the lock.
-func (k *keyExplainer) discountLastRetry(client trace.Node) {
-	if !k.retrying[client] {
-		return
-	}
-	for server := range k.failedRetries[client] {
-		k.failedRetries[client][server]--
+// recordRepeat records a repeated lease renewal or a failed retry. The event e is the arrival of the reply, or the loss
+// of a message.
+func (k *keyExplainer) recordRepeat(e, request *trace.Event, client, server trace.Node) {
+	switch replied := e.Kind == trace.Recv; {
+	case request.Msg.Aim == trace.Renew && replied && e.Msg.Err == "":
+		k.renewals[client] = true
+	case isAcquire(request.Msg.Aim) && !k.failedRetries[client]:
+		old := k.keyBefore(server, request.Msg.Path, request.N)
+		k.failedRetries[client] = replied && e.Msg.Err != "" && old.Kind != trace.NoKey && old.Owner == client
 	}
 }
 
@@ -134,12 +121,20 @@ func (k *keyExplainer) commandFor(client trace.Node, request *trace.Event) *comm
 			return cmd
 		}
 	}
-	cmd := &command{Msg: request.Msg, client: client, sentenceIndex: -1, start: request.At}
+	cmd := &command{Msg: request.Msg, client: client, sentenceIndex: -1, start: k.sentAt(request)}
 	k.commands = append(k.commands, cmd)
 	if len(k.masters) > 1 {
 		k.addEarlierResults(cmd)
 	}
 	return cmd
+}
+
+// sentAt returns the time at which the message of e was sent.
+func (k *keyExplainer) sentAt(e *trace.Event) trace.Time {
+	if e.Kind == trace.Send || e.Cause < 0 {
+		return e.At
+	}
+	return k.cursor.At(e.Cause).At
 }
 
 // addEarlierResults adds to cmd the results that masters returned before the step began.
@@ -161,7 +156,7 @@ func (k *keyExplainer) addEarlierResults(cmd *command) {
 		}
 		if server := e.Node + e.Peer - cmd.client; request.Msg.Text == cmd.Text {
 			cmd.record(&e, server, request.N)
-			cmd.startedEarlier, cmd.start = true, min(cmd.start, request.At)
+			cmd.startedEarlier, cmd.start = true, min(cmd.start, k.sentAt(&request))
 		}
 	}
 }

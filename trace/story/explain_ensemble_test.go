@@ -46,7 +46,7 @@ func TestExplainRealEnsemble(t *testing.T) {
 
 	begin = tr.Len()
 	tr.injectFault(zk3, fault.Crash, trace.Crashed)
-	wantContains(explain(begin), "2 of 3 servers still form a quorum", "If zk3 was the leader, they will elect a new one")
+	wantContains(explain(begin), "2 of 3 servers still form a quorum", "If zk3 was the leader, they must elect a new one")
 	c := tr.Cursor()
 	c.Seek(tr.Len())
 	if !view.ServersAt(c).ExpiresSessions(c.State()) {

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -20,12 +19,13 @@ type keyExplainer struct {
 	history  *trace.Cursor         // cursor for looking up earlier states; see keyBefore
 	hangups  map[[2]trace.Node]int // index of the latest event that closed a connection, by sender and receiver
 	// firstRepeater is the process whose retry or renewal starts the step; see [trace.Msg].Again. That attempt is
-	// explained in full, while other repetitions are only counted. It is NoNode if there is no such process, or once
+	// explained in full, while other repetitions are only mentioned. It is NoNode if there is no such process, or once
 	// its attempt has acquired or renewed the lock.
 	firstRepeater trace.Node
-	failedRetries map[trace.Node]map[trace.Node]int // number of failed retries, by client and server
-	retrying      map[trace.Node]bool               // clients whose latest attempt to acquire the lock is counted in failedRetries
-	renewals      map[trace.Node]int                // number of lease renewals, by client
+	// failedRetries holds the clients that have retried without acquiring the lock. The value is true if a key of the
+	// client's own caused a refusal.
+	failedRetries map[trace.Node]bool
+	renewals      map[trace.Node]bool // clients that have renewed a lease again
 }
 
 // maxScannedEvents limits the number of events, including heartbeats, that are scanned for one step. It is much larger
@@ -35,8 +35,7 @@ const maxScannedEvents = 30_000
 // explainKeys implements [Teller.Reasons] for locks on Redis or a database.
 func (x *explainer) explainKeys(from int, earlier []trace.Event) Reasons {
 	k := &keyExplainer{explainer: x, masters: view.Masters(x.state), firstRepeater: trace.NoNode,
-		hangups: map[[2]trace.Node]int{}, failedRetries: map[trace.Node]map[trace.Node]int{}, renewals: map[trace.Node]int{},
-		retrying: map[trace.Node]bool{}}
+		hangups: map[[2]trace.Node]int{}, failedRetries: map[trace.Node]bool{}, renewals: map[trace.Node]bool{}}
 	var events []trace.Event
 	for n := from; n < min(x.cursor.N(), from+maxScannedEvents) && len(events) < maxEvents; n++ {
 		e := x.cursor.At(n)
@@ -146,7 +145,6 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 	who := k.name(p.Node)
 	switch p.New.Phase {
 	case trace.Acquiring:
-		delete(k.retrying, p.Node)
 		k.add(minorWeight, "wants", "who", who, "lock", k.teller.lockName(k.cursor, e))
 	case trace.Holding, trace.Idle:
 		if !p.Acquires() {
@@ -158,9 +156,9 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 		if k.firstRepeater == p.Node {
 			k.firstRepeater = trace.NoNode
 		}
+		delete(k.failedRetries, p.Node)
 		key, weight := "holds.so", 7
 		if len(k.masters) > 1 {
-			k.discountLastRetry(p.Node)
 			key = "holds"
 		} else if len(k.violations) > 0 {
 			weight = 5 // the sentence about the violation implies the acquisition
@@ -170,7 +168,7 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 		}
 		k.add(weight, key, "who", who, "why", i18n.Text(e.Text), "lock", k.teller.lockName(k.cursor, e))
 	case trace.Releasing:
-		k.add(minorWeight, "redis.releases", "who", who)
+		k.add(k.releaseWeight(p.Node), "redis.releases", "who", who)
 	case trace.Failed:
 		k.add(5, "failed", "who", who, "why", i18n.Text(e.Text))
 	case trace.Done:
@@ -178,19 +176,17 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 	}
 }
 
-// explainRepeats reports how many times each client renewed its lease or retried without success.
+// explainRepeats reports which clients renewed their leases or retried without success. It gives no counts, because the
+// events that are explained may be only the end of a step.
 func (k *keyExplainer) explainRepeats() {
 	for _, n := range slices.Sorted(maps.Keys(k.renewals)) {
-		k.addToGroup(n, "redis.renewed", "times", k.formatRepeatCount(k.renewals[n])).weight = 3
+		k.addToGroup(n, "redis.renewed").weight = 3
 	}
 	for _, n := range slices.Sorted(maps.Keys(k.failedRetries)) {
-		retries := slices.Max(slices.Collect(maps.Values(k.failedRetries[n])))
-		switch {
-		case retries == 0:
-		case k.ownsKey(n) && !k.state.Procs[n].IsHolder():
-			k.add(5, "redis.vain.own", "who", k.name(n), "times", k.formatRepeatCount(retries))
-		default:
-			k.addToGroup(n, "redis.vain", "times", k.formatRepeatCount(retries)).weight = 3
+		if k.failedRetries[n] && k.ownsKey(n) {
+			k.add(5, "redis.vain.own", "who", k.name(n))
+		} else {
+			k.addToGroup(n, "redis.vain").weight = 3
 		}
 	}
 }
@@ -203,10 +199,6 @@ func (k *keyExplainer) ownsKey(n trace.Node) bool {
 		}
 	}
 	return false
-}
-
-func (k *keyExplainer) formatRepeatCount(n int) string {
-	return k.format(k.plural("redis.times", n), "n", fmt.Sprint(n))
 }
 
 // quorum returns the number of masters that form a majority.

@@ -155,7 +155,7 @@ func (x *explainer) explainExists(e *trace.Event) {
 	switch missing, watch := e.Msg.Err == "NoNode", origin(x.cursor, *e).Msg.Watch; {
 	case missing && !watch:
 		x.add(3, "exists.no", args...)
-	case missing && !x.state.Procs[e.Node].WantsLock():
+	case missing && !x.state.Procs[e.Node].WantsLock() && x.phaseAt(e.Node, e.N) != trace.Acquiring:
 		x.add(3, "absent", args...)
 	case missing:
 		x.add(3, x.actionKey("gone", e.Node, e.N), args...)

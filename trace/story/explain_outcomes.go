@@ -253,27 +253,28 @@ func (k *keyExplainer) latestResult(client trace.Node) *result {
 
 // describeFailures describes the masters that refused a command or have not replied.
 func (k *keyExplainer) describeFailures(cmd *command, refused, unanswered []*result, pending bool) string {
-	var sentences []string
-	describe := func(key string, results []*result) {
-		if len(results) == 0 {
-			return
+	type failure struct{ key, owner string }
+	var failures []failure // in order of first occurrence
+	servers := map[failure][]trace.Node{}
+	for _, res := range slices.Concat(refused, unanswered) {
+		f := failure{key: "silent"}
+		switch old := k.keyBefore(res.server, cmd.Path, res.handleEvent); {
+		case res.received && old.Kind == trace.NoKey:
+			f.key = "none"
+		case res.received:
+			f = failure{"no", k.ownerName(old)}
+		case pending:
+			f.key = "yet"
 		}
-		nodes := make([]trace.Node, len(results))
-		for i, res := range results {
-			nodes[i] = res.server
+		if servers[f] == nil {
+			failures = append(failures, f)
 		}
-		old := k.keyBefore(nodes[0], cmd.Path, results[0].handleEvent)
-		owner := k.ownerName(old)
-		if old.Kind == trace.NoKey && key == "no" {
-			key = "none"
-		}
-		sentences = append(sentences, k.format(k.plural("redis.rest."+key, len(nodes)), "names", List(nodeNames(k.cursor, nodes)), "owner", owner))
+		servers[f] = append(servers[f], res.server)
 	}
-	describe("no", refused)
-	if pending {
-		describe("yet", unanswered)
-	} else {
-		describe("silent", unanswered)
+	var sentences []string
+	for _, f := range failures {
+		key := k.plural("redis.rest."+f.key, len(servers[f]))
+		sentences = append(sentences, k.format(key, "names", List(nodeNames(k.cursor, servers[f])), "owner", f.owner))
 	}
 	return i18n.JoinSentences(sentences...)
 }

@@ -29,10 +29,12 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 			switch {
 			case x.state.Sessions[p.New.Session].State == trace.SessionTimeout:
 				key = "releases.late"
+			case x.state.Procs[p.Node].Phase == trace.Holding && x.nextAction(p.Node, e.N) == "":
+				key = "releases.nested"
 			case p.New.View == trace.Disconnected:
 				key = "releases.offline"
 			}
-			x.add(minorWeight, key, "who", who)
+			x.add(x.releaseWeight(p.Node), key, "who", who)
 		case trace.Failed:
 			x.add(7, "failed", "who", who, "why", i18n.Text(e.Text))
 		case trace.Done:
@@ -67,6 +69,16 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 	case trace.SessionExpired:
 		x.explainExpiredReply(p)
 	}
+}
+
+// releaseWeight returns the weight of the sentence that process n starts to release a lock. It is minor, unless the
+// step would otherwise end by saying that n holds the lock.
+func (x *explainer) releaseWeight(n trace.Node) int {
+	acquires := func(l trace.Landmark) bool { return l.Node == n && l.Mark == trace.AcquiredMark }
+	if x.state.Procs[n].Phase == trace.Releasing && slices.ContainsFunc(landmarksIn(x.cursor, x.firstEvent, x.cursor.N()), acquires) {
+		return 7
+	}
+	return minorWeight
 }
 
 // explainExpiredReply explains a server's reply that a client's session has expired. The reply is the same for any

@@ -125,6 +125,9 @@ func (x *explainer) explainDeadline(n trace.Node, s trace.Session) {
 	if remaining > timeout { // explain why the remaining time can exceed the timeout
 		key += ".tick"
 	}
+	if x.hasMessageInFlight(n) {
+		key = "deadline.unknown"
+	}
 	sentences := []string{x.format(key, "who", x.name(n), "left", Span(remaining), "timeout", x.teller.Seconds(timeout))}
 	if c := x.view.ClaimOf(n); c != nil && c.Ends == trace.Forever {
 		sentences = append(sentences, x.format("deadline.persistent"))
@@ -132,6 +135,16 @@ func (x *explainer) explainDeadline(n trace.Node, s trace.Session) {
 		sentences = append(sentences, x.format("deadline.ephemeral"))
 	}
 	x.addText(7, sentences...)
+}
+
+// hasMessageInFlight reports whether a message from client n may still reach a server, and so extend n's session.
+func (x *explainer) hasMessageInFlight(n trace.Node) bool {
+	for at := range x.state.InFlight {
+		if e := x.cursor.At(at); e.Node == n && x.isServer(e.Peer) && e.Msg.Class != trace.Hangup {
+			return !x.servers.CutOff(x.state, n)
+		}
+	}
+	return false
 }
 
 // explainExpiry explains why a server expires a session, and which znodes it deletes.
@@ -220,11 +233,13 @@ func (x *explainer) explainPendingExpiries() {
 		key := "runs_out"
 		remaining := s.Deadline.Sub(x.state.At)
 		switch {
+		case x.hasMessageInFlight(client):
+			key = "deadline.unknown"
 		case remaining <= 0:
 			key = "runs_out.due"
 		case p.Life == trace.Crashed:
 			key = "runs_out.crash"
 		}
-		x.add(minorWeight, key, "who", x.name(client), "left", Span(remaining))
+		x.add(minorWeight, key, "who", x.name(client), "left", Span(remaining), "timeout", x.teller.Seconds(x.sessionTimeout(p.Session)))
 	}
 }

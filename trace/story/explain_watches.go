@@ -112,10 +112,12 @@ func (x *explainer) watchedDirectly(path string) bool {
 }
 
 // describeDeletion returns a sentence about a delete request. It calls the deletion a release only if the client was
-// releasing a lock when the request arrived.
+// releasing a lock when the request arrived, and has no other znode left in that queue.
 func (x *explainer) describeDeletion(request *trace.Event) string {
 	key := "deletes"
-	if x.phaseAt(request.Peer, request.N) == trace.Releasing {
+	remaining := x.claimIn(trace.Parent(request.Msg.Path), request.Peer)
+	hasOther := remaining != nil && !remaining.Former && remaining.Name != request.Msg.Path
+	if x.phaseAt(request.Peer, request.N) == trace.Releasing && !hasOther {
 		key += ".releasing"
 	}
 	return x.format(key, "who", x.name(request.Peer), "base", ShortName(request.Msg.Path))

@@ -36,7 +36,7 @@ func TestExplainExistsReplies(t *testing.T) {
 		err, want string
 	}{
 		{false, "NoNode", "c1 finds that /x does not exist."},
-		{true, "NoNode", "The znode /x does not exist yet. The server will notify c1 when it is created."},
+		{true, "NoNode", "c1 finds that the znode /x does not exist, and leaves a watch for its creation."},
 		{false, "NoAuth", "c1's exists request fails with NoAuth."},
 	} {
 		tr := newEnsemble()

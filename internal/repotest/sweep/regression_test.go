@@ -34,6 +34,17 @@ func TestMisleadingStatements(t *testing.T) {
 		{"lost notification", "children", 10, "cut c3", "No running server has c3's watch on it", "is suspended"},
 		{"paused watcher", "read-write", 4, "pause wim", "Notification sent to wim", "wim is notified"},
 		{"lost request", "watchdog", 13, "drop request c1", "A request from c1 to redis gets no reply", "does not respond"},
+		{"heartbeat in flight", "failure-detector", 1, "close m", "w2's session will expire after its 6 s timeout", "w2's session will expire in"},
+		{"no znodes to delete", "failure-detector", 1, "close m", "m asks the server to close", "deletes its ephemeral znodes"},
+		{"retries throughout a step", "redis-failover", 5, "cut s3", "B retries without success", "once more"},
+		{"deleted znode", "gone-before-watch", 0, "", "lock-0 was deleted before c2 could watch it", "exist yet"},
+		{"masters refuse for different reasons", "redlock-restart", 1, "drop request c1", "r1 had c1's key. r2 did not have the key", "r1 and r2 had c1's key"},
+		{"duration as the client sees it", "redlock-pause", 0, "", "took 12.95 s", "12.85 s"},
+		{"persistent znode", "kinds", 7, "expire c2", "persistent. c1 created it", "persistent. c1 owns it"},
+		{"election without a quorum", "minority", 2, "pause zk3", "which needs a quorum", "and elect a new leader"},
+		{"one release of two znodes", "downgrade", 0, "", "w1 deletes read-2", "w1 releases the lock by deleting read-2"},
+		{"nested release", "reentrant", 0, "", "c1 releases one of its holds", "NARRATION: c1 starts to release the lock.\n"},
+		{"release follows acquisition", "table", 0, "", "c3 now holds the lock. c3 starts to release", "c3 now holds the lock.\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			x := experiment{lesson: test.lesson, param: "fixed", value: "true"}
