@@ -32,7 +32,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"no znodes to keep", "crash-ephemeral", 4, "drop request c3", "so it keeps its session.", "and znodes"},
 		{"paused before any request", "queue", 3, "pause c2", "c2 had requested the lock but not acquired it", "blocked waiting"},
 		{"lost notification", "children", 10, "cut c3", "No running server has c3's watch on it", "is suspended"},
-		{"paused watcher", "read-write", 4, "pause wim", "Notification sent to wim", "wim is notified"},
+		{"paused watcher", "read-write", 4, "pause wim", "Wakeup sent to wim", "wim is notified"},
 		{"lost request", "watchdog", 13, "drop request c1", "A request from c1 to redis gets no reply", "does not respond"},
 		{"heartbeat in flight", "failure-detector", 1, "close m", "w2's session will expire after its 6 s timeout", "w2's session will expire in"},
 		{"no znodes to delete", "failure-detector", 1, "close m", "m asks the server to close", "deletes its ephemeral znodes"},
