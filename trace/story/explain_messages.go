@@ -25,16 +25,10 @@ func (x *explainer) explainReceive(e *trace.Event) {
 	case isWrite(m) && m.Err == "" && x.isLate(e):
 		request := origin(x.cursor, *e)
 		x.add(6, "late", "who", who, "what", x.teller.Message(x.cursor, &request))
-	case m.Op == trace.Delete && m.Err == "NoNode":
-		x.add(6, "deletes.gone", "who", who, "base", ShortName(m.Path))
 	case m.Op == trace.Multi && m.Err == "":
 		x.add(6, "multi", "who", who, "operations", origin(x.cursor, *e).Msg.Text)
-	case m.Op == trace.Multi && m.Text != "":
-		x.add(6, "multi.error", "who", who, "operation", m.Text, "err", m.Err)
-	case m.Err == "BadVersion" && (m.Op == trace.Set || m.Op == trace.Delete):
-		x.add(6, "bad_version", "who", who, "op", Operation(m.Op.String()), "base", ShortName(m.Path))
 	case m.Err != "" && (m.Op != trace.Exists || m.Err != "NoNode"):
-		x.add(4, "error", "who", who, "op", Operation(m.Op.String()), "err", m.Err)
+		x.explainErrorReply(e)
 	case m.Op == trace.Create && isSequential(m.Text):
 		x.add(2, x.actionKey("numbered", e.Node, e.N), "who", who, "base", createdName(m), "number", shortSequenceNumber(m.Text))
 	case m.Op == trace.Create:
@@ -53,6 +47,21 @@ func (x *explainer) explainReceive(e *trace.Event) {
 		}
 	default:
 		x.add(minorWeight, "arrives", "who", who, "what", x.teller.Message(x.cursor, e))
+	}
+}
+
+// explainErrorReply explains a reply that reports an error.
+func (x *explainer) explainErrorReply(e *trace.Event) {
+	m, who := &e.Msg, x.name(e.Node)
+	switch {
+	case m.Op == trace.Delete && m.Err == "NoNode":
+		x.add(6, "deletes.gone", "who", who, "base", ShortName(m.Path))
+	case m.Op == trace.Multi && m.Text != "":
+		x.add(6, "multi.error", "who", who, "operation", m.Text, "err", m.Err)
+	case m.Err == "BadVersion" && (m.Op == trace.Set || m.Op == trace.Delete):
+		x.add(6, "bad_version", "who", who, "op", Operation(m.Op.String()), "base", ShortName(m.Path))
+	default:
+		x.add(4, "error", "who", who, "op", Operation(m.Op.String()), "err", m.Err)
 	}
 }
 

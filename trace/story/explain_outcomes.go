@@ -51,7 +51,6 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 	server := k.name(res.server)
 	args = []string{"server", server, "text", res.text, "what", cmd.Text}
 	old := k.keyBefore(res.server, cmd.Path, res.handleEvent)
-	isOwner := slices.Contains(k.cursor.Trace().Owners(old), cmd.client)
 	switch {
 	case res.lost:
 		return 4, "silent", args
@@ -81,23 +80,7 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 		}
 		return 6, "renews", args
 	case isRelease(cmd.Aim):
-		notified := k.subscribersNotified(res.handleEvent)
-		if args = append(args, "names", List(nodeNames(k.cursor, notified))); res.err != "" {
-			return 8, "frees.not" + goneSuffix(old), args
-		}
-		if old.Owner != trace.NoNode && !isOwner {
-			return causeWeight, "wipes.other", args
-		}
-		if old.Kind == trace.OpenRow {
-			return 6, "frees.undone", args
-		}
-		switch remaining := k.cursor.Trace().Owners(k.keyBefore(res.server, cmd.Path, res.handleEvent+1)); {
-		case slices.Contains(remaining, cmd.client):
-			return 6, "frees.once", args
-		case len(remaining) > 0:
-			return 6, "frees.shared", args
-		}
-		return 6, "frees" + k.publishSuffix(cmd, notified), args
+		return k.releaseOutcome(cmd, res, old, args)
 	case cmd.Aim == trace.ForceDelete:
 		switch {
 		case old.Kind != trace.NoKey && old.Owner != cmd.client:
@@ -121,6 +104,27 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 		return minorWeight, "begins", args
 	}
 	return minorWeight, "other", args
+}
+
+// releaseOutcome describes a command that releases the lock, given the key as it was before the command.
+func (k *keyExplainer) releaseOutcome(cmd *command, res *result, old trace.Key, args []string) (int, string, []string) {
+	notified := k.subscribersNotified(res.handleEvent)
+	if args = append(args, "names", List(nodeNames(k.cursor, notified))); res.err != "" {
+		return 8, "frees.not" + goneSuffix(old), args
+	}
+	if old.Owner != trace.NoNode && !slices.Contains(k.cursor.Trace().Owners(old), cmd.client) {
+		return causeWeight, "wipes.other", args
+	}
+	if old.Kind == trace.OpenRow {
+		return 6, "frees.undone", args
+	}
+	switch remaining := k.cursor.Trace().Owners(k.keyBefore(res.server, cmd.Path, res.handleEvent+1)); {
+	case slices.Contains(remaining, cmd.client):
+		return 6, "frees.once", args
+	case len(remaining) > 0:
+		return 6, "frees.shared", args
+	}
+	return 6, "frees" + k.publishSuffix(cmd, notified), args
 }
 
 // goneSuffix returns the message key suffix ".gone" if a key is missing or a row has no owner, and "" otherwise.
