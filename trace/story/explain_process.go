@@ -47,7 +47,7 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 	timeout := x.sessionTimeout(p.New.Session)
 	switch p.New.View {
 	case trace.Connected:
-		if p.Old.View == trace.Connecting {
+		if p.Old.View == trace.Connecting || p.Old.Session != p.New.Session {
 			x.add(minorWeight-1, "connected", "who", who, "timeout", x.teller.Seconds(timeout))
 		} else {
 			x.addToGroup(p.Node, "reconnected")

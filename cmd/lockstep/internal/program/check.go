@@ -176,7 +176,10 @@ func (ch *checker) searchAndConfirm(ctx context.Context, out *Outcome) {
 			return
 		}
 		out.rejected = append(out.rejected, v.property)
-		if sleeps := ticks(ch.longestSleep.Load()) > suspect.patience; v.waited == 0 || ch.patient || !sleeps {
+		out.raced = out.raced || v.lostWakeup && ch.isolation > sharedProcess
+		// A stall is probably a slow client if the lock sleeps, or if it did not even recur during shrinking.
+		slow := ticks(ch.longestSleep.Load()) > suspect.patience || !small.simplerThan(suspect.steps)
+		if v.waited == 0 || ch.patient || !slow {
 			ch.isolation = min(ch.isolation+1, newProcesses)
 		}
 		ch.patient = ch.patient || v.waited > 0

@@ -301,6 +301,14 @@ func TestOptions(t *testing.T) {
 			t.Errorf("%d violations did not recur", len(out.rejected))
 		}
 	})
+	t.Run("a race that does not recur gets a note", func(t *testing.T) {
+		t.Parallel()
+		o := options(lock, "warm-race")
+		o.Budget, o.Isolate, o.Clients, o.Rounds, o.Runs, o.Patience = new(check.Budget), true, 2, 1, 8, 2*time.Second
+		if out := mustCheck(t, o); out.Finding != nil || !strings.Contains(fmt.Sprint(out.doubts()), "Look for a race") {
+			t.Error("want no violation and a note on the race")
+		}
+	})
 	for _, c := range []struct{ variant, schedule, lesson, cause string }{
 		{"single-spin", "1o,1a,1Rcreate", "second-try", "its own znode"},
 		{"ignores-event", "1o,2o,1a,1s,1s,2a,2s,2s,2s", "queue", "has sent no request since"},

@@ -25,6 +25,7 @@ type Outcome struct {
 	totals
 	options    Options
 	rejected   []property // violations that did not recur
+	raced      bool       // one of them was a lost wakeup, although the client had its own process
 	layout     layout
 	isolated   bool
 	noTimeouts bool
@@ -203,7 +204,9 @@ func (out *Outcome) doubts() (all []string) {
 	for _, p := range slices.Compact(slices.Sorted(slices.Values(out.rejected))) {
 		all = append(all, msg.T("note.rejected", "violation", p.String()))
 	}
-	if out.isolated && !out.options.Isolate {
+	if out.raced {
+		all = append(all, msg.T("note.race"))
+	} else if out.isolated && !out.options.Isolate {
 		all = append(all, msg.T("note.isolated"))
 	}
 	for _, reason := range slices.Sorted(maps.Keys(out.abandoned)) {

@@ -27,6 +27,7 @@ type violation struct {
 	explanation []string
 	lesson      string        // the lesson that teaches this bug, or ""
 	waited      time.Duration // how long the run made no progress, if the violation rests on that
+	lostWakeup  bool          // a client has not reacted to a watch event
 }
 
 func (r *run) report(p property, lesson string, explanation ...string) {
@@ -205,6 +206,9 @@ func (r *run) reportStuck(busy []*client) {
 			// event arrives together with the reply.
 			r.steps.holdLastReply(c.index)
 			r.report(progress, "queue", blocked(c), msg.T("because.ignored", "who", c.name))
+			if r.violation != nil {
+				r.violation.lostWakeup = true
+			}
 		}
 	}
 	c := busy[max(0, slices.IndexFunc(busy, func(c *client) bool { return c.waitsOn == "" }))]

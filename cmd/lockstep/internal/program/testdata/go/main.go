@@ -150,7 +150,7 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 		} else if err != nil {
 			return false, err
 		}
-		if variant == "ignores-event" {
+		if variant == "ignores-event" || variant == "warm-race" && l.conn != first.Load() { // never in a new process
 			changed = nil
 		} else if variant == "late-wait" { // loses an event that comes before it begins to wait
 			select {
