@@ -22,7 +22,7 @@ type Abstraction struct {
 // Instrumented returns a copy of the recipe that supports [Snapshot] and records which statements run.
 // Unlike other recipes, the copy is not safe for concurrent use.
 func (r *Recipe) Instrumented(a Abstraction) (*Recipe, error) {
-	analysis := instrument.New(instrument.NewProgram(r.syntaxTrees()).Relevance(a.IgnoreDelays))
+	analysis := instrument.New(instrument.NewProgram(r.syntaxTrees()).Relevance(r.globals, a.IgnoreDelays))
 	c, err := r.reread(&reader{analysis: analysis, features: features{dialect: dialectState{implied: r.dialect.implied}}})
 	if err != nil {
 		return nil, err

@@ -48,7 +48,7 @@ func (s *Snapshot) Add(l *Lock) {
 	}
 	for _, f := range slices.SortedFunc(slices.Values(l.vars.fields), func(a, b field) int { return strings.Compare(a.name, b.name) }) {
 		if f.value != starlark.None && (f.name == "fence" || l.recipe.analysis.Fields[f.name]) {
-			s.writeVariable("my."+f.name, trace.Spot{}, blankUnless(l.recipe.analysis.Relevance.Field(f.name), f.value))
+			s.writeVariable("my."+f.name, trace.Spot{}, limitTo(l.recipe.analysis.Relevance.Field(f.name), f.value))
 		}
 	}
 	for _, n := range l.subscriptions {
@@ -112,14 +112,20 @@ func (s *Snapshot) writeFrame(f starlark.DebugFrame, a *instrument.Analysis) {
 			v = cellContent(v)
 		}
 		if captured || !analyzed || live[b.Name] {
-			s.writeVariable(b.Name, trace.Spot{File: at.File, Line: b.Pos.Line}, blankUnless(a.Relevance.Variable(instrument.SiteOf(b.Pos)), v))
+			s.writeVariable(b.Name, trace.Spot{File: at.File, Line: b.Pos.Line}, limitTo(a.Relevance.Variable(instrument.SiteOf(b.Pos)), v))
 		}
 	}
 }
 
-// blankUnless returns v if it is relevant. Otherwise it replaces a number or string with the zero value of its type.
-func blankUnless(relevant bool, v starlark.Value) starlark.Value {
-	if !relevant {
+// limitTo applies a variable's ceiling to its value. It replaces an irrelevant number or string with the zero value of
+// its type.
+func limitTo(c instrument.Ceiling, v starlark.Value) starlark.Value {
+	if n, ok := v.(starlark.Int); ok && c != instrument.Irrelevant {
+		if i, small := n.Int64(); small && i > int64(c) {
+			return starlark.MakeInt64(int64(c))
+		}
+	}
+	if c == instrument.Irrelevant {
 		switch v.(type) {
 		case starlark.Int:
 			return starlark.MakeInt(0)

@@ -32,7 +32,7 @@ const (
 //
 // One case is left to be detected when it happens: a subscript that cuts through a sequence number. See [Subscript].
 func (p *Program) Observed() Contents {
-	a := &contentAnalysis{Relevance: p.Relevance(false), slots: map[slot]Contents{znodeNames: sequenceText}}
+	a := &contentAnalysis{Relevance: p.Relevance(nil, false), slots: map[slot]Contents{znodeNames: sequenceText}}
 	a.solve()
 	a.textKnown = true
 	a.solve()

@@ -107,7 +107,7 @@ func (a *contentAnalysis) builtin(name string, args []syntax.Expr, values []Cont
 	case "pause", "deadline", "wait", "bool", "any", "all":
 		a.use(c)
 		return 0
-	case "range", "abs":
+	case "range", "abs", "pow", "sum":
 		return a.use(c) | number
 	case "str":
 		return a.format(c)

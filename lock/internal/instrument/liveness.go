@@ -67,7 +67,7 @@ func (a *Analysis) liveStatement(s syntax.Stmt, live Names, loop loopExits) Name
 		return a.liveExpr(s.X, a.fixpoint(s, func(head Names) Names {
 			body := a.liveBlock(s.Body, head, loopExits{live, head})
 			id, simple := s.Vars.(*syntax.Ident)
-			a.readsVariable[s] = !simple || (body[id.Name] || isCaptured(id)) && a.Relevance.relevant[variableSlot(id)]
+			a.readsVariable[s] = !simple || (body[id.Name] || isCaptured(id)) && a.Relevance.ceilings[variableSlot(id)] != Irrelevant
 			return union(live, a.liveTargets(s.Vars, body))
 		}))
 	}

@@ -1,19 +1,30 @@
 package instrument
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 
+	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 )
 
 // Relevance tells which variables and fields can influence what a recipe does. The others are used only to compute
-// messages, delays or each other, so a snapshot can omit the numbers and strings that they hold.
+// messages, delays or each other, so a snapshot can omit the numbers and strings that they hold. A relevant
+// counter may still have a [Ceiling].
 type Relevance struct {
 	*Program
-	inputs      map[slot][]slot      // the slots from which the value of each slot is computed
+	inputs      map[slot][]input     // the slots from which the value of each slot is computed
 	destination map[syntax.Expr]slot // the slot that the value of each computation ends up in
-	relevant    map[slot]bool
+	ceilings    map[slot]Ceiling
+	globals     starlark.StringDict
+}
+
+// input is a slot whose value is used to compute another.
+type input struct {
+	from    slot
+	ceiling Ceiling // the ceiling that this use needs if the result is relevant, or inherited
 }
 
 // These slots stand for the uses of a value.
@@ -26,51 +37,60 @@ var (
 // argumentUses lists the built-ins whose arguments do not feed a decision.
 var argumentUses = map[string]slot{"pause": delay, "fail": message, "print": message}
 
-// Relevance analyzes the program. If ignoreDelays is true, the length of a pause is irrelevant.
-func (p *Program) Relevance(ignoreDelays bool) *Relevance {
-	r := &Relevance{p, map[slot][]slot{}, map[syntax.Expr]slot{}, map[slot]bool{}}
+// Relevance analyzes the program, given any known globals of its first file. If ignoreDelays is true, the length of a
+// pause is irrelevant.
+func (p *Program) Relevance(globals starlark.StringDict, ignoreDelays bool) *Relevance {
+	r := &Relevance{p, map[slot][]input{}, map[syntax.Expr]slot{}, map[slot]Ceiling{}, globals}
 	p.eachStatement(r.addStatement)
 	for _, a := range p.aliases {
-		r.addInput(a[0], a[1])
+		r.addInput(a[0], a[1], inherited)
 	}
 	for _, def := range slices.Concat(p.functions[slot{name: "share"}], p.functions[slot{name: "holds"}]) {
-		r.addInput(decision, resultSlot(def))
+		r.addInput(decision, resultSlot(def), exact)
 	}
-	r.markRelevant(decision)
-	r.markRelevant(fieldSlot("fence"))
+	r.raise(decision, exact)
+	r.raise(fieldSlot("fence"), exact)
 	if !ignoreDelays {
-		r.markRelevant(delay)
+		r.raise(delay, exact)
 	}
 	return r
 }
 
-// Variable reports whether the local variable that is first bound at the given site is relevant.
-func (r *Relevance) Variable(at Site) bool { return r.relevant[slot{Site: at}] }
+// Variable returns the ceiling of the local variable that is first bound at the given site.
+func (r *Relevance) Variable(at Site) Ceiling { return r.ceilings[slot{Site: at}] }
 
-// Field reports whether a field of "my" is relevant.
-func (r *Relevance) Field(name string) bool { return r.relevant[fieldSlot(name)] }
+// Field returns the ceiling of a field of "my".
+func (r *Relevance) Field(name string) Ceiling { return r.ceilings[fieldSlot(name)] }
 
-// IgnoresDelays reports whether an irrelevant local variable or field can change the length of a pause.
+// IgnoresDelays reports whether the length of a pause can depend on what the ceiling of a local variable or field hides.
 func (r *Relevance) IgnoresDelays() bool {
-	return slices.ContainsFunc(r.inputs[delay], func(s slot) bool {
-		isGlobal := s.Site == Site{} && s.name[0] != '.'
-		return !r.relevant[s] && !isGlobal && s != fieldSlot("lease")
-	})
+	withDelays := Relevance{inputs: r.inputs, ceilings: maps.Clone(r.ceilings)}
+	withDelays.raise(delay, exact)
+	for s, c := range withDelays.ceilings {
+		isLocalOrField := s.name == "" || s.name[0] == '.'
+		if isLocalOrField && s != fieldSlot("lease") && c != r.ceilings[s] {
+			return true
+		}
+	}
+	return false
 }
 
 // isUnused reports whether e is a computation whose result is irrelevant.
 func (r *Relevance) isUnused(e syntax.Expr) bool {
 	to, found := r.destination[e]
-	return found && !r.relevant[to]
+	return found && r.ceilings[to] == Irrelevant
 }
 
-func (r *Relevance) addInput(to, from slot) { r.inputs[to] = append(r.inputs[to], from) }
+func (r *Relevance) addInput(to, from slot, c Ceiling) {
+	r.inputs[to] = append(r.inputs[to], input{from, c})
+}
 
-func (r *Relevance) markRelevant(s slot) {
-	if !r.relevant[s] {
-		r.relevant[s] = true
-		for _, input := range r.inputs[s] {
-			r.markRelevant(input)
+// raise makes the ceiling of s at least c, and raises those of its inputs to match.
+func (r *Relevance) raise(s slot, c Ceiling) {
+	if r.ceilings[s] < c {
+		r.ceilings[s] = c
+		for _, in := range r.inputs[s] {
+			r.raise(in.from, cmp.Or(in.ceiling, c))
 		}
 	}
 }
@@ -129,8 +149,15 @@ func (r *Relevance) addAssignment(s *syntax.AssignStmt) {
 	case *syntax.DotExpr:
 		to = fieldSlot(target.Name.Name)
 	}
+	if s.Op == syntax.EQ {
+		r.add(s.RHS, to)
+		return
+	}
+	if !neverLowers(s.Op-syntax.PLUS_EQ+syntax.PLUS, s.RHS) {
+		r.addInput(to, to, exact)
+	}
 	switch s.Op {
-	case syntax.EQ, syntax.MINUS_EQ, syntax.STAR_EQ, syntax.LTLT_EQ:
+	case syntax.MINUS_EQ, syntax.STAR_EQ, syntax.LTLT_EQ:
 	case syntax.PLUS_EQ:
 		if _, computed := computation(s.RHS); computed { // the result may extend a list that has another name
 			to = decision
@@ -138,7 +165,7 @@ func (r *Relevance) addAssignment(s *syntax.AssignStmt) {
 	default:
 		to = decision
 	}
-	r.add(s.RHS, to)
+	r.addUpTo(s.RHS, to, exact)
 }
 
 func (r *Relevance) addAll(list []*syntax.Expr, to slot) {
@@ -148,30 +175,37 @@ func (r *Relevance) addAll(list []*syntax.Expr, to slot) {
 }
 
 // add records that the value of e is used to compute the value of a slot.
-func (r *Relevance) add(e syntax.Expr, to slot) {
+func (r *Relevance) add(e syntax.Expr, to slot) { r.addUpTo(e, to, inherited) }
+
+// addUpTo is like add for a use that needs the value of e only up to the ceiling c.
+func (r *Relevance) addUpTo(e syntax.Expr, to slot, c Ceiling) {
 	if inputs, ok := computation(e); ok {
 		r.destination[e] = to
-		r.addAll(inputs, to)
+		for _, x := range inputs {
+			r.addUpTo(*x, to, r.operandCeiling(e, c))
+		}
 		return
 	}
 	switch e := e.(type) {
 	case *syntax.Ident:
-		r.addInput(to, variableSlot(e))
+		r.addInput(to, variableSlot(e), c)
 		for _, def := range r.definitions(e) { // the function is used as a value, so its caller is unknown
-			r.addInput(decision, resultSlot(def))
+			r.addInput(decision, resultSlot(def), exact)
 		}
 	case *syntax.DotExpr:
-		r.addInput(to, fieldSlot(e.Name.Name))
+		r.addInput(to, fieldSlot(e.Name.Name), c)
 	case *syntax.LambdaExpr:
 		r.add(e.Body, decision)
 	case *syntax.CallExpr:
-		r.addCall(e, to)
+		r.addCall(e, to, c)
 		return
 	}
-	r.addAll(operands(e), decision)
+	for _, x := range operands(e) {
+		r.addUpTo(*x, decision, r.operandCeiling(e, exact))
+	}
 }
 
-func (r *Relevance) addCall(e *syntax.CallExpr, to slot) {
+func (r *Relevance) addCall(e *syntax.CallExpr, to slot, c Ceiling) {
 	if use, ok := argumentUses[builtinName(e.Fn)]; ok {
 		r.addAll(allElements(e.Args), use)
 		return
@@ -189,16 +223,16 @@ func (r *Relevance) addCall(e *syntax.CallExpr, to slot) {
 		return
 	}
 	for _, def := range defs {
-		r.addInput(to, resultSlot(def))
+		r.addInput(to, resultSlot(def), c)
 	}
 	for i, arg := range allElements(e.Args) {
 		passed := slot{SiteOf(e.Lparen), strconv.Itoa(i)}
 		r.add(*arg, passed)
 		for _, def := range defs {
 			if param := parameterFor(def.Params, e.Args, i); param != nil {
-				r.addInput(variableSlot(param), passed)
+				r.addInput(variableSlot(param), passed, inherited)
 			} else {
-				r.addInput(decision, passed)
+				r.addInput(decision, passed, exact)
 			}
 		}
 	}
@@ -224,7 +258,7 @@ func computation(e syntax.Expr) (inputs []*syntax.Expr, ok bool) {
 		method, _ := e.Fn.(*syntax.DotExpr)
 		hasKey := slices.ContainsFunc(e.Args, func(arg syntax.Expr) bool { keyword, _ := splitArgument(arg); return keyword == "key" })
 		return allElements(e.Args), method != nil && method.Name.Name == "format" && isStringLiteral(method.X) ||
-			!hasKey && slices.Contains([]string{"min", "max", "int", "float", "abs", "str"}, builtinName(e.Fn))
+			!hasKey && slices.Contains([]string{"min", "max", "int", "float", "abs", "pow", "str"}, builtinName(e.Fn))
 	}
 	return nil, false
 }
