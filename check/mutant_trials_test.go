@@ -77,8 +77,8 @@ func mutantTrials(p *scenarios.Plan) (all []mutantTrial) {
 	return all
 }
 
-// jobTrials returns trials for the uses of a lock that only a scenario can describe: sharing, re-entry, an upgrade
-// that the lock may refuse, and one part of a multi-lock.
+// jobTrials returns trials for the uses of a lock that only a scenario can describe: sharing, re-entry, and an upgrade
+// that the lock may refuse.
 func jobTrials(p *scenarios.Plan, clients int) (all []mutantTrial) {
 	type job = []scenarios.Task
 	r, hold := p.Recipe, job{{Does: "hold", For: time.Second}}
@@ -95,9 +95,6 @@ func jobTrials(p *scenarios.Plan, clients int) (all []mutantTrial) {
 		modes = append(r.Modes(), "")
 	}
 	for _, mode := range modes {
-		if _, last, several := strings.Cut(mode, "+"); several && !slices.Contains(modes, last) {
-			all = append(all, mutantTrial{Case: Case{Flags: "only " + last}, clients: clients, first: locked(last, hold)})
-		}
 		if r.Places > 1 {
 			all = append(all, mutantTrial{Case: Case{Flags: "sharing " + mode}, clients: 2, first: locked(mode, hold), together: true})
 		}

@@ -1,7 +1,7 @@
 """A multi-lock: acquires all of the named locks, or none."""
 
 places = 1000                           # clients that name different locks can hold them at the same time
-modes = ["left", "left+right", "right+left"]    # what `lockstep check` tries
+modes = ["left", "right", "left+right", "right+left"]   # what `lockstep check` tries
 
 def share(my):
     return (my.mode or "lock").split("+")       # no two holders may share one of these

@@ -66,5 +66,6 @@ def count(my, by):
 
 def release(my):
     count(my, -1)
-    if not surely(eval, LEAVE, [my.lock], [my.token, kind(my), my.reads + my.writes]):
+    ending = kind(my) if my.writes == 0 else "nested"
+    if not surely(eval, LEAVE, [my.lock], [my.token, ending, my.reads + my.writes]):
         fail("lock is not held")
