@@ -7,6 +7,7 @@ import (
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
+	"lockstep/lock"
 	"lockstep/trace"
 )
 
@@ -240,6 +241,10 @@ func (s *soloRun) keepsAlive(r *store.Record) bool {
 	}
 }
 
+// maxWidenedMoves limits a solo run that waits for the end of a widened loop. Such a loop never ends by running out of
+// time, so a few iterations tell as much as many.
+const maxWidenedMoves = 60
+
 // canRecurOnTime reports whether a move can recur forever on a fast network. It returns false for the expiry of a
 // deadline that the client would meet if it were not delayed. Without this rule, every recipe that retries a slow
 // attempt would appear to livelock.
@@ -247,11 +252,15 @@ func (m *model) canRecurOnTime(w *world, mv move) bool {
 	if mv.kind != fire || !w.clients[mv.client].Timers[mv.arg].Deadline {
 		return true
 	}
+	limit := maxSoloMoves
+	if w.clients[mv.client].Timers[mv.arg].After == lock.LoopDeadline {
+		limit = maxWidenedMoves
+	}
 	return m.cachedBool(w, mv, func(s *soloRun) bool {
 		index := int(mv.arg)
 		s.onKeptTimers = func(kept uint64) { index = indexAfter(index, kept) }
 		for index >= 0 {
-			next, ok := s.next(maxSoloMoves)
+			next, ok := s.next(limit)
 			if !ok || next.kind == fire && int(next.arg) == index {
 				return true
 			}

@@ -45,6 +45,7 @@ func (out *Outcome) checkVariants(ctx context.Context, sizes [][]*scenarios.Plan
 		out.measureHandover(ctx, sizes[size][0], clients)
 	}
 	o = new(Case).Options(o)
+	o.ignoreDelays = out.ignoredDelays
 	o.Requests, o.MostStates = 0, min(cmp.Or(o.MostStates, variantStates), variantStates)
 	if o.Runs >= 0 {
 		o.Runs = variantRuns

@@ -146,6 +146,23 @@ const timestampHorizon = 10 * 365 * 24 * 3600 * 1000
 // longNumber matches ten or more digits, or a float of that size as Starlark and Lua print it.
 var longNumber = regexp.MustCompile(`[0-9]\.[0-9]+e\+(?:09|1[0-8])|[0-9]{10,}`)
 
+// mayHaveTimestamp reports whether text has an exponent or ten significant digits in a row. It is much faster than
+// longNumber, which also matches every sequence number.
+func mayHaveTimestamp(text string) bool {
+	digits := 0
+	for _, c := range []byte(text) {
+		switch {
+		case c < '0' || c > '9':
+			digits = 0
+		case c != '0' || digits > 0:
+			if digits++; digits == 10 {
+				return true
+			}
+		}
+	}
+	return strings.Contains(text, "e+")
+}
+
 // HasTimestamp reports whether text contains a number that is a plausible Unix time for a simulated run.
 func HasTimestamp(text string) bool { return latestTimestamp(text) != 0 }
 
@@ -153,6 +170,9 @@ func HasTimestamp(text string) bool { return latestTimestamp(text) != 0 }
 // It returns the time in milliseconds, or 0 if there is none. Only times from ClockJump before the simulation's epoch
 // to timestampHorizon after it are recognized.
 func latestTimestamp(value string) (latest int64) {
+	if !mayHaveTimestamp(value) {
+		return 0
+	}
 	epoch := simenv.Epoch.UnixMilli()
 	for _, digits := range longNumber.FindAllString(value, -1) {
 		n, err := strconv.ParseInt(digits, 10, 64)
@@ -171,6 +191,9 @@ func latestTimestamp(value string) (latest int64) {
 // relativizeTimestamps rewrites the timestamps in text as offsets from now. A timestamp that is at least ClockJump old
 // is replaced by its rank among such timestamps.
 func relativizeTimestamps(text string, now int64) string {
+	if !mayHaveTimestamp(text) {
+		return text
+	}
 	var old []int64
 	for _, digits := range longNumber.FindAllString(text, -1) {
 		if at := latestTimestamp(digits); at != 0 && at <= now-ClockJump.Milliseconds() && !slices.Contains(old, at) {

@@ -180,13 +180,15 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 }
 
 func (m *Model) intern(s *State, rest string) *State {
-	key := fmt.Appendf(nil, "%d %s", s.now, rest)
+	key := []byte(rest)
 	for _, r := range s.Records {
 		key = fmt.Appendf(key, "\n%q %q %d %d %v", r.Name, r.Value, r.Kind, r.Session, r.TTL)
 	}
-	if s.Key = string(key); !s.clockExposed {
-		s.Key = relativizeTimestamps(s.Key, s.now)
+	clock, contents := fmt.Sprint(s.now), string(key)
+	if !s.clockExposed { // separate calls are faster, because most contents have no timestamp
+		clock, contents = relativizeTimestamps(clock, s.now), relativizeTimestamps(contents, s.now)
 	}
+	s.Key = clock + " " + contents
 	if known := m.byKey[s.Key]; known != nil {
 		return known
 	}
