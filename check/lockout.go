@@ -134,42 +134,35 @@ func (run *loneWait) expireNewLease() {
 	}
 }
 
-// idleWait watches a random run for a needless timeout. It cannot ask what the waiter would do with more time, so it
-// reports only a long acquire that the recipe itself ends, and that had the lock to itself almost throughout.
-type idleWait struct {
-	started   [MaxClients]time.Duration // start of each client's latest acquire
-	contended time.Duration             // latest time at which anything could have kept a waiter from the lock; 0 in a replay
-}
-
 // noteContention must be called before each step of a random run, with the time of that step.
 func (m *monitor) noteContention(until time.Duration) {
-	busy := 0
+	busy, blocked := 0, m.sawFault || m.sawTimestamps || m.longestLease() > 0
 	for i, t := range m.trackers {
 		switch {
 		case t == nil:
 		case m.proc(i).Life == trace.Crashed:
-			busy += 2 * int(boolToUint32(serviceOf(m.plan).Sessions)) // its session may still be open
+			blocked = blocked || serviceOf(m.plan).Sessions // its session may still be open
 		case len(m.holds[i]) > 0:
-			busy += 2
+			blocked = true
 		case t.Busy():
 			busy++
 		}
 	}
-	if busy != 1 || m.sawFault || m.sawTimestamps || m.longestLease() > 0 {
-		m.idleWait.contended = until
+	if blocked || busy != 1 {
+		m.lastContention = until
 	}
 }
 
-// checkTimeout reports a violation if the event is a needless timeout of client i.
+// checkTimeout reports a violation if the event is a needless timeout of client i. A random run cannot ask what the
+// waiter would do with more time, so this applies only to a long acquire that the recipe itself ends, and that had the
+// lock to itself almost throughout.
 func (m *monitor) checkTimeout(i int, e *client.Event) {
 	const minWait = 10 * time.Second
-	if e.Kind == client.AcquireStarted {
-		m.idleWait.started[i] = m.now()
-	}
-	if m.idleWait.contended == 0 || e.Kind != client.AcquireAbandoned || !e.Failure.TimedOut || !e.Failure.Explicit {
+	if m.lastContention == 0 || e.Kind != client.AcquireAbandoned || !e.Failure.TimedOut || !e.Failure.Explicit {
 		return
 	}
-	if free := m.now() - m.idleWait.contended; free >= minWait && free >= (m.now()-m.idleWait.started[i])/10*9 {
+	waited := m.now() - m.stopwatch.clients[i].acquireStart
+	if free := m.now() - m.lastContention; free >= minWait && free >= waited/10*9 {
 		m.report(violation{kind: Stuck, client: i, lockedOut: true})
 	}
 }

@@ -33,8 +33,8 @@ type monitor struct {
 	progress       int // number of client events other than AcquireBlocked
 	failedAcquires int
 	deletions      int
-	childOrder     []int // order that the script has set; see setChildOrder
-	idleWait       idleWait
+	childOrder     []int         // order that the script has set; see setChildOrder
+	lastContention time.Duration // latest time at which anything could have kept a waiter from the lock; 0 in a replay
 	sawTimestamps  bool
 	interference   string // description of the latest request that deleted another client's record
 }
