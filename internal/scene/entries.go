@@ -96,6 +96,7 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 	case c.Open:
 		e.Label = msg.T("entry.uncommitted")
 	case c.Of > 1:
+		e.partial = true
 		e.Label = msg.T("entry.quorum", "who", b.trace.Name(c.Owner), "has", c.Has, "of", c.Of)
 	case c.Ends == trace.Forever:
 		e.Label = msg.T("entry.forever")

@@ -120,6 +120,7 @@ type Entry struct {
 	Timer   *Timer `json:"timer,omitempty"`   // time left on the lease, or on the owner's expiring session
 
 	unowned bool // a znode that is not ephemeral, and so has a creator but no owner
+	partial bool // a key on independent masters, which a client can have on some of them without holding the lock
 	changed bool // in a tree, the step created, modified or deleted the znode
 }
 

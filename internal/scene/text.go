@@ -128,8 +128,11 @@ func (s *Scene) Text() string {
 				}
 			}
 			key := "text." + string(kind)
-			if kind == Owns && e.unowned {
+			switch {
+			case kind == Owns && e.unowned:
 				key = "text.created"
+			case kind == Owns && e.partial:
+				key = "text.claims"
 			}
 			if names = slices.Compact(names); len(names) > 0 {
 				lines = append(lines, clientSentence(key, names))

@@ -222,6 +222,12 @@ func (k *keyExplainer) keyBefore(server trace.Node, key string, event int) trace
 		k.history = k.cursor.Trace().Cursor()
 	}
 	k.history.Seek(event)
+	// Redis deletes an expired key when a command accesses it, so the command finds no key.
+	for n := event + 1; n < k.cursor.N() && k.cursor.At(n).Kind == trace.Expired; n++ {
+		if e, request := k.cursor.At(n), k.cursor.At(event); request.Kind == trace.Recv && e.Node == server && e.Key == key && e.At == request.At {
+			return trace.Key{}
+		}
+	}
 	return k.history.State().Keys[trace.KeyKey{Server: server, Name: key}]
 }
 

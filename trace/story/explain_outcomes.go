@@ -232,8 +232,6 @@ func (k *keyExplainer) quorumOutcome(cmd *command) (int, string, []string) {
 		return minorWeight, "releases", args
 	case isRelease(cmd.Aim) && len(granted)+len(refused) == 0:
 		return 7, "votes.frees.silent", args
-	case isRelease(cmd.Aim) && len(granted) == 0 && len(unanswered) > 0:
-		return 7, "votes.frees.not.some", args
 	case isRelease(cmd.Aim) && len(granted) == 0:
 		return 7, "votes.frees.not", args
 	case isRelease(cmd.Aim):

@@ -134,8 +134,13 @@ func (x *explainer) inRelevantTree(e *trace.Event, z *trace.ZnodeChange) bool {
 
 // deletedZnodes returns the display names of the znodes that e deletes.
 func (x *explainer) deletedZnodes(e *trace.Event) []string {
+	changes := slices.Clone(e.Changes)
+	// An expiry deletes znodes one by one. Those that follow a notification are recorded in the event that sends it.
+	for n := e.N + 1; e.Kind == trace.Expired && n < x.cursor.N() && x.cursor.At(n).Cause == e.N; n++ {
+		changes = append(changes, x.cursor.At(n).Changes...)
+	}
 	var paths []string
-	for _, change := range e.Changes {
+	for _, change := range changes {
 		if z, ok := change.(*trace.ZnodeChange); ok && x.inRelevantTree(e, z) && z.New.Mode == trace.NoZnode {
 			paths = append(paths, z.Key.Path)
 		}

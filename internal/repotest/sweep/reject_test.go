@@ -35,7 +35,7 @@ func TestAuditRejectsFalseStatements(t *testing.T) {
 		"preview fact.acquires (who holds)":                        replace("c2 acquires", "c1 acquires"),
 		"preview fact.session (times)":                             replace("After 8.0 s", "After 6.0 s"),
 		"headline headline.held (who holds)":                       replace("c2 holds the lock", "c1 holds the lock"),
-		"narration why.expired.told (who was notified)":            replace("notifies c2", "notifies c1"),
+		"narration why.expired.told (who was notified)":            replace("notification to c2", "notification to c1"),
 		"narration why.expired.told (what was created or deleted)": replace("c1's lock-0", "c1's lock-1"),
 		"summary end.counts (counts)":                              replace("Acquisitions: 5", "Acquisitions: 4"),
 		"picture holder (who holds)":                               func(d *display) { d.steps[0].picture.Clients[2].State = scene.Holding },
