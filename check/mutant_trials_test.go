@@ -22,7 +22,8 @@ type mutantTrial struct {
 	retries  int              // see Plan
 	requests int              // see Options.Requests
 	first    []scenarios.Task // job of the first client, or nil for the usual one
-	together bool             // all clients run the job in first, and must be able to hold the lock at once
+	uniform  bool             // all clients run the job in first
+	together bool             // the clients of a uniform trial must be able to hold the lock at once
 }
 
 // cost ranks trials by the expected size of their search.
@@ -59,6 +60,11 @@ func mutantTrials(p *scenarios.Plan) (all []mutantTrial) {
 	again.retries, limited.requests = few-1, 20 // enough retries to leak every permit
 	all = append(all, again, limited, writes.withFault(Expiry), rounds.withFault(Expiry), rounds.withFault(LostReply), timeout.withFault(LostReply),
 		plain.withFault(LostRequest).withFault(LostReply))
+	if p.Recipe.DeclaredModes() != nil { // all combinations of the modes may exceed mutantStates
+		crowd := trial("first mode only", Workload{})
+		crowd.clients, crowd.first, crowd.uniform = few+1, modeJobs(p)[0], true
+		all = append(all, crowd.withFault(Crash))
+	}
 	if Deletion.appliesTo(p) {
 		all = append(all, writes.withFault(Deletion), rounds.withFault(Deletion))
 	}
@@ -96,7 +102,7 @@ func jobTrials(p *scenarios.Plan, clients int) (all []mutantTrial) {
 	}
 	for _, mode := range modes {
 		if r.Places > 1 {
-			all = append(all, mutantTrial{Case: Case{Flags: "sharing " + mode}, clients: 2, first: locked(mode, hold), together: true})
+			all = append(all, mutantTrial{Case: Case{Flags: "sharing " + mode}, clients: 2, first: locked(mode, hold), uniform: true, together: true})
 		}
 		nested := locked(mode, hold, locked(mode, hold), hold)
 		add("re-entry "+mode, Workload{}, nested)
@@ -135,8 +141,10 @@ func (tr mutantTrial) run(t *testing.T, text string) *Outcome {
 	}
 	mixes := Mixes(p)
 	if tr.together {
-		mixes = []*scenarios.Plan{p.WithJobs(slices.Repeat([][]scenarios.Task{tr.first}, tr.clients))}
 		o.goal.together, o.Apart = 1<<tr.clients-1, true
+	}
+	if tr.uniform {
+		mixes = []*scenarios.Plan{p.WithJobs(slices.Repeat([][]scenarios.Task{tr.first}, tr.clients))}
 	} else if tr.first != nil {
 		mixes = nil
 		for _, other := range modeJobs(p) {
