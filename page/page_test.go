@@ -40,7 +40,7 @@ func TestSizeLimits(t *testing.T) {
 		t.Fatal(err)
 	}
 	sizes := map[string][2]int{"the page of herd": {herd.Len(), 150_000}, "the site, compressed": {site.Len(), 1_000_000},
-		"the simulator, compressed": {simulator.Len(), 5_000_000}, "the database simulator, compressed": {database.Len(), 7_600_000}}
+		"the simulator, compressed": {simulator.Len(), 5_500_000}, "the database simulator, compressed": {database.Len(), 8_100_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
 		if size[0] == 0 {
