@@ -13,19 +13,21 @@ import (
 	"lockstep/tui/uitest"
 )
 
-// TestSizeLimits enforces size limits on a lesson page, the whole site and the simulators.
+// TestSizeLimits enforces size limits on a lesson page, all lessons, the activities and the simulators.
 func TestSizeLimits(t *testing.T) {
-	var herd, site, simulator, database bytes.Buffer
+	var herd, site, activities, simulator, database bytes.Buffer
 	if err := page.Write(context.Background(), &herd, uitest.Record(t, "herd"), false); err != nil {
 		t.Fatal(err)
 	}
 	err := page.Site(context.Background(), func(name string, content func(io.Writer) error) error {
 		to := &site
-		switch name {
-		case "simulator.js":
+		switch {
+		case name == "simulator.js":
 			to = &simulator
-		case "database.js":
+		case name == "database.js":
 			to = &database
+		case name == "shell.html", strings.HasPrefix(name, "task-"), strings.HasPrefix(name, "challenge-"):
+			to = &activities
 		}
 		z, _ := gzip.NewWriterLevel(to, gzip.BestCompression) // compress as a web server would
 		defer z.Close()
@@ -39,8 +41,9 @@ func TestSizeLimits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sizes := map[string][2]int{"the page of herd": {herd.Len(), 150_000}, "the site, compressed": {site.Len(), 1_000_000},
-		"the simulator, compressed": {simulator.Len(), 5_500_000}, "the database simulator, compressed": {database.Len(), 8_100_000}}
+	sizes := map[string][2]int{"the page of herd": {herd.Len(), 150_000}, "the lessons, compressed": {site.Len(), 1_000_000},
+		"the shell, tasks and challenges, compressed": {activities.Len(), 150_000},
+		"the simulator, compressed":                   {simulator.Len(), 5_500_000}, "the database simulator, compressed": {database.Len(), 8_100_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
 		if size[0] == 0 {
