@@ -51,6 +51,9 @@ func (b *builder) headline() (text string, alarm bool) {
 		} else if crashed && e.Timer != nil && e.Timer.Left > 0 {
 			return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
 		}
+		if outage := b.outage(); outage != "" && b.hasKeys && e.Timer != nil && e.Timer.Left == 0 {
+			return msg.T("headline.overdue", "who", who, "why", outage), false
+		}
 		if ring := b.view.Deadlock(c.Owner); ring != nil && b.outage() == "" {
 			names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
 			if b.Tree { // a watch does not prove that a client is blocked
@@ -138,8 +141,10 @@ func (s *Scene) Text() string {
 				lines = append(lines, clientSentence(key, names))
 			}
 		}
-		if e.Timer != nil {
+		if e.Timer != nil && e.Timer.Left > 0 {
 			lines = append(lines, msg.T("text.timer", "time", e.Timer.Label))
+		} else if e.Timer != nil && !s.Tree { // a restarted ZooKeeper server renews every session
+			lines = append(lines, msg.T("text.timer.overdue"))
 		}
 	}
 	if more := len(s.Entries) - maxEntries; more > 0 {

@@ -183,22 +183,12 @@ func (k *keyExplainer) explainRepeats() {
 		k.addToGroup(n, "redis.renewed").weight = 3
 	}
 	for _, n := range slices.Sorted(maps.Keys(k.failedRetries)) {
-		if k.failedRetries[n] && k.ownsKey(n) {
+		if k.failedRetries[n] && k.view.HasLock(n) { // keys on a minority of the masters block nobody
 			k.add(5, "redis.vain.own", "who", k.name(n))
 		} else {
 			k.addToGroup(n, "redis.vain").weight = 3
 		}
 	}
-}
-
-// ownsKey reports whether process n owns a key on any master.
-func (k *keyExplainer) ownsKey(n trace.Node) bool {
-	for at, key := range k.state.Keys {
-		if key.Owner == n && slices.Contains(k.masters, at.Server) {
-			return true
-		}
-	}
-	return false
 }
 
 // quorum returns the number of masters that form a majority.

@@ -60,7 +60,7 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 		return 4, "error", args
 	}
 	if args = append(args, "owner", k.ownerName(old)); !res.received {
-		return k.pendingOutcome(cmd, old, args)
+		return k.pendingOutcome(cmd, res, old, args)
 	}
 	switch reply := k.cursor.At(res.replyEvent); {
 	case reply.Cause < k.firstEvent && k.isLate(&reply): // a reply sent in this step is explained at its sending
@@ -136,9 +136,10 @@ func goneSuffix(old trace.Key) string {
 }
 
 // pendingOutcome describes a command that the server has executed, but whose reply the client has not received.
-func (k *keyExplainer) pendingOutcome(cmd *command, old trace.Key, args []string) (int, string, []string) {
-	current, exists := k.state.Keys[trace.KeyKey{Server: cmd.results[len(cmd.results)-1].server, Name: cmd.Path}]
+func (k *keyExplainer) pendingOutcome(cmd *command, res *result, old trace.Key, args []string) (int, string, []string) {
+	current, exists := k.state.Keys[trace.KeyKey{Server: res.server, Name: cmd.Path}]
 	switch {
+	case res.err != "": // refused, so the command did not cause the key's current state
 	case isRelease(cmd.Aim) && !exists && old.Owner == cmd.client:
 		return 6, "frees.sent", args
 	case !exists:
@@ -216,9 +217,10 @@ func (k *keyExplainer) quorumOutcome(cmd *command) (int, string, []string) {
 	case isAcquire(cmd.Aim) && len(granted) < k.quorum():
 		return 6, "votes.few", args
 	case isAcquire(cmd.Aim) && (p.Phase == trace.Acquiring || p.Phase == trace.Failed):
-		// The client set its key on a quorum, but does not hold the lock.
+		// The client set its key on a quorum, but does not hold the lock. The duration is known only after the last
+		// reply, and is the cause only if it reaches the TTL.
 		elapsed := cmd.end.Sub(cmd.start)
-		if elapsed < time.Duration(cmd.Number)*time.Millisecond/2 {
+		if !last.received || elapsed < time.Duration(cmd.Number)*time.Millisecond {
 			return 7, "votes.vain.quick", args
 		}
 		return 7, "votes.vain", append(args, "took", k.seconds(elapsed))

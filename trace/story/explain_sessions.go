@@ -128,13 +128,18 @@ func (x *explainer) explainDeadline(n trace.Node, s trace.Session) {
 	if x.hasMessageInFlight(n) {
 		key = "deadline.unknown"
 	}
-	sentences := []string{x.format(key, "who", x.name(n), "left", Span(remaining), "timeout", x.teller.Seconds(timeout))}
+	sentences := []string{x.format(key, "who", x.name(n), "at", x.clockTime(s.Deadline), "timeout", x.teller.Seconds(timeout))}
 	if c := x.view.ClaimOf(n); c != nil && c.Ends == trace.Forever {
 		sentences = append(sentences, x.format("deadline.persistent"))
 	} else if c != nil {
 		sentences = append(sentences, x.format("deadline.ephemeral"))
 	}
 	x.addText(7, sentences...)
+}
+
+// clockTime formats a moment of the run. Unlike a countdown, it reads the same from the start and the end of a step.
+func (x *explainer) clockTime(t trace.Time) string {
+	return x.teller.Seconds(t.Sub(0).Truncate(time.Millisecond))
 }
 
 // hasMessageInFlight reports whether a message from client n may still reach a server, and so extend n's session.

@@ -34,7 +34,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"lost notification", "children", 10, "cut c3", "No running server has c3's watch on it", "is suspended"},
 		{"paused watcher", "read-write", 4, "pause wim", "Wakeup sent to wim", "wim is notified"},
 		{"lost request", "watchdog", 13, "drop request c1", "A request from c1 to redis gets no reply", "does not respond"},
-		{"heartbeat in flight", "failure-detector", 1, "close m", "w2's session will expire after its 6 s timeout", "w2's session will expire in"},
+		{"heartbeat in flight", "failure-detector", 1, "close m", "w2's session will expire after its 6 s timeout", "w2's session will expire at"},
 		{"no znodes to delete", "failure-detector", 1, "close m", "m asks the server to close", "deletes its ephemeral znodes"},
 		{"retries throughout a step", "redis-failover", 5, "cut s3", "B retries without success", "once more"},
 		{"deleted znode", "gone-before-watch", 0, "", "lock-0 was deleted before c2 could watch it", "exist yet"},
@@ -55,6 +55,13 @@ func TestMisleadingStatements(t *testing.T) {
 		{"paused server", "kinds", 7, "pause zk", "zk is unavailable", "zk is down"},
 		{"acquisition before the read", "controller-epoch", 12, "expire c1", "c1 acquired the lock after c2 did", "has since"},
 		{"clients hang", "barrier", 1, "pause zk", "No client acquires a lock after this", "or fails"},
+		{"overdue lease on a paused server", "missed-unlock", 9, "pause redis", "Its time has run out", "expires in 0 ms"},
+		{"overdue lease on a crashed server", "redis-delete", 3, "crash redis", "A's lease has run out, and redis is unavailable", "expires in 0 ms"},
+		{"refusal in flight", "redis-stale-lock", 1, "restart A", "A cannot set the key", "has set the key without a TTL"},
+		{"own key on a minority", "redlock-error", 3, "crash r2", "c1 retries without success", "retries but is blocked"},
+		{"attempt still in progress", "redlock-slow", 2, "crash r5", "a majority of the masters (4 of 5)", "took 5.009 s"},
+		{"expiry as a clock time", "controller-epoch", 2, "crash c1", "c1's session will expire at 8 s", "expire in 5.99 s"},
+		{"blocked before the outage", "foreign-child", 4, "crash zk", "c1 is waiting, and zk is unavailable", "cannot proceed"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			x := experiment{lesson: test.lesson, param: "fixed", value: "true"}

@@ -117,6 +117,14 @@ var headlineRules = []rule{
 	{failing, "headline.orphan headline.expiring", func(c claim) bool { return c.crashed(c.args["who"]) && c.hasEntry(c.args["who"]) }},
 	{timing, "headline.orphan", func(c claim) bool { return !did(c.later, losesLease)(c.args["who"]) }},
 	{timing, "headline.expiring", expiresIn("time")},
+	{timing, "headline.overdue", func(c claim) bool {
+		for _, k := range c.keys {
+			if ownsKey(c.args["who"], k) && k.Expires <= c.now {
+				return true
+			}
+		}
+		return false
+	}},
 	{waiting, "headline.deadlock", func(c claim) bool { return is("who", (*fold).waits)(c) && is("who", (*fold).hasEntry)(c) }},
 	{waiting, "outlook.waiting outlook.outage outlook.abandoned", is("who", isPending)},
 	{waiting, "outlook.abandoned", func(c claim) bool { return c.hasEntry(c.args["owner"]) }},
@@ -219,7 +227,11 @@ var narrationRules = []rule{
 		return c.args["run"] == "" || c.number("run") == len(c.clients(func(name string) bool { _, server := c.duties[name]; return server && !isDown(c.fold, name) }))
 	}},
 
-	{timing, "why.deadline why.deadline.tick why.deadline.crash* why.runs_out why.runs_out.crash why.redis.stays why.redis.stays.dead", expiresIn("left")},
+	{timing, "why.runs_out why.runs_out.crash", expiresIn("left")},
+	{timing, "why.deadline why.deadline.tick why.deadline.crash* why.redis.stays why.redis.stays.dead", func(c claim) bool {
+		c.now = 0 // a clock time is a countdown from the start of the run
+		return expiresIn("at")(c)
+	}},
 	{timing, "why.connected why.expired why.expired.leader why.expired.former why.expired.decided why.deadline*.tick", func(c claim) bool {
 		for _, s := range c.sessions {
 			if c.name(s.Client) == c.args["who"] && c.lasts("timeout", time.Duration(s.Timeout)*time.Millisecond) {
