@@ -148,7 +148,10 @@ func (r *Recording) scenarioFile() savedFile {
 		f.Processes = len(names)
 	}
 	script := scriptWriter{file: &f, params: p.Params, events: r.Boundary(0)}
-	for _, a := range r.actions {
+	for i, a := range r.actions {
+		if a.step.Kind == Finish && i < len(r.actions)-1 { // a later move resumed the run
+			a.step = &Step{Kind: Say, Text: a.step.Text}
+		}
 		script.add(a)
 		if (a.step.Kind == Say || a.step.Kind == Predict) && r.Trace.Withdrawn(a.eventsAfter-1) {
 			script.withdrawLast()

@@ -51,6 +51,7 @@ func (r *runner) nextUnfinished() (client string, ok bool) {
 func (r *runner) continueNextClient() (*waitSpec, error) {
 	client, ok := r.nextUnfinished()
 	if !ok {
+		r.announceCutoff()
 		return &waitSpec{runOver: true}, nil
 	}
 	r.ended, r.completing = false, true

@@ -39,6 +39,7 @@ type lastingState struct {
 
 	progress trace.Landmark // the latest key event that pollsInVain has seen
 	requests int            // the number of requests up to then
+	cutOff   bool           // the latest result of pollsInVain, until announceCutoff reports it
 }
 
 // injectLasting injects the fault of a lasting move. A client that recovers then receives the order that it missed.
@@ -219,5 +220,16 @@ func (r *runner) pollsInVain() bool {
 	if last := s.Landmarks[len(s.Landmarks)-1]; last != l.progress && last.Mark != trace.ExpiryMark {
 		l.progress, l.requests = last, requests
 	}
-	return requests-l.requests >= maxVainRequests && s.Active.Sub(l.progress.At) > max(maxVainTime, 4*r.backend.Timing().Timeout)
+	l.cutOff = requests-l.requests >= maxVainRequests && s.Active.Sub(l.progress.At) > max(maxVainTime, 4*r.backend.Timing().Timeout)
+	return l.cutOff
+}
+
+// announceCutoff records a "stop" step if the run ends only because clients poll in vain. Without that step, a saved
+// copy of the run would never end.
+func (r *runner) announceCutoff() {
+	if r.lasting.cutOff {
+		r.lasting.cutOff = false
+		s := &Step{Kind: Finish, Text: branchText.English().T("cutoff")}
+		r.do(s, func() error { r.backend.Say(s.Text); return nil })
+	}
 }

@@ -176,8 +176,17 @@ func TestSaveWithOneNamedLock(t *testing.T) {
 // The readers poll for a write that the fault prevents.
 func TestLastingFaultEndsEndlessPolling(t *testing.T) {
 	for _, m := range []Move{lastingMove(t, 70, "cut c1"), lastingMove(t, 49, "delay zk3 by 1s")} {
-		if b := mustBranch(t, recordLesson(t, "write", nil), m); b.Stopped != nil || b.Trace.End().Sub(0) > 3*maxVainTime {
+		b := mustBranch(t, recordLesson(t, "write", nil), m)
+		if b.Stopped != nil || b.Trace.End().Sub(0) > 3*maxVainTime {
 			t.Errorf("%v: the run ends at %v with error %v", m, b.Trace.End(), b.Stopped)
+		}
+		var file bytes.Buffer
+		if err := b.Save(&file); err != nil || !strings.Contains(file.String(), "- stop: ") {
+			t.Fatalf("%v: got error %v and a scenario that may not end:\n%s", m, err, &file)
+		}
+		saved := mustRecord(t, mustBind(t, mustParse(t, file.String()), nil))
+		if at, differ := trace.BehaviorDifference(saved.Trace, b.Trace); differ {
+			t.Errorf("%v: the saved scenario differs at event %d:\n%s", m, at, &file)
 		}
 	}
 }
