@@ -26,8 +26,21 @@ func (s *snapshot) checkOtherPorts(ctx context.Context) {
 		return
 	}
 	for _, server := range s.servers {
-		if err := s.checkConnectionCount(ctx, server); err != nil {
+		if err := s.checkOtherPort(ctx, server); err != nil {
 			s.failures["cons"] = append(s.failures["cons"], failure{server, err})
+		}
+	}
+}
+
+// checkOtherPort returns the majority result of five calls to checkConnectionCount, because clients that come and go can
+// falsify a single one. It returns any other error at once.
+func (s *snapshot) checkOtherPort(ctx context.Context, server string) error {
+	const majority = 3
+	votes := map[error]int{}
+	for {
+		err := s.checkConnectionCount(ctx, server)
+		if votes[err]++; votes[err] == majority || err != nil && !errors.Is(err, errOtherPort) {
+			return err
 		}
 	}
 }
