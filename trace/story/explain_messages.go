@@ -172,7 +172,7 @@ func (x *explainer) explainExists(e *trace.Event) {
 		if !x.explainUnreportedWait(e) {
 			x.add(minorWeight, "exists", args...)
 		}
-	case exists:
+	case exists, e.Peer == x.server: // the znode may have been deleted since the reply
 		x.add(7, "exists.now", append(args, "server", x.name(e.Peer))...)
 	default:
 		x.add(7, "exists.old", append(args, "server", x.name(e.Peer))...)
