@@ -16,7 +16,6 @@ type claim struct {
 	*fold         // the state that the statement describes
 	during []fact // the facts of the step, or of the moment that a preview names
 	later  []fact // the facts after those
-	end    trace.Time
 }
 
 var (

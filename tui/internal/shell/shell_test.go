@@ -121,7 +121,7 @@ func TestKeysWorkWhileCommandRuns(t *testing.T) {
 }
 
 func TestTasksFitTheScreen(t *testing.T) {
-	defer i18n.Use(i18n.Language())
+	defer i18n.Use(i18n.Language())()
 	for _, language := range i18n.Languages() {
 		i18n.Use(language)
 		for _, name := range scenarios.TaskNames() {
