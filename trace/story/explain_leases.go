@@ -99,7 +99,7 @@ func (k *keyExplainer) explainRemainingLease(n trace.Node, crashed bool) {
 	if len(k.masters) > 1 && claim.Ends != trace.Forever {
 		key += ".majority"
 	}
-	k.add(7, key, "who", k.name(n), "key", claim.Lock, "at", k.clockTime(claim.Ends))
+	k.add(7, key, "who", k.name(n), "key", claim.Lock, "left", Span(claim.Ends.Sub(k.state.At)))
 }
 
 // explainStaleHolders explains that the stale holders in a violation do not know that they have lost the lock.

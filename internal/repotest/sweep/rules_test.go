@@ -227,8 +227,8 @@ var narrationRules = []rule{
 		return c.args["run"] == "" || c.number("run") == len(c.clients(func(name string) bool { _, server := c.duties[name]; return server && !isDown(c.fold, name) }))
 	}},
 
-	{timing, "why.runs_out why.runs_out.crash", expiresIn("left")},
-	{timing, "why.deadline why.deadline.tick why.deadline.crash* why.redis.stays why.redis.stays.dead", func(c claim) bool {
+	{timing, "why.runs_out why.runs_out.crash why.redis.stays why.redis.stays.dead", expiresIn("left")},
+	{timing, "why.deadline why.deadline.tick why.deadline.crash*", func(c claim) bool {
 		c.now = 0 // a clock time is a countdown from the start of the run
 		return expiresIn("at")(c)
 	}},
