@@ -44,7 +44,7 @@ func TestVariantsAreComplete(t *testing.T) {
 func TestCallsMatchMessages(t *testing.T) {
 	fset, packages := token.NewFileSet(), map[string][]ast.Node{}
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && d.IsDir() && (d.Name() == "testdata" || d.Name() == ".git") {
+		if err == nil && d.IsDir() && (d.Name() == "testdata" || d.Name() == ".git" || d.Name() == "node_modules") {
 			return fs.SkipDir
 		}
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {

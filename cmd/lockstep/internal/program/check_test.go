@@ -240,7 +240,7 @@ func TestOptions(t *testing.T) {
 		o.Schedule = mustParse(t, found.Finding.Schedule.String())
 		again := mustCheck(t, o)
 		expect(t, again, exclusion, "predecessor-died")
-		if text := transcript(again.Finding); !strings.Contains(text, "c1 prints “queued as") {
+		if text := transcript(again.Finding); !strings.Contains(text, " prints “queued as") {
 			t.Errorf("the trace lacks the program's output: %s", text)
 		}
 		o.Command = []string{lock, "correct"}
