@@ -119,7 +119,7 @@ func TestExplanationForFaultMatrix(t *testing.T) {
 		{"redis", "leader-crash", []string{"r2 is promoted to master. The new master has a copy of the key, so c1 keeps the lock."}, "never received"},
 		{"redisson", "lost-reply", []string{"c1 acquired the lock more than once, so this release only decrements its hold count.",
 			"c1 releases the lock. The server deletes the key and publishes a release message to c2 and c3."}, "leave or free"},
-		{"redisson", "holder-cut", []string{"c1's key expires at 6.104 s."}, "has not changed"},
+		{"redisson", "holder-cut", []string{"c1's key expires in 4.74 s."}, "has not changed"},
 		{"redisson", "clock-jump", []string{"c2 now holds the lock."}, "blocked by its own keys"},
 	} {
 		p, err := s.Bind(map[string]string{"lock": c.lock, "fault": c.fault})
