@@ -30,12 +30,10 @@ func (r *runner) nextUnfinished() (client string, ok bool) {
 	if !r.completeJobs && !r.releasesHolders() {
 		return "", false
 	}
-	world, t := r.backend.(dryRunner), r.backend.Trace()
+	world := r.backend.(dryRunner)
 	ready := func(client string) bool { return world.awaitsOrder(client) && !r.impaired(client) }
-	for _, n := range t.Summary().Believers {
-		if ready(t.Name(n)) {
-			return t.Name(n), true
-		}
+	if holder, ok := r.findHolder(ready); ok {
+		return holder, true
 	}
 	if !r.completeJobs {
 		return "", false

@@ -123,9 +123,7 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 		return nil, false, nil
 	case r.canPerform(s):
 		// Scripts often release a holder as soon as it acquires the lock, which would make an overlap last no time.
-		holders := r.backend.Trace().Summary().Believers
-		isImpaired := func(n trace.Node) bool { return r.impaired(r.backend.Trace().Name(n)) }
-		if r.lasting.lingered || !slices.ContainsFunc(holders, isImpaired) {
+		if _, overlaps := r.findHolder(r.impaired); r.lasting.lingered || !overlaps {
 			return nil, false, nil
 		}
 		r.lasting.lingered = true

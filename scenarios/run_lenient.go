@@ -105,13 +105,7 @@ func (r *runner) resolveTarget(target string) (client string, ok bool) {
 	if target != TheHolder {
 		return target, true
 	}
-	t := r.backend.Trace()
-	for _, n := range t.Summary().Believers {
-		if !r.impaired(t.Name(n)) {
-			return t.Name(n), true
-		}
-	}
-	return "", false
+	return r.findHolder(func(client string) bool { return !r.impaired(client) })
 }
 
 // skip records a step as skipped. For a "release" step with several targets, it still sends the order to the clients

@@ -102,9 +102,16 @@ func (r *runner) order(name string) error {
 // holder returns the client that believes it holds the lock. If there are several, it returns the one that acquired the
 // lock first.
 func (r *runner) holder() (name string, ok bool) {
+	return r.findHolder(func(string) bool { return true })
+}
+
+// findHolder is like holder, but considers only the clients that match.
+func (r *runner) findHolder(match func(client string) bool) (name string, ok bool) {
 	t := r.backend.Trace()
-	if all := t.Summary().Believers; len(all) > 0 {
-		return t.Name(all[0]), true
+	for _, n := range t.Summary().Believers {
+		if match(t.Name(n)) {
+			return t.Name(n), true
+		}
 	}
 	return "", false
 }
