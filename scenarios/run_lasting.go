@@ -37,9 +37,9 @@ type lastingState struct {
 	withheld []string // impaired clients that the script would have released
 	lingered bool     // whether the script has paused for an overlap; see adaptStep
 
-	progress trace.Landmark // the latest key event that pollsInVain has seen
+	progress trace.Landmark // the latest key event that pollsForever has seen
 	requests int            // the number of requests up to then
-	cutOff   bool           // the latest result of pollsInVain, until announceCutoff reports it
+	cutOff   bool           // the latest result of pollsForever, until announceCutoff reports it
 }
 
 // injectLasting injects the fault of a lasting move. A client that recovers then receives the order that it missed.
@@ -200,16 +200,16 @@ func (r *runner) releasesHolders() bool {
 	return r.lasting.active && slices.ContainsFunc(r.code, func(in instruction) bool { return in.step != nil && in.step.Kind == Release })
 }
 
-// Clients poll in vain if they send this many requests over this much time, without a key event. Expiries do not count,
-// because a client on a slow link can lose one session after another.
+// Clients seem to poll forever once they have sent this many requests over this much time without a key event. Expiries
+// do not count, because a client on a slow link can lose one session after another.
 const (
-	maxVainRequests = 20
-	maxVainTime     = 2 * time.Minute
+	minPollingRequests = 20
+	minPollingTime     = 2 * time.Minute
 )
 
-// pollsInVain reports whether clients seem to poll forever after a lasting move. Such a run never becomes inactive. The
+// pollsForever reports whether clients seem to poll forever after a lasting move. Such a run never becomes inactive. The
 // routine retries of a lock do not count, because they do not keep a run active.
-func (r *runner) pollsInVain() bool {
+func (r *runner) pollsForever() bool {
 	if !r.lasting.active {
 		return false
 	}
@@ -218,11 +218,11 @@ func (r *runner) pollsInVain() bool {
 	if last := s.Landmarks[len(s.Landmarks)-1]; last != l.progress && last.Mark != trace.ExpiryMark {
 		l.progress, l.requests = last, requests
 	}
-	l.cutOff = requests-l.requests >= maxVainRequests && s.Active.Sub(l.progress.At) > max(maxVainTime, 4*r.backend.Timing().Timeout)
+	l.cutOff = requests-l.requests >= minPollingRequests && s.Active.Sub(l.progress.At) > max(minPollingTime, 4*r.backend.Timing().Timeout)
 	return l.cutOff
 }
 
-// announceCutoff records a "stop" step if the run ends only because clients poll in vain. Without that step, a saved
+// announceCutoff records a "stop" step if the run ends only because clients poll forever. Without that step, a saved
 // copy of the run would never end.
 func (r *runner) announceCutoff() {
 	if r.lasting.cutOff {

@@ -177,7 +177,7 @@ func TestSaveWithOneNamedLock(t *testing.T) {
 func TestLastingFaultEndsEndlessPolling(t *testing.T) {
 	for _, m := range []Move{lastingMove(t, 70, "cut c1"), lastingMove(t, 49, "delay zk3 by 1s")} {
 		b := mustBranch(t, recordLesson(t, "write", nil), m)
-		if b.Stopped != nil || b.Trace.End().Sub(0) > 3*maxVainTime {
+		if b.Stopped != nil || b.Trace.End().Sub(0) > 3*minPollingTime {
 			t.Errorf("%v: the run ends at %v with error %v", m, b.Trace.End(), b.Stopped)
 		}
 		var file bytes.Buffer

@@ -107,7 +107,7 @@ func (p *Play) step(ctx context.Context) (bool, error) {
 	case p.wait.duration > 0 && p.waitElapsed():
 		p.world.world.Advance(p.waitEnd)
 		p.endWait(true)
-	case p.wait.duration == 0 && (p.quiescent() || p.runner.pollsInVain()) || !p.stepWorld():
+	case p.wait.duration == 0 && (p.quiescent() || p.runner.pollsForever()) || !p.stepWorld():
 		p.endWait(false)
 	}
 	return true, nil
