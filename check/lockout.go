@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"time"
 
@@ -110,10 +109,10 @@ func (m *model) waitAlone(w *world, waiter int) *loneWait {
 // nextMove returns the client's next move. The job's timeout comes only when the client has nothing else to try, and
 // the end of a long wait is skipped.
 func (run *loneWait) nextMove() (move, bool) {
-	const limit, never = 4 * maxSoloMoves, math.MaxInt64 / 2
+	const limit = 4 * maxSoloMoves
 	for k, t := range run.state.clients[run.client].Timers {
 		if t.OfJob {
-			run.due[k] = never
+			run.due[k] = forever
 		}
 	}
 	if len(run.path) == limit && len(run.due) > 0 {
