@@ -73,11 +73,8 @@ func quoteModes(modes []string) string { return `"` + strings.Join(modes, `", "`
 
 // usesMode reports whether a client of p acquires the lock in the given mode.
 func usesMode(p *scenarios.Plan, mode string) bool {
-	var uses func(t scenarios.Task) bool
-	uses = func(t scenarios.Task) bool {
-		return t.Does == "acquire" && t.Mode == mode || slices.ContainsFunc(t.Do, uses) || slices.ContainsFunc(t.Else, uses)
-	}
-	return slices.ContainsFunc(p.Processes, func(name string) bool { return slices.ContainsFunc(p.Job(name), uses) })
+	uses := func(t scenarios.Task) bool { return t.Does == "acquire" && t.Mode == mode }
+	return slices.ContainsFunc(p.Processes, func(name string) bool { return anyTask(p.Job(name), uses) })
 }
 
 // noteUntriedModes records the modes that the recipe compares with my.mode but no client uses. If the checker chose the

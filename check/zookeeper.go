@@ -38,5 +38,10 @@ func operatorSet(p *scenarios.Plan) (set uint16) {
 }
 
 func hasTask(job []scenarios.Task, verb string) bool {
-	return slices.ContainsFunc(job, func(t scenarios.Task) bool { return t.Does == verb || hasTask(t.Do, verb) || hasTask(t.Else, verb) })
+	return anyTask(job, func(t scenarios.Task) bool { return t.Does == verb })
+}
+
+// anyTask reports whether a task of the job, at any depth, satisfies match.
+func anyTask(job []scenarios.Task, match func(scenarios.Task) bool) bool {
+	return slices.ContainsFunc(job, func(t scenarios.Task) bool { return match(t) || anyTask(t.Do, match) || anyTask(t.Else, match) })
 }
