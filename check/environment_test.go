@@ -16,7 +16,7 @@ func environmentRecipe(t *testing.T, name string) string {
 }
 
 // Each engine must find these bugs on its own, and its counterexample must run as a saved scenario.
-func TestBugsThatAKindEnvironmentHides(t *testing.T) {
+func TestEnvironmentDependentBugs(t *testing.T) {
 	for name, want := range map[string]ViolationKind{
 		"empty-release": Stuck, "timeout-poll": Stuck, "timeout-blocked": Stuck, "order": TooManyHolders, "background": UnexpectedError,
 	} {

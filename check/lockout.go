@@ -33,8 +33,8 @@ func (m *model) findLockedOutClient(w *world, enabled []move) int {
 		return -1
 	}
 	// A client that retries after each sleep may have used up its time while the lock was held. It is to blame only if
-	// it had its whole timeout. Any other client is to blame if it completed a round of polling in vain, or if it was
-	// waiting for a notification that never came.
+	// it had its whole timeout. Any other client is to blame if it completed an unsuccessful round of polling, or if
+	// it was waiting for a notification that never came.
 	first := run.sleeps[0]
 	polled, retries := slices.Contains(run.sleeps[1:], first), m.retryingWaits[first]
 	if w.clients[waiter].FreshAcquire || run.timedOut && (polled && run.passedDeadline || !retries && (polled || run.listened)) {
@@ -79,7 +79,7 @@ type loneWait struct {
 	timedOut       bool
 }
 
-// waitAlone runs a client until its acquire ends or it is blocked for good.
+// waitAlone runs a client until its acquire ends or it is blocked permanently.
 func (m *model) waitAlone(w *world, waiter int) *loneWait {
 	run := &loneWait{soloRun: m.newSoloRun(w, waiter)}
 	track := run.state.onTransition

@@ -68,7 +68,7 @@ func mutantTrials(p *scenarios.Plan) (all []mutantTrial) {
 	if Deletion.appliesTo(p) {
 		all = append(all, writes.withFault(Deletion), rounds.withFault(Deletion))
 	}
-	if usesWallClock(p) { // with timestamps, the search is too large if every client comes back after an expiry
+	if usesWallClock(p) { // with timestamps, the search is too large if every client retries after an expiry
 		returning := trial("second round of one client", Workload{})
 		returning.first = rounds.Workload.Apply(p).Job(p.Processes[0])
 		all = append(all, returning.withFault(Expiry))

@@ -41,7 +41,7 @@ type writtenLease struct {
 	remaining int64      // milliseconds until the stored time; negative for a time in the past
 }
 
-// leasesAfterWait advances the clock by wait, lets the waiter retry in vain, and has the holder release the lock. It
+// leasesAfterWait advances the clock by wait, lets the waiter retry and fail, and has the holder release the lock. It
 // returns the leases that the waiter then writes while it acquires the lock.
 func (m *model) leasesAfterWait(from *world, waiter, holder int, wait time.Duration) (leases []writtenLease) {
 	const retryMoves = 40 // enough for an attempt that starts after the wait

@@ -14,8 +14,8 @@ import (
 
 var envMsg = i18n.Area("environment")
 
-// A plan describes a lock's first use: each client comes once, and sequence numbers start at 0. Varying either in the
-// main search would multiply its states, so each has a small check of its own, with few clients and no faults.
+// A plan describes a lock's first use: each client requests it once, and sequence numbers start at 0. Varying either in
+// the main search would multiply its states, so each has a small check of its own, with few clients and no faults.
 
 const (
 	// laterSequence is the alternative first sequence number. Its successor has one more digit.
@@ -92,8 +92,8 @@ func firstClients(p *scenarios.Plan, n int) *scenarios.Plan {
 	return c.WithJobs(jobs)
 }
 
-// withSecondRound returns a plan in which every client comes back after its last release. It returns nil unless
-// every job ends with a release, as a job with several rounds does not.
+// withSecondRound returns a plan in which every client requests the lock again after its last release. It returns nil
+// unless every job ends with a release, as a job with several rounds does not.
 func withSecondRound(p *scenarios.Plan) *scenarios.Plan {
 	for _, name := range p.Processes {
 		job := p.Job(name)
@@ -128,7 +128,7 @@ func usesSequenceNumbers(p *scenarios.Plan) bool {
 	return serviceOf(p).Tree && visibleStat(p.Recipe, &Options{}).Sequence
 }
 
-// environmentAssumptions describes the ways in which the check's environment is still kinder than a real one.
+// environmentAssumptions describes the ways in which the check's environment is still more forgiving than a real one.
 func (out *Outcome) environmentAssumptions() (all []string) {
 	add := func(applies bool, text string) {
 		if applies && out.Mistake == nil {

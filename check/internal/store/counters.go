@@ -65,8 +65,8 @@ func (s *zkServer) counters() []znodeCounters {
 	return s.cachedCounters
 }
 
-// Growth returns roughly how often the most active of the given counters has been incremented in a ZooKeeper state
-// without offsets.
+// Growth returns roughly how many times the most active of the given counters has been incremented in a ZooKeeper
+// state without offsets.
 func (m *Model) Growth(s *State, kinds CounterSet) (growth int) {
 	const writesPerAttempt = 3
 	now, start := s.server.(*zkServer), m.States[0].server.(*zkServer)
