@@ -30,7 +30,7 @@ func savedShellPlan(t *trace.Trace) (*Plan, error) {
 
 // shellClientCount returns the number of the highest client that the moves of a shell session refer to.
 func shellClientCount(moves []Move) int {
-	clients, count := shellPlan(MaxShellClients).Processes, 1
+	clients, count := processNames(MaxShellClients), 1
 	for _, m := range moves {
 		c, _ := parseShellCommand(m.Command, clients)
 		names := []string{c.client}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -21,12 +20,9 @@ import (
 // shellPlan returns the plan of a shell session with the given number of clients. It has no lock and no script.
 func shellPlan(clients int) *Plan {
 	p := &Plan{Scenario: &Scenario{File: "shell", Title: shellText.English().T("plan.title"), Goal: shellText.English().T("plan.goal"), isShell: true},
-		Recipe: new(lock.Recipe), Params: map[string]any{}}
+		Recipe: new(lock.Recipe), Params: map[string]any{}, Processes: processNames(clients)}
 	p.World = defaultWorld(p.service())
 	p.Servers = ServerNames(p.Recipe.On, p.World)
-	for i := range clients {
-		p.Processes = append(p.Processes, "c"+strconv.Itoa(i+1))
-	}
 	return p
 }
 
