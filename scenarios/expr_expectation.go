@@ -28,13 +28,22 @@ func (e *Expectation) Eval(results map[string]any) (ok bool, got any, err error)
 
 // expectation compiles an expectation in the given scope. It returns nil after an error.
 func (b *binder) expectation(n *node, in scope) *Expectation {
-	f, text, ok := b.resultExpr(n, in)
-	if !ok {
-		return nil
-	}
-	if f.resultType == nil || f.resultType.Kind() != reflect.Bool {
-		b.report(n, "the expression returns "+describeType(f.resultType), "a boolean")
+	f, text := b.boolExpr(n, in)
+	if f == nil {
 		return nil
 	}
 	return &Expectation{n.pos, text, f, b.plan.Params}
+}
+
+// boolExpr is like [binder.resultExpr], but requires a boolean result. The formula is nil if the expression is invalid.
+func (b *binder) boolExpr(n *node, in scope) (f *formula, text string) {
+	f, text, ok := b.resultExpr(n, in)
+	if !ok {
+		return nil, ""
+	}
+	if f.resultType == nil || f.resultType.Kind() != reflect.Bool {
+		b.report(n, "the expression returns "+describeType(f.resultType), "a boolean")
+		return nil, ""
+	}
+	return f, text
 }

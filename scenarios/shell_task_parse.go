@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -148,10 +147,7 @@ func (b *binder) stepCondition(n *node, in scope) *formula {
 	if n == nil {
 		return nil
 	}
-	f, _, ok := b.resultExpr(n, in)
-	if ok && (f.resultType == nil || f.resultType.Kind() != reflect.Bool) {
-		b.report(n, "the expression returns "+describeType(f.resultType), "a boolean")
-	}
+	f, _ := b.boolExpr(n, in)
 	return f
 }
 
