@@ -47,11 +47,7 @@ card:
 
 func recordScenario(t *testing.T, s *Scenario, values map[string]string) *Recording {
 	t.Helper()
-	p, err := s.Bind(values)
-	if err != nil {
-		t.Fatal(err)
-	}
-	rec, err := Record(t.Context(), p, 1, nil, nil)
+	rec, err := Record(t.Context(), mustBind(t, s, values), 1, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,15 +27,7 @@ func recordBody(t *testing.T, body string) *Recording {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := s.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := Record(t.Context(), p, 0, nil, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return r
+	return mustRecord(t, mustBind(t, s, nil))
 }
 
 func TestLessonNarration(t *testing.T) {
