@@ -108,12 +108,9 @@ func closeSession(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, err
 // That reason also matches [errors.ErrUnsupported], because a recipe cannot open a second session.
 var ErrAcquireAfterStop = errors.New("acquire after stop()")
 
-type acquireAfterStopError struct{ error }
-
-func (e acquireAfterStopError) Unwrap() []error { return []error{e.error, ErrAcquireAfterStop} }
-
 // secondSessionError returns the error for an attempt to acquire the lock after the recipe has called "stop".
 func (r *Recipe) secondSessionError() error {
-	return unsupportedHaltError{acquireAfterStopError{r.errorAt(r.globals["acquire"].(*starlark.Function).Position(),
-		unsupported("opening a second session after stop()", "delete(name) to release the lock"))}}
+	err := r.errorAt(r.globals["acquire"].(*starlark.Function).Position(),
+		unsupported("opening a second session after stop()", "delete(name) to release the lock"))
+	return markedError{markedError{err, ErrAcquireAfterStop}, errors.ErrUnsupported}
 }

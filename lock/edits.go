@@ -96,10 +96,6 @@ func (s Source) runtimeEditWarnings() (all []*mistake.Error) {
 // error, it says nothing about the lock's algorithm.
 var ErrInvalidCode = errors.New("invalid recipe code")
 
-type invalidCodeError struct{ error }
-
-func (e invalidCodeError) Unwrap() []error { return []error{e.error, ErrInvalidCode} }
-
 // formatError matches the interpreter's errors for an invalid format string.
 var formatError = regexp.MustCompile(`^(format: |format spec |unknown conversion |incomplete format|(not enough|too many) arguments for format)`)
 

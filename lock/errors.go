@@ -49,19 +49,22 @@ func unsupportedDiagnostic(message string) *diagnostic {
 	return &diagnostic{found: message, unsupported: true}
 }
 
-// unsupportedHaltError wraps a positioned error so that it also matches [errors.ErrUnsupported]. The model checker then
-// does not report it as a bug in the recipe.
-type unsupportedHaltError struct{ error }
+// markedError wraps a positioned error so that it also matches a sentinel, such as [errors.ErrUnsupported]. The model
+// checker then does not report it as a bug in the lock.
+type markedError struct {
+	error
+	sentinel error
+}
 
-func (e unsupportedHaltError) Unwrap() []error { return []error{e.error, errors.ErrUnsupported} }
+func (e markedError) Unwrap() []error { return []error{e.error, e.sentinel} }
 
 // haltReason returns the positioned error to pass to [Env.Halt] for err.
 func (r *Recipe) haltReason(err error) error {
 	if f, ok := errors.AsType[*diagnostic](err); ok && f.unsupported || asUnsupported(err) != nil {
-		return unsupportedHaltError{locateError(r.Sources, err)}
+		return markedError{locateError(r.Sources, err), errors.ErrUnsupported}
 	}
 	if isInvalidCode(err) {
-		return invalidCodeError{r.editFor(locateError(r.Sources, err))}
+		return markedError{r.editFor(locateError(r.Sources, err)), ErrInvalidCode}
 	}
 	return locateError(r.Sources, err)
 }
