@@ -67,8 +67,8 @@ func (f *valueFlow) add(key any, source syntax.Node) {
 func (f *valueFlow) define(def *syntax.DefStmt) {
 	f.add(bindingKey(def.Name), def)
 	for _, param := range def.Params {
-		if name, value := splitNamed(param); name != nil {
-			f.assign(name, value)
+		if withDefault, ok := param.(*syntax.BinaryExpr); ok {
+			f.assign(withDefault.X, withDefault.Y)
 		}
 	}
 	syntax.Walk(def, func(n syntax.Node) bool {
@@ -78,14 +78,6 @@ func (f *valueFlow) define(def *syntax.DefStmt) {
 		_, nested := n.(*syntax.DefStmt)
 		return !nested || n == def
 	})
-}
-
-// splitNamed splits a named argument or a parameter with a default. For any other expression, it returns nil and e.
-func splitNamed(e syntax.Expr) (name *syntax.Ident, value syntax.Expr) {
-	if pair, ok := e.(*syntax.BinaryExpr); ok && pair.Op == syntax.EQ {
-		return pair.X.(*syntax.Ident), pair.Y
-	}
-	return nil, e
 }
 
 func (f *valueFlow) assign(target, value syntax.Expr) {
@@ -111,12 +103,12 @@ func (f *valueFlow) passArguments(call *syntax.CallExpr) {
 		callees := f.functions(e)
 		for _, def := range callees {
 			for k, arg := range operands[i+1:] {
-				name, value := splitNamed(arg)
+				keyword, value := splitArgument(arg)
 				for at, param := range def.Params {
-					if optional, _ := splitNamed(param); optional != nil {
-						param = optional
+					if withDefault, ok := param.(*syntax.BinaryExpr); ok {
+						param = withDefault.X
 					}
-					if name == nil && at == k || name != nil && isIdent(param, name.Name) {
+					if keyword == "" && at == k || isIdent(param, keyword) {
 						f.assign(param, value)
 					}
 				}

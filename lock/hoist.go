@@ -37,7 +37,7 @@ func hoistTargets(block []syntax.Stmt) (out []syntax.Stmt) {
 			if s.Op == syntax.EQ {
 				break
 			}
-			s.LHS = withoutParens(s.LHS)
+			s.LHS = instrument.Unparen(s.LHS)
 			if _, exact := instrument.CopyTarget(s.LHS); exact {
 				break
 			}
@@ -52,11 +52,4 @@ func hoistTargets(block []syntax.Stmt) (out []syntax.Stmt) {
 		out = append(out, s)
 	}
 	return out
-}
-
-func withoutParens(e syntax.Expr) syntax.Expr {
-	if p, ok := e.(*syntax.ParenExpr); ok {
-		return withoutParens(p.X)
-	}
-	return e
 }

@@ -102,7 +102,7 @@ func findAssignments(tree *syntax.File) assignments {
 
 // sources returns the expressions that may give e its value: those assigned to it, or else e itself.
 func (a assignments) sources(e syntax.Expr) []syntax.Expr {
-	e = withoutParens(e)
+	e = instrument.Unparen(e)
 	if values := a[variableKey(e)]; values != nil {
 		return values
 	}

@@ -58,7 +58,7 @@ func (r *Relevance) aboveConstant(list ...syntax.Expr) Ceiling {
 
 // constant returns the value of an integer literal or global, the length of a global, or a difference of those.
 func (r *Relevance) constant(e syntax.Expr) (n int, ok bool) {
-	switch e := unparenthesize(e).(type) {
+	switch e := Unparen(e).(type) {
 	case *syntax.Literal:
 		return smallInteger(e)
 	case *syntax.Ident:

@@ -42,7 +42,7 @@ func (a *contentAnalysis) apply(fn syntax.Expr, args []syntax.Expr, values []Con
 			}
 		}
 	}
-	switch fn := unparenthesize(fn).(type) {
+	switch fn := Unparen(fn).(type) {
 	case *syntax.LambdaExpr:
 		a.setDefaults(fn.Params)
 		bind(fn.Params)

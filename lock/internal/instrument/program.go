@@ -160,9 +160,10 @@ func isStringLiteral(e syntax.Expr) bool {
 	return ok && l.Token == syntax.STRING
 }
 
-func unparenthesize(e syntax.Expr) syntax.Expr {
+// Unparen returns e without any enclosing parentheses.
+func Unparen(e syntax.Expr) syntax.Expr {
 	if p, ok := e.(*syntax.ParenExpr); ok {
-		return unparenthesize(p.X)
+		return Unparen(p.X)
 	}
 	return e
 }

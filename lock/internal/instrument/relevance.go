@@ -246,7 +246,7 @@ func computation(e syntax.Expr) (inputs []*syntax.Expr, ok bool) {
 		return operands(e), true
 	case *syntax.BinaryExpr:
 		if e.Op == syntax.PERCENT && isStringLiteral(e.X) {
-			if values, ok := unparenthesize(e.Y).(*syntax.TupleExpr); ok {
+			if values, ok := Unparen(e.Y).(*syntax.TupleExpr); ok {
 				return operands(values), true
 			}
 			return operands(e), true
