@@ -11,11 +11,9 @@ import (
 // lockName returns a phrase for what a process requests, acquires or releases in e: a lock, a share of one, or the
 // resources that a multi-lock names. It includes a lock's name only if the run has several locks.
 func (t Teller) lockName(c *trace.Cursor, e *trace.Event) string {
-	change := trace.ProcChange{New: c.State().Procs[e.Node]}
-	for _, other := range e.Changes {
-		if p, ok := other.(*trace.ProcChange); ok && p.Node == e.Node {
-			change = *p
-		}
+	change, changed := lastProcChange(e)
+	if !changed {
+		change.New = c.State().Procs[e.Node]
 	}
 	hold := change.New.Part
 	key, name := "lock", hold.Lock

@@ -414,14 +414,19 @@ func (t Teller) describeWait(c *trace.Cursor, n trace.Node) string {
 	return t.Catalogue.Say("wait")
 }
 
-// sessionLine fills in l for a change in a client's view of its session, and reports whether to show it.
-func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
-	var change trace.ProcChange
-	for _, ch := range e.Changes {
-		if pc, ok := ch.(*trace.ProcChange); ok && pc.Node == e.Node {
-			change = *pc
+// lastProcChange returns the last change that e makes to the state of its own process, and whether there is one.
+func lastProcChange(e *trace.Event) (trace.ProcChange, bool) {
+	for _, change := range slices.Backward(e.Changes) {
+		if p, ok := change.(*trace.ProcChange); ok && p.Node == e.Node {
+			return *p, true
 		}
 	}
+	return trace.ProcChange{}, false
+}
+
+// sessionLine fills in l for a change in a client's view of its session, and reports whether to show it.
+func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
+	change, _ := lastProcChange(e)
 	l.Sort = Other
 	key := "told." + change.New.View.String()
 	switch change.New.View {
