@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode/utf8"
 )
 
@@ -90,12 +91,12 @@ func (f *file) defines(name string) bool {
 // A rule rewrites the text around each match of a pattern in a statement's mask.
 type rule struct {
 	reason  string
-	pattern *regexp.Regexp
+	pattern func() *regexp.Regexp // compiles on first use, because most runs need only the runtime rules
 	apply   func(m match) (changed bool)
 }
 
 func newRule(reason, pattern string, apply func(match) bool) rule {
-	return rule{reason, regexp.MustCompile(pattern), apply}
+	return rule{reason, sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) }), apply}
 }
 
 // match is a match of a rule's pattern.
@@ -170,7 +171,7 @@ func (s *statement) rewrite(rules []rule) {
 }
 
 func (s *statement) applyOnce(r rule) bool {
-	for _, at := range r.pattern.FindAllStringSubmatchIndex(s.mask, maxMatches) {
+	for _, at := range r.pattern().FindAllStringSubmatchIndex(s.mask, maxMatches) {
 		if r.apply(match{s, at[0], at[1], at}) {
 			if s.manual {
 				s.reasons = nil // their replacements are not shown
