@@ -98,7 +98,7 @@ func (c *client) next() trace.Msg {
 func (r *run) readConn(c *client, nc net.Conn) {
 	defer nc.Close()
 	in, l := bufio.NewReader(nc), &link{nc: nc}
-	frame, err := wire.ReadFrameInto(nil, in, wire.MaxFrame)
+	frame, err := wire.ReadFrame(in, wire.MaxFrame)
 	if err != nil {
 		return
 	}
@@ -117,13 +117,13 @@ func (r *run) readConn(c *client, nc net.Conn) {
 	})
 	for {
 		q := request{link: l, msg: trace.Msg{Class: trace.Hangup}}
-		if q.frame, err = wire.ReadFrameInto(nil, in, wire.MaxFrame); err != nil {
+		if q.frame, err = wire.ReadFrame(in, wire.MaxFrame); err != nil {
 			q.frame = nil
 		} else if xid, decoded, err := wire.DecodeRequest(q.frame); err != nil {
 			q.msg = trace.Msg{Class: trace.Request, Op: trace.Other}
 		} else if q.msg = zktrace.Request(decoded); q.msg.Class == trace.Ping {
 			pong := wire.AppendReply(nil, zk.Header{Xid: xid}, nil)
-			nc.Write(append([]byte{0, 0, 0, byte(len(pong))}, pong...)) // the next read reports any failure
+			nc.Write(wire.AppendFrame(nil, pong)) // the next read reports any failure
 			continue
 		}
 		running := r.post(func() { r.receive(c, q) })
