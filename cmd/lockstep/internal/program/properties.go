@@ -160,6 +160,10 @@ func (r *run) reportError(c *client, call, text string) {
 	r.report(noErrors, lesson, msg.T("because.error", "call", call, "who", c.name, "error", text))
 }
 
+func describeBlocked(c *client) string {
+	return msg.T("because.blocked", "who", c.name, "call", callNames[c.phase])
+}
+
 // reportStall explains why a run cannot finish.
 func (r *run) reportStall() {
 	if r.checkTheft(); r.over() {
@@ -172,7 +176,7 @@ func (r *run) reportStall() {
 		} else if owner := claims[path]; !owner.busy() || slices.Contains(owner.oldClaims, path) {
 			blocked := ""
 			if len(busy) > 0 {
-				blocked = msg.T("because.blocked", "who", busy[0].name, "call", callNames[busy[0].phase])
+				blocked = describeBlocked(busy[0])
 			}
 			r.report(cleanup, faultLesson(owner, "queue"), msg.T("because.left", "who", owner.name, "name", path), blocked)
 		}
@@ -190,7 +194,6 @@ func (r *run) reportStall() {
 
 // reportStuck reports the client that most likely blocks the other busy ones.
 func (r *run) reportStuck(busy []*client) {
-	blocked := func(c *client) string { return msg.T("because.blocked", "who", c.name, "call", callNames[c.phase]) }
 	for _, c := range busy {
 		if r.over() {
 			return
@@ -198,19 +201,19 @@ func (r *run) reportStuck(busy []*client) {
 		mine := r.claimsOf(c)
 		pollsOwn := c.repeats > 0 && slices.Contains(mine, c.lastRequest.Path)
 		if len(mine) > 1 || slices.Contains(mine, c.waitsOn) || pollsOwn {
-			r.report(progress, faultLesson(c, "queue"), blocked(c), msg.T("because.own", "who", c.name, "name", story.ShortName(mine[0])))
+			r.report(progress, faultLesson(c, "queue"), describeBlocked(c), msg.T("because.own", "who", c.name, "name", story.ShortName(mine[0])))
 		} else if r.missedDeletion(c) {
-			r.report(progress, "gone-before-watch", blocked(c), checkText.T("because.missed", "who", c.name, "znode", story.ShortName(c.lastRequest.Path)))
+			r.report(progress, "gone-before-watch", describeBlocked(c), checkText.T("because.missed", "who", c.name, "znode", story.ShortName(c.lastRequest.Path)))
 		} else if c.notified && c.in(trace.Acquiring) && r.steps.faults() == 0 {
 			// The event may have come before the client began to wait. A slower replay repeats that race only if the
 			// event arrives together with the reply.
 			r.steps.holdLastReply(c.index)
-			r.report(progress, "queue", blocked(c), msg.T("because.ignored", "who", c.name))
+			r.report(progress, "queue", describeBlocked(c), msg.T("because.ignored", "who", c.name))
 			if r.violation != nil {
 				r.violation.lostWakeup = true
 			}
 		}
 	}
 	c := busy[max(0, slices.IndexFunc(busy, func(c *client) bool { return c.waitsOn == "" }))]
-	r.report(progress, faultLesson(c, "missed-change"), blocked(c))
+	r.report(progress, faultLesson(c, "missed-change"), describeBlocked(c))
 }
