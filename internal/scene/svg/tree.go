@@ -1,8 +1,6 @@
 package svg
 
 import (
-	"slices"
-
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 )
@@ -74,5 +72,5 @@ func rowDetails(e scene.Entry, row scene.Row) string {
 	if e.Timer != nil {
 		timer = e.Timer.Label
 	}
-	return i18n.JoinClauses(slices.DeleteFunc([]string{e.Label, row.Owner, timer, row.Watchers}, func(s string) bool { return s == "" })...)
+	return i18n.JoinClauses(e.Label, row.Owner, timer, row.Watchers)
 }
