@@ -29,7 +29,7 @@ func (b *builder) addTree(from int) {
 	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
 		for _, change := range b.cursor.At(n).Changes {
 			if z, ok := change.(*trace.ZnodeChange); ok && z.Key.Server == shown {
-				e := &b.Entries[b.entry(z.Key.Path)]
+				e := b.editEntry(z.Key.Path)
 				if e.changed = true; e.Missing {
 					e.Label = msg.T("entry.deleted")
 				}
@@ -49,15 +49,21 @@ func (b *builder) addTree(from int) {
 	b.addAncestors()
 }
 
+// editEntry returns the entry at path, creating it if necessary. The pointer is valid until another entry is added.
+func (b *builder) editEntry(path string) *Entry {
+	i := b.entry(path) // may reallocate b.Entries
+	return &b.Entries[i]
+}
+
 // addAncestors adds the missing ancestors of all entries. A proxy sees only the znodes that its clients use, so an
 // ancestor can exist although the trace says nothing about it. Such an entry has no label.
 func (b *builder) addAncestors() {
-	root := &b.Entries[b.entry("/")]
+	root := b.editEntry("/")
 	root.Missing, root.Label = false, ""
 	for _, e := range b.Entries {
 		for path := e.Path; path != "/"; {
 			path = trace.Parent(path)
-			if parent := &b.Entries[b.entry(path)]; parent.Missing && !e.Missing {
+			if parent := b.editEntry(path); parent.Missing && !e.Missing {
 				parent.Missing, parent.Label = false, ""
 			}
 		}
