@@ -152,6 +152,13 @@ func (a *App) closeScreens() {
 	a.screens = nil
 }
 
+// fail ends the app with an error.
+func (a *App) fail(err error) tea.Cmd {
+	a.closeScreens()
+	a.err = err
+	return tea.Quit
+}
+
 // update handles resizing, global keys and navigation, and passes other messages to the active screen.
 func (a *App) update(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
@@ -173,9 +180,7 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 			return tea.Suspend
 		}
 	case panicMsg:
-		a.closeScreens()
-		a.err = msg.err
-		return tea.Quit
+		return a.fail(msg.err)
 	case browser.Play:
 		a.lesson = msg.Lesson
 		return a.play(msg.Rec)

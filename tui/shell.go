@@ -98,13 +98,6 @@ func (a *App) trackShell(s *shell.Model) {
 	a.reach(key, state)
 }
 
-// fail ends the app with an error.
-func (a *App) fail(err error) tea.Cmd {
-	a.closeScreens()
-	a.err = err
-	return tea.Quit
-}
-
 // reach saves the progress in an activity other than a lesson.
 func (a *App) reach(key string, state progress.State) {
 	if a.browser != nil && state >= progress.Done {
