@@ -160,18 +160,12 @@ func (m *Model) events(w, h int) []string {
 
 // footer renders as many key hints as fit.
 func (m *Model) footer() string {
-	hints, last := [][2]string{{"1-9", "choose"}, {"h", "hint"}, {"u", "undo"}, {"r", "restart"}, {"c", "code"}, {"y", "link"}}, "leave"
 	if m.fullCode {
-		hints, last = [][2]string{{"↑/↓", "scroll"}}, "back"
+		return m.look.KeyBar([]look.KeyHint{keyHint("↑/↓", "key.scroll")}, keyHint("esc", "key.back"), m.w)
 	}
-	draw := func(key, label string) string {
-		return m.look.Paint(look.Key, m.look.Transliterate(key)) + " " + m.look.Paint(look.Faint, messages.T("key."+label))
-	}
-	line, end := " ", draw("esc", last)
-	for _, hint := range hints {
-		if next := line + draw(hint[0], hint[1]) + "  "; look.Width(next+end) < m.w {
-			line = next
-		}
-	}
-	return line + end
+	hints := []look.KeyHint{keyHint("1-9", "key.choose"), keyHint("h", "key.hint"), keyHint("u", "key.undo"),
+		keyHint("r", "key.restart"), keyHint("c", "key.code"), keyHint("y", "key.link")}
+	return m.look.KeyBar(hints, keyHint("esc", "key.leave"), m.w)
 }
+
+func keyHint(key, label string) look.KeyHint { return look.KeyHint{Key: key, Label: messages.T(label)} }

@@ -108,23 +108,16 @@ func (m *Model) footer() string {
 	if m.notice != "" {
 		return " " + m.notice
 	}
-	hints := [][2]string{{"help", "key.help"}, {"tab", "key.complete"}, {"↑/↓", "key.history"}, {"pgup", "key.scroll"}}
+	hints := []look.KeyHint{keyHint("help", "key.help"), keyHint("tab", "key.complete"), keyHint("↑/↓", "key.history"), keyHint("pgup", "key.scroll")}
 	switch {
 	case m.real && m.running():
-		hints = [][2]string{{"ctrl+c", "key.cancel"}}
+		hints = []look.KeyHint{keyHint("ctrl+c", "key.cancel")}
 	case m.progress.Solved && m.nextTask() != "":
-		hints = slices.Insert(hints, 0, [2]string{"next", "key.next"})
+		hints = slices.Insert(hints, 0, keyHint("next", "key.next"))
 	case m.task != nil && !m.progress.Solved:
-		hints = slices.Insert(hints, 0, [2]string{"hint", "key.hint"})
+		hints = slices.Insert(hints, 0, keyHint("hint", "key.hint"))
 	}
-	draw := func(key, label string) string {
-		return m.look.Paint(look.Key, m.look.Transliterate(key)) + " " + m.look.Paint(look.Faint, messages.T(label))
-	}
-	line, end := " ", draw("esc", "key.leave")
-	for _, hint := range hints {
-		if next := line + draw(hint[0], hint[1]) + "  "; look.Width(next+end) < m.w {
-			line = next
-		}
-	}
-	return line + end
+	return m.look.KeyBar(hints, keyHint("esc", "key.leave"), m.w)
 }
+
+func keyHint(key, label string) look.KeyHint { return look.KeyHint{Key: key, Label: messages.T(label)} }
