@@ -23,8 +23,8 @@ type (
 	Quit struct{}
 	// Next asks to replace the screen with the challenge of this name.
 	Next string
-	// Lesson asks to replace the screen with the lesson of this name.
-	Lesson string
+	// Lesson asks to replace the screen with the challenge's lesson.
+	Lesson struct{}
 	// Replay asks to open the winning run in the player.
 	Replay struct{ Run *scenarios.Recording }
 )
@@ -79,7 +79,7 @@ func (m *Model) options() (all []option) {
 	if p.Outlook != check.Won {
 		return all
 	}
-	all = []option{{check.Choice{Text: p.Lesson}, Lesson(m.Challenge.Lesson)}, {check.Choice{Text: messages.T("replay")}, Replay{p.Run}}}
+	all = []option{{check.Choice{Text: p.Lesson}, Lesson{}}, {check.Choice{Text: messages.T("replay")}, Replay{p.Run}}}
 	if next, err := scenarios.FindChallenge(m.Challenge.Next()); err == nil {
 		all = append(all, option{check.Choice{Text: messages.T("next", "title", i18n.Text(next.Title))}, Next(next.Name)})
 	}
