@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"html"
 	"io"
+	"maps"
 	"slices"
 
 	"lockstep/internal/i18n"
@@ -42,6 +43,15 @@ func (p activityPage) write(w io.Writer, at placement) error {
 		"{{title}}", html.EscapeString(p.title), "{{about}}", html.EscapeString(p.about), "{{data}}", string(data),
 		"{{simulator}}", simulator, "{{translation}}", translationResource(inSite),
 		"{{home}}", at.home, "{{next}}", at.next, "{{languages}}", at.languages})...)
+}
+
+// scriptMessages returns the messages that an activity's script needs: its own, and those for a failure to load.
+func scriptMessages(own *i18n.Catalog) map[string]string {
+	messages := maps.Clone(own.All())
+	for _, key := range []string{"link.failed", "simulator.missing", "simulator.stopped"} {
+		messages[key] = msg.All()[key]
+	}
+	return messages
 }
 
 // simulatorPolicy is what a page's Content Security Policy must add to run the simulator.

@@ -2,8 +2,6 @@ package page
 
 import (
 	_ "embed"
-	"html"
-	"maps"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -51,14 +49,8 @@ func challengeEntries(suffix string) (entries []indexEntry, err error) {
 
 func challengePage(c *scenarios.Challenge, suffix string) *activityPage {
 	data := challengeData{Name: c.Name, Key: scenarios.ChallengeKey(c.Name), Playground: strings.TrimSuffix(told.Playground, ".html") + suffix,
-		Messages: maps.Clone(challengeText.All())}
-	for _, key := range []string{"link.failed", "simulator.missing", "simulator.stopped"} {
-		data.Messages[key] = msg.All()[key]
-	}
-	pairs := []string{"{{lock}}", challengeText.T("code", "lock", c.Lock), "{{lesson}}", c.Lesson + suffix}
-	for key, text := range challengeText.All() {
-		pairs = append(pairs, "{{challenge:"+key+"}}", html.EscapeString(text))
-	}
+		Messages: scriptMessages(challengeText)}
+	pairs := append(messagePairs("challenge", challengeText), "{{lock}}", challengeText.T("code", "lock", c.Lock), "{{lesson}}", c.Lesson+suffix)
 	return &activityPage{template: challengeTemplate, style: shellStyle + challengeStyle, script: challengeBundle,
 		title: i18n.Text(c.Title), about: i18n.Text(c.Goal), data: data, pairs: pairs}
 }

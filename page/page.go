@@ -177,11 +177,17 @@ func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, pairs ..
 	style = svg.PageStyle() + style
 	pairs = append(pairs, "{{style}}", style, "{{script}}", script, "{{lang}}", i18n.Language(), "{{credit}}", html.EscapeString(i18n.Credit()),
 		"{{policy}}", "default-src 'none'; base-uri 'none'; form-action 'none'; style-src "+cspHash(style)+"; script-src "+cspHash(script)+extraPolicy)
-	for key, text := range msg.All() {
-		pairs = append(pairs, "{{say:"+key+"}}", html.EscapeString(text))
-	}
+	pairs = append(pairs, messagePairs("say", msg)...)
 	_, err := strings.NewReplacer(pairs...).WriteString(w, tmpl)
 	return err
+}
+
+// messagePairs returns the placeholder {{prefix:key}} of each message, followed by the message as HTML.
+func messagePairs(prefix string, messages *i18n.Catalog) (pairs []string) {
+	for key, text := range messages.All() {
+		pairs = append(pairs, "{{"+prefix+":"+key+"}}", html.EscapeString(text))
+	}
+	return pairs
 }
 
 // cspHash returns the Content Security Policy source expression that allows exactly text.

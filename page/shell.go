@@ -5,9 +5,7 @@ import (
 	_ "embed"
 	"fmt"
 	"hash/crc32"
-	"html"
 	"io"
-	"maps"
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -41,8 +39,8 @@ func WriteShell(w io.Writer, task *scenarios.ShellTask, link string) error {
 }
 
 func shellPage(task *scenarios.ShellTask, link string) activityPage {
-	data := shellData{Key: scenarios.SandboxKey, Link: link, Introduction: promptText.T("introduction"), Messages: maps.Clone(shellText.All())}
-	p := activityPage{template: shellTemplate, style: shellStyle, script: shellBundle, data: &data,
+	data := shellData{Key: scenarios.SandboxKey, Link: link, Introduction: promptText.T("introduction"), Messages: scriptMessages(shellText)}
+	p := activityPage{template: shellTemplate, style: shellStyle, script: shellBundle, data: &data, pairs: messagePairs("shell", shellText),
 		title: promptText.T("sandbox"), about: i18n.Display.T("stored.sandbox.goal")}
 	if task != nil {
 		p.title, p.about = i18n.Text(task.Title), i18n.Text(task.Goal)
@@ -52,12 +50,6 @@ func shellPage(task *scenarios.ShellTask, link string) activityPage {
 		}
 	}
 	data.ID = fmt.Sprintf("%x", crc32.ChecksumIEEE([]byte(data.Task)))
-	for _, key := range []string{"link.failed", "simulator.missing", "simulator.stopped"} {
-		data.Messages[key] = msg.All()[key]
-	}
-	for key, text := range shellText.All() {
-		p.pairs = append(p.pairs, "{{shell:"+key+"}}", html.EscapeString(text))
-	}
 	return p
 }
 
