@@ -1,16 +1,13 @@
 package page_test
 
 import (
-	"io"
 	"path/filepath"
-	"regexp"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 
 	"lockstep/page"
 	"lockstep/realzk/realtest"
-	"lockstep/tui/userio"
 )
 
 // TestChallengePages reaches a dead end, undoes it, wins by hints in the other language, and replays the win.
@@ -18,16 +15,7 @@ func TestChallengePages(t *testing.T) {
 	if !page.HasSimulator() {
 		realtest.Need(t, "A challenge page", page.ErrNoSimulator)
 	}
-	site, needed := t.TempDir(), regexp.MustCompile(`^(simulator|challenge-persistent)\.|^(index\.html|lesson\.js|playground\.zh\.html)`)
-	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
-		if !needed.MatchString(name) {
-			return nil
-		}
-		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	site := writeSiteFiles(t, `^(simulator|challenge-persistent)\.|^(index\.html|lesson\.js|playground\.zh\.html)`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
 	open := func(name string) { b.navigate("file://" + filepath.Join(site, name)) }

@@ -43,13 +43,10 @@ func (b *browser) paste(text string) {
 	b.awaitShell()
 }
 
-// TestShellPages plays a task on a phone's screen, reloads it in the other language, and continues from its link on a
-// standalone page.
-func TestShellPages(t *testing.T) {
-	if !page.HasSimulator() {
-		realtest.Need(t, "A shell page", page.ErrNoSimulator)
-	}
-	site, needed := t.TempDir(), regexp.MustCompile(`^(simulator|task-watch)\.|^index\.html`)
+// writeSiteFiles writes the files of the multilingual site whose names match pattern, and returns their directory.
+func writeSiteFiles(t *testing.T, pattern string) string {
+	t.Helper()
+	site, needed := t.TempDir(), regexp.MustCompile(pattern)
 	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
 		if !needed.MatchString(name) {
 			return nil
@@ -59,6 +56,16 @@ func TestShellPages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return site
+}
+
+// TestShellPages plays a task on a phone's screen, reloads it in the other language, and continues from its link on a
+// standalone page.
+func TestShellPages(t *testing.T) {
+	if !page.HasSimulator() {
+		realtest.Need(t, "A shell page", page.ErrNoSimulator)
+	}
+	site := writeSiteFiles(t, `^(simulator|task-watch)\.|^index\.html`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
 	b.do(chromedp.EmulateViewport(390, 844))

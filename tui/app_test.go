@@ -72,6 +72,17 @@ func (d *driver) press(key string, want ...string) {
 	}
 }
 
+// expectAfter presses the keys, and then checks that the screen contains want.
+func (d *driver) expectAfter(want string, keys ...string) {
+	d.Helper()
+	for _, key := range keys {
+		d.send(uitest.Key(key))
+	}
+	if screen := uitest.Plain(d.View()); !strings.Contains(screen, want) {
+		d.Fatalf("after %q, no %q in:\n%s", keys, want, screen)
+	}
+}
+
 func startBrowser(t *testing.T, opts Options) *driver {
 	t.Helper()
 	opts.Seed = 1

@@ -23,25 +23,16 @@ func TestChallengesFromTheList(t *testing.T) {
 	app.pop() // the welcome screen
 	d := &driver{T: t, App: app}
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
-	expect := func(want string, keys ...string) {
-		t.Helper()
-		for _, key := range keys {
-			d.send(uitest.Key(key))
-		}
-		if screen := uitest.Plain(d.View()); !strings.Contains(screen, want) {
-			t.Fatalf("after %q, no %q in:\n%s", keys, want, screen)
-		}
-	}
-	expect("Break this lock", "m", "3", "G", "k", "k", "k", "k", "k")
-	expect("c1,c2▸  my.place = create(", "enter")
-	expect("Dead end", "9", "0", "1")
-	expect("死路", "L")
-	expect("A win is 4 moves away", "L", "u", "u", "h")
-	expect("You broke the lock in 4 moves", "enter", "h", "enter", "h", "enter", "h", "enter")
-	expect("Counterexample", "2")
-	expect("Lock everyone out", "q", "3")
-	expect("You broke the lock in 5 moves", "2", "1", "1", "1", "3")
-	expect("persistent", "enter")
+	d.expectAfter("Break this lock", "m", "3", "G", "k", "k", "k", "k", "k")
+	d.expectAfter("c1,c2▸  my.place = create(", "enter")
+	d.expectAfter("Dead end", "9", "0", "1")
+	d.expectAfter("死路", "L")
+	d.expectAfter("A win is 4 moves away", "L", "u", "u", "h")
+	d.expectAfter("You broke the lock in 4 moves", "enter", "h", "enter", "h", "enter", "h", "enter")
+	d.expectAfter("Counterexample", "2")
+	d.expectAfter("Lock everyone out", "q", "3")
+	d.expectAfter("You broke the lock in 5 moves", "2", "1", "1", "1", "3")
+	d.expectAfter("persistent", "enter")
 	if app.lesson != "crash-persistent" {
 		t.Errorf("the win leads to the lesson %q", app.lesson)
 	}
