@@ -104,7 +104,7 @@ func (w *World) explainDeletion(path string) int {
 		w.deferredDirs[zk.Parent(path)] = true
 		return at
 	}
-	if s := w.sessions[w.tree.Owner(path)]; s != nil && !s.ended && (s.forcedExpiry || s.mayHaveExpired()) {
+	if s := w.sessions[w.tree.Owner(path)]; s != nil && !s.ended && (s.forcedExpiry || s.mayHaveExpired() || s.renewalInDoubt()) {
 		return s.expire(0)
 	}
 	action := trace.WorkInfo{What: trace.ZnodeDeleted, Path: path}

@@ -20,6 +20,7 @@ type session struct {
 	timeout      time.Duration
 	lastActive   time.Time // when the last frame was passed to a server
 	lastEvent    int       // number of the trace event for the last frame's arrival, or -1
+	lastLate     time.Time // when a frame last arrived after the session could have expired
 	forcedExpiry bool      // a forced expiry is in progress
 	faultEvent   int       // number of the trace event for the fault that forces the expiry
 	ended        bool
@@ -47,6 +48,9 @@ func (w *World) attachSession(cn *conn, r *zk.ConnectReply) *session {
 func (s *session) touch(event int) {
 	if s.ended || s.world.lacksQuorum(s.conn.server) {
 		return
+	}
+	if !s.lastActive.IsZero() && s.silentFor(s.timeout-s.world.tick/2) {
+		s.lastLate = time.Now()
 	}
 	s.lastActive, s.lastEvent = time.Now(), event
 	s.record(trace.SessionOpen)
@@ -82,8 +86,14 @@ func (s *session) mayHaveExpired() bool {
 	if s.world.lacksQuorum(s.conn.server) {
 		minSilence -= s.world.tick / 2
 	}
-	return time.Since(s.lastActive) >= minSilence
+	return s.silentFor(minSilence)
 }
+
+func (s *session) silentFor(d time.Duration) bool { return time.Since(s.lastActive) >= d }
+
+// renewalInDoubt reports whether a recent frame may have arrived too late to renew the session. A follower answers
+// frames at once but reports them to the leader only every half tick, and the leader may expire the session first.
+func (s *session) renewalInDoubt() bool { return time.Since(s.lastLate) < s.timeout }
 
 // expire records that the session has expired, by timeout or by force, in transaction zxid (0 if unknown). It returns
 // the event number, or -1 if the session had already ended.

@@ -438,6 +438,33 @@ func TestZnodeMissingFromListing(t *testing.T) {
 	}
 }
 
+// A follower can answer a request of a session that the leader is about to expire. If the session's znode disappears soon
+// after such a late request, the cause is the expiry. After a timely request, another client must have deleted it.
+func TestExpiryInferredAfterLateRequest(t *testing.T) {
+	for _, late := range []bool{true, false} {
+		f := newTap(t)
+		f.open()
+		f.request(zk.NewCreate("/top/lock/a", nil, zk.Ephemeral, nil, 0))
+		f.reply(5, zk.OK, &zk.CreateReply{Path: "/top/lock/a"})
+		f.read()
+		f.Lock()
+		f.conn.session.timeout = time.Hour // longer than any delay in the test
+		if late {
+			f.conn.session.lastActive = time.Now().Add(-time.Hour)
+		}
+		f.Unlock()
+		f.request(&zk.ExistsRequest{Path: "/top/lock"})
+		f.reply(5, zk.ErrNoNode, nil)
+		f.read()
+		f.Lock()
+		f.w.explainDeletion("/lock/a")
+		f.Unlock()
+		if dump := f.dump(); strings.Contains(dump, "expired zk c1 (inferred)") != late {
+			t.Errorf("late = %v: the trace is\n%s", late, dump)
+		}
+	}
+}
+
 // A server may write an event after its reply to a close. The client never reads it, so it is not recorded.
 func TestEventAfterCloseIgnored(t *testing.T) {
 	f := newTap(t)

@@ -18,5 +18,6 @@
 //
 // The simulator records a session expiry as an event. On real servers the expiry is inferred, often
 // after other clients have reacted to it. The check then assumes the earliest possible time: one
-// session timeout after the servers last heard from the client.
+// session timeout after the servers last heard from the client. The leader can miss a message that
+// a follower received, so the check uses the disappearance of the session's znode if that is earlier.
 package history

@@ -57,7 +57,7 @@ type History struct {
 // Read extracts the history from a trace, whose events must have been kept.
 func Read(t *trace.Trace) *History {
 	h := &History{Trace: t, sessionEnds: map[int64]int{}}
-	r := reader{History: h, contenders: make([]contender, len(t.Nodes))}
+	r := reader{History: h, contenders: make([]contender, len(t.Nodes)), znodeLost: map[int64]int{}}
 	for n := range r.contenders {
 		r.contenders[n] = contender{number: -1, hold: -1, access: -1}
 	}
@@ -96,7 +96,8 @@ type contender struct {
 type reader struct {
 	*History
 	contenders []contender
-	times      []trace.Time // time of each event
+	times      []trace.Time  // time of each event
+	znodeLost  map[int64]int // for each session, the first event at which one of its znodes disappeared without a request
 }
 
 // handleEvent processes an event, given the state after it.
@@ -107,9 +108,13 @@ func (r *reader) handleEvent(e *trace.Event, after *trace.State) {
 			if r.Trace.Nodes[c.Node].Role == trace.Process {
 				r.handleProcChange(e, c)
 			}
+		case *trace.ZnodeChange:
+			if _, seen := r.znodeLost[c.Old.Owner]; !seen && e.Inferred && e.Work.What == trace.ZnodeDeleted {
+				r.znodeLost[c.Old.Owner] = e.N
+			}
 		case *trace.SessionChange:
 			if c.New.State == trace.SessionEnded || c.New.State == trace.SessionTimeout {
-				r.sessionEnds[c.ID] = r.earliestEnd(e, time.Duration(c.New.Timeout)*time.Millisecond)
+				r.sessionEnds[c.ID] = r.earliestEnd(e, c.ID, time.Duration(c.New.Timeout)*time.Millisecond)
 			}
 		}
 	}
@@ -129,7 +134,7 @@ func (r *reader) handleEvent(e *trace.Event, after *trace.State) {
 
 // earliestEnd returns the number of the earliest event at which a session may have ended, given the event e that
 // recorded its end.
-func (r *reader) earliestEnd(e *trace.Event, timeout time.Duration) int {
+func (r *reader) earliestEnd(e *trace.Event, session int64, timeout time.Duration) int {
 	if e.Kind != trace.Expired || !e.Inferred || e.Cause < 0 {
 		return e.N
 	}
@@ -138,7 +143,11 @@ func (r *reader) earliestEnd(e *trace.Event, timeout time.Duration) int {
 		return cause.N // forced expiry
 	}
 	expiry := cause.At.Add(timeout)
-	return min(e.N, sort.Search(len(r.times), func(i int) bool { return r.times[i] >= expiry }))
+	end := min(e.N, sort.Search(len(r.times), func(i int) bool { return r.times[i] >= expiry }))
+	if lost, ok := r.znodeLost[session]; ok {
+		return min(end, lost) // the leader did not count the last messages
+	}
+	return end
 }
 
 // handleProcChange processes a change of a process's state.

@@ -97,6 +97,15 @@ func (b traceBuilder) expire(c trace.Node, cause int, inferred bool) int {
 	return n
 }
 
+// loseZnode records that a process has an ephemeral znode, and then that it disappears without a request.
+func (b traceBuilder) loseZnode(c trace.Node) {
+	const path = "/lock/lock-0000000000"
+	b.SetZnode(server, path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(c) + 1})
+	b.event(trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1, Inferred: true,
+		Work: trace.WorkInfo{What: trace.ZnodeDeleted, Path: path}}, nil)
+	b.SetZnode(server, path, trace.Znode{})
+}
+
 func (b traceBuilder) crash(c trace.Node) int {
 	return b.event(trace.Event{Kind: trace.Fault, Node: c, Peer: trace.NoNode, Cause: -1}, func(p *trace.Proc) { p.Life = trace.Crashed })
 }
@@ -181,6 +190,23 @@ func TestCheckVerdict(t *testing.T) {
 			b.acquire(c2)
 			b.expire(c1, lastSeen, true)
 		}, "2 acquired, 0 incremented, 1 stale"},
+		{"the leader expires a session after a follower has answered its ping", func(b traceBuilder) {
+			b.enqueue(c1, 0)
+			b.enqueue(c2, 1)
+			b.acquire(c1)
+			lastSeen := b.ping(c1)
+			b.loseZnode(c1)
+			b.acquire(c2)
+			b.expire(c1, lastSeen, true)
+		}, "2 acquired, 0 incremented, 1 stale"},
+		{"a znode disappears while its session stays alive", func(b traceBuilder) {
+			b.enqueue(c1, 0)
+			b.enqueue(c2, 1)
+			b.acquire(c1)
+			b.loseZnode(c1)
+			b.acquire(c2)
+		}, "2 acquired, 0 incremented, 0 stale\n" +
+			"mutual exclusion at 8: c2 acquired at event 8 (0.800 s) although c1, which had acquired at event 6 (0.600 s), had not let go and its session lived"},
 		{"acquisition before the earliest possible expiry", func(b traceBuilder) {
 			b.enqueue(c1, 0)
 			b.enqueue(c2, 1)
