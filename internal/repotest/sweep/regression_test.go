@@ -6,27 +6,51 @@ import (
 	"testing"
 )
 
+// A statementCase is an experiment with a text that it must display and one that it must not.
+type statementCase struct {
+	name, lesson string
+	step         int    // after which the fault is injected, or 0 for a parameter
+	change       string // the fault, or "parameter=value"
+	want, wrong  string
+}
+
+func checkStatements(t *testing.T, cases []statementCase) {
+	for _, test := range cases {
+		t.Run(test.name, func(t *testing.T) {
+			x := experiment{lesson: test.lesson}
+			if test.step == 0 {
+				x.param, x.value, _ = strings.Cut(test.change, "=")
+			} else {
+				faults := faultsAt(t, recordLesson(t, test.lesson), test.step-1)
+				i := slices.IndexFunc(faults, func(x experiment) bool { return x.fault.Text == test.change })
+				if i < 0 {
+					t.Fatalf("step %d does not offer %q", test.step, test.change)
+				}
+				x = faults[i]
+			}
+			if text := reviewText(x, show(x.run(t))); !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {
+				t.Errorf("want %q and not %q in:\n%s", test.want, test.wrong, text)
+			}
+		})
+	}
+}
+
 // Each experiment once displayed a statement that its events did not support.
 func TestMisleadingStatements(t *testing.T) {
-	for _, test := range []struct {
-		name, lesson string
-		step         int // after which the fault is injected, or 0 to set fixed=true instead
-		fault        string
-		want, wrong  string
-	}{
+	checkStatements(t, []statementCase{
 		{"expiry after an election", "minority", 4, "pause c2", "The leader's 6 s timer for c2 runs out", "last heard"},
 		{"retry without an expiry", "missed-unlock", 4, "jump clock c2 by 10s", "c2 stops waiting and retries", "lease runs out"},
 		{"clock of a client without a key", "missed-unlock", 4, "jump clock c2 by 10s", "TTLs are unaffected", "Its key"},
-		{"slow reply", "controller-epoch", 0, "", "c1 learns that its earlier request", "c1 holds the lock: its epoch"},
+		{"slow reply", "controller-epoch", 0, "fixed=true", "c1 learns that its earlier request", "c1 holds the lock: its epoch"},
 		{"reply overtaken by a fault", "redisson-twice", 6, "drop reply c1", "c1 receives the reply", "publishes a release message to c2"},
 		{"outage is no deadlock", "redis-semaphore", 6, "crash redis", "redis is unavailable", "DEADLOCK"},
-		{"own entry in a semaphore", "redis-semaphore", 0, "", "each have a claim on it", "DEADLOCK"},
+		{"own entry in a semaphore", "redis-semaphore", 0, "fixed=true", "each have a claim on it", "DEADLOCK"},
 		{"abandoned attempt", "redlock-error", 1, "crash r1", "c1 has asked 1 of 5 masters", "each master in turn"},
 		{"delay of some links", "redis-failover", 10, "delay s1 by 1s", "s1 exchanges with r1, r2, s2 and s3", "to and from"},
-		{"definition", "redlock-error", 0, "", "SUMMARY: Definition: Keys left behind", "SUMMARY: Keys"},
+		{"definition", "redlock-error", 0, "fixed=true", "SUMMARY: Definition: Keys left behind", "SUMMARY: Keys"},
 		{"key on a minority", "redlock-slow", 6, "delay c1 by 0s", "c1 and c2 each have a claim on it", "own it"},
 		{"overlapping holders", "semaphore", 1, "close c2", "c4 acquires the lock. c3 releases the lock. c5 acquires", "c4 acquires and releases"},
-		{"several locks", "multi-lock", 0, "", "c1 and c3 hold locks", "hold the lock"},
+		{"several locks", "multi-lock", 0, "fixed=true", "c1 and c3 hold locks", "hold the lock"},
 		{"no lock", "barrier", 2, "expire c1", "its session has expired", "using the lock"},
 		{"message lost in a pause", "gc-pause", 3, "jump clock c1 by 10s", "c1 continues from where it stopped", "delivered in order"},
 		{"no znodes to keep", "crash-ephemeral", 4, "drop request c3", "so it keeps its session.", "and znodes"},
@@ -37,14 +61,14 @@ func TestMisleadingStatements(t *testing.T) {
 		{"heartbeat in flight", "failure-detector", 1, "close m", "w2's session will expire after its 6 s timeout", "w2's session will expire at"},
 		{"no znodes to delete", "failure-detector", 1, "close m", "m asks the server to close", "deletes its ephemeral znodes"},
 		{"retries throughout a step", "redis-failover", 5, "cut s3", "B retries without success", "once more"},
-		{"deleted znode", "gone-before-watch", 0, "", "lock-0 was deleted before c2 could watch it", "exist yet"},
+		{"deleted znode", "gone-before-watch", 0, "fixed=true", "lock-0 was deleted before c2 could watch it", "exist yet"},
 		{"masters refuse for different reasons", "redlock-restart", 1, "drop request c1", "r1 had c1's key. r2 did not have the key", "r1 and r2 had c1's key"},
-		{"duration as the client sees it", "redlock-pause", 0, "", "took 12.95 s", "12.85 s"},
+		{"duration as the client sees it", "redlock-pause", 0, "fixed=true", "took 12.95 s", "12.85 s"},
 		{"persistent znode", "kinds", 7, "expire c2", "persistent. c1 created it", "persistent. c1 owns it"},
 		{"election without a quorum", "minority", 2, "pause zk3", "which needs a quorum", "and elect a new leader"},
-		{"one release of two znodes", "downgrade", 0, "", "w1 deletes read-2", "w1 releases the lock by deleting read-2"},
-		{"nested release", "reentrant", 0, "", "c1 releases one of its holds", "NARRATION: c1 starts to release the lock.\n"},
-		{"release follows acquisition", "table", 0, "", "c3 now holds the lock. c3 starts to release", "c3 now holds the lock.\n"},
+		{"one release of two znodes", "downgrade", 0, "fixed=true", "w1 deletes read-2", "w1 releases the lock by deleting read-2"},
+		{"nested release", "reentrant", 0, "fixed=true", "c1 releases one of its holds", "NARRATION: c1 starts to release the lock.\n"},
+		{"release follows acquisition", "table", 0, "fixed=true", "c3 now holds the lock. c3 starts to release", "c3 now holds the lock.\n"},
 		{"ordinary round trip", "herd", 6, "close c2", "c1 learns that its earlier request", "only now"},
 		{"key expires on access", "redis-read-write", 8, "jump clock redis by 10s", "cat tries to release the lock, but the key no longer exists", "belongs to cat"},
 		{"confirmation in flight", "redlock-slow", 3, "pause r1", "confirmation from 4 of 5 so far. No reply has arrived from r5", "has set its key on 4"},
@@ -62,20 +86,5 @@ func TestMisleadingStatements(t *testing.T) {
 		{"attempt still in progress", "redlock-slow", 2, "crash r5", "a majority of the masters (4 of 5)", "took 5.009 s"},
 		{"expiry as a clock time", "controller-epoch", 2, "crash c1", "c1's session will expire at 8 s", "expire in 5.99 s"},
 		{"blocked before the outage", "foreign-child", 4, "crash zk", "c1 is waiting, and zk is unavailable", "cannot proceed"},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			x := experiment{lesson: test.lesson, param: "fixed", value: "true"}
-			if test.step > 0 {
-				faults := faultsAt(t, recordLesson(t, test.lesson), test.step-1)
-				i := slices.IndexFunc(faults, func(x experiment) bool { return x.fault.Text == test.fault })
-				if i < 0 {
-					t.Fatalf("step %d does not offer %q", test.step, test.fault)
-				}
-				x = faults[i]
-			}
-			if text := reviewText(x, show(x.run(t))); !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {
-				t.Errorf("want %q and not %q in:\n%s", test.want, test.wrong, text)
-			}
-		})
-	}
+	})
 }
