@@ -3,6 +3,7 @@ package scenarios
 import (
 	"context"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"lockstep/internal/i18n"
@@ -19,6 +20,7 @@ type Card struct {
 	Compare     *RunRef // the run to compare with this one, or nil for the default comparison
 	Try         *RunRef // suggested parameter values for the same scenario, or nil
 	observation template
+	outcome     template     // describes any run, even a modified one
 	premise     *Expectation // when the card describes a run, or nil for always
 }
 
@@ -38,12 +40,12 @@ func (ref *RunRef) Settings() []string {
 }
 
 func (b *binder) card(n *node) Card {
-	fields, ok := b.fields(n, "a card", []string{"term", "means", "saw", "next", "compare", "try", "when"}, "term", "means")
+	fields, ok := b.fields(n, "a card", []string{"term", "means", "saw", "outcome", "next", "compare", "try", "when"}, "term", "means")
 	if !ok {
 		return Card{}
 	}
 	c := Card{Term: b.line(fields["term"]), Means: b.text(fields["means"]), observation: b.template(fields["saw"]),
-		Compare: b.runRef(fields["compare"]), premise: b.optionalCondition(fields["when"])}
+		outcome: b.template(fields["outcome"]), Compare: b.runRef(fields["compare"]), premise: b.optionalCondition(fields["when"])}
 	if next := fields["next"]; next != nil && next.kind == scalarNode && !slices.Contains(lessonOrder, next.text) {
 		c.Hint = b.text(next)
 	} else {
@@ -166,6 +168,12 @@ func (c Card) Observations(runs ...*Result) []string {
 		}
 	}
 	return lines
+}
+
+// Outcome returns the card's "outcome" text for a run. Unlike the rest of the card, it also applies to a run that the
+// user has changed. It returns "" if the card has no such text or the run did not finish.
+func (c Card) Outcome(r *Result) string {
+	return strings.TrimSpace(c.outcome.render(r.outcomeValues, make([]int, len(r.outcomeValues))))
 }
 
 // Describes reports whether the card applies to a run: the user has not changed it, the lock did not fail in every

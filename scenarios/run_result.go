@@ -50,10 +50,12 @@ type Result struct {
 	timing         zk.Timing
 	questions      []AskedQuestion // parallel to Predictions
 	observedValues []string        // values of the expressions in Saw; nil if the run did not finish
+	outcomeValues  []string        // the same for the card's outcome
 }
 
 // setObservation fills in Saw from the card's template and the results in env, if the card's premise holds.
 func (r *Result) setObservation(c Card, env map[string]any) {
+	r.outcomeValues = c.outcome.values(env)
 	if r.premiseFailed = !c.premise.holds(env); r.premiseFailed {
 		return
 	}

@@ -243,6 +243,9 @@ func (s *Summary) updateProc(t *Trace, n Node, old, cur Proc) {
 
 // updatePhase updates the summary when process n enters a new phase.
 func (s *Summary) updatePhase(t *Trace, n Node, old, cur *Proc) {
+	if old.Phase == NotStarted { // a client without a session never reports that it is connecting
+		setOnce(&s.ensureProc(n).Started, t.lastTime)
+	}
 	if old.Phase == Acquiring && old.Life != Crashed && cur.Life != Crashed && (cur.Phase == Failed || cur.Phase == Idle) {
 		if s.FailedAcquires++; s.FailedAcquires == 1 {
 			s.AcquireError = s.lastReason

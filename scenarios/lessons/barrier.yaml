@@ -63,3 +63,4 @@ card:
   term: Barrier
   means: A point that no client can pass until all clients have reached it.
   saw: "clients notified that they can start: {{watch_events}}"
+  outcome: "{{count([c1, c2, c3, c4], #.phase == 'done')}} of 4 clients passed the barrier and finished."

@@ -38,7 +38,7 @@ script:
         c3: c3
         none: neither
       answer: "= c3.holds ? 'c3' : c1.phase == 'done' ? 'none' : 'c1'"
-      because: c3 watches c2's znode, so it can move up only after that znode is deleted.
+      because: c3 queued behind c2, so it cannot get the lock unless c2's znode is deleted.
     when: holders == ['c1'] and waiting == ['c3']
   - release: c1
   - until: c1 done

@@ -41,7 +41,7 @@ script:
   - start: c2
   - until: c2 holds
   - predict:
-      ask: c2 now holds the lock. When r5's reply reaches c1, how many clients will think they hold it?
+      ask: c2 now holds the lock. When r5's delayed reply is due, how many clients will think they hold it?
       choices: ["1", "2"]
       answer: = max_holders
       because: "{{fixed ? 'c1 stopped waiting for r5 long ago and has already released the lock.' : 'The first four keys have expired, but c1 does not check how long it has waited.'}}"

@@ -46,7 +46,7 @@ script:
         release: when c1 finishes its work
         hours: not for hours
       answer: "= c2.acquired_ms < 0 ? 'hours' : c2.acquired_ms < 4000 ? 'soon' : 'release'"
-      because: "{{breaks == 'process' ? 'The operating system closes the connection, and the database rolls back the transaction.' : breaks == 'network' ? 'Neither side closes the connection, so the transaction stays open.' : 'Only committed data survives a database restart.'}}"
+      because: "{{breaks == 'process' ? 'The operating system closes the connection, and the database rolls back the transaction.' : breaks == 'network' ? 'Nothing from c1 reaches the database, not even a disconnect, so the transaction stays open.' : 'Only committed data survives a database restart.'}}"
     when: holders == ['c1'] and 'c2' in waiting
     finally: "len(acquired) == (breaks == 'network' ? 1 : 2)"
   - if: = breaks == 'process'

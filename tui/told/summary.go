@@ -75,7 +75,9 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 		all = append(all, e.faultPart(reason))
 	}
 	if e.modified() {
-		return append(all, e.Outcome("end.changed"), e.counts())
+		all = append(all, e.Outcome("end.changed"))
+		add(i18n.Text(e.Plan.Card.Outcome(e.Result)))
+		return append(all, e.counts())
 	}
 	if lesson.Term != e.Plan.Card.Term && e.Result.AcquireError == "" {
 		all = append(all, e.Outcome("end.other"), e.counts())
@@ -109,6 +111,8 @@ func (e *End) jobOutcome() string {
 			key = "outcome.jobs.paused"
 		case p.Waits():
 			key = "outcome.jobs.waiting"
+		case p.Phase == trace.Idle:
+			key = "outcome.jobs.idle"
 		default:
 			key = "outcome.jobs.unfinished"
 		}
