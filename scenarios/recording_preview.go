@@ -38,7 +38,7 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, erro
 		if m.At < 0 || m.At >= r.Trace.Len() || r.Trace.Cursor().At(m.At).Kind != trace.Fault {
 			return nil, fmt.Errorf("event %d is not a fault", m.At)
 		}
-		return preview.Of(r.Trace, m.At, nil), nil
+		return preview.Of(r.Trace, m.At, nil, r.Plan.UsesLock()), nil
 	}
 	if err := r.checkBranchable(ctx, m.At, nil); err != nil {
 		return nil, err
@@ -63,5 +63,5 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, erro
 	case branch.Trace.Len() <= m.At: // a run that stopped with an error has a last boundary that no move reaches
 		return nil, fmt.Errorf("the run ends before event %d", m.At)
 	}
-	return preview.Of(branch.Trace, m.At, r.Trace), nil
+	return preview.Of(branch.Trace, m.At, r.Trace, r.Plan.UsesLock()), nil
 }

@@ -16,23 +16,26 @@ type Kind uint8
 
 // The kinds of fact. Except for LaterFault, an outcome has only the first fact of each kind.
 const (
-	LaterFault     Kind = iota // the run injects Fault
-	RequestLost                // the subject's request Op is dropped
-	ReplyLost                  // the reply to the subject's request Op is dropped
-	Disconnects                // the subject notices that it is disconnected
-	Reconnects                 // the subject is connected again
-	SessionExpires             // the server expires the subject's session
-	LeaseExpires               // the subject's key or row Name expires on Server
-	ZnodeDeleted               // the subject's znode Name is deleted after its session has ended
-	LearnsOfExpiry             // the subject learns that its session has expired
-	Releases                   // the subject calls release on lock Name
-	WritesLate                 // Node writes to the protected resource after it has lost the lock
-	WriteRejected              // the protected resource rejects a write by Node
-	Fails                      // the job of Node fails for Reason
-	Leads                      // Node becomes the leader of an ensemble
-	Promoted                   // the replica Node becomes a master
-	Acquires                   // Node acquires lock Name
-	Overlaps                   // Node acquires lock Name, although the Holders leave no permit for it
+	LaterFault           Kind = iota // the run injects Fault
+	RequestLost                      // the subject's request Op is dropped
+	ReplyLost                        // the reply to the subject's request Op is dropped
+	Disconnects                      // the subject notices that it is disconnected
+	Reconnects                       // the subject is connected again
+	SessionExpires                   // the server expires the subject's session
+	FormerSessionExpires             // the server expires the session that the subject had before it restarted
+	LeaseExpires                     // the subject's key or row Name expires on Server
+	ZnodeDeleted                     // the subject's Znodes are deleted after its session has ended
+	LearnsOfExpiry                   // the subject learns that its session has expired
+	Releases                         // the subject calls release on lock Name
+	FinishesRelease                  // the subject's release returns, although a request or reply was dropped
+	WritesLate                       // Node writes to the protected resource after it has lost the lock
+	WriteRejected                    // the protected resource rejects a write by Node
+	Fails                            // the job of Node fails for Reason
+	Leads                            // Node becomes the leader of an ensemble
+	Promoted                         // the replica Node becomes a master
+	Acquires                         // Node acquires lock Name
+	Reenters                         // Node acquires lock Name, which it already holds
+	Overlaps                         // Node acquires lock Name, although the Holders leave no permit for it
 )
 
 // A Fact is an event that follows the fault.
@@ -47,6 +50,7 @@ type Fact struct {
 	Reason  string
 	Fault   fault.Fault
 	Holders []trace.Node
+	Znodes  []string
 }
 
 // An Outcome describes the rest of a run after a fault.
@@ -56,7 +60,16 @@ type Outcome struct {
 
 	Waiting []trace.Node // clients that are still acquiring a lock when the run ends
 	Stale   []trace.Node // clients that wrongly think they hold a lock when the run ends
+	Failed  []trace.Node // clients that fail after the fault
 
+	// In a run without locks, such as a barrier, the outcome is which jobs finish and which remain blocked.
+	UsesLock bool
+	Finished []trace.Node // clients that finish after the fault
+	Blocked  []trace.Node // clients that are waiting when the run ends
+	Running  []trace.Node // the other clients that are still running their job when the run ends
+
+	// NoneAcquires is set if no client acquires a lock from here on, even in the run without the fault.
+	NoneAcquires bool
 	// Unchanged is set if the run without the fault has the same facts and the same acquisitions at the same times.
 	Unchanged bool
 }
@@ -66,18 +79,19 @@ const maxLaterFaults = 3
 
 // Of returns the outcome of the fault that is event number at of t. Unless it is nil, original is the run without the
 // fault, which must have the same first at events.
-func Of(t *trace.Trace, at int, original *trace.Trace) *Outcome {
+func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
 	c := t.Cursor()
 	c.Seek(at)
-	start := scan{fault: c.At(at)}
+	start := scan{Outcome: Outcome{UsesLock: usesLock}, fault: c.At(at)}
 	start.subject = start.fault.Node
 	if holders := c.State().Holders(); t.Nodes[start.subject].Role != trace.Process {
 		start.subject = append(holders, trace.NoNode)[0]
 	}
 	branch := start.run(t, at+1)
-	if original != nil && len(branch.acquisitions) > 0 {
+	if original != nil && usesLock {
 		other := start.run(original, at)
-		branch.Unchanged = slices.Equal(branch.acquisitions, other.acquisitions) && slices.EqualFunc(branch.Facts, other.Facts, sameFact) &&
+		branch.NoneAcquires = len(branch.acquisitions)+len(other.acquisitions) == 0
+		branch.Unchanged = !branch.NoneAcquires && slices.Equal(branch.acquisitions, other.acquisitions) && slices.EqualFunc(branch.Facts, other.Facts, sameFact) &&
 			slices.Equal(branch.Waiting, other.Waiting) && slices.Equal(branch.Stale, other.Stale)
 	}
 	return &branch.Outcome
@@ -113,6 +127,11 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 	for i, p := range c.State().Procs {
 		if p.Phase == trace.Acquiring && p.Life != trace.Crashed {
 			s.Waiting = append(s.Waiting, trace.Node(i))
+		}
+		if p.Waits() {
+			s.Blocked = append(s.Blocked, trace.Node(i))
+		} else if p.Phase == trace.Running && p.Life != trace.Crashed {
+			s.Running = append(s.Running, trace.Node(i))
 		}
 		if end.Stale(trace.Node(i)) {
 			s.Stale = append(s.Stale, trace.Node(i))
@@ -151,7 +170,7 @@ func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
 		}
 	case s.subject == trace.NoNode:
 	case e.Kind == trace.Expired && e.Peer == s.subject && e.Key == "":
-		s.add(e, Fact{Kind: SessionExpires, Node: s.subject})
+		s.add(e, Fact{Kind: expiryKind(e, c.State().Procs[s.subject]), Node: s.subject})
 	case e.Kind == trace.Expired && e.Peer == s.subject:
 		s.add(e, Fact{Kind: LeaseExpires, Node: s.subject, Server: e.Node, Name: e.Key})
 	case e.Kind != trace.Lost:
@@ -159,6 +178,24 @@ func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
 		s.add(e, Fact{Kind: RequestLost, Node: s.subject, Op: e.Msg.Op})
 	case s.fault.Fault == fault.DropReply && e.Msg.Class == trace.Reply && e.Node == s.subject:
 		s.add(e, Fact{Kind: ReplyLost, Node: s.subject, Op: e.Msg.Op})
+	}
+}
+
+// expiryKind tells whether event e expires the current session of p or an earlier one.
+func expiryKind(e *trace.Event, p trace.Proc) Kind {
+	for _, change := range e.Changes {
+		if c, ok := change.(*trace.SessionChange); ok && c.ID != p.Session && p.Session != 0 {
+			return FormerSessionExpires
+		}
+	}
+	return SessionExpires
+}
+
+// addDeletion records the deletion of a znode. The znodes that one event deletes share a fact.
+func (s *scan) addDeletion(e *trace.Event, path string) {
+	s.add(e, Fact{Kind: ZnodeDeleted, Node: s.subject})
+	if f := &s.Facts[len(s.Facts)-1]; f.Kind == ZnodeDeleted && f.Event == e.N && !slices.Contains(f.Znodes, path) {
+		f.Znodes = append(f.Znodes, path)
 	}
 }
 
@@ -172,10 +209,10 @@ func (s *scan) addChange(e *trace.Event, change trace.Change) {
 			s.addPhase(e, c)
 		}
 	case *trace.ZnodeChange:
-		sessionEnded := s.fault.Fault == fault.Close || s.count(SessionExpires) > 0
+		sessionEnded := s.fault.Fault == fault.Close || s.count(SessionExpires)+s.count(FormerSessionExpires) > 0
 		replicated := e.Kind == trace.Recv && e.Msg.Class == trace.Peer // the leader deleted the znode earlier
 		if sessionEnded && !replicated && c.New.Mode == trace.NoZnode && c.Old.Owner != 0 && c.Old.Maker == s.subject {
-			s.add(e, Fact{Kind: ZnodeDeleted, Node: s.subject, Name: c.Key.Path})
+			s.addDeletion(e, c.Key.Path)
 		}
 	case *trace.DutyChange:
 		if c.New.Kind == trace.Leading && c.Old.Kind != trace.Leading {
@@ -203,6 +240,9 @@ func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 	case c.Acquires():
 		s.acquisitions = append(s.acquisitions, acquisition{c.Node, e.At})
 		f.Kind = Acquires
+		if c.Old.Holds.Contains(f.Name) {
+			f.Kind = Reenters
+		}
 		violations := s.Trace.Summary().Violations
 		if i := slices.IndexFunc(violations, func(v trace.Overlap) bool { return v.Event == e.N }); i >= 0 {
 			f.Kind = Overlaps
@@ -214,7 +254,22 @@ func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 	case c.New.Phase == trace.Releasing && c.Node == s.subject:
 		f.Kind = Releases
 		s.add(e, f)
-	case c.New.Phase == trace.Failed && (c.Node != s.subject || s.count(LearnsOfExpiry) == 0):
-		s.add(e, Fact{Kind: Fails, Node: c.Node, Reason: e.Text})
+	case c.New.Phase == trace.Failed:
+		s.Failed = append(s.Failed, c.Node)
+		if c.Node != s.subject || s.count(LearnsOfExpiry) == 0 {
+			s.add(e, Fact{Kind: Fails, Node: c.Node, Reason: e.Text})
+		}
+	case c.New.Phase == trace.Done:
+		s.Finished = append(s.Finished, c.Node)
+	case c.Old.Phase == trace.Releasing && c.Node == s.subject && s.lostSince(c.Old.Since) && c.Old.Life == trace.Alive && e.Text == "":
+		f.Kind = FinishesRelease
+		s.add(e, f)
 	}
+}
+
+// lostSince reports whether the fault has dropped a request or reply at or after time t.
+func (s *scan) lostSince(t trace.Time) bool {
+	return slices.ContainsFunc(s.Facts, func(f Fact) bool {
+		return (f.Kind == RequestLost || f.Kind == ReplyLost) && s.fault.At.Add(f.After) >= t
+	})
 }

@@ -25,16 +25,36 @@ func (o *Outcome) Text() string {
 			clauses = nil
 		}
 	}
-	if len(o.Stale) > 0 && o.count(Overlaps) == 0 {
-		sentences = append(sentences, msg.N("end.stale", len(o.Stale), "who", o.names(o.Stale)))
+	switch sentences = append(sentences, o.ending()...); {
+	case len(sentences) > 0:
+		return i18n.JoinSentences(sentences...)
+	case !o.UsesLock && len(o.Running) == 0:
+		return msg.T("nothing.jobs")
+	case o.NoneAcquires:
+		return msg.T("nothing.anyway")
 	}
-	if len(o.Waiting) > 0 {
-		sentences = append(sentences, msg.N("end.waiting", len(o.Waiting), "who", o.names(o.Waiting)))
+	return msg.T("nothing")
+}
+
+// ending describes the clients at the end of the run, where that adds to the facts.
+func (o *Outcome) ending() (sentences []string) {
+	add := func(key string, nodes []trace.Node) {
+		if len(nodes) > 0 {
+			sentences = append(sentences, msg.N(key, len(nodes), "who", o.names(nodes)))
+		}
 	}
-	if len(sentences) == 0 {
-		return msg.T("nothing")
+	if failed := slices.Compact(slices.Sorted(slices.Values(o.Failed))); len(failed) > 1 { // the facts name only the first
+		add("end.failed", failed)
 	}
-	return i18n.JoinSentences(sentences...)
+	if o.count(Overlaps) == 0 {
+		add("end.stale", o.Stale)
+	}
+	add("end.waiting", o.Waiting)
+	if !o.UsesLock {
+		add("end.finished", o.Finished)
+		add("end.blocked", o.Blocked)
+	}
+	return sentences
 }
 
 // TooLarge returns the text that replaces the outcome of a run that is too large to preview.
@@ -58,14 +78,18 @@ func (o *Outcome) clause(f Fact) string {
 		return msg.T("fact.reconnects", "who", who)
 	case SessionExpires:
 		return msg.T("fact.session", "who", who)
+	case FormerSessionExpires:
+		return msg.T("fact.session.former", "who", who)
 	case LeaseExpires:
 		return msg.T("fact.lease", "who", who, "server", o.Trace.Name(f.Server))
 	case ZnodeDeleted:
-		return msg.T("fact.deleted", "znode", story.ShortName(f.Name))
+		return describeDeletion(f.Znodes)
 	case LearnsOfExpiry:
 		return msg.T("fact.learns", "who", who)
 	case Releases:
 		return msg.T("fact.releases", "who", who)
+	case FinishesRelease:
+		return msg.T("fact.released", "who", who)
 	case WritesLate:
 		return msg.T("fact.write.late", "who", who)
 	case WriteRejected:
@@ -76,10 +100,25 @@ func (o *Outcome) clause(f Fact) string {
 		return msg.T("fact.leads", "who", who)
 	case Promoted:
 		return msg.T("fact.promoted", "who", who)
+	case Reenters:
+		return msg.T("fact.reenters", "who", who, "lock", lock)
 	case Acquires:
 		return msg.T("fact.acquires", "who", who, "lock", lock)
 	}
 	return msg.N("fact.overlaps", len(f.Holders), "who", who, "lock", lock, "holders", o.names(f.Holders))
+}
+
+// describeDeletion names one or two deleted znodes, and counts more.
+func describeDeletion(paths []string) string {
+	const maxNamed = 2
+	if len(paths) > maxNamed {
+		return msg.T("fact.deleted.many", "n", len(paths))
+	}
+	var names []string
+	for _, path := range paths {
+		names = append(names, story.ShortName(path))
+	}
+	return msg.N("fact.deleted", len(names), "znode", i18n.List(names))
 }
 
 func describeRequest(who string, op trace.Op) string {
