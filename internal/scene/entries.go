@@ -19,7 +19,8 @@ func (b *builder) entry(path string) int {
 		return i
 	}
 	z := b.znode(path)
-	e := Entry{Path: path, Name: path, Label: msg.T(znodeLabels[z.Mode]), Missing: z.Mode == trace.NoZnode, Tied: z.Owner != 0}
+	e := Entry{Path: path, Name: path, Label: msg.T(znodeLabels[z.Mode]), Missing: z.Mode == trace.NoZnode, Tied: z.Owner != 0,
+		parent: z.Children > 0, key: b.hasKeys}
 	if !b.hasKeys {
 		e.Name, e.unowned = story.ShortName(path), !e.Tied
 	}
@@ -42,7 +43,7 @@ func (b *builder) connect(kind EdgeKind, n trace.Node, path string) *Entry {
 	e := &b.Entries[i]
 	if column, ok := b.column[n]; ok {
 		b.Edges = append(b.Edges, Edge{Kind: kind, Client: column, Entry: i})
-		if p := b.state.Procs[n]; kind == Watches && b.changesOnRelease(path) && (p.Waits() || p.Phase == trace.NotStarted) && p.Life == trace.Alive {
+		if kind == Watches && b.changesOnRelease(path) && b.canWake(&b.Clients[column]) {
 			b.Clients[column].Next = true
 		}
 	}
@@ -50,6 +51,12 @@ func (b *builder) connect(kind EdgeKind, n trace.Node, path string) *Entry {
 		e.Label = msg.T("entry.deleted")
 	}
 	return e
+}
+
+// canWake reports whether a notification would reach the client and end a wait.
+func (b *builder) canWake(c *Client) bool {
+	p := b.state.Procs[c.Node]
+	return (p.Waits() || p.Phase == trace.NotStarted) && p.Life == trace.Alive && !c.CutOff
 }
 
 // changesOnRelease reports whether releasing a lock would fire a watch on path. That is the case if path is a holder's
@@ -96,7 +103,7 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 	case c.Open:
 		e.Label = msg.T("entry.uncommitted")
 	case c.Of > 1:
-		e.partial = true
+		e.partial, e.crashedCopies = true, b.countCrashedCopies(c)
 		e.Label = msg.T("entry.quorum", "who", b.trace.Name(c.Owner), "has", c.Has, "of", c.Of)
 	case c.Ends == trace.Forever:
 		e.Label = msg.T("entry.forever")
@@ -106,6 +113,17 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 	if c.Ends != trace.Forever {
 		e.Timer = newTimer(c.Ends.Sub(b.state.At), b.leases[c.Name], true)
 	}
+}
+
+// countCrashedCopies returns the number of crashed masters that have the key of a claim.
+func (b *builder) countCrashedCopies(c view.Claim) (n int) {
+	for _, server := range view.Masters(b.state) {
+		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
+		if ok && b.state.Procs[server].Life == trace.Crashed && slices.Contains(b.trace.Owners(key), c.Owner) {
+			n++
+		}
+	}
+	return n
 }
 
 var watchScopes = map[trace.WatchKind]string{trace.ChildWatch: "children", trace.RecursiveWatch: "subtree"}

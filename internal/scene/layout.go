@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/service/traits"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 	"lockstep/trace/view"
 	"lockstep/zk"
 )
@@ -32,6 +33,7 @@ type Layout struct {
 	hasLock     bool                     // some client requests a lock
 	hasRecipe   bool                     // some client runs a recipe
 	contacts    map[trace.Node][]contact // the servers that each client turns to, in order
+	forced      map[int64]int            // the event at which a fault forces a session to expire, by session ID
 }
 
 // A contact is the first of a series of messages that a client sends to one server.
@@ -48,7 +50,8 @@ type position struct{ column, row int }
 // NewLayout returns the layout for t, based on the events recorded so far. It reads at most maxLayoutEvents events.
 func NewLayout(t *trace.Trace) *Layout {
 	l := &Layout{trace: t, column: map[trace.Node]int{}, private: map[string]position{},
-		contacts: map[trace.Node][]contact{}, leases: map[string]time.Duration{}, hasKeys: !traits.Of(t).Tree}
+		contacts: map[trace.Node][]contact{}, leases: map[string]time.Duration{}, forced: map[int64]int{},
+		hasKeys: !traits.Of(t).Tree}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {
 			l.column[trace.Node(n)] = len(l.clients)
@@ -89,11 +92,11 @@ type pathUsage struct {
 }
 
 // scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
-// l.leases, l.contacts, l.hasLock and l.hasRecipe.
+// l.leases, l.contacts, l.forced, l.hasLock and l.hasRecipe.
 func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
-	c := l.trace.Cursor()
+	c, sessions := l.trace.Cursor(), map[trace.Node]int64{}
 	for n := range min(l.trace.Len(), maxLayoutEvents) {
 		use := func(path string) *pathUsage {
 			if byPath[path] == nil {
@@ -104,6 +107,9 @@ func (l *Layout) scan() []*pathUsage {
 		}
 		e := c.At(n)
 		l.noteContact(&e)
+		if e.Kind == trace.Fault && e.Fault == fault.Expire {
+			l.forced[sessions[e.Node]] = n
+		}
 		for _, change := range e.Changes {
 			switch change := change.(type) {
 			case *trace.ZnodeChange:
@@ -116,6 +122,7 @@ func (l *Layout) scan() []*pathUsage {
 				u.directory = u.directory || !isLeaf(z)
 				u.creator, u.last = z.Maker, maxLayoutEvents
 			case *trace.ProcChange:
+				sessions[change.Node] = change.New.Session
 				l.hasLock = l.hasLock || change.New.Phase == trace.Acquiring
 				l.hasRecipe = l.hasRecipe || change.New.Phase != trace.NotStarted && change.New.Phase != trace.Idle
 			case *trace.WatchChange:

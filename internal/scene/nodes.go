@@ -88,10 +88,13 @@ func (b *builder) isQueued(n trace.Node) bool {
 }
 
 // sessionTimer returns the time until a session expires. It returns nil unless the session is open, its deadline is
-// known and a server can expire it.
+// known and a server can expire it. It also returns nil once a fault has overridden the deadline.
 func (b *builder) sessionTimer(id int64) *Timer {
 	s, servers := b.state.Sessions[id], b.view.Servers()
 	if s.State != trace.SessionOpen || s.Client == trace.NoNode || s.Deadline <= 0 || s.Deadline == trace.Forever || !servers.ExpiresSessions(b.state) {
+		return nil
+	}
+	if event, ok := b.forced[id]; ok && event < b.cursor.N() {
 		return nil
 	}
 	p := b.state.Procs[s.Client]
@@ -136,25 +139,28 @@ func (b *builder) serverRole(n trace.Node) trace.DutyKind {
 }
 
 // describeKeys returns a note that lists the owners of the keys on a server, or states that no key has an owner. The keys
-// of a crashed server are lost if none of them still counts as a claim.
+// of a crashed server are obsolete if none of them still counts as a claim, and lost if an owner still relies on one.
 func (b *builder) describeKeys(server trace.Node) (note, brief string) {
 	var owners []string
-	lost := b.state.Procs[server].Life == trace.Crashed
+	obsolete, held := b.state.Procs[server].Life == trace.Crashed, false
 	for at, key := range b.state.Keys {
 		if at.Server != server {
 			continue
 		}
 		for _, n := range b.trace.Owners(key) {
 			owners = append(owners, b.trace.Name(n))
-			lost = lost && !slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Name == at.Name && c.Owner == n })
+			held = held || b.state.Procs[n].IsHolder()
+			obsolete = obsolete && !slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Name == at.Name && c.Owner == n })
 		}
 	}
 	if len(owners) == 0 {
 		return msg.T("server.empty"), msg.T("server.empty")
 	}
 	key := "server.key"
-	if lost {
+	if obsolete && held {
 		key = "server.lost"
+	} else if obsolete {
+		key = "server.old"
 	}
 	slices.Sort(owners)
 	return msg.T(key, "who", i18n.List(slices.Compact(owners))), msg.T(key + ".short")

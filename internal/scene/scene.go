@@ -122,6 +122,10 @@ type Entry struct {
 	unowned bool // a znode that is not ephemeral, and so has a creator but no owner
 	partial bool // a key on independent masters, which a client can have on some of them without holding the lock
 	changed bool // in a tree, the step created, modified or deleted the znode
+	parent  bool // a znode that has children
+	key     bool // a key or row, not a znode
+
+	crashedCopies int // how many of the masters that the label counts have crashed
 }
 
 // EdgeKind is the relation of a client to an entry.

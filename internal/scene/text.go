@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/trace"
+	"lockstep/trace/view"
 )
 
 // maxNamedClients is the largest number of clients that a caption lists by name.
@@ -45,21 +46,8 @@ func (b *builder) headline() (text string, alarm bool) {
 		if !c.First || !e.Grants {
 			continue
 		}
-		who := b.trace.Name(c.Owner)
-		if crashed := b.state.Procs[c.Owner].Life == trace.Crashed; crashed && !e.Tied {
-			return msg.T("headline.orphan", "who", who, "entry", e.Name), true
-		} else if crashed && e.Timer != nil && e.Timer.Left > 0 {
-			return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
-		}
-		if outage := b.outage(); outage != "" && b.hasKeys && e.Timer != nil && e.Timer.Left == 0 {
-			return msg.T("headline.overdue", "who", who, "why", outage), false
-		}
-		if ring := b.view.Deadlock(c.Owner); ring != nil && b.outage() == "" {
-			names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
-			if b.Tree { // a watch does not prove that a client is blocked
-				return clientSentence("headline.cycle", names), len(names) > 1
-			}
-			return clientSentence("headline.deadlock", names), true
+		if text, alarm := b.claimProblem(c, e); text != "" {
+			return text, alarm
 		}
 	}
 	holders := b.clientNames(func(c *Client) bool { return c.State == Holding })
@@ -70,10 +58,50 @@ func (b *builder) headline() (text string, alarm bool) {
 		return cmp.Or(b.obstacle(), msg.T("headline.free")), false
 	case len(b.state.Holders()) == 0:
 		return clientSentence("headline.first", holders), false
-	case b.hasSeveralLocks():
-		return clientSentence("headline.several", holders), false
+	case !b.hasSeveralLocks():
+		return clientSentence("headline.held", holders), false
 	}
-	return clientSentence("headline.held", holders), false
+	if n := b.countLocks(b.state.Holders()[0]); len(holders) == 1 && n > 1 {
+		return msg.T("headline.multiple", "who", holders[0], "n", n), false
+	}
+	return clientSentence("headline.several", holders), false
+}
+
+// claimProblem describes why the owner of a granted claim, whose entry is e, cannot release it. It returns "" if there
+// is no such reason.
+func (b *builder) claimProblem(c view.Claim, e Entry) (text string, alarm bool) {
+	who, crashed, outage := b.trace.Name(c.Owner), b.state.Procs[c.Owner].Life == trace.Crashed, b.outage()
+	switch {
+	case crashed && !e.Tied && outage != "":
+		return msg.T("headline.orphan.outage", "who", who, "entry", e.Name, "why", outage), true
+	case crashed && !e.Tied:
+		return msg.T("headline.orphan", "who", who, "entry", e.Name), true
+	case crashed && e.Timer != nil && e.Timer.Left > 0:
+		return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
+	case outage != "" && b.hasKeys && e.Timer != nil && e.Timer.Left == 0:
+		return msg.T("headline.overdue", "who", who, "why", outage), false
+	}
+	// During an outage, a client may be waiting only for the servers, unless it watches another client's znode.
+	ring := b.view.Deadlock(c.Owner)
+	if ring == nil || outage != "" && slices.ContainsFunc(ring, func(n trace.Node) bool { return b.view.Wait(n).Way != view.Watches }) {
+		return "", false
+	}
+	names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
+	if b.Tree { // a watch does not prove that a client is blocked
+		return clientSentence("headline.cycle", names), len(names) > 1
+	}
+	return clientSentence("headline.deadlock", names), true
+}
+
+// countLocks returns the number of different locks that client n holds. Each part of a multi-lock counts as one.
+func (b *builder) countLocks(n trace.Node) int {
+	locks := map[string]bool{}
+	for _, c := range b.view.Claims() {
+		if c.Owner == n && c.First && b.state.Procs[n].Holds.Contains(b.trace.LockOf(c.Lock)) {
+			locks[c.Lock] = true
+		}
+	}
+	return len(locks)
 }
 
 // hasSeveralLocks reports whether the run has more than one lock. A multi-lock is declared as one, but has a queue for
@@ -94,17 +122,18 @@ func (b *builder) outlook() string {
 	default:
 		return obstacle
 	}
-	if names := b.clientNames(func(c *Client) bool { return c.Next }); len(names) > 0 {
-		if b.Alarm { // the holder may never release the lock
-			return clientSentence("outlook.waiting", names)
-		}
-		return clientSentence("outlook.next", names)
+	next := b.clientNames(func(c *Client) bool { return c.Next })
+	switch {
+	case len(next) == 0:
+		return ""
+	case b.Alarm: // the holder may never release the lock
+		return clientSentence("outlook.waiting", b.clientNames(func(c *Client) bool { return c.Next || b.state.Procs[c.Node].Waits() }))
 	}
-	return ""
+	return clientSentence("outlook.next", next)
 }
 
-// Text describes the scene in sentences, as an alternative to the picture. It describes at most eight entries and
-// counts the rest.
+// Text describes the scene in sentences, as an alternative to the picture. It describes the first eight entries and
+// the parents of the queues, and counts the rest.
 func (s *Scene) Text() string {
 	lines := []string{s.Headline, s.Outlook}
 	status := func(name string, facts ...string) {
@@ -118,36 +147,19 @@ func (s *Scene) Text() string {
 		}
 	}
 	const maxEntries = 8
-	for i, e := range s.Entries[:min(len(s.Entries), maxEntries)] {
+	more := 0
+	for i, e := range s.Entries {
+		if i >= maxEntries && (s.Tree || !e.parent) {
+			more++
+			continue
+		}
 		if s.Tree {
 			e.Name = e.Path
 		}
 		status(e.Name, e.Label)
-		for _, kind := range []EdgeKind{Owns, Watches, Suspended, Polls} {
-			var names []string
-			for _, edge := range s.Edges {
-				if edge.Entry == i && edge.Kind == kind {
-					names = append(names, s.Clients[edge.Client].Name)
-				}
-			}
-			key := "text." + string(kind)
-			switch {
-			case kind == Owns && e.unowned:
-				key = "text.created"
-			case kind == Owns && e.partial:
-				key = "text.claims"
-			}
-			if names = slices.Compact(names); len(names) > 0 {
-				lines = append(lines, clientSentence(key, names))
-			}
-		}
-		if e.Timer != nil && e.Timer.Left > 0 {
-			lines = append(lines, msg.T("text.timer", "time", e.Timer.Label))
-		} else if e.Timer != nil && !s.Tree { // a restarted ZooKeeper server renews every session
-			lines = append(lines, msg.T("text.timer.overdue"))
-		}
+		lines = append(lines, s.describeEntry(i)...)
 	}
-	if more := len(s.Entries) - maxEntries; more > 0 {
+	if more > 0 {
 		lines = append(lines, msg.N("text.more", more))
 	}
 	for _, server := range s.Servers {
@@ -164,6 +176,40 @@ func (s *Scene) Text() string {
 	}
 	lines = append(lines, msg.T("text.counts", "requests", s.Requests, "notifications", s.Notifications))
 	return i18n.JoinSentences(lines...)
+}
+
+// describeEntry returns sentences about the clients and the timer of entry i.
+func (s *Scene) describeEntry(i int) (lines []string) {
+	e := s.Entries[i]
+	for _, kind := range []EdgeKind{Owns, Watches, Suspended, Polls} {
+		var names []string
+		for _, edge := range s.Edges {
+			if edge.Entry == i && edge.Kind == kind {
+				names = append(names, s.Clients[edge.Client].Name)
+			}
+		}
+		key := "text." + string(kind)
+		switch {
+		case kind == Owns && e.unowned:
+			key = "text.created"
+		case kind == Owns && e.partial:
+			key = "text.claims"
+		case kind == Watches && e.key: // the trace does not record whether a server still has the subscription
+			key = "text.awaits"
+		}
+		if names = slices.Compact(names); len(names) > 0 {
+			lines = append(lines, clientSentence(key, names))
+		}
+	}
+	if e.crashedCopies > 0 {
+		lines = append(lines, msg.N("text.crashed", e.crashedCopies))
+	}
+	if e.Timer != nil && e.Timer.Left > 0 {
+		lines = append(lines, msg.T("text.timer", "time", e.Timer.Label))
+	} else if e.Timer != nil && !s.Tree { // a restarted ZooKeeper server renews every session
+		lines = append(lines, msg.T("text.timer.overdue"))
+	}
+	return lines
 }
 
 func isEmpty(s string) bool { return s == "" }

@@ -1,0 +1,48 @@
+package sweep
+
+import "testing"
+
+// Each experiment once displayed a headline or caption that its events did not support.
+func TestMisleadingCaptions(t *testing.T) {
+	checkStatements(t, []statementCase{
+		{"one holder of two locks", "two-locks", 0, "fixed=true", "c1 holds 2 locks", "HEADLINE: c1 holds a lock.\nNARRATION: c1 now holds"},
+		{"every waiter", "read-write-deadlock", 1, "close w1", "CAPTION: ann and w2 are waiting", "CAPTION: w2 is waiting"},
+		{"deadlock before an outage", "read-write-deadlock", 4, "pause zk", "HEADLINE: DEADLOCK", "HEADLINE: ann and w2 are waiting, and"},
+		{"orphan during an outage", "redis-expire", 6, "crash redis", "c1 has crashed, lock remains, and redis is unavailable", "only a client"},
+		{"deadline in the value", "redis-stale-lock", 3, "cut B", "only a client can delete lock", "and lock never expires"},
+		{"no subscription", "redisson-twice", 3, "crash redis", "c2 is waiting for it", "watches it"},
+		{"forced expiry", "second-try", 6, "expire c1", "c1 owns it. Requests", "expires in 6.79 s"},
+		{"parent of a long queue", "semaphore", 0, "n=8", "c8 owns it. /lock: persistent", "more entr"},
+		{"released key on a crashed replica", "failover", 15, "crash r3", "r3: crashed, old key: c3", "key lost: c3"},
+		{"key on a crashed master", "redlock", 9, "crash r1", "That count includes a crashed master", "crashed masters"},
+		{"partitioned waiter", "queue", 5, "cut c2", "c2: waiting, partitioned", "Next to wake: c2"},
+	})
+}
+
+// Each experiment once had a preview that suggested a wrong cause or outcome.
+func TestMisleadingPreviews(t *testing.T) {
+	checkStatements(t, []statementCase{
+		{"no lock", "barrier", 5, "delay c1 by 1s", "By the end, c1, c2, c3 and c4 finish", "acquires a lock"},
+		{"blocked barrier", "barrier", 2, "expire c1", "At the end, c2, c3 and c4 are waiting for a notification", "By the end"},
+		{"no acquisitions left", "redlock", 10, "jump clock r3 by 10s", "With or without this fault", "No client acquires"},
+		{"two deletions", "two-locks", 3, "pause c2", "left/lock-1 and right/lock-0 are deleted", "lock-1 is deleted"},
+		{"nested hold", "downgrade", 1, "close w2", "w1 acquires the lock again while holding it", "closed), w1 acquires the lock."},
+		{"previous session", "former-session", 6, "drop request c1", "s: c1's previous session expires", "s: c1's session expires"},
+		{"retried release", "missed-unlock", 3, "drop request c1", "c1 completes its release", "is lost. After 35"},
+		{"several failures", "two-locks", 1, "pause zk", "In all, c1 and c2 fail", "acquires /lock"},
+	})
+}
+
+// Each experiment once had a quiz or summary that its events did not support.
+func TestMisleadingLessonText(t *testing.T) {
+	checkStatements(t, []statementCase{
+		{"start without a session", "missed-unlock", 0, "fixed=true", "c2 waited for 8008 ms", "8011"},
+		{"start at time zero", "redlock-error", 0, "fixed=true", "c1 waited for 10 ms", "11 ms"},
+		{"idle worker", "failure-detector", 3, "close m", "The run ended with w2 idle", "did not finish"},
+		{"barrier after a fault", "barrier", 2, "drop reply c1", "3 of 4 clients passed the barrier", "acquired the lock"},
+		{"no waiter to wake", "semaphore", 0, "places=999", "unnecessary notifications 5", "unnecessary wakeups"},
+		{"disconnect in a partition", "table-connection", 0, "breaks=network", "not even a disconnect", "Neither side closes"},
+		{"predecessor already gone", "given-up", 0, "fixed=true", "c3 queued behind c2", "c3 watches c2's znode, so"},
+		{"reply that never arrives", "redlock-slow", 0, "fixed=true", "delayed reply is due", "reply reaches c1"},
+	})
+}
