@@ -56,7 +56,7 @@ script:
         present: w2 is still registered
         missing: w2 has disappeared
       answer: "= session.expired > 1 ? 'missing' : 'present'"
-      because: The server expires a session after {{timeout}} without a heartbeat, whatever the cause.
+      because: The server expires a session after at least {{timeout}} without a heartbeat, whatever the cause.
     when: w1.expired_ms >= 0 and w2.expired_ms < 0
   - wait: = pause
   - resume: w2

@@ -50,7 +50,7 @@ script:
         holds: it still holds the lock
         waits: it must wait
       answer: "= max_holders == 2 ? 'holds' : 'waits'"
-      because: An ephemeral znode belongs to a session, and c1 now has a new one. A recipe that checks only the znode's name misses the difference.
+      because: "{{orderly ? 'Closing the session deleted the old znode, so c1 joins the queue behind c2.' : \"An ephemeral znode belongs to a session, and c1 now has a new one. A recipe that checks only the znode's name misses the difference.\"}}"
     when: c1.crashed
     finally: "max_holders == (fixed or orderly ? 1 : 2)"
   - say: c1 restarts.

@@ -40,21 +40,21 @@ script:
   - say: "{{servers > 1 ? 'The lock is replicated on ' + string(servers) + ' servers, one of which is the leader. ' : ''}}c1 holds the lock, and the other clients are waiting."
     when: holders == ['c1'] and len(waiting) == n - 1
   - wait: 1s
-  - say: The leader crashes.
+  - say: "{{servers > 1 ? 'The leader crashes.' : 'The only server crashes.'}}"
   - crash: leader
   - until: c1 disconnected
   - say: c1 has lost its connection but not its session. It now tries to release the lock.
     when: c1.holds and c1.expired_ms < 0
   - release: c1
   - predict:
-      ask: Once there is a leader again, which client gets the lock next?
+      ask: "{{servers > 1 ? 'Once there is a leader again' : 'Once the server is back'}}, which client gets the lock next?"
       choices:
         none: no client
         c1: c1
         c2: c2
         c3: c3
       answer: "= len(acquired) > 1 ? acquired[1] : 'none'"
-      because: A majority of the servers has the queue on disk, so every client keeps its position.
+      because: "{{servers > 1 ? 'A majority of the servers' : 'The server'}} has the queue on disk, so every client keeps its position."
     when: len(acquired) == 1
     finally: len(acquired) > 1 and acquired[1] == 'c2'
   - wait: 500ms

@@ -109,7 +109,7 @@ func (e *End) jobOutcome() string {
 			key = "outcome.errored"
 		case p.Life == trace.Paused:
 			key = "outcome.jobs.paused"
-		case p.Waits():
+		case p.Waits() && p.WaitOn != "":
 			key = "outcome.jobs.waiting"
 		case p.Phase == trace.Idle:
 			key = "outcome.jobs.idle"

@@ -29,6 +29,8 @@ func TestMisleadingPreviews(t *testing.T) {
 		{"nested hold", "downgrade", 1, "close w2", "w1 acquires the lock again while holding it", "closed), w1 acquires the lock."},
 		{"previous session", "former-session", 6, "drop request c1", "s: c1's previous session expires", "s: c1's session expires"},
 		{"retried release", "missed-unlock", 3, "drop request c1", "c1 completes its release", "is lost. After 35"},
+		{"deadlock without the fault", "two-locks", 6, "jump clock c2 by 10s", "The same happens without this fault", "same order"},
+		{"expiry on several masters", "redlock-clock", 5, "cut c1", "c1's lease expires on r1 and r2", "expires on r1."},
 		{"several failures", "two-locks", 1, "pause zk", "In all, c1 and c2 fail", "acquires /lock"},
 	})
 }
@@ -39,6 +41,9 @@ func TestMisleadingLessonText(t *testing.T) {
 		{"start without a session", "missed-unlock", 0, "fixed=true", "c2 waited for 8008 ms", "8011"},
 		{"start at time zero", "redlock-error", 0, "fixed=true", "c1 waited for 10 ms", "11 ms"},
 		{"idle worker", "failure-detector", 3, "close m", "The run ended with w2 idle", "did not finish"},
+		{"polling reader", "write", 1, "delay zk3 by 1s", "c2 and c3 did not finish", "waiting for a notification"},
+		{"orderly restart", "former-session", 0, "orderly=true", "Closing the session deleted the old znode", "misses the difference"},
+		{"standalone server", "leader-failover", 0, "servers=1", "The only server crashes", "majority of the servers has the queue"},
 		{"barrier after a fault", "barrier", 2, "drop reply c1", "3 of 4 clients passed the barrier", "acquired the lock"},
 		{"no waiter to wake", "semaphore", 0, "places=999", "unnecessary notifications 5", "unnecessary wakeups"},
 		{"disconnect in a partition", "table-connection", 0, "breaks=network", "not even a disconnect", "Neither side closes"},

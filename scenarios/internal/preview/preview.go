@@ -23,7 +23,7 @@ const (
 	Reconnects                       // the subject is connected again
 	SessionExpires                   // the server expires the subject's session
 	FormerSessionExpires             // the server expires the session that the subject had before it restarted
-	LeaseExpires                     // the subject's key or row Name expires on Server
+	LeaseExpires                     // the subject's key or row Name expires on Servers
 	ZnodeDeleted                     // the subject's Znodes are deleted after its session has ended
 	LearnsOfExpiry                   // the subject learns that its session has expired
 	Releases                         // the subject calls release on lock Name
@@ -44,7 +44,7 @@ type Fact struct {
 	Event   int           // index in the trace
 	After   time.Duration // time since the fault
 	Node    trace.Node    // the client or server concerned
-	Server  trace.Node
+	Servers []trace.Node
 	Name    string
 	Op      trace.Op
 	Reason  string
@@ -65,13 +65,14 @@ type Outcome struct {
 	// In a run without locks, such as a barrier, the outcome is which jobs finish and which remain blocked.
 	UsesLock bool
 	Finished []trace.Node // clients that finish after the fault
-	Blocked  []trace.Node // clients that are waiting when the run ends
+	Blocked  []trace.Node // clients that are waiting for a notification when the run ends
 	Running  []trace.Node // the other clients that are still running their job when the run ends
 
-	// NoneAcquires is set if no client acquires a lock from here on, even in the run without the fault.
-	NoneAcquires bool
-	// Unchanged is set if the run without the fault has the same facts and the same acquisitions at the same times.
+	// Unchanged is set if the run without the fault has the same facts and the same acquisitions at the same times, and
+	// ends in the same way.
 	Unchanged bool
+
+	acquisitions []acquisition
 }
 
 // maxLaterFaults limits the number of LaterFault facts in an outcome.
@@ -88,13 +89,16 @@ func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
 		start.subject = append(holders, trace.NoNode)[0]
 	}
 	branch := start.run(t, at+1)
-	if original != nil && usesLock {
-		other := start.run(original, at)
-		branch.NoneAcquires = len(branch.acquisitions)+len(other.acquisitions) == 0
-		branch.Unchanged = !branch.NoneAcquires && slices.Equal(branch.acquisitions, other.acquisitions) && slices.EqualFunc(branch.Facts, other.Facts, sameFact) &&
-			slices.Equal(branch.Waiting, other.Waiting) && slices.Equal(branch.Stale, other.Stale)
-	}
+	branch.Unchanged = original != nil && branch.equal(&start.run(original, at).Outcome)
 	return &branch.Outcome
+}
+
+func (o *Outcome) equal(other *Outcome) bool {
+	ending := func(o *Outcome) [][]trace.Node {
+		return [][]trace.Node{o.Waiting, o.Stale, o.Failed, slices.Sorted(slices.Values(o.Finished)), o.Blocked, o.Running}
+	}
+	return slices.Equal(o.acquisitions, other.acquisitions) && slices.EqualFunc(o.Facts, other.Facts, sameFact) &&
+		slices.EqualFunc(ending(o), ending(other), slices.Equal)
 }
 
 func sameFact(a, b Fact) bool { return a.Kind == b.Kind && a.Node == b.Node && a.After == b.After }
@@ -102,9 +106,8 @@ func sameFact(a, b Fact) bool { return a.Kind == b.Kind && a.Node == b.Node && a
 // A scan collects the outcome of a fault in one pass over the events.
 type scan struct {
 	Outcome
-	fault        trace.Event
-	subject      trace.Node
-	acquisitions []acquisition
+	fault   trace.Event
+	subject trace.Node
 }
 
 type acquisition struct {
@@ -128,9 +131,9 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 		if p.Phase == trace.Acquiring && p.Life != trace.Crashed {
 			s.Waiting = append(s.Waiting, trace.Node(i))
 		}
-		if p.Waits() {
+		if running := p.Phase == trace.Running && p.Life != trace.Crashed; running && p.Waits() && p.WaitOn != "" {
 			s.Blocked = append(s.Blocked, trace.Node(i))
-		} else if p.Phase == trace.Running && p.Life != trace.Crashed {
+		} else if running {
 			s.Running = append(s.Running, trace.Node(i))
 		}
 		if end.Stale(trace.Node(i)) {
@@ -172,7 +175,7 @@ func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
 	case e.Kind == trace.Expired && e.Peer == s.subject && e.Key == "":
 		s.add(e, Fact{Kind: expiryKind(e, c.State().Procs[s.subject]), Node: s.subject})
 	case e.Kind == trace.Expired && e.Peer == s.subject:
-		s.add(e, Fact{Kind: LeaseExpires, Node: s.subject, Server: e.Node, Name: e.Key})
+		s.addLeaseExpiry(e)
 	case e.Kind != trace.Lost:
 	case s.fault.Fault == fault.DropRequest && e.Msg.Class == trace.Request && e.Peer == s.subject:
 		s.add(e, Fact{Kind: RequestLost, Node: s.subject, Op: e.Msg.Op})
@@ -189,6 +192,16 @@ func expiryKind(e *trace.Event, p trace.Proc) Kind {
 		}
 	}
 	return SessionExpires
+}
+
+// addLeaseExpiry records the expiry of a key or row. Servers on which it expires at the same displayed time share a
+// fact.
+func (s *scan) addLeaseExpiry(e *trace.Event) {
+	s.add(e, Fact{Kind: LeaseExpires, Node: s.subject, Name: e.Key})
+	f := &s.Facts[slices.IndexFunc(s.Facts, func(f Fact) bool { return f.Kind == LeaseExpires })]
+	if formatDelay(f.After) == formatDelay(e.At.Sub(s.fault.At)) && !slices.Contains(f.Servers, e.Node) {
+		f.Servers = append(f.Servers, e.Node)
+	}
 }
 
 // addDeletion records the deletion of a znode. The znodes that one event deletes share a fact.
@@ -259,7 +272,7 @@ func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 		if c.Node != s.subject || s.count(LearnsOfExpiry) == 0 {
 			s.add(e, Fact{Kind: Fails, Node: c.Node, Reason: e.Text})
 		}
-	case c.New.Phase == trace.Done:
+	case c.New.Phase == trace.Done && !s.UsesLock:
 		s.Finished = append(s.Finished, c.Node)
 	case c.Old.Phase == trace.Releasing && c.Node == s.subject && s.lostSince(c.Old.Since) && c.Old.Life == trace.Alive && e.Text == "":
 		f.Kind = FinishesRelease

@@ -14,7 +14,7 @@ var msg = i18n.Area("branch")
 
 // Text describes the outcome in the display language. Facts with the same rounded time share a sentence.
 func (o *Outcome) Text() string {
-	if o.Unchanged {
+	if o.Unchanged && len(o.acquisitions) > 0 {
 		return msg.T("unchanged")
 	}
 	var sentences, clauses []string
@@ -26,11 +26,13 @@ func (o *Outcome) Text() string {
 		}
 	}
 	switch sentences = append(sentences, o.ending()...); {
+	case len(sentences) > 0 && o.Unchanged:
+		return i18n.JoinSentences(append(sentences, msg.T("anyway"))...)
 	case len(sentences) > 0:
 		return i18n.JoinSentences(sentences...)
 	case !o.UsesLock && len(o.Running) == 0:
 		return msg.T("nothing.jobs")
-	case o.NoneAcquires:
+	case o.UsesLock && o.Unchanged:
 		return msg.T("nothing.anyway")
 	}
 	return msg.T("nothing")
@@ -81,7 +83,7 @@ func (o *Outcome) clause(f Fact) string {
 	case FormerSessionExpires:
 		return msg.T("fact.session.former", "who", who)
 	case LeaseExpires:
-		return msg.T("fact.lease", "who", who, "server", o.Trace.Name(f.Server))
+		return msg.T("fact.lease", "who", who, "server", o.list(f.Servers))
 	case ZnodeDeleted:
 		return describeDeletion(f.Znodes)
 	case LearnsOfExpiry:
@@ -134,6 +136,11 @@ func (o *Outcome) names(nodes []trace.Node) string {
 	if len(nodes) > maxNamed {
 		return msg.T("clients", "n", len(nodes))
 	}
+	return o.list(nodes)
+}
+
+// list names all the nodes, in node order.
+func (o *Outcome) list(nodes []trace.Node) string {
 	var names []string
 	for _, n := range slices.Sorted(slices.Values(nodes)) {
 		names = append(names, o.Trace.Name(n))
