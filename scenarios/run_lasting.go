@@ -114,7 +114,7 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 		r.skip(s)
 		r.pc++
 		return nil, true, nil
-	case s.Kind == Inject && r.canPerform(s):
+	case s.Kind == Inject && !s.Fault.Kind.IsRecovery() && r.canPerform(s):
 		r.announceFault()
 		return nil, false, nil
 	case s.Kind == Until && s.Until.State == Holds:

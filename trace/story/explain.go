@@ -72,7 +72,11 @@ func (t Teller) reasons(c *trace.Cursor, from int, earlier []trace.Event) Reason
 		x.explainPendingExpiries()
 	}
 	if len(x.sentences) == 0 {
-		return Reasons{{x.format("nothing"), 0}}
+		key := "nothing"
+		if slices.ContainsFunc(events, func(e trace.Event) bool { return !e.Kind.HasMsg() || !e.Msg.Class.Heartbeat() || e.Kind == trace.Lost }) {
+			key = "nothing.mixed"
+		}
+		return Reasons{{x.format(key), 0}}
 	}
 	return x.sentences
 }

@@ -22,6 +22,7 @@ type command struct {
 // A result is the outcome of a command on one server.
 type result struct {
 	server      trace.Node
+	sendEvent   int  // index of the event in which the client sent the request, or 0 if that preceded the step
 	handleEvent int  // index of the event in which the server handled the request, or -1
 	replyEvent  int  // index of the reply's Recv event, or of its Send event if it has not arrived; 0 if not sent
 	received    bool // the client has received the reply
@@ -129,14 +130,6 @@ func (k *keyExplainer) commandFor(client trace.Node, request *trace.Event) *comm
 	return cmd
 }
 
-// sentAt returns the time at which the message of e was sent.
-func (k *keyExplainer) sentAt(e *trace.Event) trace.Time {
-	if e.Kind == trace.Send || e.Cause < 0 {
-		return e.At
-	}
-	return k.cursor.At(e.Cause).At
-}
-
 // addEarlierResults adds to cmd the results that masters returned before the step began.
 func (k *keyExplainer) addEarlierResults(cmd *command) {
 	var earlier []trace.Event
@@ -186,6 +179,8 @@ func (cmd *command) record(e *trace.Event, server trace.Node, request int) {
 	switch res := cmd.results[i]; {
 	case e.Kind == trace.Lost:
 		res.lost = true
+	case e.Kind == trace.Send && e.Peer == server:
+		res.sendEvent = e.N
 	case e.Kind == trace.Recv && e.Node == server:
 		res.handleEvent = e.N
 	case e.Msg.Class == trace.Reply:

@@ -16,6 +16,7 @@ type keyExplainer struct {
 	*explainer
 	masters  []trace.Node
 	commands []*command
+	earlier  []trace.Event         // events before firstEvent that the step also explains
 	history  *trace.Cursor         // cursor for looking up earlier states; see keyBefore
 	hangups  map[[2]trace.Node]int // index of the latest event that closed a connection, by sender and receiver
 	// firstRepeater is the process whose retry or renewal starts the step; see [trace.Msg].Again. That attempt is
@@ -34,7 +35,7 @@ const maxScannedEvents = 30_000
 
 // explainKeys implements [Teller.Reasons] for locks on Redis or a database.
 func (x *explainer) explainKeys(from int, earlier []trace.Event) Reasons {
-	k := &keyExplainer{explainer: x, masters: view.Masters(x.state), firstRepeater: trace.NoNode,
+	k := &keyExplainer{explainer: x, masters: view.Masters(x.state), earlier: earlier, firstRepeater: trace.NoNode,
 		hangups: map[[2]trace.Node]int{}, failedRetries: map[trace.Node]bool{}, renewals: map[trace.Node]bool{}}
 	var events []trace.Event
 	for n := from; n < min(x.cursor.N(), from+maxScannedEvents) && len(events) < maxEvents; n++ {
@@ -71,6 +72,11 @@ func (x *explainer) explainKeys(from int, earlier []trace.Event) Reasons {
 		k.explainIdle()
 	}
 	return k.sentences
+}
+
+// precedesStep reports whether the event with index n belongs to an earlier step, as far as its explanation is concerned.
+func (k *keyExplainer) precedesStep(n int) bool {
+	return n < k.firstEvent && !slices.ContainsFunc(k.earlier, func(e trace.Event) bool { return e.N == n })
 }
 
 // explainEvent explains one event, or records it for a later sentence.

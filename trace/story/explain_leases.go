@@ -89,6 +89,8 @@ func (k *keyExplainer) explainRemainingLease(n trace.Node, crashed bool) {
 	}
 	key := "redis.stays"
 	switch {
+	case claim.Open && k.countRunning(k.masters) == 0: // the transaction may already be lost
+		return
 	case claim.Open:
 		key += ".open"
 	case claim.Ends == trace.Forever:
@@ -106,7 +108,9 @@ func (k *keyExplainer) explainRemainingLease(n trace.Node, crashed bool) {
 func (k *keyExplainer) explainStaleHolders() {
 	for _, v := range k.violations {
 		for _, n := range v.Believers {
-			if !k.view.HasLock(n) {
+			// A client that has just set its key on a former master never had the lock, so it has not lost it.
+			neverHeld := len(k.masters) == 1 && k.cursor.At(v.Event).Node == n
+			if !k.view.HasLock(n) && !neverHeld {
 				k.add(causeWeight, "redis.unaware", "who", k.name(n))
 			}
 		}
@@ -123,7 +127,7 @@ func (k *keyExplainer) explainIdle() {
 	}
 	for _, n := range k.serversWithRole(trace.Replica) {
 		if len(k.sentences) == 0 && k.receivedFullCopy(n) {
-			k.add(0, k.plural("redis.copied", 1), "who", k.name(n), "master", k.name(k.role(n).Of))
+			k.add(0, "redis.resynchronized", "who", k.name(n), "master", k.name(k.role(n).Of))
 		}
 	}
 	if len(k.sentences) == 0 {

@@ -23,8 +23,9 @@ func (x *explainer) explainReceive(e *trace.Event) {
 		x.explainNodeExists(e)
 	case len(x.writeExplained) > 0 && x.writeExplained[origin(x.cursor, *e).N]:
 	case isWrite(m) && m.Err == "" && x.isLate(e):
-		request := origin(x.cursor, *e)
-		x.add(6, "late", "who", who, "what", x.teller.Message(x.cursor, &request))
+		x.explainLateReply(e, 6)
+	case isWrite(m) && m.Err == "" && x.notifiedEarlier(e):
+		x.explainLateReply(e, minorWeight)
 	case m.Op == trace.Multi && m.Err == "":
 		x.add(6, "multi", "who", who, "operations", origin(x.cursor, *e).Msg.Text)
 	case m.Err != "" && (m.Op != trace.Exists || m.Err != "NoNode"):
@@ -48,6 +49,12 @@ func (x *explainer) explainReceive(e *trace.Event) {
 	default:
 		x.add(minorWeight, "arrives", "who", who, "what", x.teller.Message(x.cursor, e))
 	}
+}
+
+// explainLateReply explains the reply to a write that took effect earlier.
+func (x *explainer) explainLateReply(e *trace.Event, weight int) {
+	request := origin(x.cursor, *e)
+	x.add(weight, "late", "who", x.name(e.Node), "what", x.teller.Message(x.cursor, &request))
 }
 
 // explainErrorReply explains a reply that reports an error.
@@ -82,6 +89,41 @@ func (x *explainer) isLate(reply *trace.Event) bool {
 		return true
 	}
 	return slices.ContainsFunc(landmarksIn(x.cursor, reply.Cause, reply.N), func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })
+}
+
+// notifiedEarlier reports whether the request that a reply answers notified a client in an earlier step. That step
+// has already explained the write.
+func (x *explainer) notifiedEarlier(reply *trace.Event) bool {
+	request := origin(x.cursor, *reply)
+	if request.N+1 >= x.firstEvent {
+		return false
+	}
+	next := x.cursor.At(request.N + 1)
+	return next.Msg.Class == trace.Notice && next.Cause == request.N
+}
+
+// sentAt returns the time at which the message of e was sent.
+func (x *explainer) sentAt(e *trace.Event) trace.Time {
+	if e.Kind == trace.Send || e.Cause < 0 {
+		return e.At
+	}
+	return x.cursor.At(e.Cause).At
+}
+
+// isInFlight reports whether the message sent in the event with the given index is still in transit at the end of the step.
+func (x *explainer) isInFlight(send int) bool {
+	_, ok := x.state.InFlight[send]
+	return ok
+}
+
+// replyArrives reports whether the client receives the reply to a request within the step, which must be a short one.
+func (x *explainer) replyArrives(request *trace.Event) bool {
+	for n := request.N + 1; n < x.cursor.N(); n++ {
+		if e := x.cursor.At(n); e.Kind == trace.Recv && e.Msg.Class == trace.Reply && origin(x.cursor, e).N == request.N {
+			return true
+		}
+	}
+	return false
 }
 
 // explainNodeExists explains why a create request fails with NodeExists.
@@ -193,7 +235,9 @@ func (x *explainer) explainSend(e *trace.Event) {
 		x.add(minorWeight, "sends.event", "who", x.name(e.Peer), "what", what)
 	case x.isServer(e.Node) && m.Class == trace.Reply && x.explainFromReply(e):
 	case x.isServer(e.Node) && m.Class == trace.Reply:
-		x.add(minorWeight, "sends.reply", "who", x.name(e.Peer), "what", what)
+		if x.isInFlight(e.N) {
+			x.add(minorWeight, "sends.reply", "who", x.name(e.Peer), "what", what)
+		}
 	case m.Class == trace.Request:
 		key := "asks." + m.Op.String()
 		if _, ok := x.teller.Catalogue["why."+key]; !ok {
@@ -201,6 +245,9 @@ func (x *explainer) explainSend(e *trace.Event) {
 		}
 		if m.Watch {
 			key = x.variant(key, ".watch")
+		}
+		if x.isInFlight(e.N) {
+			key = x.variant(key, ".pending")
 		}
 		weight := minorWeight
 		if m.Op == trace.Sync { // a "sync" request is always deliberate, so it is worth mentioning
@@ -231,7 +278,9 @@ func (x *explainer) explainRequest(e *trace.Event) {
 	case x.servers.Replicated() && m.Class == trace.Request:
 		x.add(minorWeight, "reads", "server", x.name(e.Node), "who", x.name(e.Peer), "what", what)
 	case m.Class == trace.Request:
-		x.add(minorWeight, "serves", "who", x.name(e.Peer), "what", what)
+		if !x.replyArrives(e) {
+			x.add(minorWeight, "serves", "who", x.name(e.Peer), "what", what)
+		}
 	default:
 		x.add(minorWeight-1, "arrives", "who", x.name(e.Node), "what", what)
 	}

@@ -52,7 +52,7 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 	args = []string{"server", server, "text", res.text, "what", cmd.Text}
 	old := k.keyBefore(res.server, cmd.Path, res.handleEvent)
 	switch {
-	case res.lost:
+	case res.lost, !res.received && res.sendEvent > 0 && k.hangups[[2]trace.Node{cmd.client, res.server}] > res.sendEvent:
 		return 4, "silent", args
 	case res.handleEvent < 0:
 		return minorWeight - 1, "sent", args
@@ -63,11 +63,13 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 		return k.pendingOutcome(cmd, res, old, args)
 	}
 	switch reply := k.cursor.At(res.replyEvent); {
-	case reply.Cause < k.firstEvent && k.isLate(&reply): // a reply sent in this step is explained at its sending
+	case k.precedesStep(reply.Cause) && k.isLate(&reply): // a reply sent in this step is explained at its sending
 		if res.text != "" && k.isGeneric(cmd, res, old) {
 			return 5, "late.text", args
 		}
 		return 6, "late", args
+	case k.precedesStep(reply.Cause) && k.notifiedEarlier(&reply):
+		return minorWeight, "late", args
 	case k.isGeneric(cmd, res, old):
 		return k.genericOutcome(cmd, res, args)
 	case isAcquire(cmd.Aim):
@@ -155,7 +157,7 @@ func (k *keyExplainer) pendingOutcome(cmd *command, res *result, old trace.Key, 
 func (k *keyExplainer) acquireOutcome(cmd *command, res *result, old trace.Key, args []string) (int, string, []string) {
 	key := "takes"
 	if cmd.Aim == trace.TakeReentrant {
-		key = "enters"
+		key = "enters" + goneSuffix(old)
 	}
 	if res.err == "" {
 		for _, n := range k.serversWithRole(trace.Replica) {
@@ -187,6 +189,9 @@ func (k *keyExplainer) acquireOutcome(cmd *command, res *result, old trace.Key, 
 	case blocked || k.triesOtherCommand(cmd, res):
 		return 6, "takes.refused", args
 	case k.state.Procs[cmd.client].WaitOn != "" && k.service.Channels:
+		if k.followsSubscription(res) {
+			return 6, "takes.not.waits.subscribed", args
+		}
 		return 6, "takes.not.waits", args
 	case k.nextAction(cmd.client, res.replyEvent) == ".SUBSCRIBE":
 		return 6, "takes.not.listens", args
@@ -198,6 +203,12 @@ func (k *keyExplainer) acquireOutcome(cmd *command, res *result, old trace.Key, 
 		return 6, "takes.not.dead", args
 	}
 	return 6, "takes.not", args
+}
+
+// followsSubscription reports whether the client sent the request of res as soon as it had subscribed to a channel.
+func (k *keyExplainer) followsSubscription(res *result) bool {
+	sent := k.cursor.At(k.cursor.At(res.handleEvent).Cause)
+	return sent.Cause >= 0 && k.cursor.At(sent.Cause).Msg.Aim == trace.Subscribe
 }
 
 // quorumOutcome describes the results of a command that was sent to several masters.

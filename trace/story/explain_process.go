@@ -1,6 +1,7 @@
 package story
 
 import (
+	"fmt"
 	"slices"
 
 	"lockstep/internal/i18n"
@@ -153,7 +154,11 @@ func (x *explainer) explainViolations() {
 				x.add(causeWeight, "violation.unaware", "who", x.name(n))
 			}
 		}
-		x.add(violationWeight, "violation", "names", List(nodeNames(x.cursor, v.Believers)))
+		key, permits := "violation", x.cursor.Trace().Places[x.state.Procs[v.Believers[0]].Part.Lock]
+		if permits > 1 && len(v.Believers) > permits {
+			key = "violation.permits"
+		}
+		x.add(violationWeight, key, "names", List(nodeNames(x.cursor, v.Believers)), "permits", fmt.Sprint(permits))
 	}
 }
 

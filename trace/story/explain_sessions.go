@@ -7,6 +7,7 @@ import (
 
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/view"
 )
 
 // This file explains faults and the session expiries that they cause.
@@ -72,6 +73,8 @@ func (x *explainer) faultKey(e *trace.Event, preferred ...string) string {
 		return x.variant(key, ".link")
 	case x.isServer(e.Node):
 		return x.variant(key, ".server")
+	case e.Fault == fault.Pause && x.state.Sessions[x.state.Procs[e.Node].Session].State != trace.SessionOpen:
+		return key + ".idle"
 	case x.state.Procs[e.Node].Holds == "":
 		return x.variant(key, ".free")
 	}
@@ -129,12 +132,31 @@ func (x *explainer) explainDeadline(n trace.Node, s trace.Session) {
 		key = "deadline.unknown"
 	}
 	sentences := []string{x.format(key, "who", x.name(n), "at", x.clockTime(s.Deadline), "timeout", x.teller.Seconds(timeout))}
-	if c := x.view.ClaimOf(n); c != nil && c.Ends == trace.Forever {
+	if count := x.countEphemerals(x.state.Procs[n].Session); count > 0 {
+		sentences = append(sentences, x.format(x.plural("deadline.ephemeral", count)))
+	} else if c := x.persistentClaim(n); c != nil {
 		sentences = append(sentences, x.format("deadline.persistent"))
-	} else if c != nil {
-		sentences = append(sentences, x.format("deadline.ephemeral"))
 	}
 	x.addText(7, sentences...)
+}
+
+// countEphemerals returns the number of ephemeral znodes that a session owns.
+func (x *explainer) countEphemerals(session int64) int {
+	count := 0
+	for key, z := range x.state.Znodes {
+		if key.Server == x.server && z.Mode == trace.EphemeralZnode && z.Owner == session {
+			count++
+		}
+	}
+	return count
+}
+
+// persistentClaim returns process n's claim on a lock if it is a persistent znode, and nil otherwise.
+func (x *explainer) persistentClaim(n trace.Node) *view.Claim {
+	if c := x.view.ClaimOf(n); c != nil && c.Ends == trace.Forever && x.state.Procs[n].Part.Lock != "" {
+		return c
+	}
+	return nil
 }
 
 // clockTime formats a moment of the run. Unlike a countdown, it reads the same from the start and the end of a step.
@@ -192,7 +214,7 @@ func (x *explainer) explainExpiry(e *trace.Event) {
 	case len(deleted) > 0:
 		x.add(8, "expired.told", args...)
 	default:
-		if c := x.view.ClaimOf(e.Peer); c != nil && c.Ends == trace.Forever {
+		if x.persistentClaim(e.Peer) != nil {
 			x.add(8, "expired.stays", args...)
 		}
 	}

@@ -18,7 +18,11 @@ func (x *explainer) explainChanges(e, request *trace.Event) bool {
 	args := []string{"who", x.name(request.Peer), "base", ShortName(m.Path), "names", List(nodeNames(x.cursor, notified)), "count", fmt.Sprint(len(notified))}
 	switch {
 	case m.Class == trace.Close && len(deleted) > 0:
-		x.add(6, "closed.gone", append(args, "gone", List(deleted))...)
+		key := "closed.gone"
+		if e.At.Sub(x.sentAt(request)) >= lateReplyDelay {
+			key += ".late"
+		}
+		x.add(6, key, append(args, "gone", List(deleted))...)
 	case m.Op == trace.Delete && len(deleted) > 0:
 		key := "fires"
 		switch list := x.firedWatches[trace.Parent(m.Path)] || len(x.view.Watchers(trace.Parent(m.Path), true)) > 0; {
@@ -135,8 +139,10 @@ func (x *explainer) inRelevantTree(e *trace.Event, z *trace.ZnodeChange) bool {
 // deletedZnodes returns the display names of the znodes that e deletes.
 func (x *explainer) deletedZnodes(e *trace.Event) []string {
 	changes := slices.Clone(e.Changes)
-	// An expiry deletes znodes one by one. Those that follow a notification are recorded in the event that sends it.
-	for n := e.N + 1; e.Kind == trace.Expired && n < x.cursor.N() && x.cursor.At(n).Cause == e.N; n++ {
+	// The end of a session deletes znodes one by one. Those that follow a notification are recorded in the event that
+	// sends it.
+	mayEndSession := e.Kind == trace.Expired || e.Msg.Class == trace.Close || committedZxid(e) != 0
+	for n := e.N + 1; mayEndSession && n < x.cursor.N() && x.cursor.At(n).Cause == e.N; n++ {
 		changes = append(changes, x.cursor.At(n).Changes...)
 	}
 	var paths []string
@@ -184,9 +190,15 @@ func endsWait(e *trace.Event) bool {
 	})
 }
 
+// wakesReceiver reports whether the watch event e reaches a client that is waiting for it. Recorded clients report no
+// waits, so they always count as waiting.
+func (x *explainer) wakesReceiver(e *trace.Event) bool {
+	return endsWait(e) || x.state.Procs[e.Node].Phase == trace.NotStarted
+}
+
 // explainWakeup explains how a client reacts to a watch event. A client that is no longer waiting ignores it.
 func (x *explainer) explainWakeup(e *trace.Event) {
-	if !endsWait(e) && x.state.Procs[e.Node].Phase != trace.NotStarted { // recorded clients report no waits, so they always count as waiting
+	if !x.wakesReceiver(e) {
 		x.add(minorWeight+1, "told", "who", x.name(e.Node), "what", x.teller.Message(x.cursor, e))
 		return
 	}
@@ -202,8 +214,8 @@ func (x *explainer) explainWakeup(e *trace.Event) {
 	x.addToGroup(e.Node, x.actionKey(key, e.Node, e.N), "base", ShortName(e.Msg.Path)).wakeups = x.countWakeups(e)
 }
 
-// countWakeups returns the number of watch events that were sent for the same change as notice. It returns 1 if the
-// change is unknown.
+// countWakeups returns the number of waiting clients that are sent a watch event for the same change as notice. It
+// returns 1 if the change is unknown.
 func (x *explainer) countWakeups(notice *trace.Event) int {
 	if notice.Cause < 0 {
 		return 1
@@ -215,7 +227,7 @@ func (x *explainer) countWakeups(notice *trace.Event) int {
 	if n, known := x.wakeupCounts[change]; known {
 		return n
 	}
-	n, first := 0, change+1
+	sent, first := map[int]bool{}, change+1 // by the index of the sending
 	commit := x.cursor.At(change)
 	zxid := committedZxid(&commit)
 	if zxid != 0 { // other servers notify their clients at about the same time
@@ -223,19 +235,23 @@ func (x *explainer) countWakeups(notice *trace.Event) int {
 	}
 	for at := first; at < min(x.cursor.N(), notice.N+maxShortStepEvents) && at <= change+maxEvents; at++ {
 		e := x.cursor.At(at)
-		if e.Kind != trace.Send || e.Msg.Class != trace.Notice || e.Cause < 0 {
-			continue
-		}
-		if e.Cause == change {
-			n++
-		} else if zxid != 0 { // avoid this lookup if possible: a distant event takes about 100 times as long to read
+		switch {
+		case e.Msg.Class != trace.Notice || e.Cause < 0:
+		case e.Kind != trace.Send:
+			if !x.wakesReceiver(&e) {
+				delete(sent, e.Cause)
+			}
+		case x.isInFlight(at) && !x.state.Procs[e.Peer].Waiting:
+		case e.Cause == change:
+			sent[at] = true
+		case zxid != 0: // avoid this lookup if possible: a distant event takes about 100 times as long to read
 			if cause := x.cursor.At(e.Cause); committedZxid(&cause) == zxid {
-				n++
+				sent[at] = true
 			}
 		}
 	}
-	x.wakeupCounts[change] = n
-	return n
+	x.wakeupCounts[change] = len(sent)
+	return len(sent)
 }
 
 // describeOtherWakeups returns a sentence saying that n other clients were also woken, or "" if there are none.

@@ -149,7 +149,7 @@ func activeNodes(c *trace.Cursor, from int) map[trace.Node]bool {
 
 // outsideWrites returns the events in the range [from, detailFrom) that result from writes which the step would not
 // mention otherwise, such as an operator's deletion of a znode. It leaves out the writes of the repeaters, and of the
-// users of a lock that act later in the step.
+// users of a lock that act later in the step, unless they delete another client's key.
 func outsideWrites(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) []trace.Event {
 	if from = max(from, detailFrom-maxEvents); from == detailFrom {
 		return nil
@@ -167,7 +167,8 @@ func outsideWrites(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node
 			continue
 		}
 		request := origin(c, e)
-		if changesData && request.N >= from && request.Kind == trace.Recv && request.Msg.Class != trace.Peer && !request.Msg.Again && isOutsider(request.Peer) {
+		if changesData && request.N >= from && request.Kind == trace.Recv && request.Msg.Class != trace.Peer && !request.Msg.Again &&
+			(isOutsider(request.Peer) || deletesKeyOfOther(&e, request.Peer)) {
 			writes[request.N] = true
 		}
 		if writes[request.N] {
@@ -175,6 +176,14 @@ func outsideWrites(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node
 		}
 	}
 	return events
+}
+
+// deletesKeyOfOther reports whether e deletes a key that belongs to a client other than the given one.
+func deletesKeyOfOther(e *trace.Event, client trace.Node) bool {
+	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
+		k, ok := change.(*trace.KeyChange)
+		return ok && k.New.Kind == trace.NoKey && k.Old.Owner != trace.NoNode && k.Old.Owner != client
+	})
 }
 
 // isDataChange reports whether change affects a znode, a key or a row.

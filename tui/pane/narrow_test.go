@@ -161,7 +161,7 @@ func TestExplanationCoversViolation(t *testing.T) {
 // While a session is timing out and nothing else happens, the explanation gives the time left.
 func TestExplanationReportsTimeUntilExpiry(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"crash-ephemeral": "c1 has crashed. Its session will expire in ",
+		"crash-ephemeral": "c1 has crashed. Its session is due to expire in ",
 		"session-expiry":  "c1's session will expire in ",
 	} {
 		m := firstMoment(t, uitest.Record(t, lesson), func(m *pane.Moment) bool {
