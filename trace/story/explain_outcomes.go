@@ -72,6 +72,13 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 		return minorWeight, "late", args
 	case k.isGeneric(cmd, res, old):
 		return k.genericOutcome(cmd, res, args)
+	}
+	return k.purposeOutcome(cmd, res, old, args)
+}
+
+// purposeOutcome describes an answered command in terms of its purpose, given the key as it was before the command.
+func (k *keyExplainer) purposeOutcome(cmd *command, res *result, old trace.Key, args []string) (int, string, []string) {
+	switch {
 	case isAcquire(cmd.Aim):
 		return k.acquireOutcome(cmd, res, old, args)
 	case cmd.Aim == trace.SetTTL:
