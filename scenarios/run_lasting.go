@@ -188,7 +188,7 @@ func (r *runner) mustSkip(s *Step) bool {
 	return false
 }
 
-// announceFault narrates that the next fault is the script's rather than the user's.
+// announceFault narrates that the next fault is the script's rather than the user's. A recovery is not announced.
 func (r *runner) announceFault() {
 	s := &Step{Kind: Say, Text: branchText.English().T("scripted")}
 	r.do(s, func() error { r.backend.Say(s.Text); return nil })
