@@ -109,7 +109,7 @@ func (m *Model) applyFilter() {
 		return
 	}
 	for i, e := range m.entries {
-		if m.learningPath > 0 && !slices.Contains(m.LearningPath().Lessons, e.lesson) {
+		if m.learningPath > 0 && !slices.Contains(m.LearningPath().Items(), e.lesson) {
 			continue
 		}
 		if e == previous {
@@ -127,7 +127,7 @@ func (m *Model) showMatches(query string) {
 		m.entries[i].question, m.visible = match.Question, append(m.visible, i)
 	}
 	for i, e := range m.entries {
-		texts := append([]string{e.chapter}, e.scenario.Questions...)
+		texts := append([]string{e.chapter, e.lesson}, e.scenario.Questions...)
 		if e.claim == nil {
 			texts = append(texts, e.scenario.Text)
 		}

@@ -90,7 +90,7 @@ func (m *Model) lines() []string {
 func (m *Model) header() string {
 	lessons, label := scenarios.Names(), ""
 	if lp := m.LearningPath(); lp != nil {
-		lessons, label = lp.Lessons, i18n.WithLabel(i18n.Text(lp.Title), "")
+		lessons, label = lp.Items(), i18n.WithLabel(i18n.Text(lp.Title), "")
 	}
 	right := label + messages.T("count", "done", strconv.Itoa(m.countFinished(lessons)), "all", strconv.Itoa(len(lessons))) + " "
 	left := " " + m.look.Paint(look.Title, messages.T("name"))

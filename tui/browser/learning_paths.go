@@ -37,14 +37,12 @@ func (m *Model) selectPath(n int) {
 	m.selectUnfinished(0)
 }
 
-// LearningPath returns the selected learning path, or nil if there is none. Its Lessons include its activities.
+// LearningPath returns the selected learning path, or nil if there is none.
 func (m *Model) LearningPath() *scenarios.LearningPath {
 	if m.learningPath == 0 {
 		return nil
 	}
-	path := scenarios.Ways[m.learningPath-1]
-	path.Lessons, path.Activities = path.Items(), nil
-	return &path
+	return &scenarios.Ways[m.learningPath-1]
 }
 
 // countFinished returns the number of the given lessons that the user has finished.

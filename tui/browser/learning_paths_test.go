@@ -47,3 +47,14 @@ func TestLearningPathOrder(t *testing.T) {
 		}
 	}
 }
+
+// Callers pass the selected path's Lessons to scenarios.Lesson, so they must not include activities.
+func TestSelectedPathListsOnlyLessons(t *testing.T) {
+	m := newBrowser(t, Options{}, 80, 24)
+	for i, want := range scenarios.Ways {
+		m.selectPath(i + 1)
+		if got := m.LearningPath().Lessons; !slices.Equal(got, want.Lessons) || len(m.visible) != len(want.Items()) {
+			t.Errorf("%s has the lessons %q and shows %d entries; want %q and %d", want.Title, got, len(m.visible), want.Lessons, len(want.Items()))
+		}
+	}
+}
