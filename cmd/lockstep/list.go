@@ -1,8 +1,10 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,20 +19,26 @@ func newListCmd() *cobra.Command {
 	query := ""
 	cmd := &cobra.Command{
 		Use:   "list",
-		Short: "List the lessons",
+		Short: "List the lessons, tasks and challenges",
 		Example: `  lockstep list
   lockstep list --find "why is my ephemeral node still there?"`,
 		Args: requireNoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return listLessons(cmd.OutOrStdout(), query) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return listLessons(cmd.Context(), cmd.OutOrStdout(), query)
+		},
 	}
-	cmd.Flags().StringVar(&query, "find", "", "list the lessons that match a question or a few `words`, best first")
+	cmd.Flags().StringVar(&query, "find", "", "list what matches a question or a few `words`, best first")
 	return cmd
 }
 
-// listLessons prints the lessons by chapter or, given a query, the lessons and claims that match it.
-func listLessons(w io.Writer, query string) error {
+// listLessons prints the lessons and activities by chapter or, given a query, those that match it.
+func listLessons(ctx context.Context, w io.Writer, query string) error {
+	activities, err := scenarios.Activities(ctx)
+	if err != nil {
+		return err
+	}
 	if strings.TrimSpace(query) != "" {
-		return printMatches(w, query)
+		return printMatches(w, query, activities)
 	}
 	chapter := ""
 	for _, name := range scenarios.Names() {
@@ -47,7 +55,24 @@ func listLessons(w io.Writer, query string) error {
 		}
 		printListEntry(w, s)
 	}
-	return nil
+	_, err = io.WriteString(w, "\n"+strings.Join(activityChapters(activities), "\n"))
+	return err
+}
+
+// activityChapters returns the text of each chapter that has one of the activities. It shows each as the command that
+// starts it. These lines are not indented, because scripts take the first word of an indented line for a lesson's name.
+func activityChapters(activities []scenarios.Activity) (chapters []string) {
+	width := 0
+	for _, a := range activities {
+		width = max(width, len(a.About.Name()))
+	}
+	for i, a := range activities {
+		if i == 0 || a.About.Chapter != activities[i-1].About.Chapter {
+			chapters = append(chapters, i18n.Text(a.About.Chapter)+"\n")
+		}
+		chapters[len(chapters)-1] += fmt.Sprintf("$ %s %-*s  %s\n", invocation(), width, a.About.Name(), i18n.Text(a.About.Title))
+	}
+	return chapters
 }
 
 // nameWidth is the width of the column of lesson names.
@@ -57,8 +82,9 @@ func printListEntry(w io.Writer, s *scenarios.Scenario) {
 	fmt.Fprintf(w, "  %-*s %s %s\n", nameWidth, s.Name(), cells.Pad(i18n.Text(s.Title), 46), i18n.JoinItems(s.DisplayTags()...))
 }
 
-// printMatches prints the lessons that match a query, best first, and then the claims that contain all of its words.
-func printMatches(w io.Writer, query string) error {
+// printMatches prints the lessons that match a query, best first, and then the activities and claims that contain all
+// of its words.
+func printMatches(w io.Writer, query string, activities []scenarios.Activity) error {
 	matches := scenarios.Search(query)
 	for _, match := range matches {
 		s, err := scenarios.Lesson(match.Lesson)
@@ -80,16 +106,18 @@ func printMatches(w io.Writer, query string) error {
 			statements = append(statements, i18n.Text(c.Says))
 		}
 	}
+	sections := activityChapters(slices.DeleteFunc(activities, func(a scenarios.Activity) bool { return !a.Matches(query) }))
+	if len(statements) > 0 {
+		sections = append(sections, fmt.Sprintf("%s\n  %s\n", i18n.Display.T("list.claims"), strings.Join(statements, "\n  ")))
+	}
 	switch {
-	case len(statements) == 0 && len(matches) == 0:
+	case len(sections) == 0 && len(matches) == 0:
 		return fmt.Errorf("--find %q: no lessons match; run lockstep list to see them all", query)
-	case len(statements) == 0:
-		return nil
-	case len(matches) > 0:
+	case len(sections) > 0 && len(matches) > 0:
 		fmt.Fprintln(w)
 	}
-	fmt.Fprintf(w, "%s\n  %s\n", i18n.Display.T("list.claims"), strings.Join(statements, "\n  "))
-	return nil
+	_, err = io.WriteString(w, strings.Join(sections, "\n"))
+	return err
 }
 
 // completeScenarios completes lesson names and file paths.

@@ -45,7 +45,7 @@ The check and locks commands describe their own exit statuses.`,
 			if tui.CheckTerminal() == nil {
 				return browse(cmd, &screen)
 			}
-			if err := listLessons(cmd.OutOrStdout(), ""); err != nil {
+			if err := listLessons(cmd.Context(), cmd.OutOrStdout(), ""); err != nil {
 				return err
 			}
 			cmd.Println()

@@ -83,7 +83,7 @@ func New(opts Options) (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(m.addShellActivities(), m.addChallenges()); err != nil {
+	if err := m.addActivities(); err != nil {
 		return nil, err
 	}
 	m.entries = append(m.entries, claimList...)
