@@ -38,7 +38,9 @@ const cleanupTimeout = 5 * time.Second
 func (w *World) cleanup() error {
 	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
-	return w.cluster().Remove(ctx, string(w.chroot))
+	cluster := w.cluster()
+	cluster.Dialer = cluster.Dialer.WithDigests(w.clientDigests)
+	return cluster.Remove(ctx, string(w.chroot))
 }
 
 // Remove calls [Cluster.Remove] without TLS or credentials.
@@ -54,7 +56,10 @@ func (c Cluster) Remove(ctx context.Context, znode string) error {
 	}
 	sess, err := c.dialAny(ctx, "removing "+znode, nil)
 	if err == nil {
-		err = removeTree(ctx, sess, znode)
+		if err = removeTree(ctx, sess, znode); errors.Is(err, zk.ErrNoAuth) {
+			openTree(sess, znode)
+			err = removeTree(ctx, sess, znode)
+		}
 		sess.Close()
 	}
 	if err != nil {
@@ -63,28 +68,47 @@ func (c Cluster) Remove(ctx context.Context, znode string) error {
 	return nil
 }
 
+// openTree removes the access restrictions from a znode and its descendants, as far as their ACLs allow.
+func openTree(sess *zkclient.Session, path string) {
+	sess.Do(&zk.SetACLRequest{Path: path, ACL: zk.OpenACL, Version: zk.AnyVersion})
+	children, _ := listChildren(sess, path)
+	for _, child := range children {
+		openTree(sess, zk.Join(path, child))
+	}
+}
+
+func listChildren(sess *zkclient.Session, path string) ([]string, error) {
+	_, reply, err := sess.Do(&zk.GetChildrenRequest{Path: path})
+	if err != nil {
+		return nil, fmt.Errorf("listing %s: %w", path, err)
+	}
+	return reply.(*zk.ChildrenReply).Children, nil
+}
+
 // removeTree deletes a znode and all its descendants. It retries if the znode is not empty, because a request that was
 // sent before the run ended may still create a child.
 func removeTree(ctx context.Context, sess *zkclient.Session, path string) error {
 	for {
-		_, reply, err := sess.Do(&zk.GetChildrenRequest{Path: path})
-		if errors.Is(err, zk.ErrNoNode) {
+		children, listErr := listChildren(sess, path)
+		if errors.Is(listErr, zk.ErrNoNode) {
 			return nil
 		}
-		if err != nil {
-			return fmt.Errorf("listing %s: %w", path, err)
+		if listErr != nil && !errors.Is(listErr, zk.ErrNoAuth) { // an unreadable znode can still be deleted if it is empty
+			return listErr
 		}
-		for _, child := range reply.(*zk.ChildrenReply).Children {
+		for _, child := range children {
 			if err := removeTree(ctx, sess, zk.Join(path, child)); err != nil {
 				return err
 			}
 		}
-		_, _, err = sess.Do(&zk.DeleteRequest{Path: path, Version: -1})
+		_, _, err := sess.Do(&zk.DeleteRequest{Path: path, Version: -1})
 		switch {
 		case err == nil, errors.Is(err, zk.ErrNoNode):
 			return nil
 		case !errors.Is(err, zk.ErrNotEmpty):
 			return fmt.Errorf("deleting %s: %w", path, err)
+		case listErr != nil:
+			return listErr
 		case ctx.Err() != nil:
 			return fmt.Errorf("deleting %s: %w after repeated attempts", path, err)
 		}

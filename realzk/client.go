@@ -306,6 +306,9 @@ func (c *client) AddAuth(scheme string, auth []byte) error {
 		if err == nil {
 			c.world.rt.Mu.Lock()
 			c.authCount++
+			if scheme == "digest" {
+				c.world.clientDigests = append(c.world.clientDigests, auth)
+			}
 			c.world.rt.Mu.Unlock()
 		}
 		return err

@@ -38,6 +38,9 @@ func newObserver(w *World) *observer {
 		dirs: map[string]*directory{}, listCond: sync.NewCond(&w.rt.Mu)}
 }
 
+// seesDeletion reports whether the observer watches the parent of a znode. An ACL may prevent that.
+func (o *observer) seesDeletion(path string) bool { return o.dirs[zk.Parent(path)] != nil }
+
 // watch starts observing a directory.
 func (o *observer) watch(dir string) {
 	if o.dirs[dir] == nil {
@@ -156,7 +159,7 @@ func (o *observer) serve(ctx context.Context, sess *zkclient.Session) {
 		hdr, reply, err := sess.Do(&zk.GetChildrenRequest{Path: o.world.chroot.resolve(dir), Watch: true, WantStat: true})
 		o.world.rt.Mu.Lock()
 		switch {
-		case errors.Is(err, zk.ErrNoNode):
+		case errors.Is(err, zk.ErrNoNode), errors.Is(err, zk.ErrNoAuth):
 			delete(o.dirs, dir)
 		case err != nil:
 			o.world.rt.Mu.Unlock()

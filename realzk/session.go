@@ -2,6 +2,7 @@ package realzk
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"lockstep/internal/zkclient"
@@ -137,8 +138,8 @@ func (s *session) timing() zk.Timing {
 const ExpiryProbeDelay = 500 * time.Millisecond
 
 // watchForExpiry detects the expiry of an abandoned session, whose process has crashed or has closed it while
-// disconnected. If the session has ephemeral znodes, the observer sees their deletion. Otherwise a server is probed
-// once the session should have expired.
+// disconnected. If the session has ephemeral znodes, the observer usually sees their deletion. Otherwise a server is
+// probed once the session should have expired.
 func (w *World) watchForExpiry(s *session) {
 	if s == nil || s.ended {
 		return
@@ -154,7 +155,7 @@ func (w *World) watchForExpiry(s *session) {
 				return
 			}
 			w.rt.Mu.Lock()
-			done := s.ended || len(w.tree.OwnedBy(s.id)) > 0 || s.conn.serverOpen
+			done := s.ended || slices.ContainsFunc(w.tree.OwnedBy(s.id), w.observer.seesDeletion) || s.conn.serverOpen
 			req := zk.ConnectRequest{Timeout: int32(s.timeout.Milliseconds()), Session: s.id, Password: s.password}
 			addr := w.runningAddr(s.conn.server)
 			w.rt.Mu.Unlock()

@@ -95,6 +95,7 @@ type World struct {
 	serverFaulted bool            // a fault was injected into a server or a link between servers
 	maxJitter     time.Duration   // worst scheduling delay; see measureJitter
 	deferredDirs  map[string]bool // directories with a deletion attributed to a pending request
+	clientDigests [][]byte        // credentials that clients have added, which the cleanup may need
 
 	disabledCommands map[string]bool // four-letter commands that a server did not allow
 }

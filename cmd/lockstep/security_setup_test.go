@@ -167,6 +167,12 @@ func startSecuredServer(t *testing.T, d *zkclient.Dialer, settings string) strin
 	return addr
 }
 
+// digestHash returns the hash of user:password as a digest ACL has it.
+func digestHash(credentials string) string {
+	sum := sha1.Sum([]byte(credentials))
+	return base64.StdEncoding.EncodeToString(sum[:])
+}
+
 // holdProtectedLock creates the chroot /app and a held lock in it, which only alice may access.
 func holdProtectedLock(t *testing.T, d *zkclient.Dialer, addr string) *zkclient.Session {
 	s, err := d.Dial(t.Context(), addr, zk.ConnectRequest{Timeout: 600_000}, nil)
@@ -174,8 +180,7 @@ func holdProtectedLock(t *testing.T, d *zkclient.Dialer, addr string) *zkclient.
 		t.Fatal(err)
 	}
 	t.Cleanup(s.Disconnect)
-	sum := sha1.Sum([]byte("alice:" + password))
-	acl := []zk.ACL{{Perms: zk.PermAll, Scheme: "digest", ID: "alice:" + base64.StdEncoding.EncodeToString(sum[:])}}
+	acl := []zk.ACL{{Perms: zk.PermAll, Scheme: "digest", ID: "alice:" + digestHash("alice:"+password)}}
 	for _, req := range []zk.Request{
 		zk.NewCreate("/app", nil, zk.Persistent, acl, 0),
 		zk.NewCreate("/app/orders", nil, zk.Persistent, acl, 0),

@@ -69,6 +69,11 @@ func (c *credentials) checkFile(t *testing.T, path string) {
 // wanted texts and no secret.
 func (c *credentials) run(t *testing.T, line string, status int, want ...string) string {
 	t.Helper()
+	return c.runWithInput(t, line, "", status, want...)
+}
+
+func (c *credentials) runWithInput(t *testing.T, line, input string, status int, want ...string) string {
+	t.Helper()
 	args := strings.Split(line, " ")
 	auth := ""
 	if value, ok := strings.CutPrefix(args[0], authEnvVar+"="); ok {
@@ -77,6 +82,7 @@ func (c *credentials) run(t *testing.T, line string, status int, want ...string)
 	var out bytes.Buffer
 	cmd := programCommand(t, args...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.Env = c.dir, &out, &out, append(os.Environ(), authEnvVar+"="+auth)
+	cmd.Stdin = strings.NewReader(input)
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -144,7 +150,26 @@ func (c *credentials) checkAccepted(t *testing.T, admin *zkclient.Session, flags
 	for _, name := range []string{"run.trace", "run.cast", "run.html", "record.trace", "record.html", "play.trace"} {
 		c.checkFile(t, filepath.Join(c.dir, name))
 	}
-	c.checkSweeper(t, admin, target)
+	c.checkShell(t, target)
+	c.checkSweeper(t, admin, target) // also checks that the shell removed its znodes
+}
+
+// checkShell checks that the shell's sessions have the credentials, and that it copes with ACLs that exclude Lockstep's
+// own sessions.
+func (c *credentials) checkShell(t *testing.T, target string) {
+	input := strings.Join([]string{
+		"connect", "whoami",
+		"create /unreadable x world:anyone:w",
+		"create /readonly x world:anyone:ra", "setAcl /readonly world:anyone:cra", "create /readonly/a",
+		"addauth digest bob:" + wrongPassword,
+		"create /bob x digest:bob:" + digestHash("bob:"+wrongPassword) + ":cdrw", "create -e /bob/e", "create /bob/p",
+		"c2: ls /bob", "expire c1", "save shell.trace",
+	}, "\n")
+	out := c.runWithInput(t, "shell --on "+target, input, 0, "\ndigest: alice\n", "Insufficient permission : /bob", "/bob/e was deleted")
+	if strings.Contains(out, "could not remove") {
+		t.Errorf("the shell left znodes behind:\n%s", out)
+	}
+	c.checkFile(t, filepath.Join(c.dir, "shell.trace"))
 }
 
 // checkSweeper kills a run, and checks that its sweeper can delete the znodes without a secret on its command line.
@@ -190,6 +215,7 @@ func TestDigestACL(t *testing.T) {
 	c.run(t, authEnvVar+"=alice:"+password+" run queue --quiet --on zk://"+addr+"/app", 0)
 	c.checkRejected(t, addr+"/app", "--auth-file wrong-auth", "password is wrong", sessionCommands...)
 	c.checkRejected(t, addr+"/app", "", "the ACL of /app denies access; for a digest ACL, use --auth-file", "run queue --on")
+	c.checkRejected(t, addr+"/app", "--auth-file wrong-auth", "password is wrong", "shell --on")
 	c.checkRejected(t, addr+"/missing", "", "/missing does not exist", "run queue --on")
 	c.checkRejected(t, addr, "--tls", "the port expects plaintext", allCommands...)
 }

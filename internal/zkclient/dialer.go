@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"slices"
 	"time"
 
 	"lockstep/zk"
@@ -42,6 +43,16 @@ func (d *Dialer) Security() Security {
 		return Security{}
 	}
 	return d.security
+}
+
+// WithDigests returns a dialer like d that also sends the given digest credentials.
+func (d *Dialer) WithDigests(digests [][]byte) *Dialer {
+	var extended Dialer
+	if d != nil {
+		extended = *d
+	}
+	extended.security.Digests = slices.Concat(extended.security.Digests, digests)
+	return &extended
 }
 
 // UsesTLS reports whether the dialer connects with TLS.
