@@ -21,5 +21,12 @@ func (c *client) reconnect(p *sim.Proc) {
 	c.Start(p)
 }
 
-// Do sends a request that [zk.Client] has no method for, such as whoAmI. The request must not set a watch.
-func (s *Session) Do(r zk.Request) (zk.Reply, error) { return s.sendRare(r, 0) }
+// Do sends a request that [zk.Client] has no method for, such as whoAmI. The request must not set a one-time watch,
+// and the events of a persistent one appear only in the trace.
+func (s *Session) Do(r zk.Request) (zk.Reply, error) {
+	if r, ok := r.(*zk.AddWatchRequest); ok {
+		_, err := s.AddWatch(r.Path, r.Mode)
+		return nil, err
+	}
+	return s.sendRare(r, 0)
+}

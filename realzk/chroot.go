@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/zk"
+	"lockstep/zk/wire"
 )
 
 // chroot is the znode under which a run keeps all its znodes. Processes see paths relative to it.
@@ -29,26 +30,38 @@ func (c chroot) strip(path string) string {
 	return path
 }
 
-func (c chroot) stripAll(paths []string) {
-	for i := range paths {
-		paths[i] = c.strip(paths[i])
-	}
+// stripRequest removes the chroot from the paths of a decoded request.
+func (c chroot) stripRequest(r zk.Request) { mapPaths(r, c.strip) }
+
+// encode returns the body of the frame for a request whose paths are relative to the chroot. It modifies r temporarily.
+func (c chroot) encode(xid int32, r zk.Request) []byte {
+	mapPaths(r, c.resolve)
+	defer c.stripRequest(r)
+	return wire.AppendRequest(nil, xid, r)
 }
 
-// stripRequest removes the chroot from the paths of a decoded request.
-func (c chroot) stripRequest(r zk.Request) {
+// mapPaths replaces each path in a request with the result of f.
+func mapPaths(r zk.Request, f func(string) string) {
 	if path := zk.PathOf(r); path != nil {
-		*path = c.strip(*path)
+		*path = f(*path)
 	}
 	switch r := r.(type) {
 	case *zk.MultiRequest:
 		for _, op := range r.Ops {
-			c.stripRequest(op)
+			mapPaths(op, f)
 		}
+	case *zk.GetEphemeralsRequest:
+		r.Prefix = f(r.Prefix)
 	case *zk.SetWatchesRequest:
-		c.stripAll(r.Data)
-		c.stripAll(r.Exist)
-		c.stripAll(r.Child)
+		for _, paths := range watchLists(r) {
+			mapAll(*paths, f)
+		}
+	}
+}
+
+func mapAll(paths []string, f func(string) string) {
+	for i := range paths {
+		paths[i] = f(paths[i])
 	}
 }
 
@@ -59,6 +72,8 @@ func (c chroot) stripReply(r zk.Reply) {
 		r.Path = c.strip(r.Path)
 	case *zk.SyncReply:
 		r.Path = c.strip(r.Path)
+	case *zk.EphemeralsReply:
+		mapAll(r.Paths, c.strip)
 	case *zk.MultiReply:
 		for i := range r.Results {
 			c.stripReply(r.Results[i].Reply)

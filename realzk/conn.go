@@ -56,6 +56,8 @@ type conn struct {
 
 	watches     *zkinfer.Watches // watches that the server holds for this connection
 	noticeEvent int              // number of the trace event for the last watch notification's arrival, or -1
+	lastZxid    int64            // highest zxid in the server's replies
+	awaitedZxid int64            // see flushEvents
 }
 
 // message is a frame or a hangup in flight.
@@ -163,6 +165,10 @@ func (cn *conn) handleClientFrame(body []byte) {
 		req = &zk.UnknownRequest{} // let the server reject it
 	}
 	cn.world.chroot.stripRequest(req)
+	if r, ok := req.(*zk.SetWatchesRequest); ok { // the library also lists the watches that have been removed
+		cn.client.pendingWatches.restrict(r)
+		m.frame = wire.AppendFrame(nil, cn.world.chroot.encode(xid, r))
+	}
 	m.request = &pendingRequest{Request: zkinfer.Request{Xid: xid, Req: req, At: -1}}
 	m.msg = zktrace.Request(req)
 	cause := cn.client.cause
@@ -314,6 +320,9 @@ func (cn *conn) handleServerFrame(body []byte) error {
 	if err != nil {
 		return err
 	}
+	if hdr.Xid != zk.XidEvent {
+		cn.lastZxid = max(cn.lastZxid, hdr.Zxid)
+	}
 	m := message{frame: wire.AppendFrame(nil, body)}
 	switch hdr.Xid {
 	case zk.XidEvent:
@@ -362,6 +371,7 @@ func (cn *conn) handleReply(m message, hdr zk.Header, body []byte) error {
 	cn.haltIfDisabled(pending.Req.Op(), hdr.Err)
 	cn.watches.HandleReply(pending.Req, hdr)
 	cn.applyReply(pending.Request, hdr, reply)
+	cn.world.flushEvents(hdr.Zxid)
 	if m.msg.Class == trace.Reply && cn.member.TakeDrop(cn.world.servers[cn.server].Node, fault.DropReply) {
 		cn.recordLostDown(m)
 		cn.reset()

@@ -139,11 +139,14 @@ func (cn *conn) deliverDown(m message) {
 func (c *client) deliverReply(m message, n int) {
 	if k := m.request.call; k != nil {
 		k.recvEvent, k.reply, k.err = n, m.reply, m.err
+		if m.err == zk.OK {
+			c.noteWatchRequest(m.request.Req)
+		}
 		return
 	}
 	switch req := m.request.Req.(type) {
 	case *zk.SetWatchesRequest:
-		c.pendingWatches -= len(req.Data) + len(req.Exist) + len(req.Child)
+		c.pendingWatches.subtract(req)
 	case *zk.AuthRequest:
 		c.pendingAuths--
 	}

@@ -128,5 +128,6 @@ func (c *client) forceExpiry(faultEvent int) error {
 		return fmt.Errorf("expiring the session on %s: %w", addr, w.explainDropped(addr, err))
 	}
 	s.expire(zxid)
+	w.flushEvents(zxid)
 	return nil
 }

@@ -1,6 +1,7 @@
 package realzk
 
 import (
+	"cmp"
 	"time"
 
 	"lockstep/internal/real/netfault"
@@ -89,7 +90,8 @@ func (cn *conn) eventCause(e zk.Event) int {
 // knownCause returns the number of the trace event that caused a watch event, if the recorded traffic explains it. For
 // a deletion that the traffic does not explain, it infers a cause with explainDeletion.
 func (cn *conn) knownCause(e zk.Event) (cause int, found bool) {
-	cause, found = cn.world.tree.FindCause(e, cn.watches.ZxidFor(e), cn.world.pendingRequests)
+	since := cmp.Or(cn.watches.ZxidFor(e), cn.lastZxid) // a persistent watch has reported all changes up to the last reply
+	cause, found = cn.world.tree.FindCause(e, since, cn.world.pendingRequests)
 	if !found && e.Type == zk.EventDeleted {
 		return cn.world.explainDeletion(e.Path), true
 	}

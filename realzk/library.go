@@ -50,10 +50,12 @@ type client struct {
 	activeCalls    int          // number of library calls that have not returned
 	heldTasks      []*live.Task // tasks waiting until they may send a request
 	watches        []*watch
-	authCount      int // number of credentials that the library resends on every connection
-	pendingAuths   int // number of resent credentials not yet acknowledged
-	pendingWatches int // number of watches that setWatches has not yet restored
-	cause          int // number of the trace event to record as the cause of the library's internal requests, or -1
+	persistent     map[string]trace.WatchKind // persistent watches by path
+	rawRequests    int32                      // number of requests sent by Do
+	authCount      int                        // number of credentials that the library resends on every connection
+	pendingAuths   int                        // number of resent credentials not yet acknowledged
+	pendingWatches watchSet                   // watches that setWatches has not yet restored
+	cause          int                        // number of the trace event to record as the cause of the library's internal requests, or -1
 
 	lost, disconnected *live.Source
 
@@ -102,6 +104,7 @@ func (h *hostProvider) Next() (string, bool) {
 // Connect opens a process's session.
 func (svc service) Connect(p *live.Process) error {
 	c := &client{process: p, member: svc.members[p.Node.Index], world: svc.World, state: zk.StateDisconnected, lastServer: trace.NoNode, cause: -1,
+		persistent:   map[string]trace.WatchKind{},
 		lost:         &live.Source{Process: p, Text: "the end of the session"},
 		disconnected: &live.Source{Process: p, Text: "the connection to break"},
 	}
@@ -139,7 +142,7 @@ func (c *client) dial(_, index string, timeout time.Duration) (net.Conn, error) 
 		c.member.Cond.Wait()
 	}
 	c.pollWatches(c.cause)
-	c.pendingWatches = c.distinctWatches()
+	c.pendingWatches = c.allWatches()
 	c.pendingAuths = c.authCount
 	if deadline := time.Now().Add(timeout); c.member.Link(c.world.servers[i].Node).Cut && !c.stopped() {
 		c.recordLostConnect(i)
@@ -230,12 +233,13 @@ func (c *client) handleConnected() {
 	c.session = c.conn.session.id
 	c.setState(zk.StateConnected)
 	c.disconnected.Reset()
+	c.restorePersistent()
 	c.maybeReady(c.cause)
 }
 
 // maybeReady releases the held requests once all credentials and watches have been restored.
 func (c *client) maybeReady(cause int) {
-	if c.state != zk.StateConnected || c.ready || c.pendingAuths > 0 || c.pendingWatches > 0 {
+	if c.state != zk.StateConnected || c.ready || c.pendingAuths > 0 || len(c.pendingWatches) > 0 {
 		return
 	}
 	c.ready = true
@@ -333,17 +337,4 @@ func (c *client) pollWatch(w *watch, cause int) bool {
 	default:
 		return false
 	}
-}
-
-// distinctWatches returns the number of watches that the library's setWatches request will list after a reconnect.
-func (c *client) distinctWatches() int {
-	type key struct {
-		path string
-		kind trace.WatchKind
-	}
-	distinct := map[key]bool{}
-	for _, w := range c.watches {
-		distinct[key{w.Path, w.kind}] = true
-	}
-	return len(distinct)
 }

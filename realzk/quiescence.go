@@ -73,12 +73,12 @@ func (cn *conn) awaitsReply() bool {
 }
 
 // eventDue reports whether the server still owes this connection a watch event, because a watched znode is known to
-// have changed.
+// have changed, or may owe one for a persistent watch.
 func (cn *conn) eventDue() bool {
 	for key, zxid := range cn.watches.Active() {
-		if cn.world.tree.ChangedSince(key, zxid) {
+		if key.Kind <= trace.ChildWatch && cn.world.tree.ChangedSince(key, zxid) {
 			return true
 		}
 	}
-	return false
+	return cn.lastZxid < cn.awaitedZxid && cn.responsive()
 }

@@ -159,14 +159,10 @@ func (t *Terminal) addAuth(a arguments) error {
 }
 
 func (t *Terminal) whoAmI(arguments) error {
-	c, ok := t.client.(requester)
-	if !ok {
-		return errUnsupported
-	}
 	if err := t.checkConnected(""); err != nil {
 		return err
 	}
-	reply, err := c.Do(&zk.WhoAmIRequest{})
+	reply, err := t.do(&zk.WhoAmIRequest{})
 	if err != nil {
 		return withPath(err, "")
 	}

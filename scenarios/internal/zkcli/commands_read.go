@@ -148,15 +148,7 @@ func (t *Terminal) countDescendants(a arguments) error {
 	if err := t.checkRequest(path); err != nil {
 		return err
 	}
-	c, ok := t.client.(requester)
-	if !ok {
-		paths, err := t.subtree(path)
-		if err == nil {
-			t.print("%d", len(paths)-1)
-		}
-		return err
-	}
-	reply, err := c.Do(&zk.ChildrenNumberRequest{Path: path})
+	reply, err := t.do(&zk.ChildrenNumberRequest{Path: path})
 	if err == nil {
 		t.print("%d", reply.(*zk.ChildrenNumberReply).Number)
 	}
@@ -171,33 +163,9 @@ func (t *Terminal) listEphemerals(a arguments) error {
 	if err := t.checkRequest(prefix); err != nil {
 		return err
 	}
-	c, ok := t.client.(requester)
-	if !ok {
-		return t.searchEphemerals(prefix)
-	}
-	reply, err := c.Do(&zk.GetEphemeralsRequest{Prefix: prefix})
+	reply, err := t.do(&zk.GetEphemeralsRequest{Prefix: prefix})
 	if err == nil {
 		t.printList(reply.(*zk.EphemeralsReply).Paths)
 	}
 	return withPath(err, "")
-}
-
-// searchEphemerals implements getEphemerals for a client that cannot send that request.
-func (t *Terminal) searchEphemerals(prefix string) error {
-	paths, err := t.subtree("/")
-	if err != nil {
-		return err
-	}
-	var owned []string
-	for _, path := range paths {
-		stat, _, err := t.client.Exists(path)
-		if err != nil {
-			return withPath(err, path)
-		}
-		if strings.HasPrefix(path, prefix) && stat.EphemeralOwner == t.client.Session() {
-			owned = append(owned, path)
-		}
-	}
-	t.printList(owned)
-	return nil
 }

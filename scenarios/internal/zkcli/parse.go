@@ -191,3 +191,8 @@ func Redact(line string) string {
 	line = credentialsPattern.ReplaceAllString(line, "${1}***")
 	return aclSecretPattern.ReplaceAllString(line, "${1}***${2}")
 }
+
+// isRedacted reports whether a command line has asterisks in place of its passwords.
+func isRedacted(line string) bool {
+	return Redact(line) == line && strings.Contains(Redact(strings.ReplaceAll(line, "***", "secret")), "***")
+}

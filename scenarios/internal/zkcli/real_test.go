@@ -41,6 +41,7 @@ func TestOnExistingEnsemble(t *testing.T) {
 			t.Fatalf("%s printed %q, %v; want %q", c.command, got, err, c.want)
 		}
 	}
+	compareWithSimulator(t, shell)
 	rec, err := shell.Recording(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -59,5 +60,67 @@ func TestOnExistingEnsemble(t *testing.T) {
 	}
 	if strings.Contains(saved, "plum42") || !strings.Contains(saved, "lena:***") {
 		t.Errorf("the saved session does not hide the password: %s", saved)
+	}
+	repeated, err := scenarios.NewShell(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer repeated.Close()
+	if err := repeated.Load(t.Context(), rec); err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range repeated.Entries() {
+		if warned := strings.Contains(fmt.Sprint(entry.Lines), "used the asterisks"); warned != strings.Contains(entry.Command, "***") {
+			t.Errorf("repeating %s printed %q; want a warning exactly if it lacks a password", entry.Command, entry.Lines)
+		}
+	}
+}
+
+// compareWithSimulator checks the commands that go-zookeeper lacks. The transcript tests compare the simulator's output
+// for them with that of zkCli.
+func compareWithSimulator(t *testing.T, onServer *scenarios.Shell) {
+	simulated, err := scenarios.NewShell(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer simulated.Close()
+	output := func(shell *scenarios.Shell, command string) (text string) {
+		entry, err := shell.Execute(t.Context(), command)
+		if err != nil {
+			t.Fatalf("%s: %v", command, err)
+		}
+		for _, line := range entry.Lines {
+			if line.Kind == scenarios.ShellOutput {
+				text += line.Client + ": " + line.String() + "\n"
+			}
+		}
+		return text
+	}
+	for _, c := range []struct {
+		command string
+		want    string // part of the output
+	}{
+		{"whoami", "ip: 127.0.0.1"},
+		{"create /tree", "Created"}, {"create /other", "Created"},
+		{"addWatch /tree", ""},
+		{"c3: addWatch -m PERSISTENT /tree", ""},
+		{"c2: create -e /tree/a", "NodeChildrenChanged path:/tree"},
+		{"c2: getEphemerals /tree", "[/tree/a]"},
+		{"getAllChildrenNumber /tree", "1"},
+		{"ls -w /other", "[]"}, {"get -w /other", "null"},
+		{"removewatches /other -d", "DataWatchRemoved"},
+		{"removewatches /other -d", "No such watcher"},
+		{"drop reply c1", ""},
+		{"whoami", "ConnectionLoss"}, // the reconnect must restore only the watches that remain
+		{"c2: set /other 1", ""},
+		{"c2: create /other/a", "NodeChildrenChanged path:/other"},
+		{"c2: set /tree/a 1", "NodeDataChanged path:/tree/a"},
+		{"expire c2", "NodeDeleted path:/tree/a"},
+		{"removewatches /tree", "PersistentWatchRemoved"},
+		{"set /tree 1", "NodeDataChanged path:/tree"},
+	} {
+		if got, want := output(onServer, c.command), output(simulated, c.command); got != want || !strings.Contains(got, c.want) {
+			t.Errorf("%s printed:\n%s\nThe simulator printed:\n%s\nBoth should contain %q.", c.command, got, want, c.want)
+		}
 	}
 }

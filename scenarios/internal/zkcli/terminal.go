@@ -63,12 +63,23 @@ func (t *Terminal) Run(env lock.Env, client zk.Client, line string) {
 	t.env, t.client = env, client
 	t.history = append(t.history, line)
 	t.execute(Split(line))
+	if isRedacted(line) {
+		t.hint("hint.redacted")
+	}
 	if strings.ContainsAny(line, "“”‘’") {
 		t.hint("hint.curly_quotes")
 	}
 	if strings.ContainsAny(line, "\u00a0\u3000") || strings.Contains(line, " –") || strings.Contains(line, " —") {
 		t.hint("hint.lookalike")
 	}
+}
+
+// do sends a request that [zk.Client] has no method for.
+func (t *Terminal) do(r zk.Request) (zk.Reply, error) {
+	if c, ok := t.client.(requester); ok {
+		return c.Do(r)
+	}
+	return nil, zk.ErrUnimplemented
 }
 
 func (t *Terminal) print(format string, args ...any) { t.out.Print(fmt.Sprintf(format, args...)) }
@@ -212,9 +223,6 @@ func (t *Terminal) printWatches(words []string) error {
 // errUsage makes the terminal print the command's syntax.
 var errUsage = errors.New("invalid operands")
 
-// errUnsupported reports a command that the client has no method for.
-var errUnsupported = errors.New("unsupported by the client")
-
 // A keeperError is an error code with the path that caused it, which is empty if there is none.
 type keeperError struct {
 	code zk.Error
@@ -271,8 +279,6 @@ func (t *Terminal) report(c *command, err error) {
 		switch err {
 		case errUsage:
 			t.print("%s %s", c.name, c.usage)
-		case errUnsupported:
-			t.hint("hint.unsupported", "command", c.name)
 		case errRelativePath:
 			t.print("%v", err)
 			t.hint("hint.relative")

@@ -72,11 +72,7 @@ func (t *Terminal) addWatch(a arguments) error {
 	if err := t.checkRequest(path); err != nil {
 		return err
 	}
-	c, ok := t.client.(zk.PersistentWatcher)
-	if !ok {
-		return errUnsupported
-	}
-	if _, err := c.AddWatch(path, t.watchMode); err != nil {
+	if _, err := t.do(&zk.AddWatchRequest{Path: path, Mode: t.watchMode}); err != nil {
 		return withPath(err, path)
 	}
 	t.watches[watch{path, zk.EventPersistentWatchRemoved}] = true
@@ -88,10 +84,6 @@ func (t *Terminal) removeWatches(a arguments) error {
 	if err := checkPath(path); err != nil {
 		return err
 	}
-	c, ok := t.client.(zk.PersistentWatcher)
-	if !ok {
-		return errUnsupported
-	}
 	kind, removals := zk.WatcherAny, []zk.EventType{zk.EventChildWatchRemoved, zk.EventDataWatchRemoved, zk.EventPersistentWatchRemoved}
 	if a.has('c') {
 		kind, removals = zk.WatcherChildren, removals[:1]
@@ -100,7 +92,7 @@ func (t *Terminal) removeWatches(a arguments) error {
 	}
 	err := t.checkConnected(path)
 	if err == nil {
-		if err = c.RemoveWatches(path, kind); a.has('l') && err == zk.ErrNoWatcher {
+		if _, err = t.do(&zk.RemoveWatchesRequest{Path: path, Type: kind}); a.has('l') && err == zk.ErrNoWatcher {
 			err = nil
 		}
 	}

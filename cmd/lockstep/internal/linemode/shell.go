@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"io"
+	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -52,7 +53,8 @@ func Shell(ctx context.Context, shell *scenarios.Shell, saved *scenarios.Recordi
 func load(ctx context.Context, shell *scenarios.Shell, saved *scenarios.Recording, out io.Writer) error {
 	loadErr := shell.Load(ctx, saved)
 	var text strings.Builder
-	if shell.Real() || saved.Real() {
+	lacksPassword := func(e scenarios.ShellEntry) bool { return strings.Contains(e.Command, "***") } // as in a link from real servers
+	if shell.Real() || saved.Real() || slices.ContainsFunc(shell.Entries(), lacksPassword) {
 		for _, entry := range shell.Entries() {
 			text.WriteString("# > " + mistake.Visible(entry.Command) + "\n" + formatEntry(entry))
 		}
