@@ -162,15 +162,11 @@ func (s *Server) handleCommand(p sim.Place, cc *clientConn, c *command) {
 		cc.queuedCommands = append(cc.queuedCommands, c)
 		return
 	}
-	switch args := c.args[1:]; strings.ToUpper(c.args[0]) {
+	switch strings.ToUpper(c.args[0]) {
 	case "WAIT":
 		s.wait(p, cc, c)
-	case "SUBSCRIBE":
-		s.core.Subscribe(int64(cc.client), args[0])
-		s.sendReply(p, cc, c, redis.Number(1))
-	case "UNSUBSCRIBE":
-		s.core.Unsubscribe(int64(cc.client), args[0])
-		s.sendReply(p, cc, c, redis.Number(0))
+	case "SUBSCRIBE", "UNSUBSCRIBE":
+		s.sendReply(p, cc, c, s.changeSubscription(cc, c))
 	default:
 		s.currentKey, s.keyWritten, s.valueChanged = c.key(), false, false
 		out := s.core.Serve(s.now(p), int64(cc.client), c.args...)
@@ -186,6 +182,19 @@ func (s *Server) handleCommand(p sim.Place, cc *clientConn, c *command) {
 		}
 		s.sendWakeups(p, out.Wakeups)
 	}
+}
+
+// changeSubscription implements "SUBSCRIBE channel" and "UNSUBSCRIBE channel".
+func (s *Server) changeSubscription(cc *clientConn, c *command) redis.Reply {
+	switch name := strings.ToLower(c.args[0]); {
+	case len(c.args) != 2:
+		return redis.Fail(redis.Error("ERR the simulator's '" + name + "' command takes exactly one channel"))
+	case name == "subscribe":
+		s.core.Subscribe(int64(cc.client), c.args[1])
+		return redis.Number(1)
+	}
+	s.core.Unsubscribe(int64(cc.client), c.args[1])
+	return redis.Number(0)
 }
 
 func (s *Server) sendReply(p sim.Place, cc *clientConn, c *command, r redis.Reply) {

@@ -268,3 +268,16 @@ func TestCauseOfExpiry(t *testing.T) {
 		}
 	}
 }
+
+func TestSubscribeNeedsOneChannel(t *testing.T) {
+	tc := newTestCluster(t, clusterConfig{servers: 1}, func(tc *testCluster, p *fakeredis.Process) {
+		for _, command := range [][]string{{"SUBSCRIBE"}, {"unsubscribe"}, {"SUBSCRIBE", "a", "b"}} {
+			reply, err := p.Redis()[0].(redis.Doer).Do(command...)
+			tc.logf("a: %s %v", reply.Text, err)
+		}
+	})
+	tc.run(time.Second)
+	tc.expect("a: ERR the simulator's 'subscribe' command takes exactly one channel <nil>",
+		"a: ERR the simulator's 'unsubscribe' command takes exactly one channel <nil>",
+		"a: ERR the simulator's 'subscribe' command takes exactly one channel <nil>")
+}

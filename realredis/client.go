@@ -78,6 +78,15 @@ func convertError(err error) (redis.Reply, error) {
 	return redis.Reply{}, fmt.Errorf("%w (%w)", redis.ErrConnectionLost, err)
 }
 
+// asError is like convertError, but returns an error reply as a redis.Error.
+func asError(err error) error {
+	r, err := convertError(err)
+	if err == nil {
+		return redis.Error(r.Text)
+	}
+	return err
+}
+
 // Wait sends WAIT and returns the number of replicas that have acknowledged the client's writes. It extends the read
 // timeout by the timeout of the command.
 func (c *Client) Wait(replicas int, timeout time.Duration) (int, error) {
@@ -88,11 +97,7 @@ func (c *Client) Wait(replicas int, timeout time.Duration) (int, error) {
 	cmd := goredis.NewIntCmd(context.Background(), "WAIT", replicas, redis.Millis(timeout))
 	err := c.conn.WithTimeout(readTimeout).Process(context.Background(), cmd)
 	if err != nil {
-		r, err := convertError(err)
-		if err == nil {
-			err = redis.Error(r.Text)
-		}
-		return 0, err
+		return 0, asError(err)
 	}
 	return int(cmd.Val()), nil
 }

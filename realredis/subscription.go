@@ -23,8 +23,7 @@ func (c *Client) Subscribe(channel string) (redis.Subscription, error) {
 	sub := c.conn.Subscribe(context.Background(), channel)
 	if _, err := sub.Receive(context.Background()); err != nil {
 		sub.Close()
-		_, err = convertError(err)
-		return nil, err
+		return nil, asError(err)
 	}
 	return &Subscription{channel: channel, sub: sub}, nil
 }
