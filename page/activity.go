@@ -1,6 +1,7 @@
 package page
 
 import (
+	"context"
 	"encoding/json"
 	"html"
 	"io"
@@ -8,6 +9,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/scenarios"
 )
 
 // An activityPage is a page that cannot work without the simulator, because the user makes every move.
@@ -43,6 +45,45 @@ func (p activityPage) write(w io.Writer, at placement) error {
 		"{{title}}", html.EscapeString(p.title), "{{about}}", html.EscapeString(p.about), "{{data}}", string(data),
 		"{{simulator}}", simulator, "{{translation}}", translationResource(inSite),
 		"{{home}}", at.home, "{{next}}", at.next, "{{languages}}", at.languages})...)
+}
+
+// activityEntries returns the index entries of the tasks, the sandbox and the challenges. Each leads on to the next.
+func activityEntries(ctx context.Context, suffix string) (entries []indexEntry, err error) {
+	activities, err := scenarios.Activities(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for i, a := range activities {
+		name, p, err := activityPageFor(ctx, a, suffix)
+		if err != nil {
+			return nil, err
+		}
+		entries = append(entries, indexEntry{Name: name, File: name + suffix, Scenario: a.About, Key: a.Key, activity: &p,
+			First: i == 0 || a.About.Chapter != entries[i-1].Chapter})
+		if i > 0 {
+			entries[i-1].next = entries[i].File
+		}
+	}
+	return entries, nil
+}
+
+// activityPageFor returns an activity's page and its name in a site.
+func activityPageFor(ctx context.Context, a scenarios.Activity, suffix string) (name string, p activityPage, err error) {
+	switch {
+	case a.Challenge != "":
+		c, err := scenarios.FindChallenge(a.Challenge)
+		if err != nil {
+			return "", p, err
+		}
+		return c.Page(), challengePage(c, suffix), nil
+	case a.Task != "":
+		task, err := scenarios.FindTask(ctx, a.Task)
+		if err != nil {
+			return "", p, err
+		}
+		return "task-" + a.Task, shellPage(task, ""), nil
+	}
+	return "shell", shellPage(nil, ""), nil
 }
 
 // scriptMessages returns the messages that an activity's script needs: its own, and those for a failure to load.

@@ -182,13 +182,18 @@ function verdict(q) {
 function ending() {
   const answered = Object.keys(given).map(Number);
   const score = { right: answered.filter(right).length, of: answered.length };
-  const ways = (run.next || []).filter(([to]) => opens(to) && !(run.comparison && (to.startsWith("#") || following()))).flatMap(([to, text]) => [" · ", link(sibling(to), text)]).slice(1);
+  const ways = (run.next || []).map(followPath).filter(([to]) => opens(to) && !(run.comparison && (to.startsWith("#") || following()))).flatMap(([to, text]) => [" · ", link(sibling(to), text)]).slice(1);
   return [make("h2", "", run.term || say("summary")), run.comparison && lessonUI.comparisonSummary(run.comparison, say), ...(run.end || []).map(p => part(p, "p")),
     score.of ? make("p", "", say("score", score)) : "", ways.length ? make("p", "", say("onward") + " ", ...ways) : ""].filter(Boolean);
 }
 
 // sibling returns the address of a page of the site in this page's language. All of them end as the index does.
 const sibling = to => to.startsWith("#") ? to : own.home.replace("index", to.replace(/\.html$/, ""));
+/**
+ * Replaces a suggested lesson with the next one on the learning path from which the user opened this lesson.
+ * @param {[string, string]} next an address and a title
+ */
+const followPath = next => !next[0].startsWith("#") && run.lesson === own.lesson && own.nextOnPath?.[lessonUI.chosenPath()] || next;
 const following = () => lessonUI.nextRun(run.comparison);
 let opens = to => own.home && !to.startsWith("#"); // a page of the site; only a playground performs runs
 

@@ -15,7 +15,7 @@ import (
 // no entry, and a path that has no other.
 func pathsHTML(entries []indexEntry) string {
 	var b strings.Builder
-	for _, path := range scenarios.Ways {
+	for n, path := range scenarios.Ways {
 		var items []string
 		for _, key := range path.Items() {
 			if i := slices.IndexFunc(entries, func(e indexEntry) bool { return cmp.Or(e.Key, e.Name) == key }); i >= 0 {
@@ -24,8 +24,24 @@ func pathsHTML(entries []indexEntry) string {
 		}
 		if items != nil {
 			title := msg.T("index.path", "title", i18n.Text(path.Title), "for", i18n.Text(path.For), "n", len(items))
-			fmt.Fprintf(&b, "<details><summary>%s</summary><ol>\n%s</ol></details>\n", html.EscapeString(title), strings.Join(items, ""))
+			fmt.Fprintf(&b, "<details data-path=\"%d\"><summary>%s</summary><ol>\n%s</ol></details>\n", n+1, html.EscapeString(title), strings.Join(items, ""))
 		}
 	}
 	return b.String()
+}
+
+// nextOnPaths returns the page and title of the lesson that follows the given one on each learning path that has both.
+// The paths are numbered from 1.
+func nextOnPaths(lesson string) (map[int][2]string, error) {
+	next := map[int][2]string{}
+	for n, path := range scenarios.Ways {
+		if name := path.After(lesson); name != "" {
+			s, err := scenarios.Lesson(name)
+			if err != nil {
+				return nil, err
+			}
+			next[n+1] = [2]string{name + ".html", i18n.Text(s.Title)}
+		}
+	}
+	return next, nil
 }

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"context"
 	_ "embed"
 	"fmt"
 	"hash/crc32"
@@ -51,26 +50,4 @@ func shellPage(task *scenarios.ShellTask, link string) activityPage {
 	}
 	data.ID = fmt.Sprintf("%x", crc32.ChecksumIEEE([]byte(data.Task)))
 	return p
-}
-
-// shellEntries returns the index entries of the built-in tasks and the sandbox. Each leads on to the next.
-func shellEntries(ctx context.Context, suffix string) (entries []indexEntry, err error) {
-	english := i18n.Display.English()
-	add := func(name, key string, task *scenarios.ShellTask, about scenarios.Scenario) {
-		p := shellPage(task, "")
-		about.Chapter = english.T("stored.tasks")
-		entries = append(entries, indexEntry{Name: name, File: name + suffix, Scenario: &about, First: entries == nil, Key: key, activity: &p})
-	}
-	for _, name := range scenarios.TaskNames() {
-		task, err := scenarios.FindTask(ctx, name)
-		if err != nil {
-			return nil, err
-		}
-		add("task-"+name, scenarios.TaskKey(name), task, scenarios.Scenario{Title: task.Title, Goal: task.Goal, Tags: task.Tags})
-	}
-	add("shell", scenarios.SandboxKey, nil, scenarios.Scenario{Title: english.T("stored.sandbox"), Goal: english.T("stored.sandbox.goal")})
-	for i, next := range entries[1:] {
-		entries[i].next = next.File
-	}
-	return entries, nil
 }

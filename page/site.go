@@ -9,7 +9,6 @@ import (
 	"html/template"
 	"io"
 	"io/fs"
-	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -128,16 +127,12 @@ func (s site) writePages(ctx context.Context) error {
 		if err := e.write(ctx, playground, s); err != nil {
 			return err
 		}
-		shells, err := shellEntries(ctx, suffix)
+		activities, err := activityEntries(ctx, suffix)
 		if err != nil {
 			return err
 		}
-		challenges, err := challengeEntries(suffix)
-		if err != nil {
-			return err
-		}
-		all = slices.Concat(all, shells, challenges)
-		invitation = shells[0].link(shellText.T("invitation")) + " " + e.link(msg.T("index.playground"))
+		all = append(all, activities...)
+		invitation = activities[0].link(shellText.T("invitation")) + " " + e.link(msg.T("index.playground"))
 	}
 	var list strings.Builder
 	if err := entriesTemplate.Execute(&list, all); err != nil {
@@ -196,6 +191,9 @@ func (e *indexEntry) render(ctx context.Context, w io.Writer, playground bool, s
 		return err
 	}
 	run.Home = home
+	if run.NextOnPath, err = nextOnPaths(e.Lesson()); err != nil {
+		return err
+	}
 	simulator := noSimulator
 	if playground {
 		simulator = `"` + simulatorFor(plan) + `.js"`

@@ -41,6 +41,9 @@ type Run struct {
 	Home    string            `json:"home,omitempty"`  // URL of the lesson index
 	Next    [][2]string       `json:"next,omitempty"`  // URL and title of each suggested next run
 
+	// NextOnPath holds the URL and title of the next lesson on each learning path, by the path's number.
+	NextOnPath map[int][2]string `json:"nextOnPath,omitempty"`
+
 	Exercise     *Exercise   `json:"exercise,omitempty"`
 	Introduction [][2]string `json:"introduction,omitempty"` // terms and definitions for a new user
 

@@ -3,7 +3,7 @@
 import { chart } from "./chart.js";
 import { byId, formatter, html } from "./dom.js";
 import { Playback } from "./playback.js";
-import { isCompleted } from "./progress.js";
+import { choosePath, isCompleted } from "./progress.js";
 import { search } from "./search.js";
 import { Topology } from "./topology.js";
 
@@ -98,6 +98,10 @@ slider.max = String(sizes.length - 1);
 slider.valueAsNumber = sizes.indexOf(initialClients);
 slider.addEventListener("input", draw);
 searchBox.addEventListener("input", showMatches);
+for (const link of document.querySelectorAll("[data-path] a, #list a")) {
+  const path = Number(link.closest("[data-path]")?.getAttribute("data-path") ?? 0);
+  for (const type of ["click", "auxclick"]) link.addEventListener(type, () => choosePath(path));
+}
 addEventListener("pageshow", showProgress); // also fires when Back restores the page
 addEventListener("storage", showProgress);
 draw();

@@ -6,6 +6,6 @@ export { guideView, solutionView, taskView } from "./exercise.js";
 export { faultPicker } from "./faults.js";
 export { showIntroduction } from "./introduction.js";
 export { Playback } from "./playback.js";
-export { markCompleted } from "./progress.js";
+export { chosenPath, markCompleted } from "./progress.js";
 export { Simulator } from "./simulator.js";
 export { Stage } from "./stage.js";

@@ -1,7 +1,8 @@
-// Remembers completed lessons in local storage. Sandboxed frames and some privacy settings forbid storage;
-// pages then work without progress.
+// Remembers completed lessons and the chosen learning path in local storage. Sandboxed frames and some privacy settings
+// forbid storage; pages then work without progress.
 
 const prefix = "lockstep.completed.";
+const pathKey = "lockstep.path";
 
 /** @param {string} lesson */
 export function markCompleted(lesson) {
@@ -27,5 +28,23 @@ export function hasProgress() {
     return Object.keys(localStorage).some(key => key.startsWith(prefix));
   } catch {
     return false;
+  }
+}
+
+/** @param {number} path the number of a learning path, or 0 for all lessons */
+export function choosePath(path) {
+  try {
+    localStorage.setItem(pathKey, String(path));
+  } catch {
+    // Storage is unavailable or full.
+  }
+}
+
+/** Returns the argument of the last call of choosePath, or 0. */
+export function chosenPath() {
+  try {
+    return Number(localStorage.getItem(pathKey));
+  } catch {
+    return 0;
   }
 }
