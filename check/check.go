@@ -56,6 +56,11 @@ func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*
 		return nil, err
 	}
 	if out.Mistake == nil {
+		if out.wantsVariants(&o) && (out.sawLeases || out.randomOnly) {
+			if failed := checkRelease(ctx, sizes[len(sizes)-1]); failed != nil {
+				return failed, nil
+			}
+		}
 		out.noteUntriedModes(sizes[len(sizes)-1])
 		if err := out.crossCheck(ctx, sizes[len(sizes)-1], &o); err != nil || out.Mistake != nil {
 			return out, err

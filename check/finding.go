@@ -27,6 +27,7 @@ type Finding struct {
 	steps        int
 	unshared     bool // the client waits for a holder with which it should share the lock
 	stillTaken   bool // the client timed out although the lock had been released
+	notReleased  bool // a release frees the lock no sooner than a crash; see checkRelease
 
 	fromRandomRun, livelock, lockedOut, longLease, sawFault, fencedOut bool
 }
@@ -48,10 +49,15 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 		f.resources = holds[len(holds)-1].Resources
 	}
 	f.sawFault, f.interference = m.sawFault || m.outlivedLease, m.interference
+	return f.recordScript(ctx, plan, m.script, seed)
+}
+
+// recordScript is like record for a finding that lacks only its run.
+func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script []scenarios.Step, seed uint64) *Finding {
 	p, s := *plan, *plan.Scenario
 	// The player opens at the first narration, so the script must start with one.
 	found := msg.English().T("run.found", "violation", f.describe(storedMessages(plan)))
-	p.Script = append([]scenarios.Step{{Kind: scenarios.Say, Text: found}}, m.script...)
+	p.Script = append([]scenarios.Step{{Kind: scenarios.Say, Text: found}}, script...)
 	p.Scenario, p.Expect, p.Card, p.Text = &s, nil, scenarios.Card{Term: msg.English().T("run.chapter"), Means: found}, ""
 	s.Title, s.Chapter, s.Goal = p.Recipe.Name, msg.English().T("run.chapter"), msg.English().T("run.goal")
 	s.Tags, s.Questions, s.Beside = nil, nil, ""
@@ -107,6 +113,8 @@ func (f *Finding) describe(text i18n.Messages) string {
 		return text.T("violation.background")
 	case f.livelock:
 		return text.T("violation.livelock")
+	case f.notReleased:
+		return text.T("violation.not-released")
 	case f.lockedOut:
 		return text.T("violation.locked-out")
 	}
@@ -142,6 +150,8 @@ func (f *Finding) cause() string {
 		return msg.T("because.resources", "who", f.client, "resources", story.List(f.resources))
 	case f.What == TooManyHolders:
 		return f.interference
+	case f.notReleased:
+		return msg.T("because.not-released", "who", f.client)
 	case f.lockedOut:
 		return msg.T("because.locked-out", "who", f.client)
 	case f.What == Stuck:

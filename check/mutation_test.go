@@ -154,7 +154,7 @@ func (j *mutantJudge) fateOf(mutant string) (fate mutantFate, why string) {
 		case status == Fail, status == FencingNeeded && was == Pass:
 			return killed, verdict
 		case out.slowHandover > 0 && why == "":
-			why = " (the assumptions mention slow progress)"
+			why = " (the verdict warns of slow progress)"
 		case status == Inconclusive && !out.randomOnly && why == "":
 			why = " (" + verdict + ")"
 		}

@@ -19,6 +19,7 @@ type Report struct {
 	// Reasons explains why the check does not prove the lock correct. It can be set if the verdict is Inconclusive or
 	// FencingNeeded.
 	Reasons     []string `json:"reasons,omitempty"`
+	Warnings    []string `json:"warnings,omitempty"` // behavior that is probably a bug, but violates no property
 	Assumptions []string `json:"assumptions"`
 	NotTried    []string `json:"faults_not_tried,omitempty"`
 	Unfired     []string `json:"faults_never_fired,omitempty"` // requested faults that were never injected
@@ -28,7 +29,7 @@ type Report struct {
 // NewReport returns the report for an outcome. retries is the value that was passed to [Plan].
 func NewReport(r *Outcome, retries int) Report {
 	report := Report{Lock: r.Plan.Lock, Processes: r.Plan.Processes, Faults: map[string]int{}, Again: retries, Verdict: string(r.Status()),
-		States: r.States, Depth: r.Depth, Rounds: rounds(r.Plan), Complete: r.Complete, Runs: r.Runs, Reasons: r.reasons(),
+		States: r.States, Depth: r.Depth, Rounds: rounds(r.Plan), Complete: r.Complete, Runs: r.Runs, Reasons: r.reasons(), Warnings: r.warnings(),
 		Assumptions: r.assumptions(), NotTried: flagNames(r.untriedFaults(), ""), Unfired: flagNames(r.Unfired, ""), Unreached: r.Unreached}
 	for f, n := range r.faultBudget() {
 		if f < int(NumFaults) || n > 0 {

@@ -69,6 +69,7 @@ func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
 			all.addDoubt(reason)
 		}
 	}
-	return slices.Concat(detail("properties", i18n.JoinItems(first.properties()...)), detail("bounds", msg.T("survey.bounds", "n", len(p.Processes))),
+	return slices.Concat(detail("warning", first.warnings()...), detail("properties", i18n.JoinItems(first.properties()...)),
+		detail("bounds", msg.T("survey.bounds", "n", len(p.Processes))),
 		detail("assumptions", first.assumptions()...), detail("limits", all.reasons()...), all.unreachedDetail())
 }

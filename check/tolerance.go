@@ -9,7 +9,7 @@ import (
 )
 
 // tolerance records questionable behavior that a check saw but does not count as a violation. The verdict lists it
-// among its assumptions.
+// among its assumptions or warnings.
 type tolerance struct {
 	sawFaultError bool          // a job failed with an error that a fault explains
 	slowLivelock  bool          // clients can retry forever, but only on a slow network; see searcher.canSleepOnTime
@@ -22,20 +22,27 @@ func (t *tolerance) add(other tolerance) {
 	t.slowHandover = max(t.slowHandover, other.slowHandover)
 }
 
+// warnings describes the tolerated behavior that is probably a bug.
+func (t *tolerance) warnings() []string {
+	if t.slowHandover == 0 {
+		return nil
+	}
+	return []string{envMsg.T("warning.slow-handover", "delay", t.slowHandover)}
+}
+
 // measureHandover runs clients that contend for the lock and release it at once. If that takes several seconds, it
-// records how long. The search has no clock, so it cannot tell a release that frees the lock from one that leaves it to
-// expire.
+// records how long. Unlike checkRelease, it cannot tell whether the cause is a bug, such as a lost wakeup.
 func (out *Outcome) measureHandover(ctx context.Context, p *scenarios.Plan, clients int) {
-	const hold, slow, timeout = 100 * time.Millisecond, 2 * time.Second, 30 * time.Second
+	const slow, timeout = 2 * time.Second, 30 * time.Second
 	acquire, release := firstRound(p)
 	acquire.For = timeout
-	job := []scenarios.Task{acquire, {Does: "hold", For: hold}, release}
+	job := []scenarios.Task{acquire, {Does: "hold", For: briefHold}, release}
 	p = randomRunPlan(p, &Options{}) // adds the replicas that the recipe may wait for
 	r, err := scenarios.Count(ctx, unscripted(p, slices.Repeat([][]scenarios.Task{job}, clients)...), 0)
 	if err != nil {
 		return // a lock that needs its scenario's own jobs cannot be measured
 	}
-	if delay := time.Duration(r.DurationMS)*time.Millisecond - 2*hold; delay >= slow {
+	if delay := time.Duration(r.DurationMS)*time.Millisecond - 2*briefHold; delay >= slow {
 		out.slowHandover = delay.Truncate(time.Second)
 	}
 }

@@ -41,7 +41,7 @@ func TestToleratedBehaviorIsListedOnlyWhenItOccurs(t *testing.T) {
 		want         string
 	}{
 		{"backoff", readBase(t, "retries/backoff").Inlined(), noFaults, livelock},
-		{"empty release", editedRecipe(t, "redis", "if not give_up(my)", "if False"), noFaults, handover},
+		{"delayed release", editedRecipe(t, "redis", `"del", KEYS[1]`, `"pexpire", KEYS[1], 3000`), noFaults, handover},
 		{"silent release", editedRecipe(t, "redisson", `redis.call("publish", KEYS[2], ARGV[1])`, ""), noFaults, handover},
 		{"lost request", builtIn("queue"), oneLostRequest, faultError},
 		{"semaphore", builtIn("semaphore"), noFaults, permit},
@@ -50,10 +50,10 @@ func TestToleratedBehaviorIsListedOnlyWhenItOccurs(t *testing.T) {
 		{"redis-wait", builtIn("redis-wait"), noFaults, ""},
 	} {
 		out := checkText(t, test.recipe, Workload{}, Options{Budget: test.budget, Runs: -1})
-		got := strings.Join(out.assumptions(), "\n")
+		got := strings.Join(append(out.assumptions(), out.warnings()...), "\n")
 		for _, text := range []string{livelock, handover, faultError, permit} {
 			if strings.Contains(got, text) != (text == test.want) {
-				t.Errorf("%s: want only %q, but the assumptions are:\n%s", test.name, test.want, got)
+				t.Errorf("%s: want only %q, but the assumptions and warnings are:\n%s", test.name, test.want, got)
 			}
 		}
 	}

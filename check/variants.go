@@ -30,10 +30,15 @@ type coverage struct {
 	untriedModes               []string // see noteUntriedModes
 }
 
+// wantsVariants reports whether the check should go beyond the plans that it was given. An exercise specifies its own
+// trials.
+func (out *Outcome) wantsVariants(o *Options) bool {
+	return !o.skipVariants && !out.Plan.Mend.HasProperties()
+}
+
 // checkVariants checks the variants of the plans. It returns the outcome for a variant that has a bug, or else out.
 func (out *Outcome) checkVariants(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
-	// An exercise specifies its own trials, and a finding for the requested bounds takes precedence.
-	if o.skipVariants || out.Plan.Mend.HasProperties() || out.Fencing != nil {
+	if !out.wantsVariants(&o) || out.Fencing != nil { // a finding for the requested bounds takes precedence
 		return out, nil
 	}
 	clients := max(2, ContendingClients(out.Plan))
@@ -146,6 +151,5 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(ContendingClients(p) > 2, envMsg.T("assume.permits"))
 	add(out.sawFaultError, envMsg.T("assume.fault-errors"))
 	add(out.slowLivelock, envMsg.T("assume.slow-livelock", "pause", longSleep))
-	add(out.slowHandover > 0, envMsg.T("assume.slow-handover", "delay", out.slowHandover))
 	return all
 }

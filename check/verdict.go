@@ -128,6 +128,7 @@ type Detail struct {
 // mixed indicates whether the plans came from [Mixes].
 func (out *Outcome) Details(retries int, mixed bool) (all []Detail) {
 	add := func(label string, lines ...string) { all = append(all, detail(label, lines...)...) }
+	add("warning", out.warnings()...)
 	add("properties", i18n.JoinItems(out.properties()...))
 	add("bounds", out.describeBounds(retries))
 	if mixed {
