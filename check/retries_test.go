@@ -16,6 +16,19 @@ func TestTokensKeepClientsInterchangeable(t *testing.T) {
 	}
 }
 
+// Random runs would hide a search that wrongly ignores the contents of a dict or list.
+func TestSearchSeesContainersThatDecide(t *testing.T) {
+	for _, name := range []string{"dict-decides", "dict-values", "dict-computed-key", "log-decides", "log-alias", "log-join"} {
+		p, err := recipePlan(readBase(t, "retries/"+name).Inlined(), 2)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := mustSearch(t, p, Options{MostStates: 5000}); r.Mistake == nil {
+			t.Errorf("%s: %s", name, r.Verdict(p))
+		}
+	}
+}
+
 // expiringContext is always close to its deadline but is never done, so only the search runs out of time.
 type expiringContext struct{ context.Context }
 

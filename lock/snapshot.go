@@ -2,6 +2,7 @@ package lock
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -27,7 +28,9 @@ type Snapshot struct {
 	// Opaque names a value or call that could not be encoded. If it is set, Key does not identify the state.
 	Opaque string
 
-	seen []starlark.Value // mutable values already encoded, so that aliases and cycles become references
+	relevance *instrument.Relevance // of the lock that is being added
+	seen      []starlark.Value      // mutable values already encoded, so that aliases and cycles become references
+	partial   []*starlark.Dict      // dicts in seen whose irrelevant entries have been left out
 }
 
 // Variable is a live variable and its encoded value.
@@ -39,6 +42,7 @@ type Variable struct {
 
 // Add appends the state of l to the snapshot.
 func (s *Snapshot) Add(l *Lock) {
+	s.relevance = l.recipe.analysis.Relevance
 	s.printf("lock %d %q %v %v;", l.holdCount, l.vars.mode, l.timePassed, l.setupErr != nil)
 	if l.sessionClosed {
 		s.printf("stopped;")
@@ -48,7 +52,7 @@ func (s *Snapshot) Add(l *Lock) {
 	}
 	for _, f := range slices.SortedFunc(slices.Values(l.vars.fields), func(a, b field) int { return strings.Compare(a.name, b.name) }) {
 		if f.value != starlark.None && (f.name == "fence" || l.recipe.analysis.Fields[f.name]) {
-			s.writeVariable("my."+f.name, trace.Spot{}, limitTo(l.recipe.analysis.Relevance.Field(f.name), f.value))
+			s.writeVariable("my."+f.name, trace.Spot{}, f.value, s.relevance.Field(f.name))
 		}
 	}
 	for _, n := range l.subscriptions {
@@ -96,7 +100,7 @@ func (s *Snapshot) writeThread(h *hiddenState) {
 		case l.items != nil:
 			s.writeValue(l.items[l.consumed:])
 		default:
-			s.writeVariable(l.String(), trace.Spot{}, starlark.MakeInt(l.consumed))
+			s.writeVariable(l.String(), trace.Spot{}, starlark.MakeInt(l.consumed), instrument.Whole)
 		}
 	}
 }
@@ -112,7 +116,7 @@ func (s *Snapshot) writeFrame(f starlark.DebugFrame, a *instrument.Analysis) {
 			v = cellContent(v)
 		}
 		if captured || !analyzed || live[b.Name] {
-			s.writeVariable(b.Name, trace.Spot{File: at.File, Line: b.Pos.Line}, limitTo(a.Relevance.Variable(instrument.SiteOf(b.Pos)), v))
+			s.writeVariable(b.Name, trace.Spot{File: at.File, Line: b.Pos.Line}, v, s.relevance.Variable(instrument.SiteOf(b.Pos)))
 		}
 	}
 }
@@ -145,11 +149,42 @@ func cellContent(cell starlark.Value) starlark.Value {
 	return *reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Interface().(*starlark.Value)
 }
 
-func (s *Snapshot) writeVariable(name string, at trace.Spot, v starlark.Value) {
+func (s *Snapshot) writeVariable(name string, at trace.Spot, v starlark.Value, use instrument.Use) {
 	s.printf("%s=", name)
 	from := len(s.Key)
-	s.writeValue(v)
+	s.writeUsed(v, use)
 	s.Variables = append(s.Variables, Variable{name, at, string(s.Key[from:])})
+}
+
+// writeUsed encodes as much of v as its use can observe.
+func (s *Snapshot) writeUsed(v starlark.Value, use instrument.Use) {
+	if log, ok := v.(*starlark.List); ok && use.IsLog {
+		types := map[string]bool{} // join fails unless all elements are strings
+		for x := range log.Elements() {
+			types[x.Type()] = true
+		}
+		s.printf("(log %v)", slices.Sorted(maps.Keys(types)))
+	} else if d, ok := v.(*starlark.Dict); ok && use.Ceiling == instrument.Irrelevant {
+		s.writeUsedEntries(d)
+	} else {
+		s.writeValue(limitTo(use.Ceiling, v))
+	}
+}
+
+// writeUsedEntries encodes a dict as far as accesses by constant keys can observe it.
+func (s *Snapshot) writeUsedEntries(d *starlark.Dict) {
+	if s.printf("(entries"); !s.writeReference(d) {
+		s.partial = append(s.partial, d)
+		for _, item := range d.Items() {
+			use := instrument.Whole
+			if key, ok := item[0].(starlark.String); ok {
+				use = s.relevance.Key(string(key))
+			}
+			s.writeValue(item[0])
+			s.writeUsed(item[1], use)
+		}
+	}
+	s.printf(")")
 }
 
 // writeReference writes a back reference if the mutable value v has already been encoded, and reports whether it did.
@@ -190,7 +225,8 @@ func (s *Snapshot) writeValue(v starlark.Value) {
 			s.writeValue(starlark.Tuple(slices.Collect(v.Elements())))
 		}
 	case *starlark.Dict:
-		if s.printf("dict"); !s.writeReference(v) {
+		if s.printf("dict"); !s.writeReference(v) || slices.Contains(s.partial, v) {
+			s.partial = slices.DeleteFunc(s.partial, func(d *starlark.Dict) bool { return d == v })
 			for _, item := range v.Items() {
 				s.writeValue(item)
 			}
@@ -244,7 +280,7 @@ func (s *Snapshot) writeFunction(f *starlark.Function) {
 		s.writeValue(f.ParamDefault(i))
 	}
 	for i := range f.NumFreeVars() {
-		_, v := f.FreeVar(i)
-		s.writeValue(v)
+		b, v := f.FreeVar(i)
+		s.writeUsed(v, s.relevance.Variable(instrument.SiteOf(b.Pos)))
 	}
 }

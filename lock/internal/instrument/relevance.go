@@ -18,8 +18,18 @@ type Relevance struct {
 	inputs      map[slot][]input     // the slots from which the value of each slot is computed
 	destination map[syntax.Expr]slot // the slot that the value of each computation ends up in
 	ceilings    map[slot]Ceiling
+	owners      map[slot]ownership
 	globals     starlark.StringDict
 }
+
+// Use tells how much of a value can influence what a recipe does.
+type Use struct {
+	Ceiling Ceiling
+	IsLog   bool // the value is None, or a list that has no aliases and whose elements are never read
+}
+
+// Whole is the use of a value that matters in every detail.
+var Whole = Use{Ceiling: exact}
 
 // input is a slot whose value is used to compute another.
 type input struct {
@@ -40,7 +50,7 @@ var argumentUses = map[string]slot{"pause": delay, "fail": message, "print": mes
 // Relevance analyzes the program, given any known globals of its first file. If ignoreDelays is true, the length of a
 // pause is irrelevant.
 func (p *Program) Relevance(globals starlark.StringDict, ignoreDelays bool) *Relevance {
-	r := &Relevance{p, map[slot][]input{}, map[syntax.Expr]slot{}, map[slot]Ceiling{}, globals}
+	r := &Relevance{p, map[slot][]input{}, map[syntax.Expr]slot{}, map[slot]Ceiling{}, p.findOwners(), globals}
 	p.eachStatement(r.addStatement)
 	for _, a := range p.aliases {
 		r.addInput(a[0], a[1], inherited)
@@ -56,19 +66,23 @@ func (p *Program) Relevance(globals starlark.StringDict, ignoreDelays bool) *Rel
 	return r
 }
 
-// Variable returns the ceiling of the local variable that is first bound at the given site.
-func (r *Relevance) Variable(at Site) Ceiling { return r.ceilings[slot{Site: at}] }
+// Variable returns the use of the local variable that is first bound at the given site.
+func (r *Relevance) Variable(at Site) Use { return r.use(slot{Site: at}) }
 
-// Field returns the ceiling of a field of "my".
-func (r *Relevance) Field(name string) Ceiling { return r.ceilings[fieldSlot(name)] }
+// Field returns the use of a field of "my".
+func (r *Relevance) Field(name string) Use { return r.use(fieldSlot(name)) }
 
-// IgnoresDelays reports whether the length of a pause can depend on what the ceiling of a local variable or field hides.
+func (r *Relevance) use(s slot) Use {
+	return Use{r.ceilings[s], r.ceilings[s] == Irrelevant && r.owners[s] == newLists}
+}
+
+// IgnoresDelays reports whether the length of a pause can depend on what the ceiling of a variable, field or key hides.
 func (r *Relevance) IgnoresDelays() bool {
 	withDelays := Relevance{inputs: r.inputs, ceilings: maps.Clone(r.ceilings)}
 	withDelays.raise(delay, exact)
 	for s, c := range withDelays.ceilings {
-		isLocalOrField := s.name == "" || s.name[0] == '.'
-		if isLocalOrField && s != fieldSlot("lease") && c != r.ceilings[s] {
+		isInSnapshot := s.name == "" || s.name[0] == '.' || s.name[0] == '['
+		if isInSnapshot && s != fieldSlot("lease") && c != r.ceilings[s] {
 			return true
 		}
 	}
@@ -78,7 +92,8 @@ func (r *Relevance) IgnoresDelays() bool {
 // isUnused reports whether e is a computation whose result is irrelevant.
 func (r *Relevance) isUnused(e syntax.Expr) bool {
 	to, found := r.destination[e]
-	return found && r.ceilings[to] == Irrelevant
+	_, isParen := e.(*syntax.ParenExpr) // it may enclose a dict, which is irrelevant although some of its entries are not
+	return found && !isParen && r.ceilings[to] == Irrelevant
 }
 
 func (r *Relevance) addInput(to, from slot, c Ceiling) {
@@ -141,20 +156,22 @@ func mayHaveEffects(list []*syntax.Expr) bool {
 }
 
 func (r *Relevance) addAssignment(s *syntax.AssignStmt) {
-	r.addAll(targetOperands(s.LHS), decision)
-	to := decision
-	switch target := s.LHS.(type) {
-	case *syntax.Ident:
-		to = variableSlot(target)
-	case *syntax.DotExpr:
-		to = fieldSlot(target.Name.Name)
+	if !r.addContainerAssignment(s) {
+		r.addAll(targetOperands(s.LHS), decision)
+		to := cmp.Or(namedSlot(s.LHS), decision)
+		r.addStore(s, to, to)
 	}
+}
+
+// addStore records that an assignment stores its right side in the slot to. If it also reads its target, that value is
+// in the slot old.
+func (r *Relevance) addStore(s *syntax.AssignStmt, old, to slot) {
 	if s.Op == syntax.EQ {
 		r.add(s.RHS, to)
 		return
 	}
 	if !neverLowers(s.Op-syntax.PLUS_EQ+syntax.PLUS, s.RHS) {
-		r.addInput(to, to, exact)
+		r.addInput(old, old, exact)
 	}
 	switch s.Op {
 	case syntax.MINUS_EQ, syntax.STAR_EQ, syntax.LTLT_EQ:
@@ -182,9 +199,19 @@ func (r *Relevance) addUpTo(e syntax.Expr, to slot, c Ceiling) {
 	if inputs, ok := computation(e); ok {
 		r.destination[e] = to
 		for _, x := range inputs {
-			r.addUpTo(*x, to, r.operandCeiling(e, c))
+			if isSummary(e) {
+				r.addSummary(*x, to, exact)
+			} else {
+				r.addUpTo(*x, to, r.operandCeiling(e, c))
+			}
 		}
 		return
+	}
+	if r.addContainerUse(e, to, c) {
+		return
+	}
+	if r.isLog(e) { // this use may read an element or create an alias
+		r.addInput(decision, namedSlot(e), exact)
 	}
 	switch e := e.(type) {
 	case *syntax.Ident:
@@ -207,7 +234,9 @@ func (r *Relevance) addUpTo(e syntax.Expr, to slot, c Ceiling) {
 
 func (r *Relevance) addCall(e *syntax.CallExpr, to slot, c Ceiling) {
 	if use, ok := argumentUses[builtinName(e.Fn)]; ok {
-		r.addAll(allElements(e.Args), use)
+		for _, arg := range allElements(e.Args) {
+			r.addSummary(*arg, use, inherited)
+		}
 		return
 	}
 	defs := r.definitions(e.Fn)
@@ -238,8 +267,8 @@ func (r *Relevance) addCall(e *syntax.CallExpr, to slot, c Ceiling) {
 	}
 }
 
-// computation returns the inputs of e if it only does arithmetic or formats a string. A division qualifies only if its
-// divisor is a constant, because it fails on zero.
+// computation returns the inputs of e if it only does arithmetic, takes a length or formats a string. A division qualifies
+// only if its divisor is a constant, because it fails on zero.
 func computation(e syntax.Expr) (inputs []*syntax.Expr, ok bool) {
 	switch e := e.(type) {
 	case *syntax.ParenExpr:
@@ -257,8 +286,8 @@ func computation(e syntax.Expr) (inputs []*syntax.Expr, ok bool) {
 	case *syntax.CallExpr:
 		method, _ := e.Fn.(*syntax.DotExpr)
 		hasKey := slices.ContainsFunc(e.Args, func(arg syntax.Expr) bool { keyword, _ := splitArgument(arg); return keyword == "key" })
-		return allElements(e.Args), method != nil && method.Name.Name == "format" && isStringLiteral(method.X) ||
-			!hasKey && slices.Contains([]string{"min", "max", "int", "float", "abs", "pow", "str"}, builtinName(e.Fn))
+		return allElements(e.Args), method != nil && (method.Name.Name == "format" || method.Name.Name == "join") && isStringLiteral(method.X) ||
+			!hasKey && slices.Contains([]string{"min", "max", "int", "float", "abs", "pow", "str", "len"}, builtinName(e.Fn))
 	}
 	return nil, false
 }

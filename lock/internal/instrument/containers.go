@@ -1,0 +1,231 @@
+package instrument
+
+import (
+	"slices"
+
+	"go.starlark.net/syntax"
+)
+
+// This file extends [Relevance] to the contents of dicts and lists.
+//
+// A dict entry that is accessed by a string literal, as in d["tries"], is a slot that is identified by that key alone.
+// Such an access does not make d relevant. Any other use of a dict depends on the whole of it, so a snapshot may apply
+// the ceilings of the keys to a dict only if every slot that holds it is irrelevant.
+//
+// A value that is stored in a container can be seen through any of the container's aliases. It therefore feeds a
+// decision, unless it is stored through an owner: a variable or field that is only ever assigned new containers. All
+// aliases then derive from the owner, whose relevance covers theirs.
+//
+// A log is an owner of lists. It stays irrelevant only while it is just extended, measured or formatted, so an
+// irrelevant log has no aliases.
+
+// ownership is a set of the kinds of values that are assigned to a slot, apart from None.
+type ownership uint8
+
+const (
+	newLists ownership = 1 << iota
+	newDicts
+	otherValues
+)
+
+// access is the use of a value that depends only on its type, or on the identity and keys of a dict.
+var access = slot{name: "(access)"}
+
+func keySlot(key string) slot { return slot{name: "[" + key} }
+
+// Key returns the use of an entry in a dict that only irrelevant variables refer to.
+func (r *Relevance) Key(key string) Use { return r.use(keySlot(key)) }
+
+// namedSlot returns the slot of a variable or field, and the zero slot for any other expression.
+func namedSlot(e syntax.Expr) slot {
+	switch e := e.(type) {
+	case *syntax.Ident:
+		return variableSlot(e)
+	case *syntax.DotExpr:
+		return fieldSlot(e.Name.Name)
+	}
+	return slot{}
+}
+
+// findOwners returns the ownership of each variable and field.
+func (p *Program) findOwners() map[slot]ownership {
+	owners := map[slot]ownership{{}: otherValues}
+	var bind func(target, value syntax.Expr) // value is nil if it is unknown
+	bind = func(target, value syntax.Expr) {
+		targets, _ := target.(*syntax.TupleExpr)
+		if values, ok := value.(*syntax.TupleExpr); ok && targets != nil && len(targets.List) == len(values.List) {
+			for i := range values.List {
+				bind(targets.List[i], values.List[i])
+			}
+		} else if s := namedSlot(target); s != (slot{}) {
+			owners[s] |= ownershipOf(value)
+		} else {
+			for _, t := range Targets(target) {
+				owners[namedSlot(t)] |= otherValues
+			}
+		}
+	}
+	bindParams := func(params []syntax.Expr) {
+		for _, param := range params {
+			if spread, ok := param.(*syntax.UnaryExpr); ok {
+				param = spread.X
+			}
+			if id := parameterName(param); id != nil {
+				bind(id, nil)
+			}
+		}
+	}
+	for _, f := range p.files {
+		syntax.Walk(f, func(n syntax.Node) bool {
+			switch n := n.(type) {
+			case *syntax.AssignStmt:
+				if n.Op == syntax.EQ { // any other operator keeps the container or creates one
+					bind(n.LHS, n.RHS)
+				}
+			case *syntax.ForStmt:
+				bind(n.Vars, nil)
+			case *syntax.ForClause:
+				bind(n.Vars, nil)
+			case *syntax.DefStmt:
+				bindParams(n.Params)
+			}
+			return true
+		})
+	}
+	return owners
+}
+
+func ownershipOf(value syntax.Expr) ownership {
+	switch value.(type) {
+	case *syntax.ListExpr:
+		return newLists
+	case *syntax.DictExpr:
+		return newDicts
+	}
+	if builtinName(value) == "None" {
+		return 0
+	}
+	return otherValues
+}
+
+// isLog reports whether e is a variable or field that owns lists.
+func (r *Relevance) isLog(e syntax.Expr) bool { return r.owners[namedSlot(e)] == newLists }
+
+// addLogEntry records that e, or each element of a list or tuple e, is stored in a log.
+func (r *Relevance) addLogEntry(e syntax.Expr, log slot) {
+	switch Unparen(e).(type) {
+	case *syntax.ListExpr, *syntax.TupleExpr:
+		for _, x := range operands(Unparen(e)) {
+			r.addLogEntry(*x, log)
+		}
+	default:
+		r.addUpTo(e, log, exact)
+	}
+}
+
+// addSummary is like addUpTo for a use that yields only the text or the length of a value.
+func (r *Relevance) addSummary(e syntax.Expr, to slot, c Ceiling) {
+	if !r.isLog(e) {
+		r.addUpTo(e, to, c)
+		return
+	}
+	r.addInput(to, namedSlot(e), exact)
+	r.addAll(operands(e), decision)
+}
+
+// isSummary reports whether the computation e yields the text or the length of its inputs.
+func isSummary(e syntax.Expr) bool {
+	switch e := e.(type) {
+	case *syntax.BinaryExpr:
+		return e.Op == syntax.PERCENT
+	case *syntax.CallExpr:
+		return slices.Contains([]string{"", "len", "str"}, builtinName(e.Fn)) // "" is a method of a string
+	}
+	return false
+}
+
+func stringLiteral(e syntax.Expr) (text string, ok bool) {
+	if !isStringLiteral(e) {
+		return "", false
+	}
+	return e.(*syntax.Literal).Value.(string), true
+}
+
+// entrySlot returns a slot for the value that is stored at the given position under a key, in a dict that whole holds.
+func (r *Relevance) entrySlot(at syntax.Position, key string, whole slot) slot {
+	entry := slot{SiteOf(at), "entry"}
+	r.addInput(keySlot(key), entry, inherited)
+	r.addInput(whole, entry, exact)
+	return entry
+}
+
+// addContainerAssignment is like addAssignment if s assigns to a dict entry, or stores a list literal in a log. It
+// returns false for any other statement.
+func (r *Relevance) addContainerAssignment(s *syntax.AssignStmt) bool {
+	if _, isList := s.RHS.(*syntax.ListExpr); isList && r.isLog(s.LHS) {
+		r.addAll(operands(s.LHS), decision)
+		r.addLogEntry(s.RHS, namedSlot(s.LHS))
+		return true
+	}
+	target, ok := s.LHS.(*syntax.IndexExpr)
+	if !ok || !isStringLiteral(target.Y) {
+		return false
+	}
+	key, _ := stringLiteral(target.Y)
+	whole := decision
+	if owner := namedSlot(target.X); r.owners[owner] == newDicts {
+		whole = owner
+	}
+	r.add(target.X, access)
+	r.addStore(s, keySlot(key), r.entrySlot(s.OpPos, key, whole))
+	return true
+}
+
+// addContainerUse is like addUpTo if e creates a dict, reads an entry, appends to a log or compares a stored value
+// with None. It returns false for any other expression.
+func (r *Relevance) addContainerUse(e syntax.Expr, to slot, c Ceiling) bool {
+	read := func(dict, key syntax.Expr) bool {
+		name, ok := stringLiteral(key)
+		if ok {
+			r.add(dict, access)
+			r.addInput(to, keySlot(name), c)
+		}
+		return ok
+	}
+	switch e := e.(type) {
+	case *syntax.DictExpr:
+		r.addDict(e, to)
+		return true
+	case *syntax.IndexExpr:
+		return read(e.X, e.Y)
+	case *syntax.BinaryExpr:
+		if _, computed := computation(e.X); !computed && (e.Op == syntax.EQL || e.Op == syntax.NEQ) && builtinName(e.Y) == "None" {
+			r.addSummary(e.X, access, exact)
+			return true
+		}
+	case *syntax.CallExpr:
+		method, ok := e.Fn.(*syntax.DotExpr)
+		switch {
+		case !ok || len(e.Args) == 0:
+		case method.Name.Name == "get" && read(method.X, e.Args[0]):
+			r.addAll(allElements(e.Args[1:]), decision)
+			return true
+		case method.Name.Name == "append" && len(e.Args) == 1 && r.isLog(method.X):
+			r.addSummary(method.X, access, exact)
+			r.addLogEntry(e.Args[0], namedSlot(method.X))
+			return true
+		}
+	}
+	return false
+}
+
+func (r *Relevance) addDict(e *syntax.DictExpr, to slot) {
+	for _, item := range e.List {
+		entry := item.(*syntax.DictEntry)
+		if key, ok := stringLiteral(entry.Key); ok {
+			r.add(entry.Value, r.entrySlot(entry.Colon, key, to))
+		} else {
+			r.addAll(elements(&item), decision)
+		}
+	}
+}
