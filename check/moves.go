@@ -70,7 +70,7 @@ func (m *model) enabledMoves(w *world, list []move) []move {
 			} else if w.faultsLeft[Expiry] > 0 {
 				list = append(list, move{kind: expireEarly, arg: uint16(k)})
 			}
-		case r.Kind == store.Ephemeral && !abandoned[owner] && (w.sessionAbandoned(owner) || r.Session != int(w.session(owner))):
+		case r.Kind == store.Ephemeral && !abandoned[owner] && (w.sessionAbandoned(owner) || r.Session != int(w.session(owner))) && !w.hasOlderSession(r.Session):
 			list, abandoned[owner] = append(list, move{expireSession, uint8(owner), uint16(k)}), true
 		}
 	}
@@ -78,6 +78,13 @@ func (m *model) enabledMoves(w *world, list []move) []move {
 		list = m.faultMoves(w, list)
 	}
 	return list
+}
+
+// hasOlderSession reports whether an earlier session of the same client still has an ephemeral znode.
+func (w *world) hasOlderSession(session int) bool {
+	return slices.ContainsFunc(w.server.Records, func(r store.Record) bool {
+		return r.Kind == store.Ephemeral && r.Session < session && (session-r.Session)%len(w.clients) == 0
+	})
 }
 
 // hasTwin reports whether clients i and k are interchangeable and have not made a move yet. The search lets only the

@@ -192,7 +192,7 @@ func (s *zkServer) inspect() ([]Record, string) {
 	return records, string(rest)
 }
 
-// ZnodeRecords returns a record for each znode outside /zookeeper, in order of creation.
+// ZnodeRecords returns a record for each znode outside /zookeeper, in the order of [znodes].
 func ZnodeRecords(core *zkcore.Core) (records []Record) {
 	for _, z := range znodes(core) {
 		records = append(records, znodeRecord(&z))
@@ -200,14 +200,29 @@ func ZnodeRecords(core *zkcore.Core) (records []Record) {
 	return records
 }
 
+// znodes returns the znodes outside /zookeeper. Those whose paths differ only in digits are in order of creation, which
+// identifies them whatever their numbers. The others are in order of path, so that states do not differ merely in the
+// order of unrelated requests.
 func znodes(core *zkcore.Core) (all []zkcore.Znode) {
 	for z := range core.Znodes() {
 		if !strings.HasPrefix(z.Path+"/", "/zookeeper/") {
 			all = append(all, *z)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b zkcore.Znode) int { return cmp.Compare(a.Stat.Czxid, b.Stat.Czxid) })
+	slices.SortStableFunc(all, func(a, b zkcore.Znode) int {
+		return cmp.Or(compareWithoutDigits(a.Path, b.Path), cmp.Compare(a.Stat.Czxid, b.Stat.Czxid))
+	})
 	return all
+}
+
+func compareWithoutDigits(a, b string) int {
+	isDigit := func(r rune) bool { return '0' <= r && r <= '9' }
+	for ; ; a, b = a[1:], b[1:] {
+		a, b = strings.TrimLeftFunc(a, isDigit), strings.TrimLeftFunc(b, isDigit)
+		if a == "" || b == "" || a[0] != b[0] {
+			return strings.Compare(a, b)
+		}
+	}
 }
 
 func znodeRecord(z *zkcore.Znode) Record {
