@@ -65,8 +65,13 @@ func (r *Recipe) walk(visit func(syntax.Node)) {
 	}
 }
 
-// syntaxTrees parses and resolves the recipe's files again.
-func (r *Recipe) syntaxTrees() (files []*syntax.File) {
+// syntaxTrees returns the recipe's files, parsed and resolved but not rewritten. Callers must not modify them.
+func (r *Recipe) syntaxTrees() []*syntax.File {
+	r.treesOnce.Do(func() { r.trees = r.parseSources() })
+	return r.trees
+}
+
+func (r *Recipe) parseSources() (files []*syntax.File) {
 	for _, src := range r.Sources {
 		file, err := fileOptions.Parse(src.File, src.Text, 0)
 		if err != nil {

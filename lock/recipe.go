@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
 
 	"lockstep/lock/internal/instrument"
 	"lockstep/mistake"
@@ -26,6 +27,8 @@ type Recipe struct {
 	globals     starlark.StringDict
 	probesOnce  sync.Once
 	probesLocks bool // whether database.ProbesLocks is true of any source; set by probesOnce
+	treesOnce   sync.Once
+	trees       []*syntax.File // cached result of syntaxTrees
 	linesOnce   sync.Once
 	lines       int     // cached result of Lines
 	overrides   string  // overridden constants; see Read
