@@ -165,8 +165,8 @@ func (cn *conn) handleClientFrame(body []byte) {
 		req = &zk.UnknownRequest{} // let the server reject it
 	}
 	cn.world.chroot.stripRequest(req)
-	if r, ok := req.(*zk.SetWatchesRequest); ok { // the library also lists the watches that have been removed
-		cn.client.pendingWatches.restrict(r)
+	if r, ok := req.(*zk.SetWatchesRequest); ok {
+		cn.client.pendingWatches.amend(r)
 		m.frame = wire.AppendFrame(nil, cn.world.chroot.encode(xid, r))
 	}
 	m.request = &pendingRequest{Request: zkinfer.Request{Xid: xid, Req: req, At: -1}}

@@ -3,7 +3,8 @@
 //
 // Each client has a go-zookeeper session and one goroutine per task. Only one task of a client runs at a time, and
 // tasks switch only at blocking calls, as in the simulator. The package adapts go-zookeeper so that expiry is final,
-// events are never dropped, and requests wait until watches are restored after a reconnect.
+// events are never dropped, and requests wait until watches are restored after a reconnect. It also sends
+// the requests that the library lacks, for the shell.
 //
 // # Tracing
 //

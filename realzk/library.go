@@ -50,12 +50,12 @@ type client struct {
 	activeCalls    int          // number of library calls that have not returned
 	heldTasks      []*live.Task // tasks waiting until they may send a request
 	watches        []*watch
-	persistent     map[string]trace.WatchKind // persistent watches by path
-	rawRequests    int32                      // number of requests sent by Do
-	authCount      int                        // number of credentials that the library resends on every connection
-	pendingAuths   int                        // number of resent credentials not yet acknowledged
-	pendingWatches watchSet                   // watches that setWatches has not yet restored
-	cause          int                        // number of the trace event to record as the cause of the library's internal requests, or -1
+	persistent     watchSet // persistent watches, which the library does not know
+	rawRequests    int32    // number of requests sent by Do
+	authCount      int      // number of credentials that the library resends on every connection
+	pendingAuths   int      // number of resent credentials not yet acknowledged
+	pendingWatches watchSet // watches that setWatches has not yet restored
+	cause          int      // number of the trace event to record as the cause of the library's internal requests, or -1
 
 	lost, disconnected *live.Source
 
@@ -104,7 +104,7 @@ func (h *hostProvider) Next() (string, bool) {
 // Connect opens a process's session.
 func (svc service) Connect(p *live.Process) error {
 	c := &client{process: p, member: svc.members[p.Node.Index], world: svc.World, state: zk.StateDisconnected, lastServer: trace.NoNode, cause: -1,
-		persistent:   map[string]trace.WatchKind{},
+		persistent:   watchSet{},
 		lost:         &live.Source{Process: p, Text: "the end of the session"},
 		disconnected: &live.Source{Process: p, Text: "the connection to break"},
 	}

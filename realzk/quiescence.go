@@ -76,7 +76,7 @@ func (cn *conn) awaitsReply() bool {
 // have changed, or may owe one for a persistent watch.
 func (cn *conn) eventDue() bool {
 	for key, zxid := range cn.watches.Active() {
-		if key.Kind <= trace.ChildWatch && cn.world.tree.ChangedSince(key, zxid) {
+		if key.Kind <= trace.ChildWatch && !cn.client.watchesPersistently(key.Path) && cn.world.tree.ChangedSince(key, zxid) {
 			return true
 		}
 	}

@@ -19,28 +19,30 @@ type watchSet map[zkinfer.WatchKey]bool
 func (c *client) noteWatchRequest(req zk.Request) {
 	switch r := req.(type) {
 	case *zk.AddWatchRequest:
-		c.persistent[r.Path] = trace.PersistentWatch
+		kind := trace.PersistentWatch
 		if r.Mode == zk.WatchPersistentRecursive {
-			c.persistent[r.Path] = trace.RecursiveWatch
+			kind = trace.RecursiveWatch
 		}
+		c.persistent[zkinfer.WatchKey{Path: r.Path, Kind: kind}] = true // the Java client also keeps both kinds for a path
 	case *zk.RemoveWatchesRequest:
-		if r.Type == zk.WatcherAny {
-			delete(c.persistent, r.Path)
-		}
+		maps.DeleteFunc(c.persistent, func(key zkinfer.WatchKey, _ bool) bool { return key.Path == r.Path && r.Type == zk.WatcherAny })
 		c.watches = slices.DeleteFunc(c.watches, func(w *watch) bool {
 			return w.Path == r.Path && (r.Type == zk.WatcherAny || (r.Type == zk.WatcherChildren) == (w.kind == trace.ChildWatch))
 		})
 	}
 }
 
+// watchesPersistently reports whether the client has a persistent watch on path. The server may then suppress the events
+// of a one-time watch on the same path, because it keeps one mode for both.
+func (c *client) watchesPersistently(path string) bool {
+	return c.persistent[zkinfer.WatchKey{Path: path, Kind: trace.PersistentWatch}] || c.persistent[zkinfer.WatchKey{Path: path, Kind: trace.RecursiveWatch}]
+}
+
 // allWatches returns the watches to restore on a new connection.
 func (c *client) allWatches() watchSet {
-	all := watchSet{}
+	all := maps.Clone(c.persistent)
 	for _, w := range c.watches {
 		all[zkinfer.WatchKey{Path: w.Path, Kind: w.kind}] = true
-	}
-	for path, kind := range c.persistent {
-		all[zkinfer.WatchKey{Path: path, Kind: kind}] = true
 	}
 	return all
 }
@@ -51,10 +53,17 @@ func watchLists(r *zk.SetWatchesRequest) map[trace.WatchKind]*[]string {
 		trace.PersistentWatch: &r.Persistent, trace.RecursiveWatch: &r.Recursed}
 }
 
-// restrict deletes from r the watches that are not in s.
-func (s watchSet) restrict(r *zk.SetWatchesRequest) {
-	for kind, paths := range watchLists(r) {
+// amend corrects one of the library's setWatches requests. It deletes the watches that are not in s, and adds the
+// persistent watches of s. As with the Java client, they take precedence over one-time watches on the same path.
+func (s watchSet) amend(r *zk.SetWatchesRequest) {
+	lists := watchLists(r)
+	for kind, paths := range lists {
 		*paths = slices.DeleteFunc(*paths, func(path string) bool { return !s[zkinfer.WatchKey{Path: path, Kind: kind}] })
+	}
+	for key := range s {
+		if key.Kind > trace.ChildWatch {
+			r.Code, *lists[key.Kind] = zk.OpSetWatches2, append(*lists[key.Kind], key.Path)
+		}
 	}
 }
 
@@ -67,18 +76,11 @@ func (s watchSet) subtract(r *zk.SetWatchesRequest) {
 	}
 }
 
-// restorePersistent sends the persistent watches on a new connection. The library sends the others.
+// restorePersistent sends a setWatches request for amend to fill in, if one is needed and the library may send none.
 func (c *client) restorePersistent() {
-	if len(c.persistent) == 0 {
-		return
+	if len(c.persistent) > 0 && len(c.watches) == 0 {
+		c.conn.handleClientFrame(c.world.chroot.encode(zk.XidSetWatches, &zk.SetWatchesRequest{Code: zk.OpSetWatches}))
 	}
-	r := &zk.SetWatchesRequest{Code: zk.OpSetWatches2}
-	lists := watchLists(r)
-	for _, path := range slices.Sorted(maps.Keys(c.persistent)) {
-		list := lists[c.persistent[path]]
-		*list = append(*list, path)
-	}
-	c.conn.handleClientFrame(c.world.chroot.encode(zk.XidSetWatches, r))
 }
 
 // flushEvents keeps the run from settling until the persistent watches have reported transaction zxid. Whether they

@@ -110,6 +110,7 @@ func compareWithSimulator(t *testing.T, onServer *scenarios.Shell) {
 		{"ls -w /other", "[]"}, {"get -w /other", "null"},
 		{"removewatches /other -d", "DataWatchRemoved"},
 		{"removewatches /other -d", "No such watcher"},
+		{"addWatch -m PERSISTENT /tree", ""}, {"ls -w /tree", "[a]"}, // a reconnect restores the recursive watch over these
 		{"drop reply c1", ""},
 		{"whoami", "ConnectionLoss"}, // the reconnect must restore only the watches that remain
 		{"c2: set /other 1", ""},
