@@ -175,42 +175,62 @@ func (r *Relevance) addContainerAssignment(s *syntax.AssignStmt) bool {
 	whole := decision
 	if owner := namedSlot(target.X); r.owners[owner] == newDicts {
 		whole = owner
+	} else if updatesInPlace(target, s.RHS) {
+		whole = access
 	}
 	r.add(target.X, access)
 	r.addStore(s, keySlot(key), r.entrySlot(s.OpPos, key, whole))
 	return true
 }
 
+// updatesInPlace reports whether "target = value" has the form d["k"] = d["k"] + 1, or the same with get. Such an
+// assignment stores nothing that the dict did not already determine, so its aliases do not matter.
+func updatesInPlace(target *syntax.IndexExpr, value syntax.Expr) bool {
+	update, ok := value.(*syntax.BinaryExpr)
+	if !ok || !neverLowers(update.Op, update.Y) {
+		return false
+	}
+	dict, key, ok := entryRead(update.X)
+	targetKey, _ := stringLiteral(target.Y)
+	_, isVariable := dict.(*syntax.Ident)
+	return ok && isVariable && key == targetKey && namedSlot(dict) == namedSlot(target.X)
+}
+
+// entryRead returns the dict and the key if e has the form d["key"] or d.get("key", ...).
+func entryRead(e syntax.Expr) (dict syntax.Expr, key string, ok bool) {
+	switch e := e.(type) {
+	case *syntax.IndexExpr:
+		key, ok = stringLiteral(e.Y)
+		return e.X, key, ok
+	case *syntax.CallExpr:
+		if method, isMethod := e.Fn.(*syntax.DotExpr); isMethod && method.Name.Name == "get" && len(e.Args) > 0 {
+			key, ok = stringLiteral(e.Args[0])
+			return method.X, key, ok
+		}
+	}
+	return nil, "", false
+}
+
 // addContainerUse is like addUpTo if e creates a dict, reads an entry, appends to a log or compares a stored value
 // with None. It returns false for any other expression.
 func (r *Relevance) addContainerUse(e syntax.Expr, to slot, c Ceiling) bool {
-	read := func(dict, key syntax.Expr) bool {
-		name, ok := stringLiteral(key)
-		if ok {
-			r.add(dict, access)
-			r.addInput(to, keySlot(name), c)
-		}
-		return ok
+	if dict, key, ok := entryRead(e); ok {
+		r.add(dict, access)
+		r.addInput(to, keySlot(key), c)
+		r.addAll(operands(e)[2:], decision) // the default of get
+		return true
 	}
 	switch e := e.(type) {
 	case *syntax.DictExpr:
 		r.addDict(e, to)
 		return true
-	case *syntax.IndexExpr:
-		return read(e.X, e.Y)
 	case *syntax.BinaryExpr:
 		if _, computed := computation(e.X); !computed && (e.Op == syntax.EQL || e.Op == syntax.NEQ) && builtinName(e.Y) == "None" {
 			r.addSummary(e.X, access, exact)
 			return true
 		}
 	case *syntax.CallExpr:
-		method, ok := e.Fn.(*syntax.DotExpr)
-		switch {
-		case !ok || len(e.Args) == 0:
-		case method.Name.Name == "get" && read(method.X, e.Args[0]):
-			r.addAll(allElements(e.Args[1:]), decision)
-			return true
-		case method.Name.Name == "append" && len(e.Args) == 1 && r.isLog(method.X):
+		if method, ok := e.Fn.(*syntax.DotExpr); ok && method.Name.Name == "append" && len(e.Args) == 1 && r.isLog(method.X) {
 			r.addSummary(method.X, access, exact)
 			r.addLogEntry(e.Args[0], namedSlot(method.X))
 			return true
