@@ -114,7 +114,7 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 		r.skip(s)
 		r.pc++
 		return nil, true, nil
-	case s.Kind == Inject && !s.Fault.Kind.IsRecovery() && r.canPerform(s):
+	case s.Kind == Inject && isHarmful(s.Fault) && r.canPerform(s):
 		r.announceFault()
 		return nil, false, nil
 	case s.Kind == Until && s.Until.State == Holds:
@@ -188,7 +188,12 @@ func (r *runner) mustSkip(s *Step) bool {
 	return false
 }
 
-// announceFault narrates that the next fault is the script's rather than the user's. A recovery is not announced.
+// isHarmful reports whether f causes a failure, as opposed to ending one.
+func isHarmful(f fault.Fault) bool {
+	return !f.Kind.IsRecovery() && (f.Kind != fault.Delay || f.By > 0)
+}
+
+// announceFault narrates that the next fault is the script's rather than the user's.
 func (r *runner) announceFault() {
 	s := &Step{Kind: Say, Text: branchText.English().T("scripted")}
 	r.do(s, func() error { r.backend.Say(s.Text); return nil })

@@ -81,9 +81,12 @@ func (b *builder) claimProblem(c view.Claim, e Entry) (text string, alarm bool) 
 	case outage != "" && b.hasKeys && e.Timer != nil && e.Timer.Left == 0:
 		return msg.T("headline.overdue", "who", who, "why", outage), false
 	}
-	// During an outage, a client may be waiting only for the servers, unless it watches another client's znode.
+	// A client that cannot reach a server may be waiting only for that, unless it watches another client's znode.
+	awaitsServer := func(n trace.Node) bool {
+		return (outage != "" || b.view.Servers().CutOff(b.state, n)) && b.view.Wait(n).Way != view.Watches
+	}
 	ring := b.view.Deadlock(c.Owner)
-	if ring == nil || outage != "" && slices.ContainsFunc(ring, func(n trace.Node) bool { return b.view.Wait(n).Way != view.Watches }) {
+	if ring == nil || slices.ContainsFunc(ring, awaitsServer) {
 		return "", false
 	}
 	names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
@@ -206,6 +209,8 @@ func (s *Scene) describeEntry(i int) (lines []string) {
 	}
 	if e.Timer != nil && e.Timer.Left > 0 {
 		lines = append(lines, msg.T("text.timer", "time", e.Timer.Label))
+	} else if e.Timer != nil && e.partial {
+		lines = append(lines, msg.T("text.timer.partial"))
 	} else if e.Timer != nil && !s.Tree { // a restarted ZooKeeper server renews every session
 		lines = append(lines, msg.T("text.timer.overdue"))
 	}

@@ -24,7 +24,7 @@ params:
 processes: [A, B, C]
 lock: "= fixed ? 'redis' : 'redis-naive'"
 script:
-  - say: Client A takes a ten-second lease, but its work needs eleven seconds.
+  - say: Client A takes a ten-second lease, but its work needs almost eleven seconds.
     finally: A.acquired_ms >= 0
   - start: A
   - until: A holds

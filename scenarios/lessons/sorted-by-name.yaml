@@ -37,7 +37,7 @@ script:
       ask: How many clients will think they hold the lock?
       choices: ["0", "1", "2"]
       answer: "= c1.waits ? 1 : c1.holds ? 2 : 0"
-      because: Only the sequence number records the order of arrival. Sorting by the full name would put c1 first.
+      because: Only the sequence number records the order of arrival. A prefix that differs between clients must not affect the order.
     when: holders == ['c2']
   - start: c1
   - until: settled

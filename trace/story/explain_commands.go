@@ -180,7 +180,7 @@ func (cmd *command) record(e *trace.Event, server trace.Node, request int) {
 	case e.Kind == trace.Lost:
 		res.lost = true
 	case e.Kind == trace.Send && e.Peer == server:
-		res.sendEvent = e.N
+		*res = result{server: server, sendEvent: e.N, handleEvent: -1} // a retry replaces the earlier attempt
 	case e.Kind == trace.Recv && e.Node == server:
 		res.handleEvent = e.N
 	case e.Msg.Class == trace.Reply:

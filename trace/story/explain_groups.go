@@ -34,6 +34,11 @@ func (x *explainer) addToGroup(n trace.Node, key string, args ...string) *group 
 	return &x.groups[len(x.groups)-1]
 }
 
+// inGroup reports whether n is in a group whose key has the given prefix.
+func (x *explainer) inGroup(n trace.Node, prefix string) bool {
+	return slices.ContainsFunc(x.groups, func(g group) bool { return strings.HasPrefix(g.key, prefix) && slices.Contains(g.nodes, n) })
+}
+
 // groupWeight is the default weight of a group's sentence.
 const groupWeight = 5
 

@@ -22,6 +22,8 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 	switch {
 	case cause.Kind == trace.Fault: // the key was restored on restart, so the time it was set is unknown
 		key = "redis.expires.disk"
+	case cause.Msg.Class == trace.Peer: // the server got only the remainder of the TTL
+		key = "redis.expires.copy"
 	case elapsed < ttl:
 		key = "redis.expires.early"
 		args = append(args, "lived", k.seconds(elapsed))
@@ -35,6 +37,9 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 		weight = causeWeight
 	}
 	k.addToGroup(e.Node, key, args...).weight = weight
+	if key == "redis.expires" && !k.service.Statements && k.state.Procs[e.Peer].IsHolder() {
+		k.add(7, "redis.expires.unchecked", args...)
+	}
 	switch p := k.state.Procs[e.Peer]; {
 	case k.view.HasLock(e.Peer): // the client still holds the lock, for example on other masters
 	case p.Life == trace.Crashed:

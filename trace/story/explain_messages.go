@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -22,7 +23,7 @@ func (x *explainer) explainReceive(e *trace.Event) {
 	case m.Op == trace.Create && m.Err == "NodeExists":
 		x.explainNodeExists(e)
 	case len(x.writeExplained) > 0 && x.writeExplained[origin(x.cursor, *e).N]:
-	case isWrite(m) && m.Err == "" && x.isLate(e):
+	case isWrite(m) && m.Err == "" && (x.isLate(e) || x.createWasUndone(e)):
 		x.explainLateReply(e, 6)
 	case isWrite(m) && m.Err == "" && x.notifiedEarlier(e):
 		x.explainLateReply(e, minorWeight)
@@ -89,6 +90,15 @@ func (x *explainer) isLate(reply *trace.Event) bool {
 		return true
 	}
 	return slices.ContainsFunc(landmarksIn(x.cursor, reply.Cause, reply.N), func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })
+}
+
+// createWasUndone reports whether a reply confirms a znode that was created in an earlier step and no longer exists.
+func (x *explainer) createWasUndone(reply *trace.Event) bool {
+	if reply.Msg.Op != trace.Create || origin(x.cursor, *reply).N >= x.firstEvent {
+		return false
+	}
+	_, exists := x.state.Znodes[trace.ZnodeKey{Server: reply.Peer, Path: cmp.Or(reply.Msg.Text, reply.Msg.Path)}]
+	return !exists
 }
 
 // notifiedEarlier reports whether the request that a reply answers notified a client in an earlier step. That step

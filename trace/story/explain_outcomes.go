@@ -68,8 +68,8 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 			return 5, "late.text", args
 		}
 		return 6, "late", args
-	case k.precedesStep(reply.Cause) && k.notifiedEarlier(&reply):
-		return minorWeight, "late", args
+	case k.precedesStep(reply.Cause) && isRelease(cmd.Aim) && res.err == "" && old.Owner == cmd.client && !k.singleEvent:
+		return 4, "frees.confirmed", args
 	case k.isGeneric(cmd, res, old):
 		return k.genericOutcome(cmd, res, args)
 	}

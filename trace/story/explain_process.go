@@ -51,7 +51,10 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 		if p.Old.View == trace.Connecting || p.Old.Session != p.New.Session {
 			x.add(minorWeight-1, "connected", "who", who, "timeout", x.teller.Seconds(timeout))
 		} else {
-			x.addToGroup(p.Node, "reconnected")
+			g := x.addToGroup(p.Node, "reconnected")
+			if x.inGroup(p.Node, "disconnected") { // do not leave the impression that it is still disconnected
+				g.weight = 7
+			}
 		}
 	case trace.Disconnected:
 		key, args := "disconnected", []string(nil)
@@ -64,7 +67,7 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 			}
 		}
 		x.addToGroup(p.Node, key, args...).weight = 6
-		if p.New.IsHolder() {
+		if p.New.IsHolder() && x.state.Procs[p.Node].View == trace.Disconnected {
 			x.add(6, "disconnected.holds", "who", who)
 		}
 	case trace.SessionExpired:
@@ -93,7 +96,7 @@ func (x *explainer) explainExpiredReply(p *trace.ProcChange) {
 		return
 	case state == trace.SessionEnded:
 		key = "expired.closed"
-	case p.Old.Phase == trace.Acquiring:
+	case p.Old.Phase == trace.Acquiring && p.Old.Holds == "":
 		key = "expired.learns.waiting"
 	case p.Old.Phase == trace.Failed, p.Old.Phase == trace.Running, p.Old.Phase == trace.Idle && p.Old.Holds == "":
 		key = "expired.learns.free"
@@ -124,7 +127,7 @@ func (x *explainer) explainAcquisition(e *trace.Event, p *trace.ProcChange) {
 	args := []string{"who", x.name(n), "why", i18n.Text(e.Text), "lock", x.teller.lockName(x.cursor, e)}
 	if cause := e.Cause; cause >= 0 && x.cursor.At(cause).Msg.Class == trace.Notice {
 		for _, v := range x.violations {
-			if other := slices.IndexFunc(v.Believers, func(b trace.Node) bool { return b != n }); v.Event == e.N && other >= 0 {
+			if other := slices.IndexFunc(v.Believers, func(b trace.Node) bool { return b != n && x.view.HasLock(b) }); v.Event == e.N && other >= 0 {
 				x.add(causeWeight, "holds.woken.before", append(args, "owner", x.name(v.Believers[other]))...)
 				return
 			}

@@ -75,7 +75,7 @@ func (x *explainer) faultKey(e *trace.Event, preferred ...string) string {
 		return x.variant(key, ".server")
 	case e.Fault == fault.Pause && x.state.Sessions[x.state.Procs[e.Node].Session].State != trace.SessionOpen:
 		return key + ".idle"
-	case x.state.Procs[e.Node].Holds == "":
+	case x.state.Procs[e.Node].Holds == "" || x.view.ClaimOf(e.Node) == nil:
 		return x.variant(key, ".free")
 	}
 	return key
@@ -128,7 +128,7 @@ func (x *explainer) explainDeadline(n trace.Node, s trace.Session) {
 	if remaining > timeout { // explain why the remaining time can exceed the timeout
 		key += ".tick"
 	}
-	if x.hasMessageInFlight(n) {
+	if x.deadlineMayMove(n) {
 		key = "deadline.unknown"
 	}
 	sentences := []string{x.format(key, "who", x.name(n), "at", x.clockTime(s.Deadline), "timeout", x.teller.Seconds(timeout))}
@@ -164,8 +164,12 @@ func (x *explainer) clockTime(t trace.Time) string {
 	return x.teller.Seconds(t.Sub(0).Truncate(time.Millisecond))
 }
 
-// hasMessageInFlight reports whether a message from client n may still reach a server, and so extend n's session.
-func (x *explainer) hasMessageInFlight(n trace.Node) bool {
+// deadlineMayMove reports whether a message that client n has already sent can still extend its session. The message may
+// be in transit, or a follower may not have reported it to the leader yet.
+func (x *explainer) deadlineMayMove(n trace.Node) bool {
+	if x.servers.Replicated() {
+		return true
+	}
 	for at := range x.state.InFlight {
 		if e := x.cursor.At(at); e.Node == n && x.isServer(e.Peer) && e.Msg.Class != trace.Hangup {
 			return !x.servers.CutOff(x.state, n)
@@ -260,7 +264,7 @@ func (x *explainer) explainPendingExpiries() {
 		key := "runs_out"
 		remaining := s.Deadline.Sub(x.state.At)
 		switch {
-		case x.hasMessageInFlight(client):
+		case x.deadlineMayMove(client):
 			key = "deadline.unknown"
 		case remaining <= 0:
 			key = "runs_out.due"

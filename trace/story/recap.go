@@ -83,7 +83,7 @@ func outcomes(c *trace.Cursor, from, detailFrom int, clients []trace.Node) []out
 			key = "requested"
 		case explained[n]:
 			continue
-		case p.Waiting:
+		case p.Waiting && p.View != trace.Disconnected:
 			key = "waiting"
 		}
 		groups[key] = append(groups[key], n)

@@ -29,7 +29,7 @@ func TestMisleadingPreviews(t *testing.T) {
 		{"nested hold", "downgrade", 1, "close w2", "w1 acquires the lock again while holding it", "closed), w1 acquires the lock."},
 		{"previous session", "former-session", 6, "drop request c1", "s: c1's previous session expires", "s: c1's session expires"},
 		{"retried release", "missed-unlock", 3, "drop request c1", "c1 completes its release", "is lost. After 35"},
-		{"deadlock without the fault", "two-locks", 6, "jump clock c2 by 10s", "The same happens without this fault", "same order"},
+		{"deadlock without the fault", "two-locks", 6, "jump clock c2 by 10s", "Without this fault, the outcome is the same", "same order"},
 		{"expiry on several masters", "redlock-clock", 5, "cut c1", "c1's lease expires on r1 and r2", "expires on r1."},
 		{"several failures", "two-locks", 1, "pause zk", "In all, c1 and c2 fail", "acquires /lock"},
 	})

@@ -83,14 +83,14 @@ func wasForcedToExpire(c claim) bool {
 }
 
 var previewRules = []rule{
-	{holding, "fact.acquires fact.overlaps", happened("who", acquires)},
+	{holding, "fact.acquires fact.reenters fact.overlaps", happened("who", acquires)},
 	{holding, "fact.overlaps", happened("holders", overlaps)},
 	{holding, "fact.releases", happened("who", releases)},
 	{holding, "fact.write.late", happened("who", writes)},
 	{holding, "end.stale", is("who", isStale)},
 	{waiting, "end.waiting", areAll("who", (*fold).wants)},
 	{deleting, "fact.deleted", deletedInStep("znode")},
-	{timing, "fact.session", happened("who", losesSession)},
+	{timing, "fact.session fact.session.former", happened("who", losesSession)},
 	{timing, "fact.lease", happened("who", losesLease)},
 	{failing, "fact.disconnects", happened("who", disconnects)},
 	{failing, "fact.reconnects", happened("who", reconnects)},
@@ -104,17 +104,20 @@ var previewRules = []rule{
 	{failing, "fact.fault", func(c claim) bool {
 		return slices.ContainsFunc(c.during, func(f fact) bool { return f.verb == suffers && strings.Contains(c.args["fault"], f.who) })
 	}},
-	{holding, "nothing", func(c claim) bool { return len(c.clients(did(c.during, acquires, fails))) == 0 }},
+	{failing, "end.failed", func(c claim) bool { return c.exactly("who", c.clients(did(c.during, fails))) }},
+	{waiting, "end.blocked", is("who", (*fold).waits)},
+	{waiting, "end.finished", is("who", func(f *fold, name string) bool { return f.procs[name].Phase == trace.Done })},
+	{holding, "nothing nothing.*", func(c claim) bool { return len(c.clients(did(c.during, acquires, fails))) == 0 }},
 }
 
 var headlineRules = []rule{
 	{holding, "headline.conflict", func(c claim) bool { return c.exactly("who", c.conflicting()) && c.number("n") == len(c.conflicting()) }},
 	{holding, "headline.stale", is("who", isStale)},
-	{holding, "headline.held headline.several", func(c claim) bool {
+	{holding, "headline.held headline.several headline.multiple", func(c claim) bool {
 		return areAll("who", (*fold).believes)(c) && is("who", isGranted)(c) && len(c.conflicting()) == 0
 	}},
 	{holding, "headline.free", func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
-	{failing, "headline.orphan headline.expiring", func(c claim) bool { return c.crashed(c.args["who"]) && c.hasEntry(c.args["who"]) }},
+	{failing, "headline.orphan* headline.expiring", func(c claim) bool { return c.crashed(c.args["who"]) && c.hasEntry(c.args["who"]) }},
 	{timing, "headline.orphan", func(c claim) bool { return !did(c.later, losesLease)(c.args["who"]) }},
 	{timing, "headline.expiring", expiresIn("time")},
 	{timing, "headline.overdue", func(c claim) bool {

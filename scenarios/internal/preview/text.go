@@ -30,9 +30,9 @@ func (o *Outcome) Text() string {
 		return i18n.JoinSentences(append(sentences, msg.T("anyway"))...)
 	case len(sentences) > 0:
 		return i18n.JoinSentences(sentences...)
-	case !o.UsesLock && len(o.Running) == 0:
+	case !o.UsesLock:
 		return msg.T("nothing.jobs")
-	case o.UsesLock && o.Unchanged:
+	case o.Unchanged:
 		return msg.T("nothing.anyway")
 	}
 	return msg.T("nothing")
@@ -55,6 +55,7 @@ func (o *Outcome) ending() (sentences []string) {
 	if !o.UsesLock {
 		add("end.finished", o.Finished)
 		add("end.blocked", o.Blocked)
+		add("end.running", o.Running)
 	}
 	return sentences
 }
