@@ -37,7 +37,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: "{{servers > 1 ? 'The lock is replicated on ' + string(servers) + ' servers, one of which is the leader. ' : ''}}c1 holds the lock, and the other clients are waiting."
+  - say: "{{servers > 1 ? 'The lock is replicated on ' + string(servers) + ' servers, one of which is the leader. ' : ''}}c1 holds the lock, and every other client is waiting."
     when: holders == ['c1'] and len(waiting) == n - 1
   - wait: 1s
   - say: "{{servers > 1 ? 'The leader crashes.' : 'The only server crashes.'}}"
@@ -61,7 +61,7 @@ script:
   - say: The crashed server restarts.
   - restart: leader
   - until: c2 holds
-  - conclude: "{{servers > 2 ? 'Another server took over as leader, and c2 acquired the lock. This is a failover.' : 'The server has recovered, and c2 holds the lock.'}}"
+  - conclude: "{{servers > 2 ? 'The servers elected a leader, and c2 acquired the lock. This is a failover.' : 'The server has recovered, and c2 holds the lock.'}}"
     when: holders == ['c2']
   - until: settled
   - repeat: = n - 1

@@ -67,7 +67,7 @@ script:
   - crash: holder
   - until: somebody holds
   - conclude: The crashed client's lock was valid only for a limited time. Such a lock is called a lease.
-    when: "len(acquired) == 3 and any([c1, c2, c3], #.crashed)"
+    when: "len(acquired) == 3 and any([c1, c2, c3], #.crashed and #.expired_ms >= #.crashed_ms)"
   - wait: 1s
   - release: holder
 expect:

@@ -23,7 +23,7 @@ script:
   - start: A
   - wait: 1500ms
   - predict:
-      ask: B and C are about to request permits too. How many clients will end up holding one?
+      ask: B and C are about to request permits too. How many clients will hold one at the same time?
       choices: ["1", "2", "3"]
       answer: = max_holders
       because: Each client enters as soon as it finds fewer than two tickets ahead of its own.

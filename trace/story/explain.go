@@ -72,13 +72,23 @@ func (t Teller) reasons(c *trace.Cursor, from int, earlier []trace.Event) Reason
 		x.explainPendingExpiries()
 	}
 	if len(x.sentences) == 0 {
-		key := "nothing"
-		if slices.ContainsFunc(events, func(e trace.Event) bool { return !e.Kind.HasMsg() || !e.Msg.Class.Heartbeat() || e.Kind == trace.Lost }) {
-			key = "nothing.mixed"
-		}
-		return Reasons{{x.format(key), 0}}
+		return Reasons{{x.format(idleKey(events)), 0}}
 	}
 	return x.sentences
+}
+
+// idleKey returns the message key for a ZooKeeper step whose events produced no sentence.
+func idleKey(events []trace.Event) string {
+	key := "nothing"
+	for i := range events {
+		switch e := &events[i]; {
+		case changesTree(e):
+			return "nothing.changes"
+		case !e.Kind.HasMsg() || !e.Msg.Class.Heartbeat() || e.Kind == trace.Lost:
+			key = "nothing.mixed"
+		}
+	}
+	return key
 }
 
 // maxEvents limits the number of events that are explained for one step, and the length of searches for related events.

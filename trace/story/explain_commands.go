@@ -109,9 +109,12 @@ func (k *keyExplainer) recordRepeat(e, request *trace.Event, client, server trac
 	switch replied := e.Kind == trace.Recv; {
 	case request.Msg.Aim == trace.Renew && replied && e.Msg.Err == "":
 		k.renewals[client] = true
-	case isAcquire(request.Msg.Aim) && !k.failedRetries[client]:
-		old := k.keyBefore(server, request.Msg.Path, request.N)
-		k.failedRetries[client] = replied && e.Msg.Err != "" && old.Kind != trace.NoKey && old.Owner == client
+	case isAcquire(request.Msg.Aim) && !slices.Contains(k.failedRetries[client], server):
+		servers, old := k.failedRetries[client], k.keyBefore(server, request.Msg.Path, request.N)
+		if replied && e.Msg.Err != "" && old.Kind != trace.NoKey && old.Owner == client {
+			servers = append(servers, server)
+		}
+		k.failedRetries[client] = servers
 	}
 }
 

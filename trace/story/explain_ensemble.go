@@ -26,6 +26,14 @@ func (x *explainer) countRunning(servers []trace.Node) int {
 	return n
 }
 
+// isSplit reports whether enough servers are running to form a quorum, but partitions keep each of them from reaching one.
+func (x *explainer) isSplit() bool {
+	return x.numRunning() >= x.quorum() && !slices.ContainsFunc(x.servers.Nodes, func(n trace.Node) bool {
+		reachable := slices.DeleteFunc(slices.Clone(x.servers.Nodes), func(peer trace.Node) bool { return x.state.Links[trace.NewLinkKey(n, peer)].Cut })
+		return x.state.Procs[n].Life == trace.Alive && x.countRunning(reachable) >= x.quorum()
+	})
+}
+
 // ensembleArgs appends the placeholders that most sentences about an ensemble need: the quorum, the ensemble size and
 // the number of running servers.
 func (x *explainer) ensembleArgs(args ...string) []string {
@@ -144,6 +152,8 @@ func (x *explainer) explainElection() {
 	switch {
 	case x.numRunning() < x.quorum():
 		x.add(6, "election.minority", args...)
+	case x.isSplit():
+		x.add(6, "election.split", args...)
 	case len(x.voters) > 1:
 		x.add(4, "election", args...)
 	}
@@ -205,10 +215,14 @@ func (x *explainer) ensembleFaultKey(e *trace.Event, faultName string) string {
 	}
 	hasQuorum := x.numRunning() >= x.quorum()
 	switch {
+	case faultName == "crash" && x.state.Procs[e.Node].Life != trace.Crashed: // it restarts within the step
+		return ""
 	case faultName == "crash" && x.numRunning() == 0:
 		return "fault.crash.last"
 	case faultName == "crash" && !hasQuorum:
 		return "fault.crash.minority"
+	case (faultName == "crash" || faultName == "restart") && x.isSplit():
+		return "fault." + faultName + ".split"
 	case faultName == "crash" && !known:
 		return "fault.crash.unknown"
 	case faultName == "crash" && wasLeader:

@@ -23,9 +23,9 @@ type keyExplainer struct {
 	// explained in full, while other repetitions are only mentioned. It is NoNode if there is no such process, or once
 	// its attempt has acquired or renewed the lock.
 	firstRepeater trace.Node
-	// failedRetries holds the clients that have retried without acquiring the lock. The value is true if a key of the
-	// client's own caused a refusal.
-	failedRetries map[trace.Node]bool
+	// failedRetries holds the clients that have retried without acquiring the lock. The value lists the servers on
+	// which a key of the client's own caused a refusal.
+	failedRetries map[trace.Node][]trace.Node
 	renewals      map[trace.Node]bool // clients that have renewed a lease again
 }
 
@@ -36,7 +36,7 @@ const maxScannedEvents = 30_000
 // explainKeys implements [Teller.Reasons] for locks on Redis or a database.
 func (x *explainer) explainKeys(from int, earlier []trace.Event) Reasons {
 	k := &keyExplainer{explainer: x, masters: view.Masters(x.state), earlier: earlier, firstRepeater: trace.NoNode,
-		hangups: map[[2]trace.Node]int{}, failedRetries: map[trace.Node]bool{}, renewals: map[trace.Node]bool{}}
+		hangups: map[[2]trace.Node]int{}, failedRetries: map[trace.Node][]trace.Node{}, renewals: map[trace.Node]bool{}}
 	var events []trace.Event
 	for n := from; n < min(x.cursor.N(), from+maxScannedEvents) && len(events) < maxEvents; n++ {
 		e := x.cursor.At(n)
@@ -172,7 +172,7 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 		if k.isStale(p.Node) {
 			key, weight = "believes", 9
 		}
-		k.add(weight, key, "who", who, "why", i18n.Text(e.Text), "lock", k.teller.lockName(k.cursor, e))
+		k.add(weight, k.acquisitionKey(key, p.Node), "who", who, "why", i18n.Text(e.Text), "lock", k.teller.lockName(k.cursor, e))
 	case trace.Releasing:
 		k.add(k.releaseWeight(p.Node), "redis.releases", "who", who)
 	case trace.Failed:
@@ -189,7 +189,7 @@ func (k *keyExplainer) explainRepeats() {
 		k.addToGroup(n, "redis.renewed").weight = 3
 	}
 	for _, n := range slices.Sorted(maps.Keys(k.failedRetries)) {
-		if k.failedRetries[n] && k.view.HasLock(n) { // keys on a minority of the masters block nobody
+		if len(k.failedRetries[n]) > len(k.masters)-k.quorum() && k.view.HasLock(n) { // fewer refusals leave a majority
 			k.add(5, "redis.vain.own", "who", k.name(n))
 		} else {
 			k.addToGroup(n, "redis.vain").weight = 3

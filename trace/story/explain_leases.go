@@ -14,7 +14,7 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 	// That TTL is in true time. If the server's clock drifts, it differs from the one that the client requested.
 	live, requested := ttl.Round(100*time.Millisecond), k.requestedTTL(&cause)
 	drifts := requested > 0 && (requested-ttl).Abs() > max(requested/200, minDrift)
-	if drifts {
+	if requested > 0 {
 		live = requested
 	}
 	args := []string{"owner", k.name(e.Peer), "key", e.Key, "live", k.teller.Seconds(live)}
@@ -32,6 +32,8 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 			key = "redis.expires.slow"
 		}
 		args = append(args, "lived", k.seconds(ttl.Round(10*time.Millisecond)))
+	case cause.Kind == trace.Recv && cause.Peer != e.Peer:
+		key = "redis.expires.shared"
 	}
 	if len(k.violations) > 0 {
 		weight = causeWeight
@@ -92,6 +94,9 @@ func (k *keyExplainer) explainRemainingLease(n trace.Node, crashed bool) {
 	if claim == nil || !claim.First || claim.Ends <= k.state.At { // a server that is down keeps its expired keys
 		return
 	}
+	if k.state.Procs[n].Part.Share != 0 { // other clients can still share the key, and extend it
+		return
+	}
 	key := "redis.stays"
 	switch {
 	case claim.Open && k.countRunning(k.masters) == 0: // the transaction may already be lost
@@ -113,9 +118,11 @@ func (k *keyExplainer) explainRemainingLease(n trace.Node, crashed bool) {
 func (k *keyExplainer) explainStaleHolders() {
 	for _, v := range k.violations {
 		for _, n := range v.Believers {
-			// A client that has just set its key on a former master never had the lock, so it has not lost it.
-			neverHeld := len(k.masters) == 1 && k.cursor.At(v.Event).Node == n
-			if !k.view.HasLock(n) && !neverHeld {
+			switch {
+			case k.view.HasLock(n):
+			case k.cursor.At(v.Event).Node == n: // its acquire has only just returned, so it may never have had the lock
+				k.add(causeWeight, "redis.unaware.invalid", "who", k.name(n))
+			default:
 				k.add(causeWeight, "redis.unaware", "who", k.name(n))
 			}
 		}

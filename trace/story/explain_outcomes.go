@@ -68,12 +68,21 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 			return 5, "late.text", args
 		}
 		return 6, "late", args
-	case k.precedesStep(reply.Cause) && isRelease(cmd.Aim) && res.err == "" && old.Owner == cmd.client && !k.singleEvent:
+	case !k.precedesStep(reply.Cause) || k.singleEvent:
+	case isRelease(cmd.Aim) && res.err == "" && old.Owner == cmd.client: // pendingOutcome has explained the effect
 		return 4, "frees.confirmed", args
-	case k.isGeneric(cmd, res, old):
+	case wipesOther(cmd, old):
+		return 4, "late", args
+	}
+	if k.isGeneric(cmd, res, old) {
 		return k.genericOutcome(cmd, res, args)
 	}
 	return k.purposeOutcome(cmd, res, old, args)
+}
+
+// wipesOther reports whether cmd deletes a key of another client without a check, given the key as it was before.
+func wipesOther(cmd *command, old trace.Key) bool {
+	return cmd.Aim == trace.ForceDelete && old.Kind != trace.NoKey && old.Owner != trace.NoNode && old.Owner != cmd.client
 }
 
 // purposeOutcome describes an answered command in terms of its purpose, given the key as it was before the command.
@@ -149,6 +158,8 @@ func (k *keyExplainer) pendingOutcome(cmd *command, res *result, old trace.Key, 
 	current, exists := k.state.Keys[trace.KeyKey{Server: res.server, Name: cmd.Path}]
 	switch {
 	case res.err != "": // refused, so the command did not cause the key's current state
+	case wipesOther(cmd, old):
+		return causeWeight, "wipes.other", args
 	case isRelease(cmd.Aim) && !exists && old.Owner == cmd.client:
 		return 6, "frees.sent", args
 	case !exists:

@@ -141,7 +141,15 @@ func (x *explainer) explainAcquisition(e *trace.Event, p *trace.ProcChange) {
 	} else if x.holdExplained[n] {
 		key = "holds.so"
 	}
-	x.add(7, key, args...)
+	x.add(7, x.acquisitionKey(key, n), args...)
+}
+
+// acquisitionKey returns key, or its variant for a process n that has released the lock again by the end of the step.
+func (x *explainer) acquisitionKey(key string, n trace.Node) string {
+	if p := x.state.Procs[n]; p.Holds == "" && p.Phase != trace.Releasing {
+		return x.variant(key, ".past")
+	}
+	return key
 }
 
 // isStale reports whether process n ends the step thinking that it holds a lock which the servers do not grant it.

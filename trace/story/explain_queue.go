@@ -18,7 +18,7 @@ func (x *explainer) explainChildren(e *trace.Event) {
 	dir := origin(x.cursor, *e).Msg.Path
 	claim := x.claimIn(dir, n)
 	switch {
-	case !x.listsQueue(e, dir, claim):
+	case !x.listsQueue(e, dir, claim), claim == nil && slices.Contains(e.Msg.Names(), x.createdZnode(e)): // deleted since the reply
 		names := slices.Sorted(slices.Values(e.Msg.Names()))
 		for i, name := range names {
 			names[i] = ShortName(name)
@@ -29,7 +29,11 @@ func (x *explainer) explainChildren(e *trace.Event) {
 		x.addToGroup(n, "listed.reads", "names", List(names))
 		return
 	case claim == nil:
-		x.add(2, x.actionKey(x.missingZnodeKey(e), n, e.N), "who", who)
+		key := "listed.new"
+		if x.createdZnode(e) != "" {
+			key = "listed.without"
+		}
+		x.add(2, x.actionKey(key, n, e.N), "who", who)
 		return
 	case claim.Former && x.nextAction(n, e.N) == ".create":
 		return
@@ -109,22 +113,22 @@ func (x *explainer) predecessors(list *trace.Event, claim *view.Claim) []string 
 	return ahead
 }
 
-// missingZnodeKey returns the message key for a client that is absent from a getChildren reply: either it has not
-// created its znode yet, or the znode has been deleted.
-func (x *explainer) missingZnodeKey(list *trace.Event) string {
+// createdZnode returns the name of the znode that the receiver of a getChildren reply has created since it requested the
+// lock, or "" if there is none.
+func (x *explainer) createdZnode(list *trace.Event) string {
 	for at := list.N - 1; at >= max(0, list.N-maxEvents); at-- {
 		e := x.cursor.At(at)
 		if e.Node != list.Node {
 			continue
 		}
 		if e.Kind == trace.Recv && e.Msg.Op == trace.Create && e.Msg.Err == "" {
-			return "listed.without"
+			return path.Base(e.Msg.Text)
 		}
 		if e.Kind == trace.Phase && slices.ContainsFunc(e.Changes, isLockRequest) {
 			break
 		}
 	}
-	return "listed.new"
+	return ""
 }
 
 // isLockRequest reports whether change records that a process starts requesting a lock.

@@ -42,7 +42,9 @@ func (x *explainer) explainChanges(e, request *trace.Event) bool {
 			weight = causeWeight
 		}
 		effect := x.format(x.plural(key, len(notified)), args...)
-		if len(notified) == 0 {
+		if _, firesLater := x.firedWatches[m.Path]; len(notified) == 0 && firesLater { // when a client restores its watch
+			effect = ""
+		} else if len(notified) == 0 {
 			effect = cmp.Or(x.describeUnreachableWaiters(e), effect)
 		}
 		x.addText(weight, deletion, effect)

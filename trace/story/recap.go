@@ -88,6 +88,14 @@ func outcomes(c *trace.Cursor, from, detailFrom int, clients []trace.Node) []out
 		}
 		groups[key] = append(groups[key], n)
 	}
+	if len(groups["waiting"]) > 0 { // name all of the clients that started to wait, not only those that led a repetition
+		for n := max(from, detailFrom-maxEvents); n < detailFrom; n++ {
+			if e := c.At(n); e.Kind == trace.Wait && !isListed[e.Node] && !explained[e.Node] && c.State().Procs[e.Node].Waits() {
+				groups["waiting"], isListed[e.Node] = append(groups["waiting"], e.Node), true
+			}
+		}
+		slices.Sort(groups["waiting"])
+	}
 	all := handovers(marks)
 	if len(all) > maxHandovers {
 		all = []outcome{{"mixed", groups["mixed"]}}

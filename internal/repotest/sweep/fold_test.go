@@ -20,6 +20,7 @@ const (
 	acquires
 	overlaps // holds a lock when an acquisition exceeds its permits
 	releases
+	finishesRelease
 	fails
 	disconnects
 	reconnects
@@ -202,6 +203,9 @@ func (f *fold) applyProc(c *trace.ProcChange) {
 	f.procs[f.name(c.Node)] = c.New
 	if v, ok := phaseVerbs[c.New.Phase]; ok && c.New.Phase != c.Old.Phase {
 		f.note(c.Node, v, "")
+	}
+	if c.Old.Phase == trace.Releasing && c.New.Phase != trace.Releasing {
+		f.note(c.Node, finishesRelease, "")
 	}
 	if v, ok := viewVerbs[c.New.View]; ok && c.New.View != c.Old.View && c.Old.View != trace.Connecting {
 		f.note(c.Node, v, "")

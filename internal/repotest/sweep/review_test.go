@@ -75,7 +75,7 @@ func reviewText(x experiment, d *display) string {
 	}
 	next := d.branch
 	for _, s := range d.steps {
-		fmt.Fprintf(&b, "\n--- Step %d\n", s.number)
+		fmt.Fprintf(&b, "\n--- Step %d, shown at %v\n", s.number, d.rec.Trace.Cursor().At(s.N-1).At)
 		writeEvents(&b, d.rec.Trace, next, s.N)
 		next = s.N
 		show("HEADLINE", s.picture.Headline)
