@@ -215,20 +215,10 @@ func (x *explainer) ensembleFaultKey(e *trace.Event, faultName string) string {
 	}
 	hasQuorum := x.numRunning() >= x.quorum()
 	switch {
-	case faultName == "crash" && x.state.Procs[e.Node].Life != trace.Crashed: // it restarts within the step
-		return ""
-	case faultName == "crash" && x.numRunning() == 0:
-		return "fault.crash.last"
-	case faultName == "crash" && !hasQuorum:
-		return "fault.crash.minority"
-	case (faultName == "crash" || faultName == "restart") && x.isSplit():
-		return "fault." + faultName + ".split"
-	case faultName == "crash" && !known:
-		return "fault.crash.unknown"
-	case faultName == "crash" && wasLeader:
-		return "fault.crash.leader"
 	case faultName == "crash":
-		return "fault.crash.follower"
+		return x.ensembleCrashKey(e.Node, wasLeader, known)
+	case faultName == "restart" && x.isSplit():
+		return "fault.restart.split"
 	case faultName == "restart" && !hasQuorum:
 		return "fault.restart.minority"
 	case faultName == "restart" && x.numRunning() == x.quorum():
@@ -247,6 +237,26 @@ func (x *explainer) ensembleFaultKey(e *trace.Event, faultName string) string {
 		return "fault.cut.follower"
 	}
 	return ""
+}
+
+// ensembleCrashKey returns the message key for the crash of a member of an ensemble. It returns "" if the server restarts
+// within the step, because the messages describe the ensemble at the end of the step.
+func (x *explainer) ensembleCrashKey(server trace.Node, wasLeader, roleKnown bool) string {
+	switch {
+	case x.state.Procs[server].Life != trace.Crashed:
+		return ""
+	case x.numRunning() == 0:
+		return "fault.crash.last"
+	case x.numRunning() < x.quorum():
+		return "fault.crash.minority"
+	case x.isSplit():
+		return "fault.crash.split"
+	case !roleKnown:
+		return "fault.crash.unknown"
+	case wasLeader:
+		return "fault.crash.leader"
+	}
+	return "fault.crash.follower"
 }
 
 // wasLeader reports whether server was the leader just before event n.

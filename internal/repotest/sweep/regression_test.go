@@ -62,7 +62,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"no znodes to delete", "failure-detector", 1, "close m", "m asks the server to close", "deletes its ephemeral znodes"},
 		{"retries throughout a step", "redis-failover", 5, "cut s3", "B has been retrying without success", "once more"},
 		{"deleted znode", "gone-before-watch", 0, "fixed=true", "lock-0 was deleted before c2 could watch it", "exist yet"},
-		{"masters refuse for different reasons", "redlock-restart", 1, "drop request c1", "r1 had c1's key. r2 did not have the key", "r1 and r2 had c1's key"},
+		{"masters refuse for different reasons", "redlock-restart", 5, "jump clock r1 by 10s", "r1 did not have the key. r3 had c2's key", "r1 and r3 had c2's key"},
 		{"duration as the client sees it", "redlock-pause", 0, "fixed=true", "took 12.95 s", "12.85 s"},
 		{"persistent znode", "kinds", 7, "expire c2", "persistent. c1 created it", "persistent. c1 owns it"},
 		{"election without a quorum", "minority", 2, "pause zk3", "which needs a quorum", "and elect a new leader"},
