@@ -135,6 +135,10 @@ func CopyTarget(e syntax.Expr) (_ syntax.Expr, exact bool) {
 		x, exactX := CopyTarget(e.X)
 		y, exactY := CopyTarget(e.Y)
 		return &syntax.IndexExpr{X: x, Lbrack: e.Lbrack, Y: y, Rbrack: e.Rbrack}, exactX && exactY
+	case *syntax.CallExpr:
+		if fn, ok := e.Fn.(*syntax.Ident); ok && fn.Name == Subscript { // the target has already been instrumented
+			return CopyTarget(e.Args[0])
+		}
 	}
 	return &syntax.Ident{NamePos: syntax.Start(e), Name: "None"}, false
 }
