@@ -72,6 +72,7 @@ func (b *builder) addEntries() {
 	for _, c := range b.view.Claims() {
 		e := b.connect(Owns, c.Owner, c.Name)
 		e.Grants = e.Grants || c.First && b.canHoldLock(c.Owner)
+		e.former = c.Former && !b.hasKeys
 		if c.Leased && e.Missing { // a key's first claim is the one with the most servers
 			b.describeKey(e, c)
 		}

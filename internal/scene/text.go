@@ -195,6 +195,8 @@ func (s *Scene) describeEntry(i int) (lines []string) {
 		switch {
 		case kind == Owns && e.unowned:
 			key = "text.created"
+		case kind == Owns && e.former:
+			key = "text.former"
 		case kind == Owns && e.partial:
 			key = "text.claims"
 		case kind == Watches && e.key: // the trace does not record whether a server still has the subscription

@@ -43,7 +43,7 @@ script:
         b: only B
         both: B and C
       answer: "= len(acquired) == 3 ? 'both' : 'b'"
-      because: The key now belongs to B. If A deletes it, C can acquire the lock while B is still working.
+      because: The key now belongs to B. C gets the lock while B is still working only if A manages to delete that key.
     when: A.holds and B.holds and 'C' in waiting
   - release: A
   - wait: 1s

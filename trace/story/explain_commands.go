@@ -65,9 +65,9 @@ func (k *keyExplainer) recordCommand(e *trace.Event) {
 	}
 	finished := e.Kind == trace.Lost || e.Kind == trace.Recv && e.Node == client
 	finalReply := finished && len(k.masters) == 1 && e.Msg.Class == trace.Reply
-	// A retry that acquires the lock is not counted as a failed retry.
-	acquired := finalReply && e.Msg.Err == "" && isAcquire(e.Msg.Aim)
-	switch repeated := e.Msg.Again && client != k.firstRepeater && !acquired; {
+	// A retry that acquires or releases the lock is not a mere repetition.
+	succeeded := finalReply && e.Msg.Err == "" && (isAcquire(e.Msg.Aim) || isRelease(e.Msg.Aim))
+	switch repeated := e.Msg.Again && client != k.firstRepeater && !succeeded; {
 	case k.singleEvent && !finalReply:
 		k.explainSingleMessage(e, client, server)
 	case e.Msg.Class == trace.UpkeepDone:
@@ -187,7 +187,7 @@ func (cmd *command) record(e *trace.Event, server trace.Node, request int) {
 	case e.Kind == trace.Recv && e.Node == server:
 		res.handleEvent = e.N
 	case e.Msg.Class == trace.Reply:
-		res.replyEvent = e.N
+		res.replyEvent, res.lost = e.N, false
 		res.handleEvent, res.err, res.text, res.number, res.received = request, e.Msg.Err, e.Msg.Text, e.Msg.Number, e.Kind == trace.Recv
 		if cmd.Number == 0 && (isAcquire(cmd.Aim) || cmd.Aim == trace.Renew) { // for a script or SQL statement, only the reply contains the TTL
 			cmd.Number = res.number

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/trace"
+	"lockstep/trace/fault"
 )
 
 // This file explains replication and leader election in a ZooKeeper ensemble, both of which need a quorum.
@@ -216,7 +217,7 @@ func (x *explainer) ensembleFaultKey(e *trace.Event, faultName string) string {
 	hasQuorum := x.numRunning() >= x.quorum()
 	switch {
 	case faultName == "crash":
-		return x.ensembleCrashKey(e.Node, wasLeader, known)
+		return x.ensembleCrashKey(e, wasLeader, known)
 	case faultName == "restart" && x.isSplit():
 		return "fault.restart.split"
 	case faultName == "restart" && !hasQuorum:
@@ -241,9 +242,9 @@ func (x *explainer) ensembleFaultKey(e *trace.Event, faultName string) string {
 
 // ensembleCrashKey returns the message key for the crash of a member of an ensemble. It returns "" if the server restarts
 // within the step, because the messages describe the ensemble at the end of the step.
-func (x *explainer) ensembleCrashKey(server trace.Node, wasLeader, roleKnown bool) string {
+func (x *explainer) ensembleCrashKey(e *trace.Event, wasLeader, roleKnown bool) string {
 	switch {
-	case x.state.Procs[server].Life != trace.Crashed:
+	case x.restartsInStep(e):
 		return ""
 	case x.numRunning() == 0:
 		return "fault.crash.last"
@@ -257,6 +258,13 @@ func (x *explainer) ensembleCrashKey(server trace.Node, wasLeader, roleKnown boo
 		return "fault.crash.leader"
 	}
 	return "fault.crash.follower"
+}
+
+// restartsInStep reports whether the node that crashes in e restarts before the step ends.
+func (x *explainer) restartsInStep(e *trace.Event) bool {
+	return slices.ContainsFunc(landmarksIn(x.cursor, e.N+1, x.cursor.N()), func(l trace.Landmark) bool {
+		return l.Mark == trace.FaultMark && l.Node == e.Node && x.cursor.At(l.Event).Fault == fault.Restart
+	})
 }
 
 // wasLeader reports whether server was the leader just before event n.

@@ -39,7 +39,7 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 		weight = causeWeight
 	}
 	k.addToGroup(e.Node, key, args...).weight = weight
-	if key == "redis.expires" && !k.service.Statements && k.state.Procs[e.Peer].IsHolder() {
+	if key == "redis.expires" && !k.service.Statements && k.state.Procs[e.Peer].IsHolder() && k.phaseAt(e.Peer, e.N) == trace.Holding {
 		k.add(7, "redis.expires.unchecked", args...)
 	}
 	switch p := k.state.Procs[e.Peer]; {

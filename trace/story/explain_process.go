@@ -68,7 +68,7 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 		}
 		x.addToGroup(p.Node, key, args...).weight = 6
 		if p.New.IsHolder() && x.state.Procs[p.Node].View == trace.Disconnected {
-			x.add(6, "disconnected.holds", "who", who)
+			x.addToGroup(p.Node, "holds.disconnected").weight = 6
 		}
 	case trace.SessionExpired:
 		x.explainExpiredReply(p)

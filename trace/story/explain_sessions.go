@@ -129,7 +129,7 @@ func (x *explainer) explainDeadline(n trace.Node, s trace.Session) {
 		key += ".tick"
 	}
 	if x.deadlineMayMove(n) {
-		key = "deadline.unknown"
+		key = x.unknownDeadlineKey()
 	}
 	sentences := []string{x.format(key, "who", x.name(n), "at", x.clockTime(s.Deadline), "timeout", x.teller.Seconds(timeout))}
 	if count := x.countEphemerals(x.state.Procs[n].Session); count > 0 {
@@ -162,6 +162,14 @@ func (x *explainer) persistentClaim(n trace.Node) *view.Claim {
 // clockTime formats a moment of the run. Unlike a countdown, it reads the same from the start and the end of a step.
 func (x *explainer) clockTime(t trace.Time) string {
 	return x.teller.Seconds(t.Sub(0).Truncate(time.Millisecond))
+}
+
+// unknownDeadlineKey returns the message key for a session whose expiry time is not known yet.
+func (x *explainer) unknownDeadlineKey() string {
+	if x.servers.Replicated() {
+		return "deadline.quorum"
+	}
+	return "deadline.unknown"
 }
 
 // deadlineMayMove reports whether a message that client n has already sent can still extend its session. The message may
@@ -265,7 +273,7 @@ func (x *explainer) explainPendingExpiries() {
 		remaining := s.Deadline.Sub(x.state.At)
 		switch {
 		case x.deadlineMayMove(client):
-			key = "deadline.unknown"
+			key = x.unknownDeadlineKey()
 		case remaining <= 0:
 			key = "runs_out.due"
 		case p.Life == trace.Crashed:

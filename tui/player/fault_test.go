@@ -54,7 +54,7 @@ func TestPickMenu(t *testing.T) {
 
 // The outcome of a fault is hidden until the user asks for it, and is then shown in full.
 func TestFaultOutcomeIsShownInFull(t *testing.T) {
-	const outcome = "After 4.0 s: c1 disconnects. After 8.0 s: c1's session expires, lock-0 is deleted, c2 acquires the lock while c1 still thinks it holds it."
+	const outcome = "After 4.0 s: c1 disconnects. After 8.0 s: c1's session expires, lock-0 is deleted, c2 acquires the lock, which c1 also thinks it holds."
 	for _, size := range [][2]int{{80, 24}, {60, 18}} {
 		d := atFirstHolder(t)
 		d.m.SetSize(size[0], size[1])

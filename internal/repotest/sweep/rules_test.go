@@ -155,7 +155,7 @@ func (f *fold) awaitsNotification(client string) bool {
 }
 
 var narrationRules = []rule{
-	{holding, "why.holds why.holds.* why.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
+	{holding, "why.holds why.holds.so* why.holds.past why.holds.woken* why.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
 	{holding, "why.recap.released why.recap.cycled why.recap.reacquired why.releases why.releases.*", happened("who", releases)},
 	{holding, "why.deletes.releasing why.redis.frees why.redis.frees.* why.redis.wipes why.redis.votes.frees", func(c claim) bool { return c.each("who", did(c.facts, releases)) }},
 	{holding, "why.holds why.holds.so", func(c claim) bool { // a client without an entry only thinks that it holds the lock
@@ -163,7 +163,7 @@ var narrationRules = []rule{
 	}},
 	{holding, "why.recap.mixed", happened("who", acquires, releases)},
 	{holding, "why.violation", happened("names", overlaps)},
-	{holding, "why.fault.believes why.expired.believes why.disconnected.holds why.violation.unaware why.redis.unaware*", believedInStep},
+	{holding, "why.fault.believes why.expired.believes why.holds.disconnected why.violation.unaware why.redis.unaware*", believedInStep},
 	{holding, "why.redis.expires.believes", is("owner", (*fold).believes)},
 	{holding, "why.redis.takes.not why.redis.takes.not.* why.redis.takes.refused why.redis.frees.not why.taken* why.in_vain*", func(c claim) bool { return c.args["owner"] == "" || ownedInStep(c) }},
 	{holding, "why.redis.expires.dead", func(c claim) bool { return c.crashed(c.args["owner"]) && !c.uncontested(c.args["owner"]) }},

@@ -51,6 +51,7 @@ type Fact struct {
 	Fault   fault.Fault
 	Holders []trace.Node
 	Znodes  []string
+	Anyway  bool // the run without the fault has the same fact at the same time
 }
 
 // An Outcome describes the rest of a run after a fault.
@@ -89,7 +90,13 @@ func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
 		start.subject = append(holders, trace.NoNode)[0]
 	}
 	branch := start.run(t, at+1)
-	branch.Unchanged = original != nil && branch.equal(&start.run(original, at).Outcome)
+	if original != nil {
+		base := start.run(original, at)
+		branch.Unchanged = branch.equal(&base.Outcome)
+		for i, f := range branch.Facts {
+			branch.Facts[i].Anyway = slices.ContainsFunc(base.Facts, func(other Fact) bool { return sameFact(f, other) })
+		}
+	}
 	return &branch.Outcome
 }
 

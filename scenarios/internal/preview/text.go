@@ -19,7 +19,11 @@ func (o *Outcome) Text() string {
 	}
 	var sentences, clauses []string
 	for i, f := range o.Facts {
-		clauses = append(clauses, o.clause(f))
+		clause := o.clause(f)
+		if f.Anyway && !o.Unchanged && (f.Kind == Acquires || f.Kind == Overlaps || f.Kind == Fails) { // it would read as a consequence
+			clause = msg.T("anyway.fact", "what", clause)
+		}
+		clauses = append(clauses, clause)
 		if when := formatDelay(f.After); i+1 == len(o.Facts) || formatDelay(o.Facts[i+1].After) != when {
 			sentences = append(sentences, msg.T("when", "when", when, "what", i18n.JoinClauses(clauses...)))
 			clauses = nil
