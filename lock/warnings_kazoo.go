@@ -129,6 +129,9 @@ func (m *module) isSharedName(e syntax.Expr) bool {
 // a znode. The variable may be nil.
 func (m *module) mayNoticeOwner(variable syntax.Expr) (found bool) {
 	key := variableKey(variable)
+	if variable != nil && key == nil { // the uses of a target such as a dict item cannot be followed
+		return true
+	}
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
 		e, _ := n.(syntax.Expr)
 		if call, ok := n.(*syntax.CallExpr); ok && m.argumentsOf(call, "delete") != nil {

@@ -45,7 +45,7 @@ func TestTopologyPlayback(t *testing.T) {
 	expect(b, `document.querySelector(".scene").ariaLabel`, scene.NewLayout(rec.Trace).At(m.Cursor, m.From).Text())
 	expect(b, `go(0), [1, 2].map(() => ($("play").click(), $("play").textContent)).join()`, "Pause,Play")
 
-	notified := run(b, chromedp.Evaluate[int](`run.topology.wide.frames.findIndex(f => f.text.includes("Notifications sent to"))`))
+	notified := run(b, chromedp.Evaluate[int](`run.topology.wide.frames.findIndex(f => f.text.includes("Wakeups sent to"))`))
 	scrub := fmt.Sprintf(`go(0), $("place").value = %d, $("place").dispatchEvent(new Event("input")), `, notified)
 	expect(b, scrub+countExpr(".notifies .packet"), 4)
 	if _, err := chromedp.Call(b.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{

@@ -34,7 +34,7 @@ func eventDetail(e *trace.Event) string {
 // beat.
 func TestFailedRetriesAreNotBeats(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"redis-delete": `0.000 say  Client A takes a ten-second lease, but its work needs eleven seconds.
+		"redis-delete": `0.000 say  Client A takes a ten-second lease, but its work needs almost eleven seconds.
 0.000 work A starts
 0.002 send A PEXPIRE lock 10000
 9.004 work B starts

@@ -138,6 +138,9 @@ func (b *builder) addWatches() {
 		if _, isClient := b.column[n]; !isClient {
 			continue
 		}
+		if b.outlivesConnection(w, n) {
+			continue
+		}
 		if b.state.Procs[w.Server].Life != trace.Crashed {
 			b.connect(Watches, n, w.Path)
 			if b.isTree() {
@@ -162,6 +165,13 @@ func (b *builder) addWatches() {
 			}
 		}
 	}
+}
+
+// outlivesConnection reports whether w remains only on a paused member of an ensemble, which has not noticed that client n
+// no longer waits for it.
+func (b *builder) outlivesConnection(w trace.WatchKey, n trace.Node) bool {
+	p := b.state.Procs[n]
+	return b.view.Servers().Replicated() && b.state.Procs[w.Server].Life == trace.Paused && p.Phase != trace.NotStarted && p.WaitOn != w.Path
 }
 
 // addSuspendedWatches adds an edge for each client that waits for a watch which has not fired and which no running

@@ -80,6 +80,8 @@ func (b *builder) claimProblem(c view.Claim, e Entry) (text string, alarm bool) 
 		return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
 	case outage != "" && b.hasKeys && e.Timer != nil && e.Timer.Left == 0:
 		return msg.T("headline.overdue", "who", who, "why", outage), false
+	case b.hasKeys && e.Timer != nil && e.Timer.Left == 0: // the server has not removed the key yet
+		return msg.T("headline.due", "who", who), false
 	}
 	// A client that cannot reach a server may be waiting only for that, unless it watches another client's znode.
 	awaitsServer := func(n trace.Node) bool {
@@ -126,8 +128,9 @@ func (b *builder) outlook() string {
 		return obstacle
 	}
 	next := b.clientNames(func(c *Client) bool { return c.Next })
+	isFirstButAsleep := func(c Client) bool { return !b.Alarm && c.State == Waiting && b.view.HasLock(c.Node) }
 	switch {
-	case len(next) == 0:
+	case len(next) == 0, slices.ContainsFunc(b.Clients, isFirstButAsleep):
 		return ""
 	case b.Alarm: // the holder may never release the lock
 		return clientSentence("outlook.waiting", b.clientNames(func(c *Client) bool { return c.Next || b.state.Procs[c.Node].Waits() }))

@@ -29,7 +29,7 @@ script:
   - start: C
   - until: C holds
   - predict:
-      ask: C has taken over the lock, and B is still trying. Which clients will think they hold it?
+      ask: C has taken over the lock, and B is still trying. Which clients will think they hold it after B's next attempt?
       choices:
         b: only B
         c: only C

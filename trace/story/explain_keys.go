@@ -25,8 +25,9 @@ type keyExplainer struct {
 	firstRepeater trace.Node
 	// failedRetries holds the clients that have retried without acquiring the lock. The value lists the servers on
 	// which a key of the client's own caused a refusal.
-	failedRetries map[trace.Node][]trace.Node
-	renewals      map[trace.Node]bool // clients that have renewed a lease again
+	failedRetries   map[trace.Node][]trace.Node
+	renewals        map[trace.Node]bool // clients that have renewed a lease again
+	failoverStarted bool                // a sentinel has started a failover in this step
 }
 
 // maxScannedEvents limits the number of events, including heartbeats, that are scanned for one step. It is much larger

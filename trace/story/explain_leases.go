@@ -40,11 +40,11 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 	}
 	k.addToGroup(e.Node, key, args...).weight = weight
 	if key == "redis.expires" && !k.service.Statements && k.state.Procs[e.Peer].IsHolder() && k.phaseAt(e.Peer, e.N) == trace.Holding {
-		k.add(7, "redis.expires.unchecked", args...)
+		k.add(weight, "redis.expires.unchecked", args...)
 	}
 	switch p := k.state.Procs[e.Peer]; {
 	case k.view.HasLock(e.Peer): // the client still holds the lock, for example on other masters
-	case p.Life == trace.Crashed:
+	case p.Life == trace.Crashed && len(k.masters) == 1:
 		k.add(6, "redis.expires.dead", args...)
 	case p.IsHolder() && len(k.violations) == 0:
 		k.add(8, "redis.expires.believes", args...)

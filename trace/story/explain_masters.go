@@ -40,7 +40,12 @@ func (k *keyExplainer) explainStartOrDecision(e *trace.Event) {
 	case trace.Replaces:
 		k.add(7, key, args...)
 		k.explainFailover(w.About, w.Before, e.N)
-	case trace.Agrees, trace.Campaigns, trace.Chooses, trace.FindsNoReplica:
+	case trace.Agrees:
+		if !k.failoverStarted { // other sentinels reach the same conclusion later, which would reverse cause and effect
+			k.add(6, key, args...)
+		}
+	case trace.Campaigns, trace.Chooses, trace.FindsNoReplica:
+		k.failoverStarted = true
 		k.add(6, key, args...)
 	}
 }

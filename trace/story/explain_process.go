@@ -144,9 +144,9 @@ func (x *explainer) explainAcquisition(e *trace.Event, p *trace.ProcChange) {
 	x.add(7, x.acquisitionKey(key, n), args...)
 }
 
-// acquisitionKey returns key, or its variant for a process n that has released the lock again by the end of the step.
+// acquisitionKey returns key, or its variant for a process n that has called release again by the end of the step.
 func (x *explainer) acquisitionKey(key string, n trace.Node) string {
-	if p := x.state.Procs[n]; p.Holds == "" && p.Phase != trace.Releasing {
+	if p := x.state.Procs[n]; p.Holds == "" || p.Phase == trace.Releasing {
 		return x.variant(key, ".past")
 	}
 	return key

@@ -66,7 +66,11 @@ func (x *explainer) explainAccess(e *trace.Event) bool {
 	case !answered:
 		x.add(minorWeight, "arrives", args...)
 	case m.Err != "":
-		x.add(9, "resource.refuses", append(args, "token", Token(x.cursor.At(x.cursor.At(replySendIndex(e)).Cause).Msg.Number))...)
+		key := "resource.refuses"
+		if x.isStale(e.Node) {
+			key += ".stale"
+		}
+		x.add(9, key, append(args, "token", Token(x.cursor.At(x.cursor.At(replySendIndex(e)).Cause).Msg.Number))...)
 	case m.Number != 0:
 		x.explainBalance(e, other, args)
 	case m.Op != trace.Set:

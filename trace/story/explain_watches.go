@@ -99,6 +99,11 @@ func (x *explainer) describeUnreachableWaiters(e *trace.Event) string {
 			waiters = append(waiters, trace.Node(n))
 		}
 	}
+	for n := e.N + 1; n < x.cursor.N() && len(waiters) > 0; n++ { // a client that starts to wait later had no watch to lose
+		if later := x.cursor.At(n); later.Kind == trace.Wait {
+			waiters = slices.DeleteFunc(waiters, func(w trace.Node) bool { return w == later.Node })
+		}
+	}
 	for n := range x.state.InFlight { // an earlier notification may still be on its way
 		if sent := x.cursor.At(n); sent.Msg.Class == trace.Notice {
 			waiters = slices.DeleteFunc(waiters, func(w trace.Node) bool { return w == sent.Peer })

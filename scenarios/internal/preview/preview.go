@@ -51,7 +51,7 @@ type Fact struct {
 	Fault   fault.Fault
 	Holders []trace.Node
 	Znodes  []string
-	Anyway  bool // the run without the fault has the same fact at the same time
+	Anyway  bool // for Overlaps, the same clients also overlap without the fault
 }
 
 // An Outcome describes the rest of a run after a fault.
@@ -94,7 +94,9 @@ func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
 		base := start.run(original, at)
 		branch.Unchanged = branch.equal(&base.Outcome)
 		for i, f := range branch.Facts {
-			branch.Facts[i].Anyway = slices.ContainsFunc(base.Facts, func(other Fact) bool { return sameFact(f, other) })
+			branch.Facts[i].Anyway = f.Kind == Overlaps && slices.ContainsFunc(base.Facts, func(other Fact) bool {
+				return other.Kind == Overlaps && other.Node == f.Node && slices.Equal(other.Holders, f.Holders)
+			})
 		}
 	}
 	return &branch.Outcome

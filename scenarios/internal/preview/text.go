@@ -20,7 +20,7 @@ func (o *Outcome) Text() string {
 	var sentences, clauses []string
 	for i, f := range o.Facts {
 		clause := o.clause(f)
-		if f.Anyway && !o.Unchanged && (f.Kind == Acquires || f.Kind == Overlaps || f.Kind == Fails) { // it would read as a consequence
+		if f.Anyway && !o.Unchanged { // it would read as a consequence
 			clause = msg.T("anyway.fact", "what", clause)
 		}
 		clauses = append(clauses, clause)
