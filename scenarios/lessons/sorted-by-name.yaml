@@ -34,7 +34,7 @@ script:
     when: holders == ['c2']
     finally: c1.started_ms >= 0
   - predict:
-      ask: How many clients will think they hold the lock?
+      ask: How many clients will think they hold the lock at the same time?
       choices: ["0", "1", "2"]
       answer: "= c1.waits ? 1 : c1.holds ? 2 : 0"
       because: Only the sequence number records the order of arrival. A prefix that differs between clients must not affect the order.

@@ -156,7 +156,7 @@ func (k *keyExplainer) explainPhase(e *trace.Event, p *trace.ProcChange) {
 	case trace.Holding, trace.Idle:
 		if !p.Acquires() {
 			if e.Text != "" {
-				k.add(6, "goes.on", "who", who, "why", i18n.Text(e.Text))
+				k.add(6, errorKey(p), "who", who, "why", i18n.Text(e.Text))
 			}
 			break
 		}

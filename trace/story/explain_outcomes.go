@@ -161,6 +161,9 @@ func (k *keyExplainer) pendingOutcome(cmd *command, res *result, old trace.Key, 
 	case wipesOther(cmd, old):
 		return causeWeight, "wipes.other", args
 	case isRelease(cmd.Aim) && !exists && old.Owner == cmd.client:
+		if notified := k.subscribersNotified(res.handleEvent); len(notified) > 0 {
+			return 6, "frees.told", append(args, "names", List(nodeNames(k.cursor, notified)))
+		}
 		return 6, "frees.sent", args
 	case !exists:
 	case isAcquire(cmd.Aim) && current.Owner == cmd.client && current.Expires == trace.Forever:

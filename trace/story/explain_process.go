@@ -19,7 +19,7 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 			if p.Acquires() {
 				x.explainAcquisition(e, p)
 			} else if e.Text != "" {
-				x.add(6, "goes.on", "who", who, "why", i18n.Text(e.Text))
+				x.add(6, errorKey(p), "who", who, "why", i18n.Text(e.Text))
 			}
 		case trace.Running:
 			x.add(4, "runs", "who", who, "what", e.Text)
@@ -62,7 +62,7 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 			key, args = "disconnected.left", []string{"timeout", x.teller.Seconds(timeout)}
 		} else if e.Cause >= 0 && x.cursor.At(e.Cause).Msg.Class == trace.Hangup {
 			key = "disconnected.broken"
-			if x.servers.Role(e.Peer) == trace.Looking {
+			if x.servers.Role(e.Peer) == trace.Looking && !x.closedByFault(e.Cause) {
 				key, args = "disconnected.leaderless", []string{"server", x.name(e.Peer)}
 			}
 		}
@@ -73,6 +73,21 @@ func (x *explainer) explainProcChange(e *trace.Event, p *trace.ProcChange) {
 	case trace.SessionExpired:
 		x.explainExpiredReply(p)
 	}
+}
+
+// closedByFault reports whether the hangup that arrives in the event with the given index resulted directly from a fault,
+// such as a crash.
+func (x *explainer) closedByFault(arrival int) bool {
+	sent := x.cursor.At(max(0, x.cursor.At(arrival).Cause))
+	return sent.Cause >= 0 && x.cursor.At(sent.Cause).Kind == trace.Fault
+}
+
+// errorKey returns the message key for a call that returns an error, after which the process continues.
+func errorKey(p *trace.ProcChange) string {
+	if p.Old.Phase == trace.Acquiring {
+		return "goes.on.acquiring"
+	}
+	return "goes.on"
 }
 
 // releaseWeight returns the weight of the sentence that process n starts to release a lock. It is minor, unless the

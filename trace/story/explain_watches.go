@@ -197,6 +197,12 @@ func endsWait(e *trace.Event) bool {
 	})
 }
 
+// canWake reports whether a watch event that is in flight would reach client n and end a wait.
+func (x *explainer) canWake(n trace.Node) bool {
+	p := x.state.Procs[n]
+	return p.Waiting && p.Life == trace.Alive && !x.servers.CutOff(x.state, n)
+}
+
 // wakesReceiver reports whether the watch event e reaches a client that is waiting for it. Recorded clients report no
 // waits, so they always count as waiting.
 func (x *explainer) wakesReceiver(e *trace.Event) bool {
@@ -248,7 +254,7 @@ func (x *explainer) countWakeups(notice *trace.Event) int {
 			if !x.wakesReceiver(&e) {
 				delete(sent, e.Cause)
 			}
-		case x.isInFlight(at) && !x.state.Procs[e.Peer].Waiting:
+		case x.isInFlight(at) && !x.canWake(e.Peer):
 		case e.Cause == change:
 			sent[at] = true
 		case zxid != 0: // avoid this lookup if possible: a distant event takes about 100 times as long to read

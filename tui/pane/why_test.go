@@ -113,7 +113,7 @@ func TestExplanationForFaultMatrix(t *testing.T) {
 	}{
 		{"queue", "restart", []string{"With zk3 down, none of the 3 servers is running."}, "only 0"},
 		{"redlock", "restart", []string{"With r5 down, none of the 5 masters is running",
-			"c1 tries to release the lock, but no master responds. Its keys remain until they expire.",
+			"c1 tries to release the lock, but no master replies in time.",
 			"c1's keys on r1, r2, r3, r4 and r5 expire after their TTL of 6 s."}, "its key no longer exists on any master"},
 		{"redis", "restart", []string{"The replica r2 is now down as well as its master."}, "The master keeps serving"},
 		{"redis", "leader-crash", []string{"r2 is promoted to master. The new master has a copy of the key, so c1 keeps the lock."}, "never received"},

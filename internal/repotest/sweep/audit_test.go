@@ -117,7 +117,7 @@ func (a *audit) checkPreview(text string, c claim, start trace.Time, base *trace
 			delay, precision := parseDuration(strings.NewReplacer("After", "", "At once", "0ms").Replace(s.args["when"]))
 			then := c
 			then.during = slices.DeleteFunc(slices.Clone(c.during), func(f fact) bool { return (f.at.Sub(start) - delay).Abs() > precision })
-			unknown := a.checkText(previewClauses, strings.ReplaceAll(s.args["what"], " (also without this fault)", ""), then)
+			unknown := a.checkText(previewClauses, strings.ReplaceAll(s.args["what"], " (they also overlap without this fault)", ""), then)
 			a.expect(unknown == "" && len(then.during) > 0, kind{"preview", timing}, s.key, s.text)
 		case "unchanged":
 			original := newFold(base).advance(rawEvents(base))

@@ -23,7 +23,7 @@ func TestMisleadingCaptions(t *testing.T) {
 func TestMisleadingPreviews(t *testing.T) {
 	checkStatements(t, []statementCase{
 		{"no lock", "barrier", 5, "delay c1 by 1s", "By the end, c1, c2, c3 and c4 finish", "acquires a lock"},
-		{"blocked barrier", "barrier", 2, "expire c1", "At the end, c2, c3 and c4 are waiting for a notification", "By the end"},
+		{"blocked barrier", "barrier", 2, "expire c1", "At the end, c2, c3 and c4 are still waiting", "By the end"},
 		{"no acquisitions left", "redlock", 10, "jump clock r3 by 10s", "With or without this fault", "No client acquires"},
 		{"two deletions", "two-locks", 3, "pause c2", "left/lock-1 and right/lock-0 are deleted", "lock-1 is deleted"},
 		{"nested hold", "downgrade", 1, "close w2", "w1 acquires the lock again while holding it", "closed), w1 acquires the lock."},
@@ -41,7 +41,7 @@ func TestMisleadingLessonText(t *testing.T) {
 		{"start without a session", "missed-unlock", 0, "fixed=true", "c2 waited for 8008 ms", "8011"},
 		{"start at time zero", "redlock-error", 0, "fixed=true", "c1 waited for 10 ms", "11 ms"},
 		{"idle worker", "failure-detector", 3, "close m", "The run ended with w2 idle", "did not finish"},
-		{"polling reader", "write", 1, "delay zk3 by 1s", "c2 and c3 did not finish", "waiting for a notification"},
+		{"polling reader", "write", 1, "delay zk3 by 1s", "c2 and c3 did not finish", "still waiting"},
 		{"orderly restart", "former-session", 0, "orderly=true", "Closing the session deleted the old znode", "misses the difference"},
 		{"standalone server", "leader-failover", 0, "servers=1", "The only server crashes", "majority of the servers has the queue"},
 		{"barrier after a fault", "barrier", 2, "drop reply c1", "3 of 4 clients passed the barrier", "acquired the lock"},

@@ -122,7 +122,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"exact TTL", "redis-lock", 0, "lease=37.95s", "after its TTL of 37.95 s", "TTL of 38 s"},
 		{"crash after the expiry", "redis-lock", 0, "work=10m0s", "c2 crashes", "The crashed client's lock"},
 		{"crash and restart in one step", "redlock-restart", 1, "drop request c1", "r3 sends no replies while it is down", "leaves 5 of 5"},
-		{"violation that the fault does not cause", "predecessor-died", 1, "cut c4", "thinks it holds (also without this fault)", "still thinks it holds it"},
+		{"violation that the fault does not cause", "predecessor-died", 1, "cut c4", "thinks it holds (they also overlap without this fault)", "still thinks it holds it"},
 		{"healed link to a crashed server", "stale-read", 15, "crash zk1", "The partition between zk1 and zk2 ends", "can reach each other"},
 		{"retried release", "missed-unlock", 9, "drop request c2", "c2 releases the lock", "A request from c2 to redis gets no reply"},
 		{"two disconnected holders", "two-locks", 6, "crash zk", "c1 and c2 still think", "c1 still thinks"},
@@ -135,5 +135,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"delayed release", "redlock-restart", 3, "delay c1 by 1s", "no master replies in time", "remain until they expire"},
 		{"leftover keys of a crashed client", "redlock-clock", 3, "crash c1", "c1's keys on r1 and r2 expire", "available again"},
 		{"overdue keys", "redlock-slow", 7, "pause c2", "c2's lease has run out", "Some of those keys"},
+		{"hangup from before a restart", "minority", 4, "restart zk2", "c2 loses its connection", "so it disconnects c2"},
+		{"paused rival", "all-standby", 7, "pause c1", "c2 wakes up and tries again", "only one create can succeed"},
 	})
 }
