@@ -42,7 +42,7 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	b.addConnections()
 	b.addEntries()
 	b.addWatches()
-	b.addMessages()
+	b.addMessages(from)
 	b.addDelivered(from)
 	b.addSuspendedWatches()
 	slices.SortFunc(b.Edges, func(x, y Edge) int {

@@ -61,13 +61,14 @@ func (b *builder) serversUsedBy(n trace.Node) []trace.Node {
 
 func (b *builder) isCut(x, y trace.Node) bool { return b.state.Links[trace.NewLinkKey(x, y)].Cut }
 
-func (b *builder) addMessages() {
+// addMessages adds the messages in flight. The current step starts at the event numbered from.
+func (b *builder) addMessages(from int) {
 	for _, e := range b.inFlight {
 		m := Message{From: e.Node, To: e.Peer, Blocked: b.isCut(e.Node, e.Peer)}
 		switch e.Msg.Class {
 		case trace.Notice:
 			m.Label, m.Notification = msg.T("message.notification"), true
-			if !m.Blocked {
+			if unread := e.N < from && b.state.Procs[e.Peer].Life == trace.Paused; !m.Blocked && !unread {
 				b.notify(e.Peer, &e.Msg)
 			}
 		case trace.Reply, trace.Accessed:

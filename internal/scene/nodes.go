@@ -99,6 +99,12 @@ func (b *builder) sessionTimer(id int64) *Timer {
 	}
 	p := b.state.Procs[s.Client]
 	silent := p.Life != trace.Alive || p.Session != id || p.View == trace.Disconnected || servers.CutOff(b.state, s.Client)
+	renews := func(e trace.Event) bool {
+		return e.Node == s.Client && e.Msg.Class == trace.Ping && !b.isCut(e.Node, e.Peer)
+	}
+	if p.Life == trace.Paused && slices.ContainsFunc(b.inFlight, renews) { // the deadline is about to move
+		silent = false
+	}
 	return newTimer(s.Deadline.Sub(b.state.At), time.Duration(s.Timeout)*time.Millisecond, silent)
 }
 

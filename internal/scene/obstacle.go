@@ -11,7 +11,11 @@ import (
 // obstacle describes what blocks the waiting clients, if that is something other than a holder that can still release
 // the lock. Otherwise it returns "".
 func (b *builder) obstacle() string {
-	waiters := b.clientNames(func(c *Client) bool { return c.State == Waiting })
+	waiters := b.clientNames(func(c *Client) bool {
+		p := b.state.Procs[c.Node]
+		sleeping := p.Phase == trace.Running && p.WaitOn == ""
+		return c.State == Waiting && !sleeping
+	})
 	if len(waiters) == 0 {
 		return ""
 	}

@@ -80,7 +80,7 @@ func (b *builder) claimProblem(c view.Claim, e Entry) (text string, alarm bool) 
 		return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
 	case outage != "" && b.hasKeys && e.Timer != nil && e.Timer.Left == 0:
 		return msg.T("headline.overdue", "who", who, "why", outage), false
-	case b.hasKeys && e.Timer != nil && e.Timer.Left == 0: // the server has not removed the key yet
+	case b.hasKeys && e.Timer != nil && e.Timer.Left == 0 && b.state.Procs[c.Owner].IsHolder(): // the server has not removed the key yet
 		return msg.T("headline.due", "who", who), false
 	}
 	// A client that cannot reach a server may be waiting only for that, unless it watches another client's znode.

@@ -240,11 +240,11 @@ func (x *explainer) ensembleFaultKey(e *trace.Event, faultName string) string {
 	return ""
 }
 
-// ensembleCrashKey returns the message key for the crash of a member of an ensemble. It returns "" if the server restarts
-// within the step, because the messages describe the ensemble at the end of the step.
+// ensembleCrashKey returns the message key for the crash of a member of an ensemble. It returns "" if a server restarts
+// later in the step, because the messages describe the ensemble at the end of the step.
 func (x *explainer) ensembleCrashKey(e *trace.Event, wasLeader, roleKnown bool) string {
 	switch {
-	case x.restartsInStep(e):
+	case x.restartFollows(e):
 		return ""
 	case x.numRunning() == 0:
 		return "fault.crash.last"
@@ -260,10 +260,10 @@ func (x *explainer) ensembleCrashKey(e *trace.Event, wasLeader, roleKnown bool) 
 	return "fault.crash.follower"
 }
 
-// restartsInStep reports whether the node that crashes in e restarts before the step ends.
-func (x *explainer) restartsInStep(e *trace.Event) bool {
+// restartFollows reports whether a server restarts between e and the end of the step.
+func (x *explainer) restartFollows(e *trace.Event) bool {
 	return slices.ContainsFunc(landmarksIn(x.cursor, e.N+1, x.cursor.N()), func(l trace.Landmark) bool {
-		return l.Mark == trace.FaultMark && l.Node == e.Node && x.cursor.At(l.Event).Fault == fault.Restart
+		return l.Mark == trace.FaultMark && x.isServer(l.Node) && x.cursor.At(l.Event).Fault == fault.Restart
 	})
 }
 

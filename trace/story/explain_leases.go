@@ -105,7 +105,7 @@ func (k *keyExplainer) explainRemainingLease(n trace.Node, crashed bool) {
 		key += ".open"
 	case claim.Ends == trace.Forever:
 		key += ".ever"
-	case crashed:
+	case crashed || !k.state.Procs[n].IsHolder():
 		key += ".dead"
 	}
 	if len(k.masters) > 1 && claim.Ends != trace.Forever {

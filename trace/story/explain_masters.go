@@ -98,7 +98,7 @@ func (k *keyExplainer) explainKeyServerFault(e *trace.Event, faultName string) {
 	key := "redis.server." + faultName
 	stops := faultName == "crash" || faultName == "pause" || faultName == "cut"
 	switch kind := k.role(e.Node).Kind; {
-	case faultName == "crash" && k.restartsInStep(e): // the other messages describe the end of the step
+	case faultName == "crash" && k.restartFollows(e): // the other messages describe the end of the step
 	case kind == trace.Sentinel:
 		key += ".sentinel"
 	case kind == trace.Replica && faultName == "crash" && k.state.Procs[k.role(e.Node).Of].Life == trace.Crashed:

@@ -207,6 +207,8 @@ func (k *keyExplainer) acquireOutcome(cmd *command, res *result, old trace.Key, 
 	owner := k.state.Procs[max(0, old.Owner)]
 	_, blocked := k.state.Procs[cmd.client].BlockedOn()
 	switch {
+	case old.Owner == cmd.client && k.triesOtherCommand(cmd, res):
+		return 6, "takes.refused.own", args
 	case blocked || k.triesOtherCommand(cmd, res):
 		return 6, "takes.refused", args
 	case k.state.Procs[cmd.client].WaitOn != "" && k.service.Channels:
@@ -297,6 +299,8 @@ func (k *keyExplainer) describeFailures(cmd *command, refused, unanswered []*res
 		switch old := k.keyBefore(res.server, cmd.Path, res.handleEvent); {
 		case res.received && old.Kind == trace.NoKey:
 			f.key = "none"
+		case res.received && old.Owner == cmd.client:
+			f = failure{"earlier", k.ownerName(old)}
 		case res.received:
 			f = failure{"no", k.ownerName(old)}
 		case pending:

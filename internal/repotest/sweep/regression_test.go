@@ -136,6 +136,11 @@ func TestMisleadingStatements(t *testing.T) {
 		{"leftover keys of a crashed client", "redlock-clock", 3, "crash c1", "c1's keys on r1 and r2 expire", "available again"},
 		{"overdue keys", "redlock-slow", 7, "pause c2", "c2's lease has run out", "Some of those keys"},
 		{"hangup from before a restart", "minority", 4, "restart zk2", "c2 loses its connection", "so it disconnects c2"},
+		{"release that never returns", "redis-read-write", 10, "pause redis", "wim has not finished releasing", "the outcome is the same"},
+		{"sleep during an election", "write", 4, "crash zk3", "zk3: crashed", "c2 is waiting, and there is no working leader"},
+		{"another master restarts in the step", "redlock-restart", 2, "crash r2", "r2 crashes", "leaves 4 of 5"},
+		{"overdue keys of a failed attempt", "redlock-error", 5, "pause r2", "No client holds the lock", "c1's lease has run out"},
+		{"unread notification", "children", 11, "pause c2", "Wakeup sent to c5", "Wakeups sent to c2 and c5"},
 		{"paused rival", "all-standby", 7, "pause c1", "c2 wakes up and tries again", "only one create can succeed"},
 	})
 }

@@ -90,6 +90,7 @@ var previewRules = []rule{
 	{holding, "fact.write.late", happened("who", writes)},
 	{holding, "end.stale", is("who", isStale)},
 	{waiting, "end.waiting", areAll("who", (*fold).wants)},
+	{waiting, "end.releasing", is("who", func(f *fold, name string) bool { return f.procs[name].Phase == trace.Releasing })},
 	{deleting, "fact.deleted", deletedInStep("znode")},
 	{timing, "fact.session fact.session.former", happened("who", losesSession)},
 	{timing, "fact.lease", happened("who", losesLease)},

@@ -59,9 +59,10 @@ type Outcome struct {
 	Trace *trace.Trace
 	Facts []Fact // in event order
 
-	Waiting []trace.Node // clients that are still acquiring a lock when the run ends
-	Stale   []trace.Node // clients that wrongly think they hold a lock when the run ends
-	Failed  []trace.Node // clients that fail after the fault
+	Waiting   []trace.Node // clients that are still acquiring a lock when the run ends
+	Releasing []trace.Node // clients whose release has not returned when the run ends
+	Stale     []trace.Node // clients that wrongly think they hold a lock when the run ends
+	Failed    []trace.Node // clients that fail after the fault
 
 	// In a run without locks, such as a barrier, the outcome is which jobs finish and which remain blocked.
 	UsesLock bool
@@ -104,7 +105,7 @@ func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
 
 func (o *Outcome) equal(other *Outcome) bool {
 	ending := func(o *Outcome) [][]trace.Node {
-		return [][]trace.Node{o.Waiting, o.Stale, o.Failed, slices.Sorted(slices.Values(o.Finished)), o.Blocked, o.Running}
+		return [][]trace.Node{o.Waiting, o.Releasing, o.Stale, o.Failed, slices.Sorted(slices.Values(o.Finished)), o.Blocked, o.Running}
 	}
 	return slices.Equal(o.acquisitions, other.acquisitions) && slices.EqualFunc(o.Facts, other.Facts, sameFact) &&
 		slices.EqualFunc(ending(o), ending(other), slices.Equal)
@@ -139,6 +140,9 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 	for i, p := range c.State().Procs {
 		if p.Phase == trace.Acquiring && p.Life != trace.Crashed {
 			s.Waiting = append(s.Waiting, trace.Node(i))
+		}
+		if p.Phase == trace.Releasing && p.Life != trace.Crashed {
+			s.Releasing = append(s.Releasing, trace.Node(i))
 		}
 		if running := p.Phase == trace.Running && p.Life != trace.Crashed; running && p.Waits() && p.WaitOn != "" {
 			s.Blocked = append(s.Blocked, trace.Node(i))

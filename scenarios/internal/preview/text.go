@@ -56,6 +56,7 @@ func (o *Outcome) ending() (sentences []string) {
 		add("end.stale", o.Stale)
 	}
 	add("end.waiting", o.Waiting)
+	add("end.releasing", o.Releasing)
 	if !o.UsesLock {
 		add("end.finished", o.Finished)
 		add("end.blocked", o.Blocked)
