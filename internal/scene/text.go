@@ -72,6 +72,8 @@ func (b *builder) headline() (text string, alarm bool) {
 func (b *builder) claimProblem(c view.Claim, e Entry) (text string, alarm bool) {
 	who, crashed, outage := b.trace.Name(c.Owner), b.state.Procs[c.Owner].Life == trace.Crashed, b.outage()
 	switch {
+	case c.Open && b.countCrashedCopies(c) > 0: // the row is removed only when the database restarts
+		return msg.T("headline.aborted", "who", who), false
 	case crashed && !e.Tied && outage != "":
 		return msg.T("headline.orphan.outage", "who", who, "entry", e.Name, "why", outage), true
 	case crashed && !e.Tied:

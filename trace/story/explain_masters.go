@@ -111,7 +111,7 @@ func (k *keyExplainer) explainKeyServerFault(e *trace.Event, faultName string) {
 		key += ".few"
 	case len(k.masters) > 1 && faultName == "crash":
 		key += ".many"
-	case len(k.masters) > 1 && len(linkedPeers(e)) > 0 && !slices.ContainsFunc(linkedPeers(e), func(n trace.Node) bool { return !k.isServer(n) }):
+	case len(k.masters) > 1 && len(k.linkedPeers(e)) > 0 && !slices.ContainsFunc(k.linkedPeers(e), func(n trace.Node) bool { return !k.isServer(n) }):
 		key += ".independent"
 	case len(k.serversWithRole(trace.Sentinel)) > 0 && stops:
 		key += ".watched"

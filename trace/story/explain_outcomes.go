@@ -244,10 +244,10 @@ func (k *keyExplainer) quorumOutcome(cmd *command) (int, string, []string) {
 	pending := !last.received && !last.lost && last == k.latestResult(cmd.client) && p.Phase != trace.Holding
 	args = append(args, "rest", k.describeFailures(cmd, refused, unanswered, pending))
 	switch {
-	case isAcquire(cmd.Aim) && pending:
-		return 5, "votes.some", args
 	case isAcquire(cmd.Aim) && len(granted) == 0:
 		return 6, "votes.none", append(args, "asked", fmt.Sprint(len(cmd.results)))
+	case isAcquire(cmd.Aim) && pending:
+		return 5, "votes.some", args
 	case isAcquire(cmd.Aim) && len(granted) < k.quorum():
 		return 6, "votes.few", args
 	case isAcquire(cmd.Aim) && (p.Phase == trace.Acquiring || p.Phase == trace.Failed):

@@ -68,7 +68,7 @@ func (x *explainer) faultKey(e *trace.Event, preferred ...string) string {
 	switch {
 	case !x.hasMessage(key):
 		return "fault.other"
-	case (e.Fault == fault.Cut || e.Fault == fault.Delay) && len(linkedPeers(e)) > 0, // the node's other links are unaffected
+	case (e.Fault == fault.Cut || e.Fault == fault.Delay) && len(x.linkedPeers(e)) > 0, // the node's other links are unaffected
 		e.Peer != trace.NoNode && (len(x.servers.Nodes) > 1 || x.isServer(e.Node)):
 		return x.variant(key, ".link")
 	case x.isServer(e.Node):
@@ -82,7 +82,7 @@ func (x *explainer) faultKey(e *trace.Event, preferred ...string) string {
 }
 
 // linkedPeers returns the nodes whose links to e.Node are affected by the fault e.
-func linkedPeers(e *trace.Event) []trace.Node {
+func (x *explainer) linkedPeers(e *trace.Event) []trace.Node {
 	if e.Peer != trace.NoNode {
 		return []trace.Node{e.Peer}
 	}
@@ -91,6 +91,9 @@ func linkedPeers(e *trace.Event) []trace.Node {
 		if link, ok := change.(*trace.LinkChange); ok {
 			peers = append(peers, link.Key.A, link.Key.B)
 		}
+	}
+	if len(peers) > 0 && !x.isServer(e.Node) { // the changes to some of its links can be recorded in later events
+		peers = append(peers, x.servers.Nodes...)
 	}
 	slices.Sort(peers)
 	return slices.DeleteFunc(slices.Compact(peers), func(n trace.Node) bool { return n == e.Node })
@@ -102,7 +105,7 @@ func (x *explainer) addFault(e *trace.Event, weight int, key string, args ...str
 	if x.wasAnnounced(e) {
 		key = x.variant(key, ".effect")
 	}
-	x.add(weight, key, append(args, "who", x.name(e.Node), "peer", List(nodeNames(x.cursor, linkedPeers(e))), "text", x.cursor.Trace().FaultOf(e).String())...)
+	x.add(weight, key, append(args, "who", x.name(e.Node), "peer", List(nodeNames(x.cursor, x.linkedPeers(e))), "text", x.cursor.Trace().FaultOf(e).String())...)
 }
 
 // wasAnnounced reports whether the fault e was preceded by narration in the same step and at the same time.

@@ -27,7 +27,7 @@ func (t Teller) Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.No
 		if slices.ContainsFunc(reasons, func(s sentence) bool { return s.weight > minorWeight && strings.HasPrefix(s.text, subject) }) {
 			return reasons
 		}
-		recap = []string{t.formatRecap(c, "same", repeaters)}
+		recap = []string{t.formatRecap(c, "other", repeaters)}
 	}
 	if len(recap) == 0 {
 		return reasons
@@ -82,6 +82,8 @@ func outcomes(c *trace.Cursor, from, detailFrom int, clients []trace.Node) []out
 			key = "requested"
 		case explained[n]:
 			continue
+		case p.Phase == trace.Failed && p.Since >= start:
+			key = "failed"
 		case p.Waiting && p.View != trace.Disconnected:
 			key = "waiting"
 		}
@@ -99,7 +101,7 @@ func outcomes(c *trace.Cursor, from, detailFrom int, clients []trace.Node) []out
 	if len(all) > maxHandovers {
 		all = []outcome{{"mixed", groups["mixed"]}}
 	}
-	for _, key := range []string{"requested", "waiting", "other"} {
+	for _, key := range []string{"requested", "waiting", "failed", "other"} {
 		if len(groups[key]) > 0 {
 			all = append(all, outcome{key, groups[key]})
 		}

@@ -141,6 +141,11 @@ func TestMisleadingStatements(t *testing.T) {
 		{"another master restarts in the step", "redlock-restart", 2, "crash r2", "r2 crashes", "leaves 4 of 5"},
 		{"overdue keys of a failed attempt", "redlock-error", 5, "pause r2", "No client holds the lock", "c1's lease has run out"},
 		{"unread notification", "children", 11, "pause c2", "Wakeup sent to c5", "Wakeups sent to c2 and c5"},
+		{"clock of a sentinel", "redis-failover", 10, "jump clock s3 by 10s", "A sentinel stores no keys", "any key with a TTL"},
+		{"attempt that reaches one master", "redlock-error", 1, "pause r1", "c1 has asked 1 of 5 masters", "each master in turn"},
+		{"repeated failure", "crash-ephemeral", 3, "pause zk", "c3 stops with an error", "c3 also takes part"},
+		{"partition from every server", "minority", 6, "cut c2", "separates c2 from zk1, zk2 and zk3", "from zk1 and zk2."},
+		{"transaction on a crashed database", "table-connection", 4, "pause c2", "has crashed, which ends c1's transaction", "HEADLINE: c1 holds the lock.\nNARRATION: db crashes"},
 		{"paused rival", "all-standby", 7, "pause c1", "c2 wakes up and tries again", "only one create can succeed"},
 	})
 }
