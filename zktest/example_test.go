@@ -23,6 +23,8 @@ func connect(srv *zktest.Server) *zk.Conn {
 		t.Fatal(err)
 	}
 	t.Cleanup(conn.Close)
+	// go-zookeeper has a data race if a watch is set before its connection goroutine has finished starting.
+	synctest.Wait()
 	return conn
 }
 
