@@ -62,7 +62,7 @@ func TestPreview(t *testing.T) {
 	if !strings.HasSuffix(cut.Link, "+inject+cut+c1") {
 		t.Errorf("link = %s", cut.Link)
 	}
-	if a := send(t, &s, Request{Ask: "preview", Link: link, Step: step, Text: cut.Fault}); !strings.Contains(a.Outcome, "c2 acquires the lock while c1 still thinks") {
+	if a := send(t, &s, Request{Ask: "preview", Link: link, Step: step, Text: cut.Fault}); !strings.Contains(a.Outcome, "c2 acquires the lock, which c1 also thinks") {
 		t.Errorf("outcome = %q, error = %q", a.Outcome, a.Error)
 	}
 	for _, text := range []string{"", "burn c1", "crash c9", "heal c1"} {
