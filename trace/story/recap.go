@@ -98,7 +98,7 @@ func outcomes(c *trace.Cursor, from, detailFrom int, clients []trace.Node) []out
 		}
 		slices.Sort(groups["waiting"])
 	}
-	all := handovers(marks)
+	all := handovers(marks, c.State())
 	if len(all) > maxHandovers {
 		all = []outcome{{"mixed", groups["mixed"]}}
 	}
@@ -111,7 +111,7 @@ func outcomes(c *trace.Cursor, from, detailFrom int, clients []trace.Node) []out
 }
 
 // handovers describes a sequence of acquisitions and releases. It merges only adjacent ones, so it preserves their order.
-func handovers(marks []trace.Landmark) []outcome {
+func handovers(marks []trace.Landmark, end *trace.State) []outcome {
 	var all []outcome
 	for len(marks) > 0 {
 		first, key, length := marks[0], "released", 1
@@ -125,6 +125,8 @@ func handovers(marks []trace.Landmark) []outcome {
 			key = "acquired"
 		case last.Mark == trace.AcquiredMark:
 			key = "reacquired"
+		case end.Procs[first.Node].Phase == trace.Releasing:
+			key = "releasing"
 		}
 		if len(all) == 0 || all[len(all)-1].key != key {
 			all = append(all, outcome{key: key})

@@ -146,6 +146,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"repeated failure", "crash-ephemeral", 3, "pause zk", "c3 stops with an error", "c3 also takes part"},
 		{"partition from every server", "minority", 6, "cut c2", "separates c2 from zk1, zk2 and zk3", "from zk1 and zk2."},
 		{"transaction on a crashed database", "table-connection", 4, "pause c2", "has crashed, which ends c1's transaction", "HEADLINE: c1 holds the lock.\nNARRATION: db crashes"},
+		{"repeated release that does not finish", "semaphore", 5, "pause zk", "c2 starts to release the lock", "c2 releases the lock."},
 		{"paused rival", "all-standby", 7, "pause c1", "c2 wakes up and tries again", "only one create can succeed"},
 	})
 }

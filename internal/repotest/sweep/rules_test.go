@@ -157,7 +157,7 @@ func (f *fold) awaitsNotification(client string) bool {
 
 var narrationRules = []rule{
 	{holding, "why.holds why.holds.so* why.holds.past why.holds.woken* why.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
-	{holding, "why.recap.released why.recap.cycled why.recap.reacquired why.releases why.releases.*", happened("who", releases)},
+	{holding, "why.recap.released why.recap.releasing why.recap.cycled why.recap.reacquired why.releases why.releases.*", happened("who", releases)},
 	{holding, "why.deletes.releasing why.redis.frees why.redis.frees.* why.redis.wipes why.redis.votes.frees", func(c claim) bool { return c.each("who", did(c.facts, releases)) }},
 	{holding, "why.holds why.holds.so", func(c claim) bool { // a client without an entry only thinks that it holds the lock
 		return c.each("who", func(name string) bool { return !c.believes(name) || c.hasEntry(name) })
