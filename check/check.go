@@ -58,6 +58,7 @@ func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*
 	if out.Mistake == nil {
 		if out.wantsVariants(&o) && (out.sawLeases || out.randomOnly) {
 			if failed := checkRelease(ctx, sizes[len(sizes)-1]); failed != nil {
+				failed.States, failed.Depth = out.States, out.Depth
 				return failed, nil
 			}
 		}

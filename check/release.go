@@ -140,6 +140,11 @@ func (h handover) scenario() *scenarios.Plan {
 	if p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Wait, For: 2 * briefHold}); h.muchLater {
 		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Skip, For: store.ClockJump})
 	}
+	for _, name := range p.Processes[:h.earlier] {
+		if !h.crash { // a latecomer that arrives during a slow release may rightly sleep until the lease expires
+			p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Until, Until: scenarios.Condition{Who: name, State: scenarios.Idle}})
+		}
+	}
 	startUntil(p.Processes[h.earlier], scenarios.Done)
 	return p
 }

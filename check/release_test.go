@@ -54,8 +54,10 @@ func TestReleaseMustFreeTheLock(t *testing.T) {
 
 func TestSlowLockIsNotBlamedOnItsRelease(t *testing.T) {
 	for name, recipe := range map[string]string{
-		"slow acquire":    editedRecipe(t, "redis", "    while True:", "    pause(3000)\n    while True:"),
-		"slow release":    editedRecipe(t, "redis", "def release(my):", "def release(my):\n    pause(2000)"),
+		"slow acquire": editedRecipe(t, "redis", "    while True:", "    pause(3000)\n    while True:"),
+		"slow release": editedRecipe(t, "redis", "def release(my):", "def release(my):\n    pause(2000)"),
+		"slow release, and a waiter that sleeps for the TTL": strings.Replace(
+			editedRecipe(t, "redis", "def release(my):", "def release(my):\n    pause(500)"), "pause(200)", "pause(max(1, pttl(my.lock)))", 1),
 		"rare polls":      editedRecipe(t, "redis", "pause(200)", "pause(30000)"),
 		"shortened lease": editedRecipe(t, "redis", `"del", KEYS[1]`, `"pexpire", KEYS[1], 3000`),
 	} {
