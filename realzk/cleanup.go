@@ -57,8 +57,10 @@ func (c Cluster) Remove(ctx context.Context, znode string) error {
 	sess, err := c.dialAny(ctx, "removing "+znode, nil)
 	if err == nil {
 		if err = removeTree(ctx, sess, znode); errors.Is(err, zk.ErrNoAuth) {
-			openTree(sess, znode)
-			err = removeTree(ctx, sess, znode)
+			openTree(ctx, sess, znode)
+			if err = removeTree(ctx, sess, znode); err != nil {
+				err = fmt.Errorf("%w; the remaining znodes may have lost their access restrictions", err)
+			}
 		}
 		sess.Close()
 	}
@@ -69,11 +71,14 @@ func (c Cluster) Remove(ctx context.Context, znode string) error {
 }
 
 // openTree removes the access restrictions from a znode and its descendants, as far as their ACLs allow.
-func openTree(sess *zkclient.Session, path string) {
+func openTree(ctx context.Context, sess *zkclient.Session, path string) {
+	if ctx.Err() != nil {
+		return
+	}
 	sess.Do(&zk.SetACLRequest{Path: path, ACL: zk.OpenACL, Version: zk.AnyVersion})
 	children, _ := listChildren(sess, path)
 	for _, child := range children {
-		openTree(sess, zk.Join(path, child))
+		openTree(ctx, sess, zk.Join(path, child))
 	}
 }
 
