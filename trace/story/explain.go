@@ -113,7 +113,7 @@ type explainer struct {
 	notices        map[int][]trace.Node   // recipients of watch events or published messages, by the index of the triggering event
 	firedWatches   map[string]bool        // paths with watch events in this step; true if a child watch fired
 	noticesByZxid  map[int64][]trace.Node // recipients of watch events, by zxid; computed lazily
-	wakeupCounts   map[int]int            // cached number of watch events, by the index of the triggering event
+	wakeupCounts   map[int]int            // cached results of countWakeups, by the index of the triggering event
 	// violations holds the violations of mutual exclusion that start in this step. Sentences about their causes get a
 	// higher weight.
 	violations       []trace.Overlap

@@ -116,7 +116,7 @@ func (k *keyExplainer) explainKeyServerFault(e *trace.Event, faultName string) {
 	case len(k.serversWithRole(trace.Sentinel)) > 0 && stops:
 		key += ".watched"
 	}
-	if faultName == "crash" && len(k.masters) > 1 && running < k.quorum() { // crashes that leave no quorum share one sentence
+	if faultName == "crash" && len(k.masters) > 1 && running < k.quorum() && !k.restartFollows(e) { // crashes that leave no quorum share one sentence
 		k.addToGroup(e.Node, key, args...).weight = 8
 	} else {
 		k.addFault(e, 8, k.faultKey(e, key, "redis.server."+faultName), args...)

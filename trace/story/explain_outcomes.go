@@ -230,7 +230,7 @@ func (k *keyExplainer) acquireOutcome(cmd *command, res *result, old trace.Key, 
 
 // followsSubscription reports whether the client sent the request of res as soon as it had subscribed to a channel.
 func (k *keyExplainer) followsSubscription(res *result) bool {
-	sent := k.cursor.At(k.cursor.At(res.handleEvent).Cause)
+	sent := k.cursor.At(max(0, k.cursor.At(res.handleEvent).Cause))
 	return sent.Cause >= 0 && k.cursor.At(sent.Cause).Msg.Aim == trace.Subscribe
 }
 
