@@ -17,7 +17,12 @@ func TestNextFollowsLearningPath(t *testing.T) {
 		onPath bool
 	}{{`[data-path="2"] [data-item="second-try"] a`, true}, {`[data-lesson="second-try"]`, false}} {
 		b.navigate("file://" + filepath.Join(site, "index.html"))
-		run(b, chromedp.Evaluate[bool](`setTimeout(() => document.querySelector('`+c.link+`').click()), true`))
+		// Follow the link separately, because an evaluation fails if the page navigates meanwhile.
+		b.navigate(run(b, chromedp.Evaluate[string](`(link => {
+			link.addEventListener("click", e => e.preventDefault());
+			link.click();
+			return link.href;
+		})(document.querySelector('`+c.link+`'))`)))
 		b.await(`location.pathname.endsWith("/second-try.html") && document.querySelector("#why")?.textContent.length > 0`)
 		run(b, chromedp.Evaluate[bool](`location.hash = "step=999", true`))
 		b.await(`document.querySelector("#why a[href$='.html']") !== null`)
