@@ -25,7 +25,7 @@ func (t Teller) Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.No
 	if len(repeaters) == 1 && (detailFrom == from || len(recap) == 0) { // the client repeats what another client has just done
 		subject := c.Trace().Name(repeaters[0]) + " "
 		if i := slices.IndexFunc(reasons, func(s sentence) bool { return s.weight > minorWeight && strings.HasPrefix(s.text, subject) }); i >= 0 {
-			reasons[i].text = t.Catalogue.Say("why.recap.turn", "sentence", reasons[i].text) // the outcome may differ
+			reasons[i].text = t.Catalogue.Say("turn", "sentence", reasons[i].text) // the outcome may differ
 			return reasons
 		}
 		recap = []string{t.formatRecap(c, "other", repeaters)}
