@@ -8,6 +8,7 @@ import (
 
 	"lockstep/check/internal/store"
 	"lockstep/scenarios"
+	"lockstep/trace"
 	"lockstep/trace/fault"
 )
 
@@ -112,7 +113,10 @@ func (h handover) wait(ctx context.Context) (time.Duration, bool) {
 	if _, err := scenarios.Run(ctx, p, world, 0); err != nil {
 		return 0, false
 	}
-	late := world.Trace().Summary().Procs[len(p.Processes)-1]
+	late := world.Trace().Summary().Proc(trace.Node(len(p.Processes) - 1))
+	if late.Started < 0 { // the run ended while it waited for an earlier client
+		return 0, false
+	}
 	if late.Acquired < 0 {
 		return h.timeout, true
 	}

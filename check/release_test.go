@@ -3,6 +3,8 @@ package check
 import (
 	"strings"
 	"testing"
+
+	"lockstep/scenarios"
 )
 
 const leakySemaphore = `service = "redis"
@@ -49,6 +51,17 @@ func TestReleaseMustFreeTheLock(t *testing.T) {
 			}
 			checkSavedCounterexample(t, out.Mistake)
 		})
+	}
+}
+
+// A timed run can end before the latecomer starts, and then says nothing about the release.
+func TestHandoverWithoutLatecomer(t *testing.T) {
+	recipe := editedRecipe(t, "redis", "    while True:", "    while True:\n        pause(200)\n    while True:")
+	p := randomRunPlan(checkText(t, recipe, Workload{}, Options{Runs: -1}).Plan, &Options{})
+	acquire := scenarios.Task{Does: "acquire"}
+	h := handover{plan: p, earlier: 1, first: acquire, late: acquire, hold: briefHold, timeout: maxHandover}
+	if wait, ok := h.wait(t.Context()); ok {
+		t.Errorf("the latecomer waited for %v", wait)
 	}
 }
 
