@@ -101,7 +101,8 @@ func (r *Result) rejectRun(violation, excess string) {
 func (m *monitor) startAcquire(i int, nested bool) {
 	m.measureHolds()
 	c := &m.stopwatch.clients[i]
-	if c.acquireStart = m.now(); !nested {
+	c.acquireStart = m.now()
+	if !nested {
 		c.held = 0
 	}
 }
@@ -112,15 +113,18 @@ func (m *monitor) measureHolds() {
 	for i, limit := range m.bounds.maxHolds {
 		c := &s.clients[i]
 		within := c.held <= limit+holdTolerance
-		if c.held += max(0, m.now()-max(s.measuredTo, c.countFrom)); within && c.held > limit+holdTolerance {
+		c.held += max(0, m.now()-max(s.measuredTo, c.countFrom))
+		if within && c.held > limit+holdTolerance {
 			stalled = true
 			s.longHold = msg.T("exceeds.hold", "who", m.plan.Processes[i], "held", c.held.Round(holdTolerance), "hold", limit)
 		}
-		if c.countFrom = forever; m.isHolding(i) {
+		c.countFrom = forever
+		if m.isHolding(i) {
 			c.countFrom = 0
 		}
 	}
-	if s.measuredTo = m.now(); stalled {
+	s.measuredTo = m.now()
+	if stalled {
 		s.stalls++
 	}
 }

@@ -100,14 +100,16 @@ func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Ou
 			if err != nil {
 				return nil, err
 			}
-			if out.Plan = p; i == 0 {
+			out.Plan = p
+			if i == 0 {
 				out.Result = r
 			} else {
 				out.merge(r)
 			}
 			o.ignoreDelays, o.ranked = r.ignoredDelays, r.ranked
 			fencing = cmp.Or(fencing, r.Fencing)
-			if out.Fencing = fencing; !out.Complete {
+			out.Fencing = fencing
+			if !out.Complete {
 				return out, nil
 			}
 		}

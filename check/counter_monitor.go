@@ -54,7 +54,8 @@ func (s *searcher) checkCounters(state int, before, after *store.State) {
 			c.restartWith.ranked, c.restartWith.exactCounters = store.CounterSet{}, true
 		}
 	case c.rankable != store.CounterSet{} && after.ID > c.newestServer:
-		if c.newestServer = after.ID; s.server.Growth(after, c.rankable) > c.maxGrowth {
+		c.newestServer = after.ID
+		if s.server.Growth(after, c.rankable) > c.maxGrowth {
 			c.restartWith = new(*s.options)
 			c.restartWith.ranked = c.rankable
 		}

@@ -116,7 +116,8 @@ func (d *differentialTest) checkMutant(base *lock.Recipe, seed uint64) {
 		plan: p, workload: c.Workload, options: c.Options(Options{Runs: -1, MostStates: 200_000})}
 	out := mustCheck(d.t, p, s.workload, s.options)
 	if out.randomOnly {
-		if d.numClusters++; out.Status() != Inconclusive {
+		d.numClusters++
+		if out.Status() != Inconclusive {
 			d.t.Errorf("seed %d: the search gave a verdict on a cluster", seed)
 		}
 		return
@@ -160,7 +161,8 @@ func (d *differentialTest) checkRestyling(s sample, out *Outcome) {
 		s.text, s.plan = styled, p
 		s.options.MostStates *= 10
 		other := mustCheck(d.t, p, s.workload, s.options)
-		if d.compareEngines(s, other); other.Status() != out.Status() {
+		d.compareEngines(s, other)
+		if other.Status() != out.Status() {
 			d.t.Errorf("%s, %s: %s\nbut before: %s\n%s", s.name, style.name, other.Verdict(p), out.Verdict(p), styled)
 		}
 		return

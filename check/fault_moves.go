@@ -89,7 +89,8 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 			notifications = append(notifications, m.execute(w, i, call, store.Serve).Notifications...)
 		}
 		m.applyServerOp(w, store.Op{Kind: store.Disconnect, Session: session}, false)
-		if w.noteFault(i, f.breaksOnlyConnection()); f == Restart {
+		w.noteFault(i, f.breaksOnlyConnection())
+		if f == Restart {
 			m.crash(w, i)
 			c.State, c.restarts, c.clockAdvanced = m.automata[i].States[0], c.restarts+1, false
 			m.applyInput(w, i, client.Input{Kind: client.Start})

@@ -135,7 +135,8 @@ func TestLimitIsNotADeadEnd(t *testing.T) {
 	g := newTestGame(t, "queue-unchecked")
 	g.options.MostStates = 5
 	var p Position
-	if g.advise(&p, nil); p.Outlook != Undecided || !strings.Contains(p.Verdict[0], "limit") {
+	g.advise(&p, nil)
+	if p.Outlook != Undecided || !strings.Contains(p.Verdict[0], "limit") {
 		t.Errorf("got %s: %q", p.Outlook, p.Verdict)
 	}
 }

@@ -105,7 +105,8 @@ func (g *graph) add(w *world, parent int, mv move) int {
 	}
 	copy(g.row(g.size), append(row, uint32(parent), uint32(mv.kind)<<24|uint32(mv.client)<<16|uint32(mv.arg)))
 	g.size++
-	if g.slots[at] = h<<32 | uint64(g.size); 3*g.size > 2*len(g.slots) {
+	g.slots[at] = h<<32 | uint64(g.size)
+	if 3*g.size > 2*len(g.slots) {
 		g.grow()
 	}
 	return g.size - 1

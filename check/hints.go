@@ -33,7 +33,8 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 			faults = true
 		case e.Kind == trace.Phase:
 			before, phase := phases[e.Node], c.State().Procs[e.Node].Phase
-			if phases[e.Node] = phase; before == trace.Acquiring && phase == trace.Failed && !waited && !faults && t.Summary().MaxHolders > 0 &&
+			phases[e.Node] = phase
+			if before == trace.Acquiring && phase == trace.Failed && !waited && !faults && t.Summary().MaxHolders > 0 &&
 				p.Recipe.FailsWith(e.Text) {
 				return msg.T("hint.try-lock")
 			}

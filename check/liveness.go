@@ -155,7 +155,8 @@ func (s *searcher) components() iter.Seq[[]uint32] {
 					}
 					continue
 				}
-				if calls = calls[:len(calls)-1]; low[f.state] != f.height {
+				calls = calls[:len(calls)-1]
+				if low[f.state] != f.height {
 					continue
 				}
 				members := stack[f.height-1:]

@@ -99,7 +99,8 @@ func (m *model) waitAlone(w *world, waiter int) *loneWait {
 			run.listened = run.listened || run.sleeps == nil && (c.Listening || mv.kind == timeOut)
 			run.sleeps = append(run.sleeps, c.At)
 		}
-		if run.apply(run.state, mv); mv.kind == fire && !w.hasLease() {
+		run.apply(run.state, mv)
+		if mv.kind == fire && !w.hasLease() {
 			run.expireNewLease()
 		}
 	}

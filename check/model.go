@@ -201,16 +201,19 @@ func (m *model) applyInput(w *world, i int, in client.Input) {
 	}
 	c.State = t.To
 	for k := range t.Events {
-		if w.handleEvent(i, &t.Events[k]); t.Events[k].Kind == client.Released {
+		w.handleEvent(i, &t.Events[k])
+		if t.Events[k].Kind == client.Released {
 			for other := range w.clients {
 				w.clients[other].countedHolders &^= 1 << i
 			}
-			if c.clockAdvanced = false; !c.Background { // a background task may keep renewing the lease
+			c.clockAdvanced = false
+			if !c.Background { // a background task may keep renewing the lease
 				w.history[i].writtenRecords = ""
 			}
 		}
 	}
-	if w.holds[i] = c.Holds; c.HaltErr != nil {
+	w.holds[i] = c.Holds
+	if c.HaltErr != nil {
 		if reason := unsupportedReason(c.HaltErr); reason != "" && !w.goal.forbids(c.HaltErr) {
 			m.unsupportedFeature = reason
 		}

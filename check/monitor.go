@@ -166,7 +166,8 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	switch {
 	case c.Message != nil && class.Heartbeat() || !running:
 	case resumed >= 0:
-		if m.noteChanges(resumed, m.requestChanges(server, resumed)); m.proc(resumed).Life == trace.Crashed {
+		m.noteChanges(resumed, m.requestChanges(server, resumed))
+		if m.proc(resumed).Life == trace.Crashed {
 			m.noteStop(resumed)
 		}
 	case server < 0:
@@ -180,7 +181,8 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	case c.Message != nil && from < len(m.history) && (class == trace.Request || class == trace.Close):
 		m.lastRequests[from] = c.Message
 		changes := m.requestChanges(server, from)
-		if m.noteRequest(from, znode, changes); m.proc(from).Life == trace.Crashed {
+		m.noteRequest(from, znode, changes)
+		if m.proc(from).Life == trace.Crashed {
 			m.noteStop(from)
 		} else if b, ok := m.world.Node(c.Node).(sim.Blocker); ok && b.Blocks(c.From) {
 			m.trackers[from].Waiting()

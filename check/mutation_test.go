@@ -123,7 +123,8 @@ func newMutantJudge(t *testing.T, original string) *mutantJudge {
 		t.Fatal(err)
 	}
 	j := &mutantJudge{t: t, original: original, trials: mutantTrials(p)}
-	if j.outcomes = make([]*Outcome, len(j.trials)); !j.withstands(0) {
+	j.outcomes = make([]*Outcome, len(j.trials))
+	if !j.withstands(0) {
 		t.Fatalf("the recipe fails its simplest trial: %s", j.outcomes[0].Verdict(p))
 	}
 	return j

@@ -159,8 +159,10 @@ func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 	pc.checkAcquire(i, e)
 	switch e.Kind {
 	case client.AcquireStarted:
-		if c.acquiring = true; len(e.Holds) == 0 {
-			if c.lostRecords, c.deletedZnode = "", ""; pc.inOrder {
+		c.acquiring = true
+		if len(e.Holds) == 0 {
+			c.lostRecords, c.deletedZnode = "", ""
+			if pc.inOrder {
 				c.permits = int32(e.Requested.Permits(pc.maxPermits))
 			}
 		}
@@ -173,7 +175,8 @@ func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 		c.acquiring, c.requests = false, 0
 	case client.AcquireAbandoned, client.ReleaseStarted, client.Released:
 		pc.sawTimeout = pc.sawTimeout || e.Failure.TimedOut
-		if c.acquiring, c.requests = false, 0; len(e.Holds) == 0 {
+		c.acquiring, c.requests = false, 0
+		if len(e.Holds) == 0 {
 			pc.dequeue(i)
 		}
 	case client.Failed:
@@ -238,7 +241,8 @@ func (pc *propertyChecker) checkExclusion(i int) {
 				permits = max(permits, h.Permits(pc.maxPermits))
 			}
 		}
-		if all += permits; !pc.history[k].lostLock() {
+		all += permits
+		if !pc.history[k].lostLock() {
 			valid += permits
 		}
 	}
@@ -248,7 +252,8 @@ func (pc *propertyChecker) checkExclusion(i int) {
 	case all > pc.maxPermits && !pc.usesAccount: // with an account, check for lost updates instead
 		pc.report(violation{kind: NeedsFencing, client: i})
 	}
-	if pc.everAcquired, pc.peakPermits[i] = true, max(pc.peakPermits[i], gained.Permits(pc.maxPermits)); gained.Resources != nil {
+	pc.everAcquired, pc.peakPermits[i] = true, max(pc.peakPermits[i], gained.Permits(pc.maxPermits))
+	if gained.Resources != nil {
 		pc.peakPermits[i] = pc.maxPermits
 	}
 }
@@ -297,7 +302,8 @@ func (pc *propertyChecker) noteChanges(i int, changes []store.Change) {
 			continue
 		}
 		pc.noteLifetime(i, &change)
-		if c.writtenRecords = c.writtenRecords.with(change.Name); change.Type == store.Written && c.lostRecords.has(change.Name) {
+		c.writtenRecords = c.writtenRecords.with(change.Name)
+		if change.Type == store.Written && c.lostRecords.has(change.Name) {
 			c.lostRecords = ""
 		}
 		if c.acquiring && change.Name == c.deletedZnode {
@@ -360,7 +366,8 @@ func (pc *propertyChecker) noteRemovals(changes []store.Change, byOperator bool)
 func (pc *propertyChecker) forget(name string, onWriter func(client int)) {
 	for i := range pc.history {
 		if c := &pc.history[i]; c.writtenRecords.has(name) {
-			if c.writtenRecords = c.writtenRecords.without(name); onWriter != nil {
+			c.writtenRecords = c.writtenRecords.without(name)
+			if onWriter != nil {
 				onWriter(i)
 			}
 		}

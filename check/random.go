@@ -212,11 +212,13 @@ func (r *timedRun) scheduleTriggered() {
 		if r.releaseScheduled[i] || r.staysIdle(i) || !r.world.AwaitsOrder(trace.Node(i), scenarios.GoOn) {
 			continue
 		}
-		if r.releaseScheduled[i] = true; r.releaseAt[i] == 0 { // nested holds share one release time
+		r.releaseScheduled[i] = true
+		if r.releaseAt[i] == 0 { // nested holds share one release time
 			r.releaseAt[i] = r.now() + r.clients[i].hold
 		}
 		r.runAfter(r.releaseAt[i]-r.now(), func() {
-			if r.releaseScheduled[i] = false; r.world.AwaitsOrder(trace.Node(i), scenarios.GoOn) {
+			r.releaseScheduled[i] = false
+			if r.world.AwaitsOrder(trace.Node(i), scenarios.GoOn) {
 				r.performFor(scenarios.Release, i)
 			}
 		})

@@ -85,7 +85,8 @@ func (r *timedRun) deleteRandomZnode(choice int) bool {
 func (r *timedRun) queueSettled() (held bool) {
 	for i, c := range r.clients {
 		p := r.proc(i)
-		if held = held || p.IsHolder(); !c.absent && !p.IsHolder() && !p.Waits() && p.Phase != trace.Done && !r.staysIdle(i) {
+		held = held || p.IsHolder()
+		if !c.absent && !p.IsHolder() && !p.Waits() && p.Phase != trace.Done && !r.staysIdle(i) {
 			return false
 		}
 	}

@@ -137,11 +137,13 @@ func (h handover) scenario() *scenarios.Plan {
 			scenarios.Step{Kind: scenarios.Until, Until: scenarios.Condition{Who: name, State: state}})
 	}
 	for _, name := range p.Processes[:h.earlier] {
-		if startUntil(name, scenarios.Holds); h.crash {
+		startUntil(name, scenarios.Holds)
+		if h.crash {
 			p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Crash, Node: name}})
 		}
 	}
-	if p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Wait, For: 2 * briefHold}); h.muchLater {
+	p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Wait, For: 2 * briefHold})
+	if h.muchLater {
 		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Skip, For: store.ClockJump})
 	}
 	for _, name := range p.Processes[:h.earlier] {

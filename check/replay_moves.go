@@ -221,7 +221,8 @@ func (r *replay) expire(rec store.Record) {
 		d += r.gracePeriod
 		r.noteRemovals([]store.Change{{Record: rec, Type: store.Removed}}, false)
 	}
-	if r.skipTime(d); rec.Kind != store.Container {
+	r.skipTime(d)
+	if rec.Kind != store.Container {
 		r.narrate(storedMessages(r.plan).T("run.expiry", "name", rec.Subject))
 	}
 	if serviceOf(r.plan).Tree {

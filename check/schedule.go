@@ -52,7 +52,8 @@ func randomSchedule(p *scenarios.Plan, o *Options, holds []time.Duration, seed u
 	for kind, n := range o.faultBudget() {
 		for range n {
 			f := scheduledFault{kind: Fault(kind), target: rng.IntN(1 << 16), downtime: duration()}
-			if f.afterMessages = rng.IntN(1 + rng.IntN(1+12*totalAcquires(p)*p.World.Servers)); rng.IntN(3) == 0 {
+			f.afterMessages = rng.IntN(1 + rng.IntN(1+12*totalAcquires(p)*p.World.Servers))
+			if rng.IntN(3) == 0 {
 				f.delay = duration()
 			}
 			if rng.IntN(8) > 0 {

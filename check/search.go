@@ -91,7 +91,8 @@ func (s *searcher) explore() (limit string) {
 	var enabled []move
 	for state, levelEnd := 0, 1; state < g.size && !s.done(); state++ {
 		if state == levelEnd {
-			if s.result.Depth++; s.result.Depth%32 == 0 {
+			s.result.Depth++
+			if s.result.Depth%32 == 0 {
 				if name, unbounded := s.findGrowingValue(state); unbounded {
 					s.result.unbounded = true
 					return msg.T("limit.unbounded", "value", name)

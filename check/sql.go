@@ -41,7 +41,8 @@ func (m *model) noteWait(w *world, i int, at trace.Spot) {
 	if wait == nil {
 		return
 	}
-	if w.handleEvent(i, &client.Event{Kind: client.AcquireBlocked, Holds: w.holds[i]}); w.inOrder && !wait.Ordered {
+	w.handleEvent(i, &client.Event{Kind: client.AcquireBlocked, Holds: w.holds[i]})
+	if w.inOrder && !wait.Ordered {
 		m.noteUnmodelled(msg.T("unmodelled.row-order", "at", position(m.recipe, at)))
 	}
 	for _, invariant := range m.plan.Always {

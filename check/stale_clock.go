@@ -47,7 +47,8 @@ func (m *model) leasesAfterWait(from *world, waiter, holder int, wait time.Durat
 	const retryMoves = 40 // enough for an attempt that starts after the wait
 	s := m.newSoloRun(from, waiter)
 	m.applyServerOp(s.state, store.Op{Kind: store.Advance, Arg: wait.Milliseconds()}, false)
-	if s.finishPhase(retryMoves, nil); s.state.clients[waiter].Proc.Phase != trace.Acquiring {
+	s.finishPhase(retryMoves, nil)
+	if s.state.clients[waiter].Proc.Phase != trace.Acquiring {
 		return nil
 	}
 	s = m.newSoloRun(s.state, holder)

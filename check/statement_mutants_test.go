@@ -67,7 +67,8 @@ func statementMutants(text string) (all []statementMutant) {
 				continue
 			}
 			key := fmt.Sprintf("%s | %s | %s", scope, op.name, strings.TrimSpace(line))
-			if seen[key]++; seen[key] > 1 {
+			seen[key]++
+			if seen[key] > 1 {
 				key += fmt.Sprintf(" #%d", seen[key])
 			}
 			changed := slices.Clone(lines)

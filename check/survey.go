@@ -32,7 +32,8 @@ func Survey(p *scenarios.Plan) []Case {
 	cases := []Case{{Name: "no-faults", Flags: "--crash 0"}}
 	for f := range numAllFaults {
 		c := Case{Name: f.String(), Flags: fmt.Sprintf("--%v 1", f)}
-		if c.faults[f] = 1; f == partition {
+		c.faults[f] = 1
+		if f == partition {
 			c.Flags, c.Workload.Writes = c.Flags+" --writes", true
 		}
 		if f.appliesTo(p) && (f != partition || p.Recipe.Defines("holds")) && (f != clockJump || usesWallClock(p) || unsearchableReason(p, &Options{}) != "") {

@@ -235,7 +235,8 @@ func (s *soloRun) keepsAlive(r *store.Record) bool {
 			return true
 		}
 		busy := c.Busy
-		if s.apply(s.state, mv); busy && !s.slept && !s.state.history[s.client].writtenRecords.has(r.Name) {
+		s.apply(s.state, mv)
+		if busy && !s.slept && !s.state.history[s.client].writtenRecords.has(r.Name) {
 			return true
 		}
 	}

@@ -34,7 +34,8 @@ func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
 			if event.Msg.Err == e.Msg.Aim.RefusalReason() {
 				event.Msg.Err = ""
 			}
-			if event.Msg.Again = false; e.Msg.Again {
+			event.Msg.Again = false
+			if e.Msg.Again {
 				m := message{e.Node, e.Kind, digitsPattern.ReplaceAllString(e.Msg.Text, ""), e.Msg.Err}
 				if shown[m] && !leadsToProgress(t, e.Node, e.N+1) {
 					continue

@@ -86,7 +86,8 @@ func (out *Outcome) checkVariants(ctx context.Context, sizes [][]*scenarios.Plan
 // firstClients returns a copy of p with at most n clients and no limit on requests.
 func firstClients(p *scenarios.Plan, n int) *scenarios.Plan {
 	c := *p
-	if c.Mend.Requests = 0; len(p.Processes) <= n {
+	c.Mend.Requests = 0
+	if len(p.Processes) <= n {
 		return &c
 	}
 	c.Processes = p.Processes[:n]

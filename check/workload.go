@@ -19,7 +19,8 @@ type Workload struct {
 func (w Workload) Apply(p *scenarios.Plan) *scenarios.Plan {
 	w.Writes = w.Writes && !p.UsesAccount()
 	return mapJobs(p, func(job []scenarios.Task) []scenarios.Task {
-		if job = w.applyToTasks(job); w.Rounds > 1 {
+		job = w.applyToTasks(job)
+		if w.Rounds > 1 {
 			return []scenarios.Task{{Does: "repeat", Times: w.Rounds, Do: job}}
 		}
 		return job
@@ -110,13 +111,15 @@ func holdTimes(p *scenarios.Plan) (all []time.Duration) {
 		for _, t := range tasks {
 			switch {
 			case t.Does == "acquire":
-				if depth++; depth == 1 {
+				depth++
+				if depth == 1 {
 					held = 0
 				}
 			case t.Does == "release":
 				depth = max(0, depth-1)
 			case depth > 0 && (t.Does == "hold" || t.Does == "wait"):
-				if held += t.For * time.Duration(times); t.For == 0 {
+				held += t.For * time.Duration(times)
+				if t.For == 0 {
 					held = max(held, p.World.Redis.Lease/2)
 				}
 				longest = max(longest, held)
@@ -145,7 +148,8 @@ func totalAcquires(p *scenarios.Plan) (n int) {
 
 func countAcquires(job []scenarios.Task) (n int) {
 	for _, t := range job {
-		if n += max(t.Times, 1) * countAcquires(t.Do); t.Does == "acquire" {
+		n += max(t.Times, 1) * countAcquires(t.Do)
+		if t.Does == "acquire" {
 			n++
 		}
 	}

@@ -57,12 +57,14 @@ func (e *Engine) runSQLite(s *session, now int64, st Statement) Step {
 	if s.status == txImplicit {
 		s.rollback()
 	}
-	if x.step.Done, x.step.Clock, x.step.Err = true, s.clock, toRejection(err); err == nil {
+	x.step.Done, x.step.Clock, x.step.Err = true, s.clock, toRejection(err)
+	if err == nil {
 		x.step.Result = s.result
 	} else {
 		x.step.Written = nil
 	}
-	if s.statement = (statement{}); s.status == txIdle {
+	s.statement = (statement{})
+	if s.status == txIdle {
 		e.Disconnect(s.client)
 	}
 	return x.step
@@ -101,7 +103,8 @@ func (x *execution) lockFile() error {
 // commitFile returns ErrBusy and leaves the transaction open.
 func (x *execution) commitFile() error {
 	if x.file >= fileReserved {
-		if x.file = fileExclusive; x.maxOtherFileLock() != fileUnlocked {
+		x.file = fileExclusive
+		if x.maxOtherFileLock() != fileUnlocked {
 			return ErrBusy
 		}
 	}

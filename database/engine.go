@@ -176,7 +176,8 @@ func (e *Engine) Interrupt(client int64, cause Error) Step {
 func (e *Engine) finish(s *session, step Step) Step {
 	switch {
 	case step.Err == nil:
-		if step.Result = s.result; s.status == txImplicit {
+		step.Result = s.result
+		if s.status == txImplicit {
 			e.commit(s)
 		}
 	case s.status == txImplicit:
@@ -189,7 +190,8 @@ func (e *Engine) finish(s *session, step Step) Step {
 	if step.Done, step.Err = true, toRejection(step.Err); step.Err != nil {
 		step.Written = nil
 	}
-	if s.statement = (statement{}); s.status == txIdle && len(s.advisory) == 0 && s.settings == (timeouts{}) {
+	s.statement = (statement{})
+	if s.status == txIdle && len(s.advisory) == 0 && s.settings == (timeouts{}) {
 		e.Disconnect(s.client)
 	} else {
 		e.grant()

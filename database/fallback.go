@@ -129,7 +129,8 @@ func (x *execution) assignIDs(before rowSet, contents [][]any) (after rowSet) {
 	}
 	for _, values := range contents {
 		r, last := &row{id: lastColumnInt(values), keys: x.uniqueKeys(values)}, len(values)-1
-		if r.values = values[:last]; values[last] == nil && len(r.keys) > 0 {
+		r.values = values[:last]
+		if values[last] == nil && len(r.keys) > 0 {
 			r.id = ids[r.keys[0]]
 		}
 		if r.id <= 0 || after.find(r.id) != nil || before.find(r.id) == nil && latest.find(r.id) != nil {

@@ -134,10 +134,12 @@ func (e *Engine) isDeadlocked(s *session, throughQueues bool) bool {
 			continue
 		}
 		next := e.conflictingHolders(waiter, waiter.awaited)
-		if seen[waiter] = true; throughQueues {
+		seen[waiter] = true
+		if throughQueues {
 			next = append(next, e.waitersAhead(waiter, waiter.awaited, true)...)
 		}
-		if todo = append(todo, next...); slices.Contains(next, s) {
+		todo = append(todo, next...)
+		if slices.Contains(next, s) {
 			return true
 		}
 	}

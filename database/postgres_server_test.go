@@ -226,7 +226,10 @@ func (p *postgres) outcome(client string) string {
 		// three times in a row.
 		if p.do(observer, fmt.Sprintf(stuck, c.pid)) != "1" {
 			sightings = 0
-		} else if sightings++; sightings == 3 {
+		} else {
+			sightings++
+		}
+		if sightings == 3 {
 			return blocked
 		}
 	}

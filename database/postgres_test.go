@@ -128,7 +128,8 @@ func (p *comparison) run(client, statement string) {
 		}
 	}
 	for _, c := range p.waiting {
-		if p.log = append(p.log, fmt.Sprintf("    %s ==> %s", c, real[c])); p.last[c] != real[c] {
+		p.log = append(p.log, fmt.Sprintf("    %s ==> %s", c, real[c]))
+		if p.last[c] != real[c] {
 			p.Fatalf("%s\nbut the engine returned %s", strings.Join(p.log, "\n"), p.last[c])
 		}
 	}
@@ -148,7 +149,8 @@ func TestEngineMatchesPostgres(t *testing.T) {
 		}
 		p.restart()
 		p.engine.Restart()
-		if p.run("z", "SELECT name FROM locks"); p.last["z"] != "x" || p.do("a", "COMMIT") != connectionLost {
+		p.run("z", "SELECT name FROM locks")
+		if p.last["z"] != "x" || p.do("a", "COMMIT") != connectionLost {
 			t.Error("only the committed row must survive")
 		}
 		p.kill("a")
@@ -236,7 +238,8 @@ func testRandom(t *testing.T, server *postgres) {
 		})
 	}
 	for _, outcome := range []string{blocked, "23505", "25P02", "55P03"} {
-		if t.Logf("%s: %d times", outcome, seen[outcome]); seen[outcome] == 0 {
+		t.Logf("%s: %d times", outcome, seen[outcome])
+		if seen[outcome] == 0 {
 			t.Errorf("no statement had the outcome %s", outcome)
 		}
 	}

@@ -215,7 +215,8 @@ func (ev *sqliteEvaluator) evaluate(x *execution, q sqlplan.Query, contents map[
 	}
 	r, err := ev.run(budgetContext{context.Background(), &x.budget}, query, x.Values...)
 	if changed := ev.Changes(); result != "" && (changed > 0 || err != nil) {
-		if delete(ev.loaded, result); err == nil {
+		delete(ev.loaded, result)
+		if err == nil {
 			r, err = ev.run(context.Background(), "SELECT *, _rowid_ FROM "+ev.table.QualifiedName(result))
 			r.Changed = changed
 		}
@@ -263,7 +264,8 @@ type budgetContext struct {
 }
 
 func (b budgetContext) Err() error {
-	if *b.remaining--; *b.remaining < 0 {
+	*b.remaining--
+	if *b.remaining < 0 {
 		return context.Canceled
 	}
 	return nil

@@ -110,7 +110,8 @@ func (x *execution) start() error {
 	if l == nil {
 		return nil
 	}
-	if x.limit = -1; l.Limit != nil {
+	x.limit = -1
+	if l.Limit != nil {
 		r, err := x.query(l.Limit)
 		if err != nil {
 			return err
@@ -206,7 +207,8 @@ func (x *execution) read() (err error) {
 		return x.runControl()
 	}
 	// Pause before a write that depends on a subquery, because the table may change in between.
-	if x.mustPause = x.mustPause || x.plan.ReadsSnapshot && len(x.pendingRows) > 0; err == nil {
+	x.mustPause = x.mustPause || x.plan.ReadsSnapshot && len(x.pendingRows) > 0
+	if err == nil {
 		err = x.appendResult(x.plan.Returning)
 	}
 	return err
@@ -218,7 +220,8 @@ func (x *execution) appendResult(q sqlplan.Query, target ...*row) error {
 		return nil
 	}
 	r, err := x.query(q, target...)
-	if x.result.Columns = r.Columns; len(x.result.Rows)+len(r.Rows) > maxResultRows {
+	x.result.Columns = r.Columns
+	if len(x.result.Rows)+len(r.Rows) > maxResultRows {
 		return limitError(maxResultRows, "rows")
 	}
 	if err != nil {
@@ -254,7 +257,8 @@ func (x *execution) findTargets() error {
 
 // readClock records that a SQL function has read the time t, and returns t.
 func (x *execution) readClock(t int64) int64 {
-	if x.clockReads++; x.clock == 0 || t < x.clock {
+	x.clockReads++
+	if x.clock == 0 || t < x.clock {
 		x.clock = t
 	}
 	return t

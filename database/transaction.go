@@ -114,7 +114,8 @@ func (x *execution) runControl() error {
 		}
 		return errNoSavepoint
 	case sqlplan.Set:
-		if x.settings.set(p.Name, p.Timeout); !p.Local {
+		x.settings.set(p.Name, p.Timeout)
+		if !p.Local {
 			x.sessionSettings.set(p.Name, p.Timeout)
 		}
 	}

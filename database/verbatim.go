@@ -72,7 +72,8 @@ func (v *verbatimConn) readSchema() error {
 	var names []string
 	for i, info := range columns.Rows {
 		column, defaultValue, primary, generated := asText(info[1]), info[4], info[5] != int64(0), info[6] != int64(0)
-		if t.Columns = append(t.Columns, sqlplan.Column{Name: column}); primary {
+		t.Columns = append(t.Columns, sqlplan.Column{Name: column})
+		if primary {
 			t.Keys = [][]int{append(slices.Concat(t.Keys...), i)}
 		}
 		if !generated {
@@ -156,7 +157,8 @@ func (v *verbatimConn) reload(rows rowSet, sequence int64) error {
 			_, err = v.run(context.Background(), query, values...)
 		}
 	}
-	if do("DELETE FROM " + sqlplan.Quote(v.table.Name)); v.autoincrement {
+	do("DELETE FROM " + sqlplan.Quote(v.table.Name))
+	if v.autoincrement {
 		do("DELETE FROM sqlite_sequence")
 		do("INSERT INTO sqlite_sequence VALUES (?, ?)", v.table.Name, sequence)
 	}

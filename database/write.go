@@ -40,7 +40,8 @@ func (x *execution) changeRow(id int64, proposed rowSet) error {
 	if err := x.store(old, next); err != nil {
 		return err
 	}
-	if x.result.Changed++; next.values == nil {
+	x.result.Changed++
+	if next.values == nil {
 		next = old
 	}
 	return x.appendResult(x.plan.Returning, next)

@@ -113,7 +113,8 @@ func (s *Server) reportStep(p sim.Place, c *connection, step database.Step) {
 	if w := s.engine.Wait(int64(c.Peer), now(p)); w != nil {
 		s.deferReplies(p, c)
 		s.lastTimerID++
-		if c.timerID, c.timeoutErr = s.lastTimerID, w.Timeout; w.Timeout != "" {
+		c.timerID, c.timeoutErr = s.lastTimerID, w.Timeout
+		if w.Timeout != "" {
 			p.After(time.Duration(w.Limit)*time.Millisecond, sim.Timer{Kind: timerTimeout, Arg: c.timerID}, true)
 		}
 		p.After(deadlockTimeout, sim.Timer{Kind: timerDeadlock, Arg: c.timerID}, true)
@@ -126,7 +127,8 @@ func (s *Server) reportStep(p sim.Place, c *connection, step database.Step) {
 	if row := s.rows[first.row]; row.Kind != trace.NoKey && row.Expires != trace.Forever && row.Expires > p.Now() {
 		a.ttl = row.Expires.Sub(p.Now()).Milliseconds()
 	}
-	if c.pending = c.pending[1:]; first.deferred {
+	c.pending = c.pending[1:]
+	if first.deferred {
 		p.Send(c.Peer, &sim.Push{Conn: c.Conn, Topic: first.topic(), Message: a})
 	} else {
 		p.Send(c.Peer, &sim.Response{Conn: c.Conn, Message: a})

@@ -119,7 +119,8 @@ func (s *Server) updateTrace(p sim.Place, isWrite bool) {
 		for n := 2; rows[name].Kind != trace.NoKey; n++ { // the first column need not be unique
 			name = fmt.Sprintf("%s (%d)", row.Name, n)
 		}
-		if rows[name] = key; !row.Open && row.Holders != nil {
+		rows[name] = key
+		if !row.Open && row.Holders != nil {
 			rows[trace.RowLock(name)] = heldLock(t, row.Holders)
 		}
 	}

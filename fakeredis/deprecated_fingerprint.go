@@ -18,7 +18,8 @@ func (s *Server) Fingerprint(h *sim.Hash) {
 		h.Int(int64(cc.client))
 		h.Int(int64(cc.conn))
 		h.Int(cc.writeOffset)
-		if h.Bool(cc.wait != nil); cc.wait != nil {
+		h.Bool(cc.wait != nil)
+		if cc.wait != nil {
 			h.Int(int64(cc.wait.numReplicas))
 			h.Int(cc.wait.offset)
 		}
@@ -74,7 +75,8 @@ func (s *Sentinel) Fingerprint(h *sim.Hash) {
 
 // hashOptionalTime writes valid to h, followed by t if valid is true.
 func hashOptionalTime(h *sim.Hash, t trace.Time, valid bool) {
-	if h.Bool(valid); valid {
+	h.Bool(valid)
+	if valid {
 		h.Time(t)
 	}
 }

@@ -45,7 +45,8 @@ func newTestCluster(t *testing.T, cfg clusterConfig, programs ...program) *testC
 	}
 	for i := range servers {
 		o := cfg.Options
-		if o.Master = trace.NoNode; i > 0 {
+		o.Master = trace.NoNode
+		if i > 0 {
 			o.Master = servers[0]
 		}
 		tc.w.Add(fmt.Sprint("r", i+1), trace.Server, fakeredis.NewServer(o))

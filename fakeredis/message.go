@@ -143,7 +143,8 @@ func (c *command) key() string {
 	at := 1
 	switch c.args[0] {
 	case "EVAL", "EVALSHA":
-		if at = 3; len(c.args) > 2 && c.args[2] == "0" {
+		at = 3
+		if len(c.args) > 2 && c.args[2] == "0" {
 			return ""
 		}
 	case "WAIT", "MULTI", "SCRIPT", "KEYS", sentinelCommand:
@@ -182,7 +183,8 @@ func (c *command) String() string {
 func (r *commandReply) Tag() trace.Tag {
 	t := r.cmd.Tag()
 	t.Again = t.Again && (r.cmd.purpose != trace.Block || r.reply.Kind == redis.Nil)
-	if t.Failed = r.reply.Kind == redis.Failure || r.refusalReason() != ""; t.Class == trace.Upkeep {
+	t.Failed = r.reply.Kind == redis.Failure || r.refusalReason() != ""
+	if t.Class == trace.Upkeep {
 		t.Class = trace.UpkeepDone
 	} else {
 		t.Class = trace.Reply

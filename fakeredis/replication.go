@@ -206,7 +206,8 @@ func (s *Server) wait(p sim.Place, cc *clientConn, c *command) {
 	}
 	s.lastWaitID++
 	cc.wait = &pendingWait{s.lastWaitID, c, numReplicas, cc.writeOffset}
-	if s.finishSatisfiedWaits(p); cc.wait == nil {
+	s.finishSatisfiedWaits(p)
+	if cc.wait == nil {
 		return
 	}
 	s.sendToReplicas(p, &peerMessage{kind: msgGetAck})

@@ -65,12 +65,14 @@ func deepSize(v starlark.Value, limit, depth int) int {
 		return limit + 1
 	}
 	for elem := range starlark.Elements(inner) {
-		if n += deepSize(elem, limit-n, depth+1); n > limit {
+		n += deepSize(elem, limit-n, depth+1)
+		if n > limit {
 			return n
 		}
 		if d, ok := v.(*starlark.Dict); ok {
 			value, _, _ := d.Get(elem)
-			if n += deepSize(value, limit-n, depth+1); n > limit {
+			n += deepSize(value, limit-n, depth+1)
+			if n > limit {
 				return n
 			}
 		}

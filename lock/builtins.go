@@ -64,12 +64,15 @@ func defineBuiltins(table map[string]starlark.Value, funcs map[string]builtinFun
 // memory, resets the thread's step count, and reports the current line if the Env needs it. Measuring memory is costly,
 // so it is done only once every maxSteps steps.
 func (l *Lock) beforeBlocking(t *starlark.Thread) error {
-	if l.stepsSinceSizeCheck += t.Steps; l.stepsSinceSizeCheck > maxSteps {
-		if l.stepsSinceSizeCheck = 0; l.retainedSize(t) > maxSteps {
+	l.stepsSinceSizeCheck += t.Steps
+	if l.stepsSinceSizeCheck > maxSteps {
+		l.stepsSinceSizeCheck = 0
+		if l.retainedSize(t) > maxSteps {
 			return errRetainedLimit
 		}
 	}
-	if l.callSteps += max(t.Steps, freeSteps) - freeSteps; l.callSteps > maxCallSteps {
+	l.callSteps += max(t.Steps, freeSteps) - freeSteps
+	if l.callSteps > maxCallSteps {
 		return errCallStepLimit
 	}
 	t.Steps = 0

@@ -39,7 +39,8 @@ func (s redisServer) submit(l *Lock, t *starlark.Thread, r redisRequest) (starla
 		return nil, err
 	}
 	if reply.Kind == redis.Nil && rediscmd.IsBlockingPop(r.args[0]) && t == l.mainThread {
-		if l.timePassed = true; len(l.giveUp) > 0 { // a giveUp source may have fired during the pop
+		l.timePassed = true
+		if len(l.giveUp) > 0 { // a giveUp source may have fired during the pop
 			return l.wait(t, nil, starlark.MakeInt(0))
 		}
 	}

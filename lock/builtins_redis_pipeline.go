@@ -84,7 +84,8 @@ func (p *pipeline) watch(l *Lock, t *starlark.Thread, a arguments) (starlark.Val
 
 func (p *pipeline) unwatch(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, error) {
 	owned := p.watched != nil && l.watchingPipelines[p.server] == p
-	if p.watched = nil; !owned {
+	p.watched = nil
+	if !owned {
 		return starlark.True, nil
 	}
 	l.watchingPipelines[p.server] = nil
@@ -166,7 +167,8 @@ func (p *pipeline) sendEach(l *Lock, t *starlark.Thread) (replies []redis.Reply,
 }
 
 func (s *Snapshot) writePipeline(p *pipeline) {
-	if s.printf("pipeline"); !s.writeReference(p) {
+	s.printf("pipeline")
+	if !s.writeReference(p) {
 		s.printf("%d %v %v %q", p.server, p.transaction, p.multi, p.watched)
 		for _, r := range p.queue {
 			s.printf("%q %p", r.args, r.decode)

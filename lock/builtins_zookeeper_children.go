@@ -125,7 +125,8 @@ func (n *childNames) scan(target string) {
 				at = 0
 			}
 		default:
-			if lower++; before == "" || r.greater(nearest) {
+			lower++
+			if before == "" || r.greater(nearest) {
 				before, nearest = name, r
 			}
 		}

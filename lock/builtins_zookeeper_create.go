@@ -46,7 +46,8 @@ func createMode(a arguments) (mode zk.Mode, err error) {
 	ephemeral, sequence := a.get(ephemeralParam), a.get(sequenceParam)
 	switch second := a.get(modeParam).(type) {
 	case znodeMode:
-		if mode = zk.Mode(second); !isOmitted(ephemeral) || !isOmitted(sequence) {
+		mode = zk.Mode(second)
+		if !isOmitted(ephemeral) || !isOmitted(sequence) {
 			return 0, diagnosticf("%s", messages.English().T("zookeeper.create.mode"))
 		}
 	case starlark.String:

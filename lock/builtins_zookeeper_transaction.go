@@ -108,7 +108,8 @@ func (m *multiRequest) commit(l *Lock, t *starlark.Thread, _ arguments) (starlar
 // snapshot writes the transaction's operations to s. Their data is also written as text, which the model checker
 // searches for tokens.
 func (m *multiRequest) snapshot(s *Snapshot) {
-	if s.printf("transaction"); s.writeReference(m) {
+	s.printf("transaction")
+	if s.writeReference(m) {
 		return
 	}
 	for _, op := range m.ops {

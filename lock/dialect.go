@@ -60,7 +60,8 @@ func (r *Recipe) reread(rd *reader) (*Recipe, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.Name, c.InOrder = r.Name, r.InOrder; r.sharingFrom != nil {
+	c.Name, c.InOrder = r.Name, r.InOrder
+	if r.sharingFrom != nil {
 		c.adoptSharing(r.sharingFrom)
 	}
 	return c, nil

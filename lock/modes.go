@@ -27,7 +27,8 @@ func (r *Recipe) Modes() []string {
 	shares := map[string]bool{"": true, r.permitsFor(""): true}
 	for i, mode := range slices.Concat(modes, literals) {
 		if share := r.permitsFor(mode); !shares[share] {
-			if shares[share] = true; i >= len(modes) && !slices.Contains(modes, mode) {
+			shares[share] = true
+			if i >= len(modes) && !slices.Contains(modes, mode) {
 				modes = append(modes, mode)
 			}
 		}

@@ -330,7 +330,8 @@ func (m *module) configure(r *Recipe) error {
 		}},
 		{"table", func(v starlark.Value) string {
 			table, ok := v.(starlark.String)
-			if r.Table = string(table); !ok {
+			r.Table = string(table)
+			if !ok {
 				return "a string containing a table definition"
 			}
 			if _, err := database.New(r.Table); err != nil && !errors.Is(err, database.ErrUnavailable) {

@@ -81,7 +81,8 @@ func TestRedisMutualExclusion(t *testing.T) {
 					if err := l.Acquire(); err != nil {
 						t.Errorf("acquire: %v", err)
 					}
-					if holds++; holds > 1 {
+					holds++
+					if holds > 1 {
 						t.Error("two clients hold the lock")
 					}
 					p.Wait(p.After(time.Second))

@@ -15,7 +15,8 @@ func (r *Recipe) WithSharingOf(other *Recipe) (*Recipe, error) {
 
 func (r *Recipe) adoptSharing(from *Recipe) {
 	r.sharingFrom, r.Places, r.globals = from, from.Places, maps.Clone(r.globals)
-	if r.globals["share"] = from.globals["share"]; !from.Defines("share") {
+	r.globals["share"] = from.globals["share"]
+	if !from.Defines("share") {
 		delete(r.globals, "share")
 	}
 }

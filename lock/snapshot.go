@@ -173,7 +173,8 @@ func (s *Snapshot) writeUsed(v starlark.Value, use instrument.Use) {
 
 // writeUsedEntries encodes a dict as far as accesses by constant keys can observe it.
 func (s *Snapshot) writeUsedEntries(d *starlark.Dict) {
-	if s.printf("(entries"); !s.writeReference(d) {
+	s.printf("(entries")
+	if !s.writeReference(d) {
 		s.partial = append(s.partial, d)
 		for _, item := range d.Items() {
 			use := instrument.Whole
@@ -221,11 +222,13 @@ func (s *Snapshot) writeValue(v starlark.Value) {
 			s.writeValue(x)
 		}
 	case *starlark.List:
-		if s.printf("list"); !s.writeReference(v) {
+		s.printf("list")
+		if !s.writeReference(v) {
 			s.writeValue(starlark.Tuple(slices.Collect(v.Elements())))
 		}
 	case *starlark.Dict:
-		if s.printf("dict"); !s.writeReference(v) || slices.Contains(s.partial, v) {
+		s.printf("dict")
+		if !s.writeReference(v) || slices.Contains(s.partial, v) {
 			s.partial = slices.DeleteFunc(s.partial, func(d *starlark.Dict) bool { return d == v })
 			for _, item := range v.Items() {
 				s.writeValue(item)
@@ -264,7 +267,8 @@ func (s *Snapshot) writeValue(v starlark.Value) {
 	case *deadline:
 		s.printf("%s", s.Deadline(v.since, v.duration))
 	default:
-		if s.printf("%v", v); v.Type() != "range" {
+		s.printf("%v", v)
+		if v.Type() != "range" {
 			s.Opaque = "a value of type " + v.Type()
 		}
 	}

@@ -59,7 +59,8 @@ func TestTopologyPlayback(t *testing.T) {
 	b.press("t", notified)
 	heads := run(b, chromedp.Evaluate[[]string](`[...document.querySelectorAll(".new .flying u")].map(u =>
 		run.columns.find(c => c.x + "%" === u.style.left)?.name ?? "none")`))
-	if slices.Sort(heads); slices.Contains(heads, "none") || !slices.Contains(heads, "c4") {
+	slices.Sort(heads)
+	if slices.Contains(heads, "none") || !slices.Contains(heads, "c4") {
 		t.Errorf("arrows in flight reach %v", heads)
 	}
 

@@ -31,7 +31,8 @@ func TestServersReportStats(t *testing.T) {
 			want := trace.Report{Mode: trace.StandaloneMode, Clients: "0 1 2", Watches: 2, Sessions: 3, Owners: 3}
 			for range 50 {
 				got = d.Trace().Head().Reports[d.Trace().Server()]
-				if got.At = 0; got == want {
+				got.At = 0
+				if got == want {
 					return
 				}
 				if err := d.RunFor(t.Context(), 100*time.Millisecond); err != nil {

@@ -237,7 +237,8 @@ func testTimingDetection(t *testing.T, addrs []string) {
 			t.Fatal(err)
 		}
 		got, want := w.Timing(), zk.Timing{Tick: tick, Timeout: granted}
-		if want.Slack = got.Slack; got != want || got.Slack < realzk.UsualSlack {
+		want.Slack = got.Slack
+		if got != want || got.Slack < realzk.UsualSlack {
 			t.Errorf("asked for %v: got %+v, want %+v", requested, got, want)
 		}
 		if err := w.Close(); err != nil {

@@ -224,7 +224,8 @@ func (f *formula) run(program *vm.Program, env, params map[string]any) (any, err
 		values[name] = v
 	}
 	e := costEstimator{values: values}
-	if e.visit(f.root); e.cost > maxExprCost {
+	e.visit(f.root)
+	if e.cost > maxExprCost {
 		return nil, errTooExpensive
 	}
 	v, err := vm.Run(program, values)
@@ -249,7 +250,8 @@ func toExprError(err error) *exprError {
 		f.offset, f.found = posErr.From, posErr.Message
 	}
 	if m := unexpectedToken.FindStringSubmatch(f.found); m != nil {
-		if f.found = "syntax error: unexpected " + strings.ReplaceAll(m[2], hyphenMask, "-"); m[1] == "EOF" {
+		f.found = "syntax error: unexpected " + strings.ReplaceAll(m[2], hyphenMask, "-")
+		if m[1] == "EOF" {
 			f.found = unexpectedEnd
 		}
 	}

@@ -24,7 +24,8 @@ func (b *binder) text(n *node) string {
 			continue
 		}
 		formatted := formatValue(v)
-		if b.expandedBytes += len(formatted); b.expandedBytes > maxExpandedBytes {
+		b.expandedBytes += len(formatted)
+		if b.expandedBytes > maxExpandedBytes {
 			b.reportIfTaken(n, fmt.Sprintf("expressions produce too much text (the limit is %d MiB)", maxExpandedBytes>>20), "")
 			break
 		}

@@ -108,7 +108,8 @@ func (b *binder) trial(n *node) (s trialSpec) {
 	name, fields := n, map[string]*node{}
 	if n.kind == mappingNode && len(n.fields) == 1 {
 		f := n.fields[0]
-		if name = (&node{kind: scalarNode, pos: f.pos, text: f.key}); f.value.kind != nullNode {
+		name = (&node{kind: scalarNode, pos: f.pos, text: f.key})
+		if f.value.kind != nullNode {
 			fields, _ = b.fields(f.value, "a workload", []string{"processes", "job", "tree", "breaks", "together", "znode"})
 		}
 	}

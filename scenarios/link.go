@@ -278,7 +278,8 @@ func (l *link) parseField(key, value string) (err error) {
 		}
 	case "move":
 		var m Move
-		if m, err = parseMove(value); len(l.moves) >= maxLinkMoves {
+		m, err = parseMove(value)
+		if len(l.moves) >= maxLinkMoves {
 			return fmt.Errorf("a link can have at most %d moves", maxLinkMoves)
 		}
 		l.moves = append(l.moves, m)

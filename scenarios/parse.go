@@ -42,7 +42,8 @@ func parseOutline(file string, src []byte, recipes *recipeFiles) *binder {
 	// If treating defaults such as True or "10 s" as booleans or durations makes the file invalid, try them as strings.
 	if b.looseDefaults && !b.valid() {
 		strict := &binder{Scenario: &Scenario{File: file, source: text, recipes: recipes}, errs: slices.Clone(errs), strictDefaults: true}
-		if strict.header(root); strict.valid() {
+		strict.header(root)
+		if strict.valid() {
 			return strict
 		}
 	}

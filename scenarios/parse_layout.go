@@ -42,7 +42,8 @@ func classifyLines(lines []string) []lineKind {
 		default:
 			m := entryParts.FindStringSubmatch(line)
 			lead, key, value := m[1], m[2], m[3]
-			if indent = len(lead); key == "" {
+			indent = len(lead)
+			if key == "" {
 				indent = max(strings.LastIndexByte(lead, '-'), indentation(line)-1, 0)
 			}
 			switch {
@@ -73,7 +74,8 @@ func (s *source) withoutTabs() (string, *Error) {
 		if at := indentation(line); kind == entryLine && line[at] == '\t' && !flow {
 			return "", s.errorAt(Pos{i + 1, at + 1}, "YAML does not allow tabs in indentation; indent with spaces", "")
 		}
-		if lines[i] = line; kind != blockLine {
+		lines[i] = line
+		if kind != blockLine {
 			lines[i] = strings.ReplaceAll(line, "\t", " ")
 		}
 	}

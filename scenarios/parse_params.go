@@ -153,7 +153,8 @@ func (b *binder) literal(n *node) (Type, any) {
 			}
 			_, goErr := time.ParseDuration(n.text)
 			loose := t == Bool && n.text != formatValue(v) || t == Duration && goErr != nil
-			if b.looseDefaults = b.looseDefaults || loose; !loose || !b.strictDefaults {
+			b.looseDefaults = b.looseDefaults || loose
+			if !loose || !b.strictDefaults {
 				return t, v
 			}
 		}
@@ -189,7 +190,8 @@ func (t Type) parse(text string) (any, error) {
 		}
 		v = d
 	case String:
-		if v = text; len(text) > maxStringParamLen {
+		v = text
+		if len(text) > maxStringParamLen {
 			return nil, fmt.Errorf("a string of at most %d bytes", maxStringParamLen)
 		}
 		if what, _ := trace.FindUnprintable(text); what != "" {

@@ -34,7 +34,8 @@ func (b *binder) exprPos(p exprSource) (at Pos, exact bool) {
 
 // formula compiles an expression and reports any error at its position in the file.
 func (b *binder) formula(p exprSource, in scope) (*formula, bool) {
-	if b.exprCount++; b.exprCount > maxExpressions {
+	b.exprCount++
+	if b.exprCount > maxExpressions {
 		if b.exprCount == maxExpressions+1 {
 			b.report(p.node, tooManyMessage("expressions", maxExpressions), "")
 		}

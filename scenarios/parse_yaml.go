@@ -326,7 +326,8 @@ func (s *source) locate(n *node, fragment string) Pos {
 		if at := strings.Index(line[from:], fragment); at >= 0 {
 			return Pos{i, 1 + utf8.RuneCountInString(line[:from+at])}
 		}
-		if i++; i > len(s.lines) {
+		i++
+		if i > len(s.lines) {
 			return n.pos
 		}
 		if line = s.lines[i-1]; line != "" && indentation(line) <= indent {

@@ -64,7 +64,8 @@ func (s *Scenario) Bind(values map[string]string) (*Plan, error) {
 
 func (b *binder) bind(values map[string]string) {
 	b.plan = &Plan{Scenario: b.Scenario, Recipe: new(lock.Recipe)}
-	if b.assignParams(values); len(b.errs) > 0 {
+	b.assignParams(values)
+	if len(b.errs) > 0 {
 		return
 	}
 	b.params = scope{values: b.plan.Params, resultHint: "a parameter", missing: b.missing}
@@ -246,7 +247,8 @@ func (b *binder) processes(n *node) {
 	if n.kind == mappingNode {
 		for _, f := range n.fields {
 			name := &node{kind: scalarNode, pos: f.pos, text: f.key}
-			if b.process(name); f.value.kind != nullNode {
+			b.process(name)
+			if f.value.kind != nullNode {
 				b.plan.Jobs[f.key] = b.job(f.value)
 			}
 		}

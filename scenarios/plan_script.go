@@ -23,7 +23,8 @@ func (b *binder) script(n *node) {
 	b.plan.Script = b.stepList(n)
 	total := 0
 	for _, s := range b.plan.Script {
-		if total += expandedLen(s); total > maxExpandedSteps {
+		total += expandedLen(s)
+		if total > maxExpandedSteps {
 			b.reportAt(s.Pos, tooManyMessage("steps after expanding repeats", maxExpandedSteps), "")
 			return
 		}
@@ -37,7 +38,8 @@ func expandedLen(s Step) int {
 	}
 	body := 0
 	for _, inner := range s.Do {
-		if body += expandedLen(inner); body > maxExpandedSteps {
+		body += expandedLen(inner)
+		if body > maxExpandedSteps {
 			break
 		}
 	}
@@ -47,7 +49,8 @@ func expandedLen(s Step) int {
 func (b *binder) stepList(n *node) []Step {
 	var steps []Step
 	for _, item := range b.list(n, "steps") {
-		if b.stepCount++; b.stepCount > maxSteps {
+		b.stepCount++
+		if b.stepCount > maxSteps {
 			if b.stepCount == maxSteps+1 {
 				b.report(item, tooManyMessage("steps", maxSteps), "")
 			}

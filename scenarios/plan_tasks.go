@@ -107,7 +107,8 @@ func (b *binder) job(n *node) []Task {
 func (b *binder) tasks(n *node) []Task {
 	var tasks []Task
 	for _, item := range b.list(n, "tasks") {
-		if b.stepCount++; b.stepCount > maxSteps {
+		b.stepCount++
+		if b.stepCount > maxSteps {
 			b.report(item, tooManyMessage("tasks", maxSteps), "")
 			return nil
 		}

@@ -27,7 +27,8 @@ func TestWarningsForIgnoredKeys(t *testing.T) {
 		var got []string
 		for _, w := range p.Warnings() {
 			key, _, _ := strings.Cut(w.Source[w.Column-1:], ":")
-			if got = append(got, key); w.Line != 1 || !strings.Contains(w.Found, `"`+key+`"`) {
+			got = append(got, key)
+			if w.Line != 1 || !strings.Contains(w.Found, `"`+key+`"`) {
 				t.Errorf("%s: the warning does not point to its key: %v", c.lock, w)
 			}
 		}

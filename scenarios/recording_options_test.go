@@ -111,7 +111,8 @@ func TestServerStatus(t *testing.T) {
 	crashes := func(n int) int { // returns the event count after the nth crash
 		for _, l := range r.Trace.Summary().Landmarks {
 			if l.Mark == trace.FaultMark {
-				if n--; n == 0 {
+				n--
+				if n == 0 {
 					return l.Event + 1
 				}
 			}

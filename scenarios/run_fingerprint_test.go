@@ -42,7 +42,8 @@ func TestEqualFingerprintsStayEqual(t *testing.T) {
 					if n == 300 || !one.Step() {
 						return
 					}
-					if other.Step(); one.Fingerprint() != other.Fingerprint() {
+					other.Step()
+					if one.Fingerprint() != other.Fingerprint() {
 						r.Fatalf("fingerprints diverge after %d steps, following\n%+v\n%+v", n, a, b)
 					}
 				}

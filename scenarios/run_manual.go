@@ -38,7 +38,8 @@ func (b *binder) manualStep(s *Step, action string, value *node) {
 	case OrderChildren:
 		for _, item := range b.list(value, "ranks, such as [2, 1]") {
 			rank := 0
-			if b.int(item, 1, math.MaxInt32, &rank); rank > 0 && slices.Contains(s.Order, rank) {
+			b.int(item, 1, math.MaxInt32, &rank)
+			if rank > 0 && slices.Contains(s.Order, rank) {
 				b.report(item, "duplicate rank "+item.text, "")
 			}
 			s.Order = append(s.Order, rank)

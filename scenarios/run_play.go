@@ -50,7 +50,8 @@ func newPlay(s Setup, p *Plan, histories bool) (*Play, error) {
 		return nil, err
 	}
 	play.runner.actionHook = play.recordAction
-	if play.shell = shell; shell != nil {
+	play.shell = shell
+	if shell != nil {
 		shell.play, shell.backend = play, w
 	}
 	return play, nil
@@ -256,7 +257,8 @@ func (p *Play) stepScript() (bool, error) {
 		if w == nil {
 			return err == nil, err
 		}
-		if p.wait = w; w.duration > 0 && p.waitEnd == 0 && p.world != nil {
+		p.wait = w
+		if w.duration > 0 && p.waitEnd == 0 && p.world != nil {
 			p.waitEnd = p.world.world.Now().Add(w.duration)
 		}
 	}

@@ -34,7 +34,8 @@ func runWithStepLimit(t *testing.T, p *Plan, w *Simulation, limit int) (*Result,
 	t.Helper()
 	steps := 0
 	return Run(t.Context(), p, w, 1, func(int) {
-		if steps += progressInterval; steps > limit {
+		steps += progressInterval
+		if steps > limit {
 			t.Fatalf("the run has not ended after %d steps", limit)
 		}
 	})

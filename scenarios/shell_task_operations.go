@@ -131,7 +131,8 @@ func (r *operationReader) describe(kind trace.Op, key trace.ZnodeKey, z trace.Zn
 	if z.Mode != trace.NoZnode {
 		op.Creator = t.Name(z.Maker)
 	}
-	if op.Client = op.Creator; requested {
+	op.Client = op.Creator
+	if requested {
 		op.Client = t.Name(r.request.Peer)
 		if version, ok := r.request.Msg.Version(); ok {
 			op.Expected = int(version)

@@ -177,7 +177,8 @@ func BenchmarkShell(b *testing.B) {
 	})
 	b.Run("command", func(b *testing.B) {
 		for b.Loop() {
-			if typeLines(b, s, "set /n1 y"); len(s.Entries()) == scenarios.MaxShellCommands {
+			typeLines(b, s, "set /n1 y")
+			if len(s.Entries()) == scenarios.MaxShellCommands {
 				b.StopTimer()
 				s = newBusyShell(b)
 				b.StartTimer()

@@ -20,7 +20,8 @@ func (r *Runtime) WillBlock(limit time.Duration) { r.Call(blockRequest{limit}) }
 // retry it. The value of again becomes the result of [Runtime.Again]. If it is false, the wait no longer counts as a
 // pending retry.
 func (r *Runtime) Unblocked(again bool) {
-	if r.current.isRetry = again; !again {
+	r.current.isRetry = again
+	if !again {
 		r.WillBlock(0) // clear the announced timeout
 	}
 }

@@ -104,12 +104,17 @@ func (p *Proc) countCall(r taskRequest) {
 		client.lastActive, client.lastPause = active, p.Now()
 	}
 	client.calls++
-	if client.totalCalls++; p.needsLine() {
+	client.totalCalls++
+	if p.needsLine() {
 		client.pos = p.runtime.pos
 	}
-	if global.calls++; global.calls > maxCalls {
+	global.calls++
+	if global.calls > maxCalls {
 		p.world.err = p.world.loopError(p, "")
-	} else if global.callsSinceSample++; global.callsSinceSample == sampleInterval {
+		return
+	}
+	global.callsSinceSample++
+	if global.callsSinceSample == sampleInterval {
 		p.world.sampleGrowth(p)
 	}
 }

@@ -195,7 +195,8 @@ func (p *Proc) run() {
 			if !blocked {
 				break
 			}
-			if p.countCall(req); p.world.err != nil {
+			p.countCall(req)
+			if p.world.err != nil {
 				break
 			}
 			next.answer = p.handle(next.task, req)

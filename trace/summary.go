@@ -247,7 +247,8 @@ func (s *Summary) updatePhase(t *Trace, n Node, old, cur *Proc) {
 		setOnce(&s.ensureProc(n).Started, t.lastTime)
 	}
 	if old.Phase == Acquiring && old.Life != Crashed && cur.Life != Crashed && (cur.Phase == Failed || cur.Phase == Idle) {
-		if s.FailedAcquires++; s.FailedAcquires == 1 {
+		s.FailedAcquires++
+		if s.FailedAcquires == 1 {
 			s.AcquireError = s.lastReason
 		}
 	}

@@ -234,7 +234,8 @@ func (a *App) handleLoaded(l *loading.Model, done loading.Done) tea.Cmd {
 		if a.top() != nil && a.ctx.Err() == nil {
 			return nil // return to the previous screen
 		}
-		if a.screens = nil; !errors.Is(done.Err, context.Canceled) || a.ctx.Err() != nil {
+		a.screens = nil
+		if !errors.Is(done.Err, context.Canceled) || a.ctx.Err() != nil {
 			a.err = done.Err
 		}
 		return tea.Quit

@@ -117,7 +117,8 @@ func TestWelcomeScreen(t *testing.T) {
 		t.Fatalf("unexpected welcome screen:\n%s", uitest.Plain(d.View()))
 	}
 	d := begin()
-	if d.press("q"); !d.quit {
+	d.press("q")
+	if !d.quit {
 		t.Error("q does not quit")
 	}
 	d = begin()
@@ -143,7 +144,8 @@ func TestFirstLessonsNeedFewKeystrokes(t *testing.T) {
 		keys := []string{"right"}
 		switch {
 		case strings.Contains(screen, "enter next: "):
-			if lessons++; lessons == 4 {
+			lessons++
+			if lessons == 4 {
 				continue
 			}
 			keys = []string{"enter"}
@@ -154,7 +156,8 @@ func TestFirstLessonsNeedFewKeystrokes(t *testing.T) {
 		}
 		for _, key := range keys {
 			d.press(key)
-			if pressed++; pressed > 40 {
+			pressed++
+			if pressed > 40 {
 				t.Fatalf("after 40 keys the screen is:\n%s", uitest.Plain(d.View()))
 			}
 		}
@@ -191,7 +194,8 @@ func TestAdvanceToNextLesson(t *testing.T) {
 	if d.quit {
 		t.Fatal("the program ended too early")
 	}
-	if d.press("q"); !d.quit {
+	d.press("q")
+	if !d.quit {
 		t.Error("q in the list of lessons does not end the program")
 	}
 }
@@ -220,24 +224,28 @@ func TestLastLessonOffersQuit(t *testing.T) {
 	d.press("enter", "service=database", "╭ why")
 	d.press("end", "end of run")
 	d.press("enter", "Press q to quit")
-	if d.press("q"); !d.quit {
+	d.press("q")
+	if !d.quit {
 		t.Error("q does not quit")
 	}
 }
 
 func TestCtrlCQuits(t *testing.T) {
 	d := startBrowser(t, Options{})
-	if d.press("ctrl+c"); !d.quit {
+	d.press("ctrl+c")
+	if !d.quit {
 		t.Error("Ctrl-C does not end the program in the list of lessons")
 	}
 	d = startBrowser(t, Options{})
 	d.press("?")
-	if d.press("ctrl+c"); !d.quit {
+	d.press("ctrl+c")
+	if !d.quit {
 		t.Error("Ctrl-C does not end the program in the help")
 	}
 	d = startBrowser(t, Options{})
 	d.press("enter")
-	if d.press("ctrl+c"); !d.quit {
+	d.press("ctrl+c")
+	if !d.quit {
 		t.Error("Ctrl-C does not end the program in the player")
 	}
 }
@@ -276,7 +284,8 @@ func TestPlayOpensLesson(t *testing.T) {
 	if got := progress.Open(path).Of("queue"); got != progress.Opened {
 		t.Errorf("queue is %v, want Opened", got)
 	}
-	if d.press("q"); !d.quit || d.Err() != nil {
+	d.press("q")
+	if !d.quit || d.Err() != nil {
 		t.Errorf("after q: quit = %v, err = %v", d.quit, d.Err())
 	}
 }
@@ -284,13 +293,15 @@ func TestPlayOpensLesson(t *testing.T) {
 func TestPlayCancelledWhileLoading(t *testing.T) {
 	d := &driver{t, Play(t.Context(), lessonPlan(t, "queue"), "queue", Options{Seed: 1}), false}
 	d.press("esc")
-	if d.runCmd(d.Init()); !d.quit || d.Err() != nil {
+	d.runCmd(d.Init())
+	if !d.quit || d.Err() != nil {
 		t.Errorf("after Esc while loading: quit = %v, err = %v", d.quit, d.Err())
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	d = &driver{t, Play(ctx, lessonPlan(t, "queue"), "queue", Options{Seed: 1}), false}
 	cancel()
-	if d.runCmd(d.Init()); !d.quit || !errors.Is(d.Err(), context.Canceled) {
+	d.runCmd(d.Init())
+	if !d.quit || !errors.Is(d.Err(), context.Canceled) {
 		t.Errorf("after a signal while loading: quit = %v, err = %v", d.quit, d.Err())
 	}
 }

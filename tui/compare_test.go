@@ -71,7 +71,8 @@ func TestCompareScreen(t *testing.T) {
 	}
 	d.runCmd(d.Init())
 	d.press("right", "herd vs. queue", "step 2/")
-	if d.press("q"); !d.quit || d.Err() != nil {
+	d.press("q")
+	if !d.quit || d.Err() != nil {
 		t.Errorf("after q: quit = %v, err = %v", d.quit, d.Err())
 	}
 }
@@ -90,7 +91,8 @@ func TestLessonOpensOnComparison(t *testing.T) {
 	if at := d.progress.Of("failover"); at != progress.Done {
 		t.Errorf("progress at the end = %v, want Done", at)
 	}
-	if d.press("enter", "COMMITTED WRITE"); d.quit {
+	d.press("enter", "COMMITTED WRITE")
+	if d.quit {
 		t.Error("the program quit instead of showing the summary")
 	}
 }

@@ -37,11 +37,13 @@ func checkScreen(t *testing.T, screen string) {
 	for line := range strings.SplitSeq(screen, "\n") {
 		var row []rune
 		for _, r := range line {
-			if row = append(row, r); r > '~' && uniseg.StringWidth(string(r)) == 2 {
+			row = append(row, r)
+			if r > '~' && uniseg.StringWidth(string(r)) == 2 {
 				row = append(row, ' ')
 			}
 		}
-		if grid = append(grid, row); len(row) != 80 {
+		grid = append(grid, row)
+		if len(row) != 80 {
 			t.Fatalf("line %d is %d cells wide:\n%s", len(grid), len(row), screen)
 		}
 	}
@@ -74,7 +76,8 @@ func TestEveryStepInChinese(t *testing.T) {
 					m.Update(uitest.Key(key))
 				}
 				for range len(rec.Stops()) + 2*len(rec.Questions) {
-					if checkScreen(t, m.View()); m.AtEnd() {
+					checkScreen(t, m.View())
+					if m.AtEnd() {
 						break
 					}
 					m.Update(uitest.Key("enter")) // also answers a question

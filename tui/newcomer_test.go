@@ -16,7 +16,8 @@ func TestFirstLaunchDefinesTerms(t *testing.T) {
 	d.press("enter", "ZooKeeper: A service", "znode: A node", "session: The state", "5 clients need the same lock")
 	d.press("right", "step 2/")
 	d = startBrowser(t, opts)
-	if d.press("enter", "step 1/"); strings.Contains(uitest.Plain(d.View()), "before you start") {
+	d.press("enter", "step 1/")
+	if strings.Contains(uitest.Plain(d.View()), "before you start") {
 		t.Error("the second launch repeats the introduction")
 	}
 }
@@ -29,7 +30,8 @@ func TestOpenOneRunOfComparison(t *testing.T) {
 	for range 3 {
 		d.press("right")
 	}
-	if d.press("1", "sentinel", "f fault"); strings.Contains(uitest.Plain(d.View()), "step 1/") {
+	d.press("1", "sentinel", "f fault")
+	if strings.Contains(uitest.Plain(d.View()), "step 1/") {
 		t.Error("the run did not open at the comparison's step")
 	}
 	d.press("f", "what if")

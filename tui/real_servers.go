@@ -38,7 +38,8 @@ func (r *realRun) start(launch func() (*scenarios.Live, func(), error)) (*scenar
 		r.stop()
 	}
 	run, stop, err := launch()
-	if r.stop = nil; err == nil {
+	r.stop = nil
+	if err == nil {
 		r.stop = sync.OnceFunc(stop)
 	}
 	return run, err
@@ -48,7 +49,8 @@ func (r *realRun) start(launch func() (*scenarios.Live, func(), error)) (*scenar
 func (r *realRun) close() {
 	r.Lock()
 	defer r.Unlock()
-	if r.closed = true; r.stop != nil {
+	r.closed = true
+	if r.stop != nil {
 		r.stop()
 	}
 }

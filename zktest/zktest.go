@@ -46,7 +46,8 @@ func Start(t testing.TB) *Server {
 func (s *Server) Addr() string {
 	s.t.Helper()
 	s.listenOnce.Do(func() {
-		if s.addr = "127.0.0.1:1"; inBubble() {
+		s.addr = "127.0.0.1:1"
+		if inBubble() {
 			return
 		}
 		l, err := net.Listen("tcp", "127.0.0.1:0")

@@ -70,7 +70,8 @@ func TestMisuseFailsTest(t *testing.T) {
 		"zktest: the server is already running":                                                    func(s *zktest.Server) { s.Restart() },
 	} {
 		recorder := &errorRecorder{TB: t}
-		if misuse(zktest.Start(recorder)); recorder.text != want {
+		misuse(zktest.Start(recorder))
+		if recorder.text != want {
 			t.Errorf("%q, want %q", recorder.text, want)
 		}
 	}

@@ -173,7 +173,8 @@ func (c *checkCommand) validate(cmd *cobra.Command) error {
 	if longest := 1000 * time.Hour; max(c.workload.Hold, c.workload.Timeout) > longest {
 		return fmt.Errorf("--hold and --give-up must not exceed %v", longest)
 	}
-	if c.options.MostBytes = min(c.memoryMB, billion) << 20; !c.anyFault {
+	c.options.MostBytes = min(c.memoryMB, billion) << 20
+	if !c.anyFault {
 		c.options.Budget[check.Crash] = 1
 	}
 	if c.tui {

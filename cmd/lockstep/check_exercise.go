@@ -109,7 +109,8 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 		if err := cmd.Context().Err(); err != nil {
 			return err
 		}
-		if grades = append(grades, g); g.status != check.Pass {
+		grades = append(grades, g)
+		if g.status != check.Pass {
 			status = &exitError{code: exitCheckFailed}
 		}
 		if c.format == "text" {

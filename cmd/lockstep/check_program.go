@@ -117,7 +117,8 @@ func (c *checkCommand) checkProgram(cmd *cobra.Command, command []string) error 
 	var done func()
 	o.Progress, done = statusProgress(cmd)
 	out, err := program.Check(cmd.Context(), o)
-	if done(); err != nil {
+	done()
+	if err != nil {
 		return err
 	}
 	w, f := cmd.OutOrStdout(), out.Finding

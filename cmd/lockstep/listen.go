@@ -55,7 +55,8 @@ func (f *listenFlags) serve(cmd *cobra.Command, e capture.Endpoint, command []st
 		if f.FullScreen {
 			return tui.Watch(cmd.Context(), source, (&screenFlags{}).options(cmd)).Run()
 		}
-		if addr += chroot; len(command) > 0 {
+		addr += chroot
+		if len(command) > 0 {
 			return runClientCommand(command, addr)
 		}
 		cmd.PrintErrf("%s Press Ctrl-C to stop.\n\n", readyMessage)

@@ -182,7 +182,8 @@ func (c *Core) lrem(args []string) redis.Reply {
 				kept = append(kept, m)
 			}
 		}
-		if v.members = kept; limit < 0 {
+		v.members = kept
+		if limit < 0 {
 			slices.Reverse(v.members)
 		}
 		if removed > 0 {

@@ -68,7 +68,8 @@ func intersect(sets []*value, weights []float64) *value {
 			if v := sets[i]; v.kind == SortedSetKind {
 				score = v.members[v.index(m.name)].score
 			}
-			if m.score += float64(weights[i] * score); math.IsNaN(m.score) {
+			m.score += float64(weights[i] * score)
+			if math.IsNaN(m.score) {
 				m.score = 0
 			}
 		}

@@ -105,7 +105,8 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 		}
 		want := send(t, conns[client], words...)
 		sortUnordered(name, out.Reply)
-		if sortUnordered(name, want); out.Reply.String() != want.String() {
+		sortUnordered(name, want)
+		if out.Reply.String() != want.String() {
 			t.Fatalf("%q\nfake %v\nreal %v", history, out.Reply, want)
 		}
 		succeeded[name] = succeeded[name] || !strings.Contains(want.String(), "(error)")

@@ -101,7 +101,8 @@ type stalledServer struct {
 func (s stalledServer) stalled() bool { return true }
 
 func (s stalledServer) flush(conns []int) ([]readResult, error) {
-	if *s.failures--; *s.failures >= 0 {
+	*s.failures--
+	if *s.failures >= 0 {
 		return nil, errors.New("gone")
 	}
 	return s.fakeServer.flush(conns)

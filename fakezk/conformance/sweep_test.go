@@ -20,7 +20,8 @@ func TestSweepMatchesRealServer(t *testing.T) {
 		if err == nil {
 			return
 		}
-		if t.Logf("try %d: %v", try, err); try == 10 {
+		t.Logf("try %d: %v", try, err)
+		if try == 10 {
 			t.Fatal("the sweeps differed in every attempt")
 		}
 	}

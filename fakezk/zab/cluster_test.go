@@ -71,7 +71,8 @@ func (l *link) pending() []packet { return l.queue[l.head:] }
 
 func (l *link) pop() packet {
 	p := l.queue[l.head]
-	if l.head++; l.head == len(l.queue) {
+	l.head++
+	if l.head == len(l.queue) {
 		l.queue, l.head = l.queue[:0], 0
 	}
 	return p

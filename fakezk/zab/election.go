@@ -170,7 +170,8 @@ func (p *Peer) tickLooking() {
 		p.elect(p.vote)
 		return
 	}
-	if p.resendTicks--; p.resendTicks <= 0 {
+	p.resendTicks--
+	if p.resendTicks <= 0 {
 		p.broadcastVote()
 	}
 }

@@ -22,7 +22,8 @@ func (p *Peer) tickFollowing() {
 	if p.phase == Broadcast || p.sync.done {
 		limit = p.syncLimit()
 	}
-	if p.idleTicks++; p.idleTicks > limit {
+	p.idleTicks++
+	if p.idleTicks > limit {
 		p.abandon()
 	} else if p.retryPending {
 		p.connect()
@@ -60,11 +61,13 @@ func (p *Peer) checkLearner(i int) {
 	limit := p.initLimit()
 	if l.stage == synced {
 		limit = p.syncLimit()
-		if l.lagTicks++; l.ackedZxid >= p.disk.Log.Last() {
+		l.lagTicks++
+		if l.ackedZxid >= p.disk.Log.Last() {
 			l.lagTicks = 0
 		}
 	}
-	if l.idleTicks++; l.idleTicks > limit || l.lagTicks > limit {
+	l.idleTicks++
+	if l.idleTicks > limit || l.lagTicks > limit {
 		p.dropLearner(i)
 	}
 }
@@ -101,7 +104,8 @@ func (p *Peer) abandon() {
 // handleClose handles the leader's closing of the connection, normally by starting an election. During discovery, the
 // elected server may simply not be leading yet, so the follower first makes up to connectTries attempts to connect.
 func (p *Peer) handleClose() {
-	if p.refusals++; p.phase == Discovery && p.refusals < connectTries {
+	p.refusals++
+	if p.phase == Discovery && p.refusals < connectTries {
 		p.retryPending = true
 	} else {
 		p.startElection()

@@ -146,7 +146,8 @@ func (s *schedule) replay(log *strings.Builder) string {
 		w.start(i)
 	}
 	for _, o := range s.ops {
-		if w.do(o); w.violation != "" {
+		w.do(o)
+		if w.violation != "" {
 			return w.violation
 		}
 	}

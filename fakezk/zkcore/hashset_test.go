@@ -108,7 +108,8 @@ func (m *javaModel) add(name string) {
 	if len(*b) > 8 && len(m.buckets) < 64 {
 		m.grow()
 	}
-	if m.size++; m.size > len(m.buckets)*3/4 {
+	m.size++
+	if m.size > len(m.buckets)*3/4 {
 		m.grow()
 	}
 }

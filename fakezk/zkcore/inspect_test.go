@@ -23,11 +23,13 @@ func TestInspectionIsReadOnly(t *testing.T) {
 	b.now += 10_000
 	var paths []string
 	for z := range b.core.Znodes() {
-		if paths = append(paths, z.Path); z.Path == "/e" && (string(z.Data) != "x" || z.Stat.EphemeralOwner != b.id("a")) {
+		paths = append(paths, z.Path)
+		if z.Path == "/e" && (string(z.Data) != "x" || z.Stat.EphemeralOwner != b.id("a")) {
 			t.Errorf("/e is %+v", z)
 		}
 	}
-	if slices.Sort(paths); !slices.Equal(paths, []string{"/", "/e", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"}) {
+	slices.Sort(paths)
+	if !slices.Equal(paths, []string{"/", "/e", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"}) {
 		t.Errorf("znodes: %v", paths)
 	}
 	got := slices.Collect(b.core.Watches())

@@ -150,7 +150,8 @@ func TestCloseSession(t *testing.T) {
 		t.Errorf("pzxid %d, want 6", got)
 	}
 	for _, r := range []zk.Request{create("/late", zk.Persistent), &zk.ExistsRequest{Path: "/"}, &zk.PingRequest{}, &zk.CloseRequest{}} {
-		if b.request("A", r); b.next != Drop {
+		b.request("A", r)
+		if b.next != Drop {
 			t.Errorf("%v: next is %d, want Drop", r.Op(), b.next)
 		}
 	}

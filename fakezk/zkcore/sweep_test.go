@@ -51,7 +51,8 @@ func TestSweepSkipsContainerWithPendingChild(t *testing.T) {
 	if txns := b.core.Sweep(b.now); len(txns) != 0 {
 		t.Fatalf("Sweep deletes %s, whose child is about to be created", txns[0].Path)
 	}
-	if b.core.Apply(pending, &b.events, false); !b.exists("/lock/second") {
+	b.core.Apply(pending, &b.events, false)
+	if !b.exists("/lock/second") {
 		t.Error("the child was not created")
 	}
 }

@@ -30,7 +30,8 @@ func (b *builder) addTree(from int) {
 		for _, change := range b.cursor.At(n).Changes {
 			if z, ok := change.(*trace.ZnodeChange); ok && z.Key.Server == shown {
 				e := b.editEntry(z.Key.Path)
-				if e.changed = true; e.Missing {
+				e.changed = true
+				if e.Missing {
 					e.Label = msg.T("entry.deleted")
 				}
 			}

@@ -45,7 +45,8 @@ func populateRedis(d *Descriptor, w *sim.World, c *Config) error {
 	names := d.ServerNames(c.Servers, c.Sentinels)
 	for i := range servers {
 		o := c.Redis
-		if o.Master = trace.NoNode; i >= len(masters) {
+		o.Master = trace.NoNode
+		if i >= len(masters) {
 			o.Master = masters[0]
 		}
 		w.Add(names[i], trace.Server, fakeredis.NewServer(o))

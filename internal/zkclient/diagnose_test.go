@@ -27,7 +27,8 @@ func TestDiagnosePlaintextFailure(t *testing.T) {
 			go func() {
 				for nc, err := l.Accept(); err == nil; nc, err = l.Accept() {
 					first, reply := make([]byte, 1), c.plaintextReply
-					if nc.Read(first); first[0] == handshakeRecord {
+					nc.Read(first)
+					if first[0] == handshakeRecord {
 						reply = alert
 					}
 					io.WriteString(nc, reply)

@@ -72,7 +72,8 @@ func (d *Dialer) Connect(ctx context.Context, addr string, timeout time.Duration
 	config.ServerName, _, _ = net.SplitHostPort(addr)
 	certRequested := false
 	config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
-		if certRequested = true; len(config.Certificates) == 0 {
+		certRequested = true
+		if len(config.Certificates) == 0 {
 			return &tls.Certificate{}, nil
 		}
 		return &config.Certificates[0], nil

@@ -341,7 +341,8 @@ func (p *proxyBackend) checkExpiry(sess *proxySession) {
 func (p *proxyBackend) inferExpiry(sess *proxySession) int {
 	at := -1
 	if p.recorder != nil && p.recorder.bySession[sess.Session] != nil {
-		if at = p.recorder.bySession[sess.Session].lastContact; sess.forcedExpiry {
+		at = p.recorder.bySession[sess.Session].lastContact
+		if sess.forcedExpiry {
 			at = sess.faultEvent
 		}
 		p.recorder.recordExpiry(sess.Session, trace.Event{Cause: at, Inferred: true})
@@ -443,7 +444,8 @@ func (p *proxyBackend) perform(_ fault.Capability, session int64) error {
 			return errors.New(p.unknownTargetMsg(trace.SessionID(id)))
 		}
 		p.recorder.recordFault(fault.Expire, id, 0)
-		if sess.forcedExpiry = true; p.recorder != nil {
+		sess.forcedExpiry = true
+		if p.recorder != nil {
 			sess.faultEvent = p.recorder.cause
 		}
 		p.flushAll()

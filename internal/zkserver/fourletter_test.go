@@ -170,7 +170,8 @@ func TestMisbehavingClientIsIsolated(t *testing.T) {
 		good.want("set", good.roundTrip(&zk.SetDataRequest{Path: path, Version: -1}), "ok")
 		select {
 		case got := <-logs:
-			if done = true; !strings.Contains(got, "16 MB of data is waiting") {
+			done = true
+			if !strings.Contains(got, "16 MB of data is waiting") {
 				t.Errorf("the server logged %q", got)
 			}
 		case <-timeout:

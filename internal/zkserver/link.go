@@ -15,7 +15,8 @@ const allSessions int64 = 0
 func (s *Server) updateLink(session int64, update func(l *netfault.Link)) {
 	l := s.links[session]
 	update(&l)
-	if s.links[session] = l; l == (netfault.Link{}) {
+	s.links[session] = l
+	if l == (netfault.Link{}) {
 		delete(s.links, session)
 	}
 }

@@ -180,7 +180,8 @@ func TestLinkFaults(t *testing.T) {
 			}
 			inject(s, fault.Delay, a.session, 0)
 			start = time.Now()
-			if a.want("healed", a.roundTrip(exists("/1")), "ok"); time.Since(start) != 0 || len(s.links) != 0 {
+			a.want("healed", a.roundTrip(exists("/1")), "ok")
+			if time.Since(start) != 0 || len(s.links) != 0 {
 				t.Errorf("after healing, a request took %v and %d link faults remain", time.Since(start), len(s.links))
 			}
 		})

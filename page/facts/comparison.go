@@ -66,7 +66,8 @@ func Compare(ctx context.Context, rec *scenarios.Recording, progress func(events
 // SetComparison stores the result of [Compare] in r. If err is not nil, it is shown in the run's summary, so that the
 // run can be viewed even though the comparison failed.
 func (r *Run) SetComparison(c *Comparison, err error) {
-	if r.Comparison = c; err != nil {
+	r.Comparison = c
+	if err != nil {
 		r.End = append(r.End, part{Text: msg.T("compare.failed", "why", err.Error())})
 	}
 }

@@ -286,7 +286,8 @@ func (enc *stepEncoder) encodeStep(s told.Step) step {
 		enc.signs, out.Signs = signs, signs
 	}
 	var pos codePositions
-	if pos.Names, pos.Acting, pos.Back = pane.NewSource().Positions(s.Moment); !reflect.DeepEqual(&pos, enc.positions) {
+	pos.Names, pos.Acting, pos.Back = pane.NewSource().Positions(s.Moment)
+	if !reflect.DeepEqual(&pos, enc.positions) {
 		enc.positions, out.Standing = &pos, &pos
 	}
 	for _, r := range s.Rows {

@@ -166,7 +166,8 @@ func (tr *trial) settled() bool {
 	for _, a := range tr.actors {
 		select {
 		case err := <-a.waiting:
-			if a.waiting = nil; err != nil {
+			a.waiting = nil
+			if err != nil {
 				tr.t.Fatal(tr.history, err)
 			}
 		default:

@@ -39,7 +39,8 @@ func (s *snapshot) checkOtherPort(ctx context.Context, server string) error {
 	votes := map[error]int{}
 	for {
 		err := s.checkConnectionCount(ctx, server)
-		if votes[err]++; votes[err] == majority || err != nil && !errors.Is(err, errOtherPort) {
+		votes[err]++
+		if votes[err] == majority || err != nil && !errors.Is(err, errOtherPort) {
 			return err
 		}
 	}
@@ -55,7 +56,8 @@ func (s *snapshot) checkConnectionCount(ctx context.Context, server string) erro
 	for _, command := range []string{"srvr", "cons", "srvr"} {
 		limited, cancel := context.WithTimeout(ctx, commandTimeout)
 		answer, err := s.Dialer.Query(limited, server, command)
-		if cancel(); err != nil {
+		cancel()
+		if err != nil {
 			return fmt.Errorf("confirming the list with %s: %v", command, err)
 		}
 		answers = append(answers, answer)

@@ -220,7 +220,8 @@ func (q *queue) placeBehind(c, blocker *contender, e *Entry) (doubt string) {
 		return msg.T("undetermined.session", "entry", shortName(c.path))
 	}
 	if rival := q.nearestBefore(c, c.mustWaitFor); rival != nil && (watched != "" || !c.isCuratorReader()) {
-		if e.WaitsFor = watched; watched == "" && !(q.allAnswered("wchp") && c.owner != 0) {
+		e.WaitsFor = watched
+		if watched == "" && !(q.allAnswered("wchp") && c.owner != 0) {
 			e.WaitsFor = rival.path
 		}
 		return ""

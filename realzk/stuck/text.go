@@ -63,7 +63,8 @@ func (l *Lock) headline() string {
 	count := map[string]int{}
 	holder, several := "", false
 	for _, e := range l.Line {
-		if count[e.role()]++; e.First && holder == "" {
+		count[e.role()]++
+		if e.First && holder == "" {
 			holder = clientLabel(e)
 		}
 		several = several || e.First && (clientLabel(e) != holder || e.Session == "" && count["holder"] > 1)
@@ -167,7 +168,8 @@ func wrap(text string) string {
 	used := 0
 	for word := range strings.FieldsSeq(text) {
 		n := utf8.RuneCountInString(word)
-		if used += 1 + n; used > width {
+		used += 1 + n
+		if used > width {
 			b.WriteString("\n  ")
 			used = n
 		} else if b.Len() > 0 {

@@ -41,7 +41,8 @@ var (
 func init() { close(closedChan) }
 
 func (m *machine) Done() <-chan struct{} {
-	if m.steps++; m.overLimit() || m.unsupported != nil {
+	m.steps++
+	if m.overLimit() || m.unsupported != nil {
 		return closedChan
 	}
 	return nil
@@ -53,7 +54,8 @@ func (m *machine) overLimit() bool { return !(m.steps <= maxSteps) }
 // charge adds the cost of an operation to the step count before the operation runs. It raises a Lua error if the total
 // exceeds maxSteps.
 func (m *machine) charge(steps float64) {
-	if m.steps += max(steps, 0); m.overLimit() {
+	m.steps += max(steps, 0)
+	if m.overLimit() {
 		m.RaiseError("%v", errStopped)
 	}
 }

@@ -36,7 +36,8 @@ func findPolling(t *trace.Trace) polling {
 			}
 			r := request{e.Peer, e.Msg.Op, e.Msg.Path}
 			p.acquiring[r.op]++
-			if repeats[e.Node][r]++; repeats[e.Node][r] >= pollThreshold {
+			repeats[e.Node][r]++
+			if repeats[e.Node][r] >= pollThreshold {
 				p.ops[r.op] = true
 			}
 		}

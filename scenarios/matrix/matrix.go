@@ -139,7 +139,8 @@ func runCell(ctx context.Context, s *scenarios.Scenario, lock, fault string, see
 func countLost(t *trace.Trace) int {
 	n, c := 0, t.Cursor()
 	for _, l := range t.Summary().Landmarks {
-		if c.Seek(l.Event); l.Mark == trace.ReleasedMark && view.At(c).Stale(l.Node) {
+		c.Seek(l.Event)
+		if l.Mark == trace.ReleasedMark && view.At(c).Stale(l.Node) {
 			n++
 		}
 	}

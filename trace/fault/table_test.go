@@ -38,10 +38,12 @@ func TestPreconditions(t *testing.T) {
 		}
 	}
 	var links State
-	if links.AddLink(true); Cut.Check(links) == nil || Heal.Check(links) != nil {
+	links.AddLink(true)
+	if Cut.Check(links) == nil || Heal.Check(links) != nil {
 		t.Error("a partitioned node must allow only heal")
 	}
-	if links.AddLink(false); Cut.Check(links) != nil || Heal.Check(links) != nil {
+	links.AddLink(false)
+	if Cut.Check(links) != nil || Heal.Check(links) != nil {
 		t.Error("a partly partitioned node must allow both cut and heal")
 	}
 }

@@ -140,7 +140,8 @@ func (x *explainer) findVoters(events []trace.Event) {
 		if e.Kind != trace.Send || e.Msg.Op != trace.Vote || slices.Contains(x.voters, e.Node) || e.Msg.About != e.Node {
 			continue // a vote for another server does not start an election
 		}
-		if x.voters = append(x.voters, e.Node); x.firstVote < 0 {
+		x.voters = append(x.voters, e.Node)
+		if x.firstVote < 0 {
 			x.firstVote = e.N
 		}
 	}

@@ -28,7 +28,8 @@ func (k *keyExplainer) explainKeyExpiry(e *trace.Event) {
 		key = "redis.expires.early"
 		args = append(args, "lived", k.seconds(elapsed))
 	case drifts:
-		if key = "redis.expires.fast"; ttl > requested {
+		key = "redis.expires.fast"
+		if ttl > requested {
 			key = "redis.expires.slow"
 		}
 		args = append(args, "lived", k.seconds(ttl.Round(10*time.Millisecond)))

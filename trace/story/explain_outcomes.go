@@ -59,7 +59,8 @@ func (k *keyExplainer) commandOutcome(cmd *command) (weight int, key string, arg
 	case res.err != "" && !isAcquire(cmd.Aim) && !isRelease(cmd.Aim) && cmd.Aim != trace.Renew:
 		return 4, "error", args
 	}
-	if args = append(args, "owner", k.ownerName(old)); !res.received {
+	args = append(args, "owner", k.ownerName(old))
+	if !res.received {
 		return k.pendingOutcome(cmd, res, old, args)
 	}
 	switch reply := k.cursor.At(res.replyEvent); {
@@ -127,7 +128,8 @@ func (k *keyExplainer) purposeOutcome(cmd *command, res *result, old trace.Key, 
 // releaseOutcome describes a command that releases the lock, given the key as it was before the command.
 func (k *keyExplainer) releaseOutcome(cmd *command, res *result, old trace.Key, args []string) (int, string, []string) {
 	notified := k.subscribersNotified(res.handleEvent)
-	if args = append(args, "names", List(nodeNames(k.cursor, notified))); res.err != "" {
+	args = append(args, "names", List(nodeNames(k.cursor, notified)))
+	if res.err != "" {
 		return 8, "frees.not" + goneSuffix(old), args
 	}
 	if old.Owner != trace.NoNode && !slices.Contains(k.cursor.Trace().Owners(old), cmd.client) {

@@ -61,7 +61,8 @@ func (t Teller) lockStatus(c *trace.Cursor, v *view.View) string {
 		if recorded := p.Phase == trace.NotStarted; !p.Waits() && (!recorded || v.HasLock(n) || v.Wait(n).Way == view.NotWaiting) {
 			continue
 		}
-		if waiting++; waiting > maxNamedWaiters {
+		waiting++
+		if waiting > maxNamedWaiters {
 			continue
 		}
 		who := c.Trace().Name(n)

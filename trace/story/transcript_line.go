@@ -95,7 +95,8 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		l.Text = t.describeExpiry(c, e)
 	case trace.Fault:
 		sign := "✗ "
-		if l.Sort, ok = Bad, true; IsRepair(e) {
+		l.Sort, ok = Bad, true
+		if IsRepair(e) {
 			l.Sort, sign = Repair, "✓ "
 		}
 		l.Text = sign + t.Catalogue.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))

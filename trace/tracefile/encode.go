@@ -238,7 +238,8 @@ func (e *encoder) change(c trace.Change) {
 		}
 		e.text(k.Text)
 		e.optionalNode(k.Owner)
-		if e.bool(k.Expires != trace.Forever); k.Expires != trace.Forever {
+		e.bool(k.Expires != trace.Forever)
+		if k.Expires != trace.Forever {
 			e.relativeTime(k.Expires)
 		}
 	case *trace.DutyChange:

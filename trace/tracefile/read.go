@@ -128,7 +128,8 @@ func readEvents(in *bufio.Reader, h *header, d *decoder) error {
 		if err := d.record(n); err != nil {
 			return err
 		}
-		if total += length; total > d.limits.bytes {
+		total += length
+		if total > d.limits.bytes {
 			return &Error{d.location(0), "too much event data", fmt.Sprintf("at most %d bytes in total", d.limits.bytes)}
 		}
 	}

@@ -76,7 +76,8 @@ func (c *v1Converter) server(id string) trace.Node {
 	at, _ := strconv.Atoi(id)
 	for n, info := range c.trace.Nodes {
 		if info.Role == trace.Server {
-			if at--; at == 0 {
+			at--
+			if at == 0 {
 				return trace.Node(n)
 			}
 		}

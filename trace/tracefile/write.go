@@ -64,7 +64,8 @@ func writeEvents(w io.Writer, t *trace.Trace) error {
 			return err
 		}
 		length = binary.AppendUvarint(length[:0], uint64(len(record)))
-		if total += len(length) + len(record); total > defaultLimits.bytes {
+		total += len(length) + len(record)
+		if total > defaultLimits.bytes {
 			return fmt.Errorf("the events take more than %d bytes", defaultLimits.bytes)
 		}
 		out.Write(length)

@@ -59,7 +59,8 @@ func TestAccountLostDeposits(t *testing.T) {
 			got = fmt.Sprintf("%d of %d", a.Holds, a.Due)
 			sum := int64(0)
 			for _, s := range a.Shares {
-				if sum += s.Lost; s.Lost != 0 {
+				sum += s.Lost
+				if s.Lost != 0 {
 					got += fmt.Sprintf(", %s lost %d", tr.Name(s.Node), s.Lost)
 				}
 				if s.Refused {

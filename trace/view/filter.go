@@ -19,7 +19,8 @@ func (v *View) Only(lock string) *View {
 			continue
 		}
 		p.Waiting, p.WaitOn = false, ""
-		if p.Phase = trace.Idle; held {
+		p.Phase = trace.Idle
+		if held {
 			p.Phase, p.Since = trace.Holding, v.acquiredAt(trace.Node(n), lock)
 		}
 	}

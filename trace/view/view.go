@@ -126,7 +126,8 @@ func (v *View) holdFor(c *Claim, nth int) trace.Hold {
 	}
 	for h := range p.Holds.All() {
 		if v.isFor(c, h.Lock) {
-			if hold = h; nth == 0 {
+			hold = h
+			if nth == 0 {
 				return hold
 			}
 			nth--

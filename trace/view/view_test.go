@@ -65,7 +65,8 @@ func (l *lockBuilder) restart(n trace.Node) *lockBuilder {
 func (l *lockBuilder) setPhase(n trace.Node, phase trace.ProcPhase, share int32, waitsOn string) *lockBuilder {
 	hold := trace.Hold{Lock: "/lock", Share: share}
 	p := trace.Proc{View: trace.Connected, Session: baseSessionID + int64(n)}.Enter(trace.Acquiring, hold, 0)
-	if p.Waiting, p.WaitOn = waitsOn != "", waitsOn; phase == trace.Holding {
+	p.Waiting, p.WaitOn = waitsOn != "", waitsOn
+	if phase == trace.Holding {
 		p = p.Enter(phase, hold, 0)
 	}
 	l.SetProc(n, p)

@@ -97,7 +97,8 @@ func (f *paramForm) start(m *Model) tea.Cmd {
 		}
 		return nil
 	}
-	if f.entry.values = values; f.entry.claim == nil {
+	f.entry.values = values
+	if f.entry.claim == nil {
 		f.entry.body = plan.Text
 	}
 	m.overlay, m.textTop = nil, 0

@@ -32,7 +32,8 @@ func (m *Model) rows(visible []int, w, detail int) []row {
 	for i, index := range visible {
 		e := m.entries[index]
 		if ranked := m.isFiltered() && e.lesson != ""; !ranked && e.chapter != chapter {
-			if chapter = e.chapter; len(rows) > 0 {
+			chapter = e.chapter
+			if len(rows) > 0 {
 				rows = append(rows, row{-1, ""})
 			}
 			rows = append(rows, row{-1, m.look.Paint(look.Title, m.look.Cut(i18n.Text(e.chapter), w))})

@@ -70,7 +70,8 @@ func (d *driver) run(cmd tea.Cmd) {
 func (d *driver) press(keys ...string) *driver {
 	d.t.Helper()
 	for _, k := range keys {
-		if d.presses++; d.presses > maxPresses {
+		d.presses++
+		if d.presses > maxPresses {
 			d.t.Fatalf("giving up after %d key presses:\n%s", maxPresses, d.screen())
 		}
 		d.run(d.Update(uitest.Key(k)))
@@ -128,7 +129,8 @@ func TestStepsAreReversible(t *testing.T) {
 			t.Errorf("only %d steps", len(screens))
 		}
 		for i := len(screens) - 1; i >= 0; i-- {
-			if d.press("left"); d.screen() != screens[i] {
+			d.press("left")
+			if d.screen() != screens[i] {
 				t.Fatalf("%v: going back to step %d shows\n%s\nwant\n%s", keys, i, d.screen(), screens[i])
 			}
 		}
@@ -217,7 +219,8 @@ func TestHelpAndQuit(t *testing.T) {
 	if d.exited {
 		t.Fatal("q left the comparison from the help")
 	}
-	if d.press("q"); !d.exited {
+	d.press("q")
+	if !d.exited {
 		t.Error("q did not quit")
 	}
 	if d.ctx.Err() == nil {

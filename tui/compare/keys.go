@@ -107,7 +107,8 @@ func (m *Model) availableBindings() (all []binding) {
 				continue
 			}
 		case "help.open":
-			if b.label = m.runKeys(); m.opts.Open == nil {
+			b.label = m.runKeys()
+			if m.opts.Open == nil {
 				continue
 			}
 		}

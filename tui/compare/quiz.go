@@ -114,7 +114,8 @@ func (m *Model) answer(text string) {
 
 // initQuiz sets the run's quiz sheet to existing, or to a new sheet if existing is nil.
 func (s *side) initQuiz(existing *quiz.Sheet) {
-	if s.quiz = existing; existing == nil {
+	s.quiz = existing
+	if existing == nil {
 		s.quiz = quiz.New(s.rec.Questions, s.steps)
 	}
 }

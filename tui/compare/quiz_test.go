@@ -153,7 +153,8 @@ func TestStepBackThroughQuestions(t *testing.T) {
 				screens = append(screens, d.screen())
 			}
 			for i := len(screens) - 1; i >= 0; i-- {
-				if d.press("left"); d.screen() != screens[i] {
+				d.press("left")
+				if d.screen() != screens[i] {
 					t.Fatalf("going back to step %d shows\n%s\nwant\n%s", i, d.screen(), screens[i])
 				}
 			}

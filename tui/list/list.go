@@ -38,7 +38,8 @@ func (l *Lines) Record(top int, rows [][]string, headings []int, from, to int) {
 
 // At returns the index of the row on the given line of the box, and reports whether there is one.
 func (l *Lines) At(line int) (int, bool) {
-	if line -= l.top; line < 0 || line >= len(l.rowAt) || l.rowAt[line] < 0 {
+	line -= l.top
+	if line < 0 || line >= len(l.rowAt) || l.rowAt[line] < 0 {
 		return 0, false
 	}
 	return l.rowAt[line], true

@@ -52,7 +52,8 @@ func (s *sgrState) apply(t *testing.T, text string) {
 				s.back = s.palette[n-40]
 			case (n == 38 || n == 48) && len(list) > 2 && list[1] == "5":
 				i, _ := strconv.Atoi(list[2])
-				if list = list[2:]; n == 38 {
+				list = list[2:]
+				if n == 38 {
 					s.fore, s.baseIndex = fixedColour(t, i), -1
 				} else {
 					s.back = fixedColour(t, i)

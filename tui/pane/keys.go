@@ -208,7 +208,8 @@ func (m *Moment) keyChanges() (marks map[trace.KeyKey]string, deleted map[trace.
 		case now == old:
 		case now.Kind == trace.NoKey:
 			deleted[at] = old
-			if marks[at] = "keys.gone"; expired[at] {
+			marks[at] = "keys.gone"
+			if expired[at] {
 				marks[at] = "keys.expired"
 			}
 		case old.Kind == trace.NoKey || old.Text != now.Text:

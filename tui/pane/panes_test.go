@@ -58,7 +58,8 @@ func firstBeat(t *testing.T, r *scenarios.Recording, cond func(m *pane.Moment) b
 		if beat+1 < len(r.Beats) {
 			end = r.Beats[beat+1]
 		}
-		if m.Cursor.Seek(end); cond(m) {
+		m.Cursor.Seek(end)
+		if cond(m) {
 			return m
 		}
 	}

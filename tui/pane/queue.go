@@ -338,7 +338,8 @@ func (m *Moment) contender(n trace.Node, p trace.Proc, claim *view.Claim) (conte
 	if claim == nil && r.sign == s.Fault {
 		r.rank = rankFailed
 	}
-	if r.status = m.statusText(n, p, claim, key); r.rank != rankStale {
+	r.status = m.statusText(n, p, claim, key)
+	if r.rank != rankStale {
 		r.status = m.withUnreachableReason(n, p, claim, r.status)
 	}
 	return r, true
@@ -349,7 +350,8 @@ func (m *Moment) classifyHolder(r *contender, p trace.Proc) string {
 	r.sign, r.role = m.Look.Signs.Holds, look.Holder
 	switch {
 	case p.Phase == trace.Acquiring && !m.View().Stale(r.node):
-		if r.rank = rankGranted; p.Waits() {
+		r.rank = rankGranted
+		if p.Waits() {
 			return "queue.again.waits"
 		}
 		return "queue.again"
@@ -437,7 +439,8 @@ func (m *Moment) withUnreachableReason(n trace.Node, p trace.Proc, claim *view.C
 		return parseForms(m.label("queue.state", "state", state, "what", brief))
 	}
 	left := session.Deadline.Sub(m.Now())
-	if key = "queue.left"; left <= 0 {
+	key = "queue.left"
+	if left <= 0 {
 		key = "queue.due"
 	}
 	return parseForms(m.label(key, "state", state, "time", story.Span(left), "what", brief))

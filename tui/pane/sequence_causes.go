@@ -31,7 +31,8 @@ func (m *Moment) causeMarks(rows []row, chain map[int]int) []string {
 		case ok && distance == 0:
 			started = true
 		case ok:
-			if count++; count < 10 {
+			count++
+			if count < 10 {
 				marks[i] = strconv.Itoa(count)
 			} else {
 				marks[i] = "+"

@@ -102,7 +102,8 @@ func (w *walker) skipHeartbeats(e *trace.Event) {
 		w.heartbeats = 0
 		return
 	}
-	if w.heartbeats++; w.heartbeats > maxHeartbeatRun {
+	w.heartbeats++
+	if w.heartbeats > maxHeartbeatRun {
 		w.heartbeats = 0
 		if begin := w.m.Rec.Beats[beatIndex(w.m, w.pos)]; w.pos > begin+maxHeartbeatRun {
 			w.pos = begin + maxHeartbeatRun

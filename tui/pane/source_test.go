@@ -75,7 +75,8 @@ func TestSourceShowsCurrentLine(t *testing.T) {
 				continue
 			}
 			code := strings.ReplaceAll(pane.CurrentLines(m)[e.Node], "pause(", "wait(")
-			if seen[want] = true; code == "" || !slices.ContainsFunc(strings.Split(want, "|"), func(alt string) bool { return strings.Contains(code, alt) }) {
+			seen[want] = true
+			if code == "" || !slices.ContainsFunc(strings.Split(want, "|"), func(alt string) bool { return strings.Contains(code, alt) }) {
 				t.Errorf("%s, event %d: %s %v is at %q", r.Name, e.N, m.Trace().Name(e.Node), e.Msg, code)
 			}
 		}

@@ -29,7 +29,8 @@ func openAbout(m *Model) tea.Cmd {
 			}
 		}
 		b := m.currentBranch()
-		if addGlossary("about.new", b.newTerms()); len(lines) > 0 {
+		addGlossary("about.new", b.newTerms())
+		if len(lines) > 0 {
 			lines = append(lines, "")
 		}
 		lines = append(append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title))), look.Wrap(i18n.Text(b.rec.Plan.Scenario.Goal), w)...)

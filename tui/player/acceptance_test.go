@@ -9,7 +9,8 @@ import (
 func TestPredecessorIsExplainedEarly(t *testing.T) {
 	d := openLesson(t, "queue", Options{})
 	for range 10 {
-		if d.press("right"); strings.Contains(flatten(d.screen()), "c2 watches its predecessor, c1's lock-0. When that znode is deleted, only c2 will be notified") {
+		d.press("right")
+		if strings.Contains(flatten(d.screen()), "c2 watches its predecessor, c1's lock-0. When that znode is deleted, only c2 will be notified") {
 			return
 		}
 	}

@@ -50,13 +50,15 @@ func TestFilterStopsAtLastMatch(t *testing.T) {
 	for _, keys := range [][]string{{"F"}, {"/", "c", "1", "enter"}} {
 		d := openLesson(t, "queue", Options{NoQuiz: true}).press(keys...)
 		for range 100 {
-			if d.press("right"); strings.Contains(d.screen(), "No later steps match ") {
+			d.press("right")
+			if strings.Contains(d.screen(), "No later steps match ") {
 				break
 			}
 		}
 		d.expect("No later steps match ").expectAbsent("summary ─")
 		at := d.m.currentBranch().eventCount()
-		if d.press("right", "right"); d.m.currentBranch().eventCount() != at || d.m.currentBranch().atEnd() {
+		d.press("right", "right")
+		if d.m.currentBranch().eventCount() != at || d.m.currentBranch().atEnd() {
 			t.Errorf("%v: at %d events, want %d", keys, d.m.currentBranch().eventCount(), at)
 		}
 		for range 100 {
@@ -183,7 +185,8 @@ func TestMenuScrollsAndWraps(t *testing.T) {
 // Jumping to the end does not count as finishing the lesson.
 func TestJumpToEndDoesNotFinishLesson(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true})
-	if d.press("G"); d.m.AtEnd() {
+	d.press("G")
+	if d.m.AtEnd() {
 		t.Error("AtEnd = true after only jumping to the end")
 	}
 	d.press("g")

@@ -22,7 +22,8 @@ func TestFileChangedOnDisk(t *testing.T) {
 	d.press("E", "# mine", "enter").replace("def release", "# theirs\ndef release")
 	file := d.m.currentBranch().lockFile
 	theirs := readFile(t, file)
-	if d.press("ctrl+s").expect("has changed on disk").press("n").expect("# mine"); readFile(t, file) != theirs {
+	d.press("ctrl+s").expect("has changed on disk").press("n").expect("# mine")
+	if readFile(t, file) != theirs {
 		t.Error("the file was overwritten without consent")
 	}
 	d.press("ctrl+s", "y").expect("The overwritten version")
@@ -50,7 +51,8 @@ func TestEditorPreservesText(t *testing.T) {
 	file := d.press("E", "esc").m.currentBranch().lockFile
 	crlf := strings.ReplaceAll(readFile(t, file), "\n", "\r\n")
 	for _, text := range []string{crlf, "# GBK: \xd5\xc5\n" + crlf} {
-		if d.submit(text); readFile(t, file) != text {
+		d.submit(text)
+		if readFile(t, file) != text {
 			t.Errorf("saving changed %q to %q", text, readFile(t, file))
 		}
 	}

@@ -69,14 +69,16 @@ func TestAutoIndent(t *testing.T) {
 		{"    if x:", "        "}, {"    if x:  # a comment", "        "}, {"    x = 1", "    "}, {"", ""},
 	} {
 		e.area.SetValue(c.line)
-		if d.press("enter"); e.textBeforeCursor() != c.left {
+		d.press("enter")
+		if e.textBeforeCursor() != c.left {
 			t.Errorf("after %q a line begins with %q, not %q", c.line, e.textBeforeCursor(), c.left)
 		}
 	}
 	e.area.SetValue("          ab")
 	d.press("backspace", "backspace")
 	for _, left := range []int{8, 4, 0} {
-		if d.press("backspace"); len(e.textBeforeCursor()) != left {
+		d.press("backspace")
+		if len(e.textBeforeCursor()) != left {
 			t.Errorf("%d spaces are left, not %d", len(e.textBeforeCursor()), left)
 		}
 	}

@@ -85,7 +85,8 @@ func (e *editor) keyHints(m *Model) string { return m.format("keys.editor") }
 func (e *editor) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch k.String() {
 	case "esc", "ctrl+c":
-		if m.closeOverlay(); e.area.Value() != e.original {
+		m.closeOverlay()
+		if e.area.Value() != e.original {
 			m.overlay = &confirmDialog{m.format("lock.discard"), func(*Model) tea.Cmd { e.removeDraft(); return nil }, e}
 		}
 	case "ctrl+s":
@@ -98,7 +99,8 @@ func (e *editor) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		e.change(false, func() { e.load(e.translate(m.originalCode(e.file)), 1) })
 		m.notice = m.format("notice.reset")
 	case "ctrl+g":
-		if e.guide.top = 0; m.report().NeedsFix() && m.nextHint() != "" {
+		e.guide.top = 0
+		if m.report().NeedsFix() && m.nextHint() != "" {
 			m.hintsShown++
 		}
 	case "ctrl+l":

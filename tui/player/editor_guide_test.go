@@ -77,7 +77,8 @@ func TestExerciseResumes(t *testing.T) {
 	d.press("E", "# unsaved", "enter", "ctrl+l").m.SaveDraft() // while the solution is open
 
 	d = restart().press("G", "m").expect("E continues your earlier answer").press("E", "y").expect("# saved", "# unsaved")
-	if d.press("ctrl+r").expectAbsent("# saved"); d.m.currentBranch().lockFile != file {
+	d.press("ctrl+r").expectAbsent("# saved")
+	if d.m.currentBranch().lockFile != file {
 		t.Errorf("editing %s, want %s", d.m.currentBranch().lockFile, file)
 	}
 	restart().press("G", "m", "R").expect("ctrl+s").expectAbsent("# saved")

@@ -33,7 +33,8 @@ func (e *editor) change(typing bool, edit func()) {
 	edit()
 	changed := e.area.Value() != before.text
 	if changed {
-		if h.redo = nil; !typing || !h.typing {
+		h.redo = nil
+		if !typing || !h.typing {
 			h.undo = append(h.undo[max(0, len(h.undo)+1-maxUndoSteps):], before)
 		}
 	}

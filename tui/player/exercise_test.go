@@ -65,7 +65,8 @@ func TestUnusualAnswersAreFixes(t *testing.T) {
 	} {
 		d, _ := openEditable(t, test.lesson)
 		d.m.SetSize(200, 40)
-		if d.submit(test.code).expect("✓ Fixed.", test.note); !d.m.Solved() {
+		d.submit(test.code).expect("✓ Fixed.", test.note)
+		if !d.m.Solved() {
 			t.Errorf("%s: the answer did not solve the exercise", test.lesson)
 		}
 	}
@@ -110,7 +111,8 @@ func TestInconclusiveCheckIsNotAFix(t *testing.T) {
 	for _, v := range []*verdict{{Outcome: cut, rec: rec}, {err: errors.New("unsupported"), rec: rec}} {
 		d := openRecording(t, rec, Options{NoQuiz: true})
 		d.update(v)
-		if d.expect("? Fix not confirmed.").press("esc", "G").expect("? Fix not confirmed."); d.m.Solved() {
+		d.expect("? Fix not confirmed.").press("esc", "G").expect("? Fix not confirmed.")
+		if d.m.Solved() {
 			t.Error("an inconclusive check solved the exercise")
 		}
 	}
@@ -123,7 +125,8 @@ func TestFailingAcquireIsNotAFix(t *testing.T) {
 	} {
 		d, _ := openEditable(t, "crash-persistent")
 		d.submit("def acquire(my):\n    "+acquire+"\n\ndef release(my):\n    delete(\"lock-node\")\n").press("esc", "G")
-		if d.expect("✗ Not fixed.", want); d.m.Solved() {
+		d.expect("✗ Not fixed.", want)
+		if d.m.Solved() {
 			t.Errorf("%s solved the exercise", acquire)
 		}
 	}

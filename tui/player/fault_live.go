@@ -70,7 +70,8 @@ func (m *Model) livePicker(clicked *topology.Target) *faultPicker {
 			return m.injector.Suffer(f)
 		}, func(m *Model, effect string, err error) tea.Cmd {
 			m.SeekLatest() // show the fault's effect
-			if m.notice = effect; err != nil {
+			m.notice = effect
+			if err != nil {
 				m.notice = m.format("notice.breaks.failed", "why", err.Error())
 			}
 			return nil

@@ -38,7 +38,8 @@ func (p *faultPicker) startPreview(m *Model) tea.Cmd {
 
 // clearPreview hides the preview, and cancels it if it is still running.
 func (p *faultPicker) clearPreview() {
-	if p.outcome = ""; p.cancelPreview != nil {
+	p.outcome = ""
+	if p.cancelPreview != nil {
 		p.cancelPreview()
 	}
 }

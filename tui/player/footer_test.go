@@ -51,7 +51,8 @@ func TestZoomPane(t *testing.T) {
 		d.press("right").expect("step 4/").press("left").expect("step 3/")
 		d.press("tab").expect("╭ queue").expectAbsent("╭ sequence diagram").press("5").expect("╭ counts").press("5", "1").expect("╭ sequence diagram")
 		d.press("w").expect("╭ why").press("esc").expectAbsent("╭ why")
-		if d.press("z"); d.content() != before {
+		d.press("z")
+		if d.content() != before {
 			t.Errorf("%v: the screen changed:\n%s\nwant\n%s", size, d.screen(), before)
 		}
 	}

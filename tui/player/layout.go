@@ -147,7 +147,8 @@ func (m *Model) fullHeight(p int) int {
 	case queuePane:
 		lines += 2 // plus the summary and the finished clients
 	case znodesPane:
-		if lines = servers; b.maxZnodes > 0 { // without znodes, assume one key per server
+		lines = servers
+		if b.maxZnodes > 0 { // without znodes, assume one key per server
 			lines = 1 + b.maxZnodes // plus the lock directory
 		}
 	case accountPane:

@@ -111,7 +111,8 @@ func TestReassignedColumnIsMarked(t *testing.T) {
 			d.press("right")
 			for x, now := range columns(d) {
 				if was := before[x]; was != nil && was[0] != now[0] {
-					if changed++; now[1] == "" {
+					changed++
+					if now[1] == "" {
 						t.Errorf("%s: a column changed from %s to %s without a marker:\n%s", lesson, was[0], now[0], d.screen())
 					}
 				}

@@ -27,7 +27,8 @@ const maxUpdates = 5000
 // update sends a message to the player, and fails the test if the driver has exceeded maxUpdates.
 func (d *driver) update(msg tea.Msg) tea.Cmd {
 	d.t.Helper()
-	if d.updates++; d.updates > maxUpdates {
+	d.updates++
+	if d.updates > maxUpdates {
 		d.t.Fatalf("the expected state was not reached after %d messages:\n%s", maxUpdates, d.screen())
 	}
 	return d.m.Update(msg)

@@ -76,7 +76,8 @@ func TestStepAfterQuestionShowsEvent(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		d := openLesson(t, lesson, Options{})
 		for !d.m.currentBranch().atEnd() {
-			if d.press("right"); d.m.overlay == nil {
+			d.press("right")
+			if d.m.overlay == nil {
 				continue
 			}
 			d.press("enter")
@@ -116,7 +117,8 @@ func TestEveryScriptedFaultCanBeInjected(t *testing.T) {
 				continue
 			}
 			faults++
-			if d.press("f", f.Kind.Spec().Key); len(d.m.branches) != 1 || d.m.currentBranch().stepIndex() != step+1 {
+			d.press("f", f.Kind.Spec().Key)
+			if len(d.m.branches) != 1 || d.m.currentBranch().stepIndex() != step+1 {
 				t.Errorf("%s, step %d: f and %s do not %v:\n%s", lesson, step+1, f.Kind.Spec().Key, f, d.screen())
 				break
 			}

@@ -46,7 +46,8 @@ func TestRedisPanes(t *testing.T) {
 func (d *driver) stepUntil(text string) *driver {
 	d.t.Helper()
 	for !strings.Contains(d.screen(), text) {
-		if d.press("right"); d.m.currentBranch().atEnd() {
+		d.press("right")
+		if d.m.currentBranch().atEnd() {
 			d.t.Fatalf("%q is never on the screen:\n%s", text, d.screen())
 		}
 	}

@@ -76,7 +76,8 @@ script:
 			t.Fatal(err)
 		}
 		d := openRecording(t, rec, Options{}).press("end").expect(want...)
-		if d.press("enter"); card == "" {
+		d.press("enter")
+		if card == "" {
 			d.expect("This is the end of the run.")
 		}
 		if len(d.sent) != min(1, len(card)) {

@@ -81,7 +81,8 @@ func (m *Model) handleVerdict(v *verdict) {
 	case nil:
 		m.showVerdict(v)
 	case *feedback:
-		if o.prependVerdict(m.verdictFeedback(v)); len(v.rec.Result.Violations) > 0 {
+		o.prependVerdict(m.verdictFeedback(v))
+		if len(v.rec.Result.Violations) > 0 {
 			o.counterexample = nil // the current run already shows a violation
 		}
 	case *summary:

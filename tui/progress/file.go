@@ -66,7 +66,8 @@ func (s *Store) lock() (unlock func(), err error) {
 	locked, done := make(chan error, 1), make(chan struct{})
 	go func() {
 		release, err := lockedfile.MutexAt(s.path + ".lock").Lock()
-		if locked <- err; err == nil {
+		locked <- err
+		if err == nil {
 			<-done
 			release()
 		}

@@ -153,7 +153,8 @@ func TestHeldLockDoesNotHang(t *testing.T) {
 	lockTimeout = time.Millisecond
 	err = s.Reach("herd", Done)
 	lockTimeout = time.Hour
-	if unlock(); err == nil {
+	unlock()
+	if err == nil {
 		t.Error("saved without the lock")
 	}
 	if err := s.Reach("queue", Done); err != nil || Open(s.path).Of("herd") != Done {

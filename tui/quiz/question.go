@@ -88,7 +88,8 @@ func (q *Question) typeDigit(name string) string {
 	for _, q.digits = range []string{q.digits + name, name} {
 		hasPrefix := func(choice string) bool { return strings.HasPrefix(choice, q.digits) }
 		if i := slices.IndexFunc(q.question.Choices, hasPrefix); i >= 0 {
-			if q.selected = i; q.question.Choices[i] == q.digits && !slices.ContainsFunc(q.question.Choices[i+1:], hasPrefix) {
+			q.selected = i
+			if q.question.Choices[i] == q.digits && !slices.ContainsFunc(q.question.Choices[i+1:], hasPrefix) {
 				return q.digits
 			}
 			return ""

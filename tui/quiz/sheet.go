@@ -46,7 +46,8 @@ func (s *Sheet) Inherit(from *Sheet, n int) {
 		if s.Questions[i].Event >= n || s.Questions[i].Withdrawn {
 			continue
 		}
-		if s.Replies[i] = from.Replies[i]; from.revealAt[i] > n {
+		s.Replies[i] = from.Replies[i]
+		if from.revealAt[i] > n {
 			s.Replies[i].Given = ""
 		}
 	}

@@ -66,7 +66,8 @@ func (e *End) largestOverlap() (n int) {
 		if l.Mark != trace.AcquiredMark {
 			continue
 		}
-		if c.Seek(l.Event + 1); e.Trace.ExceedsPermits(c.State().Procs) {
+		c.Seek(l.Event + 1)
+		if e.Trace.ExceedsPermits(c.State().Procs) {
 			n = max(n, min(len(c.State().Holders()), e.Result.MaxHolders))
 		}
 	}

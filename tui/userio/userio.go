@@ -49,7 +49,8 @@ func (w Writer) Write(p []byte) (written int, err error) {
 	for part := range slices.Chunk(p, 1<<16) {
 		part = slices.Clone(part) // the write may outlive this call if the context is canceled
 		n, err := Await(w.Ctx, func() (int, error) { return w.To.Write(part) })
-		if written += n; err != nil {
+		written += n
+		if err != nil {
 			return written, err
 		}
 	}

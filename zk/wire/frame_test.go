@@ -57,7 +57,8 @@ func TestReadFrameAcceptsMaxFrame(t *testing.T) {
 func TestReadFrameAllocatesIncrementally(t *testing.T) {
 	truncated := wire.AppendFrame(nil, make([]byte, wire.MaxFrame))[:100]
 	m := &maxReadRecorder{Reader: bytes.NewReader(truncated)}
-	if wire.ReadFrameInto(nil, m, wire.MaxFrame); m.maxLen > 8<<10 {
+	wire.ReadFrameInto(nil, m, wire.MaxFrame)
+	if m.maxLen > 8<<10 {
 		t.Errorf("allocated %d bytes for a truncated frame", m.maxLen)
 	}
 	frame, r := wire.AppendFrame(nil, []byte("abc")), bytes.NewReader(nil)

@@ -49,7 +49,8 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 				t.Parallel()
 				l.require(t)
 				previous := sections[i]
-				if rows[i], sections[i] = l.report(t); l.parallelism > 0 && !*update {
+				rows[i], sections[i] = l.report(t)
+				if l.parallelism > 0 && !*update {
 					sections[i] = withTraces(sections[i], previous)
 				}
 			})

@@ -91,7 +91,8 @@ func runTrial(t testing.TB, connect func(testing.TB, *zkserver.Server) client, i
 	r.unlock(1)
 	first := [2][]string{r.clients[0].requests, r.clients[1].requests}
 	for id := range r.clients {
-		if r.lock(id); !r.clients[id].holding {
+		r.lock(id)
+		if !r.clients[id].holding {
 			r.verdict = max(r.verdict, verdictStuck)
 			break
 		}
@@ -233,7 +234,8 @@ func (r *trial) tap(session int64, m trace.Msg) fault.Kind {
 	default: // heartbeats and other automatic traffic
 		return 0
 	}
-	if r.add(&e); e.Kind != trace.Send {
+	r.add(&e)
+	if e.Kind != trace.Send {
 		return 0
 	}
 	c.requests = append(c.requests, requestLabel(narrator.Message(r.trace.Cursor(), &e)))

@@ -197,7 +197,8 @@ func (a *Automaton) restore(s *State) *process {
 		path[s.Depth-1] = s
 	}
 	for _, s := range path {
-		if p.handleInput(s.input); slices.ContainsFunc(p.timers, func(t *source) bool { return t.kind == deadline }) {
+		p.handleInput(s.input)
+		if slices.ContainsFunc(p.timers, func(t *source) bool { return t.kind == deadline }) {
 			p.snapshot() // drop unreachable deadlines, because they affect timer indexes
 		}
 	}

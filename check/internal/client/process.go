@@ -82,7 +82,8 @@ func (p *process) handleInput(in Input) {
 	case Fire:
 		timer := p.timers[in.Arg]
 		p.cancelTimer(timer)
-		if p.fire(timer); timer.kind == jobTimer {
+		p.fire(timer)
+		if timer.kind == jobTimer {
 			p.appendJournal("timer", timer.delay)
 		}
 	case Proceed:
@@ -139,7 +140,8 @@ const maxOps = 10_000
 var errBusyLoop = errors.New("the client loops without ever blocking")
 
 func (p *process) countOp() {
-	if p.ops++; p.ops > maxOps {
+	p.ops++
+	if p.ops > maxOps {
 		env{p}.Halt(errBusyLoop)
 	}
 }

@@ -155,7 +155,8 @@ func (s *subscription) Close() error {
 	p := s.client.process
 	p.subscriptions = slices.DeleteFunc(p.subscriptions, func(other *subscription) bool { return other == s })
 	disconnected := s.ended && s.signals == 0
-	if s.signals = 0; disconnected || !p.connected {
+	s.signals = 0
+	if disconnected || !p.connected {
 		return nil
 	}
 	_, err := s.client.send("UNSUBSCRIBE", s.name)

@@ -81,7 +81,8 @@ func (s *sqlServer) apply(op Op, from *State, e *Effect) {
 	if step.Clock != 0 {
 		e.ClockLag = time.Duration(from.now-step.Clock) * time.Millisecond
 	}
-	if e.ReadsClock, e.clock, e.writtenSubjects = step.Clock != 0, step.Clock, step.Written; step.Done {
+	e.ReadsClock, e.clock, e.writtenSubjects = step.Clock != 0, step.Clock, step.Written
+	if step.Done {
 		e.Reply = &Message{SQL: step.Result, Err: step.Err}
 	}
 }

@@ -119,9 +119,11 @@ func TrackLifetimes(before, records []Record, now int64, lease time.Duration) []
 			}
 			stamp = before[k]
 			stamp.Composite = r.Composite
-		} else if stamp.TTL = time.Duration(at-now) * time.Millisecond; at <= now {
+		} else if at <= now {
 			stamp.ExpiresAt, stamp.TTL = now+lease.Milliseconds(), ClockJump
 			stamp.OpenEnded = true
+		} else {
+			stamp.TTL = time.Duration(at-now) * time.Millisecond
 		}
 		if !stamp.TimestampExpired(now) {
 			records = append(records, stamp)
@@ -155,7 +157,8 @@ func mayHaveTimestamp(text string) bool {
 		case c < '0' || c > '9':
 			digits = 0
 		case c != '0' || digits > 0:
-			if digits++; digits == 10 {
+			digits++
+			if digits == 10 {
 				return true
 			}
 		}

@@ -80,7 +80,8 @@ func (s *redisServer) apply(op Op, from *State, e *Effect) {
 	}
 	switch op.Kind {
 	case Serve:
-		if s.serve(op, from.now, e); e.ReadsTTL {
+		s.serve(op, from.now, e)
+		if e.ReadsTTL {
 			// The request may have skipped a renewal because enough of the TTL was left, so count those keys as
 			// renewed. ServeLate covers the case in which little is left.
 			e.Renewals = slices.Concat(e.writtenSubjects, renewableKeys(op, from))

@@ -233,7 +233,8 @@ func znodeRecord(z *zkcore.Znode) Record {
 	case z.Mode == zk.Container && !r.Composite && z.Stat.Cversion > 0:
 		r.Kind = Container
 	case z.Mode == zk.PersistentTTL:
-		if r.ExpiresAt = z.Stat.Mtime + z.TTL; !r.Composite {
+		r.ExpiresAt = z.Stat.Mtime + z.TTL
+		if !r.Composite {
 			r.Kind = Volatile
 		}
 	}

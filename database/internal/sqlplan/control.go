@@ -49,7 +49,8 @@ func (p *Plan) planControl(q Query, t *Table) error {
 	}
 	switch {
 	case q.take("BEGIN"), q.take("START TRANSACTION"):
-		if p.Kind, usage = Begin, "BEGIN"; q.take("IMMEDIATE") {
+		p.Kind, usage = Begin, "BEGIN"
+		if q.take("IMMEDIATE") {
 			p.TableLock = Exclusive
 		} else if q.take("EXCLUSIVE") {
 			p.TableLock = AccessExclusive
@@ -61,7 +62,8 @@ func (p *Plan) planControl(q Query, t *Table) error {
 		q.take("TRANSACTION|WORK")
 	case q.take("ROLLBACK|ABORT"):
 		p.Kind = Rollback
-		if q.take("TRANSACTION|WORK"); q.take("TO") {
+		q.take("TRANSACTION|WORK")
+		if q.take("TO") {
 			return p.planSavepoint(RollbackTo, q)
 		}
 	case q.take("SAVEPOINT"):
@@ -100,10 +102,12 @@ func (p *Plan) planControl(q Query, t *Table) error {
 }
 
 func (p *Plan) planSavepoint(kind Kind, q Query) error {
-	if q.take("SAVEPOINT"); len(q) != 1 || !q[0].isName() {
+	q.take("SAVEPOINT")
+	if len(q) != 1 || !q[0].isName() {
 		return &Error{Offset: q.get(0).offset, Message: "expected the name of a savepoint"}
 	}
-	if p.Kind, p.Name = kind, q[0].unquoted(); q[0].kind == word {
+	p.Kind, p.Name = kind, q[0].unquoted()
+	if q[0].kind == word {
 		p.Name = strings.ToLower(p.Name)
 	}
 	return nil
@@ -129,7 +133,8 @@ func (p *Plan) planSet(q Query) error {
 	}
 	ms, _ := parseInterval(q.get(0).unquoted(), "ms")
 	timeout, ok := ms.(int64)
-	if p.Timeout = timeout; !ok || len(q) != 1 || timeout < 0 || timeout > math.MaxInt32 {
+	p.Timeout = timeout
+	if !ok || len(q) != 1 || timeout < 0 || timeout > math.MaxInt32 {
 		return name.unsupported("this value of "+p.Name, "write a literal such as 500 or '2s'")
 	}
 	return nil

@@ -270,7 +270,8 @@ func guardDivisors(q Query) (out Query) {
 			for out.get(start - 1).is("*|/|%") {
 				start = max(0, out[:start-1].operandStart())
 			}
-			if divisor = call(IntegerFunction, divisor); !out[start:].has("END|OVER|FILTER") {
+			divisor = call(IntegerFunction, divisor)
+			if !out[start:].has("END|OVER|FILTER") {
 				out = slices.Concat(out[:start], call(IntegerFunction, out[start:]))
 			}
 		}

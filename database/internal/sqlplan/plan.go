@@ -108,7 +108,8 @@ func (t *Table) Plan(statement string) (*Plan, error) {
 	}
 	q = guardSubqueries(q)
 	if verb := q.find(verbs); verb == len(q) || q[verb].is("SELECT|VALUES") {
-		if p.Main = q; q.has("INTO") {
+		p.Main = q
+		if q.has("INTO") {
 			return nil, q[q.find("INTO")].unsupported("SELECT … INTO", "assign the result of sql() to a variable")
 		}
 	} else if err := p.planWrite(q[:verb], q[verb:], t); err != nil {
@@ -128,7 +129,8 @@ func (q Query) countTableReferences() (n int) {
 		if t.kind == group && inFrom && q.get(i-1).is("FROM|JOIN|,") && !t.inner.get(0).is("SELECT|VALUES|WITH") {
 			t.inner = append(sql("FROM"), t.inner...)
 		}
-		if n += t.inner.countTableReferences(); inFrom && t.is("FROM|JOIN|,") || t.is("IN") && q.get(i+1).kind != group {
+		n += t.inner.countTableReferences()
+		if inFrom && t.is("FROM|JOIN|,") || t.is("IN") && q.get(i+1).kind != group {
 			n++
 		}
 	}
@@ -151,7 +153,8 @@ func (p *Plan) analyze(t *Table) error {
 			case v.is("DEFAULT") && i == len(q)-1:
 				return v.unsupported("DEFAULT as a value", defaultValueAdvice)
 			case q.callsAdvisory(i):
-				if advisory = v; q.get(i - 1).is("FROM") {
+				advisory = v
+				if q.get(i - 1).is("FROM") {
 					return v.unsupported("a function in FROM", "write SELECT "+v.text+"(key)")
 				}
 			}
@@ -192,7 +195,8 @@ func (t *Table) takeReference(q *Query) (func(schema string) Query, error) {
 	*q = (*q)[1:]
 	alias := ""
 	const clauses = "SET|WHERE|VALUES|SELECT|WITH|DEFAULT|USING|ORDER|GROUP|LIMIT|OFFSET|FOR|JOIN|RETURNING"
-	if q.take("AS"); q.get(0).isName() && !q.get(0).is(clauses) && (len(*q) == 1 || q.get(1).is(clauses+"|()|,")) {
+	q.take("AS")
+	if q.get(0).isName() && !q.get(0).is(clauses) && (len(*q) == 1 || q.get(1).is(clauses+"|()|,")) {
 		alias, *q = " AS "+q.get(0).text, (*q)[1:]
 	}
 	return func(schema string) Query { return sql(t.QualifiedName(schema) + alias) }, nil
@@ -262,7 +266,8 @@ func (p *Plan) planOnConflict(q Query, t *Table) error {
 	if p.Conflict != Fail || q.has("ON CONFLICT") {
 		return q.get(0).unsupported("more than one conflict clause", "use a single ON CONFLICT")
 	}
-	if p.Conflict = DoNothing; q.has("DO UPDATE") {
+	p.Conflict = DoNothing
+	if q.has("DO UPDATE") {
 		p.Conflict = DoUpdate
 	}
 	columns := slices.Sorted(slices.Values(t.columnsOf(q.get(0).inner)))

@@ -132,7 +132,8 @@ func (t *Table) addColumn(q Query) (err error) {
 }
 
 func (t *Table) addKey(key []int, primary bool) {
-	if slices.Sort(key); !primary {
+	slices.Sort(key)
+	if !primary {
 		t.Keys = append(t.Keys, key)
 		return
 	}

@@ -107,7 +107,8 @@ func Inline(statement string, literals []string) string {
 	for i, t := range q {
 		switch t.kind {
 		case space:
-			if t.text = " "; q.get(i-1).kind == space {
+			t.text = " "
+			if q.get(i-1).kind == space {
 				continue
 			}
 		case parameter:

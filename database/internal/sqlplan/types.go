@@ -178,7 +178,8 @@ func parseInterval(s, defaultUnit string) (any, bool) {
 			part[2] = defaultUnit
 		}
 		n, _ := strconv.ParseFloat(part[1], 64)
-		if total += n * unitMillis(part[2]); unitMillis(part[2]) == 0 || math.Abs(total) > 1e15 {
+		total += n * unitMillis(part[2])
+		if unitMillis(part[2]) == 0 || math.Abs(total) > 1e15 {
 			return nil, false
 		}
 		rest = rest[len(part[0]):]

@@ -74,7 +74,8 @@ func printProblems(w io.Writer, name string, problems []problem) {
 		if p.note != note && p.note != "" {
 			fmt.Fprintf(w, "# %s\n", p.note)
 		}
-		if note = p.note; p.reason != "" {
+		note = p.note
+		if p.reason != "" {
 			fmt.Fprintf(w, "# %s\n", p.reason)
 		}
 		fmt.Fprintf(w, "%s = %s\n", p.key, quoteIfNeeded(p.english))

@@ -60,7 +60,8 @@ func Detach(ctx context.Context, report func(Startup) error, args ...string) err
 	defer stop()
 	var r pipeReport
 	for reports := json.NewDecoder(pipe); reports.Decode(&r) == nil && r.Error == ""; {
-		if report(r.Startup); r.Address != nil && stop() {
+		report(r.Startup)
+		if r.Address != nil && stop() {
 			go child.Wait()
 			return nil
 		}

@@ -74,7 +74,8 @@ func (d Driver) RunUntil(ctx context.Context, condition func() bool) (bool, erro
 	for !met() {
 		haltErr := w.collect()
 		for len(w.unwritten) > 0 {
-			if w.writeNext(); met() {
+			w.writeNext()
+			if met() {
 				return true, nil
 			}
 		}
@@ -102,7 +103,8 @@ func (d Driver) RunUntil(ctx context.Context, condition func() bool) (bool, erro
 func (d Driver) RunFor(ctx context.Context, duration time.Duration) error {
 	for end := time.Now().Add(duration); ; d.world.sleep(ctx, time.Until(end)) {
 		err := cmp.Or(ctx.Err(), d.world.collect())
-		if d.world.Flush(); err != nil || time.Until(end) <= 0 {
+		d.world.Flush()
+		if err != nil || time.Until(end) <= 0 {
 			return err
 		}
 	}

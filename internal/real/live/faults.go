@@ -112,18 +112,21 @@ func (w *World) perform(op fault.Capability, by time.Duration, n *Node, peers []
 func (n *Node) perform(op fault.Capability, by time.Duration) error {
 	switch op {
 	case fault.Kill:
-		if n.setLife(trace.Crashed); !n.IsServer {
+		n.setLife(trace.Crashed)
+		if !n.IsServer {
 			n.Process.kill()
 		}
 	case fault.Boot:
 		n.UpdateState(func(s *trace.Proc) { *s = trace.Proc{Life: trace.Crashed} })
-		if n.setLife(trace.Alive); !n.IsServer {
+		n.setLife(trace.Alive)
+		if !n.IsServer {
 			return n.start()
 		}
 	case fault.Suspend:
 		n.setLife(trace.Paused)
 	case fault.Continue:
-		if n.setLife(trace.Alive); !n.IsServer {
+		n.setLife(trace.Alive)
+		if !n.IsServer {
 			n.Process.dispatch()
 		}
 	case fault.ShiftClock:

@@ -82,7 +82,8 @@ func (n *Node) recordPos() {
 func (n *Node) setLife(life trace.Life) {
 	n.Life = life
 	n.UpdateState(func(s *trace.Proc) {
-		if s.Life = life; life == trace.Crashed {
+		s.Life = life
+		if life == trace.Crashed {
 			s.Waiting, s.WaitOn = false, ""
 		}
 	})

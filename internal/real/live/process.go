@@ -136,7 +136,8 @@ func (t *Task) Call(call func() (cause int)) {
 }
 
 func (t *Task) resume() {
-	if t.awaitTurn(); t.process.Dead {
+	t.awaitTurn()
+	if t.process.Dead {
 		panic(killSignal{})
 	}
 }

@@ -29,7 +29,8 @@ func (s *Source) Fire(cause int) {
 	p := s.Process
 	for _, t := range p.tasks {
 		if slices.Contains(t.waits, s) && s.consume() {
-			if t.wakeSource = s; t == p.main && !s.periodic { // a client that polls is still waiting
+			t.wakeSource = s
+			if t == p.main && !s.periodic { // a client that polls is still waiting
 				p.Node.MarkAwake()
 			}
 			t.Wake(cause)

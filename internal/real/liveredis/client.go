@@ -21,7 +21,8 @@ func (p process) Place() lock.Place { return lock.Place{Redis: p.clients} }
 // Connect creates a Redis client for each independent master, and starts the process's program. The clients connect on
 // first use.
 func (svc service) Connect(p *live.Process) error {
-	if p.Cause = p.Node.LastFault; p.Node.Process == nil {
+	p.Cause = p.Node.LastFault
+	if p.Node.Process == nil {
 		p.Cause = svc.recordWork(p.Node, -1, trace.WorkInfo{What: trace.Starts})
 	}
 	masters, env := svc.servers[:svc.setup.Servers], process{Env: p.Env()}

@@ -77,7 +77,8 @@ func (c *conn) call(t *live.Task, args ...string) (redis.Reply, error) {
 	if r.isBlockingPop() {
 		t.WillRetry(blockTimeout)
 	}
-	if t.Block(); r.isBlockingPop() && r.err == nil {
+	t.Block()
+	if r.isBlockingPop() && r.err == nil {
 		t.Repeating = r.reply.Kind == redis.Nil
 	}
 	return r.reply, r.err

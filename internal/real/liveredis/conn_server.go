@@ -163,7 +163,8 @@ func (c *conn) forwardMessages(cause int) (subscriptions int, err error) {
 }
 
 func (c *conn) forwardReply(r *request, res result, cause int) {
-	if c.running = nil; res.err != nil {
+	c.running = nil
+	if res.err != nil {
 		c.closeServerEnd(r.recvEvent)
 		return
 	}

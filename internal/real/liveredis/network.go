@@ -94,7 +94,8 @@ func (n *network) deliverNext() bool {
 	if p == nil || due.After(time.Now()) {
 		return false
 	}
-	if n.deliveryTime = due; n.releaseTime.After(due) {
+	n.deliveryTime = due
+	if n.releaseTime.After(due) {
 		n.deliveryTime = n.releaseTime
 	}
 	if p.to.Process != nil {
@@ -102,8 +103,11 @@ func (n *network) deliverNext() bool {
 	}
 	if pkt := p.queue.Pop(); !p.closed && p.to.Life != trace.Crashed {
 		pkt.deliver(p.record(trace.Recv, pkt))
-	} else if p.record(trace.Lost, pkt); pkt.onLost != nil {
-		pkt.onLost()
+	} else {
+		p.record(trace.Lost, pkt)
+		if pkt.onLost != nil {
+			pkt.onLost()
+		}
 	}
 	n.maxLateness, n.deliveryTime = max(n.maxLateness, time.Since(n.deliveryTime)), time.Time{}
 	return true
@@ -125,14 +129,16 @@ func (p *pipe) send(cause int, pkt packet) {
 	if pkt.msg != nil {
 		pkt.sendEvent = n.rt.Message(trace.Send, p.from.ID, p.to.ID, cause, *pkt.msg)
 	}
-	if link.Delay += p.delay; p.from != p.to {
+	link.Delay += p.delay
+	if p.from != p.to {
 		link.Delay += n.latency + time.Duration(n.rand.Int64N(int64(n.jitter)+1))
 	}
 	if !n.deliveryTime.IsZero() {
 		// Time spent on scheduling and on observing the server must not make a request time out.
 		link.Delay -= time.Since(n.deliveryTime)
 	}
-	if p.queue.Push(link, pkt); !slices.Contains(n.active, p) {
+	p.queue.Push(link, pkt)
+	if !slices.Contains(n.active, p) {
 		n.active = append(n.active, p)
 	}
 	n.wake()

@@ -50,7 +50,8 @@ func describeStream(master *server, f frame) *trace.Msg {
 		case "REPLCONF":
 			return peerMsg(trace.AskOffset, master.ID)
 		default:
-			if args[0] = name; field(args, 1) != helloChannel {
+			args[0] = name
+			if field(args, 1) != helloChannel {
 				writes = append(writes, strings.Join(args, " "))
 			}
 		}
@@ -73,7 +74,8 @@ func (c *peerConn) describeCommand(command redis.Reply) (m *trace.Msg) {
 			m.Op = trace.Promote
 		}
 	case field(args, 1) == "is-master-down-by-addr": // arguments: host, port, epoch, and the candidate or *
-		if m = peerMsg(trace.AskDown, to.world.nodeAt(field(args, 3))); field(args, 5) != "*" {
+		m = peerMsg(trace.AskDown, to.world.nodeAt(field(args, 3)))
+		if field(args, 5) != "*" {
 			m.Op = trace.AskVote
 			m.Number, _ = strconv.ParseInt(field(args, 4), 10, 64)
 		}
@@ -112,7 +114,8 @@ func (c *peerConn) describeReply(reply redis.Reply) *trace.Msg {
 
 // recordPeerMsg records the effects of a peer's message that has just been written to the server.
 func (s *server) recordPeerMsg(m *trace.Msg, event int) {
-	if s.cause = event; s.sentinel && m.Op != trace.NewMaster {
+	s.cause = event
+	if s.sentinel && m.Op != trace.NewMaster {
 		return // a sentinel reacts later, and then publishes its decision as an event
 	}
 	s.inspect(event, func() error {

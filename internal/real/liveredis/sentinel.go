@@ -43,7 +43,8 @@ func (s *server) recordSentinelEvent(channel string, fields []string) {
 	case trace.Replaces:
 		action.Before = s.role.Of
 	}
-	if s.cause = w.recordWork(s.Node, s.cause, action); action.What == trace.Replaces {
+	s.cause = w.recordWork(s.Node, s.cause, action)
+	if action.What == trace.Replaces {
 		s.setRole(trace.Sentinel, action.About) // the sentinel reports the new master from now on
 	}
 }

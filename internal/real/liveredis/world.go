@@ -97,7 +97,8 @@ func (w *world) startCluster(ctx context.Context) (err error) {
 		return err
 	}
 	for _, s := range w.servers {
-		if s.addr = w.cluster.Addr(s.Index); s.proxy != nil {
+		s.addr = w.cluster.Addr(s.Index)
+		if s.proxy != nil {
 			w.rt.Goroutines.Go(s.acceptPeers)
 		}
 	}
@@ -176,7 +177,8 @@ func (w *world) Close() error {
 			c.closeSockets()
 		}
 		for _, s := range w.servers {
-			if s.detach(); s.proxy != nil {
+			s.detach()
+			if s.proxy != nil {
 				s.proxy.Close()
 			}
 		}

@@ -98,7 +98,8 @@ func ReadSnapshot(in *bufio.Reader) ([]byte, error) {
 func Strings(array redis.Reply) []string {
 	elems := make([]string, len(array.Items))
 	for i, item := range array.Items {
-		if elems[i] = item.Text; item.Kind == redis.Integer {
+		elems[i] = item.Text
+		if item.Kind == redis.Integer {
 			elems[i] = strconv.FormatInt(item.Int, 10)
 		}
 	}

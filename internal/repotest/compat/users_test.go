@@ -50,7 +50,8 @@ func TestUserFiles(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := recordFile(t, filepath.Join(usersDir, name))
 			got := stableFields(t, r)
-			if latest.check(t, name, got); r.Plan.Recipe.On != lock.Database {
+			latest.check(t, name, got)
+			if r.Plan.Recipe.On != lock.Database {
 				first.check(t, name, got)
 			}
 			same := func(key string) bool { return reflect.DeepEqual(first[name][key], got[key]) }

@@ -33,7 +33,8 @@ func TestTeachingGuidesListEveryExercise(t *testing.T) {
 		_, section, _ := strings.Cut(string(guide), "\n## "+heading+"\n")
 		section, _, _ = strings.Cut(section, "\n## ")
 		got := slices.DeleteFunc(scenarios.Names(), func(name string) bool { return !strings.Contains(section, "`"+name+"`") })
-		if slices.Sort(got); !slices.Equal(got, want) {
+		slices.Sort(got)
+		if !slices.Equal(got, want) {
 			t.Errorf("docs/%s lists the exercises %v, want %v", file, got, want)
 		}
 	}

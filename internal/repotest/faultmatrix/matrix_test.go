@@ -51,7 +51,8 @@ func (p *probe) record(start, end time.Time, err error) {
 	if !p.last.IsZero() {
 		p.seen.skew = max(p.seen.skew, end.Sub(p.last))
 	}
-	if p.last = end; err != nil {
+	p.last = end
+	if err != nil {
 		p.seen.failures++
 		p.seen.sessionEnded = p.seen.sessionEnded || err == errSessionEnded
 		return
@@ -152,7 +153,8 @@ func (r *run) awaitEffect(kind fault.Kind, op fault.Capability) {
 	case fault.Kill, fault.Suspend, fault.Block:
 		quiet := 0
 		r.await("an outage", func(o observations) bool {
-			if quiet++; o.replies > 0 {
+			quiet++
+			if o.replies > 0 {
 				quiet = 0
 			}
 			return quiet == quietPolls
@@ -194,7 +196,8 @@ func (r *run) awaitReply() {
 func (r *run) await(what string, done func(observations) bool) {
 	r.t.Helper()
 	for range maxPolls {
-		if r.advance(pollInterval); done(r.probe.take()) {
+		r.advance(pollInterval)
+		if done(r.probe.take()) {
 			return
 		}
 	}

@@ -119,7 +119,8 @@ func (a *contentAnalysis) statement(s syntax.Stmt, def *syntax.DefStmt) {
 		c := a.eval(s.RHS)
 		if s.Op != syntax.EQ {
 			old := a.eval(s.LHS)
-			if c = a.binary(s.Op-syntax.PLUS_EQ+syntax.PLUS, old, c); old&mutable != 0 {
+			c = a.binary(s.Op-syntax.PLUS_EQ+syntax.PLUS, old, c)
+			if old&mutable != 0 {
 				a.store(heap, c)
 			}
 		}
@@ -159,7 +160,8 @@ func (a *contentAnalysis) assign(lhs syntax.Expr, c Contents) {
 			a.eval(t.X)
 			a.store(fieldSlot(t.Name.Name), c)
 		case *syntax.IndexExpr:
-			if a.store(heap, c); a.eval(t)&dict != 0 {
+			a.store(heap, c)
+			if a.eval(t)&dict != 0 {
 				a.store(heap, a.eval(t.Y))
 			}
 		}

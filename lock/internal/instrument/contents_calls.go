@@ -153,7 +153,8 @@ func (a *contentAnalysis) request(name string, args []syntax.Expr, values []Cont
 		case keyword == "version" || keyword == "" && hasVersion && i == versionAt:
 			a.combine(c | Version)
 		case keyword == "name" || keyword == "path" || keyword == "" && i == 0:
-			if a.combine(c | a.slots[znodeNames]); name == "create" || name == "ensure_path" {
+			a.combine(c | a.slots[znodeNames])
+			if name == "create" || name == "ensure_path" {
 				a.store(znodeNames, c)
 			}
 		case keyword == "ttl":
@@ -188,7 +189,8 @@ func (a *contentAnalysis) method(name string, receiver, args Contents) Contents 
 	case "isdigit", "isalpha", "isalnum", "clear":
 		return 0
 	case "append", "extend", "insert":
-		if a.store(heap, args); name == "insert" {
+		a.store(heap, args)
+		if name == "insert" {
 			a.use(args)
 		}
 		return 0

@@ -82,7 +82,8 @@ func nesting(b byte) int {
 func (c code) partner(i int) int {
 	step := nesting(c.mask[i])
 	for depth := 0; i >= 0 && i < len(c.mask); i += step {
-		if depth += nesting(c.mask[i]); depth == 0 {
+		depth += nesting(c.mask[i])
+		if depth == 0 {
 			return i
 		}
 	}
@@ -93,7 +94,8 @@ func (c code) partner(i int) int {
 func (c code) enclosing(i int) int {
 	for depth := 0; i > 0; {
 		i--
-		if depth += nesting(c.mask[i]); depth > 0 {
+		depth += nesting(c.mask[i])
+		if depth > 0 {
 			return i
 		}
 	}
@@ -104,7 +106,8 @@ func (c code) enclosing(i int) int {
 func (c code) outline() string {
 	mask, depth := []byte(c.mask), 0
 	for i, b := range mask {
-		if depth += nesting(b); depth > 1 || depth == 1 && nesting(b) != 1 {
+		depth += nesting(b)
+		if depth > 1 || depth == 1 && nesting(b) != 1 {
 			mask[i] = filler
 		}
 	}

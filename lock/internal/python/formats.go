@@ -37,7 +37,8 @@ func rewritePercent(m match) bool {
 		if field == "%%" {
 			return field
 		}
-		if n++; len(field) == len("%d") || n > len(args) {
+		n++
+		if len(field) == len("%d") || n > len(args) {
 			return field
 		}
 		args[n-1] = withSpec(args[n-1], field[1:])

@@ -97,7 +97,8 @@ func rewriteRaise(m match) bool {
 	if name == "" {
 		return m.giveUp(m.text[:m.groups[2]] + "pass")
 	}
-	if m.end++; strings.HasPrefix(m.mask[m.end-1:], "(") {
+	m.end++
+	if strings.HasPrefix(m.mask[m.end-1:], "(") {
 		if args, _, _ := m.arguments(); args.items() != nil {
 			why = args.items()[0]
 		}

@@ -23,7 +23,8 @@ func Beats(t *trace.Trace) ([]int, *Retries) {
 		if first, found := f.earlierStart(e, c); found {
 			f.insert(first, c)
 		}
-		if f.prev = *e; e.Kind == trace.Send && e.Msg.Class == trace.Request {
+		f.prev = *e
+		if e.Kind == trace.Send && e.Msg.Class == trace.Request {
 			f.lastRequest[e.Node] = e.N
 		}
 	}

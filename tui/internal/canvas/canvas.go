@@ -119,7 +119,8 @@ func (c *Canvas) Lines() []string {
 			}
 			run.WriteString(cell.Text)
 		}
-		if lines[y] = line.String() + c.Look.Paint(role, run.String()); c.needsFit {
+		lines[y] = line.String() + c.Look.Paint(role, run.String())
+		if c.needsFit {
 			lines[y] = c.Look.Fit(lines[y], c.width)
 		}
 	}

@@ -62,7 +62,10 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 func (m *Model) interrupt() {
 	if !m.running() {
 		m.setLine("")
-	} else if m.queue = nil; m.cancel != nil && !m.polling {
+		return
+	}
+	m.queue = nil
+	if m.cancel != nil && !m.polling {
 		m.cancel()
 	}
 }

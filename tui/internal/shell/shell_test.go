@@ -89,10 +89,12 @@ func TestPrompt(t *testing.T) {
 	d.paste("[zk: localhost:2181(CONNECTED) 0] create /a\r\n\r\ncreate /a/b\rget /").expect("Created /a/b", "> get /│")
 	d.press("ctrl+c", "help", "enter").expect("-Created /a/b").press("pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup").expect("Type zkCli commands")
 	d.paste("get /\x1b[2J" + strings.Repeat("x", 100_000) + "\n").expect("longer than 4096")
-	if d.press("link", "enter"); len(d.sent) != 1 || !scenarios.IsLink(string(d.sent[0].(player.Link))) {
+	d.press("link", "enter")
+	if len(d.sent) != 1 || !scenarios.IsLink(string(d.sent[0].(player.Link))) {
 		t.Fatalf("link sent %v", d.sent)
 	}
-	if d.press("esc").expect("Esc again").press("esc"); len(d.sent) != 2 || d.sent[1] != (Quit{}) {
+	d.press("esc").expect("Esc again").press("esc")
+	if len(d.sent) != 2 || d.sent[1] != (Quit{}) {
 		t.Errorf("Esc sent %v", d.sent[1:])
 	}
 }
@@ -104,10 +106,12 @@ func TestTopologyFollowsSession(t *testing.T) {
 		t.Errorf("clients %v and edges %v, want c1 as the owner and c3 as a watcher", s.Clients, s.Edges)
 	}
 	d.paste("create -e -s /a-long-name-\nc3: stat -w /a-long-name-0000000001\n").expect("━ c1  ◁┄ c3").paste("undo\nundo\n")
-	if d.paste("expire c1\n").expect("[c3] WATCHER::"); !d.scene.Clients[1].Notified {
+	d.paste("expire c1\n").expect("[c3] WATCHER::")
+	if !d.scene.Clients[1].Notified {
 		t.Error("c3 is not shown as notified")
 	}
-	if d.paste("undo\nundo\n"); len(d.scene.Clients) != 1 || len(d.scene.Edges) != 1 {
+	d.paste("undo\nundo\n")
+	if len(d.scene.Clients) != 1 || len(d.scene.Edges) != 1 {
 		t.Errorf("after undo: clients %v and edges %v", d.scene.Clients, d.scene.Edges)
 	}
 }

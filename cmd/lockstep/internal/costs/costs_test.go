@@ -30,7 +30,8 @@ func TestMeasureSkipsSizes(t *testing.T) {
 				if ran[key{name, n}] {
 					t.Errorf("%s ran twice with n=%d", name, n)
 				}
-				if ran[key{name, n}] = true; n > tt.limits[name] {
+				ran[key{name, n}] = true
+				if n > tt.limits[name] {
 					return Cost{}, errTooLarge
 				}
 				return Cost{Requests: map[string]int{"a": n * n, "b": 5*n + 1}[name]}, nil

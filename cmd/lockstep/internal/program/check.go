@@ -200,7 +200,8 @@ func (ch *checker) runAll(ctx, hostCtx context.Context, n int, more func(i int) 
 	defer wg.Wait()
 	slots := make(chan struct{}, ch.overlap())
 	for i := range n {
-		if slots <- struct{}{}; ctx.Err() != nil || !more(i) {
+		slots <- struct{}{}
+		if ctx.Err() != nil || !more(i) {
 			return
 		}
 		if ch.hostRuns >= runsPerHost || ch.isolation == newProcesses {
@@ -243,7 +244,8 @@ func (ch *checker) search(hostCtx context.Context, out *Outcome) (suspect *run) 
 		r := ch.execute(ctx, h, ch.searchPace(), nil, ch.newStrategy(i))
 		mu.Lock()
 		defer mu.Unlock()
-		if out.add(&r.result); r.violation != nil && suspect == nil {
+		out.add(&r.result)
+		if r.violation != nil && suspect == nil {
 			suspect = r
 			stop()
 		}

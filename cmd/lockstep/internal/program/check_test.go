@@ -266,7 +266,8 @@ func TestOptions(t *testing.T) {
 			o := options(lock, variant)
 			o.Budget, o.Runs = new(check.Budget), 12
 			out := mustCheck(t, o)
-			if expect(t, out, "", ""); out.Report().Rounds != 1 {
+			expect(t, out, "", "")
+			if out.Report().Rounds != 1 {
 				t.Errorf("checked %d rounds, want 1", out.Report().Rounds)
 			}
 		})
@@ -276,7 +277,8 @@ func TestOptions(t *testing.T) {
 		o := options(lock, "closes-one")
 		o.Listen, o.Budget, o.Runs = "127.0.0.1:0", &check.Budget{check.Crash: 1}, 12
 		out := mustCheck(t, o)
-		if expect(t, out, "", ""); out.layout.linksInOpen != 2 {
+		expect(t, out, "", "")
+		if out.layout.linksInOpen != 2 {
 			t.Errorf("attributed %d connections to each client, want 2", out.layout.linksInOpen)
 		}
 	})
@@ -297,7 +299,8 @@ func TestOptions(t *testing.T) {
 		o := options(lock, "late-wait")
 		o.Budget, o.Runs, o.Patience = new(check.Budget), 12, 2*time.Second
 		out := mustCheck(t, o)
-		if expect(t, out, progress, "queue"); len(out.rejected) > 0 {
+		expect(t, out, progress, "queue")
+		if len(out.rejected) > 0 {
 			t.Errorf("%d violations did not recur", len(out.rejected))
 		}
 	})
@@ -318,7 +321,8 @@ func TestOptions(t *testing.T) {
 			o := options(lock, c.variant)
 			o.Schedule, o.Patience = mustParse(t, c.schedule), 2*time.Second
 			out := mustCheck(t, o)
-			if expect(t, out, progress, c.lesson); out.Finding != nil && !strings.Contains(fmt.Sprint(out.Finding.Explanation()), c.cause) {
+			expect(t, out, progress, c.lesson)
+			if out.Finding != nil && !strings.Contains(fmt.Sprint(out.Finding.Explanation()), c.cause) {
 				t.Errorf("the explanation lacks %q", c.cause)
 			}
 		})

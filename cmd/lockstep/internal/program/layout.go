@@ -121,7 +121,8 @@ func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
 			l.claims[claimKey(path)] = true
 		}
 		if len(l.claims) == 0 || l.claims[claimKey(path)] {
-			if l.lock = path; zk.SequenceNumber(path) != "" {
+			l.lock = path
+			if zk.SequenceNumber(path) != "" {
 				l.lock = zk.Parent(path)
 			}
 		}

@@ -142,7 +142,8 @@ func (out *Outcome) bounds() string {
 				counts = append(counts, checkText.For("zookeeper").N("fault."+check.Fault(f).String(), n))
 			}
 		}
-		if faults = checkText.T("bounds.no-faults"); counts != nil {
+		faults = checkText.T("bounds.no-faults")
+		if counts != nil {
 			faults = checkText.T("bounds.faults", "faults", i18n.List(counts))
 		}
 	}

@@ -118,7 +118,8 @@ func (p *process) read(pipe *os.File, hasAnswers bool) {
 	for {
 		line, err := in.ReadString('\n')
 		var answers []answer
-		if line = strings.TrimRight(line, "\r\n"); hasAnswers {
+		line = strings.TrimRight(line, "\r\n")
+		if hasAnswers {
 			answers, line = parseLine(line)
 		}
 		if line != "" {
@@ -148,7 +149,8 @@ func (m meteredReader) Read(b []byte) (int, error) {
 	n, err := m.r.Read(b)
 	m.p.mu.Lock()
 	defer m.p.mu.Unlock()
-	if m.p.credit -= n; m.p.credit < 0 {
+	m.p.credit -= n
+	if m.p.credit < 0 {
 		return 0, errFlood
 	}
 	return n, err
@@ -181,7 +183,8 @@ func (p *process) dispatch(a answer) {
 func (p *process) subscribe(id string, onAnswer func(answer), onOutput func(string)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.handlers[id], p.onOutput = onAnswer, onOutput; onAnswer == nil {
+	p.handlers[id], p.onOutput = onAnswer, onOutput
+	if onAnswer == nil {
 		delete(p.handlers, id)
 	}
 }

@@ -166,7 +166,8 @@ func describeBlocked(c *client) string {
 
 // reportStall explains why a run cannot finish.
 func (r *run) reportStall() {
-	if r.checkTheft(); r.over() {
+	r.checkTheft()
+	if r.over() {
 		return
 	}
 	claims, busy := r.claims(), r.filter((*client).busy)

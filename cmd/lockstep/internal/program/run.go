@@ -58,7 +58,8 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 		r.replay(st)
 	}
 	for i, rounds := range s.rounds {
-		if r.replay(step{client: i, action: open}); !r.over() {
+		r.replay(step{client: i, action: open})
+		if !r.over() {
 			r.clients[i].rounds, r.clients[i].retries = rounds, r.Again
 		}
 	}
@@ -244,7 +245,8 @@ func (r *run) open() {
 	c.process.subscribe(c.id, func(a answer) { r.post(func() { r.handleAnswer(c, a) }) }, onOutput)
 	c.process.call(c.id, "open "+port.address())
 	r.resetStall()
-	if r.wait(func() bool { return !c.busy() || r.stalled() }); c.busy() && !r.over() {
+	r.wait(func() bool { return !c.busy() || r.stalled() })
+	if c.busy() && !r.over() {
 		r.reportStall()
 	}
 	// Libraries connect in the background. On a shared port, only the order of connections shows whose they are.

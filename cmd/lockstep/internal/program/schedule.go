@@ -54,7 +54,8 @@ type Schedule []step
 func (s Schedule) String() string {
 	words := make([]string, len(s))
 	for i, st := range s {
-		if words[i] = fmt.Sprintf("%d%c", st.client+1, st.action); st.op != trace.NoOp {
+		words[i] = fmt.Sprintf("%d%c", st.client+1, st.action)
+		if st.op != trace.NoOp {
 			words[i] += st.op.String()
 		}
 	}
@@ -150,7 +151,8 @@ func (s Schedule) simplifications() (all []Schedule) {
 		}
 		if this.action.isFault() {
 			plain := slices.Clone(s)
-			if plain[at] = (step{client: this.client, action: serve}); this.action == try {
+			plain[at] = (step{client: this.client, action: serve})
+			if this.action == try {
 				plain[at].action = acquire
 			}
 			all = append(all, plain, s[:at+1])

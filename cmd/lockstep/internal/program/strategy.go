@@ -97,7 +97,8 @@ func (s *strategy) advance(r *run) {
 	case st.action == serve && s.lateReplies && c.next().Watch:
 		st.action = serveLate
 	}
-	if r.apply(st); r.stall.trace != nil { // slow down a client that spins
+	r.apply(st)
+	if r.stall.trace != nil { // slow down a client that spins
 		start := r.host.now()
 		r.wait(func() bool { return r.host.now() > start })
 	}

@@ -90,7 +90,8 @@ func (r *run) settle() {
 }
 
 func (r *run) stopWaiting(c *client) {
-	if c.waitsOn = ""; r.state().Procs[c.node].Waiting {
+	c.waitsOn = ""
+	if r.state().Procs[c.node].Waiting {
 		r.server.Trace().SetWaiting(c.node, false, "")
 	}
 }
@@ -161,7 +162,8 @@ func (r *run) countStep(st step) {
 		return
 	}
 	c := r.clients[st.client]
-	if c.repeats++; c.repeats > 2*minRepeats && r.stall.trace == nil {
+	c.repeats++
+	if c.repeats > 2*minRepeats && r.stall.trace == nil {
 		r.stall.trace, r.stall.steps = r.server.Trace().Clone(), len(r.steps)-1
 	}
 }
