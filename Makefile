@@ -59,7 +59,7 @@ picture:
 
 # compat runs only the tests that guard what has been released.
 compat:
-	go test ./internal/repotest/compat ./cmd/lockstep -run 'Released|Legacy'
+	go test ./internal/repotest/compat ./cmd/lockstep ./cmd/lockstep/internal/program -run 'Released|Legacy'
 
 # race runs the packages that share state between goroutines under the race detector.
 # It skips their slowest tests. race-build only fills the build cache.

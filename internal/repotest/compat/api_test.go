@@ -28,6 +28,9 @@ const module = "lockstep"
 // rewordedConstant matches apidiff's message for a string constant whose old value is prose.
 var rewordedConstant = regexp.MustCompile(`value changed from "[^"]* .* to "`)
 
+// listedName matches a line of newNamesFile that is not a comment.
+var listedName = regexp.MustCompile(`(?m)^[^#\n].*\n?`)
+
 func TestReleasedAPI(t *testing.T) {
 	all := must(packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedFiles | packages.NeedTypes, Dir: "../../.."}, "./..."))(t)
 	if packages.PrintErrors(all) > 0 {
@@ -39,7 +42,11 @@ func TestReleasedAPI(t *testing.T) {
 			current.Packages = append(current.Packages, p.Types)
 		}
 	}
-	for _, message := range incompatibleChanges(readAPI(t), current) {
+	released, newNames := readAPI(t), string(must(os.ReadFile(newNamesFile))(t))
+	for _, message := range incompatibleChanges(released, current) {
+		t.Error(message)
+	}
+	for _, message := range nameProblems(released, current, newNames) {
 		t.Error(message)
 	}
 
@@ -52,7 +59,8 @@ func TestReleasedAPI(t *testing.T) {
 		}
 	}
 	if *release && !t.Failed() {
-		writeAPI(t, current)
+		writeAPI(t, resolveAliases(released, current)) // apidiff keeps comparing the members of moved types
+		writeFile(t, newNamesFile, []byte(listedName.ReplaceAllString(newNames, "")))
 		writeFile(t, keysFile, []byte(strings.Join(slices.Sorted(maps.Keys(keys)), "\n")+"\n"))
 	}
 }

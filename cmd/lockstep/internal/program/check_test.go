@@ -25,11 +25,17 @@ var all = flag.Bool("all", false, "check every variant in every language, with t
 // testdata replace the example. It returns the command, without the name of the Java class or Python file.
 func build(t testing.TB, language string, subjects bool) (command []string, dir string) {
 	t.Helper()
-	dir = t.TempDir()
 	s, err := NewScaffold(language)
 	if err != nil {
 		t.Fatal(err)
 	}
+	return buildFiles(t, language, s.Files, subjects)
+}
+
+// buildFiles is like build, but takes the files of the scaffold.
+func buildFiles(t testing.TB, language string, files map[string]string, subjects bool) (command []string, dir string) {
+	t.Helper()
+	dir = t.TempDir()
 	var sources []string
 	write := func(name, text string) {
 		path := filepath.Join(dir, filepath.Base(name))
@@ -38,7 +44,7 @@ func build(t testing.TB, language string, subjects bool) (command []string, dir 
 		}
 		sources = append(sources, path)
 	}
-	for name, text := range s.Files {
+	for name, text := range files {
 		if !subjects || strings.HasPrefix(strings.ToLower(filepath.Base(name)), "lockstep.") {
 			write(name, text)
 		}

@@ -1,0 +1,76 @@
+package program
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"lockstep/trace"
+)
+
+// releasedScaffold returns the files that "lockstep new --for" wrote in the release. Users keep them, so never edit them.
+func releasedScaffold(t *testing.T, language string) map[string]string {
+	names, _ := filepath.Glob("testdata/2f46741b/" + language + "/*")
+	files := map[string]string{}
+	for _, name := range names {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files[name] = string(text)
+	}
+	return files
+}
+
+func TestReleasedAdapters(t *testing.T) {
+	t.Parallel()
+	for _, language := range Languages {
+		t.Run(language, func(t *testing.T) {
+			t.Parallel()
+			command, dir := buildFiles(t, language, releasedScaffold(t, language), false)
+			args := map[string][]string{"java": {"LockCheck"}, "python": {filepath.Join(dir, "lock_check.py")}}[language]
+			o := options(append(command, args...)...)
+			o.Schedule = mustParse(t, "1o,2o,1a,1s,1s,1s,1s,1s,1s,2t,2w,2a,1r") // uses every call of the protocol
+			if out := mustCheck(t, o); out.Finding != nil || out.clean != numReplays {
+				t.Errorf("got the verdict %q after %d clean runs", out.Verdict(), out.clean)
+			}
+		})
+	}
+}
+
+// The release printed these schedules for the locks in testdata/go.
+func TestReleasedSchedules(t *testing.T) {
+	t.Parallel()
+	command, _ := buildFiles(t, "go", releasedScaffold(t, "go"), true)
+	for _, c := range []struct {
+		variant, schedule string
+		violates          property
+	}{
+		{"no-recheck", "1o,2o,3o,3a,3s,2a,1a,2s,3s,2s,2s,1s,1s,1s,2C,1d", exclusion},
+		{"no-recheck", "1o,2o,3o,2a,2s,2s,1a,3a,1s,3s,1s,1s,3s,3s,1E,3d", exclusion},
+		{"single-retry", "1o,2o,3o,3a,2a,2s,3s,2r,2Rdelete,3s,3s,1a,1s,1s,2s,2s,1d,1s", exclusion},
+		{"single-error", "1o,2o,2a,1a,2s,2r,2s,1s", noErrors},
+		{"timeout-leak", "1o,2o,2t,1a,1s,2s,2s,2s,2w,1s,1r,1s,2d", cleanup},
+		{"library", "1o,1a,1s,1s,1s,1s,1Qget_children,1s", cleanup},
+	} {
+		t.Run(c.variant, func(t *testing.T) {
+			t.Parallel()
+			o := options(command[0], c.variant)
+			o.Schedule, o.Patience = mustParse(t, c.schedule), 2*time.Second
+			expect(t, mustCheck(t, o), c.violates, "")
+		})
+	}
+}
+
+func TestReleasedScheduleLetters(t *testing.T) {
+	want := Schedule{
+		{0, open, trace.NoOp}, {1, open, trace.NoOp}, {0, acquire, trace.NoOp}, {1, try, trace.NoOp}, {1, awaitTimeout, trace.NoOp},
+		{0, serve, trace.NoOp}, {0, serveLate, trace.NoOp}, {0, deliver, trace.NoOp}, {0, release, trace.NoOp},
+		{0, loseRequest, trace.Delete}, {1, loseReply, trace.Create}, {0, disconnect, trace.NoOp}, {0, expire, trace.NoOp}, {1, crash, trace.NoOp},
+	}
+	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C"); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

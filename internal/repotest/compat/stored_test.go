@@ -1,0 +1,304 @@
+package compat
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/check"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/tui/progress"
+)
+
+// storedDir holds what users of the latest release can have stored.
+const storedDir = "testdata/2f46741b/"
+
+// checkTable checks a file in which each line has an input, a tab, and what the release made of that input. With
+// -release, it adds the inputs that more returns.
+func checkTable(t *testing.T, name string, more func() []string, describe func(t *testing.T, input string) string) {
+	file := storedDir + name
+	text, number, known := string(must(os.ReadFile(file))(t)), 0, map[string]bool{}
+	for line := range strings.Lines(text) {
+		input, want, _ := strings.Cut(strings.TrimSpace(line), "\t")
+		known[input] = true
+		number++
+		t.Run(fmt.Sprint(number), func(t *testing.T) {
+			if got := describe(t, input); got != want {
+				t.Errorf("%s:%d: %s\n     got %s\nreleased %s", file, number, input, got, want)
+			}
+		})
+	}
+	if !*release {
+		if number == 0 {
+			t.Errorf("%s is empty", file)
+		}
+		return
+	}
+	for _, input := range more() {
+		if !known[input] {
+			known[input] = true
+			text += input + "\t" + describe(t, input) + "\n"
+		}
+	}
+	writeFile(t, file, []byte(text))
+}
+
+func digest(v any) string { return fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, v))) }
+
+// describeEvents identifies a run by who did what and when. It ignores prose, which may be reworded.
+func describeEvents(tr *trace.Trace) string {
+	var events []string
+	for c, n := tr.Cursor(), 0; n < tr.Len(); n++ {
+		e := c.At(n)
+		events = append(events, fmt.Sprintln(int64(e.At), e.Kind, e.Node, e.Peer, e.Fault, e.By, e.Msg.Class, e.Msg.Op, e.Msg.Path, e.Msg.Err != ""))
+	}
+	return fmt.Sprintf("events=%d/%s", len(events), digest(events))
+}
+
+// describeRun identifies a run and its division into steps.
+func describeRun(r *scenarios.Recording) string {
+	var ends []int
+	for _, s := range r.Stops() {
+		ends = append(ends, s.N)
+	}
+	return fmt.Sprintf("%s steps=%d/%s acquired=%s", describeEvents(r.Trace), len(ends), digest(ends), strings.Join(r.Result.Acquired, ","))
+}
+
+func openLink(t *testing.T, link string) (*scenarios.Recording, int) {
+	t.Helper()
+	r, step, err := scenarios.OpenLink(t.Context(), link, nil)
+	if err != nil {
+		t.Fatalf("%s: %v", link, err)
+	}
+	return r, step
+}
+
+func TestReleasedLinksOpenSameStep(t *testing.T) {
+	t.Parallel()
+	checkTable(t, "links.tsv", func() []string { return drawLinks(t) }, func(t *testing.T, link string) string {
+		r, step := openLink(t, link)
+		return fmt.Sprintf("step=%d %s", step, describeRun(r))
+	})
+}
+
+// drawLinks returns links to every lesson: unchanged, with each parameter changed, and after a learner's moves or
+// edit. The last links contain users' own scenarios.
+func drawLinks(t *testing.T) (links []string) {
+	for i, name := range scenarios.Names() {
+		rng := rand.New(rand.NewPCG(1, uint64(i)))
+		add := func(r *scenarios.Recording) {
+			link := must(r.Link(rng.IntN(len(r.Stops()))))(t)
+			if rng.IntN(2) == 0 {
+				link, _, _ = strings.Cut(link, ",step=") // opens at the last move
+			}
+			links = append(links, link)
+		}
+		base, _ := openLink(t, "lesson="+name)
+		variants := append(paramVariants(t, base.Plan.Scenario), base)
+		for _, r := range variants {
+			add(r)
+		}
+		for _, m := range drawFaults(t, rng, base) {
+			add(must(base.Branch(t.Context(), m, nil))(t))
+		}
+		for range 2 {
+			r := variants[rng.IntN(len(variants))]
+			for range 2 + rng.IntN(2) {
+				r = drawBranch(t, rng, r)
+			}
+			add(r)
+		}
+		if solution := base.Plan.Repair(); solution != nil && i%4 == 0 { // these links are long
+			edited, _, err := base.WithPlan(t.Context(), must(base.Plan.WithScript("mine.star", solution.Inlined()))(t), nil)
+			add(must(edited, err)(t))
+		}
+		links = append(links, "#lesson="+name+",seed=7,step=2")
+	}
+	rng := rand.New(rand.NewPCG(2, 1))
+	for _, file := range must(filepath.Glob(usersDir + "/*.yaml"))(t) {
+		links = append(links, must(drawBranch(t, rng, recordFile(t, file)).Link(2))(t))
+	}
+	return links
+}
+
+// paramVariants runs a lesson with each listed value or bound of a parameter, other than the default.
+func paramVariants(t *testing.T, s *scenarios.Scenario) (runs []*scenarios.Recording) {
+	for _, p := range s.Params {
+		values := p.Choices()
+		if p.Name == "n" {
+			p.Max = min(p.Max.(int), 8)
+		}
+		if len(values) == 0 && p.Min != nil && p.Max != nil {
+			values = []string{fmt.Sprint(p.Min), fmt.Sprint(p.Max)}
+		}
+		for _, v := range values {
+			plan, err := s.Bind(map[string]string{p.Name: v}) // a value can conflict with another default
+			if err == nil && v != fmt.Sprint(p.Default) {
+				runs = append(runs, must(scenarios.Record(t.Context(), plan, 0, nil, nil))(t))
+			}
+		}
+	}
+	return runs
+}
+
+// drawFaults returns one move for each kind of fault that the menu offers at any step of r.
+func drawFaults(t *testing.T, rng *rand.Rand, r *scenarios.Recording) (moves []scenarios.Move) {
+	offered := map[fault.Kind][]scenarios.Move{}
+	for _, stop := range r.Stops() {
+		for _, o := range must(r.OptionsAt(t.Context(), stop.N))(t).Faults() {
+			offered[o.Move.Fault.Kind] = append(offered[o.Move.Fault.Kind], o.Move)
+		}
+	}
+	for _, kind := range slices.Sorted(maps.Keys(offered)) {
+		moves = append(moves, offered[kind][rng.IntN(len(offered[kind]))])
+	}
+	return moves
+}
+
+// drawBranch adds a fault or a reordering after the last move of r.
+func drawBranch(t *testing.T, rng *rand.Rand, r *scenarios.Recording) *scenarios.Recording {
+	stops := r.Stops()
+	if len(r.Moves) > 0 {
+		stops = stops[r.StopOf(r.Moves[len(r.Moves)-1].At):]
+	}
+	options := must(r.OptionsAt(t.Context(), stops[rng.IntN(len(stops))].N))(t)
+	offered := options.Faults()
+	if len(options.Picks) > 0 && rng.IntN(4) == 0 {
+		offered = options.Picks
+	}
+	if len(offered) == 0 {
+		return r
+	}
+	return must(r.Branch(t.Context(), offered[rng.IntN(len(offered))].Move, nil))(t)
+}
+
+// The archive has a trace of each lesson after a learner's moves, and of each shell session.
+func TestReleasedTracesKeepSteps(t *testing.T) {
+	t.Parallel()
+	z := openArchive(t, "2f46741b/traces")
+	checkTable(t, "traces.tsv", func() []string { return must(fs.Glob(z, "*.trace"))(t) }, func(t *testing.T, name string) string {
+		r := must(scenarios.OpenTrace(must(z.Open(name))(t)))(t)
+		if r.IsShell() {
+			return describeSession(t, r)
+		}
+		must(r.OptionsAt(t.Context(), r.Trace.Len()))(t) // replays the run, as a branch does
+		return describeRun(r)
+	})
+}
+
+// describeSession continues a saved session in a new shell, and identifies its run and the output of zkCli.
+func describeSession(t *testing.T, r *scenarios.Recording) string {
+	shell := must(scenarios.NewShell(t.Context()))(t)
+	defer shell.Close()
+	if err := shell.Load(t.Context(), r); err != nil {
+		t.Fatal(err)
+	}
+	var output []string
+	for _, entry := range shell.Entries() {
+		for _, line := range entry.Lines {
+			if line.Kind == scenarios.ShellOutput {
+				output = append(output, line.Client+": "+line.String())
+			}
+		}
+	}
+	return fmt.Sprintf("%s continued: %s output=%d/%s", describeRun(r), describeEvents(shell.Trace()), len(output), digest(output))
+}
+
+func TestReleasedShellLinks(t *testing.T) {
+	t.Parallel()
+	typeSessions := func() (links []string) {
+		for _, file := range must(filepath.Glob(storedDir + "sessions/*.txt"))(t) {
+			shell := must(scenarios.NewShell(t.Context()))(t)
+			for line := range strings.Lines(string(must(os.ReadFile(file))(t))) {
+				must(shell.Execute(t.Context(), strings.TrimSpace(line)))(t)
+			}
+			links = append(links, must(must(shell.Recording(t.Context()))(t).Link(2))(t))
+			shell.Close()
+		}
+		return links
+	}
+	checkTable(t, "shell-links.tsv", typeSessions, func(t *testing.T, link string) string {
+		r, step := openLink(t, link)
+		return fmt.Sprintf("step=%d %s", step, describeSession(t, r))
+	})
+}
+
+// A task file must load, and each command of its solution must complete the same steps.
+func TestReleasedTaskFiles(t *testing.T) {
+	t.Parallel()
+	dir := os.DirFS(storedDir)
+	checkTable(t, "tasks.tsv", func() []string { return must(fs.Glob(dir, "tasks/*.yaml"))(t) }, func(t *testing.T, name string) string {
+		task := must(scenarios.FindTask(t.Context(), storedDir+name))(t)
+		shell := must(scenarios.NewTaskShell(t.Context(), task))(t)
+		defer shell.Close()
+		var steps []int
+		for _, command := range task.Solution {
+			must(shell.Execute(t.Context(), command))(t)
+			steps = append(steps, shell.Progress().Steps)
+		}
+		return fmt.Sprintf("par=%d solved=%v steps=%v %s", task.Par, shell.Progress().Solved, steps, describeEvents(shell.Trace()))
+	})
+}
+
+func TestReleasedChallengeLinks(t *testing.T) {
+	t.Parallel()
+	games := map[string]*check.Game{}
+	play := func(t *testing.T, link string) *check.Position {
+		c, moves, err := scenarios.OpenChallenge(link)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if games[c.Name] == nil {
+			games[c.Name] = must(check.NewGame(t.Context(), c))(t)
+		}
+		return must(games[c.Name].Play(t.Context(), moves))(t)
+	}
+	// The first game of each challenge follows the hints to a win. The others make random moves.
+	playGames := func() (links []string) {
+		rng := rand.New(rand.NewPCG(1, 1))
+		for _, name := range scenarios.ChallengeNames() {
+			c := must(scenarios.FindChallenge(name))(t)
+			for _, length := range []int{100, 3, 6, 9} {
+				var moves []string
+				for p := play(t, name); len(p.Choices) > 0 && len(moves) < length; p = play(t, c.Link("", moves)) {
+					move := p.Best
+					if length < 100 {
+						move = p.Choices[rng.IntN(len(p.Choices))].ID
+					}
+					moves = append(moves, move)
+				}
+				links = append(links, c.Link("https://example.org/locks", moves))
+			}
+		}
+		return links
+	}
+	checkTable(t, "challenge-links.tsv", playGames, func(t *testing.T, link string) string {
+		p := play(t, link)
+		return fmt.Sprintf("moves=%d outlook=%s %s", len(p.Moves), p.Outlook, describeEvents(p.Trace))
+	})
+}
+
+func TestReleasedProgressOfActivities(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "progress.json")
+	writeFile(t, file, must(os.ReadFile(storedDir+"progress.json"))(t))
+	s := progress.Open(file)
+	for key, want := range map[string]progress.State{
+		"crash-persistent":              progress.Solved,
+		scenarios.SandboxKey:            progress.Opened,
+		scenarios.TaskKey("tree"):       progress.Done,
+		scenarios.ChallengeKey("queue"): progress.Solved,
+	} {
+		if got := s.Of(key); got != want {
+			t.Errorf("%s has the state %d, want %d", key, got, want)
+		}
+	}
+}
