@@ -7,9 +7,10 @@ import (
 	"strconv"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/scenarios"
-	"lockstep/trace"
 	"lockstep/trace/story"
+	"lockstep/trace/view"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
@@ -95,23 +96,31 @@ func (e *End) counts() pane.Part {
 		"requests", story.Thousands(e.Result.Requests["total"]), "messages", story.Thousands(e.Result.Messages))}
 }
 
+// finalStatus returns the status of each client at the end of the run, indexed by node.
+func (e *End) finalStatus() []status.Client {
+	c := e.Trace.Cursor()
+	c.Seek(e.Trace.Len())
+	return status.All(c, view.At(c))
+}
+
 // jobOutcome describes a run in which no job uses a lock, such as a barrier, by how each client's job ended.
 func (e *End) jobOutcome() string {
 	groups := map[string][]string{}
+	clients := e.finalStatus()
 	for n, name := range e.Plan.Processes {
 		var key string
-		switch p := e.Trace.Head().Procs[n]; {
-		case p.Phase == trace.Done:
+		switch c := clients[n]; {
+		case c.Kind == status.Done:
 			key = "outcome.jobs.done"
-		case p.Life == trace.Crashed:
+		case c.Kind == status.Crashed:
 			key = "outcome.jobs.crashed"
-		case p.Phase == trace.Failed:
+		case c.Kind == status.Failed:
 			key = "outcome.errored"
-		case p.Life == trace.Paused:
+		case c.Condition == status.Paused:
 			key = "outcome.jobs.paused"
-		case p.Waits() && p.WaitOn != "":
+		case c.Blocked && e.Trace.Head().Procs[n].WaitOn != "":
 			key = "outcome.jobs.waiting"
-		case p.Phase == trace.Idle:
+		case c.Kind == status.Idle:
 			key = "outcome.jobs.idle"
 		default:
 			key = "outcome.jobs.unfinished"

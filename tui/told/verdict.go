@@ -7,6 +7,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -26,11 +27,11 @@ func AcquireFailure(r *scenarios.Result) string {
 func (e *End) outcome() (text string, failed bool) {
 	r := e.Result
 	var holders, errored []string
-	for n, p := range e.Trace.Head().Procs {
+	for n, c := range e.finalStatus() {
 		switch name := e.Trace.Name(trace.Node(n)); {
-		case p.Phase == trace.Failed:
+		case c.Kind == status.Failed:
 			errored = append(errored, name)
-		case p.Phase == trace.Holding && p.IsHolder():
+		case c.Believes() && !c.Mistaken() && !c.Requests:
 			holders = append(holders, name)
 		}
 	}
