@@ -95,7 +95,7 @@ func (r *runner) withdrawFalseText(predictions []Prediction, results map[string]
 	}
 	for i, q := range r.questionStates {
 		// If the user changed the run while the question was open, it asks about a run that did not happen.
-		if r.silent && q.revealedAt == 0 || !q.question.offers(predictions[i].Answer) {
+		if r.mode.has(silent) && q.revealedAt == 0 || !q.question.offers(predictions[i].Answer) {
 			t.Withdraw(q.event)
 		}
 		predictions[i].Withdrawn = t.Withdrawn(q.event)

@@ -76,17 +76,12 @@ type runner struct {
 	forecasts      []forecast
 	lastLeader     string // the server that TheLeader last resolved to, or ""
 	ended          bool   // whether the script is done and the backend is inactive, or a "stop" step has run
+	extended       bool   // whether a client has been ordered to continue after the script ended
 
-	// lenient is set once a move has been applied. A script step that is not possible then waits or is skipped instead
-	// of failing; see run_lenient.go.
-	lenient bool
+	mode    mode
 	skipped []SkippedStep
-	// silent suppresses narration and questions, which no longer describe the run after a user's fault or edit.
-	silent bool
-	// completeJobs makes clients finish their jobs after the script ends, and completing is set once they have started
-	// doing so. See run_completion.go.
-	completeJobs, completing bool
-	lasting                  lastingState // see run_lasting.go
+	lasting lastingState
+	polling pollingState
 	// actionHook, if not nil, intercepts every action. It must call its second argument to perform the action.
 	actionHook func(*Step, func() error) error
 }
@@ -102,13 +97,14 @@ type questionState struct {
 
 // A waitSpec describes what the script is waiting for.
 type waitSpec struct {
-	step     *Step
-	until    func() bool   // the awaited condition; nil when waiting for a duration or for the run to end
-	duration time.Duration // if positive, the time to wait
-	event    int           // if positive, the event count to wait for, even if only heartbeats remain
-	canDrain bool          // whether messages in flight may be delivered without checking the condition
-	retry    bool          // whether to execute the step again, rather than pass it, once the condition holds
-	runOver  bool          // whether the run is over, so that there is nothing to wait for
+	step      *Step
+	until     func() bool   // the awaited condition; nil when waiting for a duration or for the run to end
+	duration  time.Duration // if positive, the time to wait
+	event     int           // if positive, the event count to wait for, even if only heartbeats remain
+	awaitsEnd bool          // whether the script waits for the run to end
+	canDrain  bool          // whether messages in flight may be delivered without checking the condition
+	retry     bool          // whether to execute the step again, rather than pass it, once the condition holds
+	runOver   bool          // whether the run is over, so that there is nothing to wait for
 }
 
 func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
@@ -160,10 +156,10 @@ func (r *runner) next() (*waitSpec, error) {
 	switch {
 	case r.pc == len(r.code) && r.ended:
 		return r.continueNextClient()
-	case r.completing, r.pc == len(r.code) && r.releasesHolders():
+	case r.extended, r.pc == len(r.code) && r.releasesHolders():
 		return &waitSpec{until: r.canContinue}, nil
 	case r.pc == len(r.code):
-		return &waitSpec{until: r.pollingLimit(), canDrain: true}, nil
+		return &waitSpec{awaitsEnd: true, canDrain: true}, nil
 	}
 	in := r.code[r.pc]
 	if in.step == nil { // the jump at the end of a "repeat" step
@@ -176,7 +172,7 @@ func (r *runner) next() (*waitSpec, error) {
 		}
 		return nil, nil
 	}
-	if r.lasting.active {
+	if r.mode.has(adapting) {
 		if w, handled, err := r.adaptStep(in.step); handled {
 			return w, err
 		}
@@ -196,7 +192,7 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 	case Until:
 		switch s.Until.State {
 		case Ended:
-			return &waitSpec{step: s, until: r.pollingLimit(), canDrain: true}, nil
+			return &waitSpec{step: s, awaitsEnd: true, canDrain: true}, nil
 		case Happened:
 			return &waitSpec{step: s, until: r.condition(s.Until), event: s.Until.Event}, nil
 		}
@@ -204,15 +200,15 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 	case Wait:
 		return &waitSpec{step: s, duration: s.For}, nil
 	case Say, Predict:
-		if !r.silent {
+		if !r.mode.has(silent) {
 			r.narrate(s)
 		}
 	default:
-		if r.lenient && r.alreadyOrdered(s) {
+		if r.mode.has(lenient) && r.alreadyOrdered(s) {
 			r.skip(s)
 			break
 		}
-		if r.lenient && !r.canPerform(s) {
+		if r.mode.has(lenient) && !r.canPerform(s) {
 			return &waitSpec{step: s, until: func() bool { return r.canPerform(s) }}, nil
 		}
 		ok, err := r.perform(s)
@@ -236,7 +232,7 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 		r.ended = true
 	case w.step.Kind == Until && w.step.Until.State == Ended:
 		r.pc++
-	case w.until != nil && !satisfied && r.lenient:
+	case w.until != nil && !satisfied && r.mode.has(lenient):
 		r.skip(w.step)
 		r.pc++
 	case w.until != nil && !satisfied:

@@ -1,9 +1,6 @@
 package scenarios
 
-import (
-	"slices"
-	"time"
-)
+import "slices"
 
 // A script is written for one lock. With an edited lock it may end while a client still holds the lock and others are
 // queued, which looks like a deadlock. After a [Move] with Complete set, the runner therefore lets every client finish
@@ -25,9 +22,9 @@ func (s *Simulation) awaitsOrder(client string) bool {
 
 // nextUnfinished returns a client that is waiting for an order to continue its job. It returns false if there is none
 // that the runner should continue. Lock holders come first, because an idle client that continues closes its session,
-// which removes any znode that it has leaked. Other clients are continued only if completeJobs is set.
+// which removes any znode that it has leaked. Other clients are continued only in completing mode.
 func (r *runner) nextUnfinished() (client string, ok bool) {
-	if !r.completeJobs && !r.releasesHolders() {
+	if !r.mode.has(completing) && !r.releasesHolders() {
 		return "", false
 	}
 	world := r.backend.(dryRunner)
@@ -35,7 +32,7 @@ func (r *runner) nextUnfinished() (client string, ok bool) {
 	if holder, ok := r.findHolder(ready); ok {
 		return holder, true
 	}
-	if !r.completeJobs {
+	if !r.mode.has(completing) {
 		return "", false
 	}
 	if i := slices.IndexFunc(r.plan.Processes, ready); i >= 0 {
@@ -52,7 +49,7 @@ func (r *runner) continueNextClient() (*waitSpec, error) {
 		r.announceCutoff()
 		return &waitSpec{runOver: true}, nil
 	}
-	r.ended, r.completing = false, true
+	r.ended, r.extended = false, true
 	return nil, r.order(client)
 }
 
@@ -63,20 +60,4 @@ func (r *runner) canContinue() bool {
 	}
 	_, ok := r.nextUnfinished()
 	return ok
-}
-
-// pollingLimit returns a condition that cuts short a wait for the end of the run. An answer to an exercise may poll, and
-// then the run never becomes inactive. The condition is true once the clients have been active for a long time without
-// any key event. It is nil for any other lock, and if a job has a timed pause that could explain the delay.
-func (r *runner) pollingLimit() func() bool {
-	p := r.plan
-	isAnswer := p.Mend.Ask != "" && !p.forChecker && (r.completeJobs || p.Scenario.editedLock != "")
-	if !isAnswer || p.hasTask(func(t *Task) bool { return t.Does != doAcquire && t.For > 0 }) {
-		return nil
-	}
-	return func() bool {
-		sum := r.backend.Trace().Summary()
-		n := len(sum.Landmarks)
-		return n > 0 && sum.Active.Sub(sum.Landmarks[n-1].At) > 2*p.World.Timeout+15*time.Second
-	}
 }

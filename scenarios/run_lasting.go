@@ -16,7 +16,7 @@ import (
 //   - It skips the steps that involve an impaired node, and the faults that would undo the user's.
 //   - It announces the script's remaining faults, so that they are not mistaken for effects of the user's.
 //   - It releases healthy holders whose turn the script did not foresee.
-//   - It stops waiting for clients that poll for something that the fault has prevented.
+//   - It stops waiting for clients that poll for something that the fault has prevented; see run_polling.go.
 
 // injectKeyword precedes the fault of a lasting move in a link.
 const injectKeyword = "inject"
@@ -32,14 +32,9 @@ type lastingFault struct {
 // lastingState is the runner's record of the user's lasting moves. Its slices are shared between clones, and so are
 // never modified in place.
 type lastingState struct {
-	active   bool // whether a lasting move has been applied
 	faults   []lastingFault
 	withheld []string // impaired clients that the script would have released
 	lingered bool     // whether the script has paused for an overlap; see adaptStep
-
-	progress trace.Landmark // the latest key event that pollsForever has seen
-	requests int            // the number of requests up to then
-	cutOff   bool           // the latest result of pollsForever, until announceCutoff reports it
 }
 
 // injectLasting injects the fault of a lasting move. A client that recovers then receives the order that it missed.
@@ -53,7 +48,6 @@ func (p *Play) injectLasting(f fault.Fault) error {
 		p.wait = nil // reconsider the current step
 	}
 	l := &r.lasting
-	l.active = true
 	l.faults = slices.DeleteFunc(slices.Clone(l.faults), func(old lastingFault) bool { return old.Node == f.Node && undoes(f, old.Fault) })
 	if !f.Kind.IsRecovery() {
 		l.faults = append(l.faults, lastingFault{f, session})
@@ -202,37 +196,5 @@ func (r *runner) announceFault() {
 // releasesHolders reports whether the runner releases healthy holders that the script has missed. It does so after a
 // lasting move, unless the script never releases a lock.
 func (r *runner) releasesHolders() bool {
-	return r.lasting.active && slices.ContainsFunc(r.code, func(in instruction) bool { return in.step != nil && in.step.Kind == Release })
-}
-
-// Clients seem to poll forever once they have sent this many requests over this much time without a key event. Expiries
-// do not count, because a client on a slow link can lose one session after another.
-const (
-	minPollingRequests = 20
-	minPollingTime     = 2 * time.Minute
-)
-
-// pollsForever reports whether clients seem to poll forever after a lasting move. Such a run never becomes inactive. The
-// routine retries of a lock do not count, because they do not keep a run active.
-func (r *runner) pollsForever() bool {
-	if !r.lasting.active {
-		return false
-	}
-	t, l := r.backend.Trace(), &r.lasting
-	s, requests := t.Summary(), t.Head().Counts.Total()
-	if last := s.Landmarks[len(s.Landmarks)-1]; last != l.progress && last.Mark != trace.ExpiryMark {
-		l.progress, l.requests = last, requests
-	}
-	l.cutOff = requests-l.requests >= minPollingRequests && s.Active.Sub(l.progress.At) > max(minPollingTime, 4*r.backend.Timing().Timeout)
-	return l.cutOff
-}
-
-// announceCutoff records a "stop" step if the run ends only because clients poll forever. Without that step, a saved
-// copy of the run would never end.
-func (r *runner) announceCutoff() {
-	if r.lasting.cutOff {
-		r.lasting.cutOff = false
-		s := &Step{Kind: Finish, Text: branchText.English().T("cutoff")}
-		r.do(s, func() error { r.backend.Say(s.Text); return nil })
-	}
+	return r.mode.has(adapting) && slices.ContainsFunc(r.code, func(in instruction) bool { return in.step != nil && in.step.Kind == Release })
 }

@@ -59,7 +59,7 @@ func (r *runner) canOrder(client string) bool {
 	if r.impaired(client) {
 		return false
 	}
-	return world.CanOrder(client) == nil || (r.completeJobs || r.lasting.active) && world.awaitsOrder(client)
+	return world.CanOrder(client) == nil || r.mode.has(completing|adapting) && world.awaitsOrder(client)
 }
 
 // canPerform reports whether the step can be performed now.

@@ -84,7 +84,7 @@ func (s *Step) manualValue() any {
 // performManual performs a manual step and reports whether the script continues. It ignores the step after a move,
 // because the run has then departed from the saved schedule.
 func (r *runner) performManual(s *Step) (more bool, err error) {
-	if r.lenient {
+	if r.mode.has(lenient) {
 		return true, nil
 	}
 	world := r.backend.(interface{ simulation() *Simulation }).simulation()

@@ -108,7 +108,7 @@ func (p *Play) step(ctx context.Context) (bool, error) {
 	case p.wait.duration > 0 && p.waitElapsed():
 		p.world.world.Advance(p.waitEnd)
 		p.endWait(true)
-	case p.wait.duration == 0 && (p.quiescent() || p.runner.pollsForever()) || !p.stepWorld():
+	case p.wait.duration == 0 && (p.quiescent() || p.runner.pollsForever(p.wait)) || !p.stepWorld():
 		p.endWait(false)
 	}
 	return true, nil
@@ -133,7 +133,7 @@ func (p *Play) runLive(ctx context.Context) error {
 		satisfied, err = p.live.RunUntil(ctx, func() bool {
 			p.runner.checkInvariants()
 			limitErr = p.checkEventLimit()
-			return limitErr != nil || w.until != nil && w.until()
+			return limitErr != nil || w.until != nil && w.until() || p.runner.pollsForever(w)
 		})
 	}
 	if err = cmp.Or(err, limitErr); err != nil {
@@ -213,9 +213,7 @@ func (p *Play) Move(m Move) error {
 	if m.Command != "" {
 		return fmt.Errorf("%s: only a shell session can have commands", quote(m.Command))
 	}
-	p.runner.lenient = true
-	p.runner.silent = p.runner.silent || m.Pick == nil
-	p.runner.completeJobs = p.runner.completeJobs || m.Complete
+	p.runner.mode |= m.mode()
 	if m.isEditMarker() && !m.Complete {
 		return nil
 	}

@@ -84,7 +84,7 @@ func (r *runner) release(s *Step) (bool, error) {
 			r.fail(s, "release holder", "no client holds the lock")
 			return false, nil
 		}
-		if r.lenient && !r.canOrder(name) { // the step's other targets may still be able to release
+		if r.mode.has(lenient) && !r.canOrder(name) { // the step's other targets may still be able to release
 			continue
 		}
 		if err := r.order(name); err != nil {

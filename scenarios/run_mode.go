@@ -1,0 +1,34 @@
+package scenarios
+
+// A mode is the set of ways in which a runner may depart from its script. The zero value follows the script as written.
+// Each move adds to the set, and nothing removes from it. Links replay their moves, so the mode of a released kind of
+// move must not change.
+type mode uint8
+
+const (
+	// lenient makes a step that is not possible wait, and skips it if the run ends first. See run_lenient.go.
+	lenient mode = 1 << iota
+	// silent omits narration and questions, which describe another run.
+	silent
+	// adapting keeps the script from undoing the user's faults, and releases holders that it did not foresee. See
+	// run_lasting.go.
+	adapting
+	// completing lets clients finish their jobs after the script ends. See run_completion.go.
+	completing
+)
+
+// has reports whether m includes any of the given modes.
+func (m mode) has(modes mode) bool { return m&modes != 0 }
+
+// mode returns the mode that the runner needs after the move.
+func (m Move) mode() mode {
+	switch {
+	case m.Pick != nil:
+		return lenient
+	case m.Complete:
+		return lenient | silent | completing
+	case m.Fault != nil && m.Lasting:
+		return lenient | silent | adapting
+	}
+	return lenient | silent
+}
