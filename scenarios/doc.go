@@ -16,8 +16,8 @@
 //
 // The file scenario.go defines [Scenario] and [Param]. The other files are grouped by prefix:
 //
-//   - parse: YAML syntax, values, parameters and recipe files
-//   - expr: expressions and text templates
+//   - parse: values, parameters and recipe files, from the tree that internal/yamltree reads
+//   - expr: expectations and text templates, which internal/expression evaluates
 //   - plan: binding a scenario to a plan, and deriving variants of a plan
 //   - run: the script runner, clients' jobs, backends and results
 //   - recording: steps, branches, replays, trace files and saved scenarios

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace/fault"
 )
 
@@ -76,7 +77,7 @@ func TestDocsCoverScenarioLanguage(t *testing.T) {
 	mentions("| `", stateNames[:Idle]...)
 	mentions("| `c2 ", stateNames[Idle:]...)
 	mentions("`", Somebody, Everybody, Nobody, AllProcesses, NextProcess, TheHolder)
-	mentions("`", allowedFunctions...)
+	mentions("`", expression.Functions...)
 	mentions("`", resultNames...)
-	mentions("c1.", membersOf(procEnv{})...)
+	mentions("c1.", expression.Members(procEnv{})...)
 }

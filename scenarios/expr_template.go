@@ -6,13 +6,15 @@ import (
 	"strings"
 
 	"lockstep/internal/textfile"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // maxExpandedBytes limits the total amount of text that expressions produce.
 const maxExpandedBytes = 1 << 20
 
 // text parses a string, substitutes the values of its {{expressions}}, and removes trailing newlines.
-func (b *binder) text(n *node) string {
+func (b *binder) text(n *yamltree.Node) string {
 	var out strings.Builder
 	for before, src := range b.splitTemplate(n) {
 		out.WriteString(before)
@@ -23,7 +25,7 @@ func (b *binder) text(n *node) string {
 		if !ok {
 			continue
 		}
-		formatted := formatValue(v)
+		formatted := expression.Format(v)
 		b.expandedBytes += len(formatted)
 		if b.expandedBytes > maxExpandedBytes {
 			b.reportIfTaken(n, fmt.Sprintf("expressions produce too much text (the limit is %d MiB)", maxExpandedBytes>>20), "")
@@ -36,20 +38,20 @@ func (b *binder) text(n *node) string {
 
 // splitTemplate yields each {{expression}} in a string with the literal text before it. The last pair has the remaining
 // text and a nil expression.
-func (b *binder) splitTemplate(n *node) iter.Seq2[string, *exprSource] {
+func (b *binder) splitTemplate(n *yamltree.Node) iter.Seq2[string, *exprSource] {
 	return func(yield func(string, *exprSource) bool) {
 		if n == nil || !b.checkText(n) {
 			return
 		}
-		text := n.text
-		if n.block {
+		text := n.Text
+		if n.Block {
 			text = textfile.ExpandTabs(text)
 		}
 		before, rest, found := strings.Cut(text, "{{")
 		for found {
 			inside, after, closed := strings.Cut(rest, "}}")
 			if !closed {
-				b.reportAt(b.source.locate(n, "{{"+strings.SplitN(inside, "\n", 2)[0]), "unclosed {{", "}} after the expression")
+				b.reportAt(b.source.Locate(n, "{{"+strings.SplitN(inside, "\n", 2)[0]), "unclosed {{", "}} after the expression")
 				break
 			}
 			if !yield(before, templateExpr(n, inside)) {
@@ -62,7 +64,7 @@ func (b *binder) splitTemplate(n *node) iter.Seq2[string, *exprSource] {
 }
 
 // templateExpr returns the exprSource for one {{expression}} in the scalar n, given the text between the braces.
-func templateExpr(n *node, inside string) *exprSource {
+func templateExpr(n *yamltree.Node, inside string) *exprSource {
 	text := strings.TrimSpace(inside)
 	before, after, _ := strings.Cut(inside, text)
 	return &exprSource{n, "{{" + before, text, after + "}}"}
@@ -76,11 +78,11 @@ type template struct {
 
 type templatePart struct {
 	prefix  string
-	formula *formula // nil in the last part
+	formula *expression.Formula // nil in the last part
 }
 
 // template compiles a string whose expressions refer to the results of a run.
-func (b *binder) template(n *node) template {
+func (b *binder) template(n *yamltree.Node) template {
 	t := template{params: b.plan.Params}
 	for before, src := range b.splitTemplate(n) {
 		p := templatePart{prefix: before}
@@ -100,11 +102,11 @@ func (t template) values(results map[string]any) []string {
 		if p.formula == nil {
 			continue
 		}
-		v, err := p.formula.run(p.formula.program, results, t.params)
+		v, err := p.formula.Eval(results, t.params)
 		if err != nil {
 			v = err.Error()
 		}
-		values = append(values, formatValue(v))
+		values = append(values, expression.Format(v))
 	}
 	return values
 }

@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"lockstep/internal/i18n"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // A Card is the summary shown at the end of a lesson: what it taught and what to do next. It is the zero value if the
@@ -39,19 +41,19 @@ func (ref *RunRef) Settings() []string {
 	return all
 }
 
-func (b *binder) card(n *node) Card {
+func (b *binder) card(n *yamltree.Node) Card {
 	fields, ok := b.fields(n, "a card", []string{"term", "means", "saw", "outcome", "next", "compare", "try", "when"}, "term", "means")
 	if !ok {
 		return Card{}
 	}
 	c := Card{Term: b.line(fields["term"]), Means: b.text(fields["means"]), observation: b.template(fields["saw"]),
 		outcome: b.template(fields["outcome"]), Compare: b.runRef(fields["compare"]), premise: b.optionalCondition(fields["when"])}
-	if next := fields["next"]; next != nil && next.kind == scalarNode && !slices.Contains(lessonOrder, next.text) {
+	if next := fields["next"]; next != nil && next.Kind == yamltree.Scalar && !slices.Contains(lessonOrder, next.Text) {
 		c.Hint = b.text(next)
 	} else {
 		c.Next = b.runRef(next)
 	}
-	if try := fields["try"]; try != nil && try.kind != mappingNode {
+	if try := fields["try"]; try != nil && try.Kind != yamltree.Mapping {
 		b.report(try, try.String(), "parameter values, such as {n: 100}")
 	} else {
 		c.Try = b.runRef(try)
@@ -61,11 +63,11 @@ func (b *binder) card(n *node) Card {
 
 // runRef parses a lesson name or a mapping of parameter values. It omits values that the plan already has, and returns
 // nil if none remain or n is nil.
-func (b *binder) runRef(n *node) *RunRef {
+func (b *binder) runRef(n *yamltree.Node) *RunRef {
 	if n == nil {
 		return nil
 	}
-	if n.kind != mappingNode {
+	if n.Kind != yamltree.Mapping {
 		word, ok := b.word(n)
 		if ok && !slices.Contains(lessonOrder, word) {
 			b.reportUnknown(n, "lesson", word, lessonOrder)
@@ -73,24 +75,24 @@ func (b *binder) runRef(n *node) *RunRef {
 		return &RunRef{Lesson: word}
 	}
 	ref := &RunRef{Values: map[string]string{}}
-	for _, f := range n.fields {
-		i := slices.IndexFunc(b.Params, func(p Param) bool { return p.Name == f.key })
+	for _, f := range n.Fields {
+		i := slices.IndexFunc(b.Params, func(p Param) bool { return p.Name == f.Key })
 		if i < 0 {
-			if !b.missing[f.key] {
-				b.reportUnknown(&node{pos: f.pos}, "parameter", f.key, sortedKeys(b.plan.Params))
+			if !b.missing[f.Key] {
+				b.reportUnknown(&yamltree.Node{Pos: f.Pos}, "parameter", f.Key, sortedKeys(b.plan.Params))
 			}
 			continue
 		}
 		p := b.Params[i]
-		value, desc, ok := b.value(f.value, p.Allowed())
+		value, desc, ok := b.value(f.Value, p.Allowed())
 		if !ok {
 			continue
 		}
-		v, err := p.Type.parse(formatValue(value))
+		v, err := p.Type.parse(expression.Format(value))
 		if err != nil || !p.accepts(v) {
-			b.reportIfTaken(f.value, desc, p.Allowed())
+			b.reportIfTaken(f.Value, desc, p.Allowed())
 		} else if v != b.plan.Params[p.Name] {
-			ref.Values[p.Name] = formatValue(v)
+			ref.Values[p.Name] = expression.Format(v)
 		}
 	}
 	if len(ref.Values) == 0 {

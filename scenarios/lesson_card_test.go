@@ -16,7 +16,7 @@ func TestEveryLessonHasSummary(t *testing.T) {
 		}
 		for _, piece := range c.observation.parts {
 			if f := piece.formula; f != nil {
-				if _, err := f.run(f.program, resultEnv(p, sampleResult(p), nil), p.Params); err != nil {
+				if _, err := f.Eval(resultEnv(p, sampleResult(p), nil), p.Params); err != nil {
 					t.Errorf("%s: %v", name, err)
 				}
 			}

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/lock"
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
 
@@ -30,7 +31,7 @@ var exerciseFaults = []string{fault.Crash.String(), fault.Restart.String(), faul
 
 const maxHints = 3
 
-func (b *binder) exercise(n *node) Exercise {
+func (b *binder) exercise(n *yamltree.Node) Exercise {
 	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties"}, "ask", "hints")
 	if !ok {
 		return Exercise{}
@@ -63,19 +64,19 @@ func (b *binder) exercise(n *node) Exercise {
 }
 
 // faultCounts parses the value of a "breaks" key.
-func (b *binder) faultCounts(n *node) map[fault.Kind]int {
+func (b *binder) faultCounts(n *yamltree.Node) map[fault.Kind]int {
 	counts := map[fault.Kind]int{}
-	if n.kind != mappingNode {
+	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), "a mapping of faults to counts, such as {crash: 1}")
 		return counts
 	}
-	for _, f := range n.fields {
+	for _, f := range n.Fields {
 		times := 0
-		b.int(f.value, 1, maxHints, &times)
-		if kind, known := fault.Parse(f.key); known && slices.Contains(exerciseFaults, f.key) {
+		b.int(f.Value, 1, maxHints, &times)
+		if kind, known := fault.Parse(f.Key); known && slices.Contains(exerciseFaults, f.Key) {
 			counts[kind] = times
 		} else {
-			b.reportAt(f.pos, "unsupported fault "+quote(f.key), mistake.Either(exerciseFaults))
+			b.reportAt(f.Pos, "unsupported fault "+quote(f.Key), mistake.Either(exerciseFaults))
 		}
 	}
 	return counts

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"lockstep/lock"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
@@ -76,7 +77,7 @@ func (p *Plan) Trials() (all []Trial) {
 }
 
 // solution loads the reference solution of an exercise: a built-in recipe or a recipe file.
-func (b *binder) solution(n *node) *lock.Recipe {
+func (b *binder) solution(n *yamltree.Node) *lock.Recipe {
 	name, ok := b.word(n)
 	if !ok {
 		return nil
@@ -104,24 +105,24 @@ func (b *binder) solution(n *node) *lock.Recipe {
 }
 
 // trial parses an entry of "properties": the name of a property, or a mapping from that name to a workload.
-func (b *binder) trial(n *node) (s trialSpec) {
-	name, fields := n, map[string]*node{}
-	if n.kind == mappingNode && len(n.fields) == 1 {
-		f := n.fields[0]
-		name = (&node{kind: scalarNode, pos: f.pos, text: f.key})
-		if f.value.kind != nullNode {
-			fields, _ = b.fields(f.value, "a workload", []string{"processes", "job", "tree", "breaks", "together", "znode"})
+func (b *binder) trial(n *yamltree.Node) (s trialSpec) {
+	name, fields := n, map[string]*yamltree.Node{}
+	if n.Kind == yamltree.Mapping && len(n.Fields) == 1 {
+		f := n.Fields[0]
+		name = &yamltree.Node{Kind: yamltree.Scalar, Pos: f.Pos, Text: f.Key}
+		if f.Value.Kind != yamltree.Null {
+			fields, _ = b.fields(f.Value, "a workload", []string{"processes", "job", "tree", "breaks", "together", "znode"})
 		}
 	}
-	if name.kind != scalarNode {
+	if name.Kind != yamltree.Scalar {
 		b.report(n, n.String(), "the name of a property, or a mapping from one such name to a workload")
 		return s
 	}
-	if !slices.Contains(propertyNames, name.text) {
-		b.reportUnknown(name, "property", name.text, propertyNames)
+	if !slices.Contains(propertyNames, name.Text) {
+		b.reportUnknown(name, "property", name.Text, propertyNames)
 		return s
 	}
-	s.property = Property(name.text)
+	s.property = Property(name.Text)
 	b.trialClients(&s, fields["processes"], fields["job"])
 	if n := fields["tree"]; n != nil {
 		s.tree = []zk.Znode{}
@@ -150,7 +151,7 @@ func (b *binder) trial(n *node) (s trialSpec) {
 }
 
 // trialClients parses the clients and the default job of a trial. A trial that has a job but no clients gets two.
-func (b *binder) trialClients(s *trialSpec, processes, job *node) {
+func (b *binder) trialClients(s *trialSpec, processes, job *yamltree.Node) {
 	defaultJob := s.property.defaultJob(b.plan.Locks[0])
 	if processes == nil && job == nil && defaultJob == nil {
 		return
@@ -170,7 +171,7 @@ func (b *binder) trialClients(s *trialSpec, processes, job *node) {
 }
 
 // clientList parses a list of names that must be among the given clients, or the scenario's if clients is nil.
-func (b *binder) clientList(n *node, clients []string) (names []string) {
+func (b *binder) clientList(n *yamltree.Node, clients []string) (names []string) {
 	if clients == nil {
 		clients = b.plan.Processes
 	}

@@ -16,6 +16,7 @@ import (
 	"lockstep/internal/textfile"
 	"lockstep/lock"
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 //go:embed lessons/*.yaml
@@ -88,7 +89,7 @@ func IsPath(nameOrFile string) bool {
 
 // Read parses a scenario from r. The name serves as its file name, in errors and for finding recipe files.
 func Read(name string, r io.Reader) (*Scenario, error) {
-	src, err := io.ReadAll(io.LimitReader(r, maxFileBytes+1)) // the extra byte lets parse detect an oversized file
+	src, err := io.ReadAll(io.LimitReader(r, yamltree.MaxFileBytes+1)) // the extra byte lets parse detect an oversized file
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ func transcriptWithNames(t *testing.T, lesson string, names []string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := strings.Join(s.source.lines, "\n")
+	text := strings.Join(s.source.Lines, "\n")
 	for i, name := range p.Processes {
 		text = regexp.MustCompile(`\b`+name+`\b`).ReplaceAllLiteralString(text, names[i])
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"lockstep/scenarios/internal/expression"
 )
 
 // A lesson's expectations hold across the allowed values of each parameter.
@@ -18,7 +20,7 @@ func TestLessonsPassWithAllowedValues(t *testing.T) {
 			}
 			for _, p := range s.Params {
 				for _, v := range sampleValues(p) {
-					plan, err := s.Bind(map[string]string{p.Name: formatValue(v)})
+					plan, err := s.Bind(map[string]string{p.Name: expression.Format(v)})
 					if err != nil {
 						continue // invalid in combination with the other defaults
 					}
@@ -29,12 +31,12 @@ func TestLessonsPassWithAllowedValues(t *testing.T) {
 					r, err := Run(t.Context(), plan, w, 1)
 					w.Close()
 					if err != nil {
-						t.Errorf("%s=%s: %v", p.Name, formatValue(v), err)
+						t.Errorf("%s=%s: %v", p.Name, expression.Format(v), err)
 						continue
 					}
 					for _, e := range r.Expectations {
 						if !e.OK {
-							t.Errorf("%s=%s: %s: %v", p.Name, formatValue(v), e.Text, e.Got)
+							t.Errorf("%s=%s: %s: %v", p.Name, expression.Format(v), e.Text, e.Got)
 						}
 					}
 				}

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"slices"
 
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 )
 
@@ -20,12 +21,12 @@ type premise struct {
 var premiseKeys = []string{"when", "finally"}
 
 // premise parses the premise among the fields of a step.
-func (b *binder) premise(fields map[string]*node) premise {
+func (b *binder) premise(fields map[string]*yamltree.Node) premise {
 	return premise{b.optionalCondition(fields["when"]), b.optionalCondition(fields["finally"])}
 }
 
 // optionalCondition compiles a condition on the results of a run. It returns nil if n is nil.
-func (b *binder) optionalCondition(n *node) *Expectation {
+func (b *binder) optionalCondition(n *yamltree.Node) *Expectation {
 	if n == nil {
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -149,7 +150,7 @@ func TestLessonsShowAllTheirText(t *testing.T) {
 		for _, p := range s.Params {
 			if p.Type == Bool || len(p.OneOf) > 0 {
 				for _, v := range sampleValues(p) {
-					runs = append(runs, map[string]string{p.Name: formatValue(v)})
+					runs = append(runs, map[string]string{p.Name: expression.Format(v)})
 				}
 			}
 		}

@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // A Question asks the learner to predict what will happen. Its answer is always computed from the run.
@@ -26,14 +29,14 @@ func (q *Question) Numbered() bool {
 type Answer struct {
 	Pos     Pos
 	Text    string
-	formula *formula
+	formula *expression.Formula
 	params  map[string]any
 }
 
 // Eval computes the answer from the results of a run. The map must include the results that only answers can use, such
 // as "next_holder".
 func (a *Answer) Eval(results map[string]any) (any, error) {
-	return a.formula.run(a.formula.program, results, a.params)
+	return a.formula.Eval(results, a.params)
 }
 
 // answerSamples holds sample values for the results that only answers can use.
@@ -42,12 +45,12 @@ var answerSamples = map[string]any{
 }
 
 // question parses the value of a "predict" step.
-func (b *binder) question(n *node) *Question {
+func (b *binder) question(n *yamltree.Node) *Question {
 	fields, ok := b.fields(n, "a question", []string{"ask", "choices", "answer", "because"}, "ask", "answer")
 	if !ok {
 		return nil
 	}
-	q := &Question{Pos: n.pos, Ask: b.text(fields["ask"]), Because: b.text(fields["because"])}
+	q := &Question{Pos: Pos(n.Pos), Ask: b.text(fields["ask"]), Because: b.text(fields["because"])}
 	if choices := fields["choices"]; choices != nil {
 		q.Values, q.Choices = b.choices(choices)
 	}
@@ -58,8 +61,8 @@ func (b *binder) question(n *node) *Question {
 }
 
 // choices parses either a list of labels or a mapping from answer values to labels.
-func (b *binder) choices(n *node) (values, labels []string) {
-	if n.kind != mappingNode || len(n.fields) == 0 {
+func (b *binder) choices(n *yamltree.Node) (values, labels []string) {
+	if n.Kind != yamltree.Mapping || len(n.Fields) == 0 {
 		for _, item := range b.list(n, "choices") {
 			if label := b.text(item); !slices.Contains(labels, label) { // computed labels can coincide
 				labels = append(labels, label)
@@ -68,20 +71,20 @@ func (b *binder) choices(n *node) (values, labels []string) {
 		return nil, labels
 	}
 	seen := map[string]bool{}
-	for _, f := range n.fields {
-		label := b.text(f.value)
+	for _, f := range n.Fields {
+		label := b.text(f.Value)
 		if label != "" && seen[normalizeAnswer(label)] { // the learner answers with a label, so each label must identify one value
-			b.report(f.value, "duplicate label "+quote(label), "a different label for each choice")
+			b.report(f.Value, "duplicate label "+quote(label), "a different label for each choice")
 		}
 		seen[normalizeAnswer(label)] = true
-		values, labels = append(values, f.key), append(labels, label)
+		values, labels = append(values, f.Key), append(labels, label)
 	}
 	return values, labels
 }
 
 // answer compiles the expression that computes a question's answer. It returns nil after an error.
-func (b *binder) answer(n *node) *Answer {
-	if n.kind == scalarNode && !strings.HasPrefix(n.text, "=") {
+func (b *binder) answer(n *yamltree.Node) *Answer {
+	if n.Kind == yamltree.Scalar && !strings.HasPrefix(n.Text, "=") {
 		b.report(n, n.String(), "an expression, such as = next_holder (answers are computed from the run)")
 		return nil
 	}
@@ -89,9 +92,9 @@ func (b *binder) answer(n *node) *Answer {
 	if !ok {
 		return nil
 	}
-	if kind := describeType(f.resultType); kind == recordKind {
+	if kind := describeType(f.ResultType); kind == recordKind {
 		b.report(n, "the expression returns "+kind, "a string, number, boolean or list")
 		return nil
 	}
-	return &Answer{n.pos, text, f, b.plan.Params}
+	return &Answer{Pos(n.Pos), text, f, b.plan.Params}
 }

@@ -115,7 +115,7 @@ func (p *Plan) link() *link {
 	l := &link{lesson: s.Lesson(), lock: s.editedLock, settings: p.Overrides(), dialect: p.impliedDialect()}
 	if !s.isCurrentLesson() || l.dialect != "" {
 		l.lesson, l.scenario, l.lock = "", s.Name()+".yaml", ""
-		files[l.scenario] = strings.Join(s.source.lines, "\n")
+		files[l.scenario] = strings.Join(s.source.Lines, "\n")
 	}
 	l.setFiles(files)
 	return l

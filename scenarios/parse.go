@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // sectionNames lists the top-level keys of a scenario file in their conventional order.
@@ -34,7 +36,7 @@ func parse(file string, src []byte, recipes *recipeFiles) (*Scenario, error) {
 // parseOutline parses the parts of a scenario that do not depend on parameters. The rest is validated by Bind.
 func parseOutline(file string, src []byte, recipes *recipeFiles) *binder {
 	file = mistake.Visible(file)
-	text, root, errs := parseYAML(file, src)
+	text, root, errs := yamltree.Parse(file, src)
 	b := &binder{Scenario: &Scenario{File: file, source: text, recipes: recipes}, errs: errs}
 	if root != nil {
 		b.header(root)
@@ -55,18 +57,18 @@ func (b *binder) valid() bool { return len(b.errs) == 0 && len(b.tryBind(nil, ni
 
 // scenario returns the parsed scenario, or the errors found so far.
 func (b *binder) scenario() (*Scenario, error) {
-	if err := mistake.Tidy(b.source.explainLookalikes(b.errs)); err != nil {
+	if err := mistake.Tidy(b.source.ExplainLookalikes(b.errs, slices.Concat(stepKeywords, taskKeywords))); err != nil {
 		return nil, err
 	}
 	return b.Scenario, nil
 }
 
 // header parses the top-level mapping, and those of its sections that do not depend on parameters.
-func (b *binder) header(root *node) {
-	if !slices.ContainsFunc(root.fields, func(f field) bool { return f.key == "goal" }) {
-		for i := range root.fields {
-			if f := &root.fields[i]; f.key == "summary" { // older files call the goal "summary"
-				f.key = "goal"
+func (b *binder) header(root *yamltree.Node) {
+	if !slices.ContainsFunc(root.Fields, func(f yamltree.Field) bool { return f.Key == "goal" }) {
+		for i := range root.Fields {
+			if f := &root.Fields[i]; f.Key == "summary" { // older files call the goal "summary"
+				f.Key = "goal"
 			}
 		}
 	}
@@ -97,7 +99,7 @@ func (b *binder) header(root *node) {
 		}
 	}
 	if n := sections["text"]; n != nil && b.checkText(n) {
-		b.Text = n.text
+		b.Text = n.Text
 	}
 	if n := sections["scripts"]; n != nil {
 		b.embeddedRecipes(n)
@@ -111,9 +113,9 @@ func (b *binder) header(root *node) {
 }
 
 // sourceURLs parses one URL or a list of URLs.
-func (b *binder) sourceURLs(n *node) {
-	items := []*node{n}
-	if n.kind == sequenceNode {
+func (b *binder) sourceURLs(n *yamltree.Node) {
+	items := []*yamltree.Node{n}
+	if n.Kind == yamltree.Sequence {
 		items = b.list(n, "URLs")
 	}
 	for _, item := range items {
@@ -139,7 +141,7 @@ func (s *Scenario) trialValues() []map[string]string {
 		}
 		for _, v := range append(values, p.Min, p.Max) {
 			if v != nil && v != p.Default && p.accepts(v) {
-				list = append(list, map[string]string{p.Name: formatValue(v)})
+				list = append(list, map[string]string{p.Name: expression.Format(v)})
 			}
 		}
 	}

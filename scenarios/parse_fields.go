@@ -7,22 +7,26 @@ import (
 
 	"lockstep/internal/textfile"
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // report records an error at n. Unlike reportIfTaken, it does so even inside a branch that is not taken.
-func (b *binder) report(n *node, found, expected string) { b.reportAt(n.pos, found, expected) }
+func (b *binder) report(n *yamltree.Node, found, expected string) { b.reportAt(n.Pos, found, expected) }
 
-func (b *binder) reportAt(at Pos, found, expected string) {
-	b.errs = append(b.errs, b.source.errorAt(at, found, expected))
+func (b *binder) reportAt(at yamltree.Pos, found, expected string) {
+	b.errs = append(b.errs, b.source.ErrorAt(at, found, expected))
 }
 
 // reportIfTaken records an error that depends on the values of parameters. It does nothing inside a branch that is not
 // taken.
-func (b *binder) reportIfTaken(n *node, found, expected string) {
+func (b *binder) reportIfTaken(n *yamltree.Node, found, expected string) {
 	if !b.inUntakenBranch {
 		b.report(n, found, expected)
 	}
 }
+
+// quote quotes text for an error message.
+func quote(text string) string { return yamltree.Quote(text) }
 
 // tooManyMessage returns the error message for an exceeded limit.
 func tooManyMessage(what string, limit int) string {
@@ -30,7 +34,7 @@ func tooManyMessage(what string, limit int) string {
 }
 
 // reportUnknown records an error for a word that is not among the candidates, with a spelling suggestion.
-func (b *binder) reportUnknown(n *node, what, word string, candidates []string) {
+func (b *binder) reportUnknown(n *yamltree.Node, what, word string, candidates []string) {
 	if len(candidates) == 0 || len(candidates) == 1 && candidates[0] == "" {
 		b.report(n, fmt.Sprintf("unknown %s %s (none are defined)", what, quote(word)), "")
 		return
@@ -41,20 +45,20 @@ func (b *binder) reportUnknown(n *node, what, word string, candidates []string) 
 
 // fields returns the known entries of a mapping by key, and records errors for unknown and missing keys. If n is not a
 // mapping, it records an error and returns false.
-func (b *binder) fields(n *node, what string, known []string, required ...string) (map[string]*node, bool) {
-	if n.kind != mappingNode {
+func (b *binder) fields(n *yamltree.Node, what string, known []string, required ...string) (map[string]*yamltree.Node, bool) {
+	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), fmt.Sprintf("%s (a mapping with the keys %s)", what, strings.Join(known, ", ")))
 		return nil, false
 	}
-	fields := map[string]*node{}
+	fields := map[string]*yamltree.Node{}
 	var suggested []string
-	for _, f := range n.fields {
-		if !slices.Contains(known, f.key) {
-			b.reportUnknown(&node{pos: f.pos}, "key", f.key, known)
-			suggested = append(suggested, mistake.Nearest(f.key, known))
+	for _, f := range n.Fields {
+		if !slices.Contains(known, f.Key) {
+			b.reportUnknown(&yamltree.Node{Pos: f.Pos}, "key", f.Key, known)
+			suggested = append(suggested, mistake.Nearest(f.Key, known))
 			continue
 		}
-		fields[f.key] = f.value
+		fields[f.Key] = f.Value
 	}
 	var absent []string
 	for _, key := range required {
@@ -73,23 +77,23 @@ func (b *binder) fields(n *node, what string, known []string, required ...string
 }
 
 // list returns the items of a non-empty list. For any other node, it reports an error and returns nil.
-func (b *binder) list(n *node, itemKind string) []*node {
-	if n.kind != sequenceNode || len(n.items) == 0 {
+func (b *binder) list(n *yamltree.Node, itemKind string) []*yamltree.Node {
+	if n.Kind != yamltree.Sequence || len(n.Items) == 0 {
 		found := n.String()
-		if n.kind == sequenceNode {
+		if n.Kind == yamltree.Sequence {
 			found = "empty list"
 		}
 		b.report(n, found, "a list of "+itemKind)
 		return nil
 	}
-	return n.items
+	return n.Items
 }
 
 // checkText reports whether n is a non-blank string, and records an error if it is not.
-func (b *binder) checkText(n *node) bool {
-	if n.kind != scalarNode || strings.TrimSpace(n.text) == "" {
+func (b *binder) checkText(n *yamltree.Node) bool {
+	if n.Kind != yamltree.Scalar || strings.TrimSpace(n.Text) == "" {
 		found := n.String()
-		if n.kind == mappingNode {
+		if n.Kind == yamltree.Mapping {
 			found += ` (quote text that contains ": ")`
 		}
 		b.report(n, found, "a string")
@@ -99,11 +103,11 @@ func (b *binder) checkText(n *node) bool {
 }
 
 // line parses a single-line string and trims its surrounding space. It returns "" if n is nil.
-func (b *binder) line(n *node) string {
+func (b *binder) line(n *yamltree.Node) string {
 	if n == nil || !b.checkText(n) {
 		return ""
 	}
-	text := textfile.ExpandTabs(strings.TrimSpace(n.text))
+	text := textfile.ExpandTabs(strings.TrimSpace(n.Text))
 	if strings.Contains(text, "\n") {
 		b.report(n, "the value must be a single line", "")
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/lock"
+	"lockstep/scenarios/internal/expression"
 )
 
 func addSeedFiles(f *testing.F, pattern string) {
@@ -104,20 +105,18 @@ func FuzzExpression(f *testing.F) {
 	results := resultEnv(plan, sampleResult(plan), nil)
 	results["acquired"] = []string{"c1", "c2", "c1"}
 	f.Fuzz(func(t *testing.T, text string) {
-		formula, exprErr := compileFormula(text, scope{values: results, fallback: values})
+		formula, exprErr := expression.Compile(text, expression.Scope{Values: results, Fallback: values})
 		if exprErr != nil {
-			if exprErr.found == "" || exprErr.offset < 0 {
+			if exprErr.Found == "" || exprErr.Offset < 0 {
 				t.Fatalf("incomplete: %+v", exprErr)
 			}
 			return
 		}
-		got, err := formula.run(formula.program, results, values)
-		again, errAgain := formula.run(formula.program, results, values)
-		if (err == nil) != (errAgain == nil) || formatValue(got) != formatValue(again) {
+		got, err := formula.Eval(results, values)
+		again, errAgain := formula.Eval(results, values)
+		if (err == nil) != (errAgain == nil) || expression.Format(got) != expression.Format(again) {
 			t.Fatalf("first evaluation: %v, %v; second: %v, %v", got, err, again, errAgain)
 		}
-		if formula.operand != nil {
-			formula.run(formula.operand, results, values)
-		}
+		formula.Explain(results, values)
 	})
 }

@@ -2,7 +2,9 @@ package scenarios
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -21,33 +23,4 @@ func nameClashMessage(kind, name, meaning string) string {
 	return fmt.Sprintf("cannot use %q as a %s name: it is %s", name, kind, meaning)
 }
 
-// hyphenMask replaces the hyphens in a name while an expression is parsed. Unicode classifies this character as a
-// letter, so worker-1 stays one identifier and every position stays the same.
-const hyphenMask = "\u02c9"
-
-var stringOrName = regexp.MustCompile(`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|` + "`[^`]*`" + `|\.[\pL\p{Nd}_]+|[\pL\p{Nd}_][\pL\p{Nd}_-]*`)
-
-// maskHyphens replaces the hyphens of the declared names in an expression with hyphenMask. It prefers the longest
-// matching name, and leaves the remaining hyphens as minus signs.
-func (s scope) maskHyphens(text string) string {
-	if !strings.Contains(text, "-") {
-		return text
-	}
-	return stringOrName.ReplaceAllStringFunc(text, func(word string) string {
-		if strings.ContainsAny(word[:1], "\"'`.") {
-			return word
-		}
-		var terms []string
-		for parts := strings.Split(word, "-"); len(parts) > 0; {
-			n := min(len(parts), 32)
-			for ; n > 1; n-- {
-				name := strings.Join(parts[:n], "-")
-				if _, ok := s.lookup(name); ok || s.missing[name] {
-					break
-				}
-			}
-			terms, parts = append(terms, strings.Join(parts[:n], hyphenMask)), parts[n:]
-		}
-		return strings.Join(terms, "-")
-	})
-}
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/literal"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 )
 
@@ -35,7 +37,7 @@ var reservedResults = []string{"acquired", "duration_ms", "failed", "latest_expi
 // reservedMeaning describes the predefined meaning of a name, or returns "" if it has none.
 func reservedMeaning(name string) string {
 	switch {
-	case slices.Contains(keywords, name) || slices.Contains(allowedFunctions, name):
+	case slices.Contains(keywords, name) || slices.Contains(expression.Functions, name):
 		return "a keyword or function in expressions"
 	case slices.Contains(reservedResults, name):
 		return "the name of a result"
@@ -51,28 +53,28 @@ func reservedMeaning(name string) string {
 
 // declareParams parses the "params" section. It adds each invalid parameter to b.missing, so that uses of that
 // parameter cause no further errors.
-func (b *binder) declareParams(n *node) {
-	if n.kind != mappingNode {
+func (b *binder) declareParams(n *yamltree.Node) {
+	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), "a mapping from parameter names to defaults")
 		return
 	}
 	b.missing = map[string]bool{}
-	for i, f := range n.fields {
+	for i, f := range n.Fields {
 		before := len(b.errs)
-		p := Param{Pos: f.pos, Name: f.key}
-		switch meaning := reservedMeaning(f.key); {
+		p := Param{Pos: Pos(f.Pos), Name: f.Key}
+		switch meaning := reservedMeaning(f.Key); {
 		case i >= maxParams:
-			b.reportAt(f.pos, tooManyMessage("parameters", maxParams), "")
+			b.reportAt(f.Pos, tooManyMessage("parameters", maxParams), "")
 			return
-		case !isValidName(f.key):
-			b.reportAt(f.pos, "invalid parameter name "+quote(f.key), validNameHint)
+		case !isValidName(f.Key):
+			b.reportAt(f.Pos, "invalid parameter name "+quote(f.Key), validNameHint)
 		case meaning != "":
-			b.reportAt(f.pos, nameClashMessage("parameter", f.key, meaning), "")
+			b.reportAt(f.Pos, nameClashMessage("parameter", f.Key, meaning), "")
 		default:
-			b.declareParam(&p, f.value)
+			b.declareParam(&p, f.Value)
 		}
 		if len(b.errs) > before {
-			b.missing[f.key] = true
+			b.missing[f.Key] = true
 			continue
 		}
 		b.Params = append(b.Params, p)
@@ -80,8 +82,8 @@ func (b *binder) declareParams(n *node) {
 }
 
 // declareParam parses a parameter's default value and, in the long form, its constraints.
-func (b *binder) declareParam(p *Param, n *node) {
-	if n.kind != mappingNode {
+func (b *binder) declareParam(p *Param, n *yamltree.Node) {
+	if n.Kind != yamltree.Mapping {
 		p.Type, p.Default = b.literal(n)
 		return
 	}
@@ -98,7 +100,7 @@ func (b *binder) declareParam(p *Param, n *node) {
 	}
 	p.Min, p.Max = b.paramBound(p, "min", fields["min"]), b.paramBound(p, "max", fields["max"])
 	if p.Min != nil && p.Max != nil && less(p.Max, p.Min) {
-		b.report(fields["max"], fmt.Sprintf("max (%s) is less than min (%s)", formatValue(p.Max), formatValue(p.Min)), "")
+		b.report(fields["max"], fmt.Sprintf("max (%s) is less than min (%s)", expression.Format(p.Max), expression.Format(p.Min)), "")
 		return
 	}
 	if oneof := fields["oneof"]; oneof != nil {
@@ -109,11 +111,11 @@ func (b *binder) declareParam(p *Param, n *node) {
 		}
 	}
 	if !p.accepts(p.Default) {
-		b.report(fields["default"], "invalid default "+formatValue(p.Default), p.Allowed())
+		b.report(fields["default"], "invalid default "+expression.Format(p.Default), p.Allowed())
 	}
 }
 
-func (b *binder) paramBound(p *Param, key string, n *node) any {
+func (b *binder) paramBound(p *Param, key string, n *yamltree.Node) any {
 	switch {
 	case n == nil:
 		return nil
@@ -125,7 +127,7 @@ func (b *binder) paramBound(p *Param, key string, n *node) any {
 }
 
 // literalOf parses a literal that must have type t. It returns nil after an error.
-func (b *binder) literalOf(t Type, n *node) any {
+func (b *binder) literalOf(t Type, n *yamltree.Node) any {
 	got, v := b.literal(n)
 	if v != nil && got != t {
 		b.report(n, n.String(), t.String()+", to match the default")
@@ -135,35 +137,35 @@ func (b *binder) literalOf(t Type, n *node) any {
 }
 
 // literal parses a literal and infers its type. The value is nil after an error.
-func (b *binder) literal(n *node) (Type, any) {
+func (b *binder) literal(n *yamltree.Node) (Type, any) {
 	const expected = "an integer, boolean, duration or string"
-	if n.kind != scalarNode {
+	if n.Kind != yamltree.Scalar {
 		b.report(n, n.String(), expected)
 		return 0, nil
 	}
-	if strings.HasPrefix(n.text, "=") {
+	if strings.HasPrefix(n.Text, "=") {
 		b.report(n, "a parameter cannot be defined by an expression", expected)
 		return 0, nil
 	}
-	if !n.quoted {
+	if !n.Quoted {
 		for _, t := range []Type{Int, Bool, Duration} {
-			v, err := t.parse(n.text)
-			if err != nil || t == Bool && !strings.EqualFold(n.text, formatValue(v)) { // "yes" and "on" are strings, not booleans
+			v, err := t.parse(n.Text)
+			if err != nil || t == Bool && !strings.EqualFold(n.Text, expression.Format(v)) { // "yes" and "on" are strings, not booleans
 				continue
 			}
-			_, goErr := time.ParseDuration(n.text)
-			loose := t == Bool && n.text != formatValue(v) || t == Duration && goErr != nil
+			_, goErr := time.ParseDuration(n.Text)
+			loose := t == Bool && n.Text != expression.Format(v) || t == Duration && goErr != nil
 			b.looseDefaults = b.looseDefaults || loose
 			if !loose || !b.strictDefaults {
 				return t, v
 			}
 		}
-		if _, err := strconv.ParseFloat(n.text, 64); err == nil {
-			b.report(n, "unsupported number "+n.text, expected+" (quote the value to make it a string)")
+		if _, err := strconv.ParseFloat(n.Text, 64); err == nil {
+			b.report(n, "unsupported number "+n.Text, expected+" (quote the value to make it a string)")
 			return 0, nil
 		}
 	}
-	v, err := String.parse(n.text)
+	v, err := String.parse(n.Text)
 	if err != nil {
 		b.report(n, n.String(), err.Error())
 		return 0, nil
@@ -185,8 +187,8 @@ func (t Type) parse(text string) (any, error) {
 		}
 	case Duration:
 		var d time.Duration
-		if d, err = literal.Duration(text); d.Abs() > maxDuration {
-			return nil, fmt.Errorf("a duration of at most %s", formatValue(maxDuration))
+		if d, err = literal.Duration(text); d.Abs() > expression.MaxDuration {
+			return nil, fmt.Errorf("a duration of at most %s", expression.Format(expression.MaxDuration))
 		}
 		v = d
 	case String:

@@ -1,17 +1,9 @@
 package scenarios
 
-import (
-	"cmp"
-
-	"lockstep/mistake"
-)
+import "lockstep/mistake"
 
 // Pos is a position in a scenario file. Line and Column are 1-based, and columns count characters.
 type Pos struct{ Line, Column int }
-
-func (p Pos) compare(q Pos) int {
-	return cmp.Or(cmp.Compare(p.Line, q.Line), cmp.Compare(p.Column, q.Column))
-}
 
 // Error describes one problem in a scenario, and Errors is a list of them.
 type (

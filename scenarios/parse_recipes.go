@@ -17,6 +17,7 @@ import (
 	"lockstep/internal/service"
 	"lockstep/internal/textfile"
 	"lockstep/lock"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // recipeFiles resolves the recipe files that a scenario refers to. It looks among the files embedded in the scenario,
@@ -143,7 +144,7 @@ func readText(file string) (string, error) {
 		return "", err
 	}
 	defer f.Close()
-	text, err := io.ReadAll(io.LimitReader(f, maxFileBytes))
+	text, err := io.ReadAll(io.LimitReader(f, yamltree.MaxFileBytes))
 	return textfile.Decode(string(text)), err
 }
 
@@ -155,11 +156,11 @@ func (s *recipeFiles) all() map[string]string {
 }
 
 // lock parses the "lock" section: the name of a built-in recipe, a file name, or inline source.
-func (b *binder) lock(n *node) {
+func (b *binder) lock(n *yamltree.Node) {
 	defer b.applyDialect(n)
-	if n.kind == scalarNode && strings.Contains(n.text, "\n") {
-		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Parse(b.source.inlineRecipe(n), b.recipes.open) })
-		b.plan.Lock = n.text
+	if n.Kind == yamltree.Scalar && strings.Contains(n.Text, "\n") {
+		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Parse(inlineRecipe(b.source, n), b.recipes.open) })
+		b.plan.Lock = n.Text
 		return
 	}
 	word, ok := b.word(n)
@@ -182,7 +183,7 @@ func (b *binder) lock(n *node) {
 }
 
 // loadRecipe calls read and stores the recipe in the plan, or reports the errors.
-func (b *binder) loadRecipe(n *node, read func() (*lock.Recipe, error)) {
+func (b *binder) loadRecipe(n *yamltree.Node, read func() (*lock.Recipe, error)) {
 	r, err := read()
 	var errs Errors
 	var unknown *lock.OverrideError
@@ -199,11 +200,11 @@ func (b *binder) loadRecipe(n *node, read func() (*lock.Recipe, error)) {
 }
 
 // inlineRecipe returns the recipe source in the scalar n, with its position in the scenario file.
-func (s *source) inlineRecipe(n *node) lock.Source {
-	src := lock.Source{File: s.file, Text: n.text}
-	first, _, _ := strings.Cut(strings.TrimLeft(n.text, "\n"), "\n")
-	if at := s.locate(n, first); s.hasTextAt(at, first) {
-		src.Line = at.Line - 1 - strings.Count(n.text[:strings.Index(n.text, first)], "\n")
+func inlineRecipe(s *yamltree.Source, n *yamltree.Node) lock.Source {
+	src := lock.Source{File: s.File, Text: n.Text}
+	first, _, _ := strings.Cut(strings.TrimLeft(n.Text, "\n"), "\n")
+	if at := s.Locate(n, first); s.HasTextAt(at, first) {
+		src.Line = at.Line - 1 - strings.Count(n.Text[:strings.Index(n.Text, first)], "\n")
 		src.Indent = at.Column - 1
 	}
 	return src
@@ -285,16 +286,16 @@ func quoteYAML(text string) string {
 }
 
 // embeddedRecipes parses the "scripts" section, in which a saved scenario embeds its recipe files.
-func (b *binder) embeddedRecipes(n *node) {
-	if n.kind != mappingNode {
+func (b *binder) embeddedRecipes(n *yamltree.Node) {
+	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), "a mapping from file names to recipe source")
 		return
 	}
-	for _, f := range n.fields {
-		if !lock.IsScript(f.key) {
-			b.reportAt(f.pos, "invalid recipe file name "+quote(f.key), `a name such as "my.star"`)
-		} else if b.checkText(f.value) && b.recipes.path(f.key) == "" { // the user's edited file takes precedence
-			b.recipes.texts[f.key] = f.value.text
+	for _, f := range n.Fields {
+		if !lock.IsScript(f.Key) {
+			b.reportAt(f.Pos, "invalid recipe file name "+quote(f.Key), `a name such as "my.star"`)
+		} else if b.checkText(f.Value) && b.recipes.path(f.Key) == "" { // the user's edited file takes precedence
+			b.recipes.texts[f.Key] = f.Value.Text
 		}
 	}
 }

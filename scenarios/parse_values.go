@@ -9,7 +9,9 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/literal"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // maxExpressions limits the number of expressions in a scenario, and thereby the cost of binding.
@@ -17,23 +19,23 @@ const maxExpressions = 1000
 
 // An exprSource is the text of an expression within a scalar, with the delimiters around it.
 type exprSource struct {
-	node                *node
+	node                *yamltree.Node
 	before, text, after string
 }
 
 // exprPos returns the position of an expression, and reports whether the expression appears verbatim there. If it does
 // not, the position is that of the enclosing scalar.
-func (b *binder) exprPos(p exprSource) (at Pos, exact bool) {
+func (b *binder) exprPos(p exprSource) (at yamltree.Pos, exact bool) {
 	whole := p.before + p.text + p.after
-	at = b.source.locate(p.node, whole)
-	if exact = b.source.hasTextAt(at, whole); exact {
+	at = b.source.Locate(p.node, whole)
+	if exact = b.source.HasTextAt(at, whole); exact {
 		at.Column += utf8.RuneCountInString(p.before)
 	}
 	return at, exact
 }
 
 // formula compiles an expression and reports any error at its position in the file.
-func (b *binder) formula(p exprSource, in scope) (*formula, bool) {
+func (b *binder) formula(p exprSource, in expression.Scope) (*expression.Formula, bool) {
 	b.exprCount++
 	if b.exprCount > maxExpressions {
 		if b.exprCount == maxExpressions+1 {
@@ -41,21 +43,21 @@ func (b *binder) formula(p exprSource, in scope) (*formula, bool) {
 		}
 		return nil, false
 	}
-	f, exprErr := compileFormula(p.text, in)
+	f, exprErr := expression.Compile(p.text, in)
 	switch {
 	case exprErr == nil:
 		return f, true
-	case exprErr == errMissing:
+	case exprErr == expression.ErrMissing:
 		return nil, false
 	}
 	at, exact := b.exprPos(p)
 	if exact {
-		at.Column += exprErr.offset
+		at.Column += exprErr.Offset
 	}
-	b.reportAt(at, exprErr.found, exprErr.expected)
+	b.reportAt(at, exprErr.Found, exprErr.Expected)
 	e := b.errs[len(b.errs)-1]
-	e.Suggestion = exprErr.suggestion
-	if exprErr.found == unexpectedEnd && !p.node.quoted && strings.Contains(e.Source, " #") {
+	e.Suggestion = exprErr.Suggestion
+	if exprErr.Found == expression.UnexpectedEnd && !p.node.Quoted && strings.Contains(e.Source, " #") {
 		e.Found += "; quote an expression that contains #, which otherwise starts a YAML comment"
 	}
 	return nil, false
@@ -67,7 +69,7 @@ func (b *binder) eval(p exprSource) (any, bool) {
 	if !ok {
 		return nil, false
 	}
-	v, err := f.run(f.program, nil, b.params.values)
+	v, err := f.Eval(nil, b.params.Values)
 	if err != nil {
 		if !b.inUntakenBranch {
 			at, _ := b.exprPos(p)
@@ -79,47 +81,47 @@ func (b *binder) eval(p exprSource) (any, bool) {
 }
 
 // resultExpr compiles an expression over the results of a run. A leading "=" is optional.
-func (b *binder) resultExpr(n *node, in scope) (f *formula, text string, ok bool) {
-	if n.kind != scalarNode {
+func (b *binder) resultExpr(n *yamltree.Node, in expression.Scope) (f *expression.Formula, text string, ok bool) {
+	if n.Kind != yamltree.Scalar {
 		found := n.String()
-		if n.kind == mappingNode {
+		if n.Kind == yamltree.Mapping {
 			found += ` (quote an expression that contains ": ")`
 		}
 		b.report(n, found, "an expression such as max_holders == 1")
 		return nil, "", false
 	}
-	text = strings.TrimSpace(n.text)
+	text = strings.TrimSpace(n.Text)
 	if !strings.HasPrefix(text, "==") {
 		text = strings.TrimSpace(strings.TrimPrefix(text, "="))
 	}
-	in.incomplete = in.incomplete || b.inUntakenBranch
+	in.Incomplete = in.Incomplete || b.inUntakenBranch
 	f, ok = b.formula(exprSource{node: n, text: text}, in)
 	return f, text, ok
 }
 
 // value returns the text of a scalar or, if it starts with "=", the value of its expression. It also returns a
 // description of the value for error messages.
-func (b *binder) value(n *node, expected string) (v any, desc string, ok bool) {
-	if n.kind != scalarNode {
+func (b *binder) value(n *yamltree.Node, expected string) (v any, desc string, ok bool) {
+	if n.Kind != yamltree.Scalar {
 		b.report(n, n.String(), expected)
 		return nil, "", false
 	}
-	text, isExpression := strings.CutPrefix(n.text, "=")
+	text, isExpression := strings.CutPrefix(n.Text, "=")
 	if !isExpression {
-		return n.text, n.String(), true
+		return n.Text, n.String(), true
 	}
 	text = strings.TrimSpace(text)
 	if v, ok = b.eval(exprSource{node: n, text: text}); !ok {
 		return nil, "", false
 	}
-	return v, fmt.Sprintf("%s evaluates to %s", text, formatValue(v)), true
+	return v, fmt.Sprintf("%s evaluates to %s", text, expression.Format(v)), true
 }
 
 // int parses an integer in the range [lo, hi] and stores it in *dst. If n is nil, *dst is unchanged.
-func (b *binder) int(n *node, lo, hi int, dst *int) { b.intOr("", n, lo, hi, dst) }
+func (b *binder) int(n *yamltree.Node, lo, hi int, dst *int) { b.intOr("", n, lo, hi, dst) }
 
 // optionalBool parses a boolean and stores it in *dst. If n is nil, *dst is unchanged.
-func (b *binder) optionalBool(n *node, dst *bool) {
+func (b *binder) optionalBool(n *yamltree.Node, dst *bool) {
 	if n == nil {
 		return
 	}
@@ -129,7 +131,7 @@ func (b *binder) optionalBool(n *node, dst *bool) {
 }
 
 // intOr is like [binder.int], but appends alternatives to the description of the expected value in error messages.
-func (b *binder) intOr(alternatives string, n *node, lo, hi int, dst *int) {
+func (b *binder) intOr(alternatives string, n *yamltree.Node, lo, hi int, dst *int) {
 	if n == nil {
 		return
 	}
@@ -159,13 +161,13 @@ func (b *binder) intOr(alternatives string, n *node, lo, hi int, dst *int) {
 	*dst = i
 }
 
-// duration parses a duration in the range [lo, maxDuration] and stores it in *dst. If n is nil, *dst is unchanged.
-func (b *binder) duration(n *node, lo time.Duration, dst *time.Duration) {
+// duration parses a duration in the range [lo, expression.MaxDuration] and stores it in *dst. If n is nil, *dst is unchanged.
+func (b *binder) duration(n *yamltree.Node, lo time.Duration, dst *time.Duration) {
 	if n == nil {
 		return
 	}
 	expected := Duration.String()
-	if lo == -maxDuration {
+	if lo == -expression.MaxDuration {
 		expected += " or -5s"
 	}
 	v, desc, ok := b.value(n, expected)
@@ -175,8 +177,8 @@ func (b *binder) duration(n *node, lo time.Duration, dst *time.Duration) {
 	b.checkDuration(n, v, desc, expected, lo, dst)
 }
 
-func (b *binder) checkDuration(n *node, v any, desc, expected string, lo time.Duration, dst *time.Duration) {
-	if _, err := literal.Duration(formatValue(v)); errors.Is(err, literal.ErrNoUnit) {
+func (b *binder) checkDuration(n *yamltree.Node, v any, desc, expected string, lo time.Duration, dst *time.Duration) {
+	if _, err := literal.Duration(expression.Format(v)); errors.Is(err, literal.ErrNoUnit) {
 		b.reportIfTaken(n, err.Error(), "")
 		return
 	}
@@ -187,15 +189,15 @@ func (b *binder) checkDuration(n *node, v any, desc, expected string, lo time.Du
 	switch {
 	case !ok:
 		b.reportIfTaken(n, desc, expected)
-	case d < lo || d > maxDuration:
-		b.reportIfTaken(n, desc, fmt.Sprintf("a duration from %s to %s", formatValue(lo), formatValue(maxDuration)))
+	case d < lo || d > expression.MaxDuration:
+		b.reportIfTaken(n, desc, fmt.Sprintf("a duration from %s to %s", expression.Format(lo), expression.Format(expression.MaxDuration)))
 	default:
 		*dst = d
 	}
 }
 
 // durationOr parses a positive duration and stores it in *dst. If n is nil or is the given keyword, *dst is unchanged.
-func (b *binder) durationOr(keyword string, n *node, dst *time.Duration) {
+func (b *binder) durationOr(keyword string, n *yamltree.Node, dst *time.Duration) {
 	if n == nil {
 		return
 	}
@@ -208,7 +210,7 @@ func (b *binder) durationOr(keyword string, n *node, dst *time.Duration) {
 }
 
 // word parses a name, which may be the result of an expression.
-func (b *binder) word(n *node) (string, bool) {
+func (b *binder) word(n *yamltree.Node) (string, bool) {
 	v, desc, ok := b.value(n, "a name")
 	if !ok {
 		return "", false
@@ -221,13 +223,13 @@ func (b *binder) word(n *node) (string, bool) {
 }
 
 // bool parses a boolean, which may be the result of an expression.
-func (b *binder) bool(n *node) (v, ok bool) {
+func (b *binder) bool(n *yamltree.Node) (v, ok bool) {
 	const expected = "true, false or a boolean expression"
 	got, desc, ok := b.value(n, expected)
 	if !ok {
 		return false, false
 	}
-	if v, ok := literal.Bool(formatValue(got)); ok {
+	if v, ok := literal.Bool(expression.Format(got)); ok {
 		return v, true
 	}
 	b.report(n, desc, expected)

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/fakeredis"
 	"lockstep/lock"
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
@@ -37,7 +38,7 @@ func (p *Plan) Overrides() []string {
 	var all []string
 	for _, param := range p.Scenario.Params {
 		if v := p.Params[param.Name]; v != param.Default {
-			all = append(all, param.Name+"="+formatValue(v))
+			all = append(all, param.Name+"="+expression.Format(v))
 		}
 	}
 	return all

@@ -11,6 +11,8 @@ import (
 	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -29,10 +31,10 @@ type binder struct {
 	*Scenario
 	plan    *Plan
 	errs    []*Error
-	missing map[string]bool // parameters that have no value because their declarations are invalid
-	params  scope           // names available before the run
-	results scope           // names available to expectations
-	answers scope           // names available to the answers of questions
+	missing map[string]bool  // parameters that have no value because their declarations are invalid
+	params  expression.Scope // names available before the run
+	results expression.Scope // names available to expectations
+	answers expression.Scope // names available to the answers of questions
 	// inUntakenBranch is set inside the branch of an "if" step that is not taken. Errors that depend on the values of
 	// parameters are suppressed there.
 	inUntakenBranch bool
@@ -68,7 +70,7 @@ func (b *binder) bind(values map[string]string) {
 	if len(b.errs) > 0 {
 		return
 	}
-	b.params = scope{values: b.plan.Params, resultHint: "a parameter", missing: b.missing}
+	b.params = expression.Scope{Values: b.plan.Params, Results: resultNames, ResultHint: "a parameter", Missing: b.missing}
 	s := b.sections
 	b.seed(s["seed"])
 	if n := s["lock"]; n != nil {
@@ -87,7 +89,7 @@ func (b *binder) bind(values map[string]string) {
 	}
 	b.initResultScopes()
 	b.addNegotiatedTimeout()
-	if n := s["text"]; n != nil && n.kind == scalarNode {
+	if n := s["text"]; n != nil && n.Kind == yamltree.Scalar {
 		b.plan.Text = b.text(n)
 	}
 	if n := s["script"]; n != nil {
@@ -112,7 +114,7 @@ func (b *binder) bind(values map[string]string) {
 }
 
 // seed parses the "seed" section, if there is one, into b.plan.Seed.
-func (b *binder) seed(n *node) {
+func (b *binder) seed(n *yamltree.Node) {
 	if n == nil {
 		return
 	}
@@ -121,14 +123,14 @@ func (b *binder) seed(n *node) {
 	if !ok {
 		return
 	}
-	seed, err := strconv.ParseUint(formatValue(v), 10, 64)
+	seed, err := strconv.ParseUint(expression.Format(v), 10, 64)
 	if err != nil || seed == 0 {
 		b.reportIfTaken(n, desc, expected)
 	}
 	b.plan.Seed = seed
 }
 
-func (b *binder) world(n *node) {
+func (b *binder) world(n *yamltree.Node) {
 	svc := b.plan.service()
 	w := defaultWorld(svc)
 	if n != nil {
@@ -155,7 +157,7 @@ func (b *binder) world(n *node) {
 		for key, d := range map[string]time.Duration{"tick": w.Tick, "timeout": w.Timeout, "lease": r.Lease,
 			"patience": r.Patience, "down_after": r.DownAfter} {
 			if d%time.Millisecond != 0 {
-				b.reportIfTaken(fields[key], "invalid duration "+formatValue(d), "a whole number of milliseconds")
+				b.reportIfTaken(fields[key], "invalid duration "+expression.Format(d), "a whole number of milliseconds")
 			}
 		}
 	}
@@ -177,12 +179,12 @@ func (b *binder) world(n *node) {
 func (b *binder) addNegotiatedTimeout() {
 	w := b.plan.World
 	values := map[string]any{"session_timeout": w.TimeoutRange.Negotiate(w.Timeout, w.Tick)}
-	maps.Copy(values, b.params.values)
-	b.params.values = values
+	maps.Copy(values, b.params.Values)
+	b.params.Values = values
 }
 
 // timeoutRange parses the limits on session timeouts. The world's tick must already be set.
-func (b *binder) timeoutRange(low, high *node, w *World) {
+func (b *binder) timeoutRange(low, high *yamltree.Node, w *World) {
 	r := &w.TimeoutRange
 	b.duration(low, time.Millisecond, &r.Min)
 	b.duration(high, time.Millisecond, &r.Max)
@@ -203,7 +205,7 @@ func defaultWorld(svc *service.Descriptor) World {
 }
 
 // disk parses the servers' persistence policy.
-func (b *binder) disk(n *node, to *fakeredis.Disk) {
+func (b *binder) disk(n *yamltree.Node, to *fakeredis.Disk) {
 	if n == nil {
 		return
 	}
@@ -219,7 +221,7 @@ func (b *binder) disk(n *node, to *fakeredis.Disk) {
 }
 
 // locks parses the "locks" section. Without that section, the plan has a single lock whose name is empty.
-func (b *binder) locks(n *node) {
+func (b *binder) locks(n *yamltree.Node) {
 	b.plan.Locks = []string{""}
 	if n == nil {
 		return
@@ -242,17 +244,17 @@ func (b *binder) locks(n *node) {
 }
 
 // processes parses the clients: a count, a list of names, or a mapping from names to jobs.
-func (b *binder) processes(n *node) {
+func (b *binder) processes(n *yamltree.Node) {
 	before := len(b.errs)
-	if n.kind == mappingNode {
-		for _, f := range n.fields {
-			name := &node{kind: scalarNode, pos: f.pos, text: f.key}
+	if n.Kind == yamltree.Mapping {
+		for _, f := range n.Fields {
+			name := &yamltree.Node{Kind: yamltree.Scalar, Pos: f.Pos, Text: f.Key}
 			b.process(name)
-			if f.value.kind != nullNode {
-				b.plan.Jobs[f.key] = b.job(f.value)
+			if f.Value.Kind != yamltree.Null {
+				b.plan.Jobs[f.Key] = b.job(f.Value)
 			}
 		}
-	} else if n.kind == sequenceNode {
+	} else if n.Kind == yamltree.Sequence {
 		for _, item := range b.list(n, "client names") {
 			b.process(item)
 		}
@@ -278,7 +280,7 @@ func processNames(count int) []string {
 	return names
 }
 
-func (b *binder) process(n *node) {
+func (b *binder) process(n *yamltree.Node) {
 	word, ok := b.word(n)
 	if !ok {
 		return
@@ -320,8 +322,8 @@ var resultNames = append(sortedKeys(resultEnv(&Plan{Recipe: new(lock.Recipe)}, s
 // initResultScopes sets up the scopes of expectations and answers, which contain the results and the parameters. A
 // parameter shadows a result of the same name, except for those in [worldResults].
 func (b *binder) initResultScopes() {
-	b.results = scope{values: resultEnv(b.plan, sampleResult(b.plan), nil), fallback: b.plan.Params, missing: b.missing, incomplete: b.clientsUnknown}
+	b.results = expression.Scope{Values: resultEnv(b.plan, sampleResult(b.plan), nil), Fallback: b.plan.Params, Missing: b.missing, Incomplete: b.clientsUnknown}
 	b.answers = b.results
-	b.answers.values = maps.Clone(b.results.values)
-	maps.Copy(b.answers.values, answerSamples)
+	b.answers.Values = maps.Clone(b.results.Values)
+	maps.Copy(b.answers.Values, answerSamples)
 }

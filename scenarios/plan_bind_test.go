@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/service"
 	"lockstep/lock"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
 
@@ -327,7 +328,7 @@ func TestEveryFaultIsAStep(t *testing.T) {
 // TestScenarioLimits checks that a scenario cannot demand excessive resources.
 func TestScenarioLimits(t *testing.T) {
 	for name, c := range map[string]struct{ src, want string }{
-		"size":        {minimalScenario("", strings.Repeat("#", maxFileBytes)), "file is too large"},
+		"size":        {minimalScenario("", strings.Repeat("#", yamltree.MaxFileBytes)), "file is too large"},
 		"steps":       {minimalScenario("", strings.Repeat("  - wait: 1s\n", maxSteps)), "too many steps"},
 		"expressions": {minimalScenario("expect:\n"+strings.Repeat("  - true\n", maxExpressions+1), ""), "too many expressions"},
 		"texts": {minimalScenario("params: {x: "+strings.Repeat("x", maxStringParamLen)+"}\n", "  - say: '"+

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/lock"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 var runMessages = i18n.Area("run")
@@ -80,7 +81,7 @@ func (p *Plan) countWithSQLite(ctx context.Context, seed uint64, maxEvents int) 
 
 // applyDialect reloads the plan's recipe with the dialect of the saved run or link that the scenario came from. It does
 // nothing if there is no such dialect, or if the recipe has no table or already has a dialect.
-func (b *binder) applyDialect(n *node) {
+func (b *binder) applyDialect(n *yamltree.Node) {
 	if r := b.plan.Recipe; r != nil && r.Table != "" && r.Dialect() == "" && b.recipes.dialect != "" {
 		b.loadRecipe(n, func() (*lock.Recipe, error) { return r.WithDialect(b.recipes.dialect) })
 	}

@@ -103,17 +103,17 @@ var lockSection = regexp.MustCompile(`(?m)^lock:.*(\n+ .*)*`)
 func (p *Plan) sourceWithLock(script string) ([]byte, error) {
 	source, n := p.Scenario.source, p.Scenario.sections["lock"]
 	value := script
-	if formula, ok := strings.CutPrefix(n.text, "="); ok {
+	if formula, ok := strings.CutPrefix(n.Text, "="); ok {
 		if tree, err := parser.Parse(formula); err == nil {
 			if edited := string(replaceResult([]rune(formula), tree.Node, p.Lock, "'"+script+"'")); edited != formula {
 				value = "=" + edited
 			}
 		}
 	}
-	text := strings.Join(source.lines, "\n")
+	text := strings.Join(source.Lines, "\n")
 	at := lockSection.FindStringIndex(text)
 	if at == nil {
-		return nil, source.errorAt(n.pos, "cannot replace the lock in this scenario", `a line that starts with "lock:"`)
+		return nil, source.ErrorAt(n.Pos, "cannot replace the lock in this scenario", `a line that starts with "lock:"`)
 	}
 	return []byte(text[:at[0]] + "lock: " + quoteYAML(value) + text[at[1]:]), nil
 }

@@ -6,14 +6,16 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
 
 // fault parses the target and arguments of a fault step.
-func (b *binder) fault(kind fault.Kind, n *node) fault.Fault {
+func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 	f := fault.Fault{Kind: kind}
-	fields := map[string]*node{"node": n}
-	if n.kind == mappingNode {
+	fields := map[string]*yamltree.Node{"node": n}
+	if n.Kind == yamltree.Mapping {
 		known := []string{"node"}
 		if kind.OnLink() {
 			known = append(known, "from")
@@ -34,14 +36,14 @@ func (b *binder) fault(kind fault.Kind, n *node) fault.Fault {
 	}
 	minBy := time.Duration(0)
 	if !kind.Needs(fault.SetLatency) {
-		minBy = -maxDuration
+		minBy = -expression.MaxDuration
 	}
 	b.duration(fields["by"], minBy, &f.By)
 	return f
 }
 
 // faultTarget parses the node that a fault applies to.
-func (b *binder) faultTarget(kind fault.Kind, n *node) string {
+func (b *binder) faultTarget(kind fault.Kind, n *yamltree.Node) string {
 	word, ok := b.word(n)
 	if !ok || word == TheHolder {
 		return word
@@ -57,7 +59,7 @@ func (b *binder) faultTarget(kind fault.Kind, n *node) string {
 }
 
 // peer parses the other end of a faulty link. Every link has a server at one end.
-func (b *binder) peer(f fault.Fault, n *node) string {
+func (b *binder) peer(f fault.Fault, n *yamltree.Node) string {
 	word, ok := b.word(n)
 	if !ok {
 		return ""

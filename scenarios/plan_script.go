@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
 
@@ -19,13 +20,13 @@ var stepKeywords = append([]string{"say", "conclude", "start", "until", "release
 	"fire", "skip", "expire former", "stop", "order children"},
 	fault.Words()...)
 
-func (b *binder) script(n *node) {
+func (b *binder) script(n *yamltree.Node) {
 	b.plan.Script = b.stepList(n)
 	total := 0
 	for _, s := range b.plan.Script {
 		total += expandedLen(s)
 		if total > maxExpandedSteps {
-			b.reportAt(s.Pos, tooManyMessage("steps after expanding repeats", maxExpandedSteps), "")
+			b.reportAt(yamltree.Pos(s.Pos), tooManyMessage("steps after expanding repeats", maxExpandedSteps), "")
 			return
 		}
 	}
@@ -46,7 +47,7 @@ func expandedLen(s Step) int {
 	return max(1, s.Count*body)
 }
 
-func (b *binder) stepList(n *node) []Step {
+func (b *binder) stepList(n *yamltree.Node) []Step {
 	var steps []Step
 	for _, item := range b.list(n, "steps") {
 		b.stepCount++
@@ -63,8 +64,8 @@ func (b *binder) stepList(n *node) []Step {
 
 // step parses one step. It returns no steps if the action is missing or malformed, and the steps of the selected branch
 // for an "if" step.
-func (b *binder) step(n *node) []Step {
-	if n.kind != mappingNode {
+func (b *binder) step(n *yamltree.Node) []Step {
+	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), `a step such as "start: all"`)
 		return nil
 	}
@@ -72,11 +73,11 @@ func (b *binder) step(n *node) []Step {
 	if !ok {
 		return nil
 	}
-	s := Step{Pos: action.pos}
-	value := action.value
-	switch action.key {
+	s := Step{Pos: Pos(action.Pos)}
+	value := action.Value
+	switch action.Key {
 	case "say", "conclude":
-		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.key == "conclude"
+		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.Key == "conclude"
 		s.premise = b.premise(blocks)
 	case "start":
 		s.Kind, s.Targets = Start, b.targets(value, AllProcesses, NextProcess)
@@ -85,7 +86,7 @@ func (b *binder) step(n *node) []Step {
 	case "release", "go on":
 		s.Kind, s.Targets = Release, b.targets(value, TheHolder)
 		if !b.plan.hasTask(func(t *Task) bool { return (t.Does == doHold || t.Does == doWait) && t.For == 0 }) {
-			b.reportIfTaken(value, quote(action.key)+` has no effect because no job waits for it; use "hold: order" in a job`, "")
+			b.reportIfTaken(value, quote(action.Key)+` has no effect because no job waits for it; use "hold: order" in a job`, "")
 		}
 	case "wait":
 		s.Kind = Wait
@@ -93,7 +94,7 @@ func (b *binder) step(n *node) []Step {
 	case "take":
 		s.Kind, s.Pick = Take, b.pick(value)
 	case "fire", "skip", "expire former", "stop", "order children":
-		b.manualStep(&s, action.key, value)
+		b.manualStep(&s, action.Key, value)
 	case "expect":
 		s.Kind, s.Check = Check, b.expectation(value, b.results)
 	case "predict":
@@ -105,7 +106,7 @@ func (b *binder) step(n *node) []Step {
 	case "if":
 		return b.ifStep(n, action, blocks)
 	default:
-		kind, _ := fault.Parse(action.key)
+		kind, _ := fault.Parse(action.Key)
 		s.Kind, s.Fault = Inject, b.fault(kind, value)
 	}
 	return []Step{s}
@@ -113,48 +114,48 @@ func (b *binder) step(n *node) []Step {
 
 // action returns the field that holds a step's action, and the values of its other keys. It records an error
 // if the step does not have exactly one action, or has a key that its action does not allow.
-func (b *binder) action(n *node) (action field, blocks map[string]*node, ok bool) {
-	blocks = map[string]*node{}
-	for _, f := range n.fields {
+func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[string]*yamltree.Node, ok bool) {
+	blocks = map[string]*yamltree.Node{}
+	for _, f := range n.Fields {
 		switch {
-		case f.key == "do" || f.key == "else" || slices.Contains(premiseKeys, f.key):
-			blocks[f.key] = f.value
-		case !slices.Contains(stepKeywords, f.key):
-			b.reportUnknown(&node{pos: f.pos}, "step", f.key, stepKeywords)
-			return field{}, nil, false
-		case action.key != "":
-			b.reportAt(f.pos, fmt.Sprintf(`step has two actions, %q and %q; start each step with "- "`, action.key, f.key), "")
-			return field{}, nil, false
+		case f.Key == "do" || f.Key == "else" || slices.Contains(premiseKeys, f.Key):
+			blocks[f.Key] = f.Value
+		case !slices.Contains(stepKeywords, f.Key):
+			b.reportUnknown(&yamltree.Node{Pos: f.Pos}, "step", f.Key, stepKeywords)
+			return yamltree.Field{}, nil, false
+		case action.Key != "":
+			b.reportAt(f.Pos, fmt.Sprintf(`step has two actions, %q and %q; start each step with "- "`, action.Key, f.Key), "")
+			return yamltree.Field{}, nil, false
 		default:
 			action = f
 		}
 	}
-	if action.key == "" {
+	if action.Key == "" {
 		b.report(n, "step has no action", mistake.Either(stepKeywords))
-		return field{}, nil, false
+		return yamltree.Field{}, nil, false
 	}
-	allowed := map[string][]string{"repeat": {"do"}, "if": {"do", "else"}, "say": premiseKeys, "conclude": premiseKeys, "predict": premiseKeys}[action.key]
-	for _, f := range n.fields {
-		if _, other := blocks[f.key]; other && !slices.Contains(allowed, f.key) {
-			b.reportAt(f.pos, fmt.Sprintf("%q cannot be used with %q", f.key, action.key), "")
-			return field{}, nil, false
+	allowed := map[string][]string{"repeat": {"do"}, "if": {"do", "else"}, "say": premiseKeys, "conclude": premiseKeys, "predict": premiseKeys}[action.Key]
+	for _, f := range n.Fields {
+		if _, other := blocks[f.Key]; other && !slices.Contains(allowed, f.Key) {
+			b.reportAt(f.Pos, fmt.Sprintf("%q cannot be used with %q", f.Key, action.Key), "")
+			return yamltree.Field{}, nil, false
 		}
 	}
 	return action, blocks, true
 }
 
 // block parses the "do" list of a "repeat" or "if" step.
-func (b *binder) block(n *node, action field, steps *node) []Step {
+func (b *binder) block(n *yamltree.Node, action yamltree.Field, steps *yamltree.Node) []Step {
 	if steps == nil {
-		b.report(n, quote(action.key)+` requires "do" with a list of steps`, "")
+		b.report(n, quote(action.Key)+` requires "do" with a list of steps`, "")
 		return nil
 	}
 	return b.stepList(steps)
 }
 
 // ifStep validates both branches of an "if" step and returns the steps of the selected one.
-func (b *binder) ifStep(n *node, action field, blocks map[string]*node) []Step {
-	cond, ok := b.bool(action.value)
+func (b *binder) ifStep(n *yamltree.Node, action yamltree.Field, blocks map[string]*yamltree.Node) []Step {
+	cond, ok := b.bool(action.Value)
 	outer := b.inUntakenBranch
 	defer func() { b.inUntakenBranch = outer }()
 

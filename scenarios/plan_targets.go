@@ -7,11 +7,12 @@ import (
 	"strings"
 
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // names parses one name or a list of names.
-func (b *binder) names(n *node) []string {
-	if n.kind == sequenceNode {
+func (b *binder) names(n *yamltree.Node) []string {
+	if n.Kind == yamltree.Sequence {
 		var names []string
 		for _, item := range b.list(n, "clients") {
 			if word, ok := b.word(item); ok {
@@ -45,12 +46,12 @@ func (b *binder) names(n *node) []string {
 }
 
 // targets parses the clients that a step applies to: either their names or exactly one of the selectors.
-func (b *binder) targets(n *node, selectors ...string) []string {
+func (b *binder) targets(n *yamltree.Node, selectors ...string) []string {
 	names := b.names(n)
 	for i, word := range names {
 		at := n
-		if n.kind == sequenceNode && len(names) == len(n.items) {
-			at = n.items[i]
+		if n.Kind == yamltree.Sequence && len(names) == len(n.Items) {
+			at = n.Items[i]
 		}
 		switch {
 		case slices.Contains(selectors, word):
@@ -68,7 +69,7 @@ func (b *binder) targets(n *node, selectors ...string) []string {
 
 // checkNodeName records an error if word is not in nodes. The error lists the selectors and nodes as the valid choices.
 // The check is skipped inside a branch that is not taken, and if the set of clients is unknown.
-func (b *binder) checkNodeName(n *node, what, word string, selectors, nodes []string) {
+func (b *binder) checkNodeName(n *yamltree.Node, what, word string, selectors, nodes []string) {
 	if b.clientsUnknown || b.inUntakenBranch || slices.Contains(nodes, word) {
 		return
 	}
@@ -76,7 +77,7 @@ func (b *binder) checkNodeName(n *node, what, word string, selectors, nodes []st
 }
 
 // condition parses the value of an "until" step.
-func (b *binder) condition(n *node) Condition {
+func (b *binder) condition(n *yamltree.Node) Condition {
 	const expected = `settled, ended, "event 57", or a client and a state, such as "c1 waits"`
 	text, ok := b.word(n)
 	if !ok {
@@ -107,7 +108,7 @@ func (b *binder) condition(n *node) Condition {
 }
 
 // eventCount parses the number in a condition such as "event 57".
-func (b *binder) eventCount(n *node, word string) int {
+func (b *binder) eventCount(n *yamltree.Node, word string) int {
 	count, err := strconv.Atoi(word)
 	if err != nil || count < 0 || count > maxEvents {
 		b.report(n, n.String(), fmt.Sprintf(`"event" followed by an integer from 0 to %d`, maxEvents))

@@ -10,6 +10,8 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/zk"
 )
 
@@ -22,29 +24,29 @@ func (p *Plan) Job(process string) []Task {
 }
 
 // tree parses the initial znodes, each with its data and optionally the sequence number of its next child.
-func (b *binder) tree(n *node, to *[]zk.Znode) {
+func (b *binder) tree(n *yamltree.Node, to *[]zk.Znode) {
 	if n == nil {
 		return
 	}
-	if n.kind != mappingNode {
+	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), "a mapping from znode paths to data")
 		return
 	}
-	for _, f := range n.fields {
-		z := zk.Znode{Path: f.key}
-		if !zk.ValidPath(f.key) || f.key == "/" {
-			b.reportAt(f.pos, "invalid znode path "+quote(f.key), "an absolute path such as "+Root+"/config")
+	for _, f := range n.Fields {
+		z := zk.Znode{Path: f.Key}
+		if !zk.ValidPath(f.Key) || f.Key == "/" {
+			b.reportAt(f.Pos, "invalid znode path "+quote(f.Key), "an absolute path such as "+Root+"/config")
 		}
-		if f.value.kind == mappingNode {
-			fields, _ := b.fields(f.value, "a znode", []string{"text", "next"}, "next")
+		if f.Value.Kind == yamltree.Mapping {
+			fields, _ := b.fields(f.Value, "a znode", []string{"text", "next"}, "next")
 			next := 0
 			b.int(fields["next"], 1, math.MaxInt32, &next)
 			z.Next = int32(next)
-			f.value = fields["text"]
+			f.Value = fields["text"]
 		}
-		if f.value != nil && f.value.kind != nullNode {
-			if word, _, ok := b.value(f.value, "a string"); ok {
-				z.Data = []byte(formatValue(word))
+		if f.Value != nil && f.Value.Kind != yamltree.Null {
+			if word, _, ok := b.value(f.Value, "a string"); ok {
+				z.Data = []byte(expression.Format(word))
 			}
 		}
 		*to = append(*to, z)
@@ -81,8 +83,8 @@ var taskKeywords = []string{doAcquire, doHold, doRelease, doWait, doRead, doWrit
 
 // job parses a job, given either in short form as a mapping or as a list of tasks. If n is nil, the job is a single
 // acquire, hold and release.
-func (b *binder) job(n *node) []Task {
-	if n != nil && n.kind == sequenceNode {
+func (b *binder) job(n *yamltree.Node) []Task {
+	if n != nil && n.Kind == yamltree.Sequence {
 		return b.tasks(n)
 	}
 	acquire, hold, writes, rounds := Task{Does: doAcquire, Lock: b.plan.Locks[0]}, Task{Does: doHold}, false, 1
@@ -104,7 +106,7 @@ func (b *binder) job(n *node) []Task {
 	return []Task{{Does: doRepeat, Times: rounds, Do: round}}
 }
 
-func (b *binder) tasks(n *node) []Task {
+func (b *binder) tasks(n *yamltree.Node) []Task {
 	var tasks []Task
 	for _, item := range b.list(n, "tasks") {
 		b.stepCount++
@@ -120,33 +122,33 @@ func (b *binder) tasks(n *node) []Task {
 }
 
 // task parses one task: a keyword, or a mapping from a keyword to its arguments.
-func (b *binder) task(n *node) (t Task, ok bool) {
-	action := field{pos: n.pos, key: n.text}
-	blocks := map[string]*node{}
-	switch n.kind {
-	case mappingNode:
-		for _, f := range n.fields {
-			if f.key == "do" || f.key == "else" {
-				blocks[f.key] = f.value
-			} else if action.key == "" {
+func (b *binder) task(n *yamltree.Node) (t Task, ok bool) {
+	action := yamltree.Field{Pos: n.Pos, Key: n.Text}
+	blocks := map[string]*yamltree.Node{}
+	switch n.Kind {
+	case yamltree.Mapping:
+		for _, f := range n.Fields {
+			if f.Key == "do" || f.Key == "else" {
+				blocks[f.Key] = f.Value
+			} else if action.Key == "" {
 				action = f
 			} else {
-				b.reportAt(f.pos, fmt.Sprintf(`task has two actions, %q and %q; start each task with "- "`, action.key, f.key), "")
+				b.reportAt(f.Pos, fmt.Sprintf(`task has two actions, %q and %q; start each task with "- "`, action.Key, f.Key), "")
 				return t, false
 			}
 		}
-	case scalarNode:
+	case yamltree.Scalar:
 	default:
 		b.report(n, n.String(), mistake.Either(taskKeywords))
 		return t, false
 	}
-	if !slices.Contains(taskKeywords, action.key) {
-		b.reportUnknown(&node{pos: action.pos}, "task", action.key, taskKeywords)
+	if !slices.Contains(taskKeywords, action.Key) {
+		b.reportUnknown(&yamltree.Node{Pos: action.Pos}, "task", action.Key, taskKeywords)
 		return t, false
 	}
-	t.Does, t.Lock = action.key, b.plan.Locks[0]
-	value := action.value
-	if value != nil && value.kind == nullNode {
+	t.Does, t.Lock = action.Key, b.plan.Locks[0]
+	value := action.Value
+	if value != nil && value.Kind == yamltree.Null {
 		value = nil
 	}
 	before := len(b.errs)
@@ -158,7 +160,7 @@ func (b *binder) task(n *node) (t Task, ok bool) {
 }
 
 // taskArgs parses the arguments of a task into t. It deletes from blocks the "do" and "else" entries that it uses.
-func (b *binder) taskArgs(t *Task, n, value *node, blocks map[string]*node) {
+func (b *binder) taskArgs(t *Task, n, value *yamltree.Node, blocks map[string]*yamltree.Node) {
 	need := func(what string) bool {
 		if value == nil {
 			b.report(n, "missing value for "+quote(t.Does), what)
@@ -169,7 +171,7 @@ func (b *binder) taskArgs(t *Task, n, value *node, blocks map[string]*node) {
 	case doAcquire, doRelease:
 		b.lockArgs(t, n, value)
 	case doHold, doWait:
-		if value != nil && value.kind == mappingNode && t.Does == doHold {
+		if value != nil && value.Kind == yamltree.Mapping && t.Does == doHold {
 			fields, _ := b.fields(value, "a hold", []string{"for", "step_back"})
 			b.durationOr("order", fields["for"], &t.For)
 			b.durationOr("never", fields["step_back"], &t.StepBack)
@@ -218,10 +220,10 @@ func (b *binder) taskArgs(t *Task, n, value *node, blocks map[string]*node) {
 }
 
 // lockArgs parses the arguments of an "acquire" or "release" task: the lock, the mode and, for "acquire", the timeout.
-func (b *binder) lockArgs(t *Task, n, value *node) {
+func (b *binder) lockArgs(t *Task, n, value *yamltree.Node) {
 	several := len(b.plan.Locks) > 1
 	lockNode := value
-	if value != nil && value.kind == mappingNode {
+	if value != nil && value.Kind == yamltree.Mapping {
 		known := []string{"lock", "mode", "within"}
 		if t.Does == doRelease {
 			known = known[:2]
@@ -271,7 +273,7 @@ func (t *Task) yamlValue() any {
 	}
 	duration := func(key string, d time.Duration) {
 		if d > 0 {
-			text(key, formatValue(d))
+			text(key, expression.Format(d))
 		}
 	}
 	value, blocks := any(nil), yaml.MapSlice{}
@@ -285,7 +287,7 @@ func (t *Task) yamlValue() any {
 		duration("step_back", t.StepBack)
 	case doWait:
 		if t.For > 0 {
-			value = formatValue(t.For)
+			value = expression.Format(t.For)
 		}
 	case doRun:
 		value = t.Run

@@ -5,13 +5,15 @@ import (
 	"slices"
 
 	"lockstep/lock"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // This file derives variants of a plan that differ in their parameters, for example to compare two locks under the same
 // job and the same fault.
 
 // comparisonParam parses the "beside" section, which names the parameter to vary in a side-by-side comparison.
-func (b *binder) comparisonParam(n *node) {
+func (b *binder) comparisonParam(n *yamltree.Node) {
 	name, ok := b.word(n)
 	if !ok {
 		return
@@ -53,7 +55,7 @@ func (p *Plan) variants(param Param) (all []*Plan, err error) {
 		if v == p.Params[param.Name] {
 			continue
 		}
-		other, err := p.withValues(map[string]string{param.Name: formatValue(v)})
+		other, err := p.withValues(map[string]string{param.Name: expression.Format(v)})
 		if err != nil {
 			return nil, err
 		}
@@ -105,7 +107,7 @@ func (p *Plan) withValues(overrides map[string]string) (*Plan, error) {
 func (p *Plan) Values() map[string]string {
 	values := map[string]string{}
 	for name, v := range p.Params {
-		values[name] = formatValue(v)
+		values[name] = expression.Format(v)
 	}
 	return values
 }
@@ -116,7 +118,7 @@ func (p *Plan) LimitClients(limit int) *Plan {
 	if !p.Scenario.HasClientCount() || len(p.Processes) <= limit {
 		return p
 	}
-	if smaller, err := p.withValues(map[string]string{"n": formatValue(limit)}); err == nil {
+	if smaller, err := p.withValues(map[string]string{"n": expression.Format(limit)}); err == nil {
 		return smaller
 	}
 	return p

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // Warnings returns the recipe's warnings, and a warning for each key in the "world" section that has no effect on the
@@ -18,12 +20,12 @@ func (p *Plan) Warnings() (warnings []*Error) {
 	if world == nil || p.Scenario.acceptsAnyLock() || isLegacySavedWorld(world) {
 		return warnings
 	}
-	for _, f := range world.fields {
-		if p.mayUseSetting(f.key) {
+	for _, f := range world.Fields {
+		if p.mayUseSetting(f.Key) {
 			continue
 		}
-		w := p.Scenario.source.errorAt(f.pos, fmt.Sprintf("warning: %q has no effect on a lock that uses %v; the keys that apply are %s",
-			f.key, p.Recipe.On, strings.Join(p.service().Settings, ", ")), "")
+		w := p.Scenario.source.ErrorAt(f.Pos, fmt.Sprintf("warning: %q has no effect on a lock that uses %v; the keys that apply are %s",
+			f.Key, p.Recipe.On, strings.Join(p.service().Settings, ", ")), "")
 		w.File = p.Scenario.Location()
 		warnings = append(warnings, w)
 	}
@@ -34,11 +36,11 @@ func (p *Plan) Warnings() (warnings []*Error) {
 var legacySavedKeys = []string{"servers", "tick", "timeout", "latency", "jitter", "lease", "patience", "disk", "lag", "sentinels", "down_after"}
 
 // isLegacySavedWorld reports whether a "world" section has exactly the keys that earlier releases saved.
-func isLegacySavedWorld(world *node) bool {
+func isLegacySavedWorld(world *yamltree.Node) bool {
 	var keys []string
-	for _, f := range world.fields {
-		if f.key != "tree" && f.key != "drift" { // these two keys were saved only if they were set
-			keys = append(keys, f.key)
+	for _, f := range world.Fields {
+		if f.Key != "tree" && f.Key != "drift" { // these two keys were saved only if they were set
+			keys = append(keys, f.Key)
 		}
 	}
 	return slices.Equal(keys, legacySavedKeys)
@@ -56,6 +58,6 @@ func (p *Plan) mayUseSetting(key string) bool {
 
 // acceptsAnyLock reports whether the scenario's lock is the value of a parameter that has no "oneof" list.
 func (s *Scenario) acceptsAnyLock() bool {
-	name, computed := strings.CutPrefix(s.sections["lock"].text, "=")
+	name, computed := strings.CutPrefix(s.sections["lock"].Text, "=")
 	return computed && slices.ContainsFunc(s.Params, func(p Param) bool { return p.Name == strings.TrimSpace(name) && p.OneOf == nil })
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -161,7 +162,7 @@ func TestFormatDuration(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := formatValue(d); got != want {
+		if got := expression.Format(d); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)
 		}
 	}

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/goccy/go-yaml"
+
+	"lockstep/scenarios/internal/expression"
 )
 
 // Save writes a scenario that reproduces the events of the run. Its script repeats each action after the same event,
@@ -87,12 +89,12 @@ func savedWorld(p *Plan) yaml.MapSlice {
 	}
 	unset := map[string]bool{"tree": tree == nil, "minSessionTimeout": w.TimeoutRange.Min == 0, "maxSessionTimeout": w.TimeoutRange.Max == 0}
 	return slices.DeleteFunc(yaml.MapSlice{
-		{Key: "servers", Value: w.Servers}, {Key: "tick", Value: formatValue(w.Tick)}, {Key: "timeout", Value: formatValue(w.Timeout)},
-		{Key: "minSessionTimeout", Value: formatValue(w.TimeoutRange.Min)}, {Key: "maxSessionTimeout", Value: formatValue(w.TimeoutRange.Max)},
-		{Key: "latency", Value: formatValue(w.Latency)}, {Key: "jitter", Value: formatValue(w.Jitter)}, {Key: "tree", Value: tree},
-		{Key: "lease", Value: formatValue(r.Lease)}, {Key: "patience", Value: formatValue(r.Patience)}, {Key: "disk", Value: r.Disk.String()},
-		{Key: "lag", Value: formatValue(r.Lag)}, {Key: "drift", Value: r.Drift}, {Key: "sentinels", Value: r.Sentinels},
-		{Key: "down_after", Value: formatValue(r.DownAfter)},
+		{Key: "servers", Value: w.Servers}, {Key: "tick", Value: expression.Format(w.Tick)}, {Key: "timeout", Value: expression.Format(w.Timeout)},
+		{Key: "minSessionTimeout", Value: expression.Format(w.TimeoutRange.Min)}, {Key: "maxSessionTimeout", Value: expression.Format(w.TimeoutRange.Max)},
+		{Key: "latency", Value: expression.Format(w.Latency)}, {Key: "jitter", Value: expression.Format(w.Jitter)}, {Key: "tree", Value: tree},
+		{Key: "lease", Value: expression.Format(r.Lease)}, {Key: "patience", Value: expression.Format(r.Patience)}, {Key: "disk", Value: r.Disk.String()},
+		{Key: "lag", Value: expression.Format(r.Lag)}, {Key: "drift", Value: r.Drift}, {Key: "sentinels", Value: r.Sentinels},
+		{Key: "down_after", Value: expression.Format(r.DownAfter)},
 	}, func(item yaml.MapItem) bool {
 		key := item.Key.(string)
 		return !p.usesSetting(key) || unset[key]
@@ -112,7 +114,7 @@ func (v savedValue) MarshalYAML() ([]byte, error) {
 	if text, ok := v.any.(string); ok {
 		return json.Marshal(text)
 	}
-	return []byte(formatValue(v.any)), nil
+	return []byte(expression.Format(v.any)), nil
 }
 
 const branchSuffix = " (branch)"
@@ -193,7 +195,7 @@ func (r *Recording) resultExpectations() []string {
 		fmt.Sprintf("session.expired == %d", r.Result.Session.Expired),
 	}
 	acquired, _ := json.Marshal(r.Result.Acquired)
-	if all := "acquired == " + string(acquired); len(all) <= maxExprLen {
+	if all := "acquired == " + string(acquired); len(all) <= expression.MaxLen {
 		return append(exprs, all)
 	}
 	return append(exprs, fmt.Sprintf("len(acquired) == %d", len(r.Result.Acquired)))

@@ -7,6 +7,8 @@ import (
 	"unicode"
 
 	"github.com/goccy/go-yaml"
+
+	"lockstep/scenarios/internal/expression"
 )
 
 // A scriptWriter converts recorded actions into the steps of a script.
@@ -48,7 +50,7 @@ func (w *scriptWriter) advanceTo(at runPosition) bool {
 		w.writeStep("until", Condition{State: Happened, Event: at.events}.String())
 	}
 	if at.elapsed > 0 {
-		w.writeStep("wait", formatValue(at.elapsed))
+		w.writeStep("wait", expression.Format(at.elapsed))
 	}
 	for range at.steps {
 		w.writeStep("take", NextStep)
@@ -95,7 +97,7 @@ func (w *scriptWriter) writeAction(s *Step) {
 			fields = append(fields, yaml.MapItem{Key: "from", Value: f.Peer})
 		}
 		if f.Kind.Timed() {
-			fields = append(fields, yaml.MapItem{Key: "by", Value: formatValue(f.By)})
+			fields = append(fields, yaml.MapItem{Key: "by", Value: expression.Format(f.By)})
 		}
 		if len(fields) == 1 {
 			w.writeStep(f.Kind.String(), f.Node)
@@ -136,8 +138,8 @@ func (w *scriptWriter) writeQuestion(q *Question) {
 }
 
 // keepParams saves the parameters that an expression uses, restricted to their current values.
-func (w *scriptWriter) keepParams(f *formula) {
-	for _, name := range f.names {
+func (w *scriptWriter) keepParams(f *expression.Formula) {
+	for _, name := range f.Names {
 		value, ok := w.params[name]
 		if !ok {
 			continue

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"lockstep/lock"
+	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -111,10 +112,10 @@ func (r *Recording) SaveTrace(w io.Writer) error {
 func (r *Recording) metadata() *savedRun {
 	meta := &savedRun{
 		Params: r.Plan.Values(), Backend: r.Result.Backend, Seed: r.Seed, Shell: r.IsShell(),
-		Tick: formatValue(r.Result.timing.Tick), Timeout: formatValue(r.Result.timing.Timeout),
+		Tick: expression.Format(r.Result.timing.Tick), Timeout: expression.Format(r.Result.timing.Timeout),
 	}
 	if s := r.Plan.Scenario; s.source != nil {
-		meta.Scenario = savedSource{s.File, s.isLesson, strings.Join(s.source.lines, "\n"), s.recipes.all()}
+		meta.Scenario = savedSource{s.File, s.isLesson, strings.Join(s.source.Lines, "\n"), s.recipes.all()}
 	}
 	meta.Withdrawn = r.Trace.WithdrawnEvents()
 	meta.Legacy, meta.Dialect = r.Trace.Legacy, r.Plan.impliedDialect()
@@ -150,7 +151,7 @@ func toSavedMove(m Move) savedMove {
 	}
 	f := &savedFault{Kind: m.Fault.Kind.String(), Node: m.Fault.Node, From: m.Fault.Peer}
 	if m.Fault.Kind.Timed() {
-		f.By = formatValue(m.Fault.By)
+		f.By = expression.Format(m.Fault.By)
 	}
 	return savedMove{At: m.At, Fault: f, Lasting: m.Lasting}
 }
@@ -158,7 +159,7 @@ func toSavedMove(m Move) savedMove {
 // jsonSafe converts infinities and NaN, which JSON cannot represent, to strings.
 func jsonSafe(v any) any {
 	if f, ok := v.(float64); ok && (math.IsInf(f, 0) || math.IsNaN(f)) {
-		return formatValue(f)
+		return expression.Format(f)
 	}
 	return v
 }

@@ -62,7 +62,7 @@ func (s *Scenario) isCurrentLesson() bool {
 		return false
 	}
 	text := func(scenario *Scenario) string {
-		yaml := strings.Join(scenario.source.lines, "\n")
+		yaml := strings.Join(scenario.source.Lines, "\n")
 		if s.editedLock != "" { // the link carries the edited lock separately
 			return lockSection.ReplaceAllString(yaml, "")
 		}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 )
 
@@ -39,19 +41,20 @@ func (inv *Always) Holds(states []ProcNow) (bool, error) {
 }
 
 // invariants compiles the "always" section.
-func (b *binder) invariants(n *node) {
+func (b *binder) invariants(n *yamltree.Node) {
 	samples := map[string]any{}
 	for _, name := range b.plan.Processes {
 		samples[name] = ProcNow{}
 	}
-	in := scope{values: samples, fallback: b.plan.Params, missing: b.missing, incomplete: b.clientsUnknown, resultHint: "a client's .phase, .view, .holds, .waits or .crashed"}
+	in := expression.Scope{Values: samples, Fallback: b.plan.Params, Missing: b.missing, Incomplete: b.clientsUnknown,
+		Results: resultNames, ResultHint: "a client's .phase, .view, .holds, .waits or .crashed"}
 	for _, item := range b.list(n, "expressions that must always be true") {
 		e := b.expectation(item, in)
 		if e == nil {
 			continue
 		}
 		inv := Always{Expectation: *e}
-		for _, name := range e.formula.names {
+		for _, name := range e.formula.Names {
 			if slices.Contains(b.plan.Processes, name) {
 				inv.Who = append(inv.Who, name)
 			}

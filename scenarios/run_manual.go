@@ -11,6 +11,8 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/fakezk"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/sim"
 )
 
@@ -27,7 +29,7 @@ var namedTimers = append([]string{"retry", "sweep"}, requestTimers...)
 // the client that sent the request.
 var requestTimers = []string{"block", "resume", "deadlock"}
 
-func (b *binder) manualStep(s *Step, action string, value *node) {
+func (b *binder) manualStep(s *Step, action string, value *yamltree.Node) {
 	switch s.Kind = StepKind(slices.Index(stepKindNames[:], action)); s.Kind {
 	case Skip:
 		b.duration(value, 1, &s.For)
@@ -40,7 +42,7 @@ func (b *binder) manualStep(s *Step, action string, value *node) {
 			rank := 0
 			b.int(item, 1, math.MaxInt32, &rank)
 			if rank > 0 && slices.Contains(s.Order, rank) {
-				b.report(item, "duplicate rank "+item.text, "")
+				b.report(item, "duplicate rank "+item.Text, "")
 			}
 			s.Order = append(s.Order, rank)
 		}
@@ -54,9 +56,9 @@ func (b *binder) manualStep(s *Step, action string, value *node) {
 			b.checkNodeName(at, "client or server", name, nil, slices.Concat(b.plan.Processes, b.plan.Servers))
 			s.Pick.Node = name
 		}
-		if n, err := strconv.Atoi(timer.text); err == nil && n > 0 {
+		if n, err := strconv.Atoi(timer.Text); err == nil && n > 0 {
 			s.Count = n
-		} else if s.Text = timer.text; !slices.Contains(namedTimers, s.Text) {
+		} else if s.Text = timer.Text; !slices.Contains(namedTimers, s.Text) {
 			b.report(timer, timer.String(), strings.Join(namedTimers, ", ")+" or a positive integer")
 		}
 	}
@@ -66,7 +68,7 @@ func (b *binder) manualStep(s *Step, action string, value *node) {
 func (s *Step) manualValue() any {
 	switch s.Kind {
 	case Skip:
-		return formatValue(s.For)
+		return expression.Format(s.For)
 	case Finish:
 		return escapeTemplate(s.Text)
 	case ExpireFormer:

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/lock/resource"
+	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 )
 
@@ -37,9 +38,9 @@ func (p Pick) notPendingError() error {
 }
 
 // pick parses the value of a "take" step.
-func (b *binder) pick(n *node) Pick {
+func (b *binder) pick(n *yamltree.Node) Pick {
 	const expected = "next, a timer such as {at: c2}, or a message such as {at: c2, from: zk}"
-	if n.kind != mappingNode {
+	if n.Kind != yamltree.Mapping {
 		word, ok := b.word(n)
 		if ok && word != NextStep {
 			b.report(n, n.String(), expected)

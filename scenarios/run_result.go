@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/view"
 	"lockstep/zk"
@@ -231,7 +232,7 @@ func formatParams(params map[string]any) map[string]any {
 	m := make(map[string]any, len(params))
 	for name, v := range params {
 		if d, ok := v.(time.Duration); ok {
-			v = formatValue(d)
+			v = expression.Format(d)
 		}
 		m[name] = v
 	}

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 // A Scenario is a parsed and validated scenario file. Call [Scenario.Bind] to obtain a [Plan] that can be run.
@@ -27,8 +29,8 @@ type Scenario struct {
 	Beside     string // the parameter to vary in a side-by-side comparison, or ""
 
 	// The sections that depend on parameters are kept as YAML nodes, which each call to Bind evaluates.
-	source   *source
-	sections map[string]*node
+	source   *yamltree.Source
+	sections map[string]*yamltree.Node
 	recipes  *recipeFiles
 }
 
@@ -101,7 +103,7 @@ func (p Param) Choices() []string {
 	}
 	var all []string
 	for _, v := range p.OneOf {
-		all = append(all, formatValue(v))
+		all = append(all, expression.Format(v))
 	}
 	return all
 }
@@ -124,14 +126,14 @@ func (p Param) allowed(language string) string {
 	}
 	switch {
 	case p.Max == nil:
-		desc = text.T("allowed.min", "type", desc, "min", formatValue(p.Min))
+		desc = text.T("allowed.min", "type", desc, "min", expression.Format(p.Min))
 	case p.Min == nil:
-		desc = text.T("allowed.max", "type", desc, "max", formatValue(p.Max))
+		desc = text.T("allowed.max", "type", desc, "max", expression.Format(p.Max))
 	default:
-		desc = text.T("allowed.range", "type", desc, "min", formatValue(p.Min), "max", formatValue(p.Max))
+		desc = text.T("allowed.range", "type", desc, "min", expression.Format(p.Min), "max", expression.Format(p.Max))
 	}
 	if p.Type == Duration {
-		return text.T("allowed.example", "allowed", desc, "example", formatValue(p.Default))
+		return text.T("allowed.example", "allowed", desc, "example", expression.Format(p.Default))
 	}
 	return desc
 }
@@ -157,11 +159,13 @@ func less(a, b any) bool {
 // WithExpectation returns a copy of the scenario whose only final expectation is the expression cond, and whose card
 // shows the given observation. The observation is text with {{expressions}}, which can use the same names as cond.
 func (s *Scenario) WithExpectation(cond, observation string) *Scenario {
-	line := func(text string) *node { return &node{kind: scalarNode, text: text, quoted: true} }
+	line := func(text string) *yamltree.Node {
+		return &yamltree.Node{Kind: yamltree.Scalar, Text: text, Quoted: true}
+	}
 	c := *s
 	c.sections = maps.Clone(s.sections)
-	c.sections["expect"] = &node{kind: sequenceNode, items: []*node{line(cond)}}
-	c.sections["card"] = &node{kind: mappingNode, fields: []field{
-		{key: "term", value: line(s.Title)}, {key: "means", value: line(s.Goal)}, {key: "saw", value: line(observation)}}}
+	c.sections["expect"] = &yamltree.Node{Kind: yamltree.Sequence, Items: []*yamltree.Node{line(cond)}}
+	c.sections["card"] = &yamltree.Node{Kind: yamltree.Mapping, Fields: []yamltree.Field{
+		{Key: "term", Value: line(s.Title)}, {Key: "means", Value: line(s.Goal)}, {Key: "saw", Value: line(observation)}}}
 	return &c
 }

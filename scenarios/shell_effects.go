@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -106,7 +107,7 @@ func (f *shellEffects) addFault(t *trace.Trace, e *trace.Event) {
 	default:
 		f.note(key, who, "", "")
 		if !e.Fault.IsRecovery() && session.State == trace.SessionOpen {
-			f.note("effect.lingers", who, "", formatValue(time.Duration(session.Timeout)*time.Millisecond))
+			f.note("effect.lingers", who, "", expression.Format(time.Duration(session.Timeout)*time.Millisecond))
 		}
 	}
 }
@@ -170,7 +171,7 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 func (f *shellEffects) sentence() string {
 	var clauses []string
 	if f.slept > 0 {
-		clauses = append(clauses, shellText.T("effect.slept", "time", formatValue(f.slept)))
+		clauses = append(clauses, shellText.T("effect.slept", "time", expression.Format(f.slept)))
 	}
 	var notifications []string // last, because real servers may send them before the change is seen
 	for _, c := range f.clauses {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/lock"
+	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -186,7 +187,7 @@ func (r *shellRun) check(c shellCommand) error {
 		return r.checkFault(*c.fault)
 	case c.sleep > 0:
 		if r.play != nil && c.sleep > maxShellTime-r.play.world.world.Now().Sub(0) {
-			return shellError("error.too_late", "max", formatValue(maxShellTime))
+			return shellError("error.too_late", "max", expression.Format(maxShellTime))
 		}
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/scenarios/internal/expression"
 )
 
 var taskText = i18n.Area("task")
@@ -30,8 +31,8 @@ type TaskStep struct {
 	Text  string
 	Hints []string
 
-	name         string   // lets later steps refer to the operation that completed this one
-	when, unless *formula // unless may be nil
+	name         string              // lets later steps refer to the operation that completed this one
+	when, unless *expression.Formula // unless may be nil
 }
 
 // TaskProgress describes how far the commands in effect have come.

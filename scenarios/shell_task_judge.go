@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 )
 
@@ -91,8 +92,8 @@ func (j *taskJudge) advance(state taskState, operations []operation) taskState {
 // match returns the attempts that an operation carries past the step, and those that may still complete it later.
 func (s TaskStep) match(attempts []attempt, op operation, fields map[string]any) (completed, remaining []attempt) {
 	for _, a := range attempts {
-		holds := func(f *formula) bool {
-			v, err := f.run(f.program, fields, a)
+		holds := func(f *expression.Formula) bool {
+			v, err := f.Eval(fields, a)
 			return err == nil && v == true // an index that is out of range does not match
 		}
 		if holds(s.when) {

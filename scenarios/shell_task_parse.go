@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
 )
 
 //go:embed tasks/*.yaml
@@ -30,7 +32,7 @@ func FindTask(ctx context.Context, nameOrFile string) (*ShellTask, error) {
 			return nil, err
 		}
 		defer f.Close()
-		src, err := io.ReadAll(io.LimitReader(f, maxFileBytes+1))
+		src, err := io.ReadAll(io.LimitReader(f, yamltree.MaxFileBytes+1))
 		if err != nil {
 			return nil, err
 		}
@@ -67,7 +69,7 @@ var taskKeys = []string{"title", "goal", "tags", "text", "setup", "steps", "conc
 const maxTaskSteps = 20
 
 func parseTask(file string, src []byte) (*binder, *ShellTask) {
-	text, root, errs := parseYAML(file, src)
+	text, root, errs := yamltree.Parse(file, src)
 	b, task := &binder{Scenario: &Scenario{File: file, source: text}, errs: errs}, &ShellTask{Source: string(src)}
 	if root == nil {
 		return b, task
@@ -76,20 +78,20 @@ func parseTask(file string, src []byte) (*binder, *ShellTask) {
 	task.Title, task.Goal, task.Conclusion = b.line(b.sections["title"]), b.line(b.sections["goal"]), b.line(b.sections["conclude"])
 	task.Tags = b.lines(b.sections["tags"], "tags")
 	if n := b.sections["text"]; n != nil && b.checkText(n) {
-		task.Text = strings.TrimSpace(n.text)
+		task.Text = strings.TrimSpace(n.Text)
 	}
 	task.Setup, task.Solution = b.shellCommands(b.sections["setup"]), b.shellCommands(b.sections["solution"])
 	task.Par = len(task.Solution)
 	if n := b.sections["par"]; n != nil {
-		if task.Par, _ = strconv.Atoi(n.text); task.Par < 1 || task.Par > MaxShellCommands {
+		if task.Par, _ = strconv.Atoi(n.Text); task.Par < 1 || task.Par > MaxShellCommands {
 			b.report(n, n.String(), fmt.Sprintf("a number of commands from 1 to %d", MaxShellCommands))
 		}
 	}
 	if n := b.sections["steps"]; n != nil {
-		if len(n.items) > maxTaskSteps {
+		if len(n.Items) > maxTaskSteps {
 			b.report(n, tooManyMessage("steps", maxTaskSteps), "")
 		}
-		in := scope{values: operation{}.fields()}
+		in := expression.Scope{Values: operation{}.fields()}
 		for _, item := range b.list(n, "steps") {
 			task.Steps = append(task.Steps, b.taskStep(item, in))
 		}
@@ -98,10 +100,10 @@ func parseTask(file string, src []byte) (*binder, *ShellTask) {
 }
 
 // lines parses a list of single-line strings, or one such string. It returns nil if n is nil.
-func (b *binder) lines(n *node, itemKind string) (lines []string) {
+func (b *binder) lines(n *yamltree.Node, itemKind string) (lines []string) {
 	switch {
 	case n == nil:
-	case n.kind == scalarNode:
+	case n.Kind == yamltree.Scalar:
 		lines = append(lines, b.line(n))
 	default:
 		for _, item := range b.list(n, itemKind) {
@@ -112,11 +114,11 @@ func (b *binder) lines(n *node, itemKind string) (lines []string) {
 }
 
 // shellCommands parses a block of text with one command on each line, or a list of commands.
-func (b *binder) shellCommands(n *node) (commands []string) {
-	if n == nil || n.kind != scalarNode {
+func (b *binder) shellCommands(n *yamltree.Node) (commands []string) {
+	if n == nil || n.Kind != yamltree.Scalar {
 		return b.lines(n, "commands")
 	}
-	for line := range strings.Lines(n.text) {
+	for line := range strings.Lines(n.Text) {
 		if line = strings.TrimSpace(cleanShellLine(line)); line != "" && !strings.HasPrefix(line, "#") {
 			commands = append(commands, line)
 		}
@@ -127,23 +129,23 @@ func (b *binder) shellCommands(n *node) (commands []string) {
 var stepNamePattern = regexp.MustCompile(`^[A-Za-z]\w*$`)
 
 // taskStep parses a step, and adds its name to the scope of the later steps.
-func (b *binder) taskStep(n *node, in scope) TaskStep {
+func (b *binder) taskStep(n *yamltree.Node, in expression.Scope) TaskStep {
 	fields, _ := b.fields(n, "a step", []string{"say", "name", "when", "unless", "hints"}, "say", "when")
 	step := TaskStep{Text: b.line(fields["say"]), Hints: b.lines(fields["hints"], "hints"), name: b.line(fields["name"]),
 		when: b.stepCondition(fields["when"], in), unless: b.stepCondition(fields["unless"], in)}
-	switch _, taken := in.lookup(step.name); {
+	switch _, taken := in.Lookup(step.name); {
 	case step.name == "":
-	case taken || slices.Contains(allowedFunctions, step.name):
+	case taken || slices.Contains(expression.Functions, step.name):
 		b.report(fields["name"], "the name "+quote(step.name)+" is already in use", "")
 	case !stepNamePattern.MatchString(step.name):
 		b.report(fields["name"], fields["name"].String(), "a name of letters, digits and underscores")
 	default:
-		in.values[step.name] = operation{}
+		in.Values[step.name] = operation{}
 	}
 	return step
 }
 
-func (b *binder) stepCondition(n *node, in scope) *formula {
+func (b *binder) stepCondition(n *yamltree.Node, in expression.Scope) *expression.Formula {
 	if n == nil {
 		return nil
 	}
@@ -167,14 +169,14 @@ func (b *binder) playSolution(ctx context.Context, task *ShellTask) error {
 			if i < len(task.Setup) {
 				section = b.sections["setup"]
 			}
-			b.reportAt(b.source.locate(section, line), err.Error(), "")
+			b.reportAt(b.source.Locate(section, line), err.Error(), "")
 			return nil
 		} else if err != nil {
 			return err
 		}
 	}
 	if p := s.Progress(); !p.Solved {
-		b.report(b.sections["steps"].items[p.Steps], fmt.Sprintf("the solution does not complete step %d", p.Steps+1), "")
+		b.report(b.sections["steps"].Items[p.Steps], fmt.Sprintf("the solution does not complete step %d", p.Steps+1), "")
 	}
 	return nil
 }

@@ -1,7 +1,8 @@
-package scenarios
+package expression
 
 import (
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,10 +14,10 @@ import (
 // An exprValidator walks an expression, collects the names that it uses, and rejects constructs that scenarios do not
 // allow.
 type exprValidator struct {
-	scope
+	Scope
 	names       []string
 	usesMissing bool
-	err         *exprError // the leftmost error
+	err         *Error // the leftmost error
 }
 
 // unsupportedSyntax returns a description of n if expressions do not support it, and "" otherwise.
@@ -60,7 +61,7 @@ func (v *exprValidator) Visit(ptr *ast.Node) {
 	}
 	switch n := n.(type) {
 	case *ast.IdentifierNode:
-		if _, declared := v.lookup(n.Value); !declared {
+		if _, declared := v.Lookup(n.Value); !declared {
 			if word := strings.ToLower(n.Value); word == "true" || word == "false" {
 				ast.Patch(ptr, &ast.BoolNode{Value: word == "true"})
 				return
@@ -71,8 +72,8 @@ func (v *exprValidator) Visit(ptr *ast.Node) {
 	case *ast.MemberNode:
 		v.checkMember(n)
 	case *ast.BuiltinNode:
-		if !slices.Contains(allowedFunctions, n.Name) {
-			v.reportUndefined(n, "", n.Name, allowedFunctions)
+		if !slices.Contains(Functions, n.Name) {
+			v.reportUndefined(n, "", n.Name, Functions)
 		}
 		for _, argument := range n.Arguments {
 			if p, ok := argument.(*ast.PredicateNode); ok && containsPredicate(p.Node) {
@@ -87,20 +88,20 @@ func containsPredicate(n ast.Node) bool {
 }
 
 func (v *exprValidator) checkName(n *ast.IdentifierNode) {
-	if slices.Contains(allowedFunctions, n.Value) {
+	if slices.Contains(Functions, n.Value) {
 		return
 	}
-	switch _, ok := v.lookup(n.Value); {
+	switch _, ok := v.Lookup(n.Value); {
 	case ok:
 		if !slices.Contains(v.names, n.Value) {
 			v.names = append(v.names, n.Value)
 		}
-	case v.incomplete || v.scope.missing[n.Value]:
+	case v.Incomplete || v.Missing[n.Value]:
 		v.usesMissing = true
-	case v.resultHint != "" && slices.Contains(resultNames, n.Value):
-		v.report(n, n.Value+" is not available until the run ends", v.resultHint, "")
+	case slices.Contains(v.Results, n.Value):
+		v.report(n, n.Value+" is not available until the run ends", v.ResultHint, "")
 	default:
-		v.reportUndefined(n, "", n.Value, v.scope.names())
+		v.reportUndefined(n, "", n.Value, v.Scope.names())
 	}
 }
 
@@ -115,16 +116,16 @@ func (v *exprValidator) checkMember(n *ast.MemberNode) {
 	if !ok {
 		return
 	}
-	value, _ := v.lookup(base.Value)
-	members := membersOf(value)
+	value, _ := v.Lookup(base.Value)
+	members := Members(value)
 	if len(members) > 0 && !slices.Contains(members, property.Value) {
 		v.reportUndefined(property, base.Value+".", property.Value, members)
 	}
 }
 
-// membersOf returns the member names that an expression can select from v: the keys of a map, or the "expr" tags of a
+// Members returns the member names that an expression can select from v: the keys of a map, or the "expr" tags of a
 // struct's fields.
-func membersOf(v any) []string {
+func Members(v any) []string {
 	var names []string
 	switch t := reflect.TypeOf(v); {
 	case t == nil:
@@ -152,7 +153,38 @@ func (v *exprValidator) reportUndefined(n ast.Node, prefix, name string, candida
 }
 
 func (v *exprValidator) report(n ast.Node, found, expected, suggestion string) {
-	if at := n.Location().From; v.err == nil || at < v.err.offset {
-		v.err = &exprError{at, found, expected, suggestion}
+	if at := n.Location().From; v.err == nil || at < v.err.Offset {
+		v.err = &Error{at, found, expected, suggestion}
 	}
+}
+
+// hyphenMask replaces the hyphens in a name while an expression is parsed. Unicode classifies this character as a
+// letter, so worker-1 stays one identifier and every position stays the same.
+const hyphenMask = "\u02c9"
+
+var stringOrName = regexp.MustCompile(`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|` + "`[^`]*`" + `|\.[\pL\p{Nd}_]+|[\pL\p{Nd}_][\pL\p{Nd}_-]*`)
+
+// maskHyphens replaces the hyphens of the declared names in an expression with hyphenMask. It prefers the longest
+// matching name, and leaves the remaining hyphens as minus signs.
+func (s Scope) maskHyphens(text string) string {
+	if !strings.Contains(text, "-") {
+		return text
+	}
+	return stringOrName.ReplaceAllStringFunc(text, func(word string) string {
+		if strings.ContainsAny(word[:1], "\"'`.") {
+			return word
+		}
+		var terms []string
+		for parts := strings.Split(word, "-"); len(parts) > 0; {
+			n := min(len(parts), 32)
+			for ; n > 1; n-- {
+				name := strings.Join(parts[:n], "-")
+				if _, ok := s.Lookup(name); ok || s.Missing[name] {
+					break
+				}
+			}
+			terms, parts = append(terms, strings.Join(parts[:n], hyphenMask)), parts[n:]
+		}
+		return strings.Join(terms, "-")
+	})
 }

@@ -1,4 +1,4 @@
-package scenarios
+package yamltree
 
 import (
 	"regexp"
@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/textfile"
+	"lockstep/mistake"
 )
 
 // The YAML parser treats lookalike characters, such as a no-break space or a full-width colon, as text, and then
@@ -61,18 +62,18 @@ func classifyLines(lines []string) []lineKind {
 
 // withoutTabs returns the text with each tab outside a block scalar replaced by a space. It returns an error if a line
 // that starts a key or a list item is indented with a tab, unless the file is written as JSON.
-func (s *source) withoutTabs() (string, *Error) {
-	text := strings.Join(s.lines, "\n")
+func (s *Source) withoutTabs() (string, *mistake.Error) {
+	text := strings.Join(s.Lines, "\n")
 	if !strings.Contains(text, "\t") {
 		return text, nil
 	}
-	lines := make([]string, len(s.lines))
+	lines := make([]string, len(s.Lines))
 	// A file written as JSON has no significant indentation.
 	flow := strings.HasPrefix(strings.TrimSpace(text), "{")
-	for i, kind := range classifyLines(s.lines) {
-		line := s.lines[i]
+	for i, kind := range classifyLines(s.Lines) {
+		line := s.Lines[i]
 		if at := indentation(line); kind == entryLine && line[at] == '\t' && !flow {
-			return "", s.errorAt(Pos{i + 1, at + 1}, "YAML does not allow tabs in indentation; indent with spaces", "")
+			return "", s.ErrorAt(Pos{i + 1, at + 1}, "YAML does not allow tabs in indentation; indent with spaces", "")
 		}
 		lines[i] = line
 		if kind != blockLine {
@@ -82,28 +83,29 @@ func (s *source) withoutTabs() (string, *Error) {
 	return strings.Join(lines, "\n"), nil
 }
 
-// explainLookalikes rewrites the errors caused by lookalike characters, such as a full-width colon, so that each
+// ExplainLookalikes rewrites the errors caused by lookalike characters, such as a full-width colon, so that each
 // message names the character. If errs is empty, it reports nothing, because prose may contain any character.
-func (s *source) explainLookalikes(errs []*Error) []*Error {
+// itemKeys lists the keys that can start a list item.
+func (s *Source) ExplainLookalikes(errs []*mistake.Error, itemKeys []string) []*mistake.Error {
 	if len(errs) == 0 {
 		return nil
 	}
-	kinds := classifyLines(s.lines)
-	var inSyntax []*Error
+	kinds := classifyLines(s.Lines)
+	var inSyntax []*mistake.Error
 	for i, kind := range kinds {
-		if l, at := textfile.FindLookalike(entrySyntax.FindString(s.lines[i])); kind == entryLine && at >= 0 && !isProseItem(s.lines[i]) {
+		if l, at := textfile.FindLookalike(entrySyntax.FindString(s.Lines[i])); kind == entryLine && at >= 0 && !isProseItem(s.Lines[i], itemKeys) {
 			message := l.Message()
 			if l.ASCII == ":" {
 				message += " followed by a space"
 			}
-			inSyntax = append(inSyntax, s.errorAt(Pos{i + 1, at + 1}, message, ""))
+			inSyntax = append(inSyntax, s.ErrorAt(Pos{i + 1, at + 1}, message, ""))
 		}
 	}
 	if inSyntax != nil {
 		return inSyntax // the errors in errs are probably consequences of these
 	}
 	for i, e := range errs {
-		if e.File != s.file || e.Line < 1 || e.Line > len(kinds) || kinds[e.Line-1] == blockLine {
+		if e.File != s.File || e.Line < 1 || e.Line > len(kinds) || kinds[e.Line-1] == blockLine {
 			continue
 		}
 		code, _, _ := strings.Cut(e.Source, " #")
@@ -116,7 +118,7 @@ func (s *source) explainLookalikes(errs []*Error) []*Error {
 			breaksSyntax := strings.HasPrefix(e.Found, invalidYAML) && strings.ContainsAny(l.ASCII, `"'[]{}`)
 			if quoted && at+1 >= e.Column || breaksSyntax {
 				// The character may be intended, so keep the original message too.
-				errs[i] = s.errorAt(Pos{e.Line, at + 1}, e.Found+": "+l.Message(), "")
+				errs[i] = s.ErrorAt(Pos{e.Line, at + 1}, e.Found+": "+l.Message(), "")
 				break
 			}
 		}
@@ -124,10 +126,10 @@ func (s *source) explainLookalikes(errs []*Error) []*Error {
 	return errs
 }
 
-// isProseItem reports whether a line is a list item whose text before the first colon is not a step or task keyword, as
+// isProseItem reports whether a line is a list item whose text before the first colon is not one of itemKeys, as
 // in "- Redis：…".
-func isProseItem(line string) bool {
+func isProseItem(line string, itemKeys []string) bool {
 	item, isItem := strings.CutPrefix(strings.TrimLeft(line, " "), "- ")
 	word, _, _ := strings.Cut(strings.ReplaceAll(item, "：", ":"), ":")
-	return isItem && !slices.Contains(stepKeywords, word) && !slices.Contains(taskKeywords, word)
+	return isItem && !slices.Contains(itemKeys, word)
 }

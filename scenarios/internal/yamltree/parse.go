@@ -1,4 +1,6 @@
-package scenarios
+// Package yamltree reads a YAML file into a tree of mappings, lists and scalars that keep their positions and their text.
+// It limits the size of the input, and explains the errors that tabs and lookalike characters cause.
+package yamltree
 
 import (
 	"errors"
@@ -21,67 +23,73 @@ import (
 // Limits on a file. The YAML parser is recursive, and its running time is quadratic in the length of a list, so size
 // and depth are checked before it runs.
 const (
-	maxFileBytes = 1 << 20
+	MaxFileBytes = 1 << 20
 	maxTokens    = 40_000
 	maxDepth     = 32
 )
 
-// A source holds the text of a file, for quoting in errors.
-type source struct {
-	file  string
-	lines []string
+// Pos is a position in a file. Line and Column are 1-based, and columns count characters.
+type Pos struct{ Line, Column int }
+
+func (p Pos) before(q Pos) bool { return p.Line < q.Line || p.Line == q.Line && p.Column < q.Column }
+
+// A Source holds the text of a file, for quoting in errors.
+type Source struct {
+	File  string
+	Lines []string
 }
 
-// errorAt returns an error at the given position.
-func (s *source) errorAt(at Pos, found, expected string) *Error {
-	e := &Error{File: s.file, Line: max(at.Line, 1), Column: max(at.Column, 1), Found: mistake.Visible(found), Expected: mistake.Visible(expected)}
-	if e.Line <= len(s.lines) {
-		e.Source = s.lines[e.Line-1]
+// ErrorAt returns an error at the given position.
+func (s *Source) ErrorAt(at Pos, found, expected string) *mistake.Error {
+	e := &mistake.Error{File: s.File, Line: max(at.Line, 1), Column: max(at.Column, 1), Found: mistake.Visible(found), Expected: mistake.Visible(expected)}
+	if e.Line <= len(s.Lines) {
+		e.Source = s.Lines[e.Line-1]
 	}
 	return e
 }
 
-// A nodeKind identifies the type of a YAML node.
-type nodeKind uint8
+// A Kind identifies the type of a YAML node.
+type Kind uint8
 
+// The kinds of node.
 const (
-	nullNode nodeKind = iota // an empty value, or null
-	scalarNode
-	sequenceNode
-	mappingNode
+	Null Kind = iota // an empty value, or null
+	Scalar
+	Sequence
+	Mapping
 )
 
 var nodeKindMessages = [...]string{"missing value", "invalid value", "unexpected list", "unexpected mapping"}
 
-// A node is a YAML value with its position. A scalar keeps its text and is interpreted according to the expected type,
+// A Node is a YAML value with its position. A scalar keeps its text and is interpreted according to the expected type,
 // so YAML's implicit typing of `yes`, `0x10` or `1e3` never applies.
-type node struct {
-	kind   nodeKind
-	pos    Pos
-	text   string // the value of a scalar
-	quoted bool   // whether the scalar is quoted or a block scalar
-	block  bool   // whether it is a block scalar (| or >), which can contain literal tabs
-	items  []*node
-	fields []field
+type Node struct {
+	Kind   Kind
+	Pos    Pos
+	Text   string // the value of a scalar
+	Quoted bool   // whether the scalar is quoted or a block scalar
+	Block  bool   // whether it is a block scalar (| or >), which can contain literal tabs
+	Items  []*Node
+	Fields []Field
 }
 
-// A field is an entry of a mapping.
-type field struct {
-	pos   Pos
-	key   string
-	value *node
+// A Field is an entry of a mapping.
+type Field struct {
+	Pos   Pos
+	Key   string
+	Value *Node
 }
 
 // String describes the node in an error about an unexpected value.
-func (n *node) String() string {
-	if n.kind == scalarNode {
-		return nodeKindMessages[scalarNode] + " " + quote(n.text)
+func (n *Node) String() string {
+	if n.Kind == Scalar {
+		return nodeKindMessages[Scalar] + " " + Quote(n.Text)
 	}
-	return nodeKindMessages[n.kind]
+	return nodeKindMessages[n.Kind]
 }
 
-// quote quotes text for an error message, truncating it if it is long.
-func quote(text string) string {
+// Quote quotes text for an error message, truncating it if it is long.
+func Quote(text string) string {
 	const limit = 60
 	if utf8.RuneCountInString(text) > limit {
 		text = string([]rune(text)[:limit]) + "…"
@@ -89,34 +97,34 @@ func quote(text string) string {
 	return fmt.Sprintf("%q", text)
 }
 
-// parseYAML converts a YAML file into mappings, lists and scalars, with aliases resolved.
-func parseYAML(file string, src []byte) (*source, *node, []*Error) {
-	s := &source{file: file}
-	if len(src) > maxFileBytes {
-		return s, nil, []*Error{s.errorAt(Pos{1, 1}, fmt.Sprintf("file is too large (the limit is %d MiB)", maxFileBytes>>20), "")}
+// Parse converts a YAML file into mappings, lists and scalars, with aliases resolved.
+func Parse(file string, src []byte) (*Source, *Node, []*mistake.Error) {
+	s := &Source{File: file}
+	if len(src) > MaxFileBytes {
+		return s, nil, []*mistake.Error{s.ErrorAt(Pos{1, 1}, fmt.Sprintf("file is too large (the limit is %d MiB)", MaxFileBytes>>20), "")}
 	}
 	text := textfile.Decode(string(src))
-	s.lines = strings.Split(text, "\n")
+	s.Lines = strings.Split(text, "\n")
 	if p := textfile.Check(text); p != nil {
-		return s, nil, []*Error{s.errorAt(Pos{p.Line, p.Column}, p.Message, "")}
+		return s, nil, []*mistake.Error{s.ErrorAt(Pos{p.Line, p.Column}, p.Message, "")}
 	}
 	text, e := s.withoutTabs()
 	if e != nil {
-		return s, nil, []*Error{e}
+		return s, nil, []*mistake.Error{e}
 	}
 	var tokens token.Tokens
 	if !callSafely(func() { tokens = lexer.Tokenize(text) }) {
-		return s, nil, []*Error{s.invalidYAMLError()}
+		return s, nil, []*mistake.Error{s.invalidYAMLError()}
 	}
 	tokens = trimMarkers(tokens)
 	if e := s.checkTokens(tokens); e != nil {
-		return s, nil, []*Error{e}
+		return s, nil, []*mistake.Error{e}
 	}
 	body, e := s.parse(tokens)
 	if e != nil {
-		return s, nil, []*Error{e}
+		return s, nil, []*mistake.Error{e}
 	}
-	c := converter{source: s, anchors: map[string]*node{}}
+	c := converter{Source: s, anchors: map[string]*Node{}}
 	root := c.convert(body, 0)
 	if c.aborted {
 		root = nil
@@ -166,15 +174,15 @@ func unsupportedTokenMessage(t token.Type) string {
 
 // checkTokens rejects unsupported YAML features, and input that is too large or too deep for the parser. Nesting by
 // indentation needs no check here, because each level takes a longer line and the file's size is limited.
-func (s *source) checkTokens(tokens token.Tokens) *Error {
+func (s *Source) checkTokens(tokens token.Tokens) *mistake.Error {
 	flow, dashes, line := 0, 0, 0
 	for i, t := range tokens {
 		at := tokenPos(t)
 		if i == maxTokens {
-			return s.errorAt(at, fmt.Sprintf("too many YAML tokens (the limit is %d)", maxTokens), "")
+			return s.ErrorAt(at, fmt.Sprintf("too many YAML tokens (the limit is %d)", maxTokens), "")
 		}
 		if message := unsupportedTokenMessage(t.Type); message != "" {
-			return s.errorAt(at, message, "")
+			return s.ErrorAt(at, message, "")
 		}
 		if t.Position.Line != line {
 			line, dashes = t.Position.Line, 0
@@ -188,7 +196,7 @@ func (s *source) checkTokens(tokens token.Tokens) *Error {
 			dashes++
 		}
 		if flow+dashes > maxDepth {
-			return s.errorAt(at, tooDeepMessage, "")
+			return s.ErrorAt(at, tooDeepMessage, "")
 		}
 	}
 	return nil
@@ -203,7 +211,7 @@ func callSafely(fn func()) (ok bool) {
 }
 
 // parse runs the YAML parser on tokens and returns the body of the document.
-func (s *source) parse(tokens token.Tokens) (ast.Node, *Error) {
+func (s *Source) parse(tokens token.Tokens) (ast.Node, *mistake.Error) {
 	var file *ast.File
 	var err error
 	// Allow duplicate keys here. The converter reports all of them, with a clearer message.
@@ -214,18 +222,20 @@ func (s *source) parse(tokens token.Tokens) (ast.Node, *Error) {
 		return nil, s.syntaxError(err)
 	}
 	if len(file.Docs) == 0 || file.Docs[0].Body == nil {
-		return nil, s.errorAt(Pos{1, 1}, "the file is empty", scenarioHint)
+		return nil, s.ErrorAt(Pos{1, 1}, "the file is empty", scenarioHint)
 	}
 	return file.Docs[0].Body, nil
 }
 
 const scenarioHint = "a scenario with keys such as title, lock and script"
 
-func (s *source) invalidYAMLError() *Error { return s.errorAt(Pos{1, 1}, invalidYAML, scenarioHint) }
+func (s *Source) invalidYAMLError() *mistake.Error {
+	return s.ErrorAt(Pos{1, 1}, invalidYAML, scenarioHint)
+}
 
-func (s *source) syntaxError(err error) *Error {
+func (s *Source) syntaxError(err error) *mistake.Error {
 	if posErr, ok := errors.AsType[yaml.Error](err); ok && posErr.GetToken() != nil {
-		return s.errorAt(tokenPos(posErr.GetToken()), invalidYAML+": "+posErr.GetMessage(),
+		return s.ErrorAt(tokenPos(posErr.GetToken()), invalidYAML+": "+posErr.GetMessage(),
 			`consistent indentation, and quotes around text that contains ": " or starts with a quote or bracket`)
 	}
 	return s.invalidYAMLError()
@@ -235,18 +245,18 @@ func tokenPos(t *token.Token) Pos { return Pos{t.Position.Line, t.Position.Colum
 
 // A converter turns the YAML parser's syntax tree into nodes.
 type converter struct {
-	*source
-	errs []*Error
+	*Source
+	errs []*mistake.Error
 
-	anchors                    map[string]*node
+	anchors                    map[string]*Node
 	aliasedNodes, aliasedBytes int // the total size of all expanded aliases
 	aborted                    bool
 }
 
-func (c *converter) convert(from ast.Node, depth int) *node {
-	n := &node{pos: tokenPos(from.GetToken())}
+func (c *converter) convert(from ast.Node, depth int) *Node {
+	n := &Node{Pos: tokenPos(from.GetToken())}
 	if depth > maxDepth {
-		c.errs = append(c.errs, c.errorAt(n.pos, tooDeepMessage, ""))
+		c.errs = append(c.errs, c.ErrorAt(n.Pos, tooDeepMessage, ""))
 		return n
 	}
 	switch from := from.(type) {
@@ -260,18 +270,18 @@ func (c *converter) convert(from ast.Node, depth int) *node {
 	case *ast.MappingValueNode:
 		c.mapping(n, []*ast.MappingValueNode{from}, depth)
 	case *ast.SequenceNode:
-		n.kind = sequenceNode
+		n.Kind = Sequence
 		for _, value := range from.Values {
-			n.items = append(n.items, c.convert(value, depth+1))
+			n.Items = append(n.Items, c.convert(value, depth+1))
 		}
 	case *ast.LiteralNode:
-		n.kind, n.text, n.quoted, n.block = scalarNode, c.text(from.Value.GetToken()), true, true
+		n.Kind, n.Text, n.Quoted, n.Block = Scalar, c.text(from.Value.GetToken()), true, true
 	case ast.ScalarNode:
 		t := from.GetToken()
-		n.kind, n.text = scalarNode, c.text(t)
-		n.quoted = t.Type == token.SingleQuoteType || t.Type == token.DoubleQuoteType
+		n.Kind, n.Text = Scalar, c.text(t)
+		n.Quoted = t.Type == token.SingleQuoteType || t.Type == token.DoubleQuoteType
 	default:
-		c.errs = append(c.errs, c.errorAt(n.pos, "unsupported YAML "+from.Type().YAMLName(), "a value, a list or a mapping"))
+		c.errs = append(c.errs, c.ErrorAt(n.Pos, "unsupported YAML "+from.Type().YAMLName(), "a value, a list or a mapping"))
 	}
 	return n
 }
@@ -280,68 +290,68 @@ func (c *converter) convert(from ast.Node, depth int) *node {
 // escape sequence can introduce even if the file contains none.
 func (c *converter) text(t *token.Token) string {
 	if what, _ := trace.FindUnprintable(t.Value); what != "" {
-		c.errs = append(c.errs, c.errorAt(tokenPos(t), "the string contains "+what, "printable text"))
+		c.errs = append(c.errs, c.ErrorAt(tokenPos(t), "the string contains "+what, "printable text"))
 	}
 	return t.Value
 }
 
-func (c *converter) mapping(n *node, values []*ast.MappingValueNode, depth int) {
-	n.kind = mappingNode
+func (c *converter) mapping(n *Node, values []*ast.MappingValueNode, depth int) {
+	n.Kind = Mapping
 	seen, mergeAt := map[string]Pos{}, -1
 	for i, value := range values {
 		t := value.Key.GetToken()
 		if t.Type == token.AnchorType || t.Type == token.AliasType {
 			c.abort(tokenPos(t), "YAML anchors and aliases can be used only as values, not as keys")
 		}
-		f := field{pos: tokenPos(t), key: c.text(t)}
-		if i == 0 && n.pos.compare(f.pos) > 0 {
-			n.pos = f.pos // the parser places a block mapping at its first colon
+		f := Field{Pos: tokenPos(t), Key: c.text(t)}
+		if i == 0 && f.Pos.before(n.Pos) {
+			n.Pos = f.Pos // the parser places a block mapping at its first colon
 		}
-		if first, ok := seen[f.key]; ok {
-			c.errs = append(c.errs, c.errorAt(f.pos, fmt.Sprintf("duplicate key %s (first defined on line %d)", quote(f.key), first.Line), ""))
+		if first, ok := seen[f.Key]; ok {
+			c.errs = append(c.errs, c.ErrorAt(f.Pos, fmt.Sprintf("duplicate key %s (first defined on line %d)", Quote(f.Key), first.Line), ""))
 			continue
 		}
-		seen[f.key] = f.pos
-		f.value = c.convert(value.Value, depth+1)
+		seen[f.Key] = f.Pos
+		f.Value = c.convert(value.Value, depth+1)
 		if t.Type == token.MergeKeyType {
-			mergeAt = len(n.fields)
+			mergeAt = len(n.Fields)
 		}
-		n.fields = append(n.fields, f)
+		n.Fields = append(n.Fields, f)
 	}
 	if mergeAt >= 0 {
-		n.fields = slices.Replace(n.fields, mergeAt, mergeAt+1, c.merge(n.fields[mergeAt], seen)...)
+		n.Fields = slices.Replace(n.Fields, mergeAt, mergeAt+1, c.merge(n.Fields[mergeAt], seen)...)
 	}
 }
 
-// locate returns the position of a fragment of text within the scalar n, which may span several lines. If the fragment
-// does not appear verbatim in the file, locate returns the position of the scalar.
-func (s *source) locate(n *node, fragment string) Pos {
-	if n.pos.Line > len(s.lines) {
-		return n.pos
+// Locate returns the position of a fragment of text within the scalar n, which may span several lines. If the fragment
+// does not appear verbatim in the file, Locate returns the position of the scalar.
+func (s *Source) Locate(n *Node, fragment string) Pos {
+	if n.Pos.Line > len(s.Lines) {
+		return n.Pos
 	}
-	line := s.lines[n.pos.Line-1]
+	line := s.Lines[n.Pos.Line-1]
 	indent := indentation(line)
-	from := len(string([]rune(line)[:min(n.pos.Column-1, utf8.RuneCountInString(line))]))
-	for i := n.pos.Line; ; from = 0 {
+	from := len(string([]rune(line)[:min(n.Pos.Column-1, utf8.RuneCountInString(line))]))
+	for i := n.Pos.Line; ; from = 0 {
 		if at := strings.Index(line[from:], fragment); at >= 0 {
 			return Pos{i, 1 + utf8.RuneCountInString(line[:from+at])}
 		}
 		i++
-		if i > len(s.lines) {
-			return n.pos
+		if i > len(s.Lines) {
+			return n.Pos
 		}
-		if line = s.lines[i-1]; line != "" && indentation(line) <= indent {
-			return n.pos // the scalar has ended
+		if line = s.Lines[i-1]; line != "" && indentation(line) <= indent {
+			return n.Pos // the scalar has ended
 		}
 	}
 }
 
-// hasTextAt reports whether the file contains fragment at the given position.
-func (s *source) hasTextAt(at Pos, fragment string) bool {
-	if at.Line > len(s.lines) {
+// HasTextAt reports whether the file contains fragment at the given position.
+func (s *Source) HasTextAt(at Pos, fragment string) bool {
+	if at.Line > len(s.Lines) {
 		return false
 	}
-	line := []rune(s.lines[at.Line-1])
+	line := []rune(s.Lines[at.Line-1])
 	return strings.HasPrefix(string(line[min(at.Column-1, len(line)):]), fragment)
 }
 

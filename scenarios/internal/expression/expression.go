@@ -1,6 +1,12 @@
-package scenarios
+// Package expression compiles and evaluates the expressions of scenarios.
+//
+// The language is a small subset of expr-lang: names, numbers, strings, lists, operators and [Functions]. It omits
+// features that depend on the date or whose cost cannot be estimated (see limits.go), such as variables, ranges,
+// patterns, maps, reductions and nested predicates.
+package expression
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -25,15 +31,11 @@ import (
 	"lockstep/trace/fault"
 )
 
-// Expressions use a small subset of expr-lang: names, numbers, strings, lists, operators and the functions below. The
-// subset omits features that depend on the date or whose cost cannot be estimated (see expr_limits.go), such as
-// variables, ranges, patterns, maps, reductions and nested predicates.
+// MaxLen limits the length of an expression in characters, and thereby the depth of its syntax tree.
+const MaxLen = 500
 
-// maxExprLen limits the length of an expression in characters, and thereby the depth of its syntax tree.
-const maxExprLen = 500
-
-// allowedFunctions lists the functions that expressions may call.
-var allowedFunctions = []string{
+// Functions lists the functions that expressions may call.
+var Functions = []string{
 	"abs", "ceil", "floor", "round", "int", "float", "max", "min", "sum", // numbers
 	"len", "first", "last", "all", "any", "none", "one", "count", "filter", "map", // lists
 	"string", "duration", "ms", // conversions; ms is not part of expr-lang
@@ -78,73 +80,75 @@ func toFloat(v any) float64 {
 	return v.(float64)
 }
 
-// maxDuration is the largest duration that a scenario may use.
-const maxDuration = 1000 * time.Hour
+// MaxDuration is the largest duration that a scenario may use.
+const MaxDuration = 1000 * time.Hour
 
-// scaleDuration applies scale to d. It returns an error if the magnitude of the result exceeds maxDuration. A float64
+// scaleDuration applies scale to d. It returns an error if the magnitude of the result exceeds MaxDuration. A float64
 // represents every duration up to that limit exactly.
 func scaleDuration(d time.Duration, scale func(float64) float64) (any, error) {
 	result := scale(float64(d))
-	if !(result >= -float64(maxDuration) && result <= float64(maxDuration)) {
-		return nil, fmt.Errorf("the duration exceeds the limit of %s", formatValue(maxDuration))
+	if !(result >= -float64(MaxDuration) && result <= float64(MaxDuration)) {
+		return nil, fmt.Errorf("the duration exceeds the limit of %s", Format(MaxDuration))
 	}
 	return time.Duration(result), nil
 }
 
-// A scope holds the names that an expression may use, each with its value or a sample of its type.
-type scope struct {
-	values   map[string]any
-	fallback map[string]any // consulted for names that are not in values
-	// resultHint is set if the scope is used before the run ends, when results are not yet available. If an expression
-	// refers to a result, the error message includes this hint about what to use instead.
-	resultHint string
-	// missing holds names that have no value because of an earlier error. No further error is reported for an
+// A Scope holds the names that an expression may use, each with its value or a sample of its type.
+type Scope struct {
+	Values   map[string]any
+	Fallback map[string]any // consulted for names that are not in Values
+	// Results lists the names that become available when the run ends. If an expression uses one too early, the error
+	// includes ResultHint, which says what to use instead.
+	Results    []string
+	ResultHint string
+	// Missing holds names that have no value because of an earlier error. No further error is reported for an
 	// expression that uses such a name.
-	missing map[string]bool
-	// incomplete is set if the set of names is not known, in which case undefined names are not reported.
-	incomplete bool
+	Missing map[string]bool
+	// Incomplete is set if the set of names is not known, in which case undefined names are not reported.
+	Incomplete bool
 }
 
-func (s scope) lookup(name string) (any, bool) {
-	if v, ok := s.values[name]; ok {
+// Lookup returns the value of a name.
+func (s Scope) Lookup(name string) (any, bool) {
+	if v, ok := s.Values[name]; ok {
 		return v, true
 	}
-	v, ok := s.fallback[name]
+	v, ok := s.Fallback[name]
 	return v, ok
 }
 
-func (s scope) names() []string { return append(sortedKeys(s.values), sortedKeys(s.fallback)...) }
-
-func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
-
-// An exprError describes an error in an expression.
-type exprError struct {
-	offset     int // position in the expression, in characters
-	found      string
-	expected   string
-	suggestion string
+func (s Scope) names() []string {
+	return append(slices.Sorted(maps.Keys(s.Values)), slices.Sorted(maps.Keys(s.Fallback))...)
 }
 
-// errMissing indicates that an expression cannot be checked because of an earlier error.
-var errMissing = &exprError{}
+// An Error describes an error in an expression.
+type Error struct {
+	Offset     int // position in the expression, in characters
+	Found      string
+	Expected   string
+	Suggestion string
+}
 
-// A formula is a compiled expression.
-type formula struct {
+// ErrMissing indicates that an expression cannot be checked because of an earlier error.
+var ErrMissing = &Error{}
+
+// A Formula is a compiled expression.
+type Formula struct {
 	program    *vm.Program
 	operand    *vm.Program // computes the operand to report if a comparison fails; nil unless root is a comparison
 	root       ast.Node
-	resultType reflect.Type
-	names      []string // names of the variables that the expression uses
+	ResultType reflect.Type
+	Names      []string // names of the variables that the expression uses
 }
 
-// compileFormula checks an expression against a scope and compiles it. It resolves names before checking types, so that
+// Compile checks an expression against a scope and compiles it. It resolves names before checking types, so that
 // a misspelt name gets a better error than expr-lang's.
-func compileFormula(text string, in scope) (*formula, *exprError) {
+func Compile(text string, in Scope) (*Formula, *Error) {
 	switch length := len([]rune(text)); {
 	case strings.TrimSpace(text) == "":
-		return nil, &exprError{0, "missing expression", "", ""}
-	case length > maxExprLen:
-		return nil, &exprError{0, fmt.Sprintf("expression is too long (%d characters; the limit is %d)", length, maxExprLen), "", ""}
+		return nil, &Error{0, "missing expression", "", ""}
+	case length > MaxLen:
+		return nil, &Error{0, fmt.Sprintf("expression is too long (%d characters; the limit is %d)", length, MaxLen), "", ""}
 	}
 	config := conf.CreateNew()
 	for _, option := range customFunctions {
@@ -153,26 +157,26 @@ func compileFormula(text string, in scope) (*formula, *exprError) {
 	tree, err := parser.ParseWithConfig(in.maskHyphens(text), config)
 	if err != nil {
 		f := toExprError(err)
-		if f.found == unexpectedEnd {
-			f.offset = len([]rune(text)) // expr-lang points at the start of the last token
+		if f.Found == UnexpectedEnd {
+			f.Offset = len([]rune(text)) // expr-lang points at the start of the last token
 		}
 		return nil, f
 	}
-	v := exprValidator{scope: in}
+	v := exprValidator{Scope: in}
 	ast.Walk(&tree.Node, &v)
 	switch {
 	case v.usesMissing:
-		return nil, errMissing
+		return nil, ErrMissing
 	case v.err != nil:
 		return nil, v.err
 	}
 	env := map[string]any{}
 	for _, name := range v.names {
-		env[name], _ = in.lookup(name)
+		env[name], _ = in.Lookup(name)
 	}
 	expr.Env(env)(config)
-	f := &formula{names: v.names, root: tree.Node}
-	if f.resultType, err = new(checker.Checker).PatchAndCheck(tree, config); err != nil {
+	f := &Formula{Names: v.names, root: tree.Node}
+	if f.ResultType, err = new(checker.Checker).PatchAndCheck(tree, config); err != nil {
 		return nil, toExprError(err)
 	}
 	if f.program, err = compiler.Compile(tree, config); err != nil {
@@ -209,11 +213,18 @@ func reportedOperand(root ast.Node) ast.Node {
 	return operand
 }
 
-// run evaluates one of the formula's programs, looking up each name in env and then in params. It returns an error if
-// the estimated cost exceeds maxExprCost or the result is unprintable.
-func (f *formula) run(program *vm.Program, env, params map[string]any) (any, error) {
+// Eval evaluates the formula, looking up each name in env and then in params. It returns an error if the estimated cost
+// is too high or the result is unprintable.
+func (f *Formula) Eval(env, params map[string]any) (any, error) { return f.run(f.program, env, params) }
+
+// Explain is like Eval, but for a comparison it returns the operand whose value explains a failure.
+func (f *Formula) Explain(env, params map[string]any) (any, error) {
+	return f.run(cmp.Or(f.operand, f.program), env, params)
+}
+
+func (f *Formula) run(program *vm.Program, env, params map[string]any) (any, error) {
 	values := map[string]any{}
-	for _, name := range f.names {
+	for _, name := range f.Names {
 		v, ok := env[name]
 		if !ok {
 			v, ok = params[name]
@@ -230,7 +241,7 @@ func (f *formula) run(program *vm.Program, env, params map[string]any) (any, err
 	}
 	v, err := vm.Run(program, values)
 	if err != nil {
-		return nil, errors.New(mistake.Visible(strings.TrimPrefix(toExprError(err).found, "runtime error: ")))
+		return nil, errors.New(mistake.Visible(strings.TrimPrefix(toExprError(err).Found, "runtime error: ")))
 	}
 	if what, _ := trace.FindUnprintable(fmt.Sprint(v)); what != "" { // the result may be shown on a terminal
 		return nil, fmt.Errorf("the result contains %s", what)
@@ -241,30 +252,31 @@ func (f *formula) run(program *vm.Program, env, params map[string]any) (any, err
 // unexpectedToken matches expr-lang's message for an unexpected token, such as Operator("&").
 var unexpectedToken = regexp.MustCompile(`^unexpected token (\w+)(?:\((".*")\))?$`)
 
-const unexpectedEnd = "unexpected end of expression"
+// UnexpectedEnd is the Found text of the error for an incomplete expression.
+const UnexpectedEnd = "unexpected end of expression"
 
-// toExprError converts an error from expr-lang to an exprError, and rewords messages that mention tokens or Go types.
-func toExprError(err error) *exprError {
-	f := &exprError{found: err.Error()}
+// toExprError converts an error from expr-lang to an Error, and rewords messages that mention tokens or Go types.
+func toExprError(err error) *Error {
+	f := &Error{Found: err.Error()}
 	if posErr, ok := errors.AsType[*file.Error](err); ok {
-		f.offset, f.found = posErr.From, posErr.Message
+		f.Offset, f.Found = posErr.From, posErr.Message
 	}
-	if m := unexpectedToken.FindStringSubmatch(f.found); m != nil {
-		f.found = "syntax error: unexpected " + strings.ReplaceAll(m[2], hyphenMask, "-")
+	if m := unexpectedToken.FindStringSubmatch(f.Found); m != nil {
+		f.Found = "syntax error: unexpected " + strings.ReplaceAll(m[2], hyphenMask, "-")
 		if m[1] == "EOF" {
-			f.found = unexpectedEnd
+			f.Found = UnexpectedEnd
 		}
 	}
-	if strings.Contains(f.found, "time.Duration") {
-		f.found = strings.ReplaceAll(f.found, "time.Duration", "duration")
-		f.found += "; use ms(d) to convert a duration to milliseconds"
+	if strings.Contains(f.Found, "time.Duration") {
+		f.Found = strings.ReplaceAll(f.Found, "time.Duration", "duration")
+		f.Found += "; use ms(d) to convert a duration to milliseconds"
 	}
 	return f
 }
 
-// formatValue formats a value as text. The result is not only displayed but also saved and parsed again, so it must
+// Format formats a value as text. The result is not only displayed but also saved and parsed again, so it must
 // parse back to the same value.
-func formatValue(v any) string {
+func Format(v any) string {
 	switch v := v.(type) {
 	case float64:
 		return fmt.Sprintf("%g", v)
