@@ -56,17 +56,7 @@ func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*
 		return nil, err
 	}
 	if out.Mistake == nil {
-		if out.wantsVariants(&o) && (out.sawLeases || out.randomOnly) {
-			if failed := checkRelease(ctx, sizes[len(sizes)-1]); failed != nil {
-				failed.States, failed.Depth = out.States, out.Depth
-				return failed, nil
-			}
-		}
-		out.noteUntriedModes(sizes[len(sizes)-1])
-		if err := out.crossCheck(ctx, sizes[len(sizes)-1], &o); err != nil || out.Mistake != nil {
-			return out, err
-		}
-		return out.checkVariants(ctx, sizes, o)
+		return runProbes(ctx, out, sizes, o)
 	}
 	if o.Budget != (Budget{}) {
 		const maxStates = 50_000 // the verdict is known, so limit the search for a simpler counterexample

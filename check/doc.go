@@ -10,5 +10,6 @@
 //   - Random runs (random.go, schedule.go) use the ordinary simulator with real timers. They can refute a lock but never
 //     prove it, and they also cover clusters and clocks, which the search does not.
 //
-// [Run] combines both engines. docs/checking.md explains what a pass does and does not prove.
+// [Run] combines both engines with the additional runs that probes.go lists. docs/checking.md explains what a pass does
+// and does not prove.
 package check

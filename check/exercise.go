@@ -110,7 +110,7 @@ func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcom
 }
 
 // laterSequenceTrial returns a copy of the first suitable trial in which sequence numbers do not start at 0, or nil if
-// there is none. For an exercise without properties, Outcome.checkVariants does the same.
+// there is none. For an exercise without properties, prober.laterSequence does the same.
 func laterSequenceTrial(p *scenarios.Plan) []scenarios.Trial {
 	for _, t := range p.Trials() {
 		if !p.Mend.HasProperties() || len(t.Plan.Mend.Breaks) > 0 || len(t.Plan.Processes) < 2 {
@@ -140,13 +140,23 @@ func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, erro
 	}
 	if out.Mistake != nil {
 		out.Property = violatedProperty(t.Property, out)
-		out.Mistake.unshared = out.Property == scenarios.Sharing && out.Mistake.What == Stuck && out.Mistake.endsWithHolder()
+		if out.Property == scenarios.Sharing {
+			out.Mistake.noteUnshared()
+		}
 	}
 	return out, nil
 }
 
-// endsWithHolder reports whether a client holds the lock at the end of the finding's run.
-func (f *Finding) endsWithHolder() bool { return len(f.Run.Trace.Summary().Believers) > 0 }
+// noteUnshared refines the symptom of a failed trial of sharing, if the client is stuck while another holds the lock.
+func (f *Finding) noteUnshared() {
+	switch {
+	case f.What != Stuck || len(f.Run.Trace.Summary().Believers) == 0:
+	case f.symptom == livelock:
+		f.symptom = unsharedLivelock
+	default:
+		f.symptom = unshared
+	}
+}
 
 // These properties are part of every exercise, but have no trials of their own.
 const noErrors, requestLimit, invariants, scriptedRun scenarios.Property = "errors", "requests", "invariants", "script"

@@ -35,8 +35,10 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 			return nil // the run may have ended before a long lease did, and the trials have covered recovery
 		}
 	}
-	if latecomer := timed.Processes[len(timed.Processes)-1]; f != nil && f.What == UnexpectedError && f.client == latecomer {
-		f.stillTaken = !slices.Contains(f.Run.Result.Acquired, latecomer)
+	latecomer := timed.Processes[len(timed.Processes)-1]
+	latecomerFailed := f != nil && f.What == UnexpectedError && f.client == latecomer
+	if latecomerFailed && !slices.Contains(f.Run.Result.Acquired, latecomer) {
+		f.symptom = stillTaken
 	}
 	out.setScriptFailure(f, timed, scenarios.Reuse)
 	return err

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -25,12 +26,33 @@ type Finding struct {
 	resources    []string // resources of the client's most recent hold
 	interference string
 	steps        int
-	unshared     bool // the client waits for a holder with which it should share the lock
-	stillTaken   bool // the client timed out although the lock had been released
-	notReleased  bool // a release frees the lock no sooner than a crash; see checkRelease
-
-	fromRandomRun, livelock, lockedOut, longLease, sawFault, fencedOut bool
+	symptom      symptom
+	timing       leaseTiming
 }
+
+// A symptom tells how a violation shows, where its [ViolationKind] alone does not.
+type symptom uint8
+
+const (
+	plainViolation   symptom = iota
+	stalledRun               // a random run made no progress for stallTime
+	livelock                 // the run ends in a cycle that can repeat forever
+	lockedOut                // the client timed out on a free lock
+	notReleased              // the client is locked out, because a release frees the lock no sooner than a crash
+	fencedOut                // the account rejected the token of a valid holder; see clientHistory.fencedOut
+	stillTaken               // the latecomer in an exercise timed out although the lock had been released
+	unshared                 // the client waits for a holder with which it should share the lock
+	unsharedLivelock         // like unshared, but the client polls
+)
+
+// leaseTiming tells what a counterexample assumes about leases, whatever its symptom.
+type leaseTiming uint8
+
+const (
+	withinLease  leaseTiming = iota
+	afterFault               // the run has a fault other than a crash, or a holder outlived its lease
+	relaxedLease             // the run uses longLease; see model.mayRelax
+)
 
 // Steps returns the length of the counterexample: the number of model transitions if the search found it, or of script
 // steps if a random run did.
@@ -40,15 +62,21 @@ func (f *Finding) Steps() int { return f.steps }
 // be recorded or does not end as expected.
 func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, seed uint64) *Finding {
 	v := m.violation
-	f.fencedOut, f.lockedOut = v.fencedOut, f.lockedOut || v.lockedOut
-	f.What, f.Says, f.failure, f.client = v.kind, v.invariant, v.failure, plan.Processes[v.client]
+	f.What = v.kind
+	f.Says = v.invariant
+	f.symptom = cmp.Or(f.symptom, v.symptom)
+	f.failure = v.failure
+	f.client = plan.Processes[v.client]
+	f.interference = m.interference
 	if t := m.trackers[v.client]; t != nil {
 		f.function = t.Function
 	}
 	if holds := m.holds[v.client]; len(holds) > 0 {
 		f.resources = holds[len(holds)-1].Resources
 	}
-	f.sawFault, f.interference = m.sawFault || m.outlivedLease, m.interference
+	if m.sawFault || m.outlivedLease {
+		f.timing = cmp.Or(f.timing, afterFault)
+	}
 	return f.recordScript(ctx, plan, m.script, seed)
 }
 
@@ -73,11 +101,11 @@ func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script
 
 func (f *Finding) closingText() string {
 	switch {
-	case f.livelock:
+	case f.symptom == livelock:
 		return msg.English().T("run.end.cycle")
-	case f.What == Stuck && f.fromRandomRun && !f.lockedOut:
+	case f.symptom == stalledRun:
 		return msg.English().T("run.end.stall", "minutes", stallTime.Minutes())
-	case f.lockedOut:
+	case f.symptom == lockedOut, f.symptom == notReleased:
 		return msg.English().T("run.end.locked-out", "who", f.client)
 	case f.What == Stuck:
 		return msg.English().T("run.end.deadlock")
@@ -107,15 +135,15 @@ func (f *Finding) describe(text i18n.Messages) string {
 	switch {
 	case f.What == InvariantViolated:
 		return text.T("violation.named-invariant", "invariant", f.Says)
-	case f.fencedOut:
+	case f.symptom == fencedOut:
 		return text.T("violation.token-order")
 	case f.What == UnexpectedError && f.failure.Function == "background":
 		return text.T("violation.background")
-	case f.livelock:
+	case f.symptom == livelock, f.symptom == unsharedLivelock:
 		return text.T("violation.livelock")
-	case f.notReleased:
+	case f.symptom == notReleased:
 		return text.T("violation.not-released")
-	case f.lockedOut:
+	case f.symptom == lockedOut:
 		return text.T("violation.locked-out")
 	}
 	return text.T("violation." + violationKeys[f.What])
@@ -128,7 +156,7 @@ func (f *Finding) Explanation() string {
 	if hint := defaultModeHint(f.Run.Plan); hint != "" {
 		lines = append(lines, hint)
 	}
-	if f.longLease {
+	if f.timing == relaxedLease {
 		lines = append(lines, msg.T("because.long-lease", "lease", f.Run.Plan.World.Redis.Lease))
 	}
 	return strings.TrimSpace(strings.Join(append(lines, Hint(f.Run.Plan, f.Run.Trace)), "\n"))
@@ -140,9 +168,9 @@ func (f *Finding) cause() string {
 		return f.Run.Stopped.Error()
 	case f.What == UnexpectedError && f.failure.At.Line > 0:
 		return msg.T("because.error", "at", position(f.Run.Plan.Recipe, f.failure.At), "function", f.failure.Function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
-	case f.unshared:
+	case f.symptom == unshared, f.symptom == unsharedLivelock:
 		return gradeText.T("unshared", "who", f.client)
-	case f.stillTaken:
+	case f.symptom == stillTaken:
 		return gradeText.T("still-taken", "who", f.client)
 	case f.What == Overtaken:
 		return msg.T("because.overtaken", "who", f.client)
@@ -150,9 +178,9 @@ func (f *Finding) cause() string {
 		return msg.T("because.resources", "who", f.client, "resources", story.List(f.resources))
 	case f.What == TooManyHolders:
 		return f.interference
-	case f.notReleased:
+	case f.symptom == notReleased:
 		return msg.T("because.not-released", "who", f.client)
-	case f.lockedOut:
+	case f.symptom == lockedOut:
 		return msg.T("because.locked-out", "who", f.client)
 	case f.What == Stuck:
 		return f.describeBlocker()

@@ -96,12 +96,12 @@ func (s *searcher) findLivelock() {
 	if s.done() || s.clockFrozen() {
 		return
 	}
-	type livelock struct {
+	type candidate struct {
 		entry  uint32
 		client int
 		states []uint32
 	}
-	var found []livelock
+	var found []candidate
 	w := s.newWorld()
 	for states := range s.components() {
 		entry := slices.Min(states)
@@ -113,10 +113,10 @@ func (s *searcher) findLivelock() {
 		if !s.canSleepOnTime(states) {
 			s.result.slowLivelock = s.result.slowLivelock || isFair()
 		} else if isFair() {
-			found = append(found, livelock{entry, busy, slices.Clone(states)})
+			found = append(found, candidate{entry, busy, slices.Clone(states)})
 		}
 	}
-	slices.SortFunc(found, func(a, b livelock) int { return int(a.entry) - int(b.entry) })
+	slices.SortFunc(found, func(a, b candidate) int { return int(a.entry) - int(b.entry) })
 	for _, l := range found[:min(len(found), maxReplays)] {
 		c := s.buildComponent(l.states)
 		cycle := c.fairCycle(l.entry, false) // prefer a cycle without deadlines, during which leases could expire

@@ -163,7 +163,7 @@ func (m *monitor) checkTimeout(i int, e *client.Event) {
 	}
 	waited := m.now() - m.stopwatch.clients[i].acquireStart
 	if free := m.now() - m.lastContention; free >= minWait && free >= waited/10*9 {
-		m.report(violation{kind: Stuck, client: i, lockedOut: true})
+		m.report(violation{kind: Stuck, client: i, symptom: lockedOut})
 	}
 }
 

@@ -34,9 +34,8 @@ type violation struct {
 	kind      ViolationKind
 	client    int
 	failure   lock.Return // the failed call, if kind is UnexpectedError
-	fencedOut bool        // the error is a rejected fencing token; see clientHistory.fencedOut
-	lockedOut bool        // the client timed out on a free lock, if kind is Stuck
 	invariant string      // text of the invariant, if kind is InvariantViolated
+	symptom   symptom
 }
 
 // nameSet is a sorted set of record names. It is encoded as a string so that it can be part of a comparable state.
@@ -188,7 +187,7 @@ func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 func (pc *propertyChecker) checkFailure(i int, e *client.Event) {
 	switch c := &pc.history[i]; {
 	case c.fencedOut:
-		pc.report(violation{kind: UnexpectedError, client: i, fencedOut: true})
+		pc.report(violation{kind: UnexpectedError, client: i, symptom: fencedOut})
 	case pc.faultAffectsAll || c.disconnected:
 		pc.sawFaultError = true
 	case pc.outlivedLease && !pc.strictErrors:

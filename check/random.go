@@ -50,9 +50,7 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 		if run.finished {
 			r.Runs++
 		}
-		for f, fired := range run.faultsFired {
-			r.firedInRandomRuns[f] = r.firedInRandomRuns[f] || fired
-		}
+		r.observations.merge(observations{firedInRandomRuns: run.faultsFired})
 		if kind == NoViolation || *r.findingSlot(kind) != nil || kind == Stuck && progressProved {
 			continue
 		}
@@ -67,7 +65,7 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 			}
 			return run == simpler
 		})
-		f := &Finding{steps: len(run.script), fromRandomRun: true}
+		f := &Finding{steps: len(run.script)}
 		if *r.findingSlot(kind) = f.record(ctx, run.monitor, run.plan, s.seed); *r.findingSlot(kind) == nil && ctx.Err() == nil {
 			r.addDoubt(msg.T("doubt.unrecorded", "violation", kind.describe(p)))
 		}
@@ -179,7 +177,7 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 			// Do not report a stall if a step is still pending and the run has stored a timestamp, because the recipe
 			// may treat the timestamp as expired at any later time.
 			if r.finished = !r.sawTimestamps || !pending; r.finished {
-				r.report(violation{kind: Stuck, client: r.busyClient()})
+				r.report(violation{kind: Stuck, client: r.busyClient(), symptom: stalledRun})
 				r.waitUntil(lastProgress + max(r.plan.World.Redis.Lease, r.plan.World.Timeout)*3/2)
 			}
 			return

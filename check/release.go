@@ -93,11 +93,11 @@ func (h handover) check(ctx context.Context) *Outcome {
 	}
 	h.timeout = afterExpiry.Truncate(briefHold) + handoverSlack // keeps the counterexample short
 	p := h.scenario()
-	f := &Finding{What: Stuck, client: p.Processes[len(p.Processes)-1], lockedOut: true, notReleased: true, steps: len(p.Script)}
+	f := &Finding{What: Stuck, client: p.Processes[len(p.Processes)-1], symptom: notReleased, steps: len(p.Script)}
 	if f.recordScript(ctx, p, p.Script, 0) == nil {
 		return nil
 	}
-	return &Outcome{Result: &Result{Mistake: f, sawLeases: true}, Plan: p}
+	return &Outcome{Result: &Result{Mistake: f, observations: observations{sawLeases: true}}, Plan: p}
 }
 
 // wait returns the time that the latecomer needs to acquire the lock, or its timeout if it fails. It returns false if

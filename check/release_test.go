@@ -43,7 +43,7 @@ func TestReleaseMustFreeTheLock(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			out := checkText(t, test.recipe, Workload{}, Options{Budget: test.budget, Runs: -1})
-			if out.Mistake == nil || !out.Mistake.notReleased {
+			if out.Mistake == nil || out.Mistake.symptom != notReleased {
 				t.Fatal(out.Verdict(out.Plan))
 			}
 			if r := out.Mistake.Run.Result; len(r.Acquired) != len(out.Plan.Processes)-1 {

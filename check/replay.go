@@ -140,12 +140,16 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 		r.applyMove(c.path[k])
 	}
 	r.startAll(reproduced)
-	f = &Finding{steps: len(c.path) + len(c.cycle), livelock: c.cycle != nil, lockedOut: c.lockedOut, longLease: pace.relaxed && m.sawLeases}
+	f = &Finding{steps: len(c.path) + len(c.cycle), symptom: c.symptom}
+	if pace.relaxed && m.sawLeases {
+		f.timing = relaxedLease
+	}
 	elapsed, excess := r.now(), r.outOfBounds()
 	switch {
 	case c.cycle != nil:
+		f.symptom = livelock
 		elapsed = r.confirmLivelock(c)
-	case c.lockedOut:
+	case c.symptom == lockedOut:
 		r.confirmLockOut(c)
 		elapsed = min(r.now(), elapsed+time.Hour)
 	case c.kind == Stuck && r.deadlocked():

@@ -35,7 +35,7 @@ type Options struct {
 	// Progress, if set, is called regularly during the search.
 	Progress func(Size)
 
-	skipVariants  bool             // do not call Outcome.checkVariants
+	skipVariants  bool             // do not go beyond the given plans; see prober.mayVaryPlans
 	ignoreDelays  bool             // an earlier search in this check had to use lock.Abstraction.IgnoreDelays
 	ranked        store.CounterSet // counters that the search compares by rank; see rankIndex
 	exactCounters bool             // comparing counters by rank has failed
@@ -68,20 +68,7 @@ type Result struct {
 	Unfired   []Fault // requested faults that were never injected
 
 	coverage
-	tolerance
-	randomOnly        bool
-	hitLimit          bool // the search reached one of the caller's limits
-	unbounded         bool
-	excusedError      bool // an error went unreported because a holder's lease had expired
-	sawTimeout        bool
-	ignoredDelays     bool             // the search used lock.Abstraction.IgnoreDelays
-	ranked            store.CounterSet // counters that the search compared by rank
-	everAcquired      bool
-	sawLeases         bool
-	sampledOrders     bool // a listing had too many children to try every order
-	holdLimited       bool // a run with a longer hold was rejected
-	totalPermits      int  // sum of the clients' peak permits; see rules.peakPermits
-	firedInRandomRuns [numAllFaults]bool
+	observations
 }
 
 // Found returns the most severe finding, or nil if there is none.
@@ -129,14 +116,16 @@ func (r *Result) addDoubt(reason string) {
 
 // merge adds to r the result for another combination of modes; see [Mixes].
 func (r *Result) merge(other *Result) {
-	r.Size = Size{r.States + other.States, r.Steps + other.Steps, max(r.Depth, other.Depth), max(r.Bytes, other.Bytes)}
-	r.Complete, r.Mistake, r.Fencing = r.Complete && other.Complete, other.Mistake, cmp.Or(r.Fencing, other.Fencing)
-	r.everAcquired, r.sawLeases, r.totalPermits = r.everAcquired || other.everAcquired, r.sawLeases || other.sawLeases, max(r.totalPermits, other.totalPermits)
-	r.hitLimit, r.sawTimeout, r.ignoredDelays = other.hitLimit, r.sawTimeout || other.sawTimeout, r.ignoredDelays || other.ignoredDelays
-	r.tolerance.add(other.tolerance)
-	r.holdLimited = r.holdLimited || other.holdLimited
-	r.sampledOrders = r.sampledOrders || other.sampledOrders
-	r.Unreached, r.Unfired = intersect(r.Unreached, other.Unreached), intersect(r.Unfired, other.Unfired)
+	r.States += other.States
+	r.Steps += other.Steps
+	r.Depth = max(r.Depth, other.Depth)
+	r.Bytes = max(r.Bytes, other.Bytes)
+	r.Complete = r.Complete && other.Complete
+	r.Mistake = other.Mistake
+	r.Fencing = cmp.Or(r.Fencing, other.Fencing)
+	r.Unreached = intersect(r.Unreached, other.Unreached)
+	r.Unfired = intersect(r.Unfired, other.Unfired)
+	r.observations.merge(other.observations)
 	for _, reason := range other.Doubts {
 		r.addDoubt(reason.Error())
 	}

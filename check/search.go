@@ -16,7 +16,7 @@ func Search(ctx context.Context, p *scenarios.Plan, o Options) (*Result, error) 
 		return nil, err
 	}
 	if reason := unsearchableReason(p, &o); reason != "" {
-		return &Result{Requests: o.requestLimit(p), Doubts: []error{errors.New(reason)}, randomOnly: true}, nil
+		return &Result{Requests: o.requestLimit(p), Doubts: []error{errors.New(reason)}, observations: observations{randomOnly: true}}, nil
 	}
 	r, err := search(ctx, p, &o, lock.Abstraction{WidenLoops: true, IgnoreDelays: o.ignoreDelays || serviceOf(p).Sessions})
 	if err == errTooCoarse {
@@ -129,7 +129,7 @@ func (s *searcher) checkProgress(state int, w *world, enabled []move) {
 		s.confirm(violation{kind: Stuck, client: stuck}, state, counterexample{})
 	}
 	if stuck := s.findLockedOutClient(w, enabled); stuck >= 0 {
-		s.confirm(violation{kind: Stuck, client: stuck, lockedOut: true}, state, counterexample{})
+		s.confirm(violation{kind: Stuck, client: stuck, symptom: lockedOut}, state, counterexample{})
 	}
 }
 
@@ -174,9 +174,16 @@ func (s *searcher) confirm(v violation, state int, c counterexample) {
 func (s *searcher) finishResult(limit string) {
 	r := s.result
 	r.Complete = limit == "" && r.Mistake == nil
-	r.sawLeases, r.everAcquired, r.sampledOrders = s.sawLeases, s.rules.everAcquired, s.sampledOrders
-	r.excusedError, r.sawTimeout, r.ignoredDelays = s.rules.excusedError, s.rules.sawTimeout, s.abstraction.IgnoreDelays && s.recipe.IgnoresDelays()
-	r.ranked, r.sawFaultError = s.options.ranked, s.rules.sawFaultError
+	r.observations.merge(observations{
+		tolerance:     tolerance{sawFaultError: s.rules.sawFaultError},
+		excusedError:  s.rules.excusedError,
+		sawTimeout:    s.rules.sawTimeout,
+		ignoredDelays: s.abstraction.IgnoreDelays && s.recipe.IgnoresDelays(),
+		everAcquired:  s.rules.everAcquired,
+		sawLeases:     s.sawLeases,
+		sampledOrders: s.sampledOrders,
+		ranked:        s.options.ranked,
+	})
 	if r.Mistake != nil {
 		return
 	}

@@ -30,57 +30,52 @@ type coverage struct {
 	untriedModes               []string // see noteUntriedModes
 }
 
-// wantsVariants reports whether the check should go beyond the plans that it was given. An exercise specifies its own
-// trials.
-func (out *Outcome) wantsVariants(o *Options) bool {
-	return !o.skipVariants && !out.Plan.Mend.HasProperties()
+// variantPlans returns the plans on which the variants are based, and the number of clients that can exhaust the lock.
+func (pr *prober) variantPlans() (mixes []*scenarios.Plan, clients int) {
+	clients = max(2, ContendingClients(pr.out.Plan))
+	for _, mixes = range pr.sizes {
+		if len(mixes[0].Processes) >= clients {
+			break
+		}
+	}
+	return mixes, clients
 }
 
-// checkVariants checks the variants of the plans. It returns the outcome for a variant that has a bug, or else out.
-func (out *Outcome) checkVariants(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
-	if !out.wantsVariants(&o) || out.Fencing != nil { // a finding for the requested bounds takes precedence
-		return out, nil
+// checkVariant checks the plans that apply derives, which returns nil for a plan that has no such variant. It sets
+// *passed if the search was complete and found no violation.
+func (pr *prober) checkVariant(ctx context.Context, apply func(*scenarios.Plan) *scenarios.Plan, passed *bool) (*Outcome, error) {
+	if !pr.wantsVariants() {
+		return nil, nil
 	}
-	clients := max(2, ContendingClients(out.Plan))
-	size := slices.IndexFunc(sizes, func(mixes []*scenarios.Plan) bool { return len(mixes[0].Processes) >= clients })
-	if size < 0 {
-		size = len(sizes) - 1
+	var mixes []*scenarios.Plan
+	originals, clients := pr.variantPlans()
+	for _, p := range originals {
+		if len(p.Always) > 0 { // invariants may name any client, and describe only the scenario's own jobs
+			continue
+		}
+		if p = apply(firstClients(p, clients)); p != nil {
+			mixes = append(mixes, p)
+		}
 	}
-	if out.sawLeases || out.randomOnly {
-		out.measureHandover(ctx, sizes[size][0], clients)
+	if mixes == nil {
+		return nil, nil
 	}
-	o = new(Case).Options(o)
-	o.ignoreDelays = out.ignoredDelays
-	o.Requests, o.MostStates = 0, min(cmp.Or(o.MostStates, variantStates), variantStates)
+	o := new(Case).Options(pr.options)
+	o.ignoreDelays = pr.out.ignoredDelays
+	o.Requests = 0
+	o.MostStates = min(cmp.Or(o.MostStates, variantStates), variantStates)
 	if o.Runs >= 0 {
 		o.Runs = variantRuns
 	}
-	for _, v := range []struct {
-		apply  func(*scenarios.Plan) *scenarios.Plan // returns nil if the variant does not apply
-		passed *bool
-	}{{withSecondRound, &out.triedReturn}, {withLaterSequence, &out.triedSequence}} {
-		var mixes []*scenarios.Plan
-		for _, p := range sizes[size] {
-			if len(p.Always) > 0 { // invariants may name any client, and describe only the scenario's own jobs
-				continue
-			}
-			if p = v.apply(firstClients(p, clients)); p != nil {
-				mixes = append(mixes, p)
-			}
-		}
-		if mixes == nil {
-			continue
-		}
-		variant, err := searchSizes(ctx, [][]*scenarios.Plan{mixes}, o)
-		if err == nil && variant.Mistake == nil {
-			err = variant.crossCheck(ctx, mixes, &o)
-		}
-		if err != nil || variant.Mistake != nil {
-			return variant, err
-		}
-		*v.passed = variant.Complete && variant.Fencing == nil
+	variant, err := searchSizes(ctx, [][]*scenarios.Plan{mixes}, o)
+	if err == nil && variant.Mistake == nil {
+		err = variant.crossCheck(ctx, mixes, &o)
 	}
-	return out, nil
+	if err != nil || variant.Mistake != nil {
+		return variant, err
+	}
+	*passed = variant.Complete && variant.Fencing == nil
+	return nil, nil
 }
 
 // firstClients returns a copy of p with at most n clients and no limit on requests.

@@ -212,16 +212,20 @@ func (out *Outcome) assumptions() []string {
 
 // holdAssumptions describes how long the clients hold the lock.
 func (out *Outcome) holdAssumptions() []string {
-	p, f := out.Plan, out.Found()
-	hold, lease, key := holdTime(p), p.World.Redis.Lease, "assume.hold"
-	switch usesLeases := serviceOf(p).Leases && (out.sawLeases || out.randomOnly); {
-	case f != nil && f.longLease:
+	p, timing := out.Plan, withinLease
+	if f := out.Found(); f != nil {
+		timing = f.timing
+	}
+	hold, lease := holdTime(p), p.World.Redis.Lease
+	key := "assume.hold"
+	switch usesLeases := serviceOf(p).Leases && out.mayHaveLeases(); {
+	case timing == relaxedLease:
 		hold, lease = longLease/2, longLease
 	case !usesLeases && (!out.holdLimited || out.Mistake != nil):
 		return []string{msg.T("assume.any-hold")}
 	case !usesLeases:
 		key = "assume.hold-only"
-	case hold < lease && (f == nil || !f.sawFault) && out.Budget[Expiry] == 0:
+	case hold < lease && timing == withinLease && out.Budget[Expiry] == 0:
 		key = "assume.lease"
 	}
 	all := []string{msg.T(key, "hold", hold, "lease", lease)}

@@ -1,0 +1,47 @@
+package check
+
+import "lockstep/check/internal/store"
+
+// observations records what the search and the random runs have seen besides violations. It decides which probes
+// follow, and which assumptions the verdict lists.
+type observations struct {
+	tolerance
+	randomOnly        bool             // the search does not cover the plan; see unsearchableReason
+	hitLimit          bool             // the search reached one of the caller's limits
+	unbounded         bool             // the search stopped at a value that keeps growing
+	excusedError      bool             // an error went unreported because a holder's lease had expired
+	sawTimeout        bool             // an acquire timed out
+	ignoredDelays     bool             // the search used lock.Abstraction.IgnoreDelays
+	everAcquired      bool             // a client acquired the lock
+	sawLeases         bool             // the server had a record with a TTL or a stored timestamp
+	sampledOrders     bool             // a listing had too many children to try every order
+	holdLimited       bool             // a run with a longer hold was rejected
+	totalPermits      int              // sum of the clients' peak permits; see rules.peakPermits
+	ranked            store.CounterSet // counters that the search compared by rank
+	firedInRandomRuns [numAllFaults]bool
+}
+
+// merge adds the observations of another search or run.
+func (o *observations) merge(other observations) {
+	o.tolerance.add(other.tolerance)
+	o.randomOnly = o.randomOnly || other.randomOnly
+	o.hitLimit = o.hitLimit || other.hitLimit
+	o.unbounded = o.unbounded || other.unbounded
+	o.excusedError = o.excusedError || other.excusedError
+	o.sawTimeout = o.sawTimeout || other.sawTimeout
+	o.ignoredDelays = o.ignoredDelays || other.ignoredDelays
+	o.everAcquired = o.everAcquired || other.everAcquired
+	o.sawLeases = o.sawLeases || other.sawLeases
+	o.sampledOrders = o.sampledOrders || other.sampledOrders
+	o.holdLimited = o.holdLimited || other.holdLimited
+	o.totalPermits = max(o.totalPermits, other.totalPermits)
+	for kind, ranked := range other.ranked {
+		o.ranked[kind] = o.ranked[kind] || ranked
+	}
+	for f, fired := range other.firedInRandomRuns {
+		o.firedInRandomRuns[f] = o.firedInRandomRuns[f] || fired
+	}
+}
+
+// mayHaveLeases reports whether the lock uses leases, or no search could tell.
+func (o *observations) mayHaveLeases() bool { return o.sawLeases || o.randomOnly }

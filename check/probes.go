@@ -1,0 +1,115 @@
+package check
+
+import (
+	"context"
+
+	"lockstep/scenarios"
+)
+
+// The search has no clock and explores only the plans that it is given. A probe is a small additional run that answers
+// a question that the search cannot. Verdicts depend on the probes, and this file lists all of them.
+//
+// Before the search, one client runs alone (modes.go):
+//
+//	checkDefaultMode        Does the recipe work without a mode?
+//	supportsDowngrade       Should the clients also try a downgrade?
+//
+// During the search, a soloRun continues from one state with real durations:
+//
+//	isProtected             Can this lease expire without a fault? (timing.go)
+//	peakAge                 How old does a lease or timestamp get during a hold? (timing.go)
+//	canRecurOnTime          Can this deadline keep passing on a fast network? (timing.go)
+//	canFinishAlone          Does this client wait for another one? (lease_aging.go)
+//	expiresDuringRelease    Does the lease outlast the release? (lease_aging.go)
+//	noteSleepInTransaction  Does a sleep in a transaction use up a lease? (lease_aging.go)
+//	noteStaleReadings       Does a lease start from a clock reading taken before a wait? (stale_clock.go)
+//	findLockedOutClient     Would a client that timed out have acquired the lock with more time? (lockout.go)
+//
+// Two more repeat a transition or the search itself:
+//
+//	noteWallClock           Does the client keep a clock reading? (wallclock.go)
+//	reliesOnClose           Does the lock work if clients stay connected? (idle_clients.go)
+//
+// After the trials of an exercise, the grader adds timed runs (exercise_runs.go):
+//
+//	runScripts              Is the lock free right after a release?
+//	wasteNotes              Does a right answer cost more than the solution?
+
+// probes lists, in order, the probes that follow a search that found no bug. Each returns an outcome only if it finds
+// a bug.
+var probes = []func(*prober, context.Context) (*Outcome, error){
+	(*prober).release,       // Does a release free the lock sooner than a crash? (release.go)
+	(*prober).untriedModes,  // Does the recipe test a mode that no client uses? (modes.go)
+	(*prober).randomRuns,    // Does the simulator agree with the search? (random.go)
+	(*prober).slowHandover,  // Does a waiter get a released lock promptly? (tolerance.go)
+	(*prober).secondRound,   // Can a client acquire the lock again? (variants.go)
+	(*prober).laterSequence, // Does the lock work when sequence numbers gain a digit? (variants.go)
+}
+
+// prober holds the arguments of [Run] and the outcome of its search, to which the probes add their observations.
+type prober struct {
+	out     *Outcome
+	sizes   [][]*scenarios.Plan
+	options Options
+}
+
+// runProbes returns the outcome of the first probe that finds a bug, or else out.
+func runProbes(ctx context.Context, out *Outcome, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
+	pr := &prober{out, sizes, o}
+	for _, probe := range probes {
+		if failed, err := probe(pr, ctx); failed != nil || err != nil {
+			return failed, err
+		}
+	}
+	return out, nil
+}
+
+func (pr *prober) largestPlans() []*scenarios.Plan { return pr.sizes[len(pr.sizes)-1] }
+
+// mayVaryPlans reports whether the check may go beyond the plans that it was given. An exercise specifies its own
+// trials.
+func (pr *prober) mayVaryPlans() bool {
+	return !pr.options.skipVariants && !pr.out.Plan.Mend.HasProperties()
+}
+
+// wantsVariants is like mayVaryPlans, but gives precedence to a finding for the requested bounds.
+func (pr *prober) wantsVariants() bool { return pr.mayVaryPlans() && pr.out.Fencing == nil }
+
+func (pr *prober) release(ctx context.Context) (*Outcome, error) {
+	if !pr.mayVaryPlans() || !pr.out.mayHaveLeases() {
+		return nil, nil
+	}
+	failed := checkRelease(ctx, pr.largestPlans())
+	if failed != nil {
+		failed.States, failed.Depth = pr.out.States, pr.out.Depth
+	}
+	return failed, nil
+}
+
+func (pr *prober) untriedModes(context.Context) (*Outcome, error) {
+	pr.out.noteUntriedModes(pr.largestPlans())
+	return nil, nil
+}
+
+func (pr *prober) randomRuns(ctx context.Context) (*Outcome, error) {
+	if err := pr.out.crossCheck(ctx, pr.largestPlans(), &pr.options); err != nil || pr.out.Mistake != nil {
+		return pr.out, err
+	}
+	return nil, nil
+}
+
+func (pr *prober) slowHandover(ctx context.Context) (*Outcome, error) {
+	if pr.wantsVariants() && pr.out.mayHaveLeases() {
+		mixes, clients := pr.variantPlans()
+		pr.out.measureHandover(ctx, mixes[0], clients)
+	}
+	return nil, nil
+}
+
+func (pr *prober) secondRound(ctx context.Context) (*Outcome, error) {
+	return pr.checkVariant(ctx, withSecondRound, &pr.out.triedReturn)
+}
+
+func (pr *prober) laterSequence(ctx context.Context) (*Outcome, error) {
+	return pr.checkVariant(ctx, withLaterSequence, &pr.out.triedSequence)
+}
