@@ -151,7 +151,8 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 	waitersMatter := (live || !abandoned) && !slices.ContainsFunc(m.stopwatch.clients, func(c clientTimes) bool { return c.countFrom == 0 })
 	for i := range m.bounds.maxHolds {
 		c, p := &m.stopwatch.clients[i], m.proc(i)
-		blocksOthers := len(m.holds[i]) > 0 || p.Phase == trace.Releasing || waitersMatter && m.history[i].writtenRecords != ""
+		usesLock := len(m.holds[i]) > 0 || p.Phase == trace.Releasing
+		blocksOthers := usesLock || waitersMatter && m.history[i].writtenRecords != ""
 		if p.Life == trace.Alive && blocksOthers {
 			c.countFrom = min(c.countFrom, m.nextDue(i))
 		}

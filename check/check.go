@@ -141,8 +141,11 @@ func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *
 // Uncontended reports whether the lock has enough permits for all clients at once, so that exclusion was not tested. It
 // returns false unless the search was complete, found no bug and had several clients, one of which acquired the lock.
 func (out *Outcome) Uncontended() bool {
-	return out.Mistake == nil && out.Complete && out.everAcquired && len(out.Plan.Processes) > 1 && out.Plan.Recipe.Places > 1 &&
-		out.totalPermits <= out.Plan.Recipe.Places
+	searchPassed := out.Mistake == nil && out.Complete && out.everAcquired
+	if !searchPassed || len(out.Plan.Processes) < 2 {
+		return false
+	}
+	return out.Plan.Recipe.Places > 1 && out.totalPermits <= out.Plan.Recipe.Places
 }
 
 // ContendingClients returns the number of clients needed to exceed the lock's permits. It returns 0 if the lock has

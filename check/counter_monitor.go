@@ -49,7 +49,9 @@ func fixesSequenceNumbers(p *scenarios.Plan) bool {
 func (s *searcher) checkCounters(state int, before, after *store.State) {
 	switch c := &s.counters; {
 	case s.graph.ranks != nil:
-		if s.options.ranked[store.Sequence] && s.recipe.CutsSequence() || before != after && !s.graph.ranks.areHighest(before.Incremented(after), state) {
+		readsDigits := s.options.ranked[store.Sequence] && s.recipe.CutsSequence()
+		mayCatchUp := before != after && !s.graph.ranks.areHighest(before.Incremented(after), state)
+		if readsDigits || mayCatchUp {
 			c.restartWith = new(*s.options)
 			c.restartWith.ranked, c.restartWith.exactCounters = store.CounterSet{}, true
 		}

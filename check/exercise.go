@@ -45,7 +45,8 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 		o.Runs = cmp.Or(o.Runs, crossCheckRuns/2) // keep interactive checks fast, even in a browser
 		return runPlan(ctx, p.LimitClients(max(exerciseClients, ContendingClients(p))), o)
 	}
-	o.MostStates, o.MostBytes = min(cmp.Or(o.MostStates, trialStates), trialStates), min(cmp.Or(o.MostBytes, trialBytes), trialBytes)
+	o.MostStates = min(cmp.Or(o.MostStates, trialStates), trialStates)
+	o.MostBytes = min(cmp.Or(o.MostBytes, trialBytes), trialBytes)
 	o.Runs = cmp.Or(o.Runs, trialRuns)
 	p, err := answerPlan(p)
 	if err != nil {
@@ -129,13 +130,17 @@ func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, erro
 	searchOnly := o
 	searchOnly.Runs = -1
 	out, err := runPlan(ctx, t.Plan, searchOnly)
-	if err == nil && out.Mistake == nil && !out.unbounded && !out.hitLimit { // random runs of an endless answer are very slow
-		err = out.crossCheck(ctx, []*scenarios.Plan{out.Plan}, &o)
-	}
 	if err != nil {
 		return nil, err
 	}
-	if out.Mistake == nil && t.Plan.Mend.HasProperties() && o.Budget[Expiry] == 0 && operatorSet(t.Plan) == 0 {
+	mayBeEndless := out.unbounded || out.hitLimit // random runs of an endless answer are very slow
+	if out.Mistake == nil && !mayBeEndless {
+		if err := out.crossCheck(ctx, []*scenarios.Plan{out.Plan}, &o); err != nil {
+			return nil, err
+		}
+	}
+	faultCanTakeLock := o.Budget[Expiry] > 0 || operatorSet(t.Plan) != 0
+	if out.Mistake == nil && t.Plan.Mend.HasProperties() && !faultCanTakeLock {
 		out.Mistake = out.Fencing // no fault took the lock away, so the answer let it expire under its holder
 	}
 	if out.Mistake != nil {

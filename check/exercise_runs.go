@@ -106,7 +106,11 @@ func (out *Outcome) setScriptFailure(f *Finding, p *scenarios.Plan, property sce
 		out.addDoubt(reason)
 		return
 	}
-	out.Mistake, out.Property, out.Plan, out.Budget, out.faults = f, property, p, Budget{}, [numAllFaults]int{}
+	out.Mistake = f
+	out.Property = property
+	out.Plan = p
+	out.Budget = Budget{}
+	out.faults = [numAllFaults]int{}
 }
 
 // firstRound returns the first acquire in the plan's jobs, without its timeout, and the matching release.
@@ -124,7 +128,10 @@ func firstRound(p *scenarios.Plan) (acquire, release scenarios.Task) {
 // unscripted returns a copy of p that has one client for each job, and only starts them all.
 func unscripted(p *scenarios.Plan, jobs ...[]scenarios.Task) *scenarios.Plan {
 	c := *p.Untimed(0) // marks the plan as different from its scenario
-	c.Processes, c.Always, c.Expect, c.Card = nil, nil, nil, scenarios.Card{}
+	c.Processes = nil
+	c.Always = nil
+	c.Expect = nil
+	c.Card = scenarios.Card{}
 	for i := range jobs {
 		c.Processes = append(c.Processes, "c"+strconv.Itoa(i+1))
 	}
@@ -170,7 +177,9 @@ func measureCost(ctx context.Context, p *scenarios.Plan) (c cost, ok bool) {
 		if err != nil {
 			return c, false
 		}
-		requests[i], c.needlessWakeups, c.duration = r.Requests["total"], r.InVain, time.Duration(r.DurationMS)*time.Millisecond
+		requests[i] = r.Requests["total"]
+		c.needlessWakeups = r.InVain
+		c.duration = time.Duration(r.DurationMS) * time.Millisecond
 	}
 	c.polls = requests[1] > requests[0]
 	return c, true

@@ -28,7 +28,8 @@ func (m *model) faultMoves(w *world, list []move) []move {
 		if m.hasTwin(w, i, i-1) {
 			continue
 		}
-		add(svc.Leases && w.ownsRecords(i) || svc.Sessions && !w.history[i].sessionExpired, Expiry, i, 0)
+		hasSession := svc.Sessions && !w.history[i].sessionExpired
+		add(hasSession || svc.Leases && w.ownsRecords(i), Expiry, i, 0)
 		pending := len(c.Calls)
 		if c.Offline {
 			pending = 0
@@ -92,7 +93,9 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 		w.noteFault(i, f.breaksOnlyConnection())
 		if f == Restart {
 			m.crash(w, i)
-			c.State, c.restarts, c.clockAdvanced = m.automata[i].States[0], c.restarts+1, false
+			c.State = m.automata[i].States[0]
+			c.restarts++
+			c.clockAdvanced = false
 			m.applyInput(w, i, client.Input{Kind: client.Start})
 		} else {
 			m.applyInput(w, i, client.Input{Kind: client.Disconnect})

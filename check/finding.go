@@ -86,8 +86,13 @@ func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script
 	// The player opens at the first narration, so the script must start with one.
 	found := msg.English().T("run.found", "violation", f.describe(storedMessages(plan)))
 	p.Script = append([]scenarios.Step{{Kind: scenarios.Say, Text: found}}, script...)
-	p.Scenario, p.Expect, p.Card, p.Text = &s, nil, scenarios.Card{Term: msg.English().T("run.chapter"), Means: found}, ""
-	s.Title, s.Chapter, s.Goal = p.Recipe.Name, msg.English().T("run.chapter"), msg.English().T("run.goal")
+	p.Scenario = &s
+	p.Expect = nil
+	p.Card = scenarios.Card{Term: msg.English().T("run.chapter"), Means: found}
+	p.Text = ""
+	s.Title = p.Recipe.Name
+	s.Chapter = msg.English().T("run.chapter")
+	s.Goal = msg.English().T("run.goal")
 	s.Tags, s.Questions, s.Beside = nil, nil, ""
 	if f.What != RuntimeError {
 		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish, Text: f.closingText()})

@@ -92,7 +92,9 @@ func (p *Position) setWin(c *scenarios.Challenge, win *Finding) error {
 	if lesson.Mend.Ask != "" {
 		key = "exercise"
 	}
-	p.Outlook, p.Run, p.Lesson = Won, win.Run, gameText.T(key, "title", i18n.Text(lesson.Scenario.Title))
+	p.Outlook = Won
+	p.Run = win.Run
+	p.Lesson = gameText.T(key, "title", i18n.Text(lesson.Scenario.Title))
 	p.Verdict = []string{gameText.T("won", "n", len(p.Moves), "par", p.Par, "violation", win), i18n.JoinSentences(win.cause(), i18n.Text(c.Conclusion))}
 	return nil
 }
@@ -180,7 +182,8 @@ func (g *Game) advise(p *Position, path []move) {
 // code returns the lock's functions with the clients' positions. It omits comments, which would give the bug away, and
 // adds a line before release for the clients that hold the lock.
 func (g *Game) code(state *trace.State) (lines []CodeLine) {
-	clientsAt, holders := map[trace.Spot][]string{}, CodeLine{Text: gameText.T("holding")}
+	clientsAt := map[trace.Spot][]string{}
+	holders := CodeLine{Text: gameText.T("holding")}
 	for i, name := range g.plan.Processes {
 		switch proc := state.Procs[i]; {
 		case proc.Life == trace.Crashed:

@@ -50,10 +50,12 @@ func (pc *propertyChecker) checkUnrelated(i int, changes []store.Change) {
 
 // checkAcquire reports a violation if the event ends an acquire in a way that the goal does not allow.
 func (pc *propertyChecker) checkAcquire(i int, e *client.Event) {
-	if z := pc.goal.znode; z != "" && e.Kind == client.Acquired && !pc.sawFault && !pc.history[i].writtenRecords.has(z) {
+	acquiredNormally := e.Kind == client.Acquired && !pc.sawFault
+	if z := pc.goal.znode; z != "" && acquiredNormally && !pc.history[i].writtenRecords.has(z) {
 		pc.report(violation{kind: InvariantViolated, client: i, invariant: "holder.created(" + z + ")"})
 	}
-	if pc.goal.mustAcquire && e.Kind == client.Failed && e.Failure.Function == "acquire" && !pc.outlivedLease {
+	acquireFailed := e.Kind == client.Failed && e.Failure.Function == "acquire"
+	if pc.goal.mustAcquire && acquireFailed && !pc.outlivedLease {
 		pc.report(violation{kind: UnexpectedError, client: i, failure: e.Failure})
 	}
 }

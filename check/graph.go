@@ -68,10 +68,15 @@ func (g *graph) load(state int, w *world) *world {
 	row := g.row(state)
 	for i := range w.clients {
 		c := &g.clients.values[row[i]]
-		w.clients[i], w.history[i], w.holds[i] = c.clientState, c.history, c.Holds
+		w.clients[i] = c.clientState
+		w.history[i] = c.history
+		w.holds[i] = c.Holds
 	}
 	s := &g.shared.values[row[g.width-1]]
-	w.sharedHistory, w.server, w.faultsLeft, w.violation = s.sharedHistory, s.server, s.faultsLeft, violation{}
+	w.sharedHistory = s.sharedHistory
+	w.server = s.server
+	w.faultsLeft = s.faultsLeft
+	w.violation = violation{}
 	return w
 }
 

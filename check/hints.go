@@ -34,8 +34,9 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 		case e.Kind == trace.Phase:
 			before, phase := phases[e.Node], c.State().Procs[e.Node].Phase
 			phases[e.Node] = phase
-			if before == trace.Acquiring && phase == trace.Failed && !waited && !faults && t.Summary().MaxHolders > 0 &&
-				p.Recipe.FailsWith(e.Text) {
+			failedAtOnce := before == trace.Acquiring && phase == trace.Failed && !waited
+			contended := !faults && t.Summary().MaxHolders > 0
+			if failedAtOnce && contended && p.Recipe.FailsWith(e.Text) {
 				return msg.T("hint.try-lock")
 			}
 		case !serviceOf(p).Tree || e.Kind != trace.Recv || m.Class != trace.Reply:

@@ -32,7 +32,8 @@ func (m *model) reliesOnClose(w *world) bool {
 	for i := range w.clients {
 		c := &w.clients[i]
 		closing := c.Finished || !c.Busy && slices.ContainsFunc(c.Calls, isCloseRequest)
-		if (c.Background || closing && w.ownsRecords(i)) && closesAfterRelease(m.plan, m.plan.Job(m.plan.Processes[i])) {
+		needsCleanup := c.Background || closing && w.ownsRecords(i)
+		if needsCleanup && closesAfterRelease(m.plan, m.plan.Job(m.plan.Processes[i])) {
 			return true
 		}
 	}

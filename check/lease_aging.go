@@ -90,12 +90,13 @@ func (m *model) ageWaiterLeases(w *world, holder int) {
 	for i := range w.clients {
 		c := &w.clients[i]
 		c.countedHolders &= admitted // holds that overlap a counted one are already in timeUsed
-		if c.leases == "" || !w.history[i].acquiring || len(c.Holds) > 0 || c.countedHolders != 0 || admitted&(1<<i) != 0 {
+		waits := w.history[i].acquiring && len(c.Holds) == 0 && admitted&(1<<i) == 0
+		if !waits || c.leases == "" || c.countedHolders != 0 {
 			continue
 		}
 		for k, r := range w.server.Records {
-			if r.Kind == store.Volatile && c.leases.has(r.Name) && m.timeLeft(w, i, &r) > m.maxHold[i] &&
-				!m.isProtectedBy(w, i, k) && m.peakAge(w, holder, k) == m.maxHold[holder] {
+			outlastsOwnHold := r.Kind == store.Volatile && c.leases.has(r.Name) && m.timeLeft(w, i, &r) > m.maxHold[i]
+			if outlastsOwnHold && !m.isProtectedBy(w, i, k) && m.peakAge(w, holder, k) == m.maxHold[holder] {
 				c.charge(r.Name, m.maxHold[holder])
 				c.countedHolders = admitted
 			}
@@ -108,7 +109,9 @@ func (m *model) ageWaiterLeases(w *world, holder int) {
 // cannot be shared.
 func (m *model) admittedClients(w *world) (set uint64) {
 	for i := range w.clients {
-		if c := &w.clients[i]; m.sharedLock && c.leases != "" && (len(c.Holds) > 0 || m.canFinishAlone(w, i)) {
+		c := &w.clients[i]
+		mayShare := m.sharedLock && c.leases != ""
+		if mayShare && (len(c.Holds) > 0 || m.canFinishAlone(w, i)) {
 			set |= 1 << i
 		}
 	}
@@ -120,11 +123,16 @@ func (m *model) admittedClients(w *world) (set uint64) {
 // release, because the model allows any number of polls during one hold.
 func (m *model) ageSleeperLeases(w *world, i int, d time.Duration) {
 	c := &w.clients[i]
-	if w.inSoloRun || len(c.Holds) > 0 || w.canMove(i) || !serviceOf(m.plan).Leases {
+	onlySleeps := !w.inSoloRun && len(c.Holds) == 0 && !w.canMove(i)
+	if !onlySleeps || !serviceOf(m.plan).Leases {
 		return
 	}
 	for k, r := range w.server.Records {
-		if c.leases.has(r.Name) && m.timeLeft(w, i, &r) > 0 && (!m.isProtectedBy(w, i, k) || m.expiresDuringRelease(w, i, k)) && m.canFinishAlone(w, i) {
+		if !c.leases.has(r.Name) || m.timeLeft(w, i, &r) <= 0 {
+			continue
+		}
+		mayExpire := !m.isProtectedBy(w, i, k) || m.expiresDuringRelease(w, i, k)
+		if mayExpire && m.canFinishAlone(w, i) {
 			c.charge(r.Name, min(d, m.timeLeft(w, i, &r)))
 		}
 	}

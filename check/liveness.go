@@ -49,7 +49,8 @@ func (w *world) releaseIsDue() bool {
 // mayRecur reports whether a move can lie on a fair cycle.
 func (m *model) mayRecur(w *world, mv move) bool {
 	_, isFault := mv.fault()
-	return !isFault && !m.blocksClockAdvance(w, mv) && mv.kind != proceed && mv.kind != serveLate && m.canRecurOnTime(w, mv)
+	repeatable := !isFault && mv.kind != proceed && mv.kind != serveLate
+	return repeatable && !m.blocksClockAdvance(w, mv) && m.canRecurOnTime(w, mv)
 }
 
 // obligation identifies an obligatory move across states.
@@ -164,7 +165,8 @@ func (s *searcher) components() iter.Seq[[]uint32] {
 				for _, state := range members {
 					low[state] = finished
 				}
-				if s.done() || (len(members) > 1 || slices.Contains(next, f.state)) && !yield(members) {
+				hasCycle := len(members) > 1 || slices.Contains(next, f.state)
+				if s.done() || hasCycle && !yield(members) {
 					return
 				}
 			}
@@ -223,7 +225,9 @@ func (c *component) fairCycle(entry uint32, allowDeadlines bool) (cycle []move) 
 			return nil
 		}
 		for _, a := range path {
-			cycle, at, open = append(cycle, a.move), a.to, slices.DeleteFunc(open, resolvedBy(a))
+			cycle = append(cycle, a.move)
+			at = a.to
+			open = slices.DeleteFunc(open, resolvedBy(a))
 		}
 	}
 	return cycle

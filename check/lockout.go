@@ -37,7 +37,10 @@ func (m *model) findLockedOutClient(w *world, enabled []move) int {
 	// it was waiting for a notification that never came.
 	first := run.sleeps[0]
 	polled, retries := slices.Contains(run.sleeps[1:], first), m.retryingWaits[first]
-	if w.clients[waiter].FreshAcquire || run.timedOut && (polled && run.passedDeadline || !retries && (polled || run.listened)) {
+	hadWholeTimeout := polled && run.passedDeadline
+	waitedWithoutRetry := !retries && (polled || run.listened)
+	timedOutNeedlessly := run.timedOut && (hadWholeTimeout || waitedWithoutRetry)
+	if w.clients[waiter].FreshAcquire || timedOutNeedlessly {
 		return waiter
 	}
 	return -1
@@ -96,7 +99,9 @@ func (m *model) waitAlone(w *world, waiter int) *loneWait {
 			run.passedDeadline = run.passedDeadline || c.Timers[mv.arg].Deadline || c.Timers[mv.arg].OfJob
 		}
 		if mv.kind == timeOut || mv.kind == fire && !c.Timers[mv.arg].Deadline {
-			run.listened = run.listened || run.sleeps == nil && (c.Listening || mv.kind == timeOut)
+			if run.sleeps == nil {
+				run.listened = c.Listening || mv.kind == timeOut
+			}
 			run.sleeps = append(run.sleeps, c.At)
 		}
 		run.apply(run.state, mv)
@@ -158,7 +163,8 @@ func (m *monitor) noteContention(until time.Duration) {
 // lock to itself almost throughout.
 func (m *monitor) checkTimeout(i int, e *client.Event) {
 	const minWait = 10 * time.Second
-	if m.lastContention == 0 || e.Kind != client.AcquireAbandoned || !e.Failure.TimedOut || !e.Failure.Explicit {
+	recipeTimedOut := e.Kind == client.AcquireAbandoned && e.Failure.TimedOut && e.Failure.Explicit
+	if m.lastContention == 0 || !recipeTimedOut {
 		return
 	}
 	waited := m.now() - m.stopwatch.clients[i].acquireStart
@@ -171,10 +177,13 @@ func (m *monitor) checkTimeout(i int, e *client.Event) {
 // long, only its first steps are kept in the script.
 func (r *replay) confirmLockOut(c *counterexample) {
 	const maxTimers, maxShown = 200_000, 15
-	node, abandoned, shown := trace.Node(c.client), r.failedAcquires, len(r.script)+maxShown
+	node := trace.Node(c.client)
+	abandoned := r.failedAcquires
+	shown := len(r.script) + maxShown
 	for range maxTimers {
 		r.script = r.script[:min(len(r.script), shown)]
-		if r.failedAcquires > abandoned || r.err != nil || r.model.ctx.Err() != nil || len(r.holds[c.client]) > 0 {
+		acquireEnded := r.failedAcquires > abandoned || len(r.holds[c.client]) > 0
+		if acquireEnded || r.err != nil || r.model.ctx.Err() != nil {
 			break
 		}
 		timers := r.world.Timers(node, "wake")

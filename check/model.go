@@ -103,7 +103,8 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	if recipe.Mentions("unique") {
 		m.tokens = newTokenIndex(p.Processes)
 	}
-	symmetric := !o.Apart && len(p.Always) == 0 && !recipe.Mentions(".name") && (m.tokens == nil || recipe.Unobserved().Tokens)
+	anonymous := !recipe.Mentions(".name") && (m.tokens == nil || recipe.Unobserved().Tokens)
+	symmetric := !o.Apart && len(p.Always) == 0 && anonymous
 	for i, name := range p.Processes {
 		if symmetric && i > 0 && reflect.DeepEqual(p.Job(name), p.Job(p.Processes[i-1])) {
 			if m.tokens == nil {
@@ -169,7 +170,10 @@ func (w *world) copyFrom(from *world) *world {
 	copy(w.clients, from.clients)
 	copy(w.history, from.history)
 	copy(w.holds, from.holds)
-	w.sharedHistory, w.server, w.faultsLeft, w.violation = from.sharedHistory, from.server, from.faultsLeft, violation{}
+	w.sharedHistory = from.sharedHistory
+	w.server = from.server
+	w.faultsLeft = from.faultsLeft
+	w.violation = violation{}
 	return w
 }
 
@@ -311,7 +315,8 @@ func (m *model) notify(w *world, all []store.Notification) {
 func (m *model) normalize(w *world) {
 	for i := range w.clients {
 		c := &w.clients[i]
-		if !m.delayedDelivery && len(c.Calls) > 0 && isCloseRequest(c.Calls[0]) && !w.ownsRecords(i) {
+		closing := len(c.Calls) > 0 && isCloseRequest(c.Calls[0])
+		if !m.delayedDelivery && closing && !w.ownsRecords(i) {
 			m.serve(w, i, store.Serve)
 		}
 		if c.Finished {

@@ -55,7 +55,10 @@ func checkDefaultMode(p *scenarios.Plan) error {
 		return nil
 	}
 	r, err := searchAlone(p, jobs[0])
-	if err != nil || r.Mistake == nil || r.Mistake.What != RuntimeError && r.Mistake.What != UnexpectedError {
+	if err != nil || r.Mistake == nil {
+		return nil
+	}
+	if isError := r.Mistake.What == RuntimeError || r.Mistake.What == UnexpectedError; !isError {
 		return nil
 	}
 	for _, job := range jobs[1:] {

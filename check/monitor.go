@@ -155,6 +155,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	if c.Message != nil {
 		class = c.Message.Tag().Class
 	}
+	isRequest := c.Message != nil && (class == trace.Request || class == trace.Close)
 	znode := ""
 	if m.deletions > 0 && c.Message != nil {
 		znode = c.Message.Describe().Path
@@ -178,7 +179,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		if q, ok := c.Message.(*sim.Request); ok {
 			m.applyAccess(from, q.Message.(resource.Access))
 		}
-	case c.Message != nil && from < len(m.history) && (class == trace.Request || class == trace.Close):
+	case isRequest && from < len(m.history):
 		m.lastRequests[from] = c.Message
 		changes := m.requestChanges(server, from)
 		m.noteRequest(from, znode, changes)
@@ -237,7 +238,8 @@ func (m *monitor) inspect(k int) []store.Change {
 	}
 	now, before := m.serverTime(k), m.records[k]
 	expired := func(r store.Record) bool {
-		return r.TimestampExpired(now) || r.Kind == store.Volatile && r.ExpiresAt < now && serviceOf(m.plan).Leases
+		leaseExpired := r.Kind == store.Volatile && r.ExpiresAt < now && serviceOf(m.plan).Leases
+		return r.TimestampExpired(now) || leaseExpired
 	}
 	if slices.ContainsFunc(before, expired) {
 		before = slices.DeleteFunc(slices.Clone(before), expired)

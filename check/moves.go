@@ -49,7 +49,8 @@ func (mv move) fault() (Fault, bool) {
 // hasClient reports whether the move concerns a particular client, so that mv.client is meaningful.
 func (mv move) hasClient() bool {
 	f, _ := mv.fault()
-	return mv.kind <= advanceClock || mv.kind >= firstFault && f != Deletion && f != Takeover
+	isClientFault := mv.kind >= firstFault && f != Deletion && f != Takeover
+	return mv.kind <= advanceClock || isClientFault
 }
 
 // enabledMoves appends the moves that are enabled in w to list.
@@ -64,20 +65,29 @@ func (m *model) enabledMoves(w *world, list []move) []move {
 		r := &w.server.Records[k]
 		switch owner := r.Session % len(w.clients); {
 		case r.CanExpire():
-			m.sawLeases, m.sawTimestamps = m.sawLeases || r.Kind != store.Container, m.sawTimestamps || r.Kind == store.Timestamp
+			m.sawLeases = m.sawLeases || r.Kind != store.Container
+			m.sawTimestamps = m.sawTimestamps || r.Kind == store.Timestamp
 			if !m.isProtected(w, k) {
 				list = append(list, move{kind: expireRecord, arg: uint16(k)})
 			} else if w.faultsLeft[Expiry] > 0 {
 				list = append(list, move{kind: expireEarly, arg: uint16(k)})
 			}
-		case r.Kind == store.Ephemeral && !abandoned[owner] && (w.sessionAbandoned(owner) || r.Session != int(w.session(owner))) && !w.hasOlderSession(r.Session):
-			list, abandoned[owner] = append(list, move{expireSession, uint8(owner), uint16(k)}), true
+		case r.Kind == store.Ephemeral && !abandoned[owner] && w.expiresNext(r.Session):
+			list = append(list, move{expireSession, uint8(owner), uint16(k)})
+			abandoned[owner] = true
 		}
 	}
 	if w.faultsLeft != [NumFaults]uint8{} {
 		list = m.faultMoves(w, list)
 	}
 	return list
+}
+
+// expiresNext reports whether a session is the oldest one that its client has stopped using.
+func (w *world) expiresNext(session int) bool {
+	owner := session % len(w.clients)
+	unused := w.sessionAbandoned(owner) || session != int(w.session(owner))
+	return unused && !w.hasOlderSession(session)
 }
 
 // hasOlderSession reports whether an earlier session of the same client still has an ephemeral znode.

@@ -108,7 +108,10 @@ func standalonePlan(p *scenarios.Plan) *scenarios.Plan {
 	p = p.Untimed(0)
 	w := &p.World
 	w.Servers, w.Jitter, w.Latency = 1, 0, time.Millisecond
-	w.Redis.Disk, w.Redis.Lag, w.Redis.Drift, w.Redis.Sentinels = fakeredis.Never, 0, 0, 0
+	w.Redis.Disk = fakeredis.Never
+	w.Redis.Lag = 0
+	w.Redis.Drift = 0
+	w.Redis.Sentinels = 0
 	p.Servers = scenarios.ServerNames(p.Recipe.On, *w)
 	return p
 }
@@ -119,9 +122,14 @@ func randomRunPlan(p *scenarios.Plan, o *Options) *scenarios.Plan {
 	p = p.Untimed(0)
 	switch w := &p.World; {
 	case o.Partitions > 0 && w.Servers == 1:
-		w.Servers, w.Tick, w.Timeout, w.TimeoutRange = 3, 2*time.Second, 4*time.Second, zk.TimeoutRange{}
+		w.Servers = 3
+		w.Tick = 2 * time.Second
+		w.Timeout = 4 * time.Second
+		w.TimeoutRange = zk.TimeoutRange{}
 	case needsReplicas(p) && w.Servers == 1:
-		w.Servers, w.Redis.Sentinels, w.Redis.DownAfter = 3, 3, 2*time.Second
+		w.Servers = 3
+		w.Redis.Sentinels = 3
+		w.Redis.DownAfter = 2 * time.Second
 	case serviceOf(p).Sessions && o.Partitions == 0: // give a client time to reconnect before its session expires
 		w.Timeout = max(w.Timeout, 6*time.Second)
 		w.Tick = max(w.Tick, 500*time.Millisecond)

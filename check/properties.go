@@ -137,9 +137,10 @@ type rules struct {
 }
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
+	mayDelete := o.Budget[Deletion] > 0 || operatorSet(p) != 0
 	return &rules{maxPermits: p.Recipe.Places, inOrder: InOrder(p), usesAccount: p.UsesAccount(), maxRequests: o.requestLimit(p),
 		strictErrors: o.strictErrors, operatorSet: operatorSet(p), goal: o.goal,
-		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && (o.Budget[Deletion] > 0 || operatorSet(p) != 0)}
+		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && mayDelete}
 }
 
 func newPropertyChecker(r *rules, clients int) propertyChecker {
@@ -251,7 +252,8 @@ func (pc *propertyChecker) checkExclusion(i int) {
 	case all > pc.maxPermits && !pc.usesAccount: // with an account, check for lost updates instead
 		pc.report(violation{kind: NeedsFencing, client: i})
 	}
-	pc.everAcquired, pc.peakPermits[i] = true, max(pc.peakPermits[i], gained.Permits(pc.maxPermits))
+	pc.everAcquired = true
+	pc.peakPermits[i] = max(pc.peakPermits[i], gained.Permits(pc.maxPermits))
 	if gained.Resources != nil {
 		pc.peakPermits[i] = pc.maxPermits
 	}
@@ -269,10 +271,12 @@ func (pc *propertyChecker) noteRequest(i int, znode string, changes []store.Chan
 		return
 	}
 	c := &pc.history[i]
-	if c.acquiring && len(pc.holds[i]) == 0 && c.deletedZnode != "" && (znode == c.deletedZnode || znode == path.Dir(c.deletedZnode)) {
+	isWaiter := c.acquiring && len(pc.holds[i]) == 0
+	seesDeletion := c.deletedZnode != "" && (znode == c.deletedZnode || znode == path.Dir(c.deletedZnode))
+	if isWaiter && seesDeletion {
 		c.deletedZnode = ""
 	}
-	if c.acquiring && len(pc.holds[i]) == 0 && !pc.sawFault {
+	if isWaiter && !pc.sawFault {
 		c.lostRecords = "" // a waiter's records may expire normally, and the recipe must cope with that
 	}
 	if c.acquiring && pc.maxRequests > 0 {
@@ -320,7 +324,8 @@ func (pc *propertyChecker) noteChanges(i int, changes []store.Change) {
 func (pc *propertyChecker) noteLifetime(i int, change *store.Change) {
 	pc.history[i].shortenedRecords = pc.history[i].shortenedRecords.without(change.Name)
 	for k := range pc.history {
-		if c := &pc.history[k]; change.Shortened && k != i && len(pc.holds[k]) > 0 && c.writtenRecords.has(change.Name) {
+		isOtherHolder := k != i && len(pc.holds[k]) > 0
+		if c := &pc.history[k]; change.Shortened && isOtherHolder && c.writtenRecords.has(change.Name) {
 			c.shortenedRecords = c.shortenedRecords.with(change.Name)
 		}
 	}
@@ -396,7 +401,8 @@ func (pc *propertyChecker) noteStop(i int) {
 func (pc *propertyChecker) applyAccess(i int, a resource.Access) (refused bool) {
 	a.Sum = 0
 	refused = pc.account.Use(a).Refused
-	pc.history[i].fencedOut = refused && pc.checkTokenOrder && len(pc.holds[i]) > 0 && !pc.history[i].lostLock()
+	isValidHolder := len(pc.holds[i]) > 0 && !pc.history[i].lostLock()
+	pc.history[i].fencedOut = refused && pc.checkTokenOrder && isValidHolder
 	if refused {
 		return true
 	}

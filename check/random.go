@@ -32,7 +32,8 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 	}
 	rules, steps := newRules(p, o), 0
 	shuffle := p.World.Servers == 1 && observesChildOrder(p)
-	for seed := 1; seed <= runs && steps < runs*avgRunSteps && r.Mistake == nil && ctx.Err() == nil; seed++ {
+	mustStop := func() bool { return steps >= runs*avgRunSteps || r.Mistake != nil || ctx.Err() != nil }
+	for seed := 1; seed <= runs && !mustStop(); seed++ {
 		s, wantFencing := randomSchedule(p, o, holds, uint64(seed)), r.Fencing == nil
 		if shuffle {
 			s.order = randomChildOrder(s.seed)
@@ -51,7 +52,8 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 			r.Runs++
 		}
 		r.observations.merge(observations{firedInRandomRuns: run.faultsFired})
-		if kind == NoViolation || *r.findingSlot(kind) != nil || kind == Stuck && progressProved {
+		isNew := kind != NoViolation && *r.findingSlot(kind) == nil
+		if !isNew || kind == Stuck && progressProved {
 			continue
 		}
 		if excess := run.outOfBounds(); excess != "" {
@@ -142,7 +144,8 @@ func (r *timedRun) runAfter(d time.Duration, run func()) {
 
 func (r *timedRun) waitUntil(t time.Duration) {
 	if t > r.scriptTime {
-		r.script, r.scriptTime = append(r.script, scenarios.Step{Kind: scenarios.Wait, For: t - r.scriptTime}), t
+		r.script = append(r.script, scenarios.Step{Kind: scenarios.Wait, For: t - r.scriptTime})
+		r.scriptTime = t
 	}
 }
 
@@ -156,10 +159,13 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 		}
 		r.scheduleTriggered()
 		if r.progress != progress || len(r.agenda) > 0 {
-			progress, lastProgress, stallLimit = r.progress, r.now(), stallTime
+			progress = r.progress
+			lastProgress = r.now()
+			stallLimit = stallTime
 		}
 		next, pending := r.world.Next()
 		stalled := max(r.now(), time.Duration(next.Due))-lastProgress > stallLimit
+		atRest := func() bool { return r.sim.Settled() || stalled || !pending }
 		switch {
 		case len(r.agenda) > 0 && (!pending || time.Duration(next.Due) > r.agenda[0].due):
 			a := r.agenda[0]
@@ -168,7 +174,7 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 			r.world.Advance(trace.Time(a.due))
 			r.waitUntil(a.due)
 			a.run()
-		case len(r.agenda) == 0 && r.busyClient() < 0 && (r.sim.Settled() || stalled || !pending):
+		case len(r.agenda) == 0 && r.busyClient() < 0 && atRest():
 			r.finished = true
 			return
 		case stalled && stallLimit == stallTime: // allow time for the remaining leases and sleeps to end

@@ -14,7 +14,8 @@ import (
 // injectScheduled injects a fault into a random run, and reports whether that was possible.
 func (r *timedRun) injectScheduled(f scheduledFault) bool {
 	i := f.target % len(r.clients)
-	client, server := r.plan.Processes[i], r.plan.Servers[f.target%r.plan.World.Servers]
+	client := r.plan.Processes[i]
+	server := r.plan.Servers[f.target%r.plan.World.Servers]
 	if leader, err := r.sim.Leader(); err == nil && serviceOf(r.plan).Topology == service.Replicated {
 		server = leader
 	}
@@ -86,7 +87,8 @@ func (r *timedRun) queueSettled() (held bool) {
 	for i, c := range r.clients {
 		p := r.proc(i)
 		held = held || p.IsHolder()
-		if !c.absent && !p.IsHolder() && !p.Waits() && p.Phase != trace.Done && !r.staysIdle(i) {
+		settled := p.IsHolder() || p.Waits() || p.Phase == trace.Done
+		if !c.absent && !settled && !r.staysIdle(i) {
 			return false
 		}
 	}

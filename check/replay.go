@@ -88,8 +88,9 @@ func countReleases(path []move) (n int) {
 // mayRelax reports whether a counterexample may use a longer lease and longer holds, which the verdict then prints as
 // its bounds. That requires that both have their default values and that the recipe does not set a lease of its own.
 func (m *model) mayRelax(o *Options) bool {
-	return !o.HoldChosen && m.plan.World.Redis.Lease == defaultLease && (!m.sawLeases || m.recipe.Mentions(".lease")) &&
-		m.bounds.maxHolds != nil && !slices.ContainsFunc(m.bounds.maxHolds, func(d time.Duration) bool { return d != defaultHold })
+	hasDefaultLease := m.plan.World.Redis.Lease == defaultLease && (!m.sawLeases || m.recipe.Mentions(".lease"))
+	hasDefaultHolds := m.bounds.maxHolds != nil && !slices.ContainsFunc(m.bounds.maxHolds, func(d time.Duration) bool { return d != defaultHold })
+	return !o.HoldChosen && hasDefaultLease && hasDefaultHolds
 }
 
 // postponeExpiries returns a variant of c in which each expiry occurs as late as the violation allows, or nil if no
@@ -122,7 +123,8 @@ func (m *model) postponeExpiries(c *counterexample, o *Options) (later *countere
 func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, excess string) {
 	p, bounds := new(*m.plan), m.bounds
 	if pace.relaxed {
-		p.World.Redis.Lease, bounds.maxHolds = longLease, slices.Repeat([]time.Duration{longLease / 2}, len(p.Processes))
+		p.World.Redis.Lease = longLease
+		bounds.maxHolds = slices.Repeat([]time.Duration{longLease / 2}, len(p.Processes))
 	}
 	r, err := m.newReplay(p, o, bounds, c.path)
 	if err != nil {
@@ -156,7 +158,8 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 		r.report(c.violation)
 	}
 	// With longer holds, any lock that takes over from a slow holder would fail.
-	if r.err != nil || !reproduced() || pace.relaxed && (r.stopwatch.liveExpiry || r.interference != "") {
+	blamesSlowHolder := pace.relaxed && (r.stopwatch.liveExpiry || r.interference != "")
+	if r.err != nil || !reproduced() || blamesSlowHolder {
 		return nil, ""
 	}
 	if excess != "" {
@@ -225,7 +228,8 @@ const maxLaps = 20_000
 func (r *replay) confirmLivelock(c *counterexample) (elapsed time.Duration) {
 	r.narrate(msg.English().T("run.cycle"))
 	progress, end, scriptLen := r.progress, r.now()+2*r.longestLease(), 0
-	for lap := 0; r.err == nil && r.progress == progress && (lap < 3 || r.now() < end && lap < maxLaps); lap++ {
+	needsLap := func(lap int) bool { return lap < 3 || r.now() < end && lap < maxLaps }
+	for lap := 0; r.err == nil && r.progress == progress && needsLap(lap); lap++ {
 		for _, mv := range c.cycle {
 			r.applyMove(mv)
 		}

@@ -37,7 +37,9 @@ func NewReport(r *Outcome, retries int) Report {
 		}
 	}
 	if f := r.Found(); f != nil {
-		report.Found, report.Steps, report.Property = f.String(), f.Steps(), violationKeys[f.What]
+		report.Found = f.String()
+		report.Steps = f.Steps()
+		report.Property = violationKeys[f.What]
 	}
 	return report
 }

@@ -103,7 +103,8 @@ func (s schedule) simplifications(dropClients bool) (all []func(*schedule) bool)
 func (s schedule) shrink(dropClients bool, stillFails func(schedule) bool) schedule {
 	for _, simplify := range s.simplifications(dropClients) {
 		candidate := s
-		candidate.clients, candidate.faults = slices.Clone(s.clients), slices.Clone(s.faults)
+		candidate.clients = slices.Clone(s.clients)
+		candidate.faults = slices.Clone(s.faults)
 		if simplify(&candidate) && stillFails(candidate) {
 			s = candidate
 		}

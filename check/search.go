@@ -27,11 +27,15 @@ func Search(ctx context.Context, p *scenarios.Plan, o Options) (*Result, error) 
 			r = coarse
 		}
 	}
-	if err == nil && r.excusedError && r.Status() == Pass && len(p.Processes) > 1 && !p.UsesAccount() {
+	if err != nil {
+		return nil, err
+	}
+	exclusionHeld := r.Status() == Pass && len(p.Processes) > 1 && !p.UsesAccount()
+	if r.excusedError && exclusionHeld {
 		o.strictErrors = true // exclusion held, so the expired record was not the lock and excuses no error
 		return Search(ctx, p, o)
 	}
-	return r, err
+	return r, nil
 }
 
 // errTooCoarse means that the result may be an artifact of the abstraction.
@@ -68,10 +72,11 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 		s.findLivelock()
 		limit = s.limitReached()
 	}
+	delaysMatter := a.IgnoreDelays && m.sleptWithLease && m.recipe.IgnoresDelays()
 	switch {
 	case errors.Is(ctx.Err(), context.Canceled):
 		return nil, ctx.Err()
-	case s.tooCoarse, a.IgnoreDelays && m.recipe.IgnoresDelays() && m.sleptWithLease && s.result.Mistake == nil:
+	case s.tooCoarse, delaysMatter && s.result.Mistake == nil:
 		return nil, errTooCoarse
 	}
 	s.finishResult(limit)
@@ -79,7 +84,9 @@ func search(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstracti
 }
 
 func (s *searcher) done() bool {
-	return s.result.Mistake != nil || s.tooCoarse || s.counters.restartWith != nil || s.needsIdle || s.unsupportedFeature != "" || s.ctx.Err() != nil
+	mustRestart := s.tooCoarse || s.counters.restartWith != nil || s.needsIdle
+	cannotContinue := s.unsupportedFeature != "" || s.ctx.Err() != nil
+	return s.result.Mistake != nil || mustRestart || cannotContinue
 }
 
 // explore builds the state graph. If a limit or an unsupported feature stops it, it returns a message that describes
@@ -157,7 +164,8 @@ const maxReplays = 60
 // confirm reports a violation if the simulator reproduces it. The moves in c start at the given state.
 func (s *searcher) confirm(v violation, state int, c counterexample) {
 	slot := s.result.findingSlot(v.kind)
-	if v.kind == NoViolation || *slot != nil || s.done() || s.unconfirmed[v.kind] == maxReplays {
+	isNew := v.kind != NoViolation && *slot == nil
+	if !isNew || s.done() || s.unconfirmed[v.kind] == maxReplays {
 		return
 	}
 	c.violation, c.path = v, append(s.graph.path(state), c.path...)

@@ -110,7 +110,8 @@ func (m *monitor) resumedClient(c sim.Choice) int {
 func (m *monitor) requestChanges(server, requester int) []store.Change {
 	changes := m.inspect(server)
 	m.noteInterference(requester, changes)
-	if m.sawTimestamps && serviceOf(m.plan).Leases && len(changes) > 0 && m.lastRequests[requester] != nil {
+	timestampsAreLeases := m.sawTimestamps && serviceOf(m.plan).Leases
+	if timestampsAreLeases && len(changes) > 0 && m.lastRequests[requester] != nil {
 		store.MarkOutdated(changes, m.lastRequests[requester].Describe().Text, m.serverTime(server), m.plan.World.Redis.Lease)
 	}
 	if s, ok := m.world.Node(m.serverNode(server)).(statementServer); ok {

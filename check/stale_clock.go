@@ -12,7 +12,8 @@ import (
 // reading of the server's clock that it took before the wait. The wait uses up part of such a lease. The model would
 // miss this, because its clock does not advance during a wait. For the clients' clocks, see noteWallClock.
 func (m *model) noteStaleReadings(w *world, holder int) {
-	if w.inSoloRun || !w.server.ClockExposed() || m.readsWallClock || m.keepsClockReading || len(w.holds[holder]) == 0 {
+	mayBeStale := w.server.ClockExposed() && !m.readsWallClock && !m.keepsClockReading
+	if w.inSoloRun || !mayBeStale || len(w.holds[holder]) == 0 {
 		return
 	}
 	for i := range w.clients {
@@ -23,7 +24,8 @@ func (m *model) noteStaleReadings(w *world, holder int) {
 			prompt := m.leasesAfterWait(w, i, holder, 0)
 			for _, late := range m.leasesAfterWait(w, i, holder, time.Second) {
 				for _, lease := range prompt {
-					if lease.name == late.name && lease.at == late.at && late.remaining < lease.remaining && !m.keepsClockReading {
+					sameWrite := lease.name == late.name && lease.at == late.at
+					if sameWrite && late.remaining < lease.remaining && !m.keepsClockReading {
 						m.keepsClockReading = true
 						m.noteUnmodelled(msg.T("unmodelled.stale-reading", "at", position(m.recipe, late.at)))
 					}

@@ -20,7 +20,9 @@ type Case struct {
 
 // Options returns o with its faults replaced by those of the case.
 func (c *Case) Options(o Options) Options {
-	o.Budget, o.Partitions, o.ClockJumps = Budget(c.faults[:NumFaults]), c.faults[partition], c.faults[clockJump]
+	o.Budget = Budget(c.faults[:NumFaults])
+	o.Partitions = c.faults[partition]
+	o.ClockJumps = c.faults[clockJump]
 	o.skipVariants = c.faults != [numAllFaults]int{} || c.Workload != Workload{} // the case without faults covers them
 	return o
 }
@@ -36,7 +38,7 @@ func Survey(p *scenarios.Plan) []Case {
 		if f == partition {
 			c.Flags, c.Workload.Writes = c.Flags+" --writes", true
 		}
-		if f.appliesTo(p) && (f != partition || p.Recipe.Defines("holds")) && (f != clockJump || usesWallClock(p) || unsearchableReason(p, &Options{}) != "") {
+		if f.appliesTo(p) && f.isWorthSurveying(p) {
 			cases = append(cases, c)
 		}
 	}
@@ -46,6 +48,16 @@ func Survey(p *scenarios.Plan) []Case {
 		cases = append(cases, Case{Name: "long-hold", Flags: fmt.Sprintf("--crash 0 --hold %v", hold), Workload: Workload{Hold: hold}})
 	}
 	return append(cases, Case{Name: "second-round", Flags: "--crash 0 --rounds 2", Workload: Workload{Rounds: 2}})
+}
+
+func (f Fault) isWorthSurveying(p *scenarios.Plan) bool {
+	switch f {
+	case partition:
+		return p.Recipe.Defines("holds")
+	case clockJump:
+		return usesWallClock(p) || unsearchableReason(p, &Options{}) != ""
+	}
+	return true
 }
 
 // WorstStatus returns the verdict for a whole survey, which is the most severe status among the outcomes.

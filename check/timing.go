@@ -83,13 +83,17 @@ func (s *soloRun) next(maxMoves int) (move, bool) {
 	case c.Access != nil:
 		mv.kind = access
 	case len(c.Calls) > 0 && !timerDue && s.state.canServe(s.client):
-		mv.kind, s.now = serve, s.now+soloRoundTrip
+		mv.kind = serve
+		s.now += soloRoundTrip
 	case !timerDue && s.state.canTimeOut(s.client):
 		mv.kind, s.slept = timeOut, true
 		s.now += time.Duration(s.state.server.Wait(s.state.session(s.client)).Limit) * time.Millisecond
 	case len(s.due) > 0:
 		first := slices.Min(s.due)
-		mv.kind, mv.arg, s.now, s.slept = fire, uint16(slices.Index(s.due, first)), max(s.now, first), true
+		mv.kind = fire
+		mv.arg = uint16(slices.Index(s.due, first))
+		s.now = max(s.now, first)
+		s.slept = true
 	default:
 		return mv, false
 	}
@@ -193,7 +197,8 @@ func (m *model) minTTL(w *world) time.Duration {
 func (m *model) isProtected(w *world, k int) bool {
 	r := &w.server.Records[k]
 	for i := range w.clients {
-		if r.Kind != store.Container && w.history[i].writtenRecords.has(r.Name) && !m.isStalled(w, i) && m.isProtectedBy(w, i, k) {
+		reliesOnRecord := r.Kind != store.Container && w.history[i].writtenRecords.has(r.Name)
+		if reliesOnRecord && !m.isStalled(w, i) && m.isProtectedBy(w, i, k) {
 			return true
 		}
 	}
@@ -224,7 +229,9 @@ func (s *soloRun) keepsAlive(r *store.Record) bool {
 	for {
 		// The age of a lease that the client shares but did not start is unknown. Assume that the lease lasts until the
 		// client acquires the lock. If it is too short, it will expire during the hold instead.
-		if c.Proc.Phase == trace.Holding && (acquiring && !s.slept || c.leases.has(r.Name) && s.now+hold < left) {
+		acquiredAtOnce := acquiring && !s.slept
+		outlastsHold := s.now+hold < left && c.leases.has(r.Name)
+		if c.Proc.Phase == trace.Holding && (acquiredAtOnce || outlastsHold) {
 			return true
 		}
 		mv, ok := s.next(maxSoloMoves)
@@ -284,7 +291,9 @@ func indexAfter(index int, kept uint64) int {
 // timestamp. The recipe decides when a timestamp is too old, and advancing the clock reveals whether that can happen
 // during a normal hold.
 func (m *model) clockAdvance(w *world, i int) (d time.Duration) {
-	if c := &w.clients[i]; !c.CanProceed || c.clockAdvanced || len(c.Holds) == 0 || len(c.Calls) > 0 || !serviceOf(m.plan).Leases {
+	c := &w.clients[i]
+	holdsIdly := c.CanProceed && len(c.Holds) > 0 && len(c.Calls) == 0
+	if !holdsIdly || c.clockAdvanced || !serviceOf(m.plan).Leases {
 		return 0
 	}
 	if slices.ContainsFunc(w.clients, func(c clientState) bool { return c.clockAdvanced }) && w.hasCompetingTimestamps() {
@@ -307,10 +316,12 @@ func (w *world) hasCompetingTimestamps() bool {
 		if r.Kind != store.Timestamp {
 			continue
 		}
-		records, nested = records+1, nested || r.Composite
+		records++
+		nested = nested || r.Composite
 		for i := range w.history {
 			if !wrote[i] && w.history[i].writtenRecords.has(r.Name) {
-				wrote[i], writers = true, writers+1
+				wrote[i] = true
+				writers++
 			}
 		}
 	}

@@ -39,8 +39,8 @@ func (m *model) noteWallClock(i int, from *client.State, in client.Input, t *cli
 // the budget includes Expiry faults. A suppressed move has no effect but stays enabled, so that a cycle that never
 // takes it still counts as unfair.
 func (m *model) blocksClockAdvance(w *world, mv move) bool {
-	return m.instantTimestamps && (mv.kind == advanceClock || mv.kind == expireRecord && w.server.Records[mv.arg].Kind == store.Timestamp) &&
-		slices.ContainsFunc(w.clients, func(c clientState) bool { return c.started && c.SendsTimestamp })
+	advances := mv.kind == advanceClock || mv.kind == expireRecord && w.server.Records[mv.arg].Kind == store.Timestamp
+	return m.instantTimestamps && advances && slices.ContainsFunc(w.clients, func(c clientState) bool { return c.started && c.SendsTimestamp })
 }
 
 // clockFrozen reports whether the recipe reads a clock that never advances. This happens if the model has recognized no

@@ -82,9 +82,10 @@ func Mixes(p *scenarios.Plan) []*scenarios.Plan {
 // If the recipe declares its modes, there is one job for each of them and no downgrade.
 func modeJobs(p *scenarios.Plan) (jobs [][]scenarios.Task) {
 	all := p.JobVariants()
+	onlyDeclared := len(all) > 1 && p.Recipe.DeclaredModes() != nil
 	for i, job := range all {
 		downgrade := i > 0 && countAcquires(job) > 1
-		if len(all) > 1 && p.Recipe.DeclaredModes() != nil && (i == 0 || downgrade) {
+		if onlyDeclared && (i == 0 || downgrade) {
 			continue
 		}
 		if downgrade {

@@ -216,7 +216,11 @@ func (a *Automaton) intern(s, parent *State, in Input) *State {
 	if known := a.byKey[s.Key]; known != nil {
 		return known
 	}
-	s.ID, s.parent, s.input, s.Depth, s.next = uint32(len(a.States)), parent, in, parent.Depth+1, map[Input]*Transition{}
+	s.ID = uint32(len(a.States))
+	s.parent = parent
+	s.input = in
+	s.Depth = parent.Depth + 1
+	s.next = map[Input]*Transition{}
 	a.States, a.byKey[s.Key] = append(a.States, s), s
 	a.Bytes += 1024 + 2*len(s.Key)
 	return s

@@ -21,7 +21,8 @@ func (p *process) snapshot() *State {
 		return &State{Key: "halted " + p.haltErr.Error(), HaltErr: p.haltErr}
 	}
 	sessionEnded := p.sessionError() != nil
-	if len(p.tasks) == 0 && (sessionEnded || !p.Service.Sessions && !p.Service.Transactions) {
+	stateless := !p.Service.Sessions && !p.Service.Transactions
+	if len(p.tasks) == 0 && (sessionEnded || stateless) {
 		return p.finishedState(p.proc)
 	}
 	s := &State{Proc: p.proc, Access: p.access, Busy: p.tracker.Busy(), CanReceive: len(p.inbox) > 0,
@@ -54,7 +55,8 @@ func (p *process) snapshot() *State {
 			e.add(e.source(w))
 		}
 		if t.isMain {
-			s.At, s.Listening = t.pos, p.pop != nil || p.connected && slices.ContainsFunc(t.waits, p.firedByServer)
+			s.At = t.pos
+			s.Listening = p.pop != nil || p.connected && slices.ContainsFunc(t.waits, p.firedByServer)
 		}
 	}
 	p.encodeConnection(s, e)
@@ -69,7 +71,8 @@ func (p *process) snapshot() *State {
 	if e.Opaque != "" {
 		p.OnUnmodelled(e.Opaque, p.current.pos)
 	}
-	s.Key, s.Variables = string(e.Key), append(e.Variables, lock.Variable{Name: "background()", Value: fmt.Sprint(len(p.tasks))})
+	s.Key = string(e.Key)
+	s.Variables = append(e.Variables, lock.Variable{Name: "background()", Value: fmt.Sprint(len(p.tasks))})
 	return s
 }
 

@@ -142,7 +142,9 @@ func (s *zkServer) offsetSequence(dir string) {
 
 func (s *zkServer) addOffsets(stat zk.Stat) zk.Stat {
 	stat.Version += keepIf(s.visible.Offset[Version], offsets[Version])
-	stat.Czxid, stat.Mzxid, stat.Pzxid = s.offsetZxid(stat.Czxid), s.offsetZxid(stat.Mzxid), s.offsetZxid(stat.Pzxid)
+	stat.Czxid = s.offsetZxid(stat.Czxid)
+	stat.Mzxid = s.offsetZxid(stat.Mzxid)
+	stat.Pzxid = s.offsetZxid(stat.Pzxid)
 	return stat
 }
 

@@ -81,7 +81,9 @@ func (s *sqlServer) apply(op Op, from *State, e *Effect) {
 	if step.Clock != 0 {
 		e.ClockLag = time.Duration(from.now-step.Clock) * time.Millisecond
 	}
-	e.ReadsClock, e.clock, e.writtenSubjects = step.Clock != 0, step.Clock, step.Written
+	e.ReadsClock = step.Clock != 0
+	e.clock = step.Clock
+	e.writtenSubjects = step.Written
 	if step.Done {
 		e.Reply = &Message{SQL: step.Result, Err: step.Err}
 	}
@@ -139,7 +141,10 @@ func RowRecords(engine *database.Engine) (records []Record) {
 func MarkStalled(changes []Change, clock, now int64, lease time.Duration) {
 	for i, c := range changes {
 		at := latestTimestamp(c.Value)
-		if c.Type == Written && clock != 0 && (clock < at && at <= now || clock == at && at < now-lease.Milliseconds()) {
+		pastExpiry := clock < at && at <= now
+		staleStart := clock == at && at < now-lease.Milliseconds()
+		outdated := pastExpiry || staleStart
+		if c.Type == Written && clock != 0 && outdated {
 			changes[i].Type = Outdated
 		}
 	}

@@ -135,7 +135,9 @@ func TrackLifetimes(before, records []Record, now int64, lease time.Duration) []
 // MarkOutdated marks a write as [Outdated] if it stores a timestamp from the request that is more than a lease old.
 func MarkOutdated(changes []Change, request string, now int64, lease time.Duration) {
 	for i, c := range changes {
-		if at := latestTimestamp(c.Value); c.Type == Written && at != 0 && at < now-lease.Milliseconds() && at == latestTimestamp(request) {
+		at := latestTimestamp(c.Value)
+		isOld := at != 0 && at < now-lease.Milliseconds()
+		if c.Type == Written && isOld && at == latestTimestamp(request) {
 			changes[i].Type = Outdated
 		}
 	}
@@ -205,8 +207,9 @@ func relativizeTimestamps(text string, now int64) string {
 	}
 	slices.Sort(old)
 	return longNumber.ReplaceAllStringFunc(text, func(digits string) string {
+		tooPrecise := len(digits) > 13 && !strings.HasSuffix(digits, "000")
 		switch at := latestTimestamp(digits); {
-		case at == 0 || strings.Contains(digits, "e") || len(digits) > 13 && !strings.HasSuffix(digits, "000"):
+		case at == 0 || strings.Contains(digits, "e") || tooPrecise:
 			// Clock readings are integers with millisecond precision, so leave other numbers unchanged.
 			return digits
 		case slices.Contains(old, at):

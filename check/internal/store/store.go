@@ -167,7 +167,8 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 		if slices.Contains(e.writtenSubjects, r.Subject) && !slices.ContainsFunc(e.Changes, func(c Change) bool { return c.Name == r.Name }) {
 			e.Changes = append(e.Changes, Change{Record: r, Type: Renewed})
 		}
-		if r.Kind == Timestamp && slices.Contains(e.writtenSubjects, r.Subject) && (e.ReadsClock || !slices.Contains(from.Records, r)) {
+		wroteTimestamp := r.Kind == Timestamp && slices.Contains(e.writtenSubjects, r.Subject)
+		if wroteTimestamp && (e.ReadsClock || !slices.Contains(from.Records, r)) {
 			e.Renewals = append(e.Renewals, r.Name)
 		}
 	}
@@ -186,7 +187,8 @@ func (m *Model) intern(s *State, rest string) *State {
 	}
 	clock, contents := fmt.Sprint(s.now), string(key)
 	if !s.clockExposed { // separate calls are faster, because most contents have no timestamp
-		clock, contents = relativizeTimestamps(clock, s.now), relativizeTimestamps(contents, s.now)
+		clock = relativizeTimestamps(clock, s.now)
+		contents = relativizeTimestamps(contents, s.now)
 	}
 	s.Key = clock + " " + contents
 	if known := m.byKey[s.Key]; known != nil {

@@ -132,7 +132,8 @@ func (s *zkServer) completeOp(r zk.Request, reply zk.Reply, e *Effect) zk.Reply 
 		notify(zk.EventChildrenChanged, zk.Parent(r.Path))
 	case *zk.SetDataRequest:
 		notify(zk.EventDataChanged, r.Path)
-		e.writtenSubjects, e.Renewals = append(e.writtenSubjects, r.Path), append(e.Renewals, r.Path)
+		e.writtenSubjects = append(e.writtenSubjects, r.Path)
+		e.Renewals = append(e.Renewals, r.Path)
 	}
 	switch r := reply.(type) {
 	case *zk.CreateReply:
