@@ -52,3 +52,13 @@ func TestVariantsAreSavedAndReported(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedSecondRoundIsNotCalledATryLock(t *testing.T) {
+	out := checkText(t, readBase(t, "bounds/oneshot").Inlined(), Workload{}, Options{Runs: -1})
+	if out.Mistake == nil {
+		t.Fatal(out.Verdict(out.Plan))
+	}
+	if hint := Hint(out.Plan, out.Mistake.Run.Trace); hint != "" {
+		t.Errorf("got the hint %q for a run with one client", hint)
+	}
+}

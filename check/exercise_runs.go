@@ -117,6 +117,9 @@ func (out *Outcome) setScriptFailure(f *Finding, p *scenarios.Plan, property sce
 func firstRound(p *scenarios.Plan) (acquire, release scenarios.Task) {
 	acquire = scenarios.Task{Does: "acquire", Lock: p.Locks[0]}
 	job := p.Job(p.Processes[0])
+	for setsRounds(job) {
+		job = job[0].Do
+	}
 	if i := slices.IndexFunc(job, func(t scenarios.Task) bool { return t.Does == "acquire" }); i >= 0 {
 		acquire.Lock, acquire.Mode = job[i].Lock, job[i].Mode
 	}

@@ -24,6 +24,7 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 	}
 	parents := map[znode]string{}
 	phases, waited, faults := make([]trace.ProcPhase, len(t.Nodes)), false, false
+	started := map[trace.Node]bool{} // clients that have requested the lock
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		switch m := &e.Msg; {
@@ -34,8 +35,11 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 		case e.Kind == trace.Phase:
 			before, phase := phases[e.Node], c.State().Procs[e.Node].Phase
 			phases[e.Node] = phase
+			if phase == trace.Acquiring {
+				started[e.Node] = true
+			}
 			failedAtOnce := before == trace.Acquiring && phase == trace.Failed && !waited
-			contended := !faults && t.Summary().MaxHolders > 0
+			contended := !faults && t.Summary().MaxHolders > 0 && len(started) > 1
 			if failedAtOnce && contended && p.Recipe.FailsWith(e.Text) {
 				return msg.T("hint.try-lock")
 			}

@@ -99,8 +99,8 @@ func (pr *prober) randomRuns(ctx context.Context) (*Outcome, error) {
 }
 
 func (pr *prober) slowHandover(ctx context.Context) (*Outcome, error) {
-	if pr.wantsVariants() && pr.out.mayHaveLeases() {
-		mixes, clients := pr.variantPlans()
+	mixes, clients := pr.variantPlans()
+	if pr.wantsVariants() && pr.out.mayHaveLeases() && len(mixes[0].Processes) >= clients {
 		pr.out.measureHandover(ctx, mixes[0], clients)
 	}
 	return nil, nil

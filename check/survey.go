@@ -29,7 +29,8 @@ func (c *Case) Options(o Options) Options {
 
 // Survey returns a case without faults, a case for each fault that applies to the plan's service, and cases for the
 // workloads that expose other bugs. It includes a partition only if the recipe defines a "holds" function, and a clock
-// jump only if the recipe reads the wall clock or can be checked only by random runs.
+// jump only if the recipe reads the wall clock or can be checked only by random runs. It includes a second round
+// only if no job specifies its rounds.
 func Survey(p *scenarios.Plan) []Case {
 	cases := []Case{{Name: "no-faults", Flags: "--crash 0"}}
 	for f := range numAllFaults {
@@ -46,6 +47,9 @@ func Survey(p *scenarios.Plan) []Case {
 	if _, renews := p.Recipe.Uses("background"); renews && serviceOf(p).Leases {
 		hold := 3 * p.World.Redis.Lease
 		cases = append(cases, Case{Name: "long-hold", Flags: fmt.Sprintf("--crash 0 --hold %v", hold), Workload: Workload{Hold: hold}})
+	}
+	if slices.ContainsFunc(p.Processes, func(name string) bool { return setsRounds(p.Job(name)) }) {
+		return cases
 	}
 	return append(cases, Case{Name: "second-round", Flags: "--crash 0 --rounds 2", Workload: Workload{Rounds: 2}})
 }

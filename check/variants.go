@@ -65,7 +65,7 @@ func (pr *prober) checkVariant(ctx context.Context, apply func(*scenarios.Plan) 
 	o.Requests = 0
 	o.MostStates = min(cmp.Or(o.MostStates, variantStates), variantStates)
 	if o.Runs >= 0 {
-		o.Runs = variantRuns
+		o.Runs = min(cmp.Or(o.Runs, variantRuns), variantRuns)
 	}
 	variant, err := searchSizes(ctx, [][]*scenarios.Plan{mixes}, o)
 	if err == nil && variant.Mistake == nil {
@@ -94,7 +94,7 @@ func firstClients(p *scenarios.Plan, n int) *scenarios.Plan {
 }
 
 // withSecondRound returns a plan in which every client requests the lock again after its last release. It returns nil
-// unless every job ends with a release, as a job with several rounds does not.
+// unless every job ends with a release, as a job that specifies its rounds does not.
 func withSecondRound(p *scenarios.Plan) *scenarios.Plan {
 	for _, name := range p.Processes {
 		job := p.Job(name)

@@ -9,7 +9,7 @@ import (
 
 // Workload varies what the clients of a plan do. The zero value changes nothing.
 type Workload struct {
-	Rounds  int           // number of times that each client runs its job
+	Rounds  int           // number of times that each client runs its job; if 0, a check also tries a second round
 	Timeout time.Duration // time after which an acquire gives up
 	Hold    time.Duration // duration of each hold
 	Writes  bool          // whether each holder reads and updates the account
@@ -20,7 +20,7 @@ func (w Workload) Apply(p *scenarios.Plan) *scenarios.Plan {
 	w.Writes = w.Writes && !p.UsesAccount()
 	return mapJobs(p, func(job []scenarios.Task) []scenarios.Task {
 		job = w.applyToTasks(job)
-		if w.Rounds > 1 {
+		if w.Rounds > 0 {
 			return []scenarios.Task{{Does: "repeat", Times: w.Rounds, Do: job}}
 		}
 		return job
@@ -44,6 +44,9 @@ func (w Workload) applyToTasks(job []scenarios.Task) (out []scenarios.Task) {
 	}
 	return out
 }
+
+// setsRounds reports whether a job specifies how often it runs, even if only once.
+func setsRounds(job []scenarios.Task) bool { return len(job) == 1 && job[0].Does == "repeat" }
 
 func mapJobs(p *scenarios.Plan, change func([]scenarios.Task) []scenarios.Task) *scenarios.Plan {
 	c := *p

@@ -87,7 +87,7 @@ func (b *binder) job(n *yamltree.Node) []Task {
 	if n != nil && n.Kind == yamltree.Sequence {
 		return b.tasks(n)
 	}
-	acquire, hold, writes, rounds := Task{Does: doAcquire, Lock: b.plan.Locks[0]}, Task{Does: doHold}, false, 1
+	acquire, hold, writes, rounds := Task{Does: doAcquire, Lock: b.plan.Locks[0]}, Task{Does: doHold}, false, 0
 	if n != nil {
 		fields, _ := b.fields(n, "a job", []string{"rounds", "hold", "give_up", "step_back", "writes"})
 		b.optionalBool(fields["writes"], &writes)
@@ -100,7 +100,7 @@ func (b *binder) job(n *yamltree.Node) []Task {
 	if writes {
 		round = []Task{acquire, {Does: doRead}, hold, {Does: doWrite}, round[2]}
 	}
-	if rounds == 1 {
+	if rounds == 0 { // an explicit "rounds: 1" stays a "repeat" task, so that the checker adds no round
 		return round
 	}
 	return []Task{{Does: doRepeat, Times: rounds, Do: round}}

@@ -90,7 +90,7 @@ are right. For a single answer, --tui and --save open and save the counterexampl
 		f.IntVar(fault.count, fault.name, 0, fault.usage)
 	}
 	f.BoolVar(&c.allFaults, "all-faults", false, "check each kind of fault in turn and print a table")
-	f.IntVar(&c.workload.Rounds, "rounds", 1, "number of times each client runs its job")
+	f.IntVar(&c.workload.Rounds, "rounds", 1, "number of times each client runs its job; if omitted, a small check adds a second round")
 	f.DurationVar(&c.workload.Hold, "hold", 0, "longest time a client holds the lock (default 5s, or as in the scenario)")
 	f.DurationVar(&c.workload.Timeout, "give-up", 0, "timeout for each acquire")
 	f.BoolVar(&c.workload.Writes, "writes", false, "make each holder update a shared account, and check for lost updates")
@@ -172,6 +172,9 @@ func (c *checkCommand) validate(cmd *cobra.Command) error {
 	}
 	if longest := 1000 * time.Hour; max(c.workload.Hold, c.workload.Timeout) > longest {
 		return fmt.Errorf("--hold and --give-up must not exceed %v", longest)
+	}
+	if !cmd.Flags().Changed("rounds") {
+		c.workload.Rounds = 0 // allows the small check of a second round
 	}
 	c.options.MostBytes = min(c.memoryMB, billion) << 20
 	if !c.anyFault {

@@ -137,6 +137,9 @@ func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name stri
 	var commands []string
 	for _, sc := range check.Survey(p) {
 		load := sc.Workload
+		if exceeds(load, c.workload) {
+			continue
+		}
 		load = check.Workload{Rounds: cmp.Or(load.Rounds, c.workload.Rounds), Timeout: cmp.Or(load.Timeout, c.workload.Timeout),
 			Hold: cmp.Or(load.Hold, c.workload.Hold), Writes: load.Writes || c.workload.Writes}
 		out, err := c.check(ctx, p, load, sc.Options(c.options))
@@ -165,6 +168,14 @@ func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name stri
 		}
 	}
 	return c.exitStatus(outcomes...)
+}
+
+// exceeds reports whether a workload goes beyond one of the nonzero bounds.
+func exceeds(w, bounds check.Workload) bool {
+	moreRounds := bounds.Rounds > 0 && w.Rounds > bounds.Rounds
+	longerHold := bounds.Hold > 0 && w.Hold > bounds.Hold
+	longerWait := bounds.Timeout > 0 && w.Timeout > bounds.Timeout
+	return moreRounds || longerHold || longerWait
 }
 
 func printSurveyRow(w io.Writer, name string, out *check.Outcome) {

@@ -53,3 +53,34 @@ func TestCheckCorpusVerdicts(t *testing.T) {
 		t.Errorf("only %d rows were found", rows)
 	}
 }
+
+func TestAllFaultsObeysExplicitBounds(t *testing.T) {
+	const dir = "../../check/testdata/bounds/"
+	for _, test := range []struct {
+		args, name string
+		want       bool
+	}{
+		{dir + "oneshot.star --clients 1", "second-round", true},
+		{dir + "oneshot.star --clients 1 --rounds 1", "second-round", false},
+		{dir + "one-round.yaml", "second-round", false},
+		{"queue --clients 1 --give-up 2s", "timeout", true},
+		{"queue --clients 1 --give-up 100ms", "timeout", false},
+		{"redisson --clients 1", "long-hold", true},
+		{"redisson --clients 1 --hold 2s", "long-hold", false},
+	} {
+		var out bytes.Buffer
+		cmd := newCheckCmd()
+		cmd.SetArgs(strings.Fields(test.args + " --all-faults --runs 1 --format json"))
+		cmd.SetOut(&out)
+		cmd.SetErr(io.Discard)
+		cmd.SilenceUsage = true
+		failure := cmd.ExecuteContext(t.Context())
+		var table struct{ Cases []surveyRow }
+		if err := json.Unmarshal(out.Bytes(), &table); err != nil {
+			t.Fatalf("%s: %v, %v", test.args, err, failure)
+		}
+		if got := slices.ContainsFunc(table.Cases, func(row surveyRow) bool { return row.Case == test.name }); got != test.want {
+			t.Errorf("%s: has the case %s = %v, want %v", test.args, test.name, got, test.want)
+		}
+	}
+}
