@@ -41,9 +41,23 @@ func (m *Model) SaveDraft() string {
 	return msg.T("draft.saved", "file", shellPath(draft))
 }
 
+// findDraft returns the newest draft for a file, or "" if there is none. conflicts reports whether the file has changes
+// that the draft may lack.
+func (m *Model) findDraft(file string) (draft string, conflicts bool) {
+	dir := filepath.Dir(file)
+	draft, modTime := newestFile(dir, regexp.QuoteMeta(filepath.Base(file))+draftPattern)
+	if draft == "" && dir == m.copyDir() && dir != m.opts.Locks {
+		// Earlier releases kept the drafts of exercises with those of other lessons.
+		draft, _ = newestFile(m.opts.Locks, copyPattern(m.branches[0].rec.Plan.Recipe)+draftPattern)
+		return draft, m.isChanged(file)
+	}
+	info, err := os.Stat(file)
+	return draft, err == nil && info.ModTime().After(modTime)
+}
+
 // offerDraft asks whether to restore the file's newest draft. A declined draft stays on disk.
 func (e *editor) offerDraft(m *Model) {
-	draft, modTime := newestFile(filepath.Dir(e.file), regexp.QuoteMeta(filepath.Base(e.file))+draftPattern)
+	draft, conflicts := m.findDraft(e.file)
 	text, err := os.ReadFile(draft)
 	if err != nil {
 		return
@@ -52,8 +66,8 @@ func (e *editor) offerDraft(m *Model) {
 		code := e.translate(string(text))
 		e.change(false, func() { e.load(code, 1) })
 		e.draft, m.overlay = draft, e
-		if info, err := os.Stat(e.file); err == nil && info.ModTime().After(modTime) {
-			e.onDisk = "" // the file is newer than the draft, so saving must report a conflict
+		if conflicts {
+			e.onDisk = "" // makes saving report the conflict
 		}
 		return nil
 	}, e}

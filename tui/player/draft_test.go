@@ -46,6 +46,41 @@ func TestSaveAndRestoreDraft(t *testing.T) {
 	}
 }
 
+// Release a381434 had no folders for exercises.
+func TestReleasedExerciseDraftIsOffered(t *testing.T) {
+	for _, c := range []struct {
+		draft    string
+		answered bool // whether the exercise's folder already has an answer
+	}{{"persistent.star.draft", false}, {"persistent-2.star.draft-2", false}, {"persistent.star.draft", true}} {
+		d, copies := openEditable(t, "crash-persistent")
+		original := d.m.Recording().Plan.Recipe.Inlined()
+		if c.answered {
+			d.press("E", "# answer", "enter", "ctrl+s")
+		} else if err := os.Mkdir(copies, 0o777); err != nil {
+			t.Fatal(err)
+		}
+		draft := filepath.Join(copies, c.draft)
+		if err := os.WriteFile(draft, []byte("# draft\n"+original), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		openLesson(t, "table", Options{NoQuiz: true, Locks: copies}).press("E").expectAbsent("unsaved changes")
+
+		d = openLesson(t, "crash-persistent", Options{NoQuiz: true, Locks: copies})
+		d.press("E").expect("unsaved changes").press("y").expect("# draft")
+		file := d.m.currentBranch().lockFile
+		d.press("ctrl+s")
+		if c.answered {
+			d.expect("has changed on disk").press("y")
+			if !strings.HasPrefix(readFile(t, file+".bak"), "# answer\n") {
+				t.Errorf("%s: the answer was lost", c.draft)
+			}
+		}
+		if _, err := os.Stat(draft); !os.IsNotExist(err) || !strings.HasPrefix(readFile(t, file), "# draft\n") {
+			t.Errorf("%s was not moved into %s: %v", c.draft, file, err)
+		}
+	}
+}
+
 func TestEditorPreservesText(t *testing.T) {
 	d, _ := openEditable(t, "herd")
 	file := d.press("E", "esc").m.currentBranch().lockFile
