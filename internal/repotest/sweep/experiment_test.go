@@ -19,9 +19,14 @@ type experiment struct {
 	fault scenarios.Option
 
 	param, value string
+
+	source string // a generated scenario, which replaces the lesson
 }
 
 func (x experiment) String() string {
+	if x.source != "" {
+		return describeGenerated(x)
+	}
 	if x.base == nil {
 		return fmt.Sprintf("lesson %s with %s=%s", x.lesson, x.param, x.value)
 	}
@@ -32,6 +37,9 @@ func (x experiment) String() string {
 // parameter value because it conflicts with another setting.
 func (x experiment) run(t *testing.T) (rec *scenarios.Recording, preview string) {
 	t.Helper()
+	if x.source != "" {
+		return recordGenerated(t, x), ""
+	}
 	if x.base == nil {
 		plan, err := loadLesson(t, x.lesson).Bind(map[string]string{x.param: x.value})
 		if err != nil {

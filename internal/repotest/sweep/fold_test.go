@@ -16,11 +16,13 @@ import (
 type verb int
 
 const (
-	requests verb = iota
+	requests   verb = iota
+	asksServer      // the first request of its acquire is sent or arrives, which can be steps after the call
 	acquires
 	overlaps // holds a lock when an acquisition exceeds its permits
 	releases
 	finishesRelease
+	stepsBack // gives up a lock because its job fails, and then tries to release it
 	fails
 	disconnects
 	reconnects
@@ -69,6 +71,8 @@ type fold struct {
 	keys     map[trace.KeyKey]trace.Key
 	znodes   map[string]trace.Znode // the committed tree: a change counts from when the first server applies it
 	created  map[znodeID]bool
+	unheard  map[trace.Node]bool     // the clients whose acquire has not reached a server yet
+	spent    map[trace.WatchKey]bool // the child watches that a committed change fires when their server applies it
 
 	requests, notifications, messages, maxHolders int
 }
@@ -81,7 +85,8 @@ type znodeID struct {
 
 func newFold(t *trace.Trace) *fold {
 	f := &fold{permits: t.Places, procs: map[string]trace.Proc{}, duties: map[string]trace.Duty{}, sessions: map[int64]trace.Session{},
-		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{}}
+		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{},
+		unheard: map[trace.Node]bool{}, spent: map[trace.WatchKey]bool{}}
 	for _, n := range t.Nodes {
 		f.names = append(f.names, n.Name)
 	}
@@ -124,7 +129,13 @@ func (f *fold) note(n trace.Node, v verb, what string) {
 func (f *fold) applyEvent(e *trace.Event) {
 	switch m := &e.Msg; {
 	case e.Kind == trace.Send:
+		if m.Class == trace.Request && f.unheard[e.Node] {
+			f.note(e.Node, asksServer, "")
+		}
 		f.applySend(e.Peer, m)
+	case e.Kind == trace.Recv && m.Class == trace.Request && f.unheard[e.Peer]:
+		delete(f.unheard, e.Peer)
+		f.note(e.Peer, asksServer, "")
 	case e.Kind == trace.Recv && m.Class == trace.Notice:
 		f.note(e.Node, wakes, m.Path)
 	case e.Kind == trace.Lost && m.Class == trace.Request:
@@ -175,6 +186,7 @@ func (f *fold) applyChange(change trace.Change) {
 		f.sessions[c.ID] = c.New
 	case *trace.WatchChange:
 		f.watches[c.Key] = c.Armed
+		delete(f.spent, c.Key)
 	case *trace.KeyChange:
 		f.keys[c.Key] = c.New
 		for n, name := range f.names {
@@ -203,9 +215,13 @@ func (f *fold) applyProc(c *trace.ProcChange) {
 	f.procs[f.name(c.Node)] = c.New
 	if v, ok := phaseVerbs[c.New.Phase]; ok && c.New.Phase != c.Old.Phase {
 		f.note(c.Node, v, "")
+		f.unheard[c.Node] = v == requests
 	}
 	if c.Old.Phase == trace.Releasing && c.New.Phase != trace.Releasing {
 		f.note(c.Node, finishesRelease, "")
+	}
+	if c.New.Phase == trace.Failed && len(c.New.Holds) < len(c.Old.Holds) {
+		f.note(c.Node, stepsBack, "")
 	}
 	if v, ok := viewVerbs[c.New.View]; ok && c.New.View != c.Old.View && c.Old.View != trace.Connecting {
 		f.note(c.Node, v, "")
@@ -222,16 +238,19 @@ func (f *fold) applyProc(c *trace.ProcChange) {
 
 func (f *fold) applyZnode(path string, before, after trace.Znode) {
 	current, exists := f.znodes[path]
+	parent := path[:max(1, strings.LastIndex(path, "/"))]
 	switch id := (znodeID{path, after.Czxid}); {
 	case after.Mode != trace.NoZnode && !f.created[id]:
 		f.created[id], f.znodes[path] = true, after
 		f.note(after.Maker, creates, path)
+		f.spendChildWatches(parent)
 	case after.Mode == trace.NoZnode && exists && current.Czxid == before.Czxid:
 		delete(f.znodes, path)
 		f.note(before.Maker, losesZnode, path)
 		f.facts[len(f.facts)-1].watchers = f.clients(func(name string) bool {
-			return f.hasWatch(name, path, false) || f.hasWatch(name, path[:max(1, strings.LastIndex(path, "/"))], true)
+			return f.hasWatch(name, path, false) || f.hasWatch(name, parent, true) && !f.hasSpentWatch(name, parent)
 		})
+		f.spendChildWatches(parent)
 	}
 }
 
@@ -293,6 +312,23 @@ func (f *fold) conflicting() (all []string) {
 func (f *fold) hasWatch(client, path string, children bool) bool {
 	for w, armed := range f.watches {
 		if armed && w.Path == path && (w.Kind == trace.ChildWatch) == children && f.name(f.sessions[w.Session].Client) == client && !f.crashed(f.name(w.Server)) {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *fold) spendChildWatches(path string) {
+	for w, armed := range f.watches {
+		if armed && w.Kind == trace.ChildWatch && w.Path == path {
+			f.spent[w] = true
+		}
+	}
+}
+
+func (f *fold) hasSpentWatch(client, path string) bool {
+	for w := range f.spent {
+		if w.Path == path && f.name(f.sessions[w.Session].Client) == client {
 			return true
 		}
 	}

@@ -158,7 +158,7 @@ func (f *fold) awaitsNotification(client string) bool {
 var narrationRules = []rule{
 	{holding, "why.holds why.holds.so* why.holds.past why.holds.woken* why.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
 	{holding, "why.recap.released why.recap.releasing why.recap.cycled why.recap.reacquired why.releases why.releases.*", happened("who", releases)},
-	{holding, "why.deletes.releasing why.redis.frees why.redis.frees.* why.redis.wipes why.redis.votes.frees", func(c claim) bool { return c.each("who", did(c.facts, releases)) }},
+	{holding, "why.deletes.releasing why.redis.frees why.redis.frees.* why.redis.wipes why.redis.votes.frees", func(c claim) bool { return c.each("who", did(c.facts, releases, stepsBack)) }},
 	{holding, "why.holds why.holds.so", func(c claim) bool { // a client without an entry only thinks that it holds the lock
 		return c.each("who", func(name string) bool { return !c.believes(name) || c.hasEntry(name) })
 	}},
@@ -170,7 +170,7 @@ var narrationRules = []rule{
 	{holding, "why.redis.expires.dead", func(c claim) bool { return c.crashed(c.args["owner"]) && !c.uncontested(c.args["owner"]) }},
 	{holding, "why.setup why.setup.several why.redis.setup", func(c claim) bool { return len(c.clients(did(c.facts, requests))) == 0 }},
 
-	{waiting, "why.wants why.recap.requested", happened("who", requests)},
+	{waiting, "why.wants why.recap.requested", happened("who", requests, asksServer)},
 	{waiting, "why.recap.waiting why.waits.ring why.waits.itself", is("who", (*fold).waits)},
 	{waiting, "why.waits.before why.waits.only why.waits.ring why.waits.persistent", func(c claim) bool {
 		path, z, exists := c.znode("base")

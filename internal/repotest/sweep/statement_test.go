@@ -39,7 +39,8 @@ var (
 )
 
 const (
-	nodesPattern  = `\d+ clients|\w+(?:, \w+)* and \d+ more|\w+(?:, \w+)* and \w+|\w+`
+	namePattern   = `[\pL\d_-]+`
+	nodesPattern  = `\d+ clients|` + namePattern + `(?:, ` + namePattern + `)* and (?:\d+ more|` + namePattern + `)|` + namePattern
 	phrasePattern = `(?:[^.]|\.\S)+?` // any text within one sentence
 )
 

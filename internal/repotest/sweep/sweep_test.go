@@ -72,22 +72,28 @@ func TestSweep(t *testing.T) {
 			r.lessons++
 			t.Parallel()
 			for _, x := range experimentsOf(t, lesson) {
-				rec, preview := x.run(t)
-				if rec == nil {
-					continue
-				}
-				var base *trace.Trace
-				if x.base != nil {
-					base = x.base.Trace
-				}
-				d := show(rec, preview)
-				a := auditDisplay(d, base)
-				r.add(x, a)
-				if len(a.findings) > 0 && *reviewDir != "" {
-					writeForReview(t, *reviewDir, x, d)
-				}
+				r.audit(t, x)
 			}
 		})
+	}
+	t.Run("generated", func(t *testing.T) { sweepGenerated(t, r) })
+}
+
+// audit runs an experiment, checks its display and adds the result to the report.
+func (r *report) audit(t *testing.T, x experiment) {
+	rec, preview := x.run(t)
+	if rec == nil {
+		return
+	}
+	var base *trace.Trace
+	if x.base != nil {
+		base = x.base.Trace
+	}
+	d := show(rec, preview)
+	a := auditDisplay(d, base)
+	r.add(x, a)
+	if len(a.findings) > 0 && *reviewDir != "" {
+		writeForReview(t, *reviewDir, x, d)
 	}
 }
 
