@@ -13,6 +13,8 @@ import (
 const noClient = -1
 
 // Set updates one column of the named row, in a session of its own.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (e *Engine) Set(name, column string, value int64) error {
 	if e.table.Name == "" {
 		return Error("the database has no table")
@@ -23,6 +25,8 @@ func (e *Engine) Set(name, column string, value int64) error {
 }
 
 // Writer returns the first client that has uncommitted writes, or -1.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (e *Engine) Writer() int64 {
 	return append(e.clientsWhere(func(s *session) bool { return len(s.writes) > 0 }), noClient)[0]
 }

@@ -15,6 +15,8 @@ import (
 // use these features, which are kept for compatibility.
 
 // Keys iterates over the rows and locks shown in the trace, in name order.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Keys() iter.Seq2[string, trace.Key] {
 	return func(yield func(string, trace.Key) bool) {
 		for _, name := range slices.Sorted(maps.Keys(s.rows)) {
@@ -26,6 +28,8 @@ func (s *Server) Keys() iter.Seq2[string, trace.Key] {
 }
 
 // Lapse expires the named row. For an uncommitted row or a lock, it disconnects the owner instead.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Lapse(p sim.Place, name string) {
 	if row := s.rows[name]; row.Kind.Transient() {
 		s.engine.Disconnect(int64(row.Owner))
@@ -38,6 +42,8 @@ func (s *Server) Lapse(p sim.Place, name string) {
 
 // Known writes the server's observable state to h. It returns the intermediate hash of the rows, which is the part that
 // clients can query.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Known(h *sim.Hash) (rows uint64) {
 	for name, row := range s.Keys() {
 		h.String(name)
@@ -61,6 +67,8 @@ func (s *Server) Known(h *sim.Hash) (rows uint64) {
 }
 
 // Clone returns an independent copy of the server.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Clone() sim.Node {
 	c := *s
 	c.engine, c.connections = s.engine.Clone(), slices.Clone(s.connections)
@@ -72,6 +80,8 @@ func (s *Server) Clone() sim.Node {
 }
 
 // Fingerprint writes the server's rows, connections and pending statements to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Fingerprint(h *sim.Hash) {
 	s.Known(h)
 	for _, row := range s.rows {

@@ -28,6 +28,8 @@ func (it *keyIterator) KeyChanged(name string, v rdcore.Key) {
 func (*keyIterator) KeyDeleted(string, bool) {}
 
 // Keys returns an iterator over all keys, sorted by name. It reports whether each key expires, but not when.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Keys() iter.Seq2[string, trace.Key] {
 	return func(yield func(string, trace.Key) bool) {
 		core := s.core.Clone()
@@ -37,6 +39,8 @@ func (s *Server) Keys() iter.Seq2[string, trace.Key] {
 }
 
 // Lapse deletes a key as if its lease had ended.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Lapse(p sim.Place, key string) {
 	s.attach(p)
 	s.core.Do(s.now(p), "DEL", key)
@@ -44,6 +48,8 @@ func (s *Server) Lapse(p sim.Place, key string) {
 
 // Known writes the state that clients can observe on a standalone server to h. It writes the keys first, and returns
 // the hash value at that point. It then adds the connections, subscriptions and other state.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Known(h *sim.Hash) (keys uint64) {
 	s.core.Keys().Fingerprint(h)
 	keys = h.Sum()

@@ -11,6 +11,8 @@ import (
 // compatibility.
 
 // Clone returns an independent copy of the server. The copy records changes in the trace from its next step on.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Clone() sim.Node {
 	c := *s
 	c.core = s.core.Clone()
@@ -26,6 +28,8 @@ func (s *Server) Clone() sim.Node {
 }
 
 // Clone implements [sim.Node].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Sentinel) Clone() sim.Node {
 	c := *s
 	c.conns, c.statuses, c.downVoters = slices.Clone(s.conns), slices.Clone(s.statuses), slices.Clone(s.downVoters)

@@ -9,6 +9,8 @@ import (
 // compatibility.
 
 // Fingerprint writes the server's keys, connections, disk and replication state to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Fingerprint(h *sim.Hash) {
 	s.core.Fingerprint(h)
 	if s.core.Volatile() {
@@ -45,6 +47,8 @@ func (r *replication) fingerprint(h *sim.Hash) {
 }
 
 // Fingerprint writes the sentinel's view of the servers, its election state and its client connections to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Sentinel) Fingerprint(h *sim.Hash) {
 	for _, n := range []int64{int64(s.master), s.epoch, int64(len(s.downVoters)), int64(len(s.conns))} {
 		h.Int(n)

@@ -21,6 +21,8 @@ func (c *client) Clone() sim.Library {
 }
 
 // Clone returns an independent copy of the member. The copy records changes in the trace from its next step on.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (m *Member) Clone() sim.Node {
 	c := *m
 	c.Server = *m.Server.Clone().(*Server)
@@ -36,6 +38,8 @@ func (m *Member) Clone() sim.Node {
 }
 
 // Clone returns an independent copy of the server. The copy records changes in the trace from its next step on.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Clone() sim.Node {
 	c := *s
 	c.core = s.core.Clone()

@@ -61,6 +61,8 @@ func (h coreHash) Time(ms int64) { h.Int(ms) }
 func (h coreHash) Session(id int64) { h.Int(id) }
 
 // Fingerprint adds the member's core, peer, connections and pending requests to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (m *Member) Fingerprint(h *sim.Hash) {
 	m.Server.Fingerprint(h)
 	m.peer.Fingerprint(peerHash{h})
@@ -153,6 +155,8 @@ func (m *replyMsg) Fingerprint(h *sim.Hash) {
 func (m *eventMsg) Fingerprint(h *sim.Hash) { h.Write(wire.AppendEvent(nil, m.event)) }
 
 // Fingerprint adds the server's core and connections to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Fingerprint(h *sim.Hash) {
 	s.core.Fingerprint(coreHash{h})
 	for _, c := range s.Connections() {

@@ -11,6 +11,8 @@ import (
 
 // Anonymous returns m with its connection numbers, session IDs and passwords normalized. Unless keepZxids is set, it
 // also clears the zxids in replies.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func Anonymous(m sim.Message, keepZxids bool) sim.Message {
 	switch m := m.(type) {
 	case sim.Hangup:
@@ -48,6 +50,8 @@ func anonymousStat(s zk.Stat, keepZxids bool) zk.Stat {
 }
 
 // Zxid returns the zxid in a reply's header, or 0 if m is not a reply.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func Zxid(m sim.Message) int64 {
 	if m, ok := m.(*replyMsg); ok {
 		return m.hdr.Zxid
@@ -56,6 +60,8 @@ func Zxid(m sim.Message) int64 {
 }
 
 // ToClient binds a message returned by [Anonymous] to the client's current connection to the server.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func ToClient(m sim.Message, server trace.Node, client *sim.Proc) sim.Message {
 	conn := 0
 	for _, c := range client.Connections() {
@@ -76,6 +82,8 @@ func ToClient(m sim.Message, server trace.Node, client *sim.Proc) sim.Message {
 
 // ToServer binds a message returned by [Anonymous] to the client's session; see [Server.Session]. If lastZxid is not
 // 0, it replaces the RelativeZxid of a setWatches request.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) ToServer(m sim.Message, client trace.Node, lastZxid int64) sim.Message {
 	switch m := m.(type) {
 	case *connectMsg:
@@ -99,6 +107,8 @@ func (s *Server) ToServer(m sim.Message, client trace.Node, lastZxid int64) sim.
 
 // Leave transfers the session that [Server.Session] returns to another node, which should be inactive. It models a
 // restart, after which the client no longer knows the session.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Leave(client, to trace.Node) {
 	if sess := s.newestSession(client); sess != nil {
 		sess.client = to
@@ -107,6 +117,8 @@ func (s *Server) Leave(client, to trace.Node) {
 
 // Session returns the highest ID among the client's open sessions, or 0 if it has none. On a standalone server, that
 // is the newest session.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (s *Server) Session(client trace.Node) int64 {
 	if sess := s.newestSession(client); sess != nil {
 		return sess.session
@@ -117,6 +129,8 @@ func (s *Server) Session(client trace.Node) int64 {
 // Renamed returns m with its znode paths and names passed through the rename function. It handles watch events, the
 // replies to create, getChildren and getData, and create, delete, exists, getData, getChildren, setData and setWatches
 // requests. The function is also applied to the data of setData requests and getData replies.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func Renamed(m sim.Message, rename func(string) string) sim.Message {
 	renameAll := func(names []string) []string {
 		var renamed []string

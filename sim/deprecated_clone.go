@@ -13,6 +13,8 @@ import (
 
 // Clone returns an independent world with the same history and the same possible futures. It panics unless
 // [Options.Histories] is set. It is kept for compatibility.
+//
+// Deprecated: To branch a run, replay it from the start.
 func (w *World) Clone() *World {
 	if !w.opts.Histories {
 		panic("sim: a world without histories cannot be cloned")
@@ -59,6 +61,8 @@ func (l *link) clone() *link {
 }
 
 // Clone copies the process except for its coroutines, which the copy recreates by replay when it first runs.
+//
+// Deprecated: To branch a run, replay it from the start.
 func (p *Proc) Clone() Node {
 	c := *p
 	c.lib = p.lib.Clone()
@@ -99,4 +103,6 @@ func (r *ring) clone() ring { return ring{slices.Clone(r.items), r.first, r.size
 
 // KeepsHistory reports whether [Options.Histories] is set. If it is not, requests and answers may be reused once they
 // have been read.
+//
+// Deprecated: To branch a run, replay it from the start.
 func (r *Runtime) KeepsHistory() bool { return r.proc.world.opts.Histories }

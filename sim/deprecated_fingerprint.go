@@ -6,6 +6,8 @@ import "lockstep/trace"
 
 // Fingerprint returns a hash of the world's state. Worlds with equal fingerprints behave alike, barring hash
 // collisions. Sequence and event numbers are omitted. It is kept for compatibility.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (w *World) Fingerprint() uint64 {
 	h := NewHash()
 	h.now = w.now
@@ -49,6 +51,8 @@ func (w *World) hashItem(h *Hash, it *item) {
 }
 
 // Fingerprint implements [Message].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (r *Request) Fingerprint(h *Hash) {
 	h.Int(int64(r.Conn))
 	h.Bool(r.First)
@@ -56,12 +60,16 @@ func (r *Request) Fingerprint(h *Hash) {
 }
 
 // Fingerprint implements [Message].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (r *Response) Fingerprint(h *Hash) {
 	h.Int(int64(r.Conn))
 	r.Message.Fingerprint(h)
 }
 
 // Fingerprint implements [Message].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (m *Push) Fingerprint(h *Hash) {
 	h.Int(int64(m.Conn))
 	h.String(m.Topic)
@@ -93,12 +101,16 @@ func (l *link) fingerprint(h *Hash, w *World) {
 }
 
 // Fingerprint implements [Message].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (m Hangup) Fingerprint(h *Hash) {
 	h.String("hangup")
 	h.Int(int64(m.Conn))
 }
 
 // Fingerprint adds the process's state to h. The history of answers stands in for the state of the program.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (p *Proc) Fingerprint(h *Hash) {
 	h.Uint(p.historyHash.Sum())
 	h.Int(int64(len(p.firedSources)))
@@ -117,6 +129,8 @@ func (p *Proc) Fingerprint(h *Hash) {
 func (noLibrary) Fingerprint(*Hash) {}
 
 // Fingerprint adds the generator's state to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (r *Rand) Fingerprint(h *Hash) { h.Uint(r.state) }
 
 func (emptyAnswer) Fingerprint(h *Hash) { h.Uint(0) }

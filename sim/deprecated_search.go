@@ -10,6 +10,8 @@ import (
 // node's transitions once and combine the results into worlds.
 //
 // The checker has its own model and does not use Alone, which is kept for compatibility.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 type Alone struct {
 	Node        Node
 	Shown       trace.Proc // the node's state in the trace
@@ -19,6 +21,8 @@ type Alone struct {
 }
 
 // Sent is a message that a node sent during [Alone.Step].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 type Sent struct {
 	To      trace.Node
 	Message Message
@@ -26,6 +30,8 @@ type Sent struct {
 
 // Step calls the function do on a copy of the node, in a temporary world in which the other nodes are inert. It returns
 // the resulting snapshot and the messages that the node sent.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (a Alone) Step(nodes []trace.NodeInfo, id trace.Node, do func(*World, Place)) (Alone, []Sent, error) {
 	w := New(trace.New(false), Options{Histories: true})
 	w.now = a.Now
@@ -60,6 +66,8 @@ func (a Alone) Step(nodes []trace.NodeInfo, id trace.Node, do func(*World, Place
 }
 
 // Fingerprint adds the snapshot's state to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (a *Alone) Fingerprint(h *Hash) {
 	a.Node.Fingerprint(h)
 	h.Int(a.uniqueCount)
@@ -75,6 +83,8 @@ func (a *Alone) Fingerprint(h *Hash) {
 
 // Awaits reports whether a task of the process is waiting for the named order. It is kept for compatibility; see
 // [World.AwaitsOrder].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (p *Proc) Awaits(order string) bool {
 	for i := range p.tasks {
 		if slices.Contains(p.tasks[i].waits, orderID(order)) {

@@ -9,6 +9,8 @@ import (
 // compatibility and for tests that compare cores.
 
 // A Hash accumulates a fingerprint.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 type Hash interface {
 	Int(v int64)
 	String(s string)
@@ -16,6 +18,8 @@ type Hash interface {
 
 // Fingerprint writes the keys, cached scripts, watches, blocked clients and subscriptions to h, in a deterministic
 // order. It omits whether the server is a replica.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (c *Core) Fingerprint(h Hash) {
 	Keys{c.keys}.Fingerprint(h)
 	h.String(c.clientState())
@@ -30,6 +34,8 @@ func (c *Core) Fingerprint(h Hash) {
 }
 
 // Fingerprint writes the keys and their values to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (k Keys) Fingerprint(h Hash) {
 	h.Int(int64(len(k.keys)))
 	for _, key := range slices.Sorted(maps.Keys(k.keys)) {

@@ -3,6 +3,8 @@ package zab
 import "slices"
 
 // Clone returns an independent copy of the peer that shares its transactions. It is kept for compatibility.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (p *Peer) Clone() *Peer {
 	c := *p
 	c.disk.Log = p.disk.Log.clone()

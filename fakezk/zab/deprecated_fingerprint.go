@@ -4,6 +4,8 @@ package zab
 
 // A Hash accumulates a fingerprint. Zxids have their own method so that a search can replace them with their ranks.
 // Transactions have their own method because they are opaque to this package.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 type Hash interface {
 	Int(v int64)
 	Zxid(z Zxid)
@@ -12,6 +14,8 @@ type Hash interface {
 
 // Fingerprint adds the peer's state to h. Two peers with the same configuration behave alike if they add the same
 // values. Fingerprint must be called only when no effects are pending.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (p *Peer) Fingerprint(h Hash) {
 	h.Int(int64(p.config.ID))
 	p.disk.fingerprint(h)
@@ -96,6 +100,8 @@ func (l *learner) fingerprint(h Hash) {
 }
 
 // Fingerprint adds the message's contents to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (m *Message) Fingerprint(h Hash) {
 	h.Int(int64(m.Kind)<<8 | int64(m.Role))
 	h.Int(int64(m.Leader))

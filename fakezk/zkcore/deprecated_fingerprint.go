@@ -12,6 +12,8 @@ import (
 
 // A Hash accumulates a fingerprint. Zxids, times and session IDs have their own methods, because their exact values do
 // not matter. An implementation can replace a zxid with its rank, ignore a time, and identify a session by its client.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 type Hash interface {
 	Int(v int64)
 	String(s string)
@@ -26,6 +28,8 @@ type Hash interface {
 //
 // It omits the order in which watches were set and sessions were touched. It also omits the next session ID, which only
 // needs to be unique, and the last zxid ([Core.Zxid]), which matters only if a client can be ahead of a server.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (c *Core) Fingerprint(h Hash) {
 	c.FingerprintTree(h)
 	c.scratch = c.sessions.appendSorted(c.scratch[:0])
@@ -41,10 +45,14 @@ func (c *Core) Fingerprint(h Hash) {
 }
 
 // FingerprintTree writes the part of the fingerprint that covers znodes.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (c *Core) FingerprintTree(h Hash) { c.hashZnode(root, h) }
 
 // FingerprintSession writes the part of the fingerprint that covers one session. Its ephemeral znodes are covered by
 // [Core.FingerprintTree].
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (c *Core) FingerprintSession(session int64, h Hash) {
 	if pos := c.sessions.find(session); pos != none {
 		c.hashSession(pos, h)

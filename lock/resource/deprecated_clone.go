@@ -10,6 +10,8 @@ import (
 // features, which are kept for compatibility.
 
 // Clone returns an independent copy of the node.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (n *Node) Clone() sim.Node {
 	c := *n
 	c.conns = slices.Clone(n.conns)
@@ -17,15 +19,21 @@ func (n *Node) Clone() sim.Node {
 }
 
 // Fingerprint writes the state of the node's account to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (n *Node) Fingerprint(h *sim.Hash) { n.account.Fingerprint(h) }
 
 // Fingerprint writes the balance and the highest token to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (a *Account) Fingerprint(h *sim.Hash) {
 	h.Int(a.balance)
 	h.Int(a.maxToken)
 }
 
 // Fingerprint writes the access to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (a Access) Fingerprint(h *sim.Hash) {
 	h.Bool(a.Write)
 	h.Int(a.Sum)
@@ -33,6 +41,8 @@ func (a Access) Fingerprint(h *sim.Hash) {
 }
 
 // Fingerprint writes the reply to h.
+//
+// Deprecated: Lockstep no longer uses this. To explore the states of a lock, use package check.
 func (v Verdict) Fingerprint(h *sim.Hash) {
 	v.Access.Fingerprint(h)
 	h.Bool(v.Refused)
