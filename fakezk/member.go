@@ -50,6 +50,7 @@ type sessionOwner struct {
 	client    trace.Node
 	timeout   int32
 	lastEvent int
+	created   int64 // orders sessions by age, unlike their IDs, which start with the number of the issuing server
 }
 
 // A pendingConnect is a connect request that cannot be answered yet.
@@ -337,32 +338,35 @@ func (m *Member) Can(p sim.Place, f fault.Fault) error {
 		return fmt.Errorf("%v: this fault does not apply to a server", f)
 	case !m.isLeader:
 		return fmt.Errorf("%v: a session cannot expire while there is no leader", f)
-	case !ok || m.sessionOf(client) == 0:
+	case !ok || m.sessionOf(p, client) == 0:
 		return fmt.Errorf("%v: it has no session", f)
 	}
 	return nil
 }
 
-// Suffer expires the target's open session with the highest ID.
+// Suffer expires the session of the target's running process or, if that has none, the target's newest session.
 func (m *Member) Suffer(p sim.Place, f fault.Fault) error {
 	client, _ := p.Trace().NodeNamed(f.Node)
 	m.beginStep(p)
-	m.pendingOps = append(m.pendingOps, operation{origin: m.peer.ID(), client: client, session: m.sessionOf(client),
+	m.pendingOps = append(m.pendingOps, operation{origin: m.peer.ID(), client: client, session: m.sessionOf(p, client),
 		req: &zk.CloseRequest{}, expired: true, forced: true})
 	m.processReady(p)
 	return nil
 }
 
-// sessionOf returns the highest ID of the client's open sessions, or 0 if it has none. That session need not be the
-// newest, because an ID starts with the number of the server that issued it.
-func (m *Member) sessionOf(client trace.Node) int64 {
-	highest := int64(0)
+// sessionOf returns the open session that the client's process uses. If there is none, it returns the newest session
+// that the client has left behind, or 0.
+func (m *Member) sessionOf(p sim.Place, client trace.Node) int64 {
+	if id := p.Trace().Head().Procs[client].Session; m.core.SessionActive(id) {
+		return id
+	}
+	newest := int64(0)
 	for id, o := range m.owners {
-		if o.client == client && id > highest && m.core.SessionActive(id) {
-			highest = id
+		if o.client == client && o.created > m.owners[newest].created && m.core.SessionActive(id) {
+			newest = id
 		}
 	}
-	return highest
+	return newest
 }
 
 // memberObserver records the changes of a member's core in the trace. Only the leader records session changes, because

@@ -165,7 +165,7 @@ func (m *Member) apply(p sim.Place, pr *proposal) {
 	m.requester = op.client
 	switch {
 	case t.Op == zk.OpCreateSession:
-		m.owners[op.session] = sessionOwner{op.client, op.timeout, p.Cause()}
+		m.owners[op.session] = sessionOwner{op.client, op.timeout, p.Cause(), t.Zxid}
 		m.core.Apply(t, m, false)
 		m.applyTouch(p, touch{op.session, true})
 		if pending := m.pendingConnects[op.session]; pending != nil && op.origin == m.peer.ID() {

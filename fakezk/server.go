@@ -1,6 +1,7 @@
 package fakezk
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -371,10 +372,12 @@ func (s *Server) Can(p sim.Place, f fault.Fault) error {
 	return nil
 }
 
-// Suffer expires the target's newest session. With Can, it implements [sim.FaultHandler].
+// Suffer expires the session of the target's running process or, if that has none, the target's newest session.
+// With Can, it implements [sim.FaultHandler].
 func (s *Server) Suffer(p sim.Place, f fault.Fault) error {
 	client, _ := p.Trace().NodeNamed(f.Node)
-	s.forceExpiry(p, s.newestSession(client).session)
+	sess := cmp.Or(s.sessions[p.Trace().Head().Procs[client].Session], s.newestSession(client))
+	s.forceExpiry(p, sess.session)
 	return nil
 }
 
