@@ -60,7 +60,7 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 		return nil, err
 	}
 	setup := r.Plan.Setup(r.Seed, false)
-	m := choices.At(r.Trace, at, play.world.world, r.Plan.service(), setup.config())
+	m := choices.At(r.Trace, at, play.world.world, r.Plan.service(), setup.config(), setup.Latency+setup.Jitter)
 	o := &Options{At: at}
 	nodes := m.Relevant(follow)
 	for _, n := range nodes {

@@ -47,7 +47,7 @@ func TestOptionsInQueue(t *testing.T) {
 	if got := strings.Join(status, "; "); got != "c1 holds the lock; c2 is waiting for c1; zk is the server" {
 		t.Errorf("groups: %s", got)
 	}
-	const want = "crash c1, pause c1, cut c1, expire c1, drop reply c1, drop request c1, delay c1 by 1s, close c1, jump clock c1 by 10s"
+	const want = "crash c1, pause c1, cut c1, expire c1, drop reply c1, drop request c1, delay c1 by 400ms, close c1, jump clock c1 by 10s"
 	if got := optionNames(o.Groups[0].Options); got != want {
 		t.Errorf("options for the holder: %s", got)
 	}
@@ -164,7 +164,7 @@ func TestOptionsHaveNoPlaceholders(t *testing.T) {
 func TestOptionsOnRedis(t *testing.T) {
 	r := recordLesson(t, "redis-failover", nil)
 	o := mustOptions(t, r, r.Beats[4]) // A holds the lock
-	if got := optionNames(o.Groups[0].Options); got != "crash A, pause A, cut A, drop reply A, drop request A, delay A by 1s, jump clock A by 10s" {
+	if got := optionNames(o.Groups[0].Options); got != "crash A, pause A, cut A, drop reply A, drop request A, delay A by 400ms, jump clock A by 10s" {
 		t.Errorf("options for the holder: %s", got)
 	}
 	for _, lesson := range []string{"redis-lock", "redis-failover", "redlock", "watchdog"} {

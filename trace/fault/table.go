@@ -32,7 +32,7 @@ type Spec struct {
 	Name     string        // as written in scripts, commands and trace files
 	Key      string        // keyboard shortcut in the player
 	Menu     int           // 1-based position in the menu of a simulated run, or 0 if it is not offered
-	Amount   time.Duration // the duration that menus offer, for a timed fault
+	Amount   time.Duration // the longest duration that menus offer, for a timed fault
 	Undo     *Kind         // the fault that reverses this one, or nil
 	Requires []Condition   // preconditions on the target
 	Effect   []Capability  // operations that a backend performs, in order

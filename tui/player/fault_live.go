@@ -3,6 +3,7 @@ package player
 import (
 	"context"
 	"slices"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -46,6 +47,9 @@ func (m *Model) livePicker(clicked *topology.Target) *faultPicker {
 			}
 			if link.Delay == 0 { // if the link is already delayed, leave the amount zero to remove the delay
 				f.By = kind.Spec().Amount
+			}
+			if timeout := state.Sessions[state.Procs[n].Session].Timeout; kind == fault.Delay && timeout > 0 {
+				f.By = min(f.By, time.Duration(timeout/8)*time.Millisecond) // heartbeats must still arrive in time
 			}
 			p.add(m, f, about)
 		}

@@ -58,7 +58,7 @@ func TestFaultOutcomeIsShownInFull(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {60, 18}} {
 		d := atFirstHolder(t)
 		d.m.SetSize(size[0], size[1])
-		d.press("f", "right").expect("▸ x cut c1", "space outcome", "esc back").expectAbsent("c1 disconnects")
+		d.press("f", "right").expect("[c1─zk]", "▸ x cut ", "space outcome", "esc back").expectAbsent("c1 disconnects")
 		if !strings.Contains(flatten(d.press(" ").screen()), outcome) {
 			t.Errorf("the outcome is incomplete:\n%s", d.screen())
 		}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockstep/trace/fault"
 )
 
 // A statementCase is an experiment with a text that it must display and one that it must not.
@@ -22,11 +24,15 @@ func checkStatements(t *testing.T, cases []statementCase) {
 				x.param, x.value, _ = strings.Cut(test.change, "=")
 			} else {
 				faults := faultsAt(t, recordLesson(t, test.lesson), test.step-1)
-				i := slices.IndexFunc(faults, func(x experiment) bool { return x.fault.Text == test.change })
+				want, err := fault.Read(test.change) // the menu's delay depends on the lesson's timeouts
+				i := slices.IndexFunc(faults, func(x experiment) bool {
+					return err == nil && x.fault.Move.Fault.Kind == want.Kind && x.fault.Move.Fault.Node == want.Node
+				})
 				if i < 0 {
 					t.Fatalf("step %d does not offer %q", test.step, test.change)
 				}
 				x = faults[i]
+				x.fault.Move.Fault, x.fault.Text = &want, test.change
 			}
 			if text := reviewText(x, show(x.run(t))); !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {
 				t.Errorf("want %q and not %q in:\n%s", test.want, test.wrong, text)

@@ -4,7 +4,9 @@ package choices
 import (
 	"cmp"
 	"slices"
+	"time"
 
+	"lockstep/fakezk"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -63,12 +65,42 @@ func (m *Moment) Faults(n trace.Node) (faults []fault.Fault) {
 		if server && kind.ClientOnly() || !m.observable(n, f) || m.world.Can(f) != nil {
 			continue
 		}
-		if f.Kind == fault.Delay && m.linkOf(n).Delay > 0 {
-			f.By = 0
+		switch {
+		case kind != fault.Delay:
+		case m.linkOf(n).Delay > 0:
+			f.By = 0 // removes the delay
+		case !server:
+			f.By = m.clientDelay()
+			if f.By == 0 {
+				continue
+			}
 		}
 		faults = append(faults, f)
 	}
 	return faults
+}
+
+// clientDelay returns a delay that makes a client slow without making it time out, or 0 if the network is already too
+// slow for that.
+func (m *Moment) clientDelay() time.Duration {
+	timing, _ := m.service.Timing(m.config)
+	roundTrip := timing.Timeout / 3 // the time that a heartbeat, or the renewal of a lease, has to complete
+	if m.service.Sessions {
+		roundTrip = min(roundTrip, fakezk.MaxReconnectDelay/2) // the limit for one connection attempt
+	} else {
+		roundTrip = min(roundTrip, m.config.RequestTimeout)
+	}
+	hops := time.Duration(1)
+	if timing.Ensemble {
+		hops = 3 // opening a session also takes two round trips between the servers
+	}
+	delay := min(roundTrip*9/20-hops*m.latency, fault.Delay.Spec().Amount) // leaves a tenth of the round trip to spare
+	for _, unit := range []time.Duration{100 * time.Millisecond, 10 * time.Millisecond, time.Millisecond} {
+		if delay >= unit {
+			return delay.Truncate(unit)
+		}
+	}
+	return 0
 }
 
 // observable reports whether a fault would have a visible effect. Most have none on a node that is not running.

@@ -23,6 +23,7 @@ type Moment struct {
 	world    *sim.World
 	service  *service.Descriptor
 	config   *service.Config
+	latency  time.Duration // the longest one-way latency of a link without faults
 	cursor   *trace.Cursor
 	state    *trace.State
 	teller   story.Teller
@@ -33,8 +34,8 @@ type Moment struct {
 }
 
 // At returns the moment after the first at events of a trace. The world must have been replayed to that point.
-func At(t *trace.Trace, at int, w *sim.World, on *service.Descriptor, c *service.Config) *Moment {
-	m := &Moment{at: at, world: w, service: on, config: c, cursor: t.Cursor(),
+func At(t *trace.Trace, at int, w *sim.World, on *service.Descriptor, c *service.Config, latency time.Duration) *Moment {
+	m := &Moment{at: at, world: w, service: on, config: c, latency: latency, cursor: t.Cursor(),
 		teller: story.Of(t), messages: story.Catalogue(Messages.For(on.Messages))}
 	m.cursor.Seek(at)
 	m.state, m.view = m.cursor.State(), view.At(m.cursor)
