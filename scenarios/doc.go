@@ -56,8 +56,8 @@
 // A [Move] injects a fault or chooses the next event. A simulated run is a function of its plan, seed
 // and moves, so [Recording.Branch] replays the run instead of undoing anything. The branch shares
 // earlier events with its parent. After a move, a script step that is not possible waits, and is
-// skipped if the run ends first. [Recording.WithPlan] replays a run with an edited lock, and turns off
-// narration from the first event that differs.
+// skipped if the run ends first. [Recording.WithPlan] replays a run with an edited lock. If that changes
+// the run, the script adapts to the lock and its text is withdrawn.
 //
 // # Saving and sharing
 //

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"context"
 	"slices"
 
 	"lockstep/scenarios/internal/yamltree"
@@ -106,4 +107,42 @@ func (r *runner) withdrawFalseText(predictions []Prediction, results map[string]
 // offers reports whether the learner can give the answer: it is one of the choices, or there are none.
 func (q *Question) offers(answer any) bool {
 	return len(q.Choices) == 0 || slices.ContainsFunc(q.Choices, AskedQuestion{Question: q, Answer: answer}.IsCorrect)
+}
+
+// departsFromOriginal reports whether an edited lock has made the run differ from the one that the scenario describes.
+func (r *Recording) departsFromOriginal(ctx context.Context) bool {
+	p := r.Plan
+	if slices.ContainsFunc(r.Moves, Move.isEditMarker) {
+		return true
+	}
+	if p.forChecker || p.Scenario.unedited == nil || p.Lock != p.Scenario.editedLock {
+		return false
+	}
+	unedited, err := p.Scenario.unedited.Bind(p.Values())
+	if err != nil {
+		return true
+	}
+	original, err := record(ctx, unedited, r.Seed, r.Moves, r.Trace.Len(), nil)
+	if err != nil {
+		return true
+	}
+	_, differ := trace.Difference(original.Trace, r.Trace)
+	return differ
+}
+
+// withdrawScriptText withdraws the card and all of the script's narration and questions. Even text that comes before the
+// first difference may describe the original lock, or foretell what it does.
+func (r *Recording) withdrawScriptText() {
+	r.Result.diverged = true
+	for _, a := range r.actions {
+		if isText := a.step.Kind == Say || a.step.Kind == Predict; isText && a.step.Pos != (Pos{}) {
+			r.Trace.Withdraw(a.eventsAfter - 1)
+		}
+	}
+	for i := range r.Questions {
+		r.Questions[i].Withdrawn = true
+	}
+	for i := range r.Result.Predictions {
+		r.Result.Predictions[i].Withdrawn = true
+	}
 }

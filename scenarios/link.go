@@ -297,6 +297,8 @@ func formatMove(m Move) string {
 		return text + " " + injectKeyword + " " + m.String()
 	case !m.isEditMarker():
 		return text + " " + m.String()
+	case m.Complete && m.Lasting:
+		return text + " " + adaptKeyword
 	case m.Complete:
 		return text + " " + completeKeyword
 	}
@@ -311,8 +313,8 @@ func parseMove(text string) (Move, error) {
 	if err != nil || at < 0 {
 		return m, errors.New("expected an event number and an action, as in 57+crash+c1")
 	}
-	if m.Complete = action == completeKeyword; m.Complete || action == "" {
-		return m, nil
+	if action == "" || action == completeKeyword || action == adaptKeyword {
+		return Move{At: at, Complete: action != "", Lasting: action == adaptKeyword}, nil
 	}
 	if command, ok := strings.CutPrefix(action, commandMarker); ok {
 		m.Command = command

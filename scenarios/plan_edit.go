@@ -59,6 +59,7 @@ func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 		return nil, err
 	}
 	s.isLesson, s.editedLock = p.Scenario.isLesson, name
+	s.unedited = cmp.Or(p.Scenario.unedited, p.Scenario)
 	return s.Bind(p.Values())
 }
 
@@ -134,22 +135,25 @@ func replaceResult(formula []rune, n ast.Node, text, replacement string) []rune 
 
 // WithPlan repeats the run with p, which must differ from r.Plan only in its lock. While the two runs are identical, it
 // applies each of r's moves at its original event number. After they diverge, it applies each move at its original
-// time. Narration and questions stop at the first event that differs, because they describe the original run.
+// time. If the runs differ, narration and questions are withdrawn, because they describe the original run.
 //
 // The integer result is the number of the first event that differs. It is -1 if the runs are identical, and 0 if the
-// new run stops with an error before it can be compared.
+// new run stops with an error.
 func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events int)) (*Recording, int, error) {
 	if err := r.ensureReplayed(ctx, progress); err != nil {
 		return nil, 0, err
 	}
 	var applied []Move
 	for pending := r.Moves; ; {
-		next, err := Record(ctx, p, r.Seed, applied, progress)
-		if err != nil || next.Stopped != nil {
-			return next, 0, err
+		// This run follows the script as written, only to find the first difference. It may fail after that.
+		next, err := record(ctx, p, r.Seed, applied, r.Trace.Len(), progress)
+		if err != nil {
+			return nil, 0, err
 		}
 		at, differ := trace.Difference(r.Trace, next.Trace)
 		switch {
+		case next.Stopped != nil && !differ:
+			return next, 0, nil
 		case len(pending) > 0 && pending[0].At <= at:
 			applied, pending = append(applied, pending[0]), pending[1:]
 			continue
@@ -157,8 +161,9 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 			next.Parent = r
 			return next, -1, nil
 		}
-		if next, err = Record(ctx, p, r.Seed, append(applied, Move{At: at, Complete: true}), progress); err != nil {
-			return nil, 0, err
+		next, err = Record(ctx, p, r.Seed, append(applied, Move{At: at, Complete: true, Lasting: true}), progress)
+		if err != nil || next.Stopped != nil {
+			return next, 0, err
 		}
 		if next, err = next.applyMovesByTime(ctx, r, pending, progress); err != nil {
 			return nil, 0, err

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"context"
 	"errors"
+	"math"
 	"slices"
 
 	"lockstep/scenarios/internal/steps"
@@ -56,7 +57,8 @@ type Move struct {
 	// Complete lets every client finish its job after the script ends. It applies only to a move without Fault or Pick.
 	Complete bool
 	// Lasting keeps the rest of the script from undoing or hiding the fault: an impaired holder keeps working, and
-	// healthy clients still release the lock. It applies only to a move with Fault.
+	// healthy clients still release the lock. With Complete instead of Fault, it lets clients release the lock in another
+	// order than the script expects.
 	Lasting bool
 }
 
@@ -91,6 +93,16 @@ type AskedQuestion struct {
 // steps that are not possible wait or are skipped. If progress is not nil, it is called periodically with the number of
 // events so far. A seed of 0 selects the scenario's seed.
 func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress func(events int)) (*Recording, error) {
+	r, err := record(ctx, p, seed, moves, math.MaxInt, progress)
+	if err == nil && r.departsFromOriginal(ctx) {
+		r.withdrawScriptText()
+	}
+	return r, err
+}
+
+// record is like Record, but keeps the script's text even if the lock was edited, and abandons the run once it
+// has more than limit events.
+func record(ctx context.Context, p *Plan, seed uint64, moves []Move, limit int, progress func(events int)) (*Recording, error) {
 	play, err := newPlay(p.Setup(seed, true), p, false)
 	if err != nil {
 		return nil, err
@@ -99,7 +111,7 @@ func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress fu
 	r := &Recording{Plan: p, Seed: p.seed(seed), Moves: moves, Trace: play.Trace()}
 	err = play.runWithMoves(ctx, moves, func() bool {
 		r.boundaries.add(r.Trace.Len())
-		return true
+		return r.Trace.Len() <= limit
 	}, progress)
 	if stopped, ok := errors.AsType[*stoppedError](err); ok {
 		r.Stopped = stopped.error

@@ -52,7 +52,7 @@ func (r *Recording) findStops() (stops []Stop) {
 	}
 	var faults []int // other moves keep the step numbers that released links refer to
 	for _, m := range r.Moves {
-		if m.Lasting {
+		if m.Lasting && m.Fault != nil {
 			faults = append(faults, m.At)
 		}
 	}

@@ -145,7 +145,7 @@ func toSavedMove(m Move) savedMove {
 	case m.Command != "":
 		return savedMove{At: m.At, Command: m.Command}
 	case m.isEditMarker():
-		return savedMove{At: m.At, Complete: m.Complete}
+		return savedMove{At: m.At, Complete: m.Complete, Lasting: m.Complete && m.Lasting}
 	case m.Pick != nil:
 		return savedMove{At: m.At, Take: &savedPick{m.Pick.Node, m.Pick.From}}
 	}
@@ -297,6 +297,7 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 		move.Pick = &Pick{currentName(t, m.Take.At), currentName(t, m.Take.From)}
 		return move, nil
 	case m.Fault == nil:
+		move.Lasting = m.Complete && m.Lasting
 		return move, nil
 	case m.Take != nil:
 		return move, errors.New("both fault and take")

@@ -109,6 +109,10 @@ type waitSpec struct {
 
 func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
 	r := &runner{plan: p, backend: b, seed: p.seed(seed), code: flatten(p.Script, nil), notStarted: slices.Clone(p.Processes)}
+	p.hasTask(func(t *Task) bool {
+		r.polling.longestTask = max(r.polling.longestTask, t.For, t.StepBack)
+		return false
+	})
 	for i := range p.Always {
 		r.invariants = append(r.invariants, invariantMonitor{Always: &p.Always[i]})
 	}
@@ -211,6 +215,9 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 		if r.mode.has(lenient) && !r.canPerform(s) {
 			return &waitSpec{step: s, until: func() bool { return r.canPerform(s) }}, nil
 		}
+		if r.awaitsPoller(s) {
+			return &waitSpec{step: s, until: func() bool { _, held := r.holder(); return held }}, nil
+		}
 		ok, err := r.perform(s)
 		if err != nil {
 			return nil, r.plan.positionError(s, err)
@@ -230,11 +237,14 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 	switch {
 	case w.step == nil:
 		r.ended = true
-	case w.step.Kind == Until && w.step.Until.State == Ended:
+	case w.step.awaits(Ended), w.step.awaits(Settled) && r.mode.has(adapting):
 		r.pc++
 	case w.until != nil && !satisfied && r.mode.has(lenient):
 		r.skip(w.step)
 		r.pc++
+	case w.step.Kind == Release && !satisfied:
+		r.fail(w.step, "release holder", "no client holds the lock")
+		r.pc = len(r.code)
 	case w.until != nil && !satisfied:
 		r.fail(w.step, "until "+w.step.Until.String(), "the run ended first")
 		r.pc = len(r.code)

@@ -9,6 +9,9 @@ import "slices"
 // completeKeyword represents a move with Complete set in a link.
 const completeKeyword = "complete"
 
+// adaptKeyword represents a move with both Complete and Lasting set in a link.
+const adaptKeyword = "adapt"
+
 // Edited reports whether the user has replaced the scenario's lock code.
 func (r *Recording) Edited() bool {
 	return !r.Plan.forChecker && (r.Plan.Scenario.editedLock != "" || slices.ContainsFunc(r.Moves, Move.isEditMarker))

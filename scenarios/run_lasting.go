@@ -17,6 +17,8 @@ import (
 //   - It announces the script's remaining faults, so that they are not mistaken for effects of the user's.
 //   - It releases healthy holders whose turn the script did not foresee.
 //   - It stops waiting for clients that poll for something that the fault has prevented; see run_polling.go.
+//
+// An edited lock may also be acquired in another order than the script expects, so it gets the last two adaptations.
 
 // injectKeyword precedes the fault of a lasting move in a link.
 const injectKeyword = "inject"
@@ -108,10 +110,10 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 		r.skip(s)
 		r.pc++
 		return nil, true, nil
-	case s.Kind == Inject && isHarmful(s.Fault) && r.canPerform(s):
+	case s.Kind == Inject && isHarmful(s.Fault) && r.mode.has(faulted) && r.canPerform(s):
 		r.announceFault()
 		return nil, false, nil
-	case s.Kind == Until && s.Until.State == Holds:
+	case s.awaits(Holds):
 		return r.awaitHolder(s)
 	case s.Kind != Release:
 		return nil, false, nil

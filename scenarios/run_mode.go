@@ -10,9 +10,10 @@ const (
 	lenient mode = 1 << iota
 	// silent omits narration and questions, which describe another run.
 	silent
-	// adapting keeps the script from undoing the user's faults, and releases holders that it did not foresee. See
-	// run_lasting.go.
+	// adapting releases holders that the script did not foresee. See run_lasting.go.
 	adapting
+	// faulted means that the user has injected a fault that the script must not undo.
+	faulted
 	// completing lets clients finish their jobs after the script ends. See run_completion.go.
 	completing
 )
@@ -25,10 +26,12 @@ func (m Move) mode() mode {
 	switch {
 	case m.Pick != nil:
 		return lenient
+	case m.Complete && m.Lasting:
+		return lenient | silent | completing | adapting
 	case m.Complete:
 		return lenient | silent | completing
 	case m.Fault != nil && m.Lasting:
-		return lenient | silent | adapting
+		return lenient | silent | adapting | faulted
 	}
 	return lenient | silent
 }

@@ -125,7 +125,7 @@ func (p *Play) drain(limit int) int {
 
 // runLive runs the live backend until the script can continue.
 func (p *Play) runLive(ctx context.Context) error {
-	w, satisfied := p.wait, true
+	w, satisfied, polling := p.wait, true, false
 	var err, limitErr error
 	if w.duration > 0 {
 		err = p.live.RunFor(ctx, w.duration)
@@ -133,13 +133,14 @@ func (p *Play) runLive(ctx context.Context) error {
 		satisfied, err = p.live.RunUntil(ctx, func() bool {
 			p.runner.checkInvariants()
 			limitErr = p.checkEventLimit()
-			return limitErr != nil || w.until != nil && w.until() || p.runner.pollsForever(w)
+			polling = p.runner.pollsForever(w)
+			return limitErr != nil || polling || w.until != nil && w.until()
 		})
 	}
 	if err = cmp.Or(err, limitErr); err != nil {
 		return p.runner.plan.positionError(w.step, err)
 	}
-	p.endWait(satisfied)
+	p.endWait(satisfied && !polling)
 	return nil
 }
 

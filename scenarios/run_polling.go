@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"slices"
 	"time"
 
 	"lockstep/trace"
@@ -10,19 +11,28 @@ import (
 // runner also stops waiting once clients have been active for a long time without a key event. The routine retries of a
 // lock do not count, because they do not keep a run active. The limits below determine the length of released runs.
 
-// Clients seem to poll forever once they have sent this many requests over this much time without a key event.
 const (
+	// Clients seem to poll forever once they have sent this many requests over this much time without a key event.
 	minPollingRequests = 20
 	minPollingTime     = 2 * time.Minute
+	// maxSpins is the number of requests per client after which a run with an edited lock counts as settled. A lock that
+	// retries without pausing always has a request in flight.
+	maxSpins = 20
 )
 
 // pollingState is the runner's record of the clients' progress.
 type pollingState struct {
-	// progress is the latest key event that pollsForever has seen. Expiries do not count, because a client on a slow link
-	// can lose one session after another.
-	progress trace.Landmark
-	requests int  // the number of requests up to then
-	cutOff   bool // whether announceCutoff has a cutoff to report
+	longestTask time.Duration // the longest duration in any job, which can explain a time without progress
+
+	seen     trace.Landmark // the latest key event that counted as progress
+	since    trace.Time     // the time of the latest progress
+	requests int            // the number of requests up to then
+	cutOff   bool           // whether announceCutoff has a cutoff to report
+}
+
+func (s *pollingState) noteProgress(t *trace.Trace, at trace.Time) {
+	s.since = at
+	s.requests = t.Head().Counts.Total()
 }
 
 // pollsForever reports whether the runner should abandon the wait w because clients seem to poll forever.
@@ -33,19 +43,41 @@ func (r *runner) pollsForever(w *waitSpec) bool {
 		return false
 	}
 	last := sum.Landmarks[len(sum.Landmarks)-1]
-	if w.awaitsEnd && r.isUntimedAnswer() && sum.Active.Sub(last.At) > 2*r.plan.World.Timeout+15*time.Second {
-		return true // wrong answers often poll forever, so they get less time
+	if last != state.seen && last.Mark != trace.ExpiryMark { // a client on a slow link can lose one session after another
+		state.seen = last
+		state.noteProgress(t, last.At)
 	}
-	if !r.mode.has(adapting) {
+	short := 2*r.plan.World.Timeout + 15*time.Second
+	if w.awaitsEnd && sum.Active.Sub(last.At) > short && r.isUntimedAnswer() {
+		return true // wrong answers often poll forever
+	}
+	stalled, requests := sum.Active.Sub(state.since), t.Head().Counts.Total()-state.requests
+	overdue := func(limit time.Duration) bool {
+		return requests >= minPollingRequests && stalled > max(limit, 2*state.longestTask)
+	}
+	switch edited := r.mode.has(adapting); {
+	case r.mode.has(faulted):
+	case w.step.awaits(Settled):
+		return edited && requests > maxSpins*len(r.plan.Processes)
+	case !r.isHeld(): // nothing excuses the polling, so the simulator may report an infinite loop
 		return false
+	case edited && r.canGoOn(w): // the awaited state may well be impossible with this lock
+		return overdue(short)
 	}
-	requests := t.Head().Counts.Total()
-	if last != state.progress && last.Mark != trace.ExpiryMark {
-		state.progress, state.requests = last, requests
-	}
-	patience := max(minPollingTime, 4*r.backend.Timing().Timeout)
-	state.cutOff = requests-state.requests >= minPollingRequests && sum.Active.Sub(state.progress.At) > patience
+	state.cutOff = overdue(max(minPollingTime, 4*r.backend.Timing().Timeout)) && (r.mode.has(adapting) || r.hasPoller())
 	return state.cutOff
+}
+
+// canGoOn reports whether the runner has anything left to do after it abandons the wait w.
+func (r *runner) canGoOn(w *waitSpec) bool {
+	_, unfinished := r.nextUnfinished()
+	return unfinished || w.step != nil && !w.awaitsEnd
+}
+
+// isHeld reports whether a client holds a lock and is not releasing it, which gives the others a reason to poll.
+func (r *runner) isHeld() bool {
+	t := r.backend.Trace()
+	return slices.ContainsFunc(t.Summary().Believers, func(n trace.Node) bool { return t.Head().Procs[n].Phase != trace.Releasing })
 }
 
 // isUntimedAnswer reports whether the lock is an answer to an exercise, and no job has a timed pause that could explain
@@ -54,6 +86,21 @@ func (r *runner) isUntimedAnswer() bool {
 	p := r.plan
 	isAnswer := p.Mend.Ask != "" && !p.forChecker && (r.mode.has(completing) || p.Scenario.editedLock != "")
 	return isAnswer && !p.hasTask(func(t *Task) bool { return t.Does != doAcquire && t.For > 0 })
+}
+
+// hasPoller reports whether a client is pausing between two attempts to acquire a lock.
+func (r *runner) hasPoller() bool {
+	return slices.ContainsFunc(r.backend.Trace().Head().Procs, func(p trace.Proc) bool { return p.WantsLock() && p.Waiting && p.WaitOn == "" })
+}
+
+// awaitsPoller reports whether step s releases the holder while the lock is free and a waiter is pausing between
+// attempts. A script that was written for a lock with notifications does not allow for that gap.
+func (r *runner) awaitsPoller(s *Step) bool {
+	if s.Kind != Release || !slices.Contains(s.Targets, TheHolder) {
+		return false
+	}
+	_, held := r.holder()
+	return !held && r.hasPoller()
 }
 
 // announceCutoff records a "stop" step if the run ends only because clients poll forever. Without that step, a saved

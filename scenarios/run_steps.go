@@ -68,6 +68,9 @@ func (r *runner) start(s *Step) error {
 			default:
 				r.notStarted = slices.Delete(r.notStarted, i, i+1)
 			}
+			if t := r.backend.Trace(); !r.mode.has(faulted) { // a new client needs its own time to get the lock
+				r.polling.noteProgress(t, t.End())
+			}
 			step := &Step{Kind: Start, Targets: []string{name}}
 			if err := r.do(step, func() error { return r.backend.Start(name) }); err != nil {
 				return err

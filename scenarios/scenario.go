@@ -14,9 +14,10 @@ import (
 // A Scenario is a parsed and validated scenario file. Call [Scenario.Bind] to obtain a [Plan] that can be run.
 type Scenario struct {
 	File       string
-	isLesson   bool   // whether it is an embedded lesson, for which File is not a path on disk
-	isShell    bool   // whether it stands in for a shell session, which has no source
-	editedLock string // name of the user's recipe that replaces the lock, or ""
+	isLesson   bool      // whether it is an embedded lesson, for which File is not a path on disk
+	isShell    bool      // whether it stands in for a shell session, which has no source
+	editedLock string    // name of the user's recipe that replaces the lock, or ""
+	unedited   *Scenario // the scenario before the lock was replaced, or nil
 	Title      string
 	Chapter    string // the heading under which the lesson is listed
 	Goal       string // the learning objective

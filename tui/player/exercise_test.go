@@ -83,7 +83,7 @@ func TestFixedRunCanBeReopened(t *testing.T) {
 		t.Fatal(err)
 	}
 	linked, _, linkErr := scenarios.OpenLink(t.Context(), link, nil)
-	released, _, releasedErr := scenarios.OpenLink(t.Context(), strings.Replace(link, "+complete", "", 1), nil)
+	released, _, releasedErr := scenarios.OpenLink(t.Context(), strings.Replace(link, "+adapt", "", 1), nil)
 	saved, traceErr := scenarios.OpenTrace(&file)
 	s, err := scenarios.Parse("saved.yaml", scenario.Bytes())
 	if err := errors.Join(linkErr, releasedErr, traceErr, err); err != nil {

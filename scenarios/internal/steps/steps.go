@@ -6,6 +6,7 @@ package steps
 
 import (
 	"slices"
+	"time"
 
 	"lockstep/trace"
 )
@@ -23,7 +24,7 @@ type Step struct {
 // Group divides a trace into steps. The slices hold event numbers: beatStarts has the first event of each beat (see
 // [Beats]), questions has the events that ask a question, and userFaults has faults that must start a step.
 func Group(t *trace.Trace, beatStarts, questions, userFaults []int) []Step {
-	segs := segments(t, visibleBeats(t, beatStarts, questions), questions, userFaults)
+	segs := segments(t, visibleBeats(t, beatStarts, questions, preambleLen(t, len(userFaults) > 0)), questions, userFaults)
 	steps := []Step{segs[0].Step}
 	for i := 1; i < len(segs); {
 		nextNew := i
@@ -65,11 +66,10 @@ func mergeRepeats(segs []segment, prev *segment) Step {
 	return step
 }
 
-// visibleBeats returns the beats to show, starting at the first narration. It adds a beat boundary after that narration
+// visibleBeats returns the beats to show, starting with the narration before event start. It adds a beat boundary after that narration
 // and after each question, and trims heartbeats and retries from the end of each beat.
-func visibleBeats(t *trace.Trace, starts, questions []int) []Step {
+func visibleBeats(t *trace.Trace, starts, questions []int, start int) []Step {
 	c := t.Cursor()
-	start := preambleLen(t)
 	beats := []Step{{From: max(0, start-1), End: start}}
 	begins := append([]int{start}, starts...)
 	for _, q := range questions {
@@ -122,11 +122,14 @@ func isIdle(e *trace.Event) bool {
 }
 
 // preambleLen returns the number of events up to and including the first narration, or 0 if there is no narration
-// within the first maxPreambleEvents events.
-func preambleLen(t *trace.Trace) int {
+// within the first maxPreambleEvents events. A remark that ends a long run, such as the notice that clients poll forever,
+// introduces nothing. It still counts after a user's fault, because released links depend on those steps.
+func preambleLen(t *trace.Trace, hasUserFaults bool) int {
 	c := t.Cursor()
 	for n := 0; n < min(t.Len(), maxPreambleEvents); n++ {
-		if e := c.At(n); e.Kind == trace.Say {
+		e := c.At(n)
+		closes := n == t.Len()-1 && e.At.Sub(0) > 2*time.Minute && !hasUserFaults
+		if e.Kind == trace.Say && !closes {
 			return n + 1
 		}
 	}
