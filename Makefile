@@ -120,15 +120,15 @@ LOCKS = .*
 mutants:
 	GOGC=400 go test ./check -run '^TestMutants$$/^($(LOCKS))$$' -count=1 -v -timeout 2h -check.mutants=1
 
-# sweep checks what each lesson displays against the raw events, for every offered fault and parameter bound. It
-# checks GENERATED random scenarios in the same way, whose seeds count up from FIRST.
+# sweep checks what each lesson displays against the raw events, for every offered fault, parameter bound and
+# swapped lock. It checks GENERATED random scenarios in the same way, whose seeds count up from FIRST.
 #   make sweep LESSONS=generated GENERATED=100
 .PHONY: sweep
 LESSONS = .*
 GENERATED = 2000
 FIRST = 1
 sweep:
-	go test ./internal/repotest/sweep -run '^TestSweep$$/^($(LESSONS))$$' -count=1 -v -timeout 1h -sweep.all \
+	go test ./internal/repotest/sweep -run '^TestSweep(SwappedLocks)?$$/^($(LESSONS))$$' -count=1 -v -timeout 1h -sweep.all \
 	  -sweep.generated=$(GENERATED) -sweep.seed=$(FIRST)
 
 # speed compares the simulator's CPU time with that of the commit BASELINE, on Linux.
