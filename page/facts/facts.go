@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
+	"lockstep/internal/steptime"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -272,7 +273,7 @@ type stepEncoder struct {
 
 // encodeStep converts s, omitting the parts that are unchanged from the previous step.
 func (enc *stepEncoder) encodeStep(s told.Step) step {
-	out := step{At: s.Moment.Now().String(), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
+	out := step{At: steptime.Format(s.Moment.Cursor, s.Moment.From, s.Moment.N()), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
 	for _, p := range s.Panes {
 		var lines []Line
 		for _, l := range p.Says(s.Moment) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/steptime"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -214,8 +215,10 @@ func (m *Model) title(s *side, w int) string {
 	if m.atDifference() {
 		mark = m.look.Transliterate("≠ ")
 	}
-	for _, key := range []string{"side.title", "side.short"} {
-		title := mark + m.format(key, "name", label, "i", strconv.Itoa(s.index+1), "of", strconv.Itoa(len(s.steps)), "t", s.timeAt(s.index).String())
+	step := s.steps[s.index]
+	times := m.look.Transliterate(steptime.Format(s.cursor, step.From, step.N))
+	for _, key := range []string{"side.title", "side.short", "side.untimed"} {
+		title := mark + m.format(key, "name", label, "i", strconv.Itoa(s.index+1), "of", strconv.Itoa(len(s.steps)), "t", times)
 		if look.Width(title) <= w {
 			return title
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/steptime"
 	"lockstep/tui/look"
 )
 
@@ -94,10 +95,11 @@ func (m *Model) headerDetails() string {
 	return m.look.Paint(look.Faint, m.format(key, "seed", strconv.FormatUint(m.currentBranch().rec.Seed, 10))) + "  " + score
 }
 
-// position formats the current time and step number using the message with the given key.
+// position formats the time and number of the current step using the message with the given key.
 func (m *Model) position(key string) string {
 	b := m.currentBranch()
-	return m.format(key, "t", m.moment().Now().String(), "step", strconv.Itoa(b.stepIndex()+1), "of", strconv.Itoa(b.steps.count())) + " "
+	now := m.moment()
+	return m.format(key, "t", m.look.Transliterate(steptime.Format(now.Cursor, now.From, now.N())), "step", strconv.Itoa(b.stepIndex()+1), "of", strconv.Itoa(b.steps.count())) + " "
 }
 
 // withNotice replaces the last lines of the screen with the notice, if there is one. The notice takes at most half of

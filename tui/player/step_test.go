@@ -103,8 +103,8 @@ func TestStepRenderingIgnoresNavigationPath(t *testing.T) {
 func TestClockShowsEventTime(t *testing.T) {
 	d := openLesson(t, "gc-pause", Options{NoQuiz: true})
 	d.stepUntil("c2 now holds")
-	d.expect("t=8.005s", "c2  lock-1  holder for 2 ms")
-	d.press("right").expect("c2 adds 20", "t=13.007s")
+	d.expect("t=8.001–8.005s", "c2  lock-1  holder for 2 ms")
+	d.press("right").expect("c2 adds 20", "t=13.005–13.007s")
 }
 
 func TestSeekPrompt(t *testing.T) {

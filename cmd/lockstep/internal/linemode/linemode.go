@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/steptime"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -157,7 +158,7 @@ func (s *stepper) printStep() {
 			text = i18n.JoinSentences(text, feedback(s.quiz.Questions[i], s.quiz.Replies[i].Given))
 		}
 	}
-	fmt.Fprintf(s.out, "%s (%v s)\n", text, s.cursor.State().At)
+	fmt.Fprintf(s.out, "%s (%v s)\n", text, steptime.Format(s.cursor, step.From, step.N))
 	if s.Detail {
 		s.printMessages()
 	}
