@@ -7,6 +7,7 @@ import (
 	"sort"
 	"time"
 
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -22,8 +23,9 @@ type builder struct {
 	cursor   *trace.Cursor
 	state    *trace.State
 	view     *view.View
-	entries  map[string]int // index in Entries, by path
-	inFlight []trace.Event  // the Send events of the messages in flight, in order
+	statuses []status.Client // indexed by node
+	entries  map[string]int  // index in Entries, by path
+	inFlight []trace.Event   // the Send events of the messages in flight, in order
 }
 
 // At returns the scene at c, which must be a cursor of the layout's trace. The current step starts at the event
@@ -35,6 +37,7 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	for _, n := range slices.Sorted(maps.Keys(state.InFlight)) {
 		b.inFlight = append(b.inFlight, c.At(n))
 	}
+	b.statuses = status.All(c, b.view)
 	b.addClients()
 	b.addServers()
 	b.addAccount(from)
@@ -42,7 +45,7 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	b.addConnections()
 	b.addEntries()
 	b.addWatches()
-	b.addMessages(from)
+	b.addMessages()
 	b.addDelivered(from)
 	b.addSuspendedWatches()
 	slices.SortFunc(b.Edges, func(x, y Edge) int {
@@ -82,8 +85,9 @@ func (b *builder) addDelivered(from int) {
 	}
 }
 
-// notify marks client n as notified, and adds an edge from the entry that the notification is about. In ZooKeeper, that
-// entry is the watched znode. On a service with keys, it is the key of the lock that the client has requested.
+// notify marks client n as notified, unless it is waiting again or has crashed. It also adds an edge from the entry
+// that the notification is about. In ZooKeeper, that entry is the watched znode. On a service with keys, it is the key
+// of the lock that the client has requested.
 //
 // There is no edge if the reported change has since been reversed. For example, a znode that was created after the
 // deletion of its namesake did not cause the notification.
@@ -92,7 +96,8 @@ func (b *builder) notify(n trace.Node, notice *trace.Msg) {
 	if !ok {
 		return
 	}
-	b.Clients[column].Notified = true
+	kind := b.statuses[n].Kind
+	b.Clients[column].Notified = kind != status.Waiting && kind != status.Crashed
 	path := notice.Path
 	exists := b.znode(path).Mode != trace.NoZnode
 	reversed := notice.Op == trace.Delete && exists || notice.Op == trace.Create && !exists

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -61,14 +62,14 @@ func (b *builder) serversUsedBy(n trace.Node) []trace.Node {
 
 func (b *builder) isCut(x, y trace.Node) bool { return b.state.Links[trace.NewLinkKey(x, y)].Cut }
 
-// addMessages adds the messages in flight. The current step starts at the event numbered from.
-func (b *builder) addMessages(from int) {
+// addMessages adds the messages in flight.
+func (b *builder) addMessages() {
 	for _, e := range b.inFlight {
 		m := Message{From: e.Node, To: e.Peer, Blocked: b.isCut(e.Node, e.Peer)}
 		switch e.Msg.Class {
 		case trace.Notice:
 			m.Label, m.Notification = msg.T("message.notification"), true
-			if unread := e.N < from && b.state.Procs[e.Peer].Life == trace.Paused; !m.Blocked && !unread {
+			if c := b.statuses[e.Peer]; !m.Blocked && c.Condition == status.Healthy && c.Kind != status.Crashed {
 				b.notify(e.Peer, &e.Msg)
 			}
 		case trace.Reply, trace.Accessed:

@@ -5,32 +5,66 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
+
+// An appearance holds the state and the message key of the label with which a kind of client is drawn.
+type appearance struct {
+	state State
+	label string
+}
+
+var appearances = map[status.Kind]appearance{
+	status.Idle:        {Idle, ""},
+	status.Running:     {Active, "client.running"},
+	status.Acquiring:   {Active, "client.acquiring"},
+	status.Waiting:     {Waiting, "client.waiting"},
+	status.Waking:      {Waiting, "client.waking"},
+	status.Holding:     {Holding, "client.holding"},
+	status.Split:       {Holding, "client.split"},
+	status.Early:       {Stale, "client.early"},
+	status.Stale:       {Stale, "client.stale"},
+	status.Lost:        {Active, "client.lost"},
+	status.Sessionless: {Active, "client.sessionless"},
+	status.Releasing:   {Active, "client.releasing"},
+	status.First:       {Holding, "client.first"},
+	status.Queued:      {Active, "client.queued"},
+	status.Done:        {Completed, "client.done"},
+	status.Failed:      {Failed, "client.failed"},
+	status.Crashed:     {Crashed, "crashed"},
+}
+
+var conditionNotes = map[status.Condition]string{status.Paused: "paused", status.Expired: "expired",
+	status.CutOff: "partitioned", status.Disconnected: "disconnected"}
 
 func (b *builder) addClients() {
 	oversubscribed := b.oversubscribedLocks()
 	b.Clients = make([]Client, len(b.clients))
 	for i, n := range b.clients {
-		p := b.state.Procs[n]
-		c := Client{Node: n, Name: b.trace.Name(n), Paused: p.Life == trace.Paused,
-			CutOff: b.view.Servers().CutOff(b.state, n), Session: b.sessionTimer(p.Session)}
-		c.State, c.Label = b.clientState(n)
+		p, s := b.state.Procs[n], b.statuses[n]
+		c := Client{Node: n, Name: b.trace.Name(n), State: appearances[s.Kind].state, Label: b.clientLabel(s),
+			Paused: s.Condition == status.Paused, CutOff: b.view.Servers().CutOff(b.state, n), Session: b.sessionTimer(p.Session)}
 		c.Expired = b.state.Sessions[p.Session].State == trace.SessionTimeout
-		c.Conflict = p.IsHolder() && slices.ContainsFunc(oversubscribed, p.Holds.Contains)
-		switch {
-		case c.Paused:
-			c.Note = msg.T("paused")
-		case c.Expired:
-			c.Note = msg.T("expired")
-		case c.CutOff:
-			c.Note = msg.T("partitioned")
-		case p.View == trace.Disconnected && p.Life == trace.Alive:
-			c.Note = msg.T("disconnected")
+		c.Conflict = s.Believes() && slices.ContainsFunc(oversubscribed, p.Holds.Contains)
+		if s.Condition != status.Healthy {
+			c.Note = msg.T(conditionNotes[s.Condition])
 		}
 		b.Clients[i] = c
 	}
+}
+
+func (b *builder) clientLabel(c status.Client) string {
+	switch {
+	case c.Kind == status.Idle:
+		return ""
+	case c.Kind == status.Holding && c.Blocked:
+		return msg.T("client.blocked")
+	case c.Kind == status.Split:
+		return msg.T("client.split", "server", b.trace.Name(c.OldMaster))
+	}
+	return msg.T(appearances[c.Kind].label)
 }
 
 // oversubscribedLocks returns the locks whose holders, including stale ones, take more permits than the lock has.
@@ -47,44 +81,6 @@ func (b *builder) oversubscribedLocks() []string {
 		}
 	}
 	return locks
-}
-
-func (b *builder) clientState(n trace.Node) (State, string) {
-	p := b.state.Procs[n]
-	recorded := p.Phase == trace.NotStarted && p.Session != 0 // recorded from a real application, so its phase is unknown
-	switch {
-	case p.Life == trace.Crashed:
-		return Crashed, msg.T("crashed")
-	case b.view.Stale(n) && b.isQueued(n):
-		return Stale, msg.T("client.early")
-	case b.view.Stale(n):
-		return Stale, msg.T("client.stale")
-	case p.IsHolder() && p.Waits():
-		return Holding, msg.T("client.blocked")
-	case p.IsHolder():
-		return Holding, msg.T("client.holding")
-	case recorded && slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Owner == n && c.First && !c.Former }):
-		return Holding, msg.T("client.first")
-	case p.Waits(), recorded && b.view.Wait(n).Way != view.NotWaiting:
-		return Waiting, msg.T("client.waiting")
-	case p.Phase == trace.Acquiring:
-		return Active, msg.T("client.acquiring")
-	case p.Phase == trace.Releasing:
-		return Active, msg.T("client.releasing")
-	case p.Phase == trace.Running:
-		return Active, msg.T("client.running")
-	case p.Phase == trace.Failed:
-		return Failed, msg.T("client.failed")
-	case p.Phase == trace.Done, recorded && b.state.Sessions[p.Session].State == trace.SessionEnded:
-		return Completed, msg.T("client.done")
-	}
-	return Idle, ""
-}
-
-// isQueued reports whether client n still has a znode that waits for its turn. If the client thinks that it holds the
-// lock, it has not lost it, but entered too early.
-func (b *builder) isQueued(n trace.Node) bool {
-	return slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Owner == n && !c.First && !c.Former && !c.Leased })
 }
 
 // sessionTimer returns the time until a session expires. It returns nil unless the session is open, its deadline is

@@ -17,11 +17,11 @@ func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {
 		faults []string
 		want   string
 	}{
-		{"herd", []string{"drop reply c2"}, "c2 left lock-node behind, which blocks c3, c4 and c5."},
-		{"crash-persistent", []string{"close c1"}, "c1 left lock-node behind, which blocks c2, c3 and c4."},
+		{"herd", []string{"drop reply c2"}, "c2 left its znode lock-node behind, which blocks c3, c4 and c5."},
+		{"crash-persistent", []string{"close c1"}, "c1 left its znode lock-node behind, which blocks c2, c3 and c4."},
 		{"queue", []string{"crash zk"}, "c2, c3, c4 and c5 are waiting, and zk is unavailable."},
 		{"redis-lock", []string{"pause redis"}, "c3 is waiting, and redis is unavailable."},
-		{"leader-failover", []string{"crash zk1", "crash zk2"}, "5 clients are waiting, and zk1 and zk2 are unavailable."},
+		{"leader-failover", []string{"crash zk1", "crash zk2"}, "5 clients are waiting, and there is no quorum."},
 	} {
 		rec := uitest.Record(t, c.lesson)
 		moves := make([]scenarios.Move, len(c.faults))

@@ -51,7 +51,7 @@ type Scene struct {
 
 	Headline string `json:"headline"`          // describes the most serious problem, or else names the lock holders
 	Alarm    bool   `json:"alarm,omitempty"`   // the headline reports a problem
-	Outlook  string `json:"outlook,omitempty"` // names the clients that were just notified or will be notified next
+	Outlook  string `json:"outlook,omitempty"` // names the clients that are waking or will wake next, or what prevents it
 }
 
 // State is a client's relation to the lock.
@@ -78,7 +78,7 @@ type Client struct {
 	Note     string     `json:"note,omitempty"`     // a fault or connection problem, such as "paused"
 	Token    string     `json:"token,omitempty"`    // describes its fencing token
 	Conflict bool       `json:"conflict,omitempty"` // one of too many simultaneous holders
-	Notified bool       `json:"notified,omitempty"` // notified in this step, after the step's last release
+	Notified bool       `json:"notified,omitempty"` // waking, or woken in this step after its last release and not waiting again
 	Next     bool       `json:"next,omitempty"`     // will be notified when a current holder releases the lock
 	Paused   bool       `json:"paused,omitempty"`
 	Expired  bool       `json:"expired,omitempty"` // the servers have expired its session

@@ -99,7 +99,7 @@ func checkWatches(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 }
 
 func checkRecipients(t *testing.T, stop scenarios.Stop, c *trace.Cursor, s *scene.Scene) {
-	notified := map[trace.Node]bool{}
+	notified, awaited := map[trace.Node]bool{}, map[trace.Node]bool{}
 	for n := stop.From; n < stop.N; n++ {
 		e := c.At(n)
 		if slices.Contains(c.Trace().Summary().Landmarks, trace.Landmark{Event: n, At: e.At, Mark: trace.ReleasedMark, Node: e.Node}) {
@@ -114,7 +114,9 @@ func checkRecipients(t *testing.T, stop scenarios.Stop, c *trace.Cursor, s *scen
 		e := c.At(n)
 		if class := e.Msg.Class; class.IsLockTraffic() || class == trace.Peer || class == trace.Access || class == trace.Accessed {
 			want = append(want, [2]trace.Node{e.Node, e.Peer})
-			notified[e.Peer] = notified[e.Peer] || class == trace.Notice && !c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut
+			if class == trace.Notice && !c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut && c.State().Procs[e.Peer].Life == trace.Alive {
+				notified[e.Peer], awaited[e.Peer] = true, true
+			}
 		}
 	}
 	for _, m := range s.Messages {
@@ -124,7 +126,9 @@ func checkRecipients(t *testing.T, stop scenarios.Stop, c *trace.Cursor, s *scen
 		t.Errorf("messages = %v, want %v", got, want)
 	}
 	for _, client := range s.Clients {
-		if client.Notified != notified[client.Node] {
+		// A client that has handled its notification and waits again is only a waiter.
+		waitsAgain := client.State == scene.Waiting && !awaited[client.Node]
+		if client.Notified != (notified[client.Node] && !waitsAgain) {
 			t.Errorf("%s: Notified = %v", client.Name, client.Notified)
 		}
 	}

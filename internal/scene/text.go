@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -20,6 +21,11 @@ func (s *Scene) clientNames(match func(*Client) bool) []string {
 		}
 	}
 	return names
+}
+
+// namesOf returns the names of the clients whose status satisfies a condition.
+func (b *builder) namesOf(match func(status.Client) bool) []string {
+	return b.clientNames(func(c *Client) bool { return match(b.statuses[c.Node]) })
 }
 
 // clientSentence formats a message about the named clients. If there are more than maxNamedClients, the message
@@ -41,6 +47,9 @@ func (b *builder) headline() (text string, alarm bool) {
 	if names := b.clientNames(func(c *Client) bool { return c.State == Stale }); len(names) > 0 {
 		return clientSentence("headline.stale", names), true
 	}
+	if names := b.namesOf(func(c status.Client) bool { return c.Kind == status.Split }); len(names) > 0 {
+		return clientSentence("headline.split", names, "server", b.trace.Name(b.oldMaster()), "leader", b.trace.Name(view.Masters(b.state)[0])), true
+	}
 	for _, c := range b.view.Claims() {
 		e := b.Entries[b.entries[c.Name]]
 		if !c.First || !e.Grants {
@@ -55,7 +64,7 @@ func (b *builder) headline() (text string, alarm bool) {
 	case len(holders) == 0 && !b.hasLock:
 		return "", false
 	case len(holders) == 0:
-		return cmp.Or(b.obstacle(), msg.T("headline.free")), false
+		return cmp.Or(b.obstacle(), b.vacancy()), false
 	case len(b.state.Holders()) == 0:
 		return clientSentence("headline.first", holders), false
 	case !b.hasSeveralLocks():
@@ -80,6 +89,8 @@ func (b *builder) claimProblem(c view.Claim, e Entry) (text string, alarm bool) 
 		return msg.T("headline.orphan", "who", who, "entry", e.Name), true
 	case crashed && e.Timer != nil && e.Timer.Left > 0:
 		return msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label), false
+	case crashed && c.Open, crashed && !c.Leased:
+		return msg.T("headline.lingering", "who", who, "entry", b.claimName(c)), false
 	case outage != "" && b.hasKeys && e.Timer != nil && e.Timer.Left == 0:
 		return msg.T("headline.overdue", "who", who, "why", outage), false
 	case b.hasKeys && e.Timer != nil && e.Timer.Left == 0 && b.state.Procs[c.Owner].IsHolder(): // the server has not removed the key yet
@@ -89,8 +100,9 @@ func (b *builder) claimProblem(c view.Claim, e Entry) (text string, alarm bool) 
 	awaitsServer := func(n trace.Node) bool {
 		return (outage != "" || b.view.Servers().CutOff(b.state, n)) && b.view.Wait(n).Way != view.Watches
 	}
+	proceeds := func(n trace.Node) bool { return b.statuses[n].Kind == status.Acquiring }
 	ring := b.view.Deadlock(c.Owner)
-	if ring == nil || slices.ContainsFunc(ring, awaitsServer) {
+	if ring == nil || slices.ContainsFunc(ring, awaitsServer) || slices.ContainsFunc(ring, proceeds) {
 		return "", false
 	}
 	names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
@@ -118,9 +130,13 @@ func (b *builder) hasSeveralLocks() bool {
 	return len(b.trace.Places) > 1 || len(claims) > 0 && claims[0].Lock != claims[len(claims)-1].Lock
 }
 
+// outlook returns a sentence about the waiters: who is waking, what keeps them waiting, or who will wake next.
 func (b *builder) outlook() string {
-	if names := b.clientNames(func(c *Client) bool { return c.Notified }); len(names) > 0 {
+	if names := b.namesOf(func(c status.Client) bool { return c.Kind == status.Waking }); len(names) > 0 {
 		return clientSentence("outlook.notified", names)
+	}
+	if text := cmp.Or(b.oldMasterUsers(), b.stalled()); text != "" {
+		return text
 	}
 	switch obstacle := b.obstacle(); {
 	case obstacle == "":
@@ -135,7 +151,7 @@ func (b *builder) outlook() string {
 	case len(next) == 0, slices.ContainsFunc(b.Clients, isFirstButAsleep):
 		return ""
 	case b.Alarm: // the holder may never release the lock
-		return clientSentence("outlook.waiting", b.clientNames(func(c *Client) bool { return c.Next || b.state.Procs[c.Node].Waits() }))
+		return clientSentence("outlook.waiting", b.clientNames(func(c *Client) bool { return c.Next || b.statuses[c.Node].Blocked }))
 	}
 	return clientSentence("outlook.next", next)
 }

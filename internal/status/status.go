@@ -116,7 +116,10 @@ func All(cursor *trace.Cursor, v *view.View) []Client {
 		}
 	}
 	m.markOldMasters(clients)
-	m.markWaking(clients)
+	for _, n := range slices.Sorted(maps.Keys(state.InFlight)) { // in order, because the cursor decodes events in groups
+		e := cursor.At(n)
+		m.applyMessage(clients, &e)
+	}
 	return clients
 }
 
@@ -199,18 +202,28 @@ func (m moment) markOldMasters(clients []Client) {
 	}
 }
 
-// markWaking finds the waiters whose wait a notification in flight is about to end.
-func (m moment) markWaking(clients []Client) {
-	for _, n := range slices.Sorted(maps.Keys(m.state.InFlight)) { // in order, because the cursor decodes events in groups
-		e := m.cursor.At(n)
-		if e.Msg.Class != trace.Notice {
-			continue
-		}
-		c, target := &clients[e.Peer], m.state.Procs[e.Peer].WaitOn
+// applyMessage corrects the status of a waiter whose wait a message in flight may end. The event is the message's Send.
+func (m moment) applyMessage(clients []Client, e *trace.Event) {
+	n := e.Peer
+	if e.Msg.Class == trace.Request {
+		n = e.Node
+	}
+	c, target := &clients[n], m.state.Procs[n].WaitOn
+	if c.Kind != Waiting {
+		return
+	}
+	switch e.Msg.Class {
+	case trace.Notice:
 		awaited := target == e.Msg.Path || target != "" && !view.IsZnode(target)
-		arrives := c.Condition == Healthy && !m.state.Links[trace.NewLinkKey(e.Node, e.Peer)].Cut
-		if c.Kind == Waiting && awaited && arrives {
+		arrives := c.Condition == Healthy && !m.state.Links[trace.NewLinkKey(e.Node, n)].Cut
+		if awaited && arrives {
 			c.Kind = Waking
+		}
+	case trace.Request, trace.Reply:
+		// The trace shows a client as waiting throughout its retries and blocking statements, even one that succeeds.
+		if c.Requests && c.Granted && !view.IsZnode(target) {
+			c.Kind = Acquiring
+			c.Blocked = false
 		}
 	}
 }

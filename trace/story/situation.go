@@ -2,28 +2,34 @@ package story
 
 import (
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
 
 var situationText = i18n.Area("situation")
 
+var situationKeys = map[status.Kind]string{
+	status.Holding:   "holds",
+	status.Split:     "split",
+	status.Early:     "thinks",
+	status.Stale:     "thinks",
+	status.Acquiring: "requests",
+	status.Waiting:   "waits",
+	status.Waking:    "wakes",
+}
+
 // situation says which clients hold a lock and which are waiting at the cursor. It replaces withdrawn narration.
 func situation(c *trace.Cursor) string {
-	v, groups := view.At(c), map[string][]trace.Node{}
-	for i, p := range c.State().Procs {
-		n := trace.Node(i)
-		if p.IsHolder() {
-			key := "thinks"
-			if v.HasLock(n) {
-				key = "holds"
-			}
-			groups[key] = append(groups[key], n)
-		}
-		if p.Waits() {
-			groups["waits"] = append(groups["waits"], n)
-		} else if p.WantsLock() {
-			groups["requests"] = append(groups["requests"], n)
+	groups := map[string][]trace.Node{}
+	for n, client := range status.All(c, view.At(c)) {
+		add := func(key string) { groups[key] = append(groups[key], trace.Node(n)) }
+		add(situationKeys[client.Kind])
+		switch {
+		case client.Believes() && client.Blocked:
+			add("waits")
+		case client.Believes() && client.Requests:
+			add("requests")
 		}
 	}
 	lock := situationText.T("lock")
@@ -31,12 +37,12 @@ func situation(c *trace.Cursor) string {
 		lock = situationText.T("lock.any")
 	}
 	var sentences []string
-	for _, key := range []string{"holds", "thinks", "requests", "waits"} {
+	for _, key := range []string{"holds", "split", "thinks", "requests", "wakes", "waits"} {
 		if nodes := groups[key]; len(nodes) > 0 {
 			sentences = append(sentences, situationText.N(key, len(nodes), "who", List(nodeNames(c, nodes)), "lock", lock))
 		}
 	}
-	if len(groups["waits"])+len(groups["requests"]) == 0 {
+	if len(groups["waits"])+len(groups["wakes"])+len(groups["requests"]) == 0 {
 		sentences = append(sentences, situationText.T("nobody"))
 	}
 	return i18n.JoinSentences(sentences...)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -55,10 +56,11 @@ func locksInUse(tr *trace.Trace, v *view.View) []string {
 
 // lockStatus lists the holders and waiters in a view.
 func (t Teller) lockStatus(c *trace.Cursor, v *view.View) string {
-	parts, waiting := []string{t.holders(c, v)}, 0
-	for i, p := range v.State().Procs {
+	clients := status.All(c, v)
+	parts, waiting := t.holders(c, v, clients), 0
+	for i, client := range clients {
 		n := trace.Node(i)
-		if recorded := p.Phase == trace.NotStarted; !p.Waits() && (!recorded || v.HasLock(n) || v.Wait(n).Way == view.NotWaiting) {
+		if !client.Blocked {
 			continue
 		}
 		waiting++
@@ -66,7 +68,9 @@ func (t Teller) lockStatus(c *trace.Cursor, v *view.View) string {
 			continue
 		}
 		who := c.Trace().Name(n)
-		if blockers := v.BlockingClaims(n); len(blockers) > 0 {
+		if client.Kind == status.Waking {
+			parts = append(parts, t.Catalogue.Say("standing.wakes", "who", who))
+		} else if blockers := v.BlockingClaims(n); len(blockers) > 0 {
 			parts = append(parts, t.Catalogue.Say("standing.waits.for", "who", who, "owner", c.Trace().Name(blockers[len(blockers)-1].Owner)))
 		} else {
 			parts = append(parts, t.Catalogue.Say("standing.waits", "who", who))
@@ -78,23 +82,31 @@ func (t Teller) lockStatus(c *trace.Cursor, v *view.View) string {
 	return strings.Join(parts, "; ")
 }
 
-// holders names the lock holders. If there are none, it names the recorded clients that are first in the queue, because
-// recorded clients do not report when they acquire a lock.
-func (t Teller) holders(c *trace.Cursor, v *view.View) string {
-	key, names := "standing.holds", nodeNames(c, v.State().Holders())
-	if len(names) > 1 && c.Trace().ExceedsPermits(v.State().Procs) {
-		return t.Catalogue.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))
+var holderKeys = map[status.Kind]string{
+	status.Holding: "standing.holds",
+	status.Split:   "standing.split",
+	status.Early:   "standing.stale",
+	status.Stale:   "standing.stale",
+	status.First:   "standing.first",
+}
+
+// holders names the clients that hold the lock or think they do. It includes the recorded clients that are first in the
+// queue, because recorded clients do not report when they acquire a lock.
+func (t Teller) holders(c *trace.Cursor, v *view.View, clients []status.Client) (parts []string) {
+	if names := nodeNames(c, v.State().Holders()); len(names) > 1 && c.Trace().ExceedsPermits(v.State().Procs) {
+		return []string{t.Catalogue.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))}
 	}
-	if len(names) == 0 {
-		key = "standing.first"
-		for i, p := range v.State().Procs {
-			if n := trace.Node(i); p.Phase == trace.NotStarted && v.HasLock(n) {
-				names = append(names, c.Trace().Name(n))
-			}
+	groups := map[string][]string{}
+	for n, client := range clients {
+		if key, ok := holderKeys[client.Kind]; ok {
+			groups[key] = append(groups[key], c.Trace().Name(trace.Node(n)))
 		}
 	}
-	if len(names) == 0 {
-		return t.Catalogue.Say("standing.nobody")
+	if len(groups) == 0 {
+		return []string{t.Catalogue.Say("standing.nobody")}
 	}
-	return t.Catalogue.Say(t.Catalogue.plural(key, len(names)), "who", List(names))
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		parts = append(parts, t.Catalogue.Say(t.Catalogue.plural(key, len(groups[key])), "who", List(groups[key])))
+	}
+	return parts
 }

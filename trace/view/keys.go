@@ -79,9 +79,14 @@ func majorityExpiry(expiries []trace.Time, masters int) trace.Time {
 // These are the locks that other clients hold on it.
 func (v *View) Blockers(n trace.Node, name string) (claims []Claim) {
 	for _, c := range v.Claims() {
-		if c.Open && c.Owner != n && (c.Name == name || c.Name == trace.RowLock(name)) {
+		if c.Owner != n && c.isDatabaseLock(name) {
 			claims = append(claims, c)
 		}
 	}
 	return claims
+}
+
+// isDatabaseLock reports whether c is the named database lock, or a lock on the named row.
+func (c *Claim) isDatabaseLock(name string) bool {
+	return c.Open && (c.Name == name || c.Name == trace.RowLock(name))
 }

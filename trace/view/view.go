@@ -315,8 +315,8 @@ func (v *View) waitOn(n trace.Node, target string) Wait {
 
 // BlockingClaims returns the claims that block a waiting process. They are the first of the following that applies: the
 // claim that it watches, the database locks that its statement needs, the claims ahead of its own in the queue, or the
-// claims that hold a lock. BlockingClaims returns nil if the process is not waiting or watches a znode that does not
-// exist.
+// claims that hold a lock. BlockingClaims returns nil if the process is not waiting, watches a znode that does not
+// exist, or has been granted the database lock that it waits for.
 func (v *View) BlockingClaims(n trace.Node) []Claim {
 	switch w := v.Wait(n); w.Way {
 	case NotWaiting, WatchFired, AwaitsCreation:
@@ -326,6 +326,9 @@ func (v *View) BlockingClaims(n trace.Node) []Claim {
 	case Listens:
 		if blockers := v.Blockers(n, w.On); blockers != nil {
 			return blockers
+		}
+		if c := v.ClaimOf(n); c != nil && c.isDatabaseLock(w.On) {
+			return nil // the database has granted it, and the reply is in flight
 		}
 	}
 	claims := v.Claims()

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -98,12 +99,13 @@ func (s *side) scanRound(start, end int) roundStats {
 // describeUnchanged describes a round that has had no effect by event count n: no client has been notified, and none
 // has acquired the lock.
 func (m *Model) describeUnchanged(s *side, marks []trace.Landmark, n int) string {
-	switch holders := s.cursor.State().Holders(); {
-	case len(holders) > 0 && view.At(s.cursor).Stale(holders[0]):
-		return m.format("round.believes", "who", s.rec.Trace.Name(holders[0]))
-	case len(holders) > 0:
-		return m.format("round.held", "who", s.rec.Trace.Name(holders[0]))
-	case !anyAcquiring(s.cursor.State()):
+	clients := status.All(s.cursor, view.At(s.cursor))
+	switch holder := slices.IndexFunc(clients, status.Client.Believes); {
+	case holder >= 0 && clients[holder].Mistaken():
+		return m.format("round.believes", "who", s.rec.Trace.Name(trace.Node(holder)))
+	case holder >= 0:
+		return m.format("round.held", "who", s.rec.Trace.Name(trace.Node(holder)))
+	case !slices.ContainsFunc(clients, func(c status.Client) bool { return c.Requests }):
 		return m.format("round.nobody")
 	case s.hasPollers():
 		return m.format("round.tries")
@@ -176,11 +178,6 @@ func (s *side) willNotify(marks []trace.Landmark, n int) bool {
 func (s *side) hasPollers() bool {
 	v := view.At(s.cursor)
 	return slices.ContainsFunc(v.Queue(), func(n trace.Node) bool { return v.Wait(n).Way == view.Polls })
-}
-
-// anyAcquiring reports whether any client that has not crashed is trying to acquire the lock.
-func anyAcquiring(s *trace.State) bool {
-	return slices.ContainsFunc(s.Procs, func(p trace.Proc) bool { return p.Phase == trace.Acquiring && p.Life != trace.Crashed })
 }
 
 // plural formats the singular or plural form of a message for the count n.

@@ -81,7 +81,7 @@ func (d *Diagram) Signs(m *Moment) []Part {
 	signs := make([]Part, len(d.layout.columns))
 	for i, l := range d.layout.columns {
 		if i != d.layout.overflow {
-			sign, role := nodeStatusSign(m.Look.Signs, l.displayedProc(m.State().Procs), m.View().HasLock(l.node), m.View().Stale(l.node))
+			sign, role := m.columnSign(&l)
 			signs[i] = Part{role, sign}
 		}
 	}

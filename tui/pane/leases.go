@@ -3,6 +3,7 @@ package pane
 import (
 	"strconv"
 
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -24,9 +25,9 @@ func (*Leases) Help() string { return paneText.T("leases.help") }
 
 // A leaseRow is a client that owns a key on some server or thinks it holds the lock.
 type leaseRow struct {
-	node  trace.Node
-	proc  trace.Proc
-	claim *view.Claim // nil if the client owns no key
+	node   trace.Node
+	status status.Client
+	claim  *view.Claim // nil if the client owns no key
 }
 
 // View draws a row for each client that owns a key or thinks it holds the lock. Rows that do not fit are replaced by a
@@ -36,7 +37,7 @@ func (*Leases) View(m *Moment, w, h int) []string {
 	if len(rows) == 0 {
 		return m.Look.FitAll([]string{m.Look.Paint(look.Faint, m.label("leases.none"))}, w, h)
 	}
-	visible := selectRows(len(rows), h, func(i int) bool { return rows[i].proc.IsHolder() })
+	visible := selectRows(len(rows), h, func(i int) bool { return rows[i].status.Believes() })
 	var names, states []string
 	for _, i := range visible {
 		state, _ := m.leaseState(&rows[i])
@@ -72,8 +73,8 @@ func (*Leases) Says(m *Moment) []Line {
 func (m *Moment) leaseRows() []leaseRow {
 	var rows []leaseRow
 	for n, info := range m.Trace().Nodes {
-		r := leaseRow{trace.Node(n), m.State().Procs[n], m.View().ClaimOf(trace.Node(n))}
-		if info.Role == trace.Process && (r.claim != nil || r.proc.IsHolder()) {
+		r := leaseRow{trace.Node(n), m.status(trace.Node(n)), m.View().ClaimOf(trace.Node(n))}
+		if info.Role == trace.Process && (r.claim != nil || r.status.Believes()) {
 			rows = append(rows, r)
 		}
 	}
@@ -82,19 +83,21 @@ func (m *Moment) leaseRows() []leaseRow {
 
 // leaseState returns the label and role for a client's state.
 func (m *Moment) leaseState(r *leaseRow) (string, look.Role) {
-	switch {
-	case r.proc.Life == trace.Crashed:
+	switch c := r.status; {
+	case c.Kind == status.Crashed:
 		return m.label("leases.crashed"), look.Bad
-	case r.proc.Life == trace.Paused:
+	case c.Condition == status.Paused:
 		return m.label("leases.paused"), look.Bad
-	case r.proc.IsHolder() && m.View().HasLock(r.node):
-		return m.label("leases.holds"), look.Holder
-	case r.proc.IsHolder():
+	case c.Mistaken():
 		return m.label("leases.believes"), look.Bad
-	case r.proc.Phase == trace.Acquiring:
+	case c.Believes():
+		return m.label("leases.holds"), look.Holder
+	case c.Requests:
 		return m.label("leases.asks"), look.Waiter
-	case r.proc.Phase == trace.Releasing:
+	case c.Kind == status.Releasing:
 		return m.label("queue.releases"), look.Normal
+	case c.Kind == status.Failed:
+		return m.label("queue.failed"), look.Bad
 	}
 	return m.label("leases.idle"), look.Normal
 }
@@ -104,7 +107,10 @@ func (m *Moment) leaseTimer(r *leaseRow) timer {
 	bad := func(key string, pairs ...string) timer {
 		return timer{text: parseForms(m.label(key, pairs...)), role: look.Bad}
 	}
-	if !m.View().HasLock(r.node) {
+	if r.status.Kind == status.Split {
+		return bad("leases.split", "server", m.nodeName(r.status.OldMaster))
+	}
+	if !r.status.Granted {
 		if r.claim != nil {
 			return bad("leases.some", "n", strconv.Itoa(r.claim.Has), "of", strconv.Itoa(r.claim.Of))
 		}

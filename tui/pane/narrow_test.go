@@ -29,8 +29,8 @@ func forEachBeat(t *testing.T, visit func(lesson string, beat int, m *pane.Momen
 func TestQueueDropsZnodeColumnFirst(t *testing.T) {
 	m := uitest.At(uitest.Record(t, "queue"), 18)
 	for w, want := range map[int]string{
-		60: "○ c2  lock-1  first in line, not notified yet", 40: "○ c2  lock-1  first, not notified",
-		30: "○ c2  first, not notified", 26: "○ c2  first, not notified",
+		60: "○ c2  lock-1  first in line, waking", 30: "○ c2  lock-1  first, waking",
+		26: "○ c2  first, waking", 20: "○ c2  first, waking",
 	} {
 		checkContains(t, pane.NewQueue(), m, w, 6, want)
 	}
@@ -60,7 +60,7 @@ func TestQueueShowsTimeUntilExpiry(t *testing.T) {
 		want   string
 	}{
 		{"crash-ephemeral", 28, isCrashed, "✗ c1  crashed, 6.97 s left"},
-		{"crash-ephemeral", 64, isCrashed, "✗ c1  lock-node  crashed, 6.97 s left; holder until then"},
+		{"crash-ephemeral", 64, isCrashed, "✗ c1  lock-node  crashed, 6.97 s left; first in line until then"},
 		{"crash-persistent", 28, isCrashed, "✗ c1  crashed; znode stays"},
 		{"crash-persistent", 64, isCrashed, "crashed; its znode remains forever"},
 		{"session-expiry", 28, isPartitioned, "● c1  isolated, 6.97 s left"},
@@ -101,7 +101,7 @@ func firstMoment(t *testing.T, r *scenarios.Recording, cond func(m *pane.Moment)
 // notified is shown as waiting, and a stale holder is flagged. The diagram and the queue must agree.
 func TestHolderSymbolIsConsistent(t *testing.T) {
 	m := uitest.At(uitest.Record(t, "queue"), 18)
-	checkContains(t, pane.NewQueue(), m, 28, 6, "○ c2  first, not notified")
+	checkContains(t, pane.NewQueue(), m, 28, 6, "○ c2  lock-1  first, waking")
 	checkContains(t, pane.NewLanes(), m, 46, 6, "○c2")
 	forEachBeat(t, func(lesson string, beat int, m *pane.Moment) {
 		queue := uitest.Text(pane.NewQueue().View(m, 60, 12))
@@ -201,8 +201,8 @@ func TestQueueAgreesWithZnodes(t *testing.T) {
 	}
 	m := firstMoment(t, uitest.Record(t, "herd"), owns)
 	checkContains(t, pane.NewZnodes(), m, 40, 6, "lock-node  E c1")
-	checkContains(t, pane.NewQueue(), m, 60, 6, "○ c1  lock-node  first in line, not notified yet")
-	checkContains(t, pane.NewQueue(), m, 26, 6, "○ c1  first, not notified")
+	checkContains(t, pane.NewQueue(), m, 60, 6, "○ c1  lock-node  first in line, still acquiring")
+	checkContains(t, pane.NewQueue(), m, 26, 6, "○ c1  first, acquiring")
 	checkContains(t, pane.NewLanes(), m, 46, 6, "○c1")
 }
 

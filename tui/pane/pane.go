@@ -20,6 +20,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/status"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -45,6 +46,8 @@ type Moment struct {
 	lockName   string     // if set, restricts the moment to this lock
 	view       *view.View // cached result of View, valid if N equals viewAt
 	viewAt     int
+	statuses   []status.Client // cached for status, valid if view is statusView
+	statusView *view.View
 	reasons    story.Reasons // cached result of Reasons, valid if reasonsAt is {From, Told, N}
 	reasonsAt  [3]int
 	stepTopics topics // cached result of topics, valid if topicsAt is {From, Told, N}
@@ -90,6 +93,14 @@ func (m *Moment) View() *view.View {
 		}
 	}
 	return m.view
+}
+
+// status returns the status of client n at the cursor.
+func (m *Moment) status(n trace.Node) status.Client {
+	if v := m.View(); m.statusView != v {
+		m.statuses, m.statusView = status.All(m.Cursor, v), v
+	}
+	return m.statuses[n]
 }
 
 // perLock returns a copy of m restricted to each lock, sorted by lock name. If the run has at most one lock, it returns

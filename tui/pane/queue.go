@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -253,7 +254,7 @@ func (m *Moment) contenders() (rows []contender, done []string) {
 		}
 		node, p := trace.Node(n), m.State().Procs[n]
 		claim := v.ClaimOf(node)
-		if p.Phase == trace.Done && claim == nil {
+		if m.status(node).Kind == status.Done && claim == nil {
 			done = append(done, m.nodeName(node))
 			continue
 		}
@@ -294,97 +295,81 @@ func (m *Moment) orphanRow(c *view.Claim) contender {
 
 // contender returns the row for client n, or false if the client is not involved with the lock.
 func (m *Moment) contender(n trace.Node, p trace.Proc, claim *view.Claim) (contender, bool) {
-	s, granted := m.Look.Signs, m.View().HasLock(n)
-	r := contender{node: n, rank: rankRequesting, claim: claim, sign: " ", role: look.Normal, znode: m.claimName(claim)}
-	switch {
-	case granted:
-		r.rank = rankGranted
-	case claim != nil:
-		r.rank = rankQueued
-	}
-	key := ""
-	switch {
-	case p.IsHolder():
-		key = m.classifyHolder(&r, p)
-	case p.Life == trace.Crashed:
-		r.sign, r.role, key = s.Fault, look.Bad, "queue.crashed"
-	case p.Phase == trace.Failed:
-		r.sign, r.role, key = s.Fault, look.Bad, "queue.failed"
-	case p.Waits() && granted && m.View().Wait(n).Way == view.WatchFired:
-		r.sign, r.role, key = s.Waits, look.Waiter, "queue.unaware"
-	case p.Waits():
-		r.sign, r.role, r.waiting, key = s.Waits, look.Waiter, true, m.waitKey(n)
-		r.rank = min(r.rank, rankQueued)
-	case p.Phase == trace.Acquiring && granted:
-		r.sign, r.role, key = s.Waits, look.Waiter, "queue.unaware"
-	case p.View == trace.Connecting && (claim != nil || p.Phase == trace.Acquiring):
-		r.role, key = look.Faint, "queue.comes"
-	case p.Phase == trace.Acquiring && claim != nil && claim.Of > 1:
-		key = "queue.asks.some"
-	case p.Phase == trace.Acquiring:
-		key = "queue.asks"
-	case p.Phase == trace.Releasing:
-		key = "queue.releases"
-	case p.Phase == trace.Holding: // the client knows that it has lost the lock
-		key = "queue.lost"
-	case p.Phase == trace.NotStarted:
-		key = m.classifyRecorded(&r)
-	case claim != nil:
-		key = "queue.idle"
-	}
+	c := m.status(n)
+	key := m.statusKey(n, c, claim)
 	if key == "" {
-		return r, false
+		return contender{}, false
 	}
-	if claim == nil && r.sign == s.Fault {
-		r.rank = rankFailed
-	}
-	r.status = m.statusText(n, p, claim, key)
-	if r.rank != rankStale {
-		r.status = m.withUnreachableReason(n, p, claim, r.status)
-	}
+	r := contender{node: n, rank: rankOf(c, claim), claim: claim, znode: m.claimName(claim), waiting: c.Blocked && !c.Believes()}
+	r.sign, r.role = statusSign(m.Look.Signs, c)
+	r.sign = cmp.Or(r.sign, " ")
+	r.status = m.withCondition(c, p, claim, m.statusText(n, p, claim, key))
 	return r, true
 }
 
-// classifyHolder styles the row of a client that thinks it holds the lock, and returns the message key of its status.
-func (m *Moment) classifyHolder(r *contender, p trace.Proc) string {
-	r.sign, r.role = m.Look.Signs.Holds, look.Holder
+func rankOf(c status.Client, claim *view.Claim) rank {
 	switch {
-	case p.Phase == trace.Acquiring && !m.View().Stale(r.node):
-		r.rank = rankGranted
-		if p.Waits() {
-			return "queue.again.waits"
-		}
-		return "queue.again"
-	case r.rank == rankGranted:
-		return "queue.holds"
+	case c.Mistaken():
+		return rankStale
+	case c.Granted, c.Believes():
+		return rankGranted
+	case claim != nil, c.Blocked:
+		return rankQueued
+	case c.Kind == status.Crashed, c.Kind == status.Failed:
+		return rankFailed
 	}
-	r.rank, r.sign, r.role = rankStale, m.Look.Signs.Violation, look.Bad
-	return m.staleKey(r.node, p, r.claim)
+	return rankRequesting
 }
 
-// classifyRecorded is like classifyHolder for a client recorded from a real application, which does not report its
-// phase. It uses only the state of the servers, and returns "" if the client has no claim and does not wait.
-func (m *Moment) classifyRecorded(r *contender) string {
+var kindKeys = map[status.Kind]string{
+	status.Acquiring:   "queue.asks",
+	status.Waking:      "queue.wakes",
+	status.Holding:     "queue.holds",
+	status.Split:       "queue.split",
+	status.Lost:        "queue.lost",
+	status.Sessionless: "queue.sessionless",
+	status.Releasing:   "queue.releases",
+	status.First:       "queue.first",
+	status.Queued:      "queue.placed",
+	status.Failed:      "queue.failed",
+	status.Crashed:     "queue.crashed",
+}
+
+// statusKey returns the message key for the status c of client n, or "" if the client is not involved with the lock.
+func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) string {
+	connecting := m.State().Procs[n].View == trace.Connecting
+	sharesFirstPlace := func(other view.Claim) bool { return other.First && other.Lock == claim.Lock && other.Owner != n }
 	switch {
-	case r.rank == rankGranted:
-		r.sign, r.role = m.Look.Signs.Holds, look.Holder
-		if slices.ContainsFunc(m.View().Claims(), func(c view.Claim) bool { return c.First && c.Lock == r.claim.Lock && c.Owner != r.node }) {
-			return "queue.first.shared"
-		}
-		return "queue.first"
-	case m.View().Wait(r.node).Way != view.NotWaiting:
-		r.sign, r.role, r.waiting = m.Look.Signs.Waits, look.Waiter, true
-		return m.waitKey(r.node)
-	case r.claim != nil:
-		return "queue.placed"
+	case c.Mistaken():
+		return m.staleKey(n, claim)
+	case c.Kind == status.Holding && c.Requests && c.Blocked:
+		return "queue.again.waits"
+	case c.Kind == status.Holding && c.Requests:
+		return "queue.again"
+	case c.Kind == status.Waiting:
+		return m.waitKey(n)
+	case c.Kind == status.Acquiring && c.Granted:
+		return "queue.asks.granted"
+	case c.Kind == status.Waking && c.Granted:
+		return "queue.wakes.granted"
+	case c.Kind == status.Acquiring && connecting:
+		return "queue.asks.connecting"
+	case c.Kind == status.Idle && connecting && claim != nil:
+		return "queue.comes"
+	case c.Kind == status.Acquiring && claim != nil && claim.Of > 1:
+		return "queue.asks.some"
+	case c.Kind == status.First && slices.ContainsFunc(m.View().Claims(), sharesFirstPlace):
+		return "queue.first.shared"
+	case claim != nil:
+		return cmp.Or(kindKeys[c.Kind], "queue.idle")
 	}
-	return ""
+	return kindKeys[c.Kind]
 }
 
 // statusText returns the status of client n by formatting the message with the given key. It uses the variant of the
 // message that matches the client's claim, if there is one.
 func (m *Moment) statusText(n trace.Node, p trace.Proc, claim *view.Claim, key string) textForms {
-	args := []string{"time", story.Span(m.Now().Sub(p.Since)), "owner", m.nodeName(m.View().Owner())}
+	args := []string{"time", story.Span(m.Now().Sub(p.Since)), "owner", m.nodeName(m.View().Owner()), "server", m.nodeName(m.status(n).OldMaster)}
 	if ahead := m.View().BlockingClaims(n); len(ahead) > 0 {
 		args = append(args, "before", m.nodeName(ahead[len(ahead)-1].Owner))
 	}
@@ -414,26 +399,31 @@ func (m *Moment) statusText(n trace.Node, p trace.Proc, claim *view.Claim, key s
 	return parseForms(m.label(key, args...))
 }
 
-// withUnreachableReason prefixes status with the reason why the servers cannot hear from the client: a crash, pause,
-// partition or disconnection. If the client's session can expire, it also adds the time left. It returns status
-// unchanged if there is no such reason, or if the client has crashed and has no claim that ends with its session.
-func (m *Moment) withUnreachableReason(n trace.Node, p trace.Proc, claim *view.Claim, status textForms) textForms {
-	key := ""
+var conditionKeys = map[status.Condition]string{
+	status.Paused:       "queue.is.paused",
+	status.Expired:      "queue.is.expired",
+	status.CutOff:       "queue.is.cut",
+	status.Disconnected: "queue.is.lost",
+}
+
+// withCondition prefixes a client's status text with its condition or its crash. If the client's session can expire, it
+// also adds the time left. It returns text unchanged if the text already says all that matters.
+func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim, text textForms) textForms {
+	key := conditionKeys[c.Condition]
+	endsWithSession := claim != nil && claim.Ends != trace.Forever && !claim.Leased
 	switch {
-	case p.Life == trace.Crashed && (claim == nil || claim.Ends == trace.Forever || claim.Leased):
-		return status
-	case p.Life == trace.Crashed:
+	case c.Kind == status.Crashed && endsWithSession:
 		key = "queue.is.crashed"
-	case p.Life == trace.Paused:
-		key = "queue.is.paused"
-	case m.isPartitioned(n):
-		key = "queue.is.cut"
-	case p.View == trace.Disconnected:
-		key = "queue.is.lost"
-	default:
-		return status
+	case key == "", c.Kind == status.Crashed:
+		return text
+	case c.Condition == status.Expired && !c.Requests && c.Kind != status.Holding:
+		return text
+	case c.Mistaken(): // if space is short, this matters more than the condition
+		both := parseForms(m.label("queue.state", "state", m.label(key), "what", text.preferred[0]))
+		text.preferred = append(both.preferred[:1], text.preferred...)
+		return text
 	}
-	state, brief := m.label(key), status.shortest()
+	state, brief := m.label(key), text.shortest()
 	session, known := m.State().Sessions[p.Session]
 	if !known || session.State != trace.SessionOpen || !m.Servers().ExpiresSessions(m.State()) {
 		return parseForms(m.label("queue.state", "state", state, "what", brief))
@@ -447,8 +437,8 @@ func (m *Moment) withUnreachableReason(n trace.Node, p trace.Proc, claim *view.C
 }
 
 // staleKey returns the message key for a client that wrongly thinks it holds the lock.
-func (m *Moment) staleKey(n trace.Node, p trace.Proc, claim *view.Claim) string {
-	session := m.State().Sessions[p.Session]
+func (m *Moment) staleKey(n trace.Node, claim *view.Claim) string {
+	session := m.State().Sessions[m.State().Procs[n].Session]
 	switch owner := m.View().Owner(); {
 	case session.State == trace.SessionTimeout:
 		return "queue.believes.ended"
@@ -487,7 +477,9 @@ func (m *Moment) waitKey(n trace.Node) string {
 		return "queue.listens"
 	case w.Way == view.AwaitsCreation:
 		return "queue.expects"
+	case m.View().HasLock(n):
+		return "queue.unaware"
 	}
-	// The watched znode has been deleted, and the notification is in flight.
+	// The watched znode has been deleted, but the notification cannot reach the client yet.
 	return "queue.waits"
 }

@@ -39,7 +39,7 @@ func TestQueueShowsStaleKeyHolder(t *testing.T) {
 // its own keys.
 func TestQueueShowsRedlockMajority(t *testing.T) {
 	after4s := func(m *pane.Moment) bool { return m.Now().Milliseconds() > 4000 }
-	checkContains(t, pane.NewQueue(), firstBeat(t, uitest.Record(t, "redlock-slow"), after4s), 58, 5, "○ c1  lock granted, reply pending")
+	checkContains(t, pane.NewQueue(), firstBeat(t, uitest.Record(t, "redlock-slow"), after4s), 58, 5, "○ c1  granted by the server, still acquiring")
 	checkContains(t, pane.NewQueue(), firstBeat(t, uitest.Record(t, "redlock-error"), after4s), 58, 5, "○ c1  retrying; blocked by its own keys")
 	restarted := firstBeat(t, uitest.Record(t, "redlock-restart"), func(m *pane.Moment) bool {
 		e := m.Cursor.At(m.N() - 1)

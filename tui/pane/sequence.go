@@ -174,8 +174,6 @@ func (s *seqRenderer) drawMargin(c lineCanvas, i int, first bool) {
 // header renders the column headings: each node's name and status symbol.
 func (s *seqRenderer) header() string {
 	c := newLineCanvas(s.m.Look, s.width)
-	procs := s.m.State().Procs
-	v := s.m.View()
 	for i, l := range s.cols.columns {
 		role, name := look.Title, l.name
 		x := l.x
@@ -183,7 +181,7 @@ func (s *seqRenderer) header() string {
 			c.put(x, name, look.Faint)
 			continue
 		}
-		sign, signRole := nodeStatusSign(s.m.Look.Signs, l.displayedProc(procs), v.HasLock(l.node), v.Stale(l.node))
+		sign, signRole := s.m.columnSign(&l)
 		if l.node == s.m.Follow {
 			role = look.Focus
 		}

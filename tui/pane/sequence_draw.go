@@ -85,7 +85,7 @@ func (s *seqRenderer) lifelines(state *lifelineInputs) []Lifeline {
 		if i != s.cols.overflow {
 			server := s.m.Trace().Nodes[l.node].Serves()
 			n := state.cutLinks[l.node]
-			life := lifelineState(l.displayedProc(state.procs), server, permitsExceeded)
+			life := lifelineState(state.procs[l.displayedNode(state.procs)], server, permitsExceeded)
 			lifelines[i] = Lifeline{life, life != Gone && n > 0 && (!server || n >= others)}
 		}
 	}

@@ -58,15 +58,12 @@ func (m *Moment) groupName(group []trace.Node) string {
 	return m.label("lane.several", "first", name, "last", sanitize(m.Trace().Name(group[len(group)-1])))
 }
 
-// displayedProc returns the state of the column's first running node, or of its first node if none is running.
-func (c *column) displayedProc(procs []trace.Proc) trace.Proc {
+// displayedNode returns the column's first running node, or its first node if none is running.
+func (c *column) displayedNode(procs []trace.Proc) trace.Node {
 	for _, n := range c.others {
-		if procs[c.node].Life == trace.Alive {
-			break
-		}
-		if procs[n].Life == trace.Alive {
-			return procs[n]
+		if procs[c.node].Life != trace.Alive && procs[n].Life == trace.Alive {
+			return n
 		}
 	}
-	return procs[c.node]
+	return c.node
 }

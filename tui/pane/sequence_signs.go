@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/tui/look"
 )
@@ -31,19 +32,21 @@ const (
 	Paused      // paused by a fault
 )
 
+// lifelineState returns the lifeline of a node at an earlier row, for which only the node's own state is known.
 func lifelineState(p trace.Proc, server, permitsExceeded bool) Life {
-	switch {
-	case p.Life == trace.Crashed:
+	unstarted := p.Phase == trace.NotStarted && p.View == trace.NoSession
+	switch c := status.Own(p); {
+	case c.Kind == status.Crashed:
 		return Gone
-	case p.Life == trace.Paused:
+	case c.Condition == status.Paused:
 		return Paused
 	case server:
 		return Alive
-	case p.Phase == trace.NotStarted && p.View == trace.NoSession, p.Phase == trace.Done, p.Phase == trace.Failed:
+	case unstarted, c.Kind == status.Done, c.Kind == status.Failed:
 		return Gone
-	case p.IsHolder() && permitsExceeded:
+	case c.Believes() && permitsExceeded:
 		return Conflicting
-	case p.IsHolder():
+	case c.Believes():
 		return Holds
 	}
 	return Alive
@@ -64,21 +67,27 @@ func lifelineSign(s *look.Signs, l Life) (string, look.Role) {
 	return " ", look.Faint
 }
 
-// nodeStatusSign returns the symbol that is shown before a node's name, or "" if there is none, and the role in which
-// to draw it. granted reports whether the servers consider the node a holder of the lock, and stale whether the node
-// wrongly thinks it holds the lock.
-func nodeStatusSign(s *look.Signs, p trace.Proc, granted, stale bool) (string, look.Role) {
+// statusSign returns the symbol of a client's status, or "" if it has none, and the role in which to draw it.
+func statusSign(s *look.Signs, c status.Client) (string, look.Role) {
 	switch {
-	case p.Life == trace.Crashed, p.Phase == trace.Failed:
+	case c.Kind == status.Crashed, c.Kind == status.Failed:
 		return s.Fault, look.Bad
-	case stale:
+	case c.Mistaken():
 		return s.Violation, look.Bad
-	case p.IsHolder(): // takes priority over a pause, which the lifeline shows
+	case c.Believes(), c.Kind == status.First:
 		return s.Holds, look.Holder
-	case p.Life == trace.Paused:
-		return pausedSign(s), look.Bad
-	case p.Phase == trace.Acquiring && granted, p.Waits():
+	case c.Blocked, c.Requests && c.Granted:
 		return s.Waits, look.Waiter
 	}
 	return "", look.Normal
+}
+
+// columnSign returns the symbol that is shown before the name of a column, and its role. A pause replaces the symbol of
+// a waiter. For a holder, only the lifeline shows it.
+func (m *Moment) columnSign(l *column) (string, look.Role) {
+	c := m.status(l.displayedNode(m.State().Procs))
+	if c.Condition == status.Paused && !c.Believes() {
+		return pausedSign(m.Look.Signs), look.Bad
+	}
+	return statusSign(m.Look.Signs, c)
 }

@@ -184,7 +184,12 @@ func (p *faultPicker) view(m *Model, w, h int) []string {
 		lines = append(lines, m.look.Wrap(look.Note, m.look.Transliterate(p.outcome), inner)...)
 	}
 	lines = m.look.FitAll(lines, inner, min(max(len(lines), 1+rows), h-2))
-	return m.fullWidthBox(m.format("faults.title", "title", p.title, "about", target.description), lines)
+	const frameWidth = 4 // the corners of the box, and a space on each side of the title
+	title := m.format("faults.title", "title", p.title, "about", target.description)
+	if look.Width(title)+frameWidth > m.w {
+		title = m.look.Transliterate(target.description)
+	}
+	return m.fullWidthBox(title, lines)
 }
 
 // tabLine renders the targets as a row of tabs in w cells. If they do not all fit, it shows the page that contains the

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -118,8 +119,44 @@ var headlineRules = []rule{
 	{holding, "headline.held headline.several headline.multiple", func(c claim) bool {
 		return areAll("who", (*fold).believes)(c) && is("who", isGranted)(c) && len(c.conflicting()) == 0
 	}},
-	{holding, "headline.free", func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
-	{failing, "headline.orphan* headline.expiring", func(c claim) bool { return c.crashed(c.args["who"]) && c.hasEntry(c.args["who"]) }},
+	{holding, "headline.free headline.next headline.pending headline.releasing headline.blocked headline.claimed headline.minority headline.leftover",
+		func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
+	{waiting, "headline.free", func(c claim) bool { return len(c.clients(c.watchesEntry)) == 0 }},
+	{holding, "headline.next headline.pending headline.releasing headline.blocked headline.claimed outlook.abandoned outlook.former", ownsEntry},
+	{waiting, "headline.next headline.pending", is("owner", (*fold).wants)},
+	{holding, "headline.releasing", is("owner", func(f *fold, name string) bool { return f.procs[name].Phase == trace.Releasing })},
+	{waiting, "headline.releasing headline.blocked outlook.former", is("who", isPending)},
+	{holding, "headline.minority headline.leftover", is("who", (*fold).hasEntry)},
+	{holding, "headline.split", is("who", (*fold).believes)},
+	{holding, "headline.split headline.leftover", func(c claim) bool {
+		return c.each("who", func(name string) bool { return c.hasKeyOn(name, c.args["server"]) })
+	}},
+	{failing, "headline.split headline.leftover outlook.split", func(c claim) bool {
+		masters := c.clients(func(name string) bool { return c.duties[name].Kind == trace.Master })
+		return len(masters) > 1 && slices.Contains(masters, c.args["server"]) && !isDown(c.fold, c.args["server"])
+	}},
+	{failing, "headline.split", is("leader", func(f *fold, name string) bool { return did(f.facts, isPromoted)(name) })},
+	{failing, "outlook.former", func(c claim) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Values(c.znodes)), func(z trace.Znode) bool {
+			return c.name(z.Maker) == c.args["owner"] && z.Owner != 0 && z.Owner != c.procs[c.args["owner"]].Session
+		})
+	}},
+	{failing, "outlook.paused", is("who", func(f *fold, name string) bool { return f.procs[name].Life == trace.Paused })},
+	{failing, "outlook.expired", is("who", func(f *fold, name string) bool {
+		return f.sessions[f.procs[name].Session].State == trace.SessionTimeout
+	})},
+	{failing, "outlook.disconnected", is("who", func(f *fold, name string) bool { return f.procs[name].View == trace.Disconnected })},
+	{failing, "outlook.partitioned", func(c claim) bool {
+		return slices.ContainsFunc(c.facts, func(f fact) bool { return f.verb == suffers && f.what == "cut" })
+	}},
+	{waiting, "outlook.stuck", is("who", func(f *fold, name string) bool {
+		_, exists := f.znodes[f.procs[name].WaitOn]
+		return f.waits(name) && !exists
+	})},
+	{waiting, "outlook.watching", func(c claim) bool {
+		return c.each("who", func(name string) bool { return c.waits(name) && isDisplayedAs(c.procs[name].WaitOn, c.args["entry"]) })
+	}},
+	{failing, "headline.orphan* headline.expiring headline.lingering", func(c claim) bool { return c.crashed(c.args["who"]) && c.hasEntry(c.args["who"]) }},
 	{timing, "headline.orphan", func(c claim) bool { return !did(c.later, losesLease)(c.args["who"]) }},
 	{timing, "headline.expiring", expiresIn("time")},
 	{timing, "headline.overdue", func(c claim) bool {
@@ -132,16 +169,45 @@ var headlineRules = []rule{
 	}},
 	{waiting, "headline.deadlock", func(c claim) bool { return is("who", (*fold).waits)(c) && is("who", (*fold).hasEntry)(c) }},
 	{waiting, "outlook.waiting outlook.outage outlook.abandoned", is("who", isPending)},
-	{waiting, "outlook.abandoned", func(c claim) bool { return c.hasEntry(c.args["owner"]) }},
 	{waiting, "outlook.next", func(c claim) bool { // some client must be able to release the lock
 		return c.each("who", func(name string) bool { return !c.crashed(name) }) && len(c.clients(func(name string) bool {
 			phase := c.procs[name].Phase
 			return c.hasEntry(name) && (c.procs[name].Holds != "" || phase == trace.Releasing || phase == trace.Acquiring)
 		})) > 0
 	}},
-	{notifying, "outlook.notified", func(c claim) bool {
-		return c.each("who", func(name string) bool { return did(c.during, wakes)(name) || c.awaitsNotification(name) })
-	}},
+	{notifying, "outlook.notified", is("who", isWaking)},
+}
+
+// ownsEntry reports whether the owner has the znode that a statement names, or else any key or row.
+func ownsEntry(c claim) bool {
+	if len(c.znodes) == 0 {
+		return c.hasEntry(c.args["owner"])
+	}
+	for path, z := range c.znodes {
+		if isDisplayedAs(path, strings.TrimPrefix(c.args["entry"], "znode ")) && c.name(z.Maker) == c.args["owner"] {
+			return true
+		}
+	}
+	return false
+}
+
+// watchesEntry reports whether a client waits in acquire for a znode that a client created to take the lock.
+func (f *fold) watchesEntry(client string) bool {
+	z, exists := f.znodes[f.procs[client].WaitOn]
+	return exists && f.wants(client) && f.waits(client) && z.Owner != 0
+}
+
+func (f *fold) hasKeyOn(client, server string) bool {
+	for at, k := range f.keys {
+		if f.name(at.Server) == server && ownsKey(client, k) {
+			return true
+		}
+	}
+	return false
+}
+
+func isWaking(f *fold, client string) bool {
+	return f.waits(client) && !isDown(f, client) && f.awaitsNotification(client)
 }
 
 // awaitsNotification reports whether a notification is on its way to a client.
@@ -274,6 +340,8 @@ func expiresIn(arg string) func(claim) bool {
 var situationRules = []rule{
 	{holding, "holds", is("who", isGranted)},
 	{holding, "thinks", is("who", isStale)},
+	{holding, "split", is("who", isGranted)},
+	{notifying, "wakes", is("who", isWaking)},
 	{waiting, "requests", is("who", (*fold).wants)},
 	{waiting, "waits", is("who", (*fold).waits)},
 	{waiting, "nobody", func(c claim) bool {
@@ -285,7 +353,7 @@ var summaryRules = []rule{
 	{holding, "outcome.broken outcome.overlap", func(c claim) bool { return c.number("n") == c.maxHolders }},
 	{holding, "outcome.holds", func(c claim) bool { return c.maxHolders == 0 }},
 	{holding, "outcome.unused", func(c claim) bool { return len(c.clients(did(c.facts, acquires))) == 0 }},
-	{holding, "outcome.queued", areAll("holders", (*fold).believes)},
+	{holding, "outcome.queued", is("holders", isGranted)},
 	{waiting, "outcome.holds outcome.overlap", func(c claim) bool { return len(c.clients(c.wants)) == 0 }},
 	{waiting, "outcome.waits outcome.queued", areAll("who", (*fold).wants)},
 	{waiting, "outcome.jobs.waiting", is("who", (*fold).waits)},

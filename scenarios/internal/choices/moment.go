@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/service"
+	"lockstep/internal/status"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -28,7 +29,8 @@ type Moment struct {
 	state    *trace.State
 	teller   story.Teller
 	view     *view.View
-	queue    []trace.Node // the waiting clients, in order
+	clients  []status.Client // indexed by node
+	queue    []trace.Node    // the waiting clients, in order
 	servers  *view.Servers
 	messages story.Catalogue
 }
@@ -40,6 +42,7 @@ func At(t *trace.Trace, at int, w *sim.World, on *service.Descriptor, c *service
 	m.cursor.Seek(at)
 	m.state, m.view = m.cursor.State(), view.At(m.cursor)
 	m.servers = m.view.Servers()
+	m.clients = status.All(m.cursor, m.view)
 	m.queue = slices.DeleteFunc(m.view.Queue(), func(n trace.Node) bool { return m.proc(n).Phase != trace.Acquiring })
 	return m
 }

@@ -1,43 +1,60 @@
 package choices
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
 
 // Status describes what a node is doing.
 func (m *Moment) Status(n trace.Node) string {
-	p := m.proc(n)
-	key, owner := "about.idle", ""
-	switch {
-	case p.Life == trace.Crashed:
-		key = "about.crashed"
-	case p.Life == trace.Paused:
-		key = "about.paused"
-	case m.isServer(n) && m.service.Leases:
+	who := m.name(n)
+	switch life := m.proc(n).Life; {
+	case !m.isServer(n):
+		return m.clientStatus(n)
+	case life == trace.Crashed:
+		return m.say("about.crashed", "who", who)
+	case life == trace.Paused:
+		return m.say("about.paused", "who", who)
+	case m.service.Leases:
 		return m.storeStatus(n)
-	case m.isServer(n):
-		key, owner = m.quorumStatus(n), m.name(m.servers.Leader)
-	case p.IsHolder():
-		key = "about.holds"
-	case p.Waits() && m.service.Leases:
-		key = "about.tries"
-	case p.Waits():
-		key = "about.waiting"
-		if w := m.view.Wait(n); w.Way == view.Watches {
-			key, owner = "about.waits", m.name(w.Claim.Owner)
-		}
-	case p.Phase == trace.Acquiring:
-		key = "about.wants"
-	case p.Phase == trace.Releasing:
-		key = "about.releases"
-	case p.Phase == trace.Failed:
-		key = "about.failed"
 	}
-	return m.say(key, "who", m.name(n), "owner", owner)
+	return m.say(m.quorumStatus(n), "who", who, "owner", m.name(m.servers.Leader))
+}
+
+var kindKeys = map[status.Kind]string{
+	status.Acquiring:   "about.wants",
+	status.Waiting:     "about.waiting",
+	status.Waking:      "about.wakes",
+	status.Holding:     "about.holds",
+	status.Split:       "about.split",
+	status.Early:       "about.early",
+	status.Stale:       "about.stale",
+	status.Lost:        "about.lost",
+	status.Sessionless: "about.sessionless",
+	status.Releasing:   "about.releases",
+	status.Failed:      "about.failed",
+	status.Crashed:     "about.crashed",
+}
+
+func (m *Moment) clientStatus(n trace.Node) string {
+	c := m.clients[n]
+	key, owner := cmp.Or(kindKeys[c.Kind], "about.idle"), trace.NoNode
+	switch w := m.view.Wait(n); {
+	case c.Kind == status.Split:
+		owner = c.OldMaster
+	case c.Kind == status.Waiting && w.Way == view.Watches:
+		key, owner = "about.waits", w.Claim.Owner
+	}
+	text := m.say(key, "who", m.name(n), "owner", m.name(owner))
+	if c.Condition == status.Paused {
+		return m.say("about.and.paused", "status", text)
+	}
+	return text
 }
 
 // quorumStatus returns the message key that describes a running member.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
@@ -136,21 +137,21 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 			s.addChange(e, change)
 		}
 	}
-	end := view.At(c)
-	for i, p := range c.State().Procs {
-		if p.Phase == trace.Acquiring && p.Life != trace.Crashed {
-			s.Waiting = append(s.Waiting, trace.Node(i))
+	for i, client := range status.All(c, view.At(c)) {
+		n, p := trace.Node(i), c.State().Procs[i]
+		switch {
+		case client.Kind == status.Crashed:
+		case client.Requests:
+			s.Waiting = append(s.Waiting, n)
+		case p.Phase == trace.Releasing:
+			s.Releasing = append(s.Releasing, n)
+		case client.Blocked && p.WaitOn != "":
+			s.Blocked = append(s.Blocked, n)
+		case p.Phase == trace.Running:
+			s.Running = append(s.Running, n)
 		}
-		if p.Phase == trace.Releasing && p.Life != trace.Crashed {
-			s.Releasing = append(s.Releasing, trace.Node(i))
-		}
-		if running := p.Phase == trace.Running && p.Life != trace.Crashed; running && p.Waits() && p.WaitOn != "" {
-			s.Blocked = append(s.Blocked, trace.Node(i))
-		} else if running {
-			s.Running = append(s.Running, trace.Node(i))
-		}
-		if end.Stale(trace.Node(i)) {
-			s.Stale = append(s.Stale, trace.Node(i))
+		if client.Mistaken() {
+			s.Stale = append(s.Stale, n)
 		}
 	}
 	return &s

@@ -34,12 +34,8 @@ func clientSymbol(c scene.Client) symbol {
 	return symbol{"·", look.Faint, 0}
 }
 
-// clientLabel returns a client's state label if it fits in w cells, or else the label's first word, or else "". A
-// waiter that has been notified is labeled as notified instead.
+// clientLabel returns a client's state label if it fits in w cells, or else the label's first word, or else "".
 func clientLabel(c scene.Client, w int) string {
-	if c.Notified && c.State == scene.Waiting {
-		return fit(w, msg.T("notified"))
-	}
 	return fit(w, c.Label, c.Label[:strings.IndexAny(c.Label+" ", " ,，（")])
 }
 
