@@ -18,7 +18,8 @@ func TestTokensKeepClientsInterchangeable(t *testing.T) {
 
 // Random runs would hide a search that wrongly ignores the contents of a dict or list.
 func TestSearchSeesContainersThatDecide(t *testing.T) {
-	for _, name := range []string{"dict-decides", "dict-values", "dict-computed-key", "log-decides", "log-alias", "log-join"} {
+	for _, name := range []string{"dict-decides", "dict-values", "dict-computed-key", "log-decides", "log-alias", "log-join",
+		"table-decides", "table-alias", "table-nested", "table-index", "table-length"} {
 		p, err := recipePlan(readBase(t, "retries/"+name).Inlined(), 2)
 		if err != nil {
 			t.Fatal(err)

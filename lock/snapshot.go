@@ -85,7 +85,7 @@ func (s *Snapshot) writeThread(h *hiddenState) {
 			s.writeValue(callee)
 			s.writeFrame(f, h.lock.recipe.analysis)
 		default:
-			s.Opaque = callee.Name() + "()"
+			s.Opaque = callee.Name() + "() with a request or wait in its callback"
 		}
 	}
 	for _, o := range h.operands {
@@ -164,6 +164,12 @@ func (s *Snapshot) writeUsed(v starlark.Value, use instrument.Use) {
 			types[x.Type()] = true
 		}
 		s.printf("(log %v)", slices.Sorted(maps.Keys(types)))
+	} else if table, ok := v.(*starlark.List); ok && use.IsTable {
+		s.printf("(table")
+		for x := range table.Elements() {
+			s.writeValue(limitTo(instrument.Irrelevant, x))
+		}
+		s.printf(")")
 	} else if d, ok := v.(*starlark.Dict); ok && use.Ceiling == instrument.Irrelevant {
 		s.writeUsedEntries(d)
 	} else {

@@ -18,6 +18,9 @@ import (
 //
 // A log is an owner of lists. It stays irrelevant only while it is just extended, measured or formatted, so an
 // irrelevant log has no aliases.
+//
+// A table is an owner of lists whose elements are assigned to, as in tries[i] += 1. It stays irrelevant only while it
+// is just indexed, so it has no aliases either. Its length always matters, because an index can be out of range.
 
 // ownership is a set of the kinds of values that are assigned to a slot, apart from None.
 type ownership uint8
@@ -26,6 +29,7 @@ const (
 	newLists ownership = 1 << iota
 	newDicts
 	otherValues
+	tables // replaces newLists for a slot whose elements are assigned to
 )
 
 // access is the use of a value that depends only on its type, or on the identity and keys of a dict.
@@ -50,6 +54,7 @@ func namedSlot(e syntax.Expr) slot {
 // findOwners returns the ownership of each variable and field.
 func (p *Program) findOwners() map[slot]ownership {
 	owners := map[slot]ownership{{}: otherValues}
+	var indexed []slot
 	var bind func(target, value syntax.Expr) // value is nil if it is unknown
 	bind = func(target, value syntax.Expr) {
 		targets, _ := target.(*syntax.TupleExpr)
@@ -82,6 +87,9 @@ func (p *Program) findOwners() map[slot]ownership {
 				if n.Op == syntax.EQ { // any other operator keeps the container or creates one
 					bind(n.LHS, n.RHS)
 				}
+				if element, ok := n.LHS.(*syntax.IndexExpr); ok {
+					indexed = append(indexed, namedSlot(element.X))
+				}
 			case *syntax.ForStmt:
 				bind(n.Vars, nil)
 			case *syntax.ForClause:
@@ -91,6 +99,11 @@ func (p *Program) findOwners() map[slot]ownership {
 			}
 			return true
 		})
+	}
+	for _, s := range indexed {
+		if owners[s] == newLists {
+			owners[s] = tables
+		}
 	}
 	return owners
 }
@@ -110,6 +123,41 @@ func ownershipOf(value syntax.Expr) ownership {
 
 // isLog reports whether e is a variable or field that owns lists.
 func (r *Relevance) isLog(e syntax.Expr) bool { return r.owners[namedSlot(e)] == newLists }
+
+// isTable reports whether e is a variable or field that owns tables.
+func (r *Relevance) isTable(e syntax.Expr) bool { return r.owners[namedSlot(e)] == tables }
+
+// addTableIndex records the evaluation of an index into a table, and returns the table's slot. It returns false if e
+// is any other expression.
+func (r *Relevance) addTableIndex(e syntax.Expr) (table slot, ok bool) {
+	element, ok := e.(*syntax.IndexExpr)
+	if !ok || !r.isTable(element.X) {
+		return slot{}, false
+	}
+	r.addAll(operands(element.X), decision)
+	r.add(element.Y, decision)
+	return namedSlot(element.X), true
+}
+
+// addTableAssignment is like addAssignment if s assigns to a table or to one of its elements. It returns false for any
+// other statement.
+func (r *Relevance) addTableAssignment(s *syntax.AssignStmt) bool {
+	if table, ok := r.addTableIndex(s.LHS); ok {
+		r.addStore(s, table, table)
+		return true
+	}
+	if !r.isTable(s.LHS) {
+		return false
+	}
+	if list, ok := s.RHS.(*syntax.ListExpr); ok && s.Op == syntax.EQ {
+		r.addAll(operands(s.LHS), decision)
+		r.addAll(operands(list), namedSlot(s.LHS))
+	} else { // the new length may depend on the right side
+		r.add(s.LHS, decision)
+		r.add(s.RHS, decision)
+	}
+	return true
+}
 
 // addLogEntry records that e, or each element of a list or tuple e, is stored in a log.
 func (r *Relevance) addLogEntry(e syntax.Expr, log slot) {
@@ -211,9 +259,13 @@ func entryRead(e syntax.Expr) (dict syntax.Expr, key string, ok bool) {
 	return nil, "", false
 }
 
-// addContainerUse is like addUpTo if e creates a dict, reads an entry, appends to a log or compares a stored value
-// with None. It returns false for any other expression.
+// addContainerUse is like addUpTo if e creates a dict, reads an entry or an element of a table, appends to a log or
+// compares a stored value with None. It returns false for any other expression.
 func (r *Relevance) addContainerUse(e syntax.Expr, to slot, c Ceiling) bool {
+	if table, ok := r.addTableIndex(e); ok {
+		r.addInput(to, table, exact)
+		return true
+	}
 	if dict, key, ok := entryRead(e); ok {
 		r.add(dict, access)
 		r.addInput(to, keySlot(key), c)

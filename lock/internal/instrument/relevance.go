@@ -26,6 +26,7 @@ type Relevance struct {
 type Use struct {
 	Ceiling Ceiling
 	IsLog   bool // the value is None, or a list that has no aliases and whose elements are never read
+	IsTable bool // the value is None, or a list that has no aliases and whose elements are irrelevant
 }
 
 // Whole is the use of a value that matters in every detail.
@@ -73,7 +74,8 @@ func (r *Relevance) Variable(at Site) Use { return r.use(slot{Site: at}) }
 func (r *Relevance) Field(name string) Use { return r.use(fieldSlot(name)) }
 
 func (r *Relevance) use(s slot) Use {
-	return Use{r.ceilings[s], r.ceilings[s] == Irrelevant && r.owners[s] == newLists}
+	irrelevant := r.ceilings[s] == Irrelevant
+	return Use{Ceiling: r.ceilings[s], IsLog: irrelevant && r.owners[s] == newLists, IsTable: irrelevant && r.owners[s] == tables}
 }
 
 // IgnoresDelays reports whether the length of a pause can depend on what the ceiling of a variable, field or key hides.
@@ -156,7 +158,7 @@ func mayHaveEffects(list []*syntax.Expr) bool {
 }
 
 func (r *Relevance) addAssignment(s *syntax.AssignStmt) {
-	if !r.addContainerAssignment(s) {
+	if !r.addTableAssignment(s) && !r.addContainerAssignment(s) {
 		r.addAll(targetOperands(s.LHS), decision)
 		to := cmp.Or(namedSlot(s.LHS), decision)
 		r.addStore(s, to, to)
@@ -210,7 +212,7 @@ func (r *Relevance) addUpTo(e syntax.Expr, to slot, c Ceiling) {
 	if r.addContainerUse(e, to, c) {
 		return
 	}
-	if r.isLog(e) { // this use may read an element or create an alias
+	if r.isLog(e) || r.isTable(e) { // this use may read an element or create an alias
 		r.addInput(decision, namedSlot(e), exact)
 	}
 	switch e := e.(type) {
