@@ -18,8 +18,8 @@ const (
 	// may need more. Three clients are enough to expose most bugs.
 	exerciseClients = 3
 
-	// The limits of each trial. They do not depend on the machine or the front end, so neither does a grade.
-	trialStates, trialBytes, trialRuns = 100_000, 100 << 20, 10
+	// The default limits of each trial. They do not depend on the machine or the front end, so neither does a grade.
+	trialStates, trialBytes, trialRuns = 300_000, 100 << 20, 10
 	// unprovableStates replaces trialStates after an inconclusive trial, when only a violation can change the grade.
 	unprovableStates = 10_000
 )
@@ -35,7 +35,7 @@ func (o *Options) AddExerciseFaults(p *scenarios.Plan) {
 }
 
 // Exercise grades the plan's lock as an answer to the scenario's exercise. It checks each of [scenarios.Plan.Trials].
-// The answer is right if the outcome [Result.Holds]. The options can lower the grader's limits but not raise them.
+// The answer is right if the outcome [Result.Holds]. Any limits in the options replace the grader's own.
 // As in [Run], invalid code is an error.
 //
 // If the scenario has no exercise, Exercise checks the lock with the scenario's clients, one of which may crash.
@@ -45,8 +45,8 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 		o.Runs = cmp.Or(o.Runs, crossCheckRuns/2) // keep interactive checks fast, even in a browser
 		return runPlan(ctx, p.LimitClients(max(exerciseClients, ContendingClients(p))), o)
 	}
-	o.MostStates = min(cmp.Or(o.MostStates, trialStates), trialStates)
-	o.MostBytes = min(cmp.Or(o.MostBytes, trialBytes), trialBytes)
+	o.MostStates = cmp.Or(o.MostStates, trialStates)
+	o.MostBytes = cmp.Or(o.MostBytes, trialBytes)
 	o.Runs = cmp.Or(o.Runs, trialRuns)
 	p, err := answerPlan(p)
 	if err != nil {

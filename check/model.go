@@ -116,9 +116,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 		m.automata = append(m.automata, client.New(client.Config{Name: name, Program: setup.Program, DelayedDelivery: m.delayedDelivery,
 			Visible: visibleToClient(recipe),
 			Service: serviceOf(p), Connect: serviceModels[recipe.On].connect,
-			OnUnmodelled: func(operation string, at trace.Spot) {
-				m.noteUnmodelled(msg.T("unmodelled.operation", "at", position(recipe, at), "operation", operation))
-			}}))
+			OnUnmodelled: m.noteOperation}))
 	}
 	return m, err
 }
@@ -255,7 +253,7 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 		m.noteRenewal(w, i, name)
 	}
 	if e.Unmodelled != "" {
-		m.noteUnmodelled(msg.T("unmodelled.operation", "at", position(m.recipe, call.At), "operation", e.Unmodelled))
+		m.noteOperation(e.Unmodelled, call.At)
 	}
 	m.noteWait(w, i, call.At)
 	if e.ReadsClock && m.clockRead == nil {

@@ -152,7 +152,7 @@ func (s *searcher) limitReached() string {
 	case o.MostStates > 0 && r.States > o.MostStates:
 		return msg.T("limit.states")
 	case o.MostBytes > 0 && r.Bytes > o.MostBytes:
-		return msg.T("limit.memory")
+		return msg.T("limit.memory", "n", o.MostBytes>>20)
 	}
 	return ""
 }
@@ -177,6 +177,20 @@ func (s *searcher) confirm(v violation, state int, c counterexample) {
 	s.tooCoarse = s.sawWidenedLoop
 }
 
+// adviseOnSize adds ways to make a search smaller that has stopped early.
+func (s *searcher) adviseOnSize() {
+	r := s.result
+	if name, unbounded := s.findGrowingValue(len(s.graph.firstEdge) - 2); name != "" && !unbounded {
+		r.addDoubt(msg.T("limit.growing", "value", name))
+	}
+	if r.hitLimit && observesChildOrder(s.plan) {
+		r.addDoubt(msg.T("limit.child-order"))
+	}
+	if r.hitLimit && !s.plan.Mend.HasProperties() { // an exercise has fixed bounds
+		r.addDoubt(msg.T("limit.bounds"))
+	}
+}
+
 // finishResult completes the result. Unless a bug was found, it adds any reasons why the search is inconclusive and, if
 // the search was complete, the lines and faults that it never exercised.
 func (s *searcher) finishResult(limit string) {
@@ -198,9 +212,7 @@ func (s *searcher) finishResult(limit string) {
 	if limit != "" {
 		r.addDoubt(limit)
 		r.hitLimit = s.limitReached() != ""
-		if name, unbounded := s.findGrowingValue(len(s.graph.firstEdge) - 2); name != "" && !unbounded {
-			r.addDoubt(msg.T("limit.growing", "value", name))
-		}
+		s.adviseOnSize()
 	}
 	if s.clockFrozen() {
 		r.addDoubt(msg.T("unmodelled.clock", "at", position(s.recipe, *s.clockRead)))

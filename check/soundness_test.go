@@ -260,3 +260,18 @@ func TestSearchLimitsAndCancellation(t *testing.T) {
 		t.Errorf("after the deadline: %v, %v", out, err)
 	}
 }
+
+func TestUnmodelledOperationsNameAnAlternative(t *testing.T) {
+	for use, want := range map[string]string{
+		"clock()":                            "deadline()",
+		"wall_clock()":                       "deadline()",
+		"exists(my.lock).ctime":              ".czxid",
+		"exists(my.lock) == exists(my.lock)": ".czxid",
+	} {
+		recipe := "def acquire(my):\n    " + use + "\n    while not create('m', EPHEMERAL):\n        pause(10)\ndef release(my):\n    delete('m')\n"
+		out := checkText(t, recipe, Workload{}, Options{Runs: -1})
+		if verdict := out.Verdict(out.Plan); out.Status() != Inconclusive || !strings.Contains(verdict, want) {
+			t.Errorf("%s: got %s\nwant advice to use %s", use, verdict, want)
+		}
+	}
+}

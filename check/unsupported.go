@@ -1,10 +1,13 @@
 package check
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/mistake"
+	"lockstep/trace"
 )
 
 // unsupportedReason returns a description of err if it stopped a client at a feature that Lockstep does not simulate,
@@ -15,5 +18,19 @@ func unsupportedReason(err error) string {
 		return ""
 	}
 	line, _, _ := strings.Cut(at.Error(), "\n")
-	return line
+	return msg.T("doubt.unsupported", "error", strings.TrimSuffix(line, "."))
+}
+
+// alternatives holds the key of the advice for those unmodelled operations that have a usual replacement.
+var alternatives = map[string]string{
+	"clock()":                       "instead.deadline",
+	"wall_clock()":                  "instead.deadline",
+	"the ctime or mtime of a znode": "instead.zxid",
+	"stat == stat":                  "instead.zxid",
+}
+
+// noteOperation records that the recipe uses an operation that the simulator runs but the search does not model.
+func (m *model) noteOperation(operation string, at trace.Spot) {
+	reason := msg.T("unmodelled.operation", "at", position(m.recipe, at), "operation", operation)
+	m.noteUnmodelled(i18n.JoinSentences(reason, msg.T(cmp.Or(alternatives[operation], "instead.other"))))
 }

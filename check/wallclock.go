@@ -26,7 +26,7 @@ func (m *model) noteWallClock(i int, from *client.State, in client.Input, t *cli
 		return
 	}
 	if !serviceOf(m.plan).Leases { // only keys and rows are searched for timestamps
-		m.noteUnmodelled(msg.T("unmodelled.operation", "at", position(m.recipe, *t.ClockRead), "operation", "wall_clock()"))
+		m.noteOperation("wall_clock()", *t.ClockRead)
 	}
 	in.Now--
 	if m.keepsClockReading = !slices.Equal(m.automata[i].Step(from, in).To.Variables, t.To.Variables); m.keepsClockReading {

@@ -60,7 +60,8 @@ fault flag it tries each kind of fault. This can find a bug, but the verdict is 
 
 With --exercise, the arguments are .star files to grade as answers to the exercise of a lesson or
 scenario file. Each is RIGHT, WRONG, INCONCLUSIVE or INVALID, and the exit status is 1 unless all
-are right. For a single answer, --tui and --save open and save the counterexample.`,
+are right. For a single answer, --tui and --save open and save the counterexample.
+--states and --memory replace the limits of the grader.`,
 		Example: `  lockstep check queue
   lockstep check my-lock.star --all-faults
   lockstep check queue --clients 5 --crash 1

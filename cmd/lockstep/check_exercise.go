@@ -1,10 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -38,7 +40,7 @@ type grade struct {
 }
 
 // gradeFlags lists the flags of the check command that apply to --exercise. The exercise determines the rest.
-var gradeFlags = []string{"exercise", "format", "set", "save", "force", "tui", "strict"}
+var gradeFlags = []string{"exercise", "format", "set", "save", "force", "tui", "strict", "states", "memory"}
 
 func (c *checkCommand) checkArgs(cmd *cobra.Command, args []string) (err error) {
 	switch {
@@ -53,7 +55,7 @@ func (c *checkCommand) checkArgs(cmd *cobra.Command, args []string) (err error) 
 	}
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 		if f.Changed && !slices.Contains(gradeFlags, f.Name) && cmd.Root().PersistentFlags().Lookup(f.Name) == nil {
-			err = fmt.Errorf("--exercise and --%s cannot be used together: the exercise sets its own clients, faults and limits", f.Name)
+			err = fmt.Errorf("--exercise and --%s cannot be used together: the exercise sets its own clients and faults", f.Name)
 		}
 	})
 	return err
@@ -103,9 +105,14 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 	if err != nil {
 		return err
 	}
+	var limits check.Options
+	if cmd.Flags().Changed("states") || cmd.Flags().Changed("memory") { // as in any other check, 0 means no limit
+		limits.MostStates = cmp.Or(c.options.MostStates, math.MaxInt)
+		limits.MostBytes = cmp.Or(c.options.MostBytes, math.MaxInt)
+	}
 	var grades []grade
 	for _, file := range files {
-		g := gradeFile(cmd.Context(), exercise, file)
+		g := gradeFile(cmd.Context(), exercise, file, limits)
 		if err := cmd.Context().Err(); err != nil {
 			return err
 		}
@@ -129,7 +136,7 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 	return status
 }
 
-func gradeFile(ctx context.Context, exercise *scenarios.Plan, file string) grade {
+func gradeFile(ctx context.Context, exercise *scenarios.Plan, file string, limits check.Options) grade {
 	invalid := func(err error) grade {
 		return grade{File: file, Grade: "invalid", Reason: err.Error(), status: check.Fail}
 	}
@@ -137,7 +144,7 @@ func gradeFile(ctx context.Context, exercise *scenarios.Plan, file string) grade
 	if err != nil {
 		return invalid(err)
 	}
-	out, err := check.Exercise(ctx, p, check.Options{})
+	out, err := check.Exercise(ctx, p, limits)
 	switch {
 	case errors.Is(err, lock.ErrInvalidCode):
 		return invalid(err)

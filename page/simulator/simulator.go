@@ -366,7 +366,11 @@ func firstError(err error) error {
 
 // check model-checks the run's lock. If it finds a violation, the response links to the counterexample.
 func (r *run) check(ctx context.Context) (any, error) {
-	found, err := check.Exercise(ctx, r.Plan, check.Options{MostStates: maxStates})
+	var limits check.Options
+	if r.Plan.Mend.Ask == "" { // a grade has its own limits
+		limits.MostStates = maxStates
+	}
+	found, err := check.Exercise(ctx, r.Plan, limits)
 	c := changeResponse{Message: facts.Parts(newSummary(r.Recording).Verdict(found, err))}
 	c.Solved = err == nil && newSummary(r.Recording).Solved(found)
 	if err == nil && found.Found() != nil && found.Found().Run.Stopped == nil { // a halted run has no link

@@ -48,13 +48,15 @@ func (m *Model) startCheck(rec *scenarios.Recording) tea.Cmd {
 	m.cancelCheck, m.checking = cancel, rec
 	return func() tea.Msg {
 		defer cancel()
+		var limits check.Options
 		if rec.Plan.Mend.Ask == "" { // a grade has its own limits, and must not depend on the machine's speed
+			limits.MostStates = maxStates
 			var stop context.CancelFunc
 			ctx, stop = context.WithTimeout(ctx, checkTimeout)
 			defer stop()
 		}
 		v := &verdict{rec: rec}
-		v.Outcome, v.err = check.Exercise(ctx, rec.Plan, check.Options{MostStates: maxStates})
+		v.Outcome, v.err = check.Exercise(ctx, rec.Plan, limits)
 		if errors.Is(v.err, context.Canceled) {
 			return nil
 		}
