@@ -115,7 +115,8 @@ func (r *Recording) departsFromOriginal(ctx context.Context) bool {
 	if slices.ContainsFunc(r.Moves, Move.isEditMarker) {
 		return true
 	}
-	if p.forChecker || p.Scenario.unedited == nil || p.Lock != p.Scenario.editedLock {
+	generated := p.forChecker || len(p.Script) == 0 || p.Script[0].Pos == Pos{} // such as the script of a counterexample
+	if generated || p.Scenario.unedited == nil || p.Lock != p.Scenario.editedLock {
 		return false
 	}
 	unedited, err := p.Scenario.unedited.Bind(p.Values())

@@ -28,10 +28,11 @@ type Recording struct {
 	// StaleLines is set if the trace's line numbers refer to another version of a bundled recipe.
 	StaleLines bool
 
-	boundaries boundaries
-	retries    *steps.Retries
-	stops      []Stop // computed lazily by Stops
-	actions    []action
+	scriptFailed bool
+	boundaries   boundaries
+	retries      *steps.Retries
+	stops        []Stop // computed lazily by Stops
+	actions      []action
 	// replay is nil if Record made the recording. Otherwise boundaries and actions are empty until the run has been
 	// replayed; see ensureReplayed.
 	replay *replayState
@@ -92,12 +93,18 @@ type AskedQuestion struct {
 // Record runs a plan in the simulator and applies the moves, which must be sorted by At. After the first move, script
 // steps that are not possible wait or are skipped. If progress is not nil, it is called periodically with the number of
 // events so far. A seed of 0 selects the scenario's seed.
+//
+// If the user has edited the lock, and the script cannot run as written, Record adds a move that lets the script adapt.
 func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress func(events int)) (*Recording, error) {
 	r, err := record(ctx, p, seed, moves, math.MaxInt, progress)
-	if err == nil && r.departsFromOriginal(ctx) {
-		r.withdrawScriptText()
+	if err != nil || !r.departsFromOriginal(ctx) {
+		return r, err
 	}
-	return r, err
+	if len(moves) == 0 && r.scriptFailed {
+		return Record(ctx, p, seed, []Move{{Complete: true, Lasting: true}}, progress)
+	}
+	r.withdrawScriptText()
+	return r, nil
 }
 
 // record is like Record, but keeps the script's text even if the lock was edited, and abandons the run once it
@@ -124,6 +131,7 @@ func record(ctx context.Context, p *Plan, seed uint64, moves []Move, limit int, 
 	r.Beats, r.retries = steps.Beats(r.Trace)
 	r.LeftOut = play.runner.skipped
 	r.actions = play.actions
+	r.scriptFailed = play.runner.failed || r.Stopped != nil
 	return r, nil
 }
 

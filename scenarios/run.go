@@ -76,6 +76,7 @@ type runner struct {
 	forecasts      []forecast
 	lastLeader     string // the server that TheLeader last resolved to, or ""
 	ended          bool   // whether the script is done and the backend is inactive, or a "stop" step has run
+	failed         bool   // whether a step was impossible, so that the script stopped early
 	extended       bool   // whether a client has been ordered to continue after the script ended
 
 	mode    mode
@@ -320,6 +321,7 @@ func (q questionState) evaluate(result *Result, env map[string]any) Prediction {
 func (r *runner) result() *Result { return computeResult(r.plan, r.backend, r.seed) }
 
 func (r *runner) fail(s *Step, text, got string) {
+	r.failed = true
 	r.expectations = append(r.expectations, ExpectationResult{text, false, got, s.Pos.Line})
 }
 

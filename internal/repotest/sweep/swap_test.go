@@ -73,7 +73,12 @@ func TestSweepSwappedLocks(t *testing.T) {
 		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()
 			for _, name := range names {
-				t.Run(name, func(t *testing.T) { checkSwap(t, base, plans[name]) })
+				t.Run(name, func(t *testing.T) {
+					checkSwap(t, base, plans[name])
+					if name != "spin.star" { // it takes a million calls to find that the script must adapt
+						checkWithoutMoves(t, base, plans[name])
+					}
+				})
 			}
 		})
 	}
@@ -107,6 +112,22 @@ func checkSwap(t *testing.T, base *scenarios.Recording, p *scenarios.Plan) {
 	}
 	for _, f := range auditDisplay(show(rec, ""), nil).findings {
 		t.Errorf("false statement in %s at step %d: %q", f.class, f.step, f.text)
+	}
+}
+
+// checkWithoutMoves checks the run of a link that only replaces the lock.
+func checkWithoutMoves(t *testing.T, base *scenarios.Recording, p *scenarios.Plan) {
+	rec := record(t, p)
+	if rec.Stopped != nil {
+		t.Fatalf("the run without moves was stopped: %v", rec.Stopped)
+	}
+	if _, differ := trace.Difference(base.Trace, rec.Trace); differ {
+		checkTextWithdrawn(t, rec)
+	}
+	for _, e := range rec.Result.Expectations {
+		if e.Got == "the run ended first" && len(rec.Moves) == 0 {
+			t.Errorf("the script stopped at %q", e.Text)
+		}
 	}
 }
 
