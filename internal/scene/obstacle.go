@@ -75,6 +75,8 @@ func (b *builder) claimName(c view.Claim) string {
 		return name
 	case !b.hasKeys:
 		return msg.T("name.znode", "name", name)
+	case c.Open:
+		return msg.T("name.open")
 	case traits.Of(b.trace).Rows:
 		return msg.T("name.row", "name", name)
 	}

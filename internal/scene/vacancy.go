@@ -87,6 +87,7 @@ func (b *builder) stallOf(n trace.Node) stall {
 		return stall{key: stallKeys[s.Condition]}
 	case w.Way == view.AwaitsCreation:
 		return stall{key: "outlook.stuck"}
+	case w.Claim.First: // the headline names that claim
 	case s.Kind == status.Waiting && w.Way != view.WatchFired && view.IsZnode(w.On):
 		return stall{"outlook.watching", story.ShortName(w.On)}
 	}

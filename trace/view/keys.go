@@ -59,8 +59,9 @@ func (v *View) keyClaims() []Claim {
 	}
 	var claims []Claim
 	for o, expiries := range expiries {
+		_, member := rank[o]
 		claims = append(claims, Claim{Lock: o.name, Name: o.name, Owner: o.owner, Ends: majorityExpiry(expiries, len(masters)), Leased: true,
-			Has: len(expiries), Of: len(masters), order: int64(len(masters)-len(expiries))<<32 + int64(rank[o]), Open: open[o]})
+			Has: len(expiries), Of: len(masters), order: int64(len(masters)-len(expiries))<<32 + int64(rank[o]), Open: open[o], member: member})
 	}
 	return claims
 }

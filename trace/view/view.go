@@ -51,7 +51,8 @@ type Claim struct {
 	// Has is the number of servers that store the claim, out of the Of servers that grant the lock.
 	Has, Of int
 
-	order int64 // position in the queue; lower values come first
+	order  int64 // position in the queue; lower values come first
+	member bool  // an element of a list, set or sorted set
 }
 
 // A View describes the locks at one moment of a trace. It is valid until the cursor moves.
@@ -316,7 +317,7 @@ func (v *View) waitOn(n trace.Node, target string) Wait {
 // BlockingClaims returns the claims that block a waiting process. They are the first of the following that applies: the
 // claim that it watches, the database locks that its statement needs, the claims ahead of its own in the queue, or the
 // claims that hold a lock. BlockingClaims returns nil if the process is not waiting, watches a znode that does not
-// exist, or has been granted the database lock that it waits for.
+// exist, has been granted the database lock that it waits for, or has reached the front of a list or set.
 func (v *View) BlockingClaims(n trace.Node) []Claim {
 	switch w := v.Wait(n); w.Way {
 	case NotWaiting, WatchFired, AwaitsCreation:
@@ -333,6 +334,9 @@ func (v *View) BlockingClaims(n trace.Node) []Claim {
 	}
 	claims := v.Claims()
 	index, has := v.mainClaim[n]
+	if has && claims[index].member && claims[index].First {
+		return nil // its turn has come, which its next attempt will show
+	}
 	if !has || claims[index].Former || claims[index].Leased {
 		return slices.DeleteFunc(slices.Clone(claims), func(c Claim) bool { return !c.First })
 	}

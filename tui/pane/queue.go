@@ -465,6 +465,8 @@ func (m *Moment) waitKey(n trace.Node) string {
 		return "queue.waits.change"
 	case w.Way == view.WatchesChildren:
 		return "queue.waits.list"
+	case w.Way == view.Polls && m.View().HasLock(n) && len(m.View().BlockingClaims(n)) == 0:
+		return "queue.tries.granted"
 	case w.Way == view.Polls && m.View().HasLock(n):
 		return "queue.tries.own"
 	case w.Way == view.Polls && m.View().ClaimOf(n) != nil:

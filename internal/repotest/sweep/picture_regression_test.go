@@ -1,6 +1,10 @@
 package sweep
 
-import "testing"
+import (
+	"testing"
+
+	"lockstep/scenarios"
+)
 
 // Each experiment once displayed a headline or caption that its events did not support.
 func TestMisleadingCaptions(t *testing.T) {
@@ -19,7 +23,7 @@ func TestMisleadingCaptions(t *testing.T) {
 		{"persistent znode after an expiry", "crash-persistent", 1, "expire c1", "No holder, but c1's znode lock-node blocks c2, c3 and c4", "HEADLINE: No client holds"},
 		{"replaced master", "redis-failover", 2, "cut r1", "A holds the lock on r1, but the master is now r2", "HEADLINE: A wrongly"},
 		{"paused first in line", "queue", 5, "pause c2", "No holder, but c2's lock-1 blocks c3, c4 and c5", "Wakeup sent to c2"},
-		{"delayed grant of a database lock", "table-connection", 6, "delay c2 by 1s", "No holder yet: c2 has its claim on lock", "DEADLOCK"},
+		{"delayed grant of a database lock", "table-connection", 6, "delay c2 by 1s", "No holder yet: c2 has its database lock", "DEADLOCK"},
 		{"no quorum", "minority", 4, "cut c2", "c2 is waiting, and there is no quorum", "zk3 are unavailable"},
 		{"partitioned waiter", "queue", 5, "cut c2", "c2: waiting, partitioned", "Next to wake: c2"},
 	})
@@ -56,4 +60,27 @@ func TestMisleadingLessonText(t *testing.T) {
 		{"predecessor already gone", "given-up", 0, "fixed=true", "c3 queued behind c2", "c3 watches c2's znode, so"},
 		{"reply that never arrives", "redlock-slow", 0, "fixed=true", "delayed reply is due", "reply reaches c1"},
 	})
+}
+
+// The owners of the first tickets of a list only wait for their next poll.
+func TestFirstTicketsDoNotBlockTheirOwners(t *testing.T) {
+	s, err := scenarios.Parse("tickets.yaml", []byte(`
+title: Tickets
+chapter: Tests
+goal: Two clients poll for their turn.
+lock: redis-tickets
+processes: 4
+script: [{start: c1}, {start: c2}, {wait: 1s}, {start: c3}, {start: c4}, {wait: 1s}, {pause: c3}, {pause: c4}, {release: c1}, {release: c2}, {wait: 1s}]
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	steps := show(record(t, plan), "").steps
+	if got, want := steps[len(steps)-1].picture.Headline, `No holder yet: c3 has its key "lock", but is still acquiring.`; got != want {
+		t.Errorf("headline = %q, want %q", got, want)
+	}
 }

@@ -159,7 +159,10 @@ var headlineRules = []rule{
 	{failing, "headline.orphan* headline.expiring headline.lingering", func(c claim) bool { return c.crashed(c.args["who"]) && c.hasEntry(c.args["who"]) }},
 	{timing, "headline.orphan", func(c claim) bool { return !did(c.later, losesLease)(c.args["who"]) }},
 	{timing, "headline.expiring", expiresIn("time")},
-	{timing, "headline.overdue", func(c claim) bool {
+	{failing, "headline.aborted", func(c claim) bool {
+		return c.hasEntry(c.args["who"]) && len(c.clients(func(name string) bool { return c.crashed(name) && c.duties[name].Kind == trace.Database })) > 0
+	}},
+	{timing, "headline.overdue headline.due", func(c claim) bool {
 		for _, k := range c.keys {
 			if ownsKey(c.args["who"], k) && k.Expires <= c.now {
 				return true
