@@ -134,7 +134,7 @@ func (w *worker) failureReason(err error) string {
 }
 
 var (
-	errLostWhileHolding = errors.New("its session expired, so it lost the lock")
+	errLostWhileHolding = errors.New("its session expired while it held the lock")
 	errDisconnected     = errors.New("it is disconnected and may have lost the lock")
 	errLockUncertain    = errors.New("it may have lost the lock, so it does not write")
 	errLeaseOverdue     = errors.New("its lease may have expired")

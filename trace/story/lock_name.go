@@ -4,6 +4,7 @@ import (
 	"sort"
 	"strings"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -11,7 +12,7 @@ import (
 // lockName returns a phrase for what a process requests, acquires or releases in e: a lock, a share of one, or the
 // resources that a multi-lock names. It includes a lock's name only if the run has several locks.
 func (t Teller) lockName(c *trace.Cursor, e *trace.Event) string {
-	change, changed := lastProcChange(e)
+	change, changed := fact.LastProcChange(e)
 	if !changed {
 		change.New = c.State().Procs[e.Node]
 	}
@@ -37,11 +38,14 @@ func (t Teller) lockName(c *trace.Cursor, e *trace.Event) string {
 	return List(names)
 }
 
+// maxLookback limits the search for a request among the events that happen at the same time.
+const maxLookback = 2000
+
 // requestedResources returns the resources that the process of an acquisition requested at the given time, or "" if it
 // named none.
 func requestedResources(c *trace.Cursor, acquisition *trace.Event, at trace.Time) string {
 	end := sort.Search(acquisition.N, func(n int) bool { return c.At(n).At > at })
-	for n := end - 1; n >= max(0, end-maxEvents); n-- {
+	for n := end - 1; n >= max(0, end-maxLookback); n-- {
 		e := c.At(n)
 		if e.Kind != trace.Phase || e.Node != acquisition.Node {
 			continue

@@ -34,12 +34,6 @@ var randomID = regexp.MustCompile(`([0-9a-f]{4})[0-9a-f]{4}-?(?:[0-9a-f]{4}-?){3
 
 const idLength = 32
 
-// createdName returns the display name of the znode in a create reply. The reply may contain only the base name, so the
-// parent comes from the requested path.
-func createdName(m *trace.Msg) string {
-	return ShortName(trace.Parent(m.Path) + "/" + trace.Base(m.Text))
-}
-
 // isSequential reports whether path ends in a ten-digit sequence number.
 func isSequential(path string) bool {
 	return len(path) > 10 && strings.Trim(path[len(path)-10:], "0123456789") == ""

@@ -1,55 +1,73 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
 )
 
-// Reasons holds the weighted sentences that explain a step, in display order.
+// Reasons holds the sentences that explain a step, in event order.
 type Reasons []sentence
 
+// A sentence is the wording of one fact with its consequences.
 type sentence struct {
-	text   string
-	weight int
+	text       string
+	brief      string // what remains if there is no room for text; "" unless the fact is essential
+	importance fact.Importance
 }
 
-// maxWords limits the length of a step's explanation, so that it can be read at a glance.
-const maxWords = 45
+// These limit the length of a step's explanation, so that it can be read at a glance.
+const (
+	maxSentences     = 4
+	maxWords         = 45
+	maxCriticalWords = 60 // to make room for critical and essential facts
+)
 
 // String returns the explanation, shortened to the length that is shown for one step.
 func (r Reasons) String() string { return r.Text(maxSentences) }
 
-// Text joins up to limit of the highest-weighted sentences in display order, omitting any that would make the text too
-// long. The most important sentence is kept whatever its length. Minor sentences are included only if there is nothing
-// more important.
+// Text joins the sentences in event order. It tells every essential fact at least in brief. It then adds or expands up to
+// limit of the most important facts, as long as the text stays short.
 func (r Reasons) Text(limit int) string {
-	byWeight := make([]int, len(r))
-	for i := range byWeight {
-		byWeight[i] = i
+	texts, words := make([]string, len(r)), 0
+	for i, s := range r {
+		texts[i] = s.brief
+		words += i18n.WordCount(s.brief)
 	}
-	slices.SortStableFunc(byWeight, func(a, b int) int { return r[b].weight - r[a].weight })
-	var kept []int
-	wordCount := 0
-	for _, i := range byWeight {
-		if len(kept) > 0 && (len(kept) >= limit || r[i].weight <= minorWeight && r[kept[0]].weight > r[i].weight) {
-			break
+	var floor fact.Importance // a lesser fact must not take the room that a greater one needed
+	for _, i := range r.byImportance() {
+		s, room := &r[i], maxWords
+		if s.importance >= fact.Critical {
+			room = maxCriticalWords
 		}
-		if n := i18n.WordCount(r[i].text); len(kept) == 0 || wordCount+n <= maxWords {
-			kept, wordCount = append(kept, i), wordCount+n
+		others := words - i18n.WordCount(s.brief)
+		total := others + i18n.WordCount(s.text)
+		switch fits := limit > 0 && s.importance >= floor && total <= room; {
+		case s.text == s.brief:
+		case fits || others == 0:
+			texts[i], words = s.text, total
+			limit--
+		default:
+			floor = max(floor, min(s.importance, fact.Critical))
 		}
-	}
-	slices.Sort(kept)
-	texts := make([]string, len(kept))
-	for i, at := range kept {
-		texts[i] = r[at].text
 	}
 	return i18n.JoinSentences(texts...)
 }
 
-// minorWeight is the highest weight of a minor sentence, which is shown only if there is nothing more important.
-const minorWeight = 1
-
-// causeWeight is the weight of a sentence about the cause of a violation, and violationWeight is the weight of the
-// violation itself.
-const causeWeight, violationWeight = 10, 11
+// byImportance returns the indexes of the sentences, the most important first. Among essential facts, the later ones
+// come first, because they are the outcome of the step.
+func (r Reasons) byImportance() []int {
+	order := make([]int, len(r))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int {
+		if min(r[a].importance, r[b].importance) == fact.Essential {
+			return b - a
+		}
+		return cmp.Compare(r[b].importance, r[a].importance)
+	})
+	return order
+}

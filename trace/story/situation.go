@@ -48,17 +48,6 @@ func situation(c *trace.Cursor) string {
 	return i18n.JoinSentences(sentences...)
 }
 
-// explainNarration adds the text of a Say event or, if it was withdrawn, the situation at the end of the step.
-func (x *explainer) explainNarration(e *trace.Event) {
-	const weight = 9
-	switch {
-	case !x.cursor.Trace().Withdrawn(e.N):
-		x.sentences = append(x.sentences, sentence{Narration(e.Text), weight})
-	case e.N == x.cursor.N()-1: // otherwise the rest of the step says what happened
-		x.sentences = append(x.sentences, sentence{situation(x.cursor), weight})
-	}
-}
-
 // narrationLine returns the transcript text of a Say event, which the cursor has just passed. It returns false if the
 // text would repeat the situation from the previous line.
 func narrationLine(c *trace.Cursor, e *trace.Event) (string, bool) {

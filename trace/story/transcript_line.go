@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -180,7 +181,7 @@ func sender(e *trace.Event) trace.Node {
 // Message describes the message in e. The cursor must read the trace that contains e, but its position does not matter.
 func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 	m := &e.Msg
-	args := []string{"path", m.Path, "base", ShortName(m.Path), "text", m.Text, "name", createdName(m),
+	args := []string{"path", m.Path, "base", ShortName(m.Path), "text", m.Text, "name", ShortName(fact.CreatedPath(m)),
 		"op", Operation(m.Op.String()), "err", m.Err, "mode", t.createMode(m), "list", t.childList(m),
 		"n", fmt.Sprint(m.Number), "token", Token(m.Number)}
 	format := func(key string) string { return strings.TrimSpace(t.Catalogue.Say(key, args...)) }
@@ -319,7 +320,7 @@ func (t Teller) describeNotice(c *trace.Cursor, e *trace.Event, args []string) s
 		send = c.At(e.Cause)
 	}
 	if send.Cause >= 0 {
-		trigger := origin(c, c.At(send.Cause))
+		trigger := fact.Origin(c, c.At(send.Cause))
 		args = append(args, "who", tr.Name(trigger.Peer), "other", ShortName(trigger.Msg.Path))
 		switch {
 		case trigger.Kind == trace.Expired:
@@ -352,7 +353,7 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		}
 		l.Text = t.Catalogue.Say("phase.acquiring", "lock", t.lockName(c, e))
 	case trace.Holding:
-		if !slices.ContainsFunc(e.Changes, isAcquisition) {
+		if !fact.IsAcquisition(e) {
 			return t.recoveryLine(e, l)
 		}
 		l.Sort = Hold
@@ -415,19 +416,9 @@ func (t Teller) describeWait(c *trace.Cursor, n trace.Node) string {
 	return t.Catalogue.Say("wait")
 }
 
-// lastProcChange returns the last change that e makes to the state of its own process, and whether there is one.
-func lastProcChange(e *trace.Event) (trace.ProcChange, bool) {
-	for _, change := range slices.Backward(e.Changes) {
-		if p, ok := change.(*trace.ProcChange); ok && p.Node == e.Node {
-			return *p, true
-		}
-	}
-	return trace.ProcChange{}, false
-}
-
 // sessionLine fills in l for a change in a client's view of its session, and reports whether to show it.
 func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
-	change, _ := lastProcChange(e)
+	change, _ := fact.LastProcChange(e)
 	l.Sort = Other
 	key := "told." + change.New.View.String()
 	switch change.New.View {
@@ -460,13 +451,7 @@ func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 
 // ClosedByClient reports whether the disconnection in e happened because the client closed the connection, for example
 // by exiting.
-func ClosedByClient(c *trace.Cursor, e *trace.Event) bool {
-	if e.Cause < 0 {
-		return false
-	}
-	cause := c.At(e.Cause)
-	return cause.Kind == trace.Recv && cause.Msg.Class == trace.Hangup && cause.Peer == e.Node
-}
+func ClosedByClient(c *trace.Cursor, e *trace.Event) bool { return fact.ClosedByClient(c, e) }
 
 // describeExpiry describes the expiry of a session, key or row. For a session, it also gives the reason and lists the
 // deleted znodes.
@@ -480,7 +465,7 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 	if cause := c.At(max(0, e.Cause)); e.Cause >= 0 && cause.Kind != trace.Fault {
 		last := cause.At
 		key := "expired"
-		switch timeout, former := expiredSession(c, e); {
+		switch timeout, former := fact.ExpiredSession(c.State(), e); {
 		case e.At.Sub(last) < timeout:
 			key += ".decided" // a heartbeat arrived after the leader had decided to expire the session
 		case former:
@@ -498,19 +483,6 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 		text = t.Catalogue.Say("expired.deletes", "expiry", text, "bases", i18n.JoinItems(distinctNames(deleted)...))
 	}
 	return text
-}
-
-// expiredSession returns the timeout of the session that expires in e. It also reports whether the client has already
-// replaced that session with a new one.
-func expiredSession(c *trace.Cursor, e *trace.Event) (timeout time.Duration, former bool) {
-	current := c.State().Procs[e.Peer].Session
-	t := c.State().Sessions[current].Timeout
-	for _, change := range e.Changes {
-		if s, ok := change.(*trace.SessionChange); ok {
-			t, former = s.New.Timeout, current != 0 && s.ID != current
-		}
-	}
-	return time.Duration(t) * time.Millisecond, former
 }
 
 // Seconds formats a duration in seconds, with up to three decimals and no trailing zeros.

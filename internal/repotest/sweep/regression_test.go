@@ -44,7 +44,7 @@ func checkStatements(t *testing.T, cases []statementCase) {
 // Each experiment once displayed a statement that its events did not support.
 func TestMisleadingStatements(t *testing.T) {
 	checkStatements(t, []statementCase{
-		{"expiry after an election", "minority", 4, "pause c2", "The leader's 6 s timer for c2 has run out", "last heard"},
+		{"expiry after an election", "minority", 4, "pause c2", "The election at 13.405 s started c2's 6 s timeout over", "last heard"},
 		{"retry without an expiry", "missed-unlock", 4, "jump clock c2 by 10s", "c2 stops waiting and retries", "lease runs out"},
 		{"clock of a client without a key", "missed-unlock", 4, "jump clock c2 by 10s", "The server's clock is unaffected", "Its key"},
 		{"slow reply", "controller-epoch", 0, "fixed=true", "c1 learns that its earlier request", "c1 holds the lock: its epoch"},
@@ -100,7 +100,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"pause without a session", "controller-epoch", 17, "pause c1", "It has no open session", "stops sending heartbeats"},
 		{"write explained in an earlier step", "discovery", 0, "n=2", "c2 adds a child znode", "c2 creates the ephemeral znode member-c2"},
 		{"first hold", "missed-unlock", 0, "fixed=true", "a hold count of 1 for c2", "increments c2's hold count"},
-		{"acquisition on a former master", "redis-failover", 4, "cut s1", "B does not know that its claim on the lock is invalid", "B does not know that it has lost"},
+		{"acquisition on a former master", "redis-failover", 4, "cut s1", "r2 has replaced it as the master. B thinks it holds the lock", "B does not know that it has lost"},
 		{"deletion that causes a violation", "redis-stale-lock", 7, "drop reply C", "B deletes the key without checking its owner", "NARRATION: The key does not exist, so B"},
 		{"too many holders of a semaphore", "redis-semaphore", 6, "delay B by 1s", "it has only 2 permits", "violates mutual exclusion"},
 		{"abandoned request", "watchdog", 2, "pause redis", "A request from c2 to redis gets no reply", "c2 has sent a request to redis (SUB"},
@@ -111,13 +111,13 @@ func TestMisleadingStatements(t *testing.T) {
 		{"reply about a deleted znode", "discovery", 2, "close c1", "c1 learns that its earlier request", "c1 creates the ephemeral"},
 		{"expiry on a replica", "failover", 12, "cut r2", "which r3 copied from its master", "TTL of 58 s"},
 		{"stale holder crashes", "gc-pause", 7, "crash c1", "c1 crashes.", "without releasing"},
-		{"unchecked wakeup without a rival", "predecessor-died", 2, "pause c1", "c1 does not know that its session has expired", "c1 has not released it"},
+		{"unchecked wakeup without a rival", "predecessor-died", 2, "pause c1", "c3 assumes that the wakeup means it holds the lock", "c1 has not released it"},
 		{"partition is no deadlock", "redis-expire", 4, "cut c1", "partitioned", "DEADLOCK"},
 		{"contact that a follower has not reported", "write", 6, "crash c3", "and a quorum has committed the expiry", "due to expire at 8 s"},
 		{"holder loses its session in a nested acquire", "reentrant", 7, "expire c1", "not protected by the lock", "while it was trying to acquire"},
 		{"reconnection within the step", "two-locks", 3, "drop reply c2", "c2 reconnects and finds", "suspend its work"},
 		{"reply to an explained release", "watchdog", 2, "drop reply c1", "the reply that confirms its release", "there are no subscribers"},
-		{"znode deleted after the listing", "gone-before-watch", 2, "close c2", "The getChildren reply to c2 lists", "missing from the children"},
+		{"znode deleted after the listing", "gone-before-watch", 2, "close c2", "c2 has sequence number 1", "missing from the children"},
 		{"same leader again", "leader-failover", 0, "tick=1m0s", "The servers elected a leader", "Another server took over"},
 		{"running servers are partitioned", "minority", 5, "cut zk1", "a partition keeps them from forming a quorum", "form a quorum and can elect"},
 		{"watch restored after the deletion", "leader-failover", 0, "servers=1", "c1 releases the lock by deleting lock-0", "deleting lock-0. No client is watching"},
@@ -127,7 +127,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"holder that never had a majority", "redlock-slow", 3, "pause r3", "c2 does not know that its claim", "c2 does not know that it has lost"},
 		{"exact TTL", "redis-lock", 0, "lease=37.95s", "after its TTL of 37.95 s", "TTL of 38 s"},
 		{"crash after the expiry", "redis-lock", 0, "work=10m0s", "c2 crashes", "The crashed client's lock"},
-		{"crash and restart in one step", "redlock-restart", 1, "drop request c1", "r3 sends no replies while it is down", "leaves 5 of 5"},
+		{"crash and restart in one step", "redlock-restart", 1, "drop request c1", "Losing r3 leaves 4 of 5", "leaves 5 of 5"},
 		{"violation that the fault does not cause", "predecessor-died", 1, "cut c4", "thinks it holds (they also overlap without this fault)", "still thinks it holds it"},
 		{"healed link to a crashed server", "stale-read", 15, "crash zk1", "The partition between zk1 and zk2 ends", "can reach each other"},
 		{"retried release", "missed-unlock", 9, "drop request c2", "c2 releases the lock", "A request from c2 to redis gets no reply"},
@@ -152,7 +152,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"repeated failure", "crash-ephemeral", 3, "pause zk", "c3 stops with an error", "c3 also takes part"},
 		{"partition from every server", "minority", 6, "cut c2", "separates c2 from zk1, zk2 and zk3", "from zk1 and zk2."},
 		{"transaction on a crashed database", "table-connection", 4, "pause c2", "has crashed, which ends c1's transaction", "HEADLINE: c1 holds the lock.\nNARRATION: db crashes"},
-		{"repeated release that does not finish", "semaphore", 5, "pause zk", "c2 starts to release the lock", "c2 releases the lock."},
+		{"repeated release that does not finish", "semaphore", 5, "pause zk", "c2 and c3 start to release the lock", "c2 releases the lock."},
 		{"paused rival", "all-standby", 7, "pause c1", "c2 wakes up and tries again", "only one create can succeed"},
 	})
 }

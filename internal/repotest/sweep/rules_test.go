@@ -226,7 +226,7 @@ func (f *fold) awaitsNotification(client string) bool {
 
 var narrationRules = []rule{
 	{holding, "why.holds why.holds.so* why.holds.past why.holds.woken* why.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
-	{holding, "why.recap.released why.recap.releasing why.recap.cycled why.recap.reacquired why.releases why.releases.*", happened("who", releases)},
+	{holding, "why.recap.released why.recap.releasing why.recap.cycled why.recap.reacquired why.releases.*", happened("who", releases)},
 	{holding, "why.deletes.releasing why.redis.frees why.redis.frees.* why.redis.wipes why.redis.votes.frees", func(c claim) bool { return c.each("who", did(c.facts, releases, stepsBack)) }},
 	{holding, "why.holds why.holds.so", func(c claim) bool { // a client without an entry only thinks that it holds the lock
 		return c.each("who", func(name string) bool { return !c.believes(name) || c.hasEntry(name) })
@@ -250,7 +250,7 @@ var narrationRules = []rule{
 		return len(c.clients(func(name string) bool { return name != c.args["who"] && c.hasWatch(name, path, false) })) == 0
 	}},
 
-	{notifying, "why.fires why.fires.list why.fires.some why.expired.told why.expired.cause why.creates.*", func(c claim) bool {
+	{notifying, "why.fires why.fires.list why.fires.some why.expired.told why.creates.*", func(c claim) bool {
 		return c.each("names", did(slices.Concat(c.during, c.later), isNotified))
 	}},
 	{notifying, "why.fires why.fires.list why.fires.some", func(c claim) bool {
@@ -259,7 +259,7 @@ var narrationRules = []rule{
 			slices.ContainsFunc(c.during, func(f fact) bool { return f.verb == losesZnode && c.exactly("names", f.watchers) })
 	}},
 	{notifying, "why.redis.frees.told", func(c claim) bool { return c.each("names", did(c.facts, isNotified)) }},
-	{notifying, "why.fires.none why.expired.gone", func(c claim) bool {
+	{notifying, "why.fires.none", func(c claim) bool {
 		// A partitioned server keeps the watches of sessions that have ended, and of connections that clients have left.
 		live := func(name string) bool {
 			return c.sessions[c.procs[name].Session].State == trace.SessionOpen && !did(c.during, reconnects)(name)
@@ -274,7 +274,7 @@ var narrationRules = []rule{
 	{deleting, "why.numbered why.numbered.lists why.created why.created.holds", func(c claim) bool { return c.each("who", did(about(c.facts, creates, c.args["base"]), creates)) }},
 	{deleting, "why.deletes why.deletes.releasing why.deletes.other why.clears", deletedInStep("base")},
 	{deleting, "why.deleted why.woken why.waits.gone why.exists.old", func(c claim) bool { return len(about(c.facts, losesZnode, c.args["base"])) > 0 }},
-	{deleting, "why.expired.gone why.expired.told why.expired.cause why.closed.gone", deletedInStep("gone")},
+	{deleting, "why.expired.gone why.expired.told why.closed.gone", deletedInStep("znodes")},
 	{deleting, "why.redis.takes why.redis.takes.bare why.redis.takes.again* why.redis.takes.open why.redis.enters", func(c claim) bool { return c.each("who", did(c.facts, setsKey)) }},
 	{deleting, "why.redis.frees why.redis.frees.told why.redis.frees.unheard why.redis.frees.sent", func(c claim) bool { return c.each("who", did(c.facts, losesKey)) }},
 	{deleting, "why.redis.expires why.redis.expires.early why.redis.expires.disk", happened("owner", losesLease)},
@@ -282,7 +282,7 @@ var narrationRules = []rule{
 	{failing, "why.failed", happened("who", fails)},
 	{failing, "why.disconnected why.disconnected.left why.disconnected.broken why.disconnected.leaderless", happened("who", disconnects)},
 	{failing, "why.reconnected", happened("who", reconnects)},
-	{failing, "why.expired why.expired.leader why.expired.former why.expired.decided why.expired.forced why.expired.cause", happened("who", losesSession)},
+	{failing, "why.expired why.expired.leader why.expired.former why.expired.decided why.expired.forced", happened("who", losesSession)},
 	{failing, "why.expired.learns* why.expired.uncommitted why.expired.closed", happened("who", learnsOfExpiry)},
 	{failing, "why.expired.uncommitted", is("who", func(f *fold, name string) bool { return f.sessions[f.procs[name].Session].State == trace.SessionOpen })},
 	{failing, "why.expired.forced", wasForcedToExpire},
@@ -290,15 +290,15 @@ var narrationRules = []rule{
 	{failing, "why.expired.learns* why.fault.heal.over why.violation.unaware why.releases.late", func(c claim) bool { return c.each("who", did(c.facts, losesSession)) }},
 	{failing, "why.fault.crash why.fault.crash.free why.fault.pause why.fault.cut why.fault.restart why.fault.resume", happened("who", suffers)},
 	{failing, "why.runs_out.crash", is("who", (*fold).crashed)},
-	{failing, "why.elected", func(c claim) bool { return c.duties[c.args["leader"]].Kind == trace.Leading }},
+	{failing, "why.elected", func(c claim) bool { return c.duties[c.args["who"]].Kind == trace.Leading }},
 
 	{counting, "why.fires why.fires.list", func(c claim) bool { _, n := c.list("names"); return c.args["count"] == "" || c.number("count") == n }},
 	{counting, "why.waits.all", func(c claim) bool {
 		path, _, _ := c.znode("base")
-		return c.args["all"] == "" || c.number("all") == len(c.clients(func(name string) bool { return c.hasWatch(name, path, false) }))
+		return c.args["n"] == "" || c.number("n") == len(c.clients(func(name string) bool { return c.hasWatch(name, path, false) }))
 	}},
 	{counting, "why.fault.crash.follower* why.fault.crash.minority why.fault.restart.m* why.election.minority", func(c claim) bool {
-		return c.args["run"] == "" || c.number("run") == len(c.clients(func(name string) bool { _, server := c.duties[name]; return server && !isDown(c.fold, name) }))
+		return c.args["count"] == "" || c.number("count") == len(c.clients(func(name string) bool { _, server := c.duties[name]; return server && !isDown(c.fold, name) }))
 	}},
 
 	{timing, "why.runs_out why.runs_out.crash why.redis.stays why.redis.stays.dead", expiresIn("left")},
@@ -315,7 +315,7 @@ var narrationRules = []rule{
 		return false
 	}},
 	{timing, "why.expired", func(c claim) bool {
-		heard, _ := parseDuration(c.args["heard"] + "s")
+		heard, _ := parseDuration(c.args["at"])
 		timeout, _ := parseDuration(c.args["timeout"])
 		return c.now.Sub(0) >= heard+timeout
 	}},

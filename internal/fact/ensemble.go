@@ -1,0 +1,146 @@
+package fact
+
+import (
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// This file finds the facts of replication and leader election in a ZooKeeper ensemble.
+
+// ensemble returns the fields of a fact that counts the running servers.
+func (s *scanner) ensemble(state *trace.State) Fact {
+	return Fact{Count: countRunning(state, s.servers.Nodes), Total: len(s.servers.Nodes)}
+}
+
+// canFormQuorum reports whether some running server can reach a quorum of running servers.
+func (s *scanner) canFormQuorum(state *trace.State) bool {
+	return slices.ContainsFunc(s.servers.Nodes, func(n trace.Node) bool { return s.reachesQuorum(state, n) })
+}
+
+func (s *scanner) reachesQuorum(state *trace.State, n trace.Node) bool {
+	reachable := slices.DeleteFunc(slices.Clone(s.servers.Nodes), func(peer trace.Node) bool { return state.Links[trace.NewLinkKey(n, peer)].Cut })
+	return state.Procs[n].Life == trace.Alive && countRunning(state, reachable) >= Quorum(len(s.servers.Nodes))
+}
+
+// ensembleFaultKind classifies a fault on a member of an ensemble, and counts the running servers in f. It returns nil
+// if the fault means the same as on a single server.
+func (s *scanner) ensembleFaultKind(e *trace.Event, f *Fact) *Kind {
+	before := s.before(e.N).State()
+	role := FollowerFault
+	switch reported := before.Reports[e.Node].Mode; {
+	case before.Duties[e.Node].Kind == trace.Leading, !s.servers.RolesKnown() && reported == trace.LeaderMode:
+		role = LeaderFault
+	case !s.servers.RolesKnown() && reported == trace.NoMode:
+		role = UnknownRoleFault
+	}
+	after := s.afterFaults(e).State()
+	f.Count, f.Total = countRunning(after, s.servers.Nodes), len(s.servers.Nodes)
+	switch {
+	case e.Fault == fault.Cut && e.Peer == trace.NoNode:
+		return role
+	case e.Fault != fault.Crash && e.Fault != fault.Restart && e.Fault != fault.Pause:
+		return nil
+	case f.Count == 0 && e.Fault == fault.Crash:
+		return LeavesNoServer
+	case f.Count < Quorum(f.Total):
+		return LeavesMinority
+	case !s.canFormQuorum(after):
+		return LeavesSplit
+	case e.Fault != fault.Restart:
+		return role
+	case f.Count == Quorum(f.Total):
+		return RestoresQuorum
+	}
+	return FollowerFault
+}
+
+// peerMessage finds the facts of a message between servers.
+func (s *scanner) peerMessage(e *trace.Event) {
+	m := &e.Msg
+	switch {
+	case e.Kind == trace.Lost:
+	case e.Kind == trace.Recv && m.Op == trace.UpToDate && s.after(e.N).State().Procs[e.Peer].Life != trace.Crashed:
+		s.add(e, Follows, e.Node, Fact{Other: e.Peer, Number: s.epochOf(e.Peer, e.N)})
+	case s.single:
+		f := quoting(e)
+		f.Variant, f.Other, f.Total = m.Op.String(), m.About, len(s.servers.Nodes)
+		s.add(e, peerMessageKind(e), e.Node, f)
+	case isSelfVote(e) && len(s.voters) > 0:
+		s.election(e)
+	}
+}
+
+func peerMessageKind(e *trace.Event) *Kind {
+	switch {
+	case e.Kind == trace.Recv && AcknowledgesLeader(&e.Msg):
+		return Receives
+	case e.Kind == trace.Recv:
+		return PeerReceives
+	case AcknowledgesLeader(&e.Msg):
+		return AcceptsLeader
+	case isSelfVote(e):
+		return VotesForItself
+	}
+	return PeerSends
+}
+
+// election reports, at the step's first vote, that several servers are electing a leader or that none can be elected.
+func (s *scanner) election(e *trace.Event) {
+	then := s.after(e.N).State()
+	f := s.ensemble(then)
+	f.Nodes, s.voters = distinct(s.voters, true), nil
+	switch {
+	case f.Count < Quorum(f.Total):
+		s.add(e, TooFewToElect, trace.NoNode, f)
+	case !s.canFormQuorum(then):
+		s.add(e, TooSplitToElect, trace.NoNode, f)
+	case len(f.Nodes) > 1:
+		s.add(e, ElectionStarts, trace.NoNode, f)
+	}
+}
+
+// elected returns the server that becomes the leader in e after an election, or NoNode.
+func elected(e *trace.Event) trace.Node {
+	for d := range changesOf[*trace.DutyChange](e) {
+		if d.New.Kind == trace.Leading && e.Kind.HasMsg() { // the first leader is chosen at setup, without messages
+			return d.Server
+		}
+	}
+	return trace.NoNode
+}
+
+// epochOf returns the epoch in which the server leads at the given event, or 0 if it is unknown.
+func (s *scanner) epochOf(leader trace.Node, event int) int64 {
+	for n := event; n >= max(0, event-maxScanned); n-- {
+		if e := s.cursor.At(n); e.Kind == trace.Send && e.Node == leader && e.Msg.Op == trace.NewLeader {
+			return e.Msg.Zxid >> 32
+		}
+	}
+	return 0
+}
+
+// commit finds the changes that a client's transaction makes when the leader commits it.
+func (s *scanner) commit(e *trace.Event) {
+	if request := Origin(s.cursor, *e); request.Kind == trace.Recv && request.N != e.N && len(e.Changes) > 0 {
+		s.treeChanges(e, &request)
+	}
+}
+
+// writePath reports how the create request that e answers has traveled through the ensemble. It does so only while one
+// session exists, so that it introduces replication.
+func (s *scanner) writePath(e *trace.Event) {
+	if s.single || len(s.state.Sessions) != 1 {
+		return
+	}
+	i := slices.IndexFunc(s.events, func(p trace.Event) bool { return p.Kind == trace.Send && p.Msg.Op == trace.Propose && p.Msg.Path != "" })
+	if i < 0 || s.events[i].N > e.N {
+		return
+	}
+	kind, leader := ReplicatesWrite, s.events[i].Node
+	if leader != e.Peer {
+		kind = ForwardsWrite
+	}
+	s.add(e, kind, e.Node, Fact{Peer: e.Peer, Other: leader, Total: len(s.servers.Nodes)})
+}

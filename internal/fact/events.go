@@ -1,0 +1,164 @@
+package fact
+
+import (
+	"iter"
+	"slices"
+	"sort"
+	"time"
+
+	"lockstep/trace"
+)
+
+// This file classifies single events and follows their causes.
+
+// maxCauseDepth bounds the length of the causal chain from the effect of a write back to its request. Each message adds
+// two events to the chain.
+const maxCauseDepth = 24
+
+// Origin follows the causes of e back to the arrival of a client's message or to an expiry, and returns that event. It
+// returns e if there is none.
+func Origin(c *trace.Cursor, e trace.Event) trace.Event {
+	for at, steps := e, 0; steps < maxCauseDepth; steps++ {
+		switch {
+		case at.Kind == trace.Expired, isReceived(&at, trace.Request), isReceived(&at, trace.Close), isReceived(&at, trace.Open):
+			return at
+		case at.Cause < 0:
+			return e
+		}
+		at = c.At(at.Cause)
+	}
+	return e
+}
+
+// cause returns the event that caused e, or the first event of the run if there is none.
+func (s *scanner) cause(e *trace.Event) *trace.Event {
+	cause := s.cursor.At(max(0, e.Cause))
+	return &cause
+}
+
+// sentAt returns the time at which the message of e was sent.
+func (s *scanner) sentAt(e *trace.Event) trace.Time {
+	if e.Kind == trace.Send || e.Cause < 0 {
+		return e.At
+	}
+	return s.cause(e).At
+}
+
+// lateDelay is the time in transit from which a message counts as late.
+const lateDelay = 100 * time.Millisecond
+
+// isLate reports whether a reply that a client receives was slow, or was overtaken by a fault. The request that it
+// answers must then not be told as if it took effect now.
+func (s *scanner) isLate(reply *trace.Event) bool {
+	return reply.Cause >= 0 && (reply.At.Sub(s.sentAt(reply)) >= lateDelay || len(s.faultsIn(reply.Cause, reply.N)) > 0)
+}
+
+// landmarksIn returns the landmarks of the events in the range [from, to).
+func landmarksIn(t *trace.Trace, from, to int) []trace.Landmark {
+	marks := t.Summary().Landmarks
+	index := func(event int) int {
+		return sort.Search(len(marks), func(i int) bool { return marks[i].Event >= event })
+	}
+	return marks[index(from):index(max(from, to))]
+}
+
+// faultsIn returns the fault events in the range [from, to).
+func (s *scanner) faultsIn(from, to int) (faults []trace.Event) {
+	for _, l := range landmarksIn(s.trace, from, to) {
+		if l.Mark == trace.FaultMark {
+			faults = append(faults, s.cursor.At(l.Event))
+		}
+	}
+	return faults
+}
+
+func isSent(e *trace.Event, class trace.Class) bool {
+	return e.Kind == trace.Send && e.Msg.Class == class
+}
+
+func isReceived(e *trace.Event, class trace.Class) bool {
+	return e.Kind == trace.Recv && e.Msg.Class == class
+}
+
+// changesOf iterates over the changes of one type that e makes.
+func changesOf[C trace.Change](e *trace.Event) iter.Seq[C] {
+	return func(yield func(C) bool) {
+		for _, change := range e.Changes {
+			if c, ok := change.(C); ok && !yield(c) {
+				return
+			}
+		}
+	}
+}
+
+// hasChange reports whether e makes a change of type C that satisfies match.
+func hasChange[C trace.Change](e *trace.Event, match func(C) bool) bool {
+	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
+		c, ok := change.(C)
+		return ok && match(c)
+	})
+}
+
+func has[C trace.Change](e *trace.Event) bool { return hasChange(e, func(C) bool { return true }) }
+
+// changesData reports whether e changes a znode, a key or a row.
+func changesData(e *trace.Event) bool { return has[*trace.ZnodeChange](e) || has[*trace.KeyChange](e) }
+
+// IsAcquisition reports whether a process acquires a lock in e.
+func IsAcquisition(e *trace.Event) bool { return hasChange(e, (*trace.ProcChange).Acquires) }
+
+// LastProcChange returns the last change that e makes to the state of its own process, and whether there is one.
+func LastProcChange(e *trace.Event) (trace.ProcChange, bool) {
+	for _, change := range slices.Backward(e.Changes) {
+		if p, ok := change.(*trace.ProcChange); ok && p.Node == e.Node {
+			return *p, true
+		}
+	}
+	return trace.ProcChange{}, false
+}
+
+// endsWait reports whether e.Node stops waiting in e.
+func endsWait(e *trace.Event) bool {
+	return hasChange(e, func(p *trace.ProcChange) bool { return p.Node == e.Node && p.Old.Waiting && !p.New.Waiting })
+}
+
+// committedZxid returns the ID of the transaction that e commits on a server, or 0 if there is none.
+func committedZxid(e *trace.Event) int64 {
+	switch {
+	case e.Kind == trace.Recv && e.Msg.Op == trace.Commit:
+		return e.Msg.Zxid
+	case e.Kind == trace.Work && e.Work.What == trace.Commits:
+		return e.Work.Number
+	}
+	return 0
+}
+
+// AcknowledgesLeader reports whether m acknowledges a new leader rather than a transaction.
+func AcknowledgesLeader(m *trace.Msg) bool { return m.Op == trace.Ack && uint32(m.Zxid) == 0 }
+
+// isSelfVote reports whether a server starts an election in e. A vote for another server does not start one.
+func isSelfVote(e *trace.Event) bool {
+	return e.Kind == trace.Send && e.Msg.Op == trace.Vote && e.Msg.About == e.Node
+}
+
+// ClosedByClient reports whether the disconnection in e happened because the client closed the connection.
+func ClosedByClient(c *trace.Cursor, e *trace.Event) bool {
+	if e.Cause < 0 {
+		return false
+	}
+	cause := c.At(e.Cause)
+	return isReceived(&cause, trace.Hangup) && cause.Peer == e.Node
+}
+
+// ExpiredSession returns the timeout of the session that expires in e, given the state just before or after e. It also
+// reports whether the client has already replaced that session with a new one.
+func ExpiredSession(state *trace.State, e *trace.Event) (timeout time.Duration, former bool) {
+	current := state.Procs[e.Peer].Session
+	session := state.Sessions[current]
+	for c := range changesOf[*trace.SessionChange](e) {
+		session, former = c.New, current != 0 && c.ID != current
+	}
+	return timeoutOf(session), former
+}
+
+func timeoutOf(s trace.Session) time.Duration { return time.Duration(s.Timeout) * time.Millisecond }

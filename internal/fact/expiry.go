@@ -1,0 +1,138 @@
+package fact
+
+import (
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// sessionExpiry reports why a server expires a session, and what becomes of the client's znodes.
+func (s *scanner) sessionExpiry(e *trace.Event) {
+	client := e.Peer
+	if isUnusedSession(s.cursor, e) {
+		s.unusedSession(e)
+		return
+	}
+	timeout, former := ExpiredSession(s.before(e.N).State(), e)
+	f := Fact{Timeout: timeout}
+	s.add(e, s.expiryKind(e, former, &f), client, f)
+
+	deleted, notified := s.deletedZnodes(e), s.notifiedBy(e)
+	switch {
+	case len(deleted) == 0:
+		if !former && persistentClaim(s.after(e.N), client) != nil {
+			s.add(e, ZnodeOutlivesSession, client, Fact{})
+		}
+	case len(notified) > 0:
+		s.add(e, ExpiryNotifies, client, Fact{Paths: deleted, Nodes: notified})
+	default:
+		s.add(e, ExpiryDeletes, client, Fact{Paths: deleted, Then: s.nobodyNotified(e, deleted)})
+	}
+	switch {
+	case !s.isStale(client):
+	case slices.Contains(notified, client): // of the deletion, but not of the expiry
+		s.add(e, StillBelieves, client, Fact{})
+	default:
+		s.add(e, ExpiryUnnoticed, client, Fact{})
+	}
+}
+
+// expiryKind classifies an expiry by its cause, and sets f.Time to the moment from which the timeout ran. The cause of
+// the event is the client's last message, unless the expiry was injected. It is then the fault or, in an ensemble, the
+// message that commits it.
+func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
+	last := s.cause(e)
+	early := e.At.Sub(last.At) < f.Timeout
+	switch {
+	case e.Cause < 0 || last.Kind == trace.Fault || early && s.expiryWasInjected(e):
+		return ExpiryForced
+	case former:
+		return FormerSessionExpires
+	case early:
+		return HeartbeatTooLate
+	case s.servers.Replicated():
+		for n := e.N - 1; n > max(last.N, e.N-maxScanned); n-- {
+			if past := s.cursor.At(n); elected(&past) != trace.NoNode {
+				f.Time = past.At
+				return TimesOutAfterVote
+			}
+		}
+		return TimesOutAtLeader
+	}
+	for _, past := range slices.Backward(s.faultsIn(last.N, e.N)) {
+		f.Time = past.At
+		switch {
+		case past.Node != e.Node:
+		case past.Fault == fault.Restart:
+			return TimesOutAfterRestart
+		case past.Fault == fault.Resume && past.At.Sub(last.At) > f.Timeout:
+			return TimesOutAfterPause
+		}
+	}
+	f.Time = last.At
+	return SessionTimesOut
+}
+
+// expiryWasInjected reports whether a fault has ordered the client's session to expire since its previous expiry.
+func (s *scanner) expiryWasInjected(expiry *trace.Event) bool {
+	since := s.previousExpiry(expiry)
+	return slices.ContainsFunc(s.faultsIn(since+1, expiry.N), func(e trace.Event) bool { return e.Node == expiry.Peer && e.Fault == fault.Expire })
+}
+
+// previousExpiry returns the index of the same client's latest expiry before the given one, or -1.
+func (s *scanner) previousExpiry(expiry *trace.Event) int {
+	for _, l := range slices.Backward(landmarksIn(s.trace, 0, expiry.N)) {
+		if l.Mark == trace.ExpiryMark && l.Node == expiry.Peer {
+			return l.Event
+		}
+	}
+	return -1
+}
+
+// isUnusedSession reports whether the session that expires in e was opened for a client that never learned of it.
+func isUnusedSession(c *trace.Cursor, e *trace.Event) bool {
+	open := Origin(c, c.At(max(0, e.Cause)))
+	if !isReceived(&open, trace.Open) || !open.Msg.New || open.Peer != e.Peer {
+		return false
+	}
+	for session := range changesOf[*trace.SessionChange](e) {
+		for n := open.N + 1; n < e.N; n++ {
+			if past := c.At(n); hasChange(&past, func(p *trace.ProcChange) bool { return p.New.Session == session.ID }) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// unusedSession reports the expiry of a session that the client never learned of. If the cause is a slow link, only the
+// first of a series says so.
+func (s *scanner) unusedSession(e *trace.Event) {
+	previous := s.cursor.At(max(0, s.previousExpiry(e)))
+	f, slow := s.slowAttempt(e)
+	if slow && previous.Kind == trace.Expired && isUnusedSession(s.cursor, &previous) {
+		_, told := s.slowAttempt(&previous)
+		slow = !told
+	}
+	if slow {
+		s.add(e, ConnectsTooSlowly, e.Peer, f)
+	} else {
+		s.add(e, UnusedSessionExpires, e.Peer, Fact{})
+	}
+}
+
+// slowAttempt reports whether the client stopped waiting for the session that expires in e before a reply could arrive.
+// The fact holds the time that it waited, and the time of a round trip.
+func (s *scanner) slowAttempt(e *trace.Event) (Fact, bool) {
+	open := Origin(s.cursor, *s.cause(e))
+	sent := s.cause(&open)
+	for n := sent.N + 1; n < e.N; n++ {
+		if past := s.cursor.At(n); isSent(&past, trace.Hangup) && past.Node == e.Peer {
+			delay := s.before(n).State().Links[trace.NewLinkKey(open.Node, open.Peer)].Delay.Sub(0)
+			f := Fact{Timeout: past.At.Sub(sent.At), Span: 2 * max(delay, open.At.Sub(sent.At))}
+			return f, f.Timeout <= f.Span
+		}
+	}
+	return Fact{}, false
+}

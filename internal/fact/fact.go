@@ -1,0 +1,138 @@
+// Package fact derives typed facts from the events of a trace, for every view that says what happened in a run.
+//
+// [Step] returns the facts of one step in event order, and [Outline] the key facts of any range of events. [Select]
+// chooses among them by kind. Package story then words them. This package contains no prose, and never depends on the
+// name of a recipe, so the facts also hold for user-written locks and recorded clients.
+//
+// A fact about an event describes the state at that event. A fact about a lasting condition, such as a wait or a
+// deadline, is reported only if the condition still holds at the end of the step, which is what the picture shows.
+package fact
+
+import (
+	"time"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// A Fact is one thing that happened. Which of the fields after Who are set depends on its kind; see kinds.go.
+type Fact struct {
+	Kind  *Kind
+	Event int // the event at which it happened
+	At    trace.Time
+	Cause int          // the event that carries Msg, such as the request that a reply answers; otherwise Event
+	Who   []trace.Node // the subject, or several if [Select] has merged facts
+
+	Other trace.Node   // the owner, leader or master concerned, or NoNode if it is unknown
+	Peer  trace.Node   // the other end of the subject's message
+	Nodes []trace.Node // the nodes affected, such as the clients that are notified
+
+	Path  string            // the znode, key, row, channel or database lock concerned
+	Own   string            // the subject's own znode, or its member of a set
+	Paths []string          // several znodes or database locks
+	Modes []trace.ZnodeMode // of the znodes in Paths, if they are new
+
+	Count, Total int           // how many of how many, such as the running servers of an ensemble
+	Number       int64         // a token, an epoch or a numeric reply
+	Timeout      time.Duration // a session timeout or a TTL
+	Span         time.Duration // a time that has passed or remains
+	Time         trace.Time    // another moment of the run, such as a deadline
+
+	Msg     trace.Msg
+	Text    string // a value, or a reason that a recipe gave; for display only
+	Reply   string // a server's reply; for display only
+	Deposit *Deposit
+
+	Variant   string // the name of the fault or operation, for a kind whose name contains "*"
+	Next      Action // how the subject reacted
+	Announced bool   // the narrator has just announced this fault
+	InTurn    bool   // the subject repeats what another client did in the previous step
+	Then      []Fact // direct consequences, which are told with this fact or not at all
+}
+
+// A Deposit describes an access to the account that the lock protects.
+type Deposit struct {
+	Read, Balance, Due int64        // what the client read, the balance now, and what it should be
+	Overwritten        []view.Share // the deposits that this write overwrote
+}
+
+// An Action is a client's immediate reaction to a message.
+type Action uint8
+
+// The actions. Each but the first three is a request.
+const (
+	NoAction Action = iota
+	Waits
+	Holds
+	Lists
+	Watches
+	Creates
+	Subscribes
+	Inspects // reads or deletes a key
+	SendsOther
+)
+
+var actionNames = [...]string{"", "waits", "holds", "lists", "watches", "create", "subscribes", "inspects", "other"}
+
+func (a Action) String() string { return actionNames[a] }
+
+// Importance decides which facts are told when there is no room for all.
+type Importance uint8
+
+// The levels of importance, in increasing order.
+const (
+	Routine   Importance = iota // told only if nothing else happens
+	Minor                       // told only if nothing above it happens
+	Detail                      // a step of a lock's protocol
+	Major                       // a change to a lock, a wait or a connection
+	Critical                    // a bug in a lock, or the cause or effect of an essential fact
+	Essential                   // never dropped, although it may be told as its general kind
+)
+
+// A Kind is a type of fact.
+type Kind struct {
+	// Name is the key of the kind's message, without the prefix "why.". A "*" stands for [Fact.Variant].
+	Name       string
+	Importance Importance
+	Shared     bool  // facts that differ only in their subjects are merged
+	Parent     *Kind // the more general kind of which this is a case, or nil
+}
+
+// Kinds lists all kinds.
+var Kinds []*Kind
+
+func declare(k Kind) *Kind {
+	Kinds = append(Kinds, &k)
+	return &k
+}
+
+func single(i Importance, name string) *Kind { return declare(Kind{name, i, false, nil}) }
+func shared(i Importance, name string) *Kind { return declare(Kind{name, i, true, nil}) }
+
+// consequence declares a kind that occurs only in [Fact.Then], and so has the importance of the fact that it follows.
+func consequence(name string) *Kind { return single(Routine, name) }
+
+func (k *Kind) single(name string) *Kind { return declare(Kind{name, k.Importance, false, k}) }
+func (k *Kind) shared(name string) *Kind { return declare(Kind{name, k.Importance, true, k}) }
+
+// General returns the most general kind of which k is a case, which may be k itself.
+func (k *Kind) General() *Kind {
+	for k.Parent != nil {
+		k = k.Parent
+	}
+	return k
+}
+
+// Brief returns f as a fact of its general kind, without the details that only its own kind describes.
+func (f *Fact) Brief() Fact {
+	if f.Kind.Parent == nil {
+		brief := *f
+		brief.Then = nil
+		return brief
+	}
+	brief := Fact{Kind: f.Kind.General(), Event: f.Event, At: f.At, Cause: f.Event, Who: f.Who, Variant: f.Variant, Deposit: f.Deposit}
+	if brief.Kind == LeaseEnded { // the subjects of its cases are the servers
+		brief.Who = []trace.Node{f.Other}
+	}
+	return brief
+}

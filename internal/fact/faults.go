@@ -1,0 +1,145 @@
+package fact
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/view"
+)
+
+// fault reports an injected fault or repair, in the circumstances of its time, and what follows from it.
+func (s *scanner) fault(e *trace.Event) {
+	f := Fact{Variant: faultName(e), Nodes: s.linkedPeers(e), Announced: s.wasAnnounced(e)}
+	var kind *Kind
+	switch {
+	case e.Fault == fault.Heal && !s.wasPartitioned(e):
+		kind = NothingToHeal
+	case !s.isServer(e.Node):
+	case s.keys != nil:
+		kind = s.keys.serverFaultKind(e, &f)
+	case s.servers.Replicated():
+		kind = s.ensembleFaultKind(e, &f)
+	}
+	if kind == nil {
+		kind = s.faultKind(e, f.Nodes)
+	} else if kind.Shared { // the fact is about the whole cluster
+		f.Nodes = nil
+	}
+	s.add(e, kind, e.Node, f)
+
+	switch {
+	case kind == NothingToHeal:
+	case s.keys != nil:
+		s.keys.faultEffects(e)
+	case !s.isServer(e.Node):
+		s.sessionOutlook(e)
+	case e.Fault == fault.Cut && s.servers.Role(e.Node) == trace.Following && s.servers.CutOff(s.state, e.Node):
+		s.add(e, ServesStaleData, e.Node, Fact{})
+	}
+}
+
+// faultKind classifies a fault whose effect does not depend on the roles of the servers.
+func (s *scanner) faultKind(e *trace.Event, peers []trace.Node) *Kind {
+	onSomeLinks := (e.Fault == fault.Cut || e.Fault == fault.Delay) && len(peers) > 0
+	namesPeer := e.Peer != trace.NoNode && (len(s.servers.Nodes) > 1 || s.isServer(e.Node))
+	switch {
+	case onSomeLinks || namesPeer:
+		return LinkFault
+	case s.isServer(e.Node) && s.keys != nil:
+		return KeyServerFault
+	case s.isServer(e.Node):
+		return ServerFault
+	}
+	then := s.before(e.N)
+	switch p := then.State().Procs[e.Node]; {
+	case e.Fault == fault.Crash && (p.Holds == "" || then.ClaimOf(e.Node) == nil):
+		return FaultWithoutLock
+	case s.keys != nil:
+		return LeaseClientFault
+	case then.State().Sessions[p.Session].State != trace.SessionOpen:
+		return FaultOutOfSession
+	}
+	return ClientFault
+}
+
+// wasPartitioned reports whether a link that the fault e names was cut before it.
+func (s *scanner) wasPartitioned(e *trace.Event) bool {
+	for key, link := range s.before(e.N).State().Links {
+		named := (key.A == e.Node || key.B == e.Node) && (e.Peer == trace.NoNode || key == trace.NewLinkKey(e.Node, e.Peer))
+		if named && link.Cut {
+			return true
+		}
+	}
+	return false
+}
+
+// faultName returns the name of e's fault, as [Fact.Variant] holds it.
+func faultName(e *trace.Event) string {
+	if e.Fault == fault.Delay && e.By == 0 {
+		return "delay.off"
+	}
+	return strings.ReplaceAll(e.Fault.String(), " ", "_")
+}
+
+// stops reports whether a fault silences its node.
+func stops(e *trace.Event) bool {
+	return e.Fault == fault.Crash || e.Fault == fault.Pause || e.Fault == fault.Cut
+}
+
+// isSilent reports whether node n ends the step crashed, paused or partitioned from all servers.
+func (s *scanner) isSilent(n trace.Node) bool {
+	return s.state.Procs[n].Life != trace.Alive || s.servers.CutOff(s.state, n)
+}
+
+// afterFaults returns the view after the fault e and any of the same kind that directly follow it at the same time, so
+// that these describe the same state.
+func (s *scanner) afterFaults(e *trace.Event) *view.View {
+	last := e.N
+	for _, later := range s.faultsIn(e.N+1, s.cursor.N()) {
+		if later.At != e.At || later.Fault != e.Fault {
+			break
+		}
+		last = later.N
+	}
+	return s.after(last)
+}
+
+// linkedPeers returns the nodes whose links to e.Node are affected by the fault e.
+func (s *scanner) linkedPeers(e *trace.Event) []trace.Node {
+	if e.Peer != trace.NoNode {
+		return []trace.Node{e.Peer}
+	}
+	var peers []trace.Node
+	for link := range changesOf[*trace.LinkChange](e) {
+		peers = append(peers, link.Key.A, link.Key.B)
+	}
+	if len(peers) > 0 && !s.isServer(e.Node) { // the changes to some of its links can be recorded in later events
+		peers = append(peers, s.servers.Nodes...)
+	}
+	return slices.DeleteFunc(distinct(peers, true), func(n trace.Node) bool { return n == e.Node })
+}
+
+// wasAnnounced reports whether the fault e was preceded by narration in the same step and at the same time.
+func (s *scanner) wasAnnounced(e *trace.Event) bool {
+	for n := e.N - 1; n >= max(s.first, e.N-maxShortStep); n-- {
+		if past := s.cursor.At(n); past.Kind == trace.Say {
+			return past.At == e.At && !s.trace.Withdrawn(n)
+		}
+	}
+	return false
+}
+
+// countRunning returns how many of the servers are neither paused nor crashed.
+func countRunning(state *trace.State, servers []trace.Node) (running int) {
+	for _, n := range servers {
+		if state.Procs[n].Life == trace.Alive {
+			running++
+		}
+	}
+	return running
+}
+
+// Quorum returns the size of a majority of total servers.
+func Quorum(total int) int { return total/2 + 1 }

@@ -1,0 +1,95 @@
+package fact
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"lockstep/trace"
+)
+
+// minDrift is the smallest error in a TTL that is attributed to the server. The expiry times of real servers are
+// measured, and so are slightly imprecise.
+const minDrift = 50 * time.Millisecond
+
+// expiry reports the expiry of a Redis key or database row that a client owns.
+func (k *keyScanner) expiry(e *trace.Event) {
+	owner, set := e.Peer, k.cause(e)
+	// Use the TTL from when the key was set, because the server's clock may have jumped since.
+	ttl, elapsed := k.keyBefore(e.Node, e.Key, e.Cause+1).Expires.Sub(set.At), e.At.Sub(set.At)
+	// That TTL is in true time. If the server's clock drifts, it differs from the one that the client requested.
+	requested := k.requestedTTL(set)
+	drifts := requested > 0 && (requested-ttl).Abs() > max(requested/200, minDrift)
+	disturbed := slices.ContainsFunc(k.faultsIn(set.N, e.N), func(f trace.Event) bool { return f.Node == e.Node })
+	kind, f := KeyExpires, Fact{Other: owner, Path: e.Key, Timeout: cmp.Or(requested, ttl.Round(100*time.Millisecond))}
+	switch {
+	case set.Kind == trace.Fault: // the key was restored on restart, so the time it was set is unknown
+		kind, f.Timeout = RestoredKeyExpires, 0
+	case set.Msg.Class == trace.Peer: // the server got only the remainder of the TTL
+		kind, f.Timeout = CopiedKeyExpires, 0
+	case elapsed < ttl:
+		kind, f.Span = KeyExpiresEarly, elapsed
+	case disturbed && elapsed > ttl+minDrift:
+		kind, f.Span = KeyExpiresLate, elapsed
+	case drifts && ttl > requested:
+		kind, f.Span = ExpiresOnSlowClock, ttl.Round(10*time.Millisecond)
+	case drifts:
+		kind, f.Span = ExpiresOnFastClock, ttl.Round(10*time.Millisecond)
+	case set.Kind == trace.Recv && set.Peer != owner:
+		kind = SharedKeyExpires
+	}
+	if then := k.before(e.N).State().Procs[owner]; kind == KeyExpires && !k.service.Statements && then.IsHolder() {
+		f.Then = []Fact{{Kind: ExpiryIgnoresHolder, Other: owner}}
+	}
+	k.add(e, kind, e.Node, f)
+
+	switch p := k.state.Procs[owner]; {
+	case k.end.HasLock(owner): // the client still holds the lock, for example on other masters
+	case p.Life == trace.Crashed && slices.Equal(k.masters, []trace.Node{e.Node}) && k.after(e.N).Owner() == trace.NoNode:
+		k.add(e, ExpiryFreesLock, trace.NoNode, Fact{Other: owner})
+	case p.IsHolder() && !k.trace.ExceedsPermits(k.state.Procs): // a violation says so itself
+		k.add(e, LeaseEndUnnoticed, trace.NoNode, Fact{Other: owner})
+	}
+}
+
+// requestedTTL returns the TTL that a request asks for, or 0 if it is unknown.
+func (k *keyScanner) requestedTTL(request *trace.Event) time.Duration {
+	m := &request.Msg
+	setsTTL := isAcquire(m.Aim) || m.Aim == trace.Renew || m.Aim == trace.SetTTL
+	if !isReceived(request, trace.Request) || !setsTTL {
+		return 0
+	}
+	millis := m.Number
+	// For a script, only the reply contains the TTL.
+	for n := request.N + 1; millis == 0 && m.Aim != trace.SetTTL && n < min(k.cursor.N(), request.N+maxShortStep); n++ {
+		if e := k.cursor.At(n); isSent(&e, trace.Reply) && e.Cause == request.N {
+			millis = e.Msg.Number
+		}
+	}
+	return time.Duration(max(0, millis)) * time.Millisecond
+}
+
+// remainingLease reports how long the lock remains held by a silent process.
+func (k *keyScanner) remainingLease(e *trace.Event, n trace.Node) {
+	claim, p := k.end.ClaimOf(n), k.state.Procs[n]
+	if claim == nil || !claim.First || claim.Ends <= k.state.At { // a server that is down keeps its expired keys
+		return
+	}
+	f := Fact{Path: claim.Lock, Span: claim.Ends.Sub(k.state.At)}
+	switch several := len(k.masters) > 1; {
+	case p.Part.Share != 0: // other clients can still share the key, and extend it
+	case claim.Open && countRunning(k.state, k.masters) == 0: // the transaction may already be lost
+	case claim.Open:
+		k.add(e, LockFollowsSocket, n, f)
+	case claim.Ends == trace.Forever:
+		k.add(e, KeyNeverExpires, n, f)
+	case several && p.IsHolder():
+		k.add(e, MajorityRemains, n, f)
+	case several:
+		k.add(e, MajorityBlocks, n, f)
+	case p.IsHolder():
+		k.add(e, LeaseRemains, n, f)
+	default:
+		k.add(e, LeaseBlocks, n, f)
+	}
+}

@@ -1,0 +1,222 @@
+package fact
+
+import (
+	"maps"
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// This file finds the facts of Redis replication and failover, and of faults on Redis servers and databases.
+
+// serversWithRole returns the servers that have the given role at the end of the step.
+func (k *keyScanner) serversWithRole(role trace.DutyKind) []trace.Node {
+	return slices.DeleteFunc(slices.Clone(k.servers.Nodes), func(n trace.Node) bool { return k.state.Duties[n].Kind != role })
+}
+
+var decisionKinds = map[trace.WorkKind]*Kind{trace.Campaigns: Campaigns, trace.Chooses: ChoosesReplica, trace.FindsNoReplica: FindsNoReplica}
+
+// work finds the facts of the start of a node, or of a decision by a sentinel or database.
+func (k *keyScanner) work(e *trace.Event) {
+	w := &e.Work
+	f := Fact{Other: w.About}
+	switch w.What {
+	case trace.Starts:
+		if k.isServer(e.Node) {
+			k.topology(e)
+		} else if k.single {
+			k.add(e, LeaseClientStarts, e.Node, Fact{})
+		}
+	case trace.Resumes:
+		k.add(e, StatementResumes, w.About, Fact{})
+	case trace.Suspects:
+		k.add(e, Suspects, e.Node, f)
+	case trace.Answers:
+		k.add(e, ReachesMasterAgain, e.Node, f)
+	case trace.Agrees:
+		if !k.failingOver { // other sentinels reach the same conclusion later, which would reverse cause and effect
+			k.add(e, SentinelsAgree, trace.NoNode, Fact{Other: w.About, Count: int(w.Count), Total: int(w.Of)})
+		}
+	case trace.Campaigns, trace.Chooses, trace.FindsNoReplica:
+		k.failingOver = true
+		k.add(e, decisionKinds[w.What], e.Node, f)
+	case trace.Replaces:
+		k.add(e, Promoted, w.About, Fact{})
+		k.failover(e, w.About, w.Before)
+	}
+}
+
+// topology introduces the masters, replicas and sentinels.
+func (k *keyScanner) topology(e *trace.Event) {
+	switch sentinels := k.serversWithRole(trace.Sentinel); {
+	case len(k.masters) > 1:
+		k.add(e, MastersReady, trace.NoNode, Fact{Total: len(k.masters)})
+	case len(sentinels) > 0:
+		k.add(e, SentinelsReady, trace.NoNode, Fact{Who: sentinels, Other: k.masters[0], Nodes: k.serversWithRole(trace.Replica)})
+	default:
+		k.add(e, KeyServerReady, trace.NoNode, Fact{})
+	}
+}
+
+// failover reports which locks are lost and which are kept when newMaster replaces oldMaster in e.
+func (k *keyScanner) failover(e *trace.Event, newMaster, oldMaster trace.Node) {
+	then := k.before(e.N).State()
+	for _, name := range unreplicatedKeys(then, oldMaster, newMaster) {
+		f := Fact{Other: then.Keys[trace.KeyKey{Server: oldMaster, Name: name}].Owner, Path: name, Peer: oldMaster}
+		if users := k.clientsOf(then, oldMaster, e.N); users != nil {
+			f.Nodes, f.Count = users, len(users)
+			k.add(e, FailoverSplits, newMaster, f)
+		} else if _, hasOther := then.Keys[trace.KeyKey{Server: newMaster, Name: name}]; !hasOther {
+			k.add(e, FailoverLosesKey, newMaster, f)
+		}
+	}
+	if names := ownedKeys(then, newMaster); names != nil {
+		copied := then.Keys[trace.KeyKey{Server: newMaster, Name: names[0]}]
+		kind, p := FailoverKeepsLeftover, then.Procs[copied.Owner]
+		if p.IsHolder() || p.Phase == trace.Releasing && p.Life != trace.Crashed {
+			kind = FailoverKeepsKey
+		}
+		k.add(e, kind, newMaster, Fact{Other: copied.Owner, Path: names[0]})
+	}
+}
+
+// clientsOf returns the clients that are using a running server at the given event: they want or hold a lock, can reach
+// the server, and their connection's last message was a reply from it.
+func (k *keyScanner) clientsOf(state *trace.State, server trace.Node, event int) (clients []trace.Node) {
+	decided := map[trace.Node]bool{}
+	for n := event - 1; n >= max(0, event-maxScanned) && state.Procs[server].Life == trace.Alive; n-- {
+		e := k.cursor.At(n)
+		if k.isServer(e.Node) || decided[e.Node] || !isReceived(&e, trace.Reply) && e.Msg.Class != trace.Hangup {
+			continue
+		}
+		decided[e.Node] = true
+		p, connected := state.Procs[e.Node], e.Peer == server && e.Msg.Class == trace.Reply
+		if connected && (p.WantsLock() || p.IsHolder()) && !state.Links[trace.NewLinkKey(e.Node, server)].Cut {
+			clients = append(clients, e.Node)
+		}
+	}
+	slices.Sort(clients)
+	return clients
+}
+
+// ownedKeys returns the sorted names of the keys on a server that a client owns.
+func ownedKeys(state *trace.State, server trace.Node) (names []string) {
+	for at, key := range state.Keys {
+		if at.Server == server && key.Owner != trace.NoNode {
+			names = append(names, at.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// unreplicatedKeys returns those of the owned keys on master that are missing or have a different value on replica.
+func unreplicatedKeys(state *trace.State, master, replica trace.Node) []string {
+	return slices.DeleteFunc(ownedKeys(state, master), func(name string) bool {
+		return state.Keys[trace.KeyKey{Server: master, Name: name}].Text == state.Keys[trace.KeyKey{Server: replica, Name: name}].Text
+	})
+}
+
+// serverFaultKind classifies a fault on a server by its role, and counts the running masters in f. It returns nil if
+// the role does not matter.
+func (k *keyScanner) serverFaultKind(e *trace.Event, f *Fact) *Kind {
+	role := k.before(e.N).State().Duties[e.Node]
+	after := k.afterFaults(e).State()
+	f.Count, f.Total = countRunning(after, k.masters), len(k.masters)
+	onlyServers := len(f.Nodes) > 0 && !slices.ContainsFunc(f.Nodes, func(n trace.Node) bool { return !k.isServer(n) })
+	switch {
+	case f.Total > 1 && onlyServers:
+		return UnusedLinkFault
+	case role.Kind == trace.Sentinel && (e.Fault == fault.Crash || e.Fault == fault.JumpClock):
+		return SentinelFault
+	case e.Fault != fault.Crash:
+	case role.Kind == trace.Replica && after.Procs[role.Of].Life == trace.Crashed:
+		return OrphanReplicaFault
+	case role.Kind == trace.Replica:
+		return ReplicaFault
+	case f.Total > 1 && f.Count == 0:
+		return LeavesNoMaster
+	case f.Total > 1 && f.Count < Quorum(f.Total):
+		return LeavesFewMasters
+	case f.Total > 1:
+		return LeavesMasters
+	case len(k.serversWithRole(trace.Sentinel)) > 0 && slices.Contains(k.masters, e.Node):
+		return MonitoredFault
+	}
+	return nil
+}
+
+// faultEffects reports what a fault means for the keys.
+func (k *keyScanner) faultEffects(e *trace.Event) {
+	switch {
+	case !k.isServer(e.Node):
+		if stops(e) && k.isSilent(e.Node) {
+			k.remainingLease(e, e.Node)
+		}
+	case e.Fault == fault.Restart:
+		k.restart(e)
+	case stops(e):
+		k.replicas(e)
+	}
+}
+
+// replicas reports which replicas of the master that e stops are up to date. If it has crashed, it also reports which
+// keys the others lack.
+func (k *keyScanner) replicas(e *trace.Event) {
+	state := k.state // includes the writes that were in transit
+	if e.Fault == fault.Crash && state.Procs[e.Node].Life != trace.Crashed {
+		state = k.before(e.N).State()
+	}
+	for _, r := range k.serversWithRole(trace.Replica) {
+		missing := unreplicatedKeys(state, e.Node, r)
+		switch {
+		case state.Duties[r].Of != e.Node:
+		case len(missing) == 0:
+			k.add(e, ReplicaUpToDate, r, Fact{Other: e.Node})
+		case e.Fault == fault.Crash:
+			for _, name := range missing {
+				k.add(e, KeyNotReplicated, r, Fact{Other: state.Keys[trace.KeyKey{Server: e.Node, Name: name}].Owner})
+			}
+		}
+	}
+}
+
+// restart reports which keys a restarted server has lost or kept, and whether it has been replaced as master.
+func (k *keyScanner) restart(e *trace.Event) {
+	lost := false
+	for c := range changesOf[*trace.KeyChange](e) {
+		if ownerOf(c.Old) != trace.NoNode && c.New.Kind == trace.NoKey {
+			lost = true
+			k.add(e, RestartLosesKey, e.Node, Fact{Other: c.Old.Owner})
+		}
+	}
+	if !lost && slices.ContainsFunc(slices.Collect(maps.Keys(k.state.Keys)), func(at trace.KeyKey) bool { return at.Server == e.Node }) {
+		k.add(e, RestartKeepsData, e.Node, Fact{})
+	}
+	if k.state.Duties[e.Node].Kind == trace.Master && len(k.masters) == 1 && k.masters[0] != e.Node {
+		k.add(e, RestartsAsMaster, e.Node, Fact{Other: k.masters[0]})
+	}
+}
+
+// peerMessage reports a message between servers that demotes a master, or that is a step of its own.
+func (k *keyScanner) peerMessage(e *trace.Event) {
+	for d := range changesOf[*trace.DutyChange](e) {
+		if e.Kind == trace.Recv && d.New.Kind == trace.Replica && d.Old.Kind == trace.Master {
+			k.add(e, Demoted, e.Node, Fact{Peer: e.Peer, Other: d.New.Of})
+		}
+	}
+	if !k.single {
+		return
+	}
+	f := quoting(e)
+	f.Variant, f.Other, f.Number = e.Msg.Op.String(), e.Msg.About, e.Msg.Number
+	switch e.Kind {
+	case trace.Send:
+		k.add(e, KeyPeerSends, e.Node, f)
+	case trace.Recv:
+		k.add(e, KeyPeerReceives, e.Node, f)
+	default:
+		k.add(e, MessageLost, e.Node, f)
+	}
+}

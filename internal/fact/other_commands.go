@@ -1,0 +1,91 @@
+package fact
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/trace"
+)
+
+// isGeneric reports whether an answered Redis command is something other than a usual lock operation. Such a command is
+// described by its reply and its effect instead of its purpose.
+func (o *outcome) isGeneric() bool {
+	if o.service.Statements {
+		return false
+	}
+	if o.res.failed() && o.res.reply.Err != o.cmd.Aim.RefusalReason() {
+		return true
+	}
+	switch o.cmd.Aim {
+	case trace.NoAim, trace.Plain, trace.Transact:
+		return true
+	case trace.Take: // a write that overwrites an unexpired value is not an acquisition
+		unexpired := o.old.Kind == trace.StringKey && o.old.Expires > o.cursor.At(o.res.handleEvent).At
+		return !o.res.failed() && unexpired && o.keyAfter().Kind != trace.NoKey
+	case trace.ForceDelete:
+		_, isLock := o.trace.Places[o.cmd.Path]
+		return o.old.Owner == trace.NoNode || o.old.Kind == trace.NoKey && !isLock
+	case trace.Increment: // without a protected resource, the counter is not a fencing token
+		return !slices.ContainsFunc(o.trace.Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.Resource })
+	}
+	return false
+}
+
+// genericKind classifies a command by one key that it changed, if any. If several changed, it prefers the command's
+// first key.
+func (o *outcome) genericKind() *Kind {
+	cmd, f := o.cmd, &o.fact
+	if cmd.Aim == trace.Transact && o.res.reply.Number == 0 {
+		return TransactionAborted
+	}
+	var shown *trace.KeyChange
+	handled := o.cursor.At(o.res.handleEvent)
+	for c := range changesOf[*trace.KeyChange](&handled) {
+		if c.New.Text != c.Old.Text && (shown == nil || shown.Key.Name != cmd.Path || c.Key.Name == cmd.Path) {
+			shown = c
+		}
+	}
+	if shown == nil {
+		return RunsCommand
+	}
+	f.Path, f.Text = shown.Key.Name, shown.New.Text
+	switch {
+	case shown.New.Kind == trace.NoKey:
+		return CommandDeletes
+	case cmd.Aim == trace.Increment:
+		return CommandCounts
+	}
+	// The member must occur in the command, because the text of a large key is abbreviated.
+	if kind, member, score := memberChange(shown); kind != nil && slices.Contains(strings.Fields(cmd.Text), member) {
+		f.Own, f.Text = member, score
+		return kind
+	}
+	return CommandWrites
+}
+
+// memberChange classifies a change that adds or removes one member of a set or sorted set. For any other change, the
+// kind is nil.
+func memberChange(c *trace.KeyChange) (kind *Kind, member, score string) {
+	if c.New.Kind != trace.SetKey && c.New.Kind != trace.SortedSetKey {
+		return nil, "", ""
+	}
+	without := func(a, b string) []string {
+		others := strings.Fields(b)
+		return slices.DeleteFunc(strings.Fields(a), func(member string) bool { return slices.Contains(others, member) })
+	}
+	added, removed := without(c.New.Text, c.Old.Text), without(c.Old.Text, c.New.Text)
+	if len(added)+len(removed) != 1 {
+		return nil, "", ""
+	}
+	member = slices.Concat(added, removed)[0]
+	if at := strings.LastIndexByte(member, '='); at >= 0 && c.New.Kind == trace.SortedSetKey {
+		member, score = member[:at], member[at+1:]
+	}
+	switch {
+	case len(removed) > 0:
+		return RemovesMember, member, score
+	case score != "":
+		return AddsScoredMember, member, score
+	}
+	return AddsMember, member, score
+}

@@ -1,0 +1,367 @@
+package fact
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// An outcome is a command whose fact is being determined.
+type outcome struct {
+	*keyScanner
+	cmd  *command
+	res  *result   // the latest; an unanswered command may have been retried on another server
+	old  trace.Key // the key just before the server handled the command
+	fact Fact
+}
+
+// outcome reports what became of a command.
+func (k *keyScanner) outcome(cmd *command) {
+	res := cmd.results[len(cmd.results)-1]
+	if k.state.Procs[cmd.client].Life == trace.Crashed && !res.received {
+		return // the outcome no longer affects the client
+	}
+	o := &outcome{keyScanner: k, cmd: cmd, res: res, fact: Fact{Path: cmd.Path, Timeout: time.Duration(cmd.Number) * time.Millisecond}}
+	var kind *Kind
+	if len(k.masters) > 1 {
+		kind = o.quorumKind()
+	} else {
+		kind = o.statementKind()
+	}
+	if kind == nil {
+		kind = o.commandKind()
+	}
+	if !kind.Shared { // the commands of different clients differ in their tokens
+		o.fact.Cause, o.fact.Msg = cmd.request, cmd.Msg
+	}
+	k.add(cmd.decisive, kind, cmd.client, o.fact)
+	if len(k.masters) == 1 && isAcquire(cmd.Aim) && res.received && !res.failed() {
+		k.durability(cmd.decisive, cmd.client, res.server, cmd.Path)
+	}
+}
+
+// commandKind classifies a command to one server.
+func (o *outcome) commandKind() *Kind {
+	cmd, res := o.cmd, o.res
+	o.old = o.keyBefore(res.server, cmd.Path, res.handleEvent)
+	o.fact.Peer, o.fact.Other = res.server, ownerOf(o.old)
+	if !isAcquire(cmd.Aim) || res.reply.Err != trace.Taken {
+		o.fact.Reply, o.fact.Number = res.reply.Text, res.reply.Number
+	}
+	abandoned := !res.received && res.sendEvent > 0 && o.hangups[[2]trace.Node{cmd.client, res.server}] > res.sendEvent
+	switch {
+	case res.lost || abandoned:
+		return CommandUnanswered
+	case res.handleEvent < 0:
+		return CommandSent
+	case res.failed() && cmd.Aim.RefusalReason() == "":
+		return CommandRejected
+	case !res.received:
+		return o.pendingKind()
+	}
+	reply := o.cursor.At(res.replyEvent)
+	// The step in which the server sent its reply has told the effect.
+	told := !slices.ContainsFunc(o.events, func(e trace.Event) bool { return e.N == reply.Cause })
+	switch {
+	case told && o.isLate(&reply) && res.reply.Text != "" && o.isGeneric():
+		return CommandResultLate
+	case told && o.isLate(&reply):
+		return CommandReplyLate
+	case told && !o.single && o.deletesOthersKey():
+		return CommandAnswered
+	case told && !o.single && isRelease(cmd.Aim) && !res.failed() && o.hadLock():
+		return ReleaseConfirmed
+	case o.isGeneric():
+		return o.genericKind()
+	}
+	return o.purposeKind()
+}
+
+// deletesOthersKey reports whether the command deletes a key of another client.
+func (o *outcome) deletesOthersKey() bool {
+	deletes := o.cmd.Aim == trace.ForceDelete || isRelease(o.cmd.Aim) && !o.res.failed()
+	return deletes && ownerOf(o.old) != trace.NoNode && !slices.Contains(o.trace.Owners(o.old), o.cmd.client)
+}
+
+// hadLock reports whether the client's latest attempt before the command acquired the lock. If not, a command that
+// deletes the client's key cleans up that attempt and is not a release.
+func (o *outcome) hadLock() bool {
+	if phase := o.before(o.cmd.request).State().Procs[o.cmd.client].Phase; phase == trace.Acquiring || phase == trace.Releasing {
+		return phase == trace.Releasing
+	}
+	for n := o.cmd.request; n >= max(0, o.cmd.request-maxScanned); n-- {
+		e := o.cursor.At(n)
+		if p, ok := LastProcChange(&e); ok && p.Node == o.cmd.client && p.Old.Phase == trace.Acquiring {
+			return p.Acquires()
+		}
+	}
+	return true
+}
+
+// keyAfter returns the command's key just after the server handled it.
+func (o *outcome) keyAfter() trace.Key {
+	return o.after(max(o.res.handleEvent, o.replySent())).State().Keys[trace.KeyKey{Server: o.res.server, Name: o.cmd.Path}]
+}
+
+// replySent returns the event in which the server sent its reply, or 0 if it has not.
+func (o *outcome) replySent() int {
+	if o.res.received {
+		return o.cursor.At(o.res.replyEvent).Cause
+	}
+	return o.res.replyEvent
+}
+
+// ifGone chooses a kind by whether the command found its key missing, or its row without an owner.
+func (o *outcome) ifGone(gone, otherwise *Kind) *Kind {
+	if o.old.Kind == trace.NoKey || o.old.Kind == trace.Row && o.old.Owner == trace.NoNode {
+		return gone
+	}
+	return otherwise
+}
+
+// purposeKind classifies an answered command by its purpose.
+func (o *outcome) purposeKind() *Kind {
+	switch aim := o.cmd.Aim; {
+	case isAcquire(aim) && o.res.failed():
+		return o.refusalKind()
+	case isAcquire(aim):
+		return o.grantKind()
+	case o.deletesOthersKey():
+		return DeletesOthersKey
+	case isRelease(aim) && !o.hadLock() && o.res.failed():
+		return NothingToWithdraw
+	case isRelease(aim) && !o.hadLock():
+		return WithdrawsAttempt
+	case isRelease(aim):
+		return o.releaseKind()
+	case aim == trace.SetTTL:
+		return SetsTTL
+	case aim == trace.Renew && o.res.failed():
+		return o.ifGone(RenewalFindsNoKey, RenewalFindsOther)
+	case aim == trace.Renew:
+		return Renews
+	case aim == trace.ForceDelete && !o.hadLock():
+		return o.genericKind()
+	case aim == trace.ForceDelete:
+		return o.ifGone(ReleaseFindsNoKey, ReleasesUnchecked)
+	case aim == trace.Increment:
+		return DrawsToken
+	case aim == trace.WaitForReplicas && o.res.reply.Number == 0:
+		return NoReplicaConfirms
+	case aim == trace.WaitForReplicas:
+		o.fact.Count = int(o.res.reply.Number)
+		return ReplicasConfirm
+	case aim == trace.Subscribe:
+		return SubscribesToChannel
+	case o.cmd.Op == trace.Command("BEGIN"):
+		return Begins
+	}
+	return CommandAnswered
+}
+
+// releaseKind classifies an answered command that releases the lock.
+func (o *outcome) releaseKind() *Kind {
+	remaining := o.trace.Owners(o.keyAfter())
+	switch {
+	case o.res.failed():
+		return o.ifGone(ReleaseFindsNoKey, ReleaseFindsOther)
+	case o.old.Kind == trace.OpenRow:
+		return ReleasesByRollback
+	case slices.Contains(remaining, o.cmd.client):
+		return DecrementsHoldCount
+	case len(remaining) > 0:
+		return ReleasesShare
+	case o.cmd.Aim != trace.FreeAndPublish:
+		return ReleasesKey
+	case o.notifiesSubscribers():
+		return ReleasesAndNotifies
+	}
+	return ReleasesAndPublishes
+}
+
+// notifiesSubscribers reports whether the command published a message to any client, and records these in the fact.
+func (o *outcome) notifiesSubscribers() bool {
+	handled := o.res.handleEvent
+	for n := handled + 1; n < min(o.cursor.N(), handled+maxLookback); n++ {
+		if e := o.cursor.At(n); isSent(&e, trace.Notice) && e.Cause == handled {
+			o.fact.Nodes = append(o.fact.Nodes, e.Peer)
+		} else if e.Kind != trace.Send && e.Kind != trace.Expired {
+			break
+		}
+	}
+	return len(o.fact.Nodes) > 0
+}
+
+// pendingKind classifies a command that the server has executed, but whose reply the client has not received.
+func (o *outcome) pendingKind() *Kind {
+	cmd, current := o.cmd, o.keyAfter()
+	deletes := (isRelease(cmd.Aim) || cmd.Aim == trace.ForceDelete) && o.hadLock()
+	switch {
+	case o.res.failed(): // refused, so the command did not cause the key's state
+	case o.deletesOthersKey():
+		return DeletesOthersKey
+	case deletes && current.Kind == trace.NoKey && ownerOf(o.old) == cmd.client:
+		if o.notifiesSubscribers() {
+			return ReleasesAndNotifies
+		}
+		return ReleasesUnconfirmed
+	case !isAcquire(cmd.Aim) || ownerOf(current) != cmd.client:
+	case current.Expires == trace.Forever:
+		return SetsBareUnconfirmed
+	default:
+		return SetsKeyUnconfirmed
+	}
+	return CommandProcessed
+}
+
+// grantKind classifies a command that acquires the key.
+func (o *outcome) grantKind() *Kind {
+	switch cmd := o.cmd; {
+	case cmd.Op == trace.Other && !cmd.Again: // for SETNX, the stored value may contain the expiry time
+		return SetsKeyWithSetnx
+	case cmd.Again && o.service.Channels && o.before(o.res.handleEvent).State().Procs[cmd.client].WaitOn != "":
+		return SetsKeyAfterWait
+	case cmd.Again:
+		return SetsKeyOnRetry
+	case o.keyAfter().Kind == trace.OpenRow:
+		return WritesOpenRow
+	case o.old.Kind == trace.Row:
+		return ClaimsRow
+	case o.old.Kind == trace.HashKey && o.old.Owner != cmd.client:
+		return JoinsReaders
+	case cmd.Number <= 0:
+		return SetsKeyWithoutTTL
+	case cmd.Aim == trace.TakeReentrant:
+		return o.ifGone(CreatesHoldCount, IncrementsHoldCount)
+	}
+	return SetsKey
+}
+
+// refusalKind classifies a refused attempt to acquire the key by what the client does next, and by the key's owner.
+func (o *outcome) refusalKind() *Kind {
+	client, owner := o.cmd.client, ownerOf(o.old)
+	p, next := o.state.Procs[client], o.next(client, o.res.replyEvent)
+	_, blocked := p.BlockedOn()
+	givesUp := p.Phase != trace.Acquiring && !slices.ContainsFunc(landmarksIn(o.trace, o.res.replyEvent, o.cursor.N()), func(l trace.Landmark) bool {
+		return l.Node == client && l.Mark == trace.AcquiredMark
+	})
+	stopsPolling := givesUp || next == Inspects && !o.service.Statements
+	ownerCrashed := owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Life == trace.Crashed
+	switch {
+	case stopsPolling && owner == client:
+		return RefusedByOwnKey
+	case stopsPolling || blocked:
+		return Refused
+	case p.WaitOn != "" && o.service.Channels:
+		if arrival := o.cursor.At(o.res.handleEvent); o.cause(o.cause(&arrival)).Msg.Aim == trace.Subscribe {
+			return RechecksAndWaits
+		}
+		return RefusedAndWaits
+	case next == Subscribes:
+		return RefusedAndListens
+	case owner == client:
+		return PollsOwnKey
+	case ownerCrashed && o.old.Expires == trace.Forever:
+		return PollsForever
+	case ownerCrashed:
+		return PollsCrashedOwner
+	}
+	return RefusedAndPolls
+}
+
+// quorumKind classifies a command that is sent to several masters.
+func (o *outcome) quorumKind() *Kind {
+	cmd, f, p := o.cmd, &o.fact, o.state.Procs[o.cmd.client]
+	later := slices.ContainsFunc(o.commands, func(c *command) bool { return c.client == cmd.client && c.request > cmd.request })
+	pending := !o.res.received && !o.res.lost && !later && p.Phase != trace.Holding
+	answered := 0
+	for _, res := range cmd.results {
+		if res.received {
+			answered++
+		}
+		if res.received && !res.failed() {
+			f.Count++
+		}
+	}
+	f.Total, f.Span = len(o.masters), cmd.end.Sub(cmd.start)
+	switch {
+	case isRelease(cmd.Aim) && !o.hadLock():
+		return UndoesAttempt
+	case isRelease(cmd.Aim) && pending:
+		return CommandSent
+	case isRelease(cmd.Aim) && answered == 0:
+		return ReleaseUnanswered
+	case isRelease(cmd.Aim) && f.Count == 0:
+		return ReleaseFindsNoKeys
+	case !isRelease(cmd.Aim) && !isAcquire(cmd.Aim):
+		return CommandAnswered
+	}
+	f.Then = o.failures(pending)
+	unused := p.Phase == trace.Acquiring || p.Phase == trace.Failed
+	switch {
+	case isRelease(cmd.Aim):
+		return ReleasesOnMasters
+	case f.Count == 0:
+		f.Count = len(cmd.results)
+		return NoMasterGrants
+	case pending:
+		return AwaitsMasters
+	case f.Count < Quorum(f.Total):
+		return TooFewGrant
+	case unused && o.res.received && f.Span >= f.Timeout: // the duration is known only after the last reply
+		return MajorityTooSlow
+	case unused:
+		return MajorityUnused
+	case cmd.startedEarlier:
+		return GetsLastReply
+	}
+	return AsksMasters
+}
+
+// failures describes the masters that refused the command, and then those that have not replied.
+func (o *outcome) failures(pending bool) (facts []Fact) {
+	unanswered := Fact{Kind: MastersSilent}
+	if pending {
+		unanswered.Kind = MastersYetToReply
+	}
+	for _, res := range o.cmd.results {
+		if !res.received {
+			unanswered.Nodes = append(unanswered.Nodes, res.server)
+		}
+		if !res.received || !res.failed() {
+			continue
+		}
+		old := o.keyBefore(res.server, o.cmd.Path, res.handleEvent)
+		f := Fact{Kind: MastersHaveOther, Other: ownerOf(old)}
+		if old.Kind == trace.NoKey {
+			f.Kind = MastersHaveNone
+		} else if f.Other == o.cmd.client {
+			f.Kind = MastersHaveOwn
+		}
+		i := slices.IndexFunc(facts, func(other Fact) bool { return other.Kind == f.Kind && other.Other == f.Other })
+		if i < 0 {
+			i, facts = len(facts), append(facts, f)
+		}
+		facts[i].Nodes = append(facts[i].Nodes, res.server)
+		facts[i].Count++
+	}
+	if unanswered.Nodes != nil {
+		facts = append(facts, unanswered)
+	}
+	return facts
+}
+
+// durability reports that a key which the server has just set for a client in e is not safe from a failover.
+func (k *keyScanner) durability(e *trace.Event, client, server trace.Node, name string) {
+	if masters := view.Masters(k.after(e.N).State()); !slices.Contains(masters, server) {
+		k.add(e, UsesOldMaster, client, Fact{Peer: server, Other: masters[0]})
+		return
+	}
+	for _, n := range k.serversWithRole(trace.Replica) {
+		if slices.Contains(unreplicatedKeys(k.state, server, n), name) {
+			k.add(e, ReplicaLags, n, Fact{Other: server})
+		}
+	}
+}

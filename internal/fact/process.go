@@ -1,0 +1,171 @@
+package fact
+
+import (
+	"slices"
+
+	"lockstep/trace"
+)
+
+// This file finds the changes in a process's phase, and the violations that acquisitions cause.
+
+func (s *scanner) processChanges(e *trace.Event) {
+	for p := range changesOf[*trace.ProcChange](e) {
+		if p.Old.Phase != p.New.Phase {
+			s.phaseChange(e, p)
+		}
+		if p.Old.View != p.New.View && s.service.Sessions {
+			s.sessionChange(e, p)
+		}
+	}
+}
+
+func (s *scanner) phaseChange(e *trace.Event, p *trace.ProcChange) {
+	reason := Fact{Text: e.Text}
+	if p.Old.Phase == trace.Releasing && p.Old.Since == e.At && p.New.Holds == "" && p.New.Phase != trace.Failed {
+		s.emptyRelease(e, p.Node)
+	}
+	switch p.New.Phase {
+	case trace.Holding, trace.Idle:
+		switch {
+		case p.Acquires():
+			s.acquisition(e, p.Node)
+		case e.Text == "":
+		case p.Old.Phase == trace.Acquiring:
+			s.add(e, AcquireFails, p.Node, reason)
+		default:
+			s.add(e, CallFails, p.Node, reason)
+		}
+	case trace.Running:
+		s.add(e, CallsFunction, p.Node, reason)
+	case trace.Acquiring:
+		s.add(e, RequestsLock, p.Node, Fact{})
+	case trace.Releasing:
+		s.add(e, s.releaseKind(e, p), p.Node, Fact{})
+	case trace.Failed:
+		s.add(e, FailsWithReason, p.Node, reason)
+	case trace.Done:
+		s.add(e, Finishes, p.Node, Fact{})
+	}
+}
+
+func (s *scanner) releaseKind(e *trace.Event, p *trace.ProcChange) *Kind {
+	switch {
+	case s.service.Sessions && s.before(e.N).State().Sessions[p.New.Session].State == trace.SessionTimeout:
+		return ReleasesAfterExpiry
+	case p.New.Holds != "" && p.New.Holds == p.Old.Holds:
+		return ReleasesNothing
+	case s.state.Procs[p.Node].Phase == trace.Holding && p.New.Holds != "" && s.next(p.Node, e.N) == NoAction:
+		return ReleasesOneHold
+	case p.New.View == trace.Disconnected:
+		return ReleasesOffline
+	}
+	return ReleaseStarted
+}
+
+// emptyRelease reports the claim that remains after a release that returns in e without having waited for a server.
+func (s *scanner) emptyRelease(e *trace.Event, n trace.Node) {
+	if e.Cause >= 0 && s.cause(e).Kind == trace.Recv {
+		return
+	}
+	if c := s.after(e.N).ClaimOf(n); c != nil && c.First && !c.Former {
+		s.add(e, ReleaseIsEmpty, n, Fact{Path: c.Name})
+	}
+}
+
+// acquisition reports that process n acquires a lock in e, and on what grounds.
+func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
+	explained := s.latest(n, CreatesZnode, CreatesSeveral, IsFirst) != nil
+	if s.keys != nil {
+		s.keys.acquired(n)
+		explained = len(s.keys.masters) <= 1
+	}
+	p := s.state.Procs[n]
+	over := p.Holds == "" || p.Phase == trace.Releasing
+	kind, f := HoldsWithReason, Fact{Text: e.Text}
+	switch {
+	case s.keys == nil && e.Cause >= 0 && s.cause(e).Msg.Class == trace.Notice:
+		kind = HoldsOnWakeup
+		others, then := s.conflicting(e, n), s.after(e.N)
+		if i := slices.IndexFunc(others, func(other trace.Node) bool { return other != n && then.HasLock(other) }); i >= 0 {
+			kind, f.Other = HoldsBeforeRelease, others[i]
+		}
+	case s.isStale(n):
+		kind = HoldsWithoutClaim
+	case explained && over:
+		kind = Held
+	case explained:
+		kind = NowHolds
+	case over:
+		kind = HeldWithReason
+	}
+	s.add(e, kind, n, f)
+}
+
+// isStale reports whether process n ends the step thinking that it holds a lock which the servers do not grant it.
+func (s *scanner) isStale(n trace.Node) bool { return s.state.Procs[n].IsHolder() && !s.end.HasLock(n) }
+
+// conflicting returns the holders of the lock that n acquires in e, in order of acquisition, if they exceed its permits.
+func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
+	for _, v := range s.trace.Summary().Violations {
+		switch {
+		case v.Event == e.N:
+			return v.Believers
+		case v.Event < e.N && (v.To == trace.Forever || v.To >= e.At): // the client may be joining an overlap
+			then := s.after(e.N)
+			if procs := then.Only(then.State().Procs[n].Part.Lock).State(); s.trace.ExceedsPermits(procs.Procs) {
+				return append(slices.DeleteFunc(procs.Holders(), func(holder trace.Node) bool { return holder == n }), n)
+			}
+		}
+	}
+	return nil
+}
+
+// violations reports each acquisition in the detailed events that gives a lock too many holders, and which of them have
+// lost it without knowing.
+func (s *scanner) violations() {
+	for _, l := range landmarksIn(s.trace, s.first, s.cursor.N()) {
+		if l.Mark != trace.AcquiredMark {
+			continue
+		}
+		e := s.cursor.At(l.Event)
+		holders := s.conflicting(&e, l.Node)
+		for _, n := range holders {
+			then := s.after(e.N)
+			switch {
+			case then.HasLock(n):
+			case s.keys != nil && !s.wasGranted(n, e.N):
+				s.add(&e, UnawareOfNoClaim, n, Fact{})
+			case s.keys != nil:
+				s.add(&e, UnawareOfLoss, n, Fact{})
+			case then.State().Sessions[then.State().Procs[n].Session].State == trace.SessionTimeout:
+				s.add(&e, UnawareOfExpiry, n, Fact{})
+			}
+		}
+		if holders != nil {
+			s.facts = append(s.facts, violation(s.cursor, e.N, holders))
+		}
+	}
+}
+
+// wasGranted reports whether the servers granted process n the lock at its latest acquisition up to the given event.
+func (s *scanner) wasGranted(n trace.Node, event int) bool {
+	for _, l := range slices.Backward(landmarksIn(s.trace, 0, event+1)) {
+		if l.Mark == trace.AcquiredMark && l.Node == n {
+			return s.after(l.Event).HasLock(n)
+		}
+	}
+	return false
+}
+
+// violation returns the fact that the acquisition in the given event makes the holders conflict.
+func violation(c *trace.Cursor, event int, holders []trace.Node) Fact {
+	e := c.At(event)
+	kind, f := Violation, Fact{Nodes: holders}
+	for p := range changesOf[*trace.ProcChange](&e) {
+		f.Path, f.Total = p.New.Part.Lock, c.Trace().Places[p.New.Part.Lock]
+	}
+	if f.Total > 1 && len(holders) > f.Total {
+		kind = TooManyHolders
+	}
+	return at(&e, kind, trace.NoNode, f)
+}

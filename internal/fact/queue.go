@@ -1,0 +1,184 @@
+package fact
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+	"lockstep/zk"
+)
+
+// This file finds the order of a lock's queue, and which client waits for which.
+
+// children reports what a client learns from a getChildren reply, usually its position in the queue.
+func (s *scanner) children(e, request *trace.Event) {
+	n, dir, names := e.Node, request.Msg.Path, e.Msg.Names()
+	then := s.whenAnswered(e)
+	claim, f := claimIn(then, dir, n), Fact{Next: s.next(n, e.N)}
+	created := ""
+	if claim == nil {
+		created = s.createdZnode(e)
+	}
+	switch {
+	case !s.listsQueue(then, e, dir, claim), slices.Contains(names, created): // a lagging server can list a deleted znode
+		s.add(e, ListsChildren, n, Fact{Paths: slices.Sorted(slices.Values(names)), Total: int(e.Msg.Number)})
+	case claim == nil && created != "":
+		s.add(e, LostPlace, n, f)
+	case claim == nil:
+		s.add(e, NotQueued, n, f)
+	case claim.Former && f.Next == Creates:
+	case claim.Former:
+		f.Own = claim.Name
+		s.add(e, UsesFormerZnode, n, f)
+	default:
+		f.Own = claim.Name
+		s.position(e, predecessors(then, e, claim), request.Msg.Watch, f)
+	}
+}
+
+// position reports a client's position in the queue, given the znodes ahead of its own.
+func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool, f Fact) {
+	switch {
+	case len(ahead) == 0 && isSequential(f.Own):
+		s.add(e, IsFirst, e.Node, f)
+	case len(ahead) == 0:
+		s.add(e, FindsNoneAhead, e.Node, f)
+	case watchesChildren && f.Next != Holds:
+		s.add(e, IsNotFirst, e.Node, Fact{})
+	default:
+		f.Count, f.Path = len(ahead), ahead[len(ahead)-1]
+		f.Other = s.creator(f.Path, e)
+		s.add(e, IsBehind, e.Node, f)
+	}
+}
+
+// claimIn returns process n's claim among the children of dir, or nil if it has none.
+func claimIn(v *view.View, dir string, n trace.Node) (found *view.Claim) {
+	if main := v.ClaimOf(n); main == nil || trace.Parent(main.Name) == dir {
+		return main
+	}
+	for _, c := range v.Claims() {
+		if c.Owner == n && trace.Parent(c.Name) == dir && (found == nil || found.Former) {
+			found = &c
+		}
+	}
+	return found
+}
+
+// listsQueue reports whether a getChildren reply for dir tells the client its position in a lock's queue. Otherwise the
+// client is listing something else, such as the members of a group or a barrier.
+func (s *scanner) listsQueue(v *view.View, list *trace.Event, dir string, claim *view.Claim) bool {
+	numbered := claim != nil && isSequential(claim.Name)
+	switch v.State().Procs[list.Node].Phase {
+	case trace.Running:
+		return numbered
+	case trace.NotStarted: // a recorded client, which may use many locks from several threads
+		names := list.Msg.Names()
+		return numbered && (len(names) < int(list.Msg.Number) || slices.Contains(names, path.Base(claim.Name)))
+	}
+	return claim != nil || v.ClaimOf(list.Node) == nil || s.trace.Places[dir] > 0
+}
+
+// predecessors returns the znodes that precede claim in a getChildren reply, in queue order. If the trace truncated
+// that list, it uses the claims in v instead.
+func predecessors(v *view.View, list *trace.Event, claim *view.Claim) (ahead []string) {
+	if names := list.Msg.Names(); len(names) == int(list.Msg.Number) {
+		for _, name := range names {
+			if isSequential(name) && zk.SequenceNumber(name) < zk.SequenceNumber(claim.Name) {
+				ahead = append(ahead, claim.Lock+"/"+name)
+			}
+		}
+		slices.SortFunc(ahead, func(a, b string) int { return strings.Compare(zk.SequenceNumber(a), zk.SequenceNumber(b)) })
+		return ahead
+	}
+	for _, c := range v.Claims() {
+		if c.Name == claim.Name {
+			break
+		}
+		if trace.Parent(c.Name) == trace.Parent(claim.Name) {
+			ahead = append(ahead, c.Name)
+		}
+	}
+	return ahead
+}
+
+// createdZnode returns the name of the znode that the receiver of a getChildren reply has created since it requested the
+// lock, or "" if there is none.
+func (s *scanner) createdZnode(list *trace.Event) string {
+	for n := list.N - 1; n >= max(0, list.N-maxLookback); n-- {
+		switch e := s.cursor.At(n); {
+		case e.Node != list.Node:
+		case e.Kind == trace.Recv && e.Msg.Op == trace.Create && e.Msg.Err == "":
+			return path.Base(e.Msg.Text)
+		case e.Kind == trace.Phase && hasChange(&e, func(p *trace.ProcChange) bool { return p.New.WantsLock() && !p.Old.WantsLock() }):
+			return ""
+		}
+	}
+	return ""
+}
+
+// wait reports what process n waits for at the end of the step, unless a later event starts that wait.
+func (s *scanner) wait(e *trace.Event, n trace.Node) {
+	if s.lastWait[n] > e.N {
+		return
+	}
+	w, p := s.end.Wait(n), s.state.Procs[n]
+	f := Fact{Path: w.On}
+	switch w.Way {
+	case view.Polls:
+		if p.WantsLock() && p.View == trace.Connected {
+			s.add(e, Sleeps, n, f)
+		}
+	case view.WatchesData:
+		s.add(e, WatchesData, n, f)
+	case view.WatchFired:
+		s.add(e, AwaitsNotification, n, f)
+	case view.AwaitsCreation:
+		if p.WantsLock() {
+			s.add(e, WaitsForNothing, n, f)
+		} else {
+			s.add(e, AwaitsCreation, n, f)
+		}
+	case view.WatchesChildren:
+		f.Total = len(s.end.Watchers(w.On, true)) // 0 if the watch has already fired
+		if f.Total == 1 {
+			s.add(e, WatchesListAlone, n, f)
+		} else if f.Total > 1 {
+			s.add(e, WatchesChildren, n, f)
+		}
+	case view.Watches:
+		f.Other, f.Total = w.Claim.Owner, len(s.end.Watchers(w.On, false))
+		s.add(e, s.watchKind(n, &w.Claim, &f), n, f)
+	}
+}
+
+// watchKind classifies the wait of process n for a claim that has f.Total watchers. For a deadlock, it sets f.Nodes.
+func (s *scanner) watchKind(n trace.Node, c *view.Claim, f *Fact) *Kind {
+	cycle := s.end.Deadlock(n)
+	closesCycle := len(cycle) > 1 && !slices.ContainsFunc(cycle, func(other trace.Node) bool { return s.lastWait[other] > s.lastWait[n] })
+	switch {
+	case len(cycle) == 1:
+		return WaitsForItself
+	case closesCycle:
+		f.Nodes = cycle
+		return Deadlock
+	case f.Total == 1 && s.isPredecessor(c, n):
+		return WatchesPredecessor
+	case f.Total == 1 && s.end.ClaimOf(n) != nil:
+		return WatchesAlone
+	case c.Ends == trace.Forever:
+		return WatchesPersistent
+	case f.Total > 1:
+		return WatchesWithOthers
+	}
+	return WatchesFirst
+}
+
+// isPredecessor reports whether c immediately precedes a claim of process n in the queue.
+func (s *scanner) isPredecessor(c *view.Claim, n trace.Node) bool {
+	claims := s.end.Claims()
+	next := 1 + slices.IndexFunc(claims, func(other view.Claim) bool { return other.Name == c.Name })
+	return next > 0 && next < len(claims) && claims[next].Lock == c.Lock && claims[next].Owner == n
+}

@@ -1,0 +1,192 @@
+package fact
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+	"lockstep/zk"
+)
+
+// This file finds what a ZooKeeper client learns from a reply.
+
+func (s *scanner) reply(e *trace.Event) {
+	m, request := &e.Msg, Origin(s.cursor, *e)
+	switch {
+	case m.Op == trace.Create && m.Err == "NodeExists":
+		s.nodeExists(e, &request)
+	case m.Op == trace.Exists && (m.Err == "" || m.Err == "NoNode"):
+		s.exists(e, &request)
+	case m.Err != "":
+		s.add(e, errorKind(m), e.Node, quoting(e))
+	case isWrite(m):
+		s.writeReply(e, &request)
+	case m.Op == trace.GetChildren:
+		s.children(e, &request)
+	case m.Op != trace.Get:
+		s.add(e, Receives, e.Node, quoting(e))
+	case !s.inferWait(e, &request):
+		f := Fact{Path: m.Path, Text: m.Text}
+		if request.Msg.Watch && s.isRecorded(e.Node) {
+			f.Then = []Fact{{Kind: AlsoSetsWatch}}
+		}
+		s.add(e, withValue(m.Text, ReadsData, ReadsZnode), e.Node, f)
+	}
+}
+
+func errorKind(m *trace.Msg) *Kind {
+	switch {
+	case m.Op == trace.Delete && m.Err == "NoNode":
+		return DeleteFindsNoNode
+	case m.Op == trace.Multi && m.Text != "":
+		return MultiFails
+	case m.Err == "BadVersion" && (m.Op == trace.Set || m.Op == trace.Delete):
+		return BadVersion
+	}
+	return RequestFails
+}
+
+// withValue chooses a kind by whether a znode's data is known. It is empty if it is null or was not recorded.
+func withValue(data string, known, unknown *Kind) *Kind {
+	if data == "" {
+		return unknown
+	}
+	return known
+}
+
+// writeReply finds the facts of the reply to a successful write.
+func (s *scanner) writeReply(e, request *trace.Event) {
+	m := &e.Msg
+	_, exists := s.state.Znodes[trace.ZnodeKey{Server: e.Peer, Path: cmp.Or(m.Text, m.Path)}]
+	earlier := request.N < s.first
+	switch next := s.cursor.At(min(request.N+1, e.N)); {
+	case s.reported[request.N]:
+	case s.isLate(e), earlier && m.Op == trace.Create && !exists:
+		s.add(e, LateReply, e.Node, quoting(request))
+	case next.N < s.first && next.Msg.Class == trace.Notice && next.Cause == request.N: // an earlier step told the write
+		s.add(e, WriteConfirmed, e.Node, quoting(request))
+	case m.Op == trace.Create:
+		s.created(e, request)
+		s.writePath(e)
+	case m.Op == trace.Multi:
+		s.add(e, CommitsMulti, e.Node, quoting(request))
+	case m.Op == trace.Delete:
+		s.add(e, DeleteConfirmed, e.Node, Fact{Path: m.Path})
+	case m.Op == trace.Set:
+		s.add(e, withValue(request.Msg.Text, WritesData, UpdatesZnode), e.Node, Fact{Path: m.Path, Text: request.Msg.Text})
+	default:
+		s.add(e, WriteConfirmed, e.Node, quoting(request))
+	}
+}
+
+// CreatedPath returns the path of the znode in a create reply, which may contain only the base name.
+func CreatedPath(m *trace.Msg) string { return trace.Parent(m.Path) + "/" + trace.Base(m.Text) }
+
+func isSequential(path string) bool { return zk.SequenceNumber(path) != "" }
+
+// created reports a new znode. The znodes without sequence numbers that a client creates in a row share one fact.
+func (s *scanner) created(e, request *trace.Event) {
+	f := quoting(request)
+	f.Path, f.Next = CreatedPath(&e.Msg), s.next(e.Node, e.N)
+	f.Own, f.Paths, f.Modes = f.Path, []string{f.Path}, []trace.ZnodeMode{request.Msg.Mode}
+	switch earlier := s.latest(e.Node, CreatesZnode, CreatesSeveral, DeletesZnode, ReleasesZnode); {
+	case isSequential(e.Msg.Text):
+		s.add(e, CreatesSequential, e.Node, f)
+	case earlier != nil && earlier.Paths != nil && !slices.Contains(earlier.Paths, f.Path):
+		earlier.Kind, earlier.Next = CreatesSeveral, NoAction
+		earlier.Paths, earlier.Modes = append(earlier.Paths, f.Path), append(earlier.Modes, request.Msg.Mode)
+	default:
+		s.add(e, CreatesZnode, e.Node, f)
+	}
+}
+
+// lastSequenceNumber is the value at which a parent's counter stops, since ZooKeeper 3.6.
+const lastSequenceNumber = "2147483647"
+
+// nodeExists reports why a create request fails with NodeExists.
+func (s *scanner) nodeExists(e, request *trace.Event) {
+	path := e.Msg.Path
+	f := Fact{Path: path, Other: s.creator(path, e), Next: s.next(e.Node, e.N)}
+	switch {
+	case request.Msg.Append:
+		kind := NumberTaken
+		if s.creator(path+lastSequenceNumber, e) != trace.NoNode {
+			kind = CounterExhausted
+		}
+		s.add(e, kind, e.Node, Fact{Path: trace.Parent(path), Own: path + lastSequenceNumber})
+	case f.Other == e.Node && s.isLeftOver(path, e):
+		s.add(e, FormerNameTaken, e.Node, f)
+	case f.Other == e.Node:
+		s.add(e, OwnNameTaken, e.Node, f)
+	case request.N != e.N && isReceived(s.cause(s.cause(request)), trace.Notice):
+		s.add(e, LosesRace, e.Node, f)
+	default:
+		s.add(e, NameTaken, e.Node, f)
+	}
+}
+
+// whenAnswered returns the view at the moment when a server sent the reply that arrives in e.
+func (s *scanner) whenAnswered(e *trace.Event) *view.View {
+	if e.Cause < 0 {
+		return s.before(e.N)
+	}
+	return s.after(e.Cause)
+}
+
+// creator returns the client that had created a znode when the server sent a reply, or NoNode if it is unknown.
+func (s *scanner) creator(path string, reply *trace.Event) trace.Node {
+	znodes := s.whenAnswered(reply).State().Znodes
+	for _, server := range append([]trace.Node{reply.Peer}, s.servers.Nodes...) {
+		if z, ok := znodes[trace.ZnodeKey{Server: server, Path: path}]; ok && z.Maker != trace.NoNode {
+			return z.Maker
+		}
+	}
+	return trace.NoNode
+}
+
+// isLeftOver reports whether the receiver of a reply created a znode in an earlier session.
+func (s *scanner) isLeftOver(path string, reply *trace.Event) bool {
+	return slices.ContainsFunc(s.whenAnswered(reply).Claims(), func(c view.Claim) bool { return c.Name == path && c.Former })
+}
+
+// exists reports the reply to an "exists" request. A positive reply can be stale if the server lags behind the leader.
+func (s *scanner) exists(e, request *trace.Event) {
+	f := Fact{Path: e.Msg.Path, Peer: e.Peer}
+	switch missing, watch := e.Msg.Err != "", request.Msg.Watch; {
+	case missing && !watch:
+		s.add(e, FindsNoZnode, e.Node, f)
+	case missing && s.before(e.N).State().Procs[e.Node].Phase != trace.Acquiring:
+		s.add(e, WatchesMissing, e.Node, f)
+	case missing:
+		f.Next = s.next(e.Node, e.N)
+		s.add(e, DeletedUnwatched, e.Node, f)
+	case watch && s.inferWait(e, request):
+	case watch:
+		s.add(e, WatchRegistered, e.Node, f)
+	default:
+		then, kind := s.whenAnswered(e), FindsZnode
+		newest := then.Servers().Shown
+		if _, exists := then.State().Znodes[trace.ZnodeKey{Server: newest, Path: f.Path}]; !exists && newest != e.Peer {
+			kind = ReadsStaleZnode
+		}
+		s.add(e, kind, e.Node, f)
+	}
+}
+
+// isRecorded reports whether n is a client of a real application, which reports neither its phase nor its waits.
+func (s *scanner) isRecorded(n trace.Node) bool { return s.state.Procs[n].Phase == trace.NotStarted }
+
+// inferWait reports the wait of a recorded client that has set a watch on another client's claim with a successful read.
+// It reports whether there is one.
+func (s *scanner) inferWait(reply, request *trace.Event) bool {
+	if !s.isRecorded(reply.Node) || !request.Msg.Watch {
+		return false
+	}
+	w := s.end.Wait(reply.Node)
+	waits := w.Way == view.Watches && w.On == reply.Msg.Path && w.Claim.Owner != reply.Node
+	if waits {
+		s.wait(reply, reply.Node)
+	}
+	return waits
+}

@@ -1,0 +1,180 @@
+package fact
+
+import (
+	"reflect"
+	"slices"
+
+	"lockstep/trace"
+)
+
+// maxInDetail is the largest number of essential facts of one general kind that a step tells in detail, and
+// maxTurns the largest number of sentences about consecutive acquisitions and releases in brief.
+const maxInDetail, maxTurns = 3, 4
+
+// Select returns the facts to tell, in event order. It drops those that are minor or that a later one implies, and
+// merges those that differ only in their subjects. Numerous essential facts are condensed, but never dropped. Select may
+// modify its argument.
+func Select(facts []Fact) []Fact {
+	var top Importance
+	for i := range facts {
+		top = max(top, facts[i].Kind.Importance)
+	}
+	facts = slices.DeleteFunc(facts, func(f Fact) bool { return f.Kind.Importance < min(top, Detail) })
+	facts = dropImplied(facts)
+	generalize(facts)
+	return merge(foldTurns(facts))
+}
+
+// dropImplied removes the start of a release if its outcome follows, and all but the last of identical facts that are
+// not essential. Keeping the last leaves the right impression of a state that changes back and forth.
+func dropImplied(facts []Fact) []Fact {
+	var kept []Fact // in reverse order
+	outcomeFollows, later := map[trace.Node]bool{}, map[subjectKind][]*Fact{}
+	for i := len(facts) - 1; i >= 0; i-- {
+		f := &facts[i]
+		key, implied := subjectKind{f.subject(), f.Kind}, false
+		switch general := f.Kind.General(); {
+		case general == Acquired:
+			outcomeFollows[key.subject] = false
+		case general == Released || general == ReleaseStarted:
+			implied = f.Kind == ReleaseStarted && outcomeFollows[key.subject]
+			outcomeFollows[key.subject] = f.Kind != ReleaseStarted
+		case f.Kind.Importance < Essential:
+			implied = slices.ContainsFunc(later[key], f.sameDetails)
+		}
+		if !implied {
+			kept, later[key] = append(kept, *f), append(later[key], f)
+		}
+	}
+	slices.Reverse(kept)
+	return kept
+}
+
+type subjectKind struct {
+	subject trace.Node
+	kind    *Kind
+}
+
+func (f *Fact) subject() trace.Node {
+	if len(f.Who) == 0 {
+		return trace.NoNode
+	}
+	return f.Who[0]
+}
+
+// sameDetails reports whether two facts differ only in their subjects and times.
+func (f *Fact) sameDetails(other *Fact) bool {
+	if f.Kind != other.Kind || f.Path != other.Path || len(f.Then) != len(other.Then) {
+		return false
+	}
+	a, b := *f, *other
+	a.Event, a.At, a.Cause, a.Who = b.Event, b.At, b.Cause, b.Who
+	a.Then, a.InTurn = b.Then, b.InTurn
+	return reflect.DeepEqual(&a, &b) && slices.EqualFunc(f.Then, other.Then, func(x, y Fact) bool { return x.sameDetails(&y) })
+}
+
+// generalize makes essential facts brief if there are too many of one general kind to tell in detail.
+func generalize(facts []Fact) {
+	count := map[*Kind]int{}
+	for _, f := range merge(slices.Clone(facts)) {
+		if f.Kind.Parent != nil && f.Kind.Importance == Essential {
+			count[f.Kind.General()]++
+		}
+	}
+	for i := range facts {
+		if count[facts[i].Kind.General()] > maxInDetail {
+			facts[i] = facts[i].Brief()
+		}
+	}
+}
+
+// foldTurns condenses each series of brief acquisitions and releases that no other essential fact interrupts. The
+// lesser facts within a series of more than maxTurns sentences are dropped, because they would be out of order.
+func foldTurns(facts []Fact) (folded []Fact) {
+	for len(facts) > 0 {
+		length := 0
+		for i := 0; i < len(facts) && (isTurn(facts[i]) || i > 0 && facts[i].Kind.Importance < Essential); i++ {
+			if isTurn(facts[i]) {
+				length = i + 1
+			}
+		}
+		if length == 0 {
+			folded, facts = append(folded, facts[0]), facts[1:]
+			continue
+		}
+		series := pairTurns(facts[:length])
+		turns := slices.DeleteFunc(slices.Clone(series), func(f Fact) bool { return f.Kind.Importance < Essential })
+		if len(merge(slices.Clone(turns))) > maxTurns {
+			series = turns
+			for i := range series {
+				series[i].Kind = TookTurns
+			}
+		}
+		folded, facts = append(folded, series...), facts[length:]
+	}
+	return folded
+}
+
+func isTurn(f Fact) bool { return f.Kind == Acquired || f.Kind == Released }
+
+// pairTurns replaces adjacent acquisitions and releases of one client by one fact.
+func pairTurns(facts []Fact) (paired []Fact) {
+	for i := 0; i < len(facts); {
+		first, end := facts[i], i+1
+		for isTurn(first) && end < len(facts) && isTurn(facts[end]) && facts[end].subject() == first.subject() {
+			end++
+		}
+		switch last := facts[end-1].Kind; {
+		case first.Kind == Acquired && last == Released:
+			first.Kind = AcquiredAndReleased
+		case first.Kind == Released && last == Acquired:
+			first.Kind = Reacquired
+		}
+		paired, i = append(paired, first), end
+	}
+	return paired
+}
+
+// merge adds the subject of each fact of a shared kind to an earlier fact with the same details. To preserve the order
+// of events, it never moves a subject past an essential fact or past another fact about that subject.
+func merge(facts []Fact) []Fact {
+	merged := facts[:0]
+	lastEssential, lastAbout := 0, map[trace.Node]int{}
+	for _, f := range facts {
+		position := len(merged)
+		for i := len(merged) - 1; f.Kind.Shared && i >= max(lastEssential, lastAbout[f.subject()]); i-- {
+			if group := &merged[i]; group.sameDetails(&f) {
+				group.Who = slices.Concat(group.Who, f.Who)
+				position = i
+				break
+			}
+		}
+		if position == len(merged) {
+			merged = append(merged, f)
+		}
+		lastAbout[f.subject()] = position
+		if f.Kind.Importance == Essential {
+			lastEssential = position
+		}
+	}
+	for i := range merged {
+		if f := &merged[i]; len(f.Who) > 1 {
+			inTurn := isTurn(*f) || f.Kind == AcquiredAndReleased
+			f.Who = distinct(f.Who, !inTurn)
+		}
+	}
+	return merged
+}
+
+// distinct returns the nodes without repetitions, either sorted or in order of first occurrence.
+func distinct(nodes []trace.Node, sorted bool) []trace.Node {
+	if sorted {
+		return slices.Compact(slices.Sorted(slices.Values(nodes)))
+	}
+	seen := map[trace.Node]bool{}
+	return slices.DeleteFunc(slices.Clone(nodes), func(n trace.Node) bool {
+		repeated := seen[n]
+		seen[n] = true
+		return repeated
+	})
+}

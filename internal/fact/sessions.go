@@ -1,0 +1,177 @@
+package fact
+
+import (
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/view"
+)
+
+// This file finds what a ZooKeeper client learns about its session, and when the session will expire.
+
+// sessionChange reports a change in a client's view of its session.
+func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
+	timeout := Fact{Timeout: timeoutOf(s.state.Sessions[p.New.Session])}
+	switch p.New.View {
+	case trace.Connected:
+		switch reply := s.cause(e); {
+		case p.Old.View == trace.Connecting || p.Old.Session != p.New.Session:
+			s.add(e, OpensSession, p.Node, timeout)
+		case s.servers.RolesKnown() && s.isServer(reply.Peer) && !s.reachesQuorum(s.before(max(0, reply.Cause)).State(), reply.Peer):
+			s.add(e, ReconnectsNoQuorum, p.Node, Fact{Peer: reply.Peer})
+		default:
+			s.add(e, Reconnects, p.Node, Fact{})
+		}
+	case trace.Disconnected:
+		switch hangup := s.cause(e); {
+		case ClosedByClient(s.cursor, e):
+			s.add(e, DropsConnection, p.Node, timeout)
+		case hangup.Msg.Class != trace.Hangup:
+			s.add(e, ConnectionTimesOut, p.Node, Fact{})
+		case s.servers.Replicated() && s.after(e.N).Servers().Role(e.Peer) == trace.Looking && s.cause(s.cause(hangup)).Kind != trace.Fault:
+			s.add(e, DroppedWithNoLeader, p.Node, Fact{Peer: e.Peer})
+		default:
+			s.add(e, ConnectionBreaks, p.Node, Fact{})
+		}
+		if now := s.state.Procs[p.Node]; now.IsHolder() && now.View == trace.Disconnected {
+			s.add(e, HoldsDisconnected, p.Node, Fact{})
+		}
+	case trace.SessionExpired:
+		s.add(e, s.expiredReplyKind(e, p), p.Node, Fact{})
+	}
+}
+
+// expiredReplyKind classifies a server's reply that a client's session has expired. The reply is the same for any
+// session that cannot be resumed.
+func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
+	then := s.before(e.N)
+	switch state := then.State().Sessions[p.Old.Session].State; {
+	case state == trace.SessionOpen && s.servers.RolesKnown():
+		// A leader refuses a session as soon as it proposes to end it, even if it has no quorum to commit that.
+		return LearnsBeforeCommit
+	case state == trace.SessionEnded:
+		return LearnsOfClosing
+	case persistentClaim(then, p.Node) != nil:
+		return LearnsButKeepsZnode
+	case p.Old.Holds != "" || p.Old.Phase == trace.Releasing:
+		return LearnsOfLostLock
+	case p.Old.Phase == trace.Acquiring:
+		return LearnsWhileAcquiring
+	}
+	return LearnsWithoutLock
+}
+
+// persistentClaim returns process n's claim on a lock if it is a persistent znode, and nil otherwise.
+func persistentClaim(v *view.View, n trace.Node) *view.Claim {
+	if c := v.ClaimOf(n); c != nil && c.Ends == trace.Forever && v.State().Procs[n].Part.Lock != "" {
+		return c
+	}
+	return nil
+}
+
+// sessionOutlook reports what a fault on a client means for its session.
+func (s *scanner) sessionOutlook(e *trace.Event) {
+	p := s.state.Procs[e.Node]
+	switch state := s.state.Sessions[p.Session].State; {
+	case e.Fault == fault.Heal && state == trace.SessionTimeout && p.View != trace.SessionExpired && p.Life != trace.Crashed:
+		s.add(e, SessionAlreadyOver, e.Node, Fact{})
+	case state != trace.SessionOpen || !s.servers.ExpiresSessions(s.state):
+	case e.Fault == fault.Heal && p.Life != trace.Crashed:
+		s.add(e, SessionSurvives, e.Node, Fact{})
+	case stops(e) && s.isSilent(e.Node):
+		s.deadline(e, e.Node)
+		if p.IsHolder() {
+			s.add(e, StillBelieves, e.Node, Fact{})
+		}
+	}
+}
+
+// deadline reports when the session of a silent client will expire, and what happens to its znodes.
+func (s *scanner) deadline(e *trace.Event, n trace.Node) {
+	p := s.state.Procs[n]
+	session := s.state.Sessions[p.Session]
+	f := Fact{Time: session.Deadline, Timeout: timeoutOf(session)}
+	remaining := session.Deadline.Sub(s.state.At)
+	rounded := remaining > f.Timeout // up to a tick of the server
+	kind := s.unknownDeadlineKind(n)
+	switch {
+	case remaining <= 0: // the expiry is reported when it happens
+		return
+	case kind != nil:
+	case p.Life == trace.Crashed && rounded:
+		kind = RoundedCrashDeadline
+	case p.Life == trace.Crashed:
+		kind = CrashDeadline
+	case rounded:
+		kind = RoundedDeadline
+	default:
+		kind = SessionDeadline
+	}
+	ephemerals := 0
+	for key, z := range s.state.Znodes {
+		if key.Server == s.servers.Shown && z.Mode == trace.EphemeralZnode && z.Owner == p.Session {
+			ephemerals++
+		}
+	}
+	if ephemerals > 0 {
+		f.Then = []Fact{{Kind: EphemeralsRemain, Count: ephemerals}}
+	} else if persistentClaim(s.end, n) != nil {
+		f.Then = []Fact{{Kind: PersistentRemains}}
+	}
+	s.add(e, kind, n, f)
+}
+
+// unknownDeadlineKind returns a kind if a message that client n has already sent can still extend its session, and nil
+// otherwise. The message may be in transit, or a follower may not have reported it to the leader yet.
+func (s *scanner) unknownDeadlineKind(n trace.Node) *Kind {
+	if s.servers.Replicated() {
+		return QuorumDeadline
+	}
+	inTransit := slices.ContainsFunc(s.inFlight(), func(e trace.Event) bool {
+		return e.Node == n && s.isServer(e.Peer) && e.Msg.Class != trace.Hangup
+	})
+	if inTransit && !s.servers.CutOff(s.state, n) {
+		return UnknownDeadline
+	}
+	return nil
+}
+
+// inFlight returns the Send events of the messages that are in transit at the end of the step, in no particular order.
+func (s *scanner) inFlight() (sent []trace.Event) {
+	for n := range s.state.InFlight {
+		sent = append(sent, s.cursor.At(n))
+	}
+	return sent
+}
+
+// zooKeeperIdle reports how much time remains for the sessions of silent clients, or else that little happens.
+func (s *scanner) zooKeeperIdle(last *trace.Event) {
+	for i, p := range s.state.Procs {
+		n, session := trace.Node(i), s.state.Sessions[p.Session]
+		if session.State != trace.SessionOpen || !s.isSilent(n) || !s.servers.ExpiresSessions(s.state) {
+			continue
+		}
+		kind, f := s.unknownDeadlineKind(n), Fact{Span: session.Deadline.Sub(s.state.At), Timeout: timeoutOf(session)}
+		switch {
+		case kind != nil:
+		case f.Span <= 0:
+			kind = SessionIsDue
+		case p.Life == trace.Crashed:
+			kind = CrashedRunsOut
+		default:
+			kind = SessionRunsOut
+		}
+		s.add(last, kind, n, f)
+	}
+	if len(s.facts) > 0 {
+		return
+	}
+	kind := OnlyHeartbeats
+	if slices.ContainsFunc(s.events, func(e trace.Event) bool { return changesData(&e) }) {
+		kind = AppliesChange
+	} else if slices.ContainsFunc(s.events, func(e trace.Event) bool { return !e.Msg.Class.Heartbeat() || e.Kind == trace.Lost }) {
+		kind = NoZnodeChanges
+	}
+	s.add(last, kind, trace.NoNode, Fact{})
+}

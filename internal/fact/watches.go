@@ -1,0 +1,243 @@
+package fact
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/trace"
+)
+
+// This file finds changes to the znode tree, and the watches that they fire.
+
+// treeChanges reports the changes that e makes for a client's request, and which clients they notify. It reports
+// whether it added a fact.
+func (s *scanner) treeChanges(e, request *trace.Event) bool {
+	m, client := &request.Msg, request.Peer
+	if m.Class != trace.Close && !isWrite(m) {
+		return false
+	}
+	deleted, notified := s.deletedZnodes(e), s.notifiedBy(e)
+	f := quoting(request)
+	f.Nodes = notified
+	switch {
+	case m.Class == trace.Close && len(deleted) > 0:
+		kind := ClosesSession
+		if e.At.Sub(s.sentAt(request)) >= lateDelay {
+			kind = ClosesSessionLate
+		}
+		s.add(e, kind, client, Fact{Paths: deleted, Then: notifies(Notifies, notified)})
+	case m.Op == trace.Delete && len(deleted) > 0:
+		s.deletion(e, request, notified)
+	case len(notified) == 0:
+		return false
+	case m.Op == trace.Create && len(s.before(e.N).Watchers(m.Path, false)) == 0:
+		s.add(e, AddsChild, client, f)
+	case m.Op == trace.Create:
+		s.reported[request.N] = true
+		s.add(e, CreatesAwaited, client, f)
+	case m.Op == trace.Set:
+		s.reported[request.N] = true
+		s.add(e, withValue(m.Text, WritesData, UpdatesZnode), client, Fact{Path: m.Path, Text: m.Text, Then: notifies(Notifies, notified)})
+	case m.Op == trace.Multi:
+		s.reported[request.N] = true
+		f.Then = notifies(Notifies, notified)
+		s.add(e, CommitsMulti, client, f)
+	default:
+		return false
+	}
+	return true
+}
+
+// notifies returns the consequence that the clients are notified, or nil if there are none.
+func notifies(kind *Kind, clients []trace.Node) []Fact {
+	if len(clients) == 0 {
+		return nil
+	}
+	return []Fact{{Kind: kind, Nodes: clients, Count: len(clients)}}
+}
+
+// deletion reports that e deletes a znode for a client's request.
+func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
+	path := request.Msg.Path
+	then := s.before(request.N)
+	effect := NotifiesWatchers
+	if len(then.Watchers(trace.Parent(path), true)) > 0 {
+		effect = NotifiesOfChildren
+		if len(then.Watchers(path, false)) > 0 { // both NodeDeleted and NodeChildrenChanged are sent
+			effect = Notifies
+		}
+	}
+	f := Fact{Path: path, Then: notifies(effect, notified)}
+	if len(notified) == 0 {
+		f.Then = s.nobodyNotified(e, []string{path})
+	}
+	for z := range changesOf[*trace.ZnodeChange](e) {
+		owner := z.Old.Maker
+		unaware := z.Key.Path == path && owner != trace.NoNode && owner != request.Peer && !slices.Contains(notified, owner)
+		if unaware && (z.Old.Mode == trace.EphemeralZnode || s.before(e.N).State().Procs[owner].IsHolder()) {
+			f.Other = owner
+			s.add(e, DeletesOthersZnode, request.Peer, f)
+			return
+		}
+	}
+	s.add(e, s.deletionKind(request), request.Peer, f)
+}
+
+// deletionKind classifies a delete request. It is a release only if the client was releasing a lock when the request
+// arrived, and the znode was its last in that queue.
+func (s *scanner) deletionKind(request *trace.Event) *Kind {
+	then, path := s.before(request.N), request.Msg.Path
+	if then.State().Procs[request.Peer].Phase != trace.Releasing {
+		return DeletesZnode
+	}
+	for _, c := range then.Claims() {
+		if c.Owner == request.Peer && !c.Former && c.Name != path && trace.Parent(c.Name) == trace.Parent(path) {
+			return DeletesZnode
+		}
+	}
+	return ReleasesZnode
+}
+
+// nobodyNotified returns the consequence of an event that deletes znodes and notifies no client.
+func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
+	if slices.ContainsFunc(deleted, func(path string) bool { return s.fired[path] }) {
+		return nil // a client is notified later, when it restores its watch
+	}
+	then, inFlight := s.before(e.N), s.inFlight()
+	var waiters []trace.Node
+	watched := false
+	for i, p := range then.State().Procs {
+		n := trace.Node(i)
+		if s.state.Sessions[p.Session].State != trace.SessionOpen {
+			continue
+		}
+		watched = watched || slices.ContainsFunc(deleted, func(path string) bool {
+			return slices.Contains(then.Watchers(path, false), n) || slices.Contains(then.Watchers(trace.Parent(path), true), n)
+		})
+		awaited := slices.ContainsFunc(deleted, func(path string) bool { return p.WaitOn == path || p.WaitOn == trace.Parent(path) })
+		notified := slices.ContainsFunc(inFlight, func(sent trace.Event) bool { return sent.Msg.Class == trace.Notice && sent.Peer == n })
+		if awaited && !notified && p.Waits() && s.state.Procs[n].Waits() && s.lastWait[n] < e.N {
+			waiters = append(waiters, n)
+		}
+	}
+	if waiters == nil && !watched {
+		return []Fact{{Kind: NotifiesNobody, Count: len(deleted)}}
+	}
+	return notifies(WaitersUnreachable, waiters)
+}
+
+// inOwnTree reports whether z is a change to the tree of the server at which e occurred, or to the only known tree.
+func (s *scanner) inOwnTree(e *trace.Event, z *trace.ZnodeChange) bool {
+	if s.servers.Replicated() {
+		return z.Key.Server == e.Node
+	}
+	return z.Key.Server == s.servers.Shown
+}
+
+// deletedZnodes returns the sorted paths of the znodes that e deletes.
+func (s *scanner) deletedZnodes(e *trace.Event) (paths []string) {
+	all := trace.Event{Changes: slices.Clip(e.Changes)}
+	// The end of a session deletes znodes one by one. Those that follow a notification are recorded in the event that
+	// sends it.
+	mayEndSession := e.Kind == trace.Expired || e.Msg.Class == trace.Close || committedZxid(e) != 0
+	for n := e.N + 1; mayEndSession && n < s.cursor.N() && s.cursor.At(n).Cause == e.N; n++ {
+		all.Changes = append(all.Changes, s.cursor.At(n).Changes...)
+	}
+	for z := range changesOf[*trace.ZnodeChange](&all) {
+		if s.inOwnTree(e, z) && z.New.Mode == trace.NoZnode {
+			paths = append(paths, z.Key.Path)
+		}
+	}
+	slices.Sort(paths)
+	return slices.Compact(paths)
+}
+
+// notifiedBy returns the sorted clients that get a watch event as a result of e, including those whose watches are about
+// to fire.
+func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
+	clients := slices.Clone(s.notified[e.N])
+	zxid := committedZxid(e)
+	if e.Kind == trace.Expired && e.N > 0 {
+		commit := s.cursor.At(e.N - 1)
+		zxid = committedZxid(&commit)
+	}
+	if zxid != 0 {
+		clients = append(clients, s.byZxid[zxid]...)
+	}
+	replied := isSent(e, trace.Reply)
+	if replied { // the watch events may precede the reply
+		clients = append(clients, s.notified[e.Cause]...)
+	}
+	// A server has yet to fire its watches if e is its last event so far, or if it has not applied the transaction. One
+	// that is down or partitioned may never apply it.
+	pending := slices.DeleteFunc(slices.Clone(s.servers.Nodes), func(server trace.Node) bool {
+		lags := zxid != 0 && !s.isSilent(server) && s.servers.Zxid(server) < zxid
+		return !lags && !replied && e.N+1 < s.cursor.N()
+	})
+	for z := range changesOf[*trace.ZnodeChange](e) {
+		if len(pending) == 0 || z.Old.Mode == z.New.Mode || !s.inOwnTree(e, z) {
+			continue
+		}
+		for w := range s.state.Watches {
+			watched := z.Key.Path
+			if w.Kind == trace.ChildWatch {
+				watched = trace.Parent(watched)
+			}
+			if n := s.state.Client(w.Session); w.Path == watched && n != trace.NoNode && slices.Contains(pending, w.Server) {
+				clients = append(clients, n)
+			}
+		}
+	}
+	return distinct(clients, true)
+}
+
+// wakesReceiver reports whether the watch event e reaches a client that is waiting for it. Recorded clients report no
+// waits, so they always count as waiting.
+func (s *scanner) wakesReceiver(e *trace.Event) bool { return endsWait(e) || s.isRecorded(e.Node) }
+
+var wakeupKinds = map[trace.Op]*Kind{trace.GetChildren: WakesOnChildren, trace.Set: WakesOnData, trace.Create: WakesOnCreation}
+
+// wakeup reports how a client reacts to a watch event. A client that is no longer waiting ignores it.
+func (s *scanner) wakeup(e *trace.Event) {
+	if !s.wakesReceiver(e) {
+		s.add(e, IgnoresNotification, e.Node, Fact{})
+		return
+	}
+	f := Fact{Path: e.Msg.Path, Next: s.next(e.Node, e.N)}
+	if f.Next == Creates {
+		f.Total = s.countWakeups(e)
+	}
+	s.add(e, cmp.Or(wakeupKinds[e.Msg.Op], WakesOnDeletion), e.Node, f)
+}
+
+// countWakeups returns the number of waiting clients that are sent a watch event for the same change as notice. It
+// returns 1 if the change is unknown.
+func (s *scanner) countWakeups(notice *trace.Event) int {
+	change := s.cause(notice).Cause // the event that triggered the watch
+	if notice.Cause < 0 || change < 0 {
+		return 1
+	}
+	if n, known := s.wakeups[change]; known {
+		return n
+	}
+	sent, first := map[int]bool{}, change+1 // by the index of the sending
+	commit := s.cursor.At(change)
+	zxid := committedZxid(&commit)
+	if zxid != 0 { // other servers notify their clients at about the same time
+		first = max(0, change-maxShortStep)
+	}
+	for n := first; n < min(s.cursor.N(), change+maxScanned); n++ {
+		switch e := s.cursor.At(n); {
+		case e.Msg.Class != trace.Notice || e.Cause < 0:
+		case e.Kind != trace.Send:
+			if !s.wakesReceiver(&e) {
+				delete(sent, e.Cause)
+			}
+		case s.state.InFlight[n] && (!s.state.Procs[e.Peer].Waiting || s.isSilent(e.Peer)):
+		case e.Cause == change || zxid != 0 && committedZxid(s.cause(&e)) == zxid:
+			sent[n] = true
+		}
+	}
+	s.wakeups[change] = len(sent)
+	return len(sent)
+}

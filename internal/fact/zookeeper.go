@@ -1,0 +1,146 @@
+package fact
+
+import (
+	"slices"
+
+	"lockstep/trace"
+)
+
+// zooKeeperEvent finds the facts of an event that is specific to ZooKeeper.
+func (s *scanner) zooKeeperEvent(e *trace.Event) {
+	if leader := elected(e); leader != trace.NoNode {
+		s.add(e, WinsElection, leader, Fact{Number: s.epochOf(leader, e.N)})
+	}
+	switch class := e.Msg.Class; {
+	case e.Kind == trace.Expired:
+		s.sessionExpiry(e)
+	case e.Kind == trace.Work:
+		s.work(e)
+	case e.Kind == trace.Wait:
+		s.wait(e, e.Node)
+	case class.Heartbeat():
+	case class == trace.Peer:
+		s.peerMessage(e)
+	case e.Kind == trace.Lost:
+		if class.IsLockTraffic() {
+			s.add(e, MessageLost, e.Node, quoting(e))
+		}
+	case e.Kind == trace.Send:
+		if s.short {
+			s.send(e)
+		}
+	case s.isServer(e.Node):
+		s.request(e)
+	case class == trace.Notice:
+		s.wakeup(e)
+	case class == trace.Reply:
+		s.reply(e)
+	default:
+		s.add(e, Receives, e.Node, quoting(e))
+	}
+}
+
+// work finds the facts of an internal action, such as a commit or the start of a node.
+func (s *scanner) work(e *trace.Event) {
+	switch what := e.Work.What; {
+	case what == trace.Commits:
+		s.commit(e)
+	case what == trace.ZnodeReaped:
+		s.add(e, ReapsZnode, e.Node, Fact{Path: e.Work.Path})
+	case what == trace.Reports || what == trace.ZnodeDeleted:
+	case !s.isServer(e.Node):
+		s.add(e, ClientStarts, e.Node, Fact{})
+	case s.servers.Replicated():
+		s.add(e, EnsembleReady, trace.NoNode, Fact{Total: len(s.servers.Nodes)})
+	default:
+		s.add(e, ServerReady, trace.NoNode, Fact{})
+	}
+}
+
+// send finds the facts of a message that is sent in a short step.
+func (s *scanner) send(e *trace.Event) {
+	f := quoting(e)
+	switch m := &e.Msg; m.Class {
+	case trace.Notice:
+		if !s.inferFromNotice(e) {
+			s.add(e, WatchFires, e.Peer, f)
+		}
+	case trace.Reply:
+		if !s.inferFromReply(e) && s.state.InFlight[e.N] {
+			s.add(e, ReplyInFlight, e.Peer, f)
+		}
+	case trace.Request:
+		kind := Asks
+		switch {
+		case m.Op == trace.Sync:
+			kind = CallsSync
+		case m.Watch:
+			kind = AsksWithWatch
+		case s.state.InFlight[e.N]:
+			kind = RequestInFlight
+		}
+		f.Variant = m.Op.String()
+		s.add(e, kind, e.Node, f)
+	case trace.Hangup:
+		if s.single { // in longer steps, the change of session state is more informative
+			s.add(e, HangsUp, e.Node, f)
+		}
+	default:
+		s.add(e, Sends, e.Node, f)
+	}
+}
+
+// request finds the facts of a message that a server receives from a client.
+func (s *scanner) request(e *trace.Event) {
+	if s.treeChanges(e, e) || !s.short {
+		return
+	}
+	m, f := &e.Msg, quoting(e)
+	f.Peer = e.Node
+	switch replicated := s.servers.Replicated(); {
+	case replicated && m.Op == trace.Sync:
+		s.add(e, Syncs, e.Peer, f)
+	case replicated && (isWrite(m) || m.Class == trace.Close):
+		s.add(e, WriteNeedsQuorum, e.Peer, f)
+	case m.Class != trace.Request:
+		s.add(e, Receives, e.Node, quoting(e))
+	case replicated:
+		s.add(e, ServesLocally, e.Peer, f)
+	case !s.answered[e.N]:
+		s.add(e, ServesRequest, e.Peer, f)
+	}
+}
+
+func isWrite(m *trace.Msg) bool {
+	return slices.Contains([]trace.Op{trace.Create, trace.Delete, trace.Set, trace.SetACL, trace.Multi}, m.Op)
+}
+
+// A real server does not reveal when it executes a request. The only evidence is the reply and the watch events, which
+// can come in either order. The following two methods infer the changes from whichever of these is in an earlier step.
+
+// inferFromReply reports the changes that a request made, based on its reply. It reports whether they are covered.
+func (s *scanner) inferFromReply(e *trace.Event) bool {
+	request := s.cause(e)
+	if !isReceived(request, trace.Request) || !changesData(e) {
+		return false
+	}
+	for n := request.N + 1; n < s.first; n++ {
+		if past := s.cursor.At(n); isSent(&past, trace.Notice) && past.Cause == e.Cause {
+			return true
+		}
+	}
+	return s.treeChanges(e, request)
+}
+
+// inferFromNotice reports a deletion based on a watch event that precedes the reply, and reports whether it did so.
+func (s *scanner) inferFromNotice(e *trace.Event) bool {
+	request := s.cause(e)
+	if !isReceived(request, trace.Request) || request.Msg.Op != trace.Delete || changesData(request) || s.replied[request.N] {
+		return false
+	}
+	if told := s.latest(request.Peer, DeletesZnode, ReleasesZnode); told == nil || told.Cause != request.N {
+		f := Fact{Cause: request.N, Path: request.Msg.Path, Then: notifies(Notifies, s.notified[request.N])}
+		s.add(e, s.deletionKind(request), request.Peer, f)
+	}
+	return true
+}

@@ -1,0 +1,43 @@
+package story
+
+import (
+	"fmt"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// describeAccessReply describes the resource's reply to an access, including any deposits that the access overwrote.
+func (t Teller) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
+	m, key := &e.Msg, "reply.access"
+	lost := t.describeLostDeposits(c.Trace(), view.Overwritten(c.Trace(), replySendIndex(e)))
+	switch {
+	case m.Err != "":
+		key += ".stale"
+	case lost != "":
+		key += ".loses"
+	case m.Op == trace.Get && m.Number != 0:
+		key += ".holds"
+	}
+	return t.Catalogue.Say(key, "sum", fmt.Sprint(m.Number), "lost", lost, "resource", c.Trace().Name(sender(e)))
+}
+
+// replySendIndex returns the index of the event in which the message of e was sent.
+func replySendIndex(e *trace.Event) int {
+	if e.Kind == trace.Send {
+		return e.N
+	}
+	return e.Cause
+}
+
+// describeLostDeposits lists overwritten deposits, as in "c2's deposit of 20". It returns "" if there are none.
+func (t Teller) describeLostDeposits(tr *trace.Trace, shares []view.Share) string {
+	var deposits []string
+	for _, s := range shares {
+		deposits = append(deposits, t.Catalogue.Say("account.share", "who", tr.Name(s.Node), "sum", fmt.Sprint(s.Lost)))
+	}
+	if len(deposits) == 0 {
+		return ""
+	}
+	return List(deposits)
+}

@@ -1,0 +1,200 @@
+package story
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/internal/fact"
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+)
+
+// A wording turns the facts of the step that ends at the cursor into sentences.
+type wording struct {
+	Teller
+	cursor *trace.Cursor
+}
+
+func (w wording) reasons(facts []fact.Fact) Reasons {
+	reasons := make(Reasons, len(facts))
+	for i := range facts {
+		f := &facts[i]
+		reasons[i] = sentence{text: w.sentence(f), importance: f.Kind.Importance}
+		if f.Kind.Importance == fact.Essential {
+			brief := f.Brief()
+			reasons[i].brief = w.sentence(&brief)
+		}
+	}
+	return reasons
+}
+
+// sentence words a fact and its consequences.
+func (w wording) sentence(f *fact.Fact) string {
+	switch f.Kind {
+	case fact.Narration:
+		return Narration(f.Text)
+	case fact.Situation:
+		return situation(w.cursor)
+	}
+	key := w.key(f)
+	_, placeholders := i18n.Expand[string](w.Catalogue[key])
+	var args []string
+	for _, name := range placeholders {
+		args = append(args, name, w.value(f, name))
+	}
+	text := strings.TrimSpace(w.Catalogue.Say(key, args...))
+	if f.InTurn {
+		text = w.Catalogue.Say("turn", "sentence", text)
+	}
+	for i := range f.Then {
+		text = i18n.JoinSentences(text, w.sentence(&f.Then[i]))
+	}
+	return text
+}
+
+// key returns the key of the most specific message for a fact.
+func (w wording) key(f *fact.Fact) (key string) {
+	kind := f.Kind
+	for ; ; kind = kind.Parent {
+		key = "why." + strings.Replace(kind.Name, "*", f.Variant, 1)
+		if kind.Parent == nil || w.Catalogue.has(key) && (kind.Shared || len(f.Who) < 2) {
+			break
+		}
+	}
+	if variant := key + "." + f.Next.String(); w.Catalogue.has(variant) {
+		key = variant
+	}
+	if variant := key + ".effect"; f.Announced && w.Catalogue.has(variant) {
+		key = variant
+	}
+	if kind.Shared {
+		return w.Catalogue.plural(key, len(f.Who))
+	}
+	return w.Catalogue.plural(key, f.Count)
+}
+
+// value returns the text for a placeholder. Names in one case are synonyms, which make a message easier to read.
+func (w wording) value(f *fact.Fact, placeholder string) string {
+	switch placeholder {
+	case "who":
+		return List(nodeNames(w.cursor, f.Who))
+	case "other", "owner", "leader", "master":
+		if f.Other == trace.NoNode {
+			return w.fragment("somebody", 0)
+		}
+		return w.cursor.Trace().Name(f.Other)
+	case "peer", "server":
+		return w.cursor.Trace().Name(f.Peer)
+	case "names":
+		return List(nodeNames(w.cursor, f.Nodes))
+
+	case "path", "key":
+		return f.Path
+	case "base":
+		return ShortName(f.Path)
+	case "mine":
+		return ShortName(f.Own)
+	case "member":
+		return f.Own
+	case "number":
+		return shortSequenceNumber(f.Own)
+	case "znodes":
+		return List(distinctNames(f.Paths))
+	case "created":
+		var items []string
+		for i, path := range f.Paths {
+			items = append(items, w.fragment("created.item", 0, "base", ShortName(path), "mode", w.createMode(&trace.Msg{Mode: f.Modes[i]})))
+		}
+		return List(items)
+	case "locks":
+		return List(f.Paths)
+	case "children":
+		return w.children(f)
+	case "lock":
+		e := w.cursor.At(f.Event)
+		return w.lockName(w.cursor, &e)
+	case "some_lock":
+		if len(w.cursor.Trace().Places) > 1 {
+			return w.Catalogue.Say("lock.any")
+		}
+		return w.Catalogue.Say("lock")
+
+	case "count":
+		return fmt.Sprint(f.Count)
+	case "n":
+		return fmt.Sprint(f.Total)
+	case "quorum":
+		return fmt.Sprint(fact.Quorum(f.Total))
+	case "others":
+		if others := f.Total - len(f.Who); others > 0 {
+			return w.fragment("woken.others", others)
+		}
+		return ""
+	case "epoch":
+		return fmt.Sprint(f.Number)
+	case "token":
+		return Token(f.Number)
+	case "zxid":
+		return Zxid(f.Msg.Zxid)
+
+	case "timeout", "ttl":
+		return w.Seconds(f.Timeout.Truncate(time.Millisecond))
+	case "elapsed":
+		return w.Seconds(f.Span.Truncate(time.Millisecond))
+	case "left":
+		return Span(f.Span)
+	case "at":
+		return w.Seconds(f.Time.Sub(0).Truncate(time.Millisecond))
+
+	case "what":
+		e := w.cursor.At(f.Cause)
+		return w.Message(w.cursor, &e)
+	case "command", "operations":
+		return f.Msg.Text
+	case "op":
+		return Operation(f.Msg.Op.String())
+	case "err":
+		return f.Msg.Err
+	case "mode":
+		return w.createMode(&f.Msg)
+	case "reply":
+		return strings.ReplaceAll(replyText(f.Reply), "(integer) ", "")
+	case "text":
+		return f.Text
+	case "why":
+		return i18n.Text(f.Text)
+	case "wait":
+		return w.describeWait(w.cursor, f.Who[0])
+
+	case "read":
+		return fmt.Sprint(f.Deposit.Read)
+	case "added":
+		return fmt.Sprint(f.Deposit.Balance - f.Deposit.Read)
+	case "sum":
+		return fmt.Sprint(f.Deposit.Balance)
+	case "due":
+		return fmt.Sprint(f.Deposit.Due)
+	case "lost":
+		return w.describeLostDeposits(w.cursor.Trace(), f.Deposit.Overwritten)
+	}
+	return "{" + placeholder + "}"
+}
+
+// fragment formats a message that is the value of a placeholder, in the form that suits the count {n}.
+func (w wording) fragment(name string, n int, args ...string) string {
+	return w.Catalogue.Say(w.Catalogue.plural("why."+name, n), append(args, "n", fmt.Sprint(n))...)
+}
+
+// children lists the names in a getChildren reply, or counts them if the trace has truncated the list.
+func (w wording) children(f *fact.Fact) string {
+	if len(f.Paths) < f.Total || f.Total == 0 {
+		return w.fragment("listed.count", f.Total)
+	}
+	names := slices.Clone(f.Paths)
+	for i, name := range names {
+		names[i] = ShortName(name)
+	}
+	return List(names)
+}
