@@ -200,7 +200,7 @@ func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Propert
 func (out *Outcome) Verdict(p *scenarios.Plan) string {
 	lines := []string{out.Result.Verdict(p)}
 	if key := string(out.Property); key != "" {
-		lines = append(lines, gradeText.T("violated", "property", gradeText.T("name."+key), "rule", gradeText.T("rule."+key)))
+		lines = append(lines, i18n.JoinSentences(gradeText.T("violated", "property", gradeText.T("name."+key)), gradeText.T("rule."+key)))
 	}
 	return strings.Join(append(lines, out.Notes...), "\n")
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -117,6 +118,11 @@ func TestAnswers(t *testing.T) {
 				// A run that halts at a runtime error cannot be saved, so it has no link.
 				if _, err := out.Mistake.Run.Link(0); err != nil && out.Mistake.What != RuntimeError || out.Property == "" {
 					t.Errorf("want a property and a link to the counterexample; got %q, %v", out.Property, err)
+				}
+				cause, _, _ := strings.Cut(out.Mistake.Explanation(), "\n")
+				namesClient := slices.ContainsFunc(out.Plan.Processes, func(name string) bool { return strings.Contains(cause, name) })
+				if !namesClient && out.Mistake.What != RuntimeError {
+					t.Errorf("the feedback %q does not say what happened to which client", cause)
 				}
 			}
 		})

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/fact"
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -173,6 +175,10 @@ func (f *Finding) cause() string {
 		return f.Run.Stopped.Error()
 	case f.What == UnexpectedError && f.failure.At.Line > 0:
 		return msg.T("because.error", "at", position(f.Run.Plan.Recipe, f.failure.At), "function", f.failure.Function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
+	case f.symptom == fencedOut:
+		return recount.Of(f.Run.Trace).Last(fact.AccessRejected)
+	case f.What == UnexpectedError && f.failure.Err != nil:
+		return msg.T("because.error.unplaced", "function", f.function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
 	case f.symptom == unshared, f.symptom == unsharedLivelock:
 		return gradeText.T("unshared", "who", f.client)
 	case f.symptom == stillTaken:
@@ -181,8 +187,14 @@ func (f *Finding) cause() string {
 		return msg.T("because.overtaken", "who", f.client)
 	case f.What == TooManyHolders && f.resources != nil:
 		return msg.T("because.resources", "who", f.client, "resources", story.List(f.resources))
-	case f.What == TooManyHolders:
-		return f.interference
+	case f.What == TooManyHolders, f.What == NeedsFencing:
+		return cmp.Or(f.interference, recount.Of(f.Run.Trace).Last(fact.Violation, fact.TooManyHolders))
+	case f.What == LostUpdate:
+		return recount.Of(f.Run.Trace).Last(fact.UpdateLost)
+	case f.What == TooManyRequests:
+		return msg.T("because.requests", "who", f.client)
+	case f.What == InvariantViolated:
+		return f.describeInvariant()
 	case f.symptom == notReleased:
 		return msg.T("because.not-released", "who", f.client)
 	case f.symptom == lockedOut:
@@ -191,6 +203,22 @@ func (f *Finding) cause() string {
 		return f.describeBlocker()
 	}
 	return ""
+}
+
+// describeInvariant names the last acquisition or write before an invariant is found to be false.
+func (f *Finding) describeInvariant() string {
+	t := f.Run.Trace
+	c := t.Cursor()
+	for n := t.Len() - 1; n >= 0; n-- {
+		e := c.At(n)
+		if fact.IsAcquisition(&e) {
+			return msg.T("because.invariant.acquired", "invariant", f.Says, "who", t.Name(e.Node), "time", e.At)
+		}
+		if request := fact.Origin(c, e); fact.ChangesData(&e) && request.Kind == trace.Recv {
+			return msg.T("because.invariant.request", "invariant", f.Says, "who", t.Name(request.Peer), "what", story.Of(t).Message(c, &request), "time", e.At)
+		}
+	}
+	return msg.T("because.invariant", "invariant", f.Says, "time", t.Head().At)
 }
 
 // describeBlocker returns a sentence that explains why a client is stuck at the end of the run.

@@ -121,7 +121,7 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 			status = &exitError{code: exitCheckFailed}
 		}
 		if c.format == "text" {
-			g.print(cmd.OutOrStdout())
+			g.print(cmd.OutOrStdout(), c.openCommand(&g))
 		}
 		if err := c.showCounterexample(cmd, g.finding); err != nil {
 			return err
@@ -153,16 +153,17 @@ func gradeFile(ctx context.Context, exercise *scenarios.Plan, file string, limit
 	case out.Holds():
 		return grade{File: file, Grade: "right", Notes: out.Notes, status: check.Pass}
 	}
-	_, details, _ := strings.Cut(out.Verdict(out.Plan), "\n")
 	if out.Mistake == nil {
+		_, details, _ := strings.Cut(out.Verdict(out.Plan), "\n")
 		return grade{File: file, Grade: "inconclusive", Reason: strings.ReplaceAll(details, "\n", " "), status: check.Inconclusive}
 	}
 	cause, _, _ := strings.Cut(out.Mistake.Explanation(), "\n")
-	if cause == "" {
-		cause = i18n.Sentence(out.Summary())
+	if what := out.Mistake.What; what == check.RuntimeError || what == check.UnexpectedError { // these end with the error's text
+		cause = i18n.Sentence(cause)
 	}
+	violated := gradeText.T("violated", "property", gradeText.T("name."+string(out.Property)))
 	link, _ := out.Mistake.Run.Link(0) // a run that is too long for a link is still wrong
-	return grade{File: file, Grade: "wrong", Property: string(out.Property), Reason: i18n.JoinSentences(details, cause),
+	return grade{File: file, Grade: "wrong", Property: string(out.Property), Reason: i18n.JoinSentences(violated, cause),
 		Counterexample: link, status: check.Fail, finding: out.Mistake}
 }
 
@@ -196,11 +197,26 @@ func loadAnswer(exercise *scenarios.Plan, file string) (*scenarios.Plan, error) 
 	return p, nil
 }
 
-// print prints the grade on one line.
-func (g *grade) print(w io.Writer) {
+// openCommand returns the command that opens the counterexample of a wrong answer, or "" if that is not needed.
+func (c *checkCommand) openCommand(g *grade) string {
+	if g.finding == nil || c.tui {
+		return ""
+	}
+	words := []string{"lockstep check --tui --exercise", shellQuote(c.exercise), shellQuote(g.File)}
+	for _, pair := range c.set {
+		words = append(words, "--set", shellQuote(pair))
+	}
+	return strings.Join(words, " ")
+}
+
+// print prints the grade on one line. The command, if any, opens its counterexample.
+func (g *grade) print(w io.Writer, command string) {
 	line := g.File
 	if reason, _, _ := strings.Cut(g.Reason+strings.Join(g.Notes, " "), "\n"); reason != "" {
 		line += ": " + strings.TrimPrefix(reason, g.File+": ")
+	}
+	if command != "" {
+		line = i18n.JoinSentences(line, gradeText.T("open", "command", command))
 	}
 	line = strings.Map(func(r rune) rune { return max(r, ' ') }, line) // a file's name or message may have control characters
 	fmt.Fprintln(w, paintStatus(g.status, cells.Pad(gradeText.T(g.Grade), 13))+line)

@@ -101,8 +101,8 @@ func hasChange[C trace.Change](e *trace.Event, match func(C) bool) bool {
 
 func has[C trace.Change](e *trace.Event) bool { return hasChange(e, func(C) bool { return true }) }
 
-// changesData reports whether e changes a znode, a key or a row.
-func changesData(e *trace.Event) bool { return has[*trace.ZnodeChange](e) || has[*trace.KeyChange](e) }
+// ChangesData reports whether e changes a znode, a key or a row.
+func ChangesData(e *trace.Event) bool { return has[*trace.ZnodeChange](e) || has[*trace.KeyChange](e) }
 
 // IsAcquisition reports whether a process acquires a lock in e.
 func IsAcquisition(e *trace.Event) bool { return hasChange(e, (*trace.ProcChange).Acquires) }

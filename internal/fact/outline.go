@@ -83,10 +83,10 @@ func (s *scanner) outsideEvents(from int, repeaters []trace.Node) (events []trac
 		e := s.cursor.At(n)
 		if changesConnection(&e) || givesUp(&e) || e.Kind == trace.Lost && !e.Msg.Again {
 			events = append(events, e)
-		} else if changesData(&e) || len(writes) > 0 {
+		} else if ChangesData(&e) || len(writes) > 0 {
 			request := Origin(s.cursor, e)
 			isNewRequest := request.N >= from && request.Kind == trace.Recv && request.Msg.Class != trace.Peer && !request.Msg.Again
-			if isNewRequest && changesData(&e) && (isOutsider(request.Peer) || deletesOthersKey(&e, request.Peer)) {
+			if isNewRequest && ChangesData(&e) && (isOutsider(request.Peer) || deletesOthersKey(&e, request.Peer)) {
 				writes[request.N] = true
 			}
 			if writes[request.N] {

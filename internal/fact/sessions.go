@@ -168,7 +168,7 @@ func (s *scanner) zooKeeperIdle(last *trace.Event) {
 		return
 	}
 	kind := OnlyHeartbeats
-	if slices.ContainsFunc(s.events, func(e trace.Event) bool { return changesData(&e) }) {
+	if slices.ContainsFunc(s.events, func(e trace.Event) bool { return ChangesData(&e) }) {
 		kind = AppliesChange
 	} else if slices.ContainsFunc(s.events, func(e trace.Event) bool { return !e.Msg.Class.Heartbeat() || e.Kind == trace.Lost }) {
 		kind = NoZnodeChanges

@@ -90,7 +90,7 @@ func (s *scanner) detailedEvents() []trace.Event {
 	for n := s.first; n < s.cursor.N(); n++ {
 		e := s.cursor.At(n)
 		routine := e.Msg.Class.Heartbeat() && e.Kind != trace.Lost || e.Msg.Again && len(events) >= maxLookback
-		if s.single || !routine || changesData(&e) || has[*trace.DutyChange](&e) {
+		if s.single || !routine || ChangesData(&e) || has[*trace.DutyChange](&e) {
 			events = append(events, e)
 		}
 	}

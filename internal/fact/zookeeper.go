@@ -121,7 +121,7 @@ func isWrite(m *trace.Msg) bool {
 // inferFromReply reports the changes that a request made, based on its reply. It reports whether they are covered.
 func (s *scanner) inferFromReply(e *trace.Event) bool {
 	request := s.cause(e)
-	if !isReceived(request, trace.Request) || !changesData(e) {
+	if !isReceived(request, trace.Request) || !ChangesData(e) {
 		return false
 	}
 	for n := request.N + 1; n < s.first; n++ {
@@ -135,7 +135,7 @@ func (s *scanner) inferFromReply(e *trace.Event) bool {
 // inferFromNotice reports a deletion based on a watch event that precedes the reply, and reports whether it did so.
 func (s *scanner) inferFromNotice(e *trace.Event) bool {
 	request := s.cause(e)
-	if !isReceived(request, trace.Request) || request.Msg.Op != trace.Delete || changesData(request) || s.replied[request.N] {
+	if !isReceived(request, trace.Request) || request.Msg.Op != trace.Delete || ChangesData(request) || s.replied[request.N] {
 		return false
 	}
 	if told := s.latest(request.Peer, DeletesZnode, ReleasesZnode); told == nil || told.Cause != request.N {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/internal/status"
 	"lockstep/scenarios"
@@ -41,9 +42,9 @@ func (e *End) faultPart(text string) pane.Part {
 	return pane.Part{Role: look.Bad, Text: e.Look.Signs.Fault + " " + text}
 }
 
-// Summary returns the lesson's conclusion, its key figures and any failed expectations. If the conclusion does not
-// apply to the run, it returns the outcome and the counts instead. If short is true, failed expectations are counted
-// instead of listed.
+// Summary returns the lesson's conclusion, its key figures and any failed expectations. If the run has no
+// conclusion that applies, it returns the outcome, the key facts and the counts instead. If short is true, failed
+// expectations are counted instead of listed.
 func (e *End) Summary(short bool) (all []pane.Part) {
 	lesson := e.Card()
 	if failure := AcquireFailure(e.Result); failure != "" && !e.modified() {
@@ -64,10 +65,12 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	if e.Tried != nil {
 		runs = append(runs, e.Tried)
 	}
+	var observations []string
 	if lesson.Term != "" {
-		for _, text := range lesson.Observations(runs...) {
-			all = append(all, pane.Part{Role: look.Fresh, Text: i18n.Text(text)})
-		}
+		observations = lesson.Observations(runs...)
+	}
+	for _, text := range observations {
+		all = append(all, pane.Part{Role: look.Fresh, Text: i18n.Text(text)})
 	}
 	if lesson.Hint != "" {
 		add(e.format("end.hint", "text", i18n.Text(lesson.Hint)))
@@ -77,11 +80,18 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	}
 	if e.modified() {
 		all = append(all, e.Outcome("end.changed"))
+		add(recount.Of(e.Trace).String())
 		add(i18n.Text(e.Plan.Card.Outcome(e.Result)))
 		return append(all, e.counts())
 	}
-	if lesson.Term != e.Plan.Card.Term && e.Result.AcquireError == "" {
-		all = append(all, e.Outcome("end.other"), e.counts())
+	if len(observations) == 0 && !e.Captured() && e.Result.AcquireError == "" {
+		if lesson.Term != e.Plan.Card.Term {
+			all = append(all, e.Outcome("end.other"))
+		} else {
+			all = append(all, e.outcomePart(""))
+		}
+		add(recount.Of(e.Trace).String())
+		all = append(all, e.counts())
 	}
 	return append(all, e.FailedExpectations(short)...)
 }

@@ -85,9 +85,11 @@ func (e *End) overlapIsHarmless() bool {
 
 // Outcome returns the message with the given key, followed by a description of how the run ended. It has no pass or
 // fail symbol, because one run is not a verdict on the lock.
-func (e *End) Outcome(key string) pane.Part {
+func (e *End) Outcome(key string) pane.Part { return e.outcomePart(e.format(key)) }
+
+func (e *End) outcomePart(introduction string) pane.Part {
 	text, failed := e.outcome()
-	part := pane.Part{Text: i18n.JoinSentences(e.format(key), text)}
+	part := pane.Part{Text: i18n.JoinSentences(introduction, text)}
 	if failed {
 		part.Role = look.Bad
 	}

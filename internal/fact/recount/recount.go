@@ -1,0 +1,115 @@
+// Package recount words the key facts of a finished run in the past tense, for its summary and for the checker's
+// feedback.
+package recount
+
+import (
+	"slices"
+
+	"lockstep/internal/fact"
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+var text = i18n.Area("summary")
+
+// A Run holds the outline of a whole run.
+type Run struct {
+	cursor *trace.Cursor
+	facts  []fact.Fact
+}
+
+// Of returns the outline of the run in t.
+func Of(t *trace.Trace) Run {
+	c := t.Cursor()
+	return Run{c, fact.Outline(c, 0, t.Len())}
+}
+
+// String lists the faults, and then the first violation, lost update, rejected access and failure, in event order.
+func (r Run) String() string {
+	sentences := []string{r.faults()}
+	told := map[*fact.Kind]bool{}
+	for i, f := range r.facts {
+		if kind := f.Kind.General(); !told[kind] {
+			told[kind] = true
+			sentences = append(sentences, r.sentence(i))
+		}
+	}
+	return i18n.JoinSentences(sentences...)
+}
+
+// Last returns the sentence for the last fact that has one of the general kinds, or "" if there is none.
+func (r Run) Last(kinds ...*fact.Kind) string {
+	for i, f := range slices.Backward(r.facts) {
+		if slices.Contains(kinds, f.Kind.General()) {
+			return r.sentence(i)
+		}
+	}
+	return ""
+}
+
+func (r Run) faults() string {
+	var items []string
+	for _, f := range r.facts {
+		if f.Kind == fact.Faulted {
+			e := r.cursor.At(f.Event)
+			items = append(items, text.T("past.fault", "fault", story.FaultName(r.cursor.Trace().FaultOf(&e)), "at", f.At))
+		}
+	}
+	if items == nil {
+		return ""
+	}
+	return text.T("past.faults", "faults", i18n.List(items))
+}
+
+// sentence words the fact with index i. It returns "" for a kind that only leads up to the outcome of a run.
+func (r Run) sentence(i int) string {
+	f := &r.facts[i]
+	switch f.Kind.General() {
+	case fact.Violation:
+		return r.violation(i)
+	case fact.TooManyHolders:
+		return text.T("past.permits", "at", f.At, "names", r.names(f.Nodes), "n", f.Total)
+	case fact.UpdateLost:
+		var victims []trace.Node
+		for _, share := range f.Deposit.Overwritten {
+			victims = append(victims, share.Node)
+		}
+		return text.N("past.overwritten", len(victims), "at", f.At, "who", r.names(f.Who), "names", r.names(victims))
+	case fact.AccessRejected:
+		return text.T("past.rejected", "at", f.At, "who", r.names(f.Who), "token", story.Token(f.Number))
+	case fact.Failed:
+		return text.T("past.failed", "at", f.At, "who", r.names(f.Who), "why", i18n.Text(f.Text))
+	}
+	return ""
+}
+
+var expiryKeys = map[*fact.Kind]string{fact.SessionEnded: "past.violation.session", fact.LeaseEnded: "past.violation.lease"}
+
+// violation says who acquired the lock before whom had released it, and mentions an expiry since the earlier acquisition.
+func (r Run) violation(i int) string {
+	f := &r.facts[i]
+	acquirer := r.cursor.At(f.Event).Node
+	others := slices.DeleteFunc(slices.Clone(f.Nodes), func(n trace.Node) bool { return n == acquirer })
+	args := []any{"at", f.At, "who", r.cursor.Trace().Name(acquirer), "names", r.names(others)}
+	for _, earlier := range slices.Backward(r.facts[:i]) {
+		if !slices.Equal(earlier.Who, others) {
+			continue
+		}
+		if key, ok := expiryKeys[earlier.Kind]; ok {
+			return text.T(key, append(args, "expired", earlier.At)...)
+		}
+		if earlier.Kind == fact.Acquired {
+			break
+		}
+	}
+	return text.T("past.violation", args...)
+}
+
+func (r Run) names(nodes []trace.Node) string {
+	names := make([]string, len(nodes))
+	for i, n := range nodes {
+		names[i] = r.cursor.Trace().Name(n)
+	}
+	return i18n.List(names)
+}

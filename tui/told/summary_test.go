@@ -1,0 +1,59 @@
+package told_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+	"lockstep/tui/told"
+)
+
+func TestSummaryWithoutConclusion(t *testing.T) {
+	const overlap = `
+lock: queue
+processes: [ann, bob]
+job: [acquire, read, {hold: 20s}, write, release]
+script: [{start: ann}, {until: ann holds}, {start: bob}, {wait: 1s}, {pause: ann}, {wait: 30s}, {resume: ann}, {until: ended}]
+`
+	for name, c := range map[string]struct {
+		scenario string
+		want     []string
+	}{
+		"two holders": {overlap, []string{"2 clients thought they held the lock", "Faults: pause ann at 1.006 s and resume ann at 31.006 s.",
+			"At 8.003 s, bob acquired the lock while ann, whose session had expired at 8.000 s, still thought it held it."}},
+		"only a definition": {overlap + "card: {term: Lock, means: Clients take turns.}", []string{"Definition: Clients take turns.", "bob acquired the lock while ann"}},
+		"lost update": {`
+lock: redis
+world: {lease: 3s}
+processes:
+  slow: [acquire, read, {hold: 5s}, write]
+  fast: [{wait: 1s}, acquire, read, write]
+script: [{start: all}, {until: ended}]
+`, []string{"whose lease had expired", "slow's write overwrote fast's deposit."}},
+		"nothing wrong": {"lock: herd\nprocesses: 2\njob: [acquire, release]\nscript: [{start: all}, {until: ended}]",
+			[]string{"The lock never had too many holders", "Acquisitions: 2."}},
+	} {
+		s, err := scenarios.Parse("mine.yaml", []byte("title: t\nchapter: c\ngoal: g\n"+c.scenario))
+		if err != nil {
+			t.Fatal(err)
+		}
+		plan, err := s.Bind(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		rec, err := scenarios.Record(t.Context(), plan, 0, nil, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		end, got := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}, ""
+		for _, part := range end.Summary(false) {
+			got += part.Text + "\n"
+		}
+		for _, want := range c.want {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s: missing %q in:\n%s", name, want, got)
+			}
+		}
+	}
+}
