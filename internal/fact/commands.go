@@ -10,8 +10,8 @@ import (
 // A command is one Redis command or SQL statement that a process issues in a step. It may be sent to several servers in
 // turn.
 type command struct {
-	trace.Msg      // the request
-	request        int
+	trace.Msg          // the request
+	request        int // the event that sent it, or sent it to the first server in this step
 	client         trace.Node
 	decisive       *trace.Event // the latest event of the step that decides the outcome
 	startedEarlier bool         // some servers replied before the step began
@@ -60,9 +60,8 @@ func (k *keyScanner) requestOf(e *trace.Event) *trace.Event {
 	return &request
 }
 
-// recordCommand adds a message to the command that it belongs to, or records it as a repetition. It ignores messages on
-// a connection that the client has abandoned. Blocking pops, replies from sentinels and most messages in single-event
-// steps are facts of their own.
+// recordCommand adds a message to the command that it belongs to, or records it as a repetition. Blocking pops, replies
+// from sentinels, abandoned requests and most messages in single-event steps are facts of their own.
 func (k *keyScanner) recordCommand(e *trace.Event) {
 	client, server := k.endpoints(e)
 	if e.Msg.Aim == trace.Block {
@@ -72,6 +71,7 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 	request := k.requestOf(e)
 	afterSend := e.Node == server || e.Kind == trace.Recv || e.Kind == trace.Lost && e.Msg.Class == trace.Reply
 	if !k.single && afterSend && k.hangups[[2]trace.Node{client, server}] > max(0, request.Cause) {
+		k.abandoned(e, client)
 		return
 	}
 	finished := e.Kind == trace.Lost || e.Kind == trace.Recv && e.Node == client
@@ -102,6 +102,20 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 	}
 }
 
+// abandoned reports e if it is the arrival of a request that changes a key, although the client has closed its connection.
+func (k *keyScanner) abandoned(e *trace.Event, client trace.Node) {
+	if !isReceived(e, trace.Request) || !ChangesData(e) {
+		return
+	}
+	kind, f := AbandonedTakesEffect, quoting(e)
+	f.Peer = e.Node
+	frees := hasChange(e, func(c *trace.KeyChange) bool { return ownerOf(c.Old) == client && ownerOf(c.New) != client })
+	if frees && len(k.masters) == 1 && k.before(e.N).State().Procs[client].Phase == trace.Releasing {
+		kind = ReleasesBelatedly
+	}
+	k.add(e, kind, client, f)
+}
+
 // recordRepeat records a repeated lease renewal or a failed retry. The event e is the arrival of the reply, or the loss
 // of a message.
 func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.Node) {
@@ -124,12 +138,16 @@ func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.
 
 // commandFor returns the command that a request belongs to, creating it if necessary.
 func (k *keyScanner) commandFor(client trace.Node, request *trace.Event) *command {
-	for _, cmd := range k.commands {
-		if cmd.client == client && cmd.Text == request.Msg.Text {
+	sent := request.Cause
+	if request.Kind == trace.Send {
+		sent = request.N
+	}
+	for _, cmd := range slices.Backward(k.commands) {
+		if cmd.client == client && cmd.Text == request.Msg.Text && (len(k.masters) > 1 || cmd.request == sent) {
 			return cmd
 		}
 	}
-	cmd := &command{Msg: request.Msg, request: request.N, client: client, start: k.sentAt(request)}
+	cmd := &command{Msg: request.Msg, request: max(0, sent), client: client, start: k.sentAt(request)}
 	k.commands = append(k.commands, cmd)
 	if len(k.masters) > 1 {
 		k.addEarlierResults(cmd)

@@ -90,7 +90,7 @@ func peerMessageKind(e *trace.Event) *Kind {
 func (s *scanner) election(e *trace.Event) {
 	then := s.after(e.N).State()
 	f := s.ensemble(then)
-	f.Nodes, s.voters = distinct(s.voters, true), nil
+	f.Nodes, s.voters = distinct(s.voters), nil
 	switch {
 	case f.Count < Quorum(f.Total):
 		s.add(e, TooFewToElect, trace.NoNode, f)

@@ -118,7 +118,7 @@ func (s *scanner) linkedPeers(e *trace.Event) []trace.Node {
 	if len(peers) > 0 && !s.isServer(e.Node) { // the changes to some of its links can be recorded in later events
 		peers = append(peers, s.servers.Nodes...)
 	}
-	return slices.DeleteFunc(distinct(peers, true), func(n trace.Node) bool { return n == e.Node })
+	return slices.DeleteFunc(distinct(peers), func(n trace.Node) bool { return n == e.Node })
 }
 
 // wasAnnounced reports whether the fault e was preceded by narration in the same step and at the same time.

@@ -125,6 +125,7 @@ func (k *keyScanner) singleMessage(e *trace.Event, client, server trace.Node) {
 	kind := ServesCommand
 	for c := range changesOf[*trace.KeyChange](e) {
 		switch {
+		case c.Old.Kind == trace.HeldLock || c.New.Kind == trace.HeldLock:
 		case c.New.Kind == trace.NoKey:
 			kind = ServerDeletesKey
 		case c.Old.Text == c.New.Text:

@@ -23,7 +23,7 @@ func (k *keyScanner) work(e *trace.Event) {
 	f := Fact{Other: w.About}
 	switch w.What {
 	case trace.Starts:
-		if k.isServer(e.Node) {
+		if k.isServer(e.Node) && len(k.state.Duties) == len(k.servers.Nodes) {
 			k.topology(e)
 		} else if k.single {
 			k.add(e, LeaseClientStarts, e.Node, Fact{})
@@ -62,12 +62,12 @@ func (k *keyScanner) topology(e *trace.Event) {
 // failover reports which locks are lost and which are kept when newMaster replaces oldMaster in e.
 func (k *keyScanner) failover(e *trace.Event, newMaster, oldMaster trace.Node) {
 	then := k.before(e.N).State()
-	for _, name := range unreplicatedKeys(then, oldMaster, newMaster) {
-		f := Fact{Other: then.Keys[trace.KeyKey{Server: oldMaster, Name: name}].Owner, Path: name, Peer: oldMaster}
+	for _, f := range k.unreplicated(then, oldMaster, newMaster) {
+		f.Peer = oldMaster
 		if users := k.clientsOf(then, oldMaster, e.N); users != nil {
 			f.Nodes, f.Count = users, len(users)
 			k.add(e, FailoverSplits, newMaster, f)
-		} else if _, hasOther := then.Keys[trace.KeyKey{Server: newMaster, Name: name}]; !hasOther {
+		} else if valueOn(then, newMaster, f.Path) == "" {
 			k.add(e, FailoverLosesKey, newMaster, f)
 		}
 	}
@@ -111,11 +111,31 @@ func ownedKeys(state *trace.State, server trace.Node) (names []string) {
 	return names
 }
 
-// unreplicatedKeys returns those of the owned keys on master that are missing or have a different value on replica.
-func unreplicatedKeys(state *trace.State, master, replica trace.Node) []string {
-	return slices.DeleteFunc(ownedKeys(state, master), func(name string) bool {
-		return state.Keys[trace.KeyKey{Server: master, Name: name}].Text == state.Keys[trace.KeyKey{Server: replica, Name: name}].Text
-	})
+func valueOn(state *trace.State, server trace.Node, name string) string {
+	return state.Keys[trace.KeyKey{Server: server, Name: name}].Text
+}
+
+// unreplicated returns the name and owner of each key on master, or member of one, that replica lacks.
+func (k *keyScanner) unreplicated(state *trace.State, master, replica trace.Node) (missing []Fact) {
+	for _, name := range ownedKeys(state, master) {
+		original, copied := state.Keys[trace.KeyKey{Server: master, Name: name}], state.Keys[trace.KeyKey{Server: replica, Name: name}]
+		for _, owner := range k.trace.Owners(original) {
+			if !slices.Contains(k.trace.Owners(copied), owner) || original.Kind == trace.StringKey && original.Text != copied.Text {
+				missing = append(missing, Fact{Path: name, Other: owner})
+			}
+		}
+	}
+	return missing
+}
+
+// sameData reports whether two servers have the same keys and values.
+func sameData(state *trace.State, a, b trace.Node) bool {
+	for at := range state.Keys {
+		if valueOn(state, a, at.Name) != valueOn(state, b, at.Name) {
+			return false
+		}
+	}
+	return true
 }
 
 // serverFaultKind classifies a fault on a server by its role, and counts the running masters in f. It returns nil if
@@ -169,14 +189,13 @@ func (k *keyScanner) replicas(e *trace.Event) {
 		state = k.before(e.N).State()
 	}
 	for _, r := range k.serversWithRole(trace.Replica) {
-		missing := unreplicatedKeys(state, e.Node, r)
 		switch {
 		case state.Duties[r].Of != e.Node:
-		case len(missing) == 0:
+		case sameData(state, e.Node, r):
 			k.add(e, ReplicaUpToDate, r, Fact{Other: e.Node})
 		case e.Fault == fault.Crash:
-			for _, name := range missing {
-				k.add(e, KeyNotReplicated, r, Fact{Other: state.Keys[trace.KeyKey{Server: e.Node, Name: name}].Owner})
+			for _, f := range k.unreplicated(state, e.Node, r) {
+				k.add(e, KeyNotReplicated, r, f)
 			}
 		}
 	}

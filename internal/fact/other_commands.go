@@ -13,7 +13,8 @@ func (o *outcome) isGeneric() bool {
 	if o.service.Statements {
 		return false
 	}
-	if o.res.failed() && o.res.reply.Err != o.cmd.Aim.RefusalReason() {
+	unexpected := o.res.failed() && o.res.reply.Err != o.cmd.Aim.RefusalReason()
+	if unexpected || o.phase() == trace.Running && o.cmd.Aim != trace.Subscribe {
 		return true
 	}
 	switch o.cmd.Aim {
@@ -45,7 +46,7 @@ func (o *outcome) genericKind() *Kind {
 			shown = c
 		}
 	}
-	if shown == nil {
+	if shown == nil || shown.New.Kind == trace.NoKey && o.keyBefore(o.res.server, shown.Key.Name, handled.N).Kind == trace.NoKey {
 		return RunsCommand
 	}
 	f.Path, f.Text = shown.Key.Name, shown.New.Text

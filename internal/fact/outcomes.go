@@ -12,7 +12,7 @@ import (
 type outcome struct {
 	*keyScanner
 	cmd  *command
-	res  *result   // the latest; an unanswered command may have been retried on another server
+	res  *result   // on the last server
 	old  trace.Key // the key just before the server handled the command
 	fact Fact
 }
@@ -23,7 +23,7 @@ func (k *keyScanner) outcome(cmd *command) {
 	if k.state.Procs[cmd.client].Life == trace.Crashed && !res.received {
 		return // the outcome no longer affects the client
 	}
-	o := &outcome{keyScanner: k, cmd: cmd, res: res, fact: Fact{Path: cmd.Path, Timeout: time.Duration(cmd.Number) * time.Millisecond}}
+	o := &outcome{keyScanner: k, cmd: cmd, res: res, fact: Fact{Path: cmd.Path, Peer: res.server, Timeout: time.Duration(cmd.Number) * time.Millisecond}}
 	var kind *Kind
 	if len(k.masters) > 1 {
 		kind = o.quorumKind()
@@ -46,7 +46,7 @@ func (k *keyScanner) outcome(cmd *command) {
 func (o *outcome) commandKind() *Kind {
 	cmd, res := o.cmd, o.res
 	o.old = o.keyBefore(res.server, cmd.Path, res.handleEvent)
-	o.fact.Peer, o.fact.Other = res.server, ownerOf(o.old)
+	o.fact.Other = ownerOf(o.old)
 	if !isAcquire(cmd.Aim) || res.reply.Err != trace.Taken {
 		o.fact.Reply, o.fact.Number = res.reply.Text, res.reply.Number
 	}
@@ -63,7 +63,8 @@ func (o *outcome) commandKind() *Kind {
 	}
 	reply := o.cursor.At(res.replyEvent)
 	// The step in which the server sent its reply has told the effect.
-	told := !slices.ContainsFunc(o.events, func(e trace.Event) bool { return e.N == reply.Cause })
+	_, examined := slices.BinarySearchFunc(o.events, reply.Cause, func(e trace.Event, n int) int { return e.N - n })
+	told := !examined && reply.Cause < o.first
 	switch {
 	case told && o.isLate(&reply) && res.reply.Text != "" && o.isGeneric():
 		return CommandResultLate
@@ -85,10 +86,15 @@ func (o *outcome) deletesOthersKey() bool {
 	return deletes && ownerOf(o.old) != trace.NoNode && !slices.Contains(o.trace.Owners(o.old), o.cmd.client)
 }
 
+// phase returns the client's phase when it sent the command.
+func (o *outcome) phase() trace.ProcPhase {
+	return o.before(o.cmd.request).State().Procs[o.cmd.client].Phase
+}
+
 // hadLock reports whether the client's latest attempt before the command acquired the lock. If not, a command that
 // deletes the client's key cleans up that attempt and is not a release.
 func (o *outcome) hadLock() bool {
-	if phase := o.before(o.cmd.request).State().Procs[o.cmd.client].Phase; phase == trace.Acquiring || phase == trace.Releasing {
+	if phase := o.phase(); phase == trace.Releasing || phase == trace.Acquiring || phase == trace.Running {
 		return phase == trace.Releasing
 	}
 	for n := o.cmd.request; n >= max(0, o.cmd.request-maxScanned); n-- {
@@ -212,6 +218,9 @@ func (o *outcome) pendingKind() *Kind {
 		return SetsBareUnconfirmed
 	default:
 		return SetsKeyUnconfirmed
+	}
+	if o.res.replyEvent == 0 {
+		return CommandRuns
 	}
 	return CommandProcessed
 }
@@ -360,7 +369,7 @@ func (k *keyScanner) durability(e *trace.Event, client, server trace.Node, name 
 		return
 	}
 	for _, n := range k.serversWithRole(trace.Replica) {
-		if slices.Contains(unreplicatedKeys(k.state, server, n), name) {
+		if valueOn(k.state, n, name) != valueOn(k.state, server, name) {
 			k.add(e, ReplicaLags, n, Fact{Other: server})
 		}
 	}

@@ -117,20 +117,18 @@ func foldTurns(facts []Fact) (folded []Fact) {
 
 func isTurn(f Fact) bool { return f.Kind == Acquired || f.Kind == Released }
 
-// pairTurns replaces adjacent acquisitions and releases of one client by one fact.
+// pairTurns replaces an adjacent acquisition and release of one client by one fact.
 func pairTurns(facts []Fact) (paired []Fact) {
-	for i := 0; i < len(facts); {
-		first, end := facts[i], i+1
-		for isTurn(first) && end < len(facts) && isTurn(facts[end]) && facts[end].subject() == first.subject() {
-			end++
+	for _, f := range facts {
+		last := len(paired) - 1
+		switch adjacent := last >= 0 && paired[last].subject() == f.subject(); {
+		case adjacent && paired[last].Kind == Acquired && f.Kind == Released:
+			paired[last].Kind = AcquiredAndReleased
+		case adjacent && paired[last].Kind == Released && f.Kind == Acquired:
+			paired[last].Kind = Reacquired
+		default:
+			paired = append(paired, f)
 		}
-		switch last := facts[end-1].Kind; {
-		case first.Kind == Acquired && last == Released:
-			first.Kind = AcquiredAndReleased
-		case first.Kind == Released && last == Acquired:
-			first.Kind = Reacquired
-		}
-		paired, i = append(paired, first), end
 	}
 	return paired
 }
@@ -143,7 +141,7 @@ func merge(facts []Fact) []Fact {
 	for _, f := range facts {
 		position := len(merged)
 		for i := len(merged) - 1; f.Kind.Shared && i >= max(lastEssential, lastAbout[f.subject()]); i-- {
-			if group := &merged[i]; group.sameDetails(&f) {
+			if group := &merged[i]; group.sameDetails(&f) && !(f.isOrdered() && slices.Contains(group.Who, f.subject())) {
 				group.Who = slices.Concat(group.Who, f.Who)
 				position = i
 				break
@@ -158,23 +156,19 @@ func merge(facts []Fact) []Fact {
 		}
 	}
 	for i := range merged {
-		if f := &merged[i]; len(f.Who) > 1 {
-			inTurn := isTurn(*f) || f.Kind == AcquiredAndReleased
-			f.Who = distinct(f.Who, !inTurn)
+		if f := &merged[i]; len(f.Who) > 1 && !f.isOrdered() {
+			f.Who = distinct(f.Who)
 		}
 	}
 	return merged
 }
 
-// distinct returns the nodes without repetitions, either sorted or in order of first occurrence.
-func distinct(nodes []trace.Node, sorted bool) []trace.Node {
-	if sorted {
-		return slices.Compact(slices.Sorted(slices.Values(nodes)))
-	}
-	seen := map[trace.Node]bool{}
-	return slices.DeleteFunc(slices.Clone(nodes), func(n trace.Node) bool {
-		repeated := seen[n]
-		seen[n] = true
-		return repeated
-	})
+// isOrdered reports whether f lists its subjects in the order of their turns, each of which it tells exactly once.
+func (f *Fact) isOrdered() bool {
+	return isTurn(*f) || f.Kind == AcquiredAndReleased || f.Kind == Reacquired
+}
+
+// distinct returns the nodes in increasing order, without repetitions.
+func distinct(nodes []trace.Node) []trace.Node {
+	return slices.Compact(slices.Sorted(slices.Values(nodes)))
 }

@@ -54,6 +54,8 @@ func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
 		return LearnsOfClosing
 	case persistentClaim(then, p.Node) != nil:
 		return LearnsButKeepsZnode
+	case then.ClaimOf(p.Node) != nil && p.Old.Phase != trace.Acquiring: // a znode of its previous session
+		return LearnsWithoutLock
 	case p.Old.Holds != "" || p.Old.Phase == trace.Releasing:
 		return LearnsOfLostLock
 	case p.Old.Phase == trace.Acquiring:

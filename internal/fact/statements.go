@@ -35,7 +35,7 @@ func (o *outcome) statementKind() *Kind {
 	case !o.service.Statements || res.lost:
 		return nil
 	case res.handleEvent >= 0 && res.replyEvent == 0:
-		return StatementRuns
+		return CommandRuns
 	case !res.received:
 		return nil
 	}
@@ -48,7 +48,7 @@ func (o *outcome) statementKind() *Kind {
 	res.handleEvent = last.N
 	gained, released, hadWrites := o.lockChanges(last)
 	is := func(verb string) bool { return cmd.Op == trace.Command(verb) }
-	phase := o.before(last.N).State().Procs[cmd.client].Phase
+	phase := o.phase()
 	switch {
 	case is("COMMIT") && res.reply.Text == "ROLLBACK":
 		return CommitRollsBack
@@ -66,7 +66,7 @@ func (o *outcome) statementKind() *Kind {
 	case is("COMMIT"), is("ROLLBACK") && (!hadWrites || phase == trace.Acquiring):
 		return EndsTransaction
 	case is("ROLLBACK") || is("BEGIN"):
-	case is("SELECT") || !strings.Contains(cmd.Text, "#"): // without an owner token, the statement's purpose is unknown
+	case is("SELECT") || phase == trace.Running || !strings.Contains(cmd.Text, "#"): // without an owner token, the statement's purpose is unknown
 		if res.failed() {
 			return StatementHasNoRows
 		}

@@ -188,7 +188,7 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 			}
 		}
 	}
-	return distinct(clients, true)
+	return distinct(clients)
 }
 
 // wakesReceiver reports whether the watch event e reaches a client that is waiting for it. Recorded clients report no

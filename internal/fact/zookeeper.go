@@ -50,6 +50,8 @@ func (s *scanner) work(e *trace.Event) {
 	case what == trace.Reports || what == trace.ZnodeDeleted:
 	case !s.isServer(e.Node):
 		s.add(e, ClientStarts, e.Node, Fact{})
+	case s.single && len(s.trace.Head().Duties) > 1: // the other members may not have started
+		s.add(e, LeaseClientStarts, e.Node, Fact{})
 	case s.servers.Replicated():
 		s.add(e, EnsembleReady, trace.NoNode, Fact{Total: len(s.servers.Nodes)})
 	default:

@@ -44,30 +44,32 @@ func (r Reasons) Text(limit int) string {
 		}
 		others := words - i18n.WordCount(s.brief)
 		total := others + i18n.WordCount(s.text)
-		switch fits := limit > 0 && s.importance >= floor && total <= room; {
-		case s.text == s.brief:
-		case fits || others == 0:
+		fits := limit > 0 && s.importance >= floor && total <= room
+		if fits || others == 0 {
 			texts[i], words = s.text, total
 			limit--
-		default:
+		} else {
 			floor = max(floor, min(s.importance, fact.Critical))
 		}
 	}
 	return i18n.JoinSentences(texts...)
 }
 
-// byImportance returns the indexes of the sentences, the most important first. Among essential facts, the later ones
-// come first, because they are the outcome of the step.
+// byImportance returns the indexes of the sentences in the order in which they get room. The details of the last
+// essential fact come first, because it is the outcome of the step. Those of the others follow the critical facts.
 func (r Reasons) byImportance() []int {
-	order := make([]int, len(r))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order, func(a, b int) int {
-		if min(r[a].importance, r[b].importance) == fact.Essential {
-			return b - a
+	var outcome, critical, essential, lesser []int
+	for i, s := range r {
+		switch {
+		case s.text == s.brief:
+		case s.importance == fact.Essential:
+			outcome, essential = []int{i}, append(outcome, essential...)
+		case s.importance == fact.Critical:
+			critical = append(critical, i)
+		default:
+			lesser = append(lesser, i)
 		}
-		return cmp.Compare(r[b].importance, r[a].importance)
-	})
-	return order
+	}
+	slices.SortStableFunc(lesser, func(a, b int) int { return cmp.Compare(r[b].importance, r[a].importance) })
+	return slices.Concat(outcome, critical, essential, lesser)
 }

@@ -150,7 +150,7 @@ func TestExplanationDoesNotSplitZnodeNames(t *testing.T) {
 func TestExplanationCoversViolation(t *testing.T) {
 	r := uitest.Record(t, "predecessor-died")
 	m := firstBeat(t, r, func(m *pane.Moment) bool { return len(m.State().Holders()) > 1 })
-	want := "The server last heard from c2 at 0.013 s. The 6 s timeout has elapsed, so c2's session expires. " +
+	want := "c2's session expires. The server deletes c2's lock-1 and sends a notification to c3. " +
 		"c3 assumes that it now holds the lock without checking, but c1 has not released it. " +
 		"c1 and c3 now think they hold the lock at the same time, which violates mutual exclusion."
 	if got := m.Teller.Reasons(m.Cursor, m.From).Text(3); got != want {
