@@ -67,6 +67,16 @@ func activityEntries(ctx context.Context, suffix string) (entries []indexEntry, 
 	return entries, nil
 }
 
+// writeUnlistedTask writes the page of a task that the index no longer lists, so that its address keeps working.
+func writeUnlistedTask(ctx context.Context, task, next string, s site, suffix string) error {
+	name, p, err := activityPageFor(ctx, scenarios.Activity{Task: task}, suffix)
+	if err != nil {
+		return err
+	}
+	e := indexEntry{Name: name, File: name + suffix, activity: &p, next: "task-" + next + suffix}
+	return e.write(ctx, true, s)
+}
+
 // activityPageFor returns an activity's page and its name in a site.
 func activityPageFor(ctx context.Context, a scenarios.Activity, suffix string) (name string, p activityPage, err error) {
 	switch {

@@ -31,6 +31,19 @@ type shellData struct {
 	Messages     map[string]string `json:"messages"`
 }
 
+// releasedTaskIDs holds the checksums that the built-in tasks had when they were released, so that a browser still finds
+// its stored session after a task has been reworded.
+var releasedTaskIDs = map[string]string{
+	"tree":      "2d438b9e",
+	"ephemeral": "4212e81f",
+	"watch":     "c1b5ab02",
+	"version":   "ebd27a69",
+	"lock":      "5b25dbf7",
+	"herd":      "70bb72d7",
+	"queue":     "ecbb9866",
+	"fencing":   "6d3236bd",
+}
+
 // WriteShell writes a page with the interactive shell and the simulator that it needs. The task is nil for the sandbox.
 // If link is not empty, the page continues the session that it encodes.
 func WriteShell(w io.Writer, task *scenarios.ShellTask, link string) error {
@@ -49,5 +62,8 @@ func shellPage(task *scenarios.ShellTask, link string) activityPage {
 		}
 	}
 	data.ID = fmt.Sprintf("%x", crc32.ChecksumIEEE([]byte(data.Task)))
+	if task != nil && releasedTaskIDs[task.Name] != "" {
+		data.ID = releasedTaskIDs[task.Name]
+	}
 	return p
 }

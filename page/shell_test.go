@@ -3,6 +3,7 @@ package page_test
 import (
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -65,7 +66,10 @@ func TestShellPages(t *testing.T) {
 	if !page.HasSimulator() {
 		realtest.Need(t, "A shell page", page.ErrNoSimulator)
 	}
-	site := writeSiteFiles(t, `^(simulator|task-watch)\.|^index\.html`)
+	site := writeSiteFiles(t, `^(simulator|task-watch|task-queue)\.|^index\.html`)
+	if _, err := os.Stat(filepath.Join(site, "task-queue.html")); err != nil {
+		t.Errorf("a released address is gone: %v", err)
+	}
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
 	b.do(chromedp.EmulateViewport(390, 844))
@@ -75,15 +79,18 @@ func TestShellPages(t *testing.T) {
 	open("task-watch.html")
 	b.awaitShell()
 	b.awaitText("#summary", "Step 1 of 3")
+	b.typeKeys("get /config", kb.Enter, "undo", kb.Enter)
+	b.awaitText("#output", "c1 read /config without -w")
 	b.typeKeys("c2: get -w /con", kb.Tab)
 	expect(b, prompt, "c2: get -w /config")
 	b.typeKeys(kb.Enter)
 	b.awaitText("#output", "c2 will be notified once when /config changes")
 	expect(b, countExpr("#picture .watches:not(.legend)"), 1)
 	b.click("button", "Hint")
-	b.awaitText("#output", "Hint 1 of 2")
-	b.paste("[zk: localhost:2181(CONNECTED) 0] set /config " + markup + "\r\nreset\r\nundo\r\nget /con")
+	b.awaitText("#output", "Hint 1 of 3")
+	b.paste("[zk: localhost:2181(CONNECTED) 0] set /config " + markup + "\r\nreset\r\n> reset\r\n> undo\r\n> get /con")
 	b.awaitText("#summary", "Step 3 of 3")
+	b.awaitText("#picture", markup+`" v1`)
 	expect(b, countExpr("img"), 0)
 	expect(b, `document.documentElement.scrollWidth <= innerWidth && document.documentElement.scrollHeight <= innerHeight`, true)
 

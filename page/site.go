@@ -131,6 +131,9 @@ func (s site) writePages(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		if err := writeUnlistedTask(ctx, "queue", "fencing", s, suffix); err != nil {
+			return err
+		}
 		all = append(all, activities...)
 		invitation = activities[0].link(shellText.T("invitation")) + " " + e.link(msg.T("index.playground"))
 	}

@@ -19,10 +19,12 @@ func Activities(ctx context.Context) (all []Activity, err error) {
 	english := i18n.Display.English()
 	tasks, challenges := english.T("stored.tasks"), english.T("stored.challenges")
 	for _, name := range taskOrder {
-		t, err := FindTask(ctx, name)
+		file := "tasks/" + name + ".yaml"
+		src, err := taskFS.ReadFile(file)
 		if err != nil {
 			return nil, err
 		}
+		_, t := describeTask(file, src)
 		all = append(all, Activity{Key: TaskKey(name), Task: name,
 			About: &Scenario{File: "shell " + name, Chapter: tasks, Title: t.Title, Goal: t.Goal, Tags: t.Tags, Text: t.Text}})
 	}

@@ -83,11 +83,17 @@ type templatePart struct {
 
 // template compiles a string whose expressions refer to the results of a run.
 func (b *binder) template(n *yamltree.Node) template {
-	t := template{params: b.plan.Params}
+	t := b.templateIn(n, b.results)
+	t.params = b.plan.Params
+	return t
+}
+
+// templateIn compiles a string whose expressions use the names of a scope.
+func (b *binder) templateIn(n *yamltree.Node, in expression.Scope) (t template) {
 	for before, src := range b.splitTemplate(n) {
 		p := templatePart{prefix: before}
 		if src != nil {
-			p.formula, _ = b.formula(*src, b.results)
+			p.formula, _ = b.formula(*src, in)
 		}
 		t.parts = append(t.parts, p)
 	}

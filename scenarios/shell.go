@@ -43,6 +43,8 @@ type ShellEntry struct {
 	Lines    []ShellLine
 	From, To int  // the events [From, To) that the line caused; empty if it was not a move
 	Quit     bool // whether the user asked to end the session
+
+	rejected bool // see [zkcli.Terminal.Rejected]
 }
 
 // A ShellLineKind tells zkCli's output from Lockstep's own.
@@ -50,7 +52,7 @@ type ShellLineKind uint8
 
 const (
 	ShellOutput   ShellLineKind = iota // what zkCli prints
-	ShellHint                          // advice about zkCli's behavior
+	ShellHint                          // advice about zkCli's behavior or, without a client, feedback on a mistake in a task
 	ShellEffect                        // the sentence that explains a command's effect
 	ShellNote                          // the result of a command such as "undo" or "link"
 	ShellError                         // the reason why a line was not executed
@@ -60,7 +62,7 @@ const (
 // A ShellLine is a piece of output.
 type ShellLine struct {
 	Kind   ShellLineKind
-	Client string // the client whose zkCli printed it, or "" if it is neither output nor a hint
+	Client string // the client whose zkCli printed it, or "" if no zkCli did
 	text   func() string
 }
 
@@ -207,7 +209,7 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 		note = taskActions[words[0]](s.judge, before)
 	default:
 		if err = s.append(ctx, line); err == nil {
-			entry = s.run.entries[len(s.run.entries)-1]
+			entry = s.withFeedback(s.run.entries[len(s.run.entries)-1])
 		}
 		entry.Quit = text == line && len(words) > 0 && words[0] == "quit"
 	}

@@ -19,6 +19,7 @@ type shellEffects struct {
 	clauses []*effectClause // in the order in which they first occurred
 	// request describes the last request. It is used if the request got no reply or had no other effect.
 	request     *effectClause
+	requests    int
 	hasOutcome  bool // whether a znode, a watch or an ACL changed
 	usedWatches map[trace.Node]bool
 }
@@ -74,6 +75,7 @@ var (
 		trace.DataWatch: "effect.data_watch", trace.ExistWatch: "effect.exist_watch", trace.ChildWatch: "effect.child_watch",
 		trace.PersistentWatch: "effect.persistent_watch", trace.RecursiveWatch: "effect.recursive_watch",
 	}
+	readEffects    = map[trace.Op]string{trace.Get: "effect.read", trace.Exists: "effect.stat", trace.GetChildren: "effect.listed"}
 	replyEffects   = map[trace.Op]string{trace.SetACL: "effect.acl", trace.RemoveWatches: "effect.unwatched"}
 	sessionEffects = map[trace.SessionState]string{
 		trace.SessionOpen: "effect.opened", trace.SessionEnded: "effect.closed", trace.SessionTimeout: "effect.expired",
@@ -116,6 +118,7 @@ func (f *shellEffects) addMessage(t *trace.Trace, e *trace.Event) {
 	who, m := t.Name(e.Node), &e.Msg
 	switch {
 	case e.Kind == trace.Send && m.Class == trace.Request:
+		f.requests++
 		f.request = &effectClause{key: "effect.unanswered", who: []string{who}, paths: []string{m.Path}, detail: ""}
 	case e.Kind != trace.Recv:
 	case m.Class == trace.Notice && f.usedWatches[e.Node]:
@@ -131,6 +134,9 @@ func (f *shellEffects) addMessage(t *trace.Trace, e *trace.Event) {
 		f.request.key, f.request.detail = "effect.failed", m.Err
 	default:
 		f.request.key = "effect.answered"
+		if key := readEffects[m.Op]; key != "" && f.requests == 1 {
+			f.request.key = key
+		}
 		if key := replyEffects[m.Op]; key != "" {
 			f.noteOutcome(key, who, f.request.paths[0], "")
 		}

@@ -166,6 +166,9 @@ func (r *shellRun) execute(ctx context.Context, line string) error {
 		}
 	default:
 		err = r.runInTerminal(ctx, c.client, c.text)
+		if client := r.clients[c.client]; err == nil && client.idle() {
+			entry.rejected = client.console.Rejected
+		}
 	}
 	if err != nil {
 		return err

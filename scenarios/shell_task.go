@@ -18,12 +18,16 @@ type ShellTask struct {
 	Title      string
 	Goal       string
 	Text       string // the introduction
-	Conclusion string // shown when the task is solved
+	Conclusion string // shown when the task is solved, unless a conclusion with a condition applies
 	Tags       []string
 	Setup      []string // commands that run before the learner's, and cannot be undone
 	Steps      []TaskStep
 	Solution   []string
 	Par        int // the number of commands to aim for
+
+	mistakes      []remark // checked after those of the current step
+	conclusions   []remark // the first that applies replaces Conclusion
+	lock, storage string   // paths from which the picture derives holders and tokens, or ""
 }
 
 // A TaskStep is one part of a task's goal. The steps must happen in order, but other commands may come between them.
@@ -33,12 +37,13 @@ type TaskStep struct {
 
 	name         string              // lets later steps refer to the operation that completed this one
 	when, unless *expression.Formula // unless may be nil
+	mistakes     []remark
 }
 
 // TaskProgress describes how far the commands in effect have come.
 type TaskProgress struct {
 	Steps    int // the number of completed steps
-	Commands int // the number of commands, excluding the setup and any after the task was solved
+	Commands int // the number of commands, excluding the setup, those that only look, and any after the task was solved
 	Solved   bool
 }
 
@@ -71,7 +76,7 @@ func (s *Shell) Progress() TaskProgress {
 	if s.judge == nil {
 		return TaskProgress{}
 	}
-	return s.judge.progress(s.Trace(), s.Entries())
+	return s.judge.stateAfter(s.Trace(), s.Entries()).TaskProgress
 }
 
 // setupMoves returns the moves that undo and reset keep.
@@ -97,10 +102,11 @@ func (s *Shell) progressLines(before TaskProgress) []ShellLine {
 		return nil
 	}
 	s.judge.hintsGiven = 0
+	conclusion := s.judge.stateAfter(s.Trace(), s.Entries()).conclusion
 	return []ShellLine{{Kind: ShellProgress, text: func() string {
 		switch {
 		case now.Solved:
-			return i18n.JoinSentences(task.Summary(now), i18n.Text(task.Conclusion))
+			return i18n.JoinSentences(task.Summary(now), i18n.Text(conclusion))
 		case now.Steps < before.Steps:
 			return taskText.T("back", "step", task.Summary(now))
 		}

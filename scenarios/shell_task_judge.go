@@ -1,9 +1,12 @@
 package scenarios
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
+	"lockstep/internal/shellui"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 )
@@ -18,10 +21,21 @@ const maxAttempts = 100
 // An attempt is a partial match. It maps the names of the completed steps to their operations, and is immutable.
 type attempt map[string]any
 
+// satisfies reports whether a condition holds for an operation's fields. One that fails, for example because an index is
+// out of range, does not.
+func (a attempt) satisfies(f *expression.Formula, fields map[string]any) bool {
+	v, err := f.Eval(a, fields)
+	return err == nil && v == true
+}
+
 // A taskState is the result of judging some commands. Its slices are immutable.
 type taskState struct {
 	TaskProgress
 	waiting [][]attempt // for each step, the attempts that have completed the steps before it
+	holders map[string]shellui.Holder
+
+	mistake    string // the feedback on the last command, in English
+	conclusion string
 }
 
 type taskJudge struct {
@@ -34,7 +48,7 @@ type taskJudge struct {
 func newTaskJudge(task *ShellTask) *taskJudge {
 	start := taskState{waiting: make([][]attempt, len(task.Steps))}
 	start.waiting[0] = []attempt{{}}
-	return &taskJudge{task: task, reader: operationReader{sequential: map[int64]bool{}}, states: []taskState{start}}
+	return &taskJudge{task: task, reader: operationReader{sequential: map[int64]bool{}, data: map[int64]string{}}, states: []taskState{start}}
 }
 
 // forget discards the states after the first n commands, because the later commands are being replaced.
@@ -44,24 +58,52 @@ func (j *taskJudge) forget(n int) {
 	}
 }
 
-// progress judges the entries that it has not seen yet, and returns the progress after the last.
-func (j *taskJudge) progress(t *trace.Trace, entries []ShellEntry) TaskProgress {
+// stateAfter judges the entries that it has not seen yet, and returns the state after the last.
+func (j *taskJudge) stateAfter(t *trace.Trace, entries []ShellEntry) taskState {
 	for n := len(j.states) - 1; n < len(entries); n++ {
-		state := j.states[n]
-		if !state.Solved {
-			operations := j.reader.read(t, entries[n].From, entries[n].To)
-			if n >= len(j.task.Setup) {
-				state = j.advance(state, operations)
-			}
+		state, operations := j.states[n], j.reader.read(t, entries[n].From, entries[n].To)
+		state.holders, state.mistake = j.task.holdersAfter(state.holders, operations), ""
+		if !state.Solved && n >= len(j.task.Setup) {
+			state = j.judge(state, entries[n].Command, operations)
 		}
 		j.states = append(j.states, state)
 	}
-	return j.states[len(entries)].TaskProgress
+	return j.states[len(entries)]
 }
 
-// advance returns the state after a command that caused the given operations.
+// judge returns the state after a learner's command. A command that completes the current step is never a mistake.
+func (j *taskJudge) judge(before taskState, command string, operations []operation) taskState {
+	state := j.advance(before, operations)
+	_, text := cutClient(command)
+	verb, _, _ := strings.Cut(strings.TrimSpace(text), " ")
+	advanced := state.Steps > before.Steps
+	if advanced || verb == "sleep" || verb == "connect" || slices.ContainsFunc(operations, operation.acts) {
+		state.Commands++
+	}
+	if advanced {
+		return state
+	}
+	if verb == "sleep" && len(operations) == 0 {
+		operations = j.reader.idleSleep()
+	}
+	state.mistake = j.mistake(before, operations)
+	return state
+}
+
+// mistake returns the feedback on operations that did not complete the current step, in terms of the latest attempt. It
+// returns "" if they are not a mistake in some attempt, because the learner may be following that one.
+func (j *taskJudge) mistake(state taskState, operations []operation) (text string) {
+	mistakes := slices.Concat(j.task.Steps[state.Steps].mistakes, j.task.mistakes)
+	for _, a := range state.waiting[state.Steps] {
+		if text = firstRemark(mistakes, operations, a); text == "" {
+			break
+		}
+	}
+	return text
+}
+
+// advance returns the progress after some operations.
 func (j *taskJudge) advance(state taskState, operations []operation) taskState {
-	state.Commands++
 	state.waiting = slices.Clone(state.waiting)
 	for _, op := range operations {
 		fields := op.fields()
@@ -74,6 +116,7 @@ func (j *taskJudge) advance(state taskState, operations []operation) taskState {
 			case len(completed) == 0:
 			case i == len(j.task.Steps)-1:
 				state.Steps, state.Solved = len(j.task.Steps), true
+				state.conclusion = cmp.Or(firstRemark(j.task.conclusions, []operation{op}, completed[len(completed)-1]), j.task.Conclusion)
 				return state
 			default:
 				all := slices.Concat(state.waiting[i+1], completed)
@@ -92,16 +135,12 @@ func (j *taskJudge) advance(state taskState, operations []operation) taskState {
 // match returns the attempts that an operation carries past the step, and those that may still complete it later.
 func (s TaskStep) match(attempts []attempt, op operation, fields map[string]any) (completed, remaining []attempt) {
 	for _, a := range attempts {
-		holds := func(f *expression.Formula) bool {
-			v, err := f.Eval(fields, a)
-			return err == nil && v == true // an index that is out of range does not match
-		}
-		if holds(s.when) {
+		if a.satisfies(s.when, fields) {
 			next := maps.Clone(a)
 			next[s.name] = op
 			completed = append(completed, next)
 		}
-		if s.unless == nil || !holds(s.unless) {
+		if s.unless == nil || !a.satisfies(s.unless, fields) {
 			remaining = append(remaining, a)
 		}
 	}

@@ -2,9 +2,13 @@ package scenarios
 
 import (
 	"cmp"
+	"maps"
 	"reflect"
 	"slices"
+	"strconv"
+	"strings"
 
+	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -36,6 +40,34 @@ type operation struct {
 	Notified []string `expr:"notified"`
 	Watchers []string `expr:"watchers"`
 	Owned    []string `expr:"owned"`
+
+	// Released task files may have steps with these names, which then hide the field.
+	Data        string   `expr:"data" hideable:"true"`
+	Previous    string   `expr:"previous" hideable:"true"`
+	Depth       int      `expr:"depth" hideable:"true"`
+	Place       int      `expr:"place" hideable:"true"`
+	Predecessor string   `expr:"predecessor" hideable:"true"`
+	Watching    []string `expr:"watching" hideable:"true"`
+	Silent      []string `expr:"silent" hideable:"true"`
+}
+
+// readOps lists the requests that change nothing unless they set a watch.
+var readOps = []string{"get", "exists", "get_children", "get_acl", "sync", "other"}
+
+// acts reports whether the operation does more than look.
+func (op operation) acts() bool { return op.Watch || !slices.Contains(readOps, op.Op) }
+
+// operationScope returns the fields of an operation as a scope. The names in its Fallback may be hidden.
+func operationScope() expression.Scope {
+	in := expression.Scope{Values: map[string]any{}, Fallback: map[string]any{}}
+	for field, value := range reflect.ValueOf(operation{}).Fields() {
+		names := in.Values
+		if field.Tag.Get("hideable") != "" {
+			names = in.Fallback
+		}
+		names[field.Tag.Get("expr")] = value.Interface()
+	}
+	return in
 }
 
 // fields returns the operation's fields by their names in expressions.
@@ -49,10 +81,12 @@ func (op operation) fields() map[string]any {
 
 // An operationReader derives operations from the events of a simulated session.
 type operationReader struct {
-	sequential map[int64]bool // by czxid; a name that merely ends in digits does not count
+	sequential map[int64]bool   // by czxid; a name that merely ends in digits does not count
+	data       map[int64]string // by the zxid of the write
 
 	cursor     *trace.Cursor
-	request    trace.Event // the last request that the server received
+	request    trace.Event             // the last request that the server received
+	watches    map[trace.WatchKey]bool // before the command
 	operations []operation
 }
 
@@ -62,6 +96,7 @@ func (r *operationReader) read(t *trace.Trace, from, to int) []operation {
 		r.cursor = t.Cursor()
 	}
 	r.cursor.Seek(from)
+	r.watches = maps.Clone(r.cursor.State().Watches)
 	r.request, r.operations = trace.Event{N: t.Len()}, nil
 	for range to - from {
 		e, _ := r.cursor.Next()
@@ -84,7 +119,9 @@ func (r *operationReader) read(t *trace.Trace, from, to int) []operation {
 			r.addChange(change, e.N == r.request.N || e.Kind == trace.Send && e.Cause == r.request.N)
 		}
 	}
+	silent := r.silentClients()
 	for i, end := range r.operations {
+		r.operations[i].Silent = silent
 		if end.Op != "close" && end.Op != "expire" {
 			continue
 		}
@@ -95,6 +132,39 @@ func (r *operationReader) read(t *trace.Trace, from, to int) []operation {
 		}
 	}
 	return r.operations
+}
+
+// silentClients returns the clients with an open session for which the server gets no heartbeats.
+func (r *operationReader) silentClients() (names []string) {
+	state := r.cursor.State()
+	for id, session := range state.Sessions {
+		if session.State != trace.SessionOpen || session.Client == trace.NoNode {
+			continue
+		}
+		if p := state.Procs[session.Client]; p.Life != trace.Alive || p.Session != id || r.isCut(session.Client) {
+			names = append(names, r.cursor.Trace().Name(session.Client))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// isCut reports whether a client is partitioned from the server.
+func (r *operationReader) isCut(client trace.Node) bool {
+	return r.cursor.State().Links[trace.NewLinkKey(client, r.server())].Cut
+}
+
+func (r *operationReader) server() trace.Node {
+	return trace.Node(slices.IndexFunc(r.cursor.Trace().Nodes, func(n trace.NodeInfo) bool { return n.Serves() }))
+}
+
+// idleSleep returns the operation for a sleep in which nothing happened, or none if the server was not running. Only
+// mistakes can match it.
+func (r *operationReader) idleSleep() []operation {
+	if r.cursor.State().Procs[r.server()].Life != trace.Alive {
+		return nil
+	}
+	return []operation{{Op: "sleep", Expected: -1, Silent: r.silentClients()}}
 }
 
 // writeOps lists the requests that are described by the changes that they make, if they succeed.
@@ -114,11 +184,22 @@ func (r *operationReader) addChange(change trace.Change, requested bool) {
 			r.operations = append(r.operations, r.describe(trace.Delete, c.Key, c.Old, requested))
 		case c.Old.Mode == trace.NoZnode:
 			r.sequential[c.New.Czxid] = requested && r.request.Msg.Append
+			r.data[c.New.Mzxid] = r.requestData()
 			r.operations = append(r.operations, r.describe(trace.Create, c.Key, c.New, requested))
 		case c.Old.Version != c.New.Version:
-			r.operations = append(r.operations, r.describe(trace.Set, c.Key, c.New, requested))
+			r.data[c.New.Mzxid] = r.requestData()
+			op := r.describe(trace.Set, c.Key, c.New, requested)
+			op.Previous = r.data[c.Old.Mzxid]
+			r.operations = append(r.operations, op)
 		}
 	}
+}
+
+// requestData returns the data of the last request. A trace has only the beginning of long data.
+func (r *operationReader) requestData() string {
+	quoted, _ := strconv.QuotedPrefix(r.request.Msg.Text)
+	data, _ := strconv.Unquote(quoted)
+	return data
 }
 
 // describe returns an operation on a znode, which is zero if it does not exist. If requested is false, the server acted
@@ -127,9 +208,9 @@ func (r *operationReader) describe(kind trace.Op, key trace.ZnodeKey, z trace.Zn
 	t := r.cursor.Trace()
 	op := operation{Op: kind.String(), Automatic: !requested, Expected: -1, Path: key.Path, Parent: trace.Parent(key.Path),
 		Czxid: int(z.Czxid), Version: int(z.Version), Size: int(z.Size),
-		Ephemeral: z.Mode == trace.EphemeralZnode, Sequential: r.sequential[z.Czxid]}
+		Ephemeral: z.Mode == trace.EphemeralZnode, Sequential: r.sequential[z.Czxid], Depth: strings.Count(strings.TrimSuffix(key.Path, "/"), "/")}
 	if z.Mode != trace.NoZnode {
-		op.Creator = t.Name(z.Maker)
+		op.Creator, op.Data = t.Name(z.Maker), r.data[z.Mzxid]
 	}
 	op.Client = op.Creator
 	if requested {
@@ -138,7 +219,15 @@ func (r *operationReader) describe(kind trace.Op, key trace.ZnodeKey, z trace.Zn
 			op.Expected = int(version)
 		}
 	}
+	for watch, armed := range r.watches {
+		if client := r.cursor.State().Client(watch.Session); armed && watch.Path == key.Path {
+			op.Watching = append(op.Watching, t.Name(client))
+		}
+	}
+	slices.Sort(op.Watching)
+	op.Watching = slices.Compact(op.Watching)
 	var queue []trace.Znode
+	paths := map[int64]string{} // by czxid
 	for k, other := range r.cursor.State().Znodes {
 		if k.Path == "/" || k.Path == "/zookeeper" || zk.Parent(k.Path) != op.Parent {
 			continue
@@ -148,6 +237,7 @@ func (r *operationReader) describe(kind trace.Op, key trace.ZnodeKey, z trace.Zn
 		}
 		if other.Mode == trace.EphemeralZnode && r.sequential[other.Czxid] {
 			queue = append(queue, other)
+			paths[other.Czxid] = k.Path
 		}
 	}
 	slices.SortFunc(queue, func(a, b trace.Znode) int { return cmp.Compare(a.Czxid, b.Czxid) })
@@ -156,6 +246,10 @@ func (r *operationReader) describe(kind trace.Op, key trace.ZnodeKey, z trace.Zn
 		if other.Czxid < z.Czxid {
 			op.Ahead++
 		}
+	}
+	op.Place = slices.Index(op.Queue, op.Client)
+	if op.Place > 0 {
+		op.Predecessor = paths[queue[op.Place-1].Czxid]
 	}
 	return op
 }

@@ -19,7 +19,8 @@ import (
 //go:embed tasks/*.yaml
 var taskFS embed.FS
 
-var taskOrder = []string{"tree", "ephemeral", "watch", "version", "lock", "herd", "queue", "fencing"}
+// taskOrder omits "queue", which is released but teaches the lock without its recheck.
+var taskOrder = []string{"tree", "ephemeral", "watch", "version", "lock", "herd", "queue-recheck", "fencing"}
 
 // TaskNames returns the names of the built-in tasks in teaching order.
 func TaskNames() []string { return slices.Clone(taskOrder) }
@@ -64,22 +65,41 @@ func ParseTask(ctx context.Context, file string, src []byte) (*ShellTask, error)
 	return task, nil
 }
 
-var taskKeys = []string{"title", "goal", "tags", "text", "setup", "steps", "conclude", "solution", "par"}
+var taskKeys = []string{"title", "goal", "tags", "text", "setup", "steps", "mistakes", "conclude", "solution", "par", "lock", "storage"}
 
 const maxTaskSteps = 20
 
-func parseTask(file string, src []byte) (*binder, *ShellTask) {
+// A taskBinder parses a task file.
+type taskBinder struct {
+	*binder
+	commonLists map[string][]remark // the built-in lists of mistakes that have been parsed, by file
+}
+
+// newTaskBinder parses YAML. The root is nil if that fails.
+func newTaskBinder(file string, src []byte) (taskBinder, *yamltree.Node) {
 	text, root, errs := yamltree.Parse(file, src)
-	b, task := &binder{Scenario: &Scenario{File: file, source: text}, errs: errs}, &ShellTask{Source: string(src)}
+	return taskBinder{&binder{Scenario: &Scenario{File: file, source: text}, errs: errs}, map[string][]remark{}}, root
+}
+
+// describeTask parses only the title, goal, tags and text of a task, which is much faster than compiling its expressions.
+func describeTask(file string, src []byte) (taskBinder, *ShellTask) {
+	b, root := newTaskBinder(file, src)
+	task := &ShellTask{Source: string(src)}
 	if root == nil {
 		return b, task
 	}
 	b.sections, _ = b.fields(root, "a task", taskKeys, "title", "goal", "steps", "solution")
-	task.Title, task.Goal, task.Conclusion = b.line(b.sections["title"]), b.line(b.sections["goal"]), b.line(b.sections["conclude"])
+	task.Title, task.Goal = b.line(b.sections["title"]), b.line(b.sections["goal"])
 	task.Tags = b.lines(b.sections["tags"], "tags")
 	if n := b.sections["text"]; n != nil && b.checkText(n) {
 		task.Text = strings.TrimSpace(n.Text)
 	}
+	return b, task
+}
+
+func parseTask(file string, src []byte) (taskBinder, *ShellTask) {
+	b, task := describeTask(file, src)
+	task.lock, task.storage = b.line(b.sections["lock"]), b.line(b.sections["storage"])
 	task.Setup, task.Solution = b.shellCommands(b.sections["setup"]), b.shellCommands(b.sections["solution"])
 	task.Par = len(task.Solution)
 	if n := b.sections["par"]; n != nil {
@@ -87,14 +107,21 @@ func parseTask(file string, src []byte) (*binder, *ShellTask) {
 			b.report(n, n.String(), fmt.Sprintf("a number of commands from 1 to %d", MaxShellCommands))
 		}
 	}
+	in := operationScope()
 	if n := b.sections["steps"]; n != nil {
 		if len(n.Items) > maxTaskSteps {
 			b.report(n, tooManyMessage("steps", maxTaskSteps), "")
 		}
-		in := expression.Scope{Values: operation{}.fields()}
 		for _, item := range b.list(n, "steps") {
 			task.Steps = append(task.Steps, b.taskStep(item, in))
 		}
+	}
+	task.mistakes = b.remarks(b.sections["mistakes"], in)
+	if n := b.sections["conclude"]; n != nil && n.Kind == yamltree.Sequence {
+		task.conclusions = b.remarks(n, in)
+		task.Conclusion = firstRemark(slices.DeleteFunc(slices.Clone(task.conclusions), remark.dependsOnRun), []operation{{}}, nil)
+	} else {
+		task.Conclusion = b.line(n)
 	}
 	return b, task
 }
@@ -129,11 +156,11 @@ func (b *binder) shellCommands(n *yamltree.Node) (commands []string) {
 var stepNamePattern = regexp.MustCompile(`^[A-Za-z]\w*$`)
 
 // taskStep parses a step, and adds its name to the scope of the later steps.
-func (b *binder) taskStep(n *yamltree.Node, in expression.Scope) TaskStep {
-	fields, _ := b.fields(n, "a step", []string{"say", "name", "when", "unless", "hints"}, "say", "when")
+func (b taskBinder) taskStep(n *yamltree.Node, in expression.Scope) TaskStep {
+	fields, _ := b.fields(n, "a step", []string{"say", "name", "when", "unless", "hints", "mistakes"}, "say", "when")
 	step := TaskStep{Text: b.line(fields["say"]), Hints: b.lines(fields["hints"], "hints"), name: b.line(fields["name"]),
-		when: b.stepCondition(fields["when"], in), unless: b.stepCondition(fields["unless"], in)}
-	switch _, taken := in.Lookup(step.name); {
+		when: b.stepCondition(fields["when"], in), unless: b.stepCondition(fields["unless"], in), mistakes: b.remarks(fields["mistakes"], in)}
+	switch _, taken := in.Values[step.name]; {
 	case step.name == "":
 	case taken || slices.Contains(expression.Functions, step.name):
 		b.report(fields["name"], "the name "+quote(step.name)+" is already in use", "")
@@ -153,8 +180,8 @@ func (b *binder) stepCondition(n *yamltree.Node, in expression.Scope) *expressio
 	return f
 }
 
-// playSolution reports a command of the setup or the solution that the shell refuses, and the first step that the
-// solution does not complete. It returns an error only if the shell fails.
+// playSolution reports a command of the setup or the solution that the shell refuses or that counts as a mistake, and
+// the first step that the solution does not complete. It returns an error only if the shell fails.
 func (b *binder) playSolution(ctx context.Context, task *ShellTask) error {
 	s, err := NewShell(ctx)
 	if err != nil {
@@ -173,6 +200,9 @@ func (b *binder) playSolution(ctx context.Context, task *ShellTask) error {
 			return nil
 		} else if err != nil {
 			return err
+		}
+		if mistake := s.judge.stateAfter(s.Trace(), s.Entries()).mistake; mistake != "" {
+			b.reportAt(b.source.Locate(b.sections["solution"], line), "this command of the solution matches a mistake: "+mistake, "")
 		}
 	}
 	if p := s.Progress(); !p.Solved {

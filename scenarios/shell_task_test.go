@@ -2,9 +2,11 @@ package scenarios_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -31,9 +33,9 @@ const (
 // taskRoutes holds, for each task, routes other than its solution. Commands are separated by "|".
 var taskRoutes = map[string]struct{ right, wrong []string }{
 	"tree": {
-		[]string{"c7: create /城|c7: create -s /城/n|c7: create /城/b|c7: set /城/b 'x y'|get -s /城/b"},
+		[]string{"c7: create /城|c7: create -s /城/n|c7: create /城/b|c7: set /城/b 'x y'|get -s /城/b", "create /a|create /a/b|create /a/c|c2: get /a/b"},
 		[]string{"create /a x|create /b x|c2: get /a", "create /a|create /a/b x|create /a/c x|get /a/b",
-			"create /a|create /a/b x|delete /a/b|create /a/c x|c2: get /a/c", "create /a|create /a/b|create /a/c|c2: get /a/b"},
+			"create /a|create /a/b x|delete /a/b|create /a/c x|c2: get /a/c"},
 	},
 	"ephemeral": {
 		[]string{"c3: create -s -e /w|c3: close", "create -e /a|expire c1", "create -e /a|delete /a|create -e /a|cut c1|sleep 1m"},
@@ -48,7 +50,8 @@ var taskRoutes = map[string]struct{ right, wrong []string }{
 	"version": {
 		[]string{"create /n|c3: set /n a|c3: set /n b|set /n c -v 1|set -v 2 /n c"},
 		[]string{"set /counter 1|c2: set -v 99 /counter 1|c2: set -v 1 /counter 2", "set /counter 1|c2: set /counter 1 0|c2: set /counter 2 1",
-			"set /counter 1|c2: set -v 0 /counter 1|c2: set /counter 2", "set /counter 1|set -v 0 /counter 1|set -v 1 /counter 2"},
+			"set /counter 1|c2: set -v 0 /counter 1|c2: set /counter 2", "set /counter 1|set -v 0 /counter 1|set -v 1 /counter 2",
+			"set -v 0 /counter 1|c2: set -v 0 /counter 1|c2: set -v 1 /counter 1"},
 	},
 	"lock": {
 		[]string{"c5: create -e /m me|get -w /m|create -e /m|crash c5|sleep 10s|create -e /m",
@@ -70,6 +73,11 @@ var taskRoutes = map[string]struct{ right, wrong []string }{
 			"create -e /queue/n-0000000000|c2: create -e /queue/n-0000000001|c3: create -e /queue/n-0000000002|" +
 				"c2: stat -w /queue/n-0000000000|c3: stat -w /queue/n-0000000001" + twoReleases},
 	},
+	"queue-recheck": {
+		[]string{threeQueued + "c2: get -w /queue/n-0000000000|close|c2: ls /queue|c3: get -w /queue/n-0000000001|expire c2"},
+		[]string{threeQueued + "c2: stat -w /queue/n-0000000000|c3: stat -w /queue/n-0000000001" + twoReleases,
+			threeQueued + "c2: stat -w /queue/n-0000000000|c3: stat -w /queue/n-0000000001|c2: ls /queue" + twoReleases},
+	},
 	"fencing": {
 		[]string{lockLost + "set -v 1 /data x", "cut c1|sleep 20s|c9: create -e /lock|c9: set -v 1 /data y|heal c1|sleep 5s|connect|set -v 1 /data x"},
 		[]string{lockLost + "set /data x", lockLost + "set -v 99 /data x", lockLost + "set /data x|set -v 1 /data x",
@@ -79,11 +87,21 @@ var taskRoutes = map[string]struct{ right, wrong []string }{
 }
 
 func TestTaskRoutes(t *testing.T) {
-	for _, name := range scenarios.TaskNames() {
+	for _, name := range append(scenarios.TaskNames(), "queue") {
 		t.Run(name, func(t *testing.T) {
 			s := newTaskShell(t, name)
 			task, routes := s.Task(), taskRoutes[name]
-			typeLines(t, s, task.Solution...)
+			if _, err := scenarios.ParseTask(t.Context(), name, []byte(task.Source)); err != nil { // no mistake in the solution
+				t.Error(err)
+			}
+			for i, step := range task.Steps {
+				if len(step.Hints) != 3 {
+					t.Errorf("step %d has %d hints, want an idea, the syntax and the answer", i+1, len(step.Hints))
+				}
+			}
+			if got := typeLines(t, s, task.Solution...); task.Conclusion == "" || strings.Contains(got, "{{") {
+				t.Errorf("the solution ends in %s, want a conclusion", got)
+			}
 			if got, want := s.Progress(), (scenarios.TaskProgress{Steps: len(task.Steps), Commands: task.Par, Solved: true}); got != want {
 				t.Errorf("after the solution, progress = %+v, want %+v", got, want)
 			}
@@ -105,15 +123,66 @@ func TestTaskRoutes(t *testing.T) {
 func TestTaskCommands(t *testing.T) {
 	s := newTaskShell(t, "watch")
 	for _, c := range [][2]string{
-		{"undo", "nothing to undo"}, {"hint", "Hint 1 of 1: get, stat and ls"}, {"get -w /config", "Step 1 is done. Step 2 of 3"},
-		{"hint", "Hint 1 of 2"}, {"hint", "Hint 2 of 2"}, {"set /config a", "Step 3 of 3"}, {"set /config b", "Solved in 3 commands (par 3)."},
-		{"undo", "Step 3 of 3"}, {"ls /", "changed nothing.]"}, {"set /config b", "Solved in 4 commands"},
+		{"undo", "nothing to undo"}, {"hint", "Hint 1 of 3: A watch is not"}, {"get -w /config", "Step 1 is done. Step 2 of 3"},
+		{"hint", "Hint 1 of 3"}, {"hint", "Hint 2 of 3"}, {"set /config a", "Step 3 of 3"}, {"set /config b", "Solved in 3 commands (par 3)."},
+		{"undo", "Step 3 of 3"}, {"ls /", "listed the children of /.]"}, {"help", "c2: COMMAND"}, {"sett /config", "Did you mean set?"},
+		{"create /other", "set its watch on /config"}, {"set /config b", "Solved in 4 commands"},
 		{"reset", "Step 1 of 3"}, {"undo", "Solved in 4 commands"}, {"reset", "back at its start"}, {"get /config", "v1"},
 		{"goal", "Goal: Show that"}, {"solution", "c2: get -w /config"},
 	} {
 		if got := typeLines(t, s, c[0]); !strings.Contains(got, c[1]) {
 			t.Errorf("%s: got %s, want %q", c[0], got, c[1])
 		}
+	}
+}
+
+// Each row of the file has a task, a wrong route, and the feedback on its last command.
+func TestTaskMistakes(t *testing.T) {
+	rows, err := os.ReadFile("testdata/task-mistakes.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	shells := map[string]*scenarios.Shell{}
+	for row := range strings.Lines(string(rows)) {
+		cells := strings.Split(strings.TrimSpace(row), "\t")
+		name, route, want := cells[0], strings.Split("reset|"+cells[1], "|"), cells[2]
+		if shells[name] == nil {
+			shells[name] = newTaskShell(t, name)
+		}
+		s := shells[name]
+		typeLines(t, s, route[:len(route)-1]...)
+		entry, err := s.Execute(t.Context(), route[len(route)-1])
+		i := slices.IndexFunc(entry.Lines, func(l scenarios.ShellLine) bool { return l.Client == "" && l.String() == want })
+		if err != nil || i < 0 || s.Progress().Solved {
+			t.Errorf("%s: %s: got %v, %v, want %q", name, cells[1], entry.Lines, err, want)
+			continue
+		}
+		restore := i18n.Use("zh")
+		if entry.Lines[i].String() == want {
+			t.Errorf("%q is not translated", want)
+		}
+		restore()
+	}
+}
+
+func TestTaskRemarksFollowTheRun(t *testing.T) {
+	const conflict = "set -v 0 /counter 1|c2: set -v 0 /counter 1|"
+	for _, c := range []struct{ task, route, end string }{
+		{"version", conflict + "c2: set -v 1 /counter 2", "neither update was lost. A write without -v would have overwritten the first.]"},
+		{"version", conflict + "c2: set -v 1 /counter 1|c2: set -v 2 /counter 2", "A write without -v is never checked.]"},
+		// Either waiter may go on, so neither one's watch is a mistake.
+		{"lock", "create -e /l|c2: create -e /l|c3: create -e /l|c2: stat -w /l", "when /l changes or is deleted.]"},
+	} {
+		if got := typeLines(t, newTaskShell(t, c.task), strings.Split(c.route, "|")...); !strings.HasSuffix(got, c.end) {
+			t.Errorf("%s: got %s, want it to end in %q", c.route, got, c.end)
+		}
+	}
+}
+
+// A released file may name a step after a field that was added later.
+func TestStepNameHidesNewField(t *testing.T) {
+	if _, err := scenarios.ParseTask(t.Context(), "t.yaml", []byte(strings.ReplaceAll(smallTask, "made", "data"))); err != nil {
+		t.Error(err)
 	}
 }
 
@@ -138,6 +207,10 @@ func TestTaskErrors(t *testing.T) {
 		{"set /a x", "get /a", "the solution does not complete step 2"},
 		{"set /a x", "c99: ls /", "t.yaml:8:3: There is no client c99"},
 		{"goal: G", "goal: G\npar: many", "t.yaml:3:6"},
+		{"goal: G", "goal: G\nmistakes: [basic]", "did you mean"},
+		{"goal: G", "goal: G\nmistakes: [{when: watch, say: '{{clint}}'}]", "undefined: clint"},
+		{"goal: G", "goal: G\nmistakes: 3", "a list of"},
+		{"solution: |", "mistakes: [{when: op == 'get', say: No.}]\nsolution: |\n  get /", "matches a mistake: No."},
 		{"steps:", "step:", `unknown key "step"`},
 	} {
 		_, err := scenarios.ParseTask(t.Context(), "t.yaml", []byte(strings.Replace(smallTask, c[0], c[1], 1)))

@@ -22,7 +22,7 @@ func TestTasksSaveProgress(t *testing.T) {
 	d.expectAfter("Build a tree", "t")
 	d.expectAfter("Solved in 4", "create /a", "enter", "create /a/b 1", "enter", "create /a/c", "enter", "c2: get /a/b", "enter")
 	d.expectAfter("An ephemeral znode", "next", "enter")
-	d.expectAfter("Solved in 4", "ls /", "enter", "ls /", "enter", "create -e /a", "enter", "close", "enter")
+	d.expectAfter("Solved in 4", "create /x", "enter", "create /y", "enter", "create -e /a", "enter", "close", "enter")
 	d.expectAfter("Step 1 of 3", "next", "enter", "ls /", "enter")
 	d.expectAfter("lessons", "esc", "esc")
 	d.expectAfter("Hands-on: 2 of 15 done", "m", "3")

@@ -15,7 +15,7 @@ import (
 )
 
 func newShellCmd() *cobra.Command {
-	var on string
+	var on, format string
 	var force, plain bool
 	var screen screenFlags
 	var security securityFlags
@@ -35,7 +35,9 @@ Besides zkCli's commands, the shell accepts:
   link          print a link to the session
 
 TASK is a guided task, which adds the commands goal, hint and solution: tree,
-ephemeral, watch, version, lock, herd, queue, fencing, or a .yaml file.
+ephemeral, watch, version, lock, herd, queue-recheck, fencing, or a .yaml file.
+With --format json, the shell grades the commands that it reads, and prints one
+object with the keys solved, feedback, summary, commands and par.
 
 SAVED is a trace file or a link to continue from. With --on, its commands are
 repeated on real servers.
@@ -43,6 +45,7 @@ repeated on real servers.
 A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 		Example: `  lockstep shell
   lockstep shell tree
+  lockstep shell tree --format json < answer.txt
   lockstep shell < tutorial.txt
   lockstep shell session.trace
   lockstep shell session.trace --on real
@@ -66,6 +69,8 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 			}
 			var shell *scenarios.Shell
 			switch {
+			case task == nil && format == "json":
+				return errors.New("--format json grades a task, as in lockstep shell tree --format json < answer.txt")
 			case task != nil && target.Real():
 				return errors.New("tasks run only in the simulator; save the session, then repeat it with lockstep shell FILE --on real")
 			case task != nil:
@@ -78,6 +83,14 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 			if err != nil {
 				return err
 			}
+			if format == "json" { // without Save, a learner's commands cannot write files
+				defer shell.Close()
+				grade, err := linemode.GradeTask(ctx, shell, cmd.InOrStdin())
+				if err != nil {
+					return err
+				}
+				return printJSON(cmd.OutOrStdout(), grade)
+			}
 			shell.Save = tui.ShellSaver(ctx, force)
 			in, isFile := cmd.InOrStdin().(*os.File)
 			interactive := isFile && term.IsTerminal(in.Fd())
@@ -89,6 +102,7 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 		},
 	}
 	addOnFlag(cmd, &on, "sim")
+	addFormatFlag(cmd, &format, "text", "json")
 	cmd.Flags().BoolVar(&force, "force", false, "let save overwrite an existing file")
 	cmd.Flags().BoolVar(&plain, "plain", false, "print plain lines, as with piped input, instead of filling the terminal")
 	screen.registerLook(cmd)

@@ -3,7 +3,7 @@ package scene
 import "lockstep/trace"
 
 // Latest returns the scene at the end of a shell session's trace, without the clients that have not been used. The
-// current step starts at the event numbered from. Unlike [NewLayout], it does not read the earlier events.
+// current step starts at the event numbered from. Unlike [NewLayout], it reads earlier events only to find the znodes' data.
 func Latest(t *trace.Trace, from int) *Scene {
 	c := t.Cursor()
 	c.Seek(t.Len())
@@ -18,5 +18,7 @@ func Latest(t *trace.Trace, from int) *Scene {
 			l.clients = append(l.clients, n)
 		}
 	}
-	return l.At(c, from)
+	s := l.At(c, from)
+	s.addData(c)
+	return s
 }

@@ -119,6 +119,9 @@ type Entry struct {
 	Missing bool   `json:"missing,omitempty"` // does not exist, but is watched or has just been deleted
 	Timer   *Timer `json:"timer,omitempty"`   // time left on the lease, or on the owner's expiring session
 
+	Data    string `json:"data,omitempty"` // quoted, and possibly truncated; set only by [Latest]
+	Version int    `json:"version,omitempty"`
+
 	former  bool // a znode that belongs to an earlier session of its client
 	unowned bool // a znode that is not ephemeral, and so has a creator but no owner
 	partial bool // a key on independent masters, which a client can have on some of them without holding the lock

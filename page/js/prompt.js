@@ -2,6 +2,19 @@
 
 const maxHistory = 500;
 
+/** The prompts of zkCli and of Lockstep; shellui.promptPattern in Go. */
+const promptPattern = /^\s*(\[zk:.*?\([A-Z_]+\)\s*\d*\]|\[zk\w*:[^\]]*\]|(c\d+)?>)\s*/;
+
+/**
+ * Splits pasted text into lines. If any has a prompt, it removes the prompts and empties the other lines, which are output.
+ * @param {string} text
+ */
+function pastedLines(text) {
+  const lines = text.split("\n");
+  if (!lines.some(line => promptPattern.test(line))) return lines;
+  return lines.map(line => (promptPattern.test(line) ? line.replace(promptPattern, "") : ""));
+}
+
 export class Prompt {
   /** @type {string[]} submitted lines, oldest first */
   history = [];
@@ -33,7 +46,7 @@ export class Prompt {
       action();
     });
     field.addEventListener("input", () => {
-      const lines = this.text.split("\n");
+      const lines = pastedLines(this.text);
       const unfinished = lines.pop() ?? "";
       if (lines.length > 0) field.value = unfinished;
       for (const line of lines) this.#send(line);
@@ -67,7 +80,7 @@ export class Prompt {
   }
 
   submit() {
-    this.#send(this.text);
+    this.#send(this.text.replace(promptPattern, ""));
     this.text = "";
   }
 

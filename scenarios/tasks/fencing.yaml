@@ -1,38 +1,97 @@
 title: Fence a stale holder
-goal: c1 loses its lock without noticing. Make sure that its late write to /data is refused.
+goal: c1 loses its lock, reconnects and carries on. Have its late write refused.
 tags: [zkCli, fencing token, stale holder, session expiry]
 text: >-
-  /data stands for the storage that the lock protects. Each new holder first writes it, and uses the resulting version
-  as its fencing token in set -v. c1 holds /lock, and its token is 1.
+  /data stands for the storage that the lock protects. Each new holder first writes it, and uses the resulting version as
+  its fencing token in set -v. c1 holds /lock, and its token is 1.
 setup: |
   create /data empty
   create -e /lock
   set /data c1
+lock: /lock
+storage: /data
 steps:
-  - say: Make c1's session expire while it holds the lock.
+  - say: Make c1's session expire while it holds the lock. pause CLIENT freezes a client, as a long garbage collection does.
     name: lost
     when: op == "expire" && client == "c1" && "/lock" in owned
     hints:
-      - "A long garbage collection stops the heartbeats: pause c1"
-      - "Wait for the session timeout: sleep 10s"
+      - A client that is paused sends no heartbeats, so to the server it looks as if it had crashed.
+      - Use pause on the holder, and then sleep for longer than the 6s timeout.
+      - Type pause c1 and then sleep 10s
+    mistakes:
+      - when: client == "c1" && (op == "delete" && error == "" && path == "/lock" && creator == "c1" || op == "close" && "/lock" in owned)
+        say: >-
+          c1 gave up /lock on purpose, so it knows that it must not write. A stale holder loses the lock to an expiry. Type
+          undo.
+      - when: op in ["crash", "pause", "cut", "close", "expire"] && client not in ["c1", "zk"]
+        say: The session that must expire is c1's, and stopping {{client}} does not affect it. Type undo.
+      - when: op in ["resume", "heal"] && client == "c1" && client not in silent
+        say: c1 came back before the 6s timeout, so its session did not expire.
+      - when: error == "NodeExists" && path == "/lock" && creator in silent
+        say: >-
+          /lock still exists, because the server ends {{creator}}'s session only after 6s of silence. Let time pass with
+          sleep.
+      - when: op == "set" && error == "" && path == "/data" && client == "c1"
+        say: The server accepted c1's write, because no newer holder has fenced it off yet. First make its session expire.
   - say: Let another session take the lock.
     name: holder
     when: op == "create" && error == "" && ephemeral && path == "/lock" && client != lost.client
     hints:
-      - "The server has deleted c1's znode: c2: create -e /lock"
+      - The server deleted c1's znode with its session, so the lock is free.
+      - Another session takes it as c1 did, with create -e PATH.
+      - "Type c2: create -e /lock"
   - say: Have the new holder write /data, which makes c1's token stale.
     name: fence
     when: op == "set" && error == "" && path == "/data" && client == holder.client
     unless: op == "delete" && error == "" && czxid == holder.czxid
     hints:
-      - "Any write raises the version: c2: set /data c2"
-  - say: Bring c1 back, and have it write /data with its old token.
+      - The storage knows nothing about the lock. It refuses token 1 only after its version has changed.
+      - "Any write raises the version: the new holder runs set PATH DATA."
+      - "Type c2: set /data c2"
+    mistakes:
+      - when: op == "delete" && error == "" && czxid == holder.czxid && client == creator
+        say: "{{client}} gave up /lock before it wrote /data, so it has not fenced c1 off. Type undo."
+      - when: op == "set" && error == "" && path == "/lock"
+        say: "{{client}} wrote /lock, but c1's token is checked against the version of /data, which this does not raise."
+  - say: >-
+      Wake c1 with resume c1. Like many programs, it opens a new session (connect) and carries on: have it write /data with
+      its old token.
     when: op == "set" && error == "BadVersion" && czxid == fence.czxid && client == lost.client && expected >= 1 && expected < fence.version
     unless: op == "set" && error == "" && czxid == fence.czxid && client == lost.client
     hints:
-      - "Type resume c1, and then connect. Like many programs, c1 opens a new session and carries on."
-      - "Without -v, the stale write would succeed: set -v 1 /data late"
-conclude: The lock could not stop c1, but the storage did, because it checked the token.
+      - The code that reconnects does not tell the code that writes, which still has the token from before the pause.
+      - "After resume c1 and connect, name the token as the version: set -v TOKEN PATH DATA"
+      - Type resume c1, then connect, then set -v 1 /data late
+    mistakes:
+      - when: op == "set" && error == "" && path == "/data" && client == "c1" && expected < 0
+        say: >-
+          c1 sent no token, so the storage checked nothing and let it overwrite {{fence.client}}'s data. Type undo, and use
+          -v.
+      - when: op == "set" && error == "" && path == "/data" && client == "c1"
+        say: >-
+          c1 named the current version, {{expected}}, instead of its own token, so it overwrote {{fence.client}}'s data.
+          Type undo.
+      - when: error == "BadVersion" && path == "/data" && client == "c1"
+        say: The write was refused, but c1 never had the token {{expected}}. It got token 1 when it took the lock.
+      - when: op == "set" && path == "/data" && client != "c1"
+        say: That write came from {{client}}, but the stale holder whose write must be refused is c1.
+mistakes:
+  - when: op == "create" && error == "" && ephemeral && path == "/lock" && client == lost.client
+    say: c1 took /lock again, so it is the rightful holder and not a stale one. Type undo.
+  - when: op == "set" && error == "" && path == "/data" && client == lost.client
+    say: c1 has lost the lock, but its write was accepted, because no new holder has fenced it off by writing /data. Type undo.
+  - when: op == "set" && error == "" && path == "/data" && client == holder.client
+  - when: op == "set" && error == "" && path == "/data"
+    say: >-
+      {{client}} wrote /data without being the new holder of /lock. A client takes the lock first, and only then writes.
+      Type undo.
+  - when: op == "delete" && error == "" && path == "/data"
+    say: "{{client}} deleted /data, and with it the version that tokens are checked against. Type undo."
+  - when: op == "create" && error == "" && ephemeral && !sequential && path != "/lock"
+    say: "{{client}} created {{path}}, which is a different lock from /lock. Clients exclude each other only on the same path."
+  - lock
+  - basics
+conclude: The lock could not stop c1 from sending this write, but the storage refused it, because it checked the token.
 solution: |
   pause c1
   sleep 10s

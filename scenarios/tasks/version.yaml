@@ -2,31 +2,80 @@ title: A version conflict
 goal: Two sessions update one counter. Keep the slower one from overwriting the other's update.
 tags: [zkCli, version, compare-and-set, BadVersion]
 text: >-
-  Each write raises a znode's version, and set -v N writes only if the version is still N. Suppose that c1 and c2 have
-  both read /counter at version 0, and each wants to add 1.
+  Each write raises a znode's version. set -v N PATH DATA writes only if the version is still N, and get -s PATH shows it as
+  dataVersion. Suppose that c1 and c2 have both read 0 from /counter at version 0, and each wants to add 1.
 setup: create /counter 0
 steps:
   - say: Let one session write its new value.
     name: winner
-    when: op == "set" && error == ""
+    when: op == "set" && error == "" && (path != "/counter" || data == string(int(previous) + 1))
     hints:
-      - "Name the version that was read: set -v 0 /counter 1"
+      - The client computes the new value itself, and tells the server which version it has read.
+      - "The version comes first, and the value last: set -v VERSION PATH VALUE"
+      - Type set -v 0 /counter 1
   - say: Have another session write with the version that it read earlier, and be refused.
     name: loser
     when: >-
       op == "set" && error == "BadVersion" && czxid == winner.czxid && client != winner.client &&
       expected >= 0 && expected < winner.version
     hints:
-      - "The other session still believes that the version is 0: c2: set -v 0 /counter 1"
-  - say: Retry from that session with the current version.
-    when: op == "set" && error == "" && czxid == loser.czxid && client == loser.client && expected >= 0
+      - The other session has not seen that write, so it still believes in the old value and version.
+      - "Send the same command from another session: c2: set -v VERSION PATH VALUE"
+      - "Type c2: set -v 0 /counter 1"
+    mistakes:
+      - when: op == "set" && czxid == winner.czxid && client == winner.client
+        say: >-
+          {{client}} sent this write as well as the earlier one, so no two sessions are in conflict. Send it from another
+          session.
+      - when: op == "set" && error == "" && czxid == winner.czxid && expected < 0
+        say: >-
+          {{client}} wrote without naming a version, so the server checked nothing and let it overwrite {{winner.client}}'s
+          write. Type undo, and use -v.
+      - when: op == "set" && error == "" && czxid == winner.czxid
+        say: >-
+          {{client}} named the current version, {{expected}}, so there was no conflict. It read the znode before
+          {{winner.client}} wrote, so it knows only an older version. Type undo.
+      - when: error == "BadVersion" && czxid == winner.czxid && expected > version
+        say: >-
+          {{client}} named version {{expected}}, which {{path}} has never had. Name the version that it read before
+          {{winner.client}} wrote.
+  - say: "Retry from that session: read the counter again, and add 1 with the current version."
+    when: >-
+      op == "set" && error == "" && czxid == loser.czxid && client == loser.client && expected >= 0 &&
+      (path != "/counter" || data == string(int(previous) + 1))
     hints:
-      - "The current version is shown as dataVersion: c2: get -s /counter"
-      - "Add 1 to the current value: c2: set -v 1 /counter 2"
-conclude: Neither update was lost. A write without -v would have overwritten the first.
+      - The refusal means that the value has changed too, so the old result is out of date.
+      - "c2: get -s /counter shows the value and its dataVersion. Use both in a new set -v."
+      - "Type c2: set -v 1 /counter 2"
+    mistakes:
+      - when: op == "set" && error == "" && path == "/counter" && client == loser.client && data == "1" && previous == "1"
+        say: >-
+          Two increments should give 2, but {{client}} wrote its old result, 1, so {{winner.client}}'s update is lost. Type
+          undo, and add 1 to the current value.
+      - when: op == "set" && error == "" && czxid == loser.czxid && client != loser.client
+        say: "{{client}} wrote, but the write that was refused and must be retried is {{loser.client}}'s. Type undo."
+      - when: op == "set" && error == "" && czxid == loser.czxid && expected < 0
+        say: >-
+          {{client}} retried without naming a version, so it would have overwritten any write made since its read. Type
+          undo, and use -v.
+mistakes:
+  - when: op == "set" && error == "" && path == "/counter" && data != string(int(previous) + 1)
+    say: >-
+      {{client}} wrote "{{data}}" to /counter, but adding 1 to {{previous}} gives {{int(previous) + 1}}. Type undo.
+  - when: op == "delete" && error == "" && path == "/counter"
+    say: "{{client}} deleted /counter, which discards its value and its version instead of adding 1. Type undo."
+  - when: op in ["create", "set"] && error == "" && path != winner.path
+    say: >-
+      {{client}} wrote {{path}}, but each znode has its own version, so only a write to {{winner.path}} can conflict with
+      {{winner.client}}'s.
+  - basics
+conclude:
+  - when: path == "/counter" && data == "2" && version == 2
+    say: The counter is 2, so neither update was lost. A write without -v would have overwritten the first.
+  - say: The server refused the write with the old version, and accepted the retry. A write without -v is never checked.
 solution: |
   set -v 0 /counter 1
   c2: set -v 0 /counter 1
   c2: get -s /counter
   c2: set -v 1 /counter 2
-par: 4
+par: 3

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/scene"
+	"lockstep/internal/shellui"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -23,9 +24,11 @@ func ShellOutput(entry scenarios.ShellEntry) (parts []pane.Part) {
 	if entry.Command != "" {
 		add(look.Title, ShellPrompt+entry.Command)
 	}
-	for _, line := range entry.Lines {
+	for _, line := range shellui.Brief(entry).(scenarios.ShellEntry).Lines {
 		text := strings.Trim(line.String(), "\n")
 		switch {
+		case line.Kind == scenarios.ShellHint && line.Client == "":
+			add(look.Bad, "# "+text)
 		case line.Kind == scenarios.ShellHint:
 			add(look.Waiter, "hint: "+text)
 		case line.Kind != scenarios.ShellOutput:
@@ -46,7 +49,13 @@ func ShellScene(s *scenarios.Shell) *scene.Scene {
 	if entries := s.Entries(); len(entries) > 0 {
 		from = entries[len(entries)-1].From
 	}
-	return scene.Latest(s.Trace(), from)
+	picture, holders := scene.Latest(s.Trace(), from), shellui.Holders(s)
+	for i, c := range picture.Clients {
+		if h, ok := holders[c.Name]; ok {
+			picture.Clients[i].MarkHolder(h.Stale, h.Token)
+		}
+	}
+	return picture
 }
 
 // ShellLink returns the link that an entry has printed, or "".

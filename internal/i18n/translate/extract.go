@@ -25,6 +25,7 @@ func extract(root string) (corpus, error) {
 		{"lock/recipes/*.star", c.addRecipe},
 		{"scenarios/lessons/*.yaml", c.addLesson},
 		{"scenarios/tasks/*.yaml", func(name, data string) error { return c.addLesson("task-"+name, data) }},
+		{"scenarios/tasks/mistakes/*.yaml", c.addMistakes},
 		{"scenarios/challenges/*.yaml", func(name, data string) error { return c.addLesson("challenge-"+name, data) }},
 		{"scenarios/matrix/matrix.yaml", c.addLesson},
 		{"scenarios/claims/claims.yaml", c.addClaims},

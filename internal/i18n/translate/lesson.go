@@ -49,6 +49,16 @@ func (c corpus) addLesson(name, data string) error {
 	return err
 }
 
+// addMistakes extracts the sentences of a list of mistakes that tasks share.
+func (c corpus) addMistakes(name, data string) error {
+	var mistakes []struct{ Say string }
+	err := yaml.Unmarshal([]byte(data), &mistakes)
+	for i, m := range mistakes {
+		err = errors.Join(err, c.addTemplate("lessons/task-mistakes-"+name+".txt", fmt.Sprint("say", i+1), m.Say, true))
+	}
+	return err
+}
+
 // walk calls visit for each string in a YAML value, passing the two innermost mapping keys that enclose the string.
 func walk(parent, key string, value any, visit func(parent, key, text string)) {
 	switch v := value.(type) {

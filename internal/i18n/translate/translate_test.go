@@ -37,6 +37,7 @@ func TestTranslationWorkflow(t *testing.T) {
 	write("lock/recipes/a.star", `why = "%d masters granted it"  # count the votes`)
 	write("scenarios/lessons/a.yaml", `script: [say: "{{n}} wait{{n > 1 ? ' for ' + string(2 * n) + ' ms' : 's'}}."]`)
 	write("scenarios/tasks/a.yaml", "title: Task")
+	write("scenarios/tasks/mistakes/a.yaml", "- when: watch")
 	write("scenarios/challenges/a.yaml", "title: Task")
 	write("scenarios/matrix/matrix.yaml", "title: Matrix")
 	write("scenarios/claims/claims.yaml", "- says: Locks are safe.")

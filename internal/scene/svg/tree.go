@@ -72,5 +72,9 @@ func rowDetails(e scene.Entry, row scene.Row) string {
 	if e.Timer != nil {
 		timer = e.Timer.Label
 	}
-	return i18n.JoinClauses(e.Label, row.Owner, timer, row.Watchers)
+	contents, short := e.Contents()
+	if row.Watchers != "" {
+		contents = short
+	}
+	return i18n.JoinClauses(contents, e.Label, row.Owner, timer, row.Watchers)
 }

@@ -3,6 +3,7 @@
 package zkcli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -40,6 +41,8 @@ type Terminal struct {
 	NeedsSession bool
 	// Exited is set by the quit command.
 	Exited bool
+	// Rejected reports whether the last command was unknown or invalid, or the client had no connection for it.
+	Rejected bool
 
 	out    Output
 	env    lock.Env
@@ -61,6 +64,7 @@ func New(out Output) *Terminal {
 // Run executes one command line. It must be called from a task of the process that env and client belong to.
 func (t *Terminal) Run(env lock.Env, client zk.Client, line string) {
 	t.env, t.client = env, client
+	t.Rejected = false
 	t.history = append(t.history, line)
 	t.execute(Split(line))
 	if isRedacted(line) {
@@ -107,6 +111,7 @@ func (t *Terminal) execute(words []string) {
 	switch {
 	case err != nil || t.Exited:
 	case !t.alive(): // zkCli checks this even after a command that needs no session
+		t.Rejected = true
 		t.print("Not connected")
 		t.hint("hint.not_connected")
 	case c.run != nil:
@@ -162,14 +167,28 @@ var ShellWords = []string{"sleep", "undo", "reset", "save", "link", "help"}
 // replacements maps commands of older releases and of other shells to zkCli's equivalents.
 var replacements = map[string]string{"rmr": "deleteall", "ls2": "ls -s", "rm": "delete", "mkdir": "create", "cat": "get", "exit": "quit"}
 
+// Usage returns the syntax of a command, or "" if zkCli has no such command.
+func Usage(name string) string {
+	if c := find(name); c != nil {
+		return strings.TrimSpace(c.name + " " + c.usage)
+	}
+	return ""
+}
+
+// Suggest returns the command that an unknown word probably stands for, or "". It also considers the given commands.
+func Suggest(word string, others []string) string {
+	names := slices.Concat(Names(), ShellWords, others)
+	if i := slices.IndexFunc(names, func(n string) bool { return strings.EqualFold(n, word) }); i >= 0 {
+		return names[i]
+	}
+	return cmp.Or(replacements[word], mistake.Nearest(word, names))
+}
+
 func (t *Terminal) reportUnknown(name string) {
+	t.Rejected = true
 	t.printUsage()
 	t.print("Command not found: Command not found %s", name)
-	names := slices.Concat(Names(), ShellWords)
-	nearest := mistake.Nearest(name, names)
-	if i := slices.IndexFunc(names, func(n string) bool { return strings.EqualFold(n, name) }); i >= 0 {
-		nearest = names[i]
-	}
+	nearest := Suggest(name, nil)
 	switch {
 	case name == "help":
 		t.hint("hint.help")
@@ -266,8 +285,10 @@ var errorPrefixes = map[zk.Error]string{
 
 // report prints a command's error, and a hint if one helps.
 func (t *Terminal) report(c *command, err error) {
+	t.Rejected = true
 	switch e := err.(type) {
 	case keeperError:
+		t.Rejected = e.code == zk.ErrConnectionLoss
 		t.reportCode(c, e)
 	case numberError:
 		t.print("%v", e)

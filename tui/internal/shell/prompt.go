@@ -7,6 +7,7 @@ import (
 	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/shellui"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -93,15 +94,13 @@ func (m *Model) submit() tea.Cmd {
 	return m.startJob()
 }
 
-var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
-
 // paste submits each complete line of the text, and leaves the rest in the prompt.
 func (m *Model) paste(text string) tea.Cmd {
 	var cmds []tea.Cmd
-	for line := range strings.Lines(lineEnds.Replace(text)) {
-		line, complete := strings.CutSuffix(line, "\n")
+	lines := shellui.PastedLines(text)
+	for i, line := range lines {
 		m.input, _ = m.input.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line), Paste: true})
-		if complete {
+		if i < len(lines)-1 {
 			cmds = append(cmds, m.submit())
 		}
 	}

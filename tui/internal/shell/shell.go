@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -234,7 +235,9 @@ func (m *Model) nextTask() string {
 	if m.task == nil {
 		return ""
 	}
-	if i := slices.Index(names, m.task.Name) + 1; i > 0 && i < len(names) {
+	// An unlisted task has the place of its replacement, whose name extends its own.
+	isTask := func(name string) bool { return name == m.task.Name || strings.HasPrefix(name, m.task.Name+"-") }
+	if i := slices.IndexFunc(names, isTask) + 1; i > 0 && i < len(names) {
 		return names[i]
 	}
 	return ""

@@ -86,8 +86,9 @@ func TestPrompt(t *testing.T) {
 	d.press("create /城堡", "enter", "ls /城", "tab").expect("/城堡  /城市").press("市 -s", "left", "left", "left", "left").expect("> ls /城│市 -s")
 	d.press("up").expect("> create /城堡│").press("up", "up").expect("> create /城市│").press("down", "down").expect("> ls /城市 -s│")
 	d.press("ctrl+c").expect("> │")
-	d.paste("[zk: localhost:2181(CONNECTED) 0] create /a\r\n\r\ncreate /a/b\rget /").expect("Created /a/b", "> get /│")
-	d.press("ctrl+c", "help", "enter").expect("-Created /a/b").press("pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup").expect("Type zkCli commands")
+	d.paste("[zk: localhost:2181(CONNECTED) 0] create /a\r\nCreated /a\r\n\r\n> create /a/b\r> get /").expect("Created /a/b", "> get /│", "-There is no")
+	d.press("ctrl+c", "help", "enter").expect("# Commands:", "help COMMAND", "-not found", "-Created /城堡").press("pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup", "pgup").expect("Type zkCli commands")
+	d.press("craete /b", "enter").expect("# There is no command craete.", "create?", "-not found")
 	d.paste("get /\x1b[2J" + strings.Repeat("x", 100_000) + "\n").expect("longer than 4096")
 	d.press("link", "enter")
 	if len(d.sent) != 1 || !scenarios.IsLink(string(d.sent[0].(player.Link))) {
@@ -114,6 +115,14 @@ func TestTopologyFollowsSession(t *testing.T) {
 	if len(d.scene.Clients) != 1 || len(d.scene.Edges) != 1 {
 		t.Errorf("after undo: clients %v and edges %v", d.scene.Clients, d.scene.Edges)
 	}
+}
+
+func TestPictureShowsWhatTheTaskIsAbout(t *testing.T) {
+	d := open(t, "version").expect(`"0" version 0`)
+	d.paste("set /counter 1\nc2: set -v 0 /counter 7\n").expect(`"1" version 1`).paste("reset\n").expect(`"0" version 0`)
+	d = open(t, "fencing").expect("c1 HOLDER token 1")
+	d.paste("pause c1\nsleep 10s\nc2: create -e /lock\nc2: set /data c2\n").expect("c1 STALE HOLDER token 1", "c2 HOLDER token 2")
+	d.paste("c2: close\n").expect("-c2 HOLDER")
 }
 
 func TestKeysWorkWhileCommandRuns(t *testing.T) {

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"strings"
 
 	"lockstep/internal/scene"
@@ -45,20 +46,26 @@ const (
 	detailsWidth  = 42 // cells that a long name leaves for the details of its row
 )
 
-// drawRowDetails draws a znode's kind, owner and watchers. The kind is the first to be omitted if r is narrow.
+// drawRowDetails draws a znode's data, kind, owner and watchers. The kind is the first to be omitted if r is narrow.
 func (p *Picture) drawRowDetails(r rect, e scene.Entry, row scene.Row) {
 	owner, watchers := "", ""
 	if row.Owner != "" {
 		owner = "━ " + row.Owner
 	}
+	long, short := e.Contents()
 	if row.Watchers != "" {
-		watchers = fit(r.w-look.Width(owner)-2, "◁┄ "+row.Watchers, "◁┄ "+strings.Join(row.WatcherNames, " "), "◁┄")
+		watchers = fit(r.w-look.Width(join(" ", short, owner))-2, "◁┄ "+row.Watchers, "◁┄ "+strings.Join(row.WatcherNames, " "), "◁┄")
+		watchers = cmp.Or(watchers, fit(r.w-look.Width(owner)-2, "◁┄"))
 	}
 	w := r.w
 	if watchers != "" {
 		w -= look.Width(watchers) + 2
 	}
 	text := fit(w, join(" ", entryLabel(e, w-look.Width(owner)-1), owner), owner)
+	if long != "" {
+		all := join("  ", long, join(" ", entryLabel(e, w), owner))
+		text = fit(w, all, join(" ", long, owner), join(" ", short, owner), text)
+	}
 	p.text(r.x, r.y, text, entryRole(e))
 	if text != "" {
 		r.x += look.Width(text) + 2
@@ -99,7 +106,8 @@ func (p *Picture) clientLines(w int) [][]clientItem {
 	for _, c := range p.scene.Clients {
 		symbol := clientSymbol(c)
 		name := symbol.sign + " " + c.Name
-		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), clientNote(c, w/2)), abbreviate(name, w)))
+		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), c.Token, clientNote(c, w/2)),
+			join(" ", name, clientLabel(c, w), c.Token), abbreviate(name, w)))
 		if used+look.Width(text) > w || lines == nil {
 			lines, used = append(lines, nil), 0
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/shellui"
 	"lockstep/mistake"
 	"lockstep/scenarios"
 	"lockstep/tui/userio"
@@ -29,18 +30,33 @@ func Shell(ctx context.Context, shell *scenarios.Shell, saved *scenarios.Recordi
 			return err
 		}
 	}
-	reader := bufio.NewReaderSize(in, 4*scenarios.MaxShellLine)
-	for {
+	printPrompt := func() {
 		if prompt {
 			io.WriteString(out, "c1> ")
 		}
+	}
+	return executeLines(ctx, shell, in, printPrompt, func(entry scenarios.ShellEntry) error {
+		if prompt {
+			entry = shellui.Brief(entry).(scenarios.ShellEntry)
+		}
+		_, err := io.WriteString(out, formatEntry(entry))
+		return err
+	})
+}
+
+// executeLines executes lines from in until the input ends or the user quits. It calls prompt before each line, and report
+// after it.
+func executeLines(ctx context.Context, shell *scenarios.Shell, in io.Reader, prompt func(), report func(scenarios.ShellEntry) error) error {
+	reader := bufio.NewReaderSize(in, 4*scenarios.MaxShellLine)
+	for {
+		prompt()
 		line, readErr := userio.Await(ctx, func() (string, error) { return readShellLine(reader) })
 		if readErr != nil && readErr != io.EOF {
 			return readErr
 		}
 		entry, err := shell.Execute(ctx, line)
 		if err == nil {
-			_, err = io.WriteString(out, formatEntry(entry))
+			err = report(entry)
 		}
 		if err != nil || entry.Quit || readErr == io.EOF {
 			return err

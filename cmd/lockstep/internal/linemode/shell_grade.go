@@ -1,0 +1,32 @@
+package linemode
+
+import (
+	"context"
+	"io"
+
+	"lockstep/scenarios"
+)
+
+// A TaskGrade is the result of running a learner's commands in a task.
+type TaskGrade struct {
+	Solved   bool     `json:"solved"`
+	Feedback []string `json:"feedback"` // one sentence for each command that went against the goal
+	Summary  string   `json:"summary"`  // the score, or the step that is not done
+	Commands int      `json:"commands"` // counted against par
+	Par      int      `json:"par"`
+}
+
+// GradeTask executes the lines of in, in a shell that has a task.
+func GradeTask(ctx context.Context, shell *scenarios.Shell, in io.Reader) (TaskGrade, error) {
+	feedback := []string{}
+	err := executeLines(ctx, shell, in, func() {}, func(entry scenarios.ShellEntry) error {
+		for _, line := range entry.Lines {
+			if line.Kind == scenarios.ShellError || line.Kind == scenarios.ShellHint && line.Client == "" {
+				feedback = append(feedback, line.String())
+			}
+		}
+		return nil
+	})
+	task, p := shell.Task(), shell.Progress()
+	return TaskGrade{Solved: p.Solved, Feedback: feedback, Summary: task.Summary(p), Commands: p.Commands, Par: task.Par}, err
+}

@@ -1,0 +1,54 @@
+package scenarios
+
+import (
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/shellui"
+	"lockstep/scenarios/internal/zkcli"
+	"lockstep/trace/fault"
+)
+
+func init() {
+	shellui.Brief = func(entry any) any { return entry.(ShellEntry).brief() }
+	shellui.Holders = func(shell any) map[string]shellui.Holder { return shell.(*Shell).holders() }
+}
+
+// brief returns the entry as it is shown at a prompt. zkCli answers every unknown command, even "help", with a screenful
+// of usage lines.
+func (e ShellEntry) brief() ShellEntry {
+	_, text := cutClient(e.Command)
+	words := zkcli.Split(text)
+	if !e.rejected || len(words) == 0 || zkcli.Usage(words[0]) != "" {
+		return e
+	}
+	answer := ShellLine{Kind: ShellError, text: unknownCommand(words[0])}
+	if words[0] == "help" {
+		answer = ShellLine{Kind: ShellNote, text: func() string { return shellHelp(words[1:]) }}
+	}
+	isOwn := func(l ShellLine) bool { return l.Client == "" || l.Client == e.Client() }
+	e.Lines = slices.Insert(slices.DeleteFunc(slices.Clone(e.Lines), isOwn), 0, answer)
+	return e
+}
+
+// shellHelp returns the syntax of the named zkCli command, the list of them for "all", or else an overview.
+func shellHelp(args []string) string {
+	switch {
+	case len(args) > 0 && args[0] == "all":
+		return i18n.JoinItems(zkcli.Names()...)
+	case len(args) > 0 && zkcli.Usage(args[0]) != "":
+		return zkcli.Usage(args[0])
+	}
+	return shellText.T("help")
+}
+
+// unknownCommand returns the error for a word that is not a command.
+func unknownCommand(word string) func() string {
+	if len(word) > 1 && clientPrefix.MatchString(word+":") {
+		return shellNote("error.colon", "who", word)
+	}
+	if command := zkcli.Suggest(word, slices.Concat(fault.Words(), sortedKeys(taskActions))); command != "" {
+		return shellNote("error.misspelt", "word", word, "command", command)
+	}
+	return shellNote("error.unknown", "word", word)
+}

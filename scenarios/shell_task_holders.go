@@ -1,0 +1,42 @@
+package scenarios
+
+import (
+	"maps"
+	"slices"
+
+	"lockstep/internal/shellui"
+)
+
+// holders returns the clients that believe that they hold the task's lock.
+func (s *Shell) holders() map[string]shellui.Holder {
+	if s.judge == nil {
+		return nil
+	}
+	return s.judge.stateAfter(s.Trace(), s.Entries()).holders
+}
+
+// holdersAfter returns the holders of the task's lock after some operations. A client holds the lock from its creation
+// of the znode until it deletes the znode, closes its session or crashes. Its first write to the storage gives it a token.
+func (t *ShellTask) holdersAfter(before map[string]shellui.Holder, operations []operation) map[string]shellui.Holder {
+	holders := map[string]shellui.Holder{}
+	maps.Copy(holders, before)
+	for _, op := range operations {
+		holder, holds := holders[op.Client]
+		owner, ownerHolds := holders[op.Creator]
+		deletesLock := op.Op == "delete" && op.Path == t.lock
+		switch {
+		case op.Error != "":
+		case op.Op == "create" && op.Path == t.lock:
+			holders[op.Client] = shellui.Holder{}
+		case op.Op == "crash", op.Op == "close" && slices.Contains(op.Owned, t.lock), deletesLock && !op.Automatic && op.Client == op.Creator:
+			delete(holders, op.Client)
+		case deletesLock && op.Automatic && t.storage == "": // nothing shows that it carries on after the expiry
+			delete(holders, op.Creator)
+		case deletesLock && ownerHolds:
+			holders[op.Creator] = shellui.Holder{Stale: true, Token: owner.Token}
+		case op.Op == "set" && op.Path == t.storage && holds && holder == shellui.Holder{}:
+			holders[op.Client] = shellui.Holder{Token: op.Version}
+		}
+	}
+	return holders
+}

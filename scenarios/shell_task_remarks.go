@@ -1,0 +1,132 @@
+package scenarios
+
+import (
+	"embed"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/yamltree"
+	"lockstep/scenarios/internal/zkcli"
+)
+
+// mistakeFS is separate from taskFS, which the browser simulator does not need.
+//
+//go:embed tasks/mistakes/*.yaml
+var mistakeFS embed.FS
+
+// A remark is a sentence about an operation that meets a condition: a mistake or a conclusion.
+type remark struct {
+	when *expression.Formula // nil matches every operation
+	say  template            // empty for a mistake that only prevents the later ones from matching
+}
+
+func (r remark) dependsOnRun() bool { return r.when != nil || len(r.say.parts) > 1 }
+
+// firstRemark returns the English text of the first remark that applies to one of the operations, or "". It skips a
+// remark whose text cannot be computed.
+func firstRemark(remarks []remark, operations []operation, a attempt) string {
+	var fields []map[string]any
+	for _, op := range operations {
+		fields = append(fields, op.fields())
+	}
+	for _, r := range remarks {
+		for _, f := range fields {
+			if r.when != nil && !a.satisfies(r.when, f) {
+				continue
+			}
+			if text, ok := r.text(f, a); ok {
+				return text
+			}
+		}
+	}
+	return ""
+}
+
+func (r remark) text(fields map[string]any, a attempt) (string, bool) {
+	var text strings.Builder
+	for _, part := range r.say.parts {
+		text.WriteString(part.prefix)
+		if part.formula == nil {
+			continue
+		}
+		v, err := part.formula.Eval(a, fields)
+		if err != nil {
+			return "", false
+		}
+		text.WriteString(expression.Format(v))
+	}
+	return strings.TrimSpace(text.String()), true
+}
+
+// withFeedback adds the task's feedback to the entry of the last command. If zkCli rejected the command, its hints
+// become the feedback.
+func (s *Shell) withFeedback(e ShellEntry) ShellEntry {
+	if s.judge == nil {
+		return e
+	}
+	e.Lines = slices.Clone(e.Lines)
+	_, text := cutClient(e.Command)
+	words := zkcli.Split(text)
+	var feedback func() string
+	isHint := func(l ShellLine) bool { return l.Kind == ShellHint }
+	switch state := s.judge.stateAfter(s.Trace(), s.Entries()); {
+	case state.mistake != "":
+		feedback = func() string { return i18n.Text(state.mistake) }
+	case state.Solved || !e.rejected || len(words) == 0 || words[0] == "help":
+	case zkcli.Usage(words[0]) == "":
+		e.Lines, feedback = slices.DeleteFunc(e.Lines, isHint), unknownCommand(words[0])
+	case slices.ContainsFunc(e.Lines, isHint):
+		e.Lines[slices.IndexFunc(e.Lines, isHint)].Client = ""
+	default:
+		feedback = func() string { return taskText.T("invalid", "usage", zkcli.Usage(words[0])) }
+	}
+	if feedback != nil {
+		e.Lines = append(e.Lines, ShellLine{Kind: ShellHint, text: feedback})
+	}
+	return e
+}
+
+// remarks parses a list of remarks. An item that is a name stands for a built-in list of mistakes.
+func (b taskBinder) remarks(n *yamltree.Node, in expression.Scope) (all []remark) {
+	if n == nil {
+		return nil
+	}
+	for _, item := range b.list(n, "remarks") {
+		if item.Kind == yamltree.Scalar {
+			all = append(all, b.commonMistakes(item)...)
+			continue
+		}
+		fields, _ := b.fields(item, "a remark", []string{"when", "say"})
+		r := remark{when: b.stepCondition(fields["when"], in)}
+		if say := fields["say"]; b.line(say) != "" {
+			r.say = b.templateIn(say, in)
+		}
+		all = append(all, r)
+	}
+	return all
+}
+
+// commonMistakes returns the built-in list that n names. Such a list refers to no step.
+func (b taskBinder) commonMistakes(n *yamltree.Node) []remark {
+	const dir = "tasks/mistakes"
+	file := dir + "/" + n.Text + ".yaml"
+	src, err := mistakeFS.ReadFile(file)
+	if err != nil {
+		var names []string
+		files, _ := fs.ReadDir(mistakeFS, dir)
+		for _, f := range files {
+			names = append(names, strings.TrimSuffix(f.Name(), ".yaml"))
+		}
+		b.reportUnknown(n, "list of mistakes", n.Text, names)
+		return nil
+	}
+	if b.commonLists[file] == nil {
+		list, root := newTaskBinder(file, src)
+		b.commonLists[file] = list.remarks(root, operationScope())
+		b.errs = append(b.errs, list.errs...)
+	}
+	return b.commonLists[file]
+}

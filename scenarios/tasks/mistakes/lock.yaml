@@ -1,0 +1,33 @@
+# Mistakes with a lock that is one ephemeral znode.
+- when: op == "delete" && error == "" && ephemeral && client != creator && creator not in silent
+  say: >-
+    {{client}} deleted {{path}}, but {{creator}} created it and still thinks that it holds the lock. Only the holder
+    releases. Type undo.
+- when: op == "delete" && error == "" && ephemeral && client != creator
+  say: >-
+    {{client}} deleted {{creator}}'s {{path}}, but a client cannot tell a dead holder from a slow one, so it must wait for
+    the session to expire. Type undo.
+- when: op == "create" && error == "" && sequential
+  say: >-
+    With -s, {{client}} got a name of its own, {{path}}, which excludes nobody. For this lock, everyone creates the same
+    path, without -s.
+- when: op == "create" && error == "" && !ephemeral
+  say: "{{client}} created {{path}} without -e, so as a lock it would stay held forever if {{client}} crashed."
+- when: error == "NodeExists" && !ephemeral && creator != ""
+  say: >-
+    {{path}} already exists and is not ephemeral, because {{creator}} created it without -e, so it would outlive a crashed
+    holder.
+- when: error == "NodeExists" && client == creator
+  say: "{{client}} already holds {{path}}, so it competed only with itself. A waiter needs a session of its own."
+- when: error == "NodeExists" && ephemeral
+  say: "{{client}} cannot take {{path}}, because {{creator}} holds it until it deletes the znode or its session ends."
+- when: op == "set" && error == "" && ephemeral && len(watchers) > 0 && watchers[0] != client
+  say: >-
+    {{client}}'s write woke {{watchers[0]}}, but {{creator}} still holds {{path}}. A release deletes the znode, and a
+    one-time watch is now used up.
+- when: op == "set" && error == "" && ephemeral
+  say: >-
+    {{client}} only changed the data of {{path}}, which {{creator}} still holds. The lock is taken with create and released
+    with delete.
+- when: watch && ephemeral && client == creator
+  say: "{{client}} is watching its own lock, {{path}}, which notifies no waiter. Each waiter sets its watch in its own session."
