@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
+	"lockstep/internal/board"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 var gameText = i18n.Area("challenge")
@@ -22,9 +21,9 @@ type Position struct {
 	Choices []Choice `json:"choices"` // the possible moves, with faults last; none after a win
 
 	Outlook Outlook  `json:"outlook"`
-	Verdict []string `json:"verdict"` // paragraphs that explain any outlook other than Winnable
+	Verdict []string `json:"verdict"` // explains any outlook other than Winnable; a spoiler while Choices remain
 	Best    string   `json:"best"`    // ID of the first move of a shortest win, if the outlook is Winnable
-	Hint    string   `json:"hint"`    // a sentence that recommends Best
+	Hint    string   `json:"hint"`    // a sentence that recommends Best, or says why there is none
 	Lesson  string   `json:"lesson"`  // label of the lesson to which a win leads
 
 	Code   []CodeLine `json:"code"`
@@ -74,7 +73,7 @@ func (g *Game) Play(ctx context.Context, moves []string) (*Position, error) {
 		return nil, err
 	}
 	w := g.stateAfter(path)
-	p.Score, p.Code = g.score(p, w), g.code(p.Trace.Head())
+	p.Score, p.Code = g.score(p, w), g.code(p.Trace)
 	if win != nil {
 		return p, p.setWin(g.challenge, win)
 	}
@@ -126,11 +125,8 @@ func (g *Game) simulate(p *Position, path []move) error {
 			p.From = p.Trace.Len()
 		}
 	}
-	for line := range narrateFrom(p.Trace, p.From) {
-		if line.Arrow != "→" { // a request is shown as a choice instead
-			p.Events = append(p.Events, strings.Join(strings.Fields(line.Node+" "+line.Arrow+" "+line.Peer+" "+line.Text), " "))
-		}
-	}
+	log := board.Log(p.Trace)
+	p.Events = log[max(0, len(log)-1):]
 	return r.err
 }
 
@@ -147,16 +143,10 @@ func (g *Game) score(p *Position, w *world) string {
 }
 
 func (g *Game) choices(w *world, t *trace.Trace) (all []Choice) {
-	requests := map[string]story.Line{} // each client's latest request
-	for line := range narrateFrom(t, 0) {
-		if line.Arrow == "→" {
-			requests[line.Node] = line
-		}
-	}
 	for _, mv := range g.enabledMoves(w, nil) {
 		who := g.plan.Processes[mv.client]
 		_, isFault := mv.fault()
-		text := gameText.T("move."+moveName(mv), "who", who, "request", requests[who].Text)
+		text := gameText.T("move."+moveName(mv), "who", who, "request", board.Request(t, who))
 		if mv.kind == serve && mv.arg > 0 {
 			text = gameText.T("move.reordered", "move", text, "n", mv.arg+1)
 		}
@@ -173,34 +163,18 @@ func (g *Game) advise(p *Position, path []move) {
 		best := slices.IndexFunc(p.Choices, func(c Choice) bool { return c.ID == p.Best })
 		p.Hint = gameText.N("hint", len(rest), "move", p.Choices[best].Text)
 	case doubt != nil:
-		p.Outlook, p.Verdict = Undecided, []string{gameText.T("undecided", "why", doubt)}
+		p.Outlook, p.Hint = Undecided, gameText.T("undecided", "why", doubt)
+		p.Verdict = []string{p.Hint}
 	default:
-		p.Outlook, p.Verdict = DeadEnd, []string{gameText.T("dead-end")}
+		p.Outlook, p.Hint = DeadEnd, gameText.T("dead-end")
+		p.Verdict = []string{p.Hint}
 	}
 }
 
-// code returns the lock's functions with the clients' positions. It omits comments, which would give the bug away, and
-// adds a line before release for the clients that hold the lock.
-func (g *Game) code(state *trace.State) (lines []CodeLine) {
-	clientsAt := map[trace.Spot][]string{}
-	holders := CodeLine{Text: gameText.T("holding")}
-	for i, name := range g.plan.Processes {
-		switch proc := state.Procs[i]; {
-		case proc.Life == trace.Crashed:
-		case proc.Phase == trace.Holding:
-			holders.Clients = append(holders.Clients, name)
-		case proc.Phase == trace.Acquiring || proc.Phase == trace.Releasing:
-			clientsAt[state.Spots[i]] = append(clientsAt[state.Spots[i]], name)
-		}
+// code returns the lock's functions with the clients' positions.
+func (g *Game) code(t *trace.Trace) (lines []CodeLine) {
+	for _, line := range board.Listing(g.plan.Recipe, t, false) {
+		lines = append(lines, CodeLine{line.String(), line.Clients})
 	}
-	for _, line := range g.plan.Recipe.Listing() {
-		switch text := strings.TrimRight(line.Code, " "); {
-		case line.Number == 0 && lines != nil: // the heading of a loaded file
-			lines = append(lines, CodeLine{Text: "# " + line.File})
-		case strings.HasPrefix(text, "load("), strings.HasPrefix(text, "def "), strings.HasPrefix(text, " "):
-			lines = append(lines, CodeLine{text, clientsAt[trace.Spot{File: line.File, Line: int32(line.Number)}]})
-		}
-	}
-	release := slices.IndexFunc(lines, func(l CodeLine) bool { return strings.HasPrefix(l.Text, "def release(") })
-	return slices.Insert(lines, max(release, 0), holders)
+	return lines
 }

@@ -1,12 +1,17 @@
 package check
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"lockstep/internal/board"
 	"lockstep/scenarios"
 )
+
+// allChallenges includes the one that only released links open.
+var allChallenges = append(scenarios.ChallengeNames(), "go-zookeeper")
 
 func newTestGame(t testing.TB, name string) *Game {
 	t.Helper()
@@ -36,8 +41,8 @@ func TestHintsWinEachChallenge(t *testing.T) {
 		par       int
 		violation ViolationKind
 	}{"queue-by-name": {4, TooManyHolders}, "persistent": {4, Stuck}, "queue-unseen": {7, Stuck},
-		"queue-unchecked": {7, TooManyHolders}, "queue": {5, NeedsFencing}, "go-zookeeper": {9, Stuck}}
-	for _, name := range scenarios.ChallengeNames() {
+		"queue-unchecked": {7, TooManyHolders}, "queue": {5, NeedsFencing}, "orphan": {5, Stuck}, "go-zookeeper": {9, Stuck}}
+	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		p := playMoves(t, g)
 		for p.Outlook == Winnable && len(p.Moves) < p.Par {
@@ -72,6 +77,7 @@ func TestOtherRoutesAndDeadEnds(t *testing.T) {
 		{"queue-unseen", "c2 c2 c1 c1 c2.release c2 c1", "c1 c1 c2 c2 c2"},
 		{"queue-unchecked", "c3 c3 c2 c2 c2 c1 c1 c1 c2.crash", "c1 c1 c1.crash"},
 		{"queue", "c2 c2 c1 c1 c1 c2.expiry c1", "c1 c1 c1.expiry c1.reconnect"},
+		{"orphan", "c1 c1.lost-reply c1.reconnect c1 c1 c1", "c1 c1"},
 		{"go-zookeeper", "c2 c2.lost-reply c2.reconnect c2 c2 c2 c1 c1 c1", "c1.lost-reply"},
 	} {
 		g := newTestGame(t, test.name)
@@ -90,7 +96,7 @@ func TestOtherRoutesAndDeadEnds(t *testing.T) {
 
 // TestEveryPositionIsPlayable visits each state of each challenge once.
 func TestEveryPositionIsPlayable(t *testing.T) {
-	for _, name := range scenarios.ChallengeNames() {
+	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		states := newGraph(len(g.automata))
 		states.add(g.stateAfter(nil), 0, move{})
@@ -100,6 +106,9 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 			if err := g.simulate(p, path); err != nil {
 				t.Fatalf("%s after %v: %v", name, path, err)
 			}
+			if log := board.Log(p.Trace); len(log) != len(path) || strings.ContainsAny(strings.Join(log, ""), "{…←✗") {
+				t.Fatalf("%s after %v: want sentences for each move, got %q", name, path, log)
+			}
 			if v := g.violationIn(w); v.kind != NoViolation {
 				if g.confirmWin(v, path) == nil {
 					t.Fatalf("%s: %v does not win although %v", name, path, v.kind)
@@ -107,7 +116,7 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 				continue
 			}
 			var marked []string
-			for _, line := range g.code(p.Trace.Head()) {
+			for _, line := range g.code(p.Trace) {
 				marked = append(marked, line.Clients...)
 			}
 			for i, who := range g.plan.Processes {
@@ -125,6 +134,49 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 			for _, mv := range g.enabledMoves(w, nil) {
 				next := g.newWorld().copyFrom(w)
 				g.apply(next, mv)
+				states.add(next, state, mv)
+			}
+		}
+	}
+}
+
+// Released links were played on the built-in locks, so a challenge's shorter code must offer the same moves, with the
+// same events and wins, in every position.
+func TestShortCodePlaysLikeTheReleasedLock(t *testing.T) {
+	describe := func(g *Game, path []move) string {
+		w, p := g.stateAfter(path), new(Position)
+		if err := g.simulate(p, path); err != nil {
+			t.Fatalf("%s after %v: %v", g.challenge.Name, path, err)
+		}
+		text := fmt.Sprintln(g.violationIn(w).kind, g.enabledMoves(w, nil))
+		c := p.Trace.Cursor()
+		for e, ok := c.Next(); ok; e, ok = c.Next() {
+			text += fmt.Sprintln(e.At, e.Kind, e.Node, e.Peer, e.Msg.Class, e.Msg.Op, e.Msg.Path, e.Msg.Err)
+		}
+		return text
+	}
+	for _, name := range []string{"queue-by-name", "persistent", "queue-unseen", "queue-unchecked", "queue"} {
+		short := newTestGame(t, name)
+		c := short.challenge
+		released, err := NewGame(t.Context(), &scenarios.Challenge{Name: name, Lock: c.Lock, Clients: c.Clients, Faults: c.Faults})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(released.close)
+		states := newGraph(c.Clients)
+		states.add(released.stateAfter(nil), 0, move{})
+		for state := 0; state < states.size; state++ {
+			path := states.path(state)
+			if got, want := describe(short, path), describe(released, path); got != want {
+				t.Fatalf("%s after %v:\n%s\nreleased:\n%s", name, path, got, want)
+			}
+			w := released.stateAfter(path)
+			if released.violationIn(w).kind != NoViolation {
+				continue
+			}
+			for _, mv := range released.enabledMoves(w, nil) {
+				next := released.newWorld().copyFrom(w)
+				released.apply(next, mv)
 				states.add(next, state, mv)
 			}
 		}

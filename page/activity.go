@@ -67,14 +67,28 @@ func activityEntries(ctx context.Context, suffix string) (entries []indexEntry, 
 	return entries, nil
 }
 
-// writeUnlistedTask writes the page of a task that the index no longer lists, so that its address keeps working.
-func writeUnlistedTask(ctx context.Context, task, next string, s site, suffix string) error {
-	name, p, err := activityPageFor(ctx, scenarios.Activity{Task: task}, suffix)
-	if err != nil {
-		return err
+// unlisted holds the released activities that the index no longer lists, each with the page that follows it.
+var unlisted = []struct {
+	activity scenarios.Activity
+	next     string
+}{
+	{scenarios.Activity{Task: "queue"}, "task-fencing"},
+	{scenarios.Activity{Challenge: "go-zookeeper"}, "index"},
+}
+
+// writeUnlisted writes the pages of the unlisted activities, so that their addresses keep working.
+func writeUnlisted(ctx context.Context, s site, suffix string) error {
+	for _, u := range unlisted {
+		name, p, err := activityPageFor(ctx, u.activity, suffix)
+		if err != nil {
+			return err
+		}
+		e := indexEntry{Name: name, File: name + suffix, activity: &p, next: u.next + suffix}
+		if err := e.write(ctx, true, s); err != nil {
+			return err
+		}
 	}
-	e := indexEntry{Name: name, File: name + suffix, activity: &p, next: "task-" + next + suffix}
-	return e.write(ctx, true, s)
+	return nil
 }
 
 // activityPageFor returns an activity's page and its name in a site.

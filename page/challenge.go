@@ -33,7 +33,7 @@ type challengeData struct {
 func challengePage(c *scenarios.Challenge, suffix string) activityPage {
 	data := challengeData{Name: c.Name, Key: scenarios.ChallengeKey(c.Name), Playground: strings.TrimSuffix(told.Playground, ".html") + suffix,
 		Messages: scriptMessages(challengeText)}
-	pairs := append(messagePairs("challenge", challengeText), "{{lock}}", challengeText.T("code", "lock", c.Lock), "{{lesson}}", c.Lesson+suffix)
+	pairs := append(messagePairs("challenge", challengeText), "{{lesson}}", c.Lesson+suffix)
 	return activityPage{template: challengeTemplate, style: shellStyle + challengeStyle, script: challengeBundle,
 		title: i18n.Text(c.Title), about: i18n.Text(c.Goal), data: data, pairs: pairs}
 }

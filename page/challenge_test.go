@@ -15,7 +15,7 @@ func TestChallengePages(t *testing.T) {
 	if !page.HasSimulator() {
 		realtest.Need(t, "A challenge page", page.ErrNoSimulator)
 	}
-	site := writeSiteFiles(t, `^(simulator|challenge-persistent)\.|^(index\.html|lesson\.js|playground\.zh\.html)`)
+	site := writeSiteFiles(t, `^(simulator|challenge-persistent|challenge-go-zookeeper)\.|^(index\.html|lesson\.js|playground\.zh\.html)`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
 	open := func(name string) { b.navigate("file://" + filepath.Join(site, name)) }
@@ -23,13 +23,16 @@ func TestChallengePages(t *testing.T) {
 	open("challenge-persistent.html#c9.crash")
 	b.awaitText("#status", `move 1, "c9.crash", is not possible`)
 	b.click("#reset", "")
-	b.awaitText("#lines .current", "c1,c2▸    while not create(")
+	b.awaitText("#lines .current", "c1 c2    while not create(")
 	b.click("#choices button", "crash c2")
+	b.awaitText("#log", "c2 crashes, and its session expires.")
+	b.await(`!document.body.innerText.match(/Dead end|bug/)`)
+	b.click("#hint", "")
 	b.awaitText("#status", "Dead end")
 	b.do(chromedp.KeyEvent("u"))
 	b.awaitText("#score", "moves: 0")
 	b.do(chromedp.KeyEvent("2"))
-	b.awaitText("#status", "c2 HOLDS the lock")
+	b.awaitText("#log", "c2 acquires the lock")
 
 	b.navigate(run(b, chromedp.Evaluate[string](`document.querySelector("a[hreflang=zh]").href`)))
 	for _, moves := range []string{"1", "2", "3"} {
@@ -38,9 +41,14 @@ func TestChallengePages(t *testing.T) {
 		b.click("#choices .best", "")
 	}
 	b.awaitText("#status", "你用 4 步攻破了这把锁")
+	b.await(`document.querySelectorAll("#log li").length === 4`)
+	b.awaitText("#lines .at-fault .constant", "PERSISTENT")
 	b.await(`document.querySelector("#lesson").href.endsWith("/crash-persistent.zh.html")`)
 	b.navigate(run(b, chromedp.Evaluate[string](`document.querySelector("#replay").href`)))
 	b.awaitText("#why", "有客户端永远等待")
+
+	open("challenge-go-zookeeper.html#c1.lost-reply") // not listed, but released
+	b.awaitText("#log", "The reply is lost")
 
 	open("index.html")
 	b.await(`document.querySelector("[data-activity='challenge:persistent'] .completed")`)

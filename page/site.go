@@ -131,7 +131,7 @@ func (s site) writePages(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if err := writeUnlistedTask(ctx, "queue", "fencing", s, suffix); err != nil {
+		if err := writeUnlisted(ctx, s, suffix); err != nil {
 			return err
 		}
 		all = append(all, activities...)

@@ -14,10 +14,10 @@ import (
 	"lockstep/mistake"
 )
 
-//go:embed challenges/*.yaml
+//go:embed challenges/*.yaml challenges/*.star
 var challengeFS embed.FS
 
-var challengeOrder = []string{"queue-by-name", "persistent", "queue-unseen", "queue-unchecked", "queue", "go-zookeeper"}
+var challengeOrder = []string{"queue-by-name", "persistent", "queue-unseen", "queue-unchecked", "queue", "orphan"}
 
 // A Challenge asks the learner to break a lock by scheduling its clients and injecting faults. Package check plays it.
 // Its texts are in English.
@@ -33,6 +33,10 @@ type Challenge struct {
 	Clients int            // each acquires and releases the lock once
 	Retries int            // number of times that a client starts over after an error
 	Faults  map[string]int // the budget, keyed by the flags of "lockstep check"
+
+	// code, if not empty, replaces Lock. It is the file NAME.star: the lock in as few lines as the challenge's faults
+	// allow. Comments explain its notation, and a "# bug:" comment marks the line at fault.
+	code string
 }
 
 // ChallengeNames returns the names of the challenges in teaching order.
@@ -41,18 +45,18 @@ func ChallengeNames() []string { return slices.Clone(challengeOrder) }
 // ChallengeKey identifies a challenge in learning paths and progress files.
 func ChallengeKey(name string) string { return "challenge:" + name }
 
-// FindChallenge returns the challenge with the given name.
+// FindChallenge returns the challenge with the given name. It also finds released challenges that are no longer listed.
 func FindChallenge(name string) (*Challenge, error) {
-	if !slices.Contains(challengeOrder, name) {
+	src, err := challengeFS.ReadFile("challenges/" + name + ".yaml")
+	if err != nil {
 		return nil, fmt.Errorf("unknown challenge %q%s; the challenges are %s", name,
 			mistake.DidYouMean(mistake.Nearest(name, challengeOrder)), strings.Join(challengeOrder, ", "))
 	}
-	src, err := challengeFS.ReadFile("challenges/" + name + ".yaml")
-	if err != nil {
-		return nil, err
-	}
+	code, _ := challengeFS.ReadFile("challenges/" + name + ".star") // optional
 	c := &Challenge{Name: name}
-	return c, yaml.UnmarshalWithOptions(src, c, yaml.Strict())
+	err = yaml.UnmarshalWithOptions(src, c, yaml.Strict())
+	c.code = string(code)
+	return c, err
 }
 
 // Plan returns the plan in which the challenge's clients compete for its lock.
@@ -61,7 +65,11 @@ func (c *Challenge) Plan() (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.Bind(map[string]string{"n": strconv.Itoa(c.Clients)})
+	p, err := s.Bind(map[string]string{"n": strconv.Itoa(c.Clients)})
+	if err != nil || c.code == "" {
+		return p, err
+	}
+	return p.WithScript(c.Name+".star", c.code)
 }
 
 // LessonPlan returns the plan of the lesson to which a win leads.
@@ -99,9 +107,9 @@ func OpenChallenge(nameOrLink string) (*Challenge, []string, error) {
 	return c, strings.FieldsFunc(fragment, func(r rune) bool { return r == ',' }), err
 }
 
-// Next returns the name of the following challenge, or "" if c is the last.
+// Next returns the name of the following challenge, or "" if c is the last or is not listed.
 func (c *Challenge) Next() string {
-	if i := slices.Index(challengeOrder, c.Name); i+1 < len(challengeOrder) {
+	if i := slices.Index(challengeOrder, c.Name); i >= 0 && i+1 < len(challengeOrder) {
 		return challengeOrder[i+1]
 	}
 	return ""

@@ -24,11 +24,17 @@ func TestChallengesFromTheList(t *testing.T) {
 	d := &driver{T: t, App: app}
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	d.expectAfter("Break this lock", "m", "3", "G", "k", "k", "k", "k", "k")
-	d.expectAfter("c1,c2▸  my.place = create(", "enter")
-	d.expectAfter("Dead end", "9", "0", "1")
-	d.expectAfter("死路", "L")
-	d.expectAfter("A win is 4 moves away", "L", "u", "u", "h")
+	d.expectAfter("c1,c2▸     my.place = create(", "enter")
+	d.expectAfter("c1 creates c1-0.", "9", "0", "1")
+	if screen := uitest.Plain(d.View()); strings.Contains(screen, "Dead end") || strings.Contains(screen, "bug") {
+		t.Errorf("the screen gives the answer away:\n%s", screen)
+	}
+	d.expectAfter("Dead end", "h")
+	d.expectAfter("死路", "L", "h")
+	d.expectAfter("A win is 4 moves", "L", "u", "u", "h")
 	d.expectAfter("You broke the lock in 4 moves", "enter", "h", "enter", "h", "enter", "h", "enter")
+	d.expectAfter("1. c2 creates c2-0.")
+	d.expectAfter("sorted(children())  # bug: sorts by name")
 	d.expectAfter("Counterexample", "2")
 	d.expectAfter("Lock everyone out", "q", "3")
 	d.expectAfter("You broke the lock in 5 moves", "2", "1", "1", "1", "3")
@@ -40,6 +46,38 @@ func TestChallengesFromTheList(t *testing.T) {
 		if got := progress.Open(file).Of(scenarios.ChallengeKey(name)); got != want {
 			t.Errorf("%s has the state %d, want %d", name, got, want)
 		}
+	}
+}
+
+// At 80×24, each position on the way to a win shows the whole lock and every move, and the win shows the whole schedule.
+func TestChallengesAreWholeAt80x24(t *testing.T) {
+	for _, language := range i18n.Languages() {
+		restore := i18n.Use(language)
+		for _, name := range scenarios.ChallengeNames() {
+			app := newApp(t.Context(), Options{})
+			app.openChallenge(name)
+			game := app.screens[0].(*challengeScreen)
+			d := &driver{T: t, App: app}
+			d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+			expect := func(text string) {
+				if screen := uitest.Plain(d.View()); !strings.Contains(screen, text) || strings.Contains(screen, "…") {
+					t.Fatalf("%s lacks %q, or is cut:\n%s", name, text, screen)
+				}
+			}
+			for len(game.Position.Choices) > 0 {
+				for _, line := range game.Position.Code {
+					expect(line.Text)
+				}
+				for _, choice := range game.Position.Choices {
+					expect(choice.Text)
+				}
+				d.send(uitest.Key("h"))
+				d.send(uitest.Key("enter"))
+			}
+			expect("\n  1. c")
+			expect("  # ")
+		}
+		restore()
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/check"
+	"lockstep/internal/board"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui"
@@ -23,11 +24,11 @@ func newChallengeCmd() *cobra.Command {
 		Use:   "challenge [NAME | LINK] [MOVE...]",
 		Short: "Break a lock by scheduling its clients and faults",
 		Long: `Play the scheduler: choose which client moves next, or which fault strikes,
-until the lock breaks. The model checker supplies par and hints, and tells you
-when a win is no longer possible.
+until the lock breaks. If you ask for a hint, the model checker names a good
+move or says that a win is no longer possible.
 
 NAME is queue-by-name, persistent, queue-unseen, queue-unchecked, queue or
-go-zookeeper. The default is the first.
+orphan. The default is the first.
 
 With --plain or without a terminal, the command prints the position after the
 given moves, and the moves that are possible there.`,
@@ -55,7 +56,11 @@ given moves, and the moves that are possible there.`,
 			if err != nil {
 				return err
 			}
-			_, err = io.WriteString(cmd.OutOrStdout(), formatPosition(c, p, hint))
+			b, err := board.New(c, p.Trace, p.Outlook == check.Won)
+			if err != nil {
+				return err
+			}
+			_, err = io.WriteString(cmd.OutOrStdout(), formatPosition(c, p, b, hint))
 			return err
 		},
 	}
@@ -67,10 +72,16 @@ given moves, and the moves that are possible there.`,
 }
 
 // formatPosition returns a position as plain text.
-func formatPosition(c *scenarios.Challenge, p *check.Position, withHint bool) string {
-	var code, choices, end []string
-	for _, line := range p.Code {
-		code = append(code, fmt.Sprintf("%*s| %s", 3*c.Clients, strings.Join(line.Clients, ","), line.Text))
+func formatPosition(c *scenarios.Challenge, p *check.Position, b *board.Board, withHint bool) string {
+	var code, log, verdict, choices, end []string
+	for _, line := range b.Code {
+		code = append(code, fmt.Sprintf("%*s| %s", 3*c.Clients, strings.Join(line.Clients, ","), line))
+	}
+	for i, entry := range b.Log {
+		log = append(log, fmt.Sprintf("%d. %s", i+1, entry))
+	}
+	if len(p.Choices) == 0 {
+		verdict = p.Verdict
 	}
 	for _, choice := range p.Choices {
 		choices = append(choices, fmt.Sprintf("  %-15s %s", choice.ID, choice.Text))
@@ -78,13 +89,14 @@ func formatPosition(c *scenarios.Challenge, p *check.Position, withHint bool) st
 	switch {
 	case p.Outlook == check.Won:
 		end = []string{p.Lesson, "  " + invocation() + " play " + c.Lesson}
-	case withHint && p.Hint != "":
+	case choices == nil:
+	case withHint:
 		end = []string{p.Hint}
-	case choices != nil:
+	default:
 		end = []string{challengeText.T("continue", "command", strings.Join(slices.Concat([]string{invocation(), "challenge --plain", c.Name}, p.Moves), " "))}
 	}
 	var sections []string
-	for _, lines := range [][]string{{i18n.Text(c.Title), i18n.Text(c.Goal), p.Score}, code, p.Events, p.Verdict, choices, end} {
+	for _, lines := range [][]string{{i18n.Text(c.Title), i18n.Text(c.Goal), p.Score}, code, {b.Znodes}, log, verdict, choices, end} {
 		if len(lines) > 0 {
 			sections = append(sections, strings.Join(lines, "\n")+"\n")
 		}

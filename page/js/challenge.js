@@ -6,6 +6,11 @@ import { markCompleted } from "./progress.js";
 import { Simulator } from "./simulator.js";
 
 /**
+ * board.Line in Go.
+ * @typedef {{spans: {text: string, kind: string}[], comment: string, clients: string[] | null, atFault: boolean}} Line
+ */
+
+/**
  * simulator.challengeResponse in Go.
  * @typedef {object} Position
  * @property {string[]} moves
@@ -16,8 +21,7 @@ import { Simulator } from "./simulator.js";
  * @property {string} best
  * @property {string} hint
  * @property {string} lesson
- * @property {{text: string, clients: string[] | null}[]} code
- * @property {string[] | null} events
+ * @property {{listing: Line[], log: string[] | null}} board
  * @property {import("./picture.js").Picture} picture
  * @property {string} replay
  */
@@ -64,25 +68,42 @@ function show(next) {
   const won = next.outlook === "won";
   if (won && mover) markCompleted(page.key); // opening a link to a win does not count
   byId("score").textContent = next.score;
-  byId("hint").toggleAttribute("disabled", !next.best);
+  byId("hint").toggleAttribute("disabled", !next.choices);
   byId("undo").toggleAttribute("disabled", next.moves.length === 0);
   byId("onward").hidden = !won;
   byId("lesson").textContent = next.lesson;
   byId("replay").setAttribute("href", `${page.playground}#${next.replay}`);
+  document.body.classList.toggle("won", won);
   picture.show(next.picture);
   showStatus(next);
+  showLog(next);
   showChoices(next);
   showCode(next);
+  byId("history").scrollTop = byId("history").scrollHeight;
 }
 
-/** @param {Position} position */
-function showStatus({ moves, events, verdict, outlook }) {
-  const narration = moves.length === 0 ? [message("rules")] : (events ?? []);
+/**
+ * While a move is left, only a hint tells the player that the game is lost.
+ * @param {Position} position
+ */
+function showStatus({ moves, choices, verdict, outlook }) {
   const emphasis = outlook === "won" ? "holder" : "bad";
-  status.replaceChildren(
-    ...(verdict ?? []).map((text, i) => html("p", { class: i === 0 ? emphasis : "voice" }, text)),
-    ...narration.map(text => html("p", {}, text)),
-  );
+  const texts = choices ? [] : (verdict ?? []);
+  status.replaceChildren(...texts.map((text, i) => html("p", { class: i === 0 ? emphasis : "voice" }, text)));
+  if (moves.length === 0) status.append(html("p", {}, message("rules")));
+}
+
+/**
+ * Keeps the entries that have not changed, so that a screen reader announces only the new ones.
+ * @param {Position} position
+ */
+function showLog({ board, outlook }) {
+  const entries = board.log ?? [];
+  const log = byId("log");
+  if ([...log.children].some((item, i) => item.textContent !== entries[i])) log.replaceChildren();
+  log.append(...entries.slice(log.children.length).map(text => html("li", {}, text)));
+  byId("heading").textContent = message(outlook === "won" ? "schedule" : "events");
+  byId("history").hidden = entries.length === 0;
 }
 
 /** @param {Position} position */
@@ -102,22 +123,22 @@ function showChoices({ moves, choices, outlook }) {
 }
 
 /** @param {Position} position */
-function showCode({ code }) {
-  const rows = code.map(({ text, clients }) =>
-    html("div", { class: clients ? "current" : "" }, html("b", {}, clients ? `${clients.join(",")}▸` : ""), html("span", {}, text)),
-  );
+function showCode({ board }) {
+  const rows = board.listing.map(({ spans, comment, clients, atFault }) => {
+    const code = html("code", {}, ...spans.map(({ text, kind }) => html("span", { class: kind }, text)), html("i", {}, comment));
+    const classes = [clients ? "current" : "", atFault ? "at-fault" : ""];
+    return html("div", { class: classes.join(" ") }, html("b", {}, clients?.join(" ") ?? ""), code);
+  });
   byId("lines").replaceChildren(...rows);
-  // Scroll to each client, ending with the one that moved, in case they do not all fit.
-  const current = rows.filter((_, i) => code[i].clients);
-  for (const row of [...current, ...rows.filter((_, i) => code[i].clients?.includes(mover))]) row.scrollIntoView({ block: "nearest" });
 }
 
 function showHint() {
-  const best = document.querySelector(`[data-move="${position?.best}"]`);
-  if (!position || !(best instanceof HTMLElement) || best.matches(".best")) return;
+  if (!position || status.querySelector(".waiter")) return;
+  status.replaceChildren(html("p", { class: "waiter" }, position.hint));
+  const best = document.querySelector(`[data-move="${position.best}"]`);
+  if (!(best instanceof HTMLElement)) return;
   best.classList.add("best");
   best.focus();
-  status.prepend(html("p", { class: "waiter" }, position.hint));
 }
 
 byId("hint").addEventListener("click", showHint);

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"lockstep/check"
+	"lockstep/internal/board"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 )
@@ -11,8 +12,9 @@ import (
 // challengeResponse is the response to a "challenge" request.
 type challengeResponse struct {
 	*check.Position
-	Picture picture `json:"picture"`
-	Replay  string  `json:"replay"` // link of the winning run, or ""
+	Board   *board.Board `json:"board"`
+	Picture picture      `json:"picture"`
+	Replay  string       `json:"replay"` // link of the winning run, or ""
 }
 
 // playChallenge returns the position that a challenge's link describes.
@@ -32,7 +34,11 @@ func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error)
 	if err != nil {
 		return nil, err
 	}
-	resp := challengeResponse{Position: p, Picture: newPicture(scene.Latest(p.Trace, p.From))}
+	b, err := board.New(c, p.Trace, p.Outlook == check.Won)
+	if err != nil {
+		return nil, err
+	}
+	resp := challengeResponse{Position: p, Board: b, Picture: newPicture(scene.Latest(p.Trace, p.From))}
 	if p.Run != nil {
 		resp.Replay, err = p.Run.Link(0)
 	}

@@ -1,3 +1,4 @@
+# Not listed, because orphan shows the same bug in fewer moves. Released links still open it.
 title: Leave an orphan
 goal: Make a client wait forever. You may lose one reply. Failed clients retry.
 tags: [challenge, connection loss, orphaned znode]

@@ -23,6 +23,7 @@ func extract(root string) (corpus, error) {
 	}{
 		{messagesDir + "/en/*.txt", c.addMessages},
 		{"lock/recipes/*.star", c.addRecipe},
+		{"scenarios/challenges/*.star", c.addRecipe},
 		{"scenarios/lessons/*.yaml", c.addLesson},
 		{"scenarios/tasks/*.yaml", func(name, data string) error { return c.addLesson("task-"+name, data) }},
 		{"scenarios/tasks/mistakes/*.yaml", c.addMistakes},

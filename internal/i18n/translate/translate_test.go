@@ -38,6 +38,7 @@ func TestTranslationWorkflow(t *testing.T) {
 	write("scenarios/lessons/a.yaml", `script: [say: "{{n}} wait{{n > 1 ? ' for ' + string(2 * n) + ' ms' : 's'}}."]`)
 	write("scenarios/tasks/a.yaml", "title: Task")
 	write("scenarios/tasks/mistakes/a.yaml", "- when: watch")
+	write("scenarios/challenges/a.star", "n = 1")
 	write("scenarios/challenges/a.yaml", "title: Task")
 	write("scenarios/matrix/matrix.yaml", "title: Matrix")
 	write("scenarios/claims/claims.yaml", "- says: Locks are safe.")

@@ -9,6 +9,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
+	"lockstep/internal/board"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -34,15 +35,16 @@ type Model struct {
 	Challenge *scenarios.Challenge
 	Position  *check.Position
 
-	ctx  context.Context
-	game *check.Game
-	look *look.Look
-	site string // base URL of links, or ""
-	w, h int
+	ctx   context.Context
+	game  *check.Game
+	board *board.Board
+	look  *look.Look
+	site  string // base URL of links, or ""
+	w, h  int
 
 	selected int    // index of the selected option
 	notice   string // shown until the next move
-	fullCode bool   // the code fills the screen
+	fullCode bool   // the code and the whole log fill the screen
 	scroll   int    // first visible row of the full code
 }
 
@@ -52,8 +54,8 @@ func New(ctx context.Context, c *scenarios.Challenge, moves []string, l *look.Lo
 	if err != nil {
 		return nil, err
 	}
-	p, err := game.Play(ctx, moves)
-	return &Model{Challenge: c, Position: p, ctx: ctx, game: game, look: l, site: site}, err
+	m := &Model{Challenge: c, ctx: ctx, game: game, look: l, site: site}
+	return m, m.play(moves)
 }
 
 // Init does nothing.
@@ -155,14 +157,25 @@ func (m *Model) choose(i int) tea.Cmd {
 	return nil
 }
 
-// show goes to the position after the given moves.
+// show goes to the position after the given moves, or shows why it cannot.
 func (m *Model) show(moves []string) {
+	if err := m.play(moves); err != nil {
+		m.notice = err.Error()
+	}
+}
+
+func (m *Model) play(moves []string) error {
 	p, err := m.game.Play(m.ctx, moves)
 	if err != nil {
-		m.notice = err.Error()
-		return
+		return err
 	}
-	m.Position, m.selected, m.notice = p, 0, ""
+	b, err := board.New(m.Challenge, p.Trace, p.Outlook == check.Won)
+	if err != nil {
+		return err
+	}
+	m.Position, m.board = p, b
+	m.selected, m.notice = 0, ""
+	return nil
 }
 
 func send(msg tea.Msg) tea.Cmd { return func() tea.Msg { return msg } }

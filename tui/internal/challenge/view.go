@@ -1,161 +1,211 @@
 package challenge
 
 import (
-	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"lockstep/check"
+	"lockstep/internal/board"
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 )
 
-const minWidth, minHeight = 60, 20
+const (
+	minWidth, minHeight = 60, 20
 
-// View renders the code and the menu, beside the picture and the narration of the last move.
+	codeWidth    = 80 // fits every line of the listed challenges
+	pictureWidth = 52 // the least that fits whole names
+)
+
+var spanRoles = map[string]look.Role{"keyword": look.Note, "string": look.Holder, "constant": look.Waiter, "call": look.Voice}
+
+// View renders the screen.
 func (m *Model) View() string {
 	l, p := m.look, m.Position
 	if m.w < minWidth || m.h < minHeight {
 		return strings.Join(l.FitAll(look.Wrap(messages.T("small", "w", minWidth, "h", minHeight), m.w), m.w, m.h), "\n")
 	}
 	header := l.Fit(" "+l.Paint(look.Title, i18n.Text(m.Challenge.Title)), m.w-look.Width(p.Score)-1) + l.Paint(look.Faint, p.Score)
-	lines := append([]string{header}, m.paragraph(look.Normal, i18n.Text(m.Challenge.Goal))...)
-	room, codeTitle := m.h-len(lines)-1, messages.T("code", "lock", m.Challenge.Lock)
-	if m.fullCode {
-		rows, _ := m.codeRows(m.w - 2)
-		m.scroll = max(0, min(m.scroll, len(rows)-room+2))
-		lines = append(lines, l.Box(codeTitle, rows[m.scroll:], m.w, room, true)...)
-	} else {
-		status := m.status()
-		room -= len(status)
-		left, lower := m.w*3/5, room*3/7
-		if p.Outlook == check.Won {
-			lower = 5
-		}
-		code := l.Box(codeTitle, m.codeExcerpt(left-2, room-lower-2), left, room-lower, false)
-		lines = slices.Concat(lines, look.Beside(append(code, m.menu(left, lower)...), m.state(m.w-left, room)), status)
+	room := m.h - 2
+	var body []string
+	switch {
+	case m.fullCode:
+		body = m.fullView(room)
+	case p.Outlook == check.Won:
+		body = m.winView(room)
+	default:
+		body = m.playView(room)
 	}
-	return strings.Join(l.FitAll(append(lines, m.footer()), m.w, m.h), "\n")
+	lines := slices.Concat([]string{header}, l.FitAll(body, m.w, room), []string{m.footer()})
+	return strings.Join(l.FitAll(lines, m.w, m.h), "\n")
 }
 
-// paragraph wraps text to the width of the screen.
-func (m *Model) paragraph(role look.Role, text string) []string {
-	lines := m.look.Wrap(role, m.look.Transliterate(text), m.w-2)
+// playView renders the goal and the code, above the menu and the log. In a wide window, the picture is beside them.
+func (m *Model) playView(h int) []string {
+	w := m.w
+	if w >= codeWidth+pictureWidth {
+		w = min(w-pictureWidth, w*3/5)
+	}
+	goal := m.paragraph(look.Title, i18n.Text(m.Challenge.Goal), w)
+	znodes := m.paragraph(look.Normal, m.board.Znodes, w)
+	room := h - len(goal) - len(znodes) - 2                                // two headings
+	code := m.codeExcerpt(w, room-min(max(2, len(m.Position.Choices)), 4)) // a longer menu scrolls
+	room -= len(code)
+
+	menu, menuWidth := m.menu(room)
+	lower := look.Beside(m.section("choices", menu, menuWidth, room), m.section("events", m.recentEvents(w-menuWidth, room), w-menuWidth, room))
+	lines := slices.Concat(goal, m.section("code", code, w, len(code)), znodes, lower)
+	if w == m.w {
+		return lines
+	}
+	picture := topology.Draw(scene.Latest(m.Position.Trace, m.Position.From), m.look, m.w-w-2, h-2, nil).Lines()
+	return look.Beside(m.look.FitAll(lines, w, h), m.look.Box(messages.T("picture"), picture, m.w-w, h, false))
+}
+
+// winView renders the verdict, the schedule, the line at fault and the ways to continue.
+func (m *Model) winView(h int) []string {
+	verdict := append(m.paragraph(look.Holder, m.Position.Verdict[0], m.w), m.paragraph(look.Voice, m.Position.Verdict[1], m.w)...)
+	if m.notice != "" {
+		verdict = m.paragraph(look.Waiter, m.notice, m.w)
+	}
+	menu, _ := m.menu(h)
+	room := h - len(verdict) - len(menu) - 3 // three headings
+	log := m.logRows(m.w, room)
+	code, _ := m.codeRows(m.board.Code, m.w)
+	if len(code)+len(log) > room {
+		code, _ = m.codeRows(slices.DeleteFunc(slices.Clone(m.board.Code), func(l board.Line) bool { return !l.AtFault }), m.w)
+	}
+	log = m.logRows(m.w, room-len(code))
+	return slices.Concat(verdict, m.section("schedule", log, m.w, len(log)), m.section("at-fault", code, m.w, len(code)),
+		m.section("onward", menu, m.w, len(menu)))
+}
+
+// fullView renders all of the code and the log, which the user can scroll.
+func (m *Model) fullView(h int) []string {
+	code, _ := m.codeRows(m.board.Code, m.w)
+	log := m.logRows(m.w, math.MaxInt)
+	rows := append(m.section("code", code, m.w, len(code)), m.section("events", log, m.w, len(log))...)
+	m.scroll = max(0, min(m.scroll, len(rows)-h))
+	return rows[m.scroll:]
+}
+
+// section renders the heading with the given message key, followed by h rows.
+func (m *Model) section(key string, rows []string, w, h int) []string {
+	rule, title := m.look.Signs.Horizontal, " "+messages.T(key)+" "
+	heading := m.look.Paint(look.Faint, rule+title+strings.Repeat(rule, max(0, w-look.Width(title)-2)))
+	return m.look.FitAll(append([]string{heading}, rows...), w, h+1)
+}
+
+// paragraph wraps text to w cells, including a margin on each side.
+func (m *Model) paragraph(role look.Role, text string, w int) []string {
+	lines := m.look.Wrap(role, m.look.Transliterate(text), w-2)
 	for i := range lines {
 		lines[i] = " " + lines[i]
 	}
 	return lines
 }
 
-// status renders a notice, the verdict or the rules, in at least two lines.
-func (m *Model) status() (lines []string) {
-	switch p := m.Position; {
-	case m.notice != "":
-		lines = m.paragraph(look.Waiter, m.notice)
-	case p.Outlook == check.Won:
-		lines = append(m.paragraph(look.Holder, p.Verdict[0]), m.paragraph(look.Voice, p.Verdict[1])...)
-	case p.Verdict != nil:
-		lines = m.paragraph(look.Bad, p.Verdict[0])
-	case len(p.Moves) == 0:
-		lines = m.paragraph(look.Voice, messages.T("rules"))
-	}
-	return append(lines, make([]string, max(0, 2-len(lines)))...)
-}
-
-// codeRows wraps the code to w cells, with the clients in the margin. It also returns the rows that have clients.
-func (m *Model) codeRows(w int) (rows []string, marked []int) {
-	margin := 3 * m.Challenge.Clients
-	for _, line := range m.Position.Code {
-		lead, role := "", look.Faint
+// codeRows renders code with the clients in the margin. It also returns the last row that has clients. A comment that
+// does not fit beside its line goes below it.
+func (m *Model) codeRows(code []board.Line, w int) (rows []string, lastMarked int) {
+	margin := 3*m.Challenge.Clients + 1
+	continuation := strings.Repeat(" ", margin+7)
+	for _, line := range code {
+		lead := ""
 		if line.Clients != nil {
-			lead, role, marked = strings.Join(line.Clients, ",")+m.look.Signs.Point, look.Fresh, append(marked, len(rows))
-		} else if m.fullCode || strings.HasPrefix(line.Text, "def ") {
-			role = look.Normal
+			lead = m.look.Paint(look.Select, strings.Join(line.Clients, ",")) + m.look.Signs.Point
+			lastMarked = len(rows)
 		}
-		text := strings.TrimLeft(line.Text, " ")
-		indent := (len(line.Text) - len(text)) / 4
-		for i, part := range look.Wrap(text, w-margin-indent-2) {
-			lead = strings.Repeat(" ", max(0, margin-look.Width(lead))) + m.look.Paint(look.Waiter, lead)
-			rows, lead = append(rows, lead+strings.Repeat(" ", 1+indent+min(i, 1))+m.look.Paint(role, part)), ""
-		}
-	}
-	return rows, marked
-}
-
-// codeExcerpt returns at most h rows of code: those that are nearest to a client, with a mark for each gap.
-func (m *Model) codeExcerpt(w, h int) (excerpt []string) {
-	rows, marked := m.codeRows(w)
-	order := make([]int, len(rows))
-	for i := range order {
-		order[i] = i
-	}
-	distance := func(row int) int {
-		nearest := 2 * len(rows)
-		for _, at := range marked {
-			nearest = min(nearest, max(2*(at-row), 2*(row-at)-1)) // prefer the rows that run next
-		}
-		return nearest
-	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(distance(a), distance(b)) })
-	for n := min(h, len(rows)); n > 0 && (excerpt == nil || len(excerpt) > h); n-- {
-		shown := slices.Sorted(slices.Values(order[:n]))
-		excerpt = nil
-		for i, row := range shown {
-			if i > 0 && row > shown[i-1]+1 && n > len(marked) {
-				excerpt = append(excerpt, m.look.Paint(look.Faint, strings.Repeat(" ", 3*m.Challenge.Clients+1)+m.look.Signs.Ellipsis))
+		row := strings.Repeat(" ", margin-look.Width(lead)) + lead + " "
+		for _, span := range line.Spans {
+			if look.Width(row+span.Text) > w {
+				rows = append(rows, row)
+				row = continuation
 			}
-			excerpt = append(excerpt, rows[row])
+			row += m.look.Paint(spanRoles[span.Kind], span.Text)
 		}
+		role := look.Faint
+		if line.AtFault {
+			role = look.Bad
+		}
+		comment := ""
+		if line.Comment != "" {
+			comment = "  " + m.look.Paint(role, line.Comment)
+		}
+		if look.Width(row+comment) > w {
+			rows = append(rows, row)
+			row = continuation
+		}
+		rows = append(rows, row+comment)
 	}
-	return excerpt
+	return rows, lastMarked
 }
 
-func (m *Model) menu(w, h int) []string {
-	var rows []string
-	for i, o := range m.options() {
+// codeExcerpt returns at most h rows of code, scrolled so that the client that is furthest down is visible.
+func (m *Model) codeExcerpt(w, h int) []string {
+	rows, lastMarked := m.codeRows(m.board.Code, w)
+	top := max(0, min(lastMarked+2, len(rows))-h)
+	return rows[top:min(len(rows), top+h)]
+}
+
+// menu renders at most h options, including the selected one. It also returns the width that all of them need.
+func (m *Model) menu(h int) (rows []string, w int) {
+	w = look.Width(messages.T("choices")) + 6
+	options := m.options()
+	for i, o := range options {
 		role, sign := look.Normal, " "
 		if i == m.selected {
 			role, sign = look.Select, m.look.Signs.Point
 		} else if o.Fault {
 			role = look.Bad
 		}
-		rows = append(rows, sign+m.look.Paint(look.Key, fmt.Sprint(i+1))+" "+m.look.Paint(role, m.look.Transliterate(o.Text)))
+		row := sign + m.look.Paint(look.Key, fmt.Sprint(i+1)) + " " + m.look.Paint(role, m.look.Transliterate(o.Text))
+		rows = append(rows, row)
+		w = max(w, look.Width(row)+1)
 	}
-	title := messages.T("choices")
-	if m.Position.Outlook == check.Won {
-		title = messages.T("onward")
+	if len(rows) > h {
+		top := max(0, m.selected-h+2)
+		position := m.look.Paint(look.Faint, fmt.Sprintf("   %s %d/%d", m.look.Signs.Ellipsis, m.selected+1, len(options)))
+		rows = append(rows[top:top+h-1], position)
 	}
-	if len(rows) > h-2 {
-		title += fmt.Sprintf(" (%d/%d)", m.selected+1, len(rows))
-	}
-	return m.look.Box(title, rows[max(0, m.selected-h+3):], w, h, true)
+	return rows, min(w, m.w*3/5)
 }
 
-// state renders the picture and, until the verdict replaces it, the narration.
-func (m *Model) state(w, h int) []string {
-	var events []string
-	if m.Position.Outlook != check.Won {
-		events = m.events(w, h*3/10)
-	}
-	h -= len(events)
-	picture := topology.Draw(scene.Latest(m.Position.Trace, m.Position.From), m.look, w-2, h-2, nil).Lines()
-	return append(m.look.Box(messages.T("picture"), picture, w, h, false), events...)
-}
-
-// events renders the narration of the last move, or as many of its final sentences as fit.
-func (m *Model) events(w, h int) []string {
-	var rows []string
-	for _, event := range slices.Backward(m.Position.Events) {
-		wrapped := m.look.Wrap(look.Normal, m.look.Transliterate(event), w-2)
-		if rows != nil && len(rows)+len(wrapped) > h-2 {
+// logRows renders as many of the latest moves as fit in h rows, with their numbers.
+func (m *Model) logRows(w, h int) (rows []string) {
+	const margin = 5
+	for i, entry := range slices.Backward(m.board.Log) {
+		lines := look.Wrap(m.look.Transliterate(entry), w-margin)
+		if len(rows)+len(lines) > h {
 			break
 		}
-		rows = append(wrapped, rows...)
+		lead := m.look.Paint(look.Faint, fmt.Sprintf("%*d. ", margin-2, i+1))
+		for j := range lines {
+			lines[j] = lead + lines[j]
+			lead = strings.Repeat(" ", margin)
+		}
+		rows = append(lines, rows...)
 	}
-	return m.look.Box(messages.T("events"), rows, w, h, false)
+	return rows
+}
+
+// recentEvents renders the end of the log in at most h rows, followed by a notice, the verdict or the rules. While a
+// move is left, only a hint tells the player that the game is lost.
+func (m *Model) recentEvents(w, h int) []string {
+	var status []string
+	switch p := m.Position; {
+	case m.notice != "":
+		status = m.paragraph(look.Waiter, m.notice, w)
+	case len(p.Choices) == 0:
+		status = m.paragraph(look.Bad, p.Verdict[0], w)
+	case len(p.Moves) == 0:
+		status = m.paragraph(look.Voice, messages.T("rules"), w)
+	}
+	return append(m.logRows(w, h-len(status)), status...)
 }
 
 // footer renders as many key hints as fit.

@@ -1,0 +1,50 @@
+// Package board describes a position of a challenge for the terminal, the pages and plain text: the lock's code with
+// each client's place in it, the znodes, and the moves so far as sentences.
+package board
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+var messages = i18n.Area("challenge")
+
+// A Board holds texts in the display language.
+type Board struct {
+	Code   []Line   `json:"listing"`
+	Log    []string `json:"log"` // one entry for each move
+	Znodes string   `json:"-"`   // the lock's znodes and their creators, for a screen without room for the picture
+}
+
+// New describes the end of a challenge's run. It reveals the line at fault only if the run has won.
+func New(c *scenarios.Challenge, t *trace.Trace, won bool) (*Board, error) {
+	plan, err := c.Plan()
+	if err != nil {
+		return nil, err
+	}
+	return &Board{Code: Listing(plan.Recipe, t, won), Log: Log(t), Znodes: describeZnodes(t)}, nil
+}
+
+// describeZnodes lists the children of the lock's directory in the order of their creation.
+func describeZnodes(t *trace.Trace) string {
+	znodes := t.Head().Znodes
+	var keys []trace.ZnodeKey
+	for key := range znodes {
+		if key.Path != "/" && trace.Parent(key.Path) != "/" {
+			keys = append(keys, key)
+		}
+	}
+	if keys == nil {
+		return messages.T("znodes.none")
+	}
+	slices.SortFunc(keys, func(a, b trace.ZnodeKey) int { return cmp.Compare(znodes[a].Czxid, znodes[b].Czxid) })
+	var names []string
+	for _, key := range keys {
+		names = append(names, messages.T("znodes.entry", "znode", trace.Base(key.Path), "who", t.Name(znodes[key].Maker)))
+	}
+	return messages.T("znodes", "list", i18n.JoinItems(names...))
+}

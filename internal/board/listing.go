@@ -1,0 +1,119 @@
+package board
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/lock"
+	"lockstep/trace"
+)
+
+// bugMark starts the comment on a recipe's faulty line.
+const bugMark = "# bug:"
+
+// A Line is a line of code, with the clients that are about to run it or are blocked in it.
+type Line struct {
+	Spans   []Span   `json:"spans"`
+	Comment string   `json:"comment"`
+	Clients []string `json:"clients"`
+	AtFault bool     `json:"atFault"` // the comment says why this line broke the lock
+}
+
+// A Span is a piece of code with one color.
+type Span struct {
+	Text string `json:"text"`
+	Kind string `json:"kind"` // "keyword", "string", "constant", "call" or ""
+}
+
+// String returns the code and its comment.
+func (l Line) String() string {
+	var b strings.Builder
+	for _, span := range l.Spans {
+		b.WriteString(span.Text)
+	}
+	return strings.TrimRight(b.String()+"  "+l.Comment, " ")
+}
+
+// Listing returns a recipe's functions with the clients' positions at the end of t. It adds a line before release for
+// the clients that hold the lock, and omits give_up unless a client is in it. If reveal is true, one line is at fault:
+// the one with a bug comment or, in a correct lock, the added one. Otherwise, the bug comment is hidden.
+func Listing(r *lock.Recipe, t *trace.Trace, reveal bool) []Line {
+	clientsAt, holders := positions(t)
+	var lines []Line
+	for _, source := range r.Listing() {
+		code := strings.TrimRight(source.Code, " ")
+		switch {
+		case source.Number == 0 && lines != nil: // the heading of a loaded file
+			lines = append(lines, Line{Spans: []Span{{Text: "# " + source.File}}})
+		case strings.HasPrefix(code, "load("), strings.HasPrefix(code, "def "), strings.HasPrefix(code, " "):
+			line := Line{Spans: highlight(code), Clients: clientsAt[trace.Spot{File: source.File, Line: int32(source.Number)}]}
+			isBug := strings.HasPrefix(source.Comment, bugMark)
+			line.AtFault = isBug && reveal
+			if reveal || !isBug {
+				line.Comment, _ = i18n.TranslateRecipe(source.Comment)
+			}
+			lines = append(lines, line)
+		}
+	}
+	if start, end := function(lines, "give_up"); !slices.ContainsFunc(lines[start:end], func(l Line) bool { return l.Clients != nil }) {
+		lines = slices.Delete(lines, start, end)
+	}
+	holding := Line{Spans: []Span{{Text: messages.T("holding")}}, Clients: holders}
+	if reveal && !slices.ContainsFunc(lines, func(l Line) bool { return l.AtFault }) {
+		holding.AtFault = true
+		holding.Comment = "# " + messages.T("no-bug")
+	}
+	release, _ := function(lines, "release")
+	return slices.Insert(lines, release, holding)
+}
+
+// positions returns the running clients by their place in the recipe, and those that think that they hold the lock.
+func positions(t *trace.Trace) (clientsAt map[trace.Spot][]string, holders []string) {
+	clientsAt = map[trace.Spot][]string{}
+	state := t.Head()
+	for i, proc := range state.Procs {
+		name := t.Name(trace.Node(i))
+		switch {
+		case proc.Life == trace.Crashed:
+		case proc.Phase == trace.Holding:
+			holders = append(holders, name)
+		case proc.Phase == trace.Acquiring || proc.Phase == trace.Releasing:
+			clientsAt[state.Spots[i]] = append(clientsAt[state.Spots[i]], name)
+		}
+	}
+	return clientsAt, holders
+}
+
+// function returns the range of lines that the named function occupies. It is empty if there is no such function.
+func function(lines []Line, name string) (start, end int) {
+	start = slices.IndexFunc(lines, func(l Line) bool { return strings.HasPrefix(l.String(), "def "+name+"(") })
+	if start < 0 {
+		return 0, 0
+	}
+	end = start + 1
+	for end < len(lines) && strings.HasPrefix(lines[end].String(), " ") {
+		end++
+	}
+	return start, end
+}
+
+var tokenPattern = regexp.MustCompile(`(?P<string>"[^"]*")` +
+	`|\b(?P<keyword>and|break|continue|def|elif|else|for|if|in|load|not|or|pass|return|while)\b` +
+	`|\b(?P<constant>True|False|None|[A-Z_]{2,}|\d+)\b` +
+	`|\b(?P<call>\w+)\(`)
+
+// highlight splits a line of code, without its comment, into spans.
+func highlight(code string) (spans []Span) {
+	done := 0
+	for _, match := range tokenPattern.FindAllStringSubmatchIndex(code, -1) {
+		for group, kind := range tokenPattern.SubexpNames() {
+			if start, end := match[2*group], match[2*group+1]; kind != "" && start >= 0 {
+				spans = append(spans, Span{Text: code[done:start]}, Span{code[start:end], kind})
+				done = end
+			}
+		}
+	}
+	return append(spans, Span{Text: code[done:]})
+}
