@@ -75,11 +75,16 @@ func activityChapters(activities []scenarios.Activity) (chapters []string) {
 	return chapters
 }
 
-// nameWidth is the width of the column of lesson names.
-const nameWidth = 18
+// nameWidth returns the width of the column of lesson names.
+func nameWidth() (width int) {
+	for _, name := range scenarios.Names() {
+		width = max(width, len(name))
+	}
+	return width
+}
 
 func printListEntry(w io.Writer, s *scenarios.Scenario) {
-	fmt.Fprintf(w, "  %-*s %s %s\n", nameWidth, s.Name(), cells.Pad(i18n.Text(s.Title), 46), i18n.JoinItems(s.DisplayTags()...))
+	fmt.Fprintf(w, "  %-*s %s %s\n", nameWidth(), s.Name(), cells.Pad(i18n.Text(s.Title), 46), i18n.JoinItems(s.DisplayTags()...))
 }
 
 // printMatches prints the lessons that match a query, best first, and then the activities and claims that contain all
@@ -93,7 +98,7 @@ func printMatches(w io.Writer, query string, activities []scenarios.Activity) er
 		}
 		printListEntry(w, s)
 		if match.Question != "" {
-			fmt.Fprintf(w, "  %*s %s\n", nameWidth, "", i18n.Text(match.Question))
+			fmt.Fprintf(w, "  %*s %s\n", nameWidth(), "", i18n.Text(match.Question))
 		}
 	}
 	all, err := claims.All()

@@ -157,7 +157,7 @@ func TestNavigation(t *testing.T) {
 	d.press("pgup", "1-16 of")
 	d.press("J", "2-17 of")
 	d.press("j", "1-16 of")
-	d.press("?", "select a lesson (g first, G last)", "◐ started")
+	d.press("?", "select a lesson (g first, G last, PgUp/PgDn)", "◐ started")
 	d.press("j", "-g first")
 	d.press("q")
 	if _, ok := d.cmd().(Quit); !ok {
@@ -454,4 +454,13 @@ func TestChapterDiffersFromTitle(t *testing.T) {
 			t.Errorf("%s: %q is in the chapter %q (%v)", name, s.Title, s.Chapter, err)
 		}
 	}
+}
+
+func TestPageKeysScrollTheList(t *testing.T) {
+	d := newDriver(t, 80, 24)
+	d.press("pgdown", "-▸ · The herd")
+	d.press("pgdown", "-The herd effect")
+	d.press("pgup", "-▸ · The herd")
+	d.press("pgup")
+	d.press("pgup", "▸ · The herd")
 }

@@ -100,7 +100,7 @@ func (m *Model) selectUnfinished(from int) {
 func (m *Model) isFiltered() bool { return strings.TrimSpace(m.filter.String()) != "" }
 
 // applyFilter recomputes the visible entries. With a filter, it selects the best match. Without one, it keeps the
-// selection, and shows only the lessons of the learning path if one is selected.
+// selection, and shows only the learning path and the user's files if a path is selected.
 func (m *Model) applyFilter() {
 	previous := m.selectedEntry()
 	m.visible, m.selected, m.top, m.textTop = m.visible[:0], 0, 0, 0
@@ -109,7 +109,8 @@ func (m *Model) applyFilter() {
 		return
 	}
 	for i, e := range m.entries {
-		if m.learningPath > 0 && !slices.Contains(m.LearningPath().Items(), e.lesson) {
+		isFile := e.lesson == "" && e.claim == nil
+		if m.learningPath > 0 && !isFile && !slices.Contains(m.LearningPath().Items(), e.lesson) {
 			continue
 		}
 		if e == previous {

@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"slices"
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -16,8 +17,9 @@ var actions = map[string]func(*Model) tea.Cmd{
 	"k": moveSelection(-1), "up": moveSelection(-1), "ctrl+p": moveSelection(-1),
 	"g": moveSelection(-1 << 20), "home": moveSelection(-1 << 20),
 	"G": moveSelection(1 << 20), "end": moveSelection(1 << 20),
-	"pgdown": scrollPage(1), " ": scrollPage(1), "ctrl+d": scrollPage(1), "ctrl+f": scrollPage(1),
-	"pgup": scrollPage(-1), "ctrl+u": scrollPage(-1), "ctrl+b": scrollPage(-1),
+	"pgdown": turnPage(1), "pgup": turnPage(-1),
+	" ": scrollPage(1), "ctrl+d": scrollPage(1), "ctrl+f": scrollPage(1),
+	"ctrl+u": scrollPage(-1), "ctrl+b": scrollPage(-1),
 	"J": scroll(1), "K": scroll(-1),
 	"/":   func(m *Model) tea.Cmd { m.editingFilter = true; return nil },
 	"esc": func(m *Model) tea.Cmd { m.filter = newInput(""); m.applyFilter(); return nil },
@@ -43,6 +45,28 @@ func scroll(delta int) func(*Model) tea.Cmd {
 // scrollPage returns an action that scrolls the text by delta pages, with one line of overlap.
 func scrollPage(delta int) func(*Model) tea.Cmd {
 	return func(m *Model) tea.Cmd { return scroll(delta * max(1, m.areas().text.h-3))(m) }
+}
+
+// turnPage returns an action that moves the selection by a page of the list. It scrolls the text instead if the list is
+// hidden, or to go back in a text that the user has scrolled.
+func turnPage(direction int) func(*Model) tea.Cmd {
+	return func(m *Model) tea.Cmd {
+		list := m.areas().list
+		if list.h == 0 || direction < 0 && m.textTop > 0 {
+			return scrollPage(direction)(m)
+		}
+		rows, _ := m.listRows(list)
+		from := slices.IndexFunc(rows, func(r row) bool { return r.entry == m.selected })
+		if from < 0 {
+			return nil
+		}
+		to := max(0, min(from+direction*(list.h-3), len(rows)-1))
+		for rows[to].entry < 0 { // a heading always precedes an entry
+			to++
+		}
+		m.selectIndex(rows[to].entry)
+		return nil
+	}
 }
 
 // startSelected starts recording a run of the selected entry, if there is one.

@@ -3,6 +3,7 @@ package browser
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -145,7 +146,7 @@ func (m *Model) addFile(s *scenarios.Scenario) {
 	}
 	m.filter = newInput("")
 	m.applyFilter()
-	m.selectIndex(at)
+	m.selectIndex(slices.Index(m.visible, at))
 }
 
 func (*openDialog) hintsMessageKey() string { return "open.keys" }

@@ -105,3 +105,14 @@ func TestChoiceParametersCycle(t *testing.T) {
 		t.Errorf("params = %v", got)
 	}
 }
+
+func TestOpenedFileIsSelectedOnAPath(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, "mine.yaml", userScenario)
+	d := newDriver(t, 80, 24)
+	d.press("m")
+	d.press("1")
+	d.press("o")
+	d.press("mine.yaml")
+	d.press("enter", "▸ · My own")
+}

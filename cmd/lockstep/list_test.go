@@ -1,0 +1,33 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+)
+
+func TestListColumnsAlign(t *testing.T) {
+	for _, language := range i18n.Languages() {
+		restore := i18n.Use(language)
+		columns := map[[2]int]string{}
+		for _, name := range scenarios.Names() {
+			s, err := scenarios.Lesson(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var line strings.Builder
+			printListEntry(&line, s)
+			column := func(text string) int { return cells.Width(line.String()[:strings.LastIndex(line.String(), text)]) }
+			tags := column(i18n.JoinItems(s.DisplayTags()...))
+			title := strings.Index(line.String(), " "+i18n.Text(s.Title))
+			columns[[2]int{title, tags}] = name
+		}
+		if len(columns) != 1 {
+			t.Errorf("%s: titles and tags start in the columns %v", language, columns)
+		}
+		restore()
+	}
+}
