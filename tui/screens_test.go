@@ -95,7 +95,7 @@ var captures = []capture{
 	},
 	{
 		"redis-failover",
-		110, 40, launchPlay("redis-failover"), []string{"v", "esc", "v"}, []string{"retries SET", "r2 lock B#1", "violates mutual exclusion"},
+		110, 40, launchPlay("redis-failover"), []string{"T", "v", "esc", "v"}, []string{"retries SET", "r2 lock B#1", "violates mutual exclusion"},
 	},
 }
 

@@ -125,3 +125,11 @@ func BenchmarkTopology(b *testing.B) {
 		})
 	}
 }
+
+func TestLessonsOpenOnTheTopology(t *testing.T) {
+	for _, lesson := range []string{"herd", "second-try", "redis-failover"} {
+		if !New(uitest.Record(t, lesson), Options{}).topologyVisible() {
+			t.Errorf("%s opens on the sequence diagram", lesson)
+		}
+	}
+}

@@ -1,8 +1,6 @@
 package topology
 
 import (
-	"slices"
-
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
@@ -17,13 +15,9 @@ type Pane struct {
 	layout *scene.Layout // cached layout of rec
 }
 
-// IsDefault reports whether a run starts in the topology view. That is the case for the first four lessons overall and
-// the first four of the beginners' learning path.
-func IsDefault(rec *scenarios.Recording) bool {
-	const introductory = 4
-	lesson := rec.Plan.Scenario.Lesson()
-	return slices.Contains(scenarios.Names()[:introductory], lesson) || slices.Contains(scenarios.Ways[0].Lessons[:introductory], lesson)
-}
+// IsDefault reports whether a run starts in the topology view, as every lesson does. Other runs, such as
+// counterexamples, start in the sequence diagram, because the order of their messages matters most.
+func IsDefault(rec *scenarios.Recording) bool { return rec.Plan.Scenario.Lesson() != "" }
 
 // Name implements [pane.Pane].
 func (*Pane) Name() string { return msg.T("name") }
