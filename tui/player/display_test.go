@@ -90,10 +90,17 @@ func TestExplanationIsReadableAtMinimumSize(t *testing.T) {
 	}
 }
 
-// The summary of a modified run states its outcome. The lesson's expectations apply to the original run, so they appear
-// only with w.
+// The summary of a modified run states its outcome. The expectations of a user's scenario apply to the original run, so
+// they appear only with w. Those of a lesson never do.
 func TestSummaryOfBranch(t *testing.T) {
-	d := atFirstHolder(t).crashHolder().press("end").expect("This is a modified run").expectAbsent("expectations", "skipped").press("w")
+	d := atFirstHolder(t).crashHolder().press("end").expect("This is a modified run").expectAbsent("expectations", "skipped")
+	d.press("w").expectAbsent("expected ", "expectations").press("w")
+
+	b := d.m.currentBranch()
+	plan := *b.rec.Plan
+	plan.Scenario = &scenarios.Scenario{File: "mine.yaml"}
+	b.rec.Plan = &plan
+	d.press("w")
 	failed := 0
 	for _, e := range d.m.currentBranch().rec.Result.Expectations {
 		if !e.OK {

@@ -230,11 +230,13 @@ func (m *Model) branchReport(b *branch) *told.End {
 	return &told.End{Recording: b.rec, Look: m.look, Tried: b.alternative, Changed: b.parent >= 0}
 }
 
-// fullSummary renders the summary together with the expectation results and the explanation of the last step.
+// fullSummary renders the summary and the explanation of the last step. For a user's scenario, it adds the results of
+// the expectations. Those of a lesson are tests of Lockstep, and mean nothing to a learner.
 func (m *Model) fullSummary(w int) []string {
 	rec := m.currentBranch().rec
 	lines := m.summaryLines(w, false)
-	if m.current > 0 && !rec.Edited() {
+	showsExpectations := rec.Plan.Scenario.Lesson() == "" && !rec.Edited()
+	if m.current > 0 && showsExpectations {
 		lines = append(append(lines, m.wrapParagraphs(m.report().FailedExpectations(false), w)...), m.look.Wrap(look.Faint, m.format("end.branch"), w)...)
 	}
 	if n := len(rec.LeftOut); n > 0 {
@@ -245,7 +247,7 @@ func (m *Model) fullSummary(w int) []string {
 		lines = append(lines, look.Wrap(m.format("end.leftout", "what", strings.Join(texts, "; ")), w)...)
 	}
 	for _, e := range rec.Result.Expectations {
-		if e.OK && !rec.Edited() {
+		if e.OK && showsExpectations {
 			lines = append(lines, m.look.Wrap(look.Faint, "  "+m.look.Signs.Mend+" "+e.Text, w)...)
 		}
 	}

@@ -21,7 +21,7 @@ func TestSummaryKeys(t *testing.T) {
 	d.press("left").expect("╭ why").expectAbsent("HERD EFFECT")
 	d.press("left").press("end").expect("╭ HERD EFFECT").press("b").expect("╭ branches").press("esc").expect("╭ why")
 	d.press("end", "g").expect("step 1/", "╭ why").press("end", "x").expect("╭ HERD EFFECT")
-	d.press("w").expect("╭ summary", "✓ max_holders == 1").press("w").expectAbsent("╭ summary")
+	d.press("w").expect("╭ summary").expectAbsent("max_holders").press("w").expectAbsent("╭ summary")
 	if len(d.sent) > 0 {
 		t.Errorf("unexpected messages: %v", d.sent)
 	}
