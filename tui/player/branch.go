@@ -24,6 +24,7 @@ type branch struct {
 	saved            bool              // quitting does not lose the branch, so no warning is needed
 	lockFile         string            // the file in which the user edits the lock, or ""
 	verdict          *verdict          // result of checking the lock, or nil
+	copyText         string            // the first contents of lockFile if it is a new copy, which may not exist yet
 	errorLine        int               // line of the last error in lockFile, or 0
 	lastError        string            // message of that error, or ""
 	visited          []bool            // for each step, whether the user has visited it

@@ -30,6 +30,7 @@ func (m *Model) SaveDraft() string {
 		return ""
 	}
 	text := e.restoreComments(e.area.Value())
+	m.currentBranch().writeCopy() // a later session finds the draft through this file; on failure, the draft is still tried
 	draft, err := userio.WriteNew(e.file+draftSuffix, []byte(text))
 	if err != nil {
 		draft, err = userio.WriteNew(filepath.Join(os.TempDir(), filepath.Base(e.file)+draftSuffix), []byte(text))

@@ -83,7 +83,7 @@ func TestReleasedExerciseDraftIsOffered(t *testing.T) {
 
 func TestEditorPreservesText(t *testing.T) {
 	d, _ := openEditable(t, "herd")
-	file := d.press("E", "esc").m.currentBranch().lockFile
+	file := d.press("E", "esc").lockFile()
 	crlf := strings.ReplaceAll(readFile(t, file), "\n", "\r\n")
 	for _, text := range []string{crlf, "# GBK: \xd5\xc5\n" + crlf} {
 		d.submit(text)

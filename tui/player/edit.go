@@ -47,6 +47,10 @@ func editLock(m *Model) tea.Cmd {
 		b.lockFile = file
 	}
 	if strings.TrimSpace(m.opts.Editor) != "" {
+		if err := b.writeCopy(); err != nil {
+			m.notice = m.format("notice.lock.fixed", "why", err.Error())
+			return nil
+		}
 		argv := editorCommand(m.opts.Editor)
 		c := exec.CommandContext(m.opts.Context, argv[0], append(argv[1:], b.lockFile)...)
 		c.Cancel = func() error { return c.Process.Signal(syscall.SIGTERM) } // lets the editor save unsaved work

@@ -45,7 +45,7 @@ func (m *Model) chooseLockFile() (string, error) {
 			return file, nil
 		}
 	}
-	return copyRecipe(m.opts.Context, m.copyDir(), plan.Recipe)
+	return m.newCopy(plan.Recipe)
 }
 
 // resumableCopy returns the most recently saved answer to the current exercise. It returns "" if there is none, or if
@@ -76,7 +76,7 @@ func (m *Model) originalCode(file string) string {
 
 // restartExercise edits a fresh copy of the exercise's original lock. Earlier answers stay on disk.
 func restartExercise(m *Model) tea.Cmd {
-	file, err := copyRecipe(m.opts.Context, m.copyDir(), m.branches[0].rec.Plan.Recipe)
+	file, err := m.newCopy(m.branches[0].rec.Plan.Recipe)
 	if err != nil {
 		m.notice = m.format("notice.lock.fixed", "why", err.Error())
 		return nil
@@ -94,29 +94,45 @@ func copyName(r *lock.Recipe) string {
 // copyPattern returns a regular expression for the file names of a recipe's copies.
 func copyPattern(r *lock.Recipe) string { return regexp.QuoteMeta(copyName(r)) + `(-\d+)?\.star` }
 
-// copyRecipe writes a recipe to a new file in dir and returns the file's path. It reuses an existing copy with the same
-// contents.
-func copyRecipe(ctx context.Context, dir string, r *lock.Recipe) (string, error) {
+// newCopy returns the path for a copy of a recipe: a free one, or that of an existing copy with the same contents. It
+// does not write the file, so that looking at the code leaves nothing behind; see [branch.writeCopy].
+func (m *Model) newCopy(r *lock.Recipe) (string, error) {
+	dir := m.copyDir()
 	if dir == "" {
 		return "", errors.New(msg.T("lock.nofolder"))
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", err
-	}
 	text := r.Inlined()
+	m.currentBranch().copyText = text
 	for i, suffix := 2, ""; ; i, suffix = i+1, "-"+strconv.Itoa(i) {
 		file := filepath.Join(dir, copyName(r)+suffix+".star")
-		err := userio.WriteFile(ctx, file, false, func(w io.Writer) error {
-			_, err := io.WriteString(w, text)
-			return err
-		})
-		if !errors.Is(err, fs.ErrExist) {
-			return file, err
+		if _, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) {
+			return file, nil
+		} else if err != nil {
+			return "", err
 		}
 		if old, err := os.ReadFile(file); err == nil && string(old) == text {
 			return file, nil
 		}
 	}
+}
+
+// writeCopy creates the lock file if it is a new copy that does not exist yet.
+func (b *branch) writeCopy() error {
+	if b.copyText == "" {
+		return nil
+	}
+	if err := os.MkdirAll(filepath.Dir(b.lockFile), 0o755); err != nil {
+		return err
+	}
+	// A draft is saved on exit, when the session's context may already be canceled.
+	err := userio.WriteFile(context.Background(), b.lockFile, false, func(w io.Writer) error {
+		_, err := io.WriteString(w, b.copyText)
+		return err
+	})
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	return err
 }
 
 // newestFile returns the most recently modified regular file in dir whose whole name matches a regular expression, or

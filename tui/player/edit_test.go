@@ -22,10 +22,20 @@ func openEditable(t *testing.T, lesson string, params ...string) (d *driver, cop
 	return openLesson(t, lesson, Options{NoQuiz: true, Locks: copies}, params...), copies
 }
 
+// lockFile returns the file that is being edited. It creates a new copy, as starting an external editor does.
+func (d *driver) lockFile() string {
+	d.t.Helper()
+	b := d.m.currentBranch()
+	if err := b.writeCopy(); err != nil {
+		d.t.Fatal(err)
+	}
+	return b.lockFile
+}
+
 // replace replaces text in the lock file, as an external editor would.
 func (d *driver) replace(old, new string) *driver {
 	d.t.Helper()
-	file := d.m.currentBranch().lockFile
+	file := d.lockFile()
 	text, err := os.ReadFile(file)
 	if err != nil || !strings.Contains(string(text), old) {
 		d.t.Fatalf("%s has no %q: %v\n%s", file, old, err, text)
@@ -101,8 +111,8 @@ func TestCloseEditorConfirmsDiscard(t *testing.T) {
 	d, copies := openEditable(t, "queue")
 	d.press("E", "esc").expectAbsent("ctrl+s").press("E", "x", "ctrl+c").expect("Discard your changes?")
 	d.press("n").expect(`  1 x"""A queue`).press("esc", "y").expectAbsent("ctrl+s", "x\"\"\"")
-	if text, err := os.ReadFile(filepath.Join(copies, "queue.star")); err != nil || text[0] != '"' {
-		t.Errorf("%v, the copy is\n%s", err, text)
+	if _, err := os.Stat(copies); !os.IsNotExist(err) {
+		t.Errorf("%s was created without a saved edit: %v", copies, err)
 	}
 	d.press("E").expectAbsent(`x"""`).press("ctrl+s").expect("The code is unchanged.")
 	if files, _ := os.ReadDir(copies); len(files) != 1 || len(d.m.branches) != 1 {
@@ -177,7 +187,7 @@ func TestEditedCopyIsNotOverwritten(t *testing.T) {
 	d.press("E", "esc").replace("predecessor", "news")
 	for range 2 {
 		d = openLesson(t, "queue", Options{NoQuiz: true, Locks: copies})
-		d.press("E").expect("queue-2.star").press("esc")
+		d.press("E").expect("queue-2.star").press("ctrl+s")
 	}
 	if files, _ := os.ReadDir(copies); len(files) != 2 {
 		t.Errorf("files = %v, want two", files)

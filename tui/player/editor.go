@@ -32,6 +32,9 @@ type editor struct {
 // openEditor opens the editor at a line of a file.
 func (m *Model) openEditor(file string, line int) tea.Cmd {
 	text, err := os.ReadFile(file)
+	if b := m.currentBranch(); errors.Is(err, fs.ErrNotExist) && b.copyText != "" {
+		text, err = []byte(b.copyText), nil
+	}
 	if err != nil {
 		m.notice = m.format("notice.lock.fixed", "why", err.Error())
 		return nil
@@ -194,10 +197,13 @@ func (e *editor) write(m *Model) tea.Cmd {
 	if strings.Contains(e.onDisk, "\r\n") {
 		text = strings.ReplaceAll(text, "\n", "\r\n")
 	}
-	err := userio.WriteFile(m.opts.Context, e.file, true, func(w io.Writer) error {
-		_, err := io.WriteString(w, text)
-		return err
-	})
+	err := m.currentBranch().writeCopy()
+	if err == nil {
+		err = userio.WriteFile(m.opts.Context, e.file, true, func(w io.Writer) error {
+			_, err := io.WriteString(w, text)
+			return err
+		})
+	}
 	if err != nil {
 		m.notice = m.format("save.failed", "why", err.Error())
 		return nil
