@@ -8,7 +8,7 @@ const plot = { left: 56, right: 362, top: 34, bottom: 282 };
 /**
  * Draws the runs up to the selected one, so that the axes suit small sizes as well as large ones.
  * @param {number[]} sizes numbers of clients, ascending
- * @param {{name: string, requests: number[]}[]} series
+ * @param {{name: string, title: string, requests: number[]}[]} series
  * @param {number} selected an index in sizes
  * @param {import("./dom.js").Say} say
  */
@@ -17,7 +17,7 @@ export function chart(sizes, series, selected, say) {
   const x = (/** @type {number} */ n) => plot.left + ((plot.right - plot.left) * n) / sizes[selected];
   const y = (/** @type {number} */ count) => plot.bottom - ((plot.bottom - plot.top) * count) / maxRequests;
   const format = (/** @type {number} */ count) => count.toLocaleString(document.documentElement.lang);
-  const totals = series.map(({ name, requests }) => say("chart.total", { name, requests: format(requests[selected]) }));
+  const totals = series.map(({ title, requests }) => say("chart.total", { name: title, requests: format(requests[selected]) }));
 
   const lines = series.map(({ name, requests }, row) => {
     const points = requests.slice(0, selected + 1).map((count, i) => [x(sizes[i]), y(count)]);

@@ -3,6 +3,7 @@ package told
 import (
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/internal/shellui"
 	"lockstep/scenarios"
@@ -30,7 +31,7 @@ func ShellOutput(entry scenarios.ShellEntry) (parts []pane.Part) {
 		case line.Kind == scenarios.ShellHint && line.Client == "":
 			add(look.Bad, "# "+text)
 		case line.Kind == scenarios.ShellHint:
-			add(look.Waiter, "hint: "+text)
+			add(look.Waiter, i18n.Display.T("hint.label", "text", text))
 		case line.Kind != scenarios.ShellOutput:
 			add(shellRoles[line.Kind], "# "+text)
 		case text == "":

@@ -1,0 +1,46 @@
+package i18n
+
+import (
+	"regexp"
+	"strings"
+
+	"lockstep/internal/cells"
+)
+
+const helpWidth = 80
+
+// helpRow matches the first column of a row in a table of commands, flags or values.
+var helpRow = regexp.MustCompile(`^ +\S.*?  +`)
+
+// MapHelp applies f to each paragraph of a command's help and to the second column of each table row, and wraps the
+// results that differ. Other indented lines, such as examples, are kept.
+func MapHelp(help string, f func(string) string) string {
+	var result []string
+	for lines := strings.Split(help, "\n"); len(lines) > 0; {
+		lead := helpRow.FindString(lines[0])
+		margin := strings.Repeat(" ", cells.Width(lead))
+		text := lines[0][len(lead):]
+		if !startsWithWord(text) {
+			result = append(result, lines[0])
+			lines = lines[1:]
+			continue
+		}
+		n := 1
+		for ; n < len(lines); n++ {
+			rest, ok := strings.CutPrefix(lines[n], margin)
+			if !ok || !startsWithWord(rest) {
+				break
+			}
+			text += " " + rest
+		}
+		if mapped := f(text); mapped == text {
+			result = append(result, lines[:n]...)
+		} else {
+			result = append(result, lead+strings.Join(cells.Wrap(mapped, helpWidth-len(margin)), "\n"+margin))
+		}
+		lines = lines[n:]
+	}
+	return strings.Join(result, "\n")
+}
+
+func startsWithWord(text string) bool { return text != "" && text[0] != ' ' }
