@@ -61,8 +61,8 @@ func (r remark) text(fields map[string]any, a attempt) (string, bool) {
 	return strings.TrimSpace(text.String()), true
 }
 
-// withFeedback adds the task's feedback to the entry of the last command. If zkCli rejected the command, its hints
-// become the feedback.
+// withFeedback adds the task's feedback to the entry of the last command. If zkCli rejected the command, its last hint
+// becomes the feedback.
 func (s *Shell) withFeedback(e ShellEntry) ShellEntry {
 	if s.judge == nil {
 		return e
@@ -78,8 +78,16 @@ func (s *Shell) withFeedback(e ShellEntry) ShellEntry {
 	case state.Solved || !e.rejected || len(words) == 0 || words[0] == "help":
 	case zkcli.Usage(words[0]) == "":
 		e.Lines, feedback = slices.DeleteFunc(e.Lines, isHint), unknownCommand(words[0])
+	case len(words) > 1 && clientPrefix.MatchString(words[1]):
+		client, _ := cutClient(words[1])
+		feedback = func() string { return taskText.T("client_first", "who", client) }
 	case slices.ContainsFunc(e.Lines, isHint):
-		e.Lines[slices.IndexFunc(e.Lines, isHint)].Client = ""
+		for i, line := range slices.Backward(e.Lines) {
+			if isHint(line) { // earlier hints are warnings, not the reason
+				e.Lines[i].Client = ""
+				break
+			}
+		}
 	default:
 		feedback = func() string { return taskText.T("invalid", "usage", zkcli.Usage(words[0])) }
 	}

@@ -33,8 +33,8 @@ steps:
           write. Type undo, and use -v.
       - when: op == "set" && error == "" && czxid == winner.czxid
         say: >-
-          {{client}} named the current version, {{expected}}, so there was no conflict. It read the znode before
-          {{winner.client}} wrote, so it knows only an older version. Type undo.
+          {{client}} named the current version, {{expected}}, so there was no conflict. To play the slower session, name the
+          version from before {{winner.client}} wrote. Type undo.
       - when: error == "BadVersion" && czxid == winner.czxid && expected > version
         say: >-
           {{client}} named version {{expected}}, which {{path}} has never had. Name the version that it read before
