@@ -13,7 +13,6 @@ import (
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // Finding is a violation together with a simulator run that demonstrates it.
@@ -200,7 +199,7 @@ func (f *Finding) cause() string {
 	case f.symptom == lockedOut:
 		return msg.T("because.locked-out", "who", f.client)
 	case f.What == Stuck:
-		return f.describeBlocker()
+		return cmp.Or(recount.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
 	}
 	return ""
 }
@@ -219,39 +218,6 @@ func (f *Finding) describeInvariant() string {
 		}
 	}
 	return msg.T("because.invariant", "invariant", f.Says, "time", t.Head().At)
-}
-
-// describeBlocker returns a sentence that explains why a client is stuck at the end of the run.
-func (f *Finding) describeBlocker() string {
-	c := f.Run.Trace.Cursor()
-	c.Seek(f.Run.Trace.Len())
-	v, name, text := view.At(c), f.Run.Trace.Name, messagesFor(f.Run.Plan)
-	for i, p := range c.State().Procs {
-		n := trace.Node(i)
-		if !p.WantsLock() {
-			continue
-		}
-		var cycle []string
-		for _, member := range v.Deadlock(n) {
-			cycle = append(cycle, name(member))
-		}
-		switch wait := v.Wait(n); {
-		case len(cycle) > 1:
-			return text.T("because.deadlock", "clients", story.List(cycle))
-		case len(cycle) == 1:
-			return text.T("because.own", "who", name(n))
-		case wait.Way == view.AwaitsCreation:
-			return text.T("because.missed", "who", name(n), "znode", story.ShortName(wait.On))
-		case wait.Way == view.WatchesData:
-			return text.T("because.unowned", "who", name(n), "znode", story.ShortName(wait.On))
-		}
-		for _, claim := range v.BlockingClaims(n) {
-			if !c.State().Procs[claim.Owner].WantsLock() {
-				return text.T("because.left", "who", name(n), "name", story.ShortName(claim.Name), "owner", name(claim.Owner))
-			}
-		}
-	}
-	return text.T("because.never-returns", "who", f.client, "function", f.function)
 }
 
 // position formats a source position in a recipe as "file:line". If the line is unknown, it returns only the file name.

@@ -41,7 +41,7 @@ func TestLessonNarration(t *testing.T) {
 		{"redis-lock", map[string]string{"drift": "-50"}, "10 s lease takes 20 s to expire", "TTL of 20 s"},
 		{"redis-lock", nil, "expires after its TTL of 10 s", "clock"},
 		{"barrier", nil, "c4 creates the ephemeral znode ready, so the server sends NodeCreated", "creates the ephemeral znode ready."},
-		{"read-write", nil, "In turn, ben releases the lock by deleting read-1.", "also takes part"},
+		{"read-write", nil, "ben releases the lock by deleting read-1.", "also takes part"},
 		{"multi-lock", nil, "c3 now holds “left”.", "a share"},
 		{"all-standby", nil, "its own earlier create succeeded", "c1 tries to create active but gets NodeExists, because c1"},
 		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},

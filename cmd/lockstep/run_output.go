@@ -110,7 +110,7 @@ func (o *runOutput) stepThrough(cmd *cobra.Command, rec *scenarios.Recording) er
 	ctx, out := cmd.Context(), cmd.OutOrStdout()
 	printLesson(out, rec.Plan)
 	err := linemode.Run(ctx, cmd.InOrStdin(), out, rec, linemode.Options{Detail: o.detail, NoQuiz: o.noQuiz,
-		PrintSummary: func() { printResult(ctx, out, rec.Plan, rec.Result, o.detail) }})
+		PrintSummary: func() { printResult(ctx, out, rec.Plan, rec.Result, rec.Trace, o.detail) }})
 	if errors.Is(err, linemode.ErrQuit) {
 		return nil
 	}
@@ -157,7 +157,9 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 	case "svg":
 		return export.SVG(out, o.toStep, append([]*scenarios.Recording{scenarios.NewRecording(p, r, tr)}, o.extraRuns...)...)
 	}
+	var kept *trace.Trace
 	if !o.quiet {
+		kept = tr
 		if !o.lessonPrinted {
 			printLesson(out, p)
 		}
@@ -165,7 +167,7 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 			return err
 		}
 	}
-	printResult(cmd.Context(), out, p, r, o.detail)
+	printResult(cmd.Context(), out, p, r, kept, o.detail)
 	if hint := check.Hint(p, tr); hint != "" && p.Scenario.Lesson() == "" {
 		fmt.Fprintf(out, "\n%s\n", hint)
 	}
@@ -183,6 +185,6 @@ func writeCast(cmd *cobra.Command, file export.File, rec *scenarios.Recording) e
 	if err := file.Write(cmd.Context(), func(w io.Writer) error { return export.Cast(w, rec) }); err != nil {
 		return err
 	}
-	printResult(cmd.Context(), cmd.OutOrStdout(), rec.Plan, rec.Result, false)
+	printResult(cmd.Context(), cmd.OutOrStdout(), rec.Plan, rec.Result, rec.Trace, false)
 	return resultError(rec.Result)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -18,9 +19,9 @@ import (
 var runText = i18n.Area("run")
 
 // printResult prints the summary of a run. It lists passing expectations if detail is set, and otherwise only counts
-// them.
-func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, detail bool) {
-	printParagraph(w, append(outcomeLines(r), expectationLines(p, r, detail)...))
+// them. The trace is nil if the run's events were not kept.
+func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) {
+	printParagraph(w, append(outcomeLines(r, tr), expectationLines(p, r, detail)...))
 	if failure := told.AcquireFailure(r); failure != "" {
 		lines := []string{newPainter().bad("✗ " + failure)}
 		if r.OK() { // only the expectations decide the verdict and the exit status
@@ -40,7 +41,7 @@ func printParagraph(w io.Writer, lines []string) {
 	}
 }
 
-func outcomeLines(r *scenarios.Result) []string {
+func outcomeLines(r *scenarios.Result, tr *trace.Trace) []string {
 	paint := newPainter()
 	lines := []string{story.Requests(r.Requests, r.Failed)}
 	switch {
@@ -53,6 +54,11 @@ func outcomeLines(r *scenarios.Result) []string {
 	lines = append(lines, runText.N("messages", r.Messages))
 	if len(r.Waiting) > 0 {
 		lines = append(lines, runText.T("waiting", "clients", story.List(r.Waiting)))
+	}
+	if len(r.Waiting) > 0 && tr != nil {
+		if reason := recount.Blocker(tr); reason != "" {
+			lines = append(lines, reason)
+		}
 	}
 	if r.OverlapMS > 0 {
 		lines = append(lines, paint.bad(runText.T("overlap", "ms", r.OverlapMS, "holders", r.MaxHolders)))

@@ -78,7 +78,7 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 	finalReply := finished && len(k.masters) == 1 && e.Msg.Class == trace.Reply
 	// A retry that acquires or releases the lock is not a mere repetition.
 	succeeded := finalReply && e.Msg.Err == "" && (isAcquire(e.Msg.Aim) || isRelease(e.Msg.Aim))
-	switch repeated := e.Msg.Again && client != k.firstRepeater && !succeeded && !k.single; {
+	switch repeated := e.Msg.Again && (client != k.firstRepeater || e.N < k.detailFrom) && !succeeded && !k.single; {
 	case k.single && !finalReply:
 		k.singleMessage(e, client, server)
 	case e.Msg.Class == trace.UpkeepDone:
@@ -96,7 +96,7 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 		if cmd.decisive == nil || !isReceived(e, trace.Reply) { // other clients can react before the reply arrives
 			cmd.decisive = e
 		}
-		if cmd.Aim == trace.Renew && finished {
+		if cmd.Aim == trace.Renew && finished && e.N >= k.detailFrom {
 			k.firstRepeater = trace.NoNode // later renewals are repetitions of this one
 		}
 	}

@@ -35,7 +35,7 @@ func (s *scanner) ensembleFaultKind(e *trace.Event, f *Fact) *Kind {
 	case !s.servers.RolesKnown() && reported == trace.NoMode:
 		role = UnknownRoleFault
 	}
-	after := s.afterFaults(e).State()
+	after := s.afterFault(e, s.servers.Nodes)
 	f.Count, f.Total = countRunning(after, s.servers.Nodes), len(s.servers.Nodes)
 	switch {
 	case e.Fault == fault.Cut && e.Peer == trace.NoNode:
@@ -58,6 +58,7 @@ func (s *scanner) ensembleFaultKind(e *trace.Event, f *Fact) *Kind {
 
 // peerMessage finds the facts of a message between servers.
 func (s *scanner) peerMessage(e *trace.Event) {
+	s.recoveredReleases(e)
 	m := &e.Msg
 	switch {
 	case e.Kind == trace.Lost:
@@ -67,7 +68,7 @@ func (s *scanner) peerMessage(e *trace.Event) {
 		f := quoting(e)
 		f.Variant, f.Other, f.Total = m.Op.String(), m.About, len(s.servers.Nodes)
 		s.add(e, peerMessageKind(e), e.Node, f)
-	case isSelfVote(e) && len(s.voters) > 0:
+	case isSelfVote(e) && e.N >= s.detailFrom && len(s.voters) > 0:
 		s.election(e)
 	}
 }
@@ -126,6 +127,7 @@ func (s *scanner) commit(e *trace.Event) {
 	if request := Origin(s.cursor, *e); request.Kind == trace.Recv && request.N != e.N && len(e.Changes) > 0 {
 		s.treeChanges(e, &request)
 	}
+	s.recoveredReleases(e)
 }
 
 // writePath reports how the create request that e answers has traveled through the ensemble. It does so only while one

@@ -18,7 +18,7 @@ func (s *scanner) sessionExpiry(e *trace.Event) {
 	f := Fact{Timeout: timeout}
 	s.add(e, s.expiryKind(e, former, &f), client, f)
 
-	deleted, notified := s.deletedZnodes(e), s.notifiedBy(e)
+	deleted, notified := DeletedZnodes(s.cursor, e), s.notifiedBy(e)
 	switch {
 	case len(deleted) == 0:
 		if !former && persistentClaim(s.after(e.N), client) != nil {
@@ -30,7 +30,7 @@ func (s *scanner) sessionExpiry(e *trace.Event) {
 		s.add(e, ExpiryDeletes, client, Fact{Paths: deleted, Then: s.nobodyNotified(e, deleted)})
 	}
 	switch {
-	case !s.isStale(client):
+	case !s.end.Stale(client):
 	case slices.Contains(notified, client): // of the deletion, but not of the expiry
 		s.add(e, StillBelieves, client, Fact{})
 	default:
@@ -43,11 +43,12 @@ func (s *scanner) sessionExpiry(e *trace.Event) {
 // message that commits it.
 func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 	last := s.cause(e)
+	restarted := func(past trace.Event) bool { return past.Node == e.Peer && past.Fault == fault.Restart }
 	early := e.At.Sub(last.At) < f.Timeout
 	switch {
 	case e.Cause < 0 || last.Kind == trace.Fault || early && s.expiryWasInjected(e):
 		return ExpiryForced
-	case former:
+	case former || slices.ContainsFunc(s.faultsIn(last.N, e.N), restarted):
 		return FormerSessionExpires
 	case early:
 		return HeartbeatTooLate

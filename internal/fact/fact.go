@@ -46,7 +46,7 @@ type Fact struct {
 	Variant   string // the name of the fault or operation, for a kind whose name contains "*"
 	Next      Action // how the subject reacted
 	Announced bool   // the narrator has just announced this fault
-	InTurn    bool   // the subject repeats what another client did in the previous step
+	Completed bool   // the release that starts here frees the lock within the step
 	Then      []Fact // direct consequences, which are told with this fact or not at all
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // fault reports an injected fault or repair, in the circumstances of its time, and what follows from it.
@@ -93,9 +92,9 @@ func (s *scanner) isSilent(n trace.Node) bool {
 	return s.state.Procs[n].Life != trace.Alive || s.servers.CutOff(s.state, n)
 }
 
-// afterFaults returns the view after the fault e and any of the same kind that directly follow it at the same time, so
-// that these describe the same state.
-func (s *scanner) afterFaults(e *trace.Event) *view.View {
+// afterFault returns the state after the fault e. If it and those of the same kind that follow it at the same time leave
+// no quorum of the servers, it returns the state after all of them, so that they share a sentence.
+func (s *scanner) afterFault(e *trace.Event, servers []trace.Node) *trace.State {
 	last := e.N
 	for _, later := range s.faultsIn(e.N+1, s.cursor.N()) {
 		if later.At != e.At || later.Fault != e.Fault {
@@ -103,7 +102,10 @@ func (s *scanner) afterFaults(e *trace.Event) *view.View {
 		}
 		last = later.N
 	}
-	return s.after(last)
+	if state := s.after(last).State(); countRunning(state, servers) < Quorum(len(servers)) {
+		return state
+	}
+	return s.after(e.N).State()
 }
 
 // linkedPeers returns the nodes whose links to e.Node are affected by the fault e.

@@ -36,7 +36,7 @@ func newKeyScanner(s *scanner) *keyScanner {
 		e := s.cursor.At(n)
 		k.recordHangup(&e)
 	}
-	if e := s.cursor.At(min(s.first, s.cursor.N()-1)); e.Kind == trace.Send && e.Msg.Again {
+	if e := s.cursor.At(min(s.detailFrom, s.cursor.N()-1)); e.Kind == trace.Send && e.Msg.Again {
 		k.firstRepeater = e.Node
 	}
 	return k
@@ -78,8 +78,8 @@ func (k *keyScanner) scan(e *trace.Event) {
 }
 
 // acquired records that process n has acquired the lock, so that its retries are over.
-func (k *keyScanner) acquired(n trace.Node) {
-	if k.firstRepeater == n {
+func (k *keyScanner) acquired(e *trace.Event, n trace.Node) {
+	if k.firstRepeater == n && e.N >= k.detailFrom {
 		k.firstRepeater = trace.NoNode
 	}
 	delete(k.retries, n)
@@ -128,7 +128,7 @@ func (k *keyScanner) singleMessage(e *trace.Event, client, server trace.Node) {
 		case c.Old.Kind == trace.HeldLock || c.New.Kind == trace.HeldLock:
 		case c.New.Kind == trace.NoKey:
 			kind = ServerDeletesKey
-		case c.Old.Text == c.New.Text:
+		case c.Old.Kind != trace.NoKey && c.Old.Text == c.New.Text:
 			kind = ServerSetsTTL
 		default:
 			kind = ServerSetsKey

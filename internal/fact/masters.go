@@ -26,7 +26,7 @@ func (k *keyScanner) work(e *trace.Event) {
 		if k.isServer(e.Node) && len(k.state.Duties) == len(k.servers.Nodes) {
 			k.topology(e)
 		} else if k.single {
-			k.add(e, LeaseClientStarts, e.Node, Fact{})
+			k.add(e, NodeStarts, e.Node, Fact{})
 		}
 	case trace.Resumes:
 		k.add(e, StatementResumes, w.About, Fact{})
@@ -142,7 +142,7 @@ func sameData(state *trace.State, a, b trace.Node) bool {
 // the role does not matter.
 func (k *keyScanner) serverFaultKind(e *trace.Event, f *Fact) *Kind {
 	role := k.before(e.N).State().Duties[e.Node]
-	after := k.afterFaults(e).State()
+	after := k.afterFault(e, k.masters)
 	f.Count, f.Total = countRunning(after, k.masters), len(k.masters)
 	onlyServers := len(f.Nodes) > 0 && !slices.ContainsFunc(f.Nodes, func(n trace.Node) bool { return !k.isServer(n) })
 	switch {

@@ -34,7 +34,10 @@ func (k *keyScanner) outcome(cmd *command) {
 		kind = o.commandKind()
 	}
 	if !kind.Shared { // the commands of different clients differ in their tokens
-		o.fact.Cause, o.fact.Msg = cmd.request, cmd.Msg
+		o.fact.Cause, o.fact.Msg = max(cmd.request, res.sendEvent), cmd.Msg
+	}
+	if kind.General() != Released && len(k.masters) == 1 && o.endsHold() {
+		k.add(cmd.decisive, Released, cmd.client, Fact{})
 	}
 	k.add(cmd.decisive, kind, cmd.client, o.fact)
 	if len(k.masters) == 1 && isAcquire(cmd.Aim) && res.received && !res.failed() {
@@ -52,6 +55,8 @@ func (o *outcome) commandKind() *Kind {
 	}
 	abandoned := !res.received && res.sendEvent > 0 && o.hangups[[2]trace.Node{cmd.client, res.server}] > res.sendEvent
 	switch {
+	case (res.lost || abandoned) && cmd.Aim == trace.Renew:
+		return RenewalUnanswered
 	case res.lost || abandoned:
 		return CommandUnanswered
 	case res.handleEvent < 0:
@@ -63,8 +68,7 @@ func (o *outcome) commandKind() *Kind {
 	}
 	reply := o.cursor.At(res.replyEvent)
 	// The step in which the server sent its reply has told the effect.
-	_, examined := slices.BinarySearchFunc(o.events, reply.Cause, func(e trace.Event, n int) int { return e.N - n })
-	told := !examined && reply.Cause < o.first
+	told := reply.Cause < o.first
 	switch {
 	case told && o.isLate(&reply) && res.reply.Text != "" && o.isGeneric():
 		return CommandResultLate
@@ -78,6 +82,12 @@ func (o *outcome) commandKind() *Kind {
 		return o.genericKind()
 	}
 	return o.purposeKind()
+}
+
+// endsHold reports whether the command, in this step, removes the last of the client's entries while it is releasing.
+func (o *outcome) endsHold() bool {
+	handled, client := o.res.handleEvent, o.cmd.client
+	return handled >= o.first && o.phase() == trace.Releasing && o.before(handled).HasLock(client) && o.after(handled).ClaimOf(client) == nil
 }
 
 // deletesOthersKey reports whether the command deletes a key of another client.
@@ -240,6 +250,8 @@ func (o *outcome) grantKind() *Kind {
 		return ClaimsRow
 	case o.old.Kind == trace.HashKey && o.old.Owner != cmd.client:
 		return JoinsReaders
+	case o.old.Kind != trace.NoKey && cmd.Aim != trace.TakeReentrant:
+		return o.genericKind()
 	case cmd.Number <= 0:
 		return SetsKeyWithoutTTL
 	case cmd.Aim == trace.TakeReentrant:
@@ -259,7 +271,7 @@ func (o *outcome) refusalKind() *Kind {
 	stopsPolling := givesUp || next == Inspects && !o.service.Statements
 	ownerCrashed := owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Life == trace.Crashed
 	switch {
-	case stopsPolling && owner == client:
+	case owner == client && (stopsPolling || blocked || p.WaitOn != "" || next == Subscribes):
 		return RefusedByOwnKey
 	case stopsPolling || blocked:
 		return Refused
@@ -284,7 +296,10 @@ func (o *outcome) refusalKind() *Kind {
 func (o *outcome) quorumKind() *Kind {
 	cmd, f, p := o.cmd, &o.fact, o.state.Procs[o.cmd.client]
 	later := slices.ContainsFunc(o.commands, func(c *command) bool { return c.client == cmd.client && c.request > cmd.request })
-	pending := !o.res.received && !o.res.lost && !later && p.Phase != trace.Holding
+	if r := o.retries[cmd.client]; r != nil && r.last.N > cmd.decisive.N {
+		later = true
+	}
+	pending := !o.res.received && !later && (p.Phase == trace.Acquiring || p.Phase == trace.Releasing)
 	answered := 0
 	for _, res := range cmd.results {
 		if res.received {
@@ -298,7 +313,7 @@ func (o *outcome) quorumKind() *Kind {
 	switch {
 	case isRelease(cmd.Aim) && !o.hadLock():
 		return UndoesAttempt
-	case isRelease(cmd.Aim) && pending:
+	case isRelease(cmd.Aim) && pending && (!o.res.lost || len(cmd.results) < f.Total):
 		return CommandSent
 	case isRelease(cmd.Aim) && answered == 0:
 		return ReleaseUnanswered

@@ -21,8 +21,8 @@ func (s *scanner) processChanges(e *trace.Event) {
 
 func (s *scanner) phaseChange(e *trace.Event, p *trace.ProcChange) {
 	reason := Fact{Text: e.Text}
-	if p.Old.Phase == trace.Releasing && p.Old.Since == e.At && p.New.Holds == "" && p.New.Phase != trace.Failed {
-		s.emptyRelease(e, p.Node)
+	if p.Old.Phase == trace.Releasing && p.New.Holds == "" && p.New.Phase != trace.Failed {
+		s.releaseReturns(e, p)
 	}
 	switch p.New.Phase {
 	case trace.Holding, trace.Idle:
@@ -52,35 +52,47 @@ func (s *scanner) releaseKind(e *trace.Event, p *trace.ProcChange) *Kind {
 	switch {
 	case s.service.Sessions && s.before(e.N).State().Sessions[p.New.Session].State == trace.SessionTimeout:
 		return ReleasesAfterExpiry
-	case p.New.Holds != "" && p.New.Holds == p.Old.Holds:
+	case releasesNothing(p):
 		return ReleasesNothing
 	case s.state.Procs[p.Node].Phase == trace.Holding && p.New.Holds != "" && s.next(p.Node, e.N) == NoAction:
 		return ReleasesOneHold
-	case p.New.View == trace.Disconnected:
+	case p.New.View == trace.Disconnected && s.before(e.N).ClaimOf(p.Node) != nil:
 		return ReleasesOffline
 	}
 	return ReleaseStarted
 }
 
-// emptyRelease reports the claim that remains after a release that returns in e without having waited for a server.
-func (s *scanner) emptyRelease(e *trace.Event, n trace.Node) {
-	if e.Cause >= 0 && s.cause(e).Kind == trace.Recv {
+// releasesNothing reports whether a call of release names none of the process's holds.
+func releasesNothing(p *trace.ProcChange) bool {
+	return p.New.Holds != "" && p.New.Holds == p.Old.Holds
+}
+
+// releaseReturns marks the release that returns in e as completed if it has removed the process's claim. It reports a
+// claim that remains after a release that has not even waited for a server.
+func (s *scanner) releaseReturns(e *trace.Event, p *trace.ProcChange) {
+	start := s.latest(p.Node, ReleaseStarted)
+	if start == nil {
 		return
 	}
-	if c := s.after(e.N).ClaimOf(n); c != nil && c.First && !c.Former {
-		s.add(e, ReleaseIsEmpty, n, Fact{Path: c.Name})
+	hadLock := !s.before(start.Event).Stale(p.Node)
+	switch c := s.after(e.N).ClaimOf(p.Node); {
+	case c == nil:
+		start.Completed = hadLock
+	case c.First && !c.Former && start.At == e.At && s.cause(e).Kind != trace.Recv:
+		s.add(e, ReleaseIsEmpty, p.Node, Fact{Path: c.Name})
 	}
 }
 
 // acquisition reports that process n acquires a lock in e, and on what grounds.
 func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
-	explained := s.latest(n, CreatesZnode, CreatesSeveral, IsFirst) != nil
+	grounds := s.latest(n, CreatesZnode, CreatesSeveral, IsFirst)
+	explained := grounds != nil && grounds.Event >= s.detailFrom
 	if s.keys != nil {
-		s.keys.acquired(n)
+		s.keys.acquired(e, n)
 		explained = len(s.keys.masters) <= 1
 	}
 	p := s.state.Procs[n]
-	over := p.Holds == "" || p.Phase == trace.Releasing
+	over := !p.IsHolder() || p.Phase == trace.Releasing
 	kind, f := HoldsWithReason, Fact{Text: e.Text}
 	switch {
 	case s.keys == nil && e.Cause >= 0 && s.cause(e).Msg.Class == trace.Notice:
@@ -89,7 +101,7 @@ func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
 		if i := slices.IndexFunc(others, func(other trace.Node) bool { return other != n && then.HasLock(other) }); i >= 0 {
 			kind, f.Other = HoldsBeforeRelease, others[i]
 		}
-	case s.isStale(n):
+	case s.end.Stale(n), s.keys == nil && s.after(e.N).Stale(n) && !p.IsHolder():
 		kind = HoldsWithoutClaim
 	case explained && over:
 		kind = Held
@@ -100,9 +112,6 @@ func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
 	}
 	s.add(e, kind, n, f)
 }
-
-// isStale reports whether process n ends the step thinking that it holds a lock which the servers do not grant it.
-func (s *scanner) isStale(n trace.Node) bool { return s.state.Procs[n].IsHolder() && !s.end.HasLock(n) }
 
 // conflicting returns the holders of the lock that n acquires in e, in order of acquisition, if they exceed its permits.
 func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
@@ -120,7 +129,7 @@ func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
 	return nil
 }
 
-// violations reports each acquisition in the detailed events that gives a lock too many holders, and which of them have
+// violations reports each acquisition in the examined events that gives a lock too many holders, and which of them have
 // lost it without knowing.
 func (s *scanner) violations() {
 	for _, l := range landmarksIn(s.trace, s.first, s.cursor.N()) {

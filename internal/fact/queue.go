@@ -125,6 +125,9 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 		return
 	}
 	w, p := s.end.Wait(n), s.state.Procs[n]
+	if state := s.state.Sessions[p.Session].State; state == trace.SessionEnded || state == trace.SessionTimeout {
+		return // its watches are gone
+	}
 	f := Fact{Path: w.On}
 	switch w.Way {
 	case view.Polls:

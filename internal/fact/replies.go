@@ -91,9 +91,9 @@ func (s *scanner) created(e, request *trace.Event) {
 	f.Path, f.Next = CreatedPath(&e.Msg), s.next(e.Node, e.N)
 	f.Own, f.Paths, f.Modes = f.Path, []string{f.Path}, []trace.ZnodeMode{request.Msg.Mode}
 	switch earlier := s.latest(e.Node, CreatesZnode, CreatesSeveral, DeletesZnode, ReleasesZnode); {
-	case isSequential(e.Msg.Text):
+	case request.Msg.Append:
 		s.add(e, CreatesSequential, e.Node, f)
-	case earlier != nil && earlier.Paths != nil && !slices.Contains(earlier.Paths, f.Path):
+	case earlier != nil && earlier.Event >= s.detailFrom && earlier.Paths != nil && !slices.Contains(earlier.Paths, f.Path):
 		earlier.Kind, earlier.Next = CreatesSeveral, NoAction
 		earlier.Paths, earlier.Modes = append(earlier.Paths, f.Path), append(earlier.Modes, request.Msg.Mode)
 	default:

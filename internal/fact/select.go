@@ -25,8 +25,9 @@ func Select(facts []Fact) []Fact {
 	return merge(foldTurns(facts))
 }
 
-// dropImplied removes the start of a release if its outcome follows, and all but the last of identical facts that are
-// not essential. Keeping the last leaves the right impression of a state that changes back and forth.
+// dropImplied removes the start of a release if its outcome follows, or else tells it as a release if it completes. It
+// also removes all but the last of identical facts that are not essential. Keeping the last leaves the right impression of
+// a state that changes back and forth.
 func dropImplied(facts []Fact) []Fact {
 	var kept []Fact // in reverse order
 	outcomeFollows, later := map[trace.Node]bool{}, map[subjectKind][]*Fact{}
@@ -39,6 +40,9 @@ func dropImplied(facts []Fact) []Fact {
 		case general == Released || general == ReleaseStarted:
 			implied = f.Kind == ReleaseStarted && outcomeFollows[key.subject]
 			outcomeFollows[key.subject] = f.Kind != ReleaseStarted
+			if f.Completed {
+				f.Kind = Released
+			}
 		case f.Kind.Importance < Essential:
 			implied = slices.ContainsFunc(later[key], f.sameDetails)
 		}
@@ -69,7 +73,7 @@ func (f *Fact) sameDetails(other *Fact) bool {
 	}
 	a, b := *f, *other
 	a.Event, a.At, a.Cause, a.Who = b.Event, b.At, b.Cause, b.Who
-	a.Then, a.InTurn = b.Then, b.InTurn
+	a.Then, a.Completed = b.Then, b.Completed
 	return reflect.DeepEqual(&a, &b) && slices.EqualFunc(f.Then, other.Then, func(x, y Fact) bool { return x.sameDetails(&y) })
 }
 
@@ -115,7 +119,7 @@ func foldTurns(facts []Fact) (folded []Fact) {
 	return folded
 }
 
-func isTurn(f Fact) bool { return f.Kind == Acquired || f.Kind == Released }
+func isTurn(f Fact) bool { return f.Kind == Acquired || f.Kind == Released || f.Kind == ReleaseStarted }
 
 // pairTurns replaces an adjacent acquisition and release of one client by one fact.
 func pairTurns(facts []Fact) (paired []Fact) {
@@ -165,7 +169,7 @@ func merge(facts []Fact) []Fact {
 
 // isOrdered reports whether f lists its subjects in the order of their turns, each of which it tells exactly once.
 func (f *Fact) isOrdered() bool {
-	return isTurn(*f) || f.Kind == AcquiredAndReleased || f.Kind == Reacquired
+	return f.Kind == Acquired || f.Kind == Released || f.Kind == AcquiredAndReleased || f.Kind == Reacquired
 }
 
 // distinct returns the nodes in increasing order, without repetitions.

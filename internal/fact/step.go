@@ -10,24 +10,24 @@ import (
 )
 
 const (
-	// maxScanned limits the number of events that are examined in detail for one step. Earlier ones are outlined.
+	// maxScanned limits the number of events that are examined for one step. Earlier ones are outlined.
 	maxScanned = 30_000
-	// maxLookback limits searches for related events, and the number of retries that are examined.
+	// maxLookback limits searches for related events, and the numbers of retries and repeated events that are examined.
 	maxLookback = 2000
 	// maxShortStep is the length of the longest step in which single ZooKeeper messages are facts.
 	maxShortStep = 40
 )
 
 // Step returns the facts of the events in the range [from, c.N()), in event order. The events before detailFrom only
-// repeat earlier steps, and are outlined. The clients in repeaters are those that act in them.
+// repeat earlier steps, so their routine facts are left out. The clients in repeaters are those that act in them.
 func Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) []Fact {
 	if c.N() == 0 {
 		return []Fact{{Kind: NotStarted}}
 	}
-	s := newScanner(c, max(from, detailFrom, c.N()-maxScanned))
-	s.facts = Outline(c, from, s.first)
-	s.continueReleases()
-	s.events = slices.Concat(s.outsideEvents(from, repeaters), s.detailedEvents())
+	detailFrom = max(from, detailFrom)
+	s := newScanner(c, max(from, detailFrom-maxLookback, c.N()-maxScanned), detailFrom)
+	s.outline(from)
+	s.events = s.examinedEvents()
 	s.index()
 	for i := range s.events {
 		s.scan(&s.events[i])
@@ -36,7 +36,7 @@ func Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) []Fact 
 		s.keys.finish()
 	}
 	s.violations()
-	s.repeaters(from, repeaters)
+	s.condenseRepeats(from, repeaters)
 	s.idle()
 	slices.SortStableFunc(s.facts, func(a, b Fact) int { return cmp.Compare(a.Event, b.Event) })
 	return s.facts
@@ -56,10 +56,11 @@ type scanner struct {
 	history *trace.Cursor // see before
 	past    *view.View
 
-	events []trace.Event // the events that are examined
-	first  int           // the first event that is told in detail
-	short  bool          // the step has at most maxShortStep events
-	single bool          // the step is one event
+	events     []trace.Event // the events that are examined
+	first      int           // the first of them
+	detailFrom int           // the first event that does not repeat an earlier step
+	short      bool          // at most maxShortStep events follow detailFrom
+	single     bool          // the step is one event
 
 	notified map[int][]trace.Node   // recipients of notifications, by the triggering event
 	byZxid   map[int64][]trace.Node // the same, by the transaction that an ensemble committed
@@ -72,10 +73,10 @@ type scanner struct {
 	reported map[int]bool           // arrivals of writes whose replies add nothing
 }
 
-func newScanner(c *trace.Cursor, first int) *scanner {
+func newScanner(c *trace.Cursor, first, detailFrom int) *scanner {
 	end := view.At(c)
 	s := &scanner{trace: c.Trace(), service: traits.Of(c.Trace()), cursor: c, end: end, state: c.State(), servers: end.Servers(),
-		first: first, short: c.N()-first <= maxShortStep, single: c.N()-first <= 1,
+		first: first, detailFrom: detailFrom, short: c.N()-detailFrom <= maxShortStep, single: c.N()-first <= 1,
 		notified: map[int][]trace.Node{}, byZxid: map[int64][]trace.Node{}, fired: map[string]bool{}, replied: map[int]bool{},
 		answered: map[int]bool{}, lastWait: map[trace.Node]int{}, wakeups: map[int]int{}, reported: map[int]bool{}}
 	if !s.service.Tree {
@@ -84,12 +85,12 @@ func newScanner(c *trace.Cursor, first int) *scanner {
 	return s
 }
 
-// detailedEvents returns the events from s.first on, without heartbeats that change nothing and surplus retries.
-func (s *scanner) detailedEvents() []trace.Event {
+// examinedEvents returns the events from s.first on, without heartbeats that change nothing and surplus retries.
+func (s *scanner) examinedEvents() []trace.Event {
 	var events []trace.Event
 	for n := s.first; n < s.cursor.N(); n++ {
 		e := s.cursor.At(n)
-		routine := e.Msg.Class.Heartbeat() && e.Kind != trace.Lost || e.Msg.Again && len(events) >= maxLookback
+		routine := e.Msg.Class.Heartbeat() && e.Kind != trace.Lost || e.Msg.Again && n >= s.detailFrom+maxLookback
 		if s.single || !routine || ChangesData(&e) || has[*trace.DutyChange](&e) {
 			events = append(events, e)
 		}
@@ -110,7 +111,7 @@ func (s *scanner) index() {
 			s.replied[e.Cause] = true
 		case isReceived(e, trace.Reply) && s.short:
 			s.answered[Origin(s.cursor, *e).N] = true
-		case isSelfVote(e) && !slices.Contains(s.voters, e.Node):
+		case isSelfVote(e) && e.N >= s.detailFrom && !slices.Contains(s.voters, e.Node):
 			s.voters = append(s.voters, e.Node)
 		}
 	}

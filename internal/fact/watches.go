@@ -16,7 +16,7 @@ func (s *scanner) treeChanges(e, request *trace.Event) bool {
 	if m.Class != trace.Close && !isWrite(m) {
 		return false
 	}
-	deleted, notified := s.deletedZnodes(e), s.notifiedBy(e)
+	deleted, notified := DeletedZnodes(s.cursor, e), s.notifiedBy(e)
 	f := quoting(request)
 	f.Nodes = notified
 	switch {
@@ -24,6 +24,8 @@ func (s *scanner) treeChanges(e, request *trace.Event) bool {
 		kind := ClosesSession
 		if e.At.Sub(s.sentAt(request)) >= lateDelay {
 			kind = ClosesSessionLate
+		} else if len(notified) == 0 {
+			kind = ClosesUnnoticed
 		}
 		s.add(e, kind, client, Fact{Paths: deleted, Then: notifies(Notifies, notified)})
 	case m.Op == trace.Delete && len(deleted) > 0:
@@ -59,15 +61,7 @@ func notifies(kind *Kind, clients []trace.Node) []Fact {
 // deletion reports that e deletes a znode for a client's request.
 func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 	path := request.Msg.Path
-	then := s.before(request.N)
-	effect := NotifiesWatchers
-	if len(then.Watchers(trace.Parent(path), true)) > 0 {
-		effect = NotifiesOfChildren
-		if len(then.Watchers(path, false)) > 0 { // both NodeDeleted and NodeChildrenChanged are sent
-			effect = Notifies
-		}
-	}
-	f := Fact{Path: path, Then: notifies(effect, notified)}
+	f := Fact{Path: path, Then: notifies(s.notificationKind(e, request, notified), notified)}
 	if len(notified) == 0 {
 		f.Then = s.nobodyNotified(e, []string{path})
 	}
@@ -81,6 +75,41 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 		}
 	}
 	s.add(e, s.deletionKind(request), request.Peer, f)
+}
+
+// notificationKind classifies the notifications of the deletion in e by the watches that fire. In an ensemble, a watch can
+// be set between the request and its commit.
+func (s *scanner) notificationKind(e, request *trace.Event, notified []trace.Node) *Kind {
+	var direct, listing []trace.Node
+	for _, event := range []int{request.N, e.N} {
+		direct = append(direct, s.before(event).Watchers(request.Msg.Path, false)...)
+		listing = append(listing, s.before(event).Watchers(trace.Parent(request.Msg.Path), true)...)
+	}
+	if direct == nil && listing == nil && !s.fired[trace.Parent(request.Msg.Path)] && s.fired[request.Msg.Path] {
+		direct = notified // the trace of a real server need not show its watches
+	}
+	switch {
+	case listing == nil && slices.Equal(distinct(direct), notified):
+		return NotifiesWatchers
+	case direct == nil && slices.Equal(distinct(listing), notified):
+		return NotifiesOfChildren
+	}
+	return Notifies
+}
+
+// recoveredReleases reports the releases that a new leader applies in e, from the log of its predecessor.
+func (s *scanner) recoveredReleases(e *trace.Event) {
+	for z := range changesOf[*trace.ZnodeChange](e) {
+		client := z.Old.Maker
+		if z.New.Mode != trace.NoZnode || client == trace.NoNode || s.latest(client, ReleasesZnode, DeletesZnode) != nil {
+			continue
+		}
+		then := s.before(e.N)
+		c, p := then.ClaimOf(client), then.State().Procs[client]
+		if c != nil && c.Name == z.Key.Path && p.Phase == trace.Releasing && s.state.Sessions[p.Session].State == trace.SessionOpen {
+			s.add(e, ReleasesZnode, client, Fact{Path: c.Name})
+		}
+	}
 }
 
 // deletionKind classifies a delete request. It is a release only if the client was releasing a lock when the request
@@ -126,25 +155,17 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 	return notifies(WaitersUnreachable, waiters)
 }
 
-// inOwnTree reports whether z is a change to the tree of the server at which e occurred, or to the only known tree.
-func (s *scanner) inOwnTree(e *trace.Event, z *trace.ZnodeChange) bool {
-	if s.servers.Replicated() {
-		return z.Key.Server == e.Node
-	}
-	return z.Key.Server == s.servers.Shown
-}
-
-// deletedZnodes returns the sorted paths of the znodes that e deletes.
-func (s *scanner) deletedZnodes(e *trace.Event) (paths []string) {
+// DeletedZnodes returns the sorted paths of the znodes that e deletes.
+func DeletedZnodes(c *trace.Cursor, e *trace.Event) (paths []string) {
 	all := trace.Event{Changes: slices.Clip(e.Changes)}
 	// The end of a session deletes znodes one by one. Those that follow a notification are recorded in the event that
 	// sends it.
 	mayEndSession := e.Kind == trace.Expired || e.Msg.Class == trace.Close || committedZxid(e) != 0
-	for n := e.N + 1; mayEndSession && n < s.cursor.N() && s.cursor.At(n).Cause == e.N; n++ {
-		all.Changes = append(all.Changes, s.cursor.At(n).Changes...)
+	for n := e.N + 1; mayEndSession && n < c.Trace().Len() && c.At(n).Cause == e.N; n++ {
+		all.Changes = append(all.Changes, c.At(n).Changes...)
 	}
 	for z := range changesOf[*trace.ZnodeChange](&all) {
-		if s.inOwnTree(e, z) && z.New.Mode == trace.NoZnode {
+		if z.New.Mode == trace.NoZnode {
 			paths = append(paths, z.Key.Path)
 		}
 	}
@@ -175,7 +196,7 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 		return !lags && !replied && e.N+1 < s.cursor.N()
 	})
 	for z := range changesOf[*trace.ZnodeChange](e) {
-		if len(pending) == 0 || z.Old.Mode == z.New.Mode || !s.inOwnTree(e, z) {
+		if len(pending) == 0 || z.Old.Mode == z.New.Mode {
 			continue
 		}
 		for w := range s.state.Watches {

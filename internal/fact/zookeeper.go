@@ -51,7 +51,7 @@ func (s *scanner) work(e *trace.Event) {
 	case !s.isServer(e.Node):
 		s.add(e, ClientStarts, e.Node, Fact{})
 	case s.single && len(s.trace.Head().Duties) > 1: // the other members may not have started
-		s.add(e, LeaseClientStarts, e.Node, Fact{})
+		s.add(e, NodeStarts, e.Node, Fact{})
 	case s.servers.Replicated():
 		s.add(e, EnsembleReady, trace.NoNode, Fact{Total: len(s.servers.Nodes)})
 	default:

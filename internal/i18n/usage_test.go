@@ -144,7 +144,7 @@ func stringLiteral(e ast.Expr) string {
 // because their callers can supply a catalogue of their own.
 func TestWrappedCallsHaveMessages(t *testing.T) {
 	for _, c := range []struct{ glob, area, prefix, call string }{
-		{"trace/story/wording.go", "narration", "why.", `\bw\.fragment\(`},
+		{"trace/story/wording.go", "narration", "why.fragment.", `\bw\.fragment\(`},
 		{"trace/story/*.go", "story", "", `Catalogue\.Say\(|return format\(`},
 		{"tui/pane/*.go", "pane", "", `\bm\.(?:label\(|forms\(|fitLabel\([^,"]+, )`},
 		{"scenarios/internal/choices/*.go", "faults", "", `\bm\.say\(`},

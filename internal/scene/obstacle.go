@@ -54,7 +54,8 @@ func (b *builder) blockedBy(c view.Claim) []string {
 	lock := b.trace.LockOf(c.Lock)
 	return b.clientNames(func(client *Client) bool {
 		n, s := client.Node, b.statuses[client.Node]
-		if s.Requests && n != c.Owner && !s.Granted && b.state.Procs[n].Part.Lock == lock && b.trace.Places[lock] == 1 {
+		heldUp := s.Requests && !s.Granted && (s.Blocked || b.view.ClaimOf(n) != nil) // a mere request might succeed
+		if heldUp && n != c.Owner && b.state.Procs[n].Part.Lock == lock && b.trace.Places[lock] == 1 {
 			return true
 		}
 		return s.Kind == status.Waiting && slices.ContainsFunc(b.view.BlockingClaims(n), func(other view.Claim) bool { return other.Lock == c.Lock })

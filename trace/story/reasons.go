@@ -16,6 +16,7 @@ type sentence struct {
 	text       string
 	brief      string // what remains if there is no room for text; "" unless the fact is essential
 	importance fact.Importance
+	event      int
 }
 
 // These limit the length of a step's explanation, so that it can be read at a glance.
@@ -55,8 +56,8 @@ func (r Reasons) Text(limit int) string {
 	return i18n.JoinSentences(texts...)
 }
 
-// byImportance returns the indexes of the sentences in the order in which they get room. The details of the last
-// essential fact come first, because it is the outcome of the step. Those of the others follow the critical facts.
+// byImportance returns the indexes of the sentences in the order in which they get room. Critical facts come before the
+// details of essential ones, except those of an essential fact that none of them follows, and so is the step's outcome.
 func (r Reasons) byImportance() []int {
 	var outcome, critical, essential, lesser []int
 	for i, s := range r {
@@ -65,6 +66,9 @@ func (r Reasons) byImportance() []int {
 		case s.importance == fact.Essential:
 			outcome, essential = []int{i}, append(outcome, essential...)
 		case s.importance == fact.Critical:
+			if outcome != nil && s.event > r[outcome[0]].event {
+				outcome, essential = nil, append(outcome, essential...)
+			}
 			critical = append(critical, i)
 		default:
 			lesser = append(lesser, i)

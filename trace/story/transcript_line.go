@@ -470,16 +470,12 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 			key += ".decided" // a heartbeat arrived after the leader had decided to expire the session
 		case former:
 			key += ".former"
+		case view.ServersAt(c).Replicated(): // the leader hears of a contact indirectly, or not at all
+			key += ".leader"
 		}
 		text = t.Catalogue.Say(key, "who", who, "since", last.String(), "silence", t.Seconds(e.At.Sub(last)))
 	}
-	var deleted []string
-	for _, ch := range e.Changes {
-		if z, ok := ch.(*trace.ZnodeChange); ok && z.New.Mode == trace.NoZnode {
-			deleted = append(deleted, z.Key.Path)
-		}
-	}
-	if len(deleted) > 0 {
+	if deleted := fact.DeletedZnodes(c, e); len(deleted) > 0 {
 		text = t.Catalogue.Say("expired.deletes", "expiry", text, "bases", i18n.JoinItems(distinctNames(deleted)...))
 	}
 	return text

@@ -21,7 +21,7 @@ func (w wording) reasons(facts []fact.Fact) Reasons {
 	reasons := make(Reasons, len(facts))
 	for i := range facts {
 		f := &facts[i]
-		reasons[i] = sentence{text: w.sentence(f), importance: f.Kind.Importance}
+		reasons[i] = sentence{text: w.sentence(f), importance: f.Kind.Importance, event: f.Event}
 		if f.Kind.Importance == fact.Essential {
 			brief := f.Brief()
 			reasons[i].brief = w.sentence(&brief)
@@ -45,9 +45,6 @@ func (w wording) sentence(f *fact.Fact) string {
 		args = append(args, name, w.value(f, name))
 	}
 	text := strings.TrimSpace(w.Catalogue.Say(key, args...))
-	if f.InTurn {
-		text = w.Catalogue.Say("turn", "sentence", text)
-	}
 	for i := range f.Then {
 		text = i18n.JoinSentences(text, w.sentence(&f.Then[i]))
 	}
@@ -105,7 +102,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "created":
 		var items []string
 		for i, path := range f.Paths {
-			items = append(items, w.fragment("created.item", 0, "base", ShortName(path), "mode", w.createMode(&trace.Msg{Mode: f.Modes[i]})))
+			items = append(items, w.fragment("created", 0, "base", ShortName(path), "mode", w.createMode(&trace.Msg{Mode: f.Modes[i]})))
 		}
 		return List(items)
 	case "locks":
@@ -129,7 +126,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 		return fmt.Sprint(fact.Quorum(f.Total))
 	case "others":
 		if others := f.Total - len(f.Who); others > 0 {
-			return w.fragment("woken.others", others)
+			return w.fragment("other_wakeups", others)
 		}
 		return ""
 	case "epoch":
@@ -184,13 +181,13 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 
 // fragment formats a message that is the value of a placeholder, in the form that suits the count {n}.
 func (w wording) fragment(name string, n int, args ...string) string {
-	return w.Catalogue.Say(w.Catalogue.plural("why."+name, n), append(args, "n", fmt.Sprint(n))...)
+	return w.Catalogue.Say(w.Catalogue.plural("why.fragment."+name, n), append(args, "n", fmt.Sprint(n))...)
 }
 
 // children lists the names in a getChildren reply, or counts them if the trace has truncated the list.
 func (w wording) children(f *fact.Fact) string {
 	if len(f.Paths) < f.Total || f.Total == 0 {
-		return w.fragment("listed.count", f.Total)
+		return w.fragment("children", f.Total)
 	}
 	names := slices.Clone(f.Paths)
 	for i, name := range names {

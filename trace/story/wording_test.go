@@ -2,7 +2,6 @@ package story
 
 import (
 	"path"
-	"slices"
 	"strings"
 	"testing"
 
@@ -26,7 +25,6 @@ func messageOf(kind *fact.Kind, key string) bool {
 }
 
 func TestKindsAndMessagesCorrespond(t *testing.T) {
-	fragments := []string{"somebody", "created.item", "listed.count", "listed.count[one]", "woken.others", "woken.others[one]"}
 	used := map[*fact.Kind]bool{fact.Narration: true, fact.Situation: true}
 	tr := trace.New(true)
 	c1 := tr.AddNode("c1", trace.Process)
@@ -34,7 +32,7 @@ func TestKindsAndMessagesCorrespond(t *testing.T) {
 	w, sample := wording{Teller{Catalogue: English}, cursorAtEnd(tr)}, &fact.Fact{Who: []trace.Node{c1}, Deposit: &fact.Deposit{}}
 	for key, template := range i18n.Area("narration").English() {
 		key = strings.TrimPrefix(key, "why.")
-		if slices.Contains(fragments, key) {
+		if strings.HasPrefix(key, "fragment.") {
 			continue
 		}
 		found := false
@@ -73,11 +71,12 @@ func TestTextKeepsEssentialFacts(t *testing.T) {
 		limit   int
 		want    string
 	}{
-		{"all fit", Reasons{{"A.", "", fact.Detail}, {"B in full.", "B.", fact.Essential}}, 2, "A. B in full."},
-		{"limit", Reasons{{"A in full.", "A.", fact.Essential}, {"B.", "", fact.Critical}, {"C in full.", "C.", fact.Essential}}, 1, "A. C in full."},
-		{"too long", Reasons{{"A is told in full.", "A.", fact.Essential}, {long, "B.", fact.Essential}}, 4, "A. " + long},
-		{"lesser fact yields", Reasons{{"A.", "", fact.Detail}, {long, "", fact.Major}, {"C is told in full.", "C.", fact.Essential}}, 4, "C is told in full."},
-		{"only fact", Reasons{{long + " " + long, "", fact.Minor}}, 1, long + " " + long},
+		{"all fit", Reasons{{"A.", "", fact.Detail, 0}, {"B in full.", "B.", fact.Essential, 0}}, 2, "A. B in full."},
+		{"limit", Reasons{{"A in full.", "A.", fact.Essential, 0}, {"B.", "", fact.Critical, 0}, {"C in full.", "C.", fact.Essential, 0}}, 1, "A. C in full."},
+		{"too long", Reasons{{"A is told in full.", "A.", fact.Essential, 0}, {long, "B.", fact.Essential, 0}}, 4, "A. " + long},
+		{"lesser fact yields", Reasons{{"A.", "", fact.Detail, 0}, {long, "", fact.Major, 0}, {"C is told in full.", "C.", fact.Essential, 0}}, 4, "C is told in full."},
+		{"a later critical fact is the outcome", Reasons{{"A is told in full.", "A.", fact.Essential, 0}, {long, "", fact.Critical, 1}}, 4, "A. " + long},
+		{"only fact", Reasons{{long + " " + long, "", fact.Minor, 0}}, 1, long + " " + long},
 	} {
 		if got := c.reasons.Text(c.limit); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)

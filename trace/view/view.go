@@ -204,14 +204,16 @@ func (v *View) Queue() []trace.Node {
 	return queue
 }
 
-// Stale reports whether process n believes that it holds a lock that the servers do not grant it.
+// Stale reports whether process n believes that it holds a lock that the servers do not grant it. It reports
+// false if it cannot tell.
 func (v *View) Stale(n trace.Node) bool {
 	p := &v.state.Procs[n]
 	if !p.IsHolder() || v.trace.Anonymous() {
 		return false
 	}
 	for h := range p.Holds.All() {
-		if !slices.ContainsFunc(v.Claims(), func(c Claim) bool { return c.Owner == n && c.First && !c.Former && v.isFor(&c, h.Lock) }) {
+		granted := slices.ContainsFunc(v.Claims(), func(c Claim) bool { return c.Owner == n && c.First && !c.Former && v.isFor(&c, h.Lock) })
+		if !granted && !v.keepsStateInData(h.Lock) {
 			return true
 		}
 	}

@@ -32,11 +32,11 @@ func (v *View) znodeClaims() []Claim {
 	return claims
 }
 
-// znodeClaim returns the claim that a znode represents, if a process created it for a lock and it has never had
-// children. An ephemeral znode's claim ends with its session. Other claims never expire.
+// znodeClaim returns the claim that a znode represents, if a process created it for a lock, it has never had
+// children and it holds no shared data. An ephemeral znode's claim ends with its session. Other claims never expire.
 func (v *View) znodeClaim(path string) (Claim, bool) {
 	z := v.znode(path)
-	if z.Mode == trace.NoZnode || z.Maker == trace.NoNode || z.Children > 0 || z.Pzxid > z.Czxid {
+	if z.Mode == trace.NoZnode || z.Maker == trace.NoNode || z.Children > 0 || z.Pzxid > z.Czxid || holdsSharedData(z) {
 		return Claim{}, false
 	}
 	lock := v.lockOfZnode(path, z)
@@ -48,6 +48,24 @@ func (v *View) znodeClaim(path string) (Claim, bool) {
 		c.Ends, c.Former = v.state.Sessions[z.Owner].Deadline, v.state.Procs[z.Maker].Session != z.Owner
 	}
 	return c, true
+}
+
+// holdsSharedData reports whether z is a persistent znode that has been updated. Any client may have written it, so it
+// says nothing about its creator's claim to a lock.
+func holdsSharedData(z trace.Znode) bool { return z.Mode == trace.PersistentZnode && z.Version > 0 }
+
+// keepsStateInData reports whether a lock has no claims, but a znode with shared data. Its holder may then be recorded
+// in that data, as in a compare-and-set lock, and the view cannot tell whom the servers grant it.
+func (v *View) keepsStateInData(lock string) bool {
+	if slices.ContainsFunc(v.Claims(), func(c Claim) bool { return v.isFor(&c, lock) }) {
+		return false
+	}
+	for at, z := range v.state.Znodes {
+		if holdsSharedData(z) && v.trace.EnclosingLock(at.Path) == lock {
+			return true
+		}
+	}
+	return false
 }
 
 // lockOfZnode returns the lock that a leaf znode belongs to, or "" if there is none. For a client recorded from a real

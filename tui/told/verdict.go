@@ -155,7 +155,7 @@ func (e *End) Verdict(v *check.Outcome, err error) []pane.Part {
 	}
 	if v.Mistake != nil {
 		if why := v.Mistake.Explanation(); why != "" {
-			all = append(all, pane.Part{Text: why})
+			all = append(all, pane.Part{Text: e.format("verify.counterexample", "text", why)})
 		}
 		if _, failed := e.outcome(); !failed && e.Edited() {
 			all[0].Text = i18n.JoinSentences(all[0].Text, e.format("verify.elsewhere"))

@@ -11,7 +11,10 @@ import (
 	"lockstep/trace/story"
 )
 
-var text = i18n.Area("summary")
+var (
+	text      = i18n.Area("summary")
+	checkText = i18n.Area("check")
+)
 
 // A Run holds the outline of a whole run.
 type Run struct {
@@ -26,6 +29,7 @@ func Of(t *trace.Trace) Run {
 }
 
 // String lists the faults, and then the first violation, lost update, rejected access and failure, in event order.
+// It ends with the stale holders, and the reason why a client is stuck.
 func (r Run) String() string {
 	sentences := []string{r.faults()}
 	told := map[*fact.Kind]bool{}
@@ -35,7 +39,7 @@ func (r Run) String() string {
 			sentences = append(sentences, r.sentence(i))
 		}
 	}
-	return i18n.JoinSentences(sentences...)
+	return i18n.JoinSentences(append(sentences, r.staleHolders(), Blocker(r.cursor.Trace()))...)
 }
 
 // Last returns the sentence for the last fact that has one of the general kinds, or "" if there is none.

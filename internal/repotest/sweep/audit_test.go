@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/scene"
 	"lockstep/trace"
 )
@@ -23,8 +24,7 @@ var (
 	previewClauses = &surface{name: "preview", grammar: newGrammar("branch", "fact.", true), rules: previewRules}
 	previews       = &surface{name: "preview", grammar: newGrammar("branch", "", false), rules: previewRules}
 	headlines      = &surface{name: "headline", grammar: newGrammar("scene", "", false), rules: headlineRules}
-	narrations     = &surface{name: "narration", grammar: newGrammar("narration", "why.", false), rules: narrationRules}
-	situations     = &surface{name: "narration", grammar: newGrammar("situation", "", false), rules: situationRules}
+	situations     = &surface{name: "situation", grammar: newGrammar("situation", "", false), rules: situationRules}
 	summaries      = &surface{name: "summary", grammar: newGrammar("summary", "", false), rules: summaryRules}
 )
 
@@ -48,27 +48,30 @@ type finding struct {
 type audit struct {
 	step      int
 	checked   map[kind]int
-	unchecked map[string]int // the number of statements that no rule covers, by surface
+	unchecked map[string]int     // the number of statements that no rule covers, by surface
+	facts     map[*fact.Kind]int // the number of facts checked
 	findings  []finding
+}
+
+func newAudit() *audit {
+	return &audit{checked: map[kind]int{}, unchecked: map[string]int{}, facts: map[*fact.Kind]int{}}
 }
 
 // auditDisplay checks everything in d. If d has a preview, base is the run without the fault.
 func auditDisplay(d *display, base *trace.Trace) *audit {
-	a := &audit{checked: map[kind]int{}, unchecked: map[string]int{}}
+	a := newAudit()
 	events := rawEvents(d.rec.Trace)
 	final, state := newFold(d.rec.Trace).advance(events), newFold(d.rec.Trace)
-	from := func(event int) int {
-		i, _ := slices.BinarySearchFunc(final.facts, event, func(f fact, event int) int { return f.event - event })
-		return i
-	}
+	past := newHistory(d.rec.Trace, events, final)
 	if d.preview != "" {
-		a.checkPreview(d.preview, claim{fold: final, during: final.facts[from(d.branch+1):]}, events[d.branch].At, base)
+		a.checkPreview(d.preview, claim{fold: final, during: past.between(d.branch+1, never)}, events[d.branch].At, base)
 	}
 	for _, s := range d.steps {
 		a.step = s.number
-		c := claim{fold: state.advance(events[:s.N]), during: final.facts[from(s.From):from(s.N)], later: final.facts[from(s.N):]}
+		c := claim{fold: state.advance(events[:s.N]), during: past.between(s.From, s.N), later: past.between(s.N, never)}
 		a.checkText(headlines, s.picture.Headline+" "+s.picture.Outlook, c)
-		a.checkNarration(s.narration, events[s.From:s.N], c)
+		a.checkNarration(s, c)
+		a.checkFacts(past, s)
 		a.checkPicture(s.picture, c)
 	}
 	a.step = 0
@@ -109,19 +112,19 @@ func (a *audit) checkText(s *surface, text string, c claim) (others string) {
 	return others
 }
 
-// checkPreview checks the preview of a fault at the given time. The facts in c are those that follow the fault.
+// checkPreview checks the preview of a fault at the given time. The incidents in c are those that follow the fault.
 func (a *audit) checkPreview(text string, c claim, start trace.Time, base *trace.Trace) {
 	for _, s := range previews.grammar.parse(text) {
 		switch s.key {
 		case "when":
 			delay, precision := parseDuration(strings.NewReplacer("After", "", "At once", "0ms").Replace(s.args["when"]))
 			then := c
-			then.during = slices.DeleteFunc(slices.Clone(c.during), func(f fact) bool { return (f.at.Sub(start) - delay).Abs() > precision })
+			then.during = slices.DeleteFunc(slices.Clone(c.during), func(f incident) bool { return (f.at.Sub(start) - delay).Abs() > precision })
 			unknown := a.checkText(previewClauses, strings.ReplaceAll(s.args["what"], " (they also overlap without this fault)", ""), then)
 			a.expect(unknown == "" && len(then.during) > 0, kind{"preview", timing}, s.key, s.text)
 		case "unchanged":
 			original := newFold(base).advance(rawEvents(base))
-			a.expect(slices.Equal(acquisitions(original.facts), acquisitions(c.facts)), kind{"preview", holding}, s.key, s.text)
+			a.expect(slices.Equal(acquisitions(original.incidents), acquisitions(c.incidents)), kind{"preview", holding}, s.key, s.text)
 			return
 		default:
 			a.expect(a.checkText(previews, s.text, c) == "", kind{"preview", holding}, "unknown", s.text)
@@ -129,15 +132,14 @@ func (a *audit) checkPreview(text string, c claim, start trace.Time, base *trace
 	}
 }
 
-// checkNarration checks the explanation of a step, which mixes messages with the text of the lesson.
-func (a *audit) checkNarration(text string, events []trace.Event, c claim) {
-	a.checkProse("narration", text, c)
-	for i := range events {
-		if e := &events[i]; e.Kind == trace.Say {
-			text = strings.Replace(text, e.Text, "", 1)
+// checkNarration checks the text of a step that no fact describes: the lesson's own, and the situation that replaces it.
+func (a *audit) checkNarration(s step, c claim) {
+	a.checkProse("narration", s.narration, c)
+	for i := range s.selected {
+		if s.selected[i].Kind == fact.Situation {
+			a.checkText(situations, s.sentence(i), c)
 		}
 	}
-	a.checkText(situations, a.checkText(narrations, text, c), c)
 }
 
 // proseRules cover phrases in any text, including the free text of lessons.

@@ -6,16 +6,14 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"lockstep/trace"
 )
 
 // A claim is a statement together with the evidence against which it is checked.
 type claim struct {
 	statement
-	*fold         // the state that the statement describes
-	during []fact // the facts of the step, or of the moment that a preview names
-	later  []fact // the facts after those
+	*fold             // the state that the statement describes
+	during []incident // the incidents of the step, or of the moment that a preview names
+	later  []incident // the incidents after those
 }
 
 var (
@@ -49,16 +47,16 @@ func (c claim) exactly(arg string, nodes []string) bool {
 	return count == len(nodes) && c.each(arg, func(name string) bool { return slices.Contains(nodes, name) })
 }
 
-// did returns a condition that holds for the nodes that have a fact with one of the verbs.
-func did(facts []fact, verbs ...verb) func(name string) bool {
+// did returns a condition that holds for the nodes that have an incident with one of the verbs.
+func did(incidents []incident, verbs ...verb) func(name string) bool {
 	return func(name string) bool {
-		return slices.ContainsFunc(facts, func(f fact) bool { return f.who == name && slices.Contains(verbs, f.verb) })
+		return slices.ContainsFunc(incidents, func(f incident) bool { return f.who == name && slices.Contains(verbs, f.verb) })
 	}
 }
 
-// about returns the facts with the verb whose znode is displayed as name.
-func about(facts []fact, v verb, name string) []fact {
-	return slices.DeleteFunc(slices.Clone(facts), func(f fact) bool { return f.verb != v || !isDisplayedAs(f.what, name) })
+// about returns the incidents with the verb whose znode is displayed as name.
+func about(incidents []incident, v verb, name string) []incident {
+	return slices.DeleteFunc(slices.Clone(incidents), func(f incident) bool { return f.verb != v || !isDisplayedAs(f.what, name) })
 }
 
 // isDisplayedAs reports whether name is a short form of a znode's path.
@@ -67,16 +65,6 @@ func isDisplayedAs(path, name string) bool {
 		name = tail
 	}
 	return strings.HasSuffix(path, name) || strings.HasSuffix(leadingZeros.ReplaceAllString(path, "$1"), name)
-}
-
-// znode returns the existing znode that an argument names.
-func (c claim) znode(arg string) (path string, z trace.Znode, exists bool) {
-	for path, z := range c.znodes {
-		if isDisplayedAs(path, c.args[arg]) {
-			return path, z, true
-		}
-	}
-	return "", trace.Znode{}, false
 }
 
 // number returns the value of a numeric argument, or -1 if it is not a number.

@@ -1,8 +1,13 @@
 package sweep
 
 import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/fact"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -22,8 +27,38 @@ type display struct {
 type step struct {
 	scenarios.Stop
 	number    int
+	facts     []fact.Fact
+	selected  []fact.Fact
+	reasons   story.Reasons // one for each selected fact
 	narration string
 	picture   *scene.Scene
+}
+
+// narrate returns a step with its facts and their wording. The cursor must be at the end of the step.
+func narrate(teller story.Teller, c *trace.Cursor, stop scenarios.Stop) step {
+	s := step{Stop: stop, facts: fact.Step(c, stop.From, stop.Told, stop.Alike), reasons: teller.Step(c, stop.From, stop.Told, stop.Alike)}
+	s.selected = fact.Select(cloneFacts(s.facts))
+	s.narration = s.reasons.String()
+	return s
+}
+
+func cloneFacts(facts []fact.Fact) []fact.Fact {
+	facts = slices.Clone(facts)
+	for i := range facts {
+		facts[i].Who = slices.Clone(facts[i].Who)
+		facts[i].Then = cloneFacts(facts[i].Then)
+	}
+	return facts
+}
+
+// sentence returns the full wording of a selected fact.
+func (s step) sentence(i int) string { return s.reasons[i : i+1].String() }
+
+// briefSentence returns the wording that remains of a selected fact if there is no room, or "" if none does. A lone
+// sentence is never shortened, so it shortens two copies.
+func (s step) briefSentence(i int) string {
+	twice := story.Reasons{s.reasons[i], s.reasons[i]}.Text(0)
+	return strings.TrimSpace(twice[:len(twice)/2])
 }
 
 // show walks through a run as the terminal and the pages do.
@@ -36,7 +71,10 @@ func show(rec *scenarios.Recording, preview string) *display {
 	for i, s := range rec.Stops() {
 		if s.N > d.branch {
 			c.Seek(s.N)
-			d.steps = append(d.steps, step{s, i + 1, s.Explain(teller, c), layout.At(c, s.From)})
+			shown := narrate(teller, c, s)
+			shown.number = i + 1
+			shown.picture = layout.At(c, s.From)
+			d.steps = append(d.steps, shown)
 		}
 	}
 	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}

@@ -3,7 +3,9 @@ package sweep
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -27,6 +29,9 @@ func (x experiment) String() string {
 	if x.source != "" {
 		return describeGenerated(x)
 	}
+	if x.base == nil && x.param == "" {
+		return "lesson " + x.lesson
+	}
 	if x.base == nil {
 		return fmt.Sprintf("lesson %s with %s=%s", x.lesson, x.param, x.value)
 	}
@@ -39,6 +44,9 @@ func (x experiment) run(t *testing.T) (rec *scenarios.Recording, preview string)
 	t.Helper()
 	if x.source != "" {
 		return recordGenerated(t, x), ""
+	}
+	if x.base == nil && x.param == "" {
+		return recordLesson(t, x.lesson), ""
 	}
 	if x.base == nil {
 		plan, err := loadLesson(t, x.lesson).Bind(map[string]string{x.param: x.value})
@@ -57,13 +65,26 @@ func (x experiment) run(t *testing.T) (rec *scenarios.Recording, preview string)
 	return rec, preview
 }
 
+// loadLesson returns a built-in lesson or, if the name ends in ".yaml", a scenario file.
 func loadLesson(t *testing.T, name string) *scenarios.Scenario {
 	t.Helper()
-	s, err := scenarios.Lesson(name)
+	load := scenarios.Lesson
+	if strings.HasSuffix(name, ".yaml") {
+		load = parseFile
+	}
+	s, err := load(name)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return s
+}
+
+func parseFile(path string) (*scenarios.Scenario, error) {
+	source, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	return scenarios.Parse(path, source)
 }
 
 func record(t *testing.T, plan *scenarios.Plan) *scenarios.Recording {

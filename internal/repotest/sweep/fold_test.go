@@ -12,7 +12,7 @@ import (
 // This file derives the truth about a run from its raw events. It must not use trace/view, trace/story, or the state
 // and summary that package trace computes, because the display is built on those.
 
-// A verb says what happened in a fact.
+// A verb says what happened in an incident.
 type verb int
 
 const (
@@ -28,51 +28,50 @@ const (
 	reconnects
 	learnsOfExpiry
 	losesSession
-	losesLease // on the server in fact.what
-	creates    // the znode in fact.what
-	losesZnode // the znode in fact.what, which it had created, is deleted
+	losesLease // on the server in incident.what
+	creates    // the znode in incident.what
+	losesZnode // the znode in incident.what, which it had created, is deleted
 	setsKey
 	losesKey
-	isRefused  // a server refuses its request, or answers with an error
-	isNotified // a server sends it a notification about fact.what
-	wakes      // receives a notification about fact.what
+	isNotified // a server sends it a notification about incident.what
+	wakes      // receives a notification about incident.what
 	losesRequest
 	losesReply
 	losesNotification
 	writes // to the protected resource
 	writeIsRejected
-	suffers // the fault in fact.what
+	suffers // the fault in incident.what
 	leads
 	isPromoted
+	replacesMaster // in the view of the sentinel that promoted it
 )
 
-// A fact is something that happened to a node.
-type fact struct {
-	who      string
-	verb     verb
-	what     string
-	event    int
-	at       trace.Time
-	watchers []string // for losesZnode, the clients that watched the znode or its parent's children
+// An incident is something that happened to a node.
+type incident struct {
+	who   string
+	verb  verb
+	what  string
+	event int
+	at    trace.Time
 }
 
-// A fold is the state of a run after some of its events, with the facts so far.
+// A fold is the state of a run after some of its events, with the incidents so far.
 type fold struct {
 	names   []string
 	permits map[string]int
 
-	events   int
-	now      trace.Time
-	facts    []fact
-	procs    map[string]trace.Proc
-	duties   map[string]trace.Duty
-	sessions map[int64]trace.Session
-	watches  map[trace.WatchKey]bool
-	keys     map[trace.KeyKey]trace.Key
-	znodes   map[string]trace.Znode // the committed tree: a change counts from when the first server applies it
-	created  map[znodeID]bool
-	unheard  map[trace.Node]bool     // the clients whose acquire has not reached a server yet
-	spent    map[trace.WatchKey]bool // the child watches that a committed change fires when their server applies it
+	events    int
+	now       trace.Time
+	incidents []incident
+	procs     map[string]trace.Proc
+	duties    map[string]trace.Duty
+	sessions  map[int64]trace.Session
+	watches   map[trace.WatchKey]bool
+	keys      map[trace.KeyKey]trace.Key
+	znodes    map[string]trace.Znode // the committed tree: a change counts from when the first server applies it
+	created   map[znodeID]bool
+	unheard   map[trace.Node]bool // the clients whose acquire has not reached a server yet
+	master    trace.Node          // the latest server that a sentinel promoted
 
 	requests, notifications, messages, maxHolders int
 }
@@ -86,7 +85,7 @@ type znodeID struct {
 func newFold(t *trace.Trace) *fold {
 	f := &fold{permits: t.Places, procs: map[string]trace.Proc{}, duties: map[string]trace.Duty{}, sessions: map[int64]trace.Session{},
 		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{},
-		unheard: map[trace.Node]bool{}, spent: map[trace.WatchKey]bool{}}
+		master: trace.NoNode, unheard: map[trace.Node]bool{}}
 	for _, n := range t.Nodes {
 		f.names = append(f.names, n.Name)
 	}
@@ -123,7 +122,7 @@ func (f *fold) name(n trace.Node) string {
 }
 
 func (f *fold) note(n trace.Node, v verb, what string) {
-	f.facts = append(f.facts, fact{who: f.name(n), verb: v, what: what, event: f.events, at: f.now})
+	f.incidents = append(f.incidents, incident{who: f.name(n), verb: v, what: what, event: f.events, at: f.now})
 }
 
 func (f *fold) applyEvent(e *trace.Event) {
@@ -133,6 +132,11 @@ func (f *fold) applyEvent(e *trace.Event) {
 			f.note(e.Node, asksServer, "")
 		}
 		f.applySend(e.Peer, m)
+	case e.Kind == trace.Work && e.Work.What == trace.Replaces:
+		if f.master != e.Work.About {
+			f.note(e.Work.About, replacesMaster, "")
+		}
+		f.master = e.Work.About
 	case e.Kind == trace.Recv && m.Class == trace.Request && f.unheard[e.Peer]:
 		delete(f.unheard, e.Peer)
 		f.note(e.Peer, asksServer, "")
@@ -160,9 +164,6 @@ func (f *fold) applySend(to trace.Node, m *trace.Msg) {
 		f.messages++
 	case trace.Reply:
 		f.messages++
-		if m.Err != "" {
-			f.note(to, isRefused, m.Path)
-		}
 	case trace.Notice:
 		f.notifications++
 		f.messages++
@@ -186,7 +187,6 @@ func (f *fold) applyChange(change trace.Change) {
 		f.sessions[c.ID] = c.New
 	case *trace.WatchChange:
 		f.watches[c.Key] = c.Armed
-		delete(f.spent, c.Key)
 	case *trace.KeyChange:
 		f.keys[c.Key] = c.New
 		for n, name := range f.names {
@@ -238,19 +238,13 @@ func (f *fold) applyProc(c *trace.ProcChange) {
 
 func (f *fold) applyZnode(path string, before, after trace.Znode) {
 	current, exists := f.znodes[path]
-	parent := path[:max(1, strings.LastIndex(path, "/"))]
 	switch id := (znodeID{path, after.Czxid}); {
 	case after.Mode != trace.NoZnode && !f.created[id]:
 		f.created[id], f.znodes[path] = true, after
 		f.note(after.Maker, creates, path)
-		f.spendChildWatches(parent)
 	case after.Mode == trace.NoZnode && exists && current.Czxid == before.Czxid:
 		delete(f.znodes, path)
 		f.note(before.Maker, losesZnode, path)
-		f.facts[len(f.facts)-1].watchers = f.clients(func(name string) bool {
-			return f.hasWatch(name, path, false) || f.hasWatch(name, parent, true) && !f.hasSpentWatch(name, parent)
-		})
-		f.spendChildWatches(parent)
 	}
 }
 
@@ -312,23 +306,6 @@ func (f *fold) conflicting() (all []string) {
 func (f *fold) hasWatch(client, path string, children bool) bool {
 	for w, armed := range f.watches {
 		if armed && w.Path == path && (w.Kind == trace.ChildWatch) == children && f.name(f.sessions[w.Session].Client) == client && !f.crashed(f.name(w.Server)) {
-			return true
-		}
-	}
-	return false
-}
-
-func (f *fold) spendChildWatches(path string) {
-	for w, armed := range f.watches {
-		if armed && w.Kind == trace.ChildWatch && w.Path == path {
-			f.spent[w] = true
-		}
-	}
-}
-
-func (f *fold) hasSpentWatch(client, path string) bool {
-	for w := range f.spent {
-		if w.Path == path && f.name(f.sessions[w.Session].Client) == client {
 			return true
 		}
 	}

@@ -89,7 +89,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"overdue lease on a crashed server", "redis-delete", 3, "crash redis", "A's lease has run out, and redis is unavailable", "expires in 0 ms"},
 		{"refusal in flight", "redis-stale-lock", 1, "restart A", "A cannot set the key", "has set the key without a TTL"},
 		{"own key on a minority", "redlock-error", 3, "crash r2", "c1 has retried without success", "retries but is blocked"},
-		{"attempt still in progress", "redlock-slow", 2, "crash r5", "a majority of the masters (4 of 5)", "took 5.009 s"},
+		{"attempt still in progress", "redlock-slow", 2, "crash r5", "has confirmation from 4 of 5 so far", "took 5.009 s"},
 		{"expiry as a clock time", "controller-epoch", 2, "crash c1", "c1's session is due to expire at 8 s", "expire in 5.99 s"},
 		{"blocked before the outage", "foreign-child", 4, "crash zk", "c1 is waiting, and zk is unavailable", "cannot proceed"},
 		{"notified client that does not wait", "all-standby", 0, "fixed=true", "c2 wakes up and tries again", "only one create can succeed"},

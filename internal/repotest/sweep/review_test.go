@@ -53,7 +53,7 @@ func writeForReview(t *testing.T, dir string, x experiment, d *display) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, strings.ReplaceAll(name, " ", "_")), []byte(text), 0o666); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, strings.NewReplacer(" ", "_", "/", "_").Replace(name)), []byte(text), 0o666); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	"lockstep/trace"
 )
@@ -23,6 +22,8 @@ const (
 	counting  = "counts"
 	timing    = "times"
 	answering = "answers"
+	ordering  = "order"
+	omitting  = "omissions"
 )
 
 // A rule says when the messages with some keys are true.
@@ -36,7 +37,7 @@ func (r rule) covers(key string) bool {
 	return slices.ContainsFunc(strings.Fields(r.keys), func(pattern string) bool { ok, _ := path.Match(pattern, key); return ok })
 }
 
-// happened returns a check that each node in an argument has a fact with one of the verbs in the step.
+// happened returns a check that each node in an argument has an incident with one of the verbs in the step.
 func happened(arg string, verbs ...verb) func(claim) bool {
 	return func(c claim) bool { return c.each(arg, did(c.during, verbs...)) }
 }
@@ -74,15 +75,6 @@ func believedInStep(c claim) bool {
 	})
 }
 
-// ownedInStep reports whether the owner had a znode, key or row at some point of the step.
-func ownedInStep(c claim) bool {
-	return c.each("owner", func(name string) bool { return c.hasEntry(name) || did(c.during, losesKey, losesZnode)(name) })
-}
-
-func wasForcedToExpire(c claim) bool {
-	return slices.ContainsFunc(c.facts, func(f fact) bool { return f.who == c.args["who"] && f.verb == suffers && f.what == "expire" })
-}
-
 var previewRules = []rule{
 	{holding, "fact.acquires fact.reenters fact.overlaps", happened("who", acquires)},
 	{holding, "fact.overlaps", happened("holders", overlaps)},
@@ -105,7 +97,7 @@ var previewRules = []rule{
 	{failing, "fact.request", func(c claim) bool { return did(c.during, losesRequest)(strings.Split(c.args["request"], "'")[0]) }},
 	{failing, "fact.reply", func(c claim) bool { return did(c.during, losesReply)(strings.Split(c.args["request"], "'")[0]) }},
 	{failing, "fact.fault", func(c claim) bool {
-		return slices.ContainsFunc(c.during, func(f fact) bool { return f.verb == suffers && strings.Contains(c.args["fault"], f.who) })
+		return slices.ContainsFunc(c.during, func(f incident) bool { return f.verb == suffers && strings.Contains(c.args["fault"], f.who) })
 	}},
 	{failing, "end.failed", func(c claim) bool { return c.exactly("who", c.clients(did(c.during, fails))) }},
 	{waiting, "end.blocked", is("who", (*fold).waits)},
@@ -135,7 +127,7 @@ var headlineRules = []rule{
 		masters := c.clients(func(name string) bool { return c.duties[name].Kind == trace.Master })
 		return len(masters) > 1 && slices.Contains(masters, c.args["server"]) && !isDown(c.fold, c.args["server"])
 	}},
-	{failing, "headline.split", is("leader", func(f *fold, name string) bool { return did(f.facts, isPromoted)(name) })},
+	{failing, "headline.split", is("leader", func(f *fold, name string) bool { return did(f.incidents, isPromoted)(name) })},
 	{failing, "outlook.former", func(c claim) bool {
 		return slices.ContainsFunc(slices.Collect(maps.Values(c.znodes)), func(z trace.Znode) bool {
 			return c.name(z.Maker) == c.args["owner"] && z.Owner != 0 && z.Owner != c.procs[c.args["owner"]].Session
@@ -147,7 +139,7 @@ var headlineRules = []rule{
 	})},
 	{failing, "outlook.disconnected", is("who", func(f *fold, name string) bool { return f.procs[name].View == trace.Disconnected })},
 	{failing, "outlook.partitioned", func(c claim) bool {
-		return slices.ContainsFunc(c.facts, func(f fact) bool { return f.verb == suffers && f.what == "cut" })
+		return slices.ContainsFunc(c.incidents, func(f incident) bool { return f.verb == suffers && f.what == "cut" })
 	}},
 	{waiting, "outlook.stuck", is("who", func(f *fold, name string) bool {
 		_, exists := f.znodes[f.procs[name].WaitOn]
@@ -216,109 +208,12 @@ func isWaking(f *fold, client string) bool {
 // awaitsNotification reports whether a notification is on its way to a client.
 func (f *fold) awaitsNotification(client string) bool {
 	balance := map[verb]int{}
-	for _, fact := range f.facts {
-		if fact.who == client {
-			balance[fact.verb]++
+	for _, incident := range f.incidents {
+		if incident.who == client {
+			balance[incident.verb]++
 		}
 	}
 	return balance[isNotified] > balance[wakes]+balance[losesNotification]
-}
-
-var narrationRules = []rule{
-	{holding, "why.holds why.holds.so* why.holds.past why.holds.woken* why.believes why.recap.acquired why.recap.cycled why.recap.reacquired", happened("who", acquires)},
-	{holding, "why.recap.released why.recap.releasing why.recap.cycled why.recap.reacquired why.releases.*", happened("who", releases)},
-	{holding, "why.deletes.releasing why.redis.frees why.redis.frees.* why.redis.wipes why.redis.votes.frees", func(c claim) bool { return c.each("who", did(c.facts, releases, stepsBack)) }},
-	{holding, "why.holds why.holds.so", func(c claim) bool { // a client without an entry only thinks that it holds the lock
-		return c.each("who", func(name string) bool { return !c.believes(name) || c.hasEntry(name) })
-	}},
-	{holding, "why.recap.mixed", happened("who", acquires, releases)},
-	{holding, "why.violation", happened("names", overlaps)},
-	{holding, "why.fault.believes why.expired.believes why.holds.disconnected why.violation.unaware why.redis.unaware*", believedInStep},
-	{holding, "why.redis.expires.believes", is("owner", (*fold).believes)},
-	{holding, "why.redis.takes.not why.redis.takes.not.* why.redis.takes.refused why.redis.frees.not why.taken* why.in_vain*", func(c claim) bool { return c.args["owner"] == "" || ownedInStep(c) }},
-	{holding, "why.redis.expires.dead", func(c claim) bool { return c.crashed(c.args["owner"]) && !c.uncontested(c.args["owner"]) }},
-	{holding, "why.setup why.setup.several why.redis.setup", func(c claim) bool { return len(c.clients(did(c.facts, requests))) == 0 }},
-
-	{waiting, "why.wants why.recap.requested", happened("who", requests, asksServer)},
-	{waiting, "why.recap.waiting why.waits.ring why.waits.itself", is("who", (*fold).waits)},
-	{waiting, "why.waits.before why.waits.only why.waits.ring why.waits.persistent", func(c claim) bool {
-		path, z, exists := c.znode("base")
-		return exists && c.name(z.Maker) == c.args["owner"] && c.each("who", func(name string) bool { return c.procs[name].WaitOn == path })
-	}},
-	{waiting, "why.waits.before why.waits.only", func(c claim) bool { // "only {who} will be notified"
-		path, _, _ := c.znode("base")
-		return len(c.clients(func(name string) bool { return name != c.args["who"] && c.hasWatch(name, path, false) })) == 0
-	}},
-
-	{notifying, "why.fires why.fires.list why.fires.some why.expired.told why.creates.*", func(c claim) bool {
-		return c.each("names", did(slices.Concat(c.during, c.later), isNotified))
-	}},
-	{notifying, "why.fires why.fires.list why.fires.some", func(c claim) bool {
-		// A lagging server can accept a watch after the deletion has been committed.
-		return c.exactly("names", c.clients(did(c.during, isNotified))) ||
-			slices.ContainsFunc(c.during, func(f fact) bool { return f.verb == losesZnode && c.exactly("names", f.watchers) })
-	}},
-	{notifying, "why.redis.frees.told", func(c claim) bool { return c.each("names", did(c.facts, isNotified)) }},
-	{notifying, "why.fires.none", func(c claim) bool {
-		// A partitioned server keeps the watches of sessions that have ended, and of connections that clients have left.
-		live := func(name string) bool {
-			return c.sessions[c.procs[name].Session].State == trace.SessionOpen && !did(c.during, reconnects)(name)
-		}
-		return slices.ContainsFunc(c.during, func(f fact) bool { return f.verb == losesZnode && !slices.ContainsFunc(f.watchers, live) })
-	}},
-	{notifying, "why.fires.unreachable", func(c claim) bool {
-		return is("names", (*fold).waits)(c) && !is("names", (*fold).awaitsNotification)(c)
-	}},
-	{notifying, "why.woken why.woken.comes why.woken.set why.woken.create why.woken.list* why.told why.redis.news", happened("who", wakes)},
-
-	{deleting, "why.numbered why.numbered.lists why.created why.created.holds", func(c claim) bool { return c.each("who", did(about(c.facts, creates, c.args["base"]), creates)) }},
-	{deleting, "why.deletes why.deletes.releasing why.deletes.other why.clears", deletedInStep("base")},
-	{deleting, "why.deleted why.woken why.waits.gone why.exists.old", func(c claim) bool { return len(about(c.facts, losesZnode, c.args["base"])) > 0 }},
-	{deleting, "why.expired.gone why.expired.told why.closed.gone", deletedInStep("znodes")},
-	{deleting, "why.redis.takes why.redis.takes.bare why.redis.takes.again* why.redis.takes.open why.redis.enters", func(c claim) bool { return c.each("who", did(c.facts, setsKey)) }},
-	{deleting, "why.redis.frees why.redis.frees.told why.redis.frees.unheard why.redis.frees.sent", func(c claim) bool { return c.each("who", did(c.facts, losesKey)) }},
-	{deleting, "why.redis.expires why.redis.expires.early why.redis.expires.disk", happened("owner", losesLease)},
-
-	{failing, "why.failed", happened("who", fails)},
-	{failing, "why.disconnected why.disconnected.left why.disconnected.broken why.disconnected.leaderless", happened("who", disconnects)},
-	{failing, "why.reconnected", happened("who", reconnects)},
-	{failing, "why.expired why.expired.leader why.expired.former why.expired.decided why.expired.forced", happened("who", losesSession)},
-	{failing, "why.expired.learns* why.expired.uncommitted why.expired.closed", happened("who", learnsOfExpiry)},
-	{failing, "why.expired.uncommitted", is("who", func(f *fold, name string) bool { return f.sessions[f.procs[name].Session].State == trace.SessionOpen })},
-	{failing, "why.expired.forced", wasForcedToExpire},
-	{failing, "why.expired.decided", func(c claim) bool { return !wasForcedToExpire(c) }},
-	{failing, "why.expired.learns* why.fault.heal.over why.violation.unaware why.releases.late", func(c claim) bool { return c.each("who", did(c.facts, losesSession)) }},
-	{failing, "why.fault.crash why.fault.crash.free why.fault.pause why.fault.cut why.fault.restart why.fault.resume", happened("who", suffers)},
-	{failing, "why.runs_out.crash", is("who", (*fold).crashed)},
-	{failing, "why.elected", func(c claim) bool { return c.duties[c.args["who"]].Kind == trace.Leading }},
-
-	{counting, "why.fires why.fires.list", func(c claim) bool { _, n := c.list("names"); return c.args["count"] == "" || c.number("count") == n }},
-	{counting, "why.waits.all", func(c claim) bool {
-		path, _, _ := c.znode("base")
-		return c.args["n"] == "" || c.number("n") == len(c.clients(func(name string) bool { return c.hasWatch(name, path, false) }))
-	}},
-	{counting, "why.fault.crash.follower* why.fault.crash.minority why.fault.restart.m* why.election.minority", func(c claim) bool {
-		return c.args["count"] == "" || c.number("count") == len(c.clients(func(name string) bool { _, server := c.duties[name]; return server && !isDown(c.fold, name) }))
-	}},
-
-	{timing, "why.runs_out why.runs_out.crash why.redis.stays why.redis.stays.dead", expiresIn("left")},
-	{timing, "why.deadline why.deadline.tick why.deadline.crash*", func(c claim) bool {
-		c.now = 0 // a clock time is a countdown from the start of the run
-		return expiresIn("at")(c)
-	}},
-	{timing, "why.connected why.expired why.expired.leader why.expired.former why.expired.decided why.deadline*.tick", func(c claim) bool {
-		for _, s := range c.sessions {
-			if c.name(s.Client) == c.args["who"] && c.lasts("timeout", time.Duration(s.Timeout)*time.Millisecond) {
-				return true
-			}
-		}
-		return false
-	}},
-	{timing, "why.expired", func(c claim) bool {
-		heard, _ := parseDuration(c.args["at"])
-		timeout, _ := parseDuration(c.args["timeout"])
-		return c.now.Sub(0) >= heard+timeout
-	}},
 }
 
 // expiresIn returns a check that an argument is the time until the client's session or lease expires on the servers.
@@ -355,20 +250,37 @@ var situationRules = []rule{
 var summaryRules = []rule{
 	{holding, "outcome.broken outcome.overlap", func(c claim) bool { return c.number("n") == c.maxHolders }},
 	{holding, "outcome.holds", func(c claim) bool { return c.maxHolders == 0 }},
-	{holding, "outcome.unused", func(c claim) bool { return len(c.clients(did(c.facts, acquires))) == 0 }},
+	{holding, "outcome.unused", func(c claim) bool { return len(c.clients(did(c.incidents, acquires))) == 0 }},
 	{holding, "outcome.queued", is("holders", isGranted)},
+	{holding, "past.violation*", func(c claim) bool {
+		return c.each("who", did(c.at("at"), acquires)) && c.each("names", did(c.at("at"), overlaps))
+	}},
+	{holding, "past.permits", func(c claim) bool { return c.each("names", did(c.at("at"), overlaps)) }},
+	{holding, "past.overwritten", func(c claim) bool {
+		return c.each("who", did(c.at("at"), writes)) && c.each("names", did(c.incidents, writes))
+	}},
+	{holding, "past.stale", is("who", isStale)},
+	{failing, "past.violation.session", func(c claim) bool { return c.each("names", did(c.at("expired"), losesSession)) }},
+	{failing, "past.violation.lease", func(c claim) bool { return c.each("names", did(c.at("expired"), losesLease)) }},
+	{failing, "past.rejected", func(c claim) bool { return c.each("who", did(c.at("at"), writeIsRejected)) }},
+	{failing, "past.failed", func(c claim) bool { return c.each("who", did(c.at("at"), fails)) }},
 	{waiting, "outcome.holds outcome.overlap", func(c claim) bool { return len(c.clients(c.wants)) == 0 }},
 	{waiting, "outcome.waits outcome.queued", areAll("who", (*fold).wants)},
 	{waiting, "outcome.jobs.waiting", is("who", (*fold).waits)},
 	{failing, "outcome.errored", is("who", hasFailed)},
 	{failing, "outcome.jobs.crashed", is("who", (*fold).crashed)},
 	{counting, "end.counts end.counts.unlocked", func(c claim) bool { return c.number("requests") == c.requests && c.number("messages") == c.messages }},
-	{counting, "end.counts", func(c claim) bool { return c.number("acquired") == len(acquisitions(c.facts)) }},
+	{counting, "end.counts", func(c claim) bool { return c.number("acquired") == len(acquisitions(c.incidents)) }},
+}
+
+// at returns the incidents of the moment that an argument gives in seconds.
+func (c claim) at(arg string) []incident {
+	return slices.DeleteFunc(slices.Clone(c.incidents), func(i incident) bool { return i.at.String() != c.args[arg] })
 }
 
 // acquisitions returns who acquired which lock when, without event numbers, which differ between branches.
-func acquisitions(facts []fact) (all []string) {
-	for _, f := range facts {
+func acquisitions(incidents []incident) (all []string) {
+	for _, f := range incidents {
 		if f.verb == acquires {
 			all = append(all, f.who+" "+f.what+" "+f.at.String())
 		}

@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"lockstep/internal/fact"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -25,6 +27,7 @@ type report struct {
 	lessons, experiments int
 	checked              map[kind]int
 	unchecked            map[string]int
+	facts                map[*fact.Kind]int
 	findings             map[string][]string // by class
 }
 
@@ -37,6 +40,9 @@ func (r *report) add(x experiment, a *audit) {
 	}
 	for surface, n := range a.unchecked {
 		r.unchecked[surface] += n
+	}
+	for k, n := range a.facts {
+		r.facts[k] += n
 	}
 	for _, f := range a.findings {
 		r.findings[f.class] = append(r.findings[f.class], fmt.Sprintf("%q\n\t\tat step %d of %v", f.text, f.step, x))
@@ -65,18 +71,39 @@ func experimentsOf(t *testing.T, lesson string) []experiment {
 
 // TestSweep checks the display of experiments on every lesson against their raw events.
 func TestSweep(t *testing.T) {
-	r := &report{checked: map[kind]int{}, unchecked: map[string]int{}, findings: map[string][]string{}}
+	r := &report{checked: map[kind]int{}, unchecked: map[string]int{}, facts: map[*fact.Kind]int{}, findings: map[string][]string{}}
 	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			r.lessons++
 			t.Parallel()
+			r.auditUnchanged(t, experiment{lesson: lesson})
 			for _, x := range experimentsOf(t, lesson) {
 				r.audit(t, x)
 			}
 		})
 	}
+	t.Run("files", func(t *testing.T) { sweepFiles(t, r) })
 	t.Run("generated", func(t *testing.T) { sweepGenerated(t, r) })
+}
+
+// sweepFiles audits the scenarios that were once explained wrongly, and those that reach kinds of facts that the lessons
+// lack. The full sweep also injects faults into the latter.
+func sweepFiles(t *testing.T, r *report) {
+	files, _ := filepath.Glob("testdata/*/*.yaml")
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			t.Parallel()
+			r.auditUnchanged(t, experiment{lesson: file})
+			if !*all || strings.HasPrefix(file, "testdata/cases/") {
+				return
+			}
+			for _, x := range experimentsOf(t, file) {
+				x.lesson = file
+				r.audit(t, x)
+			}
+		})
+	}
 }
 
 // audit runs an experiment, checks its display and adds the result to the report.
@@ -97,12 +124,23 @@ func (r *report) audit(t *testing.T, x experiment) {
 	}
 }
 
+// auditUnchanged audits a lesson or file as it is written, and then event by event.
+func (r *report) auditUnchanged(t *testing.T, x experiment) {
+	rec, _ := x.run(t)
+	if rec.Stopped != nil {
+		t.Errorf("%v was stopped: %v", x, rec.Stopped)
+	}
+	r.add(x, auditDisplay(show(rec, ""), nil))
+	r.add(x, auditEvents(rec.Trace))
+}
+
 // requiredKinds lists the topics that must be checked on each surface, so that the sweep cannot pass because it no
 // longer recognizes the text.
 var requiredKinds = map[string][]string{
 	"preview":   {holding, waiting, deleting, failing, timing},
 	"headline":  {holding, waiting, notifying, failing, timing},
-	"narration": {holding, waiting, notifying, deleting, failing, counting, timing},
+	"narration": {holding, ordering, omitting},
+	"situation": {holding, waiting},
 	"picture":   {holding, waiting, notifying, deleting, failing, counting},
 	"summary":   {holding, waiting, failing, counting},
 	"quiz":      {answering},
@@ -121,6 +159,7 @@ func (r *report) print(t *testing.T) {
 		}
 		t.Logf("%s checks: %s; messages without a rule: %d", surface, strings.Join(counts, ", "), r.unchecked[surface])
 	}
+	r.printFacts(t)
 	const maxExamples = 3
 	for _, class := range slices.Sorted(maps.Keys(r.findings)) {
 		found := r.findings[class]
@@ -128,9 +167,21 @@ func (r *report) print(t *testing.T) {
 	}
 }
 
+func (r *report) printFacts(t *testing.T) {
+	var missing []string
+	total := 0
+	for _, k := range fact.Kinds {
+		total += r.facts[k]
+		if r.facts[k] == 0 {
+			missing = append(missing, k.Name)
+		}
+	}
+	t.Logf("%d facts of %d kinds checked; %d kinds never occurred: %s", total, len(r.facts), len(missing), strings.Join(missing, " "))
+}
+
 // A rule must not silently stop applying when a message is renamed.
 func TestRulesNameExistingMessages(t *testing.T) {
-	for _, s := range [][]*surface{{previews, previewClauses}, {headlines}, {narrations}, {situations}, {summaries}} {
+	for _, s := range [][]*surface{{previews, previewClauses}, {headlines}, {situations}, {summaries}} {
 		patterns := slices.Concat(s[0].grammar.patterns, s[len(s)-1].grammar.patterns)
 		for _, r := range s[0].rules {
 			for keys := range strings.FieldsSeq(r.keys) {

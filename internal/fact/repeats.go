@@ -1,0 +1,59 @@
+package fact
+
+import (
+	"slices"
+
+	"lockstep/trace"
+)
+
+// repeatable lists the lesser kinds that are told even if they repeat an earlier step.
+var repeatable = []*Kind{ConnectionTimesOut, ConnectionBreaks, DropsConnection, DroppedWithNoLeader, Reconnects, ReconnectsNoQuorum,
+	MessageLost, DeleteFindsNoNode}
+
+// condenseRepeats reduces the facts of the events in the range [from, s.detailFrom), which repeat earlier steps, to
+// those that change the course of the run. It keeps what an outsider does, such as an operator who deletes a znode. For
+// a repeater that no fact then mentions, it adds the client's state.
+func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
+	if from >= s.detailFrom {
+		return
+	}
+	active := map[trace.Node]bool{} // in the rest of the step
+	for i := range s.events {
+		if e := &s.events[i]; e.N >= s.detailFrom && (!e.Kind.HasMsg() || e.Msg.Class.IsLockTraffic() && !e.Msg.Again) {
+			active[e.Node] = true
+		}
+	}
+	isOutsider := func(n trace.Node) bool {
+		return n != trace.NoNode && !slices.Contains(repeaters, n) && s.state.Procs[n].Part.Lock == ""
+	}
+	var kept []Fact
+	mentioned := map[trace.Node]bool{}
+	for _, f := range s.facts {
+		switch general := f.Kind.General(); {
+		case f.Event >= s.detailFrom:
+			kept = append(kept, f)
+			continue
+		case general == Acquired || general == Released:
+			f = f.Brief()
+		case f.Kind.Importance >= Critical || slices.Contains(repeatable, f.Kind):
+		case f.Kind.Importance < Major || !isOutsider(f.subject()):
+			continue
+		}
+		kept = append(kept, f)
+		mentioned[f.subject()] = true
+	}
+	s.facts = kept
+
+	start, last := s.cursor.At(from), s.cursor.At(s.detailFrom-1)
+	for i, p := range s.state.Procs {
+		n := trace.Node(i)
+		_, waited := s.lastWait[n]
+		switch repeats := slices.Contains(repeaters, n); {
+		case mentioned[n] || len(repeaters) == 0:
+		case repeats && p.WantsLock() && p.Since >= start.At:
+			s.add(&last, AlsoRequests, n, Fact{})
+		case (repeats || waited) && !active[n] && p.Waits() && p.View != trace.Disconnected:
+			s.add(&last, StillWaits, n, Fact{})
+		}
+	}
+}

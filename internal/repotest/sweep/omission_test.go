@@ -1,0 +1,139 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockstep/internal/fact"
+	"lockstep/trace"
+)
+
+// A keyEvent is something that the narration of its step must tell.
+type keyEvent struct {
+	name    string
+	event   int
+	who     trace.Node
+	kinds   []*fact.Kind // the general kinds that tell it
+	variant string       // of a fault
+}
+
+var (
+	acquisitionKinds = []*fact.Kind{fact.Acquired, fact.AcquiredAndReleased, fact.Reacquired, fact.TookTurns}
+	releaseKinds     = []*fact.Kind{fact.ReleaseStarted, fact.Released, fact.AcquiredAndReleased, fact.Reacquired, fact.TookTurns, fact.DeletesOthersKey}
+)
+
+// keyEvents returns the key events in [from, to).
+func (h *history) keyEvents(from, to int) (all []keyEvent) {
+	for _, i := range h.between(from, to) {
+		who := trace.Node(slices.IndexFunc(h.trace.Nodes, func(n trace.NodeInfo) bool { return n.Name == i.who }))
+		e, at := &h.events[i.event], h.after(i.event+1)
+		add := func(name string, kinds ...*fact.Kind) {
+			all = append(all, keyEvent{name: name, event: i.event, who: who, kinds: kinds})
+		}
+		switch {
+		case who == trace.NoNode:
+		case i.verb == overlaps:
+			add("violation", fact.Violation, fact.TooManyHolders)
+		case i.verb == acquires:
+			add("acquisition", acquisitionKinds...)
+		case i.verb == releases:
+			add("call of release", releaseKinds...)
+		case i.verb == losesZnode && h.isReleasedBy(who, i.what, i.event):
+			add("release", releaseKinds...)
+		case i.verb == losesKey && e.Kind == trace.Recv && e.Peer == who && at.proc(who).Phase == trace.Releasing && !at.hasEntry(who):
+			add("release", releaseKinds...)
+		case i.verb == suffers:
+			add("fault", fact.Faulted)
+			all[len(all)-1].variant = variantOf(e)
+		case i.verb == losesSession && h.wasUsed(e):
+			add("session expiry", fact.SessionEnded, fact.FormerSessionExpires)
+		case i.verb == losesLease && at.isMaster(e.Node):
+			add("lease expiry", fact.LeaseEnded)
+		case i.verb == fails:
+			add("failure", fact.Failed)
+		case i.verb == leads && e.At > 0:
+			add("change of leader", fact.BecameLeader)
+		case i.verb == replacesMaster:
+			add("change of master", fact.Promoted)
+		case i.verb == writes && len(h.deposits[i.event].overwritten) > 0:
+			add("overwriting write", fact.UpdateLost)
+		}
+	}
+	return all
+}
+
+// isReleasedBy reports whether the deletion of a znode at an event is the client's release of its last znode.
+func (h *history) isReleasedBy(client trace.Node, path string, event int) bool {
+	at := h.after(event + 1)
+	return at.proc(client).Phase == trace.Releasing && !at.hasEntry(client) && h.isDeletedBy(client, path, event)
+}
+
+// isDeletedBy reports whether the client had an unanswered request to delete a znode when an event deleted it.
+func (h *history) isDeletedBy(client trace.Node, path string, event int) bool {
+	z := h.after(event).znode(path)
+	if z == nil || z.deleted != event || h.events[event].Kind == trace.Expired {
+		return false
+	}
+	return slices.ContainsFunc(h.requests[client], func(x *exchange) bool {
+		deletes := x.request.Op == trace.Delete && x.request.Path == path || x.request.Op == trace.Multi
+		return deletes && x.served <= event && event <= x.replied && x.reply.Err == ""
+	})
+}
+
+// expiredSession returns the session that an event expires.
+func expiredSession(e *trace.Event) (change trace.SessionChange) {
+	for _, c := range e.Changes {
+		if s, ok := c.(*trace.SessionChange); ok && s.New.State == trace.SessionTimeout {
+			change = *s
+		}
+	}
+	return change
+}
+
+// wasUsed reports whether a client ever learned of the session that an event expires.
+func (h *history) wasUsed(e *trace.Event) bool {
+	id := expiredSession(e).ID
+	return slices.ContainsFunc(h.procs.upTo(e.Peer, e.N), func(v version[trace.Proc]) bool { return v.value.Session == id })
+}
+
+// isToldBy reports whether a fact tells a key event.
+func (k keyEvent) isToldBy(f *fact.Fact) bool {
+	if !slices.Contains(k.kinds, f.Kind.General()) || f.Variant != k.variant {
+		return false
+	}
+	return slices.Contains(f.Brief().Who, k.who) || k.name == "violation" && slices.Contains(f.Nodes, k.who)
+}
+
+// checkComplete checks that every key event of a step is told, even where there is room for only one sentence.
+func (a *audit) checkComplete(h *history, s step) {
+	shortest := s.reasons.Text(1)
+	isShown := make([]bool, len(s.selected))
+	for i := range s.selected {
+		full, brief := s.sentence(i), s.briefSentence(i)
+		appears := func(text string) bool {
+			return full != "" && strings.Contains(text, full) || brief != "" && strings.Contains(text, brief)
+		}
+		isShown[i] = appears(shortest) && appears(s.narration)
+	}
+	acquisitions := map[trace.Node]int{}
+	for _, k := range h.keyEvents(s.From, s.N) {
+		a.checked[kind{"narration", omitting}]++
+		needed, told := 1, 0
+		if k.name == "acquisition" {
+			acquisitions[k.who]++
+			needed = acquisitions[k.who]
+		}
+		for i := range s.selected {
+			if f := &s.selected[i]; isShown[i] && k.isToldBy(f) {
+				told++
+				if f.Kind == fact.TookTurns || f.Kind == fact.AcquiredAndReleased && h.did(k.who, k.event, s.N, releases) { // these cover repetitions
+					told = needed
+				}
+			}
+		}
+		if told < needed {
+			a.report("untold "+k.name, h, s, fmt.Sprintf("%s %s of %s at event %d", k.name, k.variant, h.trace.Name(k.who), k.event))
+		}
+	}
+}
