@@ -43,7 +43,7 @@ func TestLessonNarration(t *testing.T) {
 		{"barrier", nil, "c4 creates the ephemeral znode ready, so the server sends NodeCreated", "creates the ephemeral znode ready."},
 		{"read-write", nil, "ben releases the lock by deleting read-1.", "also takes part"},
 		{"multi-lock", nil, "c3 now holds “left”.", "a share"},
-		{"all-standby", nil, "its own earlier create succeeded", "c1 tries to create active but gets NodeExists, because c1"},
+		{"all-standby", nil, "it has already created that znode itself", "c1 tries to create active but gets NodeExists, because c1"},
 		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},
 	} {
 		if got := explanations(recordLesson(t, c.lesson, c.values)); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {

@@ -76,9 +76,10 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 	}
 	finished := e.Kind == trace.Lost || e.Kind == trace.Recv && e.Node == client
 	finalReply := finished && len(k.masters) == 1 && e.Msg.Class == trace.Reply
-	// A retry that acquires or releases the lock is not a mere repetition.
-	succeeded := finalReply && e.Msg.Err == "" && (isAcquire(e.Msg.Aim) || isRelease(e.Msg.Aim))
-	switch repeated := e.Msg.Again && (client != k.firstRepeater || e.N < k.detailFrom) && !succeeded && !k.single; {
+	// A retry that acquires or releases the lock is not a mere repetition, and neither is a refused renewal.
+	succeeded := e.Msg.Err == "" && (isAcquire(e.Msg.Aim) || isRelease(e.Msg.Aim))
+	decides := finalReply && (succeeded || e.Msg.Err == trace.TooLate)
+	switch repeated := e.Msg.Again && (client != k.firstRepeater || e.N < k.detailFrom) && !decides && !k.single; {
 	case k.single && !finalReply:
 		k.singleMessage(e, client, server)
 	case e.Msg.Class == trace.UpkeepDone:

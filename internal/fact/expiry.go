@@ -132,7 +132,7 @@ func (s *scanner) slowAttempt(e *trace.Event) (Fact, bool) {
 		if past := s.cursor.At(n); isSent(&past, trace.Hangup) && past.Node == e.Peer {
 			delay := s.before(n).State().Links[trace.NewLinkKey(open.Node, open.Peer)].Delay.Sub(0)
 			f := Fact{Timeout: past.At.Sub(sent.At), Span: 2 * max(delay, open.At.Sub(sent.At))}
-			return f, f.Timeout <= f.Span
+			return f, f.Timeout <= f.Span && s.cause(&past).Kind != trace.Fault && f.Timeout > 0
 		}
 	}
 	return Fact{}, false

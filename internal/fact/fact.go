@@ -66,13 +66,14 @@ const (
 	Holds
 	Lists
 	Watches
-	Creates
+	Creates  // the znode that the message is about
+	Enqueues // creates a sequential znode
 	Subscribes
 	Inspects // reads or deletes a key
 	SendsOther
 )
 
-var actionNames = [...]string{"", "waits", "holds", "lists", "watches", "create", "subscribes", "inspects", "other"}
+var actionNames = [...]string{"", "waits", "holds", "lists", "watches", "create", "enqueues", "subscribes", "inspects", "other"}
 
 func (a Action) String() string { return actionNames[a] }
 

@@ -10,7 +10,7 @@ import (
 
 // fault reports an injected fault or repair, in the circumstances of its time, and what follows from it.
 func (s *scanner) fault(e *trace.Event) {
-	f := Fact{Variant: faultName(e), Nodes: s.linkedPeers(e), Announced: s.wasAnnounced(e)}
+	f := Fact{Variant: faultName(e), Span: e.By, Nodes: s.linkedPeers(e), Announced: s.wasAnnounced(e)}
 	var kind *Kind
 	switch {
 	case e.Fault == fault.Heal && !s.wasPartitioned(e):

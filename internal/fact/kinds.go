@@ -138,6 +138,7 @@ var (
 var (
 	NotStarted       = single(Routine, "not_started")
 	RepeatsActions   = shared(Major, "repeats_actions")
+	TakesTurn        = single(Major, "takes_turn") // the step repeats what another client has just done
 	AlsoRequests     = shared(Major, "also_requests")
 	StillWaits       = shared(Major, "still_waits")
 	ClientStarts     = single(Minor, "client_starts")

@@ -189,10 +189,10 @@ func (o *outcome) releaseKind() *Kind {
 		return DecrementsHoldCount
 	case len(remaining) > 0:
 		return ReleasesShare
-	case o.cmd.Aim != trace.FreeAndPublish:
-		return ReleasesKey
 	case o.notifiesSubscribers():
 		return ReleasesAndNotifies
+	case o.cmd.Aim != trace.FreeAndPublish:
+		return ReleasesKey
 	}
 	return ReleasesAndPublishes
 }

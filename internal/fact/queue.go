@@ -21,14 +21,15 @@ func (s *scanner) children(e, request *trace.Event) {
 	if claim == nil {
 		created = s.createdZnode(e)
 	}
+	noQueue := claim == nil && !isSequential(created) && f.Next != Enqueues
 	switch {
-	case !s.listsQueue(then, e, dir, claim), slices.Contains(names, created): // a lagging server can list a deleted znode
+	case !s.listsQueue(then, e, dir, claim), noQueue, slices.Contains(names, created): // a lagging server can list a deleted znode
 		s.add(e, ListsChildren, n, Fact{Paths: slices.Sorted(slices.Values(names)), Total: int(e.Msg.Number)})
-	case claim == nil && created != "":
+	case claim == nil && isSequential(created):
 		s.add(e, LostPlace, n, f)
 	case claim == nil:
 		s.add(e, NotQueued, n, f)
-	case claim.Former && f.Next == Creates:
+	case claim.Former && f.Next == Enqueues:
 	case claim.Former:
 		f.Own = claim.Name
 		s.add(e, UsesFormerZnode, n, f)
@@ -137,7 +138,9 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 	case view.WatchesData:
 		s.add(e, WatchesData, n, f)
 	case view.WatchFired:
-		s.add(e, AwaitsNotification, n, f)
+		if s.awaitsNotification(n) {
+			s.add(e, AwaitsNotification, n, f)
+		}
 	case view.AwaitsCreation:
 		if p.WantsLock() {
 			s.add(e, WaitsForNothing, n, f)
@@ -160,6 +163,7 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 // watchKind classifies the wait of process n for a claim that has f.Total watchers. For a deadlock, it sets f.Nodes.
 func (s *scanner) watchKind(n trace.Node, c *view.Claim, f *Fact) *Kind {
 	cycle := s.end.Deadlock(n)
+	alone := f.Total == 1 && len(s.end.Watchers(trace.Parent(c.Name), true)) == 0
 	closesCycle := len(cycle) > 1 && !slices.ContainsFunc(cycle, func(other trace.Node) bool { return s.lastWait[other] > s.lastWait[n] })
 	switch {
 	case len(cycle) == 1:
@@ -167,9 +171,9 @@ func (s *scanner) watchKind(n trace.Node, c *view.Claim, f *Fact) *Kind {
 	case closesCycle:
 		f.Nodes = cycle
 		return Deadlock
-	case f.Total == 1 && s.isPredecessor(c, n):
+	case alone && s.isPredecessor(c, n):
 		return WatchesPredecessor
-	case f.Total == 1 && s.end.ClaimOf(n) != nil:
+	case alone && s.end.ClaimOf(n) != nil:
 		return WatchesAlone
 	case c.Ends == trace.Forever:
 		return WatchesPersistent

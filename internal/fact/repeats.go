@@ -15,6 +15,10 @@ var repeatable = []*Kind{ConnectionTimesOut, ConnectionBreaks, DropsConnection, 
 // a repeater that no fact then mentions, it adds the client's state.
 func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 	if from >= s.detailFrom {
+		if len(repeaters) == 1 {
+			start := s.cursor.At(from)
+			s.facts = slices.Insert(s.facts, 0, at(&start, TakesTurn, repeaters[0], Fact{}))
+		}
 		return
 	}
 	active := map[trace.Node]bool{} // in the rest of the step

@@ -156,7 +156,7 @@ func (s *scanner) exists(e, request *trace.Event) {
 	switch missing, watch := e.Msg.Err != "", request.Msg.Watch; {
 	case missing && !watch:
 		s.add(e, FindsNoZnode, e.Node, f)
-	case missing && s.before(e.N).State().Procs[e.Node].Phase != trace.Acquiring:
+	case missing && s.before(e.N).State().Procs[e.Node].Phase != trace.Acquiring, missing && !WasDeleted(s.cursor, f.Path, e.N):
 		s.add(e, WatchesMissing, e.Node, f)
 	case missing:
 		f.Next = s.next(e.Node, e.N)

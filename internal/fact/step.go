@@ -100,6 +100,7 @@ func (s *scanner) examinedEvents() []trace.Event {
 
 // index relates the step's requests, replies, notifications, waits and votes.
 func (s *scanner) index() {
+	decided := false // later votes are not part of the step's first election
 	for i := range s.events {
 		switch e := &s.events[i]; {
 		case e.Kind == trace.Wait:
@@ -111,7 +112,9 @@ func (s *scanner) index() {
 			s.replied[e.Cause] = true
 		case isReceived(e, trace.Reply) && s.short:
 			s.answered[Origin(s.cursor, *e).N] = true
-		case isSelfVote(e) && e.N >= s.detailFrom && !slices.Contains(s.voters, e.Node):
+		case elected(e) != trace.NoNode && len(s.voters) > 0:
+			decided = true
+		case isSelfVote(e) && e.N >= s.detailFrom && !decided && !slices.Contains(s.voters, e.Node):
 			s.voters = append(s.voters, e.Node)
 		}
 	}
@@ -225,7 +228,10 @@ func (s *scanner) next(n trace.Node, event int) Action {
 		switch {
 		case e.Node != n || e.Cause != event:
 		case e.Kind == trace.Wait:
-			return Waits
+			if p, _ := LastProcChange(&e); p.New.WaitOn != "" {
+				return Waits
+			}
+			return NoAction // it only sleeps
 		case e.Kind == trace.Phase && IsAcquisition(&e):
 			return Holds
 		case !isSent(&e, trace.Request):
@@ -235,6 +241,10 @@ func (s *scanner) next(n trace.Node, event int) Action {
 			return NoAction
 		case e.Msg.Watch:
 			return Watches
+		case e.Msg.Op == trace.Create && e.Msg.Append:
+			return Enqueues
+		case e.Msg.Op == trace.Create && e.Msg.Path == s.cursor.At(event).Msg.Path:
+			return Creates
 		default:
 			return cmp.Or(requestActions[e.Msg.Op], SendsOther)
 		}
@@ -242,5 +252,5 @@ func (s *scanner) next(n trace.Node, event int) Action {
 	return NoAction
 }
 
-var requestActions = map[trace.Op]Action{trace.Create: Creates, trace.Command("SUBSCRIBE"): Subscribes,
+var requestActions = map[trace.Op]Action{trace.Command("SUBSCRIBE"): Subscribes,
 	trace.Other: Inspects, trace.Command("GET"): Inspects, trace.Command("PTTL"): Inspects, trace.Command("DEL"): Inspects}

@@ -120,7 +120,8 @@ func (s *scanner) deletionKind(request *trace.Event) *Kind {
 		return DeletesZnode
 	}
 	for _, c := range then.Claims() {
-		if c.Owner == request.Peer && !c.Former && c.Name != path && trace.Parent(c.Name) == trace.Parent(path) {
+		remains := c.Owner == request.Peer && !c.Former && c.Name != path && trace.Parent(c.Name) == trace.Parent(path)
+		if remains || c.Name == path && c.Owner != request.Peer {
 			return DeletesZnode
 		}
 	}
@@ -132,7 +133,7 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 	if slices.ContainsFunc(deleted, func(path string) bool { return s.fired[path] }) {
 		return nil // a client is notified later, when it restores its watch
 	}
-	then, inFlight := s.before(e.N), s.inFlight()
+	then := s.before(e.N)
 	var waiters []trace.Node
 	watched := false
 	for i, p := range then.State().Procs {
@@ -144,8 +145,8 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 			return slices.Contains(then.Watchers(path, false), n) || slices.Contains(then.Watchers(trace.Parent(path), true), n)
 		})
 		awaited := slices.ContainsFunc(deleted, func(path string) bool { return p.WaitOn == path || p.WaitOn == trace.Parent(path) })
-		notified := slices.ContainsFunc(inFlight, func(sent trace.Event) bool { return sent.Msg.Class == trace.Notice && sent.Peer == n })
-		if awaited && !notified && p.Waits() && s.state.Procs[n].Waits() && s.lastWait[n] < e.N {
+		stillWaits := p.Waits() && s.state.Procs[n].Waits() && s.lastWait[n] < e.N
+		if awaited && stillWaits && !s.awaitsNotification(n) {
 			waiters = append(waiters, n)
 		}
 	}
@@ -153,6 +154,22 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 		return []Fact{{Kind: NotifiesNobody, Count: len(deleted)}}
 	}
 	return notifies(WaitersUnreachable, waiters)
+}
+
+// awaitsNotification reports whether a notification is on its way to client n at the end of the step.
+func (s *scanner) awaitsNotification(n trace.Node) bool {
+	return slices.ContainsFunc(s.inFlight(), func(sent trace.Event) bool { return sent.Msg.Class == trace.Notice && sent.Peer == n })
+}
+
+// WasDeleted reports whether a znode with the given path was deleted shortly before an event. If not, a znode that is
+// missing then may never have existed.
+func WasDeleted(c *trace.Cursor, path string, event int) bool {
+	for n := event - 1; n >= max(0, event-maxScanned); n-- {
+		if e := c.At(n); hasChange(&e, func(z *trace.ZnodeChange) bool { return z.Key.Path == path && z.New.Mode == trace.NoZnode }) {
+			return true
+		}
+	}
+	return false
 }
 
 // DeletedZnodes returns the sorted paths of the znodes that e deletes.

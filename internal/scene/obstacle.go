@@ -54,6 +54,9 @@ func (b *builder) blockedBy(c view.Claim) []string {
 	lock := b.trace.LockOf(c.Lock)
 	return b.clientNames(func(client *Client) bool {
 		n, s := client.Node, b.statuses[client.Node]
+		if s.Condition == status.Expired { // it has lost its place, although it does not know that yet
+			return false
+		}
 		heldUp := s.Requests && !s.Granted && (s.Blocked || b.view.ClaimOf(n) != nil) // a mere request might succeed
 		if heldUp && n != c.Owner && b.state.Procs[n].Part.Lock == lock && b.trace.Places[lock] == 1 {
 			return true

@@ -138,7 +138,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 
 	case "timeout", "ttl":
 		return w.Seconds(f.Timeout.Truncate(time.Millisecond))
-	case "elapsed":
+	case "elapsed", "by":
 		return w.Seconds(f.Span.Truncate(time.Millisecond))
 	case "left":
 		return Span(f.Span)

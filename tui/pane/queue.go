@@ -369,7 +369,7 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 // statusText returns the status of client n by formatting the message with the given key. It uses the variant of the
 // message that matches the client's claim, if there is one.
 func (m *Moment) statusText(n trace.Node, p trace.Proc, claim *view.Claim, key string) textForms {
-	args := []string{"time", story.Span(m.Now().Sub(p.Since)), "owner", m.nodeName(m.View().Owner()), "server", m.nodeName(m.status(n).OldMaster)}
+	args := []string{"time", story.Span(m.Now().Sub(m.since(n, p))), "owner", m.nodeName(m.View().Owner()), "server", m.nodeName(m.status(n).OldMaster)}
 	if ahead := m.View().BlockingClaims(n); len(ahead) > 0 {
 		args = append(args, "before", m.nodeName(ahead[len(ahead)-1].Owner))
 	}
@@ -484,4 +484,25 @@ func (m *Moment) waitKey(n trace.Node) string {
 	}
 	// The watched znode has been deleted, but the notification cannot reach the client yet.
 	return "queue.waits"
+}
+
+// since returns when client n entered its phase. For the holder of a run's only lock, it returns the time of the
+// outermost acquisition, because nested calls do not interrupt a hold.
+func (m *Moment) since(n trace.Node, p trace.Proc) trace.Time {
+	if p.Phase != trace.Holding || len(m.Trace().Places) > 1 {
+		return p.Since
+	}
+	depth := len(slices.Collect(p.Holds.All()))
+	for _, l := range slices.Backward(m.Trace().Summary().Landmarks) {
+		switch {
+		case l.Event >= m.N() || l.Node != n:
+		case l.Mark == trace.ReleasedMark:
+			depth++
+		case l.Mark == trace.AcquiredMark && depth == 1:
+			return l.At
+		case l.Mark == trace.AcquiredMark:
+			depth--
+		}
+	}
+	return p.Since
 }

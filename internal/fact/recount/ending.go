@@ -1,6 +1,7 @@
 package recount
 
 import (
+	"lockstep/internal/fact"
 	"lockstep/internal/service/traits"
 	"lockstep/internal/status"
 	"lockstep/trace"
@@ -31,7 +32,7 @@ func Blocker(t *trace.Trace) string {
 	clients := status.All(r.cursor, v)
 	for i, p := range v.State().Procs {
 		n := trace.Node(i)
-		if !p.WantsLock() {
+		if !p.WantsLock() || clients[n].Condition == status.Expired {
 			continue
 		}
 		switch wait, cycle := v.Wait(n), v.Deadlock(n); {
@@ -39,6 +40,8 @@ func Blocker(t *trace.Trace) string {
 			return reasons.T("because.deadlock", "clients", r.names(cycle))
 		case len(cycle) == 1:
 			return reasons.T("because.own", "who", t.Name(n))
+		case wait.Way == view.AwaitsCreation && !fact.WasDeleted(r.cursor, wait.On, t.Len()):
+			return reasons.T("because.absent", "who", t.Name(n), "znode", story.ShortName(wait.On))
 		case wait.Way == view.AwaitsCreation:
 			return reasons.T("because.missed", "who", t.Name(n), "znode", story.ShortName(wait.On))
 		case wait.Way == view.WatchesData && v.State().Znodes[trace.ZnodeKey{Server: v.Servers().Shown, Path: wait.On}].Version == 0:

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 	"lockstep/trace/story"
 )
 
@@ -28,13 +29,15 @@ func Of(t *trace.Trace) Run {
 	return Run{c, fact.Outline(c, 0, t.Len())}
 }
 
-// String lists the faults, and then the first violation, lost update, rejected access and failure, in event order.
+// String lists the faults, and then the first violation, rejected access and failure and the last lost update.
 // It ends with the stale holders, and the reason why a client is stuck.
 func (r Run) String() string {
 	sentences := []string{r.faults()}
 	told := map[*fact.Kind]bool{}
 	for i, f := range r.facts {
-		if kind := f.Kind.General(); !told[kind] {
+		kind := f.Kind.General()
+		superseded := kind == fact.UpdateLost && slices.ContainsFunc(r.facts[i+1:], func(later fact.Fact) bool { return later.Kind.General() == kind })
+		if !told[kind] && !superseded { // a later write can restore an overwritten deposit
 			told[kind] = true
 			sentences = append(sentences, r.sentence(i))
 		}
@@ -57,13 +60,27 @@ func (r Run) faults() string {
 	for _, f := range r.facts {
 		if f.Kind == fact.Faulted {
 			e := r.cursor.At(f.Event)
-			items = append(items, text.T("past.fault", "fault", story.FaultName(r.cursor.Trace().FaultOf(&e)), "at", f.At))
+			key := "past.fault"
+			if (e.Fault == fault.DropRequest || e.Fault == fault.DropReply) && !r.losesMessage(&e) {
+				key = "past.fault.unused"
+			}
+			items = append(items, text.T(key, "fault", story.FaultName(r.cursor.Trace().FaultOf(&e)), "at", f.At))
 		}
 	}
 	if items == nil {
 		return ""
 	}
 	return text.T("past.faults", "faults", i18n.List(items))
+}
+
+// losesMessage reports whether a message to or from the target of a fault is lost after it.
+func (r Run) losesMessage(injected *trace.Event) bool {
+	for n := injected.N + 1; n < r.cursor.Trace().Len(); n++ {
+		if e := r.cursor.At(n); e.Kind == trace.Lost && (e.Node == injected.Node || e.Peer == injected.Node) {
+			return true
+		}
+	}
+	return false
 }
 
 // sentence words the fact with index i. It returns "" for a kind that only leads up to the outcome of a run.

@@ -46,6 +46,7 @@ var lockRules = factRules{
 	fact.CallFails:       {occurs(trace.Phase), quotesEvent, not(does(acquires, fails))},
 
 	fact.NotStarted:     {nobodyHasRequested},
+	fact.TakesTurn:      {actsInStep},
 	fact.RepeatsActions: {actsInStep, hasDone(requests)},
 	fact.AlsoRequests:   {doesInStep(requests, asksServer)},
 	fact.StillWaits:     {stays(moment.waits)},
