@@ -77,14 +77,14 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 
 // expiryWasInjected reports whether a fault has ordered the client's session to expire since its previous expiry.
 func (s *scanner) expiryWasInjected(expiry *trace.Event) bool {
-	since := s.previousExpiry(expiry)
+	since := s.previousExpiry(expiry.Peer, expiry.N)
 	return slices.ContainsFunc(s.faultsIn(since+1, expiry.N), func(e trace.Event) bool { return e.Node == expiry.Peer && e.Fault == fault.Expire })
 }
 
-// previousExpiry returns the index of the same client's latest expiry before the given one, or -1.
-func (s *scanner) previousExpiry(expiry *trace.Event) int {
-	for _, l := range slices.Backward(landmarksIn(s.trace, 0, expiry.N)) {
-		if l.Mark == trace.ExpiryMark && l.Node == expiry.Peer {
+// previousExpiry returns the index of a client's latest expiry before the given event, or -1.
+func (s *scanner) previousExpiry(client trace.Node, event int) int {
+	for _, l := range slices.Backward(landmarksIn(s.trace, 0, event)) {
+		if l.Mark == trace.ExpiryMark && l.Node == client {
 			return l.Event
 		}
 	}
@@ -110,7 +110,7 @@ func isUnusedSession(c *trace.Cursor, e *trace.Event) bool {
 // unusedSession reports the expiry of a session that the client never learned of. If the cause is a slow link, only the
 // first of a series says so.
 func (s *scanner) unusedSession(e *trace.Event) {
-	previous := s.cursor.At(max(0, s.previousExpiry(e)))
+	previous := s.cursor.At(max(0, s.previousExpiry(e.Peer, e.N)))
 	f, slow := s.slowAttempt(e)
 	if slow && previous.Kind == trace.Expired && isUnusedSession(s.cursor, &previous) {
 		_, told := s.slowAttempt(&previous)

@@ -12,6 +12,9 @@ import (
 // measured, and so are slightly imprecise.
 const minDrift = 50 * time.Millisecond
 
+// expiryCycle is how long a healthy Redis server can take to notice an expired key that no command accesses.
+const expiryCycle = 100 * time.Millisecond
+
 // expiry reports the expiry of a Redis key or database row that a client owns.
 func (k *keyScanner) expiry(e *trace.Event) {
 	owner, set := e.Peer, k.cause(e)
@@ -29,7 +32,7 @@ func (k *keyScanner) expiry(e *trace.Event) {
 		kind, f.Timeout = CopiedKeyExpires, 0
 	case elapsed < ttl:
 		kind, f.Span = KeyExpiresEarly, elapsed
-	case disturbed && elapsed > ttl+minDrift:
+	case disturbed && elapsed > ttl+expiryCycle:
 		kind, f.Span = KeyExpiresLate, elapsed
 	case drifts && ttl > requested:
 		kind, f.Span = ExpiresOnSlowClock, ttl.Round(10*time.Millisecond)

@@ -184,14 +184,15 @@ func (k *keyScanner) faultEffects(e *trace.Event) {
 // replicas reports which replicas of the master that e stops are up to date. If it has crashed, it also reports which
 // keys the others lack.
 func (k *keyScanner) replicas(e *trace.Event) {
+	then := k.before(e.N).State()
 	state := k.state // includes the writes that were in transit
 	if e.Fault == fault.Crash && state.Procs[e.Node].Life != trace.Crashed {
-		state = k.before(e.N).State()
+		state = then
 	}
 	for _, r := range k.serversWithRole(trace.Replica) {
 		switch {
 		case state.Duties[r].Of != e.Node:
-		case sameData(state, e.Node, r):
+		case sameData(then, e.Node, r) && sameData(state, e.Node, r):
 			k.add(e, ReplicaUpToDate, r, Fact{Other: e.Node})
 		case e.Fault == fault.Crash:
 			for _, f := range k.unreplicated(state, e.Node, r) {

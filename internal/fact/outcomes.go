@@ -87,7 +87,7 @@ func (o *outcome) commandKind() *Kind {
 // endsHold reports whether the command, in this step, removes the last of the client's entries while it is releasing.
 func (o *outcome) endsHold() bool {
 	handled, client := o.res.handleEvent, o.cmd.client
-	return handled >= o.first && o.phase() == trace.Releasing && o.before(handled).HasLock(client) && o.after(handled).ClaimOf(client) == nil
+	return handled >= o.first && o.phase() == trace.Releasing && o.before(handled).ClaimOf(client) != nil && o.after(handled).ClaimOf(client) == nil
 }
 
 // deletesOthersKey reports whether the command deletes a key of another client.

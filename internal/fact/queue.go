@@ -136,7 +136,9 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 			s.add(e, Sleeps, n, f)
 		}
 	case view.WatchesData:
-		s.add(e, WatchesData, n, f)
+		if slices.Contains(s.end.Watchers(w.On, false), n) { // its watch has not fired yet
+			s.add(e, WatchesData, n, f)
+		}
 	case view.WatchFired:
 		if s.awaitsNotification(n) {
 			s.add(e, AwaitsNotification, n, f)
@@ -148,10 +150,13 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 			s.add(e, AwaitsCreation, n, f)
 		}
 	case view.WatchesChildren:
-		f.Total = len(s.end.Watchers(w.On, true)) // 0 if the watch has already fired
-		if f.Total == 1 {
+		watchers := s.end.Watchers(w.On, true)
+		f.Total = len(watchers)
+		switch {
+		case !slices.Contains(watchers, n): // its watch has already fired
+		case f.Total == 1:
 			s.add(e, WatchesListAlone, n, f)
-		} else if f.Total > 1 {
+		default:
 			s.add(e, WatchesChildren, n, f)
 		}
 	case view.Watches:

@@ -45,7 +45,8 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 // expiredReplyKind classifies a server's reply that a client's session has expired. The reply is the same for any
 // session that cannot be resumed.
 func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
-	then := s.before(e.N)
+	then, expiry := s.before(e.N), s.cursor.At(max(0, s.previousExpiry(p.Node, e.N)))
+	hadLock := p.Old.Holds != "" || p.Old.Phase == trace.Releasing
 	switch state := then.State().Sessions[p.Old.Session].State; {
 	case state == trace.SessionOpen && s.servers.RolesKnown():
 		// A leader refuses a session as soon as it proposes to end it, even if it has no quorum to commit that.
@@ -56,7 +57,7 @@ func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
 		return LearnsButKeepsZnode
 	case then.ClaimOf(p.Node) != nil && p.Old.Phase != trace.Acquiring: // a znode of its previous session
 		return LearnsWithoutLock
-	case p.Old.Holds != "" || p.Old.Phase == trace.Releasing:
+	case hadLock && len(DeletedZnodes(s.cursor, &expiry)) > 0: // a lock that is kept in a znode's data outlives the session
 		return LearnsOfLostLock
 	case p.Old.Phase == trace.Acquiring:
 		return LearnsWhileAcquiring

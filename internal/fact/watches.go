@@ -209,8 +209,9 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 	// A server has yet to fire its watches if e is its last event so far, or if it has not applied the transaction. One
 	// that is down or partitioned may never apply it.
 	pending := slices.DeleteFunc(slices.Clone(s.servers.Nodes), func(server trace.Node) bool {
-		lags := zxid != 0 && !s.isSilent(server) && s.servers.Zxid(server) < zxid
-		return !lags && !replied && e.N+1 < s.cursor.N()
+		lags := zxid != 0 && s.servers.Zxid(server) < zxid
+		mayFire := lags || replied || e.N+1 >= s.cursor.N()
+		return !mayFire || server != e.Node && s.isSilent(server)
 	})
 	for z := range changesOf[*trace.ZnodeChange](e) {
 		if len(pending) == 0 || z.Old.Mode == z.New.Mode {

@@ -180,7 +180,7 @@ func (a *audit) checkPicture(s *scene.Scene, c claim) {
 		expect((state == scene.Crashed) == c.crashed(name), failing, "crashed", name, "is", state)
 		switch state {
 		case scene.Holding:
-			expect(c.hasEntry(name), holding, "granted", name, "is", state)
+			expect(c.hasEntry(name) || holdsByData(c.fold, name), holding, "granted", name, "is", state)
 		case scene.Stale:
 			expect(!c.uncontested(name), holding, "stale", name, "is", state)
 		case scene.Waiting:

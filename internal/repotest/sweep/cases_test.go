@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -31,6 +32,49 @@ func TestMisexplainedScenarios(t *testing.T) {
 			}
 			if !regexp.MustCompile(test.want).MatchString(text.String()) || regexp.MustCompile(test.wrong).MatchString(text.String()) {
 				t.Errorf("want %q and not %q in:\n%s", test.want, test.wrong, &text)
+			}
+		})
+	}
+}
+
+// The holder of a compare-and-set lock has no znode of its own.
+func TestCompareAndSetHolderIsNotStale(t *testing.T) {
+	stale, acquisitions := regexp.MustCompile(`thinks|believes|stale|not protected`), 0
+	for _, s := range show(recordLesson(t, "testdata/scenarios/compare-and-set.yaml"), "").steps {
+		if text := s.narration + " " + s.picture.Text(); stale.MatchString(text) {
+			t.Errorf("step %d: %s", s.number, text)
+		}
+		for _, f := range s.selected {
+			if f.Kind == fact.HoldsWithReason {
+				acquisitions++
+			}
+		}
+	}
+	if acquisitions != 2 {
+		t.Errorf("%d acquisitions are told without a doubt, want 2", acquisitions)
+	}
+}
+
+// These faults once led to a false or missing fact. Only the full sweep is sure to draw them.
+func TestMisexplainedFaults(t *testing.T) {
+	for _, test := range []struct {
+		lesson string
+		step   int
+		fault  string
+	}{
+		{"children", 5, "close c1"},
+		{"redis-semaphore", 6, "drop request B"},
+		{"testdata/scenarios/compare-and-set.yaml", 2, "delay c1 by 400ms"},
+		{"testdata/scenarios/compare-and-set.yaml", 5, "expire c1"},
+	} {
+		t.Run(test.fault, func(t *testing.T) {
+			offered := faultsAt(t, recordLesson(t, test.lesson), test.step-1)
+			i := slices.IndexFunc(offered, func(x experiment) bool { return x.fault.Text == test.fault })
+			if i < 0 {
+				t.Fatalf("%s does not offer the fault after step %d", test.lesson, test.step)
+			}
+			for _, f := range auditDisplay(show(offered[i].run(t)), offered[i].base.Trace).findings {
+				t.Errorf("false statement in %s: %s", f.class, f.text)
 			}
 		})
 	}

@@ -57,7 +57,7 @@ var commandRules = factRules{
 	fact.ReleasesDatabaseLock: {changesLocks(false)},
 	fact.ReleaseConfirmed:     {isReleasing, answered(""), isReceived, aims(trace.Free, trace.FreeAndPublish, trace.ForceDelete)},
 	fact.WithdrawsAttempt:     {removesOwnKey, not(isNow(inPhase(trace.Releasing)))},
-	fact.NothingToWithdraw:    {asked(), isReplied, not(foundOwnKey), not(isNow(inPhase(trace.Releasing)))},
+	fact.NothingToWithdraw:    {asked(), isReplied, not(changesKey), not(isNow(inPhase(trace.Releasing)))},
 
 	fact.AsksMasters:        {countsServers, inRound(aims(trace.Take))},
 	fact.GetsLastReply:      {countsGrants, inRound(isReceivedOrGivenUp)},
@@ -78,7 +78,7 @@ var commandRules = factRules{
 
 	fact.CommandSent:          {asked(), askedPeer, quotesRequest, not(isReceived)},
 	fact.CommandRuns:          {asked(), askedPeer, quotesRequest, isServed, not(isReplied)},
-	fact.AbandonedTakesEffect: {asked(), askedPeer, quotesRequest, wasAbandoned, changesKey},
+	fact.AbandonedTakesEffect: {asked(), askedPeer, quotesRequest, wasAbandoned, anyKeyChange(func(k *trace.KeyChange) bool { return k.Old != k.New })},
 	fact.CommandProcessed:     {asked(), askedPeer, quotesRequest, replyInFlight},
 	fact.CommandAnswered:      {asked(), quotesRequest, isReceived},
 	fact.RenewalUnanswered:    {asked(), func(c *evidence) bool { return c.x.request.Aim == trace.Renew }, askedPeer, not(isReceived)},
@@ -99,7 +99,7 @@ var commandRules = factRules{
 	fact.NoReplicaConfirms:    {asked(), aims(trace.WaitForReplicas), isReplied, func(c *evidence) bool { return c.x.reply.Number == 0 }},
 	fact.SubscribesToChannel:  {answered(""), aims(trace.Subscribe), askedForPath},
 	fact.WakesOnMessage:       {does(wakes), was(moment.waits)},
-	fact.IgnoresMessage:       {does(wakes), not(awaitedNotification)},
+	fact.IgnoresMessage:       {does(wakes), either(not(awaitedNotification), isRetrying)},
 	fact.Pops:                 {asked(), aims(trace.Block)},
 	fact.PopReturns:           {answered(""), aims(trace.Block), not(repliesNil)},
 	fact.PopTimesOut:          {asked(), aims(trace.Block), repliesNil},
@@ -235,6 +235,15 @@ func isRetry(c *evidence) bool {
 	return c.x.request.Again || slices.ContainsFunc(c.requests[c.who], func(x *exchange) bool {
 		return called < x.sent && x.sent < sent && x.request.Aim == c.x.request.Aim
 	})
+}
+
+// isRetrying checks that the subject has sent a request since it last began to wait. Its state does not show that,
+// because a client counts as waiting throughout its retries.
+func isRetrying(c *evidence) bool {
+	e := c.last(0, c.e.N, func(e *trace.Event) bool {
+		return e.Node == c.who && (e.Kind == trace.Wait || e.Kind == trace.Send && e.Msg.Class == trace.Request)
+	})
+	return e != nil && e.Kind == trace.Send && c.exchanges[e.N].received > c.e.N
 }
 
 // wasAbandoned checks that the subject had hung up or crashed by the time the server replied.
@@ -459,8 +468,14 @@ func expiresKey(c *evidence) bool {
 func (c *evidence) leaseStart() *trace.Event {
 	versions := c.keys.upTo(trace.KeyKey{Server: c.e.Node, Name: c.e.Key}, c.e.N)
 	i := len(versions) - 1
-	for i > 0 && (versions[i].value.Expires == versions[i-1].value.Expires || c.events[versions[i].event].Kind == trace.Fault) {
-		i--
+	for ; i > 0; i-- {
+		e := &c.events[versions[i].event]
+		if e.Kind == trace.Fault && e.Fault == fault.Restart { // only the server knows which write its disk had
+			return &c.events[c.e.Cause]
+		}
+		if e.Kind != trace.Fault && versions[i].value.Expires != versions[i-1].value.Expires {
+			break
+		}
 	}
 	return &c.events[versions[i].event]
 }

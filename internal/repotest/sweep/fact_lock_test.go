@@ -18,11 +18,11 @@ var lockRules = factRules{
 	fact.TooManyHolders: {namesOverlap, func(c *evidence) bool { return c.Total > 1 && c.Total == c.trace.Places[c.Path] }},
 
 	fact.AcquiredAndReleased: {inOrder(acquires, releases, finishesRelease)},
-	fact.Reacquired:          {inOrder(releases, acquires)},
-	fact.TookTurns:           {doesInStep(acquires, releases)},
+	fact.Reacquired:          {either(inOrder(releases, acquires), inOrder(finishesRelease, acquires))},
+	fact.TookTurns:           {doesInStep(acquires, releases, finishesRelease)},
 
 	fact.Acquired:           {does(acquires)},
-	fact.HoldsWithReason:    {does(acquires), quotesEvent, stays(moment.believes), isNow(moment.hasEntry)},
+	fact.HoldsWithReason:    {does(acquires), quotesEvent, stays(moment.believes), either(isNow(moment.hasEntry), acquiresByData)},
 	fact.NowHolds:           {does(acquires), stays(moment.believes), isNow(moment.hasEntry)},
 	fact.HeldWithReason:     {does(acquires), quotesEvent},
 	fact.Held:               {does(acquires)},
@@ -105,6 +105,14 @@ func isOutranked(c *evidence) bool {
 		rank := slices.IndexFunc(strings.Fields(k.Text), func(member string) bool { return strings.HasPrefix(member, c.trace.Name(c.who)+"#") })
 		return k.Kind == trace.SortedSetKey && rank >= c.trace.Places[c.at.proc(c.who).Part.Lock]
 	})
+}
+
+// acquiresByData checks that the subject's last request set a znode's data, as in a compare-and-set lock.
+func acquiresByData(c *evidence) bool {
+	e := c.last(0, c.e.N, func(e *trace.Event) bool {
+		return e.Kind == trace.Recv && e.Node == c.who && e.Msg.Class == trace.Reply
+	})
+	return e != nil && e.Msg.Op == trace.Set && e.Msg.Err == ""
 }
 
 // followsWakeup checks that the subject has sent no request since its latest notification.

@@ -51,15 +51,13 @@ var sessionRules = factRules{
 	fact.RoundedCrashDeadline: {statesDeadline, hasTimeout, expiresThen},
 	fact.UnknownDeadline:      {hasTimeout},
 	fact.QuorumDeadline:       {hasTimeout, isEnsemble},
-	fact.EphemeralsRemain: {func(c *evidence) bool {
-		return c.Count > 0 && c.Count == len(c.end.znodesOf(c.who, trace.EphemeralZnode))
-	}},
-	fact.PersistentRemains:  {stays(hasZnode(trace.PersistentZnode))},
-	fact.SessionRunsOut:     {statesTimeLeft},
-	fact.CrashedRunsOut:     {statesTimeLeft, stays(moment.crashed)},
-	fact.SessionIsDue:       {anySession(func(c *evidence, s trace.Session) bool { return s.Deadline <= c.end.now() })},
-	fact.SessionSurvives:    {stays(inSession(trace.SessionOpen))},
-	fact.SessionAlreadyOver: {stays(inSession(trace.SessionTimeout, trace.SessionEnded)), not(stays(sees(trace.SessionExpired)))},
+	fact.EphemeralsRemain:     {countsSessionZnodes},
+	fact.PersistentRemains:    {stays(hasZnode(trace.PersistentZnode))},
+	fact.SessionRunsOut:       {statesTimeLeft},
+	fact.CrashedRunsOut:       {statesTimeLeft, stays(moment.crashed)},
+	fact.SessionIsDue:         {anySession(func(c *evidence, s trace.Session) bool { return s.Deadline <= c.end.now() })},
+	fact.SessionSurvives:      {stays(inSession(trace.SessionOpen))},
+	fact.SessionAlreadyOver:   {stays(inSession(trace.SessionTimeout, trace.SessionEnded)), not(stays(sees(trace.SessionExpired)))},
 
 	fact.ServerReady:    {nobodyHasRequested, not(isEnsemble)},
 	fact.EnsembleReady:  {nobodyHasRequested, isEnsemble, countsServers, func(c *evidence) bool { return c.end.leaders() != nil }},
@@ -160,10 +158,16 @@ func roundTripIsTooLong(c *evidence) bool {
 	return gaveUp != nil && c.Span >= c.Timeout
 }
 
+// countsSessionZnodes checks the number of znodes in the subject's current session. Those of a former one expire apart.
+func countsSessionZnodes(c *evidence) bool {
+	znodes := slices.DeleteFunc(c.end.znodesOf(c.who, trace.EphemeralZnode), func(z *znodeLife) bool { return z.Owner != c.end.proc(c.who).Session })
+	return c.Count > 0 && c.Count == len(znodes)
+}
+
 // deletedZnodes returns the znodes that the event deletes. The trace may record some of them with its notifications.
 func (c *evidence) deletedZnodes() []*znodeLife {
 	return c.before.findZnodes(func(z *znodeLife) bool {
-		return z.deleted == c.e.N || z.deleted < c.end.n && c.events[z.deleted].Cause == c.e.N && c.events[z.deleted].Kind == trace.Send
+		return z.deleted == c.e.N || z.deleted != never && c.events[z.deleted].Cause == c.e.N && c.events[z.deleted].Kind == trace.Send
 	})
 }
 
@@ -204,7 +208,7 @@ func hungUpWithoutLeader(c *evidence) bool {
 
 func heardNothing(c *evidence) bool {
 	e := c.last(0, c.at.n, func(e *trace.Event) bool {
-		return e.Kind == trace.Recv && e.Node == c.who && c.isServer(e.Peer) && e.At < c.e.At
+		return e.Kind == trace.Recv && e.Node == c.who && c.isServer(e.Peer) && e.At < c.e.At && e.Msg.Class != trace.Hangup
 	})
 	return e != nil && c.e.At.Sub(e.At)+time.Millisecond >= timeoutOf(c.before.session(c.who))*2/3
 }

@@ -70,6 +70,7 @@ type fold struct {
 	keys      map[trace.KeyKey]trace.Key
 	znodes    map[string]trace.Znode // the committed tree: a change counts from when the first server applies it
 	created   map[znodeID]bool
+	writers   map[string]string   // the client that last set each znode's data, by path
 	unheard   map[trace.Node]bool // the clients whose acquire has not reached a server yet
 	master    trace.Node          // the latest server that a sentinel promoted
 
@@ -85,7 +86,7 @@ type znodeID struct {
 func newFold(t *trace.Trace) *fold {
 	f := &fold{permits: t.Places, procs: map[string]trace.Proc{}, duties: map[string]trace.Duty{}, sessions: map[int64]trace.Session{},
 		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{},
-		master: trace.NoNode, unheard: map[trace.Node]bool{}}
+		master: trace.NoNode, unheard: map[trace.Node]bool{}, writers: map[string]string{}}
 	for _, n := range t.Nodes {
 		f.names = append(f.names, n.Name)
 	}
@@ -164,6 +165,9 @@ func (f *fold) applySend(to trace.Node, m *trace.Msg) {
 		f.messages++
 	case trace.Reply:
 		f.messages++
+		if m.Op == trace.Set && m.Err == "" {
+			f.writers[m.Path] = f.name(to)
+		}
 	case trace.Notice:
 		f.notifications++
 		f.messages++

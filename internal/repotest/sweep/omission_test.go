@@ -69,10 +69,14 @@ func (h *history) isReleasedBy(client trace.Node, path string, event int) bool {
 	return at.proc(client).Phase == trace.Releasing && !at.hasEntry(client) && h.isDeletedBy(client, path, event)
 }
 
-// isDeletedBy reports whether the client had an unanswered request to delete a znode when an event deleted it.
+// isDeletedBy reports whether the client had an unanswered request to delete a znode when an event deleted it, other
+// than by ending its session.
 func (h *history) isDeletedBy(client trace.Node, path string, event int) bool {
 	z := h.after(event).znode(path)
 	if z == nil || z.deleted != event || h.events[event].Kind == trace.Expired {
+		return false
+	}
+	if z.Owner != 0 && h.sessions.at(z.Owner, event+1).State == trace.SessionEnded {
 		return false
 	}
 	return slices.ContainsFunc(h.requests[client], func(x *exchange) bool {

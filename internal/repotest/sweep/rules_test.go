@@ -62,11 +62,19 @@ func deletedInStep(arg string) func(claim) bool {
 	}
 }
 
-func isStale(f *fold, client string) bool   { return f.believes(client) && !f.uncontested(client) }
-func isGranted(f *fold, client string) bool { return f.believes(client) && f.hasEntry(client) }
+func isStale(f *fold, client string) bool { return f.believes(client) && !f.uncontested(client) }
+func isGranted(f *fold, client string) bool {
+	return f.believes(client) && (f.hasEntry(client) || holdsByData(f, client))
+}
 func isPending(f *fold, client string) bool { return f.wants(client) || f.waits(client) }
 func isDown(f *fold, node string) bool      { return f.procs[node].Life != trace.Alive }
 func hasFailed(f *fold, client string) bool { return f.procs[client].Phase == trace.Failed }
+
+// holdsByData reports whether a client was the last to set some znode's data and has never lost a znode, like the holder
+// of a compare-and-set lock.
+func holdsByData(f *fold, client string) bool {
+	return slices.Contains(slices.Collect(maps.Values(f.writers)), client) && !did(f.incidents, losesZnode)(client)
+}
 
 // believedInStep reports whether a client thought that it held a lock at some point of the step.
 func believedInStep(c claim) bool {
