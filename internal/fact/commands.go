@@ -124,6 +124,9 @@ func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.
 	case request.Msg.Aim == trace.Renew && replied && e.Msg.Err == "":
 		k.add(e, KeepsRenewing, client, Fact{})
 	case isAcquire(request.Msg.Aim):
+		if !replied && e.Msg.Class == trace.Reply && !k.isSilent(client) && !k.isSilent(server) { // not part of an outage
+			k.add(e, MessageLost, e.Node, quoting(e))
+		}
 		r := k.retries[client]
 		if r == nil {
 			r = &retries{}

@@ -50,7 +50,7 @@ const lateDelay = 100 * time.Millisecond
 // isLate reports whether a reply that a client receives was slow, or was overtaken by a fault. The request that it
 // answers must then not be told as if it took effect now.
 func (s *scanner) isLate(reply *trace.Event) bool {
-	return reply.Cause >= 0 && (reply.At.Sub(s.sentAt(reply)) >= lateDelay || len(s.faultsIn(reply.Cause, reply.N)) > 0)
+	return reply.Cause >= 0 && (reply.At.Sub(s.sentAt(reply)) >= lateDelay || len(faultsIn(s.cursor, reply.Cause, reply.N)) > 0)
 }
 
 // landmarksIn returns the landmarks of the events in the range [from, to).
@@ -63,10 +63,10 @@ func landmarksIn(t *trace.Trace, from, to int) []trace.Landmark {
 }
 
 // faultsIn returns the fault events in the range [from, to).
-func (s *scanner) faultsIn(from, to int) (faults []trace.Event) {
-	for _, l := range landmarksIn(s.trace, from, to) {
+func faultsIn(c *trace.Cursor, from, to int) (faults []trace.Event) {
+	for _, l := range landmarksIn(c.Trace(), from, to) {
 		if l.Mark == trace.FaultMark {
-			faults = append(faults, s.cursor.At(l.Event))
+			faults = append(faults, c.At(l.Event))
 		}
 	}
 	return faults

@@ -46,9 +46,9 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 	restarted := func(past trace.Event) bool { return past.Node == e.Peer && past.Fault == fault.Restart }
 	early := e.At.Sub(last.At) < f.Timeout
 	switch {
-	case e.Cause < 0 || last.Kind == trace.Fault || early && s.expiryWasInjected(e):
+	case e.Cause < 0 || last.Kind == trace.Fault || early && ExpiryWasInjected(s.cursor, e):
 		return ExpiryForced
-	case former || slices.ContainsFunc(s.faultsIn(last.N, e.N), restarted):
+	case former || slices.ContainsFunc(faultsIn(s.cursor, last.N, e.N), restarted):
 		return FormerSessionExpires
 	case early:
 		return HeartbeatTooLate
@@ -61,7 +61,7 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 		}
 		return TimesOutAtLeader
 	}
-	for _, past := range slices.Backward(s.faultsIn(last.N, e.N)) {
+	for _, past := range slices.Backward(faultsIn(s.cursor, last.N, e.N)) {
 		f.Time = past.At
 		switch {
 		case past.Node != e.Node:
@@ -75,15 +75,15 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 	return SessionTimesOut
 }
 
-// expiryWasInjected reports whether a fault has ordered the client's session to expire since its previous expiry.
-func (s *scanner) expiryWasInjected(expiry *trace.Event) bool {
-	since := s.previousExpiry(expiry.Peer, expiry.N)
-	return slices.ContainsFunc(s.faultsIn(since+1, expiry.N), func(e trace.Event) bool { return e.Node == expiry.Peer && e.Fault == fault.Expire })
+// ExpiryWasInjected reports whether a fault has ordered the client's session to expire since its previous expiry.
+func ExpiryWasInjected(c *trace.Cursor, expiry *trace.Event) bool {
+	since := previousExpiry(c.Trace(), expiry.Peer, expiry.N)
+	return slices.ContainsFunc(faultsIn(c, since+1, expiry.N), func(e trace.Event) bool { return e.Node == expiry.Peer && e.Fault == fault.Expire })
 }
 
 // previousExpiry returns the index of a client's latest expiry before the given event, or -1.
-func (s *scanner) previousExpiry(client trace.Node, event int) int {
-	for _, l := range slices.Backward(landmarksIn(s.trace, 0, event)) {
+func previousExpiry(t *trace.Trace, client trace.Node, event int) int {
+	for _, l := range slices.Backward(landmarksIn(t, 0, event)) {
 		if l.Mark == trace.ExpiryMark && l.Node == client {
 			return l.Event
 		}
@@ -110,7 +110,7 @@ func isUnusedSession(c *trace.Cursor, e *trace.Event) bool {
 // unusedSession reports the expiry of a session that the client never learned of. If the cause is a slow link, only the
 // first of a series says so.
 func (s *scanner) unusedSession(e *trace.Event) {
-	previous := s.cursor.At(max(0, s.previousExpiry(e.Peer, e.N)))
+	previous := s.cursor.At(max(0, previousExpiry(s.trace, e.Peer, e.N)))
 	f, slow := s.slowAttempt(e)
 	if slow && previous.Kind == trace.Expired && isUnusedSession(s.cursor, &previous) {
 		_, told := s.slowAttempt(&previous)

@@ -96,7 +96,7 @@ func (s *scanner) isSilent(n trace.Node) bool {
 // no quorum of the servers, it returns the state after all of them, so that they share a sentence.
 func (s *scanner) afterFault(e *trace.Event, servers []trace.Node) *trace.State {
 	last := e.N
-	for _, later := range s.faultsIn(e.N+1, s.cursor.N()) {
+	for _, later := range faultsIn(s.cursor, e.N+1, s.cursor.N()) {
 		if later.At != e.At || later.Fault != e.Fault {
 			break
 		}

@@ -23,7 +23,7 @@ func (k *keyScanner) expiry(e *trace.Event) {
 	// That TTL is in true time. If the server's clock drifts, it differs from the one that the client requested.
 	requested := k.requestedTTL(set)
 	drifts := requested > 0 && (requested-ttl).Abs() > max(requested/200, minDrift)
-	disturbed := slices.ContainsFunc(k.faultsIn(set.N, e.N), func(f trace.Event) bool { return f.Node == e.Node && !f.Fault.OnLink() })
+	disturbed := slices.ContainsFunc(faultsIn(k.cursor, set.N, e.N), func(f trace.Event) bool { return f.Node == e.Node && !f.Fault.OnLink() })
 	kind, f := KeyExpires, Fact{Other: owner, Path: e.Key, Timeout: cmp.Or(requested, ttl.Round(100*time.Millisecond))}
 	switch {
 	case set.Kind == trace.Fault: // the key was restored on restart, so the time it was set is unknown

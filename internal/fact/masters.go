@@ -219,11 +219,17 @@ func (k *keyScanner) restart(e *trace.Event) {
 	}
 }
 
-// peerMessage reports a message between servers that demotes a master, or that is a step of its own.
+// peerMessage reports a message between servers that demotes a master or erases a holder's key, or that is a step of its own.
 func (k *keyScanner) peerMessage(e *trace.Event) {
 	for d := range changesOf[*trace.DutyChange](e) {
 		if e.Kind == trace.Recv && d.New.Kind == trace.Replica && d.Old.Kind == trace.Master {
 			k.add(e, Demoted, e.Node, Fact{Peer: e.Peer, Other: d.New.Of})
+		}
+	}
+	for c := range changesOf[*trace.KeyChange](e) {
+		owner := ownerOf(c.Old)
+		if e.Msg.Op == trace.CopyAll && owner != trace.NoNode && ownerOf(c.New) != owner && k.state.Procs[owner].IsHolder() {
+			k.add(e, CopyErasesKey, e.Node, Fact{Peer: e.Peer, Other: owner})
 		}
 	}
 	if !k.single {

@@ -44,7 +44,11 @@ func (s *scanner) phaseChange(e *trace.Event, p *trace.ProcChange) {
 	case trace.Failed:
 		s.add(e, FailsWithReason, p.Node, reason)
 	case trace.Done:
-		s.add(e, Finishes, p.Node, Fact{})
+		if c := s.end.ClaimOf(p.Node); c != nil && c.First && s.keys == nil && p.New.Part.Lock != "" {
+			s.add(e, FinishesWithClaim, p.Node, Fact{Path: c.Name})
+		} else {
+			s.add(e, Finishes, p.Node, Fact{})
+		}
 	}
 }
 

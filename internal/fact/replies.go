@@ -90,7 +90,7 @@ func (s *scanner) created(e, request *trace.Event) {
 	f := quoting(request)
 	f.Path, f.Next = CreatedPath(&e.Msg), s.next(e.Node, e.N)
 	f.Own, f.Paths, f.Modes = f.Path, []string{f.Path}, []trace.ZnodeMode{request.Msg.Mode}
-	switch earlier := s.latest(e.Node, CreatesZnode, CreatesSeveral, DeletesZnode, ReleasesZnode); {
+	switch earlier := s.latest(e.Node, CreatesZnode, CreatesSeveral, DeletesZnode, DeletesOwnClaim, ReleasesZnode); {
 	case request.Msg.Append:
 		s.add(e, CreatesSequential, e.Node, f)
 	case earlier != nil && earlier.Event >= s.detailFrom && earlier.Paths != nil && !slices.Contains(earlier.Paths, f.Path):
@@ -119,6 +119,8 @@ func (s *scanner) nodeExists(e, request *trace.Event) {
 		s.add(e, FormerNameTaken, e.Node, f)
 	case f.Other == e.Node:
 		s.add(e, OwnNameTaken, e.Node, f)
+	case f.Next == Holds:
+		s.add(e, IgnoresNameTaken, e.Node, f)
 	case request.N != e.N && isReceived(s.cause(s.cause(request)), trace.Notice):
 		s.add(e, LosesRace, e.Node, f)
 	default:

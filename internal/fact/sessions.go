@@ -45,7 +45,7 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 // expiredReplyKind classifies a server's reply that a client's session has expired. The reply is the same for any
 // session that cannot be resumed.
 func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
-	then, expiry := s.before(e.N), s.cursor.At(max(0, s.previousExpiry(p.Node, e.N)))
+	then, expiry := s.before(e.N), s.cursor.At(max(0, previousExpiry(s.trace, p.Node, e.N)))
 	hadLock := p.Old.Holds != "" || p.Old.Phase == trace.Releasing
 	switch state := then.State().Sessions[p.Old.Session].State; {
 	case state == trace.SessionOpen && s.servers.RolesKnown():

@@ -117,6 +117,9 @@ func (s *scanner) recoveredReleases(e *trace.Event) {
 func (s *scanner) deletionKind(request *trace.Event) *Kind {
 	then, path := s.before(request.N), request.Msg.Path
 	if then.State().Procs[request.Peer].Phase != trace.Releasing {
+		if c := then.ClaimOf(request.Peer); c != nil && c.First && c.Name == path && !s.isRecorded(request.Peer) {
+			return DeletesOwnClaim
+		}
 		return DeletesZnode
 	}
 	for _, c := range then.Claims() {

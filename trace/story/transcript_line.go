@@ -236,7 +236,9 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 		return t.describeNotice(c, e, args)
 	case trace.Open, trace.Opened:
 		key := m.Class.String()
-		if !m.New {
+		if m.Class == trace.Opened && m.Err != "" {
+			key += ".error"
+		} else if !m.New {
 			key += ".again"
 		}
 		return format(key)
@@ -466,6 +468,8 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 		last := cause.At
 		key := "expired"
 		switch timeout, former := fact.ExpiredSession(c.State(), e); {
+		case e.At.Sub(last) < timeout && fact.ExpiryWasInjected(c, e):
+			key += ".fault"
 		case e.At.Sub(last) < timeout:
 			key += ".decided" // a heartbeat arrived after the leader had decided to expire the session
 		case former:

@@ -60,11 +60,7 @@ func (r Run) faults() string {
 	for _, f := range r.facts {
 		if f.Kind == fact.Faulted {
 			e := r.cursor.At(f.Event)
-			key := "past.fault"
-			if (e.Fault == fault.DropRequest || e.Fault == fault.DropReply) && !r.losesMessage(&e) {
-				key = "past.fault.unused"
-			}
-			items = append(items, text.T(key, "fault", story.FaultName(r.cursor.Trace().FaultOf(&e)), "at", f.At))
+			items = append(items, r.fault(&e))
 		}
 	}
 	if items == nil {
@@ -73,14 +69,20 @@ func (r Run) faults() string {
 	return text.T("past.faults", "faults", i18n.List(items))
 }
 
-// losesMessage reports whether a message to or from the target of a fault is lost after it.
-func (r Run) losesMessage(injected *trace.Event) bool {
-	for n := injected.N + 1; n < r.cursor.Trace().Len(); n++ {
-		if e := r.cursor.At(n); e.Kind == trace.Lost && (e.Node == injected.Node || e.Peer == injected.Node) {
-			return true
+// fault names the fault in e. A drop happens later or never, and perhaps to a retry that no step shows, so it says when.
+func (r Run) fault(e *trace.Event) string {
+	t := r.cursor.Trace()
+	args := []any{"fault", story.FaultName(t.FaultOf(e)), "at", e.At}
+	if e.Fault != fault.DropRequest && e.Fault != fault.DropReply {
+		return text.T("past.fault", args...)
+	}
+	for n := e.N + 1; n < t.Len(); n++ {
+		later := r.cursor.At(n)
+		if later.Kind == trace.Lost && later.Msg.Class.IsLockTraffic() && (later.Node == e.Node || later.Peer == e.Node) {
+			return text.T("past.fault.dropped", append(args, "lost", later.At)...)
 		}
 	}
-	return false
+	return text.T("past.fault.unused", args...)
 }
 
 // sentence words the fact with index i. It returns "" for a kind that only leads up to the outcome of a run.

@@ -435,6 +435,7 @@ var leaseRules = factRules{
 	fact.ReplicaUpToDate:  {isNow(onDuty(trace.Replica)), func(c *evidence) bool { return c.before.hasSameKeys(c.who, c.Other, false) }},
 	fact.KeyNotReplicated: {isNow(onDuty(trace.Replica)), func(c *evidence) bool { return c.before.hasKeyOn(c.Other, c.e.Node) }, not(hasOthersKey)},
 	fact.Resynchronizes:   {occurs(trace.Recv), func(c *evidence) bool { return c.e.Msg.Op == trace.CopyAll && c.e.Peer == c.Other }},
+	fact.CopyErasesKey:    {func(c *evidence) bool { return c.e.Msg.Op == trace.CopyAll && c.e.Peer == c.Peer }, ofOther(does(losesKey)), not(hasOthersKey)},
 	fact.RestartLosesKey:  {restarts, func(c *evidence) bool { return c.beforeCrash().hasKeyOn(c.Other, c.who) }, not(hasOthersKey)},
 	fact.RestartKeepsData: {restarts},
 	fact.RestartsAsMaster: {restarts, isNow(moment.isMaster), not(otherIsSelf), ofOther(wasPromoted)},

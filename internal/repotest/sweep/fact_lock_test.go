@@ -35,6 +35,7 @@ var lockRules = factRules{
 	fact.ReleasesNothing:     {does(releases), not(dropsHold)},
 	fact.ReleasesOffline:     {does(releases), isNow(moment.hasEntry), not(isNow(reachesServer))},
 	fact.ReleasesAfterExpiry: {does(releases), either(isNow(inSession(trace.SessionTimeout)), isNow(sees(trace.SessionExpired)))},
+	fact.FinishesWithClaim:   {occurs(trace.Phase), isNow(inPhase(trace.Done)), ownsZnode, stays(moment.hasEntry)},
 	fact.ReleaseIsEmpty:      {doesInStep(finishesRelease), ownsZnode, releasesWithoutRequest},
 	fact.Released:            {isReleasing, either(doesInStep(finishesRelease, losesZnode, losesKey), removesOwnKey, freedLock)},
 	fact.ReleasesZnode:       {isReleasing, deletesZnode},

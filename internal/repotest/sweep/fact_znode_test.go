@@ -19,6 +19,7 @@ var znodeRules = factRules{
 	fact.CreatesSequential: {answered("", trace.Create), isSequential, createdZnodes},
 	fact.CreatesZnode:      {answered("", trace.Create), createdZnodes},
 	fact.CreatesSeveral:    {answered("", trace.Create), createdZnodes},
+	fact.IgnoresNameTaken:  {answered(nodeExists, trace.Create), askedForPath, acquiresNext},
 	fact.NameTaken:         {answered(nodeExists, trace.Create), askedForPath, not(otherIsSelf), otherMadeZnode},
 	fact.LosesRace:         {answered(nodeExists, trace.Create), askedForPath, not(otherIsSelf), otherMadeZnode, hasDone(wakes)},
 	fact.OwnNameTaken:      {answered(nodeExists, trace.Create), askedForPath, func(c *evidence) bool { return c.served().Maker == c.who }},
@@ -69,6 +70,7 @@ var znodeRules = factRules{
 	fact.WaitsForItself:     {awaitsZnode, otherIsSelf, otherOwnsZnode},
 	fact.Deadlock:           {awaitsZnode, otherOwnsZnode, ofNodes(waitsInRing)},
 
+	fact.DeletesOwnClaim:    {deletesZnode, doesInStep(losesZnode)},
 	fact.DeletesZnode:       {deletesZnode},
 	fact.DeletesOthersZnode: {deletesZnode, not(otherIsSelf), func(c *evidence) bool { return c.before.znode(c.Path).Maker == c.Other }},
 	fact.ReapsZnode:         {work(trace.ZnodeReaped), func(c *evidence) bool { return c.e.Work.Path == c.Path }},
