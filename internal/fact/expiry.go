@@ -54,7 +54,10 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 		return HeartbeatTooLate
 	case s.servers.Replicated():
 		for n := e.N - 1; n > max(last.N, e.N-maxScanned); n-- {
-			if past := s.cursor.At(n); elected(&past) != trace.NoNode {
+			past := s.cursor.At(n)
+			if elapsed := e.At.Sub(past.At); elapsed > f.Timeout*3/2 { // the longest timeout, rounded up to a tick
+				break
+			} else if elapsed >= f.Timeout && elected(&past) != trace.NoNode {
 				f.Time = past.At
 				return TimesOutAfterVote
 			}

@@ -228,7 +228,8 @@ func (k *keyScanner) peerMessage(e *trace.Event) {
 	}
 	for c := range changesOf[*trace.KeyChange](e) {
 		owner := ownerOf(c.Old)
-		if e.Msg.Op == trace.CopyAll && owner != trace.NoNode && ownerOf(c.New) != owner && k.state.Procs[owner].IsHolder() {
+		erased := owner != trace.NoNode && !slices.Contains(k.trace.Owners(k.state.Keys[c.Key]), owner)
+		if e.Msg.Op == trace.CopyAll && erased && k.state.Procs[owner].IsHolder() {
 			k.add(e, CopyErasesKey, e.Node, Fact{Peer: e.Peer, Other: owner})
 		}
 	}

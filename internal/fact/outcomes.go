@@ -87,7 +87,12 @@ func (o *outcome) commandKind() *Kind {
 // endsHold reports whether the command, in this step, removes the last of the client's entries while it is releasing.
 func (o *outcome) endsHold() bool {
 	handled, client := o.res.handleEvent, o.cmd.client
-	return handled >= o.first && o.phase() == trace.Releasing && o.before(handled).ClaimOf(client) != nil && o.after(handled).ClaimOf(client) == nil
+	hasEntry := func(v *view.View) bool { // on this server, which may be a replaced master
+		return slices.ContainsFunc(ownedKeys(v.State(), o.res.server), func(name string) bool {
+			return slices.Contains(o.trace.Owners(v.State().Keys[trace.KeyKey{Server: o.res.server, Name: name}]), client)
+		})
+	}
+	return handled >= o.first && o.phase() == trace.Releasing && hasEntry(o.before(handled)) && !hasEntry(o.after(handled))
 }
 
 // deletesOthersKey reports whether the command deletes a key of another client.

@@ -136,7 +136,7 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 			s.add(e, Sleeps, n, f)
 		}
 	case view.WatchesData:
-		if slices.Contains(s.end.Watchers(w.On, false), n) { // its watch has not fired yet
+		if slices.Contains(s.watchers(w.On, false), n) { // its watch has not fired yet
 			s.add(e, WatchesData, n, f)
 		}
 	case view.WatchFired:
@@ -150,7 +150,7 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 			s.add(e, AwaitsCreation, n, f)
 		}
 	case view.WatchesChildren:
-		watchers := s.end.Watchers(w.On, true)
+		watchers := s.watchers(w.On, true)
 		f.Total = len(watchers)
 		switch {
 		case !slices.Contains(watchers, n): // its watch has already fired
@@ -160,15 +160,37 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 			s.add(e, WatchesChildren, n, f)
 		}
 	case view.Watches:
-		f.Other, f.Total = w.Claim.Owner, len(s.end.Watchers(w.On, false))
+		f.Other, f.Total = w.Claim.Owner, len(s.watchers(w.On, false))
 		s.add(e, s.watchKind(n, &w.Claim, &f), n, f)
 	}
+}
+
+// watchers returns the clients whose watches on a znode, or on its children, can still fire at the end of the step.
+func (s *scanner) watchers(path string, children bool) []trace.Node {
+	if s.liveWatches == nil {
+		s.liveWatches = map[watch][]trace.Node{}
+		for w := range s.state.Watches {
+			if session := s.state.Sessions[w.Session]; session.State == trace.SessionOpen && s.state.Procs[w.Server].Life != trace.Crashed {
+				target := watch{w.Path, w.Kind == trace.ChildWatch}
+				s.liveWatches[target] = append(s.liveWatches[target], session.Client)
+			}
+		}
+		for target, clients := range s.liveWatches {
+			s.liveWatches[target] = distinct(clients)
+		}
+	}
+	return s.liveWatches[watch{path, children}]
+}
+
+type watch struct {
+	path     string
+	children bool
 }
 
 // watchKind classifies the wait of process n for a claim that has f.Total watchers. For a deadlock, it sets f.Nodes.
 func (s *scanner) watchKind(n trace.Node, c *view.Claim, f *Fact) *Kind {
 	cycle := s.end.Deadlock(n)
-	alone := f.Total == 1 && len(s.end.Watchers(trace.Parent(c.Name), true)) == 0
+	alone := f.Total == 1 && len(s.watchers(trace.Parent(c.Name), true)) == 0
 	closesCycle := len(cycle) > 1 && !slices.ContainsFunc(cycle, func(other trace.Node) bool { return s.lastWait[other] > s.lastWait[n] })
 	switch {
 	case len(cycle) == 1:

@@ -62,15 +62,16 @@ type scanner struct {
 	short      bool          // at most maxShortStep events follow detailFrom
 	single     bool          // the step is one event
 
-	notified map[int][]trace.Node   // recipients of notifications, by the triggering event
-	byZxid   map[int64][]trace.Node // the same, by the transaction that an ensemble committed
-	fired    map[string]bool        // paths about which a notification is sent
-	replied  map[int]bool           // arrivals of requests whose replies are sent
-	answered map[int]bool           // arrivals of requests whose replies arrive; only in a short step
-	lastWait map[trace.Node]int     // the event of each client's last wait
-	voters   []trace.Node           // servers that start an election, in the order of their votes
-	wakeups  map[int]int            // cached results of countWakeups, by the triggering event
-	reported map[int]bool           // arrivals of writes whose replies add nothing
+	notified    map[int][]trace.Node   // recipients of notifications, by the triggering event
+	byZxid      map[int64][]trace.Node // the same, by the transaction that an ensemble committed
+	fired       map[string]bool        // paths about which a notification is sent
+	replied     map[int]bool           // arrivals of requests whose replies are sent
+	answered    map[int]bool           // arrivals of requests whose replies arrive; only in a short step
+	lastWait    map[trace.Node]int     // the event of each client's last wait
+	voters      []trace.Node           // servers that start an election, in the order of their votes
+	wakeups     map[int]int            // cached results of countWakeups, by the triggering event
+	liveWatches map[watch][]trace.Node // computed on demand by watchers
+	reported    map[int]bool           // arrivals of writes whose replies add nothing
 }
 
 func newScanner(c *trace.Cursor, first, detailFrom int) *scanner {

@@ -185,7 +185,8 @@ func DeletedZnodes(c *trace.Cursor, e *trace.Event) (paths []string) {
 		all.Changes = append(all.Changes, c.At(n).Changes...)
 	}
 	for z := range changesOf[*trace.ZnodeChange](&all) {
-		if z.New.Mode == trace.NoZnode {
+		ofOther := e.Kind == trace.Expired && z.Old.Maker != trace.NoNode && z.Old.Maker != e.Peer // from the next transaction that a new leader applies
+		if z.New.Mode == trace.NoZnode && !ofOther {
 			paths = append(paths, z.Key.Path)
 		}
 	}

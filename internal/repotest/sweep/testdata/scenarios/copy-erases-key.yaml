@@ -1,4 +1,4 @@
-title: s11
+title: A full copy erases a key
 chapter: Mine
 goal: See what happens.
 lock: redis

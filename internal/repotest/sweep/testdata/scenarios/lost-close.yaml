@@ -1,4 +1,4 @@
-title: s10
+title: A close that never commits
 chapter: Mine
 goal: See what happens.
 lock: reentrant

@@ -1,4 +1,4 @@
-title: s08
+title: A holder steps back without a quorum
 chapter: Mine
 goal: See what happens.
 lock: children
