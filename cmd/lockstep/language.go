@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/i18n/helptext"
 	"lockstep/internal/i18n/locale"
 )
 
@@ -38,7 +39,7 @@ func addLanguageFlag(root *cobra.Command) {
 		if err != nil {
 			tag = i18n.SourceLanguage
 		}
-		fmt.Fprint(out, i18n.MapHelp(english.String(), func(text string) string { return i18n.TextIn(tag, text) }))
+		fmt.Fprint(out, helptext.Map(english.String(), func(text string) string { return i18n.TextIn(tag, text) }))
 	})
 }
 

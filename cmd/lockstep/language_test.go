@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/i18n"
+	"lockstep/internal/i18n/helptext"
 )
 
 func TestHelpIsTranslated(t *testing.T) {
@@ -17,7 +17,7 @@ func TestHelpIsTranslated(t *testing.T) {
 		if err := root.Execute(); err != nil || !strings.Contains(help.String(), "用法：\n  lockstep") {
 			t.Fatalf("%s: %v\n%s", command, err, &help)
 		}
-		i18n.MapHelp(help.String(), func(text string) string {
+		helptext.Map(help.String(), func(text string) string {
 			if !chinese.MatchString(text) {
 				t.Errorf("the help of %q has the English text %q", command, text)
 			}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/i18n"
+	"lockstep/internal/i18n/helptext"
 )
 
 var (
@@ -31,7 +31,7 @@ func (c corpus) addHelp(_, reference string) error {
 			continue
 		}
 		for _, match := range helpText.FindAllStringSubmatch(section, -1) {
-			i18n.MapHelp(strings.Join(match[1:], ""), add)
+			helptext.Map(strings.Join(match[1:], ""), add)
 		}
 	}
 	return nil

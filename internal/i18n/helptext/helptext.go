@@ -1,4 +1,6 @@
-package i18n
+// Package helptext translates the help of a command. It is apart from package i18n, which zktest imports and which
+// therefore must have no third-party dependencies.
+package helptext
 
 import (
 	"regexp"
@@ -12,9 +14,9 @@ const helpWidth = 80
 // helpRow matches the first column of a row in a table of commands, flags or values.
 var helpRow = regexp.MustCompile(`^ +\S.*?  +`)
 
-// MapHelp applies f to each paragraph of a command's help and to the second column of each table row, and wraps the
+// Map applies f to each paragraph of a command's help and to the second column of each table row, and wraps the
 // results that differ. Other indented lines, such as examples, are kept.
-func MapHelp(help string, f func(string) string) string {
+func Map(help string, f func(string) string) string {
 	var result []string
 	for lines := strings.Split(help, "\n"); len(lines) > 0; {
 		lead := helpRow.FindString(lines[0])
