@@ -3,6 +3,7 @@ package pane
 import (
 	"slices"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -109,6 +110,8 @@ func (m *Moment) eventTopics(e *trace.Event) topics {
 		return dataTopic | serversTopic
 	case e.Kind == trace.Recv && e.Msg.Class == trace.Close && slices.ContainsFunc(e.Changes, isZnodeChange):
 		return lifetimeTopic
+	case e.Kind == trace.Recv && e.Msg.Class == trace.Notice && fact.Origin(m.Cursor, *e).Msg.Class == trace.Close:
+		return dataTopic | lifetimeTopic | serversTopic
 	case e.Kind.HasMsg() && e.Msg.Class == trace.Peer:
 		return serversTopic
 	case e.Kind.HasMsg() && e.Msg.Class.IsLockTraffic():
