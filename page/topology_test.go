@@ -100,8 +100,8 @@ func (b *browser) checkIndex(open func(string)) {
 	expect(b, `document.documentElement.scrollWidth <= innerWidth`, true)
 
 	b.do(chromedp.SendKeys(chromedp.CSS("#clients"), kb.End))
-	b.awaitText("#chart", "herd: 10,100 requests")
-	b.awaitText("#chart", "queue: 498 requests")
+	b.awaitText("#chart", "The herd effect: 10,100 requests")
+	b.awaitText("#chart", "The queue lock: 498 requests")
 	b.click("#phases button", "Release")
 	expect(b, countExpr("#herd .notified"), 99)
 	expect(b, countExpr("#queue .notified"), 1)
