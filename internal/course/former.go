@@ -1,0 +1,17 @@
+package course
+
+// Successors maps the ID of each item that has left the course to the ID of the item that now covers its topic.
+var Successors = map[string]string{
+	"watch.crash-persistent":  "fix.crash-persistent",
+	"type.herd":               "watch.herd",
+	"watch.predecessor-died":  "fix.predecessor-died",
+	"watch.gone-before-watch": "fix.gone-before-watch",
+	"break.queue":             "watch.session-expiry",
+	"watch.gc-pause":          "break.last-check",
+	"type.fencing":            "fix.last-check",
+	"watch.second-try":        "fix.orphan",
+	"fix.second-try":          "fix.orphan",
+}
+
+// Successor returns the item that replaces one that has left the course, or nil if id names no such item.
+func Successor(id string) *Item { return Find(Successors[id]) }
