@@ -8,6 +8,7 @@ import (
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
+	"lockstep/zk"
 )
 
 // An Exercise asks the learner to fix the scenario's lock. It is the zero value if the scenario has none.
@@ -23,10 +24,14 @@ type Exercise struct {
 	// Solution is the reference answer, or nil. Its "places" and "share" apply to every answer.
 	Solution *lock.Recipe
 
-	Blank  bool    // the learner starts from an empty file, and may not load a built-in recipe
+	Blank  bool    // the learner writes the whole lock, and may not load a built-in recipe
 	Stages []Stage // the parts of the goal, in the order in which they are graded; nil if it is graded as a whole
 
-	trials []trialSpec // see Plan.Trials
+	// Continues names the lesson whose stages come first, and whose answer the learner starts from. It may be "".
+	Continues string
+
+	trials  []trialSpec  // see Plan.Trials
+	starter *lock.Recipe // see Plan.Starter; may be nil
 }
 
 // A Stage is a named part of an exercise's goal. Each [Trial] belongs to one.
@@ -45,7 +50,7 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 	if slices.ContainsFunc(n.Fields, func(f yamltree.Field) bool { return f.Key == "stages" }) {
 		required = []string{"ask"}
 	}
-	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties", "stages", "blank"}, required...)
+	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties", "stages", "blank", "continues"}, required...)
 	if !ok {
 		return Exercise{}
 	}
@@ -61,6 +66,12 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 		ex.Solution = b.solution(solution)
 	}
 	ex.trials = b.trials(fields["properties"], 0)
+	if earlier := fields["continues"]; earlier != nil {
+		if fields["stages"] == nil {
+			b.report(earlier, `"continues" requires the key "stages"`, "")
+		}
+		b.continueLesson(earlier, &ex)
+	}
 	if stages := fields["stages"]; stages != nil {
 		if fields["properties"] != nil {
 			b.report(stages, `an exercise cannot have both "stages" and "properties"`, "the properties inside the stages")
@@ -70,6 +81,32 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 		}
 	}
 	return ex
+}
+
+// continueLesson gives ex the stages of the lesson that n names. Their trials keep that lesson's workload.
+func (b *binder) continueLesson(n *yamltree.Node, ex *Exercise) {
+	name, ok := b.word(n)
+	if !ok {
+		return
+	}
+	var earlier *Plan
+	s, err := Lesson(name)
+	if err == nil {
+		earlier, err = s.Bind(nil)
+	}
+	if err != nil || earlier.Mend.Stages == nil || earlier.Recipe.On != b.plan.Recipe.On {
+		b.report(n, "cannot continue "+quote(name), "a lesson on the same service whose exercise has stages, such as own-lock")
+		return
+	}
+	for i, t := range earlier.Trials()[:len(earlier.Mend.trials)] {
+		spec := earlier.Mend.trials[i]
+		spec.processes, spec.jobs = t.Plan.Processes, t.Plan.Jobs
+		spec.tree = append([]zk.Znode{}, t.Plan.World.Tree...) // nil would select this scenario's znodes
+		spec.breaks = t.Plan.Mend.Breaks
+		ex.trials = append(ex.trials, spec)
+	}
+	ex.Continues, ex.Blank = name, true
+	ex.Stages, ex.starter = earlier.Mend.Stages, earlier.Mend.Solution
 }
 
 // stage parses an entry of "stages" and adds it to ex.

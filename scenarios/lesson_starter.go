@@ -18,6 +18,8 @@ func (p *Plan) Starter() string {
 	switch {
 	case p.Mend.Ask == "" || p.Scenario.editedLock != "" || p.LockFile() != "":
 		return p.Recipe.Inlined()
+	case p.Mend.starter != nil:
+		return withoutSpoilers(p.Mend.starter, p.Mend.Solution)
 	case p.Mend.Blank:
 		return "# " + i18n.Area("grade").English().T("starter") + "\n"
 	case len(p.Recipe.Sources) > 0 && isBuiltinRecipe(p.Recipe.Sources[0]):

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -52,6 +53,59 @@ func TestBlankExercise(t *testing.T) {
 	} {
 		if _, err := p.WithScript("a.star", code); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", code, err, want)
+		}
+	}
+}
+
+const continuingScenario = `title: More
+processes: [a, b]
+lock: queue
+world: {tree: {/lock/other: x}}
+mend:
+  ask: Go on.
+  continues: own-lock
+  breaks: {expire: 1}
+  stages:
+    - {name: More, properties: [progress]}
+chapter: More
+goal: Go on.
+script: [start: all]
+`
+
+func TestContinuedExercise(t *testing.T) {
+	s, err := Read("more.yaml", strings.NewReader(continuingScenario))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	describe := func(tr Trial) string {
+		return fmt.Sprint(tr.Stage, tr.Property, tr.Plan.Processes, len(tr.Plan.Jobs), tr.Plan.World.Tree, tr.Plan.Mend.Breaks)
+	}
+	earlier, trials := lessonPlan(t, "own-lock", nil).Trials(), p.Trials()
+	if len(trials) != len(earlier)+1 {
+		t.Fatalf("got %d trials, want %d", len(trials), len(earlier)+1)
+	}
+	for i, want := range earlier {
+		if describe(trials[i]) != describe(want) {
+			t.Errorf("trial %d is %s, want %s", i, describe(trials[i]), describe(want))
+		}
+	}
+	if last := trials[len(earlier)]; p.Mend.Stages[last.Stage].Name != "More" || last.Plan.Processes[0] != "a" {
+		t.Errorf("the last trial is %s, want the scenario's own", describe(last))
+	}
+	if !strings.Contains(p.Starter(), "def give_up(my):") {
+		t.Errorf("the starter is not the earlier solution:\n%s", p.Starter())
+	}
+	if _, err := p.WithScript("a.star", "load('queue.star', 'acquire', 'release')\n"); err == nil {
+		t.Error("an answer may load a built-in lock")
+	}
+	for _, name := range []string{"nothing", "herd", "given-up"} {
+		_, err := Read("more.yaml", strings.NewReader(strings.Replace(continuingScenario, "own-lock", name, 1)))
+		if err == nil || !strings.Contains(err.Error(), "more.yaml:7:14: cannot continue") {
+			t.Errorf("continuing %s: got %v", name, err)
 		}
 	}
 }
