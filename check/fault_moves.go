@@ -105,8 +105,8 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 }
 
 func (m *model) crash(w *world, i int) {
-	if c := &w.clients[i]; c.Access != nil && c.Access.Write && !c.hasPendingWrite {
-		c.hasPendingWrite, c.pendingToken = true, c.Access.Token
+	if c := &w.clients[i]; c.Access != nil && c.Access.Write && !c.pendingWrite.Write {
+		c.pendingWrite = *c.Access
 	}
 	m.applyInput(w, i, client.Input{Kind: client.Crash})
 	w.noteStop(i)

@@ -9,6 +9,7 @@ import (
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
 	"lockstep/lock"
+	"lockstep/lock/resource"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -68,13 +69,12 @@ type world struct {
 type clientState struct {
 	*client.State
 	leaseUsage
-	leases          nameSet       // records whose lifetime the client has started or renewed
-	leaseAge        time.Duration // time slept while holding the lock since the last renewal; see model.ageLeases
-	pendingToken    int64         // fencing token of an account write that is still in flight after a crash
-	hasPendingWrite bool
-	restarts        uint8
-	started         bool // the client has made a move
-	clockAdvanced   bool // the server's clock has advanced during the current hold
+	leases        nameSet         // records whose lifetime the client has started or renewed
+	leaseAge      time.Duration   // time slept while holding the lock since the last renewal; see model.ageLeases
+	pendingWrite  resource.Access // account write that is still in flight after a crash, or the zero value
+	restarts      uint8
+	started       bool // the client has made a move
+	clockAdvanced bool // the server's clock has advanced during the current hold
 }
 
 func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstraction) (*model, error) {
@@ -319,7 +319,7 @@ func (m *model) normalize(w *world) {
 		}
 		if c.Finished {
 			w.noteStop(i)
-			*c = clientState{State: c.State, hasPendingWrite: c.hasPendingWrite, pendingToken: c.pendingToken}
+			*c = clientState{State: c.State, pendingWrite: c.pendingWrite}
 		}
 		if c.leases == "" || len(c.Holds) == 0 {
 			c.leaseAge = 0

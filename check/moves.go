@@ -126,7 +126,7 @@ func (m *model) clientMoves(w *world, i int, list []move) []move {
 		add(w.canTimeOut(i), timeOut, 0)
 		add(c.Calls[0].Command != nil && m.dependsOnTTL(w, i), serveLate, 0)
 	}
-	add(c.Access != nil || c.hasPendingWrite, access, 0)
+	add(c.Access != nil || c.pendingWrite.Write, access, 0)
 	add(c.CanProceed, proceed, 0)
 	for k, t := range c.Timers {
 		m.sawWidenedLoop = m.sawWidenedLoop || t.After == lock.LoopDeadline
@@ -186,9 +186,9 @@ func (m *model) apply(w *world, mv move) {
 		m.ageWaiterLeases(w, i)
 		m.applyInput(w, i, client.Input{Kind: client.Proceed})
 	case access:
-		if c.hasPendingWrite {
-			w.applyAccess(i, resource.Access{Write: true, Token: c.pendingToken})
-			c.hasPendingWrite, c.pendingToken = false, 0
+		if c.pendingWrite.Write {
+			w.applyAccess(i, c.pendingWrite)
+			c.pendingWrite = resource.Access{}
 		} else {
 			m.applyInput(w, i, client.Input{Kind: client.AccountReply, Arg: boolToUint32(w.applyAccess(i, *c.Access))})
 		}

@@ -157,7 +157,7 @@ func (r *replay) exchange(i int, accept func(trace.Class) bool) {
 
 func (r *replay) accessAccount(i int) {
 	node, account := trace.Node(i), r.serverNode(1)
-	if r.state.clients[i].hasPendingWrite {
+	if r.state.clients[i].pendingWrite.Write {
 		r.deliverNext(account, node)
 		return
 	}

@@ -153,6 +153,12 @@ func (l *Lock) Token() int64 {
 	return n
 }
 
+// HasToken reports whether the recipe has stored a fencing token in my.fence. The token may be 0.
+func (l *Lock) HasToken() bool {
+	_, ok := l.vars.get("fence").(starlark.Int)
+	return ok
+}
+
 // Holds calls the recipe's "holds" function, and reports whether the client still holds the lock. If the recipe has no
 // such function, Holds returns true.
 func (l *Lock) Holds() (bool, error) {

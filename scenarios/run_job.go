@@ -284,6 +284,7 @@ func (p *Plan) deposit(process string) int64 {
 func (w *worker) use(a resource.Access) error {
 	if n := len(w.holds); n > 0 {
 		a.Token = w.holds[n-1].Token()
+		a.Fenced = w.holds[n-1].HasToken()
 	}
 	balance, err := w.Use(a)
 	w.balance = balance

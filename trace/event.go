@@ -270,7 +270,7 @@ type Msg struct {
 	Append bool      // the created znode is sequential
 	Watch  bool      // the request sets a watch
 	Again  bool      // the message is a retry or renewal, or the reply to one
-	New    bool      // for Open and Opened, the session is new rather than resumed
+	New    bool      // for Open and Opened, the session is new rather than resumed; for Access, see HasToken
 	About  Node      // the node that a server-to-server message refers to
 	Path   string    // the znode, key, channel, row or database lock
 	Err    string    // a reply's error or refusal reason (such as Taken), or "" on success
@@ -281,6 +281,10 @@ type Msg struct {
 
 // IsCommand reports whether the message is a Redis command, a SQL statement, or the reply to one.
 func (m *Msg) IsCommand() bool { return m.Op.IsCommand() || m.Aim != NoAim }
+
+// HasToken reports whether the message is an access that carries a fencing token. The token is m.Number, and m.New
+// distinguishes the token 0 from none.
+func (m *Msg) HasToken() bool { return m.Class == Access && (m.Number != 0 || m.New) }
 
 // A list of more than maxNames children is truncated to its first truncatedNames names, because such lists can be long
 // and are sent often.

@@ -127,7 +127,7 @@ func (l *logger) describeAccess(client trace.Node, request, reply *trace.Msg) st
 		key += ".refused"
 	}
 	token := logText.T("account.no-token")
-	if request.Number != 0 {
+	if request.HasToken() {
 		token = logText.T("account.token", "token", story.Token(request.Number))
 	}
 	return l.say(key, client, "balance", reply.Number, "sum", request.Text, "token", token)

@@ -19,7 +19,7 @@ func (s *scanner) access(e *trace.Event) {
 			f.Kind = StaleTokenRefused
 		}
 		s.facts = append(s.facts, f)
-	case e.Kind == trace.Send && m.Op == trace.Get && m.Number != 0: // a new holder reads first
+	case e.Kind == trace.Send && m.Op == trace.Get && m.HasToken(): // a new holder reads first
 		s.add(e, GetsToken, e.Node, Fact{Number: m.Number})
 	case e.Kind == trace.Send:
 		s.add(e, Sends, e.Node, quoting(e))

@@ -43,9 +43,11 @@ func (b *builder) addAccount(from int) {
 	if i < 0 {
 		return
 	}
-	var highest int64
+	highest := int64(-1) // the account accepts no negative token
 	for _, a := range b.recentAccesses() {
-		highest = max(highest, a.request.Msg.Number)
+		if a.request.Msg.HasToken() {
+			highest = max(highest, a.request.Msg.Number)
+		}
 		b.noteToken(&a.request, a.Refused)
 		if a.Write && a.Event >= from {
 			write := Message{From: a.Node, To: a.request.Peer, Label: describeAccess(&a.request.Msg), Rejected: a.Refused}
@@ -69,7 +71,7 @@ func (b *builder) addAccount(from int) {
 	if a.Lost() > 0 {
 		s.Note = msg.T("account.lost", "balance", a.Holds, "lost", a.Lost())
 	}
-	if highest != 0 {
+	if highest >= 0 {
 		s.Brief = msg.T("account.token", "token", story.Token(highest))
 		s.Note = i18n.JoinClauses(s.Note, s.Brief)
 	}
@@ -79,7 +81,7 @@ func (b *builder) addAccount(from int) {
 // stopped because the token was rejected.
 func (b *builder) noteToken(request *trace.Event, rejected bool) {
 	column, ok := b.column[request.Node]
-	if !ok || request.Msg.Number == 0 {
+	if !ok || !request.Msg.HasToken() {
 		return
 	}
 	if p := b.state.Procs[request.Node]; p.IsHolder() && request.At >= p.Since || rejected && p.Phase == trace.Failed {

@@ -42,9 +42,10 @@ type Account struct {
 // Open returns a new account with the initial balance.
 func Open() Account { return Account{balance: InitialBalance} }
 
-// Use applies an access, or refuses it if its token is stale. An access with token 0 is unfenced and always succeeds.
+// Use applies an access, or refuses it if its token is stale. An access without a token always succeeds.
 func (a *Account) Use(req Access) Verdict {
-	v := Verdict{Access: req, Refused: req.Token != 0 && req.Token < a.maxToken}
+	fenced := req.Fenced || req.Token != 0
+	v := Verdict{Access: req, Refused: fenced && req.Token < a.maxToken}
 	if !v.Refused {
 		a.maxToken = max(a.maxToken, req.Token)
 		if req.Write {
@@ -57,9 +58,10 @@ func (a *Account) Use(req Access) Verdict {
 
 // Access is a client's request to read or write the balance.
 type Access struct {
-	Write bool
-	Sum   int64 // new balance, for a write
-	Token int64
+	Write  bool
+	Fenced bool  // Token is a fencing token even if it is 0, which otherwise means that there is none
+	Sum    int64 // new balance, for a write
+	Token  int64
 }
 
 // Verdict is the reply to an [Access].
@@ -71,7 +73,7 @@ type Verdict struct {
 
 // Describe returns the access as a trace message.
 func (a Access) Describe() trace.Msg {
-	m := trace.Msg{Class: trace.Access, Op: a.op(), Number: a.Token}
+	m := trace.Msg{Class: trace.Access, Op: a.op(), Number: a.Token, New: a.Fenced && a.Token == 0}
 	if a.Write {
 		m.Text = strconv.FormatInt(a.Sum, 10)
 	}

@@ -215,7 +215,7 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 		return t.describeReply(m, format)
 	case trace.Access:
 		key := "request.access." + m.Op.String()
-		if m.Number != 0 {
+		if m.HasToken() {
 			key += ".token"
 		}
 		return strings.Join(strings.Fields(format(key)), " ") // old traces record no value for {text}

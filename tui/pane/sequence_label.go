@@ -66,7 +66,7 @@ func labelKey(msg *trace.Msg) string {
 		}
 		if msg.Class == trace.Access {
 			key += "." + msg.Op.String()
-			if msg.Number != 0 {
+			if msg.HasToken() {
 				key += ".token"
 			}
 		}

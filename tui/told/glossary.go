@@ -57,7 +57,7 @@ var glossary = []glossaryEntry{
 	{"replica", matchChange(func(c *trace.DutyChange) bool { return c.New.Kind == trace.Replica })},
 	{"sentinel", matchChange(func(c *trace.DutyChange) bool { return c.New.Kind == trace.Sentinel })},
 	{"account", matchSend(func(m *trace.Msg) bool { return m.Class == trace.Access })},
-	{"fencing", matchSend(func(m *trace.Msg) bool { return m.Class == trace.Access && m.Number != 0 })},
+	{"fencing", matchSend((*trace.Msg).HasToken)},
 }
 
 // deferredTerms lists the terms that occur early in a run but should not be introduced at their first use. Each maps to

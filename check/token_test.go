@@ -1,0 +1,54 @@
+package check
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// The first holder's sequence number is 0, and the account must refuse its late write.
+func TestZeroIsAFencingToken(t *testing.T) {
+	for _, test := range []struct {
+		statement, want string
+		tokens          bool
+	}{
+		{"my.fence = int(my.place[-10:])", "holds", true},
+		{"my.fence = 0", "overwritten", true},
+		{"pass", "overwritten", false},
+	} {
+		source := strings.ReplaceAll(`title: T
+chapter: C
+goal: G
+processes: 2
+job: [acquire, read, hold, write, release]
+lock: |
+  load("queue.star", "give_up", "release", take = "acquire")
+  def acquire(my):
+      take(my)
+      STATEMENT
+script: [start: all]
+`, "STATEMENT", test.statement)
+		s, err := scenarios.Parse("t.yaml", []byte(source))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := mustSearch(t, mustBind(t, s, 0), Options{Budget: oneExpiry})
+		if r.Mistake == nil {
+			if test.want != "holds" || !r.Complete {
+				t.Errorf("%s: got %s, want %s", test.statement, shortVerdict(r), test.want)
+			}
+			continue
+		}
+		if got := shortVerdict(r); got != test.want {
+			t.Errorf("%s: got %s, want %s", test.statement, got, test.want)
+		}
+		run := r.Mistake.Run.Trace
+		for c, n := run.Cursor(), 0; n < run.Len(); n++ {
+			if m := c.At(n).Msg; m.Class == trace.Access && m.HasToken() != test.tokens {
+				t.Errorf("%s: event %d has a token: %v", test.statement, n, m.HasToken())
+			}
+		}
+	}
+}
