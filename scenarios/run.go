@@ -11,6 +11,7 @@ import (
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/sim"
+	"lockstep/trace"
 )
 
 // Setup returns the backend configuration for the plan. A seed of 0 selects the scenario's seed. If keep is false, the
@@ -299,10 +300,25 @@ func (r *runner) answerQuestions() {
 			continue
 		}
 		result := r.result()
-		q.answer, q.revealedAt = q.evaluate(result, resultEnv(r.plan, result, r.backend.Trace())), r.backend.Trace().Len()-1
+		q.answer, q.revealedAt = q.evaluate(result, resultEnv(r.plan, result, r.backend.Trace())), q.settlingEvent(r.backend.Trace())
 		r.questionStates = slices.Clone(r.questionStates)
 		r.questionStates[i] = q
 	}
+}
+
+// acquisitionResults lists the results that change only when a client acquires the lock.
+var acquisitionResults = []string{"acquired", "next_holder", "max_holders"}
+
+// settlingEvent returns the event after which the answer has not changed: the latest acquisition if the answer depends
+// on nothing else, and otherwise the latest event.
+func (q questionState) settlingEvent(t *trace.Trace) int {
+	readsMore := slices.ContainsFunc(q.question.Answer.formula.Names, func(name string) bool { return !slices.Contains(acquisitionResults, name) })
+	for _, l := range slices.Backward(t.Summary().Landmarks) {
+		if !readsMore && l.Mark == trace.AcquiredMark && l.Event > q.event {
+			return l.Event
+		}
+	}
+	return t.Len() - 1
 }
 
 // evaluate computes the answer to the question from the results so far.

@@ -91,7 +91,7 @@ var captures = []capture{
 	},
 	{
 		"compare",
-		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "3", "2", "n", "n", "left"}, []string{"4 events, 4 wakeups, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
+		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "7", "2", "n", "n", "left"}, []string{"4 events, 4 wakeups, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
 	},
 	{
 		"stale-holder",

@@ -41,13 +41,13 @@ script:
       - until: settled
   - wait: = timeout / 2
   - predict:
-      ask: "This time the znode is ephemeral: it belongs to c1's session with the server. If c1 crashes now, how long will the others wait?"
+      ask: c1 holds the lock with an ephemeral znode, and is about to crash. That closes its connection, and the server notices at once. How long will the others wait?
       choices:
         none: not at all
         expiry: until c1's session expires
         forever: forever
-      answer: "= len(acquired) > 1 ? 'expiry' : session.expired > 0 ? 'forever' : 'none'"
-      because: The server waits for the full session timeout, because c1 might still be running and could reconnect.
+      answer: "= len(acquired) > 1 ? 'expiry' : 'forever'"
+      because: A session outlives its connection. For all the server knows, c1 is still running and will reconnect.
     when: holders == ['c1'] and len(waiting) > 0
     finally: c1.expired_ms >= 0 and len(acquired) > 1
   - crash: c1
