@@ -114,7 +114,8 @@ func (g *Game) shortestWin(played []move) (rest []move, doubt error) {
 }
 
 // moveNames holds the names of the moves that are not faults. Links contain them.
-var moveNames = map[moveKind]string{serve: "request", reconnect: "reconnect", proceed: "release", fire: "timer", expireSession: "abandon"}
+var moveNames = map[moveKind]string{serve: "request", reconnect: "reconnect", proceed: "release", fire: "timer", expireSession: "abandon",
+	access: "account"}
 
 // moveName returns the word for a kind of move, which is also the key of its message.
 func moveName(mv move) string {

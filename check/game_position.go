@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/trace/view"
 )
 
 var gameText = i18n.Area("challenge")
@@ -25,7 +26,7 @@ type Position struct {
 	Best    string   `json:"best"`    // ID of the first move of a shortest win, if the outlook is Winnable
 	Hint    string   `json:"hint"`    // a sentence that recommends Best, or says why there is none
 	Nudge   string   `json:"nudge"`   // a first hint, which does not name the move; never empty before a win
-	Lesson  string   `json:"lesson"`  // label of the lesson to which a win leads
+	Lesson  string   `json:"lesson"`  // label of the lesson to which a win leads, or ""
 
 	Code   []CodeLine `json:"code"`
 	Events []string   `json:"events"` // narration of the last move
@@ -86,28 +87,39 @@ func (g *Game) Play(ctx context.Context, moves []string) (*Position, error) {
 	return p, ctx.Err()
 }
 
-func (p *Position) setWin(c *scenarios.Challenge, win *Finding) error {
+func (p *Position) setWin(c *scenarios.Challenge, win *Finding) (err error) {
+	p.Outlook = Won
+	p.Run = win.Run
+	explanation := i18n.Text(c.Conclusion)
+	if win.What == Stuck { // any other cause repeats the log with times, and a game has no clock
+		explanation = i18n.JoinSentences(win.cause(), explanation)
+	}
+	v := win.locate()
+	p.Board = board.NewWin(win.Run.Plan, p.Trace)
+	p.Board.Headline, p.Board.Cause = v.headline, i18n.Text(c.Conclusion)
+	p.Verdict = []string{gameText.T("won", "n", len(p.Moves), "par", p.Par, "violation", win), explanation}
+	if win.What == LostUpdate {
+		account := view.AccountAt(p.Trace, p.Trace.Len())
+		p.Verdict[0] = gameText.T("won.account", "n", len(p.Moves), "par", p.Par, "balance", account.Holds, "due", account.Due)
+	}
+	p.Lesson, err = lessonLabel(c)
+	return err
+}
+
+// lessonLabel returns the label of a challenge's lesson, or "" if it has none.
+func lessonLabel(c *scenarios.Challenge) (string, error) {
+	if c.Lesson == "" {
+		return "", nil
+	}
 	lesson, err := c.LessonPlan()
 	if err != nil {
-		return err
+		return "", err
 	}
 	key := "lesson"
 	if lesson.Mend.Ask != "" {
 		key = "exercise"
 	}
-	p.Outlook = Won
-	p.Run = win.Run
-	p.Lesson = gameText.T(key, "title", i18n.Text(lesson.Scenario.Title))
-	explanation := i18n.Text(c.Conclusion)
-	if win.What != TooManyHolders && win.What != NeedsFencing { // their cause repeats the log with times, and a game has no clock
-		explanation = i18n.JoinSentences(win.cause(), explanation)
-	}
-	v := win.locate()
-	p.Board = board.NewRun(win.Run.Plan.Recipe, p.Trace, p.Trace.Len(), p.Trace.Len())
-	p.Board.Headline, p.Board.Cause = v.headline, i18n.Text(c.Conclusion)
-	p.Board.RevealBug()
-	p.Verdict = []string{gameText.T("won", "n", len(p.Moves), "par", p.Par, "violation", win), explanation}
-	return nil
+	return gameText.T(key, "title", i18n.Text(lesson.Scenario.Title)), nil
 }
 
 // simulate replays a path in the simulator, and stores the run and the narration of its last move in p.
@@ -178,7 +190,7 @@ func (g *Game) moveNumber(mv move) int {
 		}
 	}
 	rows = append(rows, reconnect, expireSession, fire)
-	row := max(0, slices.Index(rows, mv.kind)) // a release takes the place of a request
+	row := max(0, slices.Index(rows, mv.kind)) // a release or an access to the account takes the place of a request
 	if mv.kind == serve || mv.kind == fire {
 		row += int(mv.arg) * len(rows)
 	}
@@ -204,7 +216,7 @@ func (g *Game) advise(p *Position, path []move) {
 
 // code returns the lock's functions with the clients' positions.
 func (g *Game) code(t *trace.Trace) (lines []CodeLine) {
-	for _, line := range board.Listing(g.plan.Recipe, t, false) {
+	for _, line := range board.Listing(g.plan, t, false) {
 		lines = append(lines, CodeLine{line.String(), line.Clients})
 	}
 	return lines

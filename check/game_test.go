@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/board"
+	"lockstep/internal/scene"
 	"lockstep/scenarios"
 )
 
@@ -37,12 +38,41 @@ func playMoves(t testing.TB, g *Game, moves ...string) *Position {
 	return p
 }
 
+func (g *Game) violationAfter(t *testing.T, moves []string) ViolationKind {
+	_, win, err := g.parseMoves(moves)
+	if err != nil || win == nil {
+		t.Fatalf("%s: %v does not win: %v", g.challenge.Name, moves, err)
+	}
+	return win.What
+}
+
+func TestAccountIsShown(t *testing.T) {
+	g := newTestGame(t, "no-lock")
+	p := playMoves(t, g, "c1.account", "c2.account", "c1.account")
+	b, err := board.New(g.challenge, p.Trace, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []string{"c1 reads the balance: 100.", "c2 reads the balance: 100.", "c1 writes 150 as the balance."}
+	if !slices.Equal(b.Log, want) || b.Znodes != "Balance: 150" || p.Choices[0].Text != "c2: write 120" {
+		t.Errorf("got the log %q, the state %q and the choices %v", b.Log, b.Znodes, p.Choices)
+	}
+	if s := scene.Latest(p.Trace, p.From); !s.HasOnlyAccount() || s.Servers[0].Note != "balance 150" {
+		t.Errorf("the picture has the servers %v", s.Servers)
+	}
+	p = playMoves(t, g, append(p.Moves, "c2.account")...)
+	if !strings.Contains(p.Verdict[0], "the balance is 120, and should be 170") {
+		t.Errorf("got the verdict %q", p.Verdict)
+	}
+}
+
 func TestHintsWinEachChallenge(t *testing.T) {
 	want := map[string]struct {
 		par       int
 		violation ViolationKind
 	}{"queue-by-name": {4, TooManyHolders}, "persistent": {4, Stuck}, "queue-unseen": {7, Stuck},
-		"queue-unchecked": {7, TooManyHolders}, "queue": {5, NeedsFencing}, "orphan": {5, Stuck}, "go-zookeeper": {9, Stuck}}
+		"queue-unchecked": {7, TooManyHolders}, "queue": {5, NeedsFencing}, "orphan": {5, Stuck}, "go-zookeeper": {9, Stuck},
+		"one-znode": {7, TooManyHolders}, "no-lock": {4, LostUpdate}, "last-check": {11, LostUpdate}}
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		p := playMoves(t, g)
@@ -53,13 +83,13 @@ func TestHintsWinEachChallenge(t *testing.T) {
 			}
 			p = playMoves(t, g, append(p.Moves, p.Best)...)
 		}
-		if p.Outlook != Won || len(p.Moves) != want[name].par || p.Par != want[name].par || !strings.Contains(p.Verdict[0], want[name].violation.String()) {
+		if p.Outlook != Won || len(p.Moves) != want[name].par || p.Par != want[name].par || g.violationAfter(t, p.Moves) != want[name].violation {
 			t.Errorf("%s: %v leads to %s with par %d: %q", name, p.Moves, p.Outlook, p.Par, p.Verdict)
 		} else if _, err := p.Run.Link(0); err != nil {
 			t.Errorf("%s: the winning run has no link: %v", name, err)
 		}
-		if _, err := scenarios.Lesson(g.challenge.Lesson); err != nil {
-			t.Errorf("%s: %v", name, err)
+		if _, err := scenarios.Lesson(g.challenge.Lesson); (err == nil) != (p.Lesson != "") {
+			t.Errorf("%s: the label of the lesson is %q, and its error is %v", name, p.Lesson, err)
 		}
 	}
 }
@@ -83,6 +113,9 @@ func TestOtherRoutesAndDeadEnds(t *testing.T) {
 		{"queue-unchecked", "c3 c3 c2 c2 c2 c1 c1 c1 c2.crash", "c1 c1 c1.crash"},
 		{"queue", "c2 c2 c1 c1 c1 c2.expiry c1", "c1 c1 c1.expiry c1.reconnect"},
 		{"orphan", "c1 c1.lost-reply c1.reconnect c1 c1 c1", "c1 c1"},
+		{"one-znode", "c3 c2 c2 c3.release c3.lost-reply c2 c3.reconnect c3 c1", "c1.lost-reply"},
+		{"no-lock", "c2.account c1.account c2.account c1.account", "c1.account c1.account"},
+		{"last-check", "c2 c2 c2.account c2 c2.expiry c1 c1 c1.account c2.account c1 c1.account", "c1 c1 c1.account c1.expiry"},
 		{"go-zookeeper", "c2 c2.lost-reply c2.reconnect c2 c2 c2 c1 c1 c1", "c1.lost-reply"},
 	} {
 		g := newTestGame(t, test.name)
@@ -123,7 +156,7 @@ func TestOnlyALineThatRanIsAtFault(t *testing.T) {
 func TestEveryPositionIsPlayable(t *testing.T) {
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
-		states, numbers := newGraph(len(g.automata)), map[string]int{}
+		states, numbers, goal := newGraph(len(g.automata)), map[string]int{}, NoViolation
 		states.add(g.stateAfter(nil), 0, move{})
 		for state := 0; state < states.size; state++ {
 			path, p := states.path(state), new(Position)
@@ -137,6 +170,10 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 			if v := g.violationIn(w); v.kind != NoViolation {
 				if g.confirmWin(v, path) == nil {
 					t.Fatalf("%s: %v does not win although %v", name, path, v.kind)
+				}
+				// The goal and the conclusion describe one violation. In queue-unchecked, the same bug can also break the order.
+				if goal = cmp.Or(goal, v.kind); v.kind != goal && name != "queue-unchecked" {
+					t.Fatalf("%s: %v wins because %v, but others because %v", name, path, v.kind, goal)
 				}
 				continue
 			}

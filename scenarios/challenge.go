@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"embed"
 	"fmt"
 	"net/url"
@@ -17,7 +18,8 @@ import (
 //go:embed challenges/*.yaml challenges/*.star
 var challengeFS embed.FS
 
-var challengeOrder = []string{"queue-by-name", "persistent", "queue-unseen", "queue-unchecked", "queue", "orphan"}
+var challengeOrder = []string{"queue-by-name", "persistent", "queue-unseen", "queue-unchecked", "queue", "orphan", "one-znode",
+	"no-lock", "last-check"}
 
 // A Challenge asks the learner to break a lock by scheduling its clients and injecting faults. Package check plays it.
 // Its texts are in English.
@@ -27,9 +29,9 @@ type Challenge struct {
 	Goal       string
 	Tags       []string
 	Conclusion string `yaml:"conclude"` // shown after a win
-	Lesson     string // the lesson about the lock's bug
+	Lesson     string // the lesson about the lock's bug, or ""
 
-	Lock    string         // name of a built-in recipe
+	Lock    string         // name of a built-in recipe, or "" if the clients use no lock
 	Clients int            // each acquires and releases the lock once
 	Retries int            // number of times that a client starts over after an error
 	Faults  map[string]int // the budget, keyed by the flags of "lockstep check"
@@ -37,6 +39,8 @@ type Challenge struct {
 	// code, if not empty, replaces Lock. It is the file NAME.star: the lock in as few lines as the challenge's faults
 	// allow. Comments explain its notation, and a "# bug:" comment marks the line at fault.
 	code string
+	// job, if not nil, lists the tasks of each client, such as "acquire" and "read".
+	job []string
 }
 
 // ChallengeNames returns the names of the challenges in teaching order.
@@ -53,23 +57,36 @@ func FindChallenge(name string) (*Challenge, error) {
 			mistake.DidYouMean(mistake.Nearest(name, challengeOrder)), strings.Join(challengeOrder, ", "))
 	}
 	code, _ := challengeFS.ReadFile("challenges/" + name + ".star") // optional
-	c := &Challenge{Name: name}
-	err = yaml.UnmarshalWithOptions(src, c, yaml.Strict())
+	var file struct {
+		Challenge `yaml:",inline"`
+		Job       []string
+	}
+	err = yaml.UnmarshalWithOptions(src, &file, yaml.Strict())
+	c := &file.Challenge
+	c.Name = name
 	c.code = string(code)
+	c.job = file.Job
 	return c, err
 }
 
 // Plan returns the plan in which the challenge's clients compete for its lock.
 func (c *Challenge) Plan() (*Plan, error) {
-	s, err := ForLock(c.Lock)
+	s, err := ForLock(cmp.Or(c.Lock, "herd")) // a plan needs a recipe even if no job calls it
 	if err != nil {
 		return nil, err
 	}
 	p, err := s.Bind(map[string]string{"n": strconv.Itoa(c.Clients)})
-	if err != nil || c.code == "" {
+	if err == nil && c.code != "" {
+		p, err = p.WithScript(c.Name+".star", c.code)
+	}
+	if err != nil || c.job == nil {
 		return p, err
 	}
-	return p.WithScript(c.Name+".star", c.code)
+	var job []Task
+	for _, does := range c.job {
+		job = append(job, Task{Does: does})
+	}
+	return p.WithJobs(slices.Repeat([][]Task{job}, c.Clients)), nil
 }
 
 // LessonPlan returns the plan of the lesson to which a win leads.

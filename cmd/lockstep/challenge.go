@@ -27,8 +27,8 @@ func newChallengeCmd() *cobra.Command {
 until the lock breaks. If you ask for a hint, the model checker names a good
 move or says that a win is no longer possible.
 
-NAME is queue-by-name, persistent, queue-unseen, queue-unchecked, queue or
-orphan. The default is the first.
+NAME is queue-by-name, persistent, queue-unseen, queue-unchecked, queue, orphan,
+one-znode, no-lock or last-check. The default is the first.
 
 With --plain or without a terminal, the command prints the position after the
 given moves, and the moves that are possible there.`,
@@ -87,7 +87,7 @@ func formatPosition(c *scenarios.Challenge, p *check.Position, b *board.Board, w
 		choices = append(choices, fmt.Sprintf("  %-15s %s", choice.ID, choice.Text))
 	}
 	switch {
-	case p.Outlook == check.Won:
+	case p.Lesson != "":
 		end = []string{p.Lesson, "  " + invocation() + " play " + c.Lesson}
 	case choices == nil:
 	case withHint:

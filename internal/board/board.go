@@ -5,10 +5,13 @@ package board
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/lock/resource"
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/trace/view"
 )
 
 var messages = i18n.Area("challenge")
@@ -17,7 +20,7 @@ var messages = i18n.Area("challenge")
 type Board struct {
 	Code   []Line   `json:"listing"`
 	Log    []string `json:"log"` // one entry for each move
-	Znodes string   `json:"-"`   // the lock's znodes and their creators, for a screen without room for the picture
+	Znodes string   `json:"-"`   // the lock's znodes and the account's balance, for a screen without room for the picture
 }
 
 // New describes the end of a challenge's run. It reveals the line at fault only if the run has won.
@@ -26,7 +29,20 @@ func New(c *scenarios.Challenge, t *trace.Trace, won bool) (*Board, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Board{Code: Listing(plan.Recipe, t, won), Log: Log(t), Znodes: describeZnodes(t)}, nil
+	return &Board{Code: Listing(plan, t, won), Log: Log(t), Znodes: describeState(plan, t)}, nil
+}
+
+// describeState describes the znodes and the account, as far as the plan uses them.
+func describeState(p *scenarios.Plan, t *trace.Trace) string {
+	var parts []string
+	if p.UsesLock() {
+		parts = append(parts, describeZnodes(t))
+	}
+	if p.UsesAccount() {
+		account := cmp.Or(view.AccountAt(t, t.Len()), &view.Account{Holds: resource.InitialBalance})
+		parts = append(parts, messages.T("account", "balance", account.Holds))
+	}
+	return strings.Join(parts, "   ")
 }
 
 // describeZnodes lists the children of the lock's directory in the order of their creation.

@@ -2,6 +2,7 @@ package board
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"lockstep/internal/aside"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
+	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -40,10 +42,14 @@ func (l Line) String() string {
 	return strings.TrimRight(b.String()+"  "+l.Comment, " ")
 }
 
-// Listing returns a recipe's functions with the clients' positions at the end of t. It adds a line before release for
-// the clients that hold the lock, and omits give_up unless a client is in it. If reveal is true, a line may be at fault:
-// the one with a bug comment or, in a correct lock that has two holders, the added one.
-func Listing(r *lock.Recipe, t *trace.Trace, reveal bool) []Line {
+// Listing returns the functions of a plan's recipe with the clients' positions at the end of t. It adds the holder's work
+// before release, and omits give_up unless a client is in it. If reveal is true, a line may be at fault: the one with a
+// bug comment or, in a correct lock that has two holders, the added one.
+func Listing(p *scenarios.Plan, t *trace.Trace, reveal bool) []Line {
+	if !p.UsesLock() {
+		return accountLines(p, t, t.Head())
+	}
+	r := p.Recipe
 	clientsAt, holders := positions(t, t.Head())
 	var lines []Line
 	for _, source := range r.Listing() {
@@ -67,7 +73,29 @@ func Listing(r *lock.Recipe, t *trace.Trace, reveal bool) []Line {
 		holding.Comment = "# " + messages.T("no-bug")
 	}
 	release, _ := function(lines, "release")
+	if p.UsesAccount() {
+		lines[release].Clients = holders
+		return slices.Insert(lines, release, accountLines(p, t, t.Head())...)
+	}
 	return slices.Insert(lines, release, holding)
+}
+
+// accountLines returns the two steps of a deposit, each with the clients that are about to take it.
+func accountLines(p *scenarios.Plan, t *trace.Trace, state *trace.State) (lines []Line) {
+	key := "unlocked."
+	if p.UsesLock() {
+		key = "holding."
+	}
+	for _, op := range []trace.Op{trace.Get, trace.Set} {
+		line := Line{Spans: []Span{{Text: messages.T(key + op.String())}}}
+		for n := range state.Procs {
+			if m := pendingRequest(t, state, trace.Node(n)); m != nil && m.Class == trace.Access && m.Op == op {
+				line.Clients = append(line.Clients, t.Name(trace.Node(n)))
+			}
+		}
+		lines = append(lines, line)
+	}
+	return lines
 }
 
 // judge marks a line with a bug comment as at fault if reveal is true and a client that has not crashed has run it.
@@ -90,20 +118,31 @@ func translate(comment string) string {
 	return comment
 }
 
-// positions returns the running clients by their place in the recipe, and those that think that they hold the lock.
+// positions returns the running clients by their place in the recipe, and the idle ones that think that they hold the lock.
 func positions(t *trace.Trace, state *trace.State) (clientsAt map[trace.Spot][]string, holders []string) {
 	clientsAt = map[trace.Spot][]string{}
 	for i, proc := range state.Procs {
 		name := t.Name(trace.Node(i))
+		pending := pendingRequest(t, state, trace.Node(i))
 		switch {
-		case proc.Life == trace.Crashed:
-		case proc.Phase == trace.Holding:
+		case proc.Life == trace.Crashed, pending != nil && pending.Class == trace.Access:
+		case proc.Phase == trace.Holding && pending == nil:
 			holders = append(holders, name)
-		case proc.Phase == trace.Acquiring || proc.Phase == trace.Releasing:
+		case proc.Phase == trace.Acquiring || proc.Phase == trace.Holding || proc.Phase == trace.Releasing:
 			clientsAt[state.Spots[i]] = append(clientsAt[state.Spots[i]], name)
 		}
 	}
 	return clientsAt, holders
+}
+
+// pendingRequest returns a client's first request or access in flight, or nil.
+func pendingRequest(t *trace.Trace, state *trace.State, client trace.Node) *trace.Msg {
+	for _, sent := range slices.Sorted(maps.Keys(state.InFlight)) {
+		if e := t.Cursor().At(sent); e.Node == client && isRequest(&e.Msg) {
+			return &e.Msg
+		}
+	}
+	return nil
 }
 
 // function returns the range of lines that the named function occupies. It is empty if there is no such function.

@@ -28,7 +28,7 @@ type Entry struct {
 
 // Log returns the text of each move of a challenge's run.
 func Log(t *trace.Trace) (texts []string) {
-	for _, entry := range entries(t) {
+	for _, entry := range entries(t, false) {
 		texts = append(texts, entry.Text)
 	}
 	return texts
@@ -47,6 +47,8 @@ type logger struct {
 	clients  []clientLog  // indexed by node
 	sentFrom map[int]int  // the line of each request, by its Send event
 	requests map[requestKey]request
+
+	namesTokens bool // false in a challenge, whose player may not know of fencing tokens
 }
 
 // clientLog holds what later entries need to know about a client.
@@ -72,8 +74,9 @@ type request struct {
 	text  string // the sentence that stands for it until the server replies
 }
 
-func entries(t *trace.Trace) []Entry {
-	l := &logger{Cursor: t.Cursor(), clients: make([]clientLog, len(t.Nodes)), sentFrom: map[int]int{}, requests: map[requestKey]request{}}
+func entries(t *trace.Trace, namesTokens bool) []Entry {
+	l := &logger{Cursor: t.Cursor(), clients: make([]clientLog, len(t.Nodes)), sentFrom: map[int]int{}, requests: map[requestKey]request{},
+		namesTokens: namesTokens}
 	for asides := t.Asides; ; l.next++ {
 		for ; len(asides) > 0 && asides[0].Before <= l.next; asides = asides[1:] {
 			l.addAside(&asides[0])

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/lock"
+	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -17,13 +18,13 @@ type Run struct {
 	Trace    *trace.Trace
 
 	recipe    *lock.Recipe
-	revealBug bool
+	challenge *scenarios.Plan // nil unless the run has won a challenge
 }
 
 // NewRun returns the board of a run of the recipe, without a headline. It opens on the move that contains the event
 // with the index breaking. A livelock's cycle starts at the event with the index cycle. Either may be t.Len().
 func NewRun(recipe *lock.Recipe, t *trace.Trace, breaking, cycle int) *Run {
-	r := &Run{Log: entries(t), Trace: t, recipe: recipe}
+	r := &Run{Log: entries(t, true), Trace: t, recipe: recipe}
 	for i, e := range r.Log {
 		r.Log[i].Repeats = e.From > cycle
 		if e.From <= breaking {
@@ -47,8 +48,11 @@ func (r *Run) Reason() string {
 	return shorten(r.Headline, maxWords, len(r.Headline))
 }
 
-// RevealBug makes [Run.Code] treat a "# bug:" comment as [Listing] does after a win.
-func (r *Run) RevealBug() { r.revealBug = true }
+// NewWin is like [NewRun] for a run that has won a challenge. Its code reveals the bug, as [Listing] does after a win.
+func NewWin(p *scenarios.Plan, t *trace.Trace) *Run {
+	log := entries(t, false)
+	return &Run{Log: log, Breaking: len(log) - 1, Trace: t, recipe: p.Recipe, challenge: p}
+}
 
 // entry returns the entry of a move, or one for the whole run if there is no such move.
 func (r *Run) entry(move int) Entry {
@@ -64,14 +68,22 @@ func (r *Run) stateAfter(move int) *trace.State {
 	return c.State()
 }
 
-// Code returns the listing after a move: every line of the main file, followed by the definitions that it loads.
+// Code returns the listing after a move: every line of the main file, followed by the definitions that it loads, and
+// by the deposit of a challenge.
 func (r *Run) Code(move int) (lines []Line) {
+	var deposit []Line
+	if p := r.challenge; p != nil && p.UsesAccount() {
+		deposit = accountLines(p, r.Trace, r.stateAfter(move))
+		if !p.UsesLock() {
+			return deposit
+		}
+	}
 	clientsAt, _ := positions(r.Trace, r.stateAfter(move))
 	for _, source := range r.recipe.Listing() {
 		spot := trace.Spot{File: source.File, Line: int32(source.Number)}
 		isMain := source.File == r.recipe.Sources[0].File
 		line := Line{Spans: highlight(source.Code), Comment: translate(source.Comment), Clients: clientsAt[spot]}
-		if r.revealBug {
+		if r.challenge != nil {
 			line.judge(source, r.Trace, true)
 		}
 		switch {
@@ -85,7 +97,7 @@ func (r *Run) Code(move int) (lines []Line) {
 		}
 		lines = append(lines, line)
 	}
-	return lines
+	return append(lines, deposit...)
 }
 
 // Holders returns the clients that think they hold the lock after a move.

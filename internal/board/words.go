@@ -125,6 +125,8 @@ func (l *logger) describeAccess(client trace.Node, request, reply *trace.Msg) st
 	key := "account." + reply.Op.String()
 	if reply.Err != "" {
 		key += ".refused"
+	} else if !l.namesTokens {
+		key += ".plain"
 	}
 	token := logText.T("account.no-token")
 	if request.HasToken() {
@@ -150,14 +152,19 @@ func Request(t *trace.Trace, who string) string {
 	c := t.Cursor()
 	for n := t.Len() - 1; n >= 0; n-- {
 		e := c.At(n)
-		if e.Kind != trace.Send || e.Msg.Class != trace.Request || t.Name(e.Node) != who {
+		if e.Kind != trace.Send || !isRequest(&e.Msg) || t.Name(e.Node) != who {
 			continue
 		}
 		key := "request." + e.Msg.Op.String()
-		if !messages.Has(key) || e.Msg.Op == trace.Exists && !e.Msg.Watch {
+		switch {
+		case e.Msg.Class == trace.Access:
+			key += ".account"
+		case e.Msg.Op == trace.Exists && !e.Msg.Watch:
+			key = "request.check"
+		case !messages.Has(key):
 			key = "request.other"
 		}
-		return messages.T(key, "znode", Name(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
+		return messages.T(key, "sum", e.Msg.Text, "znode", Name(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
 	}
 	return ""
 }

@@ -1,10 +1,12 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
 	"lockstep/internal/i18n"
+	"lockstep/lock/resource"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -62,10 +64,8 @@ func (b *builder) addAccount(from int) {
 			b.noteToken(&e, false)
 		}
 	}
-	a, s := view.AccountAt(b.trace, b.cursor.N()), &b.Servers[i]
-	if a == nil {
-		return
-	}
+	a := cmp.Or(view.AccountAt(b.trace, b.cursor.N()), &view.Account{Holds: resource.InitialBalance, Due: resource.InitialBalance})
+	s := &b.Servers[i]
 	s.Note = msg.T("account", "balance", a.Holds)
 	s.Brief = s.Note
 	if a.Lost() > 0 {
@@ -76,6 +76,22 @@ func (b *builder) addAccount(from int) {
 		s.Note = i18n.JoinClauses(s.Note, s.Brief)
 	}
 }
+
+// reduceToAccount removes the lock service from the scene of a run whose clients use only the account.
+func (b *builder) reduceToAccount() {
+	if b.trace.Head().Counts.Total() > 0 || len(b.Servers) != 2 || !b.Servers[1].Resource {
+		return
+	}
+	for i := range b.Clients {
+		b.Clients[i].Session = nil
+	}
+	account := b.Servers[1].Node
+	messages := slices.DeleteFunc(b.Messages, func(m Message) bool { return m.From != account && m.To != account })
+	*b.Scene = Scene{Clients: b.Clients, Servers: b.Servers[1:], Messages: messages, Writes: b.Writes}
+}
+
+// HasOnlyAccount reports whether the scene has an account but no lock service.
+func (s *Scene) HasOnlyAccount() bool { return len(s.Servers) == 1 && s.Servers[0].Resource }
 
 // noteToken shows the fencing token of a request on the client that sent it, if the client still holds the lock or has
 // stopped because the token was rejected.

@@ -60,6 +60,7 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	first := b.headline()
 	b.Headline, b.Alarm = first.text, first.alarm
 	b.Outlook = b.outlook(first)
+	b.reduceToAccount()
 	return b.Scene
 }
 

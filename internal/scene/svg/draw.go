@@ -75,7 +75,7 @@ func (p *painter) drawCaption() {
 
 // drawStore draws the area that holds the entries. A standalone server encloses it.
 func (p *painter) drawStore() {
-	if p.clientsAsDots {
+	if p.clientsAsDots || p.HasOnlyAccount() {
 		return
 	}
 	heading, class := label{msg.T("stored.several"), "muted start", 12}, ""

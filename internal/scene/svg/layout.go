@@ -63,6 +63,9 @@ func newLayout(s *scene.Scene, width float64) *layout {
 		below = slices.DeleteFunc(slices.Clone(below), func(s scene.Server) bool { return !s.Resource })
 	}
 	switch {
+	case s.HasOnlyAccount():
+		l.bottom = margin
+		l.placeClients(s)
 	case s.Tree:
 		l.placeTree(s)
 	case l.clientsAsDots:
@@ -141,6 +144,11 @@ func (l *layout) placeRows(s *scene.Scene) {
 	l.store.w = l.width - margin
 	l.privateTop, l.clientColumnWidth = top+float64(routingGap+min(slots, 1)*rowHeight), l.columnWidth(len(s.Clients))
 	l.bottom += l.store.h + edgeRoom
+	l.placeClients(s)
+}
+
+// placeClients adds a row of clients at the bottom.
+func (l *layout) placeClients(s *scene.Scene) {
 	for i, c := range s.Clients {
 		l.nodes[c.Node] = l.cell(i, len(s.Clients), l.bottom, 130, clientHeight)
 	}

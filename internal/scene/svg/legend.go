@@ -17,7 +17,9 @@ func (p *painter) footnote(key, text string) {
 }
 
 func (p *painter) drawFootnotes() {
-	p.footnote("counts", msg.T("counts", "requests", p.Requests, "notifications", p.Notifications))
+	if !p.HasOnlyAccount() {
+		p.footnote("counts", msg.T("counts", "requests", p.Requests, "notifications", p.Notifications))
+	}
 	p.drawLegend()
 	if p.crossing > 0 {
 		p.footnote("omitted edges", msg.N("omitted.edges", p.crossing))

@@ -46,11 +46,11 @@ func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target) *Picture {
 		return p
 	}
 	top, bottom := p.drawCaption(), h
-	if bottom-top > 2 {
+	if bottom-top > 2 && !s.HasOnlyAccount() {
 		p.drawCounters(top)
 		top++
 	}
-	if len(s.Servers) > 1 {
+	if len(s.Servers) > 1 || s.HasOnlyAccount() {
 		top += p.drawServers(rect{0, top, w, bottom - top - minFigureHeight - 1})
 	}
 	footer := 0
@@ -74,7 +74,7 @@ func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target) *Picture {
 		legend = msg.T("legend.dots")
 	}
 	p.canvas.Tag = nil
-	if footer > 0 && (!p.drawTraffic(bottom) || footer > 1) {
+	if footer > 0 && (!p.drawTraffic(bottom) || footer > 1) && !s.HasOnlyAccount() {
 		p.text(1, h-1, fit(w-2, legend), look.Faint)
 	}
 	return p
