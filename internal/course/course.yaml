@@ -1,45 +1,41 @@
 # The course. Its text is in internal/i18n/messages/en/course.txt, under each chapter's name and each item's ID.
-# A challenge comes before the lesson that gives its answer. An item's terms are the keys of the glossary entries that it
-# is the first to use. The minutes are estimates.
+# Nothing may give away a later challenge, exercise or prediction. An item's terms are the keys of the glossary entries
+# that it is the first to use. The minutes are estimates.
 - name: one-znode
   minutes: 15
   items:
-    - {kind: watch, name: herd, terms: [znode, session, ephemeral, watch, herd]}
-    - {kind: type, name: tree}
-    - {kind: type, name: watch}
-    - {kind: type, name: ephemeral}
+    - {kind: break, name: no-lock}
+    - {kind: type, name: tree, terms: [znode, session]}
+    - {kind: type, name: watch, terms: [watch]}
+    - {kind: type, name: ephemeral, terms: [ephemeral]}
     - {kind: type, name: lock}
 - name: crash
   minutes: 10
   items:
     - {kind: break, name: persistent, terms: [persistent]}
-    - {kind: watch, name: crash-persistent, terms: [expiry, tick]}
-    - {kind: fix, name: crash-persistent}
-    - {kind: watch, name: crash-ephemeral}
+    - {kind: fix, name: crash-persistent, terms: [expiry]}
+    - {kind: watch, name: crash-ephemeral, terms: [tick]}
 - name: queue
   minutes: 15
   items:
-    - {kind: type, name: herd}
+    - {kind: watch, name: herd, terms: [herd]}
     - {kind: watch, name: queue, terms: [sequential]}
-    - {kind: compare, name: queue}
     - {kind: type, name: queue-recheck}
+    - {kind: compare, name: queue}
 - name: races
-  minutes: 20
+  minutes: 15
   items:
     - {kind: break, name: queue-unchecked}
-    - {kind: watch, name: predecessor-died}
     - {kind: fix, name: predecessor-died}
     - {kind: break, name: queue-unseen}
-    - {kind: watch, name: gone-before-watch}
     - {kind: fix, name: gone-before-watch}
 - name: losing
   minutes: 20
   items:
-    - {kind: break, name: queue}
     - {kind: watch, name: session-expiry, terms: [heartbeat, disconnected]}
-    - {kind: watch, name: gc-pause, terms: [account]}
-    - {kind: type, name: version}
-    - {kind: type, name: fencing, terms: [fencing]}
+    - {kind: break, name: last-check}
+    - {kind: type, name: version, terms: [fencing]}
+#FIX    - {kind: fix, name: last-check, terms: [fencing]}
 - name: failures
   minutes: 25
   items:
@@ -48,9 +44,11 @@
     - {kind: watch, name: given-up}
     - {kind: fix, name: given-up}
     - {kind: break, name: orphan}
-    - {kind: watch, name: second-try}
-    - {kind: fix, name: second-try}
+#FIX    - {kind: fix, name: orphan}
 - name: own-lock
-  minutes: 20
+  minutes: 45
   items:
     - {kind: write, name: own-lock}
+#FIX    - {kind: write, name: harden}
+    - {kind: break, name: queue-by-name}
+    - {kind: break, name: one-znode}

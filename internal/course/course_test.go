@@ -23,7 +23,7 @@ var termPatterns = map[string]string{
 	"disconnected": `disconnected`, "expiry": `expir(y|es?|ed)`, "tick": `ticks?`, "leader": `leader|followers?`,
 	"proposal": `propos(al|es?)|commits?`, "forward": `forward(s|ing)`, "quorum": `quorum`, "epoch": `epoch`, "zxid": `zxid`,
 	"key": `keys?`, "row": `rows?`, "token": `((?-i:[A-Z])'s|own|unique) token`, "live": `time to live|TTL|lease`,
-	"publish": `publish(es)?|subscribes?`, "replica": `replicas?|master`, "sentinel": `sentinels?`, "account": `account`,
+	"publish": `publish(es)?|subscribes?`, "replica": `replicas?|master`, "sentinel": `sentinels?`, "account": `protected account`,
 	"fencing": `fencing tokens?`,
 }
 
@@ -205,20 +205,20 @@ func TestChallengesPrecedeTheirAnswers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if answer := slices.Index(items, course.Find("watch."+c.Lesson)); answer < i {
-			t.Errorf("the lesson %s does not follow %s", c.Lesson, it.ID())
+		if answer := slices.Index(items, course.Find("watch."+c.Lesson)); answer >= 0 && answer < i {
+			t.Errorf("the lesson %s precedes %s", c.Lesson, it.ID())
 		}
 	}
 }
 
 func TestResume(t *testing.T) {
 	for _, c := range []struct{ position, finished, want string }{
-		{"", "", "watch.herd"},
-		{"", "watch.herd type.tree watch.queue", "type.watch"},
-		{"an item of another version", "watch.herd", "type.tree"},
+		{"", "", "break.no-lock"},
+		{"", "break.no-lock type.tree watch.queue", "type.watch"},
+		{"an item of another version", "break.no-lock", "type.tree"},
 		{"watch.queue", "", "watch.queue"},
-		{"watch.queue", "watch.queue", "compare.queue"},
-		{"write.own-lock", "write.own-lock", ""},
+		{"watch.queue", "watch.queue", "type.queue-recheck"},
+		{"break.one-znode", "break.one-znode", ""},
 		{course.End, "", ""},
 	} {
 		finished := func(it *course.Item) bool { return slices.Contains(strings.Fields(c.finished), it.ID()) }
