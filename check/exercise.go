@@ -212,6 +212,9 @@ func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, erro
 		return nil, err
 	}
 	mayBeEndless := out.unbounded || out.hitLimit // random runs of an endless answer are very slow
+	if t.Property == scenarios.Fencing && !out.Holds() && usesWallClock(t.Plan) {
+		o.ClockJumps, o.Runs = 1, crossCheckRuns // the search cannot follow a token that comes from a clock
+	}
 	if out.Mistake == nil && !mayBeEndless {
 		if err := out.crossCheck(ctx, []*scenarios.Plan{out.Plan}, &o); err != nil {
 			return nil, err
@@ -259,7 +262,7 @@ func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Propert
 		return requestLimit
 	case what == InvariantViolated && slices.ContainsFunc(out.Plan.Always, func(a scenarios.Always) bool { return a.Text == out.Mistake.Says }):
 		return invariants
-	case what == LostUpdate:
+	case what == LostUpdate, out.Mistake.symptom == fencedOut:
 		return scenarios.Fencing
 	case what == InvariantViolated, tested == scenarios.Reentry, tested == scenarios.Downgrade:
 		return tested

@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
+	"lockstep/trace/story"
 	"lockstep/trace/view"
 )
 
@@ -71,7 +72,7 @@ func (f *Finding) locate() breach {
 		b.event = lastEvent(t, func(_ *trace.Cursor, e *trace.Event) bool {
 			return e.Kind == trace.Send && e.Msg.Class == trace.Accessed && e.Msg.Err != ""
 		})
-		b.headline = say("fenced-out")
+		b.headline, b.cause = say("fenced-out"), f.explainToken(b.event)
 	case f.What == Stuck:
 		b = f.locateStuckClient()
 	case f.What == UnexpectedError, f.What == RuntimeError:
@@ -80,7 +81,7 @@ func (f *Finding) locate() breach {
 		b.event = lastEvent(t, func(_ *trace.Cursor, e *trace.Event) bool {
 			return e.Kind == trace.Send && e.Msg.Class == trace.Accessed && e.Msg.Op == trace.Set && t.Name(e.Peer) == f.client
 		})
-		b.headline = say("lost-update")
+		b.headline, b.cause = say("lost-update"), f.explainToken(b.event)
 	case f.What == TooManyRequests:
 		b.headline = say("requests")
 	case f.What == InvariantViolated && f.symptom != plainViolation:
@@ -90,6 +91,31 @@ func (f *Finding) locate() breach {
 	}
 	b.headline = cmp.Or(b.headline, boardText.T("headline.other", "violation", f))
 	return b
+}
+
+// explainToken says what is wrong with the token of the request that the account answers in the given event. It returns
+// "" if it cannot tell, or if the recipe makes no attempt at fencing.
+func (f *Finding) explainToken(reply int) string {
+	t := f.Run.Trace
+	if reply == t.Len() || !f.Run.Plan.Recipe.Mentions(".fence") {
+		return ""
+	}
+	request := t.Cursor().At(t.Cursor().At(reply).Cause)
+	isRival := func(_ *trace.Cursor, e *trace.Event) bool {
+		return e.Kind == trace.Send && e.Msg.HasToken() && e.Msg.Number == request.Msg.Number && t.Name(e.Node) != f.client
+	}
+	key := "token.shared"
+	switch {
+	case !request.Msg.HasToken():
+		key = "token.none"
+	case request.Msg.Number < 0:
+		key = "token.negative"
+	case f.symptom == fencedOut:
+		key = "token.lower"
+	case lastEvent(t, isRival) == t.Len():
+		return ""
+	}
+	return gradeText.T(key, "who", f.client, "token", story.Token(request.Msg.Number))
 }
 
 // locateWakeup finds the needless notification, or the timer or else the request with which a waiter polls.

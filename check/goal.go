@@ -17,10 +17,17 @@ type goal struct {
 	znode       string  // znode that a client must create in order to acquire the lock, or ""
 	mustAcquire bool    // a fault does not excuse an acquire that ends the job with an error
 	keepSession bool    // a client that is to acquire the lock again must not have closed its session
+	touches     uint8   // number of times that an operator may write to the holder's znode
 }
+
+// operatorWrite is the property whose trials let an operator write to the holder's znode. A write explains no error.
+const operatorWrite scenarios.Property = "operator-write"
 
 func goalOf(t scenarios.Trial) goal {
 	g := goal{znode: t.Znode, mustAcquire: t.Property == scenarios.Recovery, keepSession: hasTrial(t.Plan, scenarios.Reuse)}
+	if t.Property == operatorWrite {
+		g.touches = 2 // a waiter may tolerate only the first
+	}
 	for i, name := range t.Plan.Processes {
 		if slices.Contains(t.Together, name) {
 			g.together |= 1 << i
@@ -58,6 +65,13 @@ func (pc *propertyChecker) checkAcquire(i int, e *client.Event) {
 	if pc.goal.mustAcquire && acquireFailed && !pc.outlivedLease {
 		pc.report(violation{kind: UnexpectedError, client: i, failure: e.Failure})
 	}
+}
+
+// isHoldersZnode reports whether r is an ephemeral znode of a holder. The oldest ephemeral znode also counts, because in
+// a queue its owner has the lock before its acquire returns.
+func (w *world) isHoldersZnode(r *store.Record) bool {
+	isOlder := func(other store.Record) bool { return other.Kind == store.Ephemeral && other.Czxid < r.Czxid }
+	return r.Kind == store.Ephemeral && (len(w.holds[r.Session%len(w.clients)]) > 0 || !slices.ContainsFunc(w.server.Records, isOlder))
 }
 
 // mustRelease reports whether client i holds the lock and must eventually release it. A client in goal.together may

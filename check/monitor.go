@@ -32,23 +32,23 @@ type monitor struct {
 
 	progress       int // number of client events other than AcquireBlocked
 	failedAcquires int
-	deletions      int
+	operations     int           // number of tasks that the operator has been given
 	childOrder     []int         // order that the script has set; see setChildOrder
 	lastContention time.Duration // latest time at which anything could have kept a waiter from the lock; 0 in a replay
 	sawTimestamps  bool
 	deletion       deletion // the latest request that deleted another client's record
 }
 
-// newMonitor starts a simulation of the plan. If deletions is positive, it adds an operator process that can delete
-// that many znodes.
-func newMonitor(p *scenarios.Plan, r *rules, b timeBounds, seed uint64, deletions int) (*monitor, error) {
+// newMonitor starts a simulation of the plan. If operations is positive, it adds an operator process that can delete
+// or write to that many znodes.
+func newMonitor(p *scenarios.Plan, r *rules, b timeBounds, seed uint64, operations int) (*monitor, error) {
 	n := len(p.Processes)
-	if deletions > 0 {
+	if operations > 0 {
 		name := "operator"
 		for slices.Contains(p.Processes, name) {
 			name += "_too"
 		}
-		p = p.WithOperator(name, slices.Repeat([]string{scenarios.Root + "/unused"}, deletions))
+		p = p.WithOperator(name, slices.Repeat([]string{scenarios.Root + "/unused"}, operations))
 	}
 	m := &monitor{propertyChecker: newPropertyChecker(r, n), plan: p, bounds: b, trackers: make([]*client.Tracker, n), lastRequests: make([]sim.Message, n),
 		records: make([][]store.Record, len(p.Servers))}
@@ -139,12 +139,14 @@ func (m *monitor) inject(f fault.Fault) {
 	m.inspectServers()
 }
 
-// deleteZnode makes the operator process delete a znode. The operator must be idle, waiting for its next instruction.
-func (m *monitor) deleteZnode(path string) {
+// operate makes the operator process delete or touch a znode. The operator must be idle, waiting for its next instruction.
+func (m *monitor) operate(verb, path string) {
 	operator := len(m.history)
-	m.plan.Job(m.plan.Processes[operator])[2*m.deletions+1].Znode = path
-	m.deletions++
-	m.sawFault, m.faultAffectsAll = true, true
+	m.plan.Job(m.plan.Processes[operator])[2*m.operations+1] = scenarios.Task{Does: verb, Znode: path}
+	m.operations++
+	if verb == "delete" {
+		m.sawFault, m.faultAffectsAll = true, true
+	}
 	m.performFor(scenarios.Release, operator)
 }
 
@@ -157,7 +159,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	}
 	isRequest := c.Message != nil && (class == trace.Request || class == trace.Close)
 	znode := ""
-	if m.deletions > 0 && c.Message != nil {
+	if m.operations > 0 && c.Message != nil {
 		znode = c.Message.Describe().Path
 	}
 	running := m.world.Life(c.Node) == trace.Alive
@@ -189,7 +191,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 			m.trackers[from].Waiting()
 		}
 	default:
-		m.noteRemovals(m.inspect(server), m.deletions > 0 && from == len(m.history))
+		m.noteRemovals(m.inspect(server), m.operations > 0 && from == len(m.history))
 	}
 	m.checkState()
 }

@@ -31,6 +31,7 @@ const (
 	expireRecord  // the record with index arg expires
 	expireSession // the abandoned session that owns the record with index arg expires
 	expireEarly   // an Expiry fault removes the record with index arg, which a client relies on
+	touch         // an operator writes to the znode with index arg
 	firstFault    // a move of kind firstFault+f injects Fault f
 )
 
@@ -75,6 +76,9 @@ func (m *model) enabledMoves(w *world, list []move) []move {
 		case r.Kind == store.Ephemeral && !abandoned[owner] && w.expiresNext(r.Session):
 			list = append(list, move{expireSession, uint8(owner), uint16(k)})
 			abandoned[owner] = true
+		}
+		if w.touches < w.goal.touches && w.isHoldersZnode(r) {
+			list = append(list, move{kind: touch, arg: uint16(k)})
 		}
 	}
 	if w.faultsLeft != [NumFaults]uint8{} {
@@ -202,6 +206,9 @@ func (m *model) apply(w *world, mv move) {
 		m.applyServerOp(w, store.Op{Kind: store.Remove, Arg: int64(mv.arg)}, false)
 	case expireSession:
 		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: int32(w.server.Records[mv.arg].Session)}, false)
+	case touch:
+		w.touches++
+		m.applyServerOp(w, store.Op{Kind: store.Touch, Arg: int64(mv.arg)}, true)
 	default:
 		m.applyFault(w, f, i, int(mv.arg))
 	}

@@ -105,9 +105,10 @@ func (c *clientHistory) lostLock() bool {
 // sharedHistory holds the facts about the whole run's past that the properties depend on.
 type sharedHistory struct {
 	account         resource.Account
-	sawFault        bool // a fault other than a client crash has occurred
-	faultAffectsAll bool // a fault can explain the errors of any client; a broken connection does not count
-	outlivedLease   bool // a holder has lost a record or its session, or a client wrote an expired timestamp
+	touches         uint8 // number of writes by an operator; see goal.touches
+	sawFault        bool  // a fault other than a client crash has occurred
+	faultAffectsAll bool  // a fault can explain the errors of any client; a broken connection does not count
+	outlivedLease   bool  // a holder has lost a record or its session, or a client wrote an expired timestamp
 }
 
 // propertyChecker evaluates the safety properties during a run. The exhaustive search and the simulated runs feed it
@@ -128,7 +129,7 @@ type rules struct {
 	maxRequests     int
 	strictErrors    bool   // report an error even if outlivedLease is set
 	operatorSet     uint16 // bit set of the clients that only delete znodes; see operatorSet
-	checkTokenOrder bool   // the account must accept the next holder's token even after a znode is deleted
+	checkTokenOrder bool   // the account must accept a valid holder's token, whatever fault has occurred
 	goal            goal
 
 	everAcquired  bool
@@ -139,10 +140,9 @@ type rules struct {
 }
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
-	mayDelete := o.Budget[Deletion] > 0 || operatorSet(p) != 0
 	return &rules{maxPermits: p.Recipe.Places, inOrder: InOrder(p), usesAccount: p.UsesAccount(), maxRequests: o.requestLimit(p),
 		strictErrors: o.strictErrors, operatorSet: operatorSet(p), goal: o.goal,
-		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && mayDelete}
+		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && o.Budget[Takeover] == 0} // a takeover may reset any counter
 }
 
 func newPropertyChecker(r *rules, clients int) propertyChecker {

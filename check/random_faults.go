@@ -76,7 +76,7 @@ func (r *timedRun) deleteRandomZnode(choice int) bool {
 	znodes := slices.DeleteFunc(slices.Clone(r.records[0]), func(z store.Record) bool { return !deletable(&z, r.sim.Trace().Places) })
 	possible := len(znodes) > 0 && r.world.AwaitsOrder(trace.Node(len(r.clients)), scenarios.GoOn)
 	if possible {
-		r.deleteZnode(znodes[choice%len(znodes)].Name)
+		r.operate("delete", znodes[choice%len(znodes)].Name)
 	}
 	return possible
 }

@@ -179,13 +179,13 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 
 // newReplay starts a simulation of p in which the moves of a path can be applied. The caller must close it.
 func (m *model) newReplay(p *scenarios.Plan, o *Options, bounds timeBounds, path []move) (*replay, error) {
-	deletions := 0
+	operations := 0
 	for _, mv := range path {
-		if f, ok := mv.fault(); ok && f == Deletion {
-			deletions++
+		if f, ok := mv.fault(); ok && f == Deletion || mv.kind == touch {
+			operations++
 		}
 	}
-	mon, err := newMonitor(p, newRules(p, o), bounds, 1, deletions)
+	mon, err := newMonitor(p, newRules(p, o), bounds, 1, operations)
 	if err != nil {
 		return nil, err
 	}

@@ -48,15 +48,26 @@ func (r *replay) simulate(mv move) {
 	case advanceClock:
 		r.skipTime(r.model.clockAdvance(r.state, i))
 	case expireEarly:
+		r.sawFault = true
 		r.noteStall()
 		fallthrough
 	case expireRecord:
 		r.expire(r.counterpart(mv))
 	case expireSession:
 		r.expireSession(i, r.counterpart(mv).Name)
+	case touch:
+		r.simulateOperator("touch", mv)
 	default:
 		r.simulateFault(mv)
 	}
+}
+
+func (r *replay) simulateOperator(verb string, mv move) {
+	operator := len(r.trackers)
+	r.start(operator)
+	r.exchange(operator, func(trace.Class) bool { return true }) // the recipe's "start" function may make requests
+	r.operate(verb, r.counterpart(mv).Name)
+	r.exchange(operator, func(c trace.Class) bool { return c == trace.Request })
 }
 
 func (r *replay) simulateFault(mv move) {
@@ -64,11 +75,7 @@ func (r *replay) simulateFault(mv move) {
 	node, server := trace.Node(i), r.serverNode(0)
 	switch f, _ := mv.fault(); {
 	case f == Deletion:
-		operator := len(r.trackers)
-		r.start(operator)
-		r.exchange(operator, func(trace.Class) bool { return true }) // the recipe's "start" function may make requests
-		r.deleteZnode(r.counterpart(mv).Name)
-		r.exchange(operator, func(c trace.Class) bool { return c == trace.Request })
+		r.simulateOperator("delete", mv)
 	case f == Takeover:
 		r.startAll(func() bool { return mv.arg == 0 })
 		r.injectAt(fault.Crash, server)

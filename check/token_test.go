@@ -52,3 +52,30 @@ script: [start: all]
 		}
 	}
 }
+
+// A client that stalls before it draws its token can get a higher one than its successor.
+func TestSearchChecksTokenOrderAfterExpiry(t *testing.T) {
+	for lock, want := range map[string]bool{"redis-fenced": true, "redis-fenced-atomic": false} {
+		r := mustSearch(t, Workload{Writes: true}.Apply(lockPlan(t, lock, 2, 0)), Options{Budget: oneExpiry})
+		if got := r.Mistake != nil && r.Mistake.symptom == fencedOut; got != want || !want && !r.Holds() {
+			t.Errorf("%s: got %s %v, want a rejected holder: %v", lock, shortVerdict(r), r.Doubts, want)
+		}
+	}
+}
+
+func TestHardenRunShowsTheLateWrite(t *testing.T) {
+	starter := lessonPlan(t, "harden")
+	solved, err := starter.WithScript("answer.star", starter.Mend.Solution.Inlined())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p, refused := range map[*scenarios.Plan]int{starter: 0, solved: 1} {
+		run, err := scenarios.Record(t.Context(), p, 0, nil, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := run.Result; r.Writes.Refused != refused || (r.Account.Lost == 0) != (refused == 1) {
+			t.Errorf("%s: got %+v and %+v, want %d refused writes", p.Lock, r.Writes, r.Account, refused)
+		}
+	}
+}

@@ -31,7 +31,9 @@ const (
 
 var propertyNames = []string{string(Exclusion), string(Progress), string(FIFO), string(Sharing), string(Reuse), string(Reentry),
 	string(Downgrade), string(Recovery), string(Timeouts), string(Fencing), string(UnrelatedZnodes), string(NoHerd),
-	"wakeup"} // no waiter relies on a timer to notice that the lock is free
+	"wakeup",         // no waiter relies on a timer to notice that the lock is free
+	"operator-write", // the lock works although an operator writes to the holder's znode
+}
 
 // A Trial is a workload that tests one property of an exercise.
 type Trial struct {

@@ -28,9 +28,9 @@ var lessonOrder = []string{"herd", "queue", "children", "crash-persistent", "cra
 	"predecessor-died", "gone-before-watch", "sorted-by-name", "foreign-child", "given-up", "article", "second-try", "all-standby", "controller-epoch", "reentrant", "read-write", "read-write-deadlock", "downgrade", "semaphore", "two-locks", "multi-lock", "leader-failover", "minority", "stale-read", "redis-lock", "redis-delete", "redis-expire", "watchdog", "missed-unlock", "redisson-twice",
 	"redis-read-write", "redis-semaphore", "redis-stale-lock",
 	"redis-failover", "redlock", "redlock-error", "redlock-slow", "redlock-restart", "redlock-clock", "redlock-pause", "table", "table-connection",
-	"failover", finalLesson}
+	"failover", finalLesson, "harden"}
 
-// finalLesson is the exercise that ends the course. No other lesson leads to it.
+// finalLesson starts the exercises that end the course. No other lesson leads to it.
 const finalLesson = "own-lock"
 
 // Names returns the names of the embedded lessons in teaching order.

@@ -38,7 +38,7 @@ type Task struct {
 	// it limits the whole hold. Zero means no limit.
 	StepBack time.Duration
 	Run      string // recipe function that a "run" task calls
-	Znode    string // path that a "delete" task deletes
+	Znode    string // path of a "delete" or "touch" task
 	Times    int    // number of iterations of a "repeat" task
 	Do, Else []Task // Do is the body of a "repeat" or "try" task; Else runs if the body of a "try" fails
 }
@@ -53,6 +53,7 @@ const (
 	doWrite   = "write" // write back the balance that was read, plus a deposit
 	doRun     = "run"
 	doDelete  = "delete"
+	doTouch   = "touch" // write a znode's data back unchanged, which fires its watches
 	doRepeat  = "repeat"
 	doTry     = "try"
 )
@@ -167,6 +168,8 @@ func (w *worker) do(t *Task) error {
 		return w.run(t)
 	case doDelete:
 		return w.delete(t.Znode)
+	case doTouch:
+		return w.touch(t.Znode)
 	case doRepeat:
 		for range t.Times {
 			if err := w.doAll(t.Do); err != nil {
@@ -200,6 +203,14 @@ func (w *worker) run(t *Task) error {
 }
 
 func (w *worker) delete(path string) error { return w.Place().ZK.Delete(path, zk.AnyVersion) }
+
+func (w *worker) touch(path string) error {
+	data, _, err := w.Place().ZK.Get(path)
+	if err == nil {
+		_, err = w.Place().ZK.Set(path, data, zk.AnyVersion)
+	}
+	return err
+}
 
 func (w *worker) acquire(t *Task) error {
 	h := w.prepare(t)

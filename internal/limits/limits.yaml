@@ -149,6 +149,11 @@
     two-holders: [expiry, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
+- name: queue-hardened
+  writes: true
+  cases:
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round]
+    sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]
 - name: standby-owner
   cases:
     two-holders: [expiry, delete, slow-pause, slow-partition]

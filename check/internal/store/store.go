@@ -60,6 +60,7 @@ const (
 	Failover                 // the server restarts with only its durable data
 	TimeOut                  // the blocking pop or blocked statement of Session times out
 	Cancel                   // Session cancels its blocked statement
+	Touch                    // the znode with index Arg is written with the data that it has
 )
 
 // Op is a server transition.

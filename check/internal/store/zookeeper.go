@@ -77,6 +77,9 @@ func (s *zkServer) apply(op Op, from *State, e *Effect) {
 		e.Reply = &Message{}
 	case Remove:
 		s.serve(0, &zk.DeleteRequest{Path: from.Records[op.Arg].Name, Version: -1}, e)
+	case Touch:
+		r := &from.Records[op.Arg]
+		s.serve(0, &zk.SetDataRequest{Path: r.Name, Data: []byte(r.Value), Version: -1}, e)
 	}
 }
 
