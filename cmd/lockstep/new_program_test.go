@@ -179,8 +179,12 @@ func TestBlankLocks(t *testing.T) {
 			if p.flags != "--all-faults " {
 				t.Errorf("the printed command has the flags %q, want --all-faults", p.flags)
 			}
-			if out := p.run(1, "lockstep check --schedule 1o,2o,1a,2a -- "+p.command); !strings.Contains(out, "c2 acquired the lock while c1 still held it") {
+			out := p.run(1, "lockstep check --schedule 1o,2o,1a,2a -- "+p.command)
+			if !strings.Contains(out, "c2 acquired the lock while c1 still held it") {
 				t.Error("the finding is not that two clients hold the lock")
+			}
+			if !strings.Contains(out, "No acquire in this run sent a request") || strings.Contains(out, "earlier call") {
+				t.Errorf("the cause is not that acquire is empty:\n%s", out)
 			}
 		})
 	}

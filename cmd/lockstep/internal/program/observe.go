@@ -77,6 +77,7 @@ func (r *run) observeTheft(thief, owner *client, path string) {
 
 func (r *run) observeAcquireRequest(c *client, m trace.Msg) {
 	c.lastRequest, c.notified, c.unanswered = m, false, false
+	r.acquireSent = true
 	c.lostWatch = false
 	c.polled = c.repeats >= minRepeats
 	if m.Op != trace.Delete && m.Op != trace.Set && r.layout.concerns(m.Path) {

@@ -74,6 +74,8 @@ func (r *run) describeEntry(c *client) string {
 	switch {
 	case c.fault != 0: // a library may have sent requests or events of its own
 	case len(c.requests) > 0: // the last request is asynchronous, and has not been served
+	case !r.acquireSent:
+		return english.T("because.no-requests")
 	case last.Op == trace.NoOp:
 		return english.T("because.no-request", "who", c.name)
 	case owner == nil || owner == c:

@@ -33,6 +33,8 @@ type run struct {
 	stall    stall
 	injected triggers // the faults that inject has applied
 
+	acquireSent bool // some acquire has sent a request
+
 	theft, theftLine string // describe the deletion of another client's znode, and where it came from
 	robbedHolder     bool   // that client held the lock
 }
