@@ -147,7 +147,9 @@ func TestLessonSourcesAndAnswers(t *testing.T) {
 func TestElectionAnswersBeforeOldLeaderResumes(t *testing.T) {
 	r := recordLesson(t, "election", nil)
 	q := r.Questions[0]
-	if next := r.Trace.Cursor().At(q.Told + 1); q.AnswerText() != "2" || next.Kind != trace.Fault {
-		t.Errorf("the answer %s is revealed before %+v, want 2 before c1 resumes", q.AnswerText(), next)
+	c := r.Trace.Cursor()
+	c.Seek(q.Told + 1)
+	if c1 := c.State().Procs[0]; q.AnswerText() != "2" || c1.Life != trace.Paused || len(c.State().Holders()) != 2 {
+		t.Errorf("the answer %s is revealed with the holders %v, want 2 before c1 resumes", q.AnswerText(), c.State().Holders())
 	}
 }

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -124,6 +125,19 @@ func TestAnswerMatchingIsLenient(t *testing.T) {
 		a := AskedQuestion{Answer: c.answer}
 		if a.AnswerText() != c.text || a.IsCorrect(c.given) != c.correct {
 			t.Errorf("%v: IsCorrect(%q) = %v, want %v; AnswerText() = %q, want %q", c.answer, c.given, a.IsCorrect(c.given), c.correct, a.AnswerText(), c.text)
+		}
+	}
+}
+
+// A verdict on who gets the lock appears in the step in which that client gets it, however late the conclusion comes.
+func TestVerdictsAppearAtTheAcquisition(t *testing.T) {
+	for _, name := range []string{"crash-ephemeral", "queue", "session-expiry", "leader-failover", "redis-failover"} {
+		r := recordLesson(t, name, nil)
+		landmarks := r.Trace.Summary().Landmarks
+		next := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Event > r.Questions[0].Event })
+		got := slices.IndexFunc(r.Stops(), func(s Stop) bool { return len(s.Answers) > 0 })
+		if want := r.StopOf(landmarks[next].Event); got != want {
+			t.Errorf("%s: the verdict is in step %d, and the acquisition in step %d", name, got+1, want+1)
 		}
 	}
 }

@@ -65,8 +65,8 @@ func TestSharedQuestionIsAskedForBothRuns(t *testing.T) {
 		d.wantText("what do you think?", "Your prediction for service=redis:", "▸ 1 ", "3", "or type the number   enter submit   esc skip", "c1 holds").wantNoText("crash r", "crash zk", "crashes:")
 		d.press("2").wantText("You answered “2” for service=redis. Your prediction for service=zookeeper:").wantNoText("crash r", "crash zk", "crashes:")
 		d.press("down", "enter").wantNoText("what do you think?", "You answered")
-		d.stepToVerdict(d.right).wantStatus(d.right, "✗ You answered “2”. Correct answer: “1”. It depends on whether the write")
 		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “2”. It depends on whether the write")
+		d.stepToVerdict(d.right).wantStatus(d.right, "✗ You answered “2”. Correct answer: “1”. It depends on whether the write")
 		d.press("G").wantStatus(d.Model.left, "✓ Correct: “2”.").wantStatus(d.right, "✗ You answered “2”. Correct answer: “1”.").wantText("max concurrent holders       2              1")
 		d.press("g").finishWithoutQuestions() // answered questions are not asked again
 	}
@@ -97,11 +97,11 @@ func TestDistinctQuestionsAreAskedPerRun(t *testing.T) {
 	for _, size := range sizes {
 		d := open(t, uitest.Record(t, "herd"), uitest.Record(t, "queue"), Options{})
 		d.SetSize(size[0], size[1])
-		d.stepToQuestion().wantText("How many waiters will wake", "Your prediction for herd:").press("3")
+		d.stepToQuestion().wantText("How many requests will", "Your prediction for herd:").press("7")
 		d.wantText("Suppose that the last client is the fastest. When c1 releases the lock,", "which client gets it", "Your prediction for queue:", "▸ 1  any of them").wantNoText("You answered").press("2")
 		d.wantNoText("what do you think?", "You answered").press("n")
 		d.stepToVerdict(d.right).wantStatus(d.Model.left, "").wantStatus(d.right, "✓ Correct: “c2”. Only the client that watches")
-		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “3”. The server notifies every client")
+		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “7”. Every waiter tries to create")
 	}
 	d := open(t, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral"), Options{})
 	d.wantText("Your prediction for crash-persistent:").press("3").wantText("Your prediction for crash-ephemeral:").press("2").wantText("step 2/") // these are asked at the first step
