@@ -79,7 +79,7 @@
   writes: true
   cases:
     lost-update: [takeover, slow-server-crash, slow-partition]
-    fenced-out: [slow-pause]
+    fenced-out: [expiry, slow-pause]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection]
 - name: redis-fenced-atomic

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"lockstep/check"
+	"lockstep/internal/fact"
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -192,7 +194,7 @@ func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
 		}
 		t.Logf("%s is inconclusive: %v", name, out.Doubts)
 		return sampled
-	case f.What == check.UnexpectedError && f.Run.Result.Writes.Refused > 0:
+	case f.What == check.UnexpectedError && recount.Of(f.Run.Trace).Last(fact.AccessRejected) != "": // a read or a write
 		return fencedOut
 	}
 	o, known := map[check.ViolationKind]outcome{check.TooManyHolders: twoHolders, check.NeedsFencing: twoHolders, check.LostUpdate: lostUpdate,
