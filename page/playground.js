@@ -144,11 +144,18 @@ function guide(help) {
   fill($("guide"), ...lessonUI.guideView(help, say, () => solution(editor.state.doc.toString())));
 }
 
+// editorHelp asks for the code to edit. An exercise that continues another starts from the user's answer to that one.
+async function editorHelp(link) {
+  const help = await ask({ ask: "editor", link });
+  const text = help.continues && lessonUI.earlierAnswer(help.continues);
+  return text ? ask({ ask: "editor", link, text }) : help;
+}
+
 async function solution(text) {
   const link = run.link;
   dialog(make("p", "faint", say("loading")));
   try {
-    const help = await ask({ ask: "editor", link });
+    const help = await editorHelp(link);
     dialog(...lessonUI.solutionView(await ask({ ask: "solution", link, text: text ?? lessonUI.loadDraft(help, link) }), say));
   } catch (e) {
     dialog(wrong(e));
@@ -192,7 +199,7 @@ async function edit() {
   };
   try {
     if (run.exercise) fill($("guide"), make("h2", "", say("guide.task")), ...lessonUI.taskView({ task: run.exercise.task }, say));
-    const response = await ask({ ask: "editor" });
+    const response = await editorHelp(run.link);
     if (turn !== opened) return;
     help = response;
     const text = lessonUI.loadDraft(help, run.link), answer = lessonUI.loadAnswer(help.name);
@@ -201,7 +208,7 @@ async function edit() {
     actions.firstChild.className = "primary";
     actions.id = "actions";
     fill(board.code, host, actions);
-    fill(said, make("p", "faint", text === help.lock ? say("keys.editor") : say("draft.resumed")));
+    fill(said, make("p", "faint", text === help.lock ? help.note ?? say("keys.editor") : say("draft.resumed")));
     guide(help);
     const judged = run.edited && answer?.link !== run.link ? { link: run.link } : answer;
     board.reset(text, help.stages?.map((stage, i) => judged?.results?.[i] ? { ...stage, result: judged.results[i], text: stage.name } : stage));
@@ -245,6 +252,7 @@ async function judge({ link: to, text, halted }, asked) {
   if (verdict.board) courseItem?.fold();
   checked = to;
   board.showVerdict(verdict, ...onward);
+  if (verdict.result === "passed" && verdict.cause) board.verdict.querySelector(".choices button").click(); // shows the run that the cause describes
   if (editor) {
     guide(verdict.guide);
     const answer = lessonUI.loadAnswer(help.name);

@@ -24,14 +24,12 @@ type Exercise struct {
 	// Solution is the reference answer, or nil. Its "places" and "share" apply to every answer.
 	Solution *lock.Recipe
 
-	Blank  bool    // the learner writes the whole lock, and may not load a built-in recipe
-	Stages []Stage // the parts of the goal, in the order in which they are graded; nil if it is graded as a whole
+	Blank     bool    // the learner writes the whole lock, and may not load a built-in recipe
+	Stages    []Stage // the parts of the goal, in the order in which they are graded; nil if it is graded as a whole
+	Continues string  // the lesson whose stages come first and whose answer the learner starts from, or ""
 
-	// Continues names the lesson whose stages come first, and whose answer the learner starts from. It may be "".
-	Continues string
-
-	trials  []trialSpec  // see Plan.Trials
-	starter *lock.Recipe // see Plan.Starter; may be nil
+	trials  []trialSpec // see Plan.Trials
+	starter string      // see Plan.Starter; may be ""
 }
 
 // A Stage is a named part of an exercise's goal. Each [Trial] belongs to one.
@@ -50,7 +48,7 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 	if slices.ContainsFunc(n.Fields, func(f yamltree.Field) bool { return f.Key == "stages" }) {
 		required = []string{"ask"}
 	}
-	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties", "stages", "blank", "continues"}, required...)
+	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties", "stages", "blank", "continues", "starter"}, required...)
 	if !ok {
 		return Exercise{}
 	}
@@ -62,14 +60,14 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 	if breaks := fields["breaks"]; breaks != nil {
 		ex.Breaks = b.faultCounts(breaks)
 	}
+	if starter := fields["starter"]; starter != nil && b.checkText(starter) {
+		ex.starter = starter.Text
+	}
 	if solution := fields["solution"]; solution != nil {
 		ex.Solution = b.solution(solution)
 	}
 	ex.trials = b.trials(fields["properties"], 0)
 	if earlier := fields["continues"]; earlier != nil {
-		if fields["stages"] == nil {
-			b.report(earlier, `"continues" requires the key "stages"`, "")
-		}
 		b.continueLesson(earlier, &ex)
 	}
 	if stages := fields["stages"]; stages != nil {
@@ -85,17 +83,13 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 
 // continueLesson gives ex the stages of the lesson that n names. Their trials keep that lesson's workload.
 func (b *binder) continueLesson(n *yamltree.Node, ex *Exercise) {
-	name, ok := b.word(n)
-	if !ok {
-		return
-	}
 	var earlier *Plan
-	s, err := Lesson(name)
+	s, err := Lesson(n.Text)
 	if err == nil {
 		earlier, err = s.Bind(nil)
 	}
 	if err != nil || earlier.Mend.Stages == nil || earlier.Recipe.On != b.plan.Recipe.On {
-		b.report(n, "cannot continue "+quote(name), "a lesson on the same service whose exercise has stages, such as own-lock")
+		b.report(n, "cannot continue "+quote(n.Text), "a lesson on the same service whose exercise has stages, such as own-lock")
 		return
 	}
 	for i, t := range earlier.Trials()[:len(earlier.Mend.trials)] {
@@ -105,8 +99,8 @@ func (b *binder) continueLesson(n *yamltree.Node, ex *Exercise) {
 		spec.breaks = t.Plan.Mend.Breaks
 		ex.trials = append(ex.trials, spec)
 	}
-	ex.Continues, ex.Blank = name, true
-	ex.Stages, ex.starter = earlier.Mend.Stages, earlier.Mend.Solution
+	ex.Continues, ex.Blank = n.Text, true
+	ex.Stages, ex.starter = earlier.Mend.Stages, earlier.Mend.Solution.Inlined()
 }
 
 // stage parses an entry of "stages" and adds it to ex.

@@ -23,9 +23,9 @@ import (
 var lessonFS embed.FS
 
 // lessonOrder lists the lessons in teaching order.
-var lessonOrder = []string{"herd", "queue", "children", "crash-persistent", "crash-ephemeral", "session-expiry", "silent-partition", "former-session", "gc-pause",
+var lessonOrder = []string{"herd", "queue", "children", "crash-persistent", "crash-ephemeral", "session-expiry", "silent-partition", "former-session", "gc-pause", "last-check",
 	"failure-detector", "discovery", "missed-change", "election", "barrier", "kinds", "write",
-	"predecessor-died", "gone-before-watch", "sorted-by-name", "foreign-child", "given-up", "article", "second-try", "all-standby", "controller-epoch", "reentrant", "read-write", "read-write-deadlock", "downgrade", "semaphore", "two-locks", "multi-lock", "leader-failover", "minority", "stale-read", "redis-lock", "redis-delete", "redis-expire", "watchdog", "missed-unlock", "redisson-twice",
+	"predecessor-died", "gone-before-watch", "sorted-by-name", "foreign-child", "given-up", "orphan", "article", "second-try", "all-standby", "controller-epoch", "reentrant", "read-write", "read-write-deadlock", "downgrade", "semaphore", "two-locks", "multi-lock", "leader-failover", "minority", "stale-read", "redis-lock", "redis-delete", "redis-expire", "watchdog", "missed-unlock", "redisson-twice",
 	"redis-read-write", "redis-semaphore", "redis-stale-lock",
 	"redis-failover", "redlock", "redlock-error", "redlock-slow", "redlock-restart", "redlock-clock", "redlock-pause", "table", "table-connection",
 	"failover", finalLesson, "harden"}

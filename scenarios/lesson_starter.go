@@ -12,14 +12,14 @@ import (
 )
 
 // Starter returns the code from which a learner starts to edit the plan's lock. That is [lock.Recipe.Inlined], unless
-// the plan has an exercise that has not been answered yet. A blank exercise starts from a comment. Any other starts
-// without the notes that give away the bug of a built-in lock.
+// the plan has an exercise that has not been answered yet. An exercise may supply that code. Otherwise a blank
+// one starts from a comment, and any other without the notes that give away the bug of a built-in lock.
 func (p *Plan) Starter() string {
 	switch {
 	case p.Mend.Ask == "" || p.Scenario.editedLock != "" || p.LockFile() != "":
 		return p.Recipe.Inlined()
-	case p.Mend.starter != nil:
-		return withoutSpoilers(p.Mend.starter, p.Mend.Solution)
+	case p.Mend.starter != "" && (p.Recipe.Faulty || p.Repair() == nil): // unless a parameter has fixed the lock
+		return p.Mend.starter
 	case p.Mend.Blank:
 		return "# " + i18n.Area("grade").English().T("starter") + "\n"
 	case len(p.Recipe.Sources) > 0 && isBuiltinRecipe(p.Recipe.Sources[0]):

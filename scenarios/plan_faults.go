@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/lock/resource"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
@@ -58,7 +59,7 @@ func (b *binder) faultTarget(kind fault.Kind, n *yamltree.Node) string {
 	return word
 }
 
-// peer parses the other end of a faulty link. Every link has a server at one end.
+// peer parses the other end of a faulty link. Every link has a server or the account at one end.
 func (b *binder) peer(f fault.Fault, n *yamltree.Node) string {
 	word, ok := b.word(n)
 	if !ok {
@@ -71,6 +72,8 @@ func (b *binder) peer(f fault.Fault, n *yamltree.Node) string {
 	nodes := b.plan.Servers
 	if slices.Contains(b.plan.Servers, f.Node) {
 		nodes = slices.Concat(b.plan.Servers, b.plan.Processes)
+	} else if f.Kind == fault.Delay && b.plan.UsesAccount() {
+		nodes = append(slices.Clip(nodes), resource.NameAmong(b.plan.Processes))
 	}
 	b.checkNodeName(n, "peer", word, nil, nodes)
 	return word

@@ -75,6 +75,18 @@ func Hints(p *scenarios.Plan, grade *check.Outcome) (all []string) {
 	return all
 }
 
+// Start returns the code on which the editor first opens. If the exercise continues a lesson, earlier is the learner's
+// answer to that lesson or "", and note says which code was chosen. An answer is kept unless it is not a valid lock.
+func Start(rec *scenarios.Recording, earlier string) (code, note string) {
+	if rec.Plan.Mend.Continues == "" || rec.Edited() || rec.Plan.LockFile() != "" {
+		return rec.Plan.Starter(), ""
+	}
+	if _, err := rec.Plan.WithScript("earlier.star", earlier); err != nil {
+		return rec.Plan.Starter(), helpText.T("start.solution")
+	}
+	return earlier, helpText.T("start.own")
+}
+
 // FileStem returns the name, without an extension, of a file in which the learner edits the plan's lock.
 func FileStem(p *scenarios.Plan) string {
 	name := p.Recipe.Name

@@ -42,7 +42,7 @@ func (s *scanner) fault(e *trace.Event) {
 // faultKind classifies a fault whose effect does not depend on the roles of the servers.
 func (s *scanner) faultKind(e *trace.Event, peers []trace.Node) *Kind {
 	onSomeLinks := (e.Fault == fault.Cut || e.Fault == fault.Delay) && len(peers) > 0
-	namesPeer := e.Peer != trace.NoNode && (len(s.servers.Nodes) > 1 || s.isServer(e.Node))
+	namesPeer := e.Peer != trace.NoNode && (len(s.servers.Nodes) > 1 || s.isServer(e.Node) || !s.isServer(e.Peer))
 	switch {
 	case onSomeLinks || namesPeer:
 		return LinkFault

@@ -144,6 +144,37 @@
     two-holders: [expiry, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
+- name: herd-short
+  cases:
+    two-holders: [expiry, delete, slow-pause, slow-partition]
+    stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
+    proved: [no-faults, crash, restart, timeout, second-round]
+    sampled: [slow]
+- name: queue-short
+  cases:
+    two-holders: [expiry, delete, slow-pause, slow-partition]
+    stuck: [lost-request, lost-reply, lost-connection, timeout, slow-connection, slow-server-crash, slow-partition]
+    proved: [no-faults, crash, restart, second-round]
+    sampled: [slow]
+- name: queue-short-fenced
+  writes: true
+  cases:
+    stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
+    proved: [no-faults, crash, expiry, restart, delete, second-round]
+    sampled: [slow, slow-pause]
+- name: queue-short-leaving
+  cases:
+    two-holders: [expiry, delete, slow-pause, slow-partition]
+    stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
+    proved: [no-faults, crash, restart, timeout, second-round]
+    sampled: [slow]
+- name: queue-short-marked
+  cases:
+    two-holders: [expiry, slow-pause, slow-partition]
+    stuck: [timeout]
+    error: [delete]
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, second-round]
+    sampled: [slow, slow-connection, slow-server-crash]
 - name: queue-complete
   cases:
     two-holders: [expiry, delete, slow-pause, slow-partition]

@@ -106,3 +106,19 @@ export function saveAnswer(name, answer) {
     unstored.set(answerPrefix + name, JSON.stringify(answer));
   }
 }
+
+/**
+ * Returns the code that the user last ran in a lesson, or else their draft, which is all that some releases stored.
+ * @param {string} lesson
+ */
+export function earlierAnswer(lesson) {
+  try {
+    // A name ends in the recipe's file name or, if a release stored it, in a checksum.
+    const pattern = new RegExp(`^${prefix}(${lesson}\\.(?:[^.,]+\\.star|[0-9a-f]+))$`);
+    const names = Object.keys(localStorage).flatMap(key => pattern.exec(key)?.[1] ?? []);
+    const name = names.find(n => n.endsWith(".star")) ?? names[0];
+    return name && (loadAnswer(name)?.text ?? localStorage.getItem(prefix + name));
+  } catch {
+    return undefined;
+  }
+}

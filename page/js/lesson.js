@@ -2,7 +2,7 @@
 
 export { comparisonSummary, comparisonTabs, nextRun } from "./comparison.js";
 export { courseItem } from "./course.js";
-export { commitDraft, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
+export { commitDraft, earlierAnswer, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
 export { guideView, solutionView, taskView } from "./exercise.js";
 export { faultPicker } from "./faults.js";
 export { Playback } from "./playback.js";

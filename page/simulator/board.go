@@ -52,6 +52,7 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 	found, checkErr := check.Exercise(ctx, r.Plan, limits)
 	summary := newSummary(r.Recording)
 	v := summary.Judge(found, checkErr)
+	v.ShowRejection(r.Recording)
 	resp = verdictResponse{Result: v.Result, Headline: v.Headline, Cause: v.Cause, Notes: v.Notes, Details: v.Details,
 		Solved: checkErr == nil && summary.Solved(found), Guide: r.guide(found), Board: newBoardView(v.Board, v.Run)}
 	resp.Source, _ = i18n.TranslateRecipe(r.Plan.Recipe.Sources[0].Text)

@@ -16,7 +16,9 @@ type editorResponse struct {
 	Original string `json:"original"` // the code before the user's edits
 	Name     string `json:"name"`     // identifies the scenario and its original lock, in any language
 	// Former lists the names under which releases stored the same draft, newest first.
-	Former []string `json:"former"`
+	Former    []string `json:"former"`
+	Continues string   `json:"continues,omitempty"` // the lesson whose answer the request should carry
+	Note      string   `json:"note,omitempty"`      // says which code an unedited run starts from
 	guide
 }
 
@@ -46,11 +48,11 @@ func (r *run) guide(grade *check.Outcome) guide {
 	return g
 }
 
-func (r *run) editor() editorResponse {
+func (r *run) editor(earlier string) editorResponse {
 	origin := r.Origin().Plan
-	e := editorResponse{guide: r.guide(nil)}
+	code, note := exercise.Start(r.Recording, earlier)
+	e := editorResponse{guide: r.guide(nil), Continues: origin.Mend.Continues, Note: note}
 	e.Name, e.Former = draftNames(origin)
-	code := r.Plan.Starter()
 	if r.Edited() { // exactly as it was typed, because a verdict refers to its lines
 		code = r.Plan.Recipe.Sources[0].Text
 	}

@@ -102,7 +102,7 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 	case "preview":
 		return r.preview(ctx, req.Step, req.Text)
 	case "editor":
-		return r.editor(), nil
+		return r.editor(req.Text), nil
 	case "solution":
 		return r.solution(req.Text)
 	case "lint":

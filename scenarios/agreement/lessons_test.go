@@ -20,6 +20,7 @@ var allLessons = flag.Bool("agreement.all", false, "compare every lesson, with i
 // simulatedOnly lists the lessons that cannot run on real servers, with the reason that users see.
 // All other lessons must run and agree.
 var simulatedOnly = map[string]string{
+	"last-check":       "protected resource",
 	"redlock-clock":    "clock",
 	"table":            "uses a database",
 	"table-connection": "uses a database",

@@ -57,7 +57,16 @@ mend:
     - A crashed client cannot delete its znode. What else could delete it?
     - The server deletes a znode automatically if it belongs to a session that expires.
     - Replace `PERSISTENT` with `EPHEMERAL`.
-  solution: herd
+  starter: |
+    def acquire(my):  # my holds this client's variables
+        while not create("lock-node", PERSISTENT):
+            departure = watch("lock-node")  # false if it does not exist
+            if departure:
+                wait(departure)
+
+    def release(my):
+        delete("lock-node")
+  solution: herd-short.star
   properties:
     - recovery
     - recovery: {processes: [kim, al, zoe], breaks: {crash: 2}}

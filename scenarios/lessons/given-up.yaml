@@ -72,7 +72,21 @@ mend:
     - What is c3 waiting for after c2 gives up?
     - It is still watching c2's znode. The server does not know that c2 has stopped waiting.
     - Define `give_up(my)`, which runs after a failed acquire, and delete the znode there.
-  solution: queue
+  starter: |
+    def acquire(my):  # my holds this client's variables
+        my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            queue = by_number(children(), "lock-")
+            at = queue.index(my.place)
+            if at == 0:
+                return
+            departure = watch(queue[at - 1])
+            if departure:  # false if it does not exist
+                wait(departure)
+
+    def release(my):
+        delete(my.place)
+  solution: queue-short-leaving.star
   properties:
     - timeouts: {processes: {c1: [acquire, hold, release], c2: null, c3: [acquire, hold, release]}}
     - timeouts: {processes: [kim, al]}

@@ -71,7 +71,19 @@ mend:
     - What does `watch` return if the znode does not exist?
     - It returns a false value. Waiting on that value blocks until the znode is created.
     - Wait only if the result is true. Otherwise, call `children()` again.
-  solution: queue
+  starter: |
+    def acquire(my):  # my holds this client's variables
+        my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            queue = by_number(children(), "lock-")
+            at = queue.index(my.place)
+            if at == 0:
+                return
+            wait(watch(queue[at - 1]))
+
+    def release(my):
+        delete(my.place)
+  solution: queue-short.star
   properties:
     - progress
     - recovery: {processes: [kim, al, zoe], breaks: {crash: 1}}

@@ -63,13 +63,25 @@ card:
   saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that c3 waits until it is first in the queue, even if other clients crash. Keep the order of arrival.
+  ask: Fix the lock so that a client waits until it is first in the queue, even if other clients crash. Keep the order of arrival.
   breaks: {crash: 1}
   hints:
-    - What does the notification tell c3?
-    - It says only that the predecessor was deleted. `children()` shows which clients are still in the queue.
+    - What does a waiter know when `wait` returns?
+    - It knows only that its predecessor's znode was deleted. `children()` shows which clients are still in the queue.
     - Use a loop that calls `children()` again after each wakeup.
-  solution: queue
+  starter: |
+    def acquire(my):  # my holds this client's variables
+        my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at > 0:
+            departure = watch(queue[at - 1])
+            if departure:  # false if it does not exist
+                wait(departure)
+
+    def release(my):
+        delete(my.place)
+  solution: queue-short.star
   properties:
     - recovery: {processes: [zoe, c10, al], breaks: {crash: 1}}
     - fifo: {breaks: {crash: 2}}

@@ -76,7 +76,5 @@ func (e *editor) offerDraft(m *Model) {
 
 // removeDraft deletes the draft file that the editor's text was restored from, if any.
 func (e *editor) removeDraft() {
-	if e.draft != "" {
-		os.Remove(e.draft)
-	}
+	os.Remove(e.draft)
 }

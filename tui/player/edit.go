@@ -38,17 +38,16 @@ func (m *Model) editAt(findLine func(code string) int) tea.Cmd {
 	m.pause()
 	m.leaveCounterexample() // its script is specific to the unedited lock
 	b := m.currentBranch()
-	if err := b.rec.CheckEditable(); err != nil {
+	err := b.rec.CheckEditable()
+	if err == nil && b.lockFile == "" {
+		b.lockFile, err = m.chooseLockFile()
+	}
+	if err == nil && strings.TrimSpace(m.opts.Editor) != "" {
+		err = b.writeCopy()
+	}
+	if err != nil {
 		m.notice = m.format("notice.lock.fixed", "why", err.Error())
 		return nil
-	}
-	if b.lockFile == "" {
-		file, err := m.chooseLockFile()
-		if err != nil {
-			m.notice = m.format("notice.lock.fixed", "why", err.Error())
-			return nil
-		}
-		b.lockFile = file
 	}
 	at := b.errorAt
 	if findLine != nil && at.line == 0 {
@@ -56,10 +55,6 @@ func (m *Model) editAt(findLine func(code string) int) tea.Cmd {
 		at = endOfIndent(code, findLine(code))
 	}
 	if strings.TrimSpace(m.opts.Editor) != "" {
-		if err := b.writeCopy(); err != nil {
-			m.notice = m.format("notice.lock.fixed", "why", err.Error())
-			return nil
-		}
 		argv := editorCommand(m.opts.Editor)
 		c := exec.CommandContext(m.opts.Context, argv[0], slices.Concat(argv[1:], fileArguments(m.opts.Editor, b.lockFile, at.line))...)
 		c.Cancel = func() error { return c.Process.Signal(syscall.SIGTERM) } // lets the editor save unsaved work
@@ -147,7 +142,8 @@ func (m *Model) rerun() tea.Cmd {
 	b, isAnswer := m.currentBranch(), m.isExercise()
 	return startJob(m, m.format("job.lock"), func(ctx context.Context, progress func(int)) (rerunResult, error) {
 		plan, err := b.rec.Plan.WithLock(b.lockFile)
-		if err != nil || plan.Recipe.Inlined() == b.rec.Plan.Recipe.Inlined() {
+		keepsVerdict := !isAnswer || b.rec.Edited() || b.rec.Plan.LockFile() != "" // a verdict on the lesson's own lock has other line numbers
+		if err != nil || keepsVerdict && plan.Recipe.Inlined() == b.rec.Plan.Recipe.Inlined() {
 			return rerunResult{}, err
 		}
 		return rerunWith(ctx, b.rec, plan, isAnswer, progress)

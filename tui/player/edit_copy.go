@@ -46,7 +46,14 @@ func (m *Model) chooseLockFile() (string, error) {
 			return file, nil
 		}
 	}
-	return m.newCopy(plan)
+	return m.newCopy(plan, m.savedCode())
+}
+
+// startingCode is [exercise.Start] for the current run, given the user's latest answer to the lesson that it continues.
+func (m *Model) startingCode() (code, note string) {
+	file, _ := newestFile(filepath.Join(m.opts.Locks, "exercise-"+m.Recording().Plan.Mend.Continues), `.*\.star`)
+	earlier, _ := os.ReadFile(file) // a missing answer is like an empty one
+	return exercise.Start(m.Recording(), string(earlier))
 }
 
 // resumableCopy returns the most recently saved answer to the current exercise. It returns "" if there is none, or if
@@ -77,7 +84,7 @@ func (m *Model) originalCode(file string) string {
 
 // restartExercise edits a fresh copy of the exercise's original lock. Earlier answers stay on disk.
 func restartExercise(m *Model) tea.Cmd {
-	file, err := m.newCopy(m.branches[0].rec.Plan)
+	file, err := m.newCopy(m.branches[0].rec.Plan, m.branches[0].rec.Plan.Starter())
 	if err != nil {
 		m.notice = m.format("notice.lock.fixed", "why", err.Error())
 		return nil
@@ -95,12 +102,11 @@ func copyPattern(p *scenarios.Plan) string {
 
 // newCopy returns the path for a copy of a plan's lock: a free one, or that of an existing copy with the same contents. It
 // does not write the file, so that looking at the code leaves nothing behind; see [branch.writeCopy].
-func (m *Model) newCopy(p *scenarios.Plan) (string, error) {
+func (m *Model) newCopy(p *scenarios.Plan, text string) (string, error) {
 	dir := m.copyDir()
 	if dir == "" {
 		return "", errors.New(msg.T("lock.nofolder"))
 	}
-	text := p.Starter()
 	m.currentBranch().copyText = text
 	for i, suffix := 2, ""; ; i, suffix = i+1, "-"+strconv.Itoa(i) {
 		file := filepath.Join(dir, exercise.FileStem(p)+suffix+".star")

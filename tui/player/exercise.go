@@ -29,6 +29,7 @@ func (m *Model) resumeExercise() tea.Cmd {
 	file := m.resumableCopy()
 	if file == "" || !m.isChanged(file) {
 		m.showExercise()
+		_, m.notice = m.startingCode()
 		return nil
 	}
 	m.currentBranch().lockFile = file
@@ -117,7 +118,8 @@ func (m *Model) savedCode() string {
 	if text, err := os.ReadFile(file); err == nil {
 		return textfile.ExpandTabs(textfile.Decode(string(text)))
 	}
-	return m.currentBranch().rec.Plan.Starter()
+	code, _ := m.startingCode()
+	return code
 }
 
 // showSolution shows a diff from code to the exercise's solution, if it has one. Closing the diff restores the current
@@ -155,12 +157,10 @@ func wrapDiffLine(line string, w int) []string {
 	const extra = 4
 	indent := min(len(line)-len(strings.TrimLeft(line[1:], " ")), w/2)
 	rows := look.Wrap(line[indent:], w-indent-extra)
+	prefix := line[:indent]
 	for i := range rows {
-		if i == 0 {
-			rows[i] = line[:indent] + rows[i]
-		} else {
-			rows[i] = strings.Repeat(" ", indent+extra) + rows[i]
-		}
+		rows[i] = prefix + rows[i]
+		prefix = strings.Repeat(" ", indent+extra)
 	}
 	return rows
 }

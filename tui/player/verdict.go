@@ -25,7 +25,7 @@ type verdictScreen struct {
 	previous overlay         // overlay to restore on closing, or nil
 }
 
-// showVerdict shows the verdict on the current branch. A failure opens on its board.
+// showVerdict shows the verdict on the current branch. A failure, or a pass with a cause, opens on its board.
 func (m *Model) showVerdict() *verdictScreen {
 	b := m.currentBranch()
 	s := &verdictScreen{Verdict: m.judge(), isJudged: true}
@@ -33,7 +33,7 @@ func (m *Model) showVerdict() *verdictScreen {
 		s.Stages = nil
 	}
 	s.outdated = b.lockFile != "" && !b.verdict.judges(m.savedCode())
-	if s.Board != nil && s.Result != exercise.Passed {
+	if s.Board != nil && (s.Result != exercise.Passed || s.Cause != "") {
 		s.board = boardview.New(s.Board)
 	}
 	m.pause()
@@ -191,7 +191,7 @@ func (s *verdictScreen) text(m *Model, w int) (lines []string) {
 	if s.outdated {
 		add(look.Waiter, m.format("verdict.outdated"))
 	}
-	if s.board != nil && s.Result == exercise.Passed { // the run is about the note, not about the pass
+	if s.board != nil && s.Result == exercise.Passed && s.Cause == "" { // the run is about the note, not about the pass
 		add(look.Waiter, "! "+i18n.JoinSentences(s.Board.Headline, s.Board.Cause))
 		return lines
 	}

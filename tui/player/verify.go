@@ -46,6 +46,7 @@ func (m *Model) hasVerdict() bool {
 func (m *Model) judge() exercise.Verdict {
 	v := m.currentBranch().verdict
 	judged := m.report().Judge(v.Outcome, v.err)
+	judged.ShowRejection(v.rec)
 	if judged.Result == exercise.Passed && m.branches[0].isCounterexample && m.current > 0 {
 		judged.Notes = append(slices.Clip(judged.Notes), m.format("verdict.recheck"))
 	}

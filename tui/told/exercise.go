@@ -55,7 +55,11 @@ func (e *End) HasSolution() bool { return e.NeedsFix() && e.solution() != nil }
 // only in their comments count as equal. code may be translated. HasSolution must be true.
 func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 	from, fromCode := comparableLines(code)
-	to, toCode := comparableLines(e.solution().Inlined())
+	solution := e.solution().Inlined()
+	if sources := e.solution().Sources; len(sources) == 1 && !strings.Contains("\n"+e.Origin().Plan.Starter(), "\n#") {
+		solution = sources[0].Text // the starter lacks the comments that Inlined adds
+	}
+	to, toCode := comparableLines(solution)
 	unified := diff.Diff("", fromCode, "", toCode)
 	if unified == nil {
 		return exerciseText.T("solution.same"), nil

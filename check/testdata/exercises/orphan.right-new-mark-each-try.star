@@ -1,0 +1,19 @@
+def acquire(my):
+    while attempt(wait_in_line, my) == LOST:
+        sync()
+        for name in [n for n in children() if my.mark in n]:
+            delete(name)
+
+def wait_in_line(my):
+    my.mark = unique()
+    my.place = create("lock-" + my.mark + "-", EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        if queue[0] == my.place:
+            return
+        departure = watch(queue[queue.index(my.place) - 1])
+        if departure:
+            wait(departure)
+
+def release(my):
+    surely(delete, my.place)

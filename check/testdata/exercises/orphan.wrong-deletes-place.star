@@ -1,0 +1,18 @@
+# Explanation: waits for its own znode
+def acquire(my):
+    while attempt(wait_in_line, my) == LOST:
+        if my.place:
+            surely(delete, my.place)
+
+def wait_in_line(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        if queue[0] == my.place:
+            return
+        departure = watch(queue[queue.index(my.place) - 1])
+        if departure:
+            wait(departure)
+
+def release(my):
+    surely(delete, my.place)

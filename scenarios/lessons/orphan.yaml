@@ -1,0 +1,82 @@
+title: A lost reply
+chapter: Common recipe bugs
+goal: See why a client must be able to recognize its own znode.
+tags: [lost reply, orphaned znode, unique name, faulty recipe]
+questions:
+  - What if create succeeds but its reply is lost?
+  - Why do lock znodes have a GUID in their name?
+source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
+text: |
+  The server creates c1's znode, but the connection breaks before the reply arrives. c1 never learns
+  the znode's name, so it creates another one and waits behind the first.
+
+  With `fixed=true`, c1 puts a **unique string** in the name. After a lost reply, it looks for that
+  string among the children, and creates a znode only if there is none.
+params:
+  fixed: {default: false, about: put a unique string in the znode's name}
+processes:
+  c1: [wait, acquire, hold, release]
+lock: "= fixed ? 'queue-marked' : 'queue-retrying.star'"
+script:
+  - start: c1
+  - until: settled
+  - drop reply: c1
+  - go on: c1
+  - until: c1 disconnected
+  - say: The server created c1's znode, but c1 got no reply. It does not know the znode's name.
+    when: requests.create == 1 and c1.acquired_ms < 0
+  - predict:
+      ask: c1 reconnects and tries again. How many znodes will it have created in all?
+      choices: ["1", "2"]
+      answer: = requests.create
+      because: A client can reuse its znode only if it can recognize it.
+    when: requests.create == 1 and c1.acquired_ms < 0
+  - if: = fixed
+    do:
+      - until: c1 holds
+      - conclude: c1 recognized its znode by the unique string in its name, and did not create another.
+        when: c1.holds and requests.create == 1
+      - release: c1
+    else:
+      - until: c1 waits
+      - conclude: After the lost reply, c1 created a second znode. It waits for its first one, which its own session keeps alive.
+        when: c1.waits and requests.create == 2
+expect:
+  - "acquired == (fixed ? ['c1'] : [])"
+  - "requests.create == (fixed ? 1 : 2)"
+card:
+  term: Lost reply
+  means: The server has executed a request, but the client does not know it. Repeating the request can apply it twice.
+  saw: "znodes created: {{requests.create}}; c1 {{c1.waits ? 'waits forever' : 'got the lock'}}"
+  when: c1.waits or c1.acquired_ms >= 0
+  next: {fixed: true}
+mend:
+  ask: Fix the lock so that `acquire` succeeds even if a request or its reply is lost. Other clients may be in the queue.
+  hints:
+    - If `create` gets no reply, the znode may exist, but `my.place` does not name it. How could the client recognize it?
+    - 'Choose a name once, before the first attempt: `my.mark = "lock-" + unique() + "-"`. Pass `my.mark` to `create`.'
+    - Before `create`, call `sync()`, because your server may be behind. Then look in `children()` for a name with `name.startswith(my.mark)`, and store it in `my.place`. Create a znode only if there is none.
+  starter: |
+    def acquire(my):  # attempt returns LOST if a reply is lost
+        while attempt(wait_in_line, my) == LOST:
+            continue
+
+    def wait_in_line(my):  # my holds this client's variables
+        my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            queue = by_number(children(), "lock-")
+            if queue[0] == my.place:
+                return
+            departure = watch(queue[queue.index(my.place) - 1])
+            if departure:
+                wait(departure)
+
+    def release(my):
+        surely(delete, my.place)  # surely retries after a lost connection
+  solution: queue-short-marked.star
+  properties:
+    - recovery: {breaks: {drop reply: 1}}
+    - recovery: {processes: [kim, al], breaks: {drop reply: 1}}
+    - recovery: {processes: [kim, al], breaks: {drop request: 1}}
+    - recovery: {processes: 2, breaks: {crash: 1}}
+    - reuse
