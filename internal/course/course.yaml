@@ -34,8 +34,8 @@
   items:
     - {kind: watch, name: session-expiry, terms: [heartbeat, disconnected]}
     - {kind: break, name: last-check}
-    - {kind: type, name: version, terms: [fencing]}
-#FIX    - {kind: fix, name: last-check, terms: [fencing]}
+    - {kind: type, name: version}
+    - {kind: fix, name: last-check, terms: [fencing]}
 - name: failures
   minutes: 25
   items:
@@ -44,11 +44,11 @@
     - {kind: watch, name: given-up}
     - {kind: fix, name: given-up}
     - {kind: break, name: orphan}
-#FIX    - {kind: fix, name: orphan}
+    - {kind: fix, name: orphan}
 - name: own-lock
   minutes: 45
   items:
     - {kind: write, name: own-lock}
-#FIX    - {kind: write, name: harden}
+    - {kind: write, name: harden}
     - {kind: break, name: queue-by-name}
     - {kind: break, name: one-znode}
