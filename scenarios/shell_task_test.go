@@ -264,3 +264,44 @@ func FuzzParseTask(f *testing.F) {
 		}
 	})
 }
+
+// At each point of a task's solution, any command that undoes a step must say why.
+func TestLostStepHasAReason(t *testing.T) {
+	for _, name := range scenarios.TaskNames() {
+		s := newTaskShell(t, name)
+		paths := map[string]bool{}
+		for _, line := range slices.Concat(s.Task().Setup, s.Task().Solution) {
+			for _, word := range strings.Fields(line) {
+				if strings.HasSuffix(word, "-") {
+					paths[word+"0000000002"] = true
+				} else if strings.HasPrefix(word, "/") {
+					paths[word] = true
+				}
+			}
+		}
+		var commands []string
+		for _, c := range []string{"c1", "c2", "c3"} {
+			commands = append(commands, c+": close", "crash "+c, "expire "+c)
+			for path := range paths {
+				commands = append(commands, c+": delete "+path, c+": set "+path+" x", c+": deleteall "+path)
+			}
+		}
+		for _, next := range s.Task().Solution {
+			for _, command := range commands {
+				before, entries := s.Progress().Steps, len(s.Entries())
+				entry, err := s.Execute(t.Context(), command)
+				if err != nil {
+					t.Fatal(err)
+				}
+				isReason := func(l scenarios.ShellLine) bool { return l.Kind == scenarios.ShellHint }
+				if s.Progress().Steps < before && !slices.ContainsFunc(entry.Lines, isReason) {
+					t.Errorf("%s: before %q, %q undoes step %d without a reason: %v", name, next, command, before, entry.Lines)
+				}
+				if len(s.Entries()) > entries {
+					typeLines(t, s, "undo")
+				}
+			}
+			typeLines(t, s, next)
+		}
+	}
+}

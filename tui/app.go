@@ -62,6 +62,7 @@ type App struct {
 	browser   *browser.Model   // nil unless the library is open
 	item      *course.Item     // the item of the course that is open, or nil
 	repeating bool             // item was already finished when it was opened
+	stepper   stepper          // the screen that steps through item, or nil
 	// lesson is the name of the lesson whose progress is being tracked, or "" if there is none.
 	lesson string
 	// onLoad is called with the recording once it has loaded. If onLoad is nil, the recording is played.
@@ -89,7 +90,7 @@ func newApp(ctx context.Context, opts Options) *App {
 // Browse returns an app that starts with the course, from which the user can open the lesson browser.
 func Browse(ctx context.Context, opts Options) (*App, error) {
 	a := newApp(ctx, opts)
-	a.course = coursemap.New(a.look, a.progress)
+	a.course = coursemap.New(a.look, a.progress, opts.Locks)
 	a.screens = []screen{a.course}
 	if n := len(course.Chapters()); opts.Chapter < 0 || opts.Chapter > n {
 		return nil, fmt.Errorf("there is no chapter %d; the course has chapters 1 to %d", opts.Chapter, n)
@@ -141,6 +142,7 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if _, ok := a.top().(*coursemap.Model); ok {
 		a.leaveItem()
 	}
+	a.trackStep()
 	a.showProgressNotice()
 	return a, catchPanics(cmd)
 }
@@ -330,21 +332,21 @@ func (a *App) pop() tea.Cmd {
 
 // trackProgress updates the progress of the current lesson if the user has finished it or solved its exercise.
 func (a *App) trackProgress() {
-	s, ok := a.top().(interface{ AtEnd() bool })
-	if p, ok := a.top().(*player.Model); ok && a.lesson != "" && p.Solved() {
-		if a.browser != nil {
-			a.browser.MarkSolved(a.lesson)
-		} else {
-			a.progress.Reach(a.lesson, progress.Solved)
-		}
-	}
-	if !ok || a.lesson == "" || !s.AtEnd() {
+	if a.lesson == "" {
 		return
 	}
-	if a.browser != nil {
-		a.browser.MarkFinished(a.lesson)
-	} else {
-		a.progress.Reach(a.lesson, progress.Done)
+	watched := "watch." + a.lesson // see [coursemap.Model.Finished]
+	if p, ok := a.top().(*player.Model); ok && p.Solved() {
+		if course.Find(watched) != nil && a.progress.Of(a.lesson) < progress.Done {
+			a.reach(watched, progress.Opened)
+		}
+		a.reach(a.lesson, progress.Solved)
+	}
+	if s, ok := a.top().(interface{ AtEnd() bool }); ok && s.AtEnd() {
+		if a.progress.Of(watched) == progress.Opened {
+			a.reach(watched, progress.Done)
+		}
+		a.reach(a.lesson, progress.Done)
 	}
 }
 

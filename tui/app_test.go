@@ -12,6 +12,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course"
 	"lockstep/scenarios"
 	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
@@ -129,7 +130,7 @@ func TestAdvanceToNextLesson(t *testing.T) {
 	if d.quit {
 		t.Fatal("the program ended too early")
 	}
-	d.press("q", "1 of 32 done")
+	d.press("q", fmt.Sprintf("1 of %d done", len(course.Items())))
 	d.press("q")
 	if !d.quit {
 		t.Error("q in the course does not end the program")

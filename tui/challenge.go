@@ -8,6 +8,7 @@ import (
 	"lockstep/check"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/challenge"
+	"lockstep/tui/loading"
 	"lockstep/tui/progress"
 )
 
@@ -57,6 +58,10 @@ func (s *challengeScreen) Update(msg tea.Msg) tea.Cmd {
 		plan, err := s.Challenge.LessonPlan()
 		if err != nil {
 			return a.fail(err)
+		}
+		if a.item != nil { // keep the challenge, to return to it
+			a.lesson = plan.Scenario.Lesson()
+			return a.push(loading.New(a.ctx, plan, a.opts.Seed, a.look))
 		}
 		return a.loadNext(plan)
 	}

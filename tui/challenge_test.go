@@ -21,7 +21,10 @@ func TestChallengesFromTheList(t *testing.T) {
 	defer i18n.Use("en")()
 	file := filepath.Join(t.TempDir(), "progress.json")
 	d := startBrowser(t, Options{Progress: file})
-	d.expectAfter("Break this lock", "m", "3", "G", "k", "k", "k", "k", "k")
+	d.expectAfter("Break this lock", "m", "3", "G")
+	for range len(scenarios.ChallengeNames()) - 1 {
+		d.press("k")
+	}
 	d.expectAfter("c1,c2▸     my.place = create(", "enter")
 	d.expectAfter("c1 creates c1-0.", "9", "0", "1")
 	if screen := uitest.Plain(d.View()); strings.Contains(screen, "Dead end") || strings.Contains(screen, "bug") {

@@ -7,7 +7,6 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/browser"
 	"lockstep/tui/loading"
-	"lockstep/tui/progress"
 )
 
 // openLibrary opens the list of all lessons on top of the course.
@@ -39,10 +38,10 @@ func (a *App) startItem(it *course.Item) tea.Cmd {
 		return a.fail(err)
 	}
 	a.onLoad = func(rec *scenarios.Recording) tea.Cmd {
+		a.lesson = it.Key()
 		if it.Kind == course.Compare {
 			return a.openComparison(rec)
 		}
-		a.lesson = it.Name
 		return a.open(rec)
 	}
 	return a.push(loading.New(a.ctx, plan, a.opts.Seed, a.look))
@@ -53,10 +52,7 @@ func (a *App) continueCourse() tea.Cmd {
 	if a.item == nil { // a repeated key has already closed them
 		return nil
 	}
-	if a.item.Kind == course.Compare {
-		a.reach(a.item.Key(), progress.Done)
-	}
-	a.course.Advance(a.justFinished())
+	a.course.Advance(!a.repeating)
 	a.item = nil
 	for len(a.screens) > 1 {
 		a.pop()
@@ -64,12 +60,33 @@ func (a *App) continueCourse() tea.Cmd {
 	return nil
 }
 
-func (a *App) justFinished() bool { return a.item != nil && !a.repeating && a.course.Finished(a.item) }
-
 // leaveItem is called when the course is the active screen again. It moves on if the user has just finished an item.
 func (a *App) leaveItem() {
-	if a.justFinished() {
+	if a.item != nil && !a.repeating && a.course.Finished(a.item) {
 		a.course.Advance(true)
 	}
-	a.item, a.browser = nil, nil
+	a.item, a.browser, a.stepper = nil, nil, nil
+}
+
+// A stepper is a screen that shows a lesson step by step.
+type stepper interface {
+	Step() (step, steps int)
+	GoToStep(step int)
+}
+
+// trackStep saves the step of the course's lesson, or returns to the saved step if the lesson has just opened.
+func (a *App) trackStep() {
+	s, ok := a.top().(stepper)
+	if !ok || a.item == nil || a.item.Kind != course.Watch && a.item.Kind != course.Compare {
+		return
+	}
+	step, steps := s.Step()
+	if a.stepper == nil {
+		a.stepper = s
+		for i := 2; i <= min(a.progress.Step(), steps); i++ { // the steps on the way count as visited
+			s.GoToStep(i)
+		}
+	} else if s == a.stepper && step != a.progress.Step() && step < steps { // a jump to the end is no progress
+		a.progress.SetStep(a.item.ID(), step)
+	}
 }

@@ -1,13 +1,21 @@
 package tui
 
 import (
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/tui/player"
+	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
 )
 
@@ -28,23 +36,116 @@ func (d *driver) expectText(want string) {
 	}
 }
 
-// Each item is introduced, and → alone leads through a lesson, whose steps define the item's terms.
+const continueHint = "enter continue the course"
+
+// continues reports whether the key bar starts with the key that continues the course.
+func (d *driver) continues() bool {
+	screen := uitest.Plain(d.View())
+	return strings.HasPrefix(screen[strings.LastIndex(screen, "\n")+1:], " "+continueHint)
+}
+
+// proceed checks that the screen offers to continue in the usual place and in no other, and presses Enter.
+func (d *driver) proceed() {
+	d.Helper()
+	if !d.continues() || strings.Count(strings.ToLower(d.text()), course.ContinueLabel()) != 1 {
+		d.Fatalf("the key bar does not start with the only %q:\n%s", continueHint, uitest.Plain(d.View()))
+	}
+	d.press("enter")
+}
+
+// finish does what the open item asks for, and returns the text of the screens on the way.
+func (d *driver) finish() (seen string) {
+	d.Helper()
+	switch s := d.top().(type) {
+	case *shellScreen:
+		for _, line := range s.Task().Solution {
+			d.expectAfter("", line, "enter")
+		}
+	case *challengeScreen:
+		for range s.Position.Par {
+			d.expectAfter("", "h", "h", "enter") // the second hint selects the move
+		}
+	default:
+		if d.item.IsExercise() {
+			d.solve()
+			break
+		}
+		for range 200 {
+			if seen += d.text(); d.continues() {
+				break
+			}
+			d.press("enter")
+		}
+	}
+	return seen
+}
+
+// solve replaces the text in the editor with the solution, and saves it.
+func (d *driver) solve() {
+	plan := d.top().(*player.Model).Recording().Plan
+	solution := plan.Mend.Solution.Inlined()
+	d.send(tea.KeyMsg{Type: tea.KeyCtrlEnd})
+	for range len(plan.Starter()) + len(solution) { // the text may be an earlier answer
+		d.send(tea.KeyMsg{Type: tea.KeyBackspace})
+	}
+	d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(solution), Paste: true})
+	d.press("ctrl+s")
+}
+
+// startAt opens an item, as if the user had skipped those before it.
+func startAt(t *testing.T, opts Options, id string) *driver {
+	t.Helper()
+	if err := progress.Open(opts.Progress).SetPosition(id); err != nil {
+		t.Fatal(err)
+	}
+	return resume(t, opts, id)
+}
+
+// resume restarts the program, and continues to the item that it is expected to offer.
+func resume(t *testing.T, opts Options, id string) *driver {
+	t.Helper()
+	d := startCourse(t, opts)
+	d.proceed()
+	d.proceed()
+	if d.item == nil || d.item.ID() != id {
+		t.Fatalf("the course does not continue with %s:\n%s", id, uitest.Plain(d.View()))
+	}
+	return d
+}
+
+func TestFirstLaunchLeadsToGame(t *testing.T) {
+	d := startCourse(t, freshHome(t))
+	seen := d.text()
+	d.proceed()
+	if _, ok := d.top().(*challengeScreen); !ok {
+		t.Fatalf("one key does not start the game:\n%s", uitest.Plain(d.View()))
+	}
+	if term := regexp.MustCompile(`(?i)znode|session|ephemeral|watch|herd`).FindString(seen + d.text()); term != "" {
+		t.Errorf("a new user meets %q in: %s", term, seen+d.text())
+	}
+}
+
+// Each item is introduced and defines its terms, and Enter leads from each to the next. The exercises, which are slow to
+// grade, are skipped here.
 func TestCourseIntroducesItemsAndTerms(t *testing.T) {
 	d := startCourse(t, Options{NoQuiz: true})
+	d.press("m")
 	for _, chapter := range course.Chapters() {
-		d.press("enter", chapter.Heading())
+		d.proceed()
+		d.expectText(chapter.Heading())
 		d.expectText(chapter.Problem())
 		for _, it := range chapter.Items {
 			d.expectText(it.Introduction())
 			seen := d.text()
-			if it.Kind != course.Watch || len(it.Terms) == 0 {
+			if it.IsExercise() {
 				d.press("s")
 			} else {
-				d.press("right")
+				d.proceed()
+				seen += d.finish()
+				d.proceed()
 			}
-			for steps := 0; d.top() != screen(d.course) && steps < 100; steps++ {
-				seen += d.text()
-				d.press("right")
+			if d.course.Finished(it) == it.IsExercise() {
+				t.Errorf("%s is finished: %v", it.ID(), d.course.Finished(it))
 			}
 			for _, term := range it.Definitions() {
 				if !strings.Contains(seen, term.Means) && !strings.Contains(seen, strings.ToUpper(term.Name)) { // the summary's title
@@ -60,20 +161,24 @@ func TestCourseIntroducesItemsAndTerms(t *testing.T) {
 func TestSkipAndRepeatItems(t *testing.T) {
 	opts := freshHome(t)
 	d := startCourse(t, opts)
-	d.expectAfter("▸ · Type     A one-time watch", "enter", "s", "s")
+	d.expectAfter("▸ · Type     A one-time watch", "m", "enter", "s", "s")
 	d = startCourse(t, opts)
-	d.expectAfter("Continue with chapter 1: A one-time watch")
+	d.expectAfter("Next, in chapter 1: A one-time watch")
 	d.expectAfter("Solved", "enter", "enter", "c2: get -w /config", "enter", "set /config a", "enter", "set /config b", "enter")
 	d.expectAfter("▸ · Type     An ephemeral znode", "esc") // leaving a finished item also moves on
-	d.expectAfter("enter repeat", "up")
-	d.expectAfter("Step 1 of 3", "enter")
+	d.expectAfter("Step 1 of 3", "up", "enter")
 	d.expectAfter("▸ ✓ Type     A one-time watch", "esc")
 	d.expectAfter("Solved", "up", "enter", "create /a", "enter", "create /a/b 1", "enter", "create /a/c", "enter", "c2: get /a/b", "enter")
 	d.expectAfter("▸ · Type     An ephemeral znode", "enter") // passes the finished item between them
 	d.expectAfter("You skipped 3 items", "s", "s")
 	d.expectAfter("Chapter 2: When the holder crashes", "enter")
-	d.expectAfter("What this chapter teaches", "m", "7", "s")
-	d.expectAfter("You skipped 30 items", "enter")
+	d.expectAfter("", "m", "7")
+	for range course.Chapters()[6].Items {
+		d.press("s")
+	}
+	d.expectAfter("What this chapter teaches")
+	d.expectAfter(fmt.Sprintf("You skipped %d items", len(course.Items())-2), "enter")
+	startCourse(t, opts).expectText("What to do after the course")
 }
 
 // Progress from before the course existed counts, and its learning path stays selected in the library.
@@ -84,9 +189,139 @@ func TestCourseUsesReleasedProgress(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := startCourse(t, opts)
-	d.expectText("2 of 32 done")
-	d.expectText("Continue with chapter 1: A one-time watch")
+	d.expectText(fmt.Sprintf("2 of %d done", len(course.Items())))
+	d.expectText("chapter 1: " + course.Items()[0].Title())
 	d.press("l", "Twenty minutes")
+}
+
+func TestFormerGraduatePlaysOnlyNewItems(t *testing.T) {
+	const released = "../internal/repotest/compat/testdata/6f4357a9/"
+	former, err := os.ReadFile(released + "course-items.txt")
+	stored, err2 := os.ReadFile(released + "terminal/finished.json")
+	opts := freshHome(t)
+	if err := errors.Join(err, err2, os.WriteFile(opts.Progress, stored, 0o644)); err != nil {
+		t.Fatal(err)
+	}
+	d := startCourse(t, opts)
+	for i, it := range course.Items() {
+		if slices.Contains(strings.Fields(string(former)), it.ID()) {
+			continue
+		}
+		if i%2 == 1 {
+			d = startCourse(t, opts)
+		}
+		for d.item == nil {
+			d.proceed()
+		}
+		if d.item != it {
+			t.Fatalf("the course continues with %s, want %s", d.item.ID(), it.ID())
+		}
+		d.finish()
+		d.proceed()
+	}
+	d.proceed()
+	d.expectText("You have reached the end")
+	d.expectText(fmt.Sprintf("%d of %[1]d done", len(course.Items())))
+}
+
+func TestExerciseDoesNotFinishItsLesson(t *testing.T) {
+	opts := freshHome(t)
+	opts.NoQuiz = true
+	lesson, exercise := course.Find("watch.given-up"), course.Find("fix.given-up")
+	d := startAt(t, opts, exercise.ID())
+	d.finish()
+	d.proceed()
+	if m := startCourse(t, opts).course; m.Finished(lesson) || !m.Finished(exercise) {
+		t.Errorf("the lesson is finished: %v; the exercise: %v", m.Finished(lesson), m.Finished(exercise))
+	}
+	d = startAt(t, opts, lesson.ID())
+	d.finish()
+	if m := startCourse(t, opts).course; !m.Finished(lesson) || !m.Finished(exercise) {
+		t.Errorf("after watching, the lesson is finished: %v; the exercise: %v", m.Finished(lesson), m.Finished(exercise))
+	}
+}
+
+func TestResumeAtStep(t *testing.T) {
+	for _, id := range []string{"watch.herd", "compare.queue"} {
+		opts := freshHome(t)
+		opts.NoQuiz = true
+		d := startAt(t, opts, id)
+		d.expectAfter("", "G")
+		d.proceed()
+		if d.course.Finished(course.Find(id)) {
+			t.Errorf("a jump to the end finishes %s", id)
+		}
+
+		d = startAt(t, opts, id)
+		_, steps := d.stepper.Step()
+		for range steps - 3 {
+			d.press("enter")
+		}
+		d.expectAfter("", "q", "enter") // leaving keeps the step too
+		d = resume(t, opts, id)
+		if step, _ := d.stepper.Step(); step != steps-2 {
+			t.Errorf("%s resumes at step %d, want %d", id, step, steps-2)
+		}
+		d.finish()
+		if !d.course.Finished(course.Find(id)) {
+			t.Errorf("the steps before the restart do not count toward %s", id)
+		}
+	}
+}
+
+// A challenge keeps its own name and title to itself, and its lesson is a detour after the win.
+func TestChallengesInCourse(t *testing.T) {
+	for _, it := range course.Items() {
+		if it.Kind != course.Break {
+			continue
+		}
+		opts := freshHome(t)
+		opts.NoQuiz = true
+		d := startAt(t, opts, it.ID())
+		game := d.top().(*challengeScreen)
+		d.expectText(it.Title())
+		for range 2 {
+			text := strings.Replace(d.text(), it.Title(), "", 1)
+			if strings.Contains(text, game.Challenge.Title) || strings.Contains(it.Name, "-") && strings.Contains(text, it.Name) {
+				t.Errorf("%s shows its own name or title: %s", it.ID(), text)
+			}
+			d.press("c")
+		}
+		d.finish()
+		offered := strings.Contains(d.text(), "1 see it from the server's side")
+		if offered != (game.Position.Lesson != "") {
+			t.Fatalf("%s offers its lesson: %v\n%s", it.ID(), offered, uitest.Plain(d.View()))
+		}
+		if offered {
+			d.expectAfter("step 1/", "1")
+			d.expectAfter("server's side", "q")
+			d.expectAfter("", "1", "G")
+		}
+		d.proceed()
+		if next := it.Next(); d.top() != screen(d.course) || next != nil && d.progress.Position() != next.ID() {
+			t.Errorf("%s leads to %s:\n%s", it.ID(), d.progress.Position(), uitest.Plain(d.View()))
+		}
+	}
+}
+
+// At 80×24, a task's output has the whole width, and each step appears once.
+func TestTaskScreen(t *testing.T) {
+	for _, it := range course.Items() {
+		if it.Kind != course.Type {
+			continue
+		}
+		d := startAt(t, freshHome(t), it.ID())
+		s := d.top().(*shellScreen)
+		d.expectText(s.Task().Text)
+		for _, line := range s.Task().Solution {
+			d.expectAfter("[zk]", line, "enter")
+			uitest.CheckSize(t, d.View(), 80, 24)
+			p, _ := s.Progress()
+			if n := strings.Count(d.text(), s.Task().Summary(p)); n != 1 || strings.Contains(d.text(), "╮╭") {
+				t.Errorf("the step appears %d times, or the output is narrow:\n%s", n, uitest.Plain(d.View()))
+			}
+		}
+	}
 }
 
 func TestOpenChapter(t *testing.T) {
@@ -109,6 +344,8 @@ func TestCoursePagesAreWhole(t *testing.T) {
 			}
 		}
 		checkPage()
+		d.press("m")
+		checkPage()
 		for _, chapter := range course.Chapters() {
 			d.press("enter")
 			for range chapter.Items {
@@ -126,9 +363,9 @@ func TestCoursePagesAreWhole(t *testing.T) {
 // In an exercise, Enter always leads to the next thing to do, and never past an unsolved exercise.
 func TestEnterLeadsThroughExercise(t *testing.T) {
 	opts := freshHome(t)
-	opts.Chapter, opts.NoQuiz = 2, true
-	d := startCourse(t, opts)
-	d.expectAfter("def acquire", "3", "enter")
+	opts.NoQuiz = true
+	d := startAt(t, opts, "fix.crash-persistent")
+	d.expectAfter("def acquire")
 	d.expectAfter("e edit", "x", "ctrl+s")
 	d.expectAfter("xdef acquire", "enter")
 	d.expectAfter("←/→ move", "ctrl+z", "end", " # mine", "ctrl+s")
@@ -140,6 +377,5 @@ func TestEnterLeadsThroughExercise(t *testing.T) {
 	d.expectAfter("enter edit your code", "p", "end")
 	d.expectAfter("ctrl+s save", "enter")
 
-	d = startCourse(t, opts)
-	d.expectAfter("←/→ move", "3") // the verdict survives a restart
+	resume(t, opts, "fix.crash-persistent").expectText("←/→ move") // the verdict survives a restart
 }

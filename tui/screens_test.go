@@ -13,6 +13,7 @@ import (
 
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
+	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
 )
 
@@ -30,31 +31,31 @@ type capture struct {
 var captures = []capture{
 	{
 		"welcome",
-		80, 24, firstLaunch, nil, []string{"Start chapter 1"},
+		80, 24, firstLaunch, []string{"m"}, []string{"Next, in chapter 1"},
 	},
 	{
 		"sequence",
-		80, 24, firstLaunch, append(rightKeys(6), "3", "T"), []string{"sequence diagram", "◁┄"},
+		80, 24, launchHerd, append(rightKeys(6), "7", "T"), []string{"sequence diagram", "◁┄"},
 	},
 	{
 		"step",
-		80, 24, firstLaunch, rightKeys(4), []string{"sets a watch on the znode lock-node"},
+		80, 24, launchHerd, rightKeys(4), []string{"sets a watch on the znode lock-node"},
 	},
 	{
 		"repeated-steps",
-		80, 24, firstLaunch, rightKeys(5), []string{"c3, c4 and c5 also request the lock."},
+		80, 24, launchHerd, rightKeys(5), []string{"c3, c4 and c5 also request the lock."},
 	},
 	{
 		"question",
-		80, 24, firstLaunch, rightKeys(6), []string{"what do you think?", "How many waiters will wake"},
+		80, 24, launchHerd, rightKeys(6), []string{"what do you think?", "How many requests will the waiters send"},
 	},
 	{
 		"answer",
-		80, 24, firstLaunch, append(rightKeys(6), "3", "right", "right"), []string{"wakeups were unnecessary", "✓ Correct: “3”."},
+		80, 24, launchHerd, append(rightKeys(6), "7", "right", "right"), []string{"wakeups were unnecessary", "✓ Correct: “7”."},
 	},
 	{
 		"summary",
-		80, 24, firstLaunch, []string{"right", "right", "end"}, []string{"HERD EFFECT", "enter continue the course"},
+		80, 24, launchHerd, []string{"right", "right", "end"}, []string{"HERD EFFECT", "enter continue the course"},
 	},
 	{
 		"your-turn",
@@ -112,6 +113,15 @@ func firstLaunch(t *testing.T, d *driver) {
 		t.Fatal(err)
 	}
 	d.App = a
+}
+
+// launchHerd starts the course at its lesson on the herd.
+func launchHerd(t *testing.T, d *driver) {
+	opts := freshHome(t)
+	if err := progress.Open(opts.Progress).SetPosition("watch.herd"); err != nil {
+		t.Fatal(err)
+	}
+	d.App = startCourse(t, opts).App
 }
 
 func launchPlay(lesson string) func(*testing.T, *driver) {

@@ -98,7 +98,7 @@ func (a *App) trackShell(s *shell.Model) {
 	a.reach(key, state)
 }
 
-// reach saves the progress in an activity other than a lesson.
+// reach saves the progress in a lesson or another activity.
 func (a *App) reach(key string, state progress.State) {
 	if a.browser != nil && state >= progress.Done {
 		a.browser.MarkFinished(key)

@@ -3,13 +3,25 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
 	"lockstep/internal/course"
+	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
+	"lockstep/tui"
+	"lockstep/tui/player"
+	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
 )
 
@@ -20,26 +32,88 @@ func TestWholeCourse(t *testing.T) {
 	done := 0
 	for _, chapter := range course.Chapters() {
 		term := startTerminal(t, home, "--no-quiz")
-		term.wait(fmt.Sprintf("chapter %d: %s", chapter.Number, chapter.Items[0].Title()))
-		term.press("\r")
-		term.wait(chapter.Heading())
+		watchdog := term.killAfter(patience)
+		if done > 0 { // a new user starts at the first item
+			term.wait(fmt.Sprintf("chapter %d: %s", chapter.Number, chapter.Items[0].Title()))
+			term.press("\r")
+			term.wait(chapter.Heading())
+		}
 		for _, it := range chapter.Items {
+			watchdog.Reset(patience)
+			term.wait(fmt.Sprintf("%d of %d done", done, len(course.Items())))
 			term.press("\r")
 			term.finish(it)
+			term.wait("continue the course")
+			term.press("\r")
 			done++
-			term.wait(fmt.Sprintf("%d of %d done", done, len(course.Items())))
 		}
 		term.wait("You now know")
 		term.press("q")
 		term.expectExit(0)
 	}
 	term := startTerminal(t, home)
+	term.killAfter(patience)
 	term.wait("What to do after the course")
 	term.press("\r")
+	term.wait("lockstep run ")
 	term.wait("lockstep new --for python --blank")
 }
 
-// finish does what an item asks for, and continues the course.
+// patience is far longer than any item takes. Without it, a stuck item would fail only at the test binary's deadline.
+const patience = 90 * time.Second
+
+func (t *terminal) killAfter(d time.Duration) *time.Timer {
+	timer := time.AfterFunc(d, func() { t.cmd.Process.Kill() })
+	t.Cleanup(func() { timer.Stop() })
+	return timer
+}
+
+// The command at the end of the course runs as it stands on the screen, with or without an answer of the user's.
+func TestEndingRunsLockOnRealServer(t *testing.T) {
+	ensembletest.Require(t)
+	t.Parallel()
+	var last *course.Item
+	for _, it := range course.Items() {
+		if it.Kind == course.Write {
+			last = it
+		}
+	}
+	for name, state := range map[string]progress.State{"skipped": progress.Opened, "solved": progress.Solved} {
+		t.Run(name, func(t *testing.T) {
+			dir := filepath.Join(t.TempDir(), "Ann's $files (old)")
+			opts := tui.Options{Progress: filepath.Join(dir, "progress.json"), Locks: filepath.Join(dir, "locks")}
+			answer := filepath.Join(opts.Locks, "exercise-"+last.Name, "mine.star")
+			solution := uitest.Record(t, last.Name).Plan.Mend.Solution.Inlined()
+			store := progress.Open(opts.Progress)
+			err := errors.Join(os.MkdirAll(filepath.Dir(answer), 0o755), os.WriteFile(answer, []byte(solution), 0o644),
+				store.Reach(last.Key(), state), store.SetPosition(course.End))
+			if err != nil {
+				t.Fatal(err)
+			}
+			app, err := tui.Browse(t.Context(), opts)
+			if err != nil {
+				t.Fatal(err)
+			}
+			app.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+			app.Update(uitest.Key("enter"))
+			screen := uitest.Plain(app.View())
+			command := regexp.MustCompile(`(?m)^lockstep run (.*\\\n)*.*`).FindString(screen)
+			joined := strings.TrimSpace(strings.ReplaceAll(command, "\\\n", ""))
+			if !strings.HasSuffix(joined, "--on real") || strings.Contains(joined, "mine.star") != (state == progress.Solved) {
+				t.Fatalf("got the command %q from:\n%s", command, screen)
+			}
+			if _, copyCommand := app.Update(uitest.Key("y")); copyCommand() != player.Link(joined) {
+				t.Errorf("y copies %q, want %q", copyCommand(), joined)
+			}
+			shell := exec.CommandContext(t.Context(), "sh", "-c", command) // TestMain puts the program on the PATH
+			if out, err := shell.CombinedOutput(); err != nil || !regexp.MustCompile(`c3 +HOLDS the lock`).Match(out) {
+				t.Errorf("%s: %v\n%s", command, err, out)
+			}
+		})
+	}
+}
+
+// finish does what an item asks for.
 func (t *terminal) finish(it *course.Item) {
 	t.Helper()
 	switch it.Kind {
@@ -50,31 +124,23 @@ func (t *terminal) finish(it *course.Item) {
 		}
 		t.wait(it.Heading())
 		t.press(strings.Join(task.Solution, "\r") + "\r")
-		t.wait("continue the course")
-		t.press("\r")
 	case course.Break:
 		t.wait(it.Heading())
 		t.press(strings.Repeat("hh\r", movesToWin(t.T, it.Name))) // the second hint selects the move
-		t.wait("Continue the course")
-		t.press("\r")
 	case course.Fix, course.Write:
 		const pageDown, end, backspace, save = "\x1b[6~", "\x1b[F", "\x7f", "\x13"
 		plan := uitest.Record(t.T, it.Name).Plan
 		t.wait("ctrl+s")
-		t.press(strings.Repeat(pageDown, 10) + end)
+		t.press(strings.Repeat(pageDown, 10) + end) // the text may be an earlier answer, so delete more than the starter
 		// Bubble Tea reads 256 bytes at a time, and misses the start of a paste that spans two reads.
 		// So wait until it has read everything before the paste.
-		t.press(strings.Repeat(backspace, len(plan.Starter())) + "#cleared\r")
+		t.press(strings.Repeat(backspace, len(plan.Starter())+len(plan.Mend.Solution.Inlined())) + "#cleared\r")
 		t.wait("#cleared")
 		t.press("\x1b[200~" + plan.Mend.Solution.Inlined() + "\x1b[201~" + save)
-		t.wait("continue the course")
-		t.press("\r")
 	default:
 		t.wait(it.Heading())
 		steps := len(uitest.Record(t.T, it.Name).Stops())
-		t.press(strings.Repeat(arrowRight, steps-1) + "G")
-		t.wait("continue the course")
-		t.press(arrowRight)
+		t.press(strings.Repeat("\r", steps-1) + "G")
 	}
 }
 

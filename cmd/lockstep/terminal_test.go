@@ -154,15 +154,15 @@ const (
 
 func TestTerminalScreens(t *testing.T) {
 	term := startTerminal(t, nil)
-	term.wait("Start chapter 1")
-	term.press(arrowRight + arrowRight)
+	term.wait("continue the course")
+	term.press("m3" + arrowRight) // the first lesson of chapter 3
 	term.wait("why")
 	for step := 2; step <= 4; step++ {
 		term.press(arrowRight)
 		term.wait(fmt.Sprintf("step %d/", step))
 	}
 	term.press("q")
-	term.wait("lessons")
+	term.wait("chapters")
 	term.press("q")
 	term.expectExit(0)
 	term.checkRestored()
@@ -189,7 +189,7 @@ func TestPlayASCIIWithoutColour(t *testing.T) {
 
 func TestTerminalRestoredOnExit(t *testing.T) {
 	term := startTerminal(t, nil)
-	term.wait("Start chapter 1")
+	term.wait("continue the course")
 	term.press(ctrlC)
 	if status := term.waitExit(); status != 0 {
 		t.Errorf("Ctrl-C: exit status %d, want 0", status)

@@ -3,6 +3,7 @@
 package course
 
 import (
+	"cmp"
 	_ "embed"
 	"slices"
 	"sync"
@@ -158,9 +159,10 @@ func Find(id string) *Item {
 }
 
 // Resume returns the item with which a learner continues: the first unfinished one at or after the stored position. An
-// unknown position is the start of the course. Resume returns nil if there is no such item.
+// item that has left the course stands for its successor, and an unknown position for the start. Resume returns nil if
+// there is no such item.
 func Resume(position string, finished func(*Item) bool) *Item {
-	it := Find(position)
+	it := cmp.Or(Find(position), Successor(position))
 	if it == nil && position != End {
 		it = Items()[0]
 	}

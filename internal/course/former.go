@@ -15,3 +15,12 @@ var Successors = map[string]string{
 
 // Successor returns the item that replaces one that has left the course, or nil if id names no such item.
 func Successor(id string) *Item { return Find(Successors[id]) }
+
+// Upgrade converts a position that was stored in the former course, which ran from watch.herd to write.own-lock. A learner
+// who was at its start, or had finished it, resumes at the first unfinished item.
+func Upgrade(position string, finished func(*Item) bool) string {
+	if position == "watch.herd" || position == End || finished(Find("write.own-lock")) {
+		return Items()[0].ID()
+	}
+	return position
+}

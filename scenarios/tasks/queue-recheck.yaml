@@ -46,6 +46,8 @@ steps:
         say: >-
           {{client}} acted as the holder without listing the queue, but a notification alone does not prove that nobody is
           ahead. Type undo.
+      - when: op == "delete" && automatic && parent == joined.parent && creator == release.queue[0]
+        say: "{{creator}}'s session ended before it listed the queue, so the woken waiter is gone. Type undo."
       - when: op == "get_children" && error == "" && !watch && path == joined.parent
         say: "{{client}} listed the queue, but {{release.queue[0]}} is the one that was woken and must check its place."
         advice: true

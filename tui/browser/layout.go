@@ -144,7 +144,7 @@ func (m *Model) textView(r rect) []string {
 	}
 	title += part
 	lines = lines[m.textTop:min(len(lines), m.textTop+room)]
-	return m.look.Box(title, indent(lines), r.w, r.h, m.w < sideBySideWidth && m.h < stackedHeight)
+	return m.look.Box(title, look.Indent(lines), r.w, r.h, m.w < sideBySideWidth && m.h < stackedHeight)
 }
 
 // textLines renders an entry's goal, tags, text, questions and sources.
@@ -180,7 +180,7 @@ func (m *Model) paramsView(r rect) []string {
 	if room := r.h - 2; len(lines) > room && room > 0 {
 		lines = append(lines[:room-1:room-1], m.look.Paint(look.Faint, messages.T("params.more", "n", strconv.Itoa(len(lines)-room+1))))
 	}
-	return m.look.Box(title, indent(lines), r.w, r.h, false)
+	return m.look.Box(title, look.Indent(lines), r.w, r.h, false)
 }
 
 // paramLines renders each parameter of the selected entry with its value, allowed values and description.
@@ -232,12 +232,4 @@ func (m *Model) describeAllowed(p scenarios.Param, value string) string {
 		text = messages.T("param", "allowed", text, "default", formatValue(p.Default))
 	}
 	return text
-}
-
-func indent(lines []string) []string {
-	out := make([]string, len(lines))
-	for i, l := range lines {
-		out[i] = " " + l
-	}
-	return out
 }

@@ -177,5 +177,5 @@ func (m *Model) listView(r rect) []string {
 	if len(rows) == 0 {
 		lines = look.Wrap(messages.T("lessons.empty"), r.w-4)
 	}
-	return m.look.Box(title, indent(lines), r.w, r.h, m.overlay == nil)
+	return m.look.Box(title, look.Indent(lines), r.w, r.h, m.overlay == nil)
 }

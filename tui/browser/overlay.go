@@ -19,8 +19,8 @@ type overlay interface {
 // box frames lines in a box, with the key hints at the bottom. It drops lines to fit a height of h, but keeps the
 // hints.
 func (m *Model) box(title string, lines []string, keys string, w, h int) []string {
-	lines = append(indent(lines[:min(len(lines), m.boxCapacity(keys, w, h))]), "")
-	lines = append(lines, indent(m.look.Wrap(look.Faint, keys, w-4))...)
+	lines = append(look.Indent(lines[:min(len(lines), m.boxCapacity(keys, w, h))]), "")
+	lines = append(lines, look.Indent(m.look.Wrap(look.Faint, keys, w-4))...)
 	return m.look.Box(title, lines, w, len(lines)+2, true)
 }
 

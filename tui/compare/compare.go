@@ -120,6 +120,12 @@ func (m *Model) AtEnd() bool {
 	return !slices.ContainsFunc(m.sides, func(s *side) bool { return !s.isCompleted() })
 }
 
+// Step returns the current step, counting from 1, and the number of steps.
+func (m *Model) Step() (step, steps int) { return m.index + 1, len(m.positions) }
+
+// GoToStep moves to the given step, counting from 1.
+func (m *Model) GoToStep(step int) { m.seek(step - 1) }
+
 // SetSize sets the size of the screen in cells.
 func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 

@@ -70,7 +70,7 @@ func (m *Model) drawNarration(h int) []string {
 
 func (m *Model) drawRunExplanation(s *side, w, h int) []string {
 	lines := pane.NewWhy().View(m.moment(s), w-4, h-2)
-	return m.look.Box(m.explanationTitle(), indent(lines), w, h, false)
+	return m.look.Box(m.explanationTitle(), look.Indent(lines), w, h, false)
 }
 
 // drawResults renders a table of the runs' results. If the first two runs use the same scenario, its summary precedes
@@ -122,7 +122,7 @@ func (m *Model) drawResults(h int) []string {
 	}
 	title, card := m.format("outcome"), m.left.rec.Plan.Card
 	if card.Term != "" && m.left.rec.Plan.Scenario.Name() == m.right.rec.Plan.Scenario.Name() {
-		summary := indent(look.Wrap(i18n.Text(card.Means), m.w-4))
+		summary := look.Indent(look.Wrap(i18n.Text(card.Means), m.w-4))
 		if len(summary)+len(lines)+2 <= h {
 			title, lines = strings.ToUpper(i18n.Text(card.Term)), append(summary, lines...)
 		}

@@ -85,12 +85,9 @@ func (m *Model) frameHeight(s *side, w int) int { return len(m.statusLines(s, w-
 
 // drawTooSmall renders a notice with the minimum screen size.
 func (m *Model) drawTooSmall() []string {
-	var lines []string
-	for _, key := range []string{"small.now", "small.needs"} {
-		lines = append(lines, look.Wrap(m.format(key, "w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h),
-			"least_w", strconv.Itoa(minWidth), "least_h", strconv.Itoa(minHeight)), max(1, m.w))...)
-	}
-	return m.look.FitAll(lines, m.w, m.h)
+	now := m.format("small.now", "w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h))
+	needs := m.format("small.needs", "least_w", strconv.Itoa(minWidth), "least_h", strconv.Itoa(minHeight))
+	return m.look.FitAll(look.Wrap(now+"\n"+needs, max(1, m.w)), m.w, m.h)
 }
 
 // header renders the names of the runs and the current position. If there is room, it adds the program's name, the
@@ -171,7 +168,7 @@ func (m *Model) drawRun(s *side, w, h int) []string {
 	if verdicts := m.verdicts(s, inner); len(status) > h-2 && len(verdicts) > 0 {
 		status = verdicts
 	}
-	lines := indent(status)
+	lines := look.Indent(status)
 	if room := h - 2 - len(lines); m.topologyVisible {
 		s.topology.Asking = m.prompt != nil
 		lines = append(s.topology.View(m.moment(s), w-2, max(0, room)), lines...)
@@ -294,7 +291,7 @@ func (m *Model) drawChart(h int) []string {
 	} else {
 		m.chartOffset = 0
 	}
-	return m.look.Box(text, indent(lines), m.w, len(lines)+2, false)
+	return m.look.Box(text, look.Indent(lines), m.w, len(lines)+2, false)
 }
 
 // statusBar renders the key hints, or a notice in their place.
@@ -342,12 +339,4 @@ func (m *Model) helpBox(h int) []string {
 		width = max(width, look.Width(line))
 	}
 	return m.look.Box(m.format("title.help"), lines, min(m.w, width+3), min(h, len(lines)+2), true)
-}
-
-// indent returns a copy of lines, indented by one cell.
-func indent(lines []string) (out []string) {
-	for _, l := range lines {
-		out = append(out, " "+l)
-	}
-	return out
 }

@@ -154,6 +154,14 @@ func (l *Look) Box(title string, lines []string, w, h int, focused bool) []strin
 	return append(out, l.Paint(frame, s.BottomLeft+strings.Repeat(s.Horizontal, w-2)+s.BottomRight))
 }
 
+// Indent returns the lines with a space before each.
+func Indent(lines []string) (indented []string) {
+	for _, line := range lines {
+		indented = append(indented, " "+line)
+	}
+	return indented
+}
+
 // Beside joins columns side by side. They must have the same number of lines.
 func Beside(columns ...[]string) []string {
 	if len(columns) == 0 {

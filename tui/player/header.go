@@ -120,9 +120,5 @@ func (m *Model) withNotice(lines []string) []string {
 	}
 	notice := m.look.Wrap(look.Fresh, m.notice, m.w-2)
 	notice = notice[:min(len(notice), len(lines)/2)]
-	lines = lines[:len(lines)-len(notice)]
-	for _, l := range notice {
-		lines = append(lines, m.look.Fit(" "+l, m.w))
-	}
-	return lines
+	return append(lines[:len(lines)-len(notice)], m.look.FitAll(look.Indent(notice), m.w, len(notice))...)
 }

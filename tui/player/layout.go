@@ -221,12 +221,9 @@ func (m *Model) runView() []string {
 
 // tooSmallView renders a message with the current and the minimum screen size.
 func (m *Model) tooSmallView() []string {
-	var lines []string
-	for _, key := range []string{"small.now", "small.needs"} {
-		lines = append(lines, look.Wrap(m.format(key, "w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h),
-			"least_w", strconv.Itoa(minWidth), "least_h", strconv.Itoa(minHeight)), max(1, m.w))...)
-	}
-	return m.look.FitAll(lines, m.w, m.h)
+	now := m.format("small.now", "w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h))
+	needs := m.format("small.needs", "least_w", strconv.Itoa(minWidth), "least_h", strconv.Itoa(minHeight))
+	return m.look.FitAll(look.Wrap(now+"\n"+needs, max(1, m.w)), m.w, m.h)
 }
 
 // body renders the panes.
@@ -255,10 +252,4 @@ func (m *Model) body() []string {
 }
 
 // inset indents lines by one cell.
-func (m *Model) inset(lines []string) []string {
-	out := make([]string, len(lines))
-	for i, l := range lines {
-		out[i] = " " + l
-	}
-	return out
-}
+func (m *Model) inset(lines []string) []string { return look.Indent(lines) }

@@ -117,6 +117,11 @@ func (m *Model) GoToStep(step int) {
 	m.currentBranch().seekStep(step - 1)
 }
 
+// Step returns the step of the original run, counting from 1, and the number of its steps.
+func (m *Model) Step() (step, steps int) {
+	return m.branches[0].stepIndex() + 1, m.branches[0].steps.count()
+}
+
 // Notify shows a notice until the next key press.
 func (m *Model) Notify(text string) { m.notice = text }
 

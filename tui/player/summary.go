@@ -75,7 +75,7 @@ func (m *Model) exerciseFollows() bool {
 		return false
 	}
 	next := m.opts.Item.Next()
-	return next != nil && next.IsExercise() && next.Name == m.opts.Item.Name
+	return next != nil && next.IsExercise() && next.Name == m.Recording().Plan.Scenario.Lesson()
 }
 
 // exerciseIsOpen reports whether the course's item is an exercise that the user has yet to solve, or has broken again.
@@ -127,7 +127,12 @@ func (m *Model) handleAlternative(t alternativeMsg) {
 	}
 }
 
-func (s *summary) keyHints(m *Model) string { return m.format("keys.end") }
+func (s *summary) keyHints(m *Model) string {
+	if m.opts.Item == nil || m.exerciseIsOpen() {
+		return m.format("keys.end")
+	}
+	return m.look.Paint(look.Key, "enter") + " " + m.look.Paint(look.Faint, course.ContinueLabel()+"  "+m.format("keys.end.course"))
+}
 
 func (s *summary) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch name := k.String(); name {
@@ -204,8 +209,6 @@ func (s *summary) actionHints(m *Model, w int) []string {
 		addHint("enter", told.Format(m.look, "end.same", "values", strings.Join(plan.Next().Settings(), " ")))
 	} else if m.exerciseIsOpen() {
 		addHint("enter", m.format("offer.edit"))
-	} else if m.opts.Item != nil {
-		addHint("enter", course.ContinueLabel())
 	} else if m.opts.After != nil {
 		addHint("enter", m.format("offer.map"))
 	}

@@ -1,7 +1,6 @@
 package progress
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -29,6 +28,7 @@ type fileData struct {
 	Files        []string          `json:"files,omitempty"` // oldest first
 	LearningPath int               `json:"way,omitempty"`
 	Position     string            `json:"position,omitempty"` // in the course
+	Step         int               `json:"step,omitempty"`     // in the item at Position
 }
 
 // An unreadableError reports that the progress file exists but cannot be parsed, or that permission to read it is
@@ -104,7 +104,9 @@ func (s *Store) merge() error {
 		return unreadableError{err}
 	}
 	s.learningPath = max(0, f.LearningPath)
-	s.position = cmp.Or(f.Position, s.position)
+	if f.Position != "" {
+		s.position, s.step = f.Position, f.Step
+	}
 	if len(f.Files) > 0 {
 		s.files = f.Files
 	}
@@ -142,7 +144,7 @@ func (s *Store) backUp(cause error) error {
 }
 
 func (s *Store) save() error {
-	f := fileData{version, map[string]string{}, s.files, s.learningPath, s.position}
+	f := fileData{version, map[string]string{}, s.files, s.learningPath, s.position, s.step}
 	for lesson, state := range s.lessons {
 		f.Lessons[lesson] = stateNames[state]
 	}

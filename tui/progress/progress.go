@@ -30,6 +30,7 @@ type Store struct {
 	files        []string
 	learningPath int
 	position     string
+	step         int
 	notice       string
 	newer        bool // the file has a newer format and must not be overwritten
 }
@@ -85,9 +86,15 @@ func (s *Store) SetLearningPath(n int) error {
 // Position returns the user's position in the course, or "" if the course has not been started.
 func (s *Store) Position() string { return s.position }
 
-// SetPosition saves the user's position in the course.
-func (s *Store) SetPosition(position string) error {
-	return s.update(func() { s.position = position })
+// Step returns the step of the item at the position, counting from 1. It is 0 if the position is in the former course.
+func (s *Store) Step() int { return s.step }
+
+// SetPosition saves the user's position in the course, at the first step of its item.
+func (s *Store) SetPosition(position string) error { return s.SetStep(position, 1) }
+
+// SetStep saves a position and a step of its item.
+func (s *Store) SetStep(position string, step int) error {
+	return s.update(func() { s.position, s.step = position, step })
 }
 
 // maxFiles is the maximum length of the list of recent files.

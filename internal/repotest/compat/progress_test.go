@@ -1,7 +1,10 @@
 package compat
 
 import (
+	"cmp"
 	"encoding/json"
+	"errors"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -71,9 +74,10 @@ func releasedItems(t *testing.T) []string {
 	return strings.Fields(string(must(os.ReadFile("testdata/6f4357a9/course-items.txt"))(t)))
 }
 
+// findItem returns the item with the given ID or, if that has left the course, its successor.
 func findItem(t *testing.T, id string) *course.Item {
 	t.Helper()
-	it := course.Find(id)
+	it := cmp.Or(course.Find(id), course.Successor(id))
 	if it == nil {
 		t.Fatalf("the course has lost the item %s", id)
 	}
@@ -81,14 +85,41 @@ func findItem(t *testing.T, id string) *course.Item {
 }
 
 func TestReleasedCoursePositions(t *testing.T) {
-	unfinished := func(*course.Item) bool { return false }
-	for _, id := range releasedItems(t) {
-		if got := course.Resume(id, unfinished); got != findItem(t, id) {
-			t.Errorf("the position %s resumes at %v", id, got)
+	first := course.Items()[0]
+	finished := string(must(os.ReadFile("testdata/6f4357a9/terminal/finished.json"))(t))
+	expect := func(stored string, want *course.Item) {
+		file := filepath.Join(t.TempDir(), "progress.json")
+		writeFile(t, file, []byte(stored))
+		if screen := courseScreen(t, file, 0); !strings.Contains(screen, ": "+want.Title()) {
+			t.Errorf("%s does not continue with %s:\n%s", stored, want.ID(), screen)
 		}
 	}
-	if got := course.Resume("end", unfinished); got != nil {
-		t.Errorf("the end of the course resumes at %s", got.ID())
+	for i, id := range releasedItems(t) {
+		want := findItem(t, id)
+		if i == 0 {
+			want = first
+		}
+		expect(`{"version": 1, "position": "`+id+`"}`, want)
+		expect(strings.Replace(finished, `"end"`, `"`+id+`"`, 1), first)
+	}
+	// The current course stores a step with each position.
+	expect(`{"version": 1, "position": "watch.herd", "step": 1}`, findItem(t, "watch.herd"))
+}
+
+// The release ignores keys that it does not know, but rejects another version or state.
+func TestReleasedProgressFormatIsKept(t *testing.T) {
+	file := copyProgress(t, "6f4357a9/terminal/finished.json")
+	var before, after struct {
+		Version  int
+		Lessons  map[string]string
+		Position string
+	}
+	err := errors.Join(json.Unmarshal(must(os.ReadFile(file))(t), &before), progress.Open(file).SetStep("watch.queue", 3))
+	if err := errors.Join(err, json.Unmarshal(must(os.ReadFile(file))(t), &after)); err != nil {
+		t.Fatal(err)
+	}
+	if after.Version != before.Version || !maps.Equal(after.Lessons, before.Lessons) || after.Position != "watch.queue" {
+		t.Errorf("got %+v from %+v", after, before)
 	}
 }
 
@@ -109,7 +140,7 @@ func TestReleasedCourseProgress(t *testing.T) {
 		continues  string
 	}{
 		{"midway", append([]string{skipped}, items[slices.Index(items, midway):]...), ": " + findItem(t, midway).Title()},
-		{"finished", nil, "What to do after the course"},
+		{"finished", nil, ": " + course.Items()[0].Title()},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := copyProgress(t, "6f4357a9/terminal/"+c.name+".json")
@@ -117,12 +148,12 @@ func TestReleasedCourseProgress(t *testing.T) {
 			if screen := courseScreen(t, file, 0); !strings.Contains(screen, c.continues) {
 				t.Errorf("the course does not continue with %q:\n%s", c.continues, screen)
 			}
-			for _, id := range items {
-				it := findItem(t, id)
+			for _, it := range course.Items() { // checkStates covers those that have moved to the library
+				id := it.ID()
 				screen := courseScreen(t, file, it.Chapter.Number)
 				row := "✓ " + it.Kind.Label() + " " + it.Title()
 				got := strings.Contains(strings.Join(strings.Fields(screen), " "), row)
-				if want := !slices.Contains(c.unfinished, id); got != want {
+				if want := slices.Contains(items, id) && !slices.Contains(c.unfinished, id); got != want {
 					t.Errorf("%s is marked as finished: %v, want %v:\n%s", id, got, want, screen)
 				}
 			}

@@ -26,7 +26,7 @@ type (
 	Quit struct{}
 	// Next asks to replace the screen with the challenge of this name.
 	Next string
-	// Lesson asks to replace the screen with the challenge's lesson.
+	// Lesson asks to open the challenge's lesson.
 	Lesson struct{}
 	// Replay asks to open the winning run in the player.
 	Replay struct{ Run *scenarios.Recording }
@@ -89,9 +89,9 @@ func (m *Model) options() (all []option) {
 	add := func(text string, msg tea.Msg) {
 		all = append(all, option{check.Choice{Number: len(all) + 1, Text: text}, msg})
 	}
-	if m.Item != nil {
-		add(messages.T("course"), course.Continue{})
-	} else {
+	if p.Lesson != "" && m.Item != nil {
+		add(i18n.Area("course").T("server-side"), Lesson{})
+	} else if p.Lesson != "" {
 		add(p.Lesson, Lesson{})
 	}
 	add(messages.T("replay"), Replay{p.Run})
@@ -100,6 +100,9 @@ func (m *Model) options() (all []option) {
 	}
 	return all
 }
+
+// endsItem reports whether Enter continues the course. The options are then chosen only by number.
+func (m *Model) endsItem() bool { return m.Item != nil && m.Position.Outlook == check.Won }
 
 // Update handles a key press.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
@@ -122,6 +125,9 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 	case "down", "j":
 		m.selected = max(0, min(m.selected+1, len(m.options())-1))
 	case "enter", " ", "right":
+		if m.endsItem() {
+			return send(course.Continue{})
+		}
 		return m.choose(m.selected)
 	case "u", "left", "backspace":
 		m.show(moves[:max(0, len(moves)-1)])

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/board"
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/tui/internal/boardview"
@@ -24,6 +25,9 @@ func (m *Model) View() string {
 	title := i18n.Text(m.Challenge.Title)
 	if m.Item != nil {
 		title = l.Transliterate(m.Item.Heading())
+		if look.Width(title+p.Score)+3 > m.w {
+			title = l.Transliterate(m.Item.Title())
+		}
 	}
 	header := l.Fit(" "+l.Paint(look.Title, title), m.w-look.Width(p.Score)-1) + l.Paint(look.Faint, p.Score)
 	room := m.h - 2
@@ -87,11 +91,7 @@ func (m *Model) section(key string, rows []string, w, h int) []string {
 
 // paragraph wraps text to w cells, including a margin on each side.
 func (m *Model) paragraph(role look.Role, text string, w int) []string {
-	lines := m.look.Wrap(role, m.look.Transliterate(text), w-2)
-	for i := range lines {
-		lines[i] = " " + lines[i]
-	}
-	return lines
+	return look.Indent(m.look.Wrap(role, m.look.Transliterate(text), w-2))
 }
 
 func (m *Model) code(w int) *boardview.Code {
@@ -104,7 +104,7 @@ func (m *Model) menu(h int) (rows []string, w int) {
 	options := m.options()
 	for i, o := range options {
 		role, sign := look.Normal, " "
-		if i == m.selected {
+		if i == m.selected && !m.endsItem() {
 			role, sign = look.Select, m.look.Signs.Point
 		} else if o.Fault {
 			role = look.Bad
@@ -155,6 +155,9 @@ func (m *Model) footer() string {
 	if m.win != nil {
 		hints = []look.KeyHint{boardview.Hint("←/→", "move"), keyHint("1-9", "key.choose"), boardview.Hint("T", "picture"),
 			keyHint("u", "key.undo"), keyHint("r", "key.restart"), keyHint("y", "key.link")}
+	}
+	if m.endsItem() {
+		hints = slices.Insert(hints, 0, look.KeyHint{Key: "enter", Label: course.ContinueLabel()})
 	}
 	return m.look.KeyBar(hints, keyHint("esc", "key.leave"), m.w)
 }

@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/tui/look"
+	"lockstep/tui/player"
 	"lockstep/tui/progress"
 )
 
@@ -28,6 +29,7 @@ type page int
 
 const (
 	mapPage     page = iota
+	welcomePage      // leads a new user straight to the first item
 	chapterPage      // the chapter of the selected item
 	summaryPage      // what that chapter taught
 	endPage
@@ -37,19 +39,24 @@ const (
 type Model struct {
 	look     *look.Look
 	progress *progress.Store
+	locks    string // directory of the user's answers
 	w, h     int
 
 	page     page
 	item     *course.Item // the selected item; nil selects the end of the course
+	next     *course.Item // the item that follows the summary page, or nil
 	firstRow int          // the line on which the page's list was last drawn
 	notice   string       // shown until the next key press
 	warned   bool         // the user has been told that progress is not being saved
 }
 
 // New returns a screen that shows the map, ready to continue where the user left off.
-func New(l *look.Look, store *progress.Store) *Model {
-	m := &Model{look: l, progress: store}
+func New(l *look.Look, store *progress.Store, locks string) *Model {
+	m := &Model{look: l, progress: store, locks: locks}
 	m.item = m.resume()
+	if store.Fresh() && store.Position() == "" {
+		m.page = welcomePage
+	}
 	if store.Newer() {
 		m.notice, m.warned = browserText.T("progress.newer"), true
 	}
@@ -65,15 +72,21 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 // Notify shows a message until the next key press.
 func (m *Model) Notify(text string) { m.notice = text }
 
-// Finished reports whether the user has finished an item, in the course or elsewhere.
+// Finished reports whether the user has finished an item, in the course or elsewhere. The key of a lesson is solved if
+// its exercise is, so a lesson that was unfinished at that time is stored as opened under the item's ID.
 func (m *Model) Finished(it *course.Item) bool {
 	if it.IsExercise() {
 		return m.progress.Of(it.Key()) == progress.Solved
 	}
-	return m.progress.Of(it.Key()) >= progress.Done
+	return m.progress.Of(it.Key()) >= progress.Done && m.progress.Of(it.ID()) != progress.Opened
 }
 
-func (m *Model) resume() *course.Item { return course.Resume(m.progress.Position(), m.Finished) }
+func (m *Model) resume() *course.Item {
+	if m.progress.Step() == 0 {
+		return course.Resume(course.Upgrade(m.progress.Position(), m.Finished), m.Finished)
+	}
+	return course.Resume(m.progress.Position(), m.Finished)
+}
 
 // OpenChapter shows the chapter with the given number, at the item with which the user would continue it.
 func (m *Model) OpenChapter(number int) {
@@ -95,20 +108,18 @@ func (m *Model) selectChapter(number int) {
 	}
 }
 
-// Advance moves past the selected item. If the user has just finished it for the first time, Advance also passes the
-// finished items that follow in its chapter; otherwise the user is browsing or repeating them.
-func (m *Model) Advance(justFinished bool) {
-	for {
-		next := m.item.Next()
-		m.savePosition(next)
-		if next == nil || next.Chapter != m.item.Chapter {
-			m.page = summaryPage
-			return
-		}
-		m.item = next
-		if !justFinished || !m.Finished(next) {
-			return
-		}
+// Advance moves past the selected item. If that was new to the user, Advance also passes the finished items that follow;
+// otherwise the user is browsing or repeating them.
+func (m *Model) Advance(wasNew bool) {
+	m.next = m.item.Next()
+	if wasNew && m.next != nil {
+		m.next = course.Resume(m.next.ID(), m.Finished)
+	}
+	m.savePosition(m.next)
+	if m.next == nil || m.next.Chapter != m.item.Chapter {
+		m.page = summaryPage
+	} else {
+		m.item = m.next
 	}
 }
 
@@ -146,16 +157,26 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		m.move(1)
 	case "s":
 		if m.page == chapterPage {
-			m.Advance(false)
+			m.Advance(!m.Finished(m.item))
 		}
 	case "left":
-		m.back()
+		if m.page == summaryPage {
+			m.page = chapterPage
+		} else {
+			m.showMap()
+		}
 	case "m", "esc":
 		m.showMap()
 	case "l", "/":
 		return send(Library{})
 	case "L":
 		i18n.Use(i18n.NextLanguage())
+	case "y":
+		if m.page == endPage {
+			m.notice = messages.T("course.copied")
+			_, command := m.realRun()
+			return send(player.Link(command))
+		}
 	case "q":
 		return send(Quit{})
 	default:
@@ -183,27 +204,22 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 // proceed does what Enter does.
 func (m *Model) proceed() tea.Cmd {
 	switch m.page {
-	case chapterPage:
-		m.savePosition(m.item)
+	case welcomePage, chapterPage:
+		m.page = chapterPage
+		if m.item.ID() != m.progress.Position() || m.progress.Step() == 0 { // otherwise keep the step
+			m.savePosition(m.item)
+		}
 		return send(Start{m.item})
 	case endPage:
 		return send(Library{})
 	case summaryPage:
-		m.item = m.item.Next()
+		m.item = m.next
 	}
 	m.page = chapterPage
 	if m.item == nil {
 		m.page = endPage
 	}
 	return nil
-}
-
-func (m *Model) back() {
-	if m.page == summaryPage {
-		m.page = chapterPage
-	} else {
-		m.showMap()
-	}
 }
 
 func (m *Model) showMap() { m.page, m.item = mapPage, m.resume() }
@@ -233,9 +249,6 @@ func (m *Model) row() int {
 func (m *Model) selectRow(row int) {
 	switch m.page {
 	case mapPage:
-		if m.resume() != nil {
-			row = min(row, m.rows()-1)
-		}
 		m.selectChapter(row + 1)
 	case chapterPage:
 		m.item = m.item.Chapter.Items[max(0, min(row, m.rows()-1))]

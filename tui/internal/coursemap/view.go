@@ -5,9 +5,12 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/tui/look"
+	"lockstep/tui/player"
 	"lockstep/tui/prose"
 )
 
@@ -34,7 +37,9 @@ func (s *sheet) add(lines ...string) {
 	if len(lines) > 0 && s.h >= 22 {
 		s.lines = append(s.lines, "")
 	}
-	s.lines = append(s.lines, lines...)
+	for _, line := range lines {
+		s.lines = append(s.lines, strings.Repeat(" ", margin)+line)
+	}
 }
 
 func (s *sheet) markdown(text string) []string { return prose.New(s.look).Draw(text, s.width) }
@@ -58,6 +63,9 @@ func (m *Model) View() string {
 	switch m.page {
 	case mapPage:
 		hints = s.drawMap()
+	case welcomePage:
+		s.add(s.markdown(courseText.T("pitch")+"\n\n"+s.item.Introduction())...)
+		hints = []look.KeyHint{continueHint(), hint("m", "map"), hint("l", "library"), s.languageHint()}
 	case chapterPage:
 		title, hints = m.item.Chapter.Heading(), s.drawChapter()
 	case summaryPage:
@@ -70,14 +78,9 @@ func (m *Model) View() string {
 	header := " " + m.look.Paint(look.Title, m.look.Transliterate("Lockstep › "+title))
 	header = m.look.Fit(header, max(0, m.w-look.Width(status)-1)) + m.look.Paint(look.Faint, status)
 
-	for i, line := range s.lines {
-		s.lines[i] = strings.Repeat(" ", margin) + line
-	}
 	var footer []string
 	if m.notice != "" {
-		for _, line := range m.look.Wrap(look.Bad, m.notice, max(1, m.w-2)) {
-			footer = append(footer, " "+line)
-		}
+		footer = look.Indent(m.look.Wrap(look.Waiter, m.notice, max(1, m.w-2)))
 	}
 	footer = append(footer, m.look.KeyBar(hints, hint("q", "quit"), m.w))
 	body := m.look.FitAll(s.lines, m.w, max(0, m.h-1-len(footer)))
@@ -105,10 +108,16 @@ func (m *Model) mark(it *course.Item) string {
 	return m.look.Paint(look.Faint, m.look.Transliterate("·"))
 }
 
-// next renders what Enter leads to.
-func (s *sheet) next(text string) []string {
-	return look.Wrap(s.look.Paint(look.Key, "enter")+" "+s.look.Transliterate(text), s.width)
+// addNext appends a line that names the item to which Enter leads. If that is nil, Enter leads to the end.
+func (s *sheet) addNext(it *course.Item) {
+	text := messages.T("course.to_end")
+	if it != nil {
+		text = messages.T("course.next", "chapter", it.Chapter.Number, "title", it.Title())
+	}
+	s.add(s.look.Wrap(look.Key, s.look.Transliterate(text), s.width)...)
 }
+
+func continueHint() look.KeyHint { return look.KeyHint{Key: "enter", Label: course.ContinueLabel()} }
 
 func (s *sheet) drawMap() []look.KeyHint {
 	const marksWidth, minutesWidth = 9, 8
@@ -123,21 +132,17 @@ func (s *sheet) drawMap() []look.KeyHint {
 		rows = append(rows, title+s.look.Fit(marks, marksWidth)+s.look.Paint(look.Faint, courseText.T("minutes", "n", c.Minutes)))
 	}
 	s.addList(rows)
-	action := "continue"
-	if s.item == course.Items()[0] && s.progress.Position() == "" {
-		action = "start"
-	}
-	if s.item == nil {
-		s.add(s.next(messages.T("course.to_end"))...)
-	} else {
-		s.add(s.next(messages.T("course."+action, "chapter", s.item.Chapter.Number, "title", s.item.Title()))...)
-	}
+	s.addNext(s.item)
 	s.add(s.look.Wrap(look.Faint, i18n.JoinSentences(messages.T("course.saved"), i18n.Credit()), s.width)...)
+	return []look.KeyHint{continueHint(), hint("↑/↓", "choose"), hint("l", "library"), s.languageHint()}
+}
+
+func (s *sheet) languageHint() look.KeyHint {
 	language := i18n.LanguageName(i18n.NextLanguage())
 	if s.look.Signs == look.ASCII {
 		language = i18n.NextLanguage()
 	}
-	return []look.KeyHint{hint("enter", action), hint("↑/↓", "choose"), hint("l", "library"), {Key: "L", Label: language}}
+	return look.KeyHint{Key: "L", Label: language}
 }
 
 func (s *sheet) drawChapter() []look.KeyHint {
@@ -157,30 +162,22 @@ func (s *sheet) drawChapter() []look.KeyHint {
 		}
 		s.add(lines...)
 	}
-	action := "start"
-	if s.Finished(s.item) {
-		action = "repeat"
-	}
-	return []look.KeyHint{hint("enter", action), hint("s", "skip"), hint("↑/↓", "choose"), hint("m", "map"), hint("l", "library")}
+	return []look.KeyHint{continueHint(), hint("s", "skip"), hint("↑/↓", "choose"), hint("m", "map"), hint("l", "library")}
 }
 
 func (s *sheet) drawSummary() []look.KeyHint {
 	chapter := s.item.Chapter
-	if n := s.countUnfinished(chapter.Items); n < len(chapter.Items) {
-		s.add(s.look.Paint(look.Title, courseText.T("learned")))
-	} else {
-		s.add(s.look.Paint(look.Title, courseText.T("teaches")))
+	title := "teaches"
+	if slices.ContainsFunc(chapter.Items, s.Finished) {
+		title = "learned"
 	}
+	s.add(s.look.Paint(look.Title, courseText.T(title)))
 	for _, line := range chapter.Learned() {
 		s.add(s.markdown("- " + line)...)
 	}
 	s.addUnfinished(chapter.Items)
-	if next := s.item.Next(); next != nil {
-		s.add(s.next(next.Chapter.Heading())...)
-	} else {
-		s.add(s.next(messages.T("course.to_end"))...)
-	}
-	return []look.KeyHint{hint("enter", "continue"), hint("←", "back"), hint("m", "map"), hint("l", "library")}
+	s.addNext(s.next)
+	return []look.KeyHint{continueHint(), hint("←", "back"), hint("m", "map"), hint("l", "library")}
 }
 
 func (s *sheet) addUnfinished(items []*course.Item) {
@@ -192,8 +189,28 @@ func (s *sheet) addUnfinished(items []*course.Item) {
 func (s *sheet) drawEnd() []look.KeyHint {
 	s.add(s.look.Paint(look.Title, courseText.T("end.title")))
 	s.addUnfinished(course.Items())
-	s.add(s.markdown(courseText.T("end.next"))...)
-	s.add("    " + s.look.Paint(look.Key, courseText.T("end.command")))
+	s.add(s.markdown(courseText.T("end.production"))...)
+	s.addCommand(s.realRun())
+	s.addCommand(courseText.T("end.next"), courseText.T("end.command"))
 	s.add(s.markdown(courseText.T("end.library"))...)
-	return []look.KeyHint{hint("enter", "library"), hint("m", "map")}
+	return []look.KeyHint{hint("enter", "library"), hint("y", "copy"), hint("m", "map")}
+}
+
+// realRun describes a command that runs the last lock that the user has written, or else the queue lock, on a real server.
+func (m *Model) realRun() (text, command string) {
+	for _, it := range slices.Backward(course.Items()) {
+		if file := player.AnswerPath(m.locks, it.Name); it.Kind == course.Write && m.Finished(it) && file != "" {
+			return courseText.T("end.real"), courseText.T("end.real.command", "file", file)
+		}
+	}
+	return messages.T("course.real.queue"), courseText.T("end.real.command", "file", "queue")
+}
+
+// addCommand appends a text and a command. The command has no margin, and continues with a backslash in the last column,
+// so that it still works when it is selected and pasted.
+func (s *sheet) addCommand(text, command string) {
+	s.add(s.markdown(text)...)
+	for line := range strings.SplitSeq(strings.ReplaceAll(ansi.Hardwrap(command, s.w-1, true), "\n", "\\\n"), "\n") {
+		s.lines = append(s.lines, s.look.Paint(look.Key, line))
+	}
 }

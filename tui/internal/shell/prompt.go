@@ -32,11 +32,6 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 	switch msg.Type {
 	case tea.KeyEnter, tea.KeyCtrlJ:
 		return m.submit()
-	case tea.KeyRight:
-		if m.Item != nil && m.progress.Solved && m.input.Value() == "" {
-			return send(course.Continue{})
-		}
-		m.input, _ = m.input.Update(msg)
 	case tea.KeyTab:
 		m.complete()
 	case tea.KeyUp, tea.KeyCtrlP:

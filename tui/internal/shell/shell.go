@@ -208,11 +208,11 @@ func (m *Model) startJob() tea.Cmd {
 }
 
 func (m *Model) finishJob(done jobDone) tea.Cmd {
-	polled := m.polling
+	polled, newStep := m.polling, done.progress.Steps != m.progress.Steps
 	m.cancel, m.polling, m.snapshot = nil, false, done.snapshot
 	var copyLink tea.Cmd
 	for _, entry := range done.entries {
-		m.printEntry(entry)
+		m.printEntry(entry, newStep)
 		if entry.Quit {
 			return send(Quit{})
 		}

@@ -16,6 +16,7 @@ import (
 
 const (
 	minWidth, minHeight = 60, 16
+	minSplitWidth       = 110 // for a task's output and picture side by side
 	maxTopologyWidth    = 70
 	maxParagraphs       = 20_000 // older output is dropped
 )
@@ -33,8 +34,13 @@ func (m *Model) print(role look.Role, text string) {
 	m.output = m.output[max(0, len(m.output)-maxParagraphs):]
 }
 
-func (m *Model) printEntry(entry scenarios.ShellEntry) {
+// printEntry prints a command and its output. If the task has a new step, that is left to the top of the screen.
+func (m *Model) printEntry(entry scenarios.ShellEntry, newStep bool) {
 	for _, part := range told.ShellOutput(entry) {
+		if newStep {
+			before, after, _ := strings.Cut(part.Text, m.task.Summary(m.progress))
+			part.Text = before + strings.TrimSpace(after)
+		}
 		m.print(part.Role, part.Text)
 	}
 }
@@ -60,12 +66,18 @@ func (m *Model) View() string {
 	}
 	top := append([]string{m.header()}, m.goalLines()...)
 	h, right := m.h-len(top)-2, min(m.w/2, maxTopologyWidth)
+	if m.task != nil && m.w < minSplitWidth { // the picture goes above the output, without its blank lines
+		picture := topology.Draw(m.scene, l, m.w, h/2+2, nil).Lines()
+		picture = slices.DeleteFunc(picture, func(line string) bool { return strings.TrimSpace(line) == "" })
+		top = append(top, picture...)
+		h, right = h-len(picture), 0
+	}
 	output, title := m.outputLines(m.w-right-2, h-2), messages.T("output")
 	if m.scroll > 0 {
 		title = l.Transliterate(messages.N("output.scrolled", m.scroll))
 	}
 	body := look.Beside(l.Box(title, output, m.w-right, h, true),
-		l.Box(messages.T("tree"), topology.Draw(m.scene, l, right-2, h-2, nil).Lines(), right, h, false))
+		l.Box(messages.T("tree"), topology.Draw(m.scene, l, max(0, right-2), h-2, nil).Lines(), right, h, false))
 	prompt := " " + l.Paint(look.Key, told.ShellPrompt) + l.Input(m.input.Value(), m.input.Position(), m.w-len(told.ShellPrompt)-2)
 	return strings.Join(l.FitAll(slices.Concat(top, body, []string{prompt, m.footer()}), m.w, m.h), "\n")
 }
@@ -94,9 +106,7 @@ func (m *Model) goalLines() (lines []string) {
 	}
 	for _, p := range []paragraph{{look.Normal, i18n.Text(m.task.Goal)}, {role, sign + " " + m.task.Summary(m.progress)}} {
 		wrapped := m.look.Wrap(p.role, p.text, m.w-2)
-		for _, line := range m.look.FitAll(wrapped, m.w-2, min(len(wrapped), m.h/5)) {
-			lines = append(lines, " "+line)
-		}
+		lines = append(lines, look.Indent(m.look.FitAll(wrapped, m.w-2, min(len(wrapped), m.h/5)))...)
 	}
 	return lines
 }
