@@ -46,8 +46,8 @@ func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 }
 
 func TestGuidePagesHoldWholeEntries(t *testing.T) {
-	d, _ := openEditable(t, "second-try")
-	d.m.opts.Item = course.Find("fix.second-try")
+	d, _ := openEditable(t, "given-up")
+	d.m.opts.Item = course.Find("fix.given-up")
 	d.m.SetSize(80, 24)
 	d.run(d.m.Init())
 	unseen := append(d.m.report().Reference(), d.m.opts.Item.Introduction())
