@@ -276,6 +276,9 @@ func (l *logger) addArrival(e *trace.Event) {
 		l.involved = append(l.involved, n)
 		l.clients[n].moveLine = l.clients[n].waitLine
 		l.effect(n, 0, l.say("notified", n))
+		if m.Op == trace.Set { // an operator's write has no line, so cite the wait that it ends
+			l.last().Line = cmp.Or(l.last().Line, l.clients[n].waitLine)
+		}
 	case m.Class == trace.Notice:
 		l.move(n, l.clients[n].waitLine, l.say("notified.late", n, "znode", Name(m.Path)))
 	case m.Class == trace.Close:

@@ -1,6 +1,6 @@
 # Tolerates only one write to the holder's znode.
 # Stage: 7
-# Explanation: c1 and c2 both hold the lock.
+# Explanation: 16: operator writes to lock-c1#1-0. c2 is notified.
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
     my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
