@@ -36,6 +36,7 @@ func challengePage(c *scenarios.Challenge, suffix string) activityPage {
 	data := challengeData{Name: c.Name, Key: scenarios.ChallengeKey(c.Name), Playground: strings.TrimSuffix(told.Playground, ".html") + suffix,
 		Messages: scriptMessages(challengeText)}
 	maps.Copy(data.Messages, i18n.Area("boardpage").All())
+	data.Messages["server-side"] = i18n.Area("course").T("server-side")
 	pairs := append(messagePairs("challenge", challengeText), "{{lesson}}", c.Lesson+suffix)
 	return activityPage{template: challengeTemplate, style: shellStyle + boardStyle + challengeStyle, script: challengeBundle, scriptFile: challengeScript,
 		first: simulator.Request{Ask: "challenge", Link: c.Name},

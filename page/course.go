@@ -1,6 +1,7 @@
 package page
 
 import (
+	"context"
 	_ "embed"
 	"html/template"
 	"slices"
@@ -27,8 +28,7 @@ var courseTemplate = template.Must(template.New("").Funcs(template.FuncMap{
 // A siteChapter is a chapter of the course with the addresses of its pages. The index shows its opening and its ending.
 type siteChapter struct {
 	*course.Chapter
-	Items     []*siteItem
-	Following string // address of the next chapter or of the closing text, within the index
+	Items []*siteItem
 }
 
 // A siteItem is an item of the course with its place in the site.
@@ -38,17 +38,13 @@ type siteItem struct {
 	Page       string // page name, without ".html"
 	Query      string // tells the page that the course has led to it, and to which of its items
 	URL        string
-
-	// Onward lists the rest of the chapter, up to its ending.
-	Onward []courseLink
 }
 
-// A courseLink leads to an item, or to the ending of a chapter.
-type courseLink struct {
-	ID    string `json:"id"`
-	URL   string `json:"url"`
-	Title string `json:"title"`
-	Key   string `json:"key,omitempty"` // an item's StorageKey
+// A stop is an item, or a screen of the index between items.
+type stop struct {
+	ID  string `json:"id"`
+	URL string `json:"url"`
+	Key string `json:"key"` // the name under which the browser records that the stop is finished
 }
 
 // StorageKey returns the name under which the browser records that the item is finished.
@@ -59,6 +55,12 @@ func (it *siteItem) StorageKey() string {
 	return it.Key()
 }
 
+// concealed reports whether the item is a challenge of the final chapter. Its name and its own title would give the bug
+// away, so the course has a separate page for it.
+func (it *siteItem) concealed() bool {
+	return it.Kind == course.Break && it.Chapter.Number == len(course.Chapters())
+}
+
 func newSiteItem(item *course.Item, suffix string) *siteItem {
 	it := &siteItem{Item: item, Page: item.Name, Query: "?course"}
 	switch item.Kind {
@@ -66,6 +68,9 @@ func newSiteItem(item *course.Item, suffix string) *siteItem {
 		it.Page = "task-" + item.Name
 	case course.Break:
 		it.Page = "challenge-" + item.Name
+		if it.concealed() {
+			it.Page = "final-" + strconv.Itoa(slices.Index(item.Chapter.Items, item)+1)
+		}
 	case course.Fix, course.Write:
 		it.Query = "?exercise"
 	case course.Compare:
@@ -75,13 +80,24 @@ func newSiteItem(item *course.Item, suffix string) *siteItem {
 	return it
 }
 
-// A siteCourse is the course in one language.
-type siteCourse []*siteChapter
+// A siteCourse is the course in one language. The script js/route.js reads its JSON.
+type siteCourse struct {
+	Chapters []*siteChapter `json:"-"`
+	Items    []*siteItem    `json:"-"`
+
+	Stops      []stop            `json:"stops"`
+	Start      stop              `json:"start"`
+	Successors map[string]string `json:"successors"`
+}
 
 // newSiteCourse links the items of the course. A site without the simulator has only those that the user watches.
-func newSiteCourse(suffix string) (chapters siteCourse) {
+func newSiteCourse(suffix string) *siteCourse {
+	s := &siteCourse{Successors: course.Successors}
+	addScreen := func(id string) {
+		s.Stops = append(s.Stops, stop{id, "index" + suffix + "#" + id, "course:" + id})
+	}
 	for _, chapter := range course.Chapters() {
-		c := &siteChapter{Chapter: chapter, Following: "#end"}
+		c := &siteChapter{Chapter: chapter}
 		for _, item := range chapter.Items {
 			if HasSimulator() || item.Kind == course.Watch || item.Kind == course.Compare {
 				c.Items = append(c.Items, newSiteItem(item, suffix))
@@ -90,33 +106,47 @@ func newSiteCourse(suffix string) (chapters siteCourse) {
 		if c.Items == nil {
 			continue
 		}
-		ending := "learned-" + strconv.Itoa(c.Number)
-		onward := []courseLink{{ID: ending, URL: "index" + suffix + "#" + ending, Title: msg.T("course.review")}}
-		for i, it := range slices.Backward(c.Items) {
+		addScreen("chapter-" + strconv.Itoa(c.Number))
+		for i, it := range c.Items {
 			it.Number, it.Of = i+1, len(c.Items)
-			it.Onward = onward
-			onward = append([]courseLink{{it.ID(), it.URL, it.Title(), it.StorageKey()}}, onward...)
+			s.Stops = append(s.Stops, stop{it.ID(), it.URL, it.StorageKey()})
 		}
-		if chapters != nil {
-			chapters[len(chapters)-1].Following = "#chapter-" + strconv.Itoa(c.Number)
-		}
-		chapters = append(chapters, c)
+		addScreen("learned-" + strconv.Itoa(c.Number))
+		s.Chapters = append(s.Chapters, c)
+		s.Items = append(s.Items, c.Items...)
 	}
-	return chapters
+	addScreen(course.End)
+	s.Start = s.Stops[0]
+	if s.Items[0].Kind == course.Break { // the opening game needs no introduction
+		s.Start = s.Stops[1]
+	}
+	return s
 }
 
-// barsHTML returns a bar for each item that the named page presents. The script js/course.js shows one of them.
+// barsHTML returns a bar for each item that the named page presents. The script js/course.js shows at most one of them.
 // The recording is that of the page's lesson, or nil.
-func (chapters siteCourse) barsHTML(page string, rec *scenarios.Recording) (string, error) {
-	var items []*siteItem
-	for _, c := range chapters {
-		for _, it := range c.Items {
-			if it.Page == page {
-				items = append(items, it)
-			}
+func (s *siteCourse) barsHTML(page string, rec *scenarios.Recording) (string, error) {
+	items := slices.DeleteFunc(slices.Clone(s.Items), func(it *siteItem) bool { return it.Page != page })
+	return courseHTML("bars", map[string]any{"Items": items, "Steps": definingSteps(rec), "Route": s})
+}
+
+// writeConcealed writes the course's own pages for the concealed challenges.
+func (s site) writeConcealed(ctx context.Context, suffix string) error {
+	for _, it := range s.course.Items {
+		if !it.concealed() {
+			continue
+		}
+		_, p, err := activityPageFor(ctx, scenarios.Activity{Challenge: it.Name}, suffix)
+		if err != nil {
+			return err
+		}
+		p.title = it.Title()
+		e := indexEntry{Name: it.Page, File: it.Page + suffix, activity: &p}
+		if err := e.write(ctx, true, s); err != nil {
+			return err
 		}
 	}
-	return courseHTML("bars", map[string]any{"Items": items, "Steps": definingSteps(rec)})
+	return nil
 }
 
 // definingSteps returns the step that defines each of a lesson's terms, counting from 1. As in the terminal, the lesson's

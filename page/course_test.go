@@ -10,8 +10,10 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -31,9 +33,13 @@ func serveSite(t testing.TB, hold <-chan struct{}) string {
 		realtest.Need(t, "The course", page.ErrNoSimulator)
 	}
 	const root = "/teaching/locks/"
-	files := map[string]func(io.Writer) error{}
+	files := map[string]func() (string, error){}
 	err := page.Site(t.Context(), func(name string, content func(io.Writer) error) error {
-		files[root+name] = content
+		files[root+name] = sync.OnceValues(func() (string, error) {
+			var body strings.Builder
+			err := content(&body)
+			return body.String(), err
+		})
 		return nil
 	})
 	if err != nil {
@@ -60,19 +66,21 @@ func serveSite(t testing.TB, hold <-chan struct{}) string {
 		if path.Ext(r.URL.Path) == ".js" {
 			w.Header().Set("Content-Type", mime.TypeByExtension(".js"))
 		}
-		var body strings.Builder
-		if err := content(&body); err != nil && t.Context().Err() == nil {
+		body, err := content()
+		if err != nil && t.Context().Err() == nil {
 			t.Errorf("%s: %v", r.URL.Path, err)
 		}
-		io.WriteString(w, body.String()) // the browser may have left the page
+		io.WriteString(w, body) // the browser may have left the page
 	}))
 	t.Cleanup(server.Close)
 	return server.URL + root
 }
 
 const (
-	courseBar    = ".course:not([hidden])"
-	screenButton = ".screen.open .onward"
+	courseBar = ".course:not([hidden])"
+
+	// onwardExpr lists the visible buttons that lead on.
+	onwardExpr = `[...document.querySelectorAll(".onward")].filter(a => a.checkVisibility())`
 )
 
 // follow clicks a visible link with the given text.
@@ -86,62 +94,160 @@ func (b *browser) follow(selector, text string) {
 // leave runs JavaScript that opens another address, and waits for the new page's script.
 func (b *browser) leave(script string) {
 	b.Helper()
-	before := run(b, chromedp.Evaluate[string](`setTimeout(() => `+script+`), location.href.replace(/#(lesson|step)=.*/, "")`))
-	b.await(fmt.Sprintf(`location.href.replace(/#(lesson|step)=.*/, "") !== %q && document.querySelector(".scene[viewBox]")`, before))
+	b.leaveBy(func() { run(b, chromedp.Evaluate[bool](`setTimeout(() => `+script+`), true`)) })
 }
 
-// TestWholeCourse starts with a fresh profile, finishes every item, and moves on only with the Continue button.
+func (b *browser) leaveBy(action func()) {
+	b.Helper()
+	const address = `location.href.replace(/#(lesson|step)=.*/, "")`
+	before := run(b, chromedp.Evaluate[string](address))
+	action()
+	b.await(fmt.Sprintf(`%s !== %q && document.querySelector(".scene[viewBox]")`, address, before))
+}
+
+// hit presses keys as a keyboard does. Unlike with chromedp.KeyEvent, a page that cancels a key also cancels its character.
+func (b *browser) hit(keys string, modifiers ...kb.Modifier) {
+	b.Helper()
+	for _, key := range keys {
+		events := kb.Encode(key)
+		down, up := events[0], events[len(events)-1]
+		for _, m := range modifiers {
+			down.Modifiers |= int64(m)
+		}
+		if len(events) == 3 && modifiers == nil {
+			down.Text = events[1].Text
+		}
+		for _, event := range []*input.DispatchKeyEventParams{down, up} {
+			if _, err := chromedp.Call(b.ctx, input.DispatchKeyEvent, *event); err != nil {
+				b.Fatal(err)
+			}
+		}
+	}
+}
+
+// enter waits for the only Continue button, and presses it with Enter.
+func (b *browser) enter() {
+	b.Helper()
+	b.await(onwardExpr + `.map(a => a.textContent).join() === "Continue Enter"`)
+	b.leaveBy(func() { b.hit(kb.Enter) })
+}
+
+// openItem opens an item as the index's link to it does.
+func (b *browser) openItem(site string, item *course.Item) {
+	b.Helper()
+	b.navigate(site + "#library")
+	b.leave(itemLink(item) + ".click()")
+	b.awaitItem(item)
+}
+
+// itemLink returns an expression for the index's link to an item.
+func itemLink(item *course.Item) string {
+	return fmt.Sprintf(`document.querySelector('a[data-stop=%q]')`, item.ID())
+}
+
+// awaitItem waits until the page presents an item, and its script has run.
+func (b *browser) awaitItem(item *course.Item) {
+	b.Helper()
+	b.await(fmt.Sprintf(`document.querySelector('.course[data-stop=%q] .onward[href]')?.checkVisibility()`, item.ID()))
+}
+
+// firstOf returns the first item of a kind.
+func firstOf(kind course.Kind) *course.Item {
+	items := course.Items()
+	return items[slices.IndexFunc(items, func(it *course.Item) bool { return it.Kind == kind })]
+}
+
+// TestWholeCourse starts with a fresh profile and finishes every item, with the keyboard alone.
 func TestWholeCourse(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site)
-	b.follow("#start", "Start")
+	b.leaveBy(func() { b.hit(kb.Enter) })
 	for _, chapter := range course.Chapters() {
-		b.awaitText(".screen.open", chapter.Problem())
-		b.follow(screenButton, "Continue")
-		for i, item := range chapter.Items {
-			b.awaitText(courseBar, fmt.Sprintf("Chapter %d · %d of %d", chapter.Number, i+1, len(chapter.Items)))
+		if chapter.Number > 1 { // Start leads straight to the opening game
+			b.awaitText(".screen.open", strings.ReplaceAll(chapter.Problem(), "`", ""))
+			b.enter()
+		}
+		for _, item := range chapter.Items {
+			b.awaitItem(item)
+			b.awaitText(courseBar, item.Place())
 			b.awaitText(courseBar, strings.ReplaceAll(item.Introduction(), "`", ""))
-			expect(b, `document.querySelector("`+courseBar+` .onward").textContent`, "Skip")
+			for _, d := range item.Definitions() {
+				if item.Kind != course.Watch && !strings.Contains(b.text(courseBar), d.Means) {
+					t.Errorf("%s does not define %q", item.ID(), d.Name)
+				}
+			}
+			expect(b, onwardExpr+`.map(a => a.textContent).join()`, "Skip")
 			b.finish(item)
-			b.follow(courseBar+" .onward", "Continue")
+			b.enter()
 		}
 		for _, line := range chapter.Learned() {
-			b.awaitText(".screen.open", line)
+			b.awaitText(".screen.open", strings.ReplaceAll(line, "`", ""))
 		}
-		b.follow(screenButton, "Continue")
+		b.enter()
 	}
 	b.awaitText(".screen.open", "the end of the course")
 	expect(b, `document.querySelector("#end .skipped").hidden`, true)
 	expect(b, countExpr("#map .done"), len(course.Chapters()))
+
+	var last string
+	for _, item := range course.Items() {
+		if item.Kind == course.Write {
+			last = solution(t, item)
+		}
+	}
+	b.expectDownload(last)
 }
 
-// finish does what the open item asks for.
+func solution(t testing.TB, exercise *course.Item) string {
+	return uitest.Record(t, exercise.Name).Plan.Mend.Solution.Inlined()
+}
+
+// expectDownload checks that the ending offers code as the file that its command runs.
+func (b *browser) expectDownload(code string) {
+	b.Helper()
+	file := run(b, chromedp.Evaluate[string](`document.getElementById("download").download`))
+	if text := b.text("#end"); !strings.Contains(text, "lockstep run "+file+" --on real") || strings.Count(text, "--on real") != 1 {
+		b.Errorf("the ending does not run %s: %s", file, text)
+	}
+	expect(b, `decodeURIComponent(document.getElementById("download").href.split(",")[1])`, code)
+}
+
+// finish does what the open item asks for, with the keyboard.
 func (b *browser) finish(item *course.Item) {
 	b.Helper()
 	switch item.Kind {
 	case course.Watch:
-		run(b, chromedp.Evaluate[bool](`while (place < card) $("next").click(); true`))
+		b.hit(strings.Repeat(kb.ArrowRight, run(b, chromedp.Evaluate[int](`card - place`))))
 	case course.Compare:
-		b.click("#phases button", "Next holder")
+		b.hit(kb.ArrowRight + kb.ArrowRight)
 	case course.Type:
 		task, err := scenarios.FindTask(b.ctx, item.Name)
 		if err != nil {
 			b.Fatal(err)
 		}
-		b.paste(strings.Join(task.Solution, "\n") + "\n")
+		b.awaitPrompt()
+		b.hit(strings.Join(task.Solution, kb.Enter) + kb.Enter)
+		b.awaitShell()
 	case course.Break:
 		for !run(b, chromedp.Evaluate[bool](`document.body.matches(".won")`)) {
-			b.click("#hint", "")
-			b.click("#hint", "")
-			b.click("#choices .best", "")
-			b.await(`document.body.matches(".won") || document.querySelectorAll("#log li").length === location.hash.split(",").length`)
+			b.hit("hh")
+			b.await(`document.activeElement.matches("#choices .best")`)
+			b.hit(kb.Enter)
+			b.await(`document.body.matches(".won") || !document.querySelector("#choices .best")`)
 		}
 		expect(b, countExpr(".log .breaking[aria-current]"), 1)
 	case course.Fix, course.Write:
-		b.await(`document.querySelector("#editor")`)
-		b.edit(run(b, chromedp.Evaluate[string](`editor.state.doc.toString()`)), uitest.Record(b, item.Name).Plan.Mend.Solution.Inlined())
+		b.await(`editor?.root.activeElement`)
+		b.hit("a", kb.ModifierCtrl)
+		b.hit(kb.Backspace)
+		// Paste the code, because the editor would indent typed lines.
+		if _, err := chromedp.Call(b.ctx, input.InsertText, input.InsertTextParams{Text: solution(b, item)}); err != nil {
+			b.Fatal(err)
+		}
+		b.hit(kb.Enter, kb.ModifierCtrl)
+		b.awaitVerdict("passed")
 	}
 }
 
@@ -164,23 +270,23 @@ func TestCourseNavigation(t *testing.T) {
 		b.await(fmt.Sprintf(`document.getElementById(%q).checkVisibility()`, id))
 	}
 
+	items := course.Chapters()[1].Items
 	b.navigate(site + "#chapter-2")
-	b.follow(`.screen.open [data-stop="watch.crash-persistent"]`, "")
-	b.follow(courseBar+" .onward", "Skip")
-	b.awaitText(courseBar, "Chapter 2 · 3 of 4")
-	b.navigate(site + "gc-pause.html") // a page from the library does not move the learner
+	b.follow(".screen.open .items a", items[0].Title())
+	b.follow(courseBar+" .onward[href]", "Skip")
+	b.awaitItem(items[1])
+	b.navigate(site + "session-expiry.html") // a page from the library does not move the learner
 	b.awaitText(courseBar, "Chapter 5")
 	b.navigate(site)
 	b.follow("#start", "Continue")
-	b.awaitText(courseBar, "Chapter 2 · 3 of 4")
+	b.awaitItem(items[1])
 	b.follow(courseBar+" .onward", "Skip")
-
-	b.do(chromedp.KeyEvent(kb.End))
-	b.awaitText("#why", "Next: What you have learned")
-	b.leave(`$("next").click()`)
+	b.awaitItem(items[2])
+	b.finish(items[2])
+	b.enter()
 	b.awaitText(".screen.open", course.Chapters()[1].Learned()[0])
 	b.navigate(site + "index.html")
-	b.awaitText(`#map [href="#chapter-2"]`, "1/4")
+	b.awaitText(`#map [href="#chapter-2"]`, "1/3")
 	b.follow("#start", "Continue")
 	b.awaitText(".screen.open", "Chapter 3")
 }
@@ -197,22 +303,25 @@ func TestContinuePassesFinishedItems(t *testing.T) {
 	finishLesson("redis-failover.html")
 	b.navigate(site + "leader-failover.html?course")
 	b.follow(courseBar+" .onward", "Skip")
-	b.awaitText(courseBar, "Chapter 6 · 2 of 7")
+	b.awaitText(courseBar, course.Find("watch.redis-failover").Place())
 
 	finishLesson("leader-failover.html?course")
-	b.awaitText("#why", "Next: "+course.Find("watch.given-up").Title())
+	b.reload() // the learner has still only just finished it
 	b.follow(courseBar+" .onward", "Continue")
-	b.awaitText(courseBar, "Chapter 6 · 3 of 7")
+	b.awaitText(courseBar, course.Find("watch.given-up").Place())
 	b.awaitText("h1", course.Find("watch.given-up").Title())
 
 	finishLesson("leader-failover.html?course") // a repeat
 	b.follow(courseBar+" .onward", "Continue")
-	b.awaitText(courseBar, "Chapter 6 · 2 of 7")
+	b.awaitText(courseBar, course.Find("watch.redis-failover").Place())
 
 	for _, c := range []struct {
 		screen, heading string
 		unfinished      int
-	}{{"#learned-6", "You now know", 5}, {"#learned-1", "What this chapter teaches", 5}} {
+	}{
+		{"#learned-6", "You now know", len(course.Chapters()[5].Items) - 2},
+		{"#learned-1", "What this chapter teaches", len(course.Chapters()[0].Items)},
+	} {
 		b.navigate(site + "index.html" + c.screen)
 		b.awaitText(".screen.open h2", c.heading)
 		expect(b, countExpr(".screen.open .skipped li"), c.unfinished)
@@ -255,8 +364,8 @@ func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 	}
 }
 
-// The course defines a term at the step that first needs it.
-func TestFirstLessonDefinesTermsWhenNeeded(t *testing.T) {
+// In the course, a lesson shows nothing that the learner does not need yet, or that answers a question.
+func TestLessonInCourseShowsOnlyWhatIsNeeded(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
@@ -264,12 +373,12 @@ func TestFirstLessonDefinesTermsWhenNeeded(t *testing.T) {
 	if text := b.text("body"); strings.Contains(text, "seed") {
 		t.Errorf("the first step mentions a seed: %s", text)
 	}
-	defined := run(b, chromedp.Evaluate[[]string](`steps.map((_, i) => {
+	defined := run(b, chromedp.Evaluate[[]string](`steps.flatMap((_, i) => {
 		go(i);
-		return [...document.querySelectorAll("dt")].filter(dt => dt.checkVisibility()).map(dt => dt.textContent).join(", ");
+		return [...document.querySelectorAll("dt")].filter(dt => dt.checkVisibility()).map(dt => dt.textContent);
 	})`))
-	if want := []string{"", "znode, ephemeral znode (E)", "session, watch", ""}; !slices.Equal(defined[:len(want)], want) {
-		t.Errorf("the steps define %q, want %q first", defined, want)
+	if len(defined) > 0 {
+		t.Errorf("the steps define %q, which earlier items have introduced", defined)
 	}
 	expect(b, `go(2), document.querySelector("#topology .outlook").checkVisibility({visibilityProperty: true})`, false) // a question is ahead
 	b.do(chromedp.KeyEvent("?"))                                                                                        // as the item's introduction promises

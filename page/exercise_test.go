@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/course"
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 	"lockstep/tui/uitest"
@@ -129,6 +130,6 @@ func TestExerciseOnPhone(t *testing.T) {
 	b.click("#changed a", "back to the verdict")
 	b.await(`editor?.state.doc.toString().includes("# mine")`)
 	b.edit("PERSISTENT", "EPHEMERAL")
-	b.follow(".verdict .primary", "Continue")
-	b.awaitText(courseBar, "Chapter 2 · 4 of 4")
+	b.follow(courseBar+" .onward", "Continue")
+	b.awaitItem(course.Find("fix.crash-persistent").Next())
 }

@@ -36,7 +36,7 @@ function show(next) {
   given = {};
   above = "";
   fill($("rows"), rest);
-  document.title = run.title;
+  document.title = courseItem?.heading ?? run.title;
   fill(document.querySelector("h1"), courseItem?.heading ?? run.title);
   fill($("chapter"), run.chapter || "");
   fill($("variants"), ...lessonUI.comparisonTabs(run.comparison));
@@ -184,8 +184,9 @@ function ending() {
   const answered = Object.keys(given).map(Number);
   const score = { right: answered.filter(right).length, of: answered.length };
   const ways = (courseItem?.guided ? [] : run.next || []).map(followPath).filter(([to]) => opens(to) && !(run.comparison && (to.startsWith("#") || following()))).flatMap(([to, text]) => [" · ", link(sibling(to), text)]).slice(1);
-  return [make("h2", "", run.term || say("summary")), run.comparison && lessonUI.comparisonSummary(run.comparison, say), ...(run.end || []).map(p => part(p, "p")),
-    run.limits ? make("p", "", button(run.limits[0], limits)) : "", score.of ? make("p", "", say("score", score)) : "", continues() ? make("p", "", say("onward") + " ", courseItem.nextLink()) : "",
+  const unseen = courseItem?.guided && courseItem.kind === "watch" && run === own && !courseItem.finished && !following();
+  return [unseen && make("p", "note", say("unseen")), make("h2", "", run.term || say("summary")), run.comparison && lessonUI.comparisonSummary(run.comparison, say), ...(run.end || []).map(p => part(p, "p")),
+    run.limits ? make("p", "", button(run.limits[0], limits)) : "", score.of ? make("p", "", say("score", score)) : "",
     ways.length ? make("p", "", say(continues() ? "related" : "onward") + " ", ...ways) : ""].filter(Boolean);
 }
 
@@ -197,7 +198,7 @@ const sibling = to => to.startsWith("#") ? to : own.home.replace("index", to.rep
  */
 const followPath = next => !next[0].startsWith("#") && run.lesson === own.lesson && own.nextOnPath?.[lessonUI.chosenPath()] || next;
 const following = () => lessonUI.nextRun(run.comparison);
-/** Reports whether the summary leads on to the next item of the course. A chosen learning path has its own order. */
+/** Reports whether Continue leads on to the next item of the course. A chosen learning path has its own order. */
 const continues = () => courseItem?.finished && !following() && (courseItem.guided || !lessonUI.chosenPath());
 let opens = to => own.home && !to.startsWith("#"); // a page of the site; only a playground performs runs
 
@@ -206,8 +207,9 @@ function why(i) {
   const q = open(i);
   if (q !== undefined) return [...news, ...question(q)];
   const s = steps[i];
-  const words = courseItem?.guided ? [] : s.words.map(w => button(run.words[w][0], () => about(w)));
-  const definitions = courseItem?.guided && run === own && courseItem.definitions(i + 1);
+  const whole = $("simulator").textContent !== ""; // otherwise the course lacks the tasks that define some terms
+  const words = courseItem?.guided && whole ? [] : s.words.map(w => button(run.words[w][0], () => about(w)));
+  const definitions = courseItem?.guided && whole && run === own && courseItem.definitions(i + 1);
   const warning = run.warning && !news.length ? make("p", "bad", run.warning) : "";
   return [...news, warning, make("p", "", s.why), ...s.answers.map(verdict), definitions, words.length ? make("small", "", say("terms"), ...words) : ""].filter(Boolean);
 }
@@ -264,7 +266,8 @@ function go(to, said = []) {
   const i = Math.min(place, card - 1);
   document.body.classList.toggle("ending", place === card);
   document.body.classList.toggle("compared", place === card && !!run.comparison && !following());
-  if (place === card && run.lesson && !following()) lessonUI.markCompleted(run.lesson);
+  if (run.lesson && !run.edited && !run.origin) lessonUI.markSeen(run.lesson, place, card, !following());
+  if (run === own) courseItem?.remember("#step=" + (place + 1));
   fill($("why"), ...why(place));
   document.body.classList.toggle("asking", steps.some((_, later) => later >= place && open(later) !== undefined));
   playback.setPlaying(false); // playback resumes only after its own steps
@@ -276,7 +279,7 @@ function go(to, said = []) {
   $("place").setAttribute("aria-valuetext", place === card ? say("summary") : say("position", { step: i + 1, of: card }));
   fill($("count"), `${i + 1} / ${card}`, make("span", "time", ` · ${steps[i].at} s`));
   $("back").ariaDisabled = place === 0; // a button that is disabled would keep the keys
-  $("next").ariaDisabled = place === card && !following() && !continues();
+  $("next").ariaDisabled = place === card && !following();
   $("why").scrollTop = 0; // last, because it forces a layout
   write();
 }
@@ -289,7 +292,6 @@ function forward(to) {
 const back = () => go(place - 1);
 
 function next() {
-  if (place === card && continues()) return courseItem.proceed();
   if (place < card || !following()) return go(place + 1);
   clearTimeout(resting); // a pending write would undo the navigation
   location.hash = following();

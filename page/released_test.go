@@ -9,6 +9,9 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/internal/course"
 )
 
 // A profile holds the local storage that a released site wrote in Chromium, and what that site showed with it.
@@ -23,8 +26,8 @@ type profile struct {
 
 const (
 	// marksExpr lists what the index marks as finished, in the course and in the library.
-	marksExpr = `[...document.querySelectorAll(".completed:not([hidden])")]
-		.map(({parentElement: {dataset}}) => dataset.stop ?? dataset.lesson ?? dataset.activity)`
+	marksExpr = `[...document.querySelectorAll(".completed:not([hidden]), #list .solved")]
+		.map(({className, parentElement: {dataset}}) => (className === "solved" ? "solved:" : "") + (dataset.stop ?? dataset.lesson ?? dataset.activity))`
 	continueExpr = `document.getElementById("start").getAttribute("href")`
 )
 
@@ -71,16 +74,31 @@ func TestReleasedBrowserStorage(t *testing.T) {
 	for _, name := range []string{"midway", "finished"} {
 		p := readProfile(t, name)
 		b.navigate(site)
+		addressOf := func(item *course.Item) string {
+			return run(b, chromedp.Evaluate[string](itemLink(item)+`.getAttribute("href")`))
+		}
+		first := addressOf(course.Items()[0])
 		for position, address := range p.Resumes {
+			if successor := course.Successor(position); successor != nil {
+				address = addressOf(successor)
+			} else if position == "watch.herd" || course.Successors[position] != "" { // the released course began with watch.herd
+				address = first
+			}
 			b.setStorage(map[string]string{"lockstep.course": position})
 			expect(b, continueExpr, address)
 		}
 
 		b.setStorage(p.Storage)
 		b.navigate(site + "index.html")
+		if p.Continue == "#end" { // the course has new items
+			p.Continue = first
+		}
 		expect(b, continueExpr, p.Continue)
 		marks := run(b, chromedp.Evaluate[[]string](marksExpr))
 		for _, mark := range p.Marks {
+			if course.Successors[mark] != "" {
+				mark = libraryMark(mark)
+			}
 			if !slices.Contains(marks, mark) {
 				t.Errorf("%s: %s is no longer marked as finished", name, mark)
 			}
@@ -99,6 +117,52 @@ func TestReleasedBrowserStorage(t *testing.T) {
 			if got := run(b, chromedp.Evaluate[string](`editor.state.doc.toString()`)); got != draft {
 				t.Errorf("%s: %s has lost its draft, whose key must be among simulator.editorResponse.Former:\n%s", name, page, got)
 			}
+		}
+	}
+}
+
+// libraryMark returns the library's mark for an item that has left the course.
+func libraryMark(id string) string {
+	kind, name, _ := strings.Cut(id, ".")
+	return map[string]string{"type": "task:", "break": "challenge:", "fix": "solved:"}[kind] + name
+}
+
+func TestFinishedLearnerIsLedThroughNewItems(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	p := readProfile(t, "finished")
+	b.navigate(site + "#end")
+	b.setStorage(p.Storage)
+	b.expectDownload(p.Drafts["own-lock.html?exercise"])
+
+	added := slices.DeleteFunc(course.Items(), func(it *course.Item) bool { return slices.Contains(p.Marks, it.ID()) })
+	expect(b, countExpr("#end .skipped li"), len(added))
+	b.navigate(site + "index.html")
+	b.leaveBy(func() { b.hit(kb.Enter) })
+	for _, item := range added {
+		b.awaitItem(item)
+		// TestWholeCourse solves the items.
+		run(b, chromedp.Evaluate[bool](`localStorage.setItem("lockstep.completed." + document.querySelector(".course").dataset.key, "true");
+			dispatchEvent(new Event("storage"))`))
+		b.follow(courseBar+" .onward", "Continue")
+	}
+	b.await(`document.querySelector("#end.open .skipped").hidden`)
+}
+
+// The addresses of items that have left the course open as pages of the library.
+func TestReleasedAddressesOfFormerItems(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	addresses := readProfile(t, "finished").Resumes
+	for id := range course.Successors {
+		b.navigate(site + addresses[id])
+		b.await(`document.querySelector(".scene[viewBox]")`)
+		expect(b, countExpr(".course"), 0)
+		expect(b, `localStorage.getItem("lockstep.position") === null`, true)
+		if strings.HasSuffix(addresses[id], "?exercise") {
+			b.await(`editor`)
 		}
 	}
 }

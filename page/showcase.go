@@ -9,7 +9,12 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
+	"lockstep/page/facts"
 	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/tui/pane"
+	"lockstep/tui/told"
 )
 
 // showcase is the data for the comparison of two locks at the top of the index page. The script js/home.js displays it.
@@ -26,6 +31,9 @@ type showcaseLock struct {
 	Title    string      `json:"title"`
 	Requests []int       `json:"requests"`
 	Films    []*svg.Film `json:"films"`
+
+	Narration   [][]string   `json:"narration"`   // of each film's frames
+	Conclusions []facts.Line `json:"conclusions"` // the lesson's summary at each size
 }
 
 func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
@@ -45,11 +53,13 @@ func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
 			if err != nil {
 				return nil, err
 			}
-			film, err := firstHandover(rec)
+			film, narration, err := firstHandover(rec)
 			if err != nil {
 				return nil, err
 			}
 			l.Requests, l.Films = append(l.Requests, rec.Result.Requests["total"]), append(l.Films, film)
+			l.Narration = append(l.Narration, narration)
+			l.Conclusions = append(l.Conclusions, facts.Parts(told.NewWalkthrough(rec, facts.Look).Summary(true)))
 		}
 		s.Locks = append(s.Locks, l)
 	}
@@ -57,11 +67,12 @@ func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
 }
 
 // firstHandover returns a film of the release that the lesson's first quiz question is about. Its three frames show the
-// state before the release, once the notifications have been sent, and once the clients have reacted.
-func firstHandover(rec *scenarios.Recording) (*svg.Film, error) {
+// state before the release, once the notifications have been sent, and once the clients have reacted. Each has
+// the narration that the terminal gives for the events that lead to it.
+func firstHandover(rec *scenarios.Recording) (film *svg.Film, narration []string, err error) {
 	answered := slices.IndexFunc(rec.Stops(), func(s scenarios.Stop) bool { return len(s.Answers) > 0 })
 	if answered < 0 {
-		return nil, fmt.Errorf("lesson %s has no quiz question to illustrate", rec.Plan.Scenario.Name())
+		return nil, nil, fmt.Errorf("lesson %s has no quiz question to illustrate", rec.Plan.Scenario.Name())
 	}
 	before, after := rec.Questions[0].Event, rec.Stops()[answered].N
 	cursor := rec.Trace.Cursor()
@@ -74,9 +85,13 @@ func firstHandover(rec *scenarios.Recording) (*svg.Film, error) {
 		notified++
 	}
 	layout, film := scene.NewLayout(rec.Trace), svg.NewFilm(svg.Half)
+	moment := &pane.Moment{Rec: rec, Cursor: cursor, Look: facts.Look, Teller: story.Of(rec.Trace), Follow: trace.NoNode,
+		From: rec.Stops()[rec.StopOf(before-1)].From}
 	for _, n := range []int{before, notified, after} {
 		cursor.Seek(n)
 		film.Add(layout.At(cursor, n))
+		narration = append(narration, pane.NewWhy().Text(moment))
+		moment.From = max(n, before+1) // leaves out the question
 	}
-	return film, nil
+	return film, narration, nil
 }

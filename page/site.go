@@ -96,7 +96,7 @@ type site struct {
 	primary   string   // the language whose pages have no language tag in their file names
 	languages []string // the languages that each page links to; nil for a single-language site
 
-	course siteCourse // in the language of the pages that are being written
+	course *siteCourse // in the language of the pages that are being written
 }
 
 // writeScripts writes the files that all pages share.
@@ -159,6 +159,9 @@ func (s site) writePages(ctx context.Context) error {
 		}
 		activities, err := activityEntries(ctx, suffix)
 		if err != nil {
+			return err
+		}
+		if err := s.writeConcealed(ctx, suffix); err != nil {
 			return err
 		}
 		all = append(all, activities...)

@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/course"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
@@ -92,7 +93,7 @@ func (b *browser) checkIndex(open func(string)) {
 	b.do(chromedp.EmulateViewport(390, 844))
 	defer b.do(chromedp.EmulateViewport(1280, 800))
 	open("herd.html")
-	b.do(chromedp.KeyEvent(kb.End))
+	b.finish(course.Find("watch.herd"))
 	expect(b, `document.querySelector("a[href='index.html']").checkVisibility()`, true)
 	open("index.html")
 	b.awaitText("#progress", fmt.Sprintf("1 of %d", len(scenarios.Names())))

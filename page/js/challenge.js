@@ -37,7 +37,7 @@ const status = byId("status");
 const winBoard = new Board(message);
 winBoard.element.hidden = true;
 winBoard.showListing();
-winBoard.aside.append(byId("onward"));
+winBoard.aside.append(byId("related"));
 byId("game").after(winBoard.element);
 
 /** @type {Position | undefined} */
@@ -85,6 +85,7 @@ async function load() {
   for (const a of document.querySelectorAll("a")) {
     if (a.hreflang) a.hash = hash;
   }
+  courseItem?.remember(hash);
   runWaiting();
   try {
     const next = await simulator.ask({ ask: "challenge", link: page.name + hash });
@@ -109,7 +110,8 @@ function show(next) {
   byId("score").textContent = next.score;
   byId("hint").toggleAttribute("disabled", !next.choices);
   byId("undo").toggleAttribute("disabled", next.moves.length === 0);
-  byId("lesson").textContent = next.lesson;
+  byId("lesson").textContent = courseItem?.guided ? message("server-side") : next.lesson;
+  byId("lesson").hidden = !next.lesson;
   byId("replay").setAttribute("href", `${page.playground}#${next.replay}`);
   showWin(next);
   if (next.win) return;
@@ -129,6 +131,7 @@ function showWin(next) {
   const win = next?.win;
   document.body.classList.toggle("won", Boolean(win));
   byId("game").hidden = Boolean(win);
+  byId("next").hidden = !win;
   winBoard.element.hidden = !win;
   (win ? winBoard.tools : byId("play")).append(byId("actions"));
   winBoard.show(win);
@@ -205,8 +208,6 @@ addEventListener("keydown", event => {
   whenShown(actions[key] ?? (() => choose(position?.choices?.find(({ number }) => number === Number(key))?.id)));
 });
 addEventListener("hashchange", load);
-byId("lesson").hidden = Boolean(courseItem?.guided); // the course leads there
-courseItem?.redirect(byId("next"));
 
 /** @type {Position} the start of the game, computed when the page was written; it has no picture if that failed */
 const first = JSON.parse(byId("first").textContent ?? "");

@@ -1,7 +1,9 @@
 // The bar on the page of a course item: its place in the course, its introduction, and the button that leads on.
 
 import { html } from "./dom.js";
-import { isCompleted, markCompleted, onProgress, savePosition } from "./progress.js";
+import "./enter.js";
+import { isCompleted, markCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
+import { following } from "./route.js";
 
 /** The bars that page/course.html has rendered. A lesson that is watched and then fixed has two. */
 const bars = [...document.querySelectorAll(".course")].filter(bar => bar instanceof HTMLElement);
@@ -10,19 +12,16 @@ class Item {
   #bar;
   #started = false;
 
-  /** Whether the item was already finished when the page was opened. */
+  /** Whether the learner has finished the item before, and gone on from it. */
   #repeating;
-
-  /** @type {{id: string, url: string, title: string, key?: string}[]} page.siteItem.Onward in Go */
-  #onward;
 
   /** @param {HTMLElement} bar */
   constructor(bar) {
     this.#bar = bar;
+    this.id = bar.dataset.stop ?? "";
     this.kind = bar.dataset.kind;
     this.key = bar.dataset.key ?? "";
-    this.#repeating = this.finished;
-    this.#onward = JSON.parse(bar.querySelector("script")?.textContent ?? "");
+    this.#repeating = this.finished && !savedPlace(this.id);
 
     /** Whether the course has led here, and not the library or a shared link. */
     this.guided = bar.dataset.query === location.search;
@@ -33,19 +32,25 @@ class Item {
     this.heading = this.guided && !bar.closest(".screen") ? title?.textContent : undefined;
     if (this.heading) {
       document.querySelector("h1")?.replaceChildren(this.heading);
+      document.title = this.heading;
       title?.remove();
     }
 
     this.button = /** @type {HTMLAnchorElement} */ (bar.querySelector(".onward"));
-    for (const other of bars) other.hidden = other !== bar;
-    if (this.guided) savePosition(bar.dataset.stop ?? "");
-    this.button.addEventListener("click", () => savePosition(this.#next.id));
+    if (this.guided) savePosition(this.id);
+    const place = savedPlace(this.id) ?? "";
+    if (this.guided && !this.finished && place.length > 1 && !location.hash) history.replaceState(null, "", place);
+    this.remember(location.hash);
+    this.button.addEventListener("click", () => {
+      savePosition(this.#next.id);
+      if (this.finished) savePlace(this.id, "");
+    });
     onProgress(() => {
       this.button.href = this.#next.url;
-      this.button.title = this.#next.title;
-      if (!this.finished) return;
-      this.button.textContent = this.button.dataset.finished ?? "";
+      if (!this.finished || this.button.matches(".primary")) return;
+      this.button.replaceChildren(bar.querySelector("template")?.content ?? "");
       this.button.classList.add("primary");
+      this.button.ariaKeyShortcuts = "Enter";
     });
   }
 
@@ -58,13 +63,15 @@ class Item {
    * after it; one who skips or repeats it does not.
    */
   get #next() {
-    const justFinished = this.finished && !this.#repeating;
-    return this.#onward.find(({ key }) => !(justFinished && key && isCompleted(key))) ?? this.#onward[0];
+    return following(this.id, this.finished && !this.#repeating);
   }
 
-  /** Opens what follows in the course. */
-  proceed() {
-    this.button.click();
+  /**
+   * Notes where the course resumes within the item.
+   * @param {string} fragment
+   */
+  remember(fragment) {
+    if (this.guided && !this.#repeating) savePlace(this.id, fragment || "#");
   }
 
   /**
@@ -74,14 +81,9 @@ class Item {
   redirect(link) {
     link.addEventListener("click", event => {
       event.preventDefault();
-      this.proceed();
+      this.button.click();
     });
     onProgress(() => link.setAttribute("href", this.#next.url));
-  }
-
-  /** Returns a link to what follows in the course, under its title. */
-  nextLink() {
-    return html("a", { href: this.button.href }, this.button.title);
   }
 
   /**
@@ -106,7 +108,11 @@ class Item {
   }
 }
 
-const bar = bars.find(({ dataset }) => dataset.query === location.search) ?? bars.at(0);
+const bar = bars.find(({ dataset }) => dataset.query === location.search) ?? bars.find(({ hidden }) => !hidden);
+for (const other of bars) {
+  if (other === bar) other.hidden = false;
+  else other.remove();
+}
 
 /** The item that the page presents, if it is part of the course. */
 export const courseItem = bar && new Item(bar);

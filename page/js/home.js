@@ -13,7 +13,8 @@ import { Topology } from "./topology.js";
  * page.showcase in Go.
  * @type {{
  *   sizes: number[],
- *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[]}[],
+ *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[],
+ *     narration: string[][], conclusions: (string | [text: string, role: string])[][]}[],
  *   say: Record<string, string>,
  * }}
  */
@@ -27,7 +28,11 @@ const phaseMilliseconds = 2200;
 const slider = /** @type {HTMLInputElement} */ (byId("clients"));
 const phaseButtons = [...byId("phases").children];
 const views = locks.map(() => new Topology());
+const narrations = locks.map(() => html("p", { class: "narration", "aria-live": "polite" }));
 let phase = 0;
+
+/** @type {Set<number>} the phases that the user has seen in the comparison */
+const seen = new Set();
 
 function draw() {
   const selected = slider.valueAsNumber;
@@ -35,15 +40,23 @@ function draw() {
   views.forEach((view, i) => view.show(locks[i].films[selected], phase));
   phaseButtons.forEach((button, i) => (button.ariaPressed = String(i === phase)));
   byId("chart").replaceChildren(chart(sizes, locks, selected, say));
-  if (courseItem && phase === phaseButtons.length - 1) markCompleted(courseItem.key);
+  narrations.forEach((narration, i) => (narration.textContent = locks[i].narration[selected][phase]));
+  const concluded = phase === phaseButtons.length - 1 ? locks : [];
+  byId("conclusion").replaceChildren(...concluded.map(({ title, conclusions }) =>
+    html("div", {}, html("b", {}, title), ...conclusions[selected].map(part => html("p", {}, [part].flat()[0])))));
+  if (!byId("compare").matches(".open")) return;
+  if (courseItem && seen.add(phase).size === phaseButtons.length) markCompleted(courseItem.key);
+}
+
+/** @param {number} index */
+function showPhase(index) {
+  playback.setPlaying(false);
+  phase = Math.max(0, Math.min(index, phaseButtons.length - 1));
+  draw();
 }
 
 /** Shows the comparison from its beginning, or its release on the front. */
-function restart() {
-  playback.setPlaying(false);
-  phase = location.hash === "#compare" ? 0 : 1;
-  draw();
-}
+const restart = () => showPhase(location.hash === "#compare" ? 0 : 1);
 
 const list = byId("list");
 const chapters = [...list.children];
@@ -77,9 +90,10 @@ function showMatches() {
 
 function showProgress() {
   for (const entry of [...lessons, ...activities]) {
-    entry.querySelector(".completed")?.remove();
-    if (!isCompleted(entry.getAttribute("data-lesson") ?? entry.getAttribute("data-activity") ?? "")) continue;
-    entry.prepend(html("small", { class: "completed" }, say("index.completed")));
+    const key = entry.getAttribute("data-lesson") ?? entry.getAttribute("data-activity") ?? "";
+    for (const mark of entry.querySelectorAll(".completed, .solved")) mark.remove();
+    if (isCompleted(`solved:${key}`)) entry.prepend(html("small", { class: "solved" }, say("index.solved")));
+    if (isCompleted(key)) entry.prepend(html("small", { class: "completed" }, say("index.completed")));
   }
   for (const item of document.querySelectorAll("[data-item]")) {
     item.classList.toggle("done", isCompleted(item.getAttribute("data-item") ?? ""));
@@ -98,29 +112,26 @@ const playback = new Playback(byId("play"), say, {
   },
 });
 
-phaseButtons.forEach((button, i) =>
-  button.addEventListener("click", () => {
-    playback.setPlaying(false);
-    phase = i;
-    draw();
-  }),
-);
+phaseButtons.forEach((button, i) => button.addEventListener("click", () => showPhase(i)));
+addEventListener("keydown", ({ key, target, altKey, metaKey }) => {
+  const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
+  if (step && !altKey && !metaKey && target !== slider && byId("compare").matches(".open")) showPhase(phase + step);
+});
 
 byId("figures").prepend(
   ...locks.map(({ name, page, title }, i) =>
-    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element),
+    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element, narrations[i]),
   ),
 );
 slider.max = String(sizes.length - 1);
 slider.valueAsNumber = sizes.indexOf(initialClients);
 slider.addEventListener("input", draw);
-slider.addEventListener("change", () => courseItem && markCompleted(courseItem.key));
 searchBox.addEventListener("input", showMatches);
 for (const link of document.querySelectorAll("[data-path] a, #list a")) {
   const path = Number(link.closest("[data-path]")?.getAttribute("data-path") ?? 0);
   for (const type of ["click", "auxclick"]) link.addEventListener(type, () => choosePath(path));
 }
-addEventListener("hashchange", restart);
 onProgress(showProgress);
 startScreens();
+addEventListener("hashchange", restart); // after the screen has changed
 restart();

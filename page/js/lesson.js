@@ -6,7 +6,7 @@ export { commitDraft, earlierAnswer, loadAnswer, loadDraft, saveAnswer, saveDraf
 export { guideView, solutionView, taskView } from "./exercise.js";
 export { faultPicker } from "./faults.js";
 export { Playback } from "./playback.js";
-export { chosenPath, markCompleted } from "./progress.js";
+export { chosenPath, markSeen } from "./progress.js";
 export { Simulator } from "./simulator.js";
 export { Stage } from "./stage.js";
 export { highlightRecipe } from "./syntax.js";

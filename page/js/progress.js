@@ -3,7 +3,10 @@
 
 const prefix = "lockstep.completed.";
 const pathKey = "lockstep.path";
-const positionKey = "lockstep.course";
+const positionKey = "lockstep.position";
+const releasedPositionKey = "lockstep.course";
+const placePrefix = "lockstep.place.";
+const seenPrefix = "lockstep.seen.";
 
 /** @type {Map<string, string>} */
 const unstored = new Map();
@@ -54,3 +57,30 @@ export const chosenPath = () => Number(read(pathKey));
 export const savePosition = stop => write(positionKey, stop);
 
 export const savedPosition = () => read(positionKey);
+
+/** Returns the position in the released course, whose order was different. */
+export const releasedPosition = () => read(releasedPositionKey);
+
+/**
+ * @param {string} item the ID of an item
+ * @param {string} fragment the part of an address that leads to the learner's step or moves in it, or "" once they have
+ * finished it and gone on
+ */
+export const savePlace = (item, fragment) => write(placePrefix + item, fragment);
+
+/** @param {string} item */
+export const savedPlace = item => read(placePrefix + item);
+
+/**
+ * Records that the user has seen a step of a lesson. As in the terminal, the summary completes the lesson only if they have
+ * seen at least half of the steps.
+ * @param {string} lesson
+ * @param {number} step counting from 0; the summary follows the last step
+ * @param {number} steps
+ * @param {boolean} isLastRun false if another run of the lesson follows
+ */
+export function markSeen(lesson, step, steps, isLastRun) {
+  const seen = new Set(read(seenPrefix + lesson)?.split(" "));
+  if (step < steps) write(seenPrefix + lesson, [...seen.add(String(step))].join(" "));
+  else if (isLastRun && 2 * seen.size >= steps) markCompleted(lesson);
+}

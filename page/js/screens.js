@@ -1,26 +1,27 @@
 // The index's screens: the front with the chapters, each chapter's opening and ending, the comparison and the library.
 
 import { byId, html } from "./dom.js";
-import { isCompleted, markCompleted, onProgress, savePosition, savedPosition } from "./progress.js";
+import { offerOwnLock } from "./ending.js";
+import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
+import { following, resume } from "./route.js";
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
 const select = (selector, parent = document) => [...parent.querySelectorAll(selector)].filter(e => e instanceof HTMLElement);
 
-/** The course in order: screens, which are finished once seen, and the links to the items between them. */
-const stops = select("[data-stop]:not(.course)");
-const items = stops.filter(stop => stop.matches("a"));
+/** The links to the items of the course, in order. */
+const items = select("a[data-stop]");
 
-/** @param {HTMLElement} stop */
-const isFinished = stop => isCompleted(stop.dataset.key ?? "");
+/** @param {HTMLElement} item */
+const isFinished = item => isCompleted(item.dataset.key ?? "");
 
-/** @param {HTMLElement} stop */
-const addressOf = stop => stop.getAttribute("href") ?? `#${stop.id}`;
+/** @param {HTMLElement} link */
+const addressOf = link => link.getAttribute("href") ?? "";
 
-/** Returns the first unfinished stop at or after the stored position, or else the closing text. */
-function resume() {
-  const position = stops.findIndex(stop => stop.dataset.stop === savedPosition());
-  return stops.slice(Math.max(0, position)).find(stop => !isFinished(stop)) ?? byId("end");
-}
+/**
+ * Returns the address of a stop as seen from the index, which may be open under the name of its directory.
+ * @param {import("./route.js").Stop} stop
+ */
+const fromIndex = ({ id, url }) => (url.endsWith(`#${id}`) ? `#${id}` : url);
 
 /**
  * Lists the unfinished items on a closing screen.
@@ -39,21 +40,25 @@ function showSkipped(screen, covered) {
 function showProgress() {
   const next = resume();
   const start = byId("start");
-  start.setAttribute("href", addressOf(next));
-  if (savedPosition() || items.some(isFinished)) start.textContent = start.dataset.started ?? "";
+  start.setAttribute("href", fromIndex(next));
+  const [label] = select("[data-started]", start);
+  if (savedPosition() || releasedPosition() || items.some(isFinished)) label.textContent = label.dataset.started ?? "";
   for (const item of items) select(".completed", item)[0].hidden = !isFinished(item);
   for (const link of select("#map a")) {
     const chapter = byId(addressOf(link).slice(1));
     const own = items.filter(item => chapter.contains(item));
     const done = own.filter(isFinished).length;
     link.classList.toggle("done", done === own.length);
-    link.ariaCurrent = chapter.contains(next) ? "step" : null;
+    link.ariaCurrent = chapter.id === next.id || own.some(item => item.dataset.stop === next.id) ? "step" : null;
     select("small", link)[0].textContent = `${done}/${own.length}`;
     select("progress", link)[0].setAttribute("value", String(done));
     select(".onward", chapter)[0].setAttribute("href", addressOf(own.find(item => !isFinished(item)) ?? own[0]));
-    showSkipped(byId(chapter.id.replace("chapter", "learned")), own);
+    const learned = byId(chapter.id.replace("chapter", "learned"));
+    select(".onward", learned)[0].setAttribute("href", fromIndex(following(learned.id, false)));
+    showSkipped(learned, own);
   }
   showSkipped(byId("end"), items);
+  offerOwnLock(items.flatMap(item => item.dataset.answer ?? []));
 }
 
 /** Opens the screen that the address names or points into. Released addresses name parts of the library and the comparison. */
@@ -68,11 +73,11 @@ function showScreen() {
   if (!(screen instanceof HTMLElement)) return;
   if (screen === target) scrollTo(0, 0);
   else target?.scrollIntoView();
+  screen.focus({ preventScroll: true }); // takes Enter from the link that has led here
   const { stop, key } = screen.dataset;
   if (!stop || !key) return;
   if (!screen.matches(".chapter")) savePosition(stop); // looking into a chapter does not move the learner there
   markCompleted(key);
-  select(".primary", screen)[0].focus({ preventScroll: true });
 }
 
 /** Shows the screens and the progress, and keeps them up to date. */

@@ -8,7 +8,7 @@ import { markCompleted } from "./progress.js";
 import { Prompt } from "./prompt.js";
 import { Simulator } from "./simulator.js";
 import { loadState, saveState } from "./storage.js";
-import { highlightCommand } from "./syntax.js";
+import { highlightCommand, markCommands } from "./syntax.js";
 
 /**
  * facts.Line and simulator.shellResponse in Go.
@@ -65,7 +65,7 @@ function store() {
 function entryElement(entry) {
   const paragraphs = entry.map(part => {
     const [text, role = ""] = [part].flat();
-    return html("p", { class: role }, ...(role === "title" && text.startsWith("> ") ? highlightCommand(text) : [text]));
+    return html("p", { class: role }, ...(role === "title" && text.startsWith("> ") ? highlightCommand(text) : markCommands(text)));
   });
   return html("div", {}, ...paragraphs);
 }
@@ -87,7 +87,7 @@ const describe = error => (error instanceof Error ? error.message : String(error
 /** @param {Response} response */
 function show(response) {
   byId("progress").hidden = !response.summary;
-  byId("summary").textContent = response.summary ?? "";
+  byId("summary").replaceChildren(...markCommands(response.summary ?? ""));
   byId("summary").classList.toggle("solved", Boolean(response.solved));
   byId("score").textContent = response.score ?? "";
   nextTask.hidden = !response.solved;

@@ -66,9 +66,6 @@ export class VerdictBoard extends Board {
   /** @type {Stage[]} */
   #stages = [];
 
-  /** @type {HTMLElement[]} */
-  #onward = [];
-
   /** @type {HTMLElement | undefined} replaces the verdict while a check runs, or after it has failed to run */
   #notice;
 
@@ -113,14 +110,10 @@ export class VerdictBoard extends Board {
     this.#render();
   }
 
-  /**
-   * @param {Verdict} verdict
-   * @param {HTMLElement[]} onward links to what follows a solved exercise
-   */
-  showVerdict(verdict, ...onward) {
+  /** @param {Verdict} verdict */
+  showVerdict(verdict) {
     this.#judged = verdict;
     this.#stages = verdict.guide.stages ?? [];
-    this.#onward = onward;
     this.#showsNote = false;
     this.announce(undefined);
   }
@@ -194,12 +187,12 @@ export class VerdictBoard extends Board {
 
   /** @param {Verdict} verdict */
   #offers({ result, board }) {
-    if (result !== "passed" || !board) return this.#onward;
+    if (result !== "passed" || !board) return [];
     const toggle = () => {
       this.#showsNote = !this.#showsNote;
       this.#render();
       this.focus();
     };
-    return [...this.#onward, button(this.#showsNote ? this.#say("board.hide") : this.#say("board.show"), toggle)];
+    return [button(this.#showsNote ? this.#say("board.hide") : this.#say("board.show"), toggle)];
   }
 }

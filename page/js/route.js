@@ -1,0 +1,47 @@
+// The order of the course, and the learner's way through it.
+
+import { isCompleted, releasedPosition, savedPosition } from "./progress.js";
+
+/**
+ * page.stop in Go: an item, or a screen between items, which is finished once it has been seen.
+ * @typedef {{id: string, url: string, key: string}} Stop
+ */
+
+/**
+ * page.siteCourse in Go. Only the pages of the course have it.
+ * @type {{stops: Stop[], start: Stop, successors: Record<string, string>}}
+ */
+const route = JSON.parse(document.getElementById("route")?.textContent ?? "null");
+
+/** @param {string | null} id */
+const indexOf = id => route.stops.findIndex(stop => stop.id === id);
+
+/** @param {Stop} stop */
+const isOpen = stop => !isCompleted(stop.key);
+
+/** @param {Stop} stop */
+const isItem = stop => !stop.key.startsWith("course:");
+
+/** Converts the position in the released course, as course.Upgrade does in Go. It returns null for the start. */
+function upgrade() {
+  const id = releasedPosition() ?? "";
+  return id === "watch.herd" || isCompleted("solved:own-lock") ? null : (route.successors[id] ?? id);
+}
+
+/** Returns the first open stop at or after the learner's position, or else the first open item, or else the ending. */
+export function resume() {
+  const { stops, start } = route;
+  const position = indexOf(savedPosition() ?? upgrade());
+  const from = position < 0 ? indexOf(start.id) : position;
+  return stops.slice(from).find(isOpen) ?? stops.filter(isItem).find(isOpen) ?? stops[stops.length - 1];
+}
+
+/**
+ * Returns the stop to which Continue leads.
+ * @param {string} id the current stop
+ * @param {boolean} passFinished
+ */
+export function following(id, passFinished) {
+  const rest = route.stops.slice(indexOf(id) + 1);
+  return passFinished ? (rest.find(isOpen) ?? rest[rest.length - 1]) : rest[0];
+}
