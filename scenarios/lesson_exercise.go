@@ -60,15 +60,15 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 	if breaks := fields["breaks"]; breaks != nil {
 		ex.Breaks = b.faultCounts(breaks)
 	}
-	if starter := fields["starter"]; starter != nil && b.checkText(starter) {
-		ex.starter = starter.Text
-	}
 	if solution := fields["solution"]; solution != nil {
 		ex.Solution = b.solution(solution)
 	}
 	ex.trials = b.trials(fields["properties"], 0)
 	if earlier := fields["continues"]; earlier != nil {
 		b.continueLesson(earlier, &ex)
+	}
+	if starter := fields["starter"]; starter != nil && b.checkText(starter) {
+		ex.starter = starter.Text
 	}
 	if stages := fields["stages"]; stages != nil {
 		if fields["properties"] != nil {

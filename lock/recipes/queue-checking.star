@@ -1,9 +1,13 @@
 """A queue whose holder checks its lock before writing, but has no fencing token."""
 
-load("queue-asking.star", "give_up", "holds", "release", take = "acquire")
+load("queue.star", "give_up", "release", "wait_for_turn")
 
 in_order = True
 faulty = True
 
 def acquire(my):
-    return take(my)                     # bug: without a token, the account accepts a late write
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)    # bug: without a token, the account accepts a late write
+    return wait_for_turn(my)
+
+def holds(my):
+    return exists(my.place)

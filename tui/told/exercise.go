@@ -56,8 +56,8 @@ func (e *End) HasSolution() bool { return e.NeedsFix() && e.solution() != nil }
 func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 	from, fromCode := comparableLines(code)
 	solution := e.solution().Inlined()
-	if sources := e.solution().Sources; len(sources) == 1 && !strings.Contains("\n"+e.Origin().Plan.Starter(), "\n#") {
-		solution = sources[0].Text // the starter lacks the comments that Inlined adds
+	if sources := e.solution().Sources; len(sources) == 1 && !strings.Contains("\n"+code, "\n#") {
+		solution = sources[0].Text // code has none of the comment lines that Inlined adds
 	}
 	to, toCode := comparableLines(solution)
 	unified := diff.Diff("", fromCode, "", toCode)

@@ -1,0 +1,50 @@
+package page_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"lockstep/tui/uitest"
+)
+
+func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	open := func(code, note string) {
+		b.navigate(site + "harden.html")
+		b.await(`editor`)
+		expect(b, editorText, code)
+		b.awaitText("#actions", note)
+	}
+	store := func(key, text string) {
+		run(b, chromedp.Evaluate[bool](fmt.Sprintf(`localStorage.setItem(%q, %q), true`, key, text)))
+		b.navigate("about:blank")
+	}
+	starter := uitest.Record(t, "harden").Plan.Starter()
+	open(starter, "no earlier lock")
+
+	const releasedKey, own = "lockstep.draft.own-lock.88ec0a1a", "def acquire(my):\n    pass\n\ndef release(my):\n    pass\n"
+	store(releasedKey, "")
+	open(starter, "no earlier lock")
+	store(releasedKey, own)
+	open(own, "a copy of your own lock")
+
+	b.navigate(site + "own-lock.html")
+	b.submit("# newer\n"+own, "failed")
+	open("# newer\n"+own, "a copy of your own lock")
+	b.click("#actions button", "Reset")
+	expect(b, editorText, starter)
+}
+
+func TestPassShowsTheRejectedWrite(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site + "last-check.html?exercise")
+	b.await(`editor`)
+	b.edit("    while True:", "    my.fence = int(my.place[-10:])\n    while True:")
+	b.awaitVerdict("passed")
+	b.awaitText(".verdict", "the account rejects c1's late write")
+	b.awaitText(".log [aria-current]", "rejects c1's write of 150")
+}

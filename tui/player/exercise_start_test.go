@@ -1,0 +1,96 @@
+package player
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockstep/internal/course"
+	"lockstep/internal/exercise"
+	"lockstep/tui/uitest"
+)
+
+func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {
+	starter := uitest.Record(t, "harden").Plan.Starter()
+	const own = "# mine\ndef acquire(my):\n    pass\n\ndef release(my):\n    pass\n"
+	for _, test := range []struct{ name, earlier, code, note string }{
+		{"own", own, own, "a copy of your own lock"},
+		{"skipped", "", starter, "no earlier lock"},
+		{"empty", "# nothing yet\n", starter, "no earlier lock"},
+		{"invalid", "def acquire(my:\n", starter, "no earlier lock"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			locks := t.TempDir()
+			file := filepath.Join(locks, "exercise-own-lock", "own-lock.star")
+			if test.earlier != "" {
+				os.Mkdir(filepath.Dir(file), 0o755)
+				if err := os.WriteFile(file, []byte(test.earlier), 0o644); err != nil {
+					t.Fatal(err)
+				}
+			}
+			d := openLesson(t, "harden", Options{NoQuiz: true, Locks: locks})
+			d.m.SetSize(80, 24)
+			d.run(d.m.Init())
+			if got := d.expect(test.note).editorText(); got != test.code {
+				t.Errorf("the editor opens on\n%s\nwant\n%s", got, test.code)
+			}
+			if test.code != own {
+				return
+			}
+			d.typeText("# more\n").press("ctrl+s").expectResult(exercise.Failed)
+			if after, _ := os.ReadFile(file); string(after) != own {
+				t.Errorf("the earlier answer has become\n%s", after)
+			}
+			if got := d.press("e", "ctrl+r").editorText(); got != starter {
+				t.Errorf("a reset gives\n%s", got)
+			}
+		})
+	}
+}
+
+// The board of an unchanged starter has the editor's code and line numbers.
+func TestBoardShowsTheStarter(t *testing.T) {
+	for _, it := range course.Items() {
+		if !it.IsExercise() || it.Name == "own-lock" { // which starts without code
+			continue
+		}
+		d, _ := openEditable(t, it.Name)
+		d.m.opts.Item = it
+		d.run(d.m.Init())
+		lines := strings.Split(d.editorText(), "\n")
+		board := d.press("ctrl+s").expectResult(exercise.Failed).m.visibleVerdict().Board
+		for _, line := range board.Code(board.Breaking) {
+			var code string
+			for _, span := range line.Spans {
+				code += span.Text
+			}
+			if line.Number < 1 || line.Number > len(lines) || !strings.HasPrefix(lines[line.Number-1], strings.TrimRight(code, " ")) {
+				t.Errorf("%s: the board has %q on line %d, unlike the editor", it.Name, code, line.Number)
+			}
+		}
+	}
+}
+
+func TestPassShowsTheRejectedWrite(t *testing.T) {
+	answers, _ := filepath.Glob("../../check/testdata/exercises/last-check.right-*")
+	if len(answers) == 0 {
+		t.Fatal("no answers found")
+	}
+	for _, file := range answers {
+		code, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		d, _ := openEditable(t, "last-check")
+		d.m.SetSize(80, 24)
+		d.run(d.m.openExercise())
+		d.answer(string(code)).expectResult(exercise.Passed).expect("the account rejects c1's late write", "rejects c1's write of 150")
+	}
+}
+
+func TestSolutionDiffShowsOnlyTheFix(t *testing.T) {
+	d, _ := openEditable(t, "crash-persistent")
+	d.run(d.m.openExercise())
+	d.press("ctrl+l").expect(`+     while not create("lock-node", EPHEMERAL):`).expectAbsent("+ #")
+}
