@@ -55,7 +55,11 @@ func TestEveryExerciseCanBeSolved(t *testing.T) {
 		if d.m.Solved() != a.Correct || d.m.hasOpenExercise() == a.Correct || strings.Contains(summary, strings.ToUpper(d.m.currentBranch().rec.Plan.Card.Term)) {
 			t.Errorf("%s: solved = %v, want %v and a summary of the edited run:\n%s", a.Lesson, d.m.Solved(), a.Correct, summary)
 		}
-		if a.Correct && !strings.Contains(words(summary), words("no client was left waiting")) {
+		ending := "no client was left waiting"
+		if d.m.Recording().Plan.UsesAccount() && len(d.m.Recording().Result.Waiting) == 0 { // the lesson ends with a late write
+			ending = "the account rejected c1's fencing token"
+		}
+		if a.Correct && !strings.Contains(words(summary), words(ending)) {
 			t.Errorf("%s: the solution did not run to completion:\n%s", a.Lesson, summary)
 		}
 		d.expect("V verdict").expectAbsent("Fixed")

@@ -118,7 +118,7 @@ func (s *verdictScreen) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 			m.showVerdict().previous = s.previous
 		}
 	case "esc":
-		if s.board != nil && s.Result == exercise.Passed {
+		if s.board != nil && s.Result == exercise.Passed && s.Cause == "" {
 			s.board = nil
 		} else {
 			m.overlay = s.previous
