@@ -27,7 +27,7 @@ func TestHelpInExercise(t *testing.T) {
 	b.click(".task button", "Hint")
 	b.click(".task button", "Fix this lock")
 	b.await(`editor`) // until then, the guide has only the task
-	if text := b.awaitText("#guide", "Fix the lock so that c3"); !strings.Contains(text, "Hint 1 of 3") || strings.Contains(text, "Hint 2") || !strings.Contains(text, "by_number(names, prefix)") {
+	if text := b.awaitText("#guide", "Fix the lock so that a client"); !strings.Contains(text, "Hint 1 of 3") || strings.Contains(text, "Hint 2") || !strings.Contains(text, "by_number(names, prefix)") {
 		t.Errorf("guide = %q", text)
 	}
 	b.click("#guide button", "Hint")

@@ -56,7 +56,7 @@ func TestEveryExerciseCanBeSolved(t *testing.T) {
 			t.Errorf("%s: solved = %v, want %v and a summary of the edited run:\n%s", a.Lesson, d.m.Solved(), a.Correct, summary)
 		}
 		ending := "no client was left waiting"
-		if d.m.Recording().Plan.UsesAccount() && len(d.m.Recording().Result.Waiting) == 0 { // the lesson ends with a late write
+		if (a.Lesson == "last-check" || a.Lesson == "harden") && len(d.m.Recording().Result.Waiting) == 0 { // the lesson ends with a late write
 			ending = "the account rejected c1's fencing token"
 		}
 		if a.Correct && !strings.Contains(words(summary), words(ending)) {
