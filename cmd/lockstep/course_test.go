@@ -96,7 +96,7 @@ func TestEndingRunsLockOnRealServer(t *testing.T) {
 			}
 			app.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 			app.Update(uitest.Key("enter"))
-			screen := uitest.Plain(app.View())
+			screen := regexp.MustCompile(`(?m) +$`).ReplaceAllString(uitest.Plain(app.View()), "")
 			command := regexp.MustCompile(`(?m)^lockstep run (.*\\\n)*.*`).FindString(screen)
 			joined := strings.TrimSpace(strings.ReplaceAll(command, "\\\n", ""))
 			if !strings.HasSuffix(joined, "--on real") || strings.Contains(joined, "mine.star") != (state == progress.Solved) {
@@ -125,7 +125,7 @@ func (t *terminal) finish(it *course.Item) {
 		t.wait(it.Heading())
 		t.press(strings.Join(task.Solution, "\r") + "\r")
 	case course.Break:
-		t.wait(it.Heading())
+		t.wait("moves: 0")
 		t.press(strings.Repeat("hh\r", movesToWin(t.T, it.Name))) // the second hint selects the move
 	case course.Fix, course.Write:
 		const pageDown, end, backspace, save = "\x1b[6~", "\x1b[F", "\x7f", "\x13"

@@ -1,11 +1,10 @@
 package coursemap
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
@@ -37,9 +36,7 @@ func (s *sheet) add(lines ...string) {
 	if len(lines) > 0 && s.h >= 22 {
 		s.lines = append(s.lines, "")
 	}
-	for _, line := range lines {
-		s.lines = append(s.lines, strings.Repeat(" ", margin)+line)
-	}
+	s.lines = append(s.lines, look.Indent(look.Indent(lines))...) // by the margin
 }
 
 func (s *sheet) markdown(text string) []string { return prose.New(s.look).Draw(text, s.width) }
@@ -210,7 +207,13 @@ func (m *Model) realRun() (text, command string) {
 // so that it still works when it is selected and pasted.
 func (s *sheet) addCommand(text, command string) {
 	s.add(s.markdown(text)...)
-	for line := range strings.SplitSeq(strings.ReplaceAll(ansi.Hardwrap(command, s.w-1, true), "\n", "\\\n"), "\n") {
-		s.lines = append(s.lines, s.look.Paint(look.Key, line))
+	line := ""
+	for _, char := range regexp.MustCompile(`\\?.`).FindAllString(command, -1) { // an escape stays with its character
+		if look.Width(line+char) >= s.w {
+			s.lines = append(s.lines, s.look.Paint(look.Key, line+`\`))
+			line = ""
+		}
+		line += char
 	}
+	s.lines = append(s.lines, s.look.Paint(look.Key, line))
 }
