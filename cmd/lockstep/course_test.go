@@ -130,7 +130,7 @@ func (t *terminal) finish(it *course.Item) {
 	case course.Fix, course.Write:
 		const pageDown, end, backspace, save = "\x1b[6~", "\x1b[F", "\x7f", "\x13"
 		plan := uitest.Record(t.T, it.Name).Plan
-		t.wait("ctrl+s")
+		t.wait("ctrl+f")
 		t.press(strings.Repeat(pageDown, 10) + end) // the text may be an earlier answer, so delete more than the starter
 		// Bubble Tea reads 256 bytes at a time, and misses the start of a paste that spans two reads.
 		// So wait until it has read everything before the paste.
