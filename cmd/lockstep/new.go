@@ -88,7 +88,7 @@ func createFromTemplate(cmd *cobra.Command, from, name string) error {
 	}
 	cmd.Printf("%s\n\n", i18n.Display.T("new.created", "recipe", files[0], "scenario", files[1]))
 	recipe, err := lock.Parse(lock.Source{File: files[0], Text: script}, lock.Library)
-	if err != nil { // the recipe of a blank exercise cannot run yet
+	if err != nil || continuesExercise(from) { // the recipe of a blank exercise cannot run yet
 		cmd.Printf("%s\n  %s check --exercise %s %s\n", i18n.Display.T("new.grade"), invocation(), from, files[0])
 		return nil
 	}
@@ -104,6 +104,16 @@ func createFromTemplate(cmd *cobra.Command, from, name string) error {
 		printHanging(cmd.OutOrStdout(), "", 0, i18n.Display.T(expected))
 	}
 	return nil
+}
+
+// continuesExercise reports whether name is a lesson whose exercise continues another.
+func continuesExercise(name string) bool {
+	lesson, err := scenarios.Lesson(name)
+	if err != nil {
+		return false
+	}
+	plan, err := lesson.Bind(nil)
+	return err == nil && plan.Mend.Continues != ""
 }
 
 // completeTemplates completes the names of recipes and lessons.
