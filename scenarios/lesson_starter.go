@@ -18,7 +18,9 @@ func (p *Plan) Starter() string {
 	switch {
 	case p.Mend.Ask == "" || p.Scenario.editedLock != "" || p.LockFile() != "":
 		return p.Recipe.Inlined()
-	case p.Mend.starter != "" && (p.Recipe.Faulty || p.Repair() == nil): // unless a parameter has fixed the lock
+	case !p.Recipe.Faulty && p.Repair() != nil: // a parameter has fixed the lock
+		return p.Recipe.Inlined()
+	case p.Mend.starter != "":
 		return p.Mend.starter
 	case p.Mend.Blank:
 		return "# " + i18n.Area("grade").English().T("starter") + "\n"

@@ -34,7 +34,7 @@ func TestVerifyLock(t *testing.T) {
 func TestSolveExercise(t *testing.T) {
 	d, _ := openEditable(t, "predecessor-died")
 	d.m.SetSize(100, 40)
-	d.press("G", "right").expect("m fix this lock").press("m").expect("c3 waits until it is first in the queue", "h hint")
+	d.press("G", "right").expect("m fix this lock").press("m").expect("a client waits until it is first in the queue", "h hint")
 	d.press("h").expect("What does a waiter know").press("h", "h").expect("again after each wakeup").expectAbsent("h hint").press("h").expect("again after each wakeup").press("esc")
 	change := func(old, by string) {
 		d.press("E", "esc").replace(old, by).press("E", "ctrl+s")
