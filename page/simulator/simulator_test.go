@@ -101,8 +101,8 @@ func TestEveryRecipeIsEditable(t *testing.T) {
 		var s Simulator
 		link := "lesson=" + lesson
 		code, want := send(t, &s, Request{Ask: "editor", Link: link}).Lock+"\n# mine\n", false
-		if exercise := uitest.Record(t, lesson).Plan.Mend; exercise.Blank { // its editor starts without a lock
-			code, want = code+exercise.Solution.Inlined(), true
+		if exercise := uitest.Record(t, lesson).Plan.Mend; exercise.Blank { // its editor may start without a lock
+			code, want = exercise.Solution.Inlined()+"# mine\n", true
 		}
 		a := send(t, &s, Request{Ask: "lock", Link: link, Text: code})
 		if a.Error != "" || a.diverges() != want {

@@ -20,7 +20,6 @@ var allLessons = flag.Bool("agreement.all", false, "compare every lesson, with i
 // simulatedOnly lists the lessons that cannot run on real servers, with the reason that users see.
 // All other lessons must run and agree.
 var simulatedOnly = map[string]string{
-	"last-check":       "protected resource",
 	"redlock-clock":    "clock",
 	"table":            "uses a database",
 	"table-connection": "uses a database",
@@ -110,6 +109,7 @@ func checkAllAgree(t *testing.T, on string, plans []*scenarios.Plan) {
 			agreed++
 		case r.Report != nil:
 			t.Errorf("%s %v:\n%s", r.Scenario, r.Plan.Params, formatReport(r.Report, true))
+		case r.Scenario == "last-check" && strings.Contains(r.Skipped, "protected resource"): // it delays a write to the account
 		case simulatedOnly[r.Scenario] == "":
 			t.Errorf("%s did not run: %s%s", r.Scenario, r.Skipped, r.Failed)
 		}
