@@ -178,7 +178,7 @@ func (b *browser) checkExercises(open func(string)) {
 		if !a.Correct {
 			open("playground.html#lesson=" + a.Lesson) // one page for all, so that the simulator loads once
 			b.await(fmt.Sprintf(`run.link === %q`, "lesson="+a.Lesson))
-			if a.Lesson == "own-lock" { // opens in the editor
+			if run(b, chromedp.Evaluate[bool](`!!opensEditor(run)`)) {
 				b.await(`editing && editor?.root.activeElement`)
 				b.do(chromedp.KeyEvent(kb.Escape))
 			}
@@ -202,7 +202,11 @@ func (b *browser) checkExercises(open func(string)) {
 		b.click("#actions button", "Close")
 		b.do(chromedp.KeyEvent(kb.End))
 		b.await(`place === card`)
-		if summary := b.text("#why"); a.Correct && !strings.Contains(summary, "no client was left waiting") {
+		outcome := "no client was left waiting"
+		if a.Lesson == "last-check" { // the former holder must fail
+			outcome = "the account rejected c1's fencing token"
+		}
+		if summary := b.text("#why"); a.Correct && !strings.Contains(summary, outcome) {
 			b.Errorf("%s: the solution did not run to completion: %s", a.Lesson, summary)
 		}
 		if offered := run(b, chromedp.Evaluate[bool](`!!document.querySelector(".task")`)); offered == a.Correct {
