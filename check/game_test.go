@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/board"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // allChallenges includes the one that only released links open.
@@ -72,7 +73,7 @@ func TestHintsWinEachChallenge(t *testing.T) {
 		violation ViolationKind
 	}{"queue-by-name": {4, TooManyHolders}, "persistent": {4, Stuck}, "queue-unseen": {7, Stuck},
 		"queue-unchecked": {7, TooManyHolders}, "queue": {5, NeedsFencing}, "orphan": {5, Stuck}, "go-zookeeper": {9, Stuck},
-		"one-znode": {7, TooManyHolders}, "no-lock": {4, LostUpdate}, "last-check": {11, LostUpdate}}
+		"one-znode": {10, TooManyHolders}, "no-lock": {4, LostUpdate}, "last-check": {11, LostUpdate}}
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		p := playMoves(t, g)
@@ -113,7 +114,7 @@ func TestOtherRoutesAndDeadEnds(t *testing.T) {
 		{"queue-unchecked", "c3 c3 c2 c2 c2 c1 c1 c1 c2.crash", "c1 c1 c1.crash"},
 		{"queue", "c2 c2 c1 c1 c1 c2.expiry c1", "c1 c1 c1.expiry c1.reconnect"},
 		{"orphan", "c1 c1.lost-reply c1.reconnect c1 c1 c1", "c1 c1"},
-		{"one-znode", "c3 c2 c2 c3.release c3.lost-reply c2 c3.reconnect c3 c1", "c1.lost-reply"},
+		{"one-znode", "c3 c3 c2 c2 c2 c3.release c3.lost-reply c2 c2 c3.reconnect c3 c1 c1", "c1.lost-reply"},
 		{"no-lock", "c2.account c1.account c2.account c1.account", "c1.account c1.account"},
 		{"last-check", "c2 c2 c2.account c2 c2.expiry c1 c1 c1.account c2.account c1 c1.account", "c1 c1 c1.account c1.expiry"},
 		{"go-zookeeper", "c2 c2.lost-reply c2.reconnect c2 c2 c2 c1 c1 c1", "c1.lost-reply"},
@@ -182,7 +183,8 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 				marked = append(marked, line.Clients...)
 			}
 			for i, who := range g.plan.Processes {
-				if c := w.clients[i]; (c.Busy || len(c.Holds) > 0) && !slices.Contains(marked, who) {
+				hasStopped := p.Trace.Head().Procs[i].Phase == trace.Failed // the log says so
+				if c := w.clients[i]; (c.Busy || len(c.Holds) > 0) && !hasStopped && !slices.Contains(marked, who) {
 					t.Fatalf("%s after %v: %s has no current line", name, path, who)
 				}
 			}

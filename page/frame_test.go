@@ -141,7 +141,7 @@ func TestChallengeResumesAndOffersItsLesson(t *testing.T) {
 	b.awaitText("#score", "moves: 1")
 	b.finish(item)
 
-	b.follow("#lesson", "see it from the server's side")
+	b.follow("#lesson", "See it from the server's side")
 	b.awaitStep(0)
 	expect(b, `location.pathname.endsWith("/crash-persistent.html") && !editing`, true)
 	expect(b, countExpr(".course"), 0) // the course has only this lesson's exercise

@@ -120,7 +120,7 @@ func (t *Trace) FaultOf(e *Event) fault.Fault {
 			servers++
 		}
 	}
-	if servers > 1 {
+	if servers > 1 || e.Peer != NoNode && t.Nodes[e.Peer].Role == Resource {
 		f.Peer = t.Name(e.Peer)
 	}
 	return f

@@ -288,7 +288,7 @@ func TestChallengesInCourse(t *testing.T) {
 			d.press("c")
 		}
 		d.finish()
-		offered := strings.Contains(d.text(), "1 see it from the server's side")
+		offered := strings.Contains(d.text(), "1 See it from the server's side")
 		if offered != (game.Position.Lesson != "") {
 			t.Fatalf("%s offers its lesson: %v\n%s", it.ID(), offered, uitest.Plain(d.View()))
 		}

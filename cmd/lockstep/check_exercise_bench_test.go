@@ -21,7 +21,7 @@ func BenchmarkHarden(b *testing.B) {
 	var harden, ownLock time.Duration
 	for b.Loop() {
 		harden += measureCommand(b, "check", "--exercise", "harden", "../../lock/recipes/queue-hardened.star")
-		ownLock += measureCommand(b, "check", "--exercise", "own-lock", "../../lock/recipes/queue-complete.star")
+		ownLock += measureCommand(b, "check", "--exercise", "own-lock", "../../lock/recipes/queue-fair.star")
 	}
 	b.ReportMetric(float64(harden)/float64(ownLock), "harden/own-lock")
 }
@@ -31,7 +31,7 @@ func BenchmarkHarden(b *testing.B) {
 func BenchmarkOwnLock(b *testing.B) {
 	var grading, checking time.Duration
 	for b.Loop() {
-		grading += measureCommand(b, "check", "--exercise", "own-lock", "../../lock/recipes/queue-complete.star")
+		grading += measureCommand(b, "check", "--exercise", "own-lock", "../../lock/recipes/queue-fair.star")
 		checking += measureCommand(b, "check", "queue-marked", "--all-faults")
 	}
 	b.ReportMetric(float64(grading)/float64(checking), "grade/check")

@@ -58,7 +58,9 @@ def acquire(my):
 def give_up(my):
     surely(delete, my.place)
 `},
-	"harden": {answer: `(?s)fence.*def give_up`, replaces: []string{"    while True:\n", setToken + "    while True:\n"}},
+	"harden": {answer: `(?s)fence.*surely\(delete, my.place\).*def give_up`, replaces: []string{
+		"    while True:\n", setToken + "    while True:\n",
+		"    delete(my.place)", "    surely(delete, my.place)"}},
 }
 
 const findOwnZnode = `def find(mark):
@@ -146,9 +148,6 @@ func TestEachExerciseNeedsItsOwnFix(t *testing.T) {
 			e.requireGrade(t, "the starter", starter, check.Fail)
 			withAll := starter
 			for _, earlier := range all[:i] {
-				if e.name == "harden" && earlier.name == "last-check" { // harden's last stage repeats that exercise
-					continue
-				}
 				e.requireGrade(t, "the fix of "+earlier.name, earlier.fix.apply(t, starter), check.Fail)
 				withAll = earlier.fix.apply(t, withAll)
 			}

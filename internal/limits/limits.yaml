@@ -180,6 +180,12 @@
     two-holders: [expiry, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
+- name: queue-fair
+  cases:
+    two-holders: [expiry, delete, slow-pause, slow-partition]
+    stuck: [lost-request, lost-connection, slow-connection, slow-server-crash, slow-partition]
+    proved: [no-faults, crash, lost-reply, restart, timeout, second-round]
+    sampled: [slow]
 - name: queue-hardened
   writes: true
   cases:

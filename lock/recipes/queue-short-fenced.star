@@ -3,15 +3,13 @@ def acquire(my):  # my holds this client's variables
     my.fence = int(my.place[-10:])  # the sequence number
     while True:
         queue = by_number(children(), "lock-")
-        at = queue.index(my.place)
-        if at == 0:
+        if queue[0] == my.place:
             return
-        departure = watch(queue[at - 1])
+        departure = watch(queue[queue.index(my.place) - 1])
         if departure:
             wait(departure)
 
-def holds(my):
-    return exists(my.place)
+def holds(my): return exists(my.place)
 
 def release(my):
     delete(my.place)

@@ -4,15 +4,13 @@ def acquire(my):  # my holds this client's variables
     my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
     while True:
         queue = by_number(children(), "lock-")
-        at = queue.index(my.place)
-        if at == 0:
+        if queue[0] == my.place:
             return
-        departure = watch(queue[at - 1])
+        departure = watch(queue[queue.index(my.place) - 1])
         if departure:
             wait(departure)
 
-def holds(my):
-    return exists(my.place)  # bug: the answer can be out of date
+def holds(my): return exists(my.place)  # bug: soon out of date
 
 def release(my):
     delete(my.place)

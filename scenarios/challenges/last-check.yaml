@@ -1,5 +1,5 @@
-title: Get past the last check
-goal: Make a deposit vanish, despite the lock and the check. You may expire one session.
+title: Beat the check
+goal: Make a deposit vanish, despite the check. You may expire one session.
 tags: [challenge, session expiry, fencing token, lost update]
 lock: queue-asking
 clients: 2

@@ -65,15 +65,13 @@ mend:
         my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
         while True:
             queue = by_number(children(), "lock-")
-            at = queue.index(my.place)
-            if at == 0:
+            if queue[0] == my.place:
                 return
-            departure = watch(queue[at - 1])
+            departure = watch(queue[queue.index(my.place) - 1])
             if departure:
                 wait(departure)
 
-    def holds(my):
-        return exists(my.place)
+    def holds(my): return exists(my.place)
 
     def release(my):
         delete(my.place)

@@ -45,7 +45,7 @@ card:
 mend:
   ask: Write a fair lock, which clients get one at a time, in order of arrival. Define `acquire(my)` and `release(my)`, then run the code.
   blank: true
-  solution: queue-complete.star
+  solution: queue-fair.star
   stages:
     - name: Mutual exclusion and FIFO order
       hints:

@@ -112,6 +112,7 @@ var serviceReference = map[string][]referenceEntry{
 		{"exists(name)", "zookeeper.exists"},
 		{"get(name)", "zookeeper.get"},
 		{"set(name, text)", "zookeeper.set"},
+		{"sync()", "zookeeper.sync"},
 		{"session_id()", "zookeeper.session"},
 		{"transaction()", "zookeeper.transaction"},
 	},

@@ -8,8 +8,8 @@ import (
 	"lockstep/trace"
 )
 
-// cutPosition is the fraction of a link's length at which a partition is marked.
-const cutPosition = 0.5
+// The fractions of a link's length at which its faults are marked. A delay leaves the middle to the label of a message.
+const cutPosition, delayPosition = 0.5, 0.15
 
 // curveBetween returns the curve from node a to node b, and reports whether the picture shows both.
 func (l *layout) curveBetween(a, b trace.Node) (curve, bool) {
@@ -65,15 +65,15 @@ func (p *painter) drawLinks() {
 		if !ok {
 			continue
 		}
-		sign := label{l.Label, "halo", 12}
+		sign, position := label{l.Label, "halo", 12}, delayPosition
 		if l.Cut {
-			sign = label{"✕", "halo strong", 18}
+			sign, position = label{"✕", "halo strong", 18}, cutPosition
 		}
 		target := l.A // link faults are listed under the client, if there is one
 		if slices.ContainsFunc(p.Clients, func(c scene.Client) bool { return c.Node == l.B }) {
 			target = l.B
 		}
-		p.add(fmt.Sprint("link ", l.A, l.B), "link", title(l.Label), c.line(), hitArea(c), sign.elementAt(c.pointAt(cutPosition)))["data-link"] = p.Name(target)
+		p.add(fmt.Sprint("link ", l.A, l.B), "link", title(l.Label), c.line(), hitArea(c), sign.elementAt(c.pointAt(position)))["data-link"] = p.Name(target)
 	}
 }
 

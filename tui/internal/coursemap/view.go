@@ -61,7 +61,7 @@ func (m *Model) View() string {
 	case mapPage:
 		hints = s.drawMap()
 	case welcomePage:
-		s.add(s.markdown(courseText.T("pitch")+"\n\n"+s.item.Introduction())...)
+		s.add(s.markdown(courseText.T("pitch") + "\n\n" + s.item.Introduction())...)
 		hints = []look.KeyHint{continueHint(), hint("m", "map"), hint("l", "library"), s.languageHint()}
 	case chapterPage:
 		title, hints = m.item.Chapter.Heading(), s.drawChapter()
