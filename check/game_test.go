@@ -67,6 +67,23 @@ func TestAccountIsShown(t *testing.T) {
 	}
 }
 
+func TestDepositPositions(t *testing.T) {
+	g := newTestGame(t, "last-check")
+	for moves, want := range map[string]string{
+		"c1 c1":                          "read the balance",
+		"c1 c1 c1.account":               "def holds",
+		"c1 c1 c1.expiry c1.account":     "def holds", // the request waits for a connection
+		"c1 c1 c1.account c1":            "write that balance",
+		"c1 c1 c1.account c1 c1.account": "def release",
+	} {
+		code := playMoves(t, g, expand(moves)...).Code
+		at := slices.IndexFunc(code, func(l CodeLine) bool { return slices.Contains(l.Clients, "c1") })
+		if at < 0 || !strings.Contains(code[at].Text, want) {
+			t.Errorf("after %s, c1 is not at %q: %v", moves, want, code)
+		}
+	}
+}
+
 func TestHintsWinEachChallenge(t *testing.T) {
 	want := map[string]struct {
 		par       int

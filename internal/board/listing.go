@@ -2,7 +2,6 @@ package board
 
 import (
 	"cmp"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,11 +45,13 @@ func (l Line) String() string {
 // before release, and omits give_up unless a client is in it. If reveal is true, a line may be at fault: the one with a
 // bug comment or, in a correct lock that has two holders, the added one.
 func Listing(p *scenarios.Plan, t *trace.Trace, reveal bool) []Line {
+	end := t.Cursor()
+	end.Seek(t.Len())
 	if !p.UsesLock() {
-		return accountLines(p, t, t.Head())
+		return accountLines(p, end)
 	}
 	r := p.Recipe
-	clientsAt, holders := positions(t, t.Head())
+	clientsAt, holders := positions(end)
 	var lines []Line
 	for _, source := range r.Listing() {
 		code := source.Code
@@ -75,22 +76,22 @@ func Listing(p *scenarios.Plan, t *trace.Trace, reveal bool) []Line {
 	release, _ := function(lines, "release")
 	if p.UsesAccount() {
 		lines[release].Clients = holders
-		return slices.Insert(lines, release, accountLines(p, t, t.Head())...)
+		return slices.Insert(lines, release, accountLines(p, end)...)
 	}
 	return slices.Insert(lines, release, holding)
 }
 
 // accountLines returns the two steps of a deposit, each with the clients that are about to take it.
-func accountLines(p *scenarios.Plan, t *trace.Trace, state *trace.State) (lines []Line) {
+func accountLines(p *scenarios.Plan, c *trace.Cursor) (lines []Line) {
 	key := "unlocked."
 	if p.UsesLock() {
 		key = "holding."
 	}
 	for _, op := range []trace.Op{trace.Get, trace.Set} {
 		line := Line{Spans: []Span{{Text: messages.T(key + op.String())}}}
-		for n := range state.Procs {
-			if m := pendingRequest(t, state, trace.Node(n)); m != nil && m.Class == trace.Access && m.Op == op {
-				line.Clients = append(line.Clients, t.Name(trace.Node(n)))
+		for n := range trace.Node(len(p.Processes)) {
+			if pendingAccess(c, n) == op {
+				line.Clients = append(line.Clients, c.Trace().Name(n))
 			}
 		}
 		lines = append(lines, line)
@@ -119,14 +120,15 @@ func translate(comment string) string {
 }
 
 // positions returns the running clients by their place in the recipe, and the idle ones that think that they hold the lock.
-func positions(t *trace.Trace, state *trace.State) (clientsAt map[trace.Spot][]string, holders []string) {
+func positions(c *trace.Cursor) (clientsAt map[trace.Spot][]string, holders []string) {
+	state := c.State()
 	clientsAt = map[trace.Spot][]string{}
 	for i, proc := range state.Procs {
-		name := t.Name(trace.Node(i))
-		pending := pendingRequest(t, state, trace.Node(i))
+		n := trace.Node(i)
+		name := c.Trace().Name(n)
 		switch {
-		case proc.Life == trace.Crashed, pending != nil && pending.Class == trace.Access:
-		case proc.Phase == trace.Holding && pending == nil:
+		case proc.Life == trace.Crashed, pendingAccess(c, n) != trace.NoOp:
+		case proc.Phase == trace.Holding && !awaitsServer(c, n):
 			holders = append(holders, name)
 		case proc.Phase == trace.Acquiring || proc.Phase == trace.Holding || proc.Phase == trace.Releasing:
 			clientsAt[state.Spots[i]] = append(clientsAt[state.Spots[i]], name)
@@ -135,14 +137,24 @@ func positions(t *trace.Trace, state *trace.State) (clientsAt map[trace.Spot][]s
 	return clientsAt, holders
 }
 
-// pendingRequest returns a client's first request or access in flight, or nil.
-func pendingRequest(t *trace.Trace, state *trace.State, client trace.Node) *trace.Msg {
-	for _, sent := range slices.Sorted(maps.Keys(state.InFlight)) {
-		if e := t.Cursor().At(sent); e.Node == client && isRequest(&e.Msg) {
-			return &e.Msg
+// pendingAccess returns the operation of a client's access to the account, or NoOp if none is in flight.
+func pendingAccess(c *trace.Cursor, client trace.Node) trace.Op {
+	for sent := range c.State().InFlight { // a client has at most one
+		if e := c.At(sent); e.Node == client && e.Msg.Class == trace.Access {
+			return e.Msg.Op
 		}
 	}
-	return nil
+	return trace.NoOp
+}
+
+// awaitsServer reports whether the last thing that a client's recipe has done is to make a request.
+func awaitsServer(c *trace.Cursor, client trace.Node) bool {
+	for _, a := range slices.Backward(c.Trace().Asides) {
+		if trace.Node(a.Node) == client && a.Before <= c.N() {
+			return a.Kind == aside.Request
+		}
+	}
+	return false
 }
 
 // function returns the range of lines that the named function occupies. It is empty if there is no such function.

@@ -62,10 +62,10 @@ func (r *Run) entry(move int) Entry {
 	return r.Log[move]
 }
 
-func (r *Run) stateAfter(move int) *trace.State {
+func (r *Run) cursorAfter(move int) *trace.Cursor {
 	c := r.Trace.Cursor()
 	c.Seek(r.entry(move).To)
-	return c.State()
+	return c
 }
 
 // Code returns the listing after a move: every line of the main file, followed by the definitions that it loads, and
@@ -73,12 +73,12 @@ func (r *Run) stateAfter(move int) *trace.State {
 func (r *Run) Code(move int) (lines []Line) {
 	var deposit []Line
 	if p := r.challenge; p != nil && p.UsesAccount() {
-		deposit = accountLines(p, r.Trace, r.stateAfter(move))
+		deposit = accountLines(p, r.cursorAfter(move))
 		if !p.UsesLock() {
 			return deposit
 		}
 	}
-	clientsAt, _ := positions(r.Trace, r.stateAfter(move))
+	clientsAt, _ := positions(r.cursorAfter(move))
 	for _, source := range r.recipe.Listing() {
 		spot := trace.Spot{File: source.File, Line: int32(source.Number)}
 		isMain := source.File == r.recipe.Sources[0].File
@@ -102,7 +102,7 @@ func (r *Run) Code(move int) (lines []Line) {
 
 // Holders returns the clients that think they hold the lock after a move.
 func (r *Run) Holders(move int) (names []string) {
-	for _, n := range r.stateAfter(move).Holders() {
+	for _, n := range r.cursorAfter(move).State().Holders() {
 		names = append(names, r.Trace.Name(n))
 	}
 	return names
