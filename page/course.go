@@ -88,11 +88,15 @@ type siteCourse struct {
 	Stops      []stop            `json:"stops"`
 	Start      stop              `json:"start"`
 	Successors map[string]string `json:"successors"`
+	Simulator  string            `json:"simulator,omitempty"` // the file that pages prefetch
 }
 
 // newSiteCourse links the items of the course. A site without the simulator has only those that the user watches.
 func newSiteCourse(suffix string) *siteCourse {
 	s := &siteCourse{Successors: course.Successors}
+	if HasSimulator() {
+		s.Simulator = simulators[0] + ".js"
+	}
 	addScreen := func(id string) {
 		s.Stops = append(s.Stops, stop{id, "index" + suffix + "#" + id, "course:" + id})
 	}

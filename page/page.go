@@ -194,6 +194,9 @@ func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at place
 		shared = fmt.Sprintf("%s?%x", at.script, crc32.ChecksumIEEE([]byte(script)))
 		script = loaderBundle
 	}
+	if at.inSite() {
+		extraPolicy += "; connect-src 'self'" // to prefetch the simulator
+	}
 	pairs = append(pairs, "{{shared}}", shared, "{{home}}", at.homeLink(), "{{next}}", at.next, "{{languages}}", at.languages, "{{course}}", at.course)
 	style = styleComment.ReplaceAllString(svg.PageStyle()+baseStyle+style, "")
 	pairs = append(pairs, "{{style}}", style, "{{script}}", script, "{{lang}}", i18n.Language(), "{{credit}}", html.EscapeString(i18n.Credit()),

@@ -2,8 +2,9 @@
 
 import { html } from "./dom.js";
 import "./enter.js";
+import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
-import { following } from "./route.js";
+import { following, simulatorFile } from "./route.js";
 
 /** The bars that page/course.html has rendered. A lesson that is watched and then fixed has two. */
 const bars = [...document.querySelectorAll(".course")].filter(bar => bar instanceof HTMLElement);
@@ -116,6 +117,8 @@ for (const other of bars) {
 
 /** The item that the page presents, if it is part of the course. */
 export const courseItem = bar && new Item(bar);
+
+if (simulatorFile && ["watch", "compare"].includes(courseItem?.kind ?? "")) prefetch(simulatorFile); // the index has the comparison
 
 document.addEventListener("exercise-solved", event => {
   markCompleted(`solved:${/** @type {CustomEvent} */ (event).detail.lesson}`);

@@ -9,9 +9,12 @@ import { isCompleted, releasedPosition, savedPosition } from "./progress.js";
 
 /**
  * page.siteCourse in Go. Only the pages of the course have it.
- * @type {{stops: Stop[], start: Stop, successors: Record<string, string>}}
+ * @type {{stops: Stop[], start: Stop, successors: Record<string, string>, simulator?: string}}
  */
 const route = JSON.parse(document.getElementById("route")?.textContent ?? "null");
+
+/** The address of the simulator, if the site has one. */
+export const simulatorFile = route?.simulator;
 
 /** @param {string | null} id */
 const indexOf = id => route.stops.findIndex(stop => stop.id === id);
