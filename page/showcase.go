@@ -89,7 +89,9 @@ func firstHandover(rec *scenarios.Recording) (film *svg.Film, narration []string
 		From: rec.Stops()[rec.StopOf(before-1)].From}
 	for _, n := range []int{before, notified, after} {
 		cursor.Seek(n)
-		film.Add(layout.At(cursor, n))
+		frame := layout.At(cursor, n)
+		frame.OnlyRelease = true // joining the queue takes one more request, so the totals so far favor the herd
+		film.Add(frame)
 		narration = append(narration, pane.NewWhy().Text(moment))
 		moment.From = max(n, before+1) // leaves out the question
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"sort"
 	"time"
 
 	"lockstep/internal/status"
@@ -33,7 +32,7 @@ type builder struct {
 func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	state := c.State()
 	b := &builder{Layout: l, cursor: c, state: state, view: view.At(c), entries: map[string]int{},
-		Scene: &Scene{Requests: state.Counts.Total(), Notifications: state.Counts.Notices}}
+		Scene: &Scene{Requests: state.Counts.Total(), Notifications: state.Counts.Notices, Release: ReleaseCost(c)}}
 	for _, n := range slices.Sorted(maps.Keys(state.InFlight)) {
 		b.inFlight = append(b.inFlight, c.At(n))
 	}
@@ -74,11 +73,8 @@ func newTimer(left, total time.Duration, draining bool) *Timer {
 func (b *builder) addDelivered(from int) {
 	end := b.cursor.N()
 	from = max(from, end-maxLookBackEvents)
-	keyEvents := b.trace.Summary().Landmarks
-	for i := sort.Search(len(keyEvents), func(i int) bool { return keyEvents[i].Event >= end }) - 1; i >= 0 && keyEvents[i].Event > from; i-- {
-		if keyEvents[i].Mark == trace.ReleasedMark {
-			from = keyEvents[i].Event
-		}
+	if release, ok := lastRelease(b.cursor, from); ok {
+		from = release
 	}
 	for n := from; n < end; n++ {
 		if e := b.cursor.At(n); e.Kind == trace.Recv && e.Msg.Class == trace.Notice {

@@ -49,6 +49,9 @@ type Scene struct {
 	Requests      int `json:"requests"`      // requests sent so far
 	Notifications int `json:"notifications"` // notifications sent so far
 
+	Release     *Cost `json:"release,omitempty"` // see [ReleaseCost]
+	OnlyRelease bool  `json:"-"`                 // the picture omits the totals
+
 	Headline string `json:"headline"`          // describes the most serious problem, or else names the lock holders
 	Alarm    bool   `json:"alarm,omitempty"`   // the headline reports a problem
 	Outlook  string `json:"outlook,omitempty"` // names the clients that are waking or will wake next, or what prevents it

@@ -212,7 +212,12 @@ func (s *Scene) Text() string {
 	if len(s.Messages) > 0 {
 		lines = append(lines, msg.N("text.messages", len(s.Messages)))
 	}
-	lines = append(lines, msg.T("text.counts", "requests", s.Requests, "notifications", s.Notifications))
+	if s.Release != nil {
+		lines = append(lines, msg.T("text.cost", "cost", s.Release))
+	}
+	if !s.OnlyRelease {
+		lines = append(lines, msg.T("text.counts", "requests", s.Requests, "notifications", s.Notifications))
+	}
 	return i18n.JoinSentences(lines...)
 }
 

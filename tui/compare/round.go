@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/scene"
 	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -52,7 +53,11 @@ func (m *Model) describeRound(s *side, n int) string {
 	if e := s.cursor.At(start.Event); e.Key != "" {
 		key = "round.ttl"
 	}
-	return m.format(key, "who", s.rec.Trace.Name(start.Node), "what", m.outcome(s, marks[i:], n))
+	round := m.format(key, "who", s.rec.Trace.Name(start.Node), "what", m.outcome(s, marks[i:], n))
+	if cost := scene.ReleaseCost(s.cursor); start.Mark == trace.ReleasedMark && cost != nil {
+		return m.format("round.cost", "round", round, "requests", m.plural("requests", cost.Requests))
+	}
+	return round
 }
 
 // roundStats records the effect of one release, crash or expiry.

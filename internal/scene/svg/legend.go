@@ -11,24 +11,27 @@ var legendKinds = []string{
 	"message", "message rejected", "wire", "link", "replicates", "replicates broken", "branch", "pointer", "timer",
 }
 
-func (p *painter) footnote(key, text string) {
-	p.add(key, "", p.cell(0, 1, p.bottom, p.width, 22).stack(label{text, "", 15})...)
+func (p *painter) footnote(key, class, text string) {
+	p.add(key, "", p.cell(0, 1, p.bottom, p.width, 22).stack(label{text, class, 15})...)
 	p.bottom += 22
 }
 
 func (p *painter) drawFootnotes() {
-	if !p.HasOnlyAccount() {
-		p.footnote("counts", msg.T("counts", "requests", p.Requests, "notifications", p.Notifications))
+	if !p.HasOnlyAccount() && !p.OnlyRelease {
+		p.footnote("counts", "", msg.T("counts", "requests", p.Requests, "notifications", p.Notifications))
 	}
 	p.drawLegend()
+	if p.Release != nil {
+		p.footnote("cost", "strong", p.Release.String())
+	}
 	if p.crossing > 0 {
-		p.footnote("omitted edges", msg.N("omitted.edges", p.crossing))
+		p.footnote("omitted edges", "", msg.N("omitted.edges", p.crossing))
 	}
 	if n := len(p.Clients) + len(p.Servers) - len(p.nodes); n > 0 {
-		p.footnote("omitted", msg.N("omitted.clients", n))
+		p.footnote("omitted", "", msg.N("omitted.clients", n))
 	}
 	if n := len(p.Entries) - len(p.entries); n > 0 && len(p.Clients) <= maxClients {
-		p.footnote("omitted entries", msg.N("omitted.entries", n))
+		p.footnote("omitted entries", "", msg.N("omitted.entries", n))
 	}
 }
 
