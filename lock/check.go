@@ -239,6 +239,9 @@ func (m *module) undefinedName(name string, names []string) *diagnostic {
 			return diagnosticf("undefined: %s; this built-in requires service = %q, but the recipe uses %v", name, serviceKeywords[service], m.service)
 		}
 	}
+	if slices.Contains(names, name) {
+		return diagnosticf("undefined: %s; %s", name, messages.English().T("error.scope"))
+	}
 	d := diagnosticf("undefined: %s", name)
 	d.suggestion = mistake.Nearest(name, names)
 	if hint := m.receiverHint(name); hint != "" && (d.suggestion == "" || len(name) <= 2 || predeclared[m.service].Has(d.suggestion)) {

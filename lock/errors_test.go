@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -40,6 +41,13 @@ func evaluate(t *testing.T, service, code string) string {
 	lines[len(lines)-1] = `fail("= " + str(` + lines[len(lines)-1] + "))"
 	return runRecipe(t, fmt.Sprintf("service = %q\ntable = \"t (name TEXT PRIMARY KEY)\"\ndef acquire(my):\n    %s\ndef release(my):\n    pass",
 		service, strings.Join(lines, "\n    ")), "start: c1, wait: 5s")
+}
+
+func TestNameOutsideItsFunction(t *testing.T) {
+	_, err := lock.Parse(lock.Source{File: "mine.star", Text: "def acquire(my):\n    pass\nmy.fence = 1\n"}, lock.Library)
+	if err == nil || !strings.Contains(err.Error(), "check this line's indentation") || strings.Contains(err.Error(), "did you mean") {
+		t.Errorf("got the error %v", err)
+	}
 }
 
 func TestCatchNamedErrors(t *testing.T) {

@@ -244,14 +244,9 @@ async function judge({ link: to, text, halted }, asked) {
   if (verdict.solved) document.dispatchEvent(new CustomEvent("exercise-solved", { detail: { lesson: to.match(/^lesson=([^,]*)/)?.[1] } }));
   describe();
   if (turn !== opened) return;
-  const onward = verdict.solved && continues() ? [link("", courseItem.button.textContent)] : [];
-  for (const a of onward) {
-    a.className = "button primary";
-    courseItem.redirect(a);
-  }
   if (verdict.board) courseItem?.fold();
   checked = to;
-  board.showVerdict(verdict, ...onward);
+  board.showVerdict(verdict);
   if (verdict.result === "passed" && verdict.cause) board.verdict.querySelector(".choices button").click(); // shows the run that the cause describes
   if (editor) {
     guide(verdict.guide);

@@ -302,6 +302,7 @@ func (a *App) play(rec *scenarios.Recording) tea.Cmd {
 func (a *App) newPlayer(rec *scenarios.Recording) *player.Model {
 	opts := player.Options{Context: a.ctx, Look: a.look, NoQuiz: a.opts.NoQuiz, Editor: a.opts.Editor, Locks: a.opts.Locks, Base: a.opts.Base}
 	opts.Item = a.item
+	opts.NoQuiz = opts.NoQuiz || a.item != nil && a.item.Kind == course.Break // the challenge has answered its lesson's questions
 	if a.browser != nil && a.browser.LearningPath() != nil {
 		opts.After = a.browser.LearningPath().After
 	}

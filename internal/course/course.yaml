@@ -13,8 +13,8 @@
   minutes: 10
   items:
     - {kind: break, name: persistent, terms: [persistent]}
-    - {kind: fix, name: crash-persistent, terms: [expiry]}
-    - {kind: watch, name: crash-ephemeral, terms: [tick]}
+    - {kind: fix, name: crash-persistent}
+    - {kind: watch, name: crash-ephemeral, terms: [expiry, tick]}
 - name: queue
   minutes: 15
   items:

@@ -76,18 +76,6 @@ class Item {
   }
 
   /**
-   * Makes another link act as the bar's button.
-   * @param {HTMLElement} link
-   */
-  redirect(link) {
-    link.addEventListener("click", event => {
-      event.preventDefault();
-      this.button.click();
-    });
-    onProgress(() => link.setAttribute("href", this.#next.url));
-  }
-
-  /**
    * Returns the definitions that belong to a step of the item's lesson.
    * @param {number} step counting from 1
    */

@@ -55,7 +55,7 @@ mend:
   breaks: {crash: 1}
   hints:
     - A crashed client cannot delete its znode. What else could delete it?
-    - The server deletes a znode automatically if it belongs to a session that expires.
+    - The server deletes a znode automatically if it belongs to a session that ends.
     - Replace `PERSISTENT` with `EPHEMERAL`.
   starter: |
     def acquire(my):  # my holds this client's variables

@@ -76,8 +76,8 @@ mend:
         - Your znode's name ends with its sequence number. Set `my.fence = int(my.place[-10:])` before `acquire` returns.
       properties:
         - fencing: {breaks: {expire: 1}}
-        - fencing:                      # a client returns, and the sequence numbers gain a digit
+        - fencing:                      # a client returns, and all ten digits of the sequence number change
             processes: {c1: {writes: true, rounds: 2}, c2: {writes: true}}
-            tree: {/lock: {next: 8}}
+            tree: {/lock: {next: 999999998}}
             breaks: {expire: 1}
         - operator-write: {job: {writes: true}}

@@ -79,5 +79,6 @@ mend:
   properties:
     - fencing
     - fencing: {processes: [kim, al], job: {writes: true, rounds: 2}}
+    - fencing: {tree: {/lock: {next: 999999999}}}       # all ten digits of the sequence number change
     - recovery: {breaks: {crash: 1}}
     - reuse

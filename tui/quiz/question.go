@@ -24,6 +24,7 @@ type Question struct {
 	look     *look.Look
 	selected int
 	digits   string          // digits typed so far, if the choices are numbers
+	unknown  string          // the last digit if it starts no choice, or ""
 	input    textinput.Model // used if the question has no choices
 	lines    list.Lines
 }
@@ -62,6 +63,7 @@ func (q *Question) Key(k tea.KeyMsg) string {
 		q.input, _ = q.input.Update(k)
 		return ""
 	}
+	q.unknown = ""
 	switch name {
 	case "up", "k":
 		q.selected = max(0, q.selected-1)
@@ -95,7 +97,7 @@ func (q *Question) typeDigit(name string) string {
 			return ""
 		}
 	}
-	q.digits = ""
+	q.digits, q.unknown = "", name
 	return ""
 }
 
@@ -114,6 +116,9 @@ func (q *Question) Click(line int) string {
 func (q *Question) View(w, h int) []string {
 	inner := max(1, w-4)
 	lines := append(look.Wrap(i18n.Text(q.question.Ask), inner), q.look.Wrap(look.Title, q.About, inner)...)
+	if q.unknown != "" {
+		lines = append(lines, q.look.Wrap(look.Bad, Format(q.look, "unknown", "given", q.unknown), inner)...)
+	}
 	title := Format(q.look, "title")
 	if len(q.question.Choices) == 0 {
 		q.input.Width = max(1, inner-4)

@@ -81,6 +81,9 @@ func TestNumericChoices(t *testing.T) {
 		if got != want {
 			t.Errorf("%s gives %q, want %q", keys, got, want)
 		}
+		if warns := strings.Contains(uitest.Text(q.View(80, 20)), "is not a choice"); warns != (keys == "9") {
+			t.Errorf("after %s, the warning is shown: %v", keys, warns)
+		}
 	}
 }
 

@@ -85,7 +85,7 @@ func (e *End) details(v *check.Outcome, result exercise.Result) []string {
 	case e.Plan.Mend.Stages != nil: // each stage has bounds of its own
 		lines = []string{lines[0], gradeText.T("staged")}
 	default:
-		lines = append(lines, e.otherTrials())
+		lines = slices.Insert(lines, 1, e.otherTrials())
 	}
 	return slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 }

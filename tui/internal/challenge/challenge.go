@@ -147,6 +147,7 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return send(Quit{})
 	default:
 		if n, err := strconv.Atoi(key); err == nil {
+			m.notice = messages.T("no-move", "n", n) // unless choose finds the option
 			return m.choose(slices.IndexFunc(m.options(), func(o option) bool { return o.Number == n }))
 		}
 	}
@@ -185,6 +186,7 @@ func (m *Model) choose(i int) tea.Cmd {
 		return nil
 	}
 	if options[i].msg != nil {
+		m.notice = ""
 		return send(options[i].msg)
 	}
 	m.show(append(slices.Clip(m.Position.Moves), options[i].ID))
