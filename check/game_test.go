@@ -182,7 +182,9 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 			if err := g.simulate(p, path); err != nil {
 				t.Fatalf("%s after %v: %v", name, path, err)
 			}
-			if log := board.Log(p.Trace); len(log) != len(path) || strings.ContainsAny(strings.Join(log, ""), "{…←✗") {
+			// A client that stops releases its lock unasked, and a failure of that release has an entry of its own.
+			isUnasked := func(entry string) bool { return strings.HasPrefix(entry[len("c1"):], "'s release fails") }
+			if log := slices.DeleteFunc(board.Log(p.Trace), isUnasked); len(log) != len(path) || strings.ContainsAny(strings.Join(log, ""), "{…←✗") {
 				t.Fatalf("%s after %v: want sentences for each move, got %q", name, path, log)
 			}
 			if v := g.violationIn(w); v.kind != NoViolation {

@@ -1,6 +1,7 @@
 package lock
 
 import (
+	"errors"
 	"math"
 	"slices"
 	"strings"
@@ -259,8 +260,12 @@ func (n *childNames) index(t *starlark.Thread, _ *starlark.Builtin, args starlar
 		method, _ := n.asList().Attr("index")
 		return guardBuiltin(method.(*starlark.Builtin)).CallInternal(t, args, kwargs)
 	}
-	if i := n.indexOf(string(args[0].(starlark.String))); i >= 0 {
+	name := string(args[0].(starlark.String))
+	if i := n.indexOf(name); i >= 0 {
 		return starlark.MakeInt(i), nil
+	}
+	if n.items == nil && slices.Contains(n.list, name) {
+		return nil, operationError{errors.New(messages.English().T("error.left-out"))}
 	}
 	return nil, operationError{ErrPlaceLost}
 }

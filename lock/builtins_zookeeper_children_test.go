@@ -19,6 +19,8 @@ func TestScanMatchesSort(t *testing.T) {
 		// The first eight digits are compared first, then the last eight.
 		{"lock-1000000000 lock-0999999999 lock-1000000001", "lock-1000000000", "lock-0999999999 lock-1000000000 lock-1000000001", "lock-0999999999"},
 		{"lock-c1#1-0000000001 lock-c2#3-0000000000", "lock-c1#1-0000000001", "lock-c2#3-0000000000 lock-c1#1-0000000001", "lock-c2#3-0000000000"},
+		// A mark may end in a digit.
+		{"lock-c1#10000000001 lock-c2#30000000000", "lock-c1#10000000001", "lock-c2#30000000000 lock-c1#10000000001", "lock-c2#30000000000"},
 		// Names without the prefix or a sequence number are ignored.
 		{"a zzz lock lock-1 lock-000000000x lock-00000000001 lock-0000000002", "lock-0000000002", "lock-0000000002", ""},
 		{"read-0000000001 lock-0000000000 lock-0000000002", "lock-0000000002", "lock-0000000000 lock-0000000002", "lock-0000000000"},

@@ -64,6 +64,7 @@ func TestCatchNamedErrors(t *testing.T) {
 		{"zookeeper", `catch(NoNode, children)`, `catch("NoNode", f, …)`},
 		{"zookeeper", `catch("NoNode")`, `missing argument "function"`},
 		{"zookeeper", `catch("NoNode", children, nme = "x")`, `unexpected argument "nme"`},
+		{"zookeeper", `name = create("x-", EPHEMERAL_SEQUENTIAL); by_number(children(), "y-").index(name)`, "by_number left out its znode"},
 		{"zookeeper", `deadline(1).over`, "passed"},
 		{"redis", `eval("redis.call('hset', 'k', 'f', 1)", [], []); catch("WRONGTYPE", get, "k")`, "= WRONGTYPE"},
 	} {

@@ -1,6 +1,9 @@
 package lock
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+	"strings"
+)
 
 // sequenceDigits is the width of the sequence number that the server appends to a name (%010d).
 const sequenceDigits = 10
@@ -37,13 +40,20 @@ func (m *prefixMatcher) key(name string) (sequenceKey, bool) {
 	}
 	digits := name[at:]
 	k := sequenceKey{binary.BigEndian.Uint64([]byte(digits[:8])), binary.BigEndian.Uint64([]byte(digits[2:]))}
-	if !areDigits(k.head, k.tail) || isDigit(name[at-1]) || len(m.prefix) > 8 && name[:len(m.prefix)] != m.prefix {
+	if !areDigits(k.head, k.tail) || isDigit(name[at-1]) && !endsInMark(name[len(m.prefix):at]) || len(m.prefix) > 8 && name[:len(m.prefix)] != m.prefix {
 		return sequenceKey{}, false
 	}
 	if name[at-1] == '-' && at > len(m.prefix) && (at-1 == len(m.prefix) || name[at-2] == '-') {
 		return sequenceKey{^k.head & lowBits, ^k.tail & lowBits}, true
 	}
 	return k, true
+}
+
+// endsInMark reports whether the final digits of text belong to a mark such as "c1#1". Otherwise they would make the
+// sequence number that follows them too long.
+func endsInMark(text string) bool {
+	rest := strings.TrimRight(text, "0123456789")
+	return rest != "" && !strings.HasSuffix(rest, "-")
 }
 
 const (

@@ -144,6 +144,8 @@ func TestChallengeResumesAndOffersItsLesson(t *testing.T) {
 	b.follow("#lesson", "See it from the server's side")
 	b.awaitStep(0)
 	expect(b, `location.pathname.endsWith("/crash-persistent.html") && !editing`, true)
+	expect(b, countExpr("#why .choices"), 0) // the win has answered the lesson's question
+	b.press(kb.Enter, 1)
 	expect(b, countExpr(".course"), 0) // the course has only this lesson's exercise
 	b.leave(`history.back()`)
 	b.await(`document.body.matches(".won")`)

@@ -156,7 +156,7 @@ function code(i) {
 
 const bare = s => s.toLowerCase().split(/[ ,;，、；[\]]+/).filter(Boolean).join(" ");
 const right = q => bare(given[q]) === bare(run.asks[q].answer);
-const open = i => i < card ? steps[i].asks.find(q => given[q] === undefined) : undefined;
+const open = i => i < card && location.search !== "?answered" ? steps[i].asks.find(q => given[q] === undefined) : undefined;
 
 function answer(q, text) {
   if (!text.trim()) return;
@@ -369,12 +369,12 @@ function recipe() {
 
 let more = ""; // keys
 const keys = {
-  ArrowRight: next, l: next, " ": next, PageDown: next, ArrowLeft: back, h: back, PageUp: back,
+  ArrowRight: next, Enter: next, l: next, " ": next, PageDown: next, ArrowLeft: back, h: back, PageUp: back,
   Home: () => go(0), g: () => go(0), End: () => go(card), G: () => go(card), n: () => landmark(1), N: () => landmark(-1), i: () => about(), "?": () => about(), s: recipe, y: copy,
   T: switchView, t: switchView, p: () => playback.toggle(), "!": limits,
 };
 addEventListener("keydown", e => {
-  const typing = e.target.matches("input:not([type=range]), #editor"), pressing = e.key === " " && e.target.matches("button, a, select, summary");
+  const typing = e.target.matches("input:not([type=range]), #editor"), pressing = [" ", "Enter"].includes(e.key) && e.target.matches("button, a, select, summary");
   if (e.defaultPrevented || e.ctrlKey || e.altKey || e.metaKey || typing || pressing || $("about").open) return;
   const choices = document.querySelectorAll("#why .choices button"), numbered = document.querySelector("#why .choices kbd");
   const choice = [...choices].find((b, n) => numbered ? e.key === String(n + 1) : e.key === b.textContent);

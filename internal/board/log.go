@@ -23,6 +23,8 @@ type Entry struct {
 	Omitted  int    `json:"omitted,omitempty"` // number of moves of a long run for which the entry stands
 	From, To int    `json:"-"`                 // its events are [From, To); the picture after the move is the state at To
 
+	Runner string `json:"-"` // the client that ran Line, if that may differ from Client
+
 	milestone bool // the move has a fault, an error, an acquisition or a release
 }
 
@@ -318,7 +320,9 @@ func (l *logger) addPhase(e *trace.Event) {
 		l.move(n, 0, l.say("releases", n))
 	case fact.IsAcquisition(e):
 		l.effect(n, c.moveLine, l.say("acquires", n))
-		l.last().Line = cmp.Or(l.last().Line, c.moveLine)
+		if l.last().Line == 0 {
+			l.last().Line, l.last().Runner = c.moveLine, l.Trace().Name(n)
+		}
 	case phase == trace.Failed && c.hasFailed:
 		l.effect(n, 0, l.say("stops", n))
 	case phase == trace.Failed:

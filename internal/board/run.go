@@ -1,6 +1,7 @@
 package board
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -68,8 +69,8 @@ func (r *Run) cursorAfter(move int) *trace.Cursor {
 	return c
 }
 
-// Code returns the listing after a move: every line of the main file, followed by the definitions that it loads, and
-// by the deposit of a challenge.
+// Code returns the listing after a move: every line of the main file, followed by the definitions that it loads. The
+// deposit of a challenge comes before release.
 func (r *Run) Code(move int) (lines []Line) {
 	var deposit []Line
 	if p := r.challenge; p != nil && p.UsesAccount() {
@@ -97,7 +98,8 @@ func (r *Run) Code(move int) (lines []Line) {
 		}
 		lines = append(lines, line)
 	}
-	return append(lines, deposit...)
+	release, _ := function(lines, "release")
+	return slices.Insert(lines, release, deposit...)
 }
 
 // Holders returns the clients that think they hold the lock after a move.

@@ -39,6 +39,7 @@ winBoard.element.hidden = true;
 winBoard.showListing();
 winBoard.aside.append(byId("related"));
 byId("game").after(winBoard.element);
+if (courseItem?.guided) /** @type {HTMLAnchorElement} */ (byId("lesson")).search = "?answered"; // by the win
 
 /** @type {Position | undefined} */
 let position;

@@ -1,6 +1,7 @@
 package simulator
 
 import (
+	"cmp"
 	"context"
 
 	"lockstep/check"
@@ -91,6 +92,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording) *boardView {
 	layout, cursor := scene.NewLayout(run.Trace), run.Trace.Cursor()
 	for i, entry := range run.Log {
 		m := move{Entry: entry, Clients: map[int][]string{}, Marked: -1, Holders: run.Holders(i)}
+		m.Client = cmp.Or(entry.Runner, entry.Client) // the page shows it at the marked line
 		for n, line := range run.Code(i) {
 			if len(line.Clients) > 0 {
 				m.Clients[n] = line.Clients

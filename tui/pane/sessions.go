@@ -161,8 +161,6 @@ func (m *Moment) sessionState(r *sessionRow) (string, look.Role) {
 	switch {
 	case r.clientUnaware && r.session.State == trace.SessionTimeout:
 		return m.label("sessions.ended.unaware", "who", name), look.Bad
-	case r.clientUnaware:
-		return m.label("sessions.closed.unaware", "who", name), look.Note
 	case r.session.State == trace.SessionTimeout:
 		return m.label("sessions.expired"), look.Faint
 	case r.session.State == trace.SessionEnded:
