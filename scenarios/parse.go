@@ -23,7 +23,11 @@ func Parse(file string, src []byte) (*Scenario, error) {
 }
 
 func parse(file string, src []byte, recipes *recipeFiles) (*Scenario, error) {
-	b := parseOutline(file, src, recipes)
+	return parseOutline(file, src, recipes).validate()
+}
+
+// validate completes [parse].
+func (b *binder) validate() (*Scenario, error) {
 	if b.sections != nil {
 		b.errs = append(b.errs, b.tryBind(b.missing, nil)...)
 		for _, values := range b.trialValues() {

@@ -281,11 +281,12 @@ func (s *savedRun) plan(t *trace.Trace) (*Plan, error) {
 	}
 	recipes := newRecipeFiles("", s.Scenario.Scripts)
 	recipes.dialect = s.Dialect
-	scenario, err := parse(s.Scenario.File, []byte(s.Scenario.YAML), recipes)
+	outline := parseOutline(s.Scenario.File, []byte(s.Scenario.YAML), recipes)
+	outline.isLesson = s.Scenario.Lesson // before validation, which would otherwise store the solution among the user's recipes
+	scenario, err := outline.validate()
 	if err != nil {
 		return nil, fmt.Errorf("cannot load the scenario stored in the trace: %w", err)
 	}
-	scenario.isLesson = s.Scenario.Lesson
 	p, err := scenario.Bind(s.Params)
 	if err != nil {
 		return nil, fmt.Errorf("invalid parameters stored in the trace: %w", err)

@@ -103,7 +103,7 @@ func TestRealServersFromBrowser(t *testing.T) {
 	term.press("q")
 	term.wait("filter")
 	term.press("q")
-	term.wait("chapter 1")
+	term.wait("continue the course")
 	term.press("q")
 	term.expectExit(0)
 	term.checkRestored()

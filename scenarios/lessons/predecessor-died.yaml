@@ -67,7 +67,7 @@ mend:
   breaks: {crash: 1}
   hints:
     - What does a waiter know when `wait` returns?
-    - It knows only that its predecessor's znode was deleted. `children()` shows which clients are still in the queue.
+    - It knows only that its predecessor's znode was changed or deleted. `children()` shows which clients are still in the queue.
     - Use a loop that calls `children()` again after each wakeup.
   starter: |
     def acquire(my):  # my holds this client's variables
