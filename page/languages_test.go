@@ -53,7 +53,7 @@ func TestLanguageSwitch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := rec.Plan.Recipe.Inlined(), strings.Replace(rec.Origin().Plan.Starter(), "PERSISTENT", "EPHEMERAL", 1); got != want {
+	if got, want := rec.Plan.Recipe.Sources[0].Text, strings.Replace(rec.Origin().Plan.Starter(), "PERSISTENT", "EPHEMERAL", 1); got != want {
 		t.Errorf("the link contains:\n%s\nwant:\n%s", got, want)
 	}
 }

@@ -41,8 +41,8 @@ func TestSizeLimits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sizes := map[string][2]int{"the page of herd": {herd.Len(), 150_000}, "the lessons, compressed": {site.Len(), 1_080_000},
-		"the shell, tasks and challenges, compressed": {activities.Len(), 160_000},
+	sizes := map[string][2]int{"the page of herd": {herd.Len(), 150_000}, "the lessons, compressed": {site.Len(), 1_180_000},
+		"the shell, tasks and challenges, compressed": {activities.Len(), 195_000},
 		"the simulator, compressed":                   {simulator.Len(), 5_750_000}, "the database simulator, compressed": {database.Len(), 8_380_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])

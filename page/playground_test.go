@@ -203,7 +203,7 @@ func (b *browser) checkExercises(open func(string)) {
 		b.do(chromedp.KeyEvent(kb.End))
 		b.await(`place === card`)
 		outcome := "no client was left waiting"
-		if a.Lesson == "last-check" { // the former holder must fail
+		if a.Lesson == "last-check" || a.Lesson == "harden" { // the former holder must fail
 			outcome = "the account rejected c1's fencing token"
 		}
 		if summary := b.text("#why"); a.Correct && !strings.Contains(summary, outcome) {

@@ -170,8 +170,8 @@ func TestStoredDataIgnoresLanguage(t *testing.T) {
 		}
 		return append(stored, link, trace.String())
 	}
-	want := session("en", "false if the znode")
-	for i, got := range session("zh", "节点若已删除") {
+	want := session("en", "false if it does not")
+	for i, got := range session("zh", "节点不存在时为假") {
 		if got != want[i] {
 			t.Errorf("Chinese: %.2000q\nEnglish: %.2000q", got, want[i])
 		}

@@ -17,10 +17,10 @@ func TestTasksSaveProgress(t *testing.T) {
 	d.expectAfter("Solved in 4", "create /x", "enter", "create /y", "enter", "create -e /a", "enter", "close", "enter")
 	d.expectAfter("Step 1 of 3", "next", "enter", "ls /", "enter")
 	d.expectAfter("lessons", "esc", "esc")
-	d.expectAfter("Hands-on: 2 of 15 done", "m", "3")
+	d.expectAfter("Hands-on: 2 of 18 done", "m", "3")
 	d.expectAfter("▸ ◐ A one-time watch")
 	d.expectAfter("Step 1 of 3", "enter")
-	d.expectAfter("Lockstep shell", "esc", "G", "k", "k", "k", "k", "k", "k", "enter")
+	d.expectAfter("Lockstep shell", "esc", "G", "k", "k", "k", "k", "k", "k", "k", "k", "k", "enter")
 	d.expectAfter("✓ Sandbox", "ls /", "enter", "esc", "esc")
 	for name, want := range map[string]progress.State{"tree": progress.Solved, "ephemeral": progress.Done, "watch": progress.Opened, "lock": progress.New} {
 		if got := progress.Open(file).Of(scenarios.TaskKey(name)); got != want {

@@ -53,7 +53,7 @@ script:
   - crash: c1
   - until: somebody holds
   - until: settled
-  - conclude: When c1's session expired, the server deleted its ephemeral znode. Another client acquired the lock, so there is no deadlock.
+  - conclude: After the timeout, the server deleted c1's ephemeral znode. Another client acquired the lock, so there is no deadlock.
     when: c1.expired_ms >= 0 and len(acquired) > 1
   - repeat: = n - 1
     do:

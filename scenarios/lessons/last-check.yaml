@@ -29,7 +29,7 @@ script:
   - delay: {node: c1, from: account, by: 20s}
   - release: c1
   - wait: 1s
-  - say: c1 has checked that it holds the lock, and has sent its write. The write is still on its way when c1's session expires.
+  - say: c1 has checked that it holds the lock, and has sent its write. The write is still on its way when c1 loses the lock.
     when: holders == ['c1'] and c2.waits and requests.exists == 2 and writes.accepted == 0
   - predict:
       ask: c2 will get the lock and write 120 before c1's write of 150 arrives. What will the balance be in the end?
