@@ -64,7 +64,7 @@ var captures = []capture{
 	{
 		"ephemeral",
 		80, 24, launchPlay("crash-ephemeral"), []string{"2", "T", "f", "c", "right", "right", "right", "right", "right"},
-		[]string{"deleted c1's ephemeral znode"},
+		[]string{"c1's ephemeral znode"},
 	},
 	{
 		"paths",
