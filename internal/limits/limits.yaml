@@ -160,7 +160,8 @@
   writes: true
   cases:
     stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
-    proved: [no-faults, crash, expiry, restart, delete, second-round]
+    error: [delete]
+    proved: [no-faults, crash, expiry, restart, second-round]
     sampled: [slow, slow-pause]
 - name: queue-short-leaving
   cases:
