@@ -129,15 +129,16 @@ func TestAnswerMatchingIsLenient(t *testing.T) {
 	}
 }
 
-// A verdict on who gets the lock appears in the step in which that client gets it, however late the conclusion comes.
-func TestVerdictsAppearAtTheAcquisition(t *testing.T) {
-	for _, name := range []string{"crash-ephemeral", "queue", "session-expiry", "leader-failover", "redis-failover"} {
+// A verdict appears in the step that settles it, however late the conclusion comes.
+func TestVerdictsAppearWhenSettled(t *testing.T) {
+	for name, mark := range map[string]trace.Mark{"crash-ephemeral": trace.ExpiryMark, "queue": trace.AcquiredMark,
+		"session-expiry": trace.AcquiredMark, "leader-failover": trace.AcquiredMark, "redis-failover": trace.AcquiredMark} {
 		r := recordLesson(t, name, nil)
 		landmarks := r.Trace.Summary().Landmarks
-		next := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Event > r.Questions[0].Event })
+		next := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == mark && l.Event > r.Questions[0].Event })
 		got := slices.IndexFunc(r.Stops(), func(s Stop) bool { return len(s.Answers) > 0 })
 		if want := r.StopOf(landmarks[next].Event); got != want {
-			t.Errorf("%s: the verdict is in step %d, and the acquisition in step %d", name, got+1, want+1)
+			t.Errorf("%s: the verdict is in step %d, and the %s landmark in step %d", name, got+1, mark, want+1)
 		}
 	}
 }

@@ -300,21 +300,30 @@ func (r *runner) answerQuestions() {
 			continue
 		}
 		result := r.result()
-		q.answer, q.revealedAt = q.evaluate(result, resultEnv(r.plan, result, r.backend.Trace())), q.settlingEvent(r.backend.Trace())
+		q.answer, q.revealedAt = q.evaluate(result, resultEnv(r.plan, result, r.backend.Trace())), r.settlingEvent(q)
 		r.questionStates = slices.Clone(r.questionStates)
 		r.questionStates[i] = q
 	}
 }
 
-// acquisitionResults lists the results that change only when a client acquires the lock.
-var acquisitionResults = []string{"acquired", "next_holder", "max_holders"}
+// settledBy maps each result that changes only at a landmark to the kind of that landmark.
+var settledBy = map[string]trace.Mark{"acquired": trace.AcquiredMark, "next_holder": trace.AcquiredMark,
+	"max_holders": trace.AcquiredMark, "crashed_ms": trace.CrashMark, "expired_ms": trace.ExpiryMark}
 
-// settlingEvent returns the event after which the answer has not changed: the latest acquisition if the answer depends
-// on nothing else, and otherwise the latest event.
-func (q questionState) settlingEvent(t *trace.Trace) int {
-	readsMore := slices.ContainsFunc(q.question.Answer.formula.Names, func(name string) bool { return !slices.Contains(acquisitionResults, name) })
+// settlingEvent returns the event after which the answer has not changed: the latest landmark that it depends on, or the
+// latest event if it also depends on something else.
+func (r *runner) settlingEvent(q questionState) int {
+	t, formula := r.backend.Trace(), q.question.Answer.formula
+	var marks []trace.Mark
+	for _, name := range slices.Concat(formula.Names, formula.Fields) {
+		if mark, ok := settledBy[name]; ok {
+			marks = append(marks, mark)
+		} else if name != "T" && !slices.Contains(r.plan.Processes, name) {
+			return t.Len() - 1
+		}
+	}
 	for _, l := range slices.Backward(t.Summary().Landmarks) {
-		if !readsMore && l.Mark == trace.AcquiredMark && l.Event > q.event {
+		if l.Event > q.event && slices.Contains(marks, l.Mark) {
 			return l.Event
 		}
 	}

@@ -41,13 +41,13 @@ script:
       - until: settled
   - wait: = timeout / 2
   - predict:
-      ask: c1 holds the lock with an ephemeral znode, and is about to crash. That closes its connection, and the server notices at once. How long will the others wait?
+      ask: c1 holds the lock with an ephemeral znode, and is about to crash. Its session timeout is {{session_timeout}}. How long after the crash will the server delete the znode?
       choices:
-        none: not at all
-        expiry: until c1's session expires
-        forever: forever
-      answer: "= len(acquired) > 1 ? 'expiry' : 'forever'"
-      because: A session outlives its connection. For all the server knows, c1 is still running and will reconnect.
+        sooner: less than the timeout
+        exactly: exactly the timeout
+        later: more than the timeout
+      answer: "= c1.expired_ms - c1.crashed_ms < T ? 'sooner' : c1.expired_ms - c1.crashed_ms == T ? 'exactly' : 'later'"
+      because: The timeout runs from c1's last message, not from the crash, and the server checks sessions only once per tick ({{tick}}).
     when: holders == ['c1'] and len(waiting) > 0
     finally: c1.expired_ms >= 0 and len(acquired) > 1
   - crash: c1

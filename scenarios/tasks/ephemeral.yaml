@@ -25,8 +25,8 @@ steps:
         say: "{{client}} has no ephemeral znode yet, so the end of its session removes nothing. Type undo."
         advice: true
   - say: >-
-      End its session, so that the server deletes it. crash CLIENT stops a client such as c1, and sleep 10s lets time pass.
-      The server checks for 6s of silence only every 2s, so this can take up to 8s.
+      End its session, so that the server deletes it. crash CLIENT stops a client such as c1, and sleep 10s lets enough
+      time pass.
     when: op == "delete" && automatic && czxid == made.czxid
     unless: op == "delete" && error == "" && czxid == made.czxid
     hints:
@@ -45,8 +45,8 @@ steps:
         say: "{{client}} came back before the timeout, so its session and {{made.path}} survive."
       - when: (op in ["restart", "get", "exists", "get_children"] || error == "NodeExists") && made.client in silent
         say: >-
-          {{made.path}} still exists, because the server ends {{made.client}}'s session only after 6s of silence. Let time
-          pass with sleep.
+          {{made.path}} still exists, because the server ends {{made.client}}'s session only after at least 6s of silence.
+          Let time pass with sleep.
         advice: true
       - when: op == "sleep" && made.client not in silent
         say: "{{made.client}} kept sending heartbeats, so its session and {{made.path}} stay however long you wait."

@@ -139,6 +139,7 @@ type Formula struct {
 	root       ast.Node
 	ResultType reflect.Type
 	Names      []string // names of the variables that the expression uses
+	Fields     []string // names of the fields that it selects from them
 }
 
 // Compile checks an expression against a scope and compiles it. It resolves names before checking types, so that
@@ -175,7 +176,7 @@ func Compile(text string, in Scope) (*Formula, *Error) {
 		env[name], _ = in.Lookup(name)
 	}
 	expr.Env(env)(config)
-	f := &Formula{Names: v.names, root: tree.Node}
+	f := &Formula{Names: v.names, Fields: v.fields, root: tree.Node}
 	if f.ResultType, err = new(checker.Checker).PatchAndCheck(tree, config); err != nil {
 		return nil, toExprError(err)
 	}

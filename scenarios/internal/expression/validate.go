@@ -16,6 +16,7 @@ import (
 type exprValidator struct {
 	Scope
 	names       []string
+	fields      []string
 	usesMissing bool
 	err         *Error // the leftmost error
 }
@@ -71,6 +72,9 @@ func (v *exprValidator) Visit(ptr *ast.Node) {
 		v.checkName(n)
 	case *ast.MemberNode:
 		v.checkMember(n)
+		if field, ok := n.Property.(*ast.StringNode); ok {
+			v.fields = append(v.fields, field.Value)
+		}
 	case *ast.BuiltinNode:
 		if !slices.Contains(Functions, n.Name) {
 			v.reportUndefined(n, "", n.Name, Functions)
