@@ -71,6 +71,28 @@ type Item struct {
 	Name    string   // of the lesson, task or challenge
 	Terms   []string // the keys of the glossary entries that the item introduces
 	Chapter *Chapter
+
+	Introduces []Feature
+}
+
+// A Feature is a part of the screen that the course hides until an item introduces it. Its keys always work.
+type Feature string
+
+const (
+	Timers Feature = "timers" // the time until a session or lease expires
+	Panes  Feature = "panes"  // the panes beside the picture
+	Faults Feature = "faults" // the invitation to inject a fault
+)
+
+// Hidden returns the features that only later items introduce. A nil item, which is outside the course, hides none.
+func (it *Item) Hidden() (hidden []Feature) {
+	if it == nil {
+		return nil
+	}
+	for _, later := range Items()[slices.Index(Items(), it)+1:] {
+		hidden = append(hidden, later.Introduces...)
+	}
+	return hidden
 }
 
 // ID identifies the item in the course. It is stored as the learner's position.

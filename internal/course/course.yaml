@@ -1,13 +1,14 @@
 # The course. Its text is in internal/i18n/messages/en/course.txt, under each chapter's name and each item's ID.
 # Nothing may give away a later challenge, exercise or prediction. An item's terms are the keys of the glossary entries
-# that it is the first to use. The minutes are estimates.
+# that it is the first to use. The parts of the screen that it introduces are hidden in earlier items.
+# The minutes are estimates.
 - name: one-znode
   minutes: 15
   items:
     - {kind: break, name: no-lock}
     - {kind: type, name: tree, terms: [znode, session]}
     - {kind: type, name: watch, terms: [watch]}
-    - {kind: type, name: ephemeral, terms: [ephemeral]}
+    - {kind: type, name: ephemeral, terms: [ephemeral], introduces: [timers]}
     - {kind: type, name: lock}
 - name: crash
   minutes: 10
@@ -19,20 +20,19 @@
   minutes: 15
   items:
     - {kind: watch, name: herd, terms: [herd]}
-    - {kind: watch, name: queue, terms: [sequential]}
+    - {kind: watch, name: queue, terms: [sequential], introduces: [panes]}
     - {kind: type, name: queue-recheck}
     - {kind: compare, name: queue}
 - name: races
-  minutes: 15
+  minutes: 10
   items:
     - {kind: break, name: queue-unchecked}
     - {kind: fix, name: predecessor-died}
     - {kind: break, name: queue-unseen}
-    - {kind: fix, name: gone-before-watch}
 - name: losing
   minutes: 20
   items:
-    - {kind: watch, name: session-expiry, terms: [heartbeat, disconnected]}
+    - {kind: watch, name: session-expiry, terms: [heartbeat, disconnected], introduces: [faults]}
     - {kind: break, name: last-check}
     - {kind: type, name: version}
     - {kind: fix, name: last-check, terms: [fencing]}

@@ -29,8 +29,6 @@ var fixes = map[string]fix{
 		"    queue = by", "    while True:\n        queue = by",
 		"    at = ", "        at = ",
 		"    if at > 0:\n", "        if at == 0:\n            return\n"}},
-	"gone-before-watch": {answer: `(?s)while True:.*if departure:`, replaces: []string{
-		"wait(watch(queue[at - 1]))", "departure = watch(queue[at - 1])\n        if departure:\n            wait(departure)"}},
 	"last-check": {answer: `fence`, replaces: []string{"    while True:\n", setToken + "    while True:\n"}},
 	"given-up":   {answer: `give_up`, appends: "\ndef give_up(my):\n    if my.place:\n        delete(my.place)\n"},
 	"orphan": {answer: `unique\(\)`, replaces: []string{
@@ -136,12 +134,15 @@ func TestEachExerciseNeedsItsOwnFix(t *testing.T) {
 			t.Parallel()
 			starter := e.plan.Starter()
 			e.requireGrade(t, "its own fix", e.fix.apply(t, starter), check.Pass)
-			if !strings.Contains(starter, "def ") { // a learner can only paste an earlier answer
+			for _, earlier := range all[:i] {
+				if e.name == "given-up" && earlier.name == "crash-persistent" {
+					continue // a lock in one znode has no queue to leave
+				}
+				e.requireGrade(t, "the whole answer to "+earlier.name, earlier.fix.apply(t, earlier.plan.Starter()), check.Fail)
+			}
+			if !strings.Contains(starter, "def ") {
 				if _, err := e.plan.WithScript("answer.star", starter); err == nil {
 					t.Error("the empty starter is accepted as a lock")
-				}
-				for _, earlier := range all[:i] {
-					e.requireGrade(t, "the answer to "+earlier.name, earlier.fix.apply(t, earlier.plan.Starter()), check.Fail)
 				}
 				return
 			}
