@@ -34,10 +34,13 @@ type showcaseLock struct {
 
 	Narration   [][]string   `json:"narration"`   // of each film's frames
 	Conclusions []facts.Line `json:"conclusions"` // the lesson's summary at each size
+
+	Costs []*scene.Cost `json:"costs"` // of the release that each film shows
 }
 
 func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
-	s := &showcase{Sizes: []int{2, 3, 4, 5, 10, 20, 30, 50, 75, 100}, Messages: msg.All()}
+	// With fewer clients there is no herd to see: a release wakes at most two.
+	s := &showcase{Sizes: []int{4, 5, 10, 20, 30, 50, 75, 100}, Messages: msg.All()}
 	for _, name := range []string{"herd", "queue"} {
 		lesson, err := scenarios.Lesson(name)
 		if err != nil {
@@ -59,11 +62,20 @@ func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
 			}
 			l.Requests, l.Films = append(l.Requests, rec.Result.Requests["total"]), append(l.Films, film)
 			l.Narration = append(l.Narration, narration)
+			l.Costs = append(l.Costs, handoverCost(rec))
 			l.Conclusions = append(l.Conclusions, facts.Parts(told.NewWalkthrough(rec, facts.Look).Summary(true)))
 		}
 		s.Locks = append(s.Locks, l)
 	}
 	return s, nil
+}
+
+// handoverCost returns the cost of the release that [firstHandover] shows, which must have succeeded.
+func handoverCost(rec *scenarios.Recording) *scene.Cost {
+	answered := slices.IndexFunc(rec.Stops(), func(s scenarios.Stop) bool { return len(s.Answers) > 0 })
+	cursor := rec.Trace.Cursor()
+	cursor.Seek(rec.Stops()[answered].N)
+	return scene.ReleaseCost(cursor)
 }
 
 // firstHandover returns a film of the release that the lesson's first quiz question is about. Its three frames show the
