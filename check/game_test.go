@@ -58,7 +58,7 @@ func TestAccountIsShown(t *testing.T) {
 	if !slices.Equal(b.Log, want) || b.Znodes != "Balance: 150" || p.Choices[0].Text != "c2: write 120" {
 		t.Errorf("got the log %q, the state %q and the choices %v", b.Log, b.Znodes, p.Choices)
 	}
-	if s := scene.Latest(p.Trace, p.From); !s.HasOnlyAccount() || s.Servers[0].Note != "balance 150" {
+	if s := scene.NewChallengeLayout(p.Trace, 0).End(p.From); !s.HasOnlyAccount() || s.Servers[0].Note != "balance 150" {
 		t.Errorf("the picture has the servers %v", s.Servers)
 	}
 	p = playMoves(t, g, append(p.Moves, "c2.account")...)

@@ -96,7 +96,7 @@ func firstHandover(rec *scenarios.Recording) (film *svg.Film, narration []string
 	for total := notices(after); notices(notified) < total; {
 		notified++
 	}
-	layout, film := scene.NewLayout(rec.Trace), svg.NewFilm(svg.Half)
+	layout, film := scene.NewLayout(rec.Trace).WithCost(), svg.NewFilm(svg.Half)
 	moment := &pane.Moment{Rec: rec, Cursor: cursor, Look: facts.Look, Teller: story.Of(rec.Trace), Follow: trace.NoNode,
 		From: rec.Stops()[rec.StopOf(before-1)].From}
 	for _, n := range []int{before, notified, after} {

@@ -82,9 +82,7 @@ func (b *builder) reduceToAccount() {
 	if b.trace.Head().Counts.Total() > 0 || len(b.Servers) != 2 || !b.Servers[1].Resource {
 		return
 	}
-	for i := range b.Clients {
-		b.Clients[i].Session = nil
-	}
+	b.HideTimers()
 	account := b.Servers[1].Node
 	messages := slices.DeleteFunc(b.Messages, func(m Message) bool { return m.From != account && m.To != account })
 	*b.Scene = Scene{Clients: b.Clients, Servers: b.Servers[1:], Messages: messages, Writes: b.Writes}

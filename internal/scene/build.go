@@ -32,7 +32,10 @@ type builder struct {
 func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	state := c.State()
 	b := &builder{Layout: l, cursor: c, state: state, view: view.At(c), entries: map[string]int{},
-		Scene: &Scene{Requests: state.Counts.Total(), Notifications: state.Counts.Notices, Release: ReleaseCost(c)}}
+		Scene: &Scene{Requests: state.Counts.Total(), Notifications: state.Counts.Notices}}
+	if l.showsCost {
+		b.Release = ReleaseCost(c)
+	}
 	for _, n := range slices.Sorted(maps.Keys(state.InFlight)) {
 		b.inFlight = append(b.inFlight, c.At(n))
 	}
@@ -60,7 +63,15 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	b.Headline, b.Alarm = first.text, first.alarm
 	b.Outlook = b.outlook(first)
 	b.reduceToAccount()
+	b.Growing = l.growing
 	return b.Scene
+}
+
+// End returns the scene at the end of the layout's trace. The current step starts at the event numbered from.
+func (l *Layout) End(from int) *Scene {
+	c := l.trace.Cursor()
+	c.Seek(l.trace.Len())
+	return l.At(c, from)
 }
 
 func newTimer(left, total time.Duration, draining bool) *Timer {

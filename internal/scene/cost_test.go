@@ -1,10 +1,12 @@
 package scene_test
 
 import (
+	"slices"
 	"strconv"
 	"testing"
 
 	"lockstep/internal/scene"
+	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
 
@@ -24,5 +26,36 @@ func TestReleaseCost(t *testing.T) {
 				t.Errorf("%s with %d clients: got %v, want %v", lesson, n, got, want)
 			}
 		}
+	}
+}
+
+// Once the lock has changed hands, the figure stays as it is until the next release, whatever else is sent.
+func TestReleaseCostEndsWithHandover(t *testing.T) {
+	laterRequests := 0
+	for _, lesson := range scenarios.Names() {
+		var settled *scene.Scene
+		rec := uitest.Record(t, lesson)
+		layout, c := scene.NewLayout(rec.Trace).WithCost(), rec.Trace.Cursor()
+		for n := range rec.Trace.Len() {
+			c.Seek(n)
+			s := layout.At(c, n)
+			has := func(state scene.State) bool {
+				return slices.ContainsFunc(s.Clients, func(c scene.Client) bool { return c.State == state })
+			}
+			switch {
+			case s.Release == nil || *s.Release == scene.Cost{}:
+				settled = nil
+			case settled != nil && *s.Release != *settled.Release:
+				t.Errorf("%s, event %d: %v has grown to %v", lesson, n, settled.Release, s.Release)
+				settled = nil
+			case settled != nil:
+				laterRequests += s.Requests - settled.Requests
+			case has(scene.Holding) && !has(scene.Active) && len(s.Messages) == 0:
+				settled = s
+			}
+		}
+	}
+	if laterRequests == 0 {
+		t.Error("no lesson sends a request after a handover")
 	}
 }

@@ -1,20 +1,12 @@
 package scene
 
-import (
-	"slices"
-
-	"lockstep/trace"
-)
+import "lockstep/trace"
 
 // Latest returns the scene at the end of a shell session's trace, without the clients that have not been used. The
 // current step starts at the event numbered from. Unlike [NewLayout], it reads earlier events only to find the znodes' data.
-// A challenge with an account is drawn like a lesson instead, because a tree leaves no room for the way to the account.
 func Latest(t *trace.Trace, from int) *Scene {
 	c := t.Cursor()
 	c.Seek(t.Len())
-	if slices.ContainsFunc(t.Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.Resource }) {
-		return NewLayout(t).At(c, from)
-	}
 	state, linked := c.State(), map[trace.Node]bool{}
 	for key := range state.Links {
 		linked[key.A], linked[key.B] = true, true

@@ -29,7 +29,10 @@ type Layout struct {
 	private     map[string]position // positions of the private entries, by path
 	privateRows int
 	leases      map[string]time.Duration // the longest lease of each key in the events read
+	growing     bool                     // see NewChallengeLayout
+	showsCost   bool
 	hasKeys     bool
+	hasQueue    bool                     // some client asks to create a sequential znode
 	hasLock     bool                     // some client requests a lock
 	hasRecipe   bool                     // some client runs a recipe
 	contacts    map[trace.Node][]contact // the servers that each client turns to, in order
@@ -48,8 +51,29 @@ func (l *Layout) isTree() bool { return !l.hasKeys && !l.hasRecipe }
 type position struct{ column, row int }
 
 // NewLayout returns the layout for t, based on the events recorded so far. It reads at most maxLayoutEvents events.
-func NewLayout(t *trace.Trace) *Layout {
-	l := &Layout{trace: t, column: map[trace.Node]int{}, private: map[string]position{},
+func NewLayout(t *trace.Trace) *Layout { return newLayout(t, false) }
+
+// NewChallengeLayout returns the layout for a run that grows move by move. Its clients stay in their declared order, and
+// its znodes in their owners' columns. It reserves room for the znodes of later moves: one that the clients share or, if
+// they have asked to join a queue, one for each client and one more for each reply that may be lost.
+func NewChallengeLayout(t *trace.Trace, lostReplies int) *Layout {
+	l := newLayout(t, true)
+	if l.hasQueue {
+		l.privateRows = max(l.privateRows, 1+lostReplies)
+	} else if len(l.shared) == 0 {
+		l.shared = []string{""}
+	}
+	return l
+}
+
+// WithCost makes the scenes of l include [Scene.Release], which takes a pass over the latest events. It returns l.
+func (l *Layout) WithCost() *Layout {
+	l.showsCost = true
+	return l
+}
+
+func newLayout(t *trace.Trace, growing bool) *Layout {
+	l := &Layout{trace: t, growing: growing, column: map[trace.Node]int{}, private: map[string]position{},
 		contacts: map[trace.Node][]contact{}, leases: map[string]time.Duration{}, forced: map[int64]int{},
 		hasKeys: !traits.Of(t).Tree}
 	for n, info := range t.Nodes {
@@ -62,7 +86,9 @@ func NewLayout(t *trace.Trace) *Layout {
 	if l.isTree() {
 		return l
 	}
-	l.orderClients(usage)
+	if !growing {
+		l.orderClients(usage)
+	}
 	freeFrom := map[position]int{}
 	for _, u := range usage {
 		column, owned := l.column[u.creator]
@@ -92,7 +118,7 @@ type pathUsage struct {
 }
 
 // scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
-// l.leases, l.contacts, l.forced, l.hasLock and l.hasRecipe.
+// l.leases, l.contacts, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
 func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
@@ -107,6 +133,7 @@ func (l *Layout) scan() []*pathUsage {
 		}
 		e := c.At(n)
 		l.noteContact(&e)
+		l.hasQueue = l.hasQueue || e.Msg.Append
 		if e.Kind == trace.Fault && e.Fault == fault.Expire {
 			l.forced[sessions[e.Node]] = n
 		}
@@ -196,5 +223,7 @@ func (l *Layout) place(s *Scene) {
 		}
 		put(&s.Entries[i], position{column, 0})
 	}
-	orderQueues(s)
+	if !l.growing {
+		orderQueues(s)
+	}
 }

@@ -49,13 +49,14 @@ type Scene struct {
 	Requests      int `json:"requests"`      // requests sent so far
 	Notifications int `json:"notifications"` // notifications sent so far
 
-	Release     *Cost `json:"release,omitempty"` // see [ReleaseCost]
+	Release     *Cost `json:"release,omitempty"` // see [Layout.WithCost]
 	OnlyRelease bool  `json:"-"`                 // the picture omits the totals
 
 	Headline string `json:"headline"`          // describes the most serious problem, or else names the lock holders
 	Alarm    bool   `json:"alarm,omitempty"`   // the headline reports a problem
 	Outlook  string `json:"outlook,omitempty"` // names the clients that are waking or will wake next, or what prevents it
 
+	Growing    bool `json:"-"` // later scenes are not known yet, so the picture reserves room for them
 	ShortNames bool `json:"-"` // the outline shortens sequence numbers, as the narration does
 }
 
@@ -181,6 +182,16 @@ type Message struct {
 	Notification bool       `json:"notification,omitempty"`
 	Blocked      bool       `json:"blocked,omitempty"`  // a partition keeps it from its recipient
 	Rejected     bool       `json:"rejected,omitempty"` // the protected resource rejected the write
+}
+
+// HideTimers removes the timers of the clients and entries.
+func (s *Scene) HideTimers() {
+	for i := range s.Clients {
+		s.Clients[i].Session = nil
+	}
+	for i := range s.Entries {
+		s.Entries[i].Timer = nil
+	}
 }
 
 // Name returns the name of a client or server, or "" if the scene has no node n.

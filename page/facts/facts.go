@@ -197,7 +197,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Columns = append(r.Columns, column(c))
 	}
 	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{svg.NewFilm(svg.Wide), svg.NewFilm(svg.Narrow)}
-	layout := scene.NewLayout(rec.Trace)
+	layout := scene.NewLayout(rec.Trace).WithCost()
 	enc := stepEncoder{panes: map[string][]Line{}}
 	for i, at := range t.Steps() {
 		if err := ctx.Err(); err != nil {

@@ -39,8 +39,7 @@ func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error)
 	if err != nil {
 		return nil, err
 	}
-	latest := scene.Latest(p.Trace, p.From)
-	latest.ShortNames = true // as in the log and the moves
+	latest := scene.NewChallengeLayout(p.Trace, c.Faults["lost-reply"]).End(p.From)
 	resp := challengeResponse{Position: p, Board: b, Win: newBoardView(p.Board, p.Run), Picture: newPicture(latest)}
 	if p.Run != nil {
 		resp.Replay, err = p.Run.Link(0)

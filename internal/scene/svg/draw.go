@@ -1,7 +1,8 @@
 // Package svg draws a scene as vector graphics. Pages build DOM nodes from a [Film], and [Write] produces a standalone
 // file, so both have the same layout and style. It is intended for Lockstep's own use.
 //
-// Class names include the values of [scene.State] and [scene.EdgeKind].
+// Class names include the values of [scene.State] and [scene.EdgeKind]. Every part of a timer has the class "timed", so
+// that a page can hide them.
 package svg
 
 import (
@@ -9,6 +10,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
@@ -129,11 +131,29 @@ func timerBar(b box, t *scene.Timer) []Element {
 		return nil
 	}
 	track := box{b.add(0, b.h/2-6), b.w - 24, 4}
-	bar := track.rect(classes("timer", classIf(t.Draining, "draining")), 2)
+	bar := track.rect(classes("timer timed", classIf(t.Draining, "draining")), 2)
 	if t.Draining {
 		bar.Attrs["width"] = round(track.w * float64(t.Left) / float64(t.Total))
 	}
-	return []Element{track.rect("track", 2), bar}
+	return []Element{track.rect("track timed", 2), bar}
+}
+
+// withTime appends the time left, if there is a timer, to a label.
+func withTime(text string, t *scene.Timer) string {
+	if t == nil {
+		return text
+	}
+	return i18n.JoinClauses(text, strings.ReplaceAll(t.Label, " ", "\u00a0"))
+}
+
+// markTime moves what withTime has appended to the last of the texts into an element of class "timed".
+func markTime(texts []Element, t *scene.Timer) []Element {
+	last := &texts[len(texts)-1]
+	if rest, ok := strings.CutSuffix(last.Text, withTime("", t)); ok && t != nil {
+		rest = strings.TrimRightFunc(rest, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) })
+		last.Text, last.Children = rest, []Element{{Tag: "tspan", Attrs: attrs{"class": "timed"}, Text: last.Text[len(rest):]}}
+	}
+	return texts
 }
 
 // interior returns the part of a box that is left for text above its timer.
@@ -147,10 +167,8 @@ func (p *painter) drawEntries() {
 		}
 		parts := []Element{b.rect("body", 2)}
 		if b.h == entryHeight {
-			if e.Timer != nil {
-				e.Label = i18n.JoinClauses(e.Label, strings.ReplaceAll(e.Timer.Label, " ", "\u00a0"))
-			}
-			parts = slices.Concat(parts, timerBar(b, e.Timer), interior(b).stack(label{entryName(e, interior(b).w), "strong", 17}, label{e.Label, "", 14}))
+			texts := interior(b).stack(label{entryName(e, interior(b).w), "strong", 17}, label{withTime(e.Label, e.Timer), "", 14})
+			parts = slices.Concat(parts, timerBar(b, e.Timer), markTime(texts, e.Timer))
 		}
 		if !p.isDense() {
 			parts = append(parts, title(e.Path))

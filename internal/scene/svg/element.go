@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Element is an SVG element. It has either text or children.
+// Element is an SVG element. Its text precedes its children.
 type Element struct {
 	Tag      string
 	Attrs    map[string]any // values are strings or ints

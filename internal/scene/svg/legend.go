@@ -43,7 +43,7 @@ func (p *painter) drawnKinds() []string {
 			switch part.Attrs["class"] {
 			case "line":
 				drawn[strings.TrimSuffix(shape.Attrs["class"].(string), " dense")] = true
-			case "track":
+			case "track timed":
 				drawn["timer"] = true
 			}
 		}
@@ -54,6 +54,8 @@ func (p *painter) drawnKinds() []string {
 // drawLegend explains each kind of line in the picture, in centred rows.
 func (p *painter) drawLegend() {
 	const sampleWidth, rowHeight = 22, 20
+	const reservedRows = 3 // in a growing run
+	reserved := p.bottom + reservedRows*rowHeight
 	name := func(kind string) label {
 		return label{msg.T("legend." + strings.ReplaceAll(kind, " ", ".")), "muted start", 13}
 	}
@@ -69,9 +71,12 @@ func (p *painter) drawLegend() {
 			if kind == "timer" {
 				sample = box{at.add(sampleWidth/2-2, 0), sampleWidth - 4, 4}.rect("timer", 2)
 			}
-			p.add("legend "+kind, "legend "+kind, sample, name(kind).elementAt(at.add(sampleWidth, 0)))
+			p.add("legend "+kind, classes("legend", kind, classIf(kind == "timer", "timed")), sample, name(kind).elementAt(at.add(sampleWidth, 0)))
 			at.x += width(kind)
 		}
 		kinds = kinds[n:]
+	}
+	if p.Growing {
+		p.bottom = max(p.bottom, reserved)
 	}
 }

@@ -103,18 +103,14 @@ func (p *painter) drawTree() {
 		} else {
 			parts = append(parts, name.elementAt(left.add(gap, -8)), label{details, "start", 12}.fit(b.w-2*gap).elementAt(left.add(gap, 9)))
 		}
-		p.add("entry "+e.Path, entryClass(e), parts...)
+		p.add("entry "+e.Path, entryClass(e), markTime(parts, e.Timer)...)
 	}
 }
 
 func rowDetails(e scene.Entry, row scene.Row) string {
-	timer := ""
-	if e.Timer != nil {
-		timer = e.Timer.Label
-	}
 	contents, short := e.Contents()
 	if row.Watchers != "" {
 		contents = short
 	}
-	return i18n.JoinClauses(contents, e.Label, row.Owner, timer, row.Watchers)
+	return withTime(i18n.JoinClauses(contents, e.Label, row.Owner, row.Watchers), e.Timer)
 }

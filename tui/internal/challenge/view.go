@@ -59,7 +59,8 @@ func (m *Model) playView(h int) []string {
 	if w == m.w {
 		return lines
 	}
-	picture := boardview.Picture(m.look, scene.Latest(m.Position.Trace, m.Position.From), m.w-w, h)
+	layout := scene.NewChallengeLayout(m.Position.Trace, m.Challenge.Faults["lost-reply"])
+	picture := boardview.Picture(m.look, layout.End(m.Position.From), m.w-w, h)
 	return look.Beside(m.look.FitAll(lines, w, h), picture)
 }
 

@@ -33,7 +33,7 @@ func SVG(out io.Writer, step int, runs ...*scenarios.Recording) error {
 
 // keyScene returns the most significant scene among the given steps. In a tie, it returns the earliest.
 func keyScene(rec *scenarios.Recording, steps []scenarios.Stop) (best *scene.Scene) {
-	layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
+	layout, cursor := scene.NewLayout(rec.Trace).WithCost(), rec.Trace.Cursor()
 	for _, step := range steps {
 		cursor.Seek(step.N)
 		if s := layout.At(cursor, step.From); best == nil || slices.Compare(significance(s), significance(best)) > 0 {

@@ -1,0 +1,113 @@
+package svg
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/check"
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+)
+
+var widths = []int{Narrow, Half, Wide}
+
+// checkStill verifies that the clients, the servers and the store have the same boxes in two scenes.
+func checkStill(t *testing.T, before, after *layout) {
+	t.Helper()
+	if !maps.Equal(after.nodes, before.nodes) || after.store != before.store || after.width != before.width {
+		t.Errorf("the nodes %v and the store %v have become %v and %v", before.nodes, before.store, after.nodes, after.store)
+	}
+}
+
+// Each game is played many times: by its hints, and with each move at a fixed position in the menu.
+func TestChallengesStandStill(t *testing.T) {
+	for _, name := range scenarios.ChallengeNames() {
+		t.Run(name, func(t *testing.T) {
+			c, err := scenarios.FindChallenge(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			game, err := check.NewGame(t.Context(), c)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for stride := range 6 {
+				var moves []string
+				var previous *scene.Scene
+				for len(moves) < 20 {
+					p, err := game.Play(t.Context(), moves)
+					if err != nil {
+						t.Fatal(err)
+					}
+					s := scene.NewChallengeLayout(p.Trace, c.Faults["lost-reply"]).End(p.From)
+					if s.Tree || len(s.Clients) != c.Clients {
+						t.Errorf("tree = %v, with %d clients", s.Tree, len(s.Clients))
+					}
+					if previous != nil {
+						checkMove(t, previous, s)
+					}
+					if t.Failed() {
+						t.Fatalf("after %v", moves)
+					}
+					if len(p.Choices) == 0 {
+						break
+					}
+					next := p.Best
+					if stride > 0 {
+						next = p.Choices[stride*(len(moves)+1)%len(p.Choices)].ID
+					}
+					moves, previous = append(moves, next), s
+				}
+			}
+		})
+	}
+}
+
+func checkMove(t *testing.T, before, after *scene.Scene) {
+	for _, width := range widths {
+		old, l := newLayout(before, float64(width)), newLayout(after, float64(width))
+		checkStill(t, old, l)
+		if a, b := Draw(before, width).Height, Draw(after, width).Height; a != b {
+			t.Errorf("at width %d, the height changes from %d to %d", width, a, b)
+		}
+		for i, e := range after.Entries {
+			j := slices.IndexFunc(before.Entries, func(other scene.Entry) bool { return other.Path == e.Path })
+			if j >= 0 && old.entries[j] != l.entries[i] {
+				t.Errorf("at width %d, %s has moved", width, e.Path)
+			}
+		}
+	}
+}
+
+// untimed returns the tags and the text of the elements, without those of class "timed".
+func untimed(elements []Element) (tags []string, text string) {
+	for _, e := range elements {
+		if class, _ := e.Attrs["class"].(string); slices.Contains(strings.Fields(class), "timed") {
+			continue
+		}
+		innerTags, innerText := untimed(e.Children)
+		if e.Tag != "text" { // a label without its time may need fewer lines
+			tags = append(tags, e.Tag)
+		}
+		tags, text = append(tags, innerTags...), text+strings.ReplaceAll(e.Text, " ", "")+innerText
+	}
+	return tags, text
+}
+
+func TestTimedClassHidesTimers(t *testing.T) {
+	for _, lesson := range []string{"herd", "session-expiry", "redis-lock", "redlock"} {
+		for i, s := range scenes(t, lesson) {
+			tags, text := untimed(Draw(s, Wide).Shapes)
+			s.HideTimers()
+			hidden := Draw(s, Wide).Shapes
+			if wantTags, want := untimed(hidden); !slices.Equal(tags, wantTags) || text != want {
+				t.Errorf("%s, step %d: the class leaves %q, want %q", lesson, i+1, text, want)
+			}
+			if slices.Contains(texts(hidden), "time left") {
+				t.Errorf("%s, step %d: the legend explains a hidden timer", lesson, i+1)
+			}
+		}
+	}
+}
