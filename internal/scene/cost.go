@@ -17,7 +17,8 @@ type Cost struct {
 // ReleaseCost returns the cost of the last release before the cursor, as far as it has been paid. It returns nil if
 // there is no release within maxLookBackEvents events.
 //
-// Only the releasing client and those that already want the lock count, each until it leaves that phase.
+// It counts the requests of the releasing client, of the clients that it wakes, and of the attempt that wins the lock. A
+// poll that fails would have been sent anyway.
 func ReleaseCost(c *trace.Cursor) *Cost {
 	release, ok := lastRelease(c, c.N()-maxLookBackEvents)
 	if !ok {
@@ -26,33 +27,49 @@ func ReleaseCost(c *trace.Cursor) *Cost {
 	start, releaser := c.Trace().Cursor(), c.At(release).Node
 	start.Seek(release + 1)
 	procs := start.State().Procs
-	involved, awake := map[trace.Node]bool{releaser: true}, map[trace.Node]bool{}
+	attempts := map[trace.Node]int{releaser: 0} // for each client that still counts, its requests that do not count yet
 	for n, p := range procs {
 		if p.Phase == trace.Acquiring && p.Part.Lock == procs[releaser].Part.Lock {
-			involved[trace.Node(n)] = true
+			attempts[trace.Node(n)] = 0
 		}
 	}
-	var counts trace.Counts
-	for n, acquired := release+1, false; n < c.N() && (!acquired || len(awake) > 0); n++ {
+	cost, woken := &Cost{}, map[trace.Node]bool{}
+	for n, acquired := release+1, false; n < c.N() && len(attempts) > 0 && (!acquired || len(woken) > 0); n++ {
 		e := c.At(n)
+		_, releasing := attempts[releaser]
+		_, involved := attempts[e.Node]
+		_, awaited := attempts[e.Peer]
+		finished := false
 		switch {
-		case e.Kind == trace.Send && e.Msg.Class == trace.Notice && involved[e.Peer]:
-			awake[e.Peer] = true
-			counts.Event(&e)
-		case e.Kind == trace.Wait:
-			delete(awake, e.Node)
-		case involved[e.Node], e.Msg.Class == trace.Notice && involved[releaser]:
-			counts.Event(&e)
+		case e.Kind == trace.Send && e.Msg.Class == trace.Notice && (releasing || awaited):
+			cost.Notifications++
+			if awaited {
+				woken[e.Peer] = true
+			}
+		case !involved:
+		case e.Kind == trace.Send && e.Msg.Class == trace.Request && (e.Node == releaser || woken[e.Node]):
+			cost.Requests++
+		case e.Kind == trace.Send && e.Msg.Class == trace.Request:
+			attempts[e.Node]++
+		case e.Kind == trace.Wait && e.Node != releaser:
+			finished = woken[e.Node] || !releasing && attempts[e.Node] > 0
+			attempts[e.Node] = 0
 		}
 		for _, change := range e.Changes {
-			if p, ok := change.(*trace.ProcChange); ok && involved[p.Node] && (p.New.Phase != p.Old.Phase || p.New.Life == trace.Crashed) {
-				acquired = acquired || p.Acquires()
-				delete(involved, p.Node)
-				delete(awake, p.Node)
+			if p, ok := change.(*trace.ProcChange); ok && involved && p.Node == e.Node {
+				finished = finished || p.New.Phase != p.Old.Phase || p.New.Life == trace.Crashed
+				if p.Acquires() {
+					acquired = true
+					cost.Requests += attempts[e.Node]
+				}
 			}
 		}
+		if finished {
+			delete(attempts, e.Node)
+			delete(woken, e.Node)
+		}
 	}
-	return &Cost{counts.Notices, counts.Total()}
+	return cost
 }
 
 // lastRelease returns the last event before the cursor at which a release began, if it is later than the event after.
