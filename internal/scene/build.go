@@ -50,6 +50,8 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	b.addMessages()
 	b.addDelivered(from)
 	b.addSuspendedWatches()
+	b.addOutdated(from)
+	b.addStoredOn()
 	slices.SortFunc(b.Edges, func(x, y Edge) int {
 		return cmp.Or(cmp.Compare(x.Entry, y.Entry), cmp.Compare(x.Client, y.Client), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Scope, y.Scope))
 	})

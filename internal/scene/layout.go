@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -36,6 +37,7 @@ type Layout struct {
 	hasLock     bool                     // some client requests a lock
 	hasRecipe   bool                     // some client runs a recipe
 	contacts    map[trace.Node][]contact // the servers that each client turns to, in order
+	deleted     map[string]int           // the event at which each znode is first deleted
 	forced      map[int64]int            // the event at which a fault forces a session to expire, by session ID
 }
 
@@ -75,6 +77,7 @@ func (l *Layout) WithCost() *Layout {
 func newLayout(t *trace.Trace, growing bool) *Layout {
 	l := &Layout{trace: t, growing: growing, column: map[trace.Node]int{}, private: map[string]position{},
 		contacts: map[trace.Node][]contact{}, leases: map[string]time.Duration{}, forced: map[int64]int{},
+		deleted: map[string]int{},
 		hasKeys: !traits.Of(t).Tree}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {
@@ -118,7 +121,7 @@ type pathUsage struct {
 }
 
 // scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
-// l.leases, l.contacts, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
+// l.leases, l.contacts, l.deleted, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
 func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
@@ -142,7 +145,7 @@ func (l *Layout) scan() []*pathUsage {
 			case *trace.ZnodeChange:
 				u, z := use(change.Key.Path), change.New
 				if z.Mode == trace.NoZnode {
-					u.last = n
+					u.last, l.deleted[u.path] = n, cmp.Or(l.deleted[u.path], n)
 					continue
 				}
 				u.contested = u.contested || u.creator != trace.NoNode && u.creator != z.Maker

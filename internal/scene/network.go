@@ -74,8 +74,14 @@ func (b *builder) addMessages() {
 			}
 		case trace.Reply, trace.Accessed:
 			m.Label = msg.T("message.reply")
+			if len(b.deletedZnodes(&e.Msg, b.cursor.N())) > 0 {
+				m.Label = msg.T("message.stale")
+			}
 		case trace.Request:
 			m.Label = story.Operation(e.Msg.Op.String())
+			if len(b.deletedZnodes(&e.Msg, b.cursor.N())) > 0 {
+				m.Label += " " + story.ShortName(e.Msg.Path)
+			}
 		case trace.Access:
 			m.Label = describeAccess(&e.Msg)
 		case trace.Peer:

@@ -41,6 +41,10 @@ type Scene struct {
 
 	Connections []Connection `json:"connections,omitempty"`
 
+	// StoredOn names the servers of a cluster that store the entries as they are shown. It leaves out a server that lags
+	// behind or has never received them.
+	StoredOn []string `json:"storedOn,omitempty"`
+
 	Tree bool `json:"tree,omitempty"` // the entries form a tree, and have no slots
 
 	SharedSlots int `json:"sharedSlots"` // width of the band of shared entries

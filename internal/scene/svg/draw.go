@@ -14,6 +14,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
+	"lockstep/trace"
 )
 
 var msg = i18n.Area("svg")
@@ -38,7 +39,8 @@ type Picture struct {
 type painter struct {
 	*layout
 	*scene.Scene
-	shapes []Element
+	shapes   []Element
+	captions []box // the labels that have been placed along lines
 }
 
 // Draw lays out a scene. The picture is wider than requested if the servers need more room.
@@ -50,6 +52,7 @@ func Draw(s *scene.Scene, width int) Picture {
 	p.drawEdges()
 	p.drawLinks()
 	p.drawMessages()
+	p.drawStoreHeading()
 	if s.Tree {
 		p.drawTree()
 	} else {
@@ -77,16 +80,28 @@ func (p *painter) drawCaption() {
 
 // drawStore draws the area that holds the entries. A standalone server encloses it.
 func (p *painter) drawStore() {
-	if p.clientsAsDots || p.HasOnlyAccount() {
-		return
-	}
-	heading, class := label{msg.T("stored.several"), "muted start", 12}, ""
-	at := p.store.add(gap-p.store.w/2, p.headerHeight()/2-p.store.h/2)
 	if i := slices.IndexFunc(p.Servers, func(s scene.Server) bool { return s.Node == p.host }); i >= 0 {
-		heading.text, class = msg.T("stored"), classes("host", classIf(p.Servers[i].Down, "down"))
-		at.x += p.nodes[p.host].w + 1.5*gap
+		p.add("store", classes("host", classIf(p.Servers[i].Down, "down")), p.store.rect("store", 10))
+	} else if !p.clientsAsDots && !p.HasOnlyAccount() {
+		p.add("store", "", p.store.rect("store", 10))
 	}
-	p.add("store", class, p.store.rect("store", 10), heading.fit(p.store.x+p.store.w/2-at.x).elementAt(at))
+}
+
+// drawStoreHeading says where the entries are stored. In a cluster, the servers can differ.
+func (p *painter) drawStoreHeading() {
+	key, at := "stored.on", p.store.add(gap-p.store.w/2, p.headerHeight()/2-p.store.h/2)
+	switch {
+	case p.clientsAsDots || p.HasOnlyAccount():
+		return
+	case p.host != trace.NoNode:
+		key, at = "stored", at.add(hostWidth+1.5*gap, 0)
+	case len(p.StoredOn) == 0:
+		key = "stored.spread"
+	case !slices.ContainsFunc(p.Entries, func(e scene.Entry) bool { return !e.Missing }):
+		key = "stored.none"
+	}
+	heading := label{msg.T(key, "who", i18n.List(p.StoredOn)), "muted start halo", 12}
+	p.add("stored", "stored", heading.fit(p.store.x+p.store.w/2-at.x).elementAt(at))
 }
 
 // arrow returns the line and the head of an arrow along c. In a dense picture, the head is omitted.
@@ -98,6 +113,12 @@ func (p *painter) arrow(c curve) []Element {
 }
 
 func (p *painter) isDense() bool { return len(p.Clients) > 30 }
+
+// holds reports whether an edge joins a lock holder to the entry that grants it the lock. A client that has crashed, or
+// has yet to learn that it is first, only owns its entry.
+func (p *painter) holds(e scene.Edge) bool {
+	return e.Kind == scene.Owns && p.Entries[e.Entry].Grants && p.Clients[e.Client].State == scene.Holding
+}
 
 func (p *painter) drawEdges() {
 	edges := p.Edges
@@ -119,7 +140,7 @@ func (p *painter) drawEdges() {
 		if last := len(points) - 1; !owns && !p.isDense() {
 			parts = append(parts, straight(points[last-1], points[last]).head(10))
 		}
-		class := classes(string(e.Kind), classIf(owns && entry.Grants, "grants"), classIf(owns && !entry.Tied, "untied"), classIf(p.isDense(), "dense"))
+		class := classes(string(e.Kind), classIf(p.holds(e), "grants"), classIf(owns && !entry.Tied, "untied"), classIf(p.isDense(), "dense"))
 		p.add(fmt.Sprint(e.Kind, " ", client.Name, " ", entry.Path, e.Scope), class, parts...)
 	}
 }
@@ -173,12 +194,13 @@ func (p *painter) drawEntries() {
 		if !p.isDense() {
 			parts = append(parts, title(e.Path))
 		}
-		p.add("entry "+e.Path, entryClass(e), parts...)
+		p.add("entry "+e.Path, p.entryClass(i), parts...)
 	}
 }
 
-func entryClass(e scene.Entry) string {
-	return classes("entry", classIf(e.Grants, "grants"), classIf(e.Missing, "missing"))
+func (p *painter) entryClass(i int) string {
+	held := p.Entries[i].Grants && slices.ContainsFunc(p.Edges, func(e scene.Edge) bool { return e.Entry == i && p.holds(e) })
+	return classes("entry", classIf(held, "grants"), classIf(p.Entries[i].Missing, "missing"))
 }
 
 // entryName returns the name of an entry or, if that cannot fit in width, its sequence number.
@@ -204,9 +226,9 @@ func (p *painter) drawQueueEnds() {
 	if len(queue) < 2 {
 		return
 	}
-	width := p.store.w * 0.38
+	width := p.ring.w * 0.38
 	draw := func(key string, e scene.Edge, side float64) {
-		at := p.store.add(side*(width+gap)/2, -12-float64(min(p.SharedSlots, 2)*entryHeight)/2)
+		at := p.store.add(side*(width+gap)/2, -12-p.store.h/2)
 		var parts []Element
 		if b, shown := p.entries[e.Entry]; shown {
 			parts = append(parts, polyline(box{at, width * 0.8, 22}.border(b.point), b.point))
@@ -260,7 +282,7 @@ func (p *painter) dot(b box, c scene.Client) []Element {
 		return append(parts, box{b.point, b.w - 3, b.h - 3}.stack(label{stateSymbol(c), "strong", 10}, label{c.Name, "", 14})...)
 	}
 	if stateSymbol(c) != "" {
-		outside := b.interpolate(p.store.point, -(b.w/2+7)/b.distance(p.store.point))
+		outside := b.interpolate(p.ring.point, -(b.w/2+7)/b.distance(p.ring.point))
 		parts = append(parts, label{stateSymbol(c), "halo strong", 14}.elementAt(outside))
 	}
 	return parts

@@ -32,6 +32,10 @@ func (b box) rect(class string, radius float64) Element {
 		"width": round(b.w), "height": round(b.h), "rx": round(radius)}}
 }
 
+func (b box) overlaps(other box) bool {
+	return math.Abs(b.x-other.x) < (b.w+other.w)/2 && math.Abs(b.y-other.y) < (b.h+other.h)/2
+}
+
 // border returns the point at which the line from the centre to p leaves the box, or p if p is inside.
 func (b box) border(p point) point {
 	return b.interpolate(p, 1/max(math.Abs(p.x-b.x)*2/b.w, math.Abs(p.y-b.y)*2/b.h, 1))

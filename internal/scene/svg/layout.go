@@ -15,9 +15,12 @@ const (
 	entryHeight    = 50
 	clientHeight   = 68
 	serverHeight   = 50
+	hostWidth      = 120
 	hostHeight     = 26
 	minColumnWidth = 62 // clients are drawn as dots if their columns would be narrower
-	ringHeight     = 250
+	ringHeight     = 284
+	messageRoom    = 84 // length of the shortest way that a message travels
+	arcHeight      = 24 // room above a row of servers for the connections between them
 
 	// Clients and entries beyond these limits are omitted. The ring layout has lower limits for entries: two shared
 	// slots and two private rows. A footnote counts the omitted clients or, if there are none, the omitted entries.
@@ -26,14 +29,15 @@ const (
 	maxPrivateRows = 4
 )
 
-// layout maps a scene's slots to coordinates. From the top, a picture has a caption, the entries, the clients, the
-// servers and a legend. A standalone server is instead drawn around the entries. If the clients do not fit in a row,
-// they form a ring around the entries. A tree has a layout of its own; see placeTree.
+// layout maps a scene's slots to coordinates. From the top, a picture has a caption, the servers, the entries, the
+// clients, the protected resource and a legend. A standalone server is drawn around the entries. If the clients do not
+// fit in a row, they form a ring around the entries. A tree has a layout of its own; see placeTree.
 type layout struct {
 	width         float64
 	bottom        float64 // lower edge of the content placed so far
 	clientsAsDots bool
-	store         box                // area that holds the entries, or the bounds of the ring of clients
+	store         box                // area that holds the entries; in a ring, only the shared ones
+	ring          box                // set only if the clients are dots
 	nodes         map[trace.Node]box // boxes of the clients and servers
 	entries       map[int]box        // keyed by index in Scene.Entries
 
@@ -55,12 +59,12 @@ func newLayout(s *scene.Scene, width float64) *layout {
 		l.bottom = margin
 	}
 	l.clientsAsDots = !s.Tree && l.columnWidth(len(s.Clients)) < minColumnWidth
-	below := s.Servers
-	if stores := slices.DeleteFunc(slices.Clone(below), func(s scene.Server) bool { return s.Resource }); len(stores) == 1 && !l.clientsAsDots {
-		const hostWidth = 120
-		l.host = stores[0].Node
+	servers := slices.DeleteFunc(slices.Clone(s.Servers), func(s scene.Server) bool { return s.Resource })
+	if len(servers) == 1 {
+		l.host = servers[0].Node
 		l.nodes[l.host] = box{point{2*margin + hostWidth/2, l.bottom + gap + hostHeight/2}, hostWidth, hostHeight}
-		below = slices.DeleteFunc(slices.Clone(below), func(s scene.Server) bool { return !s.Resource })
+	} else if len(servers) > 1 {
+		l.placeCluster(servers)
 	}
 	switch {
 	case s.HasOnlyAccount():
@@ -73,30 +77,20 @@ func newLayout(s *scene.Scene, width float64) *layout {
 	default:
 		l.placeRows(s)
 	}
-	l.placeServers(below)
+	if i := slices.IndexFunc(s.Servers, func(s scene.Server) bool { return s.Resource }); i >= 0 {
+		l.nodes[s.Servers[i].Node] = l.cell(0, 1, l.bottom+messageRoom-2*gap, 200, serverHeight)
+		l.bottom += messageRoom - gap + serverHeight
+	}
 	return l
 }
 
-// placeServers adds a row of servers at the bottom.
-func (l *layout) placeServers(servers []scene.Server) {
-	const messageRoom = 46
-	if len(servers) == 0 {
-		return
-	}
-	if !l.clientsAsDots {
-		l.bottom += messageRoom
-	}
+// placeCluster adds a row of servers, with room below it for their connections to fan out.
+func (l *layout) placeCluster(servers []scene.Server) {
+	const fanRoom = 52
 	for i, server := range servers {
-		maxWidth := 130.0
-		if server.Resource {
-			maxWidth = 200
-		}
-		l.nodes[server.Node] = l.cell(i, len(servers), l.bottom, maxWidth, serverHeight)
+		l.nodes[server.Node] = l.cell(i, len(servers), l.bottom+arcHeight, 130, serverHeight)
 	}
-	l.bottom += serverHeight + gap
-	if len(servers) > 1 {
-		l.bottom += arcDepth
-	}
+	l.bottom += arcHeight + serverHeight + fanRoom
 }
 
 // headerHeight returns the room at the top of the store for its heading and its host.
@@ -117,9 +111,9 @@ func (l *layout) cell(i, count int, top, maxWidth, height float64) box {
 
 func (l *layout) placeRows(s *scene.Scene) {
 	const rowHeight = entryHeight + 14
-	heading, edgeRoom := l.headerHeight(), 48.0
-	if l.host != trace.NoNode { // messages run beside the edges
-		edgeRoom = 84
+	heading, sharedWidth, privateWidth := l.headerHeight(), 190.0, 150.0
+	if l.host == trace.NoNode { // the connections to the servers pass between the entries
+		sharedWidth, privateWidth = min(sharedWidth, l.width/3), max(minColumnWidth, min(90, l.columnWidth(len(s.Clients))*0.65))
 	}
 	slots, depth := min(s.SharedSlots, maxSharedSlots), min(s.PrivateRows, maxPrivateRows)
 	perRow := 1 // a client's entries are placed side by side if they fit, so that edges avoid them
@@ -134,16 +128,16 @@ func (l *layout) placeRows(s *scene.Scene) {
 	}
 	for i, e := range s.Entries {
 		if e.Shared && e.Slot < slots {
-			l.entries[i] = l.cell(e.Slot, slots, top, 190, entryHeight)
+			l.entries[i] = l.cell(e.Slot, slots, top, sharedWidth, entryHeight)
 		} else if !e.Shared && e.Row < depth {
 			y := top + float64(routingGap+(rows-1-e.Row/perRow)*rowHeight)
-			l.entries[i] = l.cell(e.Slot*perRow+e.Row%perRow, len(s.Clients)*perRow, y, 150, entryHeight)
+			l.entries[i] = l.cell(e.Slot*perRow+e.Row%perRow, len(s.Clients)*perRow, y, privateWidth, entryHeight)
 		}
 	}
 	l.store = l.cell(0, 1, l.bottom, l.width, heading+float64(routingGap+rows*rowHeight-gap))
 	l.store.w = l.width - margin
 	l.privateTop, l.clientColumnWidth = top+float64(routingGap+min(slots, 1)*rowHeight), l.columnWidth(len(s.Clients))
-	l.bottom += l.store.h + edgeRoom
+	l.bottom += l.store.h + messageRoom
 	l.placeClients(s)
 }
 
@@ -156,39 +150,58 @@ func (l *layout) placeClients(s *scene.Scene) {
 }
 
 func (l *layout) placeRing(s *scene.Scene) {
-	const padding = 22
-	l.store = l.cell(0, 1, l.bottom+padding, min(l.width-2*padding, 2*ringHeight), ringHeight)
-	points, spacing := l.store.ring(min(len(s.Clients), maxClients))
-	size := min(38, spacing*0.65)
+	const padding, rowHeight = 22, entryHeight + 2
+	slots := min(s.SharedSlots, 2)
+	height := float64(ringHeight + max(0, slots-1)*rowHeight)
+	l.ring = l.cell(0, 1, l.bottom+padding, min(l.width-2*padding, 500), height)
+	l.store = box{l.ring.point, hostWidth + 2*gap, float64(hostHeight + 2*gap + slots*rowHeight)}
+	if l.host != trace.NoNode {
+		width := float64(hostWidth)
+		if slots > 0 { // the edge of the first client passes on its right
+			width = hostWidth/2 - gap
+		}
+		l.nodes[l.host] = box{l.store.add((width-hostWidth)/2, gap+(hostHeight-l.store.h)/2), width, hostHeight}
+	}
+	points, spacing := l.ring.ring(min(len(s.Clients), maxClients))
+	size := min(34, spacing*0.65)
 	for i, p := range points {
 		l.nodes[s.Clients[i].Node] = box{p, size, size}
 	}
-	slots, small := min(s.SharedSlots, 2), min(12, size*0.6)
+	small := min(12, size*0.6)
 	for i, e := range s.Entries {
 		if e.Shared && e.Slot < slots {
-			offset := (float64(e.Slot) - float64(slots-1)/2) * (entryHeight + 2)
-			l.entries[i] = box{l.store.add(0, offset), 116, entryHeight}
+			offset := (l.store.h-entryHeight)/2 - gap/2 - float64((slots-1-e.Slot)*rowHeight)
+			l.entries[i] = box{l.store.add(0, offset), hostWidth, entryHeight}
 		} else if !e.Shared && e.Slot < len(points) && e.Row < 2 {
 			p, inset := points[e.Slot], size/2+22+float64(e.Row)*(small+4)
-			l.entries[i] = box{p.interpolate(l.store.point, inset/p.distance(l.store.point)), small, small}
+			l.entries[i] = box{p.interpolate(l.ring.point, inset/p.distance(l.ring.point)), small, small}
 		}
 	}
-	l.bottom += ringHeight + 2*padding + gap
+	l.bottom += height + 2*padding + gap
 }
-
-// arcDepth is the room below the servers for the connections between them.
-const arcDepth = 24
 
 // connect returns the curve from one box to another.
 func (l *layout) connect(from, to box) curve {
 	switch {
-	case from.y == to.y && from.h == to.h && from.h >= serverHeight: // in the same row: curve below the boxes in between
-		control := from.interpolate(to.point, 0.5).add(0, from.h/2+min(1.6*arcDepth, 20+from.distance(to.point)/16))
+	case from.y == to.y && from.h == to.h && from.h >= serverHeight: // in the same row: curve above the boxes in between
+		control := from.interpolate(to.point, 0.5).add(0, -from.h/2-min(1.6*arcHeight, 26+from.distance(to.point)/16))
 		return curve{from.port(control), control, to.port(control)}
 	case l.clientsAsDots:
 		return straight(from.border(to.point), to.border(from.point))
+	case l.passesStore(from.point, to.point) && from.y < to.y:
+		c := l.connect(to, from)
+		return curve{c.to, c.control, c.from}
+	case l.passesStore(from.point, to.point): // rise beside the client's entries, and then turn to the server
+		start := from.add(math.Copysign(from.w*0.42, from.x-l.width/2+1), -from.h/2)
+		control := point{start.x, l.store.y - l.store.h/2}
+		return curve{start, control, to.port(control)}
 	}
 	return straight(from.port(to.point), to.port(from.point))
+}
+
+// passesStore reports whether the rows of entries lie between two points.
+func (l *layout) passesStore(a, b point) bool {
+	return l.rows == nil && !l.clientsAsDots && min(a.y, b.y) < l.store.y-l.store.h/2 && max(a.y, b.y) > l.store.y+l.store.h/2
 }
 
 // route returns the points of an edge from a client to an entry. If other rows of entries lie in between, the edge

@@ -2,14 +2,24 @@ package svg
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"lockstep/internal/scene"
 	"lockstep/trace"
 )
 
-// The fractions of a link's length at which its faults are marked. A delay leaves the middle to the label of a message.
-const cutPosition, delayPosition = 0.5, 0.15
+// cutPosition returns the fraction of a link's length at which a partition is marked: its middle or, if the entries are in
+// the way, a point near the server.
+func (l *layout) cutPosition(c curve) float64 {
+	switch {
+	case !l.passesStore(c.from, c.to):
+		return 0.5
+	case c.from.y < c.to.y:
+		return 0.2
+	}
+	return 0.8
+}
 
 // curveBetween returns the curve from node a to node b, and reports whether the picture shows both.
 func (l *layout) curveBetween(a, b trace.Node) (curve, bool) {
@@ -28,6 +38,9 @@ func (l *layout) curveBetween(a, b trace.Node) (curve, bool) {
 // doorway returns the ends of the connection between a client and the server that encloses the entries. It runs beside
 // the client's edges.
 func (l *layout) doorway(client box) (atServer, atClient point) {
+	if l.clientsAsDots {
+		return l.store.border(client.point), client.border(l.store.point)
+	}
 	if l.rows != nil {
 		atClient = client.add(-client.w/2, client.h/3)
 		return point{l.store.x + l.store.w/2, atClient.y}, atClient
@@ -65,16 +78,38 @@ func (p *painter) drawLinks() {
 		if !ok {
 			continue
 		}
-		sign, position := label{l.Label, "halo", 12}, delayPosition
+		parts := []Element{title(l.Label), c.line(), hitArea(c)}
 		if l.Cut {
-			sign, position = label{"✕", "halo strong", 18}, cutPosition
+			at := c.pointAt(p.cutPosition(c))
+			d := fmt.Sprintf("M%vl12 12m0 -12l-12 12", at.add(-6, -6))
+			parts, p.captions = append(parts, Element{Tag: "path", Attrs: attrs{"class": "cross", "d": d}}), append(p.captions, box{at, 14, 14})
+		} else { // a delay leaves the line itself to the messages
+			parts = append(parts, p.caption(label{l.Label, "halo", 12}, 54, c, 1, -1, 0)...)
 		}
 		target := l.A // link faults are listed under the client, if there is one
 		if slices.ContainsFunc(p.Clients, func(c scene.Client) bool { return c.Node == l.B }) {
 			target = l.B
 		}
-		p.add(fmt.Sprint("link ", l.A, l.B), "link", title(l.Label), c.line(), hitArea(c), sign.elementAt(c.pointAt(position)))["data-link"] = p.Name(target)
+		p.add(fmt.Sprint("link ", l.A, l.B), "link", parts...)["data-link"] = p.Name(target)
 	}
+}
+
+// caption returns a label at the first free place along a curve, or nothing if there is none. It tries the given sides
+// in order: -1 for the left of the curve, 0 for the curve itself and 1 for its right. It wraps the label to width.
+func (p *painter) caption(text label, width float64, c curve, sides ...float64) []Element {
+	taken := slices.Concat(p.captions, []box{p.store}, slices.Collect(maps.Values(p.nodes)))
+	w, h := min(width, textWidth(text.text)*text.size+1), float64(len(text.wrap(width)))*text.size*lineHeight
+	for _, side := range sides {
+		for _, t := range []float64{0.5, 0.22, 0.78, 0.12, 0.88} {
+			b := box{c.pointAt(t).add(side*(w/2+gap), 0), w, h}
+			b.x = min(max(b.x, w/2), p.width-w/2)
+			if !slices.ContainsFunc(taken, b.overlaps) {
+				p.captions = append(p.captions, b)
+				return b.stack(text)
+			}
+		}
+	}
+	return nil
 }
 
 // drawMessages draws one arrow for each pair of sender and recipient, with a label if there is room. It skips
@@ -87,29 +122,23 @@ func (p *painter) drawMessages() {
 		}
 	}
 	drawn := map[[2]trace.Node]bool{}
-	var labelled []point
 	for i, m := range slices.Concat(p.Writes, p.Messages) {
 		c, ok := p.curveBetween(m.From, m.To)
 		if !ok || drawn[[2]trace.Node{m.From, m.To}] || m.Notification && !m.Blocked && notified[m.To] {
 			continue
 		}
 		drawn[[2]trace.Node{m.From, m.To}] = true
-		text, level := label{m.Label, "halo", 13}.fit(78), c.from.y == c.to.y
+		text := label{m.Label, "halo", 13}
 		if i < len(p.Writes) {
-			drawn[[2]trace.Node{m.To, m.From}], text = true, label{m.Label, "halo strong", 13}.fit(150)
+			drawn[[2]trace.Node{m.To, m.From}], text = true, label{m.Label, "halo strong", 13}
 		}
-		at := c.pointAt(0.5)
 		if m.Blocked {
 			const clearance = 7 // half the size of the partition's mark
-			c = c.prefix(cutPosition - min(0.25, clearance/c.from.distance(c.to)))
-			at = c.pointAt(0.3)
+			c = c.prefix(p.cutPosition(c) - min(0.1, clearance/c.from.distance(c.to)))
 		}
 		parts := p.arrow(c)
-		crowded := slices.ContainsFunc(labelled, func(q point) bool { return q.distance(at) < 80 })
-		if !p.clientsAsDots && !crowded && !level {
-			half := textWidth(text.text) * text.size / 2
-			at.x = min(max(at.x, half), p.width-half)
-			parts, labelled = append(parts, text.elementAt(at)), append(labelled, at)
+		if !p.clientsAsDots && p.nodes[m.From].y != p.nodes[m.To].y {
+			parts = append(parts, p.caption(text, 150, c, 0)...)
 		}
 		class := classes("message", classIf(m.Rejected, "rejected"), classIf(p.isDense(), "dense"))
 		p.add("message "+p.Name(m.From)+" "+p.Name(m.To), class, parts...)

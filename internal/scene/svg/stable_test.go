@@ -9,6 +9,8 @@ import (
 	"lockstep/check"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/tui/uitest"
 )
 
 var widths = []int{Narrow, Half, Wide}
@@ -107,6 +109,53 @@ func TestTimedClassHidesTimers(t *testing.T) {
 			}
 			if slices.Contains(texts(hidden), "time left") {
 				t.Errorf("%s, step %d: the legend explains a hidden timer", lesson, i+1)
+			}
+		}
+	}
+}
+
+// A page also draws the moments between two steps.
+func TestEveryEventStandsStill(t *testing.T) {
+	for _, lesson := range scenarios.Names() {
+		t.Run(lesson, func(t *testing.T) {
+			rec := uitest.Record(t, lesson)
+			positions, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
+			first := positions.At(c, 0)
+			for _, stop := range rec.Stops() {
+				for n := stop.From; n <= stop.N; n++ {
+					if n < stop.N && len(c.At(n).Changes) == 0 && c.At(n).Msg.Class != trace.Request {
+						continue
+					}
+					c.Seek(n)
+					s := positions.At(c, stop.From)
+					for _, width := range widths {
+						checkStill(t, newLayout(first, float64(width)), newLayout(s, float64(width)))
+					}
+					if t.Failed() {
+						t.Fatalf("at event %d: %s", n, s.Text())
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestServersAreOnTopWithRoomForMessages(t *testing.T) {
+	for _, run := range append(scenarios.Names(), "herd n 12", "herd n 100", "queue n 100") {
+		args := strings.Fields(run)
+		s := scenes(t, args[0], args[1:]...)[0]
+		for _, width := range widths {
+			l := newLayout(s, float64(width))
+			for _, server := range s.Servers {
+				for _, client := range s.Clients {
+					encircled := l.clientsAsDots && server.Node == l.host
+					if above := l.nodes[server.Node].y < l.nodes[client.Node].y; above == server.Resource && !encircled {
+						t.Errorf("%s, width %d: %s is on the wrong side of %s", run, width, server.Name, client.Name)
+					}
+					if c, _ := l.curveBetween(client.Node, server.Node); c.from.distance(c.to) < 70 {
+						t.Errorf("%s, width %d: the way from %s to %s is only %v", run, width, client.Name, server.Name, c)
+					}
+				}
 			}
 		}
 	}

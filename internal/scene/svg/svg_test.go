@@ -5,7 +5,6 @@ import (
 	"encoding/xml"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -26,23 +25,17 @@ func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) 
 	return all
 }
 
-func overlap(a, b box) bool {
-	return math.Abs(a.x-b.x) < (a.w+b.w)/2 && math.Abs(a.y-b.y) < (a.h+b.h)/2
-}
-
 func TestEveryStepLayout(t *testing.T) {
 	runs := append(scenarios.Names(), "herd n 1", "herd n 7", "queue n 7", "queue n 30", "herd n 100", "queue n 100")
 	for _, run := range runs {
 		t.Run(run, func(t *testing.T) {
 			args := strings.Fields(run)
 			all := scenes(t, args[0], args[1:]...)
-			for _, width := range []int{Narrow, Wide} {
+			for _, width := range widths {
 				first := newLayout(all[0], float64(width))
 				for i, s := range all {
 					l, p := newLayout(s, float64(width)), Draw(s, width)
-					if !maps.Equal(l.nodes, first.nodes) {
-						t.Error("a client or server has moved")
-					}
+					checkStill(t, first, l)
 					checkBoxes(t, s, l, p)
 					checkArrows(t, s, l, p)
 					checkLegend(t, p)
@@ -68,7 +61,7 @@ func checkBoxes(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 		if b.x < b.w/2 || b.x+b.w/2 > float64(p.Width) || b.y-b.h/2 < top || b.y+b.h/2 > float64(p.Height) {
 			t.Errorf("the box at %v is clipped", b)
 		}
-		if slices.ContainsFunc(boxes[:i], func(other box) bool { return overlap(b, other) }) {
+		if slices.ContainsFunc(boxes[:i], func(other box) bool { return b.overlaps(other) }) {
 			t.Errorf("the box at %v overlaps another", b)
 		}
 	}
@@ -110,7 +103,7 @@ func checkArrows(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 		numbers := strings.FieldsFunc(shape.Children[0].Attrs["d"].(string), func(r rune) bool { return r < '0' || r > '9' })
 		var start, end point
 		fmt.Sscan(strings.Join(slices.Concat(numbers[:2], numbers[len(numbers)-2:]), " "), &start.x, &start.y, &end.x, &end.y)
-		if !overlap(box{start, 2, 2}, from) || !overlap(box{end, 2, 2}, to) {
+		if !from.overlaps(box{start, 2, 2}) || !to.overlaps(box{end, 2, 2}) {
 			t.Errorf("%s runs from %v to %v, want %v to %v", key, start, end, from, to)
 		}
 	}
@@ -132,7 +125,7 @@ func checkArrows(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 		from, to := area(m.From), area(m.To)
 		if m.Blocked {
 			link, _ := l.curveBetween(m.From, m.To)
-			to = box{link.pointAt(cutPosition), 16, 16}
+			to = box{link.pointAt(l.cutPosition(link)), 16, 16}
 		}
 		replacedByWrite := slices.ContainsFunc(s.Writes, func(w scene.Message) bool { return w.To == m.From && w.From == m.To })
 		if (!m.Notification || m.Blocked) && !replacedByWrite {

@@ -18,7 +18,7 @@ const (
 func (l *layout) placeTree(s *scene.Scene) {
 	const padding, clientRow = 10, clientHeight + gap
 	l.rows = s.Outline(maxTreeRows)
-	clientWidth, edgeRoom := min(130, l.width/5), l.width/7
+	clientWidth, edgeRoom := min(130, l.width/5), max(70, l.width/7)
 	left, right := float64(margin), l.width-margin-clientWidth-edgeRoom
 	top := l.bottom + l.headerHeight()
 	deepest := 1
@@ -103,7 +103,7 @@ func (p *painter) drawTree() {
 		} else {
 			parts = append(parts, name.elementAt(left.add(gap, -8)), label{details, "start", 12}.fit(b.w-2*gap).elementAt(left.add(gap, 9)))
 		}
-		p.add("entry "+e.Path, entryClass(e), markTime(parts, e.Timer)...)
+		p.add("entry "+e.Path, p.entryClass(row.Entry), markTime(parts, e.Timer)...)
 	}
 }
 

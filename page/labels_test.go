@@ -1,0 +1,55 @@
+package page_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+
+	"lockstep/internal/scene/svg"
+	"lockstep/scenarios"
+	"lockstep/tui/uitest"
+)
+
+// findOverlaps is a function that visits the given number of steps, and describes each pair of labels that overlap. The
+// box of a text includes blank space above and below its letters, which neighboring lines may share.
+const findOverlaps = `steps => {
+	const found = [];
+	for (let step = 0; step < steps; step++) {
+		go(step);
+		const labels = [...document.querySelectorAll("#topology .scene text")].map(element => {
+			const { left, right, top, bottom, height } = element.getBoundingClientRect();
+			return { text: element.textContent, left, right, top: top + height / 10, bottom: bottom - height / 10 };
+		}).filter(label => label.left < label.right);
+		if (labels.length < 2) found.push("step " + (step + 1) + " shows no labels");
+		labels.forEach((a, i) => {
+			for (const b of labels.slice(0, i)) {
+				if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom) {
+					found.push("step " + (step + 1) + ": " + JSON.stringify([a.text, b.text]));
+				}
+			}
+		});
+	}
+	return found;
+}`
+
+func TestLabelsDoNotOverlap(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	if _, err := chromedp.Call(b.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}}); err != nil {
+		t.Fatal(err)
+	}
+	for _, lesson := range scenarios.Names() {
+		rec := uitest.Record(t, lesson)
+		b.open(rec)
+		for _, screen := range []struct{ width, height, picture int64 }{{1280, 800, svg.Wide}, {390, 844, svg.Narrow}} {
+			b.do(chromedp.EmulateViewport(screen.width, screen.height))
+			b.await(fmt.Sprintf(`go(0), (document.querySelector("#topology .scene").viewBox.baseVal.width >= %d) === %t`, svg.Wide, screen.picture == svg.Wide))
+			for _, overlap := range run(b, chromedp.Evaluate[[]string](fmt.Sprintf("(%s)(%d)", findOverlaps, len(rec.Stops())))) {
+				t.Errorf("%s at %d×%d, %s", lesson, screen.width, screen.height, overlap)
+			}
+		}
+	}
+}
