@@ -1,7 +1,7 @@
 # make install  builds lockstep, including the browser playground, and installs it in GOBIN
 # make test     runs all tests; those that need a missing server or client are skipped
 # make check    runs gofmt, vet, staticcheck, go mod tidy -diff, ESLint and tsc
-# make deps     installs the Debian packages for tests against real servers and clients, and Node.js (as root)
+# make deps     installs the Debian packages for tests against real servers and clients, Node.js, and the npm packages (as root)
 #
 # CONTRIBUTING.md describes the other targets.
 
@@ -10,7 +10,7 @@ PACKAGES += maven libmaven-compiler-plugin-java libmaven-resources-plugin-java l
 PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 PACKAGES += groff-base man-db zip
 
-.PHONY: all differential mutants spin speed install compat race race-build cross commands deps test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper programs crowd histories
+.PHONY: all differential mutants spin speed install compat race race-build cross commands deps packages test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper programs crowd histories
 
 all: check test
 
@@ -18,7 +18,10 @@ install: simulator
 	go install $(if $(COMMIT),-ldflags='-X main.packageVersion=$(VERSION)') ./cmd/lockstep
 	@echo "installed $$(go list -f '{{.Target}}' ./cmd/lockstep)"
 
-deps:
+deps: packages
+	@$(MAKE) --no-print-directory page/node_modules/.package-lock.json
+
+packages:
 	@missing=""; for p in $(PACKAGES); do \
 	  dpkg-query -W -f='$${Status}\n' $$p 2>/dev/null | grep -q 'install ok installed' || missing="$$missing $$p"; \
 	done; \

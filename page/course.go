@@ -88,14 +88,22 @@ type siteCourse struct {
 	Stops      []stop            `json:"stops"`
 	Start      stop              `json:"start"`
 	Successors map[string]string `json:"successors"`
-	Simulator  string            `json:"simulator,omitempty"` // the file that pages prefetch
+
+	// The files that pages prefetch.
+	Scripts   []string `json:"scripts"`
+	Simulator []string `json:"simulator,omitempty"`
 }
 
 // newSiteCourse links the items of the course. A site without the simulator has only those that the user watches.
 func newSiteCourse(suffix string) *siteCourse {
 	s := &siteCourse{Successors: course.Successors}
+	s.Scripts = []string{scriptURL(sharedScript, lessonScript(HasSimulator()))}
 	if HasSimulator() {
-		s.Simulator = simulators[0] + ".js"
+		s.Scripts = append(s.Scripts, scriptURL(shellScript, shellBundle), scriptURL(challengeScript, challengeBundle))
+		s.Simulator = []string{simulators[0] + ".js"}
+		if i18n.Language() != i18n.SourceLanguage {
+			s.Simulator = append(s.Simulator, translationFile())
+		}
 	}
 	addScreen := func(id string) {
 		s.Stops = append(s.Stops, stop{id, "index" + suffix + "#" + id, "course:" + id})

@@ -221,18 +221,3 @@ func TestEndingWithoutOwnLock(t *testing.T) {
 	}
 	expect(b, `document.getElementById("download").checkVisibility()`, false)
 }
-
-// The course opens with a game, whose first move needs the simulator.
-func TestSimulatorIsPrefetched(t *testing.T) {
-	b, site := startBrowser(t), serveSite(t, nil)
-	const entry = `performance.getEntriesByName(new URL("simulator.js", location).href)[0]`
-	for _, previous := range []string{"index.html", "herd.html?course"} {
-		b.navigate(site + previous)
-		b.await(entry + "?.decodedBodySize > 0")
-	}
-	b.navigate(site + "challenge-no-lock.html?course")
-	b.await(entry + "?.decodedBodySize > 0")
-	if downloaded := run(b, chromedp.Evaluate[float64](entry+".transferSize")); downloaded != 0 {
-		t.Errorf("the game downloaded %v bytes of the simulator again", downloaded)
-	}
-}

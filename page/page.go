@@ -190,12 +190,11 @@ var styleComment = regexp.MustCompile(`(?s)\s*/\*.*?\*/`)
 func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at placement, pairs ...string) error {
 	shared := ""
 	if at.script != "" {
-		// The checksum keeps a browser from using the cached script of an older site.
-		shared = fmt.Sprintf("%s?%x", at.script, crc32.ChecksumIEEE([]byte(script)))
+		shared = scriptURL(at.script, script)
 		script = loaderBundle
 	}
 	if at.inSite() {
-		extraPolicy += "; connect-src 'self'" // to prefetch the simulator
+		extraPolicy += "; connect-src 'self'" // to prefetch the next page and the simulator
 	}
 	pairs = append(pairs, "{{shared}}", shared, "{{home}}", at.homeLink(), "{{next}}", at.next, "{{languages}}", at.languages, "{{course}}", at.course)
 	style = styleComment.ReplaceAllString(svg.PageStyle()+baseStyle+style, "")
@@ -204,6 +203,12 @@ func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at place
 	pairs = append(pairs, messagePairs("say", msg)...)
 	_, err := strings.NewReplacer(pairs...).WriteString(w, tmpl)
 	return err
+}
+
+// scriptURL returns the address of a site's script. The checksum keeps a browser from using the cached script of an
+// older site.
+func scriptURL(file, script string) string {
+	return fmt.Sprintf("%s?%x", file, crc32.ChecksumIEEE([]byte(script)))
 }
 
 // messagePairs returns the placeholder {{prefix:key}} of each message, followed by the message as HTML.

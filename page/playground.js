@@ -337,7 +337,9 @@ ending = () => {
 const changed = make("p");
 changed.id = "changed";
 $("chapter").parentNode.querySelector("h1").after(changed);
-$("link").before(button(say("whatif"), () => ideas()));
+const whatIf = button(say("whatif"), () => ideas());
+whatIf.id = "whatif";
+$("link").before(whatIf);
 stage.onPick(ideas);
 Object.assign(keys, { f: ideas, E: edit, V: verify });
 if (own.link && !own.link.startsWith("lesson=")) recipe(); // a lock alone is there to be read, and changed

@@ -98,7 +98,8 @@ export class Board {
     this.#picture = new LivePicture(picture);
     const controls = html("div", { class: "controls" }, this.#back, this.#forward, this.tools);
     const moves = html("div", { class: "moves" }, this.#log, this.#holders, controls);
-    this.element = html("section", { class: "board", "aria-label": say("board.label") }, this.verdict, this.code, moves, picture, this.aside);
+    const landmark = { role: "main", "aria-label": say("board.label") }; // the board replaces the page's main element
+    this.element = html("section", { class: "board", ...landmark }, this.verdict, this.code, moves, picture, this.aside);
     for (const list of [this.#log, this.#listing]) {
       new ResizeObserver(() => this.#reveal()).observe(list);
     }

@@ -4,10 +4,22 @@ import { html } from "./dom.js";
 import "./enter.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
-import { following, simulatorFile } from "./route.js";
+import { filesFrom, following, simulatorFiles } from "./route.js";
 
 /** The bars that page/course.html has rendered. A lesson that is watched and then fixed has two. */
 const bars = [...document.querySelectorAll(".course")].filter(bar => bar instanceof HTMLElement);
+
+/**
+ * Hides the parts of the page that later items introduce. A button shows the panes all the same.
+ * @param {string[]} features values of course.Feature in Go
+ */
+function hideFeatures(features) {
+  document.body.classList.add(...features.map(feature => `hide-${feature}`));
+  const toggle = document.getElementById("state");
+  if (!toggle || !features.includes("panes")) return;
+  toggle.hidden = false;
+  toggle.addEventListener("click", () => (toggle.ariaPressed = String(!document.body.classList.toggle("hide-panes"))));
+}
 
 class Item {
   #bar;
@@ -36,6 +48,8 @@ class Item {
       document.title = this.heading;
       title?.remove();
     }
+
+    if (this.guided) hideFeatures(bar.dataset.hides?.match(/\w+/g) ?? []);
 
     this.button = /** @type {HTMLAnchorElement} */ (bar.querySelector(".onward"));
     if (this.guided) savePosition(this.id);
@@ -106,7 +120,11 @@ for (const other of bars) {
 /** The item that the page presents, if it is part of the course. */
 export const courseItem = bar && new Item(bar);
 
-if (simulatorFile && ["watch", "compare"].includes(courseItem?.kind ?? "")) prefetch(simulatorFile); // the index has the comparison
+if (courseItem) {
+  prefetch(filesFrom(following(courseItem.id, false).id));
+  // The other kinds load the simulator for themselves. The index has the comparison.
+  if (["watch", "compare"].includes(courseItem.kind ?? "")) prefetch(simulatorFiles);
+}
 
 document.addEventListener("exercise-solved", event => {
   markCompleted(`solved:${/** @type {CustomEvent} */ (event).detail.lesson}`);

@@ -1,8 +1,9 @@
 // The index page: the course, the herd lock beside the queue lock, and the library with its search.
 
 import { chart } from "./chart.js";
+import { costView } from "./cost.js";
 import { courseItem } from "./course.js";
-import { byId, formatter, html } from "./dom.js";
+import { byId, formatter, html, reducedMotion } from "./dom.js";
 import { Playback } from "./playback.js";
 import { choosePath, isCompleted, markCompleted, onProgress } from "./progress.js";
 import { startScreens } from "./screens.js";
@@ -14,7 +15,7 @@ import { Topology } from "./topology.js";
  * @type {{
  *   sizes: number[],
  *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[],
- *     narration: string[][], conclusions: (string | [text: string, role: string])[][]}[],
+ *     narration: string[][], conclusions: (string | [text: string, role: string])[][], costs: import("./cost.js").Cost[]}[],
  *   say: Record<string, string>,
  * }}
  */
@@ -22,41 +23,74 @@ const { sizes, locks, say: messages } = JSON.parse(byId("showcase").textContent 
 
 const say = formatter(messages);
 
+/** The comparison starts with few enough clients to follow each of them. The front shows the largest size. */
 const initialClients = 5;
-const phaseMilliseconds = 2200;
+
+/** How long each phase is shown. No message travels in the first. */
+const phaseMilliseconds = [2000, 3500, 3500];
 
 const slider = /** @type {HTMLInputElement} */ (byId("clients"));
 const phaseButtons = [...byId("phases").children];
 const views = locks.map(() => new Topology());
-const narrations = locks.map(() => html("p", { class: "narration", "aria-live": "polite" }));
+const costs = locks.map(() => html("div", { class: "cost" }));
+const narrations = locks.map(() => html("p", { class: "narration" }));
 let phase = 0;
+
+/** Whether the front plays by itself. It stops doing so once the user has paused it. */
+let autoplay = !reducedMotion();
+
+/** Whether playback resumes when the pictures become visible. */
+let suspended = false;
+
+let inViewport = false;
+
+const isComparing = () => byId("compare").matches(".open");
 
 /** @type {Set<number>} the phases that the user has seen in the comparison */
 const seen = new Set();
 
 function draw() {
-  const selected = slider.valueAsNumber;
-  byId("size").textContent = slider.ariaValueText = String(sizes[selected]);
+  const selected = isComparing() ? slider.valueAsNumber : sizes.length - 1;
+  byId("size").textContent = slider.ariaValueText = String(sizes[slider.valueAsNumber]);
+  byId("subject").textContent = say("index.subject", { n: sizes[selected] });
+  const compared = locks.map(lock => lock.costs[selected]);
+  costs.forEach((view, i) => view.replaceChildren(...costView(compared[i], compared, say)));
   views.forEach((view, i) => view.show(locks[i].films[selected], phase));
   phaseButtons.forEach((button, i) => (button.ariaPressed = String(i === phase)));
   byId("chart").replaceChildren(chart(sizes, locks, selected, say));
-  narrations.forEach((narration, i) => (narration.textContent = locks[i].narration[selected][phase]));
+  narrations.forEach((narration, i) => {
+    narration.ariaLive = playback.playing ? "off" : "polite";
+    narration.textContent = locks[i].narration[selected][phase];
+  });
   const concluded = phase === phaseButtons.length - 1 ? locks : [];
   byId("conclusion").replaceChildren(...concluded.map(({ title, conclusions }) =>
     html("div", {}, html("b", {}, title), ...conclusions[selected].map(part => html("p", {}, [part].flat()[0])))));
-  if (!byId("compare").matches(".open")) return;
+  if (!isComparing()) return;
   if (courseItem && seen.add(phase).size === phaseButtons.length) markCompleted(courseItem.key);
 }
 
 /** @param {number} index */
 function showPhase(index) {
   playback.setPlaying(false);
+  suspended = false;
   phase = Math.max(0, Math.min(index, phaseButtons.length - 1));
   draw();
 }
 
-/** Shows the comparison from its beginning, or its release on the front. */
-const restart = () => showPhase(location.hash === "#compare" ? 0 : 1);
+/** Plays only while the pictures can be seen. */
+function followVisibility() {
+  const wanted = playback.playing || suspended;
+  const visible = inViewport && !document.hidden;
+  suspended = wanted && !visible;
+  if (playback.playing !== (wanted && visible)) playback.setPlaying(wanted && visible);
+}
+
+/** Starts from the first phase. A front that does not play shows the release instead. */
+function restart() {
+  showPhase(isComparing() || autoplay ? 0 : 1);
+  suspended = autoplay && !isComparing();
+  followVisibility();
+}
 
 const list = byId("list");
 const chapters = [...list.children];
@@ -104,7 +138,7 @@ function showProgress() {
 }
 
 const playback = new Playback(byId("play"), say, {
-  duration: () => phaseMilliseconds,
+  duration: () => phaseMilliseconds[phase],
   advance() {
     phase = (phase + 1) % phaseButtons.length;
     draw();
@@ -112,15 +146,26 @@ const playback = new Playback(byId("play"), say, {
   },
 });
 
+byId("play").addEventListener("click", () => {
+  suspended = false;
+  if (playback.playing) return;
+  autoplay = false;
+  for (const view of views) /** @type {{finish?: () => void}} */ (view).finish?.();
+});
+new IntersectionObserver(entries => {
+  inViewport = entries[entries.length - 1].isIntersecting;
+  followVisibility();
+}).observe(byId("comparison"));
+document.addEventListener("visibilitychange", followVisibility);
 phaseButtons.forEach((button, i) => button.addEventListener("click", () => showPhase(i)));
 addEventListener("keydown", ({ key, target, altKey, metaKey }) => {
   const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
-  if (step && !altKey && !metaKey && target !== slider && byId("compare").matches(".open")) showPhase(phase + step);
+  if (step && !altKey && !metaKey && target !== slider && isComparing()) showPhase(phase + step);
 });
 
 byId("figures").prepend(
   ...locks.map(({ name, page, title }, i) =>
-    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element, narrations[i]),
+    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element, costs[i], narrations[i]),
   ),
 );
 slider.max = String(sizes.length - 1);

@@ -1,10 +1,17 @@
-// Downloads the simulator into the browser's cache while the learner reads a page that does not need it.
+// Downloads files into the browser's cache while the learner reads a page that does not need them.
 
-/** @param {string} url */
-export function prefetch(url) {
+/** @type {Set<string>} */
+const requested = new Set();
+
+/** @param {string[]} urls */
+export function prefetch(urls) {
   const { connection } = /** @type {{connection?: {saveData: boolean}}} */ (/** @type {unknown} */ (navigator));
   if (!location.protocol.startsWith("http") || connection?.saveData) return;
-  fetch(url, { priority: "low" })
-    .then(response => response.blob()) // a body that is not read may not be stored
-    .catch(() => {}); // the page that needs the simulator loads it again, and reports a failure
+  for (const url of urls) {
+    if (requested.has(url)) continue;
+    requested.add(url);
+    fetch(url, { priority: "low" })
+      .then(response => response.blob()) // a body that is not read may not be stored
+      .catch(() => {}); // the page that needs the file loads it again, and reports a failure
+  }
 }

@@ -9,12 +9,12 @@ import { isCompleted, releasedPosition, savedPosition } from "./progress.js";
 
 /**
  * page.siteCourse in Go. Only the pages of the course have it.
- * @type {{stops: Stop[], start: Stop, successors: Record<string, string>, simulator?: string}}
+ * @type {{stops: Stop[], start: Stop, successors: Record<string, string>, scripts: string[], simulator?: string[]}}
  */
 const route = JSON.parse(document.getElementById("route")?.textContent ?? "null");
 
-/** The address of the simulator, if the site has one. */
-export const simulatorFile = route?.simulator;
+/** The addresses of the simulator, which includes the editor, and of its translation. A site may have neither. */
+export const simulatorFiles = route?.simulator ?? [];
 
 /** @param {string | null} id */
 const indexOf = id => route.stops.findIndex(stop => stop.id === id);
@@ -37,6 +37,15 @@ export function resume() {
   const position = indexOf(savedPosition() ?? upgrade());
   const from = position < 0 ? indexOf(start.id) : position;
   return stops.slice(from).find(isOpen) ?? stops.filter(isItem).find(isOpen) ?? stops[stops.length - 1];
+}
+
+/**
+ * Returns the page of the first item at or after a stop, and the scripts that the pages of items share.
+ * @param {string} id
+ */
+export function filesFrom(id) {
+  const item = route.stops.slice(indexOf(id)).find(isItem);
+  return item ? [item.url, ...route.scripts] : [];
 }
 
 /**

@@ -2,8 +2,9 @@
 
 import { byId, html } from "./dom.js";
 import { offerOwnLock } from "./ending.js";
+import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
-import { following, resume } from "./route.js";
+import { filesFrom, following, resume } from "./route.js";
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
 const select = (selector, parent = document) => [...parent.querySelectorAll(selector)].filter(e => e instanceof HTMLElement);
@@ -39,6 +40,7 @@ function showSkipped(screen, covered) {
 
 function showProgress() {
   const next = resume();
+  prefetch(filesFrom(select(".screen.open")[0]?.dataset.stop ?? next.id));
   const start = byId("start");
   start.setAttribute("href", fromIndex(next));
   const [label] = select("[data-started]", start);

@@ -1,0 +1,59 @@
+package page_test
+
+import (
+	"os"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/internal/course"
+	"lockstep/realzk/realtest"
+)
+
+// TestAccessibility runs the default rules of axe-core on each kind of page, in both color schemes.
+func TestAccessibility(t *testing.T) {
+	t.Parallel()
+	axe, err := os.ReadFile("node_modules/axe-core/axe.min.js")
+	realtest.Need(t, "axe-core", err)
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	audit := func(name string) {
+		run(b, chromedp.Evaluate[bool](string(axe)+";true"))
+		for _, scheme := range []string{"light", "dark"} {
+			b.prefer("prefers-color-scheme", scheme)
+			b.await(`document.getAnimations().length === 0`)
+			run(b, chromedp.Evaluate[bool](`window.violations = undefined;
+				axe.run({preload: false, resultTypes: ["violations"]}).then(
+					result => result.violations.flatMap(v => v.nodes.map(node => v.id + " at " + node.target + ": " + node.failureSummary)),
+					error => [String(error)],
+				).then(found => { window.violations = found; }); true`))
+			b.await(`window.violations`)
+			for _, violation := range run(b, chromedp.Evaluate[[]string](`violations`)) {
+				t.Errorf("%s, %s: %s", name, scheme, violation)
+			}
+		}
+	}
+
+	b.navigate(site)
+	b.click("#phases button", "Wait") // stops the playback
+	audit("the index")
+
+	b.navigate(site + "queue.html?course#step=3")
+	b.awaitStep(2)
+	audit("a lesson")
+
+	b.navigate(site + "task-lock.html?course")
+	b.paste("create /lock\n")
+	audit("a task")
+
+	b.navigate(site + "challenge-persistent.html?course")
+	b.finish(course.Find("break.persistent"))
+	audit("the board of a challenge")
+
+	b.navigate(site + "crash-persistent.html?exercise")
+	b.await(`editor?.root.activeElement`)
+	b.hit(kb.Enter, kb.ModifierCtrl)
+	b.await(`document.querySelector(".board.has-run")`)
+	audit("the board of an exercise")
+}

@@ -1,0 +1,83 @@
+package page_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"lockstep/internal/course"
+)
+
+// The picture's frame keeps its place and size through a lesson, and the narration is next to it.
+func TestFrameStaysInPlace(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.prefer("prefers-reduced-motion", "reduce")
+	const problems = `(() => {
+		const box = selector => document.querySelector(selector).getBoundingClientRect();
+		const introduction = document.querySelector(".course details");
+		const frames = new Set(), problems = [];
+		for (let step = 0; step <= card; step++) {
+			go(step);
+			for (const open of [true, false]) {
+				introduction.open = open;
+				frames.add(JSON.stringify([box("#topology"), box("#topology svg")]));
+			}
+			const picture = box("#topology"), why = box("#why");
+			const gap = Math.max(why.left - picture.right, why.top - picture.bottom);
+			if (gap > 60 || why.height < 150 || why.bottom > innerHeight) problems.push("step " + step + ": narration at " + JSON.stringify(why));
+		}
+		return [...problems, ...(frames.size > 1 ? frames : [])];
+	})()`
+	for _, item := range course.Items() {
+		if item.Kind != course.Watch {
+			continue
+		}
+		b.navigate(site + item.Name + ".html?course")
+		b.awaitItem(item)
+		for _, size := range [][2]int64{{1280, 800}, {1920, 1080}, {390, 844}} {
+			b.do(chromedp.EmulateViewport(size[0], size[1]))
+			for _, problem := range run(b, chromedp.Evaluate[[]string](problems)) {
+				t.Errorf("%s at %v: %s", item.Name, size, problem)
+			}
+		}
+	}
+}
+
+func TestCourseHidesWhatItHasNotIntroduced(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	visible := func(selector string) string {
+		return fmt.Sprintf(`[...document.querySelectorAll(%q)].some(e => e.checkVisibility())`, selector)
+	}
+	for _, id := range []string{"type.watch", "type.ephemeral"} {
+		item := course.Find(id)
+		b.navigate(site + "task-" + item.Name + ".html?course")
+		b.awaitItem(item)
+		b.paste("c2: create -e /mine\ncrash c2\n")
+		b.await(`document.querySelector(".timed")`)
+		expect(b, visible(".timed:not(g)"), id == "type.ephemeral") // a hidden group still has a box
+	}
+	for _, c := range []struct {
+		page          string
+		panes, faults bool
+	}{
+		{"herd.html", true, true},
+		{"session-expiry.html?course", true, true},
+		{"queue.html?course", true, false},
+		{"herd.html?course", false, false},
+	} {
+		b.navigate(site + c.page)
+		b.awaitText("#count", "1 /")
+		expect(b, visible("#panes"), c.panes)
+		expect(b, visible("#state"), !c.panes)
+		expect(b, visible("#whatif, #topology > small"), c.faults)
+	}
+	b.click("#state", "State")
+	expect(b, visible("#panes"), true)
+	b.hit("f")
+	b.await(`$("about").open`)
+}
