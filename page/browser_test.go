@@ -36,7 +36,8 @@ func startBrowser(t testing.TB) *browser {
 	t.Helper()
 	chromium, err := exec.LookPath("chromium")
 	realtest.Need(t, "Chromium", err)
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.StartTimeout(waitTimeout))
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.StartTimeout(waitTimeout),
+		chromedp.Flag("force-prefers-reduced-motion", true)) // so that each step shows its final picture at once
 	if os.Geteuid() == 0 { // Chromium does not start as root with its sandbox
 		options = append(options, chromedp.NoSandbox)
 	}

@@ -33,6 +33,9 @@ var pageTemplate string
 //go:embed base.css
 var baseStyle string
 
+//go:embed flight.css
+var flightStyle string
+
 //go:embed page.css
 var pageStyle string
 
@@ -197,7 +200,7 @@ func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at place
 		extraPolicy += "; connect-src 'self'" // to prefetch the next page and the simulator
 	}
 	pairs = append(pairs, "{{shared}}", shared, "{{home}}", at.homeLink(), "{{next}}", at.next, "{{languages}}", at.languages, "{{course}}", at.course)
-	style = styleComment.ReplaceAllString(svg.PageStyle()+baseStyle+style, "")
+	style = styleComment.ReplaceAllString(svg.PageStyle()+flightStyle+baseStyle+style, "")
 	pairs = append(pairs, "{{style}}", style, "{{script}}", script, "{{lang}}", i18n.Language(), "{{credit}}", html.EscapeString(i18n.Credit()),
 		"{{policy}}", "default-src 'none'; base-uri 'none'; form-action 'none'; style-src "+cspHash(style)+"; script-src "+cspHash(script)+extraPolicy)
 	pairs = append(pairs, messagePairs("say", msg)...)

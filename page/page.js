@@ -299,6 +299,17 @@ function next() {
 
 const stage = new lessonUI.Stage();
 
+/**
+ * Moves to the next or the previous message.
+ * @param {1 | -1} direction
+ */
+function stepMessage(direction) {
+  playback.setPlaying(false);
+  const leave = () => go(place + direction);
+  const position = place === card ? leave() : stage.stepMessage(direction, leave);
+  if (position) fill($("count").lastChild, " · " + say("message.position", position));
+}
+
 function switchView() {
   stage.toggle();
   go(place, news);
@@ -306,7 +317,7 @@ function switchView() {
 
 // Playback allows time to read each step, and pauses at questions and at the summary.
 const playback = new lessonUI.Playback($("play"), say, {
-  duration: () => 1200 + 110 * steps[place].length,
+  duration: () => Math.max(1200 + 110 * steps[place].length, stage.duration + 800),
   advance() {
     go(place === card ? 0 : place + 1);
     return place < card && open(place) === undefined;
@@ -371,6 +382,7 @@ let more = ""; // keys
 const keys = {
   ArrowRight: next, Enter: next, l: next, " ": next, PageDown: next, ArrowLeft: back, h: back, PageUp: back,
   Home: () => go(0), g: () => go(0), End: () => go(card), G: () => go(card), n: () => landmark(1), N: () => landmark(-1), i: () => about(), "?": () => about(), s: recipe, y: copy,
+  ">": () => stepMessage(1), ".": () => stepMessage(1), "<": () => stepMessage(-1), ",": () => stepMessage(-1),
   T: switchView, t: switchView, p: () => playback.toggle(), "!": limits,
 };
 addEventListener("keydown", e => {

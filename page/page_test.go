@@ -33,17 +33,17 @@ func TestSizeLimits(t *testing.T) {
 		defer z.Close()
 		var raw bytes.Buffer
 		err := content(io.MultiWriter(z, &raw))
-		if to == &site && name != "index.html" && raw.Len() >= 300_000 {
-			t.Errorf("%s has %d bytes, want less than 300 kB", name, raw.Len())
+		if to == &site && name != "index.html" && raw.Len() >= 750_000 {
+			t.Errorf("%s has %d bytes, want less than 750 kB", name, raw.Len())
 		}
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	sizes := map[string][2]int{"the page of herd": {herd.Len(), 150_000}, "the lessons, compressed": {site.Len(), 1_180_000},
-		"the shell, tasks and challenges, compressed": {activities.Len(), 195_000},
-		"the simulator, compressed":                   {simulator.Len(), 5_750_000}, "the database simulator, compressed": {database.Len(), 8_380_000}}
+	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_470_000},
+		"the shell, tasks and challenges, compressed": {activities.Len(), 205_000},
+		"the simulator, compressed":                   {simulator.Len(), 5_800_000}, "the database simulator, compressed": {database.Len(), 8_420_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
 		if size[0] == 0 {

@@ -99,11 +99,13 @@ func firstHandover(rec *scenarios.Recording) (film *svg.Film, narration []string
 	layout, film := scene.NewLayout(rec.Trace).WithCost(), svg.NewFilm(svg.Half)
 	moment := &pane.Moment{Rec: rec, Cursor: cursor, Look: facts.Look, Teller: story.Of(rec.Trace), Follow: trace.NoNode,
 		From: rec.Stops()[rec.StopOf(before-1)].From}
+	shown, label := before, pane.MessageLabeler(rec.Trace)
 	for _, n := range []int{before, notified, after} {
 		cursor.Seek(n)
 		frame := layout.At(cursor, n)
 		frame.OnlyRelease = true // joining the queue takes one more request, so the totals so far favor the herd
-		film.Add(frame)
+		svg.AddStep(frame, scene.Hops(cursor, shown), rec.Trace.Cursor(), label, film)
+		shown = n
 		narration = append(narration, pane.NewWhy().Text(moment))
 		moment.From = max(n, before+1) // leaves out the question
 	}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/performance"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -48,11 +47,6 @@ func TestTopologyPlayback(t *testing.T) {
 
 	notified := run(b, chromedp.Evaluate[int](`run.topology.wide.frames.findIndex(f => f.text.includes("Wakeups sent to"))`))
 	scrub := fmt.Sprintf(`go(0), $("place").value = %d, $("place").dispatchEvent(new Event("input")), `, notified)
-	expect(b, scrub+countExpr(".notifies .packet"), 4)
-	if _, err := chromedp.Call(b.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-		Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}}); err != nil {
-		t.Fatal(err)
-	}
 	expect(b, scrub+`document.getAnimations().length`, 0)
 	expect(b, countExpr(".client.notified"), 4)
 
@@ -132,6 +126,7 @@ func (b *browser) checkEditor() {
 // It also reports the CPU time of the page's main thread, which depends less on the machine's load.
 func BenchmarkKeyToFrame(t *testing.B) {
 	b := startBrowser(t)
+	b.setMotion(true)
 	b.open(uitest.Record(t, "herd", "n", "100"))
 	if _, err := chromedp.Call(b.ctx, performance.Enable, performance.EnableParams{}); err != nil {
 		t.Fatal(err)

@@ -65,7 +65,7 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	b.Headline, b.Alarm = first.text, first.alarm
 	b.Outlook = b.outlook(first)
 	b.reduceToAccount()
-	b.Growing = l.growing
+	b.Growing, b.layout = l.growing, l
 	return b.Scene
 }
 

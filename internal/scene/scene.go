@@ -62,6 +62,8 @@ type Scene struct {
 
 	Growing    bool `json:"-"` // later scenes are not known yet, so the picture reserves room for them
 	ShortNames bool `json:"-"` // the outline shortens sequence numbers, as the narration does
+
+	layout *Layout
 }
 
 // State is a client's relation to the lock.

@@ -15,6 +15,7 @@ import (
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
 	"lockstep/internal/steptime"
+	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -56,18 +57,12 @@ type Run struct {
 	Edited  bool     `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
 	Warning string   `json:"warning,omitempty"` // warning that is shown at every step
 
-	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
-	Topology   *topology   `json:"topology,omitempty"`
-	Comparison *Comparison `json:"comparison,omitempty"`
-	Others     []*Run      `json:"others,omitempty"` // the other runs of the comparison, if the page embeds them
+	Lesson     string           `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
+	Topology   *picture.Picture `json:"topology,omitempty"`
+	Comparison *Comparison      `json:"comparison,omitempty"`
+	Others     []*Run           `json:"others,omitempty"` // the other runs of the comparison, if the page embeds them
 
 	About string `json:"-"` // one-sentence description
-}
-
-// topology holds the topology diagram in two layouts, each with one frame per step.
-type topology struct {
-	Wide   *svg.Film `json:"wide"`
-	Narrow *svg.Film `json:"narrow"`
 }
 
 type column struct {
@@ -196,17 +191,16 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	for _, c := range t.Columns() {
 		r.Columns = append(r.Columns, column(c))
 	}
-	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{svg.NewFilm(svg.Wide), svg.NewFilm(svg.Narrow)}
+	r.Lesson, r.Topology = plan.Scenario.Lesson(), picture.New(rec.Trace, svg.Wide)
 	layout := scene.NewLayout(rec.Trace).WithCost()
-	enc := stepEncoder{panes: map[string][]Line{}}
+	enc, shown := stepEncoder{panes: map[string][]Line{}}, 0
 	for i, at := range t.Steps() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
 		r.Steps = append(r.Steps, enc.encodeStep(at))
-		s := layout.At(at.Moment.Cursor, at.From)
-		r.Topology.Wide.Add(s)
-		r.Topology.Narrow.Add(s)
+		r.Topology.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N)
+		shown = at.N
 		if i == len(steps)-1 {
 			for _, p := range at.Panes {
 				r.Panes = append(r.Panes, p.Name())

@@ -151,7 +151,8 @@ export class Board {
   press(key) {
     /** @type {Record<string, number>} */
     const targets = { ArrowLeft: this.#selected - 1, ArrowRight: this.#selected + 1, Home: 0, End: Infinity };
-    if (!this.#run || !(key in targets)) return false;
+    if (!this.#run) return false;
+    if (!(key in targets)) return this.#picture.press(key, direction => this.#select(this.#selected + direction));
     this.#select(targets[key]);
     return true;
   }
@@ -173,13 +174,14 @@ export class Board {
   /** @param {number} index */
   #select(index) {
     const last = this.#log.children.length - 1;
+    const plays = index >= this.#selected;
     this.#selected = Math.max(0, Math.min(index, last));
     for (const [i, item] of [...this.#log.children].entries()) item.ariaCurrent = i === this.#selected ? "step" : null;
     this.#back.ariaDisabled = String(this.#selected === 0);
     this.#forward.ariaDisabled = String(this.#selected >= last);
     const { move, lines } = this;
     this.#holders.textContent = move?.holders?.length ? this.#say("board.holders", { who: move.holders.join(" ") }) : "";
-    if (this.#run && move) this.#picture.show(this.#run.picture, this.#selected);
+    if (this.#run && move) this.#picture.show(this.#run.picture, this.#selected, plays);
     this.#listing.replaceChildren(...listingRows(lines));
     this.onSelect(lines);
     this.#reveal();

@@ -105,6 +105,7 @@ async function load() {
 
 /** @param {Position} next */
 function show(next) {
+  const advances = next.moves.length > (position?.moves.length ?? Infinity);
   position = next;
   const won = next.outlook === "won";
   if (won && mover) markCompleted(page.key); // opening a link to a win does not count
@@ -116,7 +117,7 @@ function show(next) {
   byId("replay").setAttribute("href", `${page.playground}#${next.replay}`);
   showWin(next);
   if (next.win) return;
-  picture.show(next.picture);
+  picture.show(next.picture, 0, advances);
   showStatus(next);
   showLog(next);
   showChoices(next);
@@ -204,7 +205,7 @@ for (const [key, action] of Object.entries(actions)) {
 addEventListener("keydown", event => {
   const { key, ctrlKey, altKey, metaKey } = event;
   if (ctrlKey || altKey || metaKey) return;
-  if (winBoard.press(key)) event.preventDefault();
+  if (position?.win ? winBoard.press(key) : picture.press(key)) event.preventDefault();
   if (!/^[1-9a-z]$/.test(key)) return;
   whenShown(actions[key] ?? (() => choose(position?.choices?.find(({ number }) => number === Number(key))?.id)));
 });

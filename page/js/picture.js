@@ -1,11 +1,11 @@
 // The topology of a run that the simulator has drawn: a single frame of a run in progress, or one for each move of a board.
 
-import { Topology } from "./topology.js";
+import { messageKeys, Topology } from "./topology.js";
 
 /** @import { Film } from "./topology.js" */
 
 /**
- * simulator.picture in Go.
+ * picture.Picture in Go.
  * @typedef {{wide: Film, narrow: Film}} Picture
  */
 
@@ -21,26 +21,51 @@ export class LivePicture {
 
   #frame = 0;
 
-  /** @type {Film} updated in place, because Topology animates only the changes within one film */
+  /** @type {Film | undefined} the layout that is shown */
+  #source;
+
+  /** @type {Film} the source, sharing its unchanged shapes with the previous one so that they are not rebuilt */
   #film = { width: 0, height: 0, shapes: [], frames: [] };
 
   /** @param {HTMLElement} host */
   constructor(host) {
     this.#host = host;
-    new ResizeObserver(() => requestAnimationFrame(() => this.#picture && this.show(this.#picture, this.#frame))).observe(host);
+    new ResizeObserver(() => requestAnimationFrame(() => {
+      if (this.#picture && this.#layout(this.#picture) !== this.#source) this.show(this.#picture, this.#frame, false);
+    })).observe(host);
+  }
+
+  /** @param {Picture} picture */
+  #layout(picture) {
+    return this.#host.offsetWidth < narrowBelow ? picture.narrow : picture.wide;
   }
 
   /**
    * @param {Picture} picture
    * @param {number} frame
+   * @param {boolean} plays whether to play the messages that lead to the frame
    */
-  show(picture, frame = 0) {
+  show(picture, frame, plays) {
     if (!this.#picture) this.#host.append(this.#topology.element);
     this.#picture = picture;
     this.#frame = frame;
-    const next = this.#host.offsetWidth < narrowBelow ? picture.narrow : picture.wide;
-    const shown = new Map(this.#film.shapes.map(shape => [JSON.stringify(shape), shape]));
-    Object.assign(this.#film, next, { shapes: next.shapes.map(shape => shown.get(JSON.stringify(shape)) ?? shape) });
-    this.#topology.show(this.#film, frame);
+    const next = this.#layout(picture);
+    if (next !== this.#source) {
+      const shown = new Map(this.#film.shapes.map(shape => [JSON.stringify(shape), shape]));
+      this.#source = next;
+      this.#film = { ...next, shapes: next.shapes.map(shape => shown.get(JSON.stringify(shape)) ?? shape) };
+    }
+    return this.#topology.show(this.#film, frame, 1, plays);
+  }
+
+  /**
+   * Steps by one message if the key does that, and reports whether it does.
+   * @param {string} key
+   * @param {(direction: number) => void} leave shows the neighboring frame
+   */
+  press(key, leave = () => {}) {
+    const direction = messageKeys[key];
+    if (direction) this.#topology.step(direction, () => leave(direction));
+    return Boolean(direction);
   }
 }

@@ -85,7 +85,7 @@ function scrollToEnd() {
 const describe = error => (error instanceof Error ? error.message : String(error));
 
 /** @param {Response} response */
-function show(response) {
+async function show(response) {
   byId("progress").hidden = !response.summary;
   byId("summary").replaceChildren(...markCommands(response.summary ?? ""));
   byId("summary").classList.toggle("solved", Boolean(response.solved));
@@ -93,7 +93,7 @@ function show(response) {
   nextTask.hidden = !response.solved;
   const znodes = () => [...byId("picture").querySelectorAll('[data-key^="entry "]')];
   const unchanged = new Set(znodes());
-  picture.show(response.picture);
+  await picture.show(response.picture, 0, true);
   const changed = znodes().findLast(znode => !unchanged.has(znode));
   if (!changed) return;
   byId("picture").scrollTop = 0; // keep the headline in view if both fit

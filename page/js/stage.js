@@ -18,8 +18,9 @@ export class Stage {
   constructor() {
     this.#host.append(this.#topology.element);
     new ResizeObserver(() => {
+      const wasNarrow = this.#width < narrowBelow;
       this.#width = this.#host.clientWidth;
-      this.#redraw();
+      if (wasNarrow !== this.#width < narrowBelow) this.#redraw();
     }).observe(this.#host);
   }
 
@@ -44,6 +45,23 @@ export class Stage {
     };
     this.#redraw();
     return sequence;
+  }
+
+  /** The milliseconds in which the step's messages play at normal speed. */
+  get duration() {
+    return this.#topology.duration;
+  }
+
+  /**
+   * Moves by one message, or by one step in the sequence diagram, which shows them all.
+   * @param {1 | -1} direction
+   * @param {() => void} leave moves by one step
+   * @returns the position among the step's messages, if it has any
+   */
+  stepMessage(direction, leave) {
+    if (document.body.matches(".sequence")) return leave();
+    this.#topology.step(direction, leave);
+    return this.#topology.position;
   }
 
   /**

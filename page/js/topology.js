@@ -1,87 +1,166 @@
-// Displays and animates the pictures that Go lays out in internal/scene/svg.
+// Displays the pictures that Go lays out in internal/scene/svg, and plays the messages that lead to each.
 
 import { reducedMotion, svg } from "./dom.js";
+import { fly } from "./flight.js";
 
 /**
- * svg.Element and svg.Film in Go. The content of a shape is text or more shapes.
+ * svg.Element, svg.Beat, svg.Frame and svg.Film in Go. The content of a shape is text or more shapes.
  * @typedef {[tag: string, attributes: import("./dom.js").Attributes, ...content: unknown[]]} Shape
- * @typedef {{width: number, height: number, shapes: Shape[], frames: {shapes: number[], text: string}[]}} Film
+ * @typedef {{flights: number[], still: number}} Beat
+ * @typedef {{shapes: number[], text: string, stills?: number[][], waves?: Beat[], each?: Beat[]}} Frame
+ * @typedef {{width: number, height: number, shapes: Shape[], frames: Frame[]}} Film
  */
 
-const travelMilliseconds = 900;
+const waveMilliseconds = 1000;
+const stepMilliseconds = 3000;
+const changeMilliseconds = 250;
+
+/** @type {Record<string, 1 | -1 | undefined>} the directions of the keys that step by one message */
+export const messageKeys = { ">": 1, ".": 1, "<": -1, ",": -1 };
 
 /** With more shapes than this, one animation per shape would delay the frame. */
 const crowdShapes = 80;
-
-const travelling = ":is(.message, .notifies):not(.legend)";
 
 /** @type {(shape: Shape) => SVGElement} */
 const build = ([tag, attributes, ...content]) =>
   svg(tag, attributes, ...content.map(item => (typeof item === "string" ? item : build(/** @type {Shape} */ (item)))));
 
 /**
- * Animates a shape's arrival, or its change since the previous frame.
+ * Animates a shape's arrival, or its timer's change since the previous picture.
  * @param {SVGElement} element
  * @param {SVGElement | undefined} previous
- * @param {number} duration
  */
-function animate(element, previous, duration) {
-  if (previous) {
-    const width = [previous, element].map(shape => shape.querySelector(".timer")?.getAttribute("width"));
-    if (width[0] && width[0] !== width[1]) {
-      element.querySelector(".timer")?.animate({ width: width.map(units => `${units}px`) }, duration);
-    }
+function animateChange(element, previous) {
+  if (!previous) {
+    element.animate({ opacity: [0, 1] }, changeMilliseconds);
     return;
   }
-  element.animate({ opacity: [0, 1] }, duration / 3);
-  if (!element.matches(travelling)) return;
-  const packet = svg("circle", { class: "head packet", r: 6 });
-  packet.style.offsetPath = `path("${element.querySelector(".line")?.getAttribute("d")}")`;
-  element.append(packet);
-  packet.animate({ offsetDistance: ["0%", "100%"] }, { duration, easing: "ease-in-out" }).onfinish = () => packet.remove();
-}
-
-/**
- * Moves a dot along many arrows with a single animation. A dash pattern restarts on each subpath.
- * @param {SVGElement[]} arrows
- * @param {number} distance the length of the longest arrow, or more
- * @param {number} duration
- */
-function animateCrowd(arrows, distance, duration) {
-  if (arrows.length === 0) return;
-  const d = arrows.map(arrow => arrow.querySelector(".line")?.getAttribute("d")).join("");
-  const stroke = { stroke: "currentColor", "stroke-width": 5, "stroke-linecap": "round", "stroke-dasharray": `0 ${2 * distance}` };
-  const packets = svg("path", { d, fill: "none", ...stroke });
-  arrows.at(-1)?.append(packets);
-  packets.animate({ strokeDashoffset: [0, -distance] }, duration).onfinish = () => packets.remove();
+  const width = [previous, element].map(shape => shape.querySelector(".timer")?.getAttribute("width"));
+  if (width[0] && width[0] !== width[1]) {
+    element.querySelector(".timer")?.animate({ width: width.map(units => `${units}px`) }, 3 * changeMilliseconds);
+  }
 }
 
 export class Topology {
-  element = svg("svg", { class: "scene", role: "img" });
+  #flights = svg("g", { class: "flights" });
+
+  element = svg("svg", { class: "scene", role: "img" }, this.#flights);
 
   /** @type {Map<string | number, {shape: Shape, element: SVGElement}>} the visible shapes, by key */
   #shown = new Map();
 
-  /** @type {Film | undefined} */
-  #film;
+  /** @type {Film} */
+  #film = { width: 0, height: 0, shapes: [], frames: [] };
+
+  #index = -1;
+
+  /** The message that the user has stepped to, or -1 if the picture shows the whole step. */
+  #message = -1;
+
+  /** @type {Animation | undefined} runs while messages travel */
+  #clock;
+
+  get #frame() {
+    return this.#film.frames[this.#index];
+  }
+
+  get #messages() {
+    return this.#frame?.each ?? this.#frame?.waves ?? [];
+  }
+
+  /** The number of the message that the user has stepped to, and that of all messages of the step. */
+  get position() {
+    return this.#message < 0 ? undefined : { n: this.#message + 1, of: this.#messages.length };
+  }
+
+  /** The milliseconds in which the messages of the step play at normal speed. */
+  get duration() {
+    return Math.min(stepMilliseconds, waveMilliseconds * (this.#frame?.waves?.length ?? 0));
+  }
 
   /**
-   * Shows a frame. Only shapes that differ from the visible frame are rebuilt.
+   * Shows a frame. The promise is settled when its messages have played, or something else is shown.
    * @param {Film} film
    * @param {number} index
    * @param {number} speed
+   * @param {boolean} plays whether to play the messages; by default, only when moving on to the next frame
    */
-  show(film, index, speed = 1) {
-    const frame = film.frames[index];
-    const animated = film === this.#film && !reducedMotion();
-    const shapes = new Set(frame.shapes.map(i => film.shapes[i]));
+  async show(film, index, speed = 1, plays = index === this.#index + 1 && (film === this.#film || index === 0)) {
+    if (film === this.#film && index === this.#index && this.#message < 0) return;
+    this.#stop();
+    this.#film = film;
+    this.#index = index;
+    const { shapes, text, waves = [] } = this.#frame;
+    this.element.setAttribute("viewBox", `0 0 ${film.width} ${film.height}`);
+    this.element.setAttribute("aria-label", text);
+    const moves = plays && !reducedMotion();
+    for (const wave of moves ? waves : []) {
+      if (!(await this.#play(wave, this.duration / waves.length / speed))) return;
+    }
+    this.#draw(shapes, [], moves);
+  }
+
+  /** Skips to the end of the step. */
+  finish() {
+    this.#stop();
+    if (this.#frame) this.#draw(this.#frame.shapes, [], false);
+  }
+
+  /**
+   * Moves to the next or the previous message.
+   * @param {1 | -1} direction
+   * @param {() => void} leave shows the neighboring frame, if the step has no more messages in that direction
+   */
+  async step(direction, leave) {
+    let to = this.#message < 0 ? this.#messages.length + Math.min(direction, 0) : this.#message + direction;
+    if (!this.#messages[to]) {
+      const index = this.#index;
+      leave();
+      to = direction > 0 ? 0 : this.#messages.length - 1;
+      if (index === this.#index || !this.#messages[to]) return;
+    }
+    this.#stop();
+    this.#message = to;
+    const beat = this.#messages[to];
+    if (direction > 0 && !reducedMotion() && !(await this.#play(beat, waveMilliseconds))) return;
+    this.#draw(this.#still(this.#messages[to + 1]), beat.flights.map(i => fly(build(this.#film.shapes[i]), 0)), false);
+  }
+
+  #stop() {
+    this.#clock?.cancel();
+    this.#message = -1;
+  }
+
+  /** @param {Beat | undefined} beat */
+  #still(beat) {
+    return this.#frame.stills?.[beat?.still ?? -1] ?? this.#frame.shapes;
+  }
+
+  /**
+   * Lets the messages of a beat travel, and reports whether they arrived without being interrupted.
+   * @param {Beat} beat
+   * @param {number} duration
+   */
+  async #play(beat, duration) {
+    this.#draw(this.#still(beat), beat.flights.map(i => fly(build(this.#film.shapes[i]), duration)), true);
+    const clock = (this.#clock = this.#flights.animate(null, duration));
+    await clock.finished.catch(() => {});
+    return clock === this.#clock && clock.playState === "finished";
+  }
+
+  /**
+   * Rebuilds only the shapes that differ from the visible ones.
+   * @param {number[]} indexes
+   * @param {SVGElement[]} flights
+   * @param {boolean} animated
+   */
+  #draw(indexes, flights, animated) {
+    const shapes = new Set(indexes.map(i => this.#film.shapes[i]));
     const before = this.#shown;
     this.#shown = new Map();
-    this.#film = film;
     for (const { shape, element } of before.values()) {
       if (!shapes.has(shape)) element.remove();
     }
-    const changed = [];
     let position = this.element.firstChild;
     for (const shape of shapes) {
       const key = shape[1]["data-key"];
@@ -89,16 +168,9 @@ export class Topology {
       const element = previous?.shape === shape ? previous.element : build(shape);
       if (element === position) position = element.nextSibling;
       else this.element.insertBefore(element, position);
-      if (animated && element !== previous?.element) changed.push({ element, previous: previous?.element });
+      if (animated && before.size > 0 && shapes.size <= crowdShapes && element !== previous?.element) animateChange(element, previous?.element);
       this.#shown.set(key, { shape, element });
     }
-    const duration = travelMilliseconds / speed;
-    if (shapes.size > crowdShapes) {
-      animateCrowd(changed.map(({ element }) => element).filter(element => element.matches(travelling)), film.height, duration);
-    } else {
-      for (const { element, previous } of changed) animate(element, previous, duration);
-    }
-    this.element.setAttribute("viewBox", `0 0 ${film.width} ${film.height}`);
-    this.element.setAttribute("aria-label", frame.text);
+    this.#flights.replaceChildren(...flights);
   }
 }

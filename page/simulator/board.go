@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
+	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 )
 
@@ -65,12 +66,12 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 
 // A boardView holds what js/board.js needs to step through a run without asking the simulator again.
 type boardView struct {
-	Headline string       `json:"headline"`
-	Cause    string       `json:"cause,omitempty"`
-	Listing  []board.Line `json:"listing"`
-	Moves    []move       `json:"moves"`
-	Breaking int          `json:"breaking"`
-	Picture  picture      `json:"picture"` // one frame for each move
+	Headline string           `json:"headline"`
+	Cause    string           `json:"cause,omitempty"`
+	Listing  []board.Line     `json:"listing"`
+	Moves    []move           `json:"moves"`
+	Breaking int              `json:"breaking"`
+	Picture  *picture.Picture `json:"picture"` // one frame for each move
 }
 
 // A move is an entry of the log, with the positions of the clients after it.
@@ -88,7 +89,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording) *boardView {
 		return nil
 	}
 	view := &boardView{Headline: run.Headline, Cause: run.Cause, Listing: run.Code(run.Breaking), Breaking: run.Breaking}
-	view.Picture = picture{svg.NewFilm(svg.Half), svg.NewFilm(svg.Narrow)}
+	view.Picture = picture.New(run.Trace, svg.Half)
 	layout, cursor := scene.NewLayout(run.Trace), run.Trace.Cursor()
 	for i, entry := range run.Log {
 		m := move{Entry: entry, Clients: map[int][]string{}, Marked: -1, Holders: run.Holders(i)}
@@ -108,8 +109,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording) *boardView {
 		cursor.Seek(entry.To)
 		s := layout.At(cursor, entry.From)
 		s.ShortNames = true // as in the log
-		view.Picture.Wide.Add(s)
-		view.Picture.Narrow.Add(s)
+		view.Picture.Add(s, entry.From, entry.To)
 	}
 	return view
 }

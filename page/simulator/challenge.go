@@ -6,16 +6,17 @@ import (
 	"lockstep/check"
 	"lockstep/internal/board"
 	"lockstep/internal/scene"
+	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 )
 
 // challengeResponse is the response to a "challenge" request.
 type challengeResponse struct {
 	*check.Position
-	Board   *board.Board `json:"board"`
-	Win     *boardView   `json:"win,omitempty"`
-	Picture picture      `json:"picture"`
-	Replay  string       `json:"replay"` // link of the winning run, or ""
+	Board   *board.Board     `json:"board"`
+	Win     *boardView       `json:"win,omitempty"`
+	Picture *picture.Picture `json:"picture"`
+	Replay  string           `json:"replay"` // link of the winning run, or ""
 }
 
 // playChallenge returns the position that a challenge's link describes.
@@ -40,7 +41,7 @@ func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error)
 		return nil, err
 	}
 	latest := scene.NewChallengeLayout(p.Trace, c.Faults["lost-reply"]).End(p.From)
-	resp := challengeResponse{Position: p, Board: b, Win: newBoardView(p.Board, p.Run), Picture: newPicture(latest)}
+	resp := challengeResponse{Position: p, Board: b, Win: newBoardView(p.Board, p.Run), Picture: picture.Last(p.Trace, latest, p.From)}
 	if p.Run != nil {
 		resp.Replay, err = p.Run.Link(0)
 	}

@@ -9,9 +9,8 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene"
-	"lockstep/internal/scene/svg"
 	"lockstep/page/facts"
+	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/tui/told"
 )
@@ -20,8 +19,8 @@ var promptText, shellPageText = i18n.Area("prompt"), i18n.Area("shellpage")
 
 // shellResponse is the response to a "shell.open" or "shell.run" request.
 type shellResponse struct {
-	Entries []facts.Line `json:"entries,omitempty"` // the new commands, each with its output
-	Picture picture      `json:"picture"`
+	Entries []facts.Line     `json:"entries,omitempty"` // the new commands, each with its output
+	Picture *picture.Picture `json:"picture"`
 
 	Commands int    `json:"commands"`          // the number of the user's commands that are in effect
 	Score    string `json:"score,omitempty"`   // the commands counted against par
@@ -30,19 +29,6 @@ type shellResponse struct {
 
 	Link string     `json:"link,omitempty"` // set by the command "link"
 	File *savedFile `json:"file,omitempty"` // set by the command "save"
-}
-
-// A picture is one frame in two layouts. The script js/picture.js displays it.
-type picture struct {
-	Wide   *svg.Film `json:"wide"`
-	Narrow *svg.Film `json:"narrow"`
-}
-
-func newPicture(s *scene.Scene) picture {
-	p := picture{svg.NewFilm(svg.Half), svg.NewFilm(svg.Narrow)}
-	p.Wide.Add(s)
-	p.Narrow.Add(s)
-	return p
 }
 
 type savedFile struct {
@@ -160,7 +146,11 @@ func runCommand(ctx context.Context, shell *scenarios.Shell, line string) (any, 
 }
 
 func newShellResponse(shell *scenarios.Shell, entries ...scenarios.ShellEntry) *shellResponse {
-	resp := &shellResponse{Picture: newPicture(told.ShellScene(shell)), Commands: len(userEntries(shell))}
+	from := shell.Trace().Len() // a command that leaves no trace, such as undo, plays no messages
+	if len(entries) == 1 && entries[0].To == from {
+		from = entries[0].From
+	}
+	resp := &shellResponse{Picture: picture.Last(shell.Trace(), told.ShellScene(shell), from), Commands: len(userEntries(shell))}
 	for _, entry := range entries {
 		if parts := told.ShellOutput(entry); parts != nil {
 			resp.Entries = append(resp.Entries, facts.Parts(parts))

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -60,6 +61,10 @@ func labelKey(msg *trace.Msg) string {
 		case !paneText.Has(key):
 			key = "lane.reply.other"
 		}
+	case msg.Class == trace.Opened && msg.Err != "":
+		key = "lane.opened.refused"
+	case !msg.New && (msg.Class == trace.Open || msg.Class == trace.Opened):
+		key = "lane." + msg.Class.String() + ".again"
 	default:
 		if key = "lane." + msg.Class.String(); !paneText.Has(key) && msg.Class != trace.Access {
 			key = "lane.message"
@@ -86,6 +91,8 @@ func (m *Moment) messageLabel(msg *trace.Msg) textForms {
 	switch {
 	case msg.Class == trace.Peer:
 		return m.peerLabel(msg)
+	case msg.Class.Heartbeat():
+		return m.forms("lane.heartbeat")
 	case msg.IsCommand():
 		return m.commandLabel(msg)
 	}
@@ -105,6 +112,13 @@ func (m *Moment) messageLabel(msg *trace.Msg) textForms {
 		forms.preferred = []string{msg.Class.String()}
 	}
 	return forms
+}
+
+// MessageLabeler returns a function that labels the messages of t as the sequence diagram does. It gives the longest
+// label that fits in w cells, or else the shortest one that is not an abbreviation.
+func MessageLabeler(t *trace.Trace) func(msg *trace.Msg, w int) string {
+	m := &Moment{Rec: &scenarios.Recording{Trace: t}, Cursor: t.Cursor(), Look: &look.Look{Signs: look.Unicode}, Teller: story.Of(t)}
+	return func(msg *trace.Msg, w int) string { return firstFit(w, m.messageLabel(msg).preferred) }
 }
 
 // childList formats the children in the order of a getChildren reply. It returns "" if the trace kept only some names.

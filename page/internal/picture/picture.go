@@ -1,0 +1,36 @@
+// Package picture prepares the moving picture of a run for a page.
+package picture
+
+import (
+	"lockstep/internal/scene"
+	"lockstep/internal/scene/svg"
+	"lockstep/trace"
+	"lockstep/tui/pane"
+)
+
+// A Picture holds the same frames in two layouts.
+type Picture struct {
+	Wide   *svg.Film `json:"wide"`
+	Narrow *svg.Film `json:"narrow"`
+
+	cursor *trace.Cursor
+	label  svg.Labeler
+}
+
+// New returns a picture of t without frames. Its wide layout has the given width.
+func New(t *trace.Trace, width int) *Picture {
+	return &Picture{svg.NewFilm(width), svg.NewFilm(svg.Narrow), t.Cursor(), pane.MessageLabeler(t)}
+}
+
+// Add adds a frame that plays the messages of the events [from, to), and ends with s.
+func (p *Picture) Add(s *scene.Scene, from, to int) {
+	p.cursor.Seek(to)
+	svg.AddStep(s, scene.Hops(p.cursor, from), p.cursor, p.label, p.Wide, p.Narrow)
+}
+
+// Last returns a picture whose only frame is the end of t.
+func Last(t *trace.Trace, s *scene.Scene, from int) *Picture {
+	p := New(t, svg.Half)
+	p.Add(s, from, t.Len())
+	return p
+}
