@@ -58,13 +58,23 @@ func Hops(c *trace.Cursor, from int) (hops []Hop) {
 		hops = append(hops, Hop{From: send.Node, To: send.Peer, Msg: m, Kind: kindOf(&m), Fate: fate, Resumed: send.N < from,
 			Event: n, sent: send.N, start: send.At, end: at})
 	}
+	sentAt := map[int]trace.Time{} // looking each Send up again would decode the trace out of order
 	for n := from; n < c.N(); n++ {
-		if e := c.At(n); e.Kind == trace.Recv || e.Kind == trace.Lost {
-			send := trace.Event{N: n, At: e.At, Node: e.Peer, Peer: e.Node, Msg: e.Msg}
-			if e.Cause >= 0 {
-				send.N, send.At = e.Cause, c.At(e.Cause).At
+		switch e := c.At(n); e.Kind {
+		case trace.Send:
+			sentAt[n] = e.At
+		case trace.Recv, trace.Lost:
+			send, fate := trace.Event{N: e.Cause, At: sentAt[e.Cause], Node: e.Peer, Peer: e.Node, Msg: e.Msg}, Delivered
+			if e.Cause < 0 { // a recording can lack the Send event
+				send.N, send.At = n, e.At
+			} else if e.Cause < from {
+				send.At = c.At(e.Cause).At
 			}
-			add(send, map[trace.Kind]Fate{trace.Recv: Delivered, trace.Lost: Lost}[e.Kind], n, e.At)
+			if e.Kind == trace.Lost {
+				fate = Lost
+			}
+			add(send, fate, n, e.At)
+			delete(sentAt, e.Cause)
 		}
 	}
 	for _, n := range slices.Sorted(maps.Keys(c.State().InFlight)) {

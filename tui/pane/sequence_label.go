@@ -118,7 +118,13 @@ func (m *Moment) messageLabel(msg *trace.Msg) textForms {
 // label that fits in w cells, or else the shortest one that is not an abbreviation.
 func MessageLabeler(t *trace.Trace) func(msg *trace.Msg, w int) string {
 	m := &Moment{Rec: &scenarios.Recording{Trace: t}, Cursor: t.Cursor(), Look: &look.Look{Signs: look.Unicode}, Teller: story.Of(t)}
-	return func(msg *trace.Msg, w int) string { return firstFit(w, m.messageLabel(msg).preferred) }
+	labels := map[trace.Msg][]string{}
+	return func(msg *trace.Msg, w int) string {
+		if labels[*msg] == nil {
+			labels[*msg] = m.messageLabel(msg).preferred
+		}
+		return firstFit(w, labels[*msg])
+	}
 }
 
 // childList formats the children in the order of a getChildren reply. It returns "" if the trace kept only some names.

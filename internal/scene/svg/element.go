@@ -22,6 +22,10 @@ type attrs = map[string]any
 // MarshalJSON encodes the element as [tag, attributes, ...content], from which a page builds DOM nodes.
 func (e Element) MarshalJSON() ([]byte, error) { return json.Marshal(e.list()) }
 
+func (e Element) equal(other Element) bool {
+	return e.Tag == other.Tag && e.Text == other.Text && slices.EqualFunc(e.Children, other.Children, Element.equal) && maps.Equal(e.Attrs, other.Attrs)
+}
+
 func (e Element) list() []any {
 	list := []any{e.Tag, e.Attrs}
 	if e.Text != "" {

@@ -1,7 +1,7 @@
 package svg
 
 import (
-	"encoding/json"
+	"cmp"
 	"slices"
 
 	"lockstep/internal/scene"
@@ -22,12 +22,12 @@ const (
 // Film is a sequence of pictures for a web page. A shape that several frames share is stored once. The script that
 // displays a film is page/js/topology.js.
 type Film struct {
-	Width  int               `json:"width"`
-	Height int               `json:"height"` // height of the tallest frame
-	Shapes []json.RawMessage `json:"shapes"`
-	Frames []Frame           `json:"frames"`
+	Width  int       `json:"width"`
+	Height int       `json:"height"` // height of the tallest frame
+	Shapes []Element `json:"shapes"`
+	Frames []Frame   `json:"frames"`
 
-	index        map[string]int
+	byKey        map[any][]int // indexes in Shapes, by data-key or data-path
 	stillClients int
 }
 
@@ -47,7 +47,7 @@ type Beat struct {
 }
 
 // NewFilm returns an empty film whose scenes are drawn at the given width.
-func NewFilm(width int) *Film { return &Film{Width: width, index: map[string]int{}} }
+func NewFilm(width int) *Film { return &Film{Width: width, byKey: map[any][]int{}} }
 
 // Add draws a scene as the next frame.
 func (f *Film) Add(s *scene.Scene) {
@@ -102,13 +102,13 @@ func (f *Frame) addStill(shapes []int) int {
 func (f *Film) store(shapes []Element) []int {
 	indexes := []int{}
 	for _, shape := range shapes {
-		data, _ := shape.MarshalJSON() // strings and ints always encode
-		i, ok := f.index[string(data)]
-		if !ok {
-			i = len(f.Shapes)
-			f.index[string(data)], f.Shapes = i, append(f.Shapes, data)
+		key := cmp.Or(shape.Attrs["data-key"], shape.Attrs["data-path"])
+		i := slices.IndexFunc(f.byKey[key], func(known int) bool { return f.Shapes[known].equal(shape) })
+		if i < 0 {
+			i = len(f.byKey[key])
+			f.byKey[key], f.Shapes = append(f.byKey[key], len(f.Shapes)), append(f.Shapes, shape)
 		}
-		indexes = append(indexes, i)
+		indexes = append(indexes, f.byKey[key][i])
 	}
 	return indexes
 }
