@@ -13,7 +13,7 @@ const (
 	flightHeight   = 20
 	flightFontSize = 13
 	maxFlightWidth = 220
-	shortLabel     = len("NodeDeleted") // a narrower place gets a smaller font, not a vaguer label
+	shortLabel     = len("NodeDeleted") // shorter labels than this say too little
 
 	// maxLabels is the number of labelled messages that can travel together. More are grouped and counted.
 	maxLabels = 6
@@ -27,9 +27,9 @@ type Labeler func(m *trace.Msg, cells int) string
 func flights(s *scene.Scene, width float64, wave []scene.Hop, name Labeler) (shapes []Element) {
 	l := newLayout(s, width)
 	groups := group(wave, name)
-	room := float64(maxFlightWidth)
+	room := float64(maxFlightWidth) // decides between the forms of a label
 	if len(groups) == len(wave) && len(wave) > 1 {
-		room = min(room, max(minColumnWidth, l.columnWidth(len(s.Clients))-2))
+		room = min(room, l.columnWidth(len(s.Clients)))
 	}
 	var taken []box // where the labels are halfway
 	for _, g := range groups {
@@ -50,8 +50,8 @@ func flights(s *scene.Scene, width float64, wave []scene.Hop, name Labeler) (sha
 		if len(g.hops) > 1 {
 			text = msg.T("flight.count", "label", text, "n", len(g.hops))
 		}
-		words := label{text, "strong", flightFontSize}.fit(room * 0.9)
-		tag := box{w: min(room, textWidth(words.text)*words.size*1.08+16), h: flightHeight}
+		words := label{text, "strong", flightFontSize}.fit(maxFlightWidth)
+		tag := box{w: textWidth(words.text)*words.size*1.08 + 16, h: flightHeight}
 		left, right := min(way[0].x, way[len(way)-1].x), max(way[0].x, way[len(way)-1].x)
 		tag.x = max(0, tag.w/2-left) - max(0, right+tag.w/2-l.width)
 		halfway := func() box { return box{along(way, 0.5).add(tag.x, tag.y), tag.w, tag.h} }
