@@ -113,13 +113,13 @@ type watch struct {
 }
 
 // Watchers returns the processes with a child watch on path if children is true, or with any other kind of watch on
-// path otherwise. It includes every server's watches, because each server stores only those of its own clients. The
-// caller must not modify the result.
+// path otherwise. Each server stores only the watches of its own clients, and loses them when it crashes, so the result
+// combines those of all other servers. The caller must not modify the result.
 func (v *View) Watchers(path string, children bool) []trace.Node {
 	if v.watchers == nil {
 		v.watchers = map[watch][]trace.Node{}
 		for key := range v.state.Watches {
-			if n := v.state.Client(key.Session); n != trace.NoNode {
+			if n := v.state.Client(key.Session); n != trace.NoNode && v.state.Procs[key.Server].Life != trace.Crashed {
 				w := watch{key.Path, key.Kind == trace.ChildWatch}
 				v.watchers[w] = append(v.watchers[w], n)
 			}

@@ -117,3 +117,28 @@ func TestServersShowReportTime(t *testing.T) {
 	checkContains(t, pane.NewServers(), m, 70, 4, "standalone", "polled at 2.500: 4 sessions, 3 with ephemeral znodes")
 	checkContains(t, pane.NewServers(), m, 38, 4, "at 2.500: 4 sessions, 3 with znodes")
 }
+
+// A crashed server has no watches, and the others drop theirs during the election. The clients set them again afterwards.
+func TestZnodesPaneListsWatchesOfRunningServers(t *testing.T) {
+	rec := uitest.Record(t, "leader-failover")
+	var counts []int
+	for _, step := range rec.Stops() {
+		m := uitest.At(rec, 0)
+		m.Cursor.Seek(step.N)
+		m.From = step.From
+		want := 0
+		for w := range m.State().Watches {
+			if m.State().Procs[w.Server].Life != trace.Crashed {
+				want++
+			}
+		}
+		text := uitest.Text(pane.NewZnodes().View(m, 80, 10))
+		if got := strings.Count(text, "watched by"); got != want {
+			t.Errorf("step %d lists %d watches, want %d:\n%s", len(counts)+1, got, want, text)
+		}
+		counts = append(counts, want)
+	}
+	if counts[0] != 5 || counts[2] != 0 || slices.Max(counts[3:]) < 4 {
+		t.Errorf("watches on running servers at each step: %v", counts)
+	}
+}
