@@ -109,7 +109,8 @@ func TestAlignByKeyEvents(t *testing.T) {
 	d.press("n").wantText("c1 unlocks: 1 event, c2 wakes ")
 	d.press("n").wantText("c1 unlocks: 4 events, 4 wakeups, 1 wins", "c1 unlocks: 1 event, c2 gets the lock")
 	d.press("n").wantText("c5 unlocks: no waiters") // the other clients have already released the lock
-	d.press("left").wantText("c1 unlocks: 4 events, 4 wakeups, 1 wins, 3 lose (8", "c1 unlocks: 1 event, c2 gets the lock (2 requests)")
+	d.press("left").wantText("c1 unlocks: 4 events, 4 wakeups, 1 wins, 3 lose", "This release: 4 wakeups, 8 requests",
+		"c1 unlocks: 1 event, c2 gets the lock", "This release: 1 wakeup, 2 requests")
 	d.press("G", "N").wantText("c2 gets the lock")
 	d.press("g").wantText("step 1/").press("left").wantText("This is the first step.")
 	d.press("G").wantText("30 requests: 15 create", "23 requests; 4 events").press("right").wantText("The runs have ended.")

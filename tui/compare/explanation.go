@@ -42,7 +42,7 @@ func (m *Model) drawNarration(h int) []string {
 		}
 		nameWidth = min(max(nameWidth, look.Width(s.paramValue())+2), m.w/3)
 	}
-	h = min(h, max(maxExplanationHeight+1, m.h/4))
+	h = min(h, max(maxExplanationHeight+1, m.h/4, min(chartHeight, m.reservedHeight(m.h-2))))
 	w, perRun := m.w-4-nameWidth, (h-2)/len(moved)
 	var lines []string
 	for _, s := range moved {

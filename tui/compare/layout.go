@@ -23,6 +23,7 @@ const (
 	minSummaryHeight                  = 32 // minimum height for showing the round summary below a topology
 	minChartAndExplanationHeight      = 36
 	minTopologyHeight                 = 8
+	chartHeight                       = 9 // including its frame
 )
 
 // View renders the whole screen.
@@ -34,12 +35,25 @@ func (m *Model) lines() []string {
 	}
 	body := m.h - 2
 	bottom := m.drawBottom(body)
+	bottom = m.look.FitAll(bottom, m.w, max(len(bottom), m.reservedHeight(body)))
 	lines := append([]string{m.header()}, m.drawRuns(body-len(bottom))...)
 	lines = append(lines, bottom...)
 	if m.helpVisible {
 		lines = append(lines[:1], look.Overlay(lines[1:], m.helpBox(body), m.w)...)
 	}
 	return append(lines, m.statusBar())
+}
+
+// reservedHeight returns the height that the area below the topologies keeps in every step, so that they stay in place.
+func (m *Model) reservedHeight(body int) int {
+	if !m.topologyVisible || m.chartHidden || m.chart == nil {
+		return 0
+	}
+	h := chartHeight
+	if m.h >= minChartAndExplanationHeight {
+		h += maxExplanationHeight
+	}
+	return min(h, body-m.minRunHeight(m.w/len(m.sides)))
 }
 
 // drawBottom renders the area below the runs, which shows the quiz question, the chart or the explanation. The body
@@ -170,7 +184,7 @@ func (m *Model) drawRun(s *side, w, h int) []string {
 	}
 	lines := look.Indent(status)
 	if room := h - 2 - len(lines); m.topologyVisible {
-		s.topology.Asking = m.prompt != nil
+		s.topology.Asking, s.topology.NoTotals = m.prompt != nil, !m.showsTotals()
 		lines = append(s.topology.View(m.moment(s), w-2, max(0, room)), lines...)
 	} else if inner >= minDiagramWidth && room >= minDiagramHeight {
 		lines = append(lines, s.sequence.View(m.moment(s), w-2, room)...)
@@ -178,9 +192,9 @@ func (m *Model) drawRun(s *side, w, h int) []string {
 	return m.look.Box(m.title(s, w-4), lines, w, h, m.atDifference())
 }
 
-// statusLines returns the text lines of a run's box: the summary of its latest round, its request counts so far, and
-// the verdicts on the user's predictions. The topology view omits the counts, and also the summary on a short screen.
-// With three runs, the verdicts are omitted. On a short screen, they replace the rest.
+// statusLines returns the text lines of a run's box: the summary of its latest round, its request counts so far, the
+// cost of a release, and the verdicts on the user's predictions. The topology view omits the counts, and also the
+// summary on a short screen. With three runs, the verdicts are omitted. On a short screen, they replace the rest.
 func (m *Model) statusLines(s *side, w int) []string {
 	var lines []string
 	switch {
@@ -189,7 +203,13 @@ func (m *Model) statusLines(s *side, w int) []string {
 			lines = append(lines, "")
 		}
 	case !m.topologyVisible:
-		lines = append(m.look.Wrap(look.Fresh, m.roundSummary(s), w), m.look.Wrap(look.Faint, m.counts(s, w), w)...)
+		lines = m.look.Wrap(look.Fresh, m.roundSummary(s), w)
+		if m.showsTotals() || m.atDifference() {
+			lines = append(lines, m.look.Wrap(look.Faint, m.counts(s, w), w)...)
+		}
+	}
+	if m.chart != nil {
+		lines = append(lines, m.look.Paint(look.Title, m.releaseCost(s, w)))
 	}
 	if len(m.sides) > 2 || m.opts.Item != nil { // three columns are too narrow, and the course has asked the questions
 		return lines

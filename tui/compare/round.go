@@ -10,6 +10,7 @@ import (
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
+	"lockstep/tui/look"
 )
 
 // maxRoundEvents limits how many events are examined to summarize a round. A round starts with a release, crash or
@@ -54,10 +55,34 @@ func (m *Model) describeRound(s *side, n int) string {
 		key = "round.ttl"
 	}
 	round := m.format(key, "who", s.rec.Trace.Name(start.Node), "what", m.outcome(s, marks[i:], n))
-	if cost := scene.ReleaseCost(s.cursor); start.Mark == trace.ReleasedMark && cost != nil {
+	if cost := scene.ReleaseCost(s.cursor); start.Mark == trace.ReleasedMark && cost != nil && m.chart == nil {
 		return m.format("round.cost", "round", round, "requests", m.plural("requests", cost.Requests))
 	}
 	return round
+}
+
+// showsTotals reports whether the runs show their request counts so far. A comparison of costs has them only at the
+// end, because a running total favors the lock that is cheaper to join, whatever its releases cost.
+func (m *Model) showsTotals() bool { return m.chart == nil || m.atLastStep() }
+
+// releaseCost describes the cost of the latest release, or returns "" if there has been none. The last release wakes no
+// client, so at the end it describes the first.
+func (m *Model) releaseCost(s *side, w int) string {
+	key, cursor := "cost.latest", s.cursor
+	releases := slices.DeleteFunc(slices.Clone(s.rec.Trace.Summary().Landmarks), func(l trace.Landmark) bool { return l.Mark != trace.ReleasedMark })
+	if m.atLastStep() && len(releases) > 1 {
+		key, cursor = "cost.first", s.rec.Trace.Cursor()
+		cursor.Seek(releases[1].Event)
+	}
+	cost := scene.ReleaseCost(cursor)
+	if cost == nil {
+		return ""
+	}
+	counts := i18n.JoinItems(m.plural("wake", cost.Notifications), m.plural("requests", cost.Requests))
+	if text := m.format(key, "counts", counts); look.Width(text) <= w {
+		return text
+	}
+	return counts
 }
 
 // roundStats records the effect of one release, crash or expiry.

@@ -1,6 +1,8 @@
 package player
 
 import (
+	"strings"
+
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/trace/fault"
@@ -12,12 +14,24 @@ import (
 const minBodyHeight = 7
 
 // explanationHeight returns the height of the explanation box, including its border, or of the overlay that replaces
-// it. To keep the layout stable between steps, the box is tall enough for the run's longest explanation, up to two
-// fifths of the screen. If the current step needs more, the box grows as long as the panes keep minBodyHeight lines.
+// it. Below the sequence diagram, the box grows for a long step as long as the panes keep minBodyHeight lines.
 func (m *Model) explanationHeight() int {
+	overlayHeight := 0
 	if _, ok := m.overlay.(bottomOverlay); ok {
-		return len(m.renderBottomOverlay())
+		overlayHeight = len(m.renderBottomOverlay())
 	}
+	switch {
+	case m.topologyVisible():
+		return max(m.steadyHeight(), overlayHeight)
+	case overlayHeight > 0:
+		return overlayHeight
+	}
+	return max(m.steadyHeight(), min(len(m.stepText(m.w-4))+2, m.h-3-minBodyHeight))
+}
+
+// steadyHeight returns the height that the run's longest text needs, within the room that the main pane can spare. It
+// is the same in every step.
+func (m *Model) steadyHeight() int {
 	base := 6
 	switch {
 	case m.h < 22:
@@ -25,9 +39,12 @@ func (m *Model) explanationHeight() int {
 	case m.h < 36:
 		base = 5
 	}
-	w := m.w - 4
-	steady := max(base, min(m.maxExplanationLines(w)+2, m.h*2/5))
-	return max(base, min(max(steady, len(m.explanationLines(w))+len(m.userPrompts(w))+2), m.h-3-minBodyHeight))
+	need, room := m.maxExplanationLines(m.w-4)+2, m.h*2/5
+	if m.topologyVisible() {
+		least, _ := m.topologyHeights()
+		need, room = max(need, m.maxQuestionHeight()), m.h-3-least
+	}
+	return max(base, min(need, room))
 }
 
 // explanationCache holds the explanations of a run's first steps and the height of the longest.
@@ -61,35 +78,38 @@ func (m *Model) loadExplanations() {
 	}
 }
 
-// collectExplanations returns the explanation of each step, followed by the prompt for a scripted fault if one comes
-// next. It covers at most the first maxScannedSteps steps and never the last step of the run. As a side effect, it
-// calls observeStep for each of these steps.
+// collectExplanations returns the text of each step, as if every question were answered at the greatest length. It
+// covers at most the first maxScannedSteps steps. As a side effect, it calls observeStep for each of them.
 func (m *Model) collectExplanations() []string {
+	const unwrapped = 1 << 20
 	b := m.currentBranch()
-	moment := *m.moment()
-	moment.Cursor = b.rec.Trace.Cursor()
-	texts := make([]string, min(b.steps.count()-1, maxScannedSteps))
+	cursor, step, sheet, moment := b.cursor, b.step, b.quiz, b.moment
+	b.cursor, b.quiz = b.rec.Trace.Cursor(), longestAnswers(b)
+	texts := make([]string, min(b.steps.count(), maxScannedSteps))
 	for i := range texts {
-		moment.Cursor.Seek(b.steps.at(i).N)
-		step := b.steps.at(i)
-		moment.From, moment.Told, moment.Alike = step.From, step.Told, step.Alike
-		texts[i] = m.explanation.Text(&moment)
-		m.observeStep(&moment)
-		if f, ok := m.scriptedFaultAt(step.N); ok && m.invitesFaults() {
-			texts[i] += "\n" + m.faultPrompt(f)
-		}
+		b.step = b.steps.at(i)
+		b.cursor.Seek(b.step.N)
+		texts[i] = strings.Join(m.stepText(unwrapped), "\n")
+		m.observeStep(m.moment())
 	}
+	b.cursor, b.step, b.quiz, b.moment = cursor, step, sheet, moment
 	return texts
 }
+
+// stepText returns the explanation of the current step and the prompts below it, wrapped to w cells.
+func (m *Model) stepText(w int) []string { return append(m.explanationLines(w), m.userPrompts(w)...) }
 
 // explanationLines returns the full explanation of the current step, wrapped to w cells.
 func (m *Model) explanationLines(w int) []string {
 	return look.Wrap(m.explanation.Text(m.moment()), w)
 }
 
-// explanationBox renders the box that explains the current step.
+// explanationBox renders the box that explains the current step, or leaves its lines blank for an overlay.
 func (m *Model) explanationBox() []string {
 	w, h := m.w, m.explanationHeight()
+	if _, ok := m.overlay.(bottomOverlay); ok {
+		return m.look.FitAll(nil, w, h)
+	}
 	prompts := m.userPrompts(w - 4)
 	prompts = prompts[:min(len(prompts), max(0, h-3))]
 	textHeight := min(h-2-len(prompts), len(m.explanationLines(w-4)))
@@ -114,8 +134,7 @@ func (m *Model) faultPrompt(f fault.Fault) string {
 // shows the full summary.
 func openExplanation(m *Model) tea.Cmd {
 	m.pause()
-	p := &pager{title: m.explanation.Name(), maxWidth: 76, closeKey: "w",
-		text: func(m *Model, w int) []string { return m.explanationLines(w) }}
+	p := &pager{title: m.explanation.Name(), maxWidth: 76, closeKey: "w", text: (*Model).stepText}
 	if m.ended() {
 		p.title = m.format("title.end")
 		p.text = (*Model).fullSummary

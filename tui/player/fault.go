@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -22,9 +23,12 @@ func (m *Model) scriptedFault() (fault.Fault, bool) {
 	return m.scriptedFaultAt(b.eventCount())
 }
 
-// invitesFaults reports whether the user is invited to inject the script's faults. That is not so in a branch, or in a
-// counterexample, whose script dictates the order of its messages.
+// invitesFaults reports whether the user is invited to inject the script's faults. That is not so before the course
+// introduces faults, in a branch, or in a counterexample, whose script dictates the order of its messages.
 func (m *Model) invitesFaults() bool {
+	if m.hides(course.Faults) {
+		return false
+	}
 	b := m.currentBranch()
 	isScheduled := slices.ContainsFunc(b.rec.Plan.Script, func(s scenarios.Step) bool { return s.Kind == scenarios.Take })
 	return len(b.rec.Moves) == 0 && !b.isCounterexample && !isScheduled

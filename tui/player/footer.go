@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/tui/look"
 )
 
@@ -28,7 +29,9 @@ func (m *Model) relevance(b binding) relevance {
 	cur := m.currentBranch()
 	switch b.description {
 	case "key.fault":
-		return when(m.live && m.injector != nil, promoted, when(cur.atEnd(), irrelevant, relevant))
+		return when(m.live && m.injector != nil, promoted, when(cur.atEnd() || m.hides(course.Faults), irrelevant, relevant))
+	case "key.pane":
+		return when(m.hides(course.Panes), irrelevant, relevant)
 	case "key.landmark":
 		return when(cur.atEnd(), irrelevant, relevant)
 	case "key.edit":
@@ -53,7 +56,7 @@ func (m *Model) relevance(b binding) relevance {
 	case "key.save":
 		return when(m.current > 0 && !cur.saved, promoted, relevant)
 	case "key.why": // promoted if the explanation is hidden or truncated
-		return when(!m.tooSmall() && (m.zoomed || len(m.explanationLines(m.w-4)) > m.explanationHeight()-2), promoted, relevant)
+		return when(!m.tooSmall() && (m.zoomed || len(m.stepText(m.w-4)) > m.explanationHeight()-2), promoted, relevant)
 	}
 	return relevant
 }

@@ -3,6 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course"
 	"lockstep/trace"
 )
 
@@ -100,7 +101,8 @@ func (m *Model) leave(msg tea.Msg) tea.Cmd {
 	return leave(m)
 }
 
-// escape stops playback, clears the filter, stops following a client or leaves a counterexample, whichever applies first.
+// escape stops playback, clears the filter, stops following a client, or leaves a counterexample or a challenge's lesson,
+// whichever applies first.
 func escape(m *Model) tea.Cmd {
 	switch {
 	case m.playing:
@@ -109,6 +111,8 @@ func escape(m *Model) tea.Cmd {
 		m.filter = ""
 	case !m.isFiltering() && m.currentBranch().isCounterexample:
 		return verifyLock(m)
+	case !m.isFiltering() && m.opts.Item != nil && m.opts.Item.Kind == course.Break:
+		return quit(m)
 	default:
 		m.currentBranch().follow = trace.NoNode
 	}

@@ -23,8 +23,18 @@ func (m *Model) tooSmall() bool { return m.w < minWidth || m.h < minHeight }
 // rect is the position and size of a pane on the screen.
 type rect struct{ pane, x, y, w, h int }
 
-// bodyHeight returns the height of the panes between the header and the explanation.
-func (m *Model) bodyHeight() int { return m.h - 3 - m.explanationHeight() }
+// bodyHeight returns the height of the panes between the header and the explanation. The topology has the same height
+// in every step, and a taller dialog covers its last lines. Only the fault picker shrinks it, to keep its targets visible.
+func (m *Model) bodyHeight() int {
+	if m.sharesWithSequence() {
+		_, most := m.topologyHeights()
+		return most
+	}
+	if _, picking := m.overlay.(*faultPicker); picking || !m.topologyVisible() {
+		return m.h - 3 - m.explanationHeight()
+	}
+	return m.h - 3 - m.steadyHeight()
+}
 
 // layout returns the rectangle of each visible pane.
 func (m *Model) layout() []rect {
@@ -32,7 +42,7 @@ func (m *Model) layout() []rect {
 		return []rect{{m.focus, 0, 1, m.w, m.h - 3}}
 	}
 	h := m.bodyHeight()
-	if m.topologyFillsWidth() {
+	if m.mainFillsWidth() {
 		return []rect{{mainPane, 0, 1, m.w, h}}
 	}
 	right := max(28, min(m.w*2/5, 60))
@@ -203,6 +213,11 @@ func (m *Model) lines() []string {
 	} else {
 		lines = append(lines, m.runView()...)
 	}
+	if d, ok := m.overlay.(*confirmDialog); ok && d.previous != nil { // ask over the screen that the question is about
+		m.overlay = d.previous
+		lines = m.lines()[:m.h-1]
+		m.overlay = d
+	}
 	if m.overlay != nil && m.overlay != overlay(verdict) {
 		box, x, y := m.renderOverlay()
 		lines = look.OverlayAt(lines, box, x, y, m.w)
@@ -214,7 +229,11 @@ func (m *Model) lines() []string {
 func (m *Model) runView() []string {
 	lines := m.body()
 	if !m.zoomed {
+		if room := m.h - 3 - m.explanationHeight(); room < len(lines) { // a dialog covers the last lines, but not the border
+			lines = append(lines[:room-1], lines[len(lines)-1])
+		}
 		lines = append(lines, m.explanationBox()...)
+		lines = append(lines, m.sequenceBox(m.h-3-len(lines))...)
 	}
 	return append(lines, m.look.Fit(m.timeline.View(m.moment(), m.w), m.w))
 }

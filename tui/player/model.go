@@ -90,6 +90,12 @@ func New(rec *scenarios.Recording, opts Options) *Model {
 	m.opts.Context = cmp.Or(opts.Context, context.Background())
 	m.panes, m.explanation = newPanes(rec), pane.NewWhy()
 	m.sequence = m.panes[mainPane].pane
+	m.topology.NoTimers = m.hides(course.Timers)
+	if m.hides(course.Panes) {
+		for _, p := range m.panes[queuePane:] {
+			p.opened, p.closed = false, true
+		}
+	}
 	m.setTopologyVisible(topology.IsDefault(rec))
 	m.bindings = defaultBindings()
 	m.actions = map[string]func(*Model) tea.Cmd{}

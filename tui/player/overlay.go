@@ -30,7 +30,10 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 	bottom := m.h - 2 // leave the timeline and the key bar uncovered
 	if _, ok := m.overlay.(bottomOverlay); ok {
 		box = m.renderBottomOverlay()
-		return box, 0, bottom - len(box)
+		if m.zoomed {
+			return box, 0, bottom - len(box)
+		}
+		return box, 0, min(1+m.bodyHeight(), bottom-len(box))
 	}
 	if m.isEditing() { // the code needs every line, and the timeline means nothing to it
 		bottom++

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"lockstep/internal/course"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
@@ -99,8 +100,13 @@ func (m *Model) setFocus(p int) {
 	}
 }
 
-// cycleFocus moves the focus to the next open pane if delta is 1, or to the previous one if it is -1.
+// cycleFocus moves the focus to the next open pane if delta is 1, or to the previous one if it is -1. If the course
+// has hidden the sidebar, it opens its first pane.
 func (m *Model) cycleFocus(delta int) {
+	if m.hides(course.Panes) && m.sidebarFocus == mainPane {
+		m.togglePane(queuePane)
+		return
+	}
 	p := m.focus
 	for range numPanes {
 		p = (p + delta + numPanes) % numPanes

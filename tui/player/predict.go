@@ -44,6 +44,29 @@ func (m *Model) ask(i int) {
 	m.overlay = &quizDialog{i, quiz.NewQuestion(m.look, m.currentBranch().quiz.Questions[i])}
 }
 
+// maxQuestionHeight returns the height of the run's tallest question.
+func (m *Model) maxQuestionHeight() (h int) {
+	for _, q := range m.Recording().Questions {
+		if !m.opts.NoQuiz && !q.Withdrawn {
+			h = max(h, len(quiz.NewQuestion(m.look, q).View(m.w, m.h)))
+		}
+	}
+	return h
+}
+
+// longestAnswers returns a sheet on which each of the branch's questions has its longest wrong answer.
+func longestAnswers(b *branch) *quiz.Sheet {
+	sheet := quiz.New(b.rec.Questions, b.steps)
+	for i, q := range sheet.Questions {
+		for _, choice := range q.Choices {
+			if !q.IsCorrect(choice) && len(choice) > len(sheet.Replies[i].Given) {
+				sheet.Replies[i].Given = choice
+			}
+		}
+	}
+	return sheet
+}
+
 // quizDialog is the overlay for a quiz question.
 type quizDialog struct {
 	index int

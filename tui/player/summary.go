@@ -190,7 +190,7 @@ func (s *summary) view(m *Model, w, h int) []string {
 	if len(lines) > room {
 		lines = m.summaryLines(inner, true)
 	}
-	if len(lines) < room {
+	if len(lines) < room && (!m.topologyVisible() || len(lines)+len(hints)+2 < m.steadyHeight()) {
 		lines = append(lines, "")
 	}
 	return m.fullWidthBox(title, append(lines[:min(len(lines), max(0, room))], hints...))
@@ -294,5 +294,5 @@ func (m *Model) fullSummary(w int) []string {
 			lines = append(lines, m.look.Wrap(look.Faint, "  "+m.look.Signs.Mend+" "+e.Text, w)...)
 		}
 	}
-	return slices.Concat(lines, []string{"", m.look.Paint(look.Title, m.explanation.Name())}, m.explanationLines(w))
+	return slices.Concat(lines, []string{"", m.look.Paint(look.Title, m.explanation.Name())}, m.stepText(w))
 }

@@ -59,9 +59,11 @@ func (m *Model) playView(h int) []string {
 	if w == m.w {
 		return lines
 	}
-	layout := scene.NewChallengeLayout(m.Position.Trace, m.Challenge.Faults["lost-reply"])
-	picture := boardview.Picture(m.look, layout.End(m.Position.From), m.w-w, h)
-	return look.Beside(m.look.FitAll(lines, w, h), picture)
+	latest := scene.NewChallengeLayout(m.Position.Trace, m.Challenge.Faults["lost-reply"]).End(m.Position.From)
+	if slices.Contains(m.Item.Hidden(), course.Timers) {
+		latest.HideTimers()
+	}
+	return look.Beside(m.look.FitAll(lines, w, h), boardview.Picture(m.look, latest, m.w-w, h))
 }
 
 // winView renders the verdict, the board and the ways to continue.

@@ -64,6 +64,9 @@ func (m *Model) View() string {
 	if m.w < minWidth || m.h < minHeight {
 		return strings.Join(l.FitAll(look.Wrap(messages.T("small", "w", minWidth, "h", minHeight), m.w), m.w, m.h), "\n")
 	}
+	if slices.Contains(m.Item.Hidden(), course.Timers) {
+		m.scene.HideTimers()
+	}
 	top := append([]string{m.header()}, m.goalLines()...)
 	h, right := m.h-len(top)-2, min(m.w/2, maxTopologyWidth)
 	if m.task != nil && m.w < minSplitWidth { // the picture goes above the output, without its blank lines

@@ -31,14 +31,21 @@ type graph struct {
 
 // drawGraph draws the scene as a graph, and reports whether it fits in r.
 func (p *Picture) drawGraph(r rect) bool {
+	needsNotes := p.needsNotes()
 	// Try each size from largest to smallest. A size lists the entry height, the client height and the minimum channel
 	// height.
 	for _, size := range [][3]int{{4, 4, 4}, {3, 3, 2}, {3, 2, 2}, {1, 2, 2}, {1, 1, 2}} {
-		g := newGraph(p.scene, r, size[0], size[1], size[2])
-		if g == nil {
-			continue
+		var g *graph
+		var nets []*net
+		ok := true
+		for i := 0; ok && i < len(p.run); i++ { // the last scene is the one to draw
+			g = newGraph(p.run[i], r, size[0], size[1], size[2], needsNotes)
+			if g == nil {
+				ok = false
+			} else {
+				nets, ok = g.route(p.run[i])
+			}
 		}
-		nets, ok := g.route(p.scene)
 		if !ok {
 			continue
 		}
@@ -55,8 +62,14 @@ func (p *Picture) drawGraph(r rect) bool {
 	return false
 }
 
+// needsNotes reports whether the clients need a line for notes. A lone scene reserves one for its successors.
+func (p *Picture) needsNotes() bool {
+	hasNote := func(c scene.Client) bool { return c.Note != "" || c.Expired || c.Session != nil && c.Session.Draining }
+	return len(p.run) == 1 || slices.ContainsFunc(p.run, func(s *scene.Scene) bool { return slices.ContainsFunc(s.Clients, hasNote) })
+}
+
 // newGraph lays out the scene in r with the given heights. It returns nil if the scene does not fit.
-func newGraph(s *scene.Scene, r rect, entryH, clientH, channelH int) *graph {
+func newGraph(s *scene.Scene, r rect, entryH, clientH, channelH int, needsNotes bool) *graph {
 	n, sharedColumns, compact := len(s.Clients), 0, entryH == 1
 	if s.PrivateRows > 0 {
 		sharedColumns = s.SharedSlots // shared entries get columns of their own
@@ -79,8 +92,9 @@ func newGraph(s *scene.Scene, r rect, entryH, clientH, channelH int) *graph {
 		entryH = 1
 	}
 	free := r.h - entryH - clientH
-	g := &graph{hasNotes: free > channelH}
-	if column < max(minColumnWidth, nameWidth+3) || slot < minColumnWidth || free < channelH || !g.hasNotes && !compact {
+	g := &graph{hasNotes: needsNotes && free > channelH}
+	tooNarrow := column < max(minColumnWidth, nameWidth+3) || slot < minColumnWidth
+	if tooNarrow || free < channelH || needsNotes && !g.hasNotes && !compact {
 		return nil
 	}
 	if g.hasNotes {

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
@@ -10,10 +11,17 @@ import (
 type Pane struct {
 	Selected *Target // target to highlight, or nil
 	Asking   bool    // a quiz question is open or ahead, so the outlook is hidden: it could give away the answer
+	NoTimers bool    // omit the time until a session or lease expires
+	NoTotals bool    // omit the message counts
 
-	rec    *scenarios.Recording
-	layout *scene.Layout // cached layout of rec
+	rec      *scenarios.Recording
+	language string
+	layout   *scene.Layout  // cached layout of rec
+	run      []*scene.Scene // the scenes of rec's first steps, in language
 }
+
+// The limits on the part of a run that decides the picture's form. They cover every built-in lesson.
+const maxFormSteps, maxFormEvents = 40, 20_000
 
 // IsDefault reports whether a run starts in the topology view, as every lesson does. Other runs, such as
 // counterexamples, start in the sequence diagram, because the order of their messages matters most.
@@ -30,12 +38,30 @@ func (p *Pane) View(m *pane.Moment, w, h int) []string { return p.Draw(m, w, h).
 
 // Draw returns the picture that View displays.
 func (p *Pane) Draw(m *pane.Moment, w, h int) *Picture {
-	if p.rec != m.Rec {
-		p.rec, p.layout = m.Rec, scene.NewLayout(m.Trace())
+	p.load(m.Rec)
+	s := p.layout.At(m.Cursor, m.From)
+	s.OnlyRelease = p.NoTotals
+	if p.NoTimers {
+		s.HideTimers()
 	}
-	s := *p.layout.At(m.Cursor, m.From)
 	if p.Asking {
 		s.Outlook = ""
 	}
-	return Draw(&s, m.Look, w, h, p.Selected)
+	return Draw(s, m.Look, w, h, p.Selected, p.run...)
+}
+
+func (p *Pane) load(rec *scenarios.Recording) {
+	if p.rec == rec && p.language == i18n.Language() {
+		return
+	}
+	p.rec, p.language = rec, i18n.Language()
+	p.layout, p.run = scene.NewLayout(rec.Trace), nil
+	cursor := rec.Trace.Cursor()
+	for i, step := range rec.Stops() {
+		if i == maxFormSteps || step.N > maxFormEvents {
+			break
+		}
+		cursor.Seek(step.N)
+		p.run = append(p.run, p.layout.At(cursor, step.From))
+	}
 }

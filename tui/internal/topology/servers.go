@@ -32,14 +32,21 @@ func serverRole(s scene.Server) look.Role {
 func (p *Picture) drawServers(r rect) int {
 	const noteWidth = 8
 	all := p.scene.Servers
-	noted := slices.DeleteFunc(slices.Clone(all), func(s scene.Server) bool { return s.Note == "" })
+	noted := slices.DeleteFunc(slices.Clone(all), func(s scene.Server) bool { return !p.everNoted(s) })
 	if len(noted) == 0 || len(noted) == len(all) || r.w/len(all) >= noteWidth || r.w/len(noted) < noteWidth || r.h < 2 {
 		return p.drawServerRows(r, all)
 	}
 	// The notes fit only if the other servers, such as sentinels, move to a line of their own.
 	used := p.drawServerRows(rect{r.x, r.y, r.w, 2}, noted)
-	others := slices.DeleteFunc(slices.Clone(all), func(s scene.Server) bool { return s.Note != "" })
+	others := slices.DeleteFunc(slices.Clone(all), p.everNoted)
 	return used + p.drawServerRows(rect{r.x, r.y + used, r.w, min(1, r.h-used)}, others)
+}
+
+// everNoted reports whether a server has a note in any scene of the run.
+func (p *Picture) everNoted(server scene.Server) bool {
+	return slices.ContainsFunc(p.run, func(s *scene.Scene) bool {
+		return slices.ContainsFunc(s.Servers, func(o scene.Server) bool { return o.Node == server.Node && o.Note != "" })
+	})
 }
 
 // drawServerRows is like drawServers for some of the servers.
@@ -48,7 +55,7 @@ func (p *Picture) drawServerRows(r rect, all []scene.Server) int {
 	nameWidth, lines := 0, 1
 	for _, s := range all {
 		nameWidth = max(nameWidth, look.Width(s.Name)+2)
-		if s.Note != "" {
+		if p.everNoted(s) {
 			lines = 2
 		}
 	}

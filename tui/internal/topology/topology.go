@@ -30,6 +30,7 @@ type Picture struct {
 	canvas        *canvas.Canvas
 	width, height int
 	scene         *scene.Scene
+	run           []*scene.Scene // the scenes that must all fit the picture's form, including scene
 	selected      *Target
 }
 
@@ -38,9 +39,10 @@ const (
 	spaciousHeight  = 22 // minimum height for a two-line footer and boxes around the servers
 )
 
-// Draw draws s in h lines of w cells, and highlights selected unless it is nil.
-func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target) *Picture {
-	p := &Picture{canvas.New(l, w, h), w, h, s, selected}
+// Draw draws s in h lines of w cells, and highlights selected unless it is nil. If the other scenes of the run are given,
+// it chooses a form that fits them all, so that nothing moves between them.
+func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scene.Scene) *Picture {
+	p := &Picture{canvas.New(l, w, h), w, h, s, append(slices.Clip(run), s), selected}
 	p.canvas.Strict = true
 	if w < 8 || h == 0 {
 		return p
@@ -56,7 +58,7 @@ func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target) *Picture {
 	footer := 0
 	if h >= spaciousHeight {
 		footer = 2
-	} else if bottom-top > minFigureHeight+1 {
+	} else if spare := bottom - top - minFigureHeight; spare > 1 || spare == 1 && !p.needsNotes() {
 		footer = 1
 	}
 	bottom -= footer
@@ -110,6 +112,11 @@ func (p *Picture) drawCaption() int {
 		role = look.Bad
 	}
 	reserved := min(ceilDiv(usualLength, w), 3, max(1, p.height-minFigureHeight-1))
+	for _, other := range p.run {
+		if look.Width(other.Headline) > w {
+			reserved = max(reserved, min(len(look.Wrap(other.Headline, w)), p.height))
+		}
+	}
 	lines := look.Wrap(s.Headline, w)
 	lines = lines[:min(len(lines), p.height)]
 	for y, line := range lines {
@@ -123,7 +130,7 @@ func (p *Picture) drawCaption() int {
 		x := look.Width(lines[len(lines)-1]) + 1
 		p.text(1+x, len(lines)-1, fit(w-x, s.Outlook), look.Note)
 	}
-	return max(reserved, len(lines))
+	return reserved
 }
 
 // drawCounters draws the message counts on line y. If there is only one server, it is drawn on the same line.
@@ -137,6 +144,9 @@ func (p *Picture) drawCounters(y int) {
 		p.text(1, y, name, p.beginTarget(Target{Node: server.Node}, serverRole(server)))
 		room -= look.Width(name) + 1
 		p.canvas.Tag = nil
+	}
+	if s.OnlyRelease {
+		return
 	}
 	requests := story.Thousands(s.Requests)
 	text := fit(room+1, msg.T("counts", "requests", requests, "notifications", story.Thousands(s.Notifications)),
