@@ -150,7 +150,7 @@ byId("play").addEventListener("click", () => {
   suspended = false;
   if (playback.playing) return;
   autoplay = false;
-  for (const view of views) /** @type {{finish?: () => void}} */ (view).finish?.();
+  for (const view of views) view.finish();
 });
 new IntersectionObserver(entries => {
   inViewport = entries[entries.length - 1].isIntersecting;
