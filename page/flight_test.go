@@ -94,7 +94,7 @@ func match(flights []flight, messages []message) error {
 	var drawn []message
 	for _, f := range flights {
 		senders, recipients := strings.Fields(f.From), strings.Fields(f.To)
-		if len(senders) > 1 && !strings.HasSuffix(f.Text, fmt.Sprint("×", len(senders))) {
+		if len(senders) > 1 && !strings.Contains(f.Text, fmt.Sprint("×", len(senders))) {
 			return fmt.Errorf("%+v does not show its count", f)
 		}
 		for member := range senders {

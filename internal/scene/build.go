@@ -65,7 +65,7 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 	b.Headline, b.Alarm = first.text, first.alarm
 	b.Outlook = b.outlook(first)
 	b.reduceToAccount()
-	b.Growing, b.layout = l.growing, l
+	b.Growing, b.layout, b.from = l.growing, l, from
 	return b.Scene
 }
 

@@ -15,7 +15,7 @@ type Cost struct {
 }
 
 // ReleaseCost returns the cost of the last release before the cursor, as far as it has been paid. It returns nil if
-// there is no release within maxLookBackEvents events.
+// there is no release within maxLookBackEvents events, or if no client was waiting for it.
 //
 // It counts the requests of the releasing client, of the clients that it wakes, and of the attempt that wins the lock. A
 // poll that fails would have been sent anyway.
@@ -32,6 +32,9 @@ func ReleaseCost(c *trace.Cursor) *Cost {
 		if p.Phase == trace.Acquiring && p.Part.Lock == procs[releaser].Part.Lock {
 			attempts[trace.Node(n)] = 0
 		}
+	}
+	if len(attempts) == 1 {
+		return nil
 	}
 	cost, woken := &Cost{}, map[trace.Node]bool{}
 	for n, acquired := release+1, false; n < c.N() && len(attempts) > 0 && (!acquired || len(woken) > 0); n++ {

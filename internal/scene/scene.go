@@ -64,6 +64,7 @@ type Scene struct {
 	ShortNames bool `json:"-"` // the outline shortens sequence numbers, as the narration does
 
 	layout *Layout
+	from   int // the first event of the step
 }
 
 // State is a client's relation to the lock.

@@ -38,6 +38,7 @@ type Hop struct {
 	Msg      trace.Msg
 	Kind     HopKind
 	Fate     Fate
+	Hurried  bool // [Waves] has joined it with messages of other moments
 	Resumed  bool // the message was sent in an earlier step
 	Event    int  // the event that delivers or loses the message, or else the end of the step
 
@@ -123,11 +124,11 @@ func Waves(hops []Hop, limit int) (waves [][]Hop) {
 	}
 	for i := len(waves) - 1; i > 0 && len(waves) > limit; i-- {
 		if betweenServers(waves[i-1]) && betweenServers(waves[i]) {
-			waves = slices.Replace(waves, i-1, i+1, slices.Concat(waves[i-1], waves[i]))
+			waves = slices.Replace(waves, i-1, i+1, hurry(waves[i-1], waves[i]))
 		}
 	}
 	if first, end := limit/2, limit/2+len(waves)-limit+1; len(waves) > limit {
-		waves = slices.Replace(waves, first, end, slices.Concat(waves[first:end]...))
+		waves = slices.Replace(waves, first, end, hurry(waves[first:end]...))
 	}
 	return waves
 }
@@ -139,19 +140,32 @@ func joinRepeats(waves [][]Hop) (joined [][]Hop) {
 		op   trace.Op
 		fate Fate
 	}
+	var runs [][][]Hop
 	seen, repeats := map[kind]bool{}, map[kind]int{}
 	for _, wave := range waves {
 		k := kind{wave[0].Kind, wave[0].Msg.Op, wave[0].Fate}
 		if i, ok := repeats[k]; ok {
-			joined[i] = append(joined[i], wave...)
+			runs[i] = append(runs[i], wave)
 			continue
 		}
 		if seen[k] {
-			repeats[k] = len(joined)
+			repeats[k] = len(runs)
 		} else {
 			clear(repeats)
 		}
-		seen[k], joined = true, append(joined, wave)
+		seen[k], runs = true, append(runs, [][]Hop{wave})
+	}
+	for _, run := range runs {
+		joined = append(joined, hurry(run...))
+	}
+	return joined
+}
+
+// hurry joins waves into one.
+func hurry(waves ...[]Hop) []Hop {
+	joined := slices.Concat(waves...)
+	for i := range joined {
+		joined[i].Hurried = len(waves) > 1
 	}
 	return joined
 }
@@ -165,7 +179,7 @@ func (h Hop) accompanies(earlier Hop) bool {
 // It moves c, which must be a cursor of the scene's trace.
 func (s *Scene) Before(c *trace.Cursor, h Hop) *Scene {
 	c.Seek(h.Event)
-	earlier := s.layout.At(c, c.N())
+	earlier := s.layout.At(c, min(s.from, c.N()))
 	earlier.Messages, earlier.ShortNames, earlier.OnlyRelease = nil, s.ShortNames, s.OnlyRelease
 	if !s.Tree {
 		return earlier

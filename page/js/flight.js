@@ -23,7 +23,7 @@ export function fly(flight, duration) {
   flight.animate({ offsetDistance: ["0%", "100%"] }, travel);
   if (fails) {
     cross.animate({ opacity: [0, 0, 1, 1], offset: [0, travelShare - 0.05, travelShare, 1] }, duration);
-    for (const part of [...flight.children].slice(0, -1)) part.animate({ opacity: [1, 1, 0.15], offset: [0, travelShare, 1] }, duration);
+    for (const part of [...flight.children].slice(0, -1)) part.animate({ opacity: [1, 1, 0.4], offset: [0, travelShare, 1] }, duration);
   }
   if (flight.dataset.ways) {
     // One animation moves a dot along every way, because a dash pattern restarts on each subpath.

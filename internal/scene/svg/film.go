@@ -64,10 +64,14 @@ func AddStep(s *scene.Scene, hops []scene.Hop, c *trace.Cursor, name Labeler, fi
 		f.Add(s)
 		frame, stills := &f.Frames[len(f.Frames)-1], map[int]int{}
 		beat := func(wave []scene.Hop) Beat {
-			event := wave[0].Event
+			h := wave[0]
+			if h.Hurried { // so that every client that takes part has started
+				h = wave[len(wave)-1]
+			}
+			event := h.Event
 			if _, drawn := stills[event]; !drawn && f.stillClients < maxStillClients {
 				if scenes[event] == nil {
-					scenes[event] = s.Before(c, wave[0])
+					scenes[event] = s.Before(c, h)
 				}
 				f.stillClients += len(s.Clients)
 				stills[event] = frame.addStill(f.store(Draw(scenes[event], f.Width).Shapes))

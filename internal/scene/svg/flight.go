@@ -17,6 +17,7 @@ const (
 
 	// maxLabels is the number of labelled messages that can travel together. More are grouped and counted.
 	maxLabels = 6
+	maxNamed  = 3 // clients in the label of a group
 )
 
 // A Labeler returns the longest label of a message that fits in a number of terminal cells, or else the shortest.
@@ -50,6 +51,12 @@ func flights(s *scene.Scene, width float64, wave []scene.Hop, name Labeler) (sha
 		if len(g.hops) > 1 {
 			text = msg.T("flight.count", "label", text, "n", len(g.hops))
 		}
+		if h.Hurried {
+			text = msg.T("flight.hurried", "label", text)
+		}
+		if who := clientsOf(s, g.hops); len(who) > 1 && len(who) <= maxNamed {
+			text = msg.T("flight.clients", "label", text, "who", strings.Join(who, " "))
+		}
 		words := label{text, "strong", flightFontSize}.fit(maxFlightWidth)
 		tag := box{w: textWidth(words.text)*words.size*1.08 + 16, h: flightHeight}
 		left, right := min(way[0].x, way[len(way)-1].x), max(way[0].x, way[len(way)-1].x)
@@ -71,6 +78,16 @@ func flights(s *scene.Scene, width float64, wave []scene.Hop, name Labeler) (sha
 	return shapes
 }
 
+// clientsOf returns the names of the clients that send or receive the messages.
+func clientsOf(s *scene.Scene, hops []scene.Hop) (names []string) {
+	for _, c := range s.Clients {
+		if slices.ContainsFunc(hops, func(h scene.Hop) bool { return h.From == c.Node || h.To == c.Node }) {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}
+
 // A hopGroup is one or more messages of the same kind and fate that share a label. A single message may have none.
 type hopGroup struct {
 	label string
@@ -81,12 +98,17 @@ type hopGroup struct {
 // leaves too many groups, by their kinds. The groups are in the order of their first messages.
 func group(wave []scene.Hop, name Labeler) (groups []hopGroup) {
 	byLabel := func(h scene.Hop) string { return name(&h.Msg, shortLabel) }
-	byKind := func(h scene.Hop) string { return msg.T("flight." + string(h.Kind)) }
+	byKind := func(h scene.Hop) string {
+		if class := h.Msg.Class; class >= trace.Open && class <= trace.UpkeepDone { // the counters leave these out
+			return msg.T("flight.session")
+		}
+		return msg.T("flight." + string(h.Kind))
+	}
 	links := map[trace.LinkKey]bool{}
 	for _, h := range wave {
 		links[trace.NewLinkKey(h.From, h.To)] = true
 	}
-	if len(wave) <= maxLabels && len(links) == len(wave) {
+	if len(wave) <= maxLabels && len(links) == len(wave) && !wave[0].Hurried {
 		for i := range wave {
 			groups = append(groups, hopGroup{hops: wave[i : i+1]})
 		}
