@@ -204,3 +204,7 @@ func TestJumpToEndDoesNotFinishLesson(t *testing.T) {
 		t.Error("AtEnd = false after visiting every step")
 	}
 }
+
+func TestExplanationListsTheStepsLog(t *testing.T) {
+	atFirstHolder(t).expectAbsent("Everything that happened").press("w").expect("Everything that happened in this step:", "c1 → zk", "zk → c1")
+}
