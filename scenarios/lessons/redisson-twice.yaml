@@ -54,5 +54,5 @@ expect:
 card:
   term: Hold count
   means: The number of acquires that the holder has not yet matched with a release. Redisson stores it in the lock's key.
-  saw: "c1 acquired the lock {{count(acquired, # == 'c1')}} times; c2 got it {{c2.acquired_ms - c1.released_ms}} ms after the first release"
+  saw: "c1 acquired the lock {{count(acquired, # == 'c1')}} times before c2 got it"
   when: acquired == ['c1', 'c1', 'c2']
