@@ -57,12 +57,18 @@ type Run struct {
 	Edited  bool     `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
 	Warning string   `json:"warning,omitempty"` // warning that is shown at every step
 
-	Lesson     string           `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
-	Topology   *picture.Picture `json:"topology,omitempty"`
-	Comparison *Comparison      `json:"comparison,omitempty"`
-	Others     []*Run           `json:"others,omitempty"` // the other runs of the comparison, if the page embeds them
+	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
+	Topology   *topology   `json:"topology,omitempty"`
+	Comparison *Comparison `json:"comparison,omitempty"`
+	Others     []*Run      `json:"others,omitempty"` // the other runs of the comparison, if the page embeds them
 
 	About string `json:"-"` // one-sentence description
+}
+
+// topology holds the topology diagram in two layouts, each with one frame per step.
+type topology struct {
+	Wide   *svg.Film `json:"wide"`
+	Narrow *svg.Film `json:"narrow"`
 }
 
 type column struct {
@@ -191,7 +197,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	for _, c := range t.Columns() {
 		r.Columns = append(r.Columns, column(c))
 	}
-	r.Lesson, r.Topology = plan.Scenario.Lesson(), picture.New(rec.Trace, svg.Wide)
+	moving := picture.New(rec.Trace, svg.Wide)
+	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{moving.Wide, moving.Narrow}
 	layout := scene.NewLayout(rec.Trace).WithCost()
 	enc, shown := stepEncoder{panes: map[string][]Line{}}, 0
 	for i, at := range t.Steps() {
@@ -199,7 +206,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			return nil, err
 		}
 		r.Steps = append(r.Steps, enc.encodeStep(at))
-		r.Topology.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N)
+		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N)
 		shown = at.N
 		if i == len(steps)-1 {
 			for _, p := range at.Panes {
