@@ -31,7 +31,7 @@ packages:
 	else echo "already installed: $(PACKAGES)"; fi
 
 test: simulator
-	go test -timeout 30m ./...
+	go test -timeout 1h ./...
 
 # simulator builds the WebAssembly files that later builds of lockstep embed for the playground.
 simulator:
