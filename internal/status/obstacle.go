@@ -102,17 +102,17 @@ func (q *queues) mayProceed(n trace.Node) bool {
 
 // obstacle ranks the reasons why client n waits, which is not part of a deadlock.
 func (q *queues) obstacle(n trace.Node) Obstacle {
-	c, wait := q.clients[n], q.view.Wait(n)
+	c, wait, state := q.clients[n], q.view.Wait(n), q.view.State()
 	o := q.claimObstacle(n)
 	outlastsOutage := c.Requests && o.Cause < Unserved && o.Claim.Ends == trace.Forever && !o.Claim.Open
 	switch {
-	case c.Condition == Expired: // it has lost its place, whether or not it knows
+	case state.Sessions[state.Procs[n].Session].State == trace.SessionTimeout: // it has lost its place, whether or not it knows
 		return Obstacle{Cause: Stalled, Condition: Expired}
 	case q.outage.Kind != "" && !outlastsOutage:
 		return Obstacle{Cause: Unserved, Outage: q.outage}
 	case wait.Way == view.AwaitsCreation:
 		return Obstacle{Cause: MissingZnode, Path: wait.On}
-	case wait.Way == view.WatchesData && q.view.State().Znodes[trace.ZnodeKey{Server: q.view.Servers().Shown, Path: wait.On}].Version == 0:
+	case wait.Way == view.WatchesData && state.Znodes[trace.ZnodeKey{Server: q.view.Servers().Shown, Path: wait.On}].Version == 0:
 		return Obstacle{Cause: UnownedZnode, Path: wait.On}
 	case o.Cause <= OwnClaim && c.Condition != Healthy:
 		return Obstacle{Cause: Stalled, Condition: c.Condition}
