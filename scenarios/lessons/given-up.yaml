@@ -28,7 +28,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: c1 holds the lock, with c2 and c3 queued behind it. c2 has set a two-second timeout.
+  - say: c1 holds the lock. c2 and c3 wait, c2 with a two-second timeout.
     when: holders == ['c1'] and waiting == ['c2', 'c3']
   - wait: 3s
   - predict:

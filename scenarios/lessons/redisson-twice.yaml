@@ -24,7 +24,7 @@ script:
   - until: c1 holds
   - start: c2
   - until: c2 waits
-  - say: c1 already holds the lock and is about to acquire it again. The server stores a hold count in the key.
+  - say: c1 acquires a lock that it already holds. The key stores a hold count.
     when: holders == ['c1']
     finally: "count(acquired, # == 'c1') == 2"
   - go on: c1
