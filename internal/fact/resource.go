@@ -24,7 +24,7 @@ func (s *scanner) access(e *trace.Event) {
 	case e.Kind == trace.Send:
 		s.add(e, Sends, e.Node, quoting(e))
 	default:
-		s.wire(e)
+		s.add(e, Receives, e.Node, quoting(e))
 	}
 }
 
@@ -55,11 +55,8 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 }
 
 // successor returns the process that was the next to acquire a lock after the client's latest acquisition before the
-// given event, or NoNode if there is none. A later holder need not replace the client if there are several locks or permits.
+// given event, or NoNode if there is none.
 func successor(t *trace.Trace, client trace.Node, event int) trace.Node {
-	if len(t.Places) > 1 || t.Places[t.Head().Procs[client].Part.Lock] > 1 {
-		return trace.NoNode
-	}
 	next := trace.NoNode
 	for _, l := range slices.Backward(landmarksIn(t, 0, event)) {
 		if l.Mark == trace.AcquiredMark && l.Node == client {

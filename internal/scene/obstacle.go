@@ -1,8 +1,11 @@
 package scene
 
 import (
+	"slices"
+
 	"lockstep/internal/service/traits"
 	"lockstep/internal/status"
+	"lockstep/trace"
 	"lockstep/trace/view"
 )
 
@@ -10,29 +13,55 @@ import (
 // owner has left behind. It returns "" if there is no such thing.
 func (b *builder) obstacle() string {
 	waiters := b.clientNames(func(c *Client) bool {
-		return b.obstacles[c.Node].Cause == status.Unserved && !b.statuses[c.Node].Believes()
+		s := b.statuses[c.Node]
+		sleeps := b.state.Procs[c.Node].WaitOn == "" && b.state.Procs[c.Node].Phase == trace.Running
+		return !s.Believes() && s.Kind != status.Waking && (s.Requests || s.Blocked && !sleeps)
 	})
-	if len(waiters) > 0 {
-		return clientSentence("outlook.outage", waiters, "why", b.outage())
+	if len(waiters) == 0 {
+		return ""
 	}
-	for _, o := range b.obstacles {
-		switch {
-		case !b.hasLock:
-		case o.Cause == status.FormerOwner:
-			return b.claimSentence("outlook.former", o.Claim, b.blockedBy(o.Claim))
-		case o.Cause == status.LeftBehind && b.statuses[o.Claim.Owner].Kind == status.Failed: // it may still be releasing
-			return b.claimSentence("outlook.stopped", o.Claim, b.blockedBy(o.Claim))
-		case o.Cause == status.LeftBehind:
-			return b.claimSentence("outlook.abandoned", o.Claim, b.blockedBy(o.Claim))
+	if outage := b.outage(); outage != "" {
+		return clientSentence("outlook.outage", waiters, "why", outage)
+	}
+	for _, c := range b.view.Claims() {
+		if !c.First || !b.abandoned(c) {
+			continue
+		}
+		key := "outlook.abandoned"
+		if c.Former {
+			key = "outlook.former"
+		}
+		if blocked := b.blockedBy(c); len(blocked) > 0 {
+			return b.claimSentence(key, c, blocked)
 		}
 	}
 	return ""
 }
 
-// blockedBy returns the names of the clients whose obstacle is claim c.
+// abandoned reports whether the owner of a claim has stopped using the lock without removing the claim. The headline
+// already reports the claim of a crashed owner.
+func (b *builder) abandoned(c view.Claim) bool {
+	kind := b.statuses[c.Owner].Kind
+	if !b.hasLock || kind == status.Crashed {
+		return false
+	}
+	return c.Former || kind == status.Idle || kind == status.Done || kind == status.Failed
+}
+
+// blockedBy returns the names of the clients that cannot acquire a lock while claim c, which grants it, exists. They
+// include those that are further back in its queue.
 func (b *builder) blockedBy(c view.Claim) []string {
+	lock := b.trace.LockOf(c.Lock)
 	return b.clientNames(func(client *Client) bool {
-		return b.obstacles[client.Node].Claim == c && b.obstacles[client.Node].Cause != status.OwnClaim
+		n, s := client.Node, b.statuses[client.Node]
+		if s.Condition == status.Expired { // it has lost its place, although it does not know that yet
+			return false
+		}
+		heldUp := s.Requests && !s.Granted && (s.Blocked || b.view.ClaimOf(n) != nil) // a mere request might succeed
+		if heldUp && n != c.Owner && b.state.Procs[n].Part.Lock == lock && b.trace.Places[lock] == 1 {
+			return true
+		}
+		return s.Kind == status.Waiting && slices.ContainsFunc(b.view.BlockingClaims(n), func(other view.Claim) bool { return other.Lock == c.Lock })
 	})
 }
 
@@ -60,9 +89,25 @@ func (b *builder) claimName(c view.Claim) string {
 
 // outage describes why the servers cannot grant a lock, or returns "" if they can.
 func (b *builder) outage() string {
-	outage := status.OutageAt(b.trace, b.view)
-	if outage.Kind == "" {
-		return ""
+	servers := b.view.Servers()
+	granting := servers.Nodes
+	if b.hasKeys {
+		granting = view.Masters(b.state)
 	}
-	return msg.T("outage."+outage.Kind, "who", outage.Server)
+	var down []string
+	for _, n := range granting {
+		if b.state.Procs[n].Life != trace.Alive {
+			down = append(down, b.trace.Name(n))
+		}
+	}
+	majorityDown := len(down) > 0 && 2*len(down) >= len(granting)
+	switch {
+	case majorityDown && len(granting) > 1:
+		return msg.T("outage.quorum")
+	case majorityDown:
+		return msg.T("outage.down", "who", down[0])
+	case !b.hasKeys && servers.RolesKnown() && !servers.ExpiresSessions(b.state):
+		return msg.T("outage.leaderless")
+	}
+	return ""
 }

@@ -1,4 +1,3 @@
-// Package shellui holds what Lockstep's interactive shells share.
 package shellui
 
 import (

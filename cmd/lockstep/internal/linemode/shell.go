@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/shellui"
 	"lockstep/internal/textfile"
 	"lockstep/mistake"
 	"lockstep/scenarios"
@@ -37,7 +38,7 @@ func Shell(ctx context.Context, shell *scenarios.Shell, saved *scenarios.Recordi
 	}
 	return executeLines(ctx, shell, in, prompter, func(entry scenarios.ShellEntry) error {
 		if prompt {
-			entry = entry.Brief()
+			entry = shellui.Brief(entry).(scenarios.ShellEntry)
 		}
 		_, err := io.WriteString(out, formatEntry(entry))
 		return err
@@ -55,7 +56,7 @@ func executeLines(ctx context.Context, shell *scenarios.Shell, in io.Reader, ter
 		}
 		line, readErr := userio.Await(ctx, lines.Next)
 		switch problem, undecodable := errors.AsType[*textfile.Problem](readErr); {
-		case undecodable && scenarios.IsShellComment(line): // a comment may contain any bytes
+		case undecodable && shellui.IsComment(line): // a comment may contain any bytes
 		case undecodable && terminal != nil:
 			line = ""
 			io.WriteString(terminal, "# "+shellText.T("error.encoding")+"\n")
