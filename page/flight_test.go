@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
@@ -20,16 +19,6 @@ import (
 	"lockstep/trace/story"
 	"lockstep/tui/uitest"
 )
-
-// setMotion sets whether the user allows animations. startBrowser turns them off.
-func (b *browser) setMotion(on bool) {
-	b.Helper()
-	value := map[bool]string{true: "no-preference", false: "reduce"}[on]
-	if _, err := chromedp.Call(b.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-		Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: value}}}); err != nil {
-		b.Fatal(err)
-	}
-}
 
 // A flight is a message, or a counted group, as the page draws it.
 type flight struct {
@@ -124,7 +113,7 @@ func match(flights []flight, messages []message) error {
 func TestEachStepPlaysItsMessages(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
-	b.setMotion(true)
+	b.prefer("prefers-reduced-motion", "no-preference")
 	lessons, fates := []string{"gone-before-watch", "second-try", "gc-pause", "redis-lock"}, map[string]bool{}
 	for _, item := range course.Items() {
 		if item.Kind == course.Watch {
@@ -194,7 +183,7 @@ func TestKeysDoNotWaitForMessages(t *testing.T) {
 	right, left := fmt.Sprintf(press, "ArrowRight"), fmt.Sprintf(press, "ArrowLeft")
 	expect(b, right+`document.getAnimations().length + `+countExpr(".flight"), 0) // reduced motion
 	expect(b, countExpr(".client.holding"), 1)
-	b.setMotion(true)
+	b.prefer("prefers-reduced-motion", "no-preference")
 	expect(b, right+right+`document.querySelector(".flight").dataset.from`, "c3")
 	expect(b, left+right+left+countExpr(".flight")+` + " " + `+countExpr(".watches:not(.legend)"), "0 1")
 }
@@ -206,7 +195,7 @@ func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 	site := writeSiteFiles(t, `^(simulator|shell|challenge|challenge-persistent)\.(js|html)$`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
-	b.setMotion(true)
+	b.prefer("prefers-reduced-motion", "no-preference")
 	want := func(texts ...string) {
 		t.Helper()
 		var got []string

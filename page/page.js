@@ -382,9 +382,9 @@ let more = ""; // keys
 const keys = {
   ArrowRight: next, Enter: next, l: next, " ": next, PageDown: next, ArrowLeft: back, h: back, PageUp: back,
   Home: () => go(0), g: () => go(0), End: () => go(card), G: () => go(card), n: () => landmark(1), N: () => landmark(-1), i: () => about(), "?": () => about(), s: recipe, y: copy,
-  ">": () => stepMessage(1), ".": () => stepMessage(1), "<": () => stepMessage(-1), ",": () => stepMessage(-1),
   T: switchView, t: switchView, p: () => playback.toggle(), "!": limits,
 };
+for (const [key, direction] of Object.entries(lessonUI.messageKeys)) keys[key] = () => stepMessage(direction);
 addEventListener("keydown", e => {
   const typing = e.target.matches("input:not([type=range]), #editor"), pressing = [" ", "Enter"].includes(e.key) && e.target.matches("button, a, select, summary");
   if (e.defaultPrevented || e.ctrlKey || e.altKey || e.metaKey || typing || pressing || $("about").open) return;

@@ -126,7 +126,7 @@ func (b *browser) checkEditor() {
 // It also reports the CPU time of the page's main thread, which depends less on the machine's load.
 func BenchmarkKeyToFrame(t *testing.B) {
 	b := startBrowser(t)
-	b.setMotion(true)
+	b.prefer("prefers-reduced-motion", "no-preference")
 	b.open(uitest.Record(t, "herd", "n", "100"))
 	if _, err := chromedp.Call(b.ctx, performance.Enable, performance.EnableParams{}); err != nil {
 		t.Fatal(err)

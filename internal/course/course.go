@@ -95,6 +95,9 @@ func (it *Item) Hidden() (hidden []Feature) {
 	return hidden
 }
 
+// Hides reports whether only a later item introduces a feature.
+func (it *Item) Hides(f Feature) bool { return slices.Contains(it.Hidden(), f) }
+
 // ID identifies the item in the course. It is stored as the learner's position.
 func (it *Item) ID() string { return string(it.Kind) + "." + it.Name }
 

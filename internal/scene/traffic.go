@@ -32,13 +32,13 @@ const (
 	Underway  Fate = "underway"
 )
 
-// A Hop is the way that a message makes during one step.
+// A Hop is the movement of a message during one step.
 type Hop struct {
 	From, To trace.Node
 	Msg      trace.Msg
 	Kind     HopKind
 	Fate     Fate
-	Hurried  bool // [Waves] has joined it with messages of other moments
+	Joined   bool // [Waves] has joined it with messages of other moments
 	Resumed  bool // the message was sent in an earlier step
 	Event    int  // the event that delivers or loses the message, or else the end of the step
 
@@ -79,11 +79,14 @@ func Hops(c *trace.Cursor, from int) (hops []Hop) {
 		}
 	}
 	for _, n := range slices.Sorted(maps.Keys(c.State().InFlight)) {
-		if send := c.At(n); n >= from && c.State().Links[trace.NewLinkKey(send.Node, send.Peer)].Cut {
-			add(send, Blocked, c.N(), send.At)
-		} else if n >= from {
-			add(send, Underway, c.N(), send.At)
+		if n < from {
+			continue
 		}
+		send, fate := c.At(n), Underway
+		if c.State().Links[trace.NewLinkKey(send.Node, send.Peer)].Cut {
+			fate = Blocked
+		}
+		add(send, fate, c.N(), send.At)
 	}
 	return hops
 }
@@ -124,11 +127,11 @@ func Waves(hops []Hop, limit int) (waves [][]Hop) {
 	}
 	for i := len(waves) - 1; i > 0 && len(waves) > limit; i-- {
 		if betweenServers(waves[i-1]) && betweenServers(waves[i]) {
-			waves = slices.Replace(waves, i-1, i+1, hurry(waves[i-1], waves[i]))
+			waves = slices.Replace(waves, i-1, i+1, joinWaves(waves[i-1], waves[i]))
 		}
 	}
 	if first, end := limit/2, limit/2+len(waves)-limit+1; len(waves) > limit {
-		waves = slices.Replace(waves, first, end, hurry(waves[first:end]...))
+		waves = slices.Replace(waves, first, end, joinWaves(waves[first:end]...))
 	}
 	return waves
 }
@@ -156,16 +159,16 @@ func joinRepeats(waves [][]Hop) (joined [][]Hop) {
 		seen[k], runs = true, append(runs, [][]Hop{wave})
 	}
 	for _, run := range runs {
-		joined = append(joined, hurry(run...))
+		joined = append(joined, joinWaves(run...))
 	}
 	return joined
 }
 
-// hurry joins waves into one.
-func hurry(waves ...[]Hop) []Hop {
+// joinWaves joins waves into one.
+func joinWaves(waves ...[]Hop) []Hop {
 	joined := slices.Concat(waves...)
 	for i := range joined {
-		joined[i].Hurried = len(waves) > 1
+		joined[i].Joined = len(waves) > 1
 	}
 	return joined
 }

@@ -10,4 +10,5 @@ export { chosenPath, markSeen } from "./progress.js";
 export { Simulator } from "./simulator.js";
 export { Stage } from "./stage.js";
 export { highlightRecipe } from "./syntax.js";
+export { messageKeys } from "./topology.js";
 export { VerdictBoard, verdictSign } from "./verdict.js";

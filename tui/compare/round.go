@@ -55,7 +55,10 @@ func (m *Model) describeRound(s *side, n int) string {
 		key = "round.ttl"
 	}
 	round := m.format(key, "who", s.rec.Trace.Name(start.Node), "what", m.outcome(s, marks[i:], n))
-	if cost := scene.ReleaseCost(s.cursor); start.Mark == trace.ReleasedMark && cost != nil && m.chart == nil {
+	if start.Mark != trace.ReleasedMark || m.chart != nil {
+		return round
+	}
+	if cost := scene.ReleaseCost(s.cursor); cost != nil {
 		return m.format("round.cost", "round", round, "requests", m.plural("requests", cost.Requests))
 	}
 	return round
@@ -69,10 +72,12 @@ func (m *Model) showsTotals() bool { return m.chart == nil || m.atLastStep() }
 // client, so at the end it describes the first.
 func (m *Model) releaseCost(s *side, w int) string {
 	key, cursor := "cost.latest", s.cursor
-	releases := slices.DeleteFunc(slices.Clone(s.rec.Trace.Summary().Landmarks), func(l trace.Landmark) bool { return l.Mark != trace.ReleasedMark })
-	if m.atLastStep() && len(releases) > 1 {
-		key, cursor = "cost.first", s.rec.Trace.Cursor()
-		cursor.Seek(releases[1].Event)
+	if m.atLastStep() {
+		releases := slices.DeleteFunc(slices.Clone(s.rec.Trace.Summary().Landmarks), func(l trace.Landmark) bool { return l.Mark != trace.ReleasedMark })
+		if len(releases) > 1 {
+			key, cursor = "cost.first", s.rec.Trace.Cursor()
+			cursor.Seek(releases[1].Event)
+		}
 	}
 	cost := scene.ReleaseCost(cursor)
 	if cost == nil {

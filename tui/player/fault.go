@@ -26,7 +26,7 @@ func (m *Model) scriptedFault() (fault.Fault, bool) {
 // invitesFaults reports whether the user is invited to inject the script's faults. That is not so before the course
 // introduces faults, in a branch, or in a counterexample, whose script dictates the order of its messages.
 func (m *Model) invitesFaults() bool {
-	if m.hides(course.Faults) {
+	if m.opts.Item.Hides(course.Faults) {
 		return false
 	}
 	b := m.currentBranch()

@@ -29,9 +29,9 @@ func (m *Model) relevance(b binding) relevance {
 	cur := m.currentBranch()
 	switch b.description {
 	case "key.fault":
-		return when(m.live && m.injector != nil, promoted, when(cur.atEnd() || m.hides(course.Faults), irrelevant, relevant))
+		return when(m.live && m.injector != nil, promoted, when(cur.atEnd() || m.opts.Item.Hides(course.Faults), irrelevant, relevant))
 	case "key.pane":
-		return when(m.hides(course.Panes), irrelevant, relevant)
+		return when(m.opts.Item.Hides(course.Panes), irrelevant, relevant)
 	case "key.landmark":
 		return when(cur.atEnd(), irrelevant, relevant)
 	case "key.edit":

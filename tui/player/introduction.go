@@ -33,9 +33,6 @@ func (m *Model) itemIntroduces(t told.Term) bool {
 	return slices.ContainsFunc(m.opts.Item.Definitions(), func(d course.Definition) bool { return strings.EqualFold(d.Name, t.Name) })
 }
 
-// hides reports whether the course has yet to introduce a feature.
-func (m *Model) hides(f course.Feature) bool { return slices.Contains(m.opts.Item.Hidden(), f) }
-
 func (m *Model) showsDefinitions() bool { return m.definesTerms || m.opts.Item != nil }
 
 // definitions renders the definitions of the current step's new terms, if the player shows them. The lesson's own term

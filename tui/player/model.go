@@ -90,8 +90,8 @@ func New(rec *scenarios.Recording, opts Options) *Model {
 	m.opts.Context = cmp.Or(opts.Context, context.Background())
 	m.panes, m.explanation = newPanes(rec), pane.NewWhy()
 	m.sequence = m.panes[mainPane].pane
-	m.topology.NoTimers = m.hides(course.Timers)
-	if m.hides(course.Panes) {
+	m.topology.NoTimers = m.opts.Item.Hides(course.Timers)
+	if m.opts.Item.Hides(course.Panes) {
 		for _, p := range m.panes[queuePane:] {
 			p.opened, p.closed = false, true
 		}

@@ -103,7 +103,7 @@ func (m *Model) setFocus(p int) {
 // cycleFocus moves the focus to the next open pane if delta is 1, or to the previous one if it is -1. If the course
 // has hidden the sidebar, it opens its first pane.
 func (m *Model) cycleFocus(delta int) {
-	if m.hides(course.Panes) && m.sidebarFocus == mainPane {
+	if m.opts.Item.Hides(course.Panes) && m.sidebarFocus == mainPane {
 		m.togglePane(queuePane)
 		return
 	}

@@ -30,7 +30,7 @@ func switchView(m *Model) tea.Cmd {
 
 // mainFillsWidth reports whether the main pane takes the full width of the screen.
 func (m *Model) mainFillsWidth() bool {
-	if m.hides(course.Panes) && !slices.ContainsFunc(m.panes[queuePane:], func(p *paneState) bool { return p.opened }) {
+	if m.opts.Item.Hides(course.Panes) && !slices.ContainsFunc(m.panes[queuePane:], func(p *paneState) bool { return p.opened }) {
 		return true
 	}
 	return m.topologyVisible() && m.w < topologySidebarWidth && m.focus == mainPane && !m.isOpen(sourcePane)

@@ -65,7 +65,7 @@ func AddStep(s *scene.Scene, hops []scene.Hop, c *trace.Cursor, name Labeler, fi
 		frame, stills := &f.Frames[len(f.Frames)-1], map[int]int{}
 		beat := func(wave []scene.Hop) Beat {
 			h := wave[0]
-			if h.Hurried { // so that every client that takes part has started
+			if h.Joined { // so that every client that takes part has started
 				h = wave[len(wave)-1]
 			}
 			event := h.Event

@@ -24,7 +24,7 @@ const (
 type Labeler func(m *trace.Msg, cells int) string
 
 // flights returns the shapes that carry a wave of messages across the picture of s. Each is drawn around the origin, and
-// js/topology.js moves it along its data-path. A counted group also has the ways of all its messages.
+// js/flight.js moves it along its data-path. A counted group also has the ways of all its messages.
 func flights(s *scene.Scene, width float64, wave []scene.Hop, name Labeler) (shapes []Element) {
 	l := newLayout(s, width)
 	groups := group(wave, name)
@@ -51,8 +51,8 @@ func flights(s *scene.Scene, width float64, wave []scene.Hop, name Labeler) (sha
 		if len(g.hops) > 1 {
 			text = msg.T("flight.count", "label", text, "n", len(g.hops))
 		}
-		if h.Hurried {
-			text = msg.T("flight.hurried", "label", text)
+		if h.Joined {
+			text = msg.T("flight.joined", "label", text)
 		}
 		if who := clientsOf(s, g.hops); len(who) > 1 && len(who) <= maxNamed {
 			text = msg.T("flight.clients", "label", text, "who", strings.Join(who, " "))
@@ -108,7 +108,7 @@ func group(wave []scene.Hop, name Labeler) (groups []hopGroup) {
 	for _, h := range wave {
 		links[trace.NewLinkKey(h.From, h.To)] = true
 	}
-	if len(wave) <= maxLabels && len(links) == len(wave) && !wave[0].Hurried {
+	if len(wave) <= maxLabels && len(links) == len(wave) && !wave[0].Joined {
 		for i := range wave {
 			groups = append(groups, hopGroup{hops: wave[i : i+1]})
 		}
@@ -141,11 +141,12 @@ func (l *layout) way(s *scene.Scene, h scene.Hop) []point {
 		return nil
 	}
 	at, stop := c.pointAt, l.cutPosition(c)
-	for _, e := range s.Edges {
-		entry, shown := l.entries[e.Entry]
-		if h.Kind == scene.Notification && shown && !s.Tree && e.Kind == scene.Notifies && s.Clients[e.Client].Node == h.To {
-			edge := l.route(l.nodes[h.To], entry, e)
-			at, stop = func(t float64) point { return along(edge, 1-t) }, 0.5
+	if h.Kind == scene.Notification && !s.Tree {
+		for _, e := range s.Edges {
+			if entry, shown := l.entries[e.Entry]; shown && e.Kind == scene.Notifies && s.Clients[e.Client].Node == h.To {
+				edge := l.route(l.nodes[h.To], entry, e)
+				at, stop = func(t float64) point { return along(edge, 1-t) }, 0.5
+			}
 		}
 	}
 	start, end := 0.0, 1.0

@@ -60,7 +60,7 @@ func (m *Model) playView(h int) []string {
 		return lines
 	}
 	latest := scene.NewChallengeLayout(m.Position.Trace, m.Challenge.Faults["lost-reply"]).End(m.Position.From)
-	if slices.Contains(m.Item.Hidden(), course.Timers) {
+	if m.Item.Hides(course.Timers) {
 		latest.HideTimers()
 	}
 	return look.Beside(m.look.FitAll(lines, w, h), boardview.Picture(m.look, latest, m.w-w, h))

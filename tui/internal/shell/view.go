@@ -64,7 +64,7 @@ func (m *Model) View() string {
 	if m.w < minWidth || m.h < minHeight {
 		return strings.Join(l.FitAll(look.Wrap(messages.T("small", "w", minWidth, "h", minHeight), m.w), m.w, m.h), "\n")
 	}
-	if slices.Contains(m.Item.Hidden(), course.Timers) {
+	if m.Item.Hides(course.Timers) {
 		m.scene.HideTimers()
 	}
 	top := append([]string{m.header()}, m.goalLines()...)
