@@ -33,6 +33,7 @@ func TestIndexPlaysOneRelease(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
+	b.prefer("prefers-reduced-motion", "no-preference")
 	b.navigate(site)
 	for _, phase := range []string{"Release", "Next holder", "Wait"} {
 		b.awaitText("#phases [aria-pressed=true]", phase)

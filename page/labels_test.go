@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
 	"lockstep/internal/scene/svg"
@@ -37,10 +36,6 @@ const findOverlaps = `steps => {
 func TestLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
-	if _, err := chromedp.Call(b.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-		Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}}); err != nil {
-		t.Fatal(err)
-	}
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		b.open(rec)

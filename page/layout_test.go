@@ -14,7 +14,6 @@ func TestFrameStaysInPlace(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
-	b.prefer("prefers-reduced-motion", "reduce")
 	const problems = `(() => {
 		const box = selector => document.querySelector(selector).getBoundingClientRect();
 		const introduction = document.querySelector(".course details");
