@@ -293,6 +293,8 @@ func formatMove(m Move) string {
 	switch {
 	case m.Command != "":
 		return text + " " + commandMarker + m.Command
+	case m.Fault != nil && m.Lasting && m.Settles:
+		return text + " " + settleKeyword + " " + m.String()
 	case m.Fault != nil && m.Lasting:
 		return text + " " + injectKeyword + " " + m.String()
 	case !m.isEditMarker():
@@ -326,7 +328,9 @@ func parseMove(text string) (Move, error) {
 		m.Pick = &Pick{node, from}
 		return m, nil
 	}
+	action, m.Settles = strings.CutPrefix(action, settleKeyword+" ")
 	action, m.Lasting = strings.CutPrefix(action, injectKeyword+" ")
+	m.Lasting = m.Lasting || m.Settles
 	f, err := fault.Read(action)
 	m.Fault = &f
 	return m, err

@@ -62,6 +62,8 @@ type Move struct {
 	// healthy clients still release the lock. With Complete instead of Fault, it lets clients release the lock in another
 	// order than the script expects.
 	Lasting bool
+	// Settles makes a client that acquires the lock after a lasting fault keep it until the others have reacted.
+	Settles bool
 }
 
 // isEditMarker reports whether the move has no fault, pick or command, and so marks where an edited lock diverges.

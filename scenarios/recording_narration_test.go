@@ -40,10 +40,10 @@ func TestLessonNarration(t *testing.T) {
 		{"redis-lock", map[string]string{"work": "8s", "drift": "50"}, "runs fast, so c1's 10 s lease expires after only 6.67 s", "first client to retry will"},
 		{"redis-lock", map[string]string{"drift": "-50"}, "10 s lease takes 20 s to expire", "TTL of 20 s"},
 		{"redis-lock", nil, "expires after its TTL of 10 s", "clock"},
-		{"barrier", nil, "c4 creates the ephemeral znode ready, so the server sends NodeCreated", "creates the ephemeral znode ready."},
+		{"barrier", nil, "c4 creates the ephemeral znode ready, so the server notifies", "creates the ephemeral znode ready."},
 		{"read-write", nil, "ben releases the lock by deleting read-1.", "also takes part"},
 		{"multi-lock", nil, "c3 now holds “left”.", "a share"},
-		{"all-standby", nil, "it has already created that znode itself", "c1 tries to create active but gets NodeExists, because c1"},
+		{"all-standby", nil, "it has already created active itself", "c1 gets NodeExists, because c1 created"},
 		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},
 	} {
 		if got := explanations(recordLesson(t, c.lesson, c.values)); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {

@@ -66,7 +66,7 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 	for _, n := range nodes {
 		g := Group{Node: r.Trace.Name(n), About: m.Status(n)}
 		for _, f := range m.Faults(n) {
-			g.Options = append(g.Options, Option{Move: Move{At: at, Fault: &f, Lasting: true}, Text: story.FaultName(f)})
+			g.Options = append(g.Options, Option{Move: Move{At: at, Fault: &f, Lasting: true, Settles: true}, Text: story.FaultName(f)})
 		}
 		if len(g.Options) > 0 {
 			o.Groups = append(o.Groups, g)

@@ -18,9 +18,9 @@ func TestExplanationOfOtherLocks(t *testing.T) {
 		"keeps its znode": {"def acquire(my):\n    create('node', PERSISTENT)\ndef release(my):\n    pass",
 			"c1's release returns at once, and node still exists", "c1 releases the lock"},
 		"deletes the wrong name": {"def acquire(my):\n    create('node-', EPHEMERAL_SEQUENTIAL)" + release,
-			"there is no such znode", "no longer exists"},
+			"tries to delete node but gets NoNode", "no longer exists"},
 		"lists without a queue": {"def acquire(my):\n    while children() or not create('node', EPHEMERAL):\n        pause(100)" + release,
-			"The getChildren reply to c2 lists node", "in the queue"},
+			"c2 lists node", "in the queue"},
 		"queues again on each wakeup": {`def acquire(my):
     for _ in range(2):
         my.node = create('n-', EPHEMERAL_SEQUENTIAL)

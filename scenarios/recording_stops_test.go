@@ -67,7 +67,7 @@ func TestRepeatedBeatsShareAStep(t *testing.T) {
 	}
 }
 
-// In every lesson, consecutive steps differ in more than names and numbers.
+// In every lesson, consecutive steps differ in more than names and numbers, unless one client repeats another's turn.
 func TestConsecutiveStepsDiffer(t *testing.T) {
 	for _, name := range Names() {
 		r := recordLesson(t, name, nil)
@@ -80,11 +80,11 @@ func TestConsecutiveStepsDiffer(t *testing.T) {
 		for _, stop := range r.Stops() {
 			c.Seek(stop.N)
 			text := stop.Explain(story.Of(r.Trace), c)
-			if current := digits.ReplaceAllString(anonymize.Replace(text), "0"); current == previous {
+			pattern := func(text string) string { return digits.ReplaceAllString(anonymize.Replace(text), "0") }
+			if text == previous || len(stop.Alike) != 1 && pattern(text) == pattern(previous) {
 				t.Errorf("%s: two consecutive steps have the same explanation: %s", name, text)
-			} else {
-				previous = current
 			}
+			previous = text
 		}
 	}
 }

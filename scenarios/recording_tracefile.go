@@ -71,6 +71,7 @@ type savedMove struct {
 
 	Complete bool `json:"complete,omitempty"`
 	Lasting  bool `json:"lasting,omitempty"`
+	Settles  bool `json:"settles,omitempty"`
 
 	Command string `json:"command,omitempty"`
 	Quoted  bool   `json:"quoted,omitempty"` // Command is a Go string literal, because it has control characters
@@ -164,7 +165,7 @@ func toSavedMove(m Move) savedMove {
 	if m.Fault.Kind.Timed() {
 		f.By = expression.Format(m.Fault.By)
 	}
-	return savedMove{At: m.At, Fault: f, Lasting: m.Lasting}
+	return savedMove{At: m.At, Fault: f, Lasting: m.Lasting, Settles: m.Settles}
 }
 
 // jsonSafe converts infinities and NaN, which JSON cannot represent, to strings.
@@ -330,7 +331,7 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 	if !ok {
 		return move, fmt.Errorf("unknown fault %q", m.Fault.Kind)
 	}
-	move.Lasting = m.Lasting
+	move.Lasting, move.Settles = m.Lasting, m.Settles
 	move.Fault = &fault.Fault{Kind: kind, Node: m.Fault.Node, Peer: m.Fault.From}
 	if m.Fault.By != "" {
 		by, err := time.ParseDuration(m.Fault.By)

@@ -16,12 +16,14 @@ import (
 //   - It skips the steps that involve an impaired node, and the faults that would undo the user's.
 //   - It announces the script's remaining faults, so that they are not mistaken for effects of the user's.
 //   - It releases healthy holders whose turn the script did not foresee.
+//   - With Settles set, it does not release a holder at the moment of its acquisition, which would start a race.
 //   - It stops waiting for clients that poll for something that the fault has prevented; see run_polling.go.
 //
-// An edited lock may also be acquired in another order than the script expects, so it gets the last two adaptations.
+// An edited lock may also be acquired in another order than the script expects, so it gets the release of healthy
+// holders and the end of polling too.
 
-// injectKeyword precedes the fault of a lasting move in a link.
-const injectKeyword = "inject"
+// In a link, settleKeyword precedes the fault of a lasting move with Settles set, and injectKeyword that of any other.
+const injectKeyword, settleKeyword = "inject", "fault"
 
 var branchText = i18n.Area("branch")
 
@@ -117,6 +119,8 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 		return r.awaitHolder(s)
 	case s.Kind != Release:
 		return nil, false, nil
+	case r.canPerform(s) && r.mode.has(settling) && r.handingOver(s):
+		return &waitSpec{step: s, until: r.backend.(dryRunner).quiet}, true, nil
 	case r.canPerform(s):
 		// Scripts often release a holder as soon as it acquires the lock, which would make an overlap last no time.
 		if _, overlaps := r.findHolder(r.impaired); r.lasting.lingered || !overlaps {
@@ -129,6 +133,16 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 		return nil, true, r.order(holder)
 	}
 	return &waitSpec{step: s, until: func() bool { return r.canPerform(s) || r.canContinue() }}, true, nil
+}
+
+// handingOver reports whether step s would release a client that has only just acquired the lock, while messages are
+// still in flight.
+func (r *runner) handingOver(s *Step) bool {
+	return !r.backend.(dryRunner).quiet() && slices.ContainsFunc(s.Targets, func(target string) bool {
+		client, _ := r.resolveTarget(target)
+		p := r.proc(client)
+		return p.IsHolder() && p.Since == r.backend.Trace().Head().At
+	})
 }
 
 // awaitHolder handles a step that waits for a client to hold the lock. Meanwhile it releases unplanned holders, which

@@ -20,7 +20,7 @@ func lastingMove(t testing.TB, at int, text string) Move {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Move{At: at, Fault: &f, Lasting: true}
+	return Move{At: at, Fault: &f, Lasting: true, Settles: true}
 }
 
 // faultsOf lists the faults of a run. Those that the run announces as scripted are in brackets.
@@ -69,6 +69,31 @@ func TestScriptAdaptsToLastingFault(t *testing.T) {
 		}
 		if c.holders > 1 && b.Result.OverlapMS < 100 {
 			t.Errorf("%s, %s: the overlap lasts only %d ms", c.lesson, c.fault, b.Result.OverlapMS)
+		}
+	}
+}
+
+// After the holder crashes, no client releases the lock while the others are still reacting to its acquisition. A link
+// of an earlier release keeps the run that did.
+func TestNewHolderWaitsForTheOthers(t *testing.T) {
+	for _, lesson := range []string{"herd", "children"} {
+		r := recordLesson(t, lesson, nil)
+		for _, settles := range []bool{true, false} {
+			m := lastingMove(t, allWaitingAt(t, r), "crash c1")
+			m.Settles = settles
+			b := mustBranch(t, r, m)
+			races, c, acquired := 0, b.Trace.Cursor(), trace.Time(-1)
+			for _, l := range b.Trace.Summary().Landmarks {
+				c.Seek(l.Event)
+				if l.Mark == trace.AcquiredMark {
+					acquired = l.At
+				} else if l.Mark == trace.ReleasedMark && l.At == acquired && len(c.State().InFlight) > 0 {
+					races++
+				}
+			}
+			if (races == 0) != settles || len(b.Result.Acquired) != len(r.Result.Acquired) {
+				t.Errorf("%s, settles=%v: %d releases start a race, and %v acquire the lock", lesson, settles, races, b.Result.Acquired)
+			}
 		}
 	}
 }
@@ -122,13 +147,13 @@ func TestRecoveredHolderReleases(t *testing.T) {
 	}
 }
 
-// Links, trace files and saved scenarios reproduce both kinds of fault move, which give different runs.
+// Links, trace files and saved scenarios reproduce each kind of fault move, as they give different runs.
 func TestLastingMoveRoundTrip(t *testing.T) {
 	r := recordLesson(t, "session-expiry", nil)
 	for _, text := range []string{"cut c1", "crash c2"} {
-		for lasting, keyword := range map[bool]string{false: "", true: "inject+"} {
+		for _, keyword := range []string{"", "inject+", "fault+"} {
 			m := lastingMove(t, r.Boundary(allWaitingAt(t, r)), text)
-			m.Lasting = lasting
+			m.Lasting, m.Settles = keyword != "", keyword == "fault+"
 			b := mustBranch(t, r, m)
 			link, err := b.Link(0)
 			if want := fmt.Sprintf("move=%d+%s%s", m.At, keyword, escape(text)); err != nil || !strings.HasSuffix(link, want) {

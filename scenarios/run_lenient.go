@@ -24,6 +24,7 @@ type dryRunner interface {
 	Told(process string) bool
 	CanTake(Pick) error
 	awaitsOrder(client string) bool
+	quiet() bool
 }
 
 var _ dryRunner = (*Simulation)(nil)
@@ -52,6 +53,8 @@ func (s *Simulation) Told(process string) bool {
 	n, err := s.node(process)
 	return err == nil && s.world.HasPendingOrder(n)
 }
+
+func (s *Simulation) quiet() bool { return s.world.Quiet() }
 
 // canOrder reports whether a "release" or "go on" step would have an effect on a client now.
 func (r *runner) canOrder(client string) bool {

@@ -16,6 +16,8 @@ const (
 	faulted
 	// completing lets clients finish their jobs after the script ends. See run_completion.go.
 	completing
+	// settling releases a new holder only once no message is in flight.
+	settling
 )
 
 // has reports whether m includes any of the given modes.
@@ -30,6 +32,8 @@ func (m Move) mode() mode {
 		return lenient | silent | completing | adapting
 	case m.Complete:
 		return lenient | silent | completing
+	case m.Fault != nil && m.Lasting && m.Settles:
+		return lenient | silent | adapting | faulted | settling
 	case m.Fault != nil && m.Lasting:
 		return lenient | silent | adapting | faulted
 	}

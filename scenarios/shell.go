@@ -222,7 +222,7 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 		entry.Lines = []ShellLine{{Kind: ShellNote, text: note}}
 	}
 	if entry.rejected && len(words) > 0 && prefixMistake(words[0]) != nil { // zkCli's usage message would not show the cause
-		entry = entry.brief()
+		entry = entry.Brief()
 	}
 	entry.Lines = slices.Concat(entry.Lines, s.progressLines(before))
 	return entry, err

@@ -6,20 +6,16 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/shellui"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace/fault"
 )
 
-func init() {
-	shellui.Brief = func(entry any) any { return entry.(ShellEntry).brief() }
-	shellui.IsComment = func(line string) bool { return isComment(cleanShellLine(line)) }
-	shellui.Holders = func(shell any) map[string]shellui.Holder { return shell.(*Shell).holders() }
-}
+// IsShellComment reports whether a shell ignores a line as a comment.
+func IsShellComment(line string) bool { return isComment(cleanShellLine(line)) }
 
-// brief returns the entry as it is shown at a prompt. zkCli answers every unknown command, even "help", with a screenful
+// Brief returns the entry as it is shown at a prompt. zkCli answers every unknown command, even "help", with a screenful
 // of usage lines.
-func (e ShellEntry) brief() ShellEntry {
+func (e ShellEntry) Brief() ShellEntry {
 	_, text := cutClient(e.Command)
 	words := zkcli.Split(text)
 	if !e.rejected || len(words) == 0 || zkcli.Usage(words[0]) != "" {

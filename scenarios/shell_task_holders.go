@@ -3,12 +3,17 @@ package scenarios
 import (
 	"maps"
 	"slices"
-
-	"lockstep/internal/shellui"
 )
 
-// holders returns the clients that believe that they hold the task's lock.
-func (s *Shell) holders() map[string]shellui.Holder {
+// A ShellHolder is a client that believes that it holds a task's lock.
+type ShellHolder struct {
+	Stale   bool // its znode was deleted, and it did not ask for that
+	Unaware bool // it has become the first in a queue, but has not listed the queue since
+	Token   int  // its fencing token, or 0 if it has none
+}
+
+// Holders returns the clients that believe that they hold the task's lock, by name.
+func (s *Shell) Holders() map[string]ShellHolder {
 	if s.judge == nil {
 		return nil
 	}
@@ -19,8 +24,8 @@ func (s *Shell) holders() map[string]shellui.Holder {
 // of the znode until it deletes the znode, closes its session or crashes. Its token comes from the lock, or else from
 // its last write to the storage.
 // A lock whose path ends in a slash is a queue, which its first client holds once it knows that it is first.
-func (t *ShellTask) holdersAfter(before map[string]shellui.Holder, operations []operation) map[string]shellui.Holder {
-	holders := map[string]shellui.Holder{}
+func (t *ShellTask) holdersAfter(before map[string]ShellHolder, operations []operation) map[string]ShellHolder {
+	holders := map[string]ShellHolder{}
 	maps.Copy(holders, before)
 	for _, op := range operations {
 		holder, holds := holders[op.Client]
@@ -31,22 +36,22 @@ func (t *ShellTask) holdersAfter(before map[string]shellui.Holder, operations []
 		case op.Parent+"/" == t.lock && op.changesFirstInQueue():
 			clear(holders)
 			if len(op.Queue) > 0 && !slices.Contains(op.Silent, op.Queue[0]) {
-				holders[op.Queue[0]] = shellui.Holder{Unaware: op.Op == "delete"}
+				holders[op.Queue[0]] = ShellHolder{Unaware: op.Op == "delete"}
 			}
 		case op.Op == "get_children" && op.Path+"/" == t.lock && holds:
-			holders[op.Client] = shellui.Holder{Token: holder.Token}
+			holders[op.Client] = ShellHolder{Token: holder.Token}
 		case op.Op == "create" && op.Path == t.lock && t.tokenFromLock:
-			holders[op.Client] = shellui.Holder{Token: op.Czxid}
+			holders[op.Client] = ShellHolder{Token: op.Czxid}
 		case op.Op == "create" && op.Path == t.lock:
-			holders[op.Client] = shellui.Holder{}
+			holders[op.Client] = ShellHolder{}
 		case op.Op == "crash", op.Op == "close" && slices.Contains(op.Owned, t.lock), deletesLock && !op.Automatic && op.Client == op.Creator:
 			delete(holders, op.Client)
 		case deletesLock && op.Automatic && t.storage == "": // nothing shows that it carries on after the expiry
 			delete(holders, op.Creator)
 		case deletesLock && ownerHolds:
-			holders[op.Creator] = shellui.Holder{Stale: true, Token: owner.Token}
+			holders[op.Creator] = ShellHolder{Stale: true, Token: owner.Token}
 		case op.Op == "set" && op.Path == t.storage && holds && !holder.Stale && !t.tokenFromLock:
-			holders[op.Client] = shellui.Holder{Token: op.Version}
+			holders[op.Client] = ShellHolder{Token: op.Version}
 		}
 	}
 	return holders

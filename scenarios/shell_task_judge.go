@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/shellui"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 )
@@ -32,7 +31,7 @@ func (a attempt) satisfies(f *expression.Formula, fields map[string]any) bool {
 type taskState struct {
 	TaskProgress
 	waiting [][]attempt // for each step, the attempts that have completed the steps before it
-	holders map[string]shellui.Holder
+	holders map[string]ShellHolder
 
 	feedback   feedback // on the last command
 	conclusion string

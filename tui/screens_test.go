@@ -39,7 +39,7 @@ var captures = []capture{
 	},
 	{
 		"step",
-		80, 24, launchHerd, rightKeys(4), []string{"sets a watch on the znode lock-node"},
+		80, 24, launchHerd, rightKeys(4), []string{"watches lock-node for its deletion"},
 	},
 	{
 		"repeated-steps",

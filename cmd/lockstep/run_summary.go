@@ -21,7 +21,7 @@ var runText = i18n.Area("run")
 // printResult prints the summary of a run. It lists passing expectations if detail is set, and otherwise only counts
 // them. The trace is nil if the run's events were not kept.
 func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) {
-	printParagraph(w, append(outcomeLines(r, tr), expectationLines(p, r, detail)...))
+	printParagraph(w, append(outcomeLines(p, r, tr), expectationLines(p, r, detail)...))
 	if failure := told.AcquireFailure(r); failure != "" {
 		lines := []string{newPainter().bad("✗ " + failure)}
 		if r.OK() { // only the expectations decide the verdict and the exit status
@@ -41,7 +41,7 @@ func printParagraph(w io.Writer, lines []string) {
 	}
 }
 
-func outcomeLines(r *scenarios.Result, tr *trace.Trace) []string {
+func outcomeLines(p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) []string {
 	paint := newPainter()
 	lines := []string{story.Requests(r.Requests, r.Failed)}
 	switch {
@@ -55,7 +55,14 @@ func outcomeLines(r *scenarios.Result, tr *trace.Trace) []string {
 	if len(r.Waiting) > 0 {
 		lines = append(lines, runText.T("waiting", "clients", story.List(r.Waiting)))
 	}
-	if len(r.Waiting) > 0 && tr != nil {
+	recounted := tr != nil && (r.Diverged() || !p.Card.Describes(r) || p.Card.Term == "") // no lesson tells this run
+	switch {
+	case recounted:
+		if len(r.Acquired) > 0 && len(r.Violations) == 0 {
+			lines = append(lines, i18n.Area("summary").T("outcome.safe"))
+		}
+		lines = append(lines, recount.Of(tr).Sentences()...)
+	case len(r.Waiting) > 0 && tr != nil:
 		if reason := recount.Blocker(tr); reason != "" {
 			lines = append(lines, reason)
 		}
@@ -69,7 +76,9 @@ func outcomeLines(r *scenarios.Result, tr *trace.Trace) []string {
 		lines = append(lines, runText.T("balance.right", "balance", a.Holds))
 	}
 	for _, crash := range r.ServerCrashes {
-		lines = append(lines, describeCrash(crash, r.Violations))
+		if !recounted && p.World.Servers > 1 { // a single server is down until the script restarts it
+			lines = append(lines, describeCrash(crash))
+		}
 	}
 	for _, q := range r.Predictions {
 		if q.Withdrawn {
@@ -132,21 +141,13 @@ func lessonLines(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) []
 }
 
 // describeCrash describes how a server's crash affected the clients.
-func describeCrash(c scenarios.ServerCrash, violations []scenarios.Violation) string {
+func describeCrash(c scenarios.ServerCrash) string {
 	text := runText.T("crash", "server", c.Server, "at", trace.Time(c.AtMS*int64(time.Millisecond)).String())
 	switch {
 	case c.ServedAfterMS < 0:
 		return i18n.JoinSentences(text, runText.T("crash.down"))
 	case c.ServedAfterMS > 0:
-		text = i18n.JoinSentences(text, runText.T("crash.outage", "ms", c.ServedAfterMS))
+		return i18n.JoinSentences(text, runText.T("crash.outage", "ms", c.ServedAfterMS))
 	}
-	if c.AcquiredAfterMS < 0 {
-		return i18n.JoinSentences(text, runText.T("crash.unheld"))
-	}
-	for _, v := range violations {
-		if v.FromMS == c.AtMS+c.AcquiredAfterMS {
-			return i18n.JoinSentences(text, runText.T("crash.overlap", "ms", c.AcquiredAfterMS, "client", v.Believers[0]))
-		}
-	}
-	return i18n.JoinSentences(text, runText.T("crash.next", "ms", c.AcquiredAfterMS))
+	return text
 }

@@ -10,13 +10,12 @@ import (
 // A command is one Redis command or SQL statement that a process issues in a step. It may be sent to several servers in
 // turn.
 type command struct {
-	trace.Msg          // the request
-	request        int // the event that sent it, or sent it to the first server in this step
-	client         trace.Node
-	decisive       *trace.Event // the latest event of the step that decides the outcome
-	startedEarlier bool         // some servers replied before the step began
-	start, end     trace.Time   // of the first request, and of the latest event that belongs to the command
-	results        []*result
+	trace.Msg      // the request
+	request    int // the event that sent it, or sent it to the first server in this step
+	client     trace.Node
+	decisive   *trace.Event // the latest event of the step that decides the outcome
+	start, end trace.Time   // of the first request, and of the latest event that belongs to the command
+	results    []*result
 }
 
 // A result is the outcome of a command on one server.
@@ -175,7 +174,6 @@ func (k *keyScanner) addEarlierResults(cmd *command) {
 		if request := k.requestOf(&e); request.Msg.Text == cmd.Text {
 			_, server := k.endpoints(&e)
 			cmd.record(&e, server, request.N)
-			cmd.startedEarlier = true
 			cmd.start = min(cmd.start, k.sentAt(request))
 		}
 	}

@@ -64,27 +64,19 @@ func (s *scanner) peerMessage(e *trace.Event) {
 	case e.Kind == trace.Lost:
 	case e.Kind == trace.Recv && m.Op == trace.UpToDate && s.after(e.N).State().Procs[e.Peer].Life != trace.Crashed:
 		s.add(e, Follows, e.Node, Fact{Other: e.Peer, Number: s.epochOf(e.Peer, e.N)})
+	case s.single && (e.Kind == trace.Recv || AcknowledgesLeader(m)):
+		s.wire(e)
 	case s.single:
 		f := quoting(e)
 		f.Variant, f.Other, f.Total = m.Op.String(), m.About, len(s.servers.Nodes)
-		s.add(e, peerMessageKind(e), e.Node, f)
+		kind := PeerSends
+		if isSelfVote(e) {
+			kind = VotesForItself
+		}
+		s.add(e, kind, e.Node, f)
 	case isSelfVote(e) && e.N >= s.detailFrom && len(s.voters) > 0:
 		s.election(e)
 	}
-}
-
-func peerMessageKind(e *trace.Event) *Kind {
-	switch {
-	case e.Kind == trace.Recv && AcknowledgesLeader(&e.Msg):
-		return Receives
-	case e.Kind == trace.Recv:
-		return PeerReceives
-	case AcknowledgesLeader(&e.Msg):
-		return AcceptsLeader
-	case isSelfVote(e):
-		return VotesForItself
-	}
-	return PeerSends
 }
 
 // election reports, at the step's first vote, that several servers are electing a leader or that none can be elected.

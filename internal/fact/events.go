@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/trace"
+	"lockstep/trace/fault"
 )
 
 // This file classifies single events and follows their causes.
@@ -162,3 +163,34 @@ func ExpiredSession(state *trace.State, e *trace.Event) (timeout time.Duration, 
 }
 
 func timeoutOf(s trace.Session) time.Duration { return time.Duration(s.Timeout) * time.Millisecond }
+
+// Recurs reports whether an event like the one behind f has happened earlier in the run, so that f needs no general
+// explanation. It looks back at most maxScanned events.
+func Recurs(c *trace.Cursor, f *Fact) bool {
+	e := c.At(f.Cause)
+	pattern := patternOf(c.Trace(), &e)
+	for n := e.N - 1; n >= max(0, e.N-maxScanned); n-- {
+		if past := c.At(n); past.Kind == e.Kind && patternOf(c.Trace(), &past) == pattern {
+			return true
+		}
+	}
+	return false
+}
+
+// A pattern is what similar events have in common, whichever nodes and names they concern.
+type pattern struct {
+	role  trace.Role
+	msg   trace.Msg
+	fault fault.Kind
+	view  trace.View
+}
+
+func patternOf(t *trace.Trace, e *trace.Event) pattern {
+	m := &e.Msg
+	p := pattern{role: t.Nodes[max(0, e.Node)].Role, fault: e.Fault}
+	p.msg = trace.Msg{Class: m.Class, Op: m.Op, Aim: m.Aim, Append: m.Append, Again: m.Again, Err: m.Err}
+	if change, ok := LastProcChange(e); ok && e.Kind == trace.SessionUpdate {
+		p.view = change.New.View
+	}
+	return p
+}

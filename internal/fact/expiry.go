@@ -15,7 +15,7 @@ func (s *scanner) sessionExpiry(e *trace.Event) {
 		return
 	}
 	timeout, former := ExpiredSession(s.before(e.N).State(), e)
-	f := Fact{Timeout: timeout}
+	f := Fact{Timeout: timeout, Other: e.Node}
 	s.add(e, s.expiryKind(e, former, &f), client, f)
 
 	deleted, notified := DeletedZnodes(s.cursor, e), s.notifiedBy(e)

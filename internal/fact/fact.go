@@ -27,10 +27,9 @@ type Fact struct {
 	Peer  trace.Node   // the other end of the subject's message
 	Nodes []trace.Node // the nodes affected, such as the clients that are notified
 
-	Path  string            // the znode, key, row, channel or database lock concerned
-	Own   string            // the subject's own znode, or its member of a set
-	Paths []string          // several znodes or database locks
-	Modes []trace.ZnodeMode // of the znodes in Paths, if they are new
+	Path  string   // the znode, key, row, channel or database lock concerned
+	Own   string   // the subject's own znode, or its member of a set
+	Paths []string // several znodes or database locks
 
 	Count, Total int           // how many of how many, such as the running servers of an ensemble
 	Number       int64         // a token, an epoch or a numeric reply
@@ -45,7 +44,6 @@ type Fact struct {
 
 	Variant   string // the name of the fault or operation, for a kind whose name contains "*"
 	Next      Action // how the subject reacted
-	Announced bool   // the narrator has just announced this fault
 	Completed bool   // the release that starts here frees the lock within the step
 	Then      []Fact // direct consequences, which are told with this fact or not at all
 }
@@ -65,15 +63,12 @@ const (
 	Waits
 	Holds
 	Lists
-	Watches
 	Creates  // the znode that the message is about
 	Enqueues // creates a sequential znode
-	Subscribes
-	Inspects // reads or deletes a key
 	SendsOther
 )
 
-var actionNames = [...]string{"", "waits", "holds", "lists", "watches", "create", "enqueues", "subscribes", "inspects", "other"}
+var actionNames = [...]string{"", "waits", "holds", "lists", "create", "enqueues", "other"}
 
 func (a Action) String() string { return actionNames[a] }
 
@@ -86,7 +81,7 @@ const (
 	Minor                       // told only if nothing above it happens
 	Detail                      // a step of a lock's protocol
 	Major                       // a change to a lock, a wait or a connection
-	Critical                    // a bug in a lock, or the cause or effect of an essential fact
+	Critical                    // a bug in a lock, a cause, or the effect of an essential fact; dropped only if numerous
 	Essential                   // never dropped, although it may be told as its general kind
 )
 

@@ -10,7 +10,7 @@ import (
 
 // fault reports an injected fault or repair, in the circumstances of its time, and what follows from it.
 func (s *scanner) fault(e *trace.Event) {
-	f := Fact{Variant: faultName(e), Span: e.By, Nodes: s.linkedPeers(e), Announced: s.wasAnnounced(e)}
+	f := Fact{Variant: faultName(e), Span: e.By, Nodes: s.linkedPeers(e)}
 	var kind *Kind
 	switch {
 	case e.Fault == fault.Heal && !s.wasPartitioned(e):
@@ -121,16 +121,6 @@ func (s *scanner) linkedPeers(e *trace.Event) []trace.Node {
 		peers = append(peers, s.servers.Nodes...)
 	}
 	return slices.DeleteFunc(distinct(peers), func(n trace.Node) bool { return n == e.Node })
-}
-
-// wasAnnounced reports whether the fault e was preceded by narration in the same step and at the same time.
-func (s *scanner) wasAnnounced(e *trace.Event) bool {
-	for n := e.N - 1; n >= max(s.first, e.N-maxShortStep); n-- {
-		if past := s.cursor.At(n); past.Kind == trace.Say {
-			return past.At == e.At && !s.trace.Withdrawn(n)
-		}
-	}
-	return false
 }
 
 // countRunning returns how many of the servers are neither paused nor crashed.

@@ -72,8 +72,8 @@ func (k *keyScanner) scan(e *trace.Event) {
 		k.add(e, HangupFreesLocks, e.Peer, Fact{})
 	case changes(trace.OpenRow):
 		k.add(e, HangupRollsBack, e.Peer, Fact{})
-	case k.single:
-		k.add(e, ConnectionCloses, e.Node, Fact{Peer: e.Peer})
+	default:
+		k.wire(e)
 	}
 }
 
@@ -100,7 +100,7 @@ func (k *keyScanner) finish() {
 	}
 }
 
-// idle reports the remaining leases of silent clients, or else a completed replication, or else that nothing changes.
+// idle reports the remaining leases of silent clients, or else that nothing changes.
 func (k *keyScanner) idle(last *trace.Event) {
 	if len(k.facts) > 0 {
 		return
@@ -110,11 +110,6 @@ func (k *keyScanner) idle(last *trace.Event) {
 			k.remainingLease(last, n)
 		}
 	}
-	for i := range k.events {
-		if e := &k.events[i]; e.Kind == trace.Recv && e.Msg.Op == trace.CopyAll && k.state.Duties[e.Node].Kind == trace.Replica {
-			k.add(e, Resynchronizes, e.Node, Fact{Other: e.Peer})
-		}
-	}
 	if len(k.facts) == 0 {
 		k.add(last, LockUnchanged, trace.NoNode, Fact{})
 	}
@@ -122,32 +117,15 @@ func (k *keyScanner) idle(last *trace.Event) {
 
 // singleMessage reports a message between a client and a server on its own.
 func (k *keyScanner) singleMessage(e *trace.Event, client, server trace.Node) {
-	kind := ServesCommand
-	for c := range changesOf[*trace.KeyChange](e) {
-		switch {
-		case c.Old.Kind == trace.HeldLock || c.New.Kind == trace.HeldLock:
-		case c.New.Kind == trace.NoKey:
-			kind = ServerDeletesKey
-		case c.Old.Kind != trace.NoKey && c.Old.Text == c.New.Text:
-			kind = ServerSetsTTL
-		default:
-			kind = ServerSetsKey
-		}
-	}
-	switch {
+	switch f := quoting(e); {
 	case e.Kind == trace.Lost:
-		k.add(e, MessageLost, e.Node, quoting(e))
-		return
-	case e.Kind == trace.Send && e.Node == client:
-		kind = SendsCommand
-	case e.Kind == trace.Send:
-		kind = ReplyInFlight
-	case e.Node == client:
-		kind = ReceivesReply
+		k.add(e, MessageLost, e.Node, f)
+	case e.Kind == trace.Recv && e.Node == server:
+		f.Peer = server
+		k.add(e, ServesCommand, client, f)
+	default:
+		k.wire(e)
 	}
-	f := quoting(e)
-	f.Peer = server
-	k.add(e, kind, client, f)
 }
 
 // keyBefore returns the value of a key on a server just before the given event, or the zero Key if that is negative.

@@ -26,9 +26,7 @@ func (k *keyScanner) expiry(e *trace.Event) {
 	disturbed := slices.ContainsFunc(faultsIn(k.cursor, set.N, e.N), func(f trace.Event) bool { return f.Node == e.Node && !f.Fault.OnLink() })
 	kind, f := KeyExpires, Fact{Other: owner, Path: e.Key, Timeout: cmp.Or(requested, ttl.Round(100*time.Millisecond))}
 	switch {
-	case set.Kind == trace.Fault: // the key was restored on restart, so the time it was set is unknown
-		kind, f.Timeout = RestoredKeyExpires, 0
-	case set.Msg.Class == trace.Peer || set.Node != e.Node: // the server got only the remainder of the TTL
+	case set.Kind == trace.Fault || set.Msg.Class == trace.Peer || set.Node != e.Node: // restored or replicated, with the remainder of its TTL
 		kind, f.Timeout = CopiedKeyExpires, 0
 	case elapsed < ttl:
 		kind, f.Span = KeyExpiresEarly, elapsed
@@ -39,18 +37,12 @@ func (k *keyScanner) expiry(e *trace.Event) {
 	case drifts:
 		kind, f.Span = ExpiresOnFastClock, ttl.Round(10*time.Millisecond)
 	case set.Kind == trace.Recv && set.Peer != owner:
-		kind = SharedKeyExpires
-	}
-	if then := k.before(e.N).State().Procs[owner]; kind == KeyExpires && !k.service.Statements && then.IsHolder() {
-		f.Then = []Fact{{Kind: ExpiryIgnoresHolder, Other: owner}}
+		kind = CopiedKeyExpires
 	}
 	k.add(e, kind, e.Node, f)
 
-	switch p := k.state.Procs[owner]; {
-	case k.end.HasLock(owner): // the client still holds the lock, for example on other masters
-	case p.Life == trace.Crashed && slices.Equal(k.masters, []trace.Node{e.Node}) && k.after(e.N).Owner() == trace.NoNode:
-		k.add(e, ExpiryFreesLock, trace.NoNode, Fact{Other: owner})
-	case p.IsHolder() && !k.trace.ExceedsPermits(k.state.Procs): // a violation says so itself
+	// The client may still hold the lock on other masters, and a violation says by itself that it is unaware.
+	if !k.end.HasLock(owner) && k.state.Procs[owner].IsHolder() && !k.trace.ExceedsPermits(k.state.Procs) {
 		k.add(e, LeaseEndUnnoticed, trace.NoNode, Fact{Other: owner})
 	}
 }
@@ -79,20 +71,14 @@ func (k *keyScanner) remainingLease(e *trace.Event, n trace.Node) {
 		return
 	}
 	f := Fact{Path: claim.Lock, Span: claim.Ends.Sub(k.state.At)}
-	switch several := len(k.masters) > 1; {
+	switch {
 	case p.Part.Share != 0: // other clients can still share the key, and extend it
 	case claim.Open && countRunning(k.state, k.masters) == 0: // the transaction may already be lost
 	case claim.Open:
 		k.add(e, LockFollowsSocket, n, f)
 	case claim.Ends == trace.Forever:
 		k.add(e, KeyNeverExpires, n, f)
-	case several && p.IsHolder():
-		k.add(e, MajorityRemains, n, f)
-	case several:
-		k.add(e, MajorityBlocks, n, f)
-	case p.IsHolder():
-		k.add(e, LeaseRemains, n, f)
 	default:
-		k.add(e, LeaseBlocks, n, f)
+		k.add(e, LeaseRemains, n, f)
 	}
 }

@@ -63,41 +63,12 @@ func (k *keyScanner) topology(e *trace.Event) {
 func (k *keyScanner) failover(e *trace.Event, newMaster, oldMaster trace.Node) {
 	then := k.before(e.N).State()
 	for _, f := range k.unreplicated(then, oldMaster, newMaster) {
-		f.Peer = oldMaster
-		if users := k.clientsOf(then, oldMaster, e.N); users != nil {
-			f.Nodes, f.Count = users, len(users)
-			k.add(e, FailoverSplits, newMaster, f)
-		} else if valueOn(then, newMaster, f.Path) == "" {
-			k.add(e, FailoverLosesKey, newMaster, f)
-		}
+		k.add(e, FailoverLosesKey, newMaster, f)
 	}
 	if names := ownedKeys(then, newMaster); names != nil {
 		copied := then.Keys[trace.KeyKey{Server: newMaster, Name: names[0]}]
-		kind, p := FailoverKeepsLeftover, then.Procs[copied.Owner]
-		if p.IsHolder() || p.Phase == trace.Releasing && p.Life != trace.Crashed {
-			kind = FailoverKeepsKey
-		}
-		k.add(e, kind, newMaster, Fact{Other: copied.Owner, Path: names[0]})
+		k.add(e, FailoverKeepsKey, newMaster, Fact{Other: copied.Owner, Path: names[0]})
 	}
-}
-
-// clientsOf returns the clients that are using a running server at the given event: they want or hold a lock, can reach
-// the server, and their connection's last message was a reply from it.
-func (k *keyScanner) clientsOf(state *trace.State, server trace.Node, event int) (clients []trace.Node) {
-	decided := map[trace.Node]bool{}
-	for n := event - 1; n >= max(0, event-maxScanned) && state.Procs[server].Life == trace.Alive; n-- {
-		e := k.cursor.At(n)
-		if k.isServer(e.Node) || decided[e.Node] || !isReceived(&e, trace.Reply) && e.Msg.Class != trace.Hangup {
-			continue
-		}
-		decided[e.Node] = true
-		p, connected := state.Procs[e.Node], e.Peer == server && e.Msg.Class == trace.Reply
-		if connected && (p.WantsLock() || p.IsHolder()) && !state.Links[trace.NewLinkKey(e.Node, server)].Cut {
-			clients = append(clients, e.Node)
-		}
-	}
-	slices.Sort(clients)
-	return clients
 }
 
 // ownedKeys returns the sorted names of the keys on a server that a client owns.
@@ -128,35 +99,18 @@ func (k *keyScanner) unreplicated(state *trace.State, master, replica trace.Node
 	return missing
 }
 
-// sameData reports whether two servers have the same keys and values.
-func sameData(state *trace.State, a, b trace.Node) bool {
-	for at := range state.Keys {
-		if valueOn(state, a, at.Name) != valueOn(state, b, at.Name) {
-			return false
-		}
-	}
-	return true
-}
-
 // serverFaultKind classifies a fault on a server by its role, and counts the running masters in f. It returns nil if
 // the role does not matter.
 func (k *keyScanner) serverFaultKind(e *trace.Event, f *Fact) *Kind {
 	role := k.before(e.N).State().Duties[e.Node]
 	after := k.afterFault(e, k.masters)
 	f.Count, f.Total = countRunning(after, k.masters), len(k.masters)
-	onlyServers := len(f.Nodes) > 0 && !slices.ContainsFunc(f.Nodes, func(n trace.Node) bool { return !k.isServer(n) })
 	switch {
-	case f.Total > 1 && onlyServers:
-		return UnusedLinkFault
 	case role.Kind == trace.Sentinel && (e.Fault == fault.Crash || e.Fault == fault.JumpClock):
 		return SentinelFault
 	case e.Fault != fault.Crash:
-	case role.Kind == trace.Replica && after.Procs[role.Of].Life == trace.Crashed:
-		return OrphanReplicaFault
 	case role.Kind == trace.Replica:
 		return ReplicaFault
-	case f.Total > 1 && f.Count == 0:
-		return LeavesNoMaster
 	case f.Total > 1 && f.Count < Quorum(f.Total):
 		return LeavesFewMasters
 	case f.Total > 1:
@@ -176,25 +130,19 @@ func (k *keyScanner) faultEffects(e *trace.Event) {
 		}
 	case e.Fault == fault.Restart:
 		k.restart(e)
-	case stops(e):
+	case e.Fault == fault.Crash:
 		k.replicas(e)
 	}
 }
 
-// replicas reports which replicas of the master that e stops are up to date. If it has crashed, it also reports which
-// keys the others lack.
+// replicas reports which keys the replicas lack when their master crashes in e.
 func (k *keyScanner) replicas(e *trace.Event) {
-	then := k.before(e.N).State()
 	state := k.state // includes the writes that were in transit
-	if e.Fault == fault.Crash && state.Procs[e.Node].Life != trace.Crashed {
-		state = then
+	if state.Procs[e.Node].Life != trace.Crashed {
+		state = k.before(e.N).State()
 	}
 	for _, r := range k.serversWithRole(trace.Replica) {
-		switch {
-		case state.Duties[r].Of != e.Node:
-		case sameData(then, e.Node, r) && sameData(state, e.Node, r):
-			k.add(e, ReplicaUpToDate, r, Fact{Other: e.Node})
-		case e.Fault == fault.Crash:
+		if state.Duties[r].Of == e.Node {
 			for _, f := range k.unreplicated(state, e.Node, r) {
 				k.add(e, KeyNotReplicated, r, f)
 			}
@@ -233,17 +181,5 @@ func (k *keyScanner) peerMessage(e *trace.Event) {
 			k.add(e, CopyErasesKey, e.Node, Fact{Peer: e.Peer, Other: owner})
 		}
 	}
-	if !k.single {
-		return
-	}
-	f := quoting(e)
-	f.Variant, f.Other, f.Number = e.Msg.Op.String(), e.Msg.About, e.Msg.Number
-	switch e.Kind {
-	case trace.Send:
-		k.add(e, KeyPeerSends, e.Node, f)
-	case trace.Recv:
-		k.add(e, KeyPeerReceives, e.Node, f)
-	default:
-		k.add(e, MessageLost, e.Node, f)
-	}
+	k.wire(e)
 }

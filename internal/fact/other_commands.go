@@ -2,7 +2,6 @@ package fact
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/trace"
 )
@@ -56,37 +55,5 @@ func (o *outcome) genericKind() *Kind {
 	case cmd.Aim == trace.Increment:
 		return CommandCounts
 	}
-	// The member must occur in the command, because the text of a large key is abbreviated.
-	if kind, member, score := memberChange(shown); kind != nil && slices.Contains(strings.Fields(cmd.Text), member) {
-		f.Own, f.Text = member, score
-		return kind
-	}
 	return CommandWrites
-}
-
-// memberChange classifies a change that adds or removes one member of a set or sorted set. For any other change, the
-// kind is nil.
-func memberChange(c *trace.KeyChange) (kind *Kind, member, score string) {
-	if c.New.Kind != trace.SetKey && c.New.Kind != trace.SortedSetKey {
-		return nil, "", ""
-	}
-	without := func(a, b string) []string {
-		others := strings.Fields(b)
-		return slices.DeleteFunc(strings.Fields(a), func(member string) bool { return slices.Contains(others, member) })
-	}
-	added, removed := without(c.New.Text, c.Old.Text), without(c.Old.Text, c.New.Text)
-	if len(added)+len(removed) != 1 {
-		return nil, "", ""
-	}
-	member = slices.Concat(added, removed)[0]
-	if at := strings.LastIndexByte(member, '='); at >= 0 && c.New.Kind == trace.SortedSetKey {
-		member, score = member[:at], member[at+1:]
-	}
-	switch {
-	case len(removed) > 0:
-		return RemovesMember, member, score
-	case score != "":
-		return AddsScoredMember, member, score
-	}
-	return AddsMember, member, score
 }

@@ -244,9 +244,7 @@ func (o *outcome) pendingKind() *Kind {
 func (o *outcome) grantKind() *Kind {
 	switch cmd := o.cmd; {
 	case cmd.Op == trace.Other && !cmd.Again: // for SETNX, the stored value may contain the expiry time
-		return SetsKeyWithSetnx
-	case cmd.Again && o.service.Channels && o.before(o.res.handleEvent).State().Procs[cmd.client].WaitOn != "":
-		return SetsKeyAfterWait
+		return SetsKeyWithoutTTL
 	case cmd.Again:
 		return SetsKeyOnRetry
 	case o.keyAfter().Kind == trace.OpenRow:
@@ -265,36 +263,21 @@ func (o *outcome) grantKind() *Kind {
 	return SetsKey
 }
 
-// refusalKind classifies a refused attempt to acquire the key by what the client does next, and by the key's owner.
+// refusalKind classifies a refused attempt to acquire the key by the key's owner.
 func (o *outcome) refusalKind() *Kind {
 	client, owner := o.cmd.client, ownerOf(o.old)
-	p, next := o.state.Procs[client], o.next(client, o.res.replyEvent)
-	_, blocked := p.BlockedOn()
-	givesUp := p.Phase != trace.Acquiring && !slices.ContainsFunc(landmarksIn(o.trace, o.res.replyEvent, o.cursor.N()), func(l trace.Landmark) bool {
-		return l.Node == client && l.Mark == trace.AcquiredMark
-	})
-	stopsPolling := givesUp || next == Inspects && !o.service.Statements
 	ownerCrashed := owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Life == trace.Crashed
 	switch {
-	case owner == client && (stopsPolling || blocked || p.WaitOn != "" || next == Subscribes):
-		return RefusedByOwnKey
-	case stopsPolling || blocked:
-		return Refused
-	case p.WaitOn != "" && o.service.Channels:
-		if arrival := o.cursor.At(o.res.handleEvent); o.cause(o.cause(&arrival)).Msg.Aim == trace.Subscribe {
-			return RechecksAndWaits
-		}
-		return RefusedAndWaits
-	case next == Subscribes:
-		return RefusedAndListens
 	case owner == client:
-		return PollsOwnKey
+		return RefusedByOwnKey
 	case ownerCrashed && o.old.Expires == trace.Forever:
-		return PollsForever
+		return RefusedForever
 	case ownerCrashed:
-		return PollsCrashedOwner
+		return RefusedByCrashed
+	case o.service.Channels && o.next(client, o.res.replyEvent) == Waits:
+		return RefusedAndWaits
 	}
-	return RefusedAndPolls
+	return Refused
 }
 
 // quorumKind classifies a command that is sent to several masters.
@@ -324,14 +307,14 @@ func (o *outcome) quorumKind() *Kind {
 		return ReleaseUnanswered
 	case isRelease(cmd.Aim) && f.Count == 0:
 		return ReleaseFindsNoKeys
-	case !isRelease(cmd.Aim) && !isAcquire(cmd.Aim):
+	case isRelease(cmd.Aim):
+		return ReleasesOnMasters
+	case !isAcquire(cmd.Aim):
 		return CommandAnswered
 	}
 	f.Then = o.failures(pending)
 	unused := p.Phase == trace.Acquiring || p.Phase == trace.Failed
 	switch {
-	case isRelease(cmd.Aim):
-		return ReleasesOnMasters
 	case f.Count == 0:
 		f.Count = len(cmd.results)
 		return NoMasterGrants
@@ -343,8 +326,6 @@ func (o *outcome) quorumKind() *Kind {
 		return MajorityTooSlow
 	case unused:
 		return MajorityUnused
-	case cmd.startedEarlier:
-		return GetsLastReply
 	}
 	return AsksMasters
 }
@@ -365,8 +346,9 @@ func (o *outcome) failures(pending bool) (facts []Fact) {
 		old := o.keyBefore(res.server, o.cmd.Path, res.handleEvent)
 		f := Fact{Kind: MastersHaveOther, Other: ownerOf(old)}
 		if old.Kind == trace.NoKey {
-			f.Kind = MastersHaveNone
-		} else if f.Other == o.cmd.client {
+			continue
+		}
+		if f.Other == o.cmd.client {
 			f.Kind = MastersHaveOwn
 		}
 		i := slices.IndexFunc(facts, func(other Fact) bool { return other.Kind == f.Kind && other.Other == f.Other })

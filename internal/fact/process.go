@@ -89,7 +89,7 @@ func (s *scanner) releaseReturns(e *trace.Event, p *trace.ProcChange) {
 
 // acquisition reports that process n acquires a lock in e, and on what grounds.
 func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
-	grounds := s.latest(n, CreatesZnode, CreatesSeveral, IsFirst)
+	grounds := s.latest(n, CreatesZnode, IsFirst)
 	explained := grounds != nil && grounds.Event >= s.detailFrom
 	if s.keys != nil {
 		s.keys.acquired(e, n)
@@ -133,16 +133,16 @@ func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
 	return nil
 }
 
-// violations reports each acquisition in the examined events that gives a lock too many holders, and which of them have
-// lost it without knowing.
+// violations reports each overlap of holders that starts in the examined events, and which of them have lost the lock
+// without knowing.
 func (s *scanner) violations() {
-	for _, l := range landmarksIn(s.trace, s.first, s.cursor.N()) {
-		if l.Mark != trace.AcquiredMark {
+	overlaps := s.trace.Summary().Violations
+	for i, v := range overlaps {
+		if v.Event < s.first || v.Event >= s.cursor.N() || i > 0 && s.continues(overlaps[i-1], v) {
 			continue
 		}
-		e := s.cursor.At(l.Event)
-		holders := s.conflicting(&e, l.Node)
-		for _, n := range holders {
+		e := s.cursor.At(v.Event)
+		for _, n := range v.Believers {
 			then := s.after(e.N)
 			switch {
 			case then.HasLock(n):
@@ -154,10 +154,14 @@ func (s *scanner) violations() {
 				s.add(&e, UnawareOfExpiry, n, Fact{})
 			}
 		}
-		if holders != nil {
-			s.facts = append(s.facts, violation(s.cursor, e.N, holders))
-		}
+		s.facts = append(s.facts, violation(s.cursor, e.N, v.Believers))
 	}
+}
+
+// continues reports whether an overlap only adds a later holder to the hold that began the previous one.
+func (s *scanner) continues(previous, v trace.Overlap) bool {
+	reacquires := func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Node == v.Believers[0] }
+	return previous.Believers[0] == v.Believers[0] && !slices.ContainsFunc(landmarksIn(s.trace, previous.Event, v.Event+1), reacquires)
 }
 
 // wasGranted reports whether the servers granted process n the lock at its latest acquisition up to the given event.

@@ -41,16 +41,19 @@ func (s *scanner) children(e, request *trace.Event) {
 
 // position reports a client's position in the queue, given the znodes ahead of its own.
 func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool, f Fact) {
+	permits := s.trace.Places[trace.Parent(f.Own)]
 	switch {
 	case len(ahead) == 0 && isSequential(f.Own):
 		s.add(e, IsFirst, e.Node, f)
 	case len(ahead) == 0:
 		s.add(e, FindsNoneAhead, e.Node, f)
-	case watchesChildren && f.Next != Holds:
+	case watchesChildren && f.Next != Holds && permits <= 1:
 		s.add(e, IsNotFirst, e.Node, Fact{})
 	default:
-		f.Count, f.Path = len(ahead), ahead[len(ahead)-1]
-		f.Other = s.creator(f.Path, e)
+		f.Count = len(ahead)
+		if permits > 1 && len(ahead) >= permits {
+			f.Then = []Fact{{Kind: HasPermits, Path: trace.Parent(f.Own), Total: permits}}
+		}
 		s.add(e, IsBehind, e.Node, f)
 	}
 }
@@ -150,13 +153,7 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 			s.add(e, AwaitsCreation, n, f)
 		}
 	case view.WatchesChildren:
-		watchers := s.watchers(w.On, true)
-		f.Total = len(watchers)
-		switch {
-		case !slices.Contains(watchers, n): // its watch has already fired
-		case f.Total == 1:
-			s.add(e, WatchesListAlone, n, f)
-		default:
+		if slices.Contains(s.watchers(w.On, true), n) { // its watch has not fired yet
 			s.add(e, WatchesChildren, n, f)
 		}
 	case view.Watches:

@@ -8,17 +8,13 @@ import (
 
 // repeatable lists the lesser kinds that are told even if they repeat an earlier step.
 var repeatable = []*Kind{ConnectionTimesOut, ConnectionBreaks, DropsConnection, DroppedWithNoLeader, Reconnects, ReconnectsNoQuorum,
-	MessageLost, DeleteFindsNoNode}
+	DeleteFindsNoNode}
 
 // condenseRepeats reduces the facts of the events in the range [from, s.detailFrom), which repeat earlier steps, to
 // those that change the course of the run. It keeps what an outsider does, such as an operator who deletes a znode. For
 // a repeater that no fact then mentions, it adds the client's state.
 func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 	if from >= s.detailFrom {
-		if len(repeaters) == 1 {
-			start := s.cursor.At(from)
-			s.facts = slices.Insert(s.facts, 0, at(&start, TakesTurn, repeaters[0], Fact{}))
-		}
 		return
 	}
 	active := map[trace.Node]bool{} // in the rest of the step

@@ -18,6 +18,8 @@ func (s *scanner) reply(e *trace.Event) {
 		s.nodeExists(e, &request)
 	case m.Op == trace.Exists && (m.Err == "" || m.Err == "NoNode"):
 		s.exists(e, &request)
+	case m.Op == trace.Delete && m.Err == "NoNode" && s.deletedBy(e.Node, m.Path, request.N):
+		s.add(e, AlreadyDeleted, e.Node, quoting(e))
 	case m.Err != "":
 		s.add(e, errorKind(m), e.Node, quoting(e))
 	case isWrite(m):
@@ -25,13 +27,9 @@ func (s *scanner) reply(e *trace.Event) {
 	case m.Op == trace.GetChildren:
 		s.children(e, &request)
 	case m.Op != trace.Get:
-		s.add(e, Receives, e.Node, quoting(e))
+		s.wire(e)
 	case !s.inferWait(e, &request):
-		f := Fact{Path: m.Path, Text: m.Text}
-		if request.Msg.Watch && s.isRecorded(e.Node) {
-			f.Then = []Fact{{Kind: AlsoSetsWatch}}
-		}
-		s.add(e, withValue(m.Text, ReadsData, ReadsZnode), e.Node, f)
+		s.add(e, withValue(m.Text, ReadsData, ReadsZnode), e.Node, Fact{Path: m.Path, Text: m.Text})
 	}
 }
 
@@ -85,18 +83,14 @@ func CreatedPath(m *trace.Msg) string { return trace.Parent(m.Path) + "/" + trac
 
 func isSequential(path string) bool { return zk.SequenceNumber(path) != "" }
 
-// created reports a new znode. The znodes without sequence numbers that a client creates in a row share one fact.
+// created reports a new znode.
 func (s *scanner) created(e, request *trace.Event) {
 	f := quoting(request)
 	f.Path, f.Next = CreatedPath(&e.Msg), s.next(e.Node, e.N)
-	f.Own, f.Paths, f.Modes = f.Path, []string{f.Path}, []trace.ZnodeMode{request.Msg.Mode}
-	switch earlier := s.latest(e.Node, CreatesZnode, CreatesSeveral, DeletesZnode, DeletesOwnClaim, ReleasesZnode); {
-	case request.Msg.Append:
+	f.Own = f.Path
+	if request.Msg.Append {
 		s.add(e, CreatesSequential, e.Node, f)
-	case earlier != nil && earlier.Event >= s.detailFrom && earlier.Paths != nil && !slices.Contains(earlier.Paths, f.Path):
-		earlier.Kind, earlier.Next = CreatesSeveral, NoAction
-		earlier.Paths, earlier.Modes = append(earlier.Paths, f.Path), append(earlier.Modes, request.Msg.Mode)
-	default:
+	} else {
 		s.add(e, CreatesZnode, e.Node, f)
 	}
 }

@@ -24,7 +24,7 @@ func (s *scanner) access(e *trace.Event) {
 	case e.Kind == trace.Send:
 		s.add(e, Sends, e.Node, quoting(e))
 	default:
-		s.add(e, Receives, e.Node, quoting(e))
+		s.wire(e)
 	}
 }
 
@@ -55,8 +55,11 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 }
 
 // successor returns the process that was the next to acquire a lock after the client's latest acquisition before the
-// given event, or NoNode if there is none.
+// given event, or NoNode if there is none. A later holder need not replace the client if there are several locks or permits.
 func successor(t *trace.Trace, client trace.Node, event int) trace.Node {
+	if len(t.Places) > 1 || t.Places[t.Head().Procs[client].Part.Lock] > 1 {
+		return trace.NoNode
+	}
 	next := trace.NoNode
 	for _, l := range slices.Backward(landmarksIn(t, 0, event)) {
 		if l.Mark == trace.AcquiredMark && l.Node == client {

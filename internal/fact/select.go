@@ -1,28 +1,61 @@
 package fact
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 
 	"lockstep/trace"
 )
 
-// maxInDetail is the largest number of essential facts of one general kind that a step tells in detail, and
-// maxTurns the largest number of sentences about consecutive acquisitions and releases in brief.
-const maxInDetail, maxTurns = 3, 4
+const (
+	maxFacts    = 3 // a step with this many facts has no room for those that are less than critical
+	maxInDetail = 3 // facts of one general kind that a step tells in detail
+	maxTurns    = 4 // sentences about consecutive acquisitions and releases in brief
+)
 
-// Select returns the facts to tell, in event order. It drops those that are minor or that a later one implies, and
-// merges those that differ only in their subjects. Numerous essential facts are condensed, but never dropped. Select may
-// modify its argument.
+// Select returns the facts to tell, in event order. It drops those that are minor or that a later one implies, merges
+// those that differ only in their subjects, and keeps as many lesser facts as there is room for, each with its cause.
+// Numerous essential facts are condensed, but never dropped. Select may modify its argument.
 func Select(facts []Fact) []Fact {
 	var top Importance
 	for i := range facts {
 		top = max(top, facts[i].Kind.Importance)
 	}
 	facts = slices.DeleteFunc(facts, func(f Fact) bool { return f.Kind.Importance < min(top, Detail) })
-	facts = dropImplied(facts)
-	generalize(facts)
-	return merge(foldTurns(facts))
+	return shorten(merge(foldTurns(generalize(dropImplied(facts)))))
+}
+
+// shorten keeps the critical and essential facts, and then the most important and latest others while there is room. A
+// fact is kept together with its cause, even if that exceeds the room.
+func shorten(facts []Fact) (short []Fact) {
+	kept := map[int]bool{}
+	for importance := int(Essential); importance >= int(Routine); importance-- {
+		for i, f := range slices.Backward(facts) {
+			if int(f.Kind.Importance) != importance || f.Kind.Importance < Critical && len(kept) >= maxFacts {
+				continue
+			}
+			kept[i] = true
+			if cause := causeOf(facts, i); cause >= 0 {
+				kept[cause] = true
+			}
+		}
+	}
+	for _, i := range slices.Sorted(maps.Keys(kept)) {
+		short = append(short, facts[i])
+	}
+	return short
+}
+
+// causeOf returns the index of the fact that led to facts[i], or -1. That is the latest earlier fact about its subject,
+// unless it is a mere detail of a fact that is not essential. Causes that concern another node are critical.
+func causeOf(facts []Fact, i int) int {
+	for cause, f := range slices.Backward(facts[:i]) {
+		if slices.Contains(f.Who, facts[i].subject()) && (f.Kind.Importance >= Major || facts[i].Kind.Importance == Essential) {
+			return cause
+		}
+	}
+	return -1
 }
 
 // dropImplied removes the start of a release if its outcome follows, or else tells it as a release if it completes. It
@@ -77,19 +110,30 @@ func (f *Fact) sameDetails(other *Fact) bool {
 	return reflect.DeepEqual(&a, &b) && slices.EqualFunc(f.Then, other.Then, func(x, y Fact) bool { return x.sameDetails(&y) })
 }
 
-// generalize makes essential facts brief if there are too many of one general kind to tell in detail.
-func generalize(facts []Fact) {
-	count := map[*Kind]int{}
+// generalize condenses the facts of each general kind that has too many to tell in detail. It makes essential facts
+// brief, and keeps only the first few critical ones.
+func generalize(facts []Fact) (kept []Fact) {
+	count, told := map[*Kind]int{}, map[*Kind]int{}
 	for _, f := range merge(slices.Clone(facts)) {
-		if f.Kind.Parent != nil && f.Kind.Importance == Essential {
+		if f.Kind.Parent != nil || f.Kind.Importance == Critical {
 			count[f.Kind.General()]++
 		}
 	}
-	for i := range facts {
-		if count[facts[i].Kind.General()] > maxInDetail {
-			facts[i] = facts[i].Brief()
+	for _, f := range facts {
+		told[f.Kind]++
+		switch numerous := count[f.Kind.General()] > maxInDetail; {
+		case numerous && f.Kind.Importance == Essential, len(kept) > 0 && f.endsTurn(&kept[len(kept)-1]):
+			kept = append(kept, f.Brief())
+		case !numerous || told[f.Kind] <= maxInDetail:
+			kept = append(kept, f)
 		}
 	}
+	return kept
+}
+
+// endsTurn reports whether f is an uneventful release that follows its acquisition in brief, and so needs no detail either.
+func (f *Fact) endsTurn(previous *Fact) bool {
+	return f.Kind == ReleasesZnode && f.Then == nil && previous.Kind == Acquired && previous.subject() == f.subject()
 }
 
 // foldTurns condenses each series of brief acquisitions and releases that no other essential fact interrupts. The

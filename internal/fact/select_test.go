@@ -52,6 +52,12 @@ func TestSelect(t *testing.T) {
 		"turns keep their order": {
 			[]told{one(Released, 3), one(Acquired, 2), one(Released, 2), one(Acquired, 1), one(Released, 1), one(Acquired, 1)},
 			[]told{one(Released, 3), one(AcquiredAndReleased, 2, 1), one(Acquired, 1)}},
+		"a fact keeps its cause when there is no room": {
+			[]told{one(IsBehind, 5), one(IsFirst, 1), one(NowHolds, 1), one(WaitTimesOut, 2), one(AcquireFails, 2), one(ClientFault, 3)},
+			[]told{one(IsFirst, 1), one(NowHolds, 1), one(WaitTimesOut, 2), one(AcquireFails, 2), one(ClientFault, 3)}},
+		"the latest details fill the room": {
+			[]told{one(IsBehind, 1), one(IsBehind, 2), one(IsBehind, 3), one(IsBehind, 4), one(IsBehind, 5)},
+			[]told{one(IsBehind, 3), one(IsBehind, 4), one(IsBehind, 5)}},
 		"many faults are brief": {
 			[]told{one(ClientFault, 1), one(ClientFault, 2), one(ClientFault, 3), one(ClientFault, 4)},
 			[]told{one(Faulted, 1, 2, 3, 4)}},

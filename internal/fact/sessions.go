@@ -38,7 +38,7 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 			s.add(e, HoldsDisconnected, p.Node, Fact{})
 		}
 	case trace.SessionExpired:
-		s.add(e, s.expiredReplyKind(e, p), p.Node, Fact{})
+		s.add(e, s.expiredReplyKind(e, p), p.Node, Fact{Peer: s.cause(e).Peer})
 	}
 }
 
@@ -56,13 +56,11 @@ func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
 	case persistentClaim(then, p.Node) != nil:
 		return LearnsButKeepsZnode
 	case then.ClaimOf(p.Node) != nil && p.Old.Phase != trace.Acquiring: // a znode of its previous session
-		return LearnsWithoutLock
+		return LearnedOfExpiry
 	case hadLock && len(DeletedZnodes(s.cursor, &expiry)) > 0: // a lock that is kept in a znode's data outlives the session
 		return LearnsOfLostLock
-	case p.Old.Phase == trace.Acquiring:
-		return LearnsWhileAcquiring
 	}
-	return LearnsWithoutLock
+	return LearnedOfExpiry
 }
 
 // persistentClaim returns process n's claim on a lock if it is a persistent znode, and nil otherwise.
@@ -84,50 +82,47 @@ func (s *scanner) sessionOutlook(e *trace.Event) {
 		s.add(e, SessionSurvives, e.Node, Fact{})
 	case stops(e) && s.isSilent(e.Node):
 		s.deadline(e, e.Node)
-		if p.IsHolder() {
-			s.add(e, StillBelieves, e.Node, Fact{})
-		}
 	}
 }
 
-// deadline reports when the session of a silent client will expire, and what happens to its znodes.
+// deadline reports when the session of a silent client will expire, and what happens to its znodes if it has crashed.
 func (s *scanner) deadline(e *trace.Event, n trace.Node) {
 	p := s.state.Procs[n]
 	session := s.state.Sessions[p.Session]
 	f := Fact{Time: session.Deadline, Timeout: timeoutOf(session)}
-	remaining := session.Deadline.Sub(s.state.At)
-	rounded := remaining > f.Timeout // up to a tick of the server
-	kind := s.unknownDeadlineKind(n)
-	switch {
-	case remaining <= 0: // the expiry is reported when it happens
+	if session.Deadline <= s.state.At { // the expiry is reported when it happens
 		return
-	case kind != nil:
-	case p.Life == trace.Crashed && rounded:
-		kind = RoundedCrashDeadline
-	case p.Life == trace.Crashed:
-		kind = CrashDeadline
-	case rounded:
-		kind = RoundedDeadline
-	default:
-		kind = SessionDeadline
 	}
-	ephemerals := 0
-	for key, z := range s.state.Znodes {
-		if key.Server == s.servers.Shown && z.Mode == trace.EphemeralZnode && z.Owner == p.Session {
-			ephemerals++
+	kind := s.deadlineKind(n)
+	if p.Life == trace.Crashed {
+		if kind == SessionDeadline && session.Deadline.Sub(s.state.At) > f.Timeout {
+			f.Then = []Fact{{Kind: DeadlineRounded, Timeout: f.Timeout}}
 		}
-	}
-	if ephemerals > 0 {
-		f.Then = []Fact{{Kind: EphemeralsRemain, Count: ephemerals}}
-	} else if persistentClaim(s.end, n) != nil {
-		f.Then = []Fact{{Kind: PersistentRemains}}
+		f.Then = append(f.Then, s.remainingZnodes(n)...)
 	}
 	s.add(e, kind, n, f)
 }
 
-// unknownDeadlineKind returns a kind if a message that client n has already sent can still extend its session, and nil
-// otherwise. The message may be in transit, or a follower may not have reported it to the leader yet.
-func (s *scanner) unknownDeadlineKind(n trace.Node) *Kind {
+// remainingZnodes returns the consequence that a crashed client's znodes remain, or nil if it has none.
+func (s *scanner) remainingZnodes(n trace.Node) []Fact {
+	ephemerals := 0
+	for key, z := range s.state.Znodes {
+		if key.Server == s.servers.Shown && z.Mode == trace.EphemeralZnode && z.Owner == s.state.Procs[n].Session {
+			ephemerals++
+		}
+	}
+	switch {
+	case ephemerals > 0:
+		return []Fact{{Kind: EphemeralsRemain, Count: ephemerals}}
+	case persistentClaim(s.end, n) != nil:
+		return []Fact{{Kind: PersistentRemains}}
+	}
+	return nil
+}
+
+// deadlineKind classifies a deadline by whether a message that client n has already sent can still extend it. The message
+// may be in transit, or a follower may not have reported it to the leader yet.
+func (s *scanner) deadlineKind(n trace.Node) *Kind {
 	if s.servers.Replicated() {
 		return QuorumDeadline
 	}
@@ -137,7 +132,7 @@ func (s *scanner) unknownDeadlineKind(n trace.Node) *Kind {
 	if inTransit && !s.servers.CutOff(s.state, n) {
 		return UnknownDeadline
 	}
-	return nil
+	return SessionDeadline
 }
 
 // inFlight returns the Send events of the messages that are in transit at the end of the step, in no particular order.
@@ -148,24 +143,13 @@ func (s *scanner) inFlight() (sent []trace.Event) {
 	return sent
 }
 
-// zooKeeperIdle reports how much time remains for the sessions of silent clients, or else that little happens.
+// zooKeeperIdle reports when the sessions of silent clients will expire, or else that little happens.
 func (s *scanner) zooKeeperIdle(last *trace.Event) {
 	for i, p := range s.state.Procs {
 		n, session := trace.Node(i), s.state.Sessions[p.Session]
-		if session.State != trace.SessionOpen || !s.isSilent(n) || !s.servers.ExpiresSessions(s.state) {
-			continue
+		if session.State == trace.SessionOpen && s.isSilent(n) && s.servers.ExpiresSessions(s.state) {
+			s.deadline(last, n)
 		}
-		kind, f := s.unknownDeadlineKind(n), Fact{Span: session.Deadline.Sub(s.state.At), Timeout: timeoutOf(session)}
-		switch {
-		case kind != nil:
-		case f.Span <= 0:
-			kind = SessionIsDue
-		case p.Life == trace.Crashed:
-			kind = CrashedRunsOut
-		default:
-			kind = SessionRunsOut
-		}
-		s.add(last, kind, n, f)
 	}
 	if len(s.facts) > 0 {
 		return

@@ -29,6 +29,9 @@ func Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) []Fact 
 	s.outline(from)
 	s.events = s.examinedEvents()
 	s.index()
+	if !s.single {
+		s.precedingHeartbeats(from)
+	}
 	for i := range s.events {
 		s.scan(&s.events[i])
 	}
@@ -69,7 +72,6 @@ type scanner struct {
 	answered    map[int]bool           // arrivals of requests whose replies arrive; only in a short step
 	lastWait    map[trace.Node]int     // the event of each client's last wait
 	voters      []trace.Node           // servers that start an election, in the order of their votes
-	wakeups     map[int]int            // cached results of countWakeups, by the triggering event
 	liveWatches map[watch][]trace.Node // computed on demand by watchers
 	reported    map[int]bool           // arrivals of writes whose replies add nothing
 }
@@ -79,7 +81,7 @@ func newScanner(c *trace.Cursor, first, detailFrom int) *scanner {
 	s := &scanner{trace: c.Trace(), service: traits.Of(c.Trace()), cursor: c, end: end, state: c.State(), servers: end.Servers(),
 		first: first, detailFrom: detailFrom, short: c.N()-detailFrom <= maxShortStep, single: c.N()-first <= 1,
 		notified: map[int][]trace.Node{}, byZxid: map[int64][]trace.Node{}, fired: map[string]bool{}, replied: map[int]bool{},
-		answered: map[int]bool{}, lastWait: map[trace.Node]int{}, wakeups: map[int]int{}, reported: map[int]bool{}}
+		answered: map[int]bool{}, lastWait: map[trace.Node]int{}, reported: map[int]bool{}}
 	if !s.service.Tree {
 		s.keys = newKeyScanner(s)
 	}
@@ -92,7 +94,7 @@ func (s *scanner) examinedEvents() []trace.Event {
 	for n := s.first; n < s.cursor.N(); n++ {
 		e := s.cursor.At(n)
 		routine := e.Msg.Class.Heartbeat() && e.Kind != trace.Lost || e.Msg.Again && n >= s.detailFrom+maxLookback
-		if s.single || !routine || ChangesData(&e) || has[*trace.DutyChange](&e) {
+		if s.single || !routine || ChangesData(&e) || has[*trace.DutyChange](&e) || s.isLateHeartbeat(&e) {
 			events = append(events, e)
 		}
 	}
@@ -129,6 +131,7 @@ func (s *scanner) index() {
 
 // scan adds the facts of one event.
 func (s *scanner) scan(e *trace.Event) {
+	s.causes(e)
 	switch {
 	case e.Kind == trace.Say:
 		s.narration(e)
@@ -238,20 +241,13 @@ func (s *scanner) next(n trace.Node, event int) Action {
 		case !isSent(&e, trace.Request):
 		case e.Msg.Op == trace.GetChildren:
 			return Lists
-		case e.Msg.Watch && i < s.cursor.N(): // the watch is set within this step, and is a fact of its own
-			return NoAction
-		case e.Msg.Watch:
-			return Watches
 		case e.Msg.Op == trace.Create && e.Msg.Append:
 			return Enqueues
 		case e.Msg.Op == trace.Create && e.Msg.Path == s.cursor.At(event).Msg.Path:
 			return Creates
 		default:
-			return cmp.Or(requestActions[e.Msg.Op], SendsOther)
+			return SendsOther
 		}
 	}
 	return NoAction
 }
-
-var requestActions = map[trace.Op]Action{trace.Command("SUBSCRIBE"): Subscribes,
-	trace.Other: Inspects, trace.Command("GET"): Inspects, trace.Command("PTTL"): Inspects, trace.Command("DEL"): Inspects}

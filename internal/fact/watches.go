@@ -24,10 +24,8 @@ func (s *scanner) treeChanges(e, request *trace.Event) bool {
 		kind := ClosesSession
 		if e.At.Sub(s.sentAt(request)) >= lateDelay {
 			kind = ClosesSessionLate
-		} else if len(notified) == 0 {
-			kind = ClosesUnnoticed
 		}
-		s.add(e, kind, client, Fact{Paths: deleted, Then: notifies(Notifies, notified)})
+		s.add(e, kind, client, Fact{Paths: deleted, Then: notifies(notified)})
 	case m.Op == trace.Delete && len(deleted) > 0:
 		s.deletion(e, request, notified)
 	case len(notified) == 0:
@@ -39,10 +37,10 @@ func (s *scanner) treeChanges(e, request *trace.Event) bool {
 		s.add(e, CreatesAwaited, client, f)
 	case m.Op == trace.Set:
 		s.reported[request.N] = true
-		s.add(e, withValue(m.Text, WritesData, UpdatesZnode), client, Fact{Path: m.Path, Text: m.Text, Then: notifies(Notifies, notified)})
+		s.add(e, withValue(m.Text, WritesData, UpdatesZnode), client, Fact{Path: m.Path, Text: m.Text, Then: notifies(notified)})
 	case m.Op == trace.Multi:
 		s.reported[request.N] = true
-		f.Then = notifies(Notifies, notified)
+		f.Then = notifies(notified)
 		s.add(e, CommitsMulti, client, f)
 	default:
 		return false
@@ -51,17 +49,17 @@ func (s *scanner) treeChanges(e, request *trace.Event) bool {
 }
 
 // notifies returns the consequence that the clients are notified, or nil if there are none.
-func notifies(kind *Kind, clients []trace.Node) []Fact {
+func notifies(clients []trace.Node) []Fact {
 	if len(clients) == 0 {
 		return nil
 	}
-	return []Fact{{Kind: kind, Nodes: clients, Count: len(clients)}}
+	return []Fact{{Kind: Notifies, Nodes: clients, Count: len(clients)}}
 }
 
 // deletion reports that e deletes a znode for a client's request.
 func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 	path := request.Msg.Path
-	f := Fact{Path: path, Then: notifies(s.notificationKind(e, request, notified), notified)}
+	f := Fact{Path: path, Then: notifies(notified)}
 	if len(notified) == 0 {
 		f.Then = s.nobodyNotified(e, []string{path})
 	}
@@ -75,26 +73,6 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 		}
 	}
 	s.add(e, s.deletionKind(request), request.Peer, f)
-}
-
-// notificationKind classifies the notifications of the deletion in e by the watches that fire. In an ensemble, a watch can
-// be set between the request and its commit.
-func (s *scanner) notificationKind(e, request *trace.Event, notified []trace.Node) *Kind {
-	var direct, listing []trace.Node
-	for _, event := range []int{request.N, e.N} {
-		direct = append(direct, s.before(event).Watchers(request.Msg.Path, false)...)
-		listing = append(listing, s.before(event).Watchers(trace.Parent(request.Msg.Path), true)...)
-	}
-	if direct == nil && listing == nil && !s.fired[trace.Parent(request.Msg.Path)] && s.fired[request.Msg.Path] {
-		direct = notified // the trace of a real server need not show its watches
-	}
-	switch {
-	case listing == nil && slices.Equal(distinct(direct), notified):
-		return NotifiesWatchers
-	case direct == nil && slices.Equal(distinct(listing), notified):
-		return NotifiesOfChildren
-	}
-	return Notifies
 }
 
 // recoveredReleases reports the releases that a new leader applies in e, from the log of its predecessor.
@@ -153,10 +131,13 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 			waiters = append(waiters, n)
 		}
 	}
-	if waiters == nil && !watched {
+	switch {
+	case waiters != nil:
+		return []Fact{{Kind: WaitersUnreachable, Nodes: waiters, Count: len(waiters)}}
+	case !watched && slices.ContainsFunc(then.State().Procs, trace.Proc.WantsLock): // otherwise no client could miss it
 		return []Fact{{Kind: NotifiesNobody, Count: len(deleted)}}
 	}
-	return notifies(WaitersUnreachable, waiters)
+	return nil
 }
 
 // awaitsNotification reports whether a notification is on its way to client n at the end of the step.
@@ -167,12 +148,23 @@ func (s *scanner) awaitsNotification(n trace.Node) bool {
 // WasDeleted reports whether a znode with the given path was deleted shortly before an event. If not, a znode that is
 // missing then may never have existed.
 func WasDeleted(c *trace.Cursor, path string, event int) bool {
+	return lastDeletion(c, path, event) >= 0
+}
+
+// lastDeletion returns the latest event shortly before the given one that deletes a znode, or -1.
+func lastDeletion(c *trace.Cursor, path string, event int) int {
 	for n := event - 1; n >= max(0, event-maxScanned); n-- {
 		if e := c.At(n); hasChange(&e, func(z *trace.ZnodeChange) bool { return z.Key.Path == path && z.New.Mode == trace.NoZnode }) {
-			return true
+			return n
 		}
 	}
-	return false
+	return -1
+}
+
+// deletedBy reports whether the latest deletion of a znode before an event was at the client's request.
+func (s *scanner) deletedBy(client trace.Node, path string, event int) bool {
+	request := Origin(s.cursor, s.cursor.At(max(0, lastDeletion(s.cursor, path, event))))
+	return isReceived(&request, trace.Request) && request.Peer == client && request.Msg.Op == trace.Delete && request.Msg.Path == path
 }
 
 // DeletedZnodes returns the sorted paths of the znodes that e deletes.
@@ -247,40 +239,5 @@ func (s *scanner) wakeup(e *trace.Event) {
 		return
 	}
 	f := Fact{Path: e.Msg.Path, Next: s.next(e.Node, e.N)}
-	if f.Next == Creates {
-		f.Total = s.countWakeups(e)
-	}
 	s.add(e, cmp.Or(wakeupKinds[e.Msg.Op], WakesOnDeletion), e.Node, f)
-}
-
-// countWakeups returns the number of waiting clients that are sent a watch event for the same change as notice. It
-// returns 1 if the change is unknown.
-func (s *scanner) countWakeups(notice *trace.Event) int {
-	change := s.cause(notice).Cause // the event that triggered the watch
-	if notice.Cause < 0 || change < 0 {
-		return 1
-	}
-	if n, known := s.wakeups[change]; known {
-		return n
-	}
-	sent, first := map[int]bool{}, change+1 // by the index of the sending
-	commit := s.cursor.At(change)
-	zxid := committedZxid(&commit)
-	if zxid != 0 { // other servers notify their clients at about the same time
-		first = max(0, change-maxShortStep)
-	}
-	for n := first; n < min(s.cursor.N(), change+maxScanned); n++ {
-		switch e := s.cursor.At(n); {
-		case e.Msg.Class != trace.Notice || e.Cause < 0:
-		case e.Kind != trace.Send:
-			if !s.wakesReceiver(&e) {
-				delete(sent, e.Cause)
-			}
-		case s.state.InFlight[n] && (!s.state.Procs[e.Peer].Waiting || s.isSilent(e.Peer)):
-		case e.Cause == change || zxid != 0 && committedZxid(s.cause(&e)) == zxid:
-			sent[n] = true
-		}
-	}
-	s.wakeups[change] = len(sent)
-	return len(sent)
 }

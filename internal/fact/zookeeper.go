@@ -36,7 +36,7 @@ func (s *scanner) zooKeeperEvent(e *trace.Event) {
 	case class == trace.Reply:
 		s.reply(e)
 	default:
-		s.add(e, Receives, e.Node, quoting(e))
+		s.wire(e)
 	}
 }
 
@@ -72,23 +72,26 @@ func (s *scanner) send(e *trace.Event) {
 			s.add(e, ReplyInFlight, e.Peer, f)
 		}
 	case trace.Request:
-		kind := Asks
-		switch {
-		case m.Op == trace.Sync:
+		kind := SendsRequest
+		if m.Op == trace.Sync {
 			kind = CallsSync
-		case m.Watch:
-			kind = AsksWithWatch
-		case s.state.InFlight[e.N]:
-			kind = RequestInFlight
 		}
-		f.Variant = m.Op.String()
 		s.add(e, kind, e.Node, f)
-	case trace.Hangup:
-		if s.single { // in longer steps, the change of session state is more informative
-			s.add(e, HangsUp, e.Node, f)
-		}
 	default:
-		s.add(e, Sends, e.Node, f)
+		s.wire(e)
+	}
+}
+
+// wire quotes a message that means nothing for the lock, if it is a step of its own.
+func (s *scanner) wire(e *trace.Event) {
+	switch {
+	case !s.single:
+	case e.Kind == trace.Send:
+		s.add(e, Sends, e.Node, quoting(e))
+	case e.Kind == trace.Recv:
+		s.add(e, Receives, e.Node, quoting(e))
+	default:
+		s.add(e, MessageLost, e.Node, quoting(e))
 	}
 }
 
@@ -105,7 +108,7 @@ func (s *scanner) request(e *trace.Event) {
 	case replicated && (isWrite(m) || m.Class == trace.Close):
 		s.add(e, WriteNeedsQuorum, e.Peer, f)
 	case m.Class != trace.Request:
-		s.add(e, Receives, e.Node, quoting(e))
+		s.wire(e)
 	case replicated:
 		s.add(e, ServesLocally, e.Peer, f)
 	case !s.answered[e.N]:
@@ -141,7 +144,7 @@ func (s *scanner) inferFromNotice(e *trace.Event) bool {
 		return false
 	}
 	if told := s.latest(request.Peer, DeletesZnode, DeletesOwnClaim, ReleasesZnode); told == nil || told.Cause != request.N {
-		f := Fact{Cause: request.N, Path: request.Msg.Path, Then: notifies(Notifies, s.notified[request.N])}
+		f := Fact{Cause: request.N, Path: request.Msg.Path, Then: notifies(s.notified[request.N])}
 		s.add(e, s.deletionKind(request), request.Peer, f)
 	}
 	return true

@@ -19,12 +19,13 @@ const maxLookBackEvents = 2_000
 type builder struct {
 	*Layout
 	*Scene
-	cursor   *trace.Cursor
-	state    *trace.State
-	view     *view.View
-	statuses []status.Client // indexed by node
-	entries  map[string]int  // index in Entries, by path
-	inFlight []trace.Event   // the Send events of the messages in flight, in order
+	cursor    *trace.Cursor
+	state     *trace.State
+	view      *view.View
+	statuses  []status.Client   // indexed by node
+	obstacles []status.Obstacle // indexed by node
+	entries   map[string]int    // index in Entries, by path
+	inFlight  []trace.Event     // the Send events of the messages in flight, in order
 }
 
 // At returns the scene at c, which must be a cursor of the layout's trace. The current step starts at the event
@@ -40,6 +41,7 @@ func (l *Layout) At(c *trace.Cursor, from int) *Scene {
 		b.inFlight = append(b.inFlight, c.At(n))
 	}
 	b.statuses = status.All(c, b.view)
+	b.obstacles = status.Obstacles(l.trace, b.view, b.statuses)
 	b.addClients()
 	b.addServers()
 	b.addAccount(from)

@@ -1,11 +1,8 @@
 package scene
 
 import (
-	"slices"
-
 	"lockstep/internal/service/traits"
 	"lockstep/internal/status"
-	"lockstep/trace"
 	"lockstep/trace/view"
 )
 
@@ -13,55 +10,29 @@ import (
 // owner has left behind. It returns "" if there is no such thing.
 func (b *builder) obstacle() string {
 	waiters := b.clientNames(func(c *Client) bool {
-		s := b.statuses[c.Node]
-		sleeps := b.state.Procs[c.Node].WaitOn == "" && b.state.Procs[c.Node].Phase == trace.Running
-		return !s.Believes() && s.Kind != status.Waking && (s.Requests || s.Blocked && !sleeps)
+		return b.obstacles[c.Node].Cause == status.Unserved && !b.statuses[c.Node].Believes()
 	})
-	if len(waiters) == 0 {
-		return ""
+	if len(waiters) > 0 {
+		return clientSentence("outlook.outage", waiters, "why", b.outage())
 	}
-	if outage := b.outage(); outage != "" {
-		return clientSentence("outlook.outage", waiters, "why", outage)
-	}
-	for _, c := range b.view.Claims() {
-		if !c.First || !b.abandoned(c) {
-			continue
-		}
-		key := "outlook.abandoned"
-		if c.Former {
-			key = "outlook.former"
-		}
-		if blocked := b.blockedBy(c); len(blocked) > 0 {
-			return b.claimSentence(key, c, blocked)
+	for _, o := range b.obstacles {
+		switch {
+		case !b.hasLock:
+		case o.Cause == status.FormerOwner:
+			return b.claimSentence("outlook.former", o.Claim, b.blockedBy(o.Claim))
+		case o.Cause == status.LeftBehind && b.statuses[o.Claim.Owner].Kind == status.Failed: // it may still be releasing
+			return b.claimSentence("outlook.stopped", o.Claim, b.blockedBy(o.Claim))
+		case o.Cause == status.LeftBehind:
+			return b.claimSentence("outlook.abandoned", o.Claim, b.blockedBy(o.Claim))
 		}
 	}
 	return ""
 }
 
-// abandoned reports whether the owner of a claim has stopped using the lock without removing the claim. The headline
-// already reports the claim of a crashed owner.
-func (b *builder) abandoned(c view.Claim) bool {
-	kind := b.statuses[c.Owner].Kind
-	if !b.hasLock || kind == status.Crashed {
-		return false
-	}
-	return c.Former || kind == status.Idle || kind == status.Done || kind == status.Failed
-}
-
-// blockedBy returns the names of the clients that cannot acquire a lock while claim c, which grants it, exists. They
-// include those that are further back in its queue.
+// blockedBy returns the names of the clients whose obstacle is claim c.
 func (b *builder) blockedBy(c view.Claim) []string {
-	lock := b.trace.LockOf(c.Lock)
 	return b.clientNames(func(client *Client) bool {
-		n, s := client.Node, b.statuses[client.Node]
-		if s.Condition == status.Expired { // it has lost its place, although it does not know that yet
-			return false
-		}
-		heldUp := s.Requests && !s.Granted && (s.Blocked || b.view.ClaimOf(n) != nil) // a mere request might succeed
-		if heldUp && n != c.Owner && b.state.Procs[n].Part.Lock == lock && b.trace.Places[lock] == 1 {
-			return true
-		}
-		return s.Kind == status.Waiting && slices.ContainsFunc(b.view.BlockingClaims(n), func(other view.Claim) bool { return other.Lock == c.Lock })
+		return b.obstacles[client.Node].Claim == c && b.obstacles[client.Node].Cause != status.OwnClaim
 	})
 }
 
@@ -89,25 +60,9 @@ func (b *builder) claimName(c view.Claim) string {
 
 // outage describes why the servers cannot grant a lock, or returns "" if they can.
 func (b *builder) outage() string {
-	servers := b.view.Servers()
-	granting := servers.Nodes
-	if b.hasKeys {
-		granting = view.Masters(b.state)
+	outage := status.OutageAt(b.trace, b.view)
+	if outage.Kind == "" {
+		return ""
 	}
-	var down []string
-	for _, n := range granting {
-		if b.state.Procs[n].Life != trace.Alive {
-			down = append(down, b.trace.Name(n))
-		}
-	}
-	majorityDown := len(down) > 0 && 2*len(down) >= len(granting)
-	switch {
-	case majorityDown && len(granting) > 1:
-		return msg.T("outage.quorum")
-	case majorityDown:
-		return msg.T("outage.down", "who", down[0])
-	case !b.hasKeys && servers.RolesKnown() && !servers.ExpiresSessions(b.state):
-		return msg.T("outage.leaderless")
-	}
-	return ""
+	return msg.T("outage."+outage.Kind, "who", outage.Server)
 }

@@ -2,6 +2,7 @@ package scene_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/scene"
@@ -17,8 +18,8 @@ func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {
 		faults []string
 		want   string
 	}{
-		{"herd", []string{"drop reply c2"}, "c2 left its znode lock-node behind, which blocks c3, c4 and c5."},
-		{"crash-persistent", []string{"close c1"}, "c1 left its znode lock-node behind, which blocks c2, c3 and c4."},
+		{"herd", []string{"drop reply c2"}, "c2 has stopped, but its znode lock-node still blocks c3, c4 and c5."},
+		{"crash-persistent", []string{"close c1"}, "c1 has stopped, but its znode lock-node still blocks c2, c3 and c4."},
 		{"queue", []string{"crash zk"}, "c2, c3, c4 and c5 are waiting, and zk is unavailable."},
 		{"redis-lock", []string{"pause redis"}, "c3 is waiting, and redis is unavailable."},
 		{"leader-failover", []string{"crash zk1", "crash zk2"}, "5 clients are waiting, and there is no quorum."},
@@ -73,5 +74,26 @@ processes:
 		if last.Headline != "DEADLOCK: c1 and c2 are waiting for each other." || last.Outlook != want {
 			t.Errorf("got the headline %q and the outlook %q, want a deadlock and %q", last.Headline, last.Outlook, want)
 		}
+	}
+}
+
+func TestWatchOnDeletedZnodeIsAnAlarm(t *testing.T) {
+	scenes := scenesOf(uitest.Record(t, "gone-before-watch"))
+	last := scenes[len(scenes)-1]
+	if want := "No holder, but c2 waits for lock-0, which does not exist."; last.Headline != want || !last.Alarm {
+		t.Errorf("got the headline %q with alarm %v, want the alarm %q", last.Headline, last.Alarm, want)
+	}
+}
+
+func TestCrashHeadlineNamesOtherHolders(t *testing.T) {
+	s, err := scenarios.Parse("permits.yaml", []byte(`{title: T, chapter: C, goal: G, lock: semaphore, processes: 3, job: {hold: 10s},
+  script: [start: all, wait: 1s, crash: c1, wait: 1s, say: Crashed.]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	scenes := scenesOf(uitest.RecordScenario(t, s))
+	i := slices.IndexFunc(scenes, func(s *scene.Scene) bool { return strings.HasPrefix(s.Outlook, "c1 has crashed.") })
+	if i < 0 || scenes[i].Headline != "c2 holds the lock." {
+		t.Errorf("no step names both the holder c2 and the crash of c1 (the crash is in step %d)", i)
 	}
 }

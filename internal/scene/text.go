@@ -43,6 +43,7 @@ type headline struct {
 	text     string
 	alarm    bool     // the sentence is a warning
 	obstacle bool     // it describes the obstacle
+	outlook  string   // the sentence that must follow it, if any
 	ring     []string // the clients that it names as waiting for each other
 }
 
@@ -63,10 +64,19 @@ func (b *builder) headline() headline {
 		if !c.First || !e.Grants {
 			continue
 		}
-		if problem := b.claimProblem(c, e); problem.text != "" {
+		switch problem := b.claimProblem(c, e); {
+		case problem.text == "":
+		case b.statuses[c.Owner].Kind != status.Crashed || !slices.ContainsFunc(b.statuses, status.Client.Believes):
 			return problem
+		default: // other clients hold a permit or another lock
+			return headline{text: b.holding().text, outlook: problem.text, alarm: problem.alarm}
 		}
 	}
+	return b.holding()
+}
+
+// holding names the lock holders, or says why there are none.
+func (b *builder) holding() headline {
 	holders := b.clientNames(func(c *Client) bool { return c.State == Holding })
 	switch {
 	case len(holders) == 0 && !b.hasLock:
@@ -74,6 +84,9 @@ func (b *builder) headline() headline {
 	case len(holders) == 0:
 		if text := b.obstacle(); text != "" {
 			return headline{text: text, obstacle: true}
+		}
+		if text := b.missedWakeup(); text != "" {
+			return headline{text: text, alarm: true}
 		}
 		return headline{text: b.vacancy()}
 	case len(b.state.Holders()) == 0:
@@ -107,16 +120,10 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 	case b.hasKeys && e.Timer != nil && e.Timer.Left == 0 && b.state.Procs[c.Owner].IsHolder(): // the server has not removed the key yet
 		return headline{text: msg.T("headline.due", "who", who)}
 	}
-	// A client that cannot reach a server may be waiting only for that, unless it watches another client's znode.
-	awaitsServer := func(n trace.Node) bool {
-		return (outage != "" || b.view.Servers().CutOff(b.state, n)) && b.view.Wait(n).Way != view.Watches
-	}
-	proceeds := func(n trace.Node) bool { return b.statuses[n].Kind == status.Acquiring }
-	ring := b.view.Deadlock(c.Owner)
-	if ring == nil || slices.ContainsFunc(ring, awaitsServer) || slices.ContainsFunc(ring, proceeds) {
+	if b.obstacles[c.Owner].Cause != status.Deadlocked {
 		return headline{}
 	}
-	names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
+	names := b.clientNames(func(client *Client) bool { return slices.Contains(b.obstacles[c.Owner].Owners, client.Node) })
 	if b.Tree { // a watch does not prove that a client is blocked
 		return headline{text: clientSentence("headline.cycle", names), alarm: len(names) > 1, ring: names}
 	}
@@ -146,7 +153,7 @@ func (b *builder) outlook(above headline) string {
 	if names := b.namesOf(func(c status.Client) bool { return c.Kind == status.Waking }); len(names) > 0 {
 		return clientSentence("outlook.notified", names)
 	}
-	if text := cmp.Or(b.oldMasterUsers(), b.stalled()); text != "" {
+	if text := cmp.Or(above.outlook, b.oldMasterUsers(), b.stalled()); text != "" {
 		return text
 	}
 	if above.obstacle {

@@ -50,6 +50,19 @@ func (b *builder) vacancy() string {
 	return msg.T("headline.free")
 }
 
+// missedWakeup names a client that could have the lock but watches a missing znode, or returns "".
+func (b *builder) missedWakeup() string {
+	if slices.ContainsFunc(b.statuses, func(c status.Client) bool { return c.Kind == status.Releasing }) {
+		return "" // the release may create the znode
+	}
+	for n, o := range b.obstacles {
+		if s := b.statuses[n]; o.Cause == status.MissingZnode && s.Requests && (s.Granted || b.view.Owner() == trace.NoNode) {
+			return msg.T("headline.missing", "who", b.trace.Name(trace.Node(n)), "entry", story.ShortName(o.Path))
+		}
+	}
+	return ""
+}
+
 var stallKeys = map[status.Condition]string{status.Paused: "outlook.paused", status.Expired: "outlook.expired",
 	status.CutOff: "outlook.partitioned", status.Disconnected: "outlook.disconnected"}
 
@@ -64,7 +77,7 @@ func (b *builder) stalled() string {
 	var first stall
 	names := b.clientNames(func(c *Client) bool {
 		s := b.statuses[c.Node]
-		hasTurn := s.Requests && free || s.Granted && !b.abandoned(*b.view.ClaimOf(c.Node))
+		hasTurn := s.Requests && free || s.Granted && status.CauseOf(*b.view.ClaimOf(c.Node), s) == status.Preceded
 		if !hasTurn || s.Kind == status.Crashed {
 			return false
 		}
@@ -85,8 +98,6 @@ func (b *builder) stallOf(n trace.Node) stall {
 	switch s, w := b.statuses[n], b.view.Wait(n); {
 	case s.Condition != status.Healthy:
 		return stall{key: stallKeys[s.Condition]}
-	case w.Way == view.AwaitsCreation:
-		return stall{key: "outlook.stuck"}
 	case w.Claim.First: // the headline names that claim
 	case s.Kind == status.Waiting && w.Way != view.WatchFired && view.IsZnode(w.On):
 		return stall{"outlook.watching", story.ShortName(w.On)}

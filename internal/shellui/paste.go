@@ -1,3 +1,4 @@
+// Package shellui holds what Lockstep's interactive shells share.
 package shellui
 
 import (

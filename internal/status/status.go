@@ -1,4 +1,4 @@
-// Package status decides what each client is doing at one moment of a run.
+// Package status decides what each client is doing at one moment of a run, and why it waits.
 //
 // The picture, the panes, the headline, the fault menu and the summary only choose words and symbols for the result,
 // so they cannot disagree about a client.
@@ -23,7 +23,7 @@ const (
 	Waking                  // blocked, but its notification is in flight and it can receive it
 	Holding                 // thinks that it holds a lock, and the servers agree
 	Split                   // holds a lock only on a running master that the sentinels no longer name
-	Early                   // thinks that it holds a lock, but its znode is still queued
+	Early                   // thinks that it holds a lock, but the servers have not granted it
 	Stale                   // thinks that it holds a lock that it has lost
 	Lost                    // knows that its session has ended, and has lost the lock with it
 	Sessionless             // knows that its session has ended, but its znode still excludes the others
@@ -99,6 +99,8 @@ func ownKind(p trace.Proc) Kind {
 		return Holding
 	case p.Waits():
 		return Waiting
+	case p.Phase == trace.Holding && p.Holds == "": // it has released this lock, and holds one that the view omits
+		return Idle
 	}
 	return phaseKinds[p.Phase]
 }
@@ -139,7 +141,7 @@ func (m moment) refine(c *Client, n trace.Node) {
 	switch {
 	case c.Kind == Holding && m.view.Stale(n):
 		c.Kind = Stale
-		if m.hasClaim(n, func(c view.Claim) bool { return !c.First && !c.Leased }) {
+		if m.hasClaim(n, func(c view.Claim) bool { return !c.First && !c.Leased }) || m.neverClaimed(n) {
 			c.Kind = Early
 		}
 	case c.Kind == Lost && c.Granted:

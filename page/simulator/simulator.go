@@ -200,7 +200,7 @@ func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	outcome, err := r.Preview(ctx, scenarios.Move{At: r.eventsAt(step), Fault: &f, Lasting: true})
+	outcome, err := r.Preview(ctx, scenarios.Move{At: r.eventsAt(step), Fault: &f, Lasting: true, Settles: true})
 	return map[string]string{"outcome": outcome}, err
 }
 

@@ -62,7 +62,7 @@ func TestPreview(t *testing.T) {
 	var s Simulator
 	const link, step = "lesson=queue", 5
 	cut := send(t, &s, Request{Ask: "ideas", Link: link, Step: step}).Groups[1].Options[0]
-	if !strings.HasSuffix(cut.Link, "+inject+cut+c1") {
+	if !strings.HasSuffix(cut.Link, "+fault+cut+c1") {
 		t.Errorf("link = %s", cut.Link)
 	}
 	if a := send(t, &s, Request{Ask: "preview", Link: link, Step: step, Text: cut.Fault}); !strings.Contains(a.Outcome, "c2 acquires the lock, which c1 also thinks") {

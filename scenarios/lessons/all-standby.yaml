@@ -22,7 +22,7 @@ params:
 processes: 2
 lock: "= fixed ? 'standby-owner.star' : 'standby.star'"
 script:
-  - say: Two clients hold an election. One should become active, and the other should be its standby.
+  - say: "Two clients hold an election: one should become active, the other its standby."
   - predict:
       ask: c1 goes first, but its connection breaks briefly. c2 joins later. Which client becomes active?
       choices: [c1, c2, neither]

@@ -27,7 +27,7 @@ processes: 4
 lock: barrier.star
 job: [run: meet]
 script:
-  - say: c1, c2 and c3 arrive first. They must wait for c4 before they start work.
+  - say: c1, c2 and c3 arrive first and must wait for c4.
     finally: "all([c1, c2, c3], #.started_ms >= 0)"
   - repeat: 3
     do:

@@ -27,7 +27,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: Each arrival woke every waiter. A child watch fires when any child of the watched znode is created or deleted.
+  - say: "Each arrival woke every waiter: a child watch fires when any child is created or deleted."
     when: n > 2 and len(waiting) == n - 1 and watch_events >= n - 1
   - predict:
       ask: The queue lock needs {{5 * n - 2}} requests for {{n}} clients. How many will this lock need?

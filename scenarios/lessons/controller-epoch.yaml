@@ -29,7 +29,7 @@ lock: "= fixed ? 'controller-atomic.star' : 'controller.star'"
 script:
   - start: c1
   - until: settled
-  - say: c1 runs for controller over a slow network. Every controller needs an epoch, which it sends with each write.
+  - say: c1 runs for controller over a slow network. A controller sends its epoch with each write.
   - delay: {node: c1, by: 500ms}
   - go on: c1
   - wait: 2s

@@ -42,7 +42,7 @@ script:
   - until: settled
   - conclude: Every member was notified and fetched the list again, so they all know about the newcomer. This is service discovery.
     when: watch_events == n * (n - 1) / 2
-  - say: c2 crashes. It will be removed from the list automatically.
+  - say: A member that crashes leaves the list automatically.
     finally: c2.crashed_ms >= 0 and c2.expired_ms >= 0
   - crash: c2
   - until: ended

@@ -25,7 +25,7 @@ script:
   - until: w1 holds
   - start: w2
   - until: w2 waits
-  - say: w1 holds the write lock, and w2 is waiting for it. w1 will now downgrade to a read lock.
+  - say: w1 holds the write lock, and w2 is waiting. w1 now downgrades to a read lock.
     when: holders == ['w1'] and w2.waits
     finally: "count(acquired, # == 'w1') == 2"
   - predict:

@@ -39,7 +39,7 @@ script:
   - until: settled
   - start: c3
   - until: settled
-  - say: "This is a leader election: c1 acquired the lock, so it is the leader. c2 is next in line."
+  - say: In this leader election, holding the lock makes c1 the leader. c2 is next.
     when: holders == ['c1'] and c2.waits
   - pause: c1
   - predict:
@@ -55,7 +55,7 @@ script:
     when: c1.holds and c2.holds
   - resume: c1
   - until: ended
-  - say: c1 stepped down only after it reconnected. Until then, it could have acted as a second leader.
+  - say: Until it reconnected, c1 could have acted as a second leader.
     when: not c1.holds and max_holders > 1
 expect:
   - session.expired == 1

@@ -43,7 +43,7 @@ script:
   - until: settled
   - start: m
   - until: settled
-  - say: w1 and w2 have registered, and m is notified if either znode is deleted. This makes m a failure detector.
+  - say: "m is a failure detector: it is notified if w1's or w2's znode is deleted."
     when: m.waits
   - crash: w1
   - until: ended

@@ -22,7 +22,7 @@ world:
   tree: {/lock/about: "The lock of the price list. Ask Anna."}
 lock: "= fixed ? 'queue' : 'queue-by-name'"
 script:
-  - say: "The lock is free, but its parent contains a foreign znode: a note left by an operator."
+  - say: "The lock is free, but its parent contains a foreign znode: an operator's note."
   - predict:
       ask: c1 is about to request the lock. When will it get it?
       choices:

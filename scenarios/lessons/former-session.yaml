@@ -39,7 +39,7 @@ script:
       - close: c1
       - wait: 10ms
     else:
-      - say: c1 crashes while holding the lock.
+      - say: The holder's process fails.
         when: c1.holds
         finally: c1.crashed_ms >= 0
   - crash: c1
@@ -53,13 +53,13 @@ script:
       because: "{{orderly ? 'Closing the session deleted the old znode, so c1 joins the queue behind c2.' : \"An ephemeral znode belongs to a session, and c1 now has a new one. A recipe that checks only the znode's name misses the difference.\"}}"
     when: c1.crashed
     finally: "max_holders == (fixed or orderly ? 1 : 2)"
-  - say: c1 restarts.
+  - say: A new process replaces it.
     when: c1.crashed
   - restart: c1
   - wait: 100ms
   - if: = not orderly
     do:
-      - say: c1 has a new session, but the znode from its old session still exists. This is a stale znode.
+      - say: c1 has a new session, but its old session's znode remains. This is a stale znode.
         when: c1.view == 'connected' and c1.expired_ms < 0
   - until: c2 holds
   - wait: 1s

@@ -28,7 +28,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: c1 holds the lock, with c2 and c3 queued behind it. c2 has set a two-second timeout.
+  - say: c1 holds the lock. c2 and c3 wait, c2 with a two-second timeout.
     when: holders == ['c1'] and waiting == ['c2', 'c3']
   - wait: 3s
   - predict:
@@ -64,7 +64,7 @@ expect:
 card:
   term: Timeout
   means: A limit on how long a client waits. A client that times out must delete its znode, or it blocks the clients behind it.
-  saw: "{{c3.acquired_ms < 0 ? 'c3 never got the lock' : 'c3 got the lock ' + string(c3.acquired_ms - c1.released_ms) + ' ms after c1 released it'}}"
+  saw: "{{c3.acquired_ms < 0 ? 'c3 never got the lock' : c3.acquired_ms - c1.released_ms < 2000 ? 'c3 got the lock soon after c1 released it' : 'c3 kept waiting after c1 had released the lock'}}"
   next: {fixed: true}
 mend:
   ask: Fix the lock so that c3 acquires it after c1, even though c2 has given up. Any client may give up and try again later.

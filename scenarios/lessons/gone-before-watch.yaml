@@ -31,7 +31,7 @@ script:
   - delay: {node: c2, by: 1s}
   - go on: c2
   - wait: 4s
-  - say: c2 is behind c1 in the queue and has yet to watch c1's znode. Its requests take a second to reach the server.
+  - say: c2 has yet to watch c1's znode, and its requests take a second to arrive.
     when: holders == ['c1'] and 'c2' in waiting
   - predict:
       ask: c1 releases the lock right now. What happens to c2?

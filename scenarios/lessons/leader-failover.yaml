@@ -45,7 +45,7 @@ script:
   - say: "{{servers > 1 ? 'The leader crashes.' : 'The only server crashes.'}}"
   - crash: leader
   - until: c1 disconnected
-  - say: c1 has lost its connection but not its session. It now tries to release the lock.
+  - say: c1 has lost its connection but not its session.
     when: c1.holds and c1.expired_ms < 0
   - release: c1
   - predict:
@@ -60,7 +60,7 @@ script:
     when: len(acquired) == 1
     finally: len(acquired) > 1 and acquired[1] == 'c2'
   - wait: 500ms
-  - say: The crashed server restarts.
+  - say: The former leader returns.
   - restart: leader
   - until: c2 holds
   - conclude: "{{servers > 2 ? 'The servers elected a leader, and c2 acquired the lock. This is a failover.' : 'The server has recovered, and c2 holds the lock.'}}"

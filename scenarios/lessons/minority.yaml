@@ -45,7 +45,7 @@ script:
   - say: c1 holds the lock, and c2 is waiting for it.
     when: holders == ['c1'] and c2.waits
   - wait: 1s
-  - say: Two of the three servers are about to crash. c1 will then try to release the lock.
+  - say: Two of the three servers are about to crash.
     when: c1.holds
     finally: c1.released_ms >= 0
   - predict:
@@ -61,11 +61,11 @@ script:
   - crash: zk3
   - crash: zk2
   - until: c1 disconnected
-  - say: ZooKeeper needs a majority of its servers, called a quorum. With only one running, c1's release has to wait.
+  - say: ZooKeeper needs a majority of its servers, called a quorum, so c1's release must wait.
     when: c1.holds
   - release: c1
   - wait: "= (timeout < tick * 2 ? tick * 2 : timeout) * 2"
-  - say: "The outage has lasted {{(timeout > session_timeout ? timeout : session_timeout) * 2}}, yet no session has expired, although the session timeout is {{session_timeout}}. Now a second server restarts."
+  - say: "The outage has lasted {{(timeout > session_timeout ? timeout : session_timeout) * 2}}, yet no session has expired, although the session timeout is {{session_timeout}}."
     when: session.expired == 0 and c2.acquired_ms < 0
   - restart: zk2
   - until: c2 holds

@@ -35,7 +35,7 @@ script:
   - start: c1
   - until: c1 connected
   - wait: 2s
-  - say: c1 has read the setting, whose value is “slow”, and is watching it over a high-latency connection.
+  - say: c1 has read the setting, “slow”, and watches it over a high-latency connection.
     when: c1.waits and requests.get == 1
   - predict:
       ask: An admin changes the value to “fast”, then immediately to “faster”. Which values will c1 read?

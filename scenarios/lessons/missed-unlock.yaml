@@ -27,7 +27,7 @@ world:
 script:
   - start: c1
   - until: c1 holds
-  - say: c1 holds the lock. c2 has a slow connection, with a latency of one second each way.
+  - say: c1 holds the lock. c2 has a slow connection.
     when: holders == ['c1']
   - delay: {node: c2, by: 1s}
   - start: c2

@@ -29,7 +29,7 @@ script:
   - until: settled
   - start: c2
   - until: settled
-  - say: c2 requests two locks together as a multi-lock. It has acquired “left” and is waiting for “right”, which c1 holds.
+  - say: c2 requests two locks as a multi-lock. It has “left” and waits for c1's “right”.
     when: c1.holds and c2.waits
   - start: c3
   - until: settled

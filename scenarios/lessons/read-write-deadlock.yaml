@@ -27,7 +27,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: w1 holds the write lock. The reader ann is next in the queue, followed by the writer w2.
+  - say: w1 holds the write lock. Next come the reader ann and the writer w2.
     when: holders == ['w1'] and ann.waits and w2.waits
   - predict:
       ask: When w1 releases the lock, which client gets it next?

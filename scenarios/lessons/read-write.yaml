@@ -25,7 +25,7 @@ script:
   - until: settled
   - start: ben
   - until: settled
-  - say: ann and ben are readers with no writer ahead of them, so both hold the lock. This is a shared lock.
+  - say: The readers ann and ben have no writer ahead, so both hold this shared lock.
     when: ann.holds and ben.holds
   - start: wim
   - until: settled

@@ -38,7 +38,7 @@ script:
   - if: = work < lease
     do:
       - wait: = work
-      - say: c1 is about to release the lock. The first client to retry will get it.
+      - say: After c1's release, the first client to retry gets the lock.
         when: holders == ['c1'] and len(waiting) == 2
         finally: c1.released_ms >= 0 and len(acquired) > 1
       - release: c1
@@ -62,7 +62,7 @@ script:
         when: holders == ['c1']
       - wait: = work
       - release: c1
-  - say: The holder crashes without deleting its key.
+  - say: The holder will never delete its key.
     when: len(holders) == 1
   - crash: holder
   - until: somebody holds

@@ -21,7 +21,7 @@ script:
   - until: A holds
   - crash: A
   - wait: 10500ms
-  - say: A has crashed and its expiry time has passed, leaving a stale lock. B and C want it, and B has a slow network.
+  - say: A crashed and left a stale lock, whose expiry time has passed. B, on a slow network, and C want it.
     when: A.crashed and acquired == ['A']
   - delay: {node: B, by: 500ms}
   - start: B

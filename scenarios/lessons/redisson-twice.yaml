@@ -24,7 +24,7 @@ script:
   - until: c1 holds
   - start: c2
   - until: c2 waits
-  - say: c1 already holds the lock and is about to acquire it again. The server stores a hold count in the key.
+  - say: c1 acquires a lock that it already holds. The key stores a hold count.
     when: holders == ['c1']
     finally: "count(acquired, # == 'c1') == 2"
   - go on: c1
@@ -54,5 +54,5 @@ expect:
 card:
   term: Hold count
   means: The number of acquires that the holder has not yet matched with a release. Redisson stores it in the lock's key.
-  saw: "c1 acquired the lock {{count(acquired, # == 'c1')}} times; c2 got it {{c2.acquired_ms - c1.released_ms}} ms after the first release"
+  saw: "c1 acquired the lock {{count(acquired, # == 'c1')}} times before c2 got it"
   when: acquired == ['c1', 'c1', 'c2']

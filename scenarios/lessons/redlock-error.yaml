@@ -32,7 +32,7 @@ script:
   - wait: 5s
   - if: = not fixed
     do:
-      - say: c1 abandoned the attempt and left its key on four masters. The result is an orphaned lock, which has no holder.
+      - say: "c1 abandoned the attempt, leaving its key on four masters: an orphaned lock, with no holder."
         when: c1.acquired_ms < 0
   - restart: r5
   - until: c1 holds

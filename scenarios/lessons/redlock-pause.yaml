@@ -39,7 +39,7 @@ script:
         when: c1.holds
   - pause: c1
   - wait: 11s
-  - say: c1 has been paused for eleven seconds, longer than its lease. A process pause like this can happen at any point.
+  - say: c1's eleven-second pause has outlasted its lease. A process pause can happen at any point.
   - predict:
       ask: c2 will acquire the lock, and then c1 will resume. How many clients will think they hold it?
       choices: ["1", "2"]
@@ -48,7 +48,7 @@ script:
     finally: c2.acquired_ms >= 0
   - start: c2
   - until: c2 holds
-  - say: c1 resumes, unaware that c2 now holds the lock.
+  - say: c1 is unaware that c2 now holds the lock.
     when: c2.holds
   - resume: c1
   - wait: 2s

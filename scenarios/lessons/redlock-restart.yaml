@@ -29,12 +29,12 @@ script:
   - cut: {node: c1, from: r5}
   - start: c1
   - until: c1 holds
-  - say: c1 holds the lock on r1, r2 and r3, a bare majority. The machine that runs r3 is about to fail.
+  - say: c1 holds the lock on r1, r2 and r3, a bare majority.
     when: holders == ['c1']
   - crash: r3
   - if: = not fixed
     do:
-      - say: r3 restarts long before c1's lease expires.
+      - say: c1's lease is far from over.
       - restart: r3
     else:
       - say: r3 will stay down for longer than the lease.

@@ -35,7 +35,7 @@ script:
         when: c1.holds
       - release: c1
     else:
-      - say: Four masters have set c1's key with an eight-second TTL, but c1 is still waiting for r5.
+      - say: Four masters have set c1's key with an eight-second TTL.
         when: "'c1' in waiting"
   - wait: 6s
   - start: c2

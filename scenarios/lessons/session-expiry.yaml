@@ -55,7 +55,7 @@ script:
   - say: c1 holds the lock. c2 is waiting for c1, and c3 is waiting for c2.
     when: holders == ['c1'] and c2.waits and c3.waits
   - wait: = timeout / 2
-  - say: A network partition blocks c1's heartbeats.
+  - say: c1's heartbeats stop reaching the server.
   - cut: c1
   - until: c1 disconnected
   - predict:

@@ -53,10 +53,10 @@ script:
   - say: c1 holds the lock, and c2 is waiting for it.
     when: holders == ['c1'] and c2.waits
   - wait: = timeout / 2
-  - say: A network partition separates c1 from every server.
+  - say: c1's network fails.
   - cut: c1
   - until: c1 disconnected
-  - say: c1 cannot tell whether its session has expired. Curator and kazoo call this connection state suspended.
+  - say: Curator and kazoo call this connection state suspended.
     when: c1.view == 'disconnected'
   - predict:
       ask: c1 keeps working for now. How many clients will think they hold the lock at the same time?

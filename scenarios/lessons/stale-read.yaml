@@ -39,13 +39,13 @@ script:
   - until: c1 holds
   - start: c2
   - until: settled
-  - say: c1 holds the lock and is connected to zk1. c2 is waiting and is connected to zk2.
+  - say: c1 holds the lock through zk1. c2 waits through zk2.
     when: holders == ['c1'] and c2.waits
-  - say: zk1 is partitioned from the other servers. It keeps serving c1 until it detects the failure.
+  - say: c1's server is cut off.
   - cut: {node: zk1, from: zk2}
   - cut: {node: zk1, from: zk3}
   - until: c2 holds
-  - say: zk1 still answers c1's heartbeats, so c1 has no reason to suspect that it has lost the lock.
+  - say: zk1 still answers c1's heartbeats, so c1 suspects nothing.
     when: c1.holds and c1.view == 'connected'
   - predict:
       ask: "c1 {{fixed ? 'calls sync, then ' : ''}}asks zk1 whether its znode still exists. What reply does it get?"

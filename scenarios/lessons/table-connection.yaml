@@ -35,7 +35,7 @@ lock: table-connection
 job:
   hold: 5s
 script:
-  - say: c1 takes the lock by inserting a row in a transaction that it does not commit.
+  - say: c1 takes the lock by inserting a row without committing it.
     finally: c1.acquired_ms >= 0
   - start: c1
   - until: c1 holds

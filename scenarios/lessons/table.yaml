@@ -23,13 +23,13 @@ world:
   lease: 10s
 lock: "= fixed ? 'table-lease' : 'table'"
 script:
-  - say: Three clients compete to insert the same row. The one that succeeds holds the lock.
+  - say: Three clients compete to insert the same row, which represents the lock.
   - start: c1
   - until: c1 holds
   - start: [c2, c3]
   - until: settled
   - wait: 1s
-  - say: c1 is about to release the lock. The first client to retry will get it.
+  - say: After c1's release, the first client to retry gets the lock.
     when: holders == ['c1'] and len(waiting) == 2
     finally: c1.released_ms >= 0 and len(acquired) > 1
   - release: c1

@@ -30,14 +30,14 @@ world:
   lease: = lease
 lock: redisson
 script:
-  - say: c1 will acquire the lock, and c2 will wait to be notified of its release.
+  - say: c1 will acquire the lock, and c2 will wait for a release message.
     finally: len(acquired) > 0 and acquired[0] == 'c1'
   - repeat: 2
     do:
       - start: next
       - until: settled
   - wait: "= lease * 2 + duration('100ms')"
-  - say: c1 has held the lock for twice the lease time. A background task, called a watchdog, keeps renewing the lease.
+  - say: c1 has held the lock for two lease times, because a background task, called a watchdog, keeps renewing it.
     when: holders == ['c1'] and c1.expired_ms < 0
   - if: "= pause > duration('0s')"
     do:

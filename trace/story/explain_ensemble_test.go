@@ -42,7 +42,7 @@ func TestExplainRealEnsemble(t *testing.T) {
 	if text := explain(begin); strings.Contains(text, "c1 deletes") {
 		t.Errorf("deletion explained twice: %s", text)
 	}
-	wantContains(explain(begin-2), "Only c2 is watching that znode")
+	wantContains(explain(begin-2), "The server notifies c2.")
 
 	begin = tr.Len()
 	tr.injectFault(zk3, fault.Crash, trace.Crashed)

@@ -20,6 +20,8 @@ func Epoch(zxid int64) string { return strconv.FormatInt(zxid>>32, 10) }
 func (t Teller) describeProposal(c *trace.Cursor, e *trace.Event) string {
 	var what string
 	switch from := fact.Origin(c, *e); {
+	case fact.ProposesExpiry(c, e):
+		what = t.Catalogue.Say("peer.expires")
 	case from.Kind == trace.Expired || from.N == e.N:
 	case from.Msg.Class == trace.Open:
 		what = t.Catalogue.Say("peer.opens")

@@ -21,8 +21,8 @@ func (w wording) reasons(facts []fact.Fact) Reasons {
 	reasons := make(Reasons, len(facts))
 	for i := range facts {
 		f := &facts[i]
-		reasons[i] = sentence{text: w.sentence(f), importance: f.Kind.Importance, event: f.Event}
-		if f.Kind.Importance == fact.Essential {
+		reasons[i].text = w.sentence(f)
+		if f.Kind.Importance >= fact.Critical {
 			brief := f.Brief()
 			reasons[i].brief = w.sentence(&brief)
 		}
@@ -45,21 +45,24 @@ func (w wording) sentence(f *fact.Fact) string {
 	return text
 }
 
-// format fills in a fact's message. A message that was written for another release may have a placeholder that no longer
-// exists, and is then replaced by the English one.
+// format fills in a fact's message, without its general explanation if the fact recurs. A message that was written for
+// another release may have a placeholder that no longer exists, and is then replaced by the English one.
 func (w wording) format(f *fact.Fact, key string) string {
 	message := w.Catalogue.message(key)
+	if event, _, explains := strings.Cut(message, "{once}"); explains && fact.Recurs(w.cursor, f) {
+		message = event
+	}
 	_, placeholders := i18n.Expand[string](message)
 	var args []string
 	for _, name := range placeholders {
 		value := w.value(f, name)
-		if value == "{"+name+"}" && English.has(key) && message != English[key] {
+		if value == "{"+name+"}" && English.has(key) && w.Catalogue.message(key) != English[key] {
 			w.Catalogue = English
 			return w.format(f, key)
 		}
 		args = append(args, name, value)
 	}
-	return strings.TrimSpace(w.Catalogue.Say(key, args...))
+	return strings.TrimSpace(Catalogue{key: message}.Say(key, args...))
 }
 
 // key returns the key of the most specific message for a fact.
@@ -74,9 +77,6 @@ func (w wording) key(f *fact.Fact) (key string) {
 	if variant := key + "." + f.Next.String(); w.Catalogue.has(variant) {
 		key = variant
 	}
-	if variant := key + ".effect"; f.Announced && w.Catalogue.has(variant) {
-		key = variant
-	}
 	if kind.Shared {
 		return w.Catalogue.plural(key, len(f.Who))
 	}
@@ -86,6 +86,8 @@ func (w wording) key(f *fact.Fact) (key string) {
 // value returns the text for a placeholder. Names in one case are synonyms, which make a message easier to read.
 func (w wording) value(f *fact.Fact, placeholder string) string {
 	switch placeholder {
+	case "once":
+		return ""
 	case "who":
 		return List(nodeNames(w.cursor, f.Who))
 	case "other", "owner", "leader", "master":
@@ -104,18 +106,10 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 		return ShortName(f.Path)
 	case "mine":
 		return ShortName(f.Own)
-	case "member":
-		return f.Own
 	case "number":
 		return shortSequenceNumber(f.Own)
 	case "znodes":
 		return List(distinctNames(f.Paths))
-	case "created":
-		var items []string
-		for i, path := range f.Paths {
-			items = append(items, w.fragment("created", 0, "base", ShortName(path), "mode", w.createMode(&trace.Msg{Mode: f.Modes[i]})))
-		}
-		return List(items)
 	case "locks":
 		return List(f.Paths)
 	case "children":
@@ -135,11 +129,6 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 		return fmt.Sprint(f.Total)
 	case "quorum":
 		return fmt.Sprint(fact.Quorum(f.Total))
-	case "others":
-		if others := f.Total - len(f.Who); others > 0 {
-			return w.fragment("other_wakeups", others)
-		}
-		return ""
 	case "epoch":
 		return fmt.Sprint(f.Number)
 	case "token":
@@ -195,9 +184,9 @@ func (w wording) fragment(name string, n int, args ...string) string {
 	return w.Catalogue.Say(w.Catalogue.plural("why.fragment."+name, n), append(args, "n", fmt.Sprint(n))...)
 }
 
-// children lists the names in a getChildren reply, or counts them if the trace has truncated the list.
+// children lists the names in a getChildren reply, or counts them if the trace has truncated the list or many clients get it.
 func (w wording) children(f *fact.Fact) string {
-	if len(f.Paths) < f.Total || f.Total == 0 {
+	if len(f.Paths) < f.Total || f.Total == 0 || len(f.Who) > 2 {
 		return w.fragment("children", f.Total)
 	}
 	names := slices.Clone(f.Paths)

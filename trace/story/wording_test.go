@@ -14,7 +14,6 @@ import (
 // messageOf reports whether key, without its prefix, is a form or variant of the kind's message.
 func messageOf(kind *fact.Kind, key string) bool {
 	key, _, _ = strings.Cut(strings.Replace(key, "[one]", "", 1), "@")
-	key = strings.TrimSuffix(key, ".effect")
 	matches := func(key string) bool { ok, _ := path.Match(kind.Name, key); return ok }
 	for action := fact.Waits; action <= fact.SendsOther; action++ {
 		if matches(strings.TrimSuffix(key, "."+action.String())) {
@@ -64,22 +63,10 @@ func TestKindsAndMessagesCorrespond(t *testing.T) {
 }
 
 func TestTextKeepsEssentialFacts(t *testing.T) {
-	long := strings.TrimSpace(strings.Repeat("word ", maxCriticalWords-4)) + "."
-	for _, c := range []struct {
-		name    string
-		reasons Reasons
-		limit   int
-		want    string
-	}{
-		{"all fit", Reasons{{"A.", "", fact.Detail, 0}, {"B in full.", "B.", fact.Essential, 0}}, 2, "A. B in full."},
-		{"limit", Reasons{{"A in full.", "A.", fact.Essential, 0}, {"B.", "", fact.Critical, 0}, {"C in full.", "C.", fact.Essential, 0}}, 1, "A. C in full."},
-		{"too long", Reasons{{"A is told in full.", "A.", fact.Essential, 0}, {long, "B.", fact.Essential, 0}}, 4, "A. " + long},
-		{"lesser fact yields", Reasons{{"A.", "", fact.Detail, 0}, {long, "", fact.Major, 0}, {"C is told in full.", "C.", fact.Essential, 0}}, 4, "C is told in full."},
-		{"a later critical fact is the outcome", Reasons{{"A is told in full.", "A.", fact.Essential, 0}, {long, "", fact.Critical, 1}}, 4, "A. " + long},
-		{"only fact", Reasons{{long + " " + long, "", fact.Minor, 0}}, 1, long + " " + long},
-	} {
-		if got := c.reasons.Text(c.limit); got != c.want {
-			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+	reasons := Reasons{{"A in full.", "A."}, {"Detail.", ""}, {"Cause.", "Cause."}, {"B in full.", "B."}}
+	for limit, want := range []string{"A. Cause. B.", "A. Cause. B in full.", "A. Cause. B in full.", "A. Detail. Cause. B in full.", reasons.String()} {
+		if got := reasons.Text(limit); got != want {
+			t.Errorf("limit %d: got %q, want %q", limit, got, want)
 		}
 	}
 }

@@ -318,7 +318,7 @@ func (v *View) waitOn(n trace.Node, target string) Wait {
 
 // BlockingClaims returns the claims that block a waiting process. They are the first of the following that applies: the
 // claim that it watches, the database locks that its statement needs, the claims ahead of its own in the queue, or the
-// claims that hold a lock. BlockingClaims returns nil if the process is not waiting, watches a znode that does not
+// claims that hold the lock. BlockingClaims returns nil if the process is not waiting, watches a znode that does not
 // exist, has been granted the database lock that it waits for, or has reached the front of a list or set.
 func (v *View) BlockingClaims(n trace.Node) []Claim {
 	switch w := v.Wait(n); w.Way {
@@ -339,8 +339,10 @@ func (v *View) BlockingClaims(n trace.Node) []Claim {
 	if has && claims[index].member && claims[index].First {
 		return nil // its turn has come, which its next attempt will show
 	}
-	if !has || claims[index].Former || claims[index].Leased {
-		return slices.DeleteFunc(slices.Clone(claims), func(c Claim) bool { return !c.First })
+	p := &v.state.Procs[n]
+	isUnwanted := func(c Claim) bool { return p.Phase == trace.Acquiring && !v.isFor(&c, p.Part.Lock) }
+	if !has || claims[index].Former || claims[index].Leased || isUnwanted(claims[index]) {
+		return slices.DeleteFunc(slices.Clone(claims), func(c Claim) bool { return !c.First || isUnwanted(c) })
 	}
 	first := index
 	for first > 0 && claims[first-1].Lock == claims[index].Lock {

@@ -98,7 +98,7 @@ def predecessor(my, queue, at):
 		return e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Op == trace.Exists
 	})
 	why := answered.Teller.Explain(answered.Cursor, answered.N()-1)
-	if !strings.Contains(why, "will never arrive") || strings.Contains(why, "getChildren again") {
+	if !strings.Contains(why, "waits anyway") || strings.Contains(why, "getChildren again") {
 		t.Errorf("unexpected explanation: %s", why)
 	}
 }

@@ -150,19 +150,19 @@ func TestExplanationDoesNotSplitZnodeNames(t *testing.T) {
 func TestExplanationCoversViolation(t *testing.T) {
 	r := uitest.Record(t, "predecessor-died")
 	m := firstBeat(t, r, func(m *pane.Moment) bool { return len(m.State().Holders()) > 1 })
-	want := "c2's session expires. The server deletes c2's lock-1 and sends a notification to c3. " +
+	want := "c2's session expires. The server deletes c2's lock-1 and notifies c3. " +
 		"c3 assumes that it now holds the lock without checking, but c1 has not released it. " +
-		"c1 and c3 now think they hold the lock at the same time, which violates mutual exclusion."
-	if got := m.Teller.Reasons(m.Cursor, m.From).Text(3); got != want {
+		"c1 and c3 now think they hold the lock, which violates mutual exclusion."
+	if got := m.Teller.Reasons(m.Cursor, m.From).Text(2); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
 
-// While a session is timing out and nothing else happens, the explanation gives the time left.
+// While a session is timing out and nothing else happens, the explanation gives its deadline.
 func TestExplanationReportsTimeUntilExpiry(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"crash-ephemeral": "c1 has crashed. Its session is due to expire in ",
-		"session-expiry":  "c1's session will expire in ",
+		"crash-ephemeral": "c1's session expires at 10 s",
+		"session-expiry":  "c1's session expires at 10 s",
 	} {
 		m := firstMoment(t, uitest.Record(t, lesson), func(m *pane.Moment) bool {
 			p := m.State().Procs[nodeC1(m)]
@@ -183,7 +183,7 @@ func TestExplanationReportsSessionCloseOnce(t *testing.T) {
 	m := uitest.At(branch, 0)
 	m.Cursor.Seek(at)
 	m.From = at
-	for !strings.Contains(m.Teller.Explain(m.Cursor, m.From), "the server immediately deletes") {
+	for !strings.Contains(m.Teller.Explain(m.Cursor, m.From), "which immediately deletes") {
 		if _, ok := m.Cursor.Next(); !ok {
 			t.Fatal("the close is not explained")
 		}

@@ -46,7 +46,8 @@ type Moment struct {
 	lockName   string     // if set, restricts the moment to this lock
 	view       *view.View // cached result of View, valid if N equals viewAt
 	viewAt     int
-	statuses   []status.Client // cached for status, valid if view is statusView
+	obstacles  []status.Obstacle // cached with statuses
+	statuses   []status.Client   // cached for status, valid if view is statusView
 	statusView *view.View
 	reasons    story.Reasons // cached result of Reasons, valid if reasonsAt is {From, Told, N}
 	reasonsAt  [3]int
@@ -99,6 +100,7 @@ func (m *Moment) View() *view.View {
 func (m *Moment) status(n trace.Node) status.Client {
 	if v := m.View(); m.statusView != v {
 		m.statuses, m.statusView = status.All(m.Cursor, v), v
+		m.obstacles = status.Obstacles(m.Trace(), v, m.statuses)
 	}
 	return m.statuses[n]
 }

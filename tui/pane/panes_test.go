@@ -94,7 +94,7 @@ func TestQueueOrder(t *testing.T) {
 // The queue pane notes that the waiters of the herd lock are unordered.
 func TestQueueNotesUnorderedWaiters(t *testing.T) {
 	m := uitest.At(uitest.Record(t, "herd"), 11)
-	checkContains(t, pane.NewQueue(), m, 60, 8, "● c1", "○ c2", "waits for c1", "no queue: all clients wait for c1")
+	checkContains(t, pane.NewQueue(), m, 60, 8, "● c1", "○ c2", "waits for c1", "no queue: the waiters are unordered")
 }
 
 // With many clients, the queue shows the important ones and counts the rest.
@@ -145,7 +145,7 @@ func TestAbandonedSession(t *testing.T) {
 // For a waiter that mistakes a wakeup for its turn, the queue names the client ahead of it.
 func TestQueueShowsPredecessor(t *testing.T) {
 	m := firstBeat(t, uitest.Record(t, "predecessor-died"), func(m *pane.Moment) bool { return len(m.State().Holders()) > 1 })
-	checkContains(t, pane.NewQueue(), m, 70, 6, "● c1", "! c3", "thinks it holds the lock, but c1 is ahead")
+	checkContains(t, pane.NewQueue(), m, 70, 6, "● c1", "! c3", "thinks it holds the lock, but was not granted it")
 }
 
 // A persistent znode outlives the session that created it.

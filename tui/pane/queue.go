@@ -180,14 +180,8 @@ func (m *Moment) queueFooter(rows []contender, done []string, w int) []string {
 			mode, blocked = wait.Way, m.View().Blockers(rows[i].node, wait.On) != nil
 		}
 	}
-	switch owner := m.View().Owner(); {
-	case waiting < 2 || queued || mode == view.Pops || blocked:
-	case mode == view.Polls || mode == view.Listens:
-		lines = append(lines, m.fitLabel(w, "queue.unordered.asks"))
-	case owner == trace.NoNode:
-		lines = append(lines, m.fitLabel(w, "queue.unordered.none"))
-	default:
-		lines = append(lines, m.fitLabel(w, "queue.unordered", "owner", m.nodeName(owner)))
+	if waiting > 1 && !queued && mode != view.Pops && !blocked {
+		lines = append(lines, m.fitLabel(w, "queue.unordered"))
 	}
 	if len(done) > 0 {
 		var forms []string
@@ -369,7 +363,7 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 // statusText returns the status of client n by formatting the message with the given key. It uses the variant of the
 // message that matches the client's claim, if there is one.
 func (m *Moment) statusText(n trace.Node, p trace.Proc, claim *view.Claim, key string) textForms {
-	args := []string{"time", story.Span(m.Now().Sub(m.since(n, p))), "owner", m.nodeName(m.View().Owner()), "server", m.nodeName(m.status(n).OldMaster)}
+	args := []string{"time", story.Span(m.Now().Sub(m.since(n, p))), "server", m.nodeName(m.status(n).OldMaster)}
 	if ahead := m.View().BlockingClaims(n); len(ahead) > 0 {
 		args = append(args, "before", m.nodeName(ahead[len(ahead)-1].Owner))
 	}
@@ -439,36 +433,40 @@ func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim,
 // staleKey returns the message key for a client that wrongly thinks it holds the lock.
 func (m *Moment) staleKey(n trace.Node, claim *view.Claim) string {
 	session := m.State().Sessions[m.State().Procs[n].Session]
-	switch owner := m.View().Owner(); {
+	switch {
+	case m.status(n).Kind == status.Early:
+		return "queue.believes.early"
 	case session.State == trace.SessionTimeout:
 		return "queue.believes.ended"
 	case claim != nil && claim.Of > 1:
 		return "queue.believes.some"
-	case claim != nil && owner != trace.NoNode:
-		return "queue.believes.before"
-	case owner != trace.NoNode:
-		return "queue.believes.taken"
 	}
 	return "queue.believes"
 }
 
 // waitKey returns the message key for a waiting client, according to what it waits for.
 func (m *Moment) waitKey(n trace.Node) string {
+	o := m.obstacles[n] // status has computed them
+	isOwn := o.Cause == status.OwnClaim || o.Cause == status.Deadlocked && len(o.Owners) == 1
 	switch w := m.View().Wait(n); {
+	case o.Cause == status.Unserved:
+		return "queue.waits.outage"
+	case o.Cause == status.MissingZnode:
+		return "queue.expects"
+	case isOwn && w.Way == view.Watches:
+		return "queue.waits.itself"
+	case isOwn && w.Way == view.Polls:
+		return "queue.tries.own"
 	case w.Way == view.Watches && w.Claim.Former:
 		return "queue.waits.ghost"
-	case w.Way == view.Watches && w.Claim.Owner == n:
-		return "queue.waits.itself"
 	case w.Way == view.Watches:
 		return "queue.waits.for"
 	case w.Way == view.WatchesData:
 		return "queue.waits.change"
 	case w.Way == view.WatchesChildren:
 		return "queue.waits.list"
-	case w.Way == view.Polls && m.View().HasLock(n) && len(m.View().BlockingClaims(n)) == 0:
-		return "queue.tries.granted"
 	case w.Way == view.Polls && m.View().HasLock(n):
-		return "queue.tries.own"
+		return "queue.tries.granted"
 	case w.Way == view.Polls && m.View().ClaimOf(n) != nil:
 		return "queue.tries.some"
 	case w.Way == view.Polls:
@@ -477,8 +475,6 @@ func (m *Moment) waitKey(n trace.Node) string {
 		return "queue.pops"
 	case w.Way == view.Listens:
 		return "queue.listens"
-	case w.Way == view.AwaitsCreation:
-		return "queue.expects"
 	case m.View().HasLock(n):
 		return "queue.unaware"
 	}

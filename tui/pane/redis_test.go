@@ -16,7 +16,7 @@ func TestQueueShowsPollingClients(t *testing.T) {
 	want := `● c1  holder for 2.83 s, lease 7.16 s left
 ○ c2  keeps retrying
 ○ c3  keeps retrying
-There is no queue: the first retry wins.
+There is no queue: the waiters are unordered.
 `
 	if got := uitest.Text(pane.NewQueue().View(uitest.At(r, 5), 58, 5)); got != want {
 		t.Errorf("got\n%s", got)
@@ -30,7 +30,7 @@ There is no queue: the first retry wins.
 // A holder whose key now belongs to another client is shown as stale.
 func TestQueueShowsStaleKeyHolder(t *testing.T) {
 	m := firstBeat(t, uitest.Record(t, "redis-delete"), func(m *pane.Moment) bool { return len(m.State().Holders()) > 1 })
-	checkContains(t, pane.NewQueue(), m, 58, 5, "● B  holder", "! A  stale holder (B holds the lock)")
+	checkContains(t, pane.NewQueue(), m, 58, 5, "● B  holder", "! A  stale holder")
 	checkContains(t, pane.NewLeases(), m, 58, 5, "A stale   expired at 10.015 s", "B holder")
 	checkContains(t, pane.NewKeys(), m, 58, 5, "redis lock B#1  10.0 s left  ◀ new")
 }

@@ -19,16 +19,13 @@ func (*Why) Name() string { return paneText.T("why.name") }
 // Help implements [Pane].
 func (*Why) Help() string { return paneText.T("why.help") }
 
-// maxReasons is the maximum number of sentences in the explanation of a step.
-const maxReasons = 4
-
-// Text returns the explanation of the current step in at most four sentences, regardless of the pane's size.
-func (*Why) Text(m *Moment) string { return replaceControls(m.Reasons().Text(maxReasons)) }
+// Text returns the explanation of the current step, regardless of the pane's size.
+func (*Why) Text(m *Moment) string { return replaceControls(m.Reasons().String()) }
 
 // View draws the explanation. If it does not fit, the least important sentences are dropped.
 func (*Why) View(m *Moment, w, h int) []string {
 	var text string
-	for n := maxReasons; n > 0; n-- {
+	for n := len(m.Reasons()); n > 0; n-- {
 		text = replaceControls(m.Reasons().Text(n))
 		if len(look.Wrap(text, w)) <= h {
 			break

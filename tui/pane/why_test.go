@@ -112,14 +112,14 @@ func TestExplanationForFaultMatrix(t *testing.T) {
 		unwanted    string
 	}{
 		{"queue", "restart", []string{"With zk3 down, none of the 3 servers is running."}, "only 0"},
-		{"redlock", "restart", []string{"With r5 down, none of the 5 masters is running",
+		{"redlock", "restart", []string{"Losing r5 leaves 0 of 5 masters",
 			"c1 tries to release the lock, but no master replies in time.",
-			"c1's keys on r1, r2, r3, r4 and r5 expire after their TTL of 6 s."}, "its key no longer exists on any master"},
-		{"redis", "restart", []string{"The replica r2 is now down as well as its master."}, "The master keeps serving"},
-		{"redis", "leader-crash", []string{"r2 is promoted to master. The new master has a copy of the key, so c1 keeps the lock."}, "never received"},
+			"c1's key on r1, r2, r3, r4 and r5 expires after its TTL of 6 s."}, "its key no longer exists on any master"},
+		{"redis", "restart", []string{"The replica r2 crashes"}, "The master keeps serving"},
+		{"redis", "leader-crash", []string{"r2 is promoted to master. The new master has a copy of c1's key."}, "never received"},
 		{"redisson", "lost-reply", []string{"c1 acquired the lock more than once, so this release only decrements its hold count.",
-			"c1 releases the lock. The server deletes the key and publishes a release message to c2 and c3."}, "leave or free"},
-		{"redisson", "holder-cut", []string{"c1's key expires in 4.74 s."}, "has not changed"},
+			"c1 releases the lock, and the server publishes a message to c2 and c3."}, "leave or free"},
+		{"redisson", "holder-cut", []string{"c1's lease expires in 4.74 s."}, "has not changed"},
 		{"redisson", "clock-jump", []string{"c2 now holds the lock."}, "blocked by its own keys"},
 	} {
 		p, err := s.Bind(map[string]string{"lock": c.lock, "fault": c.fault})
@@ -149,9 +149,9 @@ func TestExplanationForFaultMatrix(t *testing.T) {
 // An explanation that does not fit is cut at a sentence boundary and ends with an ellipsis.
 func TestExplanationTruncatesAtSentence(t *testing.T) {
 	r := uitest.Record(t, "queue")
-	m := uitest.At(r, 5) // c2 creates its sequential znode
+	m := firstBeat(t, r, func(m *pane.Moment) bool { return strings.Contains(m.Reasons().String(), "c1 creates") })
 	got := uitest.Text(pane.NewWhy().View(m, 60, 1))
-	if want := "c2 creates the sequential znode lock-1. …"; got != want {
+	if want := "c1 creates the sequential znode lock-0. …"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

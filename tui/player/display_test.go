@@ -93,7 +93,7 @@ func TestExplanationIsReadableAtMinimumSize(t *testing.T) {
 // The summary of a modified run states its outcome. The expectations of a user's scenario apply to the original run, so
 // they appear only with w. Those of a lesson never do.
 func TestSummaryOfBranch(t *testing.T) {
-	d := atFirstHolder(t).crashHolder().press("end").expect("This is a modified run").expectAbsent("expectations", "skipped")
+	d := atFirstHolder(t).crashHolder().press("end").expect("The lock never had too many holders.").expectAbsent("expectations", "skipped")
 	d.press("w").expectAbsent("expected ", "expectations").press("w")
 
 	b := d.m.currentBranch()
@@ -111,7 +111,7 @@ func TestSummaryOfBranch(t *testing.T) {
 	if failed == 0 {
 		t.Fatal("no expectation fails")
 	}
-	d.press("w").expect("This is a modified run") // closing the pager restores the summary
+	d.press("w").expect("The lock never had too many holders.") // closing the pager restores the summary
 }
 
 // Every failed expectation is shown, either in the summary or with w.
@@ -203,4 +203,8 @@ func TestJumpToEndDoesNotFinishLesson(t *testing.T) {
 	if !d.m.AtEnd() {
 		t.Error("AtEnd = false after visiting every step")
 	}
+}
+
+func TestExplanationListsTheStepsLog(t *testing.T) {
+	atFirstHolder(t).expectAbsent("Everything that happened").press("w").expect("Everything that happened in this step:", "c1 → zk", "zk → c1")
 }

@@ -17,7 +17,7 @@ func TestServersPaneOpens(t *testing.T) {
 	d = openLesson(t, "leader-failover", Options{NoQuiz: true}, "n", "2")
 	d.m.SetSize(110, 40)
 	d.stepUntil("crash zk3")
-	d.expect("╭ servers", "zk1 no leader", "zk3 down", "The leader crashes. With zk3 down")
+	d.expect("╭ servers", "zk1 no leader", "zk3 down", "The leader, zk3, crashes.")
 	d.stepUntil("zk2 leader")
 	d.expect("zk1 follower", "zk2 leader")
 	if text := flatten(d.screen()); !strings.Contains(text, "zk2 becomes the leader for epoch 2") {
@@ -48,18 +48,18 @@ func TestMessagesBetweenServers(t *testing.T) {
 		text string
 	}{ // the messages of the first create
 		{trace.Forward, "Only the leader can order writes, so zk1 forwards this one to zk3."},
-		{trace.Forward, "The leader, zk3, receives the request that zk1 forwarded."},
+		{trace.Forward, "zk3 receives a message from zk1 ("},
 		{trace.Propose, "The leader, zk3, logs the write as zxid 0x100000002 and proposes it to zk1."},
 		{trace.Propose, "proposes it to zk2. The write commits once 2 of 3 servers have logged it."},
-		{trace.Propose, "zk1 receives proposal 0x100000002 and logs it to disk."},
+		{trace.Propose, "zk1 receives a message from zk3 (proposal 0x100000002"},
 		{trace.Ack, "zk1 has logged 0x100000002 and sends an acknowledgment to zk3."},
-		{trace.Propose, "zk2 receives proposal 0x100000002 and logs it to disk."},
+		{trace.Propose, "zk2 receives a message from zk3 (proposal 0x100000002"},
 		{trace.Ack, "zk2 has logged 0x100000002 and sends an acknowledgment to zk3."},
-		{trace.Ack, "zk3 receives zk1's acknowledgment of 0x100000002."},
+		{trace.Ack, "zk3 receives a message from zk1 (ack 0x100000002)."},
 		{trace.Commit, "A quorum (2 of 3 servers) has logged 0x100000002, so it is committed. zk3 applies the write and tells zk1 to do the same."},
 		{trace.Commit, "and tells zk2 to do the same."},
-		{trace.Ack, "zk3 receives zk2's acknowledgment of 0x100000002."},
-		{trace.Commit, "zk1 applies 0x100000002. If the write came from one of its clients, it now replies to that client."},
+		{trace.Ack, "zk3 receives a message from zk2 (ack 0x100000002)."},
+		{trace.Commit, "zk1 receives a message from zk3 (commit 0x100000002)."},
 	}
 	d.m.currentBranch().seek(scenarios.Stop{})
 	for range 200 {
@@ -100,7 +100,7 @@ func TestNoCountdownWithoutLeader(t *testing.T) {
 	d := openLesson(t, "minority", Options{NoQuiz: true})
 	d.press("4", "6")
 	d.m.SetSize(100, 40)
-	d.stepUntil("With only one running")
+	d.stepUntil("so c1's release must wait")
 	for !strings.Contains(d.screen(), "restart zk2 ✓") {
 		d.expect("c1 disconnected timer stopped", "c2 disconnected timer stopped", "zk1 no leader  no clients").
 			expectAbsent("expiring", " left", "by deleting")

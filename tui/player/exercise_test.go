@@ -141,7 +141,7 @@ func TestInconclusiveCheckIsNotAFix(t *testing.T) {
 func TestFailingAcquireIsNotAFix(t *testing.T) {
 	for acquire, want := range map[string]string{
 		`fail("never")`: "No client acquired the lock",
-		`create("lock-node", EPHEMERAL) or fail("busy")`: "stopped with an error",
+		`create("lock-node", EPHEMERAL) or fail("busy")`: "c2 stopped: busy",
 	} {
 		d, _ := openEditable(t, "crash-persistent")
 		d.submit("def acquire(my):\n    " + acquire + "\n\ndef release(my):\n    delete(\"lock-node\")\n")

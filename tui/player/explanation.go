@@ -5,6 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/steplog"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -131,7 +132,7 @@ func (m *Model) faultPrompt(f fault.Fault) string {
 }
 
 // openExplanation shows the full explanation in a pager, because the box may truncate it. At the end of the run, it
-// shows the full summary.
+// shows the full summary. The step's literal log follows.
 func openExplanation(m *Model) tea.Cmd {
 	m.pause()
 	p := &pager{title: m.explanation.Name(), maxWidth: 76, closeKey: "w", text: (*Model).stepText}
@@ -139,6 +140,35 @@ func openExplanation(m *Model) tea.Cmd {
 		p.title = m.format("title.end")
 		p.text = (*Model).fullSummary
 	}
+	explain, log := p.text, m.stepLog()
+	p.text = func(m *Model, w int) []string {
+		lines := explain(m, w)
+		for _, line := range log {
+			lines = append(lines, look.Wrap(line, w)...)
+		}
+		return lines
+	}
 	m.overlay = p
 	return nil
+}
+
+// maxLogLines limits the log in the pager, which wraps all of it for each key.
+const maxLogLines = 2000
+
+// stepLog returns a heading and a line for each event of the current step, or nil if it has none.
+func (m *Model) stepLog() (log []string) {
+	at := m.moment()
+	teller := at.Teller
+	teller.Detailed = true
+	for line := range steplog.Lines(teller, at.Trace(), at.From, at.N()) {
+		if len(log) == maxLogLines {
+			log = append(log, m.format("log.more"))
+			break
+		}
+		log = append(log, line)
+	}
+	if log == nil {
+		return nil
+	}
+	return append([]string{"", m.format("log")}, log...)
 }

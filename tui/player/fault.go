@@ -116,14 +116,14 @@ func (m *Model) branchPicker(o *scenarios.Options) *faultPicker {
 			m.closeOverlay()
 			return nextStep(m)
 		}
-		return m.enterBranch(scenarios.Move{At: o.At, Fault: &f, Lasting: true})
+		return m.enterBranch(scenarios.Move{At: o.At, Fault: &f, Lasting: true, Settles: true})
 	}
 	rec, scriptedAt := m.currentBranch().rec, m.currentBranch().eventCount()
 	p.preview = func(ctx context.Context, f fault.Fault) (string, error) {
 		if isScripted(f) {
 			return rec.Preview(ctx, scenarios.Move{At: scriptedAt})
 		}
-		return rec.Preview(ctx, scenarios.Move{At: o.At, Fault: &f, Lasting: true})
+		return rec.Preview(ctx, scenarios.Move{At: o.At, Fault: &f, Lasting: true, Settles: true})
 	}
 	p.reorder = func(m *Model) tea.Cmd { return m.showPicks(o) }
 	return p

@@ -5,7 +5,6 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
-	"lockstep/internal/shellui"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -25,7 +24,7 @@ func ShellOutput(entry scenarios.ShellEntry) (parts []pane.Part) {
 	if entry.Command != "" {
 		add(look.Title, ShellPrompt+entry.Command)
 	}
-	for _, line := range shellui.Brief(entry).(scenarios.ShellEntry).Lines {
+	for _, line := range entry.Brief().Lines {
 		text := strings.Trim(line.String(), "\n")
 		switch {
 		case line.Kind == scenarios.ShellHint && line.Client == "":
@@ -50,7 +49,7 @@ func ShellScene(s *scenarios.Shell) *scene.Scene {
 	if entries := s.Entries(); len(entries) > 0 {
 		from = entries[len(entries)-1].From
 	}
-	picture, holders := scene.Latest(s.Trace(), from), shellui.Holders(s)
+	picture, holders := scene.Latest(s.Trace(), from), s.Holders()
 	for i, c := range picture.Clients {
 		if h, ok := holders[c.Name]; ok && !h.Unaware {
 			picture.Clients[i].MarkHolder(h.Stale, h.Token)

@@ -79,7 +79,7 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 		all = append(all, e.faultPart(reason))
 	}
 	if e.modified() {
-		all = append(all, e.Outcome("end.changed"))
+		all = append(all, e.outcomePart(""))
 		add(recount.Of(e.Trace).String())
 		add(i18n.Text(e.Plan.Card.Outcome(e.Result)))
 		return append(all, e.counts())

@@ -38,6 +38,38 @@ lock: queue
 processes: 1
 script: [{start: c1}, {until: c1 holds}, {delay: {node: c1, by: 1s}}, {release: c1}, {wait: 1500ms}, {drop request: c1}, {crash: c1}, {wait: 2s}]
 `, []string{"(no message was dropped)"}},
+		"resolved deadlock": {`
+lock: queue
+locks: [a, b]
+processes:
+  x: [{acquire: a}, {wait: 1s}, {acquire: b}, {release: b}, {release: a}]
+  y: [{acquire: b}, {wait: 1s}, {acquire: a}, {release: a}, {release: b}]
+script: [{start: all}, {wait: 5s}, {crash: y}, {until: ended}]
+`, []string{"to 5.000 s, x and y waited for each other in a deadlock. At 5.000 s, the run injected “crash y”.",
+			"From 5.000 s to 12.000 s, x was blocked by the znode of y, which had crashed. At 12.000 s, y's session expired."}},
+		"step back": {`
+lock: queue
+processes: 2
+job: {hold: 30s, step_back: 1s}
+script: [{start: c1}, {until: c1 holds}, {start: c2}, {until: c2 waits}, {cut: c1}, {until: c2 holds}, {heal: c1}, {until: ended}]
+`, []string{"The lock never had too many holders. In this run, c1 stopped early.", "At 5.006 s, c1 stopped: it is disconnected",
+			"At 8.000 s, c1's session expired."}},
+		"outage keeps a znode alive": {`
+lock: herd
+processes: {c1: [acquire, hold: 60s, release], c2: [acquire, release]}
+script: [{start: c1}, {wait: 1s}, {start: c2}, {wait: 1s}, {crash: c1}, {pause: zk}, {wait: 20s}]
+`, []string{"From 2.000 s to 59.006 s, zk was unavailable."}},
+		"timeout": {`
+lock: queue
+processes: {a: [acquire, {hold: 5s}, release], b: [{wait: 1s}, {acquire: {within: 2s}}, release]}
+script: [{start: all}, {wait: 10s}]
+`, []string{"b waited 2.00 s and gave up at 3.002 s.", "b waited while a held the lock."}},
+		"deadlock on two rows": {`
+lock: table
+locks: [a, b]
+processes: {x: [{acquire: a}, {wait: 1s}, {acquire: b}], y: [{acquire: b}, {wait: 1s}, {acquire: a}]}
+script: [{start: all}, {wait: 5s}]
+`, []string{"x and y waited for each other in a deadlock."}},
 		"nothing wrong": {"lock: herd\nprocesses: 2\njob: [acquire, release]\nscript: [{start: all}, {until: ended}]",
 			[]string{"The lock never had too many holders", "Acquisitions: 2."}},
 	} {

@@ -90,7 +90,11 @@ func (e *End) Outcome(key string) pane.Part { return e.outcomePart(e.format(key)
 
 func (e *End) outcomePart(introduction string) pane.Part {
 	text, failed := e.outcome()
-	part := pane.Part{Text: i18n.JoinSentences(introduction, text)}
+	var safety string
+	if len(e.Result.Acquired) > 0 && len(e.Result.Violations) == 0 {
+		safety = e.format("outcome.safe")
+	}
+	part := pane.Part{Text: i18n.JoinSentences(introduction, safety, text)}
 	if failed {
 		part.Role = look.Bad
 	}

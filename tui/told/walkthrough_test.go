@@ -22,11 +22,11 @@ func TestStepExplanations(t *testing.T) {
 	}{
 		{"herd", 2, "c1 creates the ephemeral znode lock-node", "session"},
 		{"herd", 4, "c3, c4 and c5 also request the lock.", "c2"},
-		{"herd", 10, "c2 releases the lock. c3 and c4 each acquire and release the lock. c5 acquires the lock.", "c1"},
-		{"read-write", 11, "wim releases the lock. cat wakes up.", "wim and cat"},
-		{"election", 2, "at 8 s (the timeout is 6 s, and deadlines are rounded up to a server tick)", "While paused"},
-		{"election", 7, "c1 continues from where it stopped", "unaware that time has passed"},
-		{"kinds", 4, "order-2 (container) and note (TTL)", "creates the container"},
+		{"herd", 10, "c2 releases the lock. c3, c4 and c5 each acquire and release the lock.", "c1"},
+		{"read-write", 11, "wim releases the lock. cat has the lowest", "wim and cat"},
+		{"election", 2, "Without a heartbeat, c1's session expires at 8 s.", "While paused"},
+		{"election", 7, "c1 resumes.", "unaware that time has passed"},
+		{"kinds", 4, "c1 creates the TTL znode note", "creates the znodes"},
 		{"minority", 4, "With zk2 and zk3 down", "With zk3 down"},
 	} {
 		rec := uitest.Record(t, c.lesson)

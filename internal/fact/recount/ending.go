@@ -2,6 +2,7 @@ package recount
 
 import (
 	"lockstep/internal/fact"
+	"lockstep/internal/i18n"
 	"lockstep/internal/service/traits"
 	"lockstep/internal/status"
 	"lockstep/trace"
@@ -30,34 +31,49 @@ func Blocker(t *trace.Trace) string {
 	return reason
 }
 
-// BlockedClient is like [Blocker], but also returns the client.
+// BlockedClient is like [Blocker], but also returns the client. It prefers the most unusual reason, and then a client
+// that waits for the obstacle directly. The wait for a holder needs no explanation.
 func BlockedClient(t *trace.Trace) (trace.Node, string) {
 	r := Run{cursor: t.Cursor()}
 	r.cursor.Seek(t.Len())
-	v, reasons := view.At(r.cursor), checkText.For(traits.Of(t).Messages)
-	clients := status.All(r.cursor, v)
-	for i, p := range v.State().Procs {
+	v := view.At(r.cursor)
+	blocked, first := trace.NoNode, status.Obstacle{Cause: status.Held}
+	for i, o := range status.Obstacles(t, v, status.All(r.cursor, v)) {
 		n := trace.Node(i)
-		if !p.WantsLock() || clients[n].Condition == status.Expired {
-			continue
-		}
-		switch wait, cycle := v.Wait(n), v.Deadlock(n); {
-		case len(cycle) > 1:
-			return n, reasons.T("because.deadlock", "clients", r.names(cycle))
-		case len(cycle) == 1:
-			return n, reasons.T("because.own", "who", t.Name(n))
-		case wait.Way == view.AwaitsCreation && !fact.WasDeleted(r.cursor, wait.On, t.Len()):
-			return n, reasons.T("because.absent", "who", t.Name(n), "znode", story.ShortName(wait.On))
-		case wait.Way == view.AwaitsCreation:
-			return n, reasons.T("because.missed", "who", t.Name(n), "znode", story.ShortName(wait.On))
-		case wait.Way == view.WatchesData && v.State().Znodes[trace.ZnodeKey{Server: v.Servers().Shown, Path: wait.On}].Version == 0:
-			return n, reasons.T("because.unowned", "who", t.Name(n), "znode", story.ShortName(wait.On))
-		}
-		for _, claim := range v.BlockingClaims(n) {
-			if owner := clients[claim.Owner]; claim.Former || !owner.Requests && !owner.Believes() && owner.Kind != status.Releasing {
-				return n, reasons.T("because.left", "who", t.Name(n), "name", story.ShortName(claim.Name), "owner", t.Name(claim.Owner))
-			}
+		isCloser := o.Cause == first.Cause && blocked != trace.NoNode && v.Wait(n).On == o.Claim.Name && v.Wait(blocked).On != first.Claim.Name
+		if v.State().Procs[n].Phase == trace.Acquiring && o.Cause != status.Unknown && (o.Cause < first.Cause || isCloser) {
+			blocked, first = n, o
 		}
 	}
-	return trace.NoNode, ""
+	if blocked == trace.NoNode {
+		return blocked, ""
+	}
+	return blocked, r.obstacle(checkText, "because.", blocked, first)
+}
+
+var (
+	causeKeys = map[status.Cause]string{status.Deadlocked: "deadlock", status.OwnClaim: "own", status.MissingZnode: "absent",
+		status.UnownedZnode: "unowned", status.CrashedOwner: "crashed", status.FormerOwner: "former", status.LeftBehind: "left",
+		status.Held: "held", status.Preceded: "preceded"}
+	conditionKeys = map[status.Condition]string{status.Paused: "paused", status.Expired: "expired",
+		status.CutOff: "partitioned", status.Disconnected: "disconnected"}
+)
+
+// obstacle words the obstacle of client n with one of the messages that have a prefix.
+func (r Run) obstacle(area *i18n.Catalog, prefix string, n trace.Node, o status.Obstacle, args ...any) string {
+	t, key := r.cursor.Trace(), prefix+causeKeys[o.Cause]+conditionKeys[o.Condition]
+	switch {
+	case o.Cause == status.Deadlocked && len(o.Owners) == 1:
+		key = prefix + "own"
+	case o.Cause == status.MissingZnode && area.Has(prefix+"missed") && fact.WasDeleted(r.cursor, o.Path, t.Len()):
+		key = prefix + "missed"
+	case o.Cause == status.Held && len(o.Owners) > 1:
+		key = prefix + "holders"
+	case o.Cause == status.Unserved:
+		key = prefix + o.Outage.Kind
+	case !area.Has(key): // the area does not say how the claim was left behind
+		key = prefix + "left"
+	}
+	return area.For(traits.Of(t).Messages).T(key, append(args, "who", t.Name(n), "clients", r.names(o.Owners), "owner", r.names(o.Owners),
+		"znode", story.ShortName(o.Path), "name", story.ShortName(o.Claim.Name), "server", o.Outage.Server)...)
 }

@@ -17,6 +17,9 @@ var (
 	checkText = i18n.Area("check")
 )
 
+// maxNamed is the largest number of clients that a sentence names.
+const maxNamed = 8
+
 // A Run holds the outline of a whole run.
 type Run struct {
 	cursor *trace.Cursor
@@ -29,20 +32,24 @@ func Of(t *trace.Trace) Run {
 	return Run{c, fact.Outline(c, 0, t.Len())}
 }
 
-// String lists the faults, and then the first violation, rejected access and failure and the last lost update.
-// It ends with the stale holders, and the reason why a client is stuck.
-func (r Run) String() string {
+// String joins the run's [Run.Sentences].
+func (r Run) String() string { return i18n.JoinSentences(r.Sentences()...) }
+
+// Sentences lists the faults, and then the first violation, rejected access and failure and the last lost update.
+// It continues with the main waits, and ends with the stale holders.
+func (r Run) Sentences() []string {
 	sentences := []string{r.faults()}
 	told := map[*fact.Kind]bool{}
 	for i, f := range r.facts {
 		kind := f.Kind.General()
 		superseded := kind == fact.UpdateLost && slices.ContainsFunc(r.facts[i+1:], func(later fact.Fact) bool { return later.Kind.General() == kind })
-		if !told[kind] && !superseded { // a later write can restore an overwritten deposit
+		if !told[kind] && !superseded && !gaveUp(f.Text) { // a later write can restore an overwritten deposit
 			told[kind] = true
 			sentences = append(sentences, r.sentence(i))
 		}
 	}
-	return i18n.JoinSentences(append(sentences, r.staleHolders(), Blocker(r.cursor.Trace()))...)
+	sentences = append(append(sentences, r.waits()...), r.staleHolders())
+	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 }
 
 // Last returns the sentence for the last fact that has one of the general kinds, or "" if there is none.
@@ -145,6 +152,9 @@ func (r Run) violation(i int) string {
 }
 
 func (r Run) names(nodes []trace.Node) string {
+	if len(nodes) > maxNamed {
+		return text.T("past.clients", "n", len(nodes))
+	}
 	names := make([]string, len(nodes))
 	for i, n := range nodes {
 		names[i] = r.cursor.Trace().Name(n)

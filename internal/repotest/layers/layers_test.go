@@ -23,7 +23,7 @@ var layers = []struct{ name, packages string }{
 	{"services", "fakezk fakeredis fakedb realzk realredis internal/real/rediscluster internal/zkserver"},
 	{"descriptors", "internal/service"},
 	{"execution", "scenarios check internal/real/backend internal/real/liveredis internal/real/verify internal/exercise internal/board internal/course internal/limits"},
-	{"front ends", "tui page zktest internal/scene internal/repotest"},
+	{"front ends", "tui page zktest internal/steplog internal/scene internal/repotest"},
 	{"commands", "cmd"},
 }
 

@@ -21,7 +21,7 @@ func TestMisexplainedScenarios(t *testing.T) {
 		{"release-untold", `c1 (releases|starts to release|tries to release)`, `c1 also takes part`},
 		{"dead-leader-elected", `zk2 becomes the leader`, `zk2 (down|crashes).*zk2 becomes the leader`},
 		{"no-quorum", `No new write can commit`, `No requests are served.*reconnect`},
-		{"redis-split", `still uses? r1`, `appears to be free`},
+		{"redis-split", `still using r1`, `appears to be free`},
 		{"timer-restart", `restart at 31\.\d+ s started c1's 6 s timeout over`, `The 6 s timeout has elapsed`},
 	} {
 		t.Run(test.file, func(t *testing.T) {

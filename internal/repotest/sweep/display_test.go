@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/internal/fact"
 	"lockstep/internal/scene"
@@ -54,12 +53,8 @@ func cloneFacts(facts []fact.Fact) []fact.Fact {
 // sentence returns the full wording of a selected fact.
 func (s step) sentence(i int) string { return s.reasons[i : i+1].String() }
 
-// briefSentence returns the wording that remains of a selected fact if there is no room, or "" if none does. A lone
-// sentence is never shortened, so it shortens two copies.
-func (s step) briefSentence(i int) string {
-	twice := story.Reasons{s.reasons[i], s.reasons[i]}.Text(0)
-	return strings.TrimSpace(twice[:len(twice)/2])
-}
+// briefSentence returns the wording that remains of a selected fact if there is no room, or "" if none does.
+func (s step) briefSentence(i int) string { return s.reasons[i : i+1].Text(0) }
 
 // show walks through a run as the terminal and the pages do.
 func show(rec *scenarios.Recording, preview string) *display {

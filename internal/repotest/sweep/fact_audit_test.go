@@ -36,7 +36,7 @@ type factRules map[*fact.Kind][]check
 
 var rulesByKind = func() factRules {
 	rules := factRules{}
-	for _, table := range []factRules{lockRules, faultRules, sessionRules, znodeRules, messageRules, commandRules, leaseRules} {
+	for _, table := range []factRules{lockRules, faultRules, sessionRules, znodeRules, messageRules, commandRules, leaseRules, causeRules} {
 		maps.Copy(rules, table)
 	}
 	return rules
@@ -150,7 +150,7 @@ func (c *evidence) try(event, cause int) (failed int) {
 
 // reactsAsTold checks the variant of a message that says what the subject did next.
 func reactsAsTold(c *evidence) bool {
-	if !slices.Contains([]fact.Action{fact.Waits, fact.Holds, fact.Lists, fact.Watches, fact.Creates, fact.Enqueues}, c.Next) {
+	if !slices.Contains([]fact.Action{fact.Waits, fact.Holds, fact.Lists, fact.Creates, fact.Enqueues}, c.Next) {
 		return true
 	}
 	next := c.first(c.e.N+1, never, func(e *trace.Event) bool {
@@ -166,8 +166,6 @@ func reactsAsTold(c *evidence) bool {
 		return c.did(c.who, next.N, next.N+1, acquires)
 	case fact.Lists:
 		return next.Msg.Op == trace.GetChildren
-	case fact.Watches:
-		return next.Msg.Watch
 	}
 	return next.Msg.Op == trace.Create
 }

@@ -15,9 +15,7 @@ import (
 var commandRules = factRules{
 	fact.SetsKey:             {takesKey, foundNoKey, grantsTTL},
 	fact.SetsKeyWithoutTTL:   {takesKey, foundNoKey, leavesNoTTL},
-	fact.SetsKeyWithSetnx:    {takesKey, foundNoKey, leavesNoTTL, sends("SETNX")},
 	fact.SetsKeyOnRetry:      {takesKey, isRetry},
-	fact.SetsKeyAfterWait:    {takesKey, isRetry, foundNoKey, grantsTTL},
 	fact.SetsKeyUnconfirmed:  {takesKey, askedPeer, not(isReceived)},
 	fact.SetsBareUnconfirmed: {takesKey, askedPeer, not(isReceived), leavesNoTTL},
 	fact.WritesOpenRow:       {takesKey, leavesKind(trace.OpenRow)},
@@ -27,13 +25,9 @@ var commandRules = factRules{
 	fact.IncrementsHoldCount: {takesKey, foundOwnKey, grantsTTL},
 	fact.Refused:             {isRefusedKey, foundOthersKey},
 	fact.RefusedByOwnKey:     {isRefusedKey, foundOwnKey},
-	fact.RefusedAndPolls:     {isRefusedKey, foundOthersKey},
-	fact.PollsOwnKey:         {isRefusedKey, foundOwnKey},
-	fact.PollsCrashedOwner:   {isRefusedKey, foundOthersKey, ofOther(hasCrashed), not(leavesNoTTL)},
-	fact.PollsForever:        {isRefusedKey, foundOthersKey, ofOther(hasCrashed), leavesNoTTL},
-	fact.RefusedAndListens:   {isRefusedKey, foundOthersKey, subscribesNext},
+	fact.RefusedByCrashed:    {isRefusedKey, foundOthersKey, ofOther(hasCrashed), not(leavesNoTTL)},
+	fact.RefusedForever:      {isRefusedKey, foundOthersKey, ofOther(hasCrashed), leavesNoTTL},
 	fact.RefusedAndWaits:     {isRefusedKey, foundOthersKey},
-	fact.RechecksAndWaits:    {isRefusedKey, foundOthersKey, isRetry},
 	fact.RetriesFail:         {inStep(isRetry, not(both(takesKey, isReceived)))},
 	fact.RetriesHitOwnKey:    {inStep(isRefusedKey, foundOwnKey)},
 	fact.SetsTTL:             {answered(""), grantsTTL},
@@ -59,8 +53,7 @@ var commandRules = factRules{
 	fact.WithdrawsAttempt:     {removesOwnKey, not(isNow(inPhase(trace.Releasing)))},
 	fact.NothingToWithdraw:    {asked(), isReplied, not(changesKey), not(isNow(inPhase(trace.Releasing)))},
 
-	fact.AsksMasters:        {countsServers, inRound(aims(trace.Take))},
-	fact.GetsLastReply:      {countsGrants, inRound(isReceivedOrGivenUp)},
+	fact.AsksMasters:        {countsGrants, countIsMajority, inRound(aims(trace.Take))},
 	fact.AwaitsMasters:      {countsServers, func(c *evidence) bool { return c.Count == c.countRound(takesKey, isReceived) }},
 	fact.NoMasterGrants:     {countsServers, func(c *evidence) bool { return c.Count == c.countRound() && c.countRound(takesKey, isReceived) == 0 }},
 	fact.TooFewGrant:        {countsGrants, not(countIsMajority)},
@@ -72,7 +65,6 @@ var commandRules = factRules{
 	fact.ReleaseFindsNoKeys: {isReleasing, inRound(aims(trace.Free), not(both(isReceived, foundOwnKey)))},
 	fact.MastersHaveOther:   {onMasters(foundOthersKey)},
 	fact.MastersHaveOwn:     {onMasters(foundOwnKey, isRejected)},
-	fact.MastersHaveNone:    {onMasters(isServed, foundNoKey)},
 	fact.MastersSilent:      {onMasters(not(isReceived))},
 	fact.MastersYetToReply:  {onMasters(not(isReceived))},
 
@@ -90,9 +82,6 @@ var commandRules = factRules{
 	fact.CommandWrites:        {quotesExchange, changesKey, func(c *evidence) bool { return c.keyAfter().Text == c.Text }},
 	fact.CommandDeletes:       {quotesExchange, changesKey, leavesKind(trace.NoKey)},
 	fact.CommandCounts:        {quotesExchange, changesKey, func(c *evidence) bool { return strings.HasSuffix(c.Reply, " "+c.keyAfter().Text) }},
-	fact.AddsMember:           {asked(), leavesKind(trace.SetKey), changesMember(true)},
-	fact.AddsScoredMember:     {asked(), leavesKind(trace.SortedSetKey), changesMember(true)},
-	fact.RemovesMember:        {asked(), changesMember(false)},
 	fact.TransactionAborted:   {asked(), aims(trace.Transact), isReplied, not(changesKey)},
 	fact.DrawsToken:           {answered(""), changesKey, func(c *evidence) bool { return c.keyAfter().Text == strconv.FormatInt(c.Number, 10) }},
 	fact.ReplicasConfirm:      {asked(), aims(trace.WaitForReplicas), func(c *evidence) bool { return c.Count > 0 && int64(c.Count) == c.x.reply.Number }},
@@ -122,20 +111,10 @@ var commandRules = factRules{
 	fact.HangupFreesLocks:    {does(losesKey), followsHangup, not(isNow(moment.hasEntry))},
 	fact.HangupRollsBack:     {does(losesKey), followsHangup, was(hasOpenRow), not(isNow(hasOpenRow))},
 
-	fact.NodeStarts:  {either(work(trace.Starts), work(trace.SetUp)), bySubject},
-	fact.WaitsForKey: {stays(moment.waits)},
-	fact.ConnectionCloses: {func(c *evidence) bool {
-		return c.e.Msg.Class == trace.Hangup && trace.NewLinkKey(c.who, c.Peer) == trace.NewLinkKey(c.e.Node, c.e.Peer)
-	}},
-	fact.SendsCommand:  {occurs(trace.Send), withPeer},
-	fact.ReceivesReply: {occurs(trace.Recv), withPeer},
-	fact.ServesCommand: {message(trace.Recv), toSubject, atPeer, not(anyKeyChange(changesData))},
-	fact.ServerSetsKey: {message(trace.Recv), atPeer, asked(), not(isReceived), anyKeyChange(func(k *trace.KeyChange) bool { return k.New.Kind != trace.NoKey })},
-	fact.ServerSetsTTL: {message(trace.Recv), atPeer, asked(), not(isReceived), anyKeyChange(func(k *trace.KeyChange) bool {
-		return k.Old.Kind != trace.NoKey && k.New.Kind != trace.NoKey && k.New.Kind != trace.HeldLock
-	})},
-	fact.ServerDeletesKey: {message(trace.Recv), atPeer, asked(), not(isReceived), anyKeyChange(func(k *trace.KeyChange) bool { return k.New.Kind == trace.NoKey })},
-	fact.LockUnchanged:    {func(c *evidence) bool { return sameSet(c.nodes(c.start.believes), c.nodes(c.end.believes)) }},
+	fact.NodeStarts:    {either(work(trace.Starts), work(trace.SetUp)), bySubject},
+	fact.WaitsForKey:   {stays(moment.waits)},
+	fact.ServesCommand: {message(trace.Recv), toSubject, atPeer},
+	fact.LockUnchanged: {func(c *evidence) bool { return sameSet(c.nodes(c.start.believes), c.nodes(c.end.believes)) }},
 }
 
 // keyAround returns the fact's key just before the server ran the command, and when it replied. A key that expires
@@ -405,23 +384,16 @@ func followsHangup(c *evidence) bool { return message(trace.Recv, trace.Hangup)(
 
 // leaseRules cover the expiry of keys, replication and failover.
 var leaseRules = factRules{
-	fact.LeaseEnded:          {does(losesLease)},
-	fact.KeyExpires:          {expiresKey, lastsTTL},
-	fact.RestoredKeyExpires:  {expiresKey, func(c *evidence) bool { return c.lastFault(c.who, fault.Restart) != nil }},
-	fact.CopiedKeyExpires:    {expiresKey, func(c *evidence) bool { return c.leaseStart().Msg.Class == trace.Peer }},
-	fact.SharedKeyExpires:    {expiresKey, lastsTTL, extendedByAnother},
-	fact.KeyExpiresEarly:     {expiresKey, statesLeaseSpan, endsEarly},
-	fact.KeyExpiresLate:      {expiresKey, statesLeaseSpan, not(endsEarly), hasDone(suffers), not(lastsTTL)},
-	fact.ExpiresOnFastClock:  {expiresKey, statesLeaseSpan, endsEarly},
-	fact.ExpiresOnSlowClock:  {expiresKey, statesLeaseSpan, not(endsEarly)},
-	fact.ExpiryIgnoresHolder: {ofOther(doesInStep(losesLease), not(isNow(moment.crashed)))},
-	fact.ExpiryFreesLock:     {ofOther(does(losesLease), isNow(moment.crashed), not(stays(hasValidKey)))},
-	fact.LeaseEndUnnoticed:   {ofOther(does(losesLease), stays(moment.believes))},
+	fact.LeaseEnded:         {does(losesLease)},
+	fact.KeyExpires:         {expiresKey, lastsTTL},
+	fact.CopiedKeyExpires:   {expiresKey},
+	fact.KeyExpiresEarly:    {expiresKey, statesLeaseSpan, endsEarly},
+	fact.KeyExpiresLate:     {expiresKey, statesLeaseSpan, not(endsEarly), hasDone(suffers), not(lastsTTL)},
+	fact.ExpiresOnFastClock: {expiresKey, statesLeaseSpan, endsEarly},
+	fact.ExpiresOnSlowClock: {expiresKey, statesLeaseSpan, not(endsEarly)},
+	fact.LeaseEndUnnoticed:  {ofOther(does(losesLease), stays(moment.believes))},
 
 	fact.LeaseRemains:      {statesLeaseLeft},
-	fact.LeaseBlocks:       {statesLeaseLeft},
-	fact.MajorityRemains:   {statesMajorityLeft},
-	fact.MajorityBlocks:    {statesMajorityLeft},
 	fact.KeyNeverExpires:   {keepsKey(func(_ *evidence, k trace.Key) bool { return k.Expires == trace.Forever && !k.Kind.Transient() })},
 	fact.LockFollowsSocket: {keepsKey(func(_ *evidence, k trace.Key) bool { return k.Kind.Transient() })},
 
@@ -432,9 +404,7 @@ var leaseRules = factRules{
 	}, ofOther(stays(moment.isMaster))},
 
 	fact.ReplicaLags:      {isNow(onDuty(trace.Replica)), ofOther(isNow(moment.isMaster)), func(c *evidence) bool { return !c.end.hasSameKeys(c.who, c.Other, true) }},
-	fact.ReplicaUpToDate:  {isNow(onDuty(trace.Replica)), func(c *evidence) bool { return c.before.hasSameKeys(c.who, c.Other, false) }},
 	fact.KeyNotReplicated: {isNow(onDuty(trace.Replica)), func(c *evidence) bool { return c.before.hasKeyOn(c.Other, c.e.Node) }, not(hasOthersKey)},
-	fact.Resynchronizes:   {occurs(trace.Recv), func(c *evidence) bool { return c.e.Msg.Op == trace.CopyAll && c.e.Peer == c.Other }},
 	fact.CopyErasesKey:    {func(c *evidence) bool { return c.e.Msg.Op == trace.CopyAll && c.e.Peer == c.Peer }, ofOther(does(losesKey)), not(hasOthersKey)},
 	fact.RestartLosesKey:  {restarts, func(c *evidence) bool { return c.beforeCrash().hasKeyOn(c.Other, c.who) }, not(hasOthersKey)},
 	fact.RestartKeepsData: {restarts},
@@ -449,11 +419,9 @@ var leaseRules = factRules{
 	fact.FindsNoReplica:     {work(trace.FindsNoReplica), bySubject, aboutOther},
 	fact.Promoted:           {does(replacesMaster), wasPromoted},
 
-	fact.FailoverLosesKey:      {wasPromoted, not(hasOthersKey), ofOther(hasDone(setsKey))},
-	fact.FailoverSplits:        {wasPromoted, not(hasOthersKey), func(c *evidence) bool { return c.at.hasKeyOn(c.Other, c.Peer) }, ofNodes(usesPeer)},
-	fact.FailoverKeepsKey:      {wasPromoted, hasOthersKey, ofOther(either(isNow(moment.believes), isNow(inPhase(trace.Releasing))))},
-	fact.FailoverKeepsLeftover: {wasPromoted, hasOthersKey, ofOther(not(isNow(moment.believes)))},
-	fact.UsesOldMaster:         {usesPeer, ofOther(wasPromoted), func(c *evidence) bool { return c.Peer != c.Other }},
+	fact.FailoverLosesKey: {wasPromoted, not(hasOthersKey), ofOther(hasDone(setsKey))},
+	fact.FailoverKeepsKey: {wasPromoted, hasOthersKey},
+	fact.UsesOldMaster:    {usesPeer, ofOther(wasPromoted), func(c *evidence) bool { return c.Peer != c.Other }},
 }
 
 // wasPromoted checks that a sentinel has told the subject to become the master, which it may already think that it is.

@@ -17,7 +17,7 @@ var lockRules = factRules{
 	fact.Violation:      {namesOverlap},
 	fact.TooManyHolders: {namesOverlap, func(c *evidence) bool { return c.Total > 1 && c.Total == c.trace.Places[c.Path] }},
 
-	fact.AcquiredAndReleased: {inOrder(acquires, releases, finishesRelease)},
+	fact.AcquiredAndReleased: {either(inOrder(acquires, releases, finishesRelease), inOrder(acquires, releases, losesZnode))},
 	fact.Reacquired:          {either(inOrder(releases, acquires), inOrder(finishesRelease, acquires))},
 	fact.TookTurns:           {doesInStep(acquires, releases, finishesRelease)},
 
@@ -47,7 +47,6 @@ var lockRules = factRules{
 	fact.CallFails:       {occurs(trace.Phase), quotesEvent, not(does(acquires, fails))},
 
 	fact.NotStarted:     {nobodyHasRequested},
-	fact.TakesTurn:      {actsInStep},
 	fact.RepeatsActions: {actsInStep, hasDone(requests)},
 	fact.AlsoRequests:   {doesInStep(requests, asksServer)},
 	fact.StillWaits:     {stays(moment.waits)},
@@ -199,16 +198,13 @@ var faultRules = factRules{
 	fact.LeavesSplit:      {suffersFault, whenFault("crash restart", countsRunning, countIsMajority, not(hasQuorum))},
 	fact.LeavesNoServer:   {suffersFault, countsServers, func(c *evidence) bool { return len(c.afterFaults().running()) == 0 }},
 
-	fact.LeaseClientFault:   {suffersFault, not(isServer), whenFault("cut", isIsolated), whenFault("heal", endsPartition)},
-	fact.KeyServerFault:     {suffersFault, isServer},
-	fact.SentinelFault:      {suffersFault, was(onDuty(trace.Sentinel))},
-	fact.ReplicaFault:       {suffersFault, whenFault("crash", was(onDuty(trace.Replica)))},
-	fact.OrphanReplicaFault: {suffersFault, was(onDuty(trace.Replica)), func(c *evidence) bool { return !c.at.runs(c.before.duty(c.who).Of) }},
-	fact.MonitoredFault:     {suffersFault, whenFault("crash", was(moment.isMaster), isMonitored)},
-	fact.LeavesMasters:      {suffersFault, whenFault("crash", countsRunning, countIsMajority)},
-	fact.LeavesFewMasters:   {suffersFault, whenFault("crash", countsRunning, not(countIsMajority))},
-	fact.LeavesNoMaster:     {suffersFault, countsServers, noMasterRuns},
-	fact.UnusedLinkFault:    {suffersFault, namesLinks, isNow(moment.isMaster), ofNodes(isNow(moment.isMaster)), not(hasSentinels)},
+	fact.LeaseClientFault: {suffersFault, not(isServer), whenFault("cut", isIsolated), whenFault("heal", endsPartition)},
+	fact.KeyServerFault:   {suffersFault, isServer},
+	fact.SentinelFault:    {suffersFault, was(onDuty(trace.Sentinel))},
+	fact.ReplicaFault:     {suffersFault, whenFault("crash", was(onDuty(trace.Replica)))},
+	fact.MonitoredFault:   {suffersFault, whenFault("crash", was(moment.isMaster), isMonitored)},
+	fact.LeavesMasters:    {suffersFault, whenFault("crash", countsRunning, countIsMajority)},
+	fact.LeavesFewMasters: {suffersFault, whenFault("crash", countsRunning, not(countIsMajority))},
 }
 
 // variantOf returns the name by which facts refer to the fault of an event.

@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"path"
 	"slices"
 	"strings"
 
@@ -18,7 +17,6 @@ const (
 var znodeRules = factRules{
 	fact.CreatesSequential: {answered("", trace.Create), isSequential, createdZnodes},
 	fact.CreatesZnode:      {answered("", trace.Create), createdZnodes},
-	fact.CreatesSeveral:    {answered("", trace.Create), createdZnodes},
 	fact.IgnoresNameTaken:  {answered(nodeExists, trace.Create), askedForPath, acquiresNext},
 	fact.NameTaken:         {answered(nodeExists, trace.Create), askedForPath, not(otherIsSelf), otherMadeZnode},
 	fact.LosesRace:         {answered(nodeExists, trace.Create), askedForPath, not(otherIsSelf), otherMadeZnode, hasDone(wakes)},
@@ -38,7 +36,6 @@ var znodeRules = factRules{
 	fact.UpdatesZnode:      {setsData},
 	fact.ReadsData:         {answered("", trace.Get), askedForPath, func(c *evidence) bool { return strings.Contains(c.Text, c.x.reply.Text) }},
 	fact.ReadsZnode:        {answered("", trace.Get), askedForPath},
-	fact.AlsoSetsWatch:     {asked(trace.Get), askedToWatch},
 	fact.WatchRegistered:   {answered("", trace.Exists, trace.Get), askedForPath, askedToWatch},
 	fact.FindsZnode:        {answered("", trace.Exists), askedForPath, askedPeer, existedWhenServed},
 	fact.ReadsStaleZnode:   {answered("", trace.Exists), askedForPath, askedPeer, not(exists)},
@@ -61,8 +58,7 @@ var znodeRules = factRules{
 	fact.WatchesWithOthers:  {awaitsZnode, remains, watches(false), countsWatchers(false)},
 	fact.WatchesPersistent:  {awaitsZnode, otherOwnsZnode, func(c *evidence) bool { return c.end.znode(c.Path).Mode == trace.PersistentZnode }},
 	fact.WatchesData:        {awaitsZnode, remains, watches(false)},
-	fact.WatchesChildren:    {awaitsZnode, watches(true), countsWatchers(true)},
-	fact.WatchesListAlone:   {awaitsZnode, watches(true)},
+	fact.WatchesChildren:    {awaitsZnode, watches(true)},
 	fact.AwaitsCreation:     {awaitsZnode, not(remains)},
 	fact.AwaitsNotification: {awaitsZnode, wasDeleted, notificationIsComing},
 	fact.Sleeps:             {occurs(trace.Wait), func(c *evidence) bool { return c.at.proc(c.who).WaitOn == "" }},
@@ -74,14 +70,11 @@ var znodeRules = factRules{
 	fact.DeletesZnode:       {deletesZnode},
 	fact.DeletesOthersZnode: {deletesZnode, not(otherIsSelf), func(c *evidence) bool { return c.before.znode(c.Path).Maker == c.Other }},
 	fact.ReapsZnode:         {work(trace.ZnodeReaped), func(c *evidence) bool { return c.e.Work.Path == c.Path }},
-	fact.ClosesUnnoticed:    {closesSession, namesDeletedZnodes},
 	fact.ClosesSession:      {closesSession, namesDeletedZnodes},
 	fact.ClosesSessionLate:  {closesSession, namesDeletedZnodes},
 	fact.CreatesAwaited:     {does(creates), exists, notifies},
 	fact.AddsChild:          {does(creates), notifies},
-	fact.Notifies:           {notifies},
-	fact.NotifiesWatchers:   {notifies, countsNodes, namesWatchers(false)},
-	fact.NotifiesOfChildren: {notifies, countsNodes, namesWatchers(true)},
+	fact.Notifies:           {notifies, countsNodes},
 	fact.NotifiesNobody:     {notifies, namesWatchers(false)},
 	fact.WaitersUnreachable: {countsNodes, ofNodes(was(moment.waits), not(notifiedNow))},
 
@@ -116,16 +109,11 @@ func (c *evidence) isFormer(z trace.Znode) bool {
 	return z.Maker == c.who && z.Owner != 0 && z.Owner != c.at.proc(c.who).Session
 }
 
-// createdZnodes checks that the subject has created each znode, in the stated mode.
+// createdZnodes checks that the subject has created the znode, in the stated mode.
 func createdZnodes(c *evidence) bool {
-	for i, path := range c.Paths {
-		if !slices.ContainsFunc(c.znodes, func(z *znodeLife) bool {
-			return z.path == path && z.Maker == c.who && z.created < c.end.n && z.Mode == c.Modes[i]
-		}) {
-			return false
-		}
-	}
-	return slices.Contains(c.Paths, c.Path)
+	return slices.ContainsFunc(c.znodes, func(z *znodeLife) bool {
+		return z.path == c.Path && z.Maker == c.who && z.created < c.end.n && z.Mode == c.Msg.Mode
+	})
 }
 
 // setsData checks that a request of the subject, which was in progress at the event, has raised the znode's version.
@@ -195,11 +183,7 @@ func hasListedZnode(match func(ahead int) bool) check {
 
 func namesThoseAhead(c *evidence) bool {
 	ahead := c.ahead(c.Own)
-	if len(ahead) == 0 || len(ahead) != c.Count {
-		return false
-	}
-	nearest := ahead[len(ahead)-1]
-	return c.Next != fact.Watches || nearest.Maker == c.Other && path.Base(nearest.path) == path.Base(c.Path)
+	return len(ahead) > 0 && len(ahead) == c.Count
 }
 
 func awaitsZnode(c *evidence) bool { return c.end.waits(c.who) && c.end.proc(c.who).WaitOn == c.Path }

@@ -33,6 +33,7 @@ func (h *history) keyEvents(from, to int) (all []keyEvent) {
 		}
 		switch {
 		case who == trace.NoNode:
+		case i.verb == overlaps && h.continuesOverlap(i.event):
 		case i.verb == overlaps:
 			add("violation", fact.Violation, fact.TooManyHolders)
 		case i.verb == acquires:
@@ -140,4 +141,24 @@ func (a *audit) checkComplete(h *history, s step) {
 			a.report("untold "+k.name, h, s, fmt.Sprintf("%s %s of %s at event %d", k.name, k.variant, h.trace.Name(k.who), k.event))
 		}
 	}
+}
+
+// continuesOverlap reports whether a client that overlaps with others at an event has already done so in the same hold.
+// Its violation has then been told.
+func (h *history) continuesOverlap(event int) bool {
+	overlapped := map[string]bool{}
+	for _, i := range h.between(0, event) {
+		if i.verb == overlaps {
+			overlapped[i.who] = true
+		} else if i.verb == acquires && !h.isOverlapAt(i.event) {
+			overlapped[i.who] = false
+		}
+	}
+	return slices.ContainsFunc(h.between(event, event+1), func(i incident) bool {
+		return i.verb == overlaps && overlapped[i.who] && i.who != h.trace.Name(h.events[event].Node)
+	})
+}
+
+func (h *history) isOverlapAt(event int) bool {
+	return slices.ContainsFunc(h.between(event, event+1), func(i incident) bool { return i.verb == overlaps })
 }

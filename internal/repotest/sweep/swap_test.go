@@ -142,7 +142,7 @@ func checkNotBlamed(t *testing.T, base, rec *scenarios.Recording) {
 	}
 	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
 	excused := len(base.Result.Violations) > 0 && len(rec.Result.Violations) > 0
-	if outcome := end.Outcome("end.changed"); outcome.Role == look.Bad && !excused {
+	if outcome := end.Outcome("end.other"); outcome.Role == look.Bad && !excused {
 		t.Errorf("the lock is blamed: %s", outcome.Text)
 	}
 }

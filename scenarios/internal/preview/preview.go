@@ -52,6 +52,7 @@ type Fact struct {
 	Fault   fault.Fault
 	Holders []trace.Node
 	Znodes  []string
+	Untimed bool // for an acquisition, its time depends on a request or release that is not among the facts
 	Anyway  bool // for Overlaps, the same clients also overlap without the fault
 }
 
@@ -117,8 +118,9 @@ func sameFact(a, b Fact) bool { return a.Kind == b.Kind && a.Node == b.Node && a
 // A scan collects the outcome of a fault in one pass over the events.
 type scan struct {
 	Outcome
-	fault   trace.Event
-	subject trace.Node
+	fault    trace.Event
+	subject  trace.Node
+	released trace.Time // when a client last called release
 }
 
 type acquisition struct {
@@ -263,10 +265,18 @@ func (s *scan) addSessionUpdate(e *trace.Event, c *trace.ProcChange) {
 
 func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 	f := Fact{Node: c.Node, Name: c.New.Part.Lock}
+	if c.New.Phase == trace.Releasing {
+		s.released = e.At
+	}
 	switch {
 	case c.Acquires():
 		s.acquisitions = append(s.acquisitions, acquisition{c.Node, e.At})
 		f.Kind = Acquires
+		told := s.fault.At
+		if len(s.Facts) > 0 {
+			told = told.Add(s.Facts[len(s.Facts)-1].After)
+		}
+		f.Untimed = max(s.released, c.Old.Since) > told
 		if c.Old.Holds.Contains(f.Name) {
 			f.Kind = Reenters
 		}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -24,7 +25,7 @@ func (o *Outcome) Text() string {
 			clause = msg.T("anyway.fact", "what", clause)
 		}
 		clauses = append(clauses, clause)
-		if when := formatDelay(f.After); i+1 == len(o.Facts) || formatDelay(o.Facts[i+1].After) != when {
+		if when := f.when(); i+1 == len(o.Facts) || o.Facts[i+1].when() != when {
 			sentences = append(sentences, msg.T("when", "when", when, "what", i18n.JoinClauses(clauses...)))
 			clauses = nil
 		}
@@ -42,6 +43,14 @@ func (o *Outcome) Text() string {
 	return msg.T("nothing")
 }
 
+// when describes the time of a fact. A long delay that the script or a job has chosen would read as a recovery time.
+func (f Fact) when() string {
+	if f.Untimed && f.After >= time.Second {
+		return msg.T("when.later")
+	}
+	return formatDelay(f.After)
+}
+
 // ending describes the clients at the end of the run, where that adds to the facts.
 func (o *Outcome) ending() (sentences []string) {
 	add := func(key string, nodes []trace.Node) {
@@ -56,6 +65,9 @@ func (o *Outcome) ending() (sentences []string) {
 		add("end.stale", o.Stale)
 	}
 	add("end.waiting", o.Waiting)
+	if len(o.Waiting) > 0 {
+		sentences = append(sentences, recount.Blocker(o.Trace))
+	}
 	add("end.releasing", o.Releasing)
 	if !o.UsesLock {
 		add("end.finished", o.Finished)

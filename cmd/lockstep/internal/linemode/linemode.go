@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/steplog"
 	"lockstep/internal/steptime"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -166,15 +167,8 @@ func (s *stepper) printStep() {
 
 // printMessages prints the transcript lines for the events of the current step.
 func (s *stepper) printMessages() {
-	c := s.rec.Trace.Cursor()
-	for c.Seek(s.steps[s.current-1].From); c.N() < s.cursor.N(); {
-		e, ok := c.Next()
-		if !ok {
-			return
-		}
-		if line, ok := s.narrator.Tell(c, e); ok {
-			fmt.Fprintln(s.out, " ", strings.Join(strings.Fields(line.Format(0)), " "))
-		}
+	for line := range steplog.Lines(s.narrator, s.rec.Trace, s.steps[s.current-1].From, s.cursor.N()) {
+		fmt.Fprintln(s.out, " ", line)
 	}
 }
 

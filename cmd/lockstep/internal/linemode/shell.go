@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/shellui"
 	"lockstep/internal/textfile"
 	"lockstep/mistake"
 	"lockstep/scenarios"
@@ -38,7 +37,7 @@ func Shell(ctx context.Context, shell *scenarios.Shell, saved *scenarios.Recordi
 	}
 	return executeLines(ctx, shell, in, prompter, func(entry scenarios.ShellEntry) error {
 		if prompt {
-			entry = shellui.Brief(entry).(scenarios.ShellEntry)
+			entry = entry.Brief()
 		}
 		_, err := io.WriteString(out, formatEntry(entry))
 		return err
@@ -56,7 +55,7 @@ func executeLines(ctx context.Context, shell *scenarios.Shell, in io.Reader, ter
 		}
 		line, readErr := userio.Await(ctx, lines.Next)
 		switch problem, undecodable := errors.AsType[*textfile.Problem](readErr); {
-		case undecodable && shellui.IsComment(line): // a comment may contain any bytes
+		case undecodable && scenarios.IsShellComment(line): // a comment may contain any bytes
 		case undecodable && terminal != nil:
 			line = ""
 			io.WriteString(terminal, "# "+shellText.T("error.encoding")+"\n")

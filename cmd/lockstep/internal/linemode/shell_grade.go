@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/shellui"
 	"lockstep/internal/textfile"
 	"lockstep/scenarios"
 )
@@ -30,7 +29,7 @@ func GradeTask(ctx context.Context, shell *scenarios.Shell, in io.Reader) (TaskG
 	var advice []string
 	mistakes, feedback := []string{}, []string{}
 	err := executeLines(ctx, shell, in, nil, func(entry scenarios.ShellEntry) error {
-		for _, line := range shellui.Brief(entry).(scenarios.ShellEntry).Lines {
+		for _, line := range entry.Brief().Lines {
 			switch {
 			case line.Kind == scenarios.ShellError, line.Kind == scenarios.ShellHint && line.Client == "":
 				mistakes = append(mistakes, line.String())

@@ -1,0 +1,113 @@
+package status
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// maxExplained limits the product of a run's events and nodes up to which [Waits] replays it.
+const maxExplained = 300_000
+
+// A Wait is one call of acquire.
+type Wait struct {
+	Client   trace.Node
+	From, To trace.Time
+	End      *trace.ProcChange // the change that ended it, or nil if the run ended first
+	Reason   string            // the text of the event with that change
+	Periods  []Period          // in order of their start
+}
+
+// A Period is a part of a wait with one obstacle. All the times at which the lock was simply held form one period.
+type Period struct {
+	Obstacle
+	From, To trace.Time
+	Length   time.Duration // without the gaps between holders
+}
+
+// Waits returns every wait of a run, in order of their start. It returns nil if the run is too large.
+func Waits(t *trace.Trace) (waits []*Wait) {
+	if t.Len()*len(t.Nodes) > maxExplained {
+		return nil
+	}
+	c, open := t.Cursor(), map[trace.Node]*Wait{}
+	var obstacles []Obstacle // nil if they are out of date
+	for c.N() < t.Len() {
+		from, to := c.State().At, c.At(c.N()).At
+		if to > from && len(open) > 0 {
+			if obstacles == nil {
+				v := view.At(c)
+				obstacles = Obstacles(t, v, All(c, v))
+			}
+			for n, w := range open {
+				w.extend(obstacles[n], from, to)
+			}
+		}
+		e, _ := c.Next()
+		if len(e.Changes) > 0 {
+			obstacles = nil
+		}
+		for _, change := range e.Changes {
+			p, ok := change.(*trace.ProcChange)
+			if !ok {
+				continue
+			}
+			switch w, requests := open[p.Node], Own(p.New).Requests; {
+			case w == nil && requests:
+				open[p.Node] = &Wait{Client: p.Node, From: e.At, To: t.End()}
+				waits = append(waits, open[p.Node])
+			case w != nil && !requests:
+				end := *p // the cursor reuses its events
+				w.To, w.End, w.Reason = e.At, &end, e.Text
+				delete(open, p.Node)
+			}
+		}
+	}
+	return waits
+}
+
+// extend records that the wait had an obstacle between two times.
+func (w *Wait) extend(o Obstacle, from, to trace.Time) {
+	i := slices.IndexFunc(w.Periods, func(p Period) bool {
+		same := p.Path == o.Path && p.Outage == o.Outage && p.Condition == o.Condition && slices.Equal(p.Owners, o.Owners)
+		return p.Cause == o.Cause && (o.Cause == Held || o.Cause == Unknown || same && p.To == from)
+	})
+	if i < 0 {
+		i = len(w.Periods)
+		w.Periods = append(w.Periods, Period{Obstacle: o, From: from})
+	}
+	p := &w.Periods[i]
+	p.To = to
+	p.Length += to.Sub(from)
+	p.Owners = slices.Compact(slices.Sorted(slices.Values(slices.Concat(p.Owners, o.Owners))))
+}
+
+// neverClaimed reports whether client n, which has no granted claim, has also had none since it requested the locks that
+// it thinks it holds.
+func (m moment) neverClaimed(n trace.Node) bool {
+	t := m.cursor.Trace()
+	if expired := t.Summary().Proc(n).Expired; expired >= 0 && expired <= m.state.At {
+		return false // the usual case, which needs no search
+	}
+	for i := m.cursor.N() - 1; i >= 0; i-- {
+		for _, change := range m.cursor.At(i).Changes {
+			switch c := change.(type) {
+			case *trace.ZnodeChange:
+				if c.New.Mode != trace.NoZnode && c.New.Maker == n && t.EnclosingLock(c.Key.Path) != "" && m.state.Znodes[c.Key].Children == 0 {
+					return false
+				}
+			case *trace.KeyChange:
+				if c.New.Kind != trace.NoKey && slices.Contains(t.Owners(c.New), n) {
+					return false
+				}
+			case *trace.ProcChange:
+				if c.Node == n && c.New.Holds == "" && c.Old.Phase != trace.Acquiring {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}

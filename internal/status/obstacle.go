@@ -1,0 +1,162 @@
+package status
+
+import (
+	"slices"
+
+	"lockstep/internal/service/traits"
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// A Cause is a reason why a client waits. The causes are listed from the most to the least unusual.
+type Cause uint8
+
+const (
+	Unknown      Cause = iota // the client is not waiting, or the run does not show why
+	Deadlocked                // the Owners wait for each other, or the only one waits for itself
+	OwnClaim                  // its own Claim blocks it
+	MissingZnode              // it watches Path, which does not exist
+	UnownedZnode              // it watches Path, which belongs to no client
+	CrashedOwner              // the owner of Claim has crashed
+	FormerOwner               // Claim belongs to a previous session of its owner
+	LeftBehind                // the owner of Claim is no longer using the lock
+	Unserved                  // the servers have an [Outage]
+	Stalled                   // no claim blocks it, but its Condition does
+	Held                      // the Owners hold the lock
+	Preceded                  // Claim blocks it, and its owner is acquiring or releasing the lock
+)
+
+// An Obstacle is the reason why one client waits.
+type Obstacle struct {
+	Cause     Cause
+	Owners    []trace.Node // the clients that it waits for
+	Claim     view.Claim
+	Path      string
+	Outage    Outage
+	Condition Condition
+}
+
+// An Outage says why the servers cannot grant a lock. The zero value means that they can.
+type Outage struct {
+	Kind   string // "quorum", "leaderless" or "down"
+	Server string // the server that is down
+}
+
+// OutageAt returns the outage of the servers in a view of t.
+func OutageAt(t *trace.Trace, v *view.View) Outage {
+	servers, state, isTree := v.Servers(), v.State(), traits.Of(t).Tree
+	granting := servers.Nodes
+	if !isTree {
+		granting = view.Masters(state)
+	}
+	down := slices.DeleteFunc(slices.Clone(granting), func(n trace.Node) bool { return state.Procs[n].Life == trace.Alive })
+	majorityDown := len(down) > 0 && 2*len(down) >= len(granting)
+	switch {
+	case majorityDown && len(granting) > 1:
+		return Outage{Kind: "quorum"}
+	case majorityDown:
+		return Outage{"down", t.Name(down[0])}
+	case isTree && servers.RolesKnown() && !servers.ExpiresSessions(state):
+		return Outage{Kind: "leaderless"}
+	}
+	return Outage{}
+}
+
+// Obstacles returns the reason why each client waits, indexed by node. The clients are the result of [All] for v.
+func Obstacles(t *trace.Trace, v *view.View, clients []Client) []Obstacle {
+	q := queues{trace: t, view: v, clients: clients, outage: OutageAt(t, v)}
+	obstacles := make([]Obstacle, len(clients))
+	for _, c := range v.Claims() {
+		if !c.First {
+			continue
+		}
+		q.granted = append(q.granted, c)
+		if cycle := v.Deadlock(c.Owner); !slices.ContainsFunc(cycle, q.mayProceed) {
+			for _, n := range cycle {
+				obstacles[n] = Obstacle{Cause: Deadlocked, Owners: slices.Sorted(slices.Values(cycle))}
+			}
+		}
+	}
+	for n, c := range clients {
+		waits := c.Requests || c.Blocked && v.Wait(trace.Node(n)).Way != view.Polls // otherwise it merely sleeps
+		if waits && c.Kind != Waking && obstacles[n].Cause == Unknown {
+			obstacles[n] = q.obstacle(trace.Node(n))
+		}
+	}
+	return obstacles
+}
+
+type queues struct {
+	trace   *trace.Trace
+	view    *view.View
+	clients []Client
+	outage  Outage
+	granted []view.Claim
+}
+
+// mayProceed reports whether client n is running, or may be waiting only for a server.
+func (q *queues) mayProceed(n trace.Node) bool {
+	unserved := q.outage.Kind != "" || q.view.Servers().CutOff(q.view.State(), n)
+	return q.clients[n].Kind == Acquiring || unserved && q.view.Wait(n).Way != view.Watches
+}
+
+// obstacle ranks the reasons why client n waits, which is not part of a deadlock.
+func (q *queues) obstacle(n trace.Node) Obstacle {
+	c, wait, state := q.clients[n], q.view.Wait(n), q.view.State()
+	o := q.claimObstacle(n)
+	outlastsOutage := c.Requests && o.Cause < Unserved && o.Claim.Ends == trace.Forever && !o.Claim.Open
+	switch {
+	case state.Sessions[state.Procs[n].Session].State == trace.SessionTimeout: // it has lost its place, whether or not it knows
+		return Obstacle{Cause: Stalled, Condition: Expired}
+	case q.outage.Kind != "" && !outlastsOutage:
+		return Obstacle{Cause: Unserved, Outage: q.outage}
+	case wait.Way == view.AwaitsCreation:
+		return Obstacle{Cause: MissingZnode, Path: wait.On}
+	case wait.Way == view.WatchesData && state.Znodes[trace.ZnodeKey{Server: q.view.Servers().Shown, Path: wait.On}].Version == 0:
+		return Obstacle{Cause: UnownedZnode, Path: wait.On}
+	case o.Cause <= OwnClaim && c.Condition != Healthy:
+		return Obstacle{Cause: Stalled, Condition: c.Condition}
+	}
+	return o
+}
+
+// claimObstacle returns the most unusual of the granted claims that block client n, even from far ahead in its queue.
+func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
+	c, lock := q.clients[n], q.view.State().Procs[n].Part.Lock
+	ahead := q.view.BlockingClaims(n)
+	if c.Kind == Acquiring && c.Granted || c.Granted && q.view.Wait(n).Way == view.WatchesChildren {
+		return o
+	}
+	if len(ahead) == 1 && ahead[0].Owner == n && !ahead[0].Former {
+		return Obstacle{Cause: OwnClaim, Owners: []trace.Node{n}, Claim: ahead[0]}
+	}
+	excluded := c.Requests && !c.Granted && q.trace.Places[lock] == 1 && (c.Blocked || q.view.ClaimOf(n) != nil) // a mere request might succeed
+	for _, claim := range q.granted {
+		blocks := excluded && q.trace.LockOf(claim.Lock) == lock || slices.ContainsFunc(ahead, func(a view.Claim) bool { return a.Lock == claim.Lock })
+		if !blocks || claim.Owner == n && !claim.Former {
+			continue
+		}
+		switch cause := CauseOf(claim, q.clients[claim.Owner]); {
+		case o.Cause == Unknown || cause < o.Cause:
+			o = Obstacle{Cause: cause, Owners: []trace.Node{claim.Owner}, Claim: claim}
+		case cause == Held && o.Cause == Held:
+			o.Owners = append(o.Owners, claim.Owner)
+		}
+	}
+	return o
+}
+
+// CauseOf returns the reason why a granted claim blocks other clients, given the status of its owner.
+func CauseOf(c view.Claim, owner Client) Cause {
+	switch {
+	case owner.Kind == Crashed:
+		return CrashedOwner
+	case c.Former:
+		return FormerOwner
+	case owner.Kind == Idle, owner.Kind == Done, owner.Kind == Failed:
+		return LeftBehind
+	case owner.Believes():
+		return Held
+	}
+	return Preceded
+}
