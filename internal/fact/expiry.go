@@ -62,6 +62,9 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 				return TimesOutAfterVote
 			}
 		}
+		if s.before(e.N).State().Duties[e.Node].Kind != trace.Leading { // a new leader completes an earlier expiry
+			return SessionEnded
+		}
 		return TimesOutAtLeader
 	}
 	for _, past := range slices.Backward(faultsIn(s.cursor, last.N, e.N)) {

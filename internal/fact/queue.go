@@ -158,7 +158,9 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 		}
 	case view.Watches:
 		f.Other, f.Total = w.Claim.Owner, len(s.watchers(w.On, false))
-		s.add(e, s.watchKind(n, &w.Claim, &f), n, f)
+		if kind := s.watchKind(n, &w.Claim, &f); !s.awaitsNotification(n) { // its watch has not fired yet
+			s.add(e, kind, n, f)
+		}
 	}
 }
 

@@ -218,7 +218,8 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 			if w.Kind == trace.ChildWatch {
 				watched = trace.Parent(watched)
 			}
-			if n := s.state.Client(w.Session); w.Path == watched && n != trace.NoNode && slices.Contains(pending, w.Server) {
+			n := s.state.Client(w.Session)
+			if w.Path == watched && n != trace.NoNode && s.state.Procs[n].Life != trace.Crashed && slices.Contains(pending, w.Server) {
 				clients = append(clients, n)
 			}
 		}

@@ -88,8 +88,10 @@ func (w *Wait) extend(o Obstacle, from, to trace.Time) {
 // it thinks it holds.
 func (m moment) neverClaimed(n trace.Node) bool {
 	t := m.cursor.Trace()
-	if expired := t.Summary().Proc(n).Expired; expired >= 0 && expired <= m.state.At {
-		return false // the usual case, which needs no search
+	for _, l := range slices.Backward(t.Summary().Landmarks) {
+		if l.Mark == trace.ExpiryMark && l.Node == n && l.Event < m.cursor.N() && removesClaim(m.cursor.At(l.Event)) {
+			return false // the usual case, which needs no search
+		}
 	}
 	for i := m.cursor.N() - 1; i >= 0; i-- {
 		for _, change := range m.cursor.At(i).Changes {
@@ -110,4 +112,9 @@ func (m moment) neverClaimed(n trace.Node) bool {
 		}
 	}
 	return false
+}
+
+// removesClaim reports whether an expiry removes a key or a znode.
+func removesClaim(e trace.Event) bool {
+	return e.Key != "" || slices.ContainsFunc(e.Changes, func(c trace.Change) bool { _, ok := c.(*trace.ZnodeChange); return ok })
 }

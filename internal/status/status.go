@@ -146,6 +146,8 @@ func (m moment) refine(c *Client, n trace.Node) {
 		}
 	case c.Kind == Lost && c.Granted:
 		c.Kind = Sessionless
+	case c.Kind == Lost && m.neverClaimed(n):
+		c.Kind = Idle
 	case c.Kind == Idle && p.Phase == trace.NotStarted && p.Session != 0:
 		c.Kind = m.recordedKind(n)
 		c.Blocked = c.Kind == Waiting

@@ -94,7 +94,8 @@ func (v *View) Claims() []Claim {
 	taken, nth := 0, map[trace.Node]int{}
 	for i := range v.claims {
 		c := &v.claims[i]
-		if i == 0 || c.Lock != v.claims[i-1].Lock {
+		leads := i == 0 || c.Lock != v.claims[i-1].Lock
+		if leads {
 			taken = 0
 			clear(nth)
 		}
@@ -102,7 +103,10 @@ func (v *View) Claims() []Claim {
 		permits := max(v.trace.Places[v.trace.LockOf(c.Lock)], 1)
 		taken += v.holdFor(c, nth[c.Owner]).Permits(permits)
 		nth[c.Owner]++
-		c.First = taken <= permits && 2*c.Has > c.Of
+		// A directory inside a lock, such as a part of a multi-lock, may admit fewer clients than the lock has permits.
+		isInside := c.Lock != c.Name && v.trace.Places[c.Lock] == 0
+		isAdmitted := leads || !isInside || v.state.Procs[c.Owner].Holds != ""
+		c.First = isAdmitted && taken <= permits && 2*c.Has > c.Of
 		if other, has := v.mainClaim[c.Owner]; !has || v.supersedes(c, &v.claims[other]) {
 			v.mainClaim[c.Owner] = i
 		}

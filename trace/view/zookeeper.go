@@ -40,7 +40,7 @@ func (v *View) znodeClaim(path string) (Claim, bool) {
 		return Claim{}, false
 	}
 	lock := v.lockOfZnode(path, z)
-	if lock == "" {
+	if lock == "" || v.isNewParent(path, z) {
 		return Claim{}, false
 	}
 	c := Claim{Lock: lock, Name: path, Owner: z.Maker, Ends: trace.Forever, Has: 1, Of: 1, order: z.Czxid}
@@ -48,6 +48,20 @@ func (v *View) znodeClaim(path string) (Claim, bool) {
 		c.Ends, c.Former = v.state.Sessions[z.Owner].Deadline, v.state.Procs[z.Maker].Session != z.Owner
 	}
 	return c, true
+}
+
+// isNewParent reports whether an acquiring client has just created z because its attempt to create a child of z failed.
+func (v *View) isNewParent(path string, z trace.Znode) bool {
+	const maxLookBack = 200
+	if z.Mode != trace.PersistentZnode || v.state.Procs[z.Maker].Phase != trace.Acquiring || !v.trace.Kept() {
+		return false
+	}
+	for n := v.cursor.N() - 1; n >= max(0, v.cursor.N()-maxLookBack); n-- {
+		if e := v.cursor.At(n); e.Node == z.Maker && e.Msg.Op == trace.Create && strings.HasPrefix(e.Msg.Path, path+"/") {
+			return true
+		}
+	}
+	return false
 }
 
 // holdsSharedData reports whether z is a persistent znode that has been updated. Any client may have written it, so it

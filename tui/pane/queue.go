@@ -133,7 +133,7 @@ func (m *Moment) noHolderText(rows []contender, done []string) string {
 	switch {
 	case len(rows) > 0 && rows[0].rank <= rankStale:
 		return ""
-	case len(rows) > 0 || len(done) > 0:
+	case len(rows) > 0 || len(done) > 0 || slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Part.Lock != "" }):
 		return m.label("queue.nobody")
 	case slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Phase == trace.NotStarted && p.Session != 0 }):
 		return m.label("queue.empty")
@@ -257,7 +257,7 @@ func (m *Moment) contenders() (rows []contender, done []string) {
 		}
 	}
 	slices.SortStableFunc(rows, func(a, b contender) int {
-		if a.rank == b.rank && a.rank == rankQueued && a.claim != nil && b.claim != nil {
+		if a.rank == b.rank && a.claim != nil && b.claim != nil {
 			return cmp.Compare(order[a.claim], order[b.claim])
 		}
 		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.node, b.node))
@@ -336,7 +336,7 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 	switch {
 	case c.Mistaken():
 		return m.staleKey(n, claim)
-	case c.Kind == status.Holding && c.Requests && c.Blocked:
+	case c.Kind == status.Holding && c.Requests && len(m.View().BlockingClaims(n)) > 0:
 		return "queue.again.waits"
 	case c.Kind == status.Holding && c.Requests:
 		return "queue.again"
@@ -383,6 +383,8 @@ func (m *Moment) statusText(n trace.Node, p trace.Proc, claim *view.Claim, key s
 		suffix += ".open"
 	case claim.Ends == trace.Forever:
 		suffix += ".ever"
+	case claim.Leased && claim.Ends <= m.Now(): // an outage can delay its removal
+		suffix = ""
 	}
 	if paneText.Has(key + suffix) {
 		key += suffix
@@ -461,10 +463,10 @@ func (m *Moment) waitKey(n trace.Node) string {
 		return "queue.waits.ghost"
 	case w.Way == view.Watches:
 		return "queue.waits.for"
-	case w.Way == view.WatchesData:
-		return "queue.waits.change"
-	case w.Way == view.WatchesChildren:
+	case w.Way == view.WatchesChildren && slices.Contains(m.View().Watchers(w.On, true), n):
 		return "queue.waits.list"
+	case w.Way == view.WatchesData, w.Way == view.WatchesChildren: // without a watch on a server, its kind is a guess
+		return "queue.waits.change"
 	case w.Way == view.Polls && m.View().HasLock(n):
 		return "queue.tries.granted"
 	case w.Way == view.Polls && m.View().ClaimOf(n) != nil:
@@ -485,7 +487,7 @@ func (m *Moment) waitKey(n trace.Node) string {
 // since returns when client n entered its phase. For the holder of a run's only lock, it returns the time of the
 // outermost acquisition, because nested calls do not interrupt a hold.
 func (m *Moment) since(n trace.Node, p trace.Proc) trace.Time {
-	if p.Phase != trace.Holding || len(m.Trace().Places) > 1 {
+	if !p.IsHolder() || len(m.Trace().Places) > 1 {
 		return p.Since
 	}
 	depth := len(slices.Collect(p.Holds.All()))

@@ -9,10 +9,6 @@ import (
 
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
-	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // statusWords maps the words of any view to what a learner would take them to mean. The first match applies.
@@ -79,8 +75,8 @@ func TestViewsAgree(t *testing.T) {
 
 // disagreements compares the other views of a step with its picture, and adds the meanings that it meets to seen.
 func disagreements(t *testing.T, rec *scenarios.Recording, s step, seen map[string]bool) (problems []string) {
-	views := map[string]map[string]string{"queue pane": queueTexts(rec, s), "fault menu": menuTexts(t, rec, s)}
-	statements := headlines.grammar.parse(s.picture.Headline + " " + s.picture.Outlook)
+	views := map[string]map[string]string{"queue pane": queueTexts(s), "fault menu": menuTexts(t, rec, s)}
+	statements := headlines.parse(s.picture.Headline + " " + s.picture.Outlook)
 	for _, c := range s.picture.Clients {
 		meaning := meaningOf(c.Label)
 		seen[meaning] = true
@@ -96,8 +92,9 @@ func disagreements(t *testing.T, rec *scenarios.Recording, s step, seen map[stri
 		if _, listed := views["queue pane"][c.Name]; !listed && meaning != "idle" {
 			differs("queue pane", "")
 		}
-		for _, st := range statements {
-			names, _ := claim{statement: st}.list("who")
+		for _, readings := range statements {
+			st := readings[0]
+			names, _ := claim{statement: st, trial: &trial{}}.list("who")
 			if said, ok := headlineMeanings[st.key]; ok && slices.Contains(names, c.Name) && said != meaning {
 				differs("headline", st.text)
 			}
@@ -110,12 +107,9 @@ func disagreements(t *testing.T, rec *scenarios.Recording, s step, seen map[stri
 }
 
 // queueTexts returns the status of each client in the queue pane. It skips the rows of previous sessions.
-func queueTexts(rec *scenarios.Recording, s step) map[string]string {
-	m := &pane.Moment{Rec: rec, Cursor: rec.Trace.Cursor(), From: s.From, Look: &look.Look{Signs: look.Unicode},
-		Teller: story.Of(rec.Trace), Follow: trace.NoNode}
-	m.Cursor.Seek(s.N)
+func queueTexts(s step) map[string]string {
 	texts := map[string]string{}
-	for _, line := range pane.NewQueue().Says(m) {
+	for _, line := range s.queue {
 		if len(line) == 4 && !strings.HasPrefix(line[3].Text, "previous session") {
 			texts[line[1].Text] = line[3].Text
 		}

@@ -5,39 +5,13 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"lockstep/internal/fact"
 	"lockstep/internal/scene"
 	"lockstep/trace"
 )
 
-// A surface is a part of the display whose text is built from messages.
-type surface struct {
-	name    string
-	grammar *grammar
-	rules   []rule
-	byKey   sync.Map // from a message key to the rules that cover it
-}
-
-var (
-	previewClauses = &surface{name: "preview", grammar: newGrammar("branch", "fact.", true), rules: previewRules}
-	previews       = &surface{name: "preview", grammar: newGrammar("branch", "", false), rules: previewRules}
-	headlines      = &surface{name: "headline", grammar: newGrammar("scene", "", false), rules: headlineRules}
-	situations     = &surface{name: "situation", grammar: newGrammar("situation", "", false), rules: situationRules}
-	summaries      = &surface{name: "summary", grammar: newGrammar("summary", "", false), rules: summaryRules}
-)
-
-func (s *surface) rulesFor(key string) []rule {
-	rules, ok := s.byKey.Load(key)
-	if !ok {
-		rules = slices.DeleteFunc(slices.Clone(s.rules), func(r rule) bool { return !r.covers(key) })
-		s.byKey.Store(key, rules)
-	}
-	return rules.([]rule)
-}
-
-// A finding is a false statement.
+// A finding is a statement that is false, or that no rule checks.
 type finding struct {
 	class string // its surface and message key
 	step  int    // 0 for the preview and the summary
@@ -46,15 +20,14 @@ type finding struct {
 
 // An audit checks the display of one run against the fold of its events.
 type audit struct {
-	step      int
-	checked   map[kind]int
-	unchecked map[string]int     // the number of statements that no rule covers, by surface
-	facts     map[*fact.Kind]int // the number of facts checked
-	findings  []finding
+	step     int
+	checked  map[kind]int
+	facts    map[*fact.Kind]int // the number of facts checked
+	findings []finding
 }
 
 func newAudit() *audit {
-	return &audit{checked: map[kind]int{}, unchecked: map[string]int{}, facts: map[*fact.Kind]int{}}
+	return &audit{checked: map[kind]int{}, facts: map[*fact.Kind]int{}}
 }
 
 // auditDisplay checks everything in d. If d has a preview, base is the run without the fault.
@@ -63,16 +36,22 @@ func auditDisplay(d *display, base *trace.Trace) *audit {
 	events := rawEvents(d.rec.Trace)
 	final, state := newFold(d.rec.Trace).advance(events), newFold(d.rec.Trace)
 	past := newHistory(d.rec.Trace, events, final)
+	end := claim{fold: final, m: past.after(never)}
 	if d.preview != "" {
-		a.checkPreview(d.preview, claim{fold: final, during: past.between(d.branch+1, never)}, events[d.branch].At, base)
+		c := end
+		c.during = past.between(d.branch+1, never)
+		c.branch = d.branch
+		c.original = newFold(base).advance(rawEvents(base))
+		a.checkText(previews, d.preview, c)
 	}
 	for _, s := range d.steps {
 		a.step = s.number
-		c := claim{fold: state.advance(events[:s.N]), during: past.between(s.From, s.N), later: past.between(s.N, never)}
+		c := claim{fold: state.advance(events[:s.N]), m: past.after(s.N), during: past.between(s.From, s.N), later: past.between(s.N, never)}
 		a.checkText(headlines, s.picture.Headline+" "+s.picture.Outlook, c)
 		a.checkNarration(s, c)
 		a.checkFacts(past, s)
 		a.checkPicture(s.picture, c)
+		a.checkQueue(s.queue, c)
 	}
 	a.step = 0
 	for _, q := range d.rec.Questions {
@@ -80,9 +59,11 @@ func auditDisplay(d *display, base *trace.Trace) *audit {
 			a.expect(slices.Contains(q.Choices, q.AnswerText()), kind{"quiz", answering}, "choices", q.Ask, q.AnswerText())
 		}
 	}
-	for _, text := range d.summary {
-		a.checkText(summaries, text, claim{fold: final})
-		a.checkProse("summary", text, claim{fold: final})
+	a.checkText(blockers, d.blocker, end)
+	a.checkSummary(summaries, d.summary, ownText(d.rec), end)
+	a.checkProse("summary", strings.Join(d.summary, "\n"), end)
+	if d.printed != "" {
+		a.checkPrinted(d, end)
 	}
 	return a
 }
@@ -95,41 +76,35 @@ func (a *audit) expect(ok bool, k kind, key string, text ...any) {
 	}
 }
 
-// checkText checks each statement in text against the evidence in c. It returns the sentences that are not messages of
-// the surface.
-func (a *audit) checkText(s *surface, text string, c claim) (others string) {
-	for _, c.statement = range s.grammar.parse(text) {
-		rules := s.rulesFor(c.key)
-		if c.key == "" {
-			others += c.text
-		} else if len(rules) == 0 {
-			a.unchecked[s.name]++
-		}
-		for _, r := range rules {
-			a.expect(r.holds(c), kind{s.name, r.topic}, c.key, c.text)
-		}
+// checkText checks each statement in text against the evidence in c.
+func (a *audit) checkText(s *surface, text string, c claim) {
+	for _, r := range s.judge(text, c) {
+		a.expect(r.ok, r.kind, r.key, r.text)
 	}
-	return others
 }
 
-// checkPreview checks the preview of a fault at the given time. The incidents in c are those that follow the fault.
-func (a *audit) checkPreview(text string, c claim, start trace.Time, base *trace.Trace) {
-	for _, s := range previews.grammar.parse(text) {
-		switch s.key {
-		case "when":
-			delay, precision := parseDuration(strings.NewReplacer("After", "", "At once", "0ms").Replace(s.args["when"]))
-			then := c
-			then.during = slices.DeleteFunc(slices.Clone(c.during), func(f incident) bool { return (f.at.Sub(start) - delay).Abs() > precision })
-			unknown := a.checkText(previewClauses, strings.ReplaceAll(s.args["what"], " (they also overlap without this fault)", ""), then)
-			a.expect(unknown == "" && len(then.during) > 0, kind{"preview", timing}, s.key, s.text)
-		case "unchanged":
-			original := newFold(base).advance(rawEvents(base))
-			a.expect(slices.Equal(acquisitions(original.incidents), acquisitions(c.incidents)), kind{"preview", holding}, s.key, s.text)
-			return
-		default:
-			a.expect(a.checkText(previews, s.text, c) == "", kind{"preview", holding}, "unknown", s.text)
+// checkSummary checks the paragraphs of a summary, each of which may start with one of the scenario's own lines.
+func (a *audit) checkSummary(s *surface, paragraphs, own []string, c claim) {
+	own = trimmedLines(own)
+	slices.SortFunc(own, func(a, b string) int { return len(b) - len(a) })
+	var rest []string
+	for _, line := range trimmedLines(paragraphs) {
+		if i := slices.IndexFunc(own, func(text string) bool { return strings.HasPrefix(line+" ", text+" ") }); i >= 0 {
+			line = line[len(own[i]):]
+		}
+		rest = append(rest, line)
+	}
+	a.checkText(s, strings.Join(rest, "\n"), c)
+}
+
+// trimmedLines splits texts into lines without indentation or a leading symbol, and drops the empty ones.
+func trimmedLines(texts []string) (lines []string) {
+	for line := range strings.Lines(strings.Join(texts, "\n")) {
+		if line = strings.TrimSpace(strings.TrimLeft(line, " ✓✗?")); line != "" {
+			lines = append(lines, line)
 		}
 	}
+	return lines
 }
 
 // checkNarration checks the text of a step that no fact describes: the lesson's own, and the situation that replaces it.
@@ -149,20 +124,27 @@ var proseRules = []struct {
 	holds  func(claim) bool
 }{
 	{holding, regexp.MustCompile(`\b(?P<who>[a-z]\d) (now |still |already )?holds the lock`), func(c claim) bool {
-		return believedInStep(c) || c.hasEntry(c.args["who"])
+		return believedInStep(c) || c.hasEntry(c.arg("who"))
 	}},
 	{waiting, regexp.MustCompile(`\b(?P<who>[a-z]\d) is (still )?waiting\.`), is("who", isPending)},
 	{notifying, regexp.MustCompile(`\bwoke (every|only one)`), func(c claim) bool { return c.notifications > 0 }},
 	{counting, regexp.MustCompile(`\b(?P<n>[\d,]+) (clients|waiters|members|servers|znodes|permits)\b`), func(c claim) bool { return c.number("n") != 1 }},
+	{failing, regexp.MustCompile(`(?P<who>` + namePattern + `)('s watchdog)? (stops renewing|cannot renew[^.]*\. [^.]*\bstops)`), stopsRenewing},
+}
+
+// stopsRenewing reports whether a client sends no further renewal until it requests the lock again.
+func stopsRenewing(c claim) bool {
+	who := c.node("who")
+	return !slices.ContainsFunc(c.m.requests[who], func(x *exchange) bool {
+		return x.request.Aim == trace.Renew && x.sent >= c.m.n && !c.m.did(who, c.m.n, x.sent, requests)
+	})
 }
 
 func (a *audit) checkProse(surface, text string, c claim) {
 	for _, r := range proseRules {
-		if m := r.phrase.FindStringSubmatch(text); m != nil {
-			c.args = map[string]string{}
-			for i, name := range r.phrase.SubexpNames() {
-				c.args[name] = m[i]
-			}
+		for _, m := range r.phrase.FindAllStringSubmatch(text, -1) {
+			c.args = namedGroups(r.phrase, m)
+			c.trial = &trial{}
 			a.expect(r.holds(c), kind{surface, r.topic}, "prose", text)
 		}
 	}

@@ -55,7 +55,7 @@ func TestCompareAndSetHolderIsNotStale(t *testing.T) {
 	}
 }
 
-// These faults once led to a false or missing fact. Only the full sweep is sure to draw them.
+// These faults once led to a false or missing statement. Only the full sweep is sure to draw them.
 func TestMisexplainedFaults(t *testing.T) {
 	for _, test := range []struct {
 		lesson string
@@ -63,6 +63,13 @@ func TestMisexplainedFaults(t *testing.T) {
 		fault  string
 	}{
 		{"children", 5, "close c1"},
+		{"testdata/explanations/check-then-create.yaml", 4, "expire c2"},
+		{"testdata/explanations/crash-holder.yaml", 8, "delay c4 by 400ms"},
+		{"testdata/explanations/old-leader.yaml", 12, "crash c3"},
+		{"testdata/explanations/old-leader.yaml", 12, "pause zk1"},
+		{"testdata/scenarios/step-back-without-quorum.yaml", 5, "cut zk2"},
+		{"downgrade", 3, "close w2"},
+		{"kinds", 7, "expire c2"},
 		{"redis-semaphore", 6, "drop request B"},
 		{"testdata/scenarios/compare-and-set.yaml", 2, "delay c1 by 400ms"},
 		{"testdata/scenarios/compare-and-set.yaml", 5, "expire c1"},

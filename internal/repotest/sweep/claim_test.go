@@ -6,14 +6,43 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"lockstep/trace"
 )
 
 // A claim is a statement together with the evidence against which it is checked.
 type claim struct {
 	statement
+	*trial
+	previous statement // the statement before it in the same text
+
 	*fold             // the state that the statement describes
+	m      moment     // the same state, with the rest of the run
 	during []incident // the incidents of the step, or of the moment that a preview names
 	later  []incident // the incidents after those
+
+	branch   int   // for a preview, the event of the fault
+	original *fold // for a preview, the end of the run without the fault
+	row      queueRow
+}
+
+// A trial collects what the rules of one statement have done.
+type trial struct {
+	read    []string // the placeholders whose values they have used
+	rulings []ruling
+}
+
+// arg returns the value of a placeholder, or "" if this form of the message lacks it.
+func (c claim) arg(name string) string {
+	c.read = append(c.read, name)
+	return c.args[name]
+}
+
+// includes judges the statements in an argument.
+func (c claim) includes(arg string, s *surface) bool {
+	rulings := s.judge(c.arg(arg), c)
+	c.rulings = append(c.rulings, rulings...)
+	return isUpheld(rulings)
 }
 
 var (
@@ -22,9 +51,11 @@ var (
 )
 
 // list returns the names in an argument, and the number of nodes that it stands for. A long list is cut short, as in
-// "c1, c2 and 3 more", or only counted.
+// "c1, c2 and 3 more" or "c1, c2 +3", or only counted.
 func (c claim) list(arg string) (names []string, count int) {
-	for _, item := range listSeparator.Split(c.args[arg], -1) {
+	text, more, _ := strings.Cut(c.arg(arg), " +")
+	count, _ = strconv.Atoi(more)
+	for _, item := range listSeparator.Split(text, -1) {
 		if number, _, counted := strings.Cut(item, " "); counted {
 			n, _ := strconv.Atoi(number)
 			count += n
@@ -35,10 +66,23 @@ func (c claim) list(arg string) (names []string, count int) {
 	return names, count
 }
 
+// node returns the node that an argument names, or NoNode.
+func (c claim) node(arg string) trace.Node { return c.nodeNamed(c.arg(arg)) }
+
+func (c claim) nodeNamed(name string) trace.Node { return trace.Node(slices.Index(c.names, name)) }
+
+// eachNode is like each, for a condition on a node's number.
+func (c claim) eachNode(arg string, condition func(trace.Node) bool) bool {
+	return c.each(arg, func(name string) bool { return condition(c.nodeNamed(name)) })
+}
+
 // each reports whether a condition holds for every node that an argument names.
 func (c claim) each(arg string, condition func(name string) bool) bool {
 	names, count := c.list(arg)
-	return count > 0 && count <= len(c.clients(condition)) && !slices.ContainsFunc(names, func(name string) bool { return !condition(name) })
+	if count > len(names) && count > len(c.clients(condition)) {
+		return false
+	}
+	return count > 0 && every(names, func(name string) bool { return slices.Contains(c.names, name) && condition(name) })
 }
 
 // exactly reports whether an argument names all the given nodes and no others.
@@ -69,16 +113,33 @@ func isDisplayedAs(path, name string) bool {
 
 // number returns the value of a numeric argument, or -1 if it is not a number.
 func (c claim) number(arg string) int {
-	n, err := strconv.Atoi(strings.ReplaceAll(c.args[arg], ",", ""))
+	n, err := strconv.Atoi(strings.ReplaceAll(c.arg(arg), ",", ""))
 	if err != nil {
 		return -1
 	}
 	return n
 }
 
+// counts is like number, but also accepts a singular form that spells out its count.
+func (c claim) counts(arg string, n int) bool {
+	return c.number(arg) == n || c.arg(arg) == "" && n == 1
+}
+
+// time returns the time that an argument gives in seconds. It is rounded down to a millisecond.
+func (c claim) time(arg string) trace.Time {
+	d, _ := parseDuration(c.arg(arg) + "s")
+	return trace.Time(d)
+}
+
+// at returns the incidents of the moment that an argument gives in seconds.
+func (c claim) at(arg string) []incident {
+	shown := c.time(arg).Milliseconds()
+	return slices.DeleteFunc(slices.Clone(c.incidents), func(i incident) bool { return i.at.Milliseconds() != shown })
+}
+
 // lasts reports whether an argument such as "3.89 s" is the duration d, to the precision with which it is displayed.
 func (c claim) lasts(arg string, d time.Duration) bool {
-	shown, precision := parseDuration(c.args[arg])
+	shown, precision := parseDuration(c.arg(arg))
 	return shown >= 0 && (d-shown).Abs() <= precision
 }
 

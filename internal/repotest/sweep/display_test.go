@@ -4,11 +4,13 @@ import (
 	"slices"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
+	"lockstep/tui/pane"
 	"lockstep/tui/told"
 )
 
@@ -20,6 +22,8 @@ type display struct {
 	steps   []step // the steps that end after the branch point
 	term    string // the title of the summary
 	summary []string
+	blocker string // why a client is stuck at the end
+	printed string // the summary that the run command prints, or "" if it was not run
 }
 
 // A step holds what is displayed for the events in [From, N).
@@ -31,6 +35,7 @@ type step struct {
 	reasons   story.Reasons // one for each selected fact
 	narration string
 	picture   *scene.Scene
+	queue     []pane.Line
 }
 
 // narrate returns a step with its facts and their wording. The cursor must be at the end of the step.
@@ -69,13 +74,20 @@ func show(rec *scenarios.Recording, preview string) *display {
 			shown := narrate(teller, c, s)
 			shown.number = i + 1
 			shown.picture = layout.At(c, s.From)
+			shown.queue = showQueue(rec, teller, c, s.From)
 			d.steps = append(d.steps, shown)
 		}
 	}
+	d.blocker = recount.Blocker(rec.Trace)
 	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
 	d.term = end.Card().Term
 	for _, part := range end.Summary(true) {
 		d.summary = append(d.summary, part.Text)
 	}
 	return d
+}
+
+// showQueue returns the lines of the queue pane at the cursor.
+func showQueue(rec *scenarios.Recording, teller story.Teller, c *trace.Cursor, from int) []pane.Line {
+	return pane.NewQueue().Says(&pane.Moment{Rec: rec, Cursor: c, From: from, Look: &look.Look{Signs: look.Unicode}, Teller: teller, Follow: trace.NoNode})
 }

@@ -3,7 +3,6 @@ package sweep
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -70,21 +69,13 @@ func loadLesson(t *testing.T, name string) *scenarios.Scenario {
 	t.Helper()
 	load := scenarios.Lesson
 	if strings.HasSuffix(name, ".yaml") {
-		load = parseFile
+		load = scenarios.Find
 	}
 	s, err := load(name)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return s
-}
-
-func parseFile(path string) (*scenarios.Scenario, error) {
-	source, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
-	return scenarios.Parse(path, source)
 }
 
 func record(t *testing.T, plan *scenarios.Plan) *scenarios.Recording {

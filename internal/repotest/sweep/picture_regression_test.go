@@ -84,3 +84,12 @@ script: [{start: c1}, {start: c2}, {wait: 1s}, {start: c3}, {start: c4}, {wait: 
 		t.Errorf("headline = %q, want %q", got, want)
 	}
 }
+
+// Each generated scenario once showed a client as first in a queue of a multi-lock, although it was not.
+func TestQueuesOfMultiLock(t *testing.T) {
+	for _, seed := range []uint64{417, 464, 504} {
+		for _, f := range auditDisplay(show(generatedExperiment(seed).run(t)), nil).findings {
+			t.Errorf("seed %d: false statement in %s: %s", seed, f.class, f.text)
+		}
+	}
+}

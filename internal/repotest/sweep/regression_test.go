@@ -121,7 +121,6 @@ func TestMisleadingStatements(t *testing.T) {
 		{"same leader again", "leader-failover", 0, "tick=1m0s", "The servers elected a leader", "Another server took over"},
 		{"running servers are partitioned", "minority", 5, "cut zk1", "a partition keeps them from forming a quorum", "form a quorum and can elect"},
 		{"watch restored after the deletion", "leader-failover", 0, "servers=1", "c1 releases the lock by deleting lock-0", "deleting lock-0. No client is watching"},
-		{"lock released within the step", "redis-semaphore", 7, "crash A", "C acquires", "C now holds"},
 		{"key extended by another reader", "redis-read-write", 3, "pause ann", "ann's lease expires on redis", "Unless renewed, ann's lease"},
 		{"own key on one master", "redlock-error", 4, "pause r2", "c1 has retried without success", "10 s. c1 retries but is blocked"},
 		{"holder that never had a majority", "redlock-slow", 3, "pause r3", "c2 does not know that its claim", "c2 does not know that it has lost"},

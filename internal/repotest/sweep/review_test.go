@@ -89,12 +89,23 @@ func reviewText(x experiment, d *display) string {
 			q := d.rec.Questions[i]
 			show("QUIZ ANSWER", fmt.Sprintf("%s %q. %s", q.Ask, q.AnswerText(), q.Because))
 		}
+		for _, line := range s.queue {
+			var words []string
+			for _, part := range line {
+				words = append(words, part.Text)
+			}
+			if d.rec.Plan.UsesLock() {
+				show("QUEUE PANE", strings.Join(words, " "))
+			}
+		}
 		show("CAPTION", strings.TrimSpace(strings.TrimPrefix(s.picture.Text(), s.picture.Headline)))
 	}
 	b.WriteString("\n--- End\n")
 	writeEvents(&b, d.rec.Trace, next, d.rec.Trace.Len())
 	show("TERM THAT THE LESSON TEACHES", d.term)
 	show("SUMMARY", strings.Join(d.summary, " "))
+	show("STUCK CLIENT", d.blocker)
+	show("OUTPUT OF RUN", d.printed)
 	return b.String()
 }
 

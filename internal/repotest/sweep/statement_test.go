@@ -6,103 +6,120 @@ import (
 	"slices"
 	"strings"
 	"sync"
-
-	"lockstep/internal/i18n"
 )
 
 // A statement is a displayed sentence or clause, matched back to the message that produced it.
 type statement struct {
-	text string
-	key  string // without plural and service suffixes; "" if no message matches
-	args map[string]string
+	text  string
+	key   string // without plural and service suffixes; "" if no message matches
+	args  map[string]string
+	rules []rule
 }
 
-// A grammar recognizes the messages of some areas in displayed text.
+// A grammar recognizes messages in displayed text.
 type grammar struct {
-	separator string // between statements
+	separator string // between statements, or "" if a text is a single statement
 	patterns  []pattern
-	cache     sync.Map // from text to []statement
+	cache     sync.Map // from a text to the result of parse
 }
 
+// A pattern matches one form of a message.
 type pattern struct {
 	key      string
+	rules    []rule
 	literals []string
 	re       *regexp.Regexp
 }
 
-var (
-	placeholder = regexp.MustCompile(`\{([a-z]+)\}`)
-	// nested matches a final placeholder that holds further sentences, which are statements of their own.
-	nested = regexp.MustCompile(` \{(rest|others)\}$`)
-	// nodePlaceholders hold the name of a node, a list of names or a number of clients.
-	nodePlaceholders = []string{"who", "names", "holders", "owner", "other", "server", "leader", "peer"}
-)
-
 const (
 	namePattern   = `[\pL\d_-]+`
 	nodesPattern  = `\d+ clients|` + namePattern + `(?:, ` + namePattern + `)* and (?:\d+ more|` + namePattern + `)|` + namePattern
-	phrasePattern = `(?:[^.]|\.\S)+?` // any text within one sentence
+	timePattern   = `\d+\.\d+`
+	phrasePattern = `(?:[^.\n]|\.\S)+?` // any text within one sentence
 )
 
-// newGrammar returns a grammar of the messages in an area whose keys have the prefix. Unless the statements are
-// clauses, it ignores messages that are not whole sentences.
-func newGrammar(area, prefix string, clauses bool) *grammar {
-	g := &grammar{separator: " "}
-	if clauses {
-		g.separator = ", "
+var (
+	placeholder = regexp.MustCompile(`\{([a-z]+)\}`)
+	// valuePatterns gives the text that a placeholder can hold, if that is less than any phrase.
+	valuePatterns = map[string]string{
+		"who": nodesPattern, "clients": nodesPattern, "holders": nodesPattern, "owner": nodesPattern, "server": nodesPattern,
+		"leader": namePattern, "before": namePattern, "op": namePattern,
+		"n": `\d+(?:,\d{3})*`, "znode": `[^,]+?`, "request": `[^,]+?`, "fault": `[^,]+?`, "lock": `[^,]+?`,
+		"at": timePattern, "from": timePattern, "to": timePattern,
+		"error": `.+`, "warning": `.+`, // the rest of the line
 	}
-	for key, template := range i18n.Area(area).English() {
-		template = nested.ReplaceAllString(template, "")
-		if !strings.HasPrefix(key, prefix) || !clauses && !strings.HasSuffix(template, ".") {
-			continue
-		}
-		key, _, _ = strings.Cut(strings.Replace(key, "[one]", "", 1), "@")
-		literals := placeholder.Split(template, -1)
-		expr := "^" + regexp.QuoteMeta(literals[0])
-		for i, m := range placeholder.FindAllStringSubmatch(template, -1) {
-			value := phrasePattern
-			if slices.Contains(nodePlaceholders, m[1]) {
-				value = nodesPattern
-			} else if m[1] == "znode" || m[1] == "request" {
-				value = `[^,]+?`
-			}
-			expr += "(?P<" + m[1] + ">" + value + ")" + regexp.QuoteMeta(literals[i+1])
-		}
-		g.patterns = append(g.patterns, pattern{key, literals, regexp.MustCompile(expr + "(?:" + g.separator + "|$)")})
-	}
-	slices.SortFunc(g.patterns, func(a, b pattern) int { // the most specific first
-		return cmp.Or(len(strings.Join(b.literals, ""))-len(strings.Join(a.literals, "")), strings.Compare(a.key, b.key))
-	})
-	return g
+)
+
+// baseKey returns a message key without its plural and service suffixes.
+func baseKey(key string) string {
+	key, _, _ = strings.Cut(strings.Replace(key, "[one]", "", 1), "@")
+	return key
 }
 
-// parse splits text into statements.
-func (g *grammar) parse(text string) []statement {
-	if cached, ok := g.cache.Load(text); ok {
-		return cached.([]statement)
+// add adds the forms of a message. It leaves out those after "||", which only a narrow terminal pane shows.
+func (g *grammar) add(key, message string, rules []rule) {
+	end := "$"
+	if g.separator != "" {
+		end = "(?:" + g.separator + "|\n|$)"
 	}
-	var all []statement
+	forms, _, _ := strings.Cut(message, "||")
+	for form := range strings.SplitSeq(forms, "|") {
+		literals := placeholder.Split(form, -1)
+		expr := "^" + regexp.QuoteMeta(literals[0])
+		for i, m := range placeholder.FindAllStringSubmatch(form, -1) {
+			expr += "(?P<" + m[1] + ">" + cmp.Or(valuePatterns[m[1]], phrasePattern) + ")" + regexp.QuoteMeta(literals[i+1])
+		}
+		g.patterns = append(g.patterns, pattern{baseKey(key), rules, literals, regexp.MustCompile(expr + end)})
+	}
+}
+
+// sort puts the most specific patterns first.
+func (g *grammar) sort() {
+	slices.SortFunc(g.patterns, func(a, b pattern) int {
+		return cmp.Or(len(strings.Join(b.literals, ""))-len(strings.Join(a.literals, "")), strings.Compare(a.key, b.key))
+	})
+}
+
+// parse splits text into statements. It returns the readings of each, because several messages can have the same words.
+func (g *grammar) parse(text string) [][]statement {
+	if cached, ok := g.cache.Load(text); ok {
+		return cached.([][]statement)
+	}
+	var all [][]statement
 	for rest := strings.TrimSpace(text); rest != ""; {
-		s := g.first(rest)
-		all, rest = append(all, s), strings.TrimSpace(rest[len(s.text):])
+		readings := g.first(rest)
+		all = append(all, readings)
+		rest = strings.TrimSpace(rest[len(readings[0].text):])
 	}
 	g.cache.Store(text, all)
 	return all
 }
 
-// first returns the statement at the start of text, or the first sentence if no message matches.
-func (g *grammar) first(text string) statement {
+// first returns the readings of the statement at the start of text, or its first sentence if no message matches.
+func (g *grammar) first(text string) (readings []statement) {
 	for _, p := range g.patterns {
-		if slices.ContainsFunc(p.literals, func(l string) bool { return !strings.Contains(text, l) }) {
+		if !strings.HasPrefix(text, p.literals[0]) || slices.ContainsFunc(p.literals, func(l string) bool { return !strings.Contains(text, l) }) {
 			continue
 		}
-		if m := p.re.FindStringSubmatch(text); m != nil {
-			s := statement{text: m[0], key: p.key, args: map[string]string{}}
-			for i, name := range p.re.SubexpNames() {
-				s.args[name] = m[i]
-			}
-			return s
+		m := p.re.FindStringSubmatch(text)
+		if m == nil || readings != nil && m[0] != readings[0].text {
+			continue
+		}
+		readings = append(readings, statement{m[0], p.key, namedGroups(p.re, m), p.rules})
+	}
+	if readings == nil {
+		line, _, _ := strings.Cut(text, "\n")
+		return []statement{{text: strings.SplitAfterN(line, ". ", 2)[0]}}
+	}
+	return readings
+}
+
+func namedGroups(re *regexp.Regexp, match []string) map[string]string {
+	groups := map[string]string{}
+	for i, name := range re.SubexpNames() {
+		if name != "" {
+			groups[name] = match[i]
 		}
 	}
-	return statement{text: strings.SplitAfterN(text, ". ", 2)[0]}
+	return groups
 }

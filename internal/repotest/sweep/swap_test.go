@@ -21,6 +21,7 @@ var correctLocks = []string{"herd", "children", "queue", "queue-marked", "fenced
 // needsMore lists the lessons in which a correct mutex may leave a client waiting or failed, with the reason.
 var needsMore = map[string]string{
 	"all-standby":      "the lock must survive a lost reply",
+	"orphan":           "the lock must survive a lost reply",
 	"second-try":       "the lock must survive a lost reply",
 	"controller-epoch": "the operator deletes a znode of the original lock",
 	"reentrant":        "a client acquires the lock twice",

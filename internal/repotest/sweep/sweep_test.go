@@ -26,7 +26,6 @@ type report struct {
 	sync.Mutex
 	lessons, experiments int
 	checked              map[kind]int
-	unchecked            map[string]int
 	facts                map[*fact.Kind]int
 	findings             map[string][]string // by class
 }
@@ -37,9 +36,6 @@ func (r *report) add(x experiment, a *audit) {
 	r.experiments++
 	for k, n := range a.checked {
 		r.checked[k] += n
-	}
-	for surface, n := range a.unchecked {
-		r.unchecked[surface] += n
 	}
 	for k, n := range a.facts {
 		r.facts[k] += n
@@ -71,7 +67,7 @@ func experimentsOf(t *testing.T, lesson string) []experiment {
 
 // TestSweep checks the display of experiments on every lesson against their raw events.
 func TestSweep(t *testing.T) {
-	r := &report{checked: map[kind]int{}, unchecked: map[string]int{}, facts: map[*fact.Kind]int{}, findings: map[string][]string{}}
+	r := &report{checked: map[kind]int{}, facts: map[*fact.Kind]int{}, findings: map[string][]string{}}
 	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
@@ -88,7 +84,7 @@ func TestSweep(t *testing.T) {
 }
 
 // sweepFiles audits the scenarios that were once explained wrongly, and those that reach kinds of facts that the lessons
-// lack. The full sweep also injects faults into the latter.
+// lack. The full sweep also injects faults into them, except for those in testdata/cases.
 func sweepFiles(t *testing.T, r *report) {
 	files, _ := filepath.Glob("testdata/*/*.yaml")
 	for _, file := range files {
@@ -117,6 +113,9 @@ func (r *report) audit(t *testing.T, x experiment) {
 		base = x.base.Trace
 	}
 	d := show(rec, preview)
+	if isPrinted(x) {
+		d.printed = printSummary(t, rec)
+	}
 	a := auditDisplay(d, base)
 	r.add(x, a)
 	if len(a.findings) > 0 && *reviewDir != "" {
@@ -130,7 +129,11 @@ func (r *report) auditUnchanged(t *testing.T, x experiment) {
 	if rec.Stopped != nil {
 		t.Errorf("%v was stopped: %v", x, rec.Stopped)
 	}
-	r.add(x, auditDisplay(show(rec, ""), nil))
+	d := show(rec, "")
+	if isPrinted(x) {
+		d.printed = printSummary(t, rec)
+	}
+	r.add(x, auditDisplay(d, nil))
 	r.add(x, auditEvents(rec.Trace))
 }
 
@@ -138,11 +141,14 @@ func (r *report) auditUnchanged(t *testing.T, x experiment) {
 // longer recognizes the text.
 var requiredKinds = map[string][]string{
 	"preview":   {holding, waiting, deleting, failing, timing},
-	"headline":  {holding, waiting, notifying, failing, timing},
+	"headline":  {holding, waiting, blaming, notifying, failing, timing},
 	"narration": {holding, ordering, omitting},
 	"situation": {holding, waiting},
 	"picture":   {holding, waiting, notifying, deleting, failing, counting},
-	"summary":   {holding, waiting, failing, counting},
+	"summary":   {holding, waiting, blaming, failing, counting},
+	"run":       {holding, waiting, blaming, failing, counting},
+	"blocker":   {blaming},
+	"queue":     {holding, waiting, blaming, failing, timing, ordering},
 	"quiz":      {answering},
 }
 
@@ -157,13 +163,13 @@ func (r *report) print(t *testing.T) {
 				t.Errorf("%s: no statement about %s was checked", surface, topic)
 			}
 		}
-		t.Logf("%s checks: %s; messages without a rule: %d", surface, strings.Join(counts, ", "), r.unchecked[surface])
+		t.Logf("%s checks: %s", surface, strings.Join(counts, ", "))
 	}
 	r.printFacts(t)
 	const maxExamples = 3
 	for _, class := range slices.Sorted(maps.Keys(r.findings)) {
 		found := r.findings[class]
-		t.Errorf("%d false statements in %s, such as:\n\t%s", len(found), class, strings.Join(found[:min(maxExamples, len(found))], "\n\t"))
+		t.Errorf("%d false or unchecked statements in %s, such as:\n\t%s", len(found), class, strings.Join(found[:min(maxExamples, len(found))], "\n\t"))
 	}
 }
 
@@ -177,18 +183,4 @@ func (r *report) printFacts(t *testing.T) {
 		}
 	}
 	t.Logf("%d facts of %d kinds checked; %d kinds never occurred: %s", total, len(r.facts), len(missing), strings.Join(missing, " "))
-}
-
-// A rule must not silently stop applying when a message is renamed.
-func TestRulesNameExistingMessages(t *testing.T) {
-	for _, s := range [][]*surface{{previews, previewClauses}, {headlines}, {situations}, {summaries}} {
-		patterns := slices.Concat(s[0].grammar.patterns, s[len(s)-1].grammar.patterns)
-		for _, r := range s[0].rules {
-			for keys := range strings.FieldsSeq(r.keys) {
-				if !slices.ContainsFunc(patterns, func(p pattern) bool { return rule{keys: keys}.covers(p.key) }) {
-					t.Errorf("%s: no message matches %s", s[0].name, keys)
-				}
-			}
-		}
-	}
 }

@@ -1,0 +1,227 @@
+package sweep
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"hash/crc32"
+	"log"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	checker "lockstep/check"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// This file checks the summary that "lockstep run" prints.
+
+// commandDir holds the lockstep program while the tests run.
+var commandDir string
+
+func TestMain(m *testing.M) {
+	var err error
+	if commandDir, err = os.MkdirTemp("", "sweep"); err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(commandDir)
+	m.Run()
+}
+
+var buildCommand = sync.OnceValue(func() error {
+	const source = "../../../cmd/lockstep"
+	if _, err := os.ReadDir(source); err != nil { // this makes the test cache depend on the source
+		return err
+	}
+	if out, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s", "-o", commandDir, source).CombinedOutput(); err != nil {
+		return fmt.Errorf("%w\n%s", err, out)
+	}
+	return nil
+})
+
+// isPrinted reports whether the sweep also runs the command for an experiment. Only a sample does, because that takes
+// several times as long as all the other checks.
+func isPrinted(x experiment) bool {
+	const oneIn = 32
+	if x.base == nil && x.param == "" && (*all || strings.HasPrefix(x.lesson, "testdata/explanations/")) {
+		return true
+	}
+	return *all && crc32.ChecksumIEEE([]byte(x.String()))%oneIn == 0
+}
+
+// summaryStart matches the first line of the summary, which counts the requests.
+var summaryStart = regexp.MustCompile(`\n\n  \d+ requests?(:|\n)`)
+
+// printSummary returns what the run command prints after the transcript of a run.
+func printSummary(t *testing.T, rec *scenarios.Recording) string {
+	t.Helper()
+	if err := buildCommand(); err != nil {
+		t.Fatal(err)
+	}
+	link, err := rec.Link(0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := exec.Command(filepath.Join(commandDir, "lockstep"), "run", link)
+	run.Env = []string{"HOME=" + commandDir, "PATH=" + commandDir}
+	out, err := run.Output() // a failed expectation is an error too
+	start := summaryStart.FindIndex(out)
+	if start == nil {
+		t.Fatalf("lockstep run %s printed no summary (%v):\n%s", link, err, out)
+	}
+	return string(out[start[0]:])
+}
+
+// checkPrinted checks the summary that the run command has printed.
+func (a *audit) checkPrinted(d *display, c claim) {
+	lines := trimmedLines([]string{d.printed})
+	a.checkText(requestCounts, strings.Replace(lines[0], ":", ",", 1), c)
+	a.checkSummary(runOutputs, lines[1:], ownPrintedText(d.rec), c)
+}
+
+// ownPrintedText is like ownText for the run command. It includes the advice on a user's recipe, which package check tests.
+func ownPrintedText(rec *scenarios.Recording) []string {
+	msg, p, r := i18n.Area("run"), rec.Plan, rec.Result
+	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", "lockstep check"), checker.Hint(p, rec.Trace)}
+	for _, q := range r.Predictions {
+		lines = append(lines, msg.T("question", "question", q.Ask, "answer", q.Label, "reason", q.Because))
+	}
+	for _, e := range r.Expectations {
+		lines = append(lines, msg.T("failed", "expectation", e.Text, "value", e.Got)+fmt.Sprintf("  (%s:%d)", filepath.Base(p.Scenario.Location()), e.Line))
+	}
+	if r.Diverged() {
+		return lines
+	}
+	for _, url := range p.Scenario.Sources {
+		lines = append(lines, msg.T("source", "url", url))
+	}
+	if next := p.Next(); next != nil {
+		lines = append(lines, msg.T("next.lesson", "command", "lockstep run "+next.Lesson),
+			msg.T("next.flags", "flags", "--set "+strings.Join(next.Settings(), " --set ")))
+	}
+	if other := p.Card.Compare; other != nil {
+		lines = append(lines, msg.T("compare", "command", "lockstep compare "+p.Scenario.Lesson()+" "+other.Lesson))
+	}
+	runs := []*scenarios.Result{r}
+	if suggested, _ := p.RunSuggested(context.Background(), r); suggested != nil {
+		runs = append(runs, suggested)
+	}
+	return append(lines, p.Card.Lines(runs...)...)
+}
+
+// requestCounts parses the first line of the summary.
+var requestCounts = newSurface("run", ", ", ruleBook{"story": {
+	{counting, "requests", func(c claim) bool { return c.counts("n", c.requests) }},
+	{counting, "requests.kind requests.kind.failed", func(c claim) bool {
+		sent, failed := 0, 0
+		for i := range c.m.events {
+			switch e := &c.m.events[i]; {
+			case e.Kind != trace.Send || operationName(e.Msg.Op) != c.arg("op"):
+			case e.Msg.Class == trace.Request:
+				sent++
+			case e.Msg.Class == trace.Reply && e.Msg.Err != "":
+				failed++
+			}
+		}
+		return c.number("n") == sent && max(0, c.number("failed")) == failed
+	}},
+}})
+
+// operationName returns the displayed name of an operation.
+func operationName(op trace.Op) string {
+	return cmp.Or(i18n.Area("story").English()["op."+op.String()], op.String())
+}
+
+var runRules = []rule{
+	{counting, "messages", func(c claim) bool { return c.counts("n", c.messages) }},
+	{counting, "watch.useful watch.wasted", func(c claim) bool { return c.counts("n", c.notifications) }},
+	{notifying, "watch.useful watch.wasted", func(c claim) bool { return max(0, c.number("wasted")) == c.notifications-c.m.countWakeupsThatWon() }},
+	{waiting, "waiting", areAll("clients", (*fold).wants)},
+	{holding, "overlap", func(c claim) bool { return c.number("holders") == c.maxHolders }},
+	{timing, "overlap", func(c claim) bool {
+		total, periods := c.m.overlapTime()
+		return (total - time.Duration(c.number("ms"))*time.Millisecond).Abs() <= time.Duration(periods)*time.Millisecond
+	}},
+	{counting, "balance.right balance.wrong", func(c claim) bool {
+		a := c.m.account()
+		return a.basis == nil && c.arg("balance") != "" || int64(c.number("balance")) == a.balance
+	}},
+	{counting, "balance.right", func(c claim) bool { return c.m.account().balance == c.m.account().due }},
+	{counting, "balance.wrong", func(c claim) bool {
+		a := c.m.account()
+		return int64(c.number("due")) == a.due && int64(c.number("lost")) == a.due-a.balance
+	}},
+	{failing, "warning", includes("warning", summaries)},
+	{failing, "crash", func(c claim) bool {
+		return slices.ContainsFunc(c.at("at"), func(i incident) bool { return i.verb == suffers && i.what == "crash" && i.who == c.arg("server") })
+	}},
+	{timing, "crash.down", func(c claim) bool { return c.servedAfterCrash() < 0 }},
+	{timing, "crash.outage", func(c claim) bool { return near(c.servedAfterCrash(), time.Duration(c.number("ms"))*time.Millisecond) }},
+}
+
+// countWakeupsThatWon returns the number of calls of acquire that waited, received a notification and succeeded.
+func (h *history) countWakeupsThatWon() (n int) {
+	for client := range h.procs {
+		for _, w := range h.calls(client) {
+			waited := h.first(w.from, w.to, func(e *trace.Event) bool { return h.after(e.N + 1).waits(client) }) != nil
+			if waited && h.did(client, w.to, w.to+1, acquires) && h.did(client, w.from, w.to, wakes) {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// overlapTime returns how long some lock had too many holders, and in how many periods.
+func (h *history) overlapTime() (total time.Duration, periods int) {
+	f, overlapping := newFold(h.trace), false
+	for n := range h.events {
+		if overlapping {
+			total += h.events[n].At.Sub(f.now)
+		}
+		f.advance(h.events[:n+1])
+		if len(h.events[n].Changes) > 0 && overlapping != (len(f.conflicting()) > 0) {
+			overlapping = !overlapping
+			periods++
+		}
+	}
+	return total, periods
+}
+
+// servedAfterCrash returns the time from the crash in the previous statement until a client next received an answer from
+// a server that could accept writes, or -1 if none did.
+func (c claim) servedAfterCrash() time.Duration {
+	c.statement = c.previous
+	crashes := about(c.at("at"), suffers, "crash")
+	i := slices.IndexFunc(crashes, func(i incident) bool { return i.who == c.arg("server") })
+	if i < 0 {
+		return 0
+	}
+	answer := c.m.first(crashes[i].event, never, func(e *trace.Event) bool {
+		isAnswer := slices.Contains([]trace.Class{trace.Reply, trace.Opened, trace.Pong, trace.UpkeepDone}, e.Msg.Class)
+		return e.Kind == trace.Recv && isAnswer && !c.m.isServer(e.Node) && c.m.after(e.N).acceptsWrites(e.Peer)
+	})
+	if answer == nil {
+		return -1
+	}
+	return answer.At.Sub(crashes[i].at)
+}
+
+// acceptsWrites reports whether a server is running as a master or on its own, or belongs to an ensemble with a leader.
+func (m moment) acceptsWrites(server trace.Node) bool {
+	switch m.duty(server).Kind {
+	case trace.Leading, trace.Following:
+		return !m.isLeaderless()
+	case trace.NoDuty, trace.Master, trace.Database:
+		return m.runs(server)
+	}
+	return false
+}

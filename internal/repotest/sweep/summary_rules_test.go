@@ -1,0 +1,124 @@
+package sweep
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// ownText returns the exact lines that the summary of a run may take from its scenario, or add to introduce the outcome.
+func ownText(rec *scenarios.Recording) []string {
+	msg, card, r := i18n.Area("summary"), rec.Plan.Card, rec.Result
+	lines := []string{msg.T("end.definition", "text", card.Means), msg.T("end.hint", "text", card.Hint), card.Outcome(r),
+		msg.T("end.other")}
+	if rec.Stopped != nil {
+		lines = append(lines, msg.T("end.stopped", "why", rec.Stopped))
+	}
+	total, passed := len(r.Expectations), countPassed(r)
+	lines = append(lines, msg.T("end.some.w", "n", passed, "of", total, "failed", total-passed))
+	return append(lines, card.Observations(r)...)
+}
+
+func countPassed(r *scenarios.Result) int {
+	return len(slices.DeleteFunc(slices.Clone(r.Expectations), func(e scenarios.ExpectationResult) bool { return !e.OK }))
+}
+
+// summaryRules cover the summary of a run. Their evidence is its end.
+var summaryRules = slices.Concat(waitRules, []rule{
+	{holding, "outcome.broken outcome.overlap", func(c claim) bool { return c.number("n") == c.maxHolders }},
+	{holding, "outcome.overlap", func(c claim) bool { return c.m.account().balance == c.m.account().due }},
+	{holding, "outcome.safe", func(c claim) bool { return c.maxHolders == 0 }},
+	{holding, "outcome.unused outcome.errors", func(c claim) bool { return len(acquisitions(c.incidents)) == 0 }},
+	{failing, "outcome.errors", func(c claim) bool {
+		return c.m.first(0, never, func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == c.arg("error") }) != nil
+	}},
+	{holding, "outcome.queued", is("holders", isGranted)},
+	{waiting, "outcome.holds outcome.overlap", func(c claim) bool { return len(c.clients(c.wants)) == 0 }},
+	{waiting, "outcome.waits outcome.queued", areAll("who", (*fold).wants)},
+	{failing, "outcome.errored", is("who", hasFailed)},
+	{waiting, "outcome.jobs.done", isAt("who", inPhase(trace.Done))},
+	{waiting, "outcome.jobs.idle", isAt("who", inPhase(trace.Idle, trace.NotStarted))},
+	{waiting, "outcome.jobs.unfinished", is("who", func(f *fold, name string) bool { return f.procs[name].Phase != trace.Done })},
+	{waiting, "outcome.jobs.waiting", is("who", func(f *fold, name string) bool { return f.waits(name) && f.procs[name].WaitOn != "" })},
+	{failing, "outcome.jobs.paused", isAt("who", isPaused)},
+	{failing, "outcome.jobs.crashed", is("who", (*fold).crashed)},
+
+	{failing, "past.faults", func(c claim) bool {
+		// The last separator of the list is "and", and a long list is cut short.
+		list, more := c.arg("faults"), 0
+		if i := strings.LastIndex(list, " and "); i >= 0 {
+			last := list[i+len(" and "):]
+			more, _ = strconv.Atoi(strings.TrimSuffix(last, " more"))
+			list = list[:i]
+			if more == 0 {
+				list += ", " + last
+			}
+		}
+		c.args = map[string]string{"faults": list}
+		return c.includes("faults", faultLists) && len(faultLists.parse(list))+more == len(about(c.incidents, suffers, ""))
+	}},
+	{holding, "past.violation past.violation.session past.violation.lease", happenedAt("who", "at", acquires)},
+	{holding, "past.violation past.violation.session past.violation.lease past.permits", happenedAt("names", "at", overlaps)},
+	{counting, "past.permits", func(c claim) bool { return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("n")) }},
+	{failing, "past.violation.session", happenedAt("names", "expired", losesSession)},
+	{failing, "past.violation.lease", happenedAt("names", "expired", losesLease)},
+	{holding, "past.overwritten", func(c claim) bool {
+		c.during = c.at("at")
+		return c.someIncident(writes, func(i incident) bool {
+			return c.eachNode("names", func(n trace.Node) bool { return c.m.deposits[i.event].overwritten[n] > 0 })
+		})
+	}},
+	{holding, "past.stale", is("who", isStale)},
+	{holding, "past.stale", func(c claim) bool {
+		return c.eachNode("who", func(n trace.Node) bool { return c.m.hadEntry(n, "") })
+	}},
+	{failing, "past.rejected", func(c claim) bool {
+		c.during = c.at("at")
+		token, _ := strconv.ParseInt(c.arg("token"), 0, 64)
+		return c.someIncident(writeIsRejected, func(i incident) bool { return c.m.exchanges[i.event].request.Number == token })
+	}},
+	{failing, "past.failed", func(c claim) bool {
+		c.during = c.at("at")
+		return c.someIncident(fails, c.givesReason)
+	}},
+	{counting, "end.counts end.counts.unlocked", func(c claim) bool { return c.number("requests") == c.requests && c.number("messages") == c.messages }},
+	{counting, "end.counts", func(c claim) bool { return c.number("acquired") == len(acquisitions(c.incidents)) }},
+})
+
+// faultLists parses the faults that a summary lists.
+var faultLists = newSurface("summary", ", ", ruleBook{"summary": {
+	{failing, "past.fault past.fault.dropped past.fault.unused", func(c claim) bool { return slices.ContainsFunc(c.at("at"), c.isNamedFault) }},
+	{failing, "past.fault.dropped", func(c claim) bool {
+		return c.time("lost") >= c.time("at") && slices.ContainsFunc(c.at("lost"), c.isDropped)
+	}},
+	{failing, "past.fault.unused", func(c claim) bool {
+		return !slices.ContainsFunc(c.incidents, func(i incident) bool { return i.at.Milliseconds() > c.time("at").Milliseconds() && c.isDropped(i) })
+	}},
+}})
+
+// isDropped reports whether an incident is the loss of a message that the fault in the argument "fault" would drop.
+func (c claim) isDropped(i incident) bool {
+	e := &c.m.events[i.event]
+	kind := map[verb]string{losesRequest: "drop request ", losesReply: "drop reply "}[i.verb]
+	return kind != "" && slices.ContainsFunc([]trace.Node{e.Node, e.Peer}, func(n trace.Node) bool {
+		return strings.HasPrefix(c.arg("fault")+" ", kind+c.name(n)+" ")
+	})
+}
+
+// happenedAt returns a check that each node in an argument has an incident with the verb at the time in another.
+func happenedAt(arg, at string, v verb) func(claim) bool {
+	return func(c claim) bool { return c.each(arg, did(c.at(at), v)) }
+}
+
+// account returns the last accepted write, or the zero value if there is none.
+func (h *history) account() deposit {
+	if len(h.deposits) == 0 {
+		return deposit{}
+	}
+	return *h.deposits[slices.Max(slices.Collect(maps.Keys(h.deposits)))]
+}

@@ -1,0 +1,171 @@
+package sweep
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"lockstep/trace"
+)
+
+// This file has the rules for the reasons why a client waits, which several surfaces give.
+
+// blockerRules cover the sentence about a client that is stuck at the end of a run.
+var blockerRules = []rule{
+	{waiting, `because.own because.missed because.absent because.unowned because.left because.down because.quorum because.leaderless
+		because.paused because.expired because.partitioned because.disconnected`, isAt("who", moment.wants)},
+	{blaming, "because.deadlock", isDeadlock("clients")},
+	{blaming, "because.own", isDeadlock("who")},
+	{blaming, "because.missed because.absent", watchesMissing("znode")},
+	{blaming, "because.missed", func(c claim) bool { return len(about(c.incidents, losesZnode, c.arg("znode"))) > 0 }},
+	{blaming, "because.unowned", watchesUnowned},
+	{blaming, "because.left", blocks(isLeftBehind)},
+	{blaming, "because.down", isUnavailable},
+	{blaming, "because.quorum", quorumIsLost},
+	{blaming, "because.leaderless", leaderIsLost},
+	{blaming, "because.paused", isAt("who", isPaused)},
+	{blaming, "because.expired", isAt("who", isExpired)},
+	{blaming, "because.partitioned", isAt("who", moment.isPartitioned)},
+	{blaming, "because.disconnected", isAt("who", isDisconnected)},
+}
+
+// waitRules cover what a summary says about a call of acquire, its periods and their ends.
+var waitRules = []rule{
+	{waiting, "past.wait.acquired", endedWait(func(c claim, end int) bool { return c.m.did(c.node("who"), end, end+1, acquires) })},
+	{waiting, "past.wait.timeout", endedWait(func(c claim, end int) bool { return c.m.events[end].Text == "gave up waiting" })},
+	{waiting, "past.wait.failed", endedWait(func(c claim, end int) bool {
+		return !c.m.did(c.node("who"), end, end+1, acquires) && c.m.events[end].Text != ""
+	})},
+	{waiting, "past.wait.crashed", endedWait(func(c claim, end int) bool { return c.m.after(end + 1).crashed(c.node("who")) })},
+	{waiting, "past.wait.open", func(c claim) bool {
+		return slices.ContainsFunc(c.m.calls(c.node("who")), func(w call) bool {
+			return w.to == never && c.lasts("time", c.now.Sub(c.m.events[w.from].At))
+		})
+	}},
+	{waiting, `past.cause.held past.cause.holders past.cause.preceded past.cause.own past.cause.absent past.cause.unowned past.cause.crashed past.cause.former
+		past.cause.left past.cause.expired`, throughout(isAt("who", moment.wants))},
+	{holding, "past.cause.held past.cause.holders", func(c claim) bool {
+		period := c.period(c.time("from"), c.time("to").Add(time.Millisecond))
+		return c.eachNode("clients", func(n trace.Node) bool {
+			return slices.ContainsFunc(period, func(m moment) bool { return m.believes(n) })
+		})
+	}},
+	{blaming, "past.cause.preceded", throughout(blocks(func(claim, entry) bool { return true }))},
+	{blaming, "past.cause.deadlock", throughout(isDeadlock("clients"))},
+	{blaming, "past.cause.own", throughout(isDeadlock("who"))},
+	{blaming, "past.cause.absent", throughout(watchesMissing("znode"))},
+	{blaming, "past.cause.unowned", throughout(watchesUnowned)},
+	{blaming, "past.cause.crashed", throughout(blocks(func(c claim, e entry) bool { return c.m.crashed(c.node("owner")) && c.m.outlivesOutage(e) }))},
+	{blaming, "past.cause.former", throughout(blocks(isFormerEntry))},
+	{blaming, "past.cause.left", throughout(blocks(isLeftBehind))},
+	{blaming, "past.cause.down", throughout(isUnavailable)},
+	{blaming, "past.cause.quorum", throughout(quorumIsLost)},
+	{blaming, "past.cause.leaderless", throughout(leaderIsLost)},
+	{blaming, "past.cause.paused", throughout(isAt("who", isPaused))},
+	{blaming, "past.cause.expired", throughout(isAt("who", isExpired))},
+	{blaming, "past.cause.partitioned", throughout(isAt("who", moment.isPartitioned))},
+	{blaming, "past.cause.disconnected", throughout(isAt("who", isDisconnected))},
+	{failing, "past.end.fault", func(c claim) bool { return slices.ContainsFunc(c.at("at"), c.isNamedFault) }},
+	{holding, "past.end.release", happenedAt("who", "at", releases)},
+	{failing, "past.end.session", happenedAt("who", "at", losesSession)},
+	{failing, "past.end.lease", happenedAt("who", "at", losesLease)},
+}
+
+func isUnavailable(c claim) bool {
+	return c.node("server") != trace.NoNode && !c.m.runs(c.node("server"))
+}
+func quorumIsLost(c claim) bool { return !c.m.hasQuorum() }
+func leaderIsLost(c claim) bool { return c.m.isLeaderless() }
+
+// blocks returns a check that an entry of the owner, which the statement may name, blocks each client in "who" and
+// matches.
+func blocks(match func(claim, entry) bool) func(claim) bool {
+	return func(c claim) bool {
+		name := cmp.Or(c.arg("entry"), c.arg("name"))
+		return c.eachNode("who", func(n trace.Node) bool {
+			return c.m.isBlockedBy(n, c.node("owner"), func(e entry) bool { return e.isCalled(name) && match(c, e) })
+		})
+	}
+}
+
+// isLeftBehind reports whether the owner has stopped using an entry, and is to blame for it. It is not if the entry
+// would have expired but for an outage.
+func isLeftBehind(c claim, e entry) bool {
+	owner := c.node("owner")
+	stopped := c.m.crashed(owner) || inPhase(trace.Idle, trace.Done, trace.Failed, trace.NotStarted)(c.m, owner)
+	return (stopped || c.m.isFormer(owner, e)) && c.m.outlivesOutage(e)
+}
+
+func isFormerEntry(c claim, e entry) bool {
+	return c.m.isFormer(c.node("owner"), e) && c.m.outlivesOutage(e)
+}
+
+// isDeadlock returns a check that each client in an argument is blocked by another one of them, or by itself if it is
+// the only one.
+func isDeadlock(arg string) func(claim) bool {
+	return func(c claim) bool {
+		names, count := c.list(arg)
+		if count > len(names) {
+			names = c.names
+		}
+		return c.eachNode(arg, func(n trace.Node) bool {
+			return c.m.waits(n) && slices.ContainsFunc(names, func(name string) bool {
+				owner := c.nodeNamed(name)
+				return (owner != n || count == 1) && c.m.isBlockedBy(n, owner, anyEntry)
+			})
+		})
+	}
+}
+
+// watchesMissing returns a check that a client waits on the znode in an argument, which does not exist.
+func watchesMissing(arg string) func(claim) bool {
+	return func(c claim) bool {
+		who := c.node("who")
+		path := c.m.proc(who).WaitOn
+		return c.m.waits(who) && path != "" && isDisplayedAs(path, c.arg(arg)) && c.m.znode(path) == nil
+	}
+}
+
+func watchesUnowned(c claim) bool {
+	z := c.m.znode(c.m.proc(c.node("who")).WaitOn)
+	return z != nil && z.Owner == 0 && isDisplayedAs(z.path, c.arg("znode"))
+}
+
+// endedWait returns a check that a call of acquire took the stated time, and ended at the stated time with an event
+// that matches.
+func endedWait(match func(c claim, end int) bool) func(claim) bool {
+	return func(c claim) bool {
+		return slices.ContainsFunc(c.m.calls(c.node("who")), func(w call) bool {
+			if w.to == never {
+				return false
+			}
+			from, to := c.m.events[w.from].At, c.m.events[w.to].At
+			return to.String() == c.arg("at") && c.lasts("time", to.Sub(from)) && match(c, w.to)
+		})
+	}
+}
+
+// throughout returns a check that another one holds during the whole period that a statement gives.
+func throughout(holds func(claim) bool) func(claim) bool {
+	return func(c claim) bool {
+		period := c.period(c.time("from").Add(time.Millisecond), c.time("to")) // both are rounded down
+		return len(period) > 0 && every(period, func(m moment) bool {
+			c.m = m
+			return holds(c)
+		})
+	}
+}
+
+// period returns the states in which time passes between two times. Of those that differ only in
+// their time, it returns the first and the last.
+func (c claim) period(from, to trace.Time) (states []moment) {
+	events, changed := c.m.events, true
+	for n := 1; n < len(events) && events[n-1].At < to; n++ {
+		changed = changed || len(events[n-1].Changes) > 0
+		if next := events[n].At; next > events[n-1].At && next > from && (changed || next >= to) {
+			states = append(states, c.m.after(n))
+			changed = false
+		}
+	}
+	return states
+}
