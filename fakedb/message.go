@@ -131,7 +131,7 @@ func (m *response) String() string {
 	case m.result.Columns != nil && len(m.result.Rows) == 0:
 		return "no row"
 	case m.result.Columns != nil:
-		return cmp.Or(strings.Trim(fmt.Sprint(m.result.Rows), "[]"), "done") // a void function returns an empty string
+		return cmp.Or(strings.ReplaceAll(strings.Trim(fmt.Sprint(m.result.Rows), "[]"), "<nil>", "NULL"), "done") // a void function returns an empty string
 	case m.result.RolledBack:
 		return "ROLLBACK"
 	case m.result.Changed == 0:

@@ -39,7 +39,7 @@ var captures = []capture{
 	},
 	{
 		"step",
-		80, 24, launchHerd, rightKeys(4), []string{"watches lock-node for its deletion"},
+		80, 24, launchHerd, rightKeys(4), []string{"c2 watches lock-node"},
 	},
 	{
 		"repeated-steps",

@@ -116,13 +116,16 @@ func (k *keyScanner) abandoned(e *trace.Event, client trace.Node) {
 	k.add(e, kind, client, f)
 }
 
-// recordRepeat records a repeated lease renewal or a failed retry. The event e is the arrival of the reply, or the loss
-// of a message.
+// recordRepeat records a repeated write or a failed retry. The event e is the arrival of the reply, or the loss of a message.
 func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.Node) {
 	switch replied := e.Kind == trace.Recv; {
 	case request.Msg.Aim == trace.Renew && replied && e.Msg.Err == "":
 		k.add(e, KeepsRenewing, client, Fact{})
-	case isAcquire(request.Msg.Aim):
+	case !isAcquire(request.Msg.Aim):
+		if replied && ChangesData(request) {
+			k.add(e, KeepsChanging, client, Fact{Text: strings.SplitN(request.Msg.Text, " ", 2)[0], Path: request.Msg.Path})
+		}
+	default:
 		if !replied && e.Msg.Class == trace.Reply && !k.isSilent(client) && !k.isSilent(server) { // not part of an outage
 			k.add(e, MessageLost, e.Node, quoting(e))
 		}

@@ -121,20 +121,3 @@ func (s *scanner) commit(e *trace.Event) {
 	}
 	s.recoveredReleases(e)
 }
-
-// writePath reports how the create request that e answers has traveled through the ensemble. It does so only while one
-// session exists, so that it introduces replication.
-func (s *scanner) writePath(e *trace.Event) {
-	if s.single || len(s.state.Sessions) != 1 {
-		return
-	}
-	i := slices.IndexFunc(s.events, func(p trace.Event) bool { return p.Kind == trace.Send && p.Msg.Op == trace.Propose && p.Msg.Path != "" })
-	if i < 0 || s.events[i].N > e.N {
-		return
-	}
-	kind, leader := ReplicatesWrite, s.events[i].Node
-	if leader != e.Peer {
-		kind = ForwardsWrite
-	}
-	s.add(e, kind, e.Node, Fact{Peer: e.Peer, Other: leader, Total: len(s.servers.Nodes)})
-}

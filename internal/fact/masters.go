@@ -1,7 +1,6 @@
 package fact
 
 import (
-	"maps"
 	"slices"
 
 	"lockstep/trace"
@@ -28,12 +27,14 @@ func (k *keyScanner) work(e *trace.Event) {
 		} else if k.single {
 			k.add(e, NodeStarts, e.Node, Fact{})
 		}
+	case trace.KeyExpires:
+		if _, isLock := k.trace.Places[w.Path]; isLock {
+			k.add(e, UnownedKeyExpires, e.Node, Fact{Path: w.Path})
+		}
 	case trace.Resumes:
 		k.add(e, StatementResumes, w.About, Fact{})
 	case trace.Suspects:
 		k.add(e, Suspects, e.Node, f)
-	case trace.Answers:
-		k.add(e, ReachesMasterAgain, e.Node, f)
 	case trace.Agrees:
 		if !k.failingOver { // other sentinels reach the same conclusion later, which would reverse cause and effect
 			k.add(e, SentinelsAgree, trace.NoNode, Fact{Other: w.About, Count: int(w.Count), Total: int(w.Of)})
@@ -102,15 +103,12 @@ func (k *keyScanner) unreplicated(state *trace.State, master, replica trace.Node
 // serverFaultKind classifies a fault on a server by its role, and counts the running masters in f. It returns nil if
 // the role does not matter.
 func (k *keyScanner) serverFaultKind(e *trace.Event, f *Fact) *Kind {
-	role := k.before(e.N).State().Duties[e.Node]
 	after := k.afterFault(e, k.masters)
 	f.Count, f.Total = countRunning(after, k.masters), len(k.masters)
 	switch {
-	case role.Kind == trace.Sentinel && (e.Fault == fault.Crash || e.Fault == fault.JumpClock):
+	case k.before(e.N).State().Duties[e.Node].Kind == trace.Sentinel && e.Fault == fault.JumpClock:
 		return SentinelFault
 	case e.Fault != fault.Crash:
-	case role.Kind == trace.Replica:
-		return ReplicaFault
 	case f.Total > 1 && f.Count < Quorum(f.Total):
 		return LeavesFewMasters
 	case f.Total > 1:
@@ -150,17 +148,12 @@ func (k *keyScanner) replicas(e *trace.Event) {
 	}
 }
 
-// restart reports which keys a restarted server has lost or kept, and whether it has been replaced as master.
+// restart reports which keys a restarted server has lost, and whether it has been replaced as master.
 func (k *keyScanner) restart(e *trace.Event) {
-	lost := false
 	for c := range changesOf[*trace.KeyChange](e) {
 		if ownerOf(c.Old) != trace.NoNode && c.New.Kind == trace.NoKey {
-			lost = true
 			k.add(e, RestartLosesKey, e.Node, Fact{Other: c.Old.Owner})
 		}
-	}
-	if !lost && slices.ContainsFunc(slices.Collect(maps.Keys(k.state.Keys)), func(at trace.KeyKey) bool { return at.Server == e.Node }) {
-		k.add(e, RestartKeepsData, e.Node, Fact{})
 	}
 	if k.state.Duties[e.Node].Kind == trace.Master && len(k.masters) == 1 && k.masters[0] != e.Node {
 		k.add(e, RestartsAsMaster, e.Node, Fact{Other: k.masters[0]})

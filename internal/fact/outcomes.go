@@ -33,6 +33,9 @@ func (k *keyScanner) outcome(cmd *command) {
 	if kind == nil {
 		kind = o.commandKind()
 	}
+	if kind == CommandRuns && k.isSuperseded(cmd) {
+		return
+	}
 	if !kind.Shared { // the commands of different clients differ in their tokens
 		o.fact.Cause, o.fact.Msg = max(cmd.request, res.sendEvent), cmd.Msg
 	}
@@ -43,6 +46,13 @@ func (k *keyScanner) outcome(cmd *command) {
 	if len(k.masters) == 1 && isAcquire(cmd.Aim) && res.received && !res.failed() {
 		k.durability(cmd.decisive, cmd.client, res.server, cmd.Path)
 	}
+}
+
+// isSuperseded reports whether the client of a command has gone on to another one.
+func (k *keyScanner) isSuperseded(cmd *command) bool {
+	r := k.retries[cmd.client]
+	return r != nil && r.last.N > cmd.decisive.N ||
+		slices.ContainsFunc(k.commands, func(c *command) bool { return c.client == cmd.client && c.request > cmd.request })
 }
 
 // commandKind classifies a command to one server.
@@ -57,6 +67,8 @@ func (o *outcome) commandKind() *Kind {
 	switch {
 	case (res.lost || abandoned) && cmd.Aim == trace.Renew:
 		return RenewalUnanswered
+	case res.lost && res.handleEvent >= 0:
+		return ReplyLost
 	case res.lost || abandoned:
 		return CommandUnanswered
 	case res.handleEvent < 0:
@@ -283,11 +295,7 @@ func (o *outcome) refusalKind() *Kind {
 // quorumKind classifies a command that is sent to several masters.
 func (o *outcome) quorumKind() *Kind {
 	cmd, f, p := o.cmd, &o.fact, o.state.Procs[o.cmd.client]
-	later := slices.ContainsFunc(o.commands, func(c *command) bool { return c.client == cmd.client && c.request > cmd.request })
-	if r := o.retries[cmd.client]; r != nil && r.last.N > cmd.decisive.N {
-		later = true
-	}
-	pending := !o.res.received && !later && (p.Phase == trace.Acquiring || p.Phase == trace.Releasing)
+	pending := !o.res.received && !o.isSuperseded(cmd) && (p.Phase == trace.Acquiring || p.Phase == trace.Releasing)
 	answered := 0
 	for _, res := range cmd.results {
 		if res.received {

@@ -32,6 +32,9 @@ func (s *scanner) phaseChange(e *trace.Event, p *trace.ProcChange) {
 		case e.Text == "":
 		case p.Old.Phase == trace.Acquiring:
 			s.add(e, AcquireFails, p.Node, reason)
+			if c := s.end.ClaimOf(p.Node); c != nil && s.keys == nil && s.state.Procs[p.Node].Phase == trace.Idle {
+				s.add(e, LeavesClaim, p.Node, Fact{Path: c.Name})
+			}
 		default:
 			s.add(e, CallFails, p.Node, reason)
 		}
@@ -145,7 +148,7 @@ func (s *scanner) violations() {
 		for _, n := range v.Believers {
 			then := s.after(e.N)
 			switch {
-			case then.HasLock(n):
+			case then.HasLock(n), s.trace.Anonymous(): // without tokens, the run does not show whose key it is
 			case s.keys != nil && !s.wasGranted(n, e.N):
 				s.add(&e, UnawareOfNoClaim, n, Fact{})
 			case s.keys != nil:

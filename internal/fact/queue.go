@@ -158,7 +158,8 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 		}
 	case view.Watches:
 		f.Other, f.Total = w.Claim.Owner, len(s.watchers(w.On, false))
-		if kind := s.watchKind(n, &w.Claim, &f); !s.awaitsNotification(n) { // its watch has not fired yet
+		kind := s.watchKind(n, &w.Claim, &f)
+		if !s.awaitsNotification(n) && (kind.Importance == Critical || slices.Contains(s.watchers(w.On, false), n)) { // its watch can still fire
 			s.add(e, kind, n, f)
 		}
 	}

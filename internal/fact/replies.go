@@ -66,7 +66,6 @@ func (s *scanner) writeReply(e, request *trace.Event) {
 		s.add(e, WriteConfirmed, e.Node, quoting(request))
 	case m.Op == trace.Create:
 		s.created(e, request)
-		s.writePath(e)
 	case m.Op == trace.Multi:
 		s.add(e, CommitsMulti, e.Node, quoting(request))
 	case m.Op == trace.Delete:

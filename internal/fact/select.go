@@ -35,9 +35,11 @@ func shorten(facts []Fact) (short []Fact) {
 			if int(f.Kind.Importance) != importance || f.Kind.Importance < Critical && len(kept) >= maxFacts {
 				continue
 			}
-			kept[i] = true
-			if cause := causeOf(facts, i); cause >= 0 {
-				kept[cause] = true
+			cause := causeOf(facts, i)
+			for _, k := range []int{i, cause, basisOf(facts, i), basisOf(facts, cause)} {
+				if k >= 0 {
+					kept[k] = true
+				}
 			}
 		}
 	}
@@ -53,6 +55,22 @@ func causeOf(facts []Fact, i int) int {
 	for cause, f := range slices.Backward(facts[:i]) {
 		if slices.Contains(f.Who, facts[i].subject()) && (f.Kind.Importance >= Major || facts[i].Kind.Importance == Essential) {
 			return cause
+		}
+	}
+	return -1
+}
+
+var reads = []*Kind{ReadsData, ReadsZnode, FindsNoZnode, ListsChildren}
+
+// basisOf returns the index of the latest earlier read by the subject of facts[i], if facts[i] is a write. Otherwise,
+// or if i is -1, it returns -1.
+func basisOf(facts []Fact, i int) int {
+	if i < 0 || !slices.Contains([]*Kind{WritesData, UpdatesZnode, CreatesZnode, CreatesAwaited, IgnoresNameTaken}, facts[i].Kind) {
+		return -1
+	}
+	for basis, f := range slices.Backward(facts[:i]) {
+		if slices.Contains(f.Who, facts[i].subject()) && slices.Contains(reads, f.Kind) {
+			return basis
 		}
 	}
 	return -1

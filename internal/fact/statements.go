@@ -1,6 +1,7 @@
 package fact
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -57,6 +58,8 @@ func (o *outcome) statementKind() *Kind {
 	case gained != nil && !res.failed():
 		o.fact.Paths = gained
 		return GetsDatabaseLock
+	case is("SELECT") && strings.Contains(strings.ToUpper(cmd.Text), " FOR UPDATE") && !res.failed() && !o.anyTransaction(last.N):
+		return LocksOnlyBriefly
 	case released != nil && !is("UPDATE") && !is("DELETE"):
 		o.fact.Paths = released
 		if !o.hadLock() {
@@ -90,4 +93,9 @@ func (o *outcome) lockChanges(e *trace.Event) (gained, released []string, hadWri
 		hadWrites = hadWrites || c.Old.Kind == trace.OpenRow
 	}
 	return gained, released, hadWrites
+}
+
+// anyTransaction reports whether some client has a lock or an uncommitted row after an event.
+func (o *outcome) anyTransaction(event int) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(o.after(event).State().Keys)), func(k trace.Key) bool { return k.Kind.Transient() })
 }

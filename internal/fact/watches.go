@@ -65,10 +65,14 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 	}
 	for z := range changesOf[*trace.ZnodeChange](e) {
 		owner := z.Old.Maker
-		unaware := z.Key.Path == path && owner != trace.NoNode && owner != request.Peer && !slices.Contains(notified, owner)
-		if unaware && (z.Old.Mode == trace.EphemeralZnode || s.before(e.N).State().Procs[owner].IsHolder()) {
+		isForeign := z.Key.Path == path && owner != trace.NoNode && owner != request.Peer
+		if isForeign && (z.Old.Mode == trace.EphemeralZnode || s.before(e.N).State().Procs[owner].IsHolder()) {
 			f.Other = owner
-			s.add(e, DeletesOthersZnode, request.Peer, f)
+			kind := DeletesOthersZnode
+			if slices.Contains(notified, owner) {
+				kind = DeletesWatchersZnode
+			}
+			s.add(e, kind, request.Peer, f)
 			return
 		}
 	}

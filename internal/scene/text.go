@@ -91,6 +91,8 @@ func (b *builder) holding() headline {
 		return headline{text: b.vacancy()}
 	case len(b.state.Holders()) == 0:
 		return headline{text: clientSentence("headline.first", holders)}
+	case b.trace.Anonymous():
+		return headline{text: clientSentence("headline.unverified", holders)}
 	case !b.hasSeveralLocks():
 		return headline{text: clientSentence("headline.held", holders)}
 	}
@@ -173,8 +175,17 @@ func (b *builder) outlook(above headline) string {
 			return ""
 		}
 		return clientSentence("outlook.waiting", waiting)
+	case !b.hasOneHolder():
+		return ""
 	}
 	return clientSentence("outlook.next", next)
+}
+
+// hasOneHolder reports whether only one claim is granted, and its owner has finished acquiring. Otherwise the next
+// wakeup depends on which client acts first.
+func (b *builder) hasOneHolder() bool {
+	granted := slices.DeleteFunc(slices.Clone(b.view.Claims()), func(c view.Claim) bool { return !c.First })
+	return len(granted) == 1 && !b.statuses[granted[0].Owner].Requests
 }
 
 // Text describes the scene in sentences, as an alternative to the picture. It describes the first eight entries and

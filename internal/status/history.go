@@ -25,6 +25,7 @@ type Period struct {
 	Obstacle
 	From, To trace.Time
 	Length   time.Duration // without the gaps between holders
+	Renewals int           // times that an attempt to reconnect renewed the session of the only owner
 }
 
 // Waits returns every wait of a run, in order of their start. It returns nil if the run is too large.
@@ -49,6 +50,11 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 		if len(e.Changes) > 0 {
 			obstacles = nil
 		}
+		if e.Kind == trace.Recv && e.Msg.Class == trace.Open && !e.Msg.New && slices.ContainsFunc(e.Changes, extendsSession) {
+			for _, w := range open {
+				w.countRenewal(e.Peer, e.At)
+			}
+		}
 		for _, change := range e.Changes {
 			p, ok := change.(*trace.ProcChange)
 			if !ok {
@@ -70,6 +76,9 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 
 // extend records that the wait had an obstacle between two times.
 func (w *Wait) extend(o Obstacle, from, to trace.Time) {
+	if o.Cause == Deadlocked && len(o.Owners) == 1 { // whether or not its claim has reached the front
+		o.Cause = OwnClaim
+	}
 	i := slices.IndexFunc(w.Periods, func(p Period) bool {
 		same := p.Path == o.Path && p.Outage == o.Outage && p.Condition == o.Condition && slices.Equal(p.Owners, o.Owners)
 		return p.Cause == o.Cause && (o.Cause == Held || o.Cause == Unknown || same && p.To == from)
@@ -82,6 +91,20 @@ func (w *Wait) extend(o Obstacle, from, to trace.Time) {
 	p.To = to
 	p.Length += to.Sub(from)
 	p.Owners = slices.Compact(slices.Sorted(slices.Values(slices.Concat(p.Owners, o.Owners))))
+}
+
+func extendsSession(change trace.Change) bool {
+	s, ok := change.(*trace.SessionChange)
+	return ok && s.New.Deadline > s.Old.Deadline
+}
+
+// countRenewal records that a client's session is renewed at a time, if that client alone blocks the wait.
+func (w *Wait) countRenewal(owner trace.Node, at trace.Time) {
+	for i := range w.Periods {
+		if p := &w.Periods[i]; p.To == at && slices.Equal(p.Owners, []trace.Node{owner}) {
+			p.Renewals++
+		}
+	}
 }
 
 // neverClaimed reports whether client n, which has no granted claim, has also had none since it requested the locks that

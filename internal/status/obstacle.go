@@ -56,18 +56,18 @@ func OutageAt(t *trace.Trace, v *view.View) Outage {
 		return Outage{Kind: "quorum"}
 	case majorityDown:
 		return Outage{"down", t.Name(down[0])}
-	case isTree && servers.RolesKnown() && !reachesMajority(state, servers.Leader, servers.Nodes):
+	case isTree && servers.RolesKnown() && !slices.ContainsFunc(servers.Nodes, func(n trace.Node) bool { return leadsMajority(state, n, servers.Nodes) }):
 		return Outage{Kind: "leaderless"}
 	}
 	return Outage{}
 }
 
-// reachesMajority reports whether a leader can talk to a majority of the servers, including itself.
-func reachesMajority(state *trace.State, leader trace.Node, servers []trace.Node) bool {
+// leadsMajority reports whether a server is a running leader that can talk to a majority, including itself.
+func leadsMajority(state *trace.State, leader trace.Node, servers []trace.Node) bool {
 	reached := slices.DeleteFunc(slices.Clone(servers), func(n trace.Node) bool {
 		return state.Procs[n].Life != trace.Alive || state.Links[trace.NewLinkKey(leader, n)].Cut
 	})
-	return leader != trace.NoNode && 2*len(reached) > len(servers)
+	return state.Duties[leader].Kind == trace.Leading && slices.Contains(reached, leader) && 2*len(reached) > len(servers)
 }
 
 // Obstacles returns the reason why each client waits, indexed by node. The clients are the result of [All] for v.

@@ -47,7 +47,7 @@ script:
         exactly: exactly the timeout
         later: more than the timeout
       answer: "= c1.expired_ms - c1.crashed_ms < T ? 'sooner' : c1.expired_ms - c1.crashed_ms == T ? 'exactly' : 'later'"
-      because: The timeout runs from c1's last message, not from the crash, and the server checks sessions only once per tick ({{tick}}).
+      because: The server waits because c1 might still be running. It counts the timeout from c1's last message, which can make the wait shorter, and checks only once per tick ({{tick}}), which can make it longer.
     when: holders == ['c1'] and len(waiting) > 0
     finally: c1.expired_ms >= 0 and len(acquired) > 1
   - crash: c1

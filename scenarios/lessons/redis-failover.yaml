@@ -25,6 +25,8 @@ text: |
   Current versions of Redisson wait for replicas by default, except in single-server mode.
   Lockstep's `redis` and `redisson` recipes do not; in this respect they model Redisson 3.12.4 and
   earlier.
+
+  Unlike a ZooKeeper watch, deleting this lock's key notifies no client, so waiters must retry.
 params:
   lag: {default: 1s, min: 0s, max: 5s, about: replication lag from r1 to r2}
   wait: {default: false, about: wait for the replica to acknowledge the key}

@@ -33,9 +33,9 @@ text: |
   help in this run, but is not enough: a paused holder, or one whose server is cut off from the
   others, finds out too late.
 
-  Deleting a holder's znode **revokes** its lock, and also leaves two holders, because the first is
-  not notified unless it watches its own znode. ZooKeeper's recipe for revocable locks instead asks
-  the holder to release.
+  An operator can **revoke** a lock by deleting the holder's znode. Two clients then think they hold
+  it, because the first is not notified unless it watches its own znode. ZooKeeper's recipe for
+  revocable locks instead asks the holder to release.
 
   The session timeout is {{session_timeout}} here: the clients request {{timeout}}, and by default
   ZooKeeper grants between 2 and 20 ticks of {{tick}}.
@@ -62,7 +62,7 @@ script:
       ask: c1 knows it is disconnected, but ignores that and keeps working. If the partition lasts, how many clients will think they hold the lock at the same time?
       choices: ["0", "1", "2", "3"]
       answer: = max_holders
-      because: The server can pass the lock to c2, but it cannot notify c1.
+      because: The server can pass the lock to c2, but it cannot notify c1. From then on, the lock does not protect c1's work.
     when: holders == ['c1'] and c1.view == 'disconnected'
     finally: c2.acquired_ms >= 0
   - until: c2 holds

@@ -360,6 +360,9 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		}
 		l.Sort = Hold
 		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Text(e.Text))
+		if len(c.Trace().Places) > 1 {
+			state = view.At(c).Only(p.Part.Lock).State()
+		}
 		if holders := state.Holders(); c.Trace().ExceedsPermits(state.Procs) {
 			l.Sort = Bad
 			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Text(e.Text), "count", fmt.Sprint(len(holders)),

@@ -110,6 +110,9 @@ func (m *Moment) leaseTimer(r *leaseRow) timer {
 	if r.status.Kind == status.Split {
 		return bad("leases.split", "server", m.nodeName(r.status.OldMaster))
 	}
+	if m.Trace().Anonymous() {
+		return timer{text: parseForms(m.label("leases.unknown")), role: look.Faint}
+	}
 	if !r.status.Granted {
 		if r.claim != nil {
 			return bad("leases.some", "n", strconv.Itoa(r.claim.Has), "of", strconv.Itoa(r.claim.Of))

@@ -112,7 +112,7 @@ func TestPanesShowStaleHolder(t *testing.T) {
 	checkContains(t, pane.NewQueue(), m, 34, 6, "! c1  stale holder (expired)")
 	checkContains(t, pane.NewSessions(), m, 64, 6, "expired on the server; c1 does not know yet")
 	checkContains(t, pane.NewSessions(), m, 30, 6, "c1 expired; c1 is unaware")
-	checkContains(t, pane.NewWhy(), m, 90, 4, "not know that its session has expired", "c1 and c2 now think they hold")
+	checkContains(t, pane.NewWhy(), m, 200, 4, "not know that its session has expired", "c1 and c2 now think they hold")
 }
 
 // A client that has just learned of its session's expiry is shown as having lost the lock, not as releasing it.

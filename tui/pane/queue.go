@@ -248,6 +248,9 @@ func (m *Moment) contenders() (rows []contender, done []string) {
 		}
 		node, p := trace.Node(n), m.State().Procs[n]
 		claim := v.ClaimOf(node)
+		if i := slices.IndexFunc(claims, func(c view.Claim) bool { return c.Owner == node && c.First && !c.Former }); i >= 0 && p.IsHolder() {
+			claim = &claims[i] // rather than the one with which it is acquiring again
+		}
 		if m.status(node).Kind == status.Done && claim == nil {
 			done = append(done, m.nodeName(node))
 			continue
@@ -356,6 +359,8 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 		return "queue.first.shared"
 	case claim != nil:
 		return cmp.Or(kindKeys[c.Kind], "queue.idle")
+	case m.lockName != "" && m.State().Procs[n].Part.Lock != m.lockName && (c.Kind == status.Crashed || c.Kind == status.Failed):
+		return "" // it stopped while using another lock
 	}
 	return kindKeys[c.Kind]
 }

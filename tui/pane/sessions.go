@@ -173,16 +173,17 @@ func (m *Moment) sessionState(r *sessionRow) (string, look.Role) {
 		return m.label("sessions.paused"), look.Bad
 	case !r.current || r.proc.View == trace.Connecting:
 		return m.label("sessions.connecting"), look.Normal
-	case r.proc.View == trace.Disconnected:
+	case r.proc.View != trace.Connected:
 		return m.label("sessions.disconnected"), look.Bad
 	}
 	return m.label("sessions.connected"), look.Normal
 }
 
 // lastContact returns the time at which the server last heard from a session that timed out during the current step. It
-// reports false for any other session, including one whose expiry was forced by a fault.
+// reports false for any other session, including one whose expiry was forced by a fault. It also does so in an ensemble,
+// whose leader hears of a client only through its server.
 func (m *Moment) lastContact(r *sessionRow) (trace.Time, bool) {
-	if r.session.State != trace.SessionTimeout {
+	if r.session.State != trace.SessionTimeout || m.Servers().Replicated() {
 		return 0, false
 	}
 	for i := max(m.From, m.N()-maxStepEvents); i < m.N(); i++ {

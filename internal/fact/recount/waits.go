@@ -14,6 +14,7 @@ import (
 // minWait is the shortest wait that a summary mentions. A shorter one is just the round trips of an acquire.
 const minWait = 100 * time.Millisecond
 
+// gaveUp reports whether a stored reason is a timeout. Traces of every version record that only as this text.
 func gaveUp(reason string) bool { return reason == i18n.Area("display").English().T("stored.gave_up") }
 
 // waits tells the first deadlock, the longest wait, and one other wait that timed out or is stuck.
@@ -71,13 +72,16 @@ func mainPeriods(w *status.Wait) []status.Period {
 func (r Run) period(w *status.Wait, p status.Period) []string {
 	t := r.cursor.Trace()
 	sentences := []string{r.obstacle(text, "past.cause.", w.Client, p.Obstacle, "from", p.From, "to", p.To)}
+	if p.Renewals > 1 && len(p.Owners) == 1 {
+		sentences = append(sentences, text.T("past.renewed", "who", t.Name(p.Owners[0]), "n", p.Renewals, "from", p.From, "to", p.To))
+	}
 	for _, l := range slices.Backward(t.Summary().Landmarks) {
 		involved := slices.Contains(p.Owners, l.Node) || l.Node == w.Client && p.Cause == status.Stalled
 		if l.At <= p.From || l.At > p.To || p.To.Sub(l.At) >= minWait {
 			continue
 		}
 		switch e, who := r.cursor.At(l.Event), t.Name(l.Node); {
-		case l.Mark == trace.FaultMark && (involved || p.Cause == status.Unserved):
+		case l.Mark == trace.FaultMark && (involved && p.Cause != status.Held || p.Cause == status.Unserved):
 			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
 		case l.Mark == trace.ReleasedMark && involved:
 			return append(sentences, text.T("past.end.release", "at", l.At, "who", who))

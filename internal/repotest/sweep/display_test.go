@@ -74,7 +74,7 @@ func show(rec *scenarios.Recording, preview string) *display {
 			shown := narrate(teller, c, s)
 			shown.number = i + 1
 			shown.picture = layout.At(c, s.From)
-			shown.queue = showQueue(rec, teller, c, s.From)
+			shown.queue = showPane(pane.NewQueue(), rec, teller, c, s.From)
 			d.steps = append(d.steps, shown)
 		}
 	}
@@ -87,7 +87,7 @@ func show(rec *scenarios.Recording, preview string) *display {
 	return d
 }
 
-// showQueue returns the lines of the queue pane at the cursor.
-func showQueue(rec *scenarios.Recording, teller story.Teller, c *trace.Cursor, from int) []pane.Line {
-	return pane.NewQueue().Says(&pane.Moment{Rec: rec, Cursor: c, From: from, Look: &look.Look{Signs: look.Unicode}, Teller: teller, Follow: trace.NoNode})
+// showPane returns the lines of a pane at the cursor.
+func showPane(p pane.Sayer, rec *scenarios.Recording, teller story.Teller, c *trace.Cursor, from int) []pane.Line {
+	return p.Says(&pane.Moment{Rec: rec, Cursor: c, From: from, Look: &look.Look{Signs: look.Unicode}, Teller: teller, Follow: trace.NoNode})
 }

@@ -33,6 +33,7 @@ var commandRules = factRules{
 	fact.SetsTTL:             {answered(""), grantsTTL},
 	fact.Renews:              {renews, grantsTTL},
 	fact.KeepsRenewing:       {inStep(renews)},
+	fact.KeepsChanging:       {inStep(answered(""), askedForPath, writesKeyWithCommand)},
 	fact.RenewalFindsOther:   {answered(trace.TooLate), foundOthersKey},
 	fact.RenewalFindsNoKey:   {answered(trace.TooLate), foundNoLease},
 
@@ -75,6 +76,7 @@ var commandRules = factRules{
 	fact.CommandAnswered:      {asked(), quotesRequest, isReceived},
 	fact.RenewalUnanswered:    {asked(), func(c *evidence) bool { return c.x.request.Aim == trace.Renew }, askedPeer, not(isReceived)},
 	fact.CommandUnanswered:    {asked(), askedPeer, not(isReceived)},
+	fact.ReplyLost:            {asked(), askedPeer, isReplied, not(isReceived), not(replyInFlight)},
 	fact.CommandRejected:      {asked(), askedPeer, quotesRequest, isRejected},
 	fact.CommandReplyLate:     {asked(), quotesRequest, isReceived, askedEarlier},
 	fact.CommandResultLate:    {quotesExchange, isReceived, askedEarlier},
@@ -99,6 +101,7 @@ var commandRules = factRules{
 	fact.CommitRollsBack:     {asked(), sends("COMMIT", "END"), followsError},
 	fact.EndsTransaction:     {asked(), sends("COMMIT", "END", "ROLLBACK")},
 	fact.StatementReturns:    {quotesExchange},
+	fact.LocksOnlyBriefly:    {quotesExchange, sends("SELECT"), not(isInTransaction)},
 	fact.StatementHasNoRows:  {asked(), quotesRequest, isReplied, not(changesRow)},
 	fact.StatementFails:      {asked(), isRejected},
 	fact.GetsDatabaseLock:    {changesLocks(true)},
@@ -193,6 +196,22 @@ func sends(commands ...string) check {
 	return func(c *evidence) bool {
 		return slices.ContainsFunc(commands, func(name string) bool { return strings.HasPrefix(strings.ToUpper(c.x.request.Text), name) })
 	}
+}
+
+// writesKeyWithCommand checks that the request is the fact's command, and that serving it has changed a key.
+func writesKeyWithCommand(c *evidence) bool {
+	return strings.HasPrefix(c.x.request.Text, c.Text) &&
+		slices.ContainsFunc(c.events[c.x.served].Changes, func(change trace.Change) bool { _, ok := change.(*trace.KeyChange); return ok })
+}
+
+// isInTransaction checks that the subject has begun a transaction before the request, and has not ended it.
+func isInTransaction(c *evidence) (open bool) {
+	for _, x := range c.requests[c.who] {
+		if x.sent < c.x.sent {
+			open = c.with(x, []check{sends("BEGIN", "START")}) || open && !c.with(x, []check{sends("COMMIT", "ROLLBACK")})
+		}
+	}
+	return open
 }
 
 func quotesExchange(c *evidence) bool {
@@ -393,6 +412,7 @@ var leaseRules = factRules{
 	fact.ExpiresOnSlowClock: {expiresKey, statesLeaseSpan, not(endsEarly)},
 	fact.LeaseEndUnnoticed:  {ofOther(does(losesLease), stays(moment.believes))},
 
+	fact.UnownedKeyExpires: {work(trace.KeyExpires), bySubject, func(c *evidence) bool { return c.e.Work.Path == c.Path }},
 	fact.LeaseRemains:      {statesLeaseLeft},
 	fact.KeyNeverExpires:   {keepsKey(func(_ *evidence, k trace.Key) bool { return k.Expires == trace.Forever && !k.Kind.Transient() })},
 	fact.LockFollowsSocket: {keepsKey(func(_ *evidence, k trace.Key) bool { return k.Kind.Transient() })},
@@ -407,17 +427,15 @@ var leaseRules = factRules{
 	fact.KeyNotReplicated: {isNow(onDuty(trace.Replica)), func(c *evidence) bool { return c.before.hasKeyOn(c.Other, c.e.Node) }, not(hasOthersKey)},
 	fact.CopyErasesKey:    {func(c *evidence) bool { return c.e.Msg.Op == trace.CopyAll && c.e.Peer == c.Peer }, ofOther(does(losesKey)), not(hasOthersKey)},
 	fact.RestartLosesKey:  {restarts, func(c *evidence) bool { return c.beforeCrash().hasKeyOn(c.Other, c.who) }, not(hasOthersKey)},
-	fact.RestartKeepsData: {restarts},
 	fact.RestartsAsMaster: {restarts, isNow(moment.isMaster), not(otherIsSelf), ofOther(wasPromoted)},
 	fact.Demoted:          {occurs(trace.Recv), withPeer, func(c *evidence) bool { return c.at.duty(c.who) == trace.Duty{Kind: trace.Replica, Of: c.Other} }},
 
-	fact.Suspects:           {work(trace.Suspects), bySubject, aboutOther},
-	fact.ReachesMasterAgain: {work(trace.Answers), bySubject, aboutOther},
-	fact.SentinelsAgree:     {work(trace.Agrees), aboutOther, func(c *evidence) bool { return c.Count == int(c.e.Work.Count) && c.Total == len(c.sentinels()) }},
-	fact.Campaigns:          {work(trace.Campaigns), bySubject},
-	fact.ChoosesReplica:     {work(trace.Chooses), bySubject, aboutOther},
-	fact.FindsNoReplica:     {work(trace.FindsNoReplica), bySubject, aboutOther},
-	fact.Promoted:           {does(replacesMaster), wasPromoted},
+	fact.Suspects:       {work(trace.Suspects), bySubject, aboutOther},
+	fact.SentinelsAgree: {work(trace.Agrees), aboutOther, func(c *evidence) bool { return c.Count == int(c.e.Work.Count) && c.Total == len(c.sentinels()) }},
+	fact.Campaigns:      {work(trace.Campaigns), bySubject},
+	fact.ChoosesReplica: {work(trace.Chooses), bySubject, aboutOther},
+	fact.FindsNoReplica: {work(trace.FindsNoReplica), bySubject, aboutOther},
+	fact.Promoted:       {does(replacesMaster), wasPromoted},
 
 	fact.FailoverLosesKey: {wasPromoted, not(hasOthersKey), ofOther(hasDone(setsKey))},
 	fact.FailoverKeepsKey: {wasPromoted, hasOthersKey},

@@ -63,10 +63,6 @@ var sessionRules = factRules{
 	fact.ElectionStarts:  {countsServers, ofNodes(looksInStep)},
 	fact.TooFewToElect:   {countsServers, not(countIsMajority), func(c *evidence) bool { return c.Count == len(c.end.running()) }},
 	fact.TooSplitToElect: {countsServers, countIsMajority, func(c *evidence) bool { return c.Count == len(c.end.running()) && !c.end.hasQuorum() }},
-	fact.ReplicatesWrite: {isEnsemble, countsServers, otherHasSent(trace.Propose)},
-	fact.ForwardsWrite: {countsServers, otherHasSent(trace.Propose), func(c *evidence) bool {
-		return c.last(0, c.end.n, func(e *trace.Event) bool { return isSent(e, trace.Forward) && e.Node == c.Peer && e.Peer == c.Other }) != nil
-	}},
 	fact.ServesStaleData: {stays(moment.runs), stays(onDuty(trace.Leading, trace.Following)), func(c *evidence) bool { return len(c.end.reach(c.who)) == 1 }},
 }
 

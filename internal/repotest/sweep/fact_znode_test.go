@@ -66,17 +66,18 @@ var znodeRules = factRules{
 	fact.WaitsForItself:     {awaitsZnode, otherIsSelf, otherOwnsZnode},
 	fact.Deadlock:           {awaitsZnode, otherOwnsZnode, ofNodes(waitsInRing)},
 
-	fact.DeletesOwnClaim:    {deletesZnode, doesInStep(losesZnode)},
-	fact.DeletesZnode:       {deletesZnode},
-	fact.DeletesOthersZnode: {deletesZnode, not(otherIsSelf), func(c *evidence) bool { return c.before.znode(c.Path).Maker == c.Other }},
-	fact.ReapsZnode:         {work(trace.ZnodeReaped), func(c *evidence) bool { return c.e.Work.Path == c.Path }},
-	fact.ClosesSession:      {closesSession, namesDeletedZnodes},
-	fact.ClosesSessionLate:  {closesSession, namesDeletedZnodes},
-	fact.CreatesAwaited:     {does(creates), exists, notifies},
-	fact.AddsChild:          {does(creates), notifies},
-	fact.Notifies:           {notifies, countsNodes},
-	fact.NotifiesNobody:     {notifies, namesWatchers(false)},
-	fact.WaitersUnreachable: {countsNodes, ofNodes(was(moment.waits), not(notifiedNow))},
+	fact.DeletesOwnClaim:      {deletesZnode, doesInStep(losesZnode)},
+	fact.DeletesZnode:         {deletesZnode},
+	fact.DeletesOthersZnode:   {deletesZnode, not(otherIsSelf), otherMadeDeleted, ofOther(not(notifiedNow))},
+	fact.DeletesWatchersZnode: {deletesZnode, not(otherIsSelf), otherMadeDeleted},
+	fact.ReapsZnode:           {work(trace.ZnodeReaped), func(c *evidence) bool { return c.e.Work.Path == c.Path }},
+	fact.ClosesSession:        {closesSession, namesDeletedZnodes},
+	fact.ClosesSessionLate:    {closesSession, namesDeletedZnodes},
+	fact.CreatesAwaited:       {does(creates), exists, notifies},
+	fact.AddsChild:            {does(creates), notifies},
+	fact.Notifies:             {notifies, countsNodes},
+	fact.NotifiesNobody:       {notifies, namesWatchers(false)},
+	fact.WaitersUnreachable:   {countsNodes, ofNodes(was(moment.waits), not(notifiedNow))},
 
 	fact.WakesOnDeletion:     {wakesOn(trace.Delete), wasDeleted},
 	fact.WakesOnChildren:     {wakesOn(trace.GetChildren)},
@@ -95,8 +96,9 @@ func wasDeleted(c *evidence) bool {
 	return slices.ContainsFunc(c.znodes, func(z *znodeLife) bool { return z.path == c.Path && z.deleted < c.end.n })
 }
 
-func ownsZnode(c *evidence) bool      { return exists(c) && c.at.znode(c.Path).Maker == c.who }
-func otherOwnsZnode(c *evidence) bool { return remains(c) && c.end.znode(c.Path).Maker == c.Other }
+func ownsZnode(c *evidence) bool        { return exists(c) && c.at.znode(c.Path).Maker == c.who }
+func otherMadeDeleted(c *evidence) bool { return c.before.znode(c.Path).Maker == c.Other }
+func otherOwnsZnode(c *evidence) bool   { return remains(c) && c.end.znode(c.Path).Maker == c.Other }
 
 // served returns the znode as the server had it when it replied.
 func (c *evidence) served() trace.Znode { return c.after(c.x.replied).copyOf(c.x.server, c.Path) }

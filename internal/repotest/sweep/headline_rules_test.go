@@ -9,6 +9,7 @@ import (
 
 var headlineRules = []rule{
 	{holding, "headline.conflict", func(c claim) bool { return c.exactly("who", c.conflicting()) && c.number("n") == len(c.conflicting()) }},
+	{holding, "headline.unverified", func(c claim) bool { return areAll("who", (*fold).believes)(c) && len(c.clients(c.hasEntry)) == 0 }},
 	{holding, "headline.stale", is("who", isStale)},
 	{holding, "headline.held headline.several headline.multiple", func(c claim) bool {
 		return areAll("who", (*fold).believes)(c) && is("who", isGranted)(c) && len(c.conflicting()) == 0
@@ -75,6 +76,7 @@ var headlineRules = []rule{
 			return c.hasEntry(name) && (c.procs[name].Holds != "" || phase == trace.Releasing || phase == trace.Acquiring)
 		})) > 0
 	}},
+	{waiting, "outlook.next", func(c claim) bool { return len(c.clients(c.believes)) <= 1 }},
 	{notifying, "outlook.notified", is("who", isWaking)},
 }
 

@@ -67,7 +67,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"heartbeat in flight", "failure-detector", 1, "close m", "w2's session will expire once", "w2's session will expire at"},
 		{"no znodes to delete", "failure-detector", 1, "close m", "m asks the server to close", "deletes its ephemeral znodes"},
 		{"retries throughout a step", "redis-failover", 5, "cut s3", "B has retried without success", "once more"},
-		{"deleted znode", "gone-before-watch", 0, "fixed=true", "lock-0 was deleted before c2 could watch it", "exist yet"},
+		{"deleted znode", "gone-before-watch", 0, "fixed=true", "lock-0 was deleted before c2 set this watch", "exist yet"},
 		{"masters refuse for different reasons", "redlock-restart", 5, "jump clock r1 by 10s", "c1 releases the lock", "r1 and r3 had c2's key"},
 		{"duration as the client sees it", "redlock-pause", 0, "fixed=true", "took 12.95 s", "12.85 s"},
 		{"persistent znode", "kinds", 7, "expire c2", "persistent. c1 created it", "persistent. c1 owns it"},

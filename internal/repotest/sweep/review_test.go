@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"lockstep/trace"
+	"lockstep/tui/pane"
 )
 
 var (
@@ -90,12 +91,8 @@ func reviewText(x experiment, d *display) string {
 			show("QUIZ ANSWER", fmt.Sprintf("%s %q. %s", q.Ask, q.AnswerText(), q.Because))
 		}
 		for _, line := range s.queue {
-			var words []string
-			for _, part := range line {
-				words = append(words, part.Text)
-			}
 			if d.rec.Plan.UsesLock() {
-				show("QUEUE PANE", strings.Join(words, " "))
+				show("QUEUE PANE", wordsOf(line))
 			}
 		}
 		show("CAPTION", strings.TrimSpace(strings.TrimPrefix(s.picture.Text(), s.picture.Headline)))
@@ -107,6 +104,14 @@ func reviewText(x experiment, d *display) string {
 	show("STUCK CLIENT", d.blocker)
 	show("OUTPUT OF RUN", d.printed)
 	return b.String()
+}
+
+func wordsOf(line pane.Line) string {
+	var words []string
+	for _, part := range line {
+		words = append(words, part.Text)
+	}
+	return strings.Join(words, " ")
 }
 
 // writeEvents writes the events in [from, to), one per line.

@@ -43,7 +43,8 @@ var waitRules = []rule{
 		})
 	}},
 	{waiting, `past.cause.held past.cause.holders past.cause.preceded past.cause.own past.cause.absent past.cause.unowned past.cause.crashed past.cause.former
-		past.cause.left past.cause.expired`, throughout(isAt("who", moment.wants))},
+		past.cause.left past.cause.expired past.cause.down past.cause.quorum past.cause.leaderless past.cause.paused past.cause.partitioned
+		past.cause.disconnected`, throughout(isAt("who", moment.wants))},
 	{holding, "past.cause.held past.cause.holders", func(c claim) bool {
 		period := c.period(c.time("from"), c.time("to").Add(time.Millisecond))
 		return c.eachNode("clients", func(n trace.Node) bool {
@@ -65,6 +66,13 @@ var waitRules = []rule{
 	{blaming, "past.cause.expired", throughout(isAt("who", isExpired))},
 	{blaming, "past.cause.partitioned", throughout(isAt("who", moment.isPartitioned))},
 	{blaming, "past.cause.disconnected", throughout(isAt("who", isDisconnected))},
+	{failing, "past.renewed", func(c claim) bool {
+		renewals := slices.DeleteFunc(slices.Clone(c.m.events), func(e trace.Event) bool {
+			inPeriod := c.time("from") <= e.At && e.At < c.time("to").Add(time.Millisecond)
+			return !inPeriod || e.Kind != trace.Recv || e.Msg.Class != trace.Open || e.Peer != c.node("who") || !changesSession(&e)
+		})
+		return 1 < c.number("n") && c.number("n") <= len(renewals)
+	}},
 	{failing, "past.end.fault", func(c claim) bool { return slices.ContainsFunc(c.at("at"), c.isNamedFault) }},
 	{holding, "past.end.release", happenedAt("who", "at", releases)},
 	{failing, "past.end.session", happenedAt("who", "at", losesSession)},
