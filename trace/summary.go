@@ -48,10 +48,11 @@ type ProcSummary struct {
 	Expired                     Time // when the process's session or lease expired
 	Crashed                     Time
 	hasWaited                   bool // the process has waited since it last requested the lock
+	wasNotified                 bool // since its latest request for a lock
 	restarted                   bool // the process was restarted, so its messages belong to a new session
 }
 
-var emptyProcSummary = ProcSummary{-1, -1, -1, -1, -1, -1, -1, -1, false, false}
+var emptyProcSummary = ProcSummary{-1, -1, -1, -1, -1, -1, -1, -1, false, false, false}
 
 // Proc returns the summary of process n.
 func (s *Summary) Proc(n Node) ProcSummary {
@@ -81,7 +82,7 @@ type Summary struct {
 	Landmarks   []Landmark
 	MaxHolders  int // the largest number of simultaneous holders of one lock
 	Violations  []Overlap
-	Fulfilled   int           // number of acquisitions that had to wait
+	Fulfilled   int           // number of acquisitions that had to wait, and were notified
 	Procs       []ProcSummary // indexed by node
 	Active      Time          // time of the last event other than a heartbeat, retry or similar routine event
 	Believers   []Node        // processes that believe they hold a lock, in order of acquisition
@@ -193,6 +194,9 @@ func (s *Summary) recordReceive(t *Trace, at Time, node, peer Node, class Class)
 	if s.inOutage() && t.Nodes[node].Role == Process {
 		s.endOutages(t, at, peer, class)
 	}
+	if class == Notice {
+		s.ensureProc(node).wasNotified = true
+	}
 	if t.Nodes[node].Role == Server && class != Hangup {
 		if p := s.ensureProc(peer); p.Expired < 0 && !p.restarted {
 			p.LastHeard = at
@@ -254,13 +258,14 @@ func (s *Summary) updatePhase(t *Trace, n Node, old, cur *Proc) {
 	}
 	switch cur.Phase {
 	case Acquiring:
-		s.ensureProc(n).hasWaited = false
+		p := s.ensureProc(n)
+		p.hasWaited, p.wasNotified = false, false
 	case Holding:
 		if len(cur.Holds) <= len(old.Holds) {
 			break // the process continues with the locks that it already holds
 		}
 		s.Acquired = append(s.Acquired, n)
-		if s.ensureProc(n).hasWaited {
+		if p := s.ensureProc(n); p.hasWaited && p.wasNotified {
 			s.Fulfilled++
 		}
 		setOnce(&s.ensureProc(n).Acquired, t.lastTime)

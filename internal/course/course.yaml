@@ -15,7 +15,7 @@
   items:
     - {kind: break, name: persistent, terms: [persistent]}
     - {kind: fix, name: crash-persistent}
-    - {kind: watch, name: crash-ephemeral, terms: [expiry, tick]}
+    - {kind: watch, name: crash-ephemeral, terms: [expiry, heartbeat, tick]}
 - name: queue
   minutes: 15
   items:
@@ -32,7 +32,7 @@
 - name: losing
   minutes: 20
   items:
-    - {kind: watch, name: session-expiry, terms: [heartbeat, disconnected], introduces: [faults]}
+    - {kind: watch, name: session-expiry, terms: [disconnected], introduces: [faults]}
     - {kind: break, name: last-check}
     - {kind: type, name: version}
     - {kind: fix, name: last-check, terms: [fencing]}

@@ -35,7 +35,7 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 			continue
 		case general == Acquired || general == Released:
 			f = f.Brief()
-		case f.Kind.Importance >= Critical || slices.Contains(repeatable, f.Kind), active[f.subject()] && slices.Contains(reads, f.Kind):
+		case f.Kind.Importance >= Critical || slices.Contains(repeatable, f.Kind), active[f.subject()] && slices.Contains(bases, f.Kind):
 		case f.Kind.Importance < Major || !isOutsider(f.subject()):
 			continue
 		}

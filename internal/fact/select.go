@@ -60,16 +60,17 @@ func causeOf(facts []Fact, i int) int {
 	return -1
 }
 
-var reads = []*Kind{ReadsData, ReadsZnode, FindsNoZnode, ListsChildren}
+// bases lists the kinds of the requests on whose results a write can depend.
+var bases = []*Kind{ReadsData, ReadsZnode, FindsNoZnode, ListsChildren, SetsKeyOnRetry, SetsKeyWithoutTTL}
 
-// basisOf returns the index of the latest earlier read by the subject of facts[i], if facts[i] is a write. Otherwise,
+// basisOf returns the index of the latest earlier such request by the subject of facts[i], if facts[i] is a write. Otherwise,
 // or if i is -1, it returns -1.
 func basisOf(facts []Fact, i int) int {
-	if i < 0 || !slices.Contains([]*Kind{WritesData, UpdatesZnode, CreatesZnode, CreatesAwaited, IgnoresNameTaken}, facts[i].Kind) {
+	if i < 0 || !slices.Contains([]*Kind{WritesData, UpdatesZnode, CreatesZnode, CreatesAwaited, IgnoresNameTaken, SetsTTL}, facts[i].Kind) {
 		return -1
 	}
 	for basis, f := range slices.Backward(facts[:i]) {
-		if slices.Contains(f.Who, facts[i].subject()) && slices.Contains(reads, f.Kind) {
+		if slices.Contains(f.Who, facts[i].subject()) && slices.Contains(bases, f.Kind) {
 			return basis
 		}
 	}

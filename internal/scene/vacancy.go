@@ -24,7 +24,9 @@ func (b *builder) vacancy() string {
 		}
 		owner, blocked := b.statuses[c.Owner], b.blockedBy(c)
 		proceeds := owner.Condition == status.Healthy && (owner.Kind == status.Acquiring || owner.Kind == status.Waking)
-		inProgress := owner.Requests && !c.Former && (proceeds || len(blocked) == 0)
+		latest := b.view.ClaimOf(c.Owner)
+		isLeftOver := c.Former || latest.Lock == c.Lock && latest.Name != c.Name // from an earlier attempt
+		inProgress := owner.Requests && !isLeftOver && (proceeds || len(blocked) == 0)
 		switch {
 		case inProgress && isSequential(c.Name):
 			return b.claimSentence("headline.next", c, nil)

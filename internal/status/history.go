@@ -25,7 +25,7 @@ type Period struct {
 	Obstacle
 	From, To trace.Time
 	Length   time.Duration // without the gaps between holders
-	Renewals int           // times that an attempt to reconnect renewed the session of the only owner
+	Renewals int           // times that an attempt to reconnect renewed the session of its [Wait.Culprit]
 }
 
 // Waits returns every wait of a run, in order of their start. It returns nil if the run is too large.
@@ -98,10 +98,21 @@ func extendsSession(change trace.Change) bool {
 	return ok && s.New.Deadline > s.Old.Deadline
 }
 
-// countRenewal records that a client's session is renewed at a time, if that client alone blocks the wait.
-func (w *Wait) countRenewal(owner trace.Node, at trace.Time) {
+// Culprit returns the one client whose claim or condition causes a period of the wait, or NoNode.
+func (w *Wait) Culprit(p Period) trace.Node {
+	switch {
+	case p.Cause == Stalled:
+		return w.Client
+	case len(p.Owners) == 1:
+		return p.Owners[0]
+	}
+	return trace.NoNode
+}
+
+// countRenewal records that a client's session is renewed at a time.
+func (w *Wait) countRenewal(client trace.Node, at trace.Time) {
 	for i := range w.Periods {
-		if p := &w.Periods[i]; p.To == at && slices.Equal(p.Owners, []trace.Node{owner}) {
+		if p := &w.Periods[i]; p.To == at && w.Culprit(*p) == client {
 			p.Renewals++
 		}
 	}

@@ -141,7 +141,7 @@ func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
 	excluded := c.Requests && !c.Granted && q.trace.Places[lock] == 1 && (c.Blocked || q.view.ClaimOf(n) != nil) // a mere request might succeed
 	for _, claim := range q.granted {
 		blocks := excluded && q.trace.LockOf(claim.Lock) == lock || slices.ContainsFunc(ahead, func(a view.Claim) bool { return a.Lock == claim.Lock })
-		if !blocks || claim.Owner == n && !claim.Former {
+		if !blocks || claim.Owner == n && !(claim.Former && c.Blocked) { // it may yet adopt the claim of its previous session
 			continue
 		}
 		switch cause := CauseOf(claim, q.clients[claim.Owner]); {

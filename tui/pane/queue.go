@@ -133,7 +133,7 @@ func (m *Moment) noHolderText(rows []contender, done []string) string {
 	switch {
 	case len(rows) > 0 && rows[0].rank <= rankStale:
 		return ""
-	case len(rows) > 0 || len(done) > 0 || slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Part.Lock != "" }):
+	case len(rows) > 0 || len(done) > 0 || slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Part.Lock != "" && p.Phase != trace.NotStarted }):
 		return m.label("queue.nobody")
 	case slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Phase == trace.NotStarted && p.Session != 0 }):
 		return m.label("queue.empty")

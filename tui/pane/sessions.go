@@ -45,6 +45,11 @@ func (*Sessions) View(m *Moment, w, h int) []string {
 		r := &rows[i]
 		return r.clientUnaware || !r.ended && (r.session.Client == m.Follow || slices.Contains(active[:min(len(active), 3)], r.session.Client))
 	})
+	expiresNow := func(r sessionRow) bool { _, now := m.lastContact(&r); return now }
+	if i := slices.IndexFunc(rows, expiresNow); i >= 0 && len(visible) > 0 && !slices.Contains(visible, i) {
+		visible[len(visible)-1] = i // the narration quotes its last contact
+		slices.Sort(visible)
+	}
 	names, ids := make([]string, len(visible)), make([]string, len(visible))
 	for k, i := range visible {
 		names[k], ids[k] = m.nodeName(rows[i].session.Client), m.shortID(rows[i].id)

@@ -115,7 +115,7 @@ func TestExplanationForFaultMatrix(t *testing.T) {
 		{"redlock", "restart", []string{"Losing r5 leaves 0 of 5 masters",
 			"c1 tries to release the lock, but no master replies in time.",
 			"c1's key on r1, r2, r3, r4 and r5 expires after its TTL of 6 s."}, "its key no longer exists on any master"},
-		{"redis", "restart", []string{"The replica r2 crashes"}, "The master keeps serving"},
+		{"redis", "restart", []string{"r2 crashes"}, "The master keeps serving"},
 		{"redis", "leader-crash", []string{"r2 is promoted to master. The new master has a copy of c1's key."}, "never received"},
 		{"redisson", "lost-reply", []string{"c1 acquired the lock more than once, so this release only decrements its hold count.",
 			"c1 releases the lock, and the server publishes a message to c2 and c3."}, "leave or free"},

@@ -59,7 +59,7 @@ func TestEveryExerciseCanBeSolved(t *testing.T) {
 		if (a.Lesson == "last-check" || a.Lesson == "harden") && len(d.m.Recording().Result.Waiting) == 0 { // the lesson ends with a late write
 			ending = "the account rejected c1's fencing token"
 		}
-		if a.Correct && !strings.Contains(words(summary), words(ending)) {
+		if a.Correct && !strings.Contains(strings.ToLower(words(summary)), words(ending)) {
 			t.Errorf("%s: the solution did not run to completion:\n%s", a.Lesson, summary)
 		}
 		d.expect("V verdict").expectAbsent("Fixed")

@@ -13,7 +13,7 @@ func TestCorrectPrediction(t *testing.T) {
 	d := openLesson(t, "queue", Options{}, "n", "3")
 	d.press("n", "n").expect("what do you think?", "Suppose that the last client is the fastest. When c1 releases the lock,", "which client gets it", "1  any of them", "2  c2")
 	d.press("2").expectAbsent("what do you think?").expect("c1 releases", "You answered “c2”.")
-	d.press("right").expect("c2 now holds the lock", "✓ Correct: “c2”.", "Only the client that watches c1's znode is notified", "quiz 1 of 1")
+	d.press("right").expect("c2 has the lowest sequence number, 1. c2 now holds the", "✓ Correct: “c2”.", "Only the client that watches c1's znode is notified", "quiz 1 of 1")
 	d.press("right").expectAbsent("You answered")
 	d.press("end").expect("Correct predictions: 1 of 1.")
 	d.press("g", "n", "n").expectAbsent("what do you think?")

@@ -32,7 +32,7 @@ func TestEventSteppingSkipsRetries(t *testing.T) {
 // For a Redis lock, the panes show keys and leases.
 func TestRedisPanes(t *testing.T) {
 	d := openLesson(t, "redis-lock", Options{NoQuiz: true})
-	d.m.SetSize(110, 36)
+	d.m.SetSize(110, 40)
 	d.expect("a lock is a key", "╭ keys").expectAbsent("╭ leases", "╭ znodes")
 	d.stepUntil("crash c2")
 	d.expect("╭ leases", "c2 crashed").expectAbsent("╭ sessions").press("?").expect("show or hide the keys", "show or hide the leases").press("esc")

@@ -39,7 +39,7 @@ var glossary = []glossaryEntry{
 	{"herd", func(e, prev *trace.Event) bool {
 		return isNotification(e) && isNotification(prev) && e.Cause == prev.Cause && e.Peer != prev.Peer
 	}},
-	{"heartbeat", matchChange(func(c *trace.ProcChange) bool { return c.New.View == trace.Disconnected })},
+	{"heartbeat", threatensSession},
 	{"disconnected", matchChange(func(c *trace.ProcChange) bool { return c.New.View == trace.Disconnected })},
 	{"expiry", func(e, _ *trace.Event) bool { return e.Kind == trace.Expired && e.Key == "" }},
 	{"tick", matchChange(func(c *trace.SessionChange) bool { return c.New.State == trace.SessionTimeout })},
@@ -63,11 +63,10 @@ var glossary = []glossaryEntry{
 // deferredTerms lists the terms that occur early in a run but should not be introduced at their first use. Each maps to
 // a matcher for the events that may introduce it instead.
 var deferredTerms = map[string]func(e, prev *trace.Event) bool{
-	"holds":     func(_, _ *trace.Event) bool { return false },
-	"session":   needsSession,
-	"heartbeat": threatensSession,
-	"tick":      threatensSession,
-	"token":     matchAim(trace.Free, trace.FreeAndPublish),
+	"holds":   func(_, _ *trace.Event) bool { return false },
+	"session": needsSession,
+	"tick":    threatensSession,
+	"token":   matchAim(trace.Free, trace.FreeAndPublish),
 }
 
 // needsSession reports whether an event cannot be explained without sessions.

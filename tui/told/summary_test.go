@@ -58,7 +58,7 @@ script: [{start: c1}, {until: c1 holds}, {start: c2}, {until: c2 waits}, {cut: c
 lock: herd
 processes: {c1: [acquire, hold: 60s, release], c2: [acquire, release]}
 script: [{start: c1}, {wait: 1s}, {start: c2}, {wait: 1s}, {crash: c1}, {pause: zk}, {wait: 20s}]
-`, []string{"From 2.000 s to 59.006 s, zk was unavailable."}},
+`, []string{"From 2.000 s to 59.006 s, c2 waited while zk was unavailable."}},
 		"timeout": {`
 lock: queue
 processes: {a: [acquire, {hold: 5s}, release], b: [{wait: 1s}, {acquire: {within: 2s}}, release]}

@@ -72,8 +72,8 @@ func mainPeriods(w *status.Wait) []status.Period {
 func (r Run) period(w *status.Wait, p status.Period) []string {
 	t := r.cursor.Trace()
 	sentences := []string{r.obstacle(text, "past.cause.", w.Client, p.Obstacle, "from", p.From, "to", p.To)}
-	if p.Renewals > 1 && len(p.Owners) == 1 {
-		sentences = append(sentences, text.T("past.renewed", "who", t.Name(p.Owners[0]), "n", p.Renewals, "from", p.From, "to", p.To))
+	if p.Renewals > 1 && w.Culprit(p) != trace.NoNode {
+		sentences = append(sentences, text.T("past.renewed", "who", t.Name(w.Culprit(p)), "n", p.Renewals, "from", p.From, "to", p.To))
 	}
 	for _, l := range slices.Backward(t.Summary().Landmarks) {
 		involved := slices.Contains(p.Owners, l.Node) || l.Node == w.Client && p.Cause == status.Stalled
@@ -85,6 +85,7 @@ func (r Run) period(w *status.Wait, p status.Period) []string {
 			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
 		case l.Mark == trace.ReleasedMark && involved:
 			return append(sentences, text.T("past.end.release", "at", l.At, "who", who))
+		case p.Claim.Ends == trace.Forever: // no expiry removes it
 		case l.Mark == trace.ExpiryMark && involved && e.Key != "":
 			return append(sentences, text.T("past.end.lease", "at", l.At, "who", who))
 		case l.Mark == trace.ExpiryMark && involved:

@@ -85,6 +85,7 @@ func TestMisexplainedFaults(t *testing.T) {
 		{"testdata/explanations/old-leader.yaml", 17, "crash zk2"},
 		{"downgrade", 2, "drop reply w1"},
 		{"redisson-twice", 6, "drop reply c2"},
+		{"former-session", 2, "pause c2"},
 		{"downgrade", 3, "close w2"},
 		{"kinds", 7, "expire c2"},
 		{"redis-semaphore", 6, "drop request B"},

@@ -29,6 +29,9 @@ var headlineRules = []rule{
 	{blaming, "outlook.abandoned", blocks(isLeftBehind)},
 	{blaming, "outlook.stopped", blocks(func(c claim, e entry) bool { return hasFailed(c.fold, c.arg("owner")) && c.m.outlivesOutage(e) })},
 	{blaming, "outlook.former", blocks(isFormerEntry)},
+	{waiting, "outlook.former", func(c claim) bool {
+		return c.each("who", func(name string) bool { return name != c.arg("owner") || c.waits(name) })
+	}},
 	{blaming, "headline.missing", watchesMissing("entry")},
 	{blaming, "headline.deadlock headline.cycle", isDeadlock("who")},
 	{blaming, "headline.orphan.outage headline.overdue outlook.outage", includes("why", outages)},
