@@ -44,6 +44,7 @@ var probes = []func(*prober, context.Context) (*Outcome, error){
 	(*prober).slowHandover,  // Does a waiter get a released lock promptly? (tolerance.go)
 	(*prober).secondRound,   // Can a client acquire the lock again? (variants.go)
 	(*prober).laterSequence, // Does the lock work when sequence numbers gain a digit? (variants.go)
+	(*prober).sharing,       // Can two readers hold the lock together? (sharing.go)
 }
 
 // prober holds the arguments of [Run] and the outcome of its search, to which the probes add their observations.

@@ -62,6 +62,7 @@ type Result struct {
 	Mistake  *Finding // a violation that is a bug in the lock
 	Fencing  *Finding // a violation that can be made harmless only by fencing tokens
 	Rescue   *Finding // a run in which no client holds the lock and only a timer wakes a waiter; set only by [Exercise]
+	Unshared *Finding // a run in which a reader waits for another reader, which is not a violation
 	Doubts   []error  // reasons why finding no violation does not prove the lock correct
 	Notes    []string // ways in which a right answer is wasteful; set only by [Exercise]
 	Stages   []Status // Pass, Fail or Inconclusive for each stage that [Exercise] reached

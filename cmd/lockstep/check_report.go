@@ -35,6 +35,9 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 		return err
 	}
 	if f == nil {
+		if text && out.Unshared != nil {
+			printSteps(w, checkText.T("warning.run"), out.Unshared)
+		}
 		return nil
 	}
 	if text && !c.tui {
@@ -127,8 +130,8 @@ func printDetails(w io.Writer, details []check.Detail) {
 	}
 }
 
-func printSteps(w io.Writer, f *check.Finding) {
-	fmt.Fprintf(w, "\n%s\n", checkText.T("counterexample"))
+func printSteps(w io.Writer, heading string, f *check.Finding) {
+	fmt.Fprintf(w, "\n%s\n", heading)
 	paint, width := newPainter(), story.Width(f.Run.Trace)
 	for line := range f.Transcript() {
 		fmt.Fprintln(w, paint.line(line.Sort, line.Format(width)))
@@ -136,7 +139,7 @@ func printSteps(w io.Writer, f *check.Finding) {
 }
 
 func printCounterexample(w io.Writer, f *check.Finding) {
-	printSteps(w, f)
+	printSteps(w, checkText.T("counterexample"), f)
 	if reason := f.Explanation(); reason != "" {
 		fmt.Fprintf(w, "\n%s\n", reason)
 	}
