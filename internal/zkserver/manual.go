@@ -87,6 +87,40 @@ func (m *Manual) Inject(client trace.Node, kind fault.Kind) {
 	})
 }
 
+// Abandoned returns the sessions of a client that own ephemeral znodes but have no connection.
+func (m *Manual) Abandoned(client trace.Node) (sessions []int64) {
+	s := m.s
+	s.do(func() {
+		for _, id := range s.core.Sessions() {
+			connected := s.sessionConns[id] != nil && !s.sessionConns[id].closing
+			if m.Trace().Head().Client(id) == client && !connected && len(s.core.Ephemerals(id)) > 0 {
+				sessions = append(sessions, id)
+			}
+		}
+	})
+	return sessions
+}
+
+// Expire expires open sessions.
+func (m *Manual) Expire(sessions []int64) {
+	m.s.do(func() {
+		for _, id := range sessions {
+			m.s.inject(fault.Expire, id, 0) // cannot fail, because the session is open
+		}
+	})
+}
+
+// SkipSequence makes next the sequence number of the next child of a znode, if it exists and has not reached that number.
+func (m *Manual) SkipSequence(path string, next int32) {
+	m.s.do(func() {
+		for z := range m.s.core.Znodes() {
+			if created := (z.Stat.Cversion + z.Stat.NumChildren) / 2; z.Path == path && created < next {
+				m.s.core.SetNextSequence(path, next)
+			}
+		}
+	})
+}
+
 // A ManualConn is a connection to a [Manual] server.
 type ManualConn struct {
 	c      *conn
