@@ -209,7 +209,7 @@ gozookeeper:
 programs:
 	go test ./cmd/lockstep/internal/program -count=1 -timeout 1h -parallel 4 -v -all
 
-# false-alarms checks Curator's mutexes, kazoo's lock and the examples once for each seed, with every core busy.
+# false-alarms checks the mutexes and elections of Curator and kazoo, and the examples, once for each seed, with every core busy.
 .PHONY: false-alarms
 SEEDS = 10
 BUSY = true

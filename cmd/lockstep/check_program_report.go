@@ -42,6 +42,10 @@ func (c *checkCommand) reportProgram(cmd *cobra.Command, out *program.Outcome, c
 func printScoreCard(w io.Writer, cases []program.Case) {
 	fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), 17), checkText.T("survey.verdict"))
 	for _, c := range cases {
+		if c.Clean { // unlike an untested case, and yet no proof
+			printHanging(w, c.Name, 17, c.Summary)
+			continue
+		}
 		label := cells.Pad(c.Name, 17) + paintStatus(c.Verdict, cells.Pad(c.Verdict.Label(), 15))
 		printHanging(w, label, 32, strings.Split(c.Summary, "\n")...)
 	}
@@ -53,13 +57,16 @@ func printProgramFinding(w io.Writer, f *program.Finding, rerun string, hasTrace
 	if !hasTrace {
 		printHanging(w, "", 2, f.Source.LastRequests()...)
 	}
-	for _, line := range f.LastOutput() {
+	for _, line := range f.Output() {
 		fmt.Fprintln(w, "  > "+line)
 	}
 	for _, line := range f.Source.Listing() {
 		fmt.Fprintln(w, "  "+line)
 	}
 	fmt.Fprintln(w)
+	if f.Reproduced < max(f.Replays, 2) {
+		printHanging(w, "", 2, programText.T("next.unreliable", "n", f.Reproduced, "total", f.Replays))
+	}
 	printCommand(w, programText.T("next.rerun"), rerun)
 }
 

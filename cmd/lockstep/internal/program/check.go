@@ -3,9 +3,11 @@
 //
 // The user's program hosts clients and takes calls on its standard input; docs/programs.md defines the protocol. Each
 // run gives a few clients their own server, holds their requests and notifications, and releases them in an order that a
-// strategy chooses. The search overlaps many runs in one process and is quick to call a client stuck, so it can raise
-// false alarms. Each new kind of violation therefore starts an inquiry, which shrinks it and reports it only if it
-// recurs with a new process for each client. The search continues meanwhile.
+// strategy chooses. It writes a record, on which package judge decides.
+//
+// The search overlaps many runs in one process and is quick to call a client stuck, so it can raise false alarms. Each
+// new kind of violation therefore starts an inquiry, which shrinks it and reports it only if it recurs with a new process
+// for each client. The search continues meanwhile.
 package program
 
 import (
@@ -13,11 +15,13 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/real/supervise"
 )
 
@@ -54,13 +58,12 @@ type checker struct {
 	layout      layout
 	startupTime time.Duration
 
-	// The runs share what they learn about the lock.
+	// The runs share what they learn about the program. It affects their timing and their calls, but no verdict.
 	usesWatches, noTimeouts atomic.Bool
-	acquireWakes, tryWakes  atomic.Bool  // the call has succeeded after a notification
-	ignoresOrder            atomic.Bool  // see orderIrrelevant
 	longestSleep            atomic.Int64 // in ticks
 
 	mu        sync.Mutex
+	known     judge.Knowledge
 	out       Outcome
 	status    string
 	inquiries []*inquiry
@@ -75,7 +78,7 @@ func Check(ctx context.Context, o Options) (*Outcome, error) {
 	running, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	ch := &checker{Options: o, fail: fail, status: msg.T("progress.start")}
-	ch.out.rejected = map[property]Schedule{}
+	ch.out.rejected = map[judge.Property]Schedule{}
 	if err := ch.check(running); err != nil {
 		return nil, err
 	}
@@ -131,11 +134,11 @@ func (ch *checker) replayGiven(ctx context.Context) bool {
 	ch.mu.Lock()
 	ch.status = msg.T("progress.confirm")
 	ch.mu.Unlock()
-	f := ch.confirm(ctx, ch.Schedule, numReplays, func(*violation) bool { return true })
+	f := ch.confirm(ctx, ch.Schedule, numReplays, func(*judge.Violation) bool { return true })
 	ch.mu.Lock()
 	defer ch.mu.Unlock()
 	if f != nil {
-		ch.inquiries = append(ch.inquiries, &inquiry{finding: f})
+		ch.inquiries = append(ch.inquiries, &inquiry{result: f})
 	}
 	ch.out.replayPassed = f == nil && ctx.Err() == nil
 	return f != nil
@@ -175,7 +178,10 @@ func (ch *checker) outcome() *Outcome {
 	out.isolated = ch.isolation > sharedProcess
 	out.noTimeouts = ch.noTimeouts.Load()
 	out.unconfirmed = ch.unconfirmed()
-	out.Findings = ch.findings()
+	for _, f := range ch.judged() {
+		i := slices.IndexFunc(ch.inquiries, func(q *inquiry) bool { return q.result != nil && q.result.record == f.Record })
+		out.Findings = append(out.Findings, newFinding(ch.inquiries[i].result, f.Violation))
+	}
 	if len(out.Findings) > 0 {
 		out.Finding = out.Findings[0]
 	}

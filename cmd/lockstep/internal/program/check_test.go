@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 )
@@ -55,7 +56,9 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 			if err != nil {
 				t.Fatal(err)
 			}
-			write(name, string(text))
+			if !strings.Contains(string(text), ".holds") || files["lockcheck/lockstep.go"]+files["Lockstep.java"]+files["lockstep.py"] != "" {
+				write(name, string(text)) // released adapters lack the call holds
+			}
 		}
 	}
 	var compile []string
@@ -97,7 +100,7 @@ func mustCheck(t *testing.T, o Options) *Outcome {
 	}
 	t.Logf("%s %q", out.Verdict(), slices.Concat(out.doubts(), out.notes()))
 	for _, f := range out.Findings {
-		t.Logf("%s: %v, %d times: %q", f.Title(), f.Schedule, f.reproduced, f.Explanation())
+		t.Logf("%s: %v, %d times: %q", f.Title(), f.Schedule, f.Reproduced, f.Explanation())
 	}
 	return out
 }
@@ -106,10 +109,10 @@ func mustCheck(t *testing.T, o Options) *Outcome {
 var examples = map[string]string{"lost-reply": "check queue --lost-reply 1 --tui"}
 
 // expect checks the outcome of a search. want is "" for a correct lock.
-func expect(t *testing.T, out *Outcome, want property, lesson string) {
+func expect(t *testing.T, out *Outcome, want judge.Property, lesson string) {
 	t.Helper()
 	f := out.Finding
-	if i := slices.IndexFunc(out.Findings, func(f *Finding) bool { return f.property == want }); i >= 0 {
+	if i := slices.IndexFunc(out.Findings, func(f *Finding) bool { return f.violation.Property == want }); i >= 0 {
 		f = out.Findings[i]
 	}
 	switch {
@@ -119,8 +122,8 @@ func expect(t *testing.T, out *Outcome, want property, lesson string) {
 		}
 	case f == nil:
 		t.Errorf("found no violation, want %s", string(want))
-	case f.property != want || lesson != "" && f.Example() != cmp.Or(examples[lesson], "play "+lesson):
-		t.Errorf("found %s with the lesson %q, want %q with %q", string(f.property), f.Example(), string(want), lesson)
+	case f.violation.Property != want || lesson != "" && f.Example() != cmp.Or(examples[lesson], "play "+lesson):
+		t.Errorf("found %s with the lesson %q, want %q with %q", string(f.violation.Property), f.Example(), string(want), lesson)
 	default:
 		var saved bytes.Buffer
 		if err := f.Run.SaveTrace(&saved); err != nil {
@@ -159,30 +162,30 @@ func transcript(f *Finding) string {
 var variants = []struct {
 	name             string
 	languages, inCI  string // languages that have the variant, and those that are checked without -all
-	violates         property
+	violates         judge.Property
 	lesson, notePart string
 }{
 	{"correct", "go java python", "go", "", "", ""},
-	{"gone", "go java python", "go", progress, "gone-before-watch", ""},
-	{"no-recheck", "go java python", "go python", exclusion, "predecessor-died", ""},
-	{"lost-create", "go java python", "go", progress, "lost-reply", ""},
-	{"timeout-leak", "go java python", "go", cleanup, "given-up", ""},
-	{"persistent", "go java python", "", cleanup, "", ""},
-	{"by-name", "go java python", "", exclusion, "sorted-by-name", ""},
+	{"gone", "go java python", "go", judge.Progress, "gone-before-watch", ""},
+	{"no-recheck", "go java python", "go python", judge.Exclusion, "predecessor-died", ""},
+	{"lost-create", "go java python", "go", judge.Progress, "lost-reply", ""},
+	{"timeout-leak", "go java python", "go", judge.Cleanup, "given-up", ""},
+	{"persistent", "go java python", "", judge.Cleanup, "", ""},
+	{"by-name", "go java python", "", judge.Exclusion, "sorted-by-name", ""},
 	{"herd", "go java python", "", "", "", "woke 2 waiters"},
 	{"wrong-watch", "go", "go", "", "", "It polls"},
 	{"library", "java python", "java python", "", "", ""},
-	{"library", "go", "", cleanup, "", ""},
+	{"library", "go", "", judge.Cleanup, "", ""},
 	{"poll-1", "go python", "", "", "", ""},
 	{"poll-5", "go python", "", "", "", ""},
 	{"gone-recheck-5", "go", "", "", "", ""},
 	{"static", "go java", "", "", "", "a process for each client"},
 	{"one-connection", "go", "", "", "", "a process for each client"},
-	{"no-release", "go", "", cleanup, "", ""},
+	{"no-release", "go", "", judge.Cleanup, "", ""},
 	{"single", "go", "go", "", "", "woke 2 waiters"},
-	{"single-retry", "go", "go", exclusion, "", ""},
-	{"single-spin", "go", "", cleanup, "", ""},
-	{"single-error", "go", "go", noErrors, "", ""},
+	{"single-retry", "go", "go", judge.Exclusion, "", ""},
+	{"single-spin", "go", "", judge.Cleanup, "", ""},
+	{"single-error", "go", "go", judge.NoErrors, "", ""},
 }
 
 func TestVariants(t *testing.T) {
@@ -255,7 +258,7 @@ func TestOptions(t *testing.T) {
 		}
 		o.Schedule = mustParse(t, found.Finding.Schedule.String())
 		again := mustCheck(t, o)
-		expect(t, again, exclusion, "predecessor-died")
+		expect(t, again, judge.Exclusion, "predecessor-died")
 		if text := transcript(again.Finding); !strings.Contains(text, " prints “queued as") {
 			t.Errorf("the trace lacks the program's output: %s", text)
 		}
@@ -315,7 +318,7 @@ func TestOptions(t *testing.T) {
 		o := options(lock, "late-wait")
 		o.Budget, o.Runs, o.Patience = new(check.Budget), 12, 2*time.Second
 		out := mustCheck(t, o)
-		expect(t, out, progress, "queue")
+		expect(t, out, judge.Progress, "queue")
 		if len(out.rejected) > 0 {
 			t.Errorf("%d violations did not recur", len(out.rejected))
 		}
@@ -337,7 +340,7 @@ func TestOptions(t *testing.T) {
 			o := options(lock, c.variant)
 			o.Schedule, o.Patience = mustParse(t, c.schedule), 2*time.Second
 			out := mustCheck(t, o)
-			expect(t, out, progress, c.lesson)
+			expect(t, out, judge.Progress, c.lesson)
 			if out.Finding != nil && !strings.Contains(fmt.Sprint(out.Finding.Explanation()), c.cause) {
 				t.Errorf("the explanation lacks %q", c.cause)
 			}
@@ -360,7 +363,7 @@ func TestListen(t *testing.T) {
 		t.Errorf("with the port taken, got the error %v", err)
 	}
 	l.Close()
-	expect(t, mustCheck(t, o), exclusion, "predecessor-died")
+	expect(t, mustCheck(t, o), judge.Exclusion, "predecessor-died")
 	o.Command[1], o.Budget, o.Runs = "correct", &check.Budget{check.Expiry: 1}, 6
 	expect(t, mustCheck(t, o), "", "")
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/zkserver"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -16,52 +17,27 @@ import (
 
 // A client is one user of the lock in one run.
 type client struct {
-	index   int
+	*judge.Client
 	id      string // ID in the protocol
 	name    string // name in the trace
 	node    trace.Node
 	process *process
 
-	phase           trace.ProcPhase // NotStarted while open is in progress
-	rounds, retries int             // acquires that remain, and failed ones that may be repeated
+	rounds, retries int // acquires that remain, and failed ones that may be repeated
+	spareRounds     int // acquires that remain in any case after a failed release
 	links           []*link
 	requests        []request // received but not yet processed
+	reconnecting    bool
 
-	attempt
-	fault        action // the latest fault other than a timeout, or 0
-	crashed      bool
-	excused      bool // a fault has interrupted this acquire or hold, so it may end in an error
-	expired      bool // Lockstep has expired one of its sessions
-	reconnecting bool
-
-	errorKey  string // of the latest call that failed
-	errorText string // describes that failure
-	waitsOn   string // the znode that its last request watches, until a notification is delivered
-	repeats   int    // steps since the run last made progress
-	printed   int    // lines of output in the trace
+	callStep int // the index of the step that made its latest call
+	callTime time.Time
+	asked    bool   // the call "holds" is in progress
+	belief   answer // to that call
+	repeats  int    // steps since the run last made progress
+	printed  int    // lines of output in the trace
 
 	activeAt   ticks // when it last sent or received something
 	activeTime time.Time
-}
-
-// An attempt holds what is known about a client's latest acquire, and the hold and release that follow it.
-type attempt struct {
-	startedAt, queueAt int      // step numbers at which it called acquire and joined the queue, or 0
-	oldClaims          []string // its znodes from before the call
-	timed              bool     // the call has a timeout
-	contended          bool     // the lock may have been taken at some time during the call
-	waited             bool     // it has blocked or slept
-	woken              bool     // a notification has ended a wait
-
-	lastRequest trace.Msg
-	polled      bool // that request was one of several retries, although nothing had changed
-	unanswered  bool // a fault has failed that request
-	notified    bool // a notification has reached the call since that request
-	lostWatch   bool // since that request, its session has expired while it waited for a notification
-
-	stale         bool // its session has expired after winning the lock, and it has had no chance to notice
-	robbed        bool // another client has deleted its znode
-	repeatsDelete bool // the reply to a delete in its release was lost
 }
 
 // A link is a connection of a client.
@@ -76,16 +52,6 @@ type request struct {
 	msg   trace.Msg
 }
 
-// busy reports whether a call is in progress.
-func (c *client) busy() bool {
-	return !c.crashed && (c.phase == trace.NotStarted || c.phase == trace.Acquiring || c.phase == trace.Releasing)
-}
-
-func (c *client) in(phase trace.ProcPhase) bool { return !c.crashed && c.phase == phase }
-
-// active reports whether the client is using the lock.
-func (c *client) active() bool { return c.busy() || c.in(trace.Holding) }
-
 func (c *client) connected() bool {
 	return slices.ContainsFunc(c.links, func(l *link) bool { return !l.Closed() })
 }
@@ -93,12 +59,9 @@ func (c *client) connected() bool {
 // recovered reports whether the client has a working connection, as far as Lockstep can tell.
 func (c *client) recovered() bool { return c.connected() && !c.reconnecting && len(c.requests) == 0 }
 
-// mayHaveTimedOut reports whether the client's acquire has waited for another client, with no fault to explain an error.
-func (c *client) mayHaveTimedOut() bool { return (c.waited || c.polled) && c.contended && !c.excused }
-
 // usesOldConnection reports whether the client has used the lock without ever connecting, as happens if the program
 // keeps its first connection in a static field.
-func (c *client) usesOldConnection() bool { return c.startedAt > 0 && len(c.links) == 0 }
+func (c *client) usesOldConnection() bool { return c.callStep > 0 && len(c.links) == 0 }
 
 // held returns the number of messages of a class that await delivery to the client.
 func (c *client) held(class trace.Class) (n int) {
@@ -159,20 +122,23 @@ func (r *run) readConn(c *client, nc net.Conn) {
 // identify returns the client that has connected to the shared port, or nil if it belongs to an earlier run.
 func (r *run) identify(session int64) *client {
 	if session != 0 {
-		return r.clientAt(r.state().Client(session))
+		if i := r.clientAt(r.state().Client(session)); i >= 0 {
+			return r.clients[i]
+		}
+		return nil
 	}
 	if r.alone {
 		return r.clients[0]
 	}
 	expected := r.layout.linksInOpen
-	if r.clients[len(r.clients)-1].in(trace.NotStarted) {
+	if r.clients[len(r.clients)-1].In(trace.NotStarted) {
 		expected = max(expected, 1)
 	}
 	for _, matches := range []func(*client) bool{
-		func(c *client) bool { return c.in(trace.NotStarted) || len(c.links) < expected },
-		func(c *client) bool { return !c.connected() && c.busy() && !c.reconnecting },
-		func(c *client) bool { return !c.connected() && c.fault == expire },
-		(*client).busy,
+		func(c *client) bool { return c.In(trace.NotStarted) || len(c.links) < expected },
+		func(c *client) bool { return !c.connected() && c.Busy() && !c.reconnecting },
+		func(c *client) bool { return !c.connected() && c.Fault == judge.Expiry },
+		(*client).Busy,
 	} {
 		if found := r.filter(matches); len(found) == 1 {
 			return found[0]
@@ -186,12 +152,12 @@ func (r *run) identify(session int64) *client {
 
 // receive queues a request until the scheduler selects it.
 func (r *run) receive(c *client, q request) {
-	if c == nil || c.crashed || q.link.Closed() {
+	if c == nil || c.Crashed || q.link.Closed() {
 		return
 	}
 	r.observeWait(c)
-	expected := c.busy() || !c.active() && len(r.claimsOf(c)) > 0 // a library may clean up in the background
-	if expected && c.phase != trace.NotStarted && !c.timed && !c.reconnecting && len(c.requests) == 0 {
+	expected := c.Busy() || !c.Active() && len(r.seen.ClaimsOf(c.Client)) > 0 // a library may clean up in the background
+	if expected && c.Phase != trace.NotStarted && !c.Timed && !c.reconnecting && len(c.requests) == 0 {
 		r.observeSleep(r.silence(c))
 	}
 	c.reconnecting = c.reconnecting && q.msg.Class != trace.Open
@@ -205,7 +171,7 @@ func (r *run) serveRoutine(c *client) {
 	for len(c.requests) > 0 {
 		m := c.next()
 		routine := m.New || m.Class == trace.Upkeep || m.Class == trace.Hangup || strings.HasPrefix(m.Path, "/zookeeper/")
-		if !routine && c.phase != trace.NotStarted {
+		if !routine && c.Phase != trace.NotStarted {
 			return
 		}
 		r.process(c, 0)
@@ -217,7 +183,7 @@ func (r *run) serveRoutine(c *client) {
 func (r *run) flush(c *client) {
 	r.observeWait(c)
 	if c.held(trace.Notice) > 0 {
-		r.observeNotice(c)
+		r.observe(c, judge.Event{Kind: judge.Notified})
 		defer r.stopWaiting(c)
 	}
 	for _, l := range c.links {

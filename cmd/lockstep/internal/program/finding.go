@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -17,18 +18,24 @@ type Finding struct {
 	Steps    *check.Finding // the run without its explanation
 	Schedule Schedule
 	Source   Source
-	violation
+
+	Replays, Reproduced int // how often the schedule was replayed, and how often the violation recurred
+
+	violation   *judge.Violation
+	explanation []string // in English
+}
+
+// A confirmation is the result of replaying a schedule in new processes.
+type confirmation struct {
+	*result             // of the first replay that had the violation
+	schedule            Schedule
 	replays, reproduced int
 }
 
-// newFinding returns the finding of a replay. Its recording ends with the explanation, so that every view has it.
-func newFinding(r *result, s Schedule, replays int) *Finding {
-	f := &Finding{Schedule: s, violation: *r.violation, replays: replays}
-	if f.waited > 0 {
-		f.explanation = append(slices.Clone(f.explanation), english.T("because.waited", "time", f.waited))
-	}
-	p := f.property
-	found := checkText.English().T("run.found", "violation", p.messages().English().T("violation."+string(p)))
+// newFinding words the violation of a confirmation. Its recording ends with the explanation, so that every view has it.
+func newFinding(r *confirmation, v *judge.Violation) *Finding {
+	f := &Finding{Schedule: r.schedule, Replays: r.replays, Reproduced: r.reproduced, violation: v, explanation: explain(v)}
+	found := checkText.English().T("run.found", "violation", propertyMessages(v.Property).English().T("violation."+string(v.Property)))
 	f.Steps = &check.Finding{Run: conclude(r.trace, found)}
 	f.Source = r.locations.source(f.Steps)
 	ending := slices.Clone(f.explanation)
@@ -38,7 +45,7 @@ func newFinding(r *result, s Schedule, replays int) *Finding {
 		}
 	}
 	f.Run = conclude(f.Steps.Run.Trace, ending...)
-	f.Run.Plan.Scenario.Title = english.T("run.title", "title", f.englishTitle())
+	f.Run.Plan.Scenario.Title = english.T("run.title", "title", englishTitle(v))
 	f.Run.Plan.Scenario.Goal = strings.Join(ending, " ")
 	return f
 }
@@ -53,7 +60,7 @@ func conclude(t *trace.Trace, sentences ...string) *scenarios.Recording {
 }
 
 // Property describes the violation without its cause, which is uncertain until the schedule has been shrunk.
-func (f *Finding) Property() string { return f.property.String() }
+func (f *Finding) Property() string { return describeProperty(f.violation.Property) }
 
 // Explanation returns sentences that explain how the counterexample ends.
 func (f *Finding) Explanation() (sentences []string) {
@@ -63,5 +70,5 @@ func (f *Finding) Explanation() (sentences []string) {
 	return sentences
 }
 
-// LastOutput returns the lines that the program printed before it exited, if it did.
-func (f *Finding) LastOutput() []string { return f.output }
+// Output returns the lines that the program printed before it exited, or the exception that it printed before it hung.
+func (f *Finding) Output() []string { return f.violation.Output }

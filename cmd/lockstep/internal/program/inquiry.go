@@ -2,6 +2,7 @@ package program
 
 import (
 	"context"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"slices"
 	"sync"
 	"time"
@@ -15,25 +16,25 @@ const (
 
 // An inquiry decides whether a violation from the search is real. The checker's mutex guards its state.
 type inquiry struct {
-	suspect *violation
+	suspect *judge.Violation
 	ctx     context.Context
 	cancel  func()
-	finding *Finding // nil until the violation has recurred
-	dropped bool     // the violation did not recur, or another inquiry covers it
+	result  *confirmation // nil until the violation has recurred
+	dropped bool          // the violation did not recur, or another inquiry covers it
 }
 
-func (q *inquiry) pending() bool { return q.finding == nil && !q.dropped }
+func (q *inquiry) pending() bool { return q.result == nil && !q.dropped }
 
 // covers reports whether v needs no inquiry of its own.
-func (q *inquiry) covers(v *violation) bool {
-	if q.finding != nil && q.finding.hides(v) {
+func (q *inquiry) covers(v *judge.Violation) bool {
+	if q.result != nil && q.result.verdict.Violation.Hides(v) {
 		return true
 	}
-	return !q.dropped && q.suspect != nil && q.suspect.hides(v)
+	return !q.dropped && q.suspect != nil && q.suspect.Hides(v)
 }
 
 // openInquiry returns a new inquiry into v, or nil if there is one already.
-func (ch *checker) openInquiry(ctx context.Context, v *violation) *inquiry {
+func (ch *checker) openInquiry(ctx context.Context, v *judge.Violation) *inquiry {
 	if slices.ContainsFunc(ch.inquiries, func(q *inquiry) bool { return q.covers(v) }) {
 		return nil
 	}
@@ -45,9 +46,9 @@ func (ch *checker) openInquiry(ctx context.Context, v *violation) *inquiry {
 }
 
 // dropExplained ends the pending inquiries that v makes unnecessary.
-func (ch *checker) dropExplained(v *violation) {
+func (ch *checker) dropExplained(v *judge.Violation) {
 	for _, q := range ch.inquiries {
-		if q.pending() && v.hides(q.suspect) {
+		if q.pending() && v.Hides(q.suspect) {
 			q.dropped = true
 			q.cancel()
 		}
@@ -55,7 +56,7 @@ func (ch *checker) dropExplained(v *violation) {
 }
 
 // unconfirmed returns the violations whose inquiries are pending.
-func (ch *checker) unconfirmed() (all []*violation) {
+func (ch *checker) unconfirmed() (all []*judge.Violation) {
 	for _, q := range ch.inquiries {
 		if q.pending() {
 			all = append(all, q.suspect)
@@ -64,22 +65,23 @@ func (ch *checker) unconfirmed() (all []*violation) {
 	return all
 }
 
-// findings returns one finding for each cause, simplest first.
-func (ch *checker) findings() (distinct []*Finding) {
-	var all []*Finding
+// learn adds a record to what is known about the lock, and returns the result.
+func (ch *checker) learn(r *judge.Record) judge.Knowledge {
+	ch.mu.Lock()
+	defer ch.mu.Unlock()
+	ch.known = judge.Learn(ch.known, r)
+	return ch.known
+}
+
+// judged returns one finding for each cause that the confirmations show.
+func (ch *checker) judged() []judge.Finding {
+	var records []*judge.Record
 	for _, q := range ch.inquiries {
-		if q.finding != nil {
-			all = append(all, q.finding)
+		if q.result != nil {
+			records = append(records, q.result.record)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *Finding) int { return a.Schedule.compare(b.Schedule) })
-	for _, f := range all {
-		if !slices.ContainsFunc(distinct, func(g *Finding) bool { return g.explains(&f.violation) }) {
-			distinct = slices.DeleteFunc(distinct, func(g *Finding) bool { return f.explains(&g.violation) })
-			distinct = append(distinct, f)
-		}
-	}
-	return distinct
+	return judge.Findings(records, ch.known)
 }
 
 // investigate completes an inquiry. Confirming a stall takes the full patience, so one replay of the suspect's own
@@ -95,20 +97,20 @@ func (s *search) investigate(q *inquiry, suspect *run) {
 	ctx, stop := context.WithCancel(q.ctx)
 	var early sync.WaitGroup
 	s.spawn(&early, func() {
-		f := s.confirm(ctx, suspect.steps, 1, suspect.violation.recursIn)
-		s.record(q, f)
+		f := s.confirm(ctx, suspect.steps, 1, suspect.verdict.Violation.RecursIn)
+		s.keep(q, f)
 		if f == nil && s.mistookSleep(suspect) {
 			stop()
 		}
 	})
 	small := s.shrink(ctx, suspect)
-	f := s.confirm(ctx, small, numReplays, suspect.violation.recursIn)
+	f := s.confirm(ctx, small, numReplays, suspect.verdict.Violation.RecursIn)
 	if f != nil {
 		stop()
 	}
 	early.Wait()
 	stop()
-	s.record(q, f)
+	s.keep(q, f)
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -118,21 +120,22 @@ func (s *search) investigate(q *inquiry, suspect *run) {
 	}
 }
 
-// record stores the finding of an inquiry, unless it is nil.
-func (ch *checker) record(q *inquiry, f *Finding) {
-	if f == nil {
+// keep stores the confirmation of an inquiry, unless it is nil.
+func (ch *checker) keep(q *inquiry, c *confirmation) {
+	if c == nil {
 		return
 	}
 	ch.mu.Lock()
 	defer ch.mu.Unlock()
-	if ch.FirstFinding != nil && len(ch.findings()) == 0 {
-		ch.FirstFinding(f)
+	v := c.verdict.Violation
+	if ch.FirstFinding != nil && len(ch.judged()) == 0 {
+		ch.FirstFinding(newFinding(c, v))
 	}
-	if old := q.finding; old != nil && !old.vague() && old.symptom != f.symptom { // shrinking has led to another bug
-		ch.inquiries = append(ch.inquiries, &inquiry{finding: old})
+	if old := q.result; old != nil && !old.verdict.Violation.Vague() && old.verdict.Violation.Symptom != v.Symptom {
+		ch.inquiries = append(ch.inquiries, &inquiry{result: old}) // shrinking has led to another bug
 	}
-	q.finding = f
-	ch.dropExplained(&f.violation)
+	q.result = c
+	ch.dropExplained(v)
 }
 
 // shrink returns the simplest schedule that it finds in which the suspect's violation recurs.
@@ -154,7 +157,7 @@ func (ch *checker) shrink(ctx context.Context, suspect *run) Schedule {
 			r := ch.execute(ctx, h, ch.shrinkPace(), candidates[i], plainStrategy())
 			mu.Lock()
 			defer mu.Unlock()
-			if r.violation != nil && suspect.violation.recursIn(r.violation) && r.steps.compare(best) < 0 {
+			if v := r.verdict.Violation; v != nil && suspect.verdict.Violation.RecursIn(v) && r.steps.compare(best) < 0 {
 				best, improved = r.steps, true
 			}
 		})
@@ -162,9 +165,9 @@ func (ch *checker) shrink(ctx context.Context, suspect *run) Schedule {
 	return best
 }
 
-// confirm replays a schedule n times, each time with a new process for each client. It returns a finding if a replay
-// has a wanted violation, and otherwise nil.
-func (ch *checker) confirm(ctx context.Context, s Schedule, n int, wanted func(*violation) bool) (f *Finding) {
+// confirm replays a schedule n times, each time with a new process for each client. It returns nil unless a replay has a
+// wanted violation.
+func (ch *checker) confirm(ctx context.Context, s Schedule, n int, wanted func(*judge.Violation) bool) (c *confirmation) {
 	var wg sync.WaitGroup
 	runs, start := make([]*run, n), time.Now()
 	for i := 0; i < n && ctx.Err() == nil; i++ {
@@ -177,20 +180,23 @@ func (ch *checker) confirm(ctx context.Context, s Schedule, n int, wanted func(*
 	}
 	wg.Wait()
 	for _, r := range runs {
-		if r == nil || r.violation == nil || !wanted(r.violation) {
+		if r == nil || r.verdict.Violation == nil || !wanted(r.verdict.Violation) {
 			continue
 		}
-		if f == nil {
-			f = newFinding(&r.result, s, n)
+		if c == nil {
+			c = &confirmation{result: &r.result, schedule: s, replays: n}
 		}
-		if r.violation.property == f.property {
-			f.reproduced++
+		if r.verdict.Violation.Property == c.verdict.Violation.Property {
+			c.reproduced++
 		}
 	}
-	if f != nil && f.symptom == exited && !ch.survivesIdle(ctx, time.Since(start)) {
+	if c == nil || c.verdict.Violation.Symptom == judge.Exit && !ch.survivesIdle(ctx, time.Since(start)) {
 		return nil
 	}
-	return f
+	if c.steps.has(longHold) && !s.has(longHold) {
+		c.schedule = c.steps
+	}
+	return c
 }
 
 // survivesIdle reports whether the program runs for the given time without clients. Otherwise it would exit on any

@@ -4,53 +4,20 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
 	"lockstep/zk"
 )
 
 // A layout describes the znodes of a lock. It is learned from a client that runs alone.
 type layout struct {
-	lock    string   // the lock's path in the trace
+	judge.Layout
 	parents []string // znodes that the lock needs but does not create
 
-	singleUse   bool // release closes a session, and a second acquire fails
-	linksInOpen int  // connections that a client makes without waiting for acquire; learned only for a shared port
-
-	// claims holds the claimKey of each znode that acquire creates and that is deleted by the end of release. Other
-	// znodes, such as parents and counters, are meant to stay.
-	claims map[string]bool
-}
-
-// claimKey returns the same string for all sequential znodes of one parent, and otherwise the path.
-func claimKey(path string) string {
-	if zk.SequenceNumber(path) != "" {
-		return zk.Parent(path) + "/"
-	}
-	return path
-}
-
-// claims returns the paths of the znodes with which clients hold or queue for the lock, and their creators.
-func (r *run) claims() map[string]*client {
-	claims := map[string]*client{}
-	for key, z := range r.state().Znodes {
-		likely := len(r.layout.claims) == 0 && (z.Mode == trace.EphemeralZnode || zk.SequenceNumber(key.Path) != "")
-		if c := r.clientAt(z.Maker); c != nil && (likely || r.layout.claims[claimKey(key.Path)]) {
-			claims[key.Path] = c
-		}
-	}
-	return claims
-}
-
-// concerns reports whether the reply to a request for path can show who holds the lock.
-func (l *layout) concerns(path string) bool {
-	return strings.HasPrefix(path, l.lock) || strings.HasPrefix(l.lock, path)
-}
-
-func (r *run) znode(path string) (trace.Znode, bool) {
-	z, ok := r.state().Znodes[trace.ZnodeKey{Server: r.server.Trace().Server(), Path: path}]
-	return z, ok
+	singleUse     bool // release closes a session, and a second acquire fails
+	linksInOpen   int  // connections that a client makes without waiting for acquire; learned only for a shared port
+	deniesHolding bool // the client answered "no" to holds
 }
 
 // learnLayout runs one client alone. It returns an error if the program cannot be checked at all, and leaves any bug in
@@ -67,22 +34,22 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 		if r.exit != nil { // a program that cannot serve one client would exit on any schedule
 			return r.exit
 		}
-		c := r.clients[0]
-		missing := ch.layout.learn(r.server.Trace(), r.violation != nil)
+		c, v := r.clients[0], r.verdict.Violation
+		missing := ch.layout.learn(r.server.Trace(), v != nil)
 		switch {
 		case len(c.links) == 0:
 			cause := ""
-			if r.violation != nil {
-				cause = "\n" + r.violation.explanation[0]
+			if v != nil {
+				cause = "\n" + explain(v)[0]
 			}
 			return c.process.errorf("the program never connected to the address that it was given; if the lock has a fixed address, use --listen%s", cause)
 		case missing != "" && !slices.Contains(ch.layout.parents, missing) && len(ch.layout.parents) < 4:
 			ch.layout.parents = append(ch.layout.parents, missing)
-		case len(r.steps) == 1 && r.violation != nil:
-			return c.process.errorf("the program could not open a client: %s", r.violation.explanation[0])
-		case r.violation == nil && slices.ContainsFunc(c.links, (*link).Closed): // release has closed a session
+		case len(r.steps) == 1 && v != nil:
+			return c.process.errorf("the program could not open a client: %s", explain(v)[0])
+		case v == nil && slices.ContainsFunc(c.links, (*link).Closed): // release has closed a session
 			again, err := ch.runAlone(ctx, h, p, true, 2)
-			if err == nil && again.violation != nil {
+			if err == nil && again.verdict.Violation != nil {
 				ch.layout.singleUse, ch.Rounds = true, 1
 			}
 			return err
@@ -124,16 +91,16 @@ func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
 			existed[key.Path], isParent[zk.Parent(key.Path)] = true, true
 		}
 	}
-	l.claims, l.lock = map[string]bool{}, "/"
+	l.Claims, l.Lock = map[string]bool{}, "/"
 	for _, path := range created {
 		_, remains := t.Head().Znodes[trace.ZnodeKey{Server: t.Server(), Path: path}]
 		if !remains && !isParent[path] {
-			l.claims[claimKey(path)] = true
+			l.Claims[judge.ClaimKey(path)] = true
 		}
-		if len(l.claims) == 0 || l.claims[claimKey(path)] {
-			l.lock = path
+		if len(l.Claims) == 0 || l.Claims[judge.ClaimKey(path)] {
+			l.Lock = path
 			if zk.SequenceNumber(path) != "" {
-				l.lock = zk.Parent(path)
+				l.Lock = zk.Parent(path)
 			}
 		}
 	}

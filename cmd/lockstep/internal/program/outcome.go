@@ -7,29 +7,25 @@ import (
 	"strings"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/i18n"
-)
-
-var (
-	msg       = i18n.Area("program")
-	english   = msg.English()
-	checkText = i18n.Area("check")
+	"lockstep/trace/story"
 )
 
 // An Outcome is the result of a check.
 type Outcome struct {
-	Findings []*Finding // one for each cause, simplest first
+	Findings []*Finding // one for each cause, worst first
 	Finding  *Finding   // the first of them, or nil
 	totals
 	options      Options
 	layout       layout
 	inquiries    []*inquiry
-	rejected     map[property]Schedule // violations that did not recur
-	raced        bool                  // one of them was a lost wakeup, although the client had its own process
-	unconfirmed  []*violation          // violations whose inquiries were interrupted
-	lostExit     error                 // an exit of the shared process that no isolated run has repeated
-	exitSuspects int                   // number of schedules that may have started before that exit
-	aborted      error                 // what ended the check after a finding
+	rejected     map[judge.Property]Schedule // violations that did not recur
+	raced        bool                        // one of them was a lost wakeup, although the client had its own process
+	unconfirmed  []*judge.Violation          // violations whose inquiries were interrupted
+	lostExit     error                       // an exit of the shared process that no isolated run has repeated
+	exitSuspects int                         // number of schedules that may have started before that exit
+	aborted      error                       // what ended the check after a finding
 
 	replayPassed bool // the user's schedule has no violation
 	isolated     bool
@@ -44,12 +40,8 @@ type totals struct {
 	abandoned   map[string]int // by reason
 	injected    map[action]bool
 	cases       map[action]caseTotals // by the run's main fault
-	acquired    bool
+	observed    judge.Notes
 	timedOut    bool
-	unfair      bool
-	polls       bool
-	wakeups     int
-	ownTimeout  string
 	allowedExit error
 }
 
@@ -63,8 +55,8 @@ func (t *totals) add(r *result) {
 	case r.abandoned != "":
 		t.abandoned[r.abandoned]++
 		c.abandoned++
-	case r.violation != nil:
-		c.violations = append(c.violations, r.violation)
+	case r.verdict.Violation != nil:
+		c.violations = append(c.violations, r.verdict.Violation)
 	default:
 		t.clean++
 		c.clean++
@@ -73,24 +65,10 @@ func (t *totals) add(r *result) {
 		}
 	}
 	t.cases[r.steps.mainFault()] = c
-	t.acquired = t.acquired || r.acquired
+	t.observed.Add(r.verdict.Notes)
 	t.timedOut = t.timedOut || r.steps.has(try) && r.steps.has(awaitTimeout)
-	t.unfair = t.unfair || r.unfair
-	t.polls = t.polls || r.polls
 	t.allowedExit = cmp.Or(t.allowedExit, r.allowedExit)
-	t.ownTimeout = cmp.Or(t.ownTimeout, r.ownTimeout)
-	t.wakeups = max(t.wakeups, r.wakeups)
 }
-
-// messages returns the catalog that describes the property. The model checker shares some of them.
-func (p property) messages() *i18n.Catalog {
-	if p == exclusion || p == progress || p == noErrors {
-		return checkText
-	}
-	return msg
-}
-
-func (p property) String() string { return p.messages().T("violation." + string(p)) }
 
 // Status returns the verdict. Random schedules prove nothing, so it is never [check.Pass].
 func (out *Outcome) Status() check.Status {
@@ -104,9 +82,9 @@ func (out *Outcome) Status() check.Status {
 func (out *Outcome) Verdict() string {
 	summary := i18n.JoinClauses(append(out.caveats(), msg.N("summary", out.clean))...)
 	if n := len(out.Findings); n > 1 {
-		summary = msg.T("summary.findings", "violation", out.Finding.property.String(), "n", n)
+		summary = msg.T("summary.findings", "violation", out.Finding.Property(), "n", n)
 	} else if n == 1 {
-		summary = out.Finding.property.String()
+		summary = out.Finding.Property()
 	}
 	return checkText.T("verdict", "status", out.Status().Label(), "summary", summary)
 }
@@ -119,7 +97,7 @@ func (out *Outcome) caveats() (all []string) {
 	if 2*out.clean <= out.runs {
 		all = append(all, msg.T("caveat.unfinished", "n", out.runs-out.clean, "total", out.runs))
 	}
-	if out.clean > 0 && !out.acquired {
+	if out.clean > 0 && !out.observed.Acquired {
 		all = append(all, msg.T("caveat.never-acquired"))
 	}
 	if unfired := out.unfired(); unfired != nil {
@@ -130,6 +108,9 @@ func (out *Outcome) caveats() (all []string) {
 	}
 	if out.lostExit != nil {
 		all = append(all, msg.T("caveat.exit"))
+	}
+	if out.layout.deniesHolding {
+		all = append(all, msg.T("caveat.denies"))
 	}
 	return all
 }
@@ -150,9 +131,12 @@ func (out *Outcome) Details() (all []check.Detail) {
 	add(checkText.T("label.bounds"), out.bounds())
 	add(checkText.T("label.assumptions"), out.assumptions()...)
 	if f := out.Finding; f != nil {
-		add(msg.T("label.reproduced"), msg.T("reproduced", "n", f.reproduced, "total", f.replays))
+		add(msg.T("label.reproduced"), msg.T("reproduced", "n", f.Reproduced, "total", f.Replays))
 		add(msg.T("label.notes"), out.doubts()...)
 		return all
+	}
+	if wait := out.observed.LongestWait; wait > 0 {
+		add(msg.T("label.wait"), msg.T("wait", "time", story.Span(wait)))
 	}
 	add(checkText.T("label.unfired"), strings.Join(out.unfired(), ", "))
 	add(msg.T("label.notes"), slices.Concat(out.doubts(), out.notes())...)
@@ -200,6 +184,9 @@ func (out *Outcome) assumptions() []string {
 	if !out.isolated && out.Finding == nil {
 		all = append(all, msg.T("assume.shared"))
 	}
+	if out.layout.Holds {
+		all = append(all, msg.T("assume.holds"))
+	}
 	if out.layout.singleUse {
 		all = append(all, msg.T("assume.single-use"))
 	}
@@ -246,14 +233,22 @@ func (out *Outcome) unfired() (names []string) {
 // doubts returns the reasons why the search covered less than it should have.
 func (out *Outcome) doubts() (all []string) {
 	for _, v := range out.unconfirmed {
-		all = append(all, msg.T("note.unconfirmed", "violation", v.Title()))
+		all = append(all, msg.T("note.unconfirmed", "violation", i18n.Text(englishTitle(v))))
 	}
 	for _, p := range slices.Sorted(maps.Keys(out.rejected)) {
-		confirmed := slices.ContainsFunc(out.Findings, func(f *Finding) bool { return f.property == p })
-		lateExit := p == noExit && out.allowedExit != nil // of an expired client from an earlier schedule
+		confirmed := slices.ContainsFunc(out.Findings, func(f *Finding) bool { return f.violation.Property == p })
+		lateExit := p == judge.NoExit && out.allowedExit != nil // of an expired client from an earlier schedule
 		if !confirmed && !lateExit {
-			all = append(all, msg.T("note.rejected", "violation", p.String(), "schedule", out.rejected[p].String()))
+			all = append(all, msg.T("note.rejected", "violation", describeProperty(p), "schedule", out.rejected[p].String()))
 		}
+	}
+	if out.raced && out.Finding == nil {
+		all = append(all, msg.T("note.race"))
+	} else if out.isolated && !out.options.Isolate {
+		all = append(all, msg.T("note.isolated"))
+	}
+	if planned := out.options.plannedRuns(); 0 < out.runs && out.runs < planned && !out.interrupted && !out.gaveUp && out.aborted == nil {
+		all = append(all, msg.T("note.slow", "n", out.runs, "total", planned))
 	}
 	if out.Finding != nil {
 		if out.aborted != nil {
@@ -272,40 +267,36 @@ func (out *Outcome) doubts() (all []string) {
 		all = append(all, msg.T("note.allowed-exit"))
 		all = append(all, strings.Split(out.allowedExit.Error(), "\n")[1:]...)
 	}
-	if out.raced {
-		all = append(all, msg.T("note.race"))
-	} else if out.isolated && !out.options.Isolate {
-		all = append(all, msg.T("note.isolated"))
-	}
 	for _, reason := range slices.Sorted(maps.Keys(out.abandoned)) {
 		all = append(all, msg.T("note.abandoned", "n", out.abandoned[reason], "reason", reason))
 	}
 	if out.gaveUp {
 		all = append(all, msg.T("note.gave-up"))
-	} else if len(out.abandoned) == 0 && out.runs < out.options.plannedRuns() && !out.interrupted {
-		all = append(all, msg.T("note.slow"))
 	}
 	if out.noTimeouts {
 		all = append(all, msg.T("note.no-timeouts"))
 	} else if out.neverTimedOut() {
 		all = append(all, msg.T("note.never-timed-out", "time", out.options.timeout()))
 	}
-	if out.ownTimeout != "" {
-		all = append(all, msg.T("note.own-timeout", "error", out.ownTimeout))
+	if out.observed.OwnTimeout != "" {
+		all = append(all, msg.T("note.own-timeout", "error", out.observed.OwnTimeout))
 	}
 	return all
 }
 
 // notes returns the observations that are not violations.
 func (out *Outcome) notes() (all []string) {
-	if out.unfair {
+	if out.observed.Unfair {
 		all = append(all, msg.T("note.unfair"))
 	}
-	if out.polls {
+	if leaked := out.observed.Leaked; leaked != nil {
+		all = append(all, msg.T("note.leak", "first", displayLine(leaked[0]), "second", displayLine(leaked[1])))
+	}
+	if out.observed.Polls {
 		all = append(all, msg.T("note.polls"))
 	}
-	if out.wakeups > 1 {
-		all = append(all, msg.T("note.herd", "n", out.wakeups))
+	if out.observed.Wakeups > 1 {
+		all = append(all, msg.T("note.herd", "n", out.observed.Wakeups))
 	}
 	return all
 }

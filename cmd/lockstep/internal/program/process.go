@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unicode"
 
@@ -16,8 +17,9 @@ import (
 )
 
 const (
-	marker = "@lockstep "
-	pingID = "0" // never opened
+	marker  = "@lockstep "
+	pingID  = "0"     // never opened
+	holdsID = "holds" // takes the place of an ID in the announcement of that call
 
 	// A process floods its output if it prints more than outputAllowance bytes, plus outputPerCall for each call.
 	outputAllowance, outputPerCall = 8 << 20, 64 << 10
@@ -29,7 +31,7 @@ const (
 // An answer is the program's reply to a call.
 type answer struct {
 	id     string
-	result string // "ok", "timeout", "unsupported", "error", or "" if the answer is malformed
+	result string // "ok", "timeout", "yes", "no", "unsupported", "error", or "" if the answer is malformed
 	text   string
 }
 
@@ -41,7 +43,7 @@ func parseLine(line string) (answers []answer, output string) {
 	for _, part := range parts[1:] {
 		var a answer
 		a.id, a.text, _ = strings.Cut(part, " ")
-		for _, result := range []string{"ok", "timeout", "unsupported", "error"} {
+		for _, result := range []string{"ok", "timeout", "yes", "no", "unsupported", "error"} {
 			if rest, ok := strings.CutPrefix(a.text, result); ok {
 				a.result, a.text = result, strings.TrimSpace(rest)
 				break
@@ -74,7 +76,8 @@ type process struct {
 	fail   func(error)   // aborts the check
 	exited chan struct{} // closed once the process has exited and its output has been read
 
-	locator locator
+	locator     locator
+	offersHolds atomic.Bool
 
 	mu       sync.Mutex
 	handlers map[string]func(answer) // by client ID
@@ -201,6 +204,8 @@ func (p *process) dispatch(a answer) {
 	switch {
 	case a.id == whereID:
 		p.locator.receive(a.text)
+	case a.id == holdsID:
+		p.offersHolds.Store(true)
 	case handle == nil: // the client has been closed
 	case a.result == "":
 		p.abort("the program answered %q; expected ok, timeout, unsupported or error TEXT", displayLine(a.text))

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 
@@ -51,14 +52,14 @@ func TestReleasedSchedules(t *testing.T) {
 	command, _ := buildFiles(t, "go", releasedScaffold(t, "2f46741b", "go"), true)
 	for _, c := range []struct {
 		variant, schedule string
-		violates          property
+		violates          judge.Property
 	}{
-		{"no-recheck", "1o,2o,3o,3a,3s,2a,1a,2s,3s,2s,2s,1s,1s,1s,2C,1d", exclusion},
-		{"no-recheck", "1o,2o,3o,2a,2s,2s,1a,3a,1s,3s,1s,1s,3s,3s,1E,3d", exclusion},
-		{"single-retry", "1o,2o,3o,3a,2a,2s,3s,2r,2Rdelete,3s,3s,1a,1s,1s,2s,2s,1d,1s", exclusion},
-		{"single-error", "1o,2o,2a,1a,2s,2r,2s,1s", noErrors},
-		{"timeout-leak", "1o,2o,2t,1a,1s,2s,2s,2s,2w,1s,1r,1s,2d", cleanup},
-		{"library", "1o,1a,1s,1s,1s,1s,1Qget_children,1s", cleanup},
+		{"no-recheck", "1o,2o,3o,3a,3s,2a,1a,2s,3s,2s,2s,1s,1s,1s,2C,1d", judge.Exclusion},
+		{"no-recheck", "1o,2o,3o,2a,2s,2s,1a,3a,1s,3s,1s,1s,3s,3s,1E,3d", judge.Exclusion},
+		{"single-retry", "1o,2o,3o,3a,2a,2s,3s,2r,2Rdelete,3s,3s,1a,1s,1s,2s,2s,1d,1s", judge.Exclusion},
+		{"single-error", "1o,2o,2a,1a,2s,2r,2s,1s", judge.NoErrors},
+		{"timeout-leak", "1o,2o,2t,1a,1s,2s,2s,2s,2w,1s,1r,1s,2d", judge.Cleanup},
+		{"library", "1o,1a,1s,1s,1s,1s,1Qget_children,1s", judge.Cleanup},
 	} {
 		t.Run(c.variant, func(t *testing.T) {
 			t.Parallel()
@@ -76,10 +77,10 @@ func TestReleasedSchedulesWithLocations(t *testing.T) {
 	for _, c := range []struct {
 		variant, schedule string
 		hold              time.Duration
-		violates          property
+		violates          judge.Property
 	}{
-		{"gives-up-woken", "1o,2o,2T,2s,2s,1T,1s,1s,1s,2r,2s,1d,1s,1w", 0, availability},
-		{"ignores-timeout", "1o,2o,2a,1a,2s,2s,1s,1s,1s,2L", 3 * time.Second, exclusion},
+		{"gives-up-woken", "1o,2o,2T,2s,2s,1T,1s,1s,1s,2r,2s,1d,1s,1w", 0, judge.Availability},
+		{"ignores-timeout", "1o,2o,2a,1a,2s,2s,1s,1s,1s,2L", 3 * time.Second, judge.Exclusion},
 	} {
 		t.Run(c.variant, func(t *testing.T) {
 			t.Parallel()

@@ -3,10 +3,10 @@ package program
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 )
 
 // cases lists the rows of the score card. A run belongs to the last one whose action it has.
@@ -36,7 +36,7 @@ func (s Schedule) mainFault() action {
 
 type caseTotals struct {
 	clean, abandoned int
-	violations       []*violation
+	violations       []*judge.Violation
 }
 
 // A Case is the result of the schedules that have one kind of fault.
@@ -46,6 +46,7 @@ type Case struct {
 	Runs     int          `json:"runs"`               // schedules that ended without a violation
 	Findings []int        `json:"findings,omitempty"` // numbers of the findings that it shows, counting from 1
 	Summary  string       `json:"summary"`
+	Clean    bool         `json:"clean"` // most of its schedules finished, and none had a violation
 }
 
 // Cases returns the result for each kind of fault.
@@ -55,7 +56,7 @@ func (out *Outcome) Cases() (all []Case) {
 		row := Case{Name: c.name, Verdict: check.Inconclusive, Runs: t.clean}
 		var titles []string
 		for i, f := range out.Findings {
-			shows := func(v *violation) bool { return out.findingFor(v) == f }
+			shows := func(v *judge.Violation) bool { return out.findingFor(v) == f }
 			if f.Schedule.mainFault() == c.action || slices.ContainsFunc(t.violations, shows) {
 				row.Verdict, row.Findings = check.Fail, append(row.Findings, i+1)
 				titles = append(titles, msg.T("case.finding", "n", i+1, "title", f.Title()))
@@ -71,7 +72,7 @@ func (out *Outcome) Cases() (all []Case) {
 		case unfinished >= t.clean:
 			row.Summary = msg.T("caveat.unfinished", "n", unfinished, "total", t.clean+unfinished)
 		default:
-			row.Summary = msg.N("case.clean", t.clean)
+			row.Clean, row.Summary = true, msg.N("case.clean", t.clean)
 		}
 		all = append(all, row)
 	}
@@ -79,13 +80,13 @@ func (out *Outcome) Cases() (all []Case) {
 }
 
 // findingFor returns the finding that accounts for a violation of the search, or nil.
-func (out *Outcome) findingFor(v *violation) *Finding {
+func (out *Outcome) findingFor(v *judge.Violation) *Finding {
 	for _, q := range out.inquiries {
-		if q.finding == nil || !q.covers(v) {
+		if q.result == nil || !q.covers(v) {
 			continue
 		}
 		for _, f := range out.Findings {
-			if f.explains(&q.finding.violation) {
+			if f.violation.Explains(q.result.verdict.Violation) {
 				return f
 			}
 		}
@@ -97,55 +98,56 @@ func (out *Outcome) findingFor(v *violation) *Finding {
 // fields that describe a violation belong to the first finding.
 type Report struct {
 	check.Report
-	Notes      []string        `json:"notes,omitempty"`
-	Schedule   string          `json:"schedule,omitempty"`
-	Replays    int             `json:"replays,omitempty"`
-	Reproduced int             `json:"reproduced,omitempty"`
-	Lesson     string          `json:"lesson,omitempty"`
-	Source     Source          `json:"source,omitzero"`
-	Findings   []FindingReport `json:"findings"`
-	Cases      []Case          `json:"cases,omitempty"`
+	Notes       []string        `json:"notes,omitempty"`
+	LongestWait int64           `json:"longest_wait_ms"`
+	Schedule    string          `json:"schedule,omitempty"`
+	Replays     int             `json:"replays,omitempty"`
+	Reproduced  int             `json:"reproduced,omitempty"`
+	Lesson      string          `json:"lesson,omitempty"`
+	Source      Source          `json:"source,omitzero"`
+	Findings    []FindingReport `json:"findings"`
+	Cases       []Case          `json:"cases,omitempty"`
 }
 
 // A FindingReport is the machine-readable form of a [Finding].
 type FindingReport struct {
-	Title       string   `json:"title"`
-	Property    property `json:"property"`
-	Symptom     symptom  `json:"symptom"`
-	Explanation []string `json:"explanation"`
-	Output      []string `json:"output,omitempty"`
-	Source      Source   `json:"source,omitzero"`
-	Schedule    string   `json:"schedule"`
-	Command     string   `json:"command"`
-	Replays     int      `json:"replays"`
-	Reproduced  int      `json:"reproduced"`
-	Lesson      string   `json:"lesson,omitempty"`
-	Chapter     int      `json:"chapter,omitempty"`
+	Title       string         `json:"title"`
+	Property    judge.Property `json:"property"`
+	Symptom     judge.Symptom  `json:"symptom"`
+	Explanation []string       `json:"explanation"`
+	Output      []string       `json:"output,omitempty"`
+	Source      Source         `json:"source,omitzero"`
+	Schedule    string         `json:"schedule"`
+	Command     string         `json:"command"`
+	Replays     int            `json:"replays"`
+	Reproduced  int            `json:"reproduced"`
+	Lesson      string         `json:"lesson,omitempty"`
+	Chapter     int            `json:"chapter,omitempty"`
 }
 
 // Report returns the report of the outcome. command returns the command line that opens a finding.
 func (out *Outcome) Report(command func(*Finding) string) Report {
 	o := out.options
-	r := Report{Notes: out.notes(), Findings: []FindingReport{}}
+	r := Report{Notes: out.notes(), LongestWait: out.observed.LongestWait.Milliseconds(), Findings: []FindingReport{}}
 	r.Report = check.Report{Lock: strings.Join(o.Command, " "), Faults: map[string]int{}, Again: o.Again, Verdict: string(out.Status()),
 		Rounds: o.Rounds, Runs: out.clean, Reasons: out.doubts(), Assumptions: out.assumptions(), Unfired: out.unfired()}
 	for i := range cmp.Or(o.Schedule.clients(), o.Clients) {
-		r.Processes = append(r.Processes, "c"+strconv.Itoa(i+1))
+		r.Processes = append(r.Processes, clientName(i))
 	}
 	for f, n := range out.budget() {
 		r.Faults[check.Fault(f).String()] = n
 	}
 	if f := out.Finding; f != nil {
-		r.Found, r.Property, r.Steps = f.property.String(), string(f.property), len(f.Schedule)
-		r.Schedule, r.Replays, r.Reproduced, r.Lesson = f.Schedule.String(), f.replays, f.reproduced, f.Lesson()
+		r.Found, r.Property, r.Steps = f.Property(), string(f.violation.Property), len(f.Schedule)
+		r.Schedule, r.Replays, r.Reproduced, r.Lesson = f.Schedule.String(), f.Replays, f.Reproduced, f.Lesson()
 		r.Source = f.Source
 	} else {
 		r.Warnings = out.caveats()
 	}
 	for _, f := range out.Findings {
-		r.Findings = append(r.Findings, FindingReport{Title: f.englishTitle(), Property: f.property, Symptom: f.symptom,
-			Explanation: f.explanation, Output: f.output, Source: f.Source, Schedule: f.Schedule.String(), Command: command(f),
-			Replays: f.replays, Reproduced: f.reproduced, Lesson: f.Lesson(), Chapter: f.Chapter()})
+		r.Findings = append(r.Findings, FindingReport{Title: englishTitle(f.violation), Property: f.violation.Property, Symptom: f.violation.Symptom,
+			Explanation: f.explanation, Output: f.Output(), Source: f.Source, Schedule: f.Schedule.String(), Command: command(f),
+			Replays: f.Replays, Reproduced: f.Reproduced, Lesson: f.Lesson(), Chapter: f.Chapter()})
 	}
 	if o.AllFaults {
 		r.Cases = out.Cases()

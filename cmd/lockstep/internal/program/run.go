@@ -2,12 +2,11 @@ package program
 
 import (
 	"context"
-	"fmt"
 	"net"
-	"regexp"
 	"slices"
 	"time"
 
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/zkserver"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -24,43 +23,38 @@ type run struct {
 	*checker
 	pace
 	result
-	ctx      context.Context
-	host     *host
-	server   *zkserver.Manual
-	clients  []*client
-	events   chan func()
-	done     chan struct{}
-	stall    stall
-	injected triggers // the faults that inject has applied
+	ctx     context.Context
+	host    *host
+	server  *zkserver.Manual
+	clients []*client
+	events  chan func()
+	done    chan struct{}
+	stall   stall
 
-	acquireSent bool // some acquire has sent a request
-
-	theft, theftLine string // describe the deletion of another client's znode, and where it came from
-	robbedHolder     bool   // that client held the lock
+	seen      *judge.State           // what the record shows so far, without knowledge from other runs
+	znodes    map[string]trace.Znode // as last recorded
+	surveying bool
 }
 
 // A result is the outcome of a run. The run was clean if it has neither a violation nor a reason for being abandoned.
 type result struct {
 	steps     Schedule
-	violation *violation
+	record    *judge.Record
+	verdict   judge.Verdict // on the record, given what was known when the run ended
 	abandoned string
-	exit      error // describes a process that has exited, even if that was allowed
 	trace     *trace.Trace
 	locations locations
-	acquired  bool // some client has held the lock
-	unfair    bool
-	polls     bool
-	wakeups   int // most waiters that one release has notified
 
-	allowedExit error  // the exit, if it followed an expiry
-	ownTimeout  string // an error that was accepted as a timeout of the lock
+	exit        error // describes a process that has exited, even if that was allowed
+	allowedExit error // the exit, if it followed an expiry
 }
 
 // execute replays script, and then lets s choose the steps until all clients have finished.
 func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule, s *strategy) *run {
 	r := &run{checker: ch, pace: p, ctx: ctx, host: h, events: make(chan func(), 64), done: make(chan struct{})}
 	r.server = zkserver.NewManual(msg.English().T("run.start"))
-	r.trace = r.server.Trace()
+	r.trace, r.record = r.server.Trace(), &judge.Record{Layout: ch.layout.Layout}
+	r.seen = judge.NewState(r.record.Layout, judge.Knowledge{})
 	defer r.close()
 	for _, path := range ch.layout.parents {
 		r.server.Mkdir(path)
@@ -74,7 +68,8 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 			r.replay(step{client: i, action: open})
 		}
 		if !r.over() {
-			r.clients[i].rounds, r.clients[i].retries = rounds, r.Again
+			c := r.clients[i]
+			c.rounds, c.spareRounds, c.retries = rounds, min(1, r.Rounds-1), r.Again
 		}
 	}
 	for r.settle(); !r.over(); r.settle() {
@@ -82,10 +77,10 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 		switch {
 		case r.over():
 		case r.finished():
-			r.checkTheft()
+			r.add(judge.Event{Kind: judge.Finished})
 			return r
 		case r.stalled():
-			r.reportStall()
+			r.observeStall()
 		case r.stall.progress > maxStepsPerRound*len(r.clients)*(r.Rounds+r.Again)+len(script):
 			r.abandon(msg.T("abandoned.long"))
 		case len(r.enabled()) > 0:
@@ -99,7 +94,12 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 }
 
 func (r *run) close() {
-	r.locateViolation()
+	r.record.Schedule = r.steps.String()
+	r.verdict = judge.Judge(r.record, r.learn(r.record))
+	if v := r.verdict.Violation; v != nil {
+		r.steps = r.steps.reproducing(v)
+		r.locateViolation(v)
+	}
 	close(r.done)
 	for _, c := range r.clients {
 		c.process.subscribe(c.id, nil, nil)
@@ -123,10 +123,10 @@ func (r *run) post(f func()) bool {
 	}
 }
 
-func (r *run) over() bool { return r.violation != nil || r.abandoned != "" || r.ctx.Err() != nil }
+func (r *run) over() bool { return r.seen.Violation != nil || r.abandoned != "" || r.ctx.Err() != nil }
 
 func (r *run) abandon(reason string) {
-	if r.violation == nil && r.abandoned == "" {
+	if r.seen.Violation == nil && r.abandoned == "" {
 		r.abandoned = reason
 	}
 }
@@ -138,22 +138,19 @@ func (r *run) filter(match func(*client) bool) []*client {
 }
 
 func (r *run) waiters() []*client {
-	return r.filter(func(c *client) bool { return c.in(trace.Acquiring) })
+	return r.filter(func(c *client) bool { return c.In(trace.Acquiring) })
 }
 
-// clientAt returns the client that has the given trace node, or nil.
-func (r *run) clientAt(n trace.Node) *client {
-	if i := slices.IndexFunc(r.clients, func(c *client) bool { return c.node == n }); i >= 0 {
-		return r.clients[i]
-	}
-	return nil
+// clientAt returns the index of the client that has the given trace node, or -1.
+func (r *run) clientAt(n trace.Node) int {
+	return slices.IndexFunc(r.clients, func(c *client) bool { return c.node == n })
 }
 
 // enabled returns the next fault-free step of each client that has one.
 func (r *run) enabled() (steps []step) {
 	for _, c := range r.clients {
-		for _, a := range []action{serve, deliver, release, acquire} {
-			if st := (step{client: c.index, action: a}); r.can(st) && (a != acquire || c.rounds > 0) {
+		for _, a := range []action{serve, deliver, release, acquire, lapse} {
+			if st := (step{client: c.Index, action: a}); r.can(st) && (a != acquire || c.rounds > 0) {
 				steps = append(steps, st)
 				break
 			}
@@ -167,19 +164,25 @@ func (r *run) can(st step) bool {
 	c := r.clients[st.client]
 	switch st.action {
 	case acquire, try, tryLong:
-		return c.in(trace.Idle) || c.in(trace.Failed)
+		return c.In(trace.Idle) || c.In(trace.Failed)
 	case awaitTimeout:
-		return !c.in(trace.Acquiring) || !c.timed
+		return !c.In(trace.Acquiring) || !c.Timed
 	case release, longHold:
-		return c.in(trace.Holding)
+		return c.In(trace.Holding)
+	case awaitStepDown:
+		return r.layout.Holds && c.In(trace.Holding) && c.Stale
+	case highSequence:
+		return true
+	case lapse:
+		return r.host.now()-r.stall.since >= r.patienceFor(c) && r.server.Abandoned(c.node) != nil
 	case serve, serveLate:
 		return len(c.requests) > 0
 	case loseRequest, loseReply:
 		return c.next().Class == trace.Request && c.next().Op == st.op
 	case deliver:
-		return !c.crashed && c.held(trace.Notice)+c.held(trace.Reply) > 0
+		return !c.Crashed && c.held(trace.Notice)+c.held(trace.Reply) > 0
 	}
-	return c.active() && c.connected()
+	return c.Active() && c.connected()
 }
 
 // apply executes a step that is possible.
@@ -196,14 +199,14 @@ func (r *run) perform(st step) {
 	c := r.clients[st.client]
 	r.countStep(st)
 	switch st.action {
-	case acquire, try, tryLong:
-		r.startAcquire(c, st.action)
+	case acquire, try, tryLong, release:
+		r.startCall(c, st.action)
 	case longHold:
 		r.holdLong(c)
-	case release:
-		c.timed = false
-		r.setPhase(c, trace.Releasing, "")
-		c.process.call(c.id, "release")
+	case awaitStepDown:
+		r.awaitStepDown(c)
+	case highSequence:
+		r.observe(c, judge.Event{Kind: judge.HighSequence})
 	case serveLate:
 		r.serve(c, 0)
 	case serve:
@@ -217,100 +220,74 @@ func (r *run) perform(st step) {
 	r.serveRoutine(c)
 }
 
-func (r *run) startAcquire(c *client, a action) {
-	c.rounds--
-	c.attempt = attempt{timed: a == try, startedAt: len(r.steps), oldClaims: r.claimsOf(c)}
-	c.excused = c.excused && !c.recovered()
-	for _, o := range r.waiters() {
-		o.contended = true
-	}
-	c.contended = len(c.oldClaims) > 0 || r.hasRivals(c)
-	r.setPhase(c, trace.Acquiring, "")
-	switch a {
-	case try:
-		c.process.call(c.id, fmt.Sprint("try ", max(1, r.timeout().Milliseconds())))
-	case tryLong:
-		c.process.call(c.id, fmt.Sprint("try ", longTimeout.Milliseconds()))
-	default:
-		c.process.call(c.id, "acquire")
-	}
-}
-
-// holdLong serves the other clients while holder keeps the lock. Their steps are not part of the schedule, because their
-// number depends on timing. The hold is measured in real time, as a lock's own timeouts are.
-func (r *run) holdLong(holder *client) {
-	r.say(msg.English().T("run.holds", "who", holder.name, "time", r.Hold))
-	start := time.Now()
+// serveUntil serves the clients in turn until a condition holds. It takes only the steps that allowed accepts, and calls
+// before first; both may be nil. The steps are not part of the schedule, because their number depends on timing.
+func (r *run) serveUntil(allowed func(step) bool, done func() bool, before func(step)) {
 	for turn := 0; ; turn++ {
 		var next []step
 		r.wait(func() bool {
-			next = slices.DeleteFunc(r.enabled(), func(st step) bool { return st.action != serve && st.action != deliver })
-			return len(next) > 0 || time.Since(start) >= r.Hold
+			next = slices.DeleteFunc(r.enabled(), func(st step) bool {
+				return st.action != serve && st.action != deliver || allowed != nil && !allowed(st)
+			})
+			return len(next) > 0 || done()
 		})
-		if r.over() || time.Since(start) >= r.Hold {
+		if r.over() || done() {
 			return
 		}
-		st := next[turn%len(next)]
-		if !r.isRepeat(st) && r.clients[st.client].waitsOn == "" {
-			start = time.Now() // the client had not yet begun to wait
+		if before != nil {
+			before(next[turn%len(next)])
 		}
-		r.perform(st)
+		r.perform(next[turn%len(next)])
 		r.throttle()
 	}
 }
 
+// holdLong serves the other clients while holder keeps the lock. The hold is measured in real time, as a lock's own
+// timeouts are.
+func (r *run) holdLong(holder *client) {
+	r.observe(holder, judge.Event{Kind: judge.LongHold})
+	r.say(english.T("run.holds", "who", holder.name, "time", r.Hold))
+	start := time.Now()
+	r.serveUntil(nil, func() bool { return time.Since(start) >= r.Hold }, func(st step) {
+		if !r.isRepeat(st) && r.clients[st.client].WaitsOn == "" {
+			start = time.Now() // the client had not yet begun to wait
+		}
+	})
+}
+
 // inject applies a fault to a client.
 func (r *run) inject(c *client, a action) {
-	r.injected |= triggerOf(c, a)
-	c.fault, c.reconnecting = a, a != crash
-	c.excused = true
-	if c.in(trace.Acquiring) && c.next().Class == trace.Request {
-		c.unanswered = true
-	}
-	c.lastRequest = trace.Msg{}
+	r.observe(c, judge.Event{Kind: eventKinds[a], Msg: c.next()})
+	c.reconnecting = a != crash && a != lapse
 	c.discard()
 	switch a {
-	case crash:
-		c.crashed, c.requests = true, nil
+	case crash: // its connections stay open and silent
+		c.requests = nil
 		r.server.Inject(c.node, fault.Crash)
-		c.discard()
-		return // its connections stay open and silent
 	case expire:
-		c.expired, c.stale = true, r.mayHaveWon(c)
-		c.lostWatch = c.waitsOn != "" && len(c.requests) == 0
 		r.server.Inject(c.node, fault.Expire)
+	case lapse:
+		r.say(english.T("run.lapse", "who", c.name))
+		r.server.Expire(r.server.Abandoned(c.node))
 	case disconnect:
 		r.server.Inject(c.node, fault.Disconnect)
 	case loseRequest:
 		r.serve(c, fault.DropRequest)
 	case loseReply:
-		c.repeatsDelete = c.in(trace.Releasing) && c.next().Op == trace.Delete
 		r.serve(c, fault.DropReply)
 	}
-	c.discard()
-	r.flush(c)
-	r.stopWaiting(c)
-}
-
-// triggerOf classifies a fault that is about to be injected.
-func triggerOf(c *client, a action) triggers {
-	switch {
-	case a == crash:
-		return afterCrash
-	case a == expire:
-		return afterExpiry
-	case c.phase != trace.Acquiring:
-		return afterLossInRelease
-	case a == loseReply && c.next().Op == trace.Create:
-		return afterLostCreate
+	r.observeZnodes(c)
+	if c.discard(); a != crash {
+		r.flush(c)
+		r.stopWaiting(c)
 	}
-	return afterLossInAcquire
 }
 
 // open adds a client and waits until it is ready.
 func (r *run) open() {
-	c := &client{index: len(r.clients), id: r.host.newClientID(), node: r.server.AddClient()}
-	c.name, c.process = r.trace.Name(c.node), r.host.processes[c.index%len(r.host.processes)]
+	r.add(judge.Event{Kind: judge.Open, Client: len(r.clients)})
+	c := &client{Client: r.seen.Clients[len(r.clients)], id: r.host.newClientID(), node: r.server.AddClient()}
+	c.name, c.process = r.trace.Name(c.node), r.host.processes[c.Index%len(r.host.processes)]
 	port, owner := r.fixedPort, (*client)(nil)
 	if port == nil {
 		var err error
@@ -321,7 +298,7 @@ func (r *run) open() {
 		owner = c
 	}
 	port.handler.Store(new(func(nc net.Conn) { r.readConn(owner, nc) }))
-	r.clients, r.steps = append(r.clients, c), append(r.steps, step{client: c.index, action: open})
+	r.clients, r.steps = append(r.clients, c), append(r.steps, step{client: c.Index, action: open})
 	var onOutput func(string)
 	if r.showOutput {
 		onOutput = func(line string) { r.post(func() { r.recordOutput(c, line) }) }
@@ -329,9 +306,9 @@ func (r *run) open() {
 	c.process.subscribe(c.id, func(a answer) { r.post(func() { r.handleAnswer(c, a) }) }, onOutput)
 	c.process.call(c.id, "open "+port.address())
 	r.resetStall()
-	r.wait(func() bool { return !c.busy() || r.stalled() })
-	if c.busy() && !r.over() {
-		r.reportStall()
+	r.wait(func() bool { return !c.Busy() || r.stalled() })
+	if c.Busy() && !r.over() {
+		r.observeStall()
 	}
 	// Libraries connect in the background. On a shared port, only the order of connections shows whose they are.
 	if r.fixedPort != nil && r.alone {
@@ -343,81 +320,15 @@ func (r *run) open() {
 }
 
 func (r *run) recordOutput(c *client, line string) {
-	if c.phase != trace.NotStarted && !c.crashed && c.printed < maxPrinted && !libraryLog.MatchString(line) {
+	if c.Phase != trace.NotStarted && !c.Crashed && c.printed < maxPrinted && !libraryLog.MatchString(line) {
 		c.printed++
+		r.observe(c, judge.Event{Kind: judge.Printed, Text: line})
 		r.say(msg.English().T("run.prints", "who", c.name, "line", line))
 	}
 }
 
 func (r *run) say(text string) {
 	r.server.Record(trace.Event{Kind: trace.Say, Node: trace.NoNode, Text: text})
-}
-
-func (r *run) setPhase(c *client, phase trace.ProcPhase, reason string) {
-	c.phase, c.waitsOn = phase, ""
-	r.server.SetPhase(c.node, phase, r.layout.lock, reason)
-	r.touch(c)
-	r.resetStall()
-}
-
-// handleAnswer ends a client's call.
-func (r *run) handleAnswer(c *client, a answer) {
-	acquiring := c.phase == trace.Acquiring
-	r.observeWait(c)
-	switch {
-	case !c.busy():
-	case a.result == "error" && acquiring && c.mayHaveTimedOut() && timeoutWords.MatchString(a.text):
-		r.ownTimeout = displayLine(a.text)
-		r.handleTimeout(c)
-	case a.result == "error":
-		r.handleError(c, displayLine(a.text))
-	case a.result == "ok" && acquiring:
-		r.setPhase(c, trace.Holding, msg.English().T("run.acquired"))
-		r.acquired = true
-		r.checkAcquire(c)
-	case a.result == "ok":
-		r.setPhase(c, trace.Idle, "")
-	case a.result == "timeout" && acquiring:
-		r.handleTimeout(c)
-	case a.result == "unsupported" && acquiring && r.steps[c.startedAt-1].action != acquire:
-		r.noTimeouts.Store(true)
-		r.steps[c.startedAt-1].action, c.timed = acquire, false
-		c.process.call(c.id, "acquire")
-	default:
-		c.process.abort("the program answered %q to %s; expected ok or error TEXT", a.result, callNames[c.phase])
-	}
-}
-
-// timeoutWords matches the errors with which locks report their own timeouts.
-var timeoutWords = regexp.MustCompile(`(?i)timed?[ _-]?out|deadline|within \d|超时`)
-
-func (r *run) handleTimeout(c *client) {
-	r.steps = append(r.steps, step{client: c.index, action: awaitTimeout})
-	r.setPhase(c, trace.Idle, msg.English().T("run.timeout"))
-	r.checkTimeout(c)
-}
-
-var callNames = map[trace.ProcPhase]string{trace.NotStarted: "open", trace.Acquiring: "acquire", trace.Releasing: "release"}
-
-// handleError ends a call that has failed. As in the model checker, the client keeps its session after a failed acquire.
-// After a failed release, the application knows that it may still hold the lock, so it is assumed to exit.
-func (r *run) handleError(c *client, text string) {
-	phase := c.phase
-	r.setPhase(c, trace.Failed, text)
-	c.errorKey = errorKey(callNames[phase], text)
-	c.errorText = english.T("because.error", "call", callNames[phase], "who", c.name, "error", text)
-	switch {
-	case !c.excused:
-		r.reportError(c, callNames[phase])
-	case phase == trace.Releasing:
-		r.say(english.T("run.assumed-exit", "who", c.name))
-		r.inject(c, crash)
-	case c.retries > 0:
-		c.retries--
-		c.rounds++
-	default:
-		c.rounds = 0
-	}
 }
 
 // replay executes a step of a script. The program may behave differently this time, so replay first lets the client
@@ -434,10 +345,11 @@ func (r *run) replay(st step) {
 	for range maxStepsPerRound / 10 {
 		r.settle()
 		catchUp := func() int {
-			return slices.IndexFunc(r.enabled(), func(e step) bool { return e.client == c.index && (e.action == serve || e.action == deliver) })
+			return slices.IndexFunc(r.enabled(), func(e step) bool { return e.client == c.Index && (e.action == serve || e.action == deliver) })
 		}
 		r.wait(func() bool {
-			return r.can(st) || st.action == deliver || catchUp() >= 0 || r.silence(c) > r.replayWait(c)
+			willLapse := st.action == lapse && r.server.Abandoned(c.node) != nil
+			return r.can(st) || st.action == deliver || catchUp() >= 0 || r.silence(c) > r.replayWait(c) && !willLapse
 		})
 		switch i := catchUp(); {
 		case r.over():

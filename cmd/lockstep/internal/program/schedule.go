@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 
@@ -16,22 +17,29 @@ import (
 type action byte
 
 const (
-	open         action = 'o'
-	acquire      action = 'a'
-	try          action = 't' // acquire with a timeout
-	tryLong      action = 'T' // acquire with a timeout so long that it is no reason to give up
-	awaitTimeout action = 'w' // wait until a timed acquire gives up
-	release      action = 'r'
-	longHold     action = 'L' // keep the lock for Options.Hold, while the waiters run
-	serve        action = 's' // process the client's next request and deliver the reply
-	serveLate    action = 'h' // process the request, but hold the reply
-	deliver      action = 'd' // deliver the held notifications and replies
-	crash        action = 'C'
-	expire       action = 'E'
-	disconnect   action = 'D'
-	loseRequest  action = 'Q'
-	loseReply    action = 'R'
+	open          action = 'o'
+	acquire       action = 'a'
+	try           action = 't' // acquire with a timeout
+	tryLong       action = 'T' // acquire with a timeout so long that it is no reason to give up
+	awaitTimeout  action = 'w' // wait until a timed acquire gives up
+	release       action = 'r'
+	longHold      action = 'L' // keep the lock for Options.Hold, while the waiters run
+	serve         action = 's' // process the client's next request and deliver the reply
+	serveLate     action = 'h' // process the request, but hold the reply
+	deliver       action = 'd' // deliver the held notifications and replies
+	highSequence  action = 'N' // start the sequence numbers just below 10
+	awaitStepDown action = 'H' // wait until a holder whose session has expired no longer thinks that it holds the lock
+	lapse         action = 'X' // expire the sessions that the client has not resumed
+	crash         action = 'C'
+	expire        action = 'E'
+	disconnect    action = 'D'
+	loseRequest   action = 'Q'
+	loseReply     action = 'R'
 )
+
+// eventKinds gives the event with which an action starts.
+var eventKinds = map[action]judge.Kind{acquire: judge.Acquire, try: judge.Try, tryLong: judge.TryLong, release: judge.Release, crash: judge.Crash,
+	expire: judge.Expiry, lapse: judge.Lapse, disconnect: judge.Disconnect, loseRequest: judge.LostRequest, loseReply: judge.LostReply}
 
 // faultActions holds the action for each supported fault.
 var faultActions = [check.NumFaults]action{
@@ -41,9 +49,9 @@ var faultActions = [check.NumFaults]action{
 // Supports reports whether a fault can be injected into a program.
 func Supports(f check.Fault) bool { return f < check.NumFaults && faultActions[f] != 0 }
 
-// isFault reports whether the action is a fault. A timeout and a long hold count as faults.
+// isFault reports whether the action is a fault. A timeout, a long hold and high sequence numbers count as faults.
 func (a action) isFault() bool {
-	return a == try || a == longHold || a != 0 && slices.Contains(faultActions[:], a)
+	return a == try || a == longHold || a == highSequence || a != 0 && slices.Contains(faultActions[:], a)
 }
 
 func (a action) acquires() bool { return a == acquire || a == try || a == tryLong }
@@ -68,7 +76,7 @@ func (s Schedule) String() string {
 	return strings.Join(words, ",")
 }
 
-var stepPattern = regexp.MustCompile(`^([1-9][0-9]?)(?:([oatTwrshdCEDL])|([QR])(.+))$`)
+var stepPattern = regexp.MustCompile(`^([1-9][0-9]?)(?:([oatTwrshdCEDLNHX])|([QR])(.+))$`)
 
 // ParseSchedule parses the result of [Schedule.String].
 func ParseSchedule(text string) (s Schedule, err error) {
@@ -115,14 +123,20 @@ func (s Schedule) has(a action) bool {
 	return slices.ContainsFunc(s, func(st step) bool { return st.action == a })
 }
 
-// holdLastReply delays the reply to a client's last request until the next delivery.
-func (s Schedule) holdLastReply(client int) {
-	for i, st := range slices.Backward(s) {
-		if st.client == client && (st.action == serve || st.action == serveLate) {
-			s[i].action = serveLate
-			return
+// reproducing returns s with the steps that a replay needs in order to repeat what timing has contributed to v.
+func (s Schedule) reproducing(v *judge.Violation) Schedule {
+	switch waited := slices.IndexFunc(v.Reasons, func(r judge.Reason) bool { return r.Cause == judge.WaitedLong }); {
+	case waited >= 0 && !s.has(longHold): // a busy machine has made the hold long
+		return append(s, step{client: v.Reasons[waited].Other, action: longHold})
+	case v.Symptom == judge.LostWakeup: // the event may have come before the client began to wait, so send it with the reply
+		for i, st := range slices.Backward(s) {
+			if st.client == v.Reasons[0].Who && (st.action == serve || st.action == serveLate) {
+				s[i].action = serveLate
+				break
+			}
 		}
 	}
+	return s
 }
 
 // compare orders schedules by their number of faults, and then of steps.

@@ -3,6 +3,7 @@ package program
 import (
 	"cmp"
 	"context"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"slices"
 	"sync"
 	"time"
@@ -103,7 +104,7 @@ func (s *search) leastRuns() int {
 	switch {
 	case s.out.lostExit != nil:
 		return s.out.exitSuspects
-	case len(s.findings()) > 0:
+	case len(s.judged()) > 0:
 		return minRuns / 2
 	}
 	return minRuns
@@ -131,13 +132,13 @@ func (s *search) examine(ctx context.Context, r *run) *inquiry {
 		r.host.retired.Store(true) // the client may exit when it notices, during another schedule
 	}
 	switch {
-	case r.violation == nil:
+	case r.verdict.Violation == nil:
 		return nil
 	case s.isolation < newProcesses && slices.ContainsFunc(r.clients, (*client).usesOldConnection):
 		s.restart(mode{isolation: newProcesses})
 		return nil
 	}
-	return s.openInquiry(ctx, r.violation)
+	return s.openInquiry(ctx, r.verdict.Violation)
 }
 
 // restart ends the search and asks for another that is at least as careful as m.
@@ -150,25 +151,25 @@ func (s *search) restart(m mode) {
 
 // reject handles a violation that did not recur, and that the search itself may therefore have caused.
 func (s *search) reject(suspect *run, small Schedule) {
-	v, shrank := suspect.violation, small.compare(suspect.steps) < 0
+	v, shrank := suspect.verdict.Violation, small.compare(suspect.steps) < 0
 	if s.mistookSleep(suspect) {
 		s.restart(mode{patient: true})
 		return
 	}
-	s.out.rejected[v.property] = small
-	s.out.raced = s.out.raced || v.symptom == lostWakeup && s.isolation > sharedProcess
+	s.out.rejected[v.Property] = small
+	s.out.raced = s.out.raced || v.Symptom == judge.LostWakeup && s.isolation > sharedProcess
 	switch {
-	case len(s.findings()) > 0: // the verdict is certain, and isolation would make the search much slower
-	case v.symptom == exited && s.isolation == newProcesses: // the schedule is not the cause
+	case len(s.judged()) > 0: // the verdict is certain, and isolation would make the search much slower
+	case v.Symptom == judge.Exit && s.isolation == newProcesses: // the schedule is not the cause
 		s.fail(suspect.exit)
-	case v.stalled && !s.patient && !shrank: // it did not even recur during shrinking, so a client was probably slow
+	case v.Timed && !s.patient && !shrank: // it did not even recur during shrinking, so a client was probably slow
 		s.restart(mode{patient: true})
 	default:
-		s.restart(mode{isolation: min(s.isolation+1, newProcesses), patient: v.stalled})
+		s.restart(mode{isolation: min(s.isolation+1, newProcesses), patient: v.Timed})
 	}
 }
 
 // mistookSleep reports whether the lock is now known to sleep for longer than the suspect waited for it.
 func (s *search) mistookSleep(suspect *run) bool {
-	return suspect.violation.stalled && !s.patient && ticks(s.longestSleep.Load()) > suspect.patience
+	return suspect.verdict.Violation.Timed && !s.patient && ticks(s.longestSleep.Load()) > suspect.patience
 }

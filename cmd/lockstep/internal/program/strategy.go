@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 
@@ -20,7 +21,8 @@ type strategy struct {
 	lateReplies bool // lets a reply and a notification arrive together
 	holdsLong   bool // the next holder that has a waiter takes a long hold
 	triesLong   bool // every acquire is a tryLong
-	awaited     int  // startedAt of the latest timed acquire for which a holder has waited
+	questions   bool // a holder whose session has expired gets time to step down before it releases
+	awaited     int  // the step of the latest timed acquire for which a holder has waited
 }
 
 // An aim is the situation in which a fault is injected.
@@ -68,7 +70,7 @@ func (ch *checker) plan(n int) (script Schedule, s *strategy) {
 	case n == 5*len(ch.faultTurns()): // one of the schedules without faults checks that try can succeed at all
 		script = Schedule{{action: open}, {action: tryLong}}
 	default:
-		s.planRandom(&ch.Options, n)
+		script = s.planRandom(&ch.Options, n)
 	}
 	// Only the schedules that start first hold long, so that the rest of the search overlaps them.
 	s.holdsLong = s.holdsLong && ch.Hold > 0 && n < ch.overlap()
@@ -78,7 +80,7 @@ func (ch *checker) plan(n int) (script Schedule, s *strategy) {
 // planNear plans a variation of a schedule with the same acquires and faults. Every other one begins with a part of the
 // original, which planNear returns.
 func (s *strategy) planNear(original Schedule, n int) Schedule {
-	cut := n % 2 * s.rng.IntN(len(original))
+	cut := max(n%2*s.rng.IntN(len(original)), 1+slices.IndexFunc(original, func(st step) bool { return st.action == highSequence }))
 	s.rounds = make([]int, original.clients())
 	for _, st := range original[cut:] {
 		if st.action.acquires() {
@@ -92,11 +94,12 @@ func (s *strategy) planNear(original Schedule, n int) Schedule {
 		}
 	}
 	s.chooseDelays(n / 2)
-	s.triesLong = original.has(tryLong)
+	s.triesLong, s.questions = original.has(tryLong), original.has(awaitStepDown)
 	return original[:cut]
 }
 
-func (s *strategy) planRandom(o *Options, n int) {
+// planRandom plans schedule number n of a search, and returns its first steps.
+func (s *strategy) planRandom(o *Options, n int) Schedule {
 	rng, turns := s.rng, o.faultTurns()
 	for range o.Clients {
 		s.rounds = append(s.rounds, 1+rng.IntN(o.Rounds))
@@ -123,6 +126,11 @@ func (s *strategy) planRandom(o *Options, n int) {
 	s.chooseDelays(int(target))
 	s.holdsLong = turn == 0 && s.slowHolder
 	s.triesLong = turn == 0 && n/len(turns)%2 == 1
+	s.questions = n/len(turns)/int(numAims)%2 == 0
+	if s.triesLong { // every other schedule without faults
+		return Schedule{{action: open}, {action: highSequence}}
+	}
+	return nil
 }
 
 // chooseDelays selects the steps to delay. Schedules without faults try each kind in turn.
@@ -149,6 +157,12 @@ func (s *strategy) advance(r *run) {
 		}
 	}
 	switch {
+	case st.action == release && s.questions && r.can(step{client: st.client, action: awaitStepDown}):
+		st.action, s.questions = awaitStepDown, false
+	case st.action == release && r.alone && c.process.offersHolds.Load() && !r.layout.Holds:
+		if r.learnHolds(c); !r.can(st) {
+			return
+		}
 	case st.action == release && s.holdsLong && len(r.waiters()) > 0:
 		st.action, s.holdsLong = longHold, false
 	case st.action == acquire && r.GiveUp > 0 && !r.noTimeouts.Load():
@@ -174,10 +188,13 @@ func (s *strategy) choose(r *run) step {
 
 func (s *strategy) delay(r *run, st step) int {
 	c := r.clients[st.client]
+	toQuestion := func(o *client) bool { return s.questions && r.can(step{client: o.Index, action: awaitStepDown}) }
 	switch {
-	case r.isRepeat(st) && c.repeats >= minRepeats, st.action == release && (s.slowHolder || c.robbed):
+	case st.action == release && !c.Stale && slices.ContainsFunc(r.clients, toQuestion): // the new holder stays until then
+		return 3
+	case r.isRepeat(st) && c.repeats >= judge.MinRepeats, st.action == release && (s.slowHolder || c.Robbed):
 		return 2
-	case s.slowVictim && c.fault != 0, s.slowWatches && c.next().Watch, c.held(trace.Reply) > 0 && c.held(trace.Notice) == 0:
+	case s.slowVictim && c.Fault != 0, s.slowWatches && c.next().Watch, c.held(trace.Reply) > 0 && c.held(trace.Notice) == 0:
 		return 1
 	}
 	return 0
@@ -186,9 +203,9 @@ func (s *strategy) delay(r *run, st step) int {
 // awaitTimeout lets a timed acquire run out before the holder releases the lock. It reports whether it has waited.
 func (s *strategy) awaitTimeout(r *run) bool {
 	for _, c := range r.clients {
-		if c.in(trace.Acquiring) && c.timed && c.startedAt > s.awaited && len(c.requests) == 0 {
-			s.awaited = c.startedAt
-			r.wait(func() bool { return !c.busy() || len(c.requests) > 0 || r.silence(c) > toTicks(r.timeout())+4*r.quiet })
+		if c.In(trace.Acquiring) && c.Timed && c.callStep > s.awaited && len(c.requests) == 0 {
+			s.awaited = c.callStep
+			r.wait(func() bool { return !c.Busy() || len(c.requests) > 0 || r.silence(c) > toTicks(r.timeout())+4*r.quiet })
 			return true
 		}
 	}
@@ -201,7 +218,7 @@ func (s *strategy) place(r *run, f plannedFault, next step) (st step, due bool) 
 	due = len(r.steps) >= f.after
 	switch f.action {
 	case try:
-		others := len(r.filter((*client).active))
+		others := len(r.filter((*client).Active))
 		return st, next.action == acquire && !r.noTimeouts.Load() && (f.aim == atRandom || others > int(f.aim) || others == len(r.clients)-1)
 	case loseRequest, loseReply:
 		st.op = c.next().Op
@@ -209,9 +226,9 @@ func (s *strategy) place(r *run, f plannedFault, next step) (st step, due bool) 
 		if f.op != trace.NoOp && f.aim != atRandom {
 			due = st.op == f.op && (f.aim == atHolder || s.rng.IntN(2) == 0)
 		} else if f.aim == atWaiter {
-			due = isWrite && c.phase == trace.Acquiring && s.rng.IntN(2) == 0
+			due = isWrite && c.Phase == trace.Acquiring && s.rng.IntN(2) == 0
 		} else if f.aim == atHolder {
-			due = isWrite && c.phase == trace.Releasing
+			due = isWrite && c.Phase == trace.Releasing
 		} else if f.aim == atWatch {
 			due = c.next().Watch
 		}
@@ -223,7 +240,7 @@ func (s *strategy) place(r *run, f plannedFault, next step) (st step, due bool) 
 		st.client = s.rng.IntN(len(r.clients))
 		return st, due
 	case f.aim == atWaiter && len(waiters) > 0:
-		st.client = slices.MinFunc(waiters, func(a, b *client) int { return a.queueAt - b.queueAt }).index
+		st.client = slices.MinFunc(waiters, func(a, b *client) int { return a.QueueAt - b.QueueAt }).Index
 	}
 	return st, next.action == release
 }

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"lockstep/cmd/lockstep/internal/program/judge"
 )
 
 var (
@@ -114,6 +116,9 @@ func TestNoFalseAlarms(t *testing.T) {
 		{"curator-semaphore-mutex", slices.Concat(java, []string{"CuratorLock", "semaphore"})},
 		{"curator-write-lock", slices.Concat(java, []string{"CuratorLock", "write"})},
 		{"kazoo", []string{python[0], filepath.Join(subjects, "lock.py"), "library"}},
+		{"curator-leader-latch", manualElection(t, "java")},
+		{"curator-leader-selector", slices.Concat(java, []string{"CuratorSelector"})},
+		{"kazoo-election", manualElection(t, "python")},
 		{"java-example", slices.Concat(javaExample, []string{"LockCheck"})},
 		{"python-example", []string{python[0], filepath.Join(example, "lock_check.py")}},
 		{"go-example", goExample},
@@ -133,7 +138,7 @@ func TestNoFalseAlarms(t *testing.T) {
 				out := mustCheck(t, o)
 				// Curator 5.4's semaphore does deadlock if a session expires while it holds the internal mutex: two
 				// clients then create leases, and each waits for the other's.
-				known := len(out.Findings) == 1 && out.Finding.symptom == stuck && out.Finding.triggers == afterExpiry
+				known := len(out.Findings) == 1 && out.Finding.violation.Symptom == judge.Stuck && out.Finding.violation.Triggers == judge.AfterExpiry
 				if !known || l.name != "curator-semaphore-mutex" {
 					expect(t, out, "", "")
 				}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 
@@ -29,7 +30,6 @@ const (
 	longWait    = 5 // multiple of the patience for a program that is starting, or may be in its first long sleep
 	openWait    = 3 // multiple of the patience for a client that is connecting
 	sleepFactor = 3 // the patience is at least this multiple of the longest sleep that has been seen
-	minRepeats  = 3 // repeated steps that show that a client is retrying
 )
 
 // A pace holds the waiting times of a run.
@@ -70,8 +70,8 @@ func (ch *checker) observeSleep(t ticks) {
 // observeWait records that a client has been silent although it was not waiting for a reply. It uses real time, as a
 // lock's own timeouts do.
 func (r *run) observeWait(c *client) {
-	if len(c.requests)+c.held(trace.Reply) == 0 && time.Since(c.activeTime) > shortestWait {
-		c.waited = true
+	if c.In(trace.Acquiring) && len(c.requests)+c.held(trace.Reply) == 0 && time.Since(c.activeTime) > shortestWait {
+		r.observe(c, judge.Event{Kind: judge.Waited})
 	}
 }
 
@@ -84,7 +84,10 @@ func (r *run) wait(until func() bool) {
 		for n := len(r.events); n > 0 && !r.over(); n-- {
 			(<-r.events)()
 		}
-		r.checkExits()
+		r.observeExits()
+		for r.seen.NeedsSurvey() && !r.surveying && !r.over() {
+			r.survey(r.clients[0], 0)
+		}
 		if r.over() || until() {
 			return
 		}
@@ -102,15 +105,14 @@ func (r *run) wait(until func() bool) {
 func (r *run) settle() {
 	r.wait(func() bool { return !slices.ContainsFunc(r.clients, r.reacting) })
 	for _, c := range r.clients {
-		if !r.over() && c.waitsOn != "" && c.in(trace.Acquiring) && !r.state().Procs[c.node].Waiting && len(c.requests)+c.held(trace.Reply) == 0 {
+		if !r.over() && c.WaitsOn != "" && c.In(trace.Acquiring) && !r.state().Procs[c.node].Waiting && len(c.requests)+c.held(trace.Reply) == 0 {
 			r.server.Record(trace.Event{Kind: trace.Wait, Node: c.node})
-			r.server.Trace().SetWaiting(c.node, true, displayLine(c.waitsOn))
+			r.server.Trace().SetWaiting(c.node, true, displayLine(c.WaitsOn))
 		}
 	}
 }
 
 func (r *run) stopWaiting(c *client) {
-	c.waitsOn = ""
 	if r.state().Procs[c.node].Waiting {
 		r.server.Trace().SetWaiting(c.node, false, "")
 	}
@@ -121,15 +123,15 @@ func (r *run) reacting(c *client) bool {
 	switch {
 	case len(c.requests) > 0 || c.held(trace.Reply) > 0:
 		return false
-	case c.reconnecting, c.busy() && c.expired && !c.connected(): // the latter may open a new session
+	case c.reconnecting, c.Busy() && c.Expired && !c.connected(): // the latter may open a new session
 		return r.silence(c) <= toTicks(reconnectTime)
-	case c.excused && !c.active() && !c.crashed: // the library must notice its new connection before the next acquire
+	case c.Excused && !c.Active() && !c.Crashed: // the library must notice its new connection before the next acquire
 		return r.silence(c) <= r.quiet
-	case !c.busy():
+	case !c.Busy():
 		return false
 	case r.stall.churn && c.repeats > 0: // waiting for a client that backs off would make it collide again
 		return false
-	case c.waitsOn != "":
+	case c.WaitsOn != "":
 		return time.Since(c.activeTime) < r.grace
 	}
 	return r.silence(c) <= r.quiet
@@ -138,9 +140,9 @@ func (r *run) reacting(c *client) bool {
 // replayWait returns the silence after which a replay stops expecting a client to act.
 func (r *run) replayWait(c *client) ticks {
 	switch {
-	case c.crashed:
+	case c.Crashed:
 		return -1
-	case c.reconnecting || c.busy() && (c.waitsOn == "" || c.timed):
+	case c.reconnecting || c.Busy() && (c.WaitsOn == "" || c.Timed):
 		return r.patienceFor(c)
 	}
 	return r.quiet
@@ -175,10 +177,10 @@ func (r *run) noteProgress() {
 func (r *run) stepKey(st step) string {
 	m := r.clients[st.client].next()
 	path := m.Path
-	if parent := path[:strings.LastIndex(path, "/")+1]; m.Append || r.layout.claims[parent] {
+	if parent := path[:strings.LastIndex(path, "/")+1]; m.Append || r.layout.Claims[parent] {
 		path = parent // each attempt may use a new name
 	}
-	return fmt.Sprint(st, m.Class, m.Op, claimKey(path))
+	return fmt.Sprint(st, m.Class, m.Op, judge.ClaimKey(path))
 }
 
 func (r *run) isRepeat(st step) bool { return r.stall.seen[r.stepKey(st)] }
@@ -193,7 +195,7 @@ func (r *run) countStep(st step) {
 	}
 	c := r.clients[st.client]
 	c.repeats++
-	if c.repeats > 2*minRepeats && r.stall.trace == nil {
+	if c.repeats > 2*judge.MinRepeats && r.stall.trace == nil {
 		r.stall.trace, r.stall.steps = r.server.Trace().Clone(), len(r.steps)-1
 	}
 }
@@ -210,15 +212,15 @@ func (r *run) throttle() {
 func (r *run) patienceFor(c *client) ticks {
 	limit, full := r.patience, toTicks(r.Patience)
 	switch {
-	case !c.busy() && !c.reconnecting:
-	case c.phase == trace.NotStarted || len(c.links) == 0:
+	case !c.Busy() && !c.reconnecting:
+	case c.Phase == trace.NotStarted || len(c.links) == 0:
 		limit *= openWait
-	case r.mayPoll && !r.usesWatches.Load() && c.repeats < minRepeats:
+	case r.mayPoll && !r.usesWatches.Load() && c.repeats < judge.MinRepeats:
 		limit = longWait * full
 	case c.reconnecting:
 		limit = full
 	}
-	if c.timed {
+	if c.Timed {
 		limit += toTicks(r.timeout())
 	}
 	return max(limit, sleepFactor*ticks(r.longestSleep.Load()))
@@ -226,7 +228,7 @@ func (r *run) patienceFor(c *client) ticks {
 
 // stalled reports whether the run has made no progress for too long, although no client holds the lock.
 func (r *run) stalled() bool {
-	opening := r.clients[len(r.clients)-1].phase == trace.NotStarted
+	opening := r.clients[len(r.clients)-1].Phase == trace.NotStarted
 	if !opening && slices.ContainsFunc(r.enabled(), func(st step) bool { return !r.isRepeat(st) }) {
 		return false
 	}
@@ -235,8 +237,8 @@ func (r *run) stalled() bool {
 
 // finished reports whether all clients are done and have cleaned up.
 func (r *run) finished() bool {
-	if slices.ContainsFunc(r.clients, func(c *client) bool { return c.active() || !c.crashed && c.rounds > 0 }) {
+	if slices.ContainsFunc(r.clients, func(c *client) bool { return c.Active() || !c.Crashed && c.rounds > 0 }) {
 		return false
 	}
-	return len(r.layout.claims) == 0 || len(r.claims()) == 0
+	return len(r.layout.Claims) == 0 || len(r.seen.Claims()) == 0
 }

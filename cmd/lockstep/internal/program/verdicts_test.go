@@ -4,18 +4,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/course"
 )
 
-func symptomsOf(out *Outcome) (all []symptom) {
+func symptomsOf(out *Outcome) (all []judge.Symptom) {
 	for _, f := range out.Findings {
-		all = append(all, f.symptom)
+		all = append(all, f.violation.Symptom)
 	}
 	return all
 }
@@ -32,26 +34,32 @@ func TestVerdicts(t *testing.T) {
 		variant  string
 		budget   *check.Budget
 		schedule string
-		want     []symptom
+		want     []judge.Symptom
 		says     string // part of the finding's explanation
 	}{
-		{"try-never-acquires", new(check.Budget), "", []symptom{refusal}, "no other client held"},
-		{"gives-up-woken", nil, "1o,2o,1a,1s,1s,2T,2s,2s,2s,1r,1s,2d", []symptom{refusal}, "was notified"},
-		{"never-waits", new(check.Budget), "", []symptom{twoHolders}, "still held it"}, // half of the names are out of order
-		{"never-first", nil, "1o,1a", []symptom{stuck}, "is the only one"},
-		{"watches-itself", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s", []symptom{selfWait}, "its own znode"},
-		{"bad-timeout-argument", nil, "1o,1a", []symptom{failure}, "invalid timeout"},
-		{"requeues", nil, "1o,2o,1a,1s,1s,2a,2s,2s,1r", []symptom{orphan}, "livelock"},
-		{"no-recheck", nil, "1o,2o,3o,1a,1s,1s,2a,2s,3a,3s,3s,2C,3s", []symptom{noRecheck}, "no further request"}, // deleted before the watch
-		{"typo", nil, "", []symptom{failure}, "no such key"},
-		{"ignores-expiry", &check.Budget{check.Expiry: 1}, "", []symptom{expiredWaiter}, "expired during acquire"},
-		{"ignores-event", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,2E", []symptom{stuck}, "The watch ended with the session"},
-		{"stays-broken", nil, "1o,1a,1r,1Rdelete,1s,1s,1a", []symptom{failure}, "had already recovered"},
-		{"single-retry", nil, "1o,2o,1a,1s,1r,1Rdelete,2a,2s,1s,1s,1a,1s", []symptom{theft}, "no reply to its delete"},
-		{"single-steals", nil, "1o,2o,1a,1s,1s,1r,2a,2s,1s", []symptom{theft}, "That delete came from "}, // its owner is releasing
-		{"single-ignores-error", nil, "1o,2o,1a,1s,2a,2s", []symptom{twoHolders}, "already existed"},
-		{"asks-once", nil, "1o,2o,1a,1s,1s,1r,1s,2a,2s,2s,1a", []symptom{twoHolders}, "without sending a request"},
-		{"panics", &check.Budget{check.LostReply: 1}, "", []symptom{exited}, "had not expired"},
+		{"try-never-acquires", new(check.Budget), "", []judge.Symptom{judge.Refusal}, "no other client held"},
+		{"gives-up-woken", nil, "1o,2o,1a,1s,1s,2T,2s,2s,2s,1r,1s,2d", []judge.Symptom{judge.Refusal}, "was notified"},
+		{"never-waits", new(check.Budget), "", []judge.Symptom{judge.TwoHolders}, "still held it"}, // half of the names are out of order
+		{"never-first", nil, "1o,1a", []judge.Symptom{judge.Stuck}, "is the only one"},
+		{"watches-itself", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s", []judge.Symptom{judge.SelfWait}, "its own znode"},
+		{"bad-timeout-argument", nil, "1o,1a", []judge.Symptom{judge.Failure}, "invalid timeout"},
+		{"requeues", nil, "1o,2o,1a,1s,1s,2a,2s,2s,1r", []judge.Symptom{judge.Orphan}, "livelock"},
+		{"no-recheck", nil, "1o,2o,3o,1a,1s,1s,2a,2s,3a,3s,3s,2C,3s", []judge.Symptom{judge.NoRecheck}, "no further request"}, // deleted before the watch
+		{"typo", nil, "", []judge.Symptom{judge.Failure}, "no such key"},
+		{"ignores-expiry", &check.Budget{check.Expiry: 1}, "", []judge.Symptom{judge.ExpiredWaiter}, "expired during acquire"},
+		{"ignores-event", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,2E", []judge.Symptom{judge.Stuck}, "The watch ended with the session"},
+		{"stays-broken", nil, "1o,1a,1r,1Rdelete,1s,1s,1a", []judge.Symptom{judge.Failure}, "had already recovered"},
+		{"single-retry", nil, "1o,2o,1a,1s,1r,1Rdelete,2a,2s,1s,1s,1a,1s", []judge.Symptom{judge.Theft}, "no reply to its delete"},
+		{"single-steals", nil, "1o,2o,1a,1s,1s,1r,2a,2s,1s", []judge.Symptom{judge.Theft}, "That delete came from "}, // its owner is releasing
+		{"single-ignores-error", nil, "1o,2o,1a,1s,2a,2s", []judge.Symptom{judge.TwoHolders}, "already existed"},
+		{"asks-once", nil, "1o,2o,1a,1s,1s,1r,1s,2a,2s,2s,1a", []judge.Symptom{judge.TwoHolders}, "without sending a request"},
+		{"panics", &check.Budget{check.LostReply: 1}, "", []judge.Symptom{judge.Exit}, "had not expired"},
+		{"stale-flag", &check.Budget{check.LostReply: 1}, "", []judge.Symptom{judge.StaleState}, "and it carried on"},
+		{"no-release", nil, "1o,2o,1a,1s,1s,1r,2a", []judge.Symptom{judge.Orphan}, "release returned without sending a request"},
+		{"keeps-holding", &check.Budget{check.Expiry: 1}, "", []judge.Symptom{judge.KeepsHolding}, "still answered yes"},
+		{"asks-server", &check.Budget{check.Expiry: 1}, "", nil, ""},
+		{"asks-server+no-recheck", nil, "1o,2o,3o,1a,1s,1s,2a,2s,2s,2s,3a,3s,3s,3s,2C,3d", nil, ""}, // c3 says that it is not first
+		{"closes-only", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,1r,1X,2d", nil, ""},
 		{"exits-on-expiry", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,2E", nil, ""},
 		{"correct", nil, "1o,2o,1a,1s,1s,1E,2a", nil, ""}, // the expired session had won the lock
 	} {
@@ -72,8 +80,8 @@ func TestVerdicts(t *testing.T) {
 			if c.want == nil && out.clean != o.Runs {
 				t.Errorf("%d schedules finished, want %d", out.clean, o.Runs)
 			}
-			if f := out.Finding; c.variant == "panics" && !strings.Contains(fmt.Sprint(f.LastOutput(), f.Source.Listing()), "cannot unlock") {
-				t.Errorf("the finding lacks the panic: %q", f.LastOutput())
+			if f := out.Finding; c.variant == "panics" && !strings.Contains(fmt.Sprint(f.Output(), f.Source.Listing()), "cannot unlock") {
+				t.Errorf("the finding lacks the panic: %q", f.Output())
 			}
 		})
 	}
@@ -81,7 +89,7 @@ func TestVerdicts(t *testing.T) {
 		t.Parallel()
 		o := quick("ignores-timeout")
 		o.Budget, o.Runs, o.Hold = new(check.Budget), 1, 3*time.Second
-		expect(t, mustCheck(t, o), exclusion, "")
+		expect(t, mustCheck(t, o), judge.Exclusion, "")
 	})
 	for variant, want := range map[string]string{"timeout-error": "accepted that as the lock's own timeout", "other-error": "put the word “timeout”"} {
 		t.Run("a waiter fails with "+variant, func(t *testing.T) {
@@ -106,14 +114,33 @@ func TestVerdicts(t *testing.T) {
 			t.Errorf("got the verdict %q", verdict)
 		}
 	})
+	for variant, want := range map[string]string{"leaks": "such as /alive-", "denies": "holds answered no", "correct": "Longest wait"} {
+		t.Run("a pass remarks on "+variant, func(t *testing.T) {
+			t.Parallel()
+			o := quick(variant)
+			o.Budget = new(check.Budget)
+			out := mustCheck(t, o)
+			if got := fmt.Sprint(out.Verdict(), out.Details()); out.Finding != nil || !strings.Contains(got, want) {
+				t.Errorf("got %s, want no finding and %q", got, want)
+			}
+		})
+	}
+	t.Run("sequence numbers reach 10", func(t *testing.T) {
+		t.Parallel()
+		o := quick("text-sort")
+		o.Budget, o.Runs = new(check.Budget), defaultRuns
+		if f := mustCheck(t, o).Finding; f == nil || !strings.HasSuffix(f.Title(), "reach 10") {
+			t.Error("want a finding that names the sequence numbers")
+		}
+	})
 	t.Run("an extra request is no fix", func(t *testing.T) {
 		t.Parallel()
 		o := quick("gone")
 		o.Schedule = mustParse(t, "1o,2o,1a,2a,2s,2s,1s,2r,1s,2s,1s")
-		expect(t, mustCheck(t, o), progress, "gone-before-watch")
+		expect(t, mustCheck(t, o), judge.Progress, "gone-before-watch")
 		o.Command[1] = "gone-extra-read"
 		out := mustCheck(t, o)
-		expect(t, out, progress, "gone-before-watch")
+		expect(t, out, judge.Progress, "gone-before-watch")
 		if !out.replayPassed {
 			t.Error("the given schedule failed, so no nearby one was tried")
 		}
@@ -136,7 +163,7 @@ func TestVerdicts(t *testing.T) {
 			}
 		}
 		for _, c := range out.Cases() {
-			if fails := slices.Contains([]string{"timeout", "crash", "lost-reply", "expiry"}, c.Name); fails != (c.Verdict == check.Fail) {
+			if fails := slices.Contains([]string{"timeout", "crash", "lost-reply", "expiry"}, c.Name); fails != (c.Verdict == check.Fail) || fails && c.Clean || c.Name == "no-faults" && !c.Clean {
 				t.Errorf("the case %s has the verdict %s: %s", c.Name, c.Verdict, c.Summary)
 			}
 		}
@@ -163,52 +190,8 @@ func TestVerdicts(t *testing.T) {
 	})
 }
 
-func TestConfirmedBugsAreKept(t *testing.T) {
-	own := &Finding{violation: violation{property: progress, symptom: orphan, triggers: afterLostCreate}}
-	unknown := &Finding{violation: violation{property: progress, symptom: stuck}}
-	ch := new(checker)
-	q := ch.openInquiry(t.Context(), &unknown.violation)
-	ch.record(q, own)
-	ch.record(q, unknown) // after shrinking
-	if got := ch.findings(); len(got) != 2 || unknown.hides(&own.violation) {
-		t.Errorf("a stall without a known cause hides an orphaned znode: %d findings", len(got))
-	}
-}
-
-func TestSortingByNameNeedsEvidence(t *testing.T) {
-	byName := violation{property: exclusion, symptom: misordered, order: ordersDiffer}
-	withFault := violation{property: exclusion, symptom: twoHolders, order: ordersDiffer, triggers: afterCrash}
-	anyOrder := violation{property: exclusion, symptom: twoHolders, order: orderIrrelevant}
-	for _, c := range []struct {
-		found []violation
-		want  symptom
-	}{
-		{[]violation{byName, withFault}, misordered},
-		{[]violation{withFault, byName}, misordered},
-		{[]violation{byName, anyOrder}, twoHolders},
-		{[]violation{anyOrder, byName}, twoHolders},
-	} {
-		ch := new(checker)
-		for _, v := range c.found {
-			ch.inquiries = append(ch.inquiries, &inquiry{finding: &Finding{violation: v}})
-		}
-		if got := symptomsOf(ch.outcome()); !slices.Equal(got, []symptom{c.want}) {
-			t.Errorf("%v give the findings %q, want only %q", c.found, got, c.want)
-		}
-	}
-}
-
-func TestIgnoredFailureIsOneBug(t *testing.T) {
-	for _, a := range []action{loseRequest, loseReply, expire} {
-		c := &client{fault: a, excused: true, attempt: attempt{unanswered: true}}
-		if s, _ := new(run).diagnoseOverlap(new(client), c); s != ignoredLoss {
-			t.Errorf("the fault %c has the symptom %s", a, s)
-		}
-	}
-}
-
 func TestRejectedViolationHasASchedule(t *testing.T) {
-	out := &Outcome{rejected: map[property]Schedule{exclusion: mustParse(t, "1o,1a")}}
+	out := &Outcome{rejected: map[judge.Property]Schedule{judge.Exclusion: mustParse(t, "1o,1a")}}
 	if got := fmt.Sprint(out.doubts()); !strings.Contains(got, "1o,1a") {
 		t.Errorf("the notes lack the schedule: %s", got)
 	}
@@ -230,7 +213,7 @@ func TestShortSearchAimsAtAWatch(t *testing.T) {
 }
 
 func TestAllowedExitIsShown(t *testing.T) {
-	out := &Outcome{rejected: map[property]Schedule{noExit: mustParse(t, "1o")}}
+	out := &Outcome{rejected: map[judge.Property]Schedule{judge.NoExit: mustParse(t, "1o")}}
 	out.add(&result{allowedExit: errors.New("exit status 2\npanic: index out of range")})
 	if got := fmt.Sprint(out.doubts()); !strings.Contains(got, "index out of range") || strings.Contains(got, "did not recur") {
 		t.Errorf("got the notes %s, want the panic and no other violation", got)
@@ -250,13 +233,47 @@ func TestHeadlineCaveats(t *testing.T) {
 }
 
 func TestTitlesAndChapters(t *testing.T) {
-	for s := range symptoms {
-		for set := range triggers(1 << len(triggerTable)) {
-			v := violation{symptom: s, triggers: set}
-			known := set != 0 || symptoms[s].specific && s != failure
-			if v.Title() == "" || (v.Chapter() > 0) != known || v.Chapter() > len(course.Chapters()) {
-				t.Errorf("%s with the triggers %b has the title %q and the chapter %d", s, set, v.Title(), v.Chapter())
+	unknownCauses := []judge.Symptom{judge.TwoHolders, judge.Stuck, judge.Orphan, judge.WatcherFailed, judge.Refusal, judge.Failure, judge.Exit}
+	for _, s := range append(slices.Collect(maps.Keys(topics)), unknownCauses...) {
+		for set := range 1 << len(triggerTable) {
+			f := &Finding{violation: &judge.Violation{Symptom: s, Triggers: judge.Triggers(set)}}
+			known := set != 0 || !slices.Contains(unknownCauses, s)
+			if f.Title() == "" || (f.Chapter() > 0) != known || f.Chapter() > len(course.Chapters()) || strings.Contains(f.Example(), "redis") {
+				t.Errorf("%s with the triggers %b has the title %q, the chapter %d and the example %q", s, set, f.Title(), f.Chapter(), f.Example())
 			}
 		}
+	}
+}
+
+func TestFailureMentionsIsolationAndFewSchedules(t *testing.T) {
+	out := &Outcome{Finding: new(Finding), isolated: true, totals: totals{runs: 18}}
+	for _, want := range []string{"a process for each client", "after 18 of 200 schedules"} {
+		if got := fmt.Sprint(out.doubts()); !strings.Contains(got, want) {
+			t.Errorf("the notes %s lack %q", got, want)
+		}
+	}
+}
+
+// A busy machine can make any hold long. The schedule must then say so, or its replay would pass.
+func TestAccidentalLongHoldIsScheduled(t *testing.T) {
+	v := &judge.Violation{Reasons: []judge.Reason{{Cause: judge.WaitedLong, Who: 1, Other: 0}}}
+	for _, schedule := range []string{"1o,2o,1a,2a", "1o,2o,1a,2a,1L"} {
+		if got := mustParse(t, schedule).reproducing(v).String(); got != "1o,2o,1a,2a,1L" {
+			t.Errorf("%s becomes %s", schedule, got)
+		}
+	}
+}
+
+func TestConfirmedBugsAreKept(t *testing.T) {
+	confirmed := func(s judge.Symptom) *confirmation {
+		return &confirmation{result: &result{verdict: judge.Verdict{Violation: &judge.Violation{Property: judge.Progress, Symptom: s}}}}
+	}
+	own, unknown := confirmed(judge.Orphan), confirmed(judge.Stuck)
+	ch := new(checker)
+	q := ch.openInquiry(t.Context(), unknown.verdict.Violation)
+	ch.keep(q, own)
+	ch.keep(q, unknown) // after shrinking
+	if len(ch.inquiries) != 2 || ch.inquiries[1].result != own || unknown.verdict.Violation.Hides(own.verdict.Violation) {
+		t.Error("a stall without a known cause hides an orphaned znode")
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
 	"lockstep/trace/story"
 )
@@ -93,12 +94,13 @@ func (l *locations) lastPosition(c *client) string {
 }
 
 // locateViolation records where each client has failed or is stuck at the end of a confirming replay.
-func (r *run) locateViolation() {
-	if !r.showOutput || r.violation == nil {
+func (r *run) locateViolation(v *judge.Violation) {
+	if !r.showOutput {
 		return
 	}
-	stalled := r.violation.stalled
+	stalled := v.Timed && v.Property != judge.Exclusion
 	for _, c := range r.clients {
+		failed := slices.ContainsFunc(v.Reasons, func(why judge.Reason) bool { return why.Cause == judge.CallFailed && why.Who == c.Index })
 		add := func(kind string, s stack) {
 			if frames := userFrames(s.frames); frames != nil {
 				r.locations.stacks = append(r.locations.stacks, SourceStack{c.name, kind, frames})
@@ -113,9 +115,9 @@ func (r *run) locateViolation() {
 		switch exit := c.process.locator.exitStacks(); {
 		case exit != nil:
 			addRaised("exit", exit)
-		case c.name == r.violation.failed:
+		case failed:
 			addRaised("error", c.process.where(r.ctx, c.id, r.Patience))
-		case c.busy() && stalled:
+		case c.Busy() && stalled:
 			stacks := c.process.where(r.ctx, c.id, r.Patience)
 			for _, s := range labelled(stacks, "call") {
 				add("blocked", s)

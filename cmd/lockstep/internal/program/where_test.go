@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 
@@ -110,7 +111,7 @@ func TestWhereIsOptional(t *testing.T) {
 		calls := t.TempDir() + "/calls"
 		o := options("sh", "-c", `echo "$1"; tee -a "$2.$$" | grep --line-buffered -v where | "$0" single-error`, command[0], announcement, calls)
 		o.Schedule, o.Patience = mustParse(t, "1o,2o,2a,1a,2s,2r,2s,1s"), 2*time.Second
-		expect(t, mustCheck(t, o), noErrors, "")
+		expect(t, mustCheck(t, o), judge.NoErrors, "")
 		most := 0
 		names, _ := filepath.Glob(calls + ".*")
 		for _, name := range names {

@@ -55,6 +55,7 @@ public final class Lockstep {
         final Callable<Object> acquire;
         final Action release;
         final TimedAction tryAcquire;
+        Callable<Boolean> holds;
 
         public Lock(Action acquire, Action release, TimedAction tryAcquire) {
             this(() -> { acquire.run(); return null; }, release, tryAcquire);
@@ -68,6 +69,12 @@ public final class Lockstep {
             this.acquire = acquire;
             this.release = release;
             this.tryAcquire = tryAcquire;
+        }
+
+        /** Adds a function that tells whether the client still thinks that it holds the lock or leads. */
+        public Lock holds(Callable<Boolean> holds) {
+            this.holds = holds;
+            return this;
         }
     }
 
@@ -88,6 +95,7 @@ public final class Lockstep {
                     case "open": lock = opener.open(words[2] + "," + words[2]); break;
                     case "acquire": return Boolean.FALSE.equals(lock.acquire.call()) ? "timeout" : "ok";
                     case "release": lock.release.run(); break;
+                    case "holds": return lock.holds == null ? "unsupported" : lock.holds.call() ? "yes" : "no";
                     case "try":
                         if (lock.tryAcquire == null) return "unsupported";
                         return lock.tryAcquire.run(Long.parseLong(words[2])) ? "ok" : "timeout";
@@ -127,7 +135,8 @@ public final class Lockstep {
         // With slf4j-simple, show the lock's logs, but only the errors of the libraries.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.org.apache", "error");
         PrintStream out = System.out;
-        out.println("@lockstep where"); // announces the optional call
+        out.println("@lockstep where"); // announces the optional calls
+        out.println("@lockstep holds");
         Map<String, Client> clients = new HashMap<>();
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in));
         for (String line; (line = in.readLine()) != null; ) {

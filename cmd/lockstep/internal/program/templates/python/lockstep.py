@@ -58,6 +58,8 @@ class Client:
             return "timeout" if self.lock["acquire"]() is False else "ok"
         elif verb == "release":
             self.lock["release"]()
+        elif verb == "holds" and self.lock.get("holds") is not None:
+            return "yes" if self.lock["holds"]() else "no"
         elif verb != "ping":
             return "unsupported"
         return "ok"
@@ -75,10 +77,12 @@ class Client:
 def serve(open_lock):
     """Answers calls until standard input ends.
 
-    open_lock(address) returns a dict of functions: acquire() and release(), and optionally close() and
-    try_acquire(seconds), which returns whether it got the lock.
+    open_lock(address) returns a dict of functions: acquire() and release(), and optionally close(),
+    try_acquire(seconds), which returns whether it got the lock, and holds(), which returns whether the client still
+    thinks that it holds the lock or leads.
     """
-    say("where", "")  # announces the optional call
+    say("where", "")  # announces the optional calls
+    say("holds", "")
     clients = {}
     for line in sys.stdin:
         name, *words = line.split()

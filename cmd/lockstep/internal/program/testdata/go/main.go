@@ -28,10 +28,14 @@ var (
 	static  atomic.Value // the latest znode of any client in this process
 )
 
+// withHolds adds the call "holds". Released adapters lack it, so holds.go is built only with the current one.
+var withHolds = func(c client, _ *lock) client { return c }
+
 type lock struct {
 	conn   *zk.Conn
 	mine   string
 	closed atomic.Bool
+	socket atomic.Pointer[net.Conn]
 }
 
 func main() {
@@ -39,11 +43,12 @@ func main() {
 		if len(os.Args) > 2 {
 			address = os.Args[2]
 		}
-		conn, err := connect(address)
+		l := new(lock)
+		conn, err := l.connect(address)
 		if err != nil {
 			return client{}, err
 		}
-		l := &lock{conn: conn}
+		l.conn = conn
 		c := client{tryAcquire: l.acquire, release: l.release, close: func() { l.closed.Store(true); conn.Close() }}
 		c.acquire = func() error { _, err := c.tryAcquire(math.MaxInt64); return err }
 		if variant == "library" {
@@ -52,28 +57,39 @@ func main() {
 		} else if strings.HasPrefix(variant, "single") {
 			c.tryAcquire, c.release = l.acquireSingle, l.releaseSingle
 		}
-		if strings.HasPrefix(variant, "closes") {
+		if variant == "closes" || variant == "closes-one" {
 			c.release = func() error { defer c.close(); return l.release() }
 		}
 		if variant == "closes-one" { // has a second session, which stays open
-			_, err = connect(address)
+			_, err = l.connect(address)
 		}
 		if variant == "one-connection" {
 			c.close = nil
 		}
-		return misuse(c, l), err // the library is still connecting
+		return withHolds(misuse(c, l), l), err // the library is still connecting
 	})
 }
 
 // connect returns a new connection or, in the variant "one-connection", the first one.
-func connect(address string) (conn *zk.Conn, err error) {
+func (l *lock) connect(address string) (conn *zk.Conn, err error) {
 	if variant == "one-connection" && first.Load() != nil {
 		return first.Load(), nil
 	}
-	conn, _, err = zk.Connect([]string{address}, 10*time.Second, zk.WithLogger(log.New(io.Discard, "", 0)))
+	conn, _, err = zk.Connect([]string{address}, 10*time.Second, zk.WithLogger(log.New(io.Discard, "", 0)), zk.WithDialer(l.dial))
 	first.CompareAndSwap(nil, conn)
 	return conn, err
 }
+
+func (l *lock) dial(network, address string, timeout time.Duration) (net.Conn, error) {
+	if l.closed.Load() && variant == "closes-only" {
+		return nil, net.ErrClosed
+	}
+	socket, err := net.DialTimeout(network, address, timeout)
+	l.socket.Store(&socket)
+	return socket, err
+}
+
+func (l *lock) hangUp() error { return (*l.socket.Load()).Close() }
 
 func (l *lock) lost(err error) bool {
 	return !l.closed.Load() && (err == zk.ErrConnectionClosed || err == zk.ErrNoServer || errors.As(err, new(net.Error)))
@@ -127,6 +143,11 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 		slices.SortFunc(names, func(a, b string) int { return strings.Compare(a[9:], b[9:]) })
 		if variant == "by-name" {
 			slices.Sort(names)
+		}
+		if variant == "text-sort" {
+			slices.SortFunc(names, func(a, b string) int {
+				return strings.Compare(strings.TrimLeft(a[9:], "0"), strings.TrimLeft(b[9:], "0"))
+			})
 		}
 		at := slices.Index(names, l.mine)
 		if at < 0 {

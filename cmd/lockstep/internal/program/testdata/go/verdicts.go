@@ -106,6 +106,28 @@ func misuse(c client, l *lock) client {
 			}
 			return acquire()
 		}
+	case "stale-flag": // stays set if delete fails
+		held := false
+		c.tryAcquire = nil
+		c.acquire = func() (err error) {
+			if !held {
+				err = acquire()
+			}
+			held = err == nil
+			return err
+		}
+		c.release = func() error {
+			err := l.conn.Delete(dir+"/"+l.mine, -1)
+			held = err != nil
+			return err
+		}
+	case "leaks":
+		c.acquire = func() error {
+			l.conn.Create("/alive-", nil, zk.FlagEphemeral|zk.FlagSequence, acl)
+			return acquire()
+		}
+	case "closes-only": // leaves its znode to a session that it never closes or resumes
+		c.release = func() error { l.closed.Store(true); return l.hangUp() }
 	case "gone-extra-read":
 		c.acquire = func() error {
 			l.conn.Exists(dir)

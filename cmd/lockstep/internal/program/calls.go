@@ -1,0 +1,158 @@
+package program
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/trace"
+)
+
+// This file makes the calls of the protocol and handles their answers.
+
+var (
+	callNames   = map[trace.ProcPhase]string{trace.NotStarted: "open", trace.Acquiring: "acquire", trace.Releasing: "release"}
+	answerKinds = map[string]judge.Kind{"ok": judge.Succeeded, "error": judge.Failed, "timeout": judge.TimedOut, "unsupported": judge.Unsupported}
+	beliefs     = map[string]judge.Belief{"yes": judge.Yes, "no": judge.No, "unsupported": judge.Unknown, "error": judge.Unknown}
+)
+
+// startCall makes the call of a step that acquires or releases the lock.
+func (r *run) startCall(c *client, a action) {
+	call := "acquire"
+	switch a {
+	case release:
+		call = "release"
+	case try:
+		call = fmt.Sprint("try ", max(1, r.timeout().Milliseconds()))
+	case tryLong:
+		call = fmt.Sprint("try ", longTimeout.Milliseconds())
+	}
+	if a != release {
+		c.rounds--
+	}
+	c.callStep, c.callTime = len(r.steps)-1, time.Now()
+	r.observe(c, judge.Event{Kind: eventKinds[a], Recovered: c.recovered()})
+	r.showPhase(c, "")
+	c.process.call(c.id, call)
+}
+
+// showPhase adds the phase that a client has entered to the trace.
+func (r *run) showPhase(c *client, reason string) {
+	r.server.SetPhase(c.node, c.Phase, r.layout.Lock, reason)
+	r.touch(c)
+	r.resetStall()
+}
+
+// handleAnswer ends a client's call.
+func (r *run) handleAnswer(c *client, a answer) {
+	call, kind := c.Phase, answerKinds[a.result]
+	switch acquiring := call == trace.Acquiring; {
+	case c.asked:
+		c.asked, c.belief = false, a
+		return
+	case !c.Busy():
+		return
+	case kind == judge.Succeeded, kind == judge.Failed, kind == judge.TimedOut && acquiring:
+	case kind != judge.Unsupported || !acquiring || r.steps[c.callStep].action == acquire:
+		c.process.abort("the program answered %q to %s; expected ok or error TEXT", a.result, callNames[call])
+		return
+	}
+	r.observeWait(c)
+	r.observe(c, judge.Event{Kind: kind, Text: displayLine(a.text), Took: time.Since(c.callTime), Silence: time.Since(c.activeTime)})
+	switch {
+	case kind == judge.Unsupported:
+		r.noTimeouts.Store(true)
+		r.steps[c.callStep].action = acquire
+		c.process.call(c.id, "acquire")
+	case c.Phase == trace.Failed:
+		r.showPhase(c, displayLine(a.text))
+		r.continueAfterError(c, call)
+	case c.Phase == trace.Holding:
+		r.showPhase(c, english.T("run.acquired"))
+	case call == trace.Acquiring:
+		r.steps = append(r.steps, step{client: c.Index, action: awaitTimeout})
+		r.showPhase(c, english.T("run.timeout"))
+	default:
+		r.showPhase(c, "")
+	}
+}
+
+// continueAfterError decides what a client does after a call has failed. As in the model checker, it keeps its session
+// after a failed acquire. After a failed release, it carries on as a service that logs the error would. If its znode
+// remains, however, it still holds the lock and has been told so, and is assumed to exit.
+func (r *run) continueAfterError(c *client, call trace.ProcPhase) {
+	switch {
+	case r.over():
+	case call == trace.Releasing && r.seen.MayHaveClaim(c.Client):
+		r.say(english.T("run.assumed-exit", "who", c.name))
+		r.inject(c, crash)
+	case call == trace.Releasing:
+		c.rounds, c.spareRounds = max(c.rounds, c.spareRounds), 0
+	case c.retries > 0:
+		c.retries--
+		c.rounds++
+	default:
+		c.rounds = 0
+	}
+}
+
+// ask returns a holder's answer to the call "holds". If that does not come at once, the call may need the server, so ask
+// serves the client's requests.
+func (r *run) ask(c *client) judge.Belief {
+	c.asked, c.belief = true, answer{result: "unsupported"}
+	c.process.call(c.id, "holds")
+	start := r.host.now()
+	r.serveUntil(func(st step) bool { return st.client == c.Index && r.host.now() > start+1 },
+		func() bool { return !c.asked || c.Crashed || r.host.now()-start > toTicks(r.Patience) }, nil)
+	if c.asked && !c.Crashed {
+		r.abandon(msg.T("abandoned.holds"))
+	} else if beliefs[c.belief.result] == judge.NotAsked {
+		c.process.abort("the program answered %q to holds; expected yes, no, unsupported or error TEXT", c.belief.result)
+	}
+	return beliefs[c.belief.result]
+}
+
+// survey asks every holder whether it still holds the lock. If told is not 0, subject has known of its expiry for that long.
+func (r *run) survey(subject *client, told time.Duration) []judge.Belief {
+	r.surveying = true
+	answers := make([]judge.Belief, len(r.clients))
+	for i, c := range r.clients {
+		if c.In(trace.Holding) && !r.over() {
+			answers[i] = r.ask(c)
+		}
+	}
+	if r.surveying = false; !r.over() {
+		r.observe(subject, judge.Event{Kind: judge.Surveyed, Beliefs: answers, Took: told})
+	}
+	return answers
+}
+
+// awaitStepDown lets a holder whose session has expired find that out, while another client takes the lock. It returns
+// when the holder no longer thinks that it holds the lock, or has had enough time.
+func (r *run) awaitStepDown(c *client) {
+	hasRival := func(o *client) bool { return o != c && (o.Holds() || o.In(trace.Acquiring)) }
+	start, told := r.host.now(), c.Told
+	for r.survey(c, 0)[c.Index] == judge.Yes && slices.ContainsFunc(r.clients, hasRival) && !r.over() {
+		if c.Told && !told {
+			start, told = r.host.now(), true
+		}
+		now := r.host.now()
+		if now-start > r.patienceFor(c) {
+			if told {
+				r.survey(c, (now - start).duration())
+			}
+			return
+		}
+		r.serveUntil(nil, func() bool { return r.host.now() > now+2 }, nil)
+	}
+}
+
+// learnHolds asks a client that has just acquired the lock alone, to see whether the program supports the call "holds".
+func (r *run) learnHolds(c *client) {
+	belief := r.ask(c)
+	if c.belief.result == "error" {
+		c.process.abort("holds failed without any fault: %s", displayLine(c.belief.text))
+	}
+	r.layout.Holds, r.layout.deniesHolding = belief == judge.Yes || belief == judge.No, belief == judge.No
+}

@@ -1,0 +1,99 @@
+package program
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/check"
+)
+
+// TestSubtleCases checks the programs in testdata/cases, which once had a wrong verdict or explanation. Without -all, it
+// checks only those whose bugs the Go variants lack.
+func TestSubtleCases(t *testing.T) {
+	t.Parallel()
+	python, dir := build(t, "python", false)
+	if err := os.CopyFS(dir, os.DirFS("testdata/cases")); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		file          string
+		always, fails bool
+		budget        *check.Budget
+		want, wrong   string // parts of the report
+	}{
+		{"watcher-raises", true, true, new(check.Budget), "KeyError", "already deleted"},
+		{"correct", false, false, nil, "Longest wait", "Notes"},
+		{"stale-flag", false, true, nil, "after a failed release", "sort differently"},
+		{"text-sort", false, true, nil, "sequence numbers reach 10", "sort differently"},
+		{"leak", false, false, nil, "/alive-", "It polls"},
+		{"impatient", false, true, nil, "during a long hold", "leaves"},
+		{"owner-field", false, false, nil, "Longest wait", "It polls"},
+		{"skips-delete", false, true, nil, "without sending a request", "two clients"},
+		{"election", false, false, &check.Budget{check.LostConnection: 1, check.Expiry: 1}, "answers no to holds", "holds answered no"},
+		{"keeps-leading", false, true, &check.Budget{check.Expiry: 1}, "still answered yes", "never returns"},
+		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
+	} {
+		if !c.always && !*all {
+			continue
+		}
+		t.Run(c.file, func(t *testing.T) {
+			t.Parallel()
+			o := options(python[0], filepath.Join(dir, c.file+".py"))
+			o.Budget = c.budget
+			if c.file == "impatient" {
+				o.Hold = 10 * time.Second
+			}
+			if !*all {
+				o.Runs, o.Patience = 4, 3*time.Second
+			}
+			out := mustCheck(t, o)
+			report := fmt.Sprint(out.Verdict(), out.Details())
+			for _, f := range out.Findings {
+				report += fmt.Sprint(f.Title(), f.Explanation(), f.Output())
+			}
+			if (out.Finding != nil) != c.fails || !strings.Contains(report, c.want) || strings.Contains(report, c.wrong) {
+				t.Errorf("got %s, want failure = %v with %q and without %q", report, c.fails, c.want, c.wrong)
+			}
+		})
+	}
+}
+
+// manualElection builds the election that the manual shows for a language, and returns its command.
+func manualElection(t *testing.T, language string) []string {
+	manual, err := os.ReadFile("../../../../docs/programs.md")
+	code := regexp.MustCompile("(?s)## Elections.*?```" + language + "\n(.*?)```").FindSubmatch(manual)
+	if code == nil {
+		t.Fatalf("the manual has no election in %s (%v)", language, err)
+	}
+	s, err := NewScaffold(language)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Files[s.Main] = string(code[1])
+	command, dir := buildFiles(t, language, s.Files, false)
+	return append(command, map[string]string{"java": "LockCheck", "python": filepath.Join(dir, s.Main)}[language])
+}
+
+func TestElectionsOfTheManual(t *testing.T) {
+	t.Parallel()
+	for _, language := range []string{"java", "python"} {
+		t.Run(language, func(t *testing.T) {
+			t.Parallel()
+			o := options(manualElection(t, language)...)
+			if !*all {
+				o.Runs = 18 // each fault with each aim
+			}
+			out := mustCheck(t, o)
+			expect(t, out, "", "")
+			if asked := slices.Contains(out.assumptions(), msg.T("assume.holds")); asked != (language == "java") || out.layout.deniesHolding {
+				t.Errorf("got the verdict %q with the assumptions %q", out.Verdict(), out.assumptions())
+			}
+		})
+	}
+}

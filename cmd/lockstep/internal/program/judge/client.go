@@ -1,0 +1,73 @@
+package judge
+
+import "lockstep/trace"
+
+// A Client is what the events so far show about one user of the lock. The scheduler reads its exported fields.
+type Client struct {
+	Index   int
+	Phase   trace.ProcPhase // NotStarted while open is in progress
+	Fault   Kind            // the latest fault that has affected its process or connection, or 0
+	Crashed bool
+	Excused bool   // a fault has interrupted this acquire or hold, so it may end in an error
+	Expired bool   // one of its sessions has expired
+	Told    bool   // it has reconnected since the latest expiry, and so knows of it
+	WaitsOn string // the znode that its last request watches, until a notification is delivered
+	Attempt
+
+	round, session int      // numbers of the acquires and sessions so far
+	repeats        int      // see [Event]
+	failure        Reason   // the latest call that failed
+	carriedOn      bool     // it has called acquire after a release had failed
+	exception      []string // the output from the first exception in this call
+}
+
+// An Attempt holds what is known about a client's latest acquire, and the hold and release that follow it.
+type Attempt struct {
+	QueueAt int  // the event at which it joined the queue, or 0
+	Timed   bool // the call is a Try
+	Stale   bool // its session has expired after winning the lock, and no reply has shown that since
+	Robbed  bool // another client has deleted its znode
+
+	call      Kind
+	startedAt int      // the event of the call
+	oldClaims []string // its znodes from before the call
+	contended bool     // the lock may have been taken at some time during the call
+	waited    bool     // it has blocked or slept
+	woken     bool     // a notification has ended a wait
+	watched   bool     // a notification has reached the call, so a watcher has run
+
+	lastRequest trace.Msg
+	polled      bool // that request was one of several retries
+	unanswered  bool // a fault has failed that request
+	notified    bool // a notification has reached the call since that request
+	lostWatch   bool // since that request, its session has expired while it waited for a notification
+
+	releaseSent   bool // its release has sent a request
+	repeatsDelete bool // the reply to a delete in its release was lost
+}
+
+// Busy reports whether a call is in progress.
+func (c *Client) Busy() bool {
+	return c.In(trace.NotStarted) || c.In(trace.Acquiring) || c.In(trace.Releasing)
+}
+
+// In reports whether the client is running and in a phase.
+func (c *Client) In(phase trace.ProcPhase) bool { return !c.Crashed && c.Phase == phase }
+
+// Active reports whether the client is using the lock.
+func (c *Client) Active() bool { return c.Busy() || c.In(trace.Holding) }
+
+// Holds reports whether the client counts as a holder. No lock can stop a client whose session has expired from
+// believing for a while that it still holds the lock.
+func (c *Client) Holds() bool { return c.In(trace.Holding) && !c.Stale }
+
+// mayHaveTimedOut reports whether the client's acquire has waited for another client, with no fault to explain an error.
+func (c *Client) mayHaveTimedOut() bool { return (c.waited || c.polled) && c.contended && !c.Excused }
+
+func (c *Client) because(cause Cause, path string) Reason {
+	return Reason{Cause: cause, Who: c.Index, Phase: c.Phase, Path: path}
+}
+
+func (c *Client) becauseOf(cause Cause, other *Client, path string) Reason {
+	return Reason{Cause: cause, Who: c.Index, Other: other.Index, Path: path}
+}

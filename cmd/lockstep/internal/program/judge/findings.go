@@ -1,0 +1,118 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// This file combines the verdicts on several records. No result depends on the order of the records.
+
+// Knowledge is what records show about a lock that changes the verdict on other records.
+type Knowledge struct {
+	AcquireWakes, TryWakes bool // the call has succeeded after a notification
+	IgnoresOrder           bool // two clients have held the lock without a fault, with their names in the right order
+}
+
+func (k *Knowledge) wakes(call Kind) *bool {
+	if call == Acquire {
+		return &k.AcquireWakes
+	}
+	return &k.TryWakes
+}
+
+// Learn returns k with what the records add to it.
+func Learn(k Knowledge, records ...*Record) Knowledge {
+	for _, r := range records {
+		e := Judge(r, Knowledge{}).Evidence
+		k = Knowledge{k.AcquireWakes || e.AcquireWakes, k.TryWakes || e.TryWakes, k.IgnoresOrder || e.IgnoresOrder}
+	}
+	return k
+}
+
+// Notes holds the observations that are not violations.
+type Notes struct {
+	Acquired    bool          // some client has held the lock
+	Unfair      bool          // a client has overtaken one that was already in the queue
+	Polls       bool          // a waiter has repeated a request although nothing had changed
+	Wakeups     int           // most waiters that one release has notified
+	LongestWait time.Duration // of an acquire that had a rival, without a fault
+	OwnTimeout  string        // an error that was accepted as a timeout of the lock
+	Leaked      []string      // znodes of a series that grows with each round
+}
+
+// Add adds the notes on another record to n.
+func (n *Notes) Add(o Notes) {
+	n.Acquired, n.Unfair, n.Polls = n.Acquired || o.Acquired, n.Unfair || o.Unfair, n.Polls || o.Polls
+	n.Wakeups, n.LongestWait, n.OwnTimeout = max(n.Wakeups, o.Wakeups), max(n.LongestWait, o.LongestWait), max(n.OwnTimeout, o.OwnTimeout)
+	if n.Leaked == nil || o.Leaked != nil && slices.Compare(o.Leaked, n.Leaked) < 0 {
+		n.Leaked = o.Leaked
+	}
+}
+
+// A Finding is a violation with the simplest record that shows its cause.
+type Finding struct {
+	*Violation
+	Record *Record
+}
+
+// Findings returns one finding for each cause that the records show. The worst comes first, and then the simplest.
+func Findings(records []*Record, known Knowledge) (distinct []Finding) {
+	faults := func(r *Record) int {
+		return len(slices.DeleteFunc(slices.Clone(r.Events), func(e Event) bool { return e.Kind != Try && (e.Kind < Crash || e.Kind > HighSequence) }))
+	}
+	for _, r := range slices.SortedFunc(slices.Values(records), func(a, b *Record) int {
+		return cmp.Or(faults(a)-faults(b), len(a.Schedule)-len(b.Schedule), strings.Compare(a.Schedule, b.Schedule))
+	}) {
+		v := Judge(r, known).Violation
+		if v != nil && !slices.ContainsFunc(distinct, func(f Finding) bool { return f.Explains(v) }) {
+			distinct = append(slices.DeleteFunc(distinct, func(f Finding) bool { return v.Explains(f.Violation) }), Finding{v, r})
+		}
+	}
+	slices.SortStableFunc(distinct, func(a, b Finding) int {
+		return slices.Index(bySeverity, a.Property) - slices.Index(bySeverity, b.Property)
+	})
+	return distinct
+}
+
+// Explains reports whether fixing v would probably remove other too.
+func (v *Violation) Explains(other *Violation) bool {
+	switch {
+	case v.Symptom == Failure:
+		return v.errorKey == other.errorKey
+	case v.Symptom == Misordered:
+		return other.order == ordersDiffer
+	case other.Symptom == Misordered:
+		return v.order == orderIrrelevant
+	case v.Symptom != other.Symptom:
+		return false
+	case v.Symptom == Theft: // prefer a run that goes on to a second holder
+		return v.Property == Exclusion || other.Property != Exclusion
+	case v.Symptom == Stuck && v.Triggers == AfterLossInAcquire && other.Triggers&AfterExpiry != 0:
+		return true // an expiry also ends the connection
+	}
+	return v.Symptom.Specific() || v.Triggers&^other.Triggers == 0
+}
+
+// Hides reports whether other is not worth confirming. If a property fails without faults and for an unknown reason, its
+// other symptoms say nothing new, unless a znode is evidence of them.
+func (v *Violation) Hides(other *Violation) bool {
+	evident := other.Symptom == Theft || other.Symptom == Orphan
+	return v.Explains(other) || v.Vague() && v.Triggers == 0 && v.Property == other.Property && !evident
+}
+
+// Vague reports whether the cause of v is unknown.
+func (v *Violation) Vague() bool { return v.Symptom == TwoHolders || v.Symptom == Stuck }
+
+// RecursIn reports whether other, from a replay or a simpler schedule, is the same violation. Only a replay records the
+// output that shows an exception.
+func (v *Violation) RecursIn(other *Violation) bool {
+	switch {
+	case v.Vague() || other.Symptom == WatcherFailed:
+		return v.Property == other.Property
+	case v.Symptom == Failure || v.Symptom == Theft:
+		return v.Symptom == other.Symptom && other.Explains(v)
+	}
+	return v.Symptom == other.Symptom
+}

@@ -1,0 +1,249 @@
+package judge
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/trace"
+)
+
+var (
+	plainKinds = map[string]Kind{"open": Open, "acquire": Acquire, "try": Try, "try-long": TryLong, "release": Release, "ok": Succeeded,
+		"timeout": TimedOut, "error": Failed, "unsupported": Unsupported, "connect": Connected, "notify": Notified, "wait": Waited,
+		"print": Printed, "exit": Exited, "crash": Crash, "expire": Expiry, "lapse": Lapse, "disconnect": Disconnect,
+		"hold": LongHold, "ten": HighSequence, "stall": Stalled, "finish": Finished}
+	operations = map[string]trace.Op{"create": trace.Create, "list": trace.GetChildren, "watch": trace.Exists, "get": trace.Get, "delete": trace.Delete}
+	answers    = map[string]Belief{"yes": Yes, "no": No, "?": Unknown, "-": NotAsked}
+)
+
+// parse returns the record of three clients of a queue lock in /l. Each step of the script, up to a semicolon, is a client's
+// number, a word and its argument. A name such as a-1 stands for /l/a-0000000001.
+func parse(t *testing.T, script string) *Record {
+	r := &Record{Schedule: script, Layout: Layout{Lock: "/l", Claims: map[string]bool{"/l/": true}, Holds: strings.Contains(script, "says")}}
+	for step := range strings.SplitSeq("1 open; 1 ok; 2 open; 2 ok; 3 open; 3 ok; "+script, ";") {
+		words := strings.Fields(step)
+		number, _ := strconv.Atoi(words[0])
+		e := Event{Client: number - 1, Text: strings.Join(words[2:], " ")}
+		path := e.Text
+		if name, n, ok := strings.Cut(path, "-"); ok && !strings.HasPrefix(path, "/") {
+			path = fmt.Sprintf("/l/%s-%010s", name, n)
+		}
+		request := trace.Msg{Class: trace.Request, Op: operations[words[1]], Path: path, Watch: words[1] == "watch", Append: words[1] == "create"}
+		znode := Event{Client: e.Client, Path: path, Mode: trace.EphemeralZnode}
+		switch word := words[1]; word {
+		case "create", "persist", "ttl":
+			znode.Kind = Created
+			znode.Mode = map[string]trace.ZnodeMode{"create": trace.EphemeralZnode, "persist": trace.PersistentZnode, "ttl": trace.TTLZnode}[word]
+			r.Events, request.Op = append(r.Events, znode), trace.Create
+			e.Kind, e.Msg = Served, request
+		case "delete":
+			znode.Kind = Deleted
+			r.Events = append(r.Events, znode)
+			e.Kind, e.Msg = Served, request
+		case "list", "watch", "get":
+			e.Kind, e.Msg = Served, request
+		case "loses", "changes":
+			e = znode
+			e.Kind = map[string]Kind{"loses": Deleted, "changes": Changed}[word]
+		case "lose-request", "lose-reply":
+			e.Kind = map[string]Kind{"lose-request": LostRequest, "lose-reply": LostReply}[word]
+			e.Msg = trace.Msg{Class: trace.Request, Op: operations[e.Text]}
+		case "reacquire":
+			e.Kind, e.Recovered = Acquire, true
+		case "new-session":
+			e.Kind, e.Msg.New = Connected, true
+		case "ok-late":
+			e.Kind, e.Took, e.Silence = Succeeded, 8*time.Second, 8*time.Second
+		case "says", "still-says":
+			e.Kind = Surveyed
+			for _, answer := range words[2:] {
+				e.Beliefs = append(e.Beliefs, answers[answer])
+			}
+			if word == "still-says" {
+				e.Took = 12 * time.Second
+			}
+		default:
+			if e.Kind = plainKinds[word]; e.Kind == 0 {
+				t.Fatalf("unknown step %q", step)
+			}
+		}
+		r.Events = append(r.Events, e)
+	}
+	return r
+}
+
+const (
+	held     = "1 acquire; 1 create a-0; 1 list /l; 1 ok; "
+	queued   = held + "2 acquire; 2 create b-1; 2 list /l; 2 watch a-0; "
+	third    = queued + "3 acquire; 3 create c-2; 3 list /l; 3 watch b-1; "
+	released = queued + "1 release; 1 delete a-0; 1 ok; "
+	deposed  = queued + "1 expire; 1 loses a-0; 2 notify; 2 list /l; 2 ok; "
+
+	handover     = released + "2 notify; 2 list /l; 2 ok; 2 release; 2 delete b-1; 2 ok; 1 finish"
+	wokenGivesUp = released + "2 notify; 2 timeout"
+	byName       = "1 acquire; 1 create z-0; 1 list /l; 1 ok; 2 acquire; 2 create a-1; 2 list /l; 2 ok"
+	anyOrder     = held + "2 acquire; 2 create b-1; 2 list /l; 2 ok"
+)
+
+// rules gives, for each script, the property, symptom, triggers and causes of its violation, or "" if it has none.
+var rules = []struct{ name, script, want string }{
+	{"a handover", handover, ""},
+	{"no waiting", anyOrder, "exclusion two-holders 0 [both]"},
+	{"sorting by name", byName, "exclusion sorted-by-name 0 [both]"},
+	{"sorting as text", "1 ten; 1 acquire; 1 create a-9; 1 list /l; 1 ok; 2 acquire; 2 create b-10; 2 list /l; 2 ok", "exclusion two-holders 128 [both]"},
+	{"no requests", "1 acquire; 1 ok; 2 acquire; 2 ok", "exclusion two-holders 0 [no-requests both]"},
+	{"an impatient waiter", queued + "1 hold; 2 ok", "exclusion two-holders 64 [unnotified both]"},
+	{"an impatient waiter on a busy machine", queued + "2 ok-late", "exclusion two-holders 64 [unnotified waited-long both]"},
+	{"no second check", third + "2 crash; 2 loses b-1; 3 notify; 3 ok", "exclusion no-recheck 1 [unchecked both]"},
+	{"an expired holder", deposed + "1 finish", ""},
+	{"an expired waiter", queued + "2 expire; 2 loses b-1; 2 connect; 2 ok", "exclusion expired-waiter 2 [expired both]"},
+	{"an ignored lost request", held + "2 acquire; 2 lose-request create; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
+	{"an ignored lost reply", held + "2 acquire; 2 lose-reply list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
+	{"a flag that stays set", queued + "1 release; 1 lose-reply delete; 1 loses a-0; 1 error NoNode; 2 notify; 2 list /l; 2 ok; 1 reacquire; 1 ok",
+		"exclusion stale-state 16 [carried-on no-request both]"},
+	{"a deleted holder", queued + "2 delete a-0; 1 finish", "ownership foreign-delete 0 [deleted]"},
+	{"a deleted holder and its successor", queued + "2 delete a-0; 2 list /l; 2 ok", "exclusion foreign-delete 0 [deleted both]"},
+
+	{"a holder that has stepped down", queued + "1 disconnect; 1 delete a-0; 2 notify; 2 list /l; 2 ok; 1 says no yes -", ""},
+	{"two that say yes", anyOrder + "; 1 says yes yes -", "exclusion two-holders 0 [both]"},
+	{"one that cannot say", anyOrder + "; 1 says ? yes -", "exclusion two-holders 0 [both]"},
+	{"one that has not been asked", anyOrder + "; 1 says yes - -", ""},
+	{"one that is asked later", anyOrder + "; 1 says yes - -; 1 says yes yes -", "exclusion two-holders 0 [both]"},
+	{"a leader that never steps down", deposed + "1 connect; 1 still-says yes yes -", "exclusion keeps-holding 2 [still-holds]"},
+	{"a leader that has time left", deposed + "1 connect; 1 says yes yes -", ""},
+	{"a leader that has not been told", deposed + "1 still-says yes yes -", ""},
+	{"a leader that steps down in time", deposed + "1 connect; 1 still-says no yes -", ""},
+	{"a leader without a successor", held + "1 expire; 1 loses a-0; 1 connect; 1 still-says yes - -", ""},
+
+	{"giving up on a free lock", "1 acquire; 1 timeout", "availability gives-up 0 [refused]"},
+	{"a short timeout", "1 try; 1 timeout", ""},
+	{"an unsupported timeout", "1 try; 1 unsupported; 1 timeout", "availability gives-up 0 [refused]"},
+	{"giving up on a held lock", queued + "2 timeout", ""},
+	{"giving up when woken", wokenGivesUp, "availability gives-up 0 [woken]"},
+	{"an error", "1 acquire; 1 error KeyError", "error error 0 [error]"},
+	{"an error after a fault", "1 acquire; 1 lose-request create; 1 error ConnectionLoss", ""},
+	{"an error after recovery", "1 acquire; 1 lose-request create; 1 error ConnectionLoss; 1 reacquire; 1 error closed", "error error 8 [error recovered]"},
+	{"the lock's own timeout", queued + "2 wait; 2 error timed out", ""},
+	{"perhaps the lock's own timeout", queued + "2 wait; 2 error busy", "error error 0 [error may-be-timeout]"},
+	{"an error about a timeout", "1 acquire; 1 error invalid timeout", "error error 0 [error]"},
+	{"an exit", held + "1 exit status 1", "exit exit 0 [exited]"},
+	{"an exit after an expiry", held + "1 expire; 1 exit status 1", ""},
+
+	{"an empty release", queued + "1 release; 1 ok; 1 stall", "leftover orphan 0 [empty-release left blocked]"},
+	{"a release that deletes nothing", queued + "1 release; 1 list /l; 1 ok; 1 stall", "leftover orphan 0 [left blocked]"},
+	{"an abandoned wait", held + "2 try; 2 create b-1; 2 timeout; 1 release; 1 delete a-0; 1 ok; 1 stall", "leftover orphan 32 [left]"},
+	{"a persistent znode", "1 acquire; 1 persist a-0; 1 ok; 1 crash; 1 stall", "leftover persistent 1 [left]"},
+	{"a TTL znode", "1 acquire; 1 ttl a-0; 1 ok; 1 crash; 2 acquire; 1 stall", ""},
+	{"a session that lapses", queued + "1 disconnect; 1 release; 1 ok; 1 lapse; 1 loses a-0; 2 notify; 2 list /l; 2 ok; 1 finish", ""},
+	{"a second znode", "1 acquire; 1 lose-reply create; 1 create a-0; 1 create a-1; 1 watch a-0; 1 stall", "progress orphan 4 [blocked own]"},
+	{"a watch on its own znode", "1 acquire; 1 create a-0; 1 watch a-0; 1 stall", "progress self-wait 0 [blocked own]"},
+	{"a missed deletion", released + "2 notify; 2 watch a-0; 1 stall", "progress missed-deletion 0 [blocked missed]"},
+	{"a lost wakeup", released + "2 notify; 1 stall", "progress lost-wakeup 0 [blocked ignored]"},
+	{"an exception in a watcher", released + "2 notify; 2 watch a-0; 2 print Traceback (most recent call last):; 2 print KeyError; 1 stall",
+		"progress watcher-exception 0 [blocked exception]"},
+	{"ordinary output", released + "2 notify; 2 print no Error here; 1 stall", "progress lost-wakeup 0 [blocked ignored]"},
+	{"a watch that has expired", queued + "2 expire; 2 loses b-1; 1 release; 1 delete a-0; 1 ok; 1 stall", "progress stuck 2 [blocked lost-watch]"},
+}
+
+func describe(v *Violation) string {
+	if v == nil {
+		return ""
+	}
+	var causes []Cause
+	for _, r := range v.Reasons {
+		causes = append(causes, r.Cause)
+	}
+	return fmt.Sprintf("%s %s %d %s", v.Property, v.Symptom, v.Triggers, causes)
+}
+
+func TestRules(t *testing.T) {
+	for _, rule := range rules {
+		if got := describe(Judge(parse(t, rule.script), Knowledge{}).Violation); got != rule.want {
+			t.Errorf("%s: got %q, want %q", rule.name, got, rule.want)
+		}
+	}
+}
+
+func TestNotes(t *testing.T) {
+	const cycle = "1 acquire; 1 create %s; 1 create a-%d; 1 ok; 1 release; 1 delete a-%[2]d; 1 ok; "
+	round := func(path string, n int) string { return fmt.Sprintf(cycle, path, n) }
+	for _, c := range []struct {
+		name, script string
+		want         Notes
+	}{
+		{"overtaking", released + "3 acquire; 3 ok-late", Notes{Unfair: true, LongestWait: 8 * time.Second}},
+		{"polling", held + "2 acquire; 2 list /l; 2 list /l; 2 list /l; 2 list /l", Notes{Polls: true}},
+		{"reading after changes", held + "2 acquire; 2 get /l; 2 get /l; 1 changes a-0; 2 get /l; 2 get /l", Notes{}},
+		{"a leak", round("/alive-1", 0) + round("/alive-2", 1) + "1 finish", Notes{Leaked: []string{"/alive-1", "/alive-2"}}},
+		{"one znode for each session", round("/alive-1", 0) + "1 new-session; " + round("/alive-2", 1) + "1 finish", Notes{}},
+		{"unrelated znodes", round("/parent", 0) + round("/counter", 1) + "1 finish", Notes{}},
+	} {
+		c.want.Acquired = true
+		if got := Judge(parse(t, c.script), Knowledge{}).Notes; !reflect.DeepEqual(got, c.want) {
+			t.Errorf("%s: got %+v, want %+v", c.name, got, c.want)
+		}
+	}
+}
+
+func conclude(records []*Record) (described []string) {
+	for _, f := range Findings(records, Learn(Knowledge{}, records...)) {
+		described = append(described, describe(f.Violation))
+	}
+	return described
+}
+
+func TestRecordsAreJudgedTogether(t *testing.T) {
+	const byNameAfterCrash = "3 crash; " + byName
+	for _, c := range []struct {
+		name          string
+		scripts, want []string
+	}{
+		{"a call that can succeed when woken", []string{wokenGivesUp, handover}, nil},
+		{"names that matter", []string{byNameAfterCrash, byName}, []string{"exclusion sorted-by-name 0 [both]"}},
+		{"names that do not matter", []string{byName, anyOrder}, []string{"exclusion two-holders 0 [both]"}},
+		{"the worst comes first", []string{"1 acquire; 1 error KeyError", released + "2 notify; 1 stall", queued + "1 hold; 2 ok"},
+			[]string{"exclusion two-holders 64 [unnotified both]", "progress lost-wakeup 0 [blocked ignored]", "error error 0 [error]"}},
+		{"errors that differ in a name", []string{"1 acquire; 1 error no lock-1", "2 acquire; 2 error no lock-22"}, []string{"error error 0 [error]"}},
+	} {
+		var records []*Record
+		for _, script := range c.scripts {
+			records = append(records, parse(t, script))
+		}
+		if got := conclude(records); !slices.Equal(got, c.want) {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestOrderOfRecordsDoesNotMatter(t *testing.T) {
+	var all []*Record
+	for _, rule := range rules {
+		all = append(all, parse(t, rule.script))
+	}
+	rng := rand.New(rand.NewPCG(1, 0))
+	shuffle := func(records []*Record) {
+		rng.Shuffle(len(records), func(i, j int) { records[i], records[j] = records[j], records[i] })
+	}
+	summarize := func(records []*Record) (findings []Finding, notes Notes) {
+		known := Learn(Knowledge{}, records...)
+		for _, r := range records {
+			notes.Add(Judge(r, known).Notes)
+		}
+		return Findings(records, known), notes
+	}
+	for range 300 {
+		shuffle(all)
+		records := slices.Clone(all[:1+rng.IntN(len(all))])
+		want, wantNotes := summarize(records)
+		shuffle(records)
+		if got, notes := summarize(records); !reflect.DeepEqual(got, want) || !reflect.DeepEqual(notes, wantNotes) {
+			t.Fatalf("got %+v and %+v, but in another order %+v and %+v", got, notes, want, wantNotes)
+		}
+	}
+}

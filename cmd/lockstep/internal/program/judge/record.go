@@ -1,0 +1,120 @@
+// Package judge decides what the runs of a program show about its lock.
+//
+// A run is described by a [Record]. [Judge] turns a record into a typed violation, [Learn] collects what several records
+// show together, and [Findings] keeps one violation for each cause. All three are pure functions: the package has no
+// clock, does no I/O and contains no wording.
+package judge
+
+import (
+	"strings"
+	"time"
+
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+// A Record lists what happened in one run.
+type Record struct {
+	Schedule string // identifies the run
+	Layout   Layout
+	Events   []Event
+}
+
+// A Layout describes the lock. It is learned from a client that runs alone.
+type Layout struct {
+	Lock  string // the lock's path
+	Holds bool   // the program answers the call "holds"
+
+	// Claims holds the [ClaimKey] of each znode that acquire creates and that is deleted by the end of release. Other
+	// znodes, such as parents and counters, are meant to stay.
+	Claims map[string]bool
+}
+
+// ClaimKey returns the same string for all sequential znodes of one parent, and otherwise the path.
+func ClaimKey(path string) string {
+	if zk.SequenceNumber(path) != "" {
+		return zk.Parent(path) + "/"
+	}
+	return path
+}
+
+// concerns reports whether the reply to a request for path can show who holds the lock.
+func (l *Layout) concerns(path string) bool {
+	return strings.HasPrefix(path, l.Lock) || strings.HasPrefix(l.Lock, path)
+}
+
+// An Event is one entry of a record. Its kind determines which of the fields after Client are set.
+type Event struct {
+	Kind   Kind
+	Client int // counted from 0
+
+	Msg       trace.Msg       // the request that is served, or that a fault finds waiting
+	Queued    bool            // the client has a request that has not been served
+	Recovered bool            // the client has a working connection
+	Repeats   int             // steps that the client has repeated since the run last made progress
+	Woken     int             // waiters that the request has notified
+	Path      string          // of a znode
+	Mode      trace.ZnodeMode // of that znode
+	Text      string          // an error, a line of output, an exit status or a position in the program
+	Output    []string        // the last lines that a process printed
+	Took      time.Duration   // the length of a call, or of a time without progress
+	Silence   time.Duration   // the time since the client last sent or received something
+	Churn     bool            // the lock's znodes have changed since the run last made progress
+	Beliefs   []Belief        // by client
+}
+
+// A Kind is a type of event.
+type Kind uint8
+
+// The kinds of event.
+const (
+	// Lockstep makes a call.
+	Open Kind = iota + 1
+	Acquire
+	Try     // acquire with a timeout that can run out on any lock
+	TryLong // acquire with a timeout that is no reason to give up
+	Release
+
+	// The call returns after Took.
+	Succeeded
+	TimedOut
+	Failed
+	Unsupported // Lockstep calls acquire instead of try
+
+	// The client and the server act.
+	Served    // the server executes a request of the lock and replies
+	Connected // the server answers a request to open or resume a session
+	Notified  // a notification is delivered
+	Waited    // the client has been silent although it was not waiting for a reply
+	Printed
+	Exited
+	Created // Client is -1 for a znode that no client has created
+	Changed
+	Deleted // Client has sent the request, or has lost its session
+
+	// Lockstep injects a fault, or takes a step that counts as one.
+	Crash
+	Expiry
+	Lapse // a session expires because its client has not reconnected
+	Disconnect
+	LostRequest
+	LostReply
+	LongHold
+	HighSequence // sequence numbers start just below 10
+
+	// Lockstep observes the whole run.
+	Surveyed // the holders have answered "holds"; a Took other than 0 is how long Client has known of its expiry
+	Stalled
+	Finished
+)
+
+// A Belief is a client's answer to the call "holds".
+type Belief uint8
+
+// The beliefs.
+const (
+	NotAsked Belief = iota
+	Yes
+	No
+	Unknown // the call is unsupported, or has failed
+)

@@ -1,0 +1,118 @@
+package judge
+
+import (
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+// This file explains why a run cannot finish.
+
+// maxExceptionLines limits the output that a violation quotes.
+const maxExceptionLines = 16
+
+func (s *State) checkStall(e Event) {
+	if s.checkTheft(); s.Violation != nil {
+		return
+	}
+	busy := slices.DeleteFunc(slices.Clone(s.Clients), func(c *Client) bool { return !c.Busy() })
+	v := s.findLeftover(busy)
+	if v == nil && len(busy) > 0 {
+		v = s.findStuck(busy, e.Churn)
+	}
+	if v == nil {
+		return
+	}
+	if e.Churn && slices.ContainsFunc(s.Clients, func(c *Client) bool { return c.repeats > 2*MinRepeats }) {
+		v.Reasons = append(v.Reasons, Reason{Cause: Livelock})
+	}
+	if len(busy) > 0 && e.Took > 0 {
+		v.Reasons = append(v.Reasons, Reason{Cause: NoProgress, Time: e.Took})
+	}
+	if i := slices.IndexFunc(busy, func(c *Client) bool { return c.exception != nil }); i >= 0 {
+		v.Reasons = append(v.Reasons, busy[i].because(PrintedException, ""))
+		v.Output = busy[i].exception[:min(len(busy[i].exception), maxExceptionLines)]
+	}
+	v.Timed = true
+	s.report(*v)
+}
+
+// findLeftover returns the violation of a znode that no call in progress has created, or nil.
+func (s *State) findLeftover(busy []*Client) *Violation {
+	for _, path := range s.Claims() {
+		z := s.znodes[path]
+		owner := z.owner
+		if z.mode == trace.TTLZnode {
+			s.Undecided = true
+			return nil
+		}
+		if owner.Busy() && !slices.Contains(owner.oldClaims, path) {
+			continue
+		}
+		v := &Violation{Property: Cleanup, Symptom: Orphan, errorKey: owner.failure.errorKey()}
+		if z.mode != trace.EphemeralZnode && (owner.Crashed || owner.Expired) {
+			v.Symptom = Persistent
+		}
+		if owner.Phase == trace.Failed {
+			v.Reasons = append(v.Reasons, owner.failure)
+		}
+		if z.unreleased {
+			v.Reasons = append(v.Reasons, owner.because(EmptyRelease, ""))
+		}
+		v.Reasons = append(v.Reasons, owner.because(LeftBehind, path))
+		if len(busy) > 0 {
+			v.Reasons = append(v.Reasons, busy[0].because(Blocked, ""))
+		}
+		return v
+	}
+	return nil
+}
+
+// findStuck returns the violation of the client that most likely blocks the other busy ones.
+func (s *State) findStuck(busy []*Client, churn bool) *Violation {
+	stuck := func(c *Client, symptom Symptom, reasons ...Reason) *Violation {
+		return &Violation{Property: Progress, Symptom: symptom, Reasons: append([]Reason{c.because(Blocked, "")}, reasons...)}
+	}
+	for _, c := range busy {
+		switch own := s.ownObstacle(c); {
+		case own != "" && s.knowsZnode(c, own):
+			return stuck(c, SelfWait, c.because(OwnZnode, own))
+		case own != "":
+			return stuck(c, Orphan, c.because(OwnZnode, own))
+		case c.exception != nil && c.watched && c.Fault == 0 && c.WaitsOn == "": // after a fault, libraries log harmless ones
+			return stuck(c, WatcherFailed)
+		case s.missedDeletion(c):
+			return stuck(c, MissedWatch, c.because(Missed, c.lastRequest.Path))
+		case c.notified && c.In(trace.Acquiring) && s.faults == 0:
+			return stuck(c, LostWakeup, c.because(Ignored, ""))
+		}
+	}
+	c := busy[max(0, slices.IndexFunc(busy, func(c *Client) bool { return c.WaitsOn == "" }))]
+	switch mine := s.ClaimsOf(c); {
+	case !c.In(trace.Acquiring):
+	case c.lostWatch:
+		return stuck(c, Stuck, c.because(LostWatch, ""))
+	case len(mine) == 1 && len(s.Claims()) == 1 && !churn:
+		return stuck(c, Stuck, c.because(Alone, mine[0]))
+	}
+	return stuck(c, Stuck)
+}
+
+// ownObstacle returns a znode of c that c waits for, polls or has queued behind, or "". A lock may use several queues.
+func (s *State) ownObstacle(c *Client) string {
+	mine := s.ClaimsOf(c)
+	for i, path := range mine {
+		queuedTwice := i+1 < len(mine) && ClaimKey(path) == ClaimKey(mine[i+1])
+		polls := c.repeats > 0 && path == c.lastRequest.Path
+		if queuedTwice || polls || path == c.WaitsOn {
+			return path
+		}
+	}
+	return ""
+}
+
+// knowsZnode reports whether path is c's only znode, and no lost reply can have left it behind.
+func (s *State) knowsZnode(c *Client, path string) bool {
+	return len(s.ClaimsOf(c)) == 1 && (c.Fault == 0 || zk.SequenceNumber(path) != "")
+}

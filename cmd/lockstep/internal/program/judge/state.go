@@ -1,0 +1,242 @@
+package judge
+
+import (
+	"regexp"
+	"slices"
+
+	"lockstep/trace"
+)
+
+// MinRepeats is the number of repeated steps that show that a client is retrying.
+const MinRepeats = 3
+
+// A Verdict is what one record shows.
+type Verdict struct {
+	Violation *Violation // the first one, or nil
+	Undecided bool       // a TTL znode is in the way, and would expire in time
+	Evidence  Knowledge
+	Notes     Notes
+}
+
+// Judge returns the verdict on a record, given what is known about the lock from other records.
+func Judge(r *Record, known Knowledge) Verdict {
+	s := NewState(r.Layout, known)
+	for _, e := range r.Events {
+		s.Apply(e)
+	}
+	return s.Verdict
+}
+
+// A State is the result of the events so far. A run keeps one, to choose its steps and to know when to stop.
+type State struct {
+	Verdict
+	Clients []*Client
+
+	layout   Layout
+	known    Knowledge
+	znodes   map[string]*znode
+	events   int
+	faults   int      // including timed acquires and long holds
+	tries    int      // timed acquires
+	gaveUp   bool     // some acquire has timed out
+	triggers Triggers // of the other faults
+
+	acquireSent  bool            // some acquire has sent a request
+	repeated     map[request]int // how often each request was sent since something last changed
+	theft        []Reason        // the deletion of another client's znode, and where it came from
+	robbedHolder bool            // that client held the lock
+	overlaps     []overlap       // that the next survey decides
+}
+
+type request struct {
+	client int
+	op     trace.Op
+	path   string
+}
+
+// NewState returns the state before the first event.
+func NewState(l Layout, known Knowledge) *State {
+	return &State{layout: l, known: known, znodes: map[string]*znode{}, repeated: map[request]int{}}
+}
+
+// Apply advances the state by one event.
+func (s *State) Apply(e Event) {
+	s.events++
+	if e.Kind == Open {
+		s.Clients = append(s.Clients, &Client{Index: e.Client})
+	}
+	var c *Client
+	if e.Client >= 0 {
+		c = s.Clients[e.Client]
+	}
+	switch e.Kind {
+	case Acquire, Try, TryLong:
+		s.startAcquire(c, e)
+	case Release:
+		c.Timed = false
+		s.setPhase(c, trace.Releasing)
+	case Succeeded, TimedOut, Failed, Unsupported:
+		s.answer(c, e)
+	case Served:
+		s.serve(c, e)
+	case Connected:
+		s.connect(c, e)
+	case Notified:
+		s.notify(c, e)
+	case Waited:
+		c.waited = true
+	case Printed:
+		if c.exception != nil || exceptionLine.MatchString(e.Text) {
+			c.exception = append(c.exception, e.Text)
+		}
+	case Exited:
+		s.checkExit(c, e)
+	case Created, Changed, Deleted:
+		s.changeZnode(c, e)
+	case Crash, Expiry, Lapse, Disconnect, LostRequest, LostReply:
+		s.inject(c, e)
+	case LongHold, HighSequence:
+		s.faults++
+		s.triggers |= triggerOf(c, e)
+	case Surveyed:
+		s.checkBeliefs(c, e)
+	case Stalled:
+		s.checkStall(e)
+	case Finished:
+		s.checkTheft()
+		s.Notes.Leaked = s.leakedZnodes()
+	}
+}
+
+// exceptionLine matches the first line of an exception that a program or its client library prints.
+var exceptionLine = regexp.MustCompile(`^Traceback \(|^Exception in |^[\w.$]+(Exception|Error)(: |$)`)
+
+func (s *State) setPhase(c *Client, phase trace.ProcPhase) {
+	c.Phase, c.WaitsOn, c.exception = phase, "", nil
+	s.noteProgress()
+}
+
+func (s *State) noteProgress() {
+	for _, c := range s.Clients {
+		c.repeats = 0
+	}
+}
+
+func (s *State) startAcquire(c *Client, e Event) {
+	c.round++
+	c.carriedOn = c.carriedOn || c.failure.Phase == trace.Releasing
+	c.Attempt = Attempt{call: e.Kind, Timed: e.Kind == Try, startedAt: s.events, oldClaims: s.ClaimsOf(c)}
+	c.Excused = c.Excused && !e.Recovered
+	if c.Timed {
+		s.faults++
+		s.tries++
+	}
+	for _, o := range s.Clients {
+		o.contended = o.contended || o.In(trace.Acquiring)
+	}
+	c.contended = len(c.oldClaims) > 0 || s.hasRivals(c)
+	clear(s.repeated)
+	s.setPhase(c, trace.Acquiring)
+}
+
+// hasRivals reports whether a client other than c may hold or want the lock. A lock with leases may outlive a fault.
+func (s *State) hasRivals(c *Client) bool {
+	return slices.ContainsFunc(s.Clients, func(o *Client) bool {
+		return o != c && (o.Active() || o.Fault != 0 || len(s.ClaimsOf(o)) > 0)
+	})
+}
+
+func (s *State) serve(c *Client, e Event) {
+	if e.Repeats == 0 {
+		s.noteProgress()
+	}
+	c.repeats, c.WaitsOn = e.Repeats, ""
+	s.noteRequest(c, e.Msg)
+	if c.Phase == trace.Releasing && s.faults == 0 {
+		s.Notes.Wakeups = max(s.Notes.Wakeups, e.Woken)
+	}
+	m := e.Msg
+	if m.Class != trace.Request || c.Phase != trace.Acquiring {
+		return
+	}
+	s.acquireSent = true
+	c.lastRequest, c.polled = m, e.Repeats >= MinRepeats
+	c.notified, c.unanswered, c.lostWatch = false, false, false
+	if m.Op != trace.Delete && m.Op != trace.Set && s.layout.concerns(m.Path) {
+		c.Stale = false // the reply shows the state of the lock
+	}
+	q := request{c.Index, m.Op, m.Path}
+	s.repeated[q]++
+	s.Notes.Polls = s.Notes.Polls || s.repeated[q] > MinRepeats && s.faults == 0
+	if m.Watch && s.znodes[m.Path] != nil {
+		c.WaitsOn = m.Path
+	}
+	if c.QueueAt == 0 && (c.WaitsOn != "" || m.Append && len(s.ClaimsOf(c)) > 0) {
+		c.QueueAt = s.events
+	}
+}
+
+// noteRequest records that c has sent a request, whether or not it is lost.
+func (s *State) noteRequest(c *Client, m trace.Msg) {
+	c.releaseSent = c.releaseSent || c.Phase == trace.Releasing && m.Class != trace.Hangup
+	if z := s.znodes[m.Path]; z != nil && m.Op == trace.Delete {
+		z.unreleased = false
+	}
+}
+
+func (s *State) connect(c *Client, e Event) {
+	if e.Msg.New {
+		c.session++
+	}
+	c.Told = c.Expired
+	if c.Fault == Expiry && c.In(trace.Acquiring) {
+		c.unanswered = false // the call has outlasted the connection loss, and now learns of the expiry
+	}
+}
+
+// notify delivers a notification. If it wakes a waiter and the lock is free, earlier contention is no longer a reason to
+// give up. The lock's own timeout may run out at that very moment, so the rule applies only to a call that has never
+// been seen to succeed after a notification.
+func (s *State) notify(c *Client, e Event) {
+	wakes := c.WaitsOn != "" && !e.Queued
+	c.WaitsOn = ""
+	clear(s.repeated)
+	if !c.In(trace.Acquiring) {
+		return
+	}
+	c.notified, c.watched, c.woken = true, true, c.woken || wakes
+	if wakes && s.faults == 0 && !*s.known.wakes(c.call) && !s.hasRivals(c) {
+		c.contended = false
+	}
+}
+
+func (s *State) inject(c *Client, e Event) {
+	s.faults++
+	s.triggers |= triggerOf(c, e)
+	s.noteRequest(c, e.Msg)
+	c.Fault, c.Excused, c.lastRequest = e.Kind, true, trace.Msg{}
+	c.unanswered = c.unanswered || c.In(trace.Acquiring) && e.Msg.Class == trace.Request
+	switch e.Kind {
+	case Crash:
+		c.Crashed = true
+	case Expiry, Lapse:
+		c.Expired, c.Told, c.Stale = true, false, s.mayHaveWon(c)
+		c.lostWatch = c.WaitsOn != "" && !e.Queued
+	case LostReply:
+		c.repeatsDelete = c.In(trace.Releasing) && e.Msg.Op == trace.Delete
+	}
+	c.WaitsOn = ""
+}
+
+// mayHaveWon reports whether c holds the lock, or may have won it although its acquire has not returned.
+func (s *State) mayHaveWon(c *Client) bool {
+	if !c.In(trace.Acquiring) {
+		return true
+	}
+	return s.MayHaveClaim(c) && !slices.ContainsFunc(s.Clients, (*Client).Holds)
+}
+
+// missedDeletion reports whether a client's last request tried to watch a znode that was already deleted.
+func (s *State) missedDeletion(c *Client) bool {
+	return c.lastRequest.Watch && c.WaitsOn == "" && !c.notified && s.znodes[c.lastRequest.Path] == nil
+}

@@ -1,0 +1,142 @@
+package judge
+
+import (
+	"fmt"
+	"regexp"
+	"time"
+
+	"lockstep/trace"
+)
+
+// A Violation is a property that a run does not have, with what the run shows about the cause.
+type Violation struct {
+	Property Property
+	Symptom  Symptom
+	Triggers Triggers // the faults of the run
+	Reasons  []Reason
+	Output   []string // lines that the program printed, such as an exception
+	Timed    bool     // it rests on how long the run was willing to wait
+
+	order    order
+	errorKey string // of the error that is the violation, or that led to it
+}
+
+// A Property is something that a lock must guarantee. Its value appears in the JSON report.
+type Property string
+
+// The properties.
+const (
+	Exclusion    Property = "exclusion"
+	Ownership    Property = "ownership" // no client deletes the holder's znode
+	Progress     Property = "progress"
+	Cleanup      Property = "leftover"
+	NoExit       Property = "exit"
+	NoErrors     Property = "error"
+	Availability Property = "availability" // acquire succeeds if the lock is free
+)
+
+// bySeverity lists the properties, starting with the one whose violation is worst.
+var bySeverity = []Property{Exclusion, Ownership, Progress, Cleanup, NoExit, NoErrors, Availability}
+
+// A Symptom is the pattern that a violation shows. Its value appears in the JSON report.
+type Symptom string
+
+// The symptoms.
+const (
+	TwoHolders    Symptom = "two-holders" // for no reason that Lockstep recognizes
+	Misordered    Symptom = "sorted-by-name"
+	NoRecheck     Symptom = "no-recheck"
+	ExpiredWaiter Symptom = "expired-waiter"
+	KeepsHolding  Symptom = "keeps-holding"
+	StaleState    Symptom = "stale-state"
+	IgnoredLoss   Symptom = "ignored-failure"
+	Theft         Symptom = "foreign-delete"
+	Stuck         Symptom = "stuck" // for no reason that Lockstep recognizes
+	Orphan        Symptom = "orphan"
+	SelfWait      Symptom = "self-wait"
+	Persistent    Symptom = "persistent"
+	MissedWatch   Symptom = "missed-deletion"
+	LostWakeup    Symptom = "lost-wakeup"
+	WatcherFailed Symptom = "watcher-exception"
+	Refusal       Symptom = "gives-up"
+	Failure       Symptom = "error"
+	Exit          Symptom = "exit"
+)
+
+// Specific reports whether a symptom has one cause, whichever fault reveals it. Otherwise the fault is part of the cause.
+func (s Symptom) Specific() bool {
+	return s != TwoHolders && s != Stuck && s != Orphan && s != Refusal && s != Exit
+}
+
+// An order says what two holders' znodes suggest about a lock that sorts by name. Random names sort differently from
+// their sequence numbers half of the time, so one run cannot show that this is the cause, but it can show that it is not.
+type order int
+
+const (
+	orderUnknown    order = iota
+	ordersDiffer          // sorting by name would explain the violation
+	orderIrrelevant       // the lock admits two holders even without faults and with names in the right order
+)
+
+// Triggers is a set of the kinds of fault that a lock handles in separate code.
+type Triggers uint8
+
+// The triggers.
+const (
+	AfterCrash Triggers = 1 << iota
+	AfterExpiry
+	AfterLostCreate // the reply is lost, so the client does not know its znode
+	AfterLossInAcquire
+	AfterLossInRelease // or during the hold
+	AfterTimeout
+	AfterLongHold
+	AfterHighSequence
+)
+
+var plainTriggers = map[Kind]Triggers{Crash: AfterCrash, Expiry: AfterExpiry, Lapse: 0, LongHold: AfterLongHold, HighSequence: AfterHighSequence}
+
+// triggerOf classifies a fault that is about to affect c.
+func triggerOf(c *Client, e Event) Triggers {
+	switch t, isPlain := plainTriggers[e.Kind]; {
+	case isPlain:
+		return t
+	case c.Phase != trace.Acquiring:
+		return AfterLossInRelease
+	case e.Kind == LostReply && e.Msg.Op == trace.Create:
+		return AfterLostCreate
+	}
+	return AfterLossInAcquire
+}
+
+// A Reason is one fact in the explanation of a violation. Its cause determines which of the other fields are set.
+type Reason struct {
+	Cause      Cause
+	Who, Other int             // clients
+	Phase      trace.ProcPhase // of the call concerned
+	Path       string
+	Text       string // from the program
+	Time       time.Duration
+}
+
+// A Cause is a type of reason. Its value is the key of its message, which shows what it states.
+type Cause string
+
+// The causes.
+const (
+	BothHold, StillHolds, WaitedLong                             Cause = "both", "still-holds", "waited-long"
+	DeletedHolders, DeletedForeign, DeletedAgain, DeletePosition Cause = "deleted", "deleted-foreign", "deleted-again", "delete-position"
+	ExpiredInAcquire, Unanswered, Unchecked, Unnotified          Cause = "expired", "unanswered", "unchecked", "unnotified"
+	NoRequest, NoRequests, CreateFailed                          Cause = "no-request", "no-requests", "create-failed"
+	CallFailed, HadRecovered, MayBeTimeout, CarriedOn            Cause = "error", "recovered", "may-be-timeout", "carried-on"
+	Refused, Woken, ProcessExited                                Cause = "refused", "woken", "exited"
+	LeftBehind, EmptyRelease                                     Cause = "left", "empty-release"
+	Blocked, OwnZnode, Alone, Missed, LostWatch, Ignored         Cause = "blocked", "own", "alone", "missed", "lost-watch", "ignored"
+	Livelock, NoProgress, PrintedException                       Cause = "livelock", "waited", "exception"
+)
+
+var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)
+
+// errorKey returns the same string for failed calls whose errors differ only in znode names, addresses and the like.
+func (r Reason) errorKey() string {
+	return fmt.Sprint(r.Phase, variablePart.ReplaceAllString(r.Text, ""))
+}

@@ -1,0 +1,105 @@
+package judge
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+type znode struct {
+	owner          *Client // its creator, or nil
+	round, session int     // of the owner at that time
+	mode           trace.ZnodeMode
+	isClaim        bool // its owner holds or queues for the lock with it
+	unreleased     bool // its owner's release has returned without sending a request
+}
+
+func (s *State) changeZnode(c *Client, e Event) {
+	clear(s.repeated)
+	switch z := s.znodes[e.Path]; e.Kind {
+	case Created:
+		z = &znode{owner: c, mode: e.Mode}
+		if c != nil {
+			likely := len(s.layout.Claims) == 0 && (e.Mode == trace.EphemeralZnode || zk.SequenceNumber(e.Path) != "")
+			z.round, z.session, z.isClaim = c.round, c.session, likely || s.layout.Claims[ClaimKey(e.Path)]
+		}
+		s.znodes[e.Path] = z
+	case Deleted:
+		if z.isClaim && z.owner != c && z.owner.Active() && !z.owner.Stale {
+			s.noteTheft(c, z.owner, e)
+		}
+		delete(s.znodes, e.Path)
+	}
+}
+
+// noteTheft records that a client has deleted another one's znode. That is a violation in itself only if the owner holds
+// the lock, but it explains a later one in any case.
+func (s *State) noteTheft(thief, owner *Client, e Event) {
+	owner.Robbed = true
+	if s.robbedHolder {
+		return
+	}
+	s.robbedHolder = owner.Holds()
+	cause := DeletedForeign
+	if thief.repeatsDelete {
+		cause = DeletedAgain
+	} else if owner.Holds() {
+		cause = DeletedHolders
+	}
+	s.theft = []Reason{thief.becauseOf(cause, owner, e.Path)}
+	if e.Text != "" {
+		s.theft = append(s.theft, Reason{Cause: DeletePosition, Text: e.Text})
+	}
+}
+
+// checkTheft reports a deletion of the holder's znode that did not lead to a second holder in this run.
+func (s *State) checkTheft() {
+	if s.robbedHolder {
+		s.report(Violation{Property: Ownership, Symptom: Theft, Reasons: s.theft})
+	}
+}
+
+// Claims returns the sorted paths of the znodes with which clients hold or queue for the lock.
+func (s *State) Claims() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.znodes)), func(path string) bool { return !s.znodes[path].isClaim })
+}
+
+// ClaimsOf returns a client's claims. Those of one queue are adjacent, and in the order of their creation.
+func (s *State) ClaimsOf(c *Client) []string {
+	paths := slices.DeleteFunc(s.Claims(), func(path string) bool { return s.znodes[path].owner != c })
+	slices.SortStableFunc(paths, func(a, b string) int {
+		return cmp.Or(strings.Compare(ClaimKey(a), ClaimKey(b)), strings.Compare(zk.SequenceNumber(a), zk.SequenceNumber(b)))
+	})
+	return paths
+}
+
+// MayHaveClaim reports whether a client has a claim, or the lock keeps its state in a way that the layout does not show.
+func (s *State) MayHaveClaim(c *Client) bool {
+	return len(s.layout.Claims) == 0 || len(s.ClaimsOf(c)) > 0
+}
+
+// leakedZnodes returns two remaining znodes with similar names that one session has created in different rounds, or nil.
+func (s *State) leakedZnodes() []string {
+	type series struct {
+		owner   *Client
+		session int
+		pattern string
+	}
+	first := map[series]string{}
+	for _, path := range slices.Sorted(maps.Keys(s.znodes)) {
+		z := s.znodes[path]
+		key := series{z.owner, z.session, variablePart.ReplaceAllString(path, "*")}
+		switch other, seen := first[key]; {
+		case z.round == 0 || z.owner.Fault != 0: // a fault may have prevented the cleanup
+		case !seen:
+			first[key] = path
+		case s.znodes[other].round != z.round:
+			return []string{other, path}
+		}
+	}
+	return nil
+}

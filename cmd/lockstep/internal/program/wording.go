@@ -1,0 +1,132 @@
+package program
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
+	"lockstep/trace/story"
+)
+
+// This file puts the judge's results into words, and says where to learn about them.
+
+var (
+	msg       = i18n.Area("program")
+	english   = msg.English()
+	checkText = i18n.Area("check")
+)
+
+// propertyMessages returns the catalog that describes a property. The model checker shares some of them.
+func propertyMessages(p judge.Property) *i18n.Catalog {
+	if p == judge.Exclusion || p == judge.Progress || p == judge.NoErrors {
+		return checkText
+	}
+	return msg
+}
+
+func describeProperty(p judge.Property) string {
+	return propertyMessages(p).T("violation." + string(p))
+}
+
+func clientName(index int) string { return fmt.Sprint("c", index+1) }
+
+// explain returns the reasons of a violation as sentences in English.
+func explain(v *judge.Violation) (sentences []string) {
+	for _, r := range v.Reasons {
+		sentences = append(sentences, english.T("because."+string(r.Cause), "who", clientName(r.Who), "other", clientName(r.Other),
+			"call", callNames[r.Phase], "path", r.Path, "name", story.ShortName(r.Path), "text", r.Text, "time", r.Time.Truncate(time.Second)))
+	}
+	return sentences
+}
+
+// topics gives the lesson and the chapter that teach each symptom with a known cause.
+var topics = map[judge.Symptom]struct{ lesson, chapter string }{
+	judge.Misordered:    {"sorted-by-name", "queue"},
+	judge.NoRecheck:     {"predecessor-died", "races"},
+	judge.ExpiredWaiter: {"session-expiry", "losing"},
+	judge.KeepsHolding:  {"session-expiry", "losing"},
+	judge.StaleState:    {"", "failures"},
+	judge.IgnoredLoss:   {"", "failures"},
+	judge.Theft:         {"", "one-znode"},
+	judge.SelfWait:      {"", "queue"},
+	judge.Persistent:    {"crash-persistent", "crash"},
+	judge.MissedWatch:   {"gone-before-watch", "races"},
+	judge.LostWakeup:    {"queue", "races"},
+}
+
+var triggerTable = []struct {
+	trigger judge.Triggers
+	name    string
+	chapter string
+}{
+	{judge.AfterCrash, "crash", "crash"},
+	{judge.AfterExpiry, "expiry", "losing"},
+	{judge.AfterLostCreate, "lost-create-reply", "failures"},
+	{judge.AfterLossInAcquire, "loss-in-acquire", "failures"},
+	{judge.AfterLossInRelease, "loss-in-release", "failures"},
+	{judge.AfterTimeout, "timeout", "failures"},
+	{judge.AfterLongHold, "long-hold", "failures"},
+	{judge.AfterHighSequence, "high-sequence", "queue"},
+}
+
+// englishTitle describes the bug in one clause.
+func englishTitle(v *judge.Violation) string {
+	title := english.T("symptom." + string(v.Symptom))
+	for _, t := range triggerTable {
+		if v.Triggers&t.trigger != 0 && !v.Symptom.Specific() {
+			title = english.T("trigger."+t.name, "title", title)
+		}
+	}
+	return title
+}
+
+// Title describes the bug in one clause.
+func (f *Finding) Title() string { return i18n.Text(englishTitle(f.violation)) }
+
+// Chapter returns the number of the course's chapter that teaches the bug, or 0.
+func (f *Finding) Chapter() int {
+	return 1 + slices.IndexFunc(course.Chapters(), func(c *course.Chapter) bool { return c.Name == chapterName(f.violation) })
+}
+
+func chapterName(v *judge.Violation) string {
+	chapter := topics[v.Symptom].chapter
+	if chapter != "" && v.Symptom != judge.Theft {
+		return chapter
+	}
+	if v.Symptom == judge.TwoHolders && v.Triggers == judge.AfterCrash {
+		return topics[judge.NoRecheck].chapter // a crashed client holds nothing, so its departure has misled a waiter
+	}
+	for _, t := range triggerTable {
+		if v.Triggers&t.trigger != 0 {
+			return t.chapter
+		}
+	}
+	return chapter
+}
+
+// Lesson returns the name of the lesson that shows the bug, or "".
+func (f *Finding) Lesson() string {
+	switch v := f.violation; {
+	case v.Symptom == judge.Orphan && v.Triggers == judge.AfterLossInAcquire:
+		return "second-try"
+	case v.Symptom == judge.Orphan && v.Triggers&judge.AfterTimeout != 0:
+		return "given-up"
+	}
+	return topics[f.violation.Symptom].lesson
+}
+
+// Example returns the arguments of a Lockstep command that opens a run of a built-in lock with the same bug, or "".
+func (f *Finding) Example() string {
+	switch v := f.violation; {
+	case f.Lesson() != "":
+		return "play " + f.Lesson()
+	case v.Symptom == judge.Orphan && v.Triggers&judge.AfterLostCreate != 0:
+		return "check queue --lost-reply 1 --tui"
+	case v.Symptom == judge.Theft:
+		return "challenge one-znode"
+	}
+	return ""
+}
