@@ -54,11 +54,11 @@ func printScoreCard(w io.Writer, cases []program.Case) {
 
 func printProgramFinding(w io.Writer, f *program.Finding, rerun string, hasTrace bool) {
 	printHanging(w, "", 2, f.Explanation()...)
-	if !hasTrace {
-		printHanging(w, "", 2, f.Source.LastRequests()...)
-	}
 	for _, line := range f.Output() {
 		fmt.Fprintln(w, "  > "+line)
+	}
+	if !hasTrace {
+		printHanging(w, "", 2, f.Source.LastRequests()...)
 	}
 	for _, line := range f.Source.Listing() {
 		fmt.Fprintln(w, "  "+line)

@@ -113,17 +113,21 @@ func (r *run) ask(c *client) judge.Belief {
 	return beliefs[c.belief.result]
 }
 
-// survey asks every holder whether it still holds the lock. If told is not 0, subject has known of its expiry for that long.
-func (r *run) survey(subject *client, told time.Duration) []judge.Belief {
+// survey asks every holder whether it still holds the lock. If waited is not 0, subject has had that long to step down.
+func (r *run) survey(subject *client, waited time.Duration) []judge.Belief {
 	r.surveying = true
+	told := subject.Told
 	answers := make([]judge.Belief, len(r.clients))
 	for i, c := range r.clients {
 		if c.In(trace.Holding) && !r.over() {
 			answers[i] = r.ask(c)
 		}
 	}
+	if subject.Told != told { // it has had no time at all
+		waited = 0
+	}
 	if r.surveying = false; !r.over() {
-		r.observe(subject, judge.Event{Kind: judge.Surveyed, Beliefs: answers, Took: told})
+		r.observe(subject, judge.Event{Kind: judge.Surveyed, Beliefs: answers, Took: waited})
 	}
 	return answers
 }
@@ -132,6 +136,7 @@ func (r *run) survey(subject *client, told time.Duration) []judge.Belief {
 // when the holder no longer thinks that it holds the lock, or has had enough time.
 func (r *run) awaitStepDown(c *client) {
 	hasRival := func(o *client) bool { return o != c && (o.Holds() || o.In(trace.Acquiring)) }
+	r.say(english.T("run.step-down", "who", c.name))
 	start, told := r.host.now(), c.Told
 	for r.survey(c, 0)[c.Index] == judge.Yes && slices.ContainsFunc(r.clients, hasRival) && !r.over() {
 		if c.Told && !told {
@@ -139,9 +144,7 @@ func (r *run) awaitStepDown(c *client) {
 		}
 		now := r.host.now()
 		if now-start > r.patienceFor(c) {
-			if told {
-				r.survey(c, (now - start).duration())
-			}
+			r.survey(c, (now - start).duration())
 			return
 		}
 		r.serveUntil(nil, func() bool { return r.host.now() > now+2 }, nil)
@@ -152,7 +155,7 @@ func (r *run) awaitStepDown(c *client) {
 func (r *run) learnHolds(c *client) {
 	belief := r.ask(c)
 	if c.belief.result == "error" {
-		c.process.abort("holds failed without any fault: %s", displayLine(c.belief.text))
+		c.process.abort("holds must be a function that tells whether the client holds the lock, but it failed: %s", displayLine(c.belief.text))
 	}
 	r.layout.Holds, r.layout.deniesHolding = belief == judge.Yes || belief == judge.No, belief == judge.No
 }

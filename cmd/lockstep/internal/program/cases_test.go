@@ -28,7 +28,7 @@ func TestSubtleCases(t *testing.T) {
 		want, wrong   string // parts of the report
 	}{
 		{"watcher-raises", true, true, new(check.Budget), "KeyError", "already deleted"},
-		{"correct", false, false, nil, "Longest wait", "Notes"},
+		{"correct", false, false, nil, "Longest wait", "It polls"},
 		{"stale-flag", false, true, nil, "after a failed release", "sort differently"},
 		{"text-sort", false, true, nil, "sequence numbers reach 10", "sort differently"},
 		{"leak", false, false, nil, "/alive-", "It polls"},

@@ -183,7 +183,7 @@ func (r *run) serveRoutine(c *client) {
 func (r *run) flush(c *client) {
 	r.observeWait(c)
 	if c.held(trace.Notice) > 0 {
-		r.observe(c, judge.Event{Kind: judge.Notified})
+		r.observe(c, judge.Event{Kind: judge.Notified, Silence: time.Since(c.activeTime)})
 		defer r.stopWaiting(c)
 	}
 	for _, l := range c.links {

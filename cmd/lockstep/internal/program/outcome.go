@@ -292,6 +292,9 @@ func (out *Outcome) notes() (all []string) {
 	if leaked := out.observed.Leaked; leaked != nil {
 		all = append(all, msg.T("note.leak", "first", displayLine(leaked[0]), "second", displayLine(leaked[1])))
 	}
+	if out.observed.Untold {
+		all = append(all, msg.T("note.untold"))
+	}
 	if out.observed.Polls {
 		all = append(all, msg.T("note.polls"))
 	}

@@ -207,6 +207,7 @@ func (r *run) perform(st step) {
 		r.awaitStepDown(c)
 	case highSequence:
 		r.observe(c, judge.Event{Kind: judge.HighSequence})
+		r.say(english.T("run.high-sequence"))
 	case serveLate:
 		r.serve(c, 0)
 	case serve:

@@ -74,7 +74,7 @@ func killMutant(t *testing.T, command ...string) (killed bool, verdict string) {
 	if out == nil {
 		return true, err.Error()
 	}
-	return out.Finding != nil, out.Verdict()
+	return out.Finding != nil, fmt.Sprint(out.Verdict(), out.doubts())
 }
 
 // readSurvivors returns the reason for each listed mutant.

@@ -76,7 +76,7 @@ var triggerTable = []struct {
 func englishTitle(v *judge.Violation) string {
 	title := english.T("symptom." + string(v.Symptom))
 	for _, t := range triggerTable {
-		if v.Triggers&t.trigger != 0 && !v.Symptom.Specific() {
+		if v.Triggers&t.trigger != 0 && (!v.Symptom.Specific() || v.Symptom == judge.Failure && t.trigger == judge.AfterHighSequence) {
 			title = english.T("trigger."+t.name, "title", title)
 		}
 	}

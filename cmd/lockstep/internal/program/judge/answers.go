@@ -3,6 +3,7 @@ package judge
 import (
 	"regexp"
 	"slices"
+	"time"
 
 	"lockstep/trace"
 )
@@ -14,8 +15,8 @@ var timeoutWords = regexp.MustCompile(`(?i)timed?[ _-]?out|deadline|within \d|è¶
 
 func (s *State) answer(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
-	if acquiring && c.contended && s.triggers&^(AfterLongHold|AfterHighSequence) == 0 { // after a fault, the lock may have no holder
-		s.Notes.LongestWait = max(s.Notes.LongestWait, e.Took)
+	if acquiring && c.contended && !c.watched && (c.polled || c.waited) {
+		s.noteWait(e.Took)
 	}
 	switch {
 	case e.Kind == Unsupported:
@@ -38,6 +39,13 @@ func (s *State) answer(c *Client, e Event) {
 			s.znodes[path].unreleased = s.znodes[path].unreleased || c.Phase == trace.Releasing && !c.releaseSent && !e.Queued
 		}
 		s.setPhase(c, trace.Idle)
+	}
+}
+
+// noteWait records how long a client has waited for a holder. After a fault, there may have been none.
+func (s *State) noteWait(d time.Duration) {
+	if s.triggers&^(AfterLongHold|AfterHighSequence) == 0 {
+		s.Notes.LongestWait = max(s.Notes.LongestWait, d)
 	}
 }
 
@@ -112,8 +120,8 @@ func (s *State) report(v Violation) {
 		v.Triggers |= AfterTimeout
 	}
 	for _, c := range s.Clients {
-		if c.carriedOn && c.failure.Phase == trace.Releasing && !slices.Contains(v.Reasons, c.failure) {
-			v.Reasons = slices.Concat([]Reason{{Cause: CarriedOn, Who: c.Index, Text: c.failure.Text}}, v.Reasons)
+		if c.carriedOn != nil {
+			v.Reasons = slices.Concat([]Reason{*c.carriedOn}, v.Reasons)
 		}
 	}
 	s.Violation = &v

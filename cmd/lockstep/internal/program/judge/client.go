@@ -17,7 +17,7 @@ type Client struct {
 	round, session int      // numbers of the acquires and sessions so far
 	repeats        int      // see [Event]
 	failure        Reason   // the latest call that failed
-	carriedOn      bool     // it has called acquire after a release had failed
+	carriedOn      *Reason  // the failed release after which it has called acquire again, or nil
 	exception      []string // the output from the first exception in this call
 }
 

@@ -36,15 +36,16 @@ type Notes struct {
 	Acquired    bool          // some client has held the lock
 	Unfair      bool          // a client has overtaken one that was already in the queue
 	Polls       bool          // a waiter has repeated a request although nothing had changed
+	Untold      bool          // a client that never learned of its expiry has claimed the lock beside its successor
 	Wakeups     int           // most waiters that one release has notified
-	LongestWait time.Duration // of an acquire that had a rival, without a fault
+	LongestWait time.Duration // for a notification, or of an acquire that got none, without a fault
 	OwnTimeout  string        // an error that was accepted as a timeout of the lock
 	Leaked      []string      // znodes of a series that grows with each round
 }
 
 // Add adds the notes on another record to n.
 func (n *Notes) Add(o Notes) {
-	n.Acquired, n.Unfair, n.Polls = n.Acquired || o.Acquired, n.Unfair || o.Unfair, n.Polls || o.Polls
+	n.Acquired, n.Unfair, n.Polls, n.Untold = n.Acquired || o.Acquired, n.Unfair || o.Unfair, n.Polls || o.Polls, n.Untold || o.Untold
 	n.Wakeups, n.LongestWait, n.OwnTimeout = max(n.Wakeups, o.Wakeups), max(n.LongestWait, o.LongestWait), max(n.OwnTimeout, o.OwnTimeout)
 	if n.Leaked == nil || o.Leaked != nil && slices.Compare(o.Leaked, n.Leaked) < 0 {
 		n.Leaked = o.Leaked

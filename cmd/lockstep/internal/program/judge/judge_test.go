@@ -107,6 +107,8 @@ var rules = []struct{ name, script, want string }{
 	{"an ignored lost reply", held + "2 acquire; 2 lose-reply list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
 	{"a flag that stays set", queued + "1 release; 1 lose-reply delete; 1 loses a-0; 1 error NoNode; 2 notify; 2 list /l; 2 ok; 1 reacquire; 1 ok",
 		"exclusion stale-state 16 [carried-on no-request both]"},
+	{"an error after a failed release", held + "1 release; 1 lose-reply delete; 1 loses a-0; 1 error NoNode; 1 reacquire; 1 error locked",
+		"error error 16 [carried-on error recovered]"},
 	{"a deleted holder", queued + "2 delete a-0; 1 finish", "ownership foreign-delete 0 [deleted]"},
 	{"a deleted holder and its successor", queued + "2 delete a-0; 2 list /l; 2 ok", "exclusion foreign-delete 0 [deleted both]"},
 
@@ -177,7 +179,9 @@ func TestNotes(t *testing.T) {
 		name, script string
 		want         Notes
 	}{
-		{"overtaking", released + "3 acquire; 3 ok-late", Notes{Unfair: true, LongestWait: 8 * time.Second}},
+		{"overtaking", released + "3 acquire; 3 ok", Notes{Unfair: true}},
+		{"a long wait", held + "2 acquire; 2 wait; 1 release; 1 ok; 2 ok-late", Notes{LongestWait: 8 * time.Second}},
+		{"a leader that is never told", deposed + "1 still-says yes yes -", Notes{Untold: true}},
 		{"polling", held + "2 acquire; 2 list /l; 2 list /l; 2 list /l; 2 list /l", Notes{Polls: true}},
 		{"reading after changes", held + "2 acquire; 2 get /l; 2 get /l; 1 changes a-0; 2 get /l; 2 get /l", Notes{}},
 		{"a leak", round("/alive-1", 0) + round("/alive-2", 1) + "1 finish", Notes{Leaked: []string{"/alive-1", "/alive-2"}}},

@@ -44,8 +44,8 @@ func (s *State) noteOverlap(c, holder *Client, e Event) {
 	}
 }
 
-// checkBeliefs decides the overlaps whose clients have answered. It also checks that c has stepped down, if it has known
-// of its expiry for as long as the run was willing to wait.
+// checkBeliefs decides the overlaps whose clients have answered. It also checks that c has stepped down after its expiry,
+// if it has had as much time as the run was willing to give it.
 func (s *State) checkBeliefs(c *Client, e Event) {
 	s.overlaps = slices.DeleteFunc(s.overlaps, func(o overlap) bool {
 		answers := []Belief{e.Beliefs[o.clients[0].Index], e.Beliefs[o.clients[1].Index]}
@@ -59,7 +59,11 @@ func (s *State) checkBeliefs(c *Client, e Event) {
 		return true
 	})
 	for _, o := range s.Clients {
-		if e.Took > 0 && c.Stale && c.Told && e.Beliefs[c.Index] == Yes && o.Holds() && e.Beliefs[o.Index] == Yes {
+		switch bothHold := c.Stale && e.Beliefs[c.Index] == Yes && o.Holds() && e.Beliefs[o.Index] == Yes; {
+		case !bothHold || e.Took == 0:
+		case !c.Told:
+			s.Notes.Untold = true
+		default:
 			reason := Reason{Cause: StillHolds, Who: c.Index, Other: o.Index, Time: e.Took}
 			s.report(Violation{Property: Exclusion, Symptom: KeepsHolding, Reasons: []Reason{reason}, Timed: true})
 		}
@@ -96,7 +100,7 @@ func (s *State) diagnoseOverlap(c, holder *Client, e Event) (Symptom, []Reason) 
 	}
 	for _, o := range []*Client{c, holder} {
 		switch {
-		case o.carriedOn && o.lastRequest.Op == trace.NoOp && !o.unanswered && len(s.ClaimsOf(o)) == 0:
+		case o.carriedOn != nil && o.lastRequest.Op == trace.NoOp && !o.unanswered && len(s.ClaimsOf(o)) == 0:
 			return StaleState, []Reason{o.because(NoRequest, "")}
 		case o.unanswered:
 			return IgnoredLoss, []Reason{o.because(Unanswered, "")}

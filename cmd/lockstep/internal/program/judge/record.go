@@ -103,7 +103,7 @@ const (
 	HighSequence // sequence numbers start just below 10
 
 	// Lockstep observes the whole run.
-	Surveyed // the holders have answered "holds"; a Took other than 0 is how long Client has known of its expiry
+	Surveyed // the holders have answered "holds"; if Took is not 0, Client has had that long to step down
 	Stalled
 	Finished
 )

@@ -124,7 +124,9 @@ func (s *State) noteProgress() {
 
 func (s *State) startAcquire(c *Client, e Event) {
 	c.round++
-	c.carriedOn = c.carriedOn || c.failure.Phase == trace.Releasing
+	if c.In(trace.Failed) && c.failure.Phase == trace.Releasing {
+		c.carriedOn = &Reason{Cause: CarriedOn, Who: c.Index, Text: c.failure.Text}
+	}
 	c.Attempt = Attempt{call: e.Kind, Timed: e.Kind == Try, startedAt: s.events, oldClaims: s.ClaimsOf(c)}
 	c.Excused = c.Excused && !e.Recovered
 	if c.Timed {
@@ -205,6 +207,9 @@ func (s *State) notify(c *Client, e Event) {
 		return
 	}
 	c.notified, c.watched, c.woken = true, true, c.woken || wakes
+	if wakes {
+		s.noteWait(e.Silence)
+	}
 	if wakes && s.faults == 0 && !*s.known.wakes(c.call) && !s.hasRivals(c) {
 		c.contended = false
 	}
