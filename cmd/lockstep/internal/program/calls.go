@@ -105,9 +105,13 @@ func (r *run) ask(c *client) judge.Belief {
 	start := r.host.now()
 	r.serveUntil(func(st step) bool { return st.client == c.Index && r.host.now() > start+1 },
 		func() bool { return !c.asked || c.Crashed || r.host.now()-start > toTicks(r.Patience) }, nil)
-	if c.asked && !c.Crashed {
+	switch {
+	case r.over() || c.Crashed:
+	case c.asked && r.alone:
+		c.process.abort("holds did not return within %v, although the only client held the lock", r.Patience)
+	case c.asked:
 		r.abandon(msg.T("abandoned.holds"))
-	} else if beliefs[c.belief.result] == judge.NotAsked {
+	case beliefs[c.belief.result] == judge.NotAsked:
 		c.process.abort("the program answered %q to holds; expected yes, no, unsupported or error TEXT", c.belief.result)
 	}
 	return beliefs[c.belief.result]

@@ -208,7 +208,7 @@ func (p *process) dispatch(a answer) {
 		p.offersHolds.Store(true)
 	case handle == nil: // the client has been closed
 	case a.result == "":
-		p.abort("the program answered %q; expected ok, timeout, unsupported or error TEXT", displayLine(a.text))
+		p.abort("the program answered %q; expected ok, timeout, yes, no, unsupported or error TEXT", displayLine(a.text))
 	default:
 		handle(a)
 	}

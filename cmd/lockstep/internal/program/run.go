@@ -74,7 +74,7 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 	}
 	for r.settle(); !r.over(); r.settle() {
 		r.wait(func() bool { return len(r.enabled()) > 0 || r.finished() || r.stalled() })
-		switch {
+		switch steps := r.enabled(); {
 		case r.over():
 		case r.finished():
 			r.add(judge.Event{Kind: judge.Finished})
@@ -83,8 +83,8 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 			r.observeStall()
 		case r.stall.progress > maxStepsPerRound*len(r.clients)*(r.Rounds+r.Again)+len(script):
 			r.abandon(msg.T("abandoned.long"))
-		case len(r.enabled()) > 0:
-			s.advance(r)
+		case len(steps) > 0:
+			s.advance(r, s.choose(r, steps))
 		}
 	}
 	if ctx.Err() != nil {
@@ -99,6 +99,8 @@ func (r *run) close() {
 	if v := r.verdict.Violation; v != nil {
 		r.steps = r.steps.reproducing(v)
 		r.locateViolation(v)
+	} else if r.seen.Violation != nil { // other runs excuse it
+		r.abandoned = msg.T("abandoned.excused")
 	}
 	close(r.done)
 	for _, c := range r.clients {
@@ -205,6 +207,12 @@ func (r *run) perform(st step) {
 		r.holdLong(c)
 	case awaitStepDown:
 		r.awaitStepDown(c)
+	case lapse: // a newer session of the client is not affected
+		r.observe(c, judge.Event{Kind: judge.Lapse, Recovered: c.connected()})
+		r.say(english.T("run.lapse", "who", c.name))
+		r.server.Expire(r.server.Abandoned(c.node))
+		r.observeZnodes(c)
+		c.reconnecting = false
 	case highSequence:
 		r.observe(c, judge.Event{Kind: judge.HighSequence})
 		r.say(english.T("run.high-sequence"))
@@ -259,7 +267,7 @@ func (r *run) holdLong(holder *client) {
 // inject applies a fault to a client.
 func (r *run) inject(c *client, a action) {
 	r.observe(c, judge.Event{Kind: eventKinds[a], Msg: c.next()})
-	c.reconnecting = a != crash && a != lapse
+	c.reconnecting = a != crash
 	c.discard()
 	switch a {
 	case crash: // its connections stay open and silent
@@ -267,9 +275,6 @@ func (r *run) inject(c *client, a action) {
 		r.server.Inject(c.node, fault.Crash)
 	case expire:
 		r.server.Inject(c.node, fault.Expire)
-	case lapse:
-		r.say(english.T("run.lapse", "who", c.name))
-		r.server.Expire(r.server.Abandoned(c.node))
 	case disconnect:
 		r.server.Inject(c.node, fault.Disconnect)
 	case loseRequest:
@@ -345,23 +350,23 @@ func (r *run) replay(st step) {
 	c := r.clients[st.client]
 	for range maxStepsPerRound / 10 {
 		r.settle()
-		catchUp := func() int {
-			return slices.IndexFunc(r.enabled(), func(e step) bool { return e.client == c.Index && (e.action == serve || e.action == deliver) })
+		catchUp := func() []step {
+			return slices.DeleteFunc(r.enabled(), func(e step) bool { return e.client != c.Index || e.action != serve && e.action != deliver })
 		}
 		r.wait(func() bool {
 			willLapse := st.action == lapse && r.server.Abandoned(c.node) != nil
-			return r.can(st) || st.action == deliver || catchUp() >= 0 || r.silence(c) > r.replayWait(c) && !willLapse
+			return r.can(st) || st.action == deliver || len(catchUp()) > 0 || r.silence(c) > r.replayWait(c) && !willLapse
 		})
-		switch i := catchUp(); {
+		switch pending := catchUp(); {
 		case r.over():
 			return
 		case r.can(st):
 			r.apply(st)
 			return
-		case i < 0 || st.action == deliver:
+		case len(pending) == 0 || st.action == deliver:
 			return
 		default:
-			r.apply(r.enabled()[i])
+			r.apply(pending[0])
 		}
 	}
 }

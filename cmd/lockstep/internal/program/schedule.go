@@ -39,7 +39,7 @@ const (
 
 // eventKinds gives the event with which an action starts.
 var eventKinds = map[action]judge.Kind{acquire: judge.Acquire, try: judge.Try, tryLong: judge.TryLong, release: judge.Release, crash: judge.Crash,
-	expire: judge.Expiry, lapse: judge.Lapse, disconnect: judge.Disconnect, loseRequest: judge.LostRequest, loseReply: judge.LostReply}
+	expire: judge.Expiry, disconnect: judge.Disconnect, loseRequest: judge.LostRequest, loseReply: judge.LostReply}
 
 // faultActions holds the action for each supported fault.
 var faultActions = [check.NumFaults]action{

@@ -142,9 +142,8 @@ func (s *strategy) chooseDelays(turn int) {
 	}
 }
 
-// advance takes one of the enabled steps or injects a fault. It may instead wait for more steps to become enabled.
-func (s *strategy) advance(r *run) {
-	st := s.choose(r)
+// advance takes an enabled step or injects a fault. It may instead wait for more steps to become enabled.
+func (s *strategy) advance(r *run, st step) {
 	c := r.clients[st.client]
 	if st.action == release && s.slowHolder && s.awaitTimeout(r) {
 		return
@@ -177,8 +176,7 @@ func (s *strategy) advance(r *run) {
 }
 
 // choose returns a random step, usually one of those with the shortest delay.
-func (s *strategy) choose(r *run) step {
-	steps := r.enabled()
+func (s *strategy) choose(r *run, steps []step) step {
 	s.rng.Shuffle(len(steps), func(i, j int) { steps[i], steps[j] = steps[j], steps[i] })
 	if s.rng.IntN(20) == 0 {
 		return steps[0]

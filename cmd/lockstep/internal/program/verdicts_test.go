@@ -59,6 +59,7 @@ func TestVerdicts(t *testing.T) {
 		{"keeps-holding", &check.Budget{check.Expiry: 1}, "", []judge.Symptom{judge.KeepsHolding}, "still answered yes"},
 		{"asks-server", &check.Budget{check.Expiry: 1}, "", nil, ""},
 		{"asks-server+no-recheck", nil, "1o,2o,3o,1a,1s,1s,2a,2s,2s,2s,3a,3s,3s,3s,2C,3d", nil, ""}, // c3 says that it is not first
+		{"new-session", nil, "1o,1a,1s,1s,1r,1a,1s,1s,1s,1X,1d", nil, ""},                           // it waits for the znode of its old session
 		{"closes-only", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,1r,1X,2d", nil, ""},
 		{"exits-on-expiry", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,2E", nil, ""},
 		{"correct", nil, "1o,2o,1a,1s,1s,1E,2a", nil, ""}, // the expired session had won the lock

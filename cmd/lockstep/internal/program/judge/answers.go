@@ -51,19 +51,20 @@ func (s *State) noteWait(d time.Duration) {
 
 // checkAcquire checks mutual exclusion and fairness when c acquires the lock.
 func (s *State) checkAcquire(c *Client, e Event) {
+	watching := c.WaitsOn != ""
+	s.setPhase(c, trace.Holding)
 	s.Notes.Acquired = true
 	if c.woken {
 		*s.Evidence.wakes(c.call), *s.known.wakes(c.call) = true, true
 	}
 	for _, o := range s.Clients {
 		if o != c && o.Holds() && !c.Stale {
-			s.noteOverlap(c, o, e)
+			s.noteOverlap(c, o, e, watching)
 		}
 		if o != c && o.In(trace.Acquiring) && o.QueueAt > 0 && o.QueueAt < c.startedAt && s.faults == 0 {
 			s.Notes.Unfair = true
 		}
 	}
-	s.setPhase(c, trace.Holding)
 }
 
 // checkTimeout checks that a client that has given up had a reason to. A short timeout can run out on any lock.

@@ -56,6 +56,8 @@ func parse(t *testing.T, script string) *Record {
 			e.Msg = trace.Msg{Class: trace.Request, Op: operations[e.Text]}
 		case "reacquire":
 			e.Kind, e.Recovered = Acquire, true
+		case "old-lapse":
+			e.Kind, e.Recovered = Lapse, true
 		case "new-session":
 			e.Kind, e.Msg.New = Connected, true
 		case "ok-late":
@@ -101,6 +103,10 @@ var rules = []struct{ name, script, want string }{
 	{"an impatient waiter", queued + "1 hold; 2 ok", "exclusion two-holders 64 [unnotified both]"},
 	{"an impatient waiter on a busy machine", queued + "2 ok-late", "exclusion two-holders 64 [unnotified waited-long both]"},
 	{"no second check", third + "2 crash; 2 loses b-1; 3 notify; 3 ok", "exclusion no-recheck 1 [unchecked both]"},
+	{"no second check before the notification", third + "2 crash; 2 loses b-1; 3 ok", "exclusion no-recheck 1 [unchecked both]"},
+	{"a holder whose old session lapses", queued + "1 old-lapse; 2 ok", "exclusion two-holders 0 [unnotified both]"},
+	{"a winner that expires after the leader has stepped down", third + "1 disconnect; 1 delete a-0; 2 notify; 2 list /l; 2 expire; 2 loses b-1; " +
+		"2 ok; 1 says no yes -; 3 notify; 3 list /l; 3 ok; 1 says no yes yes", ""},
 	{"an expired holder", deposed + "1 finish", ""},
 	{"an expired waiter", queued + "2 expire; 2 loses b-1; 2 connect; 2 ok", "exclusion expired-waiter 2 [expired both]"},
 	{"an ignored lost request", held + "2 acquire; 2 lose-request create; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
@@ -128,6 +134,7 @@ var rules = []struct{ name, script, want string }{
 	{"an unsupported timeout", "1 try; 1 unsupported; 1 timeout", "availability gives-up 0 [refused]"},
 	{"giving up on a held lock", queued + "2 timeout", ""},
 	{"giving up when woken", wokenGivesUp, "availability gives-up 0 [woken]"},
+	{"giving up when woken, with high numbers", "1 ten; " + wokenGivesUp, "availability gives-up 128 [woken]"},
 	{"an error", "1 acquire; 1 error KeyError", "error error 0 [error]"},
 	{"an error after a fault", "1 acquire; 1 lose-request create; 1 error ConnectionLoss", ""},
 	{"an error after recovery", "1 acquire; 1 lose-request create; 1 error ConnectionLoss; 1 reacquire; 1 error closed", "error error 8 [error recovered]"},

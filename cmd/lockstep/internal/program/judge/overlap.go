@@ -22,17 +22,18 @@ type overlap struct {
 // NeedsSurvey reports whether the holders must be asked if they still hold the lock.
 func (s *State) NeedsSurvey() bool { return len(s.overlaps) > 0 }
 
-// noteOverlap records that the acquire of c returns in e although the lock has a holder.
-func (s *State) noteOverlap(c, holder *Client, e Event) {
+// noteOverlap records that the acquire of c returns in e although the lock has a holder. watching tells whether c was
+// still waiting for a notification.
+func (s *State) noteOverlap(c, holder *Client, e Event, watching bool) {
 	v := Violation{Property: Exclusion}
 	v.Symptom, v.Reasons = s.diagnoseOverlap(c, holder, e)
 	if v.Symptom == TwoHolders {
 		v.order = s.compareOrders(c, holder)
 	}
-	if v.order == ordersDiffer && s.faults == 0 { // sorting by name needs no fault to show
+	if v.order == ordersDiffer && s.isPlain() { // sorting by name needs no fault to show
 		v.Symptom, v.Reasons = Misordered, nil
 	}
-	if v.Symptom == TwoHolders && c.WaitsOn != "" && e.Silence >= longSilence {
+	if v.Symptom == TwoHolders && watching && e.Silence >= longSilence {
 		v.Triggers = AfterLongHold
 		v.Reasons = append(v.Reasons, Reason{Cause: WaitedLong, Who: c.Index, Other: holder.Index, Time: e.Silence})
 	}
@@ -70,6 +71,9 @@ func (s *State) checkBeliefs(c *Client, e Event) {
 	}
 }
 
+// isPlain reports whether the run has no fault, and no sequence numbers that could be misread.
+func (s *State) isPlain() bool { return s.faults == 0 && s.triggers&AfterHighSequence == 0 }
+
 // compareOrders tells whether c may have entered because it sorts the queue by name.
 func (s *State) compareOrders(c, holder *Client) order {
 	mine, theirs := s.ClaimsOf(c), s.ClaimsOf(holder)
@@ -81,11 +85,11 @@ func (s *State) compareOrders(c, holder *Client) order {
 		return orderUnknown
 	}
 	differ := (a < b) != (zk.SequenceNumber(a) < zk.SequenceNumber(b))
-	if !differ && s.faults == 0 {
+	if !differ && s.isPlain() {
 		s.Evidence.IgnoresOrder, s.known.IgnoresOrder = true, true
 	}
 	switch {
-	case s.known.IgnoresOrder && s.faults == 0:
+	case s.known.IgnoresOrder && s.isPlain():
 		return orderIrrelevant
 	case differ && c.lastRequest.Op == trace.GetChildren && !c.polled:
 		return ordersDiffer

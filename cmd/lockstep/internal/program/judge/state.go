@@ -95,9 +95,11 @@ func (s *State) Apply(e Event) {
 		s.changeZnode(c, e)
 	case Crash, Expiry, Lapse, Disconnect, LostRequest, LostReply:
 		s.inject(c, e)
-	case LongHold, HighSequence:
+	case LongHold:
 		s.faults++
-		s.triggers |= triggerOf(c, e)
+		s.triggers |= AfterLongHold
+	case HighSequence:
+		s.triggers |= AfterHighSequence
 	case Surveyed:
 		s.checkBeliefs(c, e)
 	case Stalled:
@@ -216,6 +218,9 @@ func (s *State) notify(c *Client, e Event) {
 }
 
 func (s *State) inject(c *Client, e Event) {
+	if e.Kind == Lapse && e.Recovered { // it has gone on with another session
+		return
+	}
 	s.faults++
 	s.triggers |= triggerOf(c, e)
 	s.noteRequest(c, e.Msg)
@@ -238,7 +243,8 @@ func (s *State) mayHaveWon(c *Client) bool {
 	if !c.In(trace.Acquiring) {
 		return true
 	}
-	return s.MayHaveClaim(c) && !slices.ContainsFunc(s.Clients, (*Client).Holds)
+	excludes := func(o *Client) bool { return o.Holds() && (!s.layout.Holds || s.MayHaveClaim(o)) } // or it may have stepped down
+	return s.MayHaveClaim(c) && !slices.ContainsFunc(s.Clients, excludes)
 }
 
 // missedDeletion reports whether a client's last request tried to watch a znode that was already deleted.

@@ -93,7 +93,7 @@ const (
 	AfterHighSequence
 )
 
-var plainTriggers = map[Kind]Triggers{Crash: AfterCrash, Expiry: AfterExpiry, Lapse: 0, LongHold: AfterLongHold, HighSequence: AfterHighSequence}
+var plainTriggers = map[Kind]Triggers{Crash: AfterCrash, Expiry: AfterExpiry, Lapse: 0}
 
 // triggerOf classifies a fault that is about to affect c.
 func triggerOf(c *Client, e Event) Triggers {

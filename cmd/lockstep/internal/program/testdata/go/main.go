@@ -32,10 +32,10 @@ var (
 var withHolds = func(c client, _ *lock) client { return c }
 
 type lock struct {
-	conn   *zk.Conn
-	mine   string
-	closed atomic.Bool
-	socket atomic.Pointer[net.Conn]
+	conn          *zk.Conn
+	mine, address string
+	closed        atomic.Bool
+	socket        atomic.Pointer[net.Conn]
 }
 
 func main() {
@@ -43,7 +43,7 @@ func main() {
 		if len(os.Args) > 2 {
 			address = os.Args[2]
 		}
-		l := new(lock)
+		l := &lock{address: address}
 		conn, err := l.connect(address)
 		if err != nil {
 			return client{}, err
@@ -81,7 +81,7 @@ func (l *lock) connect(address string) (conn *zk.Conn, err error) {
 }
 
 func (l *lock) dial(network, address string, timeout time.Duration) (net.Conn, error) {
-	if l.closed.Load() && variant == "closes-only" {
+	if l.closed.Load() && (variant == "closes-only" || variant == "new-session") {
 		return nil, net.ErrClosed
 	}
 	socket, err := net.DialTimeout(network, address, timeout)

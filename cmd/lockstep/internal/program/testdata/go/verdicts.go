@@ -128,6 +128,15 @@ func misuse(c client, l *lock) client {
 		}
 	case "closes-only": // leaves its znode to a session that it never closes or resumes
 		c.release = func() error { l.closed.Store(true); return l.hangUp() }
+	case "new-session": // leaves its znode to a session that it never resumes, and goes on with another
+		c.release = func() (err error) {
+			l.closed.Store(true)
+			next := &lock{address: l.address}
+			next.conn, err = next.connect(l.address)
+			err, l = errors.Join(err, l.hangUp()), next
+			return err
+		}
+		c.tryAcquire, c.acquire = nil, func() error { _, err := l.acquire(time.Hour); return err }
 	case "gone-extra-read":
 		c.acquire = func() error {
 			l.conn.Exists(dir)
