@@ -203,7 +203,8 @@ func TestJavaAcquireForms(t *testing.T) {
 	defer cmd.Wait()
 	defer in.Close()
 	answers := bufio.NewScanner(out)
-	answers.Scan() // the announcement of "where"
+	answers.Scan() // the announcements of "where" and "holds"
+	answers.Scan()
 	source, _ := os.ReadFile(filepath.Join(p.dir, "Forms.java"))
 	for _, m := range append(regexp.MustCompile(`case "(.*?)"`).FindAllStringSubmatch(string(source), -1), []string{"", "throws"}) {
 		form, want := m[1], "ok"
