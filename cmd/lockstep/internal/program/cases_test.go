@@ -90,7 +90,7 @@ func TestElectionsOfTheManual(t *testing.T) {
 				o.Runs = 18 // each fault with each aim
 			}
 			out := mustCheck(t, o)
-			expect(t, out, "", "")
+			expectNoFalseAlarm(t, out, map[string]string{"java": "curator-leader-latch", "python": "kazoo-election"}[language])
 			if asked := slices.Contains(out.assumptions(), msg.T("assume.holds")); asked != (language == "java") || out.layout.deniesHolding {
 				t.Errorf("got the verdict %q with the assumptions %q", out.Verdict(), out.assumptions())
 			}

@@ -135,14 +135,28 @@ func TestNoFalseAlarms(t *testing.T) {
 			t.Run(fmt.Sprint(l.name, "/", seed), func(t *testing.T) {
 				o := options(l.command...)
 				o.Hold, o.Seed = DefaultHold, uint64(seed)
-				out := mustCheck(t, o)
-				// Curator 5.4's semaphore does deadlock if a session expires while it holds the internal mutex: two
-				// clients then create leases, and each waits for the other's.
-				known := len(out.Findings) == 1 && out.Finding.violation.Symptom == judge.Stuck && out.Finding.violation.Triggers == judge.AfterExpiry
-				if !known || l.name != "curator-semaphore-mutex" {
-					expect(t, out, "", "")
-				}
+				expectNoFalseAlarm(t, mustCheck(t, o), l.name)
 			})
 		}
+	}
+}
+
+// expectNoFalseAlarm checks that a control has no finding, other than a real bug of Curator 5.4.
+func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
+	t.Helper()
+	isReal := func(v *judge.Violation) bool {
+		switch control {
+		case "curator-semaphore-mutex":
+			// If a session expires while it holds the internal mutex, two clients create leases, and each waits for the other's.
+			return v.Symptom == judge.Stuck && v.Triggers == judge.AfterExpiry
+		case "curator-leader-latch":
+			// After a failed create, the latch creates a znode when it reconnects, and another when it retries. It can become
+			// the leader with the first, delete it in favor of the second, and go on leading beside its successor.
+			return v.Symptom == judge.TwoHolders && (v.Triggers == judge.AfterLossInAcquire || v.Triggers == judge.AfterLostCreate)
+		}
+		return false
+	}
+	if len(out.Findings) != 1 || !isReal(out.Finding.violation) {
+		expect(t, out, "", "")
 	}
 }
