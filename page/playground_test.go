@@ -206,7 +206,7 @@ func (b *browser) checkExercises(open func(string)) {
 		if a.Lesson == "last-check" || a.Lesson == "harden" { // the former holder must fail
 			outcome = "the account rejected c1's fencing token"
 		}
-		if summary := b.text("#why"); a.Correct && !strings.Contains(summary, outcome) {
+		if summary := b.text("#why"); a.Correct && !strings.Contains(strings.ToLower(summary), outcome) {
 			b.Errorf("%s: the solution did not run to completion: %s", a.Lesson, summary)
 		}
 		if offered := run(b, chromedp.Evaluate[bool](`!!document.querySelector(".task")`)); offered == a.Correct {

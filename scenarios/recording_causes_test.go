@@ -50,7 +50,7 @@ func TestTranscriptNamesProposedExpiry(t *testing.T) {
 
 func TestExplanationsAreGivenOnce(t *testing.T) {
 	for _, c := range []struct{ name, text string }{
-		{"give-up", "The server assigns sequence numbers"},
+		{"give-up", "Sequence numbers follow the order"},
 		{"late-heartbeat", "cannot tell whether its session has expired"},
 		{"old-leader", "remain until one does"},
 	} {

@@ -251,11 +251,6 @@ func wasAbandoned(c *evidence) bool {
 	}) != nil
 }
 
-func subscribesNext(c *evidence) bool {
-	next := slices.IndexFunc(c.requests[c.who], func(x *exchange) bool { return x.sent > c.x.sent })
-	return next < 0 || c.requests[c.who][next].request.Aim == trace.Subscribe
-}
-
 func acquiresNext(c *evidence) bool {
 	next := c.first(c.e.N, never, func(e *trace.Event) bool {
 		return e.Node == c.who && (e.Kind == trace.Phase || e.Kind == trace.Send && e.Msg.Aim == trace.Free)
@@ -270,12 +265,6 @@ func publishesToNodes(c *evidence) bool {
 			return i.verb == isNotified && e.Peer == n && e.Cause == c.x.served
 		})
 	}))
-}
-
-func changesMember(added bool) check {
-	return func(c *evidence) bool {
-		return strings.Contains(c.keyAfter().Text, c.Own) == added && strings.Contains(c.keyBefore().Text, c.Own) != added
-	}
 }
 
 func namesMonitoredMaster(c *evidence) bool {
@@ -347,8 +336,6 @@ func countsGrants(c *evidence) bool {
 	return countsServers(c) && c.countRound(takesKey, isReceived) <= c.Count && c.Count <= c.countRound(takesKey)
 }
 
-func isReceivedOrGivenUp(c *evidence) bool { return isReceived(c) || c.x.received == never }
-
 // roundTookTooLong checks the duration of the attempt, and that it used up the TTL, less Redlock's allowance for drift.
 func roundTookTooLong(c *evidence) bool {
 	return c.Span <= c.end.now().Sub(c.events[c.latest(c.who, requests)].At)+time.Millisecond && c.Span >= c.Timeout*9/10
@@ -361,11 +348,6 @@ func (c *evidence) keyChanges() (changes []*trace.KeyChange) {
 		}
 	}
 	return changes
-}
-
-// changesData reports whether a change affects a key or row, and not only a database lock.
-func changesData(k *trace.KeyChange) bool {
-	return k.Old.Kind != trace.HeldLock && k.New.Kind != trace.HeldLock
 }
 
 func anyKeyChange(match func(*trace.KeyChange) bool) check {
@@ -476,12 +458,9 @@ func (c *evidence) leaseLasted(d time.Duration) bool {
 func lastsTTL(c *evidence) bool        { return c.leaseLasted(c.Timeout) }
 func statesLeaseSpan(c *evidence) bool { return c.leaseLasted(c.Span) }
 func endsEarly(c *evidence) bool       { return c.Span < c.Timeout }
-func extendedByAnother(c *evidence) bool {
-	return c.leaseStart().Peer != c.Other
-}
-func restarts(c *evidence) bool     { return occurs(trace.Fault)(c) && c.e.Fault == fault.Restart }
-func hasOthersKey(c *evidence) bool { return c.at.hasKeyOn(c.Other, c.who) }
-func nobodyHasKey(c *evidence) bool { return c.nodes(c.end.hasEntry) == nil }
+func restarts(c *evidence) bool        { return occurs(trace.Fault)(c) && c.e.Fault == fault.Restart }
+func hasOthersKey(c *evidence) bool    { return c.at.hasKeyOn(c.Other, c.who) }
+func nobodyHasKey(c *evidence) bool    { return c.nodes(c.end.hasEntry) == nil }
 
 func (c *evidence) beforeCrash() moment { return c.after(c.lastFault(c.who, fault.Crash).N) }
 
@@ -493,17 +472,6 @@ func keepsKey(match func(*evidence, trace.Key) bool) check {
 }
 
 var statesLeaseLeft = keepsKey(func(c *evidence, k trace.Key) bool { return near(k.Expires.Sub(c.end.now()), c.Span) })
-
-// statesMajorityLeft checks the time until the subject's key is left on too few masters.
-func statesMajorityLeft(c *evidence) bool {
-	var left []time.Duration
-	for _, k := range c.end.keysOf(c.who, c.end.isMaster) {
-		left = append(left, k.Expires.Sub(c.end.now()))
-	}
-	slices.Sort(left)
-	last := len(left) - 1 - len(c.servers())/2
-	return last >= 0 && near(left[last], c.Span)
-}
 
 // hasSameKeys reports whether a replica has the values of its master and, if expiry is set, about the same expiry times.
 func (m moment) hasSameKeys(replica, master trace.Node, expiry bool) bool {

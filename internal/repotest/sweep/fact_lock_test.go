@@ -273,9 +273,6 @@ func countsRunning(c *evidence) bool {
 }
 func countIsMajority(c *evidence) bool { return isMajority(c.Count, c.Total) }
 func hasQuorum(c *evidence) bool       { return c.afterFaults().hasQuorum() }
-func noMasterRuns(c *evidence) bool {
-	return !slices.ContainsFunc(c.afterFaults().running(), c.before.isMaster)
-}
 
 func (c *evidence) sentinels() []trace.Node {
 	return c.nodes(func(n trace.Node) bool { return c.end.duty(n).Kind == trace.Sentinel })

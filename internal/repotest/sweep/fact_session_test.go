@@ -210,7 +210,6 @@ func anySession(match func(*evidence, trace.Session) bool) check {
 
 var (
 	statesDeadline = anySession(func(c *evidence, s trace.Session) bool { return s.Deadline == c.Time })
-	statesTimeLeft = anySession(func(c *evidence, s trace.Session) bool { return near(s.Deadline.Sub(c.end.now()), c.Span) })
 	hasTimeout     = anySession(func(c *evidence, s trace.Session) bool { return timeoutOf(s) == c.Timeout })
 )
 
@@ -242,14 +241,6 @@ func followsOther(c *evidence) bool {
 
 func looksInStep(c *evidence) bool {
 	return c.first(c.start.n, c.end.n, func(e *trace.Event) bool { return c.after(e.N+1).duty(c.who).Kind == trace.Looking }) != nil
-}
-
-// otherHasSent checks that the other node, as the leader, has sent a message with the operation.
-func otherHasSent(op trace.Op) check {
-	return func(c *evidence) bool {
-		e := c.last(0, c.end.n, func(e *trace.Event) bool { return isSent(e, op) && e.Node == c.Other })
-		return e != nil && c.after(e.N).duty(c.Other).Kind == trace.Leading
-	}
 }
 
 // messageRules cover single messages.

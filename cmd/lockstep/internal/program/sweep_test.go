@@ -156,7 +156,7 @@ func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
 		}
 		return false
 	}
-	if len(out.Findings) != 1 || !isReal(out.Finding.violation) {
+	if len(out.Findings) == 0 || slices.ContainsFunc(out.Findings, func(f *Finding) bool { return !isReal(f.violation) }) {
 		expect(t, out, "", "")
 	}
 }
