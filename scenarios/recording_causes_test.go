@@ -22,6 +22,7 @@ func TestNarrationClaimsOnlyFactsWithTheirCauses(t *testing.T) {
 		{"give-up", "quick's wait times out, 3 s after its call began. quick deletes lock-1.", "patient's wait times out"},
 		{"retried-delete", "c1 retries a request that got no reply (delete lock-0). c1 gets NoNode, because its earlier request", "tries to delete"},
 		{"late-heartbeat", "A delayed heartbeat from c1 arrived at 9.005 s and renewed its session.", "heartbeat from c2"},
+		{"lost-create", "c2 finds lock-c2#1-1 in the list, so its unanswered create did succeed.", "c1 finds"},
 		{"old-leader", "zk3 still acts as the leader and expires sessions", "is told that"},
 		{"old-leader", "zk3 tells c2 that its session has expired", "is told that"},
 		{"readers", "\nr2 releases the lock by deleting read-1.", "permits"},

@@ -54,23 +54,18 @@ type Deposit struct {
 	Overwritten        []view.Share // the deposits that this write overwrote
 }
 
-// An Action is a client's immediate reaction to a message.
-type Action uint8
+// An Action is a client's immediate reaction to a message. It names a variant of the fact's message.
+type Action string
 
-// The actions. Each but the first three is a request.
 const (
-	NoAction Action = iota
-	Waits
-	Holds
-	Lists
-	Creates  // the znode that the message is about
-	Enqueues // creates a sequential znode
-	SendsOther
+	NoAction   Action = ""
+	Waits      Action = "waits"
+	Holds      Action = "holds"
+	Lists      Action = "lists"
+	Creates    Action = "create"   // the znode that the message is about
+	Enqueues   Action = "enqueues" // creates a sequential znode
+	SendsOther Action = "other"
 )
-
-var actionNames = [...]string{"", "waits", "holds", "lists", "create", "enqueues", "other"}
-
-func (a Action) String() string { return actionNames[a] }
 
 // Importance decides which facts are told when there is no room for all.
 type Importance uint8

@@ -211,6 +211,7 @@ var (
 	NotQueued         = single(Detail, "not_queued")
 	LostPlace         = single(Major, "lost_place")
 	UsesFormerZnode   = single(Critical, "uses_former_znode")
+	FindsOwnZnode     = single(Critical, "finds_own_znode")
 	IsFirst           = single(Major, "is_first")
 	FindsNoneAhead    = single(Minor, "finds_none_ahead")
 	IsNotFirst        = shared(Detail, "is_not_first")

@@ -35,8 +35,25 @@ func (s *scanner) children(e, request *trace.Event) {
 		s.add(e, UsesFormerZnode, n, f)
 	default:
 		f.Own = claim.Name
+		if slices.Contains(names, path.Base(f.Own)) && s.revealsCreate(e, f.Own) {
+			s.add(e, FindsOwnZnode, n, f)
+		}
 		s.position(e, predecessors(then, e, claim), request.Msg.Watch, f)
 	}
+}
+
+// revealsCreate reports whether a getChildren reply is its receiver's first sign of a znode whose create got no reply.
+func (s *scanner) revealsCreate(list *trace.Event, znode string) bool {
+	for n := list.N - 1; n >= max(0, list.N-maxLookback); n-- {
+		e := s.cursor.At(n)
+		if e.Node == list.Node && isReceived(&e, trace.Reply) && (e.Msg.Op == trace.GetChildren || e.Msg.Op == trace.Create) {
+			break
+		}
+		if e.Kind == trace.Lost && e.Msg.Op == trace.Create && e.Msg.Text == znode {
+			return true
+		}
+	}
+	return false
 }
 
 // position reports a client's position in the queue, given the znodes ahead of its own.

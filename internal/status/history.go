@@ -14,6 +14,7 @@ const maxExplained = 300_000
 // A Wait is one call of acquire.
 type Wait struct {
 	Client   trace.Node
+	Lock     string
 	From, To trace.Time
 	End      *trace.ProcChange // the change that ended it, or nil if the run ended first
 	Reason   string            // the text of the event with that change
@@ -62,7 +63,7 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 			}
 			switch w, requests := open[p.Node], Own(p.New).Requests; {
 			case w == nil && requests:
-				open[p.Node] = &Wait{Client: p.Node, From: e.At, To: t.End()}
+				open[p.Node] = &Wait{Client: p.Node, Lock: p.New.Part.Lock, From: e.At, To: t.End()}
 				waits = append(waits, open[p.Node])
 			case w != nil && !requests:
 				end := *p // the cursor reuses its events

@@ -42,7 +42,7 @@ script:
   - say: "{{servers > 1 ? 'The lock is replicated on ' + string(servers) + ' servers, one of which is the leader. ' : ''}}c1 holds the lock, and every other client is waiting."
     when: holders == ['c1'] and len(waiting) == n - 1
   - wait: 1s
-  - say: "{{servers > 1 ? 'The leader crashes.' : 'The only server crashes.'}}"
+  - say: Now a server fails.
   - crash: leader
   - until: c1 disconnected
   - say: c1 has lost its connection but not its session.

@@ -1,11 +1,13 @@
 package story
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // ShortName returns the display name of a znode, given its path or name. A sequence number loses its leading zeros, so
@@ -23,10 +25,10 @@ func ShortName(path string) string {
 	if strings.Count(path, "/") > 2 { // another directory may contain the same name
 		name = trace.Base(trace.Parent(path)) + "/" + name
 	}
-	if !isSequential(name) {
-		return name
+	if prefix := strings.TrimSuffix(name, zk.SequenceNumber(name)); prefix != name && prefix != "" {
+		return prefix + shortSequenceNumber(name)
 	}
-	return strings.TrimSuffix(name, sequenceNumber(name)) + shortSequenceNumber(name)
+	return name
 }
 
 // randomID matches a UUID that a client library puts in a znode name, with or without dashes.
@@ -34,19 +36,9 @@ var randomID = regexp.MustCompile(`([0-9a-f]{4})[0-9a-f]{4}-?(?:[0-9a-f]{4}-?){3
 
 const idLength = 32
 
-// isSequential reports whether path ends in a ten-digit sequence number.
-func isSequential(path string) bool {
-	return len(path) > 10 && strings.Trim(path[len(path)-10:], "0123456789") == ""
-}
-
-func sequenceNumber(path string) string { return path[max(0, len(path)-10):] }
-
 // shortSequenceNumber returns the sequence number of a znode without leading zeros.
 func shortSequenceNumber(path string) string {
-	if n := strings.TrimLeft(sequenceNumber(path), "0"); n != "" {
-		return n
-	}
-	return "0"
+	return cmp.Or(strings.TrimLeft(zk.SequenceNumber(path), "0"), "0")
 }
 
 // Operation returns the API name of an operation, given its name in traces and JSON: "get_children"

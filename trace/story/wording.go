@@ -74,7 +74,7 @@ func (w wording) key(f *fact.Fact) (key string) {
 			break
 		}
 	}
-	if variant := key + "." + f.Next.String(); w.Catalogue.has(variant) {
+	if variant := key + "." + string(f.Next); w.Catalogue.has(variant) {
 		key = variant
 	}
 	if kind.Shared {

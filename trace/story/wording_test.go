@@ -15,8 +15,8 @@ import (
 func messageOf(kind *fact.Kind, key string) bool {
 	key, _, _ = strings.Cut(strings.Replace(key, "[one]", "", 1), "@")
 	matches := func(key string) bool { ok, _ := path.Match(kind.Name, key); return ok }
-	for action := fact.Waits; action <= fact.SendsOther; action++ {
-		if matches(strings.TrimSuffix(key, "."+action.String())) {
+	for _, action := range []fact.Action{fact.Waits, fact.Holds, fact.Lists, fact.Creates, fact.Enqueues, fact.SendsOther} {
+		if matches(strings.TrimSuffix(key, "."+string(action))) {
 			return true
 		}
 	}

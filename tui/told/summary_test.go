@@ -47,6 +47,18 @@ processes:
 script: [{start: all}, {wait: 5s}, {crash: y}, {until: ended}]
 `, []string{"to 5.000 s, x and y waited for each other in a deadlock. At 5.000 s, the run injected “crash y”.",
 			"From 5.000 s to 12.000 s, x was blocked by the znode of y, which had crashed. At 12.000 s, y's session expired."}},
+		"one of several locks": {`
+lock: queue
+locks: [a, b]
+processes: {x: [acquire: b, hold: 2s, release: b], y: [wait: 1s, acquire: b, release: b]}
+script: [start: all, until: ended]
+`, []string{"and acquired lock b at", "y waited while x held lock b."}},
+		"repair beside another fault": {`
+lock: queue
+processes: 2
+job: {hold: 3s}
+script: [start: all, wait: 1s, crash: zk, wait: 20s, restart: zk, delay: {node: c2, by: 10ms}, until: ended]
+`, []string{"c2 waited while zk was unavailable. At 21.000 s, the run injected “restart zk”."}},
 		"step back": {`
 lock: queue
 processes: 2

@@ -4,6 +4,7 @@ package recount
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
@@ -160,4 +161,12 @@ func (r Run) names(nodes []trace.Node) string {
 		names[i] = r.cursor.Trace().Name(n)
 	}
 	return i18n.List(names)
+}
+
+// lockName returns a phrase for a lock, which includes its name if the run has several.
+func (r Run) lockName(lock string) string {
+	if len(r.cursor.Trace().Places) < 2 || lock == "" {
+		return i18n.Area("story").T("lock")
+	}
+	return i18n.Area("story").T("lock.named", "name", lock[strings.LastIndexAny(lock, "/:")+1:])
 }

@@ -36,7 +36,8 @@ func (r Run) waits() (sentences []string) {
 		if i != second && (i > 0 || w.To.Sub(w.From) < minWait) {
 			continue
 		}
-		sentences = append(sentences, text.T("past.wait."+ending(w), "who", r.cursor.Trace().Name(w.Client), "time", story.Span(w.To.Sub(w.From)), "at", w.To))
+		sentences = append(sentences, text.T("past.wait."+ending(w), "who", r.cursor.Trace().Name(w.Client), "time", story.Span(w.To.Sub(w.From)),
+			"at", w.To, "lock", r.lockName(w.Lock)))
 		for _, p := range mainPeriods(w) {
 			sentences = append(sentences, slices.DeleteFunc(r.period(w, p), func(s string) bool { return slices.Contains(sentences, s) })...)
 		}
@@ -71,7 +72,7 @@ func mainPeriods(w *status.Wait) []status.Period {
 // period returns a sentence about a period of wait w, and one about the event at its end if the run shows one.
 func (r Run) period(w *status.Wait, p status.Period) []string {
 	t := r.cursor.Trace()
-	sentences := []string{r.obstacle(text, "past.cause.", w.Client, p.Obstacle, "from", p.From, "to", p.To)}
+	sentences := []string{r.obstacle(text, "past.cause.", w.Client, p.Obstacle, "from", p.From, "to", p.To, "lock", r.lockName(w.Lock))}
 	if p.Renewals > 1 && w.Culprit(p) != trace.NoNode {
 		sentences = append(sentences, text.T("past.renewed", "who", t.Name(w.Culprit(p)), "n", p.Renewals, "from", p.From, "to", p.To))
 	}
@@ -81,7 +82,7 @@ func (r Run) period(w *status.Wait, p status.Period) []string {
 			continue
 		}
 		switch e, who := r.cursor.At(l.Event), t.Name(l.Node); {
-		case l.Mark == trace.FaultMark && (involved && p.Cause != status.Held || p.Cause == status.Unserved):
+		case l.Mark == trace.FaultMark && (involved && p.Cause != status.Held || p.Cause == status.Unserved && t.Nodes[l.Node].Role == trace.Server):
 			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
 		case l.Mark == trace.ReleasedMark && involved:
 			return append(sentences, text.T("past.end.release", "at", l.At, "who", who))

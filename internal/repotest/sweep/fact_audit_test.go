@@ -150,7 +150,7 @@ func (c *evidence) try(event, cause int) (failed int) {
 
 // reactsAsTold checks the variant of a message that says what the subject did next.
 func reactsAsTold(c *evidence) bool {
-	if !slices.Contains([]fact.Action{fact.Waits, fact.Holds, fact.Lists, fact.Creates, fact.Enqueues}, c.Next) {
+	if c.Next == fact.NoAction || c.Next == fact.SendsOther {
 		return true
 	}
 	next := c.first(c.e.N+1, never, func(e *trace.Event) bool {

@@ -47,6 +47,7 @@ var znodeRules = factRules{
 	fact.NotQueued:       {lists, not(isListed)},
 	fact.LostPlace:       {lists, not(isListed), hasDone(losesZnode)},
 	fact.UsesFormerZnode: {lists, func(c *evidence) bool { return c.isFormer(c.after(c.x.replied).copyOf(c.x.server, c.Own)) }},
+	fact.FindsOwnZnode:   {lists, listsOwn, createWasUnanswered},
 	fact.IsFirst:         {lists, listsOwn, func(c *evidence) bool { return len(c.ahead(c.Own)) == 0 }},
 	fact.FindsNoneAhead:  {lists, hasListedZnode(func(ahead int) bool { return ahead == 0 })},
 	fact.IsNotFirst:      {lists, hasListedZnode(func(ahead int) bool { return ahead > 0 })},
@@ -175,6 +176,13 @@ func isListed(c *evidence) bool {
 
 func listsOwn(c *evidence) bool {
 	return slices.ContainsFunc(c.listed(), func(z *znodeLife) bool { return z.Maker == c.who && z.path == c.Own })
+}
+
+// createWasUnanswered checks that the subject created its znode with a request whose reply it never received.
+func createWasUnanswered(c *evidence) bool {
+	return slices.ContainsFunc(c.requests[c.who], func(x *exchange) bool {
+		return x.request.Op == trace.Create && x.reply.Text == c.Own && x.received == never
+	})
 }
 
 func hasListedZnode(match func(ahead int) bool) check {

@@ -53,7 +53,7 @@ func TestMisleadingLessonText(t *testing.T) {
 		{"idle worker", "failure-detector", 3, "close m", "The run ended with w2 idle", "did not finish"},
 		{"polling reader", "write", 1, "delay zk3 by 1s", "c2 and c3 did not finish", "still waiting"},
 		{"orderly restart", "former-session", 0, "orderly=true", "Closing the session deleted the old znode", "misses the difference"},
-		{"standalone server", "leader-failover", 0, "servers=1", "The only server crashes", "majority of the servers has the queue"},
+		{"standalone server", "leader-failover", 0, "servers=1", "The server crashes", "majority of the servers has the queue"},
 		{"barrier after a fault", "barrier", 2, "drop reply c1", "3 of 4 clients passed the barrier", "acquired the lock"},
 		{"no waiter to wake", "semaphore", 0, "places=999", "unnecessary notifications 5", "unnecessary wakeups"},
 		{"disconnect in a partition", "table-connection", 0, "breaks=network", "not even a disconnect", "Neither side closes"},

@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/trace"
@@ -31,7 +32,9 @@ var blockerRules = []rule{
 
 // waitRules cover what a summary says about a call of acquire, its periods and their ends.
 var waitRules = []rule{
-	{waiting, "past.wait.acquired", endedWait(func(c claim, end int) bool { return c.m.did(c.node("who"), end, end+1, acquires) })},
+	{waiting, "past.wait.acquired", endedWait(func(c claim, end int) bool {
+		return c.m.did(c.node("who"), end, end+1, acquires) && c.holdsNamedLock(c.m.after(end+1), c.node("who"))
+	})},
 	{waiting, "past.wait.timeout", endedWait(func(c claim, end int) bool { return c.m.events[end].Text == "gave up waiting" })},
 	{waiting, "past.wait.failed", endedWait(func(c claim, end int) bool {
 		return !c.m.did(c.node("who"), end, end+1, acquires) && c.m.events[end].Text != ""
@@ -48,7 +51,7 @@ var waitRules = []rule{
 	{holding, "past.cause.held past.cause.holders", func(c claim) bool {
 		period := c.period(c.time("from"), c.time("to").Add(time.Millisecond))
 		return c.eachNode("clients", func(n trace.Node) bool {
-			return slices.ContainsFunc(period, func(m moment) bool { return m.believes(n) })
+			return slices.ContainsFunc(period, func(m moment) bool { return m.believes(n) && c.holdsNamedLock(m, n) })
 		})
 	}},
 	{blaming, "past.cause.preceded", throughout(blocks(func(claim, entry) bool { return true }))},
@@ -77,6 +80,20 @@ var waitRules = []rule{
 	{holding, "past.end.release", happenedAt("who", "at", releases)},
 	{failing, "past.end.session", happenedAt("who", "at", losesSession)},
 	{failing, "past.end.lease", happenedAt("who", "at", losesLease)},
+}
+
+// holdsNamedLock reports whether a client thinks that it holds the lock in the argument "lock", if that has a name.
+func (c claim) holdsNamedLock(m moment, n trace.Node) bool {
+	name, named := strings.CutPrefix(c.arg("lock"), "lock ")
+	if !named {
+		return c.arg("lock") == "the lock" && len(c.permits) <= 1
+	}
+	for lock := range c.permits {
+		if (lock == name || strings.HasSuffix(lock, "/"+name) || strings.HasSuffix(lock, ":"+name)) && holdsLock(m.proc(n), lock) {
+			return true
+		}
+	}
+	return false
 }
 
 func isUnavailable(c claim) bool {
