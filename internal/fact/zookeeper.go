@@ -47,7 +47,7 @@ func (s *scanner) work(e *trace.Event) {
 		s.commit(e)
 	case what == trace.ZnodeReaped:
 		s.add(e, ReapsZnode, e.Node, Fact{Path: e.Work.Path})
-	case what == trace.Reports || what == trace.ZnodeDeleted:
+	case what == trace.Reports, what == trace.ZnodeDeleted, e.Node >= 0 && s.state.Procs[e.Node].WantsLock(): // its request is told
 	case !s.isServer(e.Node):
 		s.add(e, ClientStarts, e.Node, Fact{})
 	case s.single && len(s.trace.Head().Duties) > 1: // the other members may not have started

@@ -44,7 +44,11 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 				obstacles = Obstacles(t, v, All(c, v))
 			}
 			for n, w := range open {
-				w.extend(obstacles[n], from, to)
+				o := obstacles[n]
+				if o.Cause == Unknown && c.State().Procs[n].View == trace.Connecting { // it has yet to get a session
+					o = Obstacle{Cause: Stalled, Condition: Disconnected}
+				}
+				w.extend(o, from, to)
 			}
 		}
 		e, _ := c.Next()

@@ -59,6 +59,8 @@ processes: 2
 job: {hold: 3s}
 script: [start: all, wait: 1s, crash: zk, wait: 20s, restart: zk, delay: {node: c2, by: 10ms}, until: ended]
 `, []string{"c2 waited while zk was unavailable. At 21.000 s, the run injected “restart zk”."}},
+		"never connected": {"lock: queue\nprocesses: 1\nscript: [delay: {node: c1, by: 5s}, start: c1, wait: 20s]",
+			[]string{"From 0.000 s to 20.000 s, c1 waited while disconnected."}},
 		"step back": {`
 lock: queue
 processes: 2

@@ -68,7 +68,9 @@ var waitRules = []rule{
 	{blaming, "past.cause.paused", throughout(isAt("who", isPaused))},
 	{blaming, "past.cause.expired", throughout(isAt("who", isExpired))},
 	{blaming, "past.cause.partitioned", throughout(isAt("who", moment.isPartitioned))},
-	{blaming, "past.cause.disconnected", throughout(isAt("who", isDisconnected))},
+	{blaming, "past.cause.disconnected", throughout(isAt("who", func(m moment, n trace.Node) bool {
+		return isDisconnected(m, n) || m.proc(n).View == trace.Connecting
+	}))},
 	{failing, "past.renewed", func(c claim) bool {
 		renewals := slices.DeleteFunc(slices.Clone(c.m.events), func(e trace.Event) bool {
 			inPeriod := c.time("from") <= e.At && e.At < c.time("to").Add(time.Millisecond)
