@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/trace"
 )
 
 var (
@@ -144,19 +145,40 @@ func TestNoFalseAlarms(t *testing.T) {
 // expectNoFalseAlarm checks that a control has no finding, other than a real bug of Curator 5.4.
 func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
 	t.Helper()
-	isReal := func(v *judge.Violation) bool {
-		switch control {
+	isReal := func(f *Finding) bool {
+		switch v := f.violation; control {
 		case "curator-semaphore-mutex":
 			// If a session expires while it holds the internal mutex, two clients create leases, and each waits for the other's.
 			return v.Symptom == judge.Stuck && v.Triggers == judge.AfterExpiry
 		case "curator-leader-latch":
-			// After a failed create, the latch creates a znode when it reconnects, and another when it retries. It can become
-			// the leader with the first, delete it in favor of the second, and go on leading beside its successor.
-			return v.Symptom == judge.TwoHolders && (v.Triggers == judge.AfterLossInAcquire || v.Triggers == judge.AfterLostCreate)
+			// If a disconnection or an expiry fails its create, the latch creates a znode when it reconnects, and another when
+			// it retries. It can become the leader with the first, delete it in favor of the second, and go on leading.
+			return v.Property == judge.Exclusion && holderReplacedZnode(f.Run.Trace)
 		}
 		return false
 	}
-	if len(out.Findings) == 0 || slices.ContainsFunc(out.Findings, func(f *Finding) bool { return !isReal(f.violation) }) {
+	if len(out.Findings) == 0 || slices.ContainsFunc(out.Findings, func(f *Finding) bool { return !isReal(f) }) {
 		expect(t, out, "", "")
 	}
+}
+
+// holderReplacedZnode reports whether a run ends with a holder that has asked to delete one of its two znodes since its
+// last release.
+func holderReplacedZnode(run *trace.Trace) bool {
+	replaced := map[trace.Node]bool{}
+	c := run.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		if e.Kind != trace.Send || e.Msg.Op != trace.Delete {
+			continue
+		}
+		p := c.State().Procs[e.Node]
+		var own []string
+		for key, z := range c.State().Znodes {
+			if z.Mode == trace.EphemeralZnode && z.Maker == e.Node {
+				own = append(own, key.Path)
+			}
+		}
+		replaced[e.Node] = (p.Phase == trace.Acquiring || p.Phase == trace.Holding) && len(own) > 1 && slices.Contains(own, e.Msg.Path)
+	}
+	return slices.ContainsFunc(c.State().Believers(), func(n trace.Node) bool { return replaced[n] })
 }
