@@ -269,6 +269,18 @@ func TestResumeAtStep(t *testing.T) {
 	}
 }
 
+func TestResumeAtReleasedStep(t *testing.T) {
+	stored, err := os.ReadFile("../internal/repotest/compat/testdata/704ea940/terminal/midway.json")
+	opts := freshHome(t)
+	opts.NoQuiz = true
+	if err := errors.Join(err, os.WriteFile(opts.Progress, stored, 0o644)); err != nil {
+		t.Fatal(err)
+	}
+	if step, _ := resume(t, opts, "watch.session-expiry").stepper.Step(); step != 5 {
+		t.Errorf("the lesson resumes at step %d, want 5", step)
+	}
+}
+
 // A challenge keeps its own name and title to itself, and its lesson is a detour after the win.
 func TestChallengesInCourse(t *testing.T) {
 	for _, it := range course.Items() {

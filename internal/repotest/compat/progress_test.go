@@ -69,9 +69,9 @@ func TestReleasedStarsOfUnlistedActivities(t *testing.T) {
 	}
 }
 
-// releasedItems returns the IDs of the released course's items, in order.
-func releasedItems(t *testing.T) []string {
-	return strings.Fields(string(must(os.ReadFile("testdata/6f4357a9/course-items.txt"))(t)))
+// releasedItems returns the IDs of the items in a release's course, in order.
+func releasedItems(t *testing.T, release string) []string {
+	return strings.Fields(string(must(os.ReadFile("testdata/" + release + "/course-items.txt"))(t)))
 }
 
 // findItem returns the item with the given ID or, if that has left the course, its successor.
@@ -94,7 +94,7 @@ func TestReleasedCoursePositions(t *testing.T) {
 			t.Errorf("%s does not continue with %s:\n%s", stored, want.ID(), screen)
 		}
 	}
-	for i, id := range releasedItems(t) {
+	for i, id := range releasedItems(t, "6f4357a9") {
 		want := findItem(t, id)
 		if i == 0 {
 			want = first
@@ -102,8 +102,9 @@ func TestReleasedCoursePositions(t *testing.T) {
 		expect(`{"version": 1, "position": "`+id+`"}`, want)
 		expect(strings.Replace(finished, `"end"`, `"`+id+`"`, 1), first)
 	}
-	// The current course stores a step with each position.
-	expect(`{"version": 1, "position": "watch.herd", "step": 1}`, findItem(t, "watch.herd"))
+	for _, id := range releasedItems(t, "704ea940") { // this release stores a step with each position
+		expect(`{"version": 1, "position": "`+id+`", "step": 1}`, findItem(t, id))
+	}
 }
 
 // The release ignores keys that it does not know, but rejects another version or state.
@@ -130,35 +131,60 @@ func courseScreen(t *testing.T, progressFile string, chapter int) string {
 	return uitest.Plain(app.View())
 }
 
-// The files were written by the release in a terminal. Its user skipped one item, and returned to it at the end.
+// The files were written by the releases in a terminal. Their user skipped one item, and returned to it at the end.
 func TestReleasedCourseProgress(t *testing.T) {
-	const skipped, midway = "break.persistent", "fix.predecessor-died"
-	items := releasedItems(t)
+	const skipped = "break.persistent"
 	for _, c := range []struct {
-		name       string
-		unfinished []string
-		continues  string
+		release, name string
+		position      string // "" at the end of the course
+		step          int
 	}{
-		{"midway", append([]string{skipped}, items[slices.Index(items, midway):]...), ": " + findItem(t, midway).Title()},
-		{"finished", nil, ": " + course.Items()[0].Title()},
+		{"6f4357a9", "midway", "fix.predecessor-died", 0},
+		{"6f4357a9", "finished", "", 0},
+		{"704ea940", "midway", "watch.session-expiry", 5},
+		{"704ea940", "finished", "", 1},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			file := copyProgress(t, "6f4357a9/terminal/"+c.name+".json")
+		t.Run(c.release+"/"+c.name, func(t *testing.T) {
+			items := releasedItems(t, c.release)
+			var unfinished []string
+			next := firstItemNotIn(items)
+			if c.position != "" {
+				unfinished = append([]string{skipped}, items[slices.Index(items, c.position):]...)
+				next = findItem(t, c.position)
+			}
+			file := copyProgress(t, c.release+"/terminal/"+c.name+".json")
 			checkStates(t, file)
-			if screen := courseScreen(t, file, 0); !strings.Contains(screen, c.continues) {
-				t.Errorf("the course does not continue with %q:\n%s", c.continues, screen)
+			if step := progress.Open(file).Step(); step != c.step {
+				t.Errorf("the step is %d, want %d", step, c.step)
+			}
+			continues := "What to do after the course"
+			if next != nil {
+				continues = ": " + next.Title()
+			}
+			if screen := courseScreen(t, file, 0); !strings.Contains(screen, continues) {
+				t.Errorf("the course does not continue with %q:\n%s", continues, screen)
 			}
 			for _, it := range course.Items() { // checkStates covers those that have moved to the library
 				id := it.ID()
 				screen := courseScreen(t, file, it.Chapter.Number)
 				row := "✓ " + it.Kind.Label() + " " + it.Title()
 				got := strings.Contains(strings.Join(strings.Fields(screen), " "), row)
-				if want := slices.Contains(items, id) && !slices.Contains(c.unfinished, id); got != want {
+				if want := slices.Contains(items, id) && !slices.Contains(unfinished, id); got != want {
 					t.Errorf("%s is marked as finished: %v, want %v:\n%s", id, got, want, screen)
 				}
 			}
 		})
 	}
+}
+
+// firstItemNotIn returns the first item of the course whose ID is not listed, or nil.
+func firstItemNotIn(ids []string) *course.Item {
+	for _, it := range course.Items() {
+		if !slices.Contains(ids, it.ID()) {
+			return it
+		}
+	}
+	return nil
 }
 
 // checkStates checks that a progress file opens with every state that it lists.

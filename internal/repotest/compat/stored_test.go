@@ -2,6 +2,7 @@ package compat
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -19,15 +20,25 @@ import (
 	"lockstep/trace/fault"
 )
 
-// storedDirs holds a directory for each release, oldest first, with what its users can have stored.
-var storedDirs = []string{"testdata/2f46741b/", "testdata/6f4357a9/"}
+// storedDirs holds a directory for each release, oldest first, with what its users can have stored. A directory
+// leaves out whatever an earlier one covers.
+var storedDirs = []string{"testdata/2f46741b/", "testdata/6f4357a9/", "testdata/704ea940/"}
+
+// readTable returns the text of a table, or "" if the release added nothing to the tables of that name.
+func readTable(t *testing.T, file string) string {
+	text, err := os.ReadFile(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return ""
+	}
+	return string(must(text, err)(t))
+}
 
 // checkTables checks the named table of each release. Each line has an input, a tab, and what the release made of that
 // input. With -release, it adds the inputs that more returns to the latest table.
 func checkTables(t *testing.T, name string, more func(dir string) []string, describe func(t *testing.T, dir, input string) string) {
 	for i, dir := range storedDirs {
 		file := dir + name
-		text, number, known := string(must(os.ReadFile(file))(t)), 0, map[string]bool{}
+		text, number, known := readTable(t, file), 0, map[string]bool{}
 		for line := range strings.Lines(text) {
 			input, want, _ := strings.Cut(strings.TrimSpace(line), "\t")
 			known[input] = true
@@ -39,9 +50,6 @@ func checkTables(t *testing.T, name string, more func(dir string) []string, desc
 			})
 		}
 		if !*release || i < len(storedDirs)-1 {
-			if number == 0 {
-				t.Errorf("%s is empty", file)
-			}
 			continue
 		}
 		for _, input := range more(dir) {
@@ -50,14 +58,19 @@ func checkTables(t *testing.T, name string, more func(dir string) []string, desc
 				text += input + "\t" + describe(t, dir, input) + "\n"
 			}
 		}
-		writeFile(t, file, []byte(text))
+		if text != "" {
+			writeFile(t, file, []byte(text))
+		}
+	}
+	if len(recordedInputs(t, name)) == 0 {
+		t.Errorf("no release has the table %s", name)
 	}
 }
 
 // recordedInputs returns the inputs in the named table of every release.
 func recordedInputs(t *testing.T, name string) (inputs []string) {
 	for _, dir := range storedDirs {
-		for line := range strings.Lines(string(must(os.ReadFile(dir + name))(t))) {
+		for line := range strings.Lines(readTable(t, dir+name)) {
 			input, _, _ := strings.Cut(line, "\t")
 			inputs = append(inputs, input)
 		}
@@ -105,28 +118,36 @@ func TestReleasedLinksOpenSameStep(t *testing.T) {
 }
 
 // linkFeature matches the name of a parameter or the kind of a move.
-var linkFeature = regexp.MustCompile(`,set=\w+|\+(inject\+\w+|take|complete|adapt)`)
+var linkFeature = regexp.MustCompile(`,set=\w+|\+(inject|fault)\+\w+|\+(take|complete|adapt)`)
 
-// newLinks returns the drawn links that use a lesson, or a parameter or kind of move in it, that no recorded link uses.
-// The others would only make the tests slower.
+// newLinks returns the drawn links that use a lesson, or a parameter or kind of move in it, that no recorded or earlier
+// link uses. The others would only make the tests slower.
 func newLinks(recorded, drawn []string) []string {
 	features := func(link string) []string {
 		lesson, _, _ := strings.Cut(strings.TrimPrefix(link, "#"), ",")
 		all := []string{lesson}
 		for _, feature := range linkFeature.FindAllString(link, -1) {
+			// The keyword decides how the run goes on after any fault, so one fault with each keyword is enough.
+			if kind, ok := strings.CutPrefix(feature, "+fault"); ok {
+				all = append(all, lesson+"+fault")
+				feature = "+inject" + kind
+			}
 			all = append(all, lesson+feature)
 		}
 		return all
 	}
 	covered := map[string]bool{}
-	for _, link := range recorded {
+	cover := func(link string) (isNew bool) {
+		before := len(covered)
 		for _, feature := range features(link) {
 			covered[feature] = true
 		}
+		return len(covered) > before
 	}
-	return slices.DeleteFunc(drawn, func(link string) bool {
-		return !slices.ContainsFunc(features(link), func(feature string) bool { return !covered[feature] })
-	})
+	for _, link := range recorded {
+		cover(link)
+	}
+	return slices.DeleteFunc(drawn, func(link string) bool { return !cover(link) })
 }
 
 // drawLinks returns links to every lesson: unchanged, with each parameter changed, and after a learner's moves or

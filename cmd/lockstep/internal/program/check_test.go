@@ -45,8 +45,13 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 		}
 		sources = append(sources, path)
 	}
+	answersHolds := false // the adapters of the first releases lack that call
 	for name, text := range files {
-		if !subjects || strings.HasPrefix(strings.ToLower(filepath.Base(name)), "lockstep.") {
+		isAdapter := strings.HasPrefix(strings.ToLower(filepath.Base(name)), "lockstep.")
+		if isAdapter {
+			answersHolds = strings.Contains(text, `"holds"`)
+		}
+		if isAdapter || !subjects {
 			write(name, text)
 		}
 	}
@@ -56,8 +61,8 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !strings.Contains(string(text), ".holds") || files["lockcheck/lockstep.go"]+files["Lockstep.java"]+files["lockstep.py"] != "" {
-				write(name, string(text)) // released adapters lack the call holds
+			if answersHolds || !strings.Contains(string(text), ".holds") {
+				write(name, string(text))
 			}
 		}
 	}

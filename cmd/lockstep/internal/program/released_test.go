@@ -13,23 +13,29 @@ import (
 	"lockstep/trace"
 )
 
+// releases lists the releases that wrote adapters, oldest first.
+var releases = []string{"2f46741b", "6f4357a9", "704ea940"}
+
 // releasedScaffold returns the files that "lockstep new --for" wrote in a release. Users keep them, so never edit them.
+// A release's directory lacks the files that it wrote as the release before it did.
 func releasedScaffold(t *testing.T, release, language string) map[string]string {
-	names, _ := filepath.Glob(filepath.Join("testdata", release, language, "*"))
 	files := map[string]string{}
-	for _, name := range names {
-		text, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
+	for _, dir := range releases[:slices.Index(releases, release)+1] {
+		names, _ := filepath.Glob(filepath.Join("testdata", dir, language, "*"))
+		for _, name := range names {
+			text, err := os.ReadFile(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			files[filepath.Base(name)] = string(text)
 		}
-		files[name] = string(text)
 	}
 	return files
 }
 
 func TestReleasedAdapters(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"2f46741b", "6f4357a9"} {
+	for _, release := range releases {
 		for _, language := range Languages {
 			t.Run(release+"/"+language, func(t *testing.T) {
 				t.Parallel()
@@ -95,14 +101,44 @@ func TestReleasedSchedulesWithLocations(t *testing.T) {
 	}
 }
 
+// 704ea940 added the letters N, H and X. Its adapter also answers the call "holds", which H needs.
+func TestReleasedSchedulesWithHolds(t *testing.T) {
+	t.Parallel()
+	command, _ := buildFiles(t, "go", releasedScaffold(t, "704ea940", "go"), true)
+	for _, c := range []struct {
+		variant, schedule string
+		want              []judge.Symptom
+	}{
+		{"text-sort", "1o,1N,2o,1T,1s,1s,2T,2s,2s", []judge.Symptom{judge.TwoHolders}},
+		{"keeps-holding", "1o,2o,2a,2s,1a,2s,2E,1s,1s,2s,2H", []judge.Symptom{judge.KeepsHolding}},
+		{"closes-only", "1o,2o,1a,1s,1s,2a,2s,2s,2s,1r,1X,2d", nil},
+	} {
+		t.Run(c.variant, func(t *testing.T) {
+			t.Parallel()
+			o := options(command[0], c.variant)
+			o.Schedule = mustParse(t, c.schedule)
+			o.Patience = 2 * time.Second
+			o.Runs = 2
+			out := mustCheck(t, o)
+			if got := symptomsOf(out); !slices.Equal(got, c.want) {
+				t.Errorf("found %q, want %q", got, c.want)
+			}
+			if passes := c.want == nil; out.replayPassed != passes {
+				t.Errorf("the schedule itself passes: %v, want %v", out.replayPassed, passes)
+			}
+		})
+	}
+}
+
 func TestReleasedScheduleLetters(t *testing.T) {
 	want := Schedule{
 		{0, open, trace.NoOp}, {1, open, trace.NoOp}, {0, acquire, trace.NoOp}, {1, try, trace.NoOp}, {1, awaitTimeout, trace.NoOp},
 		{0, serve, trace.NoOp}, {0, serveLate, trace.NoOp}, {0, deliver, trace.NoOp}, {0, release, trace.NoOp},
 		{0, loseRequest, trace.Delete}, {1, loseReply, trace.Create}, {0, disconnect, trace.NoOp}, {0, expire, trace.NoOp}, {1, crash, trace.NoOp},
 		{0, tryLong, trace.NoOp}, {0, longHold, trace.NoOp},
+		{0, highSequence, trace.NoOp}, {0, awaitStepDown, trace.NoOp}, {0, lapse, trace.NoOp},
 	}
-	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C,1T,1L"); !slices.Equal(got, want) {
+	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C,1T,1L,1N,1H,1X"); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
