@@ -6,4 +6,7 @@
 //
 // Each library has an adapter in this directory. Libraries in other languages also have a driver
 // program in testdata.
+//
+// The page's section on fencing tokens is not generated. TestFencingToken runs its code on a real
+// server.
 package libraries

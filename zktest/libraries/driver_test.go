@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"os/exec"
 	"strings"
 	"sync"
@@ -16,8 +17,9 @@ import (
 
 // A driver is a subprocess, written in another language, that operates the locks of many clients on command.
 type driver struct {
-	in   io.Writer
-	done chan struct{}
+	process *os.Process
+	in      io.Writer
+	done    chan struct{}
 
 	mu      sync.Mutex
 	clients []chan string // reply channels, by client ID
@@ -46,7 +48,7 @@ func startDriver(t *testing.T, command []string) *driver {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	d := &driver{in: in, done: make(chan struct{})}
+	d := &driver{process: cmd.Process, in: in, done: make(chan struct{})}
 	go func() {
 		defer close(d.done)
 		for lines := bufio.NewScanner(out); lines.Scan(); {
@@ -83,7 +85,11 @@ func (d *driver) connect(t testing.TB, srv *zkserver.Server) client {
 		t.Fatal(err)
 	}
 	srv.Serve(l)
-	c := &driverClient{driver: d, address: l.Addr().String(), replies: make(chan string, 10), closed: make(chan struct{})}
+	return d.connectTo(t, l.Addr().String())
+}
+
+func (d *driver) connectTo(t testing.TB, address string) *driverClient {
+	c := &driverClient{driver: d, address: address, replies: make(chan string, 10), closed: make(chan struct{})}
 	d.mu.Lock()
 	c.id = len(d.clients)
 	d.clients = append(d.clients, c.replies)
@@ -106,17 +112,26 @@ func (c *driverClient) close() {
 }
 
 func (c *driverClient) call(command string) error {
+	_, err := c.query(command)
+	return err
+}
+
+// query runs a command and returns its result. The driver replies with nothing, with "=" and a result, or with an error.
+func (c *driverClient) query(command string) (string, error) {
 	c.driver.mu.Lock()
 	fmt.Fprintln(c.driver.in, c.id, command, c.address)
 	c.driver.mu.Unlock()
 	select {
 	case reply := <-c.replies:
+		if result, ok := strings.CutPrefix(reply, "="); ok {
+			return result, nil
+		}
 		if reply != "" {
-			return errors.New(reply)
+			return "", errors.New(reply)
 		}
 	case <-c.closed:
 	case <-c.driver.done:
-		return errors.New("the driver has exited")
+		return "", errors.New("the driver has exited")
 	}
-	return nil
+	return "", nil
 }

@@ -56,12 +56,24 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 			})
 		}
 	})
-	page += strings.Join(rows, "") + legend
+	page += strings.Join(rows, "") + legend + fencingSection(t)
 	for _, l := range libraries {
 		page += "\n## " + l.name + "\n\n" + l.advice + "\n"
 	}
 	checkGolden(t, summaryFile, page)
 	checkGolden(t, resultsFile, resultsPreface+strings.Join(sections, ""))
+}
+
+// fencingSection returns the manual's section on fencing tokens. Unlike the rest of the page, it is edited in place.
+func fencingSection(t *testing.T) string {
+	t.Helper()
+	const heading = "\n## Get a fencing token\n"
+	_, after, found := strings.Cut(readFile(t, summaryFile), heading)
+	if !found {
+		t.Fatalf("%s lacks the heading %q", summaryFile, heading)
+	}
+	body, _, _ := strings.Cut(after, "\n## ")
+	return heading + body
 }
 
 func readFile(t *testing.T, file string) string {

@@ -5,7 +5,7 @@ import "lockstep/trace/fault"
 const preface = `# Client libraries under faults
 
 In these runs, the locks of kazoo and Curator survive a lost connection; go-zookeeper's needs the application's help.
-` + "`make libraries`" + ` generates this page by running the unmodified libraries against one [test server](testing.md).
+` + "`make libraries`" + ` generates the table by running the unmodified libraries against one [test server](testing.md).
 
 In each run, c2 requests the lock while c1 holds it. One fault is injected, either at a specific request or while c2 is
 waiting. A client retries once after an error. Finally, each client acquires the lock again. The table counts runs by outcome.
@@ -26,7 +26,7 @@ const legend = `
 
 No lock can prevent its holder's session from expiring. Stopping work when the connection is lost shortens the overlap but
 does not rule it out: a holder that is paused, or whose server is partitioned from the leader, can notice too late.
-To reject late writes, use fencing tokens, as in ` + "`lockstep run gc-pause --set fenced=true`" + `.
+To reject late writes, use [fencing tokens](#get-a-fencing-token), as in ` + "`lockstep run gc-pause --set fenced=true`" + `.
 `
 
 // A column is a fault and its labels in the generated page.

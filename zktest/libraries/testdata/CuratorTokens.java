@@ -1,0 +1,76 @@
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryNTimes;
+
+/**
+ * Runs the manual's FencedMutex for TestFencingToken. Each line of input has a client's name, a command, and the server's
+ * address followed by the lock's path. Each client has a thread, to which its lock belongs.
+ */
+class CuratorTokens extends FencedMutex {
+    /** Long enough that only the test ends a session. */
+    static final int TIMEOUT_MS = 600_000;
+
+    final ExecutorService thread = Executors.newSingleThreadExecutor();
+    final CuratorFramework connection;
+
+    CuratorTokens(CuratorFramework connection, String path) {
+        super(connection, path);
+        this.connection = connection;
+    }
+
+    public static void main(String[] args) throws Exception {
+        var clients = new HashMap<String, CuratorTokens>();
+        var in = new BufferedReader(new InputStreamReader(System.in));
+        for (String line; (line = in.readLine()) != null;) {
+            var words = line.split(" ");
+            var client = clients.computeIfAbsent(words[0], name -> newClient(words[2]));
+            client.thread.execute(() -> System.out.println(words[0] + " " + client.reply(words[1])));
+        }
+        System.exit(0);
+    }
+
+    static CuratorTokens newClient(String address) {
+        var parts = address.split("/", 2);
+        var connection = CuratorFrameworkFactory.newClient(parts[0], TIMEOUT_MS, TIMEOUT_MS, new RetryNTimes(10, 100));
+        return new CuratorTokens(connection, "/" + parts[1]);
+    }
+
+    String reply(String command) {
+        try {
+            return "=" + run(command);
+        } catch (Exception e) {
+            return e.toString();
+        }
+    }
+
+    Object run(String command) throws Exception {
+        switch (command) {
+            case "connect" -> {
+                connection.start();
+                connection.blockUntilConnected();
+            }
+            case "lock" -> acquire();
+            case "unlock" -> release();
+            case "close" -> connection.close();
+            case "token" -> {
+                return token();
+            }
+            case "znode" -> {
+                return getLockPath();
+            }
+            case "session" -> {
+                var zk = connection.getZookeeperClient().getZooKeeper();
+                return zk.getSessionId() + " " + HexFormat.of().formatHex(zk.getSessionPasswd());
+            }
+            default -> throw new IllegalArgumentException(command);
+        }
+        return "";
+    }
+}
