@@ -155,10 +155,13 @@
 - says: A database lock tied to a connection is safe without a timeout.
   runs:
     - lesson: table-connection
-      if: the only failures are client process crashes, and every protected write uses the lock's own connection
+      if: the only failures are client process crashes, and the transaction that holds the lock also commits every protected write
       set: {breaks: process}
       test: max_holders == 1 and len(waiting) == 0
-      saw: The holder crashed, and the next client acquired the lock {{c2.acquired_ms - c1.crashed_ms}} ms later.
+      # testWritesUnderLock in package database follows this advice on PostgreSQL.
+      saw: >-
+        The holder crashed, and the next client acquired the lock {{c2.acquired_ms - c1.crashed_ms}} ms later.
+        This recipe releases with ROLLBACK, which also discards the transaction's writes. To keep them, delete the lock's row and then COMMIT.
     - lesson: table-connection
       set: {breaks: network}
       test: max_holders == 1 and len(waiting) == 0
