@@ -197,3 +197,8 @@
     two-holders: [expiry, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
+- name: controller-owner
+  writes: true
+  cases:
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round]
+    sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]

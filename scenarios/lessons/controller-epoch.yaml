@@ -16,9 +16,11 @@ text: |
   An administrator can force a new election by deleting the znode. The old controller may carry on
   for a while, and the epoch is meant to make that harmless.
 
-  Watch the run, work out what goes wrong, and fix the code. `fixed=true` shows a solution.
+  Watch the run, work out what goes wrong, and fix the code. `fixed=true` repairs only this race:
+  if the reply to its winning request is lost, a broker that tries again waits forever for its own
+  znode. The exercise's solution handles that too, but your answer does not have to.
 params:
-  fixed: {default: false, about: use the solution}
+  fixed: {default: false, about: repair the race}
 processes:
   c1: [wait, acquire, hold, read, write, release]
   c2: [acquire, hold, read, write, release]
@@ -69,7 +71,7 @@ mend:
     - Compare the order in which the clients were elected with the order of their epochs.
     - Is c1 still the controller when it raises the epoch? Can it be sure?
     - Read the epoch first. Then use one `transaction()` to `create` the znode and `set_data` on the epoch with its version.
-  solution: controller-atomic.star
+  solution: controller-owner.star
   properties:
     - fencing: {znode: /lock/controller}
     - fencing:

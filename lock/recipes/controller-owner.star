@@ -1,0 +1,25 @@
+"""A controller election that raises the epoch in the same transaction, and recovers from a lost reply."""
+
+load("controller.star", "EPOCH")
+
+def acquire(my):
+    while True:
+        epoch, stat = retry(get, EPOCH, stat = True)
+        my.fence = int(epoch) + 1
+        my.version = stat.version + 1
+        elect = transaction()
+        elect.create("controller", EPHEMERAL, value = my.name)
+        elect.set_data(EPOCH, my.fence, version = stat.version)
+        if catch(["NodeExists", "BadVersion"], retry, elect.commit):
+            return "its epoch is %d" % my.fence
+        change = retry(watch, "controller")
+        if change:
+            if change.stat.ephemeralOwner == session_id():  # it won, but the reply was lost
+                return "its epoch is %d" % my.fence
+            wait(change)
+
+def release(my):
+    resign = transaction()
+    resign.check(EPOCH, my.version)     # a successor would have changed it
+    resign.delete("controller")
+    catch(["BadVersion", "NoNode"], retry, resign.commit)
