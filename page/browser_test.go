@@ -159,7 +159,7 @@ func TestLessonPageInBrowser(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	for _, c := range []struct{ lesson, n, key, verdict, score string }{
-		{"herd", "5", "1", "✗ You answered “1”. Correct answer: “7”.", "0 of 1"},
+		{"herd", "5", "2", "✗ You answered “2”. Correct answer: “8”.", "0 of 1"},
 		{"queue", "3", "2", "✓ Correct: “c2”.", "1 of 1"},
 	} {
 		rec := uitest.Record(t, c.lesson, "n", c.n)

@@ -89,7 +89,7 @@ func TestOwnLockStages(t *testing.T) {
 	run(b, chromedp.Evaluate[bool](`document.addEventListener("exercise-solved", e => { window.solved = e.detail.lesson; }), true`))
 
 	b.edit(rec.Plan.Starter(), strings.Replace(rec.Plan.Mend.Solution.Inlined(), "queue[at - 1]", "queue[0]", 1))
-	b.awaitText(".stages .bad", "✗ 3 No herd")
+	b.awaitText(".stages .bad", "✗ 3 No herd or missed wakeup")
 	b.click("#guide button", "Hint")
 	b.awaitText("#guide", "Hint 1 of 3: A release should wake")
 	b.awaitText(".headline", "wakes")

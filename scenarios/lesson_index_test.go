@@ -60,7 +60,7 @@ func TestSearchFindsEveryKind(t *testing.T) {
 		"dataVersion":                {Kind: search.Activity, Name: TaskKey("version")},
 		"为什么要部署奇数个节点":                {Kind: search.Claim, Name: odd},
 		"odd number of servers":      {Kind: search.Claim, Name: odd},
-		"czxid":                      {Kind: search.Term, Name: "zxid"},
+		"czxid":                      {Kind: search.Term, Name: "czxid"},
 		"optimistic locking":         {Kind: search.Activity, Name: TaskKey("version")},
 		"乐观锁":                        {Kind: search.Activity, Name: TaskKey("version")},
 		"how many servers do I need": {Kind: search.Lesson, Name: "minority"},

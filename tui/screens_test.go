@@ -35,7 +35,7 @@ var captures = []capture{
 	},
 	{
 		"sequence",
-		80, 24, launchHerd, append(rightKeys(6), "7", "T"), []string{"sequence diagram", "◁┄"},
+		80, 24, launchHerd, append(rightKeys(6), "8", "T"), []string{"sequence diagram", "◁┄"},
 	},
 	{
 		"step",
@@ -47,11 +47,11 @@ var captures = []capture{
 	},
 	{
 		"question",
-		80, 24, launchHerd, rightKeys(6), []string{"what do you think?", "How many requests will the waiters send"},
+		80, 24, launchHerd, rightKeys(6), []string{"what do you think?", "How many requests will this one release"},
 	},
 	{
 		"answer",
-		80, 24, launchHerd, append(rightKeys(6), "7", "right", "right"), []string{"wakeups were unnecessary", "✓ Correct: “7”."},
+		80, 24, launchHerd, append(rightKeys(6), "8", "right", "right"), []string{"wakeups were unnecessary", "✓ Correct: “8”."},
 	},
 	{
 		"summary",
@@ -64,7 +64,7 @@ var captures = []capture{
 	{
 		"ephemeral",
 		80, 24, launchPlay("crash-ephemeral"), []string{"2", "T", "f", "c", "right", "right", "right", "right", "right"},
-		[]string{"c1's ephemeral znode"},
+		[]string{"With an ephemeral znode"},
 	},
 	{
 		"paths",
@@ -92,7 +92,7 @@ var captures = []capture{
 	},
 	{
 		"compare",
-		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "7", "2", "n", "n", "left"}, []string{"4 events, 4 wakeups, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
+		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "8", "2", "n", "n", "left"}, []string{"4 events, 4 wakeups, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
 	},
 	{
 		"stale-holder",

@@ -35,11 +35,11 @@
     - {kind: watch, name: session-expiry, terms: [disconnected], introduces: [faults]}
     - {kind: break, name: last-check}
     - {kind: type, name: version}
-    - {kind: fix, name: last-check, terms: [fencing]}
+    - {kind: fix, name: last-check, terms: [fencing, czxid]}
 - name: failures
   minutes: 25
   items:
-    - {kind: watch, name: leader-failover, terms: [leader, quorum, epoch, zxid]}
+    - {kind: watch, name: leader-failover, terms: [leader, quorum]}
     - {kind: watch, name: redis-failover, terms: [key, token, live, replica, sentinel]}
     - {kind: watch, name: given-up}
     - {kind: fix, name: given-up}

@@ -1,6 +1,7 @@
 package course_test
 
 import (
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,7 +25,7 @@ var termPatterns = map[string]string{
 	"proposal": `propos(al|es?)|commits?`, "forward": `forward(s|ing)`, "quorum": `quorum`, "epoch": `epoch`, "zxid": `zxid`,
 	"key": `keys?`, "row": `rows?`, "token": `((?-i:[A-Z])'s|own|unique) token`, "live": `time to live|TTL|lease`,
 	"publish": `publish(es)?|subscribes?`, "replica": `replicas?|master`, "sentinel": `sentinels?`, "account": `protected account`,
-	"fencing": `fencing tokens?`,
+	"fencing": `fencing tokens?`, "czxid": `(?-i:czxid)`,
 }
 
 func usesTerm(key string) func(string) bool {
@@ -207,6 +208,23 @@ func TestChallengesPrecedeTheirAnswers(t *testing.T) {
 		}
 		if answer := slices.Index(items, course.Find("watch."+c.Lesson)); answer >= 0 && answer < i {
 			t.Errorf("the lesson %s precedes %s", c.Lesson, it.ID())
+		}
+	}
+}
+
+func TestEndingNamesSectionOfManual(t *testing.T) {
+	const page, section = "docs/libraries.md", "Get a fencing token"
+	manual, err := os.ReadFile("../../" + page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(string(manual), "# "+section+"\n") {
+		t.Errorf("%s has no section %q", page, section)
+	}
+	for _, language := range i18n.Languages() {
+		ending := i18n.Area("course").In(language).T("end.production")
+		if !strings.Contains(ending, page) || !strings.Contains(ending, section) {
+			t.Errorf("%s: the ending does not point to %q in %s: %s", language, section, page, ending)
 		}
 	}
 }

@@ -17,8 +17,7 @@ text: |
 
   A session expires when the server receives no heartbeat for the session timeout, which is
   {{session_timeout}} here. The server checks sessions once per *tick* ({{tick}}), so expiry can be
-  up to one tick late. With several servers, it can take another half tick. By default, the server
-  limits the timeout that the clients request ({{timeout}}) to between 2 and 20 ticks.
+  up to one tick late.
 
   A shorter timeout frees the lock sooner after a crash, but it is also more likely to take the lock
   from a holder that is still running. The lesson `session-expiry` shows that case.
@@ -41,19 +40,19 @@ script:
       - until: settled
   - wait: = timeout / 2
   - predict:
-      ask: c1 holds the lock with an ephemeral znode, and is about to crash. Its session timeout is {{session_timeout}}. How long after the crash will the server delete the znode?
+      ask: c1 holds the lock with an ephemeral znode, and is about to crash. Its session timeout is {{session_timeout}}, and the server checks for expired sessions every {{tick}}. How long after its last contact with c1 will the server delete the znode?
       choices:
         sooner: less than the timeout
         exactly: exactly the timeout
         later: more than the timeout
-      answer: "= c1.expired_ms - c1.crashed_ms < T ? 'sooner' : c1.expired_ms - c1.crashed_ms == T ? 'exactly' : 'later'"
-      because: The server waits because c1 might still be running. It counts the timeout from c1's last message, which can make the wait shorter, and checks only once per tick ({{tick}}), which can make it longer.
+      answer: "= c1.expired_ms - c1.last_heard_ms < T ? 'sooner' : c1.expired_ms - c1.last_heard_ms == T ? 'exactly' : 'later'"
+      because: The server waits for the whole timeout, because c1 might still be running. It then expires the session at its next tick.
     when: holders == ['c1'] and len(waiting) > 0
     finally: c1.expired_ms >= 0 and len(acquired) > 1
   - crash: c1
   - until: somebody holds
   - until: settled
-  - conclude: After the timeout, the server deleted c1's ephemeral znode. Another client acquired the lock, so there is no deadlock.
+  - conclude: With an ephemeral znode, a crashed holder blocks the others only until its session expires.
     when: c1.expired_ms >= 0 and len(acquired) > 1
   - repeat: = n - 1
     do:

@@ -23,9 +23,10 @@ text: |
   connection, and **overwrites** c2's update. Looking first would not be enough, because the pause
   can also come between the check and the write.
 
-  - With `fenced=true`, each holder gets a **fencing token**: the ID of the transaction that created
-    its znode. Tokens increase with each holder, and clients send them with every read and write.
-    The account rejects any token lower than the highest it has seen, so c1's late write fails.
+  - With `fenced=true`, each holder gets a **fencing token**: the czxid of its znode, which is the
+    ID of the write that created it. The account rejects any token lower than the highest it has
+    seen, so c1's late write fails. Reads carry the token too, or that write could slip in between
+    c2's read and write.
   - With `service=redis` or `service=database`, the tokens come from a counter. It must never roll
     back, as it can when a replica takes over, or Redis restarts, without the latest writes.
   - The token must be issued together with the lock. The Redis recipe here, `redis-fenced`, uses a
@@ -71,7 +72,7 @@ expect:
   - "account.lost == (fenced ? 0 : 20)"
 card:
   term: Fencing
-  means: Each new holder gets a higher token than the last. The protected resource rejects any write whose token is lower than one it has already seen.
+  means: Each new holder gets a higher token than the last. The protected resource rejects any read or write whose token is lower than one it has already seen.
   saw: "{{fenced ? 'with' : 'without'}} fencing: rejected writes {{writes.refused}}, balance {{account.holds}}, amount lost {{account.lost}}"
   next: {fenced: true}
   try: {fenced: = not fenced}

@@ -28,7 +28,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: c1 holds the lock. c2 and c3 wait, c2 with a two-second timeout.
+  - say: c3 will wait for as long as it takes, but c2 has a timeout.
     when: holders == ['c1'] and waiting == ['c2', 'c3']
   - wait: 3s
   - predict:
@@ -52,7 +52,7 @@ script:
       - conclude: c2 stopped waiting after the timeout but left its znode in the queue. The lock is free, yet c3 is still blocked.
         when: holders == [] and waiting == ['c3']
       - wait: 3s
-      - say: The znode is deleted only when c2 exits and closes its session.
+      - say: c3 stays blocked for as long as c2's session lasts, which could be weeks.
         when: c3.waits
         finally: c3.acquired_ms >= 0 and c2.phase == 'done'
       - go on: c2

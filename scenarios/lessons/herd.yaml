@@ -32,10 +32,10 @@ script:
       - start: next
       - until: settled
   - predict:
-      ask: c1 is about to release the lock. How many requests will the waiters send because of this one release?
-      choices: ["1", "{{max(2, n - 1)}}", "{{max(3, 2 * n - 3)}}"]
-      answer: = requests.total - 2 * n
-      because: Every waiter tries to create the znode. All but one fail, and each of those sends another request to watch it again.
+      ask: c1 is about to release the lock. How many requests will this one release cause, counting c1's delete?
+      choices: ["2", "{{max(3, n)}}", "{{max(4, 2 * n - 2)}}"]
+      answer: = requests.total - (2 * n - 1)
+      because: After c1's delete, every waiter tries to create the znode. All but one fail, and each of those sends another request to watch it again.
     when: holders == ['c1'] and len(waiting) > 0
     finally: watch_events >= n * (n - 1) / 2
   - release: holder

@@ -8,21 +8,16 @@ questions:
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html#sc_leaderElection
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions
-  - https://github.com/python-zk/kazoo/blob/2.8.0/kazoo/client.py
 text: |
-  c1 holds the lock, and the other clients are waiting. The leader of the ensemble crashes just
-  before c1 releases the lock.
+  A ZooKeeper lock survives the crash of the leader, because a majority of the servers has every
+  session and znode on disk.
 
-  - Every client is disconnected, but **a session outlives its connection**. A majority of the
-    servers has the sessions and znodes on disk.
+  Here c1 holds the lock, and the other clients are waiting. The leader crashes just before c1
+  releases the lock.
+
+  - Every client is disconnected, but **a session outlives its connection**.
   - No client can acquire or release the lock until a new leader is elected.
-  - The clients reconnect with their existing sessions and restore their watches. The server
-    notifies them if a watched znode is no longer as they last saw it. kazoo does not restore
-    watches: it calls each one with an event of type `NONE`.
   - Every client that reconnects before its session times out keeps its position in the queue.
-
-  A real three-server ensemble on one machine elects a new leader in about half a second. A
-  standalone server has no replacement, so its clients must wait for it to restart.
 params:
   n: {default: 6, min: 2, max: 100, about: number of clients}
   servers: {default: 3, min: 1, max: 5, about: number of servers in the simulated ensemble}
@@ -39,10 +34,10 @@ script:
     do:
       - start: next
       - until: settled
-  - say: "{{servers > 1 ? 'The lock is replicated on ' + string(servers) + ' servers, one of which is the leader. ' : ''}}c1 holds the lock, and every other client is waiting."
+  - say: "{{servers > 1 ? 'Each create succeeded only after a majority of the servers had stored its znode.' : 'Each create succeeded only after the server had stored its znode.'}}"
     when: holders == ['c1'] and len(waiting) == n - 1
   - wait: 1s
-  - say: Now a server fails.
+  - say: "{{servers > 1 ? 'Every write goes through the leader, so it is the worst server to lose.' : 'A single server has no replacement.'}}"
   - crash: leader
   - until: c1 disconnected
   - say: c1 has lost its connection but not its session.
@@ -60,10 +55,10 @@ script:
     when: len(acquired) == 1
     finally: len(acquired) > 1 and acquired[1] == 'c2'
   - wait: 500ms
-  - say: The former leader returns.
+  - say: "{{servers > 2 ? 'An ensemble needs only a majority, so it does not have to wait for a crashed server.' : 'With fewer than three servers, the clients must wait for a crashed one to return.'}}"
   - restart: leader
   - until: c2 holds
-  - conclude: "{{servers > 2 ? 'The servers elected a leader, and c2 acquired the lock. This is a failover.' : 'The server has recovered, and c2 holds the lock.'}}"
+  - conclude: "{{servers > 2 ? 'Replacing a crashed leader is called a failover. It delays the waiters, but the queue survives it.' : 'A restart delays the waiters, but the queue survives it.'}}"
     when: holders == ['c2']
   - until: settled
   - repeat: = n - 1

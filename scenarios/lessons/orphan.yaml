@@ -23,7 +23,7 @@ script:
   - drop reply: c1
   - go on: c1
   - until: c1 disconnected
-  - say: The server created c1's znode, but c1 got no reply. It does not know the znode's name.
+  - say: c1's znode exists, but its name was in the lost reply.
     when: requests.create == 1 and c1.acquired_ms < 0
   - predict:
       ask: c1 reconnects and tries again. How many znodes will it have created in all?
@@ -54,8 +54,8 @@ mend:
   ask: Fix the lock so that `acquire` succeeds even if a request or its reply is lost. Other clients may be in the queue.
   hints:
     - If `create` gets no reply, the znode may exist, but `my.place` does not name it. How could the client recognize it?
-    - 'Choose a name once, before the first attempt: `my.mark = "lock-" + unique() + "-"`. Pass `my.mark` to `create`.'
-    - Before `create`, call `sync()`, because your server may be behind. Then look in `children()` for a name with `name.startswith(my.mark)`, and store it in `my.place`. Create a znode only if there is none.
+    - 'Choose a name in `acquire`, before the first attempt: `my.mark = "lock-" + unique() + "-"`. Pass `my.mark` to `create`. `by_number` keeps only names that start with its prefix.'
+    - 'Write `find(mark)`, which returns the name in `children()` with `name.startswith(mark)`. Then set `my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)`. With several servers, `find` must call `sync()` first.'
   starter: |
     def acquire(my):  # attempt returns LOST if a reply is lost
         while attempt(wait_in_line, my) == LOST:

@@ -10,8 +10,10 @@ text: |
   release, the fastest client gets it.
 
   Write a fair lock, starting from an empty file. Lockstep checks it in five stages: mutual
-  exclusion and FIFO order, a crash, no herd, a timeout and a lost reply. When a stage fails, you
-  can step through the run that breaks your lock.
+  exclusion and FIFO order, a crash, no herd or missed wakeup, a timeout and a lost reply. When a
+  stage fails, you can step through the run that breaks your lock.
+
+  The lock's parent znode already exists, and the names in your code are relative to it.
 processes: 3
 lock: herd
 script:
@@ -60,11 +62,11 @@ mend:
         - Create the znode with `EPHEMERAL_SEQUENTIAL`. After every `wait`, call `children()` again, and return only if your znode is first.
       properties:
         - recovery: {breaks: {crash: 1}}
-    - name: No herd
+    - name: No herd or missed wakeup
       hints:
-        - A release should wake only the next client. The other waiters should send no requests.
-        - "`watch(name)` watches one znode, and `wait` blocks until that watch fires. No two clients should watch the same znode."
-        - "Wait only for your predecessor: `w = watch(queue[at - 1])`, then `if w: wait(w)`. Use no `pause`, `timeout` or `watch_children`."
+        - A release should wake the next client, and no other. No waiter should poll, or need a timer to notice that the lock is free.
+        - "No two clients should watch the same znode. If a znode is already gone, `watch(name)` returns a false value, and no notification of its deletion will come."
+        - "Wait only for your predecessor, and only if it still exists: `w = watch(queue[at - 1])`, then `if w: wait(w)`. Use no `pause`, `timeout` or `watch_children`."
       properties: [no-herd, wakeup]
     - name: A timeout
       hints:
@@ -78,7 +80,7 @@ mend:
       hints:
         - If the reply to `create` is lost, the znode exists, but the client does not know its name. How could the client recognize it?
         - Put `unique()` in the name, as in `mark = "lock-" + unique() + "-"`. `attempt(create, mark, EPHEMERAL_SEQUENTIAL)` returns `LOST` if no reply arrives.
-        - If the result is `LOST`, call `sync()`, because your server may be behind. Then look in `children()` for a name with `name.startswith(mark)`, and store it in `my.place`. Create a znode again only if there is none.
+        - If the result is `LOST`, look in `children()` for a name with `name.startswith(mark)`, and store it in `my.place`. Create a znode again only if there is none. With several servers, call `sync()` before you look.
       properties:
         - progress: {breaks: {drop reply: 1}}
         - progress:

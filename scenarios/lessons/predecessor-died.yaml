@@ -27,7 +27,7 @@ script:
       - until: settled
   - say: c1 holds the lock. c2, c3 and c4 each watch their predecessor.
     when: holders == ['c1'] and len(waiting) == 3
-  - say: "c2 crashes while waiting. {{fixed ? 'In this recipe, a client checks the queue again when its watch fires.' : 'In this recipe, a client assumes it holds the lock as soon as its watch fires.'}}"
+  - say: "{{fixed ? 'In this recipe, a client checks the queue again when its watch fires.' : 'In this recipe, a client assumes it holds the lock as soon as its watch fires.'}}"
     when: c2.waits
     finally: "max_holders == (fixed ? 1 : 2)"
   - crash: c2

@@ -8,25 +8,20 @@ questions:
 source:
   - https://github.com/redisson/redisson/issues/2669
   - https://redis.io/docs/latest/commands/wait/
-  - https://redisson.pro/docs/data-and-services/locks-and-synchronizers/
 text: |
-  r1 is the master, r2 is its replica, and three sentinels monitor both. Client A sets the key, and
-  r1 replies **before** r2 receives the write. Then r1 crashes.
+  A Redis lock can be lost in a failover, because the master replies **before** its replica has the
+  write.
+
+  Here r1 is the master, r2 is its replica, and three sentinels monitor both. Client A sets the key,
+  and then r1 crashes.
 
   - After {{down_after}} without a response, the sentinels agree that r1 is down and promote r2.
   - r2 does not have A's key, so **B acquires the lock**.
   - A is not notified and still thinks it holds the lock.
 
   With `lag=0s`, the key reaches r2 in time. With `wait=true`, A uses `WAIT` to confirm that a
-  replica has the key. `WAIT` narrows the window but **does not make failover safe**: with several
-  replicas, the sentinels can still promote one that lacks the key. In ZooKeeper, a new leader
-  always has every acknowledged write.
-
-  Current versions of Redisson wait for replicas by default, except in single-server mode.
-  Lockstep's `redis` and `redisson` recipes do not; in this respect they model Redisson 3.12.4 and
-  earlier.
-
-  Unlike a ZooKeeper watch, deleting this lock's key notifies no client, so waiters must retry.
+  replica has the key, which narrows the window but **does not make failover safe**. In ZooKeeper, a
+  new leader always has every acknowledged write.
 params:
   lag: {default: 1s, min: 0s, max: 5s, about: replication lag from r1 to r2}
   wait: {default: false, about: wait for the replica to acknowledge the key}
@@ -40,12 +35,12 @@ world:
   down_after: = down_after
 lock: "= wait ? 'redis-wait' : 'redis'"
 script:
-  - say: r1 is the master, and its replica r2 lags by {{lag}}. If r1 crashes, three monitors called sentinels will promote r2.
+  - say: Here r2 lags by {{lag}}. If r1 crashes, the sentinels will make r2 the master.
   - wait: 100ms
   - start: A
   - until: A holds
   - wait: 10ms
-  - say: "A holds the lock. {{wait ? 'It used WAIT to confirm that r2 has the key.' : 'Acknowledging a write before the replicas have it is called asynchronous replication.'}}"
+  - say: "{{wait ? 'A used WAIT to confirm that r2 has the key.' : 'Acknowledging a write before the replicas have it is called asynchronous replication.'}}"
     when: holders == ['A']
   - predict:
       ask: r1 is about to crash, and B will request the lock from r2. How many clients will then think they hold it?
@@ -56,7 +51,7 @@ script:
   - crash: leader
   - start: B
   - wait: = down_after + duration("10s")
-  - conclude: r1 restarts and acts as a master until a sentinel reconfigures it.
+  - conclude: A lock survives a failover only if its key has reached the replica that is promoted.
   - restart: leader
   - wait: 15s
   - release: A

@@ -11,34 +11,22 @@ questions:
   - Can I revoke a lock that another client holds?
 source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions
-  - https://github.com/apache/zookeeper/pull/2058
   - https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_revocableSharedLocks
 text: |
-  c1 holds the lock when a network partition separates it from the server. c1 keeps running and
-  sending heartbeats, but gets no replies.
+  A holder can lose the lock without knowing it, because the server cannot tell a crashed client
+  from one that it cannot reach.
 
-  - After two thirds of the session timeout, c1's client library reports that it is
-    **disconnected**. c1 still thinks it holds the lock.
-  - At the first tick after the full timeout, the server expires the session and deletes c1's znode.
-    c2 acquires the lock. Now **two clients think they hold it**.
-  - c1 learns that its session has **expired** only when it reconnects.
+  Here c1 holds the lock when a network partition separates it from the server. c1 keeps running,
+  but its heartbeats no longer arrive. Its session timeout is {{session_timeout}}.
 
-  The simulated client behaves like the Java client in ZooKeeper 3.8.0. Since 3.9.3, the Java client
-  expires its own session after 4/3 of the timeout without contact (ZOOKEEPER-4508). By then,
-  another client may already hold the lock. A kazoo client that keeps sending requests may not even
-  notice the disconnection (see `silent-partition`).
+  - c1 gets no replies, so it reports that it is **disconnected**. It still thinks it holds the lock.
+  - After the timeout, the server expires the session and deletes c1's znode. c2 acquires the lock.
+    Now **two clients think they hold it**.
+  - The server cannot notify c1, which learns that its session has **expired** only when it
+    reconnects.
 
-  A server cannot distinguish a crashed holder from an unreachable one, so the protected resource
-  must reject writes from former holders (see `gc-pause`). Stopping work at a disconnection would
-  help in this run, but is not enough: a paused holder, or one whose server is cut off from the
-  others, finds out too late.
-
-  An operator can **revoke** a lock by deleting the holder's znode. Two clients then think they hold
-  it, because the first is not notified unless it watches its own znode. ZooKeeper's recipe for
-  revocable locks instead asks the holder to release.
-
-  The session timeout is {{session_timeout}} here: the clients request {{timeout}}, and by default
-  ZooKeeper grants between 2 and 20 ticks of {{tick}}.
+  The same happens if an operator **revokes** the lock by deleting c1's znode: c2 acquires the lock,
+  and c1 is not notified.
 params:
   timeout: {default: 6s, min: 300ms, max: 1h, about: session timeout requested by the clients}
   tick: {default: 2s, min: 50ms, max: 1m, about: interval between session expiry checks (tickTime)}
@@ -52,10 +40,10 @@ script:
     do:
       - start: next
       - until: settled
-  - say: c1 holds the lock. c2 is waiting for c1, and c3 is waiting for c2.
+  - say: c1 keeps the lock only as long as its session lasts, and the session depends on c1's heartbeats.
     when: holders == ['c1'] and c2.waits and c3.waits
   - wait: = timeout / 2
-  - say: c1's heartbeats stop reaching the server.
+  - say: The server cannot tell a crashed client from one that it cannot reach.
   - cut: c1
   - until: c1 disconnected
   - predict:
@@ -66,10 +54,10 @@ script:
     when: holders == ['c1'] and c1.view == 'disconnected'
     finally: c2.acquired_ms >= 0
   - until: c2 holds
-  - conclude: The lock passed to c2 because the server stopped receiving c1's heartbeats. This is session expiry, and c1 is unaware of it.
+  - conclude: Session expiry frees the lock after a crash, but it can also take the lock from a holder that has not crashed.
     when: c1.holds and c2.holds
   - wait: = timeout / 2
-  - say: The partition heals.
+  - say: Only the server can tell c1 what has become of its session.
   - heal: c1
   - until: c1 expired
   - until: settled

@@ -29,7 +29,7 @@ steps:
         say: "{{client}} watches {{path}}, but it has not tried to take the lock yet, which it does with create."
         advice: true
   - say: >-
-      Let the waiter watch the znode, then have the holder release it. You can ignore what stat prints (cZxid and so on): it
+      Let the waiter watch the znode, then have the holder release it. For now, ignore what stat prints (cZxid and so on): it
       records when the znode changed and which session owns it.
     when: op == "delete" && czxid == held.czxid && client == held.client && waiter.client in notified
     unless: *released

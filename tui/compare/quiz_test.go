@@ -97,11 +97,11 @@ func TestDistinctQuestionsAreAskedPerRun(t *testing.T) {
 	for _, size := range sizes {
 		d := open(t, uitest.Record(t, "herd"), uitest.Record(t, "queue"), Options{})
 		d.SetSize(size[0], size[1])
-		d.stepToQuestion().wantText("How many requests will", "Your prediction for herd:").press("7")
+		d.stepToQuestion().wantText("How many requests will", "Your prediction for herd:").press("8")
 		d.wantText("Suppose that the last client is the fastest. When c1 releases the lock,", "which client gets it", "Your prediction for queue:", "▸ 1  any of them").wantNoText("You answered").press("2")
 		d.wantNoText("what do you think?", "You answered").press("n")
 		d.stepToVerdict(d.right).wantStatus(d.Model.left, "").wantStatus(d.right, "✓ Correct: “c2”. Only the client that watches")
-		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “7”. Every waiter tries to create")
+		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “8”. After c1's delete, every")
 	}
 	d := open(t, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral"), Options{})
 	d.wantText("Your prediction for crash-persistent:").press("3").wantText("Your prediction for crash-ephemeral:").press("2").wantText("step 2/") // these are asked at the first step

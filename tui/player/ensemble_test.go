@@ -20,7 +20,7 @@ func TestServersPaneOpens(t *testing.T) {
 	d.expect("╭ servers", "zk1 no leader", "zk3 down", "The leader, zk3, crashes.")
 	d.stepUntil("zk2 leader")
 	d.expect("zk1 follower", "zk2 leader")
-	if text := flatten(d.screen()); !strings.Contains(text, "zk2 becomes the leader for epoch 2") {
+	if text := flatten(d.screen()); !strings.Contains(text, "zk2 wins the election and becomes the leader") {
 		t.Errorf("the election is not explained:\n%s", d.screen())
 	}
 	d.press("end").expect("zk3 follower")

@@ -36,7 +36,7 @@ func TestOwnLockFromEmptyFile(t *testing.T) {
 	solution := d.m.Recording().Plan.Mend.Solution.Inlined()
 	d.press("ctrl+g").expect("Hint 1 of 3: Keep a queue")
 	d.answer(strings.Replace(solution, "queue[at - 1]", "queue[0]", 1))
-	const stages = "1 ✓  2 ✓  3 ✗  4 -  5 -   Stage 3: No herd"
+	const stages = "1 ✓  2 ✓  3 ✗  4 -  5 -   Stage 3: No herd or missed wakeup"
 	reason := d.expectResult(exercise.Failed).expect(stages).m.visibleVerdict().Headline
 	d.press("E").expect(stages, reason[:20]).press("ctrl+s") // the editor repeats the reason
 	d.press("h").expect("Hint 1 of 3: A release should wake").press("p").expect("counterexample", "V verdict")

@@ -67,7 +67,7 @@ func TestNumbersAsChoices(t *testing.T) {
 	for d.m.overlay == nil {
 		d.press("right")
 	}
-	d.press("7", "right", "right").expect("✓ Correct: “7”.")
+	d.press("8", "right", "right").expect("✓ Correct: “8”.")
 }
 
 // The step after a question shows an event, rather than only the passage of time.
