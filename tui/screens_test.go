@@ -43,7 +43,7 @@ var captures = []capture{
 	},
 	{
 		"repeated-steps",
-		80, 24, launchHerd, rightKeys(5), []string{"c3, c4 and c5 also request the lock."},
+		80, 24, launchHerd, rightKeys(5), []string{"c3, c4 and c5 get NodeExists"},
 	},
 	{
 		"question",

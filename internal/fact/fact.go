@@ -74,8 +74,8 @@ type Importance uint8
 const (
 	Routine   Importance = iota // told only if nothing else happens
 	Minor                       // told only if nothing above it happens
-	Detail                      // a step of a lock's protocol
-	Major                       // a change to a lock, a wait or a connection
+	Detail                      // a step of a lock's protocol; told as a cause, or if the step is short
+	Major                       // a change to a lock, a wait or a connection, or a failed request; condensed if numerous
 	Critical                    // a bug in a lock, a cause, or the effect of an essential fact; dropped only if numerous
 	Essential                   // never dropped, although it may be told as its general kind
 )

@@ -47,6 +47,18 @@ func (k *keyScanner) expiry(e *trace.Event) {
 	}
 }
 
+// tokenlessExpiry reports the expiry of a key that has no owner, and who set it.
+func (k *keyScanner) tokenlessExpiry(e *trace.Event) {
+	if !IsTokenlessExpiry(k.trace, e) {
+		return
+	}
+	f := Fact{Path: e.Work.Path}
+	if setter := KeySetter(k.cursor, e); setter != trace.NoNode {
+		f.Then = []Fact{{Kind: KeyWasSetBy, Other: setter, Path: f.Path}}
+	}
+	k.add(e, UnownedKeyExpires, e.Node, f)
+}
+
 // requestedTTL returns the TTL that a request asks for, or 0 if it is unknown.
 func (k *keyScanner) requestedTTL(request *trace.Event) time.Duration {
 	m := &request.Msg

@@ -28,9 +28,7 @@ func (k *keyScanner) work(e *trace.Event) {
 			k.add(e, NodeStarts, e.Node, Fact{})
 		}
 	case trace.KeyExpires:
-		if _, isLock := k.trace.Places[w.Path]; isLock {
-			k.add(e, UnownedKeyExpires, e.Node, Fact{Path: w.Path})
-		}
+		k.tokenlessExpiry(e)
 	case trace.Resumes:
 		k.add(e, StatementResumes, w.About, Fact{})
 	case trace.Suspects:
@@ -128,8 +126,21 @@ func (k *keyScanner) faultEffects(e *trace.Event) {
 		}
 	case e.Fault == fault.Restart:
 		k.restart(e)
+	case e.Fault == fault.Crash && k.service.Rows:
+		k.databaseCrash(e)
 	case e.Fault == fault.Crash:
 		k.replicas(e)
+	}
+}
+
+// databaseCrash reports which claims end with the database's crash in e. Only committed rows survive it.
+func (k *keyScanner) databaseCrash(e *trace.Event) {
+	for _, c := range k.before(e.N).Claims() {
+		kind := CrashKeepsRow
+		if c.Open {
+			kind = CrashFreesLocks
+		}
+		k.add(e, kind, c.Owner, Fact{})
 	}
 }
 

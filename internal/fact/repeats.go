@@ -8,7 +8,7 @@ import (
 
 // repeatable lists the lesser kinds that are told even if they repeat an earlier step.
 var repeatable = []*Kind{ConnectionTimesOut, ConnectionBreaks, DropsConnection, DroppedWithNoLeader, Reconnects, ReconnectsNoQuorum,
-	DeleteFindsNoNode}
+	DeleteFindsNoNode, BadVersion, MultiFails, TransactionAborted}
 
 // condenseRepeats reduces the facts of the events in the range [from, s.detailFrom), which repeat earlier steps, to
 // those that change the course of the run. It keeps what an outsider does, such as an operator who deletes a znode. For
@@ -27,14 +27,19 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 		return n != trace.NoNode && !slices.Contains(repeaters, n) && s.state.Procs[n].Part.Lock == ""
 	}
 	var kept []Fact
+	narrated := s.sharedFactsInDetail()
 	mentioned := map[trace.Node]bool{}
 	for _, f := range s.facts {
+		twin := slices.IndexFunc(narrated, f.sameDetails)
 		switch general := f.Kind.General(); {
 		case f.Event >= s.detailFrom:
 			kept = append(kept, f)
 			continue
 		case general == Acquired || general == Released:
 			f = f.Brief()
+		case twin >= 0 && f.Kind.Importance == Major: // otherwise it would seem to happen only to the last client
+			mentioned[narrated[twin].subject()] = true
+		case twin >= 0 && mentioned[f.subject()]: // a detail alone may be dropped, and then would not mention the client
 		case f.Kind.Importance >= Critical || slices.Contains(repeatable, f.Kind), active[f.subject()] && slices.Contains(bases, f.Kind):
 		case f.Kind.Importance < Major || !isOutsider(f.subject()):
 			continue
@@ -56,4 +61,14 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 			s.add(&last, StillWaits, n, Fact{})
 		}
 	}
+}
+
+// sharedFactsInDetail returns the facts from s.detailFrom on whose sentences can name further subjects.
+func (s *scanner) sharedFactsInDetail() (facts []*Fact) {
+	for i := range s.facts {
+		if f := &s.facts[i]; f.Event >= s.detailFrom && f.Kind.Shared && f.Kind.Importance < Critical {
+			facts = append(facts, f)
+		}
+	}
+	return facts
 }

@@ -20,6 +20,8 @@ func (s *scanner) reply(e *trace.Event) {
 		s.exists(e, &request)
 	case m.Op == trace.Delete && m.Err == "NoNode" && s.deletedBy(e.Node, m.Path, request.N):
 		s.add(e, AlreadyDeleted, e.Node, quoting(e))
+	case errorKind(m) == BadVersion: // without the rest of the reply, so that the losers of a race share a sentence
+		s.add(e, BadVersion, e.Node, Fact{Path: m.Path, Msg: trace.Msg{Op: m.Op, Err: m.Err}})
 	case m.Err != "":
 		s.add(e, errorKind(m), e.Node, quoting(e))
 	case isWrite(m):

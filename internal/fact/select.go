@@ -9,14 +9,14 @@ import (
 )
 
 const (
-	maxFacts    = 3 // a step with this many facts has no room for those that are less than critical
+	shortStep   = 3 // a step with fewer facts than this has room for details
 	maxInDetail = 3 // facts of one general kind that a step tells in detail
 	maxTurns    = 4 // sentences about consecutive acquisitions and releases in brief
 )
 
 // Select returns the facts to tell, in event order. It drops those that are minor or that a later one implies, merges
-// those that differ only in their subjects, and keeps as many lesser facts as there is room for, each with its cause.
-// Numerous essential facts are condensed, but never dropped. Select may modify its argument.
+// those that differ only in their subjects, and drops the details that explain no other fact.
+// Numerous facts of one kind are condensed, and an essential one is never dropped. Select may modify its argument.
 func Select(facts []Fact) []Fact {
 	var top Importance
 	for i := range facts {
@@ -26,27 +26,63 @@ func Select(facts []Fact) []Fact {
 	return shorten(merge(foldTurns(generalize(dropImplied(facts)))))
 }
 
-// shorten keeps the critical and essential facts, and then the most important and latest others while there is room. A
-// fact is kept together with its cause, even if that exceeds the room.
+// shorten drops details. Major facts do not compete for room, because no rank can tell which of them explains a step: all
+// are kept, except that a numerous kind is told by its latest examples. Details are told only as the cause of a kept
+// fact, or as the background of a short step.
 func shorten(facts []Fact) (short []Fact) {
 	kept := map[int]bool{}
-	for importance := int(Essential); importance >= int(Routine); importance-- {
-		for i, f := range slices.Backward(facts) {
-			if int(f.Kind.Importance) != importance || f.Kind.Importance < Critical && len(kept) >= maxFacts {
-				continue
+	keep := func(i int) {
+		cause := causeOf(facts, i)
+		for _, k := range []int{i, cause, basisOf(facts, i), basisOf(facts, cause)} {
+			if k >= 0 {
+				kept[k] = true
 			}
-			cause := causeOf(facts, i)
-			for _, k := range []int{i, cause, basisOf(facts, i), basisOf(facts, cause)} {
-				if k >= 0 {
-					kept[k] = true
-				}
-			}
+		}
+	}
+	examples := map[*Kind]int{}
+	for i, f := range slices.Backward(facts) {
+		examples[f.Kind]++
+		isExample := f.Kind.Importance == Major && examples[f.Kind] <= maxInDetail
+		if isExample || f.Kind.Importance > Major {
+			keep(i)
+		}
+	}
+	for i, f := range slices.Backward(facts) {
+		if f.Kind.Importance < Major && len(kept) < shortStep {
+			keep(i)
 		}
 	}
 	for _, i := range slices.Sorted(maps.Keys(kept)) {
 		short = append(short, facts[i])
 	}
+	nameOmitted(short, facts)
 	return short
+}
+
+// nameOmitted adds to the last kept fact of each major kind the subjects for which no fact of that kind is kept, so that
+// the examples do not seem to be the only cases.
+func nameOmitted(kept, all []Fact) {
+	named := map[subjectKind]bool{}
+	last := map[*Kind]*Fact{}
+	for i := range kept {
+		last[kept[i].Kind] = &kept[i]
+		for _, n := range kept[i].Who {
+			named[subjectKind{n, kept[i].Kind}] = true
+		}
+	}
+	omitted := map[*Kind][]trace.Node{}
+	for _, f := range all {
+		for _, n := range f.Who {
+			if f.Kind.Importance == Major && !named[subjectKind{n, f.Kind}] {
+				omitted[f.Kind] = append(omitted[f.Kind], n)
+			}
+		}
+	}
+	for kind, nodes := range omitted {
+		f := last[kind]
+		likewise := Fact{Kind: Likewise, Event: f.Event, At: f.At, Cause: f.Cause, Nodes: distinct(nodes)}
+		f.Then = append(slices.Clone(f.Then), likewise)
+	}
 }
 
 // causeOf returns the index of the fact that led to facts[i], or -1. That is the latest earlier fact about its subject,

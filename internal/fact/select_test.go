@@ -58,6 +58,9 @@ func TestSelect(t *testing.T) {
 		"the latest details fill the room": {
 			[]told{one(IsBehind, 1), one(IsBehind, 2), one(IsBehind, 3), one(IsBehind, 4), one(IsBehind, 5)},
 			[]told{one(IsBehind, 3), one(IsBehind, 4), one(IsBehind, 5)}},
+		"major facts do not compete for room": {
+			[]told{one(BadVersion, 3), one(Reconnects, 4), one(WritesData, 2), one(NowHolds, 2), one(WatchesData, 3), one(IsBehind, 5), one(ClientFault, 6)},
+			[]told{one(BadVersion, 3), one(Reconnects, 4), one(WritesData, 2), one(NowHolds, 2), one(WatchesData, 3), one(ClientFault, 6)}},
 		"many faults are brief": {
 			[]told{one(ClientFault, 1), one(ClientFault, 2), one(ClientFault, 3), one(ClientFault, 4)},
 			[]told{one(Faulted, 1, 2, 3, 4)}},
@@ -94,5 +97,20 @@ func TestSelectKeepsEssentialFactsInOrder(t *testing.T) {
 				t.Fatalf("seed %d: fact %d of\n%sis missing from\n%s", seed, i, describe(factsOf(in)), describe(selected))
 			}
 		}
+	}
+}
+
+func TestSelectNamesTheOtherSubjectsOfNumerousFacts(t *testing.T) {
+	var in []told
+	for n := range trace.Node(6) {
+		in = append(in, one(WritesData, n))
+	}
+	selected := Select(factsOf(in))
+	if got, want := describe(selected), describe(factsOf(in[3:])); got != want {
+		t.Fatalf("got\n%swant\n%s", got, want)
+	}
+	then := selected[2].Then
+	if len(then) != 1 || then[0].Kind != Likewise || !slices.Equal(then[0].Nodes, []trace.Node{0, 1, 2}) {
+		t.Errorf("the last example is followed by %v, want the first three subjects", then)
 	}
 }

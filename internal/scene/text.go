@@ -108,7 +108,7 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 	who, crashed, outage := b.trace.Name(c.Owner), b.state.Procs[c.Owner].Life == trace.Crashed, b.outage()
 	switch {
 	case c.Open && b.countCrashedCopies(c) > 0: // the row is removed only when the database restarts
-		return headline{text: msg.T("headline.aborted", "who", who)}
+		return headline{text: msg.T(b.crashedDatabaseKey(c), "who", who)}
 	case crashed && !e.Tied && outage != "":
 		return headline{text: msg.T("headline.orphan.outage", "who", who, "entry", e.Name, "why", outage), alarm: true}
 	case crashed && !e.Tied:
@@ -130,6 +130,16 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 		return headline{text: clientSentence("headline.cycle", names), alarm: len(names) > 1, ring: names}
 	}
 	return headline{text: clientSentence("headline.deadlock", names), alarm: true, ring: names}
+}
+
+// crashedDatabaseKey returns the key of the headline for a claim that ends with the database's crash. Only an uncommitted
+// row proves that there was a transaction, because an advisory lock needs none.
+func (b *builder) crashedDatabaseKey(c view.Claim) string {
+	database := view.Masters(b.state)[0]
+	if b.state.Keys[trace.KeyKey{Server: database, Name: c.Name}].Kind == trace.OpenRow {
+		return "headline.aborted"
+	}
+	return "headline.freed"
 }
 
 // countLocks returns the number of different locks that client n holds. Each part of a multi-lock counts as one.

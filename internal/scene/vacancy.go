@@ -17,7 +17,7 @@ func (b *builder) vacancy() string {
 	var minority []string
 	for _, c := range b.view.Claims() {
 		if !c.First {
-			if c.Of > 1 {
+			if b.isShortOfMajority(c) {
 				minority = append(minority, b.trace.Name(c.Owner))
 			}
 			continue
@@ -50,6 +50,12 @@ func (b *builder) vacancy() string {
 		return clientSentence("headline.leftover", owners, "server", b.trace.Name(b.oldMaster()))
 	}
 	return msg.T("headline.free")
+}
+
+// isShortOfMajority reports whether a claim that is not granted is an attempt to get a majority of several masters. Keys
+// that remain after a release, a failure or a crash do not explain why the lock has no holder.
+func (b *builder) isShortOfMajority(c view.Claim) bool {
+	return c.Of > 1 && b.statuses[c.Owner].Requests
 }
 
 // missedWakeup names a client that could have the lock but watches a missing znode, or returns "".

@@ -21,13 +21,19 @@ type Wait struct {
 	Periods  []Period          // in order of their start
 }
 
-// A Period is a part of a wait with one obstacle. All the times at which the lock was simply held form one period.
+// A Period is a part of a wait with one obstacle.
 type Period struct {
 	Obstacle
-	From, To trace.Time
-	Length   time.Duration // without the gaps between holders
-	Renewals int           // times that an attempt to reconnect renewed the session of its [Wait.Culprit]
+	// Hindrance says what keeps the only owner of a granted claim from releasing it: "paused", "expired", "partitioned",
+	// "disconnected" or "delayed". It is "" if nothing does.
+	Hindrance string
+	Vacant    bool // the cause is unknown, and no client thinks that it holds the lock
+	From, To  trace.Time
+	Renewals  int // times that an attempt to reconnect renewed the session of its [Wait.Culprit]
 }
+
+// Length returns the duration of the period.
+func (p Period) Length() time.Duration { return p.To.Sub(p.From) }
 
 // Waits returns every wait of a run, in order of their start. It returns nil if the run is too large.
 func Waits(t *trace.Trace) (waits []*Wait) {
@@ -35,25 +41,20 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 		return nil
 	}
 	c, open := t.Cursor(), map[trace.Node]*Wait{}
-	var obstacles []Obstacle // nil if they are out of date
+	var current []Period // by client, without their times; nil if they are out of date
 	for c.N() < t.Len() {
 		from, to := c.State().At, c.At(c.N()).At
 		if to > from && len(open) > 0 {
-			if obstacles == nil {
-				v := view.At(c)
-				obstacles = Obstacles(t, v, All(c, v))
+			if current == nil {
+				current = periodsAt(c)
 			}
 			for n, w := range open {
-				o := obstacles[n]
-				if o.Cause == Unknown && c.State().Procs[n].View == trace.Connecting { // it has yet to get a session
-					o = Obstacle{Cause: Stalled, Condition: Disconnected}
-				}
-				w.extend(o, from, to)
+				w.extend(current[n], from, to)
 			}
 		}
 		e, _ := c.Next()
 		if len(e.Changes) > 0 {
-			obstacles = nil
+			current = nil
 		}
 		if e.Kind == trace.Recv && e.Msg.Class == trace.Open && !e.Msg.New && slices.ContainsFunc(e.Changes, extendsSession) {
 			for _, w := range open {
@@ -79,23 +80,69 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 	return waits
 }
 
-// extend records that the wait had an obstacle between two times.
-func (w *Wait) extend(o Obstacle, from, to trace.Time) {
-	if o.Cause == Deadlocked && len(o.Owners) == 1 { // whether or not its claim has reached the front
-		o.Cause = OwnClaim
+// periodsAt returns the period in which each client's wait is at the cursor, indexed by node and without its times.
+func periodsAt(c *trace.Cursor) []Period {
+	v, state := view.At(c), c.State()
+	clients := All(c, v)
+	periods := make([]Period, len(clients))
+	for n, o := range Obstacles(c.Trace(), v, clients) {
+		p, proc := Period{Obstacle: o}, state.Procs[n]
+		switch {
+		case !clients[n].Requests:
+		case o.Cause == Unknown && proc.View == trace.Connecting: // it has yet to get a session
+			p.Obstacle = Obstacle{Cause: Stalled, Condition: Disconnected}
+		case o.Cause == Unknown:
+			p.Vacant = !slices.ContainsFunc(state.Procs, func(other trace.Proc) bool {
+				return other.IsHolder() && other.Holds.Contains(proc.Part.Lock)
+			})
+		case o.Cause == Deadlocked && len(o.Owners) == 1: // whether or not its claim has reached the front
+			p.Cause = OwnClaim
+		case o.Cause >= Held && o.Claim.First:
+			p.findHindrance(v, clients)
+		}
+		periods[n] = p
 	}
-	i := slices.IndexFunc(w.Periods, func(p Period) bool {
-		same := p.Path == o.Path && p.Outage == o.Outage && p.Condition == o.Condition && slices.Equal(p.Owners, o.Owners)
-		return p.Cause == o.Cause && (o.Cause == Held || o.Cause == Unknown || same && p.To == from)
+	return periods
+}
+
+var hindrances = map[Condition]string{Paused: "paused", Expired: "expired", CutOff: "partitioned", Disconnected: "disconnected"}
+
+// findHindrance narrows the period to the first of its owners that a fault holds up, if there is one.
+func (p *Period) findHindrance(v *view.View, clients []Client) {
+	for _, owner := range p.Owners {
+		p.Hindrance = hindrances[clients[owner].Condition]
+		if p.Hindrance == "" && p.Cause == Preceded && isDelayed(v, owner) { // a holder's work needs no messages
+			p.Hindrance = "delayed"
+		}
+		if p.Hindrance != "" {
+			p.Owners = []trace.Node{owner}
+			return
+		}
+	}
+}
+
+// isDelayed reports whether a fault delays the messages between a client and some server.
+func isDelayed(v *view.View, client trace.Node) bool {
+	return slices.ContainsFunc(v.Servers().Nodes, func(server trace.Node) bool {
+		return v.State().Links[trace.NewLinkKey(client, server)].Delay > 0
 	})
-	if i < 0 {
-		i = len(w.Periods)
-		w.Periods = append(w.Periods, Period{Obstacle: o, From: from})
+}
+
+// extend records that the wait was in period p between two times.
+func (w *Wait) extend(p Period, from, to trace.Time) {
+	if last := len(w.Periods) - 1; last >= 0 && w.Periods[last].hasReasonOf(p) {
+		w.Periods[last].To = to
+		return
 	}
-	p := &w.Periods[i]
-	p.To = to
-	p.Length += to.Sub(from)
-	p.Owners = slices.Compact(slices.Sorted(slices.Values(slices.Concat(p.Owners, o.Owners))))
+	p.From, p.To = from, to
+	w.Periods = append(w.Periods, p)
+}
+
+// hasReasonOf reports whether two periods differ at most in their times and claims.
+func (p Period) hasReasonOf(other Period) bool {
+	sameCause := p.Cause == other.Cause && p.Path == other.Path && p.Outage == other.Outage && p.Condition == other.Condition
+	sameOwners := slices.Equal(p.Owners, other.Owners) && p.Hindrance == other.Hindrance
+	return sameCause && sameOwners && p.Vacant == other.Vacant
 }
 
 func extendsSession(change trace.Change) bool {

@@ -151,10 +151,64 @@ func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
 			o.Owners = append(o.Owners, claim.Owner)
 		}
 	}
+	if o.Cause >= Held && q.fitsBesideHolders(n) {
+		if queued := q.queuedObstacle(n); queued.Cause != Unknown {
+			return queued
+		}
+	}
 	return o
 }
 
-// CauseOf returns the reason why a granted claim blocks other clients, given the status of its owner.
+// permits returns the number of permits of a lock that client n holds or, if it holds none, requests.
+func (q *queues) permits(n trace.Node, lock string) int {
+	p := q.view.State().Procs[n]
+	for hold := range p.Holds.Of(lock).All() {
+		return hold.Permits(q.trace.Places[lock])
+	}
+	return p.Part.Permits(q.trace.Places[lock])
+}
+
+// fitsBesideHolders reports whether the granted claims leave enough permits for client n, as readers do for a reader.
+func (q *queues) fitsBesideHolders(n trace.Node) bool {
+	part := q.view.State().Procs[n].Part
+	places := q.trace.Places[part.Lock]
+	taken := part.Permits(places)
+	for _, claim := range q.granted {
+		if q.trace.LockOf(claim.Lock) == part.Lock {
+			taken += q.permits(claim.Owner, part.Lock)
+		}
+	}
+	return places > 1 && taken <= places
+}
+
+// queuedObstacle returns the claim that is ahead of client n's and excludes it without being granted, such as that of a
+// waiting writer. Of several, it returns the least unusual, because n would wait for that one in any case.
+func (q *queues) queuedObstacle(n trace.Node) (o Obstacle) {
+	own, part := q.view.ClaimOf(n), q.view.State().Procs[n].Part
+	if own == nil || own.First {
+		return o
+	}
+	places := q.trace.Places[part.Lock]
+	for _, claim := range q.view.Claims() {
+		if claim == *own {
+			break
+		}
+		isQueued := claim.Lock == own.Lock && !claim.First && claim.Owner != n
+		if !isQueued || q.permits(claim.Owner, part.Lock)+part.Permits(places) <= places {
+			continue
+		}
+		cause := CauseOf(claim, q.clients[claim.Owner])
+		if cause == Held { // its owner holds the lock by another claim, and is queued for more
+			cause = Preceded
+		}
+		if cause >= o.Cause {
+			o = Obstacle{Cause: cause, Owners: []trace.Node{claim.Owner}, Claim: claim}
+		}
+	}
+	return o
+}
+
+// CauseOf returns the reason why a claim blocks other clients, given the status of its owner.
 func CauseOf(c view.Claim, owner Client) Cause {
 	switch {
 	case owner.Kind == Crashed:

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/fact"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -144,6 +145,8 @@ func (m moment) refine(c *Client, n trace.Node) {
 		if m.hasClaim(n, func(c view.Claim) bool { return !c.First && !c.Leased }) || m.neverClaimed(n) {
 			c.Kind = Early
 		}
+	case c.Kind == Holding && m.lostTokenlessKey(n):
+		c.Kind = Stale
 	case c.Kind == Lost && c.Granted:
 		c.Kind = Sessionless
 	case c.Kind == Lost && m.neverClaimed(n):
@@ -152,6 +155,24 @@ func (m moment) refine(c *Client, n trace.Node) {
 		c.Kind = m.recordedKind(n)
 		c.Blocked = c.Kind == Waiting
 	}
+}
+
+// lostTokenlessKey reports whether client n holds a mutex in a run without tokens, and the key that it created for that
+// is gone from so many masters that no majority remains.
+func (m moment) lostTokenlessKey(n trace.Node) bool {
+	t := m.cursor.Trace()
+	lock := m.state.Procs[n].Part.Lock
+	if !t.Anonymous() || t.Places[lock] != 1 || !m.state.Procs[n].Holds.Contains(lock) {
+		return false
+	}
+	masters := view.Masters(m.state)
+	remaining := len(masters)
+	for _, master := range masters {
+		if _, removed := fact.RemovalOfKey(m.cursor, n, trace.KeyKey{Server: master, Name: lock}, m.cursor.N()); removed {
+			remaining--
+		}
+	}
+	return len(masters) > 0 && remaining < fact.Quorum(len(masters))
 }
 
 func (m moment) condition(n trace.Node) Condition {

@@ -105,6 +105,11 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		l.Sort = Narrator
 		l.Text, ok = narrationLine(c, e)
 	case trace.Work:
+		if fact.IsTokenlessExpiry(c.Trace(), e) {
+			l.Sort, ok = Bad, true
+			l.Text = t.describeTokenlessExpiry(c, e)
+			break
+		}
 		l.Text = t.describeWork(c, e)
 		l.Sort, ok = Plain, t.Detailed
 		if what := e.Work.What; what >= trace.Suspects && what != trace.Resumes {
@@ -309,6 +314,15 @@ func (t Teller) describeWork(c *trace.Cursor, e *trace.Event) string {
 	}
 	return t.Catalogue.Say("work."+w.What.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
 		"count", fmt.Sprint(w.Count), "n", fmt.Sprint(w.Of), "zxid", Zxid(w.Number), "mode", mode)
+}
+
+// describeTokenlessExpiry describes the expiry of a key that has no owner, and names the client that set it if it can.
+func (t Teller) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string {
+	setter := fact.KeySetter(c, e)
+	if setter == trace.NoNode {
+		return t.describeWork(c, e)
+	}
+	return t.Catalogue.Say("expired.tokenless", "key", e.Work.Path, "who", c.Trace().Name(setter))
 }
 
 // describeNotice describes a watch event and, if the trace records it, the request or session expiry that triggered the

@@ -50,9 +50,9 @@ script: [{start: all}, {wait: 5s}, {crash: y}, {until: ended}]
 		"one of several locks": {`
 lock: queue
 locks: [a, b]
-processes: {x: [acquire: b, hold: 2s, release: b], y: [wait: 1s, acquire: b, release: b]}
-script: [start: all, until: ended]
-`, []string{"and acquired lock b at", "y waited while x held lock b."}},
+processes: {x: [acquire: b, hold: 20s, release: b], y: [wait: 1s, acquire: b, release: b], z: [wait: 1s, acquire: {lock: b, within: 1s}]}
+script: [start: all, wait: 3s, crash: x, until: ended]
+`, []string{"and acquired lock b at", "z waited while x held lock b."}},
 		"repair beside another fault": {`
 lock: queue
 processes: 2

@@ -21,7 +21,7 @@ func TestStepExplanations(t *testing.T) {
 		want, unwanted string
 	}{
 		{"herd", 2, "c1 creates the ephemeral znode lock-node", "session"},
-		{"herd", 4, "c3, c4 and c5 also request the lock.", "c2"},
+		{"herd", 4, "c3, c4 and c5 get NodeExists", "c2"},
 		{"herd", 10, "c2 releases the lock. c3, c4 and c5 each acquire and release the lock.", "c1"},
 		{"read-write", 11, "wim releases the lock. cat has the lowest", "wim and cat"},
 		{"election", 2, "Without a heartbeat, c1's session expires at 8 s.", "While paused"},

@@ -67,8 +67,6 @@ func (r Run) obstacle(area *i18n.Catalog, prefix string, n trace.Node, o status.
 		key = prefix + "own"
 	case o.Cause == status.MissingZnode && area.Has(prefix+"missed") && fact.WasDeleted(r.cursor, o.Path, t.Len()):
 		key = prefix + "missed"
-	case o.Cause == status.Held && len(o.Owners) > 1:
-		key = prefix + "holders"
 	case o.Cause == status.Unserved:
 		key = prefix + o.Outage.Kind
 	case !area.Has(key): // the area does not say how the claim was left behind

@@ -11,6 +11,7 @@ import (
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
+	"lockstep/trace/view"
 )
 
 var (
@@ -37,7 +38,7 @@ func Of(t *trace.Trace) Run {
 func (r Run) String() string { return i18n.JoinSentences(r.Sentences()...) }
 
 // Sentences lists the faults, and then the first violation, rejected access and failure and the last lost update.
-// It continues with the main waits, and ends with the stale holders.
+// It continues with the waits that a fault or a bug caused, and ends with the stale holders.
 func (r Run) Sentences() []string {
 	sentences := []string{r.faults()}
 	told := map[*fact.Kind]bool{}
@@ -149,7 +150,26 @@ func (r Run) violation(i int) string {
 			break
 		}
 	}
+	if expired, ok := r.tokenlessExpiry(f, others); ok {
+		return text.T("past.violation.key", append(args, "expired", expired)...)
+	}
 	return text.T("past.violation", args...)
+}
+
+// tokenlessExpiry returns the time at which the key of the only other holder in a violation expired, if that key had no
+// token. The outline lacks such expiries, because they are not landmarks.
+func (r Run) tokenlessExpiry(violation *fact.Fact, others []trace.Node) (at trace.Time, expired bool) {
+	if len(others) != 1 {
+		return 0, false
+	}
+	r.cursor.Seek(violation.Event)
+	for _, master := range view.Masters(r.cursor.State()) {
+		e, removed := fact.RemovalOfKey(r.cursor, others[0], trace.KeyKey{Server: master, Name: violation.Path}, violation.Event)
+		if removed && fact.IsTokenlessExpiry(r.cursor.Trace(), &e) {
+			at, expired = max(at, e.At), true
+		}
+	}
+	return at, expired
 }
 
 func (r Run) names(nodes []trace.Node) string {

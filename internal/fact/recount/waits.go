@@ -11,13 +11,18 @@ import (
 	"lockstep/trace/story"
 )
 
-// minWait is the shortest wait that a summary mentions. A shorter one is just the round trips of an acquire.
-const minWait = 100 * time.Millisecond
+const (
+	// minWait is the shortest period that a summary mentions. A shorter one is just the round trips of an acquire.
+	minWait = 100 * time.Millisecond
+	// minVacancy is the same for a wait while the lock is free. A shorter one is just the pause between two retries.
+	minVacancy = time.Second
+)
 
 // gaveUp reports whether a stored reason is a timeout. Traces of every version record that only as this text.
 func gaveUp(reason string) bool { return reason == i18n.Area("display").English().T("stored.gave_up") }
 
-// waits tells the first deadlock, the longest wait, and one other wait that timed out or is stuck.
+// waits tells the first deadlock, the wait that faults or bugs prolonged most, and one wait that timed out or is stuck.
+// It says nothing about clients that merely took turns.
 func (r Run) waits() (sentences []string) {
 	waits := status.Waits(r.cursor.Trace())
 	blocked, reason := BlockedClient(r.cursor.Trace())
@@ -25,15 +30,19 @@ func (r Run) waits() (sentences []string) {
 		return []string{reason}
 	}
 	for _, w := range waits {
-		if i := slices.IndexFunc(w.Periods, func(p status.Period) bool { return p.Cause == status.Deadlocked && p.Length >= minWait }); i >= 0 {
+		if i := slices.IndexFunc(w.Periods, isDeadlock); i >= 0 {
 			sentences = r.period(w, w.Periods[i])
 			break
 		}
 	}
-	slices.SortStableFunc(waits, func(a, b *status.Wait) int { return cmp.Compare(b.To-b.From, a.To-a.From) })
-	second := slices.IndexFunc(waits, func(w *status.Wait) bool { return w.End == nil && w.Client == blocked || gaveUp(w.Reason) })
+	slices.SortStableFunc(waits, func(a, b *status.Wait) int { return cmp.Compare(timeLost(b), timeLost(a)) })
+	unsuccessful := slices.IndexFunc(waits, func(w *status.Wait) bool {
+		isStuck := w.End == nil && w.Client == blocked
+		return isStuck || gaveUp(w.Reason)
+	})
 	for i, w := range waits {
-		if i != second && (i > 0 || w.To.Sub(w.From) < minWait) {
+		isWorst := i == 0 && timeLost(w) > 0
+		if !isWorst && i != unsuccessful {
 			continue
 		}
 		sentences = append(sentences, text.T("past.wait."+ending(w), "who", r.cursor.Trace().Name(w.Client), "time", story.Span(w.To.Sub(w.From)),
@@ -43,6 +52,33 @@ func (r Run) waits() (sentences []string) {
 		}
 	}
 	return sentences
+}
+
+func isDeadlock(p status.Period) bool { return p.Cause == status.Deadlocked && p.Length() >= minWait }
+
+// isAbnormal reports whether a fault or a bug caused a period of wait w.
+func isAbnormal(w *status.Wait, p status.Period) bool {
+	switch {
+	case p.Length() < minWait:
+		return false
+	case p.Hindrance != "":
+		return true
+	case p.Cause == status.Unknown:
+		return p.Vacant && p.Length() >= minVacancy
+	case p.Cause == status.Preceded: // a handover is ordinary, unless it never completes
+		return p.Claim.First && w.End == nil && p.To == w.To
+	}
+	return p.Cause != status.Held
+}
+
+// timeLost returns the total length of the abnormal periods of a wait.
+func timeLost(w *status.Wait) (total time.Duration) {
+	for _, p := range w.Periods {
+		if isAbnormal(w, p) {
+			total += p.Length()
+		}
+	}
+	return total
 }
 
 func ending(w *status.Wait) string {
@@ -59,30 +95,51 @@ func ending(w *status.Wait) string {
 	return "failed"
 }
 
-// mainPeriods returns the last period of a wait, preceded by the longest of the others.
+// mainPeriods returns the last period of a wait that needs telling, preceded by the longest of the others. An ordinary
+// period needs telling only if the client gave up in it.
 func mainPeriods(w *status.Wait) []status.Period {
-	periods := slices.DeleteFunc(slices.Clone(w.Periods), func(p status.Period) bool { return p.Cause == status.Unknown || p.Length < minWait })
+	periods := slices.DeleteFunc(slices.Clone(w.Periods), func(p status.Period) bool {
+		endsInTimeout := gaveUp(w.Reason) && w.To.Sub(p.To) < minWait
+		explainsTimeout := endsInTimeout && p.Cause != status.Unknown && p.Length() >= minWait
+		return !isAbnormal(w, p) && !explainsTimeout
+	})
 	if len(periods) < 2 {
 		return periods
 	}
-	slices.SortFunc(periods, func(a, b status.Period) int { return cmp.Compare(b.To, a.To) })
-	return []status.Period{slices.MaxFunc(periods[1:], func(a, b status.Period) int { return cmp.Compare(a.Length, b.Length) }), periods[0]}
+	last := len(periods) - 1
+	longest := slices.MaxFunc(periods[:last], func(a, b status.Period) int { return cmp.Compare(a.Length(), b.Length()) })
+	return []status.Period{longest, periods[last]}
+}
+
+// cause returns the sentence that says why a client waited during a period.
+func (r Run) cause(w *status.Wait, p status.Period) string {
+	args := []any{"from", p.From, "to", p.To, "lock", r.lockName(w.Lock)}
+	who := r.cursor.Trace().Name(w.Client)
+	switch {
+	case p.Vacant:
+		return text.T("past.cause.vacant", append(args, "who", who)...)
+	case p.Hindrance != "":
+		return text.T("past.cause.owner."+p.Hindrance, append(args, "who", who, "owner", r.names(p.Owners))...)
+	}
+	return r.obstacle(text, "past.cause.", w.Client, p.Obstacle, args...)
 }
 
 // period returns a sentence about a period of wait w, and one about the event at its end if the run shows one.
 func (r Run) period(w *status.Wait, p status.Period) []string {
 	t := r.cursor.Trace()
-	sentences := []string{r.obstacle(text, "past.cause.", w.Client, p.Obstacle, "from", p.From, "to", p.To, "lock", r.lockName(w.Lock))}
+	sentences := []string{r.cause(w, p)}
 	if p.Renewals > 1 && w.Culprit(p) != trace.NoNode {
 		sentences = append(sentences, text.T("past.renewed", "who", t.Name(w.Culprit(p)), "n", p.Renewals, "from", p.From, "to", p.To))
 	}
 	for _, l := range slices.Backward(t.Summary().Landmarks) {
-		involved := slices.Contains(p.Owners, l.Node) || l.Node == w.Client && p.Cause == status.Stalled
+		isStalled := l.Node == w.Client && p.Cause == status.Stalled
+		involved := isStalled || slices.Contains(p.Owners, l.Node)
 		if l.At <= p.From || l.At > p.To || p.To.Sub(l.At) >= minWait {
 			continue
 		}
+		endsOutage := p.Cause == status.Unserved && t.Nodes[l.Node].Role == trace.Server
 		switch e, who := r.cursor.At(l.Event), t.Name(l.Node); {
-		case l.Mark == trace.FaultMark && (involved && p.Cause != status.Held || p.Cause == status.Unserved && t.Nodes[l.Node].Role == trace.Server):
+		case l.Mark == trace.FaultMark && (involved || endsOutage):
 			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
 		case l.Mark == trace.ReleasedMark && involved:
 			return append(sentences, text.T("past.end.release", "at", l.At, "who", who))

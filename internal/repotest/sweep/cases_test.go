@@ -28,7 +28,7 @@ func TestMisexplainedScenarios(t *testing.T) {
 		{"tokenless/constant-value", `The key “lock” expires on redis`, `claim on the lock is invalid`},
 		{"tokenless/waiter-renews", `c2 repeats PEXPIRE`, `expires on`},
 		{"tokenless/no-transaction", `outside a transaction, so its row lock ends`, `invalid|<nil>`},
-		{"read-then-write", `c1 reads "free".*c2 reads "free".*violates`, `thinks it holds`},
+		{"read-then-write", `c1 and c2 read "free".*violates`, `thinks it holds`},
 		{"deletes-lowest", `c1 deletes c2's n-1`, `c1 deletes n-1`},
 		{"timeout-leaves-znode", `c2 fails to acquire.*c2's lock-1 still exists`, `c2 acquires`},
 		{"tokenless/counter", `c2 repeats INCR`, `c2 acquires`},

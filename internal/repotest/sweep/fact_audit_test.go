@@ -23,6 +23,7 @@ type evidence struct {
 	e      *trace.Event // the event at which the fact happened to that subject
 	x      *exchange    // the request that the fact is about; all its events are never if there is none
 	parent *fact.Fact   // the fact that a consequence follows
+	found  []fact.Fact  // all the facts of the step, before selection
 
 	start, end moment // of the step
 	before, at moment // just before and after e
@@ -72,6 +73,7 @@ func auditEvents(t *trace.Trace) *audit {
 func (a *audit) checkFacts(h *history, s step) {
 	a.checkOrder(h, s, a.checkTruth(h, s))
 	a.checkComplete(h, s)
+	a.checkOutcomes(h, s)
 }
 
 // checkTruth checks the facts before and after selection. For each selected fact, it returns the event of each subject.
@@ -97,7 +99,7 @@ func (a *audit) checkFact(h *history, s step, f, parent *fact.Fact, stage string
 	if len(subjects) == 0 {
 		subjects = []trace.Node{trace.NoNode}
 	}
-	c := &evidence{Fact: f, history: h, parent: parent, start: h.after(s.From), end: h.after(s.N)}
+	c := &evidence{Fact: f, history: h, parent: parent, found: s.facts, start: h.after(s.From), end: h.after(s.N)}
 	for _, c.who = range subjects {
 		failed := c.locate(s)
 		if failed >= 0 {

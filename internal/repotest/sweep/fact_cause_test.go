@@ -18,6 +18,11 @@ var causeRules = factRules{
 	fact.HasPermits: {func(c *evidence) bool {
 		return c.Total > 1 && c.Total == c.trace.Places[c.Path] && c.parent.Count >= c.Total
 	}},
+	fact.Likewise: {func(c *evidence) bool { // each of those facts is checked by the rule of its own kind
+		return len(c.Nodes) > 0 && every(c.Nodes, func(n trace.Node) bool {
+			return slices.ContainsFunc(c.found, func(f fact.Fact) bool { return f.Kind == c.parent.Kind && slices.Contains(f.Who, n) })
+		})
+	}},
 	fact.DeadlineRounded: {hasTimeout, func(c *evidence) bool { return c.parent.Time.Sub(c.end.now()) > c.Timeout }},
 }
 

@@ -395,6 +395,7 @@ var leaseRules = factRules{
 	fact.LeaseEndUnnoticed:  {ofOther(does(losesLease), stays(moment.believes))},
 
 	fact.UnownedKeyExpires: {work(trace.KeyExpires), bySubject, func(c *evidence) bool { return c.e.Work.Path == c.Path }},
+	fact.KeyWasSetBy:       {work(trace.KeyExpires), otherSetKey},
 	fact.LeaseRemains:      {statesLeaseLeft},
 	fact.KeyNeverExpires:   {keepsKey(func(_ *evidence, k trace.Key) bool { return k.Expires == trace.Forever && !k.Kind.Transient() })},
 	fact.LockFollowsSocket: {keepsKey(func(_ *evidence, k trace.Key) bool { return k.Kind.Transient() })},
@@ -408,6 +409,8 @@ var leaseRules = factRules{
 	fact.ReplicaLags:      {isNow(onDuty(trace.Replica)), ofOther(isNow(moment.isMaster)), func(c *evidence) bool { return !c.end.hasSameKeys(c.who, c.Other, true) }},
 	fact.KeyNotReplicated: {isNow(onDuty(trace.Replica)), func(c *evidence) bool { return c.before.hasKeyOn(c.Other, c.e.Node) }, not(hasOthersKey)},
 	fact.CopyErasesKey:    {func(c *evidence) bool { return c.e.Msg.Op == trace.CopyAll && c.e.Peer == c.Peer }, ofOther(does(losesKey)), not(hasOthersKey)},
+	fact.CrashKeepsRow:    {crashesDatabase, hadKey(isCommitted), not(losesRowsOnRestart)},
+	fact.CrashFreesLocks:  {crashesDatabase, hadKey(func(k trace.Key) bool { return k.Kind.Transient() })},
 	fact.RestartLosesKey:  {restarts, func(c *evidence) bool { return c.beforeCrash().hasKeyOn(c.Other, c.who) }, not(hasOthersKey)},
 	fact.RestartsAsMaster: {restarts, isNow(moment.isMaster), not(otherIsSelf), ofOther(wasPromoted)},
 	fact.Demoted:          {occurs(trace.Recv), withPeer, func(c *evidence) bool { return c.at.duty(c.who) == trace.Duty{Kind: trace.Replica, Of: c.Other} }},
@@ -422,6 +425,32 @@ var leaseRules = factRules{
 	fact.FailoverLosesKey: {wasPromoted, not(hasOthersKey), ofOther(hasDone(setsKey))},
 	fact.FailoverKeepsKey: {wasPromoted, hasOthersKey},
 	fact.UsesOldMaster:    {usesPeer, ofOther(wasPromoted), func(c *evidence) bool { return c.Peer != c.Other }},
+}
+
+func isCommitted(k trace.Key) bool { return k.Kind == trace.Row }
+
+func crashesDatabase(c *evidence) bool {
+	return c.e.Kind == trace.Fault && c.e.Fault == fault.Crash && c.before.duty(c.e.Node).Kind == trace.Database
+}
+
+// hadKey checks that the subject had a key or row that matches just before the event.
+func hadKey(match func(trace.Key) bool) check {
+	return func(c *evidence) bool { return slices.ContainsFunc(c.before.keysOf(c.who, c.isServer), match) }
+}
+
+// losesRowsOnRestart checks that the database that crashes in the event restarts without any committed row of the subject.
+func losesRowsOnRestart(c *evidence) bool {
+	restart := c.first(c.e.N, never, func(e *trace.Event) bool {
+		return e.Kind == trace.Fault && e.Fault == fault.Restart && e.Node == c.e.Node
+	})
+	return restart != nil && !slices.ContainsFunc(c.after(restart.N+1).keysOf(c.who, c.isServer), isCommitted)
+}
+
+// otherSetKey checks that the other node had sent the expiring server a command that names the key.
+func otherSetKey(c *evidence) bool {
+	return slices.ContainsFunc(c.requests[c.Other], func(x *exchange) bool {
+		return x.server == c.e.Node && x.served < c.e.N && x.reply.Err == "" && strings.Contains(x.request.Text+" "+x.request.Path, c.Path)
+	})
 }
 
 // wasPromoted checks that a sentinel has told the subject to become the master, which it may already think that it is.

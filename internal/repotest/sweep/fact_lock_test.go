@@ -226,13 +226,17 @@ func whenFault(names string, checks ...check) check {
 }
 
 // afterFaults returns the moment that a fact about a fault describes. A kind that can name several subjects counts all
-// the like faults of that instant.
+// the like faults of that instant, unless they end by restoring the quorum, which is then told as a fact of its own.
 func (c *evidence) afterFaults() moment {
 	if !c.Kind.Shared {
 		return c.at
 	}
 	last := c.last(c.e.N, c.end.n, func(e *trace.Event) bool { return e.Kind == trace.Fault && e.Fault == c.e.Fault && e.At == c.e.At })
-	return c.after(last.N + 1)
+	end := c.after(last.N + 1)
+	if c.Kind == fact.LeavesMinority && isMajority(len(end.running()), len(c.servers())) {
+		return c.at
+	}
+	return end
 }
 
 // linksAfter returns the moment at which a fault has changed its links. The trace records a change after the messages

@@ -38,6 +38,7 @@ var headlineRules = []rule{
 	{waiting, "headline.next headline.pending", is("owner", (*fold).wants)},
 	{holding, "headline.releasing", is("owner", func(f *fold, name string) bool { return f.procs[name].Phase == trace.Releasing })},
 	{holding, "headline.minority headline.leftover", is("who", (*fold).hasEntry)},
+	{waiting, "headline.minority", is("who", (*fold).wants)}, // keys that are left over do not explain the vacancy
 	{holding, "headline.split", is("who", (*fold).believes)},
 	{holding, "headline.split headline.leftover", func(c claim) bool {
 		return c.each("who", func(name string) bool { return c.hasKeyOn(name, c.arg("server")) })
@@ -61,7 +62,11 @@ var headlineRules = []rule{
 		return c.m.has(c.node("who"), func(e entry) bool { return e.isCalled(c.arg("entry")) && e.expires == trace.Forever })
 	}},
 	{timing, "headline.expiring", expiresIn("time")},
-	{failing, "headline.aborted", func(c claim) bool {
+	{holding, "headline.aborted", isAt("who", hasOpenRow)},
+	{holding, "headline.freed", func(c claim) bool {
+		return slices.ContainsFunc(c.m.keysOf(c.node("who"), c.m.isServer), func(k trace.Key) bool { return k.Kind == trace.HeldLock })
+	}},
+	{failing, "headline.aborted headline.freed", func(c claim) bool {
 		return c.hasEntry(c.arg("who")) && len(c.clients(func(name string) bool { return c.crashed(name) && c.duties[name].Kind == trace.Database })) > 0
 	}},
 	{timing, "headline.overdue headline.due", func(c claim) bool {

@@ -143,6 +143,50 @@ func (a *audit) checkComplete(h *history, s step) {
 	}
 }
 
+// outcomeKinds gives the kinds that tell each outcome that explains a step, although it changes no lock.
+var outcomeKinds = map[string][]*fact.Kind{
+	"reconnection": {fact.Reconnects, fact.ReconnectsNoQuorum},
+	"BadVersion":   {fact.BadVersion, fact.MultiFails, fact.RequestFails},
+}
+
+// outcomeOf returns the name of the outcome that an event has for its node, or "".
+func outcomeOf(e *trace.Event) string {
+	if e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Err == "BadVersion" {
+		return "BadVersion"
+	}
+	for _, change := range e.Changes {
+		p, ok := change.(*trace.ProcChange)
+		if ok && p.Old.View == trace.Disconnected && p.New.View == trace.Connected && p.Old.Session == p.New.Session {
+			return "reconnection"
+		}
+	}
+	return ""
+}
+
+// checkOutcomes checks that the narration names each client that has such an outcome among the events that it tells in
+// full. A step in which clients take many turns tells only those.
+func (a *audit) checkOutcomes(h *history, s step) {
+	if slices.ContainsFunc(s.selected, func(f fact.Fact) bool { return f.Kind == fact.TookTurns }) {
+		return
+	}
+	for n := max(s.From, s.Told); n < s.N; n++ {
+		e := &h.events[n]
+		name := outcomeOf(e)
+		if name == "" {
+			continue
+		}
+		a.checked[kind{"narration", omitting}]++
+		namesClient := func(f fact.Fact) bool { return f.Kind == fact.Likewise && slices.Contains(f.Nodes, e.Node) }
+		tells := func(f fact.Fact) bool {
+			isNamed := slices.Contains(f.Who, e.Node) || slices.ContainsFunc(f.Then, namesClient)
+			return isNamed && slices.Contains(outcomeKinds[name], f.Kind)
+		}
+		if !slices.ContainsFunc(s.selected, tells) {
+			a.report("untold "+name, h, s, fmt.Sprintf("%s of %s at event %d", name, h.trace.Name(e.Node), n))
+		}
+	}
+}
+
 // continuesOverlap reports whether a client that overlaps with others at an event has already done so in the same hold.
 // Its violation has then been told.
 func (h *history) continuesOverlap(event int) bool {

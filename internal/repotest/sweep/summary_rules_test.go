@@ -62,11 +62,16 @@ var summaryRules = slices.Concat(waitRules, []rule{
 		c.args = map[string]string{"faults": list}
 		return c.includes("faults", faultLists) && len(faultLists.parse(list))+more == len(about(c.incidents, suffers, ""))
 	}},
-	{holding, "past.violation past.violation.session past.violation.lease", happenedAt("who", "at", acquires)},
-	{holding, "past.violation past.violation.session past.violation.lease past.permits", happenedAt("names", "at", overlaps)},
+	{holding, "past.violation past.violation.session past.violation.lease past.violation.key", happenedAt("who", "at", acquires)},
+	{holding, "past.violation past.violation.session past.violation.lease past.violation.key past.permits", happenedAt("names", "at", overlaps)},
 	{counting, "past.permits", func(c claim) bool { return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("n")) }},
 	{failing, "past.violation.session", happenedAt("names", "expired", losesSession)},
 	{failing, "past.violation.lease", happenedAt("names", "expired", losesLease)},
+	{failing, "past.violation.key", func(c claim) bool {
+		return c.time("expired") <= c.time("at") && nil != c.m.first(0, never, func(e *trace.Event) bool {
+			return e.Kind == trace.Work && e.Work.What == trace.KeyExpires && e.At.String() == c.arg("expired")
+		})
+	}},
 	{holding, "past.overwritten", func(c claim) bool {
 		c.during = c.at("at")
 		return c.someIncident(writes, func(i incident) bool {

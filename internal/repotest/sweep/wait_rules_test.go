@@ -45,15 +45,26 @@ var waitRules = []rule{
 			return w.to == never && c.lasts("time", c.now.Sub(c.m.events[w.from].At))
 		})
 	}},
-	{waiting, `past.cause.held past.cause.holders past.cause.preceded past.cause.own past.cause.absent past.cause.unowned past.cause.crashed past.cause.former
+	{waiting, `past.cause.held past.cause.vacant past.cause.preceded past.cause.own past.cause.absent past.cause.unowned past.cause.crashed past.cause.former
 		past.cause.left past.cause.expired past.cause.down past.cause.quorum past.cause.leaderless past.cause.paused past.cause.partitioned
 		past.cause.disconnected`, throughout(isAt("who", moment.wants))},
-	{holding, "past.cause.held past.cause.holders", func(c claim) bool {
-		period := c.period(c.time("from"), c.time("to").Add(time.Millisecond))
-		return c.eachNode("clients", func(n trace.Node) bool {
-			return slices.ContainsFunc(period, func(m moment) bool { return m.believes(n) && c.holdsNamedLock(m, n) })
-		})
-	}},
+	{holding, "past.cause.held", throughout(func(c claim) bool {
+		return c.eachNode("clients", func(n trace.Node) bool { return c.m.believes(n) && c.holdsNamedLock(c.m, n) })
+	})},
+	{blaming, "past.cause.held", throughout(holdersExclude)},
+	{waiting, "past.cause.held", endsInTimeout},
+	{holding, "past.cause.vacant", throughout(func(c claim) bool {
+		return c.arg("lock") != "" && c.m.nodes(func(n trace.Node) bool { return c.m.believes(n) && c.holdsNamedLock(c.m, n) }) == nil
+	})},
+	{blaming, `past.cause.owner.paused past.cause.owner.expired past.cause.owner.partitioned past.cause.owner.disconnected
+		past.cause.owner.delayed`, throughout(blocks(func(claim, entry) bool { return true }))},
+	{failing, "past.cause.owner.paused", throughout(isAt("owner", isPaused))},
+	{failing, "past.cause.owner.expired", throughout(isAt("owner", isExpired))},
+	{failing, "past.cause.owner.partitioned", throughout(isAt("owner", moment.isPartitioned))},
+	{failing, "past.cause.owner.disconnected", throughout(isAt("owner", isDisconnected))},
+	{failing, "past.cause.owner.delayed", throughout(isAt("owner", func(m moment, n trace.Node) bool {
+		return slices.ContainsFunc(m.servers(), func(s trace.Node) bool { return m.link(n, s).Delay > 0 })
+	}))},
 	{blaming, "past.cause.preceded", throughout(blocks(func(claim, entry) bool { return true }))},
 	{blaming, "past.cause.deadlock", throughout(isDeadlock("clients"))},
 	{blaming, "past.cause.own", throughout(isDeadlock("who"))},
@@ -82,6 +93,41 @@ var waitRules = []rule{
 	{holding, "past.end.release", happenedAt("who", "at", releases)},
 	{failing, "past.end.session", happenedAt("who", "at", losesSession)},
 	{failing, "past.end.lease", happenedAt("who", "at", losesLease)},
+}
+
+// holdersExclude reports whether the holders can be why a client waits. Readers are not why a reader waits behind a
+// writer. Permits alone do not decide this, because the holders of a multi-lock share them but exclude each other.
+func holdersExclude(c claim) bool {
+	part := c.m.proc(c.node("who")).Part
+	total := c.m.trace.Places[part.Lock]
+	taken := part.Permits(total)
+	holders, _ := c.list("clients")
+	for _, name := range holders {
+		for hold := range c.m.proc(c.nodeNamed(name)).Holds.Of(part.Lock).All() {
+			taken += hold.Permits(total)
+		}
+	}
+	return taken > total || !watchesQueuedWriter(c.m, c.node("who"))
+}
+
+// watchesQueuedWriter reports whether a client waits on the znode of one that has requested all permits without getting them.
+func watchesQueuedWriter(m moment, client trace.Node) bool {
+	z := m.znode(m.proc(client).WaitOn)
+	if z == nil || z.Maker == trace.NoNode || m.parents[z.path] {
+		return false
+	}
+	return m.proc(z.Maker).Part.Share == 0 && !m.believes(z.Maker)
+}
+
+// endsInTimeout reports whether the client gave up the call of acquire that includes a period. A summary explains no other
+// wait for a holder, because that is ordinary queueing.
+func endsInTimeout(c claim) bool {
+	return slices.ContainsFunc(c.m.calls(c.node("who")), func(w call) bool {
+		if w.to == never || c.m.events[w.to].Text != "gave up waiting" {
+			return false
+		}
+		return c.m.events[w.from].At < c.time("to") && c.time("to") <= c.m.events[w.to].At
+	})
 }
 
 // holdsNamedLock reports whether a client thinks that it holds the lock in the argument "lock", if that has a name.
