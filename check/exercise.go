@@ -68,7 +68,11 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 	if out, err = rejectInvalidCode(out, err); err != nil || !out.Holds() {
 		return out, err
 	}
-	out.Notes = append(out.rescueNotes(), wasteNotes(ctx, p)...)
+	parentNotes, err := out.tryReplacedParent(ctx, p, o)
+	if err != nil {
+		return nil, err
+	}
+	out.Notes = slices.Concat(parentNotes, out.rescueNotes(), wasteNotes(ctx, p))
 	return out, ctx.Err()
 }
 

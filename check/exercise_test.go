@@ -97,7 +97,8 @@ var stageComment = regexp.MustCompile(`(?m)^# Stage: (\d+)$`)
 
 // TestAnswers grades the files LESSON.right-NAME.star and LESSON.wrong-NAME.star. A comment "# Feedback: TEXT" in a
 // file gives text that the verdict must contain, and "# Explanation: TEXT" does the same for the board of the
-// counterexample; see checkAnswerBoard. "# Stage: N" gives the stage that must fail.
+// counterexample; see checkAnswerBoard. "# Stage: N" gives the stage that must fail. For "# Depends on the parent", see
+// checkParentNote.
 func TestAnswers(t *testing.T) {
 	files, err := filepath.Glob("testdata/exercises/*")
 	if err != nil || len(files) == 0 {
@@ -124,6 +125,9 @@ func TestAnswers(t *testing.T) {
 			}
 			if rescued := out.Rescue != nil; want == Pass && rescued != strings.Contains(string(code), "only a timer") {
 				t.Errorf("got a run that only a timer rescues: %v", rescued)
+			}
+			if want == Pass {
+				checkParentNote(t, out, string(code))
 			}
 			if want == Fail {
 				// A run that halts at a runtime error cannot be saved, so it has no link.

@@ -33,14 +33,15 @@ type monitor struct {
 	progress       int // number of client events other than AcquireBlocked
 	failedAcquires int
 	operations     int           // number of tasks that the operator has been given
+	replacing      bool          // the operator's latest task is to replace a znode
 	childOrder     []int         // order that the script has set; see setChildOrder
 	lastContention time.Duration // latest time at which anything could have kept a waiter from the lock; 0 in a replay
 	sawTimestamps  bool
 	deletion       deletion // the latest request that deleted another client's record
 }
 
-// newMonitor starts a simulation of the plan. If operations is positive, it adds an operator process that can delete
-// or write to that many znodes.
+// newMonitor starts a simulation of the plan. If operations is positive, it adds an operator process that can delete,
+// write to or replace that many znodes.
 func newMonitor(p *scenarios.Plan, r *rules, b timeBounds, seed uint64, operations int) (*monitor, error) {
 	n := len(p.Processes)
 	if operations > 0 {
@@ -139,11 +140,13 @@ func (m *monitor) inject(f fault.Fault) {
 	m.inspectServers()
 }
 
-// operate makes the operator process delete or touch a znode. The operator must be idle, waiting for its next instruction.
+// operate makes the operator process delete, touch or replace a znode. The operator must be idle, waiting for its next
+// instruction.
 func (m *monitor) operate(verb, path string) {
 	operator := len(m.history)
 	m.plan.Job(m.plan.Processes[operator])[2*m.operations+1] = scenarios.Task{Does: verb, Znode: path}
 	m.operations++
+	m.replacing = verb == "replace"
 	if verb == "delete" {
 		m.sawFault, m.faultAffectsAll = true, true
 	}
@@ -190,6 +193,8 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		} else if b, ok := m.world.Node(c.Node).(sim.Blocker); ok && b.Blocks(c.From) {
 			m.trackers[from].Waiting()
 		}
+	case m.replacing && from == len(m.history):
+		m.inspect(server) // no client loses anything; see model.replaceParent
 	default:
 		m.noteRemovals(m.inspect(server), m.operations > 0 && from == len(m.history))
 	}

@@ -32,6 +32,7 @@ const (
 	expireSession // the abandoned session that owns the record with index arg expires
 	expireEarly   // an Expiry fault removes the record with index arg, which a client relies on
 	touch         // an operator writes to the znode with index arg
+	replace       // an operator deletes the empty znode with index arg, and creates it again
 	firstFault    // a move of kind firstFault+f injects Fault f
 )
 
@@ -52,6 +53,14 @@ func (mv move) hasClient() bool {
 	f, _ := mv.fault()
 	isClientFault := mv.kind >= firstFault && f != Deletion && f != Takeover
 	return mv.kind <= advanceClock || isClientFault
+}
+
+// needsOperator reports whether a replay leaves the move to an operator process.
+func (mv move) needsOperator() bool {
+	if f, isFault := mv.fault(); isFault {
+		return f == Deletion
+	}
+	return mv.kind == touch || mv.kind == replace
 }
 
 // enabledMoves appends the moves that are enabled in w to list.
@@ -79,6 +88,9 @@ func (m *model) enabledMoves(w *world, list []move) []move {
 		}
 		if w.touches < w.goal.touches && w.isHoldersZnode(r) {
 			list = append(list, move{kind: touch, arg: uint16(k)})
+		}
+		if w.canReplace(r) {
+			list = append(list, move{kind: replace, arg: uint16(k)})
 		}
 	}
 	if w.faultsLeft != [NumFaults]uint8{} {
@@ -209,6 +221,8 @@ func (m *model) apply(w *world, mv move) {
 	case touch:
 		w.touches++
 		m.applyServerOp(w, store.Op{Kind: store.Touch, Arg: int64(mv.arg)}, true)
+	case replace:
+		m.replaceParent(w, int(mv.arg))
 	default:
 		m.applyFault(w, f, i, int(mv.arg))
 	}

@@ -106,6 +106,7 @@ func (c *clientHistory) lostLock() bool {
 type sharedHistory struct {
 	account         resource.Account
 	touches         uint8 // number of writes by an operator; see goal.touches
+	replacedParent  bool  // an operator has replaced the lock's parent; see tryReplacedParent
 	sawFault        bool  // a fault other than a client crash has occurred
 	faultAffectsAll bool  // a fault can explain the errors of any client; a broken connection does not count
 	outlivedLease   bool  // a holder has lost a record or its session, or a client wrote an expired timestamp
@@ -130,6 +131,7 @@ type rules struct {
 	strictErrors    bool   // report an error even if outlivedLease is set
 	operatorSet     uint16 // bit set of the clients that only delete znodes; see operatorSet
 	checkTokenOrder bool   // the account must accept a valid holder's token, whatever fault has occurred
+	replaceParent   bool   // see Options.replaceParent
 	goal            goal
 
 	everAcquired  bool
@@ -141,7 +143,7 @@ type rules struct {
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
 	return &rules{maxPermits: p.Recipe.Places, inOrder: InOrder(p), usesAccount: p.UsesAccount(), maxRequests: o.requestLimit(p),
-		strictErrors: o.strictErrors, operatorSet: operatorSet(p), goal: o.goal,
+		strictErrors: o.strictErrors, operatorSet: operatorSet(p), goal: o.goal, replaceParent: o.replaceParent,
 		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && o.Budget[Takeover] == 0} // a takeover may reset any counter
 }
 

@@ -181,7 +181,7 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 func (m *model) newReplay(p *scenarios.Plan, o *Options, bounds timeBounds, path []move) (*replay, error) {
 	operations := 0
 	for _, mv := range path {
-		if f, ok := mv.fault(); ok && f == Deletion || mv.kind == touch {
+		if mv.needsOperator() {
 			operations++
 		}
 	}

@@ -57,6 +57,8 @@ func (r *replay) simulate(mv move) {
 		r.expireSession(i, r.counterpart(mv).Name)
 	case touch:
 		r.simulateOperator("touch", mv)
+	case replace:
+		r.simulateOperator("replace", mv)
 	default:
 		r.simulateFault(mv)
 	}

@@ -41,6 +41,7 @@ type Options struct {
 	exactCounters bool             // comparing counters by rank has failed
 	strictErrors  bool             // report errors even after a holder's lease has expired; see rules.strictErrors
 	findRescue    bool             // look for a run that only a timer rescues
+	replaceParent bool             // an operator may replace the lock's empty parent; see tryReplacedParent
 	goal          goal
 }
 
@@ -64,16 +65,21 @@ type Result struct {
 	Rescue   *Finding // a run in which no client holds the lock and only a timer wakes a waiter; set only by [Exercise]
 	Unshared *Finding // a run in which a reader waits for another reader, which is not a violation
 	Doubts   []error  // reasons why finding no violation does not prove the lock correct
-	Notes    []string // ways in which a right answer is wasteful; set only by [Exercise]
+	Notes    []string // ways in which a right answer is fragile or wasteful; set only by [Exercise]
 	Stages   []Status // Pass, Fail or Inconclusive for each stage that [Exercise] reached
 
 	Runs      int     // number of completed random runs
 	Unreached []int   // lines of the recipe that never ran
 	Unfired   []Fault // requested faults that were never injected
 
+	replacedParent *Finding // a run that breaks a right answer; see tryReplacedParent
+
 	coverage
 	observations
 }
+
+// Noted returns the run that the first of r.Notes describes, or nil if no note has a run.
+func (r *Result) Noted() *Finding { return cmp.Or(r.replacedParent, r.Rescue) }
 
 // Found returns the most severe finding, or nil if there is none.
 func (r *Result) Found() *Finding { return cmp.Or(r.Mistake, r.Fencing) }

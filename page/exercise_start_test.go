@@ -43,7 +43,7 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 	site, b := serveSite(t, nil), startBrowser(t)
 	b.navigate(site + "last-check.html?exercise")
 	b.await(`editor`)
-	b.edit("    while True:", "    my.fence = int(my.place[-10:])\n    while True:")
+	b.edit("    while True:", "    my.fence = exists(my.place).czxid\n    while True:")
 	b.awaitVerdict("passed")
 	b.awaitText(".verdict", "the account rejects c1's late write")
 	b.awaitText(".log [aria-current]", "rejects c1's write of 150")

@@ -79,7 +79,7 @@ func (p *Plan) UsesLock() bool {
 }
 
 // taskKeywords lists the kinds of task.
-var taskKeywords = []string{doAcquire, doHold, doRelease, doWait, doRead, doWrite, doRun, doDelete, doTouch, doRepeat, doTry}
+var taskKeywords = []string{doAcquire, doHold, doRelease, doWait, doRead, doWrite, doRun, doDelete, doTouch, doReplace, doRepeat, doTry}
 
 // job parses a job, given either in short form as a mapping or as a list of tasks. If n is nil, the job is a single
 // acquire, hold and release.
@@ -190,7 +190,7 @@ func (b *binder) taskArgs(t *Task, n, value *yamltree.Node, blocks map[string]*y
 				t.Run = word
 			}
 		}
-	case doDelete, doTouch:
+	case doDelete, doTouch, doReplace:
 		if need("the path of a znode") {
 			if word, ok := b.word(value); ok && (!b.plan.service().Tree || !zk.ValidPath(word) || word == "/") {
 				b.report(value, "cannot "+t.Does+" "+quote(word), "a ZooKeeper path such as "+Root+"/lock-0000000000")
@@ -291,7 +291,7 @@ func (t *Task) yamlValue() any {
 		}
 	case doRun:
 		value = t.Run
-	case doDelete, doTouch:
+	case doDelete, doTouch, doReplace:
 		value = asYAML(t.Znode)
 	case doRepeat:
 		value, blocks = t.Times, yaml.MapSlice{{Key: "do", Value: savedTasks(t.Do)}}

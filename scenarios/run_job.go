@@ -38,7 +38,7 @@ type Task struct {
 	// it limits the whole hold. Zero means no limit.
 	StepBack time.Duration
 	Run      string // recipe function that a "run" task calls
-	Znode    string // path of a "delete" or "touch" task
+	Znode    string // path of a "delete", "touch" or "replace" task
 	Times    int    // number of iterations of a "repeat" task
 	Do, Else []Task // Do is the body of a "repeat" or "try" task; Else runs if the body of a "try" fails
 }
@@ -53,7 +53,8 @@ const (
 	doWrite   = "write" // write back the balance that was read, plus a deposit
 	doRun     = "run"
 	doDelete  = "delete"
-	doTouch   = "touch" // write a znode's data back unchanged, which fires its watches
+	doTouch   = "touch"   // write a znode's data back unchanged, which fires its watches
+	doReplace = "replace" // delete an empty znode and create it again, which restarts its sequence numbers
 	doRepeat  = "repeat"
 	doTry     = "try"
 )
@@ -170,6 +171,8 @@ func (w *worker) do(t *Task) error {
 		return w.delete(t.Znode)
 	case doTouch:
 		return w.touch(t.Znode)
+	case doReplace:
+		return w.replace(t.Znode)
 	case doRepeat:
 		for range t.Times {
 			if err := w.doAll(t.Do); err != nil {
@@ -209,6 +212,14 @@ func (w *worker) touch(path string) error {
 	if err == nil {
 		_, err = w.Place().ZK.Set(path, data, zk.AnyVersion)
 	}
+	return err
+}
+
+func (w *worker) replace(path string) error {
+	if err := w.delete(path); err != nil {
+		return err
+	}
+	_, err := w.Place().ZK.Create(path, nil, zk.Persistent)
 	return err
 }
 

@@ -164,8 +164,8 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 		return grade{File: file, Grade: "inconclusive", Reason: err.Error(), status: check.Inconclusive}
 	case out.Holds():
 		g = grade{File: file, Grade: "right", Notes: out.Notes, status: check.Pass}
-		if out.Rescue != nil {
-			g.attach(out.Rescue)
+		if f := out.Noted(); f != nil {
+			g.attach(f)
 		}
 		return g
 	}

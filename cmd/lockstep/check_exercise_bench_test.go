@@ -20,7 +20,7 @@ func measureCommand(b *testing.B, args ...string) time.Duration {
 func BenchmarkHarden(b *testing.B) {
 	var harden, ownLock time.Duration
 	for b.Loop() {
-		harden += measureCommand(b, "check", "--exercise", "harden", "../../lock/recipes/queue-hardened.star")
+		harden += measureCommand(b, "check", "--exercise", "harden", "../../lock/recipes/queue-hardened-czxid.star")
 		ownLock += measureCommand(b, "check", "--exercise", "own-lock", "../../lock/recipes/queue-fair.star")
 	}
 	b.ReportMetric(float64(harden)/float64(ownLock), "harden/own-lock")

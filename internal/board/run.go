@@ -10,7 +10,7 @@ import (
 	"lockstep/trace"
 )
 
-// A Run is a finished run that breaks a lock, or that only a timer rescues. Its texts are in the display language.
+// A Run is a finished run that breaks a lock, or that a note describes. Its texts are in the display language.
 type Run struct {
 	Headline string // one plain sentence: "c1 and c2 both hold the lock."
 	Cause    string // a second sentence if a typed fact proves the cause, or ""

@@ -20,7 +20,7 @@ type fix struct {
 
 const (
 	joinQueue = "    my.place = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n"
-	setToken  = "    my.fence = int(my.place[-10:])\n"
+	setToken  = "    my.fence = exists(my.place).czxid\n"
 )
 
 var fixes = map[string]fix{

@@ -11,7 +11,7 @@ type Verdict struct {
 	Result   Result   // Passed, Failed or Inconclusive
 	Headline string   // one plain sentence; for a failure, the board's
 	Cause    string   // a second sentence, or ""; on a pass, it describes Board, which is then shown at once
-	Notes    []string // on a pass: waste, a timer's rescue, or the need for fencing
+	Notes    []string // on a pass: a fragile token, waste, a timer's rescue, or the need for fencing
 	Details  []string // properties, bounds and assumptions
 	Stages   []Stage
 
@@ -19,10 +19,14 @@ type Verdict struct {
 	Run   *scenarios.Recording // the same run, for the player and links
 }
 
-// ShowRejection makes a pass show the lesson's run with the answer's lock, if the account rejects a write in it.
+// ShowRejection makes a pass show the lesson's run with the answer's lock, if the account rejects a write in it. The
+// run of a note takes precedence, because it shows where the lock fails.
 func (v *Verdict) ShowRejection(rec *scenarios.Recording) {
+	if v.Result != Passed || v.Board != nil || rec.Plan.Mend.Ask == "" {
+		return
+	}
 	c := rec.Trace.Cursor()
-	for e, ok := c.Next(); ok && v.Result == Passed && rec.Plan.Mend.Ask != ""; e, ok = c.Next() {
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		if e.Kind == trace.Send && e.Msg.Class == trace.Accessed && e.Msg.Op == trace.Set && e.Msg.Err != "" {
 			v.Cause = helpText.T("rejected", "who", rec.Trace.Name(e.Peer))
 			v.Board, v.Run = board.NewRun(rec.Plan.Recipe, rec.Trace, e.N, rec.Trace.Len()), rec

@@ -2,6 +2,7 @@ package fact
 
 import (
 	"cmp"
+	"path"
 	"slices"
 
 	"lockstep/trace"
@@ -80,7 +81,7 @@ func (s *scanner) writeReply(e, request *trace.Event) {
 }
 
 // CreatedPath returns the path of the znode in a create reply, which may contain only the base name.
-func CreatedPath(m *trace.Msg) string { return trace.Parent(m.Path) + "/" + trace.Base(m.Text) }
+func CreatedPath(m *trace.Msg) string { return path.Join(trace.Parent(m.Path), trace.Base(m.Text)) }
 
 func isSequential(path string) bool { return zk.SequenceNumber(path) != "" }
 

@@ -1,5 +1,6 @@
 # What the runs show about each lock that Lockstep presents as working. "make limits" compares this file with the runs,
-# and prints the cases of a lock that differs. limits.go defines the keys, and cluster_test.go the cases named slow.
+# and prints the cases of a lock that differs. limits.go defines the keys, cluster_test.go the cases named slow, and
+# parent_test.go those named replaced-parent.
 - name: persistent
   cases:
     two-holders: [delete]
@@ -42,7 +43,7 @@
   tasks: [fencing]
   writes: true
   cases:
-    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round]
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]
 - name: reentrant
   cases:
@@ -137,7 +138,7 @@
   writes: true
   cases:
     stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
-    proved: [no-faults, crash, expiry, restart, delete, timeout, second-round]
+    proved: [no-faults, crash, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-pause]
 - name: go-zookeeper-fixed
   cases:
@@ -159,9 +160,18 @@
 - name: queue-short-fenced
   writes: true
   cases:
+    lost-update: [replaced-parent-expiry]
+    fenced-out: [replaced-parent]
     stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
     error: [delete]
     proved: [no-faults, crash, expiry, restart, second-round]
+    sampled: [slow, slow-pause]
+- name: queue-short-czxid
+  writes: true
+  cases:
+    stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
+    error: [delete]
+    proved: [no-faults, crash, expiry, restart, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-pause]
 - name: queue-short-leaving
   cases:
@@ -190,7 +200,14 @@
 - name: queue-hardened
   writes: true
   cases:
+    lost-update: [replaced-parent-expiry]
+    fenced-out: [replaced-parent]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round]
+    sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]
+- name: queue-hardened-czxid
+  writes: true
+  cases:
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]
 - name: standby-owner
   cases:
@@ -200,5 +217,5 @@
 - name: controller-owner
   writes: true
   cases:
-    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round]
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]

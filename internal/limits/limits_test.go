@@ -18,12 +18,15 @@ import (
 )
 
 var (
-	checkAll = flag.Bool("limits.all", false, "test every lock, not only the first and the last of the course")
+	checkAll = flag.Bool("limits.all", false, "test every lock, not only three of the course")
 	saveDir  = flag.String("limits.save", "", "write the first random scenario that shows each violation to this `directory`")
 )
 
 // quickLocks lists the locks that are tested without -limits.all.
-var quickLocks = []string{"herd", "queue-complete"}
+var quickLocks = []string{"herd", "queue-short-fenced", "queue-complete"}
+
+// formerSolutions lists the locks that a release offered as solutions. Users' scenarios and links can still name them.
+var formerSolutions = []string{"queue-hardened"}
 
 // A presented lock is one that a lesson, an exercise or the list of built-in locks offers without a known bug.
 type presented struct {
@@ -61,6 +64,13 @@ func presentedLocks(t *testing.T) (all []presented) {
 			add(p.Recipe, p)
 			add(p.Mend.Solution, p)
 		}
+	}
+	for _, name := range formerSolutions {
+		r, err := lock.Read(name+".star", lock.Library)
+		if err != nil {
+			t.Fatal(err)
+		}
+		add(r, nil)
 	}
 	return all
 }
@@ -214,6 +224,7 @@ func TestDeclaredLimits(t *testing.T) {
 			t.Parallel()
 			observed := results{}
 			l.survey(t, observed)
+			l.replaceParent(t, observed)
 			l.sample(t, clusterCases, observed)
 			want := cmp.Or(OfRecipe(l.recipe), &Lock{}).Cases
 			if err := compare(want, observed); err != nil {

@@ -12,7 +12,7 @@ def acquire(my):
         queue = by_number(children(), "lock-")
         at = queue.index(my.place)
         if at == 0:
-            my.fence = int(my.place[-10:])  # a later holder has a higher sequence number
+            my.fence = int(my.place[-10:])  # restarts at 0 in a new parent
             return "it has the lowest sequence number"
         departure = watch(queue[at - 1])
         if departure:                   # false if the znode is already deleted

@@ -1,6 +1,6 @@
 def acquire(my):  # my holds this client's variables
     my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
-    my.fence = int(my.place[-10:])  # the sequence number
+    my.fence = int(my.place[-10:])  # restarts at 0 in a new parent
     while True:
         queue = by_number(children(), "lock-")
         if queue[0] == my.place:

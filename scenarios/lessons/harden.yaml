@@ -50,7 +50,7 @@ card:
 mend:
   ask: Make your fair lock pass three more stages. For the last one, store a fencing token in `my.fence` before `acquire` returns.
   continues: own-lock
-  solution: queue-hardened.star
+  solution: queue-hardened-czxid.star
   stages:
     - name: A lost request
       hints:
@@ -72,8 +72,8 @@ mend:
     - name: A fencing token
       hints:
         - The client sends `my.fence` with each read and write. The account rejects a token lower than one it has seen, so each holder needs a higher one than the last.
-        - A constant or a client's own counter cannot order different clients. Which number does the server assign in the order of the queue?
-        - Your znode's name ends with its sequence number. Set `my.fence = int(my.place[-10:])` before `acquire` returns.
+        - A constant or a client's own counter cannot order different clients. Which number in a znode's stat is higher for every znode that is created later?
+        - 'Before `acquire` returns, add three lines: `znode = exists(my.place)`, then `if not znode: fail("its znode was deleted")`, then `my.fence = znode.czxid`. Here `my.place` is the name of your znode.'
       properties:
         - fencing: {breaks: {expire: 1}}
         - fencing:                      # a client returns, and all ten digits of the sequence number change

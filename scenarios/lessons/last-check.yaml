@@ -5,7 +5,9 @@ tags: [late write, check then act, session expiry, faulty recipe]
 questions:
   - Is it enough to check the lock right before I write?
   - Can I use the sequence number as a token?
-source: https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#Sequence+Nodes+--+Unique+Naming
+source:
+  - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#sc_zkStatStructure
+  - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#Container+Nodes
 text: |
   Two clients deposit into an account with a balance of 100. Each holder reads the balance, checks
   that its znode still exists, and writes a new balance.
@@ -13,12 +15,16 @@ text: |
   c1's check succeeds, but its write is slow to arrive. Meanwhile its session expires, and c2
   deposits 20. The **late write** then overwrites that deposit.
 
-  With `fixed=true`, each holder sends its znode's sequence number as a fencing token. The account
-  rejects any token lower than the highest it has seen.
+  With `fenced=true`, each holder sends its znode's czxid as a fencing token. The account rejects
+  any token lower than the highest it has seen.
+
+  `fixed=true` sends the sequence number instead. That works here, but fails if the lock's parent
+  is deleted and created again, because the numbers then restart at 0.
 params:
-  fixed: {default: false, about: send a fencing token with each read and write}
+  fenced: {default: false, about: send the czxid as a fencing token}
+  fixed: {default: false, about: send the sequence number as a fencing token}
 processes: 2
-lock: "= fixed ? 'queue-short-fenced.star' : 'queue-checking.star'"
+lock: "= fenced ? 'queue-short-czxid.star' : fixed ? 'queue-short-fenced.star' : 'queue-checking.star'"
 job:
   writes: true
 script:
@@ -30,36 +36,36 @@ script:
   - release: c1
   - wait: 1s
   - say: c1 has checked that it holds the lock, and has sent its write. The write is still on its way when c1 loses the lock.
-    when: holders == ['c1'] and c2.waits and requests.exists == 2 and writes.accepted == 0
+    when: "holders == ['c1'] and c2.waits and requests.exists == (fenced ? 4 : 2) and writes.accepted == 0"
   - predict:
       ask: c2 will get the lock and write 120 before c1's write of 150 arrives. What will the balance be in the end?
       choices: ["120", "150", "170"]
       answer: = account.holds
       because: The last write that the account accepts decides the balance.
-    when: holders == ['c1'] and c2.waits and requests.exists == 2 and writes.accepted == 0
+    when: "holders == ['c1'] and c2.waits and requests.exists == (fenced ? 4 : 2) and writes.accepted == 0"
     finally: acquired == ['c1', 'c2'] and writes.accepted + writes.refused == 2
   - expire: c1
   - until: c2 holds
   - release: c2
   - until: c2 done
   - until: ended
-  - conclude: "{{fixed ? \"The account rejected c1's late write, because it had seen c2's higher token.\" : \"c1's late write overwrote c2's deposit. The check was right when it ran, but the write came later.\"}}"
-    when: "fixed ? writes.refused == 1 : writes.late == 1 and account.lost > 0"
+  - conclude: "{{fenced or fixed ? \"The account rejected c1's late write, because it had seen c2's higher token.\" : \"c1's late write overwrote c2's deposit. The check was right when it ran, but the write came later.\"}}"
+    when: "fenced or fixed ? writes.refused == 1 : writes.late == 1 and account.lost > 0"
 expect:
-  - "writes.refused == (fixed ? 1 : 0)"
-  - "account.holds == (fixed ? 120 : 150)"
+  - "writes.refused == (fenced or fixed ? 1 : 0)"
+  - "account.holds == (fenced or fixed ? 120 : 150)"
 card:
   term: Late write
   means: A write that arrives after its sender has lost the lock. Only the protected resource can reject it.
   saw: "balance {{account.holds}}, amount lost {{account.lost}}"
-  next: {fixed: true}
+  next: {fenced: true}
 mend:
   ask: Lose no deposit, even if a session expires. In `acquire`, set `my.fence` to a number that the account can use to reject a late write.
   breaks: {expire: 1}
   hints:
     - Each read and write carries `my.fence`. The account rejects a token lower than one it has seen, so each holder needs a higher token than the last.
-    - A client's own counter knows nothing of other clients. The server numbers the znodes in the order in which they get the lock.
-    - 'The last ten characters of the name are that number. After `create`, add `my.fence = int(my.place[-10:])`.'
+    - A client's own counter knows nothing of other clients. Clients get the lock in the order in which their znodes were created, and a later znode has a higher czxid.
+    - 'After `create`, add three lines: `znode = exists(my.place)`, then `if not znode: fail("its znode was deleted")`, then `my.fence = znode.czxid`.'
   starter: |
     def acquire(my):  # my holds this client's variables
         my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
@@ -75,7 +81,7 @@ mend:
 
     def release(my):
         delete(my.place)
-  solution: queue-short-fenced.star
+  solution: queue-short-czxid.star
   properties:
     - fencing
     - fencing: {processes: [kim, al], job: {writes: true, rounds: 2}}

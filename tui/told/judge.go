@@ -68,7 +68,7 @@ func (e *End) pass(j *exercise.Verdict, v *check.Outcome) {
 	if v.Fencing != nil {
 		j.Notes = append(j.Notes, gradeText.T("note.fencing"))
 	}
-	show(j, cmp.Or(v.Rescue, v.Fencing))
+	show(j, cmp.Or(v.Noted(), v.Fencing))
 }
 
 // details returns the checker's own verdict, any advice, and what the check covered.

@@ -35,6 +35,10 @@ type Record struct {
 	Composite bool          // the record has children, fields or several rows
 	Czxid     int64         // distinguishes a znode from one that replaced it in the same multi
 
+	// Emptied marks a persistent znode that has had children and has none now. If it were a container, the server could
+	// delete it.
+	Emptied bool
+
 	// OpenEnded marks a Timestamp that was not in the future when it was written. Only the recipe knows how long such a
 	// timestamp stays valid.
 	OpenEnded bool

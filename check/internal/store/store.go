@@ -61,6 +61,7 @@ const (
 	TimeOut                  // the blocking pop or blocked statement of Session times out
 	Cancel                   // Session cancels its blocked statement
 	Touch                    // the znode with index Arg is written with the data that it has
+	Replace                  // the znode with index Arg is deleted and created again, without data
 )
 
 // Op is a server transition.

@@ -21,6 +21,7 @@ type VisibleStat struct {
 	Sizes               bool // dataLength and numChildren
 	Times               bool // ctime and mtime, which are not modeled
 	Sequence            bool // the counter for sequential names
+	Emptied             bool // Record.Emptied, which no recipe can observe, but on which a Replace depends
 
 	Offset CounterSet // counters that clients see with an offset; see ExtractCounters
 }
@@ -80,6 +81,10 @@ func (s *zkServer) apply(op Op, from *State, e *Effect) {
 	case Touch:
 		r := &from.Records[op.Arg]
 		s.serve(0, &zk.SetDataRequest{Path: r.Name, Data: []byte(r.Value), Version: -1}, e)
+	case Replace:
+		path := from.Records[op.Arg].Name
+		s.serve(0, &zk.DeleteRequest{Path: path, Version: -1}, e)
+		s.serve(0, zk.NewCreate(path, nil, zk.Persistent, nil, 0), e)
 	}
 }
 
@@ -189,6 +194,9 @@ func (s *zkServer) inspect() ([]Record, string) {
 			stat.Cversion = s.sequenceState(z.Stat)
 		}
 		rest = fmt.Appendf(rest, "%d,%d,%d,%d,%d,%d;", z.Mode, stat.Czxid, stat.Mzxid, stat.Pzxid, stat.Version, stat.Cversion)
+		if s.visible.Emptied && r.Emptied {
+			rest = append(rest, "emptied;"...)
+		}
 	}
 	if s.visible.Czxid || s.visible.Mzxid || s.visible.Pzxid {
 		rest = fmt.Append(rest, s.offsetZxid(s.core.Zxid()))
@@ -231,10 +239,13 @@ func compareWithoutDigits(a, b string) int {
 
 func znodeRecord(z *zkcore.Znode) Record {
 	r := Record{Name: z.Path, Subject: z.Path, Czxid: z.Stat.Czxid, Value: string(z.Data), Composite: z.Stat.NumChildren > 0, TTL: time.Duration(z.TTL) * time.Millisecond}
+	emptied := !r.Composite && z.Stat.Cversion > 0
 	switch {
 	case z.Mode == zk.Ephemeral:
 		r.Kind = Ephemeral
-	case z.Mode == zk.Container && !r.Composite && z.Stat.Cversion > 0:
+	case z.Mode == zk.Persistent:
+		r.Emptied = emptied
+	case z.Mode == zk.Container && emptied:
 		r.Kind = Container
 	case z.Mode == zk.PersistentTTL:
 		r.ExpiresAt = z.Stat.Mtime + z.TTL

@@ -27,3 +27,5 @@ def give_up(my):
     place = find(my.mark)
     if place:
         surely(delete, place)
+
+# Depends on the parent

@@ -32,3 +32,5 @@ def give_up(my):
     place = find(my.mark)
     if place:
         surely(delete, place)           # an abandoned znode would block the queue
+
+# Depends on the parent

@@ -28,3 +28,5 @@ def give_up(my):
     place = find(my.mark)
     if place:
         surely(delete, "q/" + place)
+
+# Depends on the parent

@@ -36,3 +36,5 @@ def give_up(my):
     place = find(my.mark)
     if place:
         surely(delete, place)
+
+# Depends on the parent

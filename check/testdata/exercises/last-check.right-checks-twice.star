@@ -16,3 +16,5 @@ def holds(my):
 
 def release(my):
     delete(my.place)
+
+# Depends on the parent

@@ -12,3 +12,5 @@ def acquire(my):
 
 def release(my):
     delete(my.place)
+
+# Depends on the parent

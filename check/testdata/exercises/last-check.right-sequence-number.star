@@ -15,3 +15,5 @@ def holds(my):
 
 def release(my):
     delete(my.place)
+
+# Depends on the parent

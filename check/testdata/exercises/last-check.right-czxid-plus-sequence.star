@@ -1,0 +1,20 @@
+# Reads the czxid, but the sequence number dominates the token.
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    my.fence = 1000 * int(my.place[-10:]) + exists(my.place).czxid
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def holds(my):
+    return exists(my.place)
+
+def release(my):
+    delete(my.place)
+
+# Depends on the parent

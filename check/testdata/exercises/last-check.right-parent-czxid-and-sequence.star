@@ -1,0 +1,18 @@
+# Uses the sequence number, but a new parent has a higher czxid.
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    my.fence = exists(my.lock).czxid * 10000000000 + int(my.place[-10:])
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def holds(my):
+    return exists(my.place)
+
+def release(my):
+    delete(my.place)

@@ -1,0 +1,19 @@
+# Uses the sequence number, but a persistent sibling keeps the parent from ever being empty.
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    create("anchor", PERSISTENT)
+    my.fence = int(my.place[-10:])
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def holds(my):
+    return exists(my.place)
+
+def release(my):
+    delete(my.place)
