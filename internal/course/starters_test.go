@@ -3,6 +3,7 @@ package course_test
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,7 +21,11 @@ type fix struct {
 
 const (
 	joinQueue = "    my.place = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n"
-	setToken  = "    my.fence = exists(my.place).czxid\n"
+	setToken  = `    znode = exists(my.place)
+    if not znode:
+        fail("its znode was deleted")
+    my.fence = znode.czxid
+`
 )
 
 var fixes = map[string]fix{
@@ -199,5 +204,42 @@ func TestFixesContinueTheirChallenges(t *testing.T) {
 			t.Errorf("%s starts from\n%s\nwant the code of the challenge %s:\n%s%v", e.name, starter, challenge, want, err)
 		}
 		challenge = ""
+	}
+}
+
+var (
+	call       = regexp.MustCompile(`\b(\w+)\(`)
+	statField  = regexp.MustCompile(`\bznode\.(\w+)`)
+	codeSpan   = regexp.MustCompile("`[^`]+`")
+	definition = regexp.MustCompile(`def (\w+)`)
+)
+
+// namesIn returns the first group of each match of the patterns.
+func namesIn(code string, patterns ...*regexp.Regexp) (names []string) {
+	for _, pattern := range patterns {
+		for _, match := range pattern.FindAllStringSubmatch(code, -1) {
+			names = append(names, match[1])
+		}
+	}
+	return names
+}
+
+// A learner should need neither hints nor the function reference, so an exercise's introduction names each function and
+// field that its fix adds to the starter.
+func TestIntroductionsNameWhatFixesNeed(t *testing.T) {
+	for _, e := range courseExercises(t) {
+		it := course.Find("fix." + e.name)
+		if it == nil {
+			continue // a lock that is written from scratch uses only what the fixes have taught
+		}
+		starter := e.plan.Starter()
+		answer := strings.ReplaceAll(e.fix.apply(t, starter), "    sync()\n", "") // needed only with several servers
+		e.requireGrade(t, "the fix of "+e.name, answer, check.Pass)
+		known := starter + strings.Join(codeSpan.FindAllString(it.Introduction(), -1), " ")
+		for _, name := range namesIn(answer, call, statField) {
+			if !strings.Contains(known, name) && !slices.Contains(namesIn(answer, definition), name) {
+				t.Errorf("the introduction of %s does not mention %s", it.ID(), name)
+			}
+		}
 	}
 }
