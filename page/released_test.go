@@ -22,6 +22,7 @@ type profile struct {
 	Resumes  map[string]string // the result of continueExpr for each position, when nothing is finished
 	Sessions map[string]string // for each shell page, the last command
 	Drafts   map[string]string // for each exercise page, the editor's text
+	Step     int               // the step at which Continue opens a lesson, counting from 0
 }
 
 const (
@@ -31,8 +32,8 @@ const (
 	continueExpr = `document.getElementById("start").getAttribute("href")`
 )
 
-func readProfile(t *testing.T, name string) (p profile) {
-	text, err := os.ReadFile("../internal/repotest/compat/testdata/6f4357a9/browser/" + name + ".json")
+func readProfile(t *testing.T, release, name string) (p profile) {
+	text, err := os.ReadFile("../internal/repotest/compat/testdata/" + release + "/browser/" + name + ".json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,15 +73,12 @@ func TestReleasedBrowserStorage(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	for _, name := range []string{"midway", "finished"} {
-		p := readProfile(t, name)
+		p := readProfile(t, "6f4357a9", name)
 		b.navigate(site)
-		addressOf := func(item *course.Item) string {
-			return run(b, chromedp.Evaluate[string](itemLink(item)+`.getAttribute("href")`))
-		}
-		first := addressOf(course.Items()[0])
+		first := b.addressOf(course.Items()[0])
 		for position, address := range p.Resumes {
 			if successor := course.Successor(position); successor != nil {
-				address = addressOf(successor)
+				address = b.addressOf(successor)
 			} else if position == "watch.herd" || course.Successors[position] != "" { // the released course began with watch.herd
 				address = first
 			}
@@ -94,29 +92,74 @@ func TestReleasedBrowserStorage(t *testing.T) {
 			p.Continue = first
 		}
 		expect(b, continueExpr, p.Continue)
-		marks := run(b, chromedp.Evaluate[[]string](marksExpr))
-		for _, mark := range p.Marks {
-			if course.Successors[mark] != "" {
-				mark = libraryMark(mark)
-			}
-			if !slices.Contains(marks, mark) {
-				t.Errorf("%s: %s is no longer marked as finished", name, mark)
-			}
-		}
+		b.expectWork(site, p)
+	}
+}
 
-		for page, command := range p.Sessions {
-			b.navigate(site + page)
-			b.awaitShell()
-			if output := b.text("#output"); !strings.Contains(output, command) {
-				t.Errorf("%s: %s has lost its session, which ended with %q: %s", name, page, command, output)
-			}
+// Release 704ea940 stores the position under another key, and the step or moves within each item.
+func TestReleasedBrowserStorageWithSteps(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	midway := readProfile(t, "704ea940", "midway")
+	b.navigate(site)
+	for position, address := range midway.Resumes {
+		if successor := course.Successor(position); successor != nil {
+			address = b.addressOf(successor)
 		}
-		for page, draft := range p.Drafts {
-			b.navigate(site + page)
-			b.await(`document.querySelector("#editor")`)
-			if got := run(b, chromedp.Evaluate[string](`editor.state.doc.toString()`)); got != draft {
-				t.Errorf("%s: %s has lost its draft, whose key must be among simulator.editorResponse.Former:\n%s", name, page, got)
-			}
+		b.setStorage(map[string]string{"lockstep.position": position})
+		expect(b, continueExpr, address)
+	}
+
+	b.setStorage(midway.Storage)
+	expect(b, continueExpr, midway.Continue)
+	b.follow("#start", "Continue")
+	b.await(fmt.Sprintf("place === %d", midway.Step))
+	b.navigate(site + "index.html")
+	b.expectWork(site, midway)
+
+	finished := readProfile(t, "704ea940", "finished")
+	b.navigate(site + "index.html")
+	b.setStorage(finished.Storage)
+	for _, item := range slices.Backward(course.Items()) {
+		if !slices.Contains(finished.Marks, item.ID()) { // the course has new items
+			finished.Continue = b.addressOf(item)
+		}
+	}
+	expect(b, continueExpr, finished.Continue)
+	b.expectWork(site, finished)
+}
+
+// addressOf returns the address of an item, from the open index.
+func (b *browser) addressOf(item *course.Item) string {
+	return run(b, chromedp.Evaluate[string](itemLink(item)+`.getAttribute("href")`))
+}
+
+// expectWork checks a profile's marks on the open index, and then its sessions and drafts on their pages.
+func (b *browser) expectWork(site string, p profile) {
+	b.Helper()
+	marks := run(b, chromedp.Evaluate[[]string](marksExpr))
+	for _, mark := range p.Marks {
+		if course.Successors[mark] != "" {
+			mark = libraryMark(mark)
+		}
+		if !slices.Contains(marks, mark) {
+			b.Errorf("%s is no longer marked as finished", mark)
+		}
+	}
+
+	for page, command := range p.Sessions {
+		b.navigate(site + page)
+		b.awaitShell()
+		if output := b.text("#output"); !strings.Contains(output, command) {
+			b.Errorf("%s has lost its session, which ended with %q: %s", page, command, output)
+		}
+	}
+	for page, draft := range p.Drafts {
+		b.navigate(site + page)
+		b.await(`document.querySelector("#editor")`)
+		if got := run(b, chromedp.Evaluate[string](`editor.state.doc.toString()`)); got != draft {
+			b.Errorf("%s has lost its draft, whose key must be among simulator.editorResponse.Former:\n%s", page, got)
 		}
 	}
 }
@@ -131,7 +174,7 @@ func TestFinishedLearnerIsLedThroughNewItems(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
-	p := readProfile(t, "finished")
+	p := readProfile(t, "6f4357a9", "finished")
 	b.navigate(site + "#end")
 	b.setStorage(p.Storage)
 	b.expectDownload(p.Drafts["own-lock.html?exercise"])
@@ -155,7 +198,7 @@ func TestReleasedAddressesOfFormerItems(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
-	addresses := readProfile(t, "finished").Resumes
+	addresses := readProfile(t, "6f4357a9", "finished").Resumes
 	for id := range course.Successors {
 		b.navigate(site + addresses[id])
 		b.await(`document.querySelector(".scene[viewBox]")`)
