@@ -20,6 +20,7 @@ var courseSource string
 var courseTemplate = template.Must(template.New("").Funcs(template.FuncMap{
 	"say":    msg.T,
 	"course": i18n.Area("course").T,
+	"added":  course.AdditionsNotice,
 	"whole":  HasSimulator,
 	"split":  strings.Split,
 	"odd":    func(n int) bool { return n%2 == 1 },

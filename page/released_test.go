@@ -175,6 +175,15 @@ func TestFinishedLearnerIsLedThroughNewItems(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	p := readProfile(t, "6f4357a9", "finished")
+	const isTold = `document.getElementById("added").checkVisibility()`
+	b.navigate(site)
+	expect(b, isTold, false)
+	b.setStorage(readProfile(t, "6f4357a9", "midway").Storage)
+	expect(b, isTold, false)
+	b.setStorage(p.Storage)
+	b.awaitText("#welcome", course.AdditionsNotice())
+	expect(b, isTold, true)
+
 	b.navigate(site + "#end")
 	b.setStorage(p.Storage)
 	b.expectDownload(p.Drafts["own-lock.html?exercise"])
@@ -191,6 +200,8 @@ func TestFinishedLearnerIsLedThroughNewItems(t *testing.T) {
 		b.follow(courseBar+" .onward", "Continue")
 	}
 	b.await(`document.querySelector("#end.open .skipped").hidden`)
+	b.navigate(site)
+	expect(b, isTold, false)
 }
 
 // The addresses of items that have left the course open as pages of the library.

@@ -18,8 +18,9 @@ import (
 //go:embed challenges/*.yaml challenges/*.star
 var challengeFS embed.FS
 
-var challengeOrder = []string{"queue-by-name", "persistent", "queue-unseen", "queue-unchecked", "queue", "orphan", "one-znode",
-	"no-lock", "last-check"}
+// challengeOrder follows the course, so that no challenge comes before the ideas that it needs.
+var challengeOrder = []string{"no-lock", "persistent", "queue-unchecked", "queue-unseen", "queue", "last-check", "orphan",
+	"queue-by-name", "one-znode"}
 
 // A Challenge asks the learner to break a lock by scheduling its clients and injecting faults. Package check plays it.
 // Its texts are in English.

@@ -22,9 +22,7 @@ func TestChallengesFromTheList(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "progress.json")
 	d := startBrowser(t, Options{Progress: file})
 	d.expectAfter("Break this lock", "m", "3", "G")
-	for range len(scenarios.ChallengeNames()) - 1 {
-		d.press("k")
-	}
+	d.press("k") // queue-by-name is the last but one
 	d.expectAfter("c1,c2▸     my.place = create(", "enter")
 	d.expectAfter("c1 creates c1-0.", "9", "0", "1")
 	if screen := uitest.Plain(d.View()); strings.Contains(screen, "Dead end") || strings.Contains(screen, "bug") {
@@ -40,7 +38,15 @@ func TestChallengesFromTheList(t *testing.T) {
 	d.expectAfter("▸ 3. ", "left")
 	d.expectAfter("╭ the picture", "T")
 	d.expectAfter("Counterexample", "2")
-	d.expectAfter("Lock everyone out", "q", "3")
+	d.expectAfter("", "q", "3")
+	if next := d.top().(*challengeScreen).Challenge.Name; next != "one-znode" {
+		t.Errorf("the next challenge is %s", next)
+	}
+	d.expectAfter("Break this lock", "q", "G")
+	for range len(scenarios.ChallengeNames()) - 2 {
+		d.press("k")
+	}
+	d.expectAfter("Lock everyone out", "enter")
 	d.expectAfter("You broke the lock in 5 moves", "2", "1", "1", "2", "4")
 	d.expectAfter("persistent", "enter")
 	if d.lesson != "crash-persistent" {

@@ -36,7 +36,7 @@ func (d *driver) expectText(want string) {
 	}
 }
 
-const continueHint = "enter continue the course"
+const startHint, continueHint = "enter start the course", "enter continue the course"
 
 // continues reports whether the key bar starts with the key that continues the course.
 func (d *driver) continues() bool {
@@ -44,9 +44,15 @@ func (d *driver) continues() bool {
 	return strings.HasPrefix(screen[strings.LastIndex(screen, "\n")+1:], " "+continueHint)
 }
 
-// proceed checks that the screen offers to continue in the usual place and in no other, and presses Enter.
+// proceed checks that the screen offers to continue in the usual place and in no other, and presses Enter. Before the
+// course has started, the screen must offer to start instead.
 func (d *driver) proceed() {
 	d.Helper()
+	if d.progress.Fresh() && d.progress.Position() == "" {
+		d.expectText(startHint)
+		d.press("enter")
+		return
+	}
 	if !d.continues() || strings.Count(strings.ToLower(d.text()), course.ContinueLabel()) != 1 {
 		d.Fatalf("the key bar does not start with the only %q:\n%s", continueHint, uitest.Plain(d.View()))
 	}
@@ -122,6 +128,42 @@ func TestFirstLaunchLeadsToGame(t *testing.T) {
 	}
 	if term := regexp.MustCompile(`(?i)znode|session|ephemeral|watch|herd`).FindString(seen + d.text()); term != "" {
 		t.Errorf("a new user meets %q in: %s", term, seen+d.text())
+	}
+}
+
+func TestNewLearnerIsToldToStart(t *testing.T) {
+	opts := freshHome(t)
+	d := startCourse(t, opts)
+	d.expectText(startHint)
+	d.expectAfter(startHint, "m")
+	d.expectAfter(startHint, "enter")
+	d.expectAfter(continueHint, "enter", "q")
+	startCourse(t, opts).expectText(continueHint)
+
+	defer i18n.Use("zh")()
+	startCourse(t, freshHome(t)).expectText("开始教程")
+}
+
+func TestOnlyFormerGraduateIsToldOfNewItems(t *testing.T) {
+	for file, want := range map[string]bool{
+		"6f4357a9/terminal/finished.json": true,
+		"6f4357a9/terminal/midway.json":   false,
+		"704ea940/terminal/finished.json": false,
+		"2f46741b/progress.json":          false,
+	} {
+		stored, err := os.ReadFile("../internal/repotest/compat/testdata/" + file)
+		opts := freshHome(t)
+		if err := errors.Join(err, os.WriteFile(opts.Progress, stored, 0o644)); err != nil {
+			t.Fatal(err)
+		}
+		isTold := func() bool { return strings.Contains(startCourse(t, opts).text(), course.AdditionsNotice()) }
+		if got := isTold(); got != want {
+			t.Errorf("%s: told of new items: %v, want %v", file, got, want)
+		}
+		startCourse(t, opts).expectAfter("", "enter", "enter")
+		if isTold() {
+			t.Errorf("%s: the notice remains after an item has been opened", file)
+		}
 	}
 }
 

@@ -27,8 +27,8 @@ func newChallengeCmd() *cobra.Command {
 until the lock breaks. If you ask for a hint, the model checker names a good
 move or says that a win is no longer possible.
 
-NAME is queue-by-name, persistent, queue-unseen, queue-unchecked, queue, orphan,
-one-znode, no-lock or last-check. The default is the first.
+NAME is no-lock, persistent, queue-unchecked, queue-unseen, queue, last-check,
+orphan, queue-by-name or one-znode. The default is the first.
 
 With --plain or without a terminal, the command prints the position after the
 given moves, and the moves that are possible there.`,

@@ -1,5 +1,7 @@
 package course
 
+import "lockstep/internal/i18n"
+
 // Successors maps the ID of each item that has left the course to the ID of the item that now covers its topic.
 var Successors = map[string]string{
 	"watch.crash-persistent":  "fix.crash-persistent",
@@ -20,8 +22,16 @@ func Successor(id string) *Item { return Find(Successors[id]) }
 // Upgrade converts a position that was stored in the former course, which ran from watch.herd to write.own-lock. A learner
 // who was at its start, or had finished it, resumes at the first unfinished item.
 func Upgrade(position string, finished func(*Item) bool) string {
-	if position == "watch.herd" || position == End || finished(Find("write.own-lock")) {
+	if position == "watch.herd" || FinishedFormer(position, finished) {
 		return Items()[0].ID()
 	}
 	return position
 }
+
+// FinishedFormer reports whether a learner with a position in the former course had reached its end.
+func FinishedFormer(position string, finished func(*Item) bool) bool {
+	return position == End || finished(Find("write.own-lock"))
+}
+
+// AdditionsNotice tells a learner who had finished the former course why there is more to do.
+func AdditionsNotice() string { return i18n.Display.T("course.added") }

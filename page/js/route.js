@@ -25,10 +25,16 @@ const isOpen = stop => !isCompleted(stop.key);
 /** @param {Stop} stop */
 const isItem = stop => !stop.key.startsWith("course:");
 
+/** Reports whether the learner had reached the end of the released course, as course.FinishedFormer does in Go. */
+const finishedFormer = () => releasedPosition() === "end" || isCompleted("solved:own-lock");
+
+/** Reports whether the learner had finished the released course, and has not yet begun what was added since. */
+export const hasNewItems = () => releasedPosition() !== null && !savedPosition() && finishedFormer() && isItem(resume());
+
 /** Converts the position in the released course, as course.Upgrade does in Go. It returns null for the start. */
 function upgrade() {
   const id = releasedPosition() ?? "";
-  return id === "watch.herd" || isCompleted("solved:own-lock") ? null : (route.successors[id] ?? id);
+  return id === "watch.herd" || finishedFormer() ? null : (route.successors[id] ?? id);
 }
 
 /** Returns the first open stop at or after the learner's position, or else the first open item, or else the ending. */

@@ -4,7 +4,7 @@ import { byId, html } from "./dom.js";
 import { offerOwnLock } from "./ending.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
-import { filesFrom, following, resume } from "./route.js";
+import { filesFrom, following, hasNewItems, resume } from "./route.js";
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
 const select = (selector, parent = document) => [...parent.querySelectorAll(selector)].filter(e => e instanceof HTMLElement);
@@ -45,6 +45,7 @@ function showProgress() {
   start.setAttribute("href", fromIndex(next));
   const [label] = select("[data-started]", start);
   if (savedPosition() || releasedPosition() || items.some(isFinished)) label.textContent = label.dataset.started ?? "";
+  byId("added").hidden = !hasNewItems();
   for (const item of items) select(".completed", item)[0].hidden = !isFinished(item);
   for (const link of select("#map a")) {
     const chapter = byId(addressOf(link).slice(1));

@@ -88,6 +88,18 @@ func (m *Model) resume() *course.Item {
 	return course.Resume(m.progress.Position(), m.Finished)
 }
 
+// hasStarted reports whether the user has a position in the course, or has finished one of its items elsewhere.
+func (m *Model) hasStarted() bool {
+	return m.progress.Position() != "" || slices.ContainsFunc(course.Items(), m.Finished)
+}
+
+// hasNewItems reports whether the user had finished the former course, and has not yet begun what was added since.
+func (m *Model) hasNewItems() bool {
+	position := m.progress.Position()
+	isFormer := position != "" && m.progress.Step() == 0
+	return isFormer && course.FinishedFormer(position, m.Finished) && m.resume() != nil
+}
+
 // OpenChapter shows the chapter with the given number, at the item with which the user would continue it.
 func (m *Model) OpenChapter(number int) {
 	m.selectChapter(number)

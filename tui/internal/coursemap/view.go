@@ -62,7 +62,7 @@ func (m *Model) View() string {
 		hints = s.drawMap()
 	case welcomePage:
 		s.add(s.markdown(courseText.T("pitch") + "\n\n" + s.item.Introduction())...)
-		hints = []look.KeyHint{continueHint(), hint("m", "map"), hint("l", "library"), s.languageHint()}
+		hints = []look.KeyHint{s.enterHint(), hint("m", "map"), hint("l", "library"), s.languageHint()}
 	case chapterPage:
 		title, hints = m.item.Chapter.Heading(), s.drawChapter()
 	case summaryPage:
@@ -114,7 +114,12 @@ func (s *sheet) addNext(it *course.Item) {
 	s.add(s.look.Wrap(look.Key, s.look.Transliterate(text), s.width)...)
 }
 
-func continueHint() look.KeyHint { return look.KeyHint{Key: "enter", Label: course.ContinueLabel()} }
+func (s *sheet) enterHint() look.KeyHint {
+	if !s.hasStarted() {
+		return hint("enter", "start")
+	}
+	return look.KeyHint{Key: "enter", Label: course.ContinueLabel()}
+}
 
 func (s *sheet) drawMap() []look.KeyHint {
 	const marksWidth, minutesWidth = 9, 8
@@ -129,9 +134,12 @@ func (s *sheet) drawMap() []look.KeyHint {
 		rows = append(rows, title+s.look.Fit(marks, marksWidth)+s.look.Paint(look.Faint, courseText.T("minutes", "n", c.Minutes)))
 	}
 	s.addList(rows)
+	if s.hasNewItems() {
+		s.add(s.look.Wrap(look.Key, course.AdditionsNotice(), s.width)...)
+	}
 	s.addNext(s.item)
 	s.add(s.look.Wrap(look.Faint, i18n.JoinSentences(messages.T("course.saved"), i18n.Credit()), s.width)...)
-	return []look.KeyHint{continueHint(), hint("↑/↓", "choose"), hint("l", "library"), s.languageHint()}
+	return []look.KeyHint{s.enterHint(), hint("↑/↓", "choose"), hint("l", "library"), s.languageHint()}
 }
 
 func (s *sheet) languageHint() look.KeyHint {
@@ -159,7 +167,7 @@ func (s *sheet) drawChapter() []look.KeyHint {
 		}
 		s.add(lines...)
 	}
-	return []look.KeyHint{continueHint(), hint("s", "skip"), hint("↑/↓", "choose"), hint("m", "map"), hint("l", "library")}
+	return []look.KeyHint{s.enterHint(), hint("s", "skip"), hint("↑/↓", "choose"), hint("m", "map"), hint("l", "library")}
 }
 
 func (s *sheet) drawSummary() []look.KeyHint {
@@ -174,7 +182,7 @@ func (s *sheet) drawSummary() []look.KeyHint {
 	}
 	s.addUnfinished(chapter.Items)
 	s.addNext(s.next)
-	return []look.KeyHint{continueHint(), hint("←", "back"), hint("m", "map"), hint("l", "library")}
+	return []look.KeyHint{s.enterHint(), hint("←", "back"), hint("m", "map"), hint("l", "library")}
 }
 
 func (s *sheet) addUnfinished(items []*course.Item) {
