@@ -70,13 +70,22 @@ func (c *checkCommand) checkArgs(cmd *cobra.Command, args []string) (err error) 
 // exerciseNames returns the names of the lessons that have an exercise.
 func exerciseNames() []string {
 	return slices.DeleteFunc(scenarios.Names(), func(name string) bool {
-		s, err := scenarios.Lesson(name)
-		if err != nil {
-			return true
-		}
-		p, err := s.Bind(nil)
-		return err != nil || p.Mend.Ask == ""
+		_, ok := findExercise(name)
+		return !ok
 	})
+}
+
+// findExercise returns the exercise of the named lesson, and reports whether there is one.
+func findExercise(lesson string) (scenarios.Exercise, bool) {
+	s, err := scenarios.Lesson(lesson)
+	if err != nil {
+		return scenarios.Exercise{}, false
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		return scenarios.Exercise{}, false
+	}
+	return p.Mend, p.Mend.Ask != ""
 }
 
 func completeExercises(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {

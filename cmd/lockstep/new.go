@@ -88,15 +88,18 @@ func createFromTemplate(cmd *cobra.Command, from, name string) error {
 	}
 	cmd.Printf("%s\n\n", i18n.Display.T("new.created", "recipe", files[0], "scenario", files[1]))
 	recipe, err := lock.Parse(lock.Source{File: files[0], Text: script}, lock.Library)
-	if err != nil || continuesExercise(from) { // the recipe of a blank exercise cannot run yet
-		cmd.Printf("%s\n  %s check --exercise %s %s\n", i18n.Display.T("new.grade"), invocation(), from, files[0])
+	exercise, isExercise := findExercise(from)
+	if isExercise {
+		printExercise(cmd, from, exercise, files[0])
+	}
+	if err != nil { // the recipe of a blank exercise cannot run yet
 		return nil
 	}
-	cmd.Printf("%s\n  %s play %s\n", i18n.Display.T("new.play"), invocation(), files[1])
-	cmd.Printf("%s\n  %s run %s\n", i18n.Display.T("new.run"), invocation(), files[1])
-	// Some lessons, such as barrier, have a recipe that is not a lock.
-	if recipe.IsLock() {
-		cmd.Printf("%s\n  %s check %s --all-faults\n", i18n.Display.T("new.check"), invocation(), files[0])
+	cmd.Printf("%s\n  %s play %s\n", i18n.Display.T("new.play"), invocation(), shellQuote(files[1]))
+	cmd.Printf("%s\n  %s run %s\n", i18n.Display.T("new.run"), invocation(), shellQuote(files[1]))
+	// An exercise has its own faults. Some lessons, such as barrier, have a recipe that is not a lock.
+	if !isExercise && recipe.IsLock() {
+		cmd.Printf("%s\n  %s check %s --all-faults\n", i18n.Display.T("new.check"), invocation(), shellQuote(files[0]))
 		expected := "new.expected"
 		if from == "" || from == "queue" {
 			expected = "new.expected.queue"
@@ -106,14 +109,14 @@ func createFromTemplate(cmd *cobra.Command, from, name string) error {
 	return nil
 }
 
-// continuesExercise reports whether name is a lesson whose exercise continues another.
-func continuesExercise(name string) bool {
-	lesson, err := scenarios.Lesson(name)
-	if err != nil {
-		return false
+// printExercise prints the task of a lesson's exercise, and the command that grades the answer in file.
+func printExercise(cmd *cobra.Command, lesson string, e scenarios.Exercise, file string) {
+	task := []string{i18n.Display.T("new.task", "task", i18n.Text(e.Ask))}
+	if e.Continues != "" {
+		task = append(task, i18n.Display.T("new.continues", "recipe", file, "exercise", e.Continues))
 	}
-	plan, err := lesson.Bind(nil)
-	return err == nil && plan.Mend.Continues != ""
+	printHanging(cmd.OutOrStdout(), "", 0, task...)
+	cmd.Printf("\n%s\n  %s check --exercise %s %s\n", i18n.Display.T("new.grade"), invocation(), lesson, shellQuote(file))
 }
 
 // completeTemplates completes the names of recipes and lessons.
