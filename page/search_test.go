@@ -2,6 +2,7 @@ package page_test
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -15,12 +16,13 @@ import (
 // checkSearchRanking checks that the open index finds the same entries as the terminal, in the same order.
 func (b *browser) checkSearchRanking() {
 	data, err := os.ReadFile("../scenarios/testdata/queries.tsv")
-	if err != nil {
+	answered, err2 := os.ReadFile("../scenarios/testdata/answers.tsv")
+	if err := errors.Join(err, err2); err != nil {
 		b.Fatal(err)
 	}
 	queries := append(scenarios.Names(), "xyzzy", "constructor", "ÉPHÉMÈRE locks", "why is the", "w", "锁？watchi",
 		"ephemeralOwner", "dataVersion", "zxid", "为什么要部署奇数个节点", "odd number of servers", "沙盒")
-	for line := range strings.Lines(string(data)) {
+	for line := range strings.Lines(string(data) + string(answered)) {
 		query, _, _ := strings.Cut(line, "\t")
 		queries = append(queries, query)
 	}

@@ -58,7 +58,7 @@ var (
 
 func init() { search.Catalog = catalog }
 
-// catalog returns the index of all lessons, activities, claims and glossary terms, which it builds on first use.
+// catalog returns the index of all lessons, activities, claims, glossary terms and answers, which it builds on first use.
 func catalog() *search.Index {
 	catalogOnce.Do(func() {
 		documents, err := searchDocuments()
@@ -102,7 +102,22 @@ func searchDocuments() (documents []search.Document, err error) {
 			add(search.Term, term, append(name, means...))
 		}
 	}
+	for _, key := range sortedKeys(search.Answers.English()) {
+		if name, ok := strings.CutSuffix(key, ".when"); ok {
+			add(search.Answer, name, answeredPhrases(key))
+		}
+	}
 	return documents, nil
+}
+
+// answeredPhrases returns a passage for each phrase that an answer lists under the given key, in any language.
+func answeredPhrases(key string) (passages []search.Passage) {
+	for _, language := range i18n.Languages() {
+		for phrase := range strings.SplitSeq(search.Answers.In(language).T(key), ", ") {
+			passages = append(passages, search.Passage{Text: phrase, Weight: questionWeight})
+		}
+	}
+	return passages
 }
 
 // translations returns a passage for each language.

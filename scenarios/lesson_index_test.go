@@ -29,6 +29,41 @@ func TestSearchAnswersQueries(t *testing.T) {
 	}
 }
 
+func TestSearchGivesAnswerOrNothing(t *testing.T) {
+	data, err := os.ReadFile("testdata/answers.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(data)) {
+		query, want, ok := strings.Cut(strings.TrimSpace(line), "\t")
+		if !ok {
+			continue
+		}
+		var names []string
+		for _, r := range catalog().Search(query) {
+			names = append(names, r.Name)
+		}
+		const maxResults = 5
+		switch {
+		case len(names) > maxResults:
+			t.Errorf("%s: too many results: %v", query, names)
+		case append(names, "none")[0] != want:
+			t.Errorf("%s: got %v, want first %s", query, names, want)
+		}
+	}
+}
+
+// A phrase of only ignored words would answer every query.
+func TestAnswersMatchOnlyTheirPhrases(t *testing.T) {
+	for i, e := range catalog().Entries {
+		for n, phrase := range catalog().Documents[i] {
+			if e.Kind == search.Answer && len(phrase.Terms) == 0 {
+				t.Errorf("phrase %d of %s has no terms", n+1, e.Name)
+			}
+		}
+	}
+}
+
 func TestSearchFindsEveryLesson(t *testing.T) {
 	for _, name := range Names() {
 		s, err := Lesson(name)

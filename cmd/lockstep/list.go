@@ -115,6 +115,8 @@ func printSection(w io.Writer, results []search.Result, activities []scenarios.A
 		fmt.Fprintln(w, i18n.Display.T("list.claims"))
 	case search.Term:
 		fmt.Fprintln(w, i18n.Display.T("list.glossary"))
+	case search.Answer:
+		fmt.Fprintln(w, i18n.Display.T("list.answers"))
 	}
 	var found []scenarios.Activity
 	for _, r := range results {
@@ -134,6 +136,8 @@ func printSection(w io.Writer, results []search.Result, activities []scenarios.A
 			fmt.Fprintln(w, " ", title)
 		case search.Term:
 			fmt.Fprintf(w, "- %s: %s\n", title, text)
+		case search.Answer:
+			printHanging(w, "- ", 2, i18n.WithLabel(title, text))
 		}
 	}
 	_, err := io.WriteString(w, strings.Join(activityChapters(found), "\n"))

@@ -30,6 +30,7 @@ type Index struct {
 	Phrases   map[string]string `json:"phrases"` // terms by the stems of a phrase; "" if the phrase is ignored
 	Words     []string          `json:"words"`   // the words that a prefix can be completed to, most frequent first
 	Rarity    map[string]int    `json:"rarity"`  // each term's inverse document frequency
+	Unknown   int               `json:"unknown"` // the rarity of a term that no document has
 	Documents [][]passage       `json:"documents"`
 	Entries   []Entry           `json:"entries"` // in the order of Documents
 }
@@ -82,9 +83,11 @@ func New(synonyms map[string][]string, documents []Document) *Index {
 		x.Documents = append(x.Documents, passages)
 		x.Entries = append(x.Entries, document.Entry)
 	}
+	rarity := func(uses float64) int { return int(10 * math.Log(1+2*lessons/max(uses, 1))) }
 	for term, n := range frequency {
-		x.Rarity[term] = int(10 * math.Log(1+2*lessons/max(n, 1)))
+		x.Rarity[term] = rarity(n)
 	}
+	x.Unknown = rarity(0)
 	x.Words = slices.SortedFunc(maps.Keys(uses), func(a, b string) int { return cmp.Or(uses[b]-uses[a], cmp.Compare(a, b)) })
 	return x
 }
@@ -94,26 +97,49 @@ type Result struct {
 	Entry
 	Question string // the question that resembles the query, or "" if another passage resembles it more
 	score    int
+	hasAll   bool // the document has every term of the query
 }
 
 const (
-	minCoverage = 3  // a document must contain one in this many of the query's terms
+	minCoverage = 40 // a document's terms must make up this percentage of the query's, counted by rarity
+	fullWeight  = 2  // a term in a lighter passage is mentioned only in passing, and counts in part toward minCoverage
 	minPercent  = 60 // a document must reach this percentage of the best score
 )
 
-// Search returns the documents that match a query, by kind and then best first. Lessons are measured only against each
-// other, and come last if none is a good match. A query of only ignored words matches nothing.
+// Search returns the answers to a query, and then the other documents that match it. A query of only ignored words matches
+// nothing.
 func (x *Index) Search(query string) []Result {
 	words := tokens(x.splitIdentifiers(query))
 	if last := len(words) - 1; last >= 0 {
 		words[last] = x.complete(words[last])
 	}
 	terms := x.terms(words)
-	var results []Result
+	var answers, others []Result
+	for i, entry := range x.Entries {
+		if entry.Kind != Answer {
+			others = append(others, x.match(i, terms))
+		} else if x.isAnswer(i, terms) {
+			answers = append(answers, Result{Entry: entry})
+		}
+	}
+	if len(answers) > 0 { // the query is understood, so a document that has only some of its words is about something else
+		others = slices.DeleteFunc(others, func(r Result) bool { return !r.hasAll })
+	}
+	return append(answers, rank(others)...)
+}
+
+// isAnswer reports whether a query has all the terms of one of an answer's phrases.
+func (x *Index) isAnswer(document int, terms []string) bool {
+	isMissing := func(term string) bool { return !slices.Contains(terms, term) }
+	return slices.ContainsFunc(x.Documents[document], func(p passage) bool { return !slices.ContainsFunc(p.Terms, isMissing) })
+}
+
+// rank returns the results that come close to the best, by kind and then best first. Lessons are measured only against each
+// other, and come last if none is a good match.
+func rank(results []Result) []Result {
 	best, bestLesson := 0, 0
-	for i := range x.Documents {
-		r := x.match(i, terms)
-		results, best = append(results, r), max(best, r.score)
+	for _, r := range results {
+		best = max(best, r.score)
 		if r.Kind == Lesson {
 			bestLesson = max(bestLesson, r.score)
 		}
@@ -150,12 +176,36 @@ func (x *Index) match(document int, terms []string) Result {
 			r.score, r.Question = score, p.question
 		}
 	}
-	if minCoverage*len(weights) < len(terms) {
+	if !x.covers(weights, terms) {
 		return Result{}
 	}
+	r.hasAll = len(weights) == len(terms)
 	for term, weight := range weights {
 		r.score += weight * x.Rarity[term]
 	}
 	r.score = r.score * len(weights) / max(1, len(terms))
 	return r
+}
+
+// covers reports whether a document, which has terms with the given weights, is about enough of what a query asks. Rare
+// terms say more, so common words alone do not match a query about something that the document never mentions.
+func (x *Index) covers(weights map[string]int, terms []string) bool {
+	covered, total := 0, 0
+	for _, term := range terms {
+		rarity := x.rarityInQuery(term)
+		total += fullWeight * rarity
+		covered += min(weights[term], fullWeight) * rarity
+	}
+	return 100*covered >= minCoverage*total
+}
+
+func (x *Index) rarityInQuery(term string) int {
+	rarity, ok := x.Rarity[term]
+	if !ok {
+		rarity = x.Unknown
+	}
+	if isHan(term) { // the pairs of Han characters overlap, so many of them are not words
+		return rarity / 2
+	}
+	return rarity
 }

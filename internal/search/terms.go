@@ -93,14 +93,21 @@ func (x *Index) longestPhrase(stems []string) (term string, n int) {
 var (
 	asciiWord  = regexp.MustCompile(`[A-Za-z]+`)
 	camelBreak = regexp.MustCompile(`([a-z])([A-Z])`)
+
+	// errorAffix matches what the client libraries for Go, Java and Python add to the name of a ZooKeeper error.
+	errorAffix = regexp.MustCompile(`^Err|Exception$|Error$`)
 )
 
-// splitIdentifiers divides each name that no document has, such as dataVersion, into its words.
+// splitIdentifiers rewrites each name that no document has. An error such as NoNodeError becomes NoNode, and stays whole,
+// because its words do not say what it is about. Any other name, such as dataVersion, is divided into its words.
 func (x *Index) splitIdentifiers(query string) string {
 	return asciiWord.ReplaceAllStringFunc(query, func(name string) string {
 		prefix := stem(strings.ToLower(name))
 		if slices.ContainsFunc(x.Words, func(word string) bool { return strings.HasPrefix(word, prefix) }) {
 			return name
+		}
+		if bare := errorAffix.ReplaceAllString(name, ""); bare != name {
+			return bare
 		}
 		return camelBreak.ReplaceAllString(name, "$1 $2")
 	})

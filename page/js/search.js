@@ -1,8 +1,13 @@
 // The search. It mirrors package internal/search, which explains the method and builds the index.
 
 /**
- * search.Entry in Go. Only claims and glossary terms have a title and a text.
+ * search.Entry in Go. Only claims, glossary terms and answers have a title and a text.
  * @typedef {{kind: number, name: string, title: string, text: string}} Entry
+ */
+
+/**
+ * search.Result in Go.
+ * @typedef {Entry & {score: number, hasAll: boolean}} Result
  */
 
 /**
@@ -11,6 +16,7 @@
  *   phrases: Record<string, string>,
  *   words: string[],
  *   rarity: Record<string, number>,
+ *   unknown: number,
  *   documents: {weight: number, terms: string[]}[][],
  *   entries: Entry[],
  * }} Index
@@ -19,9 +25,11 @@
 const suffixes = [["ss", "ss"], ["ies", "y"], ["ied", "y"], ["ing", ""], ["ed", ""], ["es", ""], ["s", ""], ["e", ""]];
 const minStem = 3;
 const maxPhrase = 6;
-const minCoverage = 3;
+const minCoverage = 40;
+const fullWeight = 2;
 const minPercent = 60;
 const lessonKind = 0;
+const answerKind = 4;
 const lastGroup = 4;
 const han = /\p{Script=Han}/u;
 
@@ -68,7 +76,9 @@ function termsOf(index, words) {
 function splitIdentifiers(index, query) {
   return query.replace(/[A-Za-z]+/g, name => {
     const prefix = stem(name.toLowerCase());
-    return index.words.some(word => word.startsWith(prefix)) ? name : name.replace(/([a-z])([A-Z])/g, "$1 $2");
+    if (index.words.some(word => word.startsWith(prefix))) return name;
+    const bare = name.replace(/^Err|Exception$|Error$/g, "");
+    return bare !== name ? bare : name.replace(/([a-z])([A-Z])/g, "$1 $2");
   });
 }
 
@@ -78,8 +88,29 @@ function complete(index, prefix) {
   return index.words.find(word => word.startsWith(prefix)) ?? prefix;
 }
 
-/** @type {(index: Index, document: number, terms: string[]) => number} */
-function score(index, document, terms) {
+/** @type {(index: Index, term: string) => number} */
+function rarityInQuery(index, term) {
+  const rarity = Object.hasOwn(index.rarity, term) ? index.rarity[term] : index.unknown;
+  return han.test(term) ? Math.floor(rarity / 2) : rarity;
+}
+
+/** @type {(index: Index, weights: Map<string, number>, terms: string[]) => boolean} */
+function covers(index, weights, terms) {
+  let covered = 0;
+  let total = 0;
+  for (const term of terms) {
+    const rarity = rarityInQuery(index, term);
+    total += fullWeight * rarity;
+    covered += Math.min(weights.get(term) ?? 0, fullWeight) * rarity;
+  }
+  return 100 * covered >= minCoverage * total;
+}
+
+/** @type {(index: Index, document: number, terms: string[]) => boolean} */
+const isAnswer = (index, document, terms) => index.documents[document].some(phrase => phrase.terms.every(term => terms.includes(term)));
+
+/** @type {(index: Index, document: number, terms: string[]) => Result} */
+function match(index, document, terms) {
   /** @type {Map<string, number>} */
   const weights = new Map();
   let total = 0;
@@ -93,19 +124,27 @@ function score(index, document, terms) {
     const size = Math.max(1, shared.length + passage.terms.length);
     total = Math.max(total, Math.floor((2 * passage.weight * rarity * shared.length) / size));
   }
-  if (minCoverage * weights.size < terms.length) return 0;
+  const entry = index.entries[document];
+  if (!covers(index, weights, terms)) return { ...entry, score: 0, hasAll: false };
   for (const [term, weight] of weights) total += weight * index.rarity[term];
-  return Math.floor((total * weights.size) / Math.max(1, terms.length));
+  const score = Math.floor((total * weights.size) / Math.max(1, terms.length));
+  return { ...entry, score, hasAll: weights.size === terms.length };
 }
 
 /**
- * Returns the entries that match a query, by kind and then best first.
+ * Returns the answers to a query, and then the other entries that match it.
  * @type {(index: Index, query: string) => Entry[]}
  */
 export function search(index, query) {
   const words = tokens(splitIdentifiers(index, query)).map((word, i, all) => (i === all.length - 1 ? complete(index, word) : word));
   const terms = termsOf(index, words);
-  const results = index.entries.map((entry, i) => ({ ...entry, score: score(index, i, terms) }));
+  const answers = index.entries.filter(({ kind }, i) => kind === answerKind && isAnswer(index, i, terms));
+  const others = index.entries.flatMap(({ kind }, i) => (kind === answerKind ? [] : match(index, i, terms)));
+  return [...answers, ...rank(answers.length > 0 ? others.filter(r => r.hasAll) : others)];
+}
+
+/** @type {(results: Result[]) => Result[]} */
+function rank(results) {
   const best = Math.max(...results.map(r => r.score));
   const bestLesson = Math.max(...results.filter(r => r.kind === lessonKind).map(r => r.score));
   /** @type {(points: number, top: number) => boolean} */

@@ -223,6 +223,15 @@ func TestFilterFindsGlossaryTerms(t *testing.T) {
 	d.press("esc", "The herd", "-zxid")
 }
 
+func TestFilterFindsAnswers(t *testing.T) {
+	d := newDriver(t, 80, 24)
+	d.press("/")
+	d.press("NoAuth", "Errors and symptoms", "▸ · NoAuth", "(ACL)", "-The herd")
+	d.press("enter")
+	d.press("enter", "▸ · NoAuth")
+	d.press("esc", "The herd", "-NoAuth")
+}
+
 func TestParameterForm(t *testing.T) {
 	d := newDriver(t, 80, 24)
 	d.press("e", "▸ n = 5│", "an integer from 1 to 20000, default 5")

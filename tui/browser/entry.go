@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/search"
 	"lockstep/scenarios"
 	"lockstep/scenarios/claims"
 	"lockstep/tui/look"
@@ -21,7 +22,7 @@ type entry struct {
 	language string            // language of a claim's cached body
 	question string            // the question that the latest search matched, or ""
 	claim    *claims.Claim     // nil unless the entry is a claim
-	term     string            // the key of a glossary term, which is listed only as a result of the latest search
+	note     *search.Entry     // a glossary term or an answer, which is listed only as a result of the latest search
 }
 
 // plan binds the entry's parameter values to its scenario.
@@ -105,7 +106,7 @@ func (m *Model) isFiltered() bool { return strings.TrimSpace(m.filter.String()) 
 func (m *Model) applyFilter() {
 	previous := m.selectedEntry()
 	m.visible, m.selected, m.top, m.textTop = m.visible[:0], 0, 0, 0
-	m.entries = slices.DeleteFunc(m.entries, func(e *entry) bool { return e.term != "" })
+	m.entries = slices.DeleteFunc(m.entries, func(e *entry) bool { return e.note != nil })
 	if m.isFiltered() {
 		m.showMatches(m.filter.String())
 		return

@@ -84,7 +84,7 @@ func turnPage(direction int) func(*Model) tea.Cmd {
 // startSelected starts recording a run of the selected entry, if there is one.
 func (m *Model) startSelected() tea.Cmd {
 	e := m.selectedEntry()
-	if e == nil || e.term != "" {
+	if e == nil || e.note != nil {
 		return nil
 	}
 	if open := m.activities[e]; open != nil {
@@ -101,7 +101,7 @@ func (m *Model) startSelected() tea.Cmd {
 // startReal starts the selected entry on real servers, if they are available.
 func (m *Model) startReal() tea.Cmd {
 	e := m.selectedEntry()
-	if e == nil || e.term != "" || !m.opts.Real {
+	if e == nil || e.note != nil || !m.opts.Real {
 		return nil
 	}
 	if m.activities[e] != nil {

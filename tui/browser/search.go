@@ -8,13 +8,16 @@ import (
 	"lockstep/scenarios"
 )
 
+// noteHeadings holds the key of the heading for each kind of result that has no entry in the library.
+var noteHeadings = map[search.Kind]string{search.Term: "list.glossary", search.Answer: "list.answers"}
+
 // showMatches lists the results of a search, and then the user's files that contain all words of the query.
 func (m *Model) showMatches(query string) {
 	for _, r := range search.Catalog().Search(query) {
-		if r.Kind == search.Term {
+		if heading, ok := noteHeadings[r.Kind]; ok {
 			title, text := r.Describe()
 			about := &scenarios.Scenario{Title: title, Goal: title}
-			m.entries = append(m.entries, &entry{scenario: about, chapter: i18n.Display.T("list.glossary"), body: text, term: r.Name})
+			m.entries = append(m.entries, &entry{scenario: about, chapter: i18n.Display.T(heading), body: text, note: &r.Entry})
 		}
 		if i := slices.IndexFunc(m.entries, func(e *entry) bool { return e.searchEntry() == r.Entry }); i >= 0 {
 			m.entries[i].question, m.visible = r.Question, append(m.visible, i)
@@ -33,8 +36,8 @@ func (e *entry) searchEntry() search.Entry {
 	switch {
 	case e.claim != nil:
 		return search.Entry{Kind: search.Claim, Name: e.claim.Says}
-	case e.term != "":
-		return search.Entry{Kind: search.Term, Name: e.term}
+	case e.note != nil:
+		return *e.note
 	case e.lesson != "" && !slices.Contains(scenarios.Names(), e.lesson):
 		return search.Entry{Kind: search.Activity, Name: e.lesson}
 	}
