@@ -34,7 +34,7 @@ export const hasNewItems = () => releasedPosition() !== null && !savedPosition()
 /** Converts the position in the released course, as course.Upgrade does in Go. It returns null for the start. */
 function upgrade() {
   const id = releasedPosition() ?? "";
-  return id === "watch.herd" || finishedFormer() ? null : (route.successors[id] ?? id);
+  return id === "watch.herd" || isCompleted("solved:own-lock") ? null : (route.successors[id] ?? id);
 }
 
 /** Returns the first open stop at or after the learner's position, or else the first open item, or else the ending. */
