@@ -214,7 +214,8 @@ func TestEndingWithoutOwnLock(t *testing.T) {
 	b := startBrowser(t)
 	b.navigate(site + "#end")
 	text := b.text("#end")
-	for _, want := range []string{i18n.Area("course").T("end.production"), "lockstep run queue --on real", "lockstep new --for"} {
+	advice := strings.ReplaceAll(i18n.Area("course").T("end.production"), "`", "") // the page renders code spans
+	for _, want := range []string{advice, "lockstep run queue --on real", "lockstep new --for"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the ending lacks %q: %s", want, text)
 		}

@@ -318,6 +318,8 @@ func (r *runner) settlingEvent(q questionState) int {
 	for _, name := range slices.Concat(formula.Names, formula.Fields) {
 		if mark, ok := settledBy[name]; ok {
 			marks = append(marks, mark)
+		} else if name == "last_heard_ms" && r.haveExpired(formula.Names) {
+			marks = append(marks, trace.ExpiryMark) // contact after an expiry does not count
 		} else if name != "T" && !slices.Contains(r.plan.Processes, name) {
 			return t.Len() - 1
 		}
@@ -328,6 +330,17 @@ func (r *runner) settlingEvent(q questionState) int {
 		}
 	}
 	return t.Len() - 1
+}
+
+// haveExpired reports whether the session of every client among names has expired.
+func (r *runner) haveExpired(names []string) bool {
+	t := r.backend.Trace()
+	for node, client := range t.Summary().Procs {
+		if client.Expired < 0 && slices.Contains(names, t.Nodes[node].Name) {
+			return false
+		}
+	}
+	return true
 }
 
 // evaluate computes the answer to the question from the results so far.

@@ -80,7 +80,7 @@ func TestWatchOnEnsemble(t *testing.T) {
 	term.wait("The run is still in progress")
 	term.wait("SESSION EXPIRY")
 	term.press("g")
-	term.wait("c1 holds the lock. c2 is waiting")
+	term.wait("c1 keeps the lock only while")
 	term.press("q")
 	term.expectExit(0)
 	term.checkRestored()

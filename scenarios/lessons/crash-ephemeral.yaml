@@ -52,7 +52,7 @@ script:
   - crash: c1
   - until: somebody holds
   - until: settled
-  - conclude: With an ephemeral znode, a crashed holder blocks the others only until its session expires.
+  - conclude: With an ephemeral znode, a crashed holder blocks the others only for a limited time, so there is no deadlock.
     when: c1.expired_ms >= 0 and len(acquired) > 1
   - repeat: = n - 1
     do:

@@ -58,7 +58,7 @@ script:
   - say: "{{servers > 2 ? 'An ensemble needs only a majority, so it does not have to wait for a crashed server.' : 'With fewer than three servers, the clients must wait for a crashed one to return.'}}"
   - restart: leader
   - until: c2 holds
-  - conclude: "{{servers > 2 ? 'Replacing a crashed leader is called a failover. It delays the waiters, but the queue survives it.' : 'A restart delays the waiters, but the queue survives it.'}}"
+  - conclude: "{{servers > 2 ? 'The servers elected a leader. Such a failover delays the waiters, but the queue survives it.' : 'A restart delays the waiters, but the queue survives it.'}}"
     when: holders == ['c2']
   - until: settled
   - repeat: = n - 1

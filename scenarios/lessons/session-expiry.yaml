@@ -40,7 +40,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: c1 keeps the lock only as long as its session lasts, and the session depends on c1's heartbeats.
+  - say: c1 keeps the lock only while the server keeps hearing from it.
     when: holders == ['c1'] and c2.waits and c3.waits
   - wait: = timeout / 2
   - say: The server cannot tell a crashed client from one that it cannot reach.

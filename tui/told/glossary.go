@@ -145,7 +145,15 @@ func Terms(rec *scenarios.Recording) []Term {
 		}
 		terms = append(terms, term)
 	}
+	if readsCzxid(rec.Plan) {
+		terms = append(terms, Term{glossaryText.T("czxid"), glossaryText.T("czxid.means"), Never})
+	}
 	return terms
+}
+
+// readsCzxid reports whether the lock reads a czxid. No event shows this, because every stat includes one.
+func readsCzxid(plan *scenarios.Plan) bool {
+	return plan.Recipe != nil && plan.Recipe.Mentions(".czxid")
 }
 
 // termUses returns two slices that are indexed like glossary. The first reports whether the trace uses each term, and

@@ -22,7 +22,7 @@ func TestMisexplainedScenarios(t *testing.T) {
 		{"persistent-expiry", `Its znode is persistent, so it still exists`, `lost the lock|not protected`},
 		{"lost-update-untold", `fast adds 20 .* overwrites slow's deposit of 50 and third's deposit of 20`, `slow also takes part`},
 		{"release-untold", `c1 (releases|starts to release|tries to release)`, `c1 also takes part`},
-		{"dead-leader-elected", `zk2 becomes the leader`, `zk2 (down|crashes).*zk2 becomes the leader`},
+		{"dead-leader-elected", `zk2 wins the election`, `zk2 (down|crashes).*zk2 (wins the election|becomes the leader)`},
 		{"no-quorum", `No new write can commit`, `No requests are served.*reconnect`},
 		{"redis-split", `still using r1`, `appears to be free`},
 		{"tokenless/constant-value", `The key “lock” expires on redis`, `claim on the lock is invalid`},
