@@ -32,6 +32,8 @@ type Finding struct {
 	steps        int
 	symptom      symptom
 	timing       leaseTiming
+
+	needsReplacedParent bool // the same trial passes unless the lock's parent is replaced
 }
 
 // A symptom tells how a violation shows, where its [ViolationKind] alone does not.

@@ -26,6 +26,9 @@ func (f *Finding) Board() *board.Run {
 	})
 	b := board.NewRun(f.Run.Plan.Recipe, t, v.event, cycle)
 	b.Headline, b.Cause = v.headline, v.cause
+	if f.needsReplacedParent { // the board opens many moves later
+		b.Cause = i18n.JoinSentences(b.Cause, boardText.T("cause.replaced-parent"))
+	}
 	return b
 }
 

@@ -28,6 +28,7 @@ func (out *Outcome) tryReplacedParent(ctx context.Context, p *scenarios.Plan, o 
 			return nil, err
 		case trial.Mistake != nil:
 			out.replacedParent = trial.Mistake
+			out.replacedParent.needsReplacedParent = true
 			return []string{replacedParentNote(trial)}, nil
 		case !trial.Holds():
 			notes = []string{undecidedParentNote(trial)} // a later trial may still decide

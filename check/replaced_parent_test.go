@@ -28,6 +28,9 @@ func checkParentNote(t *testing.T, out *Outcome, code string) {
 		t.Fatalf("got the notes %q, want the note on the token, with a run", out.Notes)
 	}
 	checkBoard(t, f)
+	if cause := f.Board().Cause; !strings.Contains(cause, "replaced the empty parent") {
+		t.Errorf("the board gives the cause %q, want the replacement in it", cause)
+	}
 	var log []string
 	for _, e := range f.Board().Log {
 		log = append(log, e.Text)

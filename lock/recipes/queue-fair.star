@@ -1,24 +1,24 @@
 """A fair lock that handles a crash, a timeout and a lost reply, but not a lost request."""
 
-in_order = True
+in_order = True                         # asks the check to test FIFO order
 
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
     my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
     if my.place == LOST:                # the create may have succeeded
-        retry(sync)                     # this server may not have applied the create yet
+        retry(sync)                     # with several servers, this one may lag
         my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
     while True:
         queue = by_number(children(), "lock-")
         at = queue.index(my.place)
         if at == 0:
-            return "it has the lowest sequence number"
+            return "it has the lowest sequence number"  # for the log
         departure = watch(queue[at - 1])
         if departure:                   # false if the znode is already deleted
             wait(departure)
 
 def find(mark):
-    for name in retry(children):
+    for name in retry(children):        # retry repeats it until a reply arrives
         if name.startswith(mark):
             return name
 

@@ -14,7 +14,7 @@ def wait_in_line(my):  # my holds this client's variables
             wait(departure)
 
 def find(mark):
-    sync()  # this server may not have applied the create yet
+    sync()  # with several servers, this one may lag
     for name in children():
         if name.startswith(mark):
             return name

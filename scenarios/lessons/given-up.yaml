@@ -32,7 +32,7 @@ script:
     when: holders == ['c1'] and waiting == ['c2', 'c3']
   - wait: 3s
   - predict:
-      ask: c2 has given up, and c1 is about to release the lock. Which client will hold it right afterwards?
+      ask: "{{fixed ? 'c2 has given up and deleted its znode.' : 'c2 has given up, but stays connected and deletes nothing.'}} c1 is about to release the lock. Which client will hold it right afterwards?"
       choices:
         c2: c2
         c3: c3

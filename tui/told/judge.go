@@ -87,5 +87,8 @@ func (e *End) details(v *check.Outcome, result exercise.Result) []string {
 	default:
 		lines = slices.Insert(lines, 1, e.otherTrials())
 	}
+	if result == exercise.Passed && v.Noted() != nil { // the details can be read beside that failing run
+		lines = slices.Insert(lines, 1, gradeText.T("noted"))
+	}
 	return slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 }
