@@ -35,7 +35,7 @@ test: simulator
 
 # simulator builds the WebAssembly files that later builds of lockstep embed for the playground.
 simulator:
-	page/worker/build.sh
+	go generate ./page
 
 # site writes a static site with a page for each lesson.
 site: simulator
@@ -44,8 +44,8 @@ site: simulator
 check: check-js
 	@unformatted=$$(gofmt -l . | grep -v '^page/node_modules/'); if [ -n "$$unformatted" ]; then echo "gofmt would change:"; echo "$$unformatted"; exit 1; fi
 	go mod tidy -diff
-	go vet ./...
-	go tool staticcheck ./...
+	go vet -tags platforms ./...
+	go tool staticcheck -tags platforms ./...
 
 # check-js lints and type-checks the modules in page/js, and verifies that page/dist is up to date.
 check-js: page/node_modules/.package-lock.json
@@ -190,6 +190,18 @@ conformance:
 .PHONY: agreement
 agreement:
 	LOCKSTEP_REAL=require go test ./scenarios/agreement -run '^TestLessonsMatchRealServers$$' -count=1 -v -timeout 1h -agreement.all
+
+# platforms plays the course in Firefox and WebKit, and tests the Windows build under Wine. It needs Debian 13, because
+# Debian 12's Wine cannot run Go programs. It installs the packages that it needs (as root).
+#   make platforms SCREENSHOTS=shots
+.PHONY: platforms
+PLATFORM_PACKAGES = firefox-esr webkit2gtk-driver xvfb xauth fonts-dejavu-core wine wine64
+platforms: simulator
+	@$(MAKE) --no-print-directory packages PACKAGES='$(PLATFORM_PACKAGES)'
+	$(if $(SCREENSHOTS),mkdir -p "$(SCREENSHOTS)")
+	LOCKSTEP_REAL=require go test -tags platforms -count=1 -timeout 1h ./internal/repotest/browsers \
+	  $(if $(SCREENSHOTS),-screenshots="$(abspath $(SCREENSHOTS))")
+	LOCKSTEP_REAL=require go test -tags platforms -count=1 -timeout 1h ./internal/repotest/wine
 
 # kazoo runs kazoo's test suite against lockstep serve. The script lists the excluded tests, with reasons.
 kazoo:

@@ -96,7 +96,7 @@ func activityPageFor(ctx context.Context, a scenarios.Activity, suffix string) (
 // scriptMessages returns the messages that an activity's script needs: its own, and those for a failure to load.
 func scriptMessages(own *i18n.Catalog) map[string]string {
 	messages := maps.Clone(own.All())
-	for _, key := range []string{"link.failed", "simulator.missing", "simulator.stopped"} {
+	for _, key := range []string{"link.failed", "simulator.missing", "simulator.damaged", "simulator.refused", "simulator.stopped"} {
 		messages[key] = msg.All()[key]
 	}
 	return messages

@@ -5,7 +5,16 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { build } from "esbuild";
 
 /** Entry modules, and the globals through which the classic scripts use their exports. */
-const entries = { lesson: "lessonUI", editor: "editorUI", home: undefined, shell: undefined, challenge: undefined, loader: undefined };
+const entries = {
+  lesson: "lessonUI",
+  editor: "editorUI",
+  home: undefined,
+  shell: undefined,
+  challenge: undefined,
+  loader: undefined,
+  "disk-client": undefined,
+  "disk-frame": undefined,
+};
 
 /**
  * Returns a comment with the licences of the bundled packages, so that every exported page carries them.

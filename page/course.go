@@ -112,7 +112,7 @@ func newSiteCourse(suffix string) *siteCourse {
 	for _, chapter := range course.Chapters() {
 		c := &siteChapter{Chapter: chapter}
 		for _, item := range chapter.Items {
-			if HasSimulator() || item.Kind == course.Watch || item.Kind == course.Compare {
+			if HasSimulator() || !item.IsInteractive() {
 				c.Items = append(c.Items, newSiteItem(item, suffix))
 			}
 		}

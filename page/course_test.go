@@ -14,7 +14,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
-	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
@@ -424,9 +423,7 @@ func BenchmarkFirstPicture(t *testing.B) {
 		const start = performance.getEntriesByType("navigation")[0].responseStart; // the server renders on demand
 		requestAnimationFrame(() => setTimeout(() => { window.painted = performance.now() - start; }));
 	}).observe(document, {childList: true, subtree: true})`
-	if _, err := chromedp.Call(b.ctx, cdppage.AddScriptToEvaluateOnNewDocument, cdppage.AddScriptToEvaluateOnNewDocumentParams{Source: timer}); err != nil {
-		t.Fatal(err)
-	}
+	b.beforeEachPage(timer)
 	measure := func(name string) float64 {
 		b.navigate("about:blank")
 		b.navigate(site + name)

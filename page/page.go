@@ -57,8 +57,9 @@ var lessonBundle string
 //go:embed dist/editor.min.js
 var editorBundle string
 
-// workerFiles holds the browser simulator. It is incomplete until "make simulator" has been run.
+// workerFiles holds the browser simulator. It is incomplete until "go generate" has been run.
 //
+//go:generate go run ./internal/generate
 //go:embed worker
 var workerFiles embed.FS
 
@@ -146,7 +147,7 @@ func simulatorFor(p *scenarios.Plan) string {
 }
 
 // ErrNoSimulator is returned when a playground is requested from a build without the browser simulator.
-var ErrNoSimulator = errors.New("this build of lockstep does not include the browser simulator; rebuild it with make install")
+var ErrNoSimulator = errors.New(`this build of lockstep does not include the browser simulator; run "go generate ./page" in its source, and build it again`)
 
 // simulatorJSON returns the named simulator's worker script and WebAssembly binary as a JSON array.
 func simulatorJSON(name string) (string, error) {
@@ -198,6 +199,7 @@ func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at place
 	}
 	if at.inSite() {
 		extraPolicy += "; connect-src 'self'" // to prefetch the next page and the simulator
+		extraPolicy += storagePolicy
 	}
 	pairs = append(pairs, "{{shared}}", shared, "{{home}}", at.homeLink(), "{{next}}", at.next, "{{languages}}", at.languages, "{{course}}", at.course)
 	style = styleComment.ReplaceAllString(svg.PageStyle()+flightStyle+baseStyle+style, "")

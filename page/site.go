@@ -101,6 +101,9 @@ type site struct {
 
 // writeScripts writes the files that all pages share.
 func (s site) writeScripts() error {
+	if err := s.writeStorage(); err != nil {
+		return err
+	}
 	if !HasSimulator() {
 		return s.writeText(sharedScript, lessonScript(false))
 	}
@@ -208,7 +211,7 @@ func (s site) renderIndex(ctx context.Context, w io.Writer, entries []indexEntry
 		}
 		pairs = append(pairs, "{{"+name+"}}", part)
 	}
-	return fillTemplate(w, indexTemplate, indexStyle, homeBundle, "", at, pairs...)
+	return fillTemplate(w, indexTemplate, indexStyle, homeBundle, " 'strict-dynamic'", at, pairs...)
 }
 
 // place returns the placement of the named page, which shows rec if it is a lesson.

@@ -10,6 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/export"
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
 	"lockstep/page"
 	"lockstep/scenarios"
 )
@@ -27,8 +29,8 @@ questions, as in the player. SCENARIO is a lesson name, a scenario (.yaml), a
 lock recipe (.star), a saved run (.trace), or a link.
 
 With --playground, readers can also inject faults, change parameters and edit
-the lock's code. This needs the browser simulator, which is included when you
-build Lockstep with "make install".
+the lock's code. This needs the browser simulator. To include it, run
+"go generate ./page" in Lockstep's source before you build.
 
 "page shell" exports the interactive shell, and "page shell TASK" a guided task.
 The page of a simulated shell session continues it. These need the simulator too.
@@ -104,13 +106,25 @@ func (f *runFlags) loadRecording(cmd *cobra.Command, name string) (*scenarios.Re
 // cases.
 var hasSimulator = page.HasSimulator
 
+// partialSiteWarning says what a site lacks without the browser simulator, and how to build that.
+func partialSiteWarning() string {
+	items := course.Items()
+	missing := 0
+	for _, item := range items {
+		if item.IsInteractive() {
+			missing++
+		}
+	}
+	return i18n.Area("page").T("course.partial.warning", "missing", missing, "all", len(items))
+}
+
 // writeSite writes the pages of all lessons to a directory.
 func writeSite(cmd *cobra.Command, dir export.File, needPlayground bool) error {
 	if !hasSimulator() {
 		if needPlayground {
 			return page.ErrNoSimulator
 		}
-		cmd.PrintErrf("lockstep: warning: the pages will have no playground: %v\n", page.ErrNoSimulator)
+		cmd.PrintErrln(partialSiteWarning())
 	}
 	if err := os.MkdirAll(dir.Path, 0o777); err != nil {
 		return dir.Wrap(err)

@@ -142,6 +142,9 @@ func (it *Item) Key() string {
 // IsExercise reports whether the item is finished only when its key is solved, not when it is done.
 func (it *Item) IsExercise() bool { return it.Kind == Fix || it.Kind == Write }
 
+// IsInteractive reports whether the learner's input decides the run, so that the item cannot be simulated in advance.
+func (it *Item) IsInteractive() bool { return it.Kind != Watch && it.Kind != Compare }
+
 // Next returns the item that follows, or nil at the end of the course.
 func (it *Item) Next() *Item {
 	all := Items()

@@ -2,6 +2,7 @@
 
 import { html } from "./dom.js";
 import "./enter.js";
+import { canKeep, globals } from "./local.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
 import { filesFrom, following, simulatorFiles } from "./route.js";
@@ -124,6 +125,13 @@ if (courseItem) {
   prefetch(filesFrom(following(courseItem.id, false).id));
   // The other kinds load the simulator for themselves. The index has the comparison.
   if (["watch", "compare"].includes(courseItem.kind ?? "")) prefetch(simulatorFiles);
+}
+
+const unsaved = document.getElementById("unsaved");
+if (unsaved) {
+  document.querySelector("header")?.after(unsaved);
+  unsaved.hidden = canKeep();
+  addEventListener("storage", () => (unsaved.hidden &&= !globals.lockstepDisk?.failed)); // the storage can fill up later
 }
 
 document.addEventListener("exercise-solved", event => {

@@ -1,5 +1,7 @@
 // Keeps the editor's text in local storage, so that reloading or closing the page loses no edit.
 
+import { local, localKeys } from "./local.js";
+
 const prefix = "lockstep.draft.";
 
 /**
@@ -31,7 +33,7 @@ const keyOf = (name, link) => prefix + name + (link.match(/,files=[^,]*/)?.[0] ?
 export function loadDraft({ name, former, lock, original }, link) {
   const keys = [name, ...former].map(n => keyOf(n, lock === original ? "" : link));
   try {
-    return unstored.get(keys[0]) ?? keys.map(key => localStorage.getItem(key)).find(text => text !== null) ?? lock;
+    return unstored.get(keys[0]) ?? keys.map(key => local().getItem(key)).find(text => text !== null) ?? lock;
   } catch {
     return lock;
   }
@@ -45,7 +47,7 @@ export function loadDraft({ name, former, lock, original }, link) {
 export function saveDraft(name, link, text) {
   for (const key of [keyOf(name, link), keyOf(name, "")]) {
     try {
-      localStorage.setItem(key, text);
+      local().setItem(key, text);
       unstored.delete(key);
     } catch {
       unstored.set(key, text);
@@ -65,7 +67,7 @@ export function commitDraft({ name, former }, link) {
   if (key === keyOf(name, "")) return;
   unstored.delete(key);
   try {
-    for (const n of [name, ...former]) localStorage.removeItem(keyOf(n, link));
+    for (const n of [name, ...former]) local().removeItem(keyOf(n, link));
   } catch {
     // Storage is unavailable.
   }
@@ -88,7 +90,7 @@ const answerPrefix = "lockstep.answer.";
  */
 export function loadAnswer(name) {
   try {
-    return JSON.parse(unstored.get(answerPrefix + name) ?? localStorage.getItem(answerPrefix + name) ?? "") ?? undefined;
+    return JSON.parse(unstored.get(answerPrefix + name) ?? local().getItem(answerPrefix + name) ?? "") ?? undefined;
   } catch {
     return undefined;
   }
@@ -100,7 +102,7 @@ export function loadAnswer(name) {
  */
 export function saveAnswer(name, answer) {
   try {
-    localStorage.setItem(answerPrefix + name, JSON.stringify(answer));
+    local().setItem(answerPrefix + name, JSON.stringify(answer));
     unstored.delete(answerPrefix + name);
   } catch {
     unstored.set(answerPrefix + name, JSON.stringify(answer));
@@ -115,9 +117,9 @@ export function earlierAnswer(lesson) {
   try {
     // A name ends in the recipe's file name or, if a release stored it, in a checksum.
     const pattern = new RegExp(`^${prefix}(${lesson}\\.(?:[^.,]+\\.star|[0-9a-f]+))$`);
-    const names = Object.keys(localStorage).flatMap(key => pattern.exec(key)?.[1] ?? []);
+    const names = localKeys().flatMap(key => pattern.exec(key)?.[1] ?? []);
     const name = names.find(n => n.endsWith(".star")) ?? names[0];
-    return name && (loadAnswer(name)?.text ?? localStorage.getItem(prefix + name));
+    return name && (loadAnswer(name)?.text ?? local().getItem(prefix + name));
   } catch {
     return undefined;
   }

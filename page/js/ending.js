@@ -15,3 +15,11 @@ export function offerOwnLock(lessons) {
   byId("bundled").hidden = Boolean(code);
   byId("download").setAttribute("href", `data:application/octet-stream,${encodeURIComponent(code || "")}`);
 }
+
+/** Shows only the commands that work on the learner's system. */
+export function chooseCommands() {
+  const system = navigator.userAgent.includes("Windows") ? "windows" : "unix";
+  for (const element of byId("end").querySelectorAll("[data-system]")) {
+    element.toggleAttribute("hidden", element.getAttribute("data-system") !== system);
+  }
+}

@@ -1,6 +1,8 @@
 // Remembers what the user has completed, the position in the course and the chosen learning path in local storage.
 // Sandboxed frames and some privacy settings forbid storage; progress then lasts only as long as the page.
 
+import { local } from "./local.js";
+
 const prefix = "lockstep.completed.";
 const pathKey = "lockstep.path";
 const positionKey = "lockstep.position";
@@ -14,7 +16,7 @@ const unstored = new Map();
 /** @type {(key: string, value: string) => void} */
 function write(key, value) {
   try {
-    localStorage.setItem(key, value);
+    local().setItem(key, value);
   } catch {
     unstored.set(key, value);
   }
@@ -23,7 +25,7 @@ function write(key, value) {
 /** @param {string} key */
 function read(key) {
   try {
-    return unstored.get(key) ?? localStorage.getItem(key);
+    return unstored.get(key) ?? local().getItem(key);
   } catch {
     return null;
   }

@@ -1,7 +1,7 @@
 // The index's screens: the front with the chapters, each chapter's opening and ending, the comparison and the library.
 
 import { byId, html } from "./dom.js";
-import { offerOwnLock } from "./ending.js";
+import { chooseCommands, offerOwnLock } from "./ending.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
 import { filesFrom, following, hasNewItems, resume } from "./route.js";
@@ -90,6 +90,7 @@ export function startScreens() {
   }
   addEventListener("hashchange", showScreen);
   addEventListener("hashchange", showProgress);
+  chooseCommands();
   onProgress(showProgress);
   showScreen();
 }

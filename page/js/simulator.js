@@ -18,6 +18,7 @@ function loadResource(id, callback, say) {
     Object.assign(self, { [callback]: resolve });
     const script = html("script", { src: value });
     script.addEventListener("error", () => reject(new Error(say("simulator.missing", { file: value }))));
+    script.addEventListener("load", () => reject(new Error(say("simulator.damaged", { file: value })))); // it has not called back
     document.head.append(script);
   });
 }
@@ -59,7 +60,7 @@ export class Simulator {
     ]);
     const worker = new Worker(URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
     worker.onmessage = ({ data }) => this.#pending.shift()?.resolve(data);
-    worker.onerror = ({ message }) => {
+    worker.onerror = ({ message = this.#say("simulator.refused") }) => {
       worker.terminate();
       this.#worker = undefined;
       for (const { reject } of this.#pending.splice(0)) reject(new Error(this.#say("simulator.stopped", { why: message })));

@@ -1,7 +1,9 @@
 // Keeps a page's state across reloads and visits. Session storage gives each tab its own copy, and local storage has
 // the latest copy of any tab.
 
-const areas = /** @type {const} */ (["sessionStorage", "localStorage"]);
+import { local } from "./local.js";
+
+const areas = [() => sessionStorage, local];
 
 /** Whether the latest state could not be stored. Sandboxed frames and some privacy settings forbid storage. */
 let atRisk = false;
@@ -18,7 +20,7 @@ addEventListener("beforeunload", event => {
 export function loadState(key) {
   for (const area of areas) {
     try {
-      const text = window[area].getItem(key);
+      const text = area().getItem(key);
       if (text !== null) return JSON.parse(text);
     } catch {
       // The storage is unavailable, or the value is damaged.
@@ -35,7 +37,7 @@ export function saveState(key, value) {
   atRisk = true;
   for (const area of areas) {
     try {
-      window[area].setItem(key, text);
+      area().setItem(key, text);
       atRisk = false;
     } catch {
       // The storage is unavailable or full.

@@ -1,0 +1,183 @@
+// The index page: the course, the herd lock beside the queue lock, and the library with its search.
+
+import { chart } from "./chart.js";
+import { costView } from "./cost.js";
+import { courseItem } from "./course.js";
+import { byId, formatter, html, reducedMotion } from "./dom.js";
+import { Playback } from "./playback.js";
+import { choosePath, isCompleted, markCompleted, onProgress } from "./progress.js";
+import { startScreens } from "./screens.js";
+import { search } from "./search.js";
+import { Topology } from "./topology.js";
+
+/**
+ * page.showcase in Go.
+ * @type {{
+ *   sizes: number[],
+ *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[],
+ *     narration: string[][], conclusions: (string | [text: string, role: string])[][], costs: import("./cost.js").Cost[]}[],
+ *   say: Record<string, string>,
+ * }}
+ */
+const { sizes, locks, say: messages } = JSON.parse(byId("showcase").textContent ?? "");
+
+const say = formatter(messages);
+
+/** The comparison starts with few enough clients to follow each of them. The front shows the largest size. */
+const initialClients = 5;
+
+/** How long each phase is shown. No message travels in the first. */
+const phaseMilliseconds = [2000, 3500, 3500];
+
+const slider = /** @type {HTMLInputElement} */ (byId("clients"));
+const phaseButtons = [...byId("phases").children];
+const views = locks.map(() => new Topology());
+const costs = locks.map(() => html("div", { class: "cost" }));
+const narrations = locks.map(() => html("p", { class: "narration" }));
+let phase = 0;
+
+/** Whether the front plays by itself. It stops doing so once the user has paused it. */
+let autoplay = !reducedMotion();
+
+/** Whether playback resumes when the pictures become visible. */
+let suspended = false;
+
+let inViewport = false;
+
+const isComparing = () => byId("compare").matches(".open");
+
+/** @type {Set<number>} the phases that the user has seen in the comparison */
+const seen = new Set();
+
+function draw() {
+  const selected = isComparing() ? slider.valueAsNumber : sizes.length - 1;
+  byId("size").textContent = slider.ariaValueText = String(sizes[slider.valueAsNumber]);
+  byId("subject").textContent = say("index.subject", { n: sizes[selected] });
+  const compared = locks.map(lock => lock.costs[selected]);
+  costs.forEach((view, i) => view.replaceChildren(...costView(compared[i], compared, say)));
+  views.forEach((view, i) => view.show(locks[i].films[selected], phase));
+  phaseButtons.forEach((button, i) => (button.ariaPressed = String(i === phase)));
+  byId("chart").replaceChildren(chart(sizes, locks, selected, say));
+  narrations.forEach((narration, i) => {
+    narration.ariaLive = playback.playing ? "off" : "polite";
+    narration.textContent = locks[i].narration[selected][phase];
+  });
+  const concluded = phase === phaseButtons.length - 1 ? locks : [];
+  byId("conclusion").replaceChildren(...concluded.map(({ title, conclusions }) =>
+    html("div", {}, html("b", {}, title), ...conclusions[selected].map(part => html("p", {}, [part].flat()[0])))));
+  if (!isComparing()) return;
+  if (courseItem && seen.add(phase).size === phaseButtons.length) markCompleted(courseItem.key);
+}
+
+/** @param {number} index */
+function showPhase(index) {
+  playback.setPlaying(false);
+  suspended = false;
+  phase = Math.max(0, Math.min(index, phaseButtons.length - 1));
+  draw();
+}
+
+/** Plays only while the pictures can be seen. */
+function followVisibility() {
+  const wanted = playback.playing || suspended;
+  const visible = inViewport && !document.hidden;
+  suspended = wanted && !visible;
+  if (playback.playing !== (wanted && visible)) playback.setPlaying(wanted && visible);
+}
+
+/** Starts from the first phase. A front that does not play shows the release instead. */
+function restart() {
+  showPhase(isComparing() || autoplay ? 0 : 1);
+  suspended = autoplay && !isComparing();
+  followVisibility();
+}
+
+const list = byId("list");
+const chapters = [...list.children];
+const lessons = [...list.querySelectorAll("[data-lesson]")];
+const activities = [...list.querySelectorAll("[data-activity]")];
+const searchBox = /** @type {HTMLInputElement} */ (byId("search"));
+const index = JSON.parse(byId("index").textContent ?? "");
+
+/**
+ * Returns an element for each result of a search. A site without the simulator has no activities.
+ * @param {string} query
+ */
+function matches(query) {
+  return search(index, query).flatMap(({ name, title, text }) =>
+    title
+      ? [html("p", { "data-note": name }, html("b", {}, title), " ", text)]
+      : [...lessons, ...activities].filter(link => (link.getAttribute("data-lesson") ?? link.getAttribute("data-activity")) === name),
+  );
+}
+
+/** Lists what matches the search, or everything by chapter if it is empty. */
+function showMatches() {
+  list.replaceChildren(...(searchBox.value.trim() ? matches(searchBox.value) : chapters));
+  if (!byId("library").matches(".open")) {
+    history.pushState(null, "", "#library"); // following the link would move the focus
+    dispatchEvent(new Event("hashchange"));
+  }
+  byId("overview").hidden = searchBox.value.trim() !== "";
+  byId("none").hidden = list.children.length > 0;
+}
+
+function showProgress() {
+  for (const entry of [...lessons, ...activities]) {
+    const key = entry.getAttribute("data-lesson") ?? entry.getAttribute("data-activity") ?? "";
+    for (const mark of entry.querySelectorAll(".completed, .solved")) mark.remove();
+    if (isCompleted(`solved:${key}`)) entry.prepend(html("small", { class: "solved" }, say("index.solved")));
+    if (isCompleted(key)) entry.prepend(html("small", { class: "completed" }, say("index.completed")));
+  }
+  for (const item of document.querySelectorAll("[data-item]")) {
+    item.classList.toggle("done", isCompleted(item.getAttribute("data-item") ?? ""));
+  }
+  const done = lessons.filter(lesson => lesson.querySelector(".completed")).length;
+  const of = lessons.length;
+  byId("progress").replaceChildren(html("progress", { value: done, max: of }), say("index.progress", { done, of }));
+}
+
+const playback = new Playback(byId("play"), say, {
+  duration: () => phaseMilliseconds[phase],
+  advance() {
+    phase = (phase + 1) % phaseButtons.length;
+    draw();
+    return true;
+  },
+});
+
+byId("play").addEventListener("click", () => {
+  suspended = false;
+  if (playback.playing) return;
+  autoplay = false;
+  for (const view of views) view.finish();
+});
+new IntersectionObserver(entries => {
+  inViewport = entries[entries.length - 1].isIntersecting;
+  followVisibility();
+}).observe(byId("comparison"));
+document.addEventListener("visibilitychange", followVisibility);
+phaseButtons.forEach((button, i) => button.addEventListener("click", () => showPhase(i)));
+addEventListener("keydown", ({ key, target, altKey, metaKey }) => {
+  const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
+  if (step && !altKey && !metaKey && target !== slider && isComparing()) showPhase(phase + step);
+});
+
+byId("figures").prepend(
+  ...locks.map(({ name, page, title }, i) =>
+    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element, costs[i], narrations[i]),
+  ),
+);
+slider.max = String(sizes.length - 1);
+slider.valueAsNumber = sizes.indexOf(initialClients);
+slider.addEventListener("input", draw);
+searchBox.addEventListener("input", showMatches);
+for (const link of document.querySelectorAll("[data-path] a, #list a")) {
+  const path = Number(link.closest("[data-path]")?.getAttribute("data-path") ?? 0);
+  for (const type of ["click", "auxclick"]) link.addEventListener(type, () => choosePath(path));
+}
+onProgress(showProgress);
+startScreens();
+addEventListener("hashchange", restart); // after the screen has changed
+restart();
+if (searchBox.value) showMatches(); // the user has typed before this script ran

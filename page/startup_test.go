@@ -1,0 +1,122 @@
+package page_test
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"path"
+	"strings"
+	"testing"
+
+	cdppage "github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+)
+
+// withSimulator returns the address of a copy of the site whose simulator.js has the given content.
+func withSimulator(t *testing.T, site, script string) string {
+	address, err := url.Parse(site)
+	if err != nil {
+		t.Fatal(err)
+	}
+	original := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: address.Scheme, Host: address.Host})
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if path.Base(r.URL.Path) != "simulator.js" {
+			original.ServeHTTP(w, r)
+			return
+		}
+		w.Header().Set("Content-Type", "text/javascript")
+		io.WriteString(w, script)
+	}))
+	t.Cleanup(server.Close)
+	return server.URL + address.Path
+}
+
+// simulatorScript returns a simulator.js with the real worker, and the given bytes in place of the compressed program.
+func simulatorScript(t *testing.T, program []byte) string {
+	var worker []byte
+	for _, name := range []string{"wasm_exec.js", "worker.js"} {
+		code, err := os.ReadFile("worker/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		worker = append(worker, code...)
+	}
+	data, err := json.Marshal([]any{string(worker), program})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return fmt.Sprintf("loaded(%s);", data)
+}
+
+// Each kind of page reports a simulator that cannot start, at whichever stage it fails.
+func TestSimulatorFailsToStart(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	var compressed bytes.Buffer
+	z := gzip.NewWriter(&compressed)
+	io.WriteString(z, "not WebAssembly")
+	z.Close()
+
+	b := startBrowser(t)
+	for _, c := range []struct{ script, want string }{
+		{"", "simulator.js is damaged"},
+		{simulatorScript(t, []byte("not compressed")), "The simulator stopped"},
+		{simulatorScript(t, compressed.Bytes()), "The simulator stopped"},
+	} {
+		broken := withSimulator(t, site, c.script)
+		for _, name := range []string{"task-watch.html", "challenge-persistent.html", "own-lock.html?exercise"} {
+			b.navigate(broken + name)
+			b.await(fmt.Sprintf(`document.body.innerText.includes(%q) && !document.body.innerText.includes("Loading")`, c.want))
+		}
+	}
+}
+
+// beforeEachPage runs a script in each page that the browser opens from now on, before the page's own scripts.
+func (b *browser) beforeEachPage(script string) {
+	b.Helper()
+	params := cdppage.AddScriptToEvaluateOnNewDocumentParams{Source: script}
+	if _, err := chromedp.Call(b.ctx, cdppage.AddScriptToEvaluateOnNewDocument, params); err != nil {
+		b.Fatal(err)
+	}
+}
+
+func TestCourseWarnsWithoutStorage(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	expectWarning := func(want bool) {
+		for _, name := range []string{"index.html", "herd.html?course", "task-watch.html?course", "challenge-persistent.html?course"} {
+			b.navigate(site + name)
+			b.await(`document.querySelector("header + #unsaved")`)
+			expect(b, `document.getElementById("unsaved").checkVisibility()`, want)
+		}
+	}
+	expectWarning(false)
+	b.beforeEachPage(`Object.defineProperty(window, "localStorage", {get() { throw new DOMException("", "SecurityError"); }})`)
+	expectWarning(true)
+}
+
+// Lockstep cannot start servers on Windows, so the ending must not offer that.
+func TestEndingOnWindows(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.beforeEachPage(`Object.defineProperty(navigator, "userAgent", {value: "Mozilla/5.0 (Windows NT 10.0; Win64; x64)"})`)
+	b.navigate(site + "#end")
+	text := b.text("#end")
+	for _, want := range []string{"lockstep run queue", "--on zk://", "WSL"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the ending lacks %q: %s", want, text)
+		}
+	}
+	if strings.Contains(text, "--on real") {
+		t.Errorf("the ending offers local servers: %s", text)
+	}
+}
