@@ -16,10 +16,17 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {release: bookworm, command: .ci/run}
+          - {release: trixie, command: .ci/run}
+          - {release: trixie, command: make platforms}
     # The tests use Debian's servers, clients and Chromium. They need an init process to reap the servers that they kill.
     container:
-      image: buildpack-deps:bookworm
+      image: buildpack-deps:${{ matrix.release }}
       options: --init --shm-size=1g
     steps:
       - uses: actions/checkout@v5
@@ -31,4 +38,36 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 20
-      - run: .ci/run
+      - run: ${{ matrix.command }}
+
+  # The commands of a first session, each in the system's own shell. They need only Go.
+  first-session:
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+      - run: go generate ./page
+      - run: go install ./cmd/lockstep
+      - run: lockstep run queue
+      - run: lockstep compare herd queue
+      - run: lockstep page --all -o site
+      - run: mkdir learner
+      - run: lockstep new
+        working-directory: learner
+      - run: lockstep check *.star
+        working-directory: learner
+      - run: go mod init learner
+        working-directory: learner
+      - run: lockstep new --for go
+        working-directory: learner
+      - run: go mod tidy
+        working-directory: learner
+      - run: lockstep check -- go run ./lockcheck
+        working-directory: learner
