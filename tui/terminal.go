@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime"
 	"strings"
 
+	"github.com/atotto/clipboard"
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/lipgloss"
 	"github.com/charmbracelet/x/ansi"
@@ -56,6 +58,9 @@ func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		d.lines = nil
 	case player.Link:
 		io.WriteString(d.out, ansi.SetSystemClipboard(string(msg)))
+		if runtime.GOOS == "windows" { // its classic console ignores that sequence
+			clipboard.WriteAll(string(msg)) // if this fails, the link is still printed at the end
+		}
 		d.copiedLink = msg
 	}
 	_, cmd := d.App.Update(d.translateClick(msg))

@@ -230,7 +230,7 @@ func (c *checkCommand) openCommand(g *grade) string {
 	if g.finding == nil || c.tui {
 		return ""
 	}
-	words := []string{"lockstep check --tui --exercise", shellQuote(c.exercise), shellQuote(g.File)}
+	words := []string{invocation(), "check --tui --exercise", shellQuote(c.exercise), shellQuote(g.File)}
 	for _, pair := range c.set {
 		words = append(words, "--set", shellQuote(pair))
 	}

@@ -3,11 +3,11 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/charmbracelet/x/term"
@@ -52,14 +52,16 @@ func isProgram(cmd *cobra.Command, args []string) bool {
 	if len(args) > 1 {
 		return true
 	}
-	if _, err := exec.LookPath(args[0]); err != nil || textfile.HasExt(args[0], ".star", ".yaml", ".yml") {
+	_, err := exec.LookPath(args[0])
+	isExecutable := err == nil || errors.Is(err, exec.ErrDot)
+	if !isExecutable || textfile.HasExt(args[0], ".star", ".yaml", ".yml") {
 		return false
 	}
 	find := scenarios.ForLock
 	if scenarios.IsPath(args[0]) {
 		find = scenarios.Find
 	}
-	_, err := find(args[0])
+	_, err = find(args[0])
 	return err != nil
 }
 
@@ -154,14 +156,6 @@ func (c *checkCommand) checkProgram(cmd *cobra.Command, command []string) error 
 		return &exitError{code: exitInvalidInput}
 	}
 	return nil
-}
-
-func shellJoin(args []string) string {
-	words := make([]string, len(args))
-	for i, arg := range args {
-		words[i] = shellQuote(arg)
-	}
-	return strings.Join(words, " ")
 }
 
 // statusProgress is like [terminalProgress]. If standard error is not a terminal, it prints a line every 10 seconds.

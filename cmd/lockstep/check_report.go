@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -232,13 +231,4 @@ func sharedFlags(cmd *cobra.Command) (flags string) {
 		}
 	})
 	return flags
-}
-
-var plainShellWord = regexp.MustCompile(`^[\pL\pN_./=:+-]+$`)
-
-func shellQuote(s string) string {
-	if plainShellWord.MatchString(s) {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }

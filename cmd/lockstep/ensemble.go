@@ -111,6 +111,9 @@ func runningEnsembles(cmd *cobra.Command) ([]string, error) {
 }
 
 func noEnsembleError() error {
+	if err := backend.CheckLocalServers(); err != nil {
+		return err
+	}
 	return &exitError{exitServerUnavailable, fmt.Errorf("no ensemble is running; start one with: %s ensemble start --detach", invocation())}
 }
 

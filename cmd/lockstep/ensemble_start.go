@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -44,7 +45,7 @@ Otherwise, set ZOOKEEPER_HOME to the directory of an unpacked release.`,
   lockstep ensemble start --servers 3 --detach --name mine`,
 		Args: requireNoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := f.validate(); err != nil {
+			if err := cmp.Or(backend.CheckLocalServers(), f.validate()); err != nil {
 				return err
 			}
 			switch {

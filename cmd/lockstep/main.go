@@ -15,7 +15,15 @@ import (
 	"lockstep/tui/userio"
 )
 
-func main() { os.Exit(withBallast(Main)) }
+func main() {
+	restoreConsole := enableEscapes()
+	status := withBallast(Main)
+	restoreConsole()
+	if status == exitInvalidInput {
+		keepWindowOpen()
+	}
+	os.Exit(status)
+}
 
 // Main runs the command line and returns the exit status.
 func Main() int {

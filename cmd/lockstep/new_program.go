@@ -8,10 +8,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
 	"lockstep/tui/userio"
 )
@@ -46,13 +48,33 @@ func createProgram(cmd *cobra.Command, language string, blank bool, args []strin
 			return err
 		}
 	}
-	command := invocation() + " check" + flags + " -- " + shellJoin(s.Command)
-	if s.Build != "" {
-		command = s.Build + " && " + command
-	}
-	cmd.Printf("%s\n\n%s\n  %s\n", programText.T(created, "files", i18n.List(names), "file", s.Main), programText.T(next), command)
+	cmd.Printf("%s\n\n%s\n", programText.T(created, "files", i18n.List(names), "file", s.Main), programText.T(next))
+	printForEachShell(cmd.OutOrStdout(), func(shell cmdline.Shell) []string {
+		return append(s.Build(shell), invocationIn(shell)+" check"+flags+" -- "+shell.Join(s.Command...))
+	})
 	if pom, _ := os.ReadFile("pom.xml"); language == "java" && bytes.Contains(pom, []byte("<module>")) {
 		cmd.Printf("\n%s\n", programText.T("new.modules"))
 	}
 	return nil
+}
+
+// printForEachShell prints a sequence of commands. If the system's shells need different text, it prints each version
+// under the name of its shell.
+func printForEachShell(w io.Writer, commands func(cmdline.Shell) []string) {
+	shells := cmdline.Current().Peers()
+	var versions []string
+	for _, shell := range shells {
+		separator := " && "
+		if shell.OnWindows() {
+			separator = "\n  " // Windows PowerShell has no &&
+		}
+		versions = append(versions, strings.Join(commands(shell), separator))
+	}
+	if !slices.ContainsFunc(versions, func(version string) bool { return version != versions[0] }) {
+		fmt.Fprintf(w, "  %s\n", versions[0])
+		return
+	}
+	for i, shell := range shells {
+		fmt.Fprintf(w, "%s\n  %s\n", programText.T("new.shell", "shell", shell.String()), versions[i])
+	}
 }

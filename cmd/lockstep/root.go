@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"io"
-	"os"
 	"runtime/debug"
 	"strings"
 
@@ -74,10 +73,11 @@ The check and locks commands describe their own exit statuses.`,
 	addLanguageFlag(root)
 	screen.register(root)
 	root.Flags().IntVar(&chapter, "chapter", 0, "open the course at chapter `N`")
-	addGroup(root, "Learn", newListCmd(), newPlayCmd(), newRunCmd(), newShellCmd(), newChallengeCmd(), newCompareCmd(), newClaimsCmd(), newPageCmd())
-	addGroup(root, "Write your own lock", newNewCmd(), newCheckCmd())
+	addGroup(root, "Learn", newListCmd(), withPatterns(newPlayCmd()), withPatterns(newRunCmd()), newShellCmd(), newChallengeCmd(),
+		withPatterns(newCompareCmd()), newClaimsCmd(), withPatterns(newPageCmd()))
+	addGroup(root, "Write your own lock", newNewCmd(), withPatterns(newCheckCmd()))
 	addGroup(root, "Test and debug real applications", newServeCmd(), newRecordCmd(), newCtlCmd(), newLocksCmd())
-	addGroup(root, "Run real servers", newEnsembleCmd(), newVerifyCmd())
+	addGroup(root, "Run real servers", newEnsembleCmd(), withPatterns(newVerifyCmd()))
 	root.AddCommand(newSweepCmd())
 	groupFlagsInHelp(root)
 	return root
@@ -107,13 +107,4 @@ func version() string {
 		return info.Main.Version
 	}
 	return "(devel)"
-}
-
-// invocation returns the command with which the user can run this program. A binary built by "go run" is in a temporary
-// directory rather than on the PATH.
-func invocation() string {
-	if path, err := os.Executable(); err == nil && strings.Contains(path, "go-build") {
-		return "go run ./cmd/lockstep"
-	}
-	return "lockstep"
 }

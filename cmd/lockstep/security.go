@@ -47,6 +47,9 @@ func (f *securityFlags) parseTarget(cmd *cobra.Command, on string) (*backend.Tar
 	if err != nil {
 		return nil, err
 	}
+	if err := target.CheckSystem(); err != nil {
+		return nil, err
+	}
 	if target.Existing() {
 		target.Dialer, err = f.dialer(cmd)
 		return target, err

@@ -35,6 +35,9 @@ func Start(ctx context.Context, cfg Config) (*Ensemble, error) {
 	if err != nil {
 		return nil, fmt.Errorf("ensemble: %w", err)
 	}
+	if err := supervise.CheckServers(); err != nil {
+		return nil, fmt.Errorf("ensemble: %w", err)
+	}
 	install, err := Find()
 	if err != nil {
 		return nil, fmt.Errorf("ensemble: %w", err)

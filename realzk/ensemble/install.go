@@ -6,17 +6,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+
+	"lockstep/internal/real/zkhome"
 )
 
 // Install describes an installation of Java and ZooKeeper.
 type Install struct {
 	Java      string   // path of the java executable
 	Classpath []string // jars and configuration directories
-}
-
-// defaultHomes are the installation directories of Debian and Homebrew.
-var defaultHomes = []string{
-	"/usr/share/zookeeper", "/opt/homebrew/opt/zookeeper", "/usr/local/opt/zookeeper", "/home/linuxbrew/.linuxbrew/opt/zookeeper",
 }
 
 const installHint = "On Debian or Ubuntu, run: apt install default-jre-headless libzookeeper-java. With Homebrew, run: brew install zookeeper. " +
@@ -49,7 +46,7 @@ func findJava() (string, error) {
 	}
 	// Try Homebrew's OpenJDK before PATH. Homebrew does not add it to PATH, and the java that macOS provides there is
 	// only a stub.
-	for _, home := range candidateHomes() {
+	for _, home := range zkhome.Candidates() {
 		if java, err := exec.LookPath(filepath.Join(home, "..", "openjdk", "bin", "java")); err == nil {
 			return java, nil
 		}
@@ -61,23 +58,8 @@ func findJava() (string, error) {
 	return java, nil
 }
 
-// candidateHomes lists the directories that may contain ZooKeeper, in order of preference. The paths are absolute
-// because Java runs in another directory.
-func candidateHomes() []string {
-	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
-		if abs, err := filepath.Abs(home); err == nil {
-			home = abs
-		}
-		return []string{home}
-	}
-	if prefix := os.Getenv("HOMEBREW_PREFIX"); filepath.IsAbs(prefix) {
-		return append([]string{filepath.Join(prefix, "opt", "zookeeper")}, defaultHomes...)
-	}
-	return defaultHomes
-}
-
 func findJars() ([]string, error) {
-	for _, home := range candidateHomes() {
+	for _, home := range zkhome.Candidates() {
 		if classpath := classpathIn(home); classpath != nil {
 			return classpath, nil
 		}
@@ -98,10 +80,8 @@ func classpathIn(home string) []string {
 		}
 		return names
 	}
-	for _, dir := range []string{home, filepath.Join(home, "libexec")} {
-		if glob(dir, "lib/zookeeper-[0-9]*.jar") != nil {
-			return append([]string{filepath.Join(dir, "conf")}, glob(dir, "lib/*.jar")...) // conf holds the logging configuration
-		}
+	if dir := zkhome.Release(home); dir != "" {
+		return append([]string{filepath.Join(dir, "conf")}, glob(dir, "lib/*.jar")...) // conf holds the logging configuration
 	}
 	// Debian keeps jars in /usr/share/java. The manifest of zookeeper.jar names all dependencies except a logger, so
 	// add one.

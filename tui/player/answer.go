@@ -2,11 +2,15 @@ package player
 
 import (
 	"path/filepath"
-	"regexp"
+
+	"lockstep/internal/cmdline"
 )
 
 // AnswerPath returns the path, quoted for a shell, of the latest answer to a lesson's exercise, or "" if there is none.
 func AnswerPath(locks, lesson string) string {
 	file, _ := newestFile(filepath.Join(locks, "exercise-"+lesson), `.+\.star`)
-	return regexp.MustCompile("[!\"#$&'()*;<>?[\\]`{|}]").ReplaceAllString(shellPath(file), `\$0`)
+	if file == "" {
+		return ""
+	}
+	return cmdline.Current().PathArgument(file)
 }

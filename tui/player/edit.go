@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -20,6 +19,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/check"
+	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
 	"lockstep/mistake"
 	"lockstep/scenarios"
@@ -257,14 +257,7 @@ func (m *Model) enterRerun(r rerunResult) tea.Cmd {
 }
 
 // shellPath formats a path as the user would type it in a shell.
-func shellPath(file string) string {
-	if home, err := os.UserHomeDir(); err == nil {
-		if rel, ok := strings.CutPrefix(file, home+string(filepath.Separator)); ok {
-			file = "~/" + rel
-		}
-	}
-	return strings.ReplaceAll(file, " ", `\ `)
-}
+func shellPath(file string) string { return cmdline.Current().DisplayPath(file) }
 
 // A paragraph is a piece of text with a style.
 type paragraph = pane.Part

@@ -33,12 +33,15 @@ func Parse(name string) (string, error) {
 	return "", fmt.Errorf("unknown language %q; the available languages are %s", name, strings.Join(available, ", "))
 }
 
-// System returns the language of the POSIX locale. It returns English if that language is not
-// available, or if the locale's encoding is not UTF-8.
-func System(getenv func(string) string) string {
-	name := cmp.Or(getenv("LC_ALL"), getenv("LC_MESSAGES"), getenv("LANG"), "C")
+// System returns the language of the POSIX locale or, if none is set, the display language of Windows. It returns English
+// if that language is not available, or if the locale's encoding is not UTF-8.
+func System(getenv func(string) string) string { return choose(getenv, displayLanguage()) }
+
+func choose(getenv func(string) string, display string) string {
+	name := cmp.Or(getenv("LC_ALL"), getenv("LC_MESSAGES"), getenv("LANG"), display, "C")
 	name, encoding, explicit := strings.Cut(name, ".")
-	if name == "C" || explicit && !strings.HasPrefix(strings.ToLower(strings.ReplaceAll(encoding, "-", "")), "utf8") {
+	isUTF8 := !explicit || strings.HasPrefix(strings.ToLower(strings.ReplaceAll(encoding, "-", "")), "utf8")
+	if name == "C" || !isUTF8 {
 		return i18n.SourceLanguage
 	}
 	tag, _ := Parse(name)

@@ -22,3 +22,21 @@ func TestSystemLanguage(t *testing.T) {
 		}
 	}
 }
+
+func TestWindowsDisplayLanguage(t *testing.T) {
+	for _, c := range []struct{ lang, display, want string }{
+		{"", "zh-CN", "zh"},
+		{"", "zh-SG", "zh"},
+		{"", "zh-Hans", "zh"},
+		{"", "zh-TW", "en"},
+		{"", "zh-HK", "en"},
+		{"", "de-DE", "en"},
+		{"en_US.UTF-8", "zh-CN", "en"},
+		{"zh_CN.UTF-8", "en-US", "zh"},
+	} {
+		env := map[string]string{"LANG": c.lang}
+		if got := choose(func(name string) string { return env[name] }, c.display); got != c.want {
+			t.Errorf("LANG=%s with the display language %s: got %s, want %s", c.lang, c.display, got, c.want)
+		}
+	}
+}

@@ -52,6 +52,9 @@ func (t *Target) CheckPlan(p *scenarios.Plan) error {
 }
 
 func (t *Target) openReal(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (scenarios.LiveBackend, error) {
+	if err := t.CheckSystem(); err != nil {
+		return nil, err
+	}
 	if err := t.CheckPlan(p); err != nil {
 		return nil, errors.New(messages.English().T("unsupported", "name", p.Scenario.Name(), "reason", err.Error()))
 	}

@@ -13,6 +13,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/connstr"
+	"lockstep/internal/real/supervise"
 	"lockstep/internal/zkclient"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
@@ -78,6 +79,22 @@ func (t *Target) Real() bool { return t.auto || t.size > 0 || t.Existing() }
 
 // Existing reports whether the target is an existing ensemble.
 func (t *Target) Existing() bool { return len(t.addrs) > 0 }
+
+// CheckSystem returns an UnavailableError if the target needs local servers, and this system cannot run them.
+func (t *Target) CheckSystem() error {
+	if !t.Real() || t.Existing() {
+		return nil
+	}
+	return CheckLocalServers()
+}
+
+// CheckLocalServers returns an UnavailableError, which names the alternatives, if this system cannot run local servers.
+func CheckLocalServers() error {
+	if err := supervise.CheckServers(); err != nil {
+		return UnavailableError{err}
+	}
+	return nil
+}
 
 // AllowsAnyService reports whether the target accepts services other than ZooKeeper, as "sim" and "real" do.
 func (t *Target) AllowsAnyService() bool { return t.auto || !t.Real() }

@@ -9,6 +9,11 @@ import (
 
 const sigStop, sigContinue = syscall.SIGSTOP, syscall.SIGCONT
 
+const errAddressInUse = syscall.EADDRINUSE
+
+// CheckServers returns an error if this system cannot run local servers. Every Unix can.
+func CheckServers() error { return nil }
+
 // Detach configures cmd to run in its own session, so that it receives no signals from the terminal.
 func Detach(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} }
 

@@ -7,10 +7,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"syscall"
 	"time"
 )
@@ -23,45 +21,6 @@ type Process struct {
 	cmd     *exec.Cmd
 	logPath string
 	done    chan struct{}
-}
-
-// Start runs a program in dir and appends its output to the file server.log there.
-func (g *Guard) Start(dir, program string, args ...string) (*Process, error) {
-	// The shell waits until the guard knows its process ID, and then executes the program.
-	// If this process dies first, the pipe closes and the shell exits.
-	args = append([]string{"-c", `read -r go && exec "$@"`, "sh", program}, args...)
-	p := &Process{exec.Command("/bin/sh", args...), filepath.Join(dir, "server.log"), make(chan struct{})}
-	log, err := os.OpenFile(p.logPath, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		return nil, err
-	}
-	defer log.Close()
-	p.cmd.Dir, p.cmd.Stdout, p.cmd.Stderr = dir, log, log
-	Detach(p.cmd)
-	pipe, err := p.cmd.StdinPipe()
-	if err != nil {
-		return nil, err
-	}
-	if err := p.cmd.Start(); err != nil {
-		return nil, err
-	}
-	err = g.add(p.PID())
-	if err == nil {
-		if _, writeErr := io.WriteString(pipe, "go\n"); writeErr != nil {
-			err = fmt.Errorf("%w: %v", ErrExited, writeErr)
-		}
-	}
-	pipe.Close()
-	go func() {
-		p.cmd.Wait() // the error is ignored because the log records the reason for the exit
-		g.remove(p.PID())
-		close(p.done)
-	}()
-	if err != nil {
-		p.Kill()
-		return nil, err
-	}
-	return p, nil
 }
 
 // PID returns the process ID.

@@ -11,11 +11,16 @@ import (
 	"os"
 	"syscall"
 	"time"
+
+	"lockstep/internal/real/supervise"
 )
 
 // List returns the names of the current user's ensembles, in sorted order. An ensemble is dead if its owning process
 // exited without cleaning up. List removes the sockets of dead ensembles, so each is reported only once.
 func List() (live, dead []string, err error) {
+	if supervise.CheckServers() != nil { // no ensemble can be running on this system
+		return nil, nil, nil
+	}
 	all, err := socketNames()
 	if err != nil {
 		return nil, nil, err

@@ -186,7 +186,7 @@ func (m *Model) handleKey(key string) tea.Cmd {
 	case "y":
 		if m.page == endPage {
 			m.notice = messages.T("course.copied")
-			_, command := m.realRun()
+			_, command := m.finalRun()
 			return send(player.Link(command))
 		}
 	case "q":

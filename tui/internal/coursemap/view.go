@@ -1,7 +1,6 @@
 package coursemap
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/tui/look"
-	"lockstep/tui/player"
 	"lockstep/tui/prose"
 )
 
@@ -189,39 +187,4 @@ func (s *sheet) addUnfinished(items []*course.Item) {
 	if n := s.countUnfinished(items); n > 0 {
 		s.add(s.look.Wrap(look.Faint, courseText.N("end.unfinished", n), s.width)...)
 	}
-}
-
-func (s *sheet) drawEnd() []look.KeyHint {
-	s.add(s.look.Paint(look.Title, courseText.T("end.title")))
-	s.addUnfinished(course.Items())
-	s.add(s.markdown(courseText.T("end.production"))...)
-	s.addCommand(s.realRun())
-	s.addCommand(courseText.T("end.next"), courseText.T("end.command"))
-	s.add(s.markdown(courseText.T("end.library"))...)
-	return []look.KeyHint{hint("enter", "library"), hint("y", "copy"), hint("m", "map")}
-}
-
-// realRun describes a command that runs the last lock that the user has written, or else the queue lock, on a real server.
-func (m *Model) realRun() (text, command string) {
-	for _, it := range slices.Backward(course.Items()) {
-		if file := player.AnswerPath(m.locks, it.Name); it.Kind == course.Write && m.Finished(it) && file != "" {
-			return courseText.T("end.real"), courseText.T("end.real.command", "file", file)
-		}
-	}
-	return messages.T("course.real.queue"), courseText.T("end.real.command", "file", "queue")
-}
-
-// addCommand appends a text and a command. The command has no margin, and continues with a backslash in the last column,
-// so that it still works when it is selected and pasted.
-func (s *sheet) addCommand(text, command string) {
-	s.add(s.markdown(text)...)
-	line := ""
-	for _, char := range regexp.MustCompile(`\\?.`).FindAllString(command, -1) { // an escape stays with its character
-		if look.Width(line+char) >= s.w {
-			s.lines = append(s.lines, s.look.Paint(look.Key, line+`\`))
-			line = ""
-		}
-		line += char
-	}
-	s.lines = append(s.lines, s.look.Paint(look.Key, line))
 }

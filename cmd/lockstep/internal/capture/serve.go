@@ -3,16 +3,15 @@ package capture
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"strings"
-	"syscall"
 	"time"
 
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/real/backend"
+	"lockstep/internal/real/supervise"
 	"lockstep/internal/zkserver"
 	"lockstep/realzk"
 	"lockstep/zk"
@@ -75,7 +74,7 @@ type Options struct {
 // The callback's source has a recording only if o.Save.Path or o.FullScreen is set.
 func (e Endpoint) Serve(ctx context.Context, o Options, use func(addr string, source *Source) error) (err error) {
 	l, err := net.Listen("tcp", o.Listen)
-	if errors.Is(err, syscall.EADDRINUSE) {
+	if supervise.IsPortInUse(err) {
 		err = fmt.Errorf("%w; use --listen 127.0.0.1:0 to select a free port", err)
 	}
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -72,8 +73,8 @@ type checker struct {
 // Check runs the program and checks its lock. It returns an error if the program does not follow the protocol. If ctx
 // ends during the search, Check returns both an error and what is known so far.
 func Check(ctx context.Context, o Options) (*Outcome, error) {
-	if _, err := exec.LookPath(o.Command[0]); err != nil {
-		return nil, fmt.Errorf("cannot run %s: %w", o.Command[0], errors.Unwrap(err))
+	if err := checkRunnable(o.Command[0]); err != nil {
+		return nil, err
 	}
 	running, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
@@ -93,6 +94,17 @@ func Check(ctx context.Context, o Options) (*Outcome, error) {
 		return nil, err
 	}
 	return out, nil
+}
+
+func checkRunnable(program string) error {
+	_, err := exec.LookPath(program)
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, exec.ErrDot): // cmd.exe searches the current directory, so its users leave that out
+		return fmt.Errorf("cannot run %s: to run a program in the current directory, write .%c%[1]s", program, filepath.Separator)
+	}
+	return fmt.Errorf("cannot run %s: %w", program, errors.Unwrap(err))
 }
 
 // check returns an error if the search cannot start. A later error cancels ctx.

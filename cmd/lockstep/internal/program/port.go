@@ -5,8 +5,9 @@ import (
 	"fmt"
 	"net"
 	"sync/atomic"
-	"syscall"
 	"time"
+
+	"lockstep/internal/real/supervise"
 )
 
 // A port accepts connections on a loopback address and passes them to its current handler.
@@ -38,12 +39,12 @@ func listenFixed(address string) (*port, error) {
 			other = "127.0.0.1"
 		}
 		_, number, _ = net.SplitHostPort(p.address())
-		if err = p.add(net.JoinHostPort(other, number)); !errors.Is(err, syscall.EADDRINUSE) {
+		if err = p.add(net.JoinHostPort(other, number)); !supervise.IsPortInUse(err) {
 			return p, nil // the machine may lack the other IP version
 		}
 		p.close()
 	}
-	if errors.Is(err, syscall.EADDRINUSE) {
+	if supervise.IsPortInUse(err) {
 		return nil, fmt.Errorf("--listen %s: the port is in use; stop the server there, because Lockstep checks a lock only against its own", address)
 	}
 	return nil, fmt.Errorf("--listen %s: %w", address, err)

@@ -6,10 +6,10 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 
+	"lockstep/internal/cmdline"
 	"lockstep/mistake"
 )
 
@@ -26,13 +26,15 @@ var Languages = []string{"java", "python", "go"}
 type Scaffold struct {
 	Files   map[string]string // contents by path
 	Main    string            // the file that the user edits
-	Build   string            // shell command that compiles the files, or ""
 	Command []string          // command to check
+
+	// Build returns the commands that compile the files, if any, written for a shell.
+	Build func(cmdline.Shell) []string
 }
 
 // NewScaffold returns the scaffold for a language. It is adapted to the current directory and the installed libraries.
 func NewScaffold(language string) (*Scaffold, error) {
-	s := &Scaffold{Files: map[string]string{}}
+	s := &Scaffold{Files: map[string]string{}, Build: func(cmdline.Shell) []string { return nil }}
 	if !slices.Contains(Languages, language) {
 		return nil, fmt.Errorf("expected %s", mistake.Either(Languages))
 	}
@@ -42,10 +44,14 @@ func NewScaffold(language string) (*Scaffold, error) {
 	switch language {
 	case "java":
 		s.Main = "LockCheck.java"
-		if _, err := os.Stat("pom.xml"); err == nil {
-			s.useMaven()
-		} else {
+		_, noPOM := os.Stat("pom.xml")
+		switch {
+		case noPOM != nil:
 			s.useJavac()
+		case cmdline.Current().OnWindows():
+			s.useMavenOnWindows()
+		default:
+			s.useMaven()
 		}
 	case "python":
 		s.Main = "lock_check.py"
@@ -83,64 +89,20 @@ func (s *Scaffold) addFiles(root string) error {
 	})
 }
 
-func (s *Scaffold) useJavac() {
-	classes := "classes" + string(filepath.ListSeparator) + javaLibraries()
-	quoted := "'" + strings.ReplaceAll(classes, "'", `'\''`) + "'"
-	// The source path misses a copied file that still declares its package, so the command names every file. Without
-	// -Xprefer, javac would miss an edit to a class that only an unchanged class uses.
-	s.Build = "javac -Xprefer:source -cp " + quoted + " -sourcepath " + javaSourcePath() + " -d classes *.java"
-	s.Command = []string{"java", "-XX:TieredStopAtLevel=1", "-cp", classes, "LockCheck"}
-}
-
-// useMaven takes the class path from the build. The checked command reads it from a file, which keeps short the commands
-// that a report prints.
-func (s *Scaffold) useMaven() {
-	maven := "mvn"
-	if _, err := exec.LookPath("./mvnw"); err == nil {
-		maven = "./mvnw"
-	}
-	const list = "target/lockstep/classpath"
-	classes := `"` + strings.Join([]string{"target/lockstep", "target/classes", "$(cat " + list + ")"}, string(filepath.ListSeparator)) + `"`
-	s.Build = maven + " -q compile dependency:build-classpath -Dmdep.outputFile=" + list +
-		" && javac -cp " + classes + " -d target/lockstep *.java"
-	s.Command = []string{"sh", "-c", "exec java -XX:TieredStopAtLevel=1 -cp " + classes + " LockCheck"}
-}
-
-// javaSourcePath returns the current directory and the source directory of a project in it.
-func javaSourcePath() string {
-	for _, dir := range []string{filepath.Join("src", "main", "java"), "src"} {
-		if info, err := os.Stat(dir); err == nil && info.IsDir() {
-			return "." + string(filepath.ListSeparator) + dir
-		}
-	}
-	return "."
-}
-
-// javaLibraries returns a class path that should contain the ZooKeeper client.
-func javaLibraries() string {
-	if path := os.Getenv("CLASSPATH"); path != "" {
-		return path
-	}
-	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
-		return filepath.Join(home, "lib", "*")
-	}
-	var jars []string
-	for _, name := range []string{"zookeeper", "zookeeper-jute", "slf4j-api", "slf4j-simple"} {
-		jar := "/usr/share/java/" + name + ".jar" // Debian's location
-		if _, err := os.Stat(jar); err != nil {
-			return "lib/*"
-		}
-		jars = append(jars, jar)
-	}
-	return strings.Join(jars, string(filepath.ListSeparator))
-}
-
-// python returns an interpreter that has kazoo, if there is one.
+// python returns an interpreter that has kazoo, if there is one, and otherwise the system's usual interpreter.
 func python() string {
-	for _, name := range []string{"python3", "/usr/bin/python3"} {
+	names := []string{"python3", "/usr/bin/python3"}
+	if cmdline.Current().OnWindows() {
+		// Without the Store's edition, python3 only opens the Store. So may python, if the launcher py is installed.
+		names = []string{"python", "python3"}
+		if _, err := exec.LookPath("py"); err == nil {
+			names = []string{"py", "python", "python3"}
+		}
+	}
+	for _, name := range names {
 		if exec.Command(name, "-c", "import kazoo").Run() == nil {
 			return name
 		}
 	}
-	return "python3"
+	return names[0]
 }

@@ -49,6 +49,7 @@ var (
 		`org\.I0Itec\.zkclient|com\.github\.zkclient|com\.google\.common|java|javax|jdk|sun|kotlin|kotlinx|scala)\.`)
 	goRuntime     = regexp.MustCompile(`^(panic$|(runtime|sync|time|reflect)\.|internal/)`)
 	pythonRuntime = regexp.MustCompile(`^<|/lib(64)?/python3\.\d+t?/`)
+	libDirectory  = regexp.MustCompile(`^.*/[Ll]ib/`)
 	adapterFiles  = []string{"lockstep.py", "lockstep.go", "Lockstep.java"}
 )
 
@@ -61,7 +62,21 @@ func (f Frame) inLibrary() bool {
 		_, notGoRoot := os.Stat(root + "/src/runtime/proc.go")
 		return notGoRoot == nil || goRuntime.MatchString(f.Function) || libraryFunction.MatchString(f.Function)
 	}
-	return libraryFunction.MatchString(f.Function) || pythonRuntime.MatchString(f.File) && !strings.Contains(f.File, "-packages/")
+	return libraryFunction.MatchString(f.Function) || inPythonLibrary(filepath.ToSlash(f.File))
+}
+
+// inPythonLibrary reports whether a file, named with slashes, belongs to Python's standard library.
+func inPythonLibrary(file string) bool {
+	if strings.Contains(file, "-packages/") {
+		return false
+	}
+	// On Windows, the library is in a directory named Lib, without a version. A project may have one too.
+	if dir := libDirectory.FindString(file); dir != "" {
+		if _, err := os.Stat(dir + "os.py"); err == nil {
+			return true
+		}
+	}
+	return pythonRuntime.MatchString(file)
 }
 
 // userFrames returns the frames of the user's code, ready for display. Those that called the adapter are not part of the lock.

@@ -1,3 +1,5 @@
+//go:build unix
+
 package supervise
 
 import (
@@ -84,7 +86,7 @@ func NewGuard(dir string, files ...*os.File) (*Guard, error) {
 	}
 	g.cmd.Stderr = g.cmd.Stdout
 	if err := g.cmd.Start(); err != nil {
-		return nil, fmt.Errorf("starting the cleanup process, which needs a POSIX shell at %s (on Windows, use WSL): %w", shell, err)
+		return nil, fmt.Errorf("starting the cleanup process, which needs a POSIX shell at %s: %w", shell, err)
 	}
 	output, err := io.ReadAll(stdout)
 	if string(output) == "ready\n" {
@@ -96,6 +98,45 @@ func NewGuard(dir string, files ...*os.File) (*Guard, error) {
 		return nil, fmt.Errorf("cleanup process: %w", errors.Join(ErrExited, err))
 	}
 	return nil, mkdirError(strings.TrimSpace(string(output)))
+}
+
+// Start runs a program in dir and appends its output to the file server.log there.
+func (g *Guard) Start(dir, program string, args ...string) (*Process, error) {
+	// The shell waits until the guard knows its process ID, and then executes the program.
+	// If this process dies first, the pipe closes and the shell exits.
+	args = append([]string{"-c", `read -r go && exec "$@"`, "sh", program}, args...)
+	p := &Process{exec.Command("/bin/sh", args...), filepath.Join(dir, "server.log"), make(chan struct{})}
+	log, err := os.OpenFile(p.logPath, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	defer log.Close()
+	p.cmd.Dir, p.cmd.Stdout, p.cmd.Stderr = dir, log, log
+	Detach(p.cmd)
+	pipe, err := p.cmd.StdinPipe()
+	if err != nil {
+		return nil, err
+	}
+	if err := p.cmd.Start(); err != nil {
+		return nil, err
+	}
+	err = g.add(p.PID())
+	if err == nil {
+		if _, writeErr := io.WriteString(pipe, "go\n"); writeErr != nil {
+			err = fmt.Errorf("%w: %v", ErrExited, writeErr)
+		}
+	}
+	pipe.Close()
+	go func() {
+		p.cmd.Wait() // the error is ignored because the log records the reason for the exit
+		g.remove(p.PID())
+		close(p.done)
+	}()
+	if err != nil {
+		p.Kill()
+		return nil, err
+	}
+	return p, nil
 }
 
 // add registers a child process with the guard. Once add returns nil, the child will be killed when the Go program

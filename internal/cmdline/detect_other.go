@@ -1,0 +1,5 @@
+//go:build !windows
+
+package cmdline
+
+func detect() Shell { return POSIX }

@@ -1,0 +1,53 @@
+// Package cmdline writes commands and paths as the user's shell expects them, and expands the file patterns that
+// Windows shells leave to the program. It is intended for Lockstep's own use.
+package cmdline
+
+import (
+	"sync"
+	"sync/atomic"
+)
+
+// A Shell is a syntax for command lines.
+type Shell int
+
+const (
+	POSIX Shell = iota
+	Cmd
+	PowerShell
+)
+
+// String returns the name by which users know the shell.
+func (s Shell) String() string {
+	return [...]string{POSIX: "sh", Cmd: "cmd.exe", PowerShell: "PowerShell"}[s]
+}
+
+// OnWindows reports whether s is one of the shells of Windows.
+func (s Shell) OnWindows() bool { return s != POSIX }
+
+// Peers returns the shells of the system that has s, including s.
+func (s Shell) Peers() []Shell {
+	if s.OnWindows() {
+		return []Shell{Cmd, PowerShell}
+	}
+	return []Shell{POSIX}
+}
+
+var (
+	detected = sync.OnceValue(detect)
+	override atomic.Pointer[Shell]
+)
+
+// Current returns the shell in which the user most likely runs commands.
+func Current() Shell {
+	if s := override.Load(); s != nil {
+		return *s
+	}
+	return detected()
+}
+
+// Use makes [Current] return s in the whole process, and returns a function that undoes this. It lets a test see the
+// text of another system. Such a test must not be parallel.
+func Use(s Shell) (restore func()) {
+	previous := override.Swap(&s)
+	return func() { override.Store(previous) }
+}

@@ -1,0 +1,6 @@
+//go:build !windows
+
+package locale
+
+// displayLanguage returns "", because these systems state their language in the environment.
+func displayLanguage() string { return "" }

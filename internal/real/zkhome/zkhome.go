@@ -1,0 +1,42 @@
+// Package zkhome knows where ZooKeeper is installed. It is intended for Lockstep's own use.
+package zkhome
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+)
+
+// Debian is the home of Debian's package, whose jars are in /usr/share/java.
+const Debian = "/usr/share/zookeeper"
+
+// defaults are the installation directories of Debian and Homebrew.
+var defaults = []string{
+	Debian, "/opt/homebrew/opt/zookeeper", "/usr/local/opt/zookeeper", "/home/linuxbrew/.linuxbrew/opt/zookeeper",
+}
+
+// Candidates lists the directories that may contain ZooKeeper, in order of preference. The paths are absolute
+// because Java may run in another directory.
+func Candidates() []string {
+	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
+		if abs, err := filepath.Abs(home); err == nil {
+			home = abs
+		}
+		return []string{home}
+	}
+	if prefix := os.Getenv("HOMEBREW_PREFIX"); filepath.IsAbs(prefix) {
+		return append([]string{filepath.Join(prefix, "opt", "zookeeper")}, defaults...)
+	}
+	return defaults
+}
+
+// Release returns the directory in home that has the lib and conf directories of a ZooKeeper release, or "" if there is
+// none. Homebrew unpacks the release in libexec.
+func Release(home string) string {
+	for _, dir := range []string{home, filepath.Join(home, "libexec")} {
+		if jars, _ := fs.Glob(os.DirFS(dir), "lib/zookeeper-[0-9]*.jar"); jars != nil { // the pattern is valid
+			return dir
+		}
+	}
+	return ""
+}
