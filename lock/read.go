@@ -44,13 +44,24 @@ func parse(src Source, overrides string, open Open) (*Recipe, error) {
 	return (&reader{open: open, overrides: overrides}).readRecipe(src)
 }
 
-func (r *reader) readRecipe(src Source) (*Recipe, error) {
+const internalError = "Lockstep failed while reading this recipe, which may be correct: %v"
+
+func (r *reader) readRecipe(src Source) (recipe *Recipe, err error) {
+	// The compiler may panic on extreme input, and SQLite panics if it cannot reserve memory. Neither shows that the
+	// recipe is wrong, so the error says that, and gives the cause.
+	defer func() {
+		if cause := recover(); cause != nil {
+			src.Text = textfile.Decode(src.Text)
+			recipe = nil
+			err = errorList(src.errorAt(syntax.MakePosition(nil, 1, 1), diagnosticf(internalError, cause)))
+		}
+	}()
 	r.modules = map[string]*module{}
 	m, err := r.readModule(src)
 	if err != nil {
 		return nil, err
 	}
-	recipe := &Recipe{Name: src.File, Title: m.title, On: m.service, Places: 1, Sources: r.sources, globals: m.globals,
+	recipe = &Recipe{Name: src.File, Title: m.title, On: m.service, Places: 1, Sources: r.sources, globals: m.globals,
 		overrides: r.overrides, analysis: r.analysis, warnings: append(r.warnings, r.dialect.warnings()...), features: r.features}
 	if err := m.configure(recipe); err != nil {
 		return nil, err
@@ -92,7 +103,7 @@ type stringLiteral struct {
 // globals.
 var fileOptions = &syntax.FileOptions{While: true, LoadBindsGlobally: true}
 
-func (r *reader) readModule(src Source) (m *module, err error) {
+func (r *reader) readModule(src Source) (*module, error) {
 	src.Text = textfile.Decode(src.Text)
 	if err := src.check(); err != nil {
 		return nil, errorList(err)
@@ -101,11 +112,6 @@ func (r *reader) readModule(src Source) (m *module, err error) {
 	isMain := len(r.sources) == 0
 	r.sources = append(r.sources, src)
 	r.modules[src.File] = nil
-	defer func() { // the parser and the compiler may panic on extreme input
-		if recover() != nil {
-			m, err = nil, errorList(src.errorAt(syntax.MakePosition(nil, 1, 1), diagnosticf("cannot parse the file as Starlark")))
-		}
-	}()
 	m, loaded, err := r.checkModule(src, isMain)
 	if err != nil {
 		return nil, r.withEdits(src, isMain, err)
