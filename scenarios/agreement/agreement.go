@@ -78,11 +78,16 @@ func (r *Report) compareCounts(simSide, realSide Side) {
 	sim, real := simSide.Result, realSide.Result
 	simPolls, realPolls := findPolling(simSide.Trace), findPolling(realSide.Trace)
 	anyPolled := len(simPolls.ops) > 0
-	r.addCount("requests", sim.Requests["total"], real.Requests["total"], anyPolled)
+	simRenewals, realRenewals := findRenewals(simSide.Trace), findRenewals(realSide.Trace)
+	suffix := "" // renewals have their own row and rule
+	if simRenewals.requests+realRenewals.requests > 0 {
+		suffix = " other than renewals"
+	}
+	r.addCount("requests"+suffix, sim.Requests["total"]-simRenewals.requests, real.Requests["total"]-realRenewals.requests, anyPolled)
 	for _, op := range trace.Ops() {
 		name, polled := op.String(), simPolls.ops[op]
 		label := "  " + story.Operation(name)
-		s, e := sim.Requests[name], real.Requests[name]
+		s, e := sim.Requests[name]-simRenewals.byOp[op], real.Requests[name]-realRenewals.byOp[op]
 		if s > 0 || e > 0 {
 			r.addCount(label, s, e, polled)
 		}
@@ -93,8 +98,9 @@ func (r *Report) compareCounts(simSide, realSide Side) {
 			r.addCount(label+" failed", s, e, polled)
 		}
 	}
+	r.compareRenewals(simRenewals, realRenewals, realSide.Timing.Slack)
 	r.addEqual("watch events", sim.WatchEvents, real.WatchEvents)
-	r.addCount("messages", sim.Messages, real.Messages, anyPolled)
+	r.addCount("messages"+suffix, sim.Messages-simRenewals.messages, real.Messages-realRenewals.messages, anyPolled)
 	if !service.Of(r.Plan.Recipe.On).Sessions {
 		return
 	}

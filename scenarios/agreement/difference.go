@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/service"
 	"lockstep/trace"
 	"lockstep/trace/story"
 )
@@ -49,14 +50,18 @@ func (r *Report) firstDifference(inOrder bool, sim, real Side) string {
 			pair, index, earliest = p, i, at
 		}
 	}
+	caveat := ""
+	if !service.Of(r.Plan.Recipe.On).Sessions {
+		caveat = ", apart from retries, renewals and the time left on leases"
+	}
 	if index < 0 {
-		return "Every client exchanged the same messages in the same order. " + r.describeFirstRow()
+		return "Every client exchanged the same messages in the same order" + caveat + ". " + r.describeFirstRow()
 	}
 	var b strings.Builder
 	if index > 0 {
 		last := s[pair.sim][index-1]
-		fmt.Fprintf(&b, "%v exchanged the same messages up to %q (simulated at %v, real at %v). ", pair, last.text,
-			formatTime(last.timestamp), formatTime(e[pair.real][index-1].timestamp))
+		fmt.Fprintf(&b, "%v exchanged the same messages up to %q (simulated at %v, real at %v)%s. ", pair, last.text,
+			formatTime(last.timestamp), formatTime(e[pair.real][index-1].timestamp), caveat)
 	}
 	fmt.Fprintf(&b, "Next for %s: %s in the simulator, but %s on real servers.", pair.sim, describeMessage(s[pair.sim], index), describeMessage(e[pair.real], index))
 	return b.String()
@@ -102,7 +107,8 @@ func acquisitionOrder(acquired, processes []string) []string {
 var wordPattern = regexp.MustCompile(`\w+`)
 
 // transcripts returns the lock messages that each client sent and received, by client name. The map names, which may be
-// nil, gives the replacement for each client name in the normalized text of a message.
+// nil, gives the replacement for each client name in the normalized text of a message. Renewals and retries are left out,
+// because their number depends on timing.
 func transcripts(t *trace.Trace, names map[string]string) map[string][]message {
 	rename := func(w string) string { return cmp.Or(names[w], w) }
 	all := map[string][]message{}
@@ -113,13 +119,38 @@ func transcripts(t *trace.Trace, names map[string]string) map[string][]message {
 			return all
 		}
 		sends, receives := e.Kind == trace.Send, e.Kind == trace.Recv
-		if !sends && !receives || !e.Msg.Class.IsLockTraffic() || t.Nodes[e.Node].Role != trace.Process {
+		isMessage := sends || receives
+		if !isMessage || !e.Msg.Class.IsLockTraffic() || t.Nodes[e.Node].Role != trace.Process {
+			continue
+		}
+		if phase := c.State().Procs[e.Node].Phase; isRenewal(&e.Msg, phase) || isRetry(&e.Msg, phase) {
 			continue
 		}
 		name := t.Name(e.Node)
 		text := narrator.Message(c, e)
-		all[name] = append(all[name], message{text, wordPattern.ReplaceAllStringFunc(text, rename), e.At})
+		normalized := wordPattern.ReplaceAllStringFunc(text, rename)
+		if reportsTimeLeft(&e.Msg) {
+			normalized = fmt.Sprint(e.Msg.Op, " time left")
+		}
+		all[name] = append(all[name], message{text, normalized, e.At})
 	}
+}
+
+// isRetry reports whether a message repeats a command to acquire the lock, or refuses such a repetition. The reply that
+// grants the lock is neither.
+func isRetry(m *trace.Msg, client trace.ProcPhase) bool {
+	if !m.Again || client != trace.Acquiring {
+		return false
+	}
+	return m.Class == trace.Request || m.Err == trace.Taken
+}
+
+// reportsTimeLeft reports whether a reply gives the rest of another client's lease, which is never the same in two runs.
+func reportsTimeLeft(m *trace.Msg) bool {
+	if m.Class != trace.Reply || m.Number <= 0 {
+		return false
+	}
+	return m.Err == trace.Taken || m.Op == trace.Command("PTTL")
 }
 
 // commonPrefix returns the number of leading messages that both transcripts share.

@@ -158,6 +158,7 @@ func (r *Report) compareAcquisitionTimes(sim, real Side) {
 		}
 	}
 	tolerance := time.Second + real.Timing.Slack // the extra second allows for one retry interval
+	tolerance += expiryShift(findRenewals(sim.Trace), findRenewals(real.Trace))
 	if r.Plan.World.Redis.Sentinels > 0 && sim.hasServerFault() {
 		tolerance += fakeredis.Failover
 	}
