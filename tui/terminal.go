@@ -7,6 +7,7 @@ import (
 	"os"
 	"runtime"
 	"strings"
+	"time"
 
 	"github.com/atotto/clipboard"
 	tea "github.com/charmbracelet/bubbletea"
@@ -49,10 +50,18 @@ type display struct {
 	out   io.Writer
 	lines []string // current contents of the terminal
 
-	copiedLink player.Link
+	copiedLink  player.Link
+	consoleKeys consoleKeys // used only on Windows
 }
 
 func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if runtime.GOOS == "windows" {
+		_, inPlayer := d.top().(*player.Model) // other screens ignore a paste, and so would lose a repeated Enter
+		msg = d.consoleKeys.convert(msg, time.Now(), inPlayer)
+		if msg == nil {
+			return d, nil
+		}
+	}
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg, tea.ResumeMsg: // force a full redraw
 		d.lines = nil
@@ -79,6 +88,7 @@ func (d *display) View() string {
 	}
 	d.lines = lines
 	io.WriteString(d.out, changed.String())
+	d.consoleKeys.drawn(time.Now())
 	return view
 }
 

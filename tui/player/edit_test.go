@@ -84,6 +84,11 @@ func TestAutoIndent(t *testing.T) {
 			t.Errorf("after %q a line begins with %q, not %q", c.line, e.textBeforeCursor(), c.left)
 		}
 	}
+	e.area.SetValue("    if x:")
+	d.update(tea.KeyMsg{Type: tea.KeyEnter, Paste: true})
+	if got := e.area.Value(); got != "    if x:\n" {
+		t.Errorf("a pasted Enter gives %q, want no indentation", got)
+	}
 	e.area.SetValue("          ab")
 	d.press("backspace", "backspace")
 	for _, left := range []int{8, 4, 0} {

@@ -164,7 +164,11 @@ func (e *editor) edit(k tea.KeyMsg) {
 	case "tab":
 		e.area.InsertString("    ")
 	case "enter":
-		e.area.InsertString("\n" + e.indent())
+		if k.Paste { // the next line brings its own indentation
+			e.area.InsertString("\n")
+		} else {
+			e.area.InsertString("\n" + e.indent())
+		}
 	case "pgdown", "pgup":
 		for range e.area.Height() - 1 {
 			if k.Type == tea.KeyPgDown {
