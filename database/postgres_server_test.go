@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/real/serverversion"
 	"lockstep/realzk/realtest"
 )
 
@@ -61,6 +62,11 @@ func startPostgres(t *testing.T) *postgres {
 			t.Fatal(err)
 		}
 	}
+	version, err := p.command("postgres", "--version").CombinedOutput()
+	if err != nil {
+		t.Fatalf("postgres --version: %v\n%s", err, version)
+	}
+	serverversion.PostgreSQL(t, string(version))
 	if out, err := p.command("initdb", "-D", "data", "-A", "trust", "-U", "lock", "--no-sync", "--locale=C").CombinedOutput(); err != nil {
 		t.Fatalf("initdb: %v\n%s", err, out)
 	}

@@ -28,6 +28,8 @@ type Event struct {
 	Type  EventType
 	State State
 	Path  string
+	// Zxid identifies the transaction that fired the watch. It is 0 unless a simulated ZooKeeper 3.9 produced the event.
+	Zxid int64
 }
 
 func (e Event) String() string {

@@ -4,8 +4,8 @@
 //	srv := zktest.Start(t)
 //	conn, _, err := zk.Connect([]string{srv.Addr()}, 10*time.Second, zk.WithDialer(srv.Dial))
 //
-// The server behaves like a standalone ZooKeeper 3.8 server and speaks its wire protocol, so it is not
-// tied to one client library. To test timeouts without waiting, call [Start] inside a
+// The server behaves like a standalone ZooKeeper 3.8.0 server, or like 3.9 with [StartVersion]. It speaks
+// the wire protocol, so it is not tied to one client library. To test timeouts without waiting, call [Start] inside a
 // [testing/synctest] bubble and connect with [Server.Dial].
 //
 // Most faults take a session ID. Get it from the client, or call [Server.First] to find a lock's
@@ -21,6 +21,7 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/zkserver"
+	"lockstep/internal/zkversion"
 	"lockstep/trace/fault"
 )
 
@@ -32,9 +33,23 @@ type Server struct {
 	listenOnce sync.Once
 }
 
-// Start starts a server that is closed automatically when the test finishes.
-func Start(t testing.TB) *Server {
-	s := &Server{t: t, server: zkserver.New(zkcore.Options{ServerID: 1, Refuse: true}, func(text string) { t.Log("zktest:", text) })}
+// Start starts a server that is closed automatically when the test finishes. It behaves like ZooKeeper 3.8.0.
+func Start(t testing.TB) *Server { return start(t, zkversion.V380) }
+
+// StartVersion is like [Start], but the server behaves like the given version of ZooKeeper: "3.8.0" or "3.9". Any
+// other version fails the test.
+func StartVersion(t testing.TB, version string) *Server {
+	t.Helper()
+	v, err := zkversion.Parse(version)
+	if err != nil {
+		t.Fatalf("zktest: ZooKeeper version %q: %v", version, err)
+	}
+	return start(t, v)
+}
+
+func start(t testing.TB, version zkversion.Version) *Server {
+	options := zkcore.Options{Version: version, ServerID: 1, Refuse: true}
+	s := &Server{t: t, server: zkserver.New(options, func(text string) { t.Log("zktest:", text) })}
 	t.Cleanup(s.server.Close)
 	return s
 }

@@ -84,3 +84,19 @@ type errorRecorder struct {
 }
 
 func (r *errorRecorder) Errorf(format string, args ...any) { r.text += fmt.Sprintf(format, args...) }
+
+// Only ZooKeeper 3.9 requires READ permission for exists.
+func TestStartVersion(test *testing.T) {
+	for version, want := range map[string]error{"3.8.0": nil, "3.9": zk.ErrNoAuth} {
+		synctest.Test(test, func(bubble *testing.T) {
+			t = bubble
+			conn := connect(zktest.StartVersion(t, version))
+			if _, err := conn.Create("/secret", nil, 0, zk.WorldACL(zk.PermWrite)); err != nil {
+				t.Fatal(err)
+			}
+			if _, _, err := conn.Exists("/secret"); err != want {
+				t.Errorf("%s: got %v, want %v", version, err, want)
+			}
+		})
+	}
+}

@@ -109,6 +109,7 @@ are right. For a single answer, --tui and --save open and save the counterexampl
 	f.StringVar(&c.exercise, "exercise", "", "grade the files as answers to the exercise of this lesson or scenario")
 	f.StringArrayVar(&c.set, "set", nil, "set a scenario parameter, as in n=5 (repeatable)")
 	c.program.register(f)
+	addZooKeeperFlag(cmd, &c.program.zooKeeper, "ZooKeeper version that serves a COMMAND's clients: 3.8.0 or 3.9")
 	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return hintAtProgram(flagError(cmd, err), f.Args()...) })
 	addFormatFlag(cmd, &c.format, "text", "json")
 	cmd.RegisterFlagCompletionFunc("set", completeParams)

@@ -18,6 +18,7 @@ import (
 	"lockstep/cmd/lockstep/internal/program"
 	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
+	"lockstep/internal/zkversion"
 	"lockstep/scenarios"
 	"lockstep/tui/userio"
 )
@@ -29,10 +30,11 @@ type programFlags struct {
 	listen, schedule string
 	patience         time.Duration
 	isolate          bool
+	zooKeeper        zkversion.Version
 }
 
 var (
-	programOnlyFlags = []string{"listen", "schedule", "patience", "isolate"}
+	programOnlyFlags = []string{"listen", "schedule", "patience", "isolate", "zookeeper"}
 	recipeOnlyFlags  = []string{"writes", "requests", "states", "memory", "set"}
 )
 
@@ -101,7 +103,7 @@ func (c *checkCommand) programOptions(cmd *cobra.Command, command []string) (o p
 	}
 	o = program.Options{Command: command, Clients: cmp.Or(c.clients, 3), Rounds: 2, Again: c.retries, GiveUp: c.workload.Timeout,
 		Runs: c.options.Runs, Time: c.timeLimit, Patience: p.patience, Listen: p.listen, Isolate: p.isolate,
-		AllFaults: c.allFaults, Hold: program.DefaultHold}
+		AllFaults: c.allFaults, Hold: program.DefaultHold, ZooKeeper: p.zooKeeper}
 	if cmd.Flags().Changed("hold") {
 		o.Hold = c.workload.Hold
 	}

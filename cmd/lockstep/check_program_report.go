@@ -90,7 +90,7 @@ func printWhereToLearn(w io.Writer, f *program.Finding) {
 // rerunCommand returns the command line that replays a finding.
 func rerunCommand(cmd *cobra.Command, f *program.Finding, command []string) string {
 	args := []string{"check", "--schedule", f.Schedule.String()}
-	for _, name := range []string{"listen", "patience", "give-up", "hold", "again"} {
+	for _, name := range []string{"listen", "patience", "give-up", "hold", "again", "zookeeper"} {
 		if flag := cmd.Flags().Lookup(name); flag.Changed {
 			args = append(args, "--"+name, flag.Value.String())
 		}

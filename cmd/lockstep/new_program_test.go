@@ -31,6 +31,26 @@ type project struct {
 const mavenSettings = `<settings><localRepository>%s/repository</localRepository><mirrors>
 <mirror><id>debian</id><mirrorOf>*</mirrorOf><url>file:///usr/share/maven-repo</url></mirror></mirrors></settings>`
 
+// pinnedDependencyPlugin selects the version of the dependency plugin that Debian 13 has.
+const pinnedDependencyPlugin = `<build><pluginManagement><plugins><plugin>
+<artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+</plugin></plugins></pluginManagement></build>`
+
+// withDebianPlugins adapts a POM to the installed Maven. In Debian 12, Maven 3.8 finds the dependency plugin by itself.
+// In Debian 13, Maven 3.9 does not find it in Debian's repository unless the POM names its version.
+func withDebianPlugins(t *testing.T, pom string) string {
+	version, err := exec.Command("mvn", "--version").Output()
+	if err != nil {
+		t.Fatalf("mvn --version: %v", err)
+	}
+	if strings.Contains(string(version), "Apache Maven 3.8.") {
+		return pom
+	}
+	_, err = os.Stat("/usr/share/maven-repo/org/apache/maven/plugins/maven-dependency-plugin/3.8.1")
+	realtest.Need(t, "the Maven of Debian 12 or 13", err)
+	return strings.Replace(pom, "</project>", pinnedDependencyPlugin+"</project>", 1)
+}
+
 // newProject runs "lockstep new" with the given flags. The files in testdata/projects/name, if any, replace the example.
 func newProject(t *testing.T, name, flags string) *project {
 	p := &project{t: t, dir: t.TempDir(), marks: map[string]string{}}
@@ -43,7 +63,7 @@ func newProject(t *testing.T, name, flags string) *project {
 	}
 	if pom, err := os.ReadFile(filepath.Join(source, "pom.xml")); err == nil {
 		realtest.Need(t, "Maven and its plugins", exec.Command("sh", "-c", "command -v mvn && ls /usr/share/maven-repo/org/apache/maven/plugins/maven-dependency-plugin").Run())
-		p.write("pom.xml", string(pom))
+		p.write("pom.xml", withDebianPlugins(t, string(pom)))
 		p.write("settings.xml", fmt.Sprintf(mavenSettings, p.dir))
 		p.write(".mvn/maven.config", "--settings=settings.xml\n--offline\n-Daether.offline.protocols=file\n")
 		p.write(".mvn/jvm.config", "-XX:TieredStopAtLevel=1")
@@ -73,7 +93,7 @@ func (p *project) write(name, text string) {
 func (p *project) copyFiles(files fs.FS) {
 	mark := regexp.MustCompile(`[@?] \w+( /\w*)?`)
 	err := fs.WalkDir(files, ".", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
+		if err != nil || entry.IsDir() || path == "pom.xml" { // newProject has written the POM
 			return err
 		}
 		text, err := fs.ReadFile(files, path)
@@ -218,6 +238,44 @@ func TestJavaAcquireForms(t *testing.T) {
 		answers.Scan()
 		if answers.Text() != "@lockstep 1 "+want {
 			t.Errorf("%s: got %q, want %s", form, answers.Text(), want)
+		}
+	}
+}
+
+// versionProbe is a lock that excludes nobody, and prints whether the server lets it look at an unreadable znode.
+const versionProbe = `
+import sys
+from kazoo.client import KazooClient
+from kazoo.exceptions import NoAuthError
+from kazoo.security import make_acl
+
+for line in sys.stdin:
+    client, call, *arguments = line.split()
+    if call == "open":
+        zk = KazooClient(arguments[0])
+        zk.start()
+        path = zk.create("/secret", acl=[make_acl("world", "anyone", write=True)], sequence=True)
+        try:
+            zk.exists(path)
+            answer = "allowed"
+        except NoAuthError:
+            answer = "refused"
+        with open("exists.txt", "w") as f:
+            f.write(answer)
+    print("@lockstep", client, "ok", flush=True)
+`
+
+func TestCheckSelectsZooKeeperVersion(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, "", "--blank --for python")
+	p.write("probe.py", versionProbe)
+	for flag, want := range map[string]string{"": "allowed", "--zookeeper 3.9 ": "refused"} {
+		out := p.run(1, "lockstep check --schedule 1o,2o,1a,2a "+flag+"-- /usr/bin/python3 probe.py")
+		if got := p.run(0, "cat exists.txt"); got != want {
+			t.Errorf("%q: exists was %s, want %s", flag, got, want)
+		}
+		if !strings.Contains(out, flag+"-- /usr/bin/python3") {
+			t.Errorf("the command that replays the finding lacks %q", flag)
 		}
 	}
 }

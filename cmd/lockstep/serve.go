@@ -35,6 +35,7 @@ live. The recording is saved periodically and again on exit.`,
   lockstep serve --tui
   lockstep serve --listen 127.0.0.1:0 --tick 100ms
   lockstep serve -- pytest
+  lockstep serve --zookeeper 3.9 -- pytest
   lockstep serve --save tests.trace -- pytest
   lockstep serve -- sh -c 'zkCli.sh -server $ZOOKEEPER'`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -61,6 +62,7 @@ live. The recording is saved periodically and again on exit.`,
 	cmd.Flags().DurationVar(&s.TimeoutRange.Min, "min-session-timeout", 0, "ZooKeeper's minSessionTimeout (default 2 ticks)")
 	cmd.Flags().DurationVar(&s.TimeoutRange.Max, "max-session-timeout", 0, "ZooKeeper's maxSessionTimeout (default 20 ticks)")
 	cmd.Flags().BoolVar(&s.NoTTL, "no-ttl", false, "reject TTL znodes, as a server without extendedTypesEnabled does")
+	addZooKeeperFlag(cmd, &s.Version, "ZooKeeper version that the server follows: 3.8.0 or 3.9")
 	return cmd
 }
 

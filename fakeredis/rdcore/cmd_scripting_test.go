@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"lockstep/fakeredis/rdcore"
-	"lockstep/fakeredis/redistest"
 	"lockstep/realredis"
 	"lockstep/redis"
 )
@@ -81,8 +80,8 @@ b\65\"'"`, `return 0xff + 1e2 + .5 * 2`, `local n = 1 do local n = 2 end return 
 var variableRE = regexp.MustCompile(`(?:local|global|field|upvalue) '[^']*' \((a \w+ value)\)`)
 
 func TestScriptsMatchRedis(t *testing.T) {
-	server := redistest.Start(t)
-	c := realredis.New(server.Addr, realredis.Options{})
+	addr, isRedis8 := startRedis(t)
+	c := realredis.New(addr, realredis.Options{})
 	defer c.Close()
 	core, now := rdcore.New(), time.Now().UnixMilli()
 	runOnBoth := func(command ...string) (fake, real redis.Reply) {
@@ -92,7 +91,11 @@ func TestScriptsMatchRedis(t *testing.T) {
 		runOnBoth("SET", "k", "x")
 		got, want := runOnBoth("EVAL", text, "2", "k", "none", "a", "30000")
 		want.Text = variableRE.ReplaceAllString(want.Text, "$1")
-		if !reflect.DeepEqual(got, want) {
+		same := reflect.DeepEqual(got, want)
+		if replies, differs := redis8Scripts[text]; differs && isRedis8 {
+			same = got.String() == replies.core && want.String() == replies.redis8
+		}
+		if !same {
 			t.Errorf("%s\n     fake %v\n     real %v", text, got, want)
 		}
 	}
@@ -101,8 +104,8 @@ func TestScriptsMatchRedis(t *testing.T) {
 // TestSyntaxErrorsMatchRedis compares the line and token of syntax errors. The expected token is compared only for the cases
 // marked true, because the core does not always report it.
 func TestSyntaxErrorsMatchRedis(t *testing.T) {
-	server := redistest.Start(t)
-	c := realredis.New(server.Addr, realredis.Options{})
+	addr, _ := startRedis(t)
+	c := realredis.New(addr, realredis.Options{})
 	defer c.Close()
 	for text, same := range map[string]bool{
 		`if x then`: true, `if 1 then return 1`: true, "if a then\n return 1\n\n": true, "local function f()\n return 1\n": true, "repeat\n x()": true, `x = "abc`: true,

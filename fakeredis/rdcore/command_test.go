@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"lockstep/fakeredis/rdcore"
-	"lockstep/fakeredis/redistest"
 	"lockstep/internal/rediscmd"
 	"lockstep/realredis"
 	"lockstep/redis"
@@ -85,10 +84,13 @@ func fingerprint(state interface{ Fingerprint(rdcore.Hash) }) []any {
 	return r.values
 }
 
+// scriptCall precedes a command to send it from Lua.
+var scriptCall = []string{"EVAL", "return redis.pcall(unpack(ARGV))", "0"}
+
 // Each command is sent directly, from Lua or in a transaction. After each one, a second client's WATCH must see the same
 // writes as on a real server, a replica must equal its master, and a clone must be unaffected.
 func TestEveryCommandMatchesRedis(t *testing.T) {
-	addr := redistest.Start(t).Addr
+	addr, isRedis8 := startRedis(t)
 	conns := []*realredis.Client{connect(t, addr), connect(t, addr)}
 	core, replica, now := rdcore.New(), rdcore.New(), time.Now().UnixMilli()
 	succeeded := map[string]bool{"TIME": true, "TTL": true, "PTTL": true} // these depend on the clock
@@ -96,6 +98,14 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 	runOnBoth := func(client int, name string, words ...string) {
 		history = append(history, words)
 		out := core.Serve(now, int64(client), words...)
+		if isRedis8 && isRefusedPop(name, out.Reply) {
+			pop := words[len(scriptCall):]
+			out = core.Serve(now, int64(client), rediscmd.Transaction{Commands: [][]string{pop}}.Encode()...)
+			out.Reply = out.Reply.Items[0]
+		}
+		if isRedis8 && strings.HasPrefix(name, "Z") {
+			out.Reply = withShortScores(out.Reply)
+		}
 		replica.Apply(now, out.Effects)
 		if tx, ok := rediscmd.ParseTransaction(words); ok {
 			for _, queued := range append([][]string{{"MULTI"}}, tx.Commands...) {
@@ -120,7 +130,7 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 			runOnBoth(1, "WATCH", "WATCH", "a")
 			switch words, mode := randomCommand(rng, seed%len(commandFamilies)), rng.IntN(6); {
 			case mode == 0 && words[0] != "SCRIPT" && !strings.HasPrefix(words[0], "EVAL"):
-				runOnBoth(0, words[0], append([]string{"EVAL", "return redis.pcall(unpack(ARGV))", "0"}, words...)...)
+				runOnBoth(0, words[0], slices.Concat(scriptCall, words)...)
 			case mode == 1 || rediscmd.IsBlockingPop(words[0]):
 				runOnBoth(0, words[0], rediscmd.Transaction{Commands: [][]string{words, {"EXISTS", "a"}}}.Encode()...)
 			default:
@@ -143,7 +153,7 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 }
 
 func TestBlockingCommandsMatchRedis(t *testing.T) {
-	addr := redistest.Start(t).Addr
+	addr, _ := startRedis(t)
 	core, pusher := rdcore.New(), connect(t, addr)
 	var replies []chan redis.Reply
 	for i, line := range []string{"BLPOP c 0", "BRPOP b a 0", "BRPOPLPUSH a c 0", "BLPOP a 0", "BLMOVE a text LEFT LEFT 0", "BLPOP a b 0"} {
@@ -186,12 +196,19 @@ func TestBlockingCommandsMatchRedis(t *testing.T) {
 
 func TestAllCommandsImplementedOrOmitted(t *testing.T) {
 	implemented := append(rdcore.Commands(), "MULTI", "EXEC", "DISCARD", "SUBSCRIBE", "UNSUBSCRIBE", "WAIT")
-	names := send(t, connect(t, redistest.Start(t).Addr), "COMMAND", "LIST").Items
+	addr, isRedis8 := startRedis(t)
+	names := send(t, connect(t, addr), "COMMAND", "LIST").Items
 	if len(names) < len(implemented) {
 		t.Fatalf("the server lists only %d commands", len(names))
 	}
 	for _, item := range names {
 		name, _, _ := strings.Cut(strings.ToUpper(item.Text), "|")
+		if isRedis8 && slices.Contains(redis8Commands, name) {
+			if reply := rdcore.New().Do(0, name).Reply; !strings.HasPrefix(reply.Text, "ERR unknown command") {
+				t.Errorf("%s: got %v, want an unknown command, as in Redis 7.0", name, reply)
+			}
+			continue
+		}
 		if slices.Contains(implemented, name) == (rediscmd.LookupUnsupported(name) != nil) {
 			t.Errorf("%s must be either implemented or listed as omitted", name)
 		}

@@ -11,7 +11,6 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/fakeredis/rdcore"
-	"lockstep/fakeredis/redistest"
 	"lockstep/realredis"
 	"lockstep/redis"
 )
@@ -28,8 +27,8 @@ func TestRandomSequencesMatchRedis(t *testing.T) {
 	// Lazy and active expiry must be indistinguishable to clients.
 	for _, active := range []string{"0", "1"} {
 		t.Run("active-expire "+active, func(t *testing.T) {
-			server := redistest.Start(t, "enable-debug-command local")
-			c := realredis.New(server.Addr, realredis.Options{})
+			addr, _ := startRedis(t, "enable-debug-command local")
+			c := realredis.New(addr, realredis.Options{})
 			defer c.Close()
 			send(t, c, "DEBUG", "SET-ACTIVE-EXPIRE", active)
 			rapid.Check(t, func(r *rapid.T) { compareSequence(r, c) })
@@ -210,8 +209,8 @@ func commandGen() *rapid.Generator[[]string] {
 
 // TestEdgeCasesMatchRedis compares cases that random sequences rarely produce.
 func TestEdgeCasesMatchRedis(t *testing.T) {
-	server := redistest.Start(t)
-	c := realredis.New(server.Addr, realredis.Options{})
+	addr, _ := startRedis(t)
+	c := realredis.New(addr, realredis.Options{})
 	defer c.Close()
 	core := rdcore.New()
 	now := time.Now().UnixMilli()

@@ -12,6 +12,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/real/serverversion"
+	"lockstep/internal/zkversion"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 )
@@ -34,6 +36,7 @@ func TestConformance(t *testing.T) {
 	}
 	l := newLauncher(t, fastJVMOptions)
 	seed := setFlags(t)
+	steps := stepGenerator(l.version)
 	var sequences, requests uint64
 	var failedRun *retryingRun // the first run that failed
 	var err error
@@ -44,7 +47,8 @@ func TestConformance(t *testing.T) {
 			t.Logf("To see it again: make conformance SEED=%d SEQUENCES=1 OPERATIONS=%d", replaySeed, *operations)
 		}
 		if !t.Failed() {
-			t.Logf("seed %d: %d sequences of %d steps, %d requests, and no difference", seed, sequences, *operations, requests)
+			t.Logf("ZooKeeper %s, seed %d: %d sequences of %d steps, %d requests, and no difference",
+				l.version.Release(), seed, sequences, *operations, requests)
 		}
 	})
 	rapid.Check(t, func(t *rapid.T) {
@@ -52,7 +56,7 @@ func TestConformance(t *testing.T) {
 			sequences++
 			run := l.startRun()
 			for i := 0; i < *operations && err == nil; i++ {
-				err = run.apply(stepGenerator.Draw(t, "step").testStep)
+				err = run.apply(steps.Draw(t, "step").testStep)
 			}
 			requests += uint64(run.requestCount())
 			l.finishRun(run, err)
@@ -122,7 +126,9 @@ type printableStep struct{ testStep }
 
 func (p printableStep) GoString() string { return strings.ReplaceAll(p.String(), rootPath, "~") }
 
-var stepGenerator = rapid.Custom(func(t *rapid.T) printableStep { return printableStep{randomStep(rapidSource{t})} })
+func stepGenerator(version zkversion.Version) *rapid.Generator[printableStep] {
+	return rapid.Custom(func(t *rapid.T) printableStep { return printableStep{randomStep(rapidSource{t}, version)} })
+}
 
 // rapidSource adapts rapid to zkgen.Source.
 type rapidSource struct{ t *rapid.T }
@@ -146,9 +152,10 @@ func (s rapidSource) IntN(n int) int {
 
 // A launcher provides a real server for runs, and replaces it if it fails.
 type launcher struct {
-	t      *testing.T
-	server *ensemble.Ensemble
-	real   *target
+	t       *testing.T
+	server  *ensemble.Ensemble
+	version zkversion.Version // as the server reports it
+	real    *target
 }
 
 // fastJVMOptions disables fsync, because the server's disk is never read, and prevents container sweeps during a
@@ -161,19 +168,28 @@ func newLauncher(t *testing.T, javaOptions string) *launcher {
 	t.Setenv("JAVA_TOOL_OPTIONS", os.Getenv("JAVA_TOOL_OPTIONS")+" "+javaOptions)
 	l := &launcher{t: t}
 	t.Cleanup(l.stop)
+	l.launch()
+	l.version = serverversion.ZooKeeperOnItsJava(t, l.server.Addrs()[0])
 	return l
+}
+
+func (l *launcher) launch() {
+	l.t.Helper()
+	var err error
+	// The test's context is already canceled when a sequence is shrunk.
+	if l.server, err = ensemble.Start(context.Background(), ensemble.Config{TickTime: tick * time.Millisecond}); err != nil {
+		l.t.Fatal(err)
+	}
 }
 
 // startRun starts a run, launching a server first if necessary.
 func (l *launcher) startRun() *retryingRun {
 	l.t.Helper()
 	if l.server == nil {
-		var err error
-		// The test's context is already canceled when a sequence is shrunk.
-		if l.server, err = ensemble.Start(context.Background(), ensemble.Config{TickTime: tick * time.Millisecond}); err != nil {
-			l.t.Fatal(err)
-		}
-		l.real = newTarget(l.server.Addrs()[0])
+		l.launch()
+	}
+	if l.real == nil {
+		l.real = newTarget(l.server.Addrs()[0], l.version)
 	}
 	run, err := l.real.newRun()
 	if err != nil {
@@ -194,5 +210,6 @@ func (l *launcher) stop() {
 	if l.server != nil {
 		l.server.Stop()
 		l.server = nil
+		l.real = nil
 	}
 }

@@ -6,6 +6,8 @@
 // tests the codec. Session IDs, zxids, passwords and timestamps are normalized before comparison.
 // Every step is valid in any state, so a failing sequence can be minimized by removing steps.
 //
+// The real server is asked for its version, and the simulated one follows the same version.
+//
 // # Isolation
 //
 // All sequences share one real server, but each has its own root znode and sessions. On the real

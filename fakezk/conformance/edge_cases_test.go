@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zkversion"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )
@@ -44,7 +45,6 @@ const (
 var zxidProbe = create("/after", zk.Persistent)
 
 var edgeCases = []edgeCase{
-	{"a malformed write consumes a zxid", []zk.Request{rawRequest(zk.OpCreate, ""), zxidProbe}, "3 MarshallingError; 4 ok ~/after"},
 	{"a malformed multi consumes a zxid", []zk.Request{rawRequest(zk.OpMulti, ""), zxidProbe}, "3 MarshallingError; 4 ok ~/after"},
 	{"a malformed read consumes no zxid", []zk.Request{rawRequest(zk.OpExists, ""), zxidProbe}, "2 MarshallingError; 3 ok ~/after"},
 	{"a malformed multiRead consumes no zxid", []zk.Request{rawRequest(zk.OpMultiRead, ""), zxidProbe}, "2 MarshallingError; 3 ok ~/after"},
@@ -58,27 +58,15 @@ var edgeCases = []edgeCase{
 		"2 MarshallingError; 3 ok ~/after"},
 	{"a multiRead of a check", []zk.Request{&zk.MultiReadRequest{Ops: []zk.Request{&zk.CheckRequest{Path: "/", Version: -1}}}, zxidProbe},
 		"2 MarshallingError 0 results; 3 ok ~/after"},
-	{"a multi with a null path consumes an unreported zxid", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 0), nullPathRequest(zk.OpDelete)}}, zxidProbe},
-		"2 MarshallingError 0 results; 4 ok ~/after"},
-	{"a multi with a null path after a failed operation", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("", 0), nullPathRequest(zk.OpCheck)}}, zxidProbe},
-		"2 MarshallingError 0 results; 4 ok ~/after"},
-	{"a multi with a setData of a null path", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{nullPathRequest(zk.OpSetData)}}}, "2 MarshallingError 0 results"},
 	{"a multiRead with a null path", []zk.Request{&zk.MultiReadRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: rootPath + "/no"}, nullPathRequest(zk.OpGetData)}}},
 		"2 MarshallingError 1 results;   error NoNode"},
 	{"a create with a TTL mode in a multi", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 0),
 		&zk.CreateRequest{Code: zk.OpCreate, Path: rootPath + "/b", ACL: zk.OpenACL, Mode: zk.PersistentTTL}}}, &zk.ExistsRequest{Path: rootPath + "/a"}},
 		"3 MarshallingError; 3 NoNode"},
 
-	{"create2 in a multi has no Stat", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{
-		&zk.CreateRequest{Code: zk.OpCreate2, Path: rootPath + "/a", ACL: zk.OpenACL}, create("/b", zk.Container), create("/c", zk.PersistentTTL)}}},
-		"3 ok 3 results;   create ~/a;   create2 ~/b c3 m3 p3;   create2 ~/c c3 m3 p3"},
 	{"a failed multi", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 0), &zk.DeleteRequest{Path: rootPath + "/no"}, create("/b", 0)}}, zxidProbe},
 		"3 ok 3 results;   error ok;   error NoNode;   error RuntimeInconsistency; 4 ok ~/after"},
 	{"an empty multi", []zk.Request{&zk.MultiRequest{}, zxidProbe}, "3 ok 0 results; 4 ok ~/after"},
-
-	{"a successful standalone check gets no reply", []zk.Request{&zk.CheckRequest{Path: rootPath, Version: 0}, zxidProbe}, "4 ok ~/after"},
-	{"a failed standalone check", []zk.Request{&zk.CheckRequest{Path: rootPath, Version: 7}, zxidProbe}, "3 BadVersion; 4 ok ~/after"},
-	{"a standalone check of a null path", []zk.Request{rawRequest(zk.OpCheck, hexNull+hexMinusOne)}, "3 BadArguments"},
 
 	{"an ACL entry with a null id", []zk.Request{rawRequest(zk.OpSetACL, hexSlash+"00000001 0000001f 00000005 776f726c64 "+hexNull+hexMinusOne)}, "3 MarshallingError"},
 	{"an ACL entry with a null scheme", []zk.Request{rawRequest(zk.OpSetACL, hexSlash+"00000001 0000001f "+hexNull+"00000000"+hexMinusOne)}, "3 InvalidACL"},
@@ -102,14 +90,14 @@ var edgeCases = []edgeCase{
 	{"delete of null", []zk.Request{rawRequest(zk.OpDelete, hexNull+hexMinusOne)}, "3 MarshallingError"},
 	{"addWatch of the empty path", []zk.Request{&zk.AddWatchRequest{}}, "2 ok {Err:ok}"},
 	{"removeWatches of null", []zk.Request{rawRequest(zk.OpRemoveWatches, hexNull+"00000001")}, "2 NoWatcher"},
-	{"checkWatches of null", []zk.Request{rawRequest(zk.OpCheckWatches, hexNull+"00000001")}, "2 MarshallingError"},
 	{"getEphemerals of null", []zk.Request{rawRequest(zk.OpGetEphemerals, hexNull)}, "2 ok {Paths:[]}"},
+	{"setWatches acts on the paths before a null list", []zk.Request{rawRequest(zk.OpSetWatches, hexZero+hexZero+"00000001 00000001 61"+hexZero+hexNull)},
+		"event Deleted a; 2 MarshallingError"},
 	{"exists of null", []zk.Request{rawRequest(zk.OpExists, hexNull+"00")}, "2 MarshallingError"},
 
 	{"opcode 0", []zk.Request{rawRequest(0, "")}, "-1 Unimplemented; closed"},
 	{"opcode -1", []zk.Request{rawRequest(-1, "")}, "-1 Unimplemented; closed"},
 	{"opcode 999", []zk.Request{rawRequest(999, "")}, "-1 Unimplemented; closed"},
-	{"deleteContainer", []zk.Request{rawRequest(zk.OpDeleteContainer, "00000002 2f61"), zxidProbe}, "3 BadArguments; 4 ok ~/after"},
 	{"reconfig", []zk.Request{rawRequest(zk.OpReconfig, hexNull+hexNull+hexNull+"0000000000000000"), zxidProbe}, "3 ZooKeeper error -123; 4 ok ~/after"},
 	{"malformed reconfig", []zk.Request{rawRequest(zk.OpReconfig, hexNull+hexNull+hexNull+"00000000000000"), zxidProbe}, "2 MarshallingError; 3 ok ~/after"},
 	{"createSession repeats the connect reply", []zk.Request{rawRequest(zk.OpCreateSession, "00001000"), zxidProbe}, "session 1, timeout 2000; 4 ok ~/after"},
@@ -120,26 +108,25 @@ var edgeCases = []edgeCase{
 
 	{"characters above U+FFFF are invalid in paths", []zk.Request{create("/😀", 0), create("/x😀", zk.PersistentSequential)}, "3 BadArguments; 4 BadArguments"},
 	{"closeSession with requests before it", []zk.Request{&zk.ExistsRequest{Path: rootPath}, &zk.CloseRequest{}}, "2 ok c1 m1 p1; 3 ok; closed"},
-	{"a watch event precedes the reply", []zk.Request{&zk.AddWatchRequest{Path: rootPath}, create("/a", zk.Ephemeral), &zk.CloseRequest{}},
-		"2 ok {Err:ok}; event ChildrenChanged ~; 3 ok ~/a; event ChildrenChanged ~; 4 ok; closed"},
 }
 
 func TestRequestEdgeCases(t *testing.T) {
-	t.Run("fake", func(t *testing.T) {
-		for _, tc := range edgeCases {
-			t.Run(tc.name, func(t *testing.T) {
-				one, two := newFake(), newFake()
-				tc.check(t, newSequence(one, two))
-			})
-		}
-	})
+	for _, version := range zkversion.All {
+		t.Run("fake "+version.String(), func(t *testing.T) {
+			for _, tc := range edgeCasesFor(version) {
+				t.Run(tc.name, func(t *testing.T) {
+					tc.check(t, newSequence(newFake(version), newFake(version)))
+				})
+			}
+		})
+	}
 	t.Run("real", func(t *testing.T) {
 		l := newLauncher(t, fastJVMOptions)
-		for _, tc := range edgeCases {
+		for _, tc := range edgeCasesFor(l.version) {
 			t.Run(tc.name, func(t *testing.T) {
 				run := l.startRun()
+				defer l.finishRun(run, nil)
 				tc.check(t, run.sequence)
-				l.finishRun(run, nil)
 			})
 		}
 	})

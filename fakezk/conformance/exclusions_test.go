@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockstep/internal/zkversion"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )
@@ -65,7 +66,12 @@ func staysUnderRoot(r zk.Request) bool {
 }
 
 // mayOvertake reports whether r may be answered before an earlier request.
-func mayOvertake(r zk.Request) bool { return r.Op() == zk.OpAuth || r.Op() == zk.OpPing }
+func mayOvertake(r zk.Request, version zkversion.Version) bool {
+	if r.Op() == zk.OpCheck {
+		return version.ForbidsStandaloneCheck() // it is rejected at once, like any unknown opcode
+	}
+	return r.Op() == zk.OpAuth || r.Op() == zk.OpPing
+}
 
 // racesWithNext reports whether a request pipelined after r may be validated against the wrong state. After a setACL,
 // that request may see the old ACL. After a multi that fails on a TTL mode without a TTL, it may see the multi's

@@ -2,9 +2,10 @@ package conformance
 
 import (
 	"encoding/binary"
-	"errors"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zkserver"
+	"lockstep/internal/zkversion"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )
@@ -24,8 +25,8 @@ type fakeConn struct {
 	out           [][]byte // frames not yet returned by drain
 }
 
-func newFake() *fakeServer {
-	f := &fakeServer{core: zkcore.New(zkcore.Options{ServerID: 1, Tick: tick}), sessionConns: map[int64]*fakeConn{}}
+func newFake(version zkversion.Version) *fakeServer {
+	f := &fakeServer{core: zkcore.New(zkcore.Options{Version: version, ServerID: 1, Tick: tick}), sessionConns: map[int64]*fakeConn{}}
 	setUp, _ := f.core.Connect(0, &zk.ConnectRequest{})
 	h, _, _ := f.core.Request(0, setUp.Session, 1, zk.NewCreate(rootPath, nil, zk.Persistent, nil, 0), f)
 	f.baseZxid = h.Zxid
@@ -110,12 +111,8 @@ func (f *fakeServer) receive(c *fakeConn, body []byte) {
 		f.handshake(c, body)
 		return
 	}
-	xid, r, err := wire.DecodeRequest(body)
-	var malformed *wire.RequestError
-	switch {
-	case errors.As(err, &malformed):
-		r = &zk.UnknownRequest{Code: malformed.Op}
-	case err != nil:
+	xid, r, err := zkserver.DecodeRequest(body)
+	if err != nil {
 		f.closeConn(c)
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/real/serverversion"
 	"lockstep/zk"
 	"lockstep/zk/fourletter"
 	"lockstep/zk/wire"
@@ -15,7 +16,10 @@ import (
 func TestFourLetterCommands(t *testing.T) {
 	l := newLauncher(t, fastJVMOptions)
 	l.startRun().Close() // start the real server
-	fake := newTarget(startZKServer(t))
+	fake := startZKServer(t, l.version)
+	if got := serverversion.ZooKeeper(t, fake.addr); got != l.version {
+		t.Errorf("the fake reports version %v, want %v", got, l.version)
+	}
 	if run, err := fake.newRun(); err != nil || run.Close() != nil {
 		t.Fatal(err)
 	}
@@ -30,6 +34,8 @@ func TestFourLetterCommands(t *testing.T) {
 			&zk.ExistsRequest{Path: rootPath + "/mine", Watch: true},
 			&zk.ExistsRequest{Path: rootPath + "/none", Watch: true},
 			&zk.GetChildrenRequest{Path: rootPath, Watch: true},
+			&zk.AddWatchRequest{Path: rootPath + "/none", Mode: zk.WatchPersistent},
+			&zk.AddWatchRequest{Path: rootPath + "/mine", Mode: zk.WatchPersistentRecursive},
 		} {
 			if _, err := s.exchange(s.observer, wire.AppendRequest(nil, 1, r)); err != nil {
 				t.Fatal(err)

@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	"lockstep/fakezk/zkgen"
+	"lockstep/internal/zkversion"
 	"lockstep/zk"
 )
 
 // randomStep returns a random step, usually a single request. Expiry is slow, so it is only 1 step in 400.
-func randomStep(source zkgen.Source) testStep {
-	g := generator{zkgen.Gen{Source: source, Root: rootPath}}
+func randomStep(source zkgen.Source, version zkversion.Version) testStep {
+	g := generator{zkgen.Gen{Source: source, Root: rootPath}, version}
 	switch n := g.IntN(400); {
 	case n < 340:
 		return sendStep{g.IntN(numClients), []request{g.request()}}
@@ -34,7 +35,10 @@ func randomStep(source zkgen.Source) testStep {
 }
 
 // A generator produces random steps and requests.
-type generator struct{ zkgen.Gen }
+type generator struct {
+	zkgen.Gen
+	version zkversion.Version // of the servers
+}
 
 func choose[T any](g generator, from ...T) T { return from[g.IntN(len(from))] }
 
@@ -73,7 +77,7 @@ func (g generator) pipeline() []request {
 	var requests []request
 	for i := range 1 + g.IntN(4) {
 		r := request{xid: int32(i + 1), req: g.Request(0)}
-		if mayOvertake(r.req) || racesWithNext(r.req) {
+		if mayOvertake(r.req, g.version) || racesWithNext(r.req) {
 			r.req = g.SetWatches(0)
 		}
 		requests = append(requests, r)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zkversion"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )
@@ -20,9 +21,10 @@ func newSeededSource(seed uint64) seededSource { return seededSource{rand.New(ra
 
 func TestFakeMatchesItself(t *testing.T) {
 	for seed := range uint64(20) {
-		s := newSequence(newFake(), newFake())
+		version := zkversion.All[int(seed)%len(zkversion.All)]
+		s := newSequence(newFake(version), newFake(version))
 		for r := newSeededSource(seed); len(s.history) < 500; {
-			if err := s.apply(randomStep(r)); err != nil {
+			if err := s.apply(randomStep(r, version)); err != nil {
 				t.Fatalf("seed %d: %v\n%s", seed, err, s.formatTable())
 			}
 		}
@@ -47,7 +49,7 @@ func (b buggyServer) send(conn int, stream []byte, last finalFrameFunc) (readRes
 func TestMismatchIsMinimized(t *testing.T) {
 	var table string
 	applyAll := func(steps []testStep) error {
-		s := newSequence(newFake(), buggyServer{newFake()})
+		s := newSequence(newFake(zkversion.V380), buggyServer{newFake(zkversion.V380)})
 		for _, step := range steps {
 			if err := s.apply(step); err != nil {
 				table = s.formatTable()
@@ -113,7 +115,7 @@ func TestRunRetriesAfterStall(t *testing.T) {
 		starts := 0
 		run, err := newRetryingRun(func() (*sequence, error) {
 			starts++
-			return newSequence(stalledServer{newFake(), &fails}, newFake()), nil
+			return newSequence(stalledServer{newFake(zkversion.V380), &fails}, newFake(zkversion.V380)), nil
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -73,16 +73,23 @@ func (nz *normalizer) frame(frame []byte, pending *[]request) response {
 		return response{body: frame}
 	}
 	if hdr.Xid == zk.XidEvent {
-		if e, err := wire.DecodeEvent(frame); err != nil || !bytes.Equal(wire.AppendEvent(nil, e), frame) {
-			return response{body: frame}
-		}
-		return response{kind: kindEvent, body: frame}
+		return nz.event(frame, hdr)
 	}
 	r, ok := takePending(pending, hdr.Xid)
 	if !ok {
 		return response{body: frame}
 	}
 	return nz.reply(frame, r)
+}
+
+func (nz *normalizer) event(frame []byte, hdr zk.Header) response {
+	e, err := wire.DecodeEvent(frame)
+	e.Zxid = hdr.Zxid
+	if err != nil || !bytes.Equal(wire.AppendEvent(nil, e), frame) {
+		return response{body: frame}
+	}
+	e.Zxid = nz.zxid(e.Zxid)
+	return response{kind: kindEvent, body: wire.AppendEvent(nil, e)}
 }
 
 // takePending removes and returns the pending request that a reply with the given xid answers.

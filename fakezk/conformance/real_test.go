@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"lockstep/internal/zkversion"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )
@@ -17,11 +18,14 @@ import (
 // ms and never sweep.
 type target struct {
 	addr      string
+	version   zkversion.Version
 	sequences int
 }
 
 // newTarget returns a target for the server at addr, which must not have been used by another target.
-func newTarget(addr string) *target { return &target{addr: addr} }
+func newTarget(addr string, version zkversion.Version) *target {
+	return &target{addr: addr, version: version}
+}
 
 const (
 	// replyTimeout limits every wait for the server.

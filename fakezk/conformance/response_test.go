@@ -53,6 +53,9 @@ func (resp response) String() string {
 		return fmt.Sprintf("session %d, timeout %d", r.Session, r.Timeout)
 	case kindEvent:
 		e, _ := wire.DecodeEvent(resp.body)
+		if hdr, _ := wire.DecodeHeader(resp.body); hdr.Zxid != -1 {
+			return fmt.Sprintf("event %v at %d", e, hdr.Zxid)
+		}
 		return "event " + e.String()
 	case kindReply:
 		return resp.replyString()

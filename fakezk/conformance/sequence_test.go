@@ -45,7 +45,7 @@ func (tg *target) newSequence() (*sequence, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newSequence(real, newFake()), nil
+	return newSequence(real, newFake(tg.version)), nil
 }
 
 func newSequence(real, fake server) *sequence {

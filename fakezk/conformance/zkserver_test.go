@@ -6,20 +6,22 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/zkserver"
+	"lockstep/internal/zkversion"
 )
 
 // TestTCPServerMatchesRealServer compares package zkserver, over TCP and in real time, with the bare core. It needs no ZooKeeper
 // installation. Together with TestConformance, it shows that clients cannot distinguish zkserver from a real server.
 func TestTCPServerMatchesRealServer(t *testing.T) {
 	requests := 0
-	for seed := range uint64(8) {
-		run, err := newTarget(startZKServer(t)).newRun() // a new server for each run, so that no sweep occurs
+	for seed := range uint64(8 * len(zkversion.All)) {
+		version := zkversion.All[int(seed)%len(zkversion.All)]
+		run, err := startZKServer(t, version).newRun() // a new server for each run, so that no sweep occurs
 		if err != nil {
 			t.Fatal(err)
 		}
 		for r := newSeededSource(seed); len(run.appliedSteps()) < 300; {
-			if err := run.apply(randomStep(r)); err != nil {
-				t.Fatalf("seed %d: %v\n%s", seed, err, run.formatTable())
+			if err := run.apply(randomStep(r, version)); err != nil {
+				t.Fatalf("ZooKeeper %v, seed %d: %v\n%s", version, seed, err, run.formatTable())
 			}
 		}
 		requests += run.requestCount()
@@ -30,15 +32,15 @@ func TestTCPServerMatchesRealServer(t *testing.T) {
 	t.Logf("%d requests, no difference", requests)
 }
 
-// startZKServer starts an in-memory zkserver and returns its address.
-func startZKServer(t *testing.T) string {
+// startZKServer starts an in-memory zkserver.
+func startZKServer(t *testing.T, version zkversion.Version) *target {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := zkserver.New(zkcore.Options{ServerID: 1, Tick: tick}, func(string) {})
+	s := zkserver.New(zkcore.Options{Version: version, ServerID: 1, Tick: tick}, func(string) {})
 	t.Cleanup(s.Close)
 	s.Serve(l)
-	return l.Addr().String()
+	return newTarget(l.Addr().String(), version)
 }

@@ -13,8 +13,8 @@ import (
 // A request modifies the tree only through Apply, and the result does not depend on which server prepared t. Servers
 // that apply the same transactions therefore have the same tree.
 func (c *Core) Apply(t *Txn, out Sink, wantReply bool) zk.Reply {
+	c.lastApplied = t.Zxid // first, because it is the zxid of the watch events
 	reply := c.apply(t, t, out, wantReply)
-	c.lastApplied = t.Zxid
 	c.lastPrepared = max(c.lastPrepared, t.Zxid)
 	if len(c.pending.log) > 0 {
 		c.pending.discardThrough(t.Zxid)

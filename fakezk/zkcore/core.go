@@ -3,12 +3,16 @@ package zkcore
 import (
 	"cmp"
 
+	"lockstep/internal/zkversion"
 	"lockstep/sim/slab"
 	"lockstep/zk"
 )
 
 // Options configures a Core.
 type Options struct {
+	// Version selects the ZooKeeper version whose rules the core follows. The zero value is 3.8.0.
+	Version zkversion.Version
+
 	ServerID byte  // the high byte of session IDs
 	Tick     int64 // tickTime in milliseconds (default 2000)
 	// TimeoutRange limits the session timeouts that the server grants.

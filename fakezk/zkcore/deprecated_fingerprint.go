@@ -1,6 +1,7 @@
 package zkcore
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -153,7 +154,7 @@ func (c *Core) hashWatches(s *session, h Hash) {
 	slices.SortFunc(positions, func(a, b int32) int {
 		x, y := &w.all[a], &w.all[b]
 		if x.path == y.path {
-			return int(x.kind) - int(y.kind)
+			return cmp.Or(cmp.Compare(x.kind, y.kind), cmp.Compare(x.mode, y.mode))
 		}
 		return strings.Compare(w.paths[x.path].path, w.paths[y.path].path)
 	})

@@ -1,10 +1,13 @@
 package zkcore
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"unicode/utf16"
 	"unicode/utf8"
+
+	"lockstep/internal/zkversion"
 )
 
 // A nameSet is a set of strings with the iteration order of java.util.HashSet<String>. A real server lists children,
@@ -247,14 +250,18 @@ func (s *nameSet) forEach(f func(name string, ref int32)) {
 	}
 }
 
-// javaClone copies the set like HashSet.clone in Java 17: it sizes the new table for the number of elements
-// (tableSizeFor(size/0.75+1)) and inserts them in iteration order.
-func (s *nameSet) javaClone() *nameSet {
+// javaClone copies the set like HashSet.clone: it sizes the new table for the number of elements, and inserts them in
+// iteration order.
+func (s *nameSet) javaClone(v zkversion.Version) *nameSet {
 	if s.tableLen == 0 {
 		return s.copy(s.owner)
 	}
+	want := uint32(float32(s.size)/0.75 + 1)
+	if v.ClonesSetsTightly() {
+		want = uint32(math.Ceil(float64(s.size) / 0.75))
+	}
 	table := uint32(1)
-	for want := uint32(float32(s.size)/0.75 + 1); table < want; {
+	for table < want {
 		table *= 2
 	}
 	c := newNameSet(s.owner, table)
@@ -264,11 +271,11 @@ func (s *nameSet) javaClone() *nameSet {
 
 // cloneOrder returns the names in the iteration order of a Java clone of the set. A real server uses such a clone for
 // getEphemerals and for closing a session (DataTree.getEphemerals).
-func (s *nameSet) cloneOrder() []string {
+func (s *nameSet) cloneOrder(v zkversion.Version) []string {
 	if s.tableLen == 0 || s.size <= 1 {
 		return s.collect()
 	}
-	return s.javaClone().collect()
+	return s.javaClone(v).collect()
 }
 
 // copy returns a set with the same elements, table length and order, owned by owner.

@@ -1,6 +1,10 @@
 package zkcore
 
-import "iter"
+import (
+	"iter"
+
+	"lockstep/internal/zkversion"
+)
 
 // This file provides read-only views for administration. They do not extend a session's deadline or consume a zxid.
 
@@ -22,8 +26,8 @@ func (c *Core) Znodes() iter.Seq[*Znode] {
 // stores the root under both "/" and "".
 func (c *Core) ZnodeCount() int { return c.tree.paths.used + 2 }
 
-// A Watch describes a registered watch. A persistent or recursive watch appears twice: as a data watch and as a child
-// watch.
+// A Watch describes a registered watch. A persistent watch appears twice: as a data watch and as a child watch. In
+// ZooKeeper 3.8.0, so does a recursive one.
 type Watch struct {
 	Session int64
 	Path    string
@@ -61,12 +65,12 @@ func (c *Core) Ephemerals(session int64) []string {
 	if pos == none {
 		return nil
 	}
-	return c.sessions.all[pos].ephemeralPaths()
+	return c.sessions.all[pos].ephemeralPaths(c.options.Version)
 }
 
-func (s *session) ephemeralPaths() []string {
+func (s *session) ephemeralPaths(v zkversion.Version) []string {
 	if s.ephemerals == nil || s.ephemerals.size == 0 {
 		return nil
 	}
-	return s.ephemerals.cloneOrder()
+	return s.ephemerals.cloneOrder(v)
 }

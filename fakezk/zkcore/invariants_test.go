@@ -76,7 +76,7 @@ func checkSessionWatches(t rapid.TB, c *Core) (watches int) {
 		for at := s.watches; at != none; prev, at = at, w.all[at].sessionNext {
 			e := &w.all[at]
 			watches++
-			if e.session != int32(pos) || e.sessionPrev != prev || w.get(e.path, e.session, e.kind) != at {
+			if e.session != int32(pos) || e.sessionPrev != prev || w.get(e.path, e.session, e.kind, e.mode) != at {
 				t.Fatalf("%x: watch %+v is linked or indexed incorrectly", s.id, e)
 			}
 		}

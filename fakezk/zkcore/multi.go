@@ -28,7 +28,7 @@ func (c *Core) prepareMulti(t *Txn, ids []Identity, r *zk.MultiRequest) {
 			sub.fail(zk.ErrRuntimeInconsistency)
 			continue
 		}
-		err := c.prepareOne(sub, ids, normalizeMultiOp(op))
+		err := c.prepareOne(sub, ids, c.normalizeMultiOp(op))
 		if err == zk.ErrMarshalling {
 			t.fail(err)
 			failed = true
@@ -67,10 +67,10 @@ func isMalformed(op zk.Request) bool {
 	return ok
 }
 
-// normalizeMultiOp returns op as a real server decodes it inside a multi (org.apache.zookeeper.Op). There, the opcode
-// of a create request follows from its mode, so OpCreate2 becomes OpCreate. A create request with a TTL mode but no TTL
-// becomes an UnknownRequest, which fails when it is prepared.
-func normalizeMultiOp(op zk.Request) zk.Request {
+// normalizeMultiOp returns op as a real server decodes it inside a multi (org.apache.zookeeper.Op). There, a container
+// or TTL mode decides the opcode of a create request. With other modes, ZooKeeper 3.8.0 uses OpCreate. A create request
+// with a TTL mode but no TTL becomes an UnknownRequest, which fails when it is prepared.
+func (c *Core) normalizeMultiOp(op zk.Request) zk.Request {
 	r, ok := op.(*zk.CreateRequest)
 	if !ok {
 		return op
@@ -83,6 +83,8 @@ func normalizeMultiOp(op zk.Request) zk.Request {
 		return &zk.UnknownRequest{Code: r.Code}
 	case r.Mode.IsTTL():
 		code = zk.OpCreateTTL
+	case r.Code != zk.OpCreateTTL && c.options.Version.MultiKeepsCreateOpcode():
+		code = r.Code
 	}
 	if code == r.Code {
 		return op
@@ -117,6 +119,9 @@ func (c *Core) applyMulti(t *Txn, out Sink, wantReply bool) zk.Reply {
 
 // multiRead answers each read independently. It ignores watch flags.
 func (c *Core) multiRead(pos int32, r *zk.MultiReadRequest) (zk.Reply, zk.Error) {
+	if c.firstDefect(r.Ops) != noDefect {
+		return nil, zk.ErrMarshalling
+	}
 	results := make([]zk.Result, len(r.Ops))
 	for i, op := range r.Ops {
 		var body zk.Reply

@@ -20,6 +20,21 @@ type Observer interface {
 	SessionEnded(session int64, expired bool)
 }
 
+// A modeObserver is an Observer that needs to know which of a session's watches on a path is gone. If the version keeps
+// watches of several modes, the core calls WatchModeGone instead of WatchGone.
+type modeObserver interface {
+	WatchModeGone(session int64, path string, kind WatchKind, mode WatchMode)
+}
+
+func (c *Core) reportWatchGone(e *watch) {
+	session, path := c.sessions.all[e.session].id, c.watches.paths[e.path].path
+	if o, ok := c.observer.(modeObserver); ok && c.options.Version.KeepsWatchModes() {
+		o.WatchModeGone(session, path, e.kind, e.mode)
+		return
+	}
+	c.observer.WatchGone(session, path, e.kind)
+}
+
 // A Znode is a view of a znode. It is valid only during the call that provides it, and its slices must not be modified.
 type Znode struct {
 	Path string

@@ -41,7 +41,11 @@ func (c *Core) prepare(t *Txn, now, session int64, ids []Identity, r zk.Request)
 	case *zk.CloseRequest:
 		c.prepareClose(t)
 	case *zk.UnknownRequest:
-		t.fail(c.unknownWriteResult(r))
+		if r.Code == zk.OpDeleteContainer && c.options.Version.DecodesDeleteContainer() {
+			c.prepareDeleteContainer(t, r)
+		} else {
+			t.fail(c.unknownWriteResult(r))
+		}
 	default:
 		if err := c.prepareOne(t, ids, r); err != zk.OK {
 			t.fail(err)
@@ -79,7 +83,7 @@ func (c *Core) unknownWriteResult(r *zk.UnknownRequest) zk.Error {
 			return errReconfigDisabled
 		}
 	case zk.OpDeleteContainer:
-		// A real server parses the whole frame as the path. The zero bytes in the header make that path invalid.
+		// ZooKeeper 3.8.0 parses the whole frame as the path. The zero bytes in the header make that path invalid.
 		return zk.ErrBadArguments
 	case zk.OpCreateSession:
 		// On a real server, this request re-creates the current session with the timeout in its body. That timeout

@@ -34,11 +34,11 @@ func (c *Core) prepareClose(t *Txn) {
 // ephemeralsToDelete returns a session's ephemeral znodes in deletion order, taking pending changes into account.
 func (c *Core) ephemeralsToDelete(s *session) []string {
 	if len(c.pending.log) == 0 {
-		return s.ephemeralPaths()
+		return s.ephemeralPaths(c.options.Version)
 	}
 	set := c.tree.newSet(ephemeralsCapacity)
 	if s.ephemerals != nil && s.ephemerals.size > 0 {
-		set = s.ephemerals.javaClone()
+		set = s.ephemerals.javaClone(c.options.Version)
 	}
 	for _, l := range c.pending.log {
 		ch, visible := c.pending.byPath[l.path]

@@ -10,13 +10,16 @@ import (
 // Reads are answered from the local tree, as in FinalRequestProcessor, so they may miss writes that other servers have
 // applied. In this file, pos is the position of the requesting session.
 
-// exists answers an exists request with the znode's Stat. It requires no permission, and sets the requested watch even
-// if the znode does not exist.
+// exists answers an exists request with the znode's Stat. It sets the requested watch even if the znode does not exist.
 func (c *Core) exists(pos int32, r *zk.ExistsRequest) (zk.Reply, zk.Error) {
 	if strings.IndexByte(r.Path, 0) >= 0 {
 		return nil, zk.ErrBadArguments
 	}
 	at := c.tree.find(r.Path)
+	needsRead := at != none && c.options.Version.ExistsNeedsRead()
+	if needsRead && !permitted(c.tree.nodes[at].acl, zk.PermRead, c.sessions.all[pos].ids) {
+		return nil, zk.ErrNoAuth
+	}
 	if r.Watch {
 		c.setWatch(pos, r.Path, DataWatch, OneShot)
 	}
@@ -97,7 +100,7 @@ func (c *Core) getAllChildrenNumber(pos int32, r *zk.ChildrenNumberRequest) (zk.
 // getEphemerals returns the session's ephemeral znodes whose paths start with r.Prefix, which need not be a valid path.
 // If the prefix is "" or "/" after trimming white space, all of them match.
 func (c *Core) getEphemerals(pos int32, r *zk.GetEphemeralsRequest) zk.Reply {
-	paths := c.sessions.all[pos].ephemeralPaths()
+	paths := c.sessions.all[pos].ephemeralPaths(c.options.Version)
 	if paths == nil {
 		paths = []string{} // an empty list, not null
 	}

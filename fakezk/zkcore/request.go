@@ -1,10 +1,6 @@
 package zkcore
 
-import (
-	"slices"
-
-	"lockstep/zk"
-)
+import "lockstep/zk"
 
 // A Sink receives watch events, in the order in which they must be sent to clients. Its methods must not call the Core.
 type Sink interface {
@@ -28,9 +24,9 @@ const (
 // Request processes one request of a session and returns the reply's header and body, and the action to take on the
 // connection. Watch events are passed to out before Request returns, so they precede the reply.
 //
-// Connect requests are handled by [Core.Connect]. A request whose body could not be decoded must be passed as a
-// [zk.UnknownRequest] with its opcode and no body. Requests for a session that is closed, closing or unknown are
-// dropped.
+// Connect requests are handled by [Core.Connect]. A request whose body could not be decoded must be passed as the part
+// that [lockstep/zk/wire.DecodeRequest] returns, or else as a [zk.UnknownRequest] with its opcode and no body. Requests
+// for a session that is closed, closing or unknown are dropped.
 //
 // The reply shares memory with the Core and must not be modified.
 func (c *Core) Request(now, session int64, xid int32, r zk.Request, out Sink) (zk.Header, zk.Reply, Next) {
@@ -59,14 +55,11 @@ func (c *Core) Request(now, session int64, xid int32, r zk.Request, out Sink) (z
 	case *zk.CreateRequest, *zk.DeleteRequest, *zk.SetDataRequest, *zk.SetACLRequest:
 		reply, err = c.write(now, pos, r, out)
 	case *zk.MultiRequest:
-		if slices.ContainsFunc(r.Ops, isMalformed) {
-			// A real server allocates a zxid for a malformed multi, and then fails before it builds the transaction.
-			c.lastPrepared++
-			reply, err = &zk.MultiReply{}, zk.ErrMarshalling
-			break
-		}
-		reply, err = c.write(now, pos, r, out)
+		reply, err = c.multi(now, pos, r, out)
 	case *zk.CheckRequest: // normally valid only inside a multi
+		if c.options.Version.ForbidsStandaloneCheck() {
+			return rejectOpcode(xid)
+		}
 		if reply, err = c.write(now, pos, r, out); err == zk.OK {
 			next = Silent
 		}
@@ -97,7 +90,7 @@ func (c *Core) Request(now, session int64, xid int32, r zk.Request, out Sink) (z
 	case *zk.RemoveWatchesRequest:
 		err = c.removeWatches(pos, r)
 	case *zk.CheckWatchesRequest:
-		err = c.checkWatches(r)
+		err = c.checkWatches(pos, r)
 	case *zk.SetWatchesRequest:
 		c.setWatches(pos, r, out)
 	case *zk.UnknownRequest:
@@ -116,51 +109,6 @@ func (c *Core) write(now int64, pos int32, r zk.Request, out Sink) (zk.Reply, zk
 	c.prepare(t, now, sess.id, sess.ids, r)
 	return c.Apply(t, out, true), t.Err
 }
-
-// handleUnknown processes an UnknownRequest, which usually stands for a request that could not be decoded. If the
-// opcode is known, the request generally fails with ErrMarshalling, and consumes a zxid if it is a write. If the opcode
-// is unknown, the connection is closed.
-func (c *Core) handleUnknown(now int64, pos int32, xid int32, r *zk.UnknownRequest, out Sink) (zk.Header, zk.Reply, Next) {
-	switch r.Code {
-	case zk.OpReconfig:
-		if r.Body == nil {
-			break // decoding fails before a zxid is allocated
-		}
-		fallthrough
-	case zk.OpCreate, zk.OpCreate2, zk.OpCreateContainer, zk.OpCreateTTL, zk.OpDelete, zk.OpDeleteContainer,
-		zk.OpSetData, zk.OpSetACL, zk.OpCheck, zk.OpMulti, zk.OpCreateSession:
-		_, err := c.write(now, pos, r, out)
-		if err == zk.OK { // only createSession can succeed here
-			return zk.Header{Xid: xid, Zxid: c.lastApplied}, nil, Greet
-		}
-		return zk.Header{Xid: xid, Zxid: c.lastApplied, Err: err}, nil, Keep
-	case zk.OpSASL:
-		if r.Body == nil {
-			return zk.Header{Xid: xid}, nil, Drop
-		}
-		if c.options.Refuse {
-			return zk.Header{Xid: xid, Err: zk.ErrAuthFailed}, nil, Close
-		}
-		return zk.Header{Xid: xid}, &zk.UnknownReply{Body: nullString}, Keep
-	case zk.OpAuth:
-		return zk.Header{Xid: xid}, nil, Drop
-	case zk.OpSync:
-		if r.Body == nil {
-			break
-		}
-		return zk.Header{Xid: xid, Zxid: c.lastApplied}, &zk.UnknownReply{Body: nullString}, Keep // echo the null path
-	case zk.OpExists, zk.OpGetData, zk.OpGetACL, zk.OpGetChildren, zk.OpGetChildren2, zk.OpCheckWatches,
-		zk.OpRemoveWatches, zk.OpMultiRead, zk.OpSetWatches, zk.OpSetWatches2, zk.OpGetEphemerals,
-		zk.OpChildrenNumber, zk.OpAddWatch:
-		// A malformed read or watch request fails below without consuming a zxid.
-	default:
-		return zk.Header{Xid: xid, Zxid: -1, Err: zk.ErrUnimplemented}, nil, Close
-	}
-	return zk.Header{Xid: xid, Zxid: c.lastApplied, Err: zk.ErrMarshalling}, nil, Keep
-}
-
-// nullString is the wire encoding of a null string: a length of -1.
-var nullString = []byte{0xff, 0xff, 0xff, 0xff}
 
 // Greeting returns the connect reply for an existing session, or the zero reply if there is no such session.
 func (c *Core) Greeting(session int64) zk.ConnectReply {

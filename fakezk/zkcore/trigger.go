@@ -21,6 +21,9 @@ func (c *Core) trigger(path string, hash uint32, acl []zk.ACL, kind WatchKind, e
 		return
 	}
 	event := zk.Event{Type: eventType, State: zk.StateConnected, Path: path}
+	if c.options.Version.EventsHaveZxid() {
+		event.Zxid = c.lastApplied
+	}
 	if p := table.lookup(path, hash); p != none {
 		for at := table.paths[p].lists[kind][directList].first; at != none; {
 			watcher := &table.all[at]

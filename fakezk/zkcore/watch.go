@@ -12,15 +12,17 @@ const (
 	numWatchKinds
 )
 
-// WatchMode determines a watch's lifetime and scope. A session has at most one watch of each kind on a path, and the
-// latest request sets its mode. As on a real server, an exists request with a watch turns a persistent data watch on
-// that path into a one-shot watch.
+// WatchMode determines a watch's lifetime and scope. In ZooKeeper 3.8.0, a session has at most one watch of each kind on
+// a path, and the latest request sets its mode. An exists request with a watch therefore turns a persistent data watch
+// on that path into a one-shot watch. In 3.9, a session can have one watch of each kind and mode.
 type WatchMode uint8
 
 const (
 	OneShot    WatchMode = iota
 	Persistent           // remains set after it fires
 	Recursive            // persistent, and covers the whole subtree
+
+	anyMode // in a search, matches every mode
 )
 
 // A watchTable stores watches in a slab. Each watch is linked into a list for its path and a list for its session, and
@@ -103,9 +105,9 @@ func watchHash(path, session int32, kind WatchKind) uint32 {
 	return hashInt(uint64(path)<<33 | uint64(session)<<1 | uint64(kind))
 }
 
-// get returns the position of a session's watch of the given kind on a path, or none. The arguments path and session
-// are positions too.
-func (w *watchTable) get(path, session int32, kind WatchKind) int32 {
+// get returns the position of a session's watch of the given kind and mode on a path, or none. The arguments path and
+// session are positions too.
+func (w *watchTable) get(path, session int32, kind WatchKind, mode WatchMode) int32 {
 	if w.byKey.used == 0 {
 		return none
 	}
@@ -116,11 +118,27 @@ func (w *watchTable) get(path, session int32, kind WatchKind) int32 {
 			return none
 		}
 		if s.hash == hash {
-			if e := &w.all[s.ref-1]; e.path == path && e.session == session && e.kind == kind {
+			if e := &w.all[s.ref-1]; e.path == path && e.session == session && e.matches(kind, mode) {
 				return s.ref - 1
 			}
 		}
 	}
+}
+
+func (e *watch) matches(kind WatchKind, mode WatchMode) bool {
+	if mode != anyMode && e.mode != mode {
+		return false
+	}
+	return e.kind == kind
+}
+
+// find is like get, but takes the path itself.
+func (w *watchTable) find(path string, session int32, kind WatchKind, mode WatchMode) int32 {
+	p := w.lookup(path, hashString(path))
+	if p == none {
+		return none
+	}
+	return w.get(p, session, kind, mode)
 }
 
 // list returns the list that holds watches with the same path and kind as e. Recursive watches have a separate list.
@@ -174,7 +192,11 @@ func (c *Core) setWatch(session int32, path string, kind WatchKind, mode WatchMo
 	}
 	w := &c.watches
 	p := w.intern(path)
-	at := w.get(p, session, kind)
+	replaces := anyMode
+	if c.options.Version.KeepsWatchModes() {
+		replaces = mode
+	}
+	at := w.get(p, session, kind, replaces)
 	if at != none {
 		if w.all[at].mode == mode {
 			return
@@ -209,7 +231,7 @@ func (c *Core) deleteWatch(pos int32) {
 	w := &c.watches
 	e := &w.all[pos]
 	if c.observer != nil {
-		c.observer.WatchGone(c.sessions.all[e.session].id, w.paths[e.path].path, e.kind)
+		c.reportWatchGone(e)
 	}
 	w.unlink(pos)
 	if e.sessionPrev != none {

@@ -1,55 +1,83 @@
 package zkcore
 
 import (
+	"bytes"
+	"encoding/binary"
 	"strings"
 
+	"lockstep/internal/zkversion"
 	"lockstep/zk"
 )
 
 // This file handles the requests that only add, check or remove watches. Arguments named session are positions in the
 // session table.
 
-// watchKindsOf returns the kinds of watch that t selects. It reports false if t is invalid.
-func watchKindsOf(t zk.WatcherType) ([]WatchKind, bool) {
-	switch t {
-	case zk.WatcherChildren:
-		return bothKinds[1:], true
-	case zk.WatcherData:
-		return bothKinds[:1], true
-	case zk.WatcherAny:
-		return bothKinds[:], true
+var (
+	bothKinds = []WatchKind{DataWatch, ChildWatch}
+	dataKind  = []WatchKind{DataWatch}
+	childKind = []WatchKind{ChildWatch}
+)
+
+// persistentKinds returns the kinds of watch that make up a persistent or recursive watch.
+func (c *Core) persistentKinds(mode WatchMode) []WatchKind {
+	if mode == Recursive && c.options.Version.RecursiveWatchIsDataOnly() {
+		return dataKind
 	}
-	return nil, false
+	return bothKinds
 }
 
-var bothKinds = [...]WatchKind{DataWatch, ChildWatch}
+func (c *Core) setPersistentWatch(session int32, path string, mode WatchMode) {
+	for _, kind := range c.persistentKinds(mode) {
+		c.setWatch(session, path, kind, mode)
+	}
+}
+
+// selectedBy returns the kinds and the mode of the watches that t selects. It returns no kinds if t is invalid.
+func (c *Core) selectedBy(t zk.WatcherType) ([]WatchKind, WatchMode) {
+	version := c.options.Version
+	mode := anyMode
+	if version.WatcherTypesSelectOneTime() {
+		mode = OneShot
+	}
+	switch {
+	case t == zk.WatcherChildren:
+		return childKind, mode
+	case t == zk.WatcherData:
+		return dataKind, mode
+	case t == zk.WatcherAny:
+		return bothKinds, anyMode
+	case t == zkversion.WatcherPersistent && version.HasPersistentWatcherTypes():
+		return c.persistentKinds(Persistent), Persistent
+	case t == zkversion.WatcherPersistentRecursive && version.HasPersistentWatcherTypes():
+		return c.persistentKinds(Recursive), Recursive
+	}
+	return nil, anyMode
+}
 
 func (c *Core) addWatch(session int32, r *zk.AddWatchRequest) zk.Error {
-	mode := Persistent
 	switch r.Mode {
 	case zk.WatchPersistent:
+		c.setPersistentWatch(session, r.Path, Persistent)
 	case zk.WatchPersistentRecursive:
-		mode = Recursive
+		c.setPersistentWatch(session, r.Path, Recursive)
 	default:
 		return zk.ErrMarshalling
 	}
-	c.setWatch(session, r.Path, DataWatch, mode)
-	c.setWatch(session, r.Path, ChildWatch, mode)
 	return zk.OK
 }
 
 func (c *Core) removeWatches(session int32, r *zk.RemoveWatchesRequest) zk.Error {
-	kinds, ok := watchKindsOf(r.Type)
-	if !ok {
+	kinds, mode := c.selectedBy(r.Type)
+	if kinds == nil {
 		return zk.ErrMarshalling
 	}
 	err := zk.ErrNoWatcher
 	for _, kind := range kinds {
-		p := c.watches.lookup(r.Path, hashString(r.Path))
-		if p == none {
-			break
-		}
-		if at := c.watches.get(p, session, kind); at != none {
+		for {
+			at := c.watches.find(r.Path, session, kind, mode)
+			if at == none {
+				break
+			}
 			c.deleteWatch(at)
 			err = zk.OK
 		}
@@ -57,21 +85,46 @@ func (c *Core) removeWatches(session int32, r *zk.RemoveWatchesRequest) zk.Error
 	return err
 }
 
-// checkWatches succeeds if any session, not only the requesting one, has a watch of the given type on the path. This
-// matches ZooKeeper 3.8.0, whose WatchManager.containsWatcher does not check who owns a watch on the path itself.
-func (c *Core) checkWatches(r *zk.CheckWatchesRequest) zk.Error {
-	kinds, ok := watchKindsOf(r.Type)
-	if !ok {
+// checkWatches succeeds if there is a watch of the given type on the path.
+func (c *Core) checkWatches(session int32, r *zk.CheckWatchesRequest) zk.Error {
+	kinds, mode := c.selectedBy(r.Type)
+	if kinds == nil {
 		return zk.ErrMarshalling
 	}
-	err := zk.ErrNoWatcher
-	p := c.watches.lookup(r.Path, hashString(r.Path))
+	if !c.options.Version.ChecksOwnWatches() {
+		return c.checkAllWatches(r.Path, kinds)
+	}
 	for _, kind := range kinds {
-		found := r.Path != "" && p != none && c.watches.paths[p].lists[kind] != noWatches[kind]
+		if c.watches.find(r.Path, session, kind, mode) != none {
+			return zk.OK
+		}
+	}
+	return zk.ErrNoWatcher
+}
+
+// checkNullPath answers a checkWatches request whose record holds a null path and a watcher type.
+func (c *Core) checkNullPath(record []byte) zk.Error {
+	watcherType, ok := bytes.CutPrefix(record, nullString)
+	if !ok || len(watcherType) < 4 || !c.options.Version.ChecksOwnWatches() {
+		return zk.ErrMarshalling
+	}
+	if kinds, _ := c.selectedBy(zk.WatcherType(binary.BigEndian.Uint32(watcherType))); kinds == nil {
+		return zk.ErrMarshalling
+	}
+	return zk.ErrNoWatcher
+}
+
+// checkAllWatches succeeds if any session has a watch of one of the kinds on path. This matches ZooKeeper 3.8.0, whose
+// WatchManager.containsWatcher does not check who owns a watch on the path itself.
+func (c *Core) checkAllWatches(path string, kinds []WatchKind) zk.Error {
+	err := zk.ErrNoWatcher
+	p := c.watches.lookup(path, hashString(path))
+	for _, kind := range kinds {
+		found := path != "" && p != none && c.watches.paths[p].lists[kind] != noWatches[kind]
 		if found {
 			err = zk.OK
 		}
-		if parentIteratorFails(r.Path, found || c.watches.recursive[kind] == 0) {
+		if parentIteratorFails(path, found || c.watches.recursive[kind] == 0) {
 			return zk.ErrMarshalling
 		}
 	}
@@ -121,11 +174,9 @@ func (c *Core) setWatches(session int32, r *zk.SetWatchesRequest, out Sink) {
 		return
 	}
 	for _, path := range r.Persistent {
-		c.setWatch(session, path, DataWatch, Persistent)
-		c.setWatch(session, path, ChildWatch, Persistent)
+		c.setPersistentWatch(session, path, Persistent)
 	}
 	for _, path := range r.Recursed {
-		c.setWatch(session, path, DataWatch, Recursive)
-		c.setWatch(session, path, ChildWatch, Recursive)
+		c.setPersistentWatch(session, path, Recursive)
 	}
 }

@@ -251,9 +251,9 @@ func (g Gen) watchRequest(lastZxid int64) zk.Request {
 	case 0, 1, 2:
 		return &zk.AddWatchRequest{Path: path, Mode: pick[zk.AddWatchMode](g, 0, 1, 0, 1, 0, 1, 7, -1)}
 	case 3:
-		return &zk.RemoveWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 0)}
+		return &zk.RemoveWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 5, 0, 6)}
 	case 4:
-		return &zk.CheckWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 0)}
+		return &zk.CheckWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 5, 0, 6)}
 	}
 	return g.SetWatches(lastZxid)
 }

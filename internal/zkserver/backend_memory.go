@@ -53,7 +53,7 @@ func (mb memoryBackend) handleFrame(c *conn, frame []byte) {
 		}
 		return
 	}
-	xid, r, err := decodeRequest(frame)
+	xid, r, err := DecodeRequest(frame)
 	if err != nil {
 		mb.closeConn(c)
 		return
@@ -61,13 +61,17 @@ func (mb memoryBackend) handleFrame(c *conn, frame []byte) {
 	mb.handleRequest(c, xid, r)
 }
 
-// decodeRequest decodes a request frame. If only the body is malformed, it returns a zk.UnknownRequest with the opcode.
-func decodeRequest(frame []byte) (int32, zk.Request, error) {
+// DecodeRequest decodes a request frame for a core. A malformed body is no error, because the core answers it.
+func DecodeRequest(frame []byte) (int32, zk.Request, error) {
 	xid, r, err := wire.DecodeRequest(frame)
-	if malformed, ok := errors.AsType[*wire.RequestError](err); ok {
-		return xid, &zk.UnknownRequest{Code: malformed.Op}, nil
+	malformed, ok := errors.AsType[*wire.RequestError](err)
+	if !ok {
+		return xid, r, err
 	}
-	return xid, r, err
+	if r == nil {
+		r = &zk.UnknownRequest{Code: malformed.Op}
+	}
+	return xid, r, nil
 }
 
 func (mb memoryBackend) disconnect(session int64) { mb.core.Disconnect(session) }
@@ -212,6 +216,7 @@ func (mb memoryBackend) handleRequest(c *conn, xid int32, r zk.Request) {
 	}
 	header, reply, next := mb.core.Request(mb.now(), c.session, xid, r, mb)
 	mb.notify()
+	mb.logLostWatches(c, r, header.Err)
 	describeReply := func() trace.Msg { return zktrace.Reply(r, header, reply) }
 	if dropped == fault.DropReply {
 		c.dropReply(describeReply)

@@ -210,7 +210,7 @@ func (p *proxyBackend) handleFrame(c *conn, chunk []byte) {
 			u.connectEvent = p.recorder.cause
 		}
 	case c.session != 0:
-		xid, req, err := decodeRequest(frame)
+		xid, req, err := DecodeRequest(frame)
 		if err != nil {
 			break // forward it and let the server reject it
 		}

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/internal/zkversion"
 	"lockstep/trace"
 	"lockstep/zk/wire"
 )
@@ -32,6 +33,8 @@ type conn struct {
 	closing       bool  // the server has ended the connection and ignores further input
 	overflowed    bool  // closed for exceeding maxBacklog
 	readDone      bool  // the read loop has finished
+
+	persistentWatches zkversion.PersistentWatches // tracked only by an in-memory server that can lose them
 
 	traced *tracedClient // nil unless recording
 	manual *ManualConn   // set if the caller delivers the output

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -47,6 +48,7 @@ func (c *conn) replyAndClose(r *bufio.Reader, text string) {
 // fourLetterReply returns the reply to one of ZooKeeper's four-letter commands. Unsupported commands get the standard
 // whitelist error.
 func (mb memoryBackend) fourLetterReply(cmd string) string {
+	version := mb.options.Version.Banner()
 	stats := fmt.Sprintf("Latency min/avg/max: 0/0.0/0\nReceived: %d\nSent: %d\nConnections: %d\nOutstanding: 0\nZxid: 0x%x\nMode: standalone\nNode count: %d\n",
 		mb.numReceived, mb.numSent, len(mb.activeConns()), mb.core.Zxid(), mb.core.ZnodeCount())
 	switch {
@@ -57,13 +59,13 @@ func (mb memoryBackend) fourLetterReply(cmd string) string {
 	}
 	switch cmd {
 	case "srvr":
-		return "Zookeeper version: " + Version + "\n" + stats
+		return "Zookeeper version: " + version + "\n" + stats
 	case "stat":
-		return "Zookeeper version: " + Version + "\nClients:\n" + mb.formatConns(false) + "\n" + stats
+		return "Zookeeper version: " + version + "\nClients:\n" + mb.formatConns(false) + "\n" + stats
 	case "cons":
 		return mb.formatConns(true) + "\n"
 	case "envi":
-		return "Environment:\nzookeeper.version=" + Version + "\n"
+		return "Environment:\nzookeeper.version=" + version + "\n"
 	case "isro":
 		return "rw"
 	case "conf":
@@ -87,7 +89,7 @@ func (mb memoryBackend) fourLetterReply(cmd string) string {
 	return cmd + " is not executed because it is not in the whitelist.\n"
 }
 
-// Version is the version that the server reports. The server behaves like that release of ZooKeeper.
+// Version is the version that a server reports by default.
 const Version = "3.8.0-lockstep, built on 02/25/2022 08:49 UTC"
 
 // activeConns returns the connections that are not closing, oldest first.
@@ -118,7 +120,7 @@ func (mb memoryBackend) monitor() string {
 			ephemerals++
 		}
 	}
-	for range mb.core.Watches() {
+	for range mb.watchEntries() {
 		watches++
 	}
 	var b strings.Builder
@@ -126,7 +128,7 @@ func (mb memoryBackend) monitor() string {
 		name  string
 		value any
 	}{
-		{"version", Version}, {"server_state", "standalone"}, {"uptime", mb.now()},
+		{"version", mb.options.Version.Banner()}, {"server_state", "standalone"}, {"uptime", mb.now()},
 		{"num_alive_connections", len(mb.activeConns())}, {"outstanding_requests", 0}, {"packets_received", mb.numReceived}, {"packets_sent", mb.numSent},
 		{"global_sessions", len(mb.core.Sessions())}, {"znode_count", mb.core.ZnodeCount()}, {"ephemerals_count", ephemerals},
 		{"watch_count", watches}, {"approximate_data_size", size},
@@ -164,11 +166,28 @@ func (mb memoryBackend) dump() string {
 	return b.String()
 }
 
+// watchEntries iterates over the watches as a real server counts them: those that differ only in mode count once.
+func (mb memoryBackend) watchEntries() iter.Seq[zkcore.Watch] {
+	return func(yield func(zkcore.Watch) bool) {
+		seen := map[zkcore.Watch]bool{}
+		for w := range mb.core.Watches() {
+			entry := zkcore.Watch{Session: w.Session, Path: w.Path, Kind: w.Kind}
+			if seen[entry] {
+				continue
+			}
+			seen[entry] = true
+			if !yield(entry) {
+				return
+			}
+		}
+	}
+}
+
 // groupWatches calls entry to map each data watch to a key and a value, and groups the values by key. It also returns
 // the number of data watches. Child watches are ignored, as in ZooKeeper's "wchs", "wchp" and "wchc" commands.
 func (mb memoryBackend) groupWatches(entry func(zkcore.Watch) (key, value string)) (groups map[string][]string, total int) {
 	groups = map[string][]string{}
-	for w := range mb.core.Watches() {
+	for w := range mb.watchEntries() {
 		if w.Kind == zkcore.DataWatch {
 			key, value := entry(w)
 			groups[key] = append(groups[key], value)

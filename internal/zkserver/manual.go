@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zkversion"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -15,9 +16,9 @@ import (
 // no I/O, and grants session timeouts so long that a session expires only on request. It is not safe for concurrent use.
 type Manual struct{ s *Server }
 
-// NewManual returns a server whose trace begins with the given narration.
-func NewManual(narration string) *Manual {
-	s := New(zkcore.Options{TimeoutRange: zk.TimeoutRange{Min: time.Hour, Max: time.Hour}, Refuse: true}, func(string) {})
+// NewManual returns a server of the given version, whose trace begins with the given narration.
+func NewManual(version zkversion.Version, narration string) *Manual {
+	s := New(zkcore.Options{Version: version, TimeoutRange: zk.TimeoutRange{Min: time.Hour, Max: time.Hour}, Refuse: true}, func(string) {})
 	s.nextSweep = math.MaxInt64
 	s.Record(RecordLimits{Events: math.MaxInt, Clients: math.MaxInt, Locks: math.MaxInt}, narration)
 	return &Manual{s}

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/zk"
 	"lockstep/zk/wire"
 )
 
@@ -109,4 +110,8 @@ func laterZxidMsg(client net.Addr, seen, last int64) string {
 
 func noSASLMsg(client net.Addr) string {
 	return msg.T("log.sasl", "client", client)
+}
+
+func lostWatchMsg(session int64, path string, op zk.Op) string {
+	return msg.T("log.lost_watch", "session", trace.SessionID(session), "path", printable(path), "request", op)
 }

@@ -310,6 +310,22 @@ func (r *recorder) WatchGone(session int64, path string, kind zkcore.WatchKind) 
 	coretrace.RemoveWatch(r.trace, r.node, session, printable(path), kind)
 }
 
+// WatchModeGone replaces WatchGone if a session can have watches of several modes on one path.
+func (r *recorder) WatchModeGone(session int64, path string, kind zkcore.WatchKind, mode zkcore.WatchMode) {
+	gone := []trace.WatchKind{trace.DataWatch, trace.ExistWatch}
+	switch {
+	case mode == zkcore.Persistent:
+		gone = []trace.WatchKind{trace.PersistentWatch}
+	case mode == zkcore.Recursive:
+		gone = []trace.WatchKind{trace.RecursiveWatch}
+	case kind == zkcore.ChildWatch:
+		gone = []trace.WatchKind{trace.ChildWatch}
+	}
+	for _, k := range gone {
+		r.trace.SetWatch(trace.WatchKey{Server: r.node, Session: session, Path: printable(path), Kind: k}, false)
+	}
+}
+
 func (r *recorder) SessionOpened(int64, int32, int64) {}
 
 func (r *recorder) SessionMoved(session int64, deadline int64) {

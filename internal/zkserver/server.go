@@ -34,14 +34,15 @@ type Server struct {
 	lastRecorder *recorder // the most recent recorder; stays set after a limit stops the recording
 
 	// The following fields hold the state of the in-memory backend. In a proxy, core is nil.
-	core          *zkcore.Core
-	options       zkcore.Options
-	pendingEvents []watchEvent
-	refusals      map[refusal]bool // refused clients that have been logged
-	down          bool             // crashed and not yet restarted
-	timer         *time.Timer
-	nextTick      int64 // when timer fires next, in milliseconds since startTime
-	nextSweep     int64 // when container and TTL znodes are next swept, in milliseconds since startTime
+	core           *zkcore.Core
+	options        zkcore.Options
+	pendingEvents  []watchEvent
+	refusals       map[refusal]bool // refused clients that have been logged
+	lostWatchPaths map[string]bool  // paths whose lost watch has been logged
+	down           bool             // crashed and not yet restarted
+	timer          *time.Timer
+	nextTick       int64 // when timer fires next, in milliseconds since startTime
+	nextSweep      int64 // when container and TTL znodes are next swept, in milliseconds since startTime
 
 	numReceived, numSent int64 // packet counts
 	tap                  Tap
@@ -63,6 +64,7 @@ func New(o zkcore.Options, log func(string)) *Server {
 		o.Tick = 2000
 	}
 	s.backend, s.core, s.options, s.nextSweep = memoryBackend{s}, zkcore.New(o), o, zkcore.SweepInterval
+	s.lostWatchPaths = map[string]bool{}
 	s.timer = time.AfterFunc(math.MaxInt64, memoryBackend{s}.tick) // idle until the first session opens
 	return s
 }

@@ -8,10 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis/redistest"
 	"lockstep/internal/real/backend"
 	"lockstep/internal/real/verify"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 )
 
@@ -51,8 +49,8 @@ func TestSimulatedOnlyLessons(t *testing.T) {
 }
 
 func TestLessonsMatchRealServers(t *testing.T) {
-	ensembletest.Require(t)
-	redistest.Require(t)
+	requireKnownZooKeeper(t)
+	requireKnownRedis(t)
 	t.Parallel()
 	groups := sampleLessons
 	if *allLessons {
@@ -92,7 +90,7 @@ func shortTimeouts(p *scenarios.Plan) map[string]string {
 
 // Message counts agree for many clients, and for a fixed recipe.
 func TestMessageCountsMatchRealServers(t *testing.T) {
-	ensembletest.Require(t)
+	requireKnownZooKeeper(t)
 	t.Parallel()
 	plans := []*scenarios.Plan{bindLesson(t, "predecessor-died", map[string]string{"fixed": "true"}), bindLesson(t, "children", map[string]string{"n": "20"})}
 	for _, n := range []string{"2", "10", "50"} {

@@ -3,7 +3,6 @@ package agreement_test
 import (
 	"testing"
 
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 )
 
@@ -21,7 +20,7 @@ func TestZooKeeperOperations(t *testing.T) {
 		t.Fatalf("%s fails in the simulator (error: %v)", s.File, err)
 	}
 	t.Run("real", func(t *testing.T) {
-		ensembletest.Require(t)
+		requireKnownZooKeeper(t)
 		checkAllAgree(t, "ensemble:1", []*scenarios.Plan{p, bindLesson(t, "all-standby", map[string]string{"fixed": "true"})})
 	})
 }

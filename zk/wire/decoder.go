@@ -16,7 +16,7 @@ type decoder struct {
 	off    int // offset of the next unread byte
 	err    *Error
 
-	allowNull bool // whether nonNullString tolerates a null string instead of failing
+	allowNull bool // whether a null is tolerated where a string or a list of strings is required
 	sawNull   bool // whether nonNullString has read a null string
 }
 
@@ -127,7 +127,7 @@ func (d *decoder) count(field string, size int) (n int, null bool) {
 func (d *decoder) strings(field string) []string {
 	offset := d.off
 	n, null := d.count(field, 4)
-	if null {
+	if null && !d.allowNull {
 		d.fail(field, offset, "null, expected a list")
 	}
 	list := make([]string, 0, n)

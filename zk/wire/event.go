@@ -1,10 +1,14 @@
 package wire
 
-import "lockstep/zk"
+import (
+	"cmp"
 
-// AppendEvent appends a watch event in the format of servers before 3.9, whose header has xid -1 and zxid -1.
+	"lockstep/zk"
+)
+
+// AppendEvent appends a watch event, whose header has xid -1. If e has no zxid, the header's is -1, as before 3.9.
 func AppendEvent(dst []byte, e zk.Event) []byte {
-	dst = AppendReply(dst, zk.Header{Xid: zk.XidEvent, Zxid: -1}, nil)
+	dst = AppendReply(dst, zk.Header{Xid: zk.XidEvent, Zxid: cmp.Or(e.Zxid, -1)}, nil)
 	dst = appendInt32(dst, int32(e.Type))
 	dst = appendInt32(dst, int32(e.State))
 	return appendString(dst, e.Path)

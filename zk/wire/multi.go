@@ -46,6 +46,7 @@ func isWrite(op zk.Op) bool {
 
 func isRead(op zk.Op) bool { return op == zk.OpGetData || op == zk.OpGetChildren }
 
+// ops reads an operation list. If decoding fails, it returns the operations that were read completely.
 func (d *decoder) ops() []zk.Request {
 	ops := []zk.Request{}
 	var writes bool // whether the first operation is a write
@@ -58,11 +59,16 @@ func (d *decoder) ops() []zk.Request {
 		if len(ops) == 0 {
 			writes = isWrite(op)
 		}
-		if writes && !isWrite(op) || !writes && !isRead(op) {
-			d.fail("operation", offset, "%v is not allowed in a multi request", op)
-			return nil
+		known := isWrite(op) || isRead(op)
+		if known { // a server reads the record before it checks that the kinds agree
+			if r := d.operation(op); d.err == nil {
+				ops = append(ops, r)
+			}
 		}
-		ops = append(ops, d.operation(op))
+		if !known || isWrite(op) != writes {
+			d.fail("operation", offset, "%v is not allowed in a multi request", op)
+			return ops
+		}
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/real/serverversion"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
@@ -17,36 +18,43 @@ import (
 // that it can decode but not execute.
 func TestServerRejectsMalformedRequests(t *testing.T) {
 	e := ensembletest.Start(t, ensemble.Config{})
-	conn, err := net.Dial("tcp", e.Addrs()[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(30 * time.Second))
-	exchange := func(body []byte) []byte {
-		t.Helper()
-		if _, err := conn.Write(wire.AppendFrame(nil, body)); err != nil {
-			t.Fatal(err)
-		}
-		answer, err := wire.ReadFrame(conn, wire.MaxFrame)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return answer
-	}
-	exchange(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 10000}))
+	version := serverversion.ZooKeeper(t, e.Addrs()[0])
 	for _, c := range rawRequests {
 		if strings.HasPrefix(c.name, "sasl") {
 			continue // the server closes the connection on an invalid SASL request
 		}
-		hdr, err := wire.DecodeHeader(exchange(unhex(t, c.body)))
+		hdr, err := wire.DecodeHeader(askServer(t, e.Addrs()[0], unhex(t, c.body)))
 		if err != nil {
 			t.Fatal(err)
 		}
 		if got, want := hdr.Err == zk.ErrMarshalling, c.wantErr != "" || isInvalidMulti(c.want); got != want {
 			t.Errorf("%s: the server answers %v, but the expected decoding error is %q", c.name, hdr.Err, c.wantErr)
 		}
+		_, isCheck := c.want.(*zk.CheckRequest)
+		if got, want := hdr.Err == zk.ErrUnimplemented, isCheck && version.ForbidsStandaloneCheck(); got != want {
+			t.Errorf("%s: ZooKeeper %v answers %v", c.name, version, hdr.Err)
+		}
 	}
+}
+
+// askServer sends a request and returns the reply. It uses a new session, because a request can end its connection.
+func askServer(t *testing.T, addr string, request []byte) (reply []byte) {
+	t.Helper()
+	conn, err := net.Dial("tcp", addr)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	conn.SetDeadline(time.Now().Add(30 * time.Second))
+	for _, body := range [][]byte{wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 10000}), request} {
+		if _, err := conn.Write(wire.AppendFrame(nil, body)); err != nil {
+			t.Fatal(err)
+		}
+		if reply, err = wire.ReadFrame(conn, wire.MaxFrame); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return reply
 }
 
 // isInvalidMulti reports whether r is an operation list that servers cannot execute.
@@ -65,40 +73,29 @@ func isUnknown(r zk.Request) bool {
 	return ok
 }
 
-// A create2 in a multi is answered like a create, and a createContainer is answered with its Stat.
+// In a multi, a createContainer is answered with its Stat. So is a create2 in ZooKeeper 3.9, whereas 3.8.0 answers it
+// like a create.
 func TestServerAnswersCreatesInMulti(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{})
-	conn, err := net.Dial("tcp", e.Addrs()[0])
-	if err != nil {
-		t.Fatal(err)
+	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
+	wantFirst := zk.OpCreate
+	if serverversion.ZooKeeper(t, addr).MultiKeepsCreateOpcode() {
+		wantFirst = zk.OpCreate2
 	}
-	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(30 * time.Second))
-	var frames []byte
-	frames = wire.AppendFrame(frames, wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 10000}))
-	frames = wire.AppendFrame(frames, wire.AppendRequest(nil, 1, &zk.MultiRequest{Ops: []zk.Request{
+	body := askServer(t, addr, wire.AppendRequest(nil, 1, &zk.MultiRequest{Ops: []zk.Request{
 		&zk.CreateRequest{Code: zk.OpCreate2, Path: "/a", ACL: zk.OpenACL},
 		&zk.CreateRequest{Code: zk.OpCreateContainer, Path: "/b", ACL: zk.OpenACL, Mode: zk.Container},
 	}}))
-	if _, err := conn.Write(frames); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := wire.ReadFrame(conn, wire.MaxFrame); err != nil {
-		t.Fatal(err)
-	}
-	body, err := wire.ReadFrame(conn, wire.MaxFrame)
-	if err != nil {
-		t.Fatal(err)
-	}
 	_, reply, err := wire.DecodeReply(body, zk.OpMulti)
 	if err != nil {
 		t.Fatal(err)
 	}
 	results := reply.(*zk.MultiReply).Results
-	if len(results) != 2 || results[0].Op != zk.OpCreate || results[1].Op != zk.OpCreate2 {
-		t.Fatalf("results %+v, want a create and a create2", results)
+	if len(results) != 2 || results[0].Op != wantFirst || results[1].Op != zk.OpCreate2 {
+		t.Fatalf("results %+v, want a %v and a create2", results, wantFirst)
 	}
-	if a, b := results[0].Reply.(*zk.CreateReply), results[1].Reply.(*zk.CreateReply); a.HasStat || !b.HasStat {
-		t.Errorf("replies %+v and %+v, want a Stat only in the second", a, b)
+	for _, result := range results {
+		if r := result.Reply.(*zk.CreateReply); r.HasStat != (result.Op == zk.OpCreate2) {
+			t.Errorf("the %v has the reply %+v, want a Stat only for a create2", result.Op, r)
+		}
 	}
 }

@@ -18,6 +18,10 @@ func AppendRequest(dst []byte, xid int32, req zk.Request) []byte {
 //
 // If the header is valid but the record is malformed, DecodeRequest returns the xid and a *[RequestError]. If the
 // header is truncated, no reply is possible, and the error is an *[Error].
+//
+// A server's reply can depend on how far it gets in a malformed record, so two kinds are returned with the error. A
+// record whose only defect is a null in a required field yields a *[zk.UnknownRequest] with its bytes. A multi yields
+// the operations that a server reads before it fails, followed by an UnknownRequest with the code [zk.OpError].
 func DecodeRequest(body []byte) (xid int32, req zk.Request, err error) {
 	d := decoder{record: "request", body: body}
 	xid, op := d.int32("xid"), zk.Op(d.int32("opcode"))
@@ -25,11 +29,27 @@ func DecodeRequest(body []byte) (xid int32, req zk.Request, err error) {
 		return 0, nil, d.err
 	}
 	d.record = op.String() + " request"
+	record := body[d.off:]
 	req = d.request(op)
-	if d.err != nil {
-		return xid, nil, &RequestError{xid, op, d.err}
+	if d.err == nil {
+		return xid, req, nil
 	}
-	return xid, req, nil
+	if multi, ok := req.(*zk.MultiRequest); ok {
+		multi.Ops = append(multi.Ops, &zk.UnknownRequest{Code: zk.OpError})
+	} else {
+		req = readableRecord(op, record)
+	}
+	return xid, req, &RequestError{xid, op, d.err}
+}
+
+// readableRecord returns a request record as an UnknownRequest, or nil if it cannot be decoded even with nulls allowed.
+func readableRecord(op zk.Op, record []byte) zk.Request {
+	d := decoder{body: record, allowNull: true}
+	r := d.unknown(op, func() { d.request(op) })
+	if d.err != nil {
+		return nil
+	}
+	return r
 }
 
 func appendRecord(dst []byte, req zk.Request) []byte {

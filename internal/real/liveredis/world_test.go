@@ -11,7 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/fakeredis/redistest"
 	"lockstep/internal/real/rediscluster"
+	"lockstep/internal/real/serverversion"
 	"lockstep/realzk/realtest"
 	"lockstep/redis"
 	"lockstep/scenarios"
@@ -79,6 +81,9 @@ var wantHistories = map[string][]string{
 // Each scenario must meet its expectations both in the simulator and on real servers.
 func TestScenariosMatchSimulator(t *testing.T) {
 	t.Parallel()
+	server := redistest.Start(t)
+	serverversion.Redis(t, server.Addr)
+	server.Stop(t)
 	files, err := filepath.Glob("testdata/*.yaml")
 	must(t, err)
 	var all sync.WaitGroup // the subtests mostly wait, so -parallel should not limit them

@@ -2,6 +2,7 @@ package rediscluster
 
 import (
 	"context"
+	"fmt"
 	"os/exec"
 	"regexp"
 )
@@ -17,4 +18,12 @@ func Version(ctx context.Context) string {
 		return m[1] + " " + m[2]
 	}
 	return ""
+}
+
+// hasSnapshotChannel reports whether the installed server has the setting repl-rdb-channel, with which a master sends a
+// snapshot on a second connection. Redis 8.0 has it, and a server without it refuses to start if it is set.
+func hasSnapshotChannel() bool {
+	var major int
+	_, err := fmt.Sscanf(Version(context.Background()), "Redis %d", &major)
+	return err == nil && major >= 8
 }

@@ -107,7 +107,7 @@ func (t *Terminal) version(a arguments) error {
 
 func (t *Terminal) close(arguments) error {
 	t.client.Close() // the Java client ignores errors too
-	clear(t.watches)
+	t.clearWatches()
 	return nil
 }
 
@@ -128,7 +128,7 @@ func (t *Terminal) connect(words []string) error {
 // Reconnect closes the client's session if it is open, and starts a new one; see also [Terminal.NeedsSession].
 func (t *Terminal) Reconnect(client zk.Client) {
 	client.Close()
-	clear(t.watches)
+	t.clearWatches()
 	t.authFailed = false
 	if c, ok := client.(reconnecter); ok {
 		c.Reconnect()

@@ -25,6 +25,7 @@ func (t *Terminal) read(path string, watched bool) (data []byte, stat zk.Stat, e
 	if !watched {
 		data, stat, err = t.client.Get(path)
 	} else if data, stat, _, err = t.client.GetW(path); err == nil {
+		t.noteWatchRequest(&zk.GetDataRequest{Path: path, Watch: true})
 		t.watches[watch{path, zk.EventDataWatchRemoved}] = true
 	}
 	return data, stat, withPath(err, path)
@@ -38,6 +39,7 @@ func (t *Terminal) children(path string, watched bool) (names []string, err erro
 	if !watched {
 		names, err = t.client.Children(path)
 	} else if names, _, err = t.client.ChildrenW(path); err == nil {
+		t.noteWatchRequest(&zk.GetChildrenRequest{Path: path, Watch: true})
 		t.watches[watch{path, zk.EventChildWatchRemoved}] = true
 	}
 	return names, withPath(err, path)
@@ -75,6 +77,7 @@ func (t *Terminal) stat(a arguments) (err error) {
 	if !a.has('w') {
 		stat, exists, err = t.client.Exists(path)
 	} else if stat, exists, _, err = t.client.ExistsW(path); err == nil {
+		t.noteWatchRequest(&zk.ExistsRequest{Path: path, Watch: true})
 		t.watches[watch{path, zk.EventDataWatchRemoved}] = true
 	}
 	switch {

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"lockstep/internal/real/backend"
+	"lockstep/internal/real/serverversion"
+	"lockstep/internal/zkversion"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
@@ -16,6 +18,7 @@ import (
 
 func TestOnExistingEnsemble(t *testing.T) {
 	addrs := ensembletest.Start(t, ensemble.Config{}).Addrs()
+	version := serverversion.ZooKeeper(t, addrs[0])
 	// Target.Open is not used, because it would run this test binary again as its cleanup process.
 	shell, err := scenarios.NewRealShell(t.Context(), func(ctx context.Context, _ *scenarios.Plan, s scenarios.Setup) (scenarios.Backend, error) {
 		return realzk.New(ctx, backend.ZooKeeperConfig(s, addrs))
@@ -41,7 +44,7 @@ func TestOnExistingEnsemble(t *testing.T) {
 			t.Fatalf("%s printed %q, %v; want %q", c.command, got, err, c.want)
 		}
 	}
-	compareWithSimulator(t, shell)
+	compareWithSimulator(t, shell, version)
 	rec, err := shell.Recording(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -78,7 +81,7 @@ func TestOnExistingEnsemble(t *testing.T) {
 
 // compareWithSimulator checks the commands that go-zookeeper lacks. The transcript tests compare the simulator's output
 // for them with that of zkCli.
-func compareWithSimulator(t *testing.T, onServer *scenarios.Shell) {
+func compareWithSimulator(t *testing.T, onServer *scenarios.Shell, version zkversion.Version) {
 	simulated, err := scenarios.NewShell(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -120,8 +123,29 @@ func compareWithSimulator(t *testing.T, onServer *scenarios.Shell) {
 		{"removewatches /tree", "PersistentWatchRemoved"},
 		{"set /tree 1", "NodeDataChanged path:/tree"},
 	} {
-		if got, want := output(onServer, c.command), output(simulated, c.command); got != want || !strings.Contains(got, c.want) {
-			t.Errorf("%s printed:\n%s\nThe simulator printed:\n%s\nBoth should contain %q.", c.command, got, want, c.want)
+		got, want := output(onServer, c.command), output(simulated, c.command)
+		if version.KeepsWatchModes() {
+			want = withChildWatchKept(c.command, want)
+		}
+		if got != want || !strings.Contains(got, c.want) {
+			t.Errorf("%s printed:\n%s\nwant:\n%s\nBoth should contain %q.", c.command, got, want, c.want)
 		}
 	}
+}
+
+// withChildWatchKept turns the simulator's output for a command of compareWithSimulator into that of ZooKeeper 3.9. In
+// 3.8.0, the recursive watch that c1 restores on /tree replaces its child watch, which is therefore left until c1
+// removes it. In 3.9, the child watch fires when the ephemeral znode is deleted.
+func withChildWatchKept(command, output string) string {
+	event := func(text string) string {
+		return "c1: \nWATCHER::\n\nWatchedEvent state:SyncConnected type:" + text + "\n"
+	}
+	switch command {
+	case "expire c2":
+		deleted := event("NodeDeleted path:/tree/a")
+		return strings.Replace(output, deleted, deleted+event("NodeChildrenChanged path:/tree"), 1)
+	case "removewatches /tree":
+		return strings.Replace(output, event("ChildWatchRemoved path:/tree"), "", 1)
+	}
+	return output
 }

@@ -12,6 +12,7 @@ import (
 	"unicode"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/zkversion"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/zk"
@@ -49,17 +50,24 @@ type Terminal struct {
 	env    lock.Env
 	client zk.Client
 
-	history      []string
-	muted        bool // set by "printwatches off"
-	hasConnected bool // whether the first connection event, which is not printed, has occurred
-	authFailed   bool
-	watches      map[watch]bool
-	watchMode    zk.AddWatchMode // zkCli reuses the last mode of addWatch as its default
+	history           []string
+	muted             bool // set by "printwatches off"
+	hasConnected      bool // whether the first connection event, which is not printed, has occurred
+	authFailed        bool
+	watches           map[watch]bool
+	persistentWatches zkversion.PersistentWatches
+	lostWatches       []string        // paths on which the current command has cost a persistent watch
+	watchMode         zk.AddWatchMode // zkCli reuses the last mode of addWatch as its default
 }
 
 // New returns a terminal that prints to out.
 func New(out Output) *Terminal {
-	return &Terminal{out: out, watches: map[watch]bool{}, watchMode: zk.WatchPersistentRecursive}
+	return &Terminal{
+		out:               out,
+		watches:           map[watch]bool{},
+		persistentWatches: zkversion.PersistentWatches{},
+		watchMode:         zk.WatchPersistentRecursive,
+	}
 }
 
 // Run executes one command line. It must be called from a task of the process that env and client belong to.
@@ -68,6 +76,7 @@ func (t *Terminal) Run(env lock.Env, client zk.Client, line string) {
 	t.Rejected = false
 	t.history = append(t.history, line)
 	t.execute(Split(line))
+	t.hintAtLostWatches()
 	if isRedacted(line) {
 		t.hint("hint.redacted")
 	}

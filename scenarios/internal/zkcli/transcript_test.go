@@ -12,9 +12,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/real/serverversion"
+	"lockstep/internal/zkversion"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
+	"lockstep/zktest"
 )
 
 var (
@@ -118,26 +121,52 @@ func randomCommands(seed uint64, root string) []string {
 	return append(commands, "sync /", "close", "ls /", "connect")
 }
 
-func TestAgreesWithRealZkCli(t *testing.T) {
-	servers := ensembletest.Start(t, ensemble.Config{})
+// A transcript is the normalized output of a list of commands.
+type transcript struct{ lines, events []string }
+
+// The first command and its output mark the end of zkCli's start-up messages.
+const (
+	firstCommand = "get /start"
+	firstOutput  = "Node does not exist: /start\n"
+)
+
+// runZkCli runs commands in the installed zkCli.
+func runZkCli(t *testing.T, addr string, commands []string) transcript {
+	t.Helper()
 	install, _ := ensemble.Find()
-	const marker = "Node does not exist: /start\n"
-	commands := []string{"get /start"}
-	for seed := range uint64(*sequences) {
-		commands = append(commands, randomCommands(*firstSeed+seed, fmt.Sprint("/s", seed))...)
-	}
 	cli := exec.CommandContext(t.Context(), install.Java, "-XX:TieredStopAtLevel=1", "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
 		"-Dstderr.encoding=UTF-8", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
 		"-cp", strings.Join(install.Classpath, string(filepath.ListSeparator)),
-		"org.apache.zookeeper.ZooKeeperMain", "-server", servers.Addrs()[0])
+		"org.apache.zookeeper.ZooKeeperMain", "-server", addr)
 	cli.Stdin = strings.NewReader(strings.Join(commands, "\n") + "\nquit\n")
 	output, err := cli.CombinedOutput()
-	_, transcript, ok := strings.Cut(string(output), marker)
+	_, rest, ok := strings.Cut(string(output), firstOutput)
 	if !ok {
 		t.Fatalf("zkCli did not start: %v\n%s", err, output)
 	}
-	want, wantEvents := normalize(marker + transcript)
+	lines, events := normalize(firstOutput + rest)
+	return transcript{lines, events}
+}
 
+// The shell follows zkCli 3.8 and ZooKeeper 3.8.0, so it is compared with them directly. With ZooKeeper 3.9, the
+// comparison has two steps, of which the first changes only the server's version, and the second only the client's.
+func TestAgreesWithRealZkCli(t *testing.T) {
+	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
+	version := serverversion.ZooKeeper(t, addr)
+	commands := []string{firstCommand}
+	for seed := range uint64(*sequences) {
+		commands = append(commands, randomCommands(*firstSeed+seed, fmt.Sprint("/s", seed))...)
+	}
+	want := runZkCli(t, addr, commands)
+	if version == zkversion.V39 {
+		compareTranscripts(t, runZkCli(t, zktest.StartVersion(t, "3.9").Addr(), commands), want)
+		want = asZkCli38(runZkCli(t, zktest.Start(t).Addr(), commands))
+	}
+	compareWithShell(t, commands, want)
+}
+
+func compareWithShell(t *testing.T, commands []string, zkCli transcript) {
+	want := zkCli.lines
 	var events []string
 	run := newShell(t)
 	for i, command := range commands {
@@ -150,11 +179,16 @@ func TestAgreesWithRealZkCli(t *testing.T) {
 	if len(want) > 0 {
 		t.Errorf("zkCli also printed %q", want)
 	}
+	compareEvents(t, events, zkCli.events)
+}
+
+func compareEvents(t *testing.T, got, want []string) {
+	t.Helper()
 	counts := map[string]int{}
-	for _, event := range events {
+	for _, event := range got {
 		counts[event]++
 	}
-	for _, event := range wantEvents {
+	for _, event := range want {
 		counts[event]--
 	}
 	for event, extra := range counts {

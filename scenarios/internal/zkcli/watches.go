@@ -1,6 +1,7 @@
 package zkcli
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/zk"
@@ -30,6 +31,9 @@ var (
 // Notify reports a watch notification or a change of the connection's state. zkCli has a single watcher, so it prints
 // each notification once, however many of its watches match.
 func (t *Terminal) Notify(e zk.Event) {
+	if e.State == zk.StateExpired {
+		clear(t.persistentWatches)
+	}
 	if e.Type == zk.EventDeleted || e.Type == zk.EventChildrenChanged {
 		delete(t.watches, watch{e.Path, zk.EventChildWatchRemoved})
 	}
@@ -54,6 +58,29 @@ func (t *Terminal) printEvent(e zk.Event) {
 	}
 }
 
+func (t *Terminal) clearWatches() {
+	clear(t.watches)
+	clear(t.persistentWatches)
+}
+
+// noteWatchRequest records a successful request that sets or removes a watch.
+func (t *Terminal) noteWatchRequest(r zk.Request) {
+	for _, path := range t.persistentWatches.Update(r, zk.OK) {
+		if !slices.Contains(t.lostWatches, path) {
+			t.lostWatches = append(t.lostWatches, path)
+		}
+	}
+}
+
+// hintAtLostWatches warns of the persistent watches that the last command has cost. zkCli gives no sign of that. The
+// hint names both versions, because a real server can be either.
+func (t *Terminal) hintAtLostWatches() {
+	for _, path := range t.lostWatches {
+		t.hint("hint.lost_watch", "path", path)
+	}
+	t.lostWatches = nil
+}
+
 func (t *Terminal) addWatch(a arguments) error {
 	if len(a.operands) != 1 {
 		return errUsage
@@ -72,9 +99,11 @@ func (t *Terminal) addWatch(a arguments) error {
 	if err := t.checkRequest(path); err != nil {
 		return err
 	}
-	if _, err := t.do(&zk.AddWatchRequest{Path: path, Mode: t.watchMode}); err != nil {
+	request := &zk.AddWatchRequest{Path: path, Mode: t.watchMode}
+	if _, err := t.do(request); err != nil {
 		return withPath(err, path)
 	}
+	t.noteWatchRequest(request)
 	t.watches[watch{path, zk.EventPersistentWatchRemoved}] = true
 	return nil
 }
@@ -92,8 +121,13 @@ func (t *Terminal) removeWatches(a arguments) error {
 	}
 	err := t.checkConnected(path)
 	if err == nil {
-		if _, err = t.do(&zk.RemoveWatchesRequest{Path: path, Type: kind}); a.has('l') && err == zk.ErrNoWatcher {
+		request := &zk.RemoveWatchesRequest{Path: path, Type: kind}
+		_, err = t.do(request)
+		if a.has('l') && err == zk.ErrNoWatcher {
 			err = nil
+		}
+		if err == nil {
+			t.noteWatchRequest(request)
 		}
 	}
 	if err != nil {

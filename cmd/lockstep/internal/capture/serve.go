@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/real/backend"
 	"lockstep/internal/real/supervise"
 	"lockstep/internal/zkserver"
+	"lockstep/internal/zkversion"
 	"lockstep/realzk"
 	"lockstep/zk"
 )
@@ -27,6 +28,7 @@ type Endpoint struct {
 
 // Settings configures an in-memory server.
 type Settings struct {
+	Version      zkversion.Version
 	Tick         time.Duration
 	TimeoutRange zk.TimeoutRange
 	NoTTL        bool // reject TTL znodes
@@ -35,7 +37,7 @@ type Settings struct {
 // InMemory returns an in-memory ZooKeeper server.
 func InMemory(s Settings) Endpoint {
 	options := zkcore.Options{ServerID: 1, Tick: s.Tick.Milliseconds(), TimeoutRange: s.TimeoutRange, NoTTL: s.NoTTL,
-		Refuse: true, Seed: uint64(time.Now().UnixNano())}
+		Version: s.Version, Refuse: true, Seed: uint64(time.Now().UnixNano())}
 	return Endpoint{
 		start: func(log func(string)) *zkserver.Server { return zkserver.New(options, log) },
 		intro: func(addr net.Addr) string { return fmt.Sprintf("The server is listening on %s.", addr) },

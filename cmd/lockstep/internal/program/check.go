@@ -24,6 +24,7 @@ import (
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/real/supervise"
+	"lockstep/internal/zkversion"
 )
 
 // Options specifies a check.
@@ -42,6 +43,8 @@ type Options struct {
 	Listen          string   // address that all clients use, or "" to give each its own
 	Isolate         bool     // give each client its own process during the search
 	Schedule        Schedule // if set, replay it, and search only near it
+
+	ZooKeeper zkversion.Version // that the servers follow
 
 	// These functions may be nil. They are never called concurrently.
 	Progress     func(status string)

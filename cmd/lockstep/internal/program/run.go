@@ -52,7 +52,7 @@ type result struct {
 // execute replays script, and then lets s choose the steps until all clients have finished.
 func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule, s *strategy) *run {
 	r := &run{checker: ch, pace: p, ctx: ctx, host: h, events: make(chan func(), 64), done: make(chan struct{})}
-	r.server = zkserver.NewManual(msg.English().T("run.start"))
+	r.server = zkserver.NewManual(ch.ZooKeeper, msg.English().T("run.start"))
 	r.trace, r.record = r.server.Trace(), &judge.Record{Layout: ch.layout.Layout}
 	r.seen = judge.NewState(r.record.Layout, judge.Knowledge{})
 	defer r.close()
