@@ -47,11 +47,20 @@ func isRefusedPop(name string, reply redis.Reply) bool {
 // as identify them, instead of 17.
 func withShortScores(reply redis.Reply) redis.Reply {
 	score, err := strconv.ParseFloat(reply.Text, 64)
-	if err == nil && strings.Contains(reply.Text, ".") && !strings.Contains(reply.Text, "e") {
-		reply.Text = strconv.FormatFloat(score, 'f', -1, 64)
+	if err == nil && strings.Contains(reply.Text, ".") {
+		reply.Text = shortScore(score)
 	}
 	for i, item := range reply.Items {
 		reply.Items[i] = withShortScores(item)
 	}
 	return reply
+}
+
+// shortScore formats a score as Redis 8 does. It uses an exponent only for a number that would end in many zeros.
+func shortScore(score float64) string {
+	plain := strconv.FormatFloat(score, 'f', -1, 64)
+	if strings.HasSuffix(plain, "00000000") {
+		return strconv.FormatFloat(score, 'e', -1, 64)
+	}
+	return plain
 }
