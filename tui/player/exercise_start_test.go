@@ -72,6 +72,7 @@ func TestBoardShowsTheStarter(t *testing.T) {
 	}
 }
 
+// A pass of last-check shows the write that the token stopped. If the token has a note, it offers the note's run instead.
 func TestPassShowsTheRejectedWrite(t *testing.T) {
 	answers, _ := filepath.Glob("../../check/testdata/exercises/last-check.right-*")
 	if len(answers) == 0 {
@@ -85,7 +86,12 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 		d, _ := openEditable(t, "last-check")
 		d.m.SetSize(80, 24)
 		d.run(d.m.openExercise())
-		d.answer(string(code)).expectResult(exercise.Passed).expect("the account rejects c1's late write", "rejects c1's write of 150")
+		d.answer(string(code)).expectResult(exercise.Passed)
+		if strings.Contains(string(code), "# Depends on the parent") {
+			d.expect("Note: this token fails", "b show the run of the note").press("b").expect("╭ the run", "an operator replaced the")
+		} else {
+			d.expect("the account rejects c1's late write", "rejects c1's write of 150").expectAbsent("Note:")
+		}
 	}
 }
 

@@ -127,6 +127,7 @@ func TestASCIIOnly(t *testing.T) {
 // When space is short, the counts pane yields to the queue and the sessions, unless the user opens it.
 func TestCountsPaneHasLowPriority(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true})
+	d.m.SetSize(100, 31) // with the crash's narration, this leaves room for exactly the panes that come first
 	for !strings.Contains(d.screen(), "├ releases") {
 		d.press("right")
 	}
