@@ -2,7 +2,6 @@ package page_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -92,6 +91,7 @@ func (b *browser) navigate(url string) {
 	run(b, chromedp.Evaluate[bool](`typeof resting === "number" && clearTimeout(resting), true`))
 	b.do(chromedp.Navigate(url))
 	b.await(fmt.Sprintf(`location.pathname === new URL(%q).pathname && document.readyState === "complete"`, url))
+	b.await(`!("starting" in document.documentElement.dataset)`)
 }
 
 func (b *browser) do(steps ...chromedp.Action[chromedp.Void]) {
@@ -221,18 +221,10 @@ func (b *browser) compare(m *pane.Moment) (question string) {
 // TestIndexSearchAndEscaping searches the index, and checks that markup and scripts in a scenario's text are displayed
 // as text.
 func TestIndexSearchAndEscaping(t *testing.T) {
-	t.Parallel()
+	site := writeSiteFiles(t, `^index\.html$`)
+	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
-	errStop := errors.New("the list is enough")
-	if err := page.Site(b.ctx, func(name string, content func(io.Writer) error) error {
-		if name != "index.html" {
-			return nil
-		}
-		b.load(content)
-		return errStop
-	}); err != errStop {
-		t.Fatal(err)
-	}
+	b.navigate("file://" + filepath.Join(site, "index.html"))
 	b.do(chromedp.SendKeys(chromedp.CSS("#search"), "fencing pause"))
 	if got, want := b.text("#list"), "GC pauses and fencing tokens See"; !strings.HasPrefix(got, want) || strings.Contains(got, "herd") {
 		t.Errorf("the search finds %q, want %q and no others", got, want)

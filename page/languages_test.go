@@ -1,7 +1,6 @@
 package page_test
 
 import (
-	"io"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -13,23 +12,13 @@ import (
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
-	"lockstep/tui/userio"
 )
 
 func TestLanguageSwitch(t *testing.T) {
 	if !page.HasSimulator() {
 		realtest.Need(t, "A playground", page.ErrNoSimulator)
 	}
-	site, needed := t.TempDir(), regexp.MustCompile(`^(lesson|simulator|crash-persistent)\.`)
-	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
-		if !needed.MatchString(name) {
-			return nil
-		}
-		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	site := writeSiteFiles(t, `^(lesson|simulator|crash-persistent)\.`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
 	b.navigate("file://" + filepath.Join(site, "crash-persistent.html"))

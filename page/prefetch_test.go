@@ -41,6 +41,7 @@ func TestNextItemIsPrefetched(t *testing.T) {
 				awaitFile(name)
 			}
 			policy := run(b, chromedp.Evaluate[string](`document.querySelector("meta[http-equiv]").content`))
+			policy = strings.Replace(policy, "; frame-src file:", "", 1) // for storage.html; it names no host
 			for source := range strings.FieldsSeq(strings.ReplaceAll(policy, ";", " ")) {
 				if strings.ContainsAny(source, ".:*") && source != "blob:" {
 					t.Errorf("the policy allows %s", source)

@@ -57,7 +57,8 @@ func writeSiteFiles(t *testing.T, pattern string) string {
 	t.Helper()
 	site, needed := t.TempDir(), regexp.MustCompile(pattern)
 	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
-		if !needed.MatchString(name) {
+		isStorage := strings.HasPrefix(name, "storage.") // which every page on disk loads
+		if !needed.MatchString(name) && !isStorage {
 			return nil
 		}
 		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)

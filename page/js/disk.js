@@ -2,9 +2,22 @@
 
 import { globals } from "./local.js";
 
-/** Resolves at once, unless the site was opened from disk. */
-export async function storageReady() {
-  if (location.protocol !== "file:") return;
+/**
+ * Runs a page's script once the storage is ready. From disk, that may be after the page's load event, so the root
+ * element has the attribute data-starting until the script has run.
+ * @param {() => Promise<unknown>} runScript
+ */
+export async function startPage(runScript) {
+  const root = document.documentElement;
+  if (location.protocol === "file:") {
+    root.dataset.starting = "";
+    await connectStorage();
+  }
+  await runScript();
+  delete root.dataset.starting;
+}
+
+async function connectStorage() {
   const script = document.createElement("script");
   script.src = "storage.js"; // disk-client.js
   await new Promise(resolve => {

@@ -1,5 +1,5 @@
 // Starts the index page, which reads the learner's progress at once.
 
-import { storageReady } from "./disk.js";
+import { startPage } from "./disk.js";
 
-storageReady().then(() => import("./index.js"));
+startPage(() => import("./index.js"));

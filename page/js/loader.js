@@ -1,7 +1,7 @@
 // Loads the script that all pages of one kind share in a site. A plain script element would need a looser
 // content security policy, because browsers cannot verify the hash of a script that is read from disk.
 
-import { storageReady } from "./disk.js";
+import { startPage } from "./disk.js";
 import { html } from "./dom.js";
 
 /** @type {KeyboardEvent[]} the keys that were pressed before the script could handle them */
@@ -16,4 +16,8 @@ script.addEventListener("load", () => {
   for (const event of keys) document.body.dispatchEvent(new KeyboardEvent("keydown", event));
 });
 script.addEventListener("error", () => document.querySelector("main")?.replaceChildren(missing.replace("{file}", src.split("?")[0])));
-storageReady().then(() => document.head.append(script));
+startPage(() => new Promise(resolve => {
+  script.addEventListener("load", resolve);
+  script.addEventListener("error", resolve);
+  document.head.append(script);
+}));
