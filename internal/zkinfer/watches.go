@@ -1,6 +1,7 @@
 package zkinfer
 
 import (
+	"lockstep/internal/zkversion"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -44,6 +45,21 @@ func Fires(k trace.WatchKind, t zk.EventType) bool {
 	return false
 }
 
+// selects reports whether a removeWatches request of type t removes a watch of kind k.
+func selects(t zk.WatcherType, k trace.WatchKind) bool {
+	switch t {
+	case zk.WatcherAny:
+		return true
+	case zk.WatcherChildren:
+		return k == trace.ChildWatch
+	case zkversion.WatcherPersistent:
+		return k == trace.PersistentWatch
+	case zkversion.WatcherPersistentRecursive:
+		return k == trace.RecursiveWatch
+	}
+	return k != trace.ChildWatch // as in ZooKeeper 3.8.0, because a connection does not reveal the server's version
+}
+
 // HandleReply records the watches that a request set or removed. A new watch covers the changes after hdr.Zxid.
 func (w *Watches) HandleReply(req zk.Request, hdr zk.Header) {
 	set := func(path string, kind trace.WatchKind) {
@@ -76,7 +92,7 @@ func (w *Watches) HandleReply(req zk.Request, hdr zk.Header) {
 		}
 	case *zk.RemoveWatchesRequest:
 		for key := range w.active {
-			if hdr.Err == zk.OK && key.Path == r.Path && (r.Type == zk.WatcherAny || (r.Type == zk.WatcherChildren) == (key.Kind == trace.ChildWatch)) {
+			if hdr.Err == zk.OK && key.Path == r.Path && selects(r.Type, key.Kind) {
 				w.remove(key)
 			}
 		}
