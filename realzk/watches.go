@@ -27,7 +27,7 @@ func (c *client) noteWatchRequest(req zk.Request) {
 	case *zk.RemoveWatchesRequest:
 		maps.DeleteFunc(c.persistent, func(key zkinfer.WatchKey, _ bool) bool { return key.Path == r.Path && r.Type == zk.WatcherAny })
 		c.watches = slices.DeleteFunc(c.watches, func(w *watch) bool {
-			return w.Path == r.Path && (r.Type == zk.WatcherAny || (r.Type == zk.WatcherChildren) == (w.kind == trace.ChildWatch))
+			return w.Path == r.Path && zkinfer.Removes(r.Type, w.kind)
 		})
 	}
 }

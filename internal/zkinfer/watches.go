@@ -45,8 +45,8 @@ func Fires(k trace.WatchKind, t zk.EventType) bool {
 	return false
 }
 
-// selects reports whether a removeWatches request of type t removes a watch of kind k.
-func selects(t zk.WatcherType, k trace.WatchKind) bool {
+// Removes reports whether a removeWatches request of type t removes a watch of kind k.
+func Removes(t zk.WatcherType, k trace.WatchKind) bool {
 	switch t {
 	case zk.WatcherAny:
 		return true
@@ -92,7 +92,7 @@ func (w *Watches) HandleReply(req zk.Request, hdr zk.Header) {
 		}
 	case *zk.RemoveWatchesRequest:
 		for key := range w.active {
-			if hdr.Err == zk.OK && key.Path == r.Path && selects(r.Type, key.Kind) {
+			if hdr.Err == zk.OK && key.Path == r.Path && Removes(r.Type, key.Kind) {
 				w.remove(key)
 			}
 		}
