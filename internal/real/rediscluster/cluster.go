@@ -45,6 +45,8 @@ type Cluster struct {
 	ports        []int
 	releasePorts func()
 
+	disablesSnapshotChannel bool // see hasSnapshotChannel
+
 	mu     sync.Mutex
 	procs  []*supervise.Process // the latest process of each node, or nil
 	closed bool
@@ -57,6 +59,7 @@ func New(cfg Config) (*Cluster, error) {
 		return nil, err
 	}
 	c := &Cluster{cfg: cfg, program: program, procs: make([]*supervise.Process, cfg.Servers+cfg.Sentinels)}
+	c.disablesSnapshotChannel = cfg.Replicated && hasSnapshotChannel()
 	if c.ports, c.releasePorts, err = supervise.ReservePorts(len(c.procs)); err != nil {
 		return nil, fmt.Errorf("no free loopback port: %w", err)
 	}

@@ -93,7 +93,7 @@ func (c *Cluster) serverConfig(i int) []string {
 	if disk := c.cfg.Disk; disk != "" && disk != "never" {
 		lines = append(lines, "appendonly yes", "appendfsync "+disk)
 	}
-	if c.cfg.Replicated && hasSnapshotChannel() {
+	if c.disablesSnapshotChannel {
 		// A proxy between master and replica must see the snapshot on the replication connection, as before Redis 8.
 		lines = append(lines, "repl-rdb-channel no")
 	}
