@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/backend"
+	"lockstep/internal/real/serverversion"
 	"lockstep/internal/real/verify"
 	"lockstep/scenarios"
 )
@@ -50,7 +51,7 @@ func TestSimulatedOnlyLessons(t *testing.T) {
 
 func TestLessonsMatchRealServers(t *testing.T) {
 	requireKnownZooKeeper(t)
-	requireKnownRedis(t)
+	serverversion.RequireKnownRedis(t)
 	t.Parallel()
 	groups := sampleLessons
 	if *allLessons {

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis/redistest"
 	"lockstep/internal/real/rediscluster"
 	"lockstep/internal/real/serverversion"
 	"lockstep/realzk/realtest"
@@ -81,9 +80,7 @@ var wantHistories = map[string][]string{
 // Each scenario must meet its expectations both in the simulator and on real servers.
 func TestScenariosMatchSimulator(t *testing.T) {
 	t.Parallel()
-	server := redistest.Start(t)
-	serverversion.Redis(t, server.Addr)
-	server.Stop(t)
+	serverversion.RequireKnownRedis(t)
 	files, err := filepath.Glob("testdata/*.yaml")
 	must(t, err)
 	var all sync.WaitGroup // the subtests mostly wait, so -parallel should not limit them

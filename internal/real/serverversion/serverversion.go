@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/fakeredis/redistest"
 	"lockstep/internal/zkversion"
 	"lockstep/realredis"
 	"lockstep/realzk/realtest"
@@ -70,6 +71,14 @@ func Redis(t testing.TB, addr string) string {
 		t.Fatalf("asking Redis for its version: %v", err)
 	}
 	return need(t, "Redis", redisRE, report.Text, Redis7, Redis8)
+}
+
+// RequireKnownRedis checks the installed version, for a test whose servers are started by the code under test.
+func RequireKnownRedis(t testing.TB) {
+	t.Helper()
+	server := redistest.Start(t)
+	Redis(t, server.Addr)
+	server.Stop(t)
 }
 
 // PostgreSQL checks the output of "postgres --version".
