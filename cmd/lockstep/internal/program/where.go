@@ -72,12 +72,30 @@ func (l *locations) add(q servedRequest) {
 		// ensure_path sends several requests, and go-zookeeper's methods, which are exported, have no asynchronous form.
 		method := previous.frames[0].clientMethod()
 		trusted := method == "ensure_path" || token.IsExported(method)
-		if !trusted && previous.msg != q.msg && slices.Equal(previous.frames, q.frames) {
+		if !trusted && previous.msg != q.msg && isSameCall(previous.frames, q.frames) {
 			l.served[i].unsure, q.unsure = true, true
 		}
 		break
 	}
 	l.served = append(l.served, q)
+}
+
+// isSameCall reports whether two senders are one call of the client library. The position inside the library's method
+// and its overloads does not count, because a thread may be sampled before it has sent its request and again after.
+func isSameCall(a, b []Frame) bool {
+	if len(a) == 0 || len(b) == 0 || a[0].clientMethod() != b[0].clientMethod() {
+		return false
+	}
+	return slices.Equal(callers(a), callers(b))
+}
+
+// callers returns a sender's frames without those of the library's method.
+func callers(sender []Frame) []Frame {
+	method := sender[0].clientMethod()
+	for len(sender) > 0 && sender[0].clientMethod() == method {
+		sender = sender[1:]
+	}
+	return sender
 }
 
 // lastPosition returns the file and line of the request that was served last, if it is c's and they are known.

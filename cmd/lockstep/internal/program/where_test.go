@@ -52,6 +52,26 @@ func TestRequestsWithOneStack(t *testing.T) {
 	}
 }
 
+func TestRequestsDuringOneCall(t *testing.T) {
+	const exists = "org.apache.zookeeper.ZooKeeper.exists ZooKeeper.java:"
+	const waiting = "call\t" + exists + "20\t" + exists + "40\tLock.a Lock.java:3"
+	for _, c := range []struct {
+		name, first string
+		unsure      bool
+	}{
+		{"before the method has sent its request", "call\t" + exists + "11\t" + exists + "40\tLock.a Lock.java:3", true},
+		{"in the outer overload", "call\t" + exists + "40\tLock.a Lock.java:3", true},
+		{"another line of the user's", "call\t" + exists + "20\t" + exists + "40\tLock.a Lock.java:2", false},
+	} {
+		var l locations
+		l.add(servedRequest{msg: trace.Msg{Op: trace.Exists, Path: "/a"}, frames: sender(parseStacks(c.first), trace.Exists)})
+		l.add(servedRequest{msg: trace.Msg{Op: trace.Exists, Path: "/b"}, frames: sender(parseStacks(waiting), trace.Exists)})
+		if l.served[0].unsure != c.unsure || l.served[1].unsure != c.unsure {
+			t.Errorf("%s: got %+v, want unsure = %v", c.name, l.served, c.unsure)
+		}
+	}
+}
+
 func TestLibraryLog(t *testing.T) {
 	for line, want := range map[string]bool{
 		"09:38:14.125 [t-SendThread(127.0.0.1:34663)] DEBUG org.apache.zookeeper.ClientCnxn - Reading reply": true,
