@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 )
 
@@ -11,15 +12,19 @@ import (
 const jarDir = "/usr/share/java/"
 
 var curator = library{
-	name: "Curator 5.4.0", advice: curatorAdvice, parallelism: 50,
+	name: "Curator 5.4.0 and 5.7.1", advice: curatorAdvice, parallelism: 50,
 	checkInstalled: func() error {
-		_, err := os.Stat(jarDir + "curator-recipes-5.4.0.jar")
-		if _, javacErr := exec.LookPath("javac"); err != nil || javacErr != nil {
-			return errors.New("this test needs libcurator-recipes-java 5.4.0 and default-jdk-headless")
+		if _, err := exec.LookPath("javac"); err != nil || !slices.ContainsFunc([]string{"5.4.0", "5.7.1"}, hasCurator) {
+			return errors.New("this test needs libcurator-recipes-java 5.4.0 or 5.7.1, and default-jdk-headless")
 		}
 		return nil
 	},
 	setup: inSubprocess("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classpath(), "testdata/CuratorLocks.java"),
+}
+
+func hasCurator(version string) bool {
+	_, err := os.Stat(jarDir + "curator-recipes-" + version + ".jar")
+	return err == nil
 }
 
 func classpath() string {

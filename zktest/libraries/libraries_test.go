@@ -17,7 +17,8 @@ import (
 
 var update = flag.Bool("update", false, "regenerate docs/libraries.md and testdata/results.md")
 
-// A library is a lock implementation covered by the generated page.
+// A library is a lock implementation covered by the generated page. Its name lists the versions of Debian 12 and 13, so
+// whichever is installed must give the stored results.
 type library struct {
 	name, advice   string
 	checkInstalled func() error // returns an error if the library is not installed
