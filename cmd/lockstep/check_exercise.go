@@ -35,6 +35,7 @@ type grade struct {
 	Property       string   `json:"property,omitempty"` // name of the violated property
 	Reason         string   `json:"reason,omitempty"`
 	Notes          []string `json:"notes,omitempty"`
+	Warnings       []string `json:"warnings,omitempty"`       // valid code that is probably a slip, whatever the grade
 	Counterexample string   `json:"counterexample,omitempty"` // link that the play command opens
 
 	Log    []board.Entry    `json:"log,omitempty"` // the counterexample, or the run of a note
@@ -154,7 +155,9 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 
 func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits check.Options) (g grade) {
 	var out *check.Outcome
+	var warnings []string
 	defer func() {
+		g.Warnings = warnings
 		g.Stages = exercise.Stages(task, out)
 		g.outcome = out
 	}()
@@ -164,6 +167,10 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 	p, err := loadAnswer(task, file)
 	if err != nil {
 		return invalid(err)
+	}
+	for _, w := range p.Recipe.Warnings() {
+		warning, _, _ := strings.Cut(w.Error(), "\n") // without the quoted source line
+		warnings = append(warnings, warning)
 	}
 	out, err = check.Exercise(ctx, p, limits)
 	switch {
@@ -237,7 +244,8 @@ func (c *checkCommand) openCommand(g *grade) string {
 	return strings.Join(words, " ")
 }
 
-// print prints the grade on one line, followed by its stages if it was checked. The command, if any, opens its counterexample.
+// print prints the grade on one line, followed by its warnings, and by its stages if it was checked. The command, if any,
+// opens its counterexample.
 func (g *grade) print(w io.Writer, command string) {
 	line := g.File
 	if reason, _, _ := strings.Cut(g.Reason+strings.Join(g.Notes, " "), "\n"); reason != "" {
@@ -246,11 +254,20 @@ func (g *grade) print(w io.Writer, command string) {
 	if command != "" {
 		line = i18n.JoinSentences(line, gradeText.T("open", "command", command))
 	}
-	line = strings.Map(func(r rune) rune { return max(r, ' ') }, line) // a file's name or message may have control characters
-	fmt.Fprintln(w, paintStatus(g.status, cells.Pad(gradeText.T(g.Grade), 13))+line)
+	const gradeWidth = 13
+	indent := cells.Pad("", gradeWidth)
+	fmt.Fprintln(w, paintStatus(g.status, cells.Pad(gradeText.T(g.Grade), gradeWidth))+blankControls(line))
+	for _, warning := range g.Warnings {
+		fmt.Fprintln(w, indent+blankControls(i18n.Diagnostic(warning)))
+	}
 	for _, stage := range g.Stages {
 		if g.Grade != "invalid" {
-			fmt.Fprintln(w, cells.Pad("", 13)+stage.String())
+			fmt.Fprintln(w, indent+stage.String())
 		}
 	}
+}
+
+// blankControls replaces control characters with spaces, because a student chooses the file's name and its messages.
+func blankControls(text string) string {
+	return strings.Map(func(r rune) rune { return max(r, ' ') }, text)
 }
