@@ -39,9 +39,9 @@ func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 		for !d.shows("give_up(my) Define") && !d.shows("`give_up(my)` Define") {
 			d.press("ctrl+o")
 		}
-		d.expectAbsent("ctrl+g").press("ctrl+l").expect("Lines marked - are in your code").press("esc")
+		d.expectAbsent("ctrl+g").press("ctrl+l", "y").expect("Lines marked - are in your code").press("esc")
 		d.m.overlay.(*editor).area.SetValue(a.Code)
-		d.press("ctrl+l").expect("same as the solution")
+		d.press("ctrl+l", "y").expect("same as the solution")
 	}
 }
 
@@ -94,7 +94,7 @@ func TestExerciseResumes(t *testing.T) {
 	d, copies := openEditable(t, "crash-persistent")
 	restart := func() *driver { return openLesson(t, "crash-persistent", Options{NoQuiz: true, Locks: copies}) }
 	file := d.press("E", "# saved", "enter", "ctrl+s").m.currentBranch().lockFile
-	d.press("E", "# unsaved", "enter", "ctrl+l").m.SaveDraft() // while the solution is open
+	d.press("E", "# unsaved", "enter", "ctrl+l", "y").m.SaveDraft() // while the solution is open
 
 	d = restart().press("G", "m").expectBoard().expect("# saved").press("E", "y").expect("# saved", "# unsaved")
 	d.press("ctrl+r").expectAbsent("# saved")
@@ -118,7 +118,7 @@ func TestGuideFitsEveryScreen(t *testing.T) {
 	d.press("E", "creat(", "ctrl+s", "E")
 	for _, size := range [][2]int{{minWidth, minHeight}, {119, 24}, {120, minHeight}, {200, 60}} {
 		d.m.SetSize(size[0], size[1])
-		d.press("ctrl+g", "ctrl+o", "ctrl+l", "esc").expect("creat(", "ctrl+o more")
+		d.press("ctrl+g", "ctrl+o", "ctrl+l", "y", "esc").expect("creat(", "ctrl+o more")
 	}
 }
 

@@ -95,8 +95,19 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 	}
 }
 
+// Ctrl-L redraws the screen in most programs, so it must not reveal the answer by itself.
+func TestSolutionNeedsConfirmation(t *testing.T) {
+	const fix = `create("lock-node", EPHEMERAL)`
+	d, _ := openEditable(t, "crash-persistent")
+	d.run(d.m.openExercise())
+	d.press("# mine", "enter", "ctrl+l", "ctrl+l", "enter").expect("Show the solution?").expectAbsent(fix)
+	d.press("n").expect("# mine", "ctrl+s").expectAbsent("Show the solution?", fix)
+	d.press("ctrl+l", "y").expect(fix)
+	d.press("esc").expect("# mine", "ctrl+s")
+}
+
 func TestSolutionDiffShowsOnlyTheFix(t *testing.T) {
 	d, _ := openEditable(t, "crash-persistent")
 	d.run(d.m.openExercise())
-	d.press("ctrl+l").expect(`+     while not create("lock-node", EPHEMERAL):`).expectAbsent("+ #")
+	d.press("ctrl+l", "y").expect(`+     while not create("lock-node", EPHEMERAL):`).expectAbsent("+ #")
 }
