@@ -256,6 +256,9 @@ func (n *childNames) Attr(name string) (starlark.Value, error) {
 // index implements the list's "index" method. Recipes normally use it to find the client's own znode, so it fails with
 // [ErrPlaceLost] if the name is missing.
 func (n *childNames) index(t *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, kwargs []starlark.Tuple) (starlark.Value, error) {
+	if len(args) == 1 && !is[starlark.String](args[0]) && n.items == nil {
+		return nil, diagnosticf("%s", messages.English().T("error.absent", "text", describeValue(args[0])))
+	}
 	if len(args) != 1 || !is[starlark.String](args[0]) {
 		method, _ := n.asList().Attr("index")
 		return guardBuiltin(method.(*starlark.Builtin)).CallInternal(t, args, kwargs)
@@ -267,5 +270,18 @@ func (n *childNames) index(t *starlark.Thread, _ *starlark.Builtin, args starlar
 	if n.items == nil && slices.Contains(n.list, name) {
 		return nil, operationError{errors.New(messages.English().T("error.left-out"))}
 	}
+	if strings.Contains(name, "/") || n.bySequence && !hasSequenceNumber(name) {
+		return nil, operationError{neverListedError{starlark.String(name)}}
+	}
 	return nil, operationError{ErrPlaceLost}
 }
+
+// A neverListedError is the error of "index" for a text that cannot be the name of a listed znode, such as a path or
+// only the prefix. It matches [ErrPlaceLost], but does not claim that a znode was deleted.
+type neverListedError struct{ name starlark.String }
+
+func (e neverListedError) Error() string {
+	return messages.English().T("error.absent", "text", describeValue(e.name)) + "; " + hintFor("error.names")
+}
+
+func (neverListedError) Unwrap() error { return ErrPlaceLost }

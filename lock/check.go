@@ -24,10 +24,8 @@ import (
 func (m *module) check() error {
 	builtins := serviceBuiltins[m.service]
 	known := func(name string) bool { return builtins[name] != nil || guards[name] != nil }
+	resolveErr := resolve.File(m.tree, known, isConstant)
 	var all mistake.Errors
-	if err := resolve.File(m.tree, known, isConstant); err != nil {
-		all = m.resolveErrors(err, m.definedNames())
-	}
 	report := func(at syntax.Position, err error) {
 		located, ok := err.(*mistake.Error)
 		if !ok {
@@ -59,13 +57,16 @@ func (m *module) check() error {
 		}
 		return true
 	})
+	if resolveErr != nil { // the advice depends on the fields that the file assigns
+		all = append(m.resolveErrors(resolveErr, m.definedNames()), all...)
+	}
 	for _, f := range reads {
 		if !m.fields[f.Name] {
 			b := newDiagnostic("my."+f.Name+" is never assigned", "one of my."+strings.Join(sortedKeys(m.fields), ", my."))
 			if near := mistake.Nearest(f.Name, sortedKeys(m.fields)); near != "" {
 				b.suggestion = "my." + near
 			}
-			if hint := m.hint(f.Name); hint != "" {
+			if hint := cmp.Or(m.hint(f.Name), m.assignmentHint(f)); hint != "" {
 				b = diagnosticf("%s; %s", b.found, hint)
 			}
 			report(f.NamePos, b)
@@ -222,6 +223,39 @@ func (m *module) hint(name string) string {
 	return hintFor(serviceKeywords[m.service] + ".name." + name)
 }
 
+// assignmentHint returns advice for a use of a field of "my" that is never assigned, if a statement looks like an attempt
+// to assign it, and otherwise "".
+func (m *module) assignmentHint(field *syntax.Ident) (hint string) {
+	syntax.Walk(m.tree, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.AssignStmt:
+			if isIdent(n.LHS, field.Name) && m.findAssignment(field.Name) != n {
+				hint = cmp.Or(hint, messages.English().T("error.local", "line", m.Line+int(n.OpPos.Line), "name", field.Name))
+			}
+		case *syntax.ExprStmt:
+			if e, ok := n.X.(*syntax.BinaryExpr); ok && e.Op == syntax.EQL && syntax.End(e.X) == syntax.End(field) {
+				hint = hintFor("error.compared")
+			}
+		}
+		return true
+	})
+	return hint
+}
+
+// nearestMode returns the mode that a name such as EPHERMAL or SEQUENTIAL_EPHEMERAL is meant to be, or "".
+func nearestMode(name string) string {
+	name, suffix := strings.ToUpper(name), ""
+	if strings.Contains(name, "SEQ") {
+		suffix = "_SEQUENTIAL"
+	}
+	for _, mode := range []string{"EPHEMERAL", "PERSISTENT"} {
+		if strings.Contains(name, mode[:4]) {
+			return mode + suffix
+		}
+	}
+	return ""
+}
+
 // undefinedName returns the diagnostic for an undefined name. The diagnostic gives advice if there is any, or suggests
 // a similar name from the given list.
 func (m *module) undefinedName(name string, names []string) *diagnostic {
@@ -239,11 +273,17 @@ func (m *module) undefinedName(name string, names []string) *diagnostic {
 			return diagnosticf("undefined: %s; this built-in requires service = %q, but the recipe uses %v", name, serviceKeywords[service], m.service)
 		}
 	}
+	if m.fields[name] && !slices.Contains(names, name) {
+		return diagnosticf("undefined: %s; %s", name, messages.English().T("error.field", "name", name))
+	}
 	if slices.Contains(names, name) {
 		return diagnosticf("undefined: %s; %s", name, messages.English().T("error.scope"))
 	}
 	d := diagnosticf("undefined: %s", name)
 	d.suggestion = mistake.Nearest(name, names)
+	if d.suggestion == "" && m.service == ZooKeeper {
+		d.suggestion = nearestMode(name)
+	}
 	if hint := m.receiverHint(name); hint != "" && (d.suggestion == "" || len(name) <= 2 || predeclared[m.service].Has(d.suggestion)) {
 		return diagnosticf("undefined: %s; %s", name, hint)
 	}
@@ -256,7 +296,7 @@ func (m *module) receiverHint(name string) (hint string) {
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
 		if dot, ok := n.(*syntax.DotExpr); ok && hint == "" && isIdent(dot.X, name) {
 			method := dot.Name.Name
-			if hint = m.hint(method); hint == "" && serviceBuiltins[m.service][method] != nil {
+			if hint = m.hint(method); hint == "" && is[*builtin](serviceBuiltins[m.service][method]) {
 				hint = messages.English().T("receiver", "function", method)
 			}
 		}

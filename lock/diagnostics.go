@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/i18n"
@@ -52,6 +53,8 @@ func (s Source) syntaxError(err error) *mistake.Error {
 		return s.errorAt(e.Pos, interpreterDiagnostic(e.Msg))
 	case hint != "":
 		return s.errorAt(e.Pos, diagnosticf("Starlark does not support %q; %s", got, hint))
+	case hasSlashComment(line, int(e.Pos.Col)):
+		return s.errorAt(e.Pos, diagnosticf("syntax error: unexpected %s; %s", tokenName(got), hintFor("starlark.comment")))
 	case got == "indent":
 		return s.errorAt(e.Pos, diagnosticf("syntax error: unexpected indentation"))
 	case got == "string literal":
@@ -62,6 +65,14 @@ func (s Source) syntaxError(err error) *mistake.Error {
 		return s.errorAt(e.Pos, diagnosticf(`syntax error: unexpected "else if"; use elif`))
 	}
 	return s.errorAt(e.Pos, newDiagnostic("syntax error: unexpected "+tokenName(got), tokenName(want)))
+}
+
+// slashComment matches a line up to the start of a comment in the style of Java or Go.
+var slashComment = regexp.MustCompile(`^[^#]*?(^|\s)(//|/\*)`)
+
+// hasSlashComment reports whether such a comment may have caused a syntax error at a column of the line.
+func hasSlashComment(line []rune, column int) bool {
+	return slashComment.MatchString(string(line[:min(len(line), column+1)]))
 }
 
 var luaHintKeys = map[string]string{"!": "lua.not", "=": "lua.equal", "&": "lua.and", "|": "lua.or"}
@@ -104,19 +115,42 @@ func tokenName(name string) string {
 	return quote(strings.Trim(name, "'"))
 }
 
-// interpreterHints pairs patterns of the interpreter's error messages with the message keys of advice.
-var interpreterHints = []struct {
+// An interpreterRule selects a message by a pattern of the interpreter's own.
+type interpreterRule struct {
 	pattern *regexp.Regexp
 	key     string
-}{
+}
+
+// interpreterHints pairs patterns of the interpreter's error messages with the message keys of advice.
+var interpreterHints = []interpreterRule{
 	{regexp.MustCompile(`^unexpected input character '[!?]'$`), "starlark.operator"},
 	{regexp.MustCompile(`^unexpected (newline|EOF) in string$`), "starlark.string"},
-	{regexp.MustCompile(`^cannot reassign |frozen `), "starlark.global"},
+	{regexp.MustCompile(`^cannot reassign `), "starlark.global"},
 	{regexp.MustCompile(` called recursively$`), "starlark.recursion"},
-	{regexp.MustCompile(`index -?\d+ out of range`), "starlark.index"},
-	{regexp.MustCompile(`^can't assign to \.\S+ field| referenced before assignment$`), "starlark.field"},
+	{regexp.MustCompile(`^can't assign to \.\S+ field`), "starlark.field"},
+	{regexp.MustCompile(` referenced before assignment$`), "starlark.unassigned"},
+	{regexp.MustCompile(`^int: invalid literal with base 10: \S*\D\d{10}$`), "starlark.digits"},
 	{regexp.MustCompile(` does not associate with `), "starlark.chain"},
 	{regexp.MustCompile(`^got (string|NoneType) in sequence assignment`), "starlark.unpack"},
+}
+
+// interpreterRewordings pairs patterns of the interpreter's messages that would mislead with the keys of replacements.
+var interpreterRewordings = []interpreterRule{
+	{regexp.MustCompile(`^int: invalid literal with base 10: $`), "starlark.empty-number"},
+	{regexp.MustCompile(`cannot [a-z ]+ frozen (list|hash table)$`), "starlark.frozen"},
+	{regexp.MustCompile(`out of range: empty list of children$`), "starlark.empty-list"}, // by_number may have emptied it
+}
+
+// typeMismatch matches the interpreter's errors for an operator that does not accept the types of its operands.
+var typeMismatch = regexp.MustCompile(`^unknown binary op: | not implemented$| requires string as left operand`)
+
+// withOperands adds the values of the operands to an error that names only their types.
+func withOperands(err error, x, y starlark.Value) error {
+	if !typeMismatch.MatchString(err.Error()) {
+		return err
+	}
+	operands := messages.English().T("starlark.operands", "text", describeValue(x), "kind", describeValue(y))
+	return diagnosticf("%s; %s", interpreterDiagnostic(err.Error()).found, operands)
 }
 
 // interpreterDiagnostic converts an interpreter message into a diagnostic, with advice if there is any.
@@ -126,6 +160,11 @@ func interpreterDiagnostic(text string) *diagnostic {
 	}
 	if operation, ok := strings.CutPrefix(text, "unknown binary op: "); ok {
 		return diagnosticf("invalid operation: %s", operation)
+	}
+	for _, r := range interpreterRewordings {
+		if r.pattern.MatchString(text) {
+			return diagnosticf("%s", hintFor(r.key))
+		}
 	}
 	for _, h := range interpreterHints {
 		if h.pattern.MatchString(text) {

@@ -11,6 +11,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/lock/internal/python"
+	"lockstep/lock/internal/slips"
 	"lockstep/mistake"
 )
 
@@ -39,14 +40,18 @@ func (r *reader) withEdits(src Source, isMain bool, err error) error {
 	if first, ok := errors.AsType[*mistake.Error](err); !ok || first.File != src.File || len(edits) == 0 {
 		return err
 	}
+	edited := src
+	edited.Text = python.Apply(src.Text, edits)
+	m, _, err := r.checkModule(edited, isMain)
+	if m != nil {
+		edits = m.correctEdits(edits, isMain)
+	}
 	var all mistake.Errors
 	byLine := map[int]python.Edit{}
 	for _, e := range edits {
-		all, byLine[src.Line+e.Line] = append(all, src.editError(e, "")), e
+		all = append(all, src.editError(e, ""))
+		byLine[src.Line+e.Line] = e
 	}
-	edited := src
-	edited.Text = python.Apply(src.Text, edits)
-	_, _, err = r.checkModule(edited, isMain)
 	remaining, _ := errors.AsType[mistake.Errors](err)
 	for _, problem := range remaining {
 		// The position and source of an error on an edited line refer to the replacement.
@@ -56,6 +61,29 @@ func (r *reader) withEdits(src Source, isMain bool, err error) error {
 	}
 	slices.SortStableFunc(all, func(a, b *mistake.Error) int { return cmp.Or(strings.Compare(a.File, b.File), a.Line-b.Line) })
 	return all[:min(len(all), maxErrors)]
+}
+
+// correctEdits revises the edits that have produced m, where a literal translation would be wrong in a recipe. For
+// example, "w is not None" must not become "w != None" if w is a watch.
+func (m *module) correctEdits(edits []python.Edit, isMain bool) []python.Edit {
+	file := m.asSlipsFile(isMain)
+	truthTests, fixes := slips.TruthTests(file), map[int]string{}
+	for _, n := range slips.Find(file) {
+		fixes[int(n.At.Line)] = cmp.Or(fixes[int(n.At.Line)], n.Fix)
+	}
+	for i, e := range edits {
+		fix, testsWatch := truthTests[e.Line]
+		switch {
+		case e.Manual:
+		case testsWatch && fix == "":
+			edits[i].Manual, edits[i].Reasons = true, append([]string{"watch"}, e.Reasons...)
+		case testsWatch:
+			edits[i].Code, edits[i].Reasons = fix, append(slices.Clip(e.Reasons), "watch")
+		default:
+			edits[i].Code = cmp.Or(fixes[e.Line], e.Code)
+		}
+	}
+	return edits
 }
 
 // isBuiltinName reports whether any service has a built-in with the given name.

@@ -1,7 +1,9 @@
 package lock
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
@@ -31,16 +33,35 @@ func requireField(_ *starlark.Thread, args starlark.Tuple) (starlark.Value, erro
 // if there is none, lists the valid fields.
 func unknownField(v starlark.Value, name string) *diagnostic {
 	f := diagnosticf("%s has no .%s field or method", v.Type(), name)
+	if function, ok := v.(starlark.Callable); ok {
+		f.found = describeValue(v) + " has no ." + name + " field or method; " + messages.English().T("argument.uncalled", "function", function.Name())
+		f.invalid = true
+		return f
+	}
 	if hint := hintFor("field." + name); hint != "" {
 		f.found, f.invalid = f.found+"; "+hint, true
 		return f
 	}
 	// A request returns one of these values instead of its usual result, so the lock has overlooked an outcome.
 	f.invalid = !is[starlark.NoneType](v) && !isBool(v) && !is[lostReply](v) && !is[*caughtError](v)
+	if hint := misplacedFieldHint(name); hint != "" && f.invalid {
+		f.found += "; " + hint
+		return f
+	}
 	if x, ok := v.(starlark.HasAttrs); ok {
-		f.expected, f.suggestion = mistake.Either(x.AttrNames()), mistake.Nearest(name, x.AttrNames())
+		withoutGetter := strings.TrimPrefix(name, "get") // as in Java's getCzxid
+		f.expected = mistake.Either(x.AttrNames())
+		f.suggestion = cmp.Or(mistake.Nearest(name, x.AttrNames()), mistake.Nearest(withoutGetter, x.AttrNames()))
 	}
 	return f
+}
+
+// misplacedFieldHint returns advice for a field that belongs to a stat or to another language, or "" for any other.
+func misplacedFieldHint(name string) string {
+	if strings.HasSuffix(name, "zxid") && statFields[name] != nil {
+		return hintFor("error.stat")
+	}
+	return hintFor("foreign." + name)
 }
 
 // mentionsField reports whether a file has an expression of the form x.name, which is the only way to read a field.

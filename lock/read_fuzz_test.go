@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"testing"
 
 	"lockstep/lock"
@@ -47,6 +48,9 @@ func FuzzRead(f *testing.F) {
 		switch {
 		case err == nil:
 			r.Listing()
+			if _, err := r.WithValues(); err != nil && !strings.Contains(err.Error(), "infinite loop") && !strings.Contains(err.Error(), "memory limit") {
+				t.Errorf("the copy with values does not load: %v", err) // only its extra steps may stop it
+			}
 		case !errors.As(err, &errs):
 			t.Errorf("%v has no position", err)
 		default:

@@ -33,7 +33,7 @@ type builtinDef struct {
 	receiver starlark.Value // receiver of a method; nil for a function
 
 	aliases    map[string][]string // alternative names, by parameter name
-	hintPrefix string              // key prefix of the hints for unknown keyword arguments
+	hintPrefix string              // key prefix of the hints for unknown keywords and for arguments of the wrong type
 }
 
 func (b *builtin) String() string        { return b.name }
@@ -78,13 +78,14 @@ var paramKinds = map[string]paramKind{
 	"arguments": {"a list", is[*starlark.List]},
 	"function":  {"a function", is[starlark.Callable]},
 	"until":     {"the result of deadline(ms)", is[*deadline]},
-	"source":    {"a watch or subscription, such as w in names, w = watch_children()", func(v starlark.Value) bool { return sourceOf(v) != nil }},
+	"source":    {"the result of subscribe(channel)", isSource},
 }
 
 func is[T starlark.Value](v starlark.Value) bool { _, ok := v.(T); return ok }
 func isBool(v starlark.Value) bool               { return is[starlark.Bool](v) }
 func isNumber(v starlark.Value) bool             { return is[starlark.Int](v) || is[starlark.Float](v) }
 func isStringOrNumber(v starlark.Value) bool     { return is[starlark.String](v) || isNumber(v) }
+func isSource(v starlark.Value) bool             { return sourceOf(v) != nil }
 func isCount(v starlark.Value) bool              { n, err := starlark.AsInt32(v); return err == nil && n >= 0 }
 
 func isDuration(v starlark.Value) bool {
@@ -221,13 +222,35 @@ func (b *builtin) badArgument(p *param, v starlark.Value) error {
 	case is[starlark.Bytes](v):
 		return diagnosticf("%s", messages.English().T("bytes", "function", b.name))
 	}
-	return newDiagnostic(fmt.Sprintf("cannot use %s as the %s argument of %s", describeValue(v), p.name, b.name), p.kind.description)
+	found := fmt.Sprintf("cannot use %s as the %s argument of %s", describeValue(v), p.name, b.name)
+	if hint := b.argumentHint(p, v); hint != "" {
+		return diagnosticf("%s; %s", found, hint)
+	}
+	return newDiagnostic(found, p.kind.description)
+}
+
+// argumentHint returns advice for a mistake that is commonly behind a wrong argument, or "".
+func (b *builtin) argumentHint(p *param, v starlark.Value) string {
+	if f, ok := v.(starlark.Callable); ok {
+		return messages.English().T("argument.uncalled", "function", f.Name())
+	}
+	if p.name == "function" {
+		return hintFor("argument.called")
+	}
+	if b.hintPrefix == "" {
+		return ""
+	}
+	return cmp.Or(hintFor(b.hintPrefix+"type."+b.name+"."+p.name+"."+v.Type()), hintFor(b.hintPrefix+"type."+p.name+"."+v.Type()))
 }
 
 // describeValue formats v for an error message.
 func describeValue(v starlark.Value) string {
-	switch v.(type) {
-	case starlark.String, starlark.Int, starlark.Float, starlark.Bool, starlark.NoneType, znodeMode:
+	switch v := v.(type) {
+	case starlark.Callable:
+		return "the function " + v.Name()
+	case statValue:
+		return "a stat"
+	case starlark.String, starlark.Int, starlark.Float, starlark.Bool, starlark.NoneType, znodeMode, lostReply:
 		if text := []rune(v.String()); len(text) > 40 {
 			return string(text[:40]) + "…"
 		}

@@ -8,12 +8,13 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/lock/internal/instrument"
+	"lockstep/lock/internal/slips"
 	"lockstep/mistake"
 	"lockstep/redis"
 )
 
 // Warnings returns diagnostics for code that is valid but probably does not do what its author intended, such as code
-// that behaves differently with a Python client, or a "dialect" setting that is ignored.
+// that behaves differently with a Python client, a "dialect" setting that is ignored, or a line without effect.
 func (r *Recipe) Warnings() []*mistake.Error { return slices.Clone(r.warnings) }
 
 // warningAt returns a warning with the message of the given key.
@@ -34,6 +35,7 @@ func (m *module) warnings() (all []*mistake.Error) {
 			}
 		case *syntax.CallExpr:
 			all = append(all, m.unitWarnings(n, assigned)...)
+			all = append(all, m.optionWarnings(n)...)
 		case *syntax.BinaryExpr:
 			if warning := m.comparisonWarning(n, assigned); warning != "" {
 				all = append(all, m.errorAt(n.OpPos, diagnosticf("%s", warning)))
@@ -161,44 +163,13 @@ func (m *module) comparisonWarning(e *syntax.BinaryExpr, assigned assignments) (
 
 // returnsTrue reports whether a function has the statement "return True".
 func returnsTrue(def *syntax.DefStmt) bool {
-	return hasStatement(def.Body, func(r *syntax.ReturnStmt) bool { return isIdent(r.Result, "True") })
+	return slices.ContainsFunc(slips.Returns(def.Body), func(r *syntax.ReturnStmt) bool { return isIdent(r.Result, "True") })
 }
 
 // mayReturnNone reports whether a function's body returns None or may end without a return statement.
 func mayReturnNone(body []syntax.Stmt) bool {
-	return mayComplete(body) || hasStatement(body, func(r *syntax.ReturnStmt) bool { return r.Result == nil || isIdent(r.Result, "None") })
-}
-
-// mayComplete reports whether execution may reach the end of a block.
-func mayComplete(block []syntax.Stmt) bool {
-	if len(block) == 0 {
-		return true
-	}
-	switch last := block[len(block)-1].(type) {
-	case *syntax.ReturnStmt:
-		return false
-	case *syntax.ExprStmt:
-		call, ok := last.X.(*syntax.CallExpr)
-		return !ok || !isIdent(call.Fn, "fail")
-	case *syntax.IfStmt:
-		return mayComplete(last.True) || mayComplete(last.False)
-	case *syntax.WhileStmt:
-		return !isIdent(last.Cond, "True") || hasStatement(last.Body, func(b *syntax.BranchStmt) bool { return b.Token == syntax.BREAK })
-	}
-	return true
-}
-
-// hasStatement reports whether a block has a matching statement outside its nested functions.
-func hasStatement[S syntax.Stmt](block []syntax.Stmt, matches func(S) bool) (found bool) {
-	for _, s := range block {
-		syntax.Walk(s, func(n syntax.Node) bool {
-			s, ok := n.(S)
-			found = found || ok && matches(s)
-			_, nested := n.(*syntax.DefStmt)
-			return !found && !nested
-		})
-	}
-	return found
+	returnsNone := func(r *syntax.ReturnStmt) bool { return r.Result == nil || isIdent(r.Result, "None") }
+	return slips.MayComplete(body) || slices.ContainsFunc(slips.Returns(body), returnsNone)
 }
 
 // redisMismatch checks a comparison between the result of a Redis command and a constant. If one is a boolean and the

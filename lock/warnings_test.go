@@ -2,11 +2,18 @@ package lock_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"lockstep/lock"
+	"lockstep/mistake"
 )
+
+// withoutNotes removes the notes, which the bare expressions of these tests would all get.
+func withoutNotes(warnings []*mistake.Error) []*mistake.Error {
+	return slices.DeleteFunc(warnings, func(w *mistake.Error) bool { return strings.HasPrefix(w.Found, "note: ") })
+}
 
 func TestRedisRecipeWarnings(t *testing.T) {
 	for code, want := range map[string]string{
@@ -42,7 +49,7 @@ func TestRedisRecipeWarnings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := r.Warnings(); (len(got) == 0) != (want == "") || !strings.Contains(fmt.Sprint(got), want) {
+		if got := withoutNotes(r.Warnings()); (len(got) == 0) != (want == "") || !strings.Contains(fmt.Sprint(got), want) {
 			t.Errorf("%s: got %v, want %q", code, got, want)
 		}
 	}
@@ -117,7 +124,7 @@ func TestZooKeeperRecipeWarnings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := r.Warnings(); (len(got) == 0) != (want == "") || !strings.Contains(fmt.Sprint(got), want) {
+		if got := withoutNotes(r.Warnings()); (len(got) == 0) != (want == "") || !strings.Contains(fmt.Sprint(got), want) {
 			t.Errorf("%s: got %v, want %q", code, got, want)
 		}
 	}

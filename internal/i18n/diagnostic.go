@@ -43,9 +43,9 @@ type clauseBook []clause
 
 var clauseBooks cache[string, clauseBook]
 
-// placeholderPatterns holds the patterns of the placeholders that may contain spaces. The value of {text} is itself
-// translated.
-var placeholderPatterns = map[string]string{"code": `.+`, "text": `.+?`, "value": `.+?`, "feature": `.+?`, "alternative": `.+?`}
+// placeholderPatterns holds the patterns of the placeholders that may contain spaces. The values of {text} and {kind}
+// are themselves translated.
+var placeholderPatterns = map[string]string{"code": `.+`, "text": `.+?`, "kind": `.+?`, "value": `.+?`, "feature": `.+?`, "alternative": `.+?`}
 
 var placeholder = regexp.MustCompile(`\\\{\w+\\\}`) // in the result of regexp.QuoteMeta
 
@@ -77,7 +77,7 @@ func (b clauseBook) translate(english string) string {
 		last := len(groups) - 1
 		for i := 1; i < last; i++ {
 			name, value := c.pattern.SubexpNames()[i], groups[i]
-			if name == "text" {
+			if name == "text" || name == "kind" {
 				value = b.translate(value)
 			}
 			args = append(args, name, value)

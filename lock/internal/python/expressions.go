@@ -10,6 +10,13 @@ var expressionRules = []rule{
 	newRule("f-string", `\b(?:[fF]([rR]?)|([rR])[fF])("~*")`, rewriteFString),
 	newRule("is", `\bis\s+not\b`, replaceWith("!=")),
 	newRule("is", `\bis\b`, replaceWith("==")),
+	newRule("and", `\s*&&\s*`, replaceWith(" and ")),
+	newRule("or", `\s*\|\|\s*`, replaceWith(" or ")),
+	newRule("identity", `([=!]=)=`, func(m match) bool { return m.replace(m.start, m.end, m.group(1).text) }),
+	newRule("not", `!\s*()[\w(]`, rewriteNot),
+	newRule("increment", `^([\w.]+)\s*(\+\+|--);?$`, func(m match) bool { return m.replaceAll(m.group(1).text + " " + m.group(2).text[:1] + "= 1") }),
+	newRule("constant", `\b(null|nil|true|false)\b`, library(rewriteConstant)),
+	newRule("mode", `\b(\w+)(?:\.\w+)*\.((?:PERSISTENT|EPHEMERAL)(?:_SEQUENTIAL)?|CONTAINER)\b`, library(removeModePrefix)),
 	newRule("power", `\*\*=?`, rewritePower),
 	newRule("generator", `\bfor\b`, rewriteGenerator),
 	newRule("chain", `[<>=!]=|[<>]`, rewriteChain),
@@ -54,6 +61,23 @@ func library(apply func(match) bool) func(match) bool {
 
 func removeReceiver(m match) bool {
 	return !m.isField() && !m.file.defines(m.group(1).text) && m.file.isBuiltin(m.group(2).text) && m.replace(m.start, m.groups[4], "")
+}
+
+// endOfCondition matches what may follow the operand of "!". Before another operator, "not" would group differently.
+var endOfCondition = regexp.MustCompile(`^\s*($|[:),]|and\b|or\b)`)
+
+func rewriteNot(m match) bool {
+	from := m.groups[2]
+	to := m.operandAfter(from)
+	return to >= 0 && endOfCondition.MatchString(m.mask[to:]) && m.replace(m.start, from, "not ")
+}
+
+var constantNames = map[string]string{"null": "None", "nil": "None", "true": "True", "false": "False"}
+
+func rewriteConstant(m match) bool { return m.replace(m.start, m.end, constantNames[m.group(1).text]) }
+
+func removeModePrefix(m match) bool {
+	return m.group(1).text != "my" && m.replace(m.start, m.end, m.group(2).text)
 }
 
 func removeCodec(m match) bool { return m.group(1).text != "my" && m.replace(m.groups[3], m.end, "") }
