@@ -81,7 +81,7 @@ func TestBoardOfFailedAnswer(t *testing.T) {
 	b.submit(padding+unsortedLock, "failed")
 	b.awaitText(".headline", "✗ c1 and c2 both hold the lock")
 	expect(b, stageSigns, "✗○○○○")
-	expect(b, markedLine+".textContent.trim()", "queue = children()")
+	expect(b, markedLine+".textContent.trim()", `queue = children()→ ["lock-0…1", "lock-0…0"]`)
 	expect(b, `$("topology").checkVisibility() || $("why").checkVisibility()`, false)
 	b.awaitText(".holders", "c1 c2")
 	for _, size := range [][2]int64{{390, 844}, {1280, 800}, {1366, 650}} {
@@ -174,7 +174,7 @@ func TestBoardOfCheck(t *testing.T) {
 		b.key("V")
 		b.awaitVerdict("failed")
 		b.await(`document.querySelector(".listing .marked") || (document.querySelector(".controls button").click(), false)`)
-		code := run(b, chromedp.Evaluate[string](`[...document.querySelectorAll(".listing .marked span")].map(e => e.textContent).join("").trim()`))
+		code := run(b, chromedp.Evaluate[string](`[...document.querySelectorAll(".listing .marked span:not(.line-value, .line-note)")].map(e => e.textContent).join("").trim()`))
 		b.key("e")
 		b.await(fmt.Sprintf(`editor?.state.doc.lineAt(editor.state.selection.main.head).text.includes(%q)`, code))
 	}

@@ -43,7 +43,7 @@ func TestSizeLimits(t *testing.T) {
 	}
 	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_490_000},
 		"the shell, tasks and challenges, compressed": {activities.Len(), 205_000},
-		"the simulator, compressed":                   {simulator.Len(), 5_900_000}, "the database simulator, compressed": {database.Len(), 8_550_000}}
+		"the simulator, compressed":                   {simulator.Len(), 7_350_000}, "the database simulator, compressed": {database.Len(), 10_650_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
 		if size[0] == 0 {

@@ -55,8 +55,8 @@ func TestNextItemIsPrefetched(t *testing.T) {
 }
 
 var (
-	baselineSite  = flag.String("baseline", "", "directory of the site that BenchmarkFirstCommand compares with")
-	candidateSite = flag.String("candidate", "", "directory of the site that BenchmarkFirstCommand measures")
+	baselineSite  = flag.String("baseline", "", "directory of the site that a benchmark compares with")
+	candidateSite = flag.String("candidate", "", "directory of the site that a benchmark measures")
 )
 
 // serveStatic serves the named files of a directory as a typical static host does: compressed, with validators, and fresh

@@ -29,7 +29,7 @@ func (v *Verdict) ShowRejection(rec *scenarios.Recording) {
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		if e.Kind == trace.Send && e.Msg.Class == trace.Accessed && e.Msg.Op == trace.Set && e.Msg.Err != "" {
 			v.Cause = helpText.T("rejected", "who", rec.Trace.Name(e.Peer))
-			v.Board, v.Run = board.NewRun(rec.Plan.Recipe, rec.Trace, e.N, rec.Trace.Len()), rec
+			v.Board, v.Run = board.NewRun(rec, e.N, rec.Trace.Len()), rec
 		}
 	}
 }

@@ -1,6 +1,7 @@
 // The board shows a run that breaks a lock: a verdict, the code with each client's position, the log and the picture of
 // the selected move. Challenges, exercises and checks share it.
 
+import { annotations } from "./annotations.js";
 import { button, html } from "./dom.js";
 import { LivePicture } from "./picture.js";
 
@@ -15,6 +16,12 @@ import { LivePicture } from "./picture.js";
  * @property {boolean} [atFault]
  * @property {boolean} [marked]
  * @property {number} number counts from 1 in the main file, and is 0 for any other line
+ * @property {string} [value]
+ * @property {string} [remark]
+ * @property {boolean} [fresh]
+ * @property {string[]} [notes]
+ * @property {boolean} [unused]
+ * @property {string} [skip]
  */
 
 /**
@@ -28,6 +35,8 @@ import { LivePicture } from "./picture.js";
  * @property {number} marked an index in the listing, or -1
  * @property {string[] | null} holders
  * @property {number} step
+ * @property {{client: string, fields: string[]}} [subject] the client whose values the move shows
+ * @property {Record<number, Pick<Line, "value" | "remark" | "fresh">>} [values] by index in the listing
  */
 
 /**
@@ -40,9 +49,11 @@ import { LivePicture } from "./picture.js";
  * @param {Line[]} lines
  */
 export function listingRows(lines) {
-  return lines.map(({ spans, comment, clients, atFault, marked, number }) => {
+  return lines.map(line => {
+    const { spans, comment, clients, atFault, marked, number, unused } = line;
     const code = html("code", {}, ...(spans ?? []).map(({ text, kind }) => html("span", { class: kind }, text)), html("i", {}, comment));
-    const classes = [clients ? "current" : "", atFault ? "at-fault" : "", marked ? "marked" : ""];
+    code.append(...annotations(line));
+    const classes = [clients ? "current" : "", atFault ? "at-fault" : "", marked ? "marked" : "", unused ? "unused" : ""];
     return html("div", { class: classes.join(" ") }, html("b", {}, clients?.join(" ") ?? ""), html("small", {}, String(number || "")), code);
   });
 }
@@ -74,10 +85,13 @@ export class Board {
   /** @type {(lines: Line[]) => void} receives the listing after the selected move; it is empty if there is no run */
   onSelect = () => {};
 
+  showsValues = true;
+
   #say;
   #listing;
   #log;
   #holders = html("small", { class: "holders" });
+  #fields = html("p", { class: "fields" });
   #back;
   #forward;
   #picture;
@@ -97,7 +111,7 @@ export class Board {
     const picture = html("div", { class: "picture" });
     this.#picture = new LivePicture(picture);
     const controls = html("div", { class: "controls" }, this.#back, this.#forward, this.tools);
-    const moves = html("div", { class: "moves" }, this.#log, this.#holders, controls);
+    const moves = html("div", { class: "moves" }, this.#log, this.#fields, this.#holders, controls);
     const landmark = { role: "main", "aria-label": say("board.label") }; // the board replaces the page's main element
     this.element = html("section", { class: "board", ...landmark }, this.verdict, this.code, moves, picture, this.aside);
     for (const list of [this.#log, this.#listing]) {
@@ -114,7 +128,12 @@ export class Board {
   get lines() {
     const { move } = this;
     if (!this.#run || !move) return [];
-    const lines = this.#run.listing.map((line, i) => ({ ...line, clients: move.clients[i] ?? null, marked: i === move.marked }));
+    const lines = this.#run.listing.map((line, i) => ({
+      ...line,
+      ...(this.showsValues ? move.values?.[i] : { unused: false, skip: "" }),
+      clients: move.clients[i] ?? null,
+      marked: i === move.marked,
+    }));
     // A client whose call has returned is at no line, so it is shown at the one that it has just run.
     const marked = lines[move.marked];
     if (marked && !lines.some(line => line.clients?.includes(move.client))) marked.clients = [...(marked.clients ?? []), move.client];
@@ -133,6 +152,11 @@ export class Board {
     }
     this.element.classList.toggle("has-run", Boolean(run));
     this.#select(this.#selected);
+  }
+
+  toggleValues() {
+    this.showsValues = !this.showsValues;
+    this.#showCode();
   }
 
   /** Puts the read-only listing in the place of the code. */
@@ -179,9 +203,17 @@ export class Board {
     for (const [i, item] of [...this.#log.children].entries()) item.ariaCurrent = i === this.#selected ? "step" : null;
     this.#back.ariaDisabled = String(this.#selected === 0);
     this.#forward.ariaDisabled = String(this.#selected >= last);
-    const { move, lines } = this;
+    const { move } = this;
     this.#holders.textContent = move?.holders?.length ? this.#say("board.holders", { who: move.holders.join(" ") }) : "";
     if (this.#run && move) this.#picture.show(this.#run.picture, this.#selected, plays);
+    this.#showCode();
+  }
+
+  #showCode() {
+    const { move, lines } = this;
+    const subject = this.showsValues ? move?.subject : undefined;
+    const fields = subject ? [html("small", {}, this.#say("board.subject", { who: subject.client })), ...subject.fields.map(text => html("code", {}, text))] : [];
+    this.#fields.replaceChildren(...fields);
     this.#listing.replaceChildren(...listingRows(lines));
     this.onSelect(lines);
     this.#reveal();

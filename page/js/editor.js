@@ -5,8 +5,11 @@ import { HighlightStyle, StreamLanguage, bracketMatching, indentUnit, syntaxHigh
 import { python } from "@codemirror/legacy-modes/mode/python";
 import { linter } from "@codemirror/lint";
 import { RangeSet, StateEffect, StateField } from "@codemirror/state";
-import { Decoration, EditorView, GutterMarker, gutter, highlightActiveLineGutter, keymap, lineNumbers } from "@codemirror/view";
+import { Decoration, EditorView, GutterMarker, WidgetType, gutter, highlightActiveLineGutter, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
+
+import { annotations } from "./annotations.js";
+import { html } from "./dom.js";
 
 export { undo } from "@codemirror/commands";
 
@@ -36,6 +39,10 @@ const theme = EditorView.theme({
   ".cm-clients .cm-gutterElement": { paddingLeft: "4px" },
   ".cm-occupied": { background: "color-mix(in srgb, var(--waiter) 10%, transparent)" },
   ".cm-marked": { background: "color-mix(in srgb, var(--voice) 16%, transparent)", boxShadow: "inset 3px 0 var(--voice)" },
+  ".cm-unused, .cm-unused span:not(.line-note)": { color: "var(--faint)" },
+  ".line-value": { display: "inline-block", marginLeft: "2ch", textIndent: "0", color: "var(--faint)", overflowWrap: "anywhere" },
+  ".line-value.fresh": { color: "var(--ink)", fontWeight: "600" },
+  ".line-note": { display: "block", marginLeft: "-6ch", textIndent: "-2ch", color: "var(--waiter)", overflowWrap: "anywhere" },
   ".cm-tooltip": { background: "var(--raised)", borderColor: "var(--hair)", maxWidth: "30rem" },
   // The default underline is an image, which the page's content security policy forbids.
   ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--bad)", color: "var(--bad)" },
@@ -65,8 +72,29 @@ class Clients extends GutterMarker {
   }
 }
 
-const markedLine = Decoration.line({ class: "cm-marked" });
-const occupiedLine = Decoration.line({ class: "cm-occupied" });
+class Annotations extends WidgetType {
+  /** @param {Line} line */
+  constructor(line) {
+    super();
+    this.line = line;
+  }
+
+  toDOM() {
+    return html("span", {}, ...annotations(this.line));
+  }
+}
+
+/**
+ * @param {import("@codemirror/state").Line} row
+ * @param {Line} line
+ */
+function decorate({ from, to }, line) {
+  const classes = [line.marked ? "cm-marked" : line.clients && "cm-occupied", line.unused && "cm-unused"].filter(Boolean);
+  return [
+    ...(classes.length > 0 ? [Decoration.line({ class: classes.join(" ") }).range(from)] : []),
+    ...(annotations(line).length > 0 ? [Decoration.widget({ widget: new Annotations(line), side: 1 }).range(to)] : []),
+  ];
+}
 
 const boardMarks = [
   marks,
@@ -76,18 +104,20 @@ const boardMarks = [
       RangeSet.of(state.field(marks).flatMap(({ number, clients }) => (clients ? new Clients(clients).range(state.doc.line(number).from) : []))),
   }),
   EditorView.decorations.compute([marks], state =>
-    Decoration.set(state.field(marks).map(({ number, marked }) => (marked ? markedLine : occupiedLine).range(state.doc.line(number).from)))),
+    Decoration.set(state.field(marks).flatMap(line => decorate(state.doc.line(line.number), line)), true)),
 ];
 
 /**
- * Shows the clients' positions and the line of the selected move, and scrolls to that line.
+ * Shows the clients' positions, the values and the line of the selected move. It scrolls to the first line with a note,
+ * because that names the slip, or else to the move's line.
  * @param {EditorView} view
  * @param {Line[]} listing
  */
 export function mark(view, listing) {
   const { doc } = view.state;
-  const lines = listing.filter(({ number, marked, clients }) => number > 0 && number <= doc.lines && (marked || clients));
-  const target = lines.find(line => line.marked) ?? lines.at(0);
+  const lines = listing.filter(({ number }) => number > 0 && number <= doc.lines);
+  const isNew = view.state.field(marks).length === 0; // later moves follow their own lines
+  const target = lines.find(line => isNew && line.notes) ?? lines.find(line => line.marked) ?? lines.find(line => line.clients);
   const scroll = target ? [EditorView.scrollIntoView(doc.line(target.number).from, { yMargin: view.scrollDOM.clientHeight / 4 })] : [];
   view.dispatch({ effects: [setMarks.of(lines), ...scroll] });
 }

@@ -49,17 +49,20 @@ export function taskView({ task, hints = [], hasSolution }, say, showSolution, .
 
 /**
  * Returns the contents of the panel next to the editor.
- * @param {{exercise?: Exercise, reference: string[]}} help simulator.guide in Go
+ * @param {{exercise?: Exercise, reference: string[], others?: string[]}} help simulator.guide in Go
  * @param {Say} say
  * @param {() => void} showSolution
  */
-export function guideView({ exercise, reference }, say, showSolution) {
-  const entries = reference.map(entry => html("li", {}, ...withCode(entry)));
-  const functions = html("details", {}, html("summary", {}, html("h2", {}, say("guide.functions"))), html("ul", {}, ...entries));
+export function guideView({ exercise, reference, others }, say, showSolution) {
+  /** @type {(title: string, entries: string[]) => HTMLElement} */
+  const list = (title, entries) =>
+    html("details", {}, html("summary", {}, html("h2", {}, title)), html("ul", {}, ...entries.map(entry => html("li", {}, ...withCode(entry)))));
+  const functions = list(say("guide.functions"), reference);
   functions.toggleAttribute("open", !matchMedia("(max-width: 800px)").matches); // on a phone, the list is above the editor
   return [
     ...(exercise ? [html("h2", {}, say("guide.task")), ...taskView(exercise, say, showSolution)] : []),
     functions,
+    ...(others ? [list(say("guide.others"), others)] : []),
   ];
 }
 

@@ -19,6 +19,7 @@ import { button, html } from "./dom.js";
  * @property {string} headline
  * @property {string} [cause]
  * @property {string[]} [notes]
+ * @property {string[]} [warnings]
  * @property {string[]} [details]
  * @property {{stages?: Stage[]}} guide
  * @property {string} source
@@ -110,6 +111,15 @@ export class VerdictBoard extends Board {
     this.#render();
   }
 
+  /**
+   * Ticks the stages that a running check has passed.
+   * @param {number} passed
+   */
+  showProgress(passed) {
+    this.#stages = this.#stages.map(({ name }, i) => ({ name, result: i < passed ? "passed" : "not reached", text: name }));
+    this.#render();
+  }
+
   /** @param {Verdict} verdict */
   showVerdict(verdict) {
     this.#judged = verdict;
@@ -143,6 +153,7 @@ export class VerdictBoard extends Board {
     const { details, link } = (!this.#notice && this.#judged) || {};
     return {
       e: () => this.#actions.edit(this.outdated ? undefined : this.#place),
+      v: this.move?.subject && (() => this.#toggleValues()),
       d: details && (() => this.#actions.dialog(html("h2", {}, this.#say("board.details")), ...details.map(text => html("p", {}, text)))),
       p: link ? () => this.#actions.play(link, this.move?.step ?? 1) : undefined,
     };
@@ -160,6 +171,17 @@ export class VerdictBoard extends Board {
     return element;
   }
 
+  #toggleValues() {
+    this.toggleValues();
+    this.tools.querySelector("[aria-keyshortcuts=v]")?.setAttribute("aria-pressed", String(this.showsValues));
+  }
+
+  #valuesTool() {
+    const element = this.#tool("v", this.#say("board.values"));
+    if (element) element.ariaPressed = String(this.showsValues);
+    return element;
+  }
+
   #render() {
     const verdict = this.#notice ? undefined : this.#judged;
     const run = verdict?.result !== "passed" || this.#showsNote ? verdict?.board : undefined;
@@ -168,20 +190,23 @@ export class VerdictBoard extends Board {
     this.element.classList.toggle("outdated", Boolean(verdict) && this.outdated);
     this.element.classList.toggle("judged", Boolean(verdict));
     this.verdict.dataset.result = verdict?.result ?? "";
-    this.verdict.replaceChildren(...(verdict ? this.#describe(verdict) : [this.#notice ?? ""]), stages);
+    this.verdict.replaceChildren(...(verdict ? this.#describe(verdict, Boolean(run)) : [this.#notice ?? ""]), stages);
     if (verdict) this.verdict.append(html("p", { class: "choices" }, ...this.#offers(verdict), ...(run ? [] : [details])));
-    this.tools.replaceChildren(...(run ? [this.#tool("e", this.#say("edit")), details, this.#tool("p", this.#say("board.player"))] : []));
     this.show(run);
+    this.tools.replaceChildren(...(run ? [this.#tool("e", this.#say("edit")), this.#valuesTool(), details, this.#tool("p", this.#say("board.player"))] : []));
   }
 
-  /** @param {Verdict} verdict */
-  #describe({ result, headline, cause, notes = [] }) {
+  /**
+   * @param {Verdict} verdict
+   * @param {boolean} showsRun whose listing has the warnings beside their lines
+   */
+  #describe({ result, headline, cause, notes = [], warnings = [] }, showsRun) {
     const { sign, role } = looks[result];
     return [
       this.outdated ? html("p", { class: "stale" }, this.#say("board.outdated")) : "",
       html("p", { class: `headline ${role}` }, `${sign} ${headline}`),
       cause ? html("p", {}, cause) : "",
-      ...notes.map(text => html("p", { class: "note" }, text)),
+      ...notes.concat(showsRun ? [] : warnings).map(text => html("p", { class: "note" }, text)),
     ];
   }
 

@@ -14,12 +14,15 @@ import (
 	"lockstep/scenarios"
 )
 
+var pageText = i18n.Area("boardpage")
+
 // verdictResponse is the response to a "check" request.
 type verdictResponse struct {
 	Result   exercise.Result `json:"result"`
 	Headline string          `json:"headline"`
 	Cause    string          `json:"cause,omitempty"`
 	Notes    []string        `json:"notes,omitempty"`
+	Warnings []string        `json:"warnings,omitempty"` // about the code, whatever the result
 	Details  []string        `json:"details,omitempty"`
 	Source   string          `json:"source"`           // the judged code, to which the board's line numbers refer
 	Solved   bool            `json:"solved,omitempty"` // the lock solves the exercise
@@ -57,6 +60,9 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 	v.ShowRejection(r.Recording)
 	resp = verdictResponse{Result: v.Result, Headline: v.Headline, Cause: v.Cause, Notes: v.Notes, Details: v.Details,
 		Solved: checkErr == nil && summary.Solved(found), Guide: r.guide(found), Board: newBoardView(v.Board, v.Run)}
+	for _, w := range r.Plan.Recipe.Warnings() {
+		resp.Warnings = append(resp.Warnings, i18n.WithLabel(pageText.T("board.line", "line", w.Line), i18n.Diagnostic(w.Message())))
+	}
 	resp.Source, _ = i18n.TranslateRecipe(r.Plan.Recipe.Sources[0].Text)
 	if v.Run != nil && v.Run.Stopped == nil { // a halted run has no link
 		resp.Link, err = v.Run.Link(0)
@@ -81,6 +87,16 @@ type move struct {
 	Marked  int              `json:"marked"`  // index in the listing of the line that the move ran, or -1
 	Holders []string         `json:"holders"`
 	Step    int              `json:"step"` // the player's step that contains the move
+
+	Subject *board.Subject    `json:"subject,omitempty"`
+	Values  map[int]lineValue `json:"values,omitempty"` // by index in the listing
+}
+
+// A lineValue holds the fields of a board.Line that depend on the move's subject.
+type lineValue struct {
+	Value  string `json:"value"`
+	Remark string `json:"remark,omitempty"`
+	Fresh  bool   `json:"fresh,omitempty"`
 }
 
 // newBoardView returns nil if there is no run to show. rec is the same run for the player, and may be nil.
@@ -89,14 +105,22 @@ func newBoardView(run *board.Run, rec *scenarios.Recording) *boardView {
 		return nil
 	}
 	view := &boardView{Headline: run.Headline, Cause: run.Cause, Listing: run.Code(run.Breaking), Breaking: run.Breaking}
+	for i := range view.Listing { // each move has its own values
+		line := &view.Listing[i]
+		line.Value, line.Remark, line.Fresh = "", "", false
+	}
 	view.Picture = picture.New(run.Trace, svg.Half)
 	layout, cursor := scene.NewLayout(run.Trace), run.Trace.Cursor()
 	for i, entry := range run.Log {
-		m := move{Entry: entry, Clients: map[int][]string{}, Marked: -1, Holders: run.Holders(i)}
+		m := move{Entry: entry, Clients: map[int][]string{}, Marked: -1, Holders: run.Holders(i),
+			Subject: run.Subject(i), Values: map[int]lineValue{}}
 		m.Client = cmp.Or(entry.Runner, entry.Client) // the page shows it at the marked line
 		for n, line := range run.Code(i) {
 			if len(line.Clients) > 0 {
 				m.Clients[n] = line.Clients
+			}
+			if line.Value != "" {
+				m.Values[n] = lineValue{line.Value, line.Remark, line.Fresh}
 			}
 			if line.Marked {
 				m.Marked = n

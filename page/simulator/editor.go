@@ -27,6 +27,7 @@ type guide struct {
 	Exercise  *facts.Exercise `json:"exercise,omitempty"`
 	Stages    []stage         `json:"stages,omitempty"`
 	Reference []string        `json:"reference"`
+	Others    []string        `json:"others,omitempty"` // entries of the reference that the exercise does not need
 }
 
 type stage struct {
@@ -38,7 +39,8 @@ type stage struct {
 // guide returns the help that fits a grade, which may be nil.
 func (r *run) guide(grade *check.Outcome) guide {
 	summary := newSummary(r.Recording)
-	g := guide{Exercise: facts.NewExercise(summary), Reference: summary.Reference()}
+	g := guide{Exercise: facts.NewExercise(summary)}
+	g.Reference, g.Others = exercise.Reference(r.Recording)
 	if g.Exercise != nil {
 		g.Exercise.Hints = exercise.Hints(r.Plan, grade)
 	}

@@ -6,10 +6,19 @@ package main
 
 import (
 	"context"
+	"runtime/debug"
 	"syscall/js"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/stagewatch"
 	"lockstep/page/simulator"
+)
+
+// The garbage collector shares the worker's one thread with the checker, so it runs less often than usual. The limit
+// makes it run more often again before the memory grows large, because WebAssembly never returns any.
+const (
+	gcPercent   = 800
+	memoryLimit = 256 << 20
 )
 
 func main() {
@@ -20,9 +29,12 @@ func main() {
 		}
 		i18n.Install(t.Get("tag").String(), folder)
 	}
+	debug.SetGCPercent(gcPercent)
+	debug.SetMemoryLimit(memoryLimit)
+	ctx := stagewatch.With(context.Background(), func(stages int) { js.Global().Call("postMessage", stages) })
 	var s simulator.Simulator
 	js.Global().Set("answer", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return string(s.Handle(context.Background(), []byte(args[0].String())))
+		return string(s.Handle(ctx, []byte(args[0].String())))
 	}))
 	js.Global().Call("ready")
 	select {}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
+	"lockstep/internal/exercise"
 	"lockstep/internal/repotest/exercisetest"
 )
 
@@ -36,7 +37,7 @@ func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 				t.Errorf("%s: the task or the hint %q is missing:\n%s", a.Lesson, hint, d.screen())
 			}
 		}
-		for !d.shows("give_up(my) Define") && !d.shows("`give_up(my)` Define") {
+		for !d.shows("give_up(my) Define") && !d.shows("`give_up(my)` Define") && !d.shows("for the other functions") {
 			d.press("ctrl+o")
 		}
 		d.expectAbsent("ctrl+g").press("ctrl+l", "y").expect("Lines marked - are in your code").press("esc")
@@ -50,7 +51,8 @@ func TestGuidePagesHoldWholeEntries(t *testing.T) {
 	d.m.opts.Item = course.Find("fix.given-up")
 	d.m.SetSize(80, 24)
 	d.run(d.m.Init())
-	unseen := append(d.m.report().Reference(), d.m.opts.Item.Introduction())
+	needed, _ := exercise.Reference(d.m.Recording())
+	unseen := append(needed, d.m.opts.Item.Introduction(), "Press ctrl+f for the other functions")
 	for range len(unseen) {
 		unseen = slices.DeleteFunc(unseen, func(entry string) bool { return strings.Contains(words(d.screen()), words(entry)) })
 		d.press("ctrl+o")
@@ -58,6 +60,16 @@ func TestGuidePagesHoldWholeEntries(t *testing.T) {
 	if len(unseen) > 0 {
 		t.Errorf("no page shows these entries whole: %q", unseen)
 	}
+}
+
+func TestGuideListsOnlyTheFunctionsOfASmallFix(t *testing.T) {
+	d, _ := openEditable(t, "crash-persistent")
+	d.m.opts.Item = course.Find("fix.crash-persistent")
+	d.m.SetSize(140, 60)
+	d.run(d.m.Init())
+	d.expect("create(name, mode)", "PERSISTENT, EPHEMERAL", "delete(name)", "watch(name)", "wait(source)", "ctrl+f for the other")
+	d.expectAbsent("by_number", "attempt(", "transaction()")
+	d.press("ctrl+f").expect("by_number", "attempt(", "transaction()")
 }
 
 func TestSolutionIsADiff(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
 	"lockstep/internal/textfile"
+	"lockstep/mistake"
 	"lockstep/tui/look"
 )
 
@@ -34,6 +35,31 @@ func (m *Model) resumeExercise() tea.Cmd {
 	}
 	m.currentBranch().lockFile = file
 	return m.rerun()
+}
+
+// returnToCode opens the built-in editor. If the user has an external editor, it shows the code with the task instead.
+func (m *Model) returnToCode() tea.Cmd {
+	if strings.TrimSpace(m.opts.Editor) == "" {
+		return editLock(m)
+	}
+	m.showExercise()
+	return nil
+}
+
+// showsAnswer reports whether the answer's code is behind the overlay. In an exercise of the course, the lesson's run
+// would have nothing to do with the task.
+func (m *Model) showsAnswer() bool {
+	return m.isCourseExercise() && !m.currentBranch().isCounterexample && m.overlay != nil
+}
+
+// answerView renders the saved answer in h lines.
+func (m *Model) answerView(h int) []string {
+	code, _ := i18n.TranslateRecipe(m.savedCode())
+	var lines []string
+	for line := range strings.SplitSeq(code, "\n") {
+		lines = append(lines, m.look.Transliterate(mistake.Visible(line)))
+	}
+	return m.look.Box(m.format("title.answer"), m.inset(lines), m.w, h, false)
 }
 
 // handleExerciseKey handles the keys that the task and the verdict share, and reports whether name is one of them.
@@ -146,7 +172,9 @@ func (m *Model) showSolution(code string) {
 // showReference shows the function reference. Closing it restores the current overlay.
 func (m *Model) showReference() {
 	m.overlay = &pager{title: m.format("title.reference"), maxWidth: 100, closeKey: "ctrl+f", previous: m.overlay,
-		text: func(m *Model, w int) []string { return slices.Concat(referenceEntries(m, w)...) }}
+		text: func(m *Model, w int) []string {
+			return slices.Concat(referenceEntries(m, m.report().Reference(), w)...)
+		}}
 }
 
 // wrapDiffLine wraps a line of a diff to w cells. Continuation lines are indented beyond the line's code.

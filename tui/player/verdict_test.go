@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/check"
+	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/tui/internal/boardview"
@@ -67,6 +68,50 @@ func TestFailedAnswerOpensOnTheBreakingMove(t *testing.T) {
 	}
 	d.press("esc").m.SetSize(140, 45)
 	d.expect("╭ the picture", "2 HOLDERS").expectBoard()
+}
+
+func TestValuesFollowTheMove(t *testing.T) {
+	d := answerOwnLock(t, unsortedQueue)
+	d.expect("c2's values", `→ ["lock-0…1", "lock-0…0"]`, "→ 0 == 0 is True", `c2: my.place = "lock-0…1"`)
+	d.press("home").expect("c1's values", `→ "lock-0…0"`, `c1: my.place = "lock-0…0"`).expectAbsent("0 == 0")
+	d.press("end").m.SetSize(140, 45)
+	d.expect("(lines 8 to 10 never ran)", "def release(my):  (never called)")
+	d.press("v").expect("v shows values").expectAbsent("is True", "never ran", "my.place = \"").expectBoard()
+	d.press("v").expect("→ 0 == 0 is True")
+}
+
+func TestLearnersStringsStayText(t *testing.T) {
+	code := strings.Replace(unsortedQueue, "    while", `    my.text = "\x1b[31m\u202e\n" + "long " * 9000`+"\n    while my.text and", 1)
+	d := answerOwnLock(t, code).expect(`my.text = "\x1b[31m\u202e\n`, "…")
+	if view := d.m.View(); strings.Contains(view, "\x1b[31m") || strings.Contains(view, "\u202e") {
+		t.Errorf("a control character reaches the terminal:\n%q", view)
+	}
+}
+
+func TestRightAnswerShowsItsNotes(t *testing.T) {
+	code := strings.Replace(unsortedQueue, "queue = children()", `queue = by_number(children(), "lock-")`+"\n        sorted(queue)", 1)
+	d, _ := openEditable(t, "predecessor-died")
+	d.m.SetSize(80, 24)
+	d.run(d.m.Init())
+	d.press("E").answer(code).expectResult(exercise.Passed).expect(":5:9: note: sorted returns a new value")
+}
+
+// In the course, the lesson behind an exercise is hidden, so Esc must not land in it.
+func TestEscapeFromAVerdictReturnsToTheCode(t *testing.T) {
+	open := func(editor string) *driver {
+		d, _ := openEditable(t, "own-lock")
+		d.m.opts.Item, d.m.opts.Editor = course.Find("write.own-lock"), editor
+		d.m.SetSize(80, 24)
+		d.run(d.m.Init())
+		return d
+	}
+	d := open("").answer(unsortedQueue).expectBoard()
+	d.press("esc").expect("ctrl+s save", "queue = children()")
+
+	d.m.opts.Editor = "vi"
+	d.press("esc").expectBoard().press("esc").expect("your code", "queue = children()", "Write a fair lock")
+	d.press("esc", "right", " ").expect("your code").press("V").expectBoard()
+	open("vi").expect("your code", "Write a fair lock")
 }
 
 func TestVerdictBecomesOutdated(t *testing.T) {

@@ -96,75 +96,8 @@ func comparableLines(source string) (lines []string, code []byte) {
 	return strings.Split(source, "\n"), code
 }
 
-// A referenceEntry is an example of a call, with the key of its description in exerciseText.
-type referenceEntry struct{ call, key string }
-
-// serviceReference lists the most useful built-ins of each service, by the name of its message variant.
-var serviceReference = map[string][]referenceEntry{
-	"zookeeper": {
-		{"create(name, mode)", "zookeeper.create"},
-		{"PERSISTENT, EPHEMERAL", "zookeeper.modes"},
-		{"delete(name)", "zookeeper.delete"},
-		{"children()", "zookeeper.children"},
-		{"by_number(names, prefix)", "zookeeper.sort"},
-		{"watch(name)", "zookeeper.watch"},
-		{"wait(source)", "wait"},
-		{"exists(name)", "zookeeper.exists"},
-		{"get(name)", "zookeeper.get"},
-		{"set(name, text)", "zookeeper.set"},
-		{"sync()", "zookeeper.sync"},
-		{"session_id()", "zookeeper.session"},
-		{"transaction()", "zookeeper.transaction"},
-	},
-	"redis": {
-		{"set(key, value, nx = True, px = ms)", "redis.set"},
-		{"setnx(key, value)", "redis.setnx"},
-		{"get(key)", "redis.get"},
-		{"getset(key, value)", "redis.getset"},
-		{"delete(key)", "redis.delete"},
-		{"expire(key, ms)", "redis.expire"},
-		{"eval(script, keys, arguments)", "redis.eval"},
-		{"subscribe(channel)", "redis.subscribe"},
-		{"publish(channel, text)", "redis.publish"},
-		{"wait(source)", "wait"},
-		{"wall_clock()", "clock"},
-	},
-	"database": {
-		{"sql(statement, parameter …)", "database.sql"},
-		{"wall_clock()", "clock"},
-	},
-}
-
-var commonReference = []referenceEntry{
-	{"pause(ms)", "pause"},
-	{"unique()", "unique"},
-	{"attempt(function, …)", "attempt"},
-	{"retry(function, …)", "retry"},
-	{"surely(function, …)", "surely"},
-	{"catch(errors, function, …)", "catch"},
-	{"fail(why)", "fail"},
-	{"give_up(my)", "cleanup"},
-	{"names.index(name)", "index"},
-	{"name.startswith(text)", "prefix"},
-}
-
-// outlineReference explains what existing code would show. It comes first if the learner starts from an empty file.
-var outlineReference = []referenceEntry{
-	{"def acquire(my):", "acquire"},
-	{"def release(my):", "release"},
-	{"my.place = …", "my"},
-	{"while True:", "syntax"},
-}
-
 // Reference returns a short reference of the functions that the run's recipe can use. Each entry is in Markdown.
 func (e *End) Reference() []string {
-	var entries []string
-	functions := slices.Concat(serviceReference[traits.Of(e.Trace).Messages], commonReference)
-	if e.Plan.Mend.Blank {
-		functions = slices.Concat(outlineReference, functions)
-	}
-	for _, f := range functions {
-		entries = append(entries, "**`"+f.call+"`** "+exerciseText.T(f.key))
-	}
-	return entries
+	needed, others := exercise.Reference(e.Recording)
+	return append(needed, others...)
 }

@@ -30,7 +30,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 		e.pass(&j, v)
 	case !e.hasInjectedFaults() && (failed && e.isExercise() && scriptDecides || e.Result.AcquireError != ""):
 		j.Result, j.Headline, j.Cause = exercise.Failed, e.format("verify.run"), outcome
-		j.Board, j.Run = board.NewRun(e.Plan.Recipe, e.Trace, e.Trace.Len(), e.Trace.Len()), e.Recording
+		j.Board, j.Run = board.NewRun(e.Recording, e.Trace.Len(), e.Trace.Len()), e.Recording
 		j.Board.Headline, j.Board.Cause = j.Headline, j.Cause
 		return j
 	case err != nil:

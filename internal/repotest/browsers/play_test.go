@@ -65,10 +65,17 @@ func (b *browser) finish(item *course.Item) {
 	b.await(continueExpr)
 }
 
+// termsAreDottedExpr checks the buttons that explain a step's new terms. WebKit ignores a style in text-decoration's shorthand.
+const termsAreDottedExpr = `[...document.querySelectorAll("#why small button")].map(e => getComputedStyle(e))
+	.every(style => style.textDecorationLine === "underline" && style.textDecorationStyle === "dotted")`
+
 func (b *browser) watch() {
 	b.Helper()
 	if !eventually(func() bool {
 		b.press(right)
+		if b.evaluate(termsAreDottedExpr) != true {
+			b.Error("a new term lacks its dotted underline")
+		}
 		return b.evaluate("!!"+continueExpr) == true
 	}) {
 		b.Fatal("the lesson does not end")

@@ -57,9 +57,8 @@ func build(name, tags string) error {
 	}
 	defer os.RemoveAll(dir)
 
-	const noInlining = "-gcflags=all=-l" // makes the simulators a sixth smaller
 	file := filepath.Join(dir, name+".wasm")
-	cmd := exec.Command("go", "build", "-trimpath", noInlining, "-ldflags=-s -w", "-tags="+tags, "-o", file, "./"+workerDir)
+	cmd := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-tags="+tags, "-o", file, "./"+workerDir)
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	cmd.Stderr = os.Stderr
 	if err := cmd.Run(); err != nil {

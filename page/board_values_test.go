@@ -1,0 +1,109 @@
+package page_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/lock"
+)
+
+// inEditor returns an expression for the texts of the matching elements in the editor.
+func inEditor(selector string) string {
+	return fmt.Sprintf(`[...editor.dom.querySelectorAll(%q)].map(e => e.textContent).join("|")`, selector)
+}
+
+func TestBoardShowsValues(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.navigate(site + "own-lock.html?exercise")
+	code := strings.Replace(unsortedLock, "    while", "    my.text = '<img src=x>'\n    my.text\n    while", 1)
+	b.submit(code, "failed")
+	b.await(inEditor(".line-value.fresh") + `.includes("→ 0 == 0 is True")`)
+	expect(b, inEditor(".line-note"), "! note: this line discards its value, so it has no effect")
+	expect(b, inEditor(".cm-unused .line-value"), "(lines 10 to 12 never ran)|(never called)")
+	b.awaitText(".fields", `c2's valuesmy.place = "lock-0…1"my.text = "<img src=x>"`)
+	expect(b, inEditor(".line-value")+`.includes("<img src=x>") && !editor.dom.querySelector("img[src]") && !document.querySelector("img")`, true)
+
+	b.do(chromedp.KeyEvent(kb.Home))
+	b.awaitText(".fields", `c1's valuesmy.place = "lock-0…0"`)
+	expect(b, inEditor(".line-value")+`.includes("0 == 0")`, false)
+
+	const isPressed = `document.querySelector(".tools [aria-keyshortcuts=v]").ariaPressed`
+	b.key("v")
+	expect(b, inEditor(".line-value, .cm-unused")+` + document.querySelector(".fields").textContent + `+isPressed, "false")
+	expect(b, inEditor(".line-note")+` !== ""`, true)
+	b.click(".tools button", "Values")
+	expect(b, isPressed, "true")
+	b.awaitText(".fields", "c1's values")
+}
+
+func TestRightAnswerShowsItsNotes(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.navigate(site + "predecessor-died.html?exercise")
+	b.submit(strings.Replace(unsortedLock, "children()", "by_number(children(), 'lock-')\n        sorted(queue)", 1), "passed")
+	b.awaitText(".verdict", "line 5: note: sorted returns a new value")
+}
+
+// The observer types as soon as it sees a stage ticked, so that the test does not depend on how long the check takes.
+func TestStagesTickWhileTheEditorWorks(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.navigate(site + "own-lock.html?exercise")
+	b.await(`editor`)
+	run(b, chromedp.Evaluate[bool](`window.ticks = new Set(), new MutationObserver(() => {
+		const signs = `+stageSigns+`;
+		if (!board.verdict.dataset.result) ticks.add(signs);
+		if (signs === "✓○○○○") editor.dispatch({changes: {from: 0, insert: "# typed\n"}}), editor.focus();
+	}).observe(board.verdict, {childList: true}), true`))
+	b.edit(run(b, chromedp.Evaluate[string](editorText)), inlined(t, "queue.star"))
+	b.await(`board.verdict.dataset.result === "failed"`)
+	expect(b, `[...ticks].join(" ")`, "○○○○○ ✓○○○○ ✓✓○○○ ✓✓✓○○ ✓✓✓✓○") // it does not survive a lost reply
+	expect(b, `editor.hasFocus && `+editorText+`.startsWith("# typed")`, true)
+}
+
+func inlined(t testing.TB, file string) string {
+	r, err := lock.Read(file, lock.Library)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r.Inlined()
+}
+
+// BenchmarkSecondGrading compares two sites by the time that the simulator takes to grade a right answer to own-lock,
+// after it has graded one before.
+func BenchmarkSecondGrading(t *testing.B) {
+	if *baselineSite == "" || *candidateSite == "" {
+		t.Skip("needs -baseline and -candidate")
+	}
+	measure := func(dir string) (second time.Duration) {
+		b := startBrowser(t)
+		b.navigate(serveStatic(t, dir) + "own-lock.html?exercise")
+		b.await(`editor`)
+		for i := range 2 {
+			start := time.Now()
+			code := fmt.Sprintf("%s# answer %d\n", inlined(t, "queue-hardened.star"), i)
+			run(b, chromedp.Evaluate[bool](fmt.Sprintf(`window.result = "", ask({ask: "check", text: %q}).then(v => result = v.result), true`, code)))
+			b.await(`result === "passed"`)
+			second = time.Since(start)
+		}
+		b.navigate("about:blank")
+		return second
+	}
+	var baseline, candidate time.Duration
+	for t.Loop() {
+		baseline += measure(*baselineSite)
+		candidate += measure(*candidateSite)
+	}
+	t.ReportMetric(float64(baseline.Milliseconds())/float64(t.N), "baseline-ms")
+	t.ReportMetric(float64(candidate.Milliseconds())/float64(t.N), "candidate-ms")
+	t.ReportMetric(float64(candidate)/float64(baseline), "candidate/baseline")
+}

@@ -1,0 +1,101 @@
+package player
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockstep/check"
+	"lockstep/internal/exercise"
+	"lockstep/mistake"
+	"lockstep/tui/uitest"
+)
+
+// compact removes the spaces and frames from a screen or a text, so that wrapping does not matter.
+func compact(text string) string {
+	return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", "")), "")
+}
+
+func readAnswer(t *testing.T, name string) (lesson, code string) {
+	lesson, _, _ = strings.Cut(name, "--")
+	return lesson, readFile(t, filepath.Join("testdata", "answers", name+".star"))
+}
+
+func TestFirstScreenRevealsTheSlip(t *testing.T) {
+	rows := 0
+	for row := range strings.Lines(readFile(t, "testdata/answers/expected.tsv")) {
+		if strings.HasPrefix(row, "#") {
+			continue
+		}
+		rows++
+		fields := strings.Split(strings.TrimSpace(row), "\t")
+		t.Run(fields[0], func(t *testing.T) {
+			lesson, code := readAnswer(t, fields[0])
+			d, _ := openEditable(t, lesson)
+			d.m.SetSize(80, 24)
+			if d.run(d.m.Init()); !d.m.isEditing() {
+				d.press("E")
+			}
+			screen := d.answer(code).expectResult(exercise.Failed).screen()
+			for _, field := range fields[1:] {
+				text, isUnwanted := strings.CutPrefix(field, "!")
+				if strings.Contains(compact(screen), compact(text)) == isUnwanted {
+					t.Errorf("want %q:\n%s", field, screen)
+				}
+			}
+		})
+	}
+	if files, _ := filepath.Glob("testdata/answers/*.star"); len(files) != rows {
+		t.Errorf("expected.tsv has %d rows for %d answers", rows, len(files))
+	}
+}
+
+// An answer has only one slip, so a learner who follows "change the line to" to the letter must then pass.
+func TestFollowingTheAdviceSolvesTheExercise(t *testing.T) {
+	files, err := os.ReadDir("testdata/answers")
+	if err != nil {
+		t.Fatal(err)
+	}
+	followed := 0
+	for _, file := range files {
+		name, isAnswer := strings.CutSuffix(file.Name(), ".star")
+		if !isAnswer {
+			continue
+		}
+		lesson, code := readAnswer(t, name)
+		task := uitest.Record(t, lesson).Plan
+		p, err := task.WithScript("answer.star", code)
+		problems, _ := errors.AsType[mistake.Errors](err)
+		if err == nil {
+			problems = p.Recipe.Warnings()
+		}
+		edited := followAdvice(code, problems)
+		if edited == code {
+			continue
+		}
+		followed++
+		if p, err = task.WithScript("answer.star", edited); err != nil {
+			t.Errorf("%s: %v\n%s", name, err, edited)
+			continue
+		}
+		if out, err := check.Exercise(t.Context(), p, check.Options{}); err != nil || !out.Holds() || len(p.Recipe.Warnings()) > 0 {
+			t.Errorf("%s does not pass cleanly (error %v, warnings %v):\n%s", name, err, p.Recipe.Warnings(), edited)
+		}
+	}
+	if followed < 16 {
+		t.Errorf("only %d answers get a replacement line", followed)
+	}
+}
+
+func followAdvice(code string, problems []*mistake.Error) string {
+	lines := strings.Split(code, "\n")
+	for _, p := range problems {
+		if _, replacement, ok := strings.Cut(p.Found, "; change the line to: "); ok {
+			line := lines[p.Line-1]
+			lines[p.Line-1] = strings.TrimSuffix(line, strings.TrimLeft(line, " \t")) + replacement
+		}
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,21 @@
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def removeNode(my):
+    if my.place != None:
+        delete(my.place)
+
+def release(my):
+    removeNode(my)
+
+# Called when acquire times out.
+def giveUp(my):
+    removeNode(my)
