@@ -55,7 +55,7 @@ func TestEditorReturnsToTheLastEdit(t *testing.T) {
 	d.m.opts.Item = course.Find("fix.crash-persistent")
 	d.run(d.m.Init())
 	d.press("down", "end").typeText(" # first").press("ctrl+s").expectResult(exercise.Failed)
-	if text := d.press("esc", "E").typeText(" and second").editorText(); !strings.Contains(text, "# first and second") {
+	if text := d.press("esc").typeText(" and second").editorText(); !strings.Contains(text, "# first and second") {
 		t.Errorf("typing does not continue at the last edit:\n%s", text)
 	}
 }
