@@ -124,6 +124,7 @@ func TestNoFalseNotes(t *testing.T) {
 		`children().index("a")`,
 		`done = delete("a")`,
 		`my.fence = 1`,
+		`exists("a").data = 1`,
 		`n = 1; return lambda: n`,
 		`retry(param())`,
 		`while True:;     if sync(): continue;     return`,

@@ -161,7 +161,9 @@ func (c *checker) checkRead(a *syntax.AssignStmt) {
 	case *syntax.Ident:
 		c.noteUnreadLocal(target, a.RHS)
 	case *syntax.DotExpr:
-		c.noteUnreadField(target)
+		if isNamed(target.X, "my") { // the note could not name a field of any other value
+			c.noteUnreadField(target)
+		}
 	}
 }
 
