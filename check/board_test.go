@@ -126,6 +126,11 @@ func (o *logOracle) check(entry board.Entry) (problems []string) {
 	return problems
 }
 
+// hasCrashed reports whether a node is a client that has crashed.
+func (o *logOracle) hasCrashed(n trace.Node) bool {
+	return o.Trace().Nodes[n].Role == trace.Process && o.State().Procs[n].Life == trace.Crashed
+}
+
 // phrase returns a pattern for the words that must report an event, or "".
 func (o *logOracle) phrase(e *trace.Event) string {
 	who, peer, m := o.Trace().Name(e.Node), o.Trace().Name(e.Peer), &e.Msg
@@ -140,6 +145,8 @@ func (o *logOracle) phrase(e *trace.Event) string {
 		return "(" + peer + " (sends|reads|writes)|rejects " + peer + ")"
 	case e.Kind == trace.Recv && m.Class == trace.Notice:
 		return who + " is notified"
+	case e.Kind == trace.Lost && (o.hasCrashed(e.Node) || o.hasCrashed(e.Peer)): // the crash says it all
+		return ""
 	case e.Kind == trace.Lost && (m.Class == trace.Request || m.Class == trace.Access):
 		return peer + "'s request is lost"
 	case e.Kind == trace.Lost && (m.Class == trace.Reply || m.Class == trace.Accessed):
