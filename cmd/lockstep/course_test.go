@@ -59,8 +59,9 @@ func TestWholeCourse(t *testing.T) {
 	term.wait("lockstep new --for python --blank")
 }
 
-// patience is far longer than any item takes. Without it, a stuck item would fail only at the test binary's deadline.
-const patience = 90 * time.Second
+// patience is far longer than any item takes, even on a busy machine, where clearing the editor key by key can take
+// minutes. Without it, a stuck item would fail only at the test binary's deadline.
+const patience = 15 * time.Minute
 
 func (t *terminal) killAfter(d time.Duration) *time.Timer {
 	timer := time.AfterFunc(d, func() { t.cmd.Process.Kill() })
