@@ -110,7 +110,7 @@ func instrumentAssign(s *syntax.AssignStmt) {
 	}
 	// In "x.f += g()", x.f is loaded before the call and another task may change it meanwhile, so report its old value
 	// as an operand.
-	if old, exact := CopyTarget(s.LHS); exact && hasCall(s.RHS) {
+	if old, exact := CopyTarget(s.LHS); exact && HasCall(s.RHS) {
 		at := syntax.Start(s.RHS)
 		s.RHS = &syntax.IndexExpr{X: &syntax.TupleExpr{List: []syntax.Expr{old, s.RHS}}, Lbrack: at, Rbrack: at,
 			Y: &syntax.Literal{Token: syntax.INT, TokenPos: at, Value: int64(1)}}
@@ -167,7 +167,7 @@ func instrumentExpr(e syntax.Expr) {
 }
 
 func instrumentComprehension(e *syntax.Comprehension) {
-	calls := hasCall(e)
+	calls := HasCall(e)
 	for _, x := range operands(e) {
 		instrumentExpr(*x)
 	}
@@ -189,7 +189,7 @@ func instrumentComprehension(e *syntax.Comprehension) {
 func instrumentSequence(list []*syntax.Expr) {
 	callFollows := false
 	for _, x := range slices.Backward(list) {
-		calls := hasCall(*x)
+		calls := HasCall(*x)
 		instrumentExpr(*x)
 		if _, constant := (*x).(*syntax.Literal); callFollows && !constant {
 			*x = newCall(Operand, *x)
@@ -198,7 +198,17 @@ func instrumentSequence(list []*syntax.Expr) {
 	}
 }
 
-func hasCall(e syntax.Expr) (found bool) {
+// IsTest reports whether op is a comparison or a test of membership, whose result is True or False.
+func IsTest(op syntax.Token) bool {
+	switch op {
+	case syntax.EQL, syntax.NEQ, syntax.LT, syntax.LE, syntax.GT, syntax.GE, syntax.IN, syntax.NOT_IN:
+		return true
+	}
+	return false
+}
+
+// HasCall reports whether e contains a call.
+func HasCall(e syntax.Expr) (found bool) {
 	syntax.Walk(e, func(n syntax.Node) bool {
 		_, isCall := n.(*syntax.CallExpr)
 		found = found || isCall

@@ -153,7 +153,7 @@ func mayHaveEffects(list []*syntax.Expr) bool {
 		if inputs, ok := computation(*e); ok {
 			return mayHaveEffects(inputs)
 		}
-		return hasCall(*e)
+		return HasCall(*e)
 	})
 }
 

@@ -162,7 +162,7 @@ func (p *site) loop(s *syntax.ForStmt) {
 }
 
 func (p *site) value(e syntax.Expr) syntax.Expr {
-	if b, ok := instrument.Unparen(e).(*syntax.BinaryExpr); ok && isComparison(b.Op) {
+	if b, ok := instrument.Unparen(e).(*syntax.BinaryExpr); ok && instrument.IsTest(b.Op) {
 		return p.test(e)
 	}
 	if _, isLiteral := e.(*syntax.Literal); isLiteral || isConstant(e) {
@@ -186,14 +186,6 @@ func isConstant(e syntax.Expr) bool {
 	return ok && (id.Name == "True" || id.Name == "False" || id.Name == "None")
 }
 
-func isComparison(op syntax.Token) bool {
-	switch op {
-	case syntax.EQL, syntax.NEQ, syntax.LT, syntax.LE, syntax.GT, syntax.GE, syntax.IN, syntax.NOT_IN:
-		return true
-	}
-	return false
-}
-
 // term makes the operands within a test report their values.
 func (p *site) term(slot *syntax.Expr) *Term {
 	switch e := (*slot).(type) {
@@ -207,7 +199,7 @@ func (p *site) term(slot *syntax.Expr) *Term {
 		if e.Op == syntax.AND || e.Op == syntax.OR {
 			return &Term{Op: e.Op, Terms: []*Term{p.term(&e.X), p.term(&e.Y)}}
 		}
-		if isComparison(e.Op) {
+		if instrument.IsTest(e.Op) {
 			return &Term{Op: e.Op, Terms: []*Term{p.operand(&e.X), p.operand(&e.Y)}}
 		}
 	case *syntax.CallExpr:

@@ -1,6 +1,10 @@
 package slips
 
-import "go.starlark.net/syntax"
+import (
+	"go.starlark.net/syntax"
+
+	"lockstep/lock/internal/instrument"
+)
 
 // checkComparison notes an equality test whose operands are always different, or always the same.
 func (c *checker) checkComparison(e *syntax.BinaryExpr) {
@@ -49,7 +53,7 @@ func operands(e *syntax.BinaryExpr) (subject, other syntax.Expr) {
 }
 
 func isConstant(e syntax.Expr) bool {
-	_, isLiteral := unparen(e).(*syntax.Literal)
+	_, isLiteral := instrument.Unparen(e).(*syntax.Literal)
 	return isLiteral || constants[builtinName(e)] != 0
 }
 
@@ -64,8 +68,7 @@ func isPlainRead(e syntax.Expr) bool {
 	case *syntax.Ident, *syntax.Literal:
 		return true
 	case *syntax.DotExpr:
-		id, ok := e.X.(*syntax.Ident)
-		return ok && id.Name == "my"
+		return isNamed(e.X, "my")
 	case *syntax.IndexExpr:
 		return isPlainRead(e.X) && isPlainRead(e.Y)
 	}
@@ -74,7 +77,7 @@ func isPlainRead(e syntax.Expr) bool {
 
 // describeMismatch returns the clause that says what an operand is, or "" if the operand cannot be quoted.
 func (c *checker) describeMismatch(subject syntax.Expr, has kinds, expected string) string {
-	if call, ok := unparen(subject).(*syntax.CallExpr); ok {
+	if call, ok := instrument.Unparen(subject).(*syntax.CallExpr); ok {
 		if id, ok := call.Fn.(*syntax.Ident); ok {
 			return messages.English().T("note.returns", "function", id.Name, "text", has, "kind", expected)
 		}

@@ -9,6 +9,7 @@ import (
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
 
+	"lockstep/lock/internal/instrument"
 	"lockstep/mistake"
 )
 
@@ -20,7 +21,7 @@ var computingFunctions = []string{"by_number", "sorted", "reversed", "list", "in
 
 // checkDiscarded notes an expression statement whose only purpose can be its value.
 func (c *checker) checkDiscarded(e syntax.Expr) {
-	switch e := unparen(e).(type) {
+	switch e := instrument.Unparen(e).(type) {
 	case *syntax.Ident:
 		if c.kindsOf(e) == function {
 			c.checkCalled(e)
@@ -43,20 +44,11 @@ func (c *checker) checkDiscarded(e syntax.Expr) {
 	default: // a string is a comment, and a comprehension is a loop
 		return
 	}
-	if hasCall(e) { // which may well have an effect
+	if instrument.HasCall(e) { // which may well have an effect
 		c.note(syntax.Start(e), "", messages.English().T("note.discarded.value"))
 		return
 	}
 	c.note(syntax.Start(e), "", messages.English().T("note.discarded"))
-}
-
-func hasCall(e syntax.Expr) (found bool) {
-	syntax.Walk(e, func(n syntax.Node) bool {
-		_, isCall := n.(*syntax.CallExpr)
-		found = found || isCall
-		return !found
-	})
-	return found
 }
 
 // computingCallee returns the name of the function or method of a call, if it only computes its result.
@@ -98,7 +90,7 @@ var argumentless = []string{"unique", "children", "get_children", "sync", "sessi
 
 // checkCalled notes the name of a function in a place that needs its result or its effect.
 func (c *checker) checkCalled(e syntax.Expr) {
-	id, ok := unparen(e).(*syntax.Ident)
+	id, ok := instrument.Unparen(e).(*syntax.Ident)
 	if !ok || builtinName(id) == "" && c.functionOf(id) == nil || c.kindsOf(id) != function {
 		return
 	}
@@ -172,7 +164,7 @@ func (c *checker) noteUnreadLocal(id *syntax.Ident, value syntax.Expr) {
 		return
 	}
 	fact := messages.English().T("note.unread.local", "name", id.Name)
-	call, isCall := unparen(value).(*syntax.CallExpr)
+	call, isCall := instrument.Unparen(value).(*syntax.CallExpr)
 	switch field := c.fields[id.Name]; {
 	case id.Name == fenceField && !field.isAssigned(), field != nil && field.isRead && field.isAssigned():
 		c.note(id.NamePos, "", fact, messages.English().T("note.field", "name", id.Name))

@@ -6,6 +6,8 @@ import (
 
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
+
+	"lockstep/lock/internal/instrument"
 )
 
 // kinds is a set of the kinds of values that an expression may have. It may be too large, but never too small.
@@ -71,7 +73,7 @@ var (
 )
 
 func (c *checker) kindsOf(e syntax.Expr) kinds {
-	switch e := unparen(e).(type) {
+	switch e := instrument.Unparen(e).(type) {
 	case *syntax.Literal:
 		return map[syntax.Token]kinds{syntax.STRING: text, syntax.INT: number, syntax.FLOAT: number, syntax.BYTES: anything}[e.Token]
 	case *syntax.ListExpr:
@@ -115,7 +117,7 @@ func (c *checker) kindsOfName(id *syntax.Ident) kinds {
 }
 
 func (c *checker) kindsOfField(dot *syntax.DotExpr) kinds {
-	if id, ok := dot.X.(*syntax.Ident); !ok || id.Name != "my" || !c.IsAlone {
+	if !isNamed(dot.X, "my") || !c.IsAlone {
 		return anything
 	}
 	return c.kindsOfVariable(c.of(dot)) | none // until it is set
@@ -147,7 +149,7 @@ func (c *checker) kindsOfElements(sequence syntax.Expr) kinds {
 }
 
 func (c *checker) kindsOfOperation(e *syntax.BinaryExpr) kinds {
-	if isComparison(e.Op) {
+	if instrument.IsTest(e.Op) {
 		return boolean
 	}
 	switch left := c.kindsOf(e.X); {
@@ -159,10 +161,6 @@ func (c *checker) kindsOfOperation(e *syntax.BinaryExpr) kinds {
 		return number
 	}
 	return anything
-}
-
-func isComparison(op syntax.Token) bool {
-	return slices.Contains([]syntax.Token{syntax.EQL, syntax.NEQ, syntax.LT, syntax.LE, syntax.GT, syntax.GE, syntax.IN, syntax.NOT_IN}, op)
 }
 
 func (c *checker) kindsOfCall(fn syntax.Expr, args []syntax.Expr) kinds {

@@ -13,6 +13,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/i18n"
+	"lockstep/lock/internal/instrument"
 )
 
 var messages = i18n.Area("recipe")
@@ -92,7 +93,7 @@ func (c *checker) note(at syntax.Position, fix string, clauses ...string) {
 
 // builtinName returns the name of the predeclared function or constant to which e refers, or "".
 func builtinName(e syntax.Expr) string {
-	id, ok := unparen(e).(*syntax.Ident)
+	id, ok := instrument.Unparen(e).(*syntax.Ident)
 	if !ok {
 		return ""
 	}
@@ -107,14 +108,4 @@ func scopeOf(id *syntax.Ident) resolve.Scope {
 		return b.Scope
 	}
 	return resolve.Undefined
-}
-
-func unparen(e syntax.Expr) syntax.Expr {
-	for {
-		p, ok := e.(*syntax.ParenExpr)
-		if !ok {
-			return e
-		}
-		e = p.X
-	}
 }

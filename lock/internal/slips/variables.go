@@ -58,7 +58,7 @@ func findVariables(tree *syntax.File) *variables {
 
 // of returns the variable to which e refers, or nil.
 func (all *variables) of(e syntax.Expr) *variable {
-	switch e := unparen(e).(type) {
+	switch e := instrument.Unparen(e).(type) {
 	case *syntax.Ident:
 		if b, ok := e.Binding.(*resolve.Binding); ok && b.First != nil {
 			return lookUp(all.names, b.First)
