@@ -1,12 +1,14 @@
 package page_test
 
 import (
+	"fmt"
 	"path/filepath"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/scene/svg"
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 )
@@ -69,4 +71,34 @@ func TestChallengePages(t *testing.T) {
 	open("index.html")
 	b.await(`document.querySelector("[data-activity='challenge:persistent'] .completed")`)
 	b.await(`document.querySelector("[data-item='challenge:persistent'].done")`)
+}
+
+// At a win, the picture and its clients keep their places, and no text in it is larger than the damage.
+func TestWinKeepsLayout(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	const picture = `[...document.querySelectorAll(".scene")].find(e => e.checkVisibility())`
+	const places = `JSON.stringify([` + picture + `, ...` + picture + `.querySelectorAll("[data-node] .body")].map(e => e.getBoundingClientRect())
+		.map(r => [r.x + r.width / 2, r.y + r.height / 2].map(Math.round)))`
+	const largest = `[...` + picture + `.querySelectorAll("text")].sort((a, b) => b.getAttribute("font-size") - a.getAttribute("font-size"))[0].textContent`
+	b.navigate(site + "challenge-last-check.html")
+	for moves := 1; moves <= 11; moves++ {
+		b.click("#hint", "")
+		b.click("#hint", "")
+		b.click("#choices .best", "")
+		b.awaitText("#score", fmt.Sprint("moves: ", moves, " "))
+	}
+	for _, size := range [][2]int64{{1280, 800}, {390, 844}} {
+		b.do(chromedp.EmulateViewport(size[0], size[1]))
+		layout := fmt.Sprint(picture, "?.viewBox.baseVal.width === ", map[int64]int{1280: svg.Half, 390: svg.Narrow}[size[0]])
+		b.await(`document.body.matches(".won") && ` + layout)
+		won := run(b, chromedp.Evaluate[string](places))
+		expect(b, largest, "✗\u00a050 lost")
+		expect(b, picture+`.querySelector(".store").getBoundingClientRect().width > 260`, true)
+		b.do(chromedp.KeyEvent("u"))
+		b.await(`!document.body.matches(".won") && ` + layout)
+		expect(b, places, won)
+		run(b, chromedp.Evaluate[bool](`history.back(), true`))
+	}
 }

@@ -1,14 +1,18 @@
 package page_test
 
 import (
+	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	cdp "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
@@ -16,38 +20,68 @@ import (
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 	"lockstep/trace"
-	"lockstep/trace/story"
+	"lockstep/tui/pane"
 	"lockstep/tui/uitest"
 )
 
-// A flight is a message, or a counted group, as the page draws it.
-type flight struct {
-	From, To, Class, Text string
-	Milliseconds          float64 // of its wave, for the first flight of each
+// A beat is some messages that the page has played together.
+type beat struct {
+	Hops         []string // "SENDER RECIPIENT FATE" for each message
+	Kind, Label  string
+	Milliseconds float64
+	Covered      []string // the visible texts that the label covers
+
+	Narration string            // the part that is not faint
+	Holders   []string          // according to the picture
+	Panes     map[string]string // by name
 }
 
-// recordFlights makes the page collect every flight that it draws, and skip to the end of each.
-const recordFlights = `window.flown = [];
+// beatRecorder makes a page collect every beat that it plays, and skip to the end of each. The observer runs before the
+// browser can advance an animation, so it misses nothing on a slow machine.
+const beatRecorder = `window.beats = [];
 new MutationObserver(changes => {
-	const flights = changes.flatMap(c => [...c.addedNodes]).filter(n => n.matches?.(".traffic")).map(n => n.querySelector(".flight"));
-	const clock = flights[0]?.closest(".flights")?.getAnimations()[0];
+	const flight = changes.flatMap(c => [...c.addedNodes]).findLast(n => n.matches?.(".flight"));
+	const clock = flight?.closest(".flights")?.getAnimations()[0];
 	if (!clock) return;
-	flown.push(...flights.map((f, i) => ({ ...f.dataset, class: f.getAttribute("class"), text: f.querySelector("text").textContent,
-		milliseconds: i ? 0 : clock.effect.getTiming().duration })));
+	const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+	const picture = flight.closest("svg"), tag = flight.querySelector(".tag")?.getBoundingClientRect();
+	const meets = r => r.left < tag.right && tag.left < r.right && r.top + 1 < tag.bottom && tag.top < r.bottom - 1;
+	const names = all("text", picture).filter(t => !flight.contains(t) && t.checkVisibility({ visibilityProperty: true }));
+	beats.push({ hops: flight.dataset.hops.split(","), kind: flight.classList[1], label: flight.querySelector(".tag + text")?.textContent,
+		milliseconds: clock.effect.getTiming().duration,
+		covered: names.filter(t => tag && meets(t.getBoundingClientRect())).map(t => t.textContent),
+		narration: all("#why .narration > :not(.faint)").map(e => e.textContent).join(""),
+		holders: all(".client.holding", picture).map(e => e.dataset.node),
+		panes: Object.fromEntries(all("#panes h2").map(h => [h.textContent, h.nextSibling.textContent])) });
 	document.getAnimations().forEach(a => a.finish());
-}).observe(document.body, { childList: true, subtree: true }), document.getAnimations().forEach(a => a.finish()), true`
+}).observe(document, { childList: true, subtree: true })`
 
-// flown waits until no message travels, and returns the flights since the previous call.
-func (b *browser) flown() []flight {
+// recordBeats turns animations on, and records the beats of every page that is opened later.
+func (b *browser) recordBeats() {
 	b.Helper()
-	b.await(`![...document.querySelectorAll(".flights")].some(f => f.getAnimations().length)`)
-	return run(b, chromedp.Evaluate[[]flight](`flown.splice(0)`))
+	b.prefer("prefers-reduced-motion", "no-preference")
+	script := cdp.AddScriptToEvaluateOnNewDocumentParams{Source: beatRecorder}
+	if _, err := chromedp.Call(b.ctx, cdp.AddScriptToEvaluateOnNewDocument, script); err != nil {
+		b.Fatal(err)
+	}
 }
 
-// A message is what a step must draw, read from the raw events.
+// beats waits until the picture shows the end of its step, and returns the beats since the previous call.
+func (b *browser) beats() []beat {
+	b.Helper()
+	b.await(`![...document.querySelectorAll(".flight")].some(f => f.closest("svg").checkVisibility())`)
+	return run(b, chromedp.Evaluate[[]beat](`beats.splice(0)`))
+}
+
+// A message is a message of a step, read from the raw events.
 type message struct {
-	from, to, class string
+	hop  string // as in a beat
+	kind string
 	trace.Msg
+}
+
+func (m message) fails() bool {
+	return strings.HasSuffix(m.hop, " lost") || strings.HasSuffix(m.hop, " blocked")
 }
 
 func messagesOf(t *trace.Trace, from, to int) (all []message) {
@@ -59,7 +93,7 @@ func messagesOf(t *trace.Trace, from, to int) (all []message) {
 		answer := map[bool]string{true: "reply", false: "refusal"}[m.Err == ""]
 		routine := m.Class == trace.Ping || m.Class == trace.Pong || m.New && (m.Class == trace.Open || m.Class == trace.Opened)
 		if m.Class != trace.Hangup && m.Class != trace.PeerPing && (!routine || fate == "lost" || fate == "blocked") {
-			all = append(all, message{t.Name(sender), t.Name(recipient), "flight " + cmp.Or(kinds[m.Class], answer) + " " + fate, m})
+			all = append(all, message{t.Name(sender) + " " + t.Name(recipient) + " " + fate, cmp.Or(kinds[m.Class], answer), m})
 		}
 	}
 	for n := from; n < to; n++ {
@@ -77,35 +111,35 @@ func messagesOf(t *trace.Trace, from, to int) (all []message) {
 	return all
 }
 
-// match checks that each flight is the earliest message that has not been drawn, or a group that starts with it. Only a
-// message that repeats an earlier one may be drawn ahead of its turn.
-func match(flights []flight, messages []message) error {
-	var drawn []message
-	for _, f := range flights {
-		senders, recipients := strings.Fields(f.From), strings.Fields(f.To)
-		if len(senders) > 1 && !strings.Contains(f.Text, fmt.Sprint("×", len(senders))) {
-			return fmt.Errorf("%+v does not show its count", f)
+// checkBeats returns the first way in which the beats of a step are untrue to its messages, or hard to follow.
+func checkBeats(beats []beat, messages []message) error {
+	if len(beats) == 0 && slices.ContainsFunc(messages, func(m message) bool { return m.Class.IsLockTraffic() }) {
+		return errors.New("the lock's traffic has no beat")
+	}
+	if len(beats) > 6 {
+		return fmt.Errorf("%d beats", len(beats))
+	}
+	for _, played := range beats {
+		switch counted := strings.HasSuffix(played.Label, fmt.Sprint(" ×", len(played.Hops))); {
+		case played.Milliseconds < 700:
+			return fmt.Errorf("%+v is too short", played)
+		case len(played.Covered) > 0:
+			return fmt.Errorf("the label %q covers %q", played.Label, played.Covered)
+		case (played.Label == "") != (played.Kind == "peer"):
+			return fmt.Errorf("%+v: exactly the messages between servers must lack a label", played)
+		case played.Label != "" && counted != (len(played.Hops) > 1):
+			return fmt.Errorf("%+v does not show its count", played)
 		}
-		for member := range senders {
-			i := slices.IndexFunc(messages, func(m message) bool {
-				return m.class == f.Class && m.from == senders[member] && m.to == recipients[member]
-			})
+		for _, hop := range played.Hops {
+			i := slices.IndexFunc(messages, func(m message) bool { return m.hop == hop && m.kind == played.Kind })
 			if i < 0 {
-				return fmt.Errorf("%+v is not in the trace", f)
+				return fmt.Errorf("%q of %+v is not in the trace", hop, played)
 			}
-			m := messages[i]
-			if member == 0 && i > 0 && !slices.ContainsFunc(drawn, func(d message) bool { return d.class == m.class && d.Op == m.Op }) {
-				return fmt.Errorf("%+v is drawn before %+v", f, messages[0])
-			}
-			names := []string{story.Operation(m.Op.String()), "watch", "children", "request"}
-			if m.Class == trace.Request && !m.IsCommand() && !slices.ContainsFunc(names, func(s string) bool { return strings.Contains(f.Text, s) }) {
-				return fmt.Errorf("%+v does not name the request %v", f, m.Op)
-			}
-			drawn, messages = append(drawn, m), slices.Delete(messages, i, i+1)
+			messages = slices.Delete(messages, i, i+1)
 		}
 	}
-	if len(messages) > 0 {
-		return fmt.Errorf("%+v is not drawn", messages[0])
+	if i := slices.IndexFunc(messages, message.fails); i >= 0 {
+		return fmt.Errorf("%+v fails, but does not play", messages[i])
 	}
 	return nil
 }
@@ -113,8 +147,8 @@ func match(flights []flight, messages []message) error {
 func TestEachStepPlaysItsMessages(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
-	b.prefer("prefers-reduced-motion", "no-preference")
-	lessons, fates := []string{"gone-before-watch", "second-try", "gc-pause", "redis-lock"}, map[string]bool{}
+	b.recordBeats()
+	lessons, fates := []string{"gone-before-watch", "orphan", "gc-pause", "redis-lock"}, map[string]bool{}
 	for _, item := range course.Items() {
 		if item.Kind == course.Watch {
 			lessons = append(lessons, item.Name)
@@ -122,22 +156,26 @@ func TestEachStepPlaysItsMessages(t *testing.T) {
 	}
 	for _, name := range lessons {
 		rec := uitest.Record(t, name)
-		b.open(rec)
-		expect(b, recordFlights, true)
-		b.flown() // the first step has been playing since the page loaded
-		stops := rec.Stops()
-		for step := 1; step < len(stops); step++ {
-			b.press(kb.ArrowRight, step)
-			flights, total := b.flown(), 0.0
-			if err := match(flights, messagesOf(rec.Trace, stops[step-1].N, stops[step].N)); err != nil {
-				t.Errorf("%s, step %d: %v", name, step+1, err)
-			}
-			for _, f := range flights {
-				total += f.Milliseconds
-				fates[f.Class[strings.LastIndex(f.Class, " ")+1:]] = true
-			}
-			if total > 3001 {
-				t.Errorf("%s, step %d plays for %v ms", name, step+1, total)
+		var html bytes.Buffer
+		if err := page.Write(t.Context(), &html, rec, false); err != nil {
+			t.Fatal(err)
+		}
+		for _, size := range [][2]int64{{1280, 800}, {390, 844}} {
+			b.do(chromedp.EmulateViewport(size[0], size[1]))
+			b.load(func(w io.Writer) error { _, err := w.Write(html.Bytes()); return err })
+			shown := 0
+			for step, stop := range rec.Stops() {
+				if step > 0 {
+					b.press(kb.ArrowRight, step)
+				}
+				beats := b.beats()
+				if err := checkBeats(beats, messagesOf(rec.Trace, shown, stop.N)); err != nil {
+					t.Errorf("%s at %v, step %d: %v", name, size, step+1, err)
+				}
+				shown = stop.N
+				for _, played := range beats {
+					fates[strings.Fields(played.Hops[0])[2]] = true
+				}
 			}
 		}
 	}
@@ -146,12 +184,49 @@ func TestEachStepPlaysItsMessages(t *testing.T) {
 	}
 }
 
+// While the messages of a step play, the narration and the panes show the same moment as the picture.
+func TestPageKeepsPaceWithPicture(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.recordBeats()
+	rec := uitest.Record(t, "queue")
+	b.open(rec)
+	b.beats()
+	var steps [][]beat
+	for step := 1; step < len(rec.Stops()); step++ {
+		b.press(kb.ArrowRight, step)
+		steps = append(steps, b.beats())
+		final := normalizeSpace(uitest.Text(pane.NewQueue().View(momentAt(rec, step), 200, 12)))
+		if got := b.text("#panes table"); got != final {
+			t.Errorf("step %d ends with the queue %q, want %q", step+1, got, final)
+		}
+		expect(b, countExpr("#why .narration .faint"), 0)
+	}
+	for _, played := range slices.Concat(steps...) {
+		if queue := played.Panes["queue"]; strings.Contains(queue, "holder for") != (len(played.Holders) > 0) {
+			t.Errorf("during %q, the picture has the holders %q, and the queue is %q", played.Label, played.Holders, queue)
+		}
+	}
+	joining := steps[3] // c3, c4 and c5 join the queue, and the narration follows c5
+	for _, played := range joining {
+		if !strings.Contains(played.Hops[0], "c5") || strings.Contains(played.Panes["queue"], "waits for c4") {
+			t.Errorf("while c5 joins the queue, the page shows %+v", played)
+		}
+		if watches := strings.HasPrefix(played.Label, "watch"); strings.Contains(played.Narration, "watches") != watches {
+			t.Errorf("during %q, the narration has reached %q", played.Label, played.Narration)
+		}
+	}
+	if len(joining) != 5 {
+		t.Errorf("c5 joins the queue in %d beats, want 5", len(joining))
+	}
+}
+
 func TestSteppingByMessage(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	rec := uitest.Record(t, "herd")
 	b.open(rec)
-	const shown = `(f => $("place").value + " " + (f ? f.dataset.from + " " + f.dataset.to + " " + f.getAttribute("class") : ""))(document.querySelector(".flight"))`
+	const shown = `(f => $("place").value + " " + (f ? f.dataset.hops + " " + f.classList[1] : ""))(document.querySelector(".flight"))`
 	var want []string
 	for step, stops := 1, rec.Stops(); step < len(stops)-1; step++ {
 		messages := messagesOf(rec.Trace, stops[step-1].N, stops[step].N)
@@ -159,7 +234,7 @@ func TestSteppingByMessage(t *testing.T) {
 			want = append(want, fmt.Sprint(step, " "))
 		}
 		for _, m := range messages {
-			want = append(want, fmt.Sprint(step, " ", m.from, " ", m.to, " ", m.class))
+			want = append(want, fmt.Sprint(step, " ", m.hop, " ", m.kind))
 		}
 	}
 	for _, position := range want {
@@ -184,7 +259,7 @@ func TestKeysDoNotWaitForMessages(t *testing.T) {
 	expect(b, right+`document.getAnimations().length + `+countExpr(".flight"), 0) // reduced motion
 	expect(b, countExpr(".client.holding"), 1)
 	b.prefer("prefers-reduced-motion", "no-preference")
-	expect(b, right+right+`document.querySelector(".flight").dataset.from`, "c3")
+	expect(b, right+right+`document.querySelector(".flight").dataset.hops`, "c3 zk delivered")
 	expect(b, left+right+left+countExpr(".flight")+` + " " + `+countExpr(".watches:not(.legend)"), "0 1")
 }
 
@@ -195,12 +270,16 @@ func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 	site := writeSiteFiles(t, `^(simulator|shell|challenge|challenge-persistent)\.(js|html)$`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
-	b.prefer("prefers-reduced-motion", "no-preference")
+	b.recordBeats()
 	want := func(texts ...string) {
 		t.Helper()
 		var got []string
-		for _, f := range b.flown() {
-			got = append(got, f.From+" "+f.To+" "+f.Text)
+		for _, played := range b.beats() {
+			ends := strings.Fields(played.Hops[0])[:2]
+			got = append(got, strings.Join(append(ends, played.Label), " "))
+			if len(played.Covered) > 0 {
+				t.Errorf("the label %q covers %q", played.Label, played.Covered)
+			}
 		}
 		if !slices.Equal(got, texts) {
 			t.Errorf("got the messages %q, want %q", got, texts)
@@ -209,16 +288,14 @@ func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 
 	b.navigate("file://" + filepath.Join(site, "shell.html"))
 	b.awaitShell()
-	expect(b, recordFlights, true)
 	b.typeKeys("create /a", kb.Enter)
 	want("c1 zk create /a", "zk c1 ✓ /a")
 	b.typeKeys("c2: create /a", kb.Enter)
-	want("c2 zk create /a", "zk c2 ✗ create fails: NodeExists")
+	want("c2 zk create /a", "zk c2 ✗ NodeExists")
 	b.typeKeys("undo", kb.Enter)
 	want()
 
 	b.navigate("file://" + filepath.Join(site, "challenge-persistent.html"))
-	expect(b, recordFlights, true)
 	b.do(chromedp.KeyEvent("1"))
 	b.awaitText("#score", "moves: 1")
 	want("c1 zk create lock-node", "zk c1 ✓ lock-node")
@@ -230,7 +307,7 @@ func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 	}
 	b.await(`document.body.matches(".won")`)
 	b.do(chromedp.KeyEvent(kb.Home))
-	b.flown()
+	b.beats()
 	b.do(chromedp.KeyEvent("<<<>")) // the first move also sends the request of c2
-	want("zk c1 ✓ lock-node")
+	b.await(`document.querySelector(".board .flight")?.dataset.hops === "zk c1 delivered"`)
 }

@@ -22,29 +22,49 @@ func (b *browser) prefer(feature, value string) {
 func (b *browser) expectCosts(n int) {
 	b.Helper()
 	for lock, cost := range map[string][2]int{"#herd": {n - 1, 2*n - 2}, "#queue": {1, 2}} {
-		want := fmt.Sprintf("Cost of one release Wakeups %d Requests %d", cost[0], cost[1])
-		if got := b.text(lock + " .cost"); got != want {
+		want := fmt.Sprintf("Wakeups %d Requests %d", cost[0], cost[1])
+		if got := b.pictureText(lock + " .bar"); got != want {
 			b.Errorf("%s shows %q, want %q", lock, got, want)
 		}
 	}
 }
+
+// pictureText returns the texts inside the shapes that match selector.
+func (b *browser) pictureText(selector string) string {
+	b.Helper()
+	return run(b, chromedp.Evaluate[string](fmt.Sprintf(`[...document.querySelectorAll(%q)].map(e => e.textContent).join(" ")`, selector+" text")))
+}
+
+// recordPhases makes the index collect each phase that it turns to, with the state of its live regions.
+const recordPhases = `window.played = [];
+new MutationObserver(() => {
+	const pressed = document.querySelector("#phases [aria-pressed=true]").textContent;
+	played.push(pressed + " " + document.querySelector(".narration").ariaLive);
+}).observe(document.getElementById("phases"), { attributes: true, subtree: true }), true`
 
 func TestIndexPlaysOneRelease(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.prefer("prefers-reduced-motion", "no-preference")
-	b.navigate(site)
-	for _, phase := range []string{"Release", "Next holder", "Wait"} {
-		b.awaitText("#phases [aria-pressed=true]", phase)
-		expect(b, countExpr("#comparison [aria-live=polite]"), 0)
-	}
 	b.do(chromedp.EmulateViewport(390, 300)) // the pictures are below the first screen
+	b.navigate(site)
 	b.awaitText("#play", "Play")
+	b.awaitText("#phases [aria-pressed=true]", "Wait")
+	expect(b, recordPhases, true)
 	b.do(chromedp.EmulateViewport(1280, 800))
-	b.awaitText("#play", "Pause")
-	b.click("#play", "Pause")
-	b.awaitText("#play", "Play")
+	b.await(`played.length === 2 && document.getElementById("play").textContent === "Play"`)
+	expect(b, `played.join()`, "2. Release off,3. Next holder off") // the result stays, and is not announced on the way
+	b.await(`!document.querySelector(".flight")`)
+	for lock, woken := range map[string]string{"#herd": "99 clients", "#queue": "1 client"} {
+		if got := b.pictureText(lock + " [data-key=headline]"); got != "One release wakes "+woken {
+			t.Errorf("%s ends with %q", lock, got)
+		}
+	}
+	expect(b, countExpr("#herd .client.notified"), 98)
+	expect(b, countExpr("#queue .client.notified"), 0)
+	expect(b, countExpr(".client.holding"), 2)
+	expect(b, `(play => [1, 2].map(() => (play.click(), play.textContent)).join())(document.getElementById("play"))`, "Pause,Play")
 
 	for _, size := range [][2]int64{{390, 844}, {1366, 650}, {1280, 800}} {
 		b.do(chromedp.EmulateViewport(size[0], size[1]))
@@ -56,14 +76,14 @@ func TestIndexPlaysOneRelease(t *testing.T) {
 			}
 			expect(b, `document.getElementById("start").getBoundingClientRect().bottom <= innerHeight`, true)
 			if size[0] > 800 {
-				expect(b, `document.querySelector(".cost").getBoundingClientRect().bottom <= innerHeight`, true)
+				expect(b, `document.querySelector("[data-key=requests]").getBoundingClientRect().bottom <= innerHeight`, true)
 			}
 		}
 	}
 
 	b.prefer("prefers-reduced-motion", "reduce")
 	b.navigate(site + "index.html")
-	b.awaitText("#phases [aria-pressed=true]", "Release")
+	b.awaitText("#phases [aria-pressed=true]", "Next holder")
 	b.awaitText("#play", "Play")
 }
 

@@ -80,3 +80,21 @@ func TestCourseHidesWhatItHasNotIntroduced(t *testing.T) {
 	b.hit("f")
 	b.await(`$("about").open`)
 }
+
+func TestTitlesKeepTheirWordsOnPhone(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.do(chromedp.EmulateViewport(390, 844))
+	const brokenWords = `(title => [...title.data.matchAll(/[A-Za-z]+/g)].filter(word => {
+		const range = new Range();
+		range.setStart(title, word.index);
+		range.setEnd(title, word.index + word[0].length);
+		return range.getClientRects().length > 1;
+	}).join(" "))(document.querySelector("header h1").firstChild)`
+	for _, address := range []string{"leader-failover.html?course", "challenge-go-zookeeper.html", "task-ephemeral.html?course"} {
+		b.navigate(site + address)
+		expect(b, brokenWords, "")
+		expect(b, `document.documentElement.scrollWidth <= innerWidth`, true)
+	}
+}

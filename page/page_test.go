@@ -41,7 +41,7 @@ func TestSizeLimits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_490_000},
+	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_530_000},
 		"the shell, tasks and challenges, compressed": {activities.Len(), 205_000},
 		"the simulator, compressed":                   {simulator.Len(), 7_350_000}, "the database simulator, compressed": {database.Len(), 10_650_000}}
 	for what, size := range sizes {

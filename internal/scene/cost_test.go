@@ -12,6 +12,8 @@ import (
 
 // The herd's release is one delete, a create by each waiter, and an exists by each loser. The queue's is a delete and a
 // getChildren.
+func counts(c *scene.Cost) [2]int { return [2]int{c.Notifications, c.Requests} }
+
 func TestReleaseCost(t *testing.T) {
 	for _, n := range []int{2, 5, 100} {
 		for lesson, want := range map[string]scene.Cost{"herd": {Notifications: n - 1, Requests: 2*n - 2}, "queue": {Notifications: 1, Requests: 2}} {
@@ -22,7 +24,7 @@ func TestReleaseCost(t *testing.T) {
 				t.Errorf("%s with %d clients costs %v before any release", lesson, n, got)
 			}
 			c.Seek(rec.Stops()[rec.StopOf(question.Told)].N)
-			if got := scene.ReleaseCost(c); got == nil || *got != want {
+			if got := scene.ReleaseCost(c); got == nil || counts(got) != counts(&want) {
 				t.Errorf("%s with %d clients: got %v, want %v", lesson, n, got, want)
 			}
 		}
@@ -43,9 +45,9 @@ func TestReleaseCostEndsWithHandover(t *testing.T) {
 				return slices.ContainsFunc(s.Clients, func(c scene.Client) bool { return c.State == state })
 			}
 			switch {
-			case s.Release == nil || *s.Release == scene.Cost{}:
+			case s.Release == nil || counts(s.Release) == [2]int{}:
 				settled = nil
-			case settled != nil && *s.Release != *settled.Release:
+			case settled != nil && counts(s.Release) != counts(settled.Release):
 				t.Errorf("%s, event %d: %v has grown to %v", lesson, n, settled.Release, s.Release)
 				settled = nil
 			case settled != nil:

@@ -204,3 +204,21 @@ func (b *builder) keyWantedBy(n trace.Node) string {
 	}
 	return ""
 }
+
+// markDeleted labels the missing znodes that the step has deleted. A watch can outlast its znode by a few events.
+func (b *builder) markDeleted(from int) {
+	if !slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.Missing }) {
+		return
+	}
+	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
+		for _, change := range b.cursor.At(n).Changes {
+			z, ok := change.(*trace.ZnodeChange)
+			if !ok || z.New.Mode != trace.NoZnode {
+				continue
+			}
+			if i, shown := b.entries[z.Key.Path]; shown && b.Entries[i].Missing {
+				b.Entries[i].Label = msg.T("entry.deleted")
+			}
+		}
+	}
+}

@@ -237,6 +237,9 @@ func (s *Scene) Text() string {
 	for _, w := range s.Writes {
 		status(s.Name(w.From), w.Label)
 	}
+	for _, m := range s.Lost {
+		status(msg.T("text.link", "a", s.Name(m.From), "b", s.Name(m.To)), m.Label)
+	}
 	if len(s.Messages) > 0 {
 		lines = append(lines, msg.N("text.messages", len(s.Messages)))
 	}

@@ -69,6 +69,7 @@ type Run struct {
 type topology struct {
 	Wide   *svg.Film `json:"wide"`
 	Narrow *svg.Film `json:"narrow"`
+	Lines  *[]Line   `json:"lines"` // the distinct lines of the panes of all moments
 }
 
 type column struct {
@@ -88,6 +89,7 @@ type step struct {
 	Words    []int             `json:"words,omitempty"`   // indexes in Run.Words of the new terms
 	Asks     []int             `json:"asks,omitempty"`    // indexes in Run.Asks of the questions asked
 	Answers  []int             `json:"answers,omitempty"` // indexes in Run.Asks of the questions answered
+	Moments  map[int]moment    `json:"moments,omitempty"` // by svg.Beat.Event
 }
 
 // A row is a row of the sequence diagram.
@@ -110,6 +112,12 @@ type codePositions struct {
 	Names  map[int]string `json:"names"`          // client names, by index in Run.Code
 	Acting int            `json:"line"`           // index in Run.Code of the last active client's line, or -1
 	Back   string         `json:"back,omitempty"` // sentence naming the clients whose acquire has returned
+}
+
+func positionsAt(m *pane.Moment) *codePositions {
+	var pos codePositions
+	pos.Names, pos.Acting, pos.Back = pane.NewSource().Positions(m)
+	return &pos
 }
 
 type question struct {
@@ -198,7 +206,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Columns = append(r.Columns, column(c))
 	}
 	moving := picture.New(rec.Trace, svg.Wide)
-	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{moving.Wide, moving.Narrow}
+	within := newMomentEncoder(rec)
+	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{moving.Wide, moving.Narrow, &within.lines}
 	layout := scene.NewLayout(rec.Trace).WithCost()
 	enc, shown := stepEncoder{panes: map[string][]Line{}}, 0
 	for i, at := range t.Steps() {
@@ -206,7 +215,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			return nil, err
 		}
 		r.Steps = append(r.Steps, enc.encodeStep(at))
-		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N)
+		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N, lead(at.Moment))
+		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])
 		shown = at.N
 		if i == len(steps)-1 {
 			for _, p := range at.Panes {
@@ -280,22 +290,16 @@ type stepEncoder struct {
 // encodeStep converts s, omitting the parts that are unchanged from the previous step.
 func (enc *stepEncoder) encodeStep(s told.Step) step {
 	out := step{At: steptime.Format(s.Moment.Cursor, s.Moment.From, s.Moment.N()), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
-	for _, p := range s.Panes {
-		var lines []Line
-		for _, l := range p.Says(s.Moment) {
-			lines = append(lines, Parts(l))
-		}
-		if !reflect.DeepEqual(lines, enc.panes[p.Name()]) {
-			enc.panes[p.Name()], out.Panes[p.Name()] = lines, lines
+	for i, lines := range paneLines(s.Panes, s.Moment) {
+		if name := s.Panes[i].Name(); !reflect.DeepEqual(lines, enc.panes[name]) {
+			enc.panes[name], out.Panes[name] = lines, lines
 		}
 	}
 	if signs := Parts(s.Signs); !reflect.DeepEqual(signs, enc.signs) {
 		enc.signs, out.Signs = signs, signs
 	}
-	var pos codePositions
-	pos.Names, pos.Acting, pos.Back = pane.NewSource().Positions(s.Moment)
-	if !reflect.DeepEqual(&pos, enc.positions) {
-		enc.positions, out.Standing = &pos, &pos
+	if pos := positionsAt(s.Moment); !reflect.DeepEqual(pos, enc.positions) {
+		enc.positions, out.Standing = pos, pos
 	}
 	for _, r := range s.Rows {
 		out.Rows = append(out.Rows, enc.encodeRow(r))

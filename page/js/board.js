@@ -62,7 +62,7 @@ export function listingRows(lines) {
  * Scrolls an element into the middle of its parent, unless it is visible. Unlike scrollIntoView, it never moves the page.
  * @param {Element | null | undefined} element
  */
-function reveal(element) {
+export function reveal(element) {
   if (!element?.parentElement) return;
   const inner = element.getBoundingClientRect();
   const outer = element.parentElement.getBoundingClientRect();

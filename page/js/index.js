@@ -1,7 +1,6 @@
 // The index page: the course, the herd lock beside the queue lock, and the library with its search.
 
 import { chart } from "./chart.js";
-import { costView } from "./cost.js";
 import { courseItem } from "./course.js";
 import { byId, formatter, html, reducedMotion } from "./dom.js";
 import { Playback } from "./playback.js";
@@ -15,7 +14,7 @@ import { Topology } from "./topology.js";
  * @type {{
  *   sizes: number[],
  *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[],
- *     narration: string[][], conclusions: (string | [text: string, role: string])[][], costs: import("./cost.js").Cost[]}[],
+ *     narration: string[][], conclusions: (string | [text: string, role: string])[][]}[],
  *   say: Record<string, string>,
  * }}
  */
@@ -26,13 +25,12 @@ const say = formatter(messages);
 /** The comparison starts with few enough clients to follow each of them. The front shows the largest size. */
 const initialClients = 5;
 
-/** How long each phase is shown. No message travels in the first. */
-const phaseMilliseconds = [2000, 3500, 3500];
+/** How long a phase rests after the messages of both locks have arrived. */
+const restMilliseconds = 1200;
 
 const slider = /** @type {HTMLInputElement} */ (byId("clients"));
 const phaseButtons = [...byId("phases").children];
 const views = locks.map(() => new Topology());
-const costs = locks.map(() => html("div", { class: "cost" }));
 const narrations = locks.map(() => html("p", { class: "narration" }));
 let phase = 0;
 
@@ -53,8 +51,6 @@ function draw() {
   const selected = isComparing() ? slider.valueAsNumber : sizes.length - 1;
   byId("size").textContent = slider.ariaValueText = String(sizes[slider.valueAsNumber]);
   byId("subject").textContent = say("index.subject", { n: sizes[selected] });
-  const compared = locks.map(lock => lock.costs[selected]);
-  costs.forEach((view, i) => view.replaceChildren(...costView(compared[i], compared, say)));
   views.forEach((view, i) => view.show(locks[i].films[selected], phase));
   phaseButtons.forEach((button, i) => (button.ariaPressed = String(i === phase)));
   byId("chart").replaceChildren(chart(sizes, locks, selected, say));
@@ -85,9 +81,9 @@ function followVisibility() {
   if (playback.playing !== (wanted && visible)) playback.setPlaying(wanted && visible);
 }
 
-/** Starts from the first phase. A front that does not play shows the release instead. */
+/** Starts from the first phase. A front that does not play shows the result instead. */
 function restart() {
-  showPhase(isComparing() || autoplay ? 0 : 1);
+  showPhase(isComparing() || autoplay ? 0 : phaseButtons.length - 1);
   suspended = autoplay && !isComparing();
   followVisibility();
 }
@@ -138,8 +134,9 @@ function showProgress() {
 }
 
 const playback = new Playback(byId("play"), say, {
-  duration: () => phaseMilliseconds[phase],
+  duration: () => Math.max(...views.map(view => view.duration)) + restMilliseconds, // one clock for both locks
   advance() {
+    if (playback.playing && phase === phaseButtons.length - 1) return false; // the result stays
     phase = (phase + 1) % phaseButtons.length;
     draw();
     return true;
@@ -165,7 +162,7 @@ addEventListener("keydown", ({ key, target, altKey, metaKey }) => {
 
 byId("figures").prepend(
   ...locks.map(({ name, page, title }, i) =>
-    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element, costs[i], narrations[i]),
+    html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element, narrations[i]),
   ),
 );
 slider.max = String(sizes.length - 1);

@@ -15,7 +15,9 @@ export class Stage {
   #wantsSequence = false;
   #redraw = () => {};
 
-  constructor() {
+  /** @param {() => void} onDraw is called whenever the topology has been drawn */
+  constructor(onDraw) {
+    this.#topology.onDraw = onDraw;
     this.#host.append(this.#topology.element);
     new ResizeObserver(() => {
       const wasNarrow = this.#width < narrowBelow;
@@ -45,6 +47,11 @@ export class Stage {
     };
     this.#redraw();
     return sequence;
+  }
+
+  /** The event before which the topology stands, or undefined if the stage shows the end of the step. */
+  get event() {
+    return document.body.matches(".sequence") ? undefined : this.#topology.event;
   }
 
   /** The milliseconds in which the step's messages play at normal speed. */

@@ -3,6 +3,7 @@ package simulator
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"lockstep/check"
 	"lockstep/internal/board"
@@ -12,6 +13,7 @@ import (
 	"lockstep/internal/scene/svg"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 var pageText = i18n.Area("boardpage")
@@ -59,7 +61,7 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 	v := summary.Judge(found, checkErr)
 	v.ShowRejection(r.Recording)
 	resp = verdictResponse{Result: v.Result, Headline: v.Headline, Cause: v.Cause, Notes: v.Notes, Details: v.Details,
-		Solved: checkErr == nil && summary.Solved(found), Guide: r.guide(found), Board: newBoardView(v.Board, v.Run)}
+		Solved: checkErr == nil && summary.Solved(found), Guide: r.guide(found), Board: newBoardView(v.Board, v.Run, scene.NewLayout)}
 	for _, w := range r.Plan.Recipe.Warnings() {
 		resp.Warnings = append(resp.Warnings, i18n.WithLabel(pageText.T("board.line", "line", w.Line), i18n.Diagnostic(w.Message())))
 	}
@@ -99,8 +101,9 @@ type lineValue struct {
 	Fresh  bool   `json:"fresh,omitempty"`
 }
 
-// newBoardView returns nil if there is no run to show. rec is the same run for the player, and may be nil.
-func newBoardView(run *board.Run, rec *scenarios.Recording) *boardView {
+// newBoardView returns nil if there is no run to show. rec is the same run for the player, and may be nil. newLayout
+// places the run's clients and entries.
+func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trace.Trace) *scene.Layout) *boardView {
 	if run == nil || len(run.Log) == 0 {
 		return nil
 	}
@@ -110,7 +113,8 @@ func newBoardView(run *board.Run, rec *scenarios.Recording) *boardView {
 		line.Value, line.Remark, line.Fresh = "", "", false
 	}
 	view.Picture = picture.New(run.Trace, svg.Half)
-	layout, cursor := scene.NewLayout(run.Trace), run.Trace.Cursor()
+	layout, cursor := newLayout(run.Trace), run.Trace.Cursor()
+	var earlierLosses []scene.Message
 	for i, entry := range run.Log {
 		m := move{Entry: entry, Clients: map[int][]string{}, Marked: -1, Holders: run.Holders(i),
 			Subject: run.Subject(i), Values: map[int]lineValue{}}
@@ -133,7 +137,15 @@ func newBoardView(run *board.Run, rec *scenarios.Recording) *boardView {
 		cursor.Seek(entry.To)
 		s := layout.At(cursor, entry.From)
 		s.ShortNames = true // as in the log
-		view.Picture.Add(s, entry.From, entry.To)
+		losses := s.Lost
+		if i == run.Breaking { // the board opens here, and a loss is part of the cause
+			s.Lost = slices.Concat(losses, earlierLosses)
+		}
+		for _, lost := range losses {
+			lost.Label = pageText.T("board.lost", "what", lost.Label, "move", i+1)
+			earlierLosses = append(earlierLosses, lost)
+		}
+		view.Picture.Add(s, entry.From, entry.To, trace.NoNode)
 	}
 	return view
 }

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/scene"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // challengeResponse is the response to a "challenge" request.
@@ -40,8 +41,9 @@ func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error)
 	if err != nil {
 		return nil, err
 	}
-	latest := scene.NewChallengeLayout(p.Trace, c.Faults["lost-reply"]).End(p.From)
-	resp := challengeResponse{Position: p, Board: b, Win: newBoardView(p.Board, p.Run), Picture: picture.Last(p.Trace, latest, p.From)}
+	newLayout := func(t *trace.Trace) *scene.Layout { return scene.NewChallengeLayout(t, c.Faults["lost-reply"]) }
+	resp := challengeResponse{Position: p, Board: b, Picture: picture.Last(p.Trace, newLayout(p.Trace).End(p.From), p.From)}
+	resp.Win = newBoardView(p.Board, p.Run, newLayout) // in the game's layout, so that nothing moves at the win
 	if p.Run != nil {
 		resp.Replay, err = p.Run.Link(0)
 	}

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"lockstep/internal/exercise"
+	"lockstep/internal/scene/svg"
+	"lockstep/tui/uitest"
 )
 
 // judge runs code as the lock of a lesson, and returns the link of that run and the verdict.
@@ -89,6 +91,27 @@ func TestOwnLockIsNotNarratedAsTheLessonsLock(t *testing.T) {
 		run := string(s.Handle(t.Context(), fmt.Appendf(nil, `{"ask": "open", "link": %q}`, link)))
 		if !strings.Contains(run, `"edited":true`) || strings.Contains(run, "yours will replace") {
 			t.Errorf("the run is not shown as the learner's own: %.300s", run)
+		}
+	}
+}
+
+// The board draws a lost reply in its own move, and again at the failure that it causes.
+func TestBoardDrawsLostReply(t *testing.T) {
+	starter := uitest.Record(t, "orphan").Plan.Recipe.Inlined()
+	_, v := judge(t, new(Simulator), "lesson=orphan", "# unchanged\n"+starter)
+	for _, film := range []*svg.Film{v.Board.Picture.Wide, v.Board.Picture.Narrow} {
+		for move, want := range map[int]string{0: "reply lost", v.Board.Breaking: "reply lost in move 1"} {
+			var words []string
+			for _, i := range film.Frames[move].Shapes {
+				if shape := film.Shapes[i]; shape.Attrs["data-key"] == "lost zk c1" {
+					for _, part := range shape.Children {
+						words = append(words, strings.Fields(part.Text)...)
+					}
+				}
+			}
+			if got := strings.Join(words, " "); got != want {
+				t.Errorf("at width %d, move %d shows %q, want %q", film.Width, move+1, got, want)
+			}
 		}
 	}
 }

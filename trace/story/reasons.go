@@ -1,6 +1,9 @@
 package story
 
-import "lockstep/internal/i18n"
+import (
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+)
 
 // Reasons holds the sentences that explain a step, in event order.
 type Reasons []sentence
@@ -9,7 +12,13 @@ type Reasons []sentence
 type sentence struct {
 	text  string
 	brief string // what remains if there is no room for text; "" unless the fact is critical or essential
+
+	event   int
+	subject trace.Node
 }
+
+// Source returns the event that r[i] tells, and its subject, which is [trace.NoNode] unless it is about exactly one node.
+func (r Reasons) Source(i int) (event int, subject trace.Node) { return r[i].event, r[i].subject }
 
 // String returns the explanation of the step.
 func (r Reasons) String() string { return r.Text(len(r)) }

@@ -21,7 +21,10 @@ func (w wording) reasons(facts []fact.Fact) Reasons {
 	reasons := make(Reasons, len(facts))
 	for i := range facts {
 		f := &facts[i]
-		reasons[i].text = w.sentence(f)
+		reasons[i] = sentence{text: w.sentence(f), event: f.Event, subject: trace.NoNode}
+		if len(f.Who) == 1 {
+			reasons[i].subject = f.Who[0]
+		}
 		if f.Kind.Importance >= fact.Critical {
 			brief := f.Brief()
 			reasons[i].brief = w.sentence(&brief)

@@ -63,7 +63,7 @@ func TestKindsAndMessagesCorrespond(t *testing.T) {
 }
 
 func TestTextKeepsEssentialFacts(t *testing.T) {
-	reasons := Reasons{{"A in full.", "A."}, {"Detail.", ""}, {"Cause.", "Cause."}, {"B in full.", "B."}}
+	reasons := Reasons{{text: "A in full.", brief: "A."}, {text: "Detail."}, {text: "Cause.", brief: "Cause."}, {text: "B in full.", brief: "B."}}
 	for limit, want := range []string{"A. Cause. B.", "A. Cause. B in full.", "A. Cause. B in full.", "A. Detail. Cause. B in full.", reasons.String()} {
 		if got := reasons.Text(limit); got != want {
 			t.Errorf("limit %d: got %q, want %q", limit, got, want)

@@ -140,7 +140,7 @@ func TestEveryEventStandsStill(t *testing.T) {
 	}
 }
 
-func TestServersAreOnTopWithRoomForMessages(t *testing.T) {
+func TestServersLeaveRoomForMessages(t *testing.T) {
 	for _, run := range append(scenarios.Names(), "herd n 12", "herd n 100", "queue n 100") {
 		args := strings.Fields(run)
 		s := scenes(t, args[0], args[1:]...)[0]
@@ -149,7 +149,9 @@ func TestServersAreOnTopWithRoomForMessages(t *testing.T) {
 			for _, server := range s.Servers {
 				for _, client := range s.Clients {
 					encircled := l.clientsAsDots && server.Node == l.host
-					if above := l.nodes[server.Node].y < l.nodes[client.Node].y; above == server.Resource && !encircled {
+					inRows := !l.clientsAsDots && !s.Tree
+					belongsBelow := server.Resource || inRows && server.Node != l.host
+					if above := l.nodes[server.Node].y < l.nodes[client.Node].y; above == belongsBelow && !encircled {
 						t.Errorf("%s, width %d: %s is on the wrong side of %s", run, width, server.Name, client.Name)
 					}
 					if c, _ := l.curveBetween(client.Node, server.Node); c.from.distance(c.to) < 70 {

@@ -53,12 +53,8 @@ func checkBoxes(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 	if want := len(s.Clients) + len(s.Servers) + len(s.Entries); len(boxes) != want {
 		t.Errorf("%d boxes, want %d", len(boxes), want)
 	}
-	top := float64(captionHeight)
-	if s.Tree && s.Headline+s.Outlook == "" { // it has no caption
-		top = 0
-	}
 	for i, b := range boxes {
-		if b.x < b.w/2 || b.x+b.w/2 > float64(p.Width) || b.y-b.h/2 < top || b.y+b.h/2 > float64(p.Height) {
+		if b.x < b.w/2 || b.x+b.w/2 > float64(p.Width) || b.y-b.h/2 < captionHeight || b.y+b.h/2 > float64(p.Height) {
 			t.Errorf("the box at %v is clipped", b)
 		}
 		if slices.ContainsFunc(boxes[:i], func(other box) bool { return b.overlaps(other) }) {
@@ -67,8 +63,10 @@ func checkBoxes(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 	}
 }
 
-// checkLegend verifies that the legend has a sample in the style of every line, and of no other.
+// checkLegend verifies that the legend has a sample in the style of every line that needs one, and of no other.
 func checkLegend(t *testing.T, p Picture) {
+	// These have a label or a mark, or join things that explain them.
+	plain := []string{"grants", "message", "link", "wire", "branch", "pointer"}
 	lines, samples := map[string]bool{}, map[string]bool{}
 	for _, shape := range p.Shapes {
 		if !slices.ContainsFunc(shape.Children, func(e Element) bool { return e.Attrs["class"] == "line" }) {
@@ -76,8 +74,8 @@ func checkLegend(t *testing.T, p Picture) {
 		}
 		if class, ok := strings.CutPrefix(shape.Attrs["class"].(string), "legend "); ok {
 			samples[class] = true
-		} else {
-			lines[strings.TrimSuffix(class, " dense")] = true
+		} else if kind := lineKind(shape); !slices.Contains(plain, kind) {
+			lines[kind] = true
 		}
 	}
 	if !maps.Equal(lines, samples) {
@@ -110,6 +108,9 @@ func checkArrows(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 	for _, e := range s.Edges {
 		client := s.Clients[e.Client]
 		from, to := l.nodes[client.Node], l.entries[e.Entry]
+		if l.clientsAsDots && (s.Entries[e.Entry].Shared || e.Kind == scene.Notifies) {
+			to = l.store
+		}
 		if e.Kind == scene.Notifies {
 			from, to = to, from
 		}
@@ -125,10 +126,10 @@ func checkArrows(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 		from, to := area(m.From), area(m.To)
 		if m.Blocked {
 			link, _ := l.curveBetween(m.From, m.To)
-			to = box{link.pointAt(l.cutPosition(link)), 16, 16}
+			to = box{link.pointAt(faultPosition), 16, 16}
 		}
 		replacedByWrite := slices.ContainsFunc(s.Writes, func(w scene.Message) bool { return w.To == m.From && w.From == m.To })
-		if (!m.Notification || m.Blocked) && !replacedByWrite {
+		if (!m.Notification || m.Blocked) && !replacedByWrite && !m.Routine {
 			check("message "+s.Name(m.From)+" "+s.Name(m.To), from, to)
 		}
 	}

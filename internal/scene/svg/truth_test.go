@@ -31,7 +31,8 @@ func TestLabelsOfKeySteps(t *testing.T) {
 		step   int
 		want   []string
 	}{
-		{"herd", 4, []string{"holds"}},
+		{"herd", 4, []string{"HOLDER", "watches"}},
+		{"redis-failover", 6, []string{"request lost"}},
 		{"gone-before-watch", 2, []string{"reply", "delayed"}},
 		{"gone-before-watch", 3, []string{"lock-0", "deleted", "stale reply", "delayed"}},
 		{"gone-before-watch", 4, []string{"lock-0", "deleted", "stale reply", "exists lock-0", "delayed"}},

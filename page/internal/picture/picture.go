@@ -22,15 +22,17 @@ func New(t *trace.Trace, width int) *Picture {
 	return &Picture{svg.NewFilm(width), svg.NewFilm(svg.Narrow), t.Cursor(), pane.MessageLabeler(t)}
 }
 
-// Add adds a frame that plays the messages of the events [from, to), and ends with s.
-func (p *Picture) Add(s *scene.Scene, from, to int) {
+// Add adds a frame that plays the messages of the events [from, to), and ends with s. lead is the client that the
+// narration follows, or [trace.NoNode].
+func (p *Picture) Add(s *scene.Scene, from, to int, lead trace.Node) {
 	p.cursor.Seek(to)
-	svg.AddStep(s, scene.Hops(p.cursor, from), p.cursor, p.label, p.Wide, p.Narrow)
+	step := svg.Step{Scene: s, Hops: scene.Hops(p.cursor, from), Lead: lead, Label: p.label}
+	svg.AddStep(step, p.cursor, p.Wide, p.Narrow)
 }
 
 // Last returns a picture whose only frame is the end of t.
 func Last(t *trace.Trace, s *scene.Scene, from int) *Picture {
 	p := New(t, svg.Half)
-	p.Add(s, from, t.Len())
+	p.Add(s, from, t.Len(), trace.NoNode)
 	return p
 }

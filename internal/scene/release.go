@@ -1,0 +1,32 @@
+package scene
+
+import "slices"
+
+// ShowsHandover reports whether the scene is best told by [Scene.ShowRelease]: its last release has woken a client, and
+// nothing is wrong.
+func (s *Scene) ShowsHandover() bool { return s.Release != nil && len(s.Release.woken) > 0 && !s.Alarm }
+
+// ShowRelease reduces the scene to the effect of a release, for a comparison of locks. The clients that the release has
+// woken so far stay marked, even if they are waiting again. total is the whole cost of the release.
+func (s *Scene) ShowRelease(total *Cost) {
+	var woken []int // columns
+	for i, c := range s.Clients {
+		if s.Release != nil && slices.Contains(s.Release.woken, c.Node) {
+			woken = append(woken, i)
+			s.Clients[i].Notified = c.State != Holding
+		}
+	}
+	for i, e := range s.Edges {
+		if e.Kind == Watches && slices.Contains(woken, e.Client) {
+			s.Edges[i].Kind = Notifies
+		}
+	}
+	s.Handover, s.Release, s.OnlyRelease = total, total, true
+	s.Outlook, s.Messages = "", nil
+	if len(woken) > 0 {
+		s.Headline = msg.N("release.woke", len(woken))
+		return
+	}
+	waiters := s.clientNames(func(c *Client) bool { return c.State == Waiting })
+	s.Headline = msg.N("release.waiting", len(waiters))
+}

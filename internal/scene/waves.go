@@ -1,0 +1,167 @@
+package scene
+
+import (
+	"slices"
+
+	"lockstep/trace"
+)
+
+// maxWaves is the number of waves that a viewer can follow in one step. Failures can exceed it, because they always play.
+const maxWaves = 6
+
+// A Wave is one or more messages that are alike and are played together. It is never empty.
+type Wave []Hop
+
+// A topic is a kind of traffic. A lower value says more about the lock.
+type topic int
+
+const (
+	lockTopic topic = iota // the requests, replies and notifications of the lock and of the account
+	serverTopic
+	sessionTopic
+)
+
+func (h Hop) topic() topic {
+	switch class := h.Msg.Class; {
+	case class.IsLockTraffic(), class == trace.Access, class == trace.Accessed:
+		return lockTopic
+	case h.Kind == Peer:
+		return serverTopic
+	}
+	return sessionTopic
+}
+
+// Fails reports whether the message is lost, or held back by a partition.
+func (h Hop) Fails() bool { return h.Fate == Lost || h.Fate == Blocked }
+
+// Arrives reports whether the step shows the message reaching its recipient. A notification on a healthy link does so as
+// soon as it is sent, because the scene and the narration then count its recipient as notified.
+func (h Hop) Arrives() bool { return h.Fate == Delivered || h.isPromptNotification() }
+
+func (h Hop) isPromptNotification() bool { return h.Kind == Notification && !h.Fails() && !h.hindered }
+
+// isRedundant reports whether playing the message would tell nothing new.
+func (h Hop) isRedundant() bool {
+	switch {
+	case h.isPromptNotification():
+		return h.Resumed // the step that sent it has played it
+	case h.Fate == Underway:
+		return h.Kind != Notification // the step that delivers it will play it
+	}
+	return h.Fate == Delivered && h.confirms
+}
+
+// Waves selects the messages that a step is about, in the order in which to play them. They are its most important kind
+// of traffic, and every message that fails.
+//
+// A step with too many waves shows only one round of what it repeats. That is the first round, unless it lacks lead, the
+// client that the narration follows. lead may be [trace.NoNode].
+func Waves(hops []Hop, lead trace.Node) []Wave {
+	waves := gather(selectHops(hops), Hop.travelsWith)
+	if len(waves) <= maxWaves {
+		return waves
+	}
+	first := oneRound(waves, 0)
+	involvesLead := func(w Wave) bool { return !w.fails() && w.involves(lead) }
+	if start := slices.IndexFunc(waves, involvesLead); start >= 0 && !slices.ContainsFunc(first, involvesLead) {
+		return oneRound(waves, start)
+	}
+	return first
+}
+
+// Kinds returns one wave for each kind of message in a step, so that every hop is in a wave however long the step is.
+func Kinds(hops []Hop) []Wave { return gather(hops, Hop.resembles) }
+
+// selectHops returns the failures, and the informative messages of the most important topic that has any. If there are
+// none of either, it settles for redundant messages about the lock, which are then all that happens in the step.
+func selectHops(hops []Hop) []Hop {
+	keep := func(wanted func(Hop) bool) []Hop {
+		return slices.DeleteFunc(slices.Clone(hops), func(h Hop) bool { return !wanted(h) })
+	}
+	best := sessionTopic
+	for _, h := range hops {
+		if !h.Fails() && !h.isRedundant() {
+			best = min(best, h.topic())
+		}
+	}
+	selected := keep(func(h Hop) bool {
+		informative := h.topic() == best && !h.isRedundant()
+		return informative || h.Fails()
+	})
+	if len(selected) == 0 {
+		return keep(func(h Hop) bool { return h.topic() == lockTopic })
+	}
+	return selected
+}
+
+// gather adds each hop to the latest wave whose first hop it joins, or else starts a wave with it.
+func gather(hops []Hop, joins func(h, first Hop) bool) (waves []Wave) {
+next:
+	for _, h := range hops {
+		for i, w := range slices.Backward(waves) {
+			if joins(h, w[0]) {
+				waves[i] = append(w, h)
+				continue next
+			}
+		}
+		waves = append(waves, Wave{h})
+	}
+	return waves
+}
+
+// oneRound returns the waves from start up to the first that repeats one of them, and all failures.
+func oneRound(waves []Wave, start int) (round []Wave) {
+	room := maxWaves
+	for _, w := range waves {
+		if w.fails() {
+			room--
+		}
+	}
+	room = max(room, 1)
+	for i, w := range waves {
+		repeats := slices.ContainsFunc(round, func(played Wave) bool { return w[0].resembles(played[0]) })
+		switch {
+		case w.fails():
+			round = append(round, w)
+		case i < start:
+		case repeats || room == 0:
+			room = 0
+		default:
+			round = append(round, w)
+			room--
+		}
+	}
+	return round
+}
+
+func (w Wave) fails() bool { return slices.ContainsFunc(w, Hop.Fails) }
+
+func (w Wave) involves(n trace.Node) bool {
+	return slices.ContainsFunc(w, func(h Hop) bool { return h.From == n || h.To == n })
+}
+
+// resembles reports whether two messages differ at most in their ends and their data. The messages between servers all
+// count as alike, because their protocol is not the subject of a picture.
+func (h Hop) resembles(other Hop) bool {
+	if h.Kind == Peer || other.Kind == Peer {
+		return h.Kind == other.Kind
+	}
+	a, b := &h.Msg, &other.Msg
+	sameOperation := a.Class == b.Class && a.Op == b.Op && a.Aim == b.Aim && a.Watch == b.Watch
+	sameOutcome := a.Err == b.Err && h.Fails() == other.Fails() && h.Arrives() == other.Arrives()
+	return sameOperation && sameOutcome
+}
+
+// travelsWith reports whether h is played in the wave that an earlier hop leads. Failures and the messages between servers
+// need not be simultaneous, so that a long outage or election takes one wave.
+func (h Hop) travelsWith(earlier Hop) bool {
+	if !h.resembles(earlier) {
+		return false
+	}
+	return h.Kind == Peer || h.Fails() || h.accompanies(earlier)
+}
+
+// accompanies reports whether h was sent before an earlier hop ended, and ends about as soon.
+func (h Hop) accompanies(earlier Hop) bool {
+	return h.sent < earlier.Event && h.end-earlier.end <= min(h.end-h.start, earlier.end-earlier.start)
+}
