@@ -116,9 +116,9 @@ golden:
 	go test ./scenarios -run Golden -update
 	go test ./tui/pane -update -update-why
 
-# screens regenerates the screen captures in docs/screens.md.
+# screens regenerates the screen captures in docs/screens.md and the READMEs.
 screens:
-	go test ./tui -run '^TestScreensDocIsUpToDate$$' -count=1 -update
+	go test ./tui -run '^Test(ScreensDoc|ReadmeScreen)IsUpToDate$$' -count=1 -update
 
 # comparison regenerates docs/comparison.md by running every lock against every fault.
 comparison:

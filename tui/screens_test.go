@@ -17,7 +17,7 @@ import (
 	"lockstep/tui/uitest"
 )
 
-var update = flag.Bool("update", false, "regenerate docs/screens.md")
+var update = flag.Bool("update", false, "regenerate docs/screens.md and the screens of the READMEs")
 
 // A capture describes a screenshot in docs/screens.md: the keys that lead to it and the text that it must contain.
 type capture struct {
