@@ -116,11 +116,11 @@ var exemptions = []struct{ reason, keys string }{
 	{"It is help, a prompt or a notice, and says nothing about the events of a run.",
 		`pane/queue.name pane/queue.help scene/fault.* branch/scripted branch/toolarge summary/picks summary/right summary/wrong
 		summary/unanswered summary/score summary/end.score run/quiz.*`},
-	{"Another feature shows it: the checker, an edit, a recording of real clients, a full report or a warning.",
+	{"Another feature shows it: the checker, an edit, a comparison, a recording of real clients, a full report or a warning.",
 		`check/because.error* check/because.deleted check/because.overtaken check/because.resources check/because.locked-out
 		check/because.not-released check/because.long-lease check/because.never-returns check/because.requests check/because.invariant*
 		summary/verify.* summary/lock.* summary/end.same summary/end.witnessed summary/end.full summary/end.some summary/end.failed
-		scene/headline.first pane/queue.first* pane/queue.placed branch/cutoff run/dialect.*`},
+		scene/release.* scene/headline.first pane/queue.first* pane/queue.placed branch/cutoff run/dialect.*`},
 }
 
 func matches(pattern, key string) bool {
