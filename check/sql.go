@@ -1,14 +1,12 @@
 package check
 
 import (
-	"slices"
-	"strings"
-
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
+	"slices"
 )
 
 // A SQL statement may take several "serve" moves, and remains its client's first pending call until the last of them.
@@ -46,7 +44,7 @@ func (m *model) noteWait(w *world, i int, at trace.Spot) {
 		m.noteUnmodelled(msg.T("unmodelled.row-order", "at", position(m.recipe, at)))
 	}
 	for _, invariant := range m.plan.Always {
-		if strings.Contains(invariant.Text, "wait") {
+		if invariant.Selects("waits") {
 			m.noteUnmodelled(msg.T("unmodelled.waiting", "at", position(m.recipe, at)))
 		}
 	}

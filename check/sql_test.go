@@ -142,3 +142,34 @@ def release(my): sql("DELETE FROM locks WHERE name = ?", my.name)`
 		}
 	}
 }
+
+func TestOnlyTheFieldWaitsMakesBlockedStatementsInconclusive(t *testing.T) {
+	const recipe = `service = "database"
+table = "locks (name TEXT PRIMARY KEY, owner TEXT)"
+def acquire(my):
+    sql("SELECT pg_advisory_lock(1)")
+def release(my):
+    sql("SELECT pg_advisory_unlock(1)")
+`
+	for invariant, passes := range map[string]bool{
+		"not (alice.holds and waiter.holds)":                  true,
+		`not (alice.holds and alice.phase == "waiting-room")`: true,
+		"not (waiter.holds and waiter.waits)":                 false,
+		"none([alice, waiter], .holds and .waits)":            false,
+	} {
+		dir := t.TempDir()
+		scenario := "title: T\nchapter: C\ngoal: G\nlock: mine.star\nprocesses: [alice, waiter]\nalways:\n  - " + invariant + "\nscript: [start: all]\n"
+		for name, text := range map[string]string{"mine.star": recipe, "mine.yaml": scenario} {
+			if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		s, err := scenarios.Find(filepath.Join(dir, "mine.yaml"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := mustSearch(t, mustBind(t, s, 0), Options{Budget: noFaults}); (shortVerdict(got) == "holds") != passes {
+			t.Errorf("%s: got %s with the doubts %q", invariant, shortVerdict(got), got.Doubts)
+		}
+	}
+}

@@ -40,6 +40,9 @@ func (inv *Always) Holds(states []ProcNow) (bool, error) {
 	return ok, err
 }
 
+// Selects reports whether the invariant selects a field of [ProcNow], given by its name in expressions.
+func (inv *Always) Selects(field string) bool { return slices.Contains(inv.formula.Fields, field) }
+
 // invariants compiles the "always" section.
 func (b *binder) invariants(n *yamltree.Node) {
 	samples := map[string]any{}
