@@ -37,7 +37,39 @@ func (s *snapshot) diagnose(l *Lock, graph *waitGraph) {
 	isDuplicate := func(problem Problem) bool { return problem.What == WaitCycle && len(problem.With) == 1 }
 	if l.mayWaitForItself() && !slices.ContainsFunc(l.Wrong, isDuplicate) {
 		l.addNote(msg.T("note.same_session"))
+		l.doubtSelfBlockedLeader()
 	}
+	if n := s.countLeakedWatches(l); n > 1 { // a single one can be a waiter's, or the result of one race
+		l.addNote(msg.T("note.leaked_watches", "n", n))
+	}
+}
+
+// doubtSelfBlockedLeader marks the first entry of an election as undetermined if its session has queued a second time.
+// Threads that share a session can each ask for a lock, but a client joins an election once, so the first entry may be an
+// orphan of a retried create. This runs after the diagnosis, so that it changes no finding.
+func (l *Lock) doubtSelfBlockedLeader() {
+	head := &l.Line[0]
+	isSecondTry := func(e Entry) bool { return !e.First && e.Znode != "" && e.Session == head.Session }
+	if !head.First || lockname.PurposeOf(head.Znode) != lockname.Election || !slices.ContainsFunc(l.Line, isSecondTry) {
+		return
+	}
+	head.First, head.Undetermined = false, true
+	l.Undetermined = append(l.Undetermined, msg.T("undetermined.second_try"))
+}
+
+// countLeakedWatches returns the number of watches on deleted entries of a queue. Sequence numbers never recur, so none of
+// them can fire.
+func (s *snapshot) countLeakedWatches(l *Lock) (n int) {
+	dir := s.znodes[l.Path]
+	if dir == nil || dir.children == nil {
+		return 0
+	}
+	for path, sessions := range s.watchers {
+		if zk.Parent(path) == dir.path && sequenceRank(path) >= 0 && !slices.Contains(dir.children, zk.Base(path)) {
+			n += len(sessions)
+		}
+	}
+	return n
 }
 
 // addProblem adds a problem with an entry to l, together with its remedy. It ignores the zero Problem.

@@ -224,3 +224,34 @@ func TestOnlySequentialNamesAreShortened(t *testing.T) {
 		}
 	}
 }
+
+func TestLeakedWatchesAreCounted(t *testing.T) {
+	t.Parallel()
+	addr, mutex := startServer(t), queueOf("lock-")
+	a, b := connect(t, addr), connect(t, addr)
+	for range 50 {
+		entry := mutex(a, "/m", "")
+		a.call(&zk.DeleteRequest{Path: entry, Version: -1})
+		b.watch(entry) // too late
+	}
+	mutex(a, "/m", mutex(b, "/m", ""))
+	if text, _ := report(t, addr, "/m", stuck.Options{}); !strings.Contains(text, "50 watches remain on deleted znodes") {
+		t.Error(text)
+	}
+}
+
+func TestLeaderThatQueuesAgainIsUncertain(t *testing.T) {
+	for _, test := range []struct{ dir, prefix, want string }{
+		{"/election", "n_", "holders cannot be determined"},
+		{"/election", "UUID-latch-", "holders cannot be determined"},
+		{"/leader", "HEX__lock__", "holders cannot be determined"},
+		{"/m", "UUID-lock-", "held by"}, // two threads share a Curator client
+	} {
+		addr, join := startServer(t), queueOf(test.prefix)
+		a, b := connect(t, addr), connect(t, addr)
+		join(b, test.dir, join(a, test.dir, join(a, test.dir, "")))
+		if text, bad := report(t, addr, test.dir, stuck.Options{}); bad || !strings.Contains(text, test.dir+": "+test.want) {
+			t.Errorf("%+v: got problems = %v: %s", test, bad, text)
+		}
+	}
+}
