@@ -226,7 +226,7 @@ programs:
 SEEDS = 10
 BUSY = true
 false-alarms:
-	go test ./cmd/lockstep/internal/program -run '^TestNoFalseAlarms$$' -count=1 -timeout 2h -v -seeds=$(SEEDS) -busy=$(BUSY)
+	go test ./cmd/lockstep/internal/program -run '^TestNoFalseAlarms$$' -count=1 -timeout 2h -parallel 4 -v -seeds=$(SEEDS) -busy=$(BUSY)
 
 # histories injects random faults into three real servers and checks the histories with porcupine.
 # SEED=0 picks a random seed. The trace of each failure is saved in TRACES.

@@ -56,9 +56,11 @@ func BenchmarkDefaultCheck(b *testing.B) {
 	}
 }
 
-// checkCorrectLock runs the default check without long holds, and returns the number of schedules.
+// checkCorrectLock runs the default check, and returns the number of schedules.
 func checkCorrectLock(b *testing.B, command ...string) int {
-	out, err := Check(b.Context(), options(command...))
+	o := options(command...)
+	o.Hold = DefaultHold
+	out, err := Check(b.Context(), o)
 	if err != nil {
 		b.Fatal(err)
 	}

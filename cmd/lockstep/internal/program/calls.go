@@ -32,6 +32,7 @@ func (r *run) startCall(c *client, a action) {
 		c.rounds--
 	}
 	c.callStep, c.callTime = len(r.steps)-1, time.Now()
+	c.sent = map[trace.Op]int{}
 	r.observe(c, judge.Event{Kind: eventKinds[a], Recovered: c.recovered()})
 	r.showPhase(c, "")
 	c.process.call(c.id, call)
@@ -137,12 +138,17 @@ func (r *run) survey(subject *client, waited time.Duration) []judge.Belief {
 }
 
 // awaitStepDown lets a holder whose session has expired find that out, while another client takes the lock. It returns
-// when the holder no longer thinks that it holds the lock, or has had enough time.
+// when the holder no longer thinks that it holds the lock, or has had enough time. An early no is not final, because a
+// client may step down while it is disconnected, and resume on its next connection.
 func (r *run) awaitStepDown(c *client) {
 	hasRival := func(o *client) bool { return o != c && (o.Holds() || o.In(trace.Acquiring)) }
+	hasSteppedDown := func() bool {
+		settled := r.hasSettledConnection(c) // before the question, so that the answer is at least as new
+		return r.survey(c, 0)[c.Index] != judge.Yes && settled
+	}
 	r.say(english.T("run.step-down", "who", c.name))
 	start, told := r.host.now(), c.Told
-	for r.survey(c, 0)[c.Index] == judge.Yes && slices.ContainsFunc(r.clients, hasRival) && !r.over() {
+	for !hasSteppedDown() && c.In(trace.Holding) && slices.ContainsFunc(r.clients, hasRival) && !r.over() {
 		if c.Told && !told {
 			start, told = r.host.now(), true
 		}
@@ -153,6 +159,14 @@ func (r *run) awaitStepDown(c *client) {
 		}
 		r.serveUntil(nil, func() bool { return r.host.now() > now+2 }, nil)
 	}
+}
+
+// hasSettledConnection reports whether a client has had time to react to a new connection, or seems not to open one.
+func (r *run) hasSettledConnection(c *client) bool {
+	if c.recovered() {
+		return r.silence(c) > r.quiet
+	}
+	return r.silence(c) > toTicks(reconnectTime)
 }
 
 // learnHolds asks a client that has just acquired the lock alone, to see whether the program supports the call "holds".

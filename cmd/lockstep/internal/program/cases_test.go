@@ -1,6 +1,7 @@
 package program
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -21,6 +22,7 @@ func TestSubtleCases(t *testing.T) {
 	if err := os.CopyFS(dir, os.DirFS("testdata/cases")); err != nil {
 		t.Fatal(err)
 	}
+	ciRuns := map[string]int{"optimist-once": 12, "resumes-leading": 24} // to reach the fault that shows the bug
 	for _, c := range []struct {
 		file          string
 		always, fails bool
@@ -37,6 +39,11 @@ func TestSubtleCases(t *testing.T) {
 		{"skips-delete", false, true, nil, "without sending a request", "two clients"},
 		{"election", false, false, &check.Budget{check.LostConnection: 1, check.Expiry: 1}, "answers no to holds", "holds answered no"},
 		{"keeps-leading", false, true, &check.Budget{check.Expiry: 1}, "still answered yes", "never returns"},
+		{"resumes-leading", true, true, &check.Budget{check.Expiry: 1}, "still answered yes", "never returns"},
+		{"undefined-name", true, true, &check.Budget{check.Crash: 1}, "NameError", "own timeout"},
+		{"optimist", false, true, nil, "requests in a row", "left behind"},
+		{"optimist-once", true, true, &check.Budget{check.LostRequest: 1}, "got no reply to its last request", "in a row"},
+		{"careful", false, false, nil, "burst: at 6 of 6", "but not at"},
 		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {
@@ -50,7 +57,7 @@ func TestSubtleCases(t *testing.T) {
 				o.Hold = 10 * time.Second
 			}
 			if !*all {
-				o.Runs, o.Patience = 4, 3*time.Second
+				o.Runs, o.Patience = cmp.Or(ciRuns[c.file], 4), 3*time.Second
 			}
 			out := mustCheck(t, o)
 			report := fmt.Sprint(out.Verdict(), out.Details())
@@ -87,7 +94,7 @@ func TestElectionsOfTheManual(t *testing.T) {
 			t.Parallel()
 			o := options(manualElection(t, language)...)
 			if !*all {
-				o.Runs = 18 // each fault with each aim
+				o.Runs = shortSearch
 			}
 			out := mustCheck(t, o)
 			expectNoFalseAlarm(t, out, map[string]string{"java": "curator-leader-latch", "python": "kazoo-election"}[language])

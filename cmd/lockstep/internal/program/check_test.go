@@ -93,6 +93,9 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 	return command, dir
 }
 
+// shortSearch is enough schedules for each fault with each aim, and for the probes of a lock with six sites.
+const shortSearch = 36
+
 func options(command ...string) Options {
 	return Options{Command: command, Clients: 3, Rounds: 2, Patience: DefaultPatience}
 }
@@ -215,7 +218,7 @@ func TestVariants(t *testing.T) {
 					case v.violates != "":
 						o.Patience = 3 * time.Second
 					case language != "go":
-						o.Runs = 18 // each fault with each aim
+						o.Runs = shortSearch
 					}
 					if v.name == "single-spin" {
 						o.Budget = &check.Budget{check.Crash: 1} // it also has the bug of single-retry
@@ -243,7 +246,7 @@ func TestScaffoldsAreCorrect(t *testing.T) {
 			args := map[string][]string{"java": {"LockCheck"}, "python": {filepath.Join(dir, "lock_check.py")}}[language]
 			o := options(append(command, args...)...)
 			if !*all {
-				o.Runs = 18
+				o.Runs = shortSearch
 			}
 			expect(t, mustCheck(t, o), "", "")
 		})

@@ -31,10 +31,11 @@ type client struct {
 
 	callStep int // the index of the step that made its latest call
 	callTime time.Time
-	asked    bool   // the call "holds" is in progress
-	belief   answer // to that call
-	repeats  int    // steps since the run last made progress
-	printed  int    // lines of output in the trace
+	sent     map[trace.Op]int // the requests of that call so far
+	asked    bool             // the call "holds" is in progress
+	belief   answer           // to that call
+	repeats  int              // steps since the run last made progress
+	printed  int              // lines of output in the trace
 
 	activeAt   ticks // when it last sent or received something
 	activeTime time.Time
@@ -158,7 +159,7 @@ func (r *run) receive(c *client, q request) {
 	r.observeWait(c)
 	expected := c.Busy() || !c.Active() && len(r.seen.ClaimsOf(c.Client)) > 0 // a library may clean up in the background
 	if expected && c.Phase != trace.NotStarted && !c.Timed && !c.reconnecting && len(c.requests) == 0 {
-		r.observeSleep(r.silence(c))
+		r.observeSilence(r.silence(c))
 	}
 	c.reconnecting = c.reconnecting && q.msg.Class != trace.Open
 	c.requests = append(c.requests, q)

@@ -46,6 +46,9 @@ func (r *run) serve(c *client, drop fault.Kind) {
 		return len(r.filter(func(o *client) bool { return o != c && o.In(trace.Acquiring) && o.held(trace.Notice) > 0 }))
 	}
 	alreadyNotified := notified()
+	if at, isSite := c.nextSite(); isSite {
+		c.sent[at.op] = at.nth
+	}
 	r.stopWaiting(c)
 	r.process(c, drop)
 	r.stall.churn = r.stall.churn || c.repeats > 0 && !slices.Equal(claims, r.seen.Claims())

@@ -17,6 +17,7 @@ type Outcome struct {
 	Findings []*Finding // one for each cause, worst first
 	Finding  *Finding   // the first of them, or nil
 	totals
+	coverage     coverage
 	options      Options
 	layout       layout
 	inquiries    []*inquiry
@@ -135,6 +136,8 @@ func (out *Outcome) Details() (all []check.Detail) {
 		add(msg.T("label.notes"), out.doubts()...)
 		return all
 	}
+	add(msg.T("label.sites"), out.coverage.describe()...)
+	add(msg.T("label.untried"), msg.T("untried"))
 	if wait := out.observed.LongestWait; wait > 0 {
 		add(msg.T("label.wait"), msg.T("wait", "time", story.Span(wait)))
 	}

@@ -29,7 +29,8 @@ func FuzzParseLine(f *testing.F) {
 }
 
 func TestParseScheduleErrors(t *testing.T) {
-	for text, want := range map[string]string{"": "step 1: unknown step", "1o,2a": "step 2: at most", "1o,1o": "step 2: at most", "1o,1Rfly": `operation "fly"`} {
+	for text, want := range map[string]string{"": "step 1: unknown step", "1o,2a": "step 2: at most", "1o,1o": "step 2: at most", "1o,1Rfly": `operation "fly"`,
+		"1o,1Bcreate": "step 2: unknown step", "1o,1B100create": "step 2: unknown step"} {
 		if _, err := ParseSchedule(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got the error %v, want %q", text, err, want)
 		}
@@ -38,6 +39,7 @@ func TestParseScheduleErrors(t *testing.T) {
 
 func FuzzParseSchedule(f *testing.F) {
 	f.Add("1o,2o,1a,1Rcreate,2t,2w,2a,1C")
+	f.Add("1o,2o,1a,2a,2B12get_children")
 	f.Add("1o,1N,2o,1a,1E,1H,2D,2X")
 	f.Fuzz(func(t *testing.T, text string) {
 		s, err := ParseSchedule(text)

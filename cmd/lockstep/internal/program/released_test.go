@@ -132,11 +132,11 @@ func TestReleasedSchedulesWithHolds(t *testing.T) {
 
 func TestReleasedScheduleLetters(t *testing.T) {
 	want := Schedule{
-		{0, open, trace.NoOp}, {1, open, trace.NoOp}, {0, acquire, trace.NoOp}, {1, try, trace.NoOp}, {1, awaitTimeout, trace.NoOp},
-		{0, serve, trace.NoOp}, {0, serveLate, trace.NoOp}, {0, deliver, trace.NoOp}, {0, release, trace.NoOp},
-		{0, loseRequest, trace.Delete}, {1, loseReply, trace.Create}, {0, disconnect, trace.NoOp}, {0, expire, trace.NoOp}, {1, crash, trace.NoOp},
-		{0, tryLong, trace.NoOp}, {0, longHold, trace.NoOp},
-		{0, highSequence, trace.NoOp}, {0, awaitStepDown, trace.NoOp}, {0, lapse, trace.NoOp},
+		{client: 0, action: open}, {client: 1, action: open}, {client: 0, action: acquire}, {client: 1, action: try}, {client: 1, action: awaitTimeout},
+		{client: 0, action: serve}, {client: 0, action: serveLate}, {client: 0, action: deliver}, {client: 0, action: release},
+		{client: 0, action: loseRequest, op: trace.Delete}, {client: 1, action: loseReply, op: trace.Create}, {client: 0, action: disconnect}, {client: 0, action: expire}, {client: 1, action: crash},
+		{client: 0, action: tryLong}, {client: 0, action: longHold},
+		{client: 0, action: highSequence}, {client: 0, action: awaitStepDown}, {client: 0, action: lapse},
 	}
 	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C,1T,1L,1N,1H,1X"); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)

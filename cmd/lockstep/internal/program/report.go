@@ -20,9 +20,23 @@ var cases = []struct {
 	{crash, check.Crash.String()},
 	{loseRequest, check.LostRequest.String()},
 	{loseReply, check.LostReply.String()},
+	{burst, "burst"},
 	{disconnect, check.LostConnection.String()},
 	{expire, check.Expiry.String()},
 }
+
+// caseName returns the name of the case to which a fault belongs.
+func caseName(a action) string {
+	for _, c := range cases {
+		if c.action == a {
+			return c.name
+		}
+	}
+	return ""
+}
+
+// untriedFaults names the faults that Lockstep cannot inject into a program. The message "untried" describes them.
+var untriedFaults = []string{"server-outage", "server-failover", "partition", "pause", "restart", "delete", "clock-jump"}
 
 // mainFault returns the action of the schedule's case.
 func (s Schedule) mainFault() action {
@@ -107,6 +121,8 @@ type Report struct {
 	Source      Source          `json:"source,omitzero"`
 	Findings    []FindingReport `json:"findings"`
 	Cases       []Case          `json:"cases,omitempty"`
+	Sites       []SiteCoverage  `json:"sites,omitempty"` // only without findings
+	NotTried    []string        `json:"not_tried"`
 }
 
 // A FindingReport is the machine-readable form of a [Finding].
@@ -142,8 +158,9 @@ func (out *Outcome) Report(command func(*Finding) string) Report {
 		r.Schedule, r.Replays, r.Reproduced, r.Lesson = f.Schedule.String(), f.Replays, f.Reproduced, f.Lesson()
 		r.Source = f.Source
 	} else {
-		r.Warnings = out.caveats()
+		r.Warnings, r.Sites = out.caveats(), out.coverage.report()
 	}
+	r.NotTried = untriedFaults
 	for _, f := range out.Findings {
 		r.Findings = append(r.Findings, FindingReport{Title: englishTitle(f.violation), Property: f.violation.Property, Symptom: f.violation.Symptom,
 			Explanation: f.explanation, Output: f.Output(), Source: f.Source, Schedule: f.Schedule.String(), Command: command(f),

@@ -13,7 +13,7 @@ const (
 	defaultRuns = 200
 	nearbyRuns  = 60 // after the user's schedule has passed
 
-	// A search that is slow by nature ends after slowSearchTime and minRuns, unless the user has chosen the runs.
+	// A search that is slow by nature ends after slowSearchTime, the probes and minRuns, unless the user has chosen the runs.
 	slowSearchTime = 10 * time.Second
 	minRuns        = 36
 
@@ -33,6 +33,8 @@ type search struct {
 	stop      func() // ends the runs, but not the inquiries
 	inquiring sync.WaitGroup
 	slots     chan struct{} // limits the inquiries that run at once
+
+	randomRuns int // that have been planned
 
 	next   mode // of the next search
 	repeat bool
@@ -74,9 +76,10 @@ func (ch *checker) searchAll(ctx context.Context, hosts *pool) {
 
 // run executes the schedules until ctx ends. Its inquiries continue until inquiryCtx ends.
 func (s *search) run(ctx, inquiryCtx context.Context) {
+	coverage := s.findSites(ctx)
 	start := time.Now()
 	s.mu.Lock()
-	s.out.totals = totals{}
+	s.out.totals, s.out.coverage = totals{}, coverage
 	s.updateStatus()
 	s.mu.Unlock()
 	more := func(i int) bool {
@@ -84,9 +87,9 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 		return s.Runs > 0 || !slow || i < s.leastRuns() || time.Since(start) < slowSearchTime
 	}
 	s.hosts.runAll(ctx, s.plannedRuns(), more, func(i int, h *host) {
-		script, strategy := s.plan(i)
+		script, strategy := s.planNext(i)
 		r := s.execute(ctx, h, s.searchPace(), script, strategy)
-		q := s.examine(inquiryCtx, r)
+		q := s.examine(inquiryCtx, r, strategy.tour)
 		if q == nil {
 			return
 		}
@@ -95,6 +98,19 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 		}
 		s.spawn(&s.inquiring, func() { s.investigate(q, r) })
 	})
+}
+
+// planNext plans schedule number i. Probes and random schedules take turns, so that even a short search has some of each.
+func (s *search) planNext(i int) (Schedule, *strategy) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if i%2 == 1 {
+		if p, ok := s.out.coverage.take(); ok {
+			return nil, s.tourStrategy(p)
+		}
+	}
+	s.randomRuns++
+	return s.plan(s.randomRuns - 1)
 }
 
 // leastRuns returns the number of schedules that even a slow search tries.
@@ -107,18 +123,23 @@ func (s *search) leastRuns() int {
 	case len(s.judged()) > 0:
 		return minRuns / 2
 	}
-	return minRuns
+	probes := len(s.out.coverage.sites) * len(s.out.coverage.faults)
+	return probes + max(minRuns, probes)
 }
 
 func (s *search) updateStatus() {
 	s.status = msg.T("progress.search", "done", s.out.runs, "total", s.plannedRuns())
 }
 
-// examine adds a run to the totals. It returns a new inquiry if the run has a violation that needs one.
-func (s *search) examine(ctx context.Context, r *run) *inquiry {
+// examine adds a run to the totals. It returns a new inquiry if the run has a violation that needs one. t is nil
+// unless the run was a probe's.
+func (s *search) examine(ctx context.Context, r *run, t *tour) *inquiry {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.out.add(&r.result)
+	if t != nil {
+		s.out.coverage.add(t, &r.result)
+	}
 	s.updateStatus()
 	switch {
 	case r.exit != nil && s.isolation == sharedProcess:

@@ -134,6 +134,7 @@ func TestNoFalseAlarms(t *testing.T) {
 	for seed := range *seeds {
 		for _, l := range locks {
 			t.Run(fmt.Sprint(l.name, "/", seed), func(t *testing.T) {
+				t.Parallel() // a check mostly waits for its bursts
 				o := options(l.command...)
 				o.Hold, o.Seed = DefaultHold, uint64(seed)
 				expectNoFalseAlarm(t, mustCheck(t, o), l.name)
@@ -149,7 +150,12 @@ func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
 		switch v := f.violation; control {
 		case "curator-semaphore-mutex":
 			// If a session expires while it holds the internal mutex, two clients create leases, and each waits for the other's.
-			return v.Symptom == judge.Stuck && v.Triggers == judge.AfterExpiry
+			deadlocks := v.Symptom == judge.Stuck && v.Triggers == judge.AfterExpiry
+			// If its retries run out while it releases the internal mutex, acquire fails and the lease remains.
+			leavesLease := slices.ContainsFunc(v.Reasons, func(r judge.Reason) bool {
+				return r.Cause == judge.LeftBehind && strings.Contains(r.Path, "/leases/")
+			})
+			return deadlocks || leavesLease && v.Triggers&judge.AfterBurst != 0
 		case "curator-leader-latch":
 			// If a disconnection or an expiry fails its create, the latch creates a znode when it reconnects, and another when
 			// it retries. It can become the leader with the first, delete it in favor of the second, and go on leading.

@@ -60,7 +60,17 @@ func (ch *checker) confirmPace() pace {
 
 func (o *Options) timeout() time.Duration { return cmp.Or(o.GiveUp, defaultTimeout) }
 
-// observeSleep records that a client has sent a request after a silence.
+// observeSilence records that a client has sent a request after a silence. The backoffs that a burst causes say nothing about
+// the lock's usual sleeps, and would slow down every other run.
+func (r *run) observeSilence(t ticks) {
+	if r.hasBurst {
+		r.longestBackoff = max(r.longestBackoff, t)
+	} else {
+		r.observeSleep(t)
+	}
+}
+
+// observeSleep raises the longest sleep of the lock to t.
 func (ch *checker) observeSleep(t ticks) {
 	for old := ch.longestSleep.Load(); int64(t) > old && !ch.longestSleep.CompareAndSwap(old, int64(t)); {
 		old = ch.longestSleep.Load()
@@ -220,6 +230,9 @@ func (r *run) patienceFor(c *client) ticks {
 	case c.reconnecting:
 		limit = full
 	}
+	if r.hasBurst { // the next backoff may be longer than any so far, also for a cleanup in the background
+		limit = max(limit, full+sleepFactor*r.longestBackoff)
+	}
 	if c.Timed {
 		limit += toTicks(r.timeout())
 	}
@@ -240,5 +253,6 @@ func (r *run) finished() bool {
 	if slices.ContainsFunc(r.clients, func(c *client) bool { return c.Active() || !c.Crashed && c.rounds > 0 }) {
 		return false
 	}
-	return len(r.layout.Claims) == 0 || len(r.seen.Claims()) == 0
+	mustCleanUp := func(c *client) bool { return !c.HadBurst && len(r.seen.ClaimsOf(c.Client)) > 0 }
+	return len(r.layout.Claims) == 0 || !slices.ContainsFunc(r.clients, mustCleanUp)
 }

@@ -198,21 +198,6 @@ func TestRejectedViolationHasASchedule(t *testing.T) {
 	}
 }
 
-// Even the shortest search loses a request that sets a watch.
-func TestShortSearchAimsAtAWatch(t *testing.T) {
-	for _, allFaults := range []bool{false, true} {
-		ch := &checker{Options: Options{Clients: 3, Rounds: 2, AllFaults: allFaults}}
-		aimed := false
-		for n := range minRuns {
-			_, s := ch.plan(n)
-			aimed = aimed || len(s.faults) > 0 && s.faults[0].aim == atWatch
-		}
-		if !aimed {
-			t.Errorf("with AllFaults = %v, none of %d schedules aims at a watch", allFaults, minRuns)
-		}
-	}
-}
-
 func TestAllowedExitIsShown(t *testing.T) {
 	out := &Outcome{rejected: map[judge.Property]Schedule{judge.NoExit: mustParse(t, "1o")}}
 	out.add(&result{allowedExit: errors.New("exit status 2\npanic: index out of range")})

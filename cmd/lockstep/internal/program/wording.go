@@ -70,6 +70,7 @@ var triggerTable = []struct {
 	{judge.AfterTimeout, "timeout", "failures"},
 	{judge.AfterLongHold, "long-hold", "failures"},
 	{judge.AfterHighSequence, "high-sequence", "queue"},
+	{judge.AfterBurst, "burst", "failures"},
 }
 
 // englishTitle describes the bug in one clause.

@@ -3,6 +3,7 @@ package judge
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"time"
 
 	"lockstep/trace"
@@ -10,8 +11,28 @@ import (
 
 // This file judges the ways in which a call or a process ends.
 
-// timeoutWords matches the errors with which locks report their own timeouts.
-var timeoutWords = regexp.MustCompile(`(?i)timed?[ _-]?out|deadline|within \d|超时`)
+var (
+	timeoutWords = regexp.MustCompile(`(?i)timed?[ _-]?out|deadline|within \d|超时`)
+
+	// znodePath matches a path in an error. A user may have named a znode after anything.
+	znodePath = regexp.MustCompile(`(^|[\s'"(=:\[])/[^\s'",)\]]+`)
+
+	// programmingError matches the exceptions and panics that only a mistake in the program raises. Their texts quote its names.
+	programmingError = regexp.MustCompile(`\b(` +
+		`(Name|UnboundLocal|Attribute|Type|Value|Key|Index|Import|ModuleNotFound|ZeroDivision|Overflow|Syntax|NotImplemented|Recursion)Error|` +
+		`(NullPointer|ClassCast|IllegalArgument|NumberFormat|Arithmetic|UnsupportedOperation|NoSuchElement|ClassNotFound)Exception|` +
+		`\w*IndexOutOfBoundsException|(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod)Error|` +
+		`runtime error)\b`)
+)
+
+// mayReportTimeout reports whether the error of a call can be the lock's way to give up.
+func (c *Client) mayReportTimeout(text string) bool {
+	return c.Phase == trace.Acquiring && c.mayHaveTimedOut() && !programmingError.MatchString(text)
+}
+
+func mentionsTimeout(text string) bool {
+	return timeoutWords.MatchString(znodePath.ReplaceAllString(text, " "))
+}
 
 func (s *State) answer(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
@@ -25,7 +46,7 @@ func (s *State) answer(c *Client, e Event) {
 			s.tries--
 		}
 		c.call, c.Timed = Acquire, false
-	case e.Kind == Failed && acquiring && c.mayHaveTimedOut() && timeoutWords.MatchString(e.Text):
+	case e.Kind == Failed && c.mayReportTimeout(e.Text) && mentionsTimeout(e.Text):
 		s.Notes.OwnTimeout = e.Text
 		s.checkTimeout(c)
 	case e.Kind == Failed:
@@ -82,7 +103,7 @@ func (s *State) checkTimeout(c *Client) {
 
 // checkError checks that a fault excuses the failure of a call.
 func (s *State) checkError(c *Client, text string) {
-	acquiring := c.Phase == trace.Acquiring
+	acquiring, mayBeTimeout := c.Phase == trace.Acquiring, c.mayReportTimeout(text)
 	c.failure = Reason{Cause: CallFailed, Who: c.Index, Phase: c.Phase, Text: text}
 	s.setPhase(c, trace.Failed)
 	if c.Excused {
@@ -96,7 +117,7 @@ func (s *State) checkError(c *Client, text string) {
 	switch {
 	case c.Robbed:
 		v.Symptom, v.Reasons = Theft, slices.Concat(v.Reasons, s.theft)
-	case acquiring && c.mayHaveTimedOut() && !c.woken:
+	case mayBeTimeout && !c.woken:
 		v.Reasons = append(v.Reasons, c.because(MayBeTimeout, ""))
 	case c.Fault != 0 && v.Symptom == Failure:
 		v.Reasons = append(v.Reasons, c.because(HadRecovered, ""))
@@ -123,6 +144,9 @@ func (s *State) report(v Violation) {
 	for _, c := range s.Clients {
 		if c.carriedOn != nil {
 			v.Reasons = slices.Concat([]Reason{*c.carriedOn}, v.Reasons)
+		}
+		if c.burstLosses > 1 {
+			v.Reasons = append(v.Reasons, Reason{Cause: LostInARow, Who: c.Index, Text: strconv.Itoa(c.burstLosses)})
 		}
 	}
 	s.Violation = &v

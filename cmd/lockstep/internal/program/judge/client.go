@@ -4,18 +4,20 @@ import "lockstep/trace"
 
 // A Client is what the events so far show about one user of the lock. The scheduler reads its exported fields.
 type Client struct {
-	Index   int
-	Phase   trace.ProcPhase // NotStarted while open is in progress
-	Fault   Kind            // the latest fault that has affected its process or connection, or 0
-	Crashed bool
-	Excused bool   // a fault has interrupted this acquire or hold, so it may end in an error
-	Expired bool   // one of its sessions has expired
-	Told    bool   // it has reconnected since the latest expiry, and so knows of it
-	WaitsOn string // the znode that its last request watches, until a notification is delivered
+	Index    int
+	Phase    trace.ProcPhase // NotStarted while open is in progress
+	Fault    Kind            // the latest fault that has affected its process or connection, or 0
+	Crashed  bool
+	Excused  bool   // a fault has interrupted this acquire or hold, so it may end in an error
+	Expired  bool   // one of its sessions has expired
+	Told     bool   // it has reconnected since the latest expiry, and so knows of it
+	WaitsOn  string // the znode that its last request watches, until a notification is delivered
+	HadBurst bool   // it has lost requests in a row, so its library may have given up on a cleanup
 	Attempt
 
-	round, session int      // numbers of the acquires and sessions so far
-	repeats        int      // see [Event]
+	round, session int // numbers of the acquires and sessions so far
+	repeats        int // see [Event]
+	burstLosses    int
 	failure        Reason   // the latest call that failed
 	carriedOn      *Reason  // the failed release after which it has called acquire again, or nil
 	exception      []string // the output from the first exception in this call

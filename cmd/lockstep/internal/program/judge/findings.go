@@ -82,6 +82,8 @@ func (v *Violation) Explains(other *Violation) bool {
 	switch {
 	case v.Symptom == Failure:
 		return v.errorKey == other.errorKey
+	case v.Symptom == StaleState && other.Symptom == Failure: // alone, the client's next release fails instead
+		return slices.ContainsFunc(other.Reasons, func(r Reason) bool { return r.Cause == CarriedOn })
 	case v.Symptom == Misordered:
 		return other.order == ordersDiffer
 	case other.Symptom == Misordered:

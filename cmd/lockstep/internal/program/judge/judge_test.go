@@ -17,7 +17,7 @@ var (
 	plainKinds = map[string]Kind{"open": Open, "acquire": Acquire, "try": Try, "try-long": TryLong, "release": Release, "ok": Succeeded,
 		"timeout": TimedOut, "error": Failed, "unsupported": Unsupported, "connect": Connected, "notify": Notified, "wait": Waited,
 		"print": Printed, "exit": Exited, "crash": Crash, "expire": Expiry, "lapse": Lapse, "disconnect": Disconnect,
-		"hold": LongHold, "ten": HighSequence, "stall": Stalled, "finish": Finished}
+		"burst": Burst, "hold": LongHold, "ten": HighSequence, "stall": Stalled, "finish": Finished}
 	operations = map[string]trace.Op{"create": trace.Create, "list": trace.GetChildren, "watch": trace.Exists, "get": trace.Get, "delete": trace.Delete}
 	answers    = map[string]Belief{"yes": Yes, "no": No, "?": Unknown, "-": NotAsked}
 )
@@ -87,10 +87,12 @@ const (
 	released = queued + "1 release; 1 delete a-0; 1 ok; "
 	deposed  = queued + "1 expire; 1 loses a-0; 2 notify; 2 list /l; 2 ok; "
 
-	handover     = released + "2 notify; 2 list /l; 2 ok; 2 release; 2 delete b-1; 2 ok; 1 finish"
-	wokenGivesUp = released + "2 notify; 2 timeout"
-	byName       = "1 acquire; 1 create z-0; 1 list /l; 1 ok; 2 acquire; 2 create a-1; 2 list /l; 2 ok"
-	anyOrder     = held + "2 acquire; 2 create b-1; 2 list /l; 2 ok"
+	handover      = released + "2 notify; 2 list /l; 2 ok; 2 release; 2 delete b-1; 2 ok; 1 finish"
+	wokenGivesUp  = released + "2 notify; 2 timeout"
+	byName        = "1 acquire; 1 create z-0; 1 list /l; 1 ok; 2 acquire; 2 create a-1; 2 list /l; 2 ok"
+	gaveUpInBurst = held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
+		"1 release; 1 delete a-0; 1 ok; "
+	anyOrder = held + "2 acquire; 2 create b-1; 2 list /l; 2 ok"
 )
 
 // rules gives, for each script, the property, symptom, triggers and causes of its violation, or "" if it has none.
@@ -141,6 +143,18 @@ var rules = []struct{ name, script, want string }{
 	{"the lock's own timeout", queued + "2 wait; 2 error timed out", ""},
 	{"perhaps the lock's own timeout", queued + "2 wait; 2 error busy", "error error 0 [error may-be-timeout]"},
 	{"an error about a timeout", "1 acquire; 1 error invalid timeout", "error error 0 [error]"},
+	{"an undefined name", queued + "2 wait; 2 error NameError(deadline)", "error error 0 [error]"},
+	{"a wrapped null pointer", queued + "2 wait; 2 error ExecutionException: java.lang.NullPointerException: timeout", "error error 0 [error]"},
+	{"a znode named after a timeout", queued + "2 wait; 2 error NoNode for /deadlines/a", "error error 0 [error may-be-timeout]"},
+	{"a timeout that names its znode", queued + "2 wait; 2 error LockTimeout on /l after 5 s", ""},
+	{"a success after a burst", held + "2 acquire; 2 burst; 2 lose-request list; 2 lose-request list; 2 ok",
+		"exclusion ignored-failure 264 [unanswered both lost-in-a-row]"},
+	{"a success after a burst and a cleanup", held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 lose-request list; 2 delete b-1; 2 ok",
+		"exclusion ignored-failure 264 [no-znode both lost-in-a-row]"},
+	{"a burst of one loss", held + "2 acquire; 2 burst; 2 lose-request list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
+	{"a harmless znode after a burst", gaveUpInBurst + "1 stall", ""},
+	{"a blocking znode after a burst", gaveUpInBurst + "3 acquire; 3 create c-2; 3 list /l; 3 watch b-1; 1 stall",
+		"leftover orphan 264 [error left blocked lost-in-a-row]"},
 	{"an exit", held + "1 exit status 1", "exit exit 0 [exited]"},
 	{"an exit after an expiry", held + "1 expire; 1 exit status 1", ""},
 

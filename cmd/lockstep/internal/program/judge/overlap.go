@@ -108,6 +108,8 @@ func (s *State) diagnoseOverlap(c, holder *Client, e Event) (Symptom, []Reason) 
 			return StaleState, []Reason{o.because(NoRequest, "")}
 		case o.unanswered:
 			return IgnoredLoss, []Reason{o.because(Unanswered, "")}
+		case o.burstLosses > 1 && !s.MayHaveClaim(o): // its library has given up and cleaned up
+			return IgnoredLoss, []Reason{o.because(NoZnode, "")}
 		case o.Fault == Expiry && o.Excused && len(s.ClaimsOf(o)) == 0:
 			return ExpiredWaiter, []Reason{o.because(ExpiredInAcquire, "")}
 		}

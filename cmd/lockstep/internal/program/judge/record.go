@@ -99,6 +99,7 @@ const (
 	Disconnect
 	LostRequest
 	LostReply
+	Burst // the LostRequest events that follow in this call are meant to use up its retries
 	LongHold
 	HighSequence // sequence numbers start just below 10
 

@@ -50,6 +50,9 @@ func (s *State) findLeftover(busy []*Client) *Violation {
 		if owner.Busy() && !slices.Contains(owner.oldClaims, path) {
 			continue
 		}
+		if owner.HadBurst && len(busy) == 0 { // no library can promise a cleanup without a connection, and this one harms nobody
+			continue
+		}
 		v := &Violation{Property: Cleanup, Symptom: Orphan, errorKey: owner.failure.errorKey()}
 		if z.mode != trace.EphemeralZnode && (owner.Crashed || owner.Expired) {
 			v.Symptom = Persistent

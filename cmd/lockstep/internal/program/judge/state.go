@@ -95,6 +95,8 @@ func (s *State) Apply(e Event) {
 		s.changeZnode(c, e)
 	case Crash, Expiry, Lapse, Disconnect, LostRequest, LostReply:
 		s.inject(c, e)
+	case Burst:
+		c.HadBurst = true
 	case LongHold:
 		s.faults++
 		s.triggers |= AfterLongHold
@@ -232,10 +234,23 @@ func (s *State) inject(c *Client, e Event) {
 	case Expiry, Lapse:
 		c.Expired, c.Told, c.Stale = true, false, s.mayHaveWon(c)
 		c.lostWatch = c.WaitsOn != "" && !e.Queued
+	case LostRequest:
+		s.noteBurstLoss(c)
 	case LostReply:
 		c.repeatsDelete = c.In(trace.Releasing) && e.Msg.Op == trace.Delete
 	}
 	c.WaitsOn = ""
+}
+
+// noteBurstLoss counts a lost request of a burst. If the first one ends the call, the burst is an ordinary loss.
+func (s *State) noteBurstLoss(c *Client) {
+	if !c.HadBurst {
+		return
+	}
+	c.burstLosses++
+	if c.burstLosses > 1 {
+		s.triggers |= AfterBurst
+	}
 }
 
 // mayHaveWon reports whether c holds the lock, or may have won it although its acquire has not returned.

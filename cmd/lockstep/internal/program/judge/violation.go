@@ -79,7 +79,7 @@ const (
 )
 
 // Triggers is a set of the kinds of fault that a lock handles in separate code.
-type Triggers uint8
+type Triggers uint16
 
 // The triggers.
 const (
@@ -91,6 +91,7 @@ const (
 	AfterTimeout
 	AfterLongHold
 	AfterHighSequence
+	AfterBurst
 )
 
 var plainTriggers = map[Kind]Triggers{Crash: AfterCrash, Expiry: AfterExpiry, Lapse: 0}
@@ -132,6 +133,7 @@ const (
 	LeftBehind, EmptyRelease                                     Cause = "left", "empty-release"
 	Blocked, OwnZnode, Alone, Missed, LostWatch, Ignored         Cause = "blocked", "own", "alone", "missed", "lost-watch", "ignored"
 	Livelock, NoProgress, PrintedException                       Cause = "livelock", "waited", "exception"
+	LostInARow, NoZnode                                          Cause = "lost-in-a-row", "no-znode"
 )
 
 var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)

@@ -96,9 +96,14 @@ func (l *lock) lost(err error) bool {
 }
 
 func (l *lock) children() ([]string, error) {
-	for {
-		if names, _, err := l.conn.Children(dir); !l.lost(err) {
+	for attempt := 1; ; attempt++ {
+		names, _, err := l.conn.Children(dir)
+		givesUp := has("two-retries") && attempt == 3
+		if !l.lost(err) || givesUp {
 			return names, err
+		}
+		if has("slow-retry") && attempt == 2 {
+			time.Sleep(time.Hour)
 		}
 	}
 }
@@ -137,6 +142,12 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 	fmt.Print("queued as ", l.mine, "... ") // no newline
 	for {
 		names, err := l.children()
+		if l.lost(err) && has("optimist") {
+			return true, nil
+		}
+		if l.lost(err) && has("cleans-up") {
+			return false, errors.Join(err, l.release())
+		}
 		if err != nil {
 			return false, err
 		}

@@ -1,0 +1,235 @@
+package program
+
+import (
+	"context"
+	"slices"
+
+	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+// This file lets the program say where faults belong. One run without faults reveals the requests of its calls, and the
+// search then repeats that run with each fault at each of them.
+
+const (
+	// maxPolledSites is the number of sites for each operation of a call that polls. How many more times it polls depends on
+	// timing, so a later run might not get that far.
+	maxPolledSites = 2
+
+	// maxAttempts is how often a probe is tried if its run does not reach the site, as can happen on a busy machine.
+	maxAttempts = 3
+)
+
+// A site is a request in a call, such as the second getChildren of acquire.
+type site struct {
+	call trace.ProcPhase // Acquiring or Releasing
+	op   trace.Op
+	nth  int // among the call's requests with that operation, counting from 1
+}
+
+func (s site) String() string {
+	return msg.T("site", "op", story.Operation(s.op.String()), "n", s.nth, "call", callNames[s.call])
+}
+
+// nextSite returns the site of the client's next request, and reports whether that is a request of a call.
+func (c *client) nextSite() (site, bool) {
+	m := c.next()
+	inCall := c.In(trace.Acquiring) || c.In(trace.Releasing)
+	return site{c.Phase, m.Op, c.sent[m.Op] + 1}, inCall && m.Class == trace.Request
+}
+
+// A probe is a fault at a site.
+type probe struct {
+	site   site
+	action action
+}
+
+// A tour is a run in which the clients queue in order and each has one round. The first client's release and the second
+// one's acquire are thus contended, and make the same requests every time.
+type tour struct {
+	probe  probe // its action is 0 in the tour that finds the sites
+	losses int   // see step
+	fired  bool
+
+	sites  []site // that the run has passed
+	polled bool   // one of the two calls polls
+}
+
+// tourStrategy returns the strategy of a tour. Others overtake a client that is recovering from a fault, because that is
+// when a retry can do harm.
+func (o *Options) tourStrategy(p probe) *strategy {
+	s := plainStrategy(slices.Repeat([]int{1}, o.Clients)...)
+	s.slowHolder, s.slowVictim = true, true
+	s.tour = &tour{probe: p}
+	if p.action == burst && o.Budget != nil {
+		s.tour.losses = o.Budget[check.LostRequest]
+	}
+	return s
+}
+
+// follows reports whether the tour takes its sites from the current call of c.
+func (t *tour) follows(r *run, c *client) bool {
+	if c.Phase == trace.Releasing {
+		return c.Index == 0 && c.Fault == 0
+	}
+	return c.Index == min(1, len(r.clients)-1) && c.Fault == 0
+}
+
+// permits reports whether a step keeps the tour's order. A release waits for everyone else, so that the lock stays taken
+// while a client handles its fault.
+func (t *tour) permits(r *run, st step) bool {
+	hasCalled := func(c *client) bool { return c.callStep > 0 || c.Crashed }
+	switch st.action {
+	case acquire:
+		if st.client == 0 {
+			return true
+		}
+		before := r.clients[st.client-1]
+		isQueued := before.Index > 0 && before.QueueAt > 0
+		return hasCalled(before) && (isQueued || r.isAtRest(before))
+	case release:
+		return !slices.ContainsFunc(r.clients, func(c *client) bool { return !hasCalled(c) || !r.isAtRest(c) })
+	}
+	return true
+}
+
+// visit notes the site of a step. If that is the probe's site, it returns the step that injects the fault instead.
+func (t *tour) visit(r *run, st step) (fault step, due bool) {
+	c := r.clients[st.client]
+	at, isSite := c.nextSite()
+	if st.action != serve || !isSite || t.fired || !t.follows(r, c) {
+		return step{}, false
+	}
+	t.polled = t.polled || c.repeats >= judge.MinRepeats-1
+	if !slices.Contains(t.sites, at) {
+		t.sites = append(t.sites, at)
+	}
+	if t.probe.action == 0 || at != t.probe.site {
+		return step{}, false
+	}
+	t.fired = true
+	fault = step{client: c.Index, action: t.probe.action, losses: t.losses}
+	if fault.action.hitsRequest() {
+		fault.op = at.op
+	}
+	return fault, true
+}
+
+// siteFaults returns the faults that the search injects at every site.
+func (o *Options) siteFaults() (faults []action) {
+	switch {
+	case o.Schedule != nil:
+		return nil
+	case o.Budget == nil:
+		return []action{loseRequest, loseReply, burst}
+	}
+	for f, n := range o.Budget {
+		if n > 0 {
+			faults = append(faults, faultActions[f])
+		}
+	}
+	if o.Budget[check.LostRequest] > 1 {
+		faults = append(faults, burst)
+	}
+	return faults
+}
+
+// A coverage holds the probes of a search, and what has become of them.
+type coverage struct {
+	sites    []site
+	faults   []action
+	pending  []probe
+	attempts map[probe]int
+	covered  map[probe]bool // its run has finished without a violation
+
+	longestBurst int
+}
+
+// findSites runs a tour without faults, and plans the probes. It leaves any violation to the schedules that follow.
+func (s *search) findSites(ctx context.Context) coverage {
+	cov := coverage{faults: s.siteFaults(), attempts: map[probe]int{}, covered: map[probe]bool{}}
+	if cov.faults == nil {
+		return cov
+	}
+	strategy := s.tourStrategy(probe{})
+	s.hosts.runAll(ctx, 1, func(int) bool { return true }, func(_ int, h *host) { s.execute(ctx, h, s.searchPace(), nil, strategy) })
+	cov.sites = slices.DeleteFunc(strategy.tour.sites, func(at site) bool { return strategy.tour.polled && at.nth > maxPolledSites })
+	for _, fault := range cov.faults {
+		for _, at := range cov.sites {
+			cov.pending = append(cov.pending, probe{at, fault})
+		}
+	}
+	return cov
+}
+
+// take returns the next probe, if one is left.
+func (cov *coverage) take() (p probe, ok bool) {
+	if len(cov.pending) == 0 {
+		return probe{}, false
+	}
+	p, cov.pending = cov.pending[0], cov.pending[1:]
+	cov.attempts[p]++
+	return p, true
+}
+
+// add records the result of a probe's run.
+func (cov *coverage) add(t *tour, r *result) {
+	switch {
+	case r.verdict.Violation != nil:
+	case !t.fired && cov.attempts[t.probe] < maxAttempts:
+		cov.pending = append(cov.pending, t.probe)
+	case t.fired && r.abandoned == "":
+		cov.covered[t.probe] = true
+		for _, st := range r.steps {
+			cov.longestBurst = max(cov.longestBurst, st.losses)
+		}
+	}
+}
+
+// SiteCoverage tells which requests of a lock's calls have passed a fault.
+type SiteCoverage struct {
+	Fault   string   `json:"fault"`
+	Sites   int      `json:"sites"`
+	Covered int      `json:"covered"`
+	Missed  []string `json:"missed,omitempty"`
+}
+
+func (cov *coverage) report() (all []SiteCoverage) {
+	for _, fault := range cov.faults {
+		row := SiteCoverage{Fault: caseName(fault), Sites: len(cov.sites)}
+		for _, at := range cov.sites {
+			if cov.covered[probe{at, fault}] {
+				row.Covered++
+			} else {
+				row.Missed = append(row.Missed, at.String())
+			}
+		}
+		all = append(all, row)
+	}
+	return all
+}
+
+// describe returns the lines of a clean result that say what the probes have covered.
+func (cov *coverage) describe() (lines []string) {
+	if cov.faults == nil {
+		return nil
+	}
+	if len(cov.sites) == 0 {
+		return []string{msg.T("sites.none")}
+	}
+	lines = []string{msg.N("sites", len(cov.sites))}
+	for _, row := range cov.report() {
+		key := "sites.fault"
+		if row.Missed != nil {
+			key = "sites.fault.missed"
+		}
+		lines = append(lines, msg.T(key, "fault", row.Fault, "n", row.Covered, "total", row.Sites, "missed", i18n.JoinItems(row.Missed...)))
+	}
+	if cov.longestBurst > 1 {
+		lines = append(lines, msg.T("sites.burst", "n", cov.longestBurst))
+	}
+	return lines
+}

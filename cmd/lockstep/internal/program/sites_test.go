@@ -1,0 +1,144 @@
+package program
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/trace"
+)
+
+func TestSitesAreCovered(t *testing.T) {
+	t.Parallel()
+	command, _ := build(t, "go", true)
+	queueSites := []string{"create #1 of acquire", "getChildren #1 of acquire", "exists #1 of acquire", "delete #1 of release",
+		"getChildren #2 of acquire"}
+	for _, c := range []struct {
+		name   string
+		budget *check.Budget
+		faults []string
+	}{
+		{"by default", nil, []string{"lost-request", "lost-reply", "burst"}},
+		{"with a fault flag", &check.Budget{check.Crash: 1, check.LostReply: 1}, []string{"crash", "lost-reply"}},
+		{"with several lost requests", &check.Budget{check.LostRequest: 2}, []string{"lost-request", "burst"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			o := options(command[0], "correct")
+			o.Budget, o.Runs = c.budget, shortSearch
+			out := mustCheck(t, o)
+			expect(t, out, "", "")
+			if got := fmt.Sprint(out.coverage.sites); got != fmt.Sprint(queueSites) {
+				t.Errorf("found the sites %s, want %s", got, queueSites)
+			}
+			var faults []string
+			for _, row := range out.Report(nil).Sites {
+				faults = append(faults, row.Fault)
+				if row.Covered != len(queueSites) {
+					t.Errorf("got %+v, want every site", row)
+				}
+			}
+			if !slices.Equal(faults, c.faults) {
+				t.Errorf("the sites got %q, want %q", faults, c.faults)
+			}
+			if c.budget != nil && out.coverage.longestBurst > c.budget[check.LostRequest] {
+				t.Errorf("a burst lost %d requests", out.coverage.longestBurst)
+			}
+		})
+	}
+	t.Run("a short search says what it has missed", func(t *testing.T) {
+		t.Parallel()
+		o := options(command[0], "correct")
+		o.Runs = 1
+		got := fmt.Sprint(mustCheck(t, o).Details())
+		for _, want := range []string{"burst: at 0 of 5, but not at create #1 of acquire", "server outage"} {
+			if !strings.Contains(got, want) {
+				t.Errorf("the details lack %q: %s", want, got)
+			}
+		}
+	})
+}
+
+func TestBurstsUseUpRetries(t *testing.T) {
+	t.Parallel()
+	command, _ := build(t, "go", true)
+	for _, c := range []struct {
+		variant string
+		want    judge.Property
+		says    string
+	}{
+		{"two-retries+optimist", judge.Exclusion, "requests in a row"},
+		{"two-retries", judge.Cleanup, "acquire does not return on c"}, // the znode that it leaves blocks another client
+		{"two-retries+cleans-up", "", ""},
+		{"slow-retry", "", "may have been hanging or only backing off"},
+	} {
+		t.Run(c.variant, func(t *testing.T) {
+			t.Parallel()
+			o := options(command[0], c.variant)
+			o.Runs, o.Patience = shortSearch, 4*time.Second
+			out := mustCheck(t, o)
+			got, said := judge.Property(""), fmt.Sprint(out.doubts())
+			if f := out.Finding; f != nil {
+				got, said = f.violation.Property, fmt.Sprint(f.Explanation())
+				if replay := mustParse(t, f.Schedule.String()); !replay.has(burst) {
+					t.Errorf("the schedule %v has no burst", replay)
+				}
+			}
+			if got != c.want || !strings.Contains(said, c.says) {
+				t.Errorf("found %q with %s, want %q with %q", got, said, c.want, c.says)
+			}
+		})
+	}
+}
+
+func TestWrappersOfCurator(t *testing.T) {
+	if !*all {
+		t.Skip("run make programs; TestBurstsUseUpRetries has the same wrappers in Go")
+	}
+	t.Parallel()
+	command, _ := build(t, "java", true)
+	for wrapper, want := range map[string]judge.Property{"optimist": judge.Exclusion, "careful": ""} {
+		t.Run(wrapper, func(t *testing.T) {
+			t.Parallel()
+			expect(t, mustCheck(t, options(slices.Concat(command, []string{"CuratorLock", wrapper})...)), want, "")
+		})
+	}
+}
+
+func TestLengthOfBurst(t *testing.T) {
+	for _, c := range []struct {
+		why             string
+		losses, planned int
+		elapsed         time.Duration
+		over            bool
+	}{
+		{"a fifth retry is lost too", 5, 0, 20 * time.Second, false},
+		{"a sixth retry gets through", 6, 0, 7 * time.Second, true},
+		{"quick retries go on", 11, 0, 2 * time.Second, false},
+		{"but not for ever", 12, 0, 2 * time.Second, true},
+		{"long backoffs end a burst early", 4, 0, 30 * time.Second, true},
+		{"a replay ignores time", 8, 9, time.Minute, false},
+		{"a replay loses no more", 2, 2, 0, true},
+	} {
+		if got := isBurstOver(c.losses, c.planned, toTicks(c.elapsed), c.elapsed); got != c.over {
+			t.Errorf("%s: over = %v", c.why, got)
+		}
+	}
+}
+
+func TestProbeIsRepeatedUntilItFires(t *testing.T) {
+	p := probe{site{trace.Acquiring, trace.Create, 1}, loseReply}
+	cov := coverage{sites: []site{p.site}, faults: []action{loseReply}, pending: []probe{p}, attempts: map[probe]int{}, covered: map[probe]bool{}}
+	attempts := 0
+	for taken, ok := cov.take(); ok; taken, ok = cov.take() {
+		attempts++
+		cov.add(&tour{probe: taken}, new(result))
+	}
+	if missed := cov.report()[0].Missed; attempts != maxAttempts || len(missed) != 1 {
+		t.Errorf("after %d attempts, the missed sites are %q", attempts, missed)
+	}
+}
