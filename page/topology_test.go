@@ -103,7 +103,7 @@ func (b *browser) checkIndex(open func(string)) {
 	expect(b, countExpr("#herd .notified"), 99)
 	expect(b, countExpr("#queue .notified"), 1)
 	b.click("#play", "Play")
-	b.awaitText("#queue", "c2 holds the lock")
+	b.await(`document.querySelector("#queue .holding[data-node=c2]")`)
 }
 
 // checkEditor types an error into the recipe, corrects it, and runs the edit.
