@@ -1,12 +1,13 @@
 package check
 
 import (
+	"slices"
+
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
-	"slices"
 )
 
 // A SQL statement may take several "serve" moves, and remains its client's first pending call until the last of them.

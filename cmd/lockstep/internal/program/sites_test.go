@@ -119,7 +119,7 @@ func TestLengthOfBurst(t *testing.T) {
 		{"a fifth retry is lost too", 5, 0, 20 * time.Second, false},
 		{"a sixth retry gets through", 6, 0, 7 * time.Second, true},
 		{"quick retries go on", 11, 0, 2 * time.Second, false},
-		{"but not for ever", 12, 0, 2 * time.Second, true},
+		{"but not forever", 12, 0, 2 * time.Second, true},
 		{"long backoffs end a burst early", 4, 0, 30 * time.Second, true},
 		{"a replay ignores time", 8, 9, time.Minute, false},
 		{"a replay loses no more", 2, 2, 0, true},

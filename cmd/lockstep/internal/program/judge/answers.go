@@ -12,6 +12,7 @@ import (
 // This file judges the ways in which a call or a process ends.
 
 var (
+	// timeoutWords matches the errors with which locks report their own timeouts.
 	timeoutWords = regexp.MustCompile(`(?i)timed?[ _-]?out|deadline|within \d|超时`)
 
 	// znodePath matches a path in an error. A user may have named a znode after anything.
