@@ -156,6 +156,9 @@ def release(my):
 		`not (alice.holds and alice.phase == "waiting-room")`: true,
 		"not (waiter.holds and waiter.waits)":                 false,
 		"none([alice, waiter], .holds and .waits)":            false,
+		"count([alice, waiter], .holds) < 2":                  true,
+		"alice == waiter or true":                             false,
+		`string(waiter) != ""`:                                false,
 	} {
 		dir := t.TempDir()
 		scenario := "title: T\nchapter: C\ngoal: G\nlock: mine.star\nprocesses: [alice, waiter]\nalways:\n  - " + invariant + "\nscript: [start: all]\n"

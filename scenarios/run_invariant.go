@@ -40,8 +40,8 @@ func (inv *Always) Holds(states []ProcNow) (bool, error) {
 	return ok, err
 }
 
-// Selects reports whether the invariant selects a field of [ProcNow], given by its name in expressions.
-func (inv *Always) Selects(field string) bool { return slices.Contains(inv.formula.Fields, field) }
+// Selects reports whether the invariant may depend on a field of [ProcNow], given by its name in expressions.
+func (inv *Always) Selects(field string) bool { return inv.formula.MayRead(field, inv.Who) }
 
 // invariants compiles the "always" section.
 func (b *binder) invariants(n *yamltree.Node) {
