@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/charmbracelet/x/ansi"
+	"github.com/charmbracelet/x/term"
 	"github.com/creack/pty"
 
 	"lockstep/internal/course"
@@ -36,6 +37,10 @@ func (u *user) open(cmd *exec.Cmd) *terminal {
 	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 30, Cols: 120}) // the default size on Windows
 	check(u.T, err)
 	u.Cleanup(func() { file.Close() })
+	// Wine switches the terminal to raw mode only when the program first reads. Until then, the terminal would turn Enter
+	// into a line feed, which Wine takes for Ctrl+Enter.
+	_, err = term.MakeRaw(file.Fd())
+	check(u.T, err)
 	t := &terminal{user: u, cmd: cmd, file: file}
 	go t.read()
 	return t
