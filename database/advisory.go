@@ -9,7 +9,13 @@ import (
 
 // advisoryFunctions lists the functions that take an advisory key of one or two integers. Each has a variant with the
 // suffix "_shared".
-var advisoryFunctions = []string{"pg_advisory_lock", "pg_try_advisory_lock", "pg_advisory_xact_lock", "pg_try_advisory_xact_lock", "pg_advisory_unlock"}
+var advisoryFunctions = []string{
+	"pg_advisory_lock",
+	"pg_try_advisory_lock",
+	"pg_advisory_xact_lock",
+	"pg_try_advisory_xact_lock",
+	"pg_advisory_unlock",
+}
 
 const unlockAllFunction = "pg_advisory_unlock_all"
 
@@ -17,7 +23,8 @@ const unlockAllFunction = "pg_advisory_unlock_all"
 // query, so each step evaluates the query from the start, and calls made in earlier steps return their recorded
 // results.
 func (x *execution) callAdvisory(function string, key []any) (any, error) {
-	switch x.advisoryCalls++; {
+	x.advisoryCalls++
+	switch {
 	case x.advisoryCalls <= len(x.advisoryResults):
 		return x.advisoryResults[x.advisoryCalls-1], nil
 	case x.advisoryCalls > maxResultRows:
@@ -27,7 +34,8 @@ func (x *execution) callAdvisory(function string, key []any) (any, error) {
 	}
 	result, err := x.applyAdvisory(function, key)
 	if err == nil {
-		x.advisoryResults, x.mustPause = appendCopy(x.advisoryResults, result), true
+		x.advisoryResults = appendCopy(x.advisoryResults, result)
+		x.mustPause = true
 	}
 	return result, err
 }

@@ -19,8 +19,9 @@ func (e *Engine) Set(name, column string, value int64) error {
 	if e.table.Name == "" {
 		return Error("the database has no table")
 	}
-	q := sqlplan.Quote
-	_, err := e.Do(noClient, 0, fmt.Sprintf("UPDATE %s SET %s = ? WHERE %s = ?", q(e.table.Name), q(column), q(e.table.Columns[0].Name)), value, name)
+	table, nameColumn := sqlplan.Quote(e.table.Name), sqlplan.Quote(e.table.Columns[0].Name)
+	update := fmt.Sprintf("UPDATE %s SET %s = ? WHERE %s = ?", table, sqlplan.Quote(column), nameColumn)
+	_, err := e.Do(noClient, 0, update, value, name)
 	return err
 }
 

@@ -47,17 +47,21 @@ func (e *Engine) runSQLite(s *session, now int64, st Statement) Step {
 	switch {
 	case err != nil:
 	case plan.Kind == sqlplan.Verbatim:
-		x.step.UsesRowID, err = plan.UsesRowID, x.runSQLiteQuery()
+		x.step.UsesRowID = plan.UsesRowID
+		err = x.runSQLiteQuery()
 	default:
 		err = x.runSQLiteControl()
 	}
-	if s.status == txImplicit && (err == nil || len(s.writes) > 0) && x.commitFile() != nil {
+	hasWorkToCommit := err == nil || len(s.writes) > 0 // a statement that fails may keep some changes; see sqliteOutcome
+	if s.status == txImplicit && hasWorkToCommit && x.commitFile() != nil {
 		err = ErrBusy
 	}
-	if s.status == txImplicit {
+	if s.status == txImplicit { // the statement failed, or its commit did
 		s.rollback()
 	}
-	x.step.Done, x.step.Clock, x.step.Err = true, s.clock, toRejection(err)
+	x.step.Done = true
+	x.step.Clock = s.clock
+	x.step.Err = toRejection(err)
 	if err == nil {
 		x.step.Result = s.result
 	} else {
@@ -157,7 +161,7 @@ func (x *execution) runSQLiteControl() error {
 		x.rollback()
 	case sqlplan.Savepoint:
 		if !open {
-			x.status, x.savepoints = txOpen, []savepoint{{x.plan.Name, x.txState}}
+			x.beginWithSavepoint(x.plan.Name)
 		}
 		return x.runControl()
 	default:
@@ -174,8 +178,8 @@ func (x *execution) releaseOrRollbackTo() error {
 		case i == 0 || !strings.EqualFold(point.name, x.plan.Name):
 			continue
 		case x.plan.Kind == sqlplan.RollbackTo:
-			x.savepoints, x.txState = x.savepoints[:i+1], point.txState
-		case i == 1 && x.savepoints[0].name != "":
+			x.rollbackTo(i)
+		case x.beganTransaction(i):
 			return x.commitFile()
 		default:
 			x.savepoints = x.savepoints[:i]

@@ -49,7 +49,7 @@ func (v *verbatimConn) planSQLite(statement string) (*sqlplan.Plan, error) {
 	p := sqlplan.PlanVerbatim(statement)
 	if p == nil {
 		control, err := v.table.Plan(statement)
-		if err != nil || control.Kind < sqlplan.Begin || control.Kind > sqlplan.RollbackTo {
+		if err != nil || !control.Kind.ControlsTransaction() {
 			return nil, sqliteDialectError("expected one query, write or transaction statement, within the size limits")
 		}
 		p = control
@@ -69,7 +69,13 @@ func (v *verbatimConn) planSQLite(statement string) (*sqlplan.Plan, error) {
 			lock = p.TableLock
 		}
 	}
-	return &sqlplan.Plan{Kind: p.Kind, NumValues: s.BindCount(), TableLock: lock, UsesRowID: rowIDPattern.MatchString(statement)}, v.translateError(err, nil)
+	plan := &sqlplan.Plan{
+		Kind:      p.Kind,
+		NumValues: s.BindCount(),
+		TableLock: lock,
+		UsesRowID: rowIDPattern.MatchString(statement),
+	}
+	return plan, v.translateError(err, nil)
 }
 
 func sqliteDialectError(cause string) error {
@@ -89,7 +95,8 @@ func (ev *sqliteEvaluator) evaluateSQLite(x *execution, rows rowSet, sequence in
 		return out, v.translateError(err, nil)
 	}
 	out.Result, out.err = v.runUntrusted(x, x.Text)
-	if out.rolledBack = v.GetAutocommit(); !out.rolledBack {
+	out.rolledBack = v.GetAutocommit()
+	if !out.rolledBack {
 		defer v.Exec("ROLLBACK")
 	}
 	if errors.Is(out.err, sqlite3.INTERRUPT) {

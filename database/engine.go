@@ -125,7 +125,9 @@ func (e *Engine) Start(client, now int64, st Statement) Step {
 	if s.plan == nil {
 		return e.finish(s, Step{Err: err})
 	}
-	s.NoWait = s.NoWait || st.SQLite && s.plan.Kind == sqlplan.Begin // as in SQLite, BEGIN IMMEDIATE fails instead of waiting
+	if st.SQLite && s.plan.Kind == sqlplan.Begin {
+		s.NoWait = true // as in SQLite, BEGIN IMMEDIATE fails instead of waiting
+	}
 	return e.Resume(client, now)
 }
 
@@ -149,7 +151,9 @@ func (e *Engine) Resume(client, now int64) Step {
 		e.fallBack(s, err)
 		return e.Resume(client, now)
 	}
-	x.step.Clock, x.step.UsesRowID, x.step.Dialect = s.clock, s.plan.UsesRowID, s.fallbackReason()
+	x.step.Clock = s.clock
+	x.step.UsesRowID = s.plan.UsesRowID
+	x.step.Dialect = s.fallbackReason()
 	switch {
 	case err == errBlocked && s.NoWait:
 		err = ErrBusy
@@ -182,16 +186,18 @@ func (e *Engine) finish(s *session, step Step) Step {
 		}
 	case s.status == txImplicit:
 		s.rollback()
-	case step.Err == ErrBusy:
+	case step.Err == ErrBusy: // only the statement is undone; see Options.NoWait
 		s.txState = s.initialState
 	default:
 		s.abort()
 	}
-	if step.Done, step.Err = true, toRejection(step.Err); step.Err != nil {
+	step.Done = true
+	step.Err = toRejection(step.Err)
+	if step.Err != nil {
 		step.Written = nil
 	}
 	s.statement = (statement{})
-	if s.status == txIdle && len(s.advisory) == 0 && s.settings == (timeouts{}) {
+	if s.isStateless() {
 		e.Disconnect(s.client)
 	} else {
 		e.grant()

@@ -49,14 +49,32 @@ func TimedOut(err error) bool {
 	return errors.Is(err, ErrLockTimeout) || errors.Is(err, ErrStatementTimeout)
 }
 
-// conditions pairs PostgreSQL's condition names with their SQLSTATEs. It includes "serialization_failure", which the
-// model never reports, because code that retries after a deadlock usually catches that error too.
-var conditions = [][2]string{
-	{"unique_violation", "23505"}, {"lock_not_available", "55P03"}, {"deadlock_detected", "40P01"}, {"query_canceled", "57014"},
-	{"in_failed_sql_transaction", "25P02"}, {"no_active_sql_transaction", "25P01"}, {"invalid_savepoint_specification", "3B001"},
-	{"not_null_violation", "23502"}, {"check_violation", "23514"}, {"cardinality_violation", "21000"},
-	{"string_data_right_truncation", "22001"}, {"numeric_value_out_of_range", "22003"}, {"division_by_zero", "22012"},
-	{"invalid_text_representation", "22P02"}, {"serialization_failure", "40001"},
+// condition is one of PostgreSQL's error conditions.
+type condition struct{ name, sqlState string }
+
+// conditions lists the errors that a recipe can catch. It includes "serialization_failure", which the model never
+// reports, because code that retries after a deadlock usually catches that error too.
+var conditions = []condition{
+	{"unique_violation", "23505"},
+	{"lock_not_available", "55P03"},
+	{"deadlock_detected", "40P01"},
+	{"query_canceled", "57014"},
+	{"in_failed_sql_transaction", "25P02"},
+	{"no_active_sql_transaction", "25P01"},
+	{"invalid_savepoint_specification", "3B001"},
+	{"not_null_violation", "23502"},
+	{"check_violation", "23514"},
+	{"cardinality_violation", "21000"},
+	{"string_data_right_truncation", "22001"},
+	{"numeric_value_out_of_range", "22003"},
+	{"division_by_zero", "22012"},
+	{"invalid_text_representation", "22P02"},
+	{"serialization_failure", "40001"},
+}
+
+// isDataError reports whether c is in SQLSTATE class 21 (cardinality violation) or 22 (data exception).
+func (c condition) isDataError() bool {
+	return strings.HasPrefix(c.sqlState, "21") || strings.HasPrefix(c.sqlState, "22")
 }
 
 // sqliteConditions maps the SQLSTATE of a constraint violation to the name of the constraint in SQLite's error
@@ -66,19 +84,29 @@ var sqliteConditions = map[string]string{"23505": "UNIQUE", "23502": "NOT NULL",
 // ErrorNames returns every condition name and SQLSTATE that a recipe can catch.
 func ErrorNames() (names []string) {
 	for _, c := range conditions {
-		names = append(names, c[:]...)
+		names = append(names, c.name, c.sqlState)
 	}
 	return names
 }
 
 // ErrorNames returns the error's condition name and SQLSTATE, or nil if it has none.
 func (e Error) ErrorNames() []string {
-	for _, c := range conditions {
-		if strings.HasSuffix(string(e), "(SQLSTATE "+c[1]+")") || strings.HasPrefix(string(e), "constraint failed: "+sqliteConditions[c[1]]+" constraint") {
-			return c[:]
-		}
+	if c, ok := e.condition(); ok {
+		return []string{c.name, c.sqlState}
 	}
 	return nil
+}
+
+// condition identifies the error by its text, which may be in the form of either PostgreSQL or SQLite.
+func (e Error) condition() (condition, bool) {
+	for _, c := range conditions {
+		postgresSuffix := "(SQLSTATE " + c.sqlState + ")"
+		sqlitePrefix := "constraint failed: " + sqliteConditions[c.sqlState] + " constraint"
+		if strings.HasSuffix(string(e), postgresSuffix) || strings.HasPrefix(string(e), sqlitePrefix) {
+			return c, true
+		}
+	}
+	return condition{}, false
 }
 
 // Rejection is the error for a statement that is invalid or unsupported, regardless of what other clients do.

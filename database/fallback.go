@@ -8,8 +8,16 @@ import (
 	"lockstep/database/internal/sqlplan"
 )
 
-var postgresOnly = regexp.MustCompile(`(?is)\bpg_\w+\s*\(|^\s*(lock\s+table\s+\S+\s*(in\s|nowait|;|$)|start\s+transaction|set\s.*_timeout)|` +
-	`\b(select|insert|update|delete)\s.*(\sfor\s+(update|share|no\s+key)\b|\binterval\s*'|\b(clock_timestamp|make_interval|extract)\s*\()`)
+// Patterns for the syntax that PostgreSQL accepts and SQLite does not.
+const (
+	postgresFunction  = `\bpg_\w+\s*\(`
+	postgresStatement = `^\s*(lock\s+table\s+\S+\s*(in\s|nowait|;|$)|start\s+transaction|set\s.*_timeout)`
+	postgresRowLock   = `\sfor\s+(update|share|no\s+key)\b`
+	postgresTime      = `\binterval\s*'|\b(clock_timestamp|make_interval|extract)\s*\(`
+	postgresQuery     = `\b(select|insert|update|delete)\s.*(` + postgresRowLock + `|` + postgresTime + `)`
+)
+
+var postgresOnly = regexp.MustCompile(`(?is)` + postgresFunction + `|` + postgresStatement + `|` + postgresQuery)
 
 // NeedsPostgres reports whether text contains locking or time syntax that PostgreSQL accepts and SQLite does not.
 func NeedsPostgres(text string) bool { return postgresOnly.MatchString(text) }
@@ -31,7 +39,8 @@ func (x *execution) checkDialect() error {
 		return errRowID
 	}
 	for _, column := range x.plan.SortedColumns {
-		if rows := x.visibleRows(); len(rows) > 1 && slices.ContainsFunc(rows, func(r *row) bool { return r.values[column] == nil }) {
+		isNull := func(r *row) bool { return r.values[column] == nil }
+		if rows := x.visibleRows(); len(rows) > 1 && slices.ContainsFunc(rows, isNull) {
 			return errNullOrder
 		}
 	}
@@ -43,10 +52,11 @@ func (x *execution) checkDialect() error {
 func isDialectError(err error) bool {
 	switch e := err.(type) {
 	case *sqlplan.Error:
-		return e.Alternative != "" && !e.Misread
-	case Error: // classes 21 and 22 are cardinality violations and data exceptions
-		names := e.ErrorNames()
-		return e == errNotNull || names != nil && names[1] < "23"
+		isUnsupported := e.Alternative != ""
+		return isUnsupported && !e.Misread
+	case Error: // SQLite may accept a value that PostgreSQL rejects
+		c, _ := e.condition()
+		return e == errNotNull || c.isDataError()
 	}
 	return err == errRowID || err == errNullOrder || err == errLike
 }
@@ -54,8 +64,15 @@ func isDialectError(err error) bool {
 // fallBack undoes the session's statement and prepares to run it verbatim on SQLite. If SQLite does not accept the
 // statement, the session keeps its current plan.
 func (e *Engine) fallBack(s *session, cause error) {
-	s.txState, s.SQLite = s.initialState, false
-	s.statement = statement{Statement: s.Statement, plan: s.plan, started: s.started, initialState: s.initialState, advisoryResults: s.advisoryResults}
+	s.txState = s.initialState
+	s.SQLite = false // a statement falls back at most once
+	s.statement = statement{
+		Statement:       s.Statement,
+		plan:            s.plan,
+		started:         s.started,
+		initialState:    s.initialState,
+		advisoryResults: s.advisoryResults, // a call that has taken effect must not be repeated
+	}
 	if plan := e.sql.planVerbatim(s.Text, len(s.Values)); plan != nil {
 		s.plan, s.fallbackCause = plan, cause
 	}
@@ -128,12 +145,14 @@ func (x *execution) assignIDs(before rowSet, contents [][]any) (after rowSet) {
 		x.lastID = max(x.lastID, lastColumnInt(values))
 	}
 	for _, values := range contents {
-		r, last := &row{id: lastColumnInt(values), keys: x.uniqueKeys(values)}, len(values)-1
-		r.values = values[:last]
+		last := len(values) - 1
+		r := &row{id: lastColumnInt(values), values: values[:last], keys: x.uniqueKeys(values)}
 		if values[last] == nil && len(r.keys) > 0 {
 			r.id = ids[r.keys[0]]
 		}
-		if r.id <= 0 || after.find(r.id) != nil || before.find(r.id) == nil && latest.find(r.id) != nil {
+		// SQLite saw only the rows visible to this session, so it may have chosen the ID of another session's new row.
+		usedByOtherSession := before.find(r.id) == nil && latest.find(r.id) != nil
+		if r.id <= 0 || after.find(r.id) != nil || usedByOtherSession {
 			x.lastID++
 			r.id = x.lastID
 		}
@@ -152,9 +171,7 @@ func (x *execution) replaceRows(before, after rowSet) (err error) {
 	}
 	for _, r := range before {
 		if err == nil && missing(r, after) {
-			if _, err = x.lockLatest(r.id, sqlplan.Exclusive, true); err == nil {
-				err = x.store(r, &row{id: r.id})
-			}
+			err = x.deleteRow(r)
 		}
 	}
 	for _, r := range after {

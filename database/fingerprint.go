@@ -74,7 +74,9 @@ func (f *fingerprint) addTxState(w txState) {
 }
 
 func (f *fingerprint) addStatement(s *statement) {
-	f.add(s.Text, literals(s.Values), s.Options, s.started, s.clock, s.phase, s.limit, literals(s.advisoryResults), s.result.Changed, s.granted, s.fallbackReason())
+	f.add(s.Text, literals(s.Values), s.Options, // the request
+		s.started, s.clock, // its times
+		s.phase, s.limit, literals(s.advisoryResults), s.result.Changed, s.granted, s.fallbackReason()) // its progress
 	f.addLocks(s.awaited)
 	f.addTxState(s.initialState)
 	f.addRows(s.snapshot)

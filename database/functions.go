@@ -17,9 +17,12 @@ import (
 
 // allowedBuiltins lists the built-in functions of SQLite that a statement may call. Each is deterministic, and either
 // behaves the same in PostgreSQL or does not exist there.
-var allowedBuiltins = strings.Fields(`abs avg ceil ceiling char coalesce concat concat_ws count dense_rank first_value floor glob group_concat hex
-	if ifnull iif instr lag last_value lead length lower ltrim max min nullif octet_length pow power printf quote rank replace round
-	row_number rtrim sign string_agg sum total trim trunc typeof unicode upper zeroblob`)
+var allowedBuiltins = strings.Fields(`
+	abs ceil ceiling floor pow power round sign trunc
+	char concat concat_ws glob hex instr length lower ltrim octet_length printf quote replace rtrim trim unicode upper
+	coalesce if ifnull iif nullif typeof zeroblob
+	avg count group_concat max min string_agg sum total
+	dense_rank first_value lag last_value lead rank row_number`)
 
 // function is a custom SQL function that takes between minArgs and maxArgs arguments.
 type function struct {
@@ -36,7 +39,7 @@ var functions = map[string]function{
 	"like":                {2, 3, checkedLike},
 	"substr":              {2, 3, strict(substring)},
 	"substring":           {2, 3, strict(substring)},
-	"hashtext":            {1, 1, strict(func(a []any) (any, error) { return int64(int32(crc32.ChecksumIEEE([]byte(asText(a[0]))))), nil })},
+	"hashtext":            {1, 1, strict(hashText)},
 	sqlplan.CastFunction: {2, 2, strict(func(a []any) (any, error) {
 		to, _ := a[1].(int64)
 		return convert(a[0], sqlplan.Type(to))
@@ -87,12 +90,21 @@ func asText(v any) string {
 	return text.(string)
 }
 
+// hashText implements the SQL function "hashtext". The result is a signed 32-bit integer, as in PostgreSQL, but the hash
+// function differs.
+func hashText(a []any) (any, error) {
+	return int64(int32(crc32.ChecksumIEEE([]byte(asText(a[0]))))), nil
+}
+
 // extremum returns the implementation of the SQL function "greatest" if sign is 1, or "least" if it is -1. Both ignore
 // NULL arguments.
 func extremum(sign int) func(*execution, []any) (any, error) {
 	return func(_ *execution, arguments []any) (best any, _ error) {
 		for _, v := range arguments {
-			if v != nil && (best == nil || compare(v, best) == sign) {
+			if v == nil {
+				continue
+			}
+			if best == nil || compare(v, best) == sign {
 				best = v
 			}
 		}

@@ -25,14 +25,22 @@ func (e *Engine) Rows() ([]Row, error) {
 	latest := e.latestRows()
 	rows := make([]Row, min(len(latest), maxResultRows))
 	for i, r := range latest[:len(rows)] {
-		rows[i] = Row{Name: r.name(), Subject: e.subject(r), Columns: columns[1:], Values: normalizeValues(r.values[1:]), Open: e.rows.find(r.id) != r}
-		for _, s := range e.sessions {
-			if s.writes.find(r.id) != nil || slices.ContainsFunc(s.locks, lockRequest{resource{kind: rowLock, id: r.id}, sqlplan.Exclusive}.conflicts) {
-				rows[i].Holders = append(rows[i].Holders, s.client)
-			}
+		rows[i] = Row{
+			Name:    r.name(),
+			Subject: e.subject(r),
+			Columns: columns[1:],
+			Values:  normalizeValues(r.values[1:]),
+			Open:    e.rows.find(r.id) != r,
+			Holders: e.clientsWhere(func(s *session) bool { return s.holdsRow(r.id) }),
 		}
 	}
 	return rows, nil
+}
+
+// holdsRow reports whether the session's transaction has written a row, or locked it in any mode.
+func (s *session) holdsRow(id int64) bool {
+	exclusive := lockRequest{resource{kind: rowLock, id: id}, sqlplan.Exclusive}
+	return s.writes.find(id) != nil || slices.ContainsFunc(s.locks, exclusive.conflicts)
 }
 
 // RowCount returns the number of rows, with uncommitted changes applied.
@@ -52,8 +60,11 @@ func (e *Engine) clientsWhere(match func(*session) bool) (all []int64) {
 
 // ClientsInTransaction returns the clients that are in an explicit transaction.
 func (e *Engine) ClientsInTransaction() []int64 {
-	return e.clientsWhere(func(s *session) bool { return s.status >= txOpen })
+	return e.clientsWhere((*session).inTransaction)
 }
+
+// inTransaction reports whether the session is in an explicit transaction, which may have been aborted.
+func (s *session) inTransaction() bool { return s.status >= txOpen }
 
 // isSignificant reports whether req is a lock on a row or key, an advisory lock, or a table lock stronger than ROW
 // EXCLUSIVE. It is false for the weak table locks that ordinary reads and writes take.
@@ -65,7 +76,8 @@ func (req lockRequest) isSignificant() bool {
 // connection breaks.
 func (e *Engine) Lockers() []int64 {
 	return e.clientsWhere(func(s *session) bool {
-		return len(s.advisory) > 0 || s.file != fileUnlocked || s.status >= txOpen && slices.ContainsFunc(s.locks, lockRequest.isSignificant)
+		hasTransactionLock := s.inTransaction() && slices.ContainsFunc(s.locks, lockRequest.isSignificant)
+		return hasTransactionLock || len(s.advisory) > 0 || s.file != fileUnlocked
 	})
 }
 
@@ -93,7 +105,7 @@ func (e *Engine) resourceName(r resource) string {
 		return "advisory(" + r.key + ")"
 	}
 	for _, row := range slices.Concat(e.latestRows(), e.rows) {
-		if r.kind == rowLock && row.id == r.id || r.kind == keyLock && row.keys[r.id] == r.key {
+		if r.covers(row) {
 			return row.name()
 		}
 	}
@@ -132,7 +144,9 @@ func (e *Engine) Wait(client, now int64) *Wait {
 	if s.settings.lock > 0 {
 		w.Timeout, w.Limit = ErrLockTimeout, s.settings.lock
 	}
-	if left := max(0, s.started+s.settings.statement-now); s.settings.statement > 0 && (w.Timeout == "" || left <= w.Limit) {
+	left := max(0, s.started+s.settings.statement-now)
+	expiresFirst := w.Timeout == "" || left <= w.Limit
+	if s.settings.statement > 0 && expiresFirst {
 		w.Timeout, w.Limit = ErrStatementTimeout, left
 	}
 	return w

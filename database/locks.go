@@ -27,6 +27,17 @@ type resource struct {
 // for the holders.
 func (r resource) isQueued() bool { return r.kind <= advisoryLock }
 
+// covers reports whether r is the given row or one of its unique key values.
+func (r resource) covers(version *row) bool {
+	switch r.kind {
+	case rowLock:
+		return version.id == r.id
+	case keyLock:
+		return version.keys[r.id] == r.key
+	}
+	return false
+}
+
 // lockRequest is a lock on a resource in a given mode, either held or awaited.
 type lockRequest struct {
 	resource
@@ -41,7 +52,10 @@ func (s *session) blocked() bool { return s.awaited.mode != sqlplan.NoLock && !s
 
 // holdsConflicting reports whether the session holds or has been granted a lock that conflicts with req.
 func (s *session) holdsConflicting(req lockRequest) bool {
-	return slices.ContainsFunc(s.locks, req.conflicts) || slices.ContainsFunc(s.advisory, req.conflicts) || s.granted && req.conflicts(s.awaited)
+	if slices.ContainsFunc(s.locks, req.conflicts) || slices.ContainsFunc(s.advisory, req.conflicts) {
+		return true
+	}
+	return s.granted && req.conflicts(s.awaited)
 }
 
 func (s *session) holds(req lockRequest) bool {
@@ -69,9 +83,17 @@ func (e *Engine) conflictingHolders(s *session, req lockRequest) (all []*session
 // req. Only table and advisory locks have a queue. If mayWait is set, s moves ahead of the first waiter that its own
 // locks are blocking.
 func (e *Engine) waitersAhead(s *session, req lockRequest, mayWait bool) (all []*session) {
+	if !req.isQueued() {
+		return nil
+	}
 	for _, client := range e.queue {
 		other := e.session(client)
-		if !req.isQueued() || other == s || mayWait && other.awaited.resource == req.resource && s.holdsConflicting(other.awaited) {
+		if other == s {
+			break
+		}
+		// Waiting behind a session that is itself waiting for s would be a deadlock.
+		overtakes := mayWait && other.awaited.resource == req.resource && s.holdsConflicting(other.awaited)
+		if overtakes {
 			break
 		}
 		if other.blocked() && req.conflicts(other.awaited) {
@@ -85,7 +107,7 @@ func (e *Engine) waitersAhead(s *session, req lockRequest, mayWait bool) (all []
 // it marks the statement as waiting and returns errBlocked. Otherwise it returns ErrLockNotAvailable.
 func (x *execution) requestLock(req lockRequest, mayWait bool) error {
 	switch {
-	case x.holds(req), x.conflictingHolders(x.session, req) == nil && (x.reserved == req || x.waitersAhead(x.session, req, mayWait) == nil):
+	case x.canTake(req, mayWait):
 		return nil
 	case !mayWait:
 		return ErrLockNotAvailable
@@ -94,8 +116,21 @@ func (x *execution) requestLock(req lockRequest, mayWait bool) error {
 	return errBlocked
 }
 
+// canTake reports whether the session can take the lock req without waiting.
+func (x *execution) canTake(req lockRequest, mayWait bool) bool {
+	switch {
+	case x.holds(req):
+		return true
+	case x.conflictingHolders(x.session, req) != nil:
+		return false
+	case x.reserved == req: // the session has already waited its turn; see grant
+		return true
+	}
+	return x.waitersAhead(x.session, req, mayWait) == nil
+}
+
 // lock takes the lock req for the rest of the transaction. If the lock is not available, it returns the error from
-// await.
+// requestLock.
 func (x *execution) lock(req lockRequest, mayWait bool) error {
 	err := x.requestLock(req, mayWait)
 	if err == nil {
@@ -107,7 +142,10 @@ func (x *execution) lock(req lockRequest, mayWait bool) error {
 // grant reserves each lock that has become free for a session that is waiting for it. The reservation lasts until the
 // end of that session's next step.
 func (e *Engine) grant() {
-	served := func(client int64) bool { s := e.session(client); return s == nil || !s.blocked() }
+	served := func(client int64) bool {
+		s := e.session(client)
+		return s == nil || !s.blocked()
+	}
 	e.queue = slices.DeleteFunc(e.queue, served)
 	var holder *session // last blocker found; it usually blocks the next waiter too, so it is checked first
 	for _, client := range e.queue {

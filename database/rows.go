@@ -119,11 +119,14 @@ func compare(a, b any) int {
 	return cmp.Or(cmp.Compare(number(a), number(b)), cmp.Compare(fmt.Sprint(a), fmt.Sprint(b)))
 }
 
+// fitsInt64 reports whether f converts to an int64 without overflow or rounding.
+func fitsInt64(f float64) bool { return f > -1<<63 && f < 1<<63 && f == float64(int64(f)) }
+
 // normalizeValues returns a copy of values with each integral float64 as an int64, and each blob as a string.
 func normalizeValues(values []any) []any {
 	values = slices.Clone(values)
 	for i, v := range values {
-		if f, ok := v.(float64); ok && f > -1<<63 && f < 1<<63 && f == float64(int64(f)) {
+		if f, ok := v.(float64); ok && fitsInt64(f) {
 			values[i] = int64(f)
 		} else if b, ok := v.(blob); ok {
 			values[i] = string(b)

@@ -3,6 +3,8 @@ package database
 import (
 	"regexp"
 	"slices"
+
+	"lockstep/database/internal/sqlplan"
 )
 
 // usedSerials returns the integers that are in use in a column, including those of uncommitted rows and of rows about
@@ -37,15 +39,26 @@ func (e *Engine) ReuseSerials() { e.reuseSerials = true }
 // ReadsSerial reports whether the SQL in text may depend on the value of a serial column.
 func (e *Engine) ReadsSerial(text string) bool {
 	for _, c := range e.table.Columns {
-		if c.Serial && (wildcardPattern.MatchString(text) || slices.ContainsFunc(identifierPattern.FindAllString(text, -1), c.HasName)) {
+		if c.Serial && mayUseColumn(text, c) {
 			return true
 		}
 	}
 	return false
 }
 
+// mayUseColumn reports whether the SQL in text names the column, or uses columns without naming them.
+func mayUseColumn(text string, c sqlplan.Column) bool {
+	return wildcardPattern.MatchString(text) || slices.ContainsFunc(identifierPattern.FindAllString(text, -1), c.HasName)
+}
+
+// Patterns for SQL that uses columns without naming them.
+const (
+	selectStar           = `(select|distinct|all|returning|[,.])\s*\*`
+	insertWithoutColumns = `into\s+[^\s(]+(\s+as\s+\w+)?\s+(values|select)`
+	naturalJoin          = `natural`
+)
+
 var (
-	// wildcardPattern matches SQL that uses columns without naming them.
-	wildcardPattern   = regexp.MustCompile(`(?i)(select|distinct|all|returning|[,.])\s*\*|into\s+[^\s(]+(\s+as\s+\w+)?\s+(values|select)|natural`)
+	wildcardPattern   = regexp.MustCompile(`(?i)` + selectStar + `|` + insertWithoutColumns + `|` + naturalJoin)
 	identifierPattern = regexp.MustCompile(`[\pL\w]+`)
 )

@@ -206,7 +206,8 @@ func (ev *sqliteEvaluator) evaluate(x *execution, q sqlplan.Query, contents map[
 	defer func() { ev.current = nil }()
 	query := q.String()
 	for schema, rows := range contents {
-		if !strings.Contains(query, ev.table.QualifiedName(schema)) && (schema != sqlplan.Snapshot || !x.plan.ReadsSnapshot) {
+		isImplied := schema == sqlplan.Snapshot && x.plan.ReadsSnapshot // an unqualified table name refers to the snapshot
+		if !isImplied && !strings.Contains(query, ev.table.QualifiedName(schema)) {
 			continue
 		}
 		if err := ev.load(schema, rows); err != nil {
@@ -214,7 +215,9 @@ func (ev *sqliteEvaluator) evaluate(x *execution, q sqlplan.Query, contents map[
 		}
 	}
 	r, err := ev.run(budgetContext{context.Background(), &x.budget}, query, x.Values...)
-	if changed := ev.Changes(); result != "" && (changed > 0 || err != nil) {
+	changed := ev.Changes()
+	mayHaveWritten := changed > 0 || err != nil
+	if result != "" && mayHaveWritten {
 		delete(ev.loaded, result)
 		if err == nil {
 			r, err = ev.run(context.Background(), "SELECT *, _rowid_ FROM "+ev.table.QualifiedName(result))
@@ -235,11 +238,13 @@ func (c *connection) load(schema string, rows rowSet) error {
 	for ; same < min(len(old), len(rows)) && old[same] == rows[same]; same++ {
 		lastKept = rows[same].id
 	}
-	if c.table.Name == "" || known && same == len(old) && same == len(rows) {
+	upToDate := known && same == len(old) && same == len(rows)
+	if c.table.Name == "" || upToDate {
 		return nil
 	}
 	delete(c.loaded, schema)
-	if _, err := c.run(context.Background(), "DELETE FROM "+c.table.QualifiedName(schema)+" WHERE _rowid_ NOT BETWEEN 0 AND ?", lastKept); err != nil {
+	deleteStale := "DELETE FROM " + c.table.QualifiedName(schema) + " WHERE _rowid_ NOT BETWEEN 0 AND ?"
+	if _, err := c.run(context.Background(), deleteStale, lastKept); err != nil {
 		return err
 	}
 	insert := "INSERT INTO " + c.table.QualifiedName(schema) + " ("

@@ -77,16 +77,32 @@ func (e *Engine) newExecution(s *session, now int64) *execution {
 // run continues until the statement is done, blocks, or reaches a point at which PostgreSQL lets other sessions
 // interleave.
 func (x *execution) run() error {
-	for phases := [...]func() error{x.start, x.lockRows, x.read, x.writeRows}; x.phase < phaseCommit; x.phase++ {
+	phases := [...]func() error{
+		phaseStart: x.start,
+		phaseLock:  x.lockRows,
+		phaseRead:  x.read,
+		phaseWrite: x.writeRows,
+	}
+	for ; x.phase < phaseCommit; x.phase++ {
 		if err := phases[x.phase](); err != nil {
 			return err
 		}
 	}
-	if x.mustPause && x.status == txImplicit && slices.ContainsFunc(x.locks, lockRequest.isSignificant) && (x.Stepwise || x.result.Changed > 1) {
+	if x.pausesBeforeCommit() {
 		x.snapshot, x.locked, x.writtenIDs = nil, nil, nil
 		return errPaused
 	}
 	return nil
+}
+
+// pausesBeforeCommit reports whether the automatic commit takes a step of its own, so that other sessions can encounter
+// the statement's locks. Without [Options.Stepwise], only a statement that has changed several rows pauses here.
+func (x *execution) pausesBeforeCommit() bool {
+	if !x.mustPause || x.status != txImplicit {
+		return false
+	}
+	showsLocks := x.Stepwise || x.result.Changed > 1
+	return showsLocks && slices.ContainsFunc(x.locks, lockRequest.isSignificant)
 }
 
 func (x *execution) visibleRows() rowSet { return x.rows.apply(x.writes) }
@@ -124,7 +140,8 @@ func (x *execution) start() error {
 	found, err := x.sql.evaluate(x, l.Scan, map[string]rowSet{sqlplan.Snapshot: visible}, "")
 	for _, values := range found.Rows {
 		if r := visible.find(lastColumnInt(values)); r != nil {
-			x.pendingRows, x.mustPause = append(x.pendingRows, r), true
+			x.pendingRows = append(x.pendingRows, r)
+			x.mustPause = true
 		}
 	}
 	return err
@@ -157,13 +174,15 @@ func (x *execution) lockLatest(id int64, mode sqlplan.Mode, mayWait bool) (*row,
 // eachRow calls handle for the pending rows, one per step. If handle returns errBlocked, it is called again for the
 // same row when the statement resumes.
 func (x *execution) eachRow(handle func(*row) error) error {
-	for ; len(x.pendingRows) > 0; x.pendingRows, x.mustPause = x.pendingRows[1:], true {
+	for len(x.pendingRows) > 0 {
 		if x.mustPause {
 			return errPaused
 		}
 		if err := handle(x.pendingRows[0]); err != nil {
 			return err
 		}
+		x.pendingRows = x.pendingRows[1:]
+		x.mustPause = true
 	}
 	return nil
 }
@@ -176,10 +195,13 @@ func (x *execution) lockRows() error {
 	}
 	return x.eachRow(func(candidate *row) error {
 		l := x.plan.Locking
-		latest, err := x.lockLatest(candidate.id, l.Mode, !l.NoWait && !l.SkipLocked)
-		if latest == nil || err == ErrLockNotAvailable && l.SkipLocked {
+		mayWait := !l.NoWait && !l.SkipLocked
+		latest, err := x.lockLatest(candidate.id, l.Mode, mayWait)
+		skipped := err == ErrLockNotAvailable && l.SkipLocked
+		if latest == nil || skipped {
 			return nil
-		} else if err != nil {
+		}
+		if err != nil {
 			return err
 		}
 		r, err := x.query(l.Recheck, latest)
@@ -187,7 +209,7 @@ func (x *execution) lockRows() error {
 			x.locked = appendCopy(x.locked, &row{id: int64(len(x.locked)), values: latest.values})
 		}
 		if int64(len(x.locked)) == x.limit {
-			x.pendingRows = x.pendingRows[:1]
+			x.pendingRows = x.pendingRows[:1] // make this row the last; eachRow removes it
 		}
 		return err
 	})
@@ -207,7 +229,9 @@ func (x *execution) read() (err error) {
 		return x.runControl()
 	}
 	// Pause before a write that depends on a subquery, because the table may change in between.
-	x.mustPause = x.mustPause || x.plan.ReadsSnapshot && len(x.pendingRows) > 0
+	if x.plan.ReadsSnapshot && len(x.pendingRows) > 0 {
+		x.mustPause = true
+	}
 	if err == nil {
 		err = x.appendResult(x.plan.Returning)
 	}
@@ -251,7 +275,10 @@ func (x *execution) findTargets() error {
 	if !x.plan.ReadsSnapshot && !x.Stepwise {
 		x.step.Matched = len(x.pendingRows)
 	}
-	x.mustPause = x.mustPause || len(x.pendingRows) > 1 || len(x.pendingRows) == 1 && x.Stepwise
+	takesShortcut := len(x.pendingRows) == 1 && !x.Stepwise // see Step.Matched
+	if len(x.pendingRows) > 0 && !takesShortcut {
+		x.mustPause = true
+	}
 	return nil
 }
 

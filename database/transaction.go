@@ -58,12 +58,39 @@ type savepoint struct {
 }
 
 func (s *session) begin(now int64) {
-	s.status, s.startTime, s.savepoints = txImplicit, now, []savepoint{{txState: s.txState}}
+	s.status = txImplicit
+	s.startTime = now
+	s.savepoints = []savepoint{{txState: s.txState}}
+}
+
+// beginWithSavepoint opens a transaction for a SAVEPOINT statement that runs outside one, as SQLite does. The statement
+// itself then adds the savepoint.
+func (s *session) beginWithSavepoint(name string) {
+	s.status = txOpen
+	s.savepoints = []savepoint{{name, s.txState}}
+}
+
+// beganTransaction reports whether the statement that added savepoint i also began the transaction. Releasing such a
+// savepoint commits.
+func (s *session) beganTransaction(i int) bool { return i == 1 && s.savepoints[0].name != "" }
+
+// rollbackTo undoes the work since savepoint i. That savepoint remains, and later ones are dropped.
+func (s *session) rollbackTo(i int) {
+	s.txState = s.savepoints[i].txState
+	s.savepoints = s.savepoints[:i+1]
+}
+
+// isStateless reports whether the session is the same as a new one, so that the engine need not keep it.
+func (s *session) isStateless() bool {
+	return s.status == txIdle && len(s.advisory) == 0 && s.settings == (timeouts{})
 }
 
 func (s *session) end() {
 	s.file = fileUnlocked
-	s.status, s.startTime, s.savepoints, s.txState = txIdle, 0, nil, txState{settings: s.sessionSettings, sessionSettings: s.sessionSettings}
+	s.status = txIdle
+	s.startTime = 0
+	s.savepoints = nil
+	s.txState = txState{settings: s.sessionSettings, sessionSettings: s.sessionSettings}
 }
 
 func (e *Engine) commit(s *session) {
@@ -78,7 +105,10 @@ func (s *session) rollback() {
 
 // abort puts the transaction into the failed state. As in PostgreSQL, it immediately releases the locks taken since the
 // latest savepoint, without waiting for ROLLBACK.
-func (s *session) abort() { s.status, s.txState = txAborted, s.savepoints[len(s.savepoints)-1].txState }
+func (s *session) abort() {
+	s.status = txAborted
+	s.txState = s.savepoints[len(s.savepoints)-1].txState
+}
 
 // runControl runs a statement that neither reads nor writes rows.
 func (x *execution) runControl() error {
@@ -86,7 +116,8 @@ func (x *execution) runControl() error {
 	case sqlplan.Begin:
 		x.status = txOpen
 	case sqlplan.Commit:
-		if x.result.RolledBack = x.status == txAborted; x.result.RolledBack {
+		x.result.RolledBack = x.status == txAborted
+		if x.result.RolledBack {
 			x.rollback()
 		} else {
 			x.commit(x.session)
@@ -103,12 +134,13 @@ func (x *execution) runControl() error {
 			switch {
 			case i == 0 || point.name != p.Name:
 				continue
-			case p.Kind == sqlplan.Release && i == 1 && x.savepoints[0].name != "":
+			case p.Kind == sqlplan.Release && x.beganTransaction(i):
 				x.commit(x.session)
 			case p.Kind == sqlplan.Release:
 				x.savepoints = x.savepoints[:i]
 			default:
-				x.status, x.savepoints, x.txState = txOpen, x.savepoints[:i+1], point.txState
+				x.status = txOpen // an aborted transaction becomes usable again
+				x.rollbackTo(i)
 			}
 			return nil
 		}
@@ -127,11 +159,12 @@ func (x *execution) runControl() error {
 // does.
 func (s *session) checkTxStatus() error {
 	switch k := s.plan.Kind; {
-	case s.status == txAborted && k != sqlplan.Commit && k != sqlplan.Rollback && k != sqlplan.RollbackTo:
+	case s.status == txAborted && !k.EndsAbortedState():
 		return errAborted
 	case s.status == txImplicit && k == sqlplan.Savepoint && s.SQLite:
-		s.status, s.savepoints, s.fallbackCause = txOpen, []savepoint{{s.plan.Name, s.txState}}, errNoTransaction
-	case s.status == txImplicit && (k == sqlplan.Savepoint || k == sqlplan.Release || k == sqlplan.RollbackTo || k == sqlplan.LockTable):
+		s.beginWithSavepoint(s.plan.Name)
+		s.fallbackCause = errNoTransaction
+	case s.status == txImplicit && k.NeedsTransaction():
 		return errNoTransaction
 	}
 	return nil

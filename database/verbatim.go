@@ -39,9 +39,14 @@ func openVerbatim(definition string) *verbatimConn {
 	}
 	v := &verbatimConn{connection: c, trusted: true}
 	now := c.adapt(functions["clock_timestamp"])
-	if errors.Join(c.CreateFunction("now", 0, sqlite3.INNOCUOUS, now), c.CreateFunction("current_timestamp", 0, sqlite3.INNOCUOUS, now),
-		c.SetAuthorizer(v.authorize), c.Exec(fmt.Sprintf("PRAGMA temp_store = memory; PRAGMA max_page_count = %d; CREATE TABLE %s", maxPages, definition)),
-		v.readSchema()) != nil {
+	err = errors.Join(
+		c.CreateFunction("now", 0, sqlite3.INNOCUOUS, now),
+		c.CreateFunction("current_timestamp", 0, sqlite3.INNOCUOUS, now),
+		c.SetAuthorizer(v.authorize),
+		c.Exec(fmt.Sprintf("PRAGMA temp_store = memory; PRAGMA max_page_count = %d; CREATE TABLE %s", maxPages, definition)),
+		v.readSchema(),
+	)
+	if err != nil {
 		c.close()
 		return nil
 	}
@@ -50,7 +55,9 @@ func openVerbatim(definition string) *verbatimConn {
 }
 
 func (v *verbatimConn) authorize(action sqlite3.AuthorizerActionCode, _, name, _, _ string) sqlite3.AuthorizerReturnCode {
-	if action == sqlite3.AUTH_FUNCTION && slices.Contains(volatileFunctions, strings.ToLower(name)) || action == sqlite3.AUTH_PRAGMA && !v.trusted {
+	isVolatileCall := action == sqlite3.AUTH_FUNCTION && slices.Contains(volatileFunctions, strings.ToLower(name))
+	isUntrustedPragma := action == sqlite3.AUTH_PRAGMA && !v.trusted
+	if isVolatileCall || isUntrustedPragma {
 		return sqlite3.AUTH_DENY
 	}
 	return sqlite3.AUTH_OK
@@ -63,7 +70,8 @@ func (v *verbatimConn) readSchema() error {
 	if len(tables.Rows) == 0 {
 		return errors.Join(err, errors.ErrUnsupported)
 	}
-	t.Name, v.autoincrement = asText(tables.Rows[0][0]), len(tables.Rows) > 1
+	t.Name = asText(tables.Rows[0][0])
+	v.autoincrement = len(tables.Rows) > 1 // AUTOINCREMENT adds the table sqlite_sequence
 	name := sqlplan.Quote(t.Name)
 	columns, err := v.run(context.Background(), "PRAGMA table_xinfo("+name+")")
 	if err != nil {
@@ -71,13 +79,17 @@ func (v *verbatimConn) readSchema() error {
 	}
 	var names []string
 	for i, info := range columns.Rows {
-		column, defaultValue, primary, generated := asText(info[1]), info[4], info[5] != int64(0), info[6] != int64(0)
+		column := asText(info[1])
+		defaultValue := info[4]
+		primary := info[5] != int64(0)
+		generated := info[6] != int64(0)
 		t.Columns = append(t.Columns, sqlplan.Column{Name: column})
 		if primary {
 			t.Keys = [][]int{append(slices.Concat(t.Keys...), i)}
 		}
 		if !generated {
-			v.storedColumns, names = append(v.storedColumns, i), append(names, sqlplan.Quote(column))
+			v.storedColumns = append(v.storedColumns, i)
+			names = append(names, sqlplan.Quote(column))
 		}
 		if defaultValue != nil { // SQLite skips the authorizer for defaults, so vet them here
 			if _, err := v.prepare("SELECT " + asText(defaultValue)); err != nil && !strings.Contains(err.Error(), "no such column") {
@@ -87,7 +99,8 @@ func (v *verbatimConn) readSchema() error {
 	}
 	v.dump = "SELECT *, NULL FROM " + name
 	if s, err := v.prepare("SELECT _rowid_ FROM " + name); err == nil && !slices.Contains(names, sqlplan.Quote(s.ColumnName(0))) {
-		v.dump, names = "SELECT *, _rowid_ FROM "+name, append(names, "_rowid_")
+		v.dump = "SELECT *, _rowid_ FROM " + name
+		names = append(names, "_rowid_")
 	}
 	v.insert = "INSERT INTO " + name + " (" + strings.Join(names, ", ") + ") VALUES (?" + strings.Repeat(", ?", len(names)-1) + ")"
 	_, err = v.prepare(v.insert)
@@ -177,7 +190,8 @@ func (v *verbatimConn) runUntrusted(x *execution, statement string) (Result, err
 	before := v.TotalChanges()
 	v.trusted = false
 	result, err := v.run(budgetContext{context.Background(), &x.budget}, statement, x.Values...)
-	result.Changed, v.trusted = v.TotalChanges()-before, true
+	v.trusted = true
+	result.Changed = v.TotalChanges() - before
 	return result, err
 }
 

@@ -47,6 +47,14 @@ func (x *execution) changeRow(id int64, proposed rowSet) error {
 	return x.appendResult(x.plan.Returning, next)
 }
 
+// deleteRow locks a row and deletes it, without counting it as changed or evaluating RETURNING.
+func (x *execution) deleteRow(r *row) error {
+	if _, err := x.lockLatest(r.id, sqlplan.Exclusive, true); err != nil {
+		return err
+	}
+	return x.store(r, &row{id: r.id})
+}
+
 func keyResource(r *row, key int) resource { return resource{keyLock, int64(key), r.keys[key]} }
 
 // findDuplicate returns another row that has the same value as r for the unique key with the given index, or nil if
@@ -82,7 +90,8 @@ func (x *execution) store(old, next *row) error {
 		}
 		x.hold(lockRequest{keyResource(next, key), sqlplan.RowExclusive})
 	}
-	x.writes, x.writtenIDs = x.writes.merge(next), appendCopy(x.writtenIDs, next.id)
+	x.writes = x.writes.merge(next)
+	x.writtenIDs = appendCopy(x.writtenIDs, next.id)
 	if next.values != nil {
 		x.step.Written = append(x.step.Written, x.subject(next))
 	} else if x.rows.find(next.id) == nil { // no other session has seen the row
@@ -113,7 +122,8 @@ func (x *execution) proposeRows() error {
 			case c.AutoIncrement:
 				values[i] = x.nextSerial(i)
 			case c.Serial: // pause, so that another session can commit a higher serial first
-				values[i], x.mustPause = x.nextSerial(i), true
+				values[i] = x.nextSerial(i)
+				x.mustPause = true
 			case c.RowID:
 				values[i] = slices.Max(x.usedSerials(i)) + 1
 			}
@@ -133,8 +143,8 @@ func (x *execution) insert(proposed *row) error {
 		return err
 	}
 	for key := range proposed.keys {
-		if x.plan.Conflict == sqlplan.Fail || x.plan.Arbiter >= 0 && x.plan.Arbiter != key {
-			continue
+		if !x.plan.HandlesConflictOn(key) {
+			continue // store reports a duplicate of this key as an error
 		}
 		switch other, err := x.findDuplicate(proposed, key); {
 		case err != nil:
@@ -143,10 +153,7 @@ func (x *execution) insert(proposed *row) error {
 		case x.plan.Conflict == sqlplan.DoNothing:
 			return nil
 		case x.plan.Conflict == sqlplan.Replace:
-			if _, err = x.lockLatest(other.id, sqlplan.Exclusive, true); err == nil {
-				err = x.store(other, &row{id: other.id})
-			}
-			if err != nil {
+			if err := x.deleteRow(other); err != nil {
 				return err
 			}
 		case slices.Contains(x.writtenIDs, other.id):

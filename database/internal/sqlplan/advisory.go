@@ -6,6 +6,14 @@ func (q Query) callsAdvisory(i int) bool {
 	return name.isName() && name.contains("_advisory_") && name.offset > 0 && q.get(i+1).kind == group
 }
 
+// callsBooleanAdvisory reports whether q[i] starts a call that tries or releases an advisory lock.
+func (q Query) callsBooleanAdvisory(i int) bool {
+	if !q.callsAdvisory(i) {
+		return false
+	}
+	return q[i].contains("_try_") || q[i].contains("_unlock")
+}
+
 // checkAdvisoryCalls returns an error if q calls an advisory lock function in a place where SQLite and PostgreSQL may
 // run the call a different number of times. One such place is a subquery, because SQLite may copy or drop its columns.
 // The other is after AND or OR, because SQLite evaluates both sides. If q itself is in such a place, the outer argument

@@ -44,8 +44,10 @@ const readCommitted = "ISOLATION LEVEL READ COMMITTED|UNCOMMITTED"
 // planControl plans a statement that SQLite does not evaluate: transaction control, LOCK TABLE, SET or RESET.
 func (p *Plan) planControl(q Query, t *Table) error {
 	verb, usage := q[0], strings.ToUpper(q[0].text)
-	if i := len(q) - 1; verb.is("BEGIN|COMMIT|END|ROLLBACK") && q.get(i-1).is("TRANSACTION") && q[i].isName() && !q[i].is("DEFERRABLE|TO") {
-		q = q[:i] // SQLite ignores the name of a transaction
+	last := len(q) - 1
+	endsWithName := q.get(last-1).is("TRANSACTION") && q[last].isName() && !q[last].is("DEFERRABLE|TO")
+	if verb.is("BEGIN|COMMIT|END|ROLLBACK") && endsWithName {
+		q = q[:last] // SQLite ignores the name of a transaction
 	}
 	switch {
 	case q.take("BEGIN"), q.take("START TRANSACTION"):
@@ -71,7 +73,8 @@ func (p *Plan) planControl(q Query, t *Table) error {
 	case q.take("RELEASE"):
 		return p.planSavepoint(Release, q)
 	case q.take("LOCK"):
-		p.Kind, p.TableLock, usage = LockTable, AccessExclusive, "LOCK TABLE name IN EXCLUSIVE MODE"
+		p.Kind, usage = LockTable, "LOCK TABLE name IN EXCLUSIVE MODE"
+		p.TableLock = AccessExclusive // the default mode
 		q.take("TABLE")
 		q.take("ONLY")
 		q.take("public .")
@@ -123,7 +126,8 @@ func (p *Plan) planSet(q Query) error {
 	q.take("SESSION")
 	p.Kind, p.Local = Set, q.take("LOCAL")
 	name := q.get(0)
-	switch p.Name = strings.ToLower(name.text); {
+	p.Name = strings.ToLower(name.text)
+	switch {
 	case name.is("autocommit"):
 		return name.unsupported("SET autocommit", "use BEGIN and COMMIT")
 	case !q.take(LockTimeout + "|" + StatementTimeout + " =|TO"):

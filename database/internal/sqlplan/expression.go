@@ -18,8 +18,10 @@ const (
 	arithmeticOperators = "+|-|*|/|%"
 	comparisonOperators = "=|==|<>|!=|<|>|<=|>="
 	// keywords lists the words that can precede a parenthesis without being the name of a function.
-	keywords = "SELECT|WHERE|AND|OR|NOT|IN|IS|ON|SET|BY|CASE|WHEN|THEN|ELSE|FROM|VALUES|RETURNING|LIMIT|OFFSET|HAVING|BETWEEN|LIKE|DEFAULT|DISTINCT"
-	utc      = "'utc'|'gmt'"
+	keywords           = clauseKeywords + "|" + expressionKeywords
+	clauseKeywords     = "SELECT|DISTINCT|FROM|ON|WHERE|BY|HAVING|LIMIT|OFFSET|SET|VALUES|DEFAULT|RETURNING"
+	expressionKeywords = "AND|OR|NOT|IN|IS|BETWEEN|LIKE|CASE|WHEN|THEN|ELSE"
+	utc                = "'utc'|'gmt'"
 )
 
 // translate rewrites the expressions that SQLite lacks or would evaluate differently from PostgreSQL.
@@ -81,7 +83,7 @@ func (t *Table) translateNext(out Query, q *Query) (_ Query, err error) {
 		*q = (*q)[5:]
 	case q.take("TIMESTAMP|TIMESTAMPTZ <text>"):
 		next, err = timeLiteral(second, Timestamp)
-	case first.is("INTERVAL") && (second.kind == number || second.kind == parameter || second.kind == group || q.get(2).is("SECOND|MINUTE|HOUR|DAY")):
+	case q.startsUnquotedInterval():
 		err = first.unsupported("INTERVAL without a quoted value", "write interval '30 seconds' or ? * interval '1 second'")
 	case arguments.has("AS") && q.take("CAST ()"):
 		as := arguments.find("AS")
@@ -100,6 +102,19 @@ func (t *Table) translateNext(out Query, q *Query) (_ Query, err error) {
 		next, *q = Query{first}, (*q)[1:]
 	}
 	return append(out, next...), err
+}
+
+// startsUnquotedInterval reports whether q begins with an interval such as INTERVAL 30 SECOND or INTERVAL ?, as opposed
+// to a column or type named "interval". The caller has already handled INTERVAL followed by a string.
+func (q Query) startsUnquotedInterval() bool {
+	if !q.get(0).is("INTERVAL") {
+		return false
+	}
+	switch q.get(1).kind {
+	case number, parameter, group:
+		return true
+	}
+	return q.get(2).is("SECOND|MINUTE|HOUR|DAY")
 }
 
 // cast returns an expression that converts value to a type. SQLite's own CAST then gives the result an affinity, so
@@ -166,10 +181,18 @@ func (q Query) operandEnd(i int) int {
 	for q.get(i + 1).is(".") {
 		i += 2
 	}
-	for q.get(i).kind == word && q.get(i+1).kind == group || q.get(i+1).is("OVER|FILTER") {
+	for q.callContinuesAfter(i) {
 		i++
 	}
 	return min(i+1, len(q))
+}
+
+// callContinuesAfter reports whether q[i] is followed by another part of a function call: its arguments, or an OVER or
+// FILTER clause.
+func (q Query) callContinuesAfter(i int) bool {
+	next := q.get(i + 1)
+	hasArguments := q.get(i).kind == word && next.kind == group
+	return hasArguments || next.is("OVER|FILTER")
 }
 
 // inferTypes converts strings and placeholders to the type that their context calls for. SQLite would read '30 seconds'
@@ -186,7 +209,8 @@ func (t *Table) inferTypes(q Query) (out Query) {
 				}
 			}
 			v.inner = commaSeparated(items)
-		case v.kind != text && v.kind != parameter, before.text == "||", after.text == "||":
+		case v.kind != text && v.kind != parameter: // the token has a type of its own
+		case before.isConcatenation(), after.isConcatenation(): // the value stays text
 		case before.is(arithmeticOperators) || after.is(arithmeticOperators):
 			to = Operand
 		case before.is(comparisonOperators + "|BETWEEN"):
@@ -234,21 +258,21 @@ func (t *Table) comparedWith(q Query, last int, operator token) Type {
 func (t *Table) resultType(q Query, last int) Type {
 	v, function := q.get(last), q.get(last-1)
 	switch i := t.column(v); {
-	case v.kind == number, i >= 0 && (t.Columns[i].Type == Integer || t.Columns[i].Type == Real):
+	case v.kind == number, i >= 0 && t.Columns[i].Type.isNumeric():
 		return Operand
 	case i >= 0 && t.Columns[i].Type == Boolean:
 		return Boolean
 	case v.kind != group:
 	case function.is("count|sum|avg|length|abs|floor|ceil|round|hashtext"):
 		return Operand
-	case function.is("EXISTS"), q.callsAdvisory(last-1) && (function.contains("_try_") || function.contains("_unlock")):
+	case function.is("EXISTS"), q.callsBooleanAdvisory(last - 1):
 		return Boolean
-	case function.kind != word || function.is(keywords+"|coalesce|nullif|min|max|greatest|least"):
+	case function.kind != word || function.is(keywords+"|coalesce|nullif|min|max|greatest|least"): // the type is that of the first item
 		first := v.inner[:v.inner.find(",|FROM|WHERE|AS|LIMIT")]
 		if first.has(comparisonOperators) && !first.has("CASE") {
 			return Boolean
 		}
-		if !slices.ContainsFunc(first, func(t token) bool { return t.text == "||" }) {
+		if !slices.ContainsFunc(first, token.isConcatenation) {
 			return t.resultType(first, len(first)-1)
 		}
 	}
@@ -287,21 +311,42 @@ func guardSubqueries(q Query) Query {
 		if t.is("FROM|SELECT|WHERE|ON|GROUP|ORDER|RETURNING") {
 			inFrom = t.is("FROM") && !q.get(i-1).is("DISTINCT")
 		}
-		inner, before := guardSubqueries(t.inner), q.get(i-1)
-		isValue := !inFrom && (i == 0 || before.kind == symbol || before.is(keywords) && !before.is("IN"))
-		if columns := inner[:inner.find("FROM")]; isValue && columns.get(0).is("SELECT") && !columns.has(",") && !columns.get(1).is("*") {
-			inner = slices.Concat(sql("WITH lockstep_rows(v) AS"), parenthesized(inner), sql("SELECT "+ScalarFunction+"(max(v), count(*)) FROM lockstep_rows"))
+		inner := guardSubqueries(t.inner)
+		if !inFrom && q.expectsValue(i) && inner.selectsOneColumn() {
+			onlyValue := sql("SELECT " + ScalarFunction + "(max(v), count(*)) FROM lockstep_rows")
+			inner = slices.Concat(sql("WITH lockstep_rows(v) AS"), parenthesized(inner), onlyValue)
 		}
 		q[i].inner = inner
 	}
 	return q
 }
 
+// expectsValue reports whether the token before index i calls for a single value. IN does not, because it takes any
+// number of rows.
+func (q Query) expectsValue(i int) bool {
+	before := q.get(i - 1)
+	if i == 0 || before.kind == symbol {
+		return true
+	}
+	return before.is(keywords) && !before.is("IN")
+}
+
+// selectsOneColumn reports whether q is a SELECT whose list has one item, other than "*".
+func (q Query) selectsOneColumn() bool {
+	columns := q[:q.find("FROM")]
+	return columns.get(0).is("SELECT") && !columns.has(",") && !columns.get(1).is("*")
+}
+
 // checkPrecedence rejects the "||" operator next to an arithmetic operator, because "||" binds more tightly than
 // arithmetic in SQLite, but less tightly in PostgreSQL.
 func checkPrecedence(q Query) error {
 	for i, t := range q {
-		if t.text == "||" && (q.get(q[:i].operandStart()-1).is(arithmeticOperators) || q.get(q.operandEnd(i+1)).is(arithmeticOperators)) {
+		if !t.isConcatenation() {
+			continue
+		}
+		previousOperator := q.get(q[:i].operandStart() - 1)
+		nextOperator := q.get(q.operandEnd(i + 1))
+		if previousOperator.is(arithmeticOperators) || nextOperator.is(arithmeticOperators) {
 			return t.unsupported("|| next to an arithmetic operator", "put the arithmetic in parentheses")
 		}
 	}

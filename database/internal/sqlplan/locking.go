@@ -15,20 +15,22 @@ type Locking struct {
 
 const lockingClause = "FOR UPDATE|SHARE|NO"
 
+func (q Query) isLockingSelect() bool { return q.get(0).is("SELECT") && q.has(lockingClause) }
+
 // extractLocking plans the statement's SELECT … FOR UPDATE or FOR SHARE, if it has one. It returns the statement with
 // that SELECT replaced by a query on the [Locked] copy of the table.
 //
 // PostgreSQL runs a subquery only when it needs the result. A locking subquery is therefore accepted only if it selects
 // the rows that an UPDATE or DELETE changes.
 func (p *Plan) extractLocking(q Query, t *Table) (_ Query, err error) {
-	if q.get(0).is("SELECT") && q.has(lockingClause) {
+	if q.isLockingSelect() {
 		q, err = p.planLocking(q, t)
 	} else if q.get(q.find(verbs)).is("UPDATE|DELETE") {
 		i := q.operandEnd(q.find("WHERE")+1) + 1
 		if q.match(0, "WITH _ AS") > 0 {
 			i = q.find("()")
 		}
-		if sub := q.get(i).inner; q.get(i-1).is("=|IN|AS|MATERIALIZED") && sub.get(0).is("SELECT") && sub.has(lockingClause) {
+		if sub := q.get(i).inner; q.get(i-1).is("=|IN|AS|MATERIALIZED") && sub.isLockingSelect() {
 			q[i].inner, err = p.planLocking(sub, t)
 		}
 	}
@@ -63,18 +65,26 @@ func (p *Plan) planLocking(q Query, t *Table) (Query, error) {
 		return q, nil
 	}
 	columns, rest := q[:from], q[from+1:]
-	if q.get(1).is("DISTINCT") || q.has("GROUP|HAVING|UNION|INTERSECT|EXCEPT") || hasAggregate(columns) {
-		return nil, keyword.unsupported("FOR UPDATE with an aggregate, DISTINCT or UNION", "PostgreSQL rejects it too, so select the rows and count them with len()")
+	// Each row of the result must correspond to one row of the table, which is the row to lock.
+	combinesRows := q.get(1).is("DISTINCT") || q.has("GROUP|HAVING|UNION|INTERSECT|EXCEPT") || hasAggregate(columns)
+	if combinesRows {
+		const advice = "PostgreSQL rejects it too, so select the rows and count them with len()"
+		return nil, keyword.unsupported("FOR UPDATE with an aggregate, DISTINCT or UNION", advice)
 	}
-	if rest.get(0).kind == group || rest[:rest.find("WHERE|ORDER")].has("JOIN|,") || rest.has("OFFSET") || rest.has("LIMIT _ ,") {
-		return nil, keyword.unsupported("FOR UPDATE with a join, a subquery in FROM or OFFSET", "select from the table alone, with WHERE, ORDER BY and LIMIT")
+	readsSubquery := rest.get(0).kind == group
+	joins := rest[:rest.find("WHERE|ORDER")].has("JOIN|,")
+	skipsRows := rest.has("OFFSET") || rest.has("LIMIT _ ,")
+	if readsSubquery || joins || skipsRows {
+		const advice = "select from the table alone, with WHERE, ORDER BY and LIMIT"
+		return nil, keyword.unsupported("FOR UPDATE with a join, a subquery in FROM or OFFSET", advice)
 	}
 	table, err := t.takeReference(&rest)
 	if err != nil {
 		return nil, err
 	}
 	if i := rest.find("LIMIT"); i < len(rest) {
-		l.Limit, rest = append(sql("SELECT"), cast(rest[i+1:], Integer)...), rest[:i]
+		l.Limit = append(sql("SELECT"), cast(rest[i+1:], Integer)...)
+		rest = rest[:i]
 	}
 	l.Scan = slices.Concat(columns, sql(", _rowid_ FROM"), table(Snapshot), guardSubqueries(rest))
 	l.Recheck = slices.Concat(columns, sql("FROM"), table(Target), rest)

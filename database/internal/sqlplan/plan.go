@@ -29,6 +29,17 @@ const (
 // Writes reports whether k is Insert, Update or Delete.
 func (k Kind) Writes() bool { return k == Insert || k == Update || k == Delete }
 
+// ControlsTransaction reports whether k begins or ends a transaction or a savepoint.
+func (k Kind) ControlsTransaction() bool { return k >= Begin && k <= RollbackTo }
+
+// NeedsTransaction reports whether PostgreSQL rejects k outside a transaction block.
+func (k Kind) NeedsTransaction() bool {
+	return k == Savepoint || k == Release || k == RollbackTo || k == LockTable
+}
+
+// EndsAbortedState reports whether k is one of the statements that an aborted transaction still accepts.
+func (k Kind) EndsAbortedState() bool { return k == Commit || k == Rollback || k == RollbackTo }
+
 // Conflict is the action that an INSERT takes on a duplicate key.
 type Conflict uint8
 
@@ -64,6 +75,15 @@ type Plan struct {
 	Name    string // name of a savepoint or setting
 	Local   bool   // the setting ends with the transaction
 	Timeout int64  // new value of the setting, in milliseconds
+}
+
+// HandlesConflictOn reports whether an INSERT's conflict action applies to the unique key with the given index. An
+// action that names no key applies to all of them.
+func (p *Plan) HandlesConflictOn(key int) bool {
+	if p.Conflict == Fail {
+		return false
+	}
+	return p.Arbiter < 0 || p.Arbiter == key
 }
 
 // Queries returns all queries of the plan.
@@ -126,11 +146,14 @@ func (q Query) countTableReferences() (n int) {
 		if t.is("FROM|SELECT|WHERE|GROUP|ORDER|CONFLICT|RETURNING") {
 			inFrom = t.is("FROM")
 		}
-		if t.kind == group && inFrom && q.get(i-1).is("FROM|JOIN|,") && !t.inner.get(0).is("SELECT|VALUES|WITH") {
+		isNestedJoin := t.kind == group && inFrom && q.get(i-1).is("FROM|JOIN|,") && !t.inner.get(0).is("SELECT|VALUES|WITH")
+		if isNestedJoin {
 			t.inner = append(sql("FROM"), t.inner...)
 		}
 		n += t.inner.countTableReferences()
-		if inFrom && t.is("FROM|JOIN|,") || t.is("IN") && q.get(i+1).kind != group {
+		startsFromItem := inFrom && t.is("FROM|JOIN|,")
+		testsInTable := t.is("IN") && q.get(i+1).kind != group // SQLite accepts "x IN table"
+		if startsFromItem || testsInTable {
 			n++
 		}
 	}
@@ -146,8 +169,9 @@ func (p *Plan) analyze(t *Table) error {
 			switch v := q[i]; {
 			case v.is(".") && strings.EqualFold(q.get(i+1).unquoted(), t.Name) && t.column(q.get(i+1)) < 0:
 				return v.unsupported("the schema "+q.get(i-1).text, "write the table's name without a schema")
-			case (v.hasName(t.Name) || v.kind == text && q.get(i-1).is("FROM|JOIN|,|IN") && q[:i].has("FROM") && strings.EqualFold(v.unquoted(), t.Name)) && !q.get(i+1).is("."):
-				p.ReadsSnapshot, p.TableLock = true, max(p.TableLock, AccessShare)
+			case t.isReadAt(q, i):
+				p.ReadsSnapshot = true
+				p.TableLock = max(p.TableLock, AccessShare)
 			case v.is("rowid|oid|_rowid_") && t.column(v) < 0:
 				p.UsesRowID = true
 			case v.is("DEFAULT") && i == len(q)-1:
@@ -163,17 +187,33 @@ func (p *Plan) analyze(t *Table) error {
 	if p.Locking != nil && p.UsesRowID {
 		return &Error{Message: "rowid with FOR UPDATE", Alternative: "use the primary key"}
 	}
-	p.ReadsSnapshot = p.ReadsSnapshot || p.Locking != nil && p.Kind.Writes()
+	if p.Locking != nil && p.Kind.Writes() {
+		p.ReadsSnapshot = true // the write must not see rows that appeared while its subquery was locking
+	}
 	if advisory.kind != none && p.TableLock != NoLock { // the number of calls would depend on PostgreSQL's query plan
 		return advisory.unsupported(advisory.text+"() in a statement that uses the table", "run SELECT "+advisory.text+"(key) on its own")
 	}
 	return nil
 }
 
+// isReadAt reports whether q[i] names the table as a source of rows.
+func (t *Table) isReadAt(q Query, i int) bool {
+	name := q[i]
+	if q.get(i + 1).is(".") {
+		return false // the name only qualifies a column
+	}
+	if name.kind == text { // SQLite accepts a string where it expects the name of a table
+		expectsTable := q.get(i-1).is("FROM|JOIN|,|IN") && q[:i].has("FROM")
+		return expectsTable && strings.EqualFold(name.unquoted(), t.Name)
+	}
+	return name.hasName(t.Name)
+}
+
 // UnknownTable returns the error for a statement that refers, at the given byte offset, to a table other than t.
 func (t *Table) UnknownTable(at int, name string) *Error {
 	if t.Name == "" {
-		return &Error{Offset: at, Message: `missing table definition; add one such as table = "` + name + ` (name TEXT PRIMARY KEY, owner TEXT)"`, Invalid: true}
+		example := `table = "` + name + ` (name TEXT PRIMARY KEY, owner TEXT)"`
+		return &Error{Offset: at, Message: "missing table definition; add one such as " + example, Invalid: true}
 	}
 	return &Error{Offset: at, Message: "no such table: " + name, Invalid: true}
 }
@@ -196,15 +236,19 @@ func (t *Table) takeReference(q *Query) (func(schema string) Query, error) {
 	alias := ""
 	const clauses = "SET|WHERE|VALUES|SELECT|WITH|DEFAULT|USING|ORDER|GROUP|LIMIT|OFFSET|FOR|JOIN|RETURNING"
 	q.take("AS")
-	if q.get(0).isName() && !q.get(0).is(clauses) && (len(*q) == 1 || q.get(1).is(clauses+"|()|,")) {
-		alias, *q = " AS "+q.get(0).text, (*q)[1:]
+	mayBeAlias := q.get(0).isName() && !q.get(0).is(clauses)
+	endsReference := len(*q) == 1 || q.get(1).is(clauses+"|()|,")
+	if mayBeAlias && endsReference {
+		alias = " AS " + q.get(0).text
+		*q = (*q)[1:]
 	}
 	return func(schema string) Query { return sql(t.QualifiedName(schema) + alias) }, nil
 }
 
 func (p *Plan) planWrite(with, q Query, t *Table) error {
 	head := q
-	switch p.TableLock = RowExclusive; {
+	p.TableLock = RowExclusive
+	switch {
 	case q.take("UPDATE"):
 		p.Kind = Update
 	case q.take("DELETE FROM"):
@@ -231,23 +275,13 @@ func (p *Plan) planWrite(with, q Query, t *Table) error {
 				return list[k].unsupported("RETURNING a column from the FROM clause", "read it first with SELECT … FOR UPDATE")
 			}
 		}
-		p.Returning, q = slices.Concat(with, sql("SELECT"), q[i+1:], sql("FROM"), table(Target)), q[:i]
+		p.Returning = slices.Concat(with, sql("SELECT"), q[i+1:], sql("FROM"), table(Target))
+		q = q[:i]
 	}
 	switch limit := q.get(q.find("ORDER|LIMIT")); {
 	case p.Kind == Insert:
 		i := q.find("ON CONFLICT")
-		source := q[:i]
-		if last := source.get(i - 1); last.inner.get(0).is("SELECT") && source[0].kind == group && i <= 2 {
-			source = slices.Concat(source[:i-1], last.inner)
-		}
-		if n := len(source.get(1).inner.splitCommas()); source.match(0, "VALUES ()") > 0 && n < len(t.Columns) { // the remaining columns get their defaults
-			var names []Query
-			for _, c := range t.Columns[:n] {
-				names = append(names, sql(Quote(c.Name)))
-			}
-			source = append(parenthesized(commaSeparated(names)), source...)
-		}
-		p.Propose = slices.Concat(with, sql("INSERT INTO"), table(Proposed), source)
+		p.Propose = slices.Concat(with, sql("INSERT INTO"), table(Proposed), t.insertSource(q[:i]))
 		err = p.planOnConflict(q[i:], t)
 		q = append(sql("SELECT * FROM "+t.QualifiedName(Proposed)+" WHERE 1"), q[i:]...)
 	case limit.kind != none:
@@ -257,6 +291,25 @@ func (p *Plan) planWrite(with, q Query, t *Table) error {
 	}
 	p.Main = slices.Concat(with, head, table(Target), q)
 	return err
+}
+
+// insertSource rewrites the column list and rows of an INSERT in two forms that PostgreSQL accepts and SQLite does not:
+// a SELECT in parentheses, and VALUES with fewer values than the table has columns.
+func (t *Table) insertSource(source Query) Query {
+	last := len(source) - 1
+	isParenthesizedSelect := source.get(last).inner.get(0).is("SELECT") && source[0].kind == group && len(source) <= 2
+	if isParenthesizedSelect {
+		source = slices.Concat(source[:last], source[last].inner)
+	}
+	n := len(source.get(1).inner.splitCommas())
+	if source.match(0, "VALUES ()") == 0 || n >= len(t.Columns) {
+		return source
+	}
+	var names []Query
+	for _, c := range t.Columns[:n] { // the remaining columns get their defaults
+		names = append(names, sql(Quote(c.Name)))
+	}
+	return append(parenthesized(commaSeparated(names)), source...)
 }
 
 func (p *Plan) planOnConflict(q Query, t *Table) error {

@@ -49,9 +49,19 @@ const (
 	group // tokens in parentheses
 )
 
-var tokenPattern = regexp.MustCompile(`(?s)^(?:(\s+|--[^\n]*|/\*.*?\*/)|((?:'[^']*')+)|((?:"[^"]*")+|` + "`[^`]*`)" +
-	`|(0[xX][[:xdigit:]]+|(?:\d[\d_]*\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)|(\?\d*|\$\w+|[:@][A-Za-z_]\w*|%s\b|%\(\w+\)s)|([\pL_][\pL\w$]*)` +
-	`|(/\*|<=>|->>?|::|:=|=>|[<>!=]=|<>|<<|>>|\|\||&&|@>|<@|!~|.))`)
+// Each of these patterns matches one kind of token. None may contain a capture group.
+const (
+	spacePattern     = `\s+|--[^\n]*|/\*.*?\*/`
+	textPattern      = `(?:'[^']*')+`
+	quotedPattern    = `(?:"[^"]*")+|` + "`[^`]*`"
+	numberPattern    = `0[xX][[:xdigit:]]+|(?:\d[\d_]*\.?\d*|\.\d+)(?:[eE][-+]?\d+)?`
+	parameterPattern = `\?\d*|\$\w+|[:@][A-Za-z_]\w*|%s\b|%\(\w+\)s`
+	wordPattern      = `[\pL_][\pL\w$]*`
+	symbolPattern    = `/\*|<=>|->>?|::|:=|=>|[<>!=]=|<>|<<|>>|\|\||&&|@>|<@|!~|.`
+)
+
+var tokenPattern = regexp.MustCompile(fmt.Sprintf(`(?s)^(?:(%s)|(%s)|(%s)|(%s)|(%s)|(%s)|(%s))`,
+	spacePattern, textPattern, quotedPattern, numberPattern, parameterPattern, wordPattern, symbolPattern))
 
 type token struct {
 	kind   tokenKind
@@ -150,7 +160,7 @@ func tokenize(statement string) (Query, int, error) {
 			t, open = open[len(open)-1], open[:len(open)-1]
 		case t.is("/*|)|'|\"|`"):
 			return nil, 0, &Error{Offset: t.offset, Message: "unmatched " + t.text, Invalid: true}
-		case t.kind == symbol && t.text[0] > '~' || strings.ContainsRune(t.text, 0):
+		case t.hasUnexpectedCharacter():
 			return nil, 0, &Error{Offset: t.offset, Message: "unexpected character " + t.text}
 		}
 		top := &open[len(open)-1]
@@ -172,12 +182,25 @@ func tokenize(statement string) (Query, int, error) {
 // is reports whether the token is one of the alternatives, which are separated by "|". An alternative is a keyword, a
 // symbol, "()" for a group, "<text>" for a string, or "_" for any token.
 func (t token) is(alternatives string) bool {
+	if t.kind == none {
+		return false
+	}
 	for a := range strings.SplitSeq(alternatives, "|") {
-		if t.kind != none && (a == "_" || a == "<text>" && t.kind == text || strings.EqualFold(a, t.text)) {
+		matchesString := a == "<text>" && t.kind == text
+		if a == "_" || matchesString || strings.EqualFold(a, t.text) {
 			return true
 		}
 	}
 	return false
+}
+
+// isConcatenation reports whether the token is the operator "||", which [token.is] cannot express.
+func (t token) isConcatenation() bool { return t.text == "||" }
+
+// hasUnexpectedCharacter reports whether the token is a symbol beyond printable ASCII, or contains a NUL byte.
+func (t token) hasUnexpectedCharacter() bool {
+	isForeignSymbol := t.kind == symbol && t.text[0] > '~'
+	return isForeignSymbol || strings.ContainsRune(t.text, 0)
 }
 
 func (t token) contains(lower string) bool { return strings.Contains(strings.ToLower(t.text), lower) }

@@ -25,6 +25,8 @@ const (
 	Comparand // operand of a comparison with an unknown type: an interval, a timestamp or text
 )
 
+func (t Type) isNumeric() bool { return t == Integer || t == Real }
+
 var typeNames = [...]string{
 	Untyped:   "BLOB|BYTEA|ANY",
 	Text:      "TEXT|VARCHAR|NVARCHAR|CHAR|CHARACTER|STRING|CLOB|UUID|JSON|JSONB",
@@ -52,10 +54,13 @@ func (q *Query) takeType() (t Type, length int, err error) {
 	q.take("VARYING|PRECISION")
 	if size := q.get(0); q.take("()") {
 		length, _ = strconv.Atoi(size.inner.get(0).text)
-		switch scale := size.inner.get(2); {
-		case name.is("NUMERIC|DECIMAL") && (scale.kind == none || scale.is("0")):
+		scale := size.inner.get(2)
+		hasNoFraction := scale.kind == none || scale.is("0")
+		dropsMilliseconds := t >= Timestamp && length < 3
+		switch {
+		case name.is("NUMERIC|DECIMAL") && hasNoFraction:
 			t = Integer
-		case name.is("NUMERIC|DECIMAL"), t >= Timestamp && length < 3:
+		case name.is("NUMERIC|DECIMAL"), dropsMilliseconds:
 			return 0, 0, size.unsupported("a type that rounds its values", "write "+name.text+" without a precision")
 		}
 	}
@@ -192,5 +197,6 @@ func parseInterval(s, defaultUnit string) (any, bool) {
 
 // UnsupportedTime returns the error for a string that cannot be converted to a timestamp or an interval.
 func UnsupportedTime(at int, s string) *Error {
-	return &Error{Offset: at, Message: "the time value '" + s + "'", Alternative: "use now(), '2026-01-01 00:00:00', or an interval in units up to weeks, such as '30 seconds'"}
+	const advice = "use now(), '2026-01-01 00:00:00', or an interval in units up to weeks, such as '30 seconds'"
+	return &Error{Offset: at, Message: "the time value '" + s + "'", Alternative: advice}
 }

@@ -11,11 +11,14 @@ import (
 type unsupportedSyntax struct{ pattern, feature, alternative string }
 
 const (
+	catalogAdvice           = "use SELECT pg_try_advisory_lock(key), or keep track of the lock in my"
 	intervalAdvice          = "write now() + interval '30 seconds'"
 	nowAdvice               = "use now() or extract(epoch from now())"
 	plainTypesAdvice        = "use text, number, boolean and timestamp columns"
+	proceduralAdvice        = "write the logic in the recipe, with one sql() call for each statement"
 	separateStatementAdvice = "run it as a statement of its own, inside BEGIN and COMMIT"
 	starlarkAdvice          = "compute the value in the recipe and pass it with ?"
+	statementAdvice         = "use SELECT, INSERT, UPDATE, DELETE, LOCK TABLE or transaction control"
 )
 
 // unsupportedStatements lists the patterns that are rejected at the start of a statement.
@@ -26,9 +29,10 @@ var unsupportedStatements = []unsupportedSyntax{
 	{"LISTEN|NOTIFY|UNLISTEN", "", "poll with pause(ms), or wait in SELECT pg_advisory_lock(key)"},
 	{"LOCK|UNLOCK TABLES", "", "use BEGIN, LOCK TABLE name IN EXCLUSIVE MODE and COMMIT"},
 	{"DISCARD", "", "use SELECT pg_advisory_unlock_all()"},
-	{"DO|CALL|PERFORM|DECLARE|FETCH|CLOSE|PREPARE|EXECUTE|DEALLOCATE", "", "write the logic in the recipe, with one sql() call for each statement"},
-	{"SHOW|EXPLAIN|ANALYZE|VACUUM|COPY|GRANT|REVOKE|COMMENT|REINDEX|CHECKPOINT|REFRESH|TABLE|USE|XA|KILL|FLUSH|DESCRIBE|PRAGMA|ATTACH|DETACH", "",
-		"use SELECT, INSERT, UPDATE, DELETE, LOCK TABLE or transaction control"},
+	{"DO|CALL|PERFORM|DECLARE|FETCH|CLOSE|PREPARE|EXECUTE|DEALLOCATE", "", proceduralAdvice},
+	{"SHOW|EXPLAIN|DESCRIBE|TABLE", "", statementAdvice},
+	{"ANALYZE|VACUUM|REINDEX|CHECKPOINT|REFRESH|FLUSH", "", statementAdvice},
+	{"COPY|GRANT|REVOKE|COMMENT|USE|XA|KILL|PRAGMA|ATTACH|DETACH", "", statementAdvice},
 	{"()", "a statement in parentheses", "remove the parentheses"},
 	{"INSERT IGNORE", "", "use INSERT … ON CONFLICT DO NOTHING"},
 	{"INSERT|REPLACE INTO _ SET", "INSERT … SET", "use INSERT … VALUES"},
@@ -67,7 +71,7 @@ var unsupportedClauses = []unsupportedSyntax{
 	{"CURRENT_DATE|CURRENT_TIME|LOCALTIME|UTC_TIMESTAMP", "", nowAdvice},
 	{"CURRENT_USER|SESSION_USER", "", "pass my.name with ?"},
 	{"ctid|xmin|xmax", "", "use the primary key or a version column"},
-	{"pg_locks|pg_stat_activity|information_schema|performance_schema", "", "use SELECT pg_try_advisory_lock(key), or keep track of the lock in my"},
+	{"pg_locks|pg_stat_activity|information_schema|performance_schema", "", catalogAdvice},
 }
 
 // unsupportedDefinitions lists the patterns that are rejected in a table definition.

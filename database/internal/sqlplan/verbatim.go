@@ -42,9 +42,12 @@ func (t *Table) sortedColumns(statement Query) (columns []int) {
 		}
 		q = q[i+2:]
 		for _, term := range q[:q.find("LIMIT|ON|RETURNING")].splitCommas() {
+			if term.has("NULLS") {
+				continue
+			}
 			indirect := t.column(term.get(0)) < 0 && !term.get(1).is(".") // the term is a column position, an alias or a call
 			for k, c := range t.Columns {
-				if !term.has("NULLS") && (indirect || term.has(c.Name+"|"+Quote(c.Name))) {
+				if indirect || term.has(c.Name+"|"+Quote(c.Name)) {
 					columns = append(columns, k)
 				}
 			}
