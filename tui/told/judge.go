@@ -2,6 +2,7 @@ package told
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"lockstep/internal/board"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/lock"
 )
 
 // Judge returns the verdict on the run's lock. v and err are the results of [check.Exercise].
@@ -22,6 +24,8 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	failed = failed && e.Edited() || e.Stopped != nil
 	scriptDecides := !e.Plan.Mend.HasProperties()
 	switch {
+	case errors.Is(err, lock.ErrInvalidCode): // like a syntax error, even if only a fault leads to that line
+		return invalidCodeVerdict(err)
 	case err == nil && v.Mistake != nil:
 		j.Result = exercise.Failed
 		show(&j, v.Mistake)
@@ -47,6 +51,14 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	}
 	j.Details = e.details(v, j.Result)
 	return j
+}
+
+// invalidCodeVerdict shows an error and the line that it quotes. It omits the caret below that line, because a page
+// sets a verdict in a proportional font.
+func invalidCodeVerdict(err error) exercise.Verdict {
+	message, quote, _ := strings.Cut(i18n.Diagnostic(err.Error()), "\n")
+	code, _, _ := strings.Cut(quote, "\n")
+	return exercise.Verdict{Result: exercise.Failed, Headline: message, Cause: strings.TrimSpace(code)}
 }
 
 func show(j *exercise.Verdict, f *check.Finding) {
