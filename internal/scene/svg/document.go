@@ -60,6 +60,14 @@ type Panel struct {
 	Picture
 }
 
+// fileFormat is a standalone file. Its operands are the width, the height, the title and description, the CSS and the shapes.
+const fileFormat = `<svg xmlns="http://www.w3.org/2000/svg" class="scene" role="img" width="%[1]d" height="%[2]d" viewBox="0 0 %[1]d %[2]d">
+%[3]s<style>
+%[4]s</style>
+<rect class="backdrop" width="%[1]d" height="%[2]d" rx="12"/>
+%[5]s</svg>
+`
+
 // Write writes an SVG file that shows the panels side by side.
 func Write(w io.Writer, panels ...Panel) error {
 	const padding, heading = 20, 48
@@ -70,17 +78,14 @@ func Write(w io.Writer, panels ...Panel) error {
 		name := label{i18n.Text(p.Title), "strong heading", 24}.fit(float64(p.Width)).elementAt(point{float64(p.Width) / 2, -18})
 		Element{Tag: "g", Attrs: attrs{"transform": fmt.Sprintf("translate(%d %d)", width, heading)},
 			Children: append([]Element{name}, p.Shapes...)}.writeXML(&body)
-		width, height = width+p.Width+padding, max(height, heading+p.Height+padding/2)
-		titles, texts = append(titles, i18n.Text(p.Title)), append(texts, i18n.Text(p.Title)+": "+p.Text)
+		width += p.Width + padding
+		height = max(height, heading+p.Height+padding/2)
+		titles = append(titles, i18n.Text(p.Title))
+		texts = append(texts, i18n.Text(p.Title)+": "+p.Text)
 	}
 	var head strings.Builder
 	title(strings.Join(titles, " · ")).writeXML(&head)
 	Element{Tag: "desc", Text: strings.Join(texts, " ")}.writeXML(&head)
-	_, err := fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" class="scene" role="img" width="%[1]d" height="%[2]d" viewBox="0 0 %[1]d %[2]d">
-%[3]s<style>
-%[4]s</style>
-<rect class="backdrop" width="%[1]d" height="%[2]d" rx="12"/>
-%[5]s</svg>
-`, width, height, &head, fileStyle(), &body)
+	_, err := fmt.Fprintf(w, fileFormat, width, height, &head, fileStyle(), &body)
 	return err
 }

@@ -23,7 +23,8 @@ type attrs = map[string]any
 func (e Element) MarshalJSON() ([]byte, error) { return json.Marshal(e.list()) }
 
 func (e Element) equal(other Element) bool {
-	return e.Tag == other.Tag && e.Text == other.Text && slices.EqualFunc(e.Children, other.Children, Element.equal) && maps.Equal(e.Attrs, other.Attrs)
+	sameContent := e.Text == other.Text && slices.EqualFunc(e.Children, other.Children, Element.equal)
+	return e.Tag == other.Tag && sameContent && maps.Equal(e.Attrs, other.Attrs)
 }
 
 func (e Element) list() []any {

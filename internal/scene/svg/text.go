@@ -56,16 +56,19 @@ func (l label) fit(width float64) label {
 
 // wrap splits the label into two lines of similar length if one line would need a much smaller font.
 func (l label) wrap(width float64) []label {
-	lines, widest := []label{l}, textWidth(l.text)
+	lines := []label{l}
+	widest := textWidth(l.text)
 	if widest*l.size*0.85 <= width {
 		return lines
 	}
 	segments := cells.Segments(l.text)
 	for i := 1; i < len(segments); i++ {
-		first, second := strings.TrimRight(strings.Join(segments[:i], ""), " "), strings.Join(segments[i:], "")
+		first := strings.TrimRight(strings.Join(segments[:i], ""), " ")
+		second := strings.Join(segments[i:], "")
 		if w := max(textWidth(first), textWidth(second)); w < widest {
 			size := min(l.size, width/w)
-			lines, widest = []label{{first, l.class, size}, {second, l.class, size}}, w
+			lines = []label{{first, l.class, size}, {second, l.class, size}}
+			widest = w
 		}
 	}
 	return lines
@@ -92,7 +95,8 @@ func (b box) stack(labels ...label) (texts []Element) {
 		}
 		for _, line := range l.wrap(b.w) {
 			line = line.fit(b.w)
-			lines, height = append(lines, line), height+line.size*lineHeight
+			lines = append(lines, line)
+			height += line.size * lineHeight
 		}
 	}
 	scale := min(1, b.h/max(1, height))
