@@ -15,10 +15,18 @@ func (b *builder) addStoredOn() {
 		return
 	}
 	for _, n := range servers.Nodes {
-		if b.hasKeys && b.hasShownKeys(n) || !b.hasKeys && maps.Equal(b.versions(n), b.versions(servers.Shown)) {
+		if b.storesShownEntries(n) {
 			b.StoredOn = append(b.StoredOn, b.trace.Name(n))
 		}
 	}
+}
+
+// storesShownEntries reports whether a server's copy of the keys or znodes agrees with the scene.
+func (b *builder) storesShownEntries(server trace.Node) bool {
+	if b.hasKeys {
+		return b.hasShownKeys(server)
+	}
+	return maps.Equal(b.versions(server), b.versions(b.view.Servers().Shown))
 }
 
 // versions returns the transaction that last modified each znode on a server, by path.
@@ -34,14 +42,23 @@ func (b *builder) versions(server trace.Node) map[string]int64 {
 
 // hasShownKeys reports whether a server has a copy of each key in the scene, and no other key that a client owns.
 func (b *builder) hasShownKeys(server trace.Node) bool {
-	shown, stored := map[string]bool{}, map[string]bool{}
+	if b.state.Duties[server].Kind == trace.Sentinel {
+		return false // it stores no keys, and so would agree with every empty scene
+	}
+	shown := map[string]bool{}
 	for _, c := range b.view.Claims() {
 		shown[c.Name] = true
 	}
+	stored := map[string]bool{} // for each owned key on the server, whether the scene shows one of its owners
 	for at, key := range b.state.Keys {
 		if owners := b.trace.Owners(key); at.Server == server && len(owners) > 0 {
-			stored[at.Name] = slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Name == at.Name && slices.Contains(owners, c.Owner) })
+			stored[at.Name] = slices.ContainsFunc(owners, func(n trace.Node) bool { return b.hasClaim(n, at.Name) })
 		}
 	}
-	return b.state.Duties[server].Kind != trace.Sentinel && maps.Equal(stored, shown)
+	return maps.Equal(stored, shown)
+}
+
+// hasClaim reports whether client n has a claim with the given name.
+func (b *builder) hasClaim(n trace.Node, name string) bool {
+	return slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Name == name && c.Owner == n })
 }

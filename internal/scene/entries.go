@@ -1,8 +1,6 @@
 package scene
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 
 	"lockstep/trace"
@@ -10,8 +8,13 @@ import (
 	"lockstep/trace/view"
 )
 
-var znodeLabels = map[trace.ZnodeMode]string{trace.NoZnode: "entry.missing", trace.PersistentZnode: "entry.persistent",
-	trace.EphemeralZnode: "entry.ephemeral", trace.ContainerZnode: "entry.container", trace.TTLZnode: "entry.ttl"}
+var znodeLabels = map[trace.ZnodeMode]string{
+	trace.NoZnode:         "entry.missing",
+	trace.PersistentZnode: "entry.persistent",
+	trace.EphemeralZnode:  "entry.ephemeral",
+	trace.ContainerZnode:  "entry.container",
+	trace.TTLZnode:        "entry.ttl",
+}
 
 // entry returns the index of the entry at path, and adds it if necessary.
 func (b *builder) entry(path string) int {
@@ -19,10 +22,18 @@ func (b *builder) entry(path string) int {
 		return i
 	}
 	z := b.znode(path)
-	e := Entry{Path: path, Name: path, Label: msg.T(znodeLabels[z.Mode]), Missing: z.Mode == trace.NoZnode, Tied: z.Owner != 0,
-		parent: z.Children > 0, key: b.hasKeys}
+	e := Entry{
+		Path:    path,
+		Name:    path,
+		Label:   msg.T(znodeLabels[z.Mode]),
+		Missing: z.Mode == trace.NoZnode,
+		Tied:    z.Owner != 0,
+		parent:  z.Children > 0,
+		key:     b.hasKeys,
+	}
 	if !b.hasKeys {
-		e.Name, e.unowned = story.ShortName(path), !e.Tied
+		e.Name = story.ShortName(path)
+		e.unowned = !e.Tied
 	}
 	if timer := b.sessionTimer(z.Owner); timer != nil && timer.Draining {
 		e.Timer = timer
@@ -56,14 +67,20 @@ func (b *builder) connect(kind EdgeKind, n trace.Node, path string) *Entry {
 // canWake reports whether a notification would reach the client and end a wait.
 func (b *builder) canWake(c *Client) bool {
 	p := b.state.Procs[c.Node]
-	return (p.Waits() || p.Phase == trace.NotStarted) && p.Life == trace.Alive && !c.CutOff
+	mayWait := p.Waits() || p.Phase == trace.NotStarted // a client that runs no recipe may wait without reporting it
+	reachable := p.Life == trace.Alive && !c.CutOff
+	return mayWait && reachable
 }
 
 // changesOnRelease reports whether releasing a lock would fire a watch on path. That is the case if path is a holder's
 // entry, or if path has a child watch and one of its children is a holder's entry.
 func (b *builder) changesOnRelease(path string) bool {
-	return b.Entries[b.entries[path]].Grants || len(b.view.Watchers(path, true)) > 0 &&
-		slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.First && b.canHoldLock(c.Owner) && trace.Parent(c.Name) == path })
+	if b.Entries[b.entries[path]].Grants {
+		return true
+	}
+	hasChildWatch := len(b.view.Watchers(path, true)) > 0
+	isHoldersChild := func(c view.Claim) bool { return b.grantsLock(c) && trace.Parent(c.Name) == path }
+	return hasChildWatch && slices.ContainsFunc(b.view.Claims(), isHoldersChild)
 }
 
 // addEntries adds an entry for each claim on a lock (see [view.Claim]), in queue order. It then adds the other znodes
@@ -71,7 +88,7 @@ func (b *builder) changesOnRelease(path string) bool {
 func (b *builder) addEntries() {
 	for _, c := range b.view.Claims() {
 		e := b.connect(Owns, c.Owner, c.Name)
-		e.Grants = e.Grants || c.First && b.canHoldLock(c.Owner)
+		e.Grants = e.Grants || b.grantsLock(c) // several clients can have a claim on one key
 		e.former = c.Former && !b.hasKeys
 		if c.Leased && e.Missing { // a key's first claim is the one with the most servers
 			b.describeKey(e, c)
@@ -82,7 +99,7 @@ func (b *builder) addEntries() {
 		if _, added := b.entries[at.Path]; added || at.Server != b.view.Servers().Shown {
 			continue
 		}
-		if _, reserved := b.private[at.Path]; reserved || z.Owner != 0 || slices.Contains(b.shared, at.Path) {
+		if isEphemeral := z.Owner != 0; isEphemeral || b.hasPosition(at.Path) {
 			others = append(others, at.Path)
 		}
 	}
@@ -92,26 +109,33 @@ func (b *builder) addEntries() {
 	}
 }
 
+// grantsLock reports whether the servers consider the owner of a claim to be a lock holder.
+func (b *builder) grantsLock(c view.Claim) bool { return c.First && b.canHoldLock(c.Owner) }
+
 // canHoldLock reports whether a claim of client n can count as holding a lock. That is the case if any client of the
 // run requests a lock, or if n reports no phase, like a client recorded from a real application.
 func (b *builder) canHoldLock(n trace.Node) bool {
 	return b.hasLock || b.state.Procs[n].Phase == trace.NotStarted
 }
 
+// describeKey sets the label and the timer of a key, row or database lock from a claim on it.
 func (b *builder) describeKey(e *Entry, c view.Claim) {
-	e.Missing, e.Tied = false, c.Open || c.Ends != trace.Forever
+	expires := c.Ends != trace.Forever
+	e.Missing = false
+	e.Tied = c.Open || expires
 	switch {
 	case c.Open:
 		e.Label = msg.T("entry.uncommitted")
 	case c.Of > 1:
-		e.partial, e.crashedCopies = true, b.countCrashedCopies(c)
+		e.partial = true
+		e.crashedCopies = b.countCrashedCopies(c)
 		e.Label = msg.T("entry.quorum", "who", b.trace.Name(c.Owner), "has", c.Has, "of", c.Of)
-	case c.Ends == trace.Forever:
+	case !expires:
 		e.Label = msg.T("entry.forever")
 	default:
 		e.Label = msg.T("entry.lease")
 	}
-	if c.Ends != trace.Forever {
+	if expires {
 		e.Timer = newTimer(c.Ends.Sub(b.state.At), b.leases[c.Name], true)
 	}
 }
@@ -125,74 +149,6 @@ func (b *builder) countCrashedCopies(c view.Claim) (n int) {
 		}
 	}
 	return n
-}
-
-var watchScopes = map[trace.WatchKind]string{trace.ChildWatch: "children", trace.RecursiveWatch: "subtree"}
-
-// addWatches adds an edge for each watch that a client has on a running server, and for each client that waits for a
-// lock by other means, such as a subscription, a blocked request or polling.
-func (b *builder) addWatches() {
-	byPath := func(x, y trace.WatchKey) int { return cmp.Compare(x.Path, y.Path) }
-	for _, w := range slices.SortedFunc(maps.Keys(b.state.Watches), byPath) {
-		n := b.state.Client(w.Session)
-		if _, isClient := b.column[n]; !isClient {
-			continue
-		}
-		if b.outlivesConnection(w, n) {
-			continue
-		}
-		if b.state.Procs[w.Server].Life != trace.Crashed {
-			b.connect(Watches, n, w.Path)
-			if b.isTree() {
-				b.Edges[len(b.Edges)-1].Scope = watchScopes[w.Kind]
-			}
-		} else if b.isTree() && b.state.Procs[n].View != trace.Connected {
-			b.connect(Suspended, n, w.Path)
-		}
-	}
-	for _, n := range b.clients {
-		p := b.state.Procs[n]
-		if !p.Waits() || !p.WantsLock() || view.IsZnode(p.WaitOn) {
-			continue
-		}
-		kind := Watches
-		if p.WaitOn == "" {
-			kind = Polls
-		}
-		for _, c := range b.view.BlockingClaims(n) {
-			if lock := b.trace.LockOf(c.Lock); c.First && (lock == "" || lock == p.Part.Lock) {
-				b.connect(kind, n, c.Name)
-			}
-		}
-	}
-}
-
-// outlivesConnection reports whether w remains only on a paused member of an ensemble, which has not noticed that client n
-// no longer waits for it.
-func (b *builder) outlivesConnection(w trace.WatchKey, n trace.Node) bool {
-	p := b.state.Procs[n]
-	return b.view.Servers().Replicated() && b.state.Procs[w.Server].Life == trace.Paused && p.Phase != trace.NotStarted && p.WaitOn != w.Path
-}
-
-// addSuspendedWatches adds an edge for each client that waits for a watch which has not fired and which no running
-// server has. A server forgets the watches of a connection that closes, and a crashed server forgets them all.
-func (b *builder) addSuspendedWatches() {
-	served := map[trace.Node]bool{} // clients whose watch is set or has fired
-	for _, e := range b.Edges {
-		if e.Kind == Watches || e.Kind == Suspended {
-			served[b.clients[e.Client]] = true
-		}
-	}
-	for _, m := range b.Messages {
-		served[m.To] = served[m.To] || m.Notification
-	}
-	for _, c := range b.Clients {
-		p := b.state.Procs[c.Node]
-		if !served[c.Node] && !c.Notified && c.State != Crashed && p.Waits() && view.IsZnode(p.WaitOn) &&
-			b.state.Sessions[p.Session].State == trace.SessionOpen {
-			b.connect(Suspended, c.Node, p.WaitOn)
-		}
-	}
 }
 
 // keyWantedBy returns the key of the lock that client n has requested, or "" if the shared band has no such key.

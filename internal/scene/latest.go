@@ -7,15 +7,17 @@ import "lockstep/trace"
 func Latest(t *trace.Trace, from int) *Scene {
 	c := t.Cursor()
 	c.Seek(t.Len())
-	state, linked := c.State(), map[trace.Node]bool{}
+	state := c.State()
+	linked := map[trace.Node]bool{}
 	for key := range state.Links {
 		linked[key.A], linked[key.B] = true, true
 	}
+	isUsed := func(n trace.Node) bool { return state.Procs[n] != trace.Proc{} || linked[n] }
 	l := &Layout{trace: t, column: map[trace.Node]int{}}
 	for i, info := range t.Nodes {
-		if n := trace.Node(i); info.Role == trace.Process && (state.Procs[n] != trace.Proc{} || linked[n]) {
-			l.column[n] = len(l.clients)
-			l.clients = append(l.clients, n)
+		n := trace.Node(i)
+		if info.Role == trace.Process && isUsed(n) {
+			l.addClient(n)
 		}
 	}
 	s := l.At(c, from)

@@ -15,12 +15,14 @@ func (s *Scene) addData(c *trace.Cursor) {
 	}
 	wanted := map[trace.ZnodeKey]trace.Znode{}
 	for key, z := range c.State().Znodes {
-		if entries[key.Path] != nil && (z.Size > 0 || z.Version > 0) {
+		wasWritten := z.Size > 0 || z.Version > 0
+		if entries[key.Path] != nil && wasWritten {
 			wanted[key] = z
 		}
 	}
 	var written *trace.ZnodeChange // the change whose request comes next
-	for n := c.N() - 1; n >= 0 && (len(wanted) > 0 || written != nil); n-- {
+	foundAll := func() bool { return len(wanted) == 0 && written == nil }
+	for n := c.N() - 1; n >= 0 && !foundAll(); n-- {
 		e := c.At(n)
 		for _, change := range e.Changes {
 			if z, ok := change.(*trace.ZnodeChange); ok && z.Old.Mzxid != z.New.Mzxid {
@@ -30,14 +32,20 @@ func (s *Scene) addData(c *trace.Cursor) {
 				}
 			}
 		}
-		m := &e.Msg
-		isWrite := m.Class == trace.Request && (m.Op == trace.Create || m.Op == trace.Set)
-		if written != nil && isWrite && strings.HasPrefix(written.Key.Path, m.Path) { // a sequential name is longer
+		if written != nil && asksToWrite(&e.Msg, written.Key.Path) {
 			entry := entries[written.Key.Path]
-			entry.Data, entry.Version = m.Text, int(written.New.Version)
+			entry.Data = e.Msg.Text
+			entry.Version = int(written.New.Version)
 			written = nil
 		}
 	}
+}
+
+// asksToWrite reports whether m is a request to create or set the znode at path. The path of the request only has to be a
+// prefix, because the server appends a number to the name of a sequential znode.
+func asksToWrite(m *trace.Msg, path string) bool {
+	isWrite := m.Op == trace.Create || m.Op == trace.Set
+	return m.Class == trace.Request && isWrite && strings.HasPrefix(path, m.Path)
 }
 
 // Contents describes the entry's data and version, or returns "" if they are not known.

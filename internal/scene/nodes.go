@@ -7,7 +7,6 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/status"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // An appearance holds the state and the message key of the label with which a kind of client is drawn.
@@ -36,18 +35,29 @@ var appearances = map[status.Kind]appearance{
 	status.Crashed:     {Crashed, "crashed"},
 }
 
-var conditionNotes = map[status.Condition]string{status.Paused: "paused", status.Expired: "expired",
-	status.CutOff: "partitioned", status.Disconnected: "disconnected"}
+var conditionNotes = map[status.Condition]string{
+	status.Paused:       "paused",
+	status.Expired:      "expired",
+	status.CutOff:       "partitioned",
+	status.Disconnected: "disconnected",
+}
 
 func (b *builder) addClients() {
 	oversubscribed := b.oversubscribedLocks()
 	b.Clients = make([]Client, len(b.clients))
 	for i, n := range b.clients {
 		p, s := b.state.Procs[n], b.statuses[n]
-		c := Client{Node: n, Name: b.trace.Name(n), State: appearances[s.Kind].state, Label: b.clientLabel(s),
-			Paused: s.Condition == status.Paused, CutOff: b.view.Servers().CutOff(b.state, n), Session: b.sessionTimer(p.Session)}
-		c.Expired = b.state.Sessions[p.Session].State == trace.SessionTimeout
-		c.Conflict = s.Believes() && slices.ContainsFunc(oversubscribed, p.Holds.Contains)
+		c := Client{
+			Node:     n,
+			Name:     b.trace.Name(n),
+			State:    appearances[s.Kind].state,
+			Label:    b.clientLabel(s),
+			Conflict: s.Believes() && slices.ContainsFunc(oversubscribed, p.Holds.Contains),
+			Paused:   s.Condition == status.Paused,
+			Expired:  b.state.Sessions[p.Session].State == trace.SessionTimeout,
+			CutOff:   b.view.Servers().CutOff(b.state, n),
+			Session:  b.sessionTimer(p.Session),
+		}
 		if s.Condition != status.Healthy {
 			c.Note = msg.T(conditionNotes[s.Condition])
 		}
@@ -86,22 +96,33 @@ func (b *builder) oversubscribedLocks() []string {
 // sessionTimer returns the time until a session expires. It returns nil unless the session is open, its deadline is
 // known and a server can expire it. It also returns nil once a fault has overridden the deadline.
 func (b *builder) sessionTimer(id int64) *Timer {
-	s, servers := b.state.Sessions[id], b.view.Servers()
-	if s.State != trace.SessionOpen || s.Client == trace.NoNode || s.Deadline <= 0 || s.Deadline == trace.Forever || !servers.ExpiresSessions(b.state) {
+	s := b.state.Sessions[id]
+	isOpen := s.State == trace.SessionOpen && s.Client != trace.NoNode
+	hasDeadline := s.Deadline > 0 && s.Deadline != trace.Forever
+	if !isOpen || !hasDeadline || !b.view.Servers().ExpiresSessions(b.state) {
 		return nil
 	}
 	if event, ok := b.forced[id]; ok && event < b.cursor.N() {
 		return nil
 	}
-	p := b.state.Procs[s.Client]
-	silent := p.Life != trace.Alive || p.Session != id || p.View == trace.Disconnected || servers.CutOff(b.state, s.Client)
+	return newTimer(s.Deadline.Sub(b.state.At), time.Duration(s.Timeout)*time.Millisecond, b.isSilent(s.Client, id))
+}
+
+// isSilent reports whether no heartbeat of client n will renew a session.
+func (b *builder) isSilent(n trace.Node, session int64) bool {
+	p := b.state.Procs[n]
 	renews := func(e trace.Event) bool {
-		return e.Node == s.Client && e.Msg.Class == trace.Ping && !b.isCut(e.Node, e.Peer)
+		return e.Node == n && e.Msg.Class == trace.Ping && !b.isCut(e.Node, e.Peer)
 	}
-	if p.Life == trace.Paused && slices.ContainsFunc(b.inFlight, renews) { // the deadline is about to move
-		silent = false
+	switch {
+	case p.Life == trace.Paused:
+		return !slices.ContainsFunc(b.inFlight, renews) // a heartbeat from before the pause will still move the deadline
+	case p.Life != trace.Alive:
+		return true
+	case p.Session != session: // it sends heartbeats only for its current session
+		return true
 	}
-	return newTimer(s.Deadline.Sub(b.state.At), time.Duration(s.Timeout)*time.Millisecond, silent)
+	return p.View == trace.Disconnected || b.view.Servers().CutOff(b.state, n)
 }
 
 func (b *builder) addServers() {
@@ -110,24 +131,35 @@ func (b *builder) addServers() {
 			continue
 		}
 		n := trace.Node(i)
-		s, role := Server{Node: n, Name: info.Name, Resource: info.Role == trace.Resource}, b.serverRole(n)
+		s := Server{Node: n, Name: info.Name, Resource: info.Role == trace.Resource}
+		role := b.serverRole(n)
 		switch life := b.state.Procs[n].Life; {
 		case life == trace.Crashed:
-			s.Label, s.Down = msg.T("crashed"), true
+			s.Label = msg.T("crashed")
+			s.Down = true
 		case life == trace.Paused:
-			s.Label, s.Down = msg.T("paused"), true
+			s.Label = msg.T("paused")
+			s.Down = true
 		case roleLabels[role] != "":
-			s.Label, s.Leader = msg.T(roleLabels[role]), role == trace.Leading || role == trace.Master
+			s.Label = msg.T(roleLabels[role])
+			s.Leader = role == trace.Leading || role == trace.Master
 		}
-		if (role == trace.Master || role == trace.Replica) && len(b.view.Servers().Nodes) > 1 {
+		storesKeys := role == trace.Master || role == trace.Replica
+		if storesKeys && len(b.view.Servers().Nodes) > 1 { // the entries already show the keys of a single server
 			s.Note, s.Brief = b.describeKeys(n)
 		}
 		b.Servers = append(b.Servers, s)
 	}
 }
 
-var roleLabels = map[trace.DutyKind]string{trace.Looking: "role.looking", trace.Following: "role.follower",
-	trace.Leading: "role.leader", trace.Master: "role.master", trace.Replica: "role.replica", trace.Sentinel: "role.sentinel"}
+var roleLabels = map[trace.DutyKind]string{
+	trace.Looking:   "role.looking",
+	trace.Following: "role.follower",
+	trace.Leading:   "role.leader",
+	trace.Master:    "role.master",
+	trace.Replica:   "role.replica",
+	trace.Sentinel:  "role.sentinel",
+}
 
 // serverRole returns the role of server n. For a real server, it uses the latest status report.
 func (b *builder) serverRole(n trace.Node) trace.DutyKind {
@@ -144,7 +176,8 @@ func (b *builder) serverRole(n trace.Node) trace.DutyKind {
 // of a crashed server are obsolete if none of them still counts as a claim, and lost if an owner still relies on one.
 func (b *builder) describeKeys(server trace.Node) (note, brief string) {
 	var owners []string
-	obsolete, held := b.state.Procs[server].Life == trace.Crashed, false
+	obsolete := b.state.Procs[server].Life == trace.Crashed
+	held := false
 	for at, key := range b.state.Keys {
 		if at.Server != server {
 			continue
@@ -152,7 +185,7 @@ func (b *builder) describeKeys(server trace.Node) (note, brief string) {
 		for _, n := range b.trace.Owners(key) {
 			owners = append(owners, b.trace.Name(n))
 			held = held || b.state.Procs[n].IsHolder()
-			obsolete = obsolete && !slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.Name == at.Name && c.Owner == n })
+			obsolete = obsolete && !b.hasClaim(n, at.Name)
 		}
 	}
 	if len(owners) == 0 {

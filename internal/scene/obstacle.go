@@ -15,9 +15,11 @@ func (b *builder) obstacle() string {
 	if len(waiters) > 0 {
 		return clientSentence("outlook.outage", waiters, "why", b.outage())
 	}
+	if !b.hasLock {
+		return ""
+	}
 	for _, o := range b.obstacles {
 		switch {
-		case !b.hasLock:
 		case o.Cause == status.FormerOwner:
 			return b.claimSentence("outlook.former", o.Claim, b.blockedBy(o.Claim))
 		case o.Cause == status.LeftBehind && b.statuses[o.Claim.Owner].Kind == status.Failed: // it may still be releasing

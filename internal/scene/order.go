@@ -16,12 +16,15 @@ func (l *Layout) orderClients(usage []*pathUsage) {
 	seen := map[trace.Node]bool{}
 	for _, u := range usage {
 		if column, ok := l.column[u.creator]; ok && isSequential(u.path) && !seen[u.creator] {
-			seen[u.creator], queued, columns = true, append(queued, u.creator), append(columns, column)
+			seen[u.creator] = true
+			queued = append(queued, u.creator)
+			columns = append(columns, column)
 		}
 	}
 	slices.Sort(columns)
 	for i, n := range queued {
-		l.clients[columns[i]], l.column[n] = n, columns[i]
+		l.clients[columns[i]] = n
+		l.column[n] = columns[i]
 	}
 }
 

@@ -21,8 +21,11 @@ func (s *Scene) ShowRelease(total *Cost) {
 			s.Edges[i].Kind = Notifies
 		}
 	}
-	s.Handover, s.Release, s.OnlyRelease = total, total, true
-	s.Outlook, s.Messages = "", nil
+	s.Handover = total
+	s.Release = total
+	s.OnlyRelease = true
+	s.Outlook = ""
+	s.Messages = nil
 	if len(woken) > 0 {
 		s.Headline = msg.N("release.woke", len(woken))
 		return

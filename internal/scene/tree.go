@@ -76,10 +76,11 @@ func (b *builder) addAncestors() {
 // larger, it prefers the znodes that have just changed, then those that are watched, then the ephemeral ones, and then
 // those near the root.
 func (s *Scene) Outline(limit int) []Row {
-	edges, index := make([][]Edge, len(s.Entries)), map[string]int{}
+	edges := make([][]Edge, len(s.Entries))
 	for _, e := range s.Edges {
 		edges[e.Entry] = append(edges[e.Entry], e)
 	}
+	index := map[string]int{}
 	for i, e := range s.Entries {
 		index[e.Path] = i
 	}
@@ -93,7 +94,8 @@ func (s *Scene) Outline(limit int) []Row {
 	chosen := chooseWithAncestors(preferred, limit)
 
 	var rows []Row
-	rowOf, lastChild := map[string]int{}, map[int]int{}
+	rowOf := map[string]int{}
+	lastChild := map[int]int{} // by the row of the parent
 	for _, path := range paths {
 		if !chosen[path] {
 			continue
@@ -101,7 +103,8 @@ func (s *Scene) Outline(limit int) []Row {
 		i := index[path]
 		row := Row{Entry: i, Name: path, Parent: -1, Last: true, Watchers: s.describeWatchers(edges[i])}
 		if path != "/" {
-			row.Name, row.Parent = trace.Base(path), rowOf[trace.Parent(path)]
+			row.Parent = rowOf[trace.Parent(path)]
+			row.Name = trace.Base(path)
 			if s.ShortNames {
 				row.Name = trace.Base(story.ShortName(path))
 			}
@@ -120,7 +123,8 @@ func (s *Scene) Outline(limit int) []Row {
 			}
 		}
 		row.WatcherNames = slices.Compact(row.WatcherNames)
-		rowOf[path], rows = len(rows), append(rows, row)
+		rowOf[path] = len(rows)
+		rows = append(rows, row)
 	}
 	return rows
 }

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"cmp"
 	"slices"
 
 	"lockstep/internal/status"
@@ -22,17 +21,14 @@ func (b *builder) vacancy() string {
 			}
 			continue
 		}
-		owner, blocked := b.statuses[c.Owner], b.blockedBy(c)
-		proceeds := owner.Condition == status.Healthy && (owner.Kind == status.Acquiring || owner.Kind == status.Waking)
-		latest := b.view.ClaimOf(c.Owner)
-		isLeftOver := c.Former || latest.Lock == c.Lock && latest.Name != c.Name // from an earlier attempt
-		inProgress := owner.Requests && !isLeftOver && (proceeds || len(blocked) == 0)
+		blocked := b.blockedBy(c)
+		inProgress := b.isBeingAcquired(c, len(blocked) > 0)
 		switch {
 		case inProgress && isSequential(c.Name):
 			return b.claimSentence("headline.next", c, nil)
 		case inProgress:
 			return b.claimSentence("headline.pending", c, nil)
-		case len(blocked) > 0 && owner.Kind == status.Releasing:
+		case len(blocked) > 0 && b.statuses[c.Owner].Kind == status.Releasing:
 			return b.claimSentence("headline.releasing", c, blocked)
 		case len(blocked) > 0:
 			return b.claimSentence("headline.blocked", c, blocked)
@@ -52,6 +48,27 @@ func (b *builder) vacancy() string {
 	return msg.T("headline.free")
 }
 
+// isBeingAcquired reports whether a granted claim is best described as an acquisition in progress. If it blocks other
+// clients, that is so only while its owner can proceed. Otherwise the headline names the clients that it blocks.
+func (b *builder) isBeingAcquired(c view.Claim, blocksOthers bool) bool {
+	owner := b.statuses[c.Owner]
+	if !owner.Requests || b.isLeftOver(c) {
+		return false
+	}
+	isActive := owner.Kind == status.Acquiring || owner.Kind == status.Waking
+	proceeds := isActive && owner.Condition == status.Healthy
+	return proceeds || !blocksOthers
+}
+
+// isLeftOver reports whether a claim remains from an earlier session or an earlier attempt of its owner.
+func (b *builder) isLeftOver(c view.Claim) bool {
+	if c.Former {
+		return true
+	}
+	latest := b.view.ClaimOf(c.Owner)
+	return latest.Lock == c.Lock && latest.Name != c.Name
+}
+
 // isShortOfMajority reports whether a claim that is not granted is an attempt to get a majority of several masters. Keys
 // that remain after a release, a failure or a crash do not explain why the lock has no holder.
 func (b *builder) isShortOfMajority(c view.Claim) bool {
@@ -64,76 +81,13 @@ func (b *builder) missedWakeup() string {
 		return "" // the release may create the znode
 	}
 	for n, o := range b.obstacles {
-		if s := b.statuses[n]; o.Cause == status.MissingZnode && s.Requests && (s.Granted || b.view.Owner() == trace.NoNode) {
+		s := b.statuses[n]
+		if o.Cause != status.MissingZnode || !s.Requests {
+			continue
+		}
+		if couldHaveLock := s.Granted || b.view.Owner() == trace.NoNode; couldHaveLock {
 			return msg.T("headline.missing", "who", b.trace.Name(trace.Node(n)), "entry", story.ShortName(o.Path))
 		}
 	}
 	return ""
-}
-
-var stallKeys = map[status.Condition]string{status.Paused: "outlook.paused", status.Expired: "outlook.expired",
-	status.CutOff: "outlook.partitioned", status.Disconnected: "outlook.disconnected"}
-
-// stalled says why a client whose turn it is does not acquire or release a lock that nobody holds. It returns "" if
-// there is no such client, or if the cause is an outage or is in the headline.
-func (b *builder) stalled() string {
-	held := slices.ContainsFunc(b.statuses, status.Client.Believes)
-	if held || !b.hasLock || b.Alarm || b.outage() != "" {
-		return ""
-	}
-	free := !slices.ContainsFunc(b.view.Claims(), func(c view.Claim) bool { return c.First })
-	var first stall
-	names := b.clientNames(func(c *Client) bool {
-		s := b.statuses[c.Node]
-		hasTurn := s.Requests && free || s.Granted && status.CauseOf(*b.view.ClaimOf(c.Node), s) == status.Preceded
-		if !hasTurn || s.Kind == status.Crashed {
-			return false
-		}
-		reason := b.stallOf(c.Node)
-		first = cmp.Or(first, reason)
-		return reason != stall{} && reason == first
-	})
-	if len(names) == 0 {
-		return ""
-	}
-	return clientSentence(first.key, names, "entry", first.entry)
-}
-
-// A stall is a reason why a client does not proceed: a message key, and the znode that the message names, if any.
-type stall struct{ key, entry string }
-
-func (b *builder) stallOf(n trace.Node) stall {
-	switch s, w := b.statuses[n], b.view.Wait(n); {
-	case s.Condition != status.Healthy:
-		return stall{key: stallKeys[s.Condition]}
-	case w.Claim.First: // the headline names that claim
-	case s.Kind == status.Waiting && w.Way != view.WatchFired && view.IsZnode(w.On):
-		return stall{"outlook.watching", story.ShortName(w.On)}
-	}
-	return stall{}
-}
-
-// oldMaster returns a running master that the sentinels no longer name and that has a client's key, or NoNode.
-func (b *builder) oldMaster() trace.Node {
-	server := trace.NoNode
-	for _, c := range b.statuses {
-		server = max(server, c.OldMaster)
-	}
-	return server
-}
-
-// oldMasterUsers names the holders and contenders that still send their requests to the old master, or returns "".
-func (b *builder) oldMasterUsers() string {
-	server := b.oldMaster()
-	if server == trace.NoNode {
-		return ""
-	}
-	names := b.clientNames(func(c *Client) bool {
-		s := b.statuses[c.Node]
-		return (s.Requests || s.Believes()) && slices.Contains(b.serversUsedBy(c.Node), server)
-	})
-	if len(names) == 0 {
-		return ""
-	}
-	return clientSentence("outlook.split", names, "server", b.trace.Name(server))
 }

@@ -1,0 +1,102 @@
+package scene
+
+import (
+	"cmp"
+
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// pathUsage summarizes how a run uses one path.
+type pathUsage struct {
+	path        string
+	first, last int // event numbers that delimit the path's lifetime
+	creator     trace.Node
+	contested   bool // more than one client creates the path
+	directory   bool
+	watched     bool
+}
+
+// scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
+// l.leases, l.contacts, l.deleted, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
+func (l *Layout) scan() []*pathUsage {
+	var order []*pathUsage
+	byPath := map[string]*pathUsage{}
+	sessions := map[trace.Node]int64{} // the current session of each client
+	c := l.trace.Cursor()
+	for n := range min(l.trace.Len(), maxLayoutEvents) {
+		use := func(path string) *pathUsage {
+			if byPath[path] == nil {
+				byPath[path] = &pathUsage{path: path, first: n, creator: trace.NoNode}
+				order = append(order, byPath[path])
+			}
+			return byPath[path]
+		}
+		e := c.At(n)
+		l.noteContact(&e)
+		l.hasQueue = l.hasQueue || e.Msg.Append
+		if e.Kind == trace.Fault && e.Fault == fault.Expire {
+			l.forced[sessions[e.Node]] = n
+		}
+		for _, change := range e.Changes {
+			switch change := change.(type) {
+			case *trace.ZnodeChange:
+				l.noteZnode(use(change.Key.Path), change.New, n)
+			case *trace.ProcChange:
+				sessions[change.Node] = change.New.Session
+				l.notePhase(change.New.Phase)
+			case *trace.WatchChange:
+				use(change.Key.Path).watched = true
+			case *trace.KeyChange:
+				key := change.New
+				isOwned := key.Kind != trace.NoKey && len(l.trace.Owners(key)) > 0
+				if !isOwned {
+					continue
+				}
+				name := use(change.Key.Name).path
+				if key.Expires != trace.Forever {
+					l.leases[name] = max(l.leases[name], key.Expires.Sub(e.At))
+				}
+			}
+		}
+	}
+	return order
+}
+
+// noteZnode records that event n leaves z at the path of u.
+func (l *Layout) noteZnode(u *pathUsage, z trace.Znode, n int) {
+	if z.Mode == trace.NoZnode {
+		u.last = n
+		l.deleted[u.path] = cmp.Or(l.deleted[u.path], n)
+		return
+	}
+	hasNewCreator := u.creator != trace.NoNode && u.creator != z.Maker
+	u.contested = u.contested || hasNewCreator
+	u.directory = u.directory || !isLeaf(z)
+	u.creator = z.Maker
+	u.last = maxLayoutEvents // until a deletion is seen
+}
+
+// notePhase records what the phase of one client proves about the run.
+func (l *Layout) notePhase(phase trace.ProcPhase) {
+	runsRecipe := phase != trace.NotStarted && phase != trace.Idle
+	l.hasRecipe = l.hasRecipe || runsRecipe
+	l.hasLock = l.hasLock || phase == trace.Acquiring
+}
+
+// noteContact records the event if it shows that a client has turned to another server.
+func (l *Layout) noteContact(e *trace.Event) {
+	sendsRequest := e.Kind == trace.Send && e.Msg.Class == trace.Request
+	isAccepted := e.Kind == trace.Recv && e.Msg.Class == trace.Opened && e.Msg.Err == "" // a mere attempt is no connection
+	if !sendsRequest && !isAccepted {
+		return
+	}
+	if earlier := l.contacts[e.Node]; len(earlier) == 0 || earlier[len(earlier)-1].server != e.Peer {
+		l.contacts[e.Node] = append(earlier, contact{e.N, e.Peer})
+	}
+}
+
+// isLeaf reports whether a client created the znode and it has never had children.
+func isLeaf(z trace.Znode) bool {
+	return z.Maker != trace.NoNode && z.Children == 0 && z.Pzxid <= z.Czxid
+}
