@@ -22,13 +22,88 @@ import (
 //go:embed lessons/*.yaml
 var lessonFS embed.FS
 
-// lessonOrder lists the lessons in teaching order.
-var lessonOrder = []string{"herd", "queue", "children", "crash-persistent", "crash-ephemeral", "session-expiry", "silent-partition", "former-session", "gc-pause", "last-check",
-	"failure-detector", "discovery", "missed-change", "election", "barrier", "kinds", "write",
-	"predecessor-died", "gone-before-watch", "sorted-by-name", "foreign-child", "given-up", "orphan", "article", "second-try", "all-standby", "controller-epoch", "reentrant", "read-write", "read-write-deadlock", "downgrade", "semaphore", "two-locks", "multi-lock", "leader-failover", "minority", "stale-read", "redis-lock", "redis-delete", "redis-expire", "watchdog", "missed-unlock", "redisson-twice",
-	"redis-read-write", "redis-semaphore", "redis-stale-lock",
-	"redis-failover", "redlock", "redlock-error", "redlock-slow", "redlock-restart", "redlock-clock", "redlock-pause", "table", "table-connection",
-	"failover", finalLesson, "harden"}
+// lessonOrder lists the lessons in teaching order, grouped by the chapter that each lesson's file names.
+var lessonOrder = []string{
+	// Waiting for a lock
+	"herd",
+	"queue",
+	"children",
+
+	// Holder failures
+	"crash-persistent",
+	"crash-ephemeral",
+	"session-expiry",
+	"silent-partition",
+	"former-session",
+	"gc-pause",
+	"last-check",
+
+	// Beyond locks
+	"failure-detector",
+	"discovery",
+	"missed-change",
+	"election",
+	"barrier",
+	"kinds",
+	"write",
+
+	// Common recipe bugs
+	"predecessor-died",
+	"gone-before-watch",
+	"sorted-by-name",
+	"foreign-child",
+	"given-up",
+	"orphan",
+	"article",
+	"second-try",
+	"all-standby",
+	"controller-epoch",
+
+	// Advanced locks
+	"reentrant",
+	"read-write",
+	"read-write-deadlock",
+	"downgrade",
+	"semaphore",
+	"two-locks",
+	"multi-lock",
+
+	// Server failures
+	"leader-failover",
+	"minority",
+	"stale-read",
+
+	// Locks in Redis
+	"redis-lock",
+	"redis-delete",
+	"redis-expire",
+	"watchdog",
+	"missed-unlock",
+	"redisson-twice",
+	"redis-read-write",
+	"redis-semaphore",
+	"redis-stale-lock",
+	"redis-failover",
+
+	// Redlock
+	"redlock",
+	"redlock-error",
+	"redlock-slow",
+	"redlock-restart",
+	"redlock-clock",
+	"redlock-pause",
+
+	// Locks in a database
+	"table",
+	"table-connection",
+
+	// Choosing a lock
+	"failover",
+
+	// Your own lock
+	finalLesson,
+	"harden",
+}
 
 // finalLesson starts the exercises that end the course. No other lesson leads to it.
 const finalLesson = "own-lock"
