@@ -72,7 +72,8 @@ func (c *client) Do(args ...string) (redis.Reply, error) {
 		return redis.Reply{}, err
 	}
 	r, err := c.roundTrip(c.master, rediscmd.ReplyTimeout(c.servers.Patience, args), args...)
-	if len(c.servers.Sentinels) > 0 && (err != nil || r.Kind == redis.Failure && redis.Error(r.Text).Code() == redis.ErrReadOnly.Code()) {
+	isReadOnly := r.Kind == redis.Failure && redis.Error(r.Text).Code() == redis.ErrReadOnly.Code()
+	if len(c.servers.Sentinels) > 0 && (err != nil || isReadOnly) {
 		c.master = trace.NoNode // the master may have changed
 	}
 	return r, err

@@ -115,8 +115,11 @@ func (l *Lock) statementError(t *starlark.Thread, err error) error {
 	if err == database.ErrCanceled {
 		return operationError{ErrGaveUp}
 	}
-	l.timePassed = l.timePassed || t == l.mainThread && database.TimedOut(err)
-	if names := errorNames(err); names != nil && !isCaught(t, err) && (err == database.ErrDuplicate || err == database.ErrLockNotAvailable) {
+	if t == l.mainThread && database.TimedOut(err) {
+		l.timePassed = true
+	}
+	isContention := err == database.ErrDuplicate || err == database.ErrLockNotAvailable
+	if names := errorNames(err); isContention && names != nil && !isCaught(t, err) {
 		err = fmt.Errorf("%w; to handle it, write catch(%q, sql, …)", err, names[0])
 	}
 	return operationError{err}

@@ -284,7 +284,8 @@ func (m *module) undefinedName(name string, names []string) *diagnostic {
 	if d.suggestion == "" && m.service == ZooKeeper {
 		d.suggestion = nearestMode(name)
 	}
-	if hint := m.receiverHint(name); hint != "" && (d.suggestion == "" || len(name) <= 2 || predeclared[m.service].Has(d.suggestion)) {
+	isWeakSuggestion := d.suggestion == "" || len(name) <= 2 || predeclared[m.service].Has(d.suggestion)
+	if hint := m.receiverHint(name); hint != "" && isWeakSuggestion {
 		return diagnosticf("undefined: %s; %s", name, hint)
 	}
 	return d

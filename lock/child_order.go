@@ -43,8 +43,12 @@ func (r *Recipe) UnorderedListings() (lines map[trace.Spot]bool, others bool) {
 		if target := targets[call]; target != nil {
 			unordered = !slices.ContainsFunc(uses[bindingKey(target)], func(use *syntax.Ident) bool { return !blind[use] })
 		}
-		earlier, seen := lines[at]
-		lines[at], others = unordered && !background && (earlier || !seen), others || !unordered || background
+		if !unordered || background {
+			lines[at] = false // one such listing disqualifies its whole line
+			others = true
+		} else if _, seen := lines[at]; !seen {
+			lines[at] = true
+		}
 	}
 	return lines, others
 }

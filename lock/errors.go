@@ -195,6 +195,7 @@ type namedValue interface {
 // [namedValue] as equal to its name.
 func applyOperator(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
 	equality := op == syntax.EQL || op == syntax.NEQ
+	membership := op == syntax.IN || op == syntax.NOT_IN
 	if equality && is[namedValue](y) {
 		x, y = y, x
 	}
@@ -207,10 +208,10 @@ func applyOperator(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (st
 		return starlark.Bool(same == (op == syntax.EQL)), err
 	case isComparison(op):
 		return compareOrder(t, op, plainList(x), plainList(y))
-	case named && is[starlark.Iterable](y) && (op == syntax.IN || op == syntax.NOT_IN):
+	case membership && named && is[starlark.Iterable](y):
 		items := slices.Collect(starlark.Elements(y.(starlark.Iterable)))
 		return starlark.Bool(slices.ContainsFunc(items, c.equals) == (op == syntax.IN)), nil
-	case (op == syntax.IN || op == syntax.NOT_IN) && isContainer(x) && (is[*starlark.List](y) || is[starlark.Tuple](y)):
+	case membership && isContainer(x) && (is[*starlark.List](y) || is[starlark.Tuple](y)):
 		found, err := contains(t, y.(starlark.Iterable), x)
 		return starlark.Bool(found == (op == syntax.IN)), err
 	}

@@ -45,11 +45,8 @@ func (e failError) Error() string { return string(e) }
 
 func (l *Lock) describeReturn(function string, v starlark.Value, err error) Return {
 	r := Return{Function: function, Err: l.handleError(err)}
-	if _, reason := v.(starlark.String); v != nil && !(function == "acquire" && (reason || v == starlark.None || isBool(v))) {
+	if v != nil && isNotableResult(function, v) {
 		r.Result = fmt.Sprint(v.Type(), v.Truth())
-	}
-	if function != "acquire" && function != "holds" {
-		r.Result = ""
 	}
 	if eval, ok := errors.AsType[*starlark.EvalError](err); ok {
 		for _, f := range eval.CallStack {
@@ -63,6 +60,17 @@ func (l *Lock) describeReturn(function string, v starlark.Value, err error) Retu
 		r.At = trace.Spot{File: at.Filename(), Line: at.Line}
 	}
 	_, r.Explicit = r.Err.(failError)
-	r.TimedOut = r.Err == ErrGaveUp || function == "acquire" && database.TimedOut(r.Err) || r.Explicit && l.timePassed
+	statementTimedOut := function == "acquire" && database.TimedOut(r.Err)
+	failedAfterWaiting := r.Explicit && l.timePassed
+	r.TimedOut = r.Err == ErrGaveUp || statementTimedOut || failedAfterWaiting
 	return r
+}
+
+// isNotableResult reports whether [Return.Result] describes the value v that a function returned. It does so for any
+// result of holds, and for a result of acquire other than None, a boolean or a string.
+func isNotableResult(function string, v starlark.Value) bool {
+	if function == "acquire" {
+		return v != starlark.None && !isBool(v) && !is[starlark.String](v)
+	}
+	return function == "holds"
 }

@@ -40,10 +40,18 @@ func (m *prefixMatcher) key(name string) (sequenceKey, bool) {
 	}
 	digits := name[at:]
 	k := sequenceKey{binary.BigEndian.Uint64([]byte(digits[:8])), binary.BigEndian.Uint64([]byte(digits[2:]))}
-	if !areDigits(k.head, k.tail) || isDigit(name[at-1]) && !endsInMark(name[len(m.prefix):at]) || len(m.prefix) > 8 && name[:len(m.prefix)] != m.prefix {
+	if !areDigits(k.head, k.tail) {
 		return sequenceKey{}, false
 	}
-	if name[at-1] == '-' && at > len(m.prefix) && (at-1 == len(m.prefix) || name[at-2] == '-') {
+	if isDigit(name[at-1]) && !endsInMark(name[len(m.prefix):at]) { // the number has more than ten digits
+		return sequenceKey{}, false
+	}
+	if len(m.prefix) > 8 && name[:len(m.prefix)] != m.prefix { // m.head covers only the first eight bytes
+		return sequenceKey{}, false
+	}
+	// A hyphen is a minus sign if it directly follows the prefix or another hyphen.
+	hyphenAfterPrefix := name[at-1] == '-' && at > len(m.prefix)
+	if hyphenAfterPrefix && (at-1 == len(m.prefix) || name[at-2] == '-') {
 		return sequenceKey{^k.head & lowBits, ^k.tail & lowBits}, true
 	}
 	return k, true

@@ -209,7 +209,12 @@ func (b *builtin) unexpectedKeyword(name string) *diagnostic {
 // checkArgument returns an error if v is not valid for parameter i. A nil v means that the argument was omitted.
 func (b *builtin) checkArgument(i int, v starlark.Value) error {
 	p := &b.params[i]
-	if p.optional && isOmitted(v) || v == nil && i == b.variadic || v != nil && p.kind.accepts(v) {
+	switch {
+	case p.optional && isOmitted(v):
+		return nil
+	case v == nil && i == b.variadic: // a variadic parameter may receive no arguments
+		return nil
+	case v != nil && p.kind.accepts(v):
 		return nil
 	}
 	return b.badArgument(p, v)

@@ -32,7 +32,8 @@ func (m *module) kazooHabit(n syntax.Node, assigned assignments) string {
 func (m *module) usedAsNames(n syntax.Node) []syntax.Expr {
 	switch n := n.(type) {
 	case *syntax.BinaryExpr:
-		if (isComparison(n.Op) || n.Op == syntax.IN || n.Op == syntax.NOT_IN) && m.constantValue(n.X) == nil && m.constantValue(n.Y) == nil {
+		compares := isComparison(n.Op) || n.Op == syntax.IN || n.Op == syntax.NOT_IN
+		if compares && m.constantValue(n.X) == nil && m.constantValue(n.Y) == nil {
 			return []syntax.Expr{n.X, n.Y}
 		}
 	case *syntax.CallExpr:
@@ -139,8 +140,10 @@ func (m *module) mayNoticeOwner(variable syntax.Expr) (found bool) {
 		}
 		text, _ := m.constantValue(e).(starlark.String)
 		b := m.builtinOf(e)
-		found = found || canonicalErrorName(string(text)) == "NodeExists" || key != nil && e != variable && variableKey(e) == key ||
-			b != nil && slices.Contains([]string{"get", "watch_data"}, b.name)
+		namesNodeExists := canonicalErrorName(string(text)) == "NodeExists"
+		usesVariable := key != nil && e != variable && variableKey(e) == key
+		readsZnode := b != nil && slices.Contains([]string{"get", "watch_data"}, b.name)
+		found = found || namesNodeExists || usesVariable || readsZnode
 		return !found
 	})
 	return found

@@ -35,7 +35,11 @@ func (m *module) numberOf(e syntax.Expr, assigned assignments) float64 {
 // isInSeconds reports whether e converts milliseconds to seconds.
 func (m *module) isInSeconds(e syntax.Expr) bool {
 	quotient, ok := e.(*syntax.BinaryExpr)
-	return ok && (quotient.Op == syntax.SLASH || quotient.Op == syntax.SLASHSLASH) && isLease(quotient.X) && m.numberOf(quotient.Y, nil) == 1000
+	if !ok {
+		return false
+	}
+	isDivision := quotient.Op == syntax.SLASH || quotient.Op == syntax.SLASHSLASH
+	return isDivision && isLease(quotient.X) && m.numberOf(quotient.Y, nil) == 1000
 }
 
 // unitWarnings returns a warning for each argument of a call that seems to confuse seconds and milliseconds.

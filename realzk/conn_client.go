@@ -70,6 +70,18 @@ func (cn *conn) Read(b []byte) (int, error) {
 	return n, nil
 }
 
+// missesDeadline reports whether a read times out. A frame that has arrived is judged by the time at which it was due,
+// not by the time at which the reader gets to it. A zero deadline never passes.
+func missesDeadline(deadline time.Time, arrived bool, due time.Time) bool {
+	switch {
+	case deadline.IsZero():
+		return false
+	case arrived:
+		return due.After(deadline)
+	}
+	return !deadline.After(time.Now())
+}
+
 // awaitFrame waits for the next frame and stores it in clientEnd.rest. It fails on a hangup, a deadline or a closed
 // connection.
 func (cn *conn) awaitFrame() error {
@@ -83,7 +95,7 @@ func (cn *conn) awaitFrame() error {
 			}
 			arrived, due := cn.down.Ready(cn.link()), cn.down.Due(cn.link())
 			switch {
-			case !deadline.IsZero() && (arrived && due.After(deadline) || !arrived && !deadline.After(time.Now())):
+			case missesDeadline(deadline, arrived, due):
 				return cn.fail(os.ErrDeadlineExceeded)
 			case arrived:
 				cn.client.process.FireOverdue(due)

@@ -106,8 +106,11 @@ func (w *World) explainDeletion(path string) int {
 		w.deferredDirs[zk.Parent(path)] = true
 		return at
 	}
-	if s := w.sessions[w.tree.Owner(path)]; s != nil && !s.ended && (s.forcedExpiry || s.mayHaveExpired() || s.renewalInDoubt()) {
-		return s.expire(0)
+	if s := w.sessions[w.tree.Owner(path)]; s != nil && !s.ended {
+		expiryIsPlausible := s.forcedExpiry || s.mayHaveExpired() || s.renewalInDoubt()
+		if expiryIsPlausible {
+			return s.expire(0)
+		}
 	}
 	action := trace.WorkInfo{What: trace.ZnodeDeleted, Path: path}
 	switch w.Trace().Head().Znodes[trace.ZnodeKey{Server: w.servers[0].ID, Path: path}].Mode {

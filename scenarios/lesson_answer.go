@@ -42,7 +42,11 @@ func (a AskedQuestion) prediction() Prediction {
 // IsCorrect reports whether a chosen label or a typed answer matches [AskedQuestion.AnswerText] or its translation. It
 // ignores case, and treats spaces, commas, semicolons and square brackets as equivalent separators.
 func (a AskedQuestion) IsCorrect(answer string) bool {
-	return normalizeAnswer(answer) == normalizeAnswer(a.AnswerText()) || a.Question != nil && normalizeAnswer(answer) == normalizeAnswer(i18n.Choice(a.Ask, a.AnswerText()))
+	matches := func(text string) bool { return normalizeAnswer(answer) == normalizeAnswer(text) }
+	if matches(a.AnswerText()) {
+		return true
+	}
+	return a.Question != nil && matches(i18n.Choice(a.Ask, a.AnswerText()))
 }
 
 func normalizeAnswer(s string) string {

@@ -84,7 +84,9 @@ func (b *binder) bind(values map[string]string) {
 	} else {
 		b.clientsUnknown = true
 	}
-	if acquires := b.plan.hasTask(func(t *Task) bool { return t.Does == doAcquire }); acquires && !b.clientsUnknown && len(b.plan.Recipe.Sources) > 0 && !b.plan.Recipe.IsLock() {
+	acquires := b.plan.hasTask(func(t *Task) bool { return t.Does == doAcquire })
+	hasRecipe := len(b.plan.Recipe.Sources) > 0
+	if acquires && !b.clientsUnknown && hasRecipe && !b.plan.Recipe.IsLock() {
 		b.report(s["lock"], "a job acquires the lock, but the recipe does not define acquire and release", "")
 	}
 	b.initResultScopes()

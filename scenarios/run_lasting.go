@@ -88,7 +88,13 @@ func (r *runner) proc(name string) trace.Proc {
 // impaired reports whether the user has crashed, paused or partitioned a node, or ended its current session.
 func (r *runner) impaired(name string) bool {
 	return slices.ContainsFunc(r.lasting.faults, func(f lastingFault) bool {
-		return f.Node == name && (f.Kind.Spec().Undo != nil || f.Kind.Needs(fault.Sessions) && r.proc(name).Session == f.session)
+		if f.Node != name {
+			return false
+		}
+		if f.Kind.Spec().Undo != nil { // the fault lasts until it is undone
+			return true
+		}
+		return f.Kind.Needs(fault.Sessions) && r.proc(name).Session == f.session
 	})
 }
 
@@ -99,7 +105,9 @@ func (r *runner) interferes(f fault.Fault) bool {
 	}
 	isServer := func(name string) bool { return slices.Contains(r.plan.Servers, name) }
 	return slices.ContainsFunc(r.lasting.faults, func(own lastingFault) bool {
-		sharesLink := f.Kind.OnLink() && (f.Peer == own.Node || f.Peer == "" && isServer(f.Node) && isServer(own.Node))
+		coversAllServers := f.Peer == "" && isServer(f.Node)
+		reachesNode := f.Peer == own.Node || coversAllServers && isServer(own.Node)
+		sharesLink := f.Kind.OnLink() && reachesNode
 		return (f.Node == own.Node || sharesLink) && undoes(f, own.Fault)
 	})
 }

@@ -27,8 +27,11 @@ func BehaviorDifference(a, b *Trace) (event int, differ bool) {
 // behavior returns a copy of e without the fields that [BehaviorDifference] ignores.
 func (e *Event) behavior() *Event {
 	b := *e
+	m := &e.Msg
+	mayBeCommand := m.Op.IsCommand() || m.Op == Other
 	// An empty SQL result was once shown as "" and not as "done".
-	if m := &e.Msg; (m.Op.IsCommand() || m.Op == Other) && (m.Class == Request || m.Err != "" || m.Text == "done") {
+	hasIgnoredText := m.Class == Request || m.Err != "" || m.Text == "done"
+	if mayBeCommand && hasIgnoredText {
 		b.Msg.Text = ""
 	}
 	b.Cause, b.Msg.Aim = -1, NoAim
@@ -46,8 +49,9 @@ func TimelineDifference(a, b *Trace) (event int, differ bool) {
 		return 0, true
 	}
 	return firstDifference(a, b, func(e, f *Event) bool {
-		return e.sameAction(f) && e.Work.What == f.Work.What && e.phase() == f.phase() &&
-			e.Msg.Class == f.Msg.Class && e.Msg.Op == f.Msg.Op && e.Msg.Mode == f.Msg.Mode && e.Msg.Watch == f.Msg.Watch && e.Msg.Err == f.Msg.Err
+		m, n := &e.Msg, &f.Msg
+		sameMessage := m.Class == n.Class && m.Op == n.Op && m.Mode == n.Mode && m.Watch == n.Watch && m.Err == n.Err
+		return e.sameAction(f) && sameMessage && e.Work.What == f.Work.What && e.phase() == f.phase()
 	})
 }
 

@@ -250,7 +250,9 @@ func (s *Summary) updatePhase(t *Trace, n Node, old, cur *Proc) {
 	if old.Phase == NotStarted { // a client without a session never reports that it is connecting
 		setOnce(&s.ensureProc(n).Started, t.lastTime)
 	}
-	if old.Phase == Acquiring && old.Life != Crashed && cur.Life != Crashed && (cur.Phase == Failed || cur.Phase == Idle) {
+	endedWithoutLock := old.Phase == Acquiring && (cur.Phase == Failed || cur.Phase == Idle)
+	crashed := old.Life == Crashed || cur.Life == Crashed
+	if endedWithoutLock && !crashed {
 		s.FailedAcquires++
 		if s.FailedAcquires == 1 {
 			s.AcquireError = s.lastReason

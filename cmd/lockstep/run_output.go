@@ -79,7 +79,16 @@ func (o *runOutput) needsRecording() bool { return o.step || o.cast.Path != "" }
 
 // needsEvents reports whether the output needs the trace's events.
 func (o *runOutput) needsEvents() bool {
-	return o.save.Path != "" || *o.format == "events" || *o.format == "mermaid" || *o.format == "svg" || *o.format == "text" && !o.quiet
+	if o.save.Path != "" {
+		return true
+	}
+	switch *o.format {
+	case "events", "mermaid", "svg":
+		return true
+	case "text":
+		return !o.quiet
+	}
+	return false
 }
 
 // supportsVariants reports whether the output can include several variants of a scenario.

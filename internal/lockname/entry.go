@@ -108,9 +108,11 @@ func Parse(name string) Entry {
 func SplitSequence(name string) (prefix, number string, seq int64) {
 	rest := strings.TrimRight(name, "0123456789")
 	digits := name[len(rest):]
-	if before, ok := strings.CutSuffix(rest, "-"); ok && (len(digits) == 9 || len(digits) == 10 && digits[0] != '0') {
+	hasNegativeWidth := len(digits) == 9 || len(digits) == 10 && digits[0] != '0'
+	if before, ok := strings.CutSuffix(rest, "-"); ok && hasNegativeWidth {
 		n, err := strconv.ParseInt("-"+digits, 10, 32)
-		if err == nil && n < 0 && (n == math.MinInt32 || before == "" || strings.ContainsAny(before[len(before)-1:], "-_/")) {
+		isSign := n == math.MinInt32 || before == "" || strings.ContainsAny(before[len(before)-1:], "-_/")
+		if err == nil && n < 0 && isSign {
 			return before, "-" + digits, n
 		}
 	}

@@ -243,7 +243,9 @@ func (c *conn) clientID() zkinfer.Client {
 
 // redact removes znode data from m, unless the recording should include it.
 func (p *proxyBackend) redact(m trace.Msg) trace.Msg {
-	if !p.config.Data && (m.Op == trace.Get || m.Op == trace.Set || m.Op == trace.Create && m.Class == trace.Request) {
+	isCreateRequest := m.Op == trace.Create && m.Class == trace.Request // the reply holds the path, not the data
+	carriesData := m.Op == trace.Get || m.Op == trace.Set || isCreateRequest
+	if carriesData && !p.config.Data {
 		m.Text = ""
 	}
 	return m

@@ -166,7 +166,11 @@ func (s *snapshot) missingPredecessor(z *znode, front bool) (missing string) {
 	}
 	for _, path := range s.watches[z.owner] {
 		n := sequenceRank(path)
-		if n >= 0 && zk.Parent(path) == dir.path && (!front || n == sequenceRank(z.path)-1) && !slices.Contains(dir.children, zk.Base(path)) {
+		if n < 0 || zk.Parent(path) != dir.path {
+			continue // not a sequential sibling
+		}
+		mayBePredecessor := !front || n == sequenceRank(z.path)-1
+		if mayBePredecessor && !slices.Contains(dir.children, zk.Base(path)) {
 			missing = max(missing, path)
 		}
 	}
@@ -182,7 +186,11 @@ func (s *snapshot) persistentPredecessor(l *Lock) string {
 	}
 	for _, name := range dir.children {
 		z := s.znodes[zk.Join(l.Path, name)]
-		if z != nil && z.persistent() && isEarlierSibling(z.path, head.Znode) && (hasLockName(z.path) || z.path == head.WaitsFor) {
+		if z == nil || !z.persistent() || !isEarlierSibling(z.path, head.Znode) {
+			continue
+		}
+		mayBlock := hasLockName(z.path) || z.path == head.WaitsFor
+		if mayBlock {
 			return z.path
 		}
 	}

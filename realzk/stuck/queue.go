@@ -272,7 +272,9 @@ func (q *queue) ownWriteLock(c *contender) *contender {
 	}
 	return q.nearestBefore(c, func(o *contender) bool {
 		e := q.lock.Line[o.index]
-		return o.owner == c.owner && o.Mode == lockname.Exclusive && o.Scheme == c.Scheme && (e.First || e.Undetermined)
+		isOwnWriter := o.owner == c.owner && o.Mode == lockname.Exclusive && o.Scheme == c.Scheme
+		mayHold := e.First || e.Undetermined
+		return isOwnWriter && mayHold
 	})
 }
 

@@ -30,9 +30,12 @@ func (s *snapshot) recognize() (locks []Lock, other []string) {
 		slices.SortStableFunc(entries, compareEntries)
 		named := slices.ContainsFunc(entries, func(z *znode) bool { return hasLockName(z.path) || s.declaredPersistent(z) })
 		chained, registry := s.watchPattern(entries)
-		if named || !registry && (chained || dir == s.root && dir != "/" || lockname.IsLockPath(dir)) {
+		isScanRoot := dir == s.root && dir != "/"
+		mayBeLock := chained || isScanRoot || lockname.IsLockPath(dir)
+		if named || mayBeLock && !registry {
 			l := s.queueLock(dir, entries)
-			if l.Unconfirmed = !named && !chained; l.Unconfirmed {
+			l.Unconfirmed = !named && !chained
+			if l.Unconfirmed {
 				l.Wrong = nil
 			}
 			locks = append(locks, l)

@@ -91,11 +91,20 @@ func (v *View) lockOfZnode(path string, z trace.Znode) string {
 	switch {
 	case recorded && z.Mode == trace.EphemeralZnode && v.trace.Places[path] > 0:
 		return path
-	case recorded && v.trace.Places[parent] > 0 && (zk.SequenceNumber(path) != "" || z.Mode == trace.EphemeralZnode && lockname.IsLockPath(path)),
-		!recorded && v.trace.EnclosingLock(parent) != "":
+	case recorded && v.trace.Places[parent] > 0 && looksLikeEntry(path, z):
+		return parent
+	case !recorded && v.trace.EnclosingLock(parent) != "":
 		return parent
 	}
 	return ""
+}
+
+// looksLikeEntry reports whether a znode has a sequence number, or is ephemeral and has a path that suggests a lock.
+func looksLikeEntry(path string, z trace.Znode) bool {
+	if zk.SequenceNumber(path) != "" {
+		return true
+	}
+	return z.Mode == trace.EphemeralZnode && lockname.IsLockPath(path)
 }
 
 // waitsForZnode reports whether a recorded client is waiting for a single-znode lock: it watches

@@ -54,8 +54,18 @@ var hangupMsg = &trace.Msg{Class: trace.Hangup}
 func newConn(client *live.Node, s *server) *conn {
 	w := s.world
 	c := &conn{client: client, server: s, up: &pipe{net: w.net, from: client, to: s.Node}, down: &pipe{net: w.net, from: s.Node, to: client}}
-	w.conns = append(slices.DeleteFunc(w.conns, func(c *conn) bool { return c.down.closed && (c.up.closed || !c.accepted && len(c.up.queue) == 0) }), c)
+	w.conns = append(slices.DeleteFunc(w.conns, (*conn).isFinished), c)
 	return c
+}
+
+// isFinished reports whether the connection is closed in both directions, or is closed towards the client and has
+// nothing left that could reach the server.
+func (c *conn) isFinished() bool {
+	if !c.down.closed {
+		return false
+	}
+	neverArrives := !c.accepted && len(c.up.queue) == 0
+	return c.up.closed || neverArrives
 }
 
 // call sends a command and blocks the task until the reply arrives, the command times out or the connection closes. It

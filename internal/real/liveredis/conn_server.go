@@ -100,7 +100,13 @@ func (s *server) awaitCommands() error {
 
 // hasOutput reports whether Redis has sent something that must be forwarded to the client.
 func (c *conn) hasOutput() bool {
-	return c.pubsub.pending() || c.running == nil && c.commands.pending() || c.running != nil && len(c.running.result) > 0
+	if c.pubsub.pending() {
+		return true
+	}
+	if c.running != nil { // the reply arrives on the request's channel
+		return len(c.running.result) > 0
+	}
+	return c.commands.pending()
 }
 
 // mayPublish reports whether the request could have published a message, judging by its arguments. If it wrongly

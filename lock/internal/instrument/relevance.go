@@ -283,13 +283,23 @@ func computation(e syntax.Expr) (inputs []*syntax.Expr, ok bool) {
 			return operands(e), true
 		}
 		_, constant := e.Y.(*syntax.Literal)
-		return operands(e), slices.Contains([]syntax.Token{syntax.PLUS, syntax.MINUS, syntax.STAR, syntax.LTLT}, e.Op) ||
-			constant && slices.Contains([]syntax.Token{syntax.SLASH, syntax.SLASHSLASH, syntax.PERCENT}, e.Op)
+		switch e.Op {
+		case syntax.PLUS, syntax.MINUS, syntax.STAR, syntax.LTLT:
+			return operands(e), true
+		case syntax.SLASH, syntax.SLASHSLASH, syntax.PERCENT:
+			return operands(e), constant
+		}
+		return operands(e), false
 	case *syntax.CallExpr:
-		method, _ := e.Fn.(*syntax.DotExpr)
-		hasKey := slices.ContainsFunc(e.Args, func(arg syntax.Expr) bool { keyword, _ := splitArgument(arg); return keyword == "key" })
-		return allElements(e.Args), method != nil && (method.Name.Name == "format" || method.Name.Name == "join") && isStringLiteral(method.X) ||
-			!hasKey && slices.Contains([]string{"min", "max", "int", "float", "abs", "pow", "str", "len"}, builtinName(e.Fn))
+		if method, ok := e.Fn.(*syntax.DotExpr); ok && isStringLiteral(method.X) {
+			return allElements(e.Args), method.Name.Name == "format" || method.Name.Name == "join"
+		}
+		hasKey := slices.ContainsFunc(e.Args, func(arg syntax.Expr) bool {
+			keyword, _ := splitArgument(arg)
+			return keyword == "key"
+		})
+		onlyComputes := slices.Contains([]string{"min", "max", "int", "float", "abs", "pow", "str", "len"}, builtinName(e.Fn))
+		return allElements(e.Args), onlyComputes && !hasKey // a key function can run any code
 	}
 	return nil, false
 }

@@ -10,7 +10,15 @@ import (
 // the trace. Heartbeats and failed retries belong to the preceding beat. See the package documentation for the
 // definition of a beat.
 func Beats(t *trace.Trace) ([]int, *Retries) {
-	f := beatFinder{trace: t, starts: []int{0}, newPhaseClient: trace.NoNode, starting: map[trace.Node]bool{}, lastRequest: map[trace.Node]int{}, commands: map[trace.Node]command{}, retries: &Retries{byClient: map[trace.Node]*attempts{}}}
+	f := beatFinder{
+		trace:          t,
+		starts:         []int{0},
+		newPhaseClient: trace.NoNode,
+		starting:       map[trace.Node]bool{},
+		lastRequest:    map[trace.Node]int{},
+		commands:       map[trace.Node]command{},
+		retries:        &Retries{byClient: map[trace.Node]*attempts{}},
+	}
 	for c := t.Cursor(); ; {
 		e, ok := c.Next()
 		if !ok {
@@ -137,8 +145,11 @@ func (f *beatFinder) commandBeginsBeat(e *trace.Event) bool {
 // repeatsOtherServer reports whether the latest beat began with the same event as e, but on a different server.
 func (f *beatFinder) repeatsOtherServer(e *trace.Event) bool {
 	n := &f.latestStart
-	return (e.Key != "" || e.Kind == trace.Work) && n.Kind == e.Kind && n.Key == e.Key && n.Work == e.Work && n.Peer == e.Peer &&
-		n.Node != e.Node
+	if e.Key == "" && e.Kind != trace.Work {
+		return false
+	}
+	sameEvent := n.Kind == e.Kind && n.Key == e.Key && n.Work == e.Work && n.Peer == e.Peer
+	return sameEvent && n.Node != e.Node
 }
 
 // earlierStart returns the number of an earlier event that e reveals to be the start of a beat, if there is one. For

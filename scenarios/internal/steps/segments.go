@@ -130,7 +130,9 @@ func (s *segment) continues(prev *segment) bool {
 	if s.startTime != prev.startTime {
 		return false
 	}
-	return s.injectsFault && (prev.endsWithNarration || prev.injectsFault) || s.client != trace.NoNode && s.client != prev.client && s.action == prev.action
+	addsFault := s.injectsFault && (prev.endsWithNarration || prev.injectsFault)
+	repeatsOtherClient := s.client != trace.NoNode && s.client != prev.client && s.action == prev.action
+	return addsFault || repeatsOtherClient
 }
 
 // isRoleChange reports whether a server changes its role, for example from replica to master.
