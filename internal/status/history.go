@@ -40,7 +40,8 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 	if t.Len()*len(t.Nodes) > maxExplained {
 		return nil
 	}
-	c, open := t.Cursor(), map[trace.Node]*Wait{}
+	c := t.Cursor()
+	open := map[trace.Node]*Wait{}
 	var current []Period // by client, without their times; nil if they are out of date
 	for c.N() < t.Len() {
 		from, to := c.State().At, c.At(c.N()).At
@@ -56,7 +57,8 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 		if len(e.Changes) > 0 {
 			current = nil
 		}
-		if e.Kind == trace.Recv && e.Msg.Class == trace.Open && !e.Msg.New && slices.ContainsFunc(e.Changes, extendsSession) {
+		resumesSession := e.Kind == trace.Recv && e.Msg.Class == trace.Open && !e.Msg.New
+		if resumesSession && slices.ContainsFunc(e.Changes, extendsSession) {
 			for _, w := range open {
 				w.countRenewal(e.Peer, e.At)
 			}
@@ -66,13 +68,16 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 			if !ok {
 				continue
 			}
-			switch w, requests := open[p.Node], Own(p.New).Requests; {
+			w := open[p.Node]
+			switch requests := Own(p.New).Requests; {
 			case w == nil && requests:
 				open[p.Node] = &Wait{Client: p.Node, Lock: p.New.Part.Lock, From: e.At, To: t.End()}
 				waits = append(waits, open[p.Node])
 			case w != nil && !requests:
 				end := *p // the cursor reuses its events
-				w.To, w.End, w.Reason = e.At, &end, e.Text
+				w.To = e.At
+				w.End = &end
+				w.Reason = e.Text
 				delete(open, p.Node)
 			}
 		}
@@ -82,11 +87,13 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 
 // periodsAt returns the period in which each client's wait is at the cursor, indexed by node and without its times.
 func periodsAt(c *trace.Cursor) []Period {
-	v, state := view.At(c), c.State()
+	v := view.At(c)
+	state := c.State()
 	clients := All(c, v)
 	periods := make([]Period, len(clients))
 	for n, o := range Obstacles(c.Trace(), v, clients) {
-		p, proc := Period{Obstacle: o}, state.Procs[n]
+		p := Period{Obstacle: o}
+		proc := state.Procs[n]
 		switch {
 		case !clients[n].Requests:
 		case o.Cause == Unknown && proc.View == trace.Connecting: // it has yet to get a session
@@ -97,7 +104,7 @@ func periodsAt(c *trace.Cursor) []Period {
 			})
 		case o.Cause == Deadlocked && len(o.Owners) == 1: // whether or not its claim has reached the front
 			p.Cause = OwnClaim
-		case o.Cause >= Held && o.Claim.First:
+		case o.Cause.isOrdinary() && o.Claim.First:
 			p.findHindrance(v, clients)
 		}
 		periods[n] = p
@@ -183,7 +190,7 @@ func (m moment) neverClaimed(n trace.Node) bool {
 		for _, change := range m.cursor.At(i).Changes {
 			switch c := change.(type) {
 			case *trace.ZnodeChange:
-				if c.New.Mode != trace.NoZnode && c.New.Maker == n && t.EnclosingLock(c.Key.Path) != "" && m.state.Znodes[c.Key].Children == 0 {
+				if m.isZnodeClaim(c, n) {
 					return false
 				}
 			case *trace.KeyChange:
@@ -191,7 +198,8 @@ func (m moment) neverClaimed(n trace.Node) bool {
 					return false
 				}
 			case *trace.ProcChange:
-				if c.Node == n && c.New.Holds == "" && c.Old.Phase != trace.Acquiring {
+				precedesRequests := c.New.Holds == "" && c.Old.Phase != trace.Acquiring
+				if c.Node == n && precedesRequests {
 					return true
 				}
 			}
@@ -200,7 +208,18 @@ func (m moment) neverClaimed(n trace.Node) bool {
 	return false
 }
 
+// isZnodeClaim reports whether a change leaves a znode by which client n claims a lock. One that has children is only the
+// parent of such znodes.
+func (m moment) isZnodeClaim(c *trace.ZnodeChange, n trace.Node) bool {
+	isOwn := c.New.Mode != trace.NoZnode && c.New.Maker == n
+	return isOwn && m.cursor.Trace().EnclosingLock(c.Key.Path) != "" && m.state.Znodes[c.Key].Children == 0
+}
+
 // removesClaim reports whether an expiry removes a key or a znode.
 func removesClaim(e trace.Event) bool {
-	return e.Key != "" || slices.ContainsFunc(e.Changes, func(c trace.Change) bool { _, ok := c.(*trace.ZnodeChange); return ok })
+	changesZnode := func(c trace.Change) bool {
+		_, ok := c.(*trace.ZnodeChange)
+		return ok
+	}
+	return e.Key != "" || slices.ContainsFunc(e.Changes, changesZnode)
 }

@@ -26,6 +26,9 @@ const (
 	Preceded                  // Claim blocks it, and its owner is acquiring or releasing the lock
 )
 
+// isOrdinary reports whether the cause also occurs when clients merely take turns.
+func (c Cause) isOrdinary() bool { return c >= Held }
+
 // An Obstacle is the reason why one client waits.
 type Obstacle struct {
 	Cause     Cause
@@ -44,7 +47,9 @@ type Outage struct {
 
 // OutageAt returns the outage of the servers in a view of t.
 func OutageAt(t *trace.Trace, v *view.View) Outage {
-	servers, state, isTree := v.Servers(), v.State(), traits.Of(t).Tree
+	servers := v.Servers()
+	state := v.State()
+	isTree := traits.Of(t).Tree
 	granting := servers.Nodes
 	if !isTree {
 		granting = view.Masters(state)
@@ -56,10 +61,15 @@ func OutageAt(t *trace.Trace, v *view.View) Outage {
 		return Outage{Kind: "quorum"}
 	case majorityDown:
 		return Outage{"down", t.Name(down[0])}
-	case isTree && servers.RolesKnown() && !slices.ContainsFunc(servers.Nodes, func(n trace.Node) bool { return leadsMajority(state, n, servers.Nodes) }):
+	case isTree && servers.RolesKnown() && !hasLeader(state, servers.Nodes):
 		return Outage{Kind: "leaderless"}
 	}
 	return Outage{}
+}
+
+// hasLeader reports whether one of the servers can commit a write.
+func hasLeader(state *trace.State, servers []trace.Node) bool {
+	return slices.ContainsFunc(servers, func(n trace.Node) bool { return leadsMajority(state, n, servers) })
 }
 
 // leadsMajority reports whether a server is a running leader that can talk to a majority, including itself.
@@ -86,8 +96,7 @@ func Obstacles(t *trace.Trace, v *view.View, clients []Client) []Obstacle {
 		}
 	}
 	for n, c := range clients {
-		waits := c.Requests || c.Blocked && v.Wait(trace.Node(n)).Way != view.Polls // otherwise it merely sleeps
-		if waits && c.Kind != Waking && obstacles[n].Cause == Unknown {
+		if q.isWaiting(trace.Node(n)) && c.Kind != Waking && obstacles[n].Cause == Unknown {
 			obstacles[n] = q.obstacle(trace.Node(n))
 		}
 	}
@@ -102,17 +111,34 @@ type queues struct {
 	granted []view.Claim
 }
 
+// isWaiting reports whether client n waits for a lock or a notification. One that polls outside acquire merely sleeps.
+func (q *queues) isWaiting(n trace.Node) bool {
+	c := q.clients[n]
+	if c.Requests {
+		return true
+	}
+	return c.Blocked && q.view.Wait(n).Way != view.Polls
+}
+
 // mayProceed reports whether client n is running, or may be waiting only for a server.
 func (q *queues) mayProceed(n trace.Node) bool {
+	if q.clients[n].Kind == Acquiring {
+		return true
+	}
 	unserved := q.outage.Kind != "" || q.view.Servers().CutOff(q.view.State(), n)
-	return q.clients[n].Kind == Acquiring || unserved && q.view.Wait(n).Way != view.Watches
+	return unserved && q.view.Wait(n).Way != view.Watches
 }
 
 // obstacle ranks the reasons why client n waits, which is not part of a deadlock.
 func (q *queues) obstacle(n trace.Node) Obstacle {
-	c, wait, state := q.clients[n], q.view.Wait(n), q.view.State()
+	c := q.clients[n]
+	wait := q.view.Wait(n)
+	state := q.view.State()
 	o := q.claimObstacle(n)
-	outlastsOutage := c.Requests && o.Cause < Unserved && o.Claim.Ends == trace.Forever && !o.Claim.Open
+	// A claim that nobody will release and that never expires still blocks the client when the servers return.
+	isPermanent := o.Claim.Ends == trace.Forever && !o.Claim.Open
+	outlastsOutage := c.Requests && o.Cause < Unserved && isPermanent
+	blockedByOthers := o.Cause > OwnClaim
 	switch {
 	case state.Sessions[state.Procs[n].Session].State == trace.SessionTimeout: // it has lost its place, whether or not it knows
 		return Obstacle{Cause: Stalled, Condition: Expired}
@@ -120,28 +146,59 @@ func (q *queues) obstacle(n trace.Node) Obstacle {
 		return Obstacle{Cause: Unserved, Outage: q.outage}
 	case wait.Way == view.AwaitsCreation:
 		return Obstacle{Cause: MissingZnode, Path: wait.On}
-	case wait.Way == view.WatchesData && state.Znodes[trace.ZnodeKey{Server: q.view.Servers().Shown, Path: wait.On}].Version == 0:
+	case wait.Way == view.WatchesData && q.isUnwritten(wait.On):
 		return Obstacle{Cause: UnownedZnode, Path: wait.On}
-	case o.Cause <= OwnClaim && c.Condition != Healthy:
+	case !blockedByOthers && c.Condition != Healthy:
 		return Obstacle{Cause: Stalled, Condition: c.Condition}
 	}
 	return o
 }
 
+// isUnwritten reports whether no client has set a znode's data since its creation. If one has, the data may name the
+// holder, as in a compare-and-set lock.
+func (q *queues) isUnwritten(path string) bool {
+	return q.view.State().Znodes[trace.ZnodeKey{Server: q.view.Servers().Shown, Path: path}].Version == 0
+}
+
+// isAboutToEnter reports whether client n has a granted claim, and is still running or watches only a list of children.
+func (q *queues) isAboutToEnter(n trace.Node) bool {
+	c := q.clients[n]
+	if !c.Granted {
+		return false
+	}
+	return c.Kind == Acquiring || q.view.Wait(n).Way == view.WatchesChildren
+}
+
+// isExcluded reports whether client n has tried to acquire a mutex without success, so that any granted claim on it
+// blocks n. A request that has neither blocked nor left a claim might yet succeed.
+func (q *queues) isExcluded(n trace.Node, lock string) bool {
+	c := q.clients[n]
+	wantsMutex := c.Requests && !c.Granted && q.trace.Places[lock] == 1
+	if !wantsMutex {
+		return false
+	}
+	return c.Blocked || q.view.ClaimOf(n) != nil
+}
+
 // claimObstacle returns the most unusual of the granted claims that block client n, even from far ahead in its queue.
 func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
-	c, lock := q.clients[n], q.view.State().Procs[n].Part.Lock
-	ahead := q.view.BlockingClaims(n)
-	if c.Kind == Acquiring && c.Granted || c.Granted && q.view.Wait(n).Way == view.WatchesChildren {
-		return o
+	if q.isAboutToEnter(n) {
+		return o // its claim is granted, so no other client is in its way
 	}
+	ahead := q.view.BlockingClaims(n)
 	if len(ahead) == 1 && ahead[0].Owner == n && !ahead[0].Former {
 		return Obstacle{Cause: OwnClaim, Owners: []trace.Node{n}, Claim: ahead[0]}
 	}
-	excluded := c.Requests && !c.Granted && q.trace.Places[lock] == 1 && (c.Blocked || q.view.ClaimOf(n) != nil) // a mere request might succeed
+	lock := q.view.State().Procs[n].Part.Lock
+	excluded := q.isExcluded(n, lock)
 	for _, claim := range q.granted {
-		blocks := excluded && q.trace.LockOf(claim.Lock) == lock || slices.ContainsFunc(ahead, func(a view.Claim) bool { return a.Lock == claim.Lock })
-		if !blocks || claim.Owner == n && !(claim.Former && c.Blocked) { // it may yet adopt the claim of its previous session
+		holdsMutex := excluded && q.trace.LockOf(claim.Lock) == lock
+		sameQueue := func(a view.Claim) bool { return a.Lock == claim.Lock }
+		blocks := holdsMutex || slices.ContainsFunc(ahead, sameQueue)
+		// Until it blocks, a client may yet adopt the claim of its previous session.
+		waitsForFormer := claim.Former && q.clients[n].Blocked
+		isUsable := claim.Owner == n && !waitsForFormer
+		if !blocks || isUsable {
 			continue
 		}
 		switch cause := CauseOf(claim, q.clients[claim.Owner]); {
@@ -151,7 +208,7 @@ func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
 			o.Owners = append(o.Owners, claim.Owner)
 		}
 	}
-	if o.Cause >= Held && q.fitsBesideHolders(n) {
+	if o.Cause.isOrdinary() && q.fitsBesideHolders(n) {
 		if queued := q.queuedObstacle(n); queued.Cause != Unknown {
 			return queued
 		}
@@ -184,7 +241,8 @@ func (q *queues) fitsBesideHolders(n trace.Node) bool {
 // queuedObstacle returns the claim that is ahead of client n's and excludes it without being granted, such as that of a
 // waiting writer. Of several, it returns the least unusual, because n would wait for that one in any case.
 func (q *queues) queuedObstacle(n trace.Node) (o Obstacle) {
-	own, part := q.view.ClaimOf(n), q.view.State().Procs[n].Part
+	own := q.view.ClaimOf(n)
+	part := q.view.State().Procs[n].Part
 	if own == nil || own.First {
 		return o
 	}
@@ -194,7 +252,8 @@ func (q *queues) queuedObstacle(n trace.Node) (o Obstacle) {
 			break
 		}
 		isQueued := claim.Lock == own.Lock && !claim.First && claim.Owner != n
-		if !isQueued || q.permits(claim.Owner, part.Lock)+part.Permits(places) <= places {
+		excludes := isQueued && q.permits(claim.Owner, part.Lock)+part.Permits(places) > places
+		if !excludes {
 			continue
 		}
 		cause := CauseOf(claim, q.clients[claim.Owner])

@@ -142,7 +142,7 @@ func (m moment) refine(c *Client, n trace.Node) {
 	switch {
 	case c.Kind == Holding && m.view.Stale(n):
 		c.Kind = Stale
-		if m.hasClaim(n, func(c view.Claim) bool { return !c.First && !c.Leased }) || m.neverClaimed(n) {
+		if m.hasClaim(n, awaitsGrant) || m.neverClaimed(n) {
 			c.Kind = Early
 		}
 	case c.Kind == Holding && m.lostTokenlessKey(n):
@@ -151,11 +151,18 @@ func (m moment) refine(c *Client, n trace.Node) {
 		c.Kind = Sessionless
 	case c.Kind == Lost && m.neverClaimed(n):
 		c.Kind = Idle
-	case c.Kind == Idle && p.Phase == trace.NotStarted && p.Session != 0:
+	case c.Kind == Idle && isRecorded(p):
 		c.Kind = m.recordedKind(n)
 		c.Blocked = c.Kind == Waiting
 	}
 }
+
+// awaitsGrant reports whether a claim has yet to be granted. A lease does not count, because one that is not granted may
+// be what remains of a lock that has expired on the other masters.
+func awaitsGrant(c view.Claim) bool { return !c.First && !c.Leased }
+
+// isRecorded reports whether p is a client of a real application, which opens a session but never reports a phase.
+func isRecorded(p trace.Proc) bool { return p.Phase == trace.NotStarted && p.Session != 0 }
 
 // lostTokenlessKey reports whether client n holds a mutex in a run without tokens, and the key that it created for that
 // is gone from so many masters that no majority remains.
@@ -233,13 +240,15 @@ func (m moment) applyMessage(clients []Client, e *trace.Event) {
 	if e.Msg.Class == trace.Request {
 		n = e.Node
 	}
-	c, target := &clients[n], m.state.Procs[n].WaitOn
+	c := &clients[n]
+	target := m.state.Procs[n].WaitOn
 	if c.Kind != Waiting {
 		return
 	}
 	switch e.Msg.Class {
 	case trace.Notice:
-		awaited := target == e.Msg.Path || target != "" && !view.IsZnode(target)
+		waitsOutsideTree := target != "" && !view.IsZnode(target) // on a channel, a list or a database lock
+		awaited := target == e.Msg.Path || waitsOutsideTree
 		arrives := c.Condition == Healthy && !m.state.Links[trace.NewLinkKey(e.Node, n)].Cut
 		if awaited && arrives {
 			c.Kind = Waking

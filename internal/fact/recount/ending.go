@@ -40,8 +40,12 @@ func BlockedClient(t *trace.Trace) (trace.Node, string) {
 	blocked, first := trace.NoNode, status.Obstacle{Cause: status.Held}
 	for i, o := range status.Obstacles(t, v, status.All(r.cursor, v)) {
 		n := trace.Node(i)
-		isCloser := o.Cause == first.Cause && blocked != trace.NoNode && v.Wait(n).On == o.Claim.Name && v.Wait(blocked).On != first.Claim.Name
-		if v.State().Procs[n].Phase == trace.Acquiring && o.Cause != status.Unknown && (o.Cause < first.Cause || isCloser) {
+		if v.State().Procs[n].Phase != trace.Acquiring || o.Cause == status.Unknown {
+			continue
+		}
+		ties := o.Cause == first.Cause && blocked != trace.NoNode
+		isCloser := ties && waitsDirectly(v, n, o) && !waitsDirectly(v, blocked, first)
+		if o.Cause < first.Cause || isCloser {
 			blocked, first = n, o
 		}
 	}
@@ -49,6 +53,11 @@ func BlockedClient(t *trace.Trace) (trace.Node, string) {
 		return blocked, ""
 	}
 	return blocked, r.obstacle(checkText, "because.", blocked, first)
+}
+
+// waitsDirectly reports whether client n waits for the claim of its obstacle, and not for one that is queued behind it.
+func waitsDirectly(v *view.View, n trace.Node, o status.Obstacle) bool {
+	return v.Wait(n).On == o.Claim.Name
 }
 
 var (
@@ -61,7 +70,8 @@ var (
 
 // obstacle words the obstacle of client n with one of the messages that have a prefix.
 func (r Run) obstacle(area *i18n.Catalog, prefix string, n trace.Node, o status.Obstacle, args ...any) string {
-	t, key := r.cursor.Trace(), prefix+causeKeys[o.Cause]+conditionKeys[o.Condition]
+	t := r.cursor.Trace()
+	key := prefix + causeKeys[o.Cause] + conditionKeys[o.Condition]
 	switch {
 	case o.Cause == status.Deadlocked && len(o.Owners) == 1:
 		key = prefix + "own"

@@ -44,13 +44,16 @@ func (r Run) Sentences() []string {
 	told := map[*fact.Kind]bool{}
 	for i, f := range r.facts {
 		kind := f.Kind.General()
-		superseded := kind == fact.UpdateLost && slices.ContainsFunc(r.facts[i+1:], func(later fact.Fact) bool { return later.Kind.General() == kind })
-		if !told[kind] && !superseded && !gaveUp(f.Text) { // a later write can restore an overwritten deposit
+		sameKind := func(later fact.Fact) bool { return later.Kind.General() == kind }
+		// A later write can restore an overwritten deposit.
+		superseded := kind == fact.UpdateLost && slices.ContainsFunc(r.facts[i+1:], sameKind)
+		if !told[kind] && !superseded && !gaveUp(f.Text) { // a timeout is told with the waits
 			told[kind] = true
 			sentences = append(sentences, r.sentence(i))
 		}
 	}
-	sentences = append(append(sentences, r.waits()...), r.staleHolders())
+	sentences = append(sentences, r.waits()...)
+	sentences = append(sentences, r.staleHolders())
 	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 }
 
@@ -91,7 +94,8 @@ func (r Run) fault(e *trace.Event) string {
 	key := "past.fault.unused"
 	for n := e.N + 1; n < t.Len(); n++ {
 		lost := r.cursor.At(n)
-		if lost.Kind != trace.Lost || lost.Msg.Class != class || lost.Node != e.Node && lost.Peer != e.Node {
+		involvesTarget := lost.Node == e.Node || lost.Peer == e.Node
+		if lost.Kind != trace.Lost || lost.Msg.Class != class || !involvesTarget {
 			continue
 		}
 		if isDropped(r.cursor, &lost) {

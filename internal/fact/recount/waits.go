@@ -45,13 +45,20 @@ func (r Run) waits() (sentences []string) {
 		if !isWorst && i != unsuccessful {
 			continue
 		}
-		sentences = append(sentences, text.T("past.wait."+ending(w), "who", r.cursor.Trace().Name(w.Client), "time", story.Span(w.To.Sub(w.From)),
-			"at", w.To, "lock", r.lockName(w.Lock)))
+		sentences = append(sentences, r.outcome(w))
 		for _, p := range mainPeriods(w) {
-			sentences = append(sentences, slices.DeleteFunc(r.period(w, p), func(s string) bool { return slices.Contains(sentences, s) })...)
+			isTold := func(s string) bool { return slices.Contains(sentences, s) }
+			sentences = append(sentences, slices.DeleteFunc(r.period(w, p), isTold)...)
 		}
 	}
 	return sentences
+}
+
+// outcome returns the sentence that says how long a wait lasted and how it ended.
+func (r Run) outcome(w *status.Wait) string {
+	who := r.cursor.Trace().Name(w.Client)
+	length := story.Span(w.To.Sub(w.From))
+	return text.T("past.wait."+ending(w), "who", who, "time", length, "at", w.To, "lock", r.lockName(w.Lock))
 }
 
 func isDeadlock(p status.Period) bool { return p.Cause == status.Deadlocked && p.Length() >= minWait }
@@ -134,12 +141,16 @@ func (r Run) period(w *status.Wait, p status.Period) []string {
 	for _, l := range slices.Backward(t.Summary().Landmarks) {
 		isStalled := l.Node == w.Client && p.Cause == status.Stalled
 		involved := isStalled || slices.Contains(p.Owners, l.Node)
-		if l.At <= p.From || l.At > p.To || p.To.Sub(l.At) >= minWait {
+		isNearEnd := p.From < l.At && l.At <= p.To && p.To.Sub(l.At) < minWait
+		if !isNearEnd {
 			continue
 		}
 		endsOutage := p.Cause == status.Unserved && t.Nodes[l.Node].Role == trace.Server
-		switch e, who := r.cursor.At(l.Event), t.Name(l.Node); {
-		case l.Mark == trace.FaultMark && (involved || endsOutage):
+		faultMatters := involved || endsOutage
+		e := r.cursor.At(l.Event)
+		who := t.Name(l.Node)
+		switch {
+		case l.Mark == trace.FaultMark && faultMatters:
 			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
 		case l.Mark == trace.ReleasedMark && involved:
 			return append(sentences, text.T("past.end.release", "at", l.At, "who", who))
