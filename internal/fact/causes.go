@@ -24,7 +24,9 @@ func (s *scanner) precedingHeartbeats(from int) {
 	start := s.cursor.At(min(from, s.cursor.N()-1))
 	for n := from - 1; n >= max(0, from-maxLookback); n-- {
 		e := s.cursor.At(n)
-		if !e.Kind.HasMsg() || e.Kind != trace.Lost && e.Msg.Class.IsLockTraffic() {
+		isLockTraffic := e.Kind != trace.Lost && e.Msg.Class.IsLockTraffic()
+		endsIdleTime := !e.Kind.HasMsg() || isLockTraffic
+		if endsIdleTime {
 			return
 		}
 		if s.isLateHeartbeat(&e) {
@@ -36,8 +38,13 @@ func (s *scanner) precedingHeartbeats(from int) {
 // timesOut reports whether a process stops waiting for a notification in e, although nothing has reached it. Of a series
 // of retries, only the last counts.
 func (s *scanner) timesOut(e *trace.Event, p *trace.ProcChange) bool {
-	acts := e.Kind == trace.Phase || e.Kind == trace.Send && (!e.Msg.Again || s.lastWait[e.Node] < e.N)
-	return acts && p.Old.WaitOn != "" && endsWait(e) && e.Cause >= 0 && s.cause(e).At < e.At
+	waitsAgain := e.Msg.Again && s.lastWait[e.Node] >= e.N
+	sends := e.Kind == trace.Send && !waitsAgain
+	acts := e.Kind == trace.Phase || sends
+	if !acts || p.Old.WaitOn == "" || !endsWait(e) {
+		return false
+	}
+	return e.Cause >= 0 && s.cause(e).At < e.At // a process reacts to a message at once, so a timer has woken it
 }
 
 // isRetry reports whether a client that has just reconnected sends its unanswered request again in e.
@@ -63,7 +70,7 @@ func (s *scanner) isRetry(e *trace.Event) bool {
 // isLateHeartbeat reports whether a heartbeat that a fault has held up renews a session in e.
 func (s *scanner) isLateHeartbeat(e *trace.Event) bool {
 	renews := func(c *trace.SessionChange) bool { return c.New.Deadline > c.Old.Deadline }
-	return isReceived(e, trace.Ping) && hasChange(e, renews) && e.At.Sub(s.sentAt(e)) >= lateDelay && len(faultsIn(s.cursor, e.Cause, e.N)) > 0
+	return isReceived(e, trace.Ping) && hasChange(e, renews) && s.wasSlow(e) && s.wasOvertaken(e)
 }
 
 // ProposesExpiry reports whether the message of e is a leader's proposal to expire a session. The leader proposes a

@@ -68,17 +68,19 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 		return
 	}
 	request := k.requestOf(e)
-	afterSend := e.Node == server || e.Kind == trace.Recv || e.Kind == trace.Lost && e.Msg.Class == trace.Reply
-	if !k.single && afterSend && k.hangups[[2]trace.Node{client, server}] > max(0, request.Cause) {
+	replyLost := e.Kind == trace.Lost && e.Msg.Class == trace.Reply
+	afterSend := e.Node == server || e.Kind == trace.Recv || replyLost
+	if !k.single && afterSend && k.hungUpAfter(client, server, max(0, request.Cause)) {
 		k.abandoned(e, client)
 		return
 	}
-	finished := e.Kind == trace.Lost || e.Kind == trace.Recv && e.Node == client
+	reachesClient := e.Kind == trace.Recv && e.Node == client
+	finished := e.Kind == trace.Lost || reachesClient
 	finalReply := finished && len(k.masters) == 1 && e.Msg.Class == trace.Reply
-	// A retry that acquires or releases the lock is not a mere repetition, and neither is a refused renewal.
-	succeeded := e.Msg.Err == "" && (isAcquire(e.Msg.Aim) || isRelease(e.Msg.Aim))
-	decides := finalReply && (succeeded || e.Msg.Err == trace.TooLate)
-	switch repeated := e.Msg.Again && (client != k.firstRepeater || e.N < k.detailFrom) && !decides && !k.single; {
+	decides := finalReply && isDecisive(&e.Msg)
+	startsStep := client == k.firstRepeater && e.N >= k.detailFrom
+	repeated := e.Msg.Again && !startsStep && !decides && !k.single
+	switch {
 	case k.single && !finalReply:
 		k.singleMessage(e, client, server)
 	case e.Msg.Class == trace.UpkeepDone:
@@ -102,12 +104,22 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 	}
 }
 
+// isDecisive reports whether a reply acquires or releases the lock, or refuses a renewal. A retry that gets such a reply
+// is not a mere repetition.
+func isDecisive(reply *trace.Msg) bool {
+	if reply.Err != "" {
+		return reply.Err == trace.TooLate
+	}
+	return isAcquire(reply.Aim) || isRelease(reply.Aim)
+}
+
 // abandoned reports e if it is the arrival of a request that changes a key, although the client has closed its connection.
 func (k *keyScanner) abandoned(e *trace.Event, client trace.Node) {
 	if !isReceived(e, trace.Request) || !ChangesData(e) {
 		return
 	}
-	kind, f := AbandonedTakesEffect, quoting(e)
+	kind := AbandonedTakesEffect
+	f := quoting(e)
 	f.Peer = e.Node
 	frees := hasChange(e, func(c *trace.KeyChange) bool { return ownerOf(c.Old) == client && ownerOf(c.New) != client })
 	if frees && len(k.masters) == 1 && k.before(e.N).State().Procs[client].Phase == trace.Releasing {
@@ -149,7 +161,8 @@ func (k *keyScanner) commandFor(client trace.Node, request *trace.Event) *comman
 		sent = request.N
 	}
 	for _, cmd := range slices.Backward(k.commands) {
-		if cmd.client == client && cmd.Text == request.Msg.Text && (len(k.masters) > 1 || cmd.request == sent) {
+		sameAttempt := len(k.masters) > 1 || cmd.request == sent // each of several masters gets a request of its own
+		if cmd.client == client && cmd.Text == request.Msg.Text && sameAttempt {
 			return cmd
 		}
 	}
@@ -169,7 +182,9 @@ func (k *keyScanner) addEarlierResults(cmd *command) {
 		if e.Kind == trace.Phase && e.Node == cmd.client {
 			break
 		}
-		if isReceived(&e, trace.Reply) && e.Node == cmd.client || e.Kind == trace.Lost && e.Peer == cmd.client {
+		answered := isReceived(&e, trace.Reply) && e.Node == cmd.client
+		lost := e.Kind == trace.Lost && e.Peer == cmd.client
+		if answered || lost {
 			earlier = append(earlier, e)
 		}
 	}
@@ -189,6 +204,11 @@ func (k *keyScanner) recordHangup(e *trace.Event) {
 	}
 }
 
+// hungUpAfter reports whether the client has closed its connection to the server since the given event.
+func (k *keyScanner) hungUpAfter(client, server trace.Node, event int) bool {
+	return k.hangups[[2]trace.Node{client, server}] > event
+}
+
 // record updates the command's result for the given server from the message event e. If e carries a reply, request is
 // the event in which the server handled the request.
 func (cmd *command) record(e *trace.Event, server trace.Node, request int) {
@@ -206,8 +226,16 @@ func (cmd *command) record(e *trace.Event, server trace.Node, request int) {
 	case e.Kind == trace.Recv && e.Node == server:
 		res.handleEvent = e.N
 	case e.Msg.Class == trace.Reply:
-		*res = result{server: server, sendEvent: res.sendEvent, handleEvent: request, replyEvent: e.N, received: e.Kind == trace.Recv, reply: e.Msg}
-		if cmd.Number == 0 && (isAcquire(cmd.Aim) || cmd.Aim == trace.Renew) { // for a script or SQL statement, only the reply contains the TTL
+		*res = result{
+			server:      server,
+			sendEvent:   res.sendEvent,
+			handleEvent: request,
+			replyEvent:  e.N,
+			received:    e.Kind == trace.Recv,
+			reply:       e.Msg,
+		}
+		hasTTL := isAcquire(cmd.Aim) || cmd.Aim == trace.Renew
+		if hasTTL && cmd.Number == 0 { // for a script or SQL statement, only the reply contains the TTL
 			cmd.Number = e.Msg.Number
 		}
 	}

@@ -20,23 +20,34 @@ func (s *scanner) canFormQuorum(state *trace.State) bool {
 }
 
 func (s *scanner) reachesQuorum(state *trace.State, n trace.Node) bool {
-	reachable := slices.DeleteFunc(slices.Clone(s.servers.Nodes), func(peer trace.Node) bool { return state.Links[trace.NewLinkKey(n, peer)].Cut })
+	isCutOff := func(peer trace.Node) bool { return state.Links[trace.NewLinkKey(n, peer)].Cut }
+	reachable := slices.DeleteFunc(slices.Clone(s.servers.Nodes), isCutOff)
 	return state.Procs[n].Life == trace.Alive && countRunning(state, reachable) >= Quorum(len(s.servers.Nodes))
+}
+
+// roleFaultKind classifies a fault by the role that its server had before it. If the trace does not record roles, the
+// server's latest report decides.
+func (s *scanner) roleFaultKind(e *trace.Event) *Kind {
+	before := s.before(e.N).State()
+	switch reported := before.Reports[e.Node].Mode; {
+	case before.Duties[e.Node].Kind == trace.Leading:
+		return LeaderFault
+	case s.servers.RolesKnown():
+	case reported == trace.LeaderMode:
+		return LeaderFault
+	case reported == trace.NoMode:
+		return UnknownRoleFault
+	}
+	return FollowerFault
 }
 
 // ensembleFaultKind classifies a fault on a member of an ensemble, and counts the running servers in f. It returns nil
 // if the fault means the same as on a single server.
 func (s *scanner) ensembleFaultKind(e *trace.Event, f *Fact) *Kind {
-	before := s.before(e.N).State()
-	role := FollowerFault
-	switch reported := before.Reports[e.Node].Mode; {
-	case before.Duties[e.Node].Kind == trace.Leading, !s.servers.RolesKnown() && reported == trace.LeaderMode:
-		role = LeaderFault
-	case !s.servers.RolesKnown() && reported == trace.NoMode:
-		role = UnknownRoleFault
-	}
+	role := s.roleFaultKind(e)
 	after := s.afterFault(e, s.servers.Nodes)
-	f.Count, f.Total = countRunning(after, s.servers.Nodes), len(s.servers.Nodes)
+	f.Count = countRunning(after, s.servers.Nodes)
+	f.Total = len(s.servers.Nodes)
 	switch {
 	case e.Fault == fault.Cut && e.Peer == trace.NoNode:
 		return role
@@ -60,15 +71,18 @@ func (s *scanner) ensembleFaultKind(e *trace.Event, f *Fact) *Kind {
 func (s *scanner) peerMessage(e *trace.Event) {
 	s.recoveredReleases(e)
 	m := &e.Msg
+	isVerbatim := e.Kind == trace.Recv || AcknowledgesLeader(m) // the text for an Ack would speak of a transaction
 	switch {
 	case e.Kind == trace.Lost:
 	case e.Kind == trace.Recv && m.Op == trace.UpToDate && s.after(e.N).State().Procs[e.Peer].Life != trace.Crashed:
 		s.add(e, Follows, e.Node, Fact{Other: e.Peer, Number: s.epochOf(e.Peer, e.N)})
-	case s.single && (e.Kind == trace.Recv || AcknowledgesLeader(m)):
+	case s.single && isVerbatim:
 		s.wire(e)
 	case s.single:
 		f := quoting(e)
-		f.Variant, f.Other, f.Total = m.Op.String(), m.About, len(s.servers.Nodes)
+		f.Variant = m.Op.String()
+		f.Other = m.About
+		f.Total = len(s.servers.Nodes)
 		kind := PeerSends
 		if isSelfVote(e) {
 			kind = VotesForItself
@@ -83,7 +97,8 @@ func (s *scanner) peerMessage(e *trace.Event) {
 func (s *scanner) election(e *trace.Event) {
 	then := s.after(e.N).State()
 	f := s.ensemble(then)
-	f.Nodes, s.voters = distinct(s.voters), nil
+	f.Nodes = distinct(s.voters)
+	s.voters = nil
 	switch {
 	case f.Count < Quorum(f.Total):
 		s.add(e, TooFewToElect, trace.NoNode, f)

@@ -51,8 +51,17 @@ const lateDelay = 100 * time.Millisecond
 // isLate reports whether a reply that a client receives was slow, or was overtaken by a fault. The request that it
 // answers must then not be told as if it took effect now.
 func (s *scanner) isLate(reply *trace.Event) bool {
-	return reply.Cause >= 0 && (reply.At.Sub(s.sentAt(reply)) >= lateDelay || len(faultsIn(s.cursor, reply.Cause, reply.N)) > 0)
+	if reply.Cause < 0 {
+		return false
+	}
+	return s.wasSlow(reply) || s.wasOvertaken(reply)
 }
+
+// wasSlow reports whether the message that arrives in e was in transit for at least lateDelay.
+func (s *scanner) wasSlow(e *trace.Event) bool { return e.At.Sub(s.sentAt(e)) >= lateDelay }
+
+// wasOvertaken reports whether a fault was injected while the message that arrives in e was in transit.
+func (s *scanner) wasOvertaken(e *trace.Event) bool { return len(faultsIn(s.cursor, e.Cause, e.N)) > 0 }
 
 // landmarksIn returns the landmarks of the events in the range [from, to).
 func landmarksIn(t *trace.Trace, from, to int) []trace.Landmark {
@@ -118,6 +127,9 @@ func LastProcChange(e *trace.Event) (trace.ProcChange, bool) {
 	return trace.ProcChange{}, false
 }
 
+// requestsLock reports whether the process starts, or after a pause continues, to acquire a lock in this change.
+func requestsLock(p *trace.ProcChange) bool { return p.New.WantsLock() && !p.Old.WantsLock() }
+
 // endsWait reports whether e.Node stops waiting in e.
 func endsWait(e *trace.Event) bool {
 	return hasChange(e, func(p *trace.ProcChange) bool { return p.Node == e.Node && p.Old.Waiting && !p.New.Waiting })
@@ -157,7 +169,8 @@ func ExpiredSession(state *trace.State, e *trace.Event) (timeout time.Duration, 
 	current := state.Procs[e.Peer].Session
 	session := state.Sessions[current]
 	for c := range changesOf[*trace.SessionChange](e) {
-		session, former = c.New, current != 0 && c.ID != current
+		session = c.New
+		former = current != 0 && c.ID != current
 	}
 	return timeoutOf(session), former
 }

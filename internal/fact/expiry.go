@@ -18,7 +18,8 @@ func (s *scanner) sessionExpiry(e *trace.Event) {
 	f := Fact{Timeout: timeout, Other: e.Node}
 	s.add(e, s.expiryKind(e, former, &f), client, f)
 
-	deleted, notified := DeletedZnodes(s.cursor, e), s.notifiedBy(e)
+	deleted := DeletedZnodes(s.cursor, e)
+	notified := s.notifiedBy(e)
 	switch {
 	case len(deleted) == 0:
 		if !former && persistentClaim(s.after(e.N), client) != nil {
@@ -46,27 +47,42 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 	restarted := func(past trace.Event) bool { return past.Node == e.Peer && past.Fault == fault.Restart }
 	early := e.At.Sub(last.At) < f.Timeout
 	switch {
-	case e.Cause < 0 || last.Kind == trace.Fault || early && ExpiryWasInjected(s.cursor, e):
+	case e.Cause < 0, last.Kind == trace.Fault:
+		return ExpiryForced
+	case early && ExpiryWasInjected(s.cursor, e): // in an ensemble, messages come between the fault and the expiry
 		return ExpiryForced
 	case former || slices.ContainsFunc(faultsIn(s.cursor, last.N, e.N), restarted):
 		return FormerSessionExpires
 	case early:
 		return HeartbeatTooLate
 	case s.servers.Replicated():
-		for n := e.N - 1; n > max(last.N, e.N-maxScanned); n-- {
-			past := s.cursor.At(n)
-			if elapsed := e.At.Sub(past.At); elapsed > f.Timeout*3/2 { // the longest timeout, rounded up to a tick
-				break
-			} else if elapsed >= f.Timeout && elected(&past) != trace.NoNode {
-				f.Time = past.At
-				return TimesOutAfterVote
-			}
-		}
-		if s.before(e.N).State().Duties[e.Node].Kind != trace.Leading { // a new leader completes an earlier expiry
-			return SessionEnded
-		}
-		return TimesOutAtLeader
+		return s.ensembleTimeoutKind(e, last, f)
 	}
+	return s.serverTimeoutKind(e, last, f)
+}
+
+// ensembleTimeoutKind is expiryKind for a session that times out in an ensemble. The event last is the cause of e. A new
+// leader gives every session its full timeout again.
+func (s *scanner) ensembleTimeoutKind(e, last *trace.Event, f *Fact) *Kind {
+	for n := e.N - 1; n > max(last.N, e.N-maxScanned); n-- {
+		past := s.cursor.At(n)
+		elapsed := e.At.Sub(past.At)
+		if elapsed > f.Timeout*3/2 { // the longest timeout, rounded up to a tick
+			break
+		}
+		if elapsed >= f.Timeout && elected(&past) != trace.NoNode {
+			f.Time = past.At
+			return TimesOutAfterVote
+		}
+	}
+	if s.before(e.N).State().Duties[e.Node].Kind != trace.Leading { // a new leader completes an earlier expiry
+		return SessionEnded
+	}
+	return TimesOutAtLeader
+}
+
+// serverTimeoutKind is expiryKind for a session that times out on a single server. The event last is the cause of e.
+func (s *scanner) serverTimeoutKind(e, last *trace.Event, f *Fact) *Kind {
 	for _, past := range slices.Backward(faultsIn(s.cursor, last.N, e.N)) {
 		f.Time = past.At
 		switch {
@@ -84,7 +100,8 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 // ExpiryWasInjected reports whether a fault has ordered the client's session to expire since its previous expiry.
 func ExpiryWasInjected(c *trace.Cursor, expiry *trace.Event) bool {
 	since := previousExpiry(c.Trace(), expiry.Peer, expiry.N)
-	return slices.ContainsFunc(faultsIn(c, since+1, expiry.N), func(e trace.Event) bool { return e.Node == expiry.Peer && e.Fault == fault.Expire })
+	ordersExpiry := func(e trace.Event) bool { return e.Node == expiry.Peer && e.Fault == fault.Expire }
+	return slices.ContainsFunc(faultsIn(c, since+1, expiry.N), ordersExpiry)
 }
 
 // previousExpiry returns the index of a client's latest expiry before the given event, or -1.
@@ -138,7 +155,8 @@ func (s *scanner) slowAttempt(e *trace.Event) (Fact, bool) {
 		if past := s.cursor.At(n); isSent(&past, trace.Hangup) && past.Node == e.Peer {
 			delay := s.before(n).State().Links[trace.NewLinkKey(open.Node, open.Peer)].Delay.Sub(0)
 			f := Fact{Timeout: past.At.Sub(sent.At), Span: 2 * max(delay, open.At.Sub(sent.At))}
-			return f, f.Timeout <= f.Span && s.cause(&past).Kind != trace.Fault && f.Timeout > 0
+			gaveUp := f.Timeout > 0 && s.cause(&past).Kind != trace.Fault // otherwise no timer closed the connection
+			return f, gaveUp && f.Timeout <= f.Span
 		}
 	}
 	return Fact{}, false

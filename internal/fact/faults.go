@@ -6,6 +6,7 @@ import (
 
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/view"
 )
 
 // fault reports an injected fault or repair, in the circumstances of its time, and what follows from it.
@@ -41,10 +42,10 @@ func (s *scanner) fault(e *trace.Event) {
 
 // faultKind classifies a fault whose effect does not depend on the roles of the servers.
 func (s *scanner) faultKind(e *trace.Event, peers []trace.Node) *Kind {
-	onSomeLinks := (e.Fault == fault.Cut || e.Fault == fault.Delay) && len(peers) > 0
-	namesPeer := e.Peer != trace.NoNode && (len(s.servers.Nodes) > 1 || s.isServer(e.Node) || !s.isServer(e.Peer))
+	affectsLinks := e.Fault == fault.Cut || e.Fault == fault.Delay
+	onSomeLinks := affectsLinks && len(peers) > 0
 	switch {
-	case onSomeLinks || namesPeer:
+	case onSomeLinks || s.namesPeer(e):
 		return LinkFault
 	case s.isServer(e.Node) && s.keys != nil:
 		return KeyServerFault
@@ -53,7 +54,7 @@ func (s *scanner) faultKind(e *trace.Event, peers []trace.Node) *Kind {
 	}
 	then := s.before(e.N)
 	switch p := then.State().Procs[e.Node]; {
-	case e.Fault == fault.Crash && (p.Holds == "" || then.ClaimOf(e.Node) == nil):
+	case e.Fault == fault.Crash && !holdsClaim(then, e.Node):
 		return FaultWithoutLock
 	case s.keys != nil:
 		return LeaseClientFault
@@ -63,11 +64,26 @@ func (s *scanner) faultKind(e *trace.Event, peers []trace.Node) *Kind {
 	return ClientFault
 }
 
+// namesPeer reports whether a fault has a peer that is worth naming. A client's only server goes without saying.
+func (s *scanner) namesPeer(e *trace.Event) bool {
+	if e.Peer == trace.NoNode {
+		return false
+	}
+	toOnlyServer := len(s.servers.Nodes) <= 1 && !s.isServer(e.Node) && s.isServer(e.Peer)
+	return !toOnlyServer
+}
+
+// holdsClaim reports whether process n has acquired a lock, and the servers still store a claim of n.
+func holdsClaim(v *view.View, n trace.Node) bool {
+	return v.State().Procs[n].Holds != "" && v.ClaimOf(n) != nil
+}
+
 // wasPartitioned reports whether a link that the fault e names was cut before it.
 func (s *scanner) wasPartitioned(e *trace.Event) bool {
 	for key, link := range s.before(e.N).State().Links {
-		named := (key.A == e.Node || key.B == e.Node) && (e.Peer == trace.NoNode || key == trace.NewLinkKey(e.Node, e.Peer))
-		if named && link.Cut {
+		ofNode := key.A == e.Node || key.B == e.Node
+		toPeer := e.Peer == trace.NoNode || key == trace.NewLinkKey(e.Node, e.Peer) // without a peer, it names every link
+		if ofNode && toPeer && link.Cut {
 			return true
 		}
 	}

@@ -92,8 +92,10 @@ func (k *keyScanner) finish() {
 		k.outcome(cmd)
 	}
 	for _, n := range slices.Sorted(maps.Keys(k.retries)) {
-		r, kind := k.retries[n], RetriesFail
-		if len(r.ownKeys) > len(k.masters)-Quorum(len(k.masters)) && k.end.HasLock(n) { // fewer refusals leave a majority
+		r := k.retries[n]
+		kind := RetriesFail
+		spare := len(k.masters) - Quorum(len(k.masters)) // so many refusals still leave a majority
+		if len(r.ownKeys) > spare && k.end.HasLock(n) {
 			kind = RetriesHitOwnKey
 		}
 		k.add(r.last, kind, n, Fact{})
@@ -135,7 +137,10 @@ func (k *keyScanner) keyBefore(server trace.Node, name string, event int) trace.
 	}
 	// Redis deletes an expired key when a command accesses it, so the command finds no key.
 	for n := event + 1; n < k.cursor.N() && k.cursor.At(n).Kind == trace.Expired; n++ {
-		if e, request := k.cursor.At(n), k.cursor.At(event); request.Kind == trace.Recv && e.Node == server && e.Key == name && e.At == request.At {
+		expiry := k.cursor.At(n)
+		request := k.cursor.At(event)
+		onAccess := request.Kind == trace.Recv && expiry.At == request.At
+		if onAccess && expiry.Node == server && expiry.Key == name {
 			return trace.Key{}
 		}
 	}

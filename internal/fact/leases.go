@@ -17,26 +17,36 @@ const expiryCycle = 100 * time.Millisecond
 
 // expiry reports the expiry of a Redis key or database row that a client owns.
 func (k *keyScanner) expiry(e *trace.Event) {
-	owner, set := e.Peer, k.cause(e)
+	owner := e.Peer
+	set := k.cause(e)
 	// Use the TTL from when the key was set, because the server's clock may have jumped since.
-	ttl, elapsed := k.keyBefore(e.Node, e.Key, e.Cause+1).Expires.Sub(set.At), e.At.Sub(set.At)
+	ttl := k.keyBefore(e.Node, e.Key, e.Cause+1).Expires.Sub(set.At)
+	elapsed := e.At.Sub(set.At)
 	// That TTL is in true time. If the server's clock drifts, it differs from the one that the client requested.
 	requested := k.requestedTTL(set)
 	drifts := requested > 0 && (requested-ttl).Abs() > max(requested/200, minDrift)
-	disturbed := slices.ContainsFunc(faultsIn(k.cursor, set.N, e.N), func(f trace.Event) bool { return f.Node == e.Node && !f.Fault.OnLink() })
-	kind, f := KeyExpires, Fact{Other: owner, Path: e.Key, Timeout: cmp.Or(requested, ttl.Round(100*time.Millisecond))}
+	disturbsServer := func(f trace.Event) bool { return f.Node == e.Node && !f.Fault.OnLink() }
+	disturbed := slices.ContainsFunc(faultsIn(k.cursor, set.N, e.N), disturbsServer)
+	isCopy := set.Kind == trace.Fault || set.Msg.Class == trace.Peer || set.Node != e.Node
+	kind := KeyExpires
+	f := Fact{Other: owner, Path: e.Key, Timeout: cmp.Or(requested, ttl.Round(100*time.Millisecond))}
 	switch {
-	case set.Kind == trace.Fault || set.Msg.Class == trace.Peer || set.Node != e.Node: // restored or replicated, with the remainder of its TTL
-		kind, f.Timeout = CopiedKeyExpires, 0
+	case isCopy: // restored or replicated, with the remainder of its TTL
+		kind = CopiedKeyExpires
+		f.Timeout = 0
 	case elapsed < ttl:
-		kind, f.Span = KeyExpiresEarly, elapsed
+		kind = KeyExpiresEarly
+		f.Span = elapsed
 	case disturbed && elapsed > ttl+expiryCycle:
-		kind, f.Span = KeyExpiresLate, elapsed
+		kind = KeyExpiresLate
+		f.Span = elapsed
 	case drifts && ttl > requested:
-		kind, f.Span = ExpiresOnSlowClock, ttl.Round(10*time.Millisecond)
+		kind = ExpiresOnSlowClock
+		f.Span = ttl.Round(10 * time.Millisecond)
 	case drifts:
-		kind, f.Span = ExpiresOnFastClock, ttl.Round(10*time.Millisecond)
-	case set.Kind == trace.Recv && set.Peer != owner:
+		kind = ExpiresOnFastClock
+		f.Span = ttl.Round(10 * time.Millisecond)
+	case set.Kind == trace.Recv && set.Peer != owner: // another client has set the TTL
 		kind = CopiedKeyExpires
 	}
 	k.add(e, kind, e.Node, f)
@@ -78,7 +88,8 @@ func (k *keyScanner) requestedTTL(request *trace.Event) time.Duration {
 
 // remainingLease reports how long the lock remains held by a silent process.
 func (k *keyScanner) remainingLease(e *trace.Event, n trace.Node) {
-	claim, p := k.end.ClaimOf(n), k.state.Procs[n]
+	claim := k.end.ClaimOf(n)
+	p := k.state.Procs[n]
 	if claim == nil || !claim.First || claim.Ends <= k.state.At { // a server that is down keeps its expired keys
 		return
 	}

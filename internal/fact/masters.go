@@ -14,7 +14,12 @@ func (k *keyScanner) serversWithRole(role trace.DutyKind) []trace.Node {
 	return slices.DeleteFunc(slices.Clone(k.servers.Nodes), func(n trace.Node) bool { return k.state.Duties[n].Kind != role })
 }
 
-var decisionKinds = map[trace.WorkKind]*Kind{trace.Campaigns: Campaigns, trace.Chooses: ChoosesReplica, trace.FindsNoReplica: FindsNoReplica}
+// decisionKinds holds the decisions that a sentinel makes once it has started a failover.
+var decisionKinds = map[trace.WorkKind]*Kind{
+	trace.Campaigns:      Campaigns,
+	trace.Chooses:        ChoosesReplica,
+	trace.FindsNoReplica: FindsNoReplica,
+}
 
 // work finds the facts of the start of a node, or of a decision by a sentinel or database.
 func (k *keyScanner) work(e *trace.Event) {
@@ -88,9 +93,11 @@ func valueOn(state *trace.State, server trace.Node, name string) string {
 // unreplicated returns the name and owner of each key on master, or member of one, that replica lacks.
 func (k *keyScanner) unreplicated(state *trace.State, master, replica trace.Node) (missing []Fact) {
 	for _, name := range ownedKeys(state, master) {
-		original, copied := state.Keys[trace.KeyKey{Server: master, Name: name}], state.Keys[trace.KeyKey{Server: replica, Name: name}]
+		original := state.Keys[trace.KeyKey{Server: master, Name: name}]
+		copied := state.Keys[trace.KeyKey{Server: replica, Name: name}]
+		isOutdated := original.Kind == trace.StringKey && original.Text != copied.Text
 		for _, owner := range k.trace.Owners(original) {
-			if !slices.Contains(k.trace.Owners(copied), owner) || original.Kind == trace.StringKey && original.Text != copied.Text {
+			if isOutdated || !slices.Contains(k.trace.Owners(copied), owner) {
 				missing = append(missing, Fact{Path: name, Other: owner})
 			}
 		}
@@ -102,7 +109,8 @@ func (k *keyScanner) unreplicated(state *trace.State, master, replica trace.Node
 // the role does not matter.
 func (k *keyScanner) serverFaultKind(e *trace.Event, f *Fact) *Kind {
 	after := k.afterFault(e, k.masters)
-	f.Count, f.Total = countRunning(after, k.masters), len(k.masters)
+	f.Count = countRunning(after, k.masters)
+	f.Total = len(k.masters)
 	switch {
 	case k.before(e.N).State().Duties[e.Node].Kind == trace.Sentinel && e.Fault == fault.JumpClock:
 		return SentinelFault

@@ -13,7 +13,11 @@ func (o *outcome) isGeneric() bool {
 		return false
 	}
 	unexpected := o.res.failed() && o.res.reply.Err != o.cmd.Aim.RefusalReason()
-	if unexpected || o.phase() == trace.Running && o.cmd.Aim != trace.Subscribe {
+	if unexpected {
+		return true
+	}
+	outsideLocking := o.phase() == trace.Running
+	if outsideLocking && o.cmd.Aim != trace.Subscribe {
 		return true
 	}
 	switch o.cmd.Aim {
@@ -24,31 +28,48 @@ func (o *outcome) isGeneric() bool {
 		return !o.res.failed() && unexpired && o.keyAfter().Kind != trace.NoKey
 	case trace.ForceDelete:
 		_, isLock := o.trace.Places[o.cmd.Path]
-		return o.old.Owner == trace.NoNode || o.old.Kind == trace.NoKey && !isLock
+		missesOtherKey := o.old.Kind == trace.NoKey && !isLock
+		return o.old.Owner == trace.NoNode || missesOtherKey
 	case trace.Increment: // without a protected resource, the counter is not a fencing token
 		return !slices.ContainsFunc(o.trace.Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.Resource })
 	}
 	return false
 }
 
-// genericKind classifies a command by one key that it changed, if any. If several changed, it prefers the command's
-// first key.
+// mainChange returns one change that the command made to the value of a key, or nil if it made none. If several keys
+// changed, it prefers the command's first key.
+func (o *outcome) mainChange() (main *trace.KeyChange) {
+	handled := o.cursor.At(o.res.handleEvent)
+	for c := range changesOf[*trace.KeyChange](&handled) {
+		if c.New.Text == c.Old.Text {
+			continue
+		}
+		hasFirstKey := main != nil && main.Key.Name == o.cmd.Path
+		if !hasFirstKey || c.Key.Name == o.cmd.Path {
+			main = c
+		}
+	}
+	return main
+}
+
+// removesExpiredKey reports whether a change only removes a key that the command did not find, because it had expired.
+func (o *outcome) removesExpiredKey(c *trace.KeyChange) bool {
+	return c.New.Kind == trace.NoKey && o.keyBefore(o.res.server, c.Key.Name, o.res.handleEvent).Kind == trace.NoKey
+}
+
+// genericKind classifies a command by one key that it changed, if any.
 func (o *outcome) genericKind() *Kind {
-	cmd, f := o.cmd, &o.fact
+	cmd := o.cmd
+	f := &o.fact
 	if cmd.Aim == trace.Transact && o.res.reply.Number == 0 {
 		return TransactionAborted
 	}
-	var shown *trace.KeyChange
-	handled := o.cursor.At(o.res.handleEvent)
-	for c := range changesOf[*trace.KeyChange](&handled) {
-		if c.New.Text != c.Old.Text && (shown == nil || shown.Key.Name != cmd.Path || c.Key.Name == cmd.Path) {
-			shown = c
-		}
-	}
-	if shown == nil || shown.New.Kind == trace.NoKey && o.keyBefore(o.res.server, shown.Key.Name, handled.N).Kind == trace.NoKey {
+	shown := o.mainChange()
+	if shown == nil || o.removesExpiredKey(shown) {
 		return RunsCommand
 	}
-	f.Path, f.Text = shown.Key.Name, shown.New.Text
+	f.Path = shown.Key.Name
+	f.Text = shown.New.Text
 	switch {
 	case shown.New.Kind == trace.NoKey:
 		return CommandDeletes

@@ -23,7 +23,8 @@ func (k *keyScanner) outcome(cmd *command) {
 	if k.state.Procs[cmd.client].Life == trace.Crashed && !res.received {
 		return // the outcome no longer affects the client
 	}
-	o := &outcome{keyScanner: k, cmd: cmd, res: res, fact: Fact{Path: cmd.Path, Peer: res.server, Timeout: time.Duration(cmd.Number) * time.Millisecond}}
+	ttl := time.Duration(cmd.Number) * time.Millisecond
+	o := &outcome{keyScanner: k, cmd: cmd, res: res, fact: Fact{Path: cmd.Path, Peer: res.server, Timeout: ttl}}
 	var kind *Kind
 	if len(k.masters) > 1 {
 		kind = o.quorumKind()
@@ -37,7 +38,8 @@ func (k *keyScanner) outcome(cmd *command) {
 		return
 	}
 	if !kind.Shared { // the commands of different clients differ in their tokens
-		o.fact.Cause, o.fact.Msg = max(cmd.request, res.sendEvent), cmd.Msg
+		o.fact.Cause = max(cmd.request, res.sendEvent)
+		o.fact.Msg = cmd.Msg
 	}
 	if kind.General() != Released && len(k.masters) == 1 && o.endsHold() {
 		k.add(cmd.decisive, Released, cmd.client, Fact{})
@@ -51,25 +53,29 @@ func (k *keyScanner) outcome(cmd *command) {
 // isSuperseded reports whether the client of a command has gone on to another one.
 func (k *keyScanner) isSuperseded(cmd *command) bool {
 	r := k.retries[cmd.client]
-	return r != nil && r.last.N > cmd.decisive.N ||
-		slices.ContainsFunc(k.commands, func(c *command) bool { return c.client == cmd.client && c.request > cmd.request })
+	hasRetried := r != nil && r.last.N > cmd.decisive.N
+	isLater := func(c *command) bool { return c.client == cmd.client && c.request > cmd.request }
+	return hasRetried || slices.ContainsFunc(k.commands, isLater)
 }
 
 // commandKind classifies a command to one server.
 func (o *outcome) commandKind() *Kind {
-	cmd, res := o.cmd, o.res
+	cmd := o.cmd
+	res := o.res
 	o.old = o.keyBefore(res.server, cmd.Path, res.handleEvent)
 	o.fact.Other = ownerOf(o.old)
 	if !isAcquire(cmd.Aim) || res.reply.Err != trace.Taken {
-		o.fact.Reply, o.fact.Number = res.reply.Text, res.reply.Number
+		o.fact.Reply = res.reply.Text
+		o.fact.Number = res.reply.Number
 	}
-	abandoned := !res.received && res.sendEvent > 0 && o.hangups[[2]trace.Node{cmd.client, res.server}] > res.sendEvent
+	abandoned := !res.received && res.sendEvent > 0 && o.hungUpAfter(cmd.client, res.server, res.sendEvent)
+	unanswered := res.lost || abandoned
 	switch {
-	case (res.lost || abandoned) && cmd.Aim == trace.Renew:
+	case unanswered && cmd.Aim == trace.Renew:
 		return RenewalUnanswered
 	case res.lost && res.handleEvent >= 0:
 		return ReplyLost
-	case res.lost || abandoned:
+	case unanswered:
 		return CommandUnanswered
 	case res.handleEvent < 0:
 		return CommandSent
@@ -81,14 +87,16 @@ func (o *outcome) commandKind() *Kind {
 	reply := o.cursor.At(res.replyEvent)
 	// The step in which the server sent its reply has told the effect.
 	told := reply.Cause < o.first
+	late := told && o.isLate(&reply)
+	onlyConfirms := told && !o.single
 	switch {
-	case told && o.isLate(&reply) && res.reply.Text != "" && o.isGeneric():
+	case late && res.reply.Text != "" && o.isGeneric():
 		return CommandResultLate
-	case told && o.isLate(&reply):
+	case late:
 		return CommandReplyLate
-	case told && !o.single && o.deletesOthersKey():
+	case onlyConfirms && o.deletesOthersKey():
 		return CommandAnswered
-	case told && !o.single && isRelease(cmd.Aim) && !res.failed() && o.hadLock():
+	case onlyConfirms && isRelease(cmd.Aim) && !res.failed() && o.hadLock():
 		return ReleaseConfirmed
 	case o.isGeneric():
 		return o.genericKind()
@@ -98,7 +106,8 @@ func (o *outcome) commandKind() *Kind {
 
 // endsHold reports whether the command, in this step, removes the last of the client's entries while it is releasing.
 func (o *outcome) endsHold() bool {
-	handled, client := o.res.handleEvent, o.cmd.client
+	handled := o.res.handleEvent
+	client := o.cmd.client
 	hasEntry := func(v *view.View) bool { // on this server, which may be a replaced master
 		return slices.ContainsFunc(ownedKeys(v.State(), o.res.server), func(name string) bool {
 			return slices.Contains(o.trace.Owners(v.State().Keys[trace.KeyKey{Server: o.res.server, Name: name}]), client)
@@ -109,7 +118,8 @@ func (o *outcome) endsHold() bool {
 
 // deletesOthersKey reports whether the command deletes a key of another client.
 func (o *outcome) deletesOthersKey() bool {
-	deletes := o.cmd.Aim == trace.ForceDelete || isRelease(o.cmd.Aim) && !o.res.failed()
+	releases := isRelease(o.cmd.Aim) && !o.res.failed()
+	deletes := o.cmd.Aim == trace.ForceDelete || releases
 	return deletes && ownerOf(o.old) != trace.NoNode && !slices.Contains(o.trace.Owners(o.old), o.cmd.client)
 }
 
@@ -148,7 +158,8 @@ func (o *outcome) replySent() int {
 
 // ifGone chooses a kind by whether the command found its key missing, or its row without an owner.
 func (o *outcome) ifGone(gone, otherwise *Kind) *Kind {
-	if o.old.Kind == trace.NoKey || o.old.Kind == trace.Row && o.old.Owner == trace.NoNode {
+	isVacantRow := o.old.Kind == trace.Row && o.old.Owner == trace.NoNode
+	if o.old.Kind == trace.NoKey || isVacantRow {
 		return gone
 	}
 	return otherwise
@@ -229,13 +240,15 @@ func (o *outcome) notifiesSubscribers() bool {
 
 // pendingKind classifies a command that the server has executed, but whose reply the client has not received.
 func (o *outcome) pendingKind() *Kind {
-	cmd, current := o.cmd, o.keyAfter()
-	deletes := (isRelease(cmd.Aim) || cmd.Aim == trace.ForceDelete) && o.hadLock()
+	cmd := o.cmd
+	current := o.keyAfter()
+	deletes := isRelease(cmd.Aim) || cmd.Aim == trace.ForceDelete
+	releases := deletes && o.hadLock()
 	switch {
 	case o.res.failed(): // refused, so the command did not cause the key's state
 	case o.deletesOthersKey():
 		return DeletesOthersKey
-	case deletes && current.Kind == trace.NoKey && ownerOf(o.old) == cmd.client:
+	case releases && current.Kind == trace.NoKey && ownerOf(o.old) == cmd.client:
 		if o.notifiesSubscribers() {
 			return ReleasesAndNotifies
 		}
@@ -277,7 +290,8 @@ func (o *outcome) grantKind() *Kind {
 
 // refusalKind classifies a refused attempt to acquire the key by the key's owner.
 func (o *outcome) refusalKind() *Kind {
-	client, owner := o.cmd.client, ownerOf(o.old)
+	client := o.cmd.client
+	owner := ownerOf(o.old)
 	ownerCrashed := owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Life == trace.Crashed
 	switch {
 	case owner == client:
@@ -294,8 +308,11 @@ func (o *outcome) refusalKind() *Kind {
 
 // quorumKind classifies a command that is sent to several masters.
 func (o *outcome) quorumKind() *Kind {
-	cmd, f, p := o.cmd, &o.fact, o.state.Procs[o.cmd.client]
-	pending := !o.res.received && !o.isSuperseded(cmd) && (p.Phase == trace.Acquiring || p.Phase == trace.Releasing)
+	cmd := o.cmd
+	f := &o.fact
+	p := o.state.Procs[o.cmd.client]
+	inCall := p.Phase == trace.Acquiring || p.Phase == trace.Releasing
+	pending := inCall && !o.res.received && !o.isSuperseded(cmd)
 	answered := 0
 	for _, res := range cmd.results {
 		if res.received {
@@ -305,26 +322,44 @@ func (o *outcome) quorumKind() *Kind {
 			f.Count++
 		}
 	}
-	f.Total, f.Span = len(o.masters), cmd.end.Sub(cmd.start)
+	f.Total = len(o.masters)
+	f.Span = cmd.end.Sub(cmd.start)
 	switch {
-	case isRelease(cmd.Aim) && !o.hadLock():
-		return UndoesAttempt
-	case isRelease(cmd.Aim) && pending && (!o.res.lost || len(cmd.results) < f.Total):
-		return CommandSent
-	case isRelease(cmd.Aim) && answered == 0:
-		return ReleaseUnanswered
-	case isRelease(cmd.Aim) && f.Count == 0:
-		return ReleaseFindsNoKeys
 	case isRelease(cmd.Aim):
-		return ReleasesOnMasters
-	case !isAcquire(cmd.Aim):
-		return CommandAnswered
+		return o.quorumReleaseKind(pending, answered)
+	case isAcquire(cmd.Aim):
+		return o.quorumAcquireKind(pending)
 	}
+	return CommandAnswered
+}
+
+// quorumReleaseKind classifies a release on several masters, given how many have answered and whether the client still
+// awaits a reply. The fact counts those that have deleted its key.
+func (o *outcome) quorumReleaseKind(pending bool, answered int) *Kind {
+	isExhausted := o.res.lost && len(o.cmd.results) >= o.fact.Total // no reply will come, and no master is left to ask
+	switch {
+	case !o.hadLock():
+		return UndoesAttempt
+	case pending && !isExhausted:
+		return CommandSent
+	case answered == 0:
+		return ReleaseUnanswered
+	case o.fact.Count == 0:
+		return ReleaseFindsNoKeys
+	}
+	return ReleasesOnMasters
+}
+
+// quorumAcquireKind classifies an attempt on several masters, given whether the client still awaits a reply. The fact
+// counts those that have set its key.
+func (o *outcome) quorumAcquireKind(pending bool) *Kind {
+	f := &o.fact
 	f.Then = o.failures(pending)
-	unused := p.Phase == trace.Acquiring || p.Phase == trace.Failed
+	phase := o.state.Procs[o.cmd.client].Phase
+	unused := phase == trace.Acquiring || phase == trace.Failed
 	switch {
 	case f.Count == 0:
-		f.Count = len(cmd.results)
+		f.Count = len(o.cmd.results)
 		return NoMasterGrants
 	case pending:
 		return AwaitsMasters
@@ -361,7 +396,8 @@ func (o *outcome) failures(pending bool) (facts []Fact) {
 		}
 		i := slices.IndexFunc(facts, func(other Fact) bool { return other.Kind == f.Kind && other.Other == f.Other })
 		if i < 0 {
-			i, facts = len(facts), append(facts, f)
+			i = len(facts)
+			facts = append(facts, f)
 		}
 		facts[i].Nodes = append(facts[i].Nodes, res.server)
 		facts[i].Count++

@@ -16,15 +16,18 @@ func Outline(c *trace.Cursor, from, to int) []Fact {
 	t := c.Trace()
 	var facts []Fact
 	for _, l := range landmarksIn(t, from, to) {
-		kind, f := landmarkKinds[l.Mark], Fact{}
+		kind := landmarkKinds[l.Mark]
+		f := Fact{}
 		e := c.At(l.Event)
 		switch {
 		case l.Mark == trace.FaultMark:
-			kind, f.Variant = Faulted, faultName(&e)
+			kind = Faulted
+			f.Variant = faultName(&e)
 		case l.Mark == trace.ReleasedMark && hasChange(&e, releasesNothing):
 			kind = ReleasesNothing
 		case l.Mark == trace.FailedMark:
-			kind, f.Text = FailsWithReason, e.Text
+			kind = FailsWithReason
+			f.Text = e.Text
 		case l.Mark == trace.ExpiryMark && e.Key != "":
 			kind = LeaseEnded
 		case l.Mark == trace.ExpiryMark && !isUnusedSession(c, &e):
@@ -34,13 +37,15 @@ func Outline(c *trace.Cursor, from, to int) []Fact {
 			facts = append(facts, at(&e, kind, l.Node, f))
 		}
 	}
+	inRange := func(event int) bool { return from <= event && event < to }
 	for _, v := range t.Summary().Violations {
-		if from <= v.Event && v.Event < to {
+		if inRange(v.Event) {
 			facts = append(facts, violation(c, v.Event, v.Believers))
 		}
 	}
 	for _, entry := range t.Summary().Entries {
-		if from <= entry.Event && entry.Event < to && (entry.Write || entry.Refused) {
+		mayBeEssential := entry.Write || entry.Refused // a successful read never is
+		if inRange(entry.Event) && mayBeEssential {
 			reply := c.At(entry.Event)
 			if f := accessResult(c, &reply); f.Kind.Importance == Essential {
 				facts = append(facts, f)
@@ -57,7 +62,8 @@ func (s *scanner) outline(from int) {
 	if from >= s.first {
 		return
 	}
-	start, then := s.cursor.At(from), s.before(from)
+	start := s.cursor.At(from)
+	then := s.before(from)
 	var releasing []trace.Node
 	for i, p := range then.State().Procs {
 		if p.Phase == trace.Releasing && then.HasLock(trace.Node(i)) {

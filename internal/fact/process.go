@@ -82,10 +82,11 @@ func (s *scanner) releaseReturns(e *trace.Event, p *trace.ProcChange) {
 		return
 	}
 	hadLock := !s.before(start.Event).Stale(p.Node)
+	returnsAtOnce := start.At == e.At && s.cause(e).Kind != trace.Recv
 	switch c := s.after(e.N).ClaimOf(p.Node); {
 	case c == nil:
 		start.Completed = hadLock
-	case c.First && !c.Former && start.At == e.At && s.cause(e).Kind != trace.Recv:
+	case c.First && !c.Former && returnsAtOnce:
 		s.add(e, ReleaseIsEmpty, p.Node, Fact{Path: c.Name})
 	}
 }
@@ -100,15 +101,18 @@ func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
 	}
 	p := s.state.Procs[n]
 	over := !p.IsHolder() || p.Phase == trace.Releasing
-	kind, f := HoldsWithReason, Fact{Text: e.Text}
+	kind := HoldsWithReason
+	f := Fact{Text: e.Text}
 	switch {
 	case s.keys == nil && e.Cause >= 0 && s.cause(e).Msg.Class == trace.Notice:
 		kind = HoldsOnWakeup
-		others, then := s.conflicting(e, n), s.after(e.N)
+		others := s.conflicting(e, n)
+		then := s.after(e.N)
 		if i := slices.IndexFunc(others, func(other trace.Node) bool { return other != n && then.HasLock(other) }); i >= 0 {
-			kind, f.Other = HoldsBeforeRelease, others[i]
+			kind = HoldsBeforeRelease
+			f.Other = others[i]
 		}
-	case s.end.Stale(n), s.keys == nil && s.after(e.N).Stale(n) && !p.IsHolder():
+	case s.lacksGrant(e, n):
 		kind = HoldsWithoutClaim
 	case explained && over:
 		kind = Held
@@ -120,13 +124,23 @@ func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
 	s.add(e, kind, n, f)
 }
 
+// lacksGrant reports whether the servers do not grant process n the lock that it acquires in e. The end of the step
+// decides, except that a ZooKeeper client that no longer holds the lock by then is judged at e.
+func (s *scanner) lacksGrant(e *trace.Event, n trace.Node) bool {
+	if s.end.Stale(n) {
+		return true
+	}
+	return s.keys == nil && s.after(e.N).Stale(n) && !s.state.Procs[n].IsHolder()
+}
+
 // conflicting returns the holders of the lock that n acquires in e, in order of acquisition, if they exceed its permits.
 func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
 	for _, v := range s.trace.Summary().Violations {
+		persists := v.To == trace.Forever || v.To >= e.At
 		switch {
 		case v.Event == e.N:
 			return v.Believers
-		case v.Event < e.N && (v.To == trace.Forever || v.To >= e.At): // the client may be joining an overlap
+		case v.Event < e.N && persists: // the client may be joining an overlap
 			then := s.after(e.N)
 			if procs := then.Only(then.State().Procs[n].Part.Lock).State(); s.trace.ExceedsPermits(procs.Procs) {
 				return append(slices.DeleteFunc(procs.Holders(), func(holder trace.Node) bool { return holder == n }), n)
@@ -141,7 +155,9 @@ func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
 func (s *scanner) violations() {
 	overlaps := s.trace.Summary().Violations
 	for i, v := range overlaps {
-		if v.Event < s.first || v.Event >= s.cursor.N() || i > 0 && s.continues(overlaps[i-1], v) {
+		isExamined := s.first <= v.Event && v.Event < s.cursor.N()
+		isContinuation := isExamined && i > 0 && s.continues(overlaps[i-1], v)
+		if !isExamined || isContinuation {
 			continue
 		}
 		e := s.cursor.At(v.Event)
@@ -180,9 +196,11 @@ func (s *scanner) wasGranted(n trace.Node, event int) bool {
 // violation returns the fact that the acquisition in the given event makes the holders conflict.
 func violation(c *trace.Cursor, event int, holders []trace.Node) Fact {
 	e := c.At(event)
-	kind, f := Violation, Fact{Nodes: holders}
+	kind := Violation
+	f := Fact{Nodes: holders}
 	for p := range changesOf[*trace.ProcChange](&e) {
-		f.Path, f.Total = p.New.Part.Lock, c.Trace().Places[p.New.Part.Lock]
+		f.Path = p.New.Part.Lock
+		f.Total = c.Trace().Places[p.New.Part.Lock]
 	}
 	if f.Total > 1 && len(holders) > f.Total {
 		kind = TooManyHolders

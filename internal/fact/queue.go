@@ -14,16 +14,20 @@ import (
 
 // children reports what a client learns from a getChildren reply, usually its position in the queue.
 func (s *scanner) children(e, request *trace.Event) {
-	n, dir, names := e.Node, request.Msg.Path, e.Msg.Names()
+	n := e.Node
+	dir := request.Msg.Path
+	names := e.Msg.Names()
 	then := s.whenAnswered(e)
-	claim, f := claimIn(then, dir, n), Fact{Next: s.next(n, e.N)}
+	claim := claimIn(then, dir, n)
+	f := Fact{Next: s.next(n, e.N)}
 	created := ""
 	if claim == nil {
 		created = s.createdZnode(e)
 	}
 	noQueue := claim == nil && !isSequential(created) && f.Next != Enqueues
+	listsDeleted := slices.Contains(names, created) // a lagging server can list a deleted znode
 	switch {
-	case !s.listsQueue(then, e, dir, claim), noQueue, slices.Contains(names, created): // a lagging server can list a deleted znode
+	case !s.listsQueue(then, e, dir, claim), noQueue, listsDeleted:
 		s.add(e, ListsChildren, n, Fact{Paths: slices.Sorted(slices.Values(names)), Total: int(e.Msg.Number)})
 	case claim == nil && isSequential(created):
 		s.add(e, LostPlace, n, f)
@@ -46,7 +50,8 @@ func (s *scanner) children(e, request *trace.Event) {
 func (s *scanner) revealsCreate(list *trace.Event, znode string) bool {
 	for n := list.N - 1; n >= max(0, list.N-maxLookback); n-- {
 		e := s.cursor.At(n)
-		if e.Node == list.Node && isReceived(&e, trace.Reply) && (e.Msg.Op == trace.GetChildren || e.Msg.Op == trace.Create) {
+		namesZnodes := e.Msg.Op == trace.GetChildren || e.Msg.Op == trace.Create
+		if e.Node == list.Node && isReceived(&e, trace.Reply) && namesZnodes {
 			break
 		}
 		if e.Kind == trace.Lost && e.Msg.Op == trace.Create && e.Msg.Text == znode {
@@ -81,7 +86,8 @@ func claimIn(v *view.View, dir string, n trace.Node) (found *view.Claim) {
 		return main
 	}
 	for _, c := range v.Claims() {
-		if c.Owner == n && trace.Parent(c.Name) == dir && (found == nil || found.Former) {
+		hasCurrent := found != nil && !found.Former // a claim of the current session is preferred
+		if c.Owner == n && trace.Parent(c.Name) == dir && !hasCurrent {
 			found = &c
 		}
 	}
@@ -96,8 +102,12 @@ func (s *scanner) listsQueue(v *view.View, list *trace.Event, dir string, claim 
 	case trace.Running:
 		return numbered
 	case trace.NotStarted: // a recorded client, which may use many locks from several threads
+		if !numbered {
+			return false
+		}
 		names := list.Msg.Names()
-		return numbered && (len(names) < int(list.Msg.Number) || slices.Contains(names, path.Base(claim.Name)))
+		isTruncated := len(names) < int(list.Msg.Number)
+		return isTruncated || slices.Contains(names, path.Base(claim.Name))
 	}
 	return claim != nil || v.ClaimOf(list.Node) == nil || s.trace.Places[dir] > 0
 }
@@ -133,7 +143,7 @@ func (s *scanner) createdZnode(list *trace.Event) string {
 		case e.Node != list.Node:
 		case e.Kind == trace.Recv && e.Msg.Op == trace.Create && e.Msg.Err == "":
 			return path.Base(e.Msg.Text)
-		case e.Kind == trace.Phase && hasChange(&e, func(p *trace.ProcChange) bool { return p.New.WantsLock() && !p.Old.WantsLock() }):
+		case e.Kind == trace.Phase && hasChange(&e, requestsLock):
 			return ""
 		}
 	}
@@ -145,7 +155,8 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 	if s.lastWait[n] > e.N {
 		return
 	}
-	w, p := s.end.Wait(n), s.state.Procs[n]
+	w := s.end.Wait(n)
+	p := s.state.Procs[n]
 	if state := s.state.Sessions[p.Session].State; state == trace.SessionEnded || state == trace.SessionTimeout {
 		return // its watches are gone
 	}
@@ -174,9 +185,13 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 			s.add(e, WatchesChildren, n, f)
 		}
 	case view.Watches:
-		f.Other, f.Total = w.Claim.Owner, len(s.watchers(w.On, false))
+		watchers := s.watchers(w.On, false)
+		f.Other = w.Claim.Owner
+		f.Total = len(watchers)
 		kind := s.watchKind(n, &w.Claim, &f)
-		if !s.awaitsNotification(n) && (kind.Importance == Critical || slices.Contains(s.watchers(w.On, false), n)) { // its watch can still fire
+		isDeadlocked := kind.Importance == Critical
+		waitsOn := isDeadlocked || slices.Contains(watchers, n) // its watch can still fire
+		if waitsOn && !s.awaitsNotification(n) {
 			s.add(e, kind, n, f)
 		}
 	}
@@ -208,7 +223,8 @@ type watch struct {
 func (s *scanner) watchKind(n trace.Node, c *view.Claim, f *Fact) *Kind {
 	cycle := s.end.Deadlock(n)
 	alone := f.Total == 1 && len(s.watchers(trace.Parent(c.Name), true)) == 0
-	closesCycle := len(cycle) > 1 && !slices.ContainsFunc(cycle, func(other trace.Node) bool { return s.lastWait[other] > s.lastWait[n] })
+	waitsLater := func(other trace.Node) bool { return s.lastWait[other] > s.lastWait[n] }
+	closesCycle := len(cycle) > 1 && !slices.ContainsFunc(cycle, waitsLater) // so that a deadlock is told once
 	switch {
 	case len(cycle) == 1:
 		return WaitsForItself

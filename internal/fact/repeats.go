@@ -19,7 +19,7 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 	}
 	active := map[trace.Node]bool{} // in the rest of the step
 	for i := range s.events {
-		if e := &s.events[i]; e.N >= s.detailFrom && (!e.Kind.HasMsg() || e.Msg.Class.IsLockTraffic() && !e.Msg.Again) {
+		if e := &s.events[i]; e.N >= s.detailFrom && isActivity(e) {
 			active[e.Node] = true
 		}
 	}
@@ -40,7 +40,8 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 		case twin >= 0 && f.Kind.Importance == Major: // otherwise it would seem to happen only to the last client
 			mentioned[narrated[twin].subject()] = true
 		case twin >= 0 && mentioned[f.subject()]: // a detail alone may be dropped, and then would not mention the client
-		case f.Kind.Importance >= Critical || slices.Contains(repeatable, f.Kind), active[f.subject()] && slices.Contains(bases, f.Kind):
+		case f.Kind.Importance >= Critical, slices.Contains(repeatable, f.Kind):
+		case active[f.subject()] && slices.Contains(bases, f.Kind): // a write in the rest of the step may depend on it
 		case f.Kind.Importance < Major || !isOutsider(f.subject()):
 			continue
 		}
@@ -49,18 +50,29 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 	}
 	s.facts = kept
 
-	start, last := s.cursor.At(from), s.cursor.At(s.detailFrom-1)
+	start := s.cursor.At(from)
+	last := s.cursor.At(s.detailFrom - 1)
 	for i, p := range s.state.Procs {
 		n := trace.Node(i)
 		_, waited := s.lastWait[n]
-		switch repeats := slices.Contains(repeaters, n); {
+		repeats := slices.Contains(repeaters, n)
+		tookPart := repeats || waited
+		switch {
 		case mentioned[n] || len(repeaters) == 0:
 		case repeats && p.WantsLock() && p.Since >= start.At:
 			s.add(&last, AlsoRequests, n, Fact{})
-		case (repeats || waited) && !active[n] && p.Waits() && p.View != trace.Disconnected:
+		case tookPart && !active[n] && p.Waits() && p.View != trace.Disconnected:
 			s.add(&last, StillWaits, n, Fact{})
 		}
 	}
+}
+
+// isActivity reports whether a node does something in e other than to retry, renew or keep up its connection.
+func isActivity(e *trace.Event) bool {
+	if !e.Kind.HasMsg() {
+		return true
+	}
+	return e.Msg.Class.IsLockTraffic() && !e.Msg.Again
 }
 
 // sharedFactsInDetail returns the facts from s.detailFrom on whose sentences can name further subjects.

@@ -13,11 +13,13 @@ import (
 // This file finds what a ZooKeeper client learns from a reply.
 
 func (s *scanner) reply(e *trace.Event) {
-	m, request := &e.Msg, Origin(s.cursor, *e)
+	m := &e.Msg
+	request := Origin(s.cursor, *e)
+	tellsExistence := m.Err == "" || m.Err == "NoNode"
 	switch {
 	case m.Op == trace.Create && m.Err == "NodeExists":
 		s.nodeExists(e, &request)
-	case m.Op == trace.Exists && (m.Err == "" || m.Err == "NoNode"):
+	case m.Op == trace.Exists && tellsExistence:
 		s.exists(e, &request)
 	case m.Op == trace.Delete && m.Err == "NoNode" && s.deletedBy(e.Node, m.Path, request.N):
 		s.add(e, AlreadyDeleted, e.Node, quoting(e))
@@ -37,12 +39,13 @@ func (s *scanner) reply(e *trace.Event) {
 }
 
 func errorKind(m *trace.Msg) *Kind {
+	checksDataVersion := m.Op == trace.Set || m.Op == trace.Delete
 	switch {
 	case m.Op == trace.Delete && m.Err == "NoNode":
 		return DeleteFindsNoNode
 	case m.Op == trace.Multi && m.Text != "":
 		return MultiFails
-	case m.Err == "BadVersion" && (m.Op == trace.Set || m.Op == trace.Delete):
+	case m.Err == "BadVersion" && checksDataVersion:
 		return BadVersion
 	}
 	return RequestFails
@@ -60,10 +63,10 @@ func withValue(data string, known, unknown *Kind) *Kind {
 func (s *scanner) writeReply(e, request *trace.Event) {
 	m := &e.Msg
 	_, exists := s.state.Znodes[trace.ZnodeKey{Server: e.Peer, Path: cmp.Or(m.Text, m.Path)}]
-	earlier := request.N < s.first
+	createdAndGone := request.N < s.first && m.Op == trace.Create && !exists
 	switch next := s.cursor.At(min(request.N+1, e.N)); {
 	case s.reported[request.N]:
-	case s.isLate(e), earlier && m.Op == trace.Create && !exists:
+	case s.isLate(e), createdAndGone:
 		s.add(e, LateReply, e.Node, quoting(request))
 	case next.N < s.first && next.Msg.Class == trace.Notice && next.Cause == request.N: // an earlier step told the write
 		s.add(e, WriteConfirmed, e.Node, quoting(request))
@@ -88,7 +91,8 @@ func isSequential(path string) bool { return zk.SequenceNumber(path) != "" }
 // created reports a new znode.
 func (s *scanner) created(e, request *trace.Event) {
 	f := quoting(request)
-	f.Path, f.Next = CreatedPath(&e.Msg), s.next(e.Node, e.N)
+	f.Path = CreatedPath(&e.Msg)
+	f.Next = s.next(e.Node, e.N)
 	f.Own = f.Path
 	if request.Msg.Append {
 		s.add(e, CreatesSequential, e.Node, f)
@@ -117,11 +121,17 @@ func (s *scanner) nodeExists(e, request *trace.Event) {
 		s.add(e, OwnNameTaken, e.Node, f)
 	case f.Next == Holds:
 		s.add(e, IgnoresNameTaken, e.Node, f)
-	case request.N != e.N && isReceived(s.cause(s.cause(request)), trace.Notice):
+	case request.N != e.N && s.followsWakeup(request):
 		s.add(e, LosesRace, e.Node, f)
 	default:
 		s.add(e, NameTaken, e.Node, f)
 	}
+}
+
+// followsWakeup reports whether a client sent the request that arrives in e in reaction to a watch event.
+func (s *scanner) followsWakeup(e *trace.Event) bool {
+	sent := s.cause(e)
+	return isReceived(s.cause(sent), trace.Notice)
 }
 
 // whenAnswered returns the view at the moment when a server sent the reply that arrives in e.
@@ -154,7 +164,7 @@ func (s *scanner) exists(e, request *trace.Event) {
 	switch missing, watch := e.Msg.Err != "", request.Msg.Watch; {
 	case missing && !watch:
 		s.add(e, FindsNoZnode, e.Node, f)
-	case missing && s.before(e.N).State().Procs[e.Node].Phase != trace.Acquiring, missing && !WasDeleted(s.cursor, f.Path, e.N):
+	case missing && !s.missedDeletion(e):
 		s.add(e, WatchesMissing, e.Node, f)
 	case missing:
 		f.Next = s.next(e.Node, e.N)
@@ -163,13 +173,21 @@ func (s *scanner) exists(e, request *trace.Event) {
 	case watch:
 		s.add(e, WatchRegistered, e.Node, f)
 	default:
-		then, kind := s.whenAnswered(e), FindsZnode
+		then := s.whenAnswered(e)
+		kind := FindsZnode
 		newest := then.Servers().Shown
 		if _, exists := then.State().Znodes[trace.ZnodeKey{Server: newest, Path: f.Path}]; !exists && newest != e.Peer {
 			kind = ReadsStaleZnode
 		}
 		s.add(e, kind, e.Node, f)
 	}
+}
+
+// missedDeletion reports whether the receiver of a reply is acquiring a lock, and asked about a znode that has just been
+// deleted. Any other client that watches a missing znode may mean to wait for its creation.
+func (s *scanner) missedDeletion(reply *trace.Event) bool {
+	acquiring := s.before(reply.N).State().Procs[reply.Node].Phase == trace.Acquiring
+	return acquiring && WasDeleted(s.cursor, reply.Msg.Path, reply.N)
 }
 
 // isRecorded reports whether n is a client of a real application, which reports neither its phase nor its waits.

@@ -30,7 +30,8 @@ func (s *scanner) access(e *trace.Event) {
 
 // accessResult returns the fact of the access that the resource answers in the event reply.
 func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
-	client, isWrite := reply.Peer, reply.Msg.Op == trace.Set
+	client := reply.Peer
+	isWrite := reply.Msg.Op == trace.Set
 	f := Fact{Peer: reply.Node, Other: successor(c.Trace(), client, reply.N)}
 	if reply.Msg.Err != "" {
 		f.Number = c.At(max(0, reply.Cause)).Msg.Number

@@ -89,7 +89,8 @@ func nameOmitted(kept, all []Fact) {
 // unless it is a mere detail of a fact that is not essential. Causes that concern another node are critical.
 func causeOf(facts []Fact, i int) int {
 	for cause, f := range slices.Backward(facts[:i]) {
-		if slices.Contains(f.Who, facts[i].subject()) && (f.Kind.Importance >= Major || facts[i].Kind.Importance == Essential) {
+		worthTelling := f.Kind.Importance >= Major || facts[i].Kind.Importance == Essential
+		if worthTelling && slices.Contains(f.Who, facts[i].subject()) {
 			return cause
 		}
 	}
@@ -99,10 +100,13 @@ func causeOf(facts []Fact, i int) int {
 // bases lists the kinds of the requests on whose results a write can depend.
 var bases = []*Kind{ReadsData, ReadsZnode, FindsNoZnode, ListsChildren, SetsKeyOnRetry, SetsKeyWithoutTTL}
 
+// dependents lists the kinds of those writes.
+var dependents = []*Kind{WritesData, UpdatesZnode, CreatesZnode, CreatesAwaited, IgnoresNameTaken, SetsTTL}
+
 // basisOf returns the index of the latest earlier such request by the subject of facts[i], if facts[i] is a write. Otherwise,
 // or if i is -1, it returns -1.
 func basisOf(facts []Fact, i int) int {
-	if i < 0 || !slices.Contains([]*Kind{WritesData, UpdatesZnode, CreatesZnode, CreatesAwaited, IgnoresNameTaken, SetsTTL}, facts[i].Kind) {
+	if i < 0 || !slices.Contains(dependents, facts[i].Kind) {
 		return -1
 	}
 	for basis, f := range slices.Backward(facts[:i]) {
@@ -118,10 +122,12 @@ func basisOf(facts []Fact, i int) int {
 // a state that changes back and forth.
 func dropImplied(facts []Fact) []Fact {
 	var kept []Fact // in reverse order
-	outcomeFollows, later := map[trace.Node]bool{}, map[subjectKind][]*Fact{}
+	outcomeFollows := map[trace.Node]bool{}
+	later := map[subjectKind][]*Fact{}
 	for i := len(facts) - 1; i >= 0; i-- {
 		f := &facts[i]
-		key, implied := subjectKind{f.subject(), f.Kind}, false
+		key := subjectKind{f.subject(), f.Kind}
+		implied := false
 		switch general := f.Kind.General(); {
 		case general == Acquired:
 			outcomeFollows[key.subject] = false
@@ -135,7 +141,8 @@ func dropImplied(facts []Fact) []Fact {
 			implied = slices.ContainsFunc(later[key], f.sameDetails)
 		}
 		if !implied {
-			kept, later[key] = append(kept, *f), append(later[key], f)
+			kept = append(kept, *f)
+			later[key] = append(later[key], f)
 		}
 	}
 	slices.Reverse(kept)
@@ -160,15 +167,20 @@ func (f *Fact) sameDetails(other *Fact) bool {
 		return false
 	}
 	a, b := *f, *other
-	a.Event, a.At, a.Cause, a.Who = b.Event, b.At, b.Cause, b.Who
-	a.Then, a.Completed = b.Then, b.Completed
+	a.Event = b.Event
+	a.At = b.At
+	a.Cause = b.Cause
+	a.Who = b.Who
+	a.Then = b.Then
+	a.Completed = b.Completed
 	return reflect.DeepEqual(&a, &b) && slices.EqualFunc(f.Then, other.Then, func(x, y Fact) bool { return x.sameDetails(&y) })
 }
 
 // generalize condenses the facts of each general kind that has too many to tell in detail. It makes essential facts
 // brief, and keeps only the first few critical ones.
 func generalize(facts []Fact) (kept []Fact) {
-	count, told := map[*Kind]int{}, map[*Kind]int{}
+	count := map[*Kind]int{}
+	told := map[*Kind]int{}
 	for _, f := range merge(slices.Clone(facts)) {
 		if f.Kind.Parent != nil || f.Kind.Importance == Critical {
 			count[f.Kind.General()]++
@@ -176,8 +188,10 @@ func generalize(facts []Fact) (kept []Fact) {
 	}
 	for _, f := range facts {
 		told[f.Kind]++
-		switch numerous := count[f.Kind.General()] > maxInDetail; {
-		case numerous && f.Kind.Importance == Essential, len(kept) > 0 && f.endsTurn(&kept[len(kept)-1]):
+		numerous := count[f.Kind.General()] > maxInDetail
+		endsBriefTurn := len(kept) > 0 && f.endsTurn(&kept[len(kept)-1])
+		switch {
+		case numerous && f.Kind.Importance == Essential, endsBriefTurn:
 			kept = append(kept, f.Brief())
 		case !numerous || told[f.Kind] <= maxInDetail:
 			kept = append(kept, f)
@@ -195,14 +209,10 @@ func (f *Fact) endsTurn(previous *Fact) bool {
 // lesser facts within a series of more than maxTurns sentences are dropped, because they would be out of order.
 func foldTurns(facts []Fact) (folded []Fact) {
 	for len(facts) > 0 {
-		length := 0
-		for i := 0; i < len(facts) && (isTurn(facts[i]) || i > 0 && facts[i].Kind.Importance < Essential); i++ {
-			if isTurn(facts[i]) {
-				length = i + 1
-			}
-		}
+		length := seriesLength(facts)
 		if length == 0 {
-			folded, facts = append(folded, facts[0]), facts[1:]
+			folded = append(folded, facts[0])
+			facts = facts[1:]
 			continue
 		}
 		series := pairTurns(facts[:length])
@@ -213,9 +223,24 @@ func foldTurns(facts []Fact) (folded []Fact) {
 				series[i].Kind = TookTurns
 			}
 		}
-		folded, facts = append(folded, series...), facts[length:]
+		folded = append(folded, series...)
+		facts = facts[length:]
 	}
 	return folded
+}
+
+// seriesLength returns the length of the series of turns with which facts begins, or 0 if there is none. A series ends
+// with a turn, and may contain facts that are not essential.
+func seriesLength(facts []Fact) (length int) {
+	for i, f := range facts {
+		switch {
+		case isTurn(f):
+			length = i + 1
+		case i == 0, f.Kind.Importance >= Essential:
+			return length
+		}
+	}
+	return length
 }
 
 func isTurn(f Fact) bool { return f.Kind == Acquired || f.Kind == Released || f.Kind == ReleaseStarted }
@@ -240,11 +265,12 @@ func pairTurns(facts []Fact) (paired []Fact) {
 // of events, it never moves a subject past an essential fact or past another fact about that subject.
 func merge(facts []Fact) []Fact {
 	merged := facts[:0]
-	lastEssential, lastAbout := 0, map[trace.Node]int{}
+	lastEssential := 0
+	lastAbout := map[trace.Node]int{}
 	for _, f := range facts {
 		position := len(merged)
 		for i := len(merged) - 1; f.Kind.Shared && i >= max(lastEssential, lastAbout[f.subject()]); i-- {
-			if group := &merged[i]; group.sameDetails(&f) && !(f.isOrdered() && slices.Contains(group.Who, f.subject())) {
+			if group := &merged[i]; group.canAbsorb(&f) {
 				group.Who = slices.Concat(group.Who, f.Who)
 				position = i
 				break
@@ -264,6 +290,15 @@ func merge(facts []Fact) []Fact {
 		}
 	}
 	return merged
+}
+
+// canAbsorb reports whether f can also stand for another fact. A client's second turn needs a fact of its own.
+func (f *Fact) canAbsorb(other *Fact) bool {
+	if !f.sameDetails(other) {
+		return false
+	}
+	isSecondTurn := other.isOrdered() && slices.Contains(f.Who, other.subject())
+	return !isSecondTurn
 }
 
 // isOrdered reports whether f lists its subjects in the order of their turns, each of which it tells exactly once.

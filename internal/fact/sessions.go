@@ -18,7 +18,7 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 		switch reply := s.cause(e); {
 		case p.Old.View == trace.Connecting || p.Old.Session != p.New.Session:
 			s.add(e, OpensSession, p.Node, timeout)
-		case s.servers.RolesKnown() && s.isServer(reply.Peer) && !s.reachesQuorum(s.before(max(0, reply.Cause)).State(), reply.Peer):
+		case s.sentWithoutQuorum(reply):
 			s.add(e, ReconnectsNoQuorum, p.Node, Fact{Peer: reply.Peer})
 		default:
 			s.add(e, Reconnects, p.Node, Fact{})
@@ -29,7 +29,7 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 			s.add(e, DropsConnection, p.Node, timeout)
 		case hangup.Msg.Class != trace.Hangup:
 			s.add(e, ConnectionTimesOut, p.Node, Fact{})
-		case s.servers.Replicated() && s.after(e.N).Servers().Role(e.Peer) == trace.Looking && s.cause(s.cause(hangup)).Kind != trace.Fault:
+		case s.droppedForElection(e, hangup):
 			s.add(e, DroppedWithNoLeader, p.Node, Fact{Peer: e.Peer})
 		default:
 			s.add(e, ConnectionBreaks, p.Node, Fact{})
@@ -42,10 +42,27 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 	}
 }
 
+// sentWithoutQuorum reports whether a reply came from a server that could not reach a quorum when it sent it.
+func (s *scanner) sentWithoutQuorum(reply *trace.Event) bool {
+	if !s.servers.RolesKnown() || !s.isServer(reply.Peer) {
+		return false
+	}
+	whenSent := s.before(max(0, reply.Cause)).State()
+	return !s.reachesQuorum(whenSent, reply.Peer)
+}
+
+// droppedForElection reports whether the hangup that disconnects a client in e came from a server that is looking for a
+// leader, and was not the direct effect of a fault.
+func (s *scanner) droppedForElection(e, hangup *trace.Event) bool {
+	isLooking := s.servers.Replicated() && s.after(e.N).Servers().Role(e.Peer) == trace.Looking
+	return isLooking && s.cause(s.cause(hangup)).Kind != trace.Fault
+}
+
 // expiredReplyKind classifies a server's reply that a client's session has expired. The reply is the same for any
 // session that cannot be resumed.
 func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
-	then, expiry := s.before(e.N), s.cursor.At(max(0, previousExpiry(s.trace, p.Node, e.N)))
+	then := s.before(e.N)
+	expiry := s.cursor.At(max(0, previousExpiry(s.trace, p.Node, e.N)))
 	hadLock := p.Old.Holds != "" || p.Old.Phase == trace.Releasing
 	switch state := then.State().Sessions[p.Old.Session].State; {
 	case state == trace.SessionOpen && s.servers.RolesKnown():
@@ -74,11 +91,12 @@ func persistentClaim(v *view.View, n trace.Node) *view.Claim {
 // sessionOutlook reports what a fault on a client means for its session.
 func (s *scanner) sessionOutlook(e *trace.Event) {
 	p := s.state.Procs[e.Node]
+	canReconnect := e.Fault == fault.Heal && p.Life != trace.Crashed
 	switch state := s.state.Sessions[p.Session].State; {
-	case e.Fault == fault.Heal && state == trace.SessionTimeout && p.View != trace.SessionExpired && p.Life != trace.Crashed:
+	case canReconnect && state == trace.SessionTimeout && p.View != trace.SessionExpired:
 		s.add(e, SessionAlreadyOver, e.Node, Fact{})
 	case state != trace.SessionOpen || !s.servers.ExpiresSessions(s.state):
-	case e.Fault == fault.Heal && p.Life != trace.Crashed:
+	case canReconnect:
 		s.add(e, SessionSurvives, e.Node, Fact{})
 	case stops(e) && s.isSilent(e.Node):
 		s.deadline(e, e.Node)
@@ -146,7 +164,8 @@ func (s *scanner) inFlight() (sent []trace.Event) {
 // zooKeeperIdle reports when the sessions of silent clients will expire, or else that little happens.
 func (s *scanner) zooKeeperIdle(last *trace.Event) {
 	for i, p := range s.state.Procs {
-		n, session := trace.Node(i), s.state.Sessions[p.Session]
+		n := trace.Node(i)
+		session := s.state.Sessions[p.Session]
 		if session.State == trace.SessionOpen && s.isSilent(n) && s.servers.ExpiresSessions(s.state) {
 			s.deadline(last, n)
 		}

@@ -1,7 +1,6 @@
 package fact
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -11,10 +10,13 @@ import (
 // statementWait finds the facts of a message about a SQL statement that waits for a lock.
 func (k *keyScanner) statementWait(e *trace.Event) {
 	client, _ := k.endpoints(e)
-	switch m := &e.Msg; {
+	m := &e.Msg
+	isFirstNotice := e.Kind == trace.Send && !m.Again
+	worthTelling := isFirstNotice || k.single
+	switch {
 	case isSent(e, trace.Upkeep):
 		k.add(e, CancelsStatement, client, Fact{})
-	case m.Aim == trace.Defer && (e.Kind == trace.Send && !m.Again || k.single):
+	case m.Aim == trace.Defer && worthTelling:
 		k.commands = slices.DeleteFunc(k.commands, func(cmd *command) bool {
 			return cmd.client == client && cmd.results[len(cmd.results)-1].replyEvent == 0
 		})
@@ -31,7 +33,8 @@ func (k *keyScanner) statementWait(e *trace.Event) {
 // statementKind classifies a SQL statement. It returns nil if the command is not SQL, or is better described as an
 // ordinary lock operation.
 func (o *outcome) statementKind() *Kind {
-	cmd, res := o.cmd, o.res
+	cmd := o.cmd
+	res := o.res
 	switch {
 	case !o.service.Statements || res.lost:
 		return nil
@@ -50,6 +53,9 @@ func (o *outcome) statementKind() *Kind {
 	gained, released, hadWrites := o.lockChanges(last)
 	is := func(verb string) bool { return cmd.Op == trace.Command(verb) }
 	phase := o.phase()
+	undoesHold := hadWrites && phase != trace.Acquiring // a rollback then releases the lock
+	// Without an owner token, the statement's purpose is unknown.
+	isLockOperation := !is("SELECT") && phase != trace.Running && strings.Contains(cmd.Text, "#")
 	switch {
 	case is("COMMIT") && res.reply.Text == "ROLLBACK":
 		return CommitRollsBack
@@ -58,7 +64,7 @@ func (o *outcome) statementKind() *Kind {
 	case gained != nil && !res.failed():
 		o.fact.Paths = gained
 		return GetsDatabaseLock
-	case is("SELECT") && strings.Contains(strings.ToUpper(cmd.Text), " FOR UPDATE") && !res.failed() && !o.anyTransaction(last.N):
+	case cmd.locksRows() && !res.failed() && !o.anyTransaction(last.N):
 		return LocksOnlyBriefly
 	case released != nil && !is("UPDATE") && !is("DELETE"):
 		o.fact.Paths = released
@@ -66,16 +72,21 @@ func (o *outcome) statementKind() *Kind {
 			return FreesDatabaseLock
 		}
 		return ReleasesDatabaseLock
-	case is("COMMIT"), is("ROLLBACK") && (!hadWrites || phase == trace.Acquiring):
+	case is("COMMIT"), is("ROLLBACK") && !undoesHold:
 		return EndsTransaction
 	case is("ROLLBACK") || is("BEGIN"):
-	case is("SELECT") || phase == trace.Running || !strings.Contains(cmd.Text, "#"): // without an owner token, the statement's purpose is unknown
+	case !isLockOperation:
 		if res.failed() {
 			return StatementHasNoRows
 		}
 		return StatementReturns
 	}
 	return nil
+}
+
+// locksRows reports whether the command is a SELECT that locks the rows that it returns.
+func (cmd *command) locksRows() bool {
+	return cmd.Op == trace.Command("SELECT") && strings.Contains(strings.ToUpper(cmd.Text), " FOR UPDATE")
 }
 
 // lockChanges returns the names of the database locks that the client gains and releases in e. It also reports whether
@@ -97,5 +108,10 @@ func (o *outcome) lockChanges(e *trace.Event) (gained, released []string, hadWri
 
 // anyTransaction reports whether some client has a lock or an uncommitted row after an event.
 func (o *outcome) anyTransaction(event int) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(o.after(event).State().Keys)), func(k trace.Key) bool { return k.Kind.Transient() })
+	for _, key := range o.after(event).State().Keys {
+		if key.Kind.Transient() {
+			return true
+		}
+	}
+	return false
 }

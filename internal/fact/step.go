@@ -78,10 +78,25 @@ type scanner struct {
 
 func newScanner(c *trace.Cursor, first, detailFrom int) *scanner {
 	end := view.At(c)
-	s := &scanner{trace: c.Trace(), service: traits.Of(c.Trace()), cursor: c, end: end, state: c.State(), servers: end.Servers(),
-		first: first, detailFrom: detailFrom, short: c.N()-detailFrom <= maxShortStep, single: c.N()-first <= 1,
-		notified: map[int][]trace.Node{}, byZxid: map[int64][]trace.Node{}, fired: map[string]bool{}, replied: map[int]bool{},
-		answered: map[int]bool{}, lastWait: map[trace.Node]int{}, reported: map[int]bool{}}
+	s := &scanner{
+		trace:      c.Trace(),
+		service:    traits.Of(c.Trace()),
+		cursor:     c,
+		end:        end,
+		state:      c.State(),
+		servers:    end.Servers(),
+		first:      first,
+		detailFrom: detailFrom,
+		short:      c.N()-detailFrom <= maxShortStep,
+		single:     c.N()-first <= 1,
+		notified:   map[int][]trace.Node{},
+		byZxid:     map[int64][]trace.Node{},
+		fired:      map[string]bool{},
+		replied:    map[int]bool{},
+		answered:   map[int]bool{},
+		lastWait:   map[trace.Node]int{},
+		reported:   map[int]bool{},
+	}
 	if !s.service.Tree {
 		s.keys = newKeyScanner(s)
 	}
@@ -93,7 +108,9 @@ func (s *scanner) examinedEvents() []trace.Event {
 	var events []trace.Event
 	for n := s.first; n < s.cursor.N(); n++ {
 		e := s.cursor.At(n)
-		routine := e.Msg.Class.Heartbeat() && e.Kind != trace.Lost || e.Msg.Again && n >= s.detailFrom+maxLookback
+		isHeartbeat := e.Msg.Class.Heartbeat() && e.Kind != trace.Lost
+		isSurplusRetry := e.Msg.Again && n >= s.detailFrom+maxLookback
+		routine := isHeartbeat || isSurplusRetry
 		if s.single || !routine || ChangesData(&e) || has[*trace.DutyChange](&e) || s.isLateHeartbeat(&e) {
 			events = append(events, e)
 		}
@@ -179,7 +196,9 @@ func (s *scanner) add(e *trace.Event, kind *Kind, who trace.Node, f Fact) {
 }
 
 func at(e *trace.Event, kind *Kind, who trace.Node, f Fact) Fact {
-	f.Kind, f.Event, f.At = kind, e.N, e.At
+	f.Kind = kind
+	f.Event = e.N
+	f.At = e.At
 	f.Cause = cmp.Or(f.Cause, e.N)
 	if who != trace.NoNode {
 		f.Who = []trace.Node{who}

@@ -37,7 +37,8 @@ func KeySetter(c *trace.Cursor, e *trace.Event) trace.Node {
 // requester returns the client whose command makes the changes of e, or NoNode. If the command finds an expired key, its
 // changes are recorded with that expiry, which directly follows its arrival.
 func requester(c *trace.Cursor, e trace.Event) trace.Node {
-	for e.N > 0 && (e.Kind == trace.Expired || e.Kind == trace.Work) {
+	mayBeExpiry := func(kind trace.Kind) bool { return kind == trace.Expired || kind == trace.Work } // Work, if the key has no owner
+	for e.N > 0 && mayBeExpiry(e.Kind) {
 		e = c.At(e.N - 1)
 	}
 	if !isReceived(&e, trace.Request) {
@@ -54,7 +55,7 @@ func RemovalOfKey(c *trace.Cursor, client trace.Node, key trace.KeyKey, end int)
 		for _, change := range slices.Backward(e.Changes) {
 			switch change := change.(type) {
 			case *trace.ProcChange:
-				if change.Node == client && change.New.WantsLock() && !change.Old.WantsLock() {
+				if change.Node == client && requestsLock(change) {
 					return trace.Event{}, false
 				}
 			case *trace.KeyChange:

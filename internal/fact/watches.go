@@ -12,17 +12,19 @@ import (
 // treeChanges reports the changes that e makes for a client's request, and which clients they notify. It reports
 // whether it added a fact.
 func (s *scanner) treeChanges(e, request *trace.Event) bool {
-	m, client := &request.Msg, request.Peer
+	m := &request.Msg
+	client := request.Peer
 	if m.Class != trace.Close && !isWrite(m) {
 		return false
 	}
-	deleted, notified := DeletedZnodes(s.cursor, e), s.notifiedBy(e)
+	deleted := DeletedZnodes(s.cursor, e)
+	notified := s.notifiedBy(e)
 	f := quoting(request)
 	f.Nodes = notified
 	switch {
 	case m.Class == trace.Close && len(deleted) > 0:
 		kind := ClosesSession
-		if e.At.Sub(s.sentAt(request)) >= lateDelay {
+		if e.At.Sub(s.sentAt(request)) >= lateDelay { // up to e, which in an ensemble is the commit
 			kind = ClosesSessionLate
 		}
 		s.add(e, kind, client, Fact{Paths: deleted, Then: notifies(notified)})
@@ -66,7 +68,7 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 	for z := range changesOf[*trace.ZnodeChange](e) {
 		owner := z.Old.Maker
 		isForeign := z.Key.Path == path && owner != trace.NoNode && owner != request.Peer
-		if isForeign && (z.Old.Mode == trace.EphemeralZnode || s.before(e.N).State().Procs[owner].IsHolder()) {
+		if isForeign && s.belongsToMaker(z.Old, e) {
 			f.Other = owner
 			kind := DeletesOthersZnode
 			if slices.Contains(notified, owner) {
@@ -79,6 +81,12 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 	s.add(e, s.deletionKind(request), request.Peer, f)
 }
 
+// belongsToMaker reports whether a znode that e deletes still belongs to the client that created it. A persistent znode
+// may be shared data, so it does only while that client holds a lock.
+func (s *scanner) belongsToMaker(z trace.Znode, e *trace.Event) bool {
+	return z.Mode == trace.EphemeralZnode || s.before(e.N).State().Procs[z.Maker].IsHolder()
+}
+
 // recoveredReleases reports the releases that a new leader applies in e, from the log of its predecessor.
 func (s *scanner) recoveredReleases(e *trace.Event) {
 	for z := range changesOf[*trace.ZnodeChange](e) {
@@ -87,7 +95,8 @@ func (s *scanner) recoveredReleases(e *trace.Event) {
 			continue
 		}
 		then := s.before(e.N)
-		c, p := then.ClaimOf(client), then.State().Procs[client]
+		c := then.ClaimOf(client)
+		p := then.State().Procs[client]
 		if c != nil && c.Name == z.Key.Path && p.Phase == trace.Releasing && s.state.Sessions[p.Session].State == trace.SessionOpen {
 			s.add(e, ReleasesZnode, client, Fact{Path: c.Name})
 		}
@@ -97,7 +106,8 @@ func (s *scanner) recoveredReleases(e *trace.Event) {
 // deletionKind classifies a delete request. It is a release only if the client was releasing a lock when the request
 // arrived, and the znode was its last in that queue.
 func (s *scanner) deletionKind(request *trace.Event) *Kind {
-	then, path := s.before(request.N), request.Msg.Path
+	then := s.before(request.N)
+	path := request.Msg.Path
 	if then.State().Procs[request.Peer].Phase != trace.Releasing {
 		if c := then.ClaimOf(request.Peer); c != nil && c.First && c.Name == path && !s.isRecorded(request.Peer) {
 			return DeletesOwnClaim
@@ -106,7 +116,8 @@ func (s *scanner) deletionKind(request *trace.Event) *Kind {
 	}
 	for _, c := range then.Claims() {
 		remains := c.Owner == request.Peer && !c.Former && c.Name != path && trace.Parent(c.Name) == trace.Parent(path)
-		if remains || c.Name == path && c.Owner != request.Peer {
+		deletesOthers := c.Name == path && c.Owner != request.Peer
+		if remains || deletesOthers {
 			return DeletesZnode
 		}
 	}
@@ -181,7 +192,8 @@ func DeletedZnodes(c *trace.Cursor, e *trace.Event) (paths []string) {
 		all.Changes = append(all.Changes, c.At(n).Changes...)
 	}
 	for z := range changesOf[*trace.ZnodeChange](&all) {
-		ofOther := e.Kind == trace.Expired && z.Old.Maker != trace.NoNode && z.Old.Maker != e.Peer // from the next transaction that a new leader applies
+		// Another client's znode is deleted by the next transaction that a new leader applies, and not by the expiry.
+		ofOther := e.Kind == trace.Expired && z.Old.Maker != trace.NoNode && z.Old.Maker != e.Peer
 		if z.New.Mode == trace.NoZnode && !ofOther {
 			paths = append(paths, z.Key.Path)
 		}
@@ -211,7 +223,10 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 	pending := slices.DeleteFunc(slices.Clone(s.servers.Nodes), func(server trace.Node) bool {
 		lags := zxid != 0 && s.servers.Zxid(server) < zxid
 		mayFire := lags || replied || e.N+1 >= s.cursor.N()
-		return !mayFire || server != e.Node && s.isSilent(server)
+		if !mayFire {
+			return true
+		}
+		return server != e.Node && s.isSilent(server)
 	})
 	for z := range changesOf[*trace.ZnodeChange](e) {
 		if len(pending) == 0 || z.Old.Mode == z.New.Mode {

@@ -42,12 +42,13 @@ func (s *scanner) zooKeeperEvent(e *trace.Event) {
 
 // work finds the facts of an internal action, such as a commit or the start of a node.
 func (s *scanner) work(e *trace.Event) {
+	requestIsTold := e.Node >= 0 && s.state.Procs[e.Node].WantsLock() // so the client's start needs no mention
 	switch what := e.Work.What; {
 	case what == trace.Commits:
 		s.commit(e)
 	case what == trace.ZnodeReaped:
 		s.add(e, ReapsZnode, e.Node, Fact{Path: e.Work.Path})
-	case what == trace.Reports, what == trace.ZnodeDeleted, e.Node >= 0 && s.state.Procs[e.Node].WantsLock(): // its request is told
+	case what == trace.Reports, what == trace.ZnodeDeleted, requestIsTold:
 	case !s.isServer(e.Node):
 		s.add(e, ClientStarts, e.Node, Fact{})
 	case s.single && len(s.trace.Head().Duties) > 1: // the other members may not have started
@@ -100,12 +101,14 @@ func (s *scanner) request(e *trace.Event) {
 	if s.treeChanges(e, e) || !s.short {
 		return
 	}
-	m, f := &e.Msg, quoting(e)
+	m := &e.Msg
+	f := quoting(e)
 	f.Peer = e.Node
+	needsCommit := isWrite(m) || m.Class == trace.Close
 	switch replicated := s.servers.Replicated(); {
 	case replicated && m.Op == trace.Sync:
 		s.add(e, Syncs, e.Peer, f)
-	case replicated && (isWrite(m) || m.Class == trace.Close):
+	case replicated && needsCommit:
 		s.add(e, WriteNeedsQuorum, e.Peer, f)
 	case m.Class != trace.Request:
 		s.wire(e)
