@@ -19,11 +19,16 @@ var (
 	znodePath = regexp.MustCompile(`(^|[\s'"(=:\[])/[^\s'",)\]]+`)
 
 	// programmingError matches the exceptions and panics that only a mistake in the program raises. Their texts quote its names.
-	programmingError = regexp.MustCompile(`\b(` +
-		`(Name|UnboundLocal|Attribute|Type|Value|Key|Index|Import|ModuleNotFound|ZeroDivision|Overflow|Syntax|NotImplemented|Recursion)Error|` +
-		`(NullPointer|ClassCast|IllegalArgument|NumberFormat|Arithmetic|UnsupportedOperation|NoSuchElement|ClassNotFound)Exception|` +
-		`\w*IndexOutOfBoundsException|(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod)Error|` +
-		`runtime error)\b`)
+	programmingError = regexp.MustCompile(`\b(` + pythonMistakes + `|` + javaMistakes + `|` + goMistakes + `)\b`)
+)
+
+const (
+	pythonMistakes = `(Name|UnboundLocal|Attribute|Type|Value|Key|Index|Import|ModuleNotFound|` +
+		`ZeroDivision|Overflow|Syntax|NotImplemented|Recursion)Error`
+	javaMistakes = `(NullPointer|ClassCast|IllegalArgument|NumberFormat|Arithmetic|` +
+		`UnsupportedOperation|NoSuchElement|ClassNotFound)Exception|` +
+		`\w*IndexOutOfBoundsException|(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod)Error`
+	goMistakes = `runtime error`
 )
 
 // mayReportTimeout reports whether the error of a call can be the lock's way to give up.
@@ -31,23 +36,21 @@ func (c *Client) mayReportTimeout(text string) bool {
 	return c.Phase == trace.Acquiring && c.mayHaveTimedOut() && !programmingError.MatchString(text)
 }
 
-func mentionsTimeout(text string) bool {
-	return timeoutWords.MatchString(znodePath.ReplaceAllString(text, " "))
+// reportsTimeout reports whether the error of a call can be the lock's way to give up, and says that it is.
+func (c *Client) reportsTimeout(text string) bool {
+	return c.mayReportTimeout(text) && timeoutWords.MatchString(znodePath.ReplaceAllString(text, " "))
 }
 
+// answer judges the return of a call.
 func (s *State) answer(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
-	if acquiring && c.contended && !c.watched && (c.polled || c.waited) {
+	if acquiring && c.waitedForRival() && !c.watched { // notify measures the waits that end with a notification
 		s.noteWait(e.Took)
 	}
 	switch {
 	case e.Kind == Unsupported:
-		if c.Timed {
-			s.faults--
-			s.tries--
-		}
-		c.call, c.Timed = Acquire, false
-	case e.Kind == Failed && c.mayReportTimeout(e.Text) && mentionsTimeout(e.Text):
+		s.fallBackToAcquire(c)
+	case e.Kind == Failed && c.reportsTimeout(e.Text):
 		s.Notes.OwnTimeout = e.Text
 		s.checkTimeout(c)
 	case e.Kind == Failed:
@@ -57,16 +60,37 @@ func (s *State) answer(c *Client, e Event) {
 	case acquiring:
 		s.checkAcquire(c, e)
 	default:
-		for _, path := range s.ClaimsOf(c) {
-			s.znodes[path].unreleased = s.znodes[path].unreleased || c.Phase == trace.Releasing && !c.releaseSent && !e.Queued
-		}
+		s.noteEmptyRelease(c, e)
 		s.setPhase(c, trace.Idle)
+	}
+}
+
+// fallBackToAcquire turns a try that the program does not support into an acquire, which does not count as a fault.
+func (s *State) fallBackToAcquire(c *Client) {
+	if c.Timed {
+		s.faults--
+		s.tries--
+	}
+	c.call = Acquire
+	c.Timed = false
+}
+
+// noteEmptyRelease marks the claims of c if its release has returned in e without sending a request. That is no violation
+// yet, because a library may delete them in the background, but it explains a znode that stays.
+func (s *State) noteEmptyRelease(c *Client, e Event) {
+	sentRequest := c.releaseSent || e.Queued
+	if c.Phase != trace.Releasing || sentRequest {
+		return
+	}
+	for _, path := range s.ClaimsOf(c) {
+		s.znodes[path].unreleased = true
 	}
 }
 
 // noteWait records how long a client has waited for a holder. After a fault, there may have been none.
 func (s *State) noteWait(d time.Duration) {
-	if s.triggers&^(AfterLongHold|AfterHighSequence) == 0 {
+	const harmless = AfterLongHold | AfterHighSequence // they affect no process or connection
+	if s.triggers&^harmless == 0 {
 		s.Notes.LongestWait = max(s.Notes.LongestWait, d)
 	}
 }
@@ -77,13 +101,17 @@ func (s *State) checkAcquire(c *Client, e Event) {
 	s.setPhase(c, trace.Holding)
 	s.Notes.Acquired = true
 	if c.woken {
-		*s.Evidence.wakes(c.call), *s.known.wakes(c.call) = true, true
+		*s.Evidence.wakes(c.call) = true
+		*s.known.wakes(c.call) = true
 	}
 	for _, o := range s.Clients {
-		if o != c && o.Holds() && !c.Stale {
+		if o == c {
+			continue
+		}
+		if o.Holds() && !c.Stale { // a stale client may have won the lock before o did
 			s.noteOverlap(c, o, e, watching)
 		}
-		if o != c && o.In(trace.Acquiring) && o.QueueAt > 0 && o.QueueAt < c.startedAt && s.faults == 0 {
+		if c.overtakes(o) && s.faults == 0 { // a fault can cost a client its place
 			s.Notes.Unfair = true
 		}
 	}
@@ -91,7 +119,8 @@ func (s *State) checkAcquire(c *Client, e Event) {
 
 // checkTimeout checks that a client that has given up had a reason to. A short timeout can run out on any lock.
 func (s *State) checkTimeout(c *Client) {
-	if !c.Timed && !c.contended && !c.Excused {
+	hadReason := c.Timed || c.contended || c.Excused
+	if !hadReason {
 		cause := Refused
 		if c.woken {
 			cause = Woken
@@ -104,7 +133,8 @@ func (s *State) checkTimeout(c *Client) {
 
 // checkError checks that a fault excuses the failure of a call.
 func (s *State) checkError(c *Client, text string) {
-	acquiring, mayBeTimeout := c.Phase == trace.Acquiring, c.mayReportTimeout(text)
+	acquiring := c.Phase == trace.Acquiring
+	mayBeTimeout := c.mayReportTimeout(text)
 	c.failure = Reason{Cause: CallFailed, Who: c.Index, Phase: c.Phase, Text: text}
 	s.setPhase(c, trace.Failed)
 	if c.Excused {
@@ -117,10 +147,11 @@ func (s *State) checkError(c *Client, text string) {
 	}
 	switch {
 	case c.Robbed:
-		v.Symptom, v.Reasons = Theft, slices.Concat(v.Reasons, s.theft)
+		v.Symptom = Theft
+		v.Reasons = slices.Concat(v.Reasons, s.theft)
 	case mayBeTimeout && !c.woken:
 		v.Reasons = append(v.Reasons, c.because(MayBeTimeout, ""))
-	case c.Fault != 0 && v.Symptom == Failure:
+	case c.Fault != 0 && v.Symptom == Failure: // c is not excused, so the fault came before this acquire
 		v.Reasons = append(v.Reasons, c.because(HadRecovered, ""))
 	}
 	s.report(v)
@@ -128,9 +159,19 @@ func (s *State) checkError(c *Client, text string) {
 
 // checkExit checks the exit of a client's process. Many services exit when their session expires.
 func (s *State) checkExit(c *Client, e Event) {
-	if !c.Expired {
-		s.report(Violation{Property: NoExit, Symptom: Exit, Reasons: []Reason{{Cause: ProcessExited, Who: c.Index, Text: e.Text}}, Output: e.Output})
+	if c.Expired {
+		return
 	}
+	exit := Reason{Cause: ProcessExited, Who: c.Index, Text: e.Text}
+	s.report(Violation{Property: NoExit, Symptom: Exit, Reasons: []Reason{exit}, Output: e.Output})
+}
+
+// followsTimeout reports whether a timeout may have led to a symptom. A refusal is itself an acquire that gives up.
+func (s *State) followsTimeout(symptom Symptom) bool {
+	if s.tries > 0 {
+		return true
+	}
+	return s.gaveUp && symptom != Refusal
 }
 
 // report records the first violation of the run, with the faults that have led to it.
@@ -139,14 +180,14 @@ func (s *State) report(v Violation) {
 		return
 	}
 	v.Triggers |= s.triggers
-	if s.tries > 0 || s.gaveUp && v.Symptom != Refusal {
+	if s.followsTimeout(v.Symptom) {
 		v.Triggers |= AfterTimeout
 	}
 	for _, c := range s.Clients {
 		if c.carriedOn != nil {
 			v.Reasons = slices.Concat([]Reason{*c.carriedOn}, v.Reasons)
 		}
-		if c.burstLosses > 1 {
+		if c.lostSeveralInARow() {
 			v.Reasons = append(v.Reasons, Reason{Cause: LostInARow, Who: c.Index, Text: strconv.Itoa(c.burstLosses)})
 		}
 	}

@@ -63,8 +63,21 @@ func (c *Client) Active() bool { return c.Busy() || c.In(trace.Holding) }
 // believing for a while that it still holds the lock.
 func (c *Client) Holds() bool { return c.In(trace.Holding) && !c.Stale }
 
+// waitedForRival reports whether the client's acquire has blocked, slept or polled, and the lock may have been taken.
+func (c *Client) waitedForRival() bool { return c.contended && (c.waited || c.polled) }
+
 // mayHaveTimedOut reports whether the client's acquire has waited for another client, with no fault to explain an error.
-func (c *Client) mayHaveTimedOut() bool { return (c.waited || c.polled) && c.contended && !c.Excused }
+func (c *Client) mayHaveTimedOut() bool { return c.waitedForRival() && !c.Excused }
+
+// overtakes reports whether other is still in the queue, which it joined before c called acquire.
+func (c *Client) overtakes(other *Client) bool {
+	isQueued := other.In(trace.Acquiring) && other.QueueAt > 0
+	return isQueued && other.QueueAt < c.startedAt
+}
+
+// lostSeveralInARow reports whether a burst has cost the client more than one request. If the first loss ends the call,
+// the burst is an ordinary loss.
+func (c *Client) lostSeveralInARow() bool { return c.burstLosses > 1 }
 
 func (c *Client) because(cause Cause, path string) Reason {
 	return Reason{Cause: cause, Who: c.Index, Phase: c.Phase, Path: path}

@@ -22,11 +22,17 @@ func (k *Knowledge) wakes(call Kind) *bool {
 	return &k.TryWakes
 }
 
+// add adds the knowledge from another record to k.
+func (k *Knowledge) add(o Knowledge) {
+	k.AcquireWakes = k.AcquireWakes || o.AcquireWakes
+	k.TryWakes = k.TryWakes || o.TryWakes
+	k.IgnoresOrder = k.IgnoresOrder || o.IgnoresOrder
+}
+
 // Learn returns k with what the records add to it.
 func Learn(k Knowledge, records ...*Record) Knowledge {
 	for _, r := range records {
-		e := Judge(r, Knowledge{}).Evidence
-		k = Knowledge{k.AcquireWakes || e.AcquireWakes, k.TryWakes || e.TryWakes, k.IgnoresOrder || e.IgnoresOrder}
+		k.add(Judge(r, Knowledge{}).Evidence)
 	}
 	return k
 }
@@ -43,11 +49,17 @@ type Notes struct {
 	Leaked      []string      // znodes of a series that grows with each round
 }
 
-// Add adds the notes on another record to n.
+// Add adds the notes on another record to n. Of two examples, it picks one by value, so that their order does not matter.
 func (n *Notes) Add(o Notes) {
-	n.Acquired, n.Unfair, n.Polls, n.Untold = n.Acquired || o.Acquired, n.Unfair || o.Unfair, n.Polls || o.Polls, n.Untold || o.Untold
-	n.Wakeups, n.LongestWait, n.OwnTimeout = max(n.Wakeups, o.Wakeups), max(n.LongestWait, o.LongestWait), max(n.OwnTimeout, o.OwnTimeout)
-	if n.Leaked == nil || o.Leaked != nil && slices.Compare(o.Leaked, n.Leaked) < 0 {
+	n.Acquired = n.Acquired || o.Acquired
+	n.Unfair = n.Unfair || o.Unfair
+	n.Polls = n.Polls || o.Polls
+	n.Untold = n.Untold || o.Untold
+	n.Wakeups = max(n.Wakeups, o.Wakeups)
+	n.LongestWait = max(n.LongestWait, o.LongestWait)
+	n.OwnTimeout = max(n.OwnTimeout, o.OwnTimeout)
+	sortsFirst := o.Leaked != nil && slices.Compare(o.Leaked, n.Leaked) < 0
+	if n.Leaked == nil || sortsFirst {
 		n.Leaked = o.Leaked
 	}
 }
@@ -60,21 +72,39 @@ type Finding struct {
 
 // Findings returns one finding for each cause that the records show. The worst comes first, and then the simplest.
 func Findings(records []*Record, known Knowledge) (distinct []Finding) {
-	faults := func(r *Record) int {
-		return len(slices.DeleteFunc(slices.Clone(r.Events), func(e Event) bool { return e.Kind != Try && (e.Kind < Crash || e.Kind > HighSequence) }))
-	}
-	for _, r := range slices.SortedFunc(slices.Values(records), func(a, b *Record) int {
-		return cmp.Or(faults(a)-faults(b), len(a.Schedule)-len(b.Schedule), strings.Compare(a.Schedule, b.Schedule))
-	}) {
+	for _, r := range slices.SortedFunc(slices.Values(records), simplestFirst) {
 		v := Judge(r, known).Violation
-		if v != nil && !slices.ContainsFunc(distinct, func(f Finding) bool { return f.Explains(v) }) {
-			distinct = append(slices.DeleteFunc(distinct, func(f Finding) bool { return v.Explains(f.Violation) }), Finding{v, r})
+		if v == nil {
+			continue
+		}
+		explainsNew := func(f Finding) bool { return f.Explains(v) }
+		explainedByNew := func(f Finding) bool { return v.Explains(f.Violation) }
+		if !slices.ContainsFunc(distinct, explainsNew) {
+			distinct = slices.DeleteFunc(distinct, explainedByNew)
+			distinct = append(distinct, Finding{v, r})
 		}
 	}
-	slices.SortStableFunc(distinct, func(a, b Finding) int {
-		return slices.Index(bySeverity, a.Property) - slices.Index(bySeverity, b.Property)
-	})
+	slices.SortStableFunc(distinct, worstFirst)
 	return distinct
+}
+
+// simplestFirst orders records by their number of faults, and then by the length of their schedules. The text of the
+// schedule breaks a tie, so that the order in which the runs ended does not matter.
+func simplestFirst(a, b *Record) int {
+	return cmp.Or(a.faults()-b.faults(), len(a.Schedule)-len(b.Schedule), strings.Compare(a.Schedule, b.Schedule))
+}
+
+func worstFirst(a, b Finding) int {
+	return slices.Index(bySeverity, a.Property) - slices.Index(bySeverity, b.Property)
+}
+
+func (r *Record) faults() (n int) {
+	for _, e := range r.Events {
+		if e.Kind.countsAsFault() {
+			n++
+		}
+	}
+	return n
 }
 
 // Explains reports whether fixing v would probably remove other too.
@@ -95,14 +125,19 @@ func (v *Violation) Explains(other *Violation) bool {
 	case v.Symptom == Stuck && v.Triggers == AfterLossInAcquire && other.Triggers&AfterExpiry != 0:
 		return true // an expiry also ends the connection
 	}
-	return v.Symptom.Specific() || v.Triggers&^other.Triggers == 0
+	needsNoOtherFault := v.Triggers&^other.Triggers == 0
+	return v.Symptom.Specific() || needsNoOtherFault
 }
 
 // Hides reports whether other is not worth confirming. If a property fails without faults and for an unknown reason, its
 // other symptoms say nothing new, unless a znode is evidence of them.
 func (v *Violation) Hides(other *Violation) bool {
-	evident := other.Symptom == Theft || other.Symptom == Orphan
-	return v.Explains(other) || v.Vague() && v.Triggers == 0 && v.Property == other.Property && !evident
+	if v.Explains(other) {
+		return true
+	}
+	failsOutright := v.Vague() && v.Triggers == 0
+	hasZnodeAsEvidence := other.Symptom == Theft || other.Symptom == Orphan
+	return failsOutright && v.Property == other.Property && !hasZnodeAsEvidence
 }
 
 // Vague reports whether the cause of v is unknown.

@@ -31,9 +31,11 @@ func (s *State) noteOverlap(c, holder *Client, e Event, watching bool) {
 		v.order = s.compareOrders(c, holder)
 	}
 	if v.order == ordersDiffer && s.isPlain() { // sorting by name needs no fault to show
-		v.Symptom, v.Reasons = Misordered, nil
+		v.Symptom = Misordered
+		v.Reasons = nil
 	}
-	if v.Symptom == TwoHolders && watching && e.Silence >= longSilence {
+	ranOutOfPatience := watching && e.Silence >= longSilence
+	if v.Symptom == TwoHolders && ranOutOfPatience {
 		v.Triggers = AfterLongHold
 		v.Reasons = append(v.Reasons, Reason{Cause: WaitedLong, Who: c.Index, Other: holder.Index, Time: e.Silence})
 	}
@@ -48,26 +50,43 @@ func (s *State) noteOverlap(c, holder *Client, e Event, watching bool) {
 // checkBeliefs decides the overlaps whose clients have answered. It also checks that c has stepped down after its expiry,
 // if it has had as much time as the run was willing to give it.
 func (s *State) checkBeliefs(c *Client, e Event) {
-	s.overlaps = slices.DeleteFunc(s.overlaps, func(o overlap) bool {
-		answers := []Belief{e.Beliefs[o.clients[0].Index], e.Beliefs[o.clients[1].Index]}
-		switch {
-		case slices.Contains(answers, No) || !o.clients[0].Holds() || !o.clients[1].Holds():
-		case slices.Contains(answers, NotAsked):
-			return false
-		default:
-			s.report(o.Violation)
-		}
+	s.overlaps = slices.DeleteFunc(s.overlaps, func(o overlap) bool { return s.decideOverlap(o, e.Beliefs) })
+	timeIsUp := e.Took != 0
+	if timeIsUp && c.Stale && e.Beliefs[c.Index] == Yes {
+		s.checkStaleHolder(c, e)
+	}
+}
+
+// decideOverlap reports the violation of an overlap if it stands. It returns false if the overlap needs another survey.
+func (s *State) decideOverlap(o overlap, beliefs []Belief) (decided bool) {
+	a, b := o.clients[0], o.clients[1]
+	answers := []Belief{beliefs[a.Index], beliefs[b.Index]}
+	steppedDown := slices.Contains(answers, No)
+	bothHold := a.Holds() && b.Holds()
+	switch {
+	case steppedDown || !bothHold:
 		return true
-	})
+	case slices.Contains(answers, NotAsked):
+		return false
+	}
+	s.report(o.Violation) // a client that cannot answer counts as a holder
+	return true
+}
+
+// checkStaleHolder judges a client that still answers yes to "holds" long after its session has expired. That is a
+// violation if it has a successor and has been notified of the expiry.
+func (s *State) checkStaleHolder(c *Client, e Event) {
 	for _, o := range s.Clients {
-		switch bothHold := c.Stale && e.Beliefs[c.Index] == Yes && o.Holds() && e.Beliefs[o.Index] == Yes; {
-		case !bothHold || e.Took == 0:
-		case !c.Told:
-			s.Notes.Untold = true
-		default:
-			reason := Reason{Cause: StillHolds, Who: c.Index, Other: o.Index, Time: e.Took}
-			s.report(Violation{Property: Exclusion, Symptom: KeepsHolding, Reasons: []Reason{reason}, Timed: true})
+		isSuccessor := o.Holds() && e.Beliefs[o.Index] == Yes
+		if !isSuccessor {
+			continue
 		}
+		if !c.Told {
+			s.Notes.Untold = true
+			continue
+		}
+		reason := Reason{Cause: StillHolds, Who: c.Index, Other: o.Index, Time: e.Took}
+		s.report(Violation{Property: Exclusion, Symptom: KeepsHolding, Reasons: []Reason{reason}, Timed: true})
 	}
 }
 
@@ -86,12 +105,14 @@ func (s *State) compareOrders(c, holder *Client) order {
 	}
 	differ := (a < b) != (zk.SequenceNumber(a) < zk.SequenceNumber(b))
 	if !differ && s.isPlain() {
-		s.Evidence.IgnoresOrder, s.known.IgnoresOrder = true, true
+		s.Evidence.IgnoresOrder = true
+		s.known.IgnoresOrder = true
 	}
+	decidedFromList := c.lastRequest.Op == trace.GetChildren && !c.polled
 	switch {
 	case s.known.IgnoresOrder && s.isPlain():
 		return orderIrrelevant
-	case differ && c.lastRequest.Op == trace.GetChildren && !c.polled:
+	case differ && decidedFromList:
 		return ordersDiffer
 	}
 	return orderUnknown
@@ -104,19 +125,18 @@ func (s *State) diagnoseOverlap(c, holder *Client, e Event) (Symptom, []Reason) 
 	}
 	for _, o := range []*Client{c, holder} {
 		switch {
-		case o.carriedOn != nil && o.lastRequest.Op == trace.NoOp && !o.unanswered && len(s.ClaimsOf(o)) == 0:
+		case s.reliesOnOldState(o):
 			return StaleState, []Reason{o.because(NoRequest, "")}
 		case o.unanswered:
 			return IgnoredLoss, []Reason{o.because(Unanswered, "")}
-		case o.burstLosses > 1 && !s.MayHaveClaim(o): // its library has given up and cleaned up
+		case o.lostSeveralInARow() && !s.MayHaveClaim(o): // its library has given up and cleaned up
 			return IgnoredLoss, []Reason{o.because(NoZnode, "")}
-		case o.Fault == Expiry && o.Excused && len(s.ClaimsOf(o)) == 0:
+		case s.lostClaimToExpiry(o):
 			return ExpiredWaiter, []Reason{o.because(ExpiredInAcquire, "")}
 		}
 	}
-	departed := s.triggers&(AfterCrash|AfterExpiry) != 0 || s.gaveUp
 	for _, o := range []*Client{c, holder} { // the waiter that skips the queue may have returned first
-		if departed && (o.notified || s.missedDeletion(o)) {
+		if s.skippedRecheck(o) {
 			return NoRecheck, []Reason{o.because(Unchecked, "")}
 		}
 	}
@@ -126,16 +146,39 @@ func (s *State) diagnoseOverlap(c, holder *Client, e Event) (Symptom, []Reason) 
 	return TwoHolders, nil
 }
 
+// reliesOnOldState reports whether c has acquired the lock after a failed release, without a request and without a znode.
+func (s *State) reliesOnOldState(c *Client) bool {
+	sentNothing := c.lastRequest.Op == trace.NoOp && !c.unanswered
+	return c.carriedOn != nil && sentNothing && len(s.ClaimsOf(c)) == 0
+}
+
+// lostClaimToExpiry reports whether an expiry has interrupted the current attempt of c, and has left it without a znode.
+func (s *State) lostClaimToExpiry(c *Client) bool {
+	return c.Fault == Expiry && c.Excused && len(s.ClaimsOf(c)) == 0
+}
+
+// skippedRecheck reports whether c has taken a change to the znode that it waited for as its turn. That is wrong if the
+// znode's owner can have left the queue without ever holding the lock.
+func (s *State) skippedRecheck(c *Client) bool {
+	someoneLeft := s.triggers&(AfterCrash|AfterExpiry) != 0 || s.gaveUp
+	sentNothingSinceChange := c.notified || s.missedDeletion(c)
+	return someoneLeft && sentNothingSinceChange
+}
+
 // faultyEntry returns what is wrong with the last thing that c did before its acquire succeeded, or "".
 func (s *State) faultyEntry(c *Client, e Event) Cause {
-	switch last, z := c.lastRequest, s.znodes[c.lastRequest.Path]; {
+	last := c.lastRequest
+	switch {
 	case c.Fault != 0: // a library may have sent requests or events of its own
+		return ""
 	case e.Queued: // the last request is asynchronous, and has not been served
+		return ""
 	case !s.acquireSent:
 		return NoRequests
 	case last.Op == trace.NoOp:
 		return NoRequest
-	case z == nil || !z.isClaim || z.owner == c:
+	case !s.isForeignClaim(last.Path, c):
+		return ""
 	case last.Op == trace.Create:
 		return CreateFailed
 	case last.Watch && !c.notified:

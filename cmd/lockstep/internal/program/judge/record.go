@@ -38,9 +38,12 @@ func ClaimKey(path string) string {
 	return path
 }
 
-// concerns reports whether the reply to a request for path can show who holds the lock.
-func (l *Layout) concerns(path string) bool {
-	return strings.HasPrefix(path, l.Lock) || strings.HasPrefix(l.Lock, path)
+// revealsLock reports whether the reply to a request can show who holds the lock.
+func (l *Layout) revealsLock(m trace.Msg) bool {
+	if m.Op == trace.Delete || m.Op == trace.Set {
+		return false
+	}
+	return strings.HasPrefix(m.Path, l.Lock) || strings.HasPrefix(l.Lock, m.Path)
 }
 
 // An Event is one entry of a record. Its kind determines which of the fields after Client are set.
@@ -108,6 +111,12 @@ const (
 	Stalled
 	Finished
 )
+
+// countsAsFault reports whether the kind is a fault or a step that counts as one. Try does, although it is listed as a call.
+func (k Kind) countsAsFault() bool {
+	injected := Crash <= k && k <= HighSequence
+	return injected || k == Try
+}
 
 // A Belief is a client's answer to the call "holds".
 type Belief uint8

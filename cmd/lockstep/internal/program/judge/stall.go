@@ -12,8 +12,10 @@ import (
 // maxExceptionLines limits the output that a violation quotes.
 const maxExceptionLines = 16
 
+// checkStall reports why a run has made no progress. It prefers the causes that a znode proves: a theft, and then a leftover.
 func (s *State) checkStall(e Event) {
-	if s.checkTheft(); s.Violation != nil {
+	s.checkTheft()
+	if s.Violation != nil {
 		return
 	}
 	busy := slices.DeleteFunc(slices.Clone(s.Clients), func(c *Client) bool { return !c.Busy() })
@@ -24,7 +26,8 @@ func (s *State) checkStall(e Event) {
 	if v == nil {
 		return
 	}
-	if e.Churn && slices.ContainsFunc(s.Clients, func(c *Client) bool { return c.repeats > 2*MinRepeats }) {
+	spins := func(c *Client) bool { return c.repeats > 2*MinRepeats }
+	if e.Churn && slices.ContainsFunc(s.Clients, spins) {
 		v.Reasons = append(v.Reasons, Reason{Cause: Livelock})
 	}
 	if len(busy) > 0 && e.Took > 0 {
@@ -47,14 +50,16 @@ func (s *State) findLeftover(busy []*Client) *Violation {
 			s.Undecided = true
 			return nil
 		}
-		if owner.Busy() && !slices.Contains(owner.oldClaims, path) {
+		inUse := owner.Busy() && !slices.Contains(owner.oldClaims, path)
+		if inUse {
 			continue
 		}
 		if owner.HadBurst && len(busy) == 0 { // no library can promise a cleanup without a connection, and this one harms nobody
 			continue
 		}
 		v := &Violation{Property: Cleanup, Symptom: Orphan, errorKey: owner.failure.errorKey()}
-		if z.mode != trace.EphemeralZnode && (owner.Crashed || owner.Expired) {
+		sessionEnded := owner.Crashed || owner.Expired
+		if sessionEnded && z.mode != trace.EphemeralZnode {
 			v.Symptom = Persistent
 		}
 		if owner.Phase == trace.Failed {
@@ -83,23 +88,50 @@ func (s *State) findStuck(busy []*Client, churn bool) *Violation {
 			return stuck(c, SelfWait, c.because(OwnZnode, own))
 		case own != "":
 			return stuck(c, Orphan, c.because(OwnZnode, own))
-		case c.exception != nil && c.watched && c.Fault == 0 && c.WaitsOn == "": // after a fault, libraries log harmless ones
+		case c.watcherFailed():
 			return stuck(c, WatcherFailed)
 		case s.missedDeletion(c):
 			return stuck(c, MissedWatch, c.because(Missed, c.lastRequest.Path))
-		case c.notified && c.In(trace.Acquiring) && s.faults == 0:
+		case s.ignoresNotification(c):
 			return stuck(c, LostWakeup, c.because(Ignored, ""))
 		}
 	}
-	c := busy[max(0, slices.IndexFunc(busy, func(c *Client) bool { return c.WaitsOn == "" }))]
-	switch mine := s.ClaimsOf(c); {
-	case !c.In(trace.Acquiring):
+	c := likelyBlocker(busy)
+	if !c.In(trace.Acquiring) {
+		return stuck(c, Stuck)
+	}
+	mine := s.ClaimsOf(c)
+	hasOnlyClaim := len(mine) == 1 && len(s.Claims()) == 1
+	switch {
 	case c.lostWatch:
 		return stuck(c, Stuck, c.because(LostWatch, ""))
-	case len(mine) == 1 && len(s.Claims()) == 1 && !churn:
+	case hasOnlyClaim && !churn: // while znodes come and go, it may be alone only for a moment
 		return stuck(c, Stuck, c.because(Alone, mine[0]))
 	}
 	return stuck(c, Stuck)
+}
+
+// likelyBlocker returns the first busy client that watches no znode, because the others may only be waiting their turn.
+// If there is none, it returns the first.
+func likelyBlocker(busy []*Client) *Client {
+	for _, c := range busy {
+		if c.WaitsOn == "" {
+			return c
+		}
+	}
+	return busy[0]
+}
+
+// watcherFailed reports whether the client's call has run a watcher and printed an exception, and now watches nothing.
+// An exception after a fault does not count, because libraries log harmless ones then.
+func (c *Client) watcherFailed() bool {
+	raised := c.exception != nil && c.Fault == 0
+	return raised && c.watched && c.WaitsOn == ""
+}
+
+// ignoresNotification reports whether the acquire of c has sent no request since a notification, in a run without faults.
+func (s *State) ignoresNotification(c *Client) bool {
+	return c.In(trace.Acquiring) && c.notified && s.faults == 0
 }
 
 // ownObstacle returns a znode of c that c waits for, polls or has queued behind, or "". A lock may use several queues.
@@ -117,5 +149,7 @@ func (s *State) ownObstacle(c *Client) string {
 
 // knowsZnode reports whether path is c's only znode, and no lost reply can have left it behind.
 func (s *State) knowsZnode(c *Client, path string) bool {
-	return len(s.ClaimsOf(c)) == 1 && (c.Fault == 0 || zk.SequenceNumber(path) != "")
+	// Retrying a sequential create leaves a second znode. Retrying a plain one finds the first, and takes it for a rival's.
+	mayBeUnknown := c.Fault != 0 && zk.SequenceNumber(path) == ""
+	return len(s.ClaimsOf(c)) == 1 && !mayBeUnknown
 }

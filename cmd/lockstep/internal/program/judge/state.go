@@ -86,9 +86,7 @@ func (s *State) Apply(e Event) {
 	case Waited:
 		c.waited = true
 	case Printed:
-		if c.exception != nil || exceptionLine.MatchString(e.Text) {
-			c.exception = append(c.exception, e.Text)
-		}
+		c.noteOutput(e.Text)
 	case Exited:
 		s.checkExit(c, e)
 	case Created, Changed, Deleted:
@@ -115,8 +113,17 @@ func (s *State) Apply(e Event) {
 // exceptionLine matches the first line of an exception that a program or its client library prints.
 var exceptionLine = regexp.MustCompile(`^Traceback \(|^Exception in |^[\w.$]+(Exception|Error)(: |$)`)
 
+// noteOutput keeps the lines that the client prints during a call, from the first exception on.
+func (c *Client) noteOutput(line string) {
+	if c.exception != nil || exceptionLine.MatchString(line) {
+		c.exception = append(c.exception, line)
+	}
+}
+
 func (s *State) setPhase(c *Client, phase trace.ProcPhase) {
-	c.Phase, c.WaitsOn, c.exception = phase, "", nil
+	c.Phase = phase
+	c.WaitsOn = ""
+	c.exception = nil
 	s.noteProgress()
 }
 
@@ -132,59 +139,90 @@ func (s *State) startAcquire(c *Client, e Event) {
 		c.carriedOn = &Reason{Cause: CarriedOn, Who: c.Index, Text: c.failure.Text}
 	}
 	c.Attempt = Attempt{call: e.Kind, Timed: e.Kind == Try, startedAt: s.events, oldClaims: s.ClaimsOf(c)}
-	c.Excused = c.Excused && !e.Recovered
+	if e.Recovered {
+		c.Excused = false // the call starts on a working connection, so an earlier fault cannot explain its failure
+	}
 	if c.Timed {
 		s.faults++
 		s.tries++
 	}
 	for _, o := range s.Clients {
-		o.contended = o.contended || o.In(trace.Acquiring)
+		if o.In(trace.Acquiring) {
+			o.contended = true // c may take the lock before o does
+		}
 	}
 	c.contended = len(c.oldClaims) > 0 || s.hasRivals(c)
 	clear(s.repeated)
 	s.setPhase(c, trace.Acquiring)
 }
 
-// hasRivals reports whether a client other than c may hold or want the lock. A lock with leases may outlive a fault.
+// hasRivals reports whether a client other than c may hold or want the lock.
 func (s *State) hasRivals(c *Client) bool {
-	return slices.ContainsFunc(s.Clients, func(o *Client) bool {
-		return o != c && (o.Active() || o.Fault != 0 || len(s.ClaimsOf(o)) > 0)
-	})
+	return slices.ContainsFunc(s.Clients, func(o *Client) bool { return o != c && s.mayHoldOrWant(o) })
+}
+
+// mayHoldOrWant reports whether c can be in another client's way. Any client that has had a fault can, because a lock with
+// leases may outlive the fault.
+func (s *State) mayHoldOrWant(c *Client) bool {
+	return c.Active() || c.Fault != 0 || len(s.ClaimsOf(c)) > 0
 }
 
 func (s *State) serve(c *Client, e Event) {
 	if e.Repeats == 0 {
 		s.noteProgress()
 	}
-	c.repeats, c.WaitsOn = e.Repeats, ""
+	c.repeats = e.Repeats
+	c.WaitsOn = ""
 	s.noteRequest(c, e.Msg)
 	if c.Phase == trace.Releasing && s.faults == 0 {
 		s.Notes.Wakeups = max(s.Notes.Wakeups, e.Woken)
 	}
+	if e.Msg.Class == trace.Request && c.Phase == trace.Acquiring {
+		s.serveAcquire(c, e)
+	}
+}
+
+// serveAcquire records that the server has answered a request of c's acquire.
+func (s *State) serveAcquire(c *Client, e Event) {
 	m := e.Msg
-	if m.Class != trace.Request || c.Phase != trace.Acquiring {
-		return
-	}
 	s.acquireSent = true
-	c.lastRequest, c.polled = m, e.Repeats >= MinRepeats
-	c.notified, c.unanswered, c.lostWatch = false, false, false
-	if m.Op != trace.Delete && m.Op != trace.Set && s.layout.concerns(m.Path) {
-		c.Stale = false // the reply shows the state of the lock
+	c.lastRequest = m
+	c.polled = e.Repeats >= MinRepeats
+	c.notified = false
+	c.unanswered = false
+	c.lostWatch = false
+	if s.layout.revealsLock(m) {
+		c.Stale = false
 	}
-	q := request{c.Index, m.Op, m.Path}
-	s.repeated[q]++
-	s.Notes.Polls = s.Notes.Polls || s.repeated[q] > MinRepeats && s.faults == 0
+	s.notePolling(c, m)
 	if m.Watch && s.znodes[m.Path] != nil {
 		c.WaitsOn = m.Path
 	}
-	if c.QueueAt == 0 && (c.WaitsOn != "" || m.Append && len(s.ClaimsOf(c)) > 0) {
+	if c.QueueAt == 0 && s.joinsQueue(c, m) {
 		c.QueueAt = s.events
 	}
 }
 
+// notePolling counts a request of an acquire. Repeating it is polling only if there is no fault to make the client retry.
+func (s *State) notePolling(c *Client, m trace.Msg) {
+	q := request{c.Index, m.Op, m.Path}
+	s.repeated[q]++
+	if s.repeated[q] > MinRepeats && s.faults == 0 {
+		s.Notes.Polls = true
+	}
+}
+
+// joinsQueue reports whether m, which has just been served, has given c a sequential znode or made it wait for a znode.
+func (s *State) joinsQueue(c *Client, m trace.Msg) bool {
+	hasNumber := m.Append && len(s.ClaimsOf(c)) > 0
+	return hasNumber || c.WaitsOn != ""
+}
+
 // noteRequest records that c has sent a request, whether or not it is lost.
 func (s *State) noteRequest(c *Client, m trace.Msg) {
-	c.releaseSent = c.releaseSent || c.Phase == trace.Releasing && m.Class != trace.Hangup
+	if c.Phase == trace.Releasing && m.Class != trace.Hangup {
+		c.releaseSent = true
+	}
 	if z := s.znodes[m.Path]; z != nil && m.Op == trace.Delete {
 		z.unreleased = false
 	}
@@ -200,23 +238,35 @@ func (s *State) connect(c *Client, e Event) {
 	}
 }
 
-// notify delivers a notification. If it wakes a waiter and the lock is free, earlier contention is no longer a reason to
-// give up. The lock's own timeout may run out at that very moment, so the rule applies only to a call that has never
-// been seen to succeed after a notification.
+// notify delivers a notification.
 func (s *State) notify(c *Client, e Event) {
-	wakes := c.WaitsOn != "" && !e.Queued
+	wakes := c.awaitsNotification(e)
 	c.WaitsOn = ""
 	clear(s.repeated)
 	if !c.In(trace.Acquiring) {
 		return
 	}
-	c.notified, c.watched, c.woken = true, true, c.woken || wakes
-	if wakes {
-		s.noteWait(e.Silence)
+	c.notified = true
+	c.watched = true
+	if !wakes {
+		return
 	}
-	if wakes && s.faults == 0 && !*s.known.wakes(c.call) && !s.hasRivals(c) {
+	c.woken = true
+	s.noteWait(e.Silence)
+	if s.mustAcquireWhenWoken(c) {
 		c.contended = false
 	}
+}
+
+// awaitsNotification reports whether, at the time of e, the client has set a watch and has sent nothing since.
+func (c *Client) awaitsNotification(e Event) bool { return c.WaitsOn != "" && !e.Queued }
+
+// mustAcquireWhenWoken reports whether the lock is free for c, so that earlier contention is no longer a reason to give up.
+// The lock's own timeout may run out at that very moment, so the rule applies only to a call that has never been seen to
+// succeed after a notification.
+func (s *State) mustAcquireWhenWoken(c *Client) bool {
+	knownToWake := *s.known.wakes(c.call)
+	return s.faults == 0 && !knownToWake && !s.hasRivals(c)
 }
 
 func (s *State) inject(c *Client, e Event) {
@@ -226,14 +276,20 @@ func (s *State) inject(c *Client, e Event) {
 	s.faults++
 	s.triggers |= triggerOf(c, e)
 	s.noteRequest(c, e.Msg)
-	c.Fault, c.Excused, c.lastRequest = e.Kind, true, trace.Msg{}
-	c.unanswered = c.unanswered || c.In(trace.Acquiring) && e.Msg.Class == trace.Request
+	c.Fault = e.Kind
+	c.Excused = true
+	c.lastRequest = trace.Msg{}
+	if c.In(trace.Acquiring) && e.Msg.Class == trace.Request {
+		c.unanswered = true
+	}
 	switch e.Kind {
 	case Crash:
 		c.Crashed = true
 	case Expiry, Lapse:
-		c.Expired, c.Told, c.Stale = true, false, s.mayHaveWon(c)
-		c.lostWatch = c.WaitsOn != "" && !e.Queued
+		c.Stale = s.mayHaveWon(c)
+		c.Expired = true
+		c.Told = false
+		c.lostWatch = c.awaitsNotification(e)
 	case LostRequest:
 		s.noteBurstLoss(c)
 	case LostReply:
@@ -242,13 +298,13 @@ func (s *State) inject(c *Client, e Event) {
 	c.WaitsOn = ""
 }
 
-// noteBurstLoss counts a lost request of a burst. If the first one ends the call, the burst is an ordinary loss.
+// noteBurstLoss counts a lost request if it is part of a burst.
 func (s *State) noteBurstLoss(c *Client) {
 	if !c.HadBurst {
 		return
 	}
 	c.burstLosses++
-	if c.burstLosses > 1 {
+	if c.lostSeveralInARow() {
 		s.triggers |= AfterBurst
 	}
 }
@@ -258,11 +314,18 @@ func (s *State) mayHaveWon(c *Client) bool {
 	if !c.In(trace.Acquiring) {
 		return true
 	}
-	excludes := func(o *Client) bool { return o.Holds() && (!s.layout.Holds || s.MayHaveClaim(o)) } // or it may have stepped down
-	return s.MayHaveClaim(c) && !slices.ContainsFunc(s.Clients, excludes)
+	return s.MayHaveClaim(c) && !slices.ContainsFunc(s.Clients, s.excludesOthers)
+}
+
+// excludesOthers reports whether c holds the lock, so that no other client can have won it. If the program answers
+// "holds", a holder without a claim may have stepped down.
+func (s *State) excludesOthers(c *Client) bool {
+	mayHaveSteppedDown := s.layout.Holds && !s.MayHaveClaim(c)
+	return c.Holds() && !mayHaveSteppedDown
 }
 
 // missedDeletion reports whether a client's last request tried to watch a znode that was already deleted.
 func (s *State) missedDeletion(c *Client) bool {
-	return c.lastRequest.Watch && c.WaitsOn == "" && !c.notified && s.znodes[c.lastRequest.Path] == nil
+	watchFailed := c.lastRequest.Watch && c.WaitsOn == "" && !c.notified
+	return watchFailed && s.znodes[c.lastRequest.Path] == nil
 }

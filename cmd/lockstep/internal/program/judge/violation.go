@@ -65,7 +65,11 @@ const (
 
 // Specific reports whether a symptom has one cause, whichever fault reveals it. Otherwise the fault is part of the cause.
 func (s Symptom) Specific() bool {
-	return s != TwoHolders && s != Stuck && s != Orphan && s != Refusal && s != Exit
+	switch s {
+	case TwoHolders, Stuck, Orphan, Refusal, Exit:
+		return false
+	}
+	return true
 }
 
 // An order says what two holders' znodes suggest about a lock that sorts by name. Random names sort differently from
@@ -94,13 +98,15 @@ const (
 	AfterBurst
 )
 
-var plainTriggers = map[Kind]Triggers{Crash: AfterCrash, Expiry: AfterExpiry, Lapse: 0}
-
 // triggerOf classifies a fault that is about to affect c.
 func triggerOf(c *Client, e Event) Triggers {
-	switch t, isPlain := plainTriggers[e.Kind]; {
-	case isPlain:
-		return t
+	switch {
+	case e.Kind == Crash:
+		return AfterCrash
+	case e.Kind == Expiry:
+		return AfterExpiry
+	case e.Kind == Lapse: // the client has brought it about by not reconnecting
+		return 0
 	case c.Phase != trace.Acquiring:
 		return AfterLossInRelease
 	case e.Kind == LostReply && e.Msg.Op == trace.Create:
@@ -124,16 +130,49 @@ type Cause string
 
 // The causes.
 const (
-	BothHold, StillHolds, WaitedLong                             Cause = "both", "still-holds", "waited-long"
-	DeletedHolders, DeletedForeign, DeletedAgain, DeletePosition Cause = "deleted", "deleted-foreign", "deleted-again", "delete-position"
-	ExpiredInAcquire, Unanswered, Unchecked, Unnotified          Cause = "expired", "unanswered", "unchecked", "unnotified"
-	NoRequest, NoRequests, CreateFailed                          Cause = "no-request", "no-requests", "create-failed"
-	CallFailed, HadRecovered, MayBeTimeout, CarriedOn            Cause = "error", "recovered", "may-be-timeout", "carried-on"
-	Refused, Woken, ProcessExited                                Cause = "refused", "woken", "exited"
-	LeftBehind, EmptyRelease                                     Cause = "left", "empty-release"
-	Blocked, OwnZnode, Alone, Missed, LostWatch, Ignored         Cause = "blocked", "own", "alone", "missed", "lost-watch", "ignored"
-	Livelock, NoProgress, PrintedException                       Cause = "livelock", "waited", "exception"
-	LostInARow, NoZnode                                          Cause = "lost-in-a-row", "no-znode"
+	// Two clients hold the lock.
+	BothHold         Cause = "both"
+	StillHolds       Cause = "still-holds"
+	WaitedLong       Cause = "waited-long"
+	ExpiredInAcquire Cause = "expired"
+	Unanswered       Cause = "unanswered"
+	Unchecked        Cause = "unchecked"
+	Unnotified       Cause = "unnotified"
+	NoRequest        Cause = "no-request"
+	NoRequests       Cause = "no-requests"
+	CreateFailed     Cause = "create-failed"
+	NoZnode          Cause = "no-znode"
+
+	// A client deletes another one's znode.
+	DeletedHolders Cause = "deleted"
+	DeletedForeign Cause = "deleted-foreign"
+	DeletedAgain   Cause = "deleted-again"
+	DeletePosition Cause = "delete-position"
+
+	// A call fails or gives up, or a process exits.
+	CallFailed    Cause = "error"
+	HadRecovered  Cause = "recovered"
+	MayBeTimeout  Cause = "may-be-timeout"
+	Refused       Cause = "refused"
+	Woken         Cause = "woken"
+	ProcessExited Cause = "exited"
+
+	// A run cannot finish.
+	LeftBehind       Cause = "left"
+	EmptyRelease     Cause = "empty-release"
+	Blocked          Cause = "blocked"
+	OwnZnode         Cause = "own"
+	Alone            Cause = "alone"
+	Missed           Cause = "missed"
+	LostWatch        Cause = "lost-watch"
+	Ignored          Cause = "ignored"
+	Livelock         Cause = "livelock"
+	NoProgress       Cause = "waited"
+	PrintedException Cause = "exception"
+
+	// An earlier failure may have led to any violation.
+	CarriedOn  Cause = "carried-on"
+	LostInARow Cause = "lost-in-a-row"
 )
 
 var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)

@@ -20,20 +20,39 @@ type znode struct {
 
 func (s *State) changeZnode(c *Client, e Event) {
 	clear(s.repeated)
-	switch z := s.znodes[e.Path]; e.Kind {
+	switch e.Kind {
 	case Created:
-		z = &znode{owner: c, mode: e.Mode}
+		z := &znode{owner: c, mode: e.Mode}
 		if c != nil {
-			likely := len(s.layout.Claims) == 0 && (e.Mode == trace.EphemeralZnode || zk.SequenceNumber(e.Path) != "")
-			z.round, z.session, z.isClaim = c.round, c.session, likely || s.layout.Claims[ClaimKey(e.Path)]
+			z.round = c.round
+			z.session = c.session
+			z.isClaim = s.layout.isClaim(e.Path, e.Mode)
 		}
 		s.znodes[e.Path] = z
 	case Deleted:
-		if z.isClaim && z.owner != c && z.owner.Active() && !z.owner.Stale {
+		if z := s.znodes[e.Path]; z.owner != c && z.isNeeded() {
 			s.noteTheft(c, z.owner, e)
 		}
 		delete(s.znodes, e.Path)
 	}
+}
+
+// isClaim reports whether a client holds or queues for the lock with a znode that it has created. If the layout shows no
+// claims, it guesses from the kind of znode.
+func (l *Layout) isClaim(path string, mode trace.ZnodeMode) bool {
+	if len(l.Claims) == 0 {
+		return mode == trace.EphemeralZnode || zk.SequenceNumber(path) != ""
+	}
+	return l.Claims[ClaimKey(path)]
+}
+
+// isNeeded reports whether z is a claim whose owner still uses the lock. Any client may clean up the other znodes.
+func (z *znode) isNeeded() bool { return z.isClaim && z.owner.Active() && !z.owner.Stale }
+
+// isForeignClaim reports whether path is the claim of a client other than c.
+func (s *State) isForeignClaim(path string, c *Client) bool {
+	z := s.znodes[path]
+	return z != nil && z.isClaim && z.owner != c
 }
 
 // noteTheft records that a client has deleted another one's znode. That is a violation in itself only if the owner holds
@@ -94,7 +113,8 @@ func (s *State) leakedZnodes() []string {
 		z := s.znodes[path]
 		key := series{z.owner, z.session, variablePart.ReplaceAllString(path, "*")}
 		switch other, seen := first[key]; {
-		case z.round == 0 || z.owner.Fault != 0: // a fault may have prevented the cleanup
+		case z.round == 0: // no acquire has created it
+		case z.owner.Fault != 0: // a fault may have prevented the cleanup
 		case !seen:
 			first[key] = path
 		case s.znodes[other].round != z.round:
