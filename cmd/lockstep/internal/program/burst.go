@@ -41,7 +41,10 @@ func (r *run) burst(c *client, planned int) (losses int) {
 	r.observe(c, judge.Event{Kind: judge.Burst})
 	r.say(english.T("run.burst", "who", c.name))
 	r.hasBurst = true
-	c.rounds, c.spareRounds, c.retries = 0, 0, 0 // a znode that it leaves behind matters only to the others
+	// The client makes no further acquire, so a znode that it leaves behind matters only to the others.
+	c.rounds = 0
+	c.spareRounds = 0
+	c.retries = 0
 	hasRequest := func() bool { return c.next().Class == trace.Request }
 	spares := func(st step) bool { return st.client != c.Index || st.action != serve || !hasRequest() }
 	start, startTime := r.host.now(), time.Now()
@@ -68,7 +71,7 @@ func (r *run) isAtRest(c *client) bool {
 	switch {
 	case !c.Busy(), c.repeats >= judge.MinRepeats:
 		return true
-	case len(c.requests)+c.held(trace.Reply)+c.held(trace.Notice) > 0:
+	case c.awaitsReply(), c.held(trace.Notice) > 0:
 		return false
 	}
 	return c.WaitsOn != "" || r.silence(c) > toTicks(restTime)

@@ -13,8 +13,13 @@ import (
 
 var (
 	callNames   = map[trace.ProcPhase]string{trace.NotStarted: "open", trace.Acquiring: "acquire", trace.Releasing: "release"}
-	answerKinds = map[string]judge.Kind{"ok": judge.Succeeded, "error": judge.Failed, "timeout": judge.TimedOut, "unsupported": judge.Unsupported}
-	beliefs     = map[string]judge.Belief{"yes": judge.Yes, "no": judge.No, "unsupported": judge.Unknown, "error": judge.Unknown}
+	answerKinds = map[string]judge.Kind{
+		"ok":          judge.Succeeded,
+		"error":       judge.Failed,
+		"timeout":     judge.TimedOut,
+		"unsupported": judge.Unsupported,
+	}
+	beliefs = map[string]judge.Belief{"yes": judge.Yes, "no": judge.No, "unsupported": judge.Unknown, "error": judge.Unknown}
 )
 
 // startCall makes the call of a step that acquires or releases the lock.
@@ -31,7 +36,8 @@ func (r *run) startCall(c *client, a action) {
 	if a != release {
 		c.rounds--
 	}
-	c.callStep, c.callTime = len(r.steps)-1, time.Now()
+	c.callStep = len(r.steps) - 1
+	c.callTime = time.Now()
 	c.sent = map[trace.Op]int{}
 	r.observe(c, judge.Event{Kind: eventKinds[a], Recovered: c.recovered()})
 	r.showPhase(c, "")
@@ -45,17 +51,32 @@ func (r *run) showPhase(c *client, reason string) {
 	r.resetStall()
 }
 
+// canEndCall reports whether the protocol allows an answer of some kind to the call that c has in progress.
+func (r *run) canEndCall(c *client, kind judge.Kind) bool {
+	acquiring := c.Phase == trace.Acquiring
+	switch kind {
+	case judge.Succeeded, judge.Failed:
+		return true
+	case judge.TimedOut:
+		return acquiring
+	case judge.Unsupported: // only try is optional
+		return acquiring && r.steps[c.callStep].action != acquire
+	}
+	return false
+}
+
 // handleAnswer ends a client's call.
 func (r *run) handleAnswer(c *client, a answer) {
-	call, kind := c.Phase, answerKinds[a.result]
-	switch acquiring := call == trace.Acquiring; {
+	call := c.Phase
+	kind := answerKinds[a.result]
+	switch {
 	case c.asked:
-		c.asked, c.belief = false, a
+		c.asked = false
+		c.belief = a
 		return
 	case !c.Busy():
 		return
-	case kind == judge.Succeeded, kind == judge.Failed, kind == judge.TimedOut && acquiring:
-	case kind != judge.Unsupported || !acquiring || r.steps[c.callStep].action == acquire:
+	case !r.canEndCall(c, kind):
 		c.process.abort("the program answered %q to %s; expected ok or error TEXT", a.result, callNames[call])
 		return
 	}
@@ -89,7 +110,8 @@ func (r *run) continueAfterError(c *client, call trace.ProcPhase) {
 		r.say(english.T("run.assumed-exit", "who", c.name))
 		r.inject(c, crash)
 	case call == trace.Releasing:
-		c.rounds, c.spareRounds = max(c.rounds, c.spareRounds), 0
+		c.rounds = max(c.rounds, c.spareRounds)
+		c.spareRounds = 0
 	case c.retries > 0:
 		c.retries--
 		c.rounds++
@@ -101,11 +123,13 @@ func (r *run) continueAfterError(c *client, call trace.ProcPhase) {
 // ask returns a holder's answer to the call "holds". If that does not come at once, the call may need the server, so ask
 // serves the client's requests.
 func (r *run) ask(c *client) judge.Belief {
-	c.asked, c.belief = true, answer{result: "unsupported"}
+	c.asked = true
+	c.belief = answer{result: "unsupported"}
 	c.process.call(c.id, "holds")
 	start := r.host.now()
-	r.serveUntil(func(st step) bool { return st.client == c.Index && r.host.now() > start+1 },
-		func() bool { return !c.asked || c.Crashed || r.host.now()-start > toTicks(r.Patience) }, nil)
+	mayHelpAnswer := func(st step) bool { return st.client == c.Index && r.host.now() > start+1 }
+	callEnded := func() bool { return !c.asked || c.Crashed || r.host.now()-start > toTicks(r.Patience) }
+	r.serveUntil(mayHelpAnswer, callEnded, nil)
 	switch {
 	case r.over() || c.Crashed:
 	case c.asked && r.alone:
@@ -131,7 +155,8 @@ func (r *run) survey(subject *client, waited time.Duration) []judge.Belief {
 	if subject.Told != told { // it has had no time at all
 		waited = 0
 	}
-	if r.surveying = false; !r.over() {
+	r.surveying = false
+	if !r.over() {
 		r.observe(subject, judge.Event{Kind: judge.Surveyed, Beliefs: answers, Took: waited})
 	}
 	return answers
@@ -141,16 +166,21 @@ func (r *run) survey(subject *client, waited time.Duration) []judge.Belief {
 // when the holder no longer thinks that it holds the lock, or has had enough time. An early no is not final, because a
 // client may step down while it is disconnected, and resume on its next connection.
 func (r *run) awaitStepDown(c *client) {
-	hasRival := func(o *client) bool { return o != c && (o.Holds() || o.In(trace.Acquiring)) }
+	isRival := func(o *client) bool {
+		holdsOrWaits := o.Holds() || o.In(trace.Acquiring)
+		return o != c && holdsOrWaits
+	}
 	hasSteppedDown := func() bool {
 		settled := r.hasSettledConnection(c) // before the question, so that the answer is at least as new
 		return r.survey(c, 0)[c.Index] != judge.Yes && settled
 	}
 	r.say(english.T("run.step-down", "who", c.name))
-	start, told := r.host.now(), c.Told
-	for !hasSteppedDown() && c.In(trace.Holding) && slices.ContainsFunc(r.clients, hasRival) && !r.over() {
-		if c.Told && !told {
-			start, told = r.host.now(), true
+	start := r.host.now()
+	told := c.Told
+	for !hasSteppedDown() && c.In(trace.Holding) && slices.ContainsFunc(r.clients, isRival) && !r.over() {
+		if c.Told && !told { // its time counts from when it learns of the expiry
+			start = r.host.now()
+			told = true
 		}
 		now := r.host.now()
 		if now-start > r.patienceFor(c) {
@@ -169,11 +199,19 @@ func (r *run) hasSettledConnection(c *client) bool {
 	return r.silence(c) > toTicks(reconnectTime)
 }
 
+// mustLearnHolds reports whether c runs alone, in a program that has announced the call "holds" but has not yet answered it
+// with yes or no.
+func (r *run) mustLearnHolds(c *client) bool {
+	return r.alone && c.process.offersHolds.Load() && !r.layout.Holds
+}
+
 // learnHolds asks a client that has just acquired the lock alone, to see whether the program supports the call "holds".
 func (r *run) learnHolds(c *client) {
 	belief := r.ask(c)
 	if c.belief.result == "error" {
-		c.process.abort("holds must be a function that tells whether the client holds the lock, but it failed: %s", displayLine(c.belief.text))
+		const rule = "holds must be a function that tells whether the client holds the lock"
+		c.process.abort(rule+", but it failed: %s", displayLine(c.belief.text))
 	}
-	r.layout.Holds, r.layout.deniesHolding = belief == judge.Yes || belief == judge.No, belief == judge.No
+	r.layout.Holds = belief == judge.Yes || belief == judge.No
+	r.layout.deniesHolding = belief == judge.No
 }

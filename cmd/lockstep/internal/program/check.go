@@ -124,7 +124,8 @@ func (ch *checker) check(ctx context.Context) (err error) {
 	defer ch.guard.Close()
 	defer ch.showProgress()()
 
-	start, hosts := time.Now(), &pool{checker: ch}
+	start := time.Now()
+	hosts := &pool{checker: ch}
 	if hosts.host, err = ch.startHost(ctx, 1); err != nil {
 		return err
 	}
@@ -189,7 +190,8 @@ func (ch *checker) reportProgress() {
 // outcome completes the outcome once all runs have ended.
 func (ch *checker) outcome() *Outcome {
 	out := &ch.out
-	out.options, out.layout = ch.Options, ch.layout
+	out.options = ch.Options
+	out.layout = ch.layout
 	out.isolated = ch.isolation > sharedProcess
 	out.noTimeouts = ch.noTimeouts.Load()
 	out.unconfirmed = ch.unconfirmed()

@@ -72,6 +72,9 @@ func (c *client) held(class trace.Class) (n int) {
 	return n
 }
 
+// awaitsReply reports whether the client has a request that has not been served, or whose reply has not been delivered.
+func (c *client) awaitsReply() bool { return len(c.requests) > 0 || c.held(trace.Reply) > 0 }
+
 // next returns the client's next request, or a message of class Hangup if there is none.
 func (c *client) next() trace.Msg {
 	if len(c.requests) == 0 {
@@ -84,7 +87,8 @@ func (c *client) next() trace.Msg {
 // keeps the connection open and ignores requests, so that an abandoned client neither spins nor reconnects.
 func (r *run) readConn(c *client, nc net.Conn) {
 	defer nc.Close()
-	in, l := bufio.NewReader(nc), &link{nc: nc}
+	in := bufio.NewReader(nc)
+	l := &link{nc: nc}
 	frame, err := wire.ReadFrame(in, wire.MaxFrame)
 	if err != nil {
 		return
@@ -98,25 +102,39 @@ func (r *run) readConn(c *client, nc net.Conn) {
 			c = r.identify(hello.Session)
 		}
 		if c != nil {
-			l.ManualConn, c.links = r.server.Connect(c.node, nc), append(c.links, l)
+			l.ManualConn = r.server.Connect(c.node, nc)
+			c.links = append(c.links, l)
 			r.receive(c, request{l, frame, zktrace.Open(hello)})
 		}
 	})
 	for {
-		q := request{link: l, msg: trace.Msg{Class: trace.Hangup}}
-		if q.frame, err = wire.ReadFrame(in, wire.MaxFrame); err != nil {
-			q.frame = nil
-		} else if xid, decoded, err := wire.DecodeRequest(q.frame); err != nil {
-			q.msg = trace.Msg{Class: trace.Request, Op: trace.Other}
-		} else if q.msg = zktrace.Request(decoded); q.msg.Class == trace.Ping {
-			pong := wire.AppendReply(nil, zk.Header{Xid: xid}, nil)
-			nc.Write(wire.AppendFrame(nil, pong)) // the next read reports any failure
-			continue
-		}
+		q := l.readRequest(in)
 		running := r.post(func() { r.receive(c, q) })
-		if q.frame == nil || !running && q.msg.Class == trace.Close {
+		hungUp := q.frame == nil
+		closesAfterRun := !running && q.msg.Class == trace.Close // no server is left to end the connection
+		if hungUp || closesAfterRun {
 			return
 		}
+	}
+}
+
+// readRequest returns the link's next request, or a hangup without a frame. It answers pings itself, so that a library
+// keeps its connection while the scheduler holds its requests.
+func (l *link) readRequest(in *bufio.Reader) request {
+	for {
+		frame, err := wire.ReadFrame(in, wire.MaxFrame)
+		if err != nil {
+			return request{l, nil, trace.Msg{Class: trace.Hangup}}
+		}
+		xid, decoded, err := wire.DecodeRequest(frame)
+		if err != nil {
+			return request{l, frame, trace.Msg{Class: trace.Request, Op: trace.Other}}
+		}
+		if m := zktrace.Request(decoded); m.Class != trace.Ping {
+			return request{l, frame, m}
+		}
+		pong := wire.AppendReply(nil, zk.Header{Xid: xid}, nil)
+		l.nc.Write(wire.AppendFrame(nil, pong)) // the next read reports any failure
 	}
 }
 
@@ -135,12 +153,11 @@ func (r *run) identify(session int64) *client {
 	if r.clients[len(r.clients)-1].In(trace.NotStarted) {
 		expected = max(expected, 1)
 	}
-	for _, matches := range []func(*client) bool{
-		func(c *client) bool { return c.In(trace.NotStarted) || len(c.links) < expected },
-		func(c *client) bool { return !c.connected() && c.Busy() && !c.reconnecting },
-		func(c *client) bool { return !c.connected() && c.Fault == judge.Expiry },
-		(*client).Busy,
-	} {
+	isOpening := func(c *client) bool { return c.In(trace.NotStarted) || len(c.links) < expected }
+	connectsInCall := func(c *client) bool { return !c.connected() && c.Busy() && !c.reconnecting }
+	replacesSession := func(c *client) bool { return !c.connected() && c.Fault == judge.Expiry }
+	// The likeliest reason for a new session comes first.
+	for _, matches := range []func(*client) bool{isOpening, connectsInCall, replacesSession, (*client).Busy} {
 		if found := r.filter(matches); len(found) == 1 {
 			return found[0]
 		} else if len(found) > 1 {
@@ -157,15 +174,32 @@ func (r *run) receive(c *client, q request) {
 		return
 	}
 	r.observeWait(c)
-	expected := c.Busy() || !c.Active() && len(r.seen.ClaimsOf(c.Client)) > 0 // a library may clean up in the background
-	if expected && c.Phase != trace.NotStarted && !c.Timed && !c.reconnecting && len(c.requests) == 0 {
+	if r.mayBeAsleep(c) {
 		r.observeSilence(r.silence(c))
 	}
-	c.reconnecting = c.reconnecting && q.msg.Class != trace.Open
+	if q.msg.Class == trace.Open {
+		c.reconnecting = false
+	}
 	c.requests = append(c.requests, q)
 	r.touch(c)
 	r.serveRoutine(c)
 }
+
+// mayBeAsleep reports whether c has work to do, and only a sleep of the lock explains its silence.
+func (r *run) mayBeAsleep(c *client) bool {
+	switch {
+	case c.Phase == trace.NotStarted, c.reconnecting: // its library is connecting
+		return false
+	case c.Timed: // it waits for the timeout that Lockstep has chosen
+		return false
+	case len(c.requests) > 0: // it waits for the scheduler
+		return false
+	}
+	cleansUp := !c.Active() && r.hasClaim(c) // a library may do that in the background
+	return c.Busy() || cleansUp
+}
+
+func (r *run) hasClaim(c *client) bool { return len(r.seen.ClaimsOf(c.Client)) > 0 }
 
 // serveRoutine processes the requests whose order is not worth exploring: those of open, and a library's own traffic.
 func (r *run) serveRoutine(c *client) {

@@ -43,7 +43,8 @@ func (ch *checker) startHost(ctx context.Context, n int) (*host, error) {
 			h.stop()
 			return nil, err
 		}
-		h.processes, pongs[i] = append(h.processes, p), make(chan struct{}, 1)
+		h.processes = append(h.processes, p)
+		pongs[i] = make(chan struct{}, 1)
 		p.subscribe(pingID, func(answer) {
 			select {
 			case pongs[i] <- struct{}{}:
@@ -66,7 +67,8 @@ func (ch *checker) startHost(ctx context.Context, n int) (*host, error) {
 	}
 	if i := slices.IndexFunc(h.processes, (*process).hasExited); i >= 0 {
 		h.stop()
-		return nil, fmt.Errorf("%w\nThe program must start and answer calls through an adapter (see lockstep new --for)", h.processes[i].exitError())
+		const advice = "The program must start and answer calls through an adapter (see lockstep new --for)"
+		return nil, fmt.Errorf("%w\n%s", h.processes[i].exitError(), advice)
 	}
 	go func() {
 		for pingAll() {

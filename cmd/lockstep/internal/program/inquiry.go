@@ -2,10 +2,11 @@ package program
 
 import (
 	"context"
-	"lockstep/cmd/lockstep/internal/program/judge"
 	"slices"
 	"sync"
 	"time"
+
+	"lockstep/cmd/lockstep/internal/program/judge"
 )
 
 const (
@@ -131,11 +132,20 @@ func (ch *checker) keep(q *inquiry, c *confirmation) {
 	if ch.FirstFinding != nil && len(ch.judged()) == 0 {
 		ch.FirstFinding(newFinding(c, v))
 	}
-	if old := q.result; old != nil && !old.verdict.Violation.Vague() && old.verdict.Violation.Symptom != v.Symptom {
-		ch.inquiries = append(ch.inquiries, &inquiry{result: old}) // shrinking has led to another bug
+	if q.hasOtherBugThan(v) { // shrinking has led to another bug, so keep both
+		ch.inquiries = append(ch.inquiries, &inquiry{result: q.result})
 	}
 	q.result = c
 	ch.dropExplained(v)
+}
+
+// hasOtherBugThan reports whether the inquiry has already confirmed a violation whose cause is known, and is not that of v.
+func (q *inquiry) hasOtherBugThan(v *judge.Violation) bool {
+	if q.result == nil {
+		return false
+	}
+	confirmed := q.result.verdict.Violation
+	return !confirmed.Vague() && confirmed.Symptom != v.Symptom
 }
 
 // shrink returns the simplest schedule that it finds in which the suspect's violation recurs.
@@ -143,7 +153,8 @@ func (ch *checker) shrink(ctx context.Context, suspect *run) Schedule {
 	hosts := &pool{checker: ch}
 	defer hosts.stop()
 	var mu sync.Mutex
-	best, start := suspect.steps, time.Now()
+	best := suspect.steps
+	start := time.Now()
 	for improved, tries := true, 0; improved && tries < 20*ch.overlap(); {
 		candidates := best.simplifications()
 		improved = false
@@ -151,14 +162,18 @@ func (ch *checker) shrink(ctx context.Context, suspect *run) Schedule {
 			mu.Lock()
 			defer mu.Unlock()
 			tries++
-			return time.Since(start) < shrinkTime && (!improved || ch.overlap() > 1)
+			startsOver := improved && ch.overlap() == 1 // with one run at a time, go on from the first improvement
+			return time.Since(start) < shrinkTime && !startsOver
 		}
 		hosts.runAll(ctx, len(candidates), more, func(i int, h *host) {
 			r := ch.execute(ctx, h, ch.shrinkPace(), candidates[i], plainStrategy())
 			mu.Lock()
 			defer mu.Unlock()
-			if v := r.verdict.Violation; v != nil && suspect.verdict.Violation.RecursIn(v) && r.steps.compare(best) < 0 {
-				best, improved = r.steps, true
+			v := r.verdict.Violation
+			recurs := v != nil && suspect.verdict.Violation.RecursIn(v)
+			if recurs && r.steps.compare(best) < 0 {
+				best = r.steps
+				improved = true
 			}
 		})
 	}
@@ -169,7 +184,8 @@ func (ch *checker) shrink(ctx context.Context, suspect *run) Schedule {
 // wanted violation.
 func (ch *checker) confirm(ctx context.Context, s Schedule, n int, wanted func(*judge.Violation) bool) (c *confirmation) {
 	var wg sync.WaitGroup
-	runs, start := make([]*run, n), time.Now()
+	runs := make([]*run, n)
+	start := time.Now()
 	for i := 0; i < n && ctx.Err() == nil; i++ {
 		ch.spawn(&wg, func() {
 			if h := ch.mustStartHost(ctx, s.clients()); h != nil {
@@ -190,10 +206,13 @@ func (ch *checker) confirm(ctx context.Context, s Schedule, n int, wanted func(*
 			c.reproduced++
 		}
 	}
-	if c == nil || c.verdict.Violation.Symptom == judge.Exit && !ch.survivesIdle(ctx, time.Since(start)) {
+	if c == nil {
 		return nil
 	}
-	if c.steps.has(longHold) && !s.has(longHold) {
+	if c.verdict.Violation.Symptom == judge.Exit && !ch.survivesIdle(ctx, time.Since(start)) {
+		return nil
+	}
+	if c.steps.has(longHold) && !s.has(longHold) { // see Schedule.reproducing
 		c.schedule = c.steps
 	}
 	return c

@@ -10,6 +10,9 @@ import (
 	"lockstep/zk"
 )
 
+// maxParents limits the znodes that Lockstep creates for a lock, because each one costs another run in a new process.
+const maxParents = 4
+
 // A layout describes the znodes of a lock. It is learned from a client that runs alone.
 type layout struct {
 	judge.Layout
@@ -24,7 +27,8 @@ type layout struct {
 // the lock to the search.
 func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 	p := ch.confirmPace()
-	p.alone, p.showOutput = true, false
+	p.alone = true
+	p.showOutput = false
 	p.mayPoll = false // without contention, there is no reason to sleep
 	for retry := false; ; retry = true {
 		r, err := ch.runAlone(ctx, h, p, retry, 1)
@@ -34,7 +38,8 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 		if r.exit != nil { // a program that cannot serve one client would exit on any schedule
 			return r.exit
 		}
-		c, v := r.clients[0], r.verdict.Violation
+		c := r.clients[0]
+		v := r.verdict.Violation
 		missing := ch.layout.learn(r.server.Trace(), v != nil)
 		switch {
 		case len(c.links) == 0:
@@ -42,21 +47,28 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 			if v != nil {
 				cause = "\n" + explain(v)[0]
 			}
-			return c.process.errorf("the program never connected to the address that it was given; if the lock has a fixed address, use --listen%s", cause)
-		case missing != "" && !slices.Contains(ch.layout.parents, missing) && len(ch.layout.parents) < 4:
+			const advice = "if the lock has a fixed address, use --listen"
+			return c.process.errorf("the program never connected to the address that it was given; %s%s", advice, cause)
+		case ch.layout.canAddParent(missing):
 			ch.layout.parents = append(ch.layout.parents, missing)
 		case len(r.steps) == 1 && v != nil:
 			return c.process.errorf("the program could not open a client: %s", explain(v)[0])
 		case v == nil && slices.ContainsFunc(c.links, (*link).Closed): // release has closed a session
 			again, err := ch.runAlone(ctx, h, p, true, 2)
 			if err == nil && again.verdict.Violation != nil {
-				ch.layout.singleUse, ch.Rounds = true, 1
+				ch.layout.singleUse = true
+				ch.Rounds = 1
 			}
 			return err
 		default:
 			return nil
 		}
 	}
+}
+
+// canAddParent reports whether creating a missing znode in advance is still worth a try.
+func (l *layout) canAddParent(missing string) bool {
+	return missing != "" && !slices.Contains(l.parents, missing) && len(l.parents) < maxParents
 }
 
 // runAlone runs one client in h or, for a retry, in a new process, because the earlier run may have left state behind.
@@ -74,7 +86,9 @@ func (ch *checker) runAlone(ctx context.Context, h *host, p pace, retry bool, ro
 // never created, or "".
 func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
 	var needed, created []string
-	existed, isParent := map[string]bool{"/": true}, map[string]bool{}
+	existed := map[string]bool{"/": true}
+	isParent := map[string]bool{}
+	parentsFirst := func(a, b trace.ZnodeKey) int { return len(a.Path) - len(b.Path) }
 	cursor := t.Cursor()
 	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
 		if m := e.Msg; e.Kind == trace.Send && m.Class == trace.Request && zk.ValidPath(m.Path+"x") {
@@ -84,14 +98,16 @@ func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
 				needed = append(needed, m.Path)
 			}
 		}
-		for _, key := range slices.SortedFunc(maps.Keys(cursor.State().Znodes), func(a, b trace.ZnodeKey) int { return len(a.Path) - len(b.Path) }) {
+		for _, key := range slices.SortedFunc(maps.Keys(cursor.State().Znodes), parentsFirst) {
 			if !existed[key.Path] && cursor.State().Znodes[key].Maker != trace.NoNode {
 				created = append(created, key.Path)
 			}
-			existed[key.Path], isParent[zk.Parent(key.Path)] = true, true
+			existed[key.Path] = true
+			isParent[zk.Parent(key.Path)] = true
 		}
 	}
-	l.Claims, l.Lock = map[string]bool{}, "/"
+	l.Claims = map[string]bool{}
+	l.Lock = "/"
 	for _, path := range created {
 		_, remains := t.Head().Znodes[trace.ZnodeKey{Server: t.Server(), Path: path}]
 		if !remains && !isParent[path] {

@@ -15,7 +15,8 @@ import (
 
 // observe adds an event about c to the record.
 func (r *run) observe(c *client, e judge.Event) {
-	e.Client, e.Queued = c.Index, len(c.requests) > 0
+	e.Client = c.Index
+	e.Queued = len(c.requests) > 0
 	r.add(e)
 }
 
@@ -33,7 +34,8 @@ func (r *run) process(c *client, drop fault.Kind) {
 		r.observe(c, judge.Event{Kind: judge.Connected, Msg: q.msg})
 	}
 	if q.msg.Append && r.steps.has(highSequence) {
-		r.server.SkipSequence(zk.Parent(q.msg.Path+"x"), int32(min(9, max(1, 11-len(r.clients))))) // the clients reach 10 together
+		first := min(9, max(1, 11-len(r.clients))) // the clients reach 10 together
+		r.server.SkipSequence(zk.Parent(q.msg.Path+"x"), int32(first))
 	}
 	q.link.Receive(q.frame, drop)
 	r.observeZnodes(c)
@@ -41,7 +43,8 @@ func (r *run) process(c *client, drop fault.Kind) {
 
 // serve processes a request of the lock and observes its effects.
 func (r *run) serve(c *client, drop fault.Kind) {
-	m, claims := c.next(), r.seen.Claims()
+	m := c.next()
+	claims := r.seen.Claims()
 	notified := func() int {
 		return len(r.filter(func(o *client) bool { return o != c && o.In(trace.Acquiring) && o.held(trace.Notice) > 0 }))
 	}
@@ -51,7 +54,9 @@ func (r *run) serve(c *client, drop fault.Kind) {
 	}
 	r.stopWaiting(c)
 	r.process(c, drop)
-	r.stall.churn = r.stall.churn || c.repeats > 0 && !slices.Equal(claims, r.seen.Claims())
+	if c.repeats > 0 && !slices.Equal(claims, r.seen.Claims()) {
+		r.stall.churn = true
+	}
 	if drop != 0 {
 		return
 	}
@@ -86,19 +91,23 @@ func (r *run) observeZnodes(c *client) {
 
 // observeStall ends a run that cannot finish.
 func (r *run) observeStall() {
-	r.add(judge.Event{Kind: judge.Stalled, Took: (r.host.now() - r.stall.since).duration(), Churn: r.stall.churn})
+	r.add(judge.Event{Kind: judge.Stalled, Took: r.sinceProgress().duration(), Churn: r.stall.churn})
 	if r.seen.Undecided {
 		r.abandon(msg.T("abandoned.ttl"))
 	}
 	if r.stall.trace != nil {
-		r.trace, r.steps = r.stall.trace, r.steps[:r.stall.steps]
+		r.trace = r.stall.trace
+		r.steps = r.steps[:r.stall.steps]
 	}
 }
 
 // observeExits handles the clients whose processes have exited.
 func (r *run) observeExits() {
 	for _, c := range r.clients {
-		if c.Crashed || r.over() || !c.process.hasExited() || len(r.events) > 0 {
+		if c.Crashed || r.over() || !c.process.hasExited() {
+			continue
+		}
+		if len(r.events) > 0 { // the process's last answers come before its exit
 			continue
 		}
 		r.exit = c.process.exitError()

@@ -48,7 +48,9 @@ type totals struct {
 
 func (t *totals) add(r *result) {
 	if t.runs == 0 {
-		t.abandoned, t.injected, t.cases = map[string]int{}, map[action]bool{}, map[action]caseTotals{}
+		t.abandoned = map[string]int{}
+		t.injected = map[action]bool{}
+		t.cases = map[action]caseTotals{}
 	}
 	t.runs++
 	c := t.cases[r.steps.mainFault()]
@@ -67,7 +69,9 @@ func (t *totals) add(r *result) {
 	}
 	t.cases[r.steps.mainFault()] = c
 	t.observed.Add(r.verdict.Notes)
-	t.timedOut = t.timedOut || r.steps.has(try) && r.steps.has(awaitTimeout)
+	if r.steps.has(try) && r.steps.has(awaitTimeout) {
+		t.timedOut = true
+	}
 	t.allowedExit = cmp.Or(t.allowedExit, r.allowedExit)
 }
 
@@ -217,20 +221,36 @@ func (out *Outcome) budget() (b check.Budget) {
 
 // unfired returns the names of the faults that the search should have injected but did not.
 func (out *Outcome) unfired() (names []string) {
-	o, budget := &out.options, out.budget()
+	if out.Finding != nil {
+		return nil
+	}
 	for _, c := range cases {
-		wanted := c.action == try && o.GiveUp > 0
-		if f := slices.Index(faultActions[:], c.action); f >= 0 {
-			wanted = budget[f] > 0
-		}
-		if o.Schedule != nil {
-			wanted = o.Schedule.has(c.action)
-		}
-		if wanted && c.action != 0 && !out.injected[c.action] && out.Finding == nil {
+		if out.shouldInject(c.action) && !out.injected[c.action] {
 			names = append(names, c.name)
 		}
 	}
 	return names
+}
+
+// shouldInject reports whether the options promise a fault.
+func (out *Outcome) shouldInject(a action) bool {
+	o := &out.options
+	switch fault := slices.Index(faultActions[:], a); {
+	case a == 0:
+		return false
+	case o.Schedule != nil:
+		return o.Schedule.has(a)
+	case fault >= 0:
+		return out.budget()[fault] > 0
+	}
+	return a == try && o.GiveUp > 0
+}
+
+// stoppedToSaveTime reports whether the search has left out schedules only because it was slow.
+func (out *Outcome) stoppedToSaveTime() bool {
+	partial := 0 < out.runs && out.runs < out.options.plannedRuns()
+	hasOtherReason := out.interrupted || out.gaveUp || out.aborted != nil
+	return partial && !hasOtherReason
 }
 
 // doubts returns the reasons why the search covered less than it should have.
@@ -250,8 +270,8 @@ func (out *Outcome) doubts() (all []string) {
 	} else if out.isolated && !out.options.Isolate {
 		all = append(all, msg.T("note.isolated"))
 	}
-	if planned := out.options.plannedRuns(); 0 < out.runs && out.runs < planned && !out.interrupted && !out.gaveUp && out.aborted == nil {
-		all = append(all, msg.T("note.slow", "n", out.runs, "total", planned))
+	if out.stoppedToSaveTime() {
+		all = append(all, msg.T("note.slow", "n", out.runs, "total", out.options.plannedRuns()))
 	}
 	if out.Finding != nil {
 		if out.aborted != nil {

@@ -46,7 +46,8 @@ func (p *pool) stop() {
 	if p.host != nil {
 		p.host.stop()
 	}
-	p.host, p.runs = nil, 0
+	p.host = nil
+	p.runs = 0
 }
 
 func (p *pool) hostIsSpent() bool {
@@ -73,7 +74,8 @@ func (p *pool) runAll(ctx context.Context, n int, more func(i int) bool, job fun
 			if p.isolation == sharedProcess {
 				processes = 1
 			}
-			if p.host = p.mustStartHost(ctx, processes); p.host == nil {
+			p.host = p.mustStartHost(ctx, processes)
+			if p.host == nil {
 				return
 			}
 		}

@@ -39,13 +39,15 @@ func listenFixed(address string) (*port, error) {
 			other = "127.0.0.1"
 		}
 		_, number, _ = net.SplitHostPort(p.address())
-		if err = p.add(net.JoinHostPort(other, number)); !supervise.IsPortInUse(err) {
+		err = p.add(net.JoinHostPort(other, number))
+		if !supervise.IsPortInUse(err) {
 			return p, nil // the machine may lack the other IP version
 		}
 		p.close()
 	}
 	if supervise.IsPortInUse(err) {
-		return nil, fmt.Errorf("--listen %s: the port is in use; stop the server there, because Lockstep checks a lock only against its own", address)
+		const advice = "stop the server there, because Lockstep checks a lock only against its own"
+		return nil, fmt.Errorf("--listen %s: the port is in use; %s", address, advice)
 	}
 	return nil, fmt.Errorf("--listen %s: %w", address, err)
 }

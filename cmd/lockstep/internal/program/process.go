@@ -45,12 +45,14 @@ func parseLine(line string) (answers []answer, output string) {
 		a.id, a.text, _ = strings.Cut(part, " ")
 		for _, result := range []string{"ok", "timeout", "yes", "no", "unsupported", "error"} {
 			if rest, ok := strings.CutPrefix(a.text, result); ok {
-				a.result, a.text = result, strings.TrimSpace(rest)
+				a.result = result
+				a.text = strings.TrimSpace(rest)
 				break
 			}
 		}
-		if a.result != "" && a.result != "error" {
-			output, a.text = output+a.text, ""
+		if a.result != "" && a.result != "error" { // only an error has a text, so the rest is from another thread
+			output += a.text
+			a.text = ""
 		}
 		answers = append(answers, a)
 	}
@@ -218,7 +220,8 @@ func (p *process) dispatch(a answer) {
 func (p *process) subscribe(id string, onAnswer func(answer), onOutput func(string)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.handlers[id], p.onOutput = onAnswer, onOutput
+	p.handlers[id] = onAnswer
+	p.onOutput = onOutput
 	if onAnswer == nil {
 		delete(p.handlers, id)
 	}

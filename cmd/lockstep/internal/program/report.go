@@ -72,7 +72,8 @@ func (out *Outcome) Cases() (all []Case) {
 		for i, f := range out.Findings {
 			shows := func(v *judge.Violation) bool { return out.findingFor(v) == f }
 			if f.Schedule.mainFault() == c.action || slices.ContainsFunc(t.violations, shows) {
-				row.Verdict, row.Findings = check.Fail, append(row.Findings, i+1)
+				row.Verdict = check.Fail
+				row.Findings = append(row.Findings, i+1)
 				titles = append(titles, msg.T("case.finding", "n", i+1, "title", f.Title()))
 			}
 		}
@@ -86,7 +87,8 @@ func (out *Outcome) Cases() (all []Case) {
 		case unfinished >= t.clean:
 			row.Summary = msg.T("caveat.unfinished", "n", unfinished, "total", t.clean+unfinished)
 		default:
-			row.Clean, row.Summary = true, msg.N("case.clean", t.clean)
+			row.Clean = true
+			row.Summary = msg.N("case.clean", t.clean)
 		}
 		all = append(all, row)
 	}
@@ -145,8 +147,17 @@ type FindingReport struct {
 func (out *Outcome) Report(command func(*Finding) string) Report {
 	o := out.options
 	r := Report{Notes: out.notes(), LongestWait: out.observed.LongestWait.Milliseconds(), Findings: []FindingReport{}}
-	r.Report = check.Report{Lock: strings.Join(o.Command, " "), Faults: map[string]int{}, Again: o.Again, Verdict: string(out.Status()),
-		Rounds: o.Rounds, Runs: out.clean, Reasons: out.doubts(), Assumptions: out.assumptions(), Unfired: out.unfired()}
+	r.Report = check.Report{
+		Lock:        strings.Join(o.Command, " "),
+		Faults:      map[string]int{},
+		Again:       o.Again,
+		Verdict:     string(out.Status()),
+		Rounds:      o.Rounds,
+		Runs:        out.clean,
+		Reasons:     out.doubts(),
+		Assumptions: out.assumptions(),
+		Unfired:     out.unfired(),
+	}
 	for i := range cmp.Or(o.Schedule.clients(), o.Clients) {
 		r.Processes = append(r.Processes, clientName(i))
 	}
@@ -154,20 +165,45 @@ func (out *Outcome) Report(command func(*Finding) string) Report {
 		r.Faults[check.Fault(f).String()] = n
 	}
 	if f := out.Finding; f != nil {
-		r.Found, r.Property, r.Steps = f.Property(), string(f.violation.Property), len(f.Schedule)
-		r.Schedule, r.Replays, r.Reproduced, r.Lesson = f.Schedule.String(), f.Replays, f.Reproduced, f.Lesson()
-		r.Source = f.Source
+		r.setFirstFinding(f)
 	} else {
-		r.Warnings, r.Sites = out.caveats(), out.coverage.report()
+		r.Warnings = out.caveats()
+		r.Sites = out.coverage.report()
 	}
 	r.NotTried = untriedFaults
 	for _, f := range out.Findings {
-		r.Findings = append(r.Findings, FindingReport{Title: englishTitle(f.violation), Property: f.violation.Property, Symptom: f.violation.Symptom,
-			Explanation: f.explanation, Output: f.Output(), Source: f.Source, Schedule: f.Schedule.String(), Command: command(f),
-			Replays: f.Replays, Reproduced: f.Reproduced, Lesson: f.Lesson(), Chapter: f.Chapter()})
+		r.Findings = append(r.Findings, f.report(command(f)))
 	}
 	if o.AllFaults {
 		r.Cases = out.Cases()
 	}
 	return r
+}
+
+func (r *Report) setFirstFinding(f *Finding) {
+	r.Found = f.Property()
+	r.Property = string(f.violation.Property)
+	r.Steps = len(f.Schedule)
+	r.Schedule = f.Schedule.String()
+	r.Replays = f.Replays
+	r.Reproduced = f.Reproduced
+	r.Lesson = f.Lesson()
+	r.Source = f.Source
+}
+
+func (f *Finding) report(command string) FindingReport {
+	return FindingReport{
+		Title:       englishTitle(f.violation),
+		Property:    f.violation.Property,
+		Symptom:     f.violation.Symptom,
+		Explanation: f.explanation,
+		Output:      f.Output(),
+		Source:      f.Source,
+		Schedule:    f.Schedule.String(),
+		Command:     command,
+		Replays:     f.Replays,
+		Reproduced:  f.Reproduced,
+		Lesson:      f.Lesson(),
+		Chapter:     f.Chapter(),
+	}
 }

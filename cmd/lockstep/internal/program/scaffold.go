@@ -57,7 +57,8 @@ func NewScaffold(language string) (*Scaffold, error) {
 		s.Main = "lock_check.py"
 		s.Command = []string{python(), s.Main}
 	case "go":
-		s.Main, s.Command = "lockcheck/main.go", []string{"go", "run", "./lockcheck"}
+		s.Main = "lockcheck/main.go"
+		s.Command = []string{"go", "run", "./lockcheck"}
 		module, _ := exec.Command("go", "env", "GOMOD").Output() // without Go, there is no module
 		if strings.HasSuffix(strings.TrimSpace(string(module)), "go.mod") {
 			delete(s.Files, "go.mod")

@@ -3,10 +3,11 @@ package program
 import (
 	"cmp"
 	"context"
-	"lockstep/cmd/lockstep/internal/program/judge"
 	"slices"
 	"sync"
 	"time"
+
+	"lockstep/cmd/lockstep/internal/program/judge"
 )
 
 const (
@@ -79,12 +80,14 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 	coverage := s.findSites(ctx)
 	start := time.Now()
 	s.mu.Lock()
-	s.out.totals, s.out.coverage = totals{}, coverage
+	s.out.totals = totals{}
+	s.out.coverage = coverage
 	s.updateStatus()
 	s.mu.Unlock()
 	more := func(i int) bool {
 		slow := s.overlap() == 1 || !s.usesWatches.Load()
-		return s.Runs > 0 || !slow || i < s.leastRuns() || time.Since(start) < slowSearchTime
+		mayEndEarly := slow && s.Runs <= 0
+		return !mayEndEarly || i < s.leastRuns() || time.Since(start) < slowSearchTime
 	}
 	s.hosts.runAll(ctx, s.plannedRuns(), more, func(i int, h *host) {
 		script, strategy := s.planNext(i)
@@ -172,13 +175,16 @@ func (s *search) restart(m mode) {
 
 // reject handles a violation that did not recur, and that the search itself may therefore have caused.
 func (s *search) reject(suspect *run, small Schedule) {
-	v, shrank := suspect.verdict.Violation, small.compare(suspect.steps) < 0
+	v := suspect.verdict.Violation
+	shrank := small.compare(suspect.steps) < 0
 	if s.mistookSleep(suspect) {
 		s.restart(mode{patient: true})
 		return
 	}
 	s.out.rejected[v.Property] = small
-	s.out.raced = s.out.raced || v.Symptom == judge.LostWakeup && s.isolation > sharedProcess
+	if v.Symptom == judge.LostWakeup && s.isolation > sharedProcess { // no other client can have interfered
+		s.out.raced = true
+	}
 	switch {
 	case len(s.judged()) > 0: // the verdict is certain, and isolation would make the search much slower
 	case v.Symptom == judge.Exit && s.isolation == newProcesses: // the schedule is not the cause

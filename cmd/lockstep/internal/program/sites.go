@@ -62,7 +62,8 @@ type tour struct {
 // when a retry can do harm.
 func (o *Options) tourStrategy(p probe) *strategy {
 	s := plainStrategy(slices.Repeat([]int{1}, o.Clients)...)
-	s.slowHolder, s.slowVictim = true, true
+	s.slowHolder = true
+	s.slowVictim = true
 	s.tour = &tour{probe: p}
 	if p.action == burst && o.Budget != nil {
 		s.tour.losses = o.Budget[check.LostRequest]
@@ -89,7 +90,8 @@ func (t *tour) permits(r *run, st step) bool {
 		}
 		before := r.clients[st.client-1]
 		isQueued := before.Index > 0 && before.QueueAt > 0
-		return hasCalled(before) && (isQueued || r.isAtRest(before))
+		hasItsPlace := isQueued || r.isAtRest(before) // the first client must get as far as holding the lock
+		return hasCalled(before) && hasItsPlace
 	case release:
 		return !slices.ContainsFunc(r.clients, func(c *client) bool { return !hasCalled(c) || !r.isAtRest(c) })
 	}
@@ -100,10 +102,13 @@ func (t *tour) permits(r *run, st step) bool {
 func (t *tour) visit(r *run, st step) (fault step, due bool) {
 	c := r.clients[st.client]
 	at, isSite := c.nextSite()
-	if st.action != serve || !isSite || t.fired || !t.follows(r, c) {
+	passesSite := st.action == serve && isSite && t.follows(r, c)
+	if t.fired || !passesSite {
 		return step{}, false
 	}
-	t.polled = t.polled || c.repeats >= judge.MinRepeats-1
+	if c.repeats >= judge.MinRepeats-1 { // st itself has not been counted yet
+		t.polled = true
+	}
 	if !slices.Contains(t.sites, at) {
 		t.sites = append(t.sites, at)
 	}
@@ -156,7 +161,8 @@ func (s *search) findSites(ctx context.Context) coverage {
 	}
 	strategy := s.tourStrategy(probe{})
 	s.hosts.runAll(ctx, 1, func(int) bool { return true }, func(_ int, h *host) { s.execute(ctx, h, s.searchPace(), nil, strategy) })
-	cov.sites = slices.DeleteFunc(strategy.tour.sites, func(at site) bool { return strategy.tour.polled && at.nth > maxPolledSites })
+	dependsOnTiming := func(at site) bool { return strategy.tour.polled && at.nth > maxPolledSites }
+	cov.sites = slices.DeleteFunc(strategy.tour.sites, dependsOnTiming)
 	for _, fault := range cov.faults {
 		for _, at := range cov.sites {
 			cov.pending = append(cov.pending, probe{at, fault})
@@ -170,7 +176,8 @@ func (cov *coverage) take() (p probe, ok bool) {
 	if len(cov.pending) == 0 {
 		return probe{}, false
 	}
-	p, cov.pending = cov.pending[0], cov.pending[1:]
+	p = cov.pending[0]
+	cov.pending = cov.pending[1:]
 	cov.attempts[p]++
 	return p, true
 }

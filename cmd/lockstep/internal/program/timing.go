@@ -72,21 +72,31 @@ func (r *run) observeSilence(t ticks) {
 
 // observeSleep raises the longest sleep of the lock to t.
 func (ch *checker) observeSleep(t ticks) {
-	for old := ch.longestSleep.Load(); int64(t) > old && !ch.longestSleep.CompareAndSwap(old, int64(t)); {
-		old = ch.longestSleep.Load()
+	for {
+		old := ch.longestSleep.Load()
+		if int64(t) <= old || ch.longestSleep.CompareAndSwap(old, int64(t)) {
+			return
+		}
 	}
 }
 
 // observeWait records that a client has been silent although it was not waiting for a reply. It uses real time, as a
 // lock's own timeouts do.
 func (r *run) observeWait(c *client) {
-	if c.In(trace.Acquiring) && len(c.requests)+c.held(trace.Reply) == 0 && time.Since(c.activeTime) > shortestWait {
+	if c.In(trace.Acquiring) && !c.awaitsReply() && time.Since(c.activeTime) > shortestWait {
 		r.observe(c, judge.Event{Kind: judge.Waited})
 	}
 }
 
-func (r *run) touch(c *client)         { c.activeAt, c.activeTime = r.host.now(), time.Now() }
+// touch ends a client's silence.
+func (r *run) touch(c *client) {
+	c.activeAt = r.host.now()
+	c.activeTime = time.Now()
+}
+
 func (r *run) silence(c *client) ticks { return r.host.now() - c.activeAt }
+
+func (r *run) sinceProgress() ticks { return r.host.now() - r.stall.since }
 
 // wait handles events until the condition holds or the run is over.
 func (r *run) wait(until func() bool) {
@@ -115,27 +125,33 @@ func (r *run) wait(until func() bool) {
 func (r *run) settle() {
 	r.wait(func() bool { return !slices.ContainsFunc(r.clients, r.reacting) })
 	for _, c := range r.clients {
-		if !r.over() && c.WaitsOn != "" && c.In(trace.Acquiring) && !r.state().Procs[c.node].Waiting && len(c.requests)+c.held(trace.Reply) == 0 {
+		waitsOnWatch := c.In(trace.Acquiring) && c.WaitsOn != "" && !c.awaitsReply()
+		if !r.over() && waitsOnWatch && !r.isShownWaiting(c) {
 			r.server.Record(trace.Event{Kind: trace.Wait, Node: c.node})
 			r.server.Trace().SetWaiting(c.node, true, displayLine(c.WaitsOn))
 		}
 	}
 }
 
+// isShownWaiting reports whether the trace shows that c waits.
+func (r *run) isShownWaiting(c *client) bool { return r.state().Procs[c.node].Waiting }
+
 func (r *run) stopWaiting(c *client) {
-	if r.state().Procs[c.node].Waiting {
+	if r.isShownWaiting(c) {
 		r.server.Trace().SetWaiting(c.node, false, "")
 	}
 }
 
 // reacting reports whether a client is likely to send a request or an answer soon.
 func (r *run) reacting(c *client) bool {
+	mayOpenSession := c.Busy() && c.Expired && !c.connected()
+	idleAfterFault := c.Excused && !c.Active() && !c.Crashed
 	switch {
-	case len(c.requests) > 0 || c.held(trace.Reply) > 0:
+	case c.awaitsReply():
 		return false
-	case c.reconnecting, c.Busy() && c.Expired && !c.connected(): // the latter may open a new session
+	case c.reconnecting, mayOpenSession:
 		return r.silence(c) <= toTicks(reconnectTime)
-	case c.Excused && !c.Active() && !c.Crashed: // the library must notice its new connection before the next acquire
+	case idleAfterFault: // the library must notice its new connection before the next acquire
 		return r.silence(c) <= r.quiet
 	case !c.Busy():
 		return false
@@ -149,10 +165,13 @@ func (r *run) reacting(c *client) bool {
 
 // replayWait returns the silence after which a replay stops expecting a client to act.
 func (r *run) replayWait(c *client) ticks {
+	needsNotification := c.WaitsOn != "" && !c.Timed
 	switch {
 	case c.Crashed:
 		return -1
-	case c.reconnecting || c.Busy() && (c.WaitsOn == "" || c.Timed):
+	case c.reconnecting:
+		return r.patienceFor(c)
+	case c.Busy() && !needsNotification: // its call can go on without any other client
 		return r.patienceFor(c)
 	}
 	return r.quiet
@@ -177,7 +196,8 @@ func (r *run) resetStall() {
 }
 
 func (r *run) noteProgress() {
-	r.stall.since, r.stall.trace = r.host.now(), nil
+	r.stall.since = r.host.now()
+	r.stall.trace = nil
 	r.stall.churn = false
 	for _, c := range r.clients {
 		c.repeats = 0
@@ -206,7 +226,8 @@ func (r *run) countStep(st step) {
 	c := r.clients[st.client]
 	c.repeats++
 	if c.repeats > 2*judge.MinRepeats && r.stall.trace == nil {
-		r.stall.trace, r.stall.steps = r.server.Trace().Clone(), len(r.steps)-1
+		r.stall.trace = r.server.Trace().Clone()
+		r.stall.steps = len(r.steps) - 1
 	}
 }
 
@@ -220,12 +241,16 @@ func (r *run) throttle() {
 
 // patienceFor returns how long a client may take to make progress.
 func (r *run) patienceFor(c *client) ticks {
-	limit, full := r.patience, toTicks(r.Patience)
+	limit := r.patience
+	full := toTicks(r.Patience)
+	idle := !c.Busy() && !c.reconnecting
+	connecting := c.Phase == trace.NotStarted || len(c.links) == 0
+	mayBeInFirstSleeps := r.mayPoll && !r.usesWatches.Load() && c.repeats < judge.MinRepeats
 	switch {
-	case !c.Busy() && !c.reconnecting:
-	case c.Phase == trace.NotStarted || len(c.links) == 0:
+	case idle:
+	case connecting:
 		limit *= openWait
-	case r.mayPoll && !r.usesWatches.Load() && c.repeats < judge.MinRepeats:
+	case mayBeInFirstSleeps: // the lock may poll, and its interval is not known yet
 		limit = longWait * full
 	case c.reconnecting:
 		limit = full
@@ -242,17 +267,26 @@ func (r *run) patienceFor(c *client) ticks {
 // stalled reports whether the run has made no progress for too long, although no client holds the lock.
 func (r *run) stalled() bool {
 	opening := r.clients[len(r.clients)-1].Phase == trace.NotStarted
-	if !opening && slices.ContainsFunc(r.enabled(), func(st step) bool { return !r.isRepeat(st) }) {
+	makesProgress := func(st step) bool { return !r.isRepeat(st) }
+	if !opening && slices.ContainsFunc(r.enabled(), makesProgress) {
 		return false
 	}
-	return !slices.ContainsFunc(r.clients, func(c *client) bool { return r.host.now()-r.stall.since <= r.patienceFor(c) })
+	hasTimeLeft := func(c *client) bool { return r.sinceProgress() <= r.patienceFor(c) }
+	return !slices.ContainsFunc(r.clients, hasTimeLeft)
 }
 
 // finished reports whether all clients are done and have cleaned up.
 func (r *run) finished() bool {
-	if slices.ContainsFunc(r.clients, func(c *client) bool { return c.Active() || !c.Crashed && c.rounds > 0 }) {
+	hasWork := func(c *client) bool {
+		willAcquire := !c.Crashed && c.rounds > 0
+		return c.Active() || willAcquire
+	}
+	if slices.ContainsFunc(r.clients, hasWork) {
 		return false
 	}
-	mustCleanUp := func(c *client) bool { return !c.HadBurst && len(r.seen.ClaimsOf(c.Client)) > 0 }
-	return len(r.layout.Claims) == 0 || !slices.ContainsFunc(r.clients, mustCleanUp)
+	if len(r.layout.Claims) == 0 { // the claims are guesses, so they may be meant to stay
+		return true
+	}
+	mustCleanUp := func(c *client) bool { return !c.HadBurst && r.hasClaim(c) }
+	return !slices.ContainsFunc(r.clients, mustCleanUp)
 }

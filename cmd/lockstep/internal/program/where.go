@@ -73,7 +73,8 @@ func (l *locations) add(q servedRequest) {
 		method := previous.frames[0].clientMethod()
 		trusted := method == "ensure_path" || token.IsExported(method)
 		if !trusted && previous.msg != q.msg && isSameCall(previous.frames, q.frames) {
-			l.served[i].unsure, q.unsure = true, true
+			l.served[i].unsure = true
+			q.unsure = true
 		}
 		break
 	}
@@ -154,7 +155,8 @@ func labelled(stacks []stack, label string) []stack {
 // source matches the served requests with the lines of the counterexample.
 func (l *locations) source(f *check.Finding) Source {
 	frames := map[trace.Time][]Frame{}
-	cursor, next := f.Run.Trace.Cursor(), 0
+	cursor := f.Run.Trace.Cursor()
+	next := 0
 	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
 		for next < len(l.served) && l.served[next].event <= e.N {
 			next++

@@ -29,7 +29,8 @@ type locator struct {
 
 // where returns the stacks of a client's process, or nil if it does not report them in time.
 func (p *process) where(ctx context.Context, id string, limit time.Duration) []stack {
-	l, answer := &p.locator, make(chan []stack, 1)
+	l := &p.locator
+	answer := make(chan []stack, 1)
 	l.mu.Lock()
 	available := l.announced && !l.disabled
 	if available {
@@ -97,7 +98,9 @@ func (l *locator) readPanic(line string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ") {
-		l.panicked, l.goroutines, l.exit = true, 0, []stack{{label: "raised"}}
+		l.panicked = true
+		l.goroutines = 0
+		l.exit = []stack{{label: "raised"}}
 		return false
 	}
 	if l.panicked && goroutineLine.MatchString(line) {

@@ -44,13 +44,19 @@ func parseStacks(text string) (stacks []stack) {
 	return stacks
 }
 
+// These patterns match the packages of libraries.
+const (
+	goClients    = `github\.com/(go-zookeeper|samuel/go-zookeeper)/zk`
+	javaClients  = `org\.apache\.(zookeeper|curator|jute)|org\.I0Itec\.zkclient|com\.github\.zkclient`
+	jvmLibraries = `com\.google\.common|java|javax|jdk|sun|kotlin|kotlinx|scala`
+)
+
 var (
-	libraryFunction = regexp.MustCompile(`^(kazoo|github\.com/(go-zookeeper|samuel/go-zookeeper)/zk|org\.apache\.(zookeeper|curator|jute)|` +
-		`org\.I0Itec\.zkclient|com\.github\.zkclient|com\.google\.common|java|javax|jdk|sun|kotlin|kotlinx|scala)\.`)
-	goRuntime     = regexp.MustCompile(`^(panic$|(runtime|sync|time|reflect)\.|internal/)`)
-	pythonRuntime = regexp.MustCompile(`^<|/lib(64)?/python3\.\d+t?/`)
-	libDirectory  = regexp.MustCompile(`^.*/[Ll]ib/`)
-	adapterFiles  = []string{"lockstep.py", "lockstep.go", "Lockstep.java"}
+	libraryFunction = regexp.MustCompile(`^(kazoo|` + goClients + `|` + javaClients + `|` + jvmLibraries + `)\.`)
+	goRuntime       = regexp.MustCompile(`^(panic$|(runtime|sync|time|reflect)\.|internal/)`)
+	pythonRuntime   = regexp.MustCompile(`^<|/lib(64)?/python3\.\d+t?/`)
+	libDirectory    = regexp.MustCompile(`^.*/[Ll]ib/`)
+	adapterFiles    = []string{"lockstep.py", "lockstep.go", "Lockstep.java"}
 )
 
 // inLibrary reports whether a frame belongs to a ZooKeeper library or to the language's standard library. Other installed
@@ -98,9 +104,12 @@ func userFrames(frames []Frame) (user []Frame) {
 	return user
 }
 
+// clientTypes matches the module or type that has the methods of kazoo, of ZooKeeper's Java client or of go-zookeeper.
+const clientTypes = `kazoo\.client|org\.apache\.zookeeper\.ZooKeeper|github\.com/.*zookeeper/zk\.\(\*Conn\)`
+
 // clientFunction matches a method of a client library, and blockingMethods lists those that wait for each reply.
 var (
-	clientFunction  = regexp.MustCompile(`^(?:kazoo\.client|org\.apache\.zookeeper\.ZooKeeper|github\.com/.*zookeeper/zk\.\(\*Conn\))\.(\w+)$`)
+	clientFunction  = regexp.MustCompile(`^(?:` + clientTypes + `)\.(\w+)$`)
 	blockingMethods = map[trace.Op][]string{
 		trace.Create:      {"create", "ensure_path", "Create", "CreateContainer", "CreateTTL"},
 		trace.Exists:      {"exists", "ensure_path", "Exists", "ExistsW"},
@@ -158,5 +167,11 @@ func (f Frame) mentions(method string) bool {
 
 // libraryLog matches a log line of ZooKeeper's or Curator's that is below the level ERROR, in the usual Java layouts, and a
 // library's frame in a printed stack trace.
-var libraryLog = regexp.MustCompile(`\b(TRACE|DEBUG|INFO|WARN)\b[ \]]*(\[.*?\] *)?(org\.apache\.(zookeeper|curator)|o\.a\.(z|zookeeper|c|curator))\.[\w.]+(:\d+)? +[-:] |` +
-	`^\s+at (org\.apache\.(zookeeper|curator)|org\.I0Itec|java|jdk|sun)\.`)
+var libraryLog = regexp.MustCompile(logLevel + logThread + libraryLogger + `|` + libraryFrame)
+
+const (
+	logLevel      = `\b(TRACE|DEBUG|INFO|WARN)\b[ \]]*`
+	logThread     = `(\[.*?\] *)?`
+	libraryLogger = `(org\.apache\.(zookeeper|curator)|o\.a\.(z|zookeeper|c|curator))\.[\w.]+(:\d+)? +[-:] `
+	libraryFrame  = `^\s+at (org\.apache\.(zookeeper|curator)|org\.I0Itec|java|jdk|sun)\.`
+)

@@ -36,10 +36,21 @@ func clientName(index int) string { return fmt.Sprint("c", index+1) }
 // explain returns the reasons of a violation as sentences in English.
 func explain(v *judge.Violation) (sentences []string) {
 	for _, r := range v.Reasons {
-		sentences = append(sentences, english.T("because."+string(r.Cause), "who", clientName(r.Who), "other", clientName(r.Other),
-			"call", callNames[r.Phase], "path", r.Path, "name", story.ShortName(r.Path), "text", r.Text, "time", r.Time.Truncate(time.Second)))
+		sentences = append(sentences, explainReason(r))
 	}
 	return sentences
+}
+
+// explainReason offers every field of a reason to its message, which uses those that it needs.
+func explainReason(r judge.Reason) string {
+	return english.T("because."+string(r.Cause),
+		"who", clientName(r.Who),
+		"other", clientName(r.Other),
+		"call", callNames[r.Phase],
+		"path", r.Path,
+		"name", story.ShortName(r.Path),
+		"text", r.Text,
+		"time", r.Time.Truncate(time.Second))
 }
 
 // topics gives the lesson and the chapter that teach each symptom with a known cause.
@@ -77,11 +88,19 @@ var triggerTable = []struct {
 func englishTitle(v *judge.Violation) string {
 	title := english.T("symptom." + string(v.Symptom))
 	for _, t := range triggerTable {
-		if v.Triggers&t.trigger != 0 && (!v.Symptom.Specific() || v.Symptom == judge.Failure && t.trigger == judge.AfterHighSequence) {
+		if v.Triggers&t.trigger != 0 && isPartOfCause(t.trigger, v.Symptom) {
 			title = english.T("trigger."+t.name, "title", title)
 		}
 	}
 	return title
+}
+
+// isPartOfCause reports whether a trigger belongs in the title of a symptom.
+func isPartOfCause(trigger judge.Triggers, symptom judge.Symptom) bool {
+	if symptom == judge.Failure {
+		return trigger == judge.AfterHighSequence // the one trigger that the title of a specific symptom names
+	}
+	return !symptom.Specific()
 }
 
 // Title describes the bug in one clause.
