@@ -47,7 +47,10 @@ func newTimeBounds(p *scenarios.Plan, o *Options) timeBounds {
 // limitsHolds reports whether a counterexample must obey the plan's hold times. A client with a session may hold the
 // lock for arbitrarily long, unless the user has chosen a hold time. To span a partition, it must be able to.
 func (o *Options) limitsHolds(p *scenarios.Plan) bool {
-	return !serviceOf(p).Sessions || o.HoldChosen && o.Partitions == 0
+	if !serviceOf(p).Sessions {
+		return true
+	}
+	return o.HoldChosen && o.Partitions == 0
 }
 
 // acquireTimeout returns the longest timeout of the acquires in a job, or forever if one of them has none.
@@ -148,11 +151,14 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 	live, abandoned := m.leasesEndingWithin(d)
 	m.stopwatch.liveExpiry = m.stopwatch.liveExpiry || live
 	// While a hold or an abandoned lease takes up the time, it does not matter whether a waiter is late.
-	waitersMatter := (live || !abandoned) && !slices.ContainsFunc(m.stopwatch.clients, func(c clientTimes) bool { return c.countFrom == 0 })
+	awaitsAbandonedLease := abandoned && !live
+	holdInProgress := slices.ContainsFunc(m.stopwatch.clients, func(c clientTimes) bool { return c.countFrom == 0 })
+	waitersMatter := !awaitsAbandonedLease && !holdInProgress
 	for i := range m.bounds.maxHolds {
 		c, p := &m.stopwatch.clients[i], m.proc(i)
 		usesLock := len(m.holds[i]) > 0 || p.Phase == trace.Releasing
-		blocksOthers := usesLock || waitersMatter && m.history[i].writtenRecords != ""
+		blocksAsWaiter := waitersMatter && m.history[i].writtenRecords != ""
+		blocksOthers := usesLock || blocksAsWaiter
 		if p.Life == trace.Alive && blocksOthers {
 			c.countFrom = min(c.countFrom, m.nextDue(i))
 		}
@@ -198,7 +204,8 @@ func (m *monitor) nextDue(i int) time.Duration {
 	node := trace.Node(i)
 	pending := m.world.Timers(node, "wake")
 	for _, c := range m.world.Choices() {
-		if c.Message != nil && (c.From == node || c.Node == node) {
+		involvesClient := c.From == node || c.Node == node
+		if c.Message != nil && involvesClient {
 			pending = append(pending, c)
 		}
 	}

@@ -26,11 +26,12 @@ func (s *searcher) monitorCounters() {
 	if !serviceOf(p).Tree || o.exactCounters {
 		return
 	}
-	u, v := s.recipe.Unobserved(), visibleStat(s.recipe, o)
+	unobserved := s.recipe.Unobserved()
+	visible := visibleStat(s.recipe, o)
 	s.counters.rankable = store.CounterSet{
-		store.Sequence: u.Sequences && v.Sequence && !v.Cversion && !fixesSequenceNumbers(p),
-		store.Version:  u.Versions && v.Version,
-		store.Zxid:     u.Zxids && (v.Czxid || v.Mzxid || v.Pzxid),
+		store.Sequence: unobserved.Sequences && visible.Sequence && !visible.Cversion && !fixesSequenceNumbers(p),
+		store.Version:  unobserved.Versions && visible.Version,
+		store.Zxid:     unobserved.Zxids && visible.AnyZxid(),
 	}
 	s.counters.maxGrowth = totalAcquires(p) + 1
 	for _, n := range o.Budget {
@@ -41,8 +42,9 @@ func (s *searcher) monitorCounters() {
 // fixesSequenceNumbers reports whether a plan may refer to particular sequence numbers, or starts near their overflow.
 func fixesSequenceNumbers(p *scenarios.Plan) bool {
 	const maxStart = 10_000
-	return slices.ContainsFunc(p.Setup(0, false).Tree, func(z zk.Znode) bool { return isSequential(z.Path) || z.Next < 0 || z.Next > maxStart }) ||
-		slices.ContainsFunc(p.Processes, func(name string) bool { return hasTask(p.Job(name), "delete") })
+	fixesNumber := func(z zk.Znode) bool { return isSequential(z.Path) || z.Next < 0 || z.Next > maxStart }
+	deletesByName := func(name string) bool { return hasTask(p.Job(name), "delete") }
+	return slices.ContainsFunc(p.Setup(0, false).Tree, fixesNumber) || slices.ContainsFunc(p.Processes, deletesByName)
 }
 
 // checkCounters examines a move from the given state, which changed the server from before to after.

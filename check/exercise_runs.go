@@ -31,7 +31,8 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	f, err := scriptFailure(ctx, timed)
 	if err == nil && f == nil && slices.ContainsFunc(p.Trials(), allowsCrash) {
 		timed = contestedTakeover(p)
-		if f, err = scriptFailure(ctx, timed); f != nil && f.What == Stuck {
+		f, err = scriptFailure(ctx, timed)
+		if f != nil && f.What == Stuck {
 			return nil // the run may have ended before a long lease did, and the trials have covered recovery
 		}
 	}
@@ -80,10 +81,11 @@ func scriptFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
 	}
 	f, r := &Finding{Run: run, steps: len(p.Script)}, run.Result
 	failed := slices.IndexFunc(run.Trace.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed })
+	fencingHeld := r.Writes.Accepted != 0 && r.Account.Lost == 0 // fencing makes an overlap harmless
 	switch {
 	case run.Stopped != nil:
 		f.What = RuntimeError
-	case len(r.Violations) > 0 && (r.Writes.Accepted == 0 || r.Account.Lost != 0): // fencing makes an overlap harmless
+	case len(r.Violations) > 0 && !fencingHeld:
 		f.What = TooManyHolders
 	case len(r.Waiting) > 0:
 		f.What, f.client, f.function = Stuck, r.Waiting[0], "acquire"
@@ -174,10 +176,11 @@ type cost struct {
 // measureCost runs the plan's lock with short and with long holds. It returns false if either run fails.
 func measureCost(ctx context.Context, p *scenarios.Plan) (c cost, ok bool) {
 	acquire, release := firstRound(p)
+	clients := max(exerciseClients, ContendingClients(p)+1)
 	var requests [2]int
 	for i, hold := range []time.Duration{p.World.Redis.Lease / 10, p.World.Redis.Lease / 2} {
 		job := []scenarios.Task{acquire, {Does: "hold", For: hold}, release}
-		r, err := scenarios.Count(ctx, unscripted(p, slices.Repeat([][]scenarios.Task{job}, max(exerciseClients, ContendingClients(p)+1))...), 0)
+		r, err := scenarios.Count(ctx, unscripted(p, slices.Repeat([][]scenarios.Task{job}, clients)...), 0)
 		if err != nil {
 			return c, false
 		}

@@ -11,7 +11,6 @@ import (
 //   - for a broken connection or a restart, how many pending requests the server still executes;
 //   - for Deletion, the index of a record;
 //   - for Takeover, 1 if clients that have not moved lose their first request, and 0 if they start later.
-
 func (m *model) faultMoves(w *world, list []move) []move {
 	add := func(enabled bool, f Fault, i, arg int) {
 		if enabled && w.faultsLeft[f] > 0 {
@@ -29,7 +28,8 @@ func (m *model) faultMoves(w *world, list []move) []move {
 			continue
 		}
 		hasSession := svc.Sessions && !w.history[i].sessionExpired
-		add(hasSession || svc.Leases && w.ownsRecords(i), Expiry, i, 0)
+		holdsDatabaseLocks := svc.Leases && w.ownsRecords(i)
+add(hasSession || holdsDatabaseLocks, Expiry, i, 0)
 		pending := len(c.Calls)
 		if c.Offline {
 			pending = 0
@@ -116,7 +116,8 @@ func (m *model) crash(w *world, i int) {
 // arrive.
 func (m *model) closeConnection(w *world, i int) {
 	w.noteFault(i, false)
-	for w.clients[i].started = true; w.clients[i].CanReceive; {
+	w.clients[i].started = true
+	for w.clients[i].CanReceive {
 		m.applyInput(w, i, client.Input{Kind: client.Receive})
 	}
 	m.applyInput(w, i, client.Input{Kind: client.Disconnect})

@@ -117,7 +117,13 @@ func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script
 		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish, Text: f.closingText()})
 	}
 	var err error
-	if f.Run, err = scenarios.Record(ctx, &p, seed, nil, nil); err != nil || (f.Run.Stopped != nil) != (f.What == RuntimeError) {
+	f.Run, err = scenarios.Record(ctx, &p, seed, nil, nil)
+	if err != nil {
+		return nil
+	}
+	halted := f.Run.Stopped != nil
+	shouldHalt := f.What == RuntimeError
+	if halted != shouldHalt {
 		return nil
 	}
 	return f
@@ -137,8 +143,18 @@ func (f *Finding) closingText() string {
 	return msg.English().T("run.end")
 }
 
-var violationKeys = [...]string{NoViolation: "none", TooManyHolders: "exclusion", Stuck: "progress", UnexpectedError: "error", LostUpdate: "lost-update",
-	TooManyRequests: "requests", Overtaken: "fifo", InvariantViolated: "invariant", RuntimeError: "runtime-error", NeedsFencing: "fencing"}
+var violationKeys = [...]string{
+	NoViolation:       "none",
+	TooManyHolders:    "exclusion",
+	Stuck:             "progress",
+	UnexpectedError:   "error",
+	LostUpdate:        "lost-update",
+	TooManyRequests:   "requests",
+	Overtaken:         "fifo",
+	InvariantViolated: "invariant",
+	RuntimeError:      "runtime-error",
+	NeedsFencing:      "fencing",
+}
 
 // String returns a description of the kind of violation.
 func (k ViolationKind) String() string { return msg.T("violation." + violationKeys[k]) }
@@ -199,7 +215,9 @@ func (f *Finding) cause() string {
 	case f.What == RuntimeError:
 		return f.Run.Stopped.Error()
 	case f.What == UnexpectedError && f.failure.At.Line > 0:
-		return msg.T("because.error", "at", position(f.Run.Plan.Recipe, f.failure.At), "function", f.failure.Function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
+		at := position(f.Run.Plan.Recipe, f.failure.At)
+		reason := i18n.Text(fmt.Sprint(f.failure.Err))
+		return msg.T("because.error", "at", at, "function", f.failure.Function, "who", f.client, "error", reason)
 	case f.symptom == fencedOut:
 		return recount.Of(f.Run.Trace).Last(fact.AccessRejected)
 	case f.What == UnexpectedError && f.failure.Err != nil:
@@ -243,7 +261,8 @@ func (f *Finding) describeInvariant() string {
 			return msg.T("because.invariant.acquired", "invariant", f.Says, "who", t.Name(e.Node), "time", e.At)
 		}
 		if request := fact.Origin(c, e); fact.ChangesData(&e) && request.Kind == trace.Recv {
-			return msg.T("because.invariant.request", "invariant", f.Says, "who", t.Name(request.Peer), "what", story.Of(t).Message(c, &request), "time", e.At)
+			what := story.Of(t).Message(c, &request)
+			return msg.T("because.invariant.request", "invariant", f.Says, "who", t.Name(request.Peer), "what", what, "time", e.At)
 		}
 	}
 	return msg.T("because.invariant", "invariant", f.Says, "time", t.Head().At)

@@ -47,7 +47,8 @@ func NewGame(ctx context.Context, c *scenarios.Challenge) (*Game, error) {
 	}
 	defer g.close()
 	solution, doubt := g.shortestWin(nil)
-	if g.par = len(solution); g.par == 0 {
+	g.par = len(solution)
+	if g.par == 0 {
 		return nil, cmp.Or(ctx.Err(), doubt, fmt.Errorf("challenge %s cannot be won", c.Name))
 	}
 	return g, nil
@@ -65,7 +66,10 @@ func (g *Game) stateAfter(path []move) *world {
 
 // violationIn returns the violation that the last move caused, or else a deadlock in the state.
 func (g *Game) violationIn(w *world) violation {
-	if stuck := w.busyClient(); w.violation.kind == NoViolation && stuck >= 0 && !slices.ContainsFunc(g.enabledMoves(w, nil), w.isObligatory) {
+	if w.violation.kind != NoViolation {
+		return w.violation
+	}
+	if stuck := w.busyClient(); stuck >= 0 && !slices.ContainsFunc(g.enabledMoves(w, nil), w.isObligatory) {
 		return violation{kind: Stuck, client: stuck}
 	}
 	return w.violation
@@ -95,7 +99,8 @@ func (g *Game) shortestWin(played []move) (rest []move, doubt error) {
 		for _, mv := range g.enabledMoves(states.load(state, w), nil) {
 			g.apply(next.copyFrom(w), mv)
 			if v := g.violationIn(next); v.kind != NoViolation {
-				if rest = append(states.path(state), mv); g.confirmWin(v, slices.Concat(played, rest)) != nil {
+				rest = append(states.path(state), mv)
+				if g.confirmWin(v, slices.Concat(played, rest)) != nil {
 					return rest, nil
 				}
 				doubt = errors.New(gameText.T("doubt.unconfirmed"))
@@ -114,8 +119,14 @@ func (g *Game) shortestWin(played []move) (rest []move, doubt error) {
 }
 
 // moveNames holds the names of the moves that are not faults. Links contain them.
-var moveNames = map[moveKind]string{serve: "request", reconnect: "reconnect", proceed: "release", fire: "timer", expireSession: "abandon",
-	access: "account"}
+var moveNames = map[moveKind]string{
+	serve:         "request",
+	reconnect:     "reconnect",
+	proceed:       "release",
+	fire:          "timer",
+	expireSession: "abandon",
+	access:        "account",
+}
 
 // moveName returns the word for a kind of move, which is also the key of its message.
 func moveName(mv move) string {
@@ -125,10 +136,14 @@ func moveName(mv move) string {
 	return moveNames[mv.kind]
 }
 
+// hasAlternatives reports whether mv.arg chooses among several moves of one kind that a client may have: the orders of
+// a listing, or its timers.
+func (mv move) hasAlternatives() bool { return mv.kind == serve || mv.kind == fire }
+
 // moveID returns the text that stands for a move in links and on the command line, such as "c1.crash".
 func (g *Game) moveID(mv move) string {
 	id := g.plan.Processes[mv.client] + "." + moveName(mv)
-	if (mv.kind == serve || mv.kind == fire) && mv.arg > 0 {
+	if mv.hasAlternatives() && mv.arg > 0 {
 		id += fmt.Sprint(mv.arg + 1)
 	}
 	return id
@@ -144,11 +159,12 @@ func (g *Game) parseMoves(ids []string) (path []move, win *Finding, err error) {
 			allowed = append(allowed, g.moveID(mv))
 		}
 		k := slices.Index(allowed, id)
+		quoted := fmt.Sprintf("%.40q", id)
 		switch {
 		case win != nil || allowed == nil:
-			return nil, nil, errors.New(gameText.T("error.over", "n", i+1, "move", fmt.Sprintf("%.40q", id)))
+			return nil, nil, errors.New(gameText.T("error.over", "n", i+1, "move", quoted))
 		case k < 0:
-			return nil, nil, errors.New(gameText.T("error.move", "n", i+1, "move", fmt.Sprintf("%.40q", id), "allowed", i18n.JoinItems(allowed...)))
+			return nil, nil, errors.New(gameText.T("error.move", "n", i+1, "move", quoted, "allowed", i18n.JoinItems(allowed...)))
 		}
 		w.violation, path = violation{}, append(path, enabled[k])
 		g.apply(w, enabled[k])

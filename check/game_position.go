@@ -191,7 +191,7 @@ func (g *Game) moveNumber(mv move) int {
 	}
 	rows = append(rows, reconnect, expireSession, fire)
 	row := max(0, slices.Index(rows, mv.kind)) // a release or an access to the account takes the place of a request
-	if mv.kind == serve || mv.kind == fire {
+	if mv.hasAlternatives() {
 		row += int(mv.arg) * len(rows)
 	}
 	return row*len(g.plan.Processes) + int(mv.client) + 1

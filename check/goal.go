@@ -46,11 +46,15 @@ func (g *goal) forbids(halt error) bool {
 	return g.keepSession && errors.Is(halt, lock.ErrAcquireAfterStop)
 }
 
+// mustShare reports whether client i is one of those that must be able to hold the lock at once.
+func (g *goal) mustShare(i int) bool { return g.together&(1<<i) != 0 }
+
 // checkUnrelated reports a violation if client i has changed or deleted an unrelated znode.
 func (pc *propertyChecker) checkUnrelated(i int, changes []store.Change) {
 	for _, change := range changes {
 		if pc.goal.unrelated.has(change.Name) {
-			pc.report(violation{kind: InvariantViolated, client: i, invariant: "unchanged(" + change.Name + ")", znode: change.Name, symptom: changedUnrelated})
+			invariant := "unchanged(" + change.Name + ")"
+			pc.report(violation{kind: InvariantViolated, client: i, invariant: invariant, znode: change.Name, symptom: changedUnrelated})
 		}
 	}
 }
@@ -70,18 +74,26 @@ func (pc *propertyChecker) checkAcquire(i int, e *client.Event) {
 // isHoldersZnode reports whether r is an ephemeral znode of a holder. The oldest ephemeral znode also counts, because in
 // a queue its owner has the lock before its acquire returns.
 func (w *world) isHoldersZnode(r *store.Record) bool {
+	if r.Kind != store.Ephemeral {
+		return false
+	}
+	ownerHolds := len(w.holds[r.Session%len(w.clients)]) > 0
 	isOlder := func(other store.Record) bool { return other.Kind == store.Ephemeral && other.Czxid < r.Czxid }
-	return r.Kind == store.Ephemeral && (len(w.holds[r.Session%len(w.clients)]) > 0 || !slices.ContainsFunc(w.server.Records, isOlder))
+	return ownerHolds || !slices.ContainsFunc(w.server.Records, isOlder)
 }
 
 // mustRelease reports whether client i holds the lock and must eventually release it. A client in goal.together may
 // keep the lock for as long as only other such clients want it, so a lock that makes them take turns fails to progress.
 func (w *world) mustRelease(i int) bool {
-	if holds := len(w.clients[i].Holds) > 0; !holds || w.goal.together&(1<<i) == 0 {
-		return holds
+	if len(w.clients[i].Holds) == 0 {
+		return false
+	}
+	if !w.goal.mustShare(i) {
+		return true
 	}
 	for k := range w.clients {
-		if c := &w.clients[k]; w.goal.together&(1<<k) == 0 && (c.Busy || len(c.Holds) > 0) {
+		wantsLock := w.clients[k].Busy || len(w.clients[k].Holds) > 0
+		if wantsLock && !w.goal.mustShare(k) {
 			return true
 		}
 	}

@@ -165,5 +165,9 @@ func (g *graph) successors(state uint32) []uint32 {
 
 func (g *graph) memoryUsage() int {
 	const perValue = 320
-	return g.ranks.memoryUsage() + 8*len(g.slots) + 4*(len(g.chunks)*chunkRows*(g.width+2)+cap(g.firstEdge)+cap(g.edges)) + perValue*(len(g.clients.values)+len(g.shared.values))
+	slotBytes := 8 * len(g.slots)
+	rowBytes := 4 * len(g.chunks) * chunkRows * (g.width + 2)
+	edgeBytes := 4 * (cap(g.firstEdge) + cap(g.edges))
+	valueBytes := perValue * (len(g.clients.values) + len(g.shared.values))
+	return g.ranks.memoryUsage() + slotBytes + rowBytes + edgeBytes + valueBytes
 }

@@ -15,7 +15,8 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 		return msg.T("hint.share", "places", p.Recipe.Places)
 	}
 	failed := slices.ContainsFunc(t.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed || p.WantsLock() })
-	if !t.Kept() || !failed && len(t.Summary().Violations) == 0 {
+	wentWrong := failed || len(t.Summary().Violations) > 0
+	if !t.Kept() || !wentWrong {
 		return ""
 	}
 	type znode struct {

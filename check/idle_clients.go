@@ -30,14 +30,20 @@ func withIdleEnd(p *scenarios.Plan) *scenarios.Plan {
 // idle client is indistinguishable from a finished one, so the search can omit the states that [withIdleEnd] adds.
 func (m *model) reliesOnClose(w *world) bool {
 	for i := range w.clients {
-		c := &w.clients[i]
-		closing := c.Finished || !c.Busy && slices.ContainsFunc(c.Calls, isCloseRequest)
-		needsCleanup := c.Background || closing && w.ownsRecords(i)
+		needsCleanup := w.clients[i].Background || w.closesWithRecords(i)
 		if needsCleanup && closesAfterRelease(m.plan, m.plan.Job(m.plan.Processes[i])) {
 			return true
 		}
 	}
 	return false
+}
+
+// closesWithRecords reports whether client i has ended its job, or is ending it, while its session still owns a record.
+func (w *world) closesWithRecords(i int) bool {
+	c := &w.clients[i]
+	isClosing := !c.Busy && slices.ContainsFunc(c.Calls, isCloseRequest)
+	jobIsOver := c.Finished || isClosing
+	return jobIsOver && w.ownsRecords(i)
 }
 
 // staysIdle reports whether client i of a random run is idle and has chosen to remain so.

@@ -111,7 +111,10 @@ func (m *model) admittedClients(w *world) (set uint64) {
 	for i := range w.clients {
 		c := &w.clients[i]
 		mayShare := m.sharedLock && c.leases != ""
-		if mayShare && (len(c.Holds) > 0 || m.canFinishAlone(w, i)) {
+		if !mayShare {
+			continue
+		}
+		if len(c.Holds) > 0 || m.canFinishAlone(w, i) {
 			set |= 1 << i
 		}
 	}
@@ -141,7 +144,11 @@ func (m *model) ageSleeperLeases(w *world, i int, d time.Duration) {
 // canMove reports whether client i can receive a message or have a request served without waiting for a timer.
 func (w *world) canMove(i int) bool {
 	c := &w.clients[i]
-	return c.CanReceive || len(c.Calls) > 0 && !c.Offline && w.canServe(i)
+	if c.CanReceive {
+		return true
+	}
+	requestInFlight := len(c.Calls) > 0 && !c.Offline
+	return requestInFlight && w.canServe(i)
 }
 
 // canFinishAlone reports whether client i would complete its acquire or release without any move by another client.
@@ -161,10 +168,13 @@ func (m *model) canFinishAlone(w *world, i int) bool {
 func (m *model) expiresDuringRelease(w *world, i, k int) bool {
 	return !m.hasBackground && m.cachedBool(w, move{expireEarly, uint8(i), uint16(k)}, func(s *soloRun) bool {
 		c, r := &s.state.clients[i], &w.server.Records[k]
-		for left, held := m.timeLeft(s.state, i, r), false; c.leases.has(r.Name); {
+		left := m.timeLeft(s.state, i, r)
+		held := false // the run has passed the hold
+		for c.leases.has(r.Name) {
 			mv, ok := s.next(maxSoloMoves)
 			if c.CanProceed && !held {
-				mv, ok, held = move{kind: proceed, client: uint8(i)}, true, true
+				mv, ok = move{kind: proceed, client: uint8(i)}, true
+				held = true
 				s.now += m.maxHold[i]
 			}
 			if !ok || s.now >= left || s.renews(mv, r.Name) {
@@ -191,9 +201,10 @@ func (m *model) noteSleepInTransaction(w *world, i int) {
 			}
 			if mv.kind == serve && s.slept {
 				e := s.preview(s.state, i)
-				if slices.ContainsFunc(e.To.Records, func(r store.Record) bool {
+				isTooShort := func(r store.Record) bool {
 					return slices.Contains(e.Renewals, r.Name) && r.TTL+e.ClockLag <= s.now+m.maxHold[i]
-				}) {
+				}
+				if slices.ContainsFunc(e.To.Records, isTooShort) {
 					m.noteUnmodelled(msg.T("unmodelled.transaction-time", "at", position(m.recipe, s.state.clients[i].Calls[0].At)))
 					return true
 				}

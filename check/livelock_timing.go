@@ -19,13 +19,29 @@ func (s *searcher) canSleepOnTime(states []uint32) bool {
 	for _, state := range states {
 		var active uint16
 		for i, c := range s.graph.load(int(state), w).clients {
-			if c.CanReceive || len(c.Calls) > 0 && w.canServe(i) {
+			if w.hasMessageInFlight(i) {
 				active |= 1 << i
-			} else if !slices.ContainsFunc(c.Timers, func(t client.Timer) bool { return !t.Deadline && t.After < longSleep }) && len(c.Timers) > 0 {
+			} else if sleepsLong(c.Timers) {
 				sleepers |= 1 << i
 			}
 		}
 		activeSets = append(activeSets, active)
 	}
 	return slices.ContainsFunc(activeSets, func(active uint16) bool { return active&sleepers == 0 })
+}
+
+// hasMessageInFlight reports whether a message is on its way to client i, or the server can serve one of its requests.
+// Unlike canMove, it counts the request of a client that has yet to reconnect.
+func (w *world) hasMessageInFlight(i int) bool {
+	c := &w.clients[i]
+	if c.CanReceive {
+		return true
+	}
+	return len(c.Calls) > 0 && w.canServe(i)
+}
+
+// sleepsLong reports whether a client has timers, none of which wakes it before longSleep. A deadline wakes no client.
+func sleepsLong(timers []client.Timer) bool {
+	wakesSoon := func(t client.Timer) bool { return !t.Deadline && t.After < longSleep }
+	return len(timers) > 0 && !slices.ContainsFunc(timers, wakesSoon)
 }

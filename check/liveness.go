@@ -165,8 +165,11 @@ func (s *searcher) components() iter.Seq[[]uint32] {
 				for _, state := range members {
 					low[state] = finished
 				}
+				if s.done() {
+					return
+				}
 				hasCycle := len(members) > 1 || slices.Contains(next, f.state)
-				if s.done() || hasCycle && !yield(members) {
+				if hasCycle && !yield(members) {
 					return
 				}
 			}
@@ -205,7 +208,8 @@ func (s *searcher) buildComponent(states []uint32) *component {
 				fulfils = []obligation{w.obligationOf(mv)}
 				s.apply(next.copyFrom(w), mv)
 				fulfils = append(fulfils, removedObligations(w.server, next.server)...)
-				c.arcs[state] = append(c.arcs[state], arc{mv, to, fulfils, mv.kind == fire && w.clients[mv.client].Timers[mv.arg].Deadline})
+				isDeadline := mv.kind == fire && w.clients[mv.client].Timers[mv.arg].Deadline
+				c.arcs[state] = append(c.arcs[state], arc{mv, to, fulfils, isDeadline})
 			}
 		}
 	}
@@ -220,7 +224,13 @@ func (c *component) fairCycle(entry uint32, allowDeadlines bool) (cycle []move) 
 		resolvedBy := func(a arc) func(obligation) bool {
 			return func(o obligation) bool { return slices.Contains(a.fulfils, o) || !slices.Contains(c.pending[a.to], o) }
 		}
-		path := c.shortestPath(at, allowDeadlines, func(a arc) bool { return len(open) == 0 && a.to == entry || slices.ContainsFunc(open, resolvedBy(a)) })
+		isGoal := func(a arc) bool {
+			if len(open) == 0 {
+				return a.to == entry // only the way back remains
+			}
+			return slices.ContainsFunc(open, resolvedBy(a))
+		}
+		path := c.shortestPath(at, allowDeadlines, isGoal)
 		if path == nil {
 			return nil
 		}

@@ -36,10 +36,12 @@ func (m *model) findLockedOutClient(w *world, enabled []move) int {
 	// it had its whole timeout. Any other client is to blame if it completed an unsuccessful round of polling, or if
 	// it was waiting for a notification that never came.
 	first := run.sleeps[0]
-	polled, retries := slices.Contains(run.sleeps[1:], first), m.retryingWaits[first]
+	polled := slices.Contains(run.sleeps[1:], first)
 	hadWholeTimeout := polled && run.passedDeadline
-	waitedWithoutRetry := !retries && (polled || run.listened)
-	timedOutNeedlessly := run.timedOut && (hadWholeTimeout || waitedWithoutRetry)
+	waited := polled || run.listened
+	waitedWithoutRetry := waited && !m.retryingWaits[first]
+	isToBlame := hadWholeTimeout || waitedWithoutRetry
+	timedOutNeedlessly := run.timedOut && isToBlame
 	if w.clients[waiter].FreshAcquire || timedOutNeedlessly {
 		return waiter
 	}
@@ -54,7 +56,9 @@ func (w *world) loneWaiter(enabled []move) int {
 		return -1
 	}
 	for i := range w.clients {
-		if c := &w.clients[i]; len(c.Holds) > 0 || c.Busy && i != waiter {
+		c := &w.clients[i]
+		isRival := c.Busy && i != waiter
+		if len(c.Holds) > 0 || isRival {
 			return -1
 		}
 	}
@@ -98,7 +102,8 @@ func (m *model) waitAlone(w *world, waiter int) *loneWait {
 		if mv.kind == fire {
 			run.passedDeadline = run.passedDeadline || c.Timers[mv.arg].Deadline || c.Timers[mv.arg].OfJob
 		}
-		if mv.kind == timeOut || mv.kind == fire && !c.Timers[mv.arg].Deadline {
+		endsSleep := mv.kind == fire && !c.Timers[mv.arg].Deadline
+		if endsSleep || mv.kind == timeOut {
 			if run.sleeps == nil {
 				run.listened = c.Listening || mv.kind == timeOut
 			}
@@ -187,10 +192,11 @@ func (r *replay) confirmLockOut(c *counterexample) {
 			break
 		}
 		timers := r.world.Timers(node, "wake")
+		isDue := func(t sim.Choice) bool { return t.Due <= r.world.Now() }
 		if _, sent := r.inFlight(r.serverNode(0), node); sent {
 			r.deliverNext(r.serverNode(0), node)
 			r.deliver(c.client)
-		} else if held := r.world.BlockTimers(node); len(held) > 0 && !slices.ContainsFunc(timers, func(t sim.Choice) bool { return t.Due <= r.world.Now() }) {
+		} else if held := r.world.BlockTimers(node); len(held) > 0 && !slices.ContainsFunc(timers, isDue) {
 			r.fireOnServer(c.client, r.world.Meaning(held[0]))
 			r.deliver(c.client)
 		} else if len(timers) > 0 {

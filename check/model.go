@@ -82,20 +82,32 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	if err != nil {
 		return nil, err
 	}
-	m := &model{ctx: ctx, plan: standalonePlan(p), recipe: recipe, rules: newRules(p, o), maxHold: holdTimes(p), bounds: newTimeBounds(p, o),
-		delayedDelivery: o.Late || len(p.Always) > 0, timingCache: map[timingQuery]time.Duration{}, abstraction: a, expiryBudget: o.Budget[Expiry]}
+	m := &model{
+		ctx:             ctx,
+		plan:            standalonePlan(p),
+		recipe:          recipe,
+		rules:           newRules(p, o),
+		maxHold:         holdTimes(p),
+		bounds:          newTimeBounds(p, o),
+		delayedDelivery: o.Late || len(p.Always) > 0,
+		expiryBudget:    o.Budget[Expiry],
+		timingCache:     map[timingQuery]time.Duration{},
+		abstraction:     a,
+		retryingWaits:   map[trace.Spot]bool{},
+	}
 	instrumented := *m.plan
 	instrumented.Recipe = recipe
 	setup := instrumented.Setup(0, false)
-	m.locks, m.retryingWaits = setup.Locks, map[trace.Spot]bool{}
+	m.locks = setup.Locks
 	m.unorderedListings, _ = recipe.UnorderedListings()
 	m.sharedLock = recipe.Mentions("share")
 	_, m.hasBackground = recipe.Uses("background")
-	if serviceOf(p).Sessions {
-		m.maxHold = slices.Repeat([]time.Duration{forever}, len(p.Processes)) // a live client keeps its session, so it may hold the lock indefinitely
+	if serviceOf(p).Sessions { // a live client keeps its session, so it may hold the lock indefinitely
+		m.maxHold = slices.Repeat([]time.Duration{forever}, len(p.Processes))
 	}
 	m.server, err = serviceModels[recipe.On].newStore(recipe, &setup, o)
-	if _, m.readsWallClock = recipe.Uses("wall_clock"); m.readsWallClock && err == nil {
+	_, m.readsWallClock = recipe.Uses("wall_clock")
+	if m.readsWallClock && err == nil {
 		m.server.ExposeClock()
 		m.instantTimestamps = o.Budget[Expiry] == 0
 		m.delayedDelivery = m.delayedDelivery || !m.instantTimestamps // a client may also stall before it reads its clock
@@ -103,7 +115,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 	if recipe.Mentions("unique") {
 		m.tokens = newTokenIndex(p.Processes)
 	}
-	anonymous := !recipe.Mentions(".name") && (m.tokens == nil || recipe.Unobserved().Tokens)
+	anonymous := !observesClientName(recipe)
 	symmetric := !o.Apart && len(p.Always) == 0 && anonymous
 	for i, name := range p.Processes {
 		if symmetric && i > 0 && reflect.DeepEqual(p.Job(name), p.Job(p.Processes[i-1])) {
@@ -113,12 +125,26 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstrac
 			}
 			m.tokenTwins[i] = err == nil && m.server.SessionID(0) == 0
 		}
-		m.automata = append(m.automata, client.New(client.Config{Name: name, Program: setup.Program, DelayedDelivery: m.delayedDelivery,
-			Visible: visibleToClient(recipe),
-			Service: serviceOf(p), Connect: serviceModels[recipe.On].connect,
-			OnUnmodelled: m.noteOperation}))
+		m.automata = append(m.automata, client.New(client.Config{
+			Name:            name,
+			Program:         setup.Program,
+			Service:         serviceOf(p),
+			Connect:         serviceModels[recipe.On].connect,
+			DelayedDelivery: m.delayedDelivery,
+			Visible:         visibleToClient(recipe),
+			OnUnmodelled:    m.noteOperation,
+		}))
 	}
 	return m, err
+}
+
+// observesClientName reports whether a recipe can depend on its client's name, which is also part of each result of
+// unique().
+func observesClientName(r *lock.Recipe) bool {
+	if r.Mentions(".name") {
+		return true
+	}
+	return r.Mentions("unique") && !r.Unobserved().Tokens
 }
 
 func (m *model) close() {
@@ -181,7 +207,8 @@ func (w *world) session(i int) int32 { return int32(int(w.clients[i].restarts)*l
 // ownsRecords reports whether the server has a record that is tied to client i's session or connection.
 func (w *world) ownsRecords(i int) bool {
 	return slices.ContainsFunc(w.server.Records, func(r store.Record) bool {
-		return (r.Kind == store.Ephemeral || r.Kind == store.Transaction) && r.Session == int(w.session(i))
+		hasOwner := r.Kind == store.Ephemeral || r.Kind == store.Transaction
+		return hasOwner && r.Session == int(w.session(i))
 	})
 }
 
@@ -300,7 +327,8 @@ func (m *model) applyServerOp(w *world, op store.Op, byOperator bool) {
 func (m *model) notify(w *world, all []store.Notification) {
 	for _, n := range all {
 		for i := range w.clients {
-			if (n.To == store.AllSessions || n.To == int(w.session(i))) && w.clients[i].Observes(n.Message) {
+			isRecipient := n.To == store.AllSessions || n.To == int(w.session(i))
+			if isRecipient && w.clients[i].Observes(n.Message) {
 				m.applyInput(w, i, client.Input{Kind: client.Notify, Message: n.Message})
 			}
 		}

@@ -39,7 +39,10 @@ func supportsDowngrade(p *scenarios.Plan, downgrade []scenarios.Task) bool {
 		mv, ok := move{kind: proceed}, true
 		if s.state.clients[0].CanProceed {
 			holds--
-		} else if mv, ok = s.next(maxSoloMoves); !ok {
+		} else {
+			mv, ok = s.next(maxSoloMoves)
+		}
+		if !ok {
 			return false
 		}
 		s.apply(s.state, mv)

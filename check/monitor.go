@@ -51,8 +51,14 @@ func newMonitor(p *scenarios.Plan, r *rules, b timeBounds, seed uint64, operatio
 		}
 		p = p.WithOperator(name, slices.Repeat([]string{scenarios.Root + "/unused"}, operations))
 	}
-	m := &monitor{propertyChecker: newPropertyChecker(r, n), plan: p, bounds: b, trackers: make([]*client.Tracker, n), lastRequests: make([]sim.Message, n),
-		records: make([][]store.Record, len(p.Servers))}
+	m := &monitor{
+		propertyChecker: newPropertyChecker(r, n),
+		plan:            p,
+		bounds:          b,
+		trackers:        make([]*client.Tracker, n),
+		lastRequests:    make([]sim.Message, n),
+		records:         make([][]store.Record, len(p.Servers)),
+	}
 	m.stopwatch.clients = make([]clientTimes, n)
 	setup := p.Setup(seed, false)
 	job := setup.Program
@@ -64,7 +70,8 @@ func newMonitor(p *scenarios.Plan, r *rules, b timeBounds, seed uint64, operatio
 		job(process)
 	}
 	var err error
-	if m.sim, err = scenarios.Simulate(setup, false); err != nil {
+	m.sim, err = scenarios.Simulate(setup, false)
+	if err != nil {
 		return nil, err
 	}
 	m.world = m.sim.World()
@@ -114,7 +121,8 @@ func (m *monitor) handleClientEvent(i int, e *client.Event) {
 func (m *monitor) perform(s scenarios.Step) {
 	if m.err == nil && m.world.Err() == nil {
 		m.measureDelays(&s)
-		m.script, m.err = append(m.script, s), m.sim.Perform(&s)
+		m.script = append(m.script, s)
+m.err = m.sim.Perform(&s)
 		m.checkState()
 	}
 }
@@ -157,10 +165,12 @@ func (m *monitor) operate(verb, path string) {
 // on the checked properties.
 func (m *monitor) observe(c sim.Choice, take func()) {
 	var class trace.Class
+	var isRequest, isHeartbeat bool
 	if c.Message != nil {
 		class = c.Message.Tag().Class
+		isRequest = class == trace.Request || class == trace.Close
+		isHeartbeat = class.Heartbeat()
 	}
-	isRequest := c.Message != nil && (class == trace.Request || class == trace.Close)
 	znode := ""
 	if m.operations > 0 && c.Message != nil {
 		znode = c.Message.Describe().Path
@@ -170,7 +180,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	take()
 	from, server := int(c.From), int(c.Node-m.serverNode(0))
 	switch {
-	case c.Message != nil && class.Heartbeat() || !running:
+	case isHeartbeat || !running:
 	case resumed >= 0:
 		m.noteChanges(resumed, m.requestChanges(server, resumed))
 		if m.proc(resumed).Life == trace.Crashed {
@@ -203,8 +213,12 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 
 func (m *monitor) noteInterference(requester int, changes []store.Change) {
 	for _, change := range changes {
+		removesOthersRecord := change.Type == store.Removed && !m.history[requester].writtenRecords.has(change.Name)
+		if !removesOthersRecord {
+			continue
+		}
 		for i := range m.history {
-			if change.Type == store.Removed && m.history[i].writtenRecords.has(change.Name) && !m.history[requester].writtenRecords.has(change.Name) {
+			if m.history[i].writtenRecords.has(change.Name) {
 				m.deletion = deletion{m.plan.Processes[requester], change.Subject, m.plan.Processes[i], m.world.Now()}
 			}
 		}

@@ -55,6 +55,9 @@ func (mv move) hasClient() bool {
 	return mv.kind <= advanceClock || isClientFault
 }
 
+// expiresRecord reports whether the move ends the lifetime of a record, with or without a fault.
+func (mv move) expiresRecord() bool { return mv.kind == expireRecord || mv.kind == expireEarly }
+
 // needsOperator reports whether a replay leaves the move to an operator process.
 func (mv move) needsOperator() bool {
 	if f, isFault := mv.fault(); isFault {
@@ -160,8 +163,8 @@ func (m *model) dependsOnTTL(w *world, i int) bool {
 	}
 	op.Kind, op.Arg = store.ServeLate, m.minTTL(w).Milliseconds()
 	late := m.server.Apply(w.server, op)
-	return late.To != early.To || late.Reply != early.Reply ||
-		slices.ContainsFunc(early.Renewals, func(name string) bool { return !slices.Contains(late.Renewals, name) })
+	isSkippedWhenLate := func(name string) bool { return !slices.Contains(late.Renewals, name) }
+	return late.To != early.To || late.Reply != early.Reply || slices.ContainsFunc(early.Renewals, isSkippedWhenLate)
 }
 
 // apply applies a move to w. Any violation that it causes is left in w.violation.
@@ -175,8 +178,11 @@ func (m *model) apply(w *world, mv move) {
 	f, isFault := mv.fault()
 	if isFault {
 		w.faultsLeft[f]--
-		m.faultsFired[f], w.sawFault = true, w.sawFault || f != Crash
-		w.faultAffectsAll = w.faultAffectsAll || f != Crash && !f.breaksOnlyConnection()
+		m.faultsFired[f] = true
+		if f != Crash { // a crash explains no error of another client
+			w.sawFault = true
+			w.faultAffectsAll = w.faultAffectsAll || !f.breaksOnlyConnection()
+		}
 	}
 	switch mv.kind {
 	case serve:

@@ -49,11 +49,13 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 		}
 	}
 	const maxMixes = 500
-	for n, mixes, uses := 1, 1, len(p.JobVariants()); mixed && n <= len(p.Processes); n++ {
-		if p.Recipe.DeclaredModes() != nil {
-			uses = len(p.Recipe.DeclaredModes())
-		}
-		if mixes = mixes * (uses + n - 1) / n; mixes > maxMixes {
+	modes := len(p.JobVariants())
+	if declared := p.Recipe.DeclaredModes(); mixed && declared != nil {
+		modes = len(declared)
+	}
+	for n, mixes := 1, 1; mixed && n <= len(p.Processes); n++ {
+		mixes = mixes * (modes + n - 1) / n // the number of multisets of n modes
+		if mixes > maxMixes {
 			return nil, errors.New(msg.T("error.mixes", "n", len(p.Processes), "max", maxMixes))
 		}
 	}
@@ -68,7 +70,8 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 			mixes = Mixes(mixes[0])
 		}
 		for i := range mixes {
-			if mixes[i], err = Plan(w.Apply(mixes[i]), retries); err != nil {
+			mixes[i], err = Plan(w.Apply(mixes[i]), retries)
+			if err != nil {
 				return nil, err
 			}
 		}

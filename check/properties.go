@@ -102,6 +102,14 @@ func (c *clientHistory) lostLock() bool {
 	return c.lostRecords != "" || c.sessionExpired || c.wroteStaleTimestamp || c.deletedZnode != ""
 }
 
+// seesDeletion reports whether a request for the given znode could reveal that an operator deleted the client's own.
+func (c *clientHistory) seesDeletion(znode string) bool {
+	if c.deletedZnode == "" {
+		return false
+	}
+	return znode == c.deletedZnode || znode == path.Dir(c.deletedZnode)
+}
+
 // sharedHistory holds the facts about the whole run's past that the properties depend on.
 type sharedHistory struct {
 	account         resource.Account
@@ -142,9 +150,17 @@ type rules struct {
 }
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
-	return &rules{maxPermits: p.Recipe.Places, inOrder: InOrder(p), usesAccount: p.UsesAccount(), maxRequests: o.requestLimit(p),
-		strictErrors: o.strictErrors, operatorSet: operatorSet(p), goal: o.goal, replaceParent: o.replaceParent,
-		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && o.Budget[Takeover] == 0} // a takeover may reset any counter
+	return &rules{
+		maxPermits:      p.Recipe.Places,
+		inOrder:         InOrder(p),
+		usesAccount:     p.UsesAccount(),
+		maxRequests:     o.requestLimit(p),
+		strictErrors:    o.strictErrors,
+		operatorSet:     operatorSet(p),
+		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && o.Budget[Takeover] == 0, // a takeover may reset any counter
+		replaceParent:   o.replaceParent,
+		goal:            o.goal,
+	}
 }
 
 func newPropertyChecker(r *rules, clients int) propertyChecker {
@@ -276,15 +292,15 @@ func (pc *propertyChecker) noteRequest(i int, znode string, changes []store.Chan
 	}
 	c := &pc.history[i]
 	isWaiter := c.acquiring && len(pc.holds[i]) == 0
-	seesDeletion := c.deletedZnode != "" && (znode == c.deletedZnode || znode == path.Dir(c.deletedZnode))
-	if isWaiter && seesDeletion {
+	if isWaiter && c.seesDeletion(znode) {
 		c.deletedZnode = ""
 	}
 	if isWaiter && !pc.sawFault {
 		c.lostRecords = "" // a waiter's records may expire normally, and the recipe must cope with that
 	}
 	if c.acquiring && pc.maxRequests > 0 {
-		if c.requests = min(c.requests, int32(pc.maxRequests)) + 1; int(c.requests) > pc.maxRequests {
+		c.requests = min(c.requests, int32(pc.maxRequests)) + 1 // the count is part of the state, so it must stay bounded
+		if int(c.requests) > pc.maxRequests {
 			pc.report(violation{kind: TooManyRequests, client: i})
 		}
 	}
@@ -320,7 +336,9 @@ func (pc *propertyChecker) noteChanges(i int, changes []store.Change) {
 			c.wroteStaleTimestamp = change.Type == store.Outdated
 			pc.outlivedLease = pc.outlivedLease || c.wroteStaleTimestamp
 		}
-		c.hasArrived = c.hasArrived || c.hasRequested && isSequential(change.Name)
+		if !c.hasArrived && c.hasRequested {
+			c.hasArrived = isSequential(change.Name)
+		}
 	}
 }
 

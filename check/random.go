@@ -53,7 +53,8 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 		}
 		r.observations.merge(observations{firedInRandomRuns: run.faultsFired})
 		isNew := kind != NoViolation && *r.findingSlot(kind) == nil
-		if !isNew || kind == Stuck && progressProved {
+		isOnlySlow := kind == Stuck && progressProved
+		if !isNew || isOnlySlow {
 			continue
 		}
 		if excess := run.outOfBounds(); excess != "" {
@@ -68,7 +69,9 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 			return run == simpler
 		})
 		f := &Finding{steps: len(run.script)}
-		if *r.findingSlot(kind) = f.record(ctx, run.monitor, run.plan, s.seed); *r.findingSlot(kind) == nil && ctx.Err() == nil {
+		recorded := f.record(ctx, run.monitor, run.plan, s.seed)
+		*r.findingSlot(kind) = recorded
+		if recorded == nil && ctx.Err() == nil {
 			r.addDoubt(msg.T("doubt.unrecorded", "violation", kind.describe(p)))
 		}
 	}
@@ -99,6 +102,8 @@ type action struct {
 	run func()
 }
 
+// runSchedule performs one random run. It stops at the first violation, but goes on after one of kind NeedsFencing
+// unless stopAtFencing is true, so that a bug later in the run is still found.
 func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, bounds timeBounds, s schedule, stopAtFencing bool) (*timedRun, error) {
 	p, deletions := *plan, 0
 	p.World.Jitter, p.Jobs = s.jitter, maps.Clone(p.Jobs)
@@ -118,7 +123,12 @@ func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, bounds
 	}
 	defer m.close()
 	s.faults = slices.Clone(s.faults)
-	r := &timedRun{monitor: m, schedule: s, releaseAt: make([]time.Duration, len(s.clients)), releaseScheduled: make([]bool, len(s.clients))}
+	r := &timedRun{
+		monitor:          m,
+		schedule:         s,
+		releaseAt:        make([]time.Duration, len(s.clients)),
+		releaseScheduled: make([]bool, len(s.clients)),
+	}
 	if s.order != nil {
 		r.setChildOrder(s.order)
 	}
@@ -153,7 +163,8 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 	progress, lastProgress, stallLimit := 0, time.Duration(0), stallTime
 	stepped := false // the world has taken a step since the last action
 	for ; r.steps < maxRunSteps && r.err == nil && ctx.Err() == nil; r.steps++ {
-		if kind := r.violation.kind; kind != NoViolation && (kind != NeedsFencing || stopAtFencing) {
+		isTolerated := r.violation.kind == NeedsFencing && !stopAtFencing
+		if r.violation.kind != NoViolation && !isTolerated {
 			r.finished = true
 			if stepped { // even at the instant of the last action, as after a resume, the script must wait for the step
 				r.waitUntil(max(r.now(), r.scriptTime+time.Microsecond))
@@ -169,8 +180,9 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 		next, pending := r.world.Next()
 		stalled := max(r.now(), time.Duration(next.Due))-lastProgress > stallLimit
 		atRest := func() bool { return r.sim.Settled() || stalled || !pending }
+		precedesStep := func(a action) bool { return !pending || a.due < time.Duration(next.Due) }
 		switch {
-		case len(r.agenda) > 0 && (!pending || time.Duration(next.Due) > r.agenda[0].due):
+		case len(r.agenda) > 0 && precedesStep(r.agenda[0]):
 			a := r.agenda[0]
 			r.agenda = r.agenda[1:]
 			r.noteContention(a.due)
@@ -186,7 +198,8 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 		case stalled || !pending:
 			// Do not report a stall if a step is still pending and the run has stored a timestamp, because the recipe
 			// may treat the timestamp as expired at any later time.
-			if r.finished = !r.sawTimestamps || !pending; r.finished {
+			r.finished = !r.sawTimestamps || !pending
+			if r.finished {
 				r.report(violation{kind: Stuck, client: r.busyClient(), symptom: stalledRun})
 				r.waitUntil(lastProgress + max(r.plan.World.Redis.Lease, r.plan.World.Timeout)*3/2)
 			}

@@ -32,7 +32,9 @@ func (r *timedRun) injectScheduled(f scheduledFault) bool {
 			r.history[k].sessionExpired = r.history[k].sessionExpired || r.sawTimestamps
 		}
 		node := server
-		if usesWallClock(r.plan) && (f.afterMessages%2 == 0 || !serviceOf(r.plan).Leases) {
+		// The server's clock matters only if it has leases. If both clocks matter, afterMessages serves as a coin toss.
+		prefersClient := !serviceOf(r.plan).Leases || f.afterMessages%2 == 0
+		if usesWallClock(r.plan) && prefersClient {
 			node = client
 		}
 		return r.tryInject(fault.Fault{Kind: fault.JumpClock, Node: node, By: r.longestLease() + time.Second})

@@ -47,7 +47,8 @@ func (x *rankIndex) newPattern(text string) pattern {
 	id, known := x.templates[template]
 	if !known {
 		id = uint32(len(x.templates))
-		x.templates[template], x.bytes = id, x.bytes+len(template)
+		x.templates[template] = id
+		x.bytes += len(template)
 	}
 	return pattern{id, counters}
 }
@@ -92,8 +93,10 @@ func (x *rankIndex) find(row []uint32) (state int, found bool) {
 			key = binary.AppendUvarint(key, uint64(rank))
 		}
 	}
-	if state, found = x.states[string(key)]; !found {
-		x.states[string(key)], x.bytes = x.graph.size, x.bytes+len(key)+48
+	state, found = x.states[string(key)]
+	if !found {
+		x.states[string(key)] = x.graph.size
+		x.bytes += len(key) + 48
 	}
 	return state, found
 }

@@ -88,8 +88,10 @@ func countReleases(path []move) (n int) {
 // mayRelax reports whether a counterexample may use a longer lease and longer holds, which the verdict then prints as
 // its bounds. That requires that both have their default values and that the recipe does not set a lease of its own.
 func (m *model) mayRelax(o *Options) bool {
-	hasDefaultLease := m.plan.World.Redis.Lease == defaultLease && (!m.sawLeases || m.recipe.Mentions(".lease"))
-	hasDefaultHolds := m.bounds.maxHolds != nil && !slices.ContainsFunc(m.bounds.maxHolds, func(d time.Duration) bool { return d != defaultHold })
+	setsOwnLease := m.sawLeases && !m.recipe.Mentions(".lease")
+	hasDefaultLease := m.plan.World.Redis.Lease == defaultLease && !setsOwnLease
+	isChosen := func(hold time.Duration) bool { return hold != defaultHold }
+	hasDefaultHolds := m.bounds.maxHolds != nil && !slices.ContainsFunc(m.bounds.maxHolds, isChosen)
 	return !o.HoldChosen && hasDefaultLease && hasDefaultHolds
 }
 
@@ -97,9 +99,8 @@ func (m *model) mayRelax(o *Options) bool {
 // expiry can be postponed. The variant is more likely to replay, because waiting for an expiry in the simulator can
 // pass deadlines that the later moves depend on.
 func (m *model) postponeExpiries(c *counterexample, o *Options) (later *counterexample) {
-	expires := func(mv move) bool { return mv.kind == expireRecord || mv.kind == expireEarly }
 	for k := 0; k+1 < len(c.path) && c.kind != Stuck; k++ {
-		if !expires(c.path[k]) || expires(c.path[k+1]) {
+		if !c.path[k].expiresRecord() || c.path[k+1].expiresRecord() {
 			continue
 		}
 		swapped, w := *c, m.initialState(o.Budget)
@@ -161,7 +162,8 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 		r.report(c.violation)
 	}
 	// With longer holds, any lock that takes over from a slow holder would fail.
-	blamesSlowHolder := pace.relaxed && (r.stopwatch.liveExpiry || r.deletion != (deletion{}))
+	lockWasTakenOver := r.stopwatch.liveExpiry || r.deletion != (deletion{})
+	blamesSlowHolder := pace.relaxed && lockWasTakenOver
 	if r.err != nil || !reproduced() || blamesSlowHolder {
 		return nil, ""
 	}
@@ -215,23 +217,30 @@ func (r *replay) startAll(done func() bool) {
 func (r *replay) deadlocked() bool {
 	for i := range r.trackers {
 		_, sending := r.inFlight(r.serverNode(0), trace.Node(i))
-		if r.proc(i).Life != trace.Crashed && (sending || len(r.world.Timers(trace.Node(i), "wake")) > 0) {
+		canGoOn := sending || len(r.world.Timers(trace.Node(i), "wake")) > 0
+		if canGoOn && r.proc(i).Life != trace.Crashed {
 			return false
 		}
 	}
 	return r.busyClient() >= 0
 }
 
-// maxLaps is the maximum number of times that a replay repeats a cycle while checking that no lease expiry ends the
-// livelock.
-const maxLaps = 20_000
+// minLaps and maxLaps bound the number of times that a replay repeats a cycle while checking that no lease expiry ends
+// the livelock.
+const minLaps, maxLaps = 3, 20_000
 
 // confirmLivelock repeats the counterexample's cycle, and reports the violation if no client makes progress. It keeps
 // only the first repetition in the script, and returns the time at which that repetition ends.
 func (r *replay) confirmLivelock(c *counterexample) (elapsed time.Duration) {
 	r.narrate(msg.English().T("run.cycle"))
 	progress, end, scriptLen := r.progress, r.now()+2*r.longestLease(), 0
-	needsLap := func(lap int) bool { return lap < 3 || r.now() < end && lap < maxLaps }
+	needsLap := func(lap int) bool {
+		if lap < minLaps {
+			return true
+		}
+		leaseMayExpire := r.now() < end
+		return leaseMayExpire && lap < maxLaps
+	}
 	for lap := 0; r.err == nil && r.progress == progress && needsLap(lap); lap++ {
 		for _, mv := range c.cycle {
 			r.applyMove(mv)

@@ -236,10 +236,16 @@ func (r *replay) expire(rec store.Record) {
 	}
 	if serviceOf(r.plan).Tree {
 		r.fireTimer(server, scenarios.Step{Text: "sweep"})
-	} else if next, pending := r.inFlight(server, trace.NoNode); pending && r.resumedClient(next) < 0 && !slices.Contains(r.world.Timers(server, "block"), next) {
+	} else if next, pending := r.inFlight(server, trace.NoNode); pending && !r.isBlockTimer(next) {
 		r.deliverNext(server, trace.NoNode)
 	}
 	r.inspectServers()
+}
+
+// isBlockTimer reports whether a timer of the server resumes or ends a blocked request. The model has moves of its own
+// for those, so an expiry must not fire them.
+func (r *replay) isBlockTimer(c sim.Choice) bool {
+	return r.resumedClient(c) >= 0 || slices.Contains(r.world.Timers(r.serverNode(0), "block"), c)
 }
 
 func (r *replay) expireSession(i int, znode string) {

@@ -28,9 +28,24 @@ type Report struct {
 
 // NewReport returns the report for an outcome. retries is the value that was passed to [Plan].
 func NewReport(r *Outcome, retries int) Report {
-	report := Report{Lock: r.Plan.Lock, Processes: r.Plan.Processes, Faults: map[string]int{}, Again: retries, Verdict: string(r.Status()),
-		States: r.States, Depth: r.Depth, Rounds: rounds(r.Plan), Complete: r.Complete, Runs: r.Runs, Reasons: r.reasons(), Warnings: r.warnings(),
-		Assumptions: r.assumptions(), NotTried: flagNames(r.untriedFaults(), ""), Unfired: flagNames(r.Unfired, ""), Unreached: r.Unreached}
+	report := Report{
+		Lock:        r.Plan.Lock,
+		Processes:   r.Plan.Processes,
+		Faults:      map[string]int{},
+		Again:       retries,
+		Verdict:     string(r.Status()),
+		States:      r.States,
+		Depth:       r.Depth,
+		Rounds:      rounds(r.Plan),
+		Complete:    r.Complete,
+		Runs:        r.Runs,
+		Reasons:     r.reasons(),
+		Warnings:    r.warnings(),
+		Assumptions: r.assumptions(),
+		NotTried:    flagNames(r.untriedFaults(), ""),
+		Unfired:     flagNames(r.Unfired, ""),
+		Unreached:   r.Unreached,
+	}
 	for f, n := range r.faultBudget() {
 		if f < int(NumFaults) || n > 0 {
 			report.Faults[Fault(f).String()] = n

@@ -27,7 +27,9 @@ func (s *searcher) findRescue(state int, w *world, enabled []move) {
 		c := &w.clients[i]
 		// Without watches, or after a fault, a plain pause is the usual way to try again.
 		mayPause := !serviceOf(s.plan).Tree || w.sawFault || s.rescueReplays >= maxPauseReplays
-		if !c.started || c.Proc.Phase != trace.Acquiring || len(c.Timers) == 0 || mayPause && !c.Listening {
+		pausesNormally := mayPause && !c.Listening
+		waitsWithTimer := c.started && c.Proc.Phase == trace.Acquiring && len(c.Timers) > 0
+		if !waitsWithTimer || pausesNormally {
 			continue
 		}
 		run := s.waitAlone(w, i)
@@ -35,13 +37,16 @@ func (s *searcher) findRescue(state int, w *world, enabled []move) {
 			continue
 		}
 		path := s.graph.path(state)
-		if slices.ContainsFunc(path, func(mv move) bool { return mv.kind == expireRecord || mv.kind == expireEarly }) {
+		if slices.ContainsFunc(path, move.expiresRecord) {
 			return // the end of a lease notifies nobody
 		}
 		s.rescueReplays++
 		v := violation{kind: Stuck, client: i, symptom: rescued}
 		f, _ := s.replay(&counterexample{violation: v, path: append(path, run.path...)}, s.options, pacing{})
-		if f != nil && (c.Listening || f.polls()) {
+		if f == nil {
+			return
+		}
+		if missedWakeup := c.Listening || f.polls(); missedWakeup {
 			s.result.Rescue = f
 		}
 		return

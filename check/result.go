@@ -100,10 +100,11 @@ const (
 
 // Status returns the verdict.
 func (r *Result) Status() Status {
+	checkedFully := r.Holds() || r.randomOnly // where no search applies, random runs are all that can be done
 	switch {
 	case r.Mistake != nil:
 		return Fail
-	case r.Fencing != nil && (r.Holds() || r.randomOnly):
+	case r.Fencing != nil && checkedFully:
 		return FencingNeeded
 	case r.Holds():
 		return Pass

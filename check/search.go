@@ -23,7 +23,8 @@ func Search(ctx context.Context, p *scenarios.Plan, o Options) (*Result, error) 
 		r, err = search(ctx, p, &o, lock.Abstraction{})
 	}
 	if err == nil && r.unbounded && !r.ignoredDelays { // the growing value may be only a backoff counter
-		if coarse, err := search(ctx, p, &o, lock.Abstraction{WidenLoops: true, IgnoreDelays: true}); err == nil && (coarse.Holds() || coarse.Mistake != nil) {
+		coarse, err := search(ctx, p, &o, lock.Abstraction{WidenLoops: true, IgnoreDelays: true})
+		if err == nil && coarse.isConclusive() {
 			r = coarse
 		}
 	}
@@ -37,6 +38,9 @@ func Search(ctx context.Context, p *scenarios.Plan, o Options) (*Result, error) 
 	}
 	return r, nil
 }
+
+// isConclusive reports whether the check has either found a bug or shown that there is none.
+func (r *Result) isConclusive() bool { return r.Mistake != nil || r.Holds() }
 
 // errTooCoarse means that the result may be an artifact of the abstraction.
 var errTooCoarse = errors.New("the recipe must be searched exactly")
@@ -118,7 +122,8 @@ func (s *searcher) explore() (limit string) {
 			s.apply(next.copyFrom(w), mv)
 			s.result.Steps++
 			s.checkCounters(state, w.server, next.server)
-			if to := g.add(next, state, mv); s.mayRecur(w, mv) {
+			to := g.add(next, state, mv)
+			if s.mayRecur(w, mv) {
 				g.edges = append(g.edges, uint32(to))
 			}
 			if next.violation.kind != NoViolation {
@@ -173,7 +178,8 @@ func (s *searcher) confirm(v violation, state int, c counterexample) {
 		return
 	}
 	c.violation, c.path = v, append(s.graph.path(state), c.path...)
-	if *slot = s.reproduce(&c, s.options); *slot != nil {
+	*slot = s.reproduce(&c, s.options)
+	if *slot != nil {
 		s.unconfirmed[v.kind] = 0
 		return
 	}

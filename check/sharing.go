@@ -34,7 +34,8 @@ func (pr *prober) sharing(ctx context.Context) (*Outcome, error) {
 	o := Options{Apart: true, MostStates: variantStates, ignoreDelays: pr.out.ignoredDelays, goal: goal{together: 1<<0 | 1<<1}}
 	r, err := Search(ctx, firstClients(p, len(jobs)).WithJobs(jobs), o)
 	if err == nil && r.Mistake != nil {
-		if r.Mistake.noteUnshared(); r.Mistake.symptom == unshared || r.Mistake.symptom == unsharedLivelock {
+		r.Mistake.noteUnshared()
+		if r.Mistake.symptom == unshared || r.Mistake.symptom == unsharedLivelock {
 			pr.out.Unshared = r.Mistake
 		}
 	}

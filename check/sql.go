@@ -81,10 +81,11 @@ func (r *replay) fireOnServer(i int, meaning string) {
 func (r *replay) exchangeNotices(i int) {
 	deliver := func(to, from trace.Node) bool {
 		c, sent := r.inFlight(to, from)
-		if sent = sent && c.Message.Describe().Aim.AboutWait(); sent {
+		isNotice := sent && c.Message.Describe().Aim.AboutWait()
+		if isNotice {
 			r.deliverNext(to, from)
 		}
-		return sent
+		return isNotice
 	}
 	for deliver(trace.Node(i), r.serverNode(0)) || deliver(r.serverNode(0), trace.Node(i)) {
 	}

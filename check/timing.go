@@ -45,7 +45,8 @@ func (m *model) newSoloRun(from *world, i int) *soloRun {
 			return
 		}
 		s.due = dueTimes(s.due, t.KeptTimers, t.To.Timers, s.now)
-		s.acquireFailed = s.acquireFailed || slices.ContainsFunc(t.Events, func(e client.Event) bool { return e.Kind == client.AcquireAbandoned })
+		abandonsAcquire := func(e client.Event) bool { return e.Kind == client.AcquireAbandoned }
+		s.acquireFailed = s.acquireFailed || slices.ContainsFunc(t.Events, abandonsAcquire)
 		if s.onKeptTimers != nil {
 			s.onKeptTimers(t.KeptTimers)
 		}
@@ -148,7 +149,8 @@ func (m *model) ageLeases(w *world, i, timer int) {
 	m.ageSleeperLeases(w, i, c.Timers[timer].After)
 	var limit time.Duration
 	for _, r := range w.server.Records {
-		if c.leases.has(r.Name) && (r.OpenEnded || r.TTL <= m.maxHold[i]) {
+		mayEndDuringHold := r.OpenEnded || r.TTL <= m.maxHold[i]
+		if mayEndDuringHold && c.leases.has(r.Name) {
 			limit = max(limit, min(r.TTL, m.maxHold[i]))
 		}
 	}
@@ -231,7 +233,8 @@ func (s *soloRun) keepsAlive(r *store.Record) bool {
 		// client acquires the lock. If it is too short, it will expire during the hold instead.
 		acquiredAtOnce := acquiring && !s.slept
 		outlastsHold := s.now+hold < left && c.leases.has(r.Name)
-		if c.Proc.Phase == trace.Holding && (acquiredAtOnce || outlastsHold) {
+		lastsLongEnough := acquiredAtOnce || outlastsHold
+		if c.Proc.Phase == trace.Holding && lastsLongEnough {
 			return true
 		}
 		mv, ok := s.next(maxSoloMoves)
@@ -269,7 +272,8 @@ func (m *model) canRecurOnTime(w *world, mv move) bool {
 		s.onKeptTimers = func(kept uint64) { index = indexAfter(index, kept) }
 		for index >= 0 {
 			next, ok := s.next(limit)
-			if !ok || next.kind == fire && int(next.arg) == index {
+			missesDeadline := next.kind == fire && int(next.arg) == index
+			if !ok || missesDeadline {
 				return true
 			}
 			s.apply(s.state, next)
@@ -325,5 +329,6 @@ func (w *world) hasCompetingTimestamps() bool {
 			}
 		}
 	}
-	return writers > 1 && (records > 1 || nested)
+	mayHaveSeveral := records > 1 || nested // a composite record can hold a timestamp in each field or row
+	return writers > 1 && mayHaveSeveral
 }

@@ -59,11 +59,13 @@ func leadsToProgress(t *trace.Trace, node trace.Node, start int) bool {
 	c := t.Cursor()
 	last := c.At(start - 1).At
 	for i := start; i < t.Len(); i++ {
-		switch e := c.At(i); {
+		e := c.At(i)
+		sendsAfterSleep := e.Kind == trace.Send && e.At > last
+		switch {
 		case e.Node != node:
 		case e.Kind == trace.Phase:
 			return true
-		case e.Kind == trace.Send && e.At > last || i > start+200:
+		case sendsAfterSleep || i > start+200:
 			return false
 		default:
 			last = e.At

@@ -74,7 +74,8 @@ func (s *searcher) valuesOnPath(state int) map[trackedValue]map[string]bool {
 			seen[w.server] = true
 			add(msg.T("value.server"), 2*maxVariableValues, w.server.Key)
 			for _, r := range w.server.Records {
-				add(messagesFor(s.plan).T("value.record", "name", digitsPattern.ReplaceAllString(r.Subject, "N")), maxRecordValues, r.Name+r.Value)
+				name := messagesFor(s.plan).T("value.record", "name", digitsPattern.ReplaceAllString(r.Subject, "N"))
+				add(name, maxRecordValues, r.Name+r.Value)
 			}
 		}
 	}

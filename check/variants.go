@@ -53,8 +53,8 @@ func (pr *prober) checkVariant(ctx context.Context, apply func(*scenarios.Plan) 
 		if len(p.Always) > 0 { // invariants may name any client, and describe only the scenario's own jobs
 			continue
 		}
-		if p = apply(firstClients(p, clients)); p != nil {
-			mixes = append(mixes, p)
+		if variant := apply(firstClients(p, clients)); variant != nil {
+			mixes = append(mixes, variant)
 		}
 	}
 	if mixes == nil {

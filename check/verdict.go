@@ -218,10 +218,12 @@ func (out *Outcome) holdAssumptions() []string {
 	}
 	hold, lease := holdTime(p), p.World.Redis.Lease
 	key := "assume.hold"
-	switch usesLeases := serviceOf(p).Leases && out.mayHaveLeases(); {
+	usesLeases := serviceOf(p).Leases && out.mayHaveLeases()
+	dependsOnHold := out.holdLimited && out.Mistake == nil // a run with a longer hold might have changed the verdict
+	switch {
 	case timing == relaxedLease:
 		hold, lease = longLease/2, longLease
-	case !usesLeases && (!out.holdLimited || out.Mistake != nil):
+	case !usesLeases && !dependsOnHold:
 		return []string{msg.T("assume.any-hold")}
 	case !usesLeases:
 		key = "assume.hold-only"
@@ -256,7 +258,8 @@ func (out *Outcome) explorationSummary() (lines []string) {
 func (out *Outcome) untriedFaults() (faults []Fault) {
 	for i, n := range out.faultBudget() {
 		f := Fault(i)
-		implied := out.Budget[LostConnection] > 0 && (f == LostRequest || f == LostReply)
+		losesMessage := f == LostRequest || f == LostReply
+		implied := losesMessage && out.Budget[LostConnection] > 0 // a connection that breaks at any time covers both
 		if n == 0 && f.appliesTo(out.Plan) && !implied {
 			faults = append(faults, f)
 		}

@@ -29,7 +29,9 @@ func (m *model) noteWallClock(i int, from *client.State, in client.Input, t *cli
 		m.noteOperation("wall_clock()", *t.ClockRead)
 	}
 	in.Now--
-	if m.keepsClockReading = !slices.Equal(m.automata[i].Step(from, in).To.Variables, t.To.Variables); m.keepsClockReading {
+	earlier := m.automata[i].Step(from, in)
+	m.keepsClockReading = !slices.Equal(earlier.To.Variables, t.To.Variables)
+	if m.keepsClockReading {
 		m.noteUnmodelled(msg.T("unmodelled.wall-clock", "at", position(m.recipe, *t.ClockRead)))
 	}
 }
@@ -39,8 +41,13 @@ func (m *model) noteWallClock(i int, from *client.State, in client.Input, t *cli
 // the budget includes Expiry faults. A suppressed move has no effect but stays enabled, so that a cycle that never
 // takes it still counts as unfair.
 func (m *model) blocksClockAdvance(w *world, mv move) bool {
-	advances := mv.kind == advanceClock || mv.kind == expireRecord && w.server.Records[mv.arg].Kind == store.Timestamp
-	return m.instantTimestamps && advances && slices.ContainsFunc(w.clients, func(c clientState) bool { return c.started && c.SendsTimestamp })
+	if !m.instantTimestamps {
+		return false
+	}
+	expiresTimestamp := mv.kind == expireRecord && w.server.Records[mv.arg].Kind == store.Timestamp
+	advances := mv.kind == advanceClock || expiresTimestamp
+	sendsTimestamp := func(c clientState) bool { return c.started && c.SendsTimestamp }
+	return advances && slices.ContainsFunc(w.clients, sendsTimestamp)
 }
 
 // clockFrozen reports whether the recipe reads a clock that never advances. This happens if the model has recognized no

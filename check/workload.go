@@ -88,7 +88,8 @@ func modeJobs(p *scenarios.Plan) (jobs [][]scenarios.Task) {
 	onlyDeclared := len(all) > 1 && p.Recipe.DeclaredModes() != nil
 	for i, job := range all {
 		downgrade := i > 0 && countAcquires(job) > 1
-		if onlyDeclared && (i == 0 || downgrade) {
+		isUndeclared := i == 0 || downgrade // the first job names no mode
+		if onlyDeclared && isUndeclared {
 			continue
 		}
 		if downgrade {
@@ -113,6 +114,7 @@ func holdTimes(p *scenarios.Plan) (all []time.Duration) {
 	var walk func([]scenarios.Task, int)
 	walk = func(tasks []scenarios.Task, times int) {
 		for _, t := range tasks {
+			takesTime := t.Does == "hold" || t.Does == "wait"
 			switch {
 			case t.Does == "acquire":
 				depth++
@@ -121,7 +123,7 @@ func holdTimes(p *scenarios.Plan) (all []time.Duration) {
 				}
 			case t.Does == "release":
 				depth = max(0, depth-1)
-			case depth > 0 && (t.Does == "hold" || t.Does == "wait"):
+			case depth > 0 && takesTime:
 				held += t.For * time.Duration(times)
 				if t.For == 0 {
 					held = max(held, p.World.Redis.Lease/2)

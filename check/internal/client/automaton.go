@@ -140,7 +140,8 @@ const maxCachedProcesses = 16
 
 // New returns the automaton of a client. The caller must close it.
 func New(c Config) *Automaton {
-	return &Automaton{Config: c, States: []*State{{next: map[Input]*Transition{}}}, byKey: map[string]*State{}, requests: map[string]*store.Request{}}
+	initial := &State{next: map[Input]*Transition{}}
+	return &Automaton{Config: c, States: []*State{initial}, byKey: map[string]*State{}, requests: map[string]*store.Request{}}
 }
 
 // Close stops the automaton's coroutines.
@@ -176,7 +177,8 @@ func (a *Automaton) Step(from *State, in Input) *Transition {
 				t.KeptTimers |= 1 << i
 			}
 		}
-		if a.cache = append(a.cache, cachedProcess{p, t.To}); len(a.cache) > maxCachedProcesses {
+		a.cache = append(a.cache, cachedProcess{p, t.To})
+		if len(a.cache) > maxCachedProcesses {
 			a.cache[0].stop()
 			a.cache = slices.Delete(a.cache, 0, 1)
 		}

@@ -23,7 +23,8 @@ func (p *process) deliver(in Input) {
 		p.proc.Waiting = p.proc.Waiting && in.Message.TimedOut()
 		p.pop, p.inbox = nil, append(p.inbox, Input{Kind: Reply, Message: in.Message})
 	default:
-		if p.inbox = append(p.inbox, in); !p.DelayedDelivery && len(p.inbox) == 1 {
+		p.inbox = append(p.inbox, in)
+		if !p.DelayedDelivery && len(p.inbox) == 1 {
 			p.receive()
 		}
 	}

@@ -64,7 +64,7 @@ func (p *process) notify(m *store.Message) {
 		}
 	}
 	for _, w := range p.watches {
-		if w.name == m.Topic && (m.Event == zk.EventDeleted || (m.Event == zk.EventChildrenChanged) == (w.kind == childWatch)) {
+		if w.name == m.Topic && w.isTriggeredBy(m.Event) {
 			// An existence watch does not fire if the znode is created and deleted again while the client is offline.
 			w.missed = w.kind != existWatch || m.Event != zk.EventDeleted
 		}
@@ -75,6 +75,17 @@ func (p *process) notify(m *store.Message) {
 	if p.connected {
 		p.fireWatches()
 	}
+}
+
+// isTriggeredBy reports whether an event on the watched znode triggers this kind of watch.
+func (s *source) isTriggeredBy(event zk.EventType) bool {
+	switch event {
+	case zk.EventDeleted:
+		return true
+	case zk.EventChildrenChanged:
+		return s.kind == childWatch
+	}
+	return s.kind != childWatch
 }
 
 func (p *process) fireWatches() {
@@ -102,7 +113,8 @@ func (p *process) disconnect() {
 		}
 		p.setView(trace.Disconnected)
 	}
-	p.lostWhileIdle = p.lostWhileIdle || p.Service.Transactions && p.connected && len(p.calls) == 0
+	betweenStatements := p.Service.Transactions && p.connected && len(p.calls) == 0
+	p.lostWhileIdle = p.lostWhileIdle || betweenStatements
 	p.connected = false
 	p.abortBlockingPop()
 	p.failCalls(nil)

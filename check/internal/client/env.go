@@ -107,7 +107,8 @@ func (e env) Wait(sources ...zk.Source) zk.Source {
 	}
 	i := slices.IndexFunc(waits, (*source).take)
 	if i < 0 {
-		e.proc.Waiting = e.proc.Waiting || t.isMain && e.proc.CanWait()
+		startsWaiting := t.isMain && e.proc.CanWait()
+		e.proc.Waiting = e.proc.Waiting || startsWaiting
 		t.waits = waits
 		e.block()
 		i = slices.Index(waits, t.wokenBy)

@@ -22,15 +22,23 @@ func (p *process) snapshot() *State {
 	}
 	sessionEnded := p.sessionError() != nil
 	stateless := !p.Service.Sessions && !p.Service.Transactions
-	if len(p.tasks) == 0 && (sessionEnded || stateless) {
+	leavesNothingOpen := sessionEnded || stateless
+	if len(p.tasks) == 0 && leavesNothingOpen {
 		return p.finishedState(p.proc)
 	}
-	s := &State{Proc: p.proc, Access: p.access, Busy: p.tracker.Busy(), CanReceive: len(p.inbox) > 0,
-		Offline: p.proc.View == trace.Disconnected, Connected: p.connected}
+	s := &State{
+		Proc:       p.proc,
+		Access:     p.access,
+		Busy:       p.tracker.Busy(),
+		CanReceive: len(p.inbox) > 0,
+		Offline:    p.proc.View == trace.Disconnected,
+		Connected:  p.connected,
+	}
 	if !sessionEnded {
 		s.Holds = p.tracker.Holds
 	}
-	s.FreshAcquire = p.proc.Phase == trace.Acquiring && slices.ContainsFunc(p.events, func(e Event) bool { return e.Kind == AcquireStarted })
+	startsAcquire := func(e Event) bool { return e.Kind == AcquireStarted }
+	s.FreshAcquire = p.proc.Phase == trace.Acquiring && slices.ContainsFunc(p.events, startsAcquire)
 
 	e := newEncoder(p)
 	e.add(p.proc.Phase, p.proc.View, p.proc.Waiting && p.DelayedDelivery, p.connected, p.lostWhileIdle, s.FreshAcquire, p.access)
@@ -56,14 +64,20 @@ func (p *process) snapshot() *State {
 		}
 		if t.isMain {
 			s.At = t.pos
-			s.Listening = p.pop != nil || p.connected && slices.ContainsFunc(t.waits, p.firedByServer)
+			awaitsNotification := p.connected && slices.ContainsFunc(t.waits, p.firedByServer)
+			s.Listening = p.pop != nil || awaitsNotification
 		}
 	}
 	p.encodeConnection(s, e)
 	p.timers = slices.DeleteFunc(p.timers, func(t *source) bool { return t.kind == deadline && !slices.Contains(e.sources, t) })
 	for _, t := range p.timers {
 		e.add("timer", e.source(t))
-		s.Timers = append(s.Timers, Timer{After: t.delay, Deadline: t.kind == deadline, OfJob: t.kind == jobTimer, OnServer: t.kind == serverTimer})
+		s.Timers = append(s.Timers, Timer{
+			After:    t.delay,
+			Deadline: t.kind == deadline,
+			OfJob:    t.kind == jobTimer,
+			OnServer: t.kind == serverTimer,
+		})
 	}
 	if len(s.Timers) > maxTimers {
 		e.Opaque = "more than 64 pending timers"

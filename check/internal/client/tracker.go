@@ -59,7 +59,8 @@ var _ lock.Probe = (*Tracker)(nil)
 
 // Busy reports whether the client is in a call that must eventually return.
 func (t *Tracker) Busy() bool {
-	return t.Function != "" && t.phase != trace.Running || t.phase == trace.Acquiring
+	inRecipeCall := t.Function != "" && t.phase != trace.Running
+	return inRecipeCall || t.phase == trace.Acquiring
 }
 
 func (t *Tracker) report(kind EventKind) { t.Report(Event{Kind: kind, Holds: t.Holds}) }
@@ -75,7 +76,8 @@ func (t *Tracker) Enter(l *lock.Lock, function string) {
 // Leave implements lock.Probe.
 func (t *Tracker) Leave(l *lock.Lock, r lock.Return) {
 	t.Function = ""
-	if r.Function != "give_up" && (r.Err != nil || r.Function != "share") {
+	isSuccessfulShare := r.Function == "share" && r.Err == nil
+	if r.Function != "give_up" && !isSuccessfulShare {
 		t.Failure = r
 	}
 	if r.Function == "acquire" && r.Err != nil {
@@ -142,7 +144,8 @@ func (t *Tracker) Phase(phase trace.ProcPhase, part trace.Hold, reason string) {
 func (t *Tracker) removeHold(released Hold) {
 	for _, exact := range []bool{true, false} {
 		for i, h := range slices.Backward(t.Holds) {
-			if h.Hold == released.Hold && (!exact || slices.Equal(h.Resources, released.Resources)) {
+			resourcesMatch := !exact || slices.Equal(h.Resources, released.Resources)
+			if h.Hold == released.Hold && resourcesMatch {
 				t.Holds = slices.Concat(t.Holds[:i], t.Holds[i+1:])
 				return
 			}

@@ -59,7 +59,8 @@ func nextSequence(stat zk.Stat) int32 { return (stat.Cversion + stat.NumChildren
 func (s *zkServer) counters() []znodeCounters {
 	if s.cachedCounters == nil {
 		for z := range s.core.Znodes() {
-			s.cachedCounters = append(s.cachedCounters, znodeCounters{z.Path, [Zxid]int32{nextSequence(z.Stat), z.Stat.Version + offsets[Version]}})
+			values := [Zxid]int32{Sequence: nextSequence(z.Stat), Version: z.Stat.Version + offsets[Version]}
+			s.cachedCounters = append(s.cachedCounters, znodeCounters{z.Path, values})
 		}
 	}
 	return s.cachedCounters

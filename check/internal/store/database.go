@@ -92,12 +92,14 @@ func (s *sqlServer) apply(op Op, from *State, e *Effect) {
 // unmodelledFeature returns a description of any behavior of a statement that the model may miss, or "" if there is
 // none.
 func (s *sqlServer) unmodelledFeature(r *Request, step database.Step) string {
-	switch s.matchedRows[r] |= uint8(min(step.Matched, 2)); {
+	const oneRowAndSeveral = 1<<0 | 1<<1
+	s.matchedRows[r] |= uint8(min(step.Matched, 2))
+	switch {
 	case step.Dialect != "":
 		return "SQL that runs as in SQLite (" + step.Dialect + ")"
 	case step.UsesRowID:
 		return "rowid"
-	case s.matchedRows[r] == 3:
+	case s.matchedRows[r] == oneRowAndSeveral:
 		return "an UPDATE or DELETE that matches sometimes one row and sometimes several"
 	case !r.Options.Stepwise && database.ProbesLocks(r.SQL), s.reusesSerials && s.engine.ReadsSerial(r.SQL):
 		return "a keyword or column name that is put together at run time"
@@ -124,7 +126,8 @@ func RowRecords(engine *database.Engine) (records []Record) {
 	for _, row := range rows {
 		value := formatLiterals(row.Values)
 		if i := Find(records, row.Subject); i >= 0 {
-			records[i].Value, records[i].Composite = records[i].Value+value, true
+			records[i].Value += value
+			records[i].Composite = true
 		} else {
 			records = append(records, Record{Name: row.Subject, Subject: row.Subject, Value: value})
 		}

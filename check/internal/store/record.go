@@ -57,8 +57,10 @@ func (r *Record) TimestampExpired(now int64) bool {
 
 // expiresBefore reports whether r has a known expiry time that is earlier than that of old, its previous version.
 func (r *Record) expiresBefore(old *Record) bool {
-	expires := r.Kind == Volatile || r.Kind == Timestamp && !r.OpenEnded
-	return expires && (r.ExpiresAt < old.ExpiresAt || old.ExpiresAt == 0)
+	isFixedTimestamp := r.Kind == Timestamp && !r.OpenEnded
+	hasKnownExpiry := r.Kind == Volatile || isFixedTimestamp
+	isEarlier := r.ExpiresAt < old.ExpiresAt || old.ExpiresAt == 0 // 0 means that old would never have expired
+	return hasKnownExpiry && isEarlier
 }
 
 // ChangeType specifies what happened to a record.
@@ -115,7 +117,14 @@ func TrackLifetimes(before, records []Record, now int64, lease time.Duration) []
 		if at == 0 {
 			continue
 		}
-		stamp := Record{Name: r.Name + " (timestamp)", Subject: r.Name, Value: strconv.FormatInt(at, 10), Kind: Timestamp, ExpiresAt: at, Composite: r.Composite}
+		stamp := Record{
+			Name:      r.Name + " (timestamp)",
+			Subject:   r.Name,
+			Value:     strconv.FormatInt(at, 10),
+			Kind:      Timestamp,
+			ExpiresAt: at,
+			Composite: r.Composite,
+		}
 		if old := Find(before, r.Name); old >= 0 && latestTimestamp(before[old].Value) == at {
 			k := Find(before, stamp.Name)
 			if k < 0 {

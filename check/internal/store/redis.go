@@ -158,7 +158,8 @@ func (s *redisServer) serve(op Op, now int64, e *Effect) {
 		if write[0] != "PUBLISH" {
 			e.writtenSubjects = append(e.writtenSubjects, write[1])
 		}
-		if write[0] == "PEXPIREAT" || write[0] == "SET" && slices.Contains(write[3:], "PXAT") {
+		setsWithExpiry := write[0] == "SET" && slices.Contains(write[3:], "PXAT")
+		if write[0] == "PEXPIREAT" || setsWithExpiry {
 			e.Renewals = append(e.Renewals, write[1])
 		}
 	}

@@ -37,6 +37,11 @@ type Message struct {
 	Blocked bool // the request has no reply yet and blocks on the server until a [Wakeup]
 }
 
+// hasTimestamp reports whether a reply from Redis or a database contains a Unix time. m may be nil.
+func (m *Message) hasTimestamp() bool {
+	return m != nil && HasTimestamp(fmt.Sprint(m.Redis)+formatLiterals(m.SQL.Rows...))
+}
+
 // Notification is an unsolicited message from the server.
 type Notification struct {
 	To int // recipient session, or AllSessions
@@ -163,14 +168,21 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 		MarkOutdated(e.Changes, fmt.Sprint(*op.Request)+formatLiterals(op.Request.Values), now, m.lease)
 	}
 	MarkStalled(e.Changes, e.clock, now, m.lease)
-	exposed := from.clockExposed || e.Reply != nil && latestTimestamp(fmt.Sprint(e.Reply.Redis)+formatLiterals(e.Reply.SQL.Rows...)) != 0
+	exposed := from.clockExposed || e.Reply.hasTimestamp()
 	e.To = m.intern(&State{Records: records, now: now, clockExposed: exposed, server: next}, rest)
 	for _, r := range records {
-		if slices.Contains(e.writtenSubjects, r.Subject) && !slices.ContainsFunc(e.Changes, func(c Change) bool { return c.Name == r.Name }) {
+		if !slices.Contains(e.writtenSubjects, r.Subject) {
+			continue
+		}
+		changed := slices.ContainsFunc(e.Changes, func(c Change) bool { return c.Name == r.Name })
+		if !changed {
 			e.Changes = append(e.Changes, Change{Record: r, Type: Renewed})
 		}
-		wroteTimestamp := r.Kind == Timestamp && slices.Contains(e.writtenSubjects, r.Subject)
-		if wroteTimestamp && (e.ReadsClock || !slices.Contains(from.Records, r)) {
+		if r.Kind != Timestamp {
+			continue
+		}
+		// The model's clock may not have advanced since the last write, so a fresh reading can equal the stored one.
+		if isFresh := e.ReadsClock || !slices.Contains(from.Records, r); isFresh {
 			e.Renewals = append(e.Renewals, r.Name)
 		}
 	}

@@ -26,6 +26,9 @@ type VisibleStat struct {
 	Offset CounterSet // counters that clients see with an offset; see ExtractCounters
 }
 
+// AnyZxid reports whether the recipe can observe one of a znode's zxids.
+func (v *VisibleStat) AnyZxid() bool { return v.Czxid || v.Mzxid || v.Pzxid }
+
 type zkServer struct {
 	core *zkcore.Core
 	// sessions holds the session IDs. EndSession only deletes a session's ephemeral znodes and leaves it open, so that
@@ -68,7 +71,8 @@ func (*zkServer) Expiring(int64)        {}
 func (s *zkServer) apply(op Op, from *State, e *Effect) {
 	switch op.Kind {
 	case Serve:
-		if e.Reply = s.serve(op.Session, s.removeOffset(op.Request.ZK), e); e.Reply.Err != nil {
+		e.Reply = s.serve(op.Session, s.removeOffset(op.Request.ZK), e)
+		if e.Reply.Err != nil {
 			s.core = from.server.(*zkServer).core // roll back: a failed write would only consume a zxid
 		}
 	case EndSession:
@@ -157,7 +161,8 @@ func (s *zkServer) completeOp(r zk.Request, reply zk.Reply, e *Effect) zk.Reply 
 }
 
 func (s *zkServer) maskStat(stat zk.Stat) zk.Stat {
-	v, stat := &s.visible, s.addOffsets(stat)
+	v := &s.visible
+	stat = s.addOffsets(stat)
 	return zk.Stat{
 		Czxid: keepIf(v.Czxid, stat.Czxid), Mzxid: keepIf(v.Mzxid, stat.Mzxid), Pzxid: keepIf(v.Pzxid, stat.Pzxid),
 		Ctime: keepIf(v.Times, stat.Ctime), Mtime: keepIf(v.Times, stat.Mtime),
@@ -198,7 +203,7 @@ func (s *zkServer) inspect() ([]Record, string) {
 			rest = append(rest, "emptied;"...)
 		}
 	}
-	if s.visible.Czxid || s.visible.Mzxid || s.visible.Pzxid {
+	if s.visible.AnyZxid() {
 		rest = fmt.Append(rest, s.offsetZxid(s.core.Zxid()))
 	}
 	return records, string(rest)
@@ -238,7 +243,14 @@ func compareWithoutDigits(a, b string) int {
 }
 
 func znodeRecord(z *zkcore.Znode) Record {
-	r := Record{Name: z.Path, Subject: z.Path, Czxid: z.Stat.Czxid, Value: string(z.Data), Composite: z.Stat.NumChildren > 0, TTL: time.Duration(z.TTL) * time.Millisecond}
+	r := Record{
+		Name:      z.Path,
+		Subject:   z.Path,
+		Value:     string(z.Data),
+		TTL:       time.Duration(z.TTL) * time.Millisecond,
+		Composite: z.Stat.NumChildren > 0,
+		Czxid:     z.Stat.Czxid,
+	}
 	emptied := !r.Composite && z.Stat.Cversion > 0
 	switch {
 	case z.Mode == zk.Ephemeral:
