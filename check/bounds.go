@@ -112,7 +112,8 @@ func (m *monitor) startAcquire(i int, nested bool) {
 
 // measureHolds adds the time since its previous call to the holds that were in progress.
 func (m *monitor) measureHolds() {
-	s, stalled := &m.stopwatch, false
+	s := &m.stopwatch
+	stalled := false
 	for i, limit := range m.bounds.maxHolds {
 		c := &s.clients[i]
 		within := c.held <= limit+holdTolerance
@@ -155,7 +156,8 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 	holdInProgress := slices.ContainsFunc(m.stopwatch.clients, func(c clientTimes) bool { return c.countFrom == 0 })
 	waitersMatter := !awaitsAbandonedLease && !holdInProgress
 	for i := range m.bounds.maxHolds {
-		c, p := &m.stopwatch.clients[i], m.proc(i)
+		c := &m.stopwatch.clients[i]
+		p := m.proc(i)
 		usesLock := len(m.holds[i]) > 0 || p.Phase == trace.Releasing
 		blocksAsWaiter := waitersMatter && m.history[i].writtenRecords != ""
 		blocksOthers := usesLock || blocksAsWaiter
@@ -193,7 +195,8 @@ func (m *monitor) leasesEndingWithin(d time.Duration) (live, abandoned bool) {
 	for _, r := range m.records[0] {
 		if r.CanExpire() && r.Kind != store.Container && m.timeLeft(0, &r) <= d {
 			reliedOn := slices.ContainsFunc(m.history, func(c clientHistory) bool { return c.writtenRecords.has(r.Name) })
-			live, abandoned = live || reliedOn, abandoned || !reliedOn
+			live = live || reliedOn
+			abandoned = abandoned || !reliedOn
 		}
 	}
 	return live, abandoned

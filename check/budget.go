@@ -75,7 +75,8 @@ func (f Fault) appliesTo(p *scenarios.Plan) bool {
 // faultBudget returns the budget for every kind of fault, including those that only random runs inject.
 func (o *Options) faultBudget() (all [numAllFaults]int) {
 	copy(all[:], o.Budget[:])
-	all[partition], all[clockJump] = o.Partitions, o.ClockJumps
+	all[partition] = o.Partitions
+	all[clockJump] = o.ClockJumps
 	return all
 }
 

@@ -60,7 +60,8 @@ func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*
 	}
 	if o.Budget != (Budget{}) {
 		const maxStates = 50_000 // the verdict is known, so limit the search for a simpler counterexample
-		o.Budget, o.MostStates = Budget{}, min(cmp.Or(o.MostStates, maxStates), maxStates)
+		o.Budget = Budget{}
+		o.MostStates = min(cmp.Or(o.MostStates, maxStates), maxStates)
 		if faultless, err := searchSizes(ctx, sizes, o); err != nil || faultless.Mistake != nil {
 			return faultless, err
 		}
@@ -96,7 +97,8 @@ func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Ou
 			} else {
 				out.merge(r)
 			}
-			o.ignoreDelays, o.ranked = r.ignoredDelays, r.ranked
+			o.ignoreDelays = r.ignoredDelays
+			o.ranked = r.ranked
 			fencing = cmp.Or(fencing, r.Fencing)
 			out.Fencing = fencing
 			if !out.Complete {
@@ -113,7 +115,8 @@ func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Ou
 // crossCheck performs the random runs that follow a search. It also makes the verdict inconclusive if no client ever
 // acquired the lock, or if the lock has enough permits for all clients at once.
 func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *Options) error {
-	proved, runs := out.Holds(), cmp.Or(o.Runs, fallbackRuns)
+	proved := out.Holds()
+	runs := cmp.Or(o.Runs, fallbackRuns)
 	if proved || out.hitLimit {
 		runs = cmp.Or(o.Runs, crossCheckRuns)
 	}

@@ -55,7 +55,8 @@ func (s *searcher) checkCounters(state int, before, after *store.State) {
 		mayCatchUp := before != after && !s.graph.ranks.areHighest(before.Incremented(after), state)
 		if readsDigits || mayCatchUp {
 			c.restartWith = new(*s.options)
-			c.restartWith.ranked, c.restartWith.exactCounters = store.CounterSet{}, true
+			c.restartWith.ranked = store.CounterSet{}
+			c.restartWith.exactCounters = true
 		}
 	case c.rankable != store.CounterSet{} && after.ID > c.newestServer:
 		c.newestServer = after.ID

@@ -79,7 +79,8 @@ func scriptFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
 	if err != nil {
 		return nil, err
 	}
-	f, r := &Finding{Run: run, steps: len(p.Script)}, run.Result
+	f := &Finding{Run: run, steps: len(p.Script)}
+	r := run.Result
 	failed := slices.IndexFunc(run.Trace.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed })
 	fencingHeld := r.Writes.Accepted != 0 && r.Account.Lost == 0 // fencing makes an overlap harmless
 	switch {
@@ -88,10 +89,13 @@ func scriptFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
 	case len(r.Violations) > 0 && !fencingHeld:
 		f.What = TooManyHolders
 	case len(r.Waiting) > 0:
-		f.What, f.client, f.function = Stuck, r.Waiting[0], "acquire"
+		f.What = Stuck
+		f.client = r.Waiting[0]
+		f.function = "acquire"
 		f.symptom = leftWaiting
 	case failed >= 0:
-		f.What, f.client = UnexpectedError, run.Trace.Name(trace.Node(failed))
+		f.What = UnexpectedError
+		f.client = run.Trace.Name(trace.Node(failed))
 	case r.AcquireError != "":
 		f.What = UnexpectedError
 	default:
@@ -124,7 +128,8 @@ func firstRound(p *scenarios.Plan) (acquire, release scenarios.Task) {
 		job = job[0].Do
 	}
 	if i := slices.IndexFunc(job, func(t scenarios.Task) bool { return t.Does == "acquire" }); i >= 0 {
-		acquire.Lock, acquire.Mode = job[i].Lock, job[i].Mode
+		acquire.Lock = job[i].Lock
+		acquire.Mode = job[i].Mode
 	}
 	release = acquire
 	release.Does = "release"

@@ -29,7 +29,7 @@ func (m *model) faultMoves(w *world, list []move) []move {
 		}
 		hasSession := svc.Sessions && !w.history[i].sessionExpired
 		holdsDatabaseLocks := svc.Leases && w.ownsRecords(i)
-add(hasSession || holdsDatabaseLocks, Expiry, i, 0)
+		add(hasSession || holdsDatabaseLocks, Expiry, i, 0)
 		pending := len(c.Calls)
 		if c.Offline {
 			pending = 0
@@ -66,7 +66,8 @@ func (f Fault) breaksOnlyConnection() bool {
 }
 
 func (m *model) applyFault(w *world, f Fault, i, arg int) {
-	c, session := &w.clients[i], w.session(i)
+	c := &w.clients[i]
+	session := w.session(i)
 	switch {
 	case f == Deletion:
 		m.applyServerOp(w, store.Op{Kind: store.Remove, Arg: int64(arg)}, true)

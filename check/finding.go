@@ -101,7 +101,8 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 
 // recordScript is like record for a finding that lacks only its run.
 func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script []scenarios.Step, seed uint64) *Finding {
-	p, s := *plan, *plan.Scenario
+	p := *plan
+	s := *plan.Scenario
 	// The player opens at the first narration, so the script must start with one.
 	found := msg.English().T("run.found", "violation", f.describe(storedMessages(plan)))
 	p.Script = append([]scenarios.Step{{Kind: scenarios.Say, Text: found}}, script...)
@@ -112,7 +113,9 @@ func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script
 	s.Title = p.Recipe.Name
 	s.Chapter = msg.English().T("run.chapter")
 	s.Goal = msg.English().T("run.goal")
-	s.Tags, s.Questions, s.Beside = nil, nil, ""
+	s.Tags = nil
+	s.Questions = nil
+	s.Beside = ""
 	if f.What != RuntimeError {
 		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish, Text: f.closingText()})
 	}

@@ -87,7 +87,9 @@ func (g *Game) confirmWin(v violation, path []move) *Finding {
 // shortestWin returns the fewest moves that win after the given ones. If it finds none, both results are nil only if
 // none exists; otherwise doubt says why the search cannot tell.
 func (g *Game) shortestWin(played []move) (rest []move, doubt error) {
-	states, w, next := newGraph(len(g.automata)), g.stateAfter(played), g.newWorld()
+	states := newGraph(len(g.automata))
+	w := g.stateAfter(played)
+	next := g.newWorld()
 	if g.violationIn(w).kind != NoViolation {
 		doubt = errors.New(gameText.T("doubt.unconfirmed"))
 	}
@@ -166,7 +168,8 @@ func (g *Game) parseMoves(ids []string) (path []move, win *Finding, err error) {
 		case k < 0:
 			return nil, nil, errors.New(gameText.T("error.move", "n", i+1, "move", quoted, "allowed", i18n.JoinItems(allowed...)))
 		}
-		w.violation, path = violation{}, append(path, enabled[k])
+		w.violation = violation{}
+		path = append(path, enabled[k])
 		g.apply(w, enabled[k])
 		win = g.confirmWin(g.violationIn(w), path)
 	}

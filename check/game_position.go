@@ -77,7 +77,8 @@ func (g *Game) Play(ctx context.Context, moves []string) (*Position, error) {
 		return nil, err
 	}
 	w := g.stateAfter(path)
-	p.Score, p.Code = g.score(p, w), g.code(p.Trace)
+	p.Score = g.score(p, w)
+	p.Code = g.code(p.Trace)
 	if win != nil {
 		return p, p.setWin(g.challenge, win)
 	}
@@ -96,7 +97,8 @@ func (p *Position) setWin(c *scenarios.Challenge, win *Finding) (err error) {
 	}
 	v := win.locate()
 	p.Board = board.NewWin(win.Run.Plan, p.Trace)
-	p.Board.Headline, p.Board.Cause = v.headline, i18n.Text(c.Conclusion)
+	p.Board.Headline = v.headline
+	p.Board.Cause = i18n.Text(c.Conclusion)
 	p.Verdict = []string{gameText.T("won", "n", len(p.Moves), "par", p.Par, "violation", win), explanation}
 	if win.What == LostUpdate {
 		account := view.AccountAt(p.Trace, p.Trace.Len())
@@ -201,15 +203,18 @@ func (g *Game) moveNumber(mv move) int {
 func (g *Game) advise(p *Position, path []move) {
 	switch rest, doubt := g.shortestWin(path); {
 	case rest != nil:
-		p.Outlook, p.Best = Winnable, g.moveID(rest[0])
+		p.Outlook = Winnable
+		p.Best = g.moveID(rest[0])
 		best := slices.IndexFunc(p.Choices, func(c Choice) bool { return c.ID == p.Best })
 		p.Nudge = gameText.T("nudge", "text", gameText.T("nudge."+g.challenge.Name))
 		p.Hint = gameText.N("hint", len(rest), "move", p.Choices[best].Text)
 	case doubt != nil:
-		p.Outlook, p.Hint = Undecided, gameText.T("undecided", "why", doubt)
+		p.Outlook = Undecided
+		p.Hint = gameText.T("undecided", "why", doubt)
 		p.Verdict = []string{p.Hint}
 	default:
-		p.Outlook, p.Hint = DeadEnd, gameText.T("dead-end")
+		p.Outlook = DeadEnd
+		p.Hint = gameText.T("dead-end")
 		p.Verdict = []string{p.Hint}
 	}
 }

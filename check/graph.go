@@ -46,7 +46,8 @@ func (in *interner[T]) id(v *T, guess uint32) uint32 {
 	id, known := in.ids[*v]
 	if !known {
 		id = uint32(len(in.values))
-		in.ids[*v], in.values = id, append(in.values, *v)
+		in.ids[*v] = id
+		in.values = append(in.values, *v)
 	}
 	return id
 }
@@ -55,7 +56,8 @@ const chunkRows = 1 << 11
 
 func newGraph(clients int) *graph {
 	g := &graph{width: clients + 1, slots: make([]uint64, 1<<10), firstEdge: []uint32{0}}
-	g.clients.ids, g.shared.ids = map[packedClient]uint32{}, map[packedShared]uint32{}
+	g.clients.ids = map[packedClient]uint32{}
+	g.shared.ids = map[packedShared]uint32{}
 	return g
 }
 
@@ -93,7 +95,8 @@ func (g *graph) add(w *world, parent int, mv move) int {
 	}
 	row[g.width-1] = g.shared.id(&packedShared{w.sharedHistory, w.server, w.faultsLeft}, row[g.width-1])
 
-	h, mask := hashRow(row), uint64(len(g.slots)-1)
+	h := hashRow(row)
+	mask := uint64(len(g.slots) - 1)
 	at := h & mask
 	for ; g.slots[at] != 0; at = (at + 1) & mask {
 		if state := int(uint32(g.slots[at])) - 1; g.slots[at]>>32 == h && slices.Equal(g.row(state)[:g.width], row) {

@@ -24,7 +24,9 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 		name    string
 	}
 	parents := map[znode]string{}
-	phases, waited, faults := make([]trace.ProcPhase, len(t.Nodes)), false, false
+	phases := make([]trace.ProcPhase, len(t.Nodes))
+	waited := false                  // some client has waited
+	faults := false                  // some fault has occurred
 	started := map[trace.Node]bool{} // clients that have requested the lock
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {

@@ -68,10 +68,12 @@ func (m *model) elapsedHold(w *world, i int) time.Duration {
 
 // noteRenewal resets the age of a record whose lifetime client i has started or extended.
 func (m *model) noteRenewal(w *world, i int, name string) {
-	w.clients[i].leases, w.clients[i].leaseAge = w.clients[i].leases.with(name), 0
+	w.clients[i].leases = w.clients[i].leases.with(name)
+	w.clients[i].leaseAge = 0
 	for k := range w.clients {
 		if c := &w.clients[k]; c.leases.has(name) {
-			c.timeUsed, c.countedHolders = c.timeUsed.with(name, 0), 0
+			c.timeUsed = c.timeUsed.with(name, 0)
+			c.countedHolders = 0
 		}
 	}
 	w.clients[i].charge(name, -m.elapsedHold(w, i)) // the elapsed hold does not count against the new lease
@@ -167,7 +169,8 @@ func (m *model) canFinishAlone(w *world, i int) bool {
 // caller has already established that the record outlasts the hold itself.
 func (m *model) expiresDuringRelease(w *world, i, k int) bool {
 	return !m.hasBackground && m.cachedBool(w, move{expireEarly, uint8(i), uint16(k)}, func(s *soloRun) bool {
-		c, r := &s.state.clients[i], &w.server.Records[k]
+		c := &s.state.clients[i]
+		r := &w.server.Records[k]
 		left := m.timeLeft(s.state, i, r)
 		held := false // the run has passed the hold
 		for c.leases.has(r.Name) {

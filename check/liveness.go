@@ -152,7 +152,8 @@ func (s *searcher) components() iter.Seq[[]uint32] {
 					if to := next[f.edge]; low[to] == 0 {
 						visit(to)
 					} else {
-						low[f.state], f.edge = min(low[f.state], low[to]), f.edge+1
+						low[f.state] = min(low[f.state], low[to])
+						f.edge++
 					}
 					continue
 				}
@@ -249,7 +250,8 @@ func (c *component) shortestPath(from uint32, allowDeadlines bool, isGoal func(a
 		arc
 		parent int
 	}
-	queue, seen := []visit{{arc: arc{to: from}}}, map[uint32]bool{from: true}
+	queue := []visit{{arc: arc{to: from}}}
+	seen := map[uint32]bool{from: true}
 	for i := 0; i < len(queue); i++ {
 		for _, a := range c.arcs[queue[i].to] {
 			switch {
@@ -262,7 +264,8 @@ func (c *component) shortestPath(from uint32, allowDeadlines bool, isGoal func(a
 				slices.Reverse(path)
 				return path
 			case !seen[a.to]:
-				queue, seen[a.to] = append(queue, visit{a, i}), true
+				queue = append(queue, visit{a, i})
+				seen[a.to] = true
 			}
 		}
 	}

@@ -63,14 +63,23 @@ func (w *world) loneWaiter(enabled []move) int {
 		}
 	}
 	for _, mv := range enabled {
-		_, isFault := mv.fault()
-		switch {
-		case isFault, mv.hasClient() && int(mv.client) == waiter, mv.kind == proceed, mv.kind == fire && w.hasLease():
-		default:
+		if !w.leavesWaiterAlone(mv, waiter) {
 			return -1
 		}
 	}
 	return waiter
+}
+
+// leavesWaiterAlone reports whether the waiter counts as alone although the move is enabled. No client holds the lock.
+func (w *world) leavesWaiterAlone(mv move, waiter int) bool {
+	_, isFault := mv.fault()
+	switch {
+	case isFault, mv.kind == proceed: // a fault need not happen, and a client may idle forever
+		return true
+	case mv.hasClient() && int(mv.client) == waiter:
+		return true
+	}
+	return mv.kind == fire && w.hasLease()
 }
 
 func (w *world) hasLease() bool {
@@ -146,7 +155,8 @@ func (run *loneWait) expireNewLease() {
 
 // noteContention must be called before each step of a random run, with the time of that step.
 func (m *monitor) noteContention(until time.Duration) {
-	busy, blocked := 0, m.sawFault || m.sawTimestamps || m.longestLease() > 0
+	busy := 0
+	blocked := m.sawFault || m.sawTimestamps || m.longestLease() > 0
 	for i, t := range m.trackers {
 		switch {
 		case t == nil:

@@ -256,7 +256,8 @@ func (m *model) applyInput(w *world, i int, in client.Input) {
 // execute runs a client's request on the server, without delivering the reply or notifications.
 func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *store.Effect {
 	if isCloseRequest(call) {
-		kind, w.history[i].sessionExpired = store.EndSession, true
+		kind = store.EndSession
+		w.history[i].sessionExpired = true
 	}
 	if call.Canceled && w.cancelsStatement(i) {
 		kind = store.Cancel
@@ -265,7 +266,8 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 	if kind == store.ServeLate {
 		op.Arg = m.minTTL(w).Milliseconds()
 	}
-	e, resumed := m.server.Apply(w.server, op), w.server.Running(op.Session)
+	e := m.server.Apply(w.server, op)
+	resumed := w.server.Running(op.Session) // a later step of a SQL statement is not a new request
 	w.server = e.To
 	znode := ""
 	if w.history[i].deletedZnode != "" {
@@ -335,6 +337,20 @@ func (m *model) notify(w *world, all []store.Notification) {
 	}
 }
 
+// dropEndedLeases forgets client i's leases that no longer exist, or on which it no longer relies.
+func (w *world) dropEndedLeases(i int) {
+	c := &w.clients[i]
+	leases, spent := c.leases, c.timeUsed
+	c.leases = ""
+	c.timeUsed = ""
+	for _, r := range w.server.Records {
+		if r.TTL > 0 && leases.has(r.Name) && w.history[i].writtenRecords.has(r.Name) {
+			c.leases = c.leases.with(r.Name)
+			c.timeUsed = c.timeUsed.with(r.Name, spent.get(r.Name))
+		}
+	}
+}
+
 // normalize puts the state in canonical form after a move and checks the invariants. It erases history that no longer
 // matters. Unless delivery is delayed, it also serves a request to close a session that owns nothing, since no other
 // client can observe when that happens.
@@ -352,14 +368,8 @@ func (m *model) normalize(w *world) {
 		if c.leases == "" || len(c.Holds) == 0 {
 			c.leaseAge = 0
 		}
-		if leases, spent := c.leases, c.timeUsed; leases != "" {
-			c.leases, c.timeUsed = "", ""
-			for _, r := range w.server.Records {
-				if r.TTL > 0 && leases.has(r.Name) && w.history[i].writtenRecords.has(r.Name) {
-					c.leases = c.leases.with(r.Name)
-					c.timeUsed = c.timeUsed.with(r.Name, spent.get(r.Name))
-				}
-			}
+		if c.leases != "" {
+			w.dropEndedLeases(i)
 		}
 		if c.leases == "" || !w.history[i].acquiring {
 			c.countedHolders = 0

@@ -53,7 +53,8 @@ func supportsDowngrade(p *scenarios.Plan, downgrade []scenarios.Task) bool {
 // checkDefaultMode returns an error if the recipe evidently expects its callers to name a mode, but does not declare
 // its modes. Checking it with my.mode set to None would blame the lock for a call that it does not support.
 func checkDefaultMode(p *scenarios.Plan) error {
-	jobs, modes := p.JobVariants(), p.Recipe.Modes()
+	jobs := p.JobVariants()
+	modes := p.Recipe.Modes()
 	if len(jobs) == 1 || len(modes) < 2 || p.Recipe.DeclaredModes() != nil {
 		return nil
 	}

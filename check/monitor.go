@@ -122,7 +122,7 @@ func (m *monitor) perform(s scenarios.Step) {
 	if m.err == nil && m.world.Err() == nil {
 		m.measureDelays(&s)
 		m.script = append(m.script, s)
-m.err = m.sim.Perform(&s)
+		m.err = m.sim.Perform(&s)
 		m.checkState()
 	}
 }
@@ -142,7 +142,8 @@ func (m *monitor) inject(f fault.Fault) {
 		m.noteStop(i)
 	default:
 		m.history[i].sessionExpired = m.history[i].sessionExpired || f.Kind == fault.Expire
-		m.noteFault(i, f.Kind == fault.DropRequest || f.Kind == fault.DropReply || f.Kind == fault.Disconnect)
+		onlyConnection := f.Kind == fault.DropRequest || f.Kind == fault.DropReply || f.Kind == fault.Disconnect
+		m.noteFault(i, onlyConnection)
 	}
 	m.perform(scenarios.Step{Kind: scenarios.Inject, Fault: f})
 	m.inspectServers()
@@ -156,7 +157,7 @@ func (m *monitor) operate(verb, path string) {
 	m.operations++
 	m.replacing = verb == "replace"
 	if verb == "delete" {
-		m.sawFault, m.faultAffectsAll = true, true
+		m.noteOperatorFault()
 	}
 	m.performFor(scenarios.Release, operator)
 }
@@ -178,7 +179,11 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	running := m.world.Life(c.Node) == trace.Alive
 	resumed := m.resumedClient(c)
 	take()
-	from, server := int(c.From), int(c.Node-m.serverNode(0))
+	from := int(c.From)
+	server := int(c.Node - m.serverNode(0))
+	toClient := server < 0
+	toAccount := server == len(m.records)
+	fromOperator := from == len(m.history)
 	switch {
 	case isHeartbeat || !running:
 	case resumed >= 0:
@@ -186,11 +191,11 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		if m.proc(resumed).Life == trace.Crashed {
 			m.noteStop(resumed)
 		}
-	case server < 0:
+	case toClient:
 		if c.Message != nil && class == trace.Hangup && int(c.Node) < len(m.history) {
 			m.dequeue(int(c.Node))
 		}
-	case server == len(m.records):
+	case toAccount:
 		if q, ok := c.Message.(*sim.Request); ok {
 			m.applyAccess(from, q.Message.(resource.Access))
 		}
@@ -203,10 +208,10 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		} else if b, ok := m.world.Node(c.Node).(sim.Blocker); ok && b.Blocks(c.From) {
 			m.trackers[from].Waiting()
 		}
-	case m.replacing && from == len(m.history):
+	case m.replacing && fromOperator:
 		m.inspect(server) // no client loses anything; see model.replaceParent
 	default:
-		m.noteRemovals(m.inspect(server), m.operations > 0 && from == len(m.history))
+		m.noteRemovals(m.inspect(server), m.operations > 0 && fromOperator)
 	}
 	m.checkState()
 }
@@ -256,7 +261,8 @@ func (m *monitor) inspect(k int) []store.Change {
 	for i := 0; i < len(records) && k > 0; i++ {
 		records[i].Name += "@" + m.plan.Servers[k]
 	}
-	now, before := m.serverTime(k), m.records[k]
+	now := m.serverTime(k)
+	before := m.records[k]
 	expired := func(r store.Record) bool {
 		leaseExpired := r.Kind == store.Volatile && r.ExpiresAt < now && serviceOf(m.plan).Leases
 		return r.TimestampExpired(now) || leaseExpired

@@ -161,7 +161,8 @@ func (m *model) dependsOnTTL(w *world, i int) bool {
 	if !early.ReadsTTL {
 		return false
 	}
-	op.Kind, op.Arg = store.ServeLate, m.minTTL(w).Milliseconds()
+	op.Kind = store.ServeLate
+	op.Arg = m.minTTL(w).Milliseconds()
 	late := m.server.Apply(w.server, op)
 	isSkippedWhenLate := func(name string) bool { return !slices.Contains(late.Renewals, name) }
 	return late.To != early.To || late.Reply != early.Reply || slices.ContainsFunc(early.Renewals, isSkippedWhenLate)

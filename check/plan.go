@@ -110,7 +110,9 @@ func needsReplicas(p *scenarios.Plan) bool {
 func standalonePlan(p *scenarios.Plan) *scenarios.Plan {
 	p = p.Untimed(0)
 	w := &p.World
-	w.Servers, w.Jitter, w.Latency = 1, 0, time.Millisecond
+	w.Servers = 1
+	w.Jitter = 0
+	w.Latency = time.Millisecond
 	w.Redis.Disk = fakeredis.Never
 	w.Redis.Lag = 0
 	w.Redis.Drift = 0

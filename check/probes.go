@@ -82,7 +82,8 @@ func (pr *prober) release(ctx context.Context) (*Outcome, error) {
 	}
 	failed := checkRelease(ctx, pr.largestPlans())
 	if failed != nil {
-		failed.States, failed.Depth = pr.out.States, pr.out.Depth
+		failed.States = pr.out.States
+		failed.Depth = pr.out.Depth
 	}
 	return failed, nil
 }

@@ -102,6 +102,11 @@ func (c *clientHistory) lostLock() bool {
 	return c.lostRecords != "" || c.sessionExpired || c.wroteStaleTimestamp || c.deletedZnode != ""
 }
 
+func (c *clientHistory) endAcquire() {
+	c.acquiring = false
+	c.requests = 0
+}
+
 // seesDeletion reports whether a request for the given znode could reveal that an operator deleted the client's own.
 func (c *clientHistory) seesDeletion(znode string) bool {
 	if c.deletedZnode == "" {
@@ -181,7 +186,8 @@ func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 	case client.AcquireStarted:
 		c.acquiring = true
 		if len(e.Holds) == 0 {
-			c.lostRecords, c.deletedZnode = "", ""
+			c.lostRecords = ""
+			c.deletedZnode = ""
 			if pc.inOrder {
 				c.permits = int32(e.Requested.Permits(pc.maxPermits))
 			}
@@ -192,10 +198,10 @@ func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 		pc.outlivedLease = pc.outlivedLease || c.lostLock()
 		pc.checkOrder(i)
 		pc.checkExclusion(i)
-		c.acquiring, c.requests = false, 0
+		c.endAcquire()
 	case client.AcquireAbandoned, client.ReleaseStarted, client.Released:
 		pc.sawTimeout = pc.sawTimeout || e.Failure.TimedOut
-		c.acquiring, c.requests = false, 0
+		c.endAcquire()
 		if len(e.Holds) == 0 {
 			pc.dequeue(i)
 		}
@@ -244,7 +250,8 @@ func (pc *propertyChecker) checkOrder(i int) {
 			pc.history[k].overtaken = true
 		}
 	}
-	c.ahead, c.hasArrived = 0, c.hasRequested
+	c.ahead = 0
+	c.hasArrived = c.hasRequested
 }
 
 func (pc *propertyChecker) checkExclusion(i int) {
@@ -286,7 +293,7 @@ func sharesResource(a, b client.Hold) bool {
 // noteRequest records that the server executed a request from client i. znode is the request's path, or "".
 func (pc *propertyChecker) noteRequest(i int, znode string, changes []store.Change) {
 	if pc.operatorSet&(1<<i) != 0 {
-		pc.sawFault, pc.faultAffectsAll = true, true
+		pc.noteOperatorFault()
 		pc.noteRemovals(changes, true)
 		return
 	}
@@ -408,14 +415,22 @@ func (pc *propertyChecker) noteFault(i int, onlyConnection bool) {
 	} else {
 		pc.faultAffectsAll = true
 	}
-	pc.sawFault, pc.history[i].shortenedRecords = true, ""
+	pc.sawFault = true
+	pc.history[i].shortenedRecords = ""
 	pc.dequeue(i)
+}
+
+// noteOperatorFault records that an operator deletes a znode, which can explain the errors of any client.
+func (pc *propertyChecker) noteOperatorFault() {
+	pc.sawFault = true
+	pc.faultAffectsAll = true
 }
 
 // noteStop records that client i has crashed or finished. Its last write to the account may still arrive.
 func (pc *propertyChecker) noteStop(i int) {
 	pc.dequeue(i)
-	pc.history[i], pc.holds[i] = clientHistory{upToDate: pc.history[i].upToDate}, nil
+	pc.history[i] = clientHistory{upToDate: pc.history[i].upToDate}
+	pc.holds[i] = nil
 }
 
 // applyAccess applies a request to the account, and reports whether the account refused it.

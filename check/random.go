@@ -23,18 +23,21 @@ const (
 // randomRuns performs seeded runs in the ordinary simulator and adds their outcome to r. If progressProved is true, it
 // does not report a stalled run as stuck, because the recipe must merely be waiting for longer than stallTime.
 func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, progressProved bool, r *Result) error {
-	holds, bounds := holdTimes(p), newTimeBounds(p, o)
+	holds := holdTimes(p)
+	bounds := newTimeBounds(p, o)
 	p = randomRunPlan(p, o)
 	if o.Partitions > 0 {
 		for i := range holds {
 			holds[i] = max(holds[i], 2*p.World.Timeout)
 		}
 	}
-	rules, steps := newRules(p, o), 0
+	rules := newRules(p, o)
+	steps := 0
 	shuffle := p.World.Servers == 1 && observesChildOrder(p)
 	mustStop := func() bool { return steps >= runs*avgRunSteps || r.Mistake != nil || ctx.Err() != nil }
 	for seed := 1; seed <= runs && !mustStop(); seed++ {
-		s, wantFencing := randomSchedule(p, o, holds, uint64(seed)), r.Fencing == nil
+		s := randomSchedule(p, o, holds, uint64(seed))
+		wantFencing := r.Fencing == nil
 		if shuffle {
 			s.order = randomChildOrder(s.seed)
 		}
@@ -105,8 +108,10 @@ type action struct {
 // runSchedule performs one random run. It stops at the first violation, but goes on after one of kind NeedsFencing
 // unless stopAtFencing is true, so that a bug later in the run is still found.
 func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, bounds timeBounds, s schedule, stopAtFencing bool) (*timedRun, error) {
-	p, deletions := *plan, 0
-	p.World.Jitter, p.Jobs = s.jitter, maps.Clone(p.Jobs)
+	p := *plan
+	deletions := 0
+	p.World.Jitter = s.jitter
+	p.Jobs = maps.Clone(p.Jobs)
 	for i, c := range s.clients {
 		if name := p.Processes[i]; c.stays {
 			p.Jobs[name] = withIdleEnd(plan).Job(name)
@@ -160,7 +165,9 @@ func (r *timedRun) waitUntil(t time.Duration) {
 }
 
 func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
-	progress, lastProgress, stallLimit := 0, time.Duration(0), stallTime
+	progress := 0
+	lastProgress := time.Duration(0)
+	stallLimit := stallTime
 	stepped := false // the world has taken a step since the last action
 	for ; r.steps < maxRunSteps && r.err == nil && ctx.Err() == nil; r.steps++ {
 		isTolerated := r.violation.kind == NeedsFencing && !stopAtFencing
@@ -248,7 +255,8 @@ func (r *timedRun) scheduleTriggered() {
 	r.faults = slices.DeleteFunc(r.faults, func(f scheduledFault) bool {
 		triggered := r.messages >= f.afterMessages
 		if f.kind == partition {
-			triggered, f.delay = r.queueSettled(), 0
+			triggered = r.queueSettled()
+			f.delay = 0
 		}
 		if triggered {
 			r.runAfter(f.delay, func() { r.faultsFired[f.kind] = r.injectScheduled(f) || r.faultsFired[f.kind] })

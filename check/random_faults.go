@@ -19,6 +19,8 @@ func (r *timedRun) injectScheduled(f scheduledFault) bool {
 	if leader, err := r.sim.Leader(); err == nil && serviceOf(r.plan).Topology == service.Replicated {
 		server = leader
 	}
+	p := r.proc(i)
+	clientRuns := p.Phase != trace.NotStarted && p.Phase != trace.Done && p.Life == trace.Alive
 	switch {
 	case f.kind == Deletion:
 		return r.deleteRandomZnode(f.target)
@@ -43,7 +45,7 @@ func (r *timedRun) injectScheduled(f scheduledFault) bool {
 			r.history[k].sessionExpired = true // any session may expire during the partition
 		}
 		return r.injectOutage(fault.Fault{Kind: fault.Cut, Node: server}, 4*r.plan.World.Timeout+f.downtime)
-	case r.proc(i).Phase == trace.NotStarted || r.proc(i).Phase == trace.Done || r.proc(i).Life != trace.Alive:
+	case !clientRuns: // the remaining faults affect a client
 		return false
 	case f.kind == Restart:
 		return r.injectOutage(fault.Fault{Kind: fault.Crash, Node: client}, f.downtime)

@@ -36,7 +36,8 @@ type handover struct {
 
 // checkRelease returns the outcome for a release that does not free the lock, or nil if it finds none.
 func checkRelease(ctx context.Context, mixes []*scenarios.Plan) *Outcome {
-	p, acquires := randomRunPlan(mixes[0], &Options{}), releasedAcquires(mixes)
+	p := randomRunPlan(mixes[0], &Options{})
+	acquires := releasedAcquires(mixes)
 	earlier := max(1, ContendingClients(p)-1)
 	hold := min(briefHold, cmp.Or(holdTime(mixes[0]), briefHold))
 	if len(p.Processes) <= earlier {

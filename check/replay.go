@@ -103,7 +103,8 @@ func (m *model) postponeExpiries(c *counterexample, o *Options) (later *countere
 		if !c.path[k].expiresRecord() || c.path[k+1].expiresRecord() {
 			continue
 		}
-		swapped, w := *c, m.initialState(o.Budget)
+		swapped := *c
+		w := m.initialState(o.Budget)
 		swapped.path = slices.Clone(c.path)
 		swapped.path[k], swapped.path[k+1] = c.path[k+1], c.path[k]
 		for _, mv := range swapped.path {
@@ -113,7 +114,8 @@ func (m *model) postponeExpiries(c *counterexample, o *Options) (later *countere
 			m.apply(w, mv)
 		}
 		if w.violation.kind == c.kind {
-			c, later = &swapped, &swapped
+			c = &swapped
+			later = &swapped
 		}
 	}
 	return later
@@ -122,7 +124,8 @@ func (m *model) postponeExpiries(c *counterexample, o *Options) (later *countere
 // replay returns the finding for a counterexample. If the simulator reproduces the violation but exceeds the bounds, it
 // returns a description of the excess instead.
 func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, excess string) {
-	p, bounds := new(*m.plan), m.bounds
+	p := new(*m.plan)
+	bounds := m.bounds
 	if pace.relaxed {
 		p.World.Redis.Lease = longLease
 		bounds.maxHolds = slices.Repeat([]time.Duration{longLease / 2}, len(p.Processes))
@@ -150,7 +153,8 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 	if pace.relaxed && m.sawLeases {
 		f.timing = relaxedLease
 	}
-	elapsed, excess := r.now(), r.outOfBounds()
+	elapsed := r.now()
+	excess = r.outOfBounds()
 	switch {
 	case c.cycle != nil:
 		f.symptom = livelock
@@ -174,7 +178,8 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 	recorded := *r.plan
 	if w := &recorded.World; serviceOf(p).Sessions && 3*elapsed > min(w.Timeout, w.TimeoutRange.Negotiate(w.Timeout, w.Tick)) {
 		w.Tick = (elapsed + time.Second).Truncate(time.Second)
-		w.Timeout, w.TimeoutRange = 3*w.Tick, zk.TimeoutRange{}
+		w.Timeout = 3 * w.Tick
+		w.TimeoutRange = zk.TimeoutRange{}
 	}
 	return f.record(m.ctx, r.monitor, &recorded, 1), ""
 }
@@ -233,7 +238,9 @@ const minLaps, maxLaps = 3, 20_000
 // only the first repetition in the script, and returns the time at which that repetition ends.
 func (r *replay) confirmLivelock(c *counterexample) (elapsed time.Duration) {
 	r.narrate(msg.English().T("run.cycle"))
-	progress, end, scriptLen := r.progress, r.now()+2*r.longestLease(), 0
+	progress := r.progress
+	end := r.now() + 2*r.longestLease()
+	scriptLen := 0
 	needsLap := func(lap int) bool {
 		if lap < minLaps {
 			return true
@@ -246,7 +253,8 @@ func (r *replay) confirmLivelock(c *counterexample) (elapsed time.Duration) {
 			r.applyMove(mv)
 		}
 		if lap == 0 {
-			scriptLen, elapsed = len(r.script), r.now()
+			scriptLen = len(r.script)
+			elapsed = r.now()
 		}
 		r.script = r.script[:scriptLen]
 	}
@@ -269,7 +277,9 @@ func (r *replay) applyMove(mv move) {
 		if !r.model.delayedDelivery && !r.state.clients[i].CanReceive {
 			r.deliver(i)
 		}
-		if c, ok := r.inFlight(r.serverNode(0), trace.Node(i)); ok && c.Message.Tag().Class == trace.Close && r.state.clients[i].Finished {
+		c, sent := r.inFlight(r.serverNode(0), trace.Node(i))
+		isClosing := sent && c.Message.Tag().Class == trace.Close
+		if isClosing && r.state.clients[i].Finished { // the model may close a session without a move; see model.normalize
 			r.exchange(i, func(trace.Class) bool { return true })
 		}
 	}

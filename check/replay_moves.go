@@ -196,7 +196,8 @@ func (r *replay) fireClientTimer(i, index int) {
 }
 
 func (r *replay) fireTimer(node trace.Node, s scenarios.Step) {
-	s.Kind, s.Pick.Node = scenarios.Fire, r.sim.Trace().Name(node)
+	s.Kind = scenarios.Fire
+	s.Pick.Node = r.sim.Trace().Name(node)
 	r.perform(s)
 }
 

@@ -97,7 +97,9 @@ func (s *searcher) done() bool {
 // explore builds the state graph. If a limit or an unsupported feature stops it, it returns a message that describes
 // the cause.
 func (s *searcher) explore() (limit string) {
-	g, w, next := s.graph, s.initialState(s.options.Budget), s.newWorld()
+	g := s.graph
+	w := s.initialState(s.options.Budget)
+	next := s.newWorld()
 	g.add(w, 0, move{})
 	s.confirm(w.violation, 0, counterexample{})
 	var enabled []move
@@ -151,7 +153,8 @@ func (s *searcher) checkProgress(state int, w *world, enabled []move) {
 
 func (s *searcher) limitReached() string {
 	r, o := s.result, s.options
-	r.States, r.Bytes = s.graph.size, s.graph.memoryUsage()+s.memoryUsage()
+	r.States = s.graph.size
+	r.Bytes = s.graph.memoryUsage() + s.memoryUsage()
 	if o.Progress != nil {
 		o.Progress(r.Size)
 	}
@@ -177,7 +180,8 @@ func (s *searcher) confirm(v violation, state int, c counterexample) {
 	if !isNew || s.done() || s.unconfirmed[v.kind] == maxReplays {
 		return
 	}
-	c.violation, c.path = v, append(s.graph.path(state), c.path...)
+	c.violation = v
+	c.path = append(s.graph.path(state), c.path...)
 	*slot = s.reproduce(&c, s.options)
 	if *slot != nil {
 		s.unconfirmed[v.kind] = 0

@@ -16,9 +16,10 @@ func (pr *prober) sharing(ctx context.Context) (*Outcome, error) {
 	var reader, writer []scenarios.Task
 	for _, mix := range pr.sizes[0] {
 		job := mix.Job(mix.Processes[0])
-		switch r, err := searchAlone(mix, job); {
+		r, err := searchAlone(mix, job)
+		switch {
 		case err != nil || countAcquires(job) > 1 || r.totalPermits == 0:
-		case 2*r.totalPermits <= p.Recipe.Places:
+		case 2*r.totalPermits <= p.Recipe.Places: // two such clients fit at once
 			reader = job
 		default:
 			writer = job

@@ -37,7 +37,8 @@ func Survey(p *scenarios.Plan) []Case {
 		c := Case{Name: f.String(), Flags: fmt.Sprintf("--%v 1", f)}
 		c.faults[f] = 1
 		if f == partition {
-			c.Flags, c.Workload.Writes = c.Flags+" --writes", true
+			c.Flags += " --writes"
+			c.Workload.Writes = true
 		}
 		if f.appliesTo(p) && f.isWorthSurveying(p) {
 			cases = append(cases, c)

@@ -72,10 +72,12 @@ func dueTimes(before []time.Duration, kept uint64, timers []client.Timer, now ti
 // holds the lock and has nothing else to do. It also returns false once the run has made maxMoves moves or the context
 // is done.
 func (s *soloRun) next(maxMoves int) (move, bool) {
-	c, mv := &s.state.clients[s.client], move{client: uint8(s.client)}
+	c := &s.state.clients[s.client]
+	mv := move{client: uint8(s.client)}
 	timerDue := len(s.due) > 0 && slices.Min(s.due) <= s.now
+	atLimit := len(s.path) >= maxMoves || len(s.state.server.Records) > maxSoloRecords
 	switch {
-	case len(s.path) >= maxMoves || len(s.state.server.Records) > maxSoloRecords || s.ctx.Err() != nil:
+	case atLimit || s.ctx.Err() != nil:
 		return mv, false
 	case c.CanReceive:
 		mv.kind = receive
@@ -87,7 +89,8 @@ func (s *soloRun) next(maxMoves int) (move, bool) {
 		mv.kind = serve
 		s.now += soloRoundTrip
 	case !timerDue && s.state.canTimeOut(s.client):
-		mv.kind, s.slept = timeOut, true
+		mv.kind = timeOut
+		s.slept = true
 		s.now += time.Duration(s.state.server.Wait(s.state.session(s.client)).Limit) * time.Millisecond
 	case len(s.due) > 0:
 		first := slices.Min(s.due)
@@ -161,7 +164,8 @@ func (m *model) ageLeases(w *world, i, timer int) {
 // the lock. The result is at most maxHold.
 func (m *model) peakAge(w *world, i, k int) time.Duration {
 	return m.cachedDuration(w, move{advanceClock, uint8(i), uint16(k)}, func(s *soloRun) time.Duration {
-		for age := w.clients[i].leaseAge; ; {
+		age := w.clients[i].leaseAge
+		for {
 			mv, ok := s.next(maxSoloMoves)
 			if !ok || age+s.now >= m.maxHold[i] {
 				return m.maxHold[i]
@@ -223,7 +227,8 @@ func (s *soloRun) keepsAlive(r *store.Record) bool {
 	if left <= 0 {
 		return false
 	}
-	age, acquiring := c.leaseAge, c.Proc.Phase == trace.Acquiring && len(c.Holds) == 0
+	age := c.leaseAge
+	acquiring := c.Proc.Phase == trace.Acquiring && len(c.Holds) == 0
 	hold := s.maxHold[s.client]
 	if len(c.Holds) > 0 { // while the client releases one of several holds, left already allows for all of them
 		hold -= s.elapsedHold(s.state, s.client)
@@ -314,7 +319,9 @@ func (m *model) clockAdvance(w *world, i int) (d time.Duration) {
 // hasCompetingTimestamps reports whether several clients may have stored timestamps of different ages. The model cannot
 // represent that faithfully, because it expires all timestamps at once.
 func (w *world) hasCompetingTimestamps() bool {
-	records, writers, nested := 0, 0, false
+	records := 0
+	writers := 0
+	nested := false
 	var wrote [MaxClients]bool
 	for _, r := range w.server.Records {
 		if r.Kind != store.Timestamp {

@@ -20,7 +20,8 @@ func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
 		text, err string
 	}
 	return func(yield func(story.Line) bool) {
-		narrator, shown := story.Of(t), map[message]bool{}
+		narrator := story.Of(t)
+		shown := map[message]bool{}
 		c := t.Cursor()
 		c.Seek(from)
 		for e, ok := c.Next(); ok; e, ok = c.Next() {

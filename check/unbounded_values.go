@@ -32,7 +32,8 @@ func (s *searcher) findGrowingValue(firstState int) (name string, unbounded bool
 			if n := len(values[v]); n > v.limit+totalAcquires(s.plan) {
 				return v.name, true
 			} else if n > maxCount && v.limit <= maxVariableValues { // prefer a variable or record to the whole server state
-				name, maxCount = v.name, n
+				name = v.name
+				maxCount = n
 			}
 		}
 	}

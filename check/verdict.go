@@ -212,7 +212,8 @@ func (out *Outcome) assumptions() []string {
 
 // holdAssumptions describes how long the clients hold the lock.
 func (out *Outcome) holdAssumptions() []string {
-	p, timing := out.Plan, withinLease
+	p := out.Plan
+	timing := withinLease
 	if f := out.Found(); f != nil {
 		timing = f.timing
 	}

@@ -29,7 +29,8 @@ func (w Workload) Apply(p *scenarios.Plan) *scenarios.Plan {
 
 func (w Workload) applyToTasks(job []scenarios.Task) (out []scenarios.Task) {
 	for _, t := range job {
-		t.Do, t.Else = w.applyToTasks(t.Do), w.applyToTasks(t.Else)
+		t.Do = w.applyToTasks(t.Do)
+		t.Else = w.applyToTasks(t.Else)
 		if t.Does == "acquire" && w.Timeout > 0 {
 			t.For = w.Timeout
 		}
@@ -137,7 +138,8 @@ func holdTimes(p *scenarios.Plan) (all []time.Duration) {
 		}
 	}
 	for _, name := range p.Processes {
-		depth, longest = 0, 0
+		depth = 0
+		longest = 0
 		walk(p.Job(name), 1)
 		all = append(all, longest.Round(time.Millisecond))
 	}

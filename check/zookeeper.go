@@ -14,10 +14,14 @@ import (
 func visibleStat(r *lock.Recipe, o *Options) store.VisibleStat {
 	_, session := r.Uses("session_id")
 	return store.VisibleStat{
-		Czxid: o.Zxids || r.Mentions(".czxid"), Mzxid: r.Mentions(".mzxid"), Pzxid: r.Mentions(".pzxid"),
-		Version: r.Mentions(".version") || r.PassesVersions(), Cversion: r.Mentions(".cversion"),
+		Czxid:    o.Zxids || r.Mentions(".czxid"),
+		Mzxid:    r.Mentions(".mzxid"),
+		Pzxid:    r.Mentions(".pzxid"),
+		Version:  r.Mentions(".version") || r.PassesVersions(),
+		Cversion: r.Mentions(".cversion"),
 		Sessions: session || r.Mentions(".ephemeralOwner"),
-		Sizes:    r.Mentions(".dataLength", ".numChildren"), Times: r.Mentions(".ctime", ".mtime"),
+		Sizes:    r.Mentions(".dataLength", ".numChildren"),
+		Times:    r.Mentions(".ctime", ".mtime"),
 		Sequence: r.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL", "sequence"),
 		Emptied:  o.replaceParent,
 	}

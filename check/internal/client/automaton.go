@@ -164,13 +164,15 @@ func (a *Automaton) Step(from *State, in Input) *Transition {
 	case from.Finished || from.HaltErr != nil:
 	case in.Kind == Crash:
 		proc := from.Proc
-		proc.Life, proc.Waiting = trace.Crashed, false
+		proc.Life = trace.Crashed
+		proc.Waiting = false
 		t.To = a.intern(a.finishedState(proc), from, in)
 	default:
 		p := a.restore(from)
 		before := slices.Clone(p.timers)
 		p.handleInput(in)
-		t.To, t.Events = a.intern(p.snapshot(), from, in), p.events
+		t.To = a.intern(p.snapshot(), from, in)
+		t.Events = p.events
 		t.ClockRead = p.clockRead
 		for i, timer := range before {
 			if slices.Contains(p.timers, timer) {
@@ -194,7 +196,8 @@ func (a *Automaton) restore(s *State) *process {
 		a.cache = slices.Delete(a.cache, i, i+1)
 		return p
 	}
-	p, path := newProcess(a), make([]*State, s.Depth)
+	p := newProcess(a)
+	path := make([]*State, s.Depth)
 	for ; s.parent != nil; s = s.parent {
 		path[s.Depth-1] = s
 	}
@@ -223,7 +226,8 @@ func (a *Automaton) intern(s, parent *State, in Input) *State {
 	s.input = in
 	s.Depth = parent.Depth + 1
 	s.next = map[Input]*Transition{}
-	a.States, a.byKey[s.Key] = append(a.States, s), s
+	a.States = append(a.States, s)
+	a.byKey[s.Key] = s
 	a.Bytes += 1024 + 2*len(s.Key)
 	return s
 }

@@ -21,7 +21,8 @@ func (p *process) deliver(in Input) {
 	case in.Message.Topic == store.Wakeup:
 		p.cancelTimer(p.pop.timeout)
 		p.proc.Waiting = p.proc.Waiting && in.Message.TimedOut()
-		p.pop, p.inbox = nil, append(p.inbox, Input{Kind: Reply, Message: in.Message})
+		p.pop = nil
+		p.inbox = append(p.inbox, Input{Kind: Reply, Message: in.Message})
 	default:
 		p.inbox = append(p.inbox, in)
 		if !p.DelayedDelivery && len(p.inbox) == 1 {
@@ -31,7 +32,8 @@ func (p *process) deliver(in Input) {
 }
 
 func (p *process) enterBlockingPop(c *call) {
-	p.pop, p.connected = &blockedPop{}, true
+	p.pop = &blockedPop{}
+	p.connected = true
 	if limit, _ := rediscmd.BlockTime(c.request.Command); limit > 0 {
 		p.pop.timeout = p.newTimer(serverTimer, limit)
 	}

@@ -44,7 +44,9 @@ func (p *process) receive() {
 		return
 	}
 	c := p.calls[0]
-	p.calls, p.connected, c.reply = p.calls[1:], true, in.Message
+	p.calls = p.calls[1:]
+	p.connected = true
+	c.reply = in.Message
 	p.ready = append(p.ready, c.task)
 	if w := c.watch; w != nil {
 		if w.kind == dataWatch && c.reply.Err == zk.ErrNoNode {
@@ -144,16 +146,20 @@ func (p *process) reconnect(expired bool) {
 		return
 	}
 	p.setView(trace.Connected)
-	p.connected, p.disconnected.signals = true, 0
+	p.connected = true
+	p.disconnected.signals = 0
 	p.fireWatches()
 }
 
 func (p *process) endSession(view trace.View) {
 	p.setView(view)
-	p.connected, p.disconnected.signals, p.inbox = false, 0, nil
+	p.connected = false
+	p.disconnected.signals = 0
+	p.inbox = nil
 	p.failCalls(&store.Message{Err: p.sessionError()})
 	for _, w := range p.watches {
-		w.ended, w.missed = true, true
+		w.ended = true
+		w.missed = true
 	}
 	p.fireWatches()
 	p.fire(&p.sessionLost)

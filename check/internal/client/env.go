@@ -76,7 +76,8 @@ func (p *process) fire(s *source) {
 	}
 	for _, t := range p.tasks {
 		if slices.Contains(t.waits, s) && s.take() {
-			t.waits, t.wokenBy = nil, s
+			t.waits = nil
+			t.wokenBy = s
 			p.ready = append(p.ready, t)
 			if t.isMain && s.kind != pauseTimer {
 				p.proc.Waiting = false
@@ -101,7 +102,8 @@ type env struct{ *process }
 
 func (e env) Wait(sources ...zk.Source) zk.Source {
 	e.countOp()
-	t, waits := e.current, make([]*source, len(sources))
+	t := e.current
+	waits := make([]*source, len(sources))
 	for i, s := range sources {
 		waits[i] = baseOf(s)
 	}

@@ -59,9 +59,11 @@ type unwind struct{}
 
 func newProcess(a *Automaton) *process {
 	p := &process{Automaton: a, orders: source{kind: queue, name: "order"}}
-	p.sessionLost.name, p.disconnected.name = "lost", "disconnected"
+	p.sessionLost.name = "lost"
+	p.disconnected.name = "disconnected"
 	if a.Service.Sessions {
-		p.proc.View, p.connected = trace.Connected, true
+		p.proc.View = trace.Connected
+		p.connected = true
 	}
 	p.tracker = Tracker{Process: env{p}, Report: func(e Event) { p.events = append(p.events, e) }}
 	return p
@@ -69,8 +71,11 @@ func newProcess(a *Automaton) *process {
 
 // handleInput applies an input to the process, and then runs its tasks until none is ready or the process halts.
 func (p *process) handleInput(in Input) {
-	p.events, p.tokens, p.ops = nil, in.Tokens, 0
-	p.now, p.clockRead = in.Now, nil
+	p.events = nil
+	p.tokens = in.Tokens
+	p.ops = 0
+	p.now = in.Now
+	p.clockRead = nil
 	switch in.Kind {
 	case Start:
 		p.session = in.Session
@@ -89,7 +94,8 @@ func (p *process) handleInput(in Input) {
 	case Proceed:
 		p.fire(&p.orders)
 	case AccountReply:
-		p.access, p.accessRefused = nil, in.Arg == 1
+		p.access = nil
+		p.accessRefused = in.Arg == 1
 		p.ready = append(p.ready, p.tasks[0])
 	case Disconnect:
 		p.disconnect()
@@ -115,7 +121,8 @@ func (p *process) spawn(fn func()) *task {
 		t.yield = yield
 		fn()
 	})
-	p.tasks, p.ready = append(p.tasks, t), append(p.ready, t)
+	p.tasks = append(p.tasks, t)
+	p.ready = append(p.ready, t)
 	return t
 }
 

@@ -67,7 +67,9 @@ func (t *Tracker) report(kind EventKind) { t.Report(Event{Kind: kind, Holds: t.H
 
 // Enter implements lock.Probe.
 func (t *Tracker) Enter(l *lock.Lock, function string) {
-	t.lock, t.Function, t.hasJobTimer = l, function, false
+	t.lock = l
+	t.Function = function
+	t.hasJobTimer = false
 	if p, ok := t.Process.(lock.Probe); ok {
 		p.Enter(l, function)
 	}

@@ -133,7 +133,8 @@ func TrackLifetimes(before, records []Record, now int64, lease time.Duration) []
 			stamp = before[k]
 			stamp.Composite = r.Composite
 		} else if at <= now {
-			stamp.ExpiresAt, stamp.TTL = now+lease.Milliseconds(), ClockJump
+			stamp.ExpiresAt = now + lease.Milliseconds()
+			stamp.TTL = ClockJump
 			stamp.OpenEnded = true
 		} else {
 			stamp.TTL = time.Duration(at-now) * time.Millisecond

@@ -153,7 +153,8 @@ func (s *redisServer) serve(op Op, now int64, e *Effect) {
 	})
 	out := s.core.Serve(now, int64(op.Session), args...)
 	s.core.SetTracer(nil)
-	e.Reply.Redis, e.Reply.Blocked = out.Reply, out.Blocked
+	e.Reply.Redis = out.Reply
+	e.Reply.Blocked = out.Blocked
 	for _, write := range out.Effects {
 		if write[0] != "PUBLISH" {
 			e.writtenSubjects = append(e.writtenSubjects, write[1])
@@ -180,7 +181,8 @@ func KeyRecords(core *rdcore.Core) (records []Record) {
 	for name, k := range core.All() {
 		r := Record{Name: name, Subject: name, Value: k.Text, Composite: k.Fields > 0}
 		if k.Volatile {
-			r.Kind, r.ExpiresAt = Volatile, k.Expires
+			r.Kind = Volatile
+			r.ExpiresAt = k.Expires
 		}
 		records = append(records, r)
 	}

@@ -108,6 +108,11 @@ type State struct {
 // Now returns the server's clock in Unix milliseconds.
 func (s *State) Now() int64 { return s.now }
 
+// hasExpiredTimestamp reports whether a stored timestamp will have expired at the given time.
+func (s *State) hasExpiredTimestamp(at int64) bool {
+	return slices.ContainsFunc(s.Records, func(r Record) bool { return r.TimestampExpired(at) })
+}
+
 // ClockExposed reports whether clients may have read the clock.
 func (s *State) ClockExposed() bool { return s.clockExposed }
 
@@ -150,11 +155,13 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 	if e := from.next[op]; e != nil {
 		return e
 	}
-	e, next, now := &Effect{}, from.server.clone(), from.now
+	e := &Effect{}
+	next := from.server.clone()
+	now := from.now
 	from.next[op] = e
 	if op.Kind == Remove && from.Records[op.Arg].Kind == Timestamp {
 		op = Op{Kind: Advance, Arg: max(0, from.Records[op.Arg].ExpiresAt-now) + ClockJump.Milliseconds()}
-	} else if op.Kind == Advance && slices.ContainsFunc(from.Records, func(r Record) bool { return r.TimestampExpired(now + op.Arg) }) {
+	} else if op.Kind == Advance && from.hasExpiredTimestamp(now+op.Arg) {
 		op.Arg += ClockJump.Milliseconds()
 	}
 	if op.Kind == Advance {
@@ -199,7 +206,8 @@ func (m *Model) intern(s *State, rest string) *State {
 	for _, r := range s.Records {
 		key = fmt.Appendf(key, "\n%q %q %d %d %v", r.Name, r.Value, r.Kind, r.Session, r.TTL)
 	}
-	clock, contents := fmt.Sprint(s.now), string(key)
+	clock := fmt.Sprint(s.now)
+	contents := string(key)
 	if !s.clockExposed { // separate calls are faster, because most contents have no timestamp
 		clock = relativizeTimestamps(clock, s.now)
 		contents = relativizeTimestamps(contents, s.now)
@@ -208,8 +216,10 @@ func (m *Model) intern(s *State, rest string) *State {
 	if known := m.byKey[s.Key]; known != nil {
 		return known
 	}
-	s.ID, s.next = uint32(len(m.States)), map[Op]*Effect{}
-	m.States, m.byKey[s.Key] = append(m.States, s), s
+	s.ID = uint32(len(m.States))
+	s.next = map[Op]*Effect{}
+	m.States = append(m.States, s)
+	m.byKey[s.Key] = s
 	m.Bytes += 4096 + 8*len(key)
 	return s
 }

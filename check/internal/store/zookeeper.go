@@ -164,10 +164,15 @@ func (s *zkServer) maskStat(stat zk.Stat) zk.Stat {
 	v := &s.visible
 	stat = s.addOffsets(stat)
 	return zk.Stat{
-		Czxid: keepIf(v.Czxid, stat.Czxid), Mzxid: keepIf(v.Mzxid, stat.Mzxid), Pzxid: keepIf(v.Pzxid, stat.Pzxid),
-		Ctime: keepIf(v.Times, stat.Ctime), Mtime: keepIf(v.Times, stat.Mtime),
-		Version: keepIf(v.Version, stat.Version), Cversion: keepIf(v.Cversion, stat.Cversion),
-		DataLength: keepIf(v.Sizes, stat.DataLength), NumChildren: keepIf(v.Sizes, stat.NumChildren),
+		Czxid:          keepIf(v.Czxid, stat.Czxid),
+		Mzxid:          keepIf(v.Mzxid, stat.Mzxid),
+		Pzxid:          keepIf(v.Pzxid, stat.Pzxid),
+		Ctime:          keepIf(v.Times, stat.Ctime),
+		Mtime:          keepIf(v.Times, stat.Mtime),
+		Version:        keepIf(v.Version, stat.Version),
+		Cversion:       keepIf(v.Cversion, stat.Cversion),
+		DataLength:     keepIf(v.Sizes, stat.DataLength),
+		NumChildren:    keepIf(v.Sizes, stat.NumChildren),
 		EphemeralOwner: keepIf(v.Sessions, stat.EphemeralOwner),
 	}
 }
