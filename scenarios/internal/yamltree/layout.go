@@ -105,6 +105,7 @@ func (s *Source) ExplainLookalikes(errs []*mistake.Error, itemKeys []string) []*
 	if inSyntax != nil {
 		return inSyntax // the errors in errs are probably consequences of these
 	}
+	explained := map[lookalikeOnLine]bool{}
 	for i, e := range errs {
 		if e.File != s.File || e.Line < 1 || e.Line > len(kinds) || kinds[e.Line-1] == blockLine {
 			continue
@@ -116,15 +117,22 @@ func (s *Source) ExplainLookalikes(errs []*mistake.Error, itemKeys []string) []*
 				continue
 			}
 			quoted := strings.ContainsRune(e.Found, r) || strings.Contains(e.Found, strings.Trim(strconv.QuoteRune(r), "'"))
-			breaksSyntax := strings.HasPrefix(e.Found, invalidYAML) && strings.ContainsAny(l.ASCII, `"'[]{}`)
-			if quoted && at+1 >= e.Column || breaksSyntax {
+			inFaultyValue := quoted && at+1 >= e.Column
+			breaksSyntax := e == s.parserError && strings.ContainsAny(l.ASCII, `"'[]{}`)
+			if inFaultyValue || breaksSyntax {
 				// The character may be intended, so keep the original message too.
 				errs[i] = s.ErrorAt(Pos{e.Line, at + 1}, e.Found+": "+l.Message(), "")
+				explained[lookalikeOnLine{e.Line, r}] = true
 				break
 			}
 		}
 	}
-	return s.explainCommas(errs, kinds)
+	return s.explainCommas(errs, kinds, explained)
+}
+
+type lookalikeOnLine struct {
+	line int
+	char rune
 }
 
 // wideComma matches quoted text and comments, in order to skip them, or else captures a full-width comma that is next to
@@ -132,8 +140,9 @@ func (s *Source) ExplainLookalikes(errs []*mistake.Error, itemKeys []string) []*
 var wideComma = regexp.MustCompile(`(?:"(?:[^"\\]|\\.)*"|'[^']*'|[\]}])(?: *([，、]))?| #.*|([，、]) *(?:[\[{"']|\w+:)|\w([，、]) *\w`)
 
 // explainCommas reports the full-width commas that separate the items of a list or mapping in brackets. YAML joins such
-// items into one, which causes an error only where that value is used.
-func (s *Source) explainCommas(errs []*mistake.Error, kinds []lineKind) []*mistake.Error {
+// items into one, which causes an error only where that value is used. The report replaces the other errors of its line,
+// unless one of them has already explained the comma.
+func (s *Source) explainCommas(errs []*mistake.Error, kinds []lineKind, explained map[lookalikeOnLine]bool) []*mistake.Error {
 	inBrackets := false
 	for i, line := range s.Lines {
 		if kinds[i] == entryLine {
@@ -149,7 +158,7 @@ func (s *Source) explainCommas(errs []*mistake.Error, kinds []lineKind) []*mista
 			}
 			l, _ := textfile.FindLookalike(line[at:])
 			onLine := func(e *mistake.Error) bool { return e.File == s.File && e.Line == i+1 }
-			if !slices.ContainsFunc(errs, func(e *mistake.Error) bool { return onLine(e) && strings.HasSuffix(e.Found, l.Message()) }) {
+			if !explained[lookalikeOnLine{i + 1, l.Rune}] {
 				errs = append(slices.DeleteFunc(errs, onLine), s.ErrorAt(Pos{i + 1, 1 + utf8.RuneCountInString(line[:at])}, l.Message(), ""))
 			}
 			break
@@ -163,7 +172,7 @@ var commaBeforeKey = regexp.MustCompile(`^[，、] *\w+:`)
 // Warnings reports the full-width commas that precede a key in braces. The key becomes a part of the previous value,
 // which causes no error if that value may be any text.
 func (s *Source) Warnings() (warnings []*mistake.Error) {
-	for _, e := range s.explainCommas(nil, classifyLines(s.Lines)) {
+	for _, e := range s.explainCommas(nil, classifyLines(s.Lines), nil) {
 		rest := string([]rune(s.Lines[e.Line-1])[e.Column-1:])
 		if commaBeforeKey.MatchString(rest) {
 			e.Found = "warning: " + e.Found

@@ -37,6 +37,8 @@ func (p Pos) before(q Pos) bool { return p.Line < q.Line || p.Line == q.Line && 
 type Source struct {
 	File  string
 	Lines []string
+
+	parserError *mistake.Error // the error with which the YAML parser rejected the file, or nil
 }
 
 // ErrorAt returns an error at the given position.
@@ -235,13 +237,15 @@ func (s *Source) parse(tokens token.Tokens) (ast.Node, *mistake.Error) {
 const scenarioHint = "a scenario with keys such as title, lock and script"
 
 func (s *Source) invalidYAMLError() *mistake.Error {
-	return s.ErrorAt(Pos{1, 1}, invalidYAML, scenarioHint)
+	s.parserError = s.ErrorAt(Pos{1, 1}, invalidYAML, scenarioHint)
+	return s.parserError
 }
 
 func (s *Source) syntaxError(err error) *mistake.Error {
 	if posErr, ok := errors.AsType[yaml.Error](err); ok && posErr.GetToken() != nil {
-		return s.ErrorAt(tokenPos(posErr.GetToken()), invalidYAML+": "+posErr.GetMessage(),
+		s.parserError = s.ErrorAt(tokenPos(posErr.GetToken()), invalidYAML+": "+posErr.GetMessage(),
 			`consistent indentation, and quotes around text that contains ": " or starts with a quote or bracket`)
+		return s.parserError
 	}
 	return s.invalidYAMLError()
 }
