@@ -17,10 +17,7 @@ func (t Teller) lockName(c *trace.Cursor, e *trace.Event) string {
 		change.New = c.State().Procs[e.Node]
 	}
 	hold := change.New.Part
-	key, name := "lock", hold.Lock
-	if len(c.Trace().Places) > 1 {
-		key, name = "lock.named", name[strings.LastIndexAny(name, "/:")+1:]
-	}
+	key, name := fact.LockPhrase(c.Trace(), hold.Lock)
 	if hold.Share == 0 {
 		return t.Catalogue.Say(key, "name", name)
 	}

@@ -4,7 +4,6 @@ package recount
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
@@ -189,8 +188,6 @@ func (r Run) names(nodes []trace.Node) string {
 
 // lockName returns a phrase for a lock, which includes its name if the run has several.
 func (r Run) lockName(lock string) string {
-	if len(r.cursor.Trace().Places) < 2 || lock == "" {
-		return i18n.Area("story").T("lock")
-	}
-	return i18n.Area("story").T("lock.named", "name", lock[strings.LastIndexAny(lock, "/:")+1:])
+	key, name := fact.LockPhrase(r.cursor.Trace(), lock)
+	return i18n.Area("story").T(key, "name", name)
 }
