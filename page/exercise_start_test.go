@@ -48,3 +48,13 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 	b.awaitText(".verdict", "the account rejects c1's late write")
 	b.awaitText(".log [aria-current]", "rejects c1's write of 150")
 }
+
+func TestExerciseOpensAtItsBug(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	for lesson, function := range map[string]string{"downgrade": "release", "crash-persistent": "acquire"} {
+		b.navigate(site + lesson + ".html?exercise")
+		b.await(`editor`)
+		expect(b, `editor.state.doc.lineAt(editor.state.selection.main.head).text.split("(")[0]`, "def "+function)
+	}
+}

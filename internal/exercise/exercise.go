@@ -97,12 +97,20 @@ func FileStem(p *scenarios.Plan) string {
 	return stem
 }
 
-// FirstLine returns the line, counting from 1, at which an editor opens an answer to the plan's exercise: the
-// definition of the function with the bug, or else that of acquire, or else the end.
+// Openings returns the prefixes of the lines at which an editor opens an answer to the plan's exercise, in order of
+// preference: the definition of the function with the bug, then that of acquire. An answer without them opens at its end.
+func Openings(p *scenarios.Plan) (prefixes []string) {
+	if name := faultyFunction(p); name != "" {
+		prefixes = append(prefixes, "def "+name+"(")
+	}
+	return append(prefixes, "def acquire(")
+}
+
+// FirstLine returns the line of code, counting from 1, that [Openings] selects.
 func FirstLine(p *scenarios.Plan, code string) int {
 	lines := strings.Split(code, "\n")
-	for _, function := range []string{faultyFunction(p), "acquire"} {
-		if i := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "def "+function+"(") }); i >= 0 {
+	for _, prefix := range Openings(p) {
+		if i := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, prefix) }); i >= 0 {
 			return i + 1
 		}
 	}

@@ -160,7 +160,7 @@ export function replaceText(view, text) {
  * @param {HTMLElement} host
  * @param {object} options
  * @param {string} options.text
- * @param {boolean} options.atAcquire whether to open at the definition of acquire, or at the end if there is none
+ * @param {string[]} [options.opensAt] exercise.Openings in Go; without it, the editor opens at the top
  * @param {string} options.label the accessible name
  * @param {(text: string) => Promise<Diagnostic[]>} options.lint called when typing pauses
  * @param {(text: string) => void} options.onChange
@@ -168,7 +168,7 @@ export function replaceText(view, text) {
  * @param {() => void} options.onClose
  * @param {() => void} options.onHelp moves the focus to the help, because Tab indents
  */
-export function openEditor(host, { text, atAcquire, label, lint, onChange, onRun, onClose, onHelp }) {
+export function openEditor(host, { text, opensAt, label, lint, onChange, onRun, onClose, onHelp }) {
   /** @type {(key: string, action: () => void) => import("@codemirror/view").KeyBinding} */
   const bind = (key, action) => ({
     key,
@@ -177,8 +177,6 @@ export function openEditor(host, { text, atAcquire, label, lint, onChange, onRun
       return true;
     },
   });
-  const acquire = text.search(/^def acquire\(/m);
-  const start = acquire < 0 ? text.length : acquire;
   const view = new EditorView({
     doc: text,
     // In a shadow root, CodeMirror uses constructed style sheets, which the content security policy allows.
@@ -203,8 +201,9 @@ export function openEditor(host, { text, atAcquire, label, lint, onChange, onRun
       }),
     ],
   });
-  if (atAcquire) {
-    const anchor = Math.min(start, view.state.doc.length); // the editor drops carriage returns
+  if (opensAt) {
+    const code = "\n" + view.state.doc; // unlike text, it has no carriage returns
+    const anchor = opensAt.map(start => code.indexOf("\n" + start)).find(at => at >= 0) ?? view.state.doc.length;
     view.dispatch({ selection: { anchor } });
     // EditorView.scrollIntoView would also scroll a phone's page, past the task.
     view.requestMeasure({ read: () => view.lineBlockAt(anchor).top, write: top => view.scrollDOM.scrollTo({ top }) });

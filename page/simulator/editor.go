@@ -19,6 +19,8 @@ type editorResponse struct {
 	Former    []string `json:"former"`
 	Continues string   `json:"continues,omitempty"` // the lesson whose answer the request should carry
 	Note      string   `json:"note,omitempty"`      // says which code an unedited run starts from
+	// OpensAt says where the editor opens an exercise; see [exercise.Openings]. Only the page has the draft to search.
+	OpensAt []string `json:"opensAt,omitempty"`
 	guide
 }
 
@@ -55,6 +57,9 @@ func (r *run) editor(earlier string) editorResponse {
 	code, note := exercise.Start(r.Recording, earlier)
 	e := editorResponse{guide: r.guide(nil), Continues: origin.Mend.Continues, Note: note}
 	e.Name, e.Former = draftNames(origin)
+	if e.Exercise != nil {
+		e.OpensAt = exercise.Openings(origin)
+	}
 	if r.Edited() { // exactly as it was typed, because a verdict refers to its lines
 		code = r.Plan.Recipe.Sources[0].Text
 	}
