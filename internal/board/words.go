@@ -3,6 +3,7 @@ package board
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -49,7 +50,7 @@ func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {
 		return logText.T("account.request." + m.Op.String())
 	}
 	text := story.Operation(m.Op.String()) + " " + Name(m.Path)
-	if m.IsCommand() || m.Op == trace.Multi {
+	if isQuoted(m) {
 		text = l.literal(m)
 	}
 	if l.hasSeveralServers() {
@@ -57,6 +58,9 @@ func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {
 	}
 	return strings.TrimSpace(text)
 }
+
+// isQuoted reports whether the log shows a request's text, rather than its operation and znode.
+func isQuoted(m *trace.Msg) bool { return m.IsCommand() || m.Op == trace.Multi }
 
 func (l *logger) hasSeveralServers() bool {
 	t := l.Trace()
@@ -73,27 +77,31 @@ func (l *logger) literal(m *trace.Msg) string {
 }
 
 // describeOutcome returns a sentence for a request and its reply. If late is true, an earlier entry has the request.
-func (l *logger) describeOutcome(client, server trace.Node, request, reply *trace.Msg, late bool) string {
+func (l *logger) describeOutcome(client, server trace.Node, request, reply *trace.Msg, late bool) sentence {
 	key := reply.Op.String()
 	switch {
 	case reply.Class == trace.Accessed:
 		return l.describeAccess(client, request, reply)
 	case reply.IsCommand() && late:
-		return l.say("command.late", client, "request", l.describeRequest(server, request), "reply", l.literal(reply))
+		return l.sayRequest("command.late", client, server, request, "reply", l.literal(reply)).about(reply.Text)
 	case reply.IsCommand():
-		return l.say("command", client, "request", l.describeRequest(server, request), "reply", l.literal(reply))
+		return l.sayRequest("command", client, server, request, "reply", l.literal(reply)).about(reply.Text)
 	case request.Watch:
 		key += ".watch"
 	}
 	znode, value := Name(reply.Path), Brief(cmp.Or(reply.Text, request.Text))
+	var data []string // of the znode or its children, if the sentence shows it
 	switch {
 	case reply.Err != "":
 		key += "." + reply.Err
 	case value == "" && (reply.Op == trace.Get || reply.Op == trace.Set):
 		key += ".empty"
+	case reply.Op == trace.Get, reply.Op == trace.Set:
+		data = []string{value}
 	case reply.Op == trace.Create:
 		znode = Name(fact.CreatedPath(reply))
 	case reply.Op == trace.GetChildren:
+		data = shortNames(reply.Names())
 		value = describeChildren(reply)
 		if reply.Path != l.Trace().Root() {
 			key += ".of"
@@ -106,22 +114,27 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	default:
 		key = "other"
 	}
-	return l.say("reply."+key, client, "znode", znode, "value", value, "request", l.describeRequest(server, request), "error", reply.Err)
+	s := l.sayRequest("reply."+key, client, server, request, "znode", znode, "value", value, "error", reply.Err)
+	return s.about(reply.Err).about(data...)
+}
+
+func shortNames(paths []string) (names []string) {
+	for _, path := range paths {
+		names = append(names, Name(path))
+	}
+	return names
 }
 
 // describeChildren lists the children in the order of the reply.
 func describeChildren(reply *trace.Msg) string {
-	var names []string
-	for _, name := range reply.Names() {
-		names = append(names, Name(name))
-	}
+	names := shortNames(reply.Names())
 	if more := int(reply.Number) - len(names); more > 0 {
 		names = append(names, logText.T("children.more", "n", more))
 	}
 	return cmp.Or(i18n.JoinItems(names...), logText.T("children.none"))
 }
 
-func (l *logger) describeAccess(client trace.Node, request, reply *trace.Msg) string {
+func (l *logger) describeAccess(client trace.Node, request, reply *trace.Msg) sentence {
 	key := "account." + reply.Op.String()
 	if reply.Err != "" {
 		key += ".refused"
@@ -132,19 +145,16 @@ func (l *logger) describeAccess(client trace.Node, request, reply *trace.Msg) st
 	if request.HasToken() {
 		token = logText.T("account.token", "token", story.Token(request.Number))
 	}
-	return l.say(key, client, "balance", reply.Number, "sum", request.Text, "token", token)
+	return l.say(key, client, "balance", reply.Number, "sum", request.Text, "token", token).about(strconv.FormatBool(request.HasToken()))
 }
 
-// describeDeletions returns a sentence about the znodes that end with a session, or "".
-func (l *logger) describeDeletions(e *trace.Event) string {
-	var names []string
-	for _, path := range fact.DeletedZnodes(l.Cursor, e) {
-		names = append(names, Name(path))
-	}
+// describeDeletions returns a sentence about the znodes that end with a session, or nil if there are none.
+func (l *logger) describeDeletions(e *trace.Event) []sentence {
+	names := shortNames(fact.DeletedZnodes(l.Cursor, e))
 	if names == nil {
-		return ""
+		return nil
 	}
-	return logText.T("deleted", "znode", i18n.List(names))
+	return []sentence{newSentence("deleted", "znode", i18n.List(names)).about(names...)}
 }
 
 // Request describes the latest request that a client has sent, as a move that the player of a challenge can choose.

@@ -128,16 +128,12 @@ export class Board {
   get lines() {
     const { move } = this;
     if (!this.#run || !move) return [];
-    const lines = this.#run.listing.map((line, i) => ({
+    return this.#run.listing.map((line, i) => ({
       ...line,
       ...(this.showsValues ? move.values?.[i] : { unused: false, skip: "" }),
       clients: move.clients[i] ?? null,
       marked: i === move.marked,
     }));
-    // A client whose call has returned is at no line, so it is shown at the one that it has just run.
-    const marked = lines[move.marked];
-    if (marked && !lines.some(line => line.clients?.includes(move.client))) marked.clients = [...(marked.clients ?? []), move.client];
-    return lines;
   }
 
   /**

@@ -2,8 +2,9 @@
 
 import { html } from "./dom.js";
 
+/** A copy of board.tokenPattern in Go, which a test keeps identical. */
 const recipeTokens =
-  /(?<string>"[^"]*"|'[^']*')|(?<keyword>\b(?:and|break|continue|def|elif|else|for|if|in|lambda|not|or|pass|return|while)\b)|(?<constant>\b(?:[A-Z][A-Z_]+|True|False|None|\d+)\b)|(?<call>\b\w+(?=\())/g;
+  /(?<string>"[^"]*"|'[^']*')|\b(?<keyword>and|break|continue|def|elif|else|for|if|in|lambda|load|not|or|pass|return|while)\b|\b(?<constant>True|False|None|[A-Z][A-Z_]+|\d+)\b|\b(?<call>\w+)\(/g;
 
 const commandTokens = /(?<string>"[^"]*"|'[^']*')|(?<constant>\b\w+:(?= ))|(?<call>(?<=^> (?:\w+: +)?)[\w-]+)|(?<keyword>(?<= )-[a-zA-Z]\b)/g;
 
@@ -15,13 +16,14 @@ const quotedCommand = new RegExp(String.raw`\b((?:c\d+: )?(?:${request}(?: ${ope
 
 /**
  * @param {string} text
- * @param {RegExp} tokens has a named group for each class
+ * @param {RegExp} tokens has a named group for each class, at the start of the match
  */
 function highlight(text, tokens) {
   const parts = [];
   let end = 0;
-  for (const { 0: token, index, groups = {} } of text.matchAll(tokens)) {
+  for (const { index, groups = {} } of text.matchAll(tokens)) {
     const kind = Object.keys(groups).find(name => groups[name]) ?? "";
+    const token = groups[kind];
     parts.push(text.slice(end, index), html("span", { class: kind }, token));
     end = index + token.length;
   }

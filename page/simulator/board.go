@@ -1,7 +1,6 @@
 package simulator
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -118,7 +117,6 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 	for i, entry := range run.Log {
 		m := move{Entry: entry, Clients: map[int][]string{}, Marked: -1, Holders: run.Holders(i),
 			Subject: run.Subject(i), Values: map[int]lineValue{}}
-		m.Client = cmp.Or(entry.Runner, entry.Client) // the page shows it at the marked line
 		for n, line := range run.Code(i) {
 			if len(line.Clients) > 0 {
 				m.Clients[n] = line.Clients
