@@ -53,7 +53,7 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 			t.Parallel()
 			for grade, least := range map[string]int{"right": 2, "wrong": 3} {
 				if files, _ := filepath.Glob("testdata/exercises/" + name + "." + grade + "-*.star"); len(files) < least {
-					t.Errorf("TestAnswers has %d %s answers, want at least %d", len(files), grade, least)
+					t.Errorf("found %d %s answers, want at least %d; add testdata/exercises/%s.%s-IDEA.star", len(files), grade, least, name, grade)
 				}
 			}
 			if !p.Mend.HasProperties() || p.Mend.Solution == nil {

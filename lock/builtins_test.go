@@ -18,6 +18,24 @@ func (*haltEnv) Name() string      { return "c1" }
 func (*haltEnv) Stand(string, int) {}
 func (e *haltEnv) Halt(err error)  { e.halted = err }
 
+// A parameter without a kind would panic when a recipe passes it an argument.
+func TestParametersOfBuiltinsHaveKinds(t *testing.T) {
+	for service, builtins := range serviceBuiltins {
+		for _, v := range builtins {
+			b, ok := v.(*builtin)
+			if !ok {
+				continue
+			}
+			for _, p := range b.params {
+				if p.kind.accepts == nil {
+					t.Errorf("%s: %s: add %q to paramKinds in signature.go, or use a name that is there",
+						serviceKeywords[service], b.signature(), p.name)
+				}
+			}
+		}
+	}
+}
+
 // A recipe may define the name of any built-in, so adding a built-in breaks no recipe.
 func TestRecipesMayShadowBuiltins(t *testing.T) {
 	for on, builtins := range serviceBuiltins {

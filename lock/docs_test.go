@@ -9,11 +9,16 @@ import (
 	"go.starlark.net/starlark"
 )
 
-// manualFor returns the tutorial and the reference of one service.
-func manualFor(t *testing.T, service Service) (text string) {
+// manualPages returns the paths of the tutorial and the reference of one service.
+func manualPages(service Service) []string {
 	reference := [...]string{ZooKeeper: "zookeeper", Redis: "redis", RedisMasters: "redis", Database: "sql"}[service]
-	for _, name := range []string{"recipes", "recipes-" + reference} {
-		page, err := os.ReadFile("../docs/" + name + ".md")
+	return []string{"docs/recipes.md", "docs/recipes-" + reference + ".md"}
+}
+
+// manualFor returns the text of a service's pages.
+func manualFor(t *testing.T, service Service) (text string) {
+	for _, file := range manualPages(service) {
+		page, err := os.ReadFile("../" + file)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -31,7 +36,7 @@ func TestDocsListAllBuiltins(t *testing.T) {
 				name = b.signature()
 			}
 			if !strings.Contains(docs, "`"+name+"`") {
-				t.Errorf("%s is missing", name)
+				t.Errorf("add `%s`, spelled exactly so, to %s", name, strings.Join(manualPages(Service(service)), " or "))
 			}
 		}
 	}
@@ -47,7 +52,7 @@ func TestDocsListErrorsAndFields(t *testing.T) {
 	}
 	for _, name := range names {
 		if !strings.Contains(docs, "`"+name+"`") && !strings.Contains(docs, "`"+name+"(") {
-			t.Errorf("%s is missing", name)
+			t.Errorf("add `%s` to %s", name, strings.Join(manualPages(ZooKeeper), " or "))
 		}
 	}
 }

@@ -12,7 +12,7 @@ func TestEveryLessonHasSummary(t *testing.T) {
 	for name, p := range lessonPlans(t) {
 		c := p.Card
 		if c.Term == "" || c.Means == "" || len(c.observation.parts) < 2 {
-			t.Errorf("%s: the card is %+v", name, c)
+			t.Errorf("%s needs a card with term, means, and a saw that shows a {{result}} (see docs/scenarios.md#summary)", name)
 		}
 		for _, piece := range c.observation.parts {
 			if f := piece.formula; f != nil {

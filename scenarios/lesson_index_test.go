@@ -24,7 +24,8 @@ func TestSearchAnswersQueries(t *testing.T) {
 	}
 	for line := range strings.Lines(string(data)) {
 		if query, want, ok := strings.Cut(line, "\t"); ok && !slices.Contains(strings.Fields(want), bestMatch(query).Lesson) {
-			t.Errorf("%s: got %v, want first %s", query, Search(query), want)
+			t.Errorf("%s: got %v, want first %s; adjust the lessons' tags and questions, or testdata/queries.tsv",
+				query, Search(query), want)
 		}
 	}
 }
@@ -71,16 +72,16 @@ func TestSearchFindsEveryLesson(t *testing.T) {
 			t.Fatal(err)
 		}
 		if len(s.Questions) == 0 {
-			t.Errorf("%s lists no questions", name)
+			t.Errorf("%s lists no search questions; add the key questions, with what a user would ask", name)
 		}
 		if got := bestMatch(name).Lesson; got != name {
-			t.Errorf("%s: %s comes first", name, got)
+			t.Errorf("a search for %s finds %q first; choose a more distinctive name", name, got)
 		}
 		for _, question := range s.Questions {
 			for _, language := range i18n.Languages() {
 				query := i18n.TextIn(language, question)
 				if got := bestMatch(query); got.Lesson != name {
-					t.Errorf("%s: got %v, want %s", query, got, name)
+					t.Errorf("a search for %q finds %q first, want %s; reword the question or add tags", query, got.Lesson, name)
 				}
 			}
 		}

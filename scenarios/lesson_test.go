@@ -2,6 +2,8 @@ package scenarios
 
 import (
 	"fmt"
+	"io/fs"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +16,19 @@ const (
 	maxWords           = 45 // maximum number of words in a text that is shown at once
 	maxStepsBeforeTerm = 20 // steps within which a lesson must introduce its term
 )
+
+// The other tests find the lessons through lessonOrder, so they would skip a file that it omits.
+func TestEveryLessonIsListed(t *testing.T) {
+	files, err := fs.Glob(lessonFS, "lessons/*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		if name := strings.TrimSuffix(path.Base(file), ".yaml"); !slices.Contains(lessonOrder, name) {
+			t.Errorf("%s is not listed; add %q to lessonOrder in lesson_library.go", file, name)
+		}
+	}
+}
 
 // The function Lesson skips most validation, so check that every lesson passes Parse.
 func TestLessonsAreValid(t *testing.T) {
@@ -47,13 +62,15 @@ func TestLessonsTolerateJitter(t *testing.T) {
 			if !p.Recipe.InOrder { // the order depends on timing
 				slices.Sort(acquired)
 			}
-			return fmt.Sprintln(r.Result.Requests, r.Result.WatchEvents, acquired, r.Result.MaxHolders, r.Result.OK(), r.Stopped)
+			return fmt.Sprintln("requests:", r.Result.Requests, "watch events:", r.Result.WatchEvents, "acquired:", acquired,
+				"max holders:", r.Result.MaxHolders, "ok:", r.Result.OK(), "stopped:", r.Stopped)
 		}
 		want := outcome(1)
 		p.World.Jitter = 30 * time.Millisecond
 		for seed := range uint64(seeds) {
 			if got := outcome(seed + 1); got != want {
-				t.Errorf("%s: without jitter: %swith jitter and seed %d: %s", name, want, seed+1, got)
+				t.Errorf("%s: the outcome depends on message delays; add an until step for the state that the next step assumes\n"+
+					"without jitter: %swith jitter and seed %d: %s", name, want, seed+1, got)
 				break
 			}
 		}
@@ -73,8 +90,11 @@ func TestEveryLessonIntroducesItsTerm(t *testing.T) {
 				}
 			}
 		}
-		if termStep < 0 || termStep > maxStepsBeforeTerm {
-			t.Errorf("%s: the term %q first appears at step %d, want at most %d", name, r.Plan.Card.Term, termStep, maxStepsBeforeTerm)
+		switch term := r.Plan.Card.Term; {
+		case termStep < 0:
+			t.Errorf("%s never mentions its card's term %q; use it in a say or conclude step", name, term)
+		case termStep > maxStepsBeforeTerm:
+			t.Errorf("%s: the term %q first appears at step %d; use it in a say step by step %d", name, term, termStep, maxStepsBeforeTerm)
 		}
 	}
 }
@@ -84,7 +104,7 @@ func TestQuestionsPrecedeTheirAnswers(t *testing.T) {
 	for _, name := range Names() {
 		r := recordLesson(t, name, nil)
 		if len(r.Questions) == 0 {
-			t.Errorf("%s has no questions", name)
+			t.Errorf("%s asks the learner nothing; add a predict step to its script (see docs/scenarios.md#questions)", name)
 		}
 		for i, q := range r.Questions {
 			play := startPlay(t, r.Plan)
@@ -92,7 +112,7 @@ func TestQuestionsPrecedeTheirAnswers(t *testing.T) {
 				t.Fatal(err)
 			}
 			if early := play.runner.finish().Predictions[i].Answer; fmt.Sprint(early) == fmt.Sprint(q.Answer) {
-				t.Errorf("%s: the answer to %q is already %v when the question is asked", name, q.Ask, early)
+				t.Errorf("%s: the answer to %q is already %v when it is asked; move the predict step before the deciding event", name, q.Ask, early)
 			}
 		}
 	}
@@ -130,7 +150,7 @@ func TestLessonTextsAreShort(t *testing.T) {
 func TestLessonSourcesAndAnswers(t *testing.T) {
 	for name, p := range lessonPlans(t) {
 		if len(p.Scenario.Sources) == 0 {
-			t.Errorf("%s cites no source", name)
+			t.Errorf("%s cites no source; list a URL under the key source", name)
 		}
 		r, err := Record(t.Context(), p, 1, nil, nil)
 		if err != nil {

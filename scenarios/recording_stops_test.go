@@ -17,7 +17,7 @@ func TestStopBoundaries(t *testing.T) {
 		c := r.Trace.Cursor()
 		stops := r.Stops()
 		if e := c.At(stops[0].N - 1); e.Kind != trace.Say {
-			t.Errorf("%s: the first stop comes after %v, want narration", name, e.Kind)
+			t.Errorf("%s: the first stop comes after %v, want narration; put a say or predict step before the first wait", name, e.Kind)
 		}
 		for i, stop := range stops[1:] {
 			if stop.From < stops[i].N || stop.N <= stop.From {

@@ -44,7 +44,8 @@ func TestSimulatedOnlyLessons(t *testing.T) {
 	for _, name := range slices.AppendSeq(scenarios.Names(), maps.Keys(simulatedOnly)) {
 		err, reason := target.CheckPlan(bindLesson(t, name, nil)), simulatedOnly[name]
 		if (err == nil) != (reason == "") || err != nil && !strings.Contains(err.Error(), reason) {
-			t.Errorf("%s: got %v, but simulatedOnly has %q", name, err, reason)
+			t.Errorf("%s: got %v, but simulatedOnly has %q; list there only the lessons that cannot run, each with a part of its error",
+				name, err, reason)
 		}
 	}
 }

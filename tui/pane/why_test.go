@@ -47,10 +47,10 @@ func TestExplanationTranscripts(t *testing.T) {
 			}
 			want, err := os.ReadFile(file)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("%v; run make golden", err)
 			}
 			if !bytes.Equal(got.Bytes(), want) {
-				t.Errorf("differs from %s (go test -update-why):\n%s", file, got.String())
+				t.Errorf("differs from %s (run make golden if that is intended):\n%s", file, got.String())
 			}
 		})
 	}
