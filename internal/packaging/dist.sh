@@ -82,11 +82,14 @@ debian_license() {
   fi
 }
 
-# install_manual DIRECTORY copies the manual. It keeps the layout of the repository, so the links between pages work.
+# install_manual DIRECTORY copies the files that manual.txt lists. It keeps the layout of the repository, so the links
+# between pages work.
 install_manual() {
-  install -d "$1/docs"
-  install -m 644 README*.md CONTRIBUTING.md "$1"
-  install -m 644 docs/* "$1/docs"
+  local file
+  for file in $(<internal/packaging/manual.txt); do
+    install -d "$1/$(dirname "$file")"
+    install -m 644 "$file" "$1/$file"
+  done
 }
 
 build_archive() {

@@ -63,7 +63,7 @@ END
 # test_docs DIRECTORY checks that a directory has the whole manual.
 test_docs() {
   local file
-  for file in README*.md CONTRIBUTING.md docs/*; do
+  for file in $(<internal/packaging/manual.txt); do
     cmp "$file" "$1/$file" || fail "$1 does not have this version of $file"
   done
 }

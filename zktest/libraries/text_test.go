@@ -9,7 +9,7 @@ In these runs, the locks of kazoo and Curator survive a lost connection; go-zook
 
 In each run, c2 requests the lock while c1 holds it. One fault is injected, either at a specific request or while c2 is
 waiting. A client retries once after an error. Finally, each client acquires the lock again. The table counts runs by outcome.
-The [full results](../zktest/libraries/testdata/results.md) list every run and trace the failures.
+In the source, ` + "`zktest/libraries/testdata/results.md`" + ` lists every run and traces the failures.
 
 `
 
