@@ -12,4 +12,11 @@
 //
 // [Run] combines both engines with the additional runs that probes.go lists. docs/checking.md explains what a pass does
 // and does not prove.
+//
+// The course builds on the same search:
+//
+//   - The grader, [Exercise], runs one check for each property of an exercise. Its limits count states instead of time,
+//     so every machine gives the same grade.
+//   - A [Game] lets a player choose the search's moves in a challenge, and [Game.Play] replays them.
+//   - [Finding.Board] turns a counterexample into the board that the front ends show: a headline, a log and the code.
 package check
