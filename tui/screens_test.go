@@ -19,7 +19,7 @@ import (
 
 var update = flag.Bool("update", false, "regenerate docs/screens.md and the screens of the READMEs")
 
-// A capture describes a screenshot in docs/screens.md: the keys that lead to it and the text that it must contain.
+// A capture describes a screen that docs/screens.md may show: the keys that lead to it and the text that it must contain.
 type capture struct {
 	title string
 	w, h  int

@@ -20,7 +20,7 @@ var updateCommands = flag.Bool("update-commands", false, "regenerate docs/comman
 
 const referencePreface = `# Command reference
 
-This page is generated from the help text by ` + "`make commands`. Every command accepts `--lang` and `--help`." + `
+This page is generated from the help text by ` + "`make commands`. Every command accepts `--lang`, and `--help`, which adds examples." + `
 Other [shared flags](#shared-flags) are described once, at the end.
 
     lockstep play queue
@@ -31,6 +31,9 @@ Other [shared flags](#shared-flags) are described once, at the end.
 
 // guides names the page that explains how to use a command.
 var guides = map[string]string{
+	"play":      "screens.md",
+	"new":       "recipes.md",
+	"ctl":       "testing.md#injecting-faults-from-the-command-line",
 	"shell":     "shell.md",
 	"challenge": "shell.md#challenges",
 	"page":      "sharing.md",
@@ -59,9 +62,10 @@ func TestCommandReference(t *testing.T) {
 	}
 }
 
-// commandReference returns a Markdown page with a section for root and each command below it.
+// commandReference returns a Markdown page with a section for root and each command below it, except the aliases of ctl.
 func commandReference(root *cobra.Command) string {
-	users := flagUsers(root)
+	commands := slices.DeleteFunc(commandTree(root), isCtlAlias)
+	users := flagUsers(commands)
 	var page strings.Builder
 	page.WriteString(referencePreface + "\n")
 	page.WriteString("| Command | Purpose |\n| --- | --- |\n")
@@ -71,7 +75,7 @@ func commandReference(root *cobra.Command) string {
 		}
 	}
 	shared := map[string][]flagDoc{} // by the list of commands that accept them
-	for _, cmd := range commandTree(root) {
+	for _, cmd := range commands {
 		writeDescription(&page, cmd)
 		if writeFlagGroups(&page, cmd) {
 			continue
@@ -101,7 +105,11 @@ func commandReference(root *cobra.Command) string {
 	return page.String()
 }
 
-// writeDescription writes a command's heading, usage line, description and examples.
+func isCtlAlias(cmd *cobra.Command) bool {
+	return slices.ContainsFunc(ctlAliases, func(a ctlAlias) bool { return a.use == cmd.Use })
+}
+
+// writeDescription writes a command's heading, usage line and description, and a link to its guide.
 func writeDescription(w io.Writer, cmd *cobra.Command) {
 	heading := "##"
 	if cmd.HasParent() && cmd.Parent().HasParent() {
@@ -109,10 +117,6 @@ func writeDescription(w io.Writer, cmd *cobra.Command) {
 	}
 	text := strings.TrimSuffix(cmd.UseLine(), " [flags]") + "\n\n" + cmp.Or(cmd.Long, cmd.Short)
 	fmt.Fprintf(w, "\n%s %s\n\n```text\n%s\n```\n", heading, cmd.CommandPath(), text)
-	if cmd.HasExample() {
-		// Without their indentation, TestManualExamples does not run them. Many need the user's files or servers.
-		fmt.Fprintf(w, "\nExamples:\n\n```text%s\n```\n", strings.ReplaceAll("\n"+cmd.Example, "\n  ", "\n"))
-	}
 	if guide, ok := guides[cmd.Name()]; ok {
 		fmt.Fprintf(w, "\nSee also the [guide](%s).\n", guide)
 	}
@@ -139,7 +143,7 @@ func helpSource(root *cobra.Command) string {
 		}
 	}
 	paragraphs = append(paragraphs, "Examples:")
-	users := flagUsers(root)
+	users := flagUsers(commandTree(root))
 	var shared []string
 	for _, cmd := range commandTree(root) {
 		paragraphs = append(paragraphs, "## "+cmd.CommandPath(), cmd.Short)
@@ -162,9 +166,9 @@ func helpSource(root *cobra.Command) string {
 }
 
 // flagUsers returns the names of the commands that accept each flag, as code spans.
-func flagUsers(root *cobra.Command) map[flagDoc][]string {
+func flagUsers(commands []*cobra.Command) map[flagDoc][]string {
 	users := map[flagDoc][]string{}
-	for _, cmd := range commandTree(root) {
+	for _, cmd := range commands {
 		for _, f := range flagDocs(cmd) {
 			users[f] = append(users[f], "`"+strings.TrimPrefix(cmd.CommandPath(), "lockstep ")+"`")
 		}
