@@ -38,6 +38,10 @@ func checkBoard(t *testing.T, f *Finding) {
 	if len(b.Log) > 0 && next != tr.Len() || len(b.Log) > 70 {
 		report("%d entries cover %d of %d events", len(b.Log), next, tr.Len())
 	}
+	announcement := lastEvent(tr, func(_ *trace.Cursor, e *trace.Event) bool { return e.Text == msg.English().T("run.cycle") })
+	if cycle := f.locateCycle(); cycle != announcement {
+		report("the cycle starts at event %d, but event %d announces it", cycle, announcement)
+	}
 	for _, who := range f.Run.Plan.Processes {
 		fired := recipeTimers(f.Run.Plan, who)
 		told := len(regexp.MustCompile(who+`'s (wait times out|pause of .* ends)`).FindAllString(all, -1))

@@ -70,9 +70,9 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 	session := w.session(i)
 	switch {
 	case f == Deletion:
-		m.applyServerOp(w, store.Op{Kind: store.Remove, Arg: int64(arg)}, true)
+		m.applyServerOp(w, store.Op{Kind: store.Remove, Arg: int64(arg)}, byOperator)
 	case f == Takeover:
-		m.applyServerOp(w, store.Op{Kind: store.Failover}, false)
+		m.applyServerOp(w, store.Op{Kind: store.Failover}, byServer)
 		for k := range w.clients {
 			if w.clients[k].started || arg == 1 {
 				m.closeConnection(w, k)
@@ -80,17 +80,17 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 		}
 	case f == Crash:
 		m.crash(w, i)
-		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: session}, false)
+		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: session}, byServer)
 	case f == Expiry && serviceOf(m.plan).Sessions:
 		w.history[i].sessionExpired = true
-		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: session}, false)
+		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: session}, byServer)
 		m.closeConnection(w, i)
 	default:
 		var notifications []store.Notification
 		for _, call := range c.Calls[:arg] {
 			notifications = append(notifications, m.execute(w, i, call, store.Serve).Notifications...)
 		}
-		m.applyServerOp(w, store.Op{Kind: store.Disconnect, Session: session}, false)
+		m.applyServerOp(w, store.Op{Kind: store.Disconnect, Session: session}, byServer)
 		w.noteFault(i, f.breaksOnlyConnection())
 		if f == Restart {
 			m.crash(w, i)

@@ -33,6 +33,7 @@ type Finding struct {
 	symptom      symptom
 	timing       leaseTiming
 
+	cycleNarration      int  // which of the replay's narrations, counting from 1, announces a livelock's cycle; 0 if none does
 	needsReplacedParent bool // the same trial passes unless the lock's parent is replaced
 }
 

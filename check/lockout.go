@@ -103,6 +103,7 @@ func (m *model) waitAlone(w *world, waiter int) *loneWait {
 		track(i, t)
 		run.timedOut = run.timedOut || slices.ContainsFunc(t.Events, func(e client.Event) bool { return e.Failure.TimedOut })
 	}
+	everyLeaseIsNew := !w.hasLease() // expireNewLease cannot tell the client's lease from one that was there before
 	for c := &run.state.clients[waiter]; c.Proc.Phase == trace.Acquiring && !run.acquireFailed; {
 		mv, ok := run.nextMove()
 		if !ok {
@@ -119,7 +120,7 @@ func (m *model) waitAlone(w *world, waiter int) *loneWait {
 			run.sleeps = append(run.sleeps, c.At)
 		}
 		run.apply(run.state, mv)
-		if mv.kind == fire && !w.hasLease() {
+		if mv.kind == fire && everyLeaseIsNew {
 			run.expireNewLease()
 		}
 	}

@@ -315,11 +315,11 @@ func (m *model) serve(w *world, i int, kind store.OpKind) {
 
 // applyServerOp applies a server transition that is not a client request, such as an expiry, and delivers its
 // notifications.
-func (m *model) applyServerOp(w *world, op store.Op, byOperator bool) {
+func (m *model) applyServerOp(w *world, op store.Op, by agent) {
 	e := m.server.Apply(w.server, op)
 	advanced := w.server.Now() != e.To.Now()
 	w.server = e.To
-	w.noteRemovals(e.Changes, byOperator)
+	w.noteRemovals(e.Changes, by)
 	if m.readsWallClock && advanced {
 		m.postponeStarts(w)
 	}

@@ -210,8 +210,10 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		}
 	case m.replacing && fromOperator:
 		m.inspect(server) // no client loses anything; see model.replaceParent
+	case m.operations > 0 && fromOperator:
+		m.noteRemovals(m.inspect(server), byOperator)
 	default:
-		m.noteRemovals(m.inspect(server), m.operations > 0 && fromOperator)
+		m.noteRemovals(m.inspect(server), byServer)
 	}
 	m.checkState()
 }
@@ -240,7 +242,7 @@ func (m *monitor) checkState() {
 
 func (m *monitor) inspectServers() {
 	for k := range m.records {
-		m.noteRemovals(m.inspect(k), false)
+		m.noteRemovals(m.inspect(k), byServer)
 	}
 }
 
@@ -269,7 +271,7 @@ func (m *monitor) inspect(k int) []store.Change {
 	}
 	if slices.ContainsFunc(before, expired) {
 		before = slices.DeleteFunc(slices.Clone(before), expired)
-		m.noteRemovals(store.Diff(m.records[k], before), false)
+		m.noteRemovals(store.Diff(m.records[k], before), byServer)
 	}
 	m.records[k] = store.TrackLifetimes(before, slices.DeleteFunc(records, expired), now, m.plan.World.Redis.Lease)
 	m.sawTimestamps = m.sawTimestamps || slices.ContainsFunc(m.records[k], func(r store.Record) bool { return r.Kind == store.Timestamp })

@@ -200,7 +200,7 @@ func (m *model) apply(w *world, mv move) {
 		m.noteSleepInTransaction(w, i)
 		m.ageLeases(w, i, int(mv.arg))
 		if c.Timers[mv.arg].OnServer {
-			m.applyServerOp(w, store.Op{Kind: store.TimeOut, Session: w.session(i)}, false)
+			m.applyServerOp(w, store.Op{Kind: store.TimeOut, Session: w.session(i)}, byServer)
 		} else {
 			m.applyInput(w, i, client.Input{Kind: client.Fire, Arg: uint32(mv.arg)})
 		}
@@ -216,18 +216,18 @@ func (m *model) apply(w *world, mv move) {
 			m.applyInput(w, i, client.Input{Kind: client.AccountReply, Arg: boolToUint32(w.applyAccess(i, *c.Access))})
 		}
 	case advanceClock:
-		m.applyServerOp(w, store.Op{Kind: store.Advance, Arg: m.clockAdvance(w, i).Milliseconds()}, false)
+		m.applyServerOp(w, store.Op{Kind: store.Advance, Arg: m.clockAdvance(w, i).Milliseconds()}, byServer)
 		c.clockAdvanced = true
 	case expireEarly:
 		w.noteStall()
 		fallthrough
 	case expireRecord:
-		m.applyServerOp(w, store.Op{Kind: store.Remove, Arg: int64(mv.arg)}, false)
+		m.applyServerOp(w, store.Op{Kind: store.Remove, Arg: int64(mv.arg)}, byServer)
 	case expireSession:
-		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: int32(w.server.Records[mv.arg].Session)}, false)
+		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: int32(w.server.Records[mv.arg].Session)}, byServer)
 	case touch:
 		w.touches++
-		m.applyServerOp(w, store.Op{Kind: store.Touch, Arg: int64(mv.arg)}, true)
+		m.applyServerOp(w, store.Op{Kind: store.Touch, Arg: int64(mv.arg)}, byOperator)
 	case replace:
 		m.replaceParent(w, int(mv.arg))
 	default:

@@ -294,7 +294,7 @@ func sharesResource(a, b client.Hold) bool {
 func (pc *propertyChecker) noteRequest(i int, znode string, changes []store.Change) {
 	if pc.operatorSet&(1<<i) != 0 {
 		pc.noteOperatorFault()
-		pc.noteRemovals(changes, true)
+		pc.noteRemovals(changes, byOperator)
 		return
 	}
 	c := &pc.history[i]
@@ -371,9 +371,17 @@ func isSequential(name string) bool {
 	return strings.HasPrefix(name, "/") && zk.SequenceNumber(name) != ""
 }
 
+// An agent is what changes the server's records when no client has asked for it.
+type agent uint8
+
+const (
+	byServer   agent = iota // an expiry or a failover, which every lock must expect
+	byOperator              // a person who edits the records
+)
+
 // noteRemovals records the removals in changes, which were caused by an expiry, a fault or an operator. The removal of
 // a container does not count as a loss for the clients that wrote it.
-func (pc *propertyChecker) noteRemovals(changes []store.Change, byOperator bool) {
+func (pc *propertyChecker) noteRemovals(changes []store.Change, by agent) {
 	for _, change := range changes {
 		if change.Type != store.Removed {
 			continue
@@ -382,7 +390,7 @@ func (pc *propertyChecker) noteRemovals(changes []store.Change, byOperator bool)
 			switch c := &pc.history[i]; {
 			case change.Kind == store.Container, c.shortenedRecords.has(change.Name):
 				return
-			case byOperator:
+			case by == byOperator:
 				c.deletedZnode = change.Name
 			default:
 				c.lostRecords = c.lostRecords.with(change.Name)
@@ -435,7 +443,6 @@ func (pc *propertyChecker) noteStop(i int) {
 
 // applyAccess applies a request to the account, and reports whether the account refused it.
 func (pc *propertyChecker) applyAccess(i int, a resource.Access) (refused bool) {
-	a.Sum = 0
 	refused = pc.account.Use(a).Refused
 	isValidHolder := len(pc.holds[i]) > 0 && !pc.history[i].lostLock()
 	pc.history[i].fencedOut = refused && pc.checkTokenOrder && isValidHolder

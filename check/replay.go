@@ -52,7 +52,8 @@ func (m *model) reproduce(c *counterexample, o *Options) *Finding {
 	if later := m.postponeExpiries(c, o); later != nil {
 		return m.reproduce(later, o)
 	}
-	if c.kind == NeedsFencing || !m.mayRelax(o) {
+	isBug := c.kind != NeedsFencing // the need for fencing only qualifies a pass, so it does not justify other bounds
+	if !isBug || !m.mayRelax(o) {
 		return nil
 	}
 	f, _ := m.replay(c, o, pacing{relaxed: true})
@@ -158,6 +159,7 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 	switch {
 	case c.cycle != nil:
 		f.symptom = livelock
+		f.cycleNarration = r.announceCycle()
 		elapsed = r.confirmLivelock(c)
 	case c.symptom == lockedOut:
 		r.confirmLockOut(c)
@@ -230,6 +232,17 @@ func (r *replay) deadlocked() bool {
 	return r.busyClient() >= 0
 }
 
+// announceCycle narrates the start of a cycle, and returns the number of narrations so far.
+func (r *replay) announceCycle() (narrations int) {
+	r.narrate(msg.English().T("run.cycle"))
+	for _, step := range r.script {
+		if step.Kind == scenarios.Say {
+			narrations++
+		}
+	}
+	return narrations
+}
+
 // minLaps and maxLaps bound the number of times that a replay repeats a cycle while checking that no lease expiry ends
 // the livelock.
 const minLaps, maxLaps = 3, 20_000
@@ -237,7 +250,6 @@ const minLaps, maxLaps = 3, 20_000
 // confirmLivelock repeats the counterexample's cycle, and reports the violation if no client makes progress. It keeps
 // only the first repetition in the script, and returns the time at which that repetition ends.
 func (r *replay) confirmLivelock(c *counterexample) (elapsed time.Duration) {
-	r.narrate(msg.English().T("run.cycle"))
 	progress := r.progress
 	end := r.now() + 2*r.longestLease()
 	scriptLen := 0

@@ -229,7 +229,7 @@ func (r *replay) expire(rec store.Record) {
 	d := r.timeLeft(0, &rec) + time.Millisecond
 	if rec.Kind == store.Timestamp {
 		d += r.gracePeriod
-		r.noteRemovals([]store.Change{{Record: rec, Type: store.Removed}}, false)
+		r.noteRemovals([]store.Change{{Record: rec, Type: store.Removed}}, byServer)
 	}
 	r.skipTime(d)
 	if rec.Kind != store.Container {

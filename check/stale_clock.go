@@ -48,7 +48,7 @@ type writtenLease struct {
 func (m *model) leasesAfterWait(from *world, waiter, holder int, wait time.Duration) (leases []writtenLease) {
 	const retryMoves = 40 // enough for an attempt that starts after the wait
 	s := m.newSoloRun(from, waiter)
-	m.applyServerOp(s.state, store.Op{Kind: store.Advance, Arg: wait.Milliseconds()}, false)
+	m.applyServerOp(s.state, store.Op{Kind: store.Advance, Arg: wait.Milliseconds()}, byServer)
 	s.finishPhase(retryMoves, nil)
 	if s.state.clients[waiter].Proc.Phase != trace.Acquiring {
 		return nil

@@ -138,7 +138,10 @@ func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.
 			k.add(e, KeepsChanging, client, Fact{Text: strings.SplitN(request.Msg.Text, " ", 2)[0], Path: request.Msg.Path})
 		}
 	default:
-		if !replied && e.Msg.Class == trace.Reply && !k.isSilent(client) && !k.isSilent(server) { // not part of an outage
+		// A lost request changes nothing, but a lost reply can hide from the client that it has the key.
+		replyLost := !replied && e.Msg.Class == trace.Reply
+		inOutage := k.isSilent(client) || k.isSilent(server) // the outage is told instead
+		if replyLost && !inOutage {
 			k.add(e, MessageLost, e.Node, quoting(e))
 		}
 		r := k.retries[client]

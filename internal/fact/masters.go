@@ -125,11 +125,12 @@ func (k *keyScanner) serverFaultKind(e *trace.Event, f *Fact) *Kind {
 	return nil
 }
 
-// faultEffects reports what a fault means for the keys.
+// faultEffects reports what a fault means for the keys. A client that stays silent leaves its key behind. A database
+// loses its open transactions when it crashes, whereas Redis loses keys only to a restart or to a replica that lacks them.
 func (k *keyScanner) faultEffects(e *trace.Event) {
 	switch {
 	case !k.isServer(e.Node):
-		if stops(e) && k.isSilent(e.Node) {
+		if stops(e) && k.isSilent(e.Node) { // it may have recovered by the end of the step
 			k.remainingLease(e, e.Node)
 		}
 	case e.Fault == fault.Restart:

@@ -34,6 +34,7 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 		default:
 			s.add(e, ConnectionBreaks, p.Node, Fact{})
 		}
+		// The warning describes the present, so it is left out if the client has reconnected or let go by the end of the step.
 		if now := s.state.Procs[p.Node]; now.IsHolder() && now.View == trace.Disconnected {
 			s.add(e, HoldsDisconnected, p.Node, Fact{})
 		}

@@ -159,6 +159,7 @@ func (s *scanner) scan(e *trace.Event) {
 	case e.Kind == trace.Work && e.Work.What == trace.Prints:
 		s.add(e, Prints, e.Node, Fact{Text: e.Work.Path})
 	case e.Kind == trace.Work && s.trace.Nodes[max(0, e.Node)].Role == trace.Resource:
+		// The resource's only work is to start, which must not be told as the start of a client.
 	case e.Msg.Class == trace.Access || e.Msg.Class == trace.Accessed:
 		s.access(e)
 	case s.keys != nil:

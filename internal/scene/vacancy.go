@@ -24,7 +24,7 @@ func (b *builder) vacancy() string {
 		blocked := b.blockedBy(c)
 		inProgress := b.isBeingAcquired(c, len(blocked) > 0)
 		switch {
-		case inProgress && isSequential(c.Name):
+		case inProgress && isSequential(c.Name): // only a queue has a line to be first in
 			return b.claimSentence("headline.next", c, nil)
 		case inProgress:
 			return b.claimSentence("headline.pending", c, nil)

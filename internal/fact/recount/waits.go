@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/i18n"
 	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -18,8 +17,12 @@ const (
 	minVacancy = time.Second
 )
 
-// gaveUp reports whether a stored reason is a timeout. Traces of every version record that only as this text.
-func gaveUp(reason string) bool { return reason == i18n.Area("display").English().T("stored.gave_up") }
+// timeoutReason is how traces of every version record that an acquire timed out. It is part of their format, so it does
+// not change with the wording of any message.
+const timeoutReason = "gave up waiting"
+
+// gaveUp reports whether a stored reason is a timeout.
+func gaveUp(reason string) bool { return reason == timeoutReason }
 
 // waits tells the first deadlock, the wait that faults or bugs prolonged most, and one wait that timed out or is stuck.
 // It says nothing about clients that merely took turns.

@@ -195,11 +195,9 @@ func (r *run) mayBeAsleep(c *client) bool {
 	case len(c.requests) > 0: // it waits for the scheduler
 		return false
 	}
-	cleansUp := !c.Active() && r.hasClaim(c) // a library may do that in the background
+	cleansUp := !c.Active() && r.seen.HasClaim(c.Client) // a library may do that in the background
 	return c.Busy() || cleansUp
 }
-
-func (r *run) hasClaim(c *client) bool { return len(r.seen.ClaimsOf(c.Client)) > 0 }
 
 // serveRoutine processes the requests whose order is not worth exploring: those of open, and a library's own traffic.
 func (r *run) serveRoutine(c *client) {

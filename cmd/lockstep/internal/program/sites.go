@@ -182,10 +182,11 @@ func (cov *coverage) take() (p probe, ok bool) {
 	return p, true
 }
 
-// add records the result of a probe's run.
+// add records the result of a probe's run. A probe that did not reach its site is tried again. One whose run was
+// abandoned stays uncovered, because the run did not show that the lock recovers from the fault.
 func (cov *coverage) add(t *tour, r *result) {
 	switch {
-	case r.verdict.Violation != nil:
+	case r.verdict.Violation != nil: // the search reports it
 	case !t.fired && cov.attempts[t.probe] < maxAttempts:
 		cov.pending = append(cov.pending, t.probe)
 	case t.fired && r.abandoned == "":

@@ -166,12 +166,11 @@ func (r *run) reacting(c *client) bool {
 // replayWait returns the silence after which a replay stops expecting a client to act.
 func (r *run) replayWait(c *client) ticks {
 	needsNotification := c.WaitsOn != "" && !c.Timed
+	callGoesOnAlone := c.Busy() && !needsNotification
 	switch {
 	case c.Crashed:
 		return -1
-	case c.reconnecting:
-		return r.patienceFor(c)
-	case c.Busy() && !needsNotification: // its call can go on without any other client
+	case c.reconnecting, callGoesOnAlone:
 		return r.patienceFor(c)
 	}
 	return r.quiet
@@ -287,6 +286,6 @@ func (r *run) finished() bool {
 	if len(r.layout.Claims) == 0 { // the claims are guesses, so they may be meant to stay
 		return true
 	}
-	mustCleanUp := func(c *client) bool { return !c.HadBurst && r.hasClaim(c) }
+	mustCleanUp := func(c *client) bool { return !c.HadBurst && r.seen.HasClaim(c.Client) }
 	return !slices.ContainsFunc(r.clients, mustCleanUp)
 }

@@ -193,6 +193,16 @@ func TestRules(t *testing.T) {
 	}
 }
 
+// A property that is not ranked would be reported ahead of two holders.
+func TestRulesRankTheirProperties(t *testing.T) {
+	for _, rule := range rules {
+		v := Judge(parse(t, rule.script), Knowledge{}).Violation
+		if v != nil && !slices.Contains(bySeverity, v.Property) {
+			t.Errorf("%s: the property %q has no rank; add it to bySeverity in violation.go", rule.name, v.Property)
+		}
+	}
+}
+
 func TestNotes(t *testing.T) {
 	const cycle = "1 acquire; 1 create %s; 1 create a-%d; 1 ok; 1 release; 1 delete a-%[2]d; 1 ok; "
 	round := func(path string, n int) string { return fmt.Sprintf(cycle, path, n) }

@@ -149,12 +149,12 @@ func (s *State) diagnoseOverlap(c, holder *Client, e Event) (Symptom, []Reason) 
 // reliesOnOldState reports whether c has acquired the lock after a failed release, without a request and without a znode.
 func (s *State) reliesOnOldState(c *Client) bool {
 	sentNothing := c.lastRequest.Op == trace.NoOp && !c.unanswered
-	return c.carriedOn != nil && sentNothing && len(s.ClaimsOf(c)) == 0
+	return c.carriedOn != nil && sentNothing && !s.HasClaim(c)
 }
 
 // lostClaimToExpiry reports whether an expiry has interrupted the current attempt of c, and has left it without a znode.
 func (s *State) lostClaimToExpiry(c *Client) bool {
-	return c.Fault == Expiry && c.Excused && len(s.ClaimsOf(c)) == 0
+	return c.Fault == Expiry && c.Excused && !s.HasClaim(c)
 }
 
 // skippedRecheck reports whether c has taken a change to the znode that it waited for as its turn. That is wrong if the

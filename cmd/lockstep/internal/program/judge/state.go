@@ -164,7 +164,7 @@ func (s *State) hasRivals(c *Client) bool {
 // mayHoldOrWant reports whether c can be in another client's way. Any client that has had a fault can, because a lock with
 // leases may outlive the fault.
 func (s *State) mayHoldOrWant(c *Client) bool {
-	return c.Active() || c.Fault != 0 || len(s.ClaimsOf(c)) > 0
+	return c.Active() || c.Fault != 0 || s.HasClaim(c)
 }
 
 func (s *State) serve(c *Client, e Event) {
@@ -214,7 +214,7 @@ func (s *State) notePolling(c *Client, m trace.Msg) {
 
 // joinsQueue reports whether m, which has just been served, has given c a sequential znode or made it wait for a znode.
 func (s *State) joinsQueue(c *Client, m trace.Msg) bool {
-	hasNumber := m.Append && len(s.ClaimsOf(c)) > 0
+	hasNumber := m.Append && s.HasClaim(c)
 	return hasNumber || c.WaitsOn != ""
 }
 

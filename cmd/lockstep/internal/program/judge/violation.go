@@ -107,7 +107,7 @@ func triggerOf(c *Client, e Event) Triggers {
 		return AfterExpiry
 	case e.Kind == Lapse: // the client has brought it about by not reconnecting
 		return 0
-	case c.Phase != trace.Acquiring:
+	case c.Phase != trace.Acquiring: // outside acquire, the next request that must succeed is that of release
 		return AfterLossInRelease
 	case e.Kind == LostReply && e.Msg.Op == trace.Create:
 		return AfterLostCreate

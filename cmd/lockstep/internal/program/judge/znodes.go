@@ -87,6 +87,9 @@ func (s *State) Claims() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.znodes)), func(path string) bool { return !s.znodes[path].isClaim })
 }
 
+// HasClaim reports whether a client owns a claim.
+func (s *State) HasClaim(c *Client) bool { return len(s.ClaimsOf(c)) > 0 }
+
 // ClaimsOf returns a client's claims. Those of one queue are adjacent, and in the order of their creation.
 func (s *State) ClaimsOf(c *Client) []string {
 	paths := slices.DeleteFunc(s.Claims(), func(path string) bool { return s.znodes[path].owner != c })
@@ -98,7 +101,7 @@ func (s *State) ClaimsOf(c *Client) []string {
 
 // MayHaveClaim reports whether a client has a claim, or the lock keeps its state in a way that the layout does not show.
 func (s *State) MayHaveClaim(c *Client) bool {
-	return len(s.layout.Claims) == 0 || len(s.ClaimsOf(c)) > 0
+	return len(s.layout.Claims) == 0 || s.HasClaim(c)
 }
 
 // leakedZnodes returns two remaining znodes with similar names that one session has created in different rounds, or nil.
