@@ -85,7 +85,7 @@ func BenchmarkSecondGrading(t *testing.B) {
 		t.Skip("needs -baseline and -candidate")
 	}
 	measure := func(dir string) (second time.Duration) {
-		b := startBrowser(t)
+		b := startLearnersBrowser(t)
 		b.navigate(serveStatic(t, dir) + "own-lock.html?exercise")
 		b.await(`editor`)
 		for i := range 2 {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -15,7 +14,6 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
 	"lockstep/tui/uitest"
@@ -30,20 +28,9 @@ type browser struct {
 	ctx context.Context
 }
 
-// startBrowser starts Chromium. If it is not installed, realtest.Need skips or fails the test.
-func startBrowser(t testing.TB) *browser {
+// newBrowser prepares a tab for a test.
+func newBrowser(t testing.TB, ctx context.Context) *browser {
 	t.Helper()
-	chromium, err := exec.LookPath("chromium")
-	realtest.Need(t, "Chromium", err)
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.StartTimeout(waitTimeout),
-		chromedp.Flag("force-prefers-reduced-motion", true)) // so that each step shows its final picture at once
-	if os.Geteuid() == 0 { // Chromium does not start as root with its sandbox
-		options = append(options, chromedp.NoSandbox)
-	}
-	ctx, cancel := chromedp.NewExecAllocator(context.Background(), options...)
-	t.Cleanup(cancel)
-	ctx, cancel = chromedp.NewContext(ctx)
-	t.Cleanup(cancel)
 	b := &browser{t, ctx}
 	b.do(chromedp.EmulateViewport(1280, 800), chromedp.Navigate("about:blank"))
 	console := chromedp.Console(ctx)

@@ -2,15 +2,9 @@ package page_test
 
 import (
 	"fmt"
-	"io"
 	"maps"
-	"mime"
-	"net/http"
-	"net/http/httptest"
-	"path"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -18,62 +12,10 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
-	"lockstep/page"
-	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 	"lockstep/tui/told"
 	"lockstep/tui/uitest"
 )
-
-// serveSite serves the site under a sub-path, and returns its URL. Any request outside the site fails the test. If hold
-// is not nil, the simulator is not sent until it is closed.
-func serveSite(t testing.TB, hold <-chan struct{}) string {
-	if !page.HasSimulator() {
-		realtest.Need(t, "The course", page.ErrNoSimulator)
-	}
-	const root = "/teaching/locks/"
-	files := map[string]func() (string, error){}
-	err := page.Site(t.Context(), func(name string, content func(io.Writer) error) error {
-		files[root+name] = sync.OnceValues(func() (string, error) {
-			var body strings.Builder
-			err := content(&body)
-			return body.String(), err
-		})
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	files[root] = files[root+"index.html"]
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == "/favicon.ico" {
-			return
-		}
-		content := files[r.URL.Path]
-		if content == nil {
-			t.Errorf("the site has no file %s", r.URL.Path)
-			return
-		}
-		if hold != nil && r.URL.Path == root+"simulator.js" {
-			select {
-			case <-hold:
-			case <-r.Context().Done():
-			}
-		}
-		w.Header().Set("Cache-Control", "max-age=3600")
-		w.Header().Set("Content-Type", "text/html")
-		if path.Ext(r.URL.Path) == ".js" {
-			w.Header().Set("Content-Type", mime.TypeByExtension(".js"))
-		}
-		body, err := content()
-		if err != nil && t.Context().Err() == nil {
-			t.Errorf("%s: %v", r.URL.Path, err)
-		}
-		io.WriteString(w, body) // the browser may have left the page
-	}))
-	t.Cleanup(server.Close)
-	return server.URL + root
-}
 
 const (
 	courseBar = ".course:not([hidden])"
@@ -160,7 +102,7 @@ func firstOf(kind course.Kind) *course.Item {
 func TestWholeCourse(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
-	b := startBrowser(t)
+	b := startLearnersBrowser(t)
 	b.navigate(site)
 	b.leaveBy(func() { b.hit(kb.Enter) })
 	for _, chapter := range course.Chapters() {
@@ -416,7 +358,7 @@ func TestInputWaitsForSimulator(t *testing.T) {
 // lesson page takes to paint its first step. The target is at most 2.
 func BenchmarkFirstPicture(t *testing.B) {
 	site := serveSite(t, nil)
-	b := startBrowser(t)
+	b := startLearnersBrowser(t)
 	const timer = `new MutationObserver((_, observer) => {
 		if (!document.querySelector(".scene[viewBox]") || !document.querySelector("#why p, #summary:not(:empty)")) return;
 		observer.disconnect();

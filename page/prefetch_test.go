@@ -32,7 +32,7 @@ func TestNextItemIsPrefetched(t *testing.T) {
 		{"challenge-persistent.html?course", "crash-persistent.html?exercise"},
 	} {
 		t.Run(c[0], func(t *testing.T) {
-			b := startBrowser(t) // with an empty cache
+			b := startLearnersBrowser(t) // with an empty cache
 			awaitFile := func(name string) {
 				b.await(fmt.Sprintf(`performance.getEntriesByType("resource").some(e => e.name.startsWith(%q) && e.decodedBodySize > 0)`, site+name))
 			}
@@ -100,7 +100,7 @@ func BenchmarkFirstCommand(t *testing.B) {
 	const bytesPerSecond, reading, task = 10e6 / 8, 20 * time.Second, "task-watch.html"
 	measure := func(dir string) float64 {
 		site := serveStatic(t, dir, "index.html", task, "simulator.js")
-		b := startBrowser(t)
+		b := startLearnersBrowser(t)
 		conditions := network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: []*network.Conditions{
 			{DownloadThroughput: bytesPerSecond, UploadThroughput: bytesPerSecond}}}
 		if _, err := chromedp.Call(b.ctx, network.EmulateNetworkConditionsByRule, conditions); err != nil {

@@ -125,7 +125,7 @@ func (b *browser) checkEditor() {
 // BenchmarkKeyToFrame measures a key press in the browser, including style and layout but not painting.
 // It also reports the CPU time of the page's main thread, which depends less on the machine's load.
 func BenchmarkKeyToFrame(t *testing.B) {
-	b := startBrowser(t)
+	b := startLearnersBrowser(t)
 	b.prefer("prefers-reduced-motion", "no-preference")
 	b.open(uitest.Record(t, "herd", "n", "100"))
 	if _, err := chromedp.Call(b.ctx, performance.Enable, performance.EnableParams{}); err != nil {
