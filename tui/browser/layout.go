@@ -198,9 +198,16 @@ func (m *Model) paramLines(w int) []string {
 		if v, ok := e.values[p.Name]; ok {
 			value, role = v, look.Fresh
 		}
-		line := m.look.Paint(role, p.Name+" = "+value) + m.look.Paint(look.Faint, "  "+m.describeAllowed(p, value))
-		lines = append(lines, m.look.Cut(line, w))
-		for _, l := range look.Wrap(i18n.Text(p.About), max(1, w-2)) {
+		setting := m.look.Paint(role, p.Name+" = "+value)
+		allowed := m.describeAllowed(p, value)
+		below := look.Wrap(i18n.Text(p.About), max(1, w-2))
+		if line := setting + m.look.Paint(look.Faint, "  "+allowed); look.Width(line) <= w {
+			lines = append(lines, line)
+		} else {
+			lines = append(lines, m.look.Cut(setting, w))
+			below = append(look.Wrap(allowed, max(1, w-2)), below...)
+		}
+		for _, l := range below {
 			if l != "" {
 				lines = append(lines, m.look.Paint(look.Faint, "  "+l))
 			}
