@@ -33,6 +33,18 @@ packages:
 test: simulator
 	go test -timeout 1h ./...
 
+# test-build only fills the build cache, so that test and check can run side by side without compiling a package twice.
+.PHONY: test-build exhaustive
+test-build: simulator
+	go list -export -test ./... >/dev/null
+
+# exhaustive tries every case of the loops that use package internal/repotest/sample. make test and make race try a sample.
+#   make exhaustive SAMPLE=7    tries the sample of another seed
+SAMPLE = all
+exhaustive: simulator
+	LOCKSTEP_SAMPLE=$(SAMPLE) go test -timeout 1h ./page ./tui/...
+	LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) --no-print-directory race
+
 # simulator builds the WebAssembly files that later builds of lockstep embed for the playground.
 simulator:
 	go generate ./page
@@ -41,11 +53,13 @@ simulator:
 site: simulator
 	go run ./cmd/lockstep page --all --lang en --force -o site
 
+# "go tool" would compile the standard library a second time, with flags of its own.
+STATICCHECK = go run honnef.co/go/tools/cmd/staticcheck
 check: check-js
 	@unformatted=$$(gofmt -l . | grep -v '^page/node_modules/'); if [ -n "$$unformatted" ]; then echo "gofmt would change:"; echo "$$unformatted"; exit 1; fi
 	go mod tidy -diff
 	go vet -tags platforms ./...
-	go tool staticcheck -tags platforms ./...
+	$(STATICCHECK) -tags platforms ./...
 
 # check-js lints and type-checks the modules in page/js, and verifies that page/dist is up to date.
 check-js: page/node_modules/.package-lock.json

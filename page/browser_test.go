@@ -113,15 +113,20 @@ func (b *browser) awaitStep(step int) {
 // await waits until a JavaScript condition is true. After waitTimeout, it fails with the page's text.
 func (b *browser) await(condition string) {
 	b.Helper()
-	for end := time.Now().Add(waitTimeout); ; time.Sleep(10 * time.Millisecond) {
+	for start := time.Now(); ; time.Sleep(pollInterval(time.Since(start))) {
 		met, err := chromedp.Run(b.ctx, chromedp.Evaluate[bool]("!!("+condition+")")) // fails while the page navigates
 		if met {
 			return
 		}
-		if time.Now().After(end) {
+		if time.Since(start) > waitTimeout {
 			b.Fatalf("timed out waiting for: %s (error: %v)\n%s", condition, err, b.text("body"))
 		}
 	}
+}
+
+// pollInterval grows with the length of a wait, because each poll takes CPU time from the work that the test waits for.
+func pollInterval(waited time.Duration) time.Duration {
+	return min(10*time.Millisecond+waited/8, 250*time.Millisecond)
 }
 
 // text returns the text of the element that matches selector.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/scene/svg"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
@@ -36,10 +37,11 @@ const findOverlaps = `steps => {
 func TestLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
+	screens := []struct{ width, height, picture int64 }{{1280, 800, svg.Wide}, {390, 844, svg.Narrow}}
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		b.open(rec)
-		for _, screen := range []struct{ width, height, picture int64 }{{1280, 800, svg.Wide}, {390, 844, svg.Narrow}} {
+		for _, screen := range sample.Of(t, 1, screens, lesson) {
 			b.do(chromedp.EmulateViewport(screen.width, screen.height))
 			b.await(fmt.Sprintf(`go(0), (document.querySelector("#topology .scene").viewBox.baseVal.width >= %d) === %t`, svg.Wide, screen.picture == svg.Wide))
 			for _, overlap := range run(b, chromedp.Evaluate[[]string](fmt.Sprintf("(%s)(%d)", findOverlaps, len(rec.Stops())))) {

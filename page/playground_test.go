@@ -1,10 +1,9 @@
 package page_test
 
 import (
-	"errors"
 	"fmt"
-	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,11 +11,9 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/repotest/exercisetest"
-	"lockstep/page"
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
-	"lockstep/tui/userio"
 )
 
 // awaitText waits until an element contains text, and returns the element's full text.
@@ -59,18 +56,7 @@ func (b *browser) address() string {
 func TestPlayground(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
-	site := t.TempDir()
-	errNotBuilt := errors.New("the simulator is not built: make simulator")
-	err := page.Site(b.ctx, func(name string, content func(io.Writer) error) error {
-		if name == "simulator.js" {
-			errNotBuilt = nil
-		}
-		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	realtest.Need(t, "A playground", errNotBuilt)
+	site := saveSite(t)
 	open := func(name string) { b.navigate("file://" + filepath.Join(site, name)) }
 
 	b.checkIndex(open)
@@ -172,9 +158,23 @@ func (b *browser) checkLink() {
 	}
 }
 
-// checkExercises submits a wrong answer and the solution to every exercise, and checks the board and the summary.
+// sampledAnswers returns the answers to a sample of the exercises, and to those that checkExercises treats specially.
+// TestWholeCourse solves every exercise of the course.
+func sampledAnswers(t testing.TB) []exercisetest.Answer {
+	answers := exercisetest.Answers(t)
+	var lessons []string
+	for _, a := range answers {
+		if a.Correct {
+			lessons = append(lessons, a.Lesson)
+		}
+	}
+	lessons = append(sample.Of(t, 3, lessons, "exercises"), "crash-persistent", "last-check")
+	return slices.DeleteFunc(answers, func(a exercisetest.Answer) bool { return !slices.Contains(lessons, a.Lesson) })
+}
+
+// checkExercises submits a wrong answer and the solution to exercises, and checks the board and the summary.
 func (b *browser) checkExercises(open func(string)) {
-	for _, a := range exercisetest.Answers(b) {
+	for _, a := range sampledAnswers(b) {
 		if !a.Correct {
 			open("playground.html#lesson=" + a.Lesson) // one page for all, so that the simulator loads once
 			b.await(fmt.Sprintf(`run.link === %q`, "lesson="+a.Lesson))

@@ -1,12 +1,15 @@
 package page_test
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"mime"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"path"
+	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -17,24 +20,23 @@ import (
 
 const siteRoot = "/teaching/locks/"
 
-// siteFiles returns the site's files by path. Each is rendered once, when some test first asks for it.
+// siteFiles returns the site's files by name. Each is rendered once, when some test first asks for it.
 var siteFiles = sync.OnceValues(func() (map[string]func() (string, error), error) {
 	files := map[string]func() (string, error){}
 	err := page.Site(context.Background(), func(name string, content func(io.Writer) error) error {
-		files[siteRoot+name] = sync.OnceValues(func() (string, error) {
+		files[name] = sync.OnceValues(func() (string, error) {
 			var body strings.Builder
 			err := content(&body)
 			return body.String(), err
 		})
 		return nil
 	})
-	files[siteRoot] = files[siteRoot+"index.html"]
 	return files, err
 })
 
-// serveSite serves the site under a sub-path, and returns its URL. Any request outside the site fails the test. If hold
-// is not nil, the simulator is not sent until it is closed.
-func serveSite(t testing.TB, hold <-chan struct{}) string {
+// needSite returns siteFiles. It skips or fails the test if the simulator has not been built.
+func needSite(t testing.TB) map[string]func() (string, error) {
+	t.Helper()
 	if !page.HasSimulator() {
 		realtest.Need(t, "The course", page.ErrNoSimulator)
 	}
@@ -42,16 +44,40 @@ func serveSite(t testing.TB, hold <-chan struct{}) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return files
+}
+
+// saveSite writes the site to a directory, and returns its name.
+func saveSite(t testing.TB) string {
+	t.Helper()
+	dir := t.TempDir()
+	for name, content := range needSite(t) {
+		body, err := content()
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(body), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// serveSite serves the site under a sub-path, and returns its URL. Any request outside the site fails the test. If hold
+// is not nil, the simulator is not sent until it is closed.
+func serveSite(t testing.TB, hold <-chan struct{}) string {
+	files := needSite(t)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/favicon.ico" {
 			return
 		}
-		content := files[r.URL.Path]
-		if content == nil {
+		name, inSite := strings.CutPrefix(r.URL.Path, siteRoot)
+		content := files[cmp.Or(name, "index.html")]
+		if !inSite || content == nil {
 			t.Errorf("the site has no file %s", r.URL.Path)
 			return
 		}
-		if hold != nil && r.URL.Path == siteRoot+"simulator.js" {
+		if hold != nil && name == "simulator.js" {
 			select {
 			case <-hold:
 			case <-r.Context().Done():

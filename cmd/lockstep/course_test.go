@@ -59,8 +59,8 @@ func TestWholeCourse(t *testing.T) {
 	term.wait("lockstep new --for python --blank")
 }
 
-// patience is far longer than any item takes, even on a busy machine, where clearing the editor key by key can take
-// minutes. Without it, a stuck item would fail only at the test binary's deadline.
+// patience is far longer than any item takes, even on a busy machine. Without it, a stuck item would fail only at the
+// test binary's deadline.
 const patience = 15 * time.Minute
 
 func (t *terminal) killAfter(d time.Duration) *time.Timer {
@@ -129,13 +129,15 @@ func (t *terminal) finish(it *course.Item) {
 		t.wait("moves: 0")
 		t.press(strings.Repeat("hh\r", movesToWin(t.T, it.Name))) // the second hint selects the move
 	case course.Fix, course.Write:
-		const pageDown, end, backspace, save = "\x1b[6~", "\x1b[F", "\x7f", "\x13"
+		const pageDown, end, save = "\x1b[6~", "\x1b[F", "\x13"
+		const deleteLine = "\x15\x7f" // Ctrl-U and Backspace
 		plan := uitest.Record(t.T, it.Name).Plan
 		t.wait("ctrl+f")
-		t.press(strings.Repeat(pageDown, 10) + end) // the text may be an earlier answer, so delete more than the starter
+		t.press(strings.Repeat(pageDown, 10) + end)
+		lines := strings.Count(plan.Starter()+plan.Mend.Solution.Inlined(), "\n") // the text may be a longer, earlier answer
 		// Bubble Tea reads 256 bytes at a time, and misses the start of a paste that spans two reads.
 		// So wait until it has read everything before the paste.
-		t.press(strings.Repeat(backspace, len(plan.Starter())+len(plan.Mend.Solution.Inlined())) + "#cleared\r")
+		t.press(strings.Repeat(deleteLine, lines) + "#cleared\r")
 		t.wait("#cleared")
 		t.press("\x1b[200~" + plan.Mend.Solution.Inlined() + "\x1b[201~" + save)
 	default:

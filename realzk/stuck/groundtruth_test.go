@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/stuck"
@@ -57,8 +58,9 @@ func TestGroundTruth(t *testing.T) {
 	sessions, blind := startLibraries(t, addr), noCommandsProxy(t, addr)
 	var wg sync.WaitGroup // trials mostly sleep between scans, so t.Parallel would be too restrictive
 	for name, m := range mixes {
+		chosen := seedsFor(t, name)
 		wg.Go(func() {
-			for seed := range *seeds {
+			for _, seed := range chosen {
 				t.Run(fmt.Sprint(name, "/", seed), func(t *testing.T) {
 					tr := &trial{t: t, mix: m, addr: addr, path: fmt.Sprint("/t-", name, "-", seed), sessions: sessions}
 					if m.child != "" {
@@ -78,6 +80,17 @@ func TestGroundTruth(t *testing.T) {
 		})
 	}
 	wg.Wait()
+}
+
+// seedsFor returns the seeds of a mix. The race detector, which runs the tests with -short, gets a sample.
+func seedsFor(t *testing.T, mix string) (all []int) {
+	for seed := range *seeds {
+		all = append(all, seed)
+	}
+	if testing.Short() {
+		return sample.Of(t, 1, all, mix)
+	}
+	return all
 }
 
 // A trial is a sequence of operations on one lock.

@@ -1,15 +1,19 @@
 package browser
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/uitest"
 )
 
-// No text is truncated in the browser or its dialogs.
+// No text is truncated in the browser or its dialogs. Each entry is tried at the smallest size and a sample of the others.
 func TestNoTruncation(t *testing.T) {
-	for _, size := range [][2]int{{60, 18}, {60, 40}, {80, 24}, {160, 50}} {
+	sizes := [][2]int{{60, 18}, {60, 40}, {80, 24}, {160, 50}}
+	for _, size := range sizes {
 		d := &driver{t, newBrowser(t, Options{Look: uitest.TruncationLook()}, size[0], size[1]), nil}
 		check := func(what string) {
 			t.Helper()
@@ -23,8 +27,16 @@ func TestNoTruncation(t *testing.T) {
 				}
 			}
 		}
-		for range d.entries {
+		for i, e := range d.entries {
+			d.selectIndex(i)
+			if d.selectedEntry() != e {
+				t.Fatalf("entry %d is not selected:\n%s", i, d.screen())
+			}
+			d.showText = false
 			check("the lesson")
+			if size != sizes[0] && !slices.Contains(sample.Of(t, 1, sizes[1:], strconv.Itoa(i)), size) {
+				continue
+			}
 			if d.areas().text.h == 0 { // only the list or the text fits
 				d.press("tab")
 			}
@@ -43,7 +55,6 @@ func TestNoTruncation(t *testing.T) {
 				check(strings.Join(keys, " "))
 			}
 			d.press("esc")
-			d.press("j")
 		}
 	}
 }

@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
 	"lockstep/tui/uitest"
 )
 
-// forEachRun calls visit for each lesson, and for each branch created by injecting a fault halfway through it.
+// forEachRun calls visit for each lesson, and for a sample of the branches created by injecting a fault halfway through it.
 func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, branch bool)) {
 	t.Helper()
 	for _, lesson := range scenarios.Names() {
@@ -20,7 +21,7 @@ func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, br
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, f := range o.Faults() {
+		for _, f := range sample.Of(t, 4, o.Faults(), lesson) {
 			branch, err := r.Branch(t.Context(), f.Move, nil)
 			if err != nil {
 				t.Fatal(err)

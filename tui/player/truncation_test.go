@@ -28,8 +28,9 @@ func TestNoTruncation(t *testing.T) {
 			d.m.SetSize(size[0], size[1])
 			for step := range d.m.currentBranch().steps.count() {
 				d.m.currentBranch().seekStep(step)
-				uitest.CheckSize(t, d.m.View(), size[0], size[1])
-				checkNotTruncated(t, describePosition(d, lesson), d.m.View())
+				view := d.m.View()
+				uitest.CheckSize(t, view, size[0], size[1])
+				checkNotTruncated(t, describePosition(d, lesson), view)
 			}
 		}
 	}

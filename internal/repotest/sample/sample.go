@@ -1,0 +1,36 @@
+// Package sample chooses the cases that a long test loop tries. The choice is the same in every run, unless the variable
+// LOCKSTEP_SAMPLE gives another seed, or is "all".
+package sample
+
+import (
+	"cmp"
+	"hash/fnv"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strconv"
+	"testing"
+)
+
+// Of returns n of the cases in their original order, or all if there are no more than that. Different keys give
+// independent choices.
+func Of[T any](t testing.TB, n int, cases []T, key string) []T {
+	t.Helper()
+	setting := cmp.Or(os.Getenv("LOCKSTEP_SAMPLE"), "1")
+	if setting == "all" {
+		return cases
+	}
+	seed, err := strconv.ParseUint(setting, 10, 64)
+	if err != nil {
+		t.Fatalf(`LOCKSTEP_SAMPLE is %q, want a seed or "all"`, setting)
+	}
+	hash := fnv.New64a()
+	hash.Write([]byte(key))
+	order := rand.New(rand.NewPCG(seed, hash.Sum64())).Perm(len(cases))
+
+	var chosen []T
+	for _, i := range slices.Sorted(slices.Values(order[:min(n, len(order))])) {
+		chosen = append(chosen, cases[i])
+	}
+	return chosen
+}

@@ -1,0 +1,44 @@
+package sample
+
+import (
+	"slices"
+	"strconv"
+	"testing"
+)
+
+var digits = []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9}
+
+func TestSamplesAreRepeatableAndReachEveryCase(t *testing.T) {
+	t.Setenv("LOCKSTEP_SAMPLE", "")
+	reached := map[int]bool{}
+	for i := range 50 {
+		key := strconv.Itoa(i)
+		got := Of(t, 3, digits, key)
+		isAscending := len(got) == 3 && got[0] < got[1] && got[1] < got[2]
+		if again := Of(t, 3, digits, key); !isAscending || !slices.Equal(got, again) {
+			t.Fatalf("key %s gives %v and then %v, want the same three cases in their order", key, got, again)
+		}
+		for _, d := range got {
+			reached[d] = true
+		}
+	}
+	if len(reached) != len(digits) {
+		t.Errorf("50 keys reach only %v", reached)
+	}
+	if got := Of(t, 11, digits, ""); !slices.Equal(got, digits) {
+		t.Errorf("a sample larger than the cases is %v", got)
+	}
+}
+
+func TestSetting(t *testing.T) {
+	with := func(setting string) []int {
+		t.Setenv("LOCKSTEP_SAMPLE", setting)
+		return Of(t, 5, digits, "")
+	}
+	if got := with("all"); !slices.Equal(got, digits) {
+		t.Errorf("all gives %v", got)
+	}
+	if got := with("2"); slices.Equal(got, with("1")) {
+		t.Errorf("the seeds 1 and 2 both give %v", got)
+	}
+}
