@@ -2,19 +2,29 @@ package page_test
 
 import (
 	"context"
+	"errors"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
 	"os"
 	"os/exec"
+	"runtime"
 	"slices"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/network"
+	cdppage "github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 
 	"lockstep/realzk/realtest"
 )
 
-// This file starts Chromium.
+// This file starts Chromium, and passes it from one test to the next.
 
 // unusedFeatures are turned off. The first two are chromedp's defaults, and the others start processes for windows and
 // pages that no test opens.
@@ -24,15 +34,24 @@ var unusedFeatures = []string{
 	"SpareRendererForSitePerProcess",
 }
 
-// baselineCompilerOnly stops V8 from optimizing WebAssembly. A test leaves a page too soon to gain from that, and it takes
-// more time than everything else that the page does.
+// baselineCompilerOnly stops V8 from optimizing WebAssembly. Most tests leave a page too soon to gain from that, and it can
+// double their CPU time.
 var baselineCompilerOnly = chromedp.Flag("js-flags", "--no-wasm-tier-up --no-wasm-dynamic-tiering --wasm-lazy-validation")
 
-// launchChromium starts a Chromium with an empty profile, and returns its first tab.
-func launchChromium(extra ...chromedp.ExecAllocatorOption) (tab context.Context, stop func(), err error) {
+// A chromium is a running browser with a profile of its own.
+type chromium struct {
+	firstTab context.Context
+	stop     func()
+}
+
+// launchChromium starts a browser with an empty profile. It skips or fails the test if Chromium is not installed.
+func launchChromium(t testing.TB, extra ...chromedp.ExecAllocatorOption) chromium {
+	t.Helper()
+	path, err := exec.LookPath("chromium")
+	realtest.Need(t, "Chromium", err)
 	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], extra)
 	options = append(options,
-		chromedp.ExecPath("chromium"),
+		chromedp.ExecPath(path),
 		chromedp.StartTimeout(waitTimeout),
 		chromedp.Flag("disable-features", strings.Join(unusedFeatures, ",")),
 		chromedp.Flag("force-prefers-reduced-motion", true), // so that each step shows its final picture at once
@@ -42,54 +61,119 @@ func launchChromium(extra ...chromedp.ExecAllocatorOption) (tab context.Context,
 	}
 	allocator, stopProcess := chromedp.NewExecAllocator(context.Background(), options...)
 	tab, closeTab := chromedp.NewContext(allocator)
-	stop = func() {
+	stop := func() {
 		closeTab()
 		stopProcess()
 	}
-	return tab, stop, chromedp.Do(tab, chromedp.Navigate("about:blank"))
+	if err := chromedp.Do(tab, chromedp.Navigate("about:blank")); err != nil {
+		stop()
+		t.Fatal(err)
+	}
+	return chromium{tab, stop}
 }
 
-var stopSharedChromium = func() {}
+// startLearnersBrowser starts a new Chromium that optimizes WebAssembly, as a learner's does.
+func startLearnersBrowser(t testing.TB) *browser {
+	t.Helper()
+	c := launchChromium(t)
+	t.Cleanup(c.stop)
+	return newBrowser(t, c.firstTab)
+}
 
-var sharedChromium = sync.OnceValues(func() (tab context.Context, err error) {
-	tab, stopSharedChromium, err = launchChromium(baselineCompilerOnly)
-	return tab, err
-})
+// idle holds the browsers that earlier tests have left. They do not share one through private windows, because those
+// cannot cache a file as large as the simulator.
+var idle = make(chan chromium, runtime.GOMAXPROCS(0))
 
 func TestMain(m *testing.M) {
 	m.Run()
-	stopSharedChromium()
+	for len(idle) > 0 {
+		(<-idle).stop()
+	}
 }
 
-// needChromium skips or fails the test if Chromium is not installed.
-func needChromium(t testing.TB) {
-	t.Helper()
-	_, err := exec.LookPath("chromium")
-	realtest.Need(t, "Chromium", err)
-}
-
-// startBrowser opens a window of the Chromium that the tests share. The window has its own storage and cache, in memory.
+// startBrowser opens a tab in a Chromium that no other test is using, and that has nothing in its storage or cache.
 func startBrowser(t *testing.T) *browser {
 	t.Helper()
-	needChromium(t)
-	shared, err := sharedChromium()
-	if err != nil {
+	var c chromium
+	select {
+	case c = <-idle:
+	default:
+		c = launchChromium(t, baselineCompilerOnly)
+	}
+	tab, closeTab := chromedp.NewContext(c.firstTab)
+	t.Cleanup(func() {
+		origins, err := visitedOrigins(tab)
+		closeTab() // first, because a page may store something as it closes
+		if err := errors.Join(err, c.forget(origins)); err != nil {
+			t.Errorf("clearing the browser: %v", err)
+		}
+		c.recycle(t)
+	})
+	b := newBrowser(t, tab)
+	if _, err := chromedp.Call(tab, network.Disable, cdp.Empty{}); err != nil { // it would keep a copy of every response
 		t.Fatal(err)
 	}
-	tab, closeTab := chromedp.NewContext(shared, chromedp.WithNewBrowserContext())
-	t.Cleanup(closeTab)
-	return newBrowser(t, tab)
+	return b
 }
 
-// startLearnersBrowser starts a Chromium of its own, which keeps its cache on disk and optimizes WebAssembly, as a
-// learner's does.
-func startLearnersBrowser(t testing.TB) *browser {
-	t.Helper()
-	needChromium(t)
-	tab, stop, err := launchChromium()
-	t.Cleanup(stop)
-	if err != nil {
-		t.Fatal(err)
+// recycle leaves the browser for a later test. It stops it if enough are idle, or if the test may have broken it.
+func (c chromium) recycle(t *testing.T) {
+	if !t.Failed() {
+		select {
+		case idle <- c:
+			return
+		default:
+		}
 	}
-	return newBrowser(t, tab)
+	c.stop()
+}
+
+// visitedOrigins returns the origins of the pages in a tab's history. All files on disk have one origin.
+func visitedOrigins(tab context.Context) (map[string]bool, error) {
+	history, err := chromedp.Call(tab, cdppage.GetNavigationHistory, cdp.Empty{})
+	origins := map[string]bool{"file://": true}
+	for _, entry := range history.Entries {
+		if address, err := url.Parse(entry.URL); err == nil && address.Scheme == "http" {
+			origins["http://"+address.Host] = true
+		}
+	}
+	return origins, err
+}
+
+// forget clears the cache, and the storage of the origins.
+func (c chromium) forget(origins map[string]bool) error {
+	for origin := range origins {
+		params := storage.ClearDataForOriginParams{Origin: origin, StorageTypes: "all"}
+		if _, err := chromedp.Call(c.firstTab, storage.ClearDataForOrigin, params); err != nil {
+			return err
+		}
+	}
+	_, err := chromedp.Call(c.firstTab, network.ClearBrowserCache, cdp.Empty{})
+	return err
+}
+
+// No other test runs between the two visits, so the second gets the browser of the first.
+func TestRecycledBrowserIsEmpty(t *testing.T) {
+	var requests atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/" {
+			requests.Add(1)
+		}
+		w.Header().Set("Cache-Control", "max-age=3600")
+		w.Header().Set("Content-Type", "text/html")
+	}))
+	defer server.Close()
+	const countAndStore = `(n => (localStorage.setItem("mark", "1"), n))(localStorage.length)`
+	for _, visit := range []string{"first", "second"} {
+		t.Run(visit, func(t *testing.T) {
+			b := startBrowser(t)
+			b.navigate(server.URL + "/")
+			expect(b, countAndStore, 0)
+			b.load(func(io.Writer) error { return nil })
+			expect(b, countAndStore, 0)
+		})
+	}
+	if n := requests.Load(); n == 1 {
+		t.Error("the second visit found the page in the cache")
+	}
 }
