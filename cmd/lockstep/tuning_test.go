@@ -1,12 +1,17 @@
 package main
 
 import (
+	"math"
 	"runtime"
+	"runtime/debug"
 	"testing"
 )
 
 // With the ballast, 20 MB of garbage triggers at most one collection, whether the live heap is small or large.
 func TestBallastReducesCollections(t *testing.T) {
+	// Restore the runtime's defaults. The settings of .ci/run would make collections rare even without the ballast.
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
 	for _, liveBytes := range []int{0, 600 << 20} {
 		if n := withBallast(func() int { return countCollections(liveBytes) }); n > 1 {
 			t.Errorf("%d MB live: 20 MB of garbage caused %d collections, want at most 1", liveBytes>>20, n)
