@@ -80,8 +80,8 @@ func startLearnersBrowser(t testing.TB) *browser {
 	return newBrowser(t, c.firstTab)
 }
 
-// idle holds the browsers that earlier tests have left. They do not share one through private windows, because those
-// cannot cache a file as large as the simulator.
+// idle holds the browsers that earlier tests have left. They do not share one through private windows, because a load in
+// such a window can fail with ERR_CACHE_WRITE_FAILURE.
 var idle = make(chan chromium, runtime.GOMAXPROCS(0))
 
 func TestMain(m *testing.M) {

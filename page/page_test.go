@@ -19,7 +19,15 @@ func TestSizeLimits(t *testing.T) {
 	if err := page.Write(context.Background(), &herd, uitest.Record(t, "herd"), false); err != nil {
 		t.Fatal(err)
 	}
-	err := page.Site(context.Background(), func(name string, content func(io.Writer) error) error {
+	files, err := siteFiles()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, content := range files {
+		body, err := content()
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
 		to := &site
 		switch {
 		case name == "simulator.js":
@@ -30,16 +38,11 @@ func TestSizeLimits(t *testing.T) {
 			to = &activities
 		}
 		z, _ := gzip.NewWriterLevel(to, gzip.BestCompression) // compress as a web server would
-		defer z.Close()
-		var raw bytes.Buffer
-		err := content(io.MultiWriter(z, &raw))
-		if to == &site && name != "index.html" && raw.Len() >= 750_000 {
-			t.Errorf("%s has %d bytes, want less than 750 kB", name, raw.Len())
+		io.WriteString(z, body)
+		z.Close()
+		if to == &site && name != "index.html" && len(body) >= 750_000 {
+			t.Errorf("%s has %d bytes, want less than 750 kB", name, len(body))
 		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
 	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_530_000},
 		"the shell, tasks and challenges, compressed": {activities.Len(), 205_000},

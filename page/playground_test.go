@@ -158,8 +158,8 @@ func (b *browser) checkLink() {
 	}
 }
 
-// sampledAnswers returns the answers to a sample of the exercises, and to those that checkExercises treats specially.
-// TestWholeCourse solves every exercise of the course.
+// sampledAnswers returns the answers to a sample of the exercises, and to one for each special case of
+// checkExercises. TestWholeCourse solves every exercise of the course.
 func sampledAnswers(t testing.TB) []exercisetest.Answer {
 	answers := exercisetest.Answers(t)
 	var lessons []string

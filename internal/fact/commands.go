@@ -140,8 +140,7 @@ func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.
 	default:
 		// A lost request changes nothing, but a lost reply can hide from the client that it has the key.
 		replyLost := !replied && e.Msg.Class == trace.Reply
-		inOutage := k.isSilent(client) || k.isSilent(server) // the outage is told instead
-		if replyLost && !inOutage {
+		if replyLost && !k.isSilent(client) && !k.isSilent(server) { // during an outage, that is told instead
 			k.add(e, MessageLost, e.Node, quoting(e))
 		}
 		r := k.retries[client]

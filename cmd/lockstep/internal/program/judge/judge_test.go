@@ -187,17 +187,11 @@ func describe(v *Violation) string {
 
 func TestRules(t *testing.T) {
 	for _, rule := range rules {
-		if got := describe(Judge(parse(t, rule.script), Knowledge{}).Violation); got != rule.want {
+		v := Judge(parse(t, rule.script), Knowledge{}).Violation
+		if got := describe(v); got != rule.want {
 			t.Errorf("%s: got %q, want %q", rule.name, got, rule.want)
 		}
-	}
-}
-
-// A property that is not ranked would be reported ahead of two holders.
-func TestRulesRankTheirProperties(t *testing.T) {
-	for _, rule := range rules {
-		v := Judge(parse(t, rule.script), Knowledge{}).Violation
-		if v != nil && !slices.Contains(bySeverity, v.Property) {
+		if v != nil && !slices.Contains(bySeverity, v.Property) { // it would be reported ahead of two holders
 			t.Errorf("%s: the property %q has no rank; add it to bySeverity in violation.go", rule.name, v.Property)
 		}
 	}
