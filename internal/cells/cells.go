@@ -12,10 +12,27 @@ import (
 
 // Width returns the number of cells that a line takes. Escape sequences take none.
 func Width(s string) int {
-	if isPrintableASCII(s) {
-		return len(s)
+	width := 0
+	for _, r := range s {
+		if !takesOneCell(r) {
+			return ansi.StringWidth(s) // which splits the line into grapheme clusters, and is much slower
+		}
+		width++
 	}
-	return ansi.StringWidth(s)
+	return width
+}
+
+// takesOneCell reports whether r is printable ASCII or a common sign. No such character combines with another.
+func takesOneCell(r rune) bool {
+	switch {
+	case ' ' <= r && r <= '~':
+		return true
+	case '─' <= r && r <= '◻': // lines, blocks and shapes
+		return true
+	case '←' <= r && r <= '⇿': // arrows
+		return true
+	}
+	return strings.ContainsRune("·×…“”‘’✓✗", r)
 }
 
 func isPrintableASCII(s string) bool {

@@ -3,7 +3,9 @@ package cells
 import (
 	"strings"
 	"testing"
+	"unicode"
 
+	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 )
 
@@ -40,6 +42,27 @@ func TestWrapFitsAndPreservesText(t *testing.T) {
 		}
 		if strings.ReplaceAll(strings.Join(lines, ""), " ", "") != strings.ReplaceAll(text, " ", "") {
 			t.Fatalf("got %q", lines)
+		}
+	})
+}
+
+func TestWidthAgreesWithGraphemeClusters(t *testing.T) {
+	var narrow []rune
+	for r := range unicode.MaxRune {
+		if takesOneCell(r) {
+			narrow = append(narrow, r)
+		}
+	}
+	for _, r := range narrow {
+		if twice := string(r) + string(r); ansi.StringWidth(twice) != 2 {
+			t.Errorf("%U does not take one cell", r)
+		}
+	}
+	others := []rune("\x1b\t\u0301\u200d\ufe0f\u20e3锁🔒")
+	rapid.Check(t, func(t *rapid.T) {
+		line := rapid.StringOf(rapid.OneOf(rapid.RuneFrom(narrow), rapid.RuneFrom(narrow), rapid.RuneFrom(others))).Draw(t, "line")
+		if got, want := Width(line), ansi.StringWidth(line); got != want {
+			t.Fatalf("Width(%q) = %d, want %d", line, got, want)
 		}
 	})
 }

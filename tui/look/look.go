@@ -96,6 +96,9 @@ func (l *Look) Cut(s string, w int) string {
 	if w <= 0 {
 		return ""
 	}
+	if Width(s) <= w { // Truncate measures more slowly
+		return s
+	}
 	return ansi.Truncate(s, w, l.Signs.Cut)
 }
 
