@@ -122,6 +122,9 @@ func (s *Scenario) Lesson() string {
 	return s.Name()
 }
 
+// lessonTrees holds the YAML of the lessons that have been read. Lists, claims and the course ask for each many times.
+var lessonTrees yamltree.Cache
+
 // Lesson returns the embedded lesson with the given name.
 func Lesson(name string) (*Scenario, error) {
 	file := path.Join("lessons", name+".yaml")
@@ -132,7 +135,8 @@ func Lesson(name string) (*Scenario, error) {
 		}
 		return nil, fmt.Errorf(`unknown lesson %q; run "lockstep list" to see the lessons, or give a path such as ./mine.yaml`, name)
 	}
-	s, err := parseOutline(file, src, newRecipeFiles("", nil)).scenario() // skip the full validation, which the tests perform
+	text, root, errs := lessonTrees.Parse(file, src)
+	s, err := outlineOf(text, root, errs, newRecipeFiles("", nil)).scenario() // skip the full validation, which the tests perform
 	if err == nil {
 		s.isLesson = true
 	}

@@ -39,8 +39,13 @@ func (b *binder) validate() (*Scenario, error) {
 
 // parseOutline parses the parts of a scenario that do not depend on parameters. The rest is validated by Bind.
 func parseOutline(file string, src []byte, recipes *recipeFiles) *binder {
-	file = mistake.Visible(file)
-	text, root, errs := yamltree.Parse(file, src)
+	text, root, errs := yamltree.Parse(mistake.Visible(file), src)
+	return outlineOf(text, root, errs, recipes)
+}
+
+// outlineOf is like [parseOutline], but takes the results of [yamltree.Parse]. It may modify root.
+func outlineOf(text *yamltree.Source, root *yamltree.Node, errs []*mistake.Error, recipes *recipeFiles) *binder {
+	file := text.File
 	b := &binder{Scenario: &Scenario{File: file, source: text, recipes: recipes}, errs: errs}
 	if root != nil {
 		b.header(root)
