@@ -38,16 +38,33 @@ var unusedFeatures = []string{
 // double their CPU time.
 var baselineCompilerOnly = chromedp.Flag("js-flags", "--no-wasm-tier-up --no-wasm-dynamic-tiering --wasm-lazy-validation")
 
+// reuseRenderers keeps Chromium from starting a process each time that a test returns to a site.
+var reuseRenderers = chromedp.Flag("process-per-site", true)
+
 // A chromium is a running browser with a profile of its own.
 type chromium struct {
 	firstTab context.Context
 	stop     func()
 }
 
-// launchChromium starts a browser with an empty profile. It skips or fails the test if Chromium is not installed.
-func launchChromium(t testing.TB, extra ...chromedp.ExecAllocatorOption) chromium {
+// The headless shell has Chromium's engine without its tabs and toolbars, which take CPU time on every navigation.
+const (
+	fullBrowser   = "chromium"
+	headlessShell = "chromium-headless-shell"
+)
+
+// lightestBrowser returns the headless shell if it is installed.
+func lightestBrowser() string {
+	if _, err := exec.LookPath(headlessShell); err == nil {
+		return headlessShell
+	}
+	return fullBrowser
+}
+
+// launchChromium starts a browser with an empty profile. It skips or fails the test if the program is not installed.
+func launchChromium(t testing.TB, program string, extra ...chromedp.ExecAllocatorOption) chromium {
 	t.Helper()
-	path, err := exec.LookPath("chromium")
+	path, err := exec.LookPath(program)
 	realtest.Need(t, "Chromium", err)
 	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], extra)
 	options = append(options,
@@ -72,10 +89,10 @@ func launchChromium(t testing.TB, extra ...chromedp.ExecAllocatorOption) chromiu
 	return chromium{tab, stop}
 }
 
-// startLearnersBrowser starts a new Chromium that optimizes WebAssembly, as a learner's does.
+// startLearnersBrowser starts a new Chromium like a learner's: the full browser, which optimizes WebAssembly.
 func startLearnersBrowser(t testing.TB) *browser {
 	t.Helper()
-	c := launchChromium(t)
+	c := launchChromium(t, fullBrowser)
 	t.Cleanup(c.stop)
 	return newBrowser(t, c.firstTab)
 }
@@ -98,7 +115,7 @@ func startBrowser(t *testing.T) *browser {
 	select {
 	case c = <-idle:
 	default:
-		c = launchChromium(t, baselineCompilerOnly)
+		c = launchChromium(t, lightestBrowser(), baselineCompilerOnly, reuseRenderers)
 	}
 	tab, closeTab := chromedp.NewContext(c.firstTab)
 	t.Cleanup(func() {
