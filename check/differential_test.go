@@ -81,8 +81,8 @@ type differentialTest struct {
 	numClusters int            // recipes skipped because they need a cluster
 }
 
-// sample is a generated recipe together with the conditions under which it is checked.
-type sample struct {
+// A specimen is a generated recipe together with the conditions under which it is checked.
+type specimen struct {
 	name     string // description for failure messages
 	text     string
 	service  lock.Service
@@ -112,7 +112,7 @@ func (d *differentialTest) checkMutant(base *lock.Recipe, seed uint64) {
 	}
 	cases := slices.DeleteFunc(Survey(p), func(c Case) bool { return c.faults[partition]+c.faults[clockJump] > 0 })
 	c := cases[rng.IntN(len(cases))]
-	s := sample{name: fmt.Sprintf("seed %d, %s %s", seed, base.Name, c.Flags), text: text, service: base.On, clients: clients,
+	s := specimen{name: fmt.Sprintf("seed %d, %s %s", seed, base.Name, c.Flags), text: text, service: base.On, clients: clients,
 		plan: p, workload: c.Workload, options: c.Options(Options{Runs: -1, MostStates: 200_000})}
 	out := mustCheck(d.t, p, s.workload, s.options)
 	if out.randomOnly {
@@ -129,7 +129,7 @@ func (d *differentialTest) checkMutant(base *lock.Recipe, seed uint64) {
 }
 
 // compareEngines checks that random runs of a sample do not contradict out, the outcome of its search.
-func (d *differentialTest) compareEngines(s sample, out *Outcome) {
+func (d *differentialTest) compareEngines(s specimen, out *Outcome) {
 	d.seen[s.text] = true
 	d.verdicts[out.Status()]++
 	d.services[s.service]++
@@ -146,7 +146,7 @@ func (d *differentialTest) compareEngines(s sample, out *Outcome) {
 }
 
 // checkRestyling applies the least used restyling that fits a sample, and checks that the verdict is still that of out.
-func (d *differentialTest) checkRestyling(s sample, out *Outcome) {
+func (d *differentialTest) checkRestyling(s specimen, out *Outcome) {
 	rarestFirst := func(a, b restyling) int { return d.styles[a.name] - d.styles[b.name] }
 	for _, style := range slices.SortedStableFunc(slices.Values(restylings), rarestFirst) {
 		styled := style.apply(s.text)

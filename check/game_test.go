@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/board"
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -174,11 +175,9 @@ func TestOnlyALineThatRanIsAtFault(t *testing.T) {
 func TestEveryPositionIsPlayable(t *testing.T) {
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
-		states, numbers, goal := newGraph(len(g.automata)), map[string]int{}, NoViolation
-		states.add(g.stateAfter(nil), 0, move{})
-		for state := 0; state < states.size; state++ {
-			path, p := states.path(state), new(Position)
-			w := g.stateAfter(path)
+		numbers, goal := map[string]int{}, NoViolation
+		for _, path := range sampledPositions(t, g) {
+			w, p := g.stateAfter(path), new(Position)
 			if err := g.simulate(p, path); err != nil {
 				t.Fatalf("%s after %v: %v", name, path, err)
 			}
@@ -219,13 +218,29 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 				}
 				numbers[c.ID], seen[fmt.Sprint(c.Number)] = c.Number, true
 			}
-			for _, mv := range g.enabledMoves(w, nil) {
-				next := g.newWorld().copyFrom(w)
-				g.apply(next, mv)
-				states.add(next, state, mv)
-			}
 		}
 	}
+}
+
+// sampledPositions returns the shortest path to each of a sample of a game's positions. A small game has all in the sample.
+func sampledPositions(t *testing.T, g *Game) [][]move {
+	var paths [][]move
+	states := newGraph(len(g.automata))
+	states.add(g.stateAfter(nil), 0, move{})
+	for state := 0; state < states.size; state++ {
+		path := states.path(state)
+		paths = append(paths, path)
+		w := g.stateAfter(path)
+		if g.violationIn(w).kind != NoViolation {
+			continue
+		}
+		for _, mv := range g.enabledMoves(w, nil) {
+			next := g.newWorld().copyFrom(w)
+			g.apply(next, mv)
+			states.add(next, state, mv)
+		}
+	}
+	return sample.Of(t, 500, paths, t.Name()+g.challenge.Name)
 }
 
 // Released links were played on the built-in locks, so a challenge's shorter code must offer the same moves, with the
@@ -251,21 +266,9 @@ func TestShortCodePlaysLikeTheReleasedLock(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(released.close)
-		states := newGraph(c.Clients)
-		states.add(released.stateAfter(nil), 0, move{})
-		for state := 0; state < states.size; state++ {
-			path := states.path(state)
+		for _, path := range sampledPositions(t, released) {
 			if got, want := describe(short, path), describe(released, path); got != want {
 				t.Fatalf("%s after %v:\n%s\nreleased:\n%s", name, path, got, want)
-			}
-			w := released.stateAfter(path)
-			if released.violationIn(w).kind != NoViolation {
-				continue
-			}
-			for _, mv := range released.enabledMoves(w, nil) {
-				next := released.newWorld().copyFrom(w)
-				released.apply(next, mv)
-				states.add(next, state, mv)
 			}
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 )
 
@@ -67,10 +68,10 @@ func TestLessonsTolerateJitter(t *testing.T) {
 		}
 		want := outcome(1)
 		p.World.Jitter = 30 * time.Millisecond
-		for seed := range uint64(seeds) {
-			if got := outcome(seed + 1); got != want {
+		for _, seed := range sample.Of(t, 50, sample.Range(1, seeds), name) {
+			if got := outcome(uint64(seed)); got != want {
 				t.Errorf("%s: the outcome depends on message delays; add an until step for the state that the next step assumes\n"+
-					"without jitter: %swith jitter and seed %d: %s", name, want, seed+1, got)
+					"without jitter: %swith jitter and seed %d: %s", name, want, seed, got)
 				break
 			}
 		}

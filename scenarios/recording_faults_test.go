@@ -48,7 +48,7 @@ func narration(r *Recording) []string {
 
 // Narration and questions describe the script's own run. A fault turns them off, but reordering steps does not.
 func TestFaultStopsNarration(t *testing.T) {
-	r := mustRecord(t, lessonPlans(t)["queue"])
+	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := allWaitingAt(t, r)
 	original := narration(r)
 	if len(original) != 3 || len(r.Questions) != 1 {
@@ -86,7 +86,7 @@ func TestPausedHolderOverlap(t *testing.T) {
 		{"queue", false, "[{8003 18008 161 [c1 c2]}]", 10005},
 		{"queue", true, "[{8003 18008 161 [c1 c2]}]", 10005},
 	} {
-		r := mustRecord(t, lessonPlans(t)[c.lesson])
+		r := mustRecord(t, lessonPlan(t, c.lesson, nil))
 		b := mustBranch(t, r, Move{At: allWaitingAt(t, r), Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}})
 		if c.resume {
 			b = mustBranch(t, b, Move{At: b.Trace.Len(), Fault: &fault.Fault{Kind: fault.Resume, Node: "c1"}})
@@ -102,7 +102,7 @@ func TestPausedHolderOverlap(t *testing.T) {
 
 // A saved branch describes its moves, and omits the parts of the lesson that may no longer apply.
 func TestSavedBranchText(t *testing.T) {
-	r := mustRecord(t, lessonPlans(t)["queue"])
+	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	b := mustBranch(t, r, Move{At: allWaitingAt(t, r), Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}})
 	b = mustBranch(t, b, Move{At: b.Trace.Len(), Fault: &fault.Fault{Kind: fault.Resume, Node: "c1"}})
 	var file bytes.Buffer
@@ -129,7 +129,7 @@ func TestSavedBranchText(t *testing.T) {
 
 // The only option for a crashed node is a restart, and there are none for a client that has not started.
 func TestOptionsForStoppedNodes(t *testing.T) {
-	r := mustRecord(t, lessonPlans(t)["queue"])
+	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := allWaitingAt(t, r)
 	b := mustBranch(t, r, Move{At: at, Fault: crashFault("c1")})
 	for _, c := range []struct {

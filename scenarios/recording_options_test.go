@@ -91,7 +91,7 @@ func TestFaultOptionsWithManyClients(t *testing.T) {
 
 // Every offered move can be applied, and its branch runs to completion.
 func TestEveryOptionCanBeApplied(t *testing.T) {
-	r := mustRecord(t, lessonPlans(t)["session-expiry"])
+	r := mustRecord(t, lessonPlan(t, "session-expiry", nil))
 	for _, l := range r.Trace.Summary().Landmarks {
 		o := mustOptions(t, r, l.Event)
 		for _, option := range append(o.Faults(), o.Picks...) {

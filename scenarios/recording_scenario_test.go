@@ -59,7 +59,7 @@ func TestSaveAnyText(t *testing.T) {
 		rapid.SampledFrom([]rune("{}=#:-?!&*%@`'\"\\|>[], \nab0~.")),
 		rapid.Rune(),
 	))
-	herd := lessonPlans(t)["herd"]
+	herd := lessonPlan(t, "herd", nil)
 	rapid.Check(t, func(rt *rapid.T) {
 		p := *herd
 		say := Step{Kind: Say, Text: strings.TrimRight(strings.Map(dropInvalidRune, text.Draw(rt, "said")), "\n")}

@@ -61,7 +61,7 @@ func crashFault(node string) *fault.Fault { return &fault.Fault{Kind: fault.Cras
 // If the holder crashes right after acquiring, its session expires and the next client acquires the lock. The script
 // waits for a new holder, and skips the last release step, because no holder remains.
 func TestBranchAfterHolderCrash(t *testing.T) {
-	r := mustRecord(t, lessonPlans(t)["queue"])
+	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := eventAfter(t, r, trace.AcquiredMark)
 	b := mustBranch(t, r, Move{At: at, Fault: crashFault("c1")})
 	switch {
@@ -132,7 +132,7 @@ func TestRecordMatchesRun(t *testing.T) {
 
 // Branching from a branch drops the moves at or after the branch point.
 func TestBranchDropsLaterMoves(t *testing.T) {
-	r := mustRecord(t, lessonPlans(t)["queue"])
+	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := eventAfter(t, r, trace.AcquiredMark)
 	first := mustBranch(t, r, Move{At: at, Fault: crashFault("c1")})
 	again := mustBranch(t, first, Move{At: at, Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}})
@@ -331,7 +331,7 @@ script:
 
 // Messages between servers about clients that have given up do not keep a run from ending.
 func TestRunEndsDespiteServerActivity(t *testing.T) {
-	p := lessonPlans(t)["leader-failover"]
+	p := lessonPlan(t, "leader-failover", nil)
 	r := mustRecord(t, p)
 	branch, err := r.Branch(t.Context(), Move{At: 6, Fault: &fault.Fault{Kind: fault.Delay, Node: "zk3", By: time.Second}}, nil)
 	if err != nil {

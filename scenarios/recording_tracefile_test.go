@@ -157,7 +157,7 @@ func TestOpenAnyBranch(t *testing.T) {
 
 // NewRecording on the result of Run is equivalent to Record.
 func TestNewRecordingMatchesRecord(t *testing.T) {
-	plan := lessonPlans(t)["queue"]
+	plan := lessonPlan(t, "queue", nil)
 	w, err := Simulate(plan.Setup(0, true), false)
 	if err != nil {
 		t.Fatal(err)
@@ -216,7 +216,7 @@ func TestDivergentReplayIsReadOnly(t *testing.T) {
 }
 
 func TestRealRunIsReadOnly(t *testing.T) {
-	run := mustRecord(t, lessonPlans(t)["queue"])
+	run := mustRecord(t, lessonPlan(t, "queue", nil))
 	run.Result.Backend = "zk"
 	opened := saveAndOpen(t, run)
 	if opened.Result.Backend != "zk" {
@@ -246,7 +246,7 @@ var updateTraces = flag.Bool("update-traces", false, "rewrite the sample trace f
 // Trace files of every version can still be opened. Their results may gain fields.
 func TestOpenEveryTraceVersion(t *testing.T) {
 	if *updateTraces {
-		run := mustRecord(t, lessonPlans(t)["queue"])
+		run := mustRecord(t, lessonPlan(t, "queue", nil))
 		run = mustBranch(t, run, Move{At: run.Questions[0].Event + 2, Fault: &fault.Fault{Kind: fault.Delay, Node: "c2", By: 50 * time.Millisecond}})
 		run = mustBranch(t, run, Move{At: run.Moves[0].At + 10, Pick: &Pick{Node: NextStep}})
 		if err := os.WriteFile(fmt.Sprintf("testdata/v%d.trace", tracefile.Version), traceFileOf(t, run), 0o666); err != nil {
@@ -285,7 +285,7 @@ func TestOpenEveryTraceVersion(t *testing.T) {
 }
 
 func TestOpenRejectsInvalidMetadata(t *testing.T) {
-	run := mustRecord(t, lessonPlans(t)["queue"])
+	run := mustRecord(t, lessonPlan(t, "queue", nil))
 	for name, c := range map[string]struct {
 		corrupt func(*savedRun)
 		want    string
@@ -325,7 +325,7 @@ func TestOpenRejectsInvalidMetadata(t *testing.T) {
 
 // The error that stopped a run survives a round trip through a trace file.
 func TestOpenStoppedRun(t *testing.T) {
-	run := mustRecord(t, lessonPlans(t)["queue"])
+	run := mustRecord(t, lessonPlan(t, "queue", nil))
 	run.Stopped = errors.New("the lesson queue:9:3: nobody can")
 	run.Result.Predictions, run.Questions[0].Answer, run.Result.Saw = nil, nil, ""
 	checkSameRecording(t, saveAndOpen(t, run), run)
@@ -333,7 +333,7 @@ func TestOpenStoppedRun(t *testing.T) {
 
 // FuzzOpenTrace checks that OpenTrace handles arbitrary metadata.
 func FuzzOpenTrace(f *testing.F) {
-	run := mustRecord(f, lessonPlans(f)["queue"])
+	run := mustRecord(f, lessonPlan(f, "queue", nil))
 	f.Add([]byte(marshal(f, run.metadata())))
 	f.Fuzz(func(t *testing.T, meta []byte) {
 		var file bytes.Buffer

@@ -11,7 +11,7 @@ import (
 
 // A saved run must not point at the wrong lines of a bundled recipe that has since been edited.
 func TestSavedLineNumbers(t *testing.T) {
-	current := mustRecord(t, lessonPlans(t)["queue"])
+	current := mustRecord(t, lessonPlan(t, "queue", nil))
 	plan := *current.Plan
 	source := plan.Recipe.Sources[0]
 	source.Text = "\n\n\n" + source.Text

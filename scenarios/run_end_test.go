@@ -56,7 +56,7 @@ func TestRunWaitsForSlowRetry(t *testing.T) {
 
 // A run does not end while servers that have a quorum are still electing a leader.
 func TestRunWaitsForElection(t *testing.T) {
-	p := lessonPlans(t)["leader-failover"]
+	p := lessonPlan(t, "leader-failover", nil)
 	play, err := newPlay(p.Setup(1, true), p, false)
 	if err != nil {
 		t.Fatal(err)

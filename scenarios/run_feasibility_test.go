@@ -28,7 +28,7 @@ func TestFeasible(t *testing.T) {
 		{"leader-failover", 5, false, ""},
 		{"leader-failover", 3, true, "crash leader: they are left alone"},
 	} {
-		p := lessonPlans(t)[c.lesson]
+		p := lessonPlan(t, c.lesson, nil)
 		setup := p.Setup(1, true)
 		setup.Servers = c.servers
 		world, err := Simulate(setup, false)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"flag"
 	"fmt"
+	"maps"
 	"runtime"
 	"slices"
 	"testing"
@@ -11,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -19,22 +21,20 @@ import (
 func lessonPlans(t testing.TB) map[string]*Plan {
 	plans := map[string]*Plan{}
 	for _, name := range Names() {
-		s, err := Lesson(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		add := func(as string, values map[string]string) {
-			p, err := s.Bind(values)
-			if err != nil {
-				t.Fatal(err)
-			}
-			plans[as] = p
-		}
-		add(name, nil)
-		if slices.ContainsFunc(s.Params, func(p Param) bool { return p.Name == "fixed" }) {
-			add(name+"-fixed", map[string]string{"fixed": "true"})
+		plans[name] = lessonPlan(t, name, nil)
+		if slices.ContainsFunc(plans[name].Scenario.Params, func(p Param) bool { return p.Name == "fixed" }) {
+			plans[name+"-fixed"] = lessonPlan(t, name, map[string]string{"fixed": "true"})
 		}
 	}
+	return plans
+}
+
+// sampledPlans returns a sample of the lessonPlans, for a property of the simulator that is costly to check. Each test
+// gets another sample.
+func sampledPlans(t testing.TB) map[string]*Plan {
+	plans := lessonPlans(t)
+	chosen := sample.Of(t, len(plans)/3, slices.Sorted(maps.Keys(plans)), t.Name())
+	maps.DeleteFunc(plans, func(name string, _ *Plan) bool { return !slices.Contains(chosen, name) })
 	return plans
 }
 
@@ -101,7 +101,7 @@ func TestCloneAtAnyStep(t *testing.T) {
 		checks.Value.Set("15")
 		defer checks.Value.Set(checks.DefValue)
 	}
-	for name, plan := range lessonPlans(t) {
+	for name, plan := range sampledPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			whole := startPlay(t, plan)
 			length := takeSteps(t, whole, allSteps)
@@ -179,7 +179,7 @@ func TestCloseLeaksNoGoroutines(t *testing.T) {
 
 // A cursor reaches the same state at each event, regardless of the direction from which it arrives.
 func TestSeekToAnyEvent(t *testing.T) {
-	for name, plan := range lessonPlans(t) {
+	for name, plan := range sampledPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			play := startPlay(t, plan)
 			takeSteps(t, play, allSteps)

@@ -83,10 +83,8 @@ func TestGroundTruth(t *testing.T) {
 }
 
 // seedsFor returns the seeds of a mix. The race detector, which runs the tests with -short, gets a sample.
-func seedsFor(t *testing.T, mix string) (all []int) {
-	for seed := range *seeds {
-		all = append(all, seed)
-	}
+func seedsFor(t *testing.T, mix string) []int {
+	all := sample.Range(0, *seeds-1)
 	if testing.Short() {
 		return sample.Of(t, 1, all, mix)
 	}

@@ -51,7 +51,9 @@ func (d *driver) press(key string, want ...string) {
 	d.Helper()
 	d.cmd = d.Model.Update(uitest.Key(key))
 	uitest.CheckSize(d, d.View(), d.w, d.h)
-	d.check(key, want...)
+	if len(want) > 0 {
+		d.check(key, want...)
+	}
 }
 
 func (d *driver) check(after string, want ...string) {

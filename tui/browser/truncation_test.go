@@ -34,7 +34,7 @@ func TestNoTruncation(t *testing.T) {
 			}
 			d.showText = false
 			check("the lesson")
-			if size != sizes[0] && !slices.Contains(sample.Of(t, 1, sizes[1:], strconv.Itoa(i)), size) {
+			if !slices.Contains(sample.FirstAnd(t, 1, sizes, strconv.Itoa(i)), size) {
 				continue
 			}
 			if d.areas().text.h == 0 { // only the list or the text fits

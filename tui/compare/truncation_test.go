@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -15,8 +16,8 @@ func TestViewIsNotTruncated(t *testing.T) {
 	for i, name := range names {
 		recs[i] = uitest.Record(t, name)
 	}
-	for _, size := range [][2]int{{60, 18}, {60, 40}, {80, 24}, {160, 50}} {
-		for i, name := range names {
+	for i, name := range names {
+		for _, size := range sample.FirstAnd(t, 1, [][2]int{{60, 18}, {60, 40}, {80, 24}, {160, 50}}, name) {
 			var entrants []Entrant
 			for _, n := range []string{name, names[(i+1)%len(names)]} {
 				s, err := scenarios.Lesson(n)

@@ -78,7 +78,8 @@ func TestSequenceDiagramIsNotTruncated(t *testing.T) {
 			maxWidth = 40
 		}
 		end := uitest.At(r, len(r.Beats))
-		for w := 30; w <= maxWidth; w++ {
+		widths := sample.Range(30, maxWidth)
+		for _, w := range sample.FirstAnd(t, len(widths)/4, widths, run) {
 			checkNotTruncated(t, lanes, end, run, w, fullHeight)
 		}
 		for beat := 0; beat <= len(r.Beats) && !branch; beat++ {

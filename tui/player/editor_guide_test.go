@@ -18,6 +18,7 @@ func (d *driver) editorText() string { return d.m.overlay.(*editor).area.Value()
 func words(text string) string { return regexp.MustCompile(`[^\pL\pN]`).ReplaceAllString(text, "") }
 
 func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
+	lastEntry := regexp.MustCompile("give_up\\(my\\)`? Define|for the other functions")
 	for _, a := range exercisetest.Answers(t) {
 		if !a.Correct {
 			continue
@@ -37,7 +38,7 @@ func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 				t.Errorf("%s: the task or the hint %q is missing:\n%s", a.Lesson, hint, d.screen())
 			}
 		}
-		for !d.shows("give_up(my) Define") && !d.shows("`give_up(my)` Define") && !d.shows("for the other functions") {
+		for !lastEntry.MatchString(d.screen()) {
 			d.press("ctrl+o")
 		}
 		d.expectAbsent("ctrl+g").press("ctrl+l", "y").expect("Lines marked - are in your code").press("esc")

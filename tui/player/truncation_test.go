@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -23,7 +24,8 @@ func checkNotTruncated(t *testing.T, where string, lines ...string) {
 func TestNoTruncation(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
-		for _, size := range [][2]int{{60, 18}, {60, 40}, {70, 24}, {80, 24}, {100, 30}, {160, 50}, {240, 70}} {
+		sizes := [][2]int{{60, 18}, {60, 40}, {70, 24}, {80, 24}, {100, 30}, {160, 50}, {240, 70}}
+		for _, size := range sample.FirstAnd(t, 2, sizes, lesson) {
 			d := openRecording(t, rec, Options{NoQuiz: true, Look: uitest.TruncationLook()})
 			d.m.SetSize(size[0], size[1])
 			for step := range d.m.currentBranch().steps.count() {
@@ -47,7 +49,8 @@ func describePosition(d *driver, lesson string) string {
 func TestNoTruncationAtAnyWidth(t *testing.T) {
 	t.Chdir(t.TempDir()) // W writes files
 	check := func(d *driver, what string, widest int) {
-		for w := minWidth; w <= widest; w++ {
+		widths := sample.Range(minWidth, widest)
+		for _, w := range sample.FirstAnd(t, len(widths)/5, widths, d.m.header()+what) {
 			for _, h := range []int{minHeight, 40} {
 				d.m.SetSize(w, h)
 				lines := []string{d.m.header(), d.m.keyBar()}

@@ -34,3 +34,18 @@ func Of[T any](t testing.TB, n int, cases []T, key string) []T {
 	}
 	return chosen
 }
+
+// FirstAnd returns the first case, which should be the hardest, and a sample of n of the others.
+func FirstAnd[T any](t testing.TB, n int, cases []T, key string) []T {
+	t.Helper()
+	return slices.Concat(cases[:1], Of(t, n, cases[1:], key))
+}
+
+// Range returns the integers from first to last.
+func Range(first, last int) []int {
+	var numbers []int
+	for n := first; n <= last; n++ {
+		numbers = append(numbers, n)
+	}
+	return numbers
+}

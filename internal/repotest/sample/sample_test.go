@@ -30,6 +30,17 @@ func TestSamplesAreRepeatableAndReachEveryCase(t *testing.T) {
 	}
 }
 
+func TestFirstAnd(t *testing.T) {
+	t.Setenv("LOCKSTEP_SAMPLE", "")
+	if got := FirstAnd(t, 2, digits, ""); len(got) != 3 || got[0] != 0 || got[1] == 0 {
+		t.Errorf("got %v, want 0 and two others", got)
+	}
+	t.Setenv("LOCKSTEP_SAMPLE", "all")
+	if got := FirstAnd(t, 2, Range(0, 9), ""); !slices.Equal(got, digits) {
+		t.Errorf("all gives %v", got)
+	}
+}
+
 func TestSetting(t *testing.T) {
 	with := func(setting string) []int {
 		t.Setenv("LOCKSTEP_SAMPLE", setting)
