@@ -8,7 +8,7 @@
 PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock postgresql chromium
 PACKAGES += maven libmaven-compiler-plugin-java libmaven-resources-plugin-java libmaven-dependency-plugin-java junit5
 PACKAGES += $(if $(shell command -v npm),,nodejs npm)
-PACKAGES += groff-base man-db zip
+PACKAGES += chromium-headless-shell groff-base man-db zip
 
 .PHONY: all differential mutants spin speed install compat race race-build cross commands deps packages test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper programs crowd histories
 
@@ -41,8 +41,8 @@ test-build: simulator
 # exhaustive tries every case of the loops that use package internal/repotest/sample. make test and make race try a sample.
 #   make exhaustive SAMPLE=7    tries the sample of another seed
 SAMPLE = all
-exhaustive: simulator
-	LOCKSTEP_SAMPLE=$(SAMPLE) go test -timeout 1h ./page ./tui/...
+exhaustive: simulator cross
+	LOCKSTEP_SAMPLE=$(SAMPLE) go test -timeout 1h ./check ./page ./scenarios ./tui/...
 	LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) --no-print-directory race
 
 # simulator builds the WebAssembly files that later builds of lockstep embed for the playground.
@@ -91,10 +91,10 @@ race:
 race-build:
 	go list $(RACEFLAGS) -export -deps -test $(RACE) >/dev/null
 
-# cross checks that lockstep compiles and links for Windows and macOS. Optimisation is off to save time.
+# cross checks that lockstep compiles and links for Windows and macOS. With a seed as SAMPLE, as in CI, it tries one of
+# them. make test type-checks for both.
 cross:
-	@for s in windows/amd64 darwin/arm64; do echo $$s; \
-	  CGO_ENABLED=0 GOOS=$${s%/*} GOARCH=$${s#*/} go build -gcflags='all=-N -l -dwarf=false' -ldflags='-s -w' -o /dev/null ./cmd/lockstep || exit 1; done
+	LOCKSTEP_SAMPLE=$(SAMPLE) go test -tags platforms ./internal/repotest/cross -run '^TestLinks$$' -count=1 -v -timeout 1h
 
 # commands regenerates docs/commands.md from the help text.
 commands:

@@ -1,0 +1,83 @@
+package cross
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/go/packages"
+)
+
+const program = "lockstep/cmd/lockstep"
+
+type system struct{ os, arch string }
+
+var systems = []system{{"windows", "amd64"}, {"darwin", "arm64"}}
+
+func (s system) environment() []string {
+	return append(os.Environ(), "CGO_ENABLED=0", "GOOS="+s.os, "GOARCH="+s.arch)
+}
+
+func TestTypeChecks(t *testing.T) {
+	for _, s := range systems {
+		for _, err := range typeErrors(t, s, nil) {
+			t.Errorf("%s: %v", s.os, err)
+		}
+	}
+}
+
+func TestTypeCheckFindsUnportableCall(t *testing.T) {
+	file := filepath.Join(moduleDir(t), "internal", "cells", "unportable.go")
+	const code = "package cells\nimport \"syscall\"\nfunc stop() { syscall.Kill(0, 0) }\n"
+	errs := typeErrors(t, systems[0], map[string][]byte{file: []byte(code)})
+	if len(errs) != 1 || !strings.Contains(errs[0].Msg, "undefined: syscall.Kill") {
+		t.Errorf("got %v, want one error about syscall.Kill", errs)
+	}
+}
+
+func moduleDir(t *testing.T) string {
+	dir, err := filepath.Abs("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+// typeErrors returns the errors in the program's packages, with the overlay's files added. It reads only the
+// declarations of dependencies, so the type errors in those mean nothing.
+func typeErrors(t *testing.T, s system, overlay map[string][]byte) (errs []packages.Error) {
+	ours := moduleDir(t) + string(filepath.Separator)
+	parse := func(files *token.FileSet, name string, src []byte) (*ast.File, error) {
+		file, err := parser.ParseFile(files, name, src, parser.SkipObjectResolution)
+		if err == nil && !strings.HasPrefix(name, ours) {
+			removeBodies(file)
+		}
+		return file, err
+	}
+	mode := packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedTypes | packages.NeedSyntax | packages.NeedModule
+	roots, err := packages.Load(&packages.Config{Mode: mode, Env: s.environment(), ParseFile: parse, Overlay: overlay}, program)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p := range packages.Postorder(roots) {
+		isOurs := p.Module != nil && p.Module.Main
+		for _, e := range p.Errors {
+			if isOurs || e.Kind != packages.TypeError {
+				errs = append(errs, e)
+			}
+		}
+	}
+	return errs
+}
+
+func removeBodies(file *ast.File) {
+	for _, declaration := range file.Decls {
+		if f, ok := declaration.(*ast.FuncDecl); ok {
+			f.Body = nil
+		}
+	}
+}
