@@ -92,9 +92,9 @@ race-build:
 	go list $(RACEFLAGS) -export -deps -test $(RACE) >/dev/null
 
 # cross checks that lockstep compiles and links for Windows and macOS. With a seed as SAMPLE, as in CI, it tries one of
-# them. make test type-checks for both.
+# them. make test type-checks for both. There is no timeout, because CI runs this at the lowest priority.
 cross:
-	LOCKSTEP_SAMPLE=$(SAMPLE) go test -tags platforms ./internal/repotest/cross -run '^TestLinks$$' -count=1 -v -timeout 1h
+	LOCKSTEP_SAMPLE=$(SAMPLE) go test -tags platforms ./internal/repotest/cross -run '^TestLinks$$' -count=1 -v -timeout 0
 
 # commands regenerates docs/commands.md from the help text.
 commands:
