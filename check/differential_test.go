@@ -128,7 +128,7 @@ func (d *differentialTest) checkMutant(base *lock.Recipe, seed uint64) {
 	}
 }
 
-// compareEngines checks that random runs of a sample do not contradict out, the outcome of its search.
+// compareEngines checks that random runs of a specimen do not contradict out, the outcome of its search.
 func (d *differentialTest) compareEngines(s specimen, out *Outcome) {
 	d.seen[s.text] = true
 	d.verdicts[out.Status()]++
@@ -145,7 +145,7 @@ func (d *differentialTest) compareEngines(s specimen, out *Outcome) {
 	}
 }
 
-// checkRestyling applies the least used restyling that fits a sample, and checks that the verdict is still that of out.
+// checkRestyling applies the least used restyling that fits a specimen, and checks that the verdict is still that of out.
 func (d *differentialTest) checkRestyling(s specimen, out *Outcome) {
 	rarestFirst := func(a, b restyling) int { return d.styles[a.name] - d.styles[b.name] }
 	for _, style := range slices.SortedStableFunc(slices.Values(restylings), rarestFirst) {

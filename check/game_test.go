@@ -171,12 +171,12 @@ func TestOnlyALineThatRanIsAtFault(t *testing.T) {
 	}
 }
 
-// TestEveryPositionIsPlayable visits each state of each challenge once.
-func TestEveryPositionIsPlayable(t *testing.T) {
+// TestPositionsArePlayable visits every position of a small challenge, and a sample of those of a large one.
+func TestPositionsArePlayable(t *testing.T) {
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		numbers, goal := map[string]int{}, NoViolation
-		for _, path := range sampledPositions(t, g) {
+		for _, path := range sample.Of(t, 500, allPositions(g), name) {
 			w, p := g.stateAfter(path), new(Position)
 			if err := g.simulate(p, path); err != nil {
 				t.Fatalf("%s after %v: %v", name, path, err)
@@ -222,8 +222,8 @@ func TestEveryPositionIsPlayable(t *testing.T) {
 	}
 }
 
-// sampledPositions returns the shortest path to each of a sample of a game's positions. A small game has all in the sample.
-func sampledPositions(t *testing.T, g *Game) [][]move {
+// allPositions returns the shortest path to each of a game's positions.
+func allPositions(g *Game) [][]move {
 	var paths [][]move
 	states := newGraph(len(g.automata))
 	states.add(g.stateAfter(nil), 0, move{})
@@ -240,7 +240,7 @@ func sampledPositions(t *testing.T, g *Game) [][]move {
 			states.add(next, state, mv)
 		}
 	}
-	return sample.Of(t, 500, paths, t.Name()+g.challenge.Name)
+	return paths
 }
 
 // Released links were played on the built-in locks, so a challenge's shorter code must offer the same moves, with the
@@ -266,7 +266,7 @@ func TestShortCodePlaysLikeTheReleasedLock(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(released.close)
-		for _, path := range sampledPositions(t, released) {
+		for _, path := range allPositions(released) {
 			if got, want := describe(short, path), describe(released, path); got != want {
 				t.Fatalf("%s after %v:\n%s\nreleased:\n%s", name, path, got, want)
 			}

@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -59,7 +58,7 @@ func TestWarningForCommaThatHidesKey(t *testing.T) {
 }
 
 func TestLessonsHaveNoWarnings(t *testing.T) {
-	plans := maps.Clone(lessonPlans(t))
+	plans := lessonPlans(t)
 	for _, name := range lock.Names() {
 		s, err := ForLock(name)
 		if err != nil {

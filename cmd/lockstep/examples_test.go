@@ -38,7 +38,8 @@ func TestManualExamples(t *testing.T) {
 	t.Parallel()
 	pages, _ := filepath.Glob("../../docs/*.md")
 	top, _ := filepath.Glob("../../*.md")
-	var costly sync.Map
+	var costly sync.Map // from an example's arguments to the file that runs it
+	costly.Store("page --all -o site", "testdata/script/page.txtar")
 	found := 0
 	for _, name := range append(top, pages...) {
 		text, err := os.ReadFile(name)

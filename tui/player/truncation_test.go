@@ -24,8 +24,9 @@ func checkNotTruncated(t *testing.T, where string, lines ...string) {
 func TestNoTruncation(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
-		sizes := [][2]int{{60, 18}, {60, 40}, {70, 24}, {80, 24}, {100, 30}, {160, 50}, {240, 70}}
-		for _, size := range sample.FirstAnd(t, 2, sizes, lesson) {
+		smallest, usual := [2]int{60, 18}, [2]int{80, 24}
+		others := sample.Of(t, 1, [][2]int{{60, 40}, {70, 24}, {100, 30}, {160, 50}, {240, 70}}, lesson)
+		for _, size := range append(others, smallest, usual) {
 			d := openRecording(t, rec, Options{NoQuiz: true, Look: uitest.TruncationLook()})
 			d.m.SetSize(size[0], size[1])
 			for step := range d.m.currentBranch().steps.count() {
