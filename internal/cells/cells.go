@@ -13,13 +13,25 @@ import (
 // Width returns the number of cells that a line takes. Escape sequences take none.
 func Width(s string) int {
 	width := 0
-	for _, r := range s {
-		if !takesOneCell(r) {
+	for rest := s; rest != ""; {
+		if r, size := utf8.DecodeRuneInString(rest); takesOneCell(r) {
+			width, rest = width+1, rest[size:]
+		} else if after, ok := cutStyle(rest); ok {
+			rest = after
+		} else {
 			return ansi.StringWidth(s) // which splits the line into grapheme clusters, and is much slower
 		}
-		width++
 	}
 	return width
+}
+
+// cutStyle returns what follows the escape sequence at the start of s, if that sequence sets a text style.
+func cutStyle(s string) (after string, ok bool) {
+	parameters, ok := strings.CutPrefix(s, "\x1b[")
+	if !ok {
+		return s, false
+	}
+	return strings.CutPrefix(strings.TrimLeft(parameters, "0123456789;"), "m")
 }
 
 // takesOneCell reports whether r is printable ASCII or a common sign. No such character combines with another.

@@ -59,8 +59,11 @@ func TestWidthAgreesWithGraphemeClusters(t *testing.T) {
 		}
 	}
 	others := []rune("\x1b\t\u0301\u200d\ufe0f\u20e3锁🔒")
+	sign := rapid.StringOfN(rapid.RuneFrom(narrow), 1, 3, -1)
+	escape := rapid.SampledFrom([]string{"\x1b[m", "\x1b[0m", "\x1b[1;38;5;204m", "\x1b[4:3m", "\x1b[2K", "\x1b[1", "\x1b["})
+	piece := rapid.OneOf(sign, sign, escape, rapid.StringOfN(rapid.RuneFrom(others), 1, 1, -1))
 	rapid.Check(t, func(t *rapid.T) {
-		line := rapid.StringOf(rapid.OneOf(rapid.RuneFrom(narrow), rapid.RuneFrom(narrow), rapid.RuneFrom(others))).Draw(t, "line")
+		line := strings.Join(rapid.SliceOf(piece).Draw(t, "pieces"), "")
 		if got, want := Width(line), ansi.StringWidth(line); got != want {
 			t.Fatalf("Width(%q) = %d, want %d", line, got, want)
 		}

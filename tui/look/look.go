@@ -103,7 +103,12 @@ func (l *Look) Cut(s string, w int) string {
 }
 
 // Fit truncates or pads a line to exactly w cells.
-func (l *Look) Fit(s string, w int) string { return cells.Pad(l.Cut(s, w), w) }
+func (l *Look) Fit(s string, w int) string {
+	if spare := w - Width(s); w > 0 && spare >= 0 { // most lines fit, and need measuring only once
+		return s + strings.Repeat(" ", spare)
+	}
+	return cells.Pad(l.Cut(s, w), w)
+}
 
 // FitAll returns exactly h lines of w cells. If it drops lines, it marks the last remaining one as truncated.
 func (l *Look) FitAll(lines []string, w, h int) []string {

@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/internal/cells"
 	"lockstep/scenarios"
 )
 
@@ -64,7 +65,7 @@ func CheckSize(t interface {
 		t.Fatalf("%d lines, want %d:\n%s", len(lines), h, screen)
 	}
 	for i, l := range lines {
-		if got := ansi.StringWidth(l); got != w {
+		if got := cells.Width(l); got != w {
 			t.Fatalf("line %d is %d cells wide, want %d: %q", i, got, w, l)
 		}
 	}
