@@ -11,6 +11,12 @@ import (
 // Inlined returns the recipe as one self-contained file for editing. Loaded definitions are inlined, and each entry
 // point gets a comment that explains when it is called.
 func (r *Recipe) Inlined() string {
+	r.inlineOnce.Do(func() { r.inlined = r.inlineInWorkingOrder() })
+	return r.inlined
+}
+
+// inlineInWorkingOrder puts the main file first, unless the result would not load.
+func (r *Recipe) inlineInWorkingOrder() string {
 	listing := r.rawListing()
 	text := r.inline(listing)
 	if _, err := Parse(Source{File: r.Sources[0].File, Text: text}, Library); err == nil {

@@ -104,11 +104,19 @@ func (c *Cursor) At(n int) Event { return *c.trace.event(&c.lookupCache, n) }
 // event returns event n, decoding its group into d if it is not already cached there.
 func (t *Trace) event(d *groupCache, n int) *Event {
 	group := n / groupSize
-	if data := t.groupBytes(group); d.group != group || d.size != len(data) {
-		d.events = t.decodeGroup(group, data, d.events[:0])
-		d.group, d.size = group, len(data)
+	if size := t.groupByteCount(group); d.group != group || d.size != size {
+		d.events = t.decodeGroup(group, t.groupBytes(group), d.events[:0])
+		d.group, d.size = group, size
 	}
 	return &d.events[n-group*groupSize]
+}
+
+// groupByteCount returns the length of groupBytes, without the copy that it may make.
+func (t *Trace) groupByteCount(group int) int {
+	if group == len(t.groups) && t.eventOpen {
+		return len(t.tail.buf) + 1 // for tagEnd
+	}
+	return len(t.groupBytes(group))
 }
 
 // groupBytes returns the encoding of a group. If the group's last event is still open, the result is a copy with that

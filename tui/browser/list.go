@@ -123,20 +123,28 @@ func joinTags(tags []string, w int) string {
 	return ""
 }
 
-// listRows returns the rows of the list in r and the index of the first visible row. The level of detail depends on all
-// entries, so that it does not change while the user types a filter.
-func (m *Model) listRows(r rect) ([]row, int) {
+// detailThatFits returns the highest level of detail at which the list fits in h rows, or else titleOnly. It counts all
+// entries, so that the level does not change while the user types a filter.
+func (m *Model) detailThatFits(w, h int) int {
+	if len(m.entries) > h { // each takes at least one row, so there is no need to render them
+		return titleOnly
+	}
 	all := make([]int, len(m.entries))
 	for i := range all {
 		all[i] = i
 	}
-	w, room := r.w-4, r.h-2
 	detail, unfiltered := maxDetail, *m
 	unfiltered.filter = newInput("")
-	for detail > titleOnly && len(unfiltered.rows(all, w, detail)) > room {
+	for detail > titleOnly && len(unfiltered.rows(all, w, detail)) > h {
 		detail--
 	}
-	rows := m.rows(m.visible, w, detail)
+	return detail
+}
+
+// listRows returns the rows of the list in r and the index of the first visible row.
+func (m *Model) listRows(r rect) ([]row, int) {
+	w, room := r.w-4, r.h-2
+	rows := m.rows(m.visible, w, m.detailThatFits(w, room))
 	first, last := -1, -1
 	for i, row := range rows {
 		if row.entry == m.selected {
