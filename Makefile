@@ -83,8 +83,8 @@ compat:
 # race runs the packages that share state between goroutines under the race detector.
 # It skips their slowest tests. race-build only fills the build cache.
 RACE = ./internal/real/liveredis ./internal/zkserver ./zktest ./realzk ./realzk/stuck ./realzk/ensemble/remote ./tui/userio
-# Compiling takes longer than these tests, so inlining is off, and SQLite is not optimised at all.
-RACEFLAGS = -race -gcflags='all=-l -dwarf=false' -gcflags='github.com/ncruces/...=-N -l -dwarf=false'
+# Compiling takes longer than these tests, so inlining is off. SQLite is left out, because none of them runs SQL.
+RACEFLAGS = -race -tags nosqlite -gcflags='all=-l -dwarf=false'
 race:
 	go test $(RACEFLAGS) -vet=off -short -skip '^TestServers' $(RACE)
 

@@ -1,4 +1,4 @@
-//go:build !js || sqlite
+//go:build sqlite || (!js && !nosqlite)
 
 package database
 

@@ -3,6 +3,7 @@ package stuck_test
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -57,8 +58,8 @@ func TestGroundTruth(t *testing.T) {
 	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
 	sessions, blind := startLibraries(t, addr), noCommandsProxy(t, addr)
 	var wg sync.WaitGroup // trials mostly sleep between scans, so t.Parallel would be too restrictive
-	for name, m := range mixes {
-		chosen := seedsFor(t, name)
+	for name, chosen := range chooseTrials(t) {
+		m := mixes[name]
 		wg.Go(func() {
 			for _, seed := range chosen {
 				t.Run(fmt.Sprint(name, "/", seed), func(t *testing.T) {
@@ -82,13 +83,18 @@ func TestGroundTruth(t *testing.T) {
 	wg.Wait()
 }
 
-// seedsFor returns the seeds of a mix. The race detector, which runs the tests with -short, gets a sample.
-func seedsFor(t *testing.T, mix string) []int {
-	all := sample.Range(0, *seeds-1)
+// chooseTrials returns the seeds to try for each mix. The race detector, which runs the tests with -short, gets a sample
+// of the mixes and of their seeds.
+func chooseTrials(t *testing.T) map[string][]int {
+	names, all := slices.Sorted(maps.Keys(mixes)), sample.Range(0, *seeds-1)
 	if testing.Short() {
-		return sample.Of(t, 1, all, mix)
+		names, all = sample.Of(t, 6, names, "mixes"), sample.Of(t, 1, all, "seeds")
 	}
-	return all
+	trials := map[string][]int{}
+	for _, name := range names {
+		trials[name] = all
+	}
+	return trials
 }
 
 // A trial is a sequence of operations on one lock.
