@@ -36,7 +36,7 @@ var unusedFeatures = []string{
 
 // baselineCompilerOnly stops V8 from optimizing WebAssembly. Most tests leave a page too soon to gain from that, and it can
 // double their CPU time.
-var baselineCompilerOnly = chromedp.Flag("js-flags", "--no-wasm-tier-up --no-wasm-dynamic-tiering --wasm-lazy-validation")
+var baselineCompilerOnly = chromedp.Flag("js-flags", "--no-wasm-tier-up --no-wasm-dynamic-tiering")
 
 // reuseRenderers keeps Chromium from starting a process each time that a test returns to a site.
 var reuseRenderers = chromedp.Flag("process-per-site", true)
@@ -116,6 +116,7 @@ func startBrowser(t *testing.T) *browser {
 	case c = <-idle:
 	default:
 		c = launchChromium(t, lightestBrowser(), baselineCompilerOnly, reuseRenderers)
+		c.keepSimulatorCompiled(t)
 	}
 	tab, closeTab := chromedp.NewContext(c.firstTab)
 	t.Cleanup(func() {

@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"os"
@@ -16,7 +17,6 @@ import (
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
-	"lockstep/tui/userio"
 )
 
 // awaitShell waits until the shell has answered everything.
@@ -52,6 +52,9 @@ func (b *browser) paste(text string) {
 	b.awaitShell()
 }
 
+// renderedFiles holds the files of the multilingual site that a test has needed. Only tests that are not yet parallel use it.
+var renderedFiles = map[string][]byte{}
+
 // writeSiteFiles writes the files of the multilingual site whose names match pattern, and returns their directory.
 func writeSiteFiles(t *testing.T, pattern string) string {
 	t.Helper()
@@ -61,7 +64,14 @@ func writeSiteFiles(t *testing.T, pattern string) string {
 		if !needed.MatchString(name) && !isStorage {
 			return nil
 		}
-		return userio.WriteFile(t.Context(), filepath.Join(site, name), true, content)
+		if renderedFiles[name] == nil {
+			var body bytes.Buffer
+			if err := content(&body); err != nil {
+				return err
+			}
+			renderedFiles[name] = body.Bytes()
+		}
+		return os.WriteFile(filepath.Join(site, name), renderedFiles[name], 0o666)
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -66,7 +66,7 @@ func newProject(t *testing.T, name, flags string) *project {
 		p.write("pom.xml", withDebianPlugins(t, string(pom)))
 		p.write("settings.xml", fmt.Sprintf(mavenSettings, p.dir))
 		p.write(".mvn/maven.config", "--settings=settings.xml\n--offline\n-Daether.offline.protocols=file\n")
-		p.write(".mvn/jvm.config", "-XX:TieredStopAtLevel=1")
+		p.write(".mvn/jvm.config", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
 	}
 	printed := regexp.MustCompile(`(?m)^  (?:(.*) && )?\S.*? check (.*)-- (.*)$`).FindStringSubmatch(p.run(0, "lockstep new "+flags))
 	if printed == nil {

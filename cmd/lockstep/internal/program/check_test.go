@@ -85,7 +85,7 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 		_, err := exec.LookPath("javac")
 		realtest.Need(t, "a JDK", err)
 		command = []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classes}
-		compile = []string{"javac", "-J-XX:TieredStopAtLevel=1", "-cp", classes, "-d", dir}
+		compile = []string{"javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-cp", classes, "-d", dir}
 	}
 	if out, err := exec.Command(compile[0], append(compile[1:], sources...)...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
