@@ -130,6 +130,25 @@ func TestReleasedBrowserStorageWithSteps(t *testing.T) {
 	b.expectWork(site, finished)
 }
 
+// Release 18805453 wrote this profile in Firefox, from disk, where the pages share the storage of storage.html. The keys
+// are the same in every browser. "make platforms" opens the profile in Firefox.
+func TestReleasedStorageFromDisk(t *testing.T) {
+	t.Parallel()
+	if needSite(t)["storage.html"] == nil {
+		t.Error("the site has no storage.html, and Firefox ties the stored entries to that name")
+	}
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	p := readProfile(t, "18805453", "disk")
+	b.navigate(site)
+	b.setStorage(p.Storage)
+	expect(b, continueExpr, p.Continue)
+	b.follow("#start", "Continue")
+	b.await(fmt.Sprintf("place === %d", p.Step))
+	b.navigate(site + "index.html")
+	b.expectWork(site, p)
+}
+
 // addressOf returns the address of an item, from the open index.
 func (b *browser) addressOf(item *course.Item) string {
 	return run(b, chromedp.Evaluate[string](itemLink(item)+`.getAttribute("href")`))

@@ -3,12 +3,15 @@
 package browsers
 
 import (
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/course"
@@ -62,6 +65,7 @@ func TestSite(t *testing.T) {
 		t.Run("webkit/"+from.name, func(t *testing.T) { startWebKit(t).playCourse(from.site) })
 	}
 	t.Run("firefox/released", func(t *testing.T) { testReleasedStorage(t, dir, disk) })
+	t.Run("firefox/shared", func(t *testing.T) { testReleasedSharedStorage(t, disk) })
 	t.Run("firefox/incomplete", func(t *testing.T) { testIncompleteSite(t, dir, disk) })
 }
 
@@ -141,6 +145,51 @@ func testReleasedStorage(t *testing.T, dir, site string) {
 	b.openIndex(site)
 	if !b.has(markSelector(ownLock)) {
 		t.Error("the index lacks the released mark")
+	}
+}
+
+// Release 18805453 kept the entries of all pages in the storage of storage.html.
+func testReleasedSharedStorage(t *testing.T, site string) {
+	var profile struct {
+		Storage, Sessions, Drafts map[string]string
+		Marks                     []string
+		Continue                  string
+	}
+	text, err := os.ReadFile("../compat/testdata/18805453/browser/disk.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := json.Unmarshal(text, &profile); err != nil {
+		t.Fatal(err)
+	}
+	b, _ := startFirefox(t, t.TempDir())
+	b.open(site + "storage.html")
+	for key, value := range profile.Storage {
+		b.do(execute, object{"script": "localStorage.setItem(...arguments)", "args": []string{key, value}})
+	}
+
+	b.openIndex(site)
+	for _, item := range course.Items() {
+		if got, want := b.has(markSelector(item)), slices.Contains(profile.Marks, item.ID()); got != want {
+			t.Errorf("%s is marked as finished: %v, want %v", item.ID(), got, want)
+		}
+	}
+	if !b.has(fmt.Sprintf("#start[href=%q]", profile.Continue)) {
+		t.Errorf("the course does not continue with %s", profile.Continue)
+	}
+	for page, command := range profile.Sessions {
+		b.open(site + page)
+		b.awaitText("#output", command)
+	}
+	for page, draft := range profile.Drafts {
+		b.open(site + page)
+		b.await(editorExpr + `?.querySelector(".cm-line")`)
+		shown := fmt.Sprint(b.evaluate(editorExpr + `.querySelector(".cm-content").textContent`))
+		for line := range strings.Lines(draft) {
+			if !strings.Contains(shown, strings.TrimSpace(line)) {
+				b.Errorf("the draft of %s lacks %q", page, line)
+			}
+		}
 	}
 }
 

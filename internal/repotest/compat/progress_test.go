@@ -71,6 +71,9 @@ func TestReleasedStarsOfUnlistedActivities(t *testing.T) {
 
 // releasedItems returns the IDs of the items in a release's course, in order.
 func releasedItems(t *testing.T, release string) []string {
+	if release == "18805453" { // it has the course of the release before it
+		release = "704ea940"
+	}
 	return strings.Fields(string(must(os.ReadFile("testdata/" + release + "/course-items.txt"))(t)))
 }
 
@@ -143,6 +146,7 @@ func TestReleasedCourseProgress(t *testing.T) {
 		{"6f4357a9", "finished", "", 0},
 		{"704ea940", "midway", "watch.session-expiry", 5},
 		{"704ea940", "finished", "", 1},
+		{"18805453", "midway", "watch.leader-failover", 2},
 	} {
 		t.Run(c.release+"/"+c.name, func(t *testing.T) {
 			items := releasedItems(t, c.release)

@@ -13,7 +13,7 @@ import (
 	"lockstep/trace"
 )
 
-// releases lists the releases that wrote adapters, oldest first.
+// releases lists the releases that wrote new adapters, oldest first.
 var releases = []string{"2f46741b", "6f4357a9", "704ea940"}
 
 // releasedScaffold returns the files that "lockstep new --for" wrote in a release. Users keep them, so never edit them.
@@ -130,6 +130,31 @@ func TestReleasedSchedulesWithHolds(t *testing.T) {
 	}
 }
 
+// 18805453 added the letter B, and printed these schedules. It wrote the adapters of 704ea940.
+func TestReleasedSchedulesWithBursts(t *testing.T) {
+	t.Parallel()
+	command, _ := buildFiles(t, "go", releasedScaffold(t, "704ea940", "go"), true)
+	for _, c := range []struct {
+		variant, schedule string
+		violates          judge.Property
+	}{
+		{"two-retries+optimist", "1o,2o,1a,1s,1s,2a,2s,2B3get_children", judge.Exclusion},
+		{"two-retries", "1o,2o,3o,1a,1s,1s,2a,2s,2s,2s,3a,3s,3s,3s,1r,1s,2d,2B3get_children,2s", judge.Cleanup},
+	} {
+		t.Run(c.variant, func(t *testing.T) {
+			t.Parallel()
+			o := options(command[0], c.variant)
+			o.Schedule = mustParse(t, c.schedule)
+			o.Patience = 4 * time.Second
+			out := mustCheck(t, o)
+			expect(t, out, c.violates, "")
+			if f := out.Finding; f != nil && !f.Schedule.has(burst) {
+				t.Errorf("the finding's schedule %v has no burst", f.Schedule)
+			}
+		})
+	}
+}
+
 func TestReleasedScheduleLetters(t *testing.T) {
 	want := Schedule{
 		{client: 0, action: open}, {client: 1, action: open}, {client: 0, action: acquire}, {client: 1, action: try}, {client: 1, action: awaitTimeout},
@@ -137,8 +162,9 @@ func TestReleasedScheduleLetters(t *testing.T) {
 		{client: 0, action: loseRequest, op: trace.Delete}, {client: 1, action: loseReply, op: trace.Create}, {client: 0, action: disconnect}, {client: 0, action: expire}, {client: 1, action: crash},
 		{client: 0, action: tryLong}, {client: 0, action: longHold},
 		{client: 0, action: highSequence}, {client: 0, action: awaitStepDown}, {client: 0, action: lapse},
+		{client: 1, action: burst, op: trace.Create, losses: 6}, {client: 0, action: burst, op: trace.Delete, losses: 12},
 	}
-	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C,1T,1L,1N,1H,1X"); !slices.Equal(got, want) {
+	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C,1T,1L,1N,1H,1X,2B6create,1B12delete"); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -1,0 +1,36 @@
+"""A fair lock that handles a crash, a timeout and a lost reply, but not a lost request."""
+
+in_order = True                         # asks the check to test FIFO order
+
+# Called to request the lock. The client holds the lock when this returns.
+def acquire(my):
+    my.mark = "lock-" + unique() + "-"
+    my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
+    if my.place == LOST:                # the create may have succeeded
+        retry(sync)                     # with several servers, this one may lag
+        my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return "it has the lowest sequence number"  # for the log
+        departure = watch(queue[at - 1])
+        if departure:                   # false if the znode is already deleted
+            wait(departure)
+
+def find(mark):
+    for name in retry(children):        # retry repeats it until a reply arrives
+        if name.startswith(mark):
+            return name
+
+# Called to release the lock.
+def release(my):
+    delete(my.place)
+
+# Called to clean up when acquire ends without the lock.
+def give_up(my):
+    if my.place == LOST:
+        retry(sync)
+    place = find(my.mark)
+    if place:
+        surely(delete, place)           # an abandoned znode would block the queue

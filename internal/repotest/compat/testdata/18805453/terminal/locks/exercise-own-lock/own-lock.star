@@ -1,0 +1,1 @@
+# Define acquire(my) and release(my) below.
