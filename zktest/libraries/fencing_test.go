@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	gozk "github.com/go-zookeeper/zk"
+
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/realtest"
@@ -34,6 +36,12 @@ func TestFencingToken(t *testing.T) {
 			l := newRealLock(t, server, d)
 			testDeletedParent(l, l.awaitParentDeleted) // it is a container
 		})
+		t.Run("unique name", func(t *testing.T) {
+			l := newRealLock(t, server, d)
+			testUniqueName(l, l.awaitParentDeleted)
+		})
+		t.Run("readers", func(t *testing.T) { testSeveralHolders(newRealLock(t, server, d), "read-lock", "") })
+		t.Run("semaphore", func(t *testing.T) { testSeveralHolders(newRealLock(t, server, d), "lease", "/leases") })
 	})
 	t.Run("kazoo", func(t *testing.T) {
 		d := startKazooTokens(t)
@@ -42,8 +50,33 @@ func TestFencingToken(t *testing.T) {
 			l := newRealLock(t, server, d)
 			testDeletedParent(l, l.deleteParent)
 		})
+		t.Run("unique name", func(t *testing.T) {
+			l := newRealLock(t, server, d)
+			testUniqueName(l, l.deleteParent)
+		})
+		t.Run("plain name", func(t *testing.T) { testPlainName(newRealLock(t, server, d)) })
+		t.Run("stored token", func(t *testing.T) { testStoredToken(newRealLock(t, server, d)) })
+		t.Run("two locks", func(t *testing.T) { testTwoLocks(newRealLock(t, server, d)) })
+		t.Run("multi", func(t *testing.T) { testMulti(newRealLock(t, server, d)) })
 		t.Run("replaced data", func(t *testing.T) { testReplacedData(newRealLock(t, server, d)) })
 	})
+}
+
+func TestFencingTokenSurvivesFailover(t *testing.T) {
+	servers := ensembletest.Start(t, ensemble.Config{Servers: 3, TimeoutRange: zk.TimeoutRange{Max: longTimeout}})
+	l := newRealLock(t, servers, startKazooTokens(t))
+	account := resource{t: t, kind: "czxid"}
+	late := l.holdOnce()
+	account.mustAccept("a holder before the failover", late)
+
+	leader, err := servers.Leader(t.Context())
+	l.check(err)
+	l.check(servers.Kill(leader))
+	l.check(servers.AwaitReady(t.Context()))
+	l.check(servers.Restart(t.Context(), leader)) // it may be the server to which the clients connect
+	l.check(servers.AwaitReady(t.Context()))
+	account.mustAccept("a holder after the failover", l.holdOnce())
+	account.mustReject("a late write from before the failover", late)
 }
 
 // saveManualCode writes the manual's only code block in the given language to a temporary file, and returns its path.
@@ -164,6 +197,76 @@ func testDeletedParent(l *realLock, removeParent func()) {
 	bySequence.mustReject("the new holder's read", next.sequenceNumber())
 	bySequence.mustAccept("the late write", lateSequence)
 	former.mustHaveNoToken()
+}
+
+// reuseNumber gives a new holder the sequence number of a former holder, whose session has expired. Both run the
+// command acquire.
+func reuseNumber(l *realLock, acquire string, removeParent func()) (former, next realClient) {
+	former = l.newClient()
+	former.do(acquire)
+	number := former.sequenceNumber()
+	former.expire()
+	removeParent()
+	next = l.newClient()
+	next.do(acquire)
+	if got := next.sequenceNumber(); got != number {
+		l.t.Fatalf("the new holder has the sequence number %d, want %d", got, number)
+	}
+	return former, next
+}
+
+// testUniqueName shows that a library's former holder does not take the new holder's znode for its own.
+func testUniqueName(l *realLock, removeParent func()) {
+	former, _ := reuseNumber(l, "lock", removeParent)
+	former.mustHaveNoToken()
+}
+
+// testPlainName shows that without unique names, a former holder gets the new holder's token in its new session.
+func testPlainName(l *realLock) {
+	former, next := reuseNumber(l, "plain-lock", l.deleteParent)
+	l.await("the former holder's new session", func() bool { return former.client.call("token") == nil })
+	if got, want := former.token(), next.token(); got != want {
+		l.t.Errorf("the former holder got the token %d, want the new holder's, %d", got, want)
+	}
+}
+
+// testSeveralHolders lets two clients hold a lock together. Their znodes are in the subdirectory dir of its path.
+func testSeveralHolders(l *realLock, acquire, dir string) {
+	l.newClient().do(acquire)
+	l.newClient().do(acquire)
+	tokens := l.czxids(l.path + dir)
+	if len(tokens) != 2 {
+		l.t.Fatalf("got the czxids %v, want one for each holder", tokens)
+	}
+	account := resource{t: l.t, kind: "czxid"}
+	account.mustAccept("the first holder's read", tokens[0])
+	account.mustAccept("the second holder's read", tokens[1])
+	account.mustReject("the first holder's next read", tokens[0])
+}
+
+// testTwoLocks shows that the holders of two locks cannot share a stored token.
+func testTwoLocks(l *realLock) {
+	otherLock := newRealLock(l.t, l.server, l.driver)
+	otherLock.path += "-other"
+	holder := l.newClient()
+	otherHolder := otherLock.newClient()
+	holder.do("lock")
+	otherHolder.do("lock")
+	shared := resource{t: l.t, kind: "czxid"}
+	shared.mustAccept("a read under the other lock", otherHolder.token())
+	shared.mustReject("a read by the first lock's holder", holder.token())
+}
+
+// testMulti shows that the znodes of one multi share a czxid.
+func testMulti(l *realLock) {
+	create := func(path string) *gozk.CreateRequest {
+		return &gozk.CreateRequest{Path: path, Acl: gozk.WorldACL(gozk.PermAll)}
+	}
+	_, err := l.operatorConn().Multi(create(l.path), create(l.path+"/a"), create(l.path+"/b"))
+	l.check(err)
+	if got := l.czxids(l.path); len(got) != 2 || got[0] != got[1] {
+		l.t.Errorf("got the czxids %v, want two equal ones", got)
+	}
 }
 
 // testReplacedData shows that the czxid survives a restart, but not the replacement of the server's data.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -78,6 +79,19 @@ func (l *realLock) exists(path string) bool {
 	found, _, err := l.operatorConn().Exists(path)
 	l.check(err)
 	return found
+}
+
+// czxids returns the czxids of a znode's children, lowest first.
+func (l *realLock) czxids(parent string) (all []int64) {
+	names, _, err := l.operatorConn().Children(parent)
+	l.check(err)
+	for _, name := range names {
+		_, stat, err := l.operatorConn().Get(parent + "/" + name)
+		l.check(err)
+		all = append(all, stat.Czxid)
+	}
+	slices.Sort(all)
+	return all
 }
 
 func (l *realLock) deleteParent() { l.check(l.operatorConn().Delete(l.path, -1)) }

@@ -7,6 +7,8 @@ import java.util.concurrent.Executors;
 
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
+import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.retry.RetryNTimes;
 
 /**
@@ -19,10 +21,12 @@ class CuratorTokens extends FencedMutex {
 
     final ExecutorService thread = Executors.newSingleThreadExecutor();
     final CuratorFramework connection;
+    final String path;
 
     CuratorTokens(CuratorFramework connection, String path) {
         super(connection, path);
         this.connection = connection;
+        this.path = path;
     }
 
     public static void main(String[] args) throws Exception {
@@ -57,6 +61,8 @@ class CuratorTokens extends FencedMutex {
                 connection.blockUntilConnected();
             }
             case "lock" -> acquire();
+            case "read-lock" -> new InterProcessReadWriteLock(connection, path).readLock().acquire();
+            case "lease" -> new InterProcessSemaphoreV2(connection, path, 2).acquire();
             case "unlock" -> release();
             case "close" -> connection.close();
             case "token" -> {

@@ -25,6 +25,11 @@ def run(name, command, address):
         locks[name] = client.Lock("/" + path)
         return ""
     lock = locks[name]
+    if command == "plain-lock":  # takes a free lock, without the random ID that kazoo puts in the name
+        znode = lock.client.create(lock.path + "/lock-", ephemeral=True, sequence=True, makepath=True)
+        lock.node = znode.rsplit("/", 1)[1]
+        lock.is_acquired = True
+        return ""
     if command == "token":
         return fencing_token(lock)
     if command == "znode":
