@@ -45,7 +45,7 @@ func TestSizeLimits(t *testing.T) {
 		}
 	}
 	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_530_000},
-		"the shell, tasks and challenges, compressed": {activities.Len(), 205_000},
+		"the shell, tasks and challenges, compressed": {activities.Len(), 206_000},
 		"the simulator, compressed":                   {simulator.Len(), 7_350_000}, "the database simulator, compressed": {database.Len(), 10_650_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])

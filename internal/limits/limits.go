@@ -10,6 +10,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -111,10 +112,22 @@ func (l *Lock) Paragraphs() (all []string) {
 		all = append(all, msg.T("tokens"))
 	}
 	all = append(all, msg.T("method", "lock", l.Name))
+	if l.hasSessions() {
+		all = append(all, msg.T("sessions"))
+	}
 	if _, builtIn := lock.Find(l.Name); builtIn {
 		all = append(all, msg.T("command", "command", l.command()))
 	}
 	return all
+}
+
+// hasSessions reports whether the lock runs on ZooKeeper.
+func (l *Lock) hasSessions() bool {
+	r, err := lock.Read(l.Name+".star", lock.Library)
+	if err != nil {
+		panic(err) // limits.yaml names only bundled recipes
+	}
+	return service.Of(r.On).Tree
 }
 
 // command returns the command that repeats the checker's cases.

@@ -1,6 +1,6 @@
 # What the runs show about each lock that Lockstep presents as working. "make limits" compares this file with the runs,
 # and prints the cases of a lock that differs. limits.go defines the keys, cluster_test.go the cases named slow, and
-# parent_test.go those named replaced-parent.
+# parent_test.go those named replaced-parent and reused-name.
 - name: persistent
   cases:
     two-holders: [delete]
@@ -160,7 +160,7 @@
 - name: queue-short-fenced
   writes: true
   cases:
-    lost-update: [replaced-parent-expiry]
+    lost-update: [replaced-parent-expiry, reused-name]
     fenced-out: [replaced-parent]
     stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
     error: [delete]
@@ -169,6 +169,7 @@
 - name: queue-short-czxid
   writes: true
   cases:
+    lost-update: [reused-name]
     stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
     error: [delete]
     proved: [no-faults, crash, expiry, restart, second-round, replaced-parent, replaced-parent-expiry]

@@ -225,6 +225,7 @@ func TestDeclaredLimits(t *testing.T) {
 			observed := results{}
 			l.survey(t, observed)
 			l.replaceParent(t, observed)
+			l.reuseName(t, observed)
 			l.sample(t, clusterCases, observed)
 			want := cmp.Or(OfRecipe(l.recipe), &Lock{}).Cases
 			if err := compare(want, observed); err != nil {
@@ -283,6 +284,15 @@ func TestParagraphsNameEveryCase(t *testing.T) {
 			}
 		}
 		restore()
+	}
+}
+
+func TestOnlyZooKeeperLocksMentionNewSessions(t *testing.T) {
+	for name, want := range map[string]bool{"queue": true, "queue-short-czxid": true, "redis": false, "table-fenced": false} {
+		l := find(func(l *Lock) bool { return l.Name == name })
+		if got := slices.Contains(l.Paragraphs(), msg.T("sessions")); got != want {
+			t.Errorf("%s mentions new sessions: %v, want %v", name, got, want)
+		}
 	}
 }
 

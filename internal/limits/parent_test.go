@@ -2,15 +2,17 @@ package limits
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"lockstep/check"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // This file covers the replacement of a lock's empty parent. It is no fault of "check --all-faults", so the cases are
-// exercises, whose grader tries it on every right answer that issues tokens.
+// a scripted run, and exercises, whose grader tries it on every right answer that issues tokens.
 
 var parentCases = []struct{ name, workload string }{
 	{"replaced-parent", "{job: {writes: true, rounds: 2}}"},
@@ -43,4 +45,69 @@ func (l presented) replaceParent(t *testing.T, observed results) {
 		out.Mistake = out.Noted()
 		observed.add(outcomeOf(t, c.name, out), c.name)
 	}
+}
+
+// reusedNameScript pauses c1 before it has the reply to its create. Its operands are the number of events until then, and
+// the path of c1's znode.
+const reusedNameScript = `processes:
+  c1: [acquire, read, hold, write, release]
+  c2: [acquire, read, hold, write, release]
+  operator: [delete: %[2]s, replace: /lock]
+script:
+  - start: c1
+  - until: event %[1]d
+  - pause: c1
+  - wait: 100ms
+  - start: operator
+  - until: operator done
+  - start: c2
+  - until: c2 holds
+  - resume: c1
+  - wait: 500ms
+  - release: c2
+  - release: c1
+  - wait: 1s
+`
+
+// reuseName lets c2 get the sequence number of c1's deleted znode, if the lock is a ZooKeeper queue that issues tokens.
+// One run proves nothing about a lock that survives it, so only a lost update is recorded.
+func (l presented) reuseName(t *testing.T, observed results) {
+	if !service.Of(l.recipe.On).Tree || !issuesTokens(l.recipe) {
+		return
+	}
+	run := func(script string) *scenarios.Recording {
+		source := fmt.Sprintf("title: T\nchapter: C\ngoal: G\nlock: %s.star\nworld: {tree: %s}\n%s", l.name, l.treeYAML(), script)
+		rec, err := record(t, source, 1)
+		if err != nil {
+			t.Fatalf("%v\n%s", err, source)
+		}
+		return rec
+	}
+	events, znode := firstCreate(run("processes: {c1: [acquire, release]}\nscript: [start: c1, until: c1 done]\n").Trace)
+	if znode == "" {
+		return
+	}
+	result := run(fmt.Sprintf(reusedNameScript, events, znode)).Result
+	if !slices.Contains(result.Acquired, "c2") {
+		t.Fatal("reused-name: the script stopped before c2 acquired the lock")
+	}
+	if result.Account.Lost != 0 {
+		observed.add(lostUpdate, "reused-name")
+	}
+}
+
+// firstCreate returns the number of events before the first create is sent, and the path of the znode that it creates.
+// The path is "" if the run has no create outside a transaction.
+func firstCreate(tr *trace.Trace) (events int, znode string) {
+	for c, n := tr.Cursor(), 0; n < tr.Len(); n++ {
+		e := c.At(n)
+		if e.Kind != trace.Send || e.Msg.Op != trace.Create {
+			continue
+		}
+		if e.Msg.Class == trace.Reply {
+			return events, e.Msg.Text
+		}
+		events = n
+	}
+	return 0, ""
 }
