@@ -9,7 +9,7 @@
 //
 // # Stale holders
 //
-// A paused or partitioned client cannot learn that its session has expired, so it may still think it holds the lock
+// A paused or partitioned client can learn too late that its session has expired, so it may think it holds the lock
 // after another client acquires it. No recipe can prevent this. Stale holders are therefore counted but are not
 // violations, and the register must reject their writes with fencing tokens. A violation occurs when a client acquires
 // the lock while the previous holder has a live session and has not released it.

@@ -22,8 +22,8 @@ text: |
   - c1 gets no replies, so it reports that it is **disconnected**. It still thinks it holds the lock.
   - After the timeout, the server expires the session and deletes c1's znode. c2 acquires the lock.
     Now **two clients think they hold it**.
-  - The server cannot notify c1, which learns that its session has **expired** only when it
-    reconnects.
+  - c1 learns of the **expiry** on reconnecting. Some libraries guess with a timer, possibly too
+    late.
 
   The same happens if an operator **revokes** the lock by deleting c1's znode: c2 acquires the lock,
   and c1 is not notified.
@@ -57,7 +57,7 @@ script:
   - conclude: Session expiry frees the lock after a crash, but it can also take the lock from a holder that has not crashed.
     when: c1.holds and c2.holds
   - wait: = timeout / 2
-  - say: Only the server can tell c1 what has become of its session.
+  - say: The server can notify c1 only after c1 reconnects.
   - heal: c1
   - until: c1 expired
   - until: settled
