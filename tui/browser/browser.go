@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/scenarios"
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/loading"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
@@ -48,7 +49,7 @@ type Model struct {
 	visible       []int    // indices of the entries that pass the filter
 	selected      int      // index into visible
 	top           int      // index of the first list row on screen
-	filter        input
+	filter        textedit.Line
 	editingFilter bool // the filter has the keyboard focus
 	learningPath  int  // number of the selected learning path, counting from 1; 0 for all lessons
 	// activities holds, for each entry that is not played as a recording, the message that asks the app to start it.
@@ -100,6 +101,9 @@ func New(opts Options) (*Model, error) {
 	}
 	return m, nil
 }
+
+// newInput returns a text field that has room for any path.
+func newInput(text string) textedit.Line { return textedit.NewLine(text, 4096) }
 
 // setNotice formats the message with the given key and shows it in place of the key bar.
 func (m *Model) setNotice(key string, pairs ...any) { m.notice = messages.T(key, pairs...) }

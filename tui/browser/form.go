@@ -12,13 +12,14 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 )
 
 // paramForm is a dialog for editing a scenario's parameters before it starts. It has one field for each parameter.
 type paramForm struct {
 	entry  *entry
-	fields []input
+	fields []textedit.Line
 	focus  int
 	errs   scenarios.Errors // validation errors from the last attempt to start
 }
@@ -68,7 +69,7 @@ func (f *paramForm) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 		fallthrough
 	default:
 		if f.choices(f.focus) == nil {
-			f.fields[f.focus].handleKey(msg)
+			f.fields[f.focus].Key(msg)
 		}
 	}
 	return nil
@@ -127,7 +128,7 @@ func (f *paramForm) view(m *Model, w, h int) []string {
 		name := m.look.Fit(p.Name, column) + " = "
 		room := w - 6 - look.Width(name)
 		if i == f.focus {
-			value := f.fields[i].view(m.look, room)
+			value := f.fields[i].View(m.look, room)
 			if f.choices(i) != nil {
 				value = m.look.Cut(m.look.Signs.ToLeft+" "+f.fields[i].String()+" "+m.look.Signs.ToRight, room)
 			}

@@ -135,7 +135,7 @@ func (m *Model) handleFilterKey(msg tea.KeyMsg) tea.Cmd {
 		}
 		fallthrough
 	default:
-		if m.filter.handleKey(msg) {
+		if m.filter.Key(msg) {
 			m.applyFilter()
 		}
 	}

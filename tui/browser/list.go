@@ -166,7 +166,7 @@ func (m *Model) listView(r rect) []string {
 	title := messages.T("lessons")
 	switch {
 	case m.editingFilter:
-		title = messages.T("lessons.some", "filter", m.filter.view(m.look, max(1, r.w-16)))
+		title = messages.T("lessons.some", "filter", m.filter.View(m.look, max(1, r.w-16)))
 	case m.filter.String() != "":
 		title = messages.T("lessons.some", "filter", m.filter.String())
 	}

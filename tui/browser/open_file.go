@@ -10,12 +10,13 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/scenarios"
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 )
 
 // openDialog asks for the path of a scenario file.
 type openDialog struct {
-	path    input
+	path    textedit.Line
 	err     string
 	matches []string // candidates, if the last completion was ambiguous
 }
@@ -43,7 +44,7 @@ func (d *openDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 			m.showError(messages.T("open.unsaved", "why", err.Error()))
 		}
 	default:
-		if d.path.handleKey(msg) {
+		if d.path.Key(msg) {
 			d.err, d.matches = "", nil
 		}
 	}
@@ -152,7 +153,7 @@ func (m *Model) addFile(s *scenarios.Scenario) {
 func (*openDialog) hintsMessageKey() string { return "open.keys" }
 
 func (d *openDialog) view(m *Model, w, h int) []string {
-	lines := append(look.Wrap(messages.T("open.ask"), w-4), "", "  "+d.path.view(m.look, w-8), "")
+	lines := append(look.Wrap(messages.T("open.ask"), w-4), "", "  "+d.path.View(m.look, w-8), "")
 	if len(d.matches) > 0 {
 		for _, l := range look.Wrap(strings.Join(d.matches, "  "), w-8) {
 			lines = append(lines, "  "+m.look.Paint(look.Faint, l))

@@ -7,6 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/userio"
 )
 
@@ -26,10 +27,10 @@ func (m *Model) SaveDraft() string {
 		top = o.previous
 	}
 	e, ok := top.(*editor)
-	if !ok || e.area.Value() == e.original {
+	if !ok || e.area.String() == e.original {
 		return ""
 	}
-	text := e.restoreComments(e.area.Value())
+	text := e.restoreComments(e.area.String())
 	m.currentBranch().writeCopy() // a later session finds the draft through this file; on failure, the draft is still tried
 	draft, err := userio.WriteNew(e.file+draftSuffix, []byte(text))
 	if err != nil {
@@ -65,7 +66,7 @@ func (e *editor) offerDraft(m *Model) {
 	}
 	m.overlay = &confirmDialog{m.format("draft.restore", "file", shellPath(draft)), func(m *Model) tea.Cmd {
 		code := e.translate(string(text))
-		e.change(false, func() { e.load(code, 1) })
+		e.change(false, func() { e.area.Set(code, textedit.Position{}) })
 		e.draft, m.overlay = draft, e
 		if conflicts {
 			e.onDisk = "" // makes saving report the conflict

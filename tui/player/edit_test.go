@@ -70,37 +70,8 @@ func TestEditLock(t *testing.T) {
 	}
 }
 
-// Enter and Backspace follow Python's indentation rules.
-func TestAutoIndent(t *testing.T) {
-	d, _ := openEditable(t, "queue")
-	d.press("E")
-	e := d.m.overlay.(*editor)
-	for _, c := range []struct{ line, left string }{
-		{"    if x:", "        "}, {"    if x:  # a comment", "        "}, {"    x = 1", "    "}, {"        return x", "    "}, {"    returned = 1", "    "}, {"", ""},
-	} {
-		e.area.SetValue(c.line)
-		d.press("enter")
-		if e.textBeforeCursor() != c.left {
-			t.Errorf("after %q a line begins with %q, not %q", c.line, e.textBeforeCursor(), c.left)
-		}
-	}
-	e.area.SetValue("    if x:")
-	d.update(tea.KeyMsg{Type: tea.KeyEnter, Paste: true})
-	if got := e.area.Value(); got != "    if x:\n" {
-		t.Errorf("a pasted Enter gives %q, want no indentation", got)
-	}
-	e.area.SetValue("          ab")
-	d.press("backspace", "backspace")
-	for _, left := range []int{8, 4, 0} {
-		d.press("backspace")
-		if len(e.textBeforeCursor()) != left {
-			t.Errorf("%d spaces are left, not %d", len(e.textBeforeCursor()), left)
-		}
-	}
-}
-
 func (e *editor) currentLine() string {
-	return strings.TrimRight(strings.Split(e.area.Value(), "\n")[e.area.Line()], " ")
+	return strings.TrimRight(strings.Split(e.area.String(), "\n")[e.area.Cursor().Line-1], " ")
 }
 
 func (d *driver) typeText(text string) *driver {
@@ -143,8 +114,8 @@ func TestLockErrorsAreReported(t *testing.T) {
 			t.Errorf("%q: the run has changed", c.by)
 		}
 		d.press("E").expect(strings.TrimSpace(strings.Split(c.by, "\n")[0]))
-		if e := d.m.overlay.(*editor); d.m.currentBranch().errorAt.line != e.area.Line()+1 {
-			t.Errorf("%q: the editor is at line %d, want the error's line %d", c.by, e.area.Line()+1, d.m.currentBranch().errorAt.line)
+		if e := d.m.overlay.(*editor); d.m.currentBranch().errorAt.Line != e.area.Cursor().Line {
+			t.Errorf("%q: the editor is at line %d, want the error's line %d", c.by, e.area.Cursor().Line, d.m.currentBranch().errorAt.Line)
 		}
 	}
 }

@@ -10,9 +10,10 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/repotest/exercisetest"
+	"lockstep/tui/internal/textedit"
 )
 
-func (d *driver) editorText() string { return d.m.overlay.(*editor).area.Value() }
+func (d *driver) editorText() string { return d.m.overlay.(*editor).area.String() }
 
 // words returns the letters and digits on the screen, so that a comparison ignores wrapping and markup.
 func words(text string) string { return regexp.MustCompile(`[^\pL\pN]`).ReplaceAllString(text, "") }
@@ -42,7 +43,7 @@ func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 			d.press("ctrl+o")
 		}
 		d.expectAbsent("ctrl+g").press("ctrl+l", "y").expect("Lines marked - are in your code").press("esc")
-		d.m.overlay.(*editor).area.SetValue(a.Code)
+		d.m.overlay.(*editor).area.Set(a.Code, textedit.Position{})
 		d.press("ctrl+l", "y").expect("same as the solution")
 	}
 }

@@ -3,13 +3,15 @@ package player
 import (
 	"strings"
 
+	"lockstep/tui/internal/textedit"
+
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// A snapshot is the text of the editor and the position of its cursor, counting from 0.
+// A snapshot is the text of the editor and the position of its cursor.
 type snapshot struct {
-	text         string
-	line, column int
+	text   string
+	cursor textedit.Position
 }
 
 // editHistory holds the states that undo and redo restore, with the most recent last. The player keeps one for each
@@ -18,21 +20,20 @@ type editHistory struct {
 	undo, redo []snapshot
 	restorers  []func(string) string // undo the translation of each text that was loaded
 	typing     bool                  // the last key typed part of a word, so the next such key joins its undo step
-	savedAt    textPosition          // the cursor when the file was last saved
+	savedAt    textedit.Position     // the cursor when the file was last saved
 }
 
 const maxUndoSteps = 500
 
 func (e *editor) snapshot() snapshot {
-	at := e.area.LineInfo()
-	return snapshot{e.area.Value(), e.area.Line(), at.StartColumn + at.ColumnOffset}
+	return snapshot{e.area.String(), e.area.Cursor()}
 }
 
 // change applies an edit, and records an undo step if the text changes. typing is true if the edit types part of a word.
 func (e *editor) change(typing bool, edit func()) {
 	h, before := e.history, e.snapshot()
 	edit()
-	changed := e.area.Value() != before.text
+	changed := e.area.String() != before.text
 	if changed {
 		h.redo = nil
 		if !typing || !h.typing {
@@ -55,6 +56,5 @@ func (e *editor) travel(from, to *[]snapshot) {
 	s := (*from)[last]
 	*from, *to = (*from)[:last], append(*to, e.snapshot())
 	e.history.typing = false
-	e.load(s.text, s.line+1)
-	e.area.SetCursor(s.column)
+	e.area.Set(s.text, s.cursor)
 }

@@ -12,13 +12,14 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/repotest/exercisetest"
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/uitest"
 )
 
 // answer replaces the text in the open editor and runs it.
 func (d *driver) answer(code string) *driver {
 	d.t.Helper()
-	d.m.overlay.(*editor).area.SetValue(code)
+	d.m.overlay.(*editor).area.Set(code, textedit.Position{})
 	return d.press("ctrl+s")
 }
 

@@ -1,10 +1,9 @@
 package player
 
 import (
-	"github.com/charmbracelet/bubbles/cursor"
-	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 )
 
@@ -13,19 +12,14 @@ type prompt struct {
 	title       string
 	description string
 	errorText   string // why the previous input was rejected, or ""
-	input       textinput.Model
+	input       textedit.Line
 	onSubmit    func(m *Model, text string) tea.Cmd
 }
 
 // newPrompt returns a prompt whose input initially contains text.
 func (m *Model) newPrompt(title, description, text string, onSubmit func(*Model, string) tea.Cmd) *prompt {
-	p := &prompt{title: title, description: description, input: textinput.New(), onSubmit: onSubmit}
-	p.input.Prompt = m.look.Signs.Point + " "
-	p.input.CharLimit = 200
-	p.input.Cursor.SetMode(cursor.CursorStatic) // no blinking, so that an idle screen needs no timer
-	p.input.SetValue(text)
-	p.input.Focus()
-	return p
+	const maxLength = 200
+	return &prompt{title: title, description: description, input: textedit.NewLine(text, maxLength), onSubmit: onSubmit}
 }
 
 func (p *prompt) keyHints(m *Model) string { return m.format("keys.prompt") }
@@ -37,17 +31,16 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		return nil
 	case "enter":
 		m.closeOverlay()
-		return p.onSubmit(m, p.input.Value())
+		return p.onSubmit(m, p.input.String())
 	}
-	p.input, _ = p.input.Update(k)
+	p.input.Key(k)
 	return nil
 }
 
 func (p *prompt) view(m *Model, w, h int) []string {
 	inner := max(1, min(w-4, 60))
 	lines := look.Wrap(p.description, inner)
-	p.input.Width = max(1, inner-4)
-	lines = append(lines, m.look.Fit(p.input.View(), inner))
+	lines = append(lines, m.look.Fit(m.look.Signs.Point+" "+p.input.View(m.look, inner-2), inner))
 	if p.errorText != "" {
 		lines = append(lines, m.look.Wrap(look.Bad, m.look.Signs.Fault+" "+p.errorText, inner)...)
 	}

@@ -5,12 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/bubbles/cursor"
-	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
 )
@@ -23,23 +22,16 @@ type Question struct {
 	question scenarios.AskedQuestion
 	look     *look.Look
 	selected int
-	digits   string          // digits typed so far, if the choices are numbers
-	unknown  string          // the last digit if it starts no choice, or ""
-	input    textinput.Model // used if the question has no choices
+	digits   string        // digits typed so far, if the choices are numbers
+	unknown  string        // the last digit if it starts no choice, or ""
+	input    textedit.Line // used if the question has no choices
 	lines    list.Lines
 }
 
 // NewQuestion returns a dialog for a question.
 func NewQuestion(l *look.Look, question scenarios.AskedQuestion) *Question {
-	q := &Question{question: question, look: l}
-	if len(question.Choices) == 0 {
-		q.input = textinput.New()
-		q.input.Prompt = l.Signs.Point + " "
-		q.input.CharLimit = 80
-		q.input.Cursor.SetMode(cursor.CursorStatic)
-		q.input.Focus()
-	}
-	return q
+	const maxAnswer = 80
+	return &Question{question: question, look: l, input: textedit.NewLine("", maxAnswer)}
 }
 
 // Keys returns the key hints to show while the question is open.
@@ -58,9 +50,9 @@ func (q *Question) Key(k tea.KeyMsg) string {
 	name := k.String()
 	if len(q.question.Choices) == 0 {
 		if name == "enter" {
-			return strings.TrimSpace(q.input.Value())
+			return strings.TrimSpace(q.input.String())
 		}
-		q.input, _ = q.input.Update(k)
+		q.input.Key(k)
 		return ""
 	}
 	q.unknown = ""
@@ -124,8 +116,7 @@ func (q *Question) View(w, h int) []string {
 	}
 	title := Format(q.look, "title")
 	if len(q.question.Choices) == 0 {
-		q.input.Width = max(1, inner-4)
-		lines = append(lines, q.look.Fit(q.input.View(), inner))
+		lines = append(lines, q.look.Signs.Point+" "+q.input.View(q.look, inner-2))
 	} else {
 		choices := make([][]string, len(q.question.Choices))
 		for i := range choices {

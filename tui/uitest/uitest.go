@@ -10,8 +10,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"lockstep/internal/cells"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/cellcount"
+	"lockstep/tui/internal/keytest"
 )
 
 // Record runs a lesson and returns the recording. The params alternate between parameter names and values.
@@ -51,7 +52,8 @@ func Plain(screen string) string {
 	return strings.Join(lines, "\n")
 }
 
-// CheckSize fails the test unless the screen has exactly h lines of w cells each.
+// CheckSize fails the test unless the screen has exactly h lines of w cells each. It does not measure with the code
+// that draws screens.
 func CheckSize(t interface {
 	Helper()
 	Fatalf(string, ...any)
@@ -65,27 +67,11 @@ func CheckSize(t interface {
 		t.Fatalf("%d lines, want %d:\n%s", len(lines), h, screen)
 	}
 	for i, l := range lines {
-		if got := cells.Width(l); got != w {
+		if got := cellcount.Width(l); got != w {
 			t.Fatalf("line %d is %d cells wide, want %d: %q", i, got, w, l)
 		}
 	}
 }
 
-var namedKeys = map[string]tea.KeyType{
-	"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "shift+tab": tea.KeyShiftTab, "left": tea.KeyLeft,
-	"right": tea.KeyRight, "up": tea.KeyUp, "down": tea.KeyDown, "home": tea.KeyHome, "end": tea.KeyEnd,
-	"pgup": tea.KeyPgUp, "pgdown": tea.KeyPgDown, "backspace": tea.KeyBackspace, " ": tea.KeySpace,
-	"ctrl+u": tea.KeyCtrlU, "ctrl+c": tea.KeyCtrlC, "ctrl+s": tea.KeyCtrlS, "ctrl+z": tea.KeyCtrlZ, "ctrl+y": tea.KeyCtrlY,
-	"ctrl+r": tea.KeyCtrlR, "ctrl+g": tea.KeyCtrlG, "ctrl+l": tea.KeyCtrlL, "ctrl+o": tea.KeyCtrlO,
-}
-
 // Key returns the message for the key with the given Bubble Tea name. Any other string is treated as typed text.
-func Key(name string) tea.KeyMsg {
-	if k, ok := namedKeys[name]; ok {
-		if k == tea.KeySpace {
-			return tea.KeyMsg{Type: k, Runes: []rune{' '}}
-		}
-		return tea.KeyMsg{Type: k}
-	}
-	return tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(name)}
-}
+func Key(name string) tea.KeyMsg { return keytest.Named(name) }

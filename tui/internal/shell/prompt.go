@@ -3,8 +3,6 @@ package shell
 import (
 	"strings"
 
-	"github.com/charmbracelet/bubbles/cursor"
-	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
@@ -14,14 +12,8 @@ import (
 	"lockstep/tui/told"
 )
 
-func newInput() textinput.Model {
-	input := textinput.New()
-	input.CharLimit = 2*scenarios.MaxShellLine + 1 // a line that is cut off is still too long for the shell to execute
-	input.Cursor.SetMode(cursor.CursorStatic)
-	input.KeyMap.Paste.SetEnabled(false) // the terminal pastes
-	input.Focus()
-	return input
-}
+// maxInput is so large that a line that is cut off is still too long for the shell to execute.
+const maxInput = 2*scenarios.MaxShellLine + 1
 
 func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 	leaving := m.leaving
@@ -57,7 +49,7 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		if msg.Type == tea.KeyCtrlD && !m.Busy() {
 			return send(Quit{})
 		}
-		m.input, _ = m.input.Update(msg)
+		m.input.Key(msg)
 	}
 	return nil
 }
@@ -74,14 +66,11 @@ func (m *Model) interrupt() {
 	}
 }
 
-func (m *Model) setLine(line string) {
-	m.input.SetValue(line)
-	m.input.CursorEnd()
-}
+func (m *Model) setLine(line string) { m.input.Set(line, "") }
 
 // submit queues the line in the prompt.
 func (m *Model) submit() tea.Cmd {
-	line := m.input.Value()
+	line := m.input.String()
 	m.setLine("")
 	m.scroll, m.recall = 0, len(m.history)
 	switch word := strings.TrimSpace(line); {
@@ -104,7 +93,7 @@ func (m *Model) paste(text string) tea.Cmd {
 	var cmds []tea.Cmd
 	lines := shellui.PastedLines(text)
 	for i, line := range lines {
-		m.input, _ = m.input.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line), Paste: true})
+		m.input.Key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line), Paste: true})
 		if i < len(lines)-1 {
 			cmds = append(cmds, m.submit())
 		}
@@ -114,7 +103,7 @@ func (m *Model) paste(text string) tea.Cmd {
 
 func (m *Model) moveInHistory(delta int) {
 	if m.recall == len(m.history) {
-		m.draft = m.input.Value()
+		m.draft = m.input.String()
 	}
 	if m.recall = max(0, min(m.recall+delta, len(m.history))); m.recall < len(m.history) {
 		m.setLine(m.history[m.recall])
@@ -128,14 +117,13 @@ func (m *Model) complete() {
 	if m.running() { // the session is not available
 		return
 	}
-	text, at := []rune(m.input.Value()), m.input.Position()
+	before, after := m.input.Split()
 	m.mu.Lock()
-	completed, candidates := told.ShellCompletion(m.session, string(text[:at]))
+	completed, candidates := told.ShellCompletion(m.session, before)
 	m.mu.Unlock()
 	if candidates != nil {
 		m.print(look.Faint, strings.Join(candidates, "  "))
 		m.scroll = 0
 	}
-	m.input.SetValue(completed + string(text[at:]))
-	m.input.SetCursor(len([]rune(completed)))
+	m.input.Set(completed, after)
 }

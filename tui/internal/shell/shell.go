@@ -10,13 +10,13 @@ import (
 	"sync"
 	"time"
 
-	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
 	"lockstep/tui/told"
@@ -52,7 +52,7 @@ type Model struct {
 	polling bool               // the running job only looks for notifications
 	snapshot
 
-	input   textinput.Model
+	input   textedit.Line
 	history []string
 	recall  int    // index of the history line in the prompt, or len(history) for the draft
 	draft   string // the line that was being typed before the history was opened
@@ -89,7 +89,7 @@ const pollInterval = 250 * time.Millisecond
 
 // New returns a screen for a session, which it takes over. If saved is not nil, the screen first repeats that session.
 func New(ctx context.Context, session *scenarios.Shell, saved *scenarios.Recording, l *look.Look) *Model {
-	m := &Model{look: l, session: session, task: session.Task(), real: session.Real(), input: newInput()}
+	m := &Model{look: l, session: session, task: session.Task(), real: session.Real(), input: textedit.NewLine("", maxInput)}
 	m.ctx, m.stop = context.WithCancel(ctx)
 	m.snapshot = takeSnapshot(session)
 	switch {
@@ -141,7 +141,7 @@ func (m *Model) Progress() (scenarios.TaskProgress, int) { return m.progress, m.
 func (m *Model) Notify(text string) { m.print(look.Bad, text) }
 
 // Busy reports whether Ctrl-C has a command to cancel or a line to clear.
-func (m *Model) Busy() bool { return m.running() || m.input.Value() != "" }
+func (m *Model) Busy() bool { return m.running() || m.input.String() != "" }
 
 func (m *Model) running() bool { return m.cancel != nil && !m.polling || len(m.queue) > 0 }
 

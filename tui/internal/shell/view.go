@@ -81,7 +81,7 @@ func (m *Model) View() string {
 	}
 	body := look.Beside(l.Box(title, output, m.w-right, h, true),
 		l.Box(messages.T("tree"), topology.Draw(m.scene, l, max(0, right-2), h-2, nil).Lines(), right, h, false))
-	prompt := " " + l.Paint(look.Key, told.ShellPrompt) + l.Input(m.input.Value(), m.input.Position(), m.w-len(told.ShellPrompt)-2)
+	prompt := " " + l.Paint(look.Key, told.ShellPrompt) + m.input.View(l, m.w-len(told.ShellPrompt)-2)
 	return strings.Join(l.FitAll(slices.Concat(top, body, []string{prompt, m.footer()}), m.w, m.h), "\n")
 }
 

@@ -1,0 +1,20 @@
+// Package cellcount measures screens in tests. It shares no code with package cells or the ansi library, with which the
+// screens measure themselves, so that a mistake there cannot hide itself.
+package cellcount
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/rivo/uniseg"
+)
+
+var style = regexp.MustCompile(`\x1b\[[0-9;]*m`)
+
+// Width returns the number of cells that a line takes. Sequences that set a text style take none.
+func Width(line string) int {
+	if strings.Contains(line, "\x1b") {
+		line = style.ReplaceAllString(line, "")
+	}
+	return uniseg.StringWidth(line)
+}

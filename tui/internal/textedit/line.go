@@ -1,0 +1,49 @@
+package textedit
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/mistake"
+	"lockstep/tui/look"
+)
+
+// A Line is a text field with one line.
+type Line struct {
+	buffer
+	limit int // in runes
+}
+
+// NewLine returns a field with the cursor after the given text. The user cannot type more than limit runes into it.
+func NewLine(text string, limit int) Line { return Line{buffer{text, len(text)}, limit} }
+
+// String returns the text.
+func (l *Line) String() string { return l.text }
+
+// Split returns the text before and after the cursor.
+func (l *Line) Split() (before, after string) { return l.text[:l.cursor], l.text[l.cursor:] }
+
+// Set replaces the text, and puts the cursor between its two parts.
+func (l *Line) Set(before, after string) { l.buffer = buffer{before + after, len(before)} }
+
+var toSpaces = strings.NewReplacer("\n", " ", "\t", " ")
+
+// Key handles a key or a paste, and reports whether the text changed.
+func (l *Line) Key(k tea.KeyMsg) bool {
+	before := l.text
+	if text, ok := typedText(k); ok {
+		runes := []rune(toSpaces.Replace(text))
+		room := max(0, l.limit-utf8.RuneCountInString(l.text))
+		l.insert(string(runes[:min(len(runes), room)]))
+	} else {
+		l.edit(k.String())
+	}
+	return l.text != before
+}
+
+// View draws the text around the cursor in at most w cells.
+func (l *Line) View(style *look.Look, w int) string {
+	return style.Input(mistake.Visible(l.text), utf8.RuneCountInString(l.text[:l.cursor]), w)
+}
