@@ -9,10 +9,11 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
+
+	"lockstep/tui/internal/tempfile"
 )
 
 // Await calls f, which may block, and returns its result. If ctx is canceled first, Await returns the context's error;
@@ -84,7 +85,7 @@ func WriteFile(ctx context.Context, path string, overwrite bool, content func(io
 // replace writes a temporary file next to path and renames it to path. perm is the mode of the existing file, or 0 if
 // there is none.
 func replace(ctx context.Context, path string, perm fs.FileMode, content func(io.Writer) error) error {
-	tmp := fmt.Sprintf("%s.%08x", path, rand.Uint32())
+	tmp := tempfile.Name(path)
 	err := create(ctx, tmp, cmp.Or(perm, 0o666), content)
 	if err != nil {
 		return err
