@@ -17,6 +17,8 @@ import (
 	"lockstep/tui/browser"
 	"lockstep/tui/compare"
 	"lockstep/tui/internal/coursemap"
+	"lockstep/tui/internal/terminal"
+	"lockstep/tui/internal/workfile"
 	"lockstep/tui/loading"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -32,10 +34,6 @@ type screen interface {
 	View() string
 	SetSize(w, h int)
 }
-
-// An interruptible screen receives Ctrl-C and Ctrl-Z itself while it is busy, so that it can cancel its work instead of
-// quitting.
-type interruptible interface{ Busy() bool }
 
 // Options configures an [App].
 type Options struct {
@@ -73,8 +71,14 @@ type App struct {
 
 	needsIntroduction bool // this is the first launch, and the basic terms have not been defined yet
 
-	lastNotice  string   // the last progress notice shown
-	exitNotices []string // printed once the terminal is restored
+	files  *workfile.Store // the user's code, which all players share
+	copied string          // the latest text that was sent to the clipboard, or ""
+
+	notice         string // shown over the active screen until the next key press
+	progressNotice string // the progress store's notice after the latest message
+	firstLanguage  string // the language in which the app started
+	keyBar         string // the last line of the latest view
+	interrupted    bool   // the latest key was Ctrl-C
 }
 
 func newApp(ctx context.Context, opts Options) *App {
@@ -83,6 +87,8 @@ func newApp(ctx context.Context, opts Options) *App {
 		r = lipgloss.NewRenderer(io.Discard)
 	}
 	a := &App{ctx: ctx, opts: opts, look: look.New(r, opts.ASCII), progress: progress.Open(opts.Progress)}
+	a.files = &workfile.Store{}
+	a.firstLanguage = i18n.Language()
 	a.needsIntroduction = opts.Progress != "" && a.progress.Fresh()
 	return a
 }
@@ -114,7 +120,7 @@ func Play(ctx context.Context, plan *scenarios.Plan, lesson string, opts Options
 func (a *App) Err() error { return a.err }
 
 // Init starts the first screen.
-func (a *App) Init() tea.Cmd { return catchPanics(a.top().Init()) }
+func (a *App) Init() tea.Cmd { return a.top().Init() }
 
 // top returns the active screen, or nil if the stack is empty.
 func (a *App) top() screen {
@@ -138,43 +144,40 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		}
 		return a, tea.Batch(cmds...)
 	}
-	cmd := a.update(msg)
+	language := i18n.Language()
+	cmd := a.update(a.translateClick(msg))
+	languageChanged := i18n.Language() != language
+	if languageChanged {
+		cmd = tea.Batch(cmd, a.announceLanguage())
+	}
 	if _, ok := a.top().(*coursemap.Model); ok {
 		a.leaveItem()
 	}
 	a.trackStep()
-	a.showProgressNotice()
-	return a, catchPanics(cmd)
+	a.showProgressNotice(languageChanged)
+	return a, cmd
 }
 
-// showProgressNotice passes the progress store's notice to the active screen, if the notice is new and the screen can
-// display it.
-func (a *App) showProgressNotice() {
-	if s, ok := a.top().(interface{ Notify(string) }); ok && a.progress.Notice() != a.lastNotice {
-		a.lastNotice = a.progress.Notice()
-		s.Notify(a.lastNotice)
-	}
-}
-
-// closeScreens closes all screens. Unsaved text in a player's built-in editor is saved as a draft.
-func (a *App) closeScreens() {
-	for _, s := range a.screens {
-		if p, ok := s.(*player.Model); ok {
-			a.exitNotices = append(a.exitNotices, p.SaveDraft())
-		}
-	}
+// quit ends the app. [App.Run] then rescues any unsaved code.
+func (a *App) quit() tea.Cmd {
 	a.screens = nil
+	return tea.Quit
 }
 
 // fail ends the app with an error.
 func (a *App) fail(err error) tea.Cmd {
-	a.closeScreens()
 	a.err = err
-	return tea.Quit
+	return a.quit()
 }
 
 // update handles resizing, global keys and navigation, and passes other messages to the active screen.
 func (a *App) update(msg tea.Msg) tea.Cmd {
+	if k, ok := msg.(tea.KeyMsg); ok {
+		msg = a.normalize(k)
+	}
+	if !a.isCurrent(msg) {
+		return nil
+	}
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		a.w, a.h = msg.Width, msg.Height
@@ -183,23 +186,18 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 		}
 		return nil
 	case tea.KeyMsg:
-		if b, ok := a.top().(interruptible); ok && b.Busy() {
-			break
+		a.notice = ""
+		if cmd, handled := a.handleGlobalKey(msg); handled {
+			return cmd
 		}
-		switch msg.Type {
-		case tea.KeyCtrlC:
-			a.closeScreens()
-			return tea.Quit
-		case tea.KeyCtrlZ:
-			return tea.Suspend
-		}
-	case panicMsg:
-		return a.fail(msg.err)
-	case coursemap.Start:
-		if a.top() == screen(a.course) { // a repeated key must not start the item twice
-			return a.startItem(msg.Item)
-		}
+	case terminal.NotSuspended:
+		a.notice = messages.T("suspend.failed")
 		return nil
+	case player.Link:
+		a.copied = string(msg)
+		return func() tea.Msg { return terminal.Copy(msg) }
+	case coursemap.Start:
+		return a.startItem(msg.Item)
 	case coursemap.Library:
 		return a.openLibrary()
 	case browser.Play:
@@ -220,9 +218,9 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 	case player.Compare:
 		return a.openComparison(msg.Rec)
 	case compare.Quit:
-		comparison, _ := a.top().(*compare.Model)
+		comparison := a.top().(*compare.Model)
 		cmd := a.pop()
-		if p, _ := a.top().(*player.Model); comparison != nil && p != nil && comparison.AtEnd() && p.Fresh() {
+		if p, _ := a.top().(*player.Model); p != nil && comparison.AtEnd() && p.Fresh() {
 			return p.Finish()
 		}
 		return cmd
@@ -241,6 +239,27 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 	cmd := tea.Batch(a.top().Update(msg), a.updateCoveredComparisons(msg))
 	a.trackProgress()
 	return cmd
+}
+
+// isCurrent reports whether the screen that sent a request is still the active one. Requests arrive after a delay, so a
+// repeated key can send one twice, and the second must not open or close another screen.
+func (a *App) isCurrent(msg tea.Msg) bool {
+	switch msg.(type) {
+	case coursemap.Start, coursemap.Library, coursemap.Quit:
+		return isActive[*coursemap.Model](a)
+	case browser.Play, browser.PlayReal, browser.OpenChallenge, browser.OpenShell, browser.Quit:
+		return isActive[*browser.Model](a)
+	case player.Continue, player.Compare, player.Done, player.Quit:
+		return isActive[*player.Model](a) || isActive[*livePlayer](a)
+	case compare.Quit:
+		return isActive[*compare.Model](a)
+	}
+	return true
+}
+
+func isActive[S screen](a *App) bool {
+	_, ok := a.top().(S)
+	return ok
 }
 
 // handleLoaded removes a finished loading screen and passes its recording to onLoad, or plays it if onLoad is nil. If
@@ -272,7 +291,7 @@ func (a *App) handleLoaded(l *loading.Model, done loading.Done) tea.Cmd {
 // open plays a recording and marks the current lesson, if any, as opened.
 func (a *App) open(rec *scenarios.Recording) tea.Cmd {
 	if a.lesson != "" {
-		a.progress.Reach(a.lesson, progress.Opened) // a failure to save progress is not fatal
+		a.progress.Reach(a.lesson, progress.Opened) // a failure becomes a notice
 	}
 	return a.play(rec)
 }
@@ -306,7 +325,9 @@ func (a *App) newPlayer(rec *scenarios.Recording) *player.Model {
 	if a.browser != nil && a.browser.LearningPath() != nil {
 		opts.After = a.browser.LearningPath().After
 	}
-	return player.New(rec, opts)
+	p := player.New(rec, opts)
+	p.Update(a.files)
+	return p
 }
 
 // push makes s the active screen.
@@ -349,12 +370,4 @@ func (a *App) trackProgress() {
 		}
 		a.reach(a.lesson, progress.Done)
 	}
-}
-
-// View renders the active screen.
-func (a *App) View() string {
-	if s := a.top(); s != nil {
-		return s.View()
-	}
-	return ""
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -44,7 +45,9 @@ func (d *driver) runCmd(cmd tea.Cmd) {
 	case tea.QuitMsg:
 		d.quit = true
 	case tea.BatchMsg:
-		d.runCmd(msg[0]) // the remaining commands are timers
+		for _, cmd := range slices.DeleteFunc(msg, isTimer) {
+			d.runCmd(cmd)
+		}
 	default:
 		d.send(msg)
 	}

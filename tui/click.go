@@ -12,7 +12,7 @@ import (
 // namedKeys maps the labels of special keys in the key bar to their key types.
 var namedKeys = map[string]tea.KeyType{
 	"→": tea.KeyRight, "->": tea.KeyRight, "←": tea.KeyLeft, "<-": tea.KeyLeft,
-	"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "space": tea.KeySpace,
+	"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "space": tea.KeySpace, "f1": tea.KeyF1, "f2": tea.KeyF2,
 }
 
 // keyAt returns the key whose hint covers column x of a key bar such as "→ next ← back". Each hint is a key label
@@ -35,10 +35,9 @@ func keyAt(line string, x int) (tea.KeyMsg, bool) {
 
 // translateClick converts a left click on the key bar, which is the last line of the screen, into the corresponding key
 // press. It returns other messages unchanged.
-func (d *display) translateClick(msg tea.Msg) tea.Msg {
-	last := len(d.lines) - 1
-	if m, ok := msg.(tea.MouseMsg); ok && last >= 0 && m.Y == last && m.Button == tea.MouseButtonLeft && m.Action == tea.MouseActionPress {
-		if key, ok := keyAt(ansi.Strip(d.lines[last]), m.X); ok {
+func (a *App) translateClick(msg tea.Msg) tea.Msg {
+	if m, ok := msg.(tea.MouseMsg); ok && m.Y == a.h-1 && m.Button == tea.MouseButtonLeft && m.Action == tea.MouseActionPress {
+		if key, ok := keyAt(ansi.Strip(a.keyBar), m.X); ok {
 			return key
 		}
 	}

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"io"
 	"strings"
 	"testing"
 
@@ -30,20 +29,19 @@ func TestKeyAt(t *testing.T) {
 // The key bar is clickable on every screen.
 func TestKeyBarIsClickable(t *testing.T) {
 	drv := startBrowser(t, Options{Seed: 1})
-	disp := &display{App: drv.App, out: io.Discard}
 	for _, c := range []struct{ on, want string }{
 		{"e parameters", "▸ n = 5"}, {"esc back", "enter start"}, {"enter start", "step 1/"}, {"→ next", "step 2/"}, {"← back", "step 1/"},
 		{"f fault", "crash zk"}, {"esc back", "→ next"}, {"T view", "sequence diagram"}, {"T view", "topology"}, {"q leave", "enter start"},
 	} {
-		lines := strings.Split(uitest.Plain(disp.View()), "\n")
+		lines := strings.Split(uitest.Plain(drv.View()), "\n")
 		last := len(lines) - 1
 		i := strings.Index(lines[last], c.on)
 		if i < 0 {
 			t.Fatalf("there is no %q to click on:\n%s", c.on, strings.Join(lines, "\n"))
 		}
-		_, cmd := disp.Update(tea.MouseMsg{X: look.Width(lines[last][:i]), Y: last, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress})
+		_, cmd := drv.Update(tea.MouseMsg{X: look.Width(lines[last][:i]), Y: last, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress})
 		drv.runCmd(cmd)
-		if screen := uitest.Plain(disp.View()); !strings.Contains(screen, c.want) {
+		if screen := uitest.Plain(drv.View()); !strings.Contains(screen, c.want) {
 			t.Fatalf("after a click on %q there is no %q:\n%s", c.on, c.want, screen)
 		}
 	}

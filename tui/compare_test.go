@@ -130,10 +130,10 @@ func TestAnswersAreSharedBetweenScreens(t *testing.T) {
 		t.Fatalf("no %q:\n%s", to, uitest.Plain(d.View()))
 	}
 	step("Your prediction for service=database")
-	d.press("1")
+	d.expectAfter("", "1", "enter")
 	step("Your prediction for service=redis")
-	d.press("2", "You answered “2” for service=redis. Your prediction for service=zookeeper:")
-	d.press("1")
+	d.expectAfter("You answered “2” for service=redis. Your prediction for service=zookeeper:", "2", "enter")
+	d.expectAfter("", "1", "enter")
 	d.press("q", "╭ why")
 	step("✓ Correct: “2”.")
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -13,7 +12,8 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/waitscreen"
 )
 
 // A RealRunner starts a run of a plan on real servers. It launches the servers if necessary, which can take several
@@ -63,6 +63,7 @@ type startupScreen struct {
 	cancel    context.CancelFunc
 	status    atomic.Value // the latest progress message, a string
 	startTime time.Time
+	help      help.Sheet
 	w, h      int
 }
 
@@ -100,6 +101,9 @@ func (s *startupScreen) tick() tea.Cmd {
 func (s *startupScreen) Busy() bool { return true }
 
 func (s *startupScreen) Update(msg tea.Msg) tea.Cmd {
+	if s.help.Update(msg) {
+		return nil
+	}
 	switch msg := msg.(type) {
 	case startupTick:
 		if msg.screen == s {
@@ -117,14 +121,8 @@ func (s *startupScreen) Update(msg tea.Msg) tea.Cmd {
 func (s *startupScreen) SetSize(w, h int) { s.w, s.h = w, h }
 
 func (s *startupScreen) View() string {
-	l := s.app.look
-	lines := make([]string, s.h)
-	if s.h > 0 {
-		lines[0] = " " + l.Paint(look.Title, i18n.Text(s.plan.Scenario.Title))
-		lines[s.h/2] = " " + fmt.Sprintf("%s, %d s", s.status.Load(), int(time.Since(s.startTime).Seconds()))
-		lines[s.h-1] = " " + l.Paint(look.Key, "esc") + " " + l.Paint(look.Faint, messages.T("stop"))
-	}
-	return strings.Join(l.FitAll(lines, s.w, s.h), "\n")
+	status := fmt.Sprintf("%s, %d s", s.status.Load(), int(time.Since(s.startTime).Seconds()))
+	return waitscreen.View(s.app.look, &s.help, i18n.Text(s.plan.Scenario.Title), status, s.w, s.h)
 }
 
 // handleStarted replaces the startup screen with a live player. If the run failed to start, it returns to the browser

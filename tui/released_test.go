@@ -31,5 +31,5 @@ func TestReleasedAnswerIsResumed(t *testing.T) {
 }
 
 func TestReleasedDraftIsRestored(t *testing.T) {
-	startAt(t, releasedLocks(t), "write.own-lock").expectAfter("# not saved yet", "y")
+	startAt(t, releasedLocks(t), "write.own-lock").expectAfter("# not saved yet")
 }

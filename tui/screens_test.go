@@ -35,7 +35,7 @@ var captures = []capture{
 	},
 	{
 		"sequence",
-		80, 24, launchHerd, append(rightKeys(6), "8", "T"), []string{"sequence diagram", "◁┄"},
+		80, 24, launchHerd, append(rightKeys(6), "8", "enter", "T"), []string{"sequence diagram", "◁┄"},
 	},
 	{
 		"step",
@@ -51,7 +51,7 @@ var captures = []capture{
 	},
 	{
 		"answer",
-		80, 24, launchHerd, append(rightKeys(6), "8", "right", "right"), []string{"wakeups were unnecessary", "✓ Correct: “8”."},
+		80, 24, launchHerd, append(rightKeys(6), "8", "enter", "right", "right"), []string{"wakeups were unnecessary", "✓ Correct: “8”."},
 	},
 	{
 		"summary",
@@ -59,11 +59,11 @@ var captures = []capture{
 	},
 	{
 		"your-turn",
-		80, 24, launchPlay("crash-persistent"), []string{"3"}, []string{"Your turn: press f, then c"},
+		80, 24, launchPlay("crash-persistent"), []string{"3", "enter"}, []string{"Your turn: press f, then c"},
 	},
 	{
 		"ephemeral",
-		80, 24, launchPlay("crash-ephemeral"), []string{"2", "T", "f", "c", "right", "right", "right", "right", "right"},
+		80, 24, launchPlay("crash-ephemeral"), []string{"2", "enter", "T", "f", "c", "right", "right", "right", "right", "right"},
 		[]string{"With an ephemeral znode"},
 	},
 	{
@@ -88,11 +88,11 @@ var captures = []capture{
 	},
 	{
 		"compare-quiz",
-		80, 24, launchPlay("failover"), append(rightKeys(20), "1", "right", "right", "2"), []string{"You answered “2” for service=redis. Your prediction for service=zookeeper:"},
+		80, 24, launchPlay("failover"), append(rightKeys(20), "1", "enter", "right", "right", "2", "enter"), []string{"You answered “2” for service=redis. Your prediction for service=zookeeper:"},
 	},
 	{
 		"compare",
-		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "8", "2", "n", "n", "left"}, []string{"4 events, 4 wakeups, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
+		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "8", "enter", "2", "enter", "n", "n", "left"}, []string{"4 events, 4 wakeups, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
 	},
 	{
 		"stale-holder",

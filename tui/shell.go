@@ -103,5 +103,5 @@ func (a *App) reach(key string, state progress.State) {
 	if a.browser != nil && state >= progress.Done {
 		a.browser.MarkFinished(key)
 	}
-	a.progress.Reach(key, state) // a failure to save progress is not fatal
+	a.progress.Reach(key, state) // a failure becomes a notice
 }

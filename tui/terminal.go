@@ -3,94 +3,46 @@ package tui
 import (
 	"errors"
 	"fmt"
-	"io"
 	"os"
-	"runtime"
 	"strings"
-	"time"
 
-	"github.com/atotto/clipboard"
-	tea "github.com/charmbracelet/bubbletea"
+	"lockstep/tui/internal/terminal"
+
 	"github.com/charmbracelet/lipgloss"
-	"github.com/charmbracelet/x/ansi"
 	"github.com/charmbracelet/x/term"
 	"github.com/muesli/termenv"
-
-	"lockstep/tui/player"
 )
 
-// Run runs the app in the terminal until the user quits or the context is canceled. It restores the terminal before
-// returning, even after a panic.
+// Run runs the app in the terminal until the user quits or the context is canceled. It restores the terminal and
+// rescues unsaved code before returning, even after a panic or a hang.
 func (a *App) Run() error {
-	// Bubble Tea's signal handler is disabled below, because signals arrive through the context.
 	defer a.realRun.close()
-	screen := &display{App: a, out: os.Stdout}
-	p := tea.NewProgram(screen, tea.WithContext(a.ctx), tea.WithAltScreen(), tea.WithMouseCellMotion(),
-		tea.WithoutSignalHandler(), tea.WithFPS(1))
-	_, err := p.Run()
-	a.closeScreens()
-	for _, notice := range append(a.exitNotices, a.progress.Notice()) {
-		if notice != "" {
-			fmt.Fprintln(os.Stderr, notice)
-		}
+	if a.opts.Progress == "" {
+		a.notice = messages.T("progress.nowhere")
 	}
-	if err != nil {
-		return err
+	outcome := terminal.Run(a.ctx, painted{a})
+	for _, notice := range a.files.Rescue() {
+		fmt.Fprintln(os.Stderr, notice)
 	}
-	if screen.copiedLink != "" { // print the link too, in case the terminal did not set the clipboard
-		fmt.Println(screen.copiedLink)
+	if outcome.Abandoned {
+		return outcome.Err
+	}
+	if notice := a.progress.Notice(); notice != "" {
+		fmt.Fprintln(os.Stderr, notice)
+	}
+	if outcome.Err != nil {
+		return outcome.Err
+	}
+	if a.copied != "" { // in case the terminal did not set the clipboard
+		fmt.Println(a.copied)
 	}
 	return a.err
 }
 
-// display wraps an App and writes its view to the terminal as soon as it changes. This allows Bubble Tea's own renderer
-// to run only once a second. Its default of 60 times a second would keep the CPU busy while the app is idle.
-type display struct {
-	*App
-	out   io.Writer
-	lines []string // current contents of the terminal
+// painted is an app whose view has the colours of its theme.
+type painted struct{ *App }
 
-	copiedLink  player.Link
-	consoleKeys consoleKeys // used only on Windows
-}
-
-func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if runtime.GOOS == "windows" {
-		_, inPlayer := d.top().(*player.Model) // other screens ignore a paste, and so would lose a repeated Enter
-		msg = d.consoleKeys.convert(msg, time.Now(), inPlayer)
-		if msg == nil {
-			return d, nil
-		}
-	}
-	switch msg := msg.(type) {
-	case tea.WindowSizeMsg, tea.ResumeMsg: // force a full redraw
-		d.lines = nil
-	case player.Link:
-		io.WriteString(d.out, ansi.SetSystemClipboard(string(msg)))
-		if runtime.GOOS == "windows" { // its classic console ignores that sequence
-			clipboard.WriteAll(string(msg)) // if this fails, the link is still printed at the end
-		}
-		d.copiedLink = msg
-	}
-	_, cmd := d.App.Update(d.translateClick(msg))
-	return d, cmd
-}
-
-// View writes the changed lines to the terminal and returns the whole view.
-func (d *display) View() string {
-	view := d.look.Ground(d.App.View())
-	lines := strings.Split(view, "\n")
-	var changed strings.Builder
-	for i, line := range lines {
-		if i >= len(d.lines) || line != d.lines[i] {
-			changed.WriteString(ansi.CursorPosition(1, i+1) + line)
-		}
-	}
-	d.lines = lines
-	io.WriteString(d.out, changed.String())
-	d.consoleKeys.drawn(time.Now())
-	return view
-}
+func (p painted) View() string { return p.look.Ground(p.App.View()) }
 
 // Terminal returns the renderer for standard output. It reuses the default renderer, which has already detected the
 // colour profile and the background, because querying the terminal again is slow. A terminal without known color

@@ -9,6 +9,9 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"syscall"
+
+	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
@@ -45,6 +48,9 @@ func Main() int {
 	case errors.Is(err, context.Canceled) && errors.As(context.Cause(ctx), &signalled), errors.As(err, &signalled):
 		fmt.Fprintln(os.Stderr, "lockstep:", signalled)
 		return signalled.status()
+	case errors.Is(err, tea.ErrInterrupted): // Ctrl-C in raw mode, which sends no signal
+		fmt.Fprintln(os.Stderr, "lockstep:", err)
+		return (&signalError{syscall.SIGINT}).status()
 	case errors.As(err, &status):
 		if status.err != nil {
 			fmt.Fprintln(os.Stderr, "lockstep:", status.err)

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -55,6 +56,8 @@ func (f *screenFlags) options(cmd *cobra.Command) tui.Options {
 		Editor: cmp.Or(os.Getenv("VISUAL"), os.Getenv("EDITOR"))}
 	if opts.Progress != "" {
 		opts.Locks = filepath.Join(filepath.Dir(opts.Progress), "locks")
+	} else { // exercises need a place for their answers; it is created by the first save
+		opts.Locks = filepath.Join(os.TempDir(), "lockstep-"+rand.Text())
 	}
 	return opts
 }

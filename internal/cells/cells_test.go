@@ -69,3 +69,17 @@ func TestWidthAgreesWithGraphemeClusters(t *testing.T) {
 		}
 	})
 }
+
+func TestSimplifyEmoji(t *testing.T) {
+	for text, want := range map[string]string{
+		"锁 e\u0301 😀": "锁 e\u0301 😀",
+		"a👨‍👩‍👧b":     "a👨b",
+		"\x1b[1m❤️|":  "\x1b[1m❤ |",
+		"1️⃣|":        "1 |",
+		"🇨🇳|":         "\ufffd\ufffd|",
+	} {
+		if got := SimplifyEmoji(text); got != want || Width(got) != Width(text) {
+			t.Errorf("SimplifyEmoji(%+q) = %+q, want %+q in %d cells", text, got, want, Width(text))
+		}
+	}
+}

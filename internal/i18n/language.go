@@ -35,6 +35,9 @@ func Use(tag string) (restore func()) {
 	return func() { currentLanguage.Store(previous) }
 }
 
+// LanguageChanged is the message that tells a screen of the terminal UI to drop the text that it has cached.
+type LanguageChanged struct{}
+
 // Languages returns the tags of the available languages, starting with [SourceLanguage].
 func Languages() []string {
 	tags := []string{SourceLanguage}

@@ -9,7 +9,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/loading"
 	"lockstep/tui/look"
@@ -59,10 +61,10 @@ type Model struct {
 	textTop  int  // first visible line of the lesson text
 	showText bool // show the lesson text instead of the entry list if there is no room for both
 
-	overlay       overlay        // the open dialog, or nil
-	loading       *loading.Model // records the run being started; nil when idle
-	notice        string         // replaces the key bar until the next key press
-	warnedUnsaved bool           // the user has been warned that progress is not being saved
+	help    help.Sheet
+	overlay overlay        // the open dialog, or nil
+	loading *loading.Model // records the run being started; nil when idle
+	notice  string         // shown above the key bar until the next key press
 }
 
 // New returns a browser with the first unfinished lesson, if any, selected.
@@ -95,17 +97,13 @@ func New(opts Options) (*Model, error) {
 	}
 	m.applyFilter()
 	m.selectUnfinished(0)
-	if m.progress.Newer() {
-		m.warnedUnsaved = true
-		m.showError(messages.T("progress.newer"))
-	}
 	return m, nil
 }
 
 // newInput returns a text field that has room for any path.
 func newInput(text string) textedit.Line { return textedit.NewLine(text, 4096) }
 
-// setNotice formats the message with the given key and shows it in place of the key bar.
+// setNotice formats the message with the given key and shows it above the key bar.
 func (m *Model) setNotice(key string, pairs ...any) { m.notice = messages.T(key, pairs...) }
 
 // Notify shows an error message in a dialog.
@@ -129,7 +127,7 @@ func (m *Model) MarkFinished(lesson string) {
 	if lesson == "" || m.progress.Of(lesson) >= progress.Done {
 		return
 	}
-	m.warnUnsaved(m.progress.Reach(lesson, progress.Done))
+	m.progress.Reach(lesson, progress.Done) // the app reports a failure
 	for i, e := range m.entries {
 		if e.lesson == lesson {
 			m.selectUnfinished(i)
@@ -139,22 +137,19 @@ func (m *Model) MarkFinished(lesson string) {
 
 // MarkSolved records that the user has solved a lesson's exercise.
 func (m *Model) MarkSolved(lesson string) {
-	m.warnUnsaved(m.progress.Reach(lesson, progress.Solved))
-}
-
-// warnUnsaved shows err, a failure to save progress, unless it is nil or the user has already been warned.
-func (m *Model) warnUnsaved(err error) {
-	if err != nil && !m.warnedUnsaved {
-		m.warnedUnsaved = true
-		m.showError(messages.T("progress.unsaved", "why", err.Error()))
-	}
+	m.progress.Reach(lesson, progress.Solved) // the app reports a failure
 }
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if m.help.Update(msg) {
+		return nil
+	}
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		m.SetSize(msg.Width, msg.Height)
+	case i18n.LanguageChanged:
+		m.notice = ""
 	case loading.Done:
 		return m.handleRecorded(msg)
 	case tea.KeyMsg:
@@ -213,7 +208,7 @@ func (m *Model) handleRecorded(done loading.Done) tea.Cmd {
 		lesson = e.lesson
 	}
 	if lesson != "" {
-		m.warnUnsaved(m.progress.Reach(lesson, progress.Opened))
+		m.progress.Reach(lesson, progress.Opened) // the app reports a failure
 	}
 	return func() tea.Msg { return Play{done.Rec, lesson} }
 }

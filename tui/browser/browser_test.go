@@ -161,7 +161,7 @@ func TestNavigation(t *testing.T) {
 	d.press("J", "2-17 of")
 	d.press("j", "1-16 of")
 	d.press("?", "select a lesson (g first, G last, PgUp/PgDn)", "◐ started")
-	d.press("j", "-g first")
+	d.press("x", "-g first")
 	d.press("q")
 	if _, ok := d.cmd().(Quit); !ok {
 		t.Error("q does not quit")
@@ -312,17 +312,12 @@ func TestResetProgress(t *testing.T) {
 	}
 }
 
-func TestNewerProgressFileWarning(t *testing.T) {
+func TestNewerProgressFileCannotBeReset(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "progress.json")
 	if err := os.WriteFile(path, []byte(`{"version": 9}`), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	d := &driver{t, newBrowser(t, Options{Progress: progress.Open(path)}, 80, 24), nil}
-	d.check("the start", "newer version of Lockstep")
-	d.press("enter", "-newer version", "▸ · The herd") // only closes the dialog
-	d.press("enter")
-	d.play()
-	d.check("a lesson", "▸ ◐ The herd", "-newer version") // the warning is not repeated
 	d.press("R")
 	d.press("y", "newer", doneLabel(0))
 }

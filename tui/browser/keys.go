@@ -30,7 +30,7 @@ var actions = map[string]func(*Model) tea.Cmd{
 	"tab": func(m *Model) tea.Cmd { m.showText = !m.showText; return nil },
 	"L":   func(*Model) tea.Cmd { i18n.Use(i18n.NextLanguage()); return nil },
 	"R":   func(m *Model) tea.Cmd { m.overlay = resetDialog{}; return nil },
-	"?":   func(m *Model) tea.Cmd { m.overlay = helpDialog{}; return nil },
+	"?":   func(m *Model) tea.Cmd { m.help.Open(); return nil },
 	"q":   (*Model).quit,
 }
 

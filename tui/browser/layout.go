@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
 )
@@ -59,12 +60,14 @@ func (m *Model) areas() areas {
 }
 
 // View renders the screen at the size set by [Model.SetSize].
-func (m *Model) View() string { return strings.Join(m.lines(), "\n") }
+func (m *Model) View() string {
+	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.helpLines), "\n")
+}
 
 func (m *Model) lines() []string {
 	if m.tooSmall() {
-		return m.look.FitAll(look.Wrap(messages.T("small", "least_w", strconv.Itoa(MinWidth), "least_h", strconv.Itoa(MinHeight),
-			"w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h)), m.w), m.w, m.h)
+		return keybar.TooSmall(m.look, messages.T("small", "least_w", strconv.Itoa(MinWidth), "least_h", strconv.Itoa(MinHeight),
+			"w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h)), m.w, m.h)
 	}
 	a := m.areas()
 	var left, right []string
@@ -78,12 +81,12 @@ func (m *Model) lines() []string {
 	if len(left) > 0 && len(right) == len(left) && a.text.x > 0 {
 		body = look.Beside(left, right)
 	}
-	lines := slices.Concat([]string{m.header()}, body, []string{m.footer()})
+	lines := slices.Concat([]string{m.header()}, body, []string{keybar.Fit(m.look, m.footer(), m.w)})
 	lines = m.look.FitAll(lines, m.w, m.h)
 	if m.overlay != nil {
 		lines = look.Overlay(lines, m.overlay.view(m, min(m.w-4, 76), m.h-2), m.w)
 	}
-	return lines
+	return keybar.WithNotice(m.look, lines, m.notice, m.w)
 }
 
 // header renders the program's name and the number of finished lessons, counting only those of the selected learning
@@ -106,13 +109,11 @@ func (m *Model) header() string {
 	return m.look.Fit(left, room) + right
 }
 
-// footer renders the last line of the screen, which shows the recording progress, a notice or the key hints.
+// footer renders the last line of the screen, which shows the recording progress or the key hints.
 func (m *Model) footer() string {
 	switch {
 	case m.loading != nil:
 		return m.justify(" "+m.loading.Line(), messages.T("loading.keys")+" ")
-	case m.notice != "":
-		return " " + m.notice
 	case m.overlay != nil:
 		return " " + m.look.Paint(look.Faint, messages.T(m.overlay.hintsMessageKey()))
 	case m.editingFilter:

@@ -57,28 +57,22 @@ type errorDialog struct{ text string }
 
 func (errorDialog) handleKey(m *Model, _ tea.KeyMsg) tea.Cmd { m.overlay = nil; return nil }
 
-func (errorDialog) hintsMessageKey() string { return "help.keys" }
+func (errorDialog) hintsMessageKey() string { return "failed.keys" }
 
 func (d errorDialog) view(m *Model, w, h int) []string {
-	return m.box(messages.T("failed"), m.errorLines(d.text, w-4), messages.T("help.keys"), w, h)
+	return m.box(messages.T("failed"), m.errorLines(d.text, w-4), messages.T("failed.keys"), w, h)
 }
 
-// helpDialog lists the keys.
-type helpDialog struct{}
-
-func (helpDialog) handleKey(m *Model, _ tea.KeyMsg) tea.Cmd { m.overlay = nil; return nil }
-
-func (helpDialog) hintsMessageKey() string { return "help.keys" }
-
-func (helpDialog) view(m *Model, w, h int) []string {
+// helpLines lists the keys.
+func (m *Model) helpLines(w int) []string {
 	const column = 11
 	var lines []string
 	for _, k := range []struct{ keys, label string }{
 		{"enter", "help.enter"}, {"j k arrows", "help.choose"}, {"space pgup", "help.page"}, {"/", "help.filter"},
-		{"m", "help.map"}, {"r", "help.real"}, {"e", "help.params"}, {"o", "help.open"}, {"tab", "help.tab"}, {"L", "help.language"},
+		{"m", "help.map"}, {"r", "help.real"}, {"e", "help.params"}, {"o", "help.open"}, {"tab", "help.tab"},
 		{"R", "help.reset"}, {"q esc", "help.quit"}, {"mouse", "help.mouse"},
 	} {
-		for i, line := range look.Wrap(messages.T(k.label), max(1, w-4-column)) {
+		for i, line := range look.Wrap(messages.T(k.label), max(1, w-column)) {
 			key := ""
 			if i == 0 {
 				key = k.keys
@@ -87,7 +81,6 @@ func (helpDialog) view(m *Model, w, h int) []string {
 		}
 	}
 	s := progressSymbols[m.isASCII()]
-	lines = append(lines, m.look.Fit(s[progress.New], column)+
+	return append(lines, m.look.Fit(s[progress.New], column)+
 		messages.T("help.progress", "opened", s[progress.Opened], "done", s[progress.Done], "mended", s[progress.Solved]))
-	return m.box(messages.T("help"), lines, messages.T("help.keys"), w, h)
 }

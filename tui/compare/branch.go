@@ -5,6 +5,13 @@ import (
 	"lockstep/trace/story"
 )
 
+// labelBranches labels the two runs by their difference if one is a branch of the other.
+func (m *Model) labelBranches() {
+	if left, right := m.left.rec, m.right.rec; left.Parent == right || right.Parent == left {
+		m.left.label, m.right.label = m.branchName(left), m.branchName(right)
+	}
+}
+
 // branchName returns a short label for a run. For a branch, the label names the edit, fault or scheduling choice that
 // created it. Any other run is labeled as the main run.
 func (m *Model) branchName(rec *scenarios.Recording) string {

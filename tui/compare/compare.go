@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/chart"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 	"lockstep/tui/quiz"
@@ -69,8 +70,8 @@ type Model struct {
 	swapped     bool // show the chart where the explanation is the default, and the reverse
 	chartOffset int  // lines by which the chart is scrolled
 
-	helpVisible bool
-	notice      string // replaces the key hints until the next key press
+	help   help.Sheet
+	notice string // shown above the key bar until the next key press
 }
 
 // New returns a comparison of two runs, positioned at their first step.
@@ -89,9 +90,7 @@ func New(left, right *scenarios.Recording, opts Options) *Model {
 		m.sides = append(m.sides, newSide(opts.Third, opts.ThirdName))
 	}
 	m.topologyVisible = topology.IsDefault(left) || opts.Third != nil
-	if left.Parent == right || right.Parent == left {
-		m.left.label, m.right.label = m.branchName(left), m.branchName(right)
-	}
+	m.labelBranches()
 	if !m.opts.NoQuiz && m.left.label != m.right.label { // runs with the same label get no quiz
 		m.left.initQuiz(m.opts.Quiz[0])
 		m.right.initQuiz(m.opts.Quiz[1])
@@ -131,6 +130,9 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 
 // Update handles a Bubble Tea message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if m.help.Update(msg) {
+		return nil
+	}
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		m.SetSize(msg.Width, msg.Height)
@@ -140,6 +142,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		if msg.Action == tea.MouseActionPress {
 			m.handleMouse(msg)
 		}
+	case i18n.LanguageChanged:
+		m.retranslate()
 	case diffMsg:
 		if msg.model == m {
 			if m.firstDiff = msg.index; m.firstDiff == diffNone {
@@ -152,6 +156,18 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		}
 	}
 	return nil
+}
+
+// retranslate replaces the text that was cached in the previous language.
+func (m *Model) retranslate() {
+	m.notice = ""
+	m.labelBranches()
+	for _, s := range m.sides {
+		s.summary = cachedSummary{}
+	}
+	if m.prompt != nil {
+		m.prompt.About = m.describeQuestion(m.prompt.pending[0])
+	}
 }
 
 // format formats a message from the comparison's catalogue.

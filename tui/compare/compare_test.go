@@ -284,7 +284,7 @@ func TestViewFillsWindow(t *testing.T) {
 			if cmd != nil {
 				cmd = m.Update(cmd())
 			}
-			if key := rapid.SampledFrom(keys).Draw(t, "key"); key != "esc" || m.helpVisible || m.prompt != nil {
+			if key := rapid.SampledFrom(keys).Draw(t, "key"); key != "esc" || m.help.IsOpen() || m.prompt != nil {
 				m.Update(uitest.Key(key))
 			}
 			uitest.CheckSize(t, m.View(), w, h)

@@ -45,20 +45,13 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		return nil
 	}
 	name := k.String()
-	if m.helpVisible {
-		switch name {
-		case "?", "esc", "q", "enter":
-			m.helpVisible = false
-		}
-		return nil
-	}
 	if m.endsItem() && (name == "enter" || name == "right") {
 		m.cancel()
 		return func() tea.Msg { return course.Continue{} }
 	}
 	switch name {
 	case "?":
-		m.helpVisible = true
+		m.help.Open()
 		return nil
 	case "enter":
 		if m.atLastStep() {

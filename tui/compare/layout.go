@@ -9,6 +9,8 @@ import (
 	"lockstep/internal/steptime"
 	"lockstep/trace"
 	"lockstep/trace/story"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
@@ -27,7 +29,9 @@ const (
 )
 
 // View renders the whole screen.
-func (m *Model) View() string { return strings.Join(m.lines(), "\n") }
+func (m *Model) View() string {
+	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.helpLines), "\n")
+}
 
 func (m *Model) lines() []string {
 	if m.w < minWidth || m.h < minHeight {
@@ -38,10 +42,7 @@ func (m *Model) lines() []string {
 	bottom = m.look.FitAll(bottom, m.w, max(len(bottom), m.reservedHeight(body)))
 	lines := append([]string{m.header()}, m.drawRuns(body-len(bottom))...)
 	lines = append(lines, bottom...)
-	if m.helpVisible {
-		lines = append(lines[:1], look.Overlay(lines[1:], m.helpBox(body), m.w)...)
-	}
-	return append(lines, m.statusBar())
+	return keybar.WithNotice(m.look, append(lines, m.statusBar()), m.notice, m.w)
 }
 
 // reservedHeight returns the height that the area below the topologies keeps in every step, so that they stay in place.
@@ -101,7 +102,7 @@ func (m *Model) frameHeight(s *side, w int) int { return len(m.statusLines(s, w-
 func (m *Model) drawTooSmall() []string {
 	now := m.format("small.now", "w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h))
 	needs := m.format("small.needs", "least_w", strconv.Itoa(minWidth), "least_h", strconv.Itoa(minHeight))
-	return m.look.FitAll(look.Wrap(now+"\n"+needs, max(1, m.w)), m.w, m.h)
+	return keybar.TooSmall(m.look, now+"\n"+needs, m.w, m.h)
 }
 
 // header renders the names of the runs and the current position. If there is room, it adds the program's name, the
@@ -204,7 +205,8 @@ func (m *Model) statusLines(s *side, w int) []string {
 		}
 	case !m.topologyVisible:
 		lines = m.look.Wrap(look.Fresh, m.roundSummary(s), w)
-		if m.showsTotals() || m.atDifference() {
+		explainsDifference := m.atDifference() && m.opts.Item == nil // the course compares only the cost of a release
+		if m.showsTotals() || explainsDifference {
 			lines = append(lines, m.look.Wrap(look.Faint, m.counts(s, w), w)...)
 		}
 	}
@@ -314,20 +316,16 @@ func (m *Model) drawChart(h int) []string {
 	return m.look.Box(text, look.Indent(lines), m.w, len(lines)+2, false)
 }
 
-// statusBar renders the key hints, or a notice in their place.
+// statusBar renders the key hints.
 func (m *Model) statusBar() string {
 	switch {
-	case m.notice != "":
-		return m.look.Fit(" "+m.look.Paint(look.Fresh, m.notice), m.w)
 	case m.prompt != nil:
-		return m.look.Fit(" "+m.look.Paint(look.Faint, m.prompt.Keys()), m.w)
-	case m.helpVisible:
-		return m.look.Fit(" "+m.look.Paint(look.Faint, m.format("keys.help")), m.w)
+		return keybar.Fit(m.look, " "+m.look.Paint(look.Faint, m.prompt.Keys()), m.w)
 	case m.endsItem():
 		hints := []look.KeyHint{{Key: "enter", Label: course.ContinueLabel()}, {Key: "←", Label: m.format("key.prev")}}
 		return m.look.Fit(m.look.KeyBar(hints, look.KeyHint{Key: "q", Label: m.format("key.quit")}, m.w), m.w)
 	case m.atDifference():
-		return m.look.Fit(" "+m.look.Paint(look.Note, m.format("difference.here")), m.w)
+		return keybar.Fit(m.look, " "+m.look.Paint(look.Note, m.format("difference.here"))+m.hint("q", "key.quit")+m.hint("→", "key.next"), m.w)
 	}
 	last := m.hint("?", "key.help") + m.hint("q", "key.quit") // reserve room for the help and quit keys
 	line := ""
@@ -346,17 +344,13 @@ func (m *Model) hint(key, text string) string {
 	return "  " + m.look.Paint(look.Key, m.look.Transliterate(key)) + " " + m.look.Paint(look.Faint, m.format(text))
 }
 
-// helpBox renders the list of key bindings.
-func (m *Model) helpBox(h int) []string {
-	var lines []string
-	width := 0
+// helpLines lists the keys.
+func (m *Model) helpLines(w int) []string {
+	var rows []string
 	for _, b := range append(m.availableBindings(), binding{label: "q", help: "help.quit"}) {
-		if b.help == "" {
-			continue
+		if b.help != "" {
+			rows = append(rows, b.label+"  "+m.format(b.help))
 		}
-		line := " " + m.look.Paint(look.Key, m.look.Fit(m.look.Transliterate(b.label), 8)) + m.format(b.help)
-		lines = append(lines, line)
-		width = max(width, look.Width(line))
 	}
-	return m.look.Box(m.format("title.help"), lines, min(m.w, width+3), min(h, len(lines)+2), true)
+	return help.Table(m.look, strings.Join(rows, "\n"), w)
 }

@@ -78,12 +78,18 @@ func (m *Model) ask(pending []questionRef) bool {
 	}
 	run, i := pending[0].run, pending[0].index
 	m.prompt = &prompt{quiz.NewQuestion(m.look, run.quiz.Questions[i]), pending}
-	m.prompt.About = m.format("guess", "name", run.shortLabel())
-	if other := m.other(run); run.quiz.Shares(other.quiz, i) && other.quiz.Replies[i].Given != "" {
-		m.prompt.About = m.format("guess.and", "given", i18n.Choice(run.quiz.Questions[i].Ask, other.quiz.Replies[i].Given),
+	m.prompt.About = m.describeQuestion(pending[0])
+	return true
+}
+
+// describeQuestion says which run a question is about, and recalls the answer for the other run.
+func (m *Model) describeQuestion(q questionRef) string {
+	run, other, i := q.run, m.other(q.run), q.index
+	if run.quiz.Shares(other.quiz, i) && other.quiz.Replies[i].Given != "" {
+		return m.format("guess.and", "given", i18n.Choice(run.quiz.Questions[i].Ask, other.quiz.Replies[i].Given),
 			"other", other.shortLabel(), "name", run.shortLabel())
 	}
-	return true
+	return m.format("guess", "name", run.shortLabel())
 }
 
 // handlePromptKey handles a key while a question is on screen.

@@ -27,7 +27,7 @@ func TestCompareThreeRuns(t *testing.T) {
 			for !d.atLastStep() {
 				if d.prompt != nil {
 					asked++
-					d.press("1")
+					d.press("1", "enter")
 				} else {
 					d.press("right")
 				}

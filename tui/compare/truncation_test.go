@@ -52,8 +52,8 @@ func TestViewIsNotTruncated(t *testing.T) {
 func (d *driver) checkNotTruncated() {
 	d.t.Helper()
 	view := d.View()
-	if d.helpVisible { // text hidden by the help box does not count
-		view = strings.Join(d.helpBox(d.h-2), "\n")
+	if d.help.IsOpen() { // text hidden by the help box does not count
+		view = strings.Join(d.helpLines(d.w-4), "\n")
 	}
 	for _, line := range strings.Split(uitest.Plain(view), "\n") {
 		if strings.Contains(line, uitest.TruncationMark) {

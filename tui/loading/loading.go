@@ -5,7 +5,6 @@ package loading
 import (
 	"context"
 	"errors"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -14,6 +13,8 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/waitscreen"
 	"lockstep/tui/look"
 )
 
@@ -32,6 +33,7 @@ type Model struct {
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 	events atomic.Int64
+	help   help.Sheet
 	w, h   int
 }
 
@@ -74,6 +76,9 @@ func (m *Model) Busy() bool { return true }
 // Update handles a message. It schedules the next refresh on a tick, and cancels the recording if the user presses Esc,
 // "q" or Ctrl-C.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if m.help.Update(msg) {
+		return nil
+	}
 	switch msg := msg.(type) {
 	case tick:
 		if msg.model == m && m.ctx.Err() == nil {
@@ -98,11 +103,5 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = w, h }
 
 // View renders the progress screen.
 func (m *Model) View() string {
-	lines := make([]string, m.h)
-	if m.h > 0 {
-		lines[0] = " " + m.look.Paint(look.Title, i18n.Text(m.plan.Scenario.Title))
-		lines[m.h/2] = " " + m.Line()
-		lines[m.h-1] = " " + m.look.Paint(look.Key, "esc") + " " + m.look.Paint(look.Faint, msg.T("stop"))
-	}
-	return strings.Join(m.look.FitAll(lines, m.w, m.h), "\n")
+	return waitscreen.View(m.look, &m.help, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h)
 }

@@ -99,7 +99,7 @@ func (l *Look) Cut(s string, w int) string {
 	if Width(s) <= w { // Truncate measures more slowly
 		return s
 	}
-	return ansi.Truncate(s, w, l.Signs.Cut)
+	return ansi.Truncate(cells.SimplifyEmoji(s), w, l.Signs.Cut) // Truncate and Width disagree about some emoji
 }
 
 // Fit truncates or pads a line to exactly w cells.

@@ -15,7 +15,7 @@ import (
 func openAbout(m *Model) tea.Cmd {
 	m.pause()
 	lesson, terms := prose.New(m.look), prose.New(m.look)
-	m.overlay = &pager{title: m.format("title.about"), maxWidth: 88, closeKey: "i", text: func(m *Model, w int) []string {
+	m.overlay = &pager{title: m.phrase("title.about"), maxWidth: 88, closeKey: "i", text: func(m *Model, w int) []string {
 		var lines []string
 		addGlossary := func(title string, words []told.Term) {
 			list := ""

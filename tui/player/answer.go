@@ -4,11 +4,12 @@ import (
 	"path/filepath"
 
 	"lockstep/internal/cmdline"
+	"lockstep/tui/internal/workfile"
 )
 
 // AnswerPath returns the path, quoted for a shell, of the latest answer to a lesson's exercise, or "" if there is none.
 func AnswerPath(locks, lesson string) string {
-	file, _ := newestFile(filepath.Join(locks, "exercise-"+lesson), `.+\.star`)
+	file, _ := new(workfile.Store).Newest(filepath.Join(locks, "exercise-"+lesson), `.+\.star`)
 	if file == "" {
 		return ""
 	}

@@ -39,6 +39,9 @@ func (m *Model) addBranch(rec *scenarios.Recording) {
 	}
 	b := m.newBranch(rec, from)
 	b.follow = parent.follow
+	if parent.rec.Edited() {
+		b.lockFile = parent.lockFile
+	}
 	at := b.lastMove().At
 	b.quiz.Inherit(parent.quiz, at) // do not repeat questions from before the fork
 	if b.lastMove().Pick == nil {
@@ -90,7 +93,7 @@ func (m *Model) branchName(i int) string {
 func openBranchMenu(m *Model) tea.Cmd {
 	m.pause()
 	var order []int
-	l := &menu{title: m.format("title.branches"), hint: m.format("keys.branches")}
+	l := &menu{title: m.format("title.branches"), hint: m.format("keys.branches"), reopen: openBranchMenu}
 	var list func(parent, depth int)
 	list = func(parent, depth int) {
 		for i, b := range m.branches {

@@ -152,7 +152,7 @@ func TestLinkRestoresBranch(t *testing.T) {
 	d.m.opts.Base = "https://example.org/locks/"
 	d.crashHolder().press("right", "y").expect("Copied: https://example.org/locks/queue.html#lesson=queue,set=n=3,move=")
 	link := string(d.sent[len(d.sent)-1].(Link))
-	position := d.content()
+	position := d.press("ctrl+u").content() // without the notice
 	rec, step, err := scenarios.OpenLink(t.Context(), link, nil)
 	if err != nil {
 		t.Fatal(err)

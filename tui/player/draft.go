@@ -4,78 +4,98 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/userio"
-)
-
-const (
-	draftSuffix  = ".draft"
-	draftPattern = `\.draft(-\d+)?` // matches the suffix of any draft
+	"lockstep/tui/internal/workfile"
 )
 
 // SaveDraft writes unsaved text in the built-in editor to a draft next to the edited file or, failing that, in the
 // temporary directory. It returns a notice for the user, or "" if there was nothing to save.
-func (m *Model) SaveDraft() string {
-	top := m.overlay
-	switch o := top.(type) {
-	case *confirmDialog:
-		top = o.previous
-	case *pager:
-		top = o.previous
-	}
-	e, ok := top.(*editor)
-	if !ok || e.area.String() == e.original {
-		return ""
-	}
-	text := e.restoreComments(e.area.String())
-	m.currentBranch().writeCopy() // a later session finds the draft through this file; on failure, the draft is still tried
-	draft, err := userio.WriteNew(e.file+draftSuffix, []byte(text))
-	if err != nil {
-		draft, err = userio.WriteNew(filepath.Join(os.TempDir(), filepath.Base(e.file)+draftSuffix), []byte(text))
-	}
-	if err != nil {
-		return msg.T("draft.failed", "why", err, "text", text)
-	}
-	e.removeDraft()
-	return msg.T("draft.saved", "file", shellPath(draft))
-}
+func (m *Model) SaveDraft() string { return strings.Join(m.files.Rescue(), "\n") }
 
-// findDraft returns the newest draft for a file, or "" if there is none. conflicts reports whether the file has changes
-// that the draft may lack.
-func (m *Model) findDraft(file string) (draft string, conflicts bool) {
-	dir := filepath.Dir(file)
-	draft, modTime := newestFile(dir, regexp.QuoteMeta(filepath.Base(file))+draftPattern)
-	if draft == "" && dir == m.copyDir() && dir != m.opts.Locks {
-		// Earlier releases kept the drafts of exercises with those of other lessons.
-		draft, _ = newestFile(m.opts.Locks, copyPattern(m.branches[0].rec.Plan)+draftPattern)
-		return draft, m.isChanged(file)
-	}
-	info, err := os.Stat(file)
-	return draft, err == nil && info.ModTime().After(modTime)
-}
+// draftFailure reports that an editor's draft could not be written.
+type draftFailure struct{ err error }
 
-// offerDraft asks whether to restore the file's newest draft. A declined draft stays on disk.
-func (e *editor) offerDraft(m *Model) {
-	draft, conflicts := m.findDraft(e.file)
-	text, err := os.ReadFile(draft)
-	if err != nil {
-		return
+// updateDraft records the editor's text, and returns a command that writes it. The command does not depend on later
+// messages, so the draft is written even if the next key hangs the program.
+func (e *editor) updateDraft() tea.Cmd {
+	if e.isModified() {
+		e.draft.Set(e.restoreComments(e.area.String()))
+	} else {
+		e.draft.Clear()
 	}
-	m.overlay = &confirmDialog{m.format("draft.restore", "file", shellPath(draft)), func(m *Model) tea.Cmd {
-		code := e.translate(string(text))
-		e.change(false, func() { e.area.Set(code, textedit.Position{}) })
-		e.draft, m.overlay = draft, e
-		if conflicts {
-			e.onDisk = "" // makes saving report the conflict
+	return func() tea.Msg {
+		if err := e.draft.Sync(); err != nil && !e.draftFailed.Swap(true) {
+			return draftFailure{err}
 		}
 		return nil
-	}, e}
+	}
 }
 
-// removeDraft deletes the draft file that the editor's text was restored from, if any.
-func (e *editor) removeDraft() {
-	os.Remove(e.draft)
+// A foundDraft is a draft that an earlier session has left.
+type foundDraft struct {
+	path, text string
+	conflicts  bool // the file has changes that the draft may lack
+	isShared   bool // the draft may belong to another lesson with the same lock
+}
+
+// findDraft returns the newest draft for a file, and reports whether there is one.
+func (m *Model) findDraft(file string) (d foundDraft, ok bool) {
+	dir := filepath.Dir(file)
+	path, modTime := m.files.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+workfile.DraftPattern)
+	info, err := os.Stat(file)
+	d.conflicts = err == nil && info.ModTime().After(modTime)
+	if path == "" && dir == m.copyDir() && dir != m.opts.Locks {
+		// Earlier releases kept the drafts of exercises with those of other lessons.
+		path, _ = m.files.Newest(m.opts.Locks, copyPattern(m.branches[0].rec.Plan)+workfile.DraftPattern)
+		d.conflicts = m.isChanged(file)
+		d.isShared = true
+	}
+	d.path = path
+	d.text, err = m.files.Read(path)
+	return d, err == nil && d.text != "" // a kill can leave a new draft empty
+}
+
+// resumeDraft restores the file's newest draft. If that may not be the user's latest work on the file, it asks first. A
+// declined draft stays on disk.
+func (e *editor) resumeDraft(m *Model) {
+	draft, ok := m.findDraft(e.file)
+	if !ok {
+		return
+	}
+	if !textedit.CanHold(e.translate(draft.text)) {
+		m.notice = m.format("notice.lock.fixed", "why", m.format("lock.unsupported", "file", shellPath(draft.path)))
+		return
+	}
+	restore := func(m *Model) tea.Cmd {
+		code := e.translate(draft.text)
+		e.change(false, func() { e.area.Set(code, endOfChanges(e.original, code)) })
+		e.draft.Adopt(draft.path, draft.text)
+		if draft.conflicts {
+			e.onDisk = "" // makes saving report the conflict
+		}
+		m.overlay = e
+		return nil
+	}
+	if draft.conflicts || draft.isShared {
+		m.overlay = &confirmDialog{text: m.phrase("draft.restore", "file", shellPath(draft.path)), onConfirm: restore, previous: e}
+		return
+	}
+	restore(m)
+	m.notice = m.format("draft.restored")
+}
+
+// endOfChanges returns the end of the last line of edited that differs from original, which is probably where the user
+// was typing.
+func endOfChanges(original, edited string) textedit.Position {
+	before, after := strings.Split(original, "\n"), strings.Split(edited, "\n")
+	i, j := len(before)-1, len(after)-1
+	for i >= 0 && j > 0 && before[i] == after[j] {
+		i--
+		j--
+	}
+	return textedit.Position{Line: j + 1, Column: len(after[j]) + 1}
 }

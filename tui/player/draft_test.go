@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
 func readFile(t *testing.T, file string) string {
@@ -40,10 +41,22 @@ func TestSaveAndRestoreDraft(t *testing.T) {
 	file := d.m.currentBranch().lockFile
 	d.press("# mine", "enter", "esc").m.SaveDraft() // while the discard prompt is open
 	d = openLesson(t, "herd", Options{NoQuiz: true, Locks: copies})
-	d.press("E").expect("unsaved changes").press("n").expectAbsent("# mine").press("esc", "E", "y").expect("# mine").press("ctrl+s")
-	if _, err := os.Stat(file + draftSuffix); !os.IsNotExist(err) || !strings.HasPrefix(readFile(t, file), "# mine\n") {
+	d.press("E").expect("Restored your unsaved changes", "# mine").press("ctrl+s")
+	if _, err := os.Stat(file + ".draft"); !os.IsNotExist(err) || !strings.HasPrefix(readFile(t, file), "# mine\n") {
 		t.Errorf("the draft was not moved into the file: %v", err)
 	}
+}
+
+// A draft that is older than its file may lack the file's latest changes.
+func TestOutdatedDraftIsOnlyOffered(t *testing.T) {
+	d, copies := openEditable(t, "herd")
+	file := d.press("E", "# mine", "enter").lockFile()
+	if err := os.Chtimes(file+".draft", time.Time{}, time.Unix(0, 0)); err != nil {
+		t.Fatal(err)
+	}
+	d = openLesson(t, "herd", Options{NoQuiz: true, Locks: copies})
+	d.press("E").expect("Restore them?").press("n").expectAbsent("# mine").press("esc", "E", "y").expect("# mine")
+	d.press("ctrl+s").expect("has changed on disk")
 }
 
 // Release a381434 had no folders for exercises.

@@ -9,13 +9,12 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
-	"strings"
-	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/exercise"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/workfile"
 	"lockstep/tui/userio"
 )
 
@@ -35,25 +34,42 @@ func (m *Model) chooseLockFile() (string, error) {
 	if file := plan.LockFile(); file != "" {
 		return file, nil
 	}
+	if file := m.draftedCopy(); file != "" {
+		m.currentBranch().copyText, _ = m.startingCode()
+		return file, nil
+	}
 	if file := m.resumableCopy(); file != "" {
 		if m.isChanged(file) {
 			m.notice = m.format("notice.resumed")
 		}
 		return file, nil
 	}
-	if draft, _ := newestFile(m.copyDir(), copyPattern(plan)+draftPattern); draft != "" && !m.Recording().Edited() {
-		if file := draft[:strings.LastIndex(draft, draftSuffix)]; m.isChanged(file) { // a new copy would hide the draft
-			return file, nil
-		}
-	}
 	return m.newCopy(plan, m.savedCode())
 }
 
-// startingCode is [exercise.Start] for the current run, given the user's latest answer to the lesson that it continues.
-func (m *Model) startingCode() (code, note string) {
-	file, _ := newestFile(filepath.Join(m.opts.Locks, "exercise-"+m.Recording().Plan.Mend.Continues), `.*\.star`)
-	earlier, _ := os.ReadFile(file) // a missing answer is like an empty one
-	return exercise.Start(m.Recording(), string(earlier))
+// draftedCopy returns the copy of the current lock in which an earlier session left unsaved changes. The copy itself may
+// not exist. draftedCopy returns "" if there is no draft, if an answer was saved after it, or if the run already uses an
+// edited lock.
+func (m *Model) draftedCopy() string {
+	rec := m.Recording()
+	draft, draftTime := m.files.Newest(m.copyDir(), copyPattern(rec.Plan)+workfile.DraftPattern)
+	if draft == "" || rec.Edited() || rec.Plan.LockFile() != "" {
+		return ""
+	}
+	if _, answerTime := m.files.Newest(m.copyDir(), copyPattern(rec.Plan)); m.isExercise() && answerTime.After(draftTime) {
+		return ""
+	}
+	return workfile.FileOf(draft)
+}
+
+// startingCode is [exercise.Start] for the current run.
+func (m *Model) startingCode() (code, note string) { return m.startOf(m.Recording()) }
+
+// startOf is [exercise.Start], given the user's latest answer to the lesson that rec continues.
+func (m *Model) startOf(rec *scenarios.Recording) (code, note string) {
+	file, _ := m.files.Newest(filepath.Join(m.opts.Locks, "exercise-"+rec.Plan.Mend.Continues), `.*\.star`)
+	earlier, _ := m.files.Read(file) // a missing answer is like an empty one
+	return exercise.Start(rec, earlier)
 }
 
 // resumableCopy returns the most recently saved answer to the current exercise. It returns "" if there is none, or if
@@ -63,28 +79,31 @@ func (m *Model) resumableCopy() string {
 	if m.copyDir() == m.opts.Locks || rec.Edited() || rec.Plan.LockFile() != "" {
 		return ""
 	}
-	file, _ := newestFile(m.copyDir(), copyPattern(rec.Plan))
+	file, _ := m.files.Newest(m.copyDir(), copyPattern(rec.Plan))
 	return file
 }
 
 // isChanged reports whether a copy differs from the original lock.
 func (m *Model) isChanged(file string) bool {
-	text, err := os.ReadFile(file)
-	return err == nil && string(text) != m.originalCode(file)
+	text, err := m.files.Read(file)
+	return err == nil && text != m.originalCode(file)
 }
 
-// originalCode returns the text that a lock file had before the user's edits.
+// originalCode returns the text that a lock file had before the user's edits. In an exercise that continues another, that
+// is the user's earlier answer.
 func (m *Model) originalCode(file string) string {
 	plan := m.branches[0].rec.Plan
 	if plan.LockFile() == file {
 		return plan.Recipe.Sources[0].Text
 	}
-	return plan.Starter()
+	code, _ := m.startOf(m.branches[0].rec)
+	return code
 }
 
 // restartExercise edits a fresh copy of the exercise's original lock. Earlier answers stay on disk.
 func restartExercise(m *Model) tea.Cmd {
-	file, err := m.newCopy(m.branches[0].rec.Plan, m.branches[0].rec.Plan.Starter())
+	code, _ := m.startOf(m.branches[0].rec)
+	file, err := m.newCopy(m.branches[0].rec.Plan, code)
 	if err != nil {
 		m.notice = m.format("notice.lock.fixed", "why", err.Error())
 		return nil
@@ -110,12 +129,11 @@ func (m *Model) newCopy(p *scenarios.Plan, text string) (string, error) {
 	m.currentBranch().copyText = text
 	for i, suffix := 2, ""; ; i, suffix = i+1, "-"+strconv.Itoa(i) {
 		file := filepath.Join(dir, exercise.FileStem(p)+suffix+".star")
-		if _, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) {
+		old, err := m.files.Read(file)
+		if errors.Is(err, fs.ErrNotExist) {
 			return file, nil
-		} else if err != nil {
-			return "", err
 		}
-		if old, err := os.ReadFile(file); err == nil && string(old) == text {
+		if err == nil && old == text {
 			return file, nil
 		}
 	}
@@ -129,7 +147,6 @@ func (b *branch) writeCopy() error {
 	if err := os.MkdirAll(filepath.Dir(b.lockFile), 0o755); err != nil {
 		return err
 	}
-	// A draft is saved on exit, when the session's context may already be canceled.
 	err := userio.WriteFile(context.Background(), b.lockFile, false, func(w io.Writer) error {
 		_, err := io.WriteString(w, b.copyText)
 		return err
@@ -140,18 +157,17 @@ func (b *branch) writeCopy() error {
 	return err
 }
 
-// newestFile returns the most recently modified regular file in dir whose whole name matches a regular expression, or
-// "" if there is none.
-func newestFile(dir, pattern string) (file string, modTime time.Time) {
-	name := regexp.MustCompile("^" + pattern + "$")
-	entries, _ := os.ReadDir(dir) // an unreadable directory has no files to offer
-	for _, entry := range entries {
-		if !name.MatchString(entry.Name()) {
-			continue
-		}
-		if info, err := entry.Info(); err == nil && info.Mode().IsRegular() && !info.ModTime().Before(modTime) {
-			file, modTime = filepath.Join(dir, entry.Name()), info.ModTime()
-		}
+// prepareExternalEdit makes sure that the lock file is on disk, and that an external editor can save it if it is a copy.
+func (m *Model) prepareExternalEdit() error {
+	b := m.currentBranch()
+	if text, ok := m.files.InMemory(b.lockFile); ok {
+		return m.files.Write(b.lockFile, text)
 	}
-	return file, modTime
+	if filepath.Dir(b.lockFile) != m.copyDir() {
+		return nil
+	}
+	if err := b.writeCopy(); err != nil {
+		return workfile.Cause(err)
+	}
+	return workfile.Cause(userio.CheckWritable(b.lockFile, true))
 }

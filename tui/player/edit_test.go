@@ -87,8 +87,8 @@ func TestCloseEditorConfirmsDiscard(t *testing.T) {
 	d, copies := openEditable(t, "queue")
 	d.press("E", "esc").expectAbsent("ctrl+s").press("E", "x", "ctrl+c").expect("Discard your changes?")
 	d.press("n").expect(`  1 x"""A queue`).press("esc", "y").expectAbsent("ctrl+s", "x\"\"\"")
-	if _, err := os.Stat(copies); !os.IsNotExist(err) {
-		t.Errorf("%s was created without a saved edit: %v", copies, err)
+	if files, _ := os.ReadDir(copies); len(files) > 0 {
+		t.Errorf("%v remain without a saved edit", files)
 	}
 	d.press("E").expectAbsent(`x"""`).press("ctrl+s").expect("The code is unchanged.")
 	if files, _ := os.ReadDir(copies); len(files) != 1 || len(d.m.branches) != 1 {

@@ -96,7 +96,7 @@ func TestUndoRedoAndReset(t *testing.T) {
 	want("# one ")
 	d.press("ctrl+y", "ctrl+y", "ctrl+y")
 	want("# one two\n")
-	d.press("ctrl+s", "E", "ctrl+r")
+	d.press("ctrl+s", "E", "ctrl+r", "y")
 	want("")
 	d.press("ctrl+z", "ctrl+z") // the history outlasts saving
 	want("# one two")
@@ -110,8 +110,8 @@ func TestExerciseResumes(t *testing.T) {
 	file := d.press("E", "# saved", "enter", "ctrl+s").m.currentBranch().lockFile
 	d.press("E", "# unsaved", "enter", "ctrl+l", "y").m.SaveDraft() // while the solution is open
 
-	d = restart().press("G", "m").expectBoard().expect("# saved").press("E", "y").expect("# saved", "# unsaved")
-	d.press("ctrl+r").expectAbsent("# saved")
+	d = restart().press("G", "m").expectBoard().expect("# saved").press("E").expect("# saved", "# unsaved")
+	d.press("ctrl+r", "y").expectAbsent("# saved")
 	if d.m.currentBranch().lockFile != file {
 		t.Errorf("editing %s, want %s", d.m.currentBranch().lockFile, file)
 	}
@@ -124,7 +124,7 @@ func TestExerciseResumes(t *testing.T) {
 func TestDraftOfEditedCopyIsOffered(t *testing.T) {
 	d, copies := openEditable(t, "queue")
 	d.press("E", "# saved", "enter", "ctrl+s", "E", "# unsaved", "enter").m.SaveDraft()
-	openLesson(t, "queue", Options{NoQuiz: true, Locks: copies}).press("E", "y").expect("# saved", "# unsaved")
+	openLesson(t, "queue", Options{NoQuiz: true, Locks: copies}).press("E").expect("# saved", "# unsaved")
 }
 
 func TestGuideFitsEveryScreen(t *testing.T) {

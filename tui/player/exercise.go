@@ -1,7 +1,6 @@
 package player
 
 import (
-	"os"
 	"slices"
 	"strings"
 
@@ -16,9 +15,12 @@ import (
 )
 
 // openExercise opens the run's exercise in the built-in editor. If the user has an external editor, which cannot show
-// the task, it shows the task instead. If there is an earlier answer, it shows the verdict on that.
+// the task, it shows the task instead. If there is an earlier answer without unsaved changes, it shows the verdict on that.
 func (m *Model) openExercise() tea.Cmd {
-	if cmd := m.resumeExercise(); cmd != nil || strings.TrimSpace(m.opts.Editor) != "" {
+	if !m.hasExternalEditor() && m.draftedCopy() != "" {
+		return editLock(m)
+	}
+	if cmd := m.resumeExercise(); cmd != nil || m.hasExternalEditor() {
 		return cmd
 	}
 	return editLock(m)
@@ -39,7 +41,7 @@ func (m *Model) resumeExercise() tea.Cmd {
 
 // returnToCode opens the built-in editor. If the user has an external editor, it shows the code with the task instead.
 func (m *Model) returnToCode() tea.Cmd {
-	if strings.TrimSpace(m.opts.Editor) == "" {
+	if !m.hasExternalEditor() {
 		return editLock(m)
 	}
 	m.showExercise()
@@ -89,12 +91,23 @@ func (m *Model) isCourseExercise() bool { return m.opts.Item != nil && m.opts.It
 func (m *Model) awaitsGrade() bool { return m.isExercise() && m.checking == m.Recording() }
 
 // showExercise shows the instructions for the lesson's exercise, and the hints revealed so far.
-func (m *Model) showExercise() {
-	f := &feedback{paragraphs: []paragraph{{Text: i18n.Text(m.currentBranch().rec.Plan.Mend.Ask)}, {Role: look.Faint, Text: m.format("mend.how")}}}
-	for _, hint := range m.revealedHints() {
-		f.paragraphs = append(f.paragraphs, paragraph{Role: look.Note, Text: hint})
-	}
+func (m *Model) showExercise() *feedback {
+	f := &feedback{showsHints: true, text: func() []paragraph {
+		return []paragraph{{Text: i18n.Text(m.Recording().Plan.Mend.Ask)}, {Role: look.Faint, Text: m.format("mend.how")}}
+	}}
 	m.overlay = f
+	return f
+}
+
+// offerHint shows the task with its next hint, if the run has an exercise.
+func (m *Model) offerHint() tea.Cmd {
+	if !m.hasOpenExercise() {
+		return nil
+	}
+	m.pause()
+	m.revealHint()
+	m.showExercise().endsWithHint = true
+	return nil
 }
 
 // hasOpenExercise reports whether the current run has an exercise that its lock does not solve yet.
@@ -128,6 +141,10 @@ func (m *Model) revealHint() string {
 	if m.report().NeedsFix() && m.nextHint() != "" {
 		m.hintsShown[m.stage()]++
 	}
+	return m.latestHint()
+}
+
+func (m *Model) latestHint() string {
 	hints := m.revealedHints()
 	if len(hints) == 0 {
 		return ""
@@ -141,8 +158,8 @@ func (m *Model) savedCode() string {
 	if file == "" {
 		file = m.resumableCopy()
 	}
-	if text, err := os.ReadFile(file); err == nil {
-		return textfile.ExpandTabs(textfile.Decode(string(text)))
+	if text, err := m.files.Read(file); err == nil {
+		return textfile.ExpandTabs(textfile.Decode(text))
 	}
 	code, _ := m.startingCode()
 	return code
@@ -154,8 +171,8 @@ func (m *Model) showSolution(code string) {
 	if !m.report().HasSolution() {
 		return
 	}
-	legend, diff := m.report().SolutionDiff(code)
-	m.overlay = &pager{title: m.format("title.solution"), maxWidth: 120, previous: m.overlay, text: func(m *Model, w int) []string {
+	m.overlay = &pager{title: m.phrase("title.solution"), maxWidth: 120, previous: m.overlay, text: func(m *Model, w int) []string {
+		legend, diff := m.report().SolutionDiff(code)
 		lines := append(m.look.Wrap(look.Faint, m.look.Transliterate(legend), w), "")
 		for _, line := range diff {
 			for _, row := range wrapDiffLine(m.look.Transliterate(line.Text), w) {
@@ -171,7 +188,7 @@ func (m *Model) showSolution(code string) {
 
 // showReference shows the function reference. Closing it restores the current overlay.
 func (m *Model) showReference() {
-	m.overlay = &pager{title: m.format("title.reference"), maxWidth: 100, closeKey: "ctrl+f", previous: m.overlay,
+	m.overlay = &pager{title: m.phrase("title.reference"), maxWidth: 100, closeKey: "ctrl+f", previous: m.overlay,
 		text: func(m *Model, w int) []string {
 			return slices.Concat(referenceEntries(m, m.report().Reference(), w)...)
 		}}

@@ -42,8 +42,11 @@ func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {
 			if after, _ := os.ReadFile(file); string(after) != own {
 				t.Errorf("the earlier answer has become\n%s", after)
 			}
-			if got := d.press("e", "ctrl+r").editorText(); got != starter {
+			if got := d.press("e", "ctrl+r", "y").editorText(); got != own {
 				t.Errorf("a reset gives\n%s", got)
+			}
+			if got := d.press("esc", "y", "R").editorText(); got != own {
+				t.Errorf("starting again gives\n%s", got)
 			}
 		})
 	}

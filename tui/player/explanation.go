@@ -135,9 +135,9 @@ func (m *Model) faultPrompt(f fault.Fault) string {
 // shows the full summary. The step's literal log follows.
 func openExplanation(m *Model) tea.Cmd {
 	m.pause()
-	p := &pager{title: m.explanation.Name(), maxWidth: 76, closeKey: "w", text: (*Model).stepText}
+	p := &pager{title: m.explanation.Name, maxWidth: 76, closeKey: "w", text: (*Model).stepText}
 	if m.ended() {
-		p.title = m.format("title.end")
+		p.title = m.phrase("title.end")
 		p.text = (*Model).fullSummary
 	}
 	explain, log := p.text, m.stepLog()

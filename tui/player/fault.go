@@ -139,6 +139,7 @@ func (m *Model) showPicks(o *scenarios.Options) tea.Cmd {
 		return nil
 	}
 	l := &menu{title: m.format("title.picks", "t", m.currentBranch().timeAt(o.At).String()), intro: m.format("picks.about"), hint: m.format("keys.picks")}
+	l.reopen = openPickMenu
 	for i, option := range o.Picks {
 		item := menuItem{text: option.Text, detail: option.Then}
 		if i < 9 {

@@ -13,7 +13,7 @@ import (
 // promptFilter asks for the text by which to filter steps.
 func promptFilter(m *Model) tea.Cmd {
 	m.pause()
-	m.overlay = m.newPrompt(m.format("title.filter"), m.format("filter.about"), m.filter, func(m *Model, text string) tea.Cmd {
+	m.overlay = m.newPrompt(m.phrase("title.filter"), m.phrase("filter.about"), m.filter, func(m *Model, text string) tea.Cmd {
 		m.filter = strings.TrimSpace(text)
 		if m.filter != "" {
 			m.notice = m.format("notice.filter", "what", m.filter)
@@ -52,7 +52,7 @@ func followNext(m *Model) tea.Cmd {
 	if len(processes) > maxCycle {
 		m.pause()
 		current := m.currentBranch().rec.Trace.Name(m.followedNode())
-		m.overlay = m.newPrompt(m.format("title.follow"), m.format("follow.about"), current, (*Model).followNamed)
+		m.overlay = m.newPrompt(m.phrase("title.follow"), m.phrase("follow.about"), current, (*Model).followNamed)
 		return nil
 	}
 	next := trace.NoNode

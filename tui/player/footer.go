@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/course"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 )
 
@@ -64,7 +65,7 @@ func (m *Model) relevance(b binding) relevance {
 // keyBar renders as many key hints as fit, the most relevant first.
 func (m *Model) keyBar() string {
 	if m.overlay != nil {
-		return m.look.Fit(" "+m.look.Paint(look.Faint, m.overlay.keyHints(m)), m.w)
+		return keybar.Fit(m.look, " "+m.look.Paint(look.Faint, m.overlay.keyHints(m)), m.w)
 	}
 	var first, line, last string
 	if m.isFiltering() {

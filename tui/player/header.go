@@ -111,14 +111,3 @@ func (m *Model) position(key string) string {
 	now := m.moment()
 	return m.format(key, "t", m.look.Transliterate(steptime.Format(now.Cursor, now.From, now.N())), "step", strconv.Itoa(b.stepIndex()+1), "of", strconv.Itoa(b.steps.count())) + " "
 }
-
-// withNotice replaces the last lines of the screen with the notice, if there is one. The notice takes at most half of
-// the screen.
-func (m *Model) withNotice(lines []string) []string {
-	if m.notice == "" {
-		return lines
-	}
-	notice := m.look.Wrap(look.Fresh, m.notice, m.w-2)
-	notice = notice[:min(len(notice), len(lines)/2)]
-	return append(lines[:len(lines)-len(notice)], m.look.FitAll(look.Indent(notice), m.w, len(notice))...)
-}

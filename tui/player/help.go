@@ -5,18 +5,34 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 )
 
-// openHelp describes the focused pane and lists all keys.
 func openHelp(m *Model) tea.Cmd {
 	m.pause()
-	m.overlay = &pager{title: m.format("title.help"), text: (*Model).helpLines, maxWidth: 92, closeKey: "?"}
+	m.help.Open()
 	return nil
 }
 
-// helpLines renders the help for the focused pane, the timeline, the keys and the mouse.
+// helpLines renders the help for what is on the screen.
 func (m *Model) helpLines(w int) []string {
+	for o := m.overlay; o != nil; o = behind(o) {
+		switch o.(type) {
+		case *editor:
+			return help.Table(m.look, m.format("help.editor"), w)
+		case *verdictScreen:
+			return help.Table(m.look, m.format("help.verdict"), w)
+		}
+	}
+	if m.showsAnswer() {
+		return help.Table(m.look, m.format("help.task"), w)
+	}
+	return m.runHelp(w)
+}
+
+// runHelp renders the help for the focused pane, the timeline, the keys and the mouse.
+func (m *Model) runHelp(w int) []string {
 	p := m.panes[m.focus].pane
 	about := []string{m.look.Paint(look.Title, m.format("help.pane", "pane", p.Name()))}
 	about = append(about, look.Wrap(m.look.Transliterate(p.Help()), w)...)

@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/look"
 )
 
@@ -99,5 +100,5 @@ func (j *job) view(m *Model, w, h int) []string {
 	if n := j.events.Load(); n > 0 {
 		text = m.format("job.events", "events", strconv.FormatInt(n, 10))
 	}
-	return m.frame(j.name, look.Wrap(text, max(1, min(60, w-4))), w, h)
+	return scrollbox.Frame(m.look, j.name, look.Wrap(text, max(1, min(60, w-4))), w, h)
 }

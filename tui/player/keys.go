@@ -3,7 +3,6 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/course"
 	"lockstep/trace"
 )
 
@@ -94,27 +93,33 @@ func (m *Model) leave(msg tea.Msg) tea.Cmd {
 	leave := func(*Model) tea.Cmd { return func() tea.Msg { return msg } }
 	for _, b := range m.branches[1:] {
 		if !b.saved {
-			m.overlay = &confirmDialog{text: m.format("sure.quit"), onConfirm: leave}
+			m.overlay = &confirmDialog{text: m.phrase("sure.quit"), onConfirm: leave, previous: m.overlay}
 			return nil
 		}
 	}
 	return leave(m)
 }
 
-// escape stops playback, clears the filter, stops following a client, or leaves a counterexample or a challenge's lesson,
-// whichever applies first.
+// escape undoes the first of these that applies: playback, the filter, following a client, the view of a counterexample,
+// and the zoom. Otherwise it leaves the run.
 func escape(m *Model) tea.Cmd {
-	switch {
+	switch b := m.currentBranch(); {
 	case m.playing:
 		m.pause()
 	case m.filter != "":
 		m.filter = ""
-	case !m.isFiltering() && m.currentBranch().isCounterexample:
-		return verifyLock(m)
-	case !m.isFiltering() && m.opts.Item != nil && m.opts.Item.Kind == course.Break:
-		return quit(m)
+	case b.follow != trace.NoNode:
+		b.follow = trace.NoNode
+	case b.isCounterexample:
+		cmd := verifyLock(m)
+		if s, ok := m.overlay.(*verdictScreen); ok {
+			s.escapeLeaves = m.currentBranch().isCounterexample
+		}
+		return cmd
+	case m.zoomed:
+		m.zoomed = false
 	default:
-		m.currentBranch().follow = trace.NoNode
+		return quit(m)
 	}
 	return nil
 }

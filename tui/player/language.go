@@ -8,20 +8,50 @@ import (
 	"lockstep/tui/told"
 )
 
-// switchLanguage selects the next language and drops the text that was cached in the previous one.
+// A phrase is a text that is formatted whenever it is drawn, so that it follows the display language.
+type phrase func() string
+
+// phrase is like [Model.format], but returns a phrase.
+func (m *Model) phrase(key string, pairs ...string) phrase {
+	return func() string { return m.format(key, pairs...) }
+}
+
+// switchLanguage selects the next language.
 func switchLanguage(m *Model) tea.Cmd {
 	i18n.Use(i18n.NextLanguage())
+	return m.retranslate()
+}
+
+// retranslate replaces the text that was cached in the previous language.
+func (m *Model) retranslate() (cmd tea.Cmd) {
+	if m.language == i18n.Language() {
+		return nil
+	}
+	m.language = i18n.Language()
+	m.notice = ""
 	for _, b := range m.branches {
 		b.terms, b.explanations, b.moment = told.Terms(b.rec), explanationCache{}, pane.Moment{}
 	}
-	return nil
+	for o := m.overlay; o != nil; o = behind(o) {
+		switch o := o.(type) {
+		case *editor:
+			o.retranslate(m)
+		case *verdictScreen:
+			o.retranslate(m)
+		case *menu:
+			cmd = o.reopen(m)
+		case *faultPicker:
+			o.clearPreview()
+			cmd = m.pickFault(&o.targets[o.target].Target)
+		}
+	}
+	return cmd
 }
 
-// overlayAllowsLanguageSwitch reports whether the open overlay takes no typed text and can redraw itself in a new
-// language.
+// overlayAllowsLanguageSwitch reports whether "L" switches the language in the open overlay. In others, it may be typed.
 func (m *Model) overlayAllowsLanguageSwitch() bool {
 	switch o := m.overlay.(type) {
-	case *summary:
+	case *summary, *verdictScreen:
 		return true
 	case *quizDialog:
 		return len(m.currentBranch().quiz.Questions[o.index].Choices) > 0

@@ -15,7 +15,7 @@ func openLimits(m *Model) tea.Cmd {
 		return nil
 	}
 	m.pause()
-	m.overlay = &pager{title: limits.Title(), maxWidth: 88, closeKey: "!", text: func(m *Model, w int) []string { return m.limitLines(l, w) }}
+	m.overlay = &pager{title: limits.Title, maxWidth: 88, closeKey: "!", text: func(m *Model, w int) []string { return m.limitLines(l, w) }}
 	return nil
 }
 

@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
 )
@@ -26,6 +27,7 @@ type menu struct {
 	hint     string // text for the key bar
 	onChoose func(m *Model, i int) tea.Cmd
 	onKey    func(m *Model, key string) tea.Cmd // handles keys that the menu itself does not; may be nil
+	reopen   func(m *Model) tea.Cmd             // opens the menu again in another language
 	lines    list.Lines
 }
 
@@ -107,7 +109,7 @@ func (mn *menu) view(m *Model, w, h int) []string {
 	}
 	lines = lines[:min(len(lines), room)]
 	lines[0] = m.look.Fit(lines[0], width)
-	return m.frame(mn.title+list.RangeLabel(m.look, from, to, len(rows)), slices.Concat(intro, lines, below), w, h)
+	return scrollbox.Frame(m.look, mn.title+list.RangeLabel(m.look, from, to, len(rows)), slices.Concat(intro, lines, below), w, h)
 }
 
 // itemMargin is the width of the selection marker and shortcut key before an item.

@@ -14,7 +14,9 @@ import (
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/internal/boardview"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/topology"
+	"lockstep/tui/internal/workfile"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
@@ -65,8 +67,10 @@ type Model struct {
 	definesTerms bool // see Introduce
 	filter       string
 
-	overlay overlay // the open dialog, or nil
-	notice  string  // replaces the key bar until the next key press
+	help     help.Sheet
+	language string  // of the cached texts
+	overlay  overlay // the open dialog, or nil
+	notice   string  // shown above the key bar until the next key press
 
 	live     bool          // the run is still in progress
 	injector FaultInjector // injects faults into a live run; may be nil
@@ -74,6 +78,7 @@ type Model struct {
 	speed    int // index into speeds
 	tickID   int // incremented to invalidate pending playback ticks
 
+	files          *workfile.Store
 	histories      map[string]*editHistory // by file
 	hintsShown     map[int]int             // number of hints revealed so far, by stage
 	grade          *check.Outcome          // the latest grade of an answer, or nil
@@ -85,7 +90,8 @@ type Model struct {
 // New returns a player positioned at the first step of rec. If rec is a modified run, the player opens it as a branch
 // of the original.
 func New(rec *scenarios.Recording, opts Options) *Model {
-	m := &Model{opts: opts, speed: normalSpeed, histories: map[string]*editHistory{}, hintsShown: map[int]int{}}
+	m := &Model{opts: opts, speed: normalSpeed, files: &workfile.Store{}, language: i18n.Language(),
+		histories: map[string]*editHistory{}, hintsShown: map[int]int{}}
 	m.look = cmp.Or(opts.Look, &look.Look{Signs: look.Unicode})
 	m.opts.Context = cmp.Or(opts.Context, context.Background())
 	m.panes, m.explanation = newPanes(rec), pane.NewWhy()
@@ -166,6 +172,11 @@ func (m *Model) Busy() bool {
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if m.help.Update(msg) {
+		m.pause()
+		m.notice = ""
+		return nil
+	}
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		m.SetSize(msg.Width, msg.Height)
@@ -185,6 +196,12 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return m.handleEditorExit(msg)
 	case *verdict:
 		m.handleVerdict(msg)
+	case i18n.LanguageChanged:
+		return m.retranslate()
+	case draftFailure:
+		m.notice = m.format("draft.failed", "why", msg.err.Error())
+	case *workfile.Store:
+		m.files = msg
 	case boardview.Open:
 		m.openCheck(msg)
 	}
@@ -203,6 +220,9 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		return m.overlay.handleKey(m, msg)
 	}
 	name := msg.String()
+	if name == "ctrl+g" {
+		return m.offerHint()
+	}
 	if p, ok := m.panes[m.focus].pane.(pane.Keyed); ok && !m.tooSmall() && p.Key(m.moment(), name) {
 		return nil
 	}

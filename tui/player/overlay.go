@@ -58,15 +58,15 @@ func (m *Model) fullWidthBox(title string, lines []string) []string {
 // closeOverlay closes the overlay and returns the focus to the panes.
 func (m *Model) closeOverlay() { m.overlay = nil }
 
-// frame draws a titled box around lines. The box is just large enough for them, but at most w by h cells.
-func (m *Model) frame(title string, lines []string, w, h int) []string {
-	need := look.Width(title) + 4
-	for _, l := range lines {
-		need = max(need, look.Width(l)+2)
+// behind returns the overlay that closing o restores, or nil.
+func behind(o overlay) overlay {
+	switch o := o.(type) {
+	case *confirmDialog:
+		return o.previous
+	case *pager:
+		return o.previous
+	case *verdictScreen:
+		return o.previous
 	}
-	need += 2
-	if need > w-4 { // a narrower margin would show only the borders of the panes behind the box
-		need = w
-	}
-	return m.look.Box(title, m.inset(lines), need, min(h, len(lines)+2), true)
+	return nil
 }

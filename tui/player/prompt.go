@@ -3,21 +3,22 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 )
 
 // prompt is an overlay that asks for a line of text.
 type prompt struct {
-	title       string
-	description string
+	title       phrase
+	description phrase
 	errorText   string // why the previous input was rejected, or ""
 	input       textedit.Line
 	onSubmit    func(m *Model, text string) tea.Cmd
 }
 
 // newPrompt returns a prompt whose input initially contains text.
-func (m *Model) newPrompt(title, description, text string, onSubmit func(*Model, string) tea.Cmd) *prompt {
+func (m *Model) newPrompt(title, description phrase, text string, onSubmit func(*Model, string) tea.Cmd) *prompt {
 	const maxLength = 200
 	return &prompt{title: title, description: description, input: textedit.NewLine(text, maxLength), onSubmit: onSubmit}
 }
@@ -39,17 +40,17 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 
 func (p *prompt) view(m *Model, w, h int) []string {
 	inner := max(1, min(w-4, 60))
-	lines := look.Wrap(p.description, inner)
+	lines := look.Wrap(p.description(), inner)
 	lines = append(lines, m.look.Fit(m.look.Signs.Point+" "+p.input.View(m.look, inner-2), inner))
 	if p.errorText != "" {
 		lines = append(lines, m.look.Wrap(look.Bad, m.look.Signs.Fault+" "+p.errorText, inner)...)
 	}
-	return m.frame(p.title, lines, w, h)
+	return scrollbox.Frame(m.look, p.title(), lines, w, h)
 }
 
 // confirmDialog is an overlay that asks a yes-or-no question, usually before an irreversible action.
 type confirmDialog struct {
-	text      string
+	text      phrase
 	onConfirm func(m *Model) tea.Cmd
 	previous  overlay // overlay to restore if the user declines, or nil
 }
@@ -68,5 +69,5 @@ func (d *confirmDialog) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 }
 
 func (d *confirmDialog) view(m *Model, w, h int) []string {
-	return m.frame(m.format("title.sure"), look.Wrap(d.text, max(1, min(w-4, 60))), w, h)
+	return scrollbox.Frame(m.look, m.format("title.sure"), look.Wrap(d.text(), max(1, min(w-4, 60))), w, h)
 }

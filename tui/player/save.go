@@ -48,7 +48,7 @@ func (m *Model) promptFileName(name string, err error) {
 	if m.savesTrace() {
 		title, about = "title.save.trace", "save.about.trace"
 	}
-	p := m.newPrompt(m.format(title), m.format(about), name, func(m *Model, file string) tea.Cmd {
+	p := m.newPrompt(m.phrase(title), m.phrase(about), name, func(m *Model, file string) tea.Cmd {
 		if file = strings.TrimSpace(file); file != "" {
 			m.saveTo(file, false)
 		}
@@ -80,7 +80,7 @@ func (m *Model) saveTo(file string, overwrite bool) {
 		return err
 	})
 	if errors.Is(err, fs.ErrExist) {
-		m.overlay = &confirmDialog{text: m.format("sure.overwrite", "file", file), onConfirm: func(m *Model) tea.Cmd {
+		m.overlay = &confirmDialog{text: m.phrase("sure.overwrite", "file", file), onConfirm: func(m *Model) tea.Cmd {
 			m.saveTo(file, true)
 			return nil
 		}}

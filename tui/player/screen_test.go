@@ -50,7 +50,7 @@ func TestHelpOverlay(t *testing.T) {
 	d.press("?").expect("This pane: sequence diagram", "(E,S) creates an ephemeral sequential znode", "All keys", "next step (also l)").press("?").expectAbsent("All keys")
 	d.press("tab", "?").expect("This pane: queue").press("esc").expectAbsent("All keys")
 	d.m.SetSize(60, 18)
-	d.press("?").expect("This pane: queue", "Shows the lock holder", "All keys", "1–13 of ", "↓")
+	d.press("?").expect("This pane: queue", "Shows the lock holder", "All keys", "1–14 of ", "↓")
 	d.press("pgdown", "pgdown", "pgdown").expectAbsent("This pane: queue").expect("↑")
 	for range 60 {
 		d.press("down")

@@ -13,7 +13,7 @@ import (
 // promptSeek asks for a step number or a time to jump to.
 func promptSeek(m *Model) tea.Cmd {
 	m.pause()
-	m.overlay = m.newPrompt(m.format("title.seek"), m.format("seek.about"), "", (*Model).seekTo)
+	m.overlay = m.newPrompt(m.phrase("title.seek"), m.phrase("seek.about"), "", (*Model).seekTo)
 	return nil
 }
 

@@ -161,6 +161,10 @@ func (s *summary) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		if m.hasOpenExercise() {
 			return m.resumeExercise()
 		}
+	case "ctrl+g":
+		return m.offerHint()
+	case "?":
+		return openHelp(m)
 	case "esc", "left", "h":
 		m.closeOverlay()
 	default:

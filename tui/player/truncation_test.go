@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/uitest"
 )
 
@@ -58,7 +59,7 @@ func TestNoTruncationAtAnyWidth(t *testing.T) {
 				if d.m.overlay != nil {
 					lines = append(lines, d.m.overlay.view(d.m, w-2, h-3)...)
 				} else {
-					lines = append(lines, d.m.withNotice(make([]string, h))...)
+					lines = append(lines, keybar.WithNotice(d.m.look, make([]string, h), d.m.notice, w)...)
 				}
 				checkNotTruncated(t, what+", "+describePosition(d, d.m.currentBranch().rec.Plan.Scenario.Name()), lines...)
 			}

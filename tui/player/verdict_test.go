@@ -109,9 +109,14 @@ func TestEscapeFromAVerdictReturnsToTheCode(t *testing.T) {
 	d := open("").answer(unsortedQueue).expectBoard()
 	d.press("esc").expect("ctrl+s save", "queue = children()")
 
+	if d.press("esc").expectBoard().press("esc"); len(d.sent) != 1 {
+		t.Errorf("back at the verdict, Esc sends %v, want Quit", d.sent)
+	}
+
+	d = open("").answer(unsortedQueue).expectBoard()
 	d.m.opts.Editor = "vi"
-	d.press("esc").expectBoard().press("esc").expect("your code", "queue = children()", "Write a fair lock")
-	d.press("esc", "right", " ").expect("your code").press("V").expectBoard()
+	d.press("esc").expect("your code", "queue = children()", "Write a fair lock")
+	d.press("right", " ").expect("your code").press("V").expectBoard()
 	open("vi").expect("your code", "Write a fair lock")
 }
 

@@ -14,6 +14,8 @@ import (
 	"github.com/rogpeppe/go-internal/lockedfile"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/textfile"
+	"lockstep/tui/internal/tempfile"
 	"lockstep/tui/userio"
 )
 
@@ -41,11 +43,12 @@ var lockTimeout = 2 * time.Second
 
 // update merges the file into the store, applies a change and saves the result, all under the file lock.
 // The change takes effect in memory even if it cannot be saved.
-func (s *Store) update(change func()) error {
+func (s *Store) update(change func()) (err error) {
 	if s.path == "" {
 		change()
 		return nil
 	}
+	defer func() { s.failure = err }()
 	unlock, err := s.lock()
 	if err == nil {
 		defer unlock()
@@ -60,10 +63,27 @@ func (s *Store) update(change func()) error {
 	return s.save()
 }
 
+// probe returns an error if saving would fail. It writes one byte to a temporary file, which also finds a full disk.
+func (s *Store) probe() error {
+	if err := os.MkdirAll(filepath.Dir(s.path), 0o755); err != nil {
+		return err
+	}
+	if err := userio.CheckWritable(s.path, true); err != nil {
+		return err
+	}
+	name := tempfile.Name(s.path)
+	defer os.Remove(name)
+	return os.WriteFile(name, []byte{0}, 0o600)
+}
+
 // lock acquires the inter-process file lock. It locks a separate file, because saving replaces the progress file.
 func (s *Store) lock() (unlock func(), err error) {
 	if err := os.MkdirAll(filepath.Dir(s.path), 0o755); err != nil {
 		return nil, err
+	}
+	timeout := lockTimeout
+	if s.failure != nil { // the holder is probably still suspended, and every step of a lesson would wait for it
+		timeout /= 20
 	}
 	locked, done := make(chan error, 1), make(chan struct{})
 	go func() {
@@ -77,14 +97,13 @@ func (s *Store) lock() (unlock func(), err error) {
 	select {
 	case err := <-locked:
 		return func() { close(done) }, err
-	case <-time.After(lockTimeout):
+	case <-time.After(timeout):
 		close(done)
 		return nil, errors.New(msg.T("progress.locked", "file", s.path))
 	}
 }
 
-// merge reads the file into the store, keeping the more advanced state of each lesson. The file's learning path
-// replaces the store's, and so do its position and its list of recent files unless they are empty.
+// merge reads the file into the store, keeping the more advanced state of each lesson.
 func (s *Store) merge() error {
 	text, err := os.ReadFile(s.path)
 	switch {
@@ -96,19 +115,15 @@ func (s *Store) merge() error {
 		return err
 	}
 	var f fileData
-	err = json.Unmarshal(text, &f) // sets Version even if other fields have unexpected types
+	err = json.Unmarshal([]byte(textfile.Decode(string(text))), &f) // sets Version even if other fields have unexpected types
 	if s.newer = f.Version > version; s.newer {
 		return errors.New(msg.T("progress.newer", "file", s.path))
 	}
 	if err != nil {
 		return unreadableError{err}
 	}
-	s.learningPath = max(0, f.LearningPath)
-	if f.Position != "" {
-		s.position, s.step = f.Position, f.Step
-	}
-	if len(f.Files) > 0 {
-		s.files = f.Files
+	if s.failure == nil { // otherwise the store has changes that the file lacks
+		s.adoptChoices(f)
 	}
 	for lesson, name := range f.Lessons {
 		if state := parseState(name); state != New {
@@ -118,6 +133,17 @@ func (s *Store) merge() error {
 		}
 	}
 	return err
+}
+
+// adoptChoices takes the file's learning path, and also its position and its list of recent files unless they are empty.
+func (s *Store) adoptChoices(f fileData) {
+	s.learningPath = max(0, f.LearningPath)
+	if f.Position != "" {
+		s.position, s.step = f.Position, f.Step
+	}
+	if len(f.Files) > 0 {
+		s.files = f.Files
+	}
 }
 
 func parseState(name string) State {

@@ -8,6 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"lockstep/internal/cmdline"
+	"lockstep/internal/i18n"
+	"lockstep/tui/internal/tempfile"
+	"lockstep/tui/internal/workfile"
 )
 
 // State is the user's progress in a lesson.
@@ -32,7 +37,8 @@ type Store struct {
 	position     string
 	step         int
 	notice       string
-	newer        bool // the file has a newer format and must not be overwritten
+	failure      error // why the latest save failed, or nil
+	newer        bool  // the file has a newer format and must not be overwritten
 }
 
 // Path returns the default location of the progress file, or "" if the user has no configuration directory.
@@ -44,11 +50,20 @@ func Path() string {
 	return filepath.Join(dir, "lockstep", "progress.json")
 }
 
-// Open reads progress from a file, which need not exist.
+// Open reads progress from a file, which need not exist. [Store.Notice] then tells whether it can be saved.
 func Open(path string) *Store {
 	s := &Store{path: path, lessons: map[string]State{}}
-	if errors.As(s.merge(), new(unreadableError)) {
-		s.update(func() {}) // backs up the file; a failure is reported by the next save
+	if path == "" {
+		return s
+	}
+	tempfile.RemoveAbandoned(filepath.Dir(path))
+	switch err := s.merge(); {
+	case errors.As(err, new(unreadableError)):
+		s.update(func() {}) // backs up the file, and records any failure
+	case err != nil:
+		s.failure = err
+	default:
+		s.failure = s.probe()
 	}
 	return s
 }
@@ -56,8 +71,18 @@ func Open(path string) *Store {
 // Newer reports whether the file has the format of a newer version of Lockstep, in which case nothing is saved.
 func (s *Store) Newer() bool { return s.newer }
 
-// Notice returns a message explaining that an unreadable file was backed up, or "" if none was.
-func (s *Store) Notice() string { return s.notice }
+// Notice returns a message explaining that progress is not being saved, or that an unreadable file was backed up. It
+// returns "" if neither is the case.
+func (s *Store) Notice() string {
+	switch {
+	case s.newer:
+		return msg.T("progress.newer", "file", s.path)
+	case s.failure != nil:
+		dir := cmdline.Current().DisplayPath(filepath.Dir(s.path))
+		return i18n.JoinSentences(s.notice, msg.T("progress.unsaved", "dir", dir, "why", workfile.Cause(s.failure)))
+	}
+	return s.notice
+}
 
 // Fresh reports whether the user appears to be new: no lesson has any progress, and the file was neither unreadable nor
 // written by a newer version.

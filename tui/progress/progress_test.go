@@ -1,6 +1,7 @@
 package progress
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -56,7 +57,7 @@ func TestTwoStoresMerge(t *testing.T) {
 }
 
 func TestDamagedFileIsBackedUp(t *testing.T) {
-	for _, text := range []string{"", "no JSON", `{"version": 1,}`, "\ufeff{}", `{"version": "x"}`, `[]`, `{"version": 1, "lessons": 7}`, `{"version": 1, "lessons": {"herd": "half"}}`} {
+	for _, text := range []string{"", "no JSON", `{"version": 1,}`, `{"version": "x"}`, `[]`, `{"version": 1, "lessons": 7}`, `{"version": 1, "lessons": {"herd": "half"}}`} {
 		path := filepath.Join(t.TempDir(), "progress.json")
 		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
@@ -77,6 +78,36 @@ func TestDamagedFileIsBackedUp(t *testing.T) {
 		if Open(path).Of("herd") != Done {
 			t.Errorf("%q: not saved", text)
 		}
+	}
+}
+
+// Notepad and PowerShell save files in these encodings.
+func TestByteOrderMark(t *testing.T) {
+	const text = `{"version": 1, "lessons": {"herd": "done"}}`
+	for _, data := range []string{"\ufeff" + text, "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"} {
+		path := filepath.Join(t.TempDir(), "progress.json")
+		if err := os.WriteFile(path, []byte(data), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		if s := Open(path); s.Of("herd") != Done || s.Notice() != "" {
+			t.Errorf("%q: herd is %v, with the notice %q", data, s.Of("herd"), s.Notice())
+		}
+	}
+}
+
+func TestUnsavedPositionOutlastsTheFile(t *testing.T) {
+	s := Open(filepath.Join(t.TempDir(), "progress.json"))
+	s.SetPosition("saved")
+	lock := s.path + ".lock"
+	if err := errors.Join(os.Remove(lock), os.Mkdir(lock, 0o755)); err != nil {
+		t.Fatal(err)
+	}
+	if s.SetPosition("unsaved") == nil || !strings.Contains(s.Notice(), "Cannot save your progress") {
+		t.Errorf("without a lock file, the notice is %q", s.Notice())
+	}
+	os.Remove(lock)
+	if err := s.Reach("herd", Done); err != nil || s.Notice() != "" || Open(s.path).Position() != "unsaved" {
+		t.Errorf("the next save gives %v, the notice %q and the position %q", err, s.Notice(), Open(s.path).Position())
 	}
 }
 

@@ -39,13 +39,12 @@ func (q *Question) Keys() string {
 	if len(q.question.Choices) == 0 {
 		return Format(q.look, "keys.typed")
 	}
-	if !q.question.Numbered() {
-		return Format(q.look, "keys.numbers")
-	}
 	return Format(q.look, "keys.choices")
 }
 
 // Key handles a key press and returns the answer, or "" if the user has not answered yet. The caller must handle Esc.
+//
+// A digit only selects a choice. If it also submitted, the Enter that most users add would skip the next step.
 func (q *Question) Key(k tea.KeyMsg) string {
 	name := k.String()
 	if len(q.question.Choices) == 0 {
@@ -67,30 +66,28 @@ func (q *Question) Key(k tea.KeyMsg) string {
 		if n, err := strconv.Atoi(name); err != nil {
 			return ""
 		} else if !q.question.Numbered() {
-			return q.typeDigit(name)
+			q.typeDigit(name)
 		} else if n > 0 && n <= len(q.question.Choices) {
-			return q.question.Choices[n-1]
+			q.selected = n - 1
 		}
 	}
 	return ""
 }
 
-// typeDigit handles a digit key when the choices are numbers. It selects the first choice that starts with the digits
-// typed so far. If that choice matches exactly and no later choice starts with the same digits, typeDigit returns it as
-// the answer. Otherwise it returns "".
-func (q *Question) typeDigit(name string) string {
+// typeDigit handles a digit key when the choices are numbers. It selects the choice that equals the digits typed so
+// far, or else the first that starts with them.
+func (q *Question) typeDigit(name string) {
 	for _, q.digits = range []string{q.digits + name, name} {
 		hasPrefix := func(choice string) bool { return strings.HasPrefix(choice, q.digits) }
 		if i := slices.IndexFunc(q.question.Choices, hasPrefix); i >= 0 {
 			q.selected = i
-			if q.question.Choices[i] == q.digits && !slices.ContainsFunc(q.question.Choices[i+1:], hasPrefix) {
-				return q.digits
+			if exact := slices.Index(q.question.Choices, q.digits); exact >= 0 {
+				q.selected = exact
 			}
-			return ""
+			return
 		}
 	}
 	q.digits, q.unknown = "", name
-	return ""
 }
 
 // Click selects the choice on the given line of the box. If that choice was already selected, Click returns it as the

@@ -12,9 +12,12 @@ import (
 var style = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 
 // Width returns the number of cells that a line takes. Sequences that set a text style take none.
-func Width(line string) int {
-	if strings.Contains(line, "\x1b") {
-		line = style.ReplaceAllString(line, "")
+func Width(line string) int { return uniseg.StringWidth(WithoutStyles(line)) }
+
+// WithoutStyles removes the sequences that set a text style, but no others.
+func WithoutStyles(line string) string {
+	if !strings.Contains(line, "\x1b") {
+		return line
 	}
-	return uniseg.StringWidth(line)
+	return style.ReplaceAllString(line, "")
 }

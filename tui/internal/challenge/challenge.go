@@ -14,6 +14,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
 )
@@ -46,8 +47,9 @@ type Model struct {
 	site  string // base URL of links, or ""
 	w, h  int
 
+	help     help.Sheet
 	selected int    // index of the selected option
-	notice   string // shown until the next move
+	notice   string // shown until the next move or, after a win, the next key press
 	nudged   bool   // the first hint for this position has been shown
 	fullCode bool   // the code and the whole log fill the screen
 	scroll   int    // first visible row of the full code
@@ -68,9 +70,6 @@ func (m *Model) Init() tea.Cmd { return nil }
 
 // SetSize sets the size of the screen.
 func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
-
-// Notify shows a message until the next move.
-func (m *Model) Notify(text string) { m.notice = text }
 
 // An option is a line of the menu: a move or, after a win, a message to the app.
 type option struct {
@@ -104,11 +103,25 @@ func (m *Model) options() (all []option) {
 // endsItem reports whether Enter continues the course. The options are then chosen only by number.
 func (m *Model) endsItem() bool { return m.Item != nil && m.Position.Outlook == check.Won }
 
-// Update handles a key press.
+// Update handles a key press or a change of language.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if _, ok := msg.(i18n.LanguageChanged); ok {
+		selected := m.selected
+		m.show(m.Position.Moves)
+		m.selected = selected
+	}
+	if m.help.Update(msg) {
+		return nil
+	}
 	k, ok := msg.(tea.KeyMsg)
 	if !ok || k.Paste {
 		return nil
+	}
+	if k.Type == tea.KeyCtrlG {
+		m.fullCode = false // the hint is shown beside the moves
+	}
+	if m.win != nil {
+		m.notice = ""
 	}
 	if m.fullCode {
 		m.handleCodeKey(k.String())
@@ -133,7 +146,7 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		m.show(moves[:max(0, len(moves)-1)])
 	case "r":
 		m.show(nil)
-	case "h", "?":
+	case "h", "?", "ctrl+g":
 		m.hint()
 	case "c":
 		m.fullCode, m.scroll = true, 0
@@ -142,7 +155,6 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return send(player.Link(m.Challenge.Link(m.site, moves)))
 	case "L":
 		i18n.Use(i18n.NextLanguage())
-		m.show(moves)
 	case "q", "esc":
 		return send(Quit{})
 	default:

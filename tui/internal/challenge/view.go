@@ -11,6 +11,8 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/tui/internal/boardview"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 )
 
@@ -18,9 +20,21 @@ const minWidth, minHeight = 60, 20
 
 // View renders the screen.
 func (m *Model) View() string {
+	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.helpLines), "\n")
+}
+
+func (m *Model) helpLines(w int) []string {
+	keys := messages.T("help")
+	if m.win != nil {
+		keys += "\n" + messages.T("help.won")
+	}
+	return slices.Concat(look.Wrap(messages.T("rules"), w), []string{""}, help.Table(m.look, keys, w))
+}
+
+func (m *Model) lines() []string {
 	l, p := m.look, m.Position
 	if m.w < minWidth || m.h < minHeight {
-		return strings.Join(l.FitAll(look.Wrap(messages.T("small", "w", minWidth, "h", minHeight), m.w), m.w, m.h), "\n")
+		return keybar.TooSmall(l, messages.T("small", "w", minWidth, "h", minHeight), m.w, m.h)
 	}
 	title := i18n.Text(m.Challenge.Title)
 	if m.Item != nil {
@@ -41,7 +55,7 @@ func (m *Model) View() string {
 		body = m.playView(room)
 	}
 	lines := slices.Concat([]string{header}, l.FitAll(body, m.w, room), []string{m.footer()})
-	return strings.Join(l.FitAll(lines, m.w, m.h), "\n")
+	return l.FitAll(lines, m.w, m.h)
 }
 
 // playView renders the goal and the code, above the menu and the log. In a wide window, the picture is beside them.
@@ -69,10 +83,10 @@ func (m *Model) playView(h int) []string {
 // winView renders the verdict, the board and the ways to continue.
 func (m *Model) winView(h int) []string {
 	verdict := append(m.paragraph(look.Holder, m.Position.Verdict[0], m.w), m.paragraph(look.Voice, m.win.Run.Cause, m.w)...)
-	if m.notice != "" {
-		verdict = m.paragraph(look.Waiter, m.notice, m.w)
-	}
 	menu, _ := m.menu(h)
+	if m.notice != "" {
+		menu = append(menu, m.paragraph(look.Waiter, m.notice, m.w)...)
+	}
 	return slices.Concat(verdict, m.win.Render(m.look, m.w, h-len(verdict)-len(menu)), menu)
 }
 
@@ -151,7 +165,7 @@ func (m *Model) recentEvents(w, h int) []string {
 // footer renders as many key hints as fit.
 func (m *Model) footer() string {
 	if m.fullCode {
-		return m.look.KeyBar([]look.KeyHint{keyHint("↑/↓", "key.scroll")}, keyHint("esc", "key.back"), m.w)
+		return keybar.Draw(m.look, m.w, keyHint("↑/↓", "key.scroll"), keybar.Help(), keybar.Back())
 	}
 	hints := []look.KeyHint{keyHint("1-9", "key.choose"), keyHint("h", "key.hint"), keyHint("u", "key.undo"),
 		keyHint("r", "key.restart"), keyHint("c", "key.code"), keyHint("y", "key.link")}
@@ -162,7 +176,7 @@ func (m *Model) footer() string {
 	if m.endsItem() {
 		hints = slices.Insert(hints, 0, look.KeyHint{Key: "enter", Label: course.ContinueLabel()})
 	}
-	return m.look.KeyBar(hints, keyHint("esc", "key.leave"), m.w)
+	return keybar.Draw(m.look, m.w, append(hints, keybar.Help(), keyHint("esc", "key.leave"))...)
 }
 
 func keyHint(key, label string) look.KeyHint { return look.KeyHint{Key: key, Label: messages.T(label)} }

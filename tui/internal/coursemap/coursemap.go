@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
 	"lockstep/tui/progress"
@@ -42,12 +43,12 @@ type Model struct {
 	locks    string // directory of the user's answers
 	w, h     int
 
+	help     help.Sheet
 	page     page
 	item     *course.Item // the selected item; nil selects the end of the course
 	next     *course.Item // the item that follows the summary page, or nil
 	firstRow int          // the line on which the page's list was last drawn
 	notice   string       // shown until the next key press
-	warned   bool         // the user has been told that progress is not being saved
 }
 
 // New returns a screen that shows the map, ready to continue where the user left off.
@@ -57,9 +58,6 @@ func New(l *look.Look, store *progress.Store, locks string) *Model {
 	if store.Fresh() && store.Position() == "" {
 		m.page = welcomePage
 	}
-	if store.Newer() {
-		m.notice, m.warned = browserText.T("progress.newer"), true
-	}
 	return m
 }
 
@@ -68,9 +66,6 @@ func (m *Model) Init() tea.Cmd { return nil }
 
 // SetSize sets the size of the screen.
 func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
-
-// Notify shows a message until the next key press.
-func (m *Model) Notify(text string) { m.notice = text }
 
 // Finished reports whether the user has finished an item, in the course or elsewhere. The key of a lesson is solved if
 // its exercise is, so a lesson that was unfinished at that time is stored as opened under the item's ID.
@@ -140,13 +135,14 @@ func (m *Model) savePosition(it *course.Item) {
 	if it != nil {
 		position = it.ID()
 	}
-	if err := m.progress.SetPosition(position); err != nil && !m.warned {
-		m.notice, m.warned = browserText.T("progress.unsaved", "why", err.Error()), true
-	}
+	m.progress.SetPosition(position) // the app reports a failure
 }
 
 // Update handles a key or the mouse.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if m.help.Update(msg) {
+		return nil
+	}
 	switch msg := msg.(type) {
 	case tea.KeyMsg:
 		if !msg.Paste {
@@ -155,6 +151,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		}
 	case tea.MouseMsg:
 		return m.handleMouse(msg)
+	case i18n.LanguageChanged:
+		m.notice = ""
 	}
 	return nil
 }
@@ -177,8 +175,14 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		} else {
 			m.showMap()
 		}
-	case "m", "esc":
+	case "m":
 		m.showMap()
+	case "esc":
+		if !m.isHome() {
+			m.showMap()
+		}
+	case "?":
+		m.help.Open()
 	case "l", "/":
 		return send(Library{})
 	case "L":
@@ -233,6 +237,9 @@ func (m *Model) proceed() tea.Cmd {
 	}
 	return nil
 }
+
+// isHome reports whether the page is the one on which the program starts.
+func (m *Model) isHome() bool { return m.page == mapPage || m.page == welcomePage }
 
 func (m *Model) showMap() { m.page, m.item = mapPage, m.resume() }
 

@@ -1,20 +1,22 @@
 package coursemap
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/prose"
 )
 
 var (
-	courseText  = i18n.Area("course")
-	messages    = i18n.Area("tui")
-	browserText = i18n.Area("browser")
+	courseText = i18n.Area("course")
+	messages   = i18n.Area("tui")
 )
 
 const (
@@ -60,7 +62,7 @@ func (m *Model) View() string {
 		hints = s.drawMap()
 	case welcomePage:
 		s.add(s.markdown(courseText.T("pitch") + "\n\n" + s.item.Introduction())...)
-		hints = []look.KeyHint{s.enterHint(), hint("m", "map"), hint("l", "library"), s.languageHint()}
+		hints = []look.KeyHint{s.enterHint(), hint("m", "map"), hint("l", "library"), keybar.Language(s.look)}
 	case chapterPage:
 		title, hints = m.item.Chapter.Heading(), s.drawChapter()
 	case summaryPage:
@@ -73,14 +75,20 @@ func (m *Model) View() string {
 	header := " " + m.look.Paint(look.Title, m.look.Transliterate("Lockstep › "+title))
 	header = m.look.Fit(header, max(0, m.w-look.Width(status)-1)) + m.look.Paint(look.Faint, status)
 
-	var footer []string
+	var notice []string
 	if m.notice != "" {
-		footer = look.Indent(m.look.Wrap(look.Waiter, m.notice, max(1, m.w-2)))
+		notice = look.Indent(m.look.Wrap(look.Waiter, m.notice, max(1, m.w-2)))
 	}
-	footer = append(footer, m.look.KeyBar(hints, hint("q", "quit"), m.w))
-	body := m.look.FitAll(s.lines, m.w, max(0, m.h-1-len(footer)))
-	return strings.Join(m.look.FitAll(slices.Concat([]string{header}, body, footer), m.w, m.h), "\n")
+	if m.h == 0 {
+		return ""
+	}
+	body := m.look.FitAll(s.lines, m.w, max(0, m.h-2-len(notice)))
+	lines := m.look.FitAll(slices.Concat([]string{header}, body, notice), m.w, m.h-1)
+	lines = append(lines, keybar.Draw(m.look, m.w, append(hints, keybar.Help(), hint("q", "quit"))...))
+	return strings.Join(m.help.Over(m.look, lines, m.w, m.helpLines), "\n")
 }
+
+func (m *Model) helpLines(w int) []string { return help.Table(m.look, messages.T("help.course"), w) }
 
 func hint(key, label string) look.KeyHint {
 	return look.KeyHint{Key: key, Label: messages.T("course.key." + label)}
@@ -136,16 +144,9 @@ func (s *sheet) drawMap() []look.KeyHint {
 		s.add(s.look.Wrap(look.Key, course.AdditionsNotice(), s.width)...)
 	}
 	s.addNext(s.item)
-	s.add(s.look.Wrap(look.Faint, i18n.JoinSentences(messages.T("course.saved"), i18n.Credit()), s.width)...)
-	return []look.KeyHint{s.enterHint(), hint("↑/↓", "choose"), hint("l", "library"), s.languageHint()}
-}
-
-func (s *sheet) languageHint() look.KeyHint {
-	language := i18n.LanguageName(i18n.NextLanguage())
-	if s.look.Signs == look.ASCII {
-		language = i18n.NextLanguage()
-	}
-	return look.KeyHint{Key: "L", Label: language}
+	saving := cmp.Or(s.progress.Notice(), messages.T("course.saved"))
+	s.add(s.look.Wrap(look.Faint, i18n.JoinSentences(saving, i18n.Credit()), s.width)...)
+	return []look.KeyHint{s.enterHint(), hint("↑/↓", "choose"), hint("l", "library"), keybar.Language(s.look)}
 }
 
 func (s *sheet) drawChapter() []look.KeyHint {

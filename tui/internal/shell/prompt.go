@@ -38,20 +38,43 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		m.printLimits()
 	case tea.KeyCtrlC:
 		m.interrupt()
+		if m.isUnfinished() { // the app quits on a second Ctrl-C
+			m.askToLeave("Ctrl-C")
+		}
+	case tea.KeyCtrlG:
+		return m.hint()
 	case tea.KeyCtrlZ:
 		return tea.Suspend
 	case tea.KeyEsc:
-		if leaving || !m.Busy() && (m.commands == 0 || m.progress.Solved) {
-			return send(Quit{})
-		}
-		m.notice, m.leaving = messages.T("leave"), true
+		return m.leave("Esc", leaving)
 	default:
-		if msg.Type == tea.KeyCtrlD && !m.Busy() {
-			return send(Quit{})
+		if msg.Type == tea.KeyCtrlD && m.input.String() == "" {
+			return m.leave("Ctrl-D", leaving)
 		}
 		m.input.Key(msg)
 	}
 	return nil
+}
+
+// leave closes the screen. If that would lose work and the user has not confirmed, it asks for the key again.
+func (m *Model) leave(key string, confirmed bool) tea.Cmd {
+	if confirmed || !m.Busy() {
+		return send(Quit{})
+	}
+	m.askToLeave(key)
+	return nil
+}
+
+func (m *Model) askToLeave(key string) { m.notice, m.leaving = messages.T("leave", "key", key), true }
+
+// hint runs the task's hint command, and leaves the prompt as it is.
+func (m *Model) hint() tea.Cmd {
+	if m.task == nil {
+		return nil
+	}
+	m.scroll = 0
+	m.queue = append(m.queue, execute("hint"))
+	return m.startJob()
 }
 
 // interrupt cancels the running and waiting commands or, if there are none, clears the prompt.

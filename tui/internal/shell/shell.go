@@ -16,6 +16,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -56,12 +57,14 @@ type Model struct {
 	history []string
 	recall  int    // index of the history line in the prompt, or len(history) for the draft
 	draft   string // the line that was being typed before the history was opened
-	notice  string // replaces the key bar until the next key press
-	leaving bool   // the last key was Esc, and another closes the screen
+	notice  string // shown above the prompt until the next key press
+	help    help.Sheet
+	leaving bool // the user has been asked whether to leave, and the same key again closes the screen
 
-	output []paragraph
-	scroll int // number of output lines below the visible ones
-	reveal int // number of latest paragraphs whose start the next View scrolls to
+	output     []paragraph
+	scroll     int // number of output lines below the visible ones
+	introduced int // number of paragraphs of the introduction, with which the output starts
+	reveal     int // number of latest paragraphs whose start the next View scrolls to
 }
 
 // A job uses the session, and returns the entries to show.
@@ -92,12 +95,9 @@ func New(ctx context.Context, session *scenarios.Shell, saved *scenarios.Recordi
 	m := &Model{look: l, session: session, task: session.Task(), real: session.Real(), input: textedit.NewLine("", maxInput)}
 	m.ctx, m.stop = context.WithCancel(ctx)
 	m.snapshot = takeSnapshot(session)
-	switch {
-	case m.task != nil:
-		m.print(look.Normal, m.task.Introduction())
-	case saved == nil:
-		m.print(look.Normal, messages.T("introduction"))
-	default:
+	if m.task != nil || saved == nil {
+		m.printIntroduction()
+	} else {
 		m.queue = []job{func(ctx context.Context, s *scenarios.Shell) ([]scenarios.ShellEntry, error) {
 			err := s.Load(ctx, saved)
 			return slices.Clone(s.Entries()), err
@@ -120,12 +120,26 @@ func (m *Model) Init() tea.Cmd { return tea.Batch(m.startJob(), m.schedulePoll()
 // Close cancels the running command and closes the session.
 func (m *Model) Close() {
 	m.stop()
-	m.mu.Lock()
+	if !m.lockSoon() {
+		return
+	}
 	defer m.mu.Unlock()
 	if m.session != nil {
 		m.session.Close()
 		m.session = nil
 	}
+}
+
+// lockSoon locks the session. It reports false if a canceled command does not release it in time, because that must not
+// keep the program from ending.
+func (m *Model) lockSoon() bool {
+	const timeout, retry = 2 * time.Second, 5 * time.Millisecond
+	for start := time.Now(); !m.mu.TryLock(); time.Sleep(retry) {
+		if time.Since(start) > timeout {
+			return false
+		}
+	}
+	return true
 }
 
 // SetSize sets the size of the screen.
@@ -137,21 +151,25 @@ func (m *Model) Task() *scenarios.ShellTask { return m.task }
 // Progress returns the progress in the task, and the number of commands that the user has in effect.
 func (m *Model) Progress() (scenarios.TaskProgress, int) { return m.progress, m.commands }
 
-// Notify shows a message in the output.
-func (m *Model) Notify(text string) { m.print(look.Bad, text) }
+// Busy reports whether leaving would lose work: a command that is running or being typed, or an unfinished session.
+func (m *Model) Busy() bool { return m.running() || m.input.String() != "" || m.isUnfinished() }
 
-// Busy reports whether Ctrl-C has a command to cancel or a line to clear.
-func (m *Model) Busy() bool { return m.running() || m.input.String() != "" }
+func (m *Model) isUnfinished() bool { return m.commands > 0 && !m.progress.Solved }
 
 func (m *Model) running() bool { return m.cancel != nil && !m.polling || len(m.queue) > 0 }
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if m.help.Update(msg) {
+		return nil
+	}
 	switch msg := msg.(type) {
 	case tea.KeyMsg:
 		return m.handleKey(msg)
 	case tea.MouseMsg:
 		m.scrollBy(map[tea.MouseButton]int{tea.MouseButtonWheelUp: 3, tea.MouseButtonWheelDown: -3}[msg.Button])
+	case i18n.LanguageChanged:
+		return m.retranslate()
 	case jobDone:
 		if msg.model == m {
 			return m.finishJob(msg)
@@ -162,6 +180,17 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		}
 	}
 	return nil
+}
+
+// retranslate redraws the picture, and the introduction if it is the only output. Later output is a record of the
+// session, and keeps its language.
+func (m *Model) retranslate() tea.Cmd {
+	m.notice, m.leaving = "", false
+	if m.introduced > 0 && len(m.output) == m.introduced {
+		m.printIntroduction()
+	}
+	m.queue = append(m.queue, func(context.Context, *scenarios.Shell) ([]scenarios.ShellEntry, error) { return nil, nil })
+	return m.startJob() // every job ends with a new snapshot
 }
 
 // execute returns the job for a line of input.

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -9,6 +10,8 @@ import (
 	"lockstep/internal/limits"
 	"lockstep/mistake"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -32,6 +35,17 @@ func (m *Model) print(role look.Role, text string) {
 		m.output = append(m.output, paragraph{role, mistake.Visible(line)})
 	}
 	m.output = m.output[max(0, len(m.output)-maxParagraphs):]
+}
+
+// printIntroduction starts the output afresh.
+func (m *Model) printIntroduction() {
+	text := messages.T("introduction")
+	if m.task != nil {
+		text = m.task.Introduction()
+	}
+	m.output = nil
+	m.print(look.Normal, text)
+	m.introduced = len(m.output)
 }
 
 // printEntry prints a command and its output. If the task has a new step, that is left to the top of the screen.
@@ -60,14 +74,24 @@ func (m *Model) scrollBy(delta int) { m.scroll = max(0, m.scroll+delta) }
 
 // View renders the screen.
 func (m *Model) View() string {
+	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.helpLines), "\n")
+}
+
+func (m *Model) helpLines(w int) []string { return help.Table(m.look, messages.T("help"), w) }
+
+func (m *Model) lines() []string {
 	l := m.look
 	if m.w < minWidth || m.h < minHeight {
-		return strings.Join(l.FitAll(look.Wrap(messages.T("small", "w", minWidth, "h", minHeight), m.w), m.w, m.h), "\n")
+		return keybar.TooSmall(l, cmp.Or(m.notice, messages.T("small", "w", minWidth, "h", minHeight)), m.w, m.h)
 	}
 	if m.Item.Hides(course.Timers) {
 		m.scene.HideTimers()
 	}
 	top := append([]string{m.header()}, m.goalLines()...)
+	var notice []string
+	if m.notice != "" {
+		notice = look.Indent(l.Wrap(look.Fresh, m.notice, m.w-2))
+	}
 	h, right := m.h-len(top)-2, min(m.w/2, maxTopologyWidth)
 	if m.task != nil && m.w < minSplitWidth { // the picture goes above the output, without its blank lines
 		picture := topology.Draw(m.scene, l, m.w, h/2+2, nil).Lines()
@@ -75,6 +99,7 @@ func (m *Model) View() string {
 		top = append(top, picture...)
 		h, right = h-len(picture), 0
 	}
+	h = max(2, h-len(notice))
 	output, title := m.outputLines(m.w-right-2, h-2), messages.T("output")
 	if m.scroll > 0 {
 		title = l.Transliterate(messages.N("output.scrolled", m.scroll))
@@ -82,7 +107,8 @@ func (m *Model) View() string {
 	body := look.Beside(l.Box(title, output, m.w-right, h, true),
 		l.Box(messages.T("tree"), topology.Draw(m.scene, l, max(0, right-2), h-2, nil).Lines(), right, h, false))
 	prompt := " " + l.Paint(look.Key, told.ShellPrompt) + m.input.View(l, m.w-len(told.ShellPrompt)-2)
-	return strings.Join(l.FitAll(slices.Concat(top, body, []string{prompt, m.footer()}), m.w, m.h), "\n")
+	bottom := append(notice, prompt, m.footer())
+	return l.FitAll(append(l.FitAll(append(top, body...), m.w, m.h-len(bottom)), bottom...), m.w, m.h)
 }
 
 func (m *Model) header() string {
@@ -135,11 +161,8 @@ func (m *Model) outputLines(w, h int) []string {
 	return visible
 }
 
-// footer renders a notice, or as many key hints as fit.
+// footer renders as many key hints as fit.
 func (m *Model) footer() string {
-	if m.notice != "" {
-		return " " + m.notice
-	}
 	hints := []look.KeyHint{keyHint("help", "key.help"), keyHint("tab", "key.complete"), keyHint("↑/↓", "key.history"), keyHint("pgup", "key.scroll")}
 	if m.progress.Solved && limits.OfTask(m.task) != nil {
 		hints = slices.Insert(hints, 0, look.KeyHint{Key: "ctrl+o", Label: limits.Label()})
@@ -154,7 +177,7 @@ func (m *Model) footer() string {
 	case m.task != nil && !m.progress.Solved:
 		hints = slices.Insert(hints, 0, keyHint("hint", "key.hint"))
 	}
-	return m.look.KeyBar(hints, keyHint("esc", "key.leave"), m.w)
+	return keybar.Draw(m.look, m.w, append(hints, keyHint("f1", "key.keys"), keyHint("esc", "key.leave"))...)
 }
 
 func keyHint(key, label string) look.KeyHint { return look.KeyHint{Key: key, Label: messages.T(label)} }

@@ -1,4 +1,4 @@
-package tui
+package terminal
 
 import (
 	"reflect"
@@ -12,7 +12,7 @@ func TestConsoleKeys(t *testing.T) {
 	character := func(r rune, alt bool) tea.KeyMsg { return tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: alt} }
 	enter, pastedEnter := tea.KeyMsg{Type: tea.KeyEnter}, tea.KeyMsg{Type: tea.KeyEnter, Paste: true}
 	const typing, drawing = 80 * time.Millisecond, time.Second
-	var keys consoleKeys
+	var pastes pasteDetector
 	now := time.Unix(0, 0)
 	for _, c := range []struct {
 		what      string
@@ -31,13 +31,10 @@ func TestConsoleKeys(t *testing.T) {
 		{"an Enter typed just after it", 0, enter, enter},
 	} {
 		now = now.Add(c.after)
-		if got := keys.convert(c.msg, now, true); !reflect.DeepEqual(got, c.want) {
+		if got := fromWindowsConsole(pastes.mark(c.msg, now)); !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: got %#v, want %#v", c.what, got, c.want)
 		}
 		now = now.Add(drawing)
-		keys.drawn(now)
-	}
-	if got := keys.convert(enter, now, false); !reflect.DeepEqual(got, enter) {
-		t.Errorf("outside the player, a quick Enter becomes %#v", got)
+		pastes.drawn(now)
 	}
 }

@@ -1,0 +1,134 @@
+// Package keybar lays out the last line of a screen, which names its keys. Whatever else happens, that line stays visible
+// and names a key that leaves.
+//
+// A bar is a line of hints, separated by two or more spaces. Each hint starts with its key, and may be styled.
+package keybar
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"lockstep/internal/i18n"
+	"lockstep/tui/look"
+)
+
+var messages = i18n.Area("tui")
+
+// Help returns the hint for the help, on a screen where "?" means something else.
+func Help() look.KeyHint { return look.KeyHint{Key: "f1", Label: messages.T("key.help")} }
+
+// Back returns the hint for Esc.
+func Back() look.KeyHint { return look.KeyHint{Key: "esc", Label: messages.T("key.back")} }
+
+// Language returns the hint for switching the language, which names the next language in that language.
+func Language(l *look.Look) look.KeyHint {
+	name := i18n.LanguageName(i18n.NextLanguage())
+	if l.Signs == look.ASCII && look.Width(name) != len(name) {
+		name = i18n.NextLanguage()
+	}
+	return look.KeyHint{Key: "f2", Label: name}
+}
+
+// Draw returns a bar of w cells. If the hints do not fit, it drops some as [Fit] does.
+func Draw(l *look.Look, w int, hints ...look.KeyHint) string {
+	drawn := make([]string, len(hints))
+	for i, hint := range hints {
+		drawn[i] = draw(l, hint)
+	}
+	return Fit(l, " "+strings.Join(drawn, "  "), w)
+}
+
+func draw(l *look.Look, h look.KeyHint) string {
+	return l.Paint(look.Key, l.Transliterate(h.Key)) + " " + l.Paint(look.Faint, h.Label)
+}
+
+// Append adds a hint to a bar of w cells, unless the bar already names its key.
+func Append(l *look.Look, bar string, hint look.KeyHint, w int) string {
+	hints := split(bar)
+	if slices.ContainsFunc(hints, func(h string) bool { return keyOf(h) == hint.Key }) {
+		return bar
+	}
+	return Fit(l, strings.Join(hints, "")+"  "+draw(l, hint), w)
+}
+
+// Fit makes a bar exactly w cells wide. It drops the last of the least essential hints until the rest fit.
+func Fit(l *look.Look, bar string, w int) string {
+	if look.Width(bar) <= w {
+		return l.Fit(bar, w)
+	}
+	hints := split(bar)
+	for rank := range leaves {
+		for i := len(hints) - 1; i >= 0 && look.Width(join(hints)) > w; i-- {
+			if ranks[keyOf(hints[i])] == rank {
+				hints[i] = strings.Join(stylePattern.FindAllString(hints[i], -1), "") // a style may span several hints
+			}
+		}
+	}
+	return l.Fit(join(hints), w)
+}
+
+// The ranks of hints, from the least to the most essential.
+const (
+	ordinary = iota
+	helps
+	switchesLanguage // the user may be unable to read any other hint
+	leaves
+)
+
+var ranks = map[string]int{"?": helps, "f1": helps, "f2": switchesLanguage, "esc": leaves, "q": leaves}
+
+var (
+	hintPattern  = regexp.MustCompile(` *[^ ]+( [^ ]+)*`)
+	stylePattern = regexp.MustCompile(`\x1b\[[0-9;]*m`)
+)
+
+// split returns the hints of a bar, each with the spaces before it.
+func split(bar string) []string { return hintPattern.FindAllString(bar, -1) }
+
+// join reverses split. It leaves one space before the first hint, even if earlier hints were dropped.
+func join(hints []string) string {
+	bar := strings.Join(hints, "")
+	plain := ansi.Strip(bar)
+	spaces := len(plain) - len(strings.TrimLeft(plain, " "))
+	return " " + strings.Replace(bar, " ", "", spaces)
+}
+
+func keyOf(hint string) string {
+	key, _, _ := strings.Cut(strings.TrimSpace(ansi.Strip(hint)), " ")
+	return key
+}
+
+// WithNotice draws a notice over the lines above the key bar, which is the last of the lines. The notice takes at most
+// half of them, and may be "". A box whose bottom border it would cover ends above it instead.
+func WithNotice(l *look.Look, lines []string, notice string, w int) []string {
+	if notice == "" || len(lines) == 0 {
+		return lines
+	}
+	rows := look.Indent(l.Wrap(look.Fresh, notice, w-2))
+	rows = l.FitAll(rows, w, min(len(rows), len(lines)/2))
+	bar := len(lines) - 1
+	visible, covered := slices.Clone(lines[:bar-len(rows)]), lines[bar-len(rows):bar]
+	isBorder := func(line string) bool {
+		return strings.HasPrefix(ansi.Strip(line), l.Signs.BottomLeft+l.Signs.Horizontal)
+	}
+	if i := slices.IndexFunc(covered, isBorder); i >= 0 && len(visible) > 0 {
+		visible[len(visible)-1] = covered[i]
+	}
+	return slices.Concat(visible, rows, lines[bar:])
+}
+
+// Plain renders a screen that has only a text and a key bar, as when the window is too small for anything else.
+func Plain(l *look.Look, text, bar string, w, h int) []string {
+	if h == 0 {
+		return nil
+	}
+	return append(l.FitAll(look.Wrap(text, w), w, h-1), Fit(l, bar, w))
+}
+
+// TooSmall renders a screen that says which window it needs, and how to leave.
+func TooSmall(l *look.Look, text string, w, h int) []string {
+	return Plain(l, text, Draw(l, w, Back()), w, h)
+}

@@ -1,0 +1,8 @@
+//go:build !unix
+
+package terminal
+
+import tea "github.com/charmbracelet/bubbletea"
+
+// replaceSuspend changes nothing, because Bubble Tea does not suspend on this system.
+func replaceSuspend(_ tea.Model, msg tea.Msg) tea.Msg { return msg }

@@ -1,0 +1,91 @@
+// Package terminal runs a Bubble Tea model in the terminal. It restores the terminal however the model ends: by quitting,
+// by a signal, by a panic, or by an interrupt while it hangs.
+package terminal
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"os"
+	"runtime"
+	"strings"
+	"time"
+
+	"github.com/atotto/clipboard"
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/x/ansi"
+)
+
+// Copy is the message that asks for a text to be copied to the clipboard.
+type Copy string
+
+// An Outcome says how a model's run ended.
+type Outcome struct {
+	Err error // nil if the model quit by itself
+	// Abandoned is true if the model is stuck or has panicked. Another goroutine may still be using it.
+	Abandoned bool
+}
+
+// Run runs a model until it quits or the context is canceled. The model's Update must change it in place. Signals must
+// arrive through the context.
+func Run(ctx context.Context, model tea.Model) Outcome {
+	w := &watchdog{model: model}
+	p := tea.NewProgram(&display{model: w, out: os.Stdout}, tea.WithContext(ctx), tea.WithAltScreen(), tea.WithMouseCellMotion(),
+		tea.WithoutSignalHandler(), tea.WithFPS(1), tea.WithFilter(replaceSuspend))
+	_, err := p.Run()
+	return Outcome{cmp.Or(w.err, err), w.isLate}
+}
+
+// display writes a model's view to the terminal as soon as it changes. This allows Bubble Tea's own renderer to run only
+// once a second. Its default of 60 times a second would keep the CPU busy while the app is idle.
+type display struct {
+	model  tea.Model
+	out    io.Writer
+	lines  []string // current contents of the terminal
+	pastes pasteDetector
+}
+
+func (d *display) Init() tea.Cmd { return d.model.Init() }
+
+func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	msg = d.pastes.mark(msg, time.Now())
+	if runtime.GOOS == "windows" {
+		if msg = fromWindowsConsole(msg); msg == nil {
+			return d, nil
+		}
+	}
+	var restoreMouse tea.Cmd
+	switch msg := msg.(type) {
+	case tea.WindowSizeMsg:
+		d.lines = nil // forces a full redraw
+	case tea.ResumeMsg, NotSuspended:
+		d.lines = nil
+		restoreMouse = tea.EnableMouseCellMotion // Bubble Tea restores the other modes
+	case Copy:
+		io.WriteString(d.out, ansi.SetSystemClipboard(string(msg)))
+		if runtime.GOOS == "windows" { // its classic console ignores that sequence
+			clipboard.WriteAll(string(msg)) // the app also prints the text at the end, in case this fails
+		}
+	}
+	_, cmd := d.model.Update(msg)
+	return d, tea.Batch(cmd, restoreMouse)
+}
+
+// View writes the changed lines to the terminal and returns the whole view.
+func (d *display) View() string {
+	view := d.model.View()
+	lines := strings.Split(view, "\n")
+	var changed strings.Builder
+	for i, line := range lines {
+		if i >= len(d.lines) || line != d.lines[i] {
+			changed.WriteString(ansi.CursorPosition(1, i+1) + line)
+		}
+	}
+	d.lines = lines
+	io.WriteString(d.out, changed.String())
+	d.pastes.drawn(time.Now())
+	return view
+}
+
+// NotSuspended is the message that follows a [tea.Suspend] that had no effect, because no shell could resume the program.
+type NotSuspended struct{}

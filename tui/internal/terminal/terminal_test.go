@@ -1,0 +1,230 @@
+//go:build unix
+
+package terminal
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"os/signal"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/x/ansi"
+	"github.com/creack/pty"
+
+	"lockstep/tui/internal/keytest"
+)
+
+// faulty is a model whose keys make it misbehave. It shows its latest message.
+type faulty struct{ view string }
+
+func (*faulty) Init() tea.Cmd  { return nil }
+func (f *faulty) View() string { return "ready\n" + f.view }
+
+func (f *faulty) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	f.view = fmt.Sprintf("%T", msg)
+	key, _ := msg.(tea.KeyMsg)
+	switch key.String() {
+	case "u":
+		panic("on purpose")
+	case "c":
+		return f, func() tea.Msg { panic("on purpose") }
+	case "h":
+		fmt.Print("hanging")
+		for {
+			time.Sleep(time.Hour)
+		}
+	case "ctrl+z":
+		return f, tea.Suspend
+	case "ctrl+c":
+		return f, tea.Quit
+	}
+	return f, nil
+}
+
+// TestMain runs a faulty model instead of the tests if LOCKSTEP_TEST_FAULTY is set.
+func TestMain(m *testing.M) {
+	if os.Getenv("LOCKSTEP_TEST_FAULTY") != "" {
+		ctx, _ := signal.NotifyContext(context.Background(), syscall.SIGTERM)
+		fmt.Println("Run:", Run(ctx, &faulty{}).Err)
+		os.Exit(0)
+	}
+	os.Exit(m.Run())
+}
+
+// A child is a process in a pseudo-terminal.
+type child struct {
+	*testing.T
+	*os.File
+	cmd     *exec.Cmd
+	written string
+	matched int // length of written up to the latest match
+}
+
+func start(t *testing.T, name string, args ...string) *child {
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // far longer than even a slow machine needs
+	t.Cleanup(cancel)
+	cmd := exec.CommandContext(ctx, name, args...)
+	cmd.Env = append(os.Environ(), "TERM=screen-256color", "LOCKSTEP_TEST_FAULTY=1")
+	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 24, Cols: 80})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { file.Close() })
+	c := &child{T: t, File: file, cmd: cmd}
+	c.await("ready")
+	return c
+}
+
+// await reads until want appears after the previous match.
+func (c *child) await(want string) {
+	c.Helper()
+	buf := make([]byte, 4096)
+	for !strings.Contains(c.written[c.matched:], want) {
+		n, err := c.Read(buf)
+		c.written += string(buf[:n])
+		if err != nil {
+			c.Fatalf("no %q in %q: %v", want, c.written[c.matched:], err)
+		}
+	}
+	c.matched += strings.Index(c.written[c.matched:], want) + len(want)
+}
+
+// expectEnd checks that the child restores the terminal, and then prints want.
+func (c *child) expectEnd(want string) {
+	c.Helper()
+	c.await(ansi.ResetModeAltScreenSaveCursor)
+	c.await(want)
+	io.Copy(io.Discard, c) // on Linux, reading a closed terminal returns an error
+	if err := c.cmd.Wait(); err != nil {
+		c.Fatalf("%v; it wrote %q", err, c.written)
+	}
+	for _, mode := range []string{"\x1b[?1049", "\x1b[?1002", "\x1b[?1006", "\x1b[?2004"} {
+		if on, off := strings.LastIndex(c.written, mode+"h"), strings.LastIndex(c.written, mode+"l"); on < 0 || off < on {
+			c.Errorf("%q: last switched on at %d, off at %d", mode, on, off)
+		}
+	}
+	if strings.LastIndex(c.written, ansi.ShowCursor) < strings.LastIndex(c.written, ansi.HideCursor) {
+		c.Error("the cursor stays hidden")
+	}
+}
+
+const ctrlC, ctrlZ = "\x03", "\x1a"
+
+func TestPanicRestoresTerminal(t *testing.T) {
+	for where, key := range map[string]string{"update": "u", "command": "c"} {
+		t.Run(where, func(t *testing.T) {
+			c := start(t, os.Args[0])
+			c.WriteString(key)
+			c.expectEnd("panic: on purpose")
+		})
+	}
+}
+
+func TestInterruptEndsAHang(t *testing.T) {
+	t.Parallel()
+	c := start(t, os.Args[0])
+	c.WriteString("h")
+	c.await("hanging")
+	c.WriteString("more keys\r" + ctrlC)
+	c.expectEnd(ErrStuck.Error())
+}
+
+func TestSignalEndsAHang(t *testing.T) {
+	t.Parallel()
+	c := start(t, os.Args[0])
+	c.WriteString("h")
+	c.await("hanging")
+	c.cmd.Process.Signal(syscall.SIGTERM)
+	c.expectEnd(context.Canceled.Error())
+}
+
+// The child leads its session, so nothing could resume it.
+func TestSuspendWithoutJobControl(t *testing.T) {
+	t.Parallel()
+	c := start(t, os.Args[0])
+	c.WriteString(ctrlZ)
+	c.await("NotSuspended")
+	c.await(ansi.SetModeMouseButtonEvent)
+	c.WriteString(ctrlC)
+	c.expectEnd("Run: <nil>")
+}
+
+func TestResumeRestoresTheMouse(t *testing.T) {
+	t.Parallel()
+	c := start(t, "bash", "-c", `set -m; "$0"; echo suspended; fg`, os.Args[0])
+	c.WriteString(ctrlZ)
+	c.await("suspended")
+	c.await(ansi.SetModeMouseButtonEvent)
+	c.WriteString(ctrlC)
+	c.expectEnd("Run: <nil>")
+}
+
+// slow is a model that records its keys, and waits for a signal before it handles "s".
+type slow struct {
+	faulty
+	keys    string
+	proceed chan struct{}
+}
+
+func (s *slow) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	key := msg.(tea.KeyMsg).String()
+	if key == "s" {
+		<-s.proceed
+	}
+	s.keys += key + " "
+	return s, nil
+}
+
+func TestLateModelMissesNoKey(t *testing.T) {
+	model := &slow{proceed: make(chan struct{})}
+	w := &watchdog{model: model}
+	_, awaitFrame := w.Update(keytest.Named("s"))
+	w.Update(keytest.Named("a"))
+	w.Update(keytest.Named("ctrl+c"))
+	close(model.proceed)
+	for w.isLate {
+		_, awaitFrame = w.Update(firstMessage(awaitFrame))
+	}
+	w.Update(deadline{finished: 3})
+	if model.keys != "s a ctrl+c " || errors.Is(w.err, ErrStuck) {
+		t.Errorf("the model got %q, and the error is %v", model.keys, w.err)
+	}
+}
+
+func firstMessage(cmd tea.Cmd) tea.Msg {
+	msg := cmd()
+	if batch, ok := msg.(tea.BatchMsg); ok {
+		return batch[0]()
+	}
+	return msg
+}
+
+// Changed lines are drawn immediately, and all lines are redrawn after a resize or resume.
+func TestChangesAreDrawnImmediately(t *testing.T) {
+	var out strings.Builder
+	d := &display{model: &faulty{}, out: &out}
+	first, second := ansi.CursorPosition(1, 1)+"ready", ansi.CursorPosition(1, 2)
+	for _, c := range []struct {
+		msg  tea.Msg
+		want string
+	}{
+		{tea.WindowSizeMsg{}, first + second + "tea.WindowSizeMsg"},
+		{keytest.Named("x"), second + "tea.KeyMsg"},
+		{keytest.Named("x"), ""},
+		{tea.ResumeMsg{}, first + second + "tea.ResumeMsg"},
+	} {
+		out.Reset()
+		d.Update(c.msg)
+		if d.View(); out.String() != c.want {
+			t.Errorf("after %T, drew %q, want %q", c.msg, out.String(), c.want)
+		}
+	}
+}

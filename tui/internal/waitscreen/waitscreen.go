@@ -1,0 +1,25 @@
+// Package waitscreen draws the screen that is shown while the user waits for a run to start.
+package waitscreen
+
+import (
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/keybar"
+	"lockstep/tui/look"
+)
+
+var messages = i18n.Area("tui")
+
+// View renders a title, a status and the key that cancels.
+func View(l *look.Look, sheet *help.Sheet, title, status string, w, h int) string {
+	lines := make([]string, h)
+	if h > 0 {
+		lines[0] = " " + l.Paint(look.Title, title)
+		lines[h/2] = " " + status
+		lines[h-1] = keybar.Draw(l, w, look.KeyHint{Key: "esc", Label: messages.T("stop")})
+	}
+	ownHelp := func(w int) []string { return look.Wrap(messages.T("help.waiting"), w) }
+	return strings.Join(sheet.Over(l, l.FitAll(lines, w, h), w, ownHelp), "\n")
+}

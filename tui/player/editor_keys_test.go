@@ -1,0 +1,42 @@
+package player
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/tui/internal/keytest"
+)
+
+// Every key returns at every position of a few short texts, and undo reverses what it has done.
+func TestEveryKeyAtEveryPosition(t *testing.T) {
+	commands := strings.Fields("esc ctrl+c ctrl+s ctrl+r ctrl+l ctrl+f ctrl+z ctrl+y f1")
+	send := func(d *driver, name string, times int) {
+		for range times {
+			d.m.Update(keytest.Named(name))
+		}
+	}
+	for _, text := range []string{"", " ", "a", " a b ", "\n \n", "锁\ne\u0301"} {
+		d, _ := openEditable(t, "herd")
+		d.press("E", "ctrl+end")
+		for d.editorText() != "" {
+			send(d, "ctrl+u", 1)
+		}
+		d.m.Update(keytest.Paste(text))
+		d.m.View()
+		for _, key := range slices.DeleteFunc(slices.Clone(keytest.All()), func(k tea.KeyMsg) bool { return slices.Contains(commands, k.String()) }) {
+			for position := range len([]rune(text)) + 1 {
+				send(d, "ctrl+home", 1)
+				send(d, "right", position)
+				if d.m.Update(key); d.editorText() != text {
+					send(d, "ctrl+z", 1)
+				}
+				if d.editorText() != text {
+					t.Fatalf("%v at %d of %q, undone, gives %q", key, position, text, d.editorText())
+				}
+			}
+		}
+	}
+}

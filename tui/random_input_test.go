@@ -1,0 +1,215 @@
+package tui
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/tui/internal/keytest"
+	"lockstep/tui/player"
+)
+
+// This file generates the input for TestRandomInput.
+
+// Inputs that are not messages.
+type (
+	waitForProgress struct{} // the timers that show the progress of background work fire
+	killAndRestart  struct{} // the program is killed, and started again with the same files
+)
+
+// An input is one action of the user.
+type input struct {
+	msg     tea.Msg
+	hurried bool // the next input arrives before this one's commands have finished
+}
+
+func (in input) String() (s string) {
+	switch msg := in.msg.(type) {
+	case tea.KeyMsg:
+		s = strconv.Quote(msg.String())
+		if msg.Paste {
+			s = fmt.Sprintf("paste(%+q)", string(msg.Runes))
+		}
+	case tea.MouseMsg:
+		s = fmt.Sprintf("mouse(%s,%d,%d)", msg, msg.X, msg.Y)
+	case tea.WindowSizeMsg:
+		s = fmt.Sprintf("resize(%dx%d)", msg.Width, msg.Height)
+	default:
+		s = strings.TrimPrefix(fmt.Sprintf("%T", msg), "tui.")
+	}
+	if in.hurried {
+		s += "&"
+	}
+	return s
+}
+
+var (
+	pastePieces = []string{"锁", "分布式锁，临时节点。", "😀", "👨‍👩‍👧", "❤️", "1️⃣", "🇨🇳", "👍🏽", "e\u0301", "\u200b", "\t", "\r", "\r\n", "\n",
+		"\x1b", "\x1b[31m", "\x1b[2J", "\x00", "\u009b", "\ufeff", "\u2028", "\u3000", " ", "    ", "x", "def acquire():", "pass", "# ", `"`,
+		"create /", "ls /", "get /", "1", "10s"}
+	shellLines = []string{"create /a", "create -e /lock x", "create -s -e /q-", "create /锁 数据", "create /😀 ❤️", "set / 👨‍👩‍👧", "ls -w /",
+		"get -w /a", "stat /a", "delete /a", "c2: create -e /b", "c3: ls /", "crash c1", "restart c1", "pause c2", "cut c1", "heal c1",
+		"expire c1", "sleep 10s", "undo", "reset", "hint", "solution", "goal", "help", "help all", "link", "next"}
+	editingKeys = strings.Fields(`left left right up down home end backspace delete enter tab shift+tab pgup pgdown ctrl+home ctrl+end
+		alt+left alt+right alt+d alt+backspace ctrl+w ctrl+k ctrl+u ctrl+t ctrl+z ctrl+y x`)
+	// commandKeys are the editor's keys that neither move the cursor nor edit.
+	commandKeys = strings.Fields("ctrl+s ctrl+r ctrl+g ctrl+l ctrl+f ctrl+o ctrl+c esc f1 f2")
+	// usefulKeys get further into a screen than uniformly random keys would.
+	usefulKeys = strings.Fields(`enter enter enter enter right right right right left up down down tab esc y n 1 2 3 4 5 6 7
+		h f f T z b s E w i ! c p G g t / F C m W L ? e d u S R V v o l j = f1 f2 ctrl+g`)
+)
+
+// The smallest window in which every screen is drawn.
+const fullWidth, fullHeight = 60, 20
+
+func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+func keys(names ...string) (all []tea.Msg) {
+	for _, name := range names {
+		all = append(all, keytest.Named(name))
+	}
+	return all
+}
+
+func size(w, h int) tea.WindowSizeMsg { return tea.WindowSizeMsg{Width: w, Height: h} }
+
+func randomSize(r *rand.Rand) tea.WindowSizeMsg {
+	switch r.IntN(8) {
+	case 0:
+		return size(1+r.IntN(70), 1+r.IntN(20))
+	case 1:
+		return pick(r, size(59, 24), size(60, 16), size(60, 18), size(200, 60), size(200, 18), size(60, 60))
+	case 2:
+		return size(60+r.IntN(141), 18+r.IntN(43))
+	}
+	return size(60+r.IntN(45), 18+r.IntN(10))
+}
+
+// An action makes a few inputs. It is chosen in proportion to its weight.
+type action struct {
+	weight int
+	inputs func() []tea.Msg
+}
+
+// nextInputs returns the inputs of a random action that suits the screen.
+func (s *session) nextInputs() []tea.Msg {
+	r := s.random
+	one := func(f func() tea.Msg) func() []tea.Msg { return func() []tea.Msg { return []tea.Msg{f()} } }
+	oneOf := func(names []string) func() []tea.Msg { return func() []tea.Msg { return keys(pick(r, names...)) } }
+	resize := one(func() tea.Msg { return randomSize(r) })
+	actions := []action{
+		{25, one(func() tea.Msg { return pick(r, keytest.All()...) })},
+		{8, s.randomClicks},
+		{4, one(s.randomPaste)},
+		{3, resize},
+		{2, s.solution},
+		{2, func() []tea.Msg { return keys("/", "a", pick(r, editingKeys...), pick(r, editingKeys...), "esc") }},
+		{1, one(func() tea.Msg { return pick[tea.Msg](r, waitForProgress{}, waitForProgress{}, killAndRestart{}) })},
+	}
+	if s.isSmall() {
+		actions = append(actions, action{20, resize})
+	}
+	if s.asksYesOrNo() {
+		actions = append(actions, action{60, oneOf([]string{"y", "n"})})
+	}
+	switch {
+	case isActive[*shellScreen](s.app):
+		actions = append(actions,
+			action{20, func() []tea.Msg {
+				return append(keys("ctrl+u"), keytest.Paste(pick(r, shellLines...)), keytest.Named("enter"))
+			}},
+			action{20, func() []tea.Msg { return keys("a", pick(r, editingKeys...), pick(r, editingKeys...)) }},
+			action{4, oneOf([]string{"esc", "ctrl+d", "ctrl+c", "ctrl+g", "f1", "f2"})})
+	case s.isEditing():
+		actions = append(actions,
+			action{35, oneOf(editingKeys)},
+			action{8, oneOf(commandKeys)},
+			action{3, func() []tea.Msg { return keys("esc", "y") }},
+			action{3, one(func() tea.Msg { return keytest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
+	default:
+		actions = append(actions, action{50, oneOf(usefulKeys)})
+	}
+	return choose(r, actions).inputs()
+}
+
+func choose(r *rand.Rand, actions []action) action {
+	total := 0
+	for _, a := range actions {
+		total += a.weight
+	}
+	n := r.IntN(total)
+	for n >= actions[0].weight {
+		n -= actions[0].weight
+		actions = actions[1:]
+	}
+	return actions[0]
+}
+
+// marker starts a pasted word that must then be found on disk.
+const marker = "marker"
+
+func (s *session) randomPaste() tea.Msg {
+	r, text := s.random, ""
+	for range r.IntN(6) {
+		text += pick(r, pastePieces...)
+	}
+	if r.IntN(4) == 0 {
+		text += strings.Repeat(pick(r, "x", "锁", "ab ", " "), r.IntN(90))
+	}
+	return keytest.Paste(text)
+}
+
+func (s *session) randomClicks() []tea.Msg {
+	r := s.random
+	m := tea.MouseMsg{X: r.IntN(s.app.w), Y: r.IntN(s.app.h), Button: tea.MouseButtonLeft}
+	if r.IntN(2) == 0 {
+		m.Button = tea.MouseButton(r.IntN(int(tea.MouseButton11) + 1))
+	}
+	if r.IntN(3) == 0 {
+		m.Action = pick(r, tea.MouseActionRelease, tea.MouseActionMotion)
+	}
+	if r.IntN(4) == 0 { // the key bar or the timeline
+		m.Y = max(0, s.app.h-1-r.IntN(2))
+	}
+	return slices.Repeat([]tea.Msg{m}, 1+r.IntN(2))
+}
+
+// solution returns inputs that bring the open item nearer to its end, which random keys rarely reach.
+func (s *session) solution() []tea.Msg {
+	switch top := s.app.top().(type) {
+	case *shellScreen:
+		if task := top.Task(); task != nil {
+			return append(keys("ctrl+e", "ctrl+u"), keytest.Paste("reset\n"+strings.Join(task.Solution, "\n")+"\n"))
+		}
+	case *challengeScreen:
+		return slices.Concat(keys("r"), slices.Repeat(keys("h", "h", "enter"), top.Position.Par))
+	case *player.Model:
+		if solution := top.Recording().Plan.Mend.Solution; s.isEditing() && solution != nil { // the old code becomes a string
+			return []tea.Msg{keytest.Named("ctrl+home"), keytest.Paste(solution.Inlined() + "\nr'''"),
+				keytest.Named("ctrl+end"), keytest.Paste("\n'''"), keytest.Named("ctrl+s")}
+		}
+	}
+	return slices.Repeat(keys("enter"), 8)
+}
+
+// isSafe reports whether an input cannot name a file outside the session's directory. Once a key may have opened a
+// prompt for a file name, separators are not typed on that screen. In the shell, completion must not produce "save".
+func (s *session) isSafe(msg tea.Msg) bool {
+	k, ok := s.app.translateClick(msg).(tea.KeyMsg)
+	if !ok {
+		return true
+	}
+	if isActive[*shellScreen](s.app) {
+		lines := strings.Split(s.frame, "\n")
+		mayStartSave := s.isSmall() || s.app.notice != "" || strings.Contains(strings.ToLower(lines[len(lines)-2]), "sa")
+		return k.Type != tea.KeyTab || !mayStartSave
+	}
+	if name := k.String(); (name == "W" || name == "o") && !s.isEditing() {
+		s.mayAskForFile[s.app.top()] = true
+	}
+	return !s.mayAskForFile[s.app.top()] || s.isEditing() || !strings.ContainsAny(string(k.Runes), `/\`)
+}
