@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"lockstep/internal/board"
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -171,12 +170,12 @@ func TestOnlyALineThatRanIsAtFault(t *testing.T) {
 	}
 }
 
-// TestPositionsArePlayable visits every position of a small challenge, and a sample of those of a large one.
+// TestPositionsArePlayable visits every position of every challenge.
 func TestPositionsArePlayable(t *testing.T) {
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		numbers, goal := map[string]int{}, NoViolation
-		for _, path := range sample.Of(t, 500, allPositions(g), name) {
+		for _, path := range allPositions(g) {
 			w, p := g.stateAfter(path), new(Position)
 			if err := g.simulate(p, path); err != nil {
 				t.Fatalf("%s after %v: %v", name, path, err)

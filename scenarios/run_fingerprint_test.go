@@ -13,7 +13,7 @@ import (
 // match, they must keep matching as both worlds advance.
 func TestEqualFingerprintsStayEqual(t *testing.T) {
 	same := 0
-	for name, plan := range sampledPlans(t) {
+	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			length := takeSteps(t, startPlay(t, plan), allSteps)
 			rapid.Check(t, func(r *rapid.T) {

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"flag"
 	"fmt"
-	"maps"
 	"runtime"
 	"slices"
 	"testing"
@@ -12,7 +11,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -26,15 +24,6 @@ func lessonPlans(t testing.TB) map[string]*Plan {
 			plans[name+"-fixed"] = lessonPlan(t, name, map[string]string{"fixed": "true"})
 		}
 	}
-	return plans
-}
-
-// sampledPlans returns a sample of the lessonPlans, for a property of the simulator that is costly to check. Each test
-// gets another sample.
-func sampledPlans(t testing.TB) map[string]*Plan {
-	plans := lessonPlans(t)
-	chosen := sample.Of(t, len(plans)/3, slices.Sorted(maps.Keys(plans)), t.Name())
-	maps.DeleteFunc(plans, func(name string, _ *Plan) bool { return !slices.Contains(chosen, name) })
 	return plans
 }
 
@@ -101,7 +90,7 @@ func TestCloneAtAnyStep(t *testing.T) {
 		checks.Value.Set("15")
 		defer checks.Value.Set(checks.DefValue)
 	}
-	for name, plan := range sampledPlans(t) {
+	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			whole := startPlay(t, plan)
 			length := takeSteps(t, whole, allSteps)
@@ -179,7 +168,7 @@ func TestCloseLeaksNoGoroutines(t *testing.T) {
 
 // A cursor reaches the same state at each event, regardless of the direction from which it arrives.
 func TestSeekToAnyEvent(t *testing.T) {
-	for name, plan := range sampledPlans(t) {
+	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			play := startPlay(t, plan)
 			takeSteps(t, play, allSteps)

@@ -10,9 +10,9 @@ import (
 	"lockstep/tui/uitest"
 )
 
-// No text is truncated in the browser or its dialogs. Each entry is tried at the smallest size and a sample of the others.
+// No text is truncated in the browser or its dialogs. Each entry is tried at 80×24, the smallest size and one more.
 func TestNoTruncation(t *testing.T) {
-	sizes := [][2]int{{60, 18}, {60, 40}, {80, 24}, {160, 50}}
+	sizes := [][2]int{{60, 18}, {80, 24}, {60, 40}, {160, 50}}
 	for _, size := range sizes {
 		d := &driver{t, newBrowser(t, Options{Look: uitest.TruncationLook()}, size[0], size[1]), nil}
 		check := func(what string) {
@@ -34,7 +34,7 @@ func TestNoTruncation(t *testing.T) {
 			}
 			d.showText = false
 			check("the lesson")
-			if !slices.Contains(sample.FirstAnd(t, 1, sizes, strconv.Itoa(i)), size) {
+			if !slices.Contains(sample.Sizes(t, sizes[0], 1, sizes[2:], strconv.Itoa(i)), size) {
 				continue
 			}
 			if d.areas().text.h == 0 { // only the list or the text fits

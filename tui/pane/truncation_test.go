@@ -4,13 +4,15 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course"
 	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
 	"lockstep/tui/uitest"
 )
 
-// forEachRun calls visit for each lesson, and for a sample of the branches created by injecting a fault halfway through it.
+// forEachRun calls visit for each lesson, and for the branches created by injecting a fault halfway through it. For
+// a lesson outside the course, it takes a sample of those branches.
 func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, branch bool)) {
 	t.Helper()
 	for _, lesson := range scenarios.Names() {
@@ -21,7 +23,11 @@ func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, br
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, f := range sample.Of(t, 4, o.Faults(), lesson) {
+		faults := o.Faults()
+		if course.Find("watch."+lesson) == nil {
+			faults = sample.Of(t, 4, faults, lesson)
+		}
+		for _, f := range faults {
 			branch, err := r.Branch(t.Context(), f.Move, nil)
 			if err != nil {
 				t.Fatal(err)
@@ -78,8 +84,9 @@ func TestSequenceDiagramIsNotTruncated(t *testing.T) {
 			maxWidth = 40
 		}
 		end := uitest.At(r, len(r.Beats))
+		const besideSidebar, alone = 46, 78 // the diagram's widths in 80 columns
 		widths := sample.Range(30, maxWidth)
-		for _, w := range sample.FirstAnd(t, len(widths)/4, widths, run) {
+		for _, w := range append(sample.FirstAnd(t, len(widths)/4, widths, run), besideSidebar, alone) {
 			checkNotTruncated(t, lanes, end, run, w, fullHeight)
 		}
 		for beat := 0; beat <= len(r.Beats) && !branch; beat++ {

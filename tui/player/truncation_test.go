@@ -25,9 +25,8 @@ func checkNotTruncated(t *testing.T, where string, lines ...string) {
 func TestNoTruncation(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
-		smallest, usual := [2]int{60, 18}, [2]int{80, 24}
-		others := sample.Of(t, 1, [][2]int{{60, 40}, {70, 24}, {100, 30}, {160, 50}, {240, 70}}, lesson)
-		for _, size := range append(others, smallest, usual) {
+		others := [][2]int{{60, 40}, {70, 24}, {100, 30}, {160, 50}, {240, 70}}
+		for _, size := range sample.Sizes(t, [2]int{60, 18}, 1, others, lesson) {
 			d := openRecording(t, rec, Options{NoQuiz: true, Look: uitest.TruncationLook()})
 			d.m.SetSize(size[0], size[1])
 			for step := range d.m.currentBranch().steps.count() {
@@ -51,18 +50,20 @@ func describePosition(d *driver, lesson string) string {
 func TestNoTruncationAtAnyWidth(t *testing.T) {
 	t.Chdir(t.TempDir()) // W writes files
 	check := func(d *driver, what string, widest int) {
-		widths := sample.Range(minWidth, widest)
-		for _, w := range sample.FirstAnd(t, len(widths)/5, widths, d.m.header()+what) {
-			for _, h := range []int{minHeight, 40} {
-				d.m.SetSize(w, h)
-				lines := []string{d.m.header(), d.m.keyBar()}
-				if d.m.overlay != nil {
-					lines = append(lines, d.m.overlay.view(d.m, w-2, h-3)...)
-				} else {
-					lines = append(lines, keybar.WithNotice(d.m.look, make([]string, h), d.m.notice, w)...)
-				}
-				checkNotTruncated(t, what+", "+describePosition(d, d.m.currentBranch().rec.Plan.Scenario.Name()), lines...)
+		var others [][2]int
+		for _, w := range sample.Range(minWidth, widest) {
+			others = append(others, [2]int{w, minHeight}, [2]int{w, 40})
+		}
+		for _, size := range sample.Sizes(t, others[0], len(others)/5, others[1:], d.m.header()+what) {
+			w, h := size[0], size[1]
+			d.m.SetSize(w, h)
+			lines := []string{d.m.header(), d.m.keyBar()}
+			if d.m.overlay != nil {
+				lines = append(lines, d.m.overlay.view(d.m, w-2, h-3)...)
+			} else {
+				lines = append(lines, keybar.WithNotice(d.m.look, make([]string, h), d.m.notice, w)...)
 			}
+			checkNotTruncated(t, what+", "+describePosition(d, d.m.currentBranch().rec.Plan.Scenario.Name()), lines...)
 		}
 		d.m.SetSize(100, 30)
 	}

@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -164,8 +163,7 @@ func TestBoardFitsEveryScreen(t *testing.T) {
 		restore := i18n.Use(language)
 		for _, signs := range []*look.Signs{look.Unicode, look.ASCII} {
 			d.m.look = &look.Look{Signs: signs}
-			sizes := [][2]int{{minWidth, minHeight}, {80, 24}, {140, 45}}
-			for _, size := range sample.FirstAnd(t, 1, sizes, language+signs.Cut) {
+			for _, size := range [][2]int{{minWidth, minHeight}, {80, 24}, {140, 45}} {
 				d.m.SetSize(size[0], size[1])
 				d.press("esc", "V", "home")
 				for range d.m.visibleVerdict().Board.Log {

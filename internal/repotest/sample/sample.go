@@ -41,6 +41,12 @@ func FirstAnd[T any](t testing.TB, n int, cases []T, key string) []T {
 	return slices.Concat(cases[:1], Of(t, n, cases[1:], key))
 }
 
+// Sizes returns 80×24, at which the course is always tested, then the hardest terminal size, and a sample of n others.
+func Sizes(t testing.TB, hardest [2]int, n int, others [][2]int, key string) [][2]int {
+	t.Helper()
+	return append([][2]int{{80, 24}, hardest}, Of(t, n, others, key)...)
+}
+
 // Range returns the integers from first to last.
 func Range(first, last int) []int {
 	var numbers []int
