@@ -41,6 +41,14 @@ func SimplifyEmoji(text string) string {
 	return simple.String()
 }
 
+// Truncate is [ansi.Truncate], but agrees with [Width] about emoji.
+func Truncate(line string, w int, mark string) string {
+	return ansi.Truncate(SimplifyEmoji(line), w, mark)
+}
+
+// TruncateLeft removes the first n cells of a line, as [Truncate] removes the last.
+func TruncateLeft(line string, n int) string { return ansi.TruncateLeft(SimplifyEmoji(line), n, "") }
+
 func simplify(sequence string) string {
 	width := ansi.StringWidth(sequence)
 	first, _ := utf8.DecodeRuneInString(sequence)

@@ -1,6 +1,6 @@
 package look
 
-import "github.com/charmbracelet/x/ansi"
+import "lockstep/internal/cells"
 
 // Input draws the part of a text field around its cursor, in at most w cells. The cursor is before rune number at. It
 // is drawn as a bar, so that it is visible without colors.
@@ -9,5 +9,5 @@ func (l *Look) Input(value string, at, w int) string {
 	for from > 0 && Width(string(text[from-1:at])) < w {
 		from--
 	}
-	return ansi.Truncate(string(text[from:at])+l.Paint(Focus, l.Signs.Vertical)+string(text[at:]), w, "")
+	return cells.Truncate(string(text[from:at])+l.Paint(Focus, l.Signs.Vertical)+string(text[at:]), w, "")
 }

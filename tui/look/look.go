@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/charmbracelet/lipgloss"
-	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/cells"
 )
@@ -99,7 +98,7 @@ func (l *Look) Cut(s string, w int) string {
 	if Width(s) <= w { // Truncate measures more slowly
 		return s
 	}
-	return ansi.Truncate(cells.SimplifyEmoji(s), w, l.Signs.Cut) // Truncate and Width disagree about some emoji
+	return cells.Truncate(s, w, l.Signs.Cut)
 }
 
 // Fit truncates or pads a line to exactly w cells.
@@ -121,7 +120,7 @@ func (l *Look) FitAll(lines []string, w, h int) []string {
 		out[i] = l.Fit(line, w)
 	}
 	if mark := " " + l.Signs.Cut; len(lines) > h && h > 0 && w >= Width(mark) {
-		out[h-1] = l.Fit(ansi.Truncate(lines[h-1], w-Width(mark), "")+mark, w)
+		out[h-1] = l.Fit(cells.Truncate(lines[h-1], w-Width(mark), "")+mark, w)
 	}
 	return out
 }

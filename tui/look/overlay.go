@@ -3,7 +3,7 @@ package look
 import (
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
+	"lockstep/internal/cells"
 )
 
 // Overlay returns a copy of lines, which are w cells wide, with box drawn over the centre.
@@ -29,10 +29,10 @@ func OverlayAt(lines, box []string, x, y, w int) []string {
 	}
 	boxWidth := Width(box[0])
 	for i, line := range box {
-		left := ansi.Truncate(lines[y+i], x, "")
-		right := ansi.TruncateLeft(lines[y+i], x+boxWidth, "")
+		left := cells.Truncate(lines[y+i], x, "")
+		right := cells.TruncateLeft(lines[y+i], x+boxWidth)
 		if Width(right) > w-x-boxWidth {
-			right = ansi.TruncateLeft(lines[y+i], x+boxWidth+1, "")
+			right = cells.TruncateLeft(lines[y+i], x+boxWidth+1)
 		}
 		// A wide character that is split by the box's edge becomes a space.
 		out[y+i] = left + strings.Repeat(" ", max(0, x-Width(left))) + line +

@@ -24,3 +24,12 @@ func TestOverlay(t *testing.T) {
 		}
 	}
 }
+
+func TestOverlayBesideEmoji(t *testing.T) {
+	for _, emoji := range []string{"1️⃣", "❤️", "🇨🇳"} {
+		line := emoji + "abcd" + emoji
+		if got := OverlayAt([]string{line}, []string{"XX"}, 3, 0, 8)[0]; Width(got) != 8 {
+			t.Errorf("a box over %q gives %q, of %d cells", line, got, Width(got))
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
+	"lockstep/internal/cells"
 	"lockstep/tui/look"
 )
 
@@ -37,7 +38,7 @@ func (t *Text) Draw(source string, w int) []string {
 		t.lines = r.blocks(goldmark.DefaultParser().Parse(text.NewReader(r.source)), w)
 	}
 	for i, line := range t.lines {
-		t.lines[i] = ansi.Truncate(line, w, "") // a wide character overflows if w is 1
+		t.lines[i] = cells.Truncate(line, w, "") // a wide character overflows if w is 1
 	}
 	return t.lines
 }
@@ -87,7 +88,7 @@ func (r *renderer) block(n ast.Node, w int) (lines []string) {
 		}
 	}
 	for _, l := range strings.Split(strings.TrimSuffix(string(n.Lines().Value(r.source)), "\n"), "\n") {
-		lines = append(lines, ansi.Truncate("  "+l, w, ""))
+		lines = append(lines, cells.Truncate("  "+l, w, ""))
 	}
 	return lines
 }

@@ -3,8 +3,7 @@ package topology
 import (
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
+	"lockstep/internal/cells"
 	"lockstep/tui/look"
 )
 
@@ -93,8 +92,8 @@ func abbreviate(name string, w int) string {
 	if width <= w {
 		return name
 	}
-	tail := ansi.TruncateLeft(name, width-w/2, "")
-	return ansi.Truncate(name, max(0, w-1-look.Width(tail)), "") + "…" + tail
+	tail := cells.TruncateLeft(name, width-w/2)
+	return cells.Truncate(name, max(0, w-1-look.Width(tail)), "") + "…" + tail
 }
 
 // join joins the non-empty parts with sep.
