@@ -251,9 +251,16 @@ histories:
 	LOCKSTEP_REAL=require go test ./scenarios/history -run '^TestRealEnsembleHistories$$' -count=1 -v -timeout $(DURATION) \
 	  -history.seed=$(SEED) -history.schedules=$(SCHEDULES) -history.save=$(abspath $(TRACES))
 
-# fuzz runs each fuzz target for FUZZTIME. Failing inputs are saved in the package's testdata.
+# fuzz runs each fuzz target for FUZZTIME. Failing inputs are saved in the package's testdata. It first sends INPUTS
+# random inputs to the terminal UI; a failure there prints the command that replays it.
+#   make fuzz-tui INPUTS=50000 FIRST=100
+.PHONY: fuzz-tui
 FUZZTIME = 1m
-fuzz:
+INPUTS = 200000
+fuzz-tui:
+	go test ./tui -run '^TestRandomInput$$' -count=1 -timeout 0 -random.inputs=$(INPUTS) -random.seed=$(FIRST)
+
+fuzz: fuzz-tui
 	@grep -rno --include='*_test.go' '^func Fuzz[A-Za-z]*' . | sed 's|/[^/]*_test.go:[0-9]*:func | |' | while read -r pkg target; do \
 	  echo "$$pkg $$target"; \
 	  go test $$pkg -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 30x -parallel 1 || exit 1; done

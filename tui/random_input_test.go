@@ -77,10 +77,12 @@ func keys(names ...string) (all []tea.Msg) {
 
 func size(w, h int) tea.WindowSizeMsg { return tea.WindowSizeMsg{Width: w, Height: h} }
 
+func smallSize(r *rand.Rand) tea.WindowSizeMsg { return size(1+r.IntN(70), 1+r.IntN(24)) }
+
 func randomSize(r *rand.Rand) tea.WindowSizeMsg {
 	switch r.IntN(8) {
 	case 0:
-		return size(1+r.IntN(70), 1+r.IntN(20))
+		return smallSize(r)
 	case 1:
 		return pick(r, size(59, 24), size(60, 16), size(60, 18), size(200, 60), size(200, 18), size(60, 60))
 	case 2:
@@ -107,7 +109,7 @@ func (s *session) nextInputs() []tea.Msg {
 		{4, one(s.randomPaste)},
 		{3, resize},
 		{2, s.solution},
-		{2, func() []tea.Msg { return keys("/", "a", pick(r, editingKeys...), pick(r, editingKeys...), "esc") }},
+		{2, func() []tea.Msg { return slices.Concat(keys("/"), s.randomEdit(), keys("esc")) }},
 		{1, one(func() tea.Msg { return pick[tea.Msg](r, waitForProgress{}, waitForProgress{}, killAndRestart{}) })},
 	}
 	if s.isSmall() {
@@ -122,13 +124,14 @@ func (s *session) nextInputs() []tea.Msg {
 			action{20, func() []tea.Msg {
 				return append(keys("ctrl+u"), keytest.Paste(pick(r, shellLines...)), keytest.Named("enter"))
 			}},
-			action{20, func() []tea.Msg { return keys("a", pick(r, editingKeys...), pick(r, editingKeys...)) }},
+			action{20, s.randomEdit},
 			action{4, oneOf([]string{"esc", "ctrl+d", "ctrl+c", "ctrl+g", "f1", "f2"})})
 	case s.isEditing():
 		actions = append(actions,
 			action{35, oneOf(editingKeys)},
 			action{8, oneOf(commandKeys)},
 			action{3, func() []tea.Msg { return keys("esc", "y") }},
+			action{3, func() []tea.Msg { return append([]tea.Msg{smallSize(r)}, keys(pick(r, commandKeys...), "y")...) }},
 			action{3, one(func() tea.Msg { return keytest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
 	default:
 		actions = append(actions, action{50, oneOf(usefulKeys)})
@@ -147,6 +150,11 @@ func choose(r *rand.Rand, actions []action) action {
 		actions = actions[1:]
 	}
 	return actions[0]
+}
+
+// randomEdit types a letter, and presses an editing key before or after it.
+func (s *session) randomEdit() []tea.Msg {
+	return keys("a", pick(s.random, "left", "right", "home"), pick(s.random, editingKeys...))
 }
 
 // marker starts a pasted word that must then be found on disk.
