@@ -1,7 +1,6 @@
 package coursemap
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -144,9 +143,12 @@ func (s *sheet) drawMap() []look.KeyHint {
 		s.add(s.look.Wrap(look.Key, course.AdditionsNotice(), s.width)...)
 	}
 	s.addNext(s.item)
-	saving := cmp.Or(s.progress.Notice(), messages.T("course.saved"))
+	var saving string
+	if s.progress.Notice() == "" { // otherwise the app has said why it may not be saved
+		saving = messages.T("course.saved")
+	}
 	s.add(s.look.Wrap(look.Faint, i18n.JoinSentences(saving, i18n.Credit()), s.width)...)
-	return []look.KeyHint{s.enterHint(), hint("↑/↓", "choose"), hint("l", "library"), keybar.Language(s.look)}
+	return []look.KeyHint{s.enterHint(), hint("l", "library"), hint("↑/↓", "choose"), keybar.Language(s.look)}
 }
 
 func (s *sheet) drawChapter() []look.KeyHint {
