@@ -74,11 +74,11 @@ type App struct {
 	files  *workfile.Store // the user's code, which all players share
 	copied string          // the latest text that was sent to the clipboard, or ""
 
-	notice         string // shown over the active screen until the next key press
-	progressNotice string // the progress store's notice after the latest message
-	firstLanguage  string // the language in which the app started
-	keyBar         string // the last line of the latest view
-	interrupted    bool   // the latest key was Ctrl-C
+	notice         func() string // shown over the active screen until the next key press; may be nil
+	progressNotice string        // the progress store's notice after the latest message
+	firstLanguage  string        // the language in which the app started
+	keyBar         string        // the last line of the latest view
+	interrupted    bool          // the latest key was Ctrl-C
 }
 
 func newApp(ctx context.Context, opts Options) *App {
@@ -186,12 +186,14 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 		}
 		return nil
 	case tea.KeyMsg:
-		a.notice = ""
+		if msg.Type != tea.KeyF2 { // which translates the notice
+			a.notice = nil
+		}
 		if cmd, handled := a.handleGlobalKey(msg); handled {
 			return cmd
 		}
 	case terminal.NotSuspended:
-		a.notice = messages.T("suspend.failed")
+		a.notice = func() string { return messages.T("suspend.failed") }
 		return nil
 	case player.Link:
 		a.copied = string(msg)

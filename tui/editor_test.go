@@ -72,6 +72,7 @@ func TestTypingSurvivesAKill(t *testing.T) {
 
 		d = startAt(t, opts, it.ID())
 		d.expectAfter("Restored your unsaved changes")
+		d.expectAfter("# before the first save", "ctrl+z")
 		d.press("(", "# before the first save(")
 		d.expectAfter("", "enter", "(", "ctrl+s", "e") // a syntax error, which needs no grading
 		d.send(keytest.Paste("# after it\n"))
@@ -105,6 +106,36 @@ func TestNothingIsDiscardedWithoutAQuestion(t *testing.T) {
 	}
 }
 
+func TestHiddenScreensIgnoreKeys(t *testing.T) {
+	for id, keys := range map[string][]string{"write.harden": {"ctrl+k", "ctrl+s"}, "break.no-lock": {"1"}} {
+		d := openItem(t, id)
+		d.press("f1")
+		d.press("f1")
+		before := d.screen()
+		d.send(size(50, 15))
+		d.expectAfter("", keys...)
+		if d.send(size(80, 24)); d.screen() != before {
+			t.Errorf("%v in a small window change\n%s\nto\n%s", keys, before, d.screen())
+		}
+	}
+}
+
+func TestUndoFollowsTheLanguage(t *testing.T) {
+	defer i18n.Use("en")()
+	d := openItem(t, "write.harden")
+	d.expectAfter("the create may have succeeded", "f2", "x", "f2", "ctrl+z")
+	if d.press("esc"); yesKey.MatchString(d.lastLine()) {
+		t.Errorf("Esc asks although nothing has changed:\n%s", d.screen())
+	}
+}
+
+func TestExternalEditorMentionsADraft(t *testing.T) {
+	opts := freshHome(t)
+	startAt(t, opts, "write.own-lock").press("x")
+	opts.Editor = "vi"
+	startAt(t, opts, "write.own-lock").expectAfter("left unsaved changes in")
+}
+
 // unwritableHome returns options whose files are below a regular file. Unlike permissions, that also stops root.
 func unwritableHome(t *testing.T) Options {
 	dir := filepath.Join(t.TempDir(), "file")
@@ -115,11 +146,14 @@ func unwritableHome(t *testing.T) Options {
 }
 
 func TestCourseWorksWithoutStorage(t *testing.T) {
+	defer i18n.Use("en")()
 	for _, editor := range []string{"", "vi"} {
 		opts := unwritableHome(t)
 		opts.Editor = editor
 		d := startCourse(t, opts)
 		d.expectAfter("Cannot save your progress")
+		d.press("f2", "无法在")
+		d.press("f2", "Cannot save your progress")
 
 		open := func(id string) {
 			d.expectAfter("", keysToOpen(d.App, course.Find(id))...)
@@ -129,7 +163,7 @@ func TestCourseWorksWithoutStorage(t *testing.T) {
 		}
 		open("write.own-lock")
 		d.send(keytest.Paste("# mine\n"))
-		d.expectAfter("Cannot save a draft")
+		d.expectAfter("A crash would lose your changes", "left")
 		d.send(keytest.Paste(lessonPlan(t, "own-lock").Mend.Solution.Inlined()))
 		d.press("ctrl+s", "Cannot save your code", "✓", "enter continue")
 		if d.press("enter"); !d.course.Finished(course.Find("write.own-lock")) {

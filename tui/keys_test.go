@@ -45,7 +45,8 @@ var screensByKeys = []struct{ name, item, keys string }{
 	{"notice", "watch.herd", "left"},
 	{"question", "watch.herd", "n n n"},
 	{"filter", "watch.herd", "/"},
-	{"faults", "watch.herd", "right f"},
+	{"faults", "watch.herd", "right f down"},
+	{"messages", "watch.herd", "right right m down"},
 	{"branches", "watch.herd", "b"},
 	{"pager", "watch.herd", "i"},
 	{"summary", "watch.herd", "G"},
@@ -179,7 +180,7 @@ func TestHintKey(t *testing.T) {
 			t.Errorf("%s has no hint:\n%s", it.ID(), d.screen())
 		}
 	}
-	for _, keys := range [][]string{{"esc"}, {"ctrl+s"}, {"ctrl+s", "p"}} {
+	for _, keys := range [][]string{{"esc"}, {"ctrl+s"}, {"ctrl+s", "p"}, {"ctrl+f"}} {
 		openItem(t, "fix.crash-persistent").expectAfter("Hint 1", append(keys, "ctrl+g")...)
 	}
 	openItem(t, "type.tree").expectAfter("> abc", "abc", "ctrl+g")

@@ -213,7 +213,7 @@ func (s *session) isSafe(msg tea.Msg) bool {
 	}
 	if isActive[*shellScreen](s.app) {
 		lines := strings.Split(s.frame, "\n")
-		mayStartSave := s.isSmall() || s.app.notice != "" || strings.Contains(strings.ToLower(lines[len(lines)-2]), "sa")
+		mayStartSave := s.isSmall() || s.app.notice != nil || strings.Contains(strings.ToLower(lines[len(lines)-2]), "sa")
 		return k.Type != tea.KeyTab || !mayStartSave
 	}
 	if name := k.String(); (name == "W" || name == "o") && !s.isEditing() {

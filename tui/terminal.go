@@ -1,10 +1,12 @@
 package tui
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
 	"strings"
+	"time"
 
 	"lockstep/tui/internal/terminal"
 
@@ -18,11 +20,17 @@ import (
 func (a *App) Run() error {
 	defer a.realRun.close()
 	if a.opts.Progress == "" {
-		a.notice = messages.T("progress.nowhere")
+		a.notice = func() string { return messages.T("progress.nowhere") }
 	}
+	guard, stopGuard := context.WithCancel(a.ctx)
+	go a.files.GuardDrafts(guard, time.Tick(time.Second))
 	outcome := terminal.Run(a.ctx, painted{a})
+	stopGuard()
 	for _, notice := range a.files.Rescue() {
 		fmt.Fprintln(os.Stderr, notice)
+	}
+	if _, err := os.Stat(a.opts.Locks); err == nil && a.opts.Progress == "" { // the next run will not look there
+		fmt.Fprintln(os.Stderr, messages.T("code.temporary", "dir", a.opts.Locks))
 	}
 	if outcome.Abandoned {
 		return outcome.Err

@@ -25,18 +25,21 @@ func (a *App) View() string {
 
 // withNotice draws the app's own notice above the key bar or, in the shell, above the prompt.
 func (a *App) withNotice(lines []string) []string {
+	if a.notice == nil {
+		return lines
+	}
 	end := len(lines)
 	if isActive[*shellScreen](a) {
 		end--
 	}
-	return append(keybar.WithNotice(a.look, lines[:end], a.look.Transliterate(a.notice), a.w), lines[end:]...)
+	return append(keybar.WithNotice(a.look, lines[:end], a.look.Transliterate(a.notice()), a.w), lines[end:]...)
 }
 
 // showProgressNotice shows the progress store's notice when it is new. A change of language alone does not make it new.
 func (a *App) showProgressNotice(languageChanged bool) {
 	notice := a.progress.Notice()
 	if notice != a.progressNotice && !languageChanged {
-		a.notice = notice
+		a.notice = a.progress.Notice
 	}
 	a.progressNotice = notice
 }

@@ -92,8 +92,13 @@ func (m *Model) branchName(i int) string {
 // openBranchMenu lists the branches as a tree.
 func openBranchMenu(m *Model) tea.Cmd {
 	m.pause()
+	m.overlay = m.branchMenu()
+	return nil
+}
+
+func (m *Model) branchMenu() *menu {
 	var order []int
-	l := &menu{title: m.format("title.branches"), hint: m.format("keys.branches"), reopen: openBranchMenu}
+	l := &menu{title: m.format("title.branches"), hint: m.format("keys.branches")}
 	var list func(parent, depth int)
 	list = func(parent, depth int) {
 		for i, b := range m.branches {
@@ -127,8 +132,13 @@ func openBranchMenu(m *Model) tea.Cmd {
 		m.current = order[l.selected]
 		return promptSave(m)
 	}
-	m.overlay = l
-	return nil
+	l.reopen = func(m *Model, selected int) tea.Cmd {
+		l := m.branchMenu()
+		l.selected = selected
+		m.overlay = l
+		return nil
+	}
+	return l
 }
 
 // branchDetail describes the user's position in branch i and, if the branch has a move, the time of its last move.

@@ -167,7 +167,7 @@ var dueLabel = regexp.MustCompile(`due (now|in \S+ m?s) `)
 func TestMenuScrollsAndWraps(t *testing.T) {
 	d := atFirstHolder(t)
 	d.m.SetSize(60, 18)
-	d.m.showPicks(&scenarios.Options{Picks: slices.Repeat([]scenarios.Option{{Text: "a message"}}, 30)})
+	d.m.showPicks(&scenarios.Options{Picks: slices.Repeat([]scenarios.Option{{Text: "a message"}}, 30)}, 0)
 	d.expect("1–", " ↓").press("end").expect(" ↑").expectAbsent(" ↓")
 	d = openLesson(t, "queue", Options{NoQuiz: true})
 	d.m.SetSize(80, 24)
@@ -176,7 +176,7 @@ func TestMenuScrollsAndWraps(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		d.m.showPicks(o)
+		d.m.showPicks(o, 0)
 		for i, p := range o.Picks {
 			if i > 0 {
 				d.press("down")

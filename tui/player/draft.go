@@ -16,8 +16,11 @@ import (
 // temporary directory. It returns a notice for the user, or "" if there was nothing to save.
 func (m *Model) SaveDraft() string { return strings.Join(m.files.Rescue(), "\n") }
 
-// draftFailure reports that an editor's draft could not be written.
-type draftFailure struct{ err error }
+// draftSynced reports that writing an editor's draft has started to fail, or works again.
+type draftSynced struct {
+	editor *editor
+	err    error
+}
 
 // updateDraft records the editor's text, and returns a command that writes it. The command does not depend on later
 // messages, so the draft is written even if the next key hangs the program.
@@ -27,9 +30,10 @@ func (e *editor) updateDraft() tea.Cmd {
 	} else {
 		e.draft.Clear()
 	}
+	wasFailing := e.draftErr != nil
 	return func() tea.Msg {
-		if err := e.draft.Sync(); err != nil && !e.draftFailed.Swap(true) {
-			return draftFailure{err}
+		if err := e.draft.Sync(); (err != nil) != wasFailing {
+			return draftSynced{e, err}
 		}
 		return nil
 	}
@@ -72,7 +76,7 @@ func (e *editor) resumeDraft(m *Model) {
 	}
 	restore := func(m *Model) tea.Cmd {
 		code := e.translate(draft.text)
-		e.change(false, func() { e.area.Set(code, endOfChanges(e.original, code)) })
+		e.area.Set(code, endOfChanges(e.original, code)) // not an undo step, which would discard it without a question
 		e.draft.Adopt(draft.path, draft.text)
 		if draft.conflicts {
 			e.onDisk = "" // makes saving report the conflict
@@ -86,6 +90,13 @@ func (e *editor) resumeDraft(m *Model) {
 	}
 	restore(m)
 	m.notice = m.format("draft.restored")
+}
+
+// mentionDraft tells a user with an external editor about a file's draft, which that editor will not show.
+func (m *Model) mentionDraft(file string) {
+	if draft, ok := m.findDraft(file); ok && !draft.conflicts {
+		m.notice = m.format("draft.elsewhere", "file", shellPath(draft.path))
+	}
 }
 
 // endOfChanges returns the end of the last line of edited that differs from original, which is probably where the user

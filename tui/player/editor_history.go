@@ -3,6 +3,7 @@ package player
 import (
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui/internal/textedit"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -10,8 +11,9 @@ import (
 
 // A snapshot is the text of the editor and the position of its cursor.
 type snapshot struct {
-	text   string
-	cursor textedit.Position
+	text     string
+	cursor   textedit.Position
+	language string // of the comments in text
 }
 
 // editHistory holds the states that undo and redo restore, with the most recent last. The player keeps one for each
@@ -26,7 +28,7 @@ type editHistory struct {
 const maxUndoSteps = 500
 
 func (e *editor) snapshot() snapshot {
-	return snapshot{e.area.String(), e.area.Cursor()}
+	return snapshot{e.area.String(), e.area.Cursor(), i18n.Language()}
 }
 
 // change applies an edit, and records an undo step if the text changes. typing is true if the edit types part of a word.
@@ -56,5 +58,8 @@ func (e *editor) travel(from, to *[]snapshot) {
 	s := (*from)[last]
 	*from, *to = (*from)[:last], append(*to, e.snapshot())
 	e.history.typing = false
+	if s.language != i18n.Language() {
+		s.text = e.translate(e.restoreComments(s.text))
+	}
 	e.area.Set(s.text, s.cursor)
 }

@@ -17,11 +17,18 @@ import (
 // openExercise opens the run's exercise in the built-in editor. If the user has an external editor, which cannot show
 // the task, it shows the task instead. If there is an earlier answer without unsaved changes, it shows the verdict on that.
 func (m *Model) openExercise() tea.Cmd {
-	if !m.hasExternalEditor() && m.draftedCopy() != "" {
-		return editLock(m)
-	}
-	if cmd := m.resumeExercise(); cmd != nil || m.hasExternalEditor() {
+	drafted := m.draftedCopy()
+	if m.hasExternalEditor() {
+		cmd := m.resumeExercise()
+		if drafted != "" {
+			m.mentionDraft(drafted)
+		}
 		return cmd
+	}
+	if drafted == "" {
+		if cmd := m.resumeExercise(); cmd != nil {
+			return cmd
+		}
 	}
 	return editLock(m)
 }

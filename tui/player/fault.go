@@ -82,8 +82,17 @@ func openFaultPicker(m *Model) tea.Cmd { return m.pickFault(nil) }
 
 // pickFault opens the fault picker. If clicked is not nil, that target is preselected.
 func (m *Model) pickFault(clicked *topology.Target) tea.Cmd {
+	return m.loadFaultPicker(clicked, func(*faultPicker) {})
+}
+
+// loadFaultPicker is like pickFault, and calls then once the picker has loaded.
+func (m *Model) loadFaultPicker(clicked *topology.Target, then func(*faultPicker)) tea.Cmd {
+	open := func(p *faultPicker) {
+		p.open(m, clicked)
+		then(p)
+	}
 	if m.live && m.injector != nil {
-		m.livePicker(clicked).open(m, clicked)
+		open(m.livePicker(clicked))
 		return nil
 	}
 	var include []string
@@ -91,7 +100,7 @@ func (m *Model) pickFault(clicked *topology.Target) tea.Cmd {
 		include = append(include, m.currentBranch().rec.Trace.Name(clicked.Node))
 	}
 	return m.loadOptions(m.format("key.fault.menu"), func(m *Model, o *scenarios.Options) tea.Cmd {
-		m.branchPicker(o).open(m, clicked)
+		open(m.branchPicker(o))
 		return nil
 	}, include...)
 }
@@ -125,21 +134,26 @@ func (m *Model) branchPicker(o *scenarios.Options) *faultPicker {
 		}
 		return rec.Preview(ctx, scenarios.Move{At: o.At, Fault: &f, Lasting: true, Settles: true})
 	}
-	p.reorder = func(m *Model) tea.Cmd { return m.showPicks(o) }
+	p.reorder = func(m *Model) tea.Cmd { return m.showPicks(o, 0) }
 	return p
 }
 
 // openPickMenu lets the user choose which pending message or timer is processed next.
-func openPickMenu(m *Model) tea.Cmd { return m.loadOptions(m.format("key.pick"), (*Model).showPicks) }
+func openPickMenu(m *Model) tea.Cmd { return m.loadPicks(0) }
 
-func (m *Model) showPicks(o *scenarios.Options) tea.Cmd {
+func (m *Model) loadPicks(selected int) tea.Cmd {
+	return m.loadOptions(m.format("key.pick"), func(m *Model, o *scenarios.Options) tea.Cmd { return m.showPicks(o, selected) })
+}
+
+func (m *Model) showPicks(o *scenarios.Options, selected int) tea.Cmd {
 	m.closeOverlay()
 	if len(o.Picks) == 0 {
 		m.notice = m.format("notice.picks.none")
 		return nil
 	}
 	l := &menu{title: m.format("title.picks", "t", m.currentBranch().timeAt(o.At).String()), intro: m.format("picks.about"), hint: m.format("keys.picks")}
-	l.reopen = openPickMenu
+	l.selected = selected
+	l.reopen = (*Model).loadPicks
 	for i, option := range o.Picks {
 		item := menuItem{text: option.Text, detail: option.Then}
 		if i < 9 {

@@ -22,11 +22,15 @@ func (m *Model) helpLines(w int) []string {
 		case *editor:
 			return help.Table(m.look, m.format("help.editor"), w)
 		case *verdictScreen:
-			return help.Table(m.look, m.format("help.verdict"), w)
+			keys := m.format("help.verdict")
+			if m.report().NeedsFix() {
+				keys += "\n" + m.format("help.exercise")
+			}
+			return help.Table(m.look, keys, w)
 		}
 	}
 	if m.showsAnswer() {
-		return help.Table(m.look, m.format("help.task"), w)
+		return help.Table(m.look, m.format("help.task")+"\n"+m.format("help.exercise"), w)
 	}
 	return m.runHelp(w)
 }

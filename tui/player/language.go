@@ -4,6 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/trace/fault"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
 )
@@ -39,10 +40,13 @@ func (m *Model) retranslate() (cmd tea.Cmd) {
 		case *verdictScreen:
 			o.retranslate(m)
 		case *menu:
-			cmd = o.reopen(m)
+			cmd = o.reopen(m, o.selected)
 		case *faultPicker:
 			o.clearPreview()
-			cmd = m.pickFault(&o.targets[o.target].Target)
+			selected := o.selected()
+			cmd = m.loadFaultPicker(&o.targets[o.target].Target, func(p *faultPicker) {
+				p.selectMatching(func(f fault.Fault) bool { return f == selected })
+			})
 		}
 	}
 	return cmd

@@ -26,8 +26,8 @@ type menu struct {
 	selected int
 	hint     string // text for the key bar
 	onChoose func(m *Model, i int) tea.Cmd
-	onKey    func(m *Model, key string) tea.Cmd // handles keys that the menu itself does not; may be nil
-	reopen   func(m *Model) tea.Cmd             // opens the menu again in another language
+	onKey    func(m *Model, key string) tea.Cmd   // handles keys that the menu itself does not; may be nil
+	reopen   func(m *Model, selected int) tea.Cmd // opens the menu again in another language
 	lines    list.Lines
 }
 

@@ -198,8 +198,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		m.handleVerdict(msg)
 	case i18n.LanguageChanged:
 		return m.retranslate()
-	case draftFailure:
-		m.notice = m.format("draft.failed", "why", msg.err.Error())
+	case draftSynced:
+		msg.editor.draftErr = msg.err
 	case *workfile.Store:
 		m.files = msg
 	case boardview.Open:
@@ -215,6 +215,9 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 	m.notice = ""
 	if msg.String() == "L" && m.overlayAllowsLanguageSwitch() {
 		return switchLanguage(m)
+	}
+	if p, ok := m.overlay.(*pager); ok && msg.Type == tea.KeyCtrlG && m.hasOpenExercise() {
+		m.overlay = p.previous // which shows the hint
 	}
 	if m.overlay != nil {
 		return m.overlay.handleKey(m, msg)

@@ -117,6 +117,9 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 	if !ok || k.Paste {
 		return nil
 	}
+	if m.tooSmall() && k.Type != tea.KeyEsc && k.String() != "q" { // the user would not see the move
+		return nil
+	}
 	if k.Type == tea.KeyCtrlG {
 		m.fullCode = false // the hint is shown beside the moves
 	}

@@ -18,6 +18,8 @@ import (
 
 const minWidth, minHeight = 60, 20
 
+func (m *Model) tooSmall() bool { return m.w < minWidth || m.h < minHeight }
+
 // View renders the screen.
 func (m *Model) View() string {
 	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.helpLines), "\n")
@@ -33,7 +35,7 @@ func (m *Model) helpLines(w int) []string {
 
 func (m *Model) lines() []string {
 	l, p := m.look, m.Position
-	if m.w < minWidth || m.h < minHeight {
+	if m.tooSmall() {
 		return keybar.TooSmall(l, messages.T("small", "w", minWidth, "h", minHeight), m.w, m.h)
 	}
 	title := i18n.Text(m.Challenge.Title)

@@ -62,7 +62,7 @@ func Fit(l *look.Look, bar string, w int) string {
 	hints := split(bar)
 	for rank := range leaves {
 		for i := len(hints) - 1; i >= 0 && look.Width(join(hints)) > w; i-- {
-			if ranks[keyOf(hints[i])] == rank {
+			if rankOf(hints[i], i) == rank {
 				hints[i] = strings.Join(stylePattern.FindAllString(hints[i], -1), "") // a style may span several hints
 			}
 		}
@@ -75,10 +75,19 @@ const (
 	ordinary = iota
 	helps
 	switchesLanguage // the user may be unable to read any other hint
+	first            // names the main action
 	leaves
 )
 
 var ranks = map[string]int{"?": helps, "f1": helps, "f2": switchesLanguage, "esc": leaves, "q": leaves}
+
+func rankOf(hint string, index int) int {
+	rank := ranks[keyOf(hint)]
+	if index == 0 {
+		return max(rank, first)
+	}
+	return rank
+}
 
 var (
 	hintPattern  = regexp.MustCompile(` *[^ ]+( [^ ]+)*`)

@@ -15,9 +15,9 @@ func TestFitDropsTheLeastEssentialHints(t *testing.T) {
 	for w, want := range map[int]string{
 		48: " enter go on  esc back  f1 help  u undo  f2 中文",
 		47: " enter go on  esc back  f1 help  f2 中文",
-		39: " esc back  f1 help  f2 中文",
-		26: " esc back  f2 中文",
-		17: " esc back",
+		39: " enter go on  esc back  f2 中文",
+		30: " enter go on  esc back",
+		21: " esc back",
 	} {
 		got := Fit(l, bar, w)
 		uitest.CheckSize(t, got, w, 1)

@@ -117,6 +117,24 @@ func (s *Store) Newest(dir, pattern string) (file string, modTime time.Time) {
 	return file, modTime
 }
 
+// GuardDrafts syncs the open drafts at each tick, until ctx is canceled. An editor in another terminal may adopt a draft
+// and then discard it, while its text is still unsaved here.
+func (s *Store) GuardDrafts(ctx context.Context, ticks <-chan time.Time) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticks:
+		}
+		s.mu.Lock()
+		drafts := slices.Clone(s.drafts)
+		s.mu.Unlock()
+		for _, d := range drafts {
+			d.Sync() // the editor has reported any failure
+		}
+	}
+}
+
 // Rescue writes everything that is unsaved, and returns notices that say where it is.
 func (s *Store) Rescue() (notices []string) {
 	s.mu.Lock()

@@ -1,11 +1,13 @@
 package workfile
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 func contents(t *testing.T, dir string) (all []string) {
@@ -72,5 +74,29 @@ func TestUnwritableFilesAreKeptAndRescued(t *testing.T) {
 	}
 	if got, want := contents(t, rescued), []string{"a.star: answer", "a.star.draft: typed later"}; !slices.Equal(got, want) {
 		t.Errorf("rescued %q, want %q", got, want)
+	}
+}
+
+func TestDraftThatAnotherEditorDiscardsComesBack(t *testing.T) {
+	dir := t.TempDir()
+	file := filepath.Join(dir, "a.star")
+	var s Store
+	mine, theirs := s.NewDraft(file), new(Store).NewDraft(file)
+	mine.Set("work")
+	if err := mine.Sync(); err != nil {
+		t.Fatal(err)
+	}
+	theirs.Adopt(file+".draft", "work")
+	theirs.Close()
+
+	ctx, cancel := context.WithCancel(t.Context())
+	ticks := make(chan time.Time)
+	go func() {
+		ticks <- time.Time{}
+		cancel()
+	}()
+	s.GuardDrafts(ctx, ticks)
+	if got, want := contents(t, dir), []string{"a.star.draft: work"}; !slices.Equal(got, want) {
+		t.Errorf("the files are %q, want %q", got, want)
 	}
 }
