@@ -98,6 +98,7 @@ func (s *State) noteWait(d time.Duration) {
 // checkAcquire checks mutual exclusion and fairness when c acquires the lock.
 func (s *State) checkAcquire(c *Client, e Event) {
 	watching := c.WaitsOn != ""
+	c.entry = s.entryOf(c, e)
 	s.setPhase(c, trace.Holding)
 	s.Notes.Acquired = true
 	if c.woken {

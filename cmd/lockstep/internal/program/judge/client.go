@@ -18,6 +18,7 @@ type Client struct {
 	round, session int // numbers of the acquires and sessions so far
 	repeats        int // see [Event]
 	burstLosses    int
+	closed         bool     // it has closed a session, and has opened none since
 	failure        Reason   // the latest call that failed
 	carriedOn      *Reason  // the failed release after which it has called acquire again, or nil
 	exception      []string // the output from the first exception in this call
@@ -38,11 +39,14 @@ type Attempt struct {
 	woken     bool     // a notification has ended a wait
 	watched   bool     // a notification has reached the call, so a watcher has run
 
+	acquireSent bool // its acquire has sent a request, which may have been lost
 	lastRequest trace.Msg
 	polled      bool // that request was one of several retries
 	unanswered  bool // a fault has failed that request
 	notified    bool // a notification has reached the call since that request
 	lostWatch   bool // since that request, its session has expired while it waited for a notification
+
+	entry entry // once its acquire has succeeded
 
 	releaseSent   bool // its release has sent a request
 	repeatsDelete bool // the reply to a delete in its release was lost

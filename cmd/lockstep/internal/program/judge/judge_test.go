@@ -54,6 +54,10 @@ func parse(t *testing.T, script string) *Record {
 		case "lose-request", "lose-reply":
 			e.Kind = map[string]Kind{"lose-request": LostRequest, "lose-reply": LostReply}[word]
 			e.Msg = trace.Msg{Class: trace.Request, Op: operations[e.Text]}
+		case "close":
+			e.Kind, e.Msg.Class = Served, trace.Close
+		case "ok-early":
+			e.Kind, e.Queued = Succeeded, true
 		case "reacquire":
 			e.Kind, e.Recovered = Acquire, true
 		case "old-lapse":
@@ -93,6 +97,8 @@ const (
 	gaveUpInBurst = held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
 		"1 release; 1 delete a-0; 1 ok; "
 	anyOrder = held + "2 acquire; 2 create b-1; 2 list /l; 2 ok"
+	stopped  = queued + "1 release; 1 delete a-0; 1 close; 1 ok; 2 notify; "
+	nextWins = "2 acquire; 2 create b-1; 2 list /l; 2 ok"
 )
 
 // rules gives, for each script, the property, symptom, triggers and causes of its violation, or "" if it has none.
@@ -119,6 +125,23 @@ var rules = []struct{ name, script, want string }{
 		"error error 16 [carried-on error recovered]"},
 	{"a deleted holder", queued + "2 delete a-0; 1 finish", "ownership foreign-delete 0 [deleted]"},
 	{"a deleted holder and its successor", queued + "2 delete a-0; 2 list /l; 2 ok", "exclusion foreign-delete 0 [deleted both]"},
+
+	{"a closed client that enters first", stopped + "1 acquire; 1 ok; 2 list /l; 2 ok", "exclusion two-holders 0 [no-request closed false-holder]"},
+	{"a closed client that enters second", stopped + "2 list /l; 2 ok; 1 acquire; 1 ok", "exclusion two-holders 0 [no-request closed both]"},
+	{"a client that has opened another session", stopped + "1 new-session; 1 acquire; 1 ok; 2 list /l; 2 ok",
+		"exclusion two-holders 0 [no-request false-holder]"},
+	{"no request after an earlier fault", "1 disconnect; 1 reacquire; 1 ok; " + nextWins, "exclusion two-holders 16 [no-request false-holder]"},
+	{"an acquire that closes its session", "1 acquire; 1 create a-0; 1 loses a-0; 1 close; 1 ok; " + nextWins,
+		"exclusion two-holders 0 [no-znode closed false-holder]"},
+	{"a first holder without a znode", "1 acquire; 1 list /l; 1 ok; " + nextWins, "exclusion two-holders 0 [no-znode false-holder]"},
+	{"a second holder without a znode", held + "2 acquire; 2 list /l; 2 ok", "exclusion two-holders 0 [no-znode both]"},
+	{"a first holder that has ignored a loss", "1 acquire; 1 lose-request create; 1 ok; " + nextWins,
+		"exclusion ignored-failure 8 [unanswered false-holder]"},
+	{"a waiter that returns before the winner", "1 acquire; 1 create a-0; 2 acquire; 2 create b-1; 2 watch a-0; 2 ok; 1 list /l; 1 ok",
+		"exclusion two-holders 0 [unnotified false-holder]"},
+	{"a holder that has kept its znode", held + "1 release; 1 ok; 1 acquire; 1 ok; " + nextWins, "exclusion two-holders 0 [both]"},
+	{"a holder whose create is on its way", "1 acquire; 1 ok-early; " + nextWins, "exclusion two-holders 0 [both]"},
+	{"two holders without znodes", "1 acquire; 1 list /l; 1 ok; 2 acquire; 2 list /l; 2 ok", "exclusion two-holders 0 [both]"},
 
 	{"a holder that has stepped down", queued + "1 disconnect; 1 delete a-0; 2 notify; 2 list /l; 2 ok; 1 says no yes -", ""},
 	{"two that say yes", anyOrder + "; 1 says yes yes -", "exclusion two-holders 0 [both]"},

@@ -26,7 +26,7 @@ func (s *State) NeedsSurvey() bool { return len(s.overlaps) > 0 }
 // still waiting for a notification.
 func (s *State) noteOverlap(c, holder *Client, e Event, watching bool) {
 	v := Violation{Property: Exclusion}
-	v.Symptom, v.Reasons = s.diagnoseOverlap(c, holder, e)
+	v.Symptom, v.Reasons = s.diagnoseOverlap(c, holder)
 	if v.Symptom == TwoHolders {
 		v.order = s.compareOrders(c, holder)
 	}
@@ -34,17 +34,27 @@ func (s *State) noteOverlap(c, holder *Client, e Event, watching bool) {
 		v.Symptom = Misordered
 		v.Reasons = nil
 	}
+	both := c.becauseOf(BothHold, holder, "")
+	if v.blames(holder) {
+		both = holder.becauseOf(FalseHolder, c, "")
+	}
 	ranOutOfPatience := watching && e.Silence >= longSilence
 	if v.Symptom == TwoHolders && ranOutOfPatience {
 		v.Triggers = AfterLongHold
 		v.Reasons = append(v.Reasons, Reason{Cause: WaitedLong, Who: c.Index, Other: holder.Index, Time: e.Silence})
 	}
-	v.Reasons = slices.Concat(v.Reasons, []Reason{c.becauseOf(BothHold, holder, "")})
+	v.Reasons = slices.Concat(v.Reasons, []Reason{both})
 	if s.layout.Holds {
 		s.overlaps = append(s.overlaps, overlap{v, [2]*Client{c, holder}})
 	} else {
 		s.report(v)
 	}
+}
+
+// blames reports whether the diagnosis of an overlap finds fault with the acquire of c. After a theft, it names the thief,
+// whose acquire may have been sound.
+func (v *Violation) blames(c *Client) bool {
+	return v.Symptom != Theft && len(v.Reasons) > 0 && v.Reasons[0].Who == c.Index
 }
 
 // checkBeliefs decides the overlaps whose clients have answered. It also checks that c has stepped down after its expiry,
@@ -118,8 +128,9 @@ func (s *State) compareOrders(c, holder *Client) order {
 	return orderUnknown
 }
 
-// diagnoseOverlap tells why c has acquired the lock although it has a holder. There is no reason if it is unknown.
-func (s *State) diagnoseOverlap(c, holder *Client, e Event) (Symptom, []Reason) {
+// diagnoseOverlap tells why c has acquired the lock although it has a holder. Either may be at fault, because a wrong
+// success on a free lock shows only when the next client enters. There is no reason if it is unknown.
+func (s *State) diagnoseOverlap(c, holder *Client) (Symptom, []Reason) {
 	if s.robbedHolder || c.Robbed || holder.Robbed {
 		return Theft, s.theft
 	}
@@ -140,10 +151,7 @@ func (s *State) diagnoseOverlap(c, holder *Client, e Event) (Symptom, []Reason) 
 			return NoRecheck, []Reason{o.because(Unchecked, "")}
 		}
 	}
-	if cause := s.faultyEntry(c, e); cause != "" {
-		return TwoHolders, []Reason{c.because(cause, c.lastRequest.Path)}
-	}
-	return TwoHolders, nil
+	return TwoHolders, s.explainEntries(c, holder)
 }
 
 // reliesOnOldState reports whether c has acquired the lock after a failed release, without a request and without a znode.
@@ -163,26 +171,4 @@ func (s *State) skippedRecheck(c *Client) bool {
 	someoneLeft := s.triggers&(AfterCrash|AfterExpiry) != 0 || s.gaveUp
 	sentNothingSinceChange := c.notified || s.missedDeletion(c)
 	return someoneLeft && sentNothingSinceChange
-}
-
-// faultyEntry returns what is wrong with the last thing that c did before its acquire succeeded, or "".
-func (s *State) faultyEntry(c *Client, e Event) Cause {
-	last := c.lastRequest
-	switch {
-	case c.Fault != 0: // a library may have sent requests or events of its own
-		return ""
-	case e.Queued: // the last request is asynchronous, and has not been served
-		return ""
-	case !s.acquireSent:
-		return NoRequests
-	case last.Op == trace.NoOp:
-		return NoRequest
-	case !s.isForeignClaim(last.Path, c):
-		return ""
-	case last.Op == trace.Create:
-		return CreateFailed
-	case last.Watch && !c.notified:
-		return Unnotified
-	}
-	return ""
 }

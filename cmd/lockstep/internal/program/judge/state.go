@@ -177,6 +177,9 @@ func (s *State) serve(c *Client, e Event) {
 	if c.Phase == trace.Releasing && s.faults == 0 {
 		s.Notes.Wakeups = max(s.Notes.Wakeups, e.Woken)
 	}
+	if e.Msg.Class == trace.Close {
+		c.closed = true
+	}
 	if e.Msg.Class == trace.Request && c.Phase == trace.Acquiring {
 		s.serveAcquire(c, e)
 	}
@@ -220,6 +223,9 @@ func (s *State) joinsQueue(c *Client, m trace.Msg) bool {
 
 // noteRequest records that c has sent a request, whether or not it is lost.
 func (s *State) noteRequest(c *Client, m trace.Msg) {
+	if c.Phase == trace.Acquiring && m.Class == trace.Request {
+		c.acquireSent = true
+	}
 	if c.Phase == trace.Releasing && m.Class != trace.Hangup {
 		c.releaseSent = true
 	}
@@ -231,6 +237,7 @@ func (s *State) noteRequest(c *Client, m trace.Msg) {
 func (s *State) connect(c *Client, e Event) {
 	if e.Msg.New {
 		c.session++
+		c.closed = false
 	}
 	c.Told = c.Expired
 	if c.Fault == Expiry && c.In(trace.Acquiring) {

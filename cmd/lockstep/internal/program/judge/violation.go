@@ -132,6 +132,7 @@ type Cause string
 const (
 	// Two clients hold the lock.
 	BothHold         Cause = "both"
+	FalseHolder      Cause = "false-holder"
 	StillHolds       Cause = "still-holds"
 	WaitedLong       Cause = "waited-long"
 	ExpiredInAcquire Cause = "expired"
@@ -142,6 +143,7 @@ const (
 	NoRequests       Cause = "no-requests"
 	CreateFailed     Cause = "create-failed"
 	NoZnode          Cause = "no-znode"
+	ClosedSession    Cause = "closed"
 
 	// A client deletes another one's znode.
 	DeletedHolders Cause = "deleted"
