@@ -45,10 +45,7 @@ func (r *run) process(c *client, drop fault.Kind) {
 func (r *run) serve(c *client, drop fault.Kind) {
 	m := c.next()
 	claims := r.seen.Claims()
-	notified := func() int {
-		return len(r.filter(func(o *client) bool { return o != c && o.In(trace.Acquiring) && o.held(trace.Notice) > 0 }))
-	}
-	alreadyNotified := notified()
+	unnotified := r.filter(func(o *client) bool { return o != c && o.In(trace.Acquiring) && o.held(trace.Notice) == 0 })
 	if at, isSite := c.nextSite(); isSite {
 		c.sent[at.op] = at.nth
 	}
@@ -60,7 +57,13 @@ func (r *run) serve(c *client, drop fault.Kind) {
 	if drop != 0 {
 		return
 	}
-	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: notified() - alreadyNotified})
+	var woken []int
+	for _, o := range unnotified {
+		if o.held(trace.Notice) > 0 {
+			woken = append(woken, o.Index)
+		}
+	}
+	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: woken})
 	if m.Watch && c.Phase == trace.Acquiring {
 		r.usesWatches.Store(true)
 	}

@@ -22,6 +22,9 @@ type Client struct {
 	failure        Reason   // the latest call that failed
 	carriedOn      *Reason  // the failed release after which it has called acquire again, or nil
 	exception      []string // the output from the first exception in this call
+
+	watches     map[watch]bool // those that have not fired, and whether it still waits for each
+	strayNotice bool           // its undelivered notification comes from a watch that it has abandoned
 }
 
 // An Attempt holds what is known about a client's latest acquire, and the hold and release that follow it.

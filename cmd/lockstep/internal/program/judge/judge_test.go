@@ -18,8 +18,9 @@ var (
 		"timeout": TimedOut, "error": Failed, "unsupported": Unsupported, "connect": Connected, "notify": Notified, "wait": Waited,
 		"print": Printed, "exit": Exited, "crash": Crash, "expire": Expiry, "lapse": Lapse, "disconnect": Disconnect,
 		"burst": Burst, "hold": LongHold, "ten": HighSequence, "stall": Stalled, "finish": Finished}
-	operations = map[string]trace.Op{"create": trace.Create, "list": trace.GetChildren, "watch": trace.Exists, "get": trace.Get, "delete": trace.Delete}
-	answers    = map[string]Belief{"yes": Yes, "no": No, "?": Unknown, "-": NotAsked}
+	operations = map[string]trace.Op{"create": trace.Create, "list": trace.GetChildren, "watch": trace.Exists,
+		"watch-list": trace.GetChildren, "get": trace.Get, "delete": trace.Delete}
+	answers = map[string]Belief{"yes": Yes, "no": No, "?": Unknown, "-": NotAsked}
 )
 
 // parse returns the record of three clients of a queue lock in /l. Each step of the script, up to a semicolon, is a client's
@@ -34,7 +35,8 @@ func parse(t *testing.T, script string) *Record {
 		if name, n, ok := strings.Cut(path, "-"); ok && !strings.HasPrefix(path, "/") {
 			path = fmt.Sprintf("/l/%s-%010s", name, n)
 		}
-		request := trace.Msg{Class: trace.Request, Op: operations[words[1]], Path: path, Watch: words[1] == "watch", Append: words[1] == "create"}
+		request := trace.Msg{Class: trace.Request, Op: operations[words[1]], Path: path, Watch: strings.HasPrefix(words[1], "watch"),
+			Append: words[1] == "create"}
 		znode := Event{Client: e.Client, Path: path, Mode: trace.EphemeralZnode}
 		switch word := words[1]; word {
 		case "create", "persist", "ttl":
@@ -46,7 +48,7 @@ func parse(t *testing.T, script string) *Record {
 			znode.Kind = Deleted
 			r.Events = append(r.Events, znode)
 			e.Kind, e.Msg = Served, request
-		case "list", "watch", "get":
+		case "list", "watch", "watch-list", "get":
 			e.Kind, e.Msg = Served, request
 		case "loses", "changes":
 			e = znode
@@ -54,6 +56,10 @@ func parse(t *testing.T, script string) *Record {
 		case "lose-request", "lose-reply":
 			e.Kind = map[string]Kind{"lose-request": LostRequest, "lose-reply": LostReply}[word]
 			e.Msg = trace.Msg{Class: trace.Request, Op: operations[e.Text]}
+		case "is-woken": // by the request of the step before
+			served := &r.Events[len(r.Events)-1]
+			served.Woken = append(served.Woken, e.Client)
+			continue
 		case "close":
 			e.Kind, e.Msg.Class = Served, trace.Close
 		case "ok-early":
@@ -223,6 +229,11 @@ func TestRules(t *testing.T) {
 func TestNotes(t *testing.T) {
 	const cycle = "1 acquire; 1 create %s; 1 create a-%d; 1 ok; 1 release; 1 delete a-%[2]d; 1 ok; "
 	round := func(path string, n int) string { return fmt.Sprintf(cycle, path, n) }
+	const (
+		secondLeaves  = third + "2 delete b-1; 3 notify; 3 list /l; 3 watch a-0; "
+		secondReturns = secondLeaves + "2 timeout; 2 acquire; 2 create b-3; 2 list /l; "
+		wakesBoth     = "1 release; 1 delete a-0; 2 is-woken; 3 is-woken"
+	)
 	for _, c := range []struct {
 		name, script string
 		want         Notes
@@ -232,6 +243,13 @@ func TestNotes(t *testing.T) {
 		{"a leader that is never told", deposed + "1 still-says yes yes -", Notes{Untold: true}},
 		{"polling", held + "2 acquire; 2 list /l; 2 list /l; 2 list /l; 2 list /l", Notes{Polls: true}},
 		{"reading after changes", held + "2 acquire; 2 get /l; 2 get /l; 1 changes a-0; 2 get /l; 2 get /l", Notes{}},
+		{"a herd", third + "3 watch a-0; " + wakesBoth, Notes{Wakeups: 2}},
+		{"a herd that watches the children", held + "2 acquire; 2 watch-list /l; 3 acquire; 3 watch-list /l; " + wakesBoth, Notes{Wakeups: 2}},
+		{"a herd whose watches were set in open", held + "2 acquire; 3 acquire; " + wakesBoth, Notes{Wakeups: 2}},
+		{"a watch from an acquire that gave up", secondReturns + "2 watch c-2; " + wakesBoth, Notes{Wakeups: 1}},
+		{"a watch from an acquire that is giving up", secondLeaves + wakesBoth, Notes{Wakeups: 1}},
+		{"a watch that is set again", secondReturns + "2 watch a-0; " + wakesBoth, Notes{Wakeups: 2}},
+		{"an old watch beside a new one", secondReturns + "2 watch-list /l; " + wakesBoth, Notes{Wakeups: 2}},
 		{"a leak", round("/alive-1", 0) + round("/alive-2", 1) + "1 finish", Notes{Leaked: []string{"/alive-1", "/alive-2"}}},
 		{"one znode for each session", round("/alive-1", 0) + "1 new-session; " + round("/alive-2", 1) + "1 finish", Notes{}},
 		{"unrelated znodes", round("/parent", 0) + round("/counter", 1) + "1 finish", Notes{}},

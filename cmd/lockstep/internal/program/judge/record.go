@@ -55,7 +55,7 @@ type Event struct {
 	Queued    bool            // the client has a request that has not been served
 	Recovered bool            // the client has a working connection
 	Repeats   int             // steps that the client has repeated since the run last made progress
-	Woken     int             // waiters that the request has notified
+	Woken     []int           // waiters that the request has notified
 	Path      string          // of a znode
 	Mode      trace.ZnodeMode // of that znode
 	Text      string          // an error, a line of output, an exit status or a position in the program

@@ -63,7 +63,7 @@ func NewState(l Layout, known Knowledge) *State {
 func (s *State) Apply(e Event) {
 	s.events++
 	if e.Kind == Open {
-		s.Clients = append(s.Clients, &Client{Index: e.Client})
+		s.Clients = append(s.Clients, &Client{Index: e.Client, watches: map[watch]bool{}})
 	}
 	var c *Client
 	if e.Client >= 0 {
@@ -135,6 +135,7 @@ func (s *State) noteProgress() {
 
 func (s *State) startAcquire(c *Client, e Event) {
 	c.round++
+	c.abandonWatches()
 	if c.In(trace.Failed) && c.failure.Phase == trace.Releasing {
 		c.carriedOn = &Reason{Cause: CarriedOn, Who: c.Index, Text: c.failure.Text}
 	}
@@ -174,8 +175,9 @@ func (s *State) serve(c *Client, e Event) {
 	c.repeats = e.Repeats
 	c.WaitsOn = ""
 	s.noteRequest(c, e.Msg)
+	c.noteWatch(e.Msg)
 	if c.Phase == trace.Releasing && s.faults == 0 {
-		s.Notes.Wakeups = max(s.Notes.Wakeups, e.Woken)
+		s.noteWakeups(e.Woken)
 	}
 	if e.Msg.Class == trace.Close {
 		c.closed = true
@@ -248,6 +250,7 @@ func (s *State) connect(c *Client, e Event) {
 // notify delivers a notification.
 func (s *State) notify(c *Client, e Event) {
 	wakes := c.awaitsNotification(e)
+	c.strayNotice = false
 	c.WaitsOn = ""
 	clear(s.repeated)
 	if !c.In(trace.Acquiring) {

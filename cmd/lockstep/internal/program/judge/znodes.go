@@ -20,6 +20,9 @@ type znode struct {
 
 func (s *State) changeZnode(c *Client, e Event) {
 	clear(s.repeated)
+	for _, o := range s.Clients {
+		o.fireWatches(e)
+	}
 	switch e.Kind {
 	case Created:
 		z := &znode{owner: c, mode: e.Mode}
@@ -30,8 +33,12 @@ func (s *State) changeZnode(c *Client, e Event) {
 		}
 		s.znodes[e.Path] = z
 	case Deleted:
-		if z := s.znodes[e.Path]; z.owner != c && z.isNeeded() {
+		z := s.znodes[e.Path]
+		if z.owner != c && z.isNeeded() {
 			s.noteTheft(c, z.owner, e)
+		}
+		if z.isClaim {
+			z.owner.abandonWatches()
 		}
 		delete(s.znodes, e.Path)
 	}
