@@ -106,7 +106,7 @@ func (r *run) handleAnswer(c *client, a answer) {
 func (r *run) continueAfterError(c *client, call trace.ProcPhase) {
 	switch {
 	case r.over():
-	case call == trace.Releasing && r.seen.MayHaveClaim(c.Client):
+	case r.seen.IsAssumedToExit(c.Client):
 		r.say(english.T("run.assumed-exit", "who", c.name))
 		r.inject(c, crash)
 	case call == trace.Releasing:

@@ -206,6 +206,15 @@ func TestAllowedExitIsShown(t *testing.T) {
 	}
 }
 
+func TestAssumedExitIsShown(t *testing.T) {
+	out := new(Outcome)
+	out.add(&result{verdict: judge.Verdict{Notes: judge.Notes{AssumedExit: "ConnectionLoss"}}})
+	got := fmt.Sprint(out.doubts())
+	if !strings.Contains(got, "assumes that a client exits") || !strings.Contains(got, "ConnectionLoss") {
+		t.Errorf("got the notes %s, want the assumption and the error", got)
+	}
+}
+
 func TestHeadlineCaveats(t *testing.T) {
 	out := &Outcome{options: Options{Budget: new(check.Budget)}}
 	for _, r := range []result{{}, {abandoned: "a reason"}, {abandoned: "a reason"}} {

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -158,6 +159,19 @@ func (s *State) checkError(c *Client, text string) {
 	s.report(v)
 }
 
+// IsAssumedToExit reports whether the release of c has failed and may have left the lock taken. The client has been told
+// so, and no lock could pass if it then kept its session.
+func (s *State) IsAssumedToExit(c *Client) bool {
+	releaseFailed := c.In(trace.Failed) && c.failure.Phase == trace.Releasing
+	return releaseFailed && s.MayHaveClaim(c)
+}
+
+// noteAssumedExit records that the rest of the run depends on the exit of c, which the program has not shown.
+func (s *State) noteAssumedExit(c *Client) {
+	c.assumedExit = true
+	s.Notes.AssumedExit = cmp.Or(c.failure.Text, "error") // the program may have given no text
+}
+
 // checkExit checks the exit of a client's process. Many services exit when their session expires.
 func (s *State) checkExit(c *Client, e Event) {
 	if c.Expired {
@@ -187,6 +201,9 @@ func (s *State) report(v Violation) {
 	for _, c := range s.Clients {
 		if c.carriedOn != nil {
 			v.Reasons = slices.Concat([]Reason{*c.carriedOn}, v.Reasons)
+		}
+		if c.assumedExit {
+			v.Reasons = append(v.Reasons, Reason{Cause: AssumedExit, Who: c.Index, Text: c.failure.Text})
 		}
 		if c.lostSeveralInARow() {
 			v.Reasons = append(v.Reasons, Reason{Cause: LostInARow, Who: c.Index, Text: strconv.Itoa(c.burstLosses)})

@@ -46,6 +46,7 @@ type Notes struct {
 	Wakeups     int           // most waiters that one release has notified
 	LongestWait time.Duration // for a notification, or of an acquire that got none, without a fault
 	OwnTimeout  string        // an error that was accepted as a timeout of the lock
+	AssumedExit string        // the error of a release after which the client was assumed to exit
 	Leaked      []string      // znodes of a series that grows with each round
 }
 
@@ -58,6 +59,7 @@ func (n *Notes) Add(o Notes) {
 	n.Wakeups = max(n.Wakeups, o.Wakeups)
 	n.LongestWait = max(n.LongestWait, o.LongestWait)
 	n.OwnTimeout = max(n.OwnTimeout, o.OwnTimeout)
+	n.AssumedExit = max(n.AssumedExit, o.AssumedExit)
 	sortsFirst := o.Leaked != nil && slices.Compare(o.Leaked, n.Leaked) < 0
 	if n.Leaked == nil || sortsFirst {
 		n.Leaked = o.Leaked

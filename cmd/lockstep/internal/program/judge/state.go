@@ -294,6 +294,9 @@ func (s *State) inject(c *Client, e Event) {
 	}
 	switch e.Kind {
 	case Crash:
+		if s.IsAssumedToExit(c) {
+			s.noteAssumedExit(c)
+		}
 		c.Crashed = true
 	case Expiry, Lapse:
 		c.Stale = s.mayHaveWon(c)

@@ -173,8 +173,9 @@ const (
 	PrintedException Cause = "exception"
 
 	// An earlier failure may have led to any violation.
-	CarriedOn  Cause = "carried-on"
-	LostInARow Cause = "lost-in-a-row"
+	CarriedOn   Cause = "carried-on"
+	LostInARow  Cause = "lost-in-a-row"
+	AssumedExit Cause = "assumed-exit"
 )
 
 var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)
