@@ -43,7 +43,7 @@ func TestSubtleCases(t *testing.T) {
 		{"undefined-name", true, true, &check.Budget{check.Crash: 1}, "NameError", "own timeout"},
 		{"optimist", false, true, nil, "requests in a row", "left behind"},
 		{"optimist-once", true, true, &check.Budget{check.LostRequest: 1}, "got no reply to its last request", "in a row"},
-		{"careful", false, false, nil, "burst: at 6 of 6", "but not at"},
+		{"careful", false, false, nil, "burst: at 2 of 6", "did not finish"}, // only its listing of the queue gives up
 		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {

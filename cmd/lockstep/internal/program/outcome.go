@@ -286,6 +286,9 @@ func (out *Outcome) doubts() (all []string) {
 		all = append(all, msg.T("note.exit"))
 		all = append(all, strings.Split(out.lostExit.Error(), "\n")[1:]...)
 	}
+	if text := out.coverage.explainOutlasted(); text != "" {
+		all = append(all, text)
+	}
 	if text := out.observed.AssumedExit; text != "" {
 		all = append(all, msg.T("note.assumed-exit", "error", text))
 	}

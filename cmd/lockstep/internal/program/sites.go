@@ -2,6 +2,7 @@ package program
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"lockstep/check"
@@ -150,12 +151,18 @@ type coverage struct {
 	attempts map[probe]int
 	covered  map[probe]bool // its run has finished without a violation
 
-	longestBurst int
+	// outlasted holds the length of each burst that has ended before its call's retries did. Such a site is not covered,
+	// because the lock's error handling has not run.
+	outlasted map[probe]int
+}
+
+func newCoverage(faults []action) coverage {
+	return coverage{faults: faults, attempts: map[probe]int{}, covered: map[probe]bool{}, outlasted: map[probe]int{}}
 }
 
 // findSites runs a tour without faults, and plans the probes. It leaves any violation to the schedules that follow.
 func (s *search) findSites(ctx context.Context) coverage {
-	cov := coverage{faults: s.siteFaults(), attempts: map[probe]int{}, covered: map[probe]bool{}}
+	cov := newCoverage(s.siteFaults())
 	if cov.faults == nil {
 		return cov
 	}
@@ -189,11 +196,11 @@ func (cov *coverage) add(t *tour, r *result) {
 	case r.verdict.Violation != nil: // the search reports it
 	case !t.fired && cov.attempts[t.probe] < maxAttempts:
 		cov.pending = append(cov.pending, t.probe)
-	case t.fired && r.abandoned == "":
+	case !t.fired || r.abandoned != "":
+	case t.probe.action == burst && !r.verdict.RetriesUsedUp:
+		cov.outlasted[t.probe] = r.steps.burstLosses()
+	default:
 		cov.covered[t.probe] = true
-		for _, st := range r.steps {
-			cov.longestBurst = max(cov.longestBurst, st.losses)
-		}
 	}
 }
 
@@ -203,16 +210,22 @@ type SiteCoverage struct {
 	Sites   int      `json:"sites"`
 	Covered int      `json:"covered"`
 	Missed  []string `json:"missed,omitempty"`
+
+	Outlasted []string `json:"outlasted,omitempty"` // the missed sites whose retries have outlasted a burst
 }
 
 func (cov *coverage) report() (all []SiteCoverage) {
 	for _, fault := range cov.faults {
 		row := SiteCoverage{Fault: caseName(fault), Sites: len(cov.sites)}
 		for _, at := range cov.sites {
-			if cov.covered[probe{at, fault}] {
+			p := probe{at, fault}
+			if cov.covered[p] {
 				row.Covered++
 			} else {
 				row.Missed = append(row.Missed, at.String())
+			}
+			if cov.outlasted[p] > 0 {
+				row.Outlasted = append(row.Outlasted, at.String())
 			}
 		}
 		all = append(all, row)
@@ -236,8 +249,19 @@ func (cov *coverage) describe() (lines []string) {
 		}
 		lines = append(lines, msg.T(key, "fault", row.Fault, "n", row.Covered, "total", row.Sites, "missed", i18n.JoinItems(row.Missed...)))
 	}
-	if cov.longestBurst > 1 {
-		lines = append(lines, msg.T("sites.burst", "n", cov.longestBurst))
-	}
 	return lines
+}
+
+// explainOutlasted says which error handling the bursts have not reached, and how to reach it. It returns "" if no call
+// has outlasted a burst.
+func (cov *coverage) explainOutlasted() string {
+	if len(cov.outlasted) == 0 {
+		return ""
+	}
+	shortest := slices.Min(slices.Collect(maps.Values(cov.outlasted)))
+	advice := msg.T("note.outlasted.longer", "n", check.MaxFaults)
+	if shortest >= check.MaxFaults {
+		advice = msg.T("note.outlasted.longest")
+	}
+	return i18n.JoinSentences(msg.N("note.outlasted", len(cov.outlasted), "losses", shortest), advice)
 }

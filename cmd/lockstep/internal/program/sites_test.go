@@ -38,15 +38,21 @@ func TestSitesAreCovered(t *testing.T) {
 			var faults []string
 			for _, row := range out.Report(nil).Sites {
 				faults = append(faults, row.Fault)
-				if row.Covered != len(queueSites) {
+				reached := row.Covered
+				if row.Fault == "burst" { // the lock retries forever
+					reached = len(row.Outlasted)
+				}
+				if reached != len(queueSites) {
 					t.Errorf("got %+v, want every site", row)
 				}
 			}
 			if !slices.Equal(faults, c.faults) {
 				t.Errorf("the sites got %q, want %q", faults, c.faults)
 			}
-			if c.budget != nil && out.coverage.longestBurst > c.budget[check.LostRequest] {
-				t.Errorf("a burst lost %d requests", out.coverage.longestBurst)
+			for p, losses := range out.coverage.outlasted {
+				if c.budget != nil && losses != c.budget[check.LostRequest] {
+					t.Errorf("the burst at %v lost %d requests", p.site, losses)
+				}
 			}
 		})
 	}
@@ -132,7 +138,9 @@ func TestLengthOfBurst(t *testing.T) {
 
 func TestProbeIsRepeatedUntilItFires(t *testing.T) {
 	p := probe{site{trace.Acquiring, trace.Create, 1}, loseReply}
-	cov := coverage{sites: []site{p.site}, faults: []action{loseReply}, pending: []probe{p}, attempts: map[probe]int{}, covered: map[probe]bool{}}
+	cov := newCoverage([]action{loseReply})
+	cov.sites = []site{p.site}
+	cov.pending = []probe{p}
 	attempts := 0
 	for taken, ok := cov.take(); ok; taken, ok = cov.take() {
 		attempts++
@@ -140,5 +148,30 @@ func TestProbeIsRepeatedUntilItFires(t *testing.T) {
 	}
 	if missed := cov.report()[0].Missed; attempts != maxAttempts || len(missed) != 1 {
 		t.Errorf("after %d attempts, the missed sites are %q", attempts, missed)
+	}
+}
+
+func TestBurstCoversSiteOnlyIfRetriesRunOut(t *testing.T) {
+	p := probe{site{trace.Acquiring, trace.Create, 1}, burst}
+	for _, c := range []struct {
+		schedule    string
+		usedUp      bool
+		want, wrong string // parts of the details
+	}{
+		{"1o,1a,1B4create", true, "burst: at 1 of 1.", "still retrying"},
+		{"1o,1a,1B6create", false, "again with --lost-request 15", "at 1 of 1"},
+		{"1o,1a,1B15create", false, "allow it fewer retries", "--lost-request 15"},
+	} {
+		out := &Outcome{coverage: newCoverage([]action{burst})}
+		out.coverage.sites = []site{p.site}
+		r := &result{steps: mustParse(t, c.schedule), verdict: judge.Verdict{RetriesUsedUp: c.usedUp}}
+		out.add(r)
+		out.coverage.add(&tour{probe: p, fired: true}, r)
+		if got := fmt.Sprint(out.Details()); !strings.Contains(got, c.want) || strings.Contains(got, c.wrong) {
+			t.Errorf("%s: got %s, want %q and not %q", c.schedule, got, c.want, c.wrong)
+		}
+		if got := fmt.Sprint(out.Cases()); strings.Contains(got, "not used up") == c.usedUp {
+			t.Errorf("%s: the score card is %s", c.schedule, got)
+		}
 	}
 }

@@ -48,6 +48,7 @@ func (s *State) answer(c *Client, e Event) {
 	if acquiring && c.waitedForRival() && !c.watched { // notify measures the waits that end with a notification
 		s.noteWait(e.Took)
 	}
+	s.endBurst(c, e)
 	switch {
 	case e.Kind == Unsupported:
 		s.fallBackToAcquire(c)

@@ -18,11 +18,12 @@ type Client struct {
 	round, session int // numbers of the acquires and sessions so far
 	repeats        int // see [Event]
 	burstLosses    int
-	closed         bool     // it has closed a session, and has opened none since
-	failure        Reason   // the latest call that failed
-	assumedExit    bool     // its crash stands for an exit after that call
-	carriedOn      *Reason  // the failed release after which it has called acquire again, or nil
-	exception      []string // the output from the first exception in this call
+	burst          burstStage // of the call in progress
+	closed         bool       // it has closed a session, and has opened none since
+	failure        Reason     // the latest call that failed
+	assumedExit    bool       // its crash stands for an exit after that call
+	carriedOn      *Reason    // the failed release after which it has called acquire again, or nil
+	exception      []string   // the output from the first exception in this call
 
 	watches     map[watch]bool // those that have not fired, and whether it still waits for each
 	strayNotice bool           // its undelivered notification comes from a watch that it has abandoned

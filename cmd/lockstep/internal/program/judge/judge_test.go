@@ -267,6 +267,32 @@ func TestNotes(t *testing.T) {
 	}
 }
 
+func TestRetriesUsedUp(t *testing.T) {
+	const (
+		inAcquire = held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 connect; 2 lose-request list; 2 connect; "
+		inRelease = held + "1 release; 1 burst; 1 lose-request delete; 1 lose-request delete; "
+	)
+	for _, c := range []struct {
+		name, script string
+		want         bool
+	}{
+		{"an acquire that fails", inAcquire + "2 error ConnectionLoss", true},
+		{"an acquire that returns false", inAcquire + "2 timeout", true},
+		{"an acquire that cleans up and fails", inAcquire + "2 delete b-1; 2 error ConnectionLoss", true},
+		{"an acquire that succeeds", inAcquire + "1 release; 1 delete a-0; 1 ok; 2 list /l; 2 ok", false},
+		{"an acquire that waits and times out", inAcquire + "2 list /l; 2 watch a-0; 2 delete b-1; 2 timeout", false},
+		{"a release that fails", inRelease + "1 error ConnectionLoss", true},
+		{"a release that hides its error", inRelease + "1 ok", true},
+		{"a release that succeeds", inRelease + "1 delete a-0; 1 ok", false},
+		{"an error in a later call", inRelease + "1 delete a-0; 1 ok; 1 acquire; 1 error closed", false},
+		{"an error of another client", inRelease + "2 acquire; 2 lose-request create; 2 error ConnectionLoss", false},
+	} {
+		if got := Judge(parse(t, c.script), Knowledge{}).RetriesUsedUp; got != c.want {
+			t.Errorf("%s: got %v, want %v", c.name, got, c.want)
+		}
+	}
+}
+
 func conclude(records []*Record) (described []string) {
 	for _, f := range Findings(records, Learn(Knowledge{}, records...)) {
 		described = append(described, describe(f.Violation))

@@ -16,6 +16,8 @@ type Verdict struct {
 	Undecided bool       // a TTL znode is in the way, and would expire in time
 	Evidence  Knowledge
 	Notes     Notes
+
+	RetriesUsedUp bool // a burst has made its call give up
 }
 
 // Judge returns the verdict on a record, given what is known about the lock from other records.
@@ -95,6 +97,7 @@ func (s *State) Apply(e Event) {
 		s.inject(c, e)
 	case Burst:
 		c.HadBurst = true
+		c.burst = losing
 	case LongHold:
 		s.faults++
 		s.triggers |= AfterLongHold
@@ -185,6 +188,7 @@ func (s *State) serve(c *Client, e Event) {
 	if e.Msg.Class == trace.Request && c.Phase == trace.Acquiring {
 		s.serveAcquire(c, e)
 	}
+	c.advanceBurst(e.Msg)
 }
 
 // serveAcquire records that the server has answered a request of c's acquire.
@@ -309,17 +313,6 @@ func (s *State) inject(c *Client, e Event) {
 		c.repeatsDelete = c.In(trace.Releasing) && e.Msg.Op == trace.Delete
 	}
 	c.WaitsOn = ""
-}
-
-// noteBurstLoss counts a lost request if it is part of a burst.
-func (s *State) noteBurstLoss(c *Client) {
-	if !c.HadBurst {
-		return
-	}
-	c.burstLosses++
-	if c.lostSeveralInARow() {
-		s.triggers |= AfterBurst
-	}
 }
 
 // mayHaveWon reports whether c holds the lock, or may have won it although its acquire has not returned.
