@@ -81,7 +81,7 @@ func (r *run) handleAnswer(c *client, a answer) {
 		return
 	}
 	r.observeWait(c)
-	r.observe(c, judge.Event{Kind: kind, Text: displayLine(a.text), Took: time.Since(c.callTime), Silence: time.Since(c.activeTime)})
+	r.observe(c, judge.Event{Kind: kind, Text: a.text, Took: time.Since(c.callTime), Silence: time.Since(c.activeTime)})
 	switch {
 	case kind == judge.Unsupported:
 		r.noTimeouts.Store(true)

@@ -47,7 +47,7 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 	}
 	answersHolds := false // the adapters of the first releases lack that call
 	for name, text := range files {
-		isAdapter := strings.HasPrefix(strings.ToLower(filepath.Base(name)), "lockstep.")
+		isAdapter := isAdapterFile(name)
 		if isAdapter {
 			answersHolds = strings.Contains(text, `"holds"`)
 		}

@@ -290,7 +290,7 @@ func (out *Outcome) doubts() (all []string) {
 		all = append(all, text)
 	}
 	if text := out.observed.AssumedExit; text != "" {
-		all = append(all, msg.T("note.assumed-exit", "error", text))
+		all = append(all, msg.T("note.assumed-exit", "error", displayLine(text)))
 	}
 	if out.allowedExit != nil {
 		all = append(all, msg.T("note.allowed-exit"))
@@ -308,7 +308,7 @@ func (out *Outcome) doubts() (all []string) {
 		all = append(all, msg.T("note.never-timed-out", "time", out.options.timeout()))
 	}
 	if out.observed.OwnTimeout != "" {
-		all = append(all, msg.T("note.own-timeout", "error", out.observed.OwnTimeout))
+		all = append(all, msg.T("note.own-timeout", "error", displayLine(out.observed.OwnTimeout)))
 	}
 	return all
 }

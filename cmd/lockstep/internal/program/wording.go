@@ -49,7 +49,7 @@ func explainReason(r judge.Reason) string {
 		"call", callNames[r.Phase],
 		"path", r.Path,
 		"name", story.ShortName(r.Path),
-		"text", r.Text,
+		"text", displayLine(r.Text),
 		"time", r.Time.Truncate(time.Second))
 }
 

@@ -58,7 +58,7 @@ type Event struct {
 	Woken     []int           // waiters that the request has notified
 	Path      string          // of a znode
 	Mode      trace.ZnodeMode // of that znode
-	Text      string          // an error, a line of output, an exit status or a position in the program
+	Text      string          // an error with its causes, a line of output, an exit status or a position in the program
 	Output    []string        // the last lines that a process printed
 	Took      time.Duration   // the length of a call, or of a time without progress
 	Silence   time.Duration   // the time since the client last sent or received something

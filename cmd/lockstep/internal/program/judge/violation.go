@@ -180,7 +180,11 @@ const (
 
 var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)
 
+// errorKeyLen limits the part of an error that identifies it. A long error often ends with data, such as a list of znodes.
+const errorKeyLen = 200
+
 // errorKey returns the same string for failed calls whose errors differ only in znode names, addresses and the like.
 func (r Reason) errorKey() string {
-	return fmt.Sprint(r.Phase, variablePart.ReplaceAllString(r.Text, ""))
+	start := r.Text[:min(len(r.Text), errorKeyLen)]
+	return fmt.Sprint(r.Phase, variablePart.ReplaceAllString(start, ""))
 }

@@ -104,8 +104,20 @@ public final class Lockstep {
                 return "ok";
             } catch (Throwable e) {
                 failure = e;
-                return "error " + e.toString().replaceAll("\\s+", " ");
+                return "error " + describe(e).replaceAll("\\s+", " ");
             }
+        }
+
+        /** Names an exception and its causes, and any timeout that they extend. */
+        static String describe(Throwable e) {
+            String text = e.toString();
+            for (int depth = 0; e != null && depth < 5; depth++, e = e.getCause()) {
+                if (!text.contains(e.toString())) text += ", caused by " + e;
+                for (Class<?> base = e.getClass().getSuperclass(); base != null; base = base.getSuperclass()) {
+                    if (base.getSimpleName().contains("Timeout")) text += " (a " + base.getSimpleName() + ")";
+                }
+            }
+            return text;
         }
 
         /** Describes the latest failure, its causes and every thread. */

@@ -16,13 +16,33 @@ def stack(label, frames):
     return "\t".join([label] + [f"{f.f_globals.get('__name__')}.{f.f_code.co_name} {f.f_code.co_filename}:{n}" for f, n in frames])
 
 
+def cause(e):
+    """Returns the exception that e stands for, or None. An error in a call that a handler makes has no such cause."""
+    if e.__cause__ is not None:
+        return e.__cause__
+    frames = [frame for frame, _ in traceback.walk_tb(e.__traceback__)]
+    handled = e.__context__ and e.__context__.__traceback__
+    return e.__context__ if frames and handled and frames[-1] is handled.tb_frame else None
+
+
+def chain(e):
+    """Returns an exception and its causes."""
+    errors = []
+    while e is not None and len(errors) < 5:
+        errors.append(e)
+        e = cause(e)
+    return errors
+
+
+def describe(e):
+    """Names an exception, and any timeout that it extends."""
+    timeouts = [base.__name__ for base in type(e).__mro__[1:] if "Timeout" in base.__name__]
+    return " ".join(repr(e).split()) + (f" (a {timeouts[0]})" if timeouts else "")
+
+
 def raised(e):
     """Returns the stacks of an exception and its causes."""
-    stacks = []
-    while e is not None and len(stacks) < 5:
-        stacks.append(stack("raised", reversed(list(traceback.walk_tb(e.__traceback__)))))
-        e = e.__cause__
-    return stacks
+    return [stack("raised", reversed(list(traceback.walk_tb(error.__traceback__)))) for error in chain(e)]
 
 
 class Client:
@@ -46,7 +66,7 @@ class Client:
                 os._exit(e.code if isinstance(e.code, int) else int(e.code is not None))
             except BaseException as e:
                 self.raised = raised(e)
-                answer = "error " + " ".join(repr(e).split())
+                answer = "error " + ", caused by ".join(map(describe, chain(e)))
             say(self.name, answer)
 
     def call(self, verb, argument=None):
