@@ -43,12 +43,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 		missing := ch.layout.learn(r.server.Trace(), v != nil)
 		switch {
 		case len(c.links) == 0:
-			cause := ""
-			if v != nil {
-				cause = "\n" + explain(v)[0]
-			}
-			const advice = "if the lock has a fixed address, use --listen"
-			return c.process.errorf("the program never connected to the address that it was given; %s%s", advice, cause)
+			return ch.unconnectedError(c, v)
 		case ch.layout.canAddParent(missing):
 			ch.layout.parents = append(ch.layout.parents, missing)
 		case len(r.steps) == 1 && v != nil:

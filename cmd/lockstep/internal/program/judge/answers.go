@@ -32,9 +32,12 @@ const (
 	goMistakes = `runtime error`
 )
 
+// IsProgrammingError reports whether only a mistake in the program can have raised an error.
+func IsProgrammingError(text string) bool { return programmingError.MatchString(text) }
+
 // mayReportTimeout reports whether the error of a call can be the lock's way to give up.
 func (c *Client) mayReportTimeout(text string) bool {
-	return c.Phase == trace.Acquiring && c.mayHaveTimedOut() && !programmingError.MatchString(text)
+	return c.Phase == trace.Acquiring && c.mayHaveTimedOut() && !IsProgrammingError(text)
 }
 
 // reportsTimeout reports whether the error of a call can be the lock's way to give up, and says that it is.
