@@ -34,27 +34,10 @@ func (s *snapshot) diagnose(l *Lock, graph *waitGraph) {
 	if cycleNote != "" {
 		l.addNote(cycleNote)
 	}
-	isDuplicate := func(problem Problem) bool { return problem.What == WaitCycle && len(problem.With) == 1 }
-	if l.mayWaitForItself() && !slices.ContainsFunc(l.Wrong, isDuplicate) {
-		l.addNote(msg.T("note.same_session"))
-		l.doubtSelfBlockedLeader()
-	}
+	s.noteSelfWait(l)
 	if n := s.countLeakedWatches(l); n > 1 { // a single one can be a waiter's, or the result of one race
 		l.addNote(msg.T("note.leaked_watches", "n", n))
 	}
-}
-
-// doubtSelfBlockedLeader marks the first entry of an election as undetermined if its session has queued a second time.
-// Threads that share a session can each ask for a lock, but a client joins an election once, so the first entry may be an
-// orphan of a retried create. This runs after the diagnosis, so that it changes no finding.
-func (l *Lock) doubtSelfBlockedLeader() {
-	head := &l.Line[0]
-	isSecondTry := func(e Entry) bool { return !e.First && e.Znode != "" && e.Session == head.Session }
-	if !head.First || lockname.PurposeOf(head.Znode) != lockname.Election || !slices.ContainsFunc(l.Line, isSecondTry) {
-		return
-	}
-	head.First, head.Undetermined = false, true
-	l.Undetermined = append(l.Undetermined, msg.T("undetermined.second_try"))
 }
 
 // countLeakedWatches returns the number of watches on deleted entries of a queue. Sequence numbers never recur, so none of
@@ -82,20 +65,6 @@ func (s *snapshot) addProblem(l *Lock, e Entry, problem Problem) {
 		problem.Free = Remedy{Command: fmt.Sprintf("zkCli.sh -server %s delete %s", shellQuote(s.reader.Addr()), shellQuote(e.Znode))}
 	}
 	l.Wrong = append(l.Wrong, problem)
-}
-
-// mayWaitForItself reports whether a session has an entry that may hold the lock and another that may be waiting.
-func (l *Lock) mayWaitForItself() bool {
-	holds, waits := map[string]bool{}, map[string]bool{}
-	for _, e := range l.Line {
-		mayHold, mayWait := e.First || e.Undetermined, !e.First
-		if e.Session != "" && (mayWait && holds[e.Session] || mayHold && waits[e.Session]) {
-			return true
-		}
-		holds[e.Session] = holds[e.Session] || mayHold
-		waits[e.Session] = waits[e.Session] || mayWait
-	}
-	return false
 }
 
 // mayDelete reports whether it is safe to suggest deleting an entry's znode. That is so for a persistent znode that the

@@ -255,3 +255,45 @@ func TestLeaderThatQueuesAgainIsUncertain(t *testing.T) {
 		}
 	}
 }
+
+func TestSessionThatWaitsForItsOwnZnode(t *testing.T) {
+	const dir, self = "/app/jobs/report", "waiting for itself"
+	join := queueOf("t")
+	for _, test := range []struct {
+		name        string
+		setup       func(a, b *client)
+		want, wrong string
+	}{
+		{"alone", func(a, b *client) {
+			join(a, dir, join(a, dir, ""))
+		}, "waiter 0000000001 → 0000000000", "possible lock"},
+		{"with a waiter behind it", func(a, b *client) {
+			join(b, dir, join(a, dir, join(a, dir, "")))
+		}, "0000000001 is watching its own znode, 0000000000", "unknown"},
+		{"behind another holder", func(a, b *client) {
+			join(a, dir, join(a, dir, join(b, dir, "")))
+		}, "0000000002 is watching its own znode, 0000000001", "No held locks"},
+		{"after two retries", func(a, b *client) {
+			join(a, dir, "")
+			join(a, dir, join(a, dir, ""))
+		}, "0000000002 is watching its own znode, 0000000001", "No held locks"},
+		{"in a single znode", func(a, b *client) {
+			a.watch(singleZnode(a, dir+"/lock", ""))
+		}, self, "No held locks"},
+		{"a leader that guards its znode", func(a, b *client) {
+			a.watch(singleZnode(a, dir+"/leader", ""))
+		}, "held by", self},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			addr := startServer(t)
+			test.setup(connect(t, addr), connect(t, addr))
+			for _, root := range []string{"/app", dir} {
+				text, bad := report(t, addr, root, stuck.Options{})
+				if bad || !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {
+					t.Errorf("%s: want %q and not %q; got problems = %v: %s", root, test.want, test.wrong, bad, text)
+				}
+			}
+		})
+	}
+}

@@ -226,7 +226,8 @@ func (q *queue) placeBehind(c, blocker *contender, e *Entry) (doubt string) {
 		}
 		return ""
 	}
-	if watched != "" && q.isOnlyEntryOfSession(c) {
+	isOwnWatch := q.isOnlyEntryOfSession(c) || q.waitsForOwnEntry(c)
+	if watched != "" && isOwnWatch {
 		e.WaitsFor = watched
 		return ""
 	}

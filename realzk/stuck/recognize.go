@@ -79,7 +79,8 @@ func (s *snapshot) watchPattern(entries []*znode) (chained, registry bool) {
 		last[z.owner] = i
 	}
 	for i, z := range entries {
-		chained = chained || s.missingPredecessor(z, true) != ""
+		waitsForItself := last[z.owner] == i && s.ownPredecessor(z) != ""
+		chained = chained || waitsForItself || s.missingPredecessor(z, true) != ""
 		for _, id := range s.watchers[z.path] {
 			if lastOwned, ok := last[id]; ok && id != z.owner {
 				chained, registry = chained || lastOwned > i, registry || lastOwned < i

@@ -205,6 +205,11 @@ var lockStates = map[string]struct {
 	"a registry": {func(dir string, a, b, c *client) {
 		a.watch(b.enqueue(dir+"/member-", a.enqueue(dir+"/member-", "")))
 	}, ""},
+	"registrations that their owner guards": {func(dir string, a, b, c *client) {
+		a.mkdirs(dir, "services")
+		a.watch(a.enqueue(dir+"/services/member-", ""))
+		a.watch(a.enqueue(dir+"/services/member-", ""))
+	}, ""},
 	"order numbers": {func(dir string, a, b, c *client) {
 		c.watch(a.create(dir+"/1234567890", zk.Ephemeral))
 		c.watch(b.create(dir+"/1234567891", zk.Ephemeral))
