@@ -44,6 +44,11 @@ func TestSubtleCases(t *testing.T) {
 		{"optimist", false, true, nil, "requests in a row", "left behind"},
 		{"optimist-once", true, true, &check.Budget{check.LostRequest: 1}, "got no reply to its last request", "in a row"},
 		{"careful", false, false, nil, "burst: at 2 of 6", "did not finish"}, // only its listing of the queue gives up
+		{"stubborn-optimist", false, false, nil, "--lost-request 15", "burst: at 6 of 6"},
+		{"stubborn-optimist", false, true, &check.Budget{check.LostRequest: check.MaxFaults}, "requests in a row", "still retrying"},
+		{"release-raises", false, false, &check.Budget{check.LostRequest: 1}, "assumes that a client exits", "left behind"},
+		{"own-timeout", false, false, new(check.Budget), "caused by LockTimeout", "herd"},
+		{"stops-client", false, true, new(check.Budget), "had closed its session", "sort differently"},
 		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {
@@ -55,6 +60,9 @@ func TestSubtleCases(t *testing.T) {
 			o.Budget = c.budget
 			if c.file == "impatient" {
 				o.Hold = 10 * time.Second
+			}
+			if c.file == "own-timeout" {
+				o.Hold = DefaultHold
 			}
 			if !*all {
 				o.Runs, o.Patience = cmp.Or(ciRuns[c.file], 4), 3*time.Second
