@@ -2,10 +2,12 @@ package page_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 
+	"lockstep/internal/course"
 	"lockstep/internal/repotest/sample"
 	"lockstep/internal/scene/svg"
 	"lockstep/scenarios"
@@ -34,6 +36,13 @@ const findOverlaps = `steps => {
 	return found;
 }`
 
+// isInCourse reports whether an item of the course shows a lesson or its exercise.
+func isInCourse(lesson string) bool {
+	return slices.ContainsFunc(course.Items(), func(it *course.Item) bool {
+		return it.Name == lesson && (it.Kind == course.Watch || it.IsExercise())
+	})
+}
+
 func TestLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
@@ -41,7 +50,11 @@ func TestLabelsDoNotOverlap(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		b.open(rec)
-		for _, screen := range sample.Of(t, 1, screens, lesson) {
+		tried := screens
+		if !isInCourse(lesson) {
+			tried = sample.Of(t, 1, screens, lesson)
+		}
+		for _, screen := range tried {
 			b.do(chromedp.EmulateViewport(screen.width, screen.height))
 			b.await(fmt.Sprintf(`go(0), (document.querySelector("#topology .scene").viewBox.baseVal.width >= %d) === %t`, svg.Wide, screen.picture == svg.Wide))
 			for _, overlap := range run(b, chromedp.Evaluate[[]string](fmt.Sprintf("(%s)(%d)", findOverlaps, len(rec.Stops())))) {

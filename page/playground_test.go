@@ -158,18 +158,19 @@ func (b *browser) checkLink() {
 	}
 }
 
-// sampledAnswers returns the answers to a sample of the exercises, and to one for each special case of
-// checkExercises. TestWholeCourse solves every exercise of the course.
+// sampledAnswers returns the answers to the exercises of the course's lessons, and to a sample of the others.
 func sampledAnswers(t testing.TB) []exercisetest.Answer {
 	answers := exercisetest.Answers(t)
-	var lessons []string
+	var others []string
 	for _, a := range answers {
-		if a.Correct {
-			lessons = append(lessons, a.Lesson)
+		if a.Correct && !isInCourse(a.Lesson) {
+			others = append(others, a.Lesson)
 		}
 	}
-	lessons = append(sample.Of(t, 3, lessons, "exercises"), "crash-persistent", "last-check")
-	return slices.DeleteFunc(answers, func(a exercisetest.Answer) bool { return !slices.Contains(lessons, a.Lesson) })
+	others = sample.Of(t, 3, others, "exercises")
+	return slices.DeleteFunc(answers, func(a exercisetest.Answer) bool {
+		return !isInCourse(a.Lesson) && !slices.Contains(others, a.Lesson)
+	})
 }
 
 // checkExercises submits a wrong answer and the solution to exercises, and checks the board and the summary.

@@ -5,18 +5,20 @@ on:
     branches: ["**"]
   pull_request:
   workflow_call:
+  schedule:
+    - cron: "17 3 * * 1"
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name == 'schedule' && 'schedule' || github.ref }} # a push does not cancel the scheduled run
   cancel-in-progress: true
 
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: ${{ github.event_name == 'schedule' && 180 || 90 }}
     strategy:
       fail-fast: false
       matrix:
@@ -39,6 +41,11 @@ jobs:
         with:
           node-version: 20
       - run: ${{ matrix.command }}
+      # .ci/run tries a sample of the longest loops, and has installed what they need.
+      - if: github.event_name == 'schedule' && matrix.command == '.ci/run'
+        run: make exhaustive
+        env:
+          LOCKSTEP_REAL: require
 
   # The commands of a first session, each in the system's own shell. They need only Go.
   first-session:
