@@ -6,6 +6,7 @@ import (
 	"html"
 	"io"
 	"maps"
+	"regexp"
 	"slices"
 
 	"lockstep/internal/course"
@@ -93,11 +94,16 @@ func activityPageFor(ctx context.Context, a scenarios.Activity, suffix string) (
 	return "shell", shellPage(nil, ""), nil
 }
 
-// scriptMessages returns the messages that an activity's script needs: its own, and those for a failure to load.
+// activityMessage matches the keys of the messages that an activity's script shares with that of a lesson.
+var activityMessage = regexp.MustCompile(`^(link\.failed$|simulator\.|versions\.)`)
+
+// scriptMessages returns the messages that an activity's script needs: its own and the shared ones.
 func scriptMessages(own *i18n.Catalog) map[string]string {
 	messages := maps.Clone(own.All())
-	for _, key := range []string{"link.failed", "simulator.missing", "simulator.damaged", "simulator.refused", "simulator.stopped"} {
-		messages[key] = msg.All()[key]
+	for key, text := range msg.All() {
+		if activityMessage.MatchString(key) {
+			messages[key] = text
+		}
 	}
 	return messages
 }

@@ -107,7 +107,7 @@ func (b *browser) press(key string, step int) {
 // awaitStep waits until the page shows the given step, counted from 0.
 func (b *browser) awaitStep(step int) {
 	b.Helper()
-	b.await(fmt.Sprintf(`document.getElementById("place").value === "%d"`, step))
+	b.await(fmt.Sprintf(`document.getElementById("place").value === "%d"`, step+1))
 }
 
 // await waits until a JavaScript condition is true. After waitTimeout, it fails with the page's text.

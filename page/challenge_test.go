@@ -13,6 +13,12 @@ import (
 	"lockstep/realzk/realtest"
 )
 
+// awaitGame waits until a challenge takes input.
+func (b *browser) awaitGame() {
+	b.Helper()
+	b.await(`document.querySelector(".scene[viewBox]") && document.getElementById("loading").hidden`)
+}
+
 // TestChallengePages reaches a dead end, undoes it, wins by hints in the other language, and replays the win.
 func TestChallengePages(t *testing.T) {
 	if !page.HasSimulator() {
@@ -40,6 +46,7 @@ func TestChallengePages(t *testing.T) {
 	b.awaitText(`[data-move="c2.crash"] kbd`, crashNumber)
 
 	b.navigate(run(b, chromedp.Evaluate[string](`document.querySelector("a[hreflang=zh]").href`)))
+	b.awaitGame()
 	for _, moves := range []string{"1", "2", "3"} {
 		b.awaitText("#score", "步数："+moves+" ")
 		b.click("#hint", "")
@@ -64,6 +71,7 @@ func TestChallengePages(t *testing.T) {
 	b.awaitText("#log", "The reply to c1 is lost")
 
 	open("challenge-queue-unseen.html")
+	b.awaitGame()
 	b.do(chromedp.KeyEvent("1"))
 	b.awaitText("#log", "c1 creates lock-0.")
 	b.await(`[...document.querySelectorAll("#picture text")].some(text => text.textContent === "lock-0")`)
@@ -83,6 +91,7 @@ func TestWinKeepsLayout(t *testing.T) {
 		.map(r => [r.x + r.width / 2, r.y + r.height / 2].map(Math.round)))`
 	const largest = `[...` + picture + `.querySelectorAll("text")].sort((a, b) => b.getAttribute("font-size") - a.getAttribute("font-size"))[0].textContent`
 	b.navigate(site + "challenge-last-check.html")
+	b.awaitGame()
 	for moves := 1; moves <= 11; moves++ {
 		b.click("#hint", "")
 		b.click("#hint", "")

@@ -172,6 +172,7 @@ func (b *browser) finish(item *course.Item) {
 		b.hit(strings.Join(task.Solution, kb.Enter) + kb.Enter)
 		b.awaitShell()
 	case course.Break:
+		b.awaitGame()
 		for !run(b, chromedp.Evaluate[bool](`document.body.matches(".won")`)) {
 			b.hit("hh")
 			b.await(`document.activeElement.matches("#choices .best")`)
@@ -183,10 +184,7 @@ func (b *browser) finish(item *course.Item) {
 		b.await(`editor?.root.activeElement`)
 		b.hit("a", kb.ModifierCtrl)
 		b.hit(kb.Backspace)
-		// Paste the code, because the editor would indent typed lines.
-		if _, err := chromedp.Call(b.ctx, input.InsertText, input.InsertTextParams{Text: solution(b, item)}); err != nil {
-			b.Fatal(err)
-		}
+		b.insert(solution(b, item)) // the editor would indent typed lines
 		b.hit(kb.Enter, kb.ModifierCtrl)
 		b.awaitVerdict("passed")
 	}
@@ -344,8 +342,13 @@ func TestInputWaitsForSimulator(t *testing.T) {
 
 	b.leave(fmt.Sprintf(`location.assign(%q)`, site+"challenge-persistent.html"))
 	b.awaitText("#lines .keyword", "def")
-	b.do(chromedp.KeyEvent("1u21"))
+	b.awaitText("#loading:not([hidden])", "Loading the game")
+	b.hit("1")
+	b.click("#choices button", "c1")
 	close(hold)
+	b.awaitGame()
+	expect(b, `location.hash`, "")
+	b.hit("1u21") // input waits for the moves before it
 	b.awaitText("#score", "moves: 2")
 	b.awaitText("#log", "c2 acquires the lock")
 

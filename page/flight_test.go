@@ -226,7 +226,7 @@ func TestSteppingByMessage(t *testing.T) {
 	b := startBrowser(t)
 	rec := uitest.Record(t, "herd")
 	b.open(rec)
-	const shown = `(f => $("place").value + " " + (f ? f.dataset.hops + " " + f.classList[1] : ""))(document.querySelector(".flight"))`
+	const shown = `(f => place + " " + (f ? f.dataset.hops + " " + f.classList[1] : ""))(document.querySelector(".flight"))`
 	var want []string
 	for step, stops := 1, rec.Stops(); step < len(stops)-1; step++ {
 		messages := messagesOf(rec.Trace, stops[step-1].N, stops[step].N)
@@ -296,6 +296,7 @@ func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 	want()
 
 	b.navigate("file://" + filepath.Join(site, "challenge-persistent.html"))
+	b.awaitGame()
 	b.do(chromedp.KeyEvent("1"))
 	b.awaitText("#score", "moves: 1")
 	want("c1 zk create lock-node", "zk c1 ✓ lock-node")

@@ -21,7 +21,7 @@ func TestContinueHasOnePlace(t *testing.T) {
 	b := startBrowser(t)
 	places := map[[2]int64]string{}
 	check := func(name string) {
-		for _, size := range [][2]int64{{390, 844}, {1366, 650}, {1280, 800}} {
+		for _, size := range [][2]int64{{390, 844}, {844, 390}, {640, 400}, {1366, 650}, {1280, 800}} {
 			b.do(chromedp.EmulateViewport(size[0], size[1]))
 			place := run(b, chromedp.Evaluate[string](onwardExpr+`.map(a => {
 				const r = a.getBoundingClientRect();
@@ -134,6 +134,7 @@ func TestChallengeResumesAndOffersItsLesson(t *testing.T) {
 	b := startBrowser(t)
 	item := course.Find("break.persistent")
 	b.openItem(site, item)
+	b.awaitGame()
 	b.hit("1")
 	b.awaitText("#score", "moves: 1")
 	b.navigate(site)

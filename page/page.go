@@ -19,7 +19,6 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene/svg"
 	"lockstep/internal/service"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
@@ -80,7 +79,7 @@ func Write(ctx context.Context, w io.Writer, rec *scenarios.Recording, playgroun
 			return err
 		}
 	}
-	return writePage(w, run, simulator, code, placement{})
+	return writePage(ctx, w, run, simulator, code, placement{})
 }
 
 // lessonScript returns the JavaScript of a lesson page, excluding the editor.
@@ -164,30 +163,31 @@ func simulatorJSON(name string) (string, error) {
 
 // writePage writes a lesson page. The run is embedded as JSON, so the browser never interprets it as markup or script.
 // If the run's data is too large, writePage removes the topology and the comparison from r.
-func writePage(w io.Writer, r *facts.Run, simulator, script string, at placement) error {
+func writePage(ctx context.Context, w io.Writer, r *facts.Run, simulator, script string, at placement) error {
 	data, err := json.Marshal(r) // escapes < as \u003c, so no text can close the script element
 	if err != nil {
 		return err
 	}
 	if len(data) > maxDataBytes && r.Topology != nil { // retry without the optional parts
 		r.Topology, r.Comparison, r.Others = nil, nil, nil
-		return writePage(w, r, simulator, script, at)
+		return writePage(ctx, w, r, simulator, script, at)
 	}
 	if len(data) > maxDataBytes {
 		return fmt.Errorf("the page would be %d MB, but the limit is %d MB; use smaller parameter values", len(data)>>20, maxDataBytes>>20)
 	}
-	translation, extraPolicy, style := "null", "", pageStyle
+	translation, extraPolicy, style, starter := "null", "", pageStyle, "null"
 	if simulator != noSimulator {
+		if starter, err = starterJSON(ctx, r); err != nil {
+			return err
+		}
 		style += boardStyle
 		translation, extraPolicy = translationResource(at.inSite()), simulatorPolicy
 	} else if at.inSite() {
 		extraPolicy = " 'strict-dynamic'"
 	}
 	return fillTemplate(w, pageTemplate, style, script, extraPolicy, at, "{{title}}", html.EscapeString(r.Title), "{{about}}", html.EscapeString(r.About),
-		"{{facts}}", string(data), "{{simulator}}", simulator, "{{translation}}", translation)
+		"{{facts}}", string(data), "{{starter}}", html.EscapeString(starter), "{{simulator}}", simulator, "{{translation}}", translation)
 }
-
-var styleComment = regexp.MustCompile(`(?s)\s*/\*.*?\*/`)
 
 // fillTemplate writes tmpl with its placeholders replaced. The page's Content Security Policy allows the given style
 // and script. extraPolicy is appended to its script-src directive, and may allow more.
@@ -202,7 +202,7 @@ func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at place
 		extraPolicy += storagePolicy
 	}
 	pairs = append(pairs, "{{shared}}", shared, "{{home}}", at.homeLink(), "{{next}}", at.next, "{{languages}}", at.languages, "{{course}}", at.course)
-	style = styleComment.ReplaceAllString(svg.PageStyle()+flightStyle+baseStyle+style, "")
+	style = styleSheet(style)
 	pairs = append(pairs, "{{style}}", style, "{{script}}", script, "{{lang}}", i18n.Language(), "{{credit}}", html.EscapeString(i18n.Credit()),
 		"{{policy}}", "default-src 'none'; base-uri 'none'; form-action 'none'; style-src "+cspHash(style)+"; script-src "+cspHash(script)+extraPolicy)
 	pairs = append(pairs, messagePairs("say", msg)...)

@@ -44,8 +44,8 @@ func TestSizeLimits(t *testing.T) {
 			t.Errorf("%s has %d bytes, want less than 750 kB", name, len(body))
 		}
 	}
-	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_530_000},
-		"the shell, tasks and challenges, compressed": {activities.Len(), 206_000},
+	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_610_000},
+		"the shell, tasks and challenges, compressed": {activities.Len(), 225_000},
 		"the simulator, compressed":                   {simulator.Len(), 7_350_000}, "the database simulator, compressed": {database.Len(), 10_650_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])

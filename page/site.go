@@ -264,5 +264,5 @@ func (e *indexEntry) render(ctx context.Context, w io.Writer, playground bool, s
 		simulator = `"` + simulatorFor(plan) + `.js"`
 	}
 	at.script = sharedScript
-	return writePage(w, run, simulator, lessonScript(playground), at)
+	return writePage(ctx, w, run, simulator, lessonScript(playground), at)
 }

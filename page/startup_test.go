@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"mime"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -19,20 +20,20 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// withSimulator returns the address of a copy of the site whose simulator.js has the given content.
-func withSimulator(t *testing.T, site, script string) string {
+// withFile returns the address of a copy of the site in which the named file has the given content.
+func withFile(t *testing.T, site, name, content string) string {
 	address, err := url.Parse(site)
 	if err != nil {
 		t.Fatal(err)
 	}
 	original := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: address.Scheme, Host: address.Host})
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if path.Base(r.URL.Path) != "simulator.js" {
+		if path.Base(r.URL.Path) != name {
 			original.ServeHTTP(w, r)
 			return
 		}
-		w.Header().Set("Content-Type", "text/javascript")
-		io.WriteString(w, script)
+		w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
+		io.WriteString(w, content)
 	}))
 	t.Cleanup(server.Close)
 	return server.URL + address.Path
@@ -70,7 +71,7 @@ func TestSimulatorFailsToStart(t *testing.T) {
 		{simulatorScript(t, []byte("not compressed")), "The simulator stopped"},
 		{simulatorScript(t, compressed.Bytes()), "The simulator stopped"},
 	} {
-		broken := withSimulator(t, site, c.script)
+		broken := withFile(t, site, "simulator.js", c.script)
 		for _, name := range []string{"task-watch.html", "challenge-persistent.html", "own-lock.html?exercise"} {
 			b.navigate(broken + name)
 			b.await(fmt.Sprintf(`document.body.innerText.includes(%q) && !document.body.innerText.includes("Loading")`, c.want))
@@ -119,4 +120,42 @@ func TestEndingOnWindows(t *testing.T) {
 	if strings.Contains(text, "--on real") {
 		t.Errorf("the ending offers local servers: %s", text)
 	}
+}
+
+// While the simulator loads, an exercise shows the code that its editor will have.
+func TestExerciseShowsCodeWhileLoading(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	// Once the flag is set, the page's request for the simulator is never made.
+	b.beforeEachPage(`if (location.protocol === "http:" && sessionStorage.stall) {
+		const append = Element.prototype.append;
+		Element.prototype.append = function (...nodes) { if (!nodes[0]?.src?.endsWith("/simulator.js")) append.apply(this, nodes); };
+	}`)
+	reload := func(stall string) {
+		run(b, chromedp.Evaluate[bool](fmt.Sprintf(`sessionStorage.stall = %q, true`, stall)))
+		b.reload()
+	}
+	check := func() {
+		b.Helper()
+		b.await(`editor`)
+		want := run(b, chromedp.Evaluate[string](editorText))
+		reload("yes")
+		b.awaitText("#actions", "Loading")
+		expect(b, `[...document.querySelectorAll(".preview code")].map(line => line.textContent).join("\n")`, want)
+		expect(b, uncovered(`document.querySelector(".preview code")`), true)
+		reload("")
+		b.await(`editor`)
+	}
+	b.navigate(site + "crash-persistent.html?exercise")
+	check()
+	writeComment(b, "not run yet")
+	check()
+
+	b.navigate(site + "own-lock.html?exercise")
+	check()
+	b.submit(unsortedLock, "failed")
+	check()
+	b.navigate(site + "harden.html?exercise")
+	check()
 }

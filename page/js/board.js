@@ -92,6 +92,7 @@ export class Board {
   #log;
   #holders = html("small", { class: "holders" });
   #fields = html("p", { class: "fields" });
+  #announcement = html("p", { class: "spoken", role: "status" });
   #back;
   #forward;
   #picture;
@@ -106,12 +107,12 @@ export class Board {
     this.#say = say;
     this.#listing = html("div", { class: "listing", tabindex: 0, role: "group", "aria-label": say("board.code") });
     this.#log = html("ol", { class: "log", tabindex: 0, "aria-label": say("board.log") });
-    this.#back = button("←", () => this.#select(this.#selected - 1), { "aria-label": say("board.previous"), "aria-keyshortcuts": "ArrowLeft" });
-    this.#forward = button("→", () => this.#select(this.#selected + 1), { "aria-label": say("board.next"), "aria-keyshortcuts": "ArrowRight" });
-    const picture = html("div", { class: "picture" });
+    this.#back = button("←", () => this.#step(this.#selected - 1), { "aria-label": say("board.previous"), "aria-keyshortcuts": "ArrowLeft" });
+    this.#forward = button("→", () => this.#step(this.#selected + 1), { "aria-label": say("board.next"), "aria-keyshortcuts": "ArrowRight" });
+    const picture = html("div", { class: "picture", tabindex: 0, role: "group", "aria-label": say("board.picture") });
     this.#picture = new LivePicture(picture);
     const controls = html("div", { class: "controls" }, this.#back, this.#forward, this.tools);
-    const moves = html("div", { class: "moves" }, this.#log, this.#fields, this.#holders, controls);
+    const moves = html("div", { class: "moves" }, this.#log, this.#fields, this.#holders, controls, this.#announcement);
     const landmark = { role: "main", "aria-label": say("board.label") }; // the board replaces the page's main element
     this.element = html("section", { class: "board", ...landmark }, this.verdict, this.code, moves, picture, this.aside);
     for (const list of [this.#log, this.#listing]) {
@@ -144,6 +145,7 @@ export class Board {
     if (run !== this.#run) {
       this.#run = run;
       this.#selected = run?.breaking ?? 0;
+      this.#announcement.replaceChildren();
       this.#log.replaceChildren(...(run?.moves ?? []).map((move, i, all) => this.#entry(move, i, Boolean(move.repeats && !all[i - 1]?.repeats))));
     }
     this.element.classList.toggle("has-run", Boolean(run));
@@ -172,8 +174,8 @@ export class Board {
     /** @type {Record<string, number>} */
     const targets = { ArrowLeft: this.#selected - 1, ArrowRight: this.#selected + 1, Home: 0, End: Infinity };
     if (!this.#run) return false;
-    if (!(key in targets)) return this.#picture.press(key, direction => this.#select(this.#selected + direction));
-    this.#select(targets[key]);
+    if (!(key in targets)) return this.#picture.press(key, direction => this.#step(this.#selected + direction));
+    this.#step(targets[key]);
     return true;
   }
 
@@ -187,8 +189,18 @@ export class Board {
     const place = line ? html("small", {}, this.#say("board.line", { line })) : "";
     const item = html("li", { class: repeats ? "repeats" : "" }, cycle, html("b", {}, String(index + 1)), html("p", {}, html("span", {}, text), " ", place));
     item.classList.toggle("breaking", index === this.#run?.breaking);
-    item.addEventListener("click", () => this.#select(index));
+    item.addEventListener("click", () => this.#step(index));
     return item;
+  }
+
+  /**
+   * Selects the move that the user asks for, and tells a screen reader.
+   * @param {number} index
+   */
+  #step(index) {
+    this.#select(index);
+    const position = { n: this.#selected + 1, of: this.#log.children.length, move: this.move?.text ?? "" };
+    this.#announcement.textContent = `${this.#say("board.selected", position)} ${this.#holders.textContent}`;
   }
 
   /** @param {number} index */

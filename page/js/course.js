@@ -6,6 +6,7 @@ import { canKeep, globals } from "./local.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
 import { filesFrom, following, simulatorFiles } from "./route.js";
+import { isCompact } from "./window.js";
 
 /** The bars that page/course.html has rendered. A lesson that is watched and then fixed has two. */
 const bars = [...document.querySelectorAll(".course")].filter(bar => bar instanceof HTMLElement);
@@ -103,7 +104,7 @@ class Item {
   makeRoom() {
     if (this.#started) return; // the learner may have opened it again
     this.#started = true;
-    if (matchMedia("(max-width: 800px), (max-height: 600px)").matches) this.fold();
+    if (isCompact()) this.fold();
   }
 
   /** Folds the introduction, as a board needs on any screen. */

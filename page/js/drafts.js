@@ -1,6 +1,12 @@
 // Keeps the editor's text in local storage, so that reloading or closing the page loses no edit.
 
 import { local, localKeys } from "./local.js";
+import { storedVersions, Versions } from "./versions.js";
+
+/**
+ * simulator.editorResponse in Go.
+ * @typedef {{name: string, former: string[], lock: string, original: string}} Code
+ */
 
 const prefix = "lockstep.draft.";
 
@@ -26,17 +32,75 @@ addEventListener("beforeunload", event => {
 const keyOf = (name, link) => prefix + name + (link.match(/,files=[^,]*/)?.[0] ?? "");
 
 /**
- * Returns the text to continue editing in a run: a draft, or else the run's lock.
- * @param {{name: string, former: string[], lock: string, original: string}} code simulator.editorResponse in Go
+ * Returns the latest text that any tab has typed over a run's lock.
+ * @param {Pick<Code, "name" | "former">} code
  * @param {string} link
  */
-export function loadDraft({ name, former, lock, original }, link) {
-  const keys = [name, ...former].map(n => keyOf(n, lock === original ? "" : link));
+function latestDraft({ name, former }, link) {
+  const keys = [name, ...former].map(n => keyOf(n, link));
   try {
-    return unstored.get(keys[0]) ?? keys.map(key => local().getItem(key)).find(text => text !== null) ?? lock;
+    return unstored.get(keys[0]) ?? keys.map(key => local().getItem(key)).find(text => text !== null) ?? undefined;
   } catch {
-    return lock;
+    return undefined;
   }
+}
+
+/**
+ * Returns the text that this tab has typed over a run's lock, unless another tab has since edited or discarded it.
+ * @param {string} name
+ * @param {string} link
+ */
+function ownDraft(name, link) {
+  const key = keyOf(name, link);
+  try {
+    const own = unstored.has(key) ? null : sessionStorage.getItem(key);
+    return storedVersions(name).find(({ text }) => text === own)?.text;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * @param {Pick<Code, "name" | "former">} code
+ * @param {string} link
+ */
+const findDraft = (code, link) => ownDraft(code.name, link) ?? latestDraft(code, link);
+
+/**
+ * Returns the text to continue editing in a run: a draft, or else the run's lock.
+ * @param {Code} code
+ * @param {string} link
+ */
+export const loadDraft = (code, link) => findDraft(code, code.lock === code.original ? "" : link) ?? code.lock;
+
+/**
+ * Returns the text that the editor will open in a run, as far as that is known without the simulator.
+ * @param {Omit<Code, "lock"> & {continues?: string}} starter page.starter in Go
+ * @param {string} link
+ */
+export function expectedDraft(starter, link) {
+  const draft = findDraft(starter, link);
+  if (draft !== undefined) return draft;
+  if (keyOf(starter.name, link) === keyOf(starter.name, "")) return (starter.continues && earlierAnswer(starter.continues)) || starter.original;
+  const answer = loadAnswer(starter.name);
+  return answer?.link === link ? answer.text : undefined; // only the simulator can unpack the code in a link
+}
+
+/**
+ * Keeps an editor's text apart from that of other tabs.
+ * @param {Code} code
+ * @param {string} link
+ * @param {(text: string) => void} adopt puts a text into the editor, and saves it as the draft
+ * @param {import("./dom.js").Say} say
+ */
+export function draftVersions(code, link, adopt, say) {
+  const answer = loadAnswer(code.name);
+  const shown = loadDraft(code, link);
+  // A run's comments are shown in the page's language, so its code can differ from the version that was typed.
+  const text = shown === code.lock && answer?.link === link && !answer.halted ? answer.text : shown;
+  /** @param {string} draft */
+  const isExpendable = draft => draft === code.original || draft.trim() === "";
+  return new Versions({ name: code.name, text, latest: latestDraft(code, ""), isExpendable, adopt }, say);
 }
 
 /**
@@ -48,6 +112,7 @@ export function saveDraft(name, link, text) {
   for (const key of [keyOf(name, link), keyOf(name, "")]) {
     try {
       local().setItem(key, text);
+      sessionStorage.setItem(key, text);
       unstored.delete(key);
     } catch {
       unstored.set(key, text);
@@ -68,6 +133,7 @@ export function commitDraft({ name, former }, link) {
   unstored.delete(key);
   try {
     for (const n of [name, ...former]) local().removeItem(keyOf(n, link));
+    sessionStorage.removeItem(key);
   } catch {
     // Storage is unavailable.
   }

@@ -1,6 +1,8 @@
 // Help for an exercise: its task, hints and solution, and the function reference next to the editor.
 
 import { button, html } from "./dom.js";
+import { highlightRecipe } from "./syntax.js";
+import { isCompact } from "./window.js";
 
 /** @typedef {import("./dom.js").Say} Say */
 
@@ -48,6 +50,22 @@ export function taskView({ task, hints = [], hasSolution }, say, showSolution, .
 }
 
 /**
+ * Returns what takes the editor's place while it loads: the code, read-only, above a notice.
+ * @param {string | undefined} text undefined if the code is not known yet
+ * @param {Say} say
+ */
+export function codePreview(text, say) {
+  const lines = (text?.split("\n") ?? []).map(line => {
+    const [code, comment = ""] = line.split(/(#.*)/);
+    return html("code", {}, ...highlightRecipe(code), html("span", { class: "comment" }, comment));
+  });
+  return [
+    html("div", { class: "listing preview", tabindex: 0, role: "group", "aria-label": say("recipe") }, ...lines),
+    html("p", { id: "actions", class: "faint", role: "status" }, say("loading")),
+  ];
+}
+
+/**
  * Returns the contents of the panel next to the editor.
  * @param {{exercise?: Exercise, reference: string[], others?: string[]}} help simulator.guide in Go
  * @param {Say} say
@@ -58,7 +76,7 @@ export function guideView({ exercise, reference, others }, say, showSolution) {
   const list = (title, entries) =>
     html("details", {}, html("summary", {}, html("h2", {}, title)), html("ul", {}, ...entries.map(entry => html("li", {}, ...withCode(entry)))));
   const functions = list(say("guide.functions"), reference);
-  functions.toggleAttribute("open", !matchMedia("(max-width: 800px)").matches); // on a phone, the list is above the editor
+  functions.toggleAttribute("open", !isCompact()); // on a phone, the list is above the editor
   return [
     ...(exercise ? [html("h2", {}, say("guide.task")), ...taskView(exercise, say, showSolution)] : []),
     functions,

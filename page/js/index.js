@@ -49,7 +49,10 @@ const seen = new Set();
 
 function draw() {
   const selected = isComparing() ? slider.valueAsNumber : sizes.length - 1;
-  byId("size").textContent = slider.ariaValueText = String(sizes[slider.valueAsNumber]);
+  const size = String(sizes[slider.valueAsNumber]);
+  byId("size").textContent = size;
+  slider.ariaValueNow = size; // the slider's own value is an index
+  slider.ariaValueText = size;
   byId("subject").textContent = say("index.subject", { n: sizes[selected] });
   views.forEach((view, i) => view.show(locks[i].films[selected], phase));
   phaseButtons.forEach((button, i) => (button.ariaPressed = String(i === phase)));
@@ -62,6 +65,7 @@ function draw() {
   byId("conclusion").replaceChildren(...concluded.map(({ title, conclusions }) =>
     html("div", {}, html("b", {}, title), ...conclusions[selected].map(part => html("p", {}, [part].flat()[0])))));
   if (!isComparing()) return;
+  if (phase > 0) courseItem?.makeRoom();
   if (courseItem && seen.add(phase).size === phaseButtons.length) markCompleted(courseItem.key);
 }
 
@@ -166,6 +170,8 @@ byId("figures").prepend(
   ),
 );
 slider.max = String(sizes.length - 1);
+slider.ariaValueMin = String(sizes[0]);
+slider.ariaValueMax = String(sizes.at(-1));
 slider.valueAsNumber = sizes.indexOf(initialClients);
 slider.addEventListener("input", draw);
 searchBox.addEventListener("input", showMatches);

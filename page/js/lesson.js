@@ -2,8 +2,8 @@
 
 export { comparisonSummary, comparisonTabs, nextRun } from "./comparison.js";
 export { courseItem } from "./course.js";
-export { commitDraft, earlierAnswer, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
-export { guideView, solutionView, taskView } from "./exercise.js";
+export { commitDraft, draftVersions, earlierAnswer, expectedDraft, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
+export { codePreview, guideView, solutionView, taskView } from "./exercise.js";
 export { faultPicker } from "./faults.js";
 export { Playback } from "./playback.js";
 export { chosenPath, markSeen } from "./progress.js";

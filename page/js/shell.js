@@ -7,8 +7,9 @@ import { LivePicture } from "./picture.js";
 import { markCompleted } from "./progress.js";
 import { Prompt } from "./prompt.js";
 import { Simulator } from "./simulator.js";
-import { loadState, saveState } from "./storage.js";
+import { latestState, loadState, saveState } from "./storage.js";
 import { highlightCommand, markCommands } from "./syntax.js";
+import { Versions } from "./versions.js";
 
 /**
  * facts.Line and simulator.shellResponse in Go.
@@ -34,7 +35,9 @@ const maxEntries = 2000;
 const link = location.hash.slice(1) || page.link;
 const storageKey = `lockstep.shell.${page.id}.${link}`;
 
-/** @type {{executed?: string[], waiting?: string[], history?: string[], draft?: string}} */
+/** @typedef {{executed?: string[], waiting?: string[], history?: string[], draft?: string}} Session */
+
+/** @type {Session} */
 const stored = loadState(storageKey) ?? {};
 
 /** The lines that restore the session. */
@@ -52,12 +55,43 @@ const nextTask = /** @type {HTMLAnchorElement} */ (byId("next"));
 const picture = new LivePicture(byId("picture"));
 const simulator = new Simulator(message);
 
+const versions = new Versions({ name: storageKey, text: JSON.stringify(stored), latest: latestState(storageKey), isExpendable, adopt }, message);
+document.querySelector(".course, #brief")?.before(versions.element);
+
 field.value = (stored.draft ?? "") + field.value; // the user may have typed before this script was loaded
 const prompt = new Prompt(field, { submit, complete, cancel: () => waiting.splice(1), change: store });
 prompt.history = stored.history ?? [];
 
+/**
+ * Reports whether a stored session has nothing that the user typed.
+ * @param {string} text
+ */
+function isExpendable(text) {
+  try {
+    return Object.values(JSON.parse(text)).every(part => part.length === 0);
+  } catch {
+    return true; // it is damaged
+  }
+}
+
+/** Whether the page is about to reload with another session, which this one must not overwrite. */
+let replaced = false;
+
+const sessionJSON = () => JSON.stringify({ executed, waiting, history: prompt.history, draft: prompt.text });
+
+/** @param {string} text a stored session */
+function adopt(text) {
+  saveState(storageKey, text);
+  replaced = text !== sessionJSON();
+  if (replaced) location.reload();
+  else field.focus();
+}
+
 function store() {
-  saveState(storageKey, { executed, waiting, history: prompt.history, draft: prompt.text });
+  if (replaced) return;
+  const text = sessionJSON();
+  versions.edit(text);
+  saveState(storageKey, text);
   byId("waiting").textContent = waiting.map(line => `> ${line}`).join("\n");
 }
 
@@ -207,7 +241,7 @@ function share(fragment) {
   );
 }
 
-for (const button of document.querySelectorAll("button")) {
+for (const button of byId("controls").querySelectorAll("button")) {
   if (button.matches(".task")) button.hidden = !page.task;
   button.addEventListener("mousedown", event => event.preventDefault()); // keep the focus in the prompt
   const { command } = button.dataset;

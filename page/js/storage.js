@@ -29,11 +29,22 @@ export function loadState(key) {
 }
 
 /**
+ * Returns the JSON that any tab has stored last, if there is some.
  * @param {string} key
- * @param {unknown} value
  */
-export function saveState(key, value) {
-  const text = JSON.stringify(value);
+export function latestState(key) {
+  try {
+    return local().getItem(key) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * @param {string} key
+ * @param {string} text JSON
+ */
+export function saveState(key, text) {
   atRisk = true;
   for (const area of areas) {
     try {

@@ -96,6 +96,7 @@ func (b *browser) solveTask(name string) {
 // winChallenge follows the hints. The second hint selects the best move.
 func (b *browser) winChallenge() {
 	b.Helper()
+	b.await(`!document.body.matches(".loading")`)
 	for !b.has("body.won") {
 		b.press("hh")
 		b.await(`document.activeElement.matches("#choices .best")`)

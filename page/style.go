@@ -1,0 +1,26 @@
+package page
+
+import (
+	"regexp"
+	"strings"
+
+	"lockstep/internal/scene/svg"
+)
+
+// The style sheets name the kinds of window in the syntax of custom media queries, which browsers do not support yet.
+//
+// A window is either roomy or compact. The compact layout has one column, as on a phone. If a compact window is wider
+// than tall, it is also sideways, and the picture or the editor moves to a pane beside that column.
+var mediaQueries = strings.NewReplacer(
+	"(--roomy)", "screen and (width > 800px) and (height > 600px)",
+	"(--compact)", "screen and ((width <= 800px) or (height <= 600px))",
+	"(--sideways)", "screen and (orientation: landscape) and (width >= 560px) and ((width <= 800px) or (height <= 600px))",
+	"(--touch)", "(hover: none) and (pointer: coarse)",
+)
+
+var styleComment = regexp.MustCompile(`(?s)\s*/\*.*?\*/`)
+
+// styleSheet returns the style that all pages share, followed by a page's own.
+func styleSheet(own string) string {
+	return mediaQueries.Replace(styleComment.ReplaceAllString(svg.PageStyle()+flightStyle+baseStyle+own, ""))
+}
