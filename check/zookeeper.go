@@ -22,7 +22,7 @@ func visibleStat(r *lock.Recipe, o *Options) store.VisibleStat {
 		Sessions: session || r.Mentions(".ephemeralOwner"),
 		Sizes:    r.Mentions(".dataLength", ".numChildren"),
 		Times:    r.Mentions(".ctime", ".mtime"),
-		Sequence: r.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL", "sequence"),
+		Sequence: r.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL", "sequence", "**"),
 		Emptied:  o.replaceParent,
 	}
 }

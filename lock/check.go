@@ -14,13 +14,12 @@ import (
 
 	"lockstep/database"
 	"lockstep/internal/textfile"
-	"lockstep/lock/internal/instrument"
 	"lockstep/mistake"
 	"lockstep/redis/lua"
 )
 
-// check reports the errors that can be found without running the module: undefined names, fields of "my" that are never
-// assigned, unsupported syntax, and invalid calls of built-ins.
+// check reports the lines that are invalid in every run: those with an undefined name, and calls that a built-in cannot
+// accept. A mistake that is only likely belongs in [module.warnings], because an error would reject a correct lock.
 func (m *module) check() error {
 	builtins := serviceBuiltins[m.service]
 	known := func(name string) bool { return builtins[name] != nil || guards[name] != nil }
@@ -33,24 +32,13 @@ func (m *module) check() error {
 		}
 		all = append(all, located)
 	}
-	var reads []*syntax.Ident
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
 		switch n := n.(type) {
 		case *syntax.AssignStmt:
 			m.recordFields(n.LHS)
 		case *syntax.ForStmt:
 			m.recordFields(n.Vars)
-		case *syntax.DotExpr:
-			if isIdent(n.X, "my") {
-				reads = append(reads, n.Name)
-			}
 		case *syntax.CallExpr:
-			for _, a := range n.Args {
-				if u, ok := a.(*syntax.UnaryExpr); ok && (u.Op == syntax.STAR || u.Op == syntax.STARSTAR) {
-					report(u.OpPos, diagnosticf("argument unpacking with %v is not supported; pass each argument separately", u.Op))
-					return true
-				}
-			}
 			if b := m.builtinOf(n.Fn); b != nil {
 				b.checkCall(m, n.Args, syntax.End(n.Fn), report)
 			}
@@ -60,31 +48,10 @@ func (m *module) check() error {
 	if resolveErr != nil { // the advice depends on the fields that the file assigns
 		all = append(m.resolveErrors(resolveErr, m.definedNames()), all...)
 	}
-	for _, f := range reads {
-		if !m.fields[f.Name] {
-			b := newDiagnostic("my."+f.Name+" is never assigned", "one of my."+strings.Join(sortedKeys(m.fields), ", my."))
-			if near := mistake.Nearest(f.Name, sortedKeys(m.fields)); near != "" {
-				b.suggestion = "my." + near
-			}
-			if hint := cmp.Or(m.hint(f.Name), m.assignmentHint(f)); hint != "" {
-				b = diagnosticf("%s; %s", b.found, hint)
-			}
-			report(f.NamePos, b)
-		}
-	}
 	return sortErrors(all)
 }
 
 func isConstant(name string) bool { return name == "None" || name == "True" || name == "False" }
-
-// recordFields adds the fields of "my" that appear in an assignment target to m.fields.
-func (m *module) recordFields(lhs syntax.Expr) {
-	for _, target := range instrument.Targets(lhs) {
-		if dot, ok := target.(*syntax.DotExpr); ok && isIdent(dot.X, "my") {
-			m.fields[dot.Name.Name] = true
-		}
-	}
-}
 
 // isIdent reports whether e is an identifier with the given name.
 func isIdent(e syntax.Expr, name string) bool {
@@ -221,25 +188,6 @@ func (m *module) definedNames() []string {
 // hint returns advice for a name that comes from a client library of the module's service, or "" if there is none.
 func (m *module) hint(name string) string {
 	return hintFor(serviceKeywords[m.service] + ".name." + name)
-}
-
-// assignmentHint returns advice for a use of a field of "my" that is never assigned, if a statement looks like an attempt
-// to assign it, and otherwise "".
-func (m *module) assignmentHint(field *syntax.Ident) (hint string) {
-	syntax.Walk(m.tree, func(n syntax.Node) bool {
-		switch n := n.(type) {
-		case *syntax.AssignStmt:
-			if isIdent(n.LHS, field.Name) && m.findAssignment(field.Name) != n {
-				hint = cmp.Or(hint, messages.English().T("error.local", "line", m.Line+int(n.OpPos.Line), "name", field.Name))
-			}
-		case *syntax.ExprStmt:
-			if e, ok := n.X.(*syntax.BinaryExpr); ok && e.Op == syntax.EQL && syntax.End(e.X) == syntax.End(field) {
-				hint = hintFor("error.compared")
-			}
-		}
-		return true
-	})
-	return hint
 }
 
 // nearestMode returns the mode that a name such as EPHERMAL or SEQUENTIAL_EPHEMERAL is meant to be, or "".

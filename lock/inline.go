@@ -72,7 +72,7 @@ func (r *Recipe) inline(listing []Line) string {
 		}
 		line := strings.TrimRight(string(text), " ")
 		if def, ok := strings.CutPrefix(line, "def "); ok {
-			if name, _, _ := strings.Cut(def, "("); hintFor("entry."+name) != "" {
+			if name, _, _ := strings.Cut(def, "("); isEntryPoint(name) && r.Defines(name) {
 				add("# " + hintFor("entry."+name))
 			}
 		}

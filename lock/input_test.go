@@ -44,7 +44,7 @@ func TestParseRejectsAmbiguousInput(t *testing.T) {
 		"x\u200b = 1\n":                        "1:2: unexpected invisible character",
 		"# \xcb\xf8\n":                         "1:3: invalid UTF-8",
 		"def f(my):\n    pass\n\tpass\n":       "3:2: inconsistent use of tabs",
-		"def f(my):\n    if my:\n\tpass\n":     "3:2: inconsistent use of tabs",
+		"def f(a):\n    if a:\n        a\n\ta": "4:2: inconsistent use of tabs",
 		redis + "x = eval('f(“a”)', [], [])\n": "2:13: Lua syntax error: unexpected curly quote",
 		database + "x = sql('SELECT ‘a’')\n":   "3:17: invalid SQL: unexpected curly quote",
 	} {

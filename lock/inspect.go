@@ -11,7 +11,7 @@ import (
 )
 
 // Mentions reports whether the recipe's source may use any of the given names. A name is an identifier such as
-// "unique", a binary operator, or a field such as ".czxid".
+// "unique", a binary operator, a field such as ".czxid", or "**" for keyword arguments that the source does not name.
 func (r *Recipe) Mentions(names ...string) bool {
 	names = append([]string{"getattr"}, names...) // getattr can read any field without naming it
 	found := false
@@ -21,6 +21,10 @@ func (r *Recipe) Mentions(names ...string) bool {
 			found = found || slices.Contains(names, n.Name)
 		case *syntax.BinaryExpr:
 			found = found || slices.Contains(names, n.Op.String())
+		case *syntax.UnaryExpr:
+			if n.Op == syntax.STARSTAR {
+				found = found || slices.Contains(names, n.Op.String())
+			}
 		case *syntax.DotExpr:
 			found = found || slices.Contains(names, "."+n.Name.Name)
 		}

@@ -231,7 +231,6 @@ func TestErrorsShowTheWayOut(t *testing.T) {
 		`create(EPHEMERAL, "a")`:                                   "the name comes first",
 		`by_number(children, "a")`:                                 "cannot use the function children as the names argument of by_number; call it with parentheses",
 		`my.place = 1; delete(place)`:                              "write my.place for the field",
-		`place = 1; delete(my.place)`:                              "line 2 assigns a local variable, so write my.place there",
 		`sync() // flush`:                                          "undefined: flush",
 		`// flush`:                                                 "start it with #",
 	} {

@@ -9,6 +9,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/lock/internal/instrument"
 	"lockstep/mistake"
 )
 
@@ -71,7 +72,7 @@ var paramKinds = map[string]paramKind{
 	"timeout":   {"a number of milliseconds, up to one year", isDuration},
 	"count":     {"a non-negative integer", isCount},
 	"nx":        {"True or False", isBool},
-	"names":     {"the result of children() or a list of names", func(v starlark.Value) bool { return is[*childNames](v) || is[*starlark.List](v) }},
+	"names":     {"the result of children() or a list of names", isNameList},
 	"script":    {"a string containing Lua code", is[starlark.String]},
 	"statement": {"a string containing an SQL statement", is[starlark.String]},
 	"keys":      {"a list", is[*starlark.List]},
@@ -87,6 +88,10 @@ func isNumber(v starlark.Value) bool             { return is[starlark.Int](v) ||
 func isStringOrNumber(v starlark.Value) bool     { return is[starlark.String](v) || isNumber(v) }
 func isSource(v starlark.Value) bool             { return sourceOf(v) != nil }
 func isCount(v starlark.Value) bool              { n, err := starlark.AsInt32(v); return err == nil && n >= 0 }
+
+func isNameList(v starlark.Value) bool {
+	return is[*childNames](v) || is[*starlark.List](v) || is[starlark.Tuple](v)
+}
 
 func isDuration(v starlark.Value) bool {
 	f, ok := starlark.AsFloat(v)
@@ -265,8 +270,11 @@ func describeValue(v starlark.Value) string {
 }
 
 // checkCall statically checks a call of the built-in, including the values of its constant arguments, and passes each
-// error to report.
+// error to report. A call that unpacks its arguments is checked only when it runs.
 func (b *builtin) checkCall(m *module, args []syntax.Expr, end syntax.Position, report func(syntax.Position, error)) {
+	if slices.ContainsFunc(args, instrument.IsSpread) {
+		return
+	}
 	given := make([]bool, len(b.params))
 	var forwarded []syntax.Expr
 	for i, a := range args {

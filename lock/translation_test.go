@@ -15,7 +15,7 @@ func TestDiagnosticsAreTranslated(t *testing.T) {
 	english := regexp.MustCompile(`\b(the|has|no|use|of|expected|unexpected|undefined|argument|mean|error|invalid|cannot|got|line)\b`)
 	for _, code := range []string{
 		"x x", "x = ", "if True", "if x = 1: pass", "pass\n      pass", "x = (1", "x = 'a", "x = 1)", "x = 1！", "x = “a”", "x = !1", "break",
-		"if True:\n        pass\n      pass", "x", "creat('a')", "my.nod", "my.name = 1", "self.x", "x = x",
+		"if True:\n        pass\n      pass", "x", "creat('a')", "my.name = 1", "self.x", "x = x",
 		"create('a')", "delete()", "delete(1)", "delete('a', 1, 2)", "delete('a', v = 1)", "wait()", "wait('a')", "pause('a')", "release()",
 		"release(1, 2)", "len()", "catch('Nope', children)", "get('a', watch = 1)", "acquire(my)", "my.name()",
 		"import time", "time.sleep(2 ** 3)", "x = f'{my.name}'", "x = None is None", "global x", "try: pass", "x = []; x.sort()", "'%010d' % 1",

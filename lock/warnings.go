@@ -175,6 +175,9 @@ func mayReturnNone(body []syntax.Stmt) bool {
 // redisMismatch checks a comparison between the result of a Redis command and a constant. If one is a boolean and the
 // other is not, they can never be equal, and redisMismatch returns a warning. Otherwise it returns "".
 func (m *module) redisMismatch(call *syntax.CallExpr, constant starlark.Value) string {
+	if slices.ContainsFunc(call.Args, instrument.IsSpread) {
+		return ""
+	}
 	b, args := m.builtinOf(call.Fn), call.Args
 	if b != nil && (b.name == "retry" || b.name == "attempt") {
 		b, args = m.builtinOf(args[0]), args[1:]

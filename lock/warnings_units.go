@@ -2,11 +2,13 @@ package lock
 
 import (
 	"math"
+	"slices"
 	"strconv"
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/lock/internal/instrument"
 	"lockstep/mistake"
 )
 
@@ -79,8 +81,12 @@ func (m *module) unitWarnings(call *syntax.CallExpr, assigned assignments) (all 
 	return all
 }
 
-// callee returns the built-in that a call runs and its arguments, looking through wrappers such as "retry".
+// callee returns the built-in that a call runs and its arguments, looking through wrappers such as "retry". It returns
+// nil if the call unpacks its arguments, which are then unknown.
 func (m *module) callee(call *syntax.CallExpr) (*builtin, []syntax.Expr) {
+	if slices.ContainsFunc(call.Args, instrument.IsSpread) {
+		return nil, nil
+	}
 	b, args := m.builtinOf(call.Fn), call.Args
 	for b != nil && b.forwardsArgs && b.calleeIndex < len(args) {
 		b, args = m.builtinOf(args[b.calleeIndex]), args[b.calleeIndex+1:]

@@ -8,7 +8,7 @@ import (
 
 // call returns the contents of a call's result. A function that the analysis does not know may observe anything.
 func (a *contentAnalysis) call(fn syntax.Expr, args []syntax.Expr) (c Contents) {
-	if slices.ContainsFunc(args, isSpread) {
+	if slices.ContainsFunc(args, IsSpread) {
 		a.observe(everything)
 	}
 	name := builtinName(fn)

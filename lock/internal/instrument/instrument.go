@@ -189,6 +189,9 @@ func instrumentComprehension(e *syntax.Comprehension) {
 func instrumentSequence(list []*syntax.Expr) {
 	callFollows := false
 	for _, x := range slices.Backward(list) {
+		if IsSpread(*x) { // the collection stays on the stack, and is unpacked only by the call
+			x = &(*x).(*syntax.UnaryExpr).X
+		}
 		calls := HasCall(*x)
 		instrumentExpr(*x)
 		if _, constant := (*x).(*syntax.Literal); callFollows && !constant {

@@ -135,15 +135,15 @@ func splitArgument(arg syntax.Expr) (keyword string, value syntax.Expr) {
 	return "", arg
 }
 
-// isSpread reports whether an argument or parameter has the form *x or **x.
-func isSpread(e syntax.Expr) bool {
+// IsSpread reports whether an argument or parameter has the form *x or **x.
+func IsSpread(e syntax.Expr) bool {
 	u, ok := e.(*syntax.UnaryExpr)
 	return ok && (u.Op == syntax.STAR || u.Op == syntax.STARSTAR)
 }
 
 // parameterFor returns the parameter that receives args[i], or nil if that is not known.
 func parameterFor(params, args []syntax.Expr, i int) *syntax.Ident {
-	if slices.ContainsFunc(params, isSpread) || slices.ContainsFunc(args, isSpread) {
+	if slices.ContainsFunc(params, IsSpread) || slices.ContainsFunc(args, IsSpread) {
 		return nil
 	}
 	keyword, _ := splitArgument(args[i])

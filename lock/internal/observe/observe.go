@@ -219,6 +219,9 @@ func affixTest(call *syntax.CallExpr) *syntax.DotExpr {
 	if keyword, ok := call.Args[0].(*syntax.BinaryExpr); ok && keyword.Op == syntax.EQ {
 		return nil
 	}
+	if instrument.IsSpread(call.Args[0]) {
+		return nil
+	}
 	return method
 }
 

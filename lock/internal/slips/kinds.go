@@ -171,6 +171,8 @@ func (c *checker) kindsOfCall(fn syntax.Expr, args []syntax.Expr) kinds {
 		return methodResults[method]
 	}
 	switch name := builtinName(fn); {
+	case slices.ContainsFunc(args, instrument.IsSpread): // it may hold an option that changes the result
+		return anything
 	case name == "attempt" && len(args) > 0:
 		return c.kindsOfCall(args[0], args[1:]) | lost
 	case name == "retry" && len(args) > 0 && slices.ContainsFunc(args, isKeyword): // its deadline may pass

@@ -1,0 +1,18 @@
+places = ["lock-"]
+def acquire(my):
+    my.place = create(places[0], EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), places[0])
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def release(my):
+    delete(my.place)
+
+def give_up(my):
+    if my.place:
+        delete(my.place)
