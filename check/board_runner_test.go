@@ -19,8 +19,9 @@ func TestBoardShowsTheClientAtTheMarkedLine(t *testing.T) {
 	}
 }
 
-func TestReasonOfAnErrorIsItsHeadline(t *testing.T) {
-	if b := boardOf(t, `fail("no")`); b.Reason() != b.Headline {
-		t.Errorf("got %q, want %q", b.Reason(), b.Headline)
+func TestReasonOfAnErrorIsItsHeadlineAndLine(t *testing.T) {
+	b := boardOf(t, `fail("no")`)
+	if want := b.Headline + " The error is at mine.star:2."; b.Reason() != want {
+		t.Errorf("got %q, want %q", b.Reason(), want)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 
+	"lockstep/check/internal/store"
 	"lockstep/internal/i18n"
 	"lockstep/mistake"
 	"lockstep/trace"
@@ -23,14 +24,32 @@ func unsupportedReason(err error) string {
 
 // alternatives holds the key of the advice for those unmodelled operations that have a usual replacement.
 var alternatives = map[string]string{
-	"clock()":                       "instead.deadline",
-	"wall_clock()":                  "instead.deadline",
-	"the ctime or mtime of a znode": "instead.zxid",
-	"stat == stat":                  "instead.zxid",
+	"clock()":      "instead.deadline",
+	"wall_clock()": "instead.deadline",
+	"stat == stat": "instead.zxid",
 }
+
+// timeFields lists the fields of a stat that the search does not model.
+var timeFields = []string{".ctime", ".mtime"}
 
 // noteOperation records that the recipe uses an operation that the simulator runs but the search does not model.
 func (m *model) noteOperation(operation string, at trace.Spot) {
+	if operation == store.StatTimes && m.noteTimeFields() {
+		return
+	}
 	reason := msg.T("unmodelled.operation", "at", position(m.recipe, at), "operation", operation)
 	m.noteUnmodelled(i18n.JoinSentences(reason, msg.T(cmp.Or(alternatives[operation], "instead.other"))))
+}
+
+// noteTimeFields records the lines that read a znode's time. The search notices only the requests that return a stat,
+// most of which have nothing to do with them. It reports whether it found such a line.
+func (m *model) noteTimeFields() (noted bool) {
+	for _, field := range timeFields {
+		if at, found := m.recipe.Uses(field); found {
+			reason := msg.T("unmodelled.operation", "at", position(m.recipe, at), "operation", field)
+			m.noteUnmodelled(i18n.JoinSentences(reason, msg.T("instead.time")))
+			noted = true
+		}
+	}
+	return noted
 }

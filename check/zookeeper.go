@@ -21,7 +21,7 @@ func visibleStat(r *lock.Recipe, o *Options) store.VisibleStat {
 		Cversion: r.Mentions(".cversion"),
 		Sessions: session || r.Mentions(".ephemeralOwner"),
 		Sizes:    r.Mentions(".dataLength", ".numChildren"),
-		Times:    r.Mentions(".ctime", ".mtime"),
+		Times:    r.Mentions(timeFields...),
 		Sequence: r.Mentions("EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL", "sequence", "**"),
 		Emptied:  o.replaceParent,
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
 
 	"lockstep/zk"
 )
@@ -28,14 +29,28 @@ var errNoMode = newDiagnostic(`missing argument "mode" in call to create`, zooKe
 // ttlModes maps a mode to its variant with a time to live.
 var ttlModes = map[zk.Mode]zk.Mode{zk.Persistent: zk.PersistentTTL, zk.PersistentSequential: zk.PersistentSequentialTTL}
 
-// isModeOrData reports whether v is valid as the second argument of "create": a mode or, as in kazoo, the data. A
-// quoted mode name is rejected as a likely mistake.
-func isModeOrData(v starlark.Value) bool {
-	if text, ok := v.(starlark.String); ok {
-		_, quotedMode := znodeModes[strings.ToUpper(string(text))]
-		return !quotedMode
+// isModeOrData reports whether v is valid as the second argument of "create": a mode or, as in kazoo, the data.
+func isModeOrData(v starlark.Value) bool { return is[znodeMode](v) || is[starlark.String](v) }
+
+// checkQuotedMode returns an error if the second argument of "create" is the name of a mode as a string, which would
+// silently become the data of a persistent znode. It does not apply to a call that passes the ephemeral flag.
+func checkQuotedMode(v starlark.Value) error {
+	text, _ := v.(starlark.String)
+	name := strings.ToUpper(string(text))
+	if _, isMode := znodeModes[name]; !isMode {
+		return nil
 	}
-	return is[znodeMode](v)
+	return diagnosticf("cannot use %s as the mode argument of create; %s", text, messages.English().T("zookeeper.create.quoted", "name", name))
+}
+
+// checkCreateCall is the static counterpart of the checks in createMode. It passes each error to report.
+func (m *module) checkCreateCall(args map[string]syntax.Expr, end syntax.Position, report func(syntax.Position, error)) {
+	if len(args) == 1 {
+		report(end, errNoMode)
+	}
+	if err := checkQuotedMode(m.constantValue(args["mode"])); err != nil && args["ephemeral"] == nil {
+		report(syntax.Start(args["mode"]), err)
+	}
 }
 
 // createMode validates the arguments of a call of "create", and returns the mode that they select.
@@ -51,6 +66,9 @@ func createMode(a arguments) (mode zk.Mode, err error) {
 			return 0, diagnosticf("%s", messages.English().T("zookeeper.create.mode"))
 		}
 	case starlark.String:
+		if err := checkQuotedMode(second); err != nil && isOmitted(ephemeral) {
+			return 0, err
+		}
 		if !isOmitted(a.get(valueParam)) {
 			return 0, diagnosticf("%s", messages.English().T("zookeeper.create.value"))
 		}

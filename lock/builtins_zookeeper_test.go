@@ -8,7 +8,7 @@ import (
 // The results of valid calls are tested against a real server too, in scenarios/agreement.
 func TestZooKeeperDiagnostics(t *testing.T) {
 	for code, want := range map[string]string{
-		`create("x", "EPHEMERAL")`:                 "EPHEMERAL_SEQUENTIAL",
+		`create("x", "EPHEMERAL")`:                 "write EPHEMERAL without quotes",
 		`create("x", EPHEMERAL, sequence = True)`:  "not both",
 		`create("x", "a", value = "b")`:            "data twice",
 		`create("x", b"", ephemeral = True)`:       "without the b prefix",

@@ -1,7 +1,6 @@
 package lock
 
 import (
-	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -169,89 +168,6 @@ func (lit stringLiteral) errorWithin(line, column int, f *diagnostic) error {
 		at = syntax.MakePosition(nil, at.Line+int32(line)-1, int32(column))
 	}
 	return lit.errorAt(at, f)
-}
-
-// definedNames returns the sorted names of the built-ins and of the module's variables, for spelling suggestions.
-func (m *module) definedNames() []string {
-	names := append(sortedKeys(serviceBuiltins[m.service]), "None", "True", "False")
-	names = append(names, sortedKeys(guards)...)
-	syntax.Walk(m.tree, func(n syntax.Node) bool {
-		if id, ok := n.(*syntax.Ident); ok && id.Binding != nil && id.Binding.(*resolve.Binding).Scope != resolve.Undefined {
-			names = append(names, id.Name)
-		}
-		return true
-	})
-	slices.Sort(names)
-	return slices.Compact(names)
-}
-
-// hint returns advice for a name that comes from a client library of the module's service, or "" if there is none.
-func (m *module) hint(name string) string {
-	return hintFor(serviceKeywords[m.service] + ".name." + name)
-}
-
-// nearestMode returns the mode that a name such as EPHERMAL or SEQUENTIAL_EPHEMERAL is meant to be, or "".
-func nearestMode(name string) string {
-	name, suffix := strings.ToUpper(name), ""
-	if strings.Contains(name, "SEQ") {
-		suffix = "_SEQUENTIAL"
-	}
-	for _, mode := range []string{"EPHEMERAL", "PERSISTENT"} {
-		if strings.Contains(name, mode[:4]) {
-			return mode + suffix
-		}
-	}
-	return ""
-}
-
-// undefinedName returns the diagnostic for an undefined name. The diagnostic gives advice if there is any, or suggests
-// a similar name from the given list.
-func (m *module) undefinedName(name string, names []string) *diagnostic {
-	if f := unknownRedisName(m.service, name); f != nil {
-		return f
-	}
-	if hint := cmp.Or(m.hint(name), hintFor("name."+name)); hint != "" {
-		return diagnosticf("undefined: %s; %s", name, hint)
-	}
-	if slices.Contains(catchableErrors[m.service], canonicalErrorName(name)) {
-		return diagnosticf("undefined: %s; %s", name, messages.English().T("error.unquoted", "name", name))
-	}
-	for service, builtins := range serviceBuiltins {
-		if builtins[name] != nil {
-			return diagnosticf("undefined: %s; this built-in requires service = %q, but the recipe uses %v", name, serviceKeywords[service], m.service)
-		}
-	}
-	if m.fields[name] && !slices.Contains(names, name) {
-		return diagnosticf("undefined: %s; %s", name, messages.English().T("error.field", "name", name))
-	}
-	if slices.Contains(names, name) {
-		return diagnosticf("undefined: %s; %s", name, messages.English().T("error.scope"))
-	}
-	d := diagnosticf("undefined: %s", name)
-	d.suggestion = mistake.Nearest(name, names)
-	if d.suggestion == "" && m.service == ZooKeeper {
-		d.suggestion = nearestMode(name)
-	}
-	isWeakSuggestion := d.suggestion == "" || len(name) <= 2 || predeclared[m.service].Has(d.suggestion)
-	if hint := m.receiverHint(name); hint != "" && isWeakSuggestion {
-		return diagnosticf("undefined: %s; %s", name, hint)
-	}
-	return d
-}
-
-// receiverHint returns advice for a name that is used like the client object of a library, as zk is in "zk.create". It
-// returns "" if there is no advice.
-func (m *module) receiverHint(name string) (hint string) {
-	syntax.Walk(m.tree, func(n syntax.Node) bool {
-		if dot, ok := n.(*syntax.DotExpr); ok && hint == "" && isIdent(dot.X, name) {
-			method := dot.Name.Name
-			if hint = m.hint(method); hint == "" && is[*builtin](serviceBuiltins[m.service][method]) {
-				hint = messages.English().T("receiver", "function", method)
-			}
-		}
-		return true
-	})
-	return hint
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

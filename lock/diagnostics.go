@@ -141,6 +141,11 @@ var interpreterRewordings = []interpreterRule{
 	{regexp.MustCompile(`out of range: empty list of children$`), "starlark.empty-list"}, // by_number may have emptied it
 }
 
+// earlyLocal matches the interpreter's error for a statement such as "children = children()".
+var earlyLocal = regexp.MustCompile(`^local variable (\w+) referenced before assignment$`)
+
+func isPredeclaredName(name string) bool { return isBuiltinName(name) || starlark.Universe.Has(name) }
+
 // typeMismatch matches the interpreter's errors for an operator that does not accept the types of its operands.
 var typeMismatch = regexp.MustCompile(`^unknown binary op: | not implemented$| requires string as left operand`)
 
@@ -160,6 +165,9 @@ func interpreterDiagnostic(text string) *diagnostic {
 	}
 	if operation, ok := strings.CutPrefix(text, "unknown binary op: "); ok {
 		return diagnosticf("invalid operation: %s", operation)
+	}
+	if local := earlyLocal.FindStringSubmatch(text); local != nil && isPredeclaredName(local[1]) {
+		return diagnosticf("%s; %s", text, messages.English().T("starlark.hidden", "name", local[1]))
 	}
 	for _, r := range interpreterRewordings {
 		if r.pattern.MatchString(text) {

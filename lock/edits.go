@@ -48,8 +48,10 @@ func (r *reader) withEdits(src Source, isMain bool, err error) error {
 	}
 	var all mistake.Errors
 	byLine := map[int]python.Edit{}
+	for _, change := range groupByChange(edits) {
+		all = append(all, src.changeError(change))
+	}
 	for _, e := range edits {
-		all = append(all, src.editError(e, ""))
 		byLine[src.Line+e.Line] = e
 	}
 	remaining, _ := errors.AsType[mistake.Errors](err)
@@ -91,6 +93,54 @@ func isBuiltinName(name string) bool {
 	return slices.ContainsFunc(serviceBuiltins[:], func(table map[string]starlark.Value) bool { return table[name] != nil })
 }
 
+// groupByChange splits edits into the groups that work only together. A manual edit stands alone.
+func groupByChange(edits []python.Edit) (changes [][]python.Edit) {
+	for i, e := range edits {
+		if i > 0 && continuesChange(edits[i-1], e) {
+			changes[len(changes)-1] = append(changes[len(changes)-1], e)
+		} else {
+			changes = append(changes, []python.Edit{e})
+		}
+	}
+	return changes
+}
+
+func continuesChange(previous, e python.Edit) bool {
+	return e.Change == previous.Change && !e.Manual && !previous.Manual
+}
+
+// changeError describes edits that work only together. They are one error, with a line for each, so that a front end
+// that shows only the first error never shows half a change. Deletions come last and from the bottom up, which keeps the
+// line numbers valid for a reader who follows the list in order.
+func (s Source) changeError(change []python.Edit) *mistake.Error {
+	first := change[0]
+	if len(change) == 1 {
+		return s.editError(first, "")
+	}
+	var clauses, replacements, deletions []string
+	for _, e := range change {
+		for _, reason := range e.Reasons {
+			if clause := hintFor("python." + reason); !slices.Contains(clauses, clause) {
+				clauses = append(clauses, clause)
+			}
+		}
+		code := mistake.Visible(strings.TrimSpace(e.Code))
+		args := []any{"line", s.Line + e.Line, "code", code, "first", s.Line + first.Line}
+		switch {
+		case code == "":
+			deletions = slices.Insert(deletions, 0, messages.English().T("edit.line.delete", args...))
+		case indentOf(e.Code) != indentOf(strings.Split(s.Text, "\n")[e.Line-1]):
+			replacements = append(replacements, messages.English().T("edit.line.outdent", args...))
+		default:
+			replacements = append(replacements, messages.English().T("edit.line.replace", args...))
+		}
+	}
+	clauses = append(clauses, messages.English().T("edit.together", "count", len(change)))
+	err := s.errorAt(syntax.MakePosition(nil, int32(first.Line), int32(first.Column)), diagnosticf("%s", strings.Join(clauses, "; ")))
+	err.Found = strings.Join(slices.Concat([]string{err.Found}, replacements, deletions), "\n")
+	return err
+}
+
 // editError describes an edit, after an optional first clause.
 func (s Source) editError(e python.Edit, first string) *mistake.Error {
 	clauses := []string{first}
@@ -102,8 +152,6 @@ func (s Source) editError(e python.Edit, first string) *mistake.Error {
 		clauses = append(clauses, hintFor("keyword."+e.Reasons[0]))
 	case code == "":
 		clauses = append(clauses, hintFor("edit.delete"))
-	case indentOf(e.Code) != indentOf(strings.Split(s.Text, "\n")[e.Line-1]):
-		clauses = append(clauses, messages.English().T("edit.outdent", "code", code))
 	default:
 		clauses = append(clauses, messages.English().T("edit.replace", "code", code))
 	}

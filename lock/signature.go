@@ -275,7 +275,7 @@ func (b *builtin) checkCall(m *module, args []syntax.Expr, end syntax.Position, 
 	if slices.ContainsFunc(args, instrument.IsSpread) {
 		return
 	}
-	given := make([]bool, len(b.params))
+	given := map[string]syntax.Expr{}
 	var forwarded []syntax.Expr
 	for i, a := range args {
 		name, v := splitArgument(a)
@@ -299,7 +299,7 @@ func (b *builtin) checkCall(m *module, args []syntax.Expr, end syntax.Position, 
 			report(syntax.Start(a), b.usageError("too many arguments in call to "+b.name))
 			return
 		}
-		given[p] = true
+		given[b.params[p].name] = v
 		if known := m.constantValue(v); known != nil {
 			err := b.checkArgument(p, known)
 			if err == nil && b.params[p].name == "errors" {
@@ -317,13 +317,13 @@ func (b *builtin) checkCall(m *module, args []syntax.Expr, end syntax.Position, 
 		}
 	}
 	for i := range b.params {
-		if err := b.checkArgument(i, nil); err != nil && !given[i] {
+		if err := b.checkArgument(i, nil); err != nil && given[b.params[i].name] == nil {
 			report(end, err)
 			return
 		}
 	}
-	if b.name == "create" && len(args) == 1 {
-		report(end, errNoMode)
+	if b.name == "create" {
+		m.checkCreateCall(given, end, report)
 	}
 	if b.forwardsArgs {
 		if inner := m.builtinOf(args[b.calleeIndex]); inner != nil {

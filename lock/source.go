@@ -9,6 +9,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/textfile"
+	"lockstep/lock/internal/python"
 	"lockstep/mistake"
 )
 
@@ -23,15 +24,38 @@ type Source struct {
 // maxSourceSize is the maximum size of a recipe file in bytes.
 const maxSourceSize = 1 << 16
 
-// check rejects a file that is too large, or whose text is not safe to display.
+// check rejects a file that is too large, that is Markdown, or whose text is not safe to display.
 func (s Source) check() *mistake.Error {
 	if len(s.Text) > maxSourceSize {
 		return s.errorAt(syntax.MakePosition(nil, 1, 1), diagnosticf("recipe is too large (the limit is %d KiB)", maxSourceSize>>10))
+	}
+	if err := s.checkFences(); err != nil {
+		return err
 	}
 	if p := textfile.Check(s.Text); p != nil {
 		return s.errorAt(syntax.MakePosition(nil, int32(p.Line), int32(p.Column)), diagnosticf("%s", p.Message))
 	}
 	return nil
+}
+
+// checkFences returns an error for a file with Markdown code fences. The parser would stop at the text around them, with
+// advice that is meant for code.
+func (s Source) checkFences() *mistake.Error {
+	if !strings.Contains(s.Text, "```") && !strings.Contains(s.Text, "~~~") {
+		return nil
+	}
+	fence, blocks := python.FindFences(s.Text)
+	if _, err := fileOptions.Parse(s.File, s.dedent().Text, 0); err == nil || fence == 0 {
+		return nil
+	}
+	advice := hintFor("fence.keep")
+	switch len(blocks) {
+	case 0:
+		advice = hintFor("fence.delete")
+	case 1:
+		advice = messages.English().T("fence.keep.lines", "first", s.Line+blocks[0].First, "last", s.Line+blocks[0].Last)
+	}
+	return s.errorAt(syntax.MakePosition(nil, int32(fence), 1), diagnosticf("%s; %s", hintFor("fence"), advice))
 }
 
 // diagnostic describes an error in a recipe. It has no position; [Source.errorAt] adds one.

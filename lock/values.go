@@ -67,7 +67,7 @@ func (c *clientVars) get(name string) starlark.Value {
 
 func (c *clientVars) SetField(name string, v starlark.Value) error {
 	if slices.Contains(predefinedFields, name) {
-		return diagnosticf("cannot assign to my.%s, which is read-only", name)
+		return diagnosticf("cannot assign to my.%s, which is read-only; %s", name, hintFor("error.read-only"))
 	}
 	for i := range c.fields {
 		if c.fields[i].name == name {

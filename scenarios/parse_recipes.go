@@ -28,6 +28,8 @@ type recipeFiles struct {
 	// dialect is the SQL dialect for recipes that do not declare one. It is set only for a scenario that comes from a
 	// saved run or a link.
 	dialect lock.Dialect
+	// isEdited is set if the main recipe replaces the scenario's own, as an answer to an exercise does.
+	isEdited bool
 
 	mu    sync.Mutex
 	texts map[string]string
@@ -79,7 +81,10 @@ func (s *recipeFiles) open(name string) (string, error) {
 	return text, err
 }
 
-var errNoRecipeFile = errors.New("no such file")
+var (
+	errNoRecipeFile = errors.New("no such file")
+	errNoDirectory  = errors.New("this code cannot load your other files; copy the definitions that you need into it")
+)
 
 func (s *recipeFiles) find(name string) (string, error) {
 	local := s.localName(name)
@@ -103,6 +108,9 @@ func (s *recipeFiles) find(name string) (string, error) {
 	}
 	if text, err := lock.Library(name); err == nil {
 		return text, nil
+	}
+	if s.dir == "" && s.isEdited {
+		return "", errNoDirectory // the file may well exist beside the answer
 	}
 	return "", errNoRecipeFile
 }

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -13,6 +14,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
 
+	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace"
@@ -43,9 +45,10 @@ func (p *Plan) WithScript(name, text string) (*Plan, error) {
 
 func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 	recipes.dialect = p.Scenario.recipes.dialect
+	recipes.isEdited = true
 	recipe, err := lock.Read(name, recipes.open)
 	if err != nil {
-		return nil, err
+		return nil, countRemaining(err)
 	}
 	if on := p.Recipe.On; recipe.On != on {
 		return nil, fmt.Errorf("%s uses %v, but this run uses %v", name, recipe.On, on)
@@ -64,6 +67,23 @@ func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 	s.isLesson, s.editedLock = p.Scenario.isLesson, name
 	s.unedited = cmp.Or(p.Scenario.unedited, p.Scenario)
 	return s.Bind(p.Values())
+}
+
+// countRemaining adds the number of further errors to the first of a list, because editors and grades show only that one.
+func countRemaining(err error) error {
+	all, _ := errors.AsType[Errors](err)
+	if len(all) < 2 {
+		return err
+	}
+	key := "remaining"
+	if len(all) == 2 {
+		key = "remaining.one"
+	}
+	first := all[0]
+	first.Found = first.Message() + "\n" + i18n.Area("recipe").English().T(key, "count", len(all)-1)
+	first.Expected = ""
+	first.Suggestion = ""
+	return err
 }
 
 // Scaffold returns the source of a recipe for the user to edit, and a scenario that loads the recipe from the given

@@ -41,6 +41,7 @@ type grade struct {
 	Log    []board.Entry    `json:"log,omitempty"` // the counterexample, or the run of a note
 	Stages []exercise.Stage `json:"stages,omitempty"`
 
+	message string // of the first error of an invalid answer, in the display language
 	status  check.Status
 	finding *check.Finding
 	outcome *check.Outcome
@@ -162,15 +163,15 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 		g.outcome = out
 	}()
 	invalid := func(err error) grade {
-		return grade{File: file, Grade: "invalid", Reason: err.Error(), status: check.Fail}
+		message := i18n.Diagnostic(exercise.ErrorMessage(err))
+		return grade{File: file, Grade: "invalid", Reason: err.Error(), message: message, status: check.Fail}
 	}
 	p, err := loadAnswer(task, file)
 	if err != nil {
 		return invalid(err)
 	}
 	for _, w := range p.Recipe.Warnings() {
-		warning, _, _ := strings.Cut(w.Error(), "\n") // without the quoted source line
-		warnings = append(warnings, warning)
+		warnings = append(warnings, exercise.ErrorMessage(w))
 	}
 	out, err = check.Exercise(ctx, p, limits)
 	switch {
@@ -244,11 +245,11 @@ func (c *checkCommand) openCommand(g *grade) string {
 	return strings.Join(words, " ")
 }
 
-// print prints the grade on one line, followed by its warnings, and by its stages if it was checked. The command, if any,
-// opens its counterexample.
+// print prints the grade on one line, followed by the rest of its error, its warnings, and its stages if it was
+// checked. The command, if any, opens its counterexample.
 func (g *grade) print(w io.Writer, command string) {
 	line := g.File
-	if reason, _, _ := strings.Cut(g.Reason+strings.Join(g.Notes, " "), "\n"); reason != "" {
+	if reason, _, _ := strings.Cut(cmp.Or(g.message, g.Reason)+strings.Join(g.Notes, " "), "\n"); reason != "" {
 		line += ": " + strings.TrimPrefix(reason, g.File+": ")
 	}
 	if command != "" {
@@ -257,6 +258,9 @@ func (g *grade) print(w io.Writer, command string) {
 	const gradeWidth = 13
 	indent := cells.Pad("", gradeWidth)
 	fmt.Fprintln(w, paintStatus(g.status, cells.Pad(gradeText.T(g.Grade), gradeWidth))+blankControls(line))
+	for _, more := range strings.Split(g.message, "\n")[1:] {
+		fmt.Fprintln(w, indent+blankControls(more))
+	}
 	for _, warning := range g.Warnings {
 		fmt.Fprintln(w, indent+blankControls(i18n.Diagnostic(warning)))
 	}

@@ -115,6 +115,9 @@ func (s *zkServer) serve(session int32, r zk.Request, e *Effect) *Message {
 	return &Message{ZK: reply}
 }
 
+// StatTimes is the value of Effect.Unmodelled for a request whose reply has times that the recipe may read.
+const StatTimes = "the ctime or mtime of a znode"
+
 // checkModelled sets e.Unmodelled if the outcome of a request depends on something that is not part of the state. The
 // check then cannot pass.
 func (s *zkServer) checkModelled(r zk.Request, e *Effect) {
@@ -125,7 +128,7 @@ func (s *zkServer) checkModelled(r zk.Request, e *Effect) {
 	case !s.visible.Sequence && create != nil && create.Mode.IsSequential():
 		e.Unmodelled = `a sequence flag passed without "sequence ="`
 	case s.visible.Times && slices.Contains([]zk.Op{zk.OpExists, zk.OpGetData, zk.OpSetData}, r.Op()):
-		e.Unmodelled = "the ctime or mtime of a znode"
+		e.Unmodelled = StatTimes
 	}
 }
 

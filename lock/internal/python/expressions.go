@@ -40,6 +40,8 @@ var expressionRules = []rule{
 var runtimeRules = []rule{
 	newRule("sort", statementStart+`([\w.]+)\.sort\(`, inPlace("sorted")),
 	newRule("reverse", statementStart+`([\w.]+)\.reverse\(`, inPlace("reversed")),
+	newRule("wait", `\.(wait)\(\)`, builtinMethod(rewriteWait)),
+	newRule("field", `\.([cmp]zxid|[cm]time|[ca]?version|ephemeralOwner|dataLength|numChildren|passed)\(\)`, builtinMethod(removeCall)),
 	newRule("bytes", `(\w*)\.(?:en|de)code\((?:"~*")?\)`, removeCodec),
 	newRule("format", `("~*")\s*%`, rewritePercent),
 	newRule("format", `("~*")\.format\(`, rewriteFormat),
@@ -58,6 +60,21 @@ func library(apply func(match) bool) func(match) bool {
 		return !m.isField() && !m.file.defines(name) && apply(m)
 	}
 }
+
+// builtinMethod restricts a rule to the matches whose first group cannot be a function that the file keeps in a field.
+func builtinMethod(apply func(match) bool) func(match) bool {
+	return func(m match) bool {
+		return !m.file.assignsField(m.group(1).text) && apply(m)
+	}
+}
+
+// rewriteWait rewrites "event.wait()" to "wait(event)".
+func rewriteWait(m match) bool {
+	from := m.operandBefore(m.start)
+	return from >= 0 && m.text[from:m.start] != "my" && m.replace(from, m.end, "wait("+m.text[from:m.start]+")")
+}
+
+func removeCall(m match) bool { return m.replace(m.groups[3], m.end, "") }
 
 func removeReceiver(m match) bool {
 	return !m.isField() && !m.file.defines(m.group(1).text) && m.file.isBuiltin(m.group(2).text) && m.replace(m.start, m.groups[4], "")

@@ -20,6 +20,8 @@ type Edit struct {
 	Code string
 	// Manual is set if there is no mechanical replacement. Code is then a placeholder that lets the file parse.
 	Manual bool
+	// Change identifies the edits that work only together, such as those of one try statement. They have the same value.
+	Change int
 }
 
 // Apply returns text with the edits applied. Every line keeps its number.
@@ -56,6 +58,7 @@ type statement struct {
 	indent, comment string
 	reasons         []string
 	manual          bool
+	change          int // see Edit.Change
 }
 
 func scan(text string, isBuiltin func(string) bool) *file {
@@ -70,7 +73,7 @@ func scan(text string, isBuiltin func(string) bool) *file {
 		whole := f.slice(start, i)
 		if from, to := whole.bounds(); from < to {
 			f.statements = append(f.statements, &statement{code: whole.slice(from, to), file: f, index: len(f.statements), line: line,
-				original: whole.text, indent: whole.text[:from], comment: whole.text[to:]})
+				change: line, original: whole.text, indent: whole.text[:from], comment: whole.text[to:]})
 		}
 		start, line = i+1, line+1+strings.Count(whole.text, "\n")
 	}
@@ -86,6 +89,11 @@ func (f *file) defines(name string) bool {
 		f.defined[name] = found
 	}
 	return found
+}
+
+// assignsField reports whether the file seems to assign a field with the given name.
+func (f *file) assignsField(name string) bool {
+	return regexp.MustCompile(`\.` + name + `\b[\w., )\]]*=[^=]`).MatchString(f.mask)
 }
 
 // A rule rewrites the text around each match of a pattern in a statement's mask.
@@ -205,7 +213,7 @@ func (s *statement) edits() (edits []Edit) {
 			same++
 		}
 		same = max(len(strings.TrimRight(old[:same], wordCharacters)), len(old)-len(strings.TrimLeft(old, " \t")))
-		edits = append(edits, Edit{s.line + i, 1 + utf8.RuneCountInString(old[:same]), s.reasons, after[i], s.manual})
+		edits = append(edits, Edit{s.line + i, 1 + utf8.RuneCountInString(old[:same]), s.reasons, after[i], s.manual, s.change})
 	}
 	return edits
 }

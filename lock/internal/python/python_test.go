@@ -14,7 +14,7 @@ var rewrites = map[string]string{
 	"if a is not None and b is None: raise E('x', 1)":                 "if a != None and b == None: fail('x')",
 	"raise TimeoutError":                                              `fail("TimeoutError")`,
 	"assert a < b, 'x'":                                               "if not (a < b): fail('x')",
-	"del a.b[c[0]]\ndel my.x":                                         "a.b.pop(c[0])\nmy.x = None",
+	"del a.b[c[0]]\ndelete(my.x); del my.x":                           "a.b.pop(c[0])\ndelete(my.x); my.x = None",
 	"x = -f(a)[0] ** 2 ** -n * 3":                                     "x = -pow(f(a)[0], pow(2, -n)) * 3",
 	"x = sum(1 for a in b), (c for c in d)":                           "x = sum([1 for a in b]), [c for c in d]",
 	"if 0 <= i + 1 < len(a):":                                         "if 0 <= i + 1 and i + 1 < len(a):",
@@ -52,7 +52,7 @@ func TestValidCodeNeedsNoEdits(t *testing.T) {
 }
 
 func TestManualEdits(t *testing.T) {
-	for _, text := range []string{"class A:", "with a as b:", "global a", "if not a < b < c:", "x = a < f() < c", "if (a := b):",
+	for _, text := range []string{"class A:", "with a as b:", "global a", "del my.x", "del(my.x)", "del 'a'", "Sure! This is it:", "if not a < b < c:", "x = a < f() < c", "if (a := b):",
 		"try:\n  f()\n  g()\nexcept A:\n  pass", "try:\n  f()\nexcept Exception:\n  pass", "try:\n  f()\nfinally:\n  pass"} {
 		if edits := Edits(text, isBuiltin); edits == nil || !edits[0].Manual {
 			t.Errorf("%s: got %v", text, edits)

@@ -3,6 +3,7 @@ package python
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -11,13 +12,14 @@ import (
 const statementStart = `(?:^|[:;]\s*)`
 
 var statementRules = []rule{
+	newRule("prose", `^[^=]*$`, func(m match) bool { return m.isProse() && m.giveUp("") }),
 	newRule("import", `^(import\s|from\s+[\w.]+\s+import\b)`, removeImport),
 	newRule("async", `\b(async|await)\s+`, replaceWith("")),
 	newRule("annotation", `^def\s+\w+\s*\(`, removeAnnotations),
 	newRule("annotation", `^([\w.]+)\s*:[^=]`, removeVariableAnnotation),
 	newRule("raise", statementStart+`(raise)\b\s*([\w.]*)`, rewriteRaise),
 	newRule("assert", `^assert\s`, rewriteAssert),
-	newRule("del", statementStart+`(del)\s+`, rewriteDel),
+	newRule("del", statementStart+`(del)\b\s*`, rewriteDel),
 	newRule("global", `^(global|nonlocal)\s`, manually("pass")),
 	newRule("yield", `^yield\b`, manually("pass")),
 	newRule("class", `^class\s+(\w+)`, func(m match) bool { return m.giveUp("def " + m.group(1).text + "():") }),
@@ -113,12 +115,29 @@ func rewriteAssert(m match) bool {
 	return m.replaceAll("if not " + asOperand(condition.trim().text) + ": fail(" + cmp.Or(why.trim().text, `"assertion failed"`) + ")")
 }
 
+// followsDeletionOf reports whether the same function has already passed a variable to "delete".
+func (s *statement) followsDeletionOf(variable string) bool {
+	deletion := regexp.MustCompile(`\bdelete[(,]\s*` + regexp.QuoteMeta(variable) + `[,)]`)
+	for _, other := range slices.Backward(s.file.statements[:s.index+1]) {
+		if deletion.MatchString(other.mask) {
+			return true
+		}
+		if strings.HasPrefix(other.mask, "def ") {
+			break
+		}
+	}
+	return false
+}
+
 func rewriteDel(m match) bool {
 	target, start := m.slice(m.end, len(m.text)), m.groups[2]
 	if !wholeOperand.MatchString(target.outline()) {
 		return m.giveUp(m.text[:start] + "pass")
 	}
 	if !strings.HasSuffix(target.mask, "]") {
+		if !m.followsDeletionOf(target.text) { // the author may mean to delete the znode that it names
+			return m.giveUp(m.text[:start] + "pass")
+		}
 		return m.replace(start, len(m.text), target.text+" = None")
 	}
 	last := len(target.text) - 1

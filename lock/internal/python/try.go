@@ -21,6 +21,9 @@ func (f *file) rewriteTryStatements() {
 			rewriteTry(s)
 		}
 		if keyword := tryClause.FindString(s.mask); keyword != "" {
+			if _, next := s.block(); keyword == "try" && next != nil && strings.HasPrefix(next.mask, "finally") {
+				keyword = "finally" // it catches nothing, so the advice for a handler does not apply
+			}
 			s.reasons = []string{keyword}
 			s.giveUp(placeholderBlock(s.code))
 		}
@@ -64,6 +67,9 @@ func rewriteTry(try *statement) {
 	}
 	if at == nil || names == "" {
 		return
+	}
+	for _, s := range try.file.statements[try.index : handler.index+1] {
+		s.change = try.change
 	}
 	call, assignment := match{statement: first, groups: at}, ""
 	if target := call.group(1).text; target != "" {

@@ -1,0 +1,18 @@
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    while True:
+        children = children()
+        queue = by_number(children, "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def release(my):
+    delete(my.place)
+
+def give_up(my):
+    if my.place:
+        delete(my.place)

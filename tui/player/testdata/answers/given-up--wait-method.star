@@ -1,0 +1,17 @@
+def acquire(my):
+    my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            departure.wait()
+
+def release(my):
+    delete(my.place)
+
+def give_up(my):
+    if my.place:
+        delete(my.place)
