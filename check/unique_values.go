@@ -4,40 +4,53 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
 )
 
 // tokenIndex finds the results of unique() that a state still contains; see client.Input.Tokens.
 type tokenIndex struct {
 	names []string
-	cache map[any]*[MaxClients]uint64 // keyed by client state, server state or message
+
+	// The results of scan. One map with keys of type any would be several times slower in a browser.
+	inServer  map[*store.State]*tokenSets
+	inClient  map[*client.State]*tokenSets
+	inMessage map[*store.Message]*tokenSets
 }
 
+// tokenSets holds, for each client, the bit set of its tokens that occur in a text.
+type tokenSets [MaxClients]uint64
+
 func newTokenIndex(names []string) *tokenIndex {
-	return &tokenIndex{names, map[any]*[MaxClients]uint64{}}
+	return &tokenIndex{names, map[*store.State]*tokenSets{}, map[*client.State]*tokenSets{}, map[*store.Message]*tokenSets{}}
 }
 
 func (t *tokenIndex) inUse(w *world, i int, arriving *store.Message) uint64 {
-	used := t.scan(w.server, func() string { return w.server.Key })[i]
+	used := scanOnce(t, t.inServer, w.server, func() string { return w.server.Key })[i]
 	for k := range w.clients {
 		c := w.clients[k].State
-		used |= t.scan(c, func() string { return c.Key })[i]
+		used |= scanOnce(t, t.inClient, c, func() string { return c.Key })[i]
 	}
 	if arriving != nil {
-		used |= t.scan(arriving, func() string { return fmt.Sprintf("%v %s", *arriving, arriving.ZK) })[i]
+		used |= scanOnce(t, t.inMessage, arriving, func() string { return fmt.Sprintf("%v %s", *arriving, arriving.ZK) })[i]
 	}
 	return used
 }
 
-func (t *tokenIndex) scan(key any, text func() string) *[MaxClients]uint64 {
-	used := t.cache[key]
-	if used != nil {
-		return used
+func scanOnce[K comparable](t *tokenIndex, cache map[K]*tokenSets, key K, text func() string) *tokenSets {
+	used := cache[key]
+	if used == nil {
+		used = t.scan(text())
+		cache[key] = used
 	}
-	used = new([MaxClients]uint64)
-	t.cache[key] = used
+	return used
+}
+
+func (t *tokenIndex) scan(text string) *tokenSets {
+	used := new(tokenSets)
+	lowered := strings.ToLower(text)
 	for i, name := range t.names {
-		for _, rest := range strings.Split(strings.ToLower(text()), strings.ToLower(name)+"#")[1:] {
+		for _, rest := range strings.Split(lowered, strings.ToLower(name)+"#")[1:] {
 			// Unrelated digits may follow the token, so mark the one- and two-digit prefixes of the number as used.
 			for k, n := 0, 0; k < min(2, len(rest)) && rest[k]-'0' < 10; k++ {
 				n = 10*n + int(rest[k]-'0')

@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/lock"
+	"lockstep/tui/uitest"
 )
 
 // inEditor returns an expression for the texts of the matching elements in the editor.
@@ -106,4 +107,33 @@ func BenchmarkSecondGrading(t *testing.B) {
 	t.ReportMetric(float64(baseline.Milliseconds())/float64(t.N), "baseline-ms")
 	t.ReportMetric(float64(candidate.Milliseconds())/float64(t.N), "candidate-ms")
 	t.ReportMetric(float64(candidate)/float64(baseline), "candidate/baseline")
+}
+
+// BenchmarkVerdict compares two sites by the time from running a solution to its verdict, on a newly opened page.
+func BenchmarkVerdict(t *testing.B) {
+	if *baselineSite == "" || *candidateSite == "" {
+		t.Skip("needs -baseline and -candidate")
+	}
+	for _, lesson := range []string{"own-lock", "harden"} {
+		t.Run(lesson, func(t *testing.B) {
+			solution := uitest.Record(t, lesson).Plan.Mend.Solution.Inlined()
+			measure := func(dir string) time.Duration {
+				b := startLearnersBrowser(t)
+				defer b.navigate("about:blank")
+				b.navigate(serveStatic(t, dir) + lesson + ".html?exercise")
+				b.await(`editor && run?.link`)
+				start := time.Now()
+				b.edit(run(b, chromedp.Evaluate[string](editorText)), solution)
+				b.awaitVerdict("passed")
+				return time.Since(start)
+			}
+			var baseline, candidate time.Duration
+			for t.Loop() {
+				baseline += measure(*baselineSite)
+				candidate += measure(*candidateSite)
+			}
+			t.ReportMetric(float64(baseline.Milliseconds())/float64(t.N), "baseline-ms")
+			t.ReportMetric(float64(candidate)/float64(baseline), "candidate/baseline")
+		})
+	}
 }

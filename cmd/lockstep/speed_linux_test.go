@@ -2,12 +2,16 @@ package main
 
 import (
 	"flag"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
 	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/tui/uitest"
 )
 
 var (
@@ -40,21 +44,44 @@ func BenchmarkHerd(b *testing.B) {
 	b.ReportMetric(slices.Max(peaks), "peak-MiB")
 }
 
-// BenchmarkWrongAnswers compares two builds by the CPU time of grading each sample answer that has a slip. It reports the
-// ratio of the totals, and the highest ratio of one answer.
+// BenchmarkWrongAnswers grades each sample answer that has a slip.
 func BenchmarkWrongAnswers(b *testing.B) {
+	files, _ := filepath.Glob("../../tui/player/testdata/answers/*.star")
+	compareGrading(b, files, exitCheckFailed)
+}
+
+// BenchmarkSolutions grades the solution of each exercise.
+func BenchmarkSolutions(b *testing.B) {
+	var files []string
+	dir := b.TempDir()
+	for _, name := range scenarios.Names() {
+		solution := uitest.Record(b, name).Plan.Mend.Solution
+		if solution == nil {
+			continue
+		}
+		file := filepath.Join(dir, name+"--solution.star")
+		if err := os.WriteFile(file, []byte(solution.Inlined()), 0o644); err != nil {
+			b.Fatal(err)
+		}
+		files = append(files, file)
+	}
+	compareGrading(b, files, 0)
+}
+
+// compareGrading compares two builds by the CPU time of grading files that are named EXERCISE--WHAT.star. It reports the
+// ratio of the totals, and the highest ratio of one file.
+func compareGrading(b *testing.B, files []string, wantExit int) {
 	if *baseline == "" {
 		b.Skip("needs -baseline")
 	}
 	grade := func(program, file string) float64 {
 		exercise, _, _ := strings.Cut(filepath.Base(file), "--")
 		cmd := exec.Command(program, "check", "--exercise", exercise, file)
-		if out, err := cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != exitCheckFailed {
+		if out, err := cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != wantExit {
 			b.Fatalf("%s: %v\n%s", program, err, out)
 		}
 		return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
 	}
-	files, _ := filepath.Glob("../../tui/player/testdata/answers/*.star")
 	old, now := make([]float64, len(files)), make([]float64, len(files))
 	for b.Loop() {
 		for i, file := range files {
@@ -67,6 +94,7 @@ func BenchmarkWrongAnswers(b *testing.B) {
 		oldTotal += old[i]
 		total += now[i]
 		worst = max(worst, now[i]/old[i])
+		b.Logf("%.2f %s", now[i]/old[i], filepath.Base(files[i]))
 	}
 	b.ReportMetric(total/oldTotal, "cpu/baseline")
 	b.ReportMetric(worst, "worst/baseline")

@@ -127,7 +127,7 @@ type Automaton struct {
 	Bytes  int // estimated memory use
 
 	byKey    map[string]*State
-	requests map[string]*store.Request
+	requests requestTable
 	cache    []cachedProcess // recently used processes, kept to avoid replaying long input paths
 }
 
@@ -141,7 +141,7 @@ const maxCachedProcesses = 16
 // New returns the automaton of a client. The caller must close it.
 func New(c Config) *Automaton {
 	initial := &State{next: map[Input]*Transition{}}
-	return &Automaton{Config: c, States: []*State{initial}, byKey: map[string]*State{}, requests: map[string]*store.Request{}}
+	return &Automaton{Config: c, States: []*State{initial}, byKey: map[string]*State{}, requests: newRequestTable()}
 }
 
 // Close stops the automaton's coroutines.
@@ -230,12 +230,4 @@ func (a *Automaton) intern(s, parent *State, in Input) *State {
 	a.byKey[s.Key] = s
 	a.Bytes += 1024 + 2*len(s.Key)
 	return s
-}
-
-func (a *Automaton) internRequest(r store.Request) (*store.Request, string) {
-	key := fmt.Sprintf("%#v %q %q %#v %v", r.ZK, r.Command, r.SQL, r.Values, r.Options)
-	if a.requests[key] == nil {
-		a.requests[key] = &r
-	}
-	return a.requests[key], key
 }

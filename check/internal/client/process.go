@@ -157,8 +157,8 @@ func (p *process) appendJournal(values ...any) { p.journal = fmt.Appendln(p.jour
 
 // call sends a request and blocks until the reply arrives. It returns nil if the connection breaks first.
 func (p *process) call(r store.Request, watch *source) *store.Message {
-	c := &call{task: p.current, watch: watch}
-	c.request, c.key = p.internRequest(r)
+	sent := p.requests.intern(r)
+	c := &call{task: p.current, watch: watch, request: sent.request, key: sent.key}
 	c.hasTimestamp = p.clockRead != nil && store.HasTimestamp(c.key)
 	p.calls = append(p.calls, c)
 	p.block()

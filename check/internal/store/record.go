@@ -44,6 +44,15 @@ type Record struct {
 	OpenEnded bool
 }
 
+// appendKey appends a line with the fields that tell states apart. It runs for each record of each state, so it avoids fmt.
+func (r *Record) appendKey(key []byte) []byte {
+	key = strconv.AppendQuote(append(key, '\n'), r.Name)
+	key = strconv.AppendQuote(append(key, ' '), r.Value)
+	key = strconv.AppendInt(append(key, ' '), int64(r.Kind), 10)
+	key = strconv.AppendInt(append(key, ' '), int64(r.Session), 10)
+	return append(append(key, ' '), r.TTL.String()...)
+}
+
 // CanExpire reports whether the server can remove the record without a request and while every session stays open.
 func (r *Record) CanExpire() bool { return r.Kind >= Volatile }
 

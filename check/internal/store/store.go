@@ -37,6 +37,27 @@ type Message struct {
 	Blocked bool // the request has no reply yet and blocks on the server until a [Wakeup]
 }
 
+// A messageKey is shared only by equal messages. Formatting is slow, so it has text only for what cannot be compared.
+type messageKey struct {
+	text string
+	stat zk.Stat
+}
+
+func (m *Message) key() messageKey {
+	switch r := m.ZK.(type) {
+	case nil:
+		return messageKey{text: fmt.Sprintf("%v %#v %#v %d %s %v", m.Err, m.Redis, m.SQL, m.Event, m.Topic, m.Blocked)}
+	case *zk.StatReply:
+		return messageKey{"stat", r.Stat}
+	case *zk.CreateReply:
+		return messageKey{fmt.Sprintf("create %t %s", r.HasStat, r.Path), r.Stat}
+	case *zk.ChildrenReply:
+		return messageKey{fmt.Sprintf("children %t %t %q", r.HasStat, r.Children == nil, r.Children), r.Stat}
+	default:
+		return messageKey{text: fmt.Sprintf("%v %#v", m.Err, r)}
+	}
+}
+
 // hasTimestamp reports whether a reply from Redis or a database contains a Unix time. m may be nil.
 func (m *Message) hasTimestamp() bool {
 	return m != nil && HasTimestamp(fmt.Sprint(m.Redis)+formatLiterals(m.SQL.Rows...))
@@ -135,12 +156,14 @@ type Model struct {
 
 	lease     time.Duration
 	byKey     map[string]*State
-	messages  map[string]*Message
+	messages  map[messageKey]*Message
 	reordered map[*Message][]*Message // see Reorder
+	clocks    map[int64]string        // see relativeClock
 }
 
 func newModel(s server, lease time.Duration) *Model {
-	m := &Model{lease: lease, byKey: map[string]*State{}, messages: map[string]*Message{}, reordered: map[*Message][]*Message{}}
+	m := &Model{lease: lease, byKey: map[string]*State{}, messages: map[messageKey]*Message{}, reordered: map[*Message][]*Message{}}
+	m.clocks = map[int64]string{}
 	records, rest := s.inspect()
 	m.intern(&State{Records: records, now: simenv.Epoch.UnixMilli(), server: s}, rest)
 	return m
@@ -204,12 +227,12 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 func (m *Model) intern(s *State, rest string) *State {
 	key := []byte(rest)
 	for _, r := range s.Records {
-		key = fmt.Appendf(key, "\n%q %q %d %d %v", r.Name, r.Value, r.Kind, r.Session, r.TTL)
+		key = r.appendKey(key)
 	}
 	clock := fmt.Sprint(s.now)
 	contents := string(key)
 	if !s.clockExposed { // separate calls are faster, because most contents have no timestamp
-		clock = relativizeTimestamps(clock, s.now)
+		clock = m.relativeClock(s.now)
 		contents = relativizeTimestamps(contents, s.now)
 	}
 	s.Key = clock + " " + contents
@@ -224,11 +247,19 @@ func (m *Model) intern(s *State, rest string) *State {
 	return s
 }
 
+// relativeClock returns the clock's part of a state's key. Few readings occur, so it remembers each.
+func (m *Model) relativeClock(now int64) string {
+	if m.clocks[now] == "" {
+		m.clocks[now] = relativizeTimestamps(fmt.Sprint(now), now)
+	}
+	return m.clocks[now]
+}
+
 func (m *Model) internMessage(x *Message) *Message {
 	if x == nil {
 		return nil
 	}
-	key := fmt.Sprintf("%v %#v %#v %#v %d %s %v", x.Err, x.ZK, x.Redis, x.SQL, x.Event, x.Topic, x.Blocked)
+	key := x.key()
 	if m.messages[key] == nil {
 		m.messages[key] = x
 	}
