@@ -36,7 +36,8 @@ func Survey(p *scenarios.Plan) []Case {
 	for f := range numAllFaults {
 		c := Case{Name: f.String(), Flags: fmt.Sprintf("--%v 1", f)}
 		c.faults[f] = 1
-		if f == partition {
+		testsToken := f == Expiry && p.Recipe.Mentions(".fence") // only writes show whether the token makes an expiry harmless
+		if f == partition || testsToken {
 			c.Flags += " --writes"
 			c.Workload.Writes = true
 		}
