@@ -158,6 +158,11 @@ LOCKS = .*
 mutants:
 	GOGC=400 go test ./check -run '^TestMutants$$/^($(LOCKS))$$' -count=1 -v -timeout 2h -check.mutants=1
 
+# grades compares the grade of each mutant of the course's solutions with much deeper checks. make test checks a sample.
+.PHONY: grades
+grades:
+	GOGC=400 go test ./check -run '^TestExerciseMutants$$' -count=1 -v -timeout 2h -check.mutants=1
+
 # sweep checks what each lesson displays against the raw events, for every offered fault, parameter bound and
 # swapped lock. It checks GENERATED random scenarios in the same way, whose seeds count up from FIRST.
 #   make sweep LESSONS=generated GENERATED=100

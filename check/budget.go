@@ -2,6 +2,7 @@ package check
 
 import (
 	"errors"
+	"slices"
 
 	"lockstep/internal/service"
 	"lockstep/scenarios"
@@ -46,6 +47,12 @@ var faultTable = [numAllFaults]faultSpec{
 	Takeover:       {flag: "takeover"},
 	partition:      {flag: "partition"},
 	clockJump:      {flag: "clock-jump"},
+}
+
+// faultOfKind returns the Fault that is equivalent to a fault on a client, and reports whether there is one.
+func faultOfKind(kind fault.Kind) (Fault, bool) {
+	i := slices.IndexFunc(faultTable[:], func(s faultSpec) bool { return s.kind != nil && *s.kind == kind })
+	return Fault(i), i >= 0
 }
 
 // String returns the name of the fault's command-line flag.

@@ -164,3 +164,16 @@ func checkAnswerBoard(t *testing.T, f *Finding, code string) {
 		t.Errorf("the clients are %v, want c1 and so on", f.Run.Plan.Processes)
 	}
 }
+
+func TestOnlyEqualWorkloadsShareASearch(t *testing.T) {
+	trials := lessonPlan(t, "harden").Trials()
+	var repeated []scenarios.Property
+	for i, trial := range trials {
+		if slices.ContainsFunc(trials[:i], func(earlier scenarios.Trial) bool { return hasSameSearch(earlier, trial) }) {
+			repeated = append(repeated, trial.Property)
+		}
+	}
+	if want := []scenarios.Property{scenarios.NoHerd, wakeup}; !slices.Equal(repeated, want) {
+		t.Errorf("the trials of %v repeat an earlier search, want %v", repeated, want)
+	}
+}

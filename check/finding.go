@@ -32,6 +32,7 @@ type Finding struct {
 	steps        int
 	symptom      symptom
 	timing       leaseTiming
+	suffered     faultMix // what went wrong in the run; its faults are not set for a random run
 
 	cycleNarration      int  // which of the replay's narrations, counting from 1, announces a livelock's cycle; 0 if none does
 	needsReplacedParent bool // the same trial passes unless the lock's parent is replaced
@@ -87,6 +88,7 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 	f.failure = v.failure
 	f.client = plan.Processes[v.client]
 	f.deletion = m.deletion
+	f.suffered.timeout = m.timedOut
 	f.znode = v.znode
 	if t := m.trackers[v.client]; t != nil {
 		f.function = t.Function

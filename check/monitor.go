@@ -37,6 +37,7 @@ type monitor struct {
 	childOrder     []int         // order that the script has set; see setChildOrder
 	lastContention time.Duration // latest time at which anything could have kept a waiter from the lock; 0 in a replay
 	sawTimestamps  bool
+	timedOut       bool     // an acquire has timed out in this run
 	deletion       deletion // the latest request that deleted another client's record
 }
 
@@ -103,6 +104,7 @@ func (m *monitor) handleClientEvent(i int, e *client.Event) {
 		}
 	}
 	m.handleEvent(i, e)
+	m.timedOut = m.timedOut || e.Failure.TimedOut
 	m.checkTimeout(i, e)
 	switch e.Kind {
 	case client.AcquireStarted:

@@ -40,6 +40,16 @@ func faultMove(f Fault, client, arg int) move {
 	return move{firstFault + moveKind(f), uint8(client), uint16(arg)}
 }
 
+// faultsIn counts the faults that a path consumes from the budget.
+func faultsIn(path []move) (used Budget) {
+	for _, mv := range path {
+		if f, ok := mv.fault(); ok {
+			used[f]++
+		}
+	}
+	return used
+}
+
 // fault returns the fault that the move consumes from the budget, if any.
 func (mv move) fault() (Fault, bool) {
 	if mv.kind == expireEarly {

@@ -30,10 +30,12 @@ import (
 //	noteWallClock           Does the client keep a clock reading? (wallclock.go)
 //	reliesOnClose           Does the lock work if clients stay connected? (idle_clients.go)
 //
-// After the trials of an exercise, the grader adds timed runs (exercise_runs.go):
+// After the trials of an exercise, the grader adds:
 //
-//	runScripts              Is the lock free right after a release?
-//	wasteNotes              Does a right answer cost more than the solution?
+//	runScripts              Is the lock free right after a release? (exercise_runs.go)
+//	searchPair              Does the lock survive the exercise's faults together? (exercise_combined.go)
+//	runLongQueue            Does it work with many waiters? (exercise_long_queue.go)
+//	wasteNotes              Does a right answer cost more than the solution? (exercise_runs.go)
 
 // probes lists, in order, the probes that follow a search that found no bug. Each returns an outcome only if it finds
 // a bug.

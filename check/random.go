@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -169,7 +170,7 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 	lastProgress := time.Duration(0)
 	stallLimit := stallTime
 	stepped := false // the world has taken a step since the last action
-	for ; r.steps < maxRunSteps && r.err == nil && ctx.Err() == nil; r.steps++ {
+	for ; r.steps < cmp.Or(r.maxSteps, maxRunSteps) && r.err == nil && ctx.Err() == nil; r.steps++ {
 		isTolerated := r.violation.kind == NeedsFencing && !stopAtFencing
 		if r.violation.kind != NoViolation && !isTolerated {
 			r.finished = true

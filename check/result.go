@@ -42,6 +42,7 @@ type Options struct {
 	strictErrors  bool             // report errors even after a holder's lease has expired; see rules.strictErrors
 	findRescue    bool             // look for a run that only a timer rescues
 	replaceParent bool             // an operator may replace the lock's empty parent; see tryReplacedParent
+	ignoreStuck   bool             // the search reports no blocked client; see searchPastExcusedBlocks
 	goal          goal
 }
 
@@ -73,13 +74,14 @@ type Result struct {
 	Unfired   []Fault // requested faults that were never injected
 
 	replacedParent *Finding // a run that breaks a right answer; see tryReplacedParent
+	excusedBlock   *Finding // a run in which a right answer blocks a client; see isExcusedBlock
 
 	coverage
 	observations
 }
 
 // Noted returns the run that the first of r.Notes describes, or nil if no note has a run.
-func (r *Result) Noted() *Finding { return cmp.Or(r.replacedParent, r.Rescue) }
+func (r *Result) Noted() *Finding { return cmp.Or(r.excusedBlock, r.replacedParent, r.Rescue) }
 
 // Found returns the most severe finding, or nil if there is none.
 func (r *Result) Found() *Finding { return cmp.Or(r.Mistake, r.Fencing) }

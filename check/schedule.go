@@ -10,11 +10,12 @@ import (
 
 // schedule holds the random choices that determine one run.
 type schedule struct {
-	seed    uint64
-	jitter  time.Duration
-	clients []clientSchedule
-	faults  []scheduledFault
-	order   []int // order in which the server lists children, or nil for its own
+	seed     uint64
+	jitter   time.Duration
+	clients  []clientSchedule
+	faults   []scheduledFault
+	order    []int // order in which the server lists children, or nil for its own
+	maxSteps int   // replaces maxRunSteps, unless it is 0
 }
 
 type clientSchedule struct {

@@ -177,13 +177,15 @@ const maxReplays = 60
 func (s *searcher) confirm(v violation, state int, c counterexample) {
 	slot := s.result.findingSlot(v.kind)
 	isNew := v.kind != NoViolation && *slot == nil
-	if !isNew || s.done() || s.unconfirmed[v.kind] == maxReplays {
+	isIgnored := v.kind == Stuck && s.options.ignoreStuck
+	if !isNew || isIgnored || s.done() || s.unconfirmed[v.kind] == maxReplays {
 		return
 	}
 	c.violation = v
 	c.path = append(s.graph.path(state), c.path...)
 	*slot = s.reproduce(&c, s.options)
 	if *slot != nil {
+		(*slot).suffered.Budget = faultsIn(c.path)
 		s.unconfirmed[v.kind] = 0
 		return
 	}

@@ -2,6 +2,8 @@ package page_test
 
 import (
 	"fmt"
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -57,4 +59,27 @@ func TestExerciseOpensAtItsBug(t *testing.T) {
 		b.await(`editor`)
 		expect(b, `editor.state.doc.lineAt(editor.state.selection.main.head).text.split("(")[0]`, "def "+function)
 	}
+}
+
+// A stricter grader takes no finished exercise back, but shows why the stored answer fails.
+func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
+	t.Parallel()
+	formerlyRight, err := os.ReadFile("../check/testdata/exercises/given-up.wrong-persistent-znode.star")
+	if err != nil {
+		t.Fatal(err)
+	}
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site + "given-up.html?exercise")
+	b.submit(uitest.Record(t, "given-up").Plan.Mend.Solution.Inlined(), "passed")
+	b.navigate(site + "index.html")
+	earned := run(b, chromedp.Evaluate[string](marksExpr+".join()"))
+	if !strings.Contains(earned, "given-up") {
+		t.Fatalf("the index marks %q as finished, want the exercise", earned)
+	}
+
+	b.navigate(site + "given-up.html?exercise")
+	b.submit(string(formerlyRight), "failed")
+	b.awaitText(".verdict", "which c2 left behind")
+	b.navigate(site + "index.html")
+	expect(b, marksExpr+".join()", earned)
 }

@@ -1,9 +1,12 @@
 package scenarios
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
+	"lockstep/internal/faultmix"
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/yamltree"
@@ -28,6 +31,10 @@ type Exercise struct {
 	Stages    []Stage // the parts of the goal, in the order in which they are graded; nil if it is graded as a whole
 	Continues string  // the lesson whose stages come first and whose answer the learner starts from, or ""
 
+	// Combined makes the grader also try the faults of the properties together, and a long queue. It is nil unless the
+	// exercise asks for that.
+	Combined *faultmix.Rules
+
 	trials  []trialSpec // see Plan.Trials
 	starter string      // see Plan.Starter; may be ""
 }
@@ -48,7 +55,9 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 	if slices.ContainsFunc(n.Fields, func(f yamltree.Field) bool { return f.Key == "stages" }) {
 		required = []string{"ask"}
 	}
-	fields, ok := b.fields(n, "an exercise", []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties", "stages", "blank", "continues", "starter"}, required...)
+	keys := []string{"ask", "hints", "breaks", "again", "requests", "default", "solution", "properties", "stages", "blank", "continues",
+		"starter", "combined"}
+	fields, ok := b.fields(n, "an exercise", keys, required...)
 	if !ok {
 		return Exercise{}
 	}
@@ -77,6 +86,9 @@ func (b *binder) exercise(n *yamltree.Node) Exercise {
 		for _, item := range b.list(stages, "stages") {
 			b.stage(item, &ex)
 		}
+	}
+	if combined := fields["combined"]; combined != nil {
+		ex.Combined = b.combined(combined, &ex)
 	}
 	return ex
 }
@@ -151,11 +163,57 @@ func (b *binder) faultCounts(n *yamltree.Node) map[fault.Kind]int {
 	for _, f := range n.Fields {
 		times := 0
 		b.int(f.Value, 1, maxHints, &times)
-		if kind, known := fault.Parse(f.Key); known && slices.Contains(exerciseFaults, f.Key) {
+		if kind, ok := b.exerciseFault(&yamltree.Node{Pos: f.Pos}, f.Key); ok {
 			counts[kind] = times
-		} else {
-			b.reportAt(f.Pos, "unsupported fault "+quote(f.Key), mistake.Either(exerciseFaults))
 		}
 	}
 	return counts
+}
+
+// exerciseFault parses the name of one of the exerciseFaults, which stands at n.
+func (b *binder) exerciseFault(n *yamltree.Node, name string) (fault.Kind, bool) {
+	kind, known := fault.Parse(name)
+	if !known || !slices.Contains(exerciseFaults, name) {
+		b.reportAt(n.Pos, "unsupported fault "+quote(name), mistake.Either(exerciseFaults))
+		return kind, false
+	}
+	return kind, true
+}
+
+// combined parses the value of the key "combined": a boolean, or a mapping of exceptions.
+func (b *binder) combined(n *yamltree.Node, ex *Exercise) *faultmix.Rules {
+	rules := &faultmix.Rules{}
+	if n.Kind == yamltree.Mapping {
+		fields, _ := b.fields(n, "exceptions", []string{"also", "except", "apart", "lenient"})
+		rules.Also = b.faultList(fields["also"])
+		rules.Except = b.faultList(fields["except"])
+		rules.Apart = b.faultList(fields["apart"])
+		rules.Lenient = b.faultList(fields["lenient"])
+	} else if wanted, _ := b.bool(n); !wanted {
+		return nil
+	}
+	switch lock := cmp.Or(ex.Solution, b.plan.Recipe); {
+	case !ex.HasProperties():
+		b.report(n, `"combined" needs "properties" or "stages", whose faults it combines`, "")
+	case lock == nil: // its error has been reported
+	case !service.Of(lock.On).Tree, len(b.plan.Locks) > 1, lock.Places > 1, lock.Modes() != nil:
+		b.report(n, `"combined" applies only to one exclusive ZooKeeper lock without modes`, "")
+	}
+	return rules
+}
+
+// faultList parses a list of exerciseFaults. n may be nil.
+func (b *binder) faultList(n *yamltree.Node) (kinds []fault.Kind) {
+	if n == nil {
+		return nil
+	}
+	for _, item := range b.list(n, "faults") {
+		if !b.checkText(item) {
+			continue
+		}
+		if kind, ok := b.exerciseFault(item, item.Text); ok {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
 }

@@ -433,3 +433,32 @@ func TestEnterLeadsThroughExercise(t *testing.T) {
 
 	resume(t, opts, "fix.crash-persistent").expectText("←/→ move") // the verdict survives a restart
 }
+
+// A stricter grader takes no finished item back, but shows why the stored answer fails.
+func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
+	opts := freshHome(t)
+	item := course.Find("fix.given-up")
+	startAt(t, opts, item.ID()).finish()
+	stored, _ := filepath.Glob(filepath.Join(opts.Locks, "*", "*.star"))
+	formerlyRight, err := os.ReadFile("../check/testdata/exercises/given-up.wrong-persistent-znode.star")
+	if err != nil || len(stored) != 1 {
+		t.Fatalf("got the stored answers %v, want one; %v", stored, err)
+	}
+	if err := os.WriteFile(stored[0], formerlyRight, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	d := startCourse(t, opts)
+	d.proceed()
+	for range course.Items() { // the chapter's page opens on the next unfinished item
+		if strings.Contains(d.text(), "▸ ✓") {
+			break
+		}
+		d.press("up")
+	}
+	d.press("enter")
+	d.expectText("✗ c1 times out")
+	d.expectText("which c2 left behind")
+	if !startCourse(t, opts).course.Finished(item) {
+		t.Error("the exercise is no longer finished")
+	}
+}

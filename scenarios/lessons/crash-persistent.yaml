@@ -51,7 +51,7 @@ card:
   means: "Clients wait for something that can never happen: in this case, for a crashed client to delete its znode."
   saw: "clients blocked forever: {{len(waiting)}} of {{n}}"
 mend:
-  ask: Fix the lock so that the remaining clients can acquire it after any client crashes.
+  ask: Fix the lock so that the remaining clients can acquire it after any client crashes. Crashes can coincide.
   breaks: {crash: 1}
   hints:
     - A crashed client cannot delete its znode. What else could delete it?
@@ -67,6 +67,7 @@ mend:
     def release(my):
         delete("lock-node")
   solution: herd-short.star
+  combined: true
   properties:
     - recovery
     - recovery: {processes: [kim, al, zoe], breaks: {crash: 2}}

@@ -67,11 +67,11 @@ card:
   saw: "{{c3.acquired_ms < 0 ? 'c3 never got the lock' : c3.acquired_ms - c1.released_ms < 2000 ? 'c3 got the lock soon after c1 released it' : 'c3 kept waiting after c1 had released the lock'}}"
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that c3 acquires it after c1, even though c2 has given up. Any client may give up and try again later.
+  ask: Fix the lock so that c3 acquires it after c1, even though c2 has given up. Any client may give up and try again later. Faults can coincide.
   hints:
     - What is c3 waiting for after c2 gives up?
     - It is still watching c2's znode. The server does not know that c2 has stopped waiting.
-    - Define `give_up(my)`, which runs after a failed acquire, and delete the znode there.
+    - 'Define `give_up(my)`, which runs after any failed acquire, even if `create` failed. Delete the znode there: `if my.place: delete(my.place)`.'
   starter: |
     def acquire(my):  # my holds this client's variables
         my.place = create("lock-", EPHEMERAL_SEQUENTIAL)
@@ -87,6 +87,8 @@ mend:
     def release(my):
         delete(my.place)
   solution: queue-short-leaving.star
+  combined:
+    also: [crash, expire]  # earlier chapters teach both, and only an expiry makes give_up run before create has replied
   properties:
     - timeouts: {processes: {c1: [acquire, hold, release], c2: null, c3: [acquire, hold, release]}}
     - timeouts: {processes: [kim, al]}

@@ -48,15 +48,17 @@ card:
   means: A number that is higher for each new holder, so that the protected resource can reject a former one.
   saw: "rejected writes: {{writes.refused}}, amount lost: {{account.lost}}"
 mend:
-  ask: Make your fair lock pass three more stages. For the last one, store a fencing token in `my.fence` before `acquire` returns.
+  ask: Make your fair lock pass three more stages. For the last one, store a fencing token in `my.fence` before `acquire` returns. Faults can coincide.
   continues: own-lock
   solution: queue-hardened-czxid.star
+  combined:
+    except: [expire]  # it can happen in every state, and would use up the search before two messages are lost
   stages:
     - name: A lost request
       hints:
-        - Any request can be lost before it reaches the server, and the client keeps its session. What if that request is the `delete`?
+        - Any request can be lost before it reaches the server, and the client keeps its session. What if that request is a `delete`, in `release` or in `give_up`?
         - A znode that is not deleted blocks the queue for as long as its session lasts. `surely(delete, name)` repeats the request until the server replies.
-        - Call `surely(delete, my.place)` in `release`. If `create` returns `LOST` and you find no znode with your mark, create one again.
+        - Delete with `surely` in `release` and in `give_up`. In `give_up`, look for your mark in `retry(children)`, because `my.place` may be `LOST`. If `create` returns `LOST` and you find no znode with your mark, create one again with the same mark and mode.
       properties:
         - progress: {processes: 3, breaks: {drop request: 1}}
         - progress:

@@ -60,7 +60,7 @@ card:
   saw: "balance {{account.holds}}, amount lost {{account.lost}}"
   next: {fenced: true}
 mend:
-  ask: Lose no deposit, even if a session expires. In `acquire`, set `my.fence` to a number that the account can use to reject a late write.
+  ask: Lose no deposit, even if a session expires. In `acquire`, set `my.fence` to a number that the account can use to reject a late write. Faults can coincide.
   breaks: {expire: 1}
   hints:
     - Each read and write carries `my.fence`. The account rejects a token lower than one it has seen, so each holder needs a higher token than the last.
@@ -82,6 +82,7 @@ mend:
     def release(my):
         delete(my.place)
   solution: queue-short-czxid.star
+  combined: true
   properties:
     - fencing
     - fencing: {processes: [kim, al], job: {writes: true, rounds: 2}}

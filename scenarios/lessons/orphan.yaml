@@ -51,7 +51,7 @@ card:
   when: c1.waits or c1.acquired_ms >= 0
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that `acquire` succeeds even if a request or its reply is lost. Other clients may be in the queue.
+  ask: Fix the lock so that `acquire` succeeds even if a request or its reply is lost. Other clients may be in the queue. Faults can coincide.
   hints:
     - If `create` gets no reply, the znode may exist, but `my.place` does not name it. How could the client recognize it?
     - 'Choose a name in `acquire`, before the first attempt: `my.mark = "lock-" + unique() + "-"`. Pass `my.mark` to `create`. `by_number` keeps only names that start with its prefix.'
@@ -74,6 +74,8 @@ mend:
     def release(my):
         surely(delete, my.place)  # surely retries after a lost connection
   solution: queue-short-marked.star
+  combined:
+    apart: [drop request, drop reply]  # the lesson teaches how to survive one lost message
   properties:
     - recovery: {breaks: {drop reply: 1}}
     - recovery: {processes: [kim, al], breaks: {drop reply: 1}}

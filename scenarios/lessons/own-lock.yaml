@@ -45,9 +45,11 @@ card:
   means: A lock that clients get in order of arrival, also called FIFO order (first in, first out).
   saw: "clients that got the lock: {{len(acquired)}} of 3"
 mend:
-  ask: Write a fair lock, which clients get one at a time, in order of arrival. Define `acquire(my)` and `release(my)`, then run the code.
+  ask: Write a fair lock, which clients get one at a time, in order of arrival. Define `acquire(my)` and `release(my)`, then run the code. Faults can coincide.
   blank: true
   solution: queue-fair.star
+  combined:
+    lenient: [drop reply]  # only harden teaches that the cleanup after a timeout must itself be repeated
   stages:
     - name: Mutual exclusion and FIFO order
       hints:

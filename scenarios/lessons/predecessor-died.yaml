@@ -63,7 +63,7 @@ card:
   saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
   next: {fixed: true}
 mend:
-  ask: Fix the lock so that a client waits until it is first in the queue, even if other clients crash. Keep the order of arrival.
+  ask: Fix the lock so that a client waits until it is first in the queue, even if other clients crash. Keep the order of arrival. Crashes can coincide.
   breaks: {crash: 1}
   hints:
     - What does a waiter know when `wait` returns?
@@ -82,6 +82,7 @@ mend:
     def release(my):
         delete(my.place)
   solution: queue-short.star
+  combined: true
   properties:
     - recovery: {processes: [zoe, c10, al], breaks: {crash: 1}}
     - fifo: {breaks: {crash: 2}}

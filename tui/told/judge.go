@@ -99,6 +99,9 @@ func (e *End) details(v *check.Outcome, result exercise.Result) []string {
 	default:
 		lines = slices.Insert(lines, 1, e.otherTrials())
 	}
+	if result == exercise.Passed && e.Plan.Mend.Combined != nil {
+		lines = slices.Insert(lines, 2, gradeText.T("combined"))
+	}
 	if result == exercise.Passed && v.Noted() != nil { // the details can be read beside that failing run
 		lines = slices.Insert(lines, 1, gradeText.T("noted"))
 	}

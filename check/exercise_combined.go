@@ -1,0 +1,220 @@
+package check
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/scenarios"
+	"lockstep/trace/fault"
+)
+
+// Each trial of an exercise has few clients and usually one kind of fault, so an answer can pass them all and still
+// break when faults coincide. The checks in this file and in exercise_long_queue.go are derived from the trials, and
+// follow them. They can only refute an answer: reaching a limit leaves its grade as it is.
+
+// pairStates limits the search of [searchPair]. The search is breadth-first, so it finds the shortest runs first.
+const pairStates = 5000
+
+// A faultMix is what may go wrong in one run, or what did.
+type faultMix struct {
+	Budget
+	timeout bool // an acquire times out
+}
+
+// tryCombined completes the grade of an answer that has passed every trial. It returns the outcome of a run that breaks
+// the answer, or else out, which may then have a note.
+func (out *Outcome) tryCombined(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+	o.findRescue = false
+	o.Runs = -1
+	o.skipVariants = true
+	o.MostStates = min(o.MostStates, pairStates)
+	for _, mix := range combinedMixes(p) {
+		broken, err := searchPair(ctx, p, o, mix)
+		if err == nil && broken != nil && isExcusedBlock(p, broken.Mistake) {
+			out.excusedBlock = broken.Mistake
+			broken, err = searchPastExcusedBlocks(ctx, p, o, mix)
+		}
+		if err != nil || broken != nil {
+			return out.refutedBy(p, broken), err
+		}
+	}
+	broken, err := runLongQueue(ctx, p, o)
+	return out.refutedBy(p, broken), err
+}
+
+// refutedBy returns broken with the stages that it leaves passed, or out if broken is nil.
+func (out *Outcome) refutedBy(p *scenarios.Plan, broken *Outcome) *Outcome {
+	if broken == nil {
+		return out
+	}
+	if out.Stages != nil {
+		broken.Stages = append(out.Stages[:blamedStage(p, broken.Mistake)], Fail)
+	}
+	return broken
+}
+
+// blamedStage returns the latest stage that introduces one of the faults of a run. Its hints suit the failure best.
+// A block that the continued exercise excuses belongs to the first stage after that exercise's own.
+func blamedStage(p *scenarios.Plan, f *Finding) (stage int) {
+	if earlier := continuedPlan(p); earlier != nil && earlier.Mend.Combined != nil && isExcusedBlock(earlier, f) {
+		stage = min(len(earlier.Mend.Stages), len(p.Mend.Stages)-1)
+	}
+	unseen := f.suffered
+	for _, t := range p.Trials() {
+		if rest := unseen.without(mixOf(t)); rest != unseen {
+			stage, unseen = max(stage, t.Stage), rest
+		}
+	}
+	return stage
+}
+
+// continuedPlan returns the built-in lesson whose exercise p's continues, or nil if there is none.
+func continuedPlan(p *scenarios.Plan) *scenarios.Plan {
+	s, err := scenarios.Lesson(p.Mend.Continues)
+	if err != nil {
+		return nil
+	}
+	earlier, _ := s.Bind(nil) // it was bound when p was
+	return earlier
+}
+
+// mixOf returns one of each fault that a trial has.
+func mixOf(t scenarios.Trial) faultMix {
+	mix := faultMix{timeout: t.Property == scenarios.Timeouts}
+	for kind := range t.Plan.Mend.Breaks {
+		mix = mix.with(mixOfKinds(kind))
+	}
+	return mix
+}
+
+func mixOfKinds(kinds ...fault.Kind) (mix faultMix) {
+	for _, kind := range kinds {
+		if f, ok := faultOfKind(kind); ok {
+			mix.Budget[f] = 1
+		}
+	}
+	return mix
+}
+
+func (mix faultMix) with(other faultMix) faultMix {
+	for f, n := range other.Budget {
+		mix.Budget[f] = max(mix.Budget[f], n)
+	}
+	mix.timeout = mix.timeout || other.timeout
+	return mix
+}
+
+func (mix faultMix) without(other faultMix) faultMix {
+	for f, n := range other.Budget {
+		if n > 0 {
+			mix.Budget[f] = 0
+		}
+	}
+	mix.timeout = mix.timeout && !other.timeout
+	return mix
+}
+
+// allFaults returns one of each fault that the exercise expects an answer to survive.
+func allFaults(p *scenarios.Plan) faultMix {
+	all := mixOfKinds(p.Mend.Combined.Also...)
+	for _, t := range p.Trials() {
+		all = all.with(mixOf(t))
+	}
+	return all
+}
+
+// combinedMixes returns the largest sets of faults that the exercise allows in one run.
+func combinedMixes(p *scenarios.Plan) (mixes []faultMix) {
+	all, apart := allFaults(p).without(mixOfKinds(p.Mend.Combined.Except...)), p.Mend.Combined.Apart
+	if len(apart) == 0 {
+		return []faultMix{all}
+	}
+	for _, kind := range apart {
+		mixes = append(mixes, all.without(mixOfKinds(apart...).without(mixOfKinds(kind))))
+	}
+	return mixes
+}
+
+// searchPair searches the runs of two clients under a mix of faults, and returns the outcome if it finds a bug. The
+// shortest run may have a fault that only saves moves, such as a crash in place of a release. That would mislead, so
+// searchPair then tries to do without each one.
+func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
+	broken, err := searchPairOnce(ctx, p, o, mix)
+	if err != nil || broken == nil {
+		return nil, err
+	}
+	for f := range mix.Budget {
+		fewer := broken.Mistake.suffered
+		if fewer.Budget[f] == 0 {
+			continue
+		}
+		fewer.Budget[f] = 0
+		simpler, err := searchPairOnce(ctx, p, o, fewer)
+		if err != nil {
+			return nil, err
+		}
+		if simpler != nil && simpler.Mistake.What == broken.Mistake.What {
+			broken = simpler
+		}
+	}
+	return broken, nil
+}
+
+func searchPairOnce(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
+	acquire, release := firstRound(p)
+	use := Workload{Writes: hasTrial(p, scenarios.Fencing)}.applyToTasks([]scenarios.Task{{Does: "hold"}, release})
+	stay := scenarios.Task{Does: "wait"} // so that closing the session cannot clean up after the recipe
+	patient := slices.Concat([]scenarios.Task{acquire}, use, []scenarios.Task{stay})
+	first := patient
+	if mix.timeout {
+		impatient := acquire
+		impatient.For = 2 * time.Second
+		tryTwice := scenarios.Task{Does: "try", Do: []scenarios.Task{impatient}, Else: []scenarios.Task{acquire}}
+		first = slices.Concat([]scenarios.Task{tryTwice}, patient[1:])
+	}
+	o.Budget = mix.Budget
+	out, err := runTrialWithPlainNames(ctx, scenarios.Trial{Property: scenarios.Progress, Plan: withNestedNames(p, first, patient)}, o)
+	if err != nil || out.Mistake == nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// withNestedNames is like unscripted, but the name of each client is a prefix of the next one's: c1, c11, c111. That
+// exposes a lock that recognizes its znode by the client's name.
+func withNestedNames(p *scenarios.Plan, jobs ...[]scenarios.Task) *scenarios.Plan {
+	c := unscripted(p, jobs...)
+	for i := range c.Processes {
+		c.Processes[i] = "c1" + strings.Repeat("1", i)
+	}
+	c = c.WithJobs(jobs)
+	c.Mend.Breaks = nil
+	c.Mend.Again = 0
+	return c
+}
+
+// isExcusedBlock reports whether a finding is one that the exercise's key "lenient" reduces to a note.
+func isExcusedBlock(p *scenarios.Plan, f *Finding) bool {
+	hasLenientFault := f.suffered.without(mixOfKinds(p.Mend.Combined.Lenient...)) != f.suffered
+	return f.What == Stuck && f.suffered.timeout && hasLenientFault
+}
+
+// searchPastExcusedBlocks looks for the bugs that an excused block may have hidden, because a search stops at its first.
+func searchPastExcusedBlocks(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
+	for _, fewer := range []faultMix{mix.without(faultMix{timeout: true}), mix.without(mixOfKinds(p.Mend.Combined.Lenient...))} {
+		if broken, err := searchPair(ctx, p, o, fewer); err != nil || broken != nil {
+			return broken, err
+		}
+	}
+	o.ignoreStuck = true
+	return searchPair(ctx, p, o, mix)
+}
+
+func (r *Result) excusedBlockNotes() []string {
+	if r.excusedBlock == nil {
+		return nil
+	}
+	return []string{gradeText.T("note.blocked")}
+}

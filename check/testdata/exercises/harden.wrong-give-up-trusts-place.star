@@ -1,0 +1,33 @@
+# Stage: 6
+in_order = True
+
+def acquire(my):
+    my.mark = "lock-" + unique() + "-"
+    my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
+    if my.place == LOST:
+        retry(sync)
+        my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            znode = exists(my.place)
+            if not znode:
+                fail("its znode was deleted")
+            my.fence = znode.czxid
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def find(mark):
+    for name in retry(children):
+        if name.startswith(mark):
+            return name
+
+def release(my):
+    surely(delete, my.place)
+
+def give_up(my):
+    if my.place and my.place != LOST:
+        surely(delete, my.place)

@@ -1,0 +1,24 @@
+# Needs names
+def acquire(my):
+    my.mark = "lock-" + my.name
+    while attempt(wait_in_line, my) == LOST:
+        continue
+
+def find(mark):
+    sync()
+    for name in children():
+        if name.startswith(mark):
+            return name
+
+def wait_in_line(my):
+    my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        if queue[0] == my.place:
+            return
+        departure = watch(queue[queue.index(my.place) - 1])
+        if departure:
+            wait(departure)
+
+def release(my):
+    surely(delete, my.place)

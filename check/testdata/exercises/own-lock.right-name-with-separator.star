@@ -1,0 +1,31 @@
+in_order = True
+
+def acquire(my):
+    my.mark = "lock-" + my.name + "-"
+    my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
+    if my.place == LOST:
+        retry(sync)
+        my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            return
+        departure = watch(queue[at - 1])
+        if departure:
+            wait(departure)
+
+def find(mark):
+    for name in retry(children):
+        if name.startswith(mark):
+            return name
+
+def release(my):
+    delete(my.place)
+
+def give_up(my):
+    if my.place == LOST:
+        retry(sync)
+    place = find(my.mark)
+    if place:
+        surely(delete, place)

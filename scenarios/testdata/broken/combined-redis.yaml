@@ -1,0 +1,16 @@
+title: Two
+chapter: Tests
+goal: Two processes take turns.
+text: Each takes the lock.
+lock: redis
+processes: 2
+script:
+  - start: all
+  - until: settled
+expect:
+  - max_holders == 1
+mend:
+  ask: Fix the lock.
+  hints: [Look.]
+  properties: [fifo]
+  combined: true
