@@ -37,9 +37,9 @@ type areas struct{ list, text, params rect }
 
 func (m *Model) tooSmall() bool { return m.w < MinWidth || m.h < MinHeight }
 
-// areas lays out the boxes between the header and the key bar.
+// areas lays out the boxes between the header and the notice or key bar.
 func (m *Model) areas() areas {
-	body := rect{0, 1, m.w, m.h - 2}
+	body := rect{0, 1, m.w, m.h - 2 - len(m.noticeRows())}
 	var a areas
 	right := body
 	switch {
@@ -81,13 +81,16 @@ func (m *Model) lines() []string {
 	if len(left) > 0 && len(right) == len(left) && a.text.x > 0 {
 		body = look.Beside(left, right)
 	}
-	lines := slices.Concat([]string{m.header()}, body, []string{keybar.Fit(m.look, m.footer(), m.w)})
+	lines := slices.Concat([]string{m.header()}, body, m.noticeRows(), []string{keybar.Fit(m.look, m.footer(), m.w)})
 	lines = m.look.FitAll(lines, m.w, m.h)
 	if m.overlay != nil {
 		lines = look.Overlay(lines, m.overlay.view(m, min(m.w-4, 76), m.h-2), m.w)
 	}
-	return keybar.WithNotice(m.look, lines, m.notice, m.w)
+	return lines
 }
+
+// noticeRows returns the lines of the notice. They get room of their own, because they could cover the selected entry.
+func (m *Model) noticeRows() []string { return keybar.NoticeRows(m.look, m.notice, m.w, m.h) }
 
 // header renders the program's name and the number of finished lessons, counting only those of the selected learning
 // path, if any.

@@ -116,8 +116,7 @@ func WithNotice(l *look.Look, lines []string, notice string, w int) []string {
 	if notice == "" || len(lines) == 0 {
 		return lines
 	}
-	rows := look.Indent(l.Wrap(look.Fresh, notice, w-2))
-	rows = l.FitAll(rows, w, min(len(rows), len(lines)/2))
+	rows := NoticeRows(l, notice, w, len(lines))
 	bar := len(lines) - 1
 	visible, covered := slices.Clone(lines[:bar-len(rows)]), lines[bar-len(rows):bar]
 	isBorder := func(line string) bool {
@@ -127,6 +126,15 @@ func WithNotice(l *look.Look, lines []string, notice string, w int) []string {
 		visible[len(visible)-1] = covered[i]
 	}
 	return slices.Concat(visible, rows, lines[bar:])
+}
+
+// NoticeRows returns the lines that [WithNotice] draws on a screen of w by h cells.
+func NoticeRows(l *look.Look, notice string, w, h int) []string {
+	if notice == "" {
+		return nil
+	}
+	rows := look.Indent(l.Wrap(look.Fresh, notice, w-2))
+	return l.FitAll(rows, w, min(len(rows), h/2))
 }
 
 // Plain renders a screen that has only a text and a key bar, as when the window is too small for anything else.
