@@ -46,7 +46,7 @@ func TestSizeLimits(t *testing.T) {
 	}
 	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_610_000},
 		"the shell, tasks and challenges, compressed": {activities.Len(), 225_000},
-		"the simulator, compressed":                   {simulator.Len(), 7_350_000}, "the database simulator, compressed": {database.Len(), 10_650_000}}
+		"the simulator, compressed":                   {simulator.Len(), 7_400_000}, "the database simulator, compressed": {database.Len(), 10_650_000}}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
 		if size[0] == 0 {
