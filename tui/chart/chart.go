@@ -127,8 +127,16 @@ func (c *Chart) crossovers() []crossover {
 	return crossovers
 }
 
-// barRoles holds the color of the bars in each column. The colors repeat if there are more columns.
-var barRoles = []look.Role{look.Bad, look.Holder, look.Note, look.Waiter}
+// barRole returns the color of a row's bar. Only a lock that is known to send fewer requests than all others is green.
+func (r *row) barRole(column int) look.Role {
+	for other, count := range r.counts {
+		isCostlier := count > r.counts[column] || count == Stuck
+		if other != column && !isCostlier {
+			return look.Faint
+		}
+	}
+	return look.Holder
+}
 
 // Lines renders the chart in w cells: a header with the locks' names, then a line for each requested client count and
 // each crossover, then any crossover notes that do not fit beside the bars. If log is true, the scale is logarithmic.
@@ -155,7 +163,7 @@ func (c *Chart) Lines(l *look.Look, messages story.Catalogue, w int, log bool) [
 		}
 		line := l.Fit(leftPad(strconv.Itoa(r.clients), labelWidth-2), labelWidth)
 		for i, count := range r.counts {
-			cell := c.cell(l, messages, count, barFraction(count, maxCount, log), column-1, digits, barRoles[i%len(barRoles)])
+			cell := c.cell(l, messages, count, barFraction(count, maxCount, log), column-1, digits, r.barRole(i))
 			line = l.Fit(line, labelWidth+i*column) + cell
 		}
 		for _, cross := range crossovers {

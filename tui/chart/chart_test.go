@@ -99,3 +99,20 @@ func TestUnknownAndFailedCells(t *testing.T) {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
+
+func TestOnlyTheCheapestBarIsGreen(t *testing.T) {
+	for _, c := range []struct {
+		counts []int
+		green  int // -1 for none
+	}{
+		{[]int{20, 30}, 0}, {[]int{30, 20}, 1}, {[]int{30, 20, 10}, 2}, {[]int{20, Stuck}, 0},
+		{[]int{20, 20}, -1}, {[]int{20, Unknown}, -1}, {[]int{20, Failed}, -1},
+	} {
+		r := &row{counts: c.counts}
+		for column, count := range c.counts {
+			if isGreen := r.barRole(column) == look.Holder; count >= 0 && isGreen != (column == c.green) {
+				t.Errorf("%v: bar %d is green: %v", c.counts, column, isGreen)
+			}
+		}
+	}
+}
