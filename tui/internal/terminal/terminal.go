@@ -73,18 +73,24 @@ func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 
 // View writes the changed lines to the terminal and returns the whole view.
 func (d *display) View() string {
-	view := d.model.View()
-	lines := strings.Split(view, "\n")
+	lines := strings.Split(d.model.View(), "\n")
 	var changed strings.Builder
-	for i, line := range lines {
-		if i >= len(d.lines) || line != d.lines[i] {
-			changed.WriteString(ansi.CursorPosition(1, i+1) + line)
+	for i := range lines {
+		lines[i] = withoutWrapping(lines[i])
+		if i >= len(d.lines) || lines[i] != d.lines[i] {
+			changed.WriteString(ansi.CursorPosition(1, i+1) + lines[i])
 		}
 	}
 	d.lines = lines
 	io.WriteString(d.out, changed.String())
 	d.pastes.drawn(time.Now())
-	return view
+	return strings.Join(lines, "\n")
+}
+
+// withoutWrapping keeps a line from spilling into the next, if the terminal draws a character wider than expected. The
+// mode is restored at once, so that it is right however the program ends or is suspended.
+func withoutWrapping(line string) string {
+	return ansi.ResetModeAutoWrap + line + ansi.SetModeAutoWrap
 }
 
 // NotSuspended is the message that follows a [tea.Suspend] that had no effect, because no shell could resume the program.

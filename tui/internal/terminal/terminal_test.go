@@ -211,15 +211,15 @@ func firstMessage(cmd tea.Cmd) tea.Msg {
 func TestChangesAreDrawnImmediately(t *testing.T) {
 	var out strings.Builder
 	d := &display{model: &faulty{}, out: &out}
-	first, second := ansi.CursorPosition(1, 1)+"ready", ansi.CursorPosition(1, 2)
+	line := func(y int, text string) string { return ansi.CursorPosition(1, y) + "\x1b[?7l" + text + "\x1b[?7h" } // which cannot wrap
 	for _, c := range []struct {
 		msg  tea.Msg
 		want string
 	}{
-		{tea.WindowSizeMsg{}, first + second + "tea.WindowSizeMsg"},
-		{keytest.Named("x"), second + "tea.KeyMsg"},
+		{tea.WindowSizeMsg{}, line(1, "ready") + line(2, "tea.WindowSizeMsg")},
+		{keytest.Named("x"), line(2, "tea.KeyMsg")},
 		{keytest.Named("x"), ""},
-		{tea.ResumeMsg{}, first + second + "tea.ResumeMsg"},
+		{tea.ResumeMsg{}, line(1, "ready") + line(2, "tea.ResumeMsg")},
 	} {
 		out.Reset()
 		d.Update(c.msg)
