@@ -3,6 +3,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/browser"
 	"lockstep/tui/compare"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/terminal"
 	"lockstep/tui/internal/workfile"
@@ -39,6 +41,7 @@ type screen interface {
 type Options struct {
 	Renderer *lipgloss.Renderer // the terminal's renderer; nil for plain text
 	ASCII    bool               // draw with ASCII characters only
+	Look     *look.Look         // replaces Renderer and ASCII unless it is nil
 	NoQuiz   bool               // skip quiz questions
 	Seed     uint64
 	Progress string     // path of the progress file, or ""
@@ -77,7 +80,7 @@ type App struct {
 	notice         func() string // shown over the active screen until the next key press; may be nil
 	progressNotice string        // the progress store's notice after the latest message
 	firstLanguage  string        // the language in which the app started
-	keyBar         string        // the last line of the latest view
+	targets        click.Targets // of the latest view
 	interrupted    bool          // the latest key was Ctrl-C
 }
 
@@ -86,7 +89,9 @@ func newApp(ctx context.Context, opts Options) *App {
 	if r == nil {
 		r = lipgloss.NewRenderer(io.Discard)
 	}
-	a := &App{ctx: ctx, opts: opts, look: look.New(r, opts.ASCII), progress: progress.Open(opts.Progress)}
+	l := *cmp.Or(opts.Look, look.New(r, opts.ASCII))
+	l.MarksClicks = true
+	a := &App{ctx: ctx, opts: opts, look: &l, progress: progress.Open(opts.Progress)}
 	a.files = &workfile.Store{}
 	a.firstLanguage = i18n.Language()
 	a.needsIntroduction = opts.Progress != "" && a.progress.Fresh()
@@ -145,7 +150,7 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return a, tea.Batch(cmds...)
 	}
 	language := i18n.Language()
-	cmd := a.update(a.translateClick(msg))
+	cmd := a.update(a.targets.Translate(msg))
 	languageChanged := i18n.Language() != language
 	if languageChanged {
 		cmd = tea.Batch(cmd, a.announceLanguage())
@@ -192,14 +197,19 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 		if cmd, handled := a.handleGlobalKey(msg); handled {
 			return cmd
 		}
+	case click.Hit:
+		a.notice = nil
 	case terminal.NotSuspended:
 		a.notice = func() string { return messages.T("suspend.failed") }
 		return nil
 	case player.Link:
 		a.copied = string(msg)
+		a.notice = func() string { return messages.T("copy.requested", "text", a.copied) } // no terminal confirms a copy
 		return func() tea.Msg { return terminal.Copy(msg) }
 	case coursemap.Start:
 		return a.startItem(msg.Item)
+	case coursemap.Shortcut:
+		return a.takeShortcut(msg)
 	case coursemap.Library:
 		return a.openLibrary()
 	case browser.Play:
@@ -247,7 +257,7 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 // repeated key can send one twice, and the second must not open or close another screen.
 func (a *App) isCurrent(msg tea.Msg) bool {
 	switch msg.(type) {
-	case coursemap.Start, coursemap.Library, coursemap.Quit:
+	case coursemap.Start, coursemap.Shortcut, coursemap.Library, coursemap.Quit:
 		return isActive[*coursemap.Model](a)
 	case browser.Play, browser.PlayReal, browser.OpenChallenge, browser.OpenShell, browser.Quit:
 		return isActive[*browser.Model](a)

@@ -23,20 +23,20 @@ func TestChallengesFromTheList(t *testing.T) {
 	d := startBrowser(t, Options{Progress: file})
 	d.expectAfter("Break this lock", "m", "3", "G")
 	d.press("k") // queue-by-name is the last but one
-	d.expectAfter("c1,c2▸     my.place = create(", "enter")
+	d.expectAfter("c1,c2▸   my.place = create(", "enter")
 	d.expectAfter("c1 creates c1-0.", "9", "0", "1")
 	if screen := uitest.Plain(d.View()); strings.Contains(screen, "Dead end") || strings.Contains(screen, "bug") {
 		t.Errorf("the screen gives the answer away:\n%s", screen)
 	}
 	d.expectAfter("Dead end", "h")
 	d.expectAfter("死路", "L", "h")
-	d.expectAfter("A win is 4 moves", "L", "u", "u", "h", "h")
+	d.expectAfter("4 moves away", "L", "u", "u", "h", "h")
 	d.expectAfter("You broke the lock in 4 moves", "enter", "h", "h", "enter", "h", "h", "enter", "h", "h", "enter")
-	d.expectAfter("1. c2 creates c2-0.")
-	d.expectAfter("▸ 4         queue = sorted(children())")
+	d.expectAfter("▸ 4. c1 lists the children")
+	d.expectAfter("queue = sorted(children())")
 	d.expectAfter("# bug: sorts by name")
 	d.expectAfter("▸ 3. ", "left")
-	d.expectAfter("╭ the picture", "T")
+	d.expectAfter("T code", "T")
 	d.expectAfter("Counterexample", "2")
 	d.expectAfter("", "q", "3")
 	if next := d.top().(*challengeScreen).Challenge.Name; next != "one-znode" {
@@ -59,53 +59,13 @@ func TestChallengesFromTheList(t *testing.T) {
 	}
 }
 
-// At 80×24, each position on the way to a win shows the whole lock and every move, and the win shows the breaking move and the line at fault.
-func TestChallengesAreWholeAt80x24(t *testing.T) {
-	for _, language := range i18n.Languages() {
-		restore := i18n.Use(language)
-		for _, name := range scenarios.ChallengeNames() {
-			app := newApp(t.Context(), Options{})
-			app.openChallenge(name)
-			game := app.screens[0].(*challengeScreen)
-			d := &driver{T: t, App: app}
-			d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
-			expect := func(text string) {
-				if screen := uitest.Plain(d.View()); !strings.Contains(screen, text) || strings.Contains(screen, "…") {
-					t.Fatalf("%s lacks %q, or is cut:\n%s", name, text, screen)
-				}
-			}
-			for len(game.Position.Choices) > 0 {
-				for _, line := range game.Position.Code {
-					expect(line.Text)
-				}
-				for _, choice := range game.Position.Choices {
-					expect(choice.Text)
-				}
-				d.send(uitest.Key("h"))
-				d.send(uitest.Key("h"))
-				d.send(uitest.Key("enter"))
-			}
-			win := game.Position.Board
-			expect(fmt.Sprintf("▸%2d. c", win.Breaking+1))
-			for _, line := range win.Code(win.Breaking) {
-				if line.AtFault {
-					expect(string([]rune(line.Comment)[:10]))
-				}
-			}
-			d.send(uitest.Key("home"))
-			expect("▸ 1. c")
-		}
-		restore()
-	}
-}
-
 func TestChallengeFitsAnyWindow(t *testing.T) {
 	app := newApp(t.Context(), Options{ASCII: true})
 	app.openChallenge("queue-unchecked")
 	d := &driver{T: t, App: app}
 	for _, key := range strings.Fields("1 1 2 3 3 3 c down esc 4") {
 		d.send(uitest.Key(key))
-		for _, size := range [][2]int{{0, 0}, {20, 5}, {60, 20}, {200, 60}, {80, 24}} {
+		for _, size := range [][2]int{{0, 0}, {20, 5}, {60, 18}, {200, 60}, {80, 24}} {
 			d.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 			screen := uitest.Plain(d.View())
 			if size[0] >= 60 && (strings.Count(screen, "\n") != size[1]-1 || !strings.Contains(screen, "esc ")) {

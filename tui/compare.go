@@ -15,6 +15,7 @@ import (
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/compare"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/loading"
 	"lockstep/tui/quiz"
 )
@@ -23,16 +24,19 @@ import (
 // also shows a chart of the requests that each lock sends. The sizes argument lists the numbers of clients to chart.
 func Compare(ctx context.Context, left, right *scenarios.Plan, entrants []compare.Entrant, sizes []int, opts Options) *App {
 	a := newApp(ctx, opts)
+	a.screens = []screen{a.loadComparison(left, right, compare.Options{Entrants: entrants, Sizes: sizes})}
+	return a
+}
+
+// loadComparison returns a screen that records two plans, and then gives way to their comparison.
+func (a *App) loadComparison(left, right *scenarios.Plan, opts compare.Options) screen {
 	load := func(p *scenarios.Plan, onLoad func(*scenarios.Recording) tea.Cmd) screen {
 		a.onLoad = onLoad
-		return loading.New(ctx, p, opts.Seed, a.look)
+		return loading.New(a.ctx, p, a.opts.Seed, a.look)
 	}
-	a.screens = []screen{load(left, func(l *scenarios.Recording) tea.Cmd {
-		return a.push(load(right, func(r *scenarios.Recording) tea.Cmd {
-			return a.compare(l, r, compare.Options{Entrants: entrants, Sizes: sizes})
-		}))
-	})}
-	return a
+	return load(left, func(l *scenarios.Recording) tea.Cmd {
+		return a.push(load(right, func(r *scenarios.Recording) tea.Cmd { return a.compare(l, r, opts) }))
+	})
 }
 
 // openComparison shows rec next to a related run: its parent if it is a branch, and otherwise the run chosen by
@@ -81,7 +85,7 @@ func (a *App) compare(left, right *scenarios.Recording, opts compare.Options) te
 // updateCoveredComparisons passes the results of background work to the comparisons below the active screen.
 func (a *App) updateCoveredComparisons(msg tea.Msg) tea.Cmd {
 	switch msg.(type) {
-	case tea.KeyMsg, tea.MouseMsg:
+	case tea.KeyMsg, tea.MouseMsg, click.Hit:
 		return nil
 	}
 	var cmds []tea.Cmd

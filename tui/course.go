@@ -6,6 +6,8 @@ import (
 	"lockstep/internal/course"
 	"lockstep/scenarios"
 	"lockstep/tui/browser"
+	"lockstep/tui/compare"
+	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/loading"
 )
 
@@ -20,6 +22,43 @@ func (a *App) openLibrary() tea.Cmd {
 	return a.push(b)
 }
 
+// takeShortcut opens the queue lock outside the course, and leaves the user's progress as it is.
+func (a *App) takeShortcut(to coursemap.Shortcut) tea.Cmd {
+	queue, err := bindLesson("queue")
+	if err != nil {
+		return a.fail(err)
+	}
+	a.lesson = ""
+	switch to {
+	case coursemap.RunOnRealServers:
+		if a.opts.Real == nil {
+			a.course.Notify(messages.T("real.unavailable"))
+			return nil
+		}
+		return a.startReal(queue)
+	case coursemap.CompareWithHerd:
+		herd, err := bindLesson("herd")
+		if err != nil {
+			return a.fail(err)
+		}
+		var entrants []compare.Entrant
+		for _, s := range []*scenarios.Scenario{herd.Scenario, queue.Scenario} {
+			entrants = append(entrants, compare.Simulated(s.Name(), s, nil, a.opts.Seed))
+		}
+		return a.push(a.loadComparison(herd, queue, compare.Options{Entrants: entrants}))
+	}
+	return a.push(loading.New(a.ctx, queue, a.opts.Seed, a.look))
+}
+
+// bindLesson returns the plan of a lesson with its default values.
+func bindLesson(name string) (*scenarios.Plan, error) {
+	lesson, err := scenarios.Lesson(name)
+	if err != nil {
+		return nil, err
+	}
+	return lesson.Bind(nil)
+}
+
 // startItem opens an item of the course.
 func (a *App) startItem(it *course.Item) tea.Cmd {
 	a.item, a.repeating, a.lesson = it, a.course.Finished(it), ""
@@ -29,11 +68,7 @@ func (a *App) startItem(it *course.Item) tea.Cmd {
 	case course.Break:
 		return a.openChallenge(it.Name)
 	}
-	lesson, err := scenarios.Lesson(it.Name)
-	if err != nil {
-		return a.fail(err)
-	}
-	plan, err := lesson.Bind(nil)
+	plan, err := bindLesson(it.Name)
 	if err != nil {
 		return a.fail(err)
 	}

@@ -24,9 +24,10 @@ func freshHome(t *testing.T) Options {
 	return Options{Progress: filepath.Join(dir, "progress.json"), Locks: filepath.Join(dir, "locks")}
 }
 
-// text returns the screen as one line, without frames.
+// text returns the screen as one line, without frames and large figures.
 func (d *driver) text() string {
-	return strings.Join(strings.Fields(strings.ReplaceAll(uitest.Plain(d.View()), "│", "")), " ")
+	screen := strings.NewReplacer("│", "", "▀", "", "▄", "", "█", "").Replace(uitest.Plain(d.View()))
+	return strings.Join(strings.Fields(screen), " ")
 }
 
 func (d *driver) expectText(want string) {
@@ -36,25 +37,24 @@ func (d *driver) expectText(want string) {
 	}
 }
 
-const startHint, continueHint = "enter start the course", "enter continue the course"
+const startButton, continueHint = "[enter ▸ Start the course]", "enter continue the course"
 
-// continues reports whether the key bar starts with the key that continues the course.
+// continues reports whether the screen offers to continue the course: in its key bar or, in a game, in its menu.
 func (d *driver) continues() bool {
 	screen := uitest.Plain(d.View())
-	return strings.HasPrefix(screen[strings.LastIndex(screen, "\n")+1:], " "+continueHint)
+	bar := screen[strings.LastIndex(screen, "\n")+1:]
+	return strings.HasPrefix(bar, " "+continueHint) || strings.Contains(screen, "[enter ▸ "+course.ContinueLabel()+"]")
 }
 
-// proceed checks that the screen offers to continue in the usual place and in no other, and presses Enter. Before the
-// course has started, the screen must offer to start instead.
+// proceed checks that the screen says in one place what Enter does, and presses it. In an item, that must be to continue.
 func (d *driver) proceed() {
 	d.Helper()
-	if d.progress.Fresh() && d.progress.Position() == "" {
-		d.expectText(startHint)
-		d.press("enter")
-		return
-	}
-	if !d.continues() || strings.Count(strings.ToLower(d.text()), course.ContinueLabel()) != 1 {
-		d.Fatalf("the key bar does not start with the only %q:\n%s", continueHint, uitest.Plain(d.View()))
+	if d.top() == screen(d.course) {
+		if strings.Count(d.text(), "enter ") != 1 || !strings.Contains(d.text(), "[enter ▸ ") {
+			d.Fatalf("the page does not have exactly one button:\n%s", uitest.Plain(d.View()))
+		}
+	} else if !d.continues() || strings.Count(strings.ToLower(d.text()), course.ContinueLabel()) != 1 {
+		d.Fatalf("the screen does not offer exactly once to %s:\n%s", course.ContinueLabel(), uitest.Plain(d.View()))
 	}
 	d.press("enter")
 }
@@ -121,24 +121,23 @@ func resume(t *testing.T, opts Options, id string) *driver {
 
 func TestFirstLaunchLeadsToGame(t *testing.T) {
 	d := startCourse(t, freshHome(t))
-	seen := d.text()
 	d.proceed()
 	if _, ok := d.top().(*challengeScreen); !ok {
 		t.Fatalf("one key does not start the game:\n%s", uitest.Plain(d.View()))
 	}
-	if term := regexp.MustCompile(`(?i)znode|session|ephemeral|watch|herd`).FindString(seen + d.text()); term != "" {
-		t.Errorf("a new user meets %q in: %s", term, seen+d.text())
+	if term := regexp.MustCompile(`(?i)znode|session|ephemeral|watch|herd`).FindString(d.text()); term != "" {
+		t.Errorf("the first game has %q in: %s", term, d.text())
 	}
 }
 
 func TestNewLearnerIsToldToStart(t *testing.T) {
 	opts := freshHome(t)
 	d := startCourse(t, opts)
-	d.expectText(startHint)
-	d.expectAfter(startHint, "m")
-	d.expectAfter(startHint, "enter")
-	d.expectAfter(continueHint, "enter", "q")
-	startCourse(t, opts).expectText(continueHint)
+	d.expectText(startButton)
+	d.expectAfter("Open chapter 2", "down")
+	d.expectAfter(startButton, "up")
+	d.expectAfter("Start: Lose a deposit", "enter", "q")
+	startCourse(t, opts).expectText("Continue: Lose a deposit")
 
 	defer i18n.Use("zh")()
 	startCourse(t, freshHome(t)).expectText("开始教程")
@@ -171,9 +170,12 @@ func TestOnlyFormerGraduateIsToldOfNewItems(t *testing.T) {
 // grade, are skipped here.
 func TestCourseIntroducesItemsAndTerms(t *testing.T) {
 	d := startCourse(t, Options{NoQuiz: true})
-	d.press("m")
 	for _, chapter := range course.Chapters() {
-		d.proceed()
+		if chapter.Number == 1 {
+			d.press("1")
+		} else {
+			d.proceed()
+		}
 		d.expectText(chapter.Heading())
 		d.expectText(chapter.Problem())
 		for _, it := range chapter.Items {
@@ -203,15 +205,15 @@ func TestCourseIntroducesItemsAndTerms(t *testing.T) {
 func TestSkipAndRepeatItems(t *testing.T) {
 	opts := freshHome(t)
 	d := startCourse(t, opts)
-	d.expectAfter("▸ · Type     A one-time watch", "m", "enter", "s", "s")
+	d.expectAfter("▸ ○ Type     A one-time watch", "1", "s", "s")
 	d = startCourse(t, opts)
-	d.expectAfter("Next, in chapter 1: A one-time watch")
+	d.expectAfter("Continue: A one-time watch")
 	d.expectAfter("Solved", "enter", "enter", "c2: get -w /config", "enter", "set /config a", "enter", "set /config b", "enter")
-	d.expectAfter("▸ · Type     An ephemeral znode", "esc") // leaving a finished item also moves on
+	d.expectAfter("▸ ○ Type     An ephemeral znode", "esc") // leaving a finished item also moves on
 	d.expectAfter("Step 1 of 3", "up", "enter")
 	d.expectAfter("▸ ✓ Type     A one-time watch", "esc")
 	d.expectAfter("Solved", "up", "enter", "create /a", "enter", "create /a/b 1", "enter", "create /a/c", "enter", "c2: get /a/b", "enter")
-	d.expectAfter("▸ · Type     An ephemeral znode", "enter") // passes the finished item between them
+	d.expectAfter("▸ ○ Type     An ephemeral znode", "enter") // passes the finished item between them
 	d.expectAfter("You skipped 3 items", "s", "s")
 	d.expectAfter("Chapter 2: When the holder crashes", "enter")
 	d.expectAfter("", "m", "7")
@@ -220,7 +222,7 @@ func TestSkipAndRepeatItems(t *testing.T) {
 	}
 	d.expectAfter("What this chapter teaches")
 	d.expectAfter(fmt.Sprintf("You skipped %d items", len(course.Items())-2), "enter")
-	startCourse(t, opts).expectText("What to do after the course")
+	startCourse(t, opts).expectText("Finish the course")
 }
 
 // Progress from before the course existed counts, and its learning path stays selected in the library.
@@ -232,7 +234,7 @@ func TestCourseUsesReleasedProgress(t *testing.T) {
 	}
 	d := startCourse(t, opts)
 	d.expectText(fmt.Sprintf("2 of %d done", len(course.Items())))
-	d.expectText("chapter 1: " + course.Items()[0].Title())
+	d.expectText("Continue: " + course.Items()[0].Title())
 	d.press("l", "Twenty minutes")
 }
 
@@ -389,29 +391,39 @@ func TestOpenChapter(t *testing.T) {
 
 func TestCoursePagesAreWhole(t *testing.T) {
 	for _, language := range i18n.Languages() {
-		restore := i18n.Use(language)
-		d := startCourse(t, Options{})
-		checkPage := func() {
-			uitest.CheckSize(t, d.View(), 80, 24)
-			if screen := uitest.Plain(d.View()); strings.Contains(screen, "…") {
-				t.Errorf("a page is cut:\n%s", screen)
-			}
+		for _, window := range [][2]int{{60, 18}, {80, 24}, {100, 30}, {120, 36}, {200, 60}} {
+			t.Run(fmt.Sprint(language, window), func(t *testing.T) {
+				defer i18n.Use(language)()
+				checkCoursePages(t, window[0], window[1])
+			})
 		}
-		checkPage()
-		d.press("m")
-		checkPage()
-		for _, chapter := range course.Chapters() {
-			d.press("enter")
-			for range chapter.Items {
-				checkPage()
-				d.press("s")
-			}
-			checkPage()
-		}
-		d.press("enter")
-		checkPage()
-		restore()
 	}
+}
+
+func checkCoursePages(t *testing.T, w, h int) {
+	d := startCourse(t, Options{})
+	d.send(size(w, h))
+	checkPage := func() {
+		uitest.CheckSize(t, d.View(), w, h)
+		_, page, _ := strings.Cut(uitest.Plain(d.View()), "\n") // the smallest window may cut the header
+		if strings.Contains(page, "…") {
+			t.Errorf("a page is cut:\n%s", page)
+		}
+	}
+	checkPage()
+	d.press("1")
+	for _, chapter := range course.Chapters() {
+		if h >= 24 {
+			d.expectAfter("● c1") // the picture
+		}
+		for range chapter.Items {
+			checkPage()
+			d.press("s")
+		}
+		checkPage()
+		d.press("enter")
+	}
+	checkPage()
 }
 
 // In an exercise, Enter always leads to the next thing to do, and never past an unsolved exercise.

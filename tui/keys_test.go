@@ -139,7 +139,7 @@ func TestEscapeLeadsHome(t *testing.T) {
 				d.press("y")
 			}
 		}
-		if d.quit || !isActive[*coursemap.Model](d.App) || !strings.Contains(d.screen(), "Next, in chapter") {
+		if d.quit || !isActive[*coursemap.Model](d.App) || !strings.Contains(d.screen(), "or go straight to") {
 			d.Errorf("quit: %v\n%s", d.quit, d.screen())
 		}
 	})
@@ -207,7 +207,7 @@ func TestEveryKeyInEveryLineField(t *testing.T) {
 			}
 		}
 	}
-	openItem(t, "type.tree").expectAfter("> b│\n", "ba", "left", "alt+d")
+	openItem(t, "type.tree").expectAfter("> b│ ", "ba", "left", "alt+d")
 }
 
 func TestDigitThenEnterShowsTheStepThatAnswers(t *testing.T) {
@@ -227,7 +227,7 @@ func TestDigitThenEnterShowsTheStepThatAnswers(t *testing.T) {
 func TestNoticesHideNeitherTheWinNorTheKeys(t *testing.T) {
 	d := openItem(t, "break.no-lock")
 	d.expectAfter("You win", "1", "2", "1", "2")
-	d.press("9", "You win", "Number 9 is not on offer now.", "enter continue")
+	d.press("9", "You win", "Number 9 is not on offer now.", "enter ▸ continue")
 	for _, c := range []struct{ item, keys, notice string }{
 		{"watch.herd", "left", "This is the first step."},
 		{"watch.herd", "c left", "This is the first step."},

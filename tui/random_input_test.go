@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/shell"
 	"lockstep/tui/player"
 )
 
@@ -64,7 +65,7 @@ var (
 )
 
 // The smallest window in which every screen is drawn.
-const fullWidth, fullHeight = 60, 20
+const fullWidth, fullHeight = 60, 18
 
 func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 
@@ -207,13 +208,13 @@ func (s *session) solution() []tea.Msg {
 // isSafe reports whether an input cannot name a file outside the session's directory. Once a key may have opened a
 // prompt for a file name, separators are not typed on that screen. In the shell, completion must not produce "save".
 func (s *session) isSafe(msg tea.Msg) bool {
-	k, ok := s.app.translateClick(msg).(tea.KeyMsg)
+	k, ok := s.app.targets.Translate(msg).(tea.KeyMsg)
 	if !ok {
 		return true
 	}
 	if isActive[*shellScreen](s.app) {
 		lines := strings.Split(s.frame, "\n")
-		mayStartSave := s.isSmall() || s.app.notice != nil || strings.Contains(strings.ToLower(lines[len(lines)-2]), "sa")
+		mayStartSave := s.isSmall() || s.app.notice != nil || strings.Contains(strings.ToLower(lines[len(lines)-1-shell.LinesBelowPrompt]), "sa")
 		return k.Type != tea.KeyTab || !mayStartSave
 	}
 	if name := k.String(); (name == "W" || name == "o") && !s.isEditing() {

@@ -27,6 +27,7 @@ import (
 	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keytest"
+	"lockstep/tui/look"
 	"lockstep/tui/player"
 	"lockstep/tui/uitest"
 )
@@ -91,7 +92,7 @@ func newSession(t *testing.T, start string, seed uint64) *session {
 	t.Chdir(dir)
 	opts := Options{Seed: 1, ASCII: r.IntN(8) == 0, Progress: filepath.Join(dir, "progress.json"), Locks: filepath.Join(dir, "locks")}
 	if r.IntN(2) == 0 {
-		opts.Renderer = uitest.ColourRenderer(true)
+		opts.Look = look.Unpainted(uitest.ColourRenderer(true), opts.ASCII, true)
 	}
 	return &session{T: t, start: start, seed: seed, random: r, opts: opts, mayAskForFile: map[screen]bool{}}
 }
@@ -288,8 +289,9 @@ func (s *session) isEditing() bool {
 func (s *session) keyBar() string { return s.frame[strings.LastIndex(s.frame, "\n")+1:] }
 
 var (
-	yesKey   = regexp.MustCompile(`^ y \S`)
-	leaveKey = regexp.MustCompile(`(^ |  )(esc|q) [^ …~]`)
+	yesKey        = regexp.MustCompile(`^ y \S`)
+	doubledBorder = regexp.MustCompile(`(?m)^╰─.*\n╰─`)
+	leaveKey      = regexp.MustCompile(`(^ |  )(esc|q) [^ …~]`)
 )
 
 func (s *session) asksYesOrNo() bool { return yesKey.MatchString(s.keyBar()) }
@@ -311,6 +313,9 @@ func (s *session) checkFrame(view string) {
 			s.fail("line %d has a control character: %+q", i+1, line)
 		}
 	}
+	if doubledBorder.MatchString(s.frame) {
+		s.fail("a bottom border is doubled")
+	}
 	if s.isLegible() && !leaveKey.MatchString(s.keyBar()) {
 		s.fail("no key to leave is named")
 	}
@@ -330,7 +335,7 @@ type observation struct {
 
 func (s *session) observe(msg tea.Msg) observation {
 	o := observation{input: input{msg: msg}.String(), files: s.readLocks(`\.draft`), finished: s.finishedItems()}
-	k, isKey := s.app.translateClick(msg).(tea.KeyMsg)
+	k, isKey := s.app.targets.Translate(msg).(tea.KeyMsg)
 	if !isKey {
 		return o
 	}

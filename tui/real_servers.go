@@ -125,8 +125,8 @@ func (s *startupScreen) View() string {
 	return waitscreen.View(s.app.look, &s.help, i18n.Text(s.plan.Scenario.Title), status, s.w, s.h)
 }
 
-// handleStarted replaces the startup screen with a live player. If the run failed to start, it returns to the browser
-// and shows the error, unless the user canceled.
+// handleStarted replaces the startup screen with a live player. If the run failed to start, it returns to the previous
+// screen and shows the error, unless the user canceled.
 func (a *App) handleStarted(msg startedMsg) tea.Cmd {
 	if msg.err == nil && msg.screen.ctx.Err() != nil { // canceled just as the run started
 		go a.realRun.stop()
@@ -135,8 +135,8 @@ func (a *App) handleStarted(msg startedMsg) tea.Cmd {
 	if msg.err != nil {
 		msg.screen.cancel()
 		cmd := a.pop()
-		if !errors.Is(msg.err, context.Canceled) {
-			a.browser.Notify(msg.err.Error())
+		if origin, ok := a.top().(interface{ Notify(string) }); ok && !errors.Is(msg.err, context.Canceled) {
+			origin.Notify(i18n.Diagnostic(msg.err.Error()))
 		}
 		return cmd
 	}

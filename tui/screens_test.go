@@ -30,8 +30,12 @@ type capture struct {
 
 var captures = []capture{
 	{
-		"welcome",
-		80, 24, firstLaunch, []string{"m"}, []string{"Next, in chapter 1"},
+		"home",
+		80, 24, firstLaunch, nil, []string{"Start the course"},
+	},
+	{
+		"game",
+		80, 24, launchChallenge("last-check"), strings.Fields("1 1 1 2 2 2"), []string{"HOLDER", "your move"},
 	},
 	{
 		"sequence",
@@ -122,6 +126,13 @@ func launchHerd(t *testing.T, d *driver) {
 		t.Fatal(err)
 	}
 	d.App = startCourse(t, opts).App
+}
+
+func launchChallenge(name string) func(*testing.T, *driver) {
+	return func(t *testing.T, d *driver) {
+		d.App = newApp(t.Context(), Options{})
+		d.openChallenge(name)
+	}
 }
 
 func launchPlay(lesson string) func(*testing.T, *driver) {

@@ -54,13 +54,21 @@ func (p painted) View() string { return p.look.Ground(p.App.View()) }
 
 // Terminal returns the renderer for standard output. It reuses the default renderer, which has already detected the
 // colour profile and the background, because querying the terminal again is slow. A terminal without known color
-// support, such as GNU screen, gets the basic ANSI profile unless the user has disabled colors.
+// support, such as GNU screen, gets colors unless the user has disabled them.
 func Terminal() *lipgloss.Renderer {
 	r := lipgloss.DefaultRenderer()
 	if r.ColorProfile() == termenv.Ascii && !r.Output().EnvNoColor() {
 		r.SetColorProfile(termenv.ANSI)
 	}
+	if r.ColorProfile() == termenv.ANSI && has256Colours(os.Getenv("TERM")) {
+		r.SetColorProfile(termenv.ANSI256)
+	}
 	return r
+}
+
+// has256Colours reports whether a terminal is one of those that understand 256 colors even if their name does not say so.
+func has256Colours(name string) bool {
+	return strings.HasPrefix(name, "xterm") || strings.HasPrefix(name, "screen") || strings.HasPrefix(name, "tmux")
 }
 
 // CheckTerminal returns an error if standard input or standard output cannot be used for a full-screen UI.

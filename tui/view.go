@@ -5,7 +5,9 @@ import (
 
 	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
+	"lockstep/tui/internal/shell"
 )
 
 // View renders the active screen.
@@ -19,7 +21,7 @@ func (a *App) View() string {
 	if i18n.Language() != a.firstLanguage { // the user may have switched by accident
 		lines[last] = keybar.Append(a.look, lines[last], keybar.Language(a.look), a.w)
 	}
-	a.keyBar = lines[last]
+	a.targets = click.Extract(lines)
 	return cells.SimplifyEmoji(strings.Join(lines, "\n"))
 }
 
@@ -29,8 +31,8 @@ func (a *App) withNotice(lines []string) []string {
 		return lines
 	}
 	end := len(lines)
-	if isActive[*shellScreen](a) {
-		end--
+	if isActive[*shellScreen](a) && end > shell.LinesBelowPrompt {
+		end -= shell.LinesBelowPrompt
 	}
 	return append(keybar.WithNotice(a.look, lines[:end], a.look.Transliterate(a.notice()), a.w), lines[end:]...)
 }

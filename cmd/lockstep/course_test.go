@@ -34,7 +34,7 @@ func TestWholeCourse(t *testing.T) {
 		term := startTerminal(t, home, "--no-quiz")
 		watchdog := term.killAfter(patience)
 		if done > 0 { // a new user starts at the first item
-			term.wait(fmt.Sprintf("chapter %d: %s", chapter.Number, chapter.Items[0].Title()))
+			term.wait("Continue: " + chapter.Items[0].Title())
 			term.press("\r")
 			term.wait(chapter.Heading())
 		}
@@ -53,7 +53,7 @@ func TestWholeCourse(t *testing.T) {
 	}
 	term := startTerminal(t, home)
 	term.killAfter(patience)
-	term.wait("What to do after the course")
+	term.wait("Finish the course")
 	term.press("\r")
 	term.wait("lockstep run ")
 	term.wait("lockstep new --for python --blank")
@@ -98,7 +98,7 @@ func TestEndingRunsLockOnRealServer(t *testing.T) {
 			app.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 			app.Update(uitest.Key("enter"))
 			screen := regexp.MustCompile(`(?m) +$`).ReplaceAllString(uitest.Plain(app.View()), "")
-			command := regexp.MustCompile(`(?m)^lockstep run (.*\\\n)*.*`).FindString(screen)
+			command := regexp.MustCompile(`(?m)^ *lockstep run (.*\\\n)*.*`).FindString(screen)
 			joined := strings.TrimSpace(strings.ReplaceAll(command, "\\\n", ""))
 			if !strings.HasSuffix(joined, "--on real") || strings.Contains(joined, "mine.star") != (state == progress.Solved) {
 				t.Fatalf("got the command %q from:\n%s", command, screen)

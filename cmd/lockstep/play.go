@@ -12,9 +12,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/export"
+	"lockstep/cmd/lockstep/internal/termprobe"
 	"lockstep/internal/real/backend"
 	"lockstep/scenarios"
 	"lockstep/tui"
+	"lockstep/tui/look"
 	"lockstep/tui/progress"
 )
 
@@ -31,8 +33,8 @@ type screenFlags struct {
 // registerLook registers the flags that choose the symbols and colors.
 func (f *screenFlags) registerLook(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&f.ascii, "ascii", false, "use only ASCII characters (the default if the locale is not UTF-8)")
-	cmd.Flags().BoolVar(&f.light, "light", false, "use the light theme (auto-detected by default)")
-	cmd.Flags().BoolVar(&f.dark, "dark", false, "use the dark theme (auto-detected by default)")
+	cmd.Flags().BoolVar(&f.light, "light", false, "paint a white background instead of using the terminal's colors")
+	cmd.Flags().BoolVar(&f.dark, "dark", false, "paint a black background instead of using the terminal's colors")
 	markExclusive(cmd, "light", "dark")
 }
 
@@ -43,16 +45,22 @@ func (f *screenFlags) register(cmd *cobra.Command) {
 	cmd.Flags().Uint64Var(&f.seed, "seed", 0, seedUsage)
 }
 
-func (f *screenFlags) options(cmd *cobra.Command) tui.Options {
+// look returns the symbols and colors that the flags choose, or else those that suit the terminal.
+func (f *screenFlags) look(cmd *cobra.Command) *look.Look {
+	terminal, traits := tui.Terminal(), termprobe.Ask()
 	ascii := f.ascii
 	if !cmd.Flags().Changed("ascii") {
-		ascii = tui.NeedsASCII(os.Getenv)
+		ascii = tui.NeedsASCII(os.Getenv) || traits.WideLines
 	}
-	terminal := tui.Terminal()
 	if f.light || f.dark {
 		terminal.SetHasDarkBackground(f.dark)
+		return look.New(terminal, ascii)
 	}
-	opts := tui.Options{Renderer: terminal, ASCII: ascii, NoQuiz: f.noQuiz, Seed: f.seed, Progress: progress.Path(), Base: f.base,
+	return look.Unpainted(terminal, ascii, traits.KnownBackground)
+}
+
+func (f *screenFlags) options(cmd *cobra.Command) tui.Options {
+	opts := tui.Options{Look: f.look(cmd), NoQuiz: f.noQuiz, Seed: f.seed, Progress: progress.Path(), Base: f.base,
 		Editor: cmp.Or(os.Getenv("VISUAL"), os.Getenv("EDITOR"))}
 	if opts.Progress != "" {
 		opts.Locks = filepath.Join(filepath.Dir(opts.Progress), "locks")

@@ -93,7 +93,7 @@ func TestRealServersFromBrowser(t *testing.T) {
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env)
-	term.wait("start the course")
+	term.wait("Start the course")
 	term.press("l")
 	term.wait("filter")
 	term.press("r")

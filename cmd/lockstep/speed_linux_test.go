@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"flag"
 	"os"
 	"os/exec"
@@ -9,6 +10,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
+
+	"github.com/creack/pty"
 
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
@@ -98,4 +102,41 @@ func compareGrading(b *testing.B, files []string, wantExit int) {
 	}
 	b.ReportMetric(total/oldTotal, "cpu/baseline")
 	b.ReportMetric(worst, "worst/baseline")
+}
+
+// BenchmarkFirstFrame alternates between two builds, and reports the median ratio of their times from the start to a
+// new user's home screen.
+func BenchmarkFirstFrame(b *testing.B) {
+	if *baseline == "" {
+		b.Skip("needs -baseline")
+	}
+	var ratios []float64
+	for b.Loop() {
+		old := timeToHomeScreen(b, *baseline)
+		ratios = append(ratios, timeToHomeScreen(b, *candidate).Seconds()/old.Seconds())
+	}
+	slices.Sort(ratios)
+	b.ReportMetric(ratios[len(ratios)/2], "time/baseline")
+}
+
+func timeToHomeScreen(b *testing.B, program string) time.Duration {
+	cmd := exec.Command(program)
+	cmd.Env = append(os.Environ(), "TERM=screen-256color", "LC_ALL=C.UTF-8", "XDG_CONFIG_HOME="+b.TempDir())
+	start := time.Now()
+	screen, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 24, Cols: 80})
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer screen.Close()
+	defer cmd.Wait()
+	defer cmd.Process.Kill()
+	var written []byte
+	for buf := make([]byte, 1<<16); !bytes.Contains(written, []byte("quit")); { // the last word of the key bar
+		n, err := screen.Read(buf)
+		if err != nil {
+			b.Fatalf("%s: %v after %q", program, err, written)
+		}
+		written = append(written, buf[:n]...)
+	}
+	return time.Since(start)
 }

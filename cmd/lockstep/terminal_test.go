@@ -154,7 +154,7 @@ const (
 
 func TestTerminalScreens(t *testing.T) {
 	term := startTerminal(t, nil)
-	term.wait("start the course")
+	term.wait("Start the course")
 	term.press("m3" + arrowRight) // the first lesson of chapter 3
 	term.wait("why")
 	for step := 2; step <= 4; step++ {
@@ -189,7 +189,7 @@ func TestPlayASCIIWithoutColour(t *testing.T) {
 
 func TestTerminalRestoredOnExit(t *testing.T) {
 	term := startTerminal(t, nil)
-	term.wait("start the course")
+	term.wait("Start the course")
 	term.press(ctrlC)
 	if status := term.waitExit(); status != 0 {
 		t.Errorf("Ctrl-C: exit status %d, want 0", status)

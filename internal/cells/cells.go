@@ -18,6 +18,8 @@ func Width(s string) int {
 			width, rest = width+1, rest[size:]
 		} else if after, ok := cutStyle(rest); ok {
 			rest = after
+		} else if strings.HasPrefix(rest, "\x1b_") { // an application program command, such as the mark of a click target
+			_, rest, _ = strings.Cut(rest, "\x1b\\")
 		} else {
 			return ansi.StringWidth(s) // which splits the line into grapheme clusters, and is much slower
 		}

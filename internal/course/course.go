@@ -48,6 +48,7 @@ type Chapter struct {
 	Number  int // counting from 1
 	Name    string
 	Minutes int
+	Picture string // the lesson whose first question illustrates the chapter in the terminal
 	Items   []*Item
 }
 

@@ -4,6 +4,7 @@
 # The minutes are estimates.
 - name: one-znode
   minutes: 15
+  picture: herd
   items:
     - {kind: break, name: no-lock}
     - {kind: type, name: tree, terms: [znode, session]}
@@ -12,12 +13,14 @@
     - {kind: type, name: lock}
 - name: crash
   minutes: 10
+  picture: crash-persistent
   items:
     - {kind: break, name: persistent, terms: [persistent]}
     - {kind: fix, name: crash-persistent}
     - {kind: watch, name: crash-ephemeral, terms: [expiry, heartbeat, tick]}
 - name: queue
   minutes: 15
+  picture: queue
   items:
     - {kind: watch, name: herd, terms: [herd]}
     - {kind: watch, name: queue, terms: [sequential], introduces: [panes]}
@@ -25,12 +28,14 @@
     - {kind: compare, name: queue}
 - name: races
   minutes: 10
+  picture: queue
   items:
     - {kind: break, name: queue-unchecked}
     - {kind: fix, name: predecessor-died}
     - {kind: break, name: queue-unseen}
 - name: losing
   minutes: 20
+  picture: session-expiry
   items:
     - {kind: watch, name: session-expiry, terms: [disconnected], introduces: [faults]}
     - {kind: break, name: last-check}
@@ -38,6 +43,7 @@
     - {kind: fix, name: last-check, terms: [fencing, czxid]}
 - name: failures
   minutes: 25
+  picture: given-up
   items:
     - {kind: watch, name: leader-failover, terms: [leader, quorum]}
     - {kind: watch, name: redis-failover, terms: [key, token, live, replica, sentinel]}
@@ -47,6 +53,7 @@
     - {kind: fix, name: orphan}
 - name: own-lock
   minutes: 45
+  picture: queue
   items:
     - {kind: write, name: own-lock}
     - {kind: write, name: harden}

@@ -1,6 +1,10 @@
 package scene
 
-import "slices"
+import (
+	"slices"
+
+	"lockstep/trace"
+)
 
 // ShowsHandover reports whether the scene is best told by [Scene.ShowRelease]: its last release has woken a client, and
 // nothing is wrong.
@@ -32,4 +36,16 @@ func (s *Scene) ShowRelease(total *Cost) {
 	}
 	waiters := s.clientNames(func(c *Client) bool { return c.State == Waiting })
 	s.Headline = msg.N("release.waiting", len(waiters))
+}
+
+// AllNotified returns the number of events after which the servers have sent every notification of the events [from, to).
+func AllNotified(t *trace.Trace, from, to int) int {
+	cursor := t.Cursor()
+	cursor.Seek(to)
+	total := cursor.State().Counts.Notices
+	cursor.Seek(from)
+	for cursor.State().Counts.Notices < total {
+		cursor.Seek(cursor.N() + 1)
+	}
+	return cursor.N()
 }

@@ -150,11 +150,7 @@ func Parts(parts []pane.Part) (all Line) {
 }
 
 // Look supplies the symbols used in the text of pages.
-var Look = func() *look.Look {
-	signs := *look.Unicode
-	signs.Expiry = "◷" // more fonts support this character than the default symbol
-	return &look.Look{Signs: &signs}
-}()
+var Look = &look.Look{Signs: look.Unicode}
 
 // maxLinkLength limits the length of a run's link, which is part of every URL of its page.
 const maxLinkLength = 100_000

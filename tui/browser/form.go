@@ -156,8 +156,8 @@ func (f *paramForm) view(m *Model, w, h int) []string {
 		}
 	}
 	// Scroll so that the focused field is visible.
-	top := max(0, min(to-m.boxCapacity(messages.T(f.hintsMessageKey()), w, h), from))
-	return m.box(messages.T("form", "title", i18n.Text(f.entry.scenario.Title)), lines[top:], messages.T(f.hintsMessageKey()), w, h)
+	top := max(0, min(to-boxCapacity(h), from))
+	return m.box(messages.T("form", "title", i18n.Text(f.entry.scenario.Title)), lines[top:], w, h)
 }
 
 // paramLabel returns a parameter's description, formatted to precede its allowed values.

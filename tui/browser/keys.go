@@ -2,11 +2,11 @@ package browser
 
 import (
 	"slices"
-	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 )
 
@@ -184,15 +184,9 @@ func (m *Model) keyBar() string {
 	if m.opts.Real {
 		hints = append(hints, hint{"r", "key.real"})
 	}
-	draw := func(h hint) string {
-		return "  " + m.look.Paint(look.Key, h.key) + " " + m.look.Paint(look.Faint, messages.T(h.label))
+	var all []look.KeyHint
+	for _, h := range append(hints, hint{"?", "key.help"}, hint{"q", "key.quit"}) {
+		all = append(all, look.KeyHint{Key: h.key, Label: messages.T(h.label)})
 	}
-	end := draw(hint{"?", "key.help"}) + draw(hint{"q", "key.quit"})
-	line := ""
-	for _, h := range hints {
-		if next := draw(h); look.Width(line+next+end) < m.w {
-			line += next
-		}
-	}
-	return strings.TrimPrefix(line+end, " ")
+	return keybar.Draw(m.look, m.w, all...)
 }

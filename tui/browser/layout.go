@@ -7,6 +7,8 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
@@ -84,7 +86,8 @@ func (m *Model) lines() []string {
 	lines := slices.Concat([]string{m.header()}, body, m.noticeRows(), []string{keybar.Fit(m.look, m.footer(), m.w)})
 	lines = m.look.FitAll(lines, m.w, m.h)
 	if m.overlay != nil {
-		lines = look.Overlay(lines, m.overlay.view(m, min(m.w-4, 76), m.h-2), m.w)
+		body := lines[1 : m.h-1]
+		copy(body, chrome.CoverMiddle(m.look, body, m.overlay.view(m, min(m.w-4, 76), len(body)), m.w))
 	}
 	return lines
 }
@@ -99,35 +102,32 @@ func (m *Model) header() string {
 	if lp := m.LearningPath(); lp != nil {
 		lessons, label = lp.Items(), i18n.WithLabel(i18n.Text(lp.Title), "")
 	}
-	right := label + messages.T("count", "done", strconv.Itoa(m.countFinished(lessons)), "all", strconv.Itoa(len(lessons))) + " "
-	left := " " + m.look.Paint(look.Title, messages.T("name"))
-	room := m.w - look.Width(right)
-	subtitle := messages.T("subtitle")
+	status := label + messages.T("count", "done", strconv.Itoa(m.countFinished(lessons)), "all", strconv.Itoa(len(lessons)))
 	if slices.ContainsFunc(m.entries, func(e *entry) bool { return m.progress.Of(e.lesson) == progress.Solved }) {
-		subtitle = messages.T("star", "star", progressSymbols[m.isASCII()][progress.Solved])
+		legend := messages.T("star", "star", progressSymbols[m.isASCII()][progress.Solved]) + "   "
+		if look.Width(messages.T("name")+legend+status)+4 <= m.w {
+			status = legend + status
+		}
 	}
-	if long := left + "  " + m.look.Paint(look.Faint, subtitle); look.Width(long)+1 < room {
-		left = long
-	}
-	return m.look.Fit(left, room) + right
+	return chrome.Header(m.look, messages.T("name"), status, m.w)
 }
 
 // footer renders the last line of the screen, which shows the recording progress or the key hints.
 func (m *Model) footer() string {
 	switch {
 	case m.loading != nil:
-		return m.justify(" "+m.loading.Line(), messages.T("loading.keys")+" ")
+		return m.justify(" "+m.loading.Line(), keybar.Join(m.look, keybar.Parse(messages.T("loading.keys"))...)+" ")
 	case m.overlay != nil:
-		return " " + m.look.Paint(look.Faint, messages.T(m.overlay.hintsMessageKey()))
+		return keybar.Draw(m.look, m.w, keybar.Parse(messages.T(m.overlay.hintsMessageKey()))...)
 	case m.editingFilter:
-		return " " + messages.T("filter.keys")
+		return keybar.Draw(m.look, m.w, keybar.Parse(messages.T("filter.keys"))...)
 	}
 	return m.keyBar()
 }
 
 // justify returns a full-width line with the first string at its left edge and the second at its right edge.
 func (m *Model) justify(left, right string) string {
-	return m.look.Fit(left, m.w-look.Width(right)) + m.look.Paint(look.Faint, right)
+	return m.look.Fit(left, m.w-look.Width(right)) + right
 }
 
 // textView renders the box that describes the selected entry.
@@ -136,7 +136,7 @@ func (m *Model) textView(r rect) []string {
 	if e := m.selectedEntry(); e != nil {
 		title, lines = i18n.Text(e.scenario.Title), m.textLines(e, r.w-4)
 	}
-	room := max(0, r.h-2)
+	room, total := max(0, r.h-2), len(lines)
 	m.textTop = max(0, min(m.textTop, len(lines)-room))
 	part := ""
 	if len(lines) > room {
@@ -148,7 +148,19 @@ func (m *Model) textView(r rect) []string {
 	}
 	title += part
 	lines = lines[m.textTop:min(len(lines), m.textTop+room)]
-	return m.look.Box(title, look.Indent(lines), r.w, r.h, m.w < sideBySideWidth && m.h < stackedHeight)
+	box := m.look.Box(title, look.Indent(lines), r.w, r.h, m.w < sideBySideWidth && m.h < stackedHeight)
+	return chrome.WithFooter(m.look, box, m.scrollHint(m.textTop+room < total))
+}
+
+// scrollHint names the key that shows more of the lesson's text, or returns "" if all of it is visible.
+func (m *Model) scrollHint(hasMoreBelow bool) string {
+	switch {
+	case hasMoreBelow:
+		return keybar.Hint(m.look, look.KeyHint{Key: "space", Label: messages.T("key.scroll")})
+	case m.textTop > 0:
+		return keybar.Hint(m.look, look.KeyHint{Key: "pgup", Label: messages.T("key.scroll")})
+	}
+	return ""
 }
 
 // textLines renders an entry's goal, tags, text, questions and sources.
@@ -179,7 +191,7 @@ func (m *Model) paramsView(r rect) []string {
 	e := m.selectedEntry()
 	lines := m.paramLines(r.w - 4)
 	if e != nil && len(e.scenario.Params) > 0 {
-		title += " " + m.look.Signs.Horizontal + " " + messages.T("params.edit")
+		title += " " + m.look.Signs.Horizontal + " " + click.Key(m.look, "e", messages.T("params.edit"))
 	}
 	if room := r.h - 2; len(lines) > room && room > 0 {
 		lines = append(lines[:room-1:room-1], m.look.Paint(look.Faint, messages.T("params.more", "n", strconv.Itoa(len(lines)-room+1))))

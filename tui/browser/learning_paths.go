@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
 )
@@ -55,6 +56,12 @@ func (m *Model) countFinished(lessons []string) (n int) {
 	return n
 }
 
+// pathRow draws the row that selects learning path n.
+func (m *Model) pathRow(n int, text string) string {
+	key := strconv.Itoa(n)
+	return click.Key(m.look, key, m.look.Paint(look.Key, key)+"  "+text)
+}
+
 func (pathsDialog) view(m *Model, w, h int) []string {
 	const chapterWidth = 24 // the longest chapter name plus a gap
 	var lines []string
@@ -85,11 +92,11 @@ func (pathsDialog) view(m *Model, w, h int) []string {
 	lines = append(lines, "")
 	for i, lp := range scenarios.Ways {
 		text := messages.T("map.way", "title", i18n.Text(lp.Title), "for", i18n.Text(lp.For), "seen", strconv.Itoa(m.countFinished(lp.Items())), "of", strconv.Itoa(len(lp.Items())))
-		lines = append(lines, m.look.Paint(look.Key, strconv.Itoa(i+1))+"  "+text)
+		lines = append(lines, m.pathRow(i+1, text))
 	}
-	lines = append(lines, m.look.Paint(look.Key, "0")+"  "+messages.T("map.all"))
+	lines = append(lines, m.pathRow(0, messages.T("map.all")))
 	if lp := m.LearningPath(); lp != nil && m.countFinished(lp.Items()) == len(lp.Items()) {
 		lines = append(lines, "", messages.T("map.done"))
 	}
-	return m.box(messages.T("map"), lines, messages.T("map.keys"), w, h)
+	return m.box(messages.T("map"), lines, w, h)
 }

@@ -162,5 +162,5 @@ func (d *openDialog) view(m *Model, w, h int) []string {
 	if d.err != "" {
 		lines = append(lines, m.errorLines(d.err, w-4)...)
 	}
-	return m.box(messages.T("open"), lines, messages.T("open.keys"), w, h)
+	return m.box(messages.T("open"), lines, w, h)
 }

@@ -16,16 +16,14 @@ type overlay interface {
 	view(m *Model, w, h int) []string
 }
 
-// box frames lines in a box, with the key hints at the bottom. It drops lines to fit a height of h, but keeps the
-// hints.
-func (m *Model) box(title string, lines []string, keys string, w, h int) []string {
-	lines = append(look.Indent(lines[:min(len(lines), m.boxCapacity(keys, w, h))]), "")
-	lines = append(lines, look.Indent(m.look.Wrap(look.Faint, keys, w-4))...)
+// box frames lines in a box, and drops those that do not fit a height of h. The key bar names the dialog's keys.
+func (m *Model) box(title string, lines []string, w, h int) []string {
+	lines = look.Indent(lines[:min(len(lines), boxCapacity(h))])
 	return m.look.Box(title, lines, w, len(lines)+2, true)
 }
 
-// boxCapacity returns the number of content lines that fit above the key hints in a box of h lines.
-func (m *Model) boxCapacity(keys string, w, h int) int { return max(0, h-3-len(look.Wrap(keys, w-4))) }
+// boxCapacity returns the number of lines that fit in a box of h lines.
+func boxCapacity(h int) int { return max(0, h-2) }
 
 // resetDialog asks for confirmation before progress is reset.
 type resetDialog struct{}
@@ -49,7 +47,7 @@ func (resetDialog) hintsMessageKey() string { return "reset.keys" }
 func (resetDialog) view(m *Model, w, h int) []string {
 	ask := messages.T("reset.ask")
 	w = min(w, look.Width(ask)+4)
-	return m.box(messages.T("reset"), look.Wrap(ask, w-4), messages.T("reset.keys"), w, h)
+	return m.box(messages.T("reset"), look.Wrap(ask, w-4), w, h)
 }
 
 // errorDialog shows an error message.
@@ -60,7 +58,7 @@ func (errorDialog) handleKey(m *Model, _ tea.KeyMsg) tea.Cmd { m.overlay = nil; 
 func (errorDialog) hintsMessageKey() string { return "failed.keys" }
 
 func (d errorDialog) view(m *Model, w, h int) []string {
-	return m.box(messages.T("failed"), m.errorLines(d.text, w-4), messages.T("failed.keys"), w, h)
+	return m.box(messages.T("failed"), m.errorLines(d.text, w-4), w, h)
 }
 
 // helpLines lists the keys.

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
@@ -135,5 +136,5 @@ func (m *Model) explanationTitle() string {
 	if m.chart == nil || !m.showsExplanation() {
 		return m.format("why")
 	}
-	return m.format("why") + "  " + m.format("chart.show")
+	return m.format("why") + "  " + click.Key(m.look, "w", m.format("chart.show"))
 }

@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/steptime"
 	"lockstep/trace"
 	"lockstep/trace/story"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
@@ -114,7 +115,7 @@ func (m *Model) header() string {
 	}
 	full := m.look.Paint(look.Faint, m.format(by)) + "  " + place
 	if m.firstDiff == diffNone && m.w >= sideBySideWidth { // narrower screens report identical runs only in a notice
-		full = m.look.Paint(look.Note, m.format("same")) + "  " + full
+		full = m.look.Paint(look.Voice, m.format("same")) + "  " + full
 	}
 	var left, right string
 	for _, form := range []struct{ title, right string }{{"title", full}, {"title.short", full}, {"title.short", place}} {
@@ -302,7 +303,7 @@ func (m *Model) drawChart(h int) []string {
 	}
 	text := m.format(title)
 	if body := m.h - 2; !m.topologyVisible && m.fitsDiagrams(body) && !m.fitsDiagrams(body-rows-3) {
-		text += "  " + m.format("chart.hide")
+		text += "  " + click.Key(m.look, "c", m.format("chart.hide"))
 	}
 	if m.progress != "" {
 		text += "  " + m.progress
@@ -320,12 +321,12 @@ func (m *Model) drawChart(h int) []string {
 func (m *Model) statusBar() string {
 	switch {
 	case m.prompt != nil:
-		return keybar.Fit(m.look, " "+m.look.Paint(look.Faint, m.prompt.Keys()), m.w)
+		return keybar.Draw(m.look, m.w, keybar.Parse(m.prompt.Keys())...)
 	case m.endsItem():
 		hints := []look.KeyHint{{Key: "enter", Label: course.ContinueLabel()}, {Key: "←", Label: m.format("key.prev")}}
-		return m.look.Fit(m.look.KeyBar(hints, look.KeyHint{Key: "q", Label: m.format("key.quit")}, m.w), m.w)
+		return keybar.Draw(m.look, m.w, append(hints, look.KeyHint{Key: "q", Label: m.format("key.quit")})...)
 	case m.atDifference():
-		return keybar.Fit(m.look, " "+m.look.Paint(look.Note, m.format("difference.here"))+m.hint("q", "key.quit")+m.hint("→", "key.next"), m.w)
+		return keybar.Fit(m.look, " "+m.look.Paint(look.Voice, m.format("difference.here"))+m.hint("q", "key.quit")+m.hint("→", "key.next"), m.w)
 	}
 	last := m.hint("?", "key.help") + m.hint("q", "key.quit") // reserve room for the help and quit keys
 	line := ""
@@ -341,7 +342,7 @@ func (m *Model) hint(key, text string) string {
 	if text == "" {
 		return ""
 	}
-	return "  " + m.look.Paint(look.Key, m.look.Transliterate(key)) + " " + m.look.Paint(look.Faint, m.format(text))
+	return "  " + keybar.Hint(m.look, look.KeyHint{Key: key, Label: m.format(text)})
 }
 
 // helpLines lists the keys.

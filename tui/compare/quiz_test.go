@@ -62,7 +62,7 @@ func TestSharedQuestionIsAskedForBothRuns(t *testing.T) {
 		d := openFailover(t, Options{})
 		d.SetSize(size[0], size[1])
 		d.wantNoText("what do you think?").stepToQuestion()
-		d.wantText("what do you think?", "Your prediction for service=redis:", "▸ 1 ", "3", "↑/↓ select   enter submit   esc skip", "c1 holds").wantNoText("crash r", "crash zk", "crashes:")
+		d.wantText("what do you think?", "Your prediction for service=redis:", "▸ 1 ", "3", "↑/↓ select  enter submit  esc skip", "c1 holds").wantNoText("crash r", "crash zk", "crashes:")
 		d.press("2", "enter").wantText("You answered “2” for service=redis. Your prediction for service=zookeeper:").wantNoText("crash r", "crash zk", "crashes:")
 		d.press("down", "enter").wantNoText("what do you think?", "You answered")
 		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “2”. It depends on whether the write")

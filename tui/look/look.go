@@ -21,7 +21,7 @@ const (
 	Note        // a watch notification
 	Bad         // a fault, a violation or a resulting failure
 	Mend        // recovery from a fault
-	Voice       // the narrator's text
+	Voice       // the accent: the narrator's text, hints, calls and buttons
 	Fresh       // a change made by the current step
 	Title       // the title of a pane
 	Focus       // the frame of the focused pane
@@ -38,6 +38,9 @@ func (r Role) String() string { return roleNames[r] }
 // A Look styles text for a terminal. A Look with only Signs set produces plain text.
 type Look struct {
 	Signs *Signs
+
+	// MarksClicks is set if the caller removes the marks of click targets from each view. Otherwise screens draw none.
+	MarksClicks bool
 
 	styles        [numRoles]string // escape sequence that starts each role
 	baseStyle     string           // escape sequence that sets the screen's base colors
@@ -58,21 +61,36 @@ type Signs struct {
 // Unicode and ASCII are the two sets of signs.
 var (
 	Unicode = &Signs{"─", "│", "╭", "╮", "╰", "╯", "├", "▶", "◀", "├", "┤",
-		"●", "○", "✗", "✗", "✓", "▸", "…", "▇", "├", "┆", "⧖", "▲", "┄", "!", "…"}
+		"●", "○", "✗", "✗", "✓", "▸", "…", "▇", "├", "┆", "◷", "▲", "┄", "!", "…"}
 	ASCII = &Signs{"-", "|", "+", "+", "+", "+", "+", ">", "<", "+", "+",
 		"*", "o", "x", "x", "v", ">", "~", "#", "+", ":", "!", "^", ".", "%", "~"}
 )
 
-// New returns a Look for full-screen views. If ascii is true, it uses the ASCII signs. Text is unstyled if r's color
-// profile has no colors, as when NO_COLOR is set.
+// New returns a Look for full-screen views that [Look.Ground] paints black or white, which guarantees their contrast.
+// If ascii is true, it uses the ASCII signs. Text is unstyled if r's color profile has no colors, as when NO_COLOR is set.
 func New(r *lipgloss.Renderer, ascii bool) *Look {
+	if r.HasDarkBackground() {
+		return newLook(r, ascii, blackBackground)
+	}
+	return newLook(r, ascii, whiteBackground)
+}
+
+// Unpainted is like [New], but leaves the terminal's own background. detected says whether r has detected that
+// background, and not merely assumed a dark one.
+func Unpainted(r *lipgloss.Renderer, ascii, detected bool) *Look {
+	switch {
+	case !r.HasDarkBackground():
+		return newLook(r, ascii, lightBackground)
+	case detected:
+		return newLook(r, ascii, darkBackground)
+	}
+	return newLook(r, ascii, unknownBackground)
+}
+
+func newLook(r *lipgloss.Renderer, ascii bool, bg background) *Look {
 	l := &Look{Signs: Unicode}
 	if ascii {
 		l.Signs = ASCII
-	}
-	bg := whiteBackground
-	if r.HasDarkBackground() {
-		bg = blackBackground
 	}
 	l.initStyles(r.ColorProfile(), bg)
 	return l

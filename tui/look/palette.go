@@ -12,17 +12,47 @@ import (
 type background uint8
 
 const (
-	terminalBackground background = iota // the terminal's own background, whose color is unknown
-	blackBackground                      // black, set by Look.Ground
-	whiteBackground                      // white, set by Look.Ground
+	lineBackground    background = iota // the terminal's own, for line-by-line output
+	unknownBackground                   // the terminal's own, for a full screen
+	darkBackground                      // the terminal's own, which is known to be dark
+	lightBackground                     // the terminal's own, which is known to be light
+	blackBackground                     // black, set by Look.Ground
+	whiteBackground                     // white, set by Look.Ground
 	numBackgrounds
 )
 
-// A roleStyle holds a role's color on each background. Colours are indexes 16 to 255 of the 256-color palette, which
-// terminal themes rarely redefine. Zero means the color of normal text.
-type roleStyle struct {
-	colours [numBackgrounds]uint8
-	attr    string // additional SGR attribute, or ""
+// A palette holds the color of each role, as an index of the terminal's 256. Zero means the color of normal text.
+// Themes define the first 16 colors, and rarely change the others.
+type palette [numRoles]uint8
+
+// The colors of a theme.
+const (
+	themeGreen         = 2
+	themeYellow        = 3
+	themeCyan          = 6
+	themeBrightRed     = 9
+	themeBrightMagenta = 13
+)
+
+// themeOnly is the palette of a dark terminal that has only 16 colors.
+var themeOnly = palette{Holder: themeGreen, Waiter: themeYellow, Note: themeBrightMagenta, Bad: themeBrightRed,
+	Mend: themeCyan, Voice: themeCyan, Focus: themeCyan}
+
+var darkInks = palette{Faint: 241, Holder: 28, Waiter: 94, Note: 127, Bad: 160, Mend: 24, Voice: 26, Focus: 26}
+
+var rolePalettes = [numBackgrounds]palette{
+	// These have a contrast ratio of at least 4.5 with their background or, for lines, with both black and white.
+	lineBackground:  {Faint: 243, Holder: 29, Note: 98, Bad: 163, Mend: 29, Voice: 63, Focus: 63},
+	blackBackground: {Faint: 248, Holder: 120, Waiter: 221, Note: 213, Bad: 210, Mend: 87, Voice: 117, Focus: 117},
+	whiteBackground: darkInks,
+
+	// Mid-tones, which have a ratio of about 3 with the usual backgrounds.
+	unknownBackground: {Faint: 244, Holder: 28, Waiter: 136, Note: 133, Bad: 167, Mend: 31, Voice: 32, Focus: 32},
+	// A light theme often keeps a yellow and a green that were made for black.
+	lightBackground: darkInks,
+	// Three of a theme's colors are unreliable here. The red and magenta of xterm and GNOME Terminal are too dark, and
+	// Solarized's grey is its background.
+	darkBackground: {Faint: 245, Holder: themeGreen, Waiter: themeYellow, Note: 176, Bad: 203, Mend: themeCyan, Voice: themeCyan, Focus: themeCyan},
 }
 
 const (
@@ -30,23 +60,8 @@ const (
 	reverse = "7"
 )
 
-// roleStyles holds the style of each role. Each color has a contrast ratio of at least 4.5 with its background. The
-// colours for terminalBackground have that ratio on both black and white.
-var roleStyles = [numRoles]roleStyle{
-	Normal: {},
-	Faint:  {colours: [...]uint8{terminalBackground: 243, blackBackground: 248, whiteBackground: 241}},
-	Holder: {colours: [...]uint8{terminalBackground: 29, blackBackground: 120, whiteBackground: 28}, attr: bold},
-	Waiter: {colours: [...]uint8{terminalBackground: 0, blackBackground: 221, whiteBackground: 94}},
-	Note:   {colours: [...]uint8{terminalBackground: 98, blackBackground: 213, whiteBackground: 127}},
-	Bad:    {colours: [...]uint8{terminalBackground: 163, blackBackground: 210, whiteBackground: 160}, attr: bold},
-	Mend:   {colours: [...]uint8{terminalBackground: 29, blackBackground: 87, whiteBackground: 24}},
-	Voice:  {colours: [...]uint8{terminalBackground: 63, blackBackground: 117, whiteBackground: 26}},
-	Fresh:  {attr: bold},
-	Title:  {attr: bold},
-	Focus:  {colours: [...]uint8{terminalBackground: 63, blackBackground: 117, whiteBackground: 26}, attr: bold},
-	Key:    {attr: bold},
-	Select: {attr: reverse},
-}
+// roleAttributes holds the SGR attribute of each role, or "".
+var roleAttributes = [numRoles]string{Holder: bold, Bad: bold, Fresh: bold, Title: bold, Focus: bold, Key: bold, Select: reverse}
 
 // baseColours holds the SGR codes for normal text and its background, for 256-color and 16-color terminals. The
 // 16-colour codes use only black and white, because users can redefine the palette and no other pair is readable in all
@@ -67,17 +82,17 @@ func (l *Look) initStyles(profile termenv.Profile, bg background) {
 	boldIsGrey := bg == whiteBackground && !l.has256Colours // some terminals brighten bold black to grey
 	for role := range numRoles {
 		var codes []string
-		if attr := roleStyles[role].attr; attr != "" && !(attr == bold && boldIsGrey) {
+		if attr := roleAttributes[role]; attr != "" && !(attr == bold && boldIsGrey) {
 			codes = append(codes, attr)
 		}
-		if c := l.Colour(role); c != "" {
-			codes = append(codes, "38;5;"+c)
+		if code := l.colourCode(role); code != "" {
+			codes = append(codes, code)
 		}
 		if len(codes) > 0 {
 			l.styles[role] = "\x1b[" + strings.Join(codes, ";") + "m"
 		}
 	}
-	if bg != terminalBackground {
+	if bg == blackBackground || bg == whiteBackground {
 		codes := baseColours[bg].ansi16
 		if l.has256Colours {
 			codes = baseColours[bg].ansi256
@@ -86,12 +101,29 @@ func (l *Look) initStyles(profile termenv.Profile, bg background) {
 	}
 }
 
+// colourCode returns the SGR code of a role's color, or "" if it has none. It avoids the codes for 16 colors where it
+// can, because bold brightens those, and Solarized's bright colors are greys.
+func (l *Look) colourCode(role Role) string {
+	const firstNormal, firstBright, brightOffset = 30, 90, 8
+	if c := l.Colour(role); c != "" {
+		return "38;5;" + c
+	}
+	switch c := int(themeOnly[role]); {
+	case c == 0 || l.background != darkBackground:
+		return ""
+	case c < brightOffset:
+		return strconv.Itoa(firstNormal + c)
+	default:
+		return strconv.Itoa(firstBright + c - brightOffset)
+	}
+}
+
 // Styled reports whether the terminal supports colors and text attributes.
 func (l *Look) Styled() bool { return l.styled }
 
 // Colour returns the palette index of a role's color, or "" if it uses the color of normal text.
 func (l *Look) Colour(role Role) string {
-	if c := roleStyles[role].colours[l.background]; c != 0 && l.has256Colours {
+	if c := rolePalettes[l.background][role]; c != 0 && l.has256Colours {
 		return strconv.Itoa(int(c))
 	}
 	return ""
@@ -100,12 +132,11 @@ func (l *Look) Colour(role Role) string {
 // Lines returns a Look for line-by-line output, which cannot set the terminal's background.
 func Lines(r *lipgloss.Renderer) *Look {
 	l := &Look{Signs: Unicode}
-	l.initStyles(r.ColorProfile(), terminalBackground)
+	l.initStyles(r.ColorProfile(), lineBackground)
 	return l
 }
 
-// Ground applies the Look's text and background colors to a whole screen. This keeps text readable even if the
-// terminal's own background cannot be detected, as in tmux and GNU screen.
+// Ground applies the Look's text and background colors to a whole screen, if it is from [New].
 func (l *Look) Ground(screen string) string {
 	if l.baseStyle == "" {
 		return screen

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -30,6 +31,7 @@ type sgrState struct {
 	fore, back string
 	baseIndex  int // index of the foreground among the first 8 colors, or -1
 	bold       bool
+	usesTheme  bool // the first 16 of the 256 colors are allowed
 }
 
 // apply interprets the escape sequences at the start of text.
@@ -48,12 +50,16 @@ func (s *sgrState) apply(t *testing.T, text string) {
 				// Reverse video does not change the contrast.
 			case n >= 30 && n < 38:
 				s.fore, s.baseIndex = s.palette[n-30], n-30
+			case n >= 90 && n < 98:
+				s.fore, s.baseIndex = s.palette[n-82], -1
 			case n >= 40 && n < 48:
 				s.back = s.palette[n-40]
 			case (n == 38 || n == 48) && len(list) > 2 && list[1] == "5":
 				i, _ := strconv.Atoi(list[2])
 				list = list[2:]
-				if n == 38 {
+				if n == 38 && i < 16 && s.usesTheme {
+					s.fore, s.baseIndex = s.palette[i], -1
+				} else if n == 38 {
 					s.fore, s.baseIndex = fixedColour(t, i), -1
 				} else {
 					s.back = fixedColour(t, i)
@@ -144,6 +150,44 @@ func TestScreenContrast(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// Without a background of its own, every role is legible in common themes, even if their background is not detected.
+func TestUnpaintedContrast(t *testing.T) {
+	minContrasts := map[string]float64{"detected": 3, "16 colors": 3, "not detected": 2.5}
+	for _, p := range palettes {
+		for _, back := range []string{p.white, p.black} {
+			dark := back == p.black
+			fore := map[bool]string{true: p.white, false: p.black}[dark]
+			looks := map[string]*Look{
+				"detected":     Unpainted(newRenderer(termenv.ANSI256, dark), false, true),
+				"not detected": Unpainted(newRenderer(termenv.ANSI256, true), false, false),
+			}
+			if p.name == "Linux console" {
+				looks["16 colors"] = Unpainted(newRenderer(termenv.ANSI, dark), false, true)
+			}
+			for name, l := range looks {
+				if l.Ground("x") != "x" {
+					t.Errorf("%s: the background is painted", name)
+				}
+				for role := range numRoles {
+					s := sgrState{palette: strings.Fields(p.colours), fore: fore, back: back, baseIndex: -1, usesTheme: true}
+					s.apply(t, l.Paint(role, "x"))
+					if got, minContrast := slices.Min(s.contrasts()), minContrasts[name]; got < minContrast {
+						t.Errorf("%s on #%s, %s: %v has a contrast of %.1f, want %v", p.name, back, name, role, got, minContrast)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestDarkTerminalKeepsItsTheme(t *testing.T) {
+	for profile, want := range map[termenv.Profile]string{termenv.ANSI: "\x1b[33mx\x1b[0m", termenv.ANSI256: "\x1b[38;5;3mx\x1b[0m"} {
+		if got := Unpainted(newRenderer(profile, true), false, true).Paint(Waiter, "x"); got != want {
+			t.Errorf("profile %v: got %q, want the theme's yellow, %q", profile, got, want)
 		}
 	}
 }

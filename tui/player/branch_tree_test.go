@@ -148,11 +148,19 @@ func TestSaveBranch(t *testing.T) {
 // Pressing y copies a link to the current step. Opening the link restores both the branch and its parent.
 func TestLinkRestoresBranch(t *testing.T) {
 	d := atFirstHolder(t)
-	d.press("y").expect("Copied: #lesson=queue,set=n=3,step=3")
+	copyLink := func(wantPrefix string) string {
+		d.press("y")
+		link := string(d.sent[len(d.sent)-1].(Link))
+		if !strings.HasPrefix(link, wantPrefix) {
+			t.Errorf("copied %s, want %s…", link, wantPrefix)
+		}
+		return link
+	}
+	copyLink("#lesson=queue,set=n=3,step=3")
 	d.m.opts.Base = "https://example.org/locks/"
-	d.crashHolder().press("right", "y").expect("Copied: https://example.org/locks/queue.html#lesson=queue,set=n=3,move=")
-	link := string(d.sent[len(d.sent)-1].(Link))
-	position := d.press("ctrl+u").content() // without the notice
+	d.crashHolder().press("right")
+	link := copyLink("https://example.org/locks/queue.html#lesson=queue,set=n=3,move=")
+	position := d.content()
 	rec, step, err := scenarios.OpenLink(t.Context(), link, nil)
 	if err != nil {
 		t.Fatal(err)

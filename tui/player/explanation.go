@@ -122,7 +122,7 @@ func (m *Model) explanationBox() []string {
 func (m *Model) userPrompts(w int) []string {
 	lines := append(m.definitions(w), m.quizFeedback(w)...)
 	if f, ok := m.scriptedFault(); ok && m.invitesFaults() {
-		lines = append(lines, m.look.Wrap(look.Note, m.faultPrompt(f), w)...)
+		lines = append(lines, m.look.Wrap(look.Voice, m.faultPrompt(f), w)...)
 	}
 	return lines
 }

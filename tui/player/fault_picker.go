@@ -12,6 +12,7 @@ import (
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 )
@@ -105,7 +106,7 @@ func (p *faultPicker) selected() fault.Fault { return p.targets[p.target].faults
 
 func (*faultPicker) isBottomOverlay() {}
 
-func (p *faultPicker) keyHints(*Model) string { return p.hint }
+func (p *faultPicker) keyHints(*Model) []look.KeyHint { return keybar.Parse(p.hint) }
 
 func (p *faultPicker) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch name := k.String(); name {
@@ -181,7 +182,7 @@ func (p *faultPicker) view(m *Model, w, h int) []string {
 		lines = append(lines, line)
 	}
 	if p.outcome != "" {
-		lines = append(lines, m.look.Wrap(look.Note, m.look.Transliterate(p.outcome), inner)...)
+		lines = append(lines, m.look.Wrap(look.Voice, m.look.Transliterate(p.outcome), inner)...)
 	}
 	lines = m.look.FitAll(lines, inner, min(max(len(lines), 1+rows), h-2))
 	const frameWidth = 4 // the corners of the box, and a space on each side of the title

@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
@@ -32,7 +33,7 @@ func (f *feedback) paragraphs(m *Model) []paragraph {
 	all := f.text()
 	if f.showsHints {
 		for _, hint := range m.revealedHints() {
-			all = append(all, paragraph{Role: look.Note, Text: hint})
+			all = append(all, paragraph{Role: look.Voice, Text: hint})
 		}
 	}
 	return all
@@ -40,7 +41,7 @@ func (f *feedback) paragraphs(m *Model) []paragraph {
 
 func (*feedback) isBottomOverlay() {}
 
-func (f *feedback) keyHints(m *Model) string {
+func (f *feedback) keyHints(m *Model) []look.KeyHint {
 	edit, leave := m.format("keys.lock"), m.format("keys.leave")
 	var help []string
 	if m.nextHint() != "" && !m.solvesExercise(m.currentBranch()) {
@@ -58,7 +59,7 @@ func (f *feedback) keyHints(m *Model) string {
 	default:
 		enter = m.format("keys.onward")
 	}
-	return joinHints(slices.Concat([]string{enter}, help, []string{edit, leave}))
+	return keybar.Parse(slices.Concat([]string{enter}, help, []string{edit, leave})...)
 }
 
 func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {

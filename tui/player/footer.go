@@ -1,9 +1,6 @@
 package player
 
 import (
-	"slices"
-	"strings"
-
 	"lockstep/internal/course"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
@@ -65,11 +62,11 @@ func (m *Model) relevance(b binding) relevance {
 // keyBar renders as many key hints as fit, the most relevant first.
 func (m *Model) keyBar() string {
 	if m.overlay != nil {
-		return keybar.Fit(m.look, " "+m.look.Paint(look.Faint, m.overlay.keyHints(m)), m.w)
+		return keybar.Draw(m.look, m.w, m.overlay.keyHints(m)...)
 	}
 	var first, line, last string
 	if m.isFiltering() {
-		first = "  " + m.look.Paint(look.Note, m.format("bar.only", "what", m.look.Cut(m.filterLabel(), m.w/4)))
+		first = "  " + m.look.Paint(look.Voice, m.format("bar.only", "what", m.look.Cut(m.filterLabel(), m.w/4)))
 	}
 	for _, b := range m.bindings {
 		if b.hint == hintAlways { // reserve room for help and quit
@@ -101,8 +98,5 @@ func (m *Model) keyHint(b binding, r relevance) string {
 	if r == promotedUndo {
 		text = b.description + ".undo"
 	}
-	return "  " + m.look.Paint(look.Key, m.look.Transliterate(b.label)) + " " + m.look.Paint(look.Faint, m.format(text))
+	return "  " + keybar.Hint(m.look, look.KeyHint{Key: b.label, Label: m.format(text)})
 }
-
-// joinHints puts the key hints that are not empty on one line.
-func joinHints(hints []string) string { return strings.Join(slices.DeleteFunc(hints, isEmpty), "   ") }

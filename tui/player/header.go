@@ -21,7 +21,7 @@ func (m *Model) header() string {
 		name = it.Title()
 		title = [][]string{{m.look.Transliterate(it.Place()), name}, {name}}
 	}
-	if m.isEditing() || m.showsAnswer() || m.visibleVerdict() != nil { // the run's time and step would only distract
+	if m.isEditing() || m.hidesRun() { // the run's time and step would only distract
 		return m.look.Fit(" "+m.look.Paint(look.Title, strings.Join(slices.DeleteFunc(title[0], isEmpty), m.look.Transliterate(" › "))), m.w)
 	}
 	variant := m.variantLabel(m.w)
@@ -68,7 +68,7 @@ func (m *Model) variantLabel(w int) string {
 	}
 	text := ""
 	for _, label := range labels {
-		text += m.look.Paint(look.Bad, m.look.Cut(label, w/len(labels))) + "  "
+		text += m.look.Paint(look.Voice, m.look.Cut(label, w/len(labels))) + "  "
 	}
 	return text
 }

@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/look"
 )
@@ -80,7 +81,7 @@ func (m *Model) handleJob(msg jobMsg) tea.Cmd {
 	return msg.finish(m)
 }
 
-func (j *job) keyHints(m *Model) string { return m.format("keys.job") }
+func (j *job) keyHints(m *Model) []look.KeyHint { return keybar.Parse(m.format("keys.job")) }
 
 func (j *job) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch k.String() {

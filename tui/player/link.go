@@ -18,6 +18,5 @@ func copyLink(m *Model) tea.Cmd {
 		return nil
 	}
 	text = told.Address(m.opts.Base, b.rec, text)
-	m.notice = m.format("notice.link", "link", text)
 	return func() tea.Msg { return Link(text) }
 }

@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
@@ -31,7 +32,7 @@ type menu struct {
 	lines    list.Lines
 }
 
-func (mn *menu) keyHints(*Model) string { return mn.hint }
+func (mn *menu) keyHints(*Model) []look.KeyHint { return keybar.Parse(mn.hint) }
 
 func (mn *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch name := k.String(); name {

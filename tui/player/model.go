@@ -14,6 +14,7 @@ import (
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/internal/boardview"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/internal/workfile"
@@ -182,6 +183,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		m.SetSize(msg.Width, msg.Height)
 	case tea.KeyMsg:
 		return m.handleKey(msg)
+	case click.Hit:
+		m.handleHit(msg)
 	case tea.MouseMsg:
 		return m.handleMouse(msg)
 	case playbackTick:

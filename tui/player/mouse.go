@@ -3,6 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
@@ -55,6 +56,20 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 		return nil
 	}
 	return nil
+}
+
+// handleHit handles a click on the editor's code or on a move of the board.
+func (m *Model) handleHit(hit click.Hit) {
+	switch o := m.overlay.(type) {
+	case *editor:
+		if hit.List == editorRows {
+			o.moveCursorTo(hit)
+		}
+	case *verdictScreen:
+		if o.board != nil {
+			o.board.Click(hit)
+		}
+	}
 }
 
 func (m *Model) handleWheel(p int, key string, step func(*Model) tea.Cmd) tea.Cmd {

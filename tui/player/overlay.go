@@ -12,8 +12,8 @@ type overlay interface {
 	handleKey(m *Model, k tea.KeyMsg) tea.Cmd
 	// view renders the overlay, including its border, in at most h lines of equal width that are at most w cells wide.
 	view(m *Model, w, h int) []string
-	// keyHints returns the text for the key bar.
-	keyHints(m *Model) string
+	// keyHints returns the hints for the key bar.
+	keyHints(m *Model) []look.KeyHint
 }
 
 // A bottomOverlay is drawn in place of the explanation, so that the panes it refers to stay visible.
@@ -30,12 +30,15 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 	bottom := m.h - 2 // leave the timeline and the key bar uncovered
 	if _, ok := m.overlay.(bottomOverlay); ok {
 		box = m.renderBottomOverlay()
+		if m.hidesRun() {
+			return box, 0, bottom + 1 - len(box)
+		}
 		if m.zoomed {
 			return box, 0, bottom - len(box)
 		}
 		return box, 0, min(1+m.bodyHeight(), bottom-len(box))
 	}
-	if m.isEditing() { // the code needs every line, and the timeline means nothing to it
+	if m.isEditing() || m.hidesRun() { // there is no timeline, or it means nothing to the code
 		bottom++
 	}
 	box = m.overlay.view(m, m.w, bottom-1)
@@ -43,11 +46,22 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 	return box, x, y + 1
 }
 
+// hidesRun reports whether a verdict or an answer has taken the place of the panes and the timeline.
+func (m *Model) hidesRun() bool { return m.visibleVerdict() != nil || m.showsAnswer() }
+
 // renderBottomOverlay renders the overlay that replaces the explanation. The overlay may grow as long as part of the
 // panes stays visible.
 func (m *Model) renderBottomOverlay() []string {
 	const minVisible = 4
 	return m.overlay.view(m, m.w, m.h-3-minVisible)
+}
+
+// bottomOverlayHeight returns the height of the open overlay if it is at the bottom, and otherwise 0.
+func (m *Model) bottomOverlayHeight() int {
+	if _, ok := m.overlay.(bottomOverlay); !ok {
+		return 0
+	}
+	return len(m.renderBottomOverlay())
 }
 
 // fullWidthBox frames lines in a box that spans the screen.

@@ -5,7 +5,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/scrollbox"
+	"lockstep/tui/look"
 )
 
 // pager is an overlay that shows scrollable text.
@@ -19,7 +21,7 @@ type pager struct {
 	box      scrollbox.Box
 }
 
-func (p *pager) keyHints(m *Model) string { return m.format("keys.page") }
+func (p *pager) keyHints(m *Model) []look.KeyHint { return keybar.Parse(m.format("keys.page")) }
 
 func (p *pager) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	name := k.String()

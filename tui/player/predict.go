@@ -6,6 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/scenarios"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/quiz"
 	"lockstep/tui/told"
@@ -73,7 +74,7 @@ type quizDialog struct {
 	*quiz.Question
 }
 
-func (d *quizDialog) keyHints(*Model) string { return d.Keys() }
+func (d *quizDialog) keyHints(*Model) []look.KeyHint { return keybar.Parse(d.Keys()) }
 
 func (d *quizDialog) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	if k.Type == tea.KeyEsc {

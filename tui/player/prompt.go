@@ -3,6 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
@@ -23,7 +24,7 @@ func (m *Model) newPrompt(title, description phrase, text string, onSubmit func(
 	return &prompt{title: title, description: description, input: textedit.NewLine(text, maxLength), onSubmit: onSubmit}
 }
 
-func (p *prompt) keyHints(m *Model) string { return m.format("keys.prompt") }
+func (p *prompt) keyHints(m *Model) []look.KeyHint { return keybar.Parse(m.format("keys.prompt")) }
 
 func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch k.String() {
@@ -55,7 +56,9 @@ type confirmDialog struct {
 	previous  overlay // overlay to restore if the user declines, or nil
 }
 
-func (d *confirmDialog) keyHints(m *Model) string { return m.format("keys.yesno") }
+func (d *confirmDialog) keyHints(m *Model) []look.KeyHint {
+	return keybar.Parse(m.format("keys.yesno"))
+}
 
 func (d *confirmDialog) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch k.String() {

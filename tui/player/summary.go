@@ -11,6 +11,8 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
 )
@@ -127,11 +129,11 @@ func (m *Model) handleAlternative(t alternativeMsg) {
 	}
 }
 
-func (s *summary) keyHints(m *Model) string {
+func (s *summary) keyHints(m *Model) []look.KeyHint {
 	if m.opts.Item == nil || m.exerciseIsOpen() {
-		return m.format("keys.end")
+		return keybar.Parse(m.format("keys.end"))
 	}
-	return m.look.Paint(look.Key, "enter") + " " + m.look.Paint(look.Faint, course.ContinueLabel()+"  "+m.format("keys.end.course"))
+	return keybar.Parse("enter "+course.ContinueLabel(), m.format("keys.end.course"))
 }
 
 func (s *summary) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
@@ -205,7 +207,7 @@ func (s *summary) actionHints(m *Model, w int) []string {
 	plan := m.currentBranch().rec.Plan
 	var hints []string
 	addHint := func(key, text string) {
-		hints = append(hints, m.look.Paint(look.Key, key)+" "+text)
+		hints = append(hints, click.Key(m.look, key, m.look.Paint(look.Key, key)+" "+text))
 	}
 	if s.next != nil && s.next.Scenario != plan.Scenario {
 		addHint("enter", m.format("offer.next", "title", i18n.Text(s.next.Scenario.Title)))

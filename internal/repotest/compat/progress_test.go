@@ -161,7 +161,7 @@ func TestReleasedCourseProgress(t *testing.T) {
 			if step := progress.Open(file).Step(); step != c.step {
 				t.Errorf("the step is %d, want %d", step, c.step)
 			}
-			continues := "What to do after the course"
+			continues := "Finish the course"
 			if next != nil {
 				continues = ": " + next.Title()
 			}

@@ -98,7 +98,7 @@ func (u *user) progress() *progress.Store {
 // doubleClickAndChallenge wins the first item of the course, which is a challenge, by following its hints.
 func doubleClickAndChallenge(u *user) {
 	t := u.open(u.typed("explorer.exe %LOCKSTEP%"))
-	t.await("start the course")
+	t.await("Start the course")
 	t.press("\r")
 	t.await("moves: 0")
 	const par = 4
@@ -182,11 +182,11 @@ func ending(u *user) {
 	check(u.T, errors.Join(store.Reach(last.Key(), progress.Solved), store.SetPosition(course.End)))
 
 	t := u.open(u.typed("%LOCKSTEP%"))
-	t.await("What to do after the course")
+	t.await("Finish the course")
 	t.press("\r")
 	t.await("cmd.exe")
 	t.press("y")
-	t.await("Copied")
+	t.await("asked the terminal to copy")
 	t.press("q")
 	t.expectExit(0)
 	command := u.expect(u.command(u.standin("paste")), 0, u.windowsPath(filepath.Join(u.dir, answer)))

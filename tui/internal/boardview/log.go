@@ -5,8 +5,12 @@ import (
 	"strings"
 
 	"lockstep/internal/board"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 )
+
+// LogRows names the entries of a log that has a selection, as click targets.
+const LogRows = "log"
 
 // Log renders at most h rows of numbered entries, which include the selected one. If selected is negative, no entry is
 // marked, and the rows end with the last entry.
@@ -33,7 +37,11 @@ func logRows(l *look.Look, entries []board.Entry, selected, w int) (rows []strin
 		}
 		lead := l.Paint(numberRole, fmt.Sprintf("%s%*d%s ", pointer, digits, i+1, separator))
 		for _, line := range l.Wrap(role, l.Transliterate(entry.Text), w-margin) {
-			rows = append(rows, lead+line)
+			row := lead + line
+			if selected >= 0 {
+				row = click.Item(l, LogRows, i, row)
+			}
+			rows = append(rows, row)
 			lead = strings.Repeat(" ", margin)
 		}
 		if i == selected {

@@ -14,12 +14,16 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
 )
 
-var messages = i18n.Area("challenge")
+var (
+	messages   = i18n.Area("challenge")
+	screenText = i18n.Area("game")
+)
 
 // Messages that the screen sends to the app.
 type (
@@ -41,18 +45,21 @@ type Model struct {
 
 	ctx   context.Context
 	game  *check.Game
-	board *board.Board
-	win   *boardview.View // nil before a win
+	board *board.Board // never reveals the bug, so its code has the same size in every position
 	look  *look.Look
 	site  string // base URL of links, or ""
 	w, h  int
 
-	help     help.Sheet
-	selected int    // index of the selected option
-	notice   string // shown until the next move or, after a win, the next key press
-	nudged   bool   // the first hint for this position has been shown
-	fullCode bool   // the code and the whole log fill the screen
-	scroll   int    // first visible row of the full code
+	hasAccount bool
+
+	help        help.Sheet
+	move        int    // index of the move that is shown after a win
+	onlyPicture bool   // the picture takes the place of the code
+	selected    int    // index of the selected option
+	notice      string // shown until the next move or, after a win, the next key press
+	nudged      bool   // the first hint for this position has been shown
+	fullCode    bool   // the code and the whole log fill the screen
+	scroll      int    // first visible row of the full code
 }
 
 // New returns a screen that shows a challenge after the given moves.
@@ -61,7 +68,11 @@ func New(ctx context.Context, c *scenarios.Challenge, moves []string, l *look.Lo
 	if err != nil {
 		return nil, err
 	}
-	m := &Model{Challenge: c, ctx: ctx, game: game, look: l, site: site}
+	plan, err := c.Plan()
+	if err != nil {
+		return nil, err
+	}
+	m := &Model{Challenge: c, ctx: ctx, game: game, look: l, site: site, hasAccount: plan.UsesAccount()}
 	return m, m.play(moves)
 }
 
@@ -82,7 +93,7 @@ func (m *Model) options() (all []option) {
 	for _, c := range p.Choices {
 		all = append(all, option{Choice: c})
 	}
-	if p.Outlook != check.Won {
+	if !m.hasWon() {
 		return all
 	}
 	add := func(text string, msg tea.Msg) {
@@ -91,7 +102,7 @@ func (m *Model) options() (all []option) {
 	if p.Lesson != "" && m.Item != nil {
 		add(i18n.Area("course").T("server-side"), Lesson{})
 	} else if p.Lesson != "" {
-		add(p.Lesson, Lesson{})
+		add(screenText.T("lesson"), Lesson{})
 	}
 	add(messages.T("replay"), Replay{p.Run})
 	if next, err := scenarios.FindChallenge(m.Challenge.Next()); err == nil && m.Item == nil {
@@ -101,41 +112,85 @@ func (m *Model) options() (all []option) {
 }
 
 // endsItem reports whether Enter continues the course. The options are then chosen only by number.
-func (m *Model) endsItem() bool { return m.Item != nil && m.Position.Outlook == check.Won }
+func (m *Model) endsItem() bool { return m.Item != nil && m.hasWon() }
 
-// Update handles a key press or a change of language.
+func (m *Model) hasWon() bool { return m.Position.Outlook == check.Won }
+
+func (m *Model) hasLock() bool { return m.Challenge.Lock != "" }
+
+// Update handles a key, the mouse or a change of language.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if _, ok := msg.(i18n.LanguageChanged); ok {
-		selected := m.selected
-		m.show(m.Position.Moves)
-		m.selected = selected
-	}
 	if m.help.Update(msg) {
 		return nil
 	}
-	k, ok := msg.(tea.KeyMsg)
-	if !ok || k.Paste {
+	switch msg := msg.(type) {
+	case i18n.LanguageChanged:
+		selected, move := m.selected, m.move
+		m.show(m.Position.Moves)
+		m.selected, m.move = selected, move
+	case tea.KeyMsg:
+		if !msg.Paste {
+			return m.handleKey(msg.String())
+		}
+	case tea.MouseMsg:
+		if key := click.WheelKey(msg); key != "" {
+			return m.handleKey(key)
+		}
+	case click.Hit:
+		return m.handleHit(msg)
+	}
+	return nil
+}
+
+// handleHit takes the option that the user has clicked, or shows a move of the win.
+func (m *Model) handleHit(hit click.Hit) tea.Cmd {
+	switch {
+	case hit.List == menuRows:
+		return m.choose(hit.Index)
+	case hit.List == boardview.LogRows && m.hasWon():
+		m.seek(hit.Index)
+	}
+	return nil
+}
+
+func (m *Model) seek(move int) { m.move = max(0, min(move, len(m.Position.Board.Log)-1)) }
+
+// handleReplayKey handles a key that steps through the win, and reports whether it is one.
+func (m *Model) handleReplayKey(key string) bool {
+	switch key {
+	case "left":
+		m.seek(m.move - 1)
+	case "right":
+		m.seek(m.move + 1)
+	case "home", "g":
+		m.seek(0)
+	case "end", "G":
+		m.seek(m.Position.Board.Breaking)
+	default:
+		return false
+	}
+	return true
+}
+
+func (m *Model) handleKey(key string) tea.Cmd {
+	if m.tooSmall() && key != "esc" && key != "q" { // the user would not see the move
 		return nil
 	}
-	if m.tooSmall() && k.Type != tea.KeyEsc && k.String() != "q" { // the user would not see the move
-		return nil
-	}
-	if k.Type == tea.KeyCtrlG {
+	if key == "ctrl+g" {
 		m.fullCode = false // the hint is shown beside the moves
 	}
-	if m.win != nil {
+	if m.hasWon() {
 		m.notice = ""
 	}
 	if m.fullCode {
-		m.handleCodeKey(k.String())
+		m.handleCodeKey(key)
 		return nil
 	}
-	selectsOption := slices.Contains([]string{"up", "k", "down", "j"}, k.String())
-	if m.win != nil && !selectsOption && m.win.Key(k.String()) {
+	if m.hasWon() && m.handleReplayKey(key) {
 		return nil
 	}
 	moves := m.Position.Moves
-	switch key := k.String(); key {
+	switch key {
 	case "up", "k":
 		m.selected = max(0, m.selected-1)
 	case "down", "j":
@@ -151,10 +206,11 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		m.show(nil)
 	case "h", "?", "ctrl+g":
 		m.hint()
+	case "T":
+		m.onlyPicture = m.hasLock() && !m.onlyPicture
 	case "c":
 		m.fullCode, m.scroll = true, 0
 	case "y":
-		m.notice = messages.T("copied")
 		return send(player.Link(m.Challenge.Link(m.site, moves)))
 	case "L":
 		i18n.Use(i18n.NextLanguage())
@@ -222,16 +278,15 @@ func (m *Model) play(moves []string) error {
 	if err != nil {
 		return err
 	}
-	b, err := board.New(m.Challenge, p.Trace, p.Outlook == check.Won)
+	b, err := board.New(m.Challenge, p.Trace, false)
 	if err != nil {
 		return err
 	}
 	m.Position, m.board = p, b
 	m.selected, m.notice = 0, ""
 	m.nudged = false
-	m.win = nil
-	if p.Board != nil {
-		m.win = boardview.New(p.Board)
+	if m.hasWon() {
+		m.move = p.Board.Breaking
 	}
 	return nil
 }

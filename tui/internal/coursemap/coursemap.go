@@ -1,5 +1,5 @@
-// Package coursemap implements the screens between the items of the course: the map of its chapters, each chapter's
-// opening and summary, and the end. Enter continues on all of them.
+// Package coursemap implements the screens between the items of the course: the home screen with the map of its
+// chapters, each chapter's opening and summary, and the end. Enter continues on all of them.
 package coursemap
 
 import (
@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -26,11 +27,19 @@ type (
 	Quit struct{}
 )
 
+// A Shortcut is the message that asks to open the queue lock outside the course.
+type Shortcut int
+
+const (
+	StepThroughQueue Shortcut = iota
+	CompareWithHerd
+	RunOnRealServers
+)
+
 type page int
 
 const (
 	mapPage     page = iota
-	welcomePage      // leads a new user straight to the first item
 	chapterPage      // the chapter of the selected item
 	summaryPage      // what that chapter taught
 	endPage
@@ -47,22 +56,22 @@ type Model struct {
 	page     page
 	item     *course.Item // the selected item; nil selects the end of the course
 	next     *course.Item // the item that follows the summary page, or nil
-	firstRow int          // the line on which the page's list was last drawn
-	notice   string       // shown until the next key press
+	scrolled *course.Item // the item whose text the user has scrolled to its end, or nil
+	problem  string       // shown over the page until the next key press
 }
 
 // New returns a screen that shows the map, ready to continue where the user left off.
 func New(l *look.Look, store *progress.Store, locks string) *Model {
 	m := &Model{look: l, progress: store, locks: locks}
 	m.item = m.resume()
-	if store.Fresh() && store.Position() == "" {
-		m.page = welcomePage
-	}
 	return m
 }
 
 // Init does nothing.
 func (m *Model) Init() tea.Cmd { return nil }
+
+// Notify says why real servers did not start.
+func (m *Model) Notify(problem string) { m.problem = problem }
 
 // SetSize sets the size of the screen.
 func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
@@ -86,6 +95,11 @@ func (m *Model) resume() *course.Item {
 // hasStarted reports whether the user has a position in the course, or has finished one of its items elsewhere.
 func (m *Model) hasStarted() bool {
 	return m.progress.Position() != "" || slices.ContainsFunc(course.Items(), m.Finished)
+}
+
+// startsCourse reports whether Enter leads a new user from the home screen straight to the first item.
+func (m *Model) startsCourse() bool {
+	return m.page == mapPage && !m.hasStarted() && m.item == course.Items()[0]
 }
 
 // hasNewItems reports whether the user had finished the former course, and has not yet begun what was added since.
@@ -146,18 +160,32 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
 	case tea.KeyMsg:
 		if !msg.Paste {
-			m.notice = ""
 			return m.handleKey(msg.String())
 		}
 	case tea.MouseMsg:
-		return m.handleMouse(msg)
-	case i18n.LanguageChanged:
-		m.notice = ""
+		if key := click.WheelKey(msg); key != "" {
+			return m.handleKey(key)
+		}
+	case click.Hit:
+		if msg.List == chapterRows {
+			m.OpenChapter(msg.Index + 1)
+		} else if msg.List == itemRows && m.page == chapterPage {
+			return m.choose(msg.Index)
+		}
 	}
 	return nil
 }
 
 func (m *Model) handleKey(key string) tea.Cmd {
+	if m.problem != "" {
+		m.problem = ""
+		return nil
+	}
+	for _, s := range shortcuts {
+		if s.key == key && m.page == mapPage {
+			return send(s.to)
+		}
+	}
 	switch key {
 	case "enter", "right", " ":
 		return m.proceed()
@@ -165,6 +193,10 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		m.move(-1)
 	case "down", "j":
 		m.move(1)
+	case "pgdown":
+		m.scrolled = m.item
+	case "pgup":
+		m.scrolled = nil
 	case "s":
 		if m.page == chapterPage {
 			m.Advance(!m.Finished(m.item))
@@ -178,7 +210,7 @@ func (m *Model) handleKey(key string) tea.Cmd {
 	case "m":
 		m.showMap()
 	case "esc":
-		if !m.isHome() {
+		if m.page != mapPage {
 			m.showMap()
 		}
 	case "?":
@@ -189,7 +221,6 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		i18n.Use(i18n.NextLanguage())
 	case "y":
 		if m.page == endPage {
-			m.notice = messages.T("course.copied")
 			_, command := m.finalRun()
 			return send(player.Link(command))
 		}
@@ -203,25 +234,13 @@ func (m *Model) handleKey(key string) tea.Cmd {
 	return nil
 }
 
-func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
-	row := msg.Y - m.firstRow
-	switch {
-	case msg.Action != tea.MouseActionPress:
-	case msg.Button == tea.MouseButtonWheelUp:
-		m.move(-1)
-	case msg.Button == tea.MouseButtonWheelDown:
-		m.move(1)
-	case msg.Button == tea.MouseButtonLeft && row >= 0 && row < m.rows():
-		return m.choose(row)
-	}
-	return nil
-}
-
 // proceed does what Enter does.
 func (m *Model) proceed() tea.Cmd {
-	switch m.page {
-	case welcomePage, chapterPage:
+	if m.startsCourse() {
 		m.page = chapterPage
+	}
+	switch m.page {
+	case chapterPage:
 		if m.item.ID() != m.progress.Position() || m.progress.Step() == 0 { // otherwise keep the step
 			m.savePosition(m.item)
 		}
@@ -237,9 +256,6 @@ func (m *Model) proceed() tea.Cmd {
 	}
 	return nil
 }
-
-// isHome reports whether the page is the one on which the program starts.
-func (m *Model) isHome() bool { return m.page == mapPage || m.page == welcomePage }
 
 func (m *Model) showMap() { m.page, m.item = mapPage, m.resume() }
 
@@ -278,7 +294,11 @@ func (m *Model) move(delta int) { m.selectRow(m.row() + delta) }
 
 // choose opens a chapter of the map. In a chapter, it selects an item, or starts it if it is already selected.
 func (m *Model) choose(row int) tea.Cmd {
-	starts := m.page == mapPage || row == m.row()
+	if m.page == mapPage {
+		m.OpenChapter(row + 1)
+		return nil
+	}
+	starts := row == m.row()
 	m.selectRow(row)
 	if starts {
 		return m.proceed()

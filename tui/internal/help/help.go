@@ -9,6 +9,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/look"
@@ -44,13 +46,11 @@ func (s *Sheet) Update(msg tea.Msg) bool {
 			return true
 		}
 	case tea.MouseMsg:
-		s.box.Scroll(wheelKeys[msg.Button])
+		s.box.Scroll(click.WheelKey(msg))
 		return s.isOpen
 	}
 	return false
 }
-
-var wheelKeys = map[tea.MouseButton]string{tea.MouseButtonWheelUp: "up", tea.MouseButtonWheelDown: "down"}
 
 // Over returns the lines of a screen that is w cells wide, with the sheet over them if it is open. text renders the
 // screen's own help in lines of at most the given width; the keys that every screen has follow it.
@@ -62,7 +62,7 @@ func (s *Sheet) Over(l *look.Look, screen []string, w int, text func(w int) []st
 	bar := keybar.Draw(l, w, look.KeyHint{Key: "↑/↓", Label: messages.T("key.scroll")}, keybar.Back())
 	last := len(screen) - 1
 	if len(screen) < minHeight {
-		return append(screen[:last:last], bar)
+		return append(click.Disable(screen[:last]), bar)
 	}
 	inner := max(1, min(w-4, maxWidth))
 	lines := text(inner)
@@ -73,7 +73,7 @@ func (s *Sheet) Over(l *look.Look, screen []string, w int, text func(w int) []st
 	lines = append(lines, Table(l, messages.T("help.common"), inner)...)
 	body := screen[1:last]
 	box := s.box.View(l, messages.T("help.title"), lines, w, len(body))
-	return slices.Concat(screen[:1], look.Overlay(body, box, w), []string{bar})
+	return slices.Concat(screen[:1], chrome.CoverMiddle(l, body, box, w), []string{bar})
 }
 
 // Table renders a list of keys in lines of at most w cells. Each line of text has keys, two or more spaces, and what

@@ -1,7 +1,7 @@
 // Package keybar lays out the last line of a screen, which names its keys. Whatever else happens, that line stays visible
 // and names a key that leaves.
 //
-// A bar is a line of hints, separated by two or more spaces. Each hint starts with its key, and may be styled.
+// A bar is a line of hints, separated by two or more spaces. Each hint starts with its key, and is a click target.
 package keybar
 
 import (
@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 )
 
@@ -32,17 +33,13 @@ func Language(l *look.Look) look.KeyHint {
 	return look.KeyHint{Key: "f2", Label: name}
 }
 
-// Draw returns a bar of w cells. If the hints do not fit, it drops some as [Fit] does.
+// Draw returns a bar of w cells. If the hints do not fit, it drops some as [Fit] does. A leading hint for Enter is the
+// screen's button.
 func Draw(l *look.Look, w int, hints ...look.KeyHint) string {
-	drawn := make([]string, len(hints))
-	for i, hint := range hints {
-		drawn[i] = draw(l, hint)
+	if len(hints) > 0 && hints[0].Key == "enter" && l.Styled() {
+		return Fit(l, button(l, hints[0])+"  "+Join(l, hints[1:]...), w)
 	}
-	return Fit(l, " "+strings.Join(drawn, "  "), w)
-}
-
-func draw(l *look.Look, h look.KeyHint) string {
-	return l.Paint(look.Key, l.Transliterate(h.Key)) + " " + l.Paint(look.Faint, h.Label)
+	return Fit(l, " "+Join(l, hints...), w)
 }
 
 // Append adds a hint to a bar of w cells, unless the bar already names its key.
@@ -51,7 +48,7 @@ func Append(l *look.Look, bar string, hint look.KeyHint, w int) string {
 	if slices.ContainsFunc(hints, func(h string) bool { return keyOf(h) == hint.Key }) {
 		return bar
 	}
-	return Fit(l, strings.Join(hints, "")+"  "+draw(l, hint), w)
+	return Fit(l, strings.Join(hints, "")+"  "+Hint(l, hint), w)
 }
 
 // Fit makes a bar exactly w cells wide. It drops the last of the least essential hints until the rest fit.
@@ -102,7 +99,7 @@ func join(hints []string) string {
 	bar := strings.Join(hints, "")
 	plain := ansi.Strip(bar)
 	spaces := len(plain) - len(strings.TrimLeft(plain, " "))
-	return " " + strings.Replace(bar, " ", "", spaces)
+	return strings.Replace(bar, " ", "", max(0, spaces-1))
 }
 
 func keyOf(hint string) string {
@@ -119,11 +116,13 @@ func WithNotice(l *look.Look, lines []string, notice string, w int) []string {
 	rows := NoticeRows(l, notice, w, len(lines))
 	bar := len(lines) - 1
 	visible, covered := slices.Clone(lines[:bar-len(rows)]), lines[bar-len(rows):bar]
-	isBorder := func(line string) bool {
-		return strings.HasPrefix(ansi.Strip(line), l.Signs.BottomLeft+l.Signs.Horizontal)
-	}
+	isBorder := func(line string) bool { return chrome.IsBottomBorder(l, line) }
 	if i := slices.IndexFunc(covered, isBorder); i >= 0 && len(visible) > 0 {
-		visible[len(visible)-1] = covered[i]
+		last := len(visible) - 1
+		visible[last] = covered[i]
+		if last > 0 && isBorder(visible[last-1]) { // only the top border of the box was left
+			visible[last] = l.Fit("", w)
+		}
 	}
 	return slices.Concat(visible, rows, lines[bar:])
 }
@@ -138,14 +137,14 @@ func NoticeRows(l *look.Look, notice string, w, h int) []string {
 }
 
 // Plain renders a screen that has only a text and a key bar, as when the window is too small for anything else.
-func Plain(l *look.Look, text, bar string, w, h int) []string {
+func Plain(l *look.Look, text string, hints []look.KeyHint, w, h int) []string {
 	if h == 0 {
 		return nil
 	}
-	return append(l.FitAll(look.Wrap(text, w), w, h-1), Fit(l, bar, w))
+	return append(l.FitAll(look.Wrap(text, w), w, h-1), Draw(l, w, hints...))
 }
 
 // TooSmall renders a screen that says which window it needs, and how to leave.
 func TooSmall(l *look.Look, text string, w, h int) []string {
-	return Plain(l, text, Draw(l, w, Back()), w, h)
+	return Plain(l, text, []look.KeyHint{Back()}, w, h)
 }

@@ -31,9 +31,9 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 	case tea.KeyDown, tea.KeyCtrlN:
 		m.moveInHistory(1)
 	case tea.KeyPgUp:
-		m.scrollBy(m.h / 2)
+		m.scrollBy(m.pageHeight)
 	case tea.KeyPgDown:
-		m.scrollBy(-m.h / 2)
+		m.scrollBy(-m.pageHeight)
 	case tea.KeyCtrlO:
 		m.printLimits()
 	case tea.KeyCtrlC:
@@ -95,6 +95,11 @@ func (m *Model) setLine(line string) { m.input.Set(line, "") }
 func (m *Model) submit() tea.Cmd {
 	line := m.input.String()
 	m.setLine("")
+	return m.run(line)
+}
+
+// run queues a line, and leaves the prompt as it is.
+func (m *Model) run(line string) tea.Cmd {
 	m.scroll, m.recall = 0, len(m.history)
 	switch word := strings.TrimSpace(line); {
 	case m.Item != nil && (word == "next" || word == "" && m.progress.Solved):

@@ -16,6 +16,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
@@ -62,6 +63,7 @@ type Model struct {
 	leaving bool // the user has been asked whether to leave, and the same key again closes the screen
 
 	output     []paragraph
+	pageHeight int // number of lines by which PgUp scrolls, so that none is skipped
 	scroll     int // number of output lines below the visible ones
 	introduced int // number of paragraphs of the introduction, with which the output starts
 	reveal     int // number of latest paragraphs whose start the next View scrolls to
@@ -168,6 +170,9 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return m.handleKey(msg)
 	case tea.MouseMsg:
 		m.scrollBy(map[tea.MouseButton]int{tea.MouseButtonWheelUp: 3, tea.MouseButtonWheelDown: -3}[msg.Button])
+	case click.Hit: // the key bar names a command
+		m.notice, m.leaving = "", false
+		return m.run(msg.List)
 	case i18n.LanguageChanged:
 		return m.retranslate()
 	case jobDone:
@@ -246,7 +251,7 @@ func (m *Model) finishJob(done jobDone) tea.Cmd {
 			return send(Quit{})
 		}
 		if link := told.ShellLink(entry); link != "" {
-			copyLink, m.notice = send(player.Link(link)), messages.T("copied")
+			copyLink = send(player.Link(link))
 		}
 	}
 	switch {

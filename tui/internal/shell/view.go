@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/limits"
 	"lockstep/mistake"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
@@ -88,27 +89,42 @@ func (m *Model) lines() []string {
 		m.scene.HideTimers()
 	}
 	top := append([]string{m.header()}, m.goalLines()...)
-	var notice []string
-	if m.notice != "" {
-		notice = look.Indent(l.Wrap(look.Fresh, m.notice, m.w-2))
-	}
-	h, right := m.h-len(top)-2, min(m.w/2, maxTopologyWidth)
+	h, right := m.h-len(top)-1, min(m.w/2, maxTopologyWidth)
 	if m.task != nil && m.w < minSplitWidth { // the picture goes above the output, without its blank lines
-		picture := topology.Draw(m.scene, l, m.w, h/2+2, nil).Lines()
+		picture := topology.Draw(m.scene, l, m.w, h/2+1, nil).Lines()
 		picture = slices.DeleteFunc(picture, func(line string) bool { return strings.TrimSpace(line) == "" })
 		top = append(top, picture...)
 		h, right = h-len(picture), 0
 	}
-	h = max(2, h-len(notice))
-	output, title := m.outputLines(m.w-right-2, h-2), messages.T("output")
-	if m.scroll > 0 {
-		title = l.Transliterate(messages.N("output.scrolled", m.scroll))
+	body := look.Beside(m.console(m.w-right, h), topology.Draw(m.scene, l, right, h, nil).Lines())
+	return l.FitAll(slices.Concat(top, body, []string{m.footer()}), m.w, m.h)
+}
+
+// LinesBelowPrompt is the number of lines that follow the prompt: the border of its box, and the key bar.
+const LinesBelowPrompt = 2
+
+// console renders the box with the output, any notice and the prompt. Its borders name the keys that show hidden output.
+func (m *Model) console(w, h int) []string {
+	const frame, inset = 2, 4
+	l := m.look
+	notice := l.Wrap(look.Fresh, m.notice, w-inset)
+	if m.notice == "" {
+		notice = nil
 	}
-	body := look.Beside(l.Box(title, output, m.w-right, h, true),
-		l.Box(messages.T("tree"), topology.Draw(m.scene, l, max(0, right-2), h-2, nil).Lines(), right, h, false))
-	prompt := " " + l.Paint(look.Key, told.ShellPrompt) + m.input.View(l, m.w-len(told.ShellPrompt)-2)
-	bottom := append(notice, prompt, m.footer())
-	return l.FitAll(append(l.FitAll(append(top, body...), m.w, m.h-len(bottom)), bottom...), m.w, m.h)
+	notice = notice[:min(len(notice), h-frame-1)]
+	rows := h - frame - 1 - len(notice)
+	m.pageHeight = max(1, rows-1)
+	output, hasEarlier := m.outputLines(w-inset, rows)
+	title := messages.T("output")
+	if hasEarlier {
+		title += "  " + keybar.Hint(l, keyHint("pgup", "key.earlier"))
+	}
+	prompt := l.Paint(look.Focus, told.ShellPrompt) + m.input.View(l, w-inset-len(told.ShellPrompt))
+	box := l.Box(title, look.Indent(slices.Concat(l.FitAll(output, w-inset, rows), notice, []string{prompt})), w, h, true)
+	if m.scroll > 0 {
+		box = chrome.WithFooter(l, box, keybar.Hint(l, look.KeyHint{Key: "pgdn", Label: messages.N("key.later", m.scroll)}))
+	}
+	return box
 }
 
 func (m *Model) header() string {
@@ -119,32 +135,33 @@ func (m *Model) header() string {
 		status = messages.T("real")
 	}
 	if m.Item != nil {
-		title = m.look.Transliterate(m.Item.Heading())
+		title = m.Item.Heading()
 	}
-	return m.look.Fit(" "+m.look.Paint(look.Title, title), m.w-look.Width(status)-1) + m.look.Paint(look.Faint, status)
+	return chrome.Header(m.look, title, status, m.w)
 }
 
 // goalLines renders the task's goal and its current step, each in at most a fifth of the screen.
-func (m *Model) goalLines() (lines []string) {
+func (m *Model) goalLines() []string {
 	if m.task == nil {
 		return nil
 	}
-	sign, role := m.look.Signs.Point, look.Key
+	limit := func(lines []string) []string { return m.look.FitAll(lines, m.w, min(len(lines), m.h/5)) }
+	paragraph := func(role look.Role, text string) []string {
+		return limit(look.Indent(m.look.Wrap(role, m.look.Transliterate(text), m.w-2)))
+	}
+	goal, summary := paragraph(look.Title, i18n.Text(m.task.Goal)), m.task.Summary(m.progress)
 	if m.progress.Solved {
-		sign, role = m.look.Signs.Mend, look.Holder
+		return append(goal, limit(chrome.Band(m.look, summary, m.w))...)
 	}
-	for _, p := range []paragraph{{look.Normal, i18n.Text(m.task.Goal)}, {role, sign + " " + m.task.Summary(m.progress)}} {
-		wrapped := m.look.Wrap(p.role, p.text, m.w-2)
-		lines = append(lines, look.Indent(m.look.FitAll(wrapped, m.w-2, min(len(wrapped), m.h/5)))...)
-	}
-	return lines
+	return append(goal, paragraph(look.Voice, m.look.Signs.Point+" "+summary)...)
 }
 
-// outputLines returns the visible part of the output. It wraps only the paragraphs from there to the end.
-func (m *Model) outputLines(w, h int) []string {
+// outputLines returns the visible part of the output, and whether more precedes it. It wraps only the paragraphs from there
+// to the end.
+func (m *Model) outputLines(w, h int) (visible []string, hasEarlier bool) {
 	var reversed []string
 	for _, p := range slices.Backward(m.output) {
-		if m.reveal == 0 && len(reversed) >= m.scroll+h {
+		if m.reveal == 0 && len(reversed) > m.scroll+h {
 			break
 		}
 		lines := m.look.Wrap(p.role, m.look.Transliterate(p.text), w)
@@ -156,14 +173,14 @@ func (m *Model) outputLines(w, h int) []string {
 		}
 	}
 	m.scroll = min(m.scroll, max(0, len(reversed)-h))
-	visible := reversed[m.scroll:min(len(reversed), m.scroll+h)]
+	visible = reversed[m.scroll:min(len(reversed), m.scroll+h)]
 	slices.Reverse(visible)
-	return visible
+	return visible, len(reversed) > m.scroll+h
 }
 
 // footer renders as many key hints as fit.
 func (m *Model) footer() string {
-	hints := []look.KeyHint{keyHint("help", "key.help"), keyHint("tab", "key.complete"), keyHint("↑/↓", "key.history"), keyHint("pgup", "key.scroll")}
+	hints := []look.KeyHint{keyHint("help", "key.help"), keyHint("tab", "key.complete"), keyHint("↑/↓", "key.history")}
 	if m.progress.Solved && limits.OfTask(m.task) != nil {
 		hints = slices.Insert(hints, 0, look.KeyHint{Key: "ctrl+o", Label: limits.Label()})
 	}

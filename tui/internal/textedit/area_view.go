@@ -12,6 +12,7 @@ import (
 // A viewport is the part of an [Area] that is on the screen.
 type viewport struct {
 	width, height int  // of the text in the latest view, in cells
+	gutter        int  // cells before the text, which show the number of the line
 	top           int  // index of the first visible row
 	cursorToTop   bool // the next view starts at the cursor's row
 
@@ -96,8 +97,19 @@ func (a *Area) moveByRows(delta int) {
 		a.goal = cells.Width(mistake.Visible(a.text[rows[current].start:a.cursor]))
 		a.hasGoal = true
 	}
-	target := rows[max(0, min(current+delta, len(rows)-1))]
-	for at, used := target.start, 0; at < target.end && used <= a.goal; {
+	a.moveIntoRow(rows[max(0, min(current+delta, len(rows)-1))], a.goal)
+}
+
+// MoveToCell moves the cursor as near as the text allows to column x of row y of the latest view.
+func (a *Area) MoveToCell(x, y int) {
+	rows := a.rows()
+	a.moveIntoRow(rows[min(a.top+y, len(rows)-1)], max(0, x-a.gutter))
+	a.hasGoal = false
+}
+
+// moveIntoRow puts the cursor on the character that covers a cell of the row, or else on the row's last.
+func (a *Area) moveIntoRow(target row, cell int) {
+	for at, used := target.start, 0; at < target.end && used <= cell; {
 		a.cursor = at
 		shown, size := a.characterAt(at)
 		at += size
@@ -112,7 +124,8 @@ func (a *Area) ScrollCursorToTop() { a.cursorToTop = true }
 func (a *Area) View(w, h int) []string {
 	const minDigits, minWidth = 3, 2 // a wide character must fit in a row
 	digits := max(minDigits, len(strconv.Itoa(1+strings.Count(a.text, "\n"))))
-	a.width = max(minWidth, w-digits-1)
+	a.gutter = digits + 1
+	a.width = max(minWidth, w-a.gutter)
 	a.height = max(1, h)
 
 	rows := a.rows()

@@ -24,22 +24,31 @@ const (
 // the edges run, are called the channel.
 type graph struct {
 	columns, clients, entries []rect
-	channel                   rect
+	entryRow, channel         rect
 	ports                     []int // x of each client's edge at the hub; nil if there is no hub
+	tight                     bool  // see graphStyle
 	hasNotes                  bool  // there is a line for notes below the clients
 }
 
-// drawGraph draws the scene as a graph, and reports whether it fits in r.
-func (p *Picture) drawGraph(r rect) bool {
-	needsNotes := p.needsNotes()
-	// Try each size from largest to smallest. A size lists the entry height, the client height and the minimum channel
-	// height.
-	for _, size := range [][3]int{{4, 4, 4}, {3, 3, 2}, {3, 2, 2}, {1, 2, 2}, {1, 1, 2}} {
+// A graphSize has the heights of the entries and of the clients, and the least height of the channel.
+type graphSize struct{ entry, client, channel int }
+
+// A graphStyle lists the sizes to try, from the largest.
+type graphStyle struct {
+	sizes []graphSize
+	tight bool // narrow columns keep their boxes, which may then touch
+}
+
+var paneStyle = graphStyle{sizes: []graphSize{{4, 4, 4}, {3, 3, 2}, {3, 2, 2}, {1, 2, 2}, {1, 1, 2}}}
+
+// drawGraph draws the scene as a graph of the first size that fits in r, and returns it. It returns nil if none fits.
+func (p *Picture) drawGraph(r rect, style graphStyle, needsNotes bool) *graph {
+	for _, size := range style.sizes {
 		var g *graph
 		var nets []*net
 		ok := true
 		for i := 0; ok && i < len(p.run); i++ { // the last scene is the one to draw
-			g = newGraph(p.run[i], r, size[0], size[1], size[2], needsNotes)
+			g = newGraph(p.run[i], r, size, style.tight, needsNotes)
 			if g == nil {
 				ok = false
 			} else {
@@ -57,19 +66,23 @@ func (p *Picture) drawGraph(r rect) bool {
 			p.drawClient(g, i)
 		}
 		p.drawWires(nets, g.channel)
-		return true
+		return g
 	}
-	return false
+	return nil
 }
 
 // needsNotes reports whether the clients need a line for notes. A lone scene reserves one for its successors.
 func (p *Picture) needsNotes() bool {
-	hasNote := func(c scene.Client) bool { return c.Note != "" || c.Expired || c.Session != nil && c.Session.Draining }
-	return len(p.run) == 1 || slices.ContainsFunc(p.run, func(s *scene.Scene) bool { return slices.ContainsFunc(s.Clients, hasNote) })
+	return len(p.run) == 1 || slices.ContainsFunc(p.run, hasNotes)
 }
 
-// newGraph lays out the scene in r with the given heights. It returns nil if the scene does not fit.
-func newGraph(s *scene.Scene, r rect, entryH, clientH, channelH int, needsNotes bool) *graph {
+func hasNotes(s *scene.Scene) bool {
+	return slices.ContainsFunc(s.Clients, func(c scene.Client) bool { return c.Note != "" || c.Expired || c.Session != nil && c.Session.Draining })
+}
+
+// newGraph lays out the scene in r at the given size. It returns nil if the scene does not fit.
+func newGraph(s *scene.Scene, r rect, size graphSize, tight, needsNotes bool) *graph {
+	entryH, clientH, channelH := size.entry, size.client, size.channel
 	n, sharedColumns, compact := len(s.Clients), 0, entryH == 1
 	if s.PrivateRows > 0 {
 		sharedColumns = s.SharedSlots // shared entries get columns of their own
@@ -85,14 +98,21 @@ func newGraph(s *scene.Scene, r rect, entryH, clientH, channelH int, needsNotes 
 	for _, c := range s.Clients {
 		nameWidth = max(nameWidth, look.Width(c.Name))
 	}
-	if column < max(boxColumnWidth, nameWidth+5) {
+	gap, minClientBox, minEntryBox := 1, max(boxColumnWidth, nameWidth+5), boxColumnWidth-3
+	if tight && min(column, slot) < minEntryBox+gap {
+		gap = 0
+	}
+	if tight {
+		minClientBox, minEntryBox = nameWidth+5, minColumnWidth+1
+	}
+	if column < minClientBox {
 		clientH = min(clientH, 2)
 	}
-	if slot < boxColumnWidth-3 {
+	if slot < minEntryBox {
 		entryH = 1
 	}
 	free := r.h - entryH - clientH
-	g := &graph{hasNotes: needsNotes && free > channelH}
+	g := &graph{tight: tight, hasNotes: needsNotes && free > channelH}
 	tooNarrow := column < max(minColumnWidth, nameWidth+3) || slot < minColumnWidth
 	if tooNarrow || free < channelH || needsNotes && !g.hasNotes && !compact {
 		return nil
@@ -102,10 +122,11 @@ func newGraph(s *scene.Scene, r rect, entryH, clientH, channelH int, needsNotes 
 	}
 	channelH = min(free, maxChannelHeight)
 	entries := rect{r.x, r.y + (free-channelH)/2, r.w, entryH}
+	g.entryRow = entries
 	g.channel = rect{r.x, entries.y + entryH, r.w, channelH}
 	for i := range n {
 		at := rect{r.x, g.channel.y + channelH, r.w, clientH}.column(sharedColumns+i, sharedColumns+n)
-		g.columns, g.clients = append(g.columns, at), append(g.clients, at.narrow(min(column-1, max(clientWidth, nameWidth+4))))
+		g.columns, g.clients = append(g.columns, at), append(g.clients, at.narrow(min(column-gap, max(clientWidth, nameWidth+4))))
 	}
 	for _, e := range s.Entries {
 		var at rect
@@ -120,7 +141,7 @@ func newGraph(s *scene.Scene, r rect, entryH, clientH, channelH int, needsNotes 
 			g.entries = append(g.entries, g.hub(entries))
 			continue
 		}
-		g.entries = append(g.entries, at.narrow(min(at.w-1, entryWidth)))
+		g.entries = append(g.entries, at.narrow(min(at.w-gap, entryWidth)))
 	}
 	return g
 }
@@ -190,11 +211,15 @@ func (p *Picture) drawClient(g *graph, i int) {
 	case scene.Crashed, scene.Completed, scene.Failed:
 		frame = dottedBorder
 	}
+	label := clientLabel(c, r.w-2)
+	if label == "" && g.tight { // it may replace the sides of the box
+		label = clientLabel(c, r.w)
+	}
 	switch r.h {
 	case 4:
-		p.box(r, frame, role, "", name, clientLabel(c, r.w-2), "")
+		p.box(r, frame, role, "", name, label, "")
 	case 3:
-		p.box(r, frame, role, "", name, clientLabel(c, r.w-2))
+		p.box(r, frame, role, "", name, label)
 	case 2:
 		p.centered(r, 1, clientLabel(c, r.w), role)
 		fallthrough

@@ -34,16 +34,13 @@ type Picture struct {
 	selected      *Target
 }
 
-const (
-	minFigureHeight = 5  // height needed for an entry, a bent edge and a labeled client
-	spaciousHeight  = 22 // minimum height for a two-line footer and boxes around the servers
-)
+const spaciousHeight = 22 // minimum height for a two-line footer and boxes around the servers
 
 // Draw draws s in h lines of w cells, and highlights selected unless it is nil. If the other scenes of the run are given,
 // it chooses a form that fits them all, so that nothing moves between them.
 func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scene.Scene) *Picture {
-	p := &Picture{canvas.New(l, w, h), w, h, s, append(slices.Clip(run), s), selected}
-	p.canvas.Strict = true
+	p := newPicture(s, l, w, h, run...)
+	p.selected = selected
 	if w < 8 || h == 0 {
 		return p
 	}
@@ -53,12 +50,12 @@ func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scen
 		top++
 	}
 	if len(s.Servers) > 1 || s.HasOnlyAccount() {
-		top += p.drawServers(rect{0, top, w, bottom - top - minFigureHeight - 1})
+		top += p.drawServers(rect{0, top, w, bottom - top - MinFigureHeight - 1})
 	}
 	footer := 0
 	if h >= spaciousHeight {
 		footer = 2
-	} else if spare := bottom - top - minFigureHeight; spare > 1 || spare == 1 && !p.needsNotes() {
+	} else if spare := bottom - top - MinFigureHeight; spare > 1 || spare == 1 && !p.needsNotes() {
 		footer = 1
 	}
 	bottom -= footer
@@ -71,7 +68,7 @@ func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scen
 	case s.Tree:
 		p.drawTree(figure)
 		legend = msg.T("legend.tree")
-	case len(s.Clients) > 0 && !p.drawGraph(figure):
+	case len(s.Clients) > 0 && p.drawGraph(figure, paneStyle, p.needsNotes()) == nil:
 		p.drawGrid(figure)
 		legend = msg.T("legend.dots")
 	}
@@ -111,7 +108,7 @@ func (p *Picture) drawCaption() int {
 	if s.Alarm {
 		role = look.Bad
 	}
-	reserved := min(ceilDiv(usualLength, w), 3, max(1, p.height-minFigureHeight-1))
+	reserved := min(ceilDiv(usualLength, w), 3, max(1, p.height-MinFigureHeight-1))
 	for _, other := range p.run {
 		if look.Width(other.Headline) > w {
 			reserved = max(reserved, min(len(look.Wrap(other.Headline, w)), p.height))

@@ -74,7 +74,7 @@ func checkWires(t *testing.T, s *scene.Scene) {
 	if s.SharedSlots > maxSharedColumns && s.PrivateRows > 0 {
 		return // drawn as a list
 	}
-	g := newGraph(s, rect{0, 0, 78, 11}, 1, 2, 2, true)
+	g := newGraph(s, rect{0, 0, 78, 11}, graphSize{1, 2, 2}, false, true)
 	if g == nil {
 		t.Fatalf("no room for a graph: %s", s.Text())
 	}

@@ -1,0 +1,80 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/uitest"
+)
+
+func TestHomePictureComesFromRuns(t *testing.T) {
+	d := startCourse(t, Options{})
+	d.expectText("The herd: a release wakes 3 clients The queue: a release wakes 1 client")
+	d.expectText("released waking waking waking released waking waiting waiting")
+}
+
+func TestHomeCreditsTheTranslation(t *testing.T) {
+	defer i18n.Use("zh")()
+	for _, window := range [][2]int{{60, 18}, {80, 24}, {120, 36}} {
+		d := startCourse(t, Options{})
+		d.send(size(window[0], window[1]))
+		d.expectText(i18n.Credit())
+	}
+}
+
+func TestShortcutsLeaveTheCourseUnstarted(t *testing.T) {
+	opts := freshHome(t)
+	opts.NoQuiz = true
+	d := startCourse(t, opts)
+	d.press("s", "The queue lock", "step 1/")
+	d.expectAfter(startButton, "G", "q")
+	d.press("c", "herd", "queue", "requests for n clients")
+	d.expectAfter(startButton, "G", "q")
+	d.press("enter", "Lose a deposit", "your move")
+}
+
+func TestShortcutToRealServersSaysWhatIsMissing(t *testing.T) {
+	var tried string
+	d := startCourse(t, Options{Real: func(_ context.Context, p *scenarios.Plan, _ func(string)) (*scenarios.Live, func(), error) {
+		tried = p.Scenario.Name()
+		return nil, nil, errors.New("ZooKeeper was not found. Run: apt install libzookeeper-java")
+	}})
+	d.press("r", "Cannot start real servers", "apt install libzookeeper-java")
+	if tried != "queue" {
+		t.Errorf("tried to run %q, want queue", tried)
+	}
+	d.press("esc", startButton)
+	startCourse(t, Options{}).press("r", "This program cannot start real servers")
+}
+
+// No terminal confirms a copy, so the notice says only that it was requested, and shows the text.
+func TestCopyShowsItsText(t *testing.T) {
+	d := startCourse(t, Options{})
+	d.expectAfter("", "enter", "1", "y")
+	d.expectText("asked the terminal to copy this")
+	d.expectText(d.copied)
+	d.expectAfter("", "q", "m", "s", "y")
+	d.expectText(d.copied)
+	if screen := uitest.Plain(d.View()); d.copied == "" || strings.Contains(screen, "Copied") {
+		t.Errorf("copied %q, with the screen:\n%s", d.copied, screen)
+	}
+}
+
+func TestHiddenTextNamesItsKey(t *testing.T) {
+	d := startAt(t, freshHome(t), "type.tree")
+	d.expectAfter("pgup earlier output", "stat /", "enter")
+	d.expectAfter("ZooKeeper stores small values", "pgup", "pgup")
+	d.expectText("pgdn")
+
+	d = startAt(t, freshHome(t), "fix.orphan")
+	d.expectAfter("↑/↓ more code", "ctrl+end", "#", "ctrl+s")
+
+	d = startCourse(t, Options{Chapter: 5})
+	d.send(size(60, 18))
+	d.expectAfter("pgdn scroll", "4")
+	d.press("pgdown", "czxid:", "pgup scroll")
+}

@@ -1,0 +1,106 @@
+package coursemap
+
+import (
+	"slices"
+
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
+	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/topology"
+	"lockstep/tui/look"
+)
+
+// A shortcut is a key of the home screen that leads past the course.
+type shortcut struct {
+	key     string
+	to      Shortcut
+	message string
+}
+
+var shortcuts = []shortcut{
+	{"s", StepThroughQueue, "course.shortcut.step"},
+	{"c", CompareWithHerd, "course.shortcut.compare"},
+	{"r", RunOnRealServers, "course.shortcut.real"},
+}
+
+func (s shortcut) label() string { return messages.T(s.message) }
+
+// drawHome draws the first screen. The picture gets the rows that the chapters and the shortcuts leave.
+func (s *sheet) drawHome() {
+	s.add(s.paragraph(look.Normal, messages.T("course.pitch"))...)
+	if s.hasNewItems() {
+		s.add(s.paragraph(look.Voice, course.AdditionsNotice())...)
+	}
+	menus := s.homeMenus()
+	s.addReleases(s.room() - len(menus))
+	s.add(menus...)
+	s.addGap(0)
+}
+
+// homeMenus renders the chapters and, beside or below them, the shortcuts.
+func (s *sheet) homeMenus() []string {
+	const chaptersWidth, minShortcutsWidth = 57, 23
+	if s.width < chaptersWidth+minShortcutsWidth {
+		rows := slices.Concat(s.shortcutRows(s.width - inset)...)
+		chapters := s.chaptersBox(s.item, s.width, true)
+		if len(chapters)+len(rows)+frame > s.room() {
+			return append(chapters, look.Indent(look.Indent(rows))...)
+		}
+		return append(chapters, s.box(messages.T("course.shortcuts"), rows, s.width, len(rows)+frame, false)...)
+	}
+	left := max(chaptersWidth, s.width/2)
+	entries := s.shortcutRows(s.width - left - inset)
+	rows := slices.Concat(entries...)
+	if len(rows) == len(entries) { // there is room for a blank row above each
+		rows = nil
+		for _, entry := range entries {
+			rows = append(rows, "", entry[0])
+		}
+	}
+	return look.Beside(s.chaptersBox(s.item, left, true), s.box(messages.T("course.shortcuts"), rows, s.width-left, chaptersHeight(), false))
+}
+
+// shortcutRows renders each shortcut in rows of at most w cells.
+func (s *sheet) shortcutRows(w int) (entries [][]string) {
+	for _, sc := range shortcuts {
+		var rows []string
+		lead := s.look.Paint(look.Focus, sc.key) + "  "
+		for _, line := range look.Wrap(sc.label(), w-look.Width(lead)) {
+			rows = append(rows, click.Key(s.look, sc.key, s.look.Fit(lead+line, w)))
+			lead = "   "
+		}
+		entries = append(entries, rows)
+	}
+	return entries
+}
+
+// addReleases adds a release of the herd beside one of the queue, if they fit in h rows.
+func (s *sheet) addReleases(h int) {
+	const maxFigureHeight, roomyHeight, margins = 15, 10, 4
+	if h < 1+topology.MinFigureHeight {
+		s.addGap(s.room() - h)
+		return
+	}
+	var gap []string
+	if h > roomyHeight {
+		gap = []string{""}
+	}
+	w, figureHeight := s.width/2, min(h-1-2*len(gap), maxFigureHeight)
+	var columns [][]string
+	for _, lesson := range []string{"herd", "queue"} {
+		release := releases()[lesson]
+		if release == nil {
+			return
+		}
+		figure := topology.Figure(release.scene, s.look, w-margins, figureHeight)
+		if figure == nil {
+			return
+		}
+		name := s.look.Paint(look.Title, i18n.WithLabel(messages.T("course.picture."+lesson), ""))
+		caption := name + messages.N("course.picture.wakes", release.woken)
+		lines := append(chrome.Centre([]string{caption}, look.Width(caption), w), chrome.Centre(figure, w-margins, w)...)
+		columns = append(columns, s.look.FitAll(lines, w, len(lines)))
+	}
+	s.add(slices.Concat(gap, look.Beside(columns...), gap)...)
+}
