@@ -42,7 +42,10 @@ type release struct {
 
 // releases returns the releases of the herd and the queue, by lesson.
 var releases = i18n.Cached(func() map[string]*release {
-	return map[string]*release{"herd": firstRelease("herd"), "queue": firstRelease("queue")}
+	herd := make(chan *release) // the program's first frame waits for both runs
+	go func() { herd <- firstRelease("herd") }()
+	queue := firstRelease("queue")
+	return map[string]*release{"herd": <-herd, "queue": queue}
 })
 
 func firstRelease(lesson string) *release {
