@@ -372,7 +372,7 @@ func (cn *conn) handleReply(m message, hdr zk.Header, body []byte) error {
 	cn.watches.HandleReply(pending.Req, hdr)
 	cn.applyReply(pending.Request, hdr, reply)
 	cn.world.flushEvents(hdr.Zxid)
-	if m.msg.Class == trace.Reply && cn.member.TakeDrop(cn.world.servers[cn.server].Node, fault.DropReply) {
+	if m.msg.Class == trace.Reply && cn.member.TakeReplyDrop(cn.world.servers[cn.server].Node, m.msg.Op) {
 		cn.recordLostDown(m)
 		cn.reset()
 		return nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
@@ -24,6 +25,9 @@ func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 		if kind.Timed() {
 			known = append(known, "by")
 		}
+		if kind == fault.DropReply {
+			known = append(known, "operation")
+		}
 		fields, _ = b.fields(n, "the "+kind.String()+" fault", known, "node")
 	}
 	if kind.Timed() && fields["by"] == nil {
@@ -35,12 +39,28 @@ func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 	if from := fields["from"]; from != nil {
 		f.Peer = b.peer(f, from)
 	}
+	if operation := fields["operation"]; operation != nil {
+		f.Operation = b.operation(operation)
+	}
 	minBy := time.Duration(0)
 	if !kind.Needs(fault.SetLatency) {
 		minBy = -expression.MaxDuration
 	}
 	b.duration(fields["by"], minBy, &f.By)
 	return f
+}
+
+// operation parses the operation whose reply a fault drops.
+func (b *binder) operation(n *yamltree.Node) string {
+	word, ok := b.word(n)
+	switch recipe := b.plan.Recipe; {
+	case !ok:
+	case recipe != nil && recipe.On != lock.ZooKeeper:
+		b.reportIfTaken(n, fmt.Sprintf("an operation, but the lock uses %v", recipe.On), "a lock that uses ZooKeeper")
+	case !slices.Contains(fault.Operations(), word):
+		b.reportUnknown(n, "operation", word, fault.Operations())
+	}
+	return word
 }
 
 // faultTarget parses the node that a fault applies to.

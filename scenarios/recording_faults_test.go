@@ -180,3 +180,50 @@ func mustDuration(t *testing.T, text string) any {
 	}
 	return d
 }
+
+// A drop that names an operation spares the replies before it, and survives being saved as a scenario.
+func TestDropReplyOfOperation(t *testing.T) {
+	const head = `processes: {c1: [run: each]}
+lock: |
+  def each(my):
+      attempt(sync)
+      attempt(create, "x", PERSISTENT)
+      attempt(exists, "x")
+      attempt(get, "x")
+      attempt(set, "x", "v")
+      attempt(children)
+      attempt(transaction().check("x", 1).commit)
+      attempt(delete, "x")
+`
+	lostReplies := func(r *Recording) (operations []string) {
+		c := r.Trace.Cursor()
+		for e, ok := c.Next(); ok; e, ok = c.Next() {
+			if e.Kind == trace.Lost && e.Msg.Class == trace.Reply {
+				operations = append(operations, e.Msg.Op.String())
+			}
+		}
+		return operations
+	}
+	for _, op := range fault.Operations() {
+		r := recordBody(t, head+"script: [drop reply: {node: c1, operation: "+op+"}, start: c1, until: c1 done]")
+		if got := lostReplies(r); !slices.Equal(got, []string{op}) {
+			t.Errorf("%s: lost the replies to %v", op, got)
+		}
+		var text bytes.Buffer
+		if err := r.Save(&text); err != nil || !strings.Contains(text.String(), "operation: "+op) {
+			t.Errorf("%s: saved as\n%s\nerror: %v", op, &text, err)
+		}
+	}
+	if got := lostReplies(recordBody(t, head+"script: [drop reply: c1, start: c1, until: c1 done]")); !slices.Equal(got, []string{"sync"}) {
+		t.Errorf("without an operation, lost the replies to %v", got)
+	}
+	for body, want := range map[string]string{
+		"lock: queue\nscript: [drop reply: {node: c1, operation: creat}]":    "did you mean",
+		"lock: redis\nscript: [drop reply: {node: c1, operation: set}]":      "but the lock uses Redis",
+		"lock: queue\nscript: [drop request: {node: c1, operation: create}]": `"operation"`,
+	} {
+		if _, err := bindText("processes: 1\n" + body); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: error %v, want %s", body, err, want)
+		}
+	}
+}

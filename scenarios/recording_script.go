@@ -99,6 +99,9 @@ func (w *scriptWriter) writeAction(s *Step) {
 		if f.Kind.Timed() {
 			fields = append(fields, yaml.MapItem{Key: "by", Value: expression.Format(f.By)})
 		}
+		if f.Operation != "" {
+			fields = append(fields, yaml.MapItem{Key: "operation", Value: f.Operation})
+		}
 		if len(fields) == 1 {
 			w.writeStep(f.Kind.String(), f.Node)
 		} else {

@@ -82,6 +82,8 @@ type savedFault struct {
 	Node string `json:"node"`
 	From string `json:"from,omitempty"`
 	By   string `json:"by,omitempty"`
+
+	Operation string `json:"operation,omitempty"`
 }
 
 type savedPick struct {
@@ -161,7 +163,7 @@ func toSavedMove(m Move) savedMove {
 	case m.Pick != nil:
 		return savedMove{At: m.At, Take: &savedPick{m.Pick.Node, m.Pick.From}}
 	}
-	f := &savedFault{Kind: m.Fault.Kind.String(), Node: m.Fault.Node, From: m.Fault.Peer}
+	f := &savedFault{Kind: m.Fault.Kind.String(), Node: m.Fault.Node, From: m.Fault.Peer, Operation: m.Fault.Operation}
 	if m.Fault.Kind.Timed() {
 		f.By = expression.Format(m.Fault.By)
 	}
@@ -332,7 +334,7 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 		return move, fmt.Errorf("unknown fault %q", m.Fault.Kind)
 	}
 	move.Lasting, move.Settles = m.Lasting, m.Settles
-	move.Fault = &fault.Fault{Kind: kind, Node: m.Fault.Node, Peer: m.Fault.From}
+	move.Fault = &fault.Fault{Kind: kind, Node: m.Fault.Node, Peer: m.Fault.From, Operation: m.Fault.Operation}
 	if m.Fault.By != "" {
 		by, err := time.ParseDuration(m.Fault.By)
 		if err != nil {

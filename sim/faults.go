@@ -59,7 +59,7 @@ func (w *World) Inject(f fault.Fault) error {
 	if err != nil {
 		return err
 	}
-	e := trace.Event{At: w.now, Kind: trace.Fault, Node: node, Peer: trace.NoNode, Cause: -1, Fault: f.Kind, By: f.By}
+	e := trace.Event{At: w.now, Kind: trace.Fault, Node: node, Peer: trace.NoNode, Cause: -1, Fault: f.Kind, By: f.By, Text: f.Operation}
 	if len(peers) == 1 {
 		e.Peer = peers[0]
 	}
@@ -97,7 +97,10 @@ func (w *World) performFault(op fault.Capability, f fault.Fault, node trace.Node
 	case fault.LoseRequest:
 		w.forEachLink(node, peers, func(a, b trace.Node) { w.link(a, b).dropRequest = true })
 	case fault.LoseReply:
-		w.forEachLink(node, peers, func(a, b trace.Node) { w.link(a, b).dropReply = true })
+		w.forEachLink(node, peers, func(a, b trace.Node) {
+			l := w.link(a, b)
+			l.dropReply, l.replyTo = true, f.Operation
+		})
 	case fault.Reset:
 		w.forEachLink(node, peers, func(a, b trace.Node) {
 			if w.connection(a, b) != 0 {

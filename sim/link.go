@@ -8,6 +8,7 @@ type link struct {
 	state       trace.Link
 	dropRequest bool          // the next request is lost and breaks the connection
 	dropReply   bool          // the next reply is lost and breaks the connection
+	replyTo     string        // limits dropReply to one operation, unless it is ""
 	lastArrival [2]trace.Time // latest arrival scheduled at each end, lower-numbered node first
 	heldItems   []item        // messages held by a partition, which arrive after it heals, as with TCP
 }
@@ -21,7 +22,8 @@ func (w *World) triggersDrop(it *item, l *link) bool {
 	} else if it.tag.Class != trace.Request {
 		return false
 	}
-	if !*flag(l) {
+	isOtherReply := it.tag.Class == trace.Reply && l.replyTo != "" && l.replyTo != it.tag.Op.String()
+	if !*flag(l) || isOtherReply {
 		return false
 	}
 	for key, l := range w.links {

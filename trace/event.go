@@ -350,7 +350,7 @@ type WorkInfo struct {
 }
 
 // An Event is one entry of a trace. Its details are stored in typed fields. Text is for display only, and program logic
-// must not depend on it.
+// must not depend on it. The exception is the operation of a fault, which [Trace.FaultOf] returns.
 type Event struct {
 	N        int // index in the trace
 	At       Time

@@ -45,8 +45,9 @@ type jsonMsg struct {
 }
 
 type jsonFault struct {
-	Kind     string `json:"what"`
-	AmountNS int64  `json:"by_ns,omitempty"`
+	Kind      string `json:"what"`
+	AmountNS  int64  `json:"by_ns,omitempty"`
+	Operation string `json:"operation,omitempty"`
 }
 
 type jsonWork struct {
@@ -87,7 +88,7 @@ func (t *Trace) jsonEvent(e *Event) jsonEvent {
 	case e.Kind.HasMsg():
 		j.Msg = t.jsonMsg(&e.Msg)
 	case e.Kind == Fault:
-		j.Fault = &jsonFault{e.Fault.String(), int64(e.By)}
+		j.Fault = &jsonFault{e.Fault.String(), int64(e.By), e.Text}
 	case e.Kind == Work:
 		w := e.Work
 		j.Work = &jsonWork{w.What.String(), "", "", w.Count, w.Of, w.Number, w.Path}

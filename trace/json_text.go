@@ -35,12 +35,12 @@ var noticeText = map[Op]string{Create: "Created", Delete: "Deleted", Set: "DataC
 
 func (t *Trace) eventText(e *Event) string {
 	switch {
-	case e.Text != "":
+	case e.Text != "" && e.Kind != Fault:
 		return e.Text
 	case e.Kind == SessionUpdate:
 		return e.proc().View.String()
 	case e.Kind == Fault:
-		f := fault.Fault{Kind: e.Fault, Node: t.Name(e.Node), By: e.By}
+		f := fault.Fault{Kind: e.Fault, Node: t.Name(e.Node), By: e.By, Operation: e.Text}
 		if !t.isOnlyServer(e.Peer) {
 			f.Peer = t.Name(e.Peer)
 		}

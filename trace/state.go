@@ -113,7 +113,7 @@ func (t *Trace) LockOf(name string) string {
 // FaultOf returns the fault that e records, in the form that a script uses. The peer is included only if the run has
 // several servers.
 func (t *Trace) FaultOf(e *Event) fault.Fault {
-	f := fault.Fault{Kind: e.Fault, Node: t.Name(e.Node), By: e.By}
+	f := fault.Fault{Kind: e.Fault, Node: t.Name(e.Node), By: e.By, Operation: e.Text}
 	servers := 0
 	for _, info := range t.Nodes {
 		if info.Role == Server {

@@ -11,7 +11,7 @@ import (
 
 // fault reports an injected fault or repair, in the circumstances of its time, and what follows from it.
 func (s *scanner) fault(e *trace.Event) {
-	f := Fact{Variant: faultName(e), Span: e.By, Nodes: s.linkedPeers(e)}
+	f := Fact{Variant: faultName(e), Span: e.By, Text: s.operationOf(e), Nodes: s.linkedPeers(e)}
 	var kind *Kind
 	switch {
 	case e.Fault == fault.Heal && !s.wasPartitioned(e):
@@ -45,6 +45,8 @@ func (s *scanner) faultKind(e *trace.Event, peers []trace.Node) *Kind {
 	affectsLinks := e.Fault == fault.Cut || e.Fault == fault.Delay
 	onSomeLinks := affectsLinks && len(peers) > 0
 	switch {
+	case s.operationOf(e) != "":
+		return OperationFault
 	case onSomeLinks || s.namesPeer(e):
 		return LinkFault
 	case s.isServer(e.Node) && s.keys != nil:
@@ -63,6 +65,9 @@ func (s *scanner) faultKind(e *trace.Event, peers []trace.Node) *Kind {
 	}
 	return ClientFault
 }
+
+// operationOf returns the operation to which a fault is limited, or "".
+func (s *scanner) operationOf(e *trace.Event) string { return s.cursor.Trace().FaultOf(e).Operation }
 
 // namesPeer reports whether a fault has a peer that is worth naming. A client's only server goes without saying.
 func (s *scanner) namesPeer(e *trace.Event) bool {

@@ -64,6 +64,7 @@ var (
 	FaultWithoutLock  = ClientFault.single("fault.*.free")
 	NothingToHeal     = ClientFault.single("fault.*.needless")
 	FaultOutOfSession = ClientFault.single("fault.*.idle")
+	OperationFault    = ClientFault.single("fault.*.operation")
 	LinkFault         = ClientFault.single("fault.*.link")
 	ServerFault       = ClientFault.single("fault.*.server")
 	LeaderFault       = ServerFault.single("fault.*.leader")

@@ -215,6 +215,9 @@ func (s *Server) injectClientFault(f fault.Fault) (string, error) {
 	if f.Peer != "" {
 		return "", errors.New(noPeerMsg(f))
 	}
+	if f.Operation != "" {
+		return "", errors.New(msg.T("fault.operation", "fault", f))
+	}
 	sessions, err := s.Find(f.Node)
 	if err != nil {
 		return "", err

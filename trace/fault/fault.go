@@ -34,9 +34,18 @@ type Fault struct {
 	Node string        // name of the target
 	Peer string        // other end of the link, for link faults; "" means every server except the target
 	By   time.Duration // added one-way latency for Delay; offset for JumpClock
+
+	// Operation limits DropReply to the next request of one of the [Operations]. "" means the next request of any kind.
+	Operation string
 }
 
-// String returns the one-line form that [Read] parses, such as "cut c1 from zk" or "delay c1 by 50ms".
+// Operations returns the ZooKeeper operations to which a DropReply fault can be limited, by their names in a trace.
+func Operations() []string {
+	return []string{"create", "delete", "exists", "get", "set", "get_children", "sync", "multi"}
+}
+
+// String returns the one-line form that [Read] parses, such as "cut c1 from zk", "delay c1 by 50ms" or
+// "drop reply c1 for create".
 func (f Fault) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%v %s", f.Kind, f.Node)
@@ -45,6 +54,9 @@ func (f Fault) String() string {
 	}
 	if f.Kind.Timed() {
 		fmt.Fprintf(&b, " by %s", Duration(f.By))
+	}
+	if f.Operation != "" {
+		fmt.Fprintf(&b, " for %s", f.Operation)
 	}
 	return b.String()
 }
@@ -76,6 +88,13 @@ func Read(line string) (Fault, error) {
 				return f, fmt.Errorf("%s: missing or invalid duration (example: %s %s by 50ms)", line, word, node)
 			}
 			f.Node, f.By = node, d
+		}
+		if node, op, ok := cutLast(f.Node, " for "); ok && f.Kind == DropReply {
+			if slices.Contains(Operations(), op) {
+				f.Node, f.Operation = node, op
+			} else if isPath := strings.HasPrefix(node, "/"); !isPath { // a path may contain any word
+				return f, fmt.Errorf("%s: unknown operation %q; available operations: %s", line, op, strings.Join(Operations(), ", "))
+			}
 		}
 		if node, peer, ok := cutLast(f.Node, " from "); ok && f.Kind.OnLink() {
 			f.Node, f.Peer = node, peer

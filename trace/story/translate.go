@@ -17,7 +17,11 @@ func FaultName(f fault.Fault) string {
 	if f.Kind.Timed() {
 		key += ".timed"
 	}
-	return i18n.Display.T(key, "kind", FaultKind(f.Kind), "node", f.Node, "peer", f.Peer, "by", fault.Duration(f.By))
+	name := i18n.Display.T(key, "kind", FaultKind(f.Kind), "node", f.Node, "peer", f.Peer, "by", fault.Duration(f.By))
+	if f.Operation != "" {
+		return i18n.Display.T("fault.operation", "fault", name, "operation", f.Operation)
+	}
+	return name
 }
 
 // FaultKind names a kind of fault in the display language.

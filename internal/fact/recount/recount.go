@@ -91,10 +91,12 @@ func (r Run) fault(e *trace.Event) string {
 		return text.T("past.fault", args...)
 	}
 	key := "past.fault.unused"
+	operation := t.FaultOf(e).Operation
 	for n := e.N + 1; n < t.Len(); n++ {
 		lost := r.cursor.At(n)
 		involvesTarget := lost.Node == e.Node || lost.Peer == e.Node
-		if lost.Kind != trace.Lost || lost.Msg.Class != class || !involvesTarget {
+		isOtherOperation := operation != "" && operation != lost.Msg.Op.String()
+		if lost.Kind != trace.Lost || lost.Msg.Class != class || !involvesTarget || isOtherOperation {
 			continue
 		}
 		if isDropped(r.cursor, &lost) {

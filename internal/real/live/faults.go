@@ -77,27 +77,28 @@ func (w *World) inject(f fault.Fault) (err error) {
 	if err := cmp.Or(f.Kind.Check(state), w.service.CheckState(f.Kind, n)); err != nil {
 		return err
 	}
-	e := trace.Event{Kind: trace.Fault, Node: n.ID, Peer: trace.NoNode, Cause: -1, Fault: f.Kind, By: f.By}
+	e := trace.Event{Kind: trace.Fault, Node: n.ID, Peer: trace.NoNode, Cause: -1, Fault: f.Kind, By: f.By, Text: f.Operation}
 	if len(peers) == 1 {
 		e.Peer = peers[0].ID
 	}
 	n.LastFault = w.Add(e)
-	return f.Kind.Apply(func(op fault.Capability) error { return w.perform(op, f.By, n, peers) })
+	return f.Kind.Apply(func(op fault.Capability) error { return w.perform(op, f, n, peers) })
 }
 
 // perform carries out one operation of a fault on the node, its links and the service.
-func (w *World) perform(op fault.Capability, by time.Duration, n *Node, peers []*Node) (err error) {
-	if err := n.perform(op, by); err != nil {
+func (w *World) perform(op fault.Capability, f fault.Fault, n *Node, peers []*Node) (err error) {
+	if err := n.perform(op, f.By); err != nil {
 		return err
 	}
 	var before []netfault.Link
 	for _, peer := range peers {
 		l := *n.Link(peer)
 		before = append(before, l)
-		l.Apply(op, by)
+		l.Apply(op, f.By)
+		l.LimitDrop(f.Operation)
 		n.setLink(peer, l)
 	}
-	if err = w.service.Apply(op, by, n, peers); err != nil {
+	if err = w.service.Apply(op, f.By, n, peers); err != nil {
 		for i, peer := range peers {
 			n.setLink(peer, before[i])
 		}

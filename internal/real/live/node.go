@@ -51,6 +51,11 @@ func (n *Node) TakeDrop(server *Node, kind fault.Kind) bool {
 	return true
 }
 
+// TakeReplyDrop is like [Node.TakeDrop] for the reply to an operation, to which the fault may be limited.
+func (n *Node) TakeReplyDrop(server *Node, op trace.Op) bool {
+	return !n.Link(server).Spares(op.String()) && n.TakeDrop(server, fault.DropReply)
+}
+
 // UpdateState applies update to the node's state, and records any change in the trace.
 func (n *Node) UpdateState(update func(*trace.Proc)) {
 	before := n.state

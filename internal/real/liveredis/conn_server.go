@@ -10,7 +10,6 @@ import (
 	"lockstep/fakeredis"
 	"lockstep/redis"
 	"lockstep/trace"
-	"lockstep/trace/fault"
 )
 
 type result struct {
@@ -184,7 +183,7 @@ func (c *conn) forwardReply(r *request, res result, cause int) {
 	if woken && !c.down.closed {
 		c.client.MarkAwake()
 	}
-	if replyMsg.Class == trace.Reply && c.client.TakeDrop(s.Node, fault.DropReply) {
+	if replyMsg.Class == trace.Reply && c.client.TakeReplyDrop(s.Node, replyMsg.Op) {
 		c.reset(r.recvEvent)
 	}
 }

@@ -17,6 +17,7 @@ type Link struct {
 	Delay time.Duration // latency added in each direction
 
 	dropRequest, dropReply bool
+	replyTo                string // limits dropReply to one operation, unless it is ""
 }
 
 // Apply performs an operation on the link. It ignores operations that do not concern links. The delay is used only for
@@ -30,9 +31,19 @@ func (l *Link) Apply(op fault.Capability, delay time.Duration) {
 	case fault.LoseRequest:
 		l.dropRequest = true
 	case fault.LoseReply:
-		l.dropReply = true
+		l.dropReply, l.replyTo = true, ""
 	}
 }
+
+// LimitDrop limits a pending fault.DropReply to the reply to an operation. It has no effect for "".
+func (l *Link) LimitDrop(operation string) {
+	if operation != "" {
+		l.replyTo = operation
+	}
+}
+
+// Spares reports whether a pending fault.DropReply waits for the reply to another operation.
+func (l *Link) Spares(operation string) bool { return l.replyTo != "" && l.replyTo != operation }
 
 // TakeDrop reports whether a fault of the given kind is pending, and clears that fault. The kind must be
 // fault.DropRequest or fault.DropReply.

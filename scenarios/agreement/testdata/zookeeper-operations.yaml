@@ -4,6 +4,7 @@ goal: The built-ins return the same results in the simulator and on real servers
 processes:
   c1: [run: data, run: multi, run: watches, run: closing]
   c2: [run: connection]
+  c3: [run: losing]
 lock: |
   def same(got, want):
       if got != want:
@@ -47,6 +48,12 @@ lock: |
       delete("w")
       same((present.stat.version, wait(present).type, wait(siblings).type), (1, "DELETED", "CHILD"))
 
+  def losing(my):
+      sync()
+      same((exists("kept"), attempt(create, "kept", PERSISTENT)), (None, LOST))
+      same(surely(get, "kept"), "")
+      delete("kept")
+
   def closing(my):
       stop()
       same(state(), LOST)
@@ -73,6 +80,10 @@ script:
   - until: settled
   - expire: c2
   - until: c2 done
+  - drop reply: {node: c3, operation: create}
+  - start: c3
+  - until: c3 done
 expect:
   - c1.phase == 'done'
   - c2.phase == 'done'
+  - c3.phase == 'done'
