@@ -89,7 +89,7 @@ func TestValuesOfLines(t *testing.T) {
 		{`my.cycle = q`, "[1, [1, […]]]"},
 		{`d = {"k": [k for k in range(9)], 2: (sync, LOST)}`, `{"k": [0, 1, 2, 3, …], 2: (<function sync>, LOST)}`},
 		{`d["k"][len(q)] += pow(10, 400)`, "<large number>"},
-		{`s = "x" * 99999 + "-0000000012"`, `"xxxxxxxxxxxxxxxxxxxx…xxxxxxxxxxxxxx-0…12"`},
+		{`s = "x" * 99999 + "-0000000012"`, `xxxxxxxxxxxxxxxxxxxx…xxxxxxxxxxxxxxxx-12`},
 		{`delete(s[:3])`, "False"},
 	}
 	var code []string
@@ -131,5 +131,56 @@ func TestLogDoesNotReportACrashTwice(t *testing.T) {
 	}
 	if log := fmt.Sprint(board.Log(tr)); !strings.Contains(log, "crashes") || strings.Contains(log, "is lost") {
 		t.Errorf("got %s", log)
+	}
+}
+
+func TestZnodeNamesInValues(t *testing.T) {
+	rows := [][2]string{
+		{`name = create("lock-", EPHEMERAL_SEQUENTIAL)`, "lock-1"},
+		{`names = by_number(children(), "lock-")`, "[lock-0, lock-1]"},
+		{`names = sorted(names)`, `["lock-0000000000", "lock-0000000001"]`},
+		{`if name[-10:] < "1": pass`, `"0000000001" < "1" is True`},
+		{`w = watch(name)`, "<watch on lock-1>"},
+		{`w = watch("lock-%d" % 0)`, `<watch on missing "lock-0">`},
+		{`if name == "lock-1": pass`, `lock-1 == "lock-1" is False`},
+	}
+	var code []string
+	for _, row := range rows {
+		code = append(code, row[0])
+	}
+	b := boardOf(t, code...)
+	lines := b.Code(b.Breaking)
+	for i, row := range rows {
+		if got := strings.TrimPrefix(lines[i+1].Value, b.Suspect+": "); got != row[1] {
+			t.Errorf("%s: got %s, want %s", row[0], got, row[1])
+		}
+	}
+	if got := lines[len(rows)].Remark; !strings.Contains(got, `lock-1 is short for "lock-0000000001"`) {
+		t.Errorf("the comparison has the remark %q", got)
+	}
+	if got := b.Log[b.Breaking].Text; !strings.Contains(got, "that one is lock-0000000000") {
+		t.Errorf("the log does not tell the two names apart: %s", got)
+	}
+}
+
+func TestOnlyUncallableFunctionsAreNeverCalled(t *testing.T) {
+	const others = `pass
+def give_up(my):
+    cleanup(my)
+def cleanup(my):
+    pass
+def giveup(my):
+    helper()
+def helper():
+    pass`
+	b := boardOf(t, others)
+	var marked []string
+	for _, line := range b.Code(b.Breaking) {
+		if line.Skip == "never called" {
+			marked = append(marked, line.String())
+		}
+	}
+	if want := []string{"def giveup(my):", "def helper():"}; !slices.Equal(marked, want) {
+		t.Errorf("marked %q, want %q", marked, want)
 	}
 }

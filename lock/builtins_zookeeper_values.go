@@ -61,6 +61,7 @@ type watchValue struct {
 	stat   *statValue   // stat at the time the watch was set, or nil
 	event  zk.EventType // type of the event that fired; set when "wait" returns a znode watch
 	absent bool         // the znode does not exist, and the watch fires when it is created
+	znode  string       // its name for display, if the recipe reports values
 }
 
 // eventTypes maps event types to their names in kazoo's EventType.

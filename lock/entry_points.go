@@ -7,6 +7,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/internal/aside"
 	"lockstep/mistake"
 )
 
@@ -16,11 +17,14 @@ type entryPoint struct {
 	required bool
 }
 
-var entryPoints = []entryPoint{{"acquire", true}, {"release", true}, {"give_up", false}, {"start", false}, {"holds", false}, {"share", false}}
+var entryPoints = func() (points []entryPoint) {
+	for _, name := range aside.EntryPoints {
+		points = append(points, entryPoint{name: name, required: name == "acquire" || name == "release"})
+	}
+	return points
+}()
 
-func isEntryPoint(name string) bool {
-	return slices.ContainsFunc(entryPoints, func(p entryPoint) bool { return p.name == name })
-}
+func isEntryPoint(name string) bool { return slices.Contains(aside.EntryPoints, name) }
 
 // acceptsOneArgument reports whether a function can be called with one positional argument.
 func acceptsOneArgument(f *starlark.Function) bool {

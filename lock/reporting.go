@@ -74,11 +74,11 @@ var reportingHooks = starlark.StringDict{
 	}),
 	observe.Operand: reportingHook(observe.Operand, func(t *task, line *observe.Line, args starlark.Tuple) {
 		i, _ := starlark.AsInt32(args[0])
-		t.shownOperands[line][i] = shownOperand{args[1], show(args[1])}
+		t.shownOperands[line][i] = shownOperand{args[1], showOn(line, args[1])}
 	}),
 	observe.Item: reportingHook(observe.Item, func(t *task, line *observe.Line, args starlark.Tuple) {
 		sequence := t.shownOperands[line][0]
-		text := valueText.T("item", "sequence", sequence.text, "name", line.Variable, "value", show(args[0]))
+		text := valueText.T("item", "sequence", sequence.text, "name", line.Variable, "value", showOn(line, args[0]))
 		t.lock.reporter.set(line, text, remarkOnOmission(sequence.value))
 	}),
 	observe.End: reportingHook(observe.End, func(t *task, line *observe.Line, args starlark.Tuple) {
@@ -105,7 +105,7 @@ func describeLine(line *observe.Line, v starlark.Value, operands []shownOperand)
 	case line.Role == observe.Effect && is[*watchValue](v): // "wait" returns its own argument
 		return "", ""
 	case line.Role != observe.Test:
-		return show(v), remarkOnOmission(v)
+		return showOn(line, v), remarkOnOmission(v)
 	}
 	test, outcome := describeTerm(line.Test, operands), v.Truth().String()
 	switch {
@@ -146,7 +146,7 @@ func remarkOnTerm(t *observe.Term, operands []shownOperand) (remark string) {
 	case syntax.EQL, syntax.NEQ:
 		x, y := operands[t.Terms[0].Operand].value, operands[t.Terms[1].Operand].value
 		if is[starlark.String](x) && is[starlark.String](y) {
-			remark = cmp.Or(remarkOnPrefix(x, y), remarkOnPrefix(y, x))
+			remark = cmp.Or(remarkOnPrefix(x, y), remarkOnPrefix(y, x), remarkOnZeros(x, y), remarkOnZeros(y, x))
 		}
 	case syntax.IN, syntax.NOT_IN:
 		x, y := operands[t.Terms[0].Operand].value, operands[t.Terms[1].Operand].value

@@ -1,7 +1,7 @@
 package lock
 
 import (
-	"regexp"
+	"cmp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -9,7 +9,9 @@ import (
 	"go.starlark.net/starlark"
 
 	"lockstep/internal/i18n"
+	"lockstep/lock/internal/observe"
 	"lockstep/mistake"
+	"lockstep/zk"
 )
 
 // This file formats values for display beside the code. It cannot use their String methods, which have no limit, and of
@@ -24,12 +26,25 @@ const (
 	maxShownRunes = 40 // of a string or a number
 )
 
-// show returns a short description of v in the display language.
-func show(v starlark.Value) string { return showAt(v, 0) }
+// A display formats values. The zero value gives a sequential znode the short name that the log and the picture use.
+type display struct {
+	fullNames bool // the digits of sequence numbers matter
+}
 
-func showAt(v starlark.Value, depth int) string {
+// show returns a short description of v in the display language.
+func show(v starlark.Value) string { return display{}.show(v, 0) }
+
+// showOn is like show for a value of a line.
+func showOn(line *observe.Line, v starlark.Value) string {
+	return display{fullNames: line.ReadsDigits}.show(v, 0)
+}
+
+func (d display) show(v starlark.Value, depth int) string {
 	switch v := v.(type) {
 	case starlark.String:
+		if short, ok := shortName(string(v)); ok && !d.fullNames {
+			return mistake.Visible(abbreviate(short)) // without quotes, because it is not the string itself
+		}
 		return mistake.Visible(starlark.String(abbreviate(string(v))).String())
 	case starlark.Int:
 		if shallowSize(v) > 1 {
@@ -39,22 +54,19 @@ func showAt(v starlark.Value, depth int) string {
 	case starlark.NoneType, starlark.Bool, starlark.Float, lostReply, znodeMode, *clientVars, namedValue:
 		return v.String()
 	case *watchValue:
-		if v.absent {
-			return valueText.T("watch.missing")
-		}
-		return valueText.T("watch")
+		return showWatch(v)
 	case statValue:
 		return "<stat>"
 	case starlark.Callable:
 		return valueText.T("function", "name", abbreviate(v.Name()))
 	case *childNames:
-		return showChildren(v, depth)
+		return d.showChildren(v, depth)
 	case *starlark.List:
-		return "[" + showItems(v.Len(), depth, func(i int) string { return showAt(v.Index(i), depth+1) }) + "]"
+		return "[" + showItems(v.Len(), depth, func(i int) string { return d.show(v.Index(i), depth+1) }) + "]"
 	case starlark.Tuple:
-		return "(" + showItems(v.Len(), depth, func(i int) string { return showAt(v[i], depth+1) }) + ")"
+		return "(" + showItems(v.Len(), depth, func(i int) string { return d.show(v[i], depth+1) }) + ")"
 	case *starlark.Dict:
-		return showDict(v, depth)
+		return d.showDict(v, depth)
 	}
 	return "<" + v.Type() + ">"
 }
@@ -72,40 +84,55 @@ func showItems(n, depth int, item func(i int) string) string {
 	return strings.Join(items, ", ")
 }
 
-func showChildren(n *childNames, depth int) string {
+func (d display) showChildren(n *childNames, depth int) string {
 	switch {
 	case n.items != nil:
-		return showAt(n.items, depth)
+		return d.show(n.items, depth)
 	case n.stale:
 		return "[…]"
 	}
 	names := n.names()
-	return "[" + showItems(len(names), depth, func(i int) string { return show(starlark.String(names[i])) }) + "]"
+	return "[" + showItems(len(names), depth, func(i int) string { return d.show(starlark.String(names[i]), depth) }) + "]"
 }
 
-func showDict(d *starlark.Dict, depth int) string {
+func (d display) showDict(dict *starlark.Dict, depth int) string {
 	var entries []starlark.Tuple
-	for key, value := range d.Entries() {
+	for key, value := range dict.Entries() {
 		if len(entries) == maxShownItems {
 			break
 		}
 		entries = append(entries, starlark.Tuple{key, value})
 	}
-	return "{" + showItems(d.Len(), depth, func(i int) string {
-		return showAt(entries[i][0], depth+1) + ": " + showAt(entries[i][1], depth+1)
+	return "{" + showItems(dict.Len(), depth, func(i int) string {
+		return d.show(entries[i][0], depth+1) + ": " + d.show(entries[i][1], depth+1)
 	}) + "}"
 }
 
-var sequencePadding = regexp.MustCompile(`0{6,}(\d)`)
+func showWatch(w *watchValue) string {
+	switch {
+	case w.znode == "":
+		return valueText.T("watch")
+	case w.absent:
+		return valueText.T("watch.missing", "znode", w.znode)
+	}
+	return valueText.T("watch.znode", "znode", w.znode)
+}
 
-// abbreviate shortens the zeros of a sequence number within a name, and removes the middle of a long text.
+// shortName removes the leading zeros from the sequence number of a name. It reports false for any other text.
+func shortName(name string) (string, bool) {
+	number := zk.SequenceNumber(name)
+	prefix := strings.TrimSuffix(name, number)
+	if number == "" || prefix == "" {
+		return "", false
+	}
+	return prefix + cmp.Or(strings.TrimLeft(number, "0"), "0"), true
+}
+
+// abbreviate removes the middle of a long text.
 func abbreviate(text string) string {
 	const half = maxShownRunes / 2
 	if margin := maxShownRunes * utf8.UTFMax; len(text) > 2*margin { // the cost must not grow with the text
 		text = text[:margin] + text[len(text)-margin:]
-	}
-	if len(text) > sequenceDigits+2 && strings.Contains(text, "000000") {
-		text = sequencePadding.ReplaceAllString(text, "0…$1")
 	}
 	if runes := []rune(text); len(runes) > maxShownRunes {
 		return string(runes[:half]) + "…" + string(runes[len(runes)-half+1:])
@@ -130,6 +157,15 @@ func remarkOnOmission(v starlark.Value) string {
 func hasSequenceNumber(name string) bool {
 	digits := len(name) - len(strings.TrimRight(name, "0123456789"))
 	return digits >= sequenceDigits
+}
+
+// remarkOnZeros gives the full name of a znode that is compared with its short name. It returns "" otherwise.
+func remarkOnZeros(name, x starlark.Value) string {
+	full, _ := starlark.AsString(name)
+	if short, ok := shortName(full); ok && starlark.String(short) == x {
+		return valueText.T("zeros", "short", show(name), "full", display{fullNames: true}.show(name, 0))
+	}
+	return ""
 }
 
 // remarkOnPrefix explains why a name is not x, or not in the list x, if x has the name with a sequence number. It returns

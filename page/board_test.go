@@ -81,7 +81,7 @@ func TestBoardOfFailedAnswer(t *testing.T) {
 	b.submit(padding+unsortedLock, "failed")
 	b.awaitText(".headline", "✗ c1 and c2 both hold the lock")
 	expect(b, stageSigns, "✗○○○○")
-	expect(b, markedLine+".textContent.trim()", `queue = children()→ ["lock-0…1", "lock-0…0"]`)
+	expect(b, markedLine+".textContent.trim()", `queue = children()→ [lock-1, lock-0]`)
 	expect(b, `$("topology").checkVisibility() || $("why").checkVisibility()`, false)
 	b.awaitText(".holders", "c1 c2")
 	for _, size := range [][2]int64{{390, 844}, {1280, 800}, {1366, 650}} {

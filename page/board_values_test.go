@@ -27,12 +27,12 @@ func TestBoardShowsValues(t *testing.T) {
 	b.submit(code, "failed")
 	b.await(inEditor(".line-value.fresh") + `.includes("→ 0 == 0 is True")`)
 	expect(b, inEditor(".line-note"), "! note: this line discards its value, so it has no effect")
-	expect(b, inEditor(".cm-unused .line-value"), "(lines 10 to 12 never ran)|(never called)")
-	b.awaitText(".fields", `c2's valuesmy.place = "lock-0…1"my.text = "<img src=x>"`)
+	expect(b, inEditor(".cm-unused .line-value"), "(lines 10 to 12 never ran)")
+	b.awaitText(".fields", `c2's valuesmy.place = lock-1my.text = "<img src=x>"`)
 	expect(b, inEditor(".line-value")+`.includes("<img src=x>") && !editor.dom.querySelector("img[src]") && !document.querySelector("img")`, true)
 
 	b.do(chromedp.KeyEvent(kb.Home))
-	b.awaitText(".fields", `c1's valuesmy.place = "lock-0…0"`)
+	b.awaitText(".fields", `c1's valuesmy.place = lock-0`)
 	expect(b, inEditor(".line-value")+`.includes("0 == 0")`, false)
 
 	const isPressed = `document.querySelector(".tools [aria-keyshortcuts=v]").ariaPressed`
@@ -42,6 +42,37 @@ func TestBoardShowsValues(t *testing.T) {
 	b.click(".tools button", "Values")
 	expect(b, isPressed, "true")
 	b.awaitText(".fields", "c1's values")
+}
+
+func TestErrorAppearsUnderItsLine(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.navigate(serveSite(t, nil) + "own-lock.html?exercise")
+	b.await(`editor`)
+	b.edit(run(b, chromedp.Evaluate[string](editorText)), strings.Replace(unsortedLock, "children()", "childs()", 1))
+	b.await(inEditor(".cm-problem") + `.startsWith("✗ undefined: childs")`)
+	expect(b, `editor.dom.querySelector(".cm-problem").previousElementSibling.textContent.includes("childs()")`, true)
+	expect(b, `editor.hasFocus && editor.state.doc.lineAt(editor.state.selection.main.head).text.includes("childs()")`, true)
+	b.submit(unsortedLock, "failed")
+	expect(b, inEditor(".cm-problem"), "")
+	expect(b, `board.code.dataset.subject`, "→ c2's values")
+}
+
+func TestPassPlaysTheAnswer(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.navigate(serveSite(t, nil) + "own-lock.html?exercise")
+	b.submit(inlined(t, "queue-fair.star"), "passed")
+	b.awaitText(".verdict .replay", "A crash: c1's session expires after its crash")
+	b.awaitText(".log [aria-current]", "c2 acquires the lock")
+	b.click(".verdict button", "Next fault")
+	b.awaitText(".verdict .replay", "A timeout: c2 deletes")
+	b.click(".verdict button", "Next fault")
+	b.awaitText(".verdict .replay", "A lost reply: c1 loses the reply to create")
+
+	b.prefer("prefers-reduced-motion", "no-preference") // the replays now play by themselves
+	b.click(".verdict button", "Next fault")
+	b.await(`document.querySelector(".verdict .replay").textContent.includes("A lost reply") && board.move.text.includes("c1 acquires")`)
 }
 
 func TestRightAnswerShowsItsNotes(t *testing.T) {

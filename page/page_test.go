@@ -44,9 +44,14 @@ func TestSizeLimits(t *testing.T) {
 			t.Errorf("%s has %d bytes, want less than 750 kB", name, len(body))
 		}
 	}
-	sizes := map[string][2]int{"the page of herd": {herd.Len(), 260_000}, "the lessons, compressed": {site.Len(), 1_610_000},
-		"the shell, tasks and challenges, compressed": {activities.Len(), 225_000},
-		"the simulator, compressed":                   {simulator.Len(), 7_400_000}, "the database simulator, compressed": {database.Len(), 10_650_000}}
+	// Each limit has about a tenth to spare, so that only a large addition needs a decision.
+	sizes := map[string][2]int{
+		"the page of herd":                            {herd.Len(), 265_000},
+		"the lessons, compressed":                     {site.Len(), 1_800_000},
+		"the shell, tasks and challenges, compressed": {activities.Len(), 250_000},
+		"the simulator, compressed":                   {simulator.Len(), 8_200_000},
+		"the database simulator, compressed":          {database.Len(), 11_800_000},
+	}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
 		if size[0] == 0 {

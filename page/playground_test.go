@@ -198,7 +198,7 @@ func (b *browser) checkExercises(open func(string)) {
 			b.await(`run.link === lessonUI.loadAnswer(help.name).link`)
 		} else {
 			b.submit(a.Code, "failed")
-			expect(b, selectedEntry+`?.className.includes("breaking")`, true)
+			expect(b, `!!`+selectedEntry+` && !!document.querySelector(".log .breaking")`, true)
 		}
 		b.click("#actions button", "Close")
 		b.do(chromedp.KeyEvent(kb.End))

@@ -199,10 +199,20 @@ func (v visit) solve() {
 	v.runAnswer(strings.Replace(solution(v, v.item), "def release(my):\n", "def release(my):\n    return\n", 1), "failed")
 	v.await(uncovered(`document.querySelector(".headline")`))
 	v.inspect("failed")
+	v.runCode(strings.Replace(solution(v, v.item), "def release(my):\n", "def release(my):\n    misspelled()\n", 1))
+	v.await(inEditor(".cm-problem") + `.includes("misspelled")`)
+	v.inspect("error")
 	v.runAnswer(solution(v, v.item), "passed")
+	v.await(`document.querySelector(".verdict .replay") && document.querySelector(".verdict .continue")`)
 }
 
 func (v visit) runAnswer(code, want string) {
+	v.Helper()
+	v.runCode(code)
+	v.awaitVerdict(want)
+}
+
+func (v visit) runCode(code string) {
 	v.Helper()
 	if run(v.browser, chromedp.Evaluate[bool](`!editor.hasFocus`)) {
 		v.tap("#editor")
@@ -212,7 +222,6 @@ func (v visit) runAnswer(code, want string) {
 	v.insert(code)
 	v.await(fmt.Sprintf(`%s === %q`, editorText, code))
 	v.tap("#actions .primary")
-	v.awaitVerdict(want)
 	v.await(`location.hash === address() && !submitted`)
 }
 

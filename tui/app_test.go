@@ -15,6 +15,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
 )
@@ -35,7 +36,7 @@ func (d *driver) send(msg tea.Msg) {
 // runCmd runs a command as a Bubble Tea program would, but skips timers.
 func (d *driver) runCmd(cmd tea.Cmd) {
 	d.Helper()
-	if cmd == nil {
+	if cmd == nil || teatest.IsTimer(cmd) {
 		return
 	}
 	got := make(chan tea.Msg, 1)
@@ -45,7 +46,7 @@ func (d *driver) runCmd(cmd tea.Cmd) {
 	case tea.QuitMsg:
 		d.quit = true
 	case tea.BatchMsg:
-		for _, cmd := range slices.DeleteFunc(msg, isTimer) {
+		for _, cmd := range slices.DeleteFunc(msg, teatest.IsTimer) {
 			d.runCmd(cmd)
 		}
 	default:

@@ -10,7 +10,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"reflect"
 	"regexp"
 	"runtime"
 	"runtime/debug"
@@ -27,6 +26,7 @@ import (
 	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
 	"lockstep/tui/uitest"
@@ -198,7 +198,7 @@ func (s *session) update(msg tea.Msg) {
 		_, cmd = s.app.Update(msg)
 		view = s.app.View()
 	})
-	if cmd != nil && !isTimer(cmd) { // a timer by itself belongs to playback, and would take seconds
+	if cmd != nil && !teatest.IsTimer(cmd) { // a timer by itself belongs to playback, and would take seconds
 		s.pending = append(s.pending, cmd)
 	}
 	if s.app.Err() != nil {
@@ -208,10 +208,6 @@ func (s *session) update(msg tea.Msg) {
 		s.frame = uitest.Plain(view)
 		s.checkFrame(view)
 	}
-}
-
-func isTimer(cmd tea.Cmd) bool {
-	return strings.Contains(runtime.FuncForPC(reflect.ValueOf(cmd).Pointer()).Name(), ".Tick.func")
 }
 
 func (s *session) finishCommands() {
@@ -225,7 +221,7 @@ func (s *session) finishCommands() {
 		case tea.QuitMsg:
 			s.quit = true
 		case tea.BatchMsg:
-			s.pending = append(s.pending, slices.DeleteFunc(slices.Clone(msg), isTimer)...)
+			s.pending = append(s.pending, slices.DeleteFunc(slices.Clone(msg), teatest.IsTimer)...)
 		default:
 			s.update(msg)
 		}
@@ -244,7 +240,7 @@ func (s *session) showProgress() {
 			batch = tea.BatchMsg{func() tea.Msg { return msg }}
 		}
 		for _, cmd := range batch {
-			if isTimer(cmd) {
+			if teatest.IsTimer(cmd) {
 				s.update(cmd())
 			} else {
 				s.pending = append(s.pending, cmd)

@@ -15,6 +15,7 @@ type sentence struct {
 
 	awaitsReply  bool // it reports a request, and the outcome may replace it
 	reportsError bool // it gives the error with which a function fails or a client stops
+	isRoutine    bool // it reports nothing on which a lock depends
 }
 
 func newSentence(key string, args ...any) sentence {
@@ -24,6 +25,12 @@ func newSentence(key string, args ...any) sentence {
 // about returns s with additional data.
 func (s sentence) about(data ...string) sentence {
 	s.data = slices.Concat(s.data, data)
+	return s
+}
+
+// routine returns s as a sentence that reports nothing on which a lock depends.
+func (s sentence) routine() sentence {
+	s.isRoutine = true
 	return s
 }
 

@@ -11,11 +11,11 @@ var valueText = i18n.Area("values")
 // A Subject is the client whose values a move shows.
 type Subject struct {
 	Client string   `json:"client"`
-	Fields []string `json:"fields"` // of "my", as in `my.place = "lock-0…1"`
+	Fields []string `json:"fields"` // of "my", as in "my.place = lock-1"
 }
 
-// Subject returns the client that ran code last in a move, or else the one that the move is about. It returns nil if the
-// run has no values, or if no client has run code yet.
+// Subject returns the suspect if it takes part in a move, or else the client that ran code last in it, or else the one
+// that the move is about. It returns nil if the run has no values, or if no client has run code yet.
 func (r *Run) Subject(move int) *Subject {
 	own, _, ok := r.snapshotsAfter(move)
 	if !ok {
@@ -42,9 +42,15 @@ func (r *Run) snapshotsAfter(move int) (own snapshot, others []snapshot, ok bool
 	if len(all) == 0 {
 		return snapshot{}, nil, false
 	}
+	indexOf := func(client string) int {
+		return max(0, slices.IndexFunc(all, func(s snapshot) bool { return s.client == client }))
+	}
 	i := 0
-	if len(entry.Ran) == 0 { // a move of the server or an operator keeps the latest client
-		i = max(0, slices.IndexFunc(all, func(s snapshot) bool { return s.client == entry.Client }))
+	switch {
+	case entry.isBy(r.Suspect):
+		i = indexOf(r.Suspect)
+	case len(entry.Ran) == 0: // a move of the server or an operator keeps the latest client
+		i = indexOf(entry.Client)
 	}
 	own = all[i]
 	return own, slices.Delete(all, i, i+1), true
@@ -62,18 +68,23 @@ func (r *Run) addValues(lines []Line, move int) {
 		line := &lines[i]
 		function := r.marks.functionAt(line.Number)
 		runner := slices.IndexFunc(all, func(s snapshot) bool { return s.hasRun(function) })
-		if runner < 0 || all[runner].lines[line.Number].Value == "" {
+		if runner < 0 {
 			continue
 		}
 		v := all[runner].lines[line.Number]
-		line.Value, line.Remark, line.FollowsFault = v.Value, v.Remark, v.followsFault
+		line.Value, line.Remark, line.followsFault = v.Value, v.Remark, v.followsFault
 		switch {
+		case v.Value == "":
+			continue
 		case runner > 0:
-			line.Value = valueText.T("other-client", "who", v.Client, "value", v.Value)
 		case 0 < v.acquire && v.acquire < own.acquires:
 			line.Value = valueText.T("earlier", "value", v.Value)
 		default:
 			line.Fresh = v.move == r.entry(move).index
+		}
+		isBesideOther := slices.ContainsFunc(line.Clients, func(name string) bool { return name != v.Client })
+		if runner > 0 || isBesideOther {
+			line.Value = valueText.T("other-client", "who", v.Client, "value", line.Value)
 		}
 	}
 }

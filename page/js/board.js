@@ -3,6 +3,7 @@
 
 import { annotations } from "./annotations.js";
 import { button, html } from "./dom.js";
+import { ranked, spanOf } from "./focus.js";
 import { LivePicture } from "./picture.js";
 
 /** @import { Say } from "./dom.js" */
@@ -22,6 +23,7 @@ import { LivePicture } from "./picture.js";
  * @property {string[]} [notes]
  * @property {boolean} [unused]
  * @property {string} [skip]
+ * @property {number} [rank] the line's place among those that explain the move, the most important being 0
  */
 
 /**
@@ -31,6 +33,8 @@ import { LivePicture } from "./picture.js";
  * @property {string} text
  * @property {number} [line]
  * @property {boolean} [repeats]
+ * @property {boolean} [fault]
+ * @property {{move: number, lines?: number[]}[] | null} focus board.Part in Go, the most important first
  * @property {Record<number, string[]>} clients by index in the listing
  * @property {number} marked an index in the listing, or -1
  * @property {string[] | null} holders
@@ -41,7 +45,7 @@ import { LivePicture } from "./picture.js";
 
 /**
  * simulator.boardView in Go.
- * @typedef {{headline: string, cause?: string, listing: Line[], moves: Move[], breaking: number, picture: import("./picture.js").Picture}} Run
+ * @typedef {{headline: string, cause?: string, listing: Line[], moves: Move[], opening: number, breaking: number, picture: import("./picture.js").Picture}} Run
  */
 
 /**
@@ -70,6 +74,18 @@ export function reveal(element) {
   element.parentElement.scrollTop += inner.top - outer.top - Math.max(0, outer.height - inner.height) / 2;
 }
 
+/**
+ * Scrolls a list so that it shows as many of its children as fit, preferring the earlier ones of the argument.
+ * @param {HTMLElement} list
+ * @param {(Element | undefined)[]} children
+ */
+function revealAll(list, children) {
+  const outer = list.getBoundingClientRect();
+  const span = spanOf(children.flatMap(child => child?.getBoundingClientRect() ?? []), outer.height);
+  if (!span || (span.top >= outer.top && span.bottom <= outer.bottom)) return;
+  list.scrollTop += span.top - outer.top - Math.max(0, outer.height - (span.bottom - span.top)) / 2;
+}
+
 export class Board {
   verdict = html("div", { class: "verdict", role: "status", tabindex: 0 });
 
@@ -84,6 +100,9 @@ export class Board {
 
   /** @type {(lines: Line[]) => void} receives the listing after the selected move; it is empty if there is no run */
   onSelect = () => {};
+
+  /** Called when the user selects a move. */
+  onStep = () => {};
 
   showsValues = true;
 
@@ -125,12 +144,14 @@ export class Board {
     return this.#run?.moves[this.#selected];
   }
 
-  /** The listing after the selected move. */
+  /** @returns {Line[]} the listing after the selected move */
   get lines() {
     const { move } = this;
     if (!this.#run || !move) return [];
+    const focus = move.focus?.flatMap(part => part.lines?.[0] ?? []) ?? [];
     return this.#run.listing.map((line, i) => ({
       ...line,
+      rank: focus.includes(i) ? focus.indexOf(i) : undefined,
       ...(this.showsValues ? move.values?.[i] : { unused: false, skip: "" }),
       clients: move.clients[i] ?? null,
       marked: i === move.marked,
@@ -138,18 +159,26 @@ export class Board {
   }
 
   /**
-   * Opens a run on its breaking move. The run that is already open keeps its selection.
+   * Opens a run on its opening move, or on another. The run that is already open keeps its selection.
    * @param {Run | undefined} run
+   * @param {number} [first]
    */
-  show(run) {
+  show(run, first) {
     if (run !== this.#run) {
       this.#run = run;
-      this.#selected = run?.breaking ?? 0;
+      this.#selected = first ?? run?.opening ?? 0;
       this.#announcement.replaceChildren();
       this.#log.replaceChildren(...(run?.moves ?? []).map((move, i, all) => this.#entry(move, i, Boolean(move.repeats && !all[i - 1]?.repeats))));
     }
     this.element.classList.toggle("has-run", Boolean(run));
     this.#select(this.#selected);
+  }
+
+  /** Selects the next move, unless the opening move has been reached. It reports whether it did. */
+  advance() {
+    if (!this.#run || this.#selected >= this.#run.opening) return false;
+    this.#select(this.#selected + 1);
+    return true;
   }
 
   toggleValues() {
@@ -184,11 +213,12 @@ export class Board {
    * @param {number} index
    * @param {boolean} startsCycle
    */
-  #entry({ text, line, repeats }, index, startsCycle) {
+  #entry({ text, line, repeats, fault }, index, startsCycle) {
     const cycle = startsCycle ? html("em", {}, this.#say("board.cycle")) : "";
     const place = line ? html("small", {}, this.#say("board.line", { line })) : "";
     const item = html("li", { class: repeats ? "repeats" : "" }, cycle, html("b", {}, String(index + 1)), html("p", {}, html("span", {}, text), " ", place));
     item.classList.toggle("breaking", index === this.#run?.breaking);
+    item.classList.toggle("fault", Boolean(fault));
     item.addEventListener("click", () => this.#step(index));
     return item;
   }
@@ -198,6 +228,7 @@ export class Board {
    * @param {number} index
    */
   #step(index) {
+    this.onStep();
     this.#select(index);
     const position = { n: this.#selected + 1, of: this.#log.children.length, move: this.move?.text ?? "" };
     this.#announcement.textContent = `${this.#say("board.selected", position)} ${this.#holders.textContent}`;
@@ -222,13 +253,15 @@ export class Board {
     const subject = this.showsValues ? move?.subject : undefined;
     const fields = subject ? [html("small", {}, this.#say("board.subject", { who: subject.client })), ...subject.fields.map(text => html("code", {}, text))] : [];
     this.#fields.replaceChildren(...fields);
+    this.code.dataset.subject = subject ? this.#say("board.subject", { who: subject.client }) : "";
     this.#listing.replaceChildren(...listingRows(lines));
     this.onSelect(lines);
     this.#reveal();
   }
 
   #reveal() {
-    reveal(this.#log.children[this.#selected]);
-    reveal(this.#listing.querySelector(".marked") ?? this.#listing.querySelector(".at-fault, .current"));
+    const { lines } = this;
+    revealAll(this.#log, this.move?.focus?.map(part => this.#log.children[part.move]) ?? []);
+    revealAll(this.#listing, ranked(lines).map(line => this.#listing.children[lines.indexOf(line)]));
   }
 }

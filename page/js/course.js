@@ -1,6 +1,6 @@
 // The bar on the page of a course item: its place in the course, its introduction, and the button that leads on.
 
-import { html } from "./dom.js";
+import { button, html } from "./dom.js";
 import "./enter.js";
 import { canKeep, globals } from "./local.js";
 import { prefetch } from "./prefetch.js";
@@ -98,6 +98,11 @@ class Item {
   definitions(step) {
     const terms = [...this.#bar.querySelectorAll(`.terms > [data-step="${step}"]`)];
     return terms.length > 0 ? html("dl", { class: "terms" }, ...terms.map(term => term.cloneNode(true))) : "";
+  }
+
+  /** Returns another button that leads on, for a place where the learner is looking. */
+  onwardButton() {
+    return button(this.button.firstChild?.textContent?.trim() ?? "", () => this.button.click(), { class: "continue" });
   }
 
   /** Folds the introduction on a small screen. Pages call it once the learner has started. */

@@ -10,6 +10,7 @@ import { tags } from "@lezer/highlight";
 
 import { annotations } from "./annotations.js";
 import { html } from "./dom.js";
+import { ranked, spanOf } from "./focus.js";
 
 export { undo } from "@codemirror/commands";
 
@@ -47,6 +48,7 @@ const theme = EditorView.theme({
   ".line-value": { display: "inline-block", marginLeft: "2ch", textIndent: "0", color: "var(--faint)", overflowWrap: "anywhere" },
   ".line-value.fresh": { color: "var(--ink)", fontWeight: "600" },
   ".line-note": { display: "block", marginLeft: "-6ch", textIndent: "-2ch", color: "var(--waiter)", overflowWrap: "anywhere" },
+  ".cm-problem": { padding: ".1rem 6px", color: "var(--bad)", fontWeight: "600", whiteSpace: "pre-wrap", overflowWrap: "anywhere" },
   ".cm-tooltip": { background: "var(--raised)", borderColor: "var(--hair)", maxWidth: "30rem" },
   // The default underline is an image, which the page's content security policy forbids.
   ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--bad)", color: "var(--bad)" },
@@ -112,18 +114,59 @@ const boardMarks = [
 ];
 
 /**
- * Shows the clients' positions, the values and the line of the selected move. It scrolls to the first line with a note,
- * because that names the slip, or else to the move's line.
+ * Shows the clients' positions, the values and the line of the selected move. It scrolls to the lines that explain the
+ * move, as far as they fit.
  * @param {EditorView} view
  * @param {Line[]} listing
  */
 export function mark(view, listing) {
   const { doc } = view.state;
   const lines = listing.filter(({ number }) => number > 0 && number <= doc.lines);
-  const isNew = view.state.field(marks).length === 0; // later moves follow their own lines
-  const target = lines.find(line => isNew && line.notes) ?? lines.find(line => line.marked) ?? lines.find(line => line.clients);
-  const scroll = target ? [EditorView.scrollIntoView(doc.line(target.number).from, { yMargin: view.scrollDOM.clientHeight / 4 })] : [];
-  view.dispatch({ effects: [setMarks.of(lines), ...scroll] });
+  view.dispatch({ effects: setMarks.of(lines) });
+  view.requestMeasure({
+    key: setMarks, // only the latest move counts
+    read: () => spanOf(ranked(view.state.field(marks)).map(line => view.lineBlockAt(doc.line(line.number).from)), view.scrollDOM.clientHeight),
+    write(span) {
+      const { scrollTop, clientHeight } = view.scrollDOM;
+      if (!span || (span.top >= scrollTop && span.bottom <= scrollTop + clientHeight)) return;
+      view.scrollDOM.scrollTo({ top: (span.top + span.bottom - clientHeight) / 2 });
+    },
+  });
+}
+
+class Problem extends WidgetType {
+  /** @param {string} message */
+  constructor(message) {
+    super();
+    this.message = message;
+  }
+
+  toDOM() {
+    return html("div", { class: "cm-problem" }, `✗ ${this.message}`);
+  }
+}
+
+/** @type {import("@codemirror/state").StateEffectType<import("@codemirror/view").DecorationSet>} */
+const setProblem = StateEffect.define();
+
+/** The error of the latest run, under its line. It stays while the user corrects the code. */
+const problem = StateField.define({
+  create: () => Decoration.none,
+  update: (shown, { effects, changes }) => effects.find(effect => effect.is(setProblem))?.value ?? shown.map(changes),
+  provide: field => EditorView.decorations.from(field),
+});
+
+/**
+ * Shows an error under its line, and puts the cursor at it. Without an error, it removes the one that is shown.
+ * @param {EditorView} view
+ * @param {Diagnostic} [diagnostic]
+ */
+export function showError(view, diagnostic) {
+  if (!diagnostic) return view.dispatch({ effects: setProblem.of(Decoration.none) });
+  const { from } = locate(view.state, diagnostic);
+  const widget = Decoration.widget({ widget: new Problem(diagnostic.message), block: true, side: 1 }).range(view.state.doc.lineAt(from).to);
+  view.dispatch({ selection: { anchor: from }, effects: [setProblem.of(Decoration.set(widget)), EditorView.scrollIntoView(from, { y: "center" })] });
+  view.focus();
 }
 
 /**
@@ -187,6 +230,7 @@ export function openEditor(host, { text, opensAt, label, lint, onChange, onRun, 
     parent: host.attachShadow({ mode: "open" }),
     extensions: [
       boardMarks,
+      problem,
       lineNumbers(),
       highlightActiveLineGutter(),
       history(),

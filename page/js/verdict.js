@@ -24,8 +24,14 @@ import { button, html } from "./dom.js";
  * @property {{stages?: Stage[]}} guide
  * @property {string} source
  * @property {string} [typed]
+ * @property {import("./editor.js").Diagnostic} [problem] an error in the code that only a run has found
  * @property {import("./board.js").Run} [board]
  * @property {string} [link]
+ */
+
+/**
+ * simulator.replayView in Go.
+ * @typedef {{stage?: string, sentence: string, first: number, board: import("./board.js").Run}} Replay
  */
 
 /**
@@ -35,7 +41,12 @@ import { button, html } from "./dom.js";
  * @property {(link: string, step: number) => void} play
  * @property {(...content: HTMLElement[]) => void} dialog
  * @property {(lines: import("./board.js").Line[]) => void} mark
+ * @property {() => HTMLElement | undefined} onward returns the button that continues the course
  */
+
+/** The time for which a replay shows each move, and its last one, in milliseconds. */
+const perMove = 900;
+const perSentence = 4000;
 
 const looks = {
   passed: { sign: "✓", role: "holder" },
@@ -53,6 +64,8 @@ function stageList(stages) {
     html("li", { class: looks[result].role, title: text, "aria-label": text }, `${looks[result].sign} ${i + 1} `, html("span", {}, name)));
   return html("ol", { class: "stages" }, ...items);
 }
+
+const prefersStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 export class VerdictBoard extends Board {
   #say;
@@ -72,6 +85,14 @@ export class VerdictBoard extends Board {
 
   #showsNote = false;
 
+  /** @type {Replay[]} the runs that the lock of a pass survives */
+  #replays = [];
+
+  #replayIndex = 0;
+
+  /** @type {ReturnType<typeof setTimeout> | undefined} advances the replay */
+  #timer;
+
   /**
    * @param {Say} say
    * @param {Actions} actions
@@ -82,6 +103,11 @@ export class VerdictBoard extends Board {
     this.#actions = actions;
     /** @param {import("./board.js").Line[]} lines */
     this.onSelect = lines => actions.mark(this.outdated ? [] : lines);
+    this.onStep = () => clearTimeout(this.#timer);
+  }
+
+  get hasVerdict() {
+    return Boolean(this.#judged);
   }
 
   get outdated() {
@@ -125,7 +151,38 @@ export class VerdictBoard extends Board {
     this.#judged = verdict;
     this.#stages = verdict.guide.stages ?? [];
     this.#showsNote = false;
+    this.#replays = [];
     this.announce(undefined);
+  }
+
+  /**
+   * Plays the replays of a pass, if that is still the verdict.
+   * @param {Verdict} verdict
+   * @param {Replay[]} replays
+   */
+  showReplays(verdict, replays) {
+    if (verdict !== this.#judged || replays.length === 0) return;
+    this.#replays = replays;
+    this.#play(0);
+  }
+
+  /** The replay on the board, if any. */
+  get #replay() {
+    const isHidden = this.#notice || !this.#judged || this.#showsNote || this.outdated;
+    return isHidden ? undefined : this.#replays[this.#replayIndex];
+  }
+
+  /** @param {number} index */
+  #play(index) {
+    this.#replayIndex = index % this.#replays.length;
+    this.#render();
+    if (!prefersStill()) this.#timer = setTimeout(() => this.#tick(), perMove);
+  }
+
+  #tick() {
+    if (!this.#replay || this.element.hidden) return;
+    if (this.advance()) this.#timer = setTimeout(() => this.#tick(), perMove);
+    else if (this.#replayIndex + 1 < this.#replays.length) this.#timer = setTimeout(() => this.#play(this.#replayIndex + 1), perSentence);
   }
 
   /** @param {string} text the editor's new text */
@@ -155,7 +212,8 @@ export class VerdictBoard extends Board {
       e: () => this.#actions.edit(this.outdated ? undefined : this.#place),
       v: this.move?.subject && (() => this.#toggleValues()),
       d: details && (() => this.#actions.dialog(html("h2", {}, this.#say("board.details")), ...details.map(text => html("p", {}, text)))),
-      p: link ? () => this.#actions.play(link, this.move?.step ?? 1) : undefined,
+      n: this.#replay && this.#replays.length > 1 ? () => this.#play(this.#replayIndex + 1) : undefined,
+      p: link && !this.#replay ? () => this.#actions.play(link, this.move?.step ?? 1) : undefined,
     };
   }
 
@@ -184,16 +242,28 @@ export class VerdictBoard extends Board {
 
   #render() {
     const verdict = this.#notice ? undefined : this.#judged;
-    const run = verdict?.result !== "passed" || this.#showsNote ? verdict?.board : undefined;
-    const stages = this.#stages.length > 0 ? stageList(this.#stages) : "";
+    const replay = this.#replay;
+    const run = verdict?.result !== "passed" || this.#showsNote ? verdict?.board : replay?.board;
+    const stages = this.#stages.length > 0 && !replay ? stageList(this.#stages) : ""; // the headline says that all have passed
+    const hadFocus = this.verdict.contains(document.activeElement) || this.tools.contains(document.activeElement);
+    clearTimeout(this.#timer);
     const details = this.#tool("d", this.#say("board.details"));
     this.element.classList.toggle("outdated", Boolean(verdict) && this.outdated);
     this.element.classList.toggle("judged", Boolean(verdict));
     this.verdict.dataset.result = verdict?.result ?? "";
-    this.verdict.replaceChildren(...(verdict ? this.#describe(verdict, Boolean(run)) : [this.#notice ?? ""]), stages);
+    this.verdict.replaceChildren(...(verdict ? this.#describe(verdict, Boolean(run)) : [this.#notice ?? ""]), stages, ...this.#caption());
     if (verdict) this.verdict.append(html("p", { class: "choices" }, ...this.#offers(verdict), ...(run ? [] : [details])));
-    this.show(run);
+    this.show(run, prefersStill() ? undefined : replay?.first);
     this.tools.replaceChildren(...(run ? [this.#tool("e", this.#say("edit")), this.#valuesTool(), details, this.#tool("p", this.#say("board.player"))] : []));
+    if (hadFocus && replay) this.focus(); // the replay has replaced the focused button
+  }
+
+  #caption() {
+    const replay = this.#replay;
+    if (!replay) return [];
+    const place = { n: this.#replayIndex + 1, of: this.#replays.length, name: replay.stage ?? "" };
+    const lead = replay.stage ? this.#say("board.replay.stage", place) : this.#say("board.replay.lesson");
+    return [html("p", { class: "replay" }, html("span", { class: "faint" }, lead), " ", replay.sentence)];
   }
 
   /**
@@ -212,12 +282,15 @@ export class VerdictBoard extends Board {
 
   /** @param {Verdict} verdict */
   #offers({ result, board }) {
-    if (result !== "passed" || !board) return [];
+    if (result !== "passed") return [];
+    const onward = (!this.outdated && this.#actions.onward()) || "";
+    const next = this.#commands.n ? button(this.#say("board.replay.next"), this.#commands.n, { "aria-keyshortcuts": "n" }) : "";
+    if (!board) return [onward, next];
     const toggle = () => {
       this.#showsNote = !this.#showsNote;
       this.#render();
       this.focus();
     };
-    return [button(this.#showsNote ? this.#say("board.hide") : this.#say("board.show"), toggle)];
+    return [onward, next, button(this.#showsNote ? this.#say("board.hide") : this.#say("board.show"), toggle)];
   }
 }

@@ -2,14 +2,17 @@ package simulator
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"lockstep/check"
 	"lockstep/internal/board"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/internal/replay"
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
+	"lockstep/mistake"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -25,9 +28,10 @@ type verdictResponse struct {
 	Notes    []string        `json:"notes,omitempty"`
 	Warnings []string        `json:"warnings,omitempty"` // about the code, whatever the result
 	Details  []string        `json:"details,omitempty"`
-	Source   string          `json:"source"`           // the judged code, to which the board's line numbers refer
-	Solved   bool            `json:"solved,omitempty"` // the lock solves the exercise
-	Guide    guide           `json:"guide"`            // the help that fits the verdict
+	Problem  *diagnostic     `json:"problem,omitempty"` // an error in the code that only a run has found
+	Source   string          `json:"source"`            // the judged code, to which the board's line numbers refer
+	Solved   bool            `json:"solved,omitempty"`  // the lock solves the exercise
+	Guide    guide           `json:"guide"`             // the help that fits the verdict
 	Board    *boardView      `json:"board,omitempty"`
 	Link     string          `json:"link,omitempty"` // opens the board's run in the player
 }
@@ -58,11 +62,13 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 	found, checkErr := check.Exercise(ctx, r.Plan, limits)
 	summary := newSummary(r.Recording)
 	v := summary.Judge(found, checkErr)
-	v.ShowRejection(r.Recording)
 	resp = verdictResponse{Result: v.Result, Headline: v.Headline, Cause: v.Cause, Notes: v.Notes, Details: v.Details,
 		Solved: checkErr == nil && summary.Solved(found), Guide: r.guide(found), Board: newBoardView(v.Board, v.Run, scene.NewLayout)}
 	for _, w := range r.Plan.Recipe.Warnings() {
 		resp.Warnings = append(resp.Warnings, i18n.WithLabel(pageText.T("board.line", "line", w.Line), i18n.Diagnostic(w.Message())))
+	}
+	if at, ok := errors.AsType[*mistake.Error](checkErr); ok && at.File == r.Plan.Recipe.Sources[0].File {
+		resp.Problem = &diagnostic{Line: at.Line, Column: at.Column, Message: i18n.Diagnostic(at.Message())}
 	}
 	resp.Source, _ = i18n.TranslateRecipe(r.Plan.Recipe.Sources[0].Text)
 	if v.Run != nil && v.Run.Stopped == nil { // a halted run has no link
@@ -71,12 +77,37 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 	return resp, err
 }
 
+// A replayView is a run that a right answer survives.
+type replayView struct {
+	Stage    string     `json:"stage,omitempty"`
+	Sentence string     `json:"sentence"`
+	First    int        `json:"first"`
+	Board    *boardView `json:"board"`
+}
+
+// replays answers a "replays" request. That is apart from "check", so that a verdict does not wait for it.
+// script is as for [Simulator.checkScript].
+func (r *run) replays(ctx context.Context, script string) (views []replayView, err error) {
+	plan := r.Plan
+	if script != "" {
+		if plan, err = r.planWith(script); err != nil {
+			return nil, err
+		}
+	}
+	views = []replayView{}
+	for _, one := range replay.Of(ctx, plan) {
+		views = append(views, replayView{one.Stage, one.Sentence, one.First, newBoardView(one.Board, nil, scene.NewLayout)})
+	}
+	return views, nil
+}
+
 // A boardView holds what js/board.js needs to step through a run without asking the simulator again.
 type boardView struct {
 	Headline string           `json:"headline"`
 	Cause    string           `json:"cause,omitempty"`
 	Listing  []board.Line     `json:"listing"`
 	Moves    []move           `json:"moves"`
+	Opening  int              `json:"opening"`
 	Breaking int              `json:"breaking"`
 	Picture  *picture.Picture `json:"picture"` // one frame for each move
 }
@@ -89,6 +120,7 @@ type move struct {
 	Holders []string         `json:"holders"`
 	Step    int              `json:"step"` // the player's step that contains the move
 
+	Focus   []board.Part      `json:"focus"` // what to keep in view, the most important first
 	Subject *board.Subject    `json:"subject,omitempty"`
 	Values  map[int]lineValue `json:"values,omitempty"` // by index in the listing
 }
@@ -106,7 +138,8 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 	if run == nil || len(run.Log) == 0 {
 		return nil
 	}
-	view := &boardView{Headline: run.Headline, Cause: run.Cause, Listing: run.Code(run.Breaking), Breaking: run.Breaking}
+	view := &boardView{Headline: run.Headline, Cause: run.Cause, Listing: run.Code(run.Breaking), Breaking: run.Breaking,
+		Opening: run.Opening}
 	for i := range view.Listing { // each move has its own values
 		line := &view.Listing[i]
 		line.Value, line.Remark, line.Fresh = "", "", false
@@ -117,7 +150,9 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 	for i, entry := range run.Log {
 		m := move{Entry: entry, Clients: map[int][]string{}, Marked: -1, Holders: run.Holders(i),
 			Subject: run.Subject(i), Values: map[int]lineValue{}}
-		for n, line := range run.Code(i) {
+		lines := run.Code(i)
+		m.Focus = run.Focus(i, lines)
+		for n, line := range lines {
 			if len(line.Clients) > 0 {
 				m.Clients[n] = line.Clients
 			}
@@ -136,7 +171,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 		s := layout.At(cursor, entry.From)
 		s.ShortNames = true // as in the log
 		losses := s.Lost
-		if i == run.Breaking { // the board opens here, and a loss is part of the cause
+		if i == run.Opening { // the board opens here, and a loss is part of the cause
 			s.Lost = slices.Concat(losses, earlierLosses)
 		}
 		for _, lost := range losses {

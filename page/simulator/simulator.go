@@ -113,8 +113,10 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 		return s.editLock(ctx, r, req.Text)
 	case "check":
 		return s.checkScript(ctx, r, req.Text)
+	case "replays":
+		return r.replays(ctx, req.Text)
 	}
-	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, set, editor, solution, lint, lock or check", req.Ask)
+	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, set, editor, solution, lint, lock, check or replays", req.Ask)
 }
 
 // loadRun returns the run for a link, from the cache if possible.

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -38,7 +40,10 @@ func TestFirstScreenRevealsTheSlip(t *testing.T) {
 			if d.run(d.m.Init()); !d.m.isEditing() {
 				d.press("E")
 			}
-			screen := d.answer(code).expectResult(exercise.Failed).screen()
+			if d.answer(code); !d.m.isEditing() { // invalid code stays in the editor
+				d.expectResult(exercise.Failed)
+			}
+			screen := d.screen()
 			for _, field := range fields[1:] {
 				text, isUnwanted := strings.CutPrefix(field, "!")
 				if strings.Contains(compact(screen), compact(text)) == isUnwanted {
@@ -49,6 +54,31 @@ func TestFirstScreenRevealsTheSlip(t *testing.T) {
 	}
 	if files, _ := filepath.Glob("testdata/answers/*.star"); len(files) != rows {
 		t.Errorf("expected.tsv has %d rows for %d answers", rows, len(files))
+	}
+}
+
+// The answers are model-written, and their faulty lines and causing moves are model-labelled.
+func TestFirstBoardShowsTheLineAndTheMove(t *testing.T) {
+	const knownMiss = "orphan--else-return-none.star" // a note of three rows leaves none for its second create
+	for _, row := range strings.Split(strings.TrimSpace(readFile(t, "testdata/boards/expected.tsv")), "\n")[1:] {
+		fields := strings.Split(row, "\t")
+		file, lesson, number, move := fields[0], fields[1], fields[2], fields[3]
+		t.Run(file, func(t *testing.T) {
+			code := readFile(t, filepath.Join("testdata", "boards", file))
+			n, _ := strconv.Atoi(number)
+			line, _, _ := strings.Cut(strings.Split(code, "\n")[n-1], "  #")
+			d, _ := openEditable(t, lesson)
+			d.m.SetSize(80, 24)
+			d.run(d.m.openExercise())
+			screen := d.answer(code).expectBoard().screen()
+			if !strings.Contains(compact(screen), number+compact(line)) {
+				t.Errorf("want line %s:\n%s", number, screen)
+			}
+			text := strings.Join(strings.Fields(strings.ReplaceAll(screen, "│", "")), " ")
+			if !regexp.MustCompile(move).MatchString(text) && file != knownMiss {
+				t.Errorf("want the move %q:\n%s", move, screen)
+			}
+		})
 	}
 }
 

@@ -1,9 +1,9 @@
 package player
 
 import (
+	"lockstep/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/internal/textedit"
 	"lockstep/tui/pane"
 	"lockstep/tui/quiz"
 	"lockstep/tui/told"
@@ -27,7 +27,7 @@ type branch struct {
 	verdict          *verdict          // result of checking the lock, or nil
 	copyText         string            // the first contents of lockFile if it is a new copy, which may not exist yet
 	lastError        string            // why the code in lockFile did not run, or ""
-	errorAt          textedit.Position // position of that error, if it is in lockFile
+	lineError        *mistake.Error    // that error, if it has a position in lockFile
 	visited          []bool            // for each step, whether the user has visited it
 	numVisited       int               // number of steps visited
 	explanations     explanationCache  // cached explanations of the steps

@@ -108,14 +108,16 @@ func TestLockErrorsAreReported(t *testing.T) {
 		d.press("right", "right")
 		before := d.m.currentBranch().eventCount()
 		d.press("E", "esc").replace(c.old, c.by)
+		d.m.opts.Editor = "vi"
 		d.run(d.update(editorExitMsg{}))
+		d.m.opts.Editor = ""
 		d.expect("╭ your lock", c.want, "^", "The run is unchanged.", "step 3/")
 		if len(d.m.branches) != 1 || d.m.currentBranch().eventCount() != before {
 			t.Errorf("%q: the run has changed", c.by)
 		}
 		d.press("E").expect(strings.TrimSpace(strings.Split(c.by, "\n")[0]))
-		if e := d.m.overlay.(*editor); d.m.currentBranch().errorAt.Line != e.area.Cursor().Line {
-			t.Errorf("%q: the editor is at line %d, want the error's line %d", c.by, e.area.Cursor().Line, d.m.currentBranch().errorAt.Line)
+		if e := d.m.overlay.(*editor); d.m.currentBranch().errorPosition().Line != e.area.Cursor().Line {
+			t.Errorf("%q: the editor is at line %d, want the error's line %d", c.by, e.area.Cursor().Line, d.m.currentBranch().errorPosition().Line)
 		}
 	}
 }
@@ -147,7 +149,7 @@ func TestUserFileIsEditedInPlace(t *testing.T) {
 			t.Fatal(err)
 		}
 		d := openRecording(t, uitest.RecordScenario(t, s), Options{Locks: "copies"})
-		d.press("E").expect("╭ mine.star").press("esc")
+		d.press("E").expect("╭ your lock: mine.star").press("esc")
 		if d.m.currentBranch().lockFile != "mine.star" {
 			t.Errorf("%s: E changes %s", file, d.m.currentBranch().lockFile)
 		}

@@ -29,7 +29,7 @@ func TestOwnLockFromEmptyFile(t *testing.T) {
 	d.run(d.m.Init())
 	d.expect("Task: Write a fair lock", "ctrl+f functions").expectAbsent("lock-node")
 	d.press("ctrl+f").expect("by_number(names, prefix)").press("end").expect("attempt(function", "LOST", "give_up(my)", "unique()").press("esc")
-	d.press("ctrl+s").expect("missing function acquire(my)").press("E").typeText("def")
+	d.press("ctrl+s").expect("missing function acquire(my)").press("ctrl+end").typeText("def")
 	if text := d.editorText(); !strings.HasSuffix(text, "\ndef") {
 		t.Errorf("typing does not continue below the comment: %q", text)
 	}
@@ -45,7 +45,7 @@ func TestOwnLockFromEmptyFile(t *testing.T) {
 	if d.m.Solved() {
 		t.Error("solved before the last stage")
 	}
-	d.answer(solution).expectResult(exercise.Passed).expect("✓ Stage 5, passed")
+	d.answer(solution).expectResult(exercise.Passed).expect("passes all 5 stages")
 	if !d.m.Solved() {
 		t.Error("not solved by the solution")
 	}
@@ -91,7 +91,7 @@ func TestCleanupOfSecondTrySolvesOwnLock(t *testing.T) {
 	}
 	d, _ := openEditable(t, "own-lock")
 	d.run(d.m.Init())
-	d.answer(plain).expectResult(exercise.Passed).expect("✓ Stage 5, passed")
+	d.answer(plain).expectResult(exercise.Passed).expect("passes all 5 stages")
 }
 
 func TestOpenExerciseReportsSuccess(t *testing.T) {
@@ -104,10 +104,10 @@ func TestOpenExerciseReportsSuccess(t *testing.T) {
 	if len(d.sent) > 0 {
 		t.Errorf("sent %v for a wrong answer", d.sent)
 	}
-	d.answer(strings.ReplaceAll(starter, "PERSISTENT", "EPHEMERAL")).expectResult(exercise.Passed).expect("enter continue the course  e edit  d details  S solution")
+	d.answer(strings.ReplaceAll(starter, "PERSISTENT", "EPHEMERAL")).expectResult(exercise.Passed).expect("enter ▸ continue the course", "e edit")
 	d.press("d").expect("Also checked").press("esc")
 	fixed := d.press("E").editorText()
-	d.answer(strings.Replace(fixed, "EPHEMERAL", "!EPHEMERAL", 1)).expectResult(exercise.Failed).expectAbsent("continue")
+	d.answer(strings.Replace(fixed, "EPHEMERAL", "!EPHEMERAL", 1)).expectError(2).expectAbsent("continue")
 	d.press("enter").typeText("?").expect("?!EPHEMERAL") // the cursor is at the error
 	d.answer(fixed).expectResult(exercise.Passed).press("E", "ctrl+s").expectResult(exercise.Passed).press("enter")
 	if !slices.Equal(d.sent, []tea.Msg{course.Continue{}}) {

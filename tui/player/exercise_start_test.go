@@ -91,9 +91,9 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 		d.run(d.m.openExercise())
 		d.answer(string(code)).expectResult(exercise.Passed)
 		if strings.Contains(string(code), "# Depends on the parent") {
-			d.expect("Note: this token fails", "b show the run of the note").press("b").expect("╭ the run", "an operator replaced the")
+			d.expect("Note: this token fails", "b show the run of the note").press("b").expect("the run: move", "replaced the empty parent")
 		} else {
-			d.expect("the account rejects c1's late write", "rejects c1's write of 150").expectAbsent("Note:")
+			d.finishReplay().expect("is higher than c1's", "rejects c1's write of 150").expectAbsent("Note:")
 		}
 	}
 }

@@ -145,7 +145,10 @@ func (m *Model) Init() tea.Cmd {
 	if startsInEditor && len(m.branches) == 1 && m.Fresh() && m.grade == nil {
 		return m.openExercise()
 	}
-	return nil
+	if s := m.visibleVerdict(); s != nil { // nothing ran the command of an update before the program started
+		s.replays = nil
+	}
+	return m.requestReplays()
 }
 
 // SetSize sets the size of the screen.
@@ -173,6 +176,11 @@ func (m *Model) Busy() bool {
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	cmd := m.update(msg)
+	return tea.Batch(cmd, m.requestReplays())
+}
+
+func (m *Model) update(msg tea.Msg) tea.Cmd {
 	if m.help.Update(msg) {
 		m.pause()
 		m.notice = ""
@@ -198,7 +206,11 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 	case editorExitMsg:
 		return m.handleEditorExit(msg)
 	case *verdict:
-		m.handleVerdict(msg)
+		return m.handleVerdict(msg)
+	case replaysMsg:
+		return msg.screen.startReplays(msg)
+	case replayTick:
+		return msg.screen.advance(m, msg)
 	case i18n.LanguageChanged:
 		return m.retranslate()
 	case draftSynced:

@@ -68,6 +68,9 @@ func (m *Model) handleHit(hit click.Hit) {
 	case *verdictScreen:
 		if o.board != nil {
 			o.board.Click(hit)
+		} else if view := o.replays.view(); view != nil {
+			o.replays.stop()
+			view.Click(hit)
 		}
 	}
 }

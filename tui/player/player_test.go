@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/uitest"
 )
 
@@ -63,13 +64,17 @@ func (d *driver) run(cmd tea.Cmd) { d.sent = append(d.sent, runCmd(d.m, cmd)...)
 
 // runCmd runs a command, skipping timers, and returns the messages meant for the app.
 func runCmd(m *Model, cmd tea.Cmd) []tea.Msg {
-	if cmd == nil || m.playing {
+	if cmd == nil || m.playing || teatest.IsTimer(cmd) {
 		return nil
 	}
 	switch msg := cmd().(type) {
 	case nil:
 	case tea.BatchMsg:
-		return runCmd(m, msg[0]) // the remaining commands are timers
+		var sent []tea.Msg
+		for _, cmd := range msg {
+			sent = append(sent, runCmd(m, cmd)...)
+		}
+		return sent
 	case Quit, Compare, Continue, Link, course.Continue:
 		return []tea.Msg{msg}
 	default:

@@ -2,6 +2,7 @@ package player
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -30,7 +31,7 @@ def release(my):
     delete(my.place)
 `
 
-// expectBoard asserts that the screen shows a board with its selected move, its marked line and the clients' positions.
+// expectBoard asserts that the screen shows a board with its selected move and its marked line.
 func (d *driver) expectBoard() *driver {
 	d.t.Helper()
 	s := d.m.visibleVerdict()
@@ -38,14 +39,26 @@ func (d *driver) expectBoard() *driver {
 		d.t.Fatalf("no board:\n%s", d.screen())
 	}
 	point := d.m.look.Signs.Point
-	d.expect(fmt.Sprintf("%s%s%2d", d.m.look.Signs.Vertical, point, s.board.Move+1))
+	separator := "."
+	if s.board.Entry().Repeats {
+		separator = d.m.look.Signs.Dotted
+	}
+	d.expect(fmt.Sprintf("%s%2d%s", point, s.board.Move+1, separator))
 	for _, line := range s.Board.Code(s.board.Move) {
 		if line.Marked && line.Number > 0 {
-			d.expect(fmt.Sprintf(" %s%2d ", point, line.Number))
+			d.expect(fmt.Sprintf("%s%2d ", point, line.Number))
 		}
-		if len(line.Clients) > 0 && d.m.h >= 24 {
-			d.expect(strings.Join(line.Clients, ",") + " ")
-		}
+	}
+	return d
+}
+
+// expectError asserts that the editor is open at a line, and has an error directly below it.
+func (d *driver) expectError(line int) *driver {
+	d.t.Helper()
+	e, ok := d.m.overlay.(*editor)
+	below := regexp.MustCompile(fmt.Sprintf(`\n│ +%d .*\n│ +[✗^] \S`, line))
+	if !ok || e.area.Cursor().Line != line || !below.MatchString(d.screen()) {
+		d.t.Fatalf("no error under line %d:\n%s", line, d.screen())
 	}
 	return d
 }
@@ -72,11 +85,11 @@ func TestFailedAnswerOpensOnTheBreakingMove(t *testing.T) {
 
 func TestValuesFollowTheMove(t *testing.T) {
 	d := answerOwnLock(t, unsortedQueue)
-	d.expect("c2's values", `→ ["lock-0…1", "lock-0…0"]`, "→ 0 == 0 is True", `c2: my.place = "lock-0…1"`)
-	d.press("home").expect("c1's values", `→ "lock-0…0"`, `c1: my.place = "lock-0…0"`).expectAbsent("0 == 0")
+	d.expect("c2's values", "→ [lock-1, lock-0]", "→ 0 == 0 is True", "c2: my.place = lock-1")
+	d.press("home").expect("c1's values", "→ lock-0", "c1: my.place = lock-0").expectAbsent("0 == 0")
 	d.press("end").m.SetSize(140, 45)
-	d.expect("(lines 8 to 10 never ran)", "def release(my):  (never called)")
-	d.press("v").expect("v shows values").expectAbsent("is True", "never ran", "my.place = \"").expectBoard()
+	d.expect("(lines 8 to 10 never ran)", "def release(my):").expectAbsent("never called")
+	d.press("v").expect("v shows values").expectAbsent("is True", "never ran", "my.place = lock").expectBoard()
 	d.press("v").expect("→ 0 == 0 is True")
 }
 
@@ -122,8 +135,8 @@ func TestEscapeFromAVerdictReturnsToTheCode(t *testing.T) {
 func TestVerdictBecomesOutdated(t *testing.T) {
 	d := answerOwnLock(t, unsortedQueue)
 	d.press("e").expect("1 ✗").expectAbsent("Outdated:").typeText("!").expect("1 ✗", "Outdated: ✗")
-	d.press("ctrl+z").expectAbsent("Outdated:").typeText("!").press("ctrl+s").expect("own-lock.star:4:").expectAbsent("╭ the code")
-	d.press("esc", "V").expect("Outdated:", "1 ✗").expectBoard()
+	d.press("ctrl+z").expectAbsent("Outdated:").typeText("!").press("ctrl+s").expectError(4).expectAbsent("╭ the code")
+	d.press("esc").expect("Outdated:", "1 ✗").expectBoard()
 	d.press("e").answer(unsortedQueue).expectBoard().expectAbsent("Outdated:")
 }
 
@@ -134,21 +147,21 @@ func TestBeginnersMistakes(t *testing.T) {
 		hasBoard         bool
 	}{
 		{"empty file", "", "missing function acquire", false},
-		{"syntax error", change("while True:", "while True"), "own-lock.star:", false},
+		{"syntax error", change("while True:", "while True"), `expected ":"`, false},
 		{"misspelling", change("children()", "childs()"), "undefined: childs", false},
 		{"runtime error", change("at - 1", "at + 5"), "out of range", true},
 		{"endless loop", change("wait(w)", "while True:\n                exists(my.place)"), "repeat", true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			code := strings.Replace(test.code, "= children()", `= by_number(children(), "lock-")`, 1)
-			d := answerOwnLock(t, code).expectResult(exercise.Failed)
+			d := answerOwnLock(t, code)
 			if !strings.Contains(words(d.screen()), words(test.want)) {
 				t.Errorf("want %q:\n%s", test.want, d.screen())
 			}
 			if test.hasBoard {
-				d.expectBoard()
+				d.expectResult(exercise.Failed).expectBoard().press("enter")
 			}
-			d.press("enter").expect("ctrl+s save").answer(unsortedQueue).expectBoard().expectAbsent("Outdated:")
+			d.expect("ctrl+s save").answer(unsortedQueue).expectBoard().expectAbsent("Outdated:")
 		})
 	}
 }
@@ -207,7 +220,7 @@ func TestPassShowsTheRunOfItsNote(t *testing.T) {
 	d.m.SetSize(80, 24)
 	code := strings.Replace(unsortedQueue, "= children()", `= by_number(children(), "lock-")`, 1)
 	code = strings.Replace(code, "if w:\n            wait(w)", "wait(w, timeout = 60000)", 1)
-	d.submit(code).expectResult(exercise.Passed).expect("\n ! ", "b show the run").expectAbsent("╭")
+	d.submit(code).expectResult(exercise.Passed).expect("\n ! ", "b show the run")
 	d.press("b").expectBoard().expectAbsent("✓", "Fixed").press("esc").expectResult(exercise.Passed)
 }
 

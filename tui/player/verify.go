@@ -13,6 +13,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/exercise"
 	"lockstep/internal/textfile"
+	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"
 )
@@ -46,7 +47,6 @@ func (m *Model) hasVerdict() bool {
 func (m *Model) judge() exercise.Verdict {
 	v := m.currentBranch().verdict
 	judged := m.report().Judge(v.Outcome, v.err)
-	judged.ShowRejection(v.rec)
 	if judged.Result == exercise.Passed && m.branches[0].isCounterexample && m.current > 0 {
 		judged.Notes = append(slices.Clip(judged.Notes), m.format("verdict.recheck"))
 	}
@@ -104,7 +104,7 @@ func (m *Model) startCheck(rec *scenarios.Recording) tea.Cmd {
 
 // handleVerdict stores a verdict. If the verdict is for the current run, handleVerdict shows it immediately, or shows
 // only a notice if an unrelated overlay is open.
-func (m *Model) handleVerdict(v *verdict) {
+func (m *Model) handleVerdict(v *verdict) tea.Cmd {
 	for _, b := range m.branches {
 		if b.rec == v.rec {
 			b.verdict = v
@@ -116,21 +116,34 @@ func (m *Model) handleVerdict(v *verdict) {
 		m.checking = nil
 	}
 	if m.currentBranch().rec != v.rec {
-		return
+		return nil
 	}
 	if m.notice == m.format("notice.verify") {
 		m.notice = ""
 	}
 	switch o := m.overlay.(type) {
 	case nil:
-		m.showVerdict()
+		return m.announce(v, nil)
 	case *feedback, *summary:
-		if s := m.showVerdict(); !m.isExercise() {
-			s.previous = o
-		}
+		return m.announce(v, o)
 	default:
 		m.notice = m.format("notice.verified")
 	}
+	return nil
+}
+
+// announce shows a new verdict in the place of an overlay, which may be nil. Invalid code is shown in the editor.
+func (m *Model) announce(v *verdict, replaced overlay) tea.Cmd {
+	if errors.Is(v.err, lock.ErrInvalidCode) {
+		b := m.currentBranch()
+		if b.setError(v.err); m.editsErrorInPlace() {
+			return editLock(m)
+		}
+	}
+	if s := m.showVerdict(); !m.isExercise() {
+		s.previous = replaced
+	}
+	return nil
 }
 
 // openCheck shows the outcome of a check that ran before the player started.

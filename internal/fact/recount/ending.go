@@ -27,13 +27,13 @@ func (r Run) staleHolders() string {
 
 // Blocker returns a sentence about why a client is stuck at the end of a run, or "" if the run shows no such reason.
 func Blocker(t *trace.Trace) string {
-	_, reason := BlockedClient(t)
+	_, _, reason := BlockedClient(t)
 	return reason
 }
 
-// BlockedClient is like [Blocker], but also returns the client. It prefers the most unusual reason, and then a client
-// that waits for the obstacle directly. The wait for a holder needs no explanation.
-func BlockedClient(t *trace.Trace) (trace.Node, string) {
+// BlockedClient is like [Blocker], but also returns the client and its obstacle. It prefers the most unusual reason, and
+// then a client that waits for the obstacle directly. The wait for a holder needs no explanation.
+func BlockedClient(t *trace.Trace) (trace.Node, status.Obstacle, string) {
 	r := Run{cursor: t.Cursor()}
 	r.cursor.Seek(t.Len())
 	v := view.At(r.cursor)
@@ -50,9 +50,9 @@ func BlockedClient(t *trace.Trace) (trace.Node, string) {
 		}
 	}
 	if blocked == trace.NoNode {
-		return blocked, ""
+		return blocked, first, ""
 	}
-	return blocked, r.obstacle(checkText, "because.", blocked, first)
+	return blocked, first, r.obstacle(checkText, "because.", blocked, first)
 }
 
 // waitsDirectly reports whether client n waits for the claim of its obstacle, and not for one that is queued behind it.

@@ -28,7 +28,7 @@ func gaveUp(reason string) bool { return reason == timeoutReason }
 // It says nothing about clients that merely took turns.
 func (r Run) waits() (sentences []string) {
 	waits := status.Waits(r.cursor.Trace())
-	blocked, reason := BlockedClient(r.cursor.Trace())
+	blocked, _, reason := BlockedClient(r.cursor.Trace())
 	if waits == nil {
 		return []string{reason}
 	}

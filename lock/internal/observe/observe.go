@@ -37,6 +37,8 @@ type Line struct {
 	Test     *Term
 	Variable string // of a "for" loop
 	Operands int    // number of operands
+
+	ReadsDigits bool // it may take a name apart or order names as text, so their digits matter
 }
 
 // A Term is a test, or a part of one.
@@ -92,7 +94,7 @@ func (r *rewriter) newSite(s syntax.Stmt) *site {
 	if n := len(r.lines); n > 0 && r.lines[n-1].Number == at.Line {
 		return nil
 	}
-	line := &Line{Number: at.Line}
+	line := &Line{Number: at.Line, ReadsDigits: readsDigits(s)}
 	r.lines = append(r.lines, line)
 	return &site{Line: line, index: len(r.lines) - 1, at: at}
 }

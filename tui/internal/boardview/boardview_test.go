@@ -23,12 +23,12 @@ func TestExcerptKeepsDistantMarks(t *testing.T) {
 	lines[2].Clients = []string{"c1"}
 	lines[29].Clients = []string{"c2"}
 	lines[57].Marked = true
-	code := LayOut(plain, lines, 3, 40, true)
+	code := LayOut(plain, lines, 3, 40)
 	for h := 1; h <= 61; h++ {
-		rows, _ := code.Excerpt(h)
-		want := []string{"▸58 step58()"}
+		rows := code.Excerpt(h)
+		want := []string{"▸ step58()"}
 		if h >= 5 { // three marks and two gaps
-			want = append(want, "c1   3 step3()", "c2  30 step30()")
+			want = append(want, "c1▸ step3()", "c2▸ step30()")
 		}
 		for _, text := range want {
 			if shown := strings.Join(rows, "\n"); len(rows) > h || !strings.Contains(shown, text) {
@@ -43,13 +43,13 @@ func TestLongLineIsWrappedWhole(t *testing.T) {
 	long.Comment = "# takes the row if no other client has it, and otherwise changes nothing"
 	squeeze := func(s string) string { return strings.Join(strings.Fields(s), "") }
 	for w := 30; w < 120; w++ {
-		rows := LayOut(plain, []board.Line{long}, 6, w, true).Rows
+		rows := LayOut(plain, []board.Line{long}, 6, w).Rows
 		for _, row := range rows {
 			if look.Width(row) > w {
 				t.Errorf("%q is wider than %d cells", row, w)
 			}
 		}
-		if got := squeeze(strings.Join(rows, "")); got != "1"+squeeze(long.String()) {
+		if got := squeeze(strings.Join(rows, "")); got != squeeze(long.String()) {
 			t.Errorf("at %d cells, the line becomes %q", w, got)
 		}
 	}

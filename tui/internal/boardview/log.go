@@ -23,27 +23,17 @@ func Log(l *look.Look, entries []board.Entry, selected, w, h int) []string {
 
 // logRows renders all entries. The selected one occupies the rows [from, to).
 func logRows(l *look.Look, entries []board.Entry, selected, w int) (rows []string, from, to int) {
-	digits := max(2, len(fmt.Sprint(len(entries))))
-	margin := digits + 3
-	for i, entry := range entries {
-		pointer, role, numberRole := " ", look.Normal, look.Faint
+	for i := range entries {
+		sign, role := " ", look.Normal
 		if i == selected {
-			pointer, role, numberRole = l.Signs.Point, look.Select, look.Select
+			sign, role = l.Signs.Point, look.Select
 			from = len(rows)
 		}
-		separator := "."
-		if entry.Repeats {
-			separator = l.Signs.Dotted
+		entry := moveRows(l, entries, i, sign, role, w)
+		if selected >= 0 {
+			entry = clickable(l, entry, i)
 		}
-		lead := l.Paint(numberRole, fmt.Sprintf("%s%*d%s ", pointer, digits, i+1, separator))
-		for _, line := range l.Wrap(role, l.Transliterate(entry.Text), w-margin) {
-			row := lead + line
-			if selected >= 0 {
-				row = click.Item(l, LogRows, i, row)
-			}
-			rows = append(rows, row)
-			lead = strings.Repeat(" ", margin)
-		}
+		rows = append(rows, entry...)
 		if i == selected {
 			to = len(rows)
 		}
@@ -52,4 +42,30 @@ func logRows(l *look.Look, entries []board.Entry, selected, w int) (rows []strin
 		return rows, len(rows), len(rows)
 	}
 	return rows, from, to
+}
+
+// moveRows renders the entry with index i after a sign and its number.
+func moveRows(l *look.Look, entries []board.Entry, i int, sign string, role look.Role, w int) (rows []string) {
+	digits, separator, numberRole := max(2, len(fmt.Sprint(len(entries)))), ".", role
+	if entries[i].Repeats {
+		separator = l.Signs.Dotted
+	}
+	if role == look.Normal {
+		numberRole = look.Faint
+	}
+	lead := l.Paint(numberRole, fmt.Sprintf("%s%*d%s ", sign, digits, i+1, separator))
+	margin := look.Width(lead)
+	for _, line := range l.Wrap(role, l.Transliterate(entries[i].Text), w-margin) {
+		rows = append(rows, lead+line)
+		lead = strings.Repeat(" ", margin)
+	}
+	return rows
+}
+
+// clickable makes the rows of the entry with index i click targets.
+func clickable(l *look.Look, rows []string, i int) []string {
+	for n, row := range rows {
+		rows[n] = click.Item(l, LogRows, i, row)
+	}
+	return rows
 }

@@ -105,7 +105,7 @@ func (m *Model) codeWidth(narrowIndent bool) int {
 }
 
 func (m *Model) layOutCode(lines []board.Line, w int) *boardview.Code {
-	return boardview.LayOut(m.look, lines, m.margin(), w, false)
+	return boardview.LayOut(m.look, lines, m.margin(), w)
 }
 
 func withNarrowIndent(lines []board.Line) []board.Line {

@@ -91,7 +91,7 @@ func (m *Model) codeBox(lay layout, w, h int) []string {
 	if lacksOneRow := len(code.Rows)+frame == h+1; lacksOneRow { // the boxes below close the frame
 		return m.look.Box(title, code.Rows, w, h+1, false)[:h]
 	}
-	rows, _ := code.Excerpt(h - frame)
+	rows := code.Excerpt(h - frame)
 	box := m.look.Box(title, rows, w, max(0, h), false)
 	if len(code.Rows) > h-frame {
 		box = chrome.WithFooter(m.look, box, keybar.Hint(m.look, look.KeyHint{Key: "c", Label: screenText.T("key.all")}))

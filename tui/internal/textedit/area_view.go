@@ -1,6 +1,7 @@
 package textedit
 
 import (
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -15,6 +16,8 @@ type viewport struct {
 	gutter        int  // cells before the text, which show the number of the line
 	top           int  // index of the first visible row
 	cursorToTop   bool // the next view starts at the cursor's row
+
+	noteAt, noteHeight int // the rows of the latest view that a note takes
 
 	// goal is the cell in which vertical moves keep the cursor, even across shorter rows. It is valid if hasGoal is set.
 	goal    int
@@ -102,6 +105,9 @@ func (a *Area) moveByRows(delta int) {
 
 // MoveToCell moves the cursor as near as the text allows to column x of row y of the latest view.
 func (a *Area) MoveToCell(x, y int) {
+	if a.noteHeight > 0 && y >= a.noteAt { // a click on the note is one on its line
+		y = max(a.noteAt-1, y-a.noteHeight)
+	}
 	rows := a.rows()
 	a.moveIntoRow(rows[min(a.top+y, len(rows)-1)], max(0, x-a.gutter))
 	a.hasGoal = false
@@ -120,8 +126,27 @@ func (a *Area) moveIntoRow(target row, cell int) {
 // ScrollCursorToTop makes the next view start at the cursor's row, or as near to it as fills the view.
 func (a *Area) ScrollCursorToTop() { a.cursorToTop = true }
 
-// View draws at most h rows of at most w cells. It scrolls as little as is needed to show the cursor.
-func (a *Area) View(w, h int) []string {
+// A Style says what a view adds to the text. The zero value adds nothing.
+type Style struct {
+	Color func(line string) []Piece
+	Note  *Note
+}
+
+// A Piece is a part of a line with one color.
+type Piece struct {
+	Size  int // in bytes
+	Paint func(text string) string
+}
+
+// A Note is drawn under a line, or under the last one if the text is shorter.
+type Note struct {
+	Line int
+	Rows func(width int) []string
+}
+
+// View draws at most h rows of at most w cells. It scrolls as little as is needed to show the cursor, and the note if
+// that is under the cursor's line.
+func (a *Area) View(w, h int, style Style) []string {
 	const minDigits, minWidth = 3, 2 // a wide character must fit in a row
 	digits := max(minDigits, len(strconv.Itoa(1+strings.Count(a.text, "\n"))))
 	a.gutter = digits + 1
@@ -134,34 +159,105 @@ func (a *Area) View(w, h int) []string {
 		a.top = min(current, max(0, len(rows)-a.height))
 		a.cursorToTop = false
 	}
-	a.top = max(min(a.top, current), current-a.height+1)
+	note, noteAfter := a.noteRows(style.Note, rows)
+	last := current // of the rows that should be visible, counting those of the note
+	if current > noteAfter {
+		last += len(note)
+	} else if note != nil && a.Cursor().Line == a.lineOf(rows[noteAfter]) {
+		last = noteAfter + len(note)
+	}
+	a.top = min(max(a.top, last-a.height+1), current)
 
 	var lines []string
-	for _, r := range rows[a.top:min(len(rows), a.top+a.height)] {
+	a.noteHeight = 0
+	for i := a.top; i < len(rows) && len(lines) < a.height; i++ {
 		number := ""
-		if r.number > 0 {
-			number = strconv.Itoa(r.number)
+		if rows[i].number > 0 {
+			number = strconv.Itoa(rows[i].number)
 		}
-		lines = append(lines, cells.PadLeft(number, digits)+" "+a.drawRow(r))
+		lines = append(lines, cells.PadLeft(number, digits)+" "+a.drawRow(rows[i], style))
+		if i == noteAfter {
+			a.noteAt, a.noteHeight = len(lines), len(note)
+			lines = append(lines, note...)
+		}
 	}
-	return lines
+	return lines[:min(len(lines), a.height)]
+}
+
+func (a *Area) lineOf(r row) int { return 1 + strings.Count(a.text[:r.start], "\n") }
+
+// noteRows renders a note, which may be nil, and returns the index of the row that it follows.
+func (a *Area) noteRows(n *Note, rows []row) (note []string, after int) {
+	after = len(rows) - 1
+	if n == nil {
+		return nil, after
+	}
+	if next := slices.IndexFunc(rows, func(r row) bool { return r.number > n.Line }); next > 0 {
+		after = next - 1
+	}
+	for _, text := range n.Rows(a.width) {
+		note = append(note, strings.Repeat(" ", a.gutter)+text)
+	}
+	return note, after
 }
 
 // The cursor is drawn in reverse video, which is not a colour, and so is also used under NO_COLOR.
 const cursorOn, cursorOff = "\x1b[7m", "\x1b[0m"
 
-func (a *Area) drawRow(r row) string {
-	if a.cursor < r.start || a.cursor >= r.end {
-		return mistake.Visible(strings.TrimSuffix(a.text[r.start:min(r.end, len(a.text))], "\n"))
+func (a *Area) drawRow(r row, style Style) string {
+	var line, run strings.Builder // run holds the characters of one piece
+	colors := a.piecesOf(r, style)
+	paint := -1
+	flush := func() {
+		line.WriteString(colors.paint(paint, run.String()))
+		run.Reset()
 	}
-	var line strings.Builder
 	for at := r.start; at < r.end; {
 		shown, size := a.characterAt(at)
-		if at <= a.cursor && a.cursor < at+size {
-			shown = cursorOn + shown + cursorOff
+		if i := colors.indexAt(at); i != paint {
+			flush()
+			paint = i
 		}
-		line.WriteString(shown)
+		switch isEnd := at == len(a.text) || a.text[at] == '\n'; {
+		case at <= a.cursor && a.cursor < at+size:
+			flush()
+			line.WriteString(cursorOn + shown + cursorOff)
+		case !isEnd:
+			run.WriteString(shown)
+		}
 		at += size
 	}
+	flush()
 	return line.String()
+}
+
+// pieces holds the colors of a line.
+type pieces struct {
+	all  []Piece
+	ends []int // byte offsets in the text
+}
+
+// piecesOf returns the pieces of a row's line. A very long line has none, because each of its rows would pay for them.
+func (a *Area) piecesOf(r row, style Style) (p pieces) {
+	const maxColored = 1000
+	start := strings.LastIndexByte(a.text[:r.start], '\n') + 1
+	line, _, _ := strings.Cut(a.text[start:], "\n")
+	if style.Color == nil || len(line) > maxColored {
+		return p
+	}
+	p.all = style.Color(line)
+	for _, piece := range p.all {
+		start += piece.Size
+		p.ends = append(p.ends, start)
+	}
+	return p
+}
+
+func (p pieces) indexAt(offset int) int { return sort.SearchInts(p.ends, offset+1) }
+
+func (p pieces) paint(i int, text string) string {
+	if i < 0 || i >= len(p.all) {
+		return text
+	}
+	return p.all[i].Paint(text)
 }

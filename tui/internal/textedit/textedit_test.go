@@ -104,10 +104,10 @@ func TestLimits(t *testing.T) {
 func TestWrapAndScroll(t *testing.T) {
 	a := newArea("  one two three\n锁锁锁锁锁锁\nend|")
 	want := "  1   one two\n    three\n  2 锁锁锁锁锁\n    锁\n  3 end"
-	if got := uitest.Text(a.View(14, 9)); got != want {
+	if got := uitest.Text(a.View(14, 9, Style{})); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	if got, want := uitest.Text(a.View(14, 2)), "    锁\n  3 end"; got != want {
+	if got, want := uitest.Text(a.View(14, 2, Style{})), "    锁\n  3 end"; got != want {
 		t.Errorf("in two rows, got\n%s\nwant\n%s", got, want)
 	}
 }
@@ -118,7 +118,7 @@ func checkArea(t *testing.T, a *Area, w, h int) {
 	if !utf8.ValidString(a.text[:a.cursor]) || !CanHold(a.text) {
 		t.Fatalf("invalid state %q", a.marked())
 	}
-	view := a.View(w, h)
+	view := a.View(w, h, Style{})
 	if len(view) > h || strings.Count(strings.Join(view, ""), cursorOn) != 1 {
 		t.Fatalf("%q in %d×%d has the rows %q", a.marked(), w, h, view)
 	}
@@ -170,7 +170,7 @@ func FuzzKeys(f *testing.F) {
 			if !utf8.ValidString(a.text[:a.cursor]) || !utf8.ValidString(line.text[:line.cursor]) {
 				t.Fatalf("after %v, the cursor splits a rune: %q, %q", key, a.marked(), line.marked())
 			}
-			if view := a.View(12, 3); strings.Count(strings.Join(view, ""), cursorOn) != 1 {
+			if view := a.View(12, 3, Style{}); strings.Count(strings.Join(view, ""), cursorOn) != 1 {
 				t.Fatalf("after %v, %q has the rows %q", key, a.marked(), view)
 			}
 		}

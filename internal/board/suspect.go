@@ -1,0 +1,37 @@
+package board
+
+import "slices"
+
+// Blame chooses the suspect among the clients of the verdict, which are in the order in which it names them. That is one
+// that a fault has struck, or else the last. The board then opens on the suspect's last move. znodes holds the paths
+// that the verdict names.
+func (r *Run) Blame(clients, znodes []string) {
+	r.znodes = znodes
+	if len(clients) == 0 || len(r.Log) == 0 {
+		return
+	}
+	r.Suspect = clients[len(clients)-1]
+	past := r.Log[:r.Breaking+1]
+	for _, e := range past {
+		for _, client := range e.struck {
+			if slices.Contains(clients, client) {
+				r.Suspect = client
+			}
+		}
+	}
+	for i, e := range past {
+		if e.isBy(r.Suspect) && !e.isRoutine() {
+			r.Opening = i
+		}
+	}
+}
+
+// isBy reports whether a client makes the move, or runs its line.
+func (e *Entry) isBy(client string) bool {
+	return client != "" && (e.Client == client || e.runner == client)
+}
+
+// isRoutine reports whether the move changes nothing on which a lock depends.
+func (e *Entry) isRoutine() bool {
+	return !slices.ContainsFunc(e.sentences, func(s sentence) bool { return !s.isRoutine })
+}

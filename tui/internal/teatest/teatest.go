@@ -1,0 +1,15 @@
+// Package teatest helps tests to run Bubble Tea commands.
+package teatest
+
+import (
+	"reflect"
+	"runtime"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+)
+
+// IsTimer reports whether a command is the result of [tea.Tick]. A driver skips those, so that no test waits for a clock.
+func IsTimer(cmd tea.Cmd) bool {
+	return strings.Contains(runtime.FuncForPC(reflect.ValueOf(cmd).Pointer()).Name(), ".Tick.func")
+}

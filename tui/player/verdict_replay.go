@@ -1,0 +1,118 @@
+package player
+
+import (
+	"strconv"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/replay"
+	"lockstep/tui/internal/boardview"
+	"lockstep/tui/look"
+)
+
+// replays holds the runs that show a right answer surviving its faults. They play by themselves until the user steps.
+type replays struct {
+	all     []replay.Replay // empty until they have been computed
+	current int
+	board   *boardview.View
+
+	tick int // identifies the timer that may advance the replay
+}
+
+// replaysMsg delivers the replays for a request.
+type replaysMsg struct {
+	screen  *verdictScreen
+	request *replays
+	all     []replay.Replay
+}
+
+// replayTick advances a replay by one move.
+type replayTick struct {
+	screen  *verdictScreen
+	request *replays
+	id      int
+}
+
+// requestReplays computes the replays of the pass on the screen in the background, unless that has been requested.
+func (m *Model) requestReplays() tea.Cmd {
+	s, ok := m.overlay.(*verdictScreen)
+	if !ok || s.replays != nil || !s.isPass() || !m.isExercise() {
+		return nil
+	}
+	request, ctx, plan := &replays{}, m.opts.Context, m.currentBranch().verdict.plan()
+	s.replays = request
+	return func() tea.Msg { return replaysMsg{s, request, replay.Of(ctx, plan)} }
+}
+
+func (s *verdictScreen) startReplays(msg replaysMsg) tea.Cmd {
+	if s.replays != msg.request || msg.all == nil {
+		return nil
+	}
+	s.replays.all = msg.all
+	return s.play(0)
+}
+
+// play starts the replay with index i, or the first if there is no such replay.
+func (s *verdictScreen) play(i int) tea.Cmd {
+	r := s.replays
+	r.current = i % len(r.all)
+	r.board = boardview.NewReplay(r.all[r.current].Board)
+	r.board.Move = r.all[r.current].First
+	return s.scheduleTick()
+}
+
+func (s *verdictScreen) scheduleTick() tea.Cmd {
+	const perMove, perSentence = 900 * time.Millisecond, 4 * time.Second
+	r := s.replays
+	r.stop()
+	delay, tick := perMove, replayTick{s, r, r.tick}
+	if r.hasEnded() {
+		if r.current == len(r.all)-1 {
+			return nil
+		}
+		delay = perSentence
+	}
+	return tea.Tick(delay, func(time.Time) tea.Msg { return tick })
+}
+
+// advance shows the next move, or starts the next replay. It stops if the replay is no longer in sight.
+func (s *verdictScreen) advance(m *Model, t replayTick) tea.Cmd {
+	r := s.replays
+	isHidden := m.overlay != overlay(s) || s.board != nil
+	if r != t.request || r.tick != t.id || isHidden {
+		return nil
+	}
+	if r.hasEnded() {
+		return s.play(r.current + 1)
+	}
+	r.board.Move++
+	return s.scheduleTick()
+}
+
+// hasEnded reports whether the replay has reached the move that bears out its sentence.
+func (r *replays) hasEnded() bool { return r.board.Move >= r.board.Run.Opening }
+
+// stop cancels the pending tick.
+func (r *replays) stop() { r.tick++ }
+
+// view returns the board of the current replay, or nil. r may be nil.
+func (r *replays) view() *boardview.View {
+	if r == nil {
+		return nil
+	}
+	return r.board
+}
+
+// hasSeveral reports whether there is another replay to turn to. r may be nil.
+func (r *replays) hasSeveral() bool { return r != nil && len(r.all) > 1 }
+
+// caption renders the stage and the sentence of the current replay in lines of at most w cells.
+func (r *replays) caption(m *Model, w int) []string {
+	now := r.all[r.current]
+	lead := m.format("replay.lesson")
+	if now.Stage != "" {
+		lead = m.format("replay.stage", "n", strconv.Itoa(r.current+1), "of", strconv.Itoa(len(r.all)), "name", now.Stage)
+	}
+	return append(m.look.Wrap(look.Faint, lead, w), m.look.Wrap(look.Normal, m.look.Transliterate(now.Sentence), w)...)
+}
