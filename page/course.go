@@ -18,12 +18,14 @@ import (
 var courseSource string
 
 var courseTemplate = template.Must(template.New("").Funcs(template.FuncMap{
-	"say":    msg.T,
-	"course": i18n.Area("course").T,
-	"added":  course.AdditionsNotice,
-	"whole":  HasSimulator,
-	"split":  strings.Split,
-	"odd":    func(n int) bool { return n%2 == 1 },
+	"say":     msg.T,
+	"course":  i18n.Area("course").T,
+	"added":   course.AdditionsNotice,
+	"repairs": course.RepairsNotice,
+	"finale":  course.FinaleExercise,
+	"whole":   HasSimulator,
+	"split":   strings.Split,
+	"odd":     func(n int) bool { return n%2 == 1 },
 }).Parse(courseSource))
 
 // A siteChapter is a chapter of the course with the addresses of its pages. The index shows its opening and its ending.
@@ -46,6 +48,9 @@ type stop struct {
 	ID  string `json:"id"`
 	URL string `json:"url"`
 	Key string `json:"key"` // the name under which the browser records that the stop is finished
+
+	Rewind string `json:"rewind,omitempty"` // see course.Rewind; "" if that is the stop itself
+	Repair bool   `json:"repair,omitempty"`
 }
 
 // StorageKey returns the name under which the browser records that the item is finished.
@@ -74,6 +79,10 @@ func newSiteItem(item *course.Item, suffix string) *siteItem {
 		}
 	case course.Fix, course.Write:
 		it.Query = "?exercise"
+	case course.Watch:
+		if item.Set != nil {
+			it.Page = "course-" + item.Name
+		}
 	case course.Compare:
 		it.Page, it.Query = "index", "#compare"
 	}
@@ -85,6 +94,7 @@ func newSiteItem(item *course.Item, suffix string) *siteItem {
 type siteCourse struct {
 	Chapters []*siteChapter `json:"-"`
 	Items    []*siteItem    `json:"-"`
+	Finale   string         `json:"-"` // the address of the finale
 
 	Stops      []stop            `json:"stops"`
 	Start      stop              `json:"start"`
@@ -97,7 +107,7 @@ type siteCourse struct {
 
 // newSiteCourse links the items of the course. A site without the simulator has only those that the user watches.
 func newSiteCourse(suffix string) *siteCourse {
-	s := &siteCourse{Successors: course.Successors}
+	s := &siteCourse{Successors: course.Successors, Finale: course.Finale + suffix + "?finale"}
 	s.Scripts = []string{scriptURL(sharedScript, lessonScript(HasSimulator()))}
 	if HasSimulator() {
 		s.Scripts = append(s.Scripts, scriptURL(shellScript, shellBundle), scriptURL(challengeScript, challengeBundle))
@@ -107,7 +117,7 @@ func newSiteCourse(suffix string) *siteCourse {
 		}
 	}
 	addScreen := func(id string) {
-		s.Stops = append(s.Stops, stop{id, "index" + suffix + "#" + id, "course:" + id})
+		s.Stops = append(s.Stops, stop{ID: id, URL: "index" + suffix + "#" + id, Key: "course:" + id})
 	}
 	for _, chapter := range course.Chapters() {
 		c := &siteChapter{Chapter: chapter}
@@ -122,7 +132,11 @@ func newSiteCourse(suffix string) *siteCourse {
 		addScreen("chapter-" + strconv.Itoa(c.Number))
 		for i, it := range c.Items {
 			it.Number, it.Of = i+1, len(c.Items)
-			s.Stops = append(s.Stops, stop{it.ID(), it.URL, it.StorageKey()})
+			next := stop{ID: it.ID(), URL: it.URL, Key: it.StorageKey(), Repair: it.Repair}
+			if c.Reordered {
+				next.Rewind = c.Items[0].ID()
+			}
+			s.Stops = append(s.Stops, next)
 		}
 		addScreen("learned-" + strconv.Itoa(c.Number))
 		s.Chapters = append(s.Chapters, c)
@@ -156,6 +170,24 @@ func (s site) writeConcealed(ctx context.Context, suffix string) error {
 		p.title = it.Title()
 		e := indexEntry{Name: it.Page, File: it.Page + suffix, activity: &p}
 		if err := e.write(ctx, true, s); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// writeVariants writes the course's own pages for the lessons that it shows with other parameters.
+func (s site) writeVariants(ctx context.Context, suffix string) error {
+	for _, it := range s.course.Items {
+		if it.Set == nil {
+			continue
+		}
+		lesson, err := scenarios.Lesson(it.Name)
+		if err != nil {
+			return err
+		}
+		e := indexEntry{Name: it.Page, File: it.Page + suffix, Scenario: lesson, values: it.Set}
+		if err := e.write(ctx, HasSimulator(), s); err != nil {
 			return err
 		}
 	}

@@ -3,6 +3,7 @@ package page_test
 import (
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -139,6 +140,34 @@ func TestWholeCourse(t *testing.T) {
 		}
 	}
 	b.expectDownload(last)
+
+	b.enter()
+	b.awaitText("#why", "The lock is your answer")
+	b.awaitText(".parts", "write rejected")
+	expect(b, countExpr(".parts .holder"), 5)
+}
+
+// The finale shows what the learner's lock does, even if that fails.
+func TestFinalePlaysOwnLock(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.navigate(site + "#end")
+	b.follow("#finale", "Start the finale")
+	b.awaitText("#why", "The lock is the bundled solution")
+
+	unfenced, err := os.ReadFile("../check/testdata/exercises/harden.wrong-no-token.star")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.navigate(site + "harden.html?exercise")
+	b.submit(string(unfenced), "failed")
+	b.navigate(site + "index.html#end")
+	b.follow("#finale", "Start the finale")
+	b.awaitText(".parts .bad", "deposit lost")
+	b.awaitText("#why", "The lock is your answer")
+	b.follow("#why a", "Next steps")
+	b.await(`document.querySelector("#end.open #own:not([hidden])")`)
 }
 
 func solution(t testing.TB, exercise *course.Item) string {
@@ -149,7 +178,7 @@ func solution(t testing.TB, exercise *course.Item) string {
 func (b *browser) expectDownload(code string) {
 	b.Helper()
 	file := run(b, chromedp.Evaluate[string](`document.getElementById("download").download`))
-	if text := b.text("#end"); !strings.Contains(text, "lockstep run "+file+" --on real") || strings.Count(text, "--on real") != 1 {
+	if text := b.text("#end"); !strings.Contains(text, "lockstep run "+strings.TrimSuffix(file, ".star")+".yaml --on real") || strings.Count(text, "--on real") != 1 {
 		b.Errorf("the ending does not run %s: %s", file, text)
 	}
 	expect(b, `decodeURIComponent(document.getElementById("download").href.split(",")[1])`, code)
@@ -235,22 +264,22 @@ func TestContinuePassesFinishedItems(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
-	finishLesson := func(address string) {
-		b.navigate(site + address)
-		b.finish(&course.Item{Kind: course.Watch})
-	}
-	finishLesson("redis-failover.html")
-	b.navigate(site + "leader-failover.html?course")
+	leaderFailover := func() { b.openItem(site, course.Find("watch.leader-failover")) }
+	b.navigate(site + "redis-failover.html")
+	b.finish(&course.Item{Kind: course.Watch})
+	leaderFailover()
 	b.follow(courseBar+" .onward", "Skip")
 	b.awaitText(courseBar, course.Find("watch.redis-failover").Place())
 
-	finishLesson("leader-failover.html?course")
+	leaderFailover()
+	b.finish(&course.Item{Kind: course.Watch})
 	b.reload() // the learner has still only just finished it
 	b.follow(courseBar+" .onward", "Continue")
-	b.awaitText(courseBar, course.Find("watch.given-up").Place())
-	b.awaitText("h1", course.Find("watch.given-up").Title())
+	b.awaitText(courseBar, course.Find("break.orphan").Place())
+	b.awaitText("h1", course.Find("break.orphan").Title())
 
-	finishLesson("leader-failover.html?course") // a repeat
+	leaderFailover()
+	b.finish(&course.Item{Kind: course.Watch}) // a repeat
 	b.follow(courseBar+" .onward", "Continue")
 	b.awaitText(courseBar, course.Find("watch.redis-failover").Place())
 
@@ -276,7 +305,11 @@ func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 		if item.Kind != course.Watch || item.Terms == nil {
 			continue
 		}
-		rec := uitest.Record(t, item.Name)
+		var values []string
+		for name, value := range item.Set {
+			values = append(values, name, value)
+		}
+		rec := uitest.Record(t, item.Name, values...)
 		terms, want := told.Terms(rec), map[string][]int{}
 		for _, d := range item.Definitions() {
 			if strings.EqualFold(d.Name, rec.Plan.Card.Term) { // the summary defines it
@@ -288,7 +321,7 @@ func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 			}
 			want[d.Name] = []int{rec.StopOf(terms[i].First)}
 		}
-		b.navigate(site + item.Name + ".html?course")
+		b.openItem(site, item)
 		got := run(b, chromedp.Evaluate[map[string][]int](`(defined => {
 			run.asks?.forEach((_, q) => { given[q] = "?"; }); // an open question hides its step's text
 			steps.forEach((_, i) => {

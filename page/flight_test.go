@@ -125,8 +125,9 @@ func checkBeats(beats []beat, messages []message) error {
 			return fmt.Errorf("%+v is too short", played)
 		case len(played.Covered) > 0:
 			return fmt.Errorf("the label %q covers %q", played.Label, played.Covered)
+		case played.Kind == "peer" && played.Label == "election":
 		case (played.Label == "") != (played.Kind == "peer"):
-			return fmt.Errorf("%+v: exactly the messages between servers must lack a label", played)
+			return fmt.Errorf("%+v: exactly the other messages between servers must lack a label", played)
 		case played.Label != "" && counted != (len(played.Hops) > 1):
 			return fmt.Errorf("%+v does not show its count", played)
 		}

@@ -216,7 +216,7 @@ func TestEndingWithoutOwnLock(t *testing.T) {
 	b.navigate(site + "#end")
 	text := b.text("#end")
 	advice := strings.ReplaceAll(i18n.Area("course").T("end.production"), "`", "") // the page renders code spans
-	for _, want := range []string{advice, "lockstep run queue --on real", "lockstep new --for"} {
+	for _, want := range []string{advice, "lockstep run finale --on real", "lockstep new --for"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the ending lacks %q: %s", want, text)
 		}

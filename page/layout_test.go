@@ -34,8 +34,7 @@ func TestFrameStaysInPlace(t *testing.T) {
 		if item.Kind != course.Watch {
 			continue
 		}
-		b.navigate(site + item.Name + ".html?course")
-		b.awaitItem(item)
+		b.openItem(site, item)
 		for _, size := range [][2]int64{{1280, 800}, {1920, 1080}, {390, 844}} {
 			b.do(chromedp.EmulateViewport(size[0], size[1]))
 			for _, problem := range run(b, chromedp.Evaluate[[]string](problems)) {

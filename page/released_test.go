@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -82,6 +83,7 @@ func TestReleasedBrowserStorage(t *testing.T) {
 			} else if position == "watch.herd" || course.Successors[position] != "" { // the released course began with watch.herd
 				address = first
 			}
+			address = cmp.Or(b.rewoundAddress(position), address)
 			b.setStorage(map[string]string{"lockstep.course": position})
 			expect(b, continueExpr, address)
 		}
@@ -107,6 +109,7 @@ func TestReleasedBrowserStorageWithSteps(t *testing.T) {
 		if successor := course.Successor(position); successor != nil {
 			address = b.addressOf(successor)
 		}
+		address = cmp.Or(b.rewoundAddress(position), address)
 		b.setStorage(map[string]string{"lockstep.position": position})
 		expect(b, continueExpr, address)
 	}
@@ -142,11 +145,19 @@ func TestReleasedStorageFromDisk(t *testing.T) {
 	p := readProfile(t, "18805453", "disk")
 	b.navigate(site)
 	b.setStorage(p.Storage)
-	expect(b, continueExpr, p.Continue)
-	b.follow("#start", "Continue")
+	expect(b, continueExpr, b.rewoundAddress("watch.leader-failover"))
+	b.openItem(site, course.Find("watch.leader-failover"))
 	b.await(fmt.Sprintf("place === %d", p.Step))
 	b.navigate(site + "index.html")
 	b.expectWork(site, p)
+}
+
+// rewoundAddress returns the address at which a position in a reordered chapter resumes, or "" for any other position.
+func (b *browser) rewoundAddress(position string) string {
+	if start := course.Rewind(position); start != position {
+		return b.addressOf(course.Find(start))
+	}
+	return ""
 }
 
 // addressOf returns the address of an item, from the open index.
@@ -205,7 +216,7 @@ func TestFinishedLearnerIsLedThroughNewItems(t *testing.T) {
 
 	b.navigate(site + "#end")
 	b.setStorage(p.Storage)
-	b.expectDownload(p.Drafts["own-lock.html?exercise"])
+	b.awaitText("#bundled", "lockstep run finale") // that course had no harden
 
 	added := slices.DeleteFunc(course.Items(), func(it *course.Item) bool { return slices.Contains(p.Marks, it.ID()) })
 	expect(b, countExpr("#end .skipped li"), len(added))

@@ -59,10 +59,11 @@ type indexEntry struct {
 	*scenarios.Scenario      // for an activity, only a description
 	First               bool // first entry of its chapter
 
-	Key      string        // identifies an activity in learning paths and in the saved progress
-	Unlisted bool          // the index shows the activity only if it is completed
-	activity *activityPage // nil unless the entry is an activity
-	next     string        // file of the activity that follows this one, or ""
+	Key      string            // identifies an activity in learning paths and in the saved progress
+	Unlisted bool              // the index shows the activity only if it is completed
+	activity *activityPage     // nil unless the entry is an activity
+	next     string            // file of the activity that follows this one, or ""
+	values   map[string]string // the parameters of a lesson
 }
 
 var entriesTemplate = template.Must(template.New("").Funcs(template.FuncMap{"text": i18n.Text}).Parse(`{{range .}}{{if .First}}<h2>{{text .Chapter}}</h2>
@@ -146,6 +147,9 @@ func (s site) writePages(ctx context.Context) error {
 		}
 		all = append(all, indexEntry{Name: name, File: name + suffix, Scenario: lesson, First: lesson.Chapter != chapter})
 		chapter = lesson.Chapter
+	}
+	if err := s.writeVariants(ctx, suffix); err != nil {
+		return err
 	}
 	if playground {
 		if err := s.writeTranslation(); err != nil {
@@ -239,7 +243,7 @@ func (e *indexEntry) render(ctx context.Context, w io.Writer, playground bool, s
 		at.next = e.next
 		return e.activity.write(ctx, w, at)
 	}
-	plan, err := e.Bind(nil)
+	plan, err := e.Bind(e.values)
 	if err != nil {
 		return err
 	}

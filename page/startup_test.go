@@ -112,7 +112,7 @@ func TestEndingOnWindows(t *testing.T) {
 	b.beforeEachPage(`Object.defineProperty(navigator, "userAgent", {value: "Mozilla/5.0 (Windows NT 10.0; Win64; x64)"})`)
 	b.navigate(site + "#end")
 	text := b.text("#end")
-	for _, want := range []string{"lockstep run queue", "--on zk://", "WSL"} {
+	for _, want := range []string{"lockstep run finale", "--on zk://", "WSL"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the ending lacks %q: %s", want, text)
 		}

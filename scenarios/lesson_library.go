@@ -103,6 +103,7 @@ var lessonOrder = []string{
 	// Your own lock
 	finalLesson,
 	"harden",
+	"finale",
 }
 
 // finalLesson starts the exercises that end the course. No other lesson leads to it.

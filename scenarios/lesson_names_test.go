@@ -45,7 +45,8 @@ func transcriptWithNames(t *testing.T, lesson string, names []string) string {
 	for i, name := range p.Processes {
 		text = regexp.MustCompile(`\b`+name+`\b`).ReplaceAllLiteralString(text, names[i])
 	}
-	text = regexp.MustCompile(`(?m)^processes: .*$`).ReplaceAllLiteralString(text, "processes: ["+strings.Join(names[:len(p.Processes)], ", ")+"]")
+	// A lesson that gives each client its own job has already named them all.
+	text = regexp.MustCompile(`(?m)^processes: +[^ #].*$`).ReplaceAllLiteralString(text, "processes: ["+strings.Join(names[:len(p.Processes)], ", ")+"]")
 	if s, err = Parse(lesson+".yaml", []byte(text)); err != nil {
 		t.Fatal(err)
 	}

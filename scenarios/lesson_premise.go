@@ -118,7 +118,7 @@ func (r *Recording) departsFromOriginal(ctx context.Context) bool {
 		return p.Scenario.editedLock != "" || !p.Scenario.isLesson && slices.ContainsFunc(r.Moves, addedByEdit)
 	}
 	generated := p.forChecker || len(p.Script) == 0 || p.Script[0].Pos == Pos{} // such as the script of a counterexample
-	if generated || p.Scenario.unedited == nil || p.Lock != p.Scenario.editedLock {
+	if generated || p.hasParts() || p.Scenario.unedited == nil || p.Lock != p.Scenario.editedLock {
 		return false
 	}
 	unedited, err := p.Scenario.unedited.Bind(p.Values())

@@ -130,5 +130,6 @@ type Step struct {
 	Pick      Pick
 	Order     []int // see [fakezk.Server.OrderChildren]
 
-	premise premise // when the text of a Say or Predict step is true
+	premise    premise // when the text of a Say or Predict step is true
+	startsPart bool    // a Say step is the title of a part; see [Part]
 }

@@ -184,7 +184,10 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 			next.Parent = r
 			return next, -1, nil
 		}
-		next, err = Record(ctx, p, r.Seed, append(applied, Move{At: at, Complete: true, Lasting: true}), progress)
+		if !p.hasParts() { // such a script needs no help with another lock
+			applied = append(applied, Move{At: at, Complete: true, Lasting: true})
+		}
+		next, err = Record(ctx, p, r.Seed, applied, progress)
 		if err != nil || next.Stopped != nil {
 			return next, 0, err
 		}

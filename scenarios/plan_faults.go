@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/lock/resource"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
@@ -55,7 +55,7 @@ func (b *binder) operation(n *yamltree.Node) string {
 	word, ok := b.word(n)
 	switch recipe := b.plan.Recipe; {
 	case !ok:
-	case recipe != nil && recipe.On != lock.ZooKeeper:
+	case recipe != nil && !service.Of(recipe.On).Tree:
 		b.reportIfTaken(n, fmt.Sprintf("an operation, but the lock uses %v", recipe.On), "a lock that uses ZooKeeper")
 	case !slices.Contains(fault.Operations(), word):
 		b.reportUnknown(n, "operation", word, fault.Operations())

@@ -17,7 +17,7 @@ const (
 
 // stepKeywords lists the actions that a step can have. Each step has exactly one.
 var stepKeywords = append([]string{"say", "conclude", "start", "until", "release", "go on", "repeat", "if", "wait", "take", "predict", "expect",
-	"fire", "skip", "expire former", "stop", "order children"},
+	"fire", "skip", "expire former", "stop", "order children", "part"},
 	fault.Words()...)
 
 func (b *binder) script(n *yamltree.Node) {
@@ -79,6 +79,8 @@ func (b *binder) step(n *yamltree.Node) []Step {
 	case "say", "conclude":
 		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.Key == "conclude"
 		s.premise = b.premise(blocks)
+	case "part":
+		s.Kind, s.Text, s.startsPart = Say, b.text(value), true
 	case "start":
 		s.Kind, s.Targets = Start, b.targets(value, AllProcesses, NextProcess)
 	case "until":
@@ -103,6 +105,9 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		s.Kind = Repeat
 		b.int(value, 0, maxExpandedSteps, &s.Count)
 		s.Do = b.block(n, action, blocks["do"])
+		if i := slices.IndexFunc(s.Do, func(inner Step) bool { return inner.startsPart }); i >= 0 {
+			b.reportAt(yamltree.Pos(s.Do[i].Pos), `"part" cannot be inside "repeat"`, "")
+		}
 	case "if":
 		return b.ifStep(n, action, blocks)
 	default:

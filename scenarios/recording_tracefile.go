@@ -53,6 +53,7 @@ type savedRun struct {
 	Questions    []savedQuestion    `json:"questions,omitempty"`
 	Withdrawn    []int              `json:"withdrawn,omitempty"` // narration that is not shown; see trace.Trace.Withdraw
 	Expectations []savedExpectation `json:"expectations,omitempty"`
+	Parts        []Part             `json:"parts,omitempty"`
 }
 
 // savedSource holds the source of a scenario and its recipes, as a trace file embeds them.
@@ -149,6 +150,7 @@ func (r *Recording) metadata() *savedRun {
 	for _, e := range r.Result.Expectations {
 		meta.Expectations = append(meta.Expectations, savedExpectation{e.Text, e.OK, jsonSafe(e.Got), e.Line})
 	}
+	meta.Parts = r.Result.Parts
 	return meta
 }
 
@@ -239,6 +241,7 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 		r.LeftOut = append(r.LeftOut, SkippedStep(l))
 	}
 	r.Result = computeResult(p, src, s.Seed)
+	r.Result.Parts = s.Parts
 	for _, e := range s.Expectations {
 		r.Result.Expectations = append(r.Result.Expectations, ExpectationResult(e))
 	}

@@ -33,10 +33,16 @@ func (p *Plan) Setup(seed uint64, keep bool) Setup {
 // reported in the result; an error means that the run could not be completed. The progress functions are called
 // periodically with the number of events so far.
 func Run(ctx context.Context, p *Plan, b Backend, seed uint64, progress ...func(events int)) (*Result, error) {
+	return runReportingParts(ctx, p, b, seed, nil, progress...)
+}
+
+// runReportingParts is like [Run], and also calls onPart whenever a part begins. onPart may be nil.
+func runReportingParts(ctx context.Context, p *Plan, b Backend, seed uint64, onPart func([]Part), progress ...func(events int)) (*Result, error) {
 	play, err := newPlayOn(b, p, seed)
 	if err != nil {
 		return nil, err
 	}
+	play.runner.partHook = onPart
 	err = play.runWithMoves(ctx, nil, nil, func(events int) {
 		for _, report := range progress {
 			report(events)
@@ -61,7 +67,7 @@ func Count(ctx context.Context, p *Plan, seed uint64) (*Result, error) {
 	return Run(ctx, p, world, seed)
 }
 
-// A runner holds the execution state of a script. Apart from the backend and actionHook, it is plain data that can be
+// A runner holds the execution state of a script. Apart from the backend and the hooks, it is plain data that can be
 // copied.
 type runner struct {
 	plan           *Plan
@@ -84,6 +90,9 @@ type runner struct {
 	skipped []SkippedStep
 	lasting lastingState
 	polling pollingState
+	parts   partsState
+	// partHook, if not nil, receives all parts whenever one begins.
+	partHook func([]Part)
 	// actionHook, if not nil, intercepts every action. It must call its second argument to perform the action.
 	actionHook func(*Step, func() error) error
 }
@@ -206,7 +215,9 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 	case Wait:
 		return &waitSpec{step: s, duration: s.For}, nil
 	case Say, Predict:
-		if !r.mode.has(silent) {
+		if s.startsPart {
+			r.beginPart(s)
+		} else if !r.mode.has(silent) {
 			r.narrate(s)
 		}
 	default:
@@ -257,7 +268,9 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 
 // finish evaluates the final expectations and the open questions, and returns the result.
 func (r *runner) finish() *Result {
+	r.endPart()
 	result := r.result()
+	result.Parts = r.allParts()
 	env := resultEnv(r.plan, result, r.backend.Trace())
 	for _, w := range r.invariants {
 		if !w.violated {

@@ -11,8 +11,14 @@ import (
 // Feasible returns an error if the plan has a step that the backend cannot execute. [Run] rejects such a plan before it
 // starts.
 func Feasible(p *Plan, b Backend) error {
-	for _, in := range flatten(p.Script, nil) {
+	code := flatten(p.Script, nil)
+	for i := 0; i < len(code); i++ {
+		in := code[i]
 		if in.step == nil {
+			continue
+		}
+		if in.step.startsPart && whySkipped(b, code[i:partEnd(code, i)]) != "" {
+			i = partEnd(code, i) - 1
 			continue
 		}
 		err := p.checkServerCount(b.Trace(), in.step)
@@ -33,16 +39,19 @@ func (p *Plan) checkServerCount(t *trace.Trace, s *Step) error {
 	if s.Kind != Inject || !slices.Contains(p.Servers, s.Fault.Node) && !slices.Contains(p.Servers, s.Fault.Peer) {
 		return nil
 	}
-	servers := 0
+	if servers := countServers(t); servers != len(p.Servers) {
+		return fmt.Errorf("%v: the scenario needs %s, but this run has %d", s.Fault, pluralize(len(p.Servers), "a standalone server", "%d servers"), servers)
+	}
+	return nil
+}
+
+func countServers(t *trace.Trace) (servers int) {
 	for _, n := range t.Nodes {
 		if n.Role == trace.Server {
 			servers++
 		}
 	}
-	if servers != len(p.Servers) {
-		return fmt.Errorf("%v: the scenario needs %s, but this run has %d", s.Fault, pluralize(len(p.Servers), "a standalone server", "%d servers"), servers)
-	}
-	return nil
+	return servers
 }
 
 // pluralize returns singular if n is 1, and otherwise formats n with pluralFormat.

@@ -13,8 +13,9 @@ type Live struct {
 	cancel  context.CancelFunc
 	done    chan struct{}
 
-	mu     sync.Mutex // serializes calls to Snapshot
+	mu     sync.Mutex // serializes calls to Snapshot, and guards parts
 	latest *Recording // the most recent snapshot
+	parts  []Part     // as of the start of the latest one
 	final  *Recording // the complete run; valid once done is closed
 	err    error      // why the run did not complete; valid once done is closed
 }
@@ -22,12 +23,12 @@ type Live struct {
 // Follow starts running a plan in the background. The caller must not use the backend until the run is over, and
 // remains responsible for closing it.
 func Follow(ctx context.Context, p *Plan, b LiveBackend, seed uint64) *Live {
-	l := &Live{plan: p, seed: p.seed(seed), backend: b, done: make(chan struct{})}
+	l := &Live{plan: p, seed: p.seed(seed), backend: b, done: make(chan struct{}), parts: p.withUnreachedParts(nil)}
 	ctx, l.cancel = context.WithCancel(ctx)
 	go func() {
 		defer close(l.done)
 		defer l.cancel()
-		result, err := Run(ctx, p, b, seed)
+		result, err := runReportingParts(ctx, p, b, seed, l.setParts)
 		switch {
 		case err != nil && ctx.Err() != nil:
 			l.err = &interruptedError{err}
@@ -38,6 +39,12 @@ func Follow(ctx context.Context, p *Plan, b LiveBackend, seed uint64) *Live {
 		}
 	}()
 	return l
+}
+
+func (l *Live) setParts(parts []Part) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.parts, l.latest = parts, nil
 }
 
 // An interruptedError reports that a run was stopped or its context was canceled.
@@ -72,6 +79,7 @@ func (l *Live) Look() (rec *Recording, over bool, err error) {
 	t := l.backend.Snapshot()
 	if l.latest == nil || l.latest.Trace.Len() < t.Len() {
 		l.latest = NewRecording(l.plan, computeResult(l.plan, staticSource{l.backend.Name(), l.backend.Timing(), t}, l.seed), t)
+		l.latest.Result.Parts = l.parts
 	}
 	if err != nil && l.latest.Stopped == nil {
 		stopped := *l.latest

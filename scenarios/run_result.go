@@ -40,6 +40,7 @@ type Result struct {
 	ServerCrashes []ServerCrash       `json:"server_crashes,omitempty"`
 	Expectations  []ExpectationResult `json:"expectations"`
 	Predictions   []Prediction        `json:"predictions,omitempty"`
+	Parts         []Part              `json:"parts,omitempty"`
 	// AcquireError is the first error from an attempt to acquire the lock. It is set only if no client acquired the
 	// lock or is still waiting for it.
 	AcquireError string `json:"acquire_error,omitempty"`

@@ -19,6 +19,7 @@ import (
 	"lockstep/tui/compare"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/coursemap"
+	"lockstep/tui/internal/finale"
 	"lockstep/tui/internal/terminal"
 	"lockstep/tui/internal/workfile"
 	"lockstep/tui/loading"
@@ -101,7 +102,7 @@ func newApp(ctx context.Context, opts Options) *App {
 // Browse returns an app that starts with the course, from which the user can open the lesson browser.
 func Browse(ctx context.Context, opts Options) (*App, error) {
 	a := newApp(ctx, opts)
-	a.course = coursemap.New(a.look, a.progress, opts.Locks)
+	a.course = coursemap.New(a.look, a.progress)
 	a.screens = []screen{a.course}
 	if n := len(course.Chapters()); opts.Chapter < 0 || opts.Chapter > n {
 		return nil, fmt.Errorf("there is no chapter %d; the course has chapters 1 to %d", opts.Chapter, n)
@@ -165,6 +166,7 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 
 // quit ends the app. [App.Run] then rescues any unsaved code.
 func (a *App) quit() tea.Cmd {
+	a.closeFinale()
 	a.screens = nil
 	return tea.Quit
 }
@@ -210,6 +212,8 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 		return a.startItem(msg.Item)
 	case coursemap.Shortcut:
 		return a.takeShortcut(msg)
+	case coursemap.Finale:
+		return a.openFinale()
 	case coursemap.Library:
 		return a.openLibrary()
 	case browser.Play:
@@ -226,6 +230,9 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 			return a.handleStarted(msg)
 		}
 	case player.Continue:
+		if a.continuesLive() {
+			return a.continueLive(msg.Plan)
+		}
 		return a.loadNext(msg.Plan)
 	case player.Compare:
 		return a.openComparison(msg.Rec)
@@ -245,7 +252,7 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 		return a.openChallenge(string(msg))
 	case browser.OpenShell:
 		return a.openShell(msg.Task, ShellSaver(a.ctx, false))
-	case player.Quit, browser.Quit, coursemap.Quit:
+	case player.Quit, browser.Quit, coursemap.Quit, finale.Quit:
 		return a.pop()
 	}
 	cmd := tea.Batch(a.top().Update(msg), a.updateCoveredComparisons(msg))
@@ -257,12 +264,14 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 // repeated key can send one twice, and the second must not open or close another screen.
 func (a *App) isCurrent(msg tea.Msg) bool {
 	switch msg.(type) {
-	case coursemap.Start, coursemap.Shortcut, coursemap.Library, coursemap.Quit:
+	case coursemap.Start, coursemap.Shortcut, coursemap.Finale, coursemap.Library, coursemap.Quit:
 		return isActive[*coursemap.Model](a)
 	case browser.Play, browser.PlayReal, browser.OpenChallenge, browser.OpenShell, browser.Quit:
 		return isActive[*browser.Model](a)
 	case player.Continue, player.Compare, player.Done, player.Quit:
 		return isActive[*player.Model](a) || isActive[*livePlayer](a)
+	case finale.Quit:
+		return isActive[*finale.Model](a)
 	case compare.Quit:
 		return isActive[*compare.Model](a)
 	}
@@ -357,6 +366,7 @@ func (a *App) pop() tea.Cmd {
 	if s, ok := a.top().(*shellScreen); ok {
 		s.Close()
 	}
+	a.closeFinale()
 	a.screens = a.screens[:len(a.screens)-1]
 	if len(a.screens) == 0 {
 		return tea.Quit
@@ -371,7 +381,7 @@ func (a *App) trackProgress() {
 	}
 	watched := "watch." + a.lesson // see [coursemap.Model.Finished]
 	if p, ok := a.top().(*player.Model); ok && p.Solved() {
-		if course.Find(watched) != nil && a.progress.Of(a.lesson) < progress.Done {
+		if it := course.Find(watched); it != nil && it.Key() == a.lesson && a.progress.Of(a.lesson) < progress.Done {
 			a.reach(watched, progress.Opened)
 		}
 		a.reach(a.lesson, progress.Solved)

@@ -37,7 +37,7 @@ func TestChallengesFromTheList(t *testing.T) {
 	d.expectAfter("# bug: sorts by name")
 	d.expectAfter("▸ 3. ", "left")
 	d.expectAfter("T code", "T")
-	d.expectAfter("Counterexample", "2")
+	d.expectAfter("more clients hold the lock", "2")
 	d.expectAfter("", "q", "3")
 	if next := d.top().(*challengeScreen).Challenge.Name; next != "one-znode" {
 		t.Errorf("the next challenge is %s", next)

@@ -68,6 +68,8 @@ func (a *App) compare(left, right *scenarios.Recording, opts compare.Options) te
 	opts.Context, opts.Look, opts.Names, opts.NoQuiz = a.ctx, a.look, runLabels(left, right), a.opts.NoQuiz
 	if a.item != nil && a.item.Kind == course.Compare { // the user has already answered each lesson's questions
 		opts.Item, opts.NoQuiz = a.item, true
+		withdrawQuestions(left)
+		withdrawQuestions(right)
 	}
 	if p, ok := a.top().(interface {
 		Quiz(*scenarios.Recording) *quiz.Sheet
@@ -201,4 +203,11 @@ func neighbour(s *scenarios.Scenario) *scenarios.Scenario {
 		}
 	}
 	return nil
+}
+
+// withdrawQuestions keeps a run from repeating questions that its lesson has asked, where they cannot be answered.
+func withdrawQuestions(rec *scenarios.Recording) {
+	for _, q := range rec.Questions {
+		rec.Trace.Withdraw(q.Event)
+	}
 }

@@ -51,12 +51,14 @@ func (a *App) takeShortcut(to coursemap.Shortcut) tea.Cmd {
 }
 
 // bindLesson returns the plan of a lesson with its default values.
-func bindLesson(name string) (*scenarios.Plan, error) {
+func bindLesson(name string) (*scenarios.Plan, error) { return bindLessonWith(name, nil) }
+
+func bindLessonWith(name string, values map[string]string) (*scenarios.Plan, error) {
 	lesson, err := scenarios.Lesson(name)
 	if err != nil {
 		return nil, err
 	}
-	return lesson.Bind(nil)
+	return lesson.Bind(values)
 }
 
 // startItem opens an item of the course.
@@ -68,7 +70,7 @@ func (a *App) startItem(it *course.Item) tea.Cmd {
 	case course.Break:
 		return a.openChallenge(it.Name)
 	}
-	plan, err := bindLesson(it.Name)
+	plan, err := bindLessonWith(it.Name, it.Set)
 	if err != nil {
 		return a.fail(err)
 	}

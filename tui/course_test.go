@@ -112,6 +112,14 @@ func resume(t *testing.T, opts Options, id string) *driver {
 	t.Helper()
 	d := startCourse(t, opts)
 	d.proceed()
+	if it := course.Find(id); it.Chapter.Reordered { // it resumes at its first unfinished item
+		for range it.Chapter.Items {
+			d.press("up")
+		}
+		for range slices.Index(it.Chapter.Items, it) {
+			d.press("down")
+		}
+	}
 	d.proceed()
 	if d.item == nil || d.item.ID() != id {
 		t.Fatalf("the course does not continue with %s:\n%s", id, uitest.Plain(d.View()))
@@ -432,8 +440,7 @@ func TestEnterLeadsThroughExercise(t *testing.T) {
 	opts.NoQuiz = true
 	d := startAt(t, opts, "fix.crash-persistent")
 	d.expectAfter("def acquire")
-	d.expectAfter("e edit", "x", "ctrl+s")
-	d.expectAfter("xdef acquire", "enter")
+	d.expectAfter("^ syntax error", "x", "ctrl+s")
 	d.expectAfter("←/→ move", "ctrl+z", "end", " # mine", "ctrl+s")
 	if text := d.text(); !strings.Contains(text, "✗ ") || strings.Contains(text, "Your edit") {
 		t.Errorf("the grade is missing, or is mixed with remarks on the run: %s", text)
@@ -461,11 +468,11 @@ func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
 	}
 	d := startCourse(t, opts)
 	d.proceed()
-	for range course.Items() { // the chapter's page opens on the next unfinished item
+	for range course.Items() { // the chapter's page opens on its first unfinished item
 		if strings.Contains(d.text(), "▸ ✓") {
 			break
 		}
-		d.press("up")
+		d.press("down")
 	}
 	d.press("enter")
 	d.expectText("✗ c1 times out")

@@ -72,9 +72,4 @@ func TestHiddenTextNamesItsKey(t *testing.T) {
 
 	d = startAt(t, freshHome(t), "fix.orphan")
 	d.expectAfter("↑/↓ more code", "ctrl+end", "#", "ctrl+s")
-
-	d = startCourse(t, Options{Chapter: 5})
-	d.send(size(60, 18))
-	d.expectAfter("pgdn scroll", "4")
-	d.press("pgdown", "czxid:", "pgup scroll")
 }

@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/scenarios"
+	"lockstep/tui/internal/livemode"
 	"lockstep/tui/player"
 )
 
@@ -44,6 +45,9 @@ func (a *App) newLivePlayer(run LiveRun) *livePlayer {
 	rec, done, _ := run.Look()
 	l := &livePlayer{Model: a.newPlayer(rec), run: run}
 	l.SeekLatest()
+	if a.opts.Real != nil {
+		l.Update(livemode.Continues{})
+	}
 	l.Grow(rec, !done)
 	if b, ok := run.(player.FaultInjector); ok {
 		l.SetFaultInjector(b)

@@ -1,34 +1,102 @@
 package tui
 
 import (
-	"os"
+	"cmp"
+	"fmt"
+	"html"
 	"regexp"
+	"strconv"
+	"strings"
 	"testing"
 
+	"github.com/muesli/termenv"
+
 	"lockstep/internal/i18n"
+	"lockstep/tui/look"
+	"lockstep/tui/uitest"
 )
 
-var (
-	textBlock = regexp.MustCompile("(?s)```text\n.*?```")
-	blankRows = regexp.MustCompile(`\n{3,}`) // they would only push the rest of a README down
-)
-
-// Each README shows the course's opening game, in its own language. make screens regenerates the screens.
+// Each README shows the player in its own language. make screens regenerates the pictures.
 func TestReadmeScreenIsUpToDate(t *testing.T) {
-	for language, file := range map[string]string{"en": "../README.md", "zh": "../README.zh-CN.md"} {
+	const w, h = 88, 26
+	for language, file := range map[string]string{"en": "../docs/terminal.svg", "zh": "../docs/terminal.zh-CN.svg"} {
 		t.Run(language, func(t *testing.T) {
 			defer i18n.Use(language)()
-			launch := func(t *testing.T, d *driver) { d.App = startCourse(t, freshHome(t)).App }
-			game := capture{title: "opening game", w: 80, h: 24, start: launch, keys: []string{"enter", "1", "2"}, want: []string{"100"}}
-			screen := "```text\n" + blankRows.ReplaceAllString(game.screen(t), "\n\n") + "\n```"
-			readme, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
+			var app *App
+			launch := func(t *testing.T, d *driver) {
+				app = Play(t.Context(), lessonPlan(t, "queue"), "", Options{Seed: 1, NoQuiz: true, Renderer: uitest.ColourRenderer(true)})
+				d.App = app
 			}
-			if n := len(textBlock.FindAll(readme, -1)); n != 1 {
-				t.Fatalf("%s has %d blocks marked as text, want one for the screen", file, n)
-			}
-			checkGolden(t, file, textBlock.ReplaceAllLiteral(readme, []byte(screen)))
+			(&capture{title: "the queue", w: w, h: h, start: launch, keys: rightKeys(6), want: []string{"lock-4"}}).screen(t)
+			checkGolden(t, file, []byte(screenSVG(t, app.View(), w, h)))
 		})
 	}
+}
+
+// A pen holds the attributes that a terminal's escape sequences have set.
+type pen struct {
+	foreground, background string
+	bold, reverse          bool
+}
+
+var styleSequence = regexp.MustCompile(`\x1b\[([0-9;]*)m`)
+
+// apply changes the pen as the parameters of a sequence say.
+func (p *pen) apply(t *testing.T, parameters string) {
+	for codes := strings.Split(parameters, ";"); len(codes) > 0; codes = codes[1:] {
+		switch codes[0] {
+		case "", "0":
+			*p = pen{}
+		case "1":
+			p.bold = true
+		case "7":
+			p.reverse = true
+		case "38", "48": // followed by 5 and one of 256 colors
+			n, _ := strconv.Atoi(codes[2])
+			*map[string]*string{"38": &p.foreground, "48": &p.background}[codes[0]] = termenv.ANSI256Color(n).String()
+			codes = codes[2:]
+		default:
+			t.Fatalf("the picture cannot draw the style %s", parameters)
+		}
+	}
+}
+
+// screenSVG draws a view of w by h cells. Each character has its own position, so that any monospace font keeps the grid.
+func screenSVG(t *testing.T, view string, w, h int) string {
+	const cellWidth, cellHeight, baseline, margin = 9, 18, 14, 12
+	const black, white = "#000000", "#e4e4e4"
+	var b strings.Builder
+	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" font-size="15" `+
+		`font-family="'DejaVu Sans Mono', Menlo, Consolas, monospace">`+"\n", w*cellWidth+2*margin, h*cellHeight+2*margin)
+	fmt.Fprintf(&b, `<rect width="100%%" height="100%%" rx="8" fill="%s"/>`+"\n", black)
+	for row, line := range strings.Split(view, "\n") {
+		var p pen
+		x, y := margin, margin+row*cellHeight
+		styles := styleSequence.FindAllStringSubmatch(line, -1)
+		for i, text := range styleSequence.Split(line, -1) {
+			ink, ground := cmp.Or(p.foreground, white), cmp.Or(p.background, black)
+			if p.reverse {
+				ink, ground = ground, ink
+			}
+			if ground != black && text != "" {
+				fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n", x, y, look.Width(text)*cellWidth, cellHeight, ground)
+			}
+			var positions []string
+			for _, r := range text {
+				if r != ' ' {
+					positions = append(positions, strconv.Itoa(x))
+				}
+				x += look.Width(string(r)) * cellWidth
+			}
+			if positions != nil {
+				weight := map[bool]string{true: ` font-weight="bold"`}[p.bold]
+				fmt.Fprintf(&b, `<text x="%s" y="%d" fill="%s"%s>%s</text>`+"\n", strings.Join(positions, " "), y+baseline, ink, weight,
+					html.EscapeString(strings.ReplaceAll(text, " ", "")))
+			}
+			if i < len(styles) {
+				p.apply(t, styles[i][1])
+			}
+		}
+	}
+	return b.String() + "</svg>\n"
 }

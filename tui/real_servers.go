@@ -59,6 +59,7 @@ func (r *realRun) close() {
 type startupScreen struct {
 	app       *App
 	plan      *scenarios.Plan
+	replaces  bool // the run takes the place of the screen below
 	ctx       context.Context
 	cancel    context.CancelFunc
 	status    atomic.Value // the latest progress message, a string
@@ -77,11 +78,23 @@ type startedMsg struct {
 // startupTick updates the elapsed time on a startup screen.
 type startupTick struct{ screen *startupScreen }
 
-func (a *App) startReal(p *scenarios.Plan) tea.Cmd {
+func (a *App) startReal(p *scenarios.Plan) tea.Cmd { return a.push(a.newStartupScreen(p)) }
+
+// continuesLive reports whether the run after the one on the screen uses the same real servers.
+func (a *App) continuesLive() bool { return isActive[*livePlayer](a) && a.opts.Real != nil }
+
+// continueLive replaces the live player with one for another plan, if that starts.
+func (a *App) continueLive(p *scenarios.Plan) tea.Cmd {
+	s := a.newStartupScreen(p)
+	s.replaces = true
+	return a.push(s)
+}
+
+func (a *App) newStartupScreen(p *scenarios.Plan) *startupScreen {
 	s := &startupScreen{app: a, plan: p, startTime: time.Now()}
 	s.ctx, s.cancel = context.WithCancel(a.ctx)
 	s.status.Store(messages.T("starting"))
-	return a.push(s)
+	return s
 }
 
 func (s *startupScreen) Init() tea.Cmd { return tea.Batch(s.startRun, s.tick()) }
@@ -137,10 +150,15 @@ func (a *App) handleStarted(msg startedMsg) tea.Cmd {
 		cmd := a.pop()
 		if origin, ok := a.top().(interface{ Notify(string) }); ok && !errors.Is(msg.err, context.Canceled) {
 			origin.Notify(i18n.Diagnostic(msg.err.Error()))
+		} else if !errors.Is(msg.err, context.Canceled) {
+			a.notice = func() string { return i18n.Diagnostic(msg.err.Error()) }
 		}
 		return cmd
 	}
 	a.screens = a.screens[:len(a.screens)-1]
+	if msg.screen.replaces { // starting has stopped its run
+		a.screens = a.screens[:len(a.screens)-1]
+	}
 	a.lesson = ""
 	l := a.newLivePlayer(msg.run)
 	l.stop = a.realRun.stop

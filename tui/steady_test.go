@@ -121,7 +121,7 @@ func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
 // checkSteady steps to the end of a lesson. Only the closing summary may cover the picture's last lines.
 func checkSteady(d *driver, downs int) {
 	first := newGrid(d.View()).places()
-	if len(first) < 4 {
+	if len(first) < 3 { // the frame, a server and a client
 		d.Errorf("found only %v in:\n%s", first, uitest.Plain(d.View()))
 	}
 	for {

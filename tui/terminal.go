@@ -19,6 +19,7 @@ import (
 // rescues unsaved code before returning, even after a panic or a hang.
 func (a *App) Run() error {
 	defer a.realRun.close()
+	defer a.closeFinale() // first, because it may be waiting for servers to start
 	if a.opts.Progress == "" {
 		a.notice = func() string { return messages.T("progress.nowhere") }
 	}

@@ -3,25 +3,14 @@
 package main
 
 import (
-	"errors"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"lockstep/check"
 	"lockstep/internal/course"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
-	"lockstep/tui"
-	"lockstep/tui/player"
-	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
 )
 
@@ -55,8 +44,8 @@ func TestWholeCourse(t *testing.T) {
 	term.killAfter(patience)
 	term.wait("Finish the course")
 	term.press("\r")
-	term.wait("lockstep run ")
-	term.wait("lockstep new --for python --blank")
+	term.wait("new --for python --blank")
+	term.wait("Start the finale")
 }
 
 // patience is far longer than any item takes, even on a busy machine. Without it, a stuck item would fail only at the
@@ -67,51 +56,6 @@ func (t *terminal) killAfter(d time.Duration) *time.Timer {
 	timer := time.AfterFunc(d, func() { t.cmd.Process.Kill() })
 	t.Cleanup(func() { timer.Stop() })
 	return timer
-}
-
-// The command at the end of the course runs as it stands on the screen, with or without an answer of the user's.
-func TestEndingRunsLockOnRealServer(t *testing.T) {
-	ensembletest.Require(t)
-	t.Parallel()
-	var last *course.Item
-	for _, it := range course.Items() {
-		if it.Kind == course.Write {
-			last = it
-		}
-	}
-	for name, state := range map[string]progress.State{"skipped": progress.Opened, "solved": progress.Solved} {
-		t.Run(name, func(t *testing.T) {
-			dir := filepath.Join(t.TempDir(), "Ann's $files (old)")
-			opts := tui.Options{Progress: filepath.Join(dir, "progress.json"), Locks: filepath.Join(dir, "locks")}
-			answer := filepath.Join(opts.Locks, "exercise-"+last.Name, "mine.star")
-			solution := uitest.Record(t, last.Name).Plan.Mend.Solution.Inlined()
-			store := progress.Open(opts.Progress)
-			err := errors.Join(os.MkdirAll(filepath.Dir(answer), 0o755), os.WriteFile(answer, []byte(solution), 0o644),
-				store.Reach(last.Key(), state), store.SetPosition(course.End))
-			if err != nil {
-				t.Fatal(err)
-			}
-			app, err := tui.Browse(t.Context(), opts)
-			if err != nil {
-				t.Fatal(err)
-			}
-			app.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
-			app.Update(uitest.Key("enter"))
-			screen := regexp.MustCompile(`(?m) +$`).ReplaceAllString(uitest.Plain(app.View()), "")
-			command := regexp.MustCompile(`(?m)^ *lockstep run (.*\\\n)*.*`).FindString(screen)
-			joined := strings.TrimSpace(strings.ReplaceAll(command, "\\\n", ""))
-			if !strings.HasSuffix(joined, "--on real") || strings.Contains(joined, "mine.star") != (state == progress.Solved) {
-				t.Fatalf("got the command %q from:\n%s", command, screen)
-			}
-			if _, copyCommand := app.Update(uitest.Key("y")); copyCommand() != player.Link(joined) {
-				t.Errorf("y copies %q, want %q", copyCommand(), joined)
-			}
-			shell := exec.CommandContext(t.Context(), "sh", "-c", command) // TestMain puts the program on the PATH
-			if out, err := shell.CombinedOutput(); err != nil || !regexp.MustCompile(`c3 +HOLDS the lock`).Match(out) {
-				t.Errorf("%s: %v\n%s", command, err, out)
-			}
-		})
-	}
 }
 
 // finish does what an item asks for.

@@ -2,6 +2,8 @@ package main
 
 import (
 	"cmp"
+	"context"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -12,8 +14,8 @@ import (
 	"lockstep/tui"
 )
 
-// playLive runs a plan on real servers and shows it live in the player. If save.Path is set, it saves the recorded
-// events when the user quits. If the run was stopped by a limit in the servers' configuration, playLive returns that
+// playLive runs a plan on real servers and shows it live in the player. If save.Path is set, it saves the first run
+// when the user quits. If the run was stopped by a limit in the servers' configuration, playLive returns that
 // error.
 func playLive(cmd *cobra.Command, plan *scenarios.Plan, target *backend.Target, f *screenFlags, save export.File) error {
 	defer target.Close()
@@ -21,8 +23,20 @@ func playLive(cmd *cobra.Command, plan *scenarios.Plan, target *backend.Target, 
 	if err != nil {
 		return err
 	}
+	stop = sync.OnceFunc(stop)
 	defer stop()
-	err = tui.Watch(cmd.Context(), run, f.options(cmd)).Run()
+	opts := f.options(cmd)
+	opts.Real = func(ctx context.Context, next *scenarios.Plan, show func(string)) (*scenarios.Live, func(), error) {
+		if err := target.CheckPlan(next); err != nil {
+			return nil, nil, err
+		}
+		stop() // the runs share the servers
+		target.Log, target.Progress = show, show
+		return target.Follow(ctx, next, f.seed)
+	}
+	log := target.Log
+	err = tui.Watch(cmd.Context(), run, opts).Run()
+	target.Log = log
 	run.Stop()
 	rec, _, runErr := run.Look()
 	if backend.IsLimit(runErr) {

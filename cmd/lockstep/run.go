@@ -125,6 +125,9 @@ or l to list holders and waiters.`,
 
 // runOne runs a plan and prints the result.
 func runOne(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios.Plan) (*scenarios.Result, error) {
+	if printsLive(c, output) {
+		return runLive(cmd, c, output, plan)
+	}
 	if !c.target.Real() && !output.needsEvents() {
 		defer useOneCPU()()
 	}

@@ -26,6 +26,8 @@ type runOutput struct {
 	extraRuns           []*scenarios.Recording // runs of --beside, drawn next to the main run
 	noQuiz              bool
 	lessonPrinted       bool // the lesson's text has already been printed
+	transcriptPrinted   bool // and so has the run's transcript
+	isVariant           bool // the caller prints what the runs of a lesson have in common
 }
 
 func (o *runOutput) register(cmd *cobra.Command) {
@@ -169,6 +171,8 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 	var kept *trace.Trace
 	if !o.quiet {
 		kept = tr
+	}
+	if !o.quiet && !o.transcriptPrinted {
 		if !o.lessonPrinted {
 			printLesson(out, p)
 		}
@@ -176,7 +180,12 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 			return err
 		}
 	}
-	printResult(cmd.Context(), out, p, r, kept, o.detail)
+	if o.isVariant {
+		printOutcome(out, p, r, kept, o.detail)
+	} else {
+		printResult(cmd.Context(), out, p, r, kept, o.detail)
+	}
+	printParts(cmd.Context(), out, p, r, tr)
 	if hint := check.Hint(p, tr); hint != "" && p.Scenario.Lesson() == "" {
 		fmt.Fprintf(out, "\n%s\n", hint)
 	}

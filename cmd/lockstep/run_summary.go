@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
+	"lockstep/internal/parts"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -21,6 +23,13 @@ var runText = i18n.Area("run")
 // printResult prints the summary of a run. It lists passing expectations if detail is set, and otherwise only counts
 // them. The trace is nil if the run's events were not kept.
 func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) {
+	if printOutcome(w, p, r, tr, detail) {
+		printParagraph(w, lessonLines(ctx, p, r))
+	}
+}
+
+// printOutcome prints the part of the summary that is about this run. It reports whether the lesson's summary applies.
+func printOutcome(w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) bool {
 	printParagraph(w, append(outcomeLines(p, r, tr), expectationLines(p, r, detail)...))
 	if failure := told.AcquireFailure(r); failure != "" {
 		lines := []string{newPainter().bad("✗ " + failure)}
@@ -28,11 +37,27 @@ func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenari
 			lines = []string{newPainter().bad(runText.T("warning", "warning", failure)), runText.T("unchecked", "command", invocation()+" check")}
 		}
 		printParagraph(w, lines)
-		return // the lesson's summary assumes a working lock
+		return false // the lesson's summary assumes a working lock
 	}
-	if !r.Diverged() {
-		printParagraph(w, lessonLines(ctx, p, r))
+	return !r.Diverged()
+}
+
+// printParts prints the table of a script that has parts. Beside a real run, it shows a simulated one.
+func printParts(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) {
+	const width = 86
+	if r.Parts == nil {
+		return
 	}
+	rec := &scenarios.Recording{Plan: p, Result: r, Trace: tr}
+	columns := []parts.Column{parts.ColumnOf(rec)}
+	if rec.Real() {
+		if simulated, err := scenarios.Count(ctx, p, r.Seed); err == nil {
+			columns = slices.Insert(columns, 0, parts.Column{Heading: parts.SimulatorHeading(), Parts: simulated.Parts})
+		}
+	}
+	table := parts.NewTable(columns...)
+	printParagraph(w, table.Lines(newPainter().look, width))
+	printParagraph(w, table.Notes)
 }
 
 func printParagraph(w io.Writer, lines []string) {
@@ -134,6 +159,10 @@ func lessonLines(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) []
 			lines = append(lines, runText.T("compare", "command", invocation()+" compare "+name+" "+other.Lesson))
 		}
 	}
+	return append(lines, sourceLines(p)...)
+}
+
+func sourceLines(p *scenarios.Plan) (lines []string) {
 	for _, url := range p.Scenario.Sources {
 		lines = append(lines, runText.T("source", "url", url))
 	}

@@ -124,6 +124,8 @@ func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
 			outcome = "skipped"
 		case r.Failed != "":
 			outcome = "failed"
+		case r.FailsAlike():
+			outcome = "failed alike in the simulator and on real servers"
 		}
 		done++
 		cmd.PrintErrf("lockstep: %d of %d: %s: %s\n", done, total, r.Scenario, outcome)
@@ -134,7 +136,7 @@ func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
 // that did not run.
 func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 	paint := newPainter()
-	agree, differ, skipped := 0, 0, 0
+	agree, differ, alike, skipped := 0, 0, 0, 0
 	var versions []string
 	for _, v := range all {
 		versions = append(versions, v.Versions...)
@@ -150,6 +152,9 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 		case v.Agrees:
 			agree++
 			fmt.Fprintf(w, "%s %s: %s\n", paint.good("✓"), v.Scenario, v.Title)
+		case v.FailsAlike():
+			alike++
+			fmt.Fprintf(w, "%s %s: both runs fail the same expectations, and agree otherwise\n", paint.bad("✗"), v.Scenario)
 		default:
 			differ++
 			fmt.Fprintf(w, "%s %s: %s\n", paint.bad("✗"), v.Scenario, v.Title)
@@ -157,7 +162,7 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 		v.Fprint(w, false)
 		fmt.Fprintln(w)
 	}
-	if agree+differ > 0 {
+	if agree+differ+alike > 0 {
 		slices.Sort(versions)
 		fmt.Fprintf(w, "Server versions: %s.\n", cmp.Or(strings.Join(slices.Compact(versions), ", "), "not reported"))
 	}
@@ -167,6 +172,9 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 	fmt.Fprintf(w, "Simulator compared with %s: %s matched", on, pluralize(agree, "scenario"))
 	if differ > 0 {
 		fmt.Fprintf(w, ", %s", paint.bad(fmt.Sprintf("%d differed", differ)))
+	}
+	if alike > 0 {
+		fmt.Fprintf(w, ", %s", paint.bad(fmt.Sprintf("%d failed alike", alike)))
 	}
 	if skipped > 0 {
 		fmt.Fprintf(w, ", %d skipped", skipped)

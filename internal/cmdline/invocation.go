@@ -49,3 +49,13 @@ func isSameFile(a, b string) bool {
 	second, err := os.Stat(b)
 	return err == nil && os.SameFile(first, second)
 }
+
+// Runnable adapts a command that starts with "lockstep" to the way in which this program was started. It is for a screen,
+// whose user may never have typed the program's name.
+func (s Shell) Runnable(command string) string {
+	program := s.Invocation("")
+	if self, err := os.Executable(); program == "lockstep" && err == nil && !isOnPath(self) {
+		program = s.Program(self)
+	}
+	return program + strings.TrimPrefix(command, "lockstep")
+}

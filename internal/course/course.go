@@ -50,6 +50,8 @@ type Chapter struct {
 	Minutes int
 	Picture string // the lesson whose first question illustrates the chapter in the terminal
 	Items   []*Item
+
+	Reordered bool // its items had another order in a release, so a position in it says nothing about the earlier ones
 }
 
 // Title returns the chapter's title. Like all text in this package, it is in the display language.
@@ -60,6 +62,9 @@ func (c *Chapter) Heading() string { return msg.T("chapter", "n", c.Number, "tit
 
 // Problem returns the text that opens the chapter.
 func (c *Chapter) Problem() string { return msg.T(c.Name + ".problem") }
+
+// Recap returns the one line that the ending has for the chapter.
+func (c *Chapter) Recap() string { return msg.T(c.Name + ".recap") }
 
 // Learned returns the two lines that end the chapter.
 func (c *Chapter) Learned() []string {
@@ -74,6 +79,10 @@ type Item struct {
 	Chapter *Chapter
 
 	Introduces []Feature
+	Set        map[string]string // the lesson's parameters, as for --set
+
+	// Repair is set for a lesson that shows the messages of the repair that the next item asks for. It hides its code.
+	Repair bool
 }
 
 // A Feature is a part of the screen that the course hides until an item introduces it. Its keys always work.
@@ -83,12 +92,16 @@ const (
 	Timers Feature = "timers" // the time until a session or lease expires
 	Panes  Feature = "panes"  // the panes beside the picture
 	Faults Feature = "faults" // the invitation to inject a fault
+	Code   Feature = "code"   // the lock's code
 )
 
-// Hidden returns the features that only later items introduce. A nil item, which is outside the course, hides none.
+// Hidden returns the features that only later items introduce, and the code of a repair. A nil item, which is outside the course, hides none.
 func (it *Item) Hidden() (hidden []Feature) {
 	if it == nil {
 		return nil
+	}
+	if it.Repair {
+		hidden = []Feature{Code}
 	}
 	for _, later := range Items()[slices.Index(Items(), it)+1:] {
 		hidden = append(hidden, later.Introduces...)
@@ -127,7 +140,8 @@ func (it *Item) Definitions() (all []Definition) {
 // Introduction says why the item comes next, and explains any code that is new in it.
 func (it *Item) Introduction() string { return msg.T(it.ID()) }
 
-// Key returns the name under which progress in the item is stored. An exercise shares the key of its lesson.
+// Key returns the name under which progress in the item is stored. An exercise shares the key of its lesson, but not
+// that of a repair.
 func (it *Item) Key() string {
 	switch it.Kind {
 	case Type:
@@ -136,6 +150,9 @@ func (it *Item) Key() string {
 		return scenarios.ChallengeKey(it.Name)
 	case Compare:
 		return "compare:" + it.Name
+	}
+	if it.Repair {
+		return "repair:" + it.Name
 	}
 	return it.Name
 }
@@ -203,3 +220,9 @@ func Resume(position string, finished func(*Item) bool) *Item {
 
 // End is the position of a learner who has finished or skipped the last item.
 const End = "end"
+
+// Finale is the name of the lesson that follows the last item. It is not an item itself.
+const Finale = "finale"
+
+// FinaleExercise returns the exercise whose answer the finale plays.
+func FinaleExercise() *Item { return Find("write.harden") }

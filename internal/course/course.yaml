@@ -1,6 +1,7 @@
 # The course. Its text is in internal/i18n/messages/en/course.txt, under each chapter's name and each item's ID.
-# Nothing may give away a later challenge, exercise or prediction. An item's terms are the keys of the glossary entries
-# that it is the first to use. The parts of the screen that it introduces are hidden in earlier items.
+# Nothing may give away a later challenge or prediction, or the code of a later exercise. An item's terms are the keys of the
+# glossary entries that it is the first to use.
+# The parts of the screen that it introduces are hidden in earlier items.
 # The minutes are estimates.
 - name: one-znode
   minutes: 15
@@ -39,17 +40,19 @@
   items:
     - {kind: watch, name: session-expiry, terms: [disconnected], introduces: [faults]}
     - {kind: break, name: last-check}
-    - {kind: type, name: version}
-    - {kind: fix, name: last-check, terms: [fencing, czxid]}
+    - {kind: watch, name: last-check, set: {fenced: "true"}, repair: true, terms: [fencing]}
+    - {kind: fix, name: last-check, terms: [czxid]}
 - name: failures
   minutes: 25
   picture: given-up
+  reordered: true
   items:
-    - {kind: watch, name: leader-failover, terms: [leader, quorum]}
-    - {kind: watch, name: redis-failover, terms: [key, token, live, replica, sentinel]}
     - {kind: watch, name: given-up}
     - {kind: fix, name: given-up}
+    - {kind: watch, name: leader-failover, set: {n: "3"}, terms: [leader, quorum]}
+    - {kind: watch, name: redis-failover, terms: [key, live, replica, sentinel]}
     - {kind: break, name: orphan}
+    - {kind: watch, name: orphan, set: {fixed: "true"}, repair: true}
     - {kind: fix, name: orphan}
 - name: own-lock
   minutes: 45

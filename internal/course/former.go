@@ -1,6 +1,10 @@
 package course
 
-import "lockstep/internal/i18n"
+import (
+	"cmp"
+
+	"lockstep/internal/i18n"
+)
 
 // Successors maps the ID of each item that has left the course to the ID of the item that now covers its topic.
 var Successors = map[string]string{
@@ -12,6 +16,7 @@ var Successors = map[string]string{
 	"break.queue":             "watch.session-expiry",
 	"watch.gc-pause":          "break.last-check",
 	"type.fencing":            "fix.last-check",
+	"type.version":            "watch.last-check",
 	"watch.second-try":        "fix.orphan",
 	"fix.second-try":          "fix.orphan",
 }
@@ -35,3 +40,33 @@ func FinishedFormer(position string, finished func(*Item) bool) bool {
 
 // AdditionsNotice tells a learner who had finished the former course why there is more to do.
 func AdditionsNotice() string { return i18n.Display.T("course.added") }
+
+// Rewind returns the position from which to look for unfinished items: in a reordered chapter, that of its first item.
+func Rewind(position string) string {
+	if it := cmp.Or(Find(position), Successor(position)); it != nil && it.Chapter.Reordered {
+		return it.Chapter.Items[0].ID()
+	}
+	return position
+}
+
+// MissedRepairs returns the repairs that a learner at the end of the course has never met, although they have solved the
+// exercise that follows. Those were added after the learner had passed them.
+func MissedRepairs(position string, finished, hasMet func(*Item) bool) (missed []*Item) {
+	for _, it := range Items() {
+		if position == End && it.Repair && !hasMet(it) && finished(it.Next()) {
+			missed = append(missed, it)
+		}
+	}
+	return missed
+}
+
+// RepairsNotice tells a learner who had finished the course without the repairs what is new.
+func RepairsNotice() string {
+	var titles []string
+	for _, it := range Items() {
+		if it.Repair {
+			titles = append(titles, msg.T("quoted", "title", it.Title()))
+		}
+	}
+	return msg.T("added", "items", i18n.List(titles))
+}

@@ -38,8 +38,7 @@ var fixes = map[string]fix{
 	"given-up":   {answer: `give_up`, appends: "\ndef give_up(my):\n    if my.place:\n        delete(my.place)\n"},
 	"orphan": {answer: `unique\(\)`, replaces: []string{
 		"    while attempt", "    my.mark = \"lock-\" + unique() + \"-\"\n    while attempt",
-		joinQueue, "    my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)\n",
-		"def release", findOwnZnode + "def release"}},
+		joinQueue, "    my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)\n"}},
 	"own-lock": {answer: `(?s)unique\(\).*def give_up`, appends: `
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
@@ -200,7 +199,10 @@ func TestFixesContinueTheirChallenges(t *testing.T) {
 			continue
 		}
 		code, err := os.ReadFile("../../scenarios/challenges/" + challenge + ".star")
-		if want := spoiler.ReplaceAllString(string(code), ""); err != nil || starter != want {
+		want := spoiler.ReplaceAllString(string(code), "")
+		helpers, continues := strings.CutPrefix(starter, want)
+		addsOnlyHelpers := helpers == "" || strings.HasPrefix(helpers, "\ndef ")
+		if err != nil || !continues || !addsOnlyHelpers {
 			t.Errorf("%s starts from\n%s\nwant the code of the challenge %s:\n%s%v", e.name, starter, challenge, want, err)
 		}
 		challenge = ""

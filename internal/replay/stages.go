@@ -4,6 +4,7 @@ import (
 	"context"
 	"embed"
 
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
@@ -15,7 +16,7 @@ var scripts embed.FS
 
 // stagePlan returns a short run that puts the answer's lock through the fault of a stage, or nil if the stage has none.
 func stagePlan(ctx context.Context, answer *scenarios.Plan, stage int) *scenarios.Plan {
-	if answer.Recipe.On != lock.ZooKeeper {
+	if !service.Of(answer.Recipe.On).Tree {
 		return nil
 	}
 	for _, t := range answer.Trials() {

@@ -140,6 +140,8 @@ func (b *builder) addServers() {
 		case life == trace.Paused:
 			s.Label = msg.T("paused")
 			s.Down = true
+		case role == trace.Looking:
+			s.Label = b.describeVote(n)
 		case roleLabels[role] != "":
 			s.Label = msg.T(roleLabels[role])
 			s.Leader = role == trace.Leading || role == trace.Master
@@ -153,12 +155,27 @@ func (b *builder) addServers() {
 }
 
 var roleLabels = map[trace.DutyKind]string{
-	trace.Looking:   "role.looking",
 	trace.Following: "role.follower",
 	trace.Leading:   "role.leader",
 	trace.Master:    "role.master",
 	trace.Replica:   "role.replica",
 	trace.Sentinel:  "role.sentinel",
+}
+
+// describeVote says for whom a server without a leader has voted, or only that it is looking for one.
+func (b *builder) describeVote(server trace.Node) string {
+	const window = 200 // a looking server repeats its vote, so the latest one is recent
+	label := msg.T("role.looking")
+	for n := max(0, b.cursor.N()-window); n < b.cursor.N(); n++ {
+		switch e := b.cursor.At(n); {
+		case e.Kind != trace.Send || e.Node != server || e.Msg.Class != trace.Peer:
+		case e.Msg.Op == trace.Vote:
+			label = msg.T("role.votes", "server", b.trace.Name(e.Msg.About))
+		default: // the vote belongs to an earlier election
+			label = msg.T("role.looking")
+		}
+	}
+	return label
 }
 
 // serverRole returns the role of server n. For a real server, it uses the latest status report.

@@ -86,7 +86,14 @@ func checkWatches(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 			want[relation{state.Client(w.Session), w.Path}] = true
 		}
 	}
+	hasCrashedServer := slices.ContainsFunc(view.ServersAt(c).Nodes, func(n trace.Node) bool { return state.Procs[n].Life == trace.Crashed })
 	for n, p := range state.Procs {
+		// A watch that its server has lost is drawn until the client notices that it is disconnected.
+		believesInWatch := p.Waits() && view.IsZnode(p.WaitOn) && p.View == trace.Connected && p.Life != trace.Crashed
+		_, exists := state.Znodes[trace.ZnodeKey{Server: view.ServersAt(c).Shown, Path: p.WaitOn}]
+		if hasCrashedServer && believesInWatch && exists && state.Sessions[p.Session].State == trace.SessionOpen {
+			want[relation{trace.Node(n), p.WaitOn}] = true
+		}
 		for at, key := range state.Keys {
 			if p.Waits() && p.WaitOn != "" && len(c.Trace().Owners(key)) > 0 { // subscribed to a channel
 				want[relation{trace.Node(n), at.Name}] = true

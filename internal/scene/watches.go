@@ -90,7 +90,11 @@ func (b *builder) addSuspendedWatches() {
 		p := b.state.Procs[c.Node]
 		waitsForWatch := p.Waits() && view.IsZnode(p.WaitOn)
 		canRestoreWatch := c.State != Crashed && b.state.Sessions[p.Session].State == trace.SessionOpen
-		if waitsForWatch && canRestoreWatch {
+		switch {
+		case !waitsForWatch || !canRestoreWatch:
+		case c.Note == "": // the picture shows the loss of the connection only when the client notices it
+			b.connect(Watches, c.Node, p.WaitOn)
+		default:
 			b.connect(Suspended, c.Node, p.WaitOn)
 		}
 	}

@@ -13,11 +13,11 @@ def wait_in_line(my):  # my holds this client's variables
         if departure:
             wait(departure)
 
-def find(mark):
-    sync()  # with several servers, this one may lag
-    for name in children():
-        if name.startswith(mark):
-            return name
-
 def release(my):
     surely(delete, my.place)  # surely retries after a lost connection
+
+def find(prefix):  # the znode whose name starts with prefix, or None
+    sync()  # with several servers, this one may lag
+    for name in children():
+        if name.startswith(prefix):
+            return name

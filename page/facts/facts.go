@@ -10,8 +10,10 @@ import (
 	"reflect"
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
+	"lockstep/internal/parts"
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
 	"lockstep/internal/steptime"
@@ -34,9 +36,11 @@ type Run struct {
 	Columns []column          `json:"columns"`
 	Panes   []string          `json:"panes"` // pane names, in display order
 	Steps   []step            `json:"steps"`
-	Asks    []question        `json:"asks,omitempty"`  // quiz questions
-	Term    string            `json:"term,omitempty"`  // the term that the lesson teaches
-	End     []part            `json:"end,omitempty"`   // summary shown after the last step
+	Asks    []question        `json:"asks,omitempty"` // quiz questions
+	Term    string            `json:"term,omitempty"` // the term that the lesson teaches
+	End     []part            `json:"end,omitempty"`  // summary shown after the last step
+	Parts   *parts.Table      `json:"parts,omitempty"`
+	Finale  *finale           `json:"finale,omitempty"`
 	Mend    []string          `json:"mend,omitempty"`  // the exercise's task, followed by its hints; pages use Exercise
 	Words   [][2]string       `json:"words,omitempty"` // glossary terms and their definitions
 	Code    [][3]any          `json:"code,omitempty"`  // line number, code and comment of each line
@@ -158,6 +162,12 @@ const maxLinkLength = 100_000
 // maxSteps is the maximum number of steps that a page can show.
 const maxSteps = 5000
 
+// A finale names the exercise whose answer the finale plays.
+type finale struct {
+	Lesson string `json:"lesson"`
+	Title  string `json:"title"`
+}
+
 // NewRun converts a recording into page data. It returns an error if the run has too many steps.
 func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	steps, plan := rec.Stops(), rec.Plan
@@ -172,6 +182,12 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		End: Parts(t.Summary(false)), Say: maps.Clone(msg.All()), Sources: plan.Scenario.Sources, About: i18n.Text(plan.Scenario.Goal)}
 	if r.Link, _ = rec.Link(0); len(r.Link) > maxLinkLength {
 		r.Link = ""
+	}
+	if rec.Result.Parts != nil {
+		r.Parts = parts.NewTable(parts.ColumnOf(rec))
+	}
+	if plan.Scenario.Lesson() == course.Finale {
+		r.Finale = &finale{Lesson: course.FinaleExercise().Name, Title: course.FinaleExercise().Title()}
 	}
 	if l := limits.OfRun(rec); l != nil {
 		r.Limits = append([]string{limits.Title()}, l.Paragraphs()...)

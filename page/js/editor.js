@@ -122,16 +122,21 @@ const boardMarks = [
 export function mark(view, listing) {
   const { doc } = view.state;
   const lines = listing.filter(({ number }) => number > 0 && number <= doc.lines);
-  view.dispatch({ effects: setMarks.of(lines) });
-  view.requestMeasure({
-    key: setMarks, // only the latest move counts
-    read: () => spanOf(ranked(view.state.field(marks)).map(line => view.lineBlockAt(doc.line(line.number).from)), view.scrollDOM.clientHeight),
-    write(span) {
-      const { scrollTop, clientHeight } = view.scrollDOM;
-      if (!span || (span.top >= scrollTop && span.bottom <= scrollTop + clientHeight)) return;
-      view.scrollDOM.scrollTo({ top: (span.top + span.bottom - clientHeight) / 2 });
-    },
-  });
+  const [first] = ranked(lines);
+  const scroll = first ? [EditorView.scrollIntoView(doc.line(first.number).from)] : [];
+  view.dispatch({ effects: [setMarks.of(lines), ...scroll] });
+  // The editor knows the heights of those lines only after it has drawn them, and overrides any scrolling until then.
+  requestAnimationFrame(() => requestAnimationFrame(() => revealRanked(view)));
+}
+
+/** @param {EditorView} view */
+function revealRanked(view) {
+  const { doc } = view.state;
+  const { scrollTop, clientHeight } = view.scrollDOM;
+  const lines = ranked(view.state.field(marks)).filter(({ number }) => number <= doc.lines);
+  const span = spanOf(lines.map(line => view.lineBlockAt(doc.line(line.number).from)), clientHeight);
+  if (!span || (span.top >= scrollTop && span.bottom <= scrollTop + clientHeight)) return;
+  view.scrollDOM.scrollTo({ top: Math.min(span.top, (span.top + span.bottom - clientHeight) / 2) });
 }
 
 class Problem extends WidgetType {

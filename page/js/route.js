@@ -1,10 +1,10 @@
 // The order of the course, and the learner's way through it.
 
-import { isCompleted, releasedPosition, savedPosition } from "./progress.js";
+import { isCompleted, releasedPosition, savedPlace, savedPosition } from "./progress.js";
 
 /**
  * page.stop in Go: an item, or a screen between items, which is finished once it has been seen.
- * @typedef {{id: string, url: string, key: string}} Stop
+ * @typedef {{id: string, url: string, key: string, rewind?: string, repair?: boolean}} Stop
  */
 
 /**
@@ -31,16 +31,22 @@ const finishedFormer = () => releasedPosition() === "end" || isCompleted("solved
 /** Reports whether the learner had finished the released course, and has not yet begun what was added since. */
 export const hasNewItems = () => releasedPosition() !== null && !savedPosition() && finishedFormer() && isItem(resume());
 
+/** Reports whether the learner had finished the course before it had its repairs, as course.MissedRepairs does in Go. */
+export const missedRepairs = () => savedPosition() === "end" &&
+  route.stops.some((stop, i) => stop.repair && isOpen(stop) && savedPlace(stop.id) === null && !isOpen(route.stops[i + 1]));
+
 /** Converts the position in the released course, as course.Upgrade does in Go. It returns null for the start. */
 function upgrade() {
   const id = releasedPosition() ?? "";
-  return id === "watch.herd" || isCompleted("solved:own-lock") ? null : (route.successors[id] ?? id);
+  return id === "watch.herd" || isCompleted("solved:own-lock") ? null : id;
 }
 
 /** Returns the first open stop at or after the learner's position, or else the first open item, or else the ending. */
 export function resume() {
   const { stops, start } = route;
-  const position = indexOf(savedPosition() ?? upgrade());
+  const id = savedPosition() ?? upgrade() ?? "";
+  const saved = indexOf(route.successors[id] ?? id);
+  const position = stops[saved]?.rewind ? indexOf(stops[saved].rewind) : saved;
   const from = position < 0 ? indexOf(start.id) : position;
   return stops.slice(from).find(isOpen) ?? stops.filter(isItem).find(isOpen) ?? stops[stops.length - 1];
 }

@@ -4,7 +4,7 @@ import { byId, html } from "./dom.js";
 import { chooseCommands, offerOwnLock } from "./ending.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
-import { filesFrom, following, hasNewItems, resume } from "./route.js";
+import { filesFrom, following, hasNewItems, missedRepairs, resume } from "./route.js";
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
 const select = (selector, parent = document) => [...parent.querySelectorAll(selector)].filter(e => e instanceof HTMLElement);
@@ -46,6 +46,7 @@ function showProgress() {
   const [label] = select("[data-started]", start);
   if (savedPosition() || releasedPosition() || items.some(isFinished)) label.textContent = label.dataset.started ?? "";
   byId("added").hidden = !hasNewItems();
+  byId("repairs").hidden = !missedRepairs();
   for (const item of items) select(".completed", item)[0].hidden = !isFinished(item);
   for (const link of select("#map a")) {
     const chapter = byId(addressOf(link).slice(1));
@@ -59,9 +60,10 @@ function showProgress() {
     const learned = byId(chapter.id.replace("chapter", "learned"));
     select(".onward", learned)[0].setAttribute("href", fromIndex(following(learned.id, false)));
     showSkipped(learned, own);
+    select(`#end [data-chapter="${chapter.id}"]`)[0].classList.toggle("done", done === own.length);
   }
   showSkipped(byId("end"), items);
-  offerOwnLock(items.flatMap(item => item.dataset.answer ?? []));
+  offerOwnLock();
 }
 
 /** Opens the screen that the address names or points into. Released addresses name parts of the library and the comparison. */

@@ -24,3 +24,17 @@ func TestZooKeeperOperations(t *testing.T) {
 		checkAllAgree(t, "ensemble:1", []*scenarios.Plan{p, bindLesson(t, "all-standby", map[string]string{"fixed": "true"})})
 	})
 }
+
+func TestPassingPhaseEndsNoWait(t *testing.T) {
+	t.Parallel()
+	requireKnownZooKeeper(t)
+	s, err := scenarios.Find("testdata/idle-between-tries.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkAllAgree(t, "ensemble:1", []*scenarios.Plan{p})
+}

@@ -35,7 +35,7 @@ script:
   - delay: {node: c1, from: account, by: 20s}
   - release: c1
   - wait: 1s
-  - say: c1 has checked that it holds the lock, and has sent its write. The write is still on its way when c1 loses the lock.
+  - say: "{{fenced ? 'ZooKeeper numbers all its writes. Each token is the number of the write that created the znode, so c2 has a higher one. c1 has sent its write, which is still on its way when c1 loses the lock.' : 'c1 has checked that it holds the lock, and has sent its write. The write is still on its way when c1 loses the lock.'}}"
     when: "holders == ['c1'] and c2.waits and requests.exists == (fenced ? 4 : 2) and writes.accepted == 0"
   - predict:
       ask: c2 will get the lock and write 120 before c1's write of 150 arrives. What will the balance be in the end?
@@ -49,7 +49,7 @@ script:
   - release: c2
   - until: c2 done
   - until: ended
-  - conclude: "{{fenced or fixed ? \"The account rejected c1's late write, because it had seen c2's higher token.\" : \"c1's late write overwrote c2's deposit. The check was right when it ran, but the write came later.\"}}"
+  - conclude: "{{fenced or fixed ? \"The account rejected c1's late write, because it had seen c2's higher token. Reads carry the token too, so c1 was shut out once c2 had read the balance. c1 gets an error, and can try again.\" : \"c1's late write overwrote c2's deposit. The check was right when it ran, but the write came later.\"}}"
     when: "fenced or fixed ? writes.refused == 1 : writes.late == 1 and account.lost > 0"
 expect:
   - "writes.refused == (fenced or fixed ? 1 : 0)"

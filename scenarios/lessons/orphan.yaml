@@ -23,7 +23,7 @@ script:
   - drop reply: c1
   - go on: c1
   - until: c1 disconnected
-  - say: c1's znode exists, but its name was in the lost reply.
+  - say: "{{fixed ? 'c1 chose the mark c1#1 before it sent create. The znode exists, but its number was in the lost reply.' : \"c1's znode exists, but its name was in the lost reply.\"}}"
     when: requests.create == 1 and c1.acquired_ms < 0
   - predict:
       ask: c1 reconnects and tries again. How many znodes will it have created in all?
@@ -55,7 +55,7 @@ mend:
   hints:
     - If `create` gets no reply, the znode may exist, but `my.place` does not name it. How could the client recognize it?
     - 'Choose a name in `acquire`, before the first attempt: `my.mark = "lock-" + unique() + "-"`. Pass `my.mark` to `create`. `by_number` keeps only names that start with its prefix.'
-    - 'Write `find(mark)`, which returns the name in `children()` with `name.startswith(mark)`. Then set `my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)`. With several servers, `find` must call `sync()` first.'
+    - 'Look before you create: `my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)`. Do not rely on an old `my.place`, because `my` keeps its fields between acquires.'
   starter: |
     def acquire(my):  # attempt returns LOST if a reply is lost
         while attempt(wait_in_line, my) == LOST:
@@ -73,6 +73,12 @@ mend:
 
     def release(my):
         surely(delete, my.place)  # surely retries after a lost connection
+
+    def find(prefix):  # the znode whose name starts with prefix, or None
+        sync()  # with several servers, this one may lag
+        for name in children():
+            if name.startswith(prefix):
+                return name
   solution: queue-short-marked.star
   combined:
     apart: [drop request, drop reply]  # the lesson teaches how to survive one lost message

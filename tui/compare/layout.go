@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -113,6 +114,7 @@ func (m *Model) header() string {
 	if m.byTime {
 		by, place = "by.time", m.format("place.time", "t", m.now().String())+" "
 	}
+	place = m.look.Paint(look.Faint, m.format(m.backendKey())) + "  " + place
 	full := m.look.Paint(look.Faint, m.format(by)) + "  " + place
 	if m.firstDiff == diffNone && m.w >= sideBySideWidth { // narrower screens report identical runs only in a notice
 		full = m.look.Paint(look.Voice, m.format("same")) + "  " + full
@@ -354,4 +356,12 @@ func (m *Model) helpLines(w int) []string {
 		}
 	}
 	return help.Table(m.look, strings.Join(rows, "\n"), w)
+}
+
+// backendKey returns the key of the label that says where the runs come from. At most the first is real.
+func (m *Model) backendKey() string {
+	if slices.ContainsFunc(m.sides, func(s *side) bool { return s.rec.Real() }) {
+		return "backend.mixed"
+	}
+	return "backend.simulated"
 }

@@ -8,6 +8,8 @@ import (
 )
 
 // AnswerPath returns the path, quoted for a shell, of the latest answer to a lesson's exercise, or "" if there is none.
+//
+// Deprecated: Lockstep no longer uses it.
 func AnswerPath(locks, lesson string) string {
 	file, _ := new(workfile.Store).Newest(filepath.Join(locks, "exercise-"+lesson), `.+\.star`)
 	if file == "" {

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/steptime"
+	"lockstep/scenarios"
 	"lockstep/tui/look"
 )
 
@@ -24,15 +25,16 @@ func (m *Model) header() string {
 	if m.isEditing() || m.hidesRun() { // the run's time and step would only distract
 		return m.look.Fit(" "+m.look.Paint(look.Title, strings.Join(slices.DeleteFunc(title[0], isEmpty), m.look.Transliterate(" › "))), m.w)
 	}
-	variant := m.variantLabel(m.w)
+	variant, backend := m.variantLabel(m.w), m.backendLabel(false)
 	for _, c := range []struct {
 		left  [][]string
 		right string
 	}{
-		{title, variant + m.playbackLabel() + m.headerDetails() + m.position("header.place")},
-		{title, variant + m.playbackLabel() + m.position("header.place")},
-		{title, variant + m.position("header.time")},
-		{[][]string{nil}, variant + m.position("header.time")},
+		{title, variant + backend + m.playbackLabel() + m.headerDetails() + m.position("header.place")},
+		{title, variant + backend + m.playbackLabel() + m.position("header.place")},
+		{title, variant + m.backendLabel(true) + m.playbackLabel() + m.position("header.place")},
+		{title, variant + m.backendLabel(true) + m.position("header.time")},
+		{[][]string{nil}, variant + m.backendLabel(true) + m.position("header.time")},
 	} {
 		for _, parts := range c.left {
 			left := " " + strings.Join(slices.DeleteFunc(parts, isEmpty), m.look.Transliterate(" › "))
@@ -41,27 +43,20 @@ func (m *Model) header() string {
 			}
 		}
 	}
-	right := m.variantLabel(m.w/2) + m.position("header.time")
+	right := m.variantLabel(m.w/3) + m.backendLabel(true) + m.position("header.time")
 	room := max(0, m.w-look.Width(right))
 	return m.look.Fit(m.look.Paint(look.Title, m.look.Cut(" "+name, room-1)), room) + m.look.Cut(right, m.w)
 }
 
 func isEmpty(s string) bool { return s == "" }
 
-// variantLabel lists the ways in which the run differs from the scenario's default run: changed parameter values, the
-// use of real servers, and the name of the branch. The result is about w cells wide at most.
+// variantLabel lists the ways in which the run differs from the scenario's default run: changed parameter values and
+// the name of the branch. The result is about w cells wide at most.
 func (m *Model) variantLabel(w int) string {
 	rec := m.currentBranch().rec
 	var labels []string
-	if chosen := rec.Plan.Overrides(); len(chosen) > 0 {
+	if chosen := rec.Plan.Overrides(); len(chosen) > 0 && !m.hasItemsValues() {
 		labels = append(labels, strings.Join(chosen, " "))
-	}
-	if rec.Real() && !rec.Captured() { // the title already identifies a captured run
-		key, n := "header.real", len(m.moment().Servers().Nodes)
-		if n > 1 {
-			key = "header.real.many"
-		}
-		labels = append(labels, m.format(key, "n", strconv.Itoa(n)))
 	}
 	if m.current > 0 && (!m.isCourseExercise() || m.currentBranch().isCounterexample) { // an exercise is always about edited code
 		labels = append(labels, m.look.Signs.Branch+" "+m.branchName(m.current))
@@ -71,6 +66,23 @@ func (m *Model) variantLabel(w int) string {
 		text += m.look.Paint(look.Voice, m.look.Cut(label, w/len(labels))) + "  "
 	}
 	return text
+}
+
+// backendLabel says whether the run is simulated or real. The header has it at every width.
+func (m *Model) backendLabel(short bool) string {
+	rec := m.currentBranch().rec
+	key, role, n := "header.simulated", look.Faint, len(m.moment().Servers().Nodes)
+	switch {
+	case rec.Captured(): // the title already identifies a captured run
+		return ""
+	case rec.Real() && n > 1:
+		key, role = "header.real.many", look.Voice
+	case rec.Real():
+		key, role = "header.real", look.Voice
+	case short:
+		key = "header.simulated.short"
+	}
+	return m.look.Paint(role, m.format(key, "n", strconv.Itoa(n))) + "  "
 }
 
 func (m *Model) playbackLabel() string {
@@ -83,17 +95,14 @@ func (m *Model) playbackLabel() string {
 	return m.look.Paint(look.Mend, m.format("header.playing", "speed", m.look.Transliterate(speeds[m.speed].name))) + "  "
 }
 
-// headerDetails returns the seed, if the user has chosen one. On a wide screen, it also says that the run is simulated
-// and gives the quiz score. It returns "" on a narrow screen and for a captured run.
+// headerDetails returns the seed, if the user has chosen one. On a wide screen, it also gives the quiz score.
+// It returns "" on a narrow screen and for a captured run.
 func (m *Model) headerDetails() string {
 	rec := m.currentBranch().rec
 	if m.w < 80 || rec.Captured() {
 		return ""
 	}
 	details := ""
-	if m.w >= wideHeaderWidth && !rec.Real() {
-		details += m.look.Paint(look.Faint, m.format("header.simulated")) + "  "
-	}
 	if rec.Seed != defaultSeed {
 		details += m.look.Paint(look.Faint, m.format("header.seed", "seed", strconv.FormatUint(rec.Seed, 10))) + "  "
 	}
@@ -110,4 +119,10 @@ func (m *Model) position(key string) string {
 	b := m.currentBranch()
 	now := m.moment()
 	return m.format(key, "t", m.look.Transliterate(steptime.Format(now.Cursor, now.From, now.N())), "step", strconv.Itoa(b.stepIndex()+1), "of", strconv.Itoa(b.steps.count())) + " "
+}
+
+// hasItemsValues reports whether the run has the parameters that the course has chosen, which the user need not know.
+func (m *Model) hasItemsValues() bool {
+	it := m.opts.Item
+	return it != nil && slices.Equal(m.Recording().Plan.Overrides(), (&scenarios.RunRef{Values: it.Set}).Settings())
 }

@@ -16,6 +16,7 @@ import (
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/livemode"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/internal/workfile"
 	"lockstep/tui/look"
@@ -56,17 +57,18 @@ type Model struct {
 	branches []*branch // branches[0] is the original run
 	current  int
 
-	panes        []*paneState
-	topology     topology.Pane // alternates with sequence as the main pane
-	sequence     pane.Pane
-	explanation  *pane.Why
-	timeline     pane.Timeline
-	focus        int  // index of the focused pane
-	sidebarFocus int  // index of the most recently focused sidebar pane, or mainPane if none
-	zoomed       bool // the focused pane fills the screen
-	showCauses   bool // draw the chain of causes
-	definesTerms bool // see Introduce
-	filter       string
+	panes         []*paneState
+	topology      topology.Pane // alternates with sequence as the main pane
+	sequence      pane.Pane
+	explanation   *pane.Why
+	timeline      pane.Timeline
+	focus         int  // index of the focused pane
+	sidebarFocus  int  // index of the most recently focused sidebar pane, or mainPane if none
+	zoomed        bool // the focused pane fills the screen
+	showCauses    bool // draw the chain of causes
+	definesTerms  bool // see Introduce
+	continuesLive bool // see [livemode.Continues]
+	filter        string
 
 	help     help.Sheet
 	language string  // of the cached texts
@@ -97,6 +99,9 @@ func New(rec *scenarios.Recording, opts Options) *Model {
 	m.opts.Context = cmp.Or(opts.Context, context.Background())
 	m.panes, m.explanation = newPanes(rec), pane.NewWhy()
 	m.sequence = m.panes[mainPane].pane
+	if m.opts.Item.Hides(course.Code) {
+		m.panes[sourcePane].opened, m.panes[sourcePane].closed = false, true
+	}
 	m.topology.NoTimers = m.opts.Item.Hides(course.Timers)
 	if m.opts.Item.Hides(course.Panes) {
 		for _, p := range m.panes[queuePane:] {
@@ -217,6 +222,8 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 		msg.editor.draftErr = msg.err
 	case *workfile.Store:
 		m.files = msg
+	case livemode.Continues:
+		m.continuesLive = true
 	case boardview.Open:
 		m.openCheck(msg)
 	}

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
+	"lockstep/internal/parts"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
@@ -209,10 +210,16 @@ func (s *summary) actionHints(m *Model, w int) []string {
 	addHint := func(key, text string) {
 		hints = append(hints, click.Key(m.look, key, m.look.Paint(look.Key, key)+" "+text))
 	}
+	addRun := func(key, text string, keepsBackend bool) {
+		if m.Recording().Real() && !keepsBackend {
+			text = m.format("offer.simulated", "offer", text)
+		}
+		addHint(key, text)
+	}
 	if s.next != nil && s.next.Scenario != plan.Scenario {
-		addHint("enter", m.format("offer.next", "title", i18n.Text(s.next.Scenario.Title)))
+		addRun("enter", m.format("offer.next", "title", i18n.Text(s.next.Scenario.Title)), m.continuesLive)
 	} else if s.next != nil {
-		addHint("enter", told.Format(m.look, "end.same", "values", strings.Join(plan.Next().Settings(), " ")))
+		addRun("enter", told.Format(m.look, "end.same", "values", strings.Join(plan.Next().Settings(), " ")), m.continuesLive)
 	} else if m.exerciseIsOpen() {
 		addHint("enter", m.format("offer.edit"))
 	} else if m.opts.After != nil {
@@ -222,10 +229,10 @@ func (s *summary) actionHints(m *Model, w int) []string {
 		addHint("m", m.format("offer.mend"))
 	}
 	if rec := m.currentBranch().rec; !rec.Captured() && (rec.Parent != nil || len(plan.Params) > 0) { // only a branch or a run with parameters can be compared
-		addHint("c", m.format("offer.compare"))
+		addRun("c", m.format("offer.compare"), false)
 	}
 	if s.alternative != nil {
-		addHint("e", m.format("offer.try", "values", strings.Join(s.settings, " ")))
+		addRun("e", m.format("offer.try", "values", strings.Join(s.settings, " ")), m.continuesLive)
 	}
 	if m.hasVerdict() {
 		addHint("V", m.format("key.verify.short"))
@@ -262,7 +269,12 @@ func (m *Model) wrapParagraphs(paragraphs []paragraph, w int) (lines []string) {
 
 // summaryParagraphs returns the text of the summary: the run's outcome and the quiz score.
 func (m *Model) summaryParagraphs(short bool) []paragraph {
-	all := m.report().Summary(short)
+	var all []paragraph
+	for _, p := range m.Recording().Result.Parts {
+		status := parts.CellOf(p).Status
+		all = append(all, paragraph{Role: status.Role(), Text: status.Sign(m.look) + " " + m.look.Transliterate(parts.Sentence(p))})
+	}
+	all = append(all, m.report().Summary(short)...)
 	if m.checking == m.Recording() {
 		all = slices.Insert(all, 0, paragraph{Role: look.Faint, Text: told.Format(m.look, "verify.running")})
 	}

@@ -43,7 +43,7 @@ func (c corpus) addLesson(name, data string) error {
 			})
 		case key == "title", key == "chapter", key == "goal", parent == "card" && key != "when" && (key == "term" || strings.Contains(text, " ")):
 			add(key, text, true)
-		case key == "say", key == "conclude", key == "stop", key == "ask", key == "because", key == "hints", key == "questions":
+		case key == "say", key == "part", key == "conclude", key == "stop", key == "ask", key == "because", key == "hints", key == "questions":
 			add(numbered(strings.TrimSuffix(key, "s")), text, true)
 		}
 	})

@@ -74,7 +74,9 @@ func (d Driver) RunUntil(ctx context.Context, condition func() bool) (bool, erro
 	for !met() {
 		haltErr := w.collect()
 		for len(w.unwritten) > 0 {
+			turn := w.unwritten[0].turn
 			w.writeNext()
+			w.finishTurn(ctx, turn)
 			if met() {
 				return true, nil
 			}

@@ -22,6 +22,7 @@ type Process struct {
 	orders  map[string]*Source
 	timers  map[*Source]*timer
 	overdue []*timer // timers that expired during a pause
+	turns   int      // number of times that a task has blocked or returned
 }
 
 // Task is one goroutine of a process.
@@ -84,6 +85,9 @@ func (t *Task) exit(panicValue any) {
 
 func (p *Process) setPhase(phase trace.ProcPhase, hold trace.Hold, reason string) {
 	p.Cause = p.world.Add(trace.Event{Kind: trace.Phase, Node: p.Node.ID, Peer: trace.NoNode, Cause: p.Cause, Text: reason})
+	if w := p.world; !w.Closing {
+		w.buffered[len(w.buffered)-1].turn = turn{p, p.turns}
+	}
 	p.Node.UpdateState(func(s *trace.Proc) { *s = s.Enter(phase, hold, p.world.Now()) })
 }
 
@@ -153,6 +157,7 @@ func (t *Task) awaitTurn() {
 
 func (p *Process) yield() {
 	p.running = nil
+	p.turns++
 	p.dispatch()
 	p.world.Notify()
 }

@@ -1,6 +1,8 @@
 package live
 
 import (
+	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -28,6 +30,33 @@ type recorder struct {
 type entry struct {
 	event   *trace.Event
 	changes []func(*trace.Trace)
+	turn    turn // of a change of phase; otherwise the zero value
+}
+
+// A turn lasts from the moment at which a process starts to run until it blocks. It is one step of the simulator.
+type turn struct {
+	process *Process
+	number  int
+}
+
+// finishTurn writes the events up to the last change of phase in a turn, so that a script sees no phase that a client
+// only passes through. Only the driver may call it, without holding the mutex.
+func (w *World) finishTurn(ctx context.Context, t turn) {
+	if t.process == nil {
+		return
+	}
+	for end := time.Now().Add(time.Second); time.Now().Before(end) && ctx.Err() == nil; w.sleep(ctx, time.Until(end)) {
+		w.Mu.Lock()
+		isOver := t.process.turns > t.number
+		w.Mu.Unlock()
+		if isOver {
+			break
+		}
+	}
+	w.collect()
+	for slices.ContainsFunc(w.unwritten, func(e entry) bool { return e.turn == t }) {
+		w.writeNext()
+	}
 }
 
 // Now returns the time elapsed since the start of the run.

@@ -31,6 +31,12 @@ type Result struct {
 	*agreement.Report
 }
 
+// FailsAlike reports whether the runs break a rule, such as an expectation, but in the same way.
+func (r *Result) FailsAlike() bool {
+	differs := func(row agreement.Row) bool { return !row.OK && row.Sim != row.Real }
+	return r.Report != nil && !r.OK() && !slices.ContainsFunc(r.Rows, differs)
+}
+
 // parallelRuns is the maximum number of concurrent runs. It can exceed the number of CPUs because a run spends most of
 // its time waiting.
 const parallelRuns = 6
@@ -103,6 +109,9 @@ func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed
 	switch {
 	case err == nil:
 		r.Agrees = r.OK()
+		if r.FailsAlike() {
+			r.First = ""
+		}
 	case errors.As(err, new(*agreement.UnsupportedError)):
 		r.Skipped = err.Error()
 	case backend.IsLimit(err):

@@ -188,6 +188,7 @@ var faultRules = factRules{
 	fact.FaultWithoutLock:  {suffersFault, whenFault("crash", not(both(was(moment.believes), was(isSoleOwner))))},
 	fact.NothingToHeal:     {suffersFault, not(endsPartition)},
 	fact.FaultOutOfSession: {suffersFault, not(isNow(inSession(trace.SessionOpen)))},
+	fact.OperationFault:    {suffersFault, func(c *evidence) bool { return c.Text != "" && c.Text == c.e.Text }},
 	fact.LinkFault:         {suffersFault, namesLinks},
 	fact.ServerFault:       {suffersFault, isServer, whenFault("crash restart", not(isEnsemble)), whenFault("cut", isIsolated)},
 	fact.LeaderFault:       {suffersFault, whenFault("crash pause cut", was(onDuty(trace.Leading))), whenFault("cut", isIsolated)},

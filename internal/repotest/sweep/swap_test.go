@@ -150,6 +150,9 @@ func checkNotBlamed(t *testing.T, base, rec *scenarios.Recording) {
 
 // checkTextWithdrawn checks that nothing is shown that was written about the lesson's own lock.
 func checkTextWithdrawn(t *testing.T, rec *scenarios.Recording) {
+	if rec.Result.Parts != nil { // a script with parts is written for any lock
+		return
+	}
 	for _, e := range rawEvents(rec.Trace)[:rec.Trace.Len()-1] { // the last event may say that clients poll forever
 		if e.Kind == trace.Say && !rec.Trace.Withdrawn(e.N) {
 			t.Errorf("event %d still says %q", e.N, e.Text)

@@ -21,6 +21,8 @@ import (
 type (
 	// Start asks to open an item.
 	Start struct{ Item *course.Item }
+	// Finale asks to play the finale.
+	Finale struct{}
 	// Library asks to open the list of all lessons.
 	Library struct{}
 	// Quit asks to close the screen.
@@ -49,7 +51,6 @@ const (
 type Model struct {
 	look     *look.Look
 	progress *progress.Store
-	locks    string // directory of the user's answers
 	w, h     int
 
 	help     help.Sheet
@@ -61,8 +62,8 @@ type Model struct {
 }
 
 // New returns a screen that shows the map, ready to continue where the user left off.
-func New(l *look.Look, store *progress.Store, locks string) *Model {
-	m := &Model{look: l, progress: store, locks: locks}
+func New(l *look.Look, store *progress.Store) *Model {
+	m := &Model{look: l, progress: store}
 	m.item = m.resume()
 	return m
 }
@@ -87,10 +88,20 @@ func (m *Model) Finished(it *course.Item) bool {
 
 func (m *Model) resume() *course.Item {
 	if m.progress.Step() == 0 {
-		return course.Resume(course.Upgrade(m.progress.Position(), m.Finished), m.Finished)
+		return course.Resume(course.Rewind(course.Upgrade(m.progress.Position(), m.Finished)), m.Finished)
 	}
-	return course.Resume(m.progress.Position(), m.Finished)
+	if missed := m.missedRepairs(); missed != nil {
+		return missed[0]
+	}
+	return course.Resume(course.Rewind(m.progress.Position()), m.Finished)
 }
+
+func (m *Model) missedRepairs() []*course.Item {
+	hasMet := func(it *course.Item) bool { return m.progress.Of(it.Key()) != progress.New }
+	return course.MissedRepairs(m.progress.Position(), m.Finished, hasMet)
+}
+
+func (m *Model) hasSeenFinale() bool { return m.progress.Of(course.Finale) >= progress.Done }
 
 // hasStarted reports whether the user has a position in the course, or has finished one of its items elsewhere.
 func (m *Model) hasStarted() bool {
@@ -132,6 +143,9 @@ func (m *Model) selectChapter(number int) {
 // Advance moves past the selected item. If that was new to the user, Advance also passes the finished items that follow;
 // otherwise the user is browsing or repeating them.
 func (m *Model) Advance(wasNew bool) {
+	if m.item.Repair { // a skipped one is not new
+		m.progress.Reach(m.item.Key(), progress.Opened) // the app reports a failure
+	}
 	m.next = m.item.Next()
 	if wasNew && m.next != nil {
 		m.next = course.Resume(m.next.ID(), m.Finished)
@@ -221,8 +235,11 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		i18n.Use(i18n.NextLanguage())
 	case "y":
 		if m.page == endPage {
-			_, command := m.finalRun()
-			return send(player.Link(command))
+			return send(player.Link(nextCommand()))
+		}
+	case "f":
+		if m.page == endPage {
+			return send(Finale{})
 		}
 	case "q":
 		return send(Quit{})
@@ -246,6 +263,9 @@ func (m *Model) proceed() tea.Cmd {
 		}
 		return send(Start{m.item})
 	case endPage:
+		if !m.hasSeenFinale() {
+			return send(Finale{})
+		}
 		return send(Library{})
 	case summaryPage:
 		m.item = m.next

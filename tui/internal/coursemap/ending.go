@@ -8,7 +8,6 @@ import (
 	"lockstep/internal/cmdline"
 	"lockstep/internal/course"
 	"lockstep/tui/look"
-	"lockstep/tui/player"
 )
 
 // drawEnd draws the ending. The next steps always fit; the recap and then the heading follow if there is room.
@@ -34,53 +33,20 @@ func (s *sheet) recapBox() []string {
 	var lines []string
 	for _, c := range course.Chapters() {
 		lead := fmt.Sprintf("%s %d  ", s.mark(s.countFinished(c.Items) == len(c.Items)), c.Number)
-		for _, line := range s.markdown(messages.T("course.recap."+c.Name), s.width-inset-look.Width(lead)) {
+		for _, line := range s.markdown(c.Recap(), s.width-inset-look.Width(lead)) {
 			lines = append(lines, lead+line)
 			lead = strings.Repeat(" ", look.Width(lead))
 		}
 	}
-	return s.box(messages.T("course.recap"), lines, s.width, len(lines)+frame, false)
+	return s.box(courseText.T("end.recap"), lines, s.width, len(lines)+frame, false)
 }
 
 func (s *sheet) nextSteps() []string {
-	return slices.Concat(s.command(s.finalRun()), s.command(messages.T("course.end.write"), runnable(courseText.T("end.command"))),
-		s.paragraph(look.Faint, messages.T("course.end.production")))
+	return slices.Concat(s.paragraph(look.Voice, courseText.T("end.finale")), s.command(courseText.T("end.next"), nextCommand()),
+		look.Indent(s.markdown(courseText.T("end.production"), s.width-2)))
 }
 
-// finalRun describes a command that runs the last lock that the user has written, or else the queue lock. It uses real
-// servers, except on Windows, where Lockstep cannot start them.
-func (m *Model) finalRun() (text, command string) {
-	shell, answer := cmdline.Current(), m.lastAnswer()
-	switch {
-	case shell.OnWindows() && answer != "":
-		return messages.T("course.windows.own", "shell", shell.String()), runnable("lockstep run " + answer)
-	case shell.OnWindows():
-		return messages.T("course.windows.queue", "shell", shell.String()), runnable("lockstep run queue")
-	case answer != "":
-		return messages.T("course.real.own"), courseText.T("end.real.command", "file", answer)
-	}
-	return messages.T("course.real.queue"), courseText.T("end.real.command", "file", "queue")
-}
-
-// lastAnswer returns the quoted path of the last lock that the user has written, or "" if there is none.
-func (m *Model) lastAnswer() string {
-	for _, it := range slices.Backward(course.Items()) {
-		if file := player.AnswerPath(m.locks, it.Name); it.Kind == course.Write && m.Finished(it) && file != "" {
-			return file
-		}
-	}
-	return ""
-}
-
-// runnable adapts a command that starts with "lockstep" to Windows, where a program that was started by a double click
-// is usually not on the PATH.
-func runnable(command string) string {
-	shell := cmdline.Current()
-	if !shell.OnWindows() {
-		return command
-	}
-	return shell.Invocation("") + strings.TrimPrefix(command, "lockstep")
-}
+func nextCommand() string { return cmdline.Current().Runnable(courseText.T("end.command")) }
 
 // command renders a text and a command. The command has no frame, and a long one no margin, so that it still works when
 // it is selected and pasted.

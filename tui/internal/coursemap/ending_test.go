@@ -1,9 +1,8 @@
 package coursemap
 
 import (
-	"errors"
-	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,51 +18,92 @@ import (
 	"lockstep/tui/progress"
 )
 
-// atEnding returns the ending at 80×24 for a user who has written a lock, and the file of that lock.
-func atEnding(t *testing.T) (m *Model, answer string) {
-	t.Chdir(t.TempDir())
-	var last *course.Item
+// open returns the screen at 80×24 for a user at a position, who has finished all items but the given ones.
+func open(t *testing.T, position string, unfinished ...string) *Model {
+	store := progress.Open(filepath.Join(t.TempDir(), "progress.json"))
 	for _, it := range course.Items() {
-		if it.Kind == course.Write {
-			last = it
+		if !slices.Contains(unfinished, it.ID()) {
+			store.Reach(it.Key(), progress.Solved)
 		}
 	}
-	const locks = "Users/Ann Lee/AppData/Roaming/lockstep/locks"
-	answer = filepath.Join(locks, "exercise-"+last.Name, "mine.star")
-	store := progress.Open("progress.json")
-	err := errors.Join(os.MkdirAll(filepath.Dir(answer), 0o777), os.WriteFile(answer, nil, 0o666), store.Reach(last.Key(), progress.Solved))
-	if err != nil {
+	if err := store.SetPosition(position); err != nil {
 		t.Fatal(err)
 	}
-	m = New(look.Lines(lipgloss.DefaultRenderer()), store, locks)
+	m := New(look.Lines(lipgloss.DefaultRenderer()), store)
 	m.SetSize(80, 24)
-	m.page = endPage
-	return m, answer
+	return m
 }
 
-func TestEndingOnWindows(t *testing.T) {
-	for _, shell := range cmdline.Cmd.Peers() {
+func (m *Model) press(key string) tea.Msg {
+	k := tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(key)}
+	if cmd := m.Update(k); cmd != nil {
+		return cmd()
+	}
+	return nil
+}
+
+func (m *Model) text() string { return strings.Join(strings.Fields(ansi.Strip(m.View())), " ") }
+
+// A test binary is not on the PATH, and neither is the program after "go run".
+func TestEndingPrintsACommandThatRuns(t *testing.T) {
+	for _, shell := range append(cmdline.Cmd.Peers(), cmdline.POSIX) {
 		for _, language := range i18n.Languages() {
 			t.Run(shell.String()+"/"+language, func(t *testing.T) {
-				m, answer := atEnding(t)
+				m := open(t, course.End)
 				defer cmdline.Use(shell)()
 				defer i18n.Use(language)()
-				screen := ansi.Strip(m.View())
-				t.Log(screen)
-				text := strings.Join(strings.Fields(screen), " ")
-				for _, want := range []string{shell.String(), `"` + answer + `"`, "zk://host:port", "WSL", "new --for python --blank", "Redis"} {
-					if !strings.Contains(text, want) {
-						t.Errorf("the ending lacks %s", want)
+				m.press("enter")
+				for _, want := range []string{"new --for python --blank", course.Chapters()[0].Recap(), "Curator"} {
+					if !strings.Contains(m.text(), want) {
+						t.Errorf("the ending lacks %s:\n%s", want, m.View())
 					}
 				}
-				if strings.Contains(text, "--on real") {
-					t.Error("the ending offers local servers")
-				}
-				want := shell.Invocation("") + ` run "` + answer + `"`
-				if copied := m.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("y")})(); copied != player.Link(want) {
-					t.Errorf("y copies %s, want %s", copied, want)
+				if copied, _ := m.press("y").(player.Link); strings.HasPrefix(string(copied), "lockstep ") || !strings.HasSuffix(string(copied), "--blank") {
+					t.Errorf("y copies %q", copied)
 				}
 			})
 		}
+	}
+}
+
+func TestEnterStartsTheFinaleOnce(t *testing.T) {
+	m := open(t, course.End)
+	m.press("enter")
+	if got := m.press("enter"); got != (Finale{}) {
+		t.Errorf("Enter sends %T", got)
+	}
+	m.progress.Reach(course.Finale, progress.Done)
+	if enter, f := m.press("enter"), m.press("f"); enter != (Library{}) || f != (Finale{}) {
+		t.Errorf("after the finale, Enter sends %T and f sends %T", enter, f)
+	}
+}
+
+func TestStoredPositionsResume(t *testing.T) {
+	const fence, mark = "watch.last-check", "watch.orphan"
+	for _, test := range []struct {
+		position   string
+		unfinished []string
+		want       string
+		isTold     bool
+	}{
+		{course.End, []string{fence, mark}, fence, true},
+		{"type.version", []string{fence, "fix.last-check"}, fence, false},
+		{"watch.redis-failover", []string{"watch.redis-failover", "watch.given-up", "fix.given-up", mark}, "watch.given-up", false},
+		{"fix.orphan", []string{fence, mark, "fix.orphan"}, mark, false},
+		{"write.harden", []string{fence, mark, "write.harden"}, "write.harden", false},
+	} {
+		m := open(t, test.position, test.unfinished...)
+		if isTold := strings.Contains(m.text(), "New since you finished"); m.item.ID() != test.want || isTold != test.isTold {
+			t.Errorf("%s resumes at %s, want %s:\n%s", test.position, m.item.ID(), test.want, m.View())
+		}
+	}
+}
+
+func TestSkippedRepairIsNotNew(t *testing.T) {
+	m := open(t, "watch.last-check", "watch.last-check")
+	m.press("enter")
+	m.press("s")
+	if m.press("m"); m.item != nil || strings.Contains(m.text(), "New since") {
+		t.Errorf("the home screen returns to the skipped item:\n%s", m.View())
 	}
 }

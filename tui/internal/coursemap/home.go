@@ -31,6 +31,8 @@ func (s *sheet) drawHome() {
 	s.add(s.paragraph(look.Normal, messages.T("course.pitch"))...)
 	if s.hasNewItems() {
 		s.add(s.paragraph(look.Voice, course.AdditionsNotice())...)
+	} else if s.missedRepairs() != nil {
+		s.add(s.paragraph(look.Voice, course.RepairsNotice())...)
 	}
 	menus := s.homeMenus()
 	s.addReleases(s.room() - len(menus))

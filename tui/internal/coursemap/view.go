@@ -52,7 +52,10 @@ func (m *Model) lines() []string {
 		hints = append([]look.KeyHint{hint("←", "back")}, hints...)
 	case endPage:
 		s.drawEnd()
-		hints = []look.KeyHint{hint("y", "copy"), hint("m", "map")}
+		hints = []look.KeyHint{hint("y", "copy"), hint("m", "map"), hint("l", "library")}
+		if m.hasSeenFinale() {
+			hints[2] = hint("f", "finale")
+		}
 	}
 	page := append(m.look.FitAll(s.lines, s.width, min(len(s.lines), s.height)), s.buttonRow())
 	above := make([]string, (room-len(page))/2)
@@ -105,6 +108,8 @@ func (m *Model) action() string {
 		it = m.next
 	}
 	switch {
+	case m.page == endPage && !m.hasSeenFinale():
+		return courseText.T("end.finale.start")
 	case m.page == endPage:
 		return messages.T("course.action.library")
 	case it == nil:

@@ -3,6 +3,7 @@ package topology
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"lockstep/internal/scene"
 	"lockstep/tui/look"
@@ -204,7 +205,14 @@ func (p *Picture) drawClient(g *graph, i int) {
 	}
 	symbol, frame := clientSymbol(c), thinBorder
 	name, role := symbol.sign+" "+c.Name, p.beginTarget(Target{Node: c.Node}, symbol.role)
-	name = cmp.Or(fit(r.w-2, join("  ", name, c.Token)), name)
+	if token := "  " + c.Token; c.Token != "" {
+		balanced := strings.Repeat(" ", look.Width(token)) + name + token // the name stays in place when the token appears
+		room := r.w - 2
+		if r.h <= 2 { // there is no box
+			room = g.columns[i].w
+		}
+		name = cmp.Or(fit(room, balanced), fit(r.w-2, name+token), name)
+	}
 	switch c.State {
 	case scene.Holding, scene.Stale:
 		frame = doubleBorder

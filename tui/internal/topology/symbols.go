@@ -52,7 +52,8 @@ func clientNote(c scene.Client, w int) string {
 	if t == nil || !t.Draining {
 		return fit(w, c.Note, scene.Abbreviate(c.Note))
 	}
-	return fit(w, i18n.JoinClauses(c.Note, msg.T("session", "timer", gauge(t))), join(" ", c.Note, gauge(t)), join(" ", c.Note, t.Label), t.Label)
+	return fit(w, i18n.JoinClauses(c.Note, msg.T("session", "timer", gauge(t))), join(" ", c.Note, gauge(t)), join(" ", c.Note, t.Label),
+		c.Note, scene.Abbreviate(c.Note))
 }
 
 // gauge formats a timer as a bar followed by the time left.

@@ -1,0 +1,138 @@
+//go:build unix
+
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"lockstep/internal/parts"
+	"lockstep/internal/real/backend"
+	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/scenarios"
+)
+
+// finaleOn plays the finale with an answer to harden, and returns the cells of its table.
+func finaleOn(t *testing.T, on, answer string) (cells []parts.Cell) {
+	t.Helper()
+	lesson, err := scenarios.Lesson("finale")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := lesson.Bind(nil)
+	if err == nil {
+		p, err = p.WithLock("../../check/testdata/exercises/harden." + answer + ".star")
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	target, err := backend.Parse(on)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer target.Close()
+	result, b, err := (&runFlags{target: target}).runPlan(t.Context(), p, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer b.Close()
+	for _, part := range result.Parts {
+		cells = append(cells, parts.CellOf(part))
+	}
+	return cells
+}
+
+func TestFinaleAgreesOnRealServers(t *testing.T) {
+	ensembletest.Require(t)
+	t.Parallel()
+	for answer, fourth := range map[string]string{
+		"right-mark-in-data":            "write rejected",
+		"right-counter-after-acquiring": "write rejected",
+		"wrong-no-token":                "deposit lost",
+	} {
+		t.Run(answer, func(t *testing.T) {
+			t.Parallel()
+			simulated, real := finaleOn(t, "sim", answer), finaleOn(t, "real", answer)
+			if !reflect.DeepEqual(simulated, real) || real[3].Text != fourth || real[4].Status != parts.Held {
+				t.Errorf("simulated: %v\nreal: %v", simulated, real)
+			}
+		})
+	}
+}
+
+// Each line appears while the run goes on: the test interrupts a second run, which has printed only its start.
+func TestFinaleOnOneServer(t *testing.T) {
+	ensembletest.Require(t)
+	t.Parallel()
+	dir, env := privateTempDir(t)
+	term := startTerminal(t, env, "run", "finale", "--on", "ensemble:1")
+	term.wait("1 real server")
+	term.wait("The leader is killed: skipped, because a single server has no leader")
+	term.expectExit(0)
+
+	term = startTerminal(t, env, "run", "finale", "--on", "ensemble:1")
+	term.wait("── A holder crashes")
+	term.press("\x03")
+	term.expectExit(130)
+	checkCleanedUp(t, dir)
+}
+
+func TestInterruptedFinaleLeavesNoServer(t *testing.T) {
+	ensembletest.Require(t)
+	for what, seen := range map[string]string{"while the servers start": "starting", "while it runs": "c1 holds the lock"} {
+		t.Run(what, func(t *testing.T) {
+			t.Parallel()
+			dir, env := privateTempDir(t)
+			home := t.TempDir()
+			progress := filepath.Join(home, "lockstep", "progress.json")
+			os.MkdirAll(filepath.Dir(progress), 0o777)
+			if err := os.WriteFile(progress, []byte(`{"version":1,"lessons":{},"position":"end","step":1}`), 0o666); err != nil {
+				t.Fatal(err)
+			}
+			term := startTerminal(t, append(env, "XDG_CONFIG_HOME="+home))
+			for _, screen := range []string{"Finish the course", "Start the finale", "skip to the real servers"} {
+				term.wait(screen)
+				term.press("\r")
+			}
+			term.wait("starting")
+			if !strings.HasPrefix(seen, "starting") {
+				term.wait(seen)
+			}
+			term.press("\x03")
+			term.waitExit()
+			checkCleanedUp(t, dir)
+		})
+	}
+}
+
+// The run that follows a real one is real too.
+func TestNextRunKeepsItsServers(t *testing.T) {
+	ensembletest.Require(t)
+	t.Parallel()
+	dir, env := privateTempDir(t)
+	term := startTerminal(t, env, "play", "herd", "--no-quiz", "--on", "ensemble:1")
+	term.wait("side by side (simulated)")
+	term.press("\r")
+	term.wait("PREDECESSOR WATCH")
+	term.wait("side by side (simulated)") // only the summary of a real run says so
+	term.press("\x03")
+	term.waitExit()
+	checkCleanedUp(t, dir)
+}
+
+func TestVerifyOfAWrongLock(t *testing.T) {
+	ensembletest.Require(t)
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "wrong.yaml")
+	const scenario = "title: T\nchapter: C\ngoal: G\nprocesses: 1\nlock: queue\nscript: [start: c1, until: c1 holds]\nexpect: [max_holders == 2]\n"
+	if err := os.WriteFile(file, []byte(scenario), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	term := startTerminal(t, nil, "verify", file, "--on", "ensemble:1")
+	term.wait("0 scenarios matched, ")
+	term.wait("1 failed alike")
+	term.expectExit(exitCheckFailed)
+}

@@ -1,0 +1,51 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/course"
+	"lockstep/scenarios"
+	"lockstep/tui/internal/finale"
+)
+
+// openFinale opens the finale on top of the course's ending.
+func (a *App) openFinale() tea.Cmd {
+	lock, err := finale.ChooseLock(a.files, a.opts.Locks)
+	if err != nil {
+		return a.fail(err)
+	}
+	a.lesson = course.Finale
+	return a.push(finale.New(a.ctx, a.look, lock, a.startFinale))
+}
+
+// startFinale is the [finale.Starter] of the app.
+func (a *App) startFinale(ctx context.Context, p *scenarios.Plan, report func(string)) (finale.Run, error) {
+	if a.opts.Real == nil {
+		return nil, errors.New(messages.T("real.unavailable"))
+	}
+	report(messages.T("starting"))
+	run, err := a.realRun.start(func() (*scenarios.Live, func(), error) {
+		run, stop, err := a.opts.Real(ctx, p, report)
+		if err != nil {
+			return nil, nil, err
+		}
+		stop = sync.OnceFunc(stop)
+		context.AfterFunc(ctx, stop)
+		return run, stop, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return run, nil
+}
+
+// closeFinale stops the finale if that is the active screen.
+func (a *App) closeFinale() {
+	if f, ok := a.top().(*finale.Model); ok {
+		f.Close()
+	}
+}

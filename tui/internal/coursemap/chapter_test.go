@@ -1,0 +1,27 @@
+package coursemap
+
+import (
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/x/ansi"
+)
+
+// Every text of the course fits the smallest window, so the test draws one in a box that is too short for it.
+func TestLongTextScrolls(t *testing.T) {
+	m := open(t, "fix.last-check", "fix.last-check")
+	m.OpenChapter(5)
+	expect := func(wanted ...string) {
+		t.Helper()
+		box := ansi.Strip(strings.Join((&sheet{Model: m}).textBox(60, 5), "\n"))
+		for _, want := range wanted {
+			if !strings.Contains(box, want) {
+				t.Errorf("no %q in:\n%s", want, box)
+			}
+		}
+	}
+	expect("Now give this lock", "pgdn scroll")
+	m.Update(tea.KeyMsg{Type: tea.KeyPgDown})
+	expect("czxid:", "pgup scroll")
+}

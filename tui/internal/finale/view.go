@@ -1,0 +1,211 @@
+package finale
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
+	"lockstep/internal/parts"
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/keybar"
+	"lockstep/tui/internal/topology"
+	"lockstep/tui/look"
+)
+
+const (
+	maxWidth, maxHeight = 110, 32 // a larger window centers the page
+	frame               = 2
+)
+
+// View renders the screen.
+func (m *Model) View() string {
+	const minWidth, minHeight = 50, 12
+	lines := keybar.Plain(m.look, messages.T("title"), []look.KeyHint{keybar.Back()}, m.w, m.h)
+	if m.w >= minWidth && m.h >= minHeight {
+		w, room := min(m.w, maxWidth), m.h-2
+		page := m.page(w, min(room, maxHeight))
+		above := make([]string, max(0, room-len(page))/2)
+		body := m.look.FitAll(append(above, chrome.Centre(page, w, m.w)...), m.w, room)
+		header := chrome.Header(m.look, "Lockstep › "+messages.T("title"), m.look.Transliterate(m.backend()), m.w)
+		lines = slices.Concat([]string{header}, body, []string{keybar.Draw(m.look, m.w, m.keyHints()...)})
+	}
+	ownHelp := func(w int) []string { return look.Wrap(m.look.Transliterate(messages.T("help")), w) }
+	return strings.Join(m.help.Over(m.look, lines, m.w, ownHelp), "\n")
+}
+
+// backend names what is on the screen.
+func (m *Model) backend() string {
+	switch m.stage {
+	case recording, replaying:
+		return parts.SimulatorHeading()
+	case starting, live:
+		return m.realColumn().Heading
+	}
+	return ""
+}
+
+func (m *Model) keyHints() []look.KeyHint {
+	hints := []look.KeyHint{keybar.Back(), keybar.Help()}
+	if m.stage == replaying {
+		return append([]look.KeyHint{{Key: "enter", Label: messages.T("key.skip")}}, hints...)
+	}
+	return hints
+}
+
+func (m *Model) paragraph(role look.Role, text string, w int) []string {
+	return look.Indent(m.look.Wrap(role, m.look.Transliterate(text), w-2))
+}
+
+// page renders at most h lines of at most w cells.
+func (m *Model) page(w, h int) []string {
+	lines := m.paragraph(look.Normal, m.lock.String(), w)
+	var table *parts.Table
+	if m.simulated != nil {
+		table = parts.NewTable(m.simulatedColumn(), m.realColumn())
+		rows := look.Indent(table.Lines(m.look, w-frame-1))
+		if m.stage == ended {
+			rows = m.look.Box("", rows, w, len(rows)+frame, false)
+		} else {
+			rows = look.Indent(rows)
+		}
+		lines = append(lines, rows...)
+	}
+	if m.stage == ended {
+		return m.conclusion(lines, table, w, h)
+	}
+	return append(lines, m.action(w, h-len(lines))...)
+}
+
+// simulatedColumn returns the outcomes of the parts that the screen has shown.
+func (m *Model) simulatedColumn() parts.Column {
+	column := parts.ColumnOf(m.simulated)
+	if m.stage != replaying {
+		return column
+	}
+	shown := m.shownStop().N
+	column.Parts = slices.Clone(column.Parts)
+	for i, p := range column.Parts {
+		next := column.Parts[min(i+1, len(column.Parts)-1)]
+		if isOver := next.Event > p.Event && next.Event < shown; !isOver {
+			column.Parts[i] = scenarios.Part{Title: p.Title, Outcome: "running"}
+			return upToRunning(column)
+		}
+	}
+	return column
+}
+
+func (m *Model) realColumn() parts.Column {
+	if m.real == nil {
+		return parts.Column{Heading: parts.RealHeading(m.lock.plan.World.Servers)}
+	}
+	return upToRunning(parts.ColumnOf(m.real))
+}
+
+// upToRunning leaves the cells after the running part empty.
+func upToRunning(column parts.Column) parts.Column {
+	column.Shown = 1 + slices.IndexFunc(column.Parts, func(p scenarios.Part) bool { return parts.CellOf(p).Status == parts.Running })
+	return column
+}
+
+func (m *Model) shownStop() scenarios.Stop {
+	if stops := m.simulated.Stops(); len(stops) > 0 {
+		return stops[m.step]
+	}
+	return scenarios.Stop{}
+}
+
+// action renders the picture of the run on the screen, above its latest event.
+func (m *Model) action(w, h int) []string {
+	var rec *scenarios.Recording
+	var stop scenarios.Stop
+	switch m.stage {
+	case replaying:
+		rec, stop = m.simulated, m.shownStop()
+	case live:
+		rec, stop = m.real, scenarios.Stop{From: m.real.Trace.Len(), N: m.real.Trace.Len()}
+	default:
+		status, _ := m.status.Load().(string)
+		return m.look.FitAll(append([]string{""}, m.paragraph(look.Voice, status, w)...), w, h)
+	}
+	c := rec.Trace.Cursor()
+	c.Seek(stop.N)
+	picture := topology.Draw(scene.NewLayout(rec.Trace).At(c, stop.From), m.look, w-frame, max(0, h-frame), nil).Lines()
+	return m.look.Box(m.look.Transliterate(latestEvent(rec.Trace, stop.N)), picture, w, h, false)
+}
+
+// latestEvent returns the last line of the transcript of the first n events, or "" if there is none nearby.
+func latestEvent(t *trace.Trace, n int) (text string) {
+	const window = 200 // heartbeats have no lines
+	c, teller := t.Cursor(), story.Of(t)
+	c.Seek(max(0, n-window))
+	for c.N() < n {
+		e, _ := c.Next()
+		if line, isTold := teller.Tell(c, e); isTold {
+			text = strings.Join(strings.Fields(line.Format(0)), " ")
+		}
+	}
+	return text
+}
+
+// conclusion adds to the lines of the table what they mean. It drops the least important text if h lines do not hold it all.
+func (m *Model) conclusion(lines []string, table *parts.Table, w, h int) []string {
+	var text, notes []string
+	if table != nil {
+		text = m.verdict(w)
+		for _, note := range append(table.Notes, messages.T("demonstration")) {
+			notes = append(notes, m.paragraph(look.Faint, note, w)...)
+		}
+	}
+	if m.problem != nil {
+		text = append(text, m.problemLines(w)...)
+	}
+	button := []string{" " + chrome.Button(m.look, messages.T("continue"), w-2)}
+	if roomy := slices.Concat(lines, text, []string{""}, notes, []string{""}, button); len(roomy) <= h {
+		return roomy
+	}
+	lines = slices.Concat(lines, text, notes)
+	return append(lines[:min(len(lines), h-1)], button...)
+}
+
+// verdict says whether the lock has survived, and whether the two runs agree.
+func (m *Model) verdict(w int) []string {
+	hasHeld := func(rec *scenarios.Recording) bool {
+		fails := func(p scenarios.Part) bool { return parts.CellOf(p).Status != parts.Held }
+		return rec.Result.Parts != nil && !slices.ContainsFunc(rec.Result.Parts, fails)
+	}
+	hasBoth := m.real != nil && m.problem == nil
+	agree := hasBoth && slices.EqualFunc(m.simulated.Result.Parts, m.real.Result.Parts, func(a, b scenarios.Part) bool {
+		return parts.CellOf(a) == parts.CellOf(b)
+	})
+	switch {
+	case hasBoth && !agree:
+		return m.paragraph(look.Waiter, messages.T("verdict.differ"), w)
+	case !hasHeld(m.simulated):
+		return m.paragraph(look.Bad, messages.T("verdict.broken"), w)
+	case hasBoth:
+		return chrome.Band(m.look, messages.T("verdict.both"), w)
+	}
+	return chrome.Band(m.look, messages.T("verdict.simulator"), w)
+}
+
+// problemLines says why a run is missing. If real servers did not start, the error says how to get them.
+func (m *Model) problemLines(w int) (lines []string) {
+	key := "problem.real"
+	if m.simulated == nil || m.simulated.Stopped != nil {
+		key = "problem.simulator"
+	}
+	problem, _, _ := strings.Cut(i18n.Diagnostic(m.problem.Error()), "\n  ") // without a quoted line of code
+	text, start := messages.T(key, "why", problem), 0
+	for _, end := range append(cells.SentenceEnds(text), len(text)) { // each system's advice starts a line
+		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {
+			lines = append(lines, m.paragraph(look.Normal, sentence, w)...)
+		}
+		start = end
+	}
+	return lines
+}
