@@ -8,10 +8,12 @@ import (
 
 // An Activity is an entry in the lesson list that is not a lesson: a task, the sandbox or a challenge.
 type Activity struct {
-	Key       string    // identifies it in learning paths and progress files
-	Task      string    // the name of the task, or ""
-	Challenge string    // the name of the challenge, or ""
-	About     *Scenario // only a description, whose Name is the subcommand that starts the activity
+	Key       string // identifies it in learning paths and progress files
+	Task      string // the name of the task, or ""
+	Challenge string // the name of the challenge, or ""
+	// About has only the activity's chapter, title and description, and cannot be run. For compatibility, its Name is the
+	// subcommand that starts the activity; use Task and Challenge instead.
+	About *Scenario
 }
 
 // Activities returns the built-in tasks, the sandbox and the challenges, in teaching order.

@@ -20,9 +20,10 @@ func Show(ctx context.Context, rec *scenarios.Recording, step int, opts Options)
 	return a
 }
 
-// ShowCheck returns an app that opens on the board of a check's finding. rec is the finding's run or,
-// for an answer to an exercise, the exercise's run, which need not use the code in file if that is wrong.
-// Otherwise file is "".
+// ShowCheck returns an app that opens on the board of a check's finding. Behind the board, the player shows rec.
+//
+// After a plain check, rec is the finding's run, and file is "". After an exercise has been graded, rec is the exercise's
+// run, and file names the answer, which the user can then edit.
 func ShowCheck(ctx context.Context, rec *scenarios.Recording, file string, out *check.Outcome, opts Options) *App {
 	a := Show(ctx, rec, 0, opts)
 	a.top().Update(boardview.Open{Outcome: out, File: file})

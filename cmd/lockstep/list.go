@@ -64,15 +64,26 @@ func listLessons(ctx context.Context, w io.Writer, query string) error {
 func activityChapters(activities []scenarios.Activity) (chapters []string) {
 	width := 0
 	for _, a := range activities {
-		width = max(width, len(a.About.Name()))
+		width = max(width, len(subcommandOf(a)))
 	}
 	for i, a := range activities {
 		if i == 0 || a.About.Chapter != activities[i-1].About.Chapter {
 			chapters = append(chapters, i18n.Text(a.About.Chapter)+"\n")
 		}
-		chapters[len(chapters)-1] += fmt.Sprintf("$ %s %-*s  %s\n", invocation(), width, a.About.Name(), i18n.Text(a.About.Title))
+		chapters[len(chapters)-1] += fmt.Sprintf("$ %s %-*s  %s\n", invocation(), width, subcommandOf(a), i18n.Text(a.About.Title))
 	}
 	return chapters
+}
+
+// subcommandOf returns the arguments of lockstep that start an activity.
+func subcommandOf(a scenarios.Activity) string {
+	switch {
+	case a.Challenge != "":
+		return "challenge " + a.Challenge
+	case a.Task != "":
+		return "shell " + a.Task
+	}
+	return "shell"
 }
 
 // nameWidth returns the width of the column of lesson names.
