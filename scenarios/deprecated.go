@@ -112,7 +112,7 @@ func (s *Scenario) Sized() bool { return s.HasClientCount() }
 // Deprecated: Use [ForLock].
 func OfLock(name string) (*Scenario, error) { return ForLock(name) }
 
-// Deprecated: Use [Simulation.NextRoutineStep].
+// Deprecated: Use [Play.Choices].
 func (s *Simulation) Routine() (Pick, bool) { return s.NextRoutineStep() }
 
 // Deprecated: Use [Plan.Untimed].

@@ -28,8 +28,8 @@
 // # Scripts and jobs
 //
 // The runner flattens a script into instructions, so its state is a program counter and a few loop
-// counters. A [Play] advances the script or the simulator by one step. In the simulator, it can be
-// cloned between any two steps. A real backend runs on its own until the script can continue.
+// counters. A [Play] advances the script or the simulator by one step. A real backend runs on its
+// own until the script can continue.
 //
 // Each client executes a list of [Task] values. The trace records every phase change with the lock it
 // concerns, which covers reentrant locks and clients that hold several locks. A client that does

@@ -72,7 +72,9 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 			o.Groups = append(o.Groups, g)
 		}
 	}
-	play.runner.mode |= lenient // every move does this too, so this yields the choices that it accepts
+	if err := play.runner.enter(lenient); err != nil { // every move does this too, so this yields the choices that it accepts
+		return o, err
+	}
 	pending, err := play.Choices()
 	for _, e := range m.Events(pending, nodes) {
 		o.Picks = append(o.Picks, Option{Move{At: at, Pick: &Pick{e.Node, e.From}}, e.Text, e.Due})

@@ -72,6 +72,7 @@ func Count(ctx context.Context, p *Plan, seed uint64) (*Result, error) {
 type runner struct {
 	plan           *Plan
 	backend        Backend
+	simulation     *Simulation // the backend, or nil if that is not the simulator; see [runner.enter]
 	seed           uint64
 	code           []instruction
 	pc             int
@@ -119,7 +120,7 @@ type waitSpec struct {
 }
 
 func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
-	r := &runner{plan: p, backend: b, seed: p.seed(seed), code: flatten(p.Script, nil), notStarted: slices.Clone(p.Processes)}
+	r := &runner{plan: p, backend: b, simulation: simulationOf(b), seed: p.seed(seed), code: flatten(p.Script, nil), notStarted: slices.Clone(p.Processes)}
 	p.hasTask(func(t *Task) bool {
 		r.polling.longestTask = max(r.polling.longestTask, t.For, t.StepBack)
 		return false
@@ -133,6 +134,7 @@ func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
 func (r *runner) clone(b Backend) *runner {
 	c := *r
 	c.backend = b
+	c.simulation = simulationOf(b)
 	c.loops = slices.Clone(r.loops)
 	c.notStarted = slices.Clone(r.notStarted)
 	c.expectations = slices.Clip(r.expectations)

@@ -30,8 +30,7 @@ func (r *runner) nextUnfinished() (client string, ok bool) {
 	if !r.mode.has(completing) && !r.releasesHolders() {
 		return "", false
 	}
-	world := r.backend.(dryRunner)
-	ready := func(client string) bool { return world.awaitsOrder(client) && !r.impaired(client) }
+	ready := func(client string) bool { return r.simulation.awaitsOrder(client) && !r.impaired(client) }
 	if holder, ok := r.findHolder(ready); ok {
 		return holder, true
 	}

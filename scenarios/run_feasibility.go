@@ -40,7 +40,11 @@ func (p *Plan) checkServerCount(t *trace.Trace, s *Step) error {
 		return nil
 	}
 	if servers := countServers(t); servers != len(p.Servers) {
-		return fmt.Errorf("%v: the scenario needs %s, but this run has %d", s.Fault, pluralize(len(p.Servers), "a standalone server", "%d servers"), servers)
+		needed := fmt.Sprintf("%d servers", len(p.Servers))
+		if len(p.Servers) == 1 {
+			needed = "a standalone server"
+		}
+		return fmt.Errorf("%v: the scenario needs %s, but this run has %d", s.Fault, needed, servers)
 	}
 	return nil
 }
@@ -55,13 +59,6 @@ func countServers(t *trace.Trace) (servers int) {
 }
 
 // pluralize returns singular if n is 1, and otherwise formats n with pluralFormat.
-func pluralize(n int, singular, pluralFormat string) string {
-	if n == 1 {
-		return singular
-	}
-	return fmt.Sprintf(pluralFormat, n)
-}
-
 // BreaksServers reports whether the plan's script injects a fault into a server.
 func (p *Plan) BreaksServers() bool {
 	return slices.ContainsFunc(flatten(p.Script, nil), func(in instruction) bool {
@@ -87,7 +84,7 @@ func checkSupported(b Backend, s *Step) error {
 		}
 		return nil
 	}
-	if _, ok := b.(stepper); !ok {
+	if simulationOf(b) == nil {
 		return checkRealSupport(s)
 	}
 	return nil

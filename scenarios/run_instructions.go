@@ -1,7 +1,7 @@
 package scenarios
 
 // A script runs as a flat list of instructions, so its state is only a program counter and a few loop counters. This
-// allows a run to be cloned between any two steps.
+// allows a run to stop and resume between any two steps.
 
 // An instruction is a script step, or the jump at the end of a "repeat" step.
 type instruction struct {

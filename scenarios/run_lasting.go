@@ -33,7 +33,7 @@ type lastingFault struct {
 	session int64 // the target's session when the fault was injected
 }
 
-// lastingState is the runner's record of the user's lasting moves. Its slices are shared between clones, and so are
+// lastingState is the runner's record of the user's lasting moves. Its slices are shared between copies of a runner, and so are
 // never modified in place.
 type lastingState struct {
 	faults   []lastingFault
@@ -128,7 +128,7 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 	case s.Kind != Release:
 		return nil, false, nil
 	case r.canPerform(s) && r.mode.has(settling) && r.handingOver(s):
-		return &waitSpec{step: s, until: r.backend.(dryRunner).quiet}, true, nil
+		return &waitSpec{step: s, until: r.simulation.quiet}, true, nil
 	case r.canPerform(s):
 		// Scripts often release a holder as soon as it acquires the lock, which would make an overlap last no time.
 		if _, overlaps := r.findHolder(r.impaired); r.lasting.lingered || !overlaps {
@@ -146,7 +146,7 @@ func (r *runner) adaptStep(s *Step) (w *waitSpec, handled bool, err error) {
 // handingOver reports whether step s would release a client that has only just acquired the lock, while messages are
 // still in flight.
 func (r *runner) handingOver(s *Step) bool {
-	return !r.backend.(dryRunner).quiet() && slices.ContainsFunc(s.Targets, func(target string) bool {
+	return !r.simulation.quiet() && slices.ContainsFunc(s.Targets, func(target string) bool {
 		client, _ := r.resolveTarget(target)
 		p := r.proc(client)
 		return p.IsHolder() && p.Since == r.backend.Trace().Head().At

@@ -17,18 +17,6 @@ type SkippedStep struct {
 	Text  string
 }
 
-// A dryRunner is a backend that can check whether an action is possible without performing it.
-type dryRunner interface {
-	Can(fault.Fault) error
-	CanOrder(process string) error
-	Told(process string) bool
-	CanTake(Pick) error
-	awaitsOrder(client string) bool
-	quiet() bool
-}
-
-var _ dryRunner = (*Simulation)(nil)
-
 // Can returns an error if the fault cannot be injected now.
 func (s *Simulation) Can(f fault.Fault) error { return s.world.Can(f) }
 
@@ -58,16 +46,14 @@ func (s *Simulation) quiet() bool { return s.world.Quiet() }
 
 // canOrder reports whether a "release" or "go on" step would have an effect on a client now.
 func (r *runner) canOrder(client string) bool {
-	world := r.backend.(dryRunner)
 	if r.impaired(client) {
 		return false
 	}
-	return world.CanOrder(client) == nil || r.mode.has(completing|adapting) && world.awaitsOrder(client)
+	return r.simulation.CanOrder(client) == nil || r.mode.has(completing|adapting) && r.simulation.awaitsOrder(client)
 }
 
 // canPerform reports whether the step can be performed now.
 func (r *runner) canPerform(s *Step) bool {
-	world := r.backend.(dryRunner)
 	switch s.Kind {
 	case Release:
 		for _, target := range s.Targets {
@@ -77,9 +63,9 @@ func (r *runner) canPerform(s *Step) bool {
 		}
 	case Inject:
 		f, err := r.resolveFault(s.Fault)
-		return err == nil && world.Can(f) == nil
+		return err == nil && r.simulation.Can(f) == nil
 	case Take:
-		return world.CanTake(s.Pick) == nil
+		return r.simulation.CanTake(s.Pick) == nil
 	}
 	return true
 }
@@ -94,7 +80,7 @@ func (r *runner) alreadyOrdered(s *Step) bool {
 	all := false
 	for _, target := range s.Targets {
 		if name, ok := r.resolveTarget(target); ok {
-			if all = r.backend.(dryRunner).Told(name); !all {
+			if all = r.simulation.Told(name); !all {
 				return false
 			}
 		}

@@ -89,9 +89,11 @@ func (r *runner) performManual(s *Step) (more bool, err error) {
 	if r.mode.has(lenient) {
 		return true, nil
 	}
-	world := r.backend.(interface{ simulation() *Simulation }).simulation()
+	if r.simulation == nil {
+		return false, checkRealSupport(s)
+	}
 	r.ended = s.Kind == Finish
-	return !r.ended, r.do(s, func() error { return world.Perform(s) })
+	return !r.ended, r.do(s, func() error { return r.simulation.Perform(s) })
 }
 
 // World returns the simulated world, for a driver that inspects it between steps.

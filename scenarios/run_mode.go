@@ -1,5 +1,7 @@
 package scenarios
 
+import "errors"
+
 // A mode is the set of ways in which a runner may depart from its script. The zero value follows the script as written.
 // Each move adds to the set, and nothing removes from it. Links replay their moves, so the mode of a released kind of
 // move must not change.
@@ -19,6 +21,18 @@ const (
 	// settling releases a new holder only once no message is in flight.
 	settling
 )
+
+var errNeedsSimulator = errors.New("only a simulated run can depart from its script")
+
+// enter adds modes to the runner's set. Each of them tests steps before it performs them, which only the simulator allows.
+// Code that runs in any mode but the zero value may therefore use r.simulation.
+func (r *runner) enter(modes mode) error {
+	if r.simulation == nil {
+		return errNeedsSimulator
+	}
+	r.mode |= modes
+	return nil
+}
 
 // has reports whether m includes any of the given modes.
 func (m mode) has(modes mode) bool { return m&modes != 0 }

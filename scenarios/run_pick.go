@@ -67,11 +67,6 @@ func (b *binder) pick(n *yamltree.Node) Pick {
 	return p
 }
 
-// A stepper is a backend that lets the caller choose its next step. Only a simulation does.
-type stepper interface{ Take(Pick) error }
-
-var _ stepper = (*Simulation)(nil)
-
 // checkRealSupport returns an error if the step works only in the simulator.
 func checkRealSupport(s *Step) error {
 	switch {
@@ -126,6 +121,8 @@ func (s *Simulation) resolvePick(p Pick) (take func(), err error) {
 
 // NextRoutineStep returns the earliest routine step that can be taken next: a heartbeat, or a timer of a server or
 // client library. It returns false if there is no such step.
+//
+// Deprecated: Use [Play.Choices], which lists every step that can be taken next.
 func (s *Simulation) NextRoutineStep() (Pick, bool) {
 	for _, c := range s.world.Choices() {
 		if c.Message != nil && !c.Message.Tag().Class.Heartbeat() || s.world.Meaning(c) == "wake" {

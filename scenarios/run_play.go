@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"lockstep/sim"
 	"lockstep/trace"
@@ -13,7 +12,7 @@ import (
 	"lockstep/trace/tracefile"
 )
 
-// A Play is a run that advances one step at a time. A simulated Play can be cloned between any two steps.
+// A Play is a run that advances one step at a time.
 type Play struct {
 	world  *Simulation // nil on a live backend, where a step lasts until the script can continue
 	live   LiveBackend // nil in the simulator
@@ -33,8 +32,7 @@ type Play struct {
 // NewPlay starts a simulated run. A seed of 0 selects the scenario's seed.
 func NewPlay(p *Plan, seed uint64) (*Play, error) { return newPlay(p.Setup(seed, true), p, true) }
 
-// newPlay starts a run in a new simulation. If histories is false, the run cannot be cloned but uses much less memory.
-// See [Simulate].
+// newPlay starts a run in a new simulation. See [Simulate] for histories.
 func newPlay(s Setup, p *Plan, histories bool) (*Play, error) {
 	var shell *shellRun
 	if p.Scenario.isShell {
@@ -63,28 +61,14 @@ func newPlayOn(b Backend, p *Plan, seed uint64) (*Play, error) {
 	if err != nil {
 		return nil, err
 	}
-	play := &Play{runner: r}
-	switch b := b.(type) {
-	case interface{ simulation() *Simulation }:
-		play.world = b.simulation()
-	case LiveBackend:
-		play.live = b
-	default:
+	if r.simulation != nil {
+		return &Play{runner: r, world: r.simulation}, nil
+	}
+	live, ok := b.(LiveBackend)
+	if !ok {
 		return nil, errors.New("the backend must be a Simulation or a LiveBackend")
 	}
-	return play, nil
-}
-
-// Clone returns an independent copy of a simulated run. Given the same actions, the copy continues exactly as the
-// original does.
-func (p *Play) Clone() *Play {
-	c := *p
-	c.world = p.world.Clone()
-	c.runner = p.runner.clone(c.world)
-	c.runner.actionHook = c.recordAction
-	c.wait = nil // its condition refers to the original world; the copy recreates it
-	c.actions = slices.Clip(p.actions)
-	return &c
+	return &Play{runner: r, live: live}, nil
 }
 
 // Trace returns the events so far.
@@ -214,7 +198,9 @@ func (p *Play) Move(m Move) error {
 	if m.Command != "" {
 		return fmt.Errorf("%s: only a shell session can have commands", quote(m.Command))
 	}
-	p.runner.mode |= m.mode()
+	if err := p.runner.enter(m.mode()); err != nil {
+		return err
+	}
 	if m.isEditMarker() && !m.Complete {
 		return nil
 	}

@@ -26,8 +26,8 @@ var _ Backend = (*Simulation)(nil)
 // simBackendName is the backend name of a simulated run.
 const simBackendName = "sim"
 
-// Simulate creates a simulation for the setup. If histories is set, the simulation records the history of each client,
-// which [Simulation.Clone] needs.
+// Simulate creates a simulation for the setup. Pass false for histories, which only the deprecated
+// [Simulation.Clone] needs.
 func Simulate(s Setup, histories bool) (*Simulation, error) {
 	t := trace.New(s.Keep)
 	t.Places = s.Locks
@@ -43,9 +43,13 @@ func Simulate(s Setup, histories bool) (*Simulation, error) {
 // simulation returns s. It lets a Play reach the simulation inside a backend that embeds one.
 func (s *Simulation) simulation() *Simulation { return s }
 
-// Clone returns an independent copy of the simulation, which must have been created with histories.
-func (s *Simulation) Clone() *Simulation {
-	return &Simulation{s.world.Clone(), s.timing, s.quietPeriod}
+// simulationOf returns the simulation behind b, or nil if there is none. Only a simulation can tell whether an action is
+// possible without performing it, and let the caller choose its next step.
+func simulationOf(b Backend) *Simulation {
+	if b, ok := b.(interface{ simulation() *Simulation }); ok {
+		return b.simulation()
+	}
+	return nil
 }
 
 // Name returns "sim".

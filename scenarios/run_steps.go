@@ -21,7 +21,10 @@ func (r *runner) perform(s *Step) (bool, error) {
 	case Inject:
 		return r.inject(s)
 	case Take:
-		return true, r.do(s, func() error { return r.backend.(stepper).Take(s.Pick) })
+		if r.simulation == nil {
+			return false, checkRealSupport(s)
+		}
+		return true, r.do(s, func() error { return r.simulation.Take(s.Pick) })
 	case Fire, Skip, ExpireFormer, Finish, OrderChildren:
 		return r.performManual(s)
 	case Check:

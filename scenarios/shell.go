@@ -171,7 +171,10 @@ func (s *Shell) Entries() []ShellEntry { return s.run.entries }
 // Recording returns the session so far. In the simulator, it replays the session with only the clients that it uses.
 func (s *Shell) Recording(ctx context.Context) (*Recording, error) {
 	if s.Real() {
-		b := s.run.backend.(LiveBackend)
+		b, ok := s.run.backend.(LiveBackend)
+		if !ok {
+			return nil, errors.New("a session on real servers needs a LiveBackend")
+		}
 		t := b.Snapshot()
 		r := NewRecording(s.run.plan, computeResult(s.run.plan, staticSource{b.Name(), b.Timing(), t}, 0), t)
 		r.Moves = slices.Clone(s.moves)

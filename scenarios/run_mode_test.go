@@ -1,0 +1,24 @@
+package scenarios
+
+import (
+	"errors"
+	"testing"
+)
+
+// An opaqueBackend hides the simulation that it wraps, as real servers have none.
+type opaqueBackend struct{ LiveBackend }
+
+func TestModesNeedTheSimulator(t *testing.T) {
+	r := &runner{simulation: simulationOf(opaqueBackend{})}
+	play := &Play{runner: r}
+	for _, m := range []Move{{Pick: &Pick{Node: NextStep}}, {Complete: true}, {Complete: true, Lasting: true}} {
+		if err := play.Move(m); !errors.Is(err, errNeedsSimulator) || r.mode != 0 {
+			t.Errorf("Move(%+v) = %v, and entered mode %b; want %v", m, err, r.mode, errNeedsSimulator)
+		}
+	}
+	for _, kind := range []StepKind{Take, Fire, Skip} {
+		if more, err := r.perform(&Step{Kind: kind}); more || err == nil {
+			t.Errorf("%v: got %v and %v, want an error", kind, more, err)
+		}
+	}
+}
