@@ -55,7 +55,7 @@ func (o *outcome) statementKind() *Kind {
 	phase := o.phase()
 	undoesHold := hadWrites && phase != trace.Acquiring // a rollback then releases the lock
 	// Without an owner token, the statement's purpose is unknown.
-	isLockOperation := !is("SELECT") && phase != trace.Running && strings.Contains(cmd.Text, "#")
+	isLockOperation := !is("SELECT") && phase != trace.Running && hasOwnerToken(o.cursor.Trace(), cmd.Text)
 	switch {
 	case is("COMMIT") && res.reply.Text == "ROLLBACK":
 		return CommitRollsBack
@@ -114,4 +114,11 @@ func (o *outcome) anyTransaction(event int) bool {
 		}
 	}
 	return false
+}
+
+// hasOwnerToken reports whether a statement contains a token of the form that [trace.Trace.TokenOwner] reads.
+func hasOwnerToken(t *trace.Trace, statement string) bool {
+	return slices.ContainsFunc(t.Nodes, func(n trace.NodeInfo) bool {
+		return n.Role == trace.Process && strings.Contains(statement, n.Name+"#")
+	})
 }

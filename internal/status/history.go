@@ -17,16 +17,21 @@ type Wait struct {
 	Lock     string
 	From, To trace.Time
 	End      *trace.ProcChange // the change that ended it, or nil if the run ended first
-	Reason   string            // the text of the event with that change
+	TimedOut bool              // it ended because the client gave up
 	Periods  []Period          // in order of their start
 }
+
+// timeoutReason is the value by which traces of every version record that an acquire timed out. It is part of their
+// format, and no message.
+const timeoutReason = "gave up waiting"
+
+// IsTimeout reports whether e records that an acquire has timed out.
+func IsTimeout(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == timeoutReason }
 
 // A Period is a part of a wait with one obstacle.
 type Period struct {
 	Obstacle
-	// Hindrance says what keeps the only owner of a granted claim from releasing it: "paused", "expired", "partitioned",
-	// "disconnected" or "delayed". It is "" if nothing does.
-	Hindrance string
+	Hindrance Hindrance
 	Vacant    bool // the cause is unknown, and no client thinks that it holds the lock
 	From, To  trace.Time
 	Renewals  int // times that an attempt to reconnect renewed the session of its [Wait.Culprit]
@@ -77,7 +82,7 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 				end := *p // the cursor reuses its events
 				w.To = e.At
 				w.End = &end
-				w.Reason = e.Text
+				w.TimedOut = IsTimeout(e)
 				delete(open, p.Node)
 			}
 		}
@@ -112,16 +117,34 @@ func periodsAt(c *trace.Cursor) []Period {
 	return periods
 }
 
-var hindrances = map[Condition]string{Paused: "paused", Expired: "expired", CutOff: "partitioned", Disconnected: "disconnected"}
+// A Hindrance keeps the only owner of a granted claim from releasing it.
+type Hindrance uint8
+
+const (
+	Unhindered Hindrance = iota
+	OwnerPaused
+	OwnerExpired
+	OwnerPartitioned
+	OwnerDisconnected
+	OwnerDelayed
+)
+
+// String returns the last part of the hindrance's message key.
+func (h Hindrance) String() string {
+	return [...]string{OwnerPaused: "paused", OwnerExpired: "expired", OwnerPartitioned: "partitioned",
+		OwnerDisconnected: "disconnected", OwnerDelayed: "delayed"}[h]
+}
+
+var hindrances = map[Condition]Hindrance{Paused: OwnerPaused, Expired: OwnerExpired, CutOff: OwnerPartitioned, Disconnected: OwnerDisconnected}
 
 // findHindrance narrows the period to the first of its owners that a fault holds up, if there is one.
 func (p *Period) findHindrance(v *view.View, clients []Client) {
 	for _, owner := range p.Owners {
 		p.Hindrance = hindrances[clients[owner].Condition]
-		if p.Hindrance == "" && p.Cause == Preceded && isDelayed(v, owner) { // a holder's work needs no messages
-			p.Hindrance = "delayed"
+		if p.Hindrance == Unhindered && p.Cause == Preceded && isDelayed(v, owner) { // a holder's work needs no messages
+			p.Hindrance = OwnerDelayed
 		}
-		if p.Hindrance != "" {
+		if p.Hindrance != Unhindered {
 			p.Owners = []trace.Node{owner}
 			return
 		}

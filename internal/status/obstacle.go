@@ -8,7 +8,8 @@ import (
 	"lockstep/trace/view"
 )
 
-// A Cause is a reason why a client waits. The causes are listed from the most to the least unusual.
+// A Cause is a reason why a client waits. The order of the constants matters only to [Cause.Outranks], so list a new one
+// by how unusual it is.
 type Cause uint8
 
 const (
@@ -27,7 +28,15 @@ const (
 )
 
 // isOrdinary reports whether the cause also occurs when clients merely take turns.
-func (c Cause) isOrdinary() bool { return c >= Held }
+func (c Cause) isOrdinary() bool { return c == Held || c == Preceded }
+
+// Outranks reports whether c is more unusual than other, and so explains a wait better. Neither may be [Unknown].
+func (c Cause) Outranks(other Cause) bool { return c < other }
+
+// isLeak reports whether the cause is a claim that its owner will not release.
+func (c Cause) isLeak() bool {
+	return c == OwnClaim || c == CrashedOwner || c == FormerOwner || c == LeftBehind
+}
 
 // An Obstacle is the reason why one client waits.
 type Obstacle struct {
@@ -137,8 +146,8 @@ func (q *queues) obstacle(n trace.Node) Obstacle {
 	o := q.claimObstacle(n)
 	// A claim that nobody will release and that never expires still blocks the client when the servers return.
 	isPermanent := o.Claim.Ends == trace.Forever && !o.Claim.Open
-	outlastsOutage := c.Requests && o.Cause < Unserved && isPermanent
-	blockedByOthers := o.Cause > OwnClaim
+	outlastsOutage := c.Requests && o.Cause.isLeak() && isPermanent
+	blockedByOthers := o.Cause != Unknown && o.Cause != OwnClaim
 	switch {
 	case state.Sessions[state.Procs[n].Session].State == trace.SessionTimeout: // it has lost its place, whether or not it knows
 		return Obstacle{Cause: Stalled, Condition: Expired}
@@ -202,7 +211,7 @@ func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
 			continue
 		}
 		switch cause := CauseOf(claim, q.clients[claim.Owner]); {
-		case o.Cause == Unknown || cause < o.Cause:
+		case o.Cause == Unknown || cause.Outranks(o.Cause):
 			o = Obstacle{Cause: cause, Owners: []trace.Node{claim.Owner}, Claim: claim}
 		case cause == Held && o.Cause == Held:
 			o.Owners = append(o.Owners, claim.Owner)

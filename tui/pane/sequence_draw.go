@@ -161,7 +161,7 @@ func (s *seqRenderer) drawLocal(c lineCanvas, r *row, col int, state *lifelineIn
 	out := []lineCanvas{c}
 	atServer := s.cols.columns[col].node != trace.NoNode && s.m.Trace().Nodes[s.cols.columns[col].node].Serves()
 	switch {
-	case look.Width(forms.preferred[0]) > right && r.key == "lane.fails" && r.count == 1 && max(left, right) >= shortReasonWidth:
+	case look.Width(forms.preferred[0]) > right && r.kind == rowFailure && r.count == 1 && max(left, right) >= shortReasonWidth:
 		at, room := x+2, right
 		lines := look.Wrap(forms.preferred[0], room)
 		if left > right {

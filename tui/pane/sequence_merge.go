@@ -119,7 +119,7 @@ func (g *rowGrouper) text(r *row) textForms {
 	case r.count > 1:
 		return textForms{preferred: []string{withCount(out.shortest())}}.withFallback(withCount(out.fit(0))).withFallback(out.fit(0))
 	}
-	if hasName := r.key == "lane.fault" || r.shape == shapeLocal && r.client != r.from; g.cols.inOverflow(r.client) && !hasName {
+	if hasName := r.kind == rowFault || r.shape == shapeLocal && r.client != r.from; g.cols.inOverflow(r.client) && !hasName {
 		out = g.m.withNodeName(sanitize(g.m.Trace().Name(r.client)), out)
 	}
 	return out

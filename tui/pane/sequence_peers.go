@@ -81,6 +81,7 @@ func (m *Moment) summarizeElection(r *row) bool {
 	case op == trace.Vote || op == trace.AnnounceLeader:
 		original := *r
 		r.shape, r.key, r.original = shapeExchange, "lane.votes", &original
+		r.kind = rowVotes
 		return true
 	case op == trace.JoinLeader || op == trace.AckEpoch || op == trace.Ack && uint32(r.msg.Zxid) == 0:
 		follower, leader = r.from, r.to
@@ -128,7 +129,7 @@ func (g *rowGrouper) addPeer(r row) {
 
 // involvesAllServers reports whether r summarizes an exchange that is not limited to one pair of nodes: a vote, or the
 // sentinels' agreement that the master is down.
-func (r *row) involvesAllServers() bool { return r.key == "lane.votes" || r.key == "lane.suspects" }
+func (r *row) involvesAllServers() bool { return r.kind == rowVotes || r.kind == rowSuspicion }
 
 // addElection adds a row that summarizeElection has rewritten, merging it into an existing summary if possible.
 func (g *rowGrouper) addElection(r row) {
@@ -141,7 +142,7 @@ func (g *rowGrouper) addElection(r row) {
 		if o.shape != shapeExchange || inStep != (o.event >= g.m.From) {
 			continue
 		}
-		votes := r.involvesAllServers() && o.key == r.key
+		votes := r.involvesAllServers() && o.kind == r.kind
 		if votes {
 			for _, n := range []trace.Node{r.from, r.to} {
 				if n != o.from && n != o.to && !slices.Contains(o.fan, n) {

@@ -48,8 +48,10 @@ func (m *Moment) summarizeSentinels(r *row) bool {
 	original := *r
 	switch r.msg.Op {
 	case trace.AskDown, trace.IsDown:
+		r.kind = rowSuspicion
 		r.key, r.args = "lane.suspects", []string{"about", sanitize(m.Trace().Name(r.msg.About))}
 	case trace.AskVote, trace.GiveVote:
+		r.kind = rowVotes
 		r.key = "lane.votes"
 	default:
 		return false

@@ -11,7 +11,7 @@ import (
 // that they have no new outcome.
 
 // isRetrySummary reports whether r summarizes failed retries or lease renewals.
-func (r *row) isRetrySummary() bool { return r.key == "lane.vain" || r.key == "lane.renews" }
+func (r *row) isRetrySummary() bool { return r.kind == rowRetries || r.kind == rowRenewals }
 
 // addRetry merges a retry or renewal into its client's summary row. It starts a new summary if any other kind of row
 // lies in between.
@@ -23,10 +23,11 @@ func (g *rowGrouper) addRetry(r row) {
 	if server == r.client {
 		server = r.from
 	}
-	isRequest, count, key := r.msg.Class == trace.Request, 0, "lane.vain"
+	isRequest, count := r.msg.Class == trace.Request, 0
+	kind, key := rowRetries, "lane.vain"
 	isRenewal, isAcquire := r.msg.Aim == trace.Renew, isRequest && (r.msg.Aim == trace.Take || r.msg.Aim == trace.TakeReentrant)
 	if isRenewal {
-		key = "lane.renews"
+		kind, key = rowRenewals, "lane.renews"
 	}
 	if masters := view.Masters(g.m.State()); isRequest && isRenewal || isAcquire && (len(masters) < 2 || server == masters[0]) {
 		count = 1 // with several masters, count only the request to the first
@@ -34,7 +35,7 @@ func (g *rowGrouper) addRetry(r row) {
 	inStep := r.event >= g.m.From
 	for i := len(g.rows) - 1; i >= 0 && g.rows[i].isRetrySummary(); i-- {
 		o := &g.rows[i]
-		if o.from != r.client || o.key != key || inStep != (o.event >= g.m.From) {
+		if o.from != r.client || o.kind != kind || inStep != (o.event >= g.m.From) {
 			continue
 		}
 		o.count += count
@@ -46,6 +47,7 @@ func (g *rowGrouper) addRetry(r row) {
 		}
 		return
 	}
+	r.kind = kind
 	r.shape, r.key, r.from, r.to, r.count, r.args = shapeExchange, key, r.client, server, count, []string{"op", ""}
 	if isAcquire {
 		r.args[1] = g.m.commandLabel(&r.msg).shortest()

@@ -29,6 +29,7 @@ const (
 // A row is one event in the sequence diagram, or a group of merged events.
 type row struct {
 	shape    shape
+	kind     rowKind
 	event    int // event number; for a merged row, usually the newest
 	at       trace.Time
 	from, to trace.Node // ends of an arrow; a local event uses only the first
@@ -44,6 +45,19 @@ type row struct {
 	fanIn    bool         // fan lists senders instead of recipients
 	original *row         // for an election summary, the message it was created from
 }
+
+// A rowKind marks the rows that are merged or drawn by rules of their own.
+type rowKind uint8
+
+const (
+	rowPlain rowKind = iota
+	rowFault
+	rowFailure
+	rowVotes
+	rowSuspicion // sentinels agree that the master is down
+	rowRetries
+	rowRenewals
+)
 
 // Limits on the events and in-flight messages examined for one rendering.
 const (
@@ -174,6 +188,7 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 			brief = i18n.Display.T("fault", "kind", kind, "node", sanitize(f.Node))
 		}
 		word, _, _ := strings.Cut(kind, " ")
+		r.kind = rowFault
 		return newRow(shape, sign, role, "lane.fault", "text", text, "brief", brief, "kind", kind, "word", word)
 	case trace.Work:
 		if e.Work.What == trace.ZnodeReaped {
@@ -234,7 +249,11 @@ func (w *walker) phaseRow(e *trace.Event, newRow rowFunc) (row, bool) {
 			key = "lane.goes.on"
 		}
 		text := sanitize(i18n.Text(e.Text))
-		return newRow(shapeLocal, s.Fault, look.Bad, key, "text", text, "short", w.m.Look.Cut(text, shortReasonWidth))
+		r, ok := newRow(shapeLocal, s.Fault, look.Bad, key, "text", text, "short", w.m.Look.Cut(text, shortReasonWidth))
+		if phase == trace.Failed {
+			r.kind = rowFailure
+		}
+		return r, ok
 	}
 	return row{}, false
 }

@@ -45,7 +45,7 @@ func BlockedClient(t *trace.Trace) (trace.Node, status.Obstacle, string) {
 		}
 		ties := o.Cause == first.Cause && blocked != trace.NoNode
 		isCloser := ties && waitsDirectly(v, n, o) && !waitsDirectly(v, blocked, first)
-		if o.Cause < first.Cause || isCloser {
+		if o.Cause.Outranks(first.Cause) || isCloser {
 			blocked, first = n, o
 		}
 	}

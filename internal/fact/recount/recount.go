@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -46,7 +47,7 @@ func (r Run) Sentences() []string {
 		sameKind := func(later fact.Fact) bool { return later.Kind.General() == kind }
 		// A later write can restore an overwritten deposit.
 		superseded := kind == fact.UpdateLost && slices.ContainsFunc(r.facts[i+1:], sameKind)
-		if !told[kind] && !superseded && !gaveUp(f.Text) { // a timeout is told with the waits
+		if !told[kind] && !superseded && !r.isTimeout(f) { // a timeout is told with the waits
 			told[kind] = true
 			sentences = append(sentences, r.sentence(i))
 		}
@@ -54,6 +55,12 @@ func (r Run) Sentences() []string {
 	sentences = append(sentences, r.waits()...)
 	sentences = append(sentences, r.staleHolders())
 	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
+}
+
+// isTimeout reports whether f is the failure of an acquire that has timed out.
+func (r Run) isTimeout(f fact.Fact) bool {
+	e := r.cursor.At(f.Event)
+	return status.IsTimeout(&e)
 }
 
 // Last returns the sentence for the last fact that has one of the general kinds, or "" if there is none.

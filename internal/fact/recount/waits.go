@@ -17,13 +17,6 @@ const (
 	minVacancy = time.Second
 )
 
-// timeoutReason is how traces of every version record that an acquire timed out. It is part of their format, so it does
-// not change with the wording of any message.
-const timeoutReason = "gave up waiting"
-
-// gaveUp reports whether a stored reason is a timeout.
-func gaveUp(reason string) bool { return reason == timeoutReason }
-
 // waits tells the first deadlock, the wait that faults or bugs prolonged most, and one wait that timed out or is stuck.
 // It says nothing about clients that merely took turns.
 func (r Run) waits() (sentences []string) {
@@ -41,7 +34,7 @@ func (r Run) waits() (sentences []string) {
 	slices.SortStableFunc(waits, func(a, b *status.Wait) int { return cmp.Compare(timeLost(b), timeLost(a)) })
 	unsuccessful := slices.IndexFunc(waits, func(w *status.Wait) bool {
 		isStuck := w.End == nil && w.Client == blocked
-		return isStuck || gaveUp(w.Reason)
+		return isStuck || w.TimedOut
 	})
 	for i, w := range waits {
 		isWorst := i == 0 && timeLost(w) > 0
@@ -71,7 +64,7 @@ func isAbnormal(w *status.Wait, p status.Period) bool {
 	switch {
 	case p.Length() < minWait:
 		return false
-	case p.Hindrance != "":
+	case p.Hindrance != status.Unhindered:
 		return true
 	case p.Cause == status.Unknown:
 		return p.Vacant && p.Length() >= minVacancy
@@ -99,7 +92,7 @@ func ending(w *status.Wait) string {
 		return "acquired"
 	case w.End.New.Life == trace.Crashed:
 		return "crashed"
-	case gaveUp(w.Reason):
+	case w.TimedOut:
 		return "timeout"
 	}
 	return "failed"
@@ -109,7 +102,7 @@ func ending(w *status.Wait) string {
 // period needs telling only if the client gave up in it.
 func mainPeriods(w *status.Wait) []status.Period {
 	periods := slices.DeleteFunc(slices.Clone(w.Periods), func(p status.Period) bool {
-		endsInTimeout := gaveUp(w.Reason) && w.To.Sub(p.To) < minWait
+		endsInTimeout := w.TimedOut && w.To.Sub(p.To) < minWait
 		explainsTimeout := endsInTimeout && p.Cause != status.Unknown && p.Length() >= minWait
 		return !isAbnormal(w, p) && !explainsTimeout
 	})
@@ -128,8 +121,8 @@ func (r Run) cause(w *status.Wait, p status.Period) string {
 	switch {
 	case p.Vacant:
 		return text.T("past.cause.vacant", append(args, "who", who)...)
-	case p.Hindrance != "":
-		return text.T("past.cause.owner."+p.Hindrance, append(args, "who", who, "owner", r.names(p.Owners))...)
+	case p.Hindrance != status.Unhindered:
+		return text.T("past.cause.owner."+p.Hindrance.String(), append(args, "who", who, "owner", r.names(p.Owners))...)
 	}
 	return r.obstacle(text, "past.cause.", w.Client, p.Obstacle, args...)
 }
