@@ -6,41 +6,61 @@ import (
 	"lockstep/scenarios"
 )
 
-// sharing looks for a run in which a reader waits for another reader, as the exercises on read/write locks do. That
-// violates no property of a check, so it is only a warning.
+// sharing records a run in which a reader waits for another reader. That violates no property of a check, so it is only a
+// warning.
 func (pr *prober) sharing(ctx context.Context) (*Outcome, error) {
-	p := pr.largestPlans()[0]
-	if !pr.wantsVariants() || len(pr.largestPlans()) == 1 || pr.out.randomOnly || len(p.Processes) < 2 {
+	hasModes := len(pr.largestPlans()) > 1
+	if !pr.wantsVariants() || !hasModes || pr.out.randomOnly {
 		return nil, nil
 	}
-	var reader, writer []scenarios.Task
-	for _, mix := range pr.sizes[0] {
-		job := mix.Job(mix.Processes[0])
-		r, err := searchAlone(mix, job)
+	reader, writer, err := sharingJobs(pr.sizes[0], pr.largestPlans()[0].Recipe.Places)
+	if err != nil || reader == nil {
+		return nil, err
+	}
+	pr.out.Unshared, err = findUnshared(ctx, pr.largestPlans()[0], reader, writer, pr.out.ignoredDelays)
+	return nil, err
+}
+
+// sharingJobs returns a job that two clients can perform at once on a lock with the given number of permits, and one that
+// they cannot. Either is nil if no plan has such a job.
+func sharingJobs(plans []*scenarios.Plan, permits int) (reader, writer []scenarios.Task, err error) {
+	for _, p := range plans {
+		job := p.Job(p.Processes[0])
+		r, err := searchAlone(p, job)
 		switch {
-		case err != nil || countAcquires(job) > 1 || r.totalPermits == 0:
-		case 2*r.totalPermits <= p.Recipe.Places: // two such clients fit at once
+		case err != nil:
+			return nil, nil, err
+		case countAcquires(job) > 1 || r.totalPermits == 0:
+		case 2*r.totalPermits <= permits:
 			reader = job
 		default:
 			writer = job
 		}
 	}
-	if reader == nil {
+	return reader, writer, nil
+}
+
+// findUnshared returns a run in which two readers cannot hold the lock together, as the exercises on read/write locks do, or
+// nil if it finds none. writer may be nil.
+func findUnshared(ctx context.Context, p *scenarios.Plan, reader, writer []scenarios.Task, ignoreDelays bool) (*Finding, error) {
+	if len(p.Processes) < 2 {
 		return nil, nil
 	}
 	jobs := [][]scenarios.Task{reader, reader}
 	if writer != nil && len(p.Processes) > 2 {
 		jobs = append(jobs, writer)
 	}
-	o := Options{Apart: true, MostStates: variantStates, ignoreDelays: pr.out.ignoredDelays, goal: goal{together: 1<<0 | 1<<1}}
+	const bothReaders = 1<<0 | 1<<1
+	o := Options{Apart: true, MostStates: variantStates, ignoreDelays: ignoreDelays, goal: goal{together: bothReaders}}
 	r, err := Search(ctx, firstClients(p, len(jobs)).WithJobs(jobs), o)
-	if err == nil && r.Mistake != nil {
-		r.Mistake.noteUnshared()
-		if r.Mistake.symptom == unshared || r.Mistake.symptom == unsharedLivelock {
-			pr.out.Unshared = r.Mistake
-		}
+	if err != nil || r.Mistake == nil {
+		return nil, err
 	}
-	return nil, err
+	r.Mistake.noteUnshared()
+	if r.Mistake.symptom != unshared && r.Mistake.symptom != unsharedLivelock {
+		return nil, nil
+	}
+	return r.Mistake, nil
 }
 
 // warnings describes the behavior that is probably a bug, but violates no property.
