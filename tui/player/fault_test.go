@@ -1,6 +1,7 @@
 package player
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,20 +21,24 @@ func TestFaultMenu(t *testing.T) {
 	d.press("f", "c").expect("New branch: crash c1.")
 	// The branch should show the session's countdown, its expiry, the Deleted event and the next holder.
 	d.expect("╭ sessions")
+	acquires := func(c trace.Change) bool {
+		proc, ok := c.(*trace.ProcChange)
+		return ok && proc.Acquires()
+	}
 	var events []string
 	b := d.m.currentBranch()
 	for n := b.eventCount(); n < b.rec.Trace.Len(); n++ {
 		switch e := b.cursor.At(n); {
 		case e.Kind == trace.Expired:
 			events = append(events, "expired "+b.rec.Trace.Name(e.Peer))
-		case e.Kind == trace.Recv && e.Msg.Class == trace.Notice && len(events) > 0 && len(events) < 3:
+		case e.Kind == trace.Recv && e.Msg.Class == trace.Notice && len(events) == 1:
 			events = append(events, "event at "+b.rec.Trace.Name(e.Node))
-		case e.Kind == trace.Phase && strings.Contains(e.Text, "lowest") && len(events) == 2:
+		case e.Kind == trace.Phase && slices.ContainsFunc(e.Changes, acquires) && len(events) == 2:
 			events = append(events, "holds "+b.rec.Trace.Name(e.Node))
 		}
 	}
-	if got := strings.Join(events, ", "); !strings.HasPrefix(got, "expired c1") {
-		t.Errorf("events of the branch = %s", got)
+	if want := []string{"expired c1", "event at c2", "holds c2"}; !slices.Equal(events, want) {
+		t.Errorf("events of the branch = %q, want %q", events, want)
 	}
 	d.press("end").expect("end of run")
 	d.press("b", "up", "enter").expect("Switched to branch “main”.").press("x")
