@@ -32,6 +32,23 @@ func TestQuote(t *testing.T) {
 	}
 }
 
+func TestJoinForWindowsPowerShell(t *testing.T) {
+	for _, c := range []struct {
+		words []string
+		want  string
+	}{
+		{[]string{"run", "a b", "$c"}, `run "a b" '$c'`},
+		{[]string{"run", "", "$c"}, `run --% "" "$c"`},
+		{[]string{"-c", `print("a b")`}, `-c --% "print(\"a b\")"`},
+		{[]string{`my dir\`, "x"}, `--% "my dir\\" "x"`},
+		{[]string{`"a|b" | c`}, `--% "\"a"|"b\" | c"`},
+	} {
+		if got := WindowsPowerShell.Join(c.words...); got != c.want {
+			t.Errorf("Join(%q) = %s, want %s", c.words, got, c.want)
+		}
+	}
+}
+
 func TestProgram(t *testing.T) {
 	for _, c := range []struct {
 		shell      Shell

@@ -8,13 +8,16 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// detect returns Cmd if cmd.exe started this process. Otherwise, as after a double click, it returns PowerShell, which is
-// the shell that Windows opens by default.
+// detect returns the shell that started this process. If there is none, as after a double click, it returns the shell that
+// Windows opens by default.
 func detect() Shell {
-	if strings.EqualFold(parentName(), "cmd.exe") {
+	switch strings.ToLower(parentName()) {
+	case "cmd.exe":
 		return Cmd
+	case "pwsh.exe":
+		return PowerShell
 	}
-	return PowerShell
+	return WindowsPowerShell
 }
 
 // parentName returns the file name of the parent process, or "" if it is unknown.

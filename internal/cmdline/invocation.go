@@ -29,7 +29,7 @@ func (s Shell) Program(path string) string {
 	switch {
 	case quoted == path, s == POSIX:
 		return quoted
-	case s == PowerShell:
+	case s != Cmd:
 		return "& " + quoted // without the call operator, a quoted word is only a string
 	}
 	return `"` + path + `"` // cmd.exe itself must see these quotes, so they cannot be escaped

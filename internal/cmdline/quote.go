@@ -21,9 +21,13 @@ func (s Shell) Quote(word string) string {
 
 // Join quotes each word, and separates them with spaces.
 func (s Shell) Join(words ...string) string {
-	quoted := make([]string, len(words))
+	var quoted []string
 	for i, word := range words {
-		quoted[i] = s.Quote(word)
+		if s == WindowsPowerShell && changedByWindowsPowerShell.MatchString(word) {
+			quoted = append(quoted, verbatim(words[i:]))
+			break
+		}
+		quoted = append(quoted, s.Quote(word))
 	}
 	return strings.Join(quoted, " ")
 }
@@ -51,9 +55,14 @@ var (
 	cmdMetacharacter = regexp.MustCompile(`["%^&|<>()]`)
 )
 
-func quoteCmd(word string) string {
+// quoteArgument quotes a word for the Windows program that receives it.
+func quoteArgument(word string) string {
 	escaped := embeddedQuote.ReplaceAllString(word, `$1$1\"`)
-	quoted := `"` + trailingBackslashes.ReplaceAllString(escaped, `$0$0`) + `"`
+	return `"` + trailingBackslashes.ReplaceAllString(escaped, `$0$0`) + `"`
+}
+
+func quoteCmd(word string) string {
+	quoted := quoteArgument(word)
 	// Between quotes, cmd.exe expands %NAME% and does not recognize an escaped quote. Its own escape, the caret, works
 	// only outside quotes, so such a word hides its quotes from cmd.exe too.
 	if strings.ContainsAny(word, `%"`) {
@@ -73,4 +82,27 @@ func quotePowerShell(word string) string {
 		return "'" + singleQuote.ReplaceAllString(word, `$0$0`) + "'"
 	}
 	return `"` + word + `"`
+}
+
+var (
+	// Windows PowerShell drops an empty argument. It does not escape a quote, or a backslash before the quote that it adds.
+	changedByWindowsPowerShell = regexp.MustCompile(`^$|"|\s.*\\$`)
+
+	pipelineOperator = regexp.MustCompile(`(\\*)([|&]+)`)
+)
+
+// verbatim returns the words after PowerShell's stop-parsing token, which passes the rest of the line to the program as it
+// stands. Only the names of environment variables between percent signs are still expanded.
+func verbatim(words []string) string {
+	line := "--%"
+	for _, word := range words {
+		line += " " + quoteArgument(word)
+	}
+	// A pipe outside quotes still ends the command, and PowerShell counts an escaped quote as any other. Such a pipe gets a
+	// pair of quotes of its own, which the program removes.
+	pieces := strings.Split(line, `"`)
+	for i := 0; i < len(pieces); i += 2 {
+		pieces[i] = pipelineOperator.ReplaceAllString(pieces[i], `$1$1"$2"`)
+	}
+	return strings.Join(pieces, `"`)
 }

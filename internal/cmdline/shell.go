@@ -13,12 +13,13 @@ type Shell int
 const (
 	POSIX Shell = iota
 	Cmd
-	PowerShell
+	PowerShell        // version 7.3 or later
+	WindowsPowerShell // version 5.1, which comes with Windows
 )
 
 // String returns the name by which users know the shell.
 func (s Shell) String() string {
-	return [...]string{POSIX: "sh", Cmd: "cmd.exe", PowerShell: "PowerShell"}[s]
+	return [...]string{POSIX: "sh", Cmd: "cmd.exe", PowerShell: "PowerShell", WindowsPowerShell: "PowerShell"}[s]
 }
 
 // OnWindows reports whether s is one of the shells of Windows.
@@ -26,10 +27,13 @@ func (s Shell) OnWindows() bool { return s != POSIX }
 
 // Peers returns the shells of the system that has s, including s.
 func (s Shell) Peers() []Shell {
-	if s.OnWindows() {
-		return []Shell{Cmd, PowerShell}
+	switch s {
+	case POSIX:
+		return []Shell{POSIX}
+	case Cmd:
+		return []Shell{Cmd, WindowsPowerShell}
 	}
-	return []Shell{POSIX}
+	return []Shell{Cmd, s}
 }
 
 var (

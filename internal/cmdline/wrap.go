@@ -17,7 +17,7 @@ func (s Shell) Wrap(command string, width int) []string {
 	switch s {
 	case Cmd:
 		unit, continuation = windowsWord, "^"
-	case PowerShell:
+	case PowerShell, WindowsPowerShell:
 		unit, continuation = windowsWord, "`"
 	}
 	var lines []string
