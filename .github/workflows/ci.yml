@@ -36,7 +36,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: '1.26' # its latest patch release; go.mod names the earliest
       - uses: actions/setup-node@v5
         with:
           node-version: 20
@@ -59,7 +59,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: '1.26' # its latest patch release; go.mod names the earliest
       - run: go generate ./page
       - run: go install ./cmd/lockstep
       - run: lockstep run queue
