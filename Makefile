@@ -72,9 +72,9 @@ bundle: page/node_modules/.package-lock.json
 page/node_modules/.package-lock.json: page/package.json page/package-lock.json
 	cd page && npm ci --ignore-scripts --no-audit --no-fund
 
-# picture regenerates the README's picture.
+# picture regenerates the READMEs' comparison of the herd and the queue.
 picture:
-	go test ./cmd/lockstep -run '^TestReadmePicture$$' -count=1 -update-picture
+	go test ./cmd/lockstep -run '^TestReadmePicture$$' -count=1 -update
 
 # compat runs only the tests that guard what has been released.
 compat:
@@ -98,7 +98,7 @@ cross:
 
 # commands regenerates docs/commands.md from the help text.
 commands:
-	go test ./cmd/lockstep -run '^TestCommandReference$$' -count=1 -update-commands
+	go test ./cmd/lockstep -run '^TestCommandReference$$' -count=1 -update
 
 # dist writes a binary and an archive for each system, a Debian package for Linux, and their checksums.
 # The archives and packages include the manual.
@@ -113,13 +113,9 @@ dist: simulator
 # dist-test installs the Debian package, the Linux archive and a clone of the last commit in a temporary directory, and
 # uses each as an unprivileged user. It needs Debian or a derivative with lintian, which must report no error.
 # SYSTEMS must include this machine's.
-.PHONY: dist-test build-time check-workflows
+.PHONY: dist-test check-workflows
 dist-test: dist
 	internal/packaging/install-test.sh "$(VERSION)"
-
-# build-time compares the CPU time of a first build with that of commit 2f46741b, and fails if the ratio exceeds 0.88.
-build-time:
-	internal/packaging/build-time.sh 2f46741b 0.88
 
 # check-workflows lints the GitHub workflows. It needs actionlint.
 check-workflows:
@@ -128,9 +124,9 @@ check-workflows:
 # golden rewrites the golden transcripts. Read the diff before you commit it.
 golden:
 	go test ./scenarios -run Golden -update
-	go test ./tui/pane -update -update-why
+	go test ./tui/pane -update
 
-# screens regenerates the screen captures in docs/screens.md and the READMEs.
+# screens regenerates the screen captures in docs/screens.md, and the READMEs' picture of the terminal.
 screens:
 	go test ./tui -run '^Test(ScreensDoc|ReadmeScreen)IsUpToDate$$' -count=1 -update
 

@@ -1,7 +1,6 @@
 package page_test
 
 import (
-	"bytes"
 	"fmt"
 	"io"
 	"os"
@@ -50,33 +49,6 @@ func (b *browser) paste(text string) {
 	b.awaitPrompt()
 	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`document.execCommand("insertText", false, %q)`, text)))
 	b.awaitShell()
-}
-
-// renderedFiles holds the files of the multilingual site that a test has needed. Only tests that are not yet parallel use it.
-var renderedFiles = map[string][]byte{}
-
-// writeSiteFiles writes the files of the multilingual site whose names match pattern, and returns their directory.
-func writeSiteFiles(t *testing.T, pattern string) string {
-	t.Helper()
-	site, needed := t.TempDir(), regexp.MustCompile(pattern)
-	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
-		isStorage := strings.HasPrefix(name, "storage.") // which every page on disk loads
-		if !needed.MatchString(name) && !isStorage {
-			return nil
-		}
-		if renderedFiles[name] == nil {
-			var body bytes.Buffer
-			if err := content(&body); err != nil {
-				return err
-			}
-			renderedFiles[name] = body.Bytes()
-		}
-		return os.WriteFile(filepath.Join(site, name), renderedFiles[name], 0o666)
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return site
 }
 
 // TestShellPages plays a task on a phone's screen, reloads it in the other language, and continues from its link on a

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -20,15 +21,24 @@ import (
 
 const siteRoot = "/teaching/locks/"
 
-// siteFiles returns the site's files by name. Each is rendered once, when some test first asks for it.
+// rendered maps the key of a file of a site to a function that returns its text.
+var rendered sync.Map
+
+// renderOnce returns the text that content writes. It calls content only for the first test that asks for the key.
+func renderOnce(key string, content func(io.Writer) error) (string, error) {
+	text, _ := rendered.LoadOrStore(key, sync.OnceValues(func() (string, error) {
+		var body strings.Builder
+		err := content(&body)
+		return body.String(), err
+	}))
+	return text.(func() (string, error))()
+}
+
+// siteFiles returns the files of the site in one language, by name.
 var siteFiles = sync.OnceValues(func() (map[string]func() (string, error), error) {
 	files := map[string]func() (string, error){}
 	err := page.Site(context.Background(), func(name string, content func(io.Writer) error) error {
-		files[name] = sync.OnceValues(func() (string, error) {
-			var body strings.Builder
-			err := content(&body)
-			return body.String(), err
-		})
+		files[name] = func() (string, error) { return renderOnce(name, content) }
 		return nil
 	})
 	return files, err
@@ -61,6 +71,28 @@ func saveSite(t testing.TB) string {
 		}
 	}
 	return dir
+}
+
+// writeSiteFiles writes the files of the multilingual site whose names match pattern, and returns their directory. It
+// changes the language of the process, so the test must not yet be parallel.
+func writeSiteFiles(t *testing.T, pattern string) string {
+	t.Helper()
+	site, needed := t.TempDir(), regexp.MustCompile(pattern)
+	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
+		isStorage := strings.HasPrefix(name, "storage.") // which every page on disk loads
+		if !needed.MatchString(name) && !isStorage {
+			return nil
+		}
+		body, err := renderOnce("multilingual/"+name, content)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(filepath.Join(site, name), []byte(body), 0o666)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return site
 }
 
 // serveSite serves the site under a sub-path, and returns its URL. Any request outside the site fails the test. If hold

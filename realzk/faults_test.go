@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"

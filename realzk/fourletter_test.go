@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/trace"
 )
 

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/lock"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/trace"
 )
 

@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

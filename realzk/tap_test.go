@@ -12,8 +12,8 @@ import (
 
 	"lockstep/internal/real/live"
 	"lockstep/internal/real/netfault"
+	"lockstep/internal/repotest/waittest"
 	"lockstep/internal/zkclient"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"

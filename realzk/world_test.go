@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"lockstep/internal/real/supervise"
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"

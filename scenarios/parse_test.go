@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "rewrite the expected errors")
+var update = flag.Bool("update", false, "rewrite the expected errors and golden transcripts, and add a missing sample trace")
 
 // TestInvalidScenarios compares the errors for invalid scenarios with golden files. Review any change to them before
 // accepting it.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"maps"
 	"os"
@@ -241,15 +240,14 @@ func traceFileOf(t fataler, r *Recording) []byte {
 	return file.Bytes()
 }
 
-var updateTraces = flag.Bool("update-traces", false, "rewrite the sample trace file for the current format version")
-
 // Trace files of every version can still be opened. Their results may gain fields.
 func TestOpenEveryTraceVersion(t *testing.T) {
-	if *updateTraces {
+	current := fmt.Sprintf("testdata/v%d.trace", tracefile.Version)
+	if _, err := os.Stat(current); *update && err != nil { // the sample of a released version must not change
 		run := mustRecord(t, lessonPlan(t, "queue", nil))
 		run = mustBranch(t, run, Move{At: run.Questions[0].Event + 2, Fault: &fault.Fault{Kind: fault.Delay, Node: "c2", By: 50 * time.Millisecond}})
 		run = mustBranch(t, run, Move{At: run.Moves[0].At + 10, Pick: &Pick{Node: NextStep}})
-		if err := os.WriteFile(fmt.Sprintf("testdata/v%d.trace", tracefile.Version), traceFileOf(t, run), 0o666); err != nil {
+		if err := os.WriteFile(current, traceFileOf(t, run), 0o666); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"testing"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/internal/zkclient"
 	"lockstep/scenarios"
 	"lockstep/zk"
@@ -46,7 +47,7 @@ func TestRecordingSurvivesSIGKILL(t *testing.T) {
 	defer proxy.Process.Kill()
 	for n := 1; n <= 2; n++ {
 		openSession(t, addr)
-		eventually(t, fmt.Sprintf("checkpoints that contain client %d", n), func() bool {
+		waittest.Eventually(t, fmt.Sprintf("checkpoints that contain client %d", n), func() bool {
 			return recordedClients(proxied) >= n && recordedClients(served) >= n
 		})
 	}

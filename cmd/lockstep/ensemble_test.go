@@ -14,6 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/ensemble/remote"
 )
@@ -60,7 +61,7 @@ func stopAll(env *testscript.Env) {
 
 // waitStarted implements the script command "up NAME", which waits until an ensemble has started.
 func waitStarted(t *testing.T, ts *testscript.TestScript, name string) {
-	started := poll(t, func() bool {
+	started := waittest.Poll(func() bool {
 		return ts.Exec("lockstep", "ensemble", "status", "--name", name, "--format", "json") == nil &&
 			strings.Contains(ts.ReadFile("stdout"), `"connect": "zk://`)
 	})
@@ -87,7 +88,7 @@ func waitRemoved(t *testing.T, ts *testscript.TestScript, statusFile string) {
 	for _, server := range s.Servers {
 		pids = append(pids, server.PID)
 	}
-	removed := poll(t, func() bool {
+	removed := waittest.Poll(func() bool {
 		for _, pid := range pids {
 			if !errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
 				return false

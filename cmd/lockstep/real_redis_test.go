@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"lockstep/fakeredis/redistest"
+	"lockstep/internal/repotest/waittest"
 )
 
 // processesIn returns the /proc directories of the processes whose working directory or arguments contain dir. The
@@ -35,13 +36,13 @@ func TestRedisCleanupOnSignal(t *testing.T) {
 				t.Parallel()
 				dir, env := privateTempDir(t)
 				term := startTerminal(t, env, "run", "redis-failover", "--on", "real")
-				eventually(t, "the processes to start", func() bool { return len(processesIn(dir)) >= started })
+				waittest.Eventually(t, "the processes to start", func() bool { return len(processesIn(dir)) >= started })
 				term.cmd.Process.Signal(signal)
 				if signal == syscall.SIGINT {
 					term.expectExit(130)
 				} else {
 					term.waitExit()
-					eventually(t, "the processes to exit", func() bool { return len(processesIn(dir)) == 0 })
+					waittest.Eventually(t, "the processes to exit", func() bool { return len(processesIn(dir)) == 0 })
 				}
 				if left := processesIn(dir); len(left) > 0 {
 					t.Errorf("still running: %v", left)

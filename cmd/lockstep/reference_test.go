@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-var updateCommands = flag.Bool("update-commands", false, "regenerate docs/commands.md and testdata/help.txt")
+var update = flag.Bool("update", false, "regenerate docs/commands.md, docs/herd-vs-queue.svg and testdata/help.txt")
 
 const referencePreface = `# Command reference
 
@@ -51,7 +51,7 @@ func TestCommandReference(t *testing.T) {
 		"../../docs/commands.md": commandReference(root),
 		"testdata/help.txt":      helpSource(root),
 	} {
-		if *updateCommands {
+		if *update {
 			if err := os.WriteFile(file, []byte(want), 0o666); err != nil {
 				t.Fatal(err)
 			}

@@ -15,6 +15,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockstep/cmd/lockstep/internal/costs"
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
@@ -127,7 +128,7 @@ func TestServerLimits(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer w.Close()
-		eventually(t, "the disabled commands to be noticed", func() bool {
+		waittest.Eventually(t, "the disabled commands to be noticed", func() bool {
 			return slices.Equal(w.DisabledCommands(), []string{"cons", "dump", "mntr", "wchs"})
 		})
 	})
@@ -143,7 +144,7 @@ func TestServerLimits(t *testing.T) {
 		for range connectionLimit {
 			c := connectEnsemble(t, e)
 			defer c.Close()
-			eventually(t, "a session", func() bool { return c.State() == zk.StateHasSession })
+			waittest.Eventually(t, "a session", func() bool { return c.State() == zk.StateHasSession })
 		}
 		runOnLimitedServer(t, "locks "+addr, exitServerUnavailable, "maxClientCnxns")
 	})

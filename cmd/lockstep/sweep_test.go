@@ -11,6 +11,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/ensemble/remote"
@@ -40,7 +41,7 @@ func TestCleanupOnExternalServers(t *testing.T) {
 	}
 	start := func(t *testing.T) *terminal {
 		term := startTerminal(t, nil, "run", "crash-persistent", "--on", remote.ConnectString(e.Addrs())+chroot)
-		eventually(t, "a client to hold the lock", func() bool {
+		waittest.Eventually(t, "a client to hold the lock", func() bool {
 			run := children(chroot)
 			return len(run) == 1 && len(children(chroot+"/"+run[0]+scenarios.Root)) == 1
 		})
@@ -59,7 +60,7 @@ func TestCleanupOnExternalServers(t *testing.T) {
 		term := start(t)
 		term.cmd.Process.Signal(syscall.SIGKILL)
 		term.waitExit()
-		eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
+		waittest.Eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
 	})
 	t.Run("without quorum", func(t *testing.T) {
 		term := start(t)
@@ -83,7 +84,7 @@ func TestCleanupOnExternalServers(t *testing.T) {
 		if err := e.AwaitReady(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
+		waittest.Eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
 	})
 }
 

@@ -19,27 +19,6 @@ func waitTimeout(t *testing.T) <-chan time.Time {
 	return time.After(left - min(10*time.Second, left/2))
 }
 
-// poll calls cond repeatedly, and reports whether it returned true before [waitTimeout] fired.
-func poll(t *testing.T, cond func() bool) bool {
-	timeout := waitTimeout(t)
-	for !cond() {
-		select {
-		case <-timeout:
-			return false
-		case <-time.After(20 * time.Millisecond):
-		}
-	}
-	return true
-}
-
-// eventually waits until cond returns true. On timeout, it fails the test with a message that includes what.
-func eventually(t *testing.T, what string, cond func() bool) {
-	t.Helper()
-	if !poll(t, cond) {
-		t.Fatalf("timed out waiting for %s", what)
-	}
-}
-
 // await calls f, which may block, and returns its error. On timeout, it fails the test with a message that includes
 // what.
 func await(t *testing.T, what string, f func() error) error {

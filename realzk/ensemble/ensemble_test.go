@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/zk"
 	"lockstep/zk/fourletter"
 	"lockstep/zk/wire"

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
-	"lockstep/realzk/internal/waittest"
 	"lockstep/zk"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/netfault"
-	"lockstep/realzk/internal/waittest"
+	"lockstep/internal/repotest/waittest"
 	"lockstep/trace/fault"
 )
 

@@ -19,7 +19,7 @@ import (
 	"lockstep/tui/uitest"
 )
 
-var update = flag.Bool("update", false, "rewrite the golden screens")
+var update = flag.Bool("update", false, "rewrite the golden screens and transcripts")
 
 // sequenceScreen renders the sequence diagram with the timeline below it.
 func sequenceScreen(m *pane.Moment, w, h int) string {

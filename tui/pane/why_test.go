@@ -3,7 +3,6 @@ package pane_test
 import (
 	"bytes"
 	"context"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -15,8 +14,6 @@ import (
 	"lockstep/tui/pane"
 	"lockstep/tui/uitest"
 )
-
-var updateWhy = flag.Bool("update-why", false, "rewrite the golden transcripts of the why pane")
 
 // TestExplanationTranscripts compares the explanation of every beat of every lesson with golden files.
 func TestExplanationTranscripts(t *testing.T) {
@@ -37,7 +34,7 @@ func TestExplanationTranscripts(t *testing.T) {
 				t.Errorf("a sentence has an unfilled placeholder:\n%s", got.String())
 			}
 			file := filepath.Join("testdata", "why", name+".txt")
-			if *updateWhy {
+			if *update {
 				if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 					t.Fatal(err)
 				}

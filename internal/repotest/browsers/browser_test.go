@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/repotest/waittest"
 )
 
 var screenshots = flag.String("screenshots", "", "write screenshots to this `directory`")
@@ -72,7 +74,7 @@ func (b *browser) evaluate(expression string) any {
 func (b *browser) await(condition string) {
 	b.Helper()
 	var err error
-	met := eventually(func() bool {
+	met := waittest.Poll(func() bool {
 		var value any
 		value, err = b.driver.call(execute, script("!!("+condition+")")) // fails while the page navigates
 		return value == true

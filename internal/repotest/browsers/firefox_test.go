@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"lockstep/internal/repotest/waittest"
 )
 
 // Automation would otherwise turn off the strict origin policy, and give all files on disk one storage. The proxy, on a
@@ -61,7 +63,7 @@ func startFirefox(t *testing.T, home string) (b *browser, quit func()) {
 }
 
 func (m *marionette) receive(message any) error {
-	m.conn.SetDeadline(time.Now().Add(waitTimeout))
+	m.conn.SetDeadline(time.Now().Add(waittest.Timeout))
 	var length int
 	if _, err := fmt.Fscanf(m.reader, "%d:", &length); err != nil {
 		return err

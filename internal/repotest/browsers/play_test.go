@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/waittest"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -71,7 +72,7 @@ const termsAreDottedExpr = `[...document.querySelectorAll("#why small button")].
 
 func (b *browser) watch() {
 	b.Helper()
-	if !eventually(func() bool {
+	if !waittest.Poll(func() bool {
 		b.press(right)
 		if b.evaluate(termsAreDottedExpr) != true {
 			b.Error("a new term lacks its dotted underline")

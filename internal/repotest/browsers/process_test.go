@@ -10,24 +10,11 @@ import (
 	"sync"
 	"syscall"
 	"testing"
-	"time"
 
 	"lockstep/internal/real/supervise"
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/realtest"
 )
-
-// waitTimeout limits a wait. It is far longer than a slow machine needs, so that it detects only hangs.
-const waitTimeout = 5 * time.Minute
-
-// eventually reports whether met returned true within waitTimeout.
-func eventually(met func() bool) bool {
-	for end := time.Now().Add(waitTimeout); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
-		if met() {
-			return true
-		}
-	}
-	return false
-}
 
 // need returns the path of a program that "make platforms" installs.
 func need(t *testing.T, program string) string {
@@ -70,7 +57,7 @@ func dial(t *testing.T, port string) net.Conn {
 	t.Helper()
 	var conn net.Conn
 	var err error
-	connected := eventually(func() bool {
+	connected := waittest.Poll(func() bool {
 		conn, err = net.Dial("tcp", "127.0.0.1:"+port)
 		return err == nil
 	})

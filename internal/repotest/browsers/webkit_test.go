@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/realtest"
 )
 
@@ -51,7 +52,7 @@ func (session webDriver) call(c command, parameters object) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	response, err := (&http.Client{Timeout: waitTimeout}).Do(request)
+	response, err := (&http.Client{Timeout: waittest.Timeout}).Do(request)
 	if err != nil {
 		return nil, err
 	}

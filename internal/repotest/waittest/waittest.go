@@ -1,4 +1,4 @@
-// Package waittest bounds the waits in tests against real servers. It is intended for Lockstep's own use.
+// Package waittest bounds the waits in tests that run servers, browsers or other programs.
 package waittest
 
 import (
@@ -17,12 +17,20 @@ func Context(t testing.TB) context.Context {
 	return ctx
 }
 
-// Eventually polls until cond returns true, and fails the test after [Timeout].
-func Eventually(t *testing.T, what string, cond func() bool) {
-	t.Helper()
+// Poll calls cond repeatedly, and reports whether it returned true within [Timeout].
+func Poll(cond func() bool) bool {
 	for deadline := time.Now().Add(Timeout); !cond(); time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(deadline) {
-			t.Fatalf("timed out after %v waiting for %s", Timeout, what)
+			return false
 		}
+	}
+	return true
+}
+
+// Eventually is like [Poll], but fails the test on timeout, with a message that includes what.
+func Eventually(t *testing.T, what string, cond func() bool) {
+	t.Helper()
+	if !Poll(cond) {
+		t.Fatalf("timed out after %v waiting for %s", Timeout, what)
 	}
 }
