@@ -1,5 +1,15 @@
-// Package realzk runs scenarios on a real ZooKeeper ensemble and produces the same kind of trace as
-// the simulator. It is intended for Lockstep's own use.
+// Package realzk runs scenarios on a real ZooKeeper ensemble and produces the same kind of trace as the simulator.
+//
+// # Entry points
+//
+//   - [New] connects to an ensemble and returns a [World], which is a backend for scenarios.Run. The example plays one plan
+//     on the fake server and on a World.
+//   - [Process.Place] gives a client's program its session, a [zk.Client]. Package fakezk implements the same interface.
+//   - [World.Close] ends the sessions and removes the run's znodes.
+//
+// Package realzk/ensemble starts local servers. The other names are intended for Lockstep's own use.
+//
+// # Clients
 //
 // Each client has a go-zookeeper session and one goroutine per task. Only one task of a client runs at a time, and
 // tasks switch only at blocking calls, as in the simulator. The package adapts go-zookeeper so that expiry is final,

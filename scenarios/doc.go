@@ -8,7 +8,7 @@
 //   - [Scenario.Bind] applies parameter values and returns a [Plan].
 //   - [Count] runs a plan in the simulator and returns its [Result].
 //   - [Record] also keeps the events, in a [Recording] that can be inspected, branched and saved.
-//   - [Run] runs a plan on any [Backend]: a [Simulation] or real servers.
+//   - [Run] runs a plan on any [Backend]: a [Simulation] or real servers. The example of package realzk does both.
 //   - [NewShell] starts a session of typed zkCli commands, and [NewTaskShell] one with a goal.
 //   - [OpenTrace] and [OpenLink] load a run that was saved or shared.
 //

@@ -1,5 +1,16 @@
-// Package sim is a deterministic discrete-event simulator with virtual time, nodes, a network and faults. Import it to
-// build a simulation by hand or to simulate a new kind of server. It knows nothing about ZooKeeper or locks.
+// Package sim is a deterministic discrete-event simulator with virtual time, nodes, a network and faults. It knows nothing
+// about ZooKeeper or locks. To run a lesson in it, use package scenarios.
+//
+// # Entry points
+//
+//   - [New] returns an empty [World].
+//   - [World.Add] adds a server or a client, and [World.Start] starts it. [NewProc] makes a client of blocking code.
+//   - [World.Step] and [World.RunFor] advance the world, and [World.Inject] injects a fault.
+//   - [World.Close] stops its processes.
+//
+// The other names serve the implementation of a [Node], such as the servers of package fakezk.
+//
+// # Model
 //
 // A [World] holds state machines, called nodes, and an agenda of pending messages and timers. The code that runs a
 // world is its driver. A driver either calls [World.Step], which takes the item that is due first, or picks from

@@ -1,5 +1,3 @@
-// Package tui implements the terminal UI. It manages a stack of screens (the course, the lesson browser, the player
-// and others) and the navigation between them. It is intended for Lockstep's own use.
 package tui
 
 import (
