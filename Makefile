@@ -3,7 +3,7 @@
 # make check    runs gofmt, vet, staticcheck, go mod tidy -diff, ESLint and tsc
 # make deps     installs the Debian packages for tests against real servers and clients, Node.js, and the npm packages (as root)
 #
-# CONTRIBUTING.md describes the other targets.
+# CONTRIBUTING.md and docs/maintaining.md describe the other targets.
 
 PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock postgresql chromium
 PACKAGES += maven libmaven-compiler-plugin-java libmaven-resources-plugin-java libmaven-dependency-plugin-java junit5
