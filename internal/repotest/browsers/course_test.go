@@ -153,7 +153,6 @@ func testReleasedSharedStorage(t *testing.T, site string) {
 	var profile struct {
 		Storage, Sessions, Drafts map[string]string
 		Marks                     []string
-		Continue                  string
 	}
 	text, err := os.ReadFile("../compat/testdata/18805453/browser/disk.json")
 	if err != nil {
@@ -174,8 +173,9 @@ func testReleasedSharedStorage(t *testing.T, site string) {
 			t.Errorf("%s is marked as finished: %v, want %v", item.ID(), got, want)
 		}
 	}
-	if !b.has(fmt.Sprintf("#start[href=%q]", profile.Continue)) {
-		t.Errorf("the course does not continue with %s", profile.Continue)
+	const next = "given-up.html?course" // the profile is in chapter 6, which resumes at its first unfinished item
+	if !b.has(fmt.Sprintf("#start[href=%q]", next)) {
+		t.Errorf("the course does not continue with %s", next)
 	}
 	for page, command := range profile.Sessions {
 		b.open(site + page)
