@@ -16,5 +16,6 @@
 //
 // An App is a Bubble Tea model that holds a stack of screens, and this package has only the navigation between them. The
 // main screen is in package tui/player, and its panes are in tui/pane. A screen draws a moment of a [scenarios.Recording],
-// and never talks to a server. Real servers reach the UI only through [Options.Real].
+// and never talks to a server. The caller passes a live run to Watch, and the UI starts further ones through
+// [Options.Real].
 package tui
