@@ -165,7 +165,7 @@ func TestCourseWorksWithoutStorage(t *testing.T) {
 		d.send(keytest.Paste("# mine\n"))
 		d.expectAfter("A crash would lose your changes", "left")
 		d.send(keytest.Paste(lessonPlan(t, "own-lock").Mend.Solution.Inlined()))
-		d.press("ctrl+s", "Cannot save your code", "✓", "enter continue")
+		d.press("ctrl+s", "Cannot save your code", "✓", course.ContinueLabel())
 		if d.press("enter"); !d.course.Finished(course.Find("write.own-lock")) {
 			t.Errorf("the exercise is not finished:\n%s", d.screen())
 		}

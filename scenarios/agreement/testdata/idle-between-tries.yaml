@@ -13,4 +13,6 @@ script:
   - until: c2 idle
   - expect: requests.create == 3 and requests.delete == 2
   - go on: c2
+  - until: c2 done
+  - until: settled  # otherwise its abandoned watch races with the end of its session
   - release: c1
