@@ -52,11 +52,20 @@ func (s *scanner) sentWithoutQuorum(reply *trace.Event) bool {
 	return !s.reachesQuorum(whenSent, reply.Peer)
 }
 
-// droppedForElection reports whether the hangup that disconnects a client in e came from a server that is looking for a
-// leader, and was not the direct effect of a fault.
+// droppedForElection reports whether the hangup that disconnects a client in e came from a server that has been looking
+// for a leader since it hung up, and was not the direct effect of a fault.
 func (s *scanner) droppedForElection(e, hangup *trace.Event) bool {
-	isLooking := s.servers.Replicated() && s.after(e.N).Servers().Role(e.Peer) == trace.Looking
-	return isLooking && s.cause(s.cause(hangup)).Kind != trace.Fault
+	sent := s.cause(hangup)
+	if !s.servers.Replicated() || s.cause(sent).Kind == trace.Fault {
+		return false
+	}
+	// A server changes its role after it has hung up on all its clients.
+	last := sent.N
+	for last+1 < e.N && s.cursor.At(last+1).Cause == sent.Cause {
+		last++
+	}
+	isLooking := func(event int) bool { return s.after(event).Servers().Role(e.Peer) == trace.Looking }
+	return isLooking(last) && isLooking(e.N)
 }
 
 // expiredReplyKind classifies a server's reply that a client's session has expired. The reply is the same for any

@@ -141,6 +141,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"leftover keys of a crashed client", "redlock-clock", 3, "crash c1", "c1's key on r1 and r2 expires", "available again"},
 		{"overdue keys", "redlock-slow", 7, "pause c2", "c2's lease has run out", "Some of those keys"},
 		{"hangup from before a restart", "minority", 4, "restart zk2", "c2 loses its connection", "so it disconnects c2"},
+		{"hangup from before the leader's crash", "finale", 16, "crash zk3", "c2 loses its connection", "disconnects c2. zk1 and zk2 start"},
 		{"release that never returns", "redis-read-write", 10, "pause redis", "wim has not finished releasing", "the outcome is the same"},
 		{"sleep during an election", "write", 4, "crash zk3", "zk3: crashed", "c2 is waiting, and there is no working leader"},
 		{"another master restarts in the step", "redlock-restart", 2, "crash r2", "r2 crashes", "leaves 4 of 5"},
