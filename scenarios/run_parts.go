@@ -63,6 +63,9 @@ func (p *Plan) hasParts() bool {
 	return slices.ContainsFunc(p.Script, func(s Step) bool { return s.startsPart })
 }
 
+// isInPart reports whether the first part has begun.
+func (r *runner) isInPart() bool { return len(r.parts.begun) > 0 }
+
 // partEnd returns the index of the first instruction after the part that starts at the given index.
 func partEnd(code []instruction, start int) int {
 	for i := start + 1; i < len(code); i++ {

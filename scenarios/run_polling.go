@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -15,8 +16,8 @@ const (
 	// Clients seem to poll forever once they have sent this many requests over this much time without a key event.
 	minPollingRequests = 20
 	minPollingTime     = 2 * time.Minute
-	// maxSpins is the number of requests per client after which a run with an edited lock counts as settled. A lock that
-	// retries without pausing always has a request in flight.
+	// maxSpins is the number of requests per client after which a part, or a run with an edited lock, counts as settled.
+	// A lock that retries without pausing always has a request in flight.
 	maxSpins = 20
 )
 
@@ -59,13 +60,25 @@ func (r *runner) pollsForever(w *waitSpec) bool {
 	case r.mode.has(faulted):
 	case w.step.awaits(Settled):
 		return edited && requests > maxSpins*len(r.plan.Processes)
-	case !r.isHeld(): // nothing excuses the polling, so the simulator may report an infinite loop
+	case !r.isHeld() && !r.isInPart(): // nothing excuses the polling, so the simulator may report an infinite loop
 		return false
 	case edited && r.canGoOn(w): // the awaited state may well be impossible with this lock
 		return overdue(short)
 	}
-	state.cutOff = overdue(max(minPollingTime, 4*r.backend.Timing().Timeout)) && (r.mode.has(adapting) || r.hasPoller())
+	state.cutOff = overdue(max(minPollingTime, 4*r.backend.Timing().Timeout)) && (r.mode.has(adapting) || r.isInPart() || r.hasPoller())
 	return state.cutOff
+}
+
+// allowSpinning relaxes the condition c of a part, which is written for any lock. A lock that retries without pausing
+// never waits or settles, so it counts as doing both once it has sent many requests.
+func (r *runner) allowSpinning(c Condition, holds func() bool) func() bool {
+	if c.State != Settled && c.State != Waits {
+		return holds
+	}
+	requests := func() int { return r.backend.Trace().Head().Counts.Total() }
+	limit := requests() + maxSpins*len(r.plan.Processes)
+	isAcquiring := r.condition(Condition{Who: cmp.Or(c.Who, Somebody), State: Acquiring})
+	return func() bool { return holds() || requests() > limit && isAcquiring() }
 }
 
 // canGoOn reports whether the runner has anything left to do after it abandons the wait w.

@@ -12,6 +12,8 @@ import (
 
 const answers = "../../check/testdata/exercises/"
 
+const pollingLocks = "../repotest/sweep/testdata/locks/"
+
 func playFinale(t *testing.T, file string) *scenarios.Recording {
 	t.Helper()
 	lesson, err := scenarios.Lesson("finale")
@@ -58,10 +60,13 @@ func TestFinaleShowsWhereALockFails(t *testing.T) {
 		answers + "harden.wrong-own-counter.star":     "survived, client failed, not reached",
 		answers + "given-up.right-deletes-znode.star": "survived, blocked, not reached",
 		"../../lock/recipes/persistent.star":          "blocked, not reached",
+		pollingLocks + "poll.star":                    "survived, blocked, not reached",
+		pollingLocks + "backoff.star":                 "survived, blocked, not reached",
+		pollingLocks + "spin.star":                    "survived, blocked, not reached",
 	} {
 		rec := playFinale(t, file)
-		if got := strings.Join(outcomes(rec), ", "); !strings.HasPrefix(got, want) || rec.Result.OK() {
-			t.Errorf("%s: %s, want %s", file, got, want)
+		if got := strings.Join(outcomes(rec), ", "); !strings.HasPrefix(got, want) || rec.Result.OK() || rec.Stopped != nil {
+			t.Errorf("%s: %s, stopped by %v; want %s", file, got, rec.Stopped, want)
 		}
 	}
 }

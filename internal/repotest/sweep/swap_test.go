@@ -21,6 +21,7 @@ var correctLocks = []string{"herd", "children", "queue", "queue-marked", "fenced
 // needsMore lists the lessons in which a correct mutex may leave a client waiting or failed, with the reason.
 var needsMore = map[string]string{
 	"all-standby":      "the lock must survive a lost reply",
+	"finale":           "the lock must survive a lost reply",
 	"orphan":           "the lock must survive a lost reply",
 	"second-try":       "the lock must survive a lost reply",
 	"controller-epoch": "the operator deletes a znode of the original lock",
@@ -125,8 +126,9 @@ func checkWithoutMoves(t *testing.T, base *scenarios.Recording, p *scenarios.Pla
 	if _, differ := trace.Difference(base.Trace, rec.Trace); differ {
 		checkTextWithdrawn(t, rec)
 	}
+	isBlocked := slices.ContainsFunc(rec.Result.Parts, func(p scenarios.Part) bool { return p.Outcome == "blocked" })
 	for _, e := range rec.Result.Expectations {
-		if e.Got == "the run ended first" && len(rec.Moves) == 0 {
+		if e.Got == "the run ended first" && len(rec.Moves) == 0 && !isBlocked {
 			t.Errorf("the script stopped at %q", e.Text)
 		}
 	}
