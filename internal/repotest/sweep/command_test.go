@@ -82,7 +82,7 @@ func printSummary(t *testing.T, rec *scenarios.Recording) string {
 
 // checkPrinted checks the summary that the run command has printed.
 func (a *audit) checkPrinted(d *display, c claim) {
-	lines := trimmedLines([]string{d.printed})
+	lines := a.checkPartsTable(trimmedLines([]string{d.printed}), d.rec.Result.Parts, c.m.history)
 	a.checkText(requestCounts, strings.Replace(lines[0], ":", ",", 1), c)
 	a.checkSummary(runOutputs, lines[1:], ownPrintedText(d.rec), c)
 }

@@ -121,9 +121,4 @@ func happenedAt(arg, at string, v verb) func(claim) bool {
 }
 
 // account returns the last accepted write, or the zero value if there is none.
-func (h *history) account() deposit {
-	if len(h.deposits) == 0 {
-		return deposit{}
-	}
-	return *h.deposits[slices.Max(slices.Collect(maps.Keys(h.deposits)))]
-}
+func (h *history) account() deposit { return h.accountAfter(len(h.events)) }

@@ -1,0 +1,81 @@
+package sweep
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+)
+
+// This file checks the table that ends the run of a script with parts.
+
+// checkPartsTable checks the table at the end of the lines, and returns the lines before it. It takes only the titles and
+// the boundaries from the parts.
+func (a *audit) checkPartsTable(lines []string, parts []scenarios.Part, h *history) []string {
+	if len(parts) == 0 {
+		return lines
+	}
+	first := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, i18n.Area("parts").T("heading")+"  ") })
+	if first < 0 || len(lines) <= first+len(parts) {
+		a.expect(false, kind{"run", failing}, "parts", "the table is missing")
+		return lines
+	}
+	for i, p := range parts {
+		end := len(h.events)
+		if i+1 < len(parts) && parts[i+1].Outcome != "not reached" {
+			end = parts[i+1].Event
+		}
+		row := lines[first+1+i]
+		cell, hasTitle := strings.CutPrefix(row, p.Title)
+		a.expect(hasTitle && h.bearsOut(strings.Fields(cell)[1:], p.Event, end), kind{"run", failing}, "parts", row)
+	}
+	return lines[:first]
+}
+
+// bearsOut reports whether the events in [from, to) bear out the words of a cell: an outcome, and perhaps a balance.
+func (h *history) bearsOut(words []string, from, to int) bool {
+	before, after := h.accountAfter(from), h.accountAfter(to)
+	if balance, err := strconv.ParseInt(words[len(words)-1], 10, 64); err == nil {
+		if after.basis != nil && balance != after.balance {
+			return false
+		}
+		words = words[:len(words)-1]
+	}
+	has := func(v verb) bool {
+		return slices.ContainsFunc(h.incidents, func(i incident) bool { return i.verb == v && from <= i.event && i.event < to })
+	}
+	isLost := after.due-after.balance > before.due-before.balance
+	isWaiting := false
+	for client := range h.procs {
+		isWaiting = isWaiting || h.after(to).proc(client).WantsLock()
+	}
+	switch strings.Join(words, " ") {
+	case "survived":
+		return !isLost && !has(fails) && !has(writeIsRejected)
+	case "write rejected":
+		return !isLost && !has(fails) && has(writeIsRejected)
+	case "deposit lost":
+		return isLost
+	case "two holders":
+		return has(overlaps)
+	case "client failed":
+		return has(fails)
+	case "blocked":
+		return isWaiting
+	case "unfinished", "not reached", "skipped": // these say nothing about the lock
+		return true
+	}
+	return false
+}
+
+// accountAfter returns the last accepted write among the first n events, or the zero value if there is none.
+func (h *history) accountAfter(n int) deposit {
+	for event := n - 1; event >= 0; event-- {
+		if d := h.deposits[event]; d != nil {
+			return *d
+		}
+	}
+	return deposit{}
+}
