@@ -168,7 +168,7 @@ func doubleClickKeepsError(u *user) {
 	t.expectExit(2)
 }
 
-// ending copies the command at the end of the course, and runs it.
+// ending plays the finale with the learner's answer, and runs the command that the end of the course offers.
 func ending(u *user) {
 	var last *course.Item
 	for _, it := range course.Items() {
@@ -187,8 +187,14 @@ func ending(u *user) {
 	t.await("cmd.exe")
 	t.press("y")
 	t.await("asked the terminal to copy")
+	t.press("\r")
+	t.await("your answer")
+	t.await("cannot start local servers on Windows")
+	t.await("survived every fault in the simulator")
+	t.press("\r")
+	t.await("cmd.exe")
 	t.press("q")
 	t.expectExit(0)
-	command := u.expect(u.command(u.standin("paste")), 0, u.windowsPath(filepath.Join(u.dir, answer)))
-	u.expect(u.typed(`cd \`, command), 0, "HOLDS the lock")
+	command := u.expect(u.command(u.standin("paste")), 0, "new --for python --blank")
+	u.expect(u.typed(command), 0, "Created lock_check.py")
 }

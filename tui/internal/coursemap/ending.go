@@ -42,7 +42,11 @@ func (s *sheet) recapBox() []string {
 }
 
 func (s *sheet) nextSteps() []string {
-	return slices.Concat(s.paragraph(look.Voice, courseText.T("end.finale")), s.command(courseText.T("end.next"), nextCommand()),
+	finale, next := courseText.T("end.finale"), courseText.T("end.next")
+	if shell := cmdline.Current(); shell.OnWindows() { // Lockstep cannot start servers there, and the shells quote differently
+		finale, next = courseText.T("end.finale.windows"), courseText.T("end.next.windows", "shell", shell.String())
+	}
+	return slices.Concat(s.paragraph(look.Voice, finale), s.command(next, nextCommand()),
 		look.Indent(s.markdown(courseText.T("end.production"), s.width-2)))
 }
 

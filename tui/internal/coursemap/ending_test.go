@@ -58,6 +58,10 @@ func TestEndingPrintsACommandThatRuns(t *testing.T) {
 						t.Errorf("the ending lacks %s:\n%s", want, m.View())
 					}
 				}
+				namesShell, promisesServers := strings.Contains(m.text(), " "+shell.String()), strings.Contains(m.text(), courseText.T("end.finale"))
+				if shell.OnWindows() && (!namesShell || promisesServers) {
+					t.Errorf("the ending must name the shell, and promise no real servers:\n%s", m.View())
+				}
 				if copied, _ := m.press("y").(player.Link); strings.HasPrefix(string(copied), "lockstep ") || !strings.HasSuffix(string(copied), "--blank") {
 					t.Errorf("y copies %q", copied)
 				}
