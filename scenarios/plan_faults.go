@@ -56,7 +56,7 @@ func (b *binder) operation(n *yamltree.Node) string {
 	switch recipe := b.plan.Recipe; {
 	case !ok:
 	case recipe != nil && !service.Of(recipe.On).Tree:
-		b.reportIfTaken(n, fmt.Sprintf("an operation, but the lock uses %v", recipe.On), "a lock that uses ZooKeeper")
+		b.reportIfTaken(n, fmt.Sprintf("the fault names an operation, but the lock uses %v", recipe.On), "a lock that uses ZooKeeper")
 	case !slices.Contains(fault.Operations(), word):
 		b.reportUnknown(n, "operation", word, fault.Operations())
 	}
