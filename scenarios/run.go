@@ -214,7 +214,7 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 			return &waitSpec{step: s, until: r.condition(s.Until), event: s.Until.Event}, nil
 		}
 		if r.isInPart() {
-			return &waitSpec{step: s, until: r.allowSpinning(s.Until, r.condition(s.Until))}, nil
+			return &waitSpec{step: s, until: r.partCondition(s.Until)}, nil
 		}
 		return &waitSpec{step: s, until: r.condition(s.Until), canDrain: s.Until.State == Settled}, nil
 	case Wait:

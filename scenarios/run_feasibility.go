@@ -58,7 +58,6 @@ func countServers(t *trace.Trace) (servers int) {
 	return servers
 }
 
-// pluralize returns singular if n is 1, and otherwise formats n with pluralFormat.
 // BreaksServers reports whether the plan's script injects a fault into a server.
 func (p *Plan) BreaksServers() bool {
 	return slices.ContainsFunc(flatten(p.Script, nil), func(in instruction) bool {

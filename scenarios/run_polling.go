@@ -69,9 +69,10 @@ func (r *runner) pollsForever(w *waitSpec) bool {
 	return state.cutOff
 }
 
-// allowSpinning relaxes the condition c of a part, which is written for any lock. A lock that retries without pausing
+// partCondition is like [runner.condition] for a part, which is written for any lock. A lock that retries without pausing
 // never waits or settles, so it counts as doing both once it has sent many requests.
-func (r *runner) allowSpinning(c Condition, holds func() bool) func() bool {
+func (r *runner) partCondition(c Condition) func() bool {
+	holds := r.condition(c)
 	if c.State != Settled && c.State != Waits {
 		return holds
 	}
