@@ -1,8 +1,6 @@
 package player
 
 import (
-	"path/filepath"
-
 	"lockstep/internal/cmdline"
 	"lockstep/tui/internal/workfile"
 )
@@ -11,7 +9,7 @@ import (
 //
 // Deprecated: Lockstep no longer uses it.
 func AnswerPath(locks, lesson string) string {
-	file, _ := new(workfile.Store).Newest(filepath.Join(locks, "exercise-"+lesson), `.+\.star`)
+	file, _ := new(workfile.Store).Newest(workfile.AnswerDir(locks, lesson), `.+\.star`)
 	if file == "" {
 		return ""
 	}

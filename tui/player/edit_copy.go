@@ -24,7 +24,7 @@ func (m *Model) copyDir() string {
 	if m.opts.Locks == "" || !m.isExercise() {
 		return m.opts.Locks
 	}
-	return filepath.Join(m.opts.Locks, "exercise-"+m.branches[0].rec.Plan.Scenario.Name())
+	return workfile.AnswerDir(m.opts.Locks, m.branches[0].rec.Plan.Scenario.Name())
 }
 
 // chooseLockFile returns the file in which to edit the current lock: the user's own file, an earlier answer to the
@@ -67,7 +67,7 @@ func (m *Model) startingCode() (code, note string) { return m.startOf(m.Recordin
 
 // startOf is [exercise.Start], given the user's latest answer to the lesson that rec continues.
 func (m *Model) startOf(rec *scenarios.Recording) (code, note string) {
-	file, _ := m.files.Newest(filepath.Join(m.opts.Locks, "exercise-"+rec.Plan.Mend.Continues), `.*\.star`)
+	file, _ := m.files.Newest(workfile.AnswerDir(m.opts.Locks, rec.Plan.Mend.Continues), `.*\.star`)
 	earlier, _ := m.files.Read(file) // a missing answer is like an empty one
 	return exercise.Start(rec, earlier)
 }

@@ -44,7 +44,7 @@ func answerFile(files *workfile.Store, dir string) string {
 	if dir == "" {
 		return ""
 	}
-	file, _ := files.Newest(filepath.Join(dir, "exercise-"+course.FinaleExercise().Name), `.+\.star`)
+	file, _ := files.Newest(workfile.AnswerDir(dir, course.FinaleExercise().Name), `.+\.star`)
 	return file
 }
 

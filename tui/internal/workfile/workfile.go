@@ -92,6 +92,9 @@ func Cause(err error) error {
 	return err
 }
 
+// AnswerDir returns the directory of the user's answers to a lesson's exercise, within the directory of the user's locks.
+func AnswerDir(locks, lesson string) string { return filepath.Join(locks, "exercise-"+lesson) }
+
 // Newest returns the most recently modified regular file in dir whose whole name matches a regular expression, or ""
 // if there is none.
 func (s *Store) Newest(dir, pattern string) (file string, modTime time.Time) {
