@@ -282,8 +282,8 @@ func isActive[S screen](a *App) bool {
 }
 
 // handleLoaded removes a finished loading screen and passes its recording to onLoad, or plays it if onLoad is nil. If
-// loading failed, the app returns to the previous screen. It quits instead if there is no such screen or the app's
-// context is canceled.
+// loading failed, the app returns to the previous screen and says why. It quits instead if there is no such screen or
+// the app's context is canceled.
 func (a *App) handleLoaded(l *loading.Model, done loading.Done) tea.Cmd {
 	if done.Of != l {
 		return nil
@@ -293,7 +293,8 @@ func (a *App) handleLoaded(l *loading.Model, done loading.Done) tea.Cmd {
 	a.onLoad = nil
 	if done.Err != nil {
 		if a.top() != nil && a.ctx.Err() == nil {
-			return nil // return to the previous screen
+			a.reportRunFailure(done.Err)
+			return nil
 		}
 		a.screens = nil
 		if !errors.Is(done.Err, context.Canceled) || a.ctx.Err() != nil {
@@ -305,6 +306,13 @@ func (a *App) handleLoaded(l *loading.Model, done loading.Done) tea.Cmd {
 		return onLoad(done.Rec)
 	}
 	return a.open(done.Rec)
+}
+
+// reportRunFailure says why a run that the user asked for cannot be shown, unless they canceled it.
+func (a *App) reportRunFailure(err error) {
+	if !errors.Is(err, context.Canceled) {
+		a.notice = func() string { return messages.T("run.failed", "why", i18n.Diagnostic(err.Error())) }
+	}
 }
 
 // open plays a recording and marks the current lesson, if any, as opened.

@@ -45,13 +45,17 @@ func (a *App) openComparison(rec *scenarios.Recording) tea.Cmd {
 	if rec.Parent != nil {
 		return a.compare(rec.Parent, rec, compare.Options{})
 	}
-	plan, entrants := counterpart(rec)
+	plans, err := rec.Plan.Alternatives()
+	if err != nil {
+		a.reportRunFailure(err)
+		return nil
+	}
+	plan, entrants := counterpart(rec, plans)
 	if plan == nil {
 		plan = rec.Plan // no counterpart; the screen reports that the runs are identical
 	}
 	a.onLoad = func(other *scenarios.Recording) tea.Cmd {
-		plans, err := rec.Plan.Alternatives()
-		if err != nil || len(plans) < 2 {
+		if len(plans) < 2 {
 			return a.compare(rec, other, compare.Options{Entrants: entrants})
 		}
 		a.onLoad = func(third *scenarios.Recording) tea.Cmd {
@@ -135,9 +139,9 @@ func runLabels(left, right *scenarios.Recording) [2]string {
 //   - a neighbouring lesson with the same number of clients;
 //   - the same scenario with another value for an enumerated parameter;
 //   - the same scenario with a duration doubled.
-func counterpart(rec *scenarios.Recording) (*scenarios.Plan, []compare.Entrant) {
-	if plans, err := rec.Plan.Alternatives(); len(plans) > 0 && err == nil {
-		return plans[0], nil
+func counterpart(rec *scenarios.Recording, alternatives []*scenarios.Plan) (*scenarios.Plan, []compare.Entrant) {
+	if len(alternatives) > 0 {
+		return alternatives[0], nil
 	}
 	s := rec.Plan.Scenario
 	values := map[string]string{}

@@ -46,7 +46,7 @@ type foundDraft struct {
 	isShared   bool // the draft may belong to another lesson with the same lock
 }
 
-// findDraft returns the newest draft for a file, and reports whether there is one.
+// findDraft returns the newest draft for a file, and reports whether there is one. An unreadable draft becomes a notice.
 func (m *Model) findDraft(file string) (d foundDraft, ok bool) {
 	dir := filepath.Dir(file)
 	path, modTime := m.files.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+workfile.DraftPattern)
@@ -59,8 +59,12 @@ func (m *Model) findDraft(file string) (d foundDraft, ok bool) {
 		d.isShared = true
 	}
 	d.path = path
-	d.text, err = m.files.Read(path)
-	return d, err == nil && d.text != "" // a kill can leave a new draft empty
+	text, problem := m.readEarlier(path)
+	if problem != "" {
+		m.notice = problem
+	}
+	d.text = text
+	return d, text != "" // a kill can leave a new draft empty
 }
 
 // resumeDraft restores the file's newest draft. If that may not be the user's latest work on the file, it asks first. A

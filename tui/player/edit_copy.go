@@ -13,6 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/exercise"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/workfile"
 	"lockstep/tui/userio"
@@ -68,8 +69,22 @@ func (m *Model) startingCode() (code, note string) { return m.startOf(m.Recordin
 // startOf is [exercise.Start], given the user's latest answer to the lesson that rec continues.
 func (m *Model) startOf(rec *scenarios.Recording) (code, note string) {
 	file, _ := m.files.Newest(workfile.AnswerDir(m.opts.Locks, rec.Plan.Mend.Continues), `.*\.star`)
-	earlier, _ := m.files.Read(file) // a missing answer is like an empty one
-	return exercise.Start(rec, earlier)
+	earlier, problem := m.readEarlier(file)
+	code, note = exercise.Start(rec, earlier)
+	if note != "" && problem != "" { // only an exercise that continues another has a note
+		note = i18n.JoinSentences(problem, note)
+	}
+	return code, note
+}
+
+// readEarlier returns the code that an earlier session left in a file, or a sentence that says why it cannot be read. A
+// missing file is like an empty one.
+func (m *Model) readEarlier(file string) (code, problem string) {
+	code, err := m.files.Read(file)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", m.format("notice.unreadable", "why", err.Error())
+	}
+	return code, ""
 }
 
 // resumableCopy returns the most recently saved answer to the current exercise. It returns "" if there is none, or if

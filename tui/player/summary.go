@@ -1,6 +1,9 @@
 package player
 
 import (
+	"cmp"
+	"context"
+	"errors"
 	"reflect"
 	"slices"
 	"strings"
@@ -41,8 +44,9 @@ func (m *Model) openSummary() tea.Cmd {
 			return nil
 		}
 		p, err := plan.Resolve(a)
-		if err != nil {
-			return nil // the values are incompatible with this run's other parameters
+		if err != nil { // the values are incompatible with this run's other parameters
+			m.reportSuggestion(a, err)
+			return nil
 		}
 		return p
 	}
@@ -102,7 +106,8 @@ func (m *Model) Finish() tea.Cmd {
 // alternativeMsg carries the result of the run that the summary suggests, which uses other parameter values.
 type alternativeMsg struct {
 	rec    *scenarios.Recording
-	result *scenarios.Result
+	result *scenarios.Result // nil if err is set
+	err    error
 }
 
 // runAlternative returns a command that simulates the scenario with the parameter values that its summary suggests. It
@@ -115,14 +120,20 @@ func (m *Model) runAlternative() tea.Cmd {
 	}
 	return func() tea.Msg {
 		result, err := b.rec.Plan.RunSuggested(m.opts.Context, b.rec.Result)
-		if err != nil {
-			return nil
-		}
-		return alternativeMsg{b.rec, result}
+		return alternativeMsg{b.rec, result, err}
 	}
 }
 
+// reportSuggestion says why a run that the summary suggests is not available.
+func (m *Model) reportSuggestion(run *scenarios.RunRef, err error) {
+	what := cmp.Or(run.Lesson, strings.Join(run.Settings(), " "))
+	m.notice = m.format("notice.suggestion.failed", "what", what, "why", errorText(err))
+}
+
 func (m *Model) handleAlternative(t alternativeMsg) {
+	if t.err != nil && !errors.Is(t.err, context.Canceled) {
+		m.reportSuggestion(t.rec.Plan.Card.Try, t.err)
+	}
 	for _, b := range m.branches {
 		if b.rec == t.rec {
 			b.alternative = t.result
