@@ -69,9 +69,9 @@ func TestReleasedCommands(t *testing.T) {
 // The keys of JSON output keep their path and type, and the commands keep their exit status.
 func TestReleasedJSON(t *testing.T) {
 	for name, lines := range map[string][]string{
-		"run": {"run herd", "run gc-pause", "run leader-failover", "run table", "run crash-persistent"},
+		"run": {"run herd", "run gc-pause", "run leader-failover", "run table", "run crash-persistent", "run finale"},
 		"events": {"run session-expiry", "run gc-pause", "run leader-failover", "run redis-failover", "run redlock-clock",
-			"run watchdog", "run table"},
+			"run watchdog", "run table", "run finale"},
 		"compare": {"compare herd queue --n 2,3", "compare --matrix queue"},
 		"check":   {"check queue --clients 2", "check crash-persistent --clients 2 --crash 1"},
 	} {

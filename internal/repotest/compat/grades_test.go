@@ -70,3 +70,13 @@ func saveNewAnswers(t *testing.T, dir string) {
 		}
 	}
 }
+
+// The exercises differ only in the key "combined". Their lock survives a lost request or a lost reply, but not both.
+func TestReleasedExerciseFiles(t *testing.T) {
+	t.Parallel()
+	list := func(dir string) []string { return must(fs.Glob(os.DirFS(dir), "exercises/*.yaml"))(t) }
+	checkTables(t, "exercises.tsv", list, func(t *testing.T, dir, name string) string {
+		exercise := must(must(scenarios.Find(dir + name))(t).Bind(nil))(t)
+		return gradeOf(t, exercise, exercise.Recipe.Inlined())
+	})
+}

@@ -106,7 +106,8 @@ func TestReleasedCoursePositions(t *testing.T) {
 		expect(`{"version": 1, "position": "`+id+`"}`, want)
 		expect(strings.Replace(finished, `"end"`, `"`+id+`"`, 1), first)
 	}
-	for _, id := range releasedItems(t, "704ea940") { // this release stores a step with each position
+	// These releases store a step with each position.
+	for _, id := range slices.Concat(releasedItems(t, "704ea940"), releasedItems(t, "a9cd0619")) {
 		expect(`{"version": 1, "position": "`+id+`", "step": 1}`, findItem(t, id))
 	}
 }
@@ -135,26 +136,28 @@ func courseScreen(t *testing.T, progressFile string, chapter int) string {
 	return uitest.Plain(app.View())
 }
 
-// The files were written by the releases in a terminal. Their user skipped one item, and returned to it at the end.
+// The files were written by the releases in a terminal.
 func TestReleasedCourseProgress(t *testing.T) {
-	const skipped = "break.persistent"
 	for _, c := range []struct {
 		release, name string
 		position      string // "" at the end of the course
 		step          int
+		skipped       string // an unfinished item before the position
 	}{
-		{"6f4357a9", "midway", "fix.predecessor-died", 0},
-		{"6f4357a9", "finished", "", 0},
-		{"704ea940", "midway", "watch.session-expiry", 5},
-		{"704ea940", "finished", "", 1},
-		{"18805453", "midway", "watch.leader-failover", 2},
+		{"6f4357a9", "midway", "fix.predecessor-died", 0, "break.persistent"},
+		{"6f4357a9", "finished", "", 0, ""},
+		{"704ea940", "midway", "watch.session-expiry", 5, "break.persistent"},
+		{"704ea940", "finished", "", 1, ""},
+		{"18805453", "midway", "watch.leader-failover", 2, "break.persistent"},
+		{"a9cd0619", "midway", "watch.last-check", 3, ""},
+		{"a9cd0619", "finished", "", 1, ""},
 	} {
 		t.Run(c.release+"/"+c.name, func(t *testing.T) {
 			items := releasedItems(t, c.release)
 			var unfinished []string
 			next := firstItemNotIn(items)
 			if c.position != "" {
-				unfinished = append([]string{skipped}, items[slices.Index(items, c.position):]...)
+				unfinished = append([]string{c.skipped}, items[slices.Index(items, c.position):]...)
 				next = findItem(t, course.Rewind(c.position))
 			}
 			file := copyProgress(t, c.release+"/terminal/"+c.name+".json")

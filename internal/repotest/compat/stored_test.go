@@ -22,7 +22,7 @@ import (
 
 // storedDirs holds a directory for each release, oldest first, with what its users can have stored. A directory
 // leaves out whatever an earlier one covers.
-var storedDirs = []string{"testdata/2f46741b/", "testdata/6f4357a9/", "testdata/704ea940/", "testdata/18805453/"}
+var storedDirs = []string{"testdata/2f46741b/", "testdata/6f4357a9/", "testdata/704ea940/", "testdata/18805453/", "testdata/a9cd0619/"}
 
 // readTable returns the text of a table, or "" if the release added nothing to the tables of that name.
 func readTable(t *testing.T, file string) string {

@@ -1,0 +1,25 @@
+# Called to request the lock. The client holds the lock when this returns.
+def acquire(my):  # attempt returns LOST if a reply is lost
+    my.mark = "lock-" + unique() + "-"
+    while attempt(wait_in_line, my) == LOST:
+        continue
+
+def wait_in_line(my):  # my holds this client's variables
+    my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        if queue[0] == my.place:
+            return
+        departure = watch(queue[queue.index(my.place) - 1])
+        if departure:
+            wait(departure)
+
+# Called to release the lock.
+def release(my):
+    surely(delete, my.place)  # surely retries after a lost connection
+
+def find(prefix):  # the znode whose name starts with prefix, or None
+    sync()  # with several servers, this one may lag
+    for name in children():
+        if name.startswith(prefix):
+            return name
