@@ -8,6 +8,8 @@ import (
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
+
+	"lockstep/zk"
 )
 
 // maxKeptChildren is the length of the longest list of children that stays valid indefinitely. Thousands of waiting
@@ -17,9 +19,20 @@ const maxKeptChildren = 256
 // childList is a list of children as returned by the ZooKeeper client. If it is longer than maxKeptChildren, it is valid
 // only until the recipe lists children again, waits or returns from an entry point; the client then reuses its memory.
 type childList struct {
-	lock  *Lock
-	list  []string
-	stale bool
+	lock   *Lock
+	parent string // path of the znode that was listed, or "" if the recipe built the list
+	list   []string
+	stale  bool
+}
+
+// createdElsewhere returns the path of the client's latest znode if it has the given name, but another parent than the
+// list's. Otherwise it returns "".
+func (c *childList) createdElsewhere(name string) string {
+	path := c.lock.lastCreated
+	if c.parent == "" || path == "" || zk.Base(path) != name || zk.Parent(path) == c.parent {
+		return ""
+	}
+	return path
 }
 
 // childNames is the Starlark value that holds the names from the "children", "watch_children" and "by_number"
@@ -270,18 +283,21 @@ func (n *childNames) index(t *starlark.Thread, _ *starlark.Builtin, args starlar
 	if n.items == nil && slices.Contains(n.list, name) {
 		return nil, operationError{errors.New(messages.English().T("error.left-out"))}
 	}
+	if path := n.createdElsewhere(name); path != "" {
+		return nil, operationError{neverListedError(messages.English().T("error.elsewhere", "name", path, "other", n.parent))}
+	}
 	if strings.Contains(name, "/") || n.bySequence && !hasSequenceNumber(name) {
-		return nil, operationError{neverListedError{starlark.String(name)}}
+		absent := messages.English().T("error.absent", "text", describeValue(args[0]))
+		return nil, operationError{neverListedError(absent + "; " + hintFor("error.names"))}
 	}
 	return nil, operationError{ErrPlaceLost}
 }
 
-// A neverListedError is the error of "index" for a text that cannot be the name of a listed znode, such as a path or
-// only the prefix. It matches [ErrPlaceLost], but does not claim that a znode was deleted.
-type neverListedError struct{ name starlark.String }
+// A neverListedError is the error of "index" for a text that cannot be the name of a listed znode, such as a path, only
+// the prefix, or the name of a znode with another parent. It matches [ErrPlaceLost], but does not claim that a znode was
+// deleted.
+type neverListedError string
 
-func (e neverListedError) Error() string {
-	return messages.English().T("error.absent", "text", describeValue(e.name)) + "; " + hintFor("error.names")
-}
+func (e neverListedError) Error() string { return string(e) }
 
 func (neverListedError) Unwrap() error { return ErrPlaceLost }

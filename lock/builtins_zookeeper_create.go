@@ -139,6 +139,7 @@ func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if isExpected(t, err, zk.ErrNodeExists) && !mode.IsSequential() { // a sequential name does not normally collide
 		return starlark.None, nil
 	}
+	l.lastCreated = created
 	return requestResult(starlark.String(zk.Base(created)), err)
 }
 

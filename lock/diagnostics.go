@@ -12,6 +12,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
+	"lockstep/lock/internal/python"
 	"lockstep/mistake"
 	"lockstep/redis/lua"
 )
@@ -44,6 +45,11 @@ func (s Source) syntaxError(err error) *mistake.Error {
 	if strings.Contains(e.Msg, "indent") &&
 		slices.ContainsFunc(lines[:n-1], func(above string) bool { return mixedIndent(above, lines[n-1]) }) {
 		return s.errorAt(e.Pos, errMixedIndent)
+	}
+	isInString := strings.HasSuffix(e.Msg, " in string") // a string without its closing quote hides the brackets after it
+	if b, isOpen := python.FindUnclosed(s.Text, int(e.Pos.Line), int(e.Pos.Col)); isOpen && !isInString {
+		text := messages.English().T("starlark.unclosed", "name", quote(b.Open), "other", quote(b.Close))
+		return s.errorAt(syntax.MakePosition(nil, int32(b.Line), int32(b.Column)), diagnosticf("%s", text))
 	}
 	if strings.HasPrefix(strings.TrimSpace(lines[n-1]), "assert ") {
 		got = "assert"

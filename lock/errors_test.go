@@ -65,6 +65,9 @@ func TestCatchNamedErrors(t *testing.T) {
 		{"zookeeper", `catch("NoNode")`, `missing argument "function"`},
 		{"zookeeper", `catch("NoNode", children, nme = "x")`, `unexpected argument "nme"`},
 		{"zookeeper", `name = create("x-", EPHEMERAL_SEQUENTIAL); by_number(children(), "y-").index(name)`, "by_number left out its znode"},
+		{"zookeeper", `name = create("/x-", EPHEMERAL_SEQUENTIAL); by_number(children(), "x-").index(name)`, "only the children of /lock"},
+		{"zookeeper", `name = create("d/x-", EPHEMERAL_SEQUENTIAL, parents = True); children().index(name)`, "cannot find /lock/d/x-0000000000"},
+		{"zookeeper", `name = create("/x-", EPHEMERAL_SEQUENTIAL); delete("/" + name); children("/").index(name)`, "its znode was deleted"},
 		{"zookeeper", `deadline(1).over`, "passed"},
 		{"redis", `eval("redis.call('hset', 'k', 'f', 1)", [], []); catch("WRONGTYPE", get, "k")`, "= WRONGTYPE"},
 	} {

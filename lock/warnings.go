@@ -23,8 +23,8 @@ func (m *module) warningAt(at syntax.Position, key string, args ...any) *mistake
 }
 
 // warnings returns the warnings for one file. It warns about bytes literals, about times in the wrong unit, about
-// comparisons between a Redis reply and a constant that can never be equal, and about kazoo's habits. The module must
-// have been checked.
+// comparisons between a Redis reply and a constant that can never be equal, about kazoo's habits, and about stray
+// slashes. The module must have been checked.
 func (m *module) warnings() (all []*mistake.Error) {
 	assigned := findAssignments(m.tree)
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
@@ -55,6 +55,9 @@ func (m *module) warnings() (all []*mistake.Error) {
 		}
 		return true
 	})
+	if m.service == ZooKeeper {
+		all = append(all, m.slashWarnings(assigned)...)
+	}
 	return all
 }
 

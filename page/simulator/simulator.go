@@ -285,7 +285,7 @@ type diagnostic struct {
 // position in the script, they are reported together at its start.
 func (r *run) lint(script string) []diagnostic {
 	found := []diagnostic{}
-	plan, err := r.Plan.WithScript(r.scriptName(), script)
+	plan, err := r.withScript(script)
 	all, _ := errors.AsType[mistake.Errors](err)
 	if single, ok := errors.AsType[*mistake.Error](err); ok && all == nil {
 		all = mistake.Errors{single}
@@ -302,6 +302,12 @@ func (r *run) lint(script string) []diagnostic {
 		found = append(found, diagnostic{1, 1, i18n.Diagnostic(err.Error()), false})
 	}
 	return found
+}
+
+// withScript returns the run's plan with script as its recipe.
+func (r *run) withScript(script string) (*scenarios.Plan, error) {
+	plan, err := r.Plan.WithScript(r.scriptName(), script)
+	return plan, exercise.PointToHelpers(err, r.Plan, nil)
 }
 
 // editLock reruns r with script as its recipe.
@@ -324,7 +330,7 @@ func (r *run) planWith(script string) (*scenarios.Plan, error) {
 		_, restore := i18n.TranslateRecipe(source)
 		script = restore(script)
 	}
-	plan, err := r.Plan.WithScript(r.scriptName(), script)
+	plan, err := r.withScript(script)
 	return plan, firstError(err)
 }
 

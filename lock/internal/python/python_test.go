@@ -78,3 +78,13 @@ func FuzzEdits(f *testing.F) {
 		}
 	})
 }
+
+func FuzzFindUnclosed(f *testing.F) {
+	f.Add("x = f(a[1), '('\ny = {", 2, 6)
+	f.Fuzz(func(t *testing.T, text string, line, column int) {
+		b, ok := FindUnclosed(text, line, column)
+		if ok && !strings.HasPrefix(text[offsetOf(text, b.Line, b.Column):], b.Open) {
+			t.Errorf("%q has no %+v", text, b)
+		}
+	})
+}
