@@ -134,12 +134,23 @@ func combinedFaults(p *scenarios.Plan) faultMix {
 func combinedMixes(p *scenarios.Plan) (mixes []faultMix) {
 	all, apart := combinedFaults(p), p.Mend.Combined.Apart
 	if len(apart) == 0 {
-		return []faultMix{all}
+		return all.splitLostConnection()
 	}
 	for _, kind := range apart {
-		mixes = append(mixes, all.without(mixOfKinds(apart...).without(mixOfKinds(kind))))
+		others := mixOfKinds(apart...).without(mixOfKinds(kind))
+		mixes = append(mixes, all.without(others).splitLostConnection()...)
 	}
 	return mixes
+}
+
+// splitLostConnection returns one mix with the lost messages and another with the lost connection, if mix has both. A
+// lost connection can itself lose either message, so all three together would use up the search on a few early moves.
+func (mix faultMix) splitLostConnection() []faultMix {
+	withoutMessages := mix.without(mixOfKinds(fault.DropRequest, fault.DropReply))
+	if mix.Budget[LostConnection] == 0 || withoutMessages == mix {
+		return []faultMix{mix}
+	}
+	return []faultMix{mix.without(mixOfKinds(fault.Disconnect)), withoutMessages}
 }
 
 // searchPair searches the runs of two clients under a mix of faults, and returns the outcome if it finds a bug. The

@@ -63,7 +63,7 @@ const deepStates = 20 * pairStates
 func deepChecks(p *scenarios.Plan) []deepCheck {
 	all, apart := allFaults(p), mixOfKinds(p.Mend.Combined.Apart...)
 	checks := []deepCheck{{clients: 3}, {clients: 2, rounds: 2}}
-	mixes := []faultMix{all}
+	mixes := all.splitLostConnection()
 	if len(p.Mend.Combined.Apart) > 0 {
 		mixes = combinedMixes(p)
 	}

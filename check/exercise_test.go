@@ -98,7 +98,7 @@ var stageComment = regexp.MustCompile(`(?m)^# Stage: (\d+)$`)
 // TestAnswers grades the files LESSON.right-NAME.star and LESSON.wrong-NAME.star. A comment "# Feedback: TEXT" in a
 // file gives text that the verdict must contain, and "# Explanation: TEXT" does the same for the board of the
 // counterexample; see checkAnswerBoard. "# Stage: N" gives the stage that must fail. For "# Depends on the parent", see
-// checkParentNote.
+// checkParentNote, and for "# On an ensemble", checkEnsembleNote.
 func TestAnswers(t *testing.T) {
 	files, err := filepath.Glob("testdata/exercises/*")
 	if err != nil || len(files) == 0 {
@@ -128,6 +128,7 @@ func TestAnswers(t *testing.T) {
 			}
 			if want == Pass {
 				checkParentNote(t, out, string(code))
+				checkEnsembleNote(t, out, string(code))
 			}
 			if want == Fail {
 				// A run that halts at a runtime error cannot be saved, so it has no link.

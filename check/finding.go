@@ -36,6 +36,8 @@ type Finding struct {
 
 	cycleNarration      int  // which of the replay's narrations, counting from 1, announces a livelock's cycle; 0 if none does
 	needsReplacedParent bool // the same trial passes unless the lock's parent is replaced
+
+	ensembleCause ensembleCause // set only by tryEnsemble
 }
 
 // A symptom tells how a violation shows, where its [ViolationKind] alone does not.

@@ -35,6 +35,8 @@ import (
 //	runScripts              Is the lock free right after a release? (exercise_runs.go)
 //	searchPair              Does the lock survive the exercise's faults together? (exercise_combined.go)
 //	runLongQueue            Does it work with many waiters? (exercise_long_queue.go)
+//	tryEnsemble             Does it survive an election, and a server that lags? (exercise_ensemble.go)
+//	tryReplacedParent       Does its token survive a new parent? (replaced_parent.go)
 //	wasteNotes              Does a right answer cost more than the solution? (exercise_runs.go)
 
 // probes lists, in order, the probes that follow a search that found no bug. Each returns an outcome only if it finds

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/scenarios"
+	"lockstep/sim"
 	"lockstep/trace"
 )
 
@@ -99,6 +100,9 @@ type timedRun struct {
 	steps            int
 	faultsFired      [numAllFaults]bool
 	finished         bool
+
+	// onRequest, if set, is called when a server has received a client's request.
+	onRequest func(client trace.Node, op trace.Op)
 }
 
 type action struct {
@@ -145,6 +149,9 @@ func runSchedule(ctx context.Context, plan *scenarios.Plan, rules *rules, bounds
 		if !c.absent {
 			r.runAfter(c.start, func() { r.performFor(scenarios.Start, i) })
 		}
+	}
+	if s.direct != nil {
+		s.direct(r)
 	}
 	r.run(ctx, stopAtFencing)
 	return r, nil
@@ -213,13 +220,26 @@ func (r *timedRun) run(ctx context.Context, stopAtFencing bool) {
 			}
 			return
 		default:
-			if next.Message != nil && !next.Message.Tag().Routine() {
-				r.messages++
-			}
-			r.noteContention(max(r.now(), time.Duration(next.Due)))
-			r.observe(next, func() { r.world.Step() })
+			r.step(next)
 			stepped = true
 		}
+	}
+}
+
+// step delivers the next message, or fires the next timer.
+func (r *timedRun) step(next sim.Choice) {
+	var tag trace.Tag // read before the step, after which the message may be reused
+	isMessage := next.Message != nil
+	if isMessage {
+		tag = next.Message.Tag()
+	}
+	if isMessage && !tag.Routine() {
+		r.messages++
+	}
+	r.noteContention(max(r.now(), time.Duration(next.Due)))
+	r.observe(next, func() { r.world.Step() })
+	if isMessage && tag.Class == trace.Request && r.onRequest != nil {
+		r.onRequest(next.From, tag.Op)
 	}
 }
 

@@ -73,15 +73,19 @@ type Result struct {
 	Unreached []int   // lines of the recipe that never ran
 	Unfired   []Fault // requested faults that were never injected
 
-	replacedParent *Finding // a run that breaks a right answer; see tryReplacedParent
-	excusedBlock   *Finding // a run in which a right answer blocks a client; see isExcusedBlock
+	replacedParent   *Finding   // a run that breaks a right answer; see tryReplacedParent
+	excusedBlock     *Finding   // a run in which a right answer blocks a client; see isExcusedBlock
+	ensembleFailures []*Finding // runs on three servers that break a right answer; see tryEnsemble
 
 	coverage
 	observations
 }
 
 // Noted returns the run that the first of r.Notes describes, or nil if no note has a run.
-func (r *Result) Noted() *Finding { return cmp.Or(r.excusedBlock, r.replacedParent, r.Rescue) }
+func (r *Result) Noted() *Finding {
+	inOrderOfNotes := slices.Concat([]*Finding{r.excusedBlock}, r.ensembleFailures, []*Finding{r.replacedParent, r.Rescue})
+	return cmp.Or(inOrderOfNotes...)
+}
 
 // Found returns the most severe finding, or nil if there is none.
 func (r *Result) Found() *Finding { return cmp.Or(r.Mistake, r.Fencing) }

@@ -16,6 +16,9 @@ type schedule struct {
 	faults   []scheduledFault
 	order    []int // order in which the server lists children, or nil for its own
 	maxSteps int   // replaces maxRunSteps, unless it is 0
+
+	// direct, if set, is called before the run starts. It arranges the faults of a run that is not random.
+	direct func(*timedRun)
 }
 
 type clientSchedule struct {

@@ -82,6 +82,9 @@ func (out *Outcome) describeBounds(retries int) string {
 			faults = append(faults, messagesFor(out.Plan).N("fault."+Fault(f).String(), n))
 		}
 	}
+	if out.Result != nil && out.Mistake != nil && out.Mistake.ensembleCause == tokenFell {
+		faults = append(faults, gradeText.T("bounds.elections", "n", maxElections))
+	}
 	parts := []string{msg.N("bounds.clients", len(out.Plan.Processes)), msg.N("bounds.rounds", rounds(out.Plan)), msg.T("bounds.no-faults")}
 	if faults != nil {
 		parts[2] = msg.T("bounds.faults", "faults", i18n.List(faults))

@@ -46,7 +46,8 @@ type Stage struct {
 }
 
 // exerciseFaults lists the faults that the model checker can inject at any step.
-var exerciseFaults = []string{fault.Crash.String(), fault.Restart.String(), fault.Expire.String(), fault.DropRequest.String(), fault.DropReply.String()}
+var exerciseFaults = []string{fault.Crash.String(), fault.Restart.String(), fault.Expire.String(), fault.DropRequest.String(),
+	fault.DropReply.String(), fault.Disconnect.String()}
 
 const maxHints = 3
 
@@ -184,11 +185,12 @@ func (b *binder) exerciseFault(n *yamltree.Node, name string) (fault.Kind, bool)
 func (b *binder) combined(n *yamltree.Node, ex *Exercise) *faultmix.Rules {
 	rules := &faultmix.Rules{}
 	if n.Kind == yamltree.Mapping {
-		fields, _ := b.fields(n, "exceptions", []string{"also", "except", "apart", "lenient"})
+		fields, _ := b.fields(n, "exceptions", []string{"also", "except", "apart", "lenient", "election"})
 		rules.Also = b.faultList(fields["also"])
 		rules.Except = b.faultList(fields["except"])
 		rules.Apart = b.faultList(fields["apart"])
 		rules.Lenient = b.faultList(fields["lenient"])
+		b.optionalBool(fields["election"], &rules.Election)
 	} else if wanted, _ := b.bool(n); !wanted {
 		return nil
 	}

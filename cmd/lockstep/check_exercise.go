@@ -35,6 +35,7 @@ type grade struct {
 	Property       string   `json:"property,omitempty"` // name of the violated property
 	Reason         string   `json:"reason,omitempty"`
 	Notes          []string `json:"notes,omitempty"`
+	Scope          string   `json:"scope,omitempty"`          // what the search of a right answer leaves out
 	Warnings       []string `json:"warnings,omitempty"`       // valid code that is probably a slip, whatever the grade
 	Counterexample string   `json:"counterexample,omitempty"` // link that the play command opens
 
@@ -180,7 +181,7 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 	case err != nil:
 		return grade{File: file, Grade: "inconclusive", Reason: err.Error(), status: check.Inconclusive}
 	case out.Holds():
-		g = grade{File: file, Grade: "right", Notes: out.Notes, status: check.Pass}
+		g = grade{File: file, Grade: "right", Notes: out.Notes, Scope: exercise.Scope(task), status: check.Pass}
 		if f := out.Noted(); f != nil {
 			g.attach(f)
 		}
@@ -268,6 +269,9 @@ func (g *grade) print(w io.Writer, command string) {
 		if g.Grade != "invalid" {
 			fmt.Fprintln(w, indent+stage.String())
 		}
+	}
+	if g.Scope != "" {
+		fmt.Fprintln(w, indent+g.Scope)
 	}
 }
 

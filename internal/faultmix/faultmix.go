@@ -13,4 +13,7 @@ type Rules struct {
 	// Lenient lists faults that need not be survived during the cleanup after a timeout. If a timeout and one of them
 	// together only block a client, the answer passes with a note.
 	Lenient []fault.Kind
+
+	// Election makes an answer wrong if its token falls after a leader election. Otherwise it passes with a note.
+	Election bool
 }

@@ -1,6 +1,6 @@
 title: Harden your lock
 chapter: Your own lock
-goal: Take your fair lock through a lost request, an operator's write and an expiry.
+goal: Take your fair lock through a lost connection, an operator's write and an expiry.
 tags: [exercise, fair lock, fencing token, session expiry]
 questions:
   - What does my own lock still get wrong?
@@ -10,8 +10,8 @@ text: |
   a holder whose session has expired.
 
   Continue with your answer to `own-lock`, or with its solution. Lockstep repeats those five stages
-  and adds three: a lost request, an operator's write to the holder's znode, and a fencing token
-  under an expiry.
+  and adds three: a lost request or connection, an operator's write to the holder's znode, and a
+  fencing token under an expiry and a leader election.
 processes: 2
 lock: queue-complete.star
 job: {writes: true}
@@ -53,17 +53,21 @@ mend:
   solution: queue-hardened-czxid.star
   combined:
     except: [expire]  # it can happen in every state, and would use up the search before two messages are lost
+    election: true
   stages:
-    - name: A lost request
+    - name: A lost request or connection
       hints:
-        - Any request can be lost before it reaches the server, and the client keeps its session. What if that request is a `delete`, in `release` or in `give_up`?
-        - A znode that is not deleted blocks the queue for as long as its session lasts. `surely(delete, name)` repeats the request until the server replies.
+        - The connection can break at any moment, even while a request is on its way, and the client keeps its session. What happens to the `delete` in `release` or in `give_up`?
+        - A znode that is not deleted blocks the queue for as long as its session lasts. `surely(delete, name)` waits for a connection, and repeats the request until the server replies.
         - Delete with `surely` in `release` and in `give_up`. In `give_up`, look for your mark in `retry(children)`, because `my.place` may be `LOST`. If `create` returns `LOST` and you find no znode with your mark, create one again with the same mark and mode.
       properties:
-        - progress: {processes: 3, breaks: {drop request: 1}}
         - progress:
             job: [{try: [acquire], else: [acquire]}, hold, release, wait]
             breaks: {drop request: 1}
+        - progress: {processes: 3, breaks: {disconnect: 1}}
+        - progress:
+            job: [{try: [acquire], else: [acquire]}, hold, release, wait]
+            breaks: {disconnect: 1}
     - name: An operator's write
       hints:
         - An operator writes to the holder's znode. The znode stays, but which watches fire?
@@ -73,7 +77,7 @@ mend:
         - operator-write: {processes: 3}
     - name: A fencing token
       hints:
-        - The client sends `my.fence` with each read and write. The account rejects a token lower than one it has seen, so each holder needs a higher one than the last.
+        - The client sends `my.fence` with each read and write. The account rejects a token lower than one it has seen, so each holder needs a higher one than the last, even after a leader election.
         - A constant or a client's own counter cannot order different clients. Which number in a znode's stat is higher for every znode that is created later?
         - 'Before `acquire` returns, add three lines: `znode = exists(my.place)`, then `if not znode: fail("its znode was deleted")`, then `my.fence = znode.czxid`. Here `my.place` is the name of your znode.'
       properties:
@@ -83,3 +87,6 @@ mend:
             tree: {/lock: {next: 999999998}}
             breaks: {expire: 1}
         - operator-write: {job: {writes: true}}
+        - progress:                     # the request for the token can be lost too
+            job: [{try: [acquire], else: [acquire]}, read, hold, write, release, wait]
+            breaks: {disconnect: 1}

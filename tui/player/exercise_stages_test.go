@@ -2,6 +2,7 @@ package player
 
 import (
 	"cmp"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -120,4 +121,23 @@ func TestOpenExerciseWithExternalEditor(t *testing.T) {
 	d := openLesson(t, "own-lock", Options{NoQuiz: true, Locks: t.TempDir(), Editor: "vi"})
 	d.run(d.m.Init())
 	d.expect("Write a fair lock", "Ctrl-F").press("ctrl+f").expect("create(name, mode)").press("esc").expect("E edit code")
+}
+
+// storedAnswer returns one of the grader's test answers.
+func storedAnswer(t *testing.T, name string) string {
+	t.Helper()
+	code, err := os.ReadFile("../../check/testdata/exercises/" + name + ".star")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(code)
+}
+
+func TestPassOfHardenStatesItsLimits(t *testing.T) {
+	d, _ := openEditable(t, "harden")
+	d.m.SetSize(80, 24)
+	d.run(d.m.openExercise())
+	d.answer(storedAnswer(t, "harden.right-czxid")).expectResult(exercise.Passed).expect("passes all 8 stages", "The search used one server")
+	d.press("e").answer(storedAnswer(t, "harden.right-find-without-sync")).expectResult(exercise.Passed)
+	d.expect("The search used one server", "Call sync()").press("b").expect("had not yet applied its write")
 }

@@ -72,6 +72,7 @@ func (e *End) pass(j *exercise.Verdict, v *check.Outcome) {
 	switch {
 	case j.Stages != nil:
 		j.Headline = gradeText.N("headline.stages", len(j.Stages))
+		j.Cause = exercise.Scope(e.Plan)
 	case e.isExercise():
 		j.Headline = gradeText.T("headline.exercise")
 	default:

@@ -9,12 +9,21 @@ import (
 // MaxPermuted is the largest number of children that [ChildOrders] arranges in every possible order.
 const MaxPermuted = 4
 
+// allOrders holds the permutations of each number of children, because the search asks for them at every listing.
+var allOrders = func() (orders [MaxPermuted + 1][][]int) {
+	for n := range orders {
+		orders[n] = permutations(n)
+	}
+	return orders
+}()
+
 // ChildOrders returns orders in which to list n children. An order gives the rank of each name in sorted order,
 // counting from 1, and the first order is the sorted one. For more than [MaxPermuted] children, the result has only the
 // rotations of that order and their reversals, which put each name first and last, and each pair both ways around.
+// The caller must not modify the result.
 func ChildOrders(n int) (orders [][]int) {
 	if n <= MaxPermuted {
-		return permutations(n)
+		return allOrders[n]
 	}
 	for first := range n {
 		forward, backward := make([]int, n), make([]int, n)

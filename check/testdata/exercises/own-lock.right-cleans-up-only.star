@@ -18,3 +18,5 @@ def give_up(my):
     for c in retry(children):
         if c.startswith(my.tag):
             surely(delete, c)
+
+# On an ensemble: lag.read

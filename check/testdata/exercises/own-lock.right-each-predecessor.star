@@ -17,3 +17,5 @@ def release(my):
 def give_up(my):
     if my.node:
         delete(my.node)
+
+# On an ensemble: lag.read

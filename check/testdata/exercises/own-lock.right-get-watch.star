@@ -26,3 +26,5 @@ def release(self):
 
 def give_up(self):
   release(self)
+
+# On an ensemble: lag.read

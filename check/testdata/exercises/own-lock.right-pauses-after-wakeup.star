@@ -28,3 +28,5 @@ def give_up(me):
     z = mine(me)
     if z != None:
         surely(delete, z)
+
+# On an ensemble: lag.read

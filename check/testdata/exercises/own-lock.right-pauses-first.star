@@ -20,3 +20,5 @@ def give_up(my):
     for name in retry(children):
         if name.startswith(my.mark):
             surely(delete, name)
+
+# On an ensemble: lag.read

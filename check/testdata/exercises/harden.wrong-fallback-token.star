@@ -1,0 +1,31 @@
+# If the reply to exists is lost, the client goes on with a token that is too low.
+# Stage: 8
+def acquire(my):
+    my.mark = "lock-" + unique() + "-"
+    my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
+    if my.place == LOST:
+        my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            break
+        gone = watch(queue[at - 1])
+        if gone:
+            wait(gone)
+    znode = attempt(exists, my.place)
+    my.fence = znode.czxid if znode else 0
+
+def find(mark):
+    retry(sync)
+    for name in retry(children):
+        if name.startswith(mark):
+            return name
+
+def release(my):
+    surely(delete, my.place)
+
+def give_up(my):
+    place = find(my.mark)
+    if place:
+        surely(delete, place)

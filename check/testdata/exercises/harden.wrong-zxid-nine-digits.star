@@ -1,0 +1,31 @@
+# Nine digits of a zxid survive two elections, but not the third.
+# Stage: 8
+# Explanation: The token fell after a leader election.
+def acquire(my):
+    my.mark = "lock-" + unique() + "-"
+    my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
+    if my.place == LOST:
+        my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(children(), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            break
+        gone = watch(queue[at - 1])
+        if gone:
+            wait(gone)
+    my.fence = exists(my.place).czxid % 1000000000
+
+def find(mark):
+    retry(sync)
+    for name in retry(children):
+        if name.startswith(mark):
+            return name
+
+def release(my):
+    surely(delete, my.place)
+
+def give_up(my):
+    place = find(my.mark)
+    if place:
+        surely(delete, place)
