@@ -12,7 +12,7 @@ import (
 
 // Each trial of an exercise has few clients and usually one kind of fault, so an answer can pass them all and still
 // break when faults coincide. The checks in this file and in exercise_long_queue.go are derived from the trials, and
-// follow them. They can only refute an answer: reaching a limit leaves its grade as it is.
+// follow them. Reaching a limit leaves an answer's grade as it is, but code that Lockstep cannot run makes it inconclusive.
 
 // pairStates limits the search of [searchPair]. The search is breadth-first, so it finds the shortest runs first.
 const pairStates = 5000
@@ -24,7 +24,7 @@ type faultMix struct {
 }
 
 // tryCombined completes the grade of an answer that has passed every trial. It returns the outcome of a run that breaks
-// the answer, or else out, which may then have a note.
+// the answer or cannot go on, or else out, which may then have a note.
 func (out *Outcome) tryCombined(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
 	o.findRescue = false
 	o.Runs = -1
@@ -32,7 +32,7 @@ func (out *Outcome) tryCombined(ctx context.Context, p *scenarios.Plan, o Option
 	o.MostStates = min(o.MostStates, pairStates)
 	for _, mix := range combinedMixes(p) {
 		broken, err := searchPair(ctx, p, o, mix)
-		if err == nil && broken != nil && isExcusedBlock(p, broken.Mistake) {
+		if err == nil && broken.hasMistake() && isExcusedBlock(p, broken.Mistake) {
 			out.excusedBlock = broken.Mistake
 			broken, err = searchPastExcusedBlocks(ctx, p, o, mix)
 		}
@@ -49,11 +49,19 @@ func (out *Outcome) refutedBy(p *scenarios.Plan, broken *Outcome) *Outcome {
 	if broken == nil {
 		return out
 	}
-	if out.Stages != nil {
-		broken.Stages = append(out.Stages[:blamedStage(p, broken.Mistake)], Fail)
+	if out.Stages == nil {
+		return broken
 	}
+	stage := len(out.Stages) - 1
+	if broken.hasMistake() {
+		stage = blamedStage(p, broken.Mistake)
+	}
+	broken.Stages = append(out.Stages[:stage], broken.grade())
 	return broken
 }
+
+// hasMistake reports whether a check has found a bug. out may be nil.
+func (out *Outcome) hasMistake() bool { return out != nil && out.Mistake != nil }
 
 // blamedStage returns the latest stage that introduces one of the faults of a run. Its hints suit the failure best.
 // A block that the continued exercise excuses belongs to the first stage after that exercise's own.
@@ -153,13 +161,13 @@ func (mix faultMix) splitLostConnection() []faultMix {
 	return []faultMix{mix.without(mixOfKinds(fault.Disconnect)), withoutMessages}
 }
 
-// searchPair searches the runs of two clients under a mix of faults, and returns the outcome if it finds a bug. The
-// shortest run may have a fault that only saves moves, such as a crash in place of a release. That would mislead, so
-// searchPair then tries to do without each one.
+// searchPair searches the runs of two clients under a mix of faults, and returns the outcome if it finds a bug or
+// reaches an unsupported feature. The shortest run may have a fault that only saves moves, such as a crash in place of a
+// release. That would mislead, so searchPair then tries to do without each one.
 func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
 	broken, err := searchPairOnce(ctx, p, o, mix)
-	if err != nil || broken == nil {
-		return nil, err
+	if err != nil || !broken.hasMistake() {
+		return broken, err
 	}
 	for f := range mix.Budget {
 		fewer := broken.Mistake.suffered
@@ -171,7 +179,7 @@ func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix)
 		if err != nil {
 			return nil, err
 		}
-		if simpler != nil && simpler.Mistake.What == broken.Mistake.What {
+		if simpler.hasMistake() && simpler.Mistake.What == broken.Mistake.What {
 			broken = simpler
 		}
 	}
@@ -192,8 +200,11 @@ func searchPairOnce(ctx context.Context, p *scenarios.Plan, o Options, mix fault
 	}
 	o.Budget = mix.Budget
 	out, err := runTrialWithPlainNames(ctx, scenarios.Trial{Property: scenarios.Progress, Plan: withNestedNames(p, first, patient)}, o)
-	if err != nil || out.Mistake == nil {
+	if err != nil {
 		return nil, err
+	}
+	if out.Mistake == nil && !out.unsupported {
+		return nil, nil
 	}
 	return out, nil
 }

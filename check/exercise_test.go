@@ -95,8 +95,8 @@ func TestExerciseStopsWhenCanceled(t *testing.T) {
 
 var stageComment = regexp.MustCompile(`(?m)^# Stage: (\d+)$`)
 
-// TestAnswers grades the files LESSON.right-NAME.star and LESSON.wrong-NAME.star. A comment "# Feedback: TEXT" in a
-// file gives text that the verdict must contain, and "# Explanation: TEXT" does the same for the board of the
+// TestAnswers grades the files LESSON.GRADE-NAME.star, where GRADE is right, wrong or inconclusive. A comment
+// "# Feedback: TEXT" in a file gives text that the verdict must contain, and "# Explanation: TEXT" does the same for the board of the
 // counterexample; see checkAnswerBoard. "# Stage: N" gives the stage that must fail. For "# Depends on the parent", see
 // checkParentNote, and for "# On an ensemble", checkEnsembleNote.
 func TestAnswers(t *testing.T) {
@@ -109,10 +109,10 @@ func TestAnswers(t *testing.T) {
 			t.Parallel()
 			lesson, rest, _ := strings.Cut(filepath.Base(file), ".")
 			grade, _, _ := strings.Cut(rest, "-")
-			want, ok := map[string]Status{"right": Pass, "wrong": Fail}[grade]
+			want, ok := map[string]Status{"right": Pass, "wrong": Fail, "inconclusive": Inconclusive}[grade]
 			code, err := os.ReadFile(file)
 			if err != nil || !ok {
-				t.Fatalf("want a readable file named LESSON.right-NAME.star or LESSON.wrong-NAME.star; %v", err)
+				t.Fatalf("want a readable file named LESSON.GRADE-NAME.star; %v", err)
 			}
 			_, feedback, _ := strings.Cut(string(code), "# Feedback: ")
 			feedback, _, _ = strings.Cut(feedback, "\n")

@@ -1,12 +1,10 @@
 package check
 
 import (
-	"errors"
 	"slices"
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -16,7 +14,6 @@ type goal struct {
 	unrelated   nameSet // znodes that no request may change
 	znode       string  // znode that a client must create in order to acquire the lock, or ""
 	mustAcquire bool    // a fault does not excuse an acquire that ends the job with an error
-	keepSession bool    // a client that is to acquire the lock again must not have closed its session
 	touches     uint8   // number of times that an operator may write to the holder's znode
 }
 
@@ -24,7 +21,7 @@ type goal struct {
 const operatorWrite scenarios.Property = "operator-write"
 
 func goalOf(t scenarios.Trial) goal {
-	g := goal{znode: t.Znode, mustAcquire: t.Property == scenarios.Recovery, keepSession: hasTrial(t.Plan, scenarios.Reuse)}
+	g := goal{znode: t.Znode, mustAcquire: t.Property == scenarios.Recovery}
 	if t.Property == operatorWrite {
 		g.touches = 2 // a waiter may tolerate only the first
 	}
@@ -39,11 +36,6 @@ func goalOf(t scenarios.Trial) goal {
 		}
 	}
 	return g
-}
-
-// forbids reports whether a halt at an unsupported feature violates the goal, rather than leaving the verdict open.
-func (g *goal) forbids(halt error) bool {
-	return g.keepSession && errors.Is(halt, lock.ErrAcquireAfterStop)
 }
 
 // mustShare reports whether client i is one of those that must be able to hold the lock at once.

@@ -243,7 +243,7 @@ func (m *model) applyInput(w *world, i int, in client.Input) {
 	}
 	w.holds[i] = c.Holds
 	if c.HaltErr != nil {
-		if reason := unsupportedReason(c.HaltErr); reason != "" && !w.goal.forbids(c.HaltErr) {
+		if reason := unsupportedReason(c.HaltErr); reason != "" {
 			m.unsupportedFeature = reason
 		}
 		w.report(violation{kind: RuntimeError, client: i})

@@ -8,6 +8,7 @@ type observations struct {
 	tolerance
 	randomOnly        bool             // the search does not cover the plan; see unsearchableReason
 	hitLimit          bool             // the search reached one of the caller's limits
+	unsupported       bool             // the search stopped at a feature that Lockstep does not simulate
 	unbounded         bool             // the search stopped at a value that keeps growing
 	excusedError      bool             // an error went unreported because a holder's lease had expired
 	sawTimeout        bool             // an acquire timed out
@@ -26,6 +27,7 @@ func (o *observations) merge(other observations) {
 	o.tolerance.add(other.tolerance)
 	o.randomOnly = o.randomOnly || other.randomOnly
 	o.hitLimit = o.hitLimit || other.hitLimit
+	o.unsupported = o.unsupported || other.unsupported
 	o.unbounded = o.unbounded || other.unbounded
 	o.excusedError = o.excusedError || other.excusedError
 	o.sawTimeout = o.sawTimeout || other.sawTimeout

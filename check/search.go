@@ -214,6 +214,7 @@ func (s *searcher) finishResult(limit string) {
 	r.Complete = limit == "" && r.Mistake == nil
 	r.observations.merge(observations{
 		tolerance:     tolerance{sawFaultError: s.rules.sawFaultError},
+		unsupported:   s.unsupportedFeature != "",
 		excusedError:  s.rules.excusedError,
 		sawTimeout:    s.rules.sawTimeout,
 		ignoredDelays: s.abstraction.IgnoreDelays && s.recipe.IgnoresDelays(),
