@@ -64,10 +64,14 @@ func Current(p *scenarios.Plan, grade *check.Outcome) int {
 }
 
 // Hints returns the hints of the current stage, or else those of the whole exercise, numbered and in Markdown.
+// If the answer fails on a lost reply in release or give_up, it returns hints on that function instead.
 func Hints(p *scenarios.Plan, grade *check.Outcome) (all []string) {
 	hints := p.Mend.Hints
 	if i := Current(p, grade); i < len(p.Mend.Stages) && p.Mend.Stages[i].Hints != nil {
 		hints = p.Mend.Stages[i].Hints
+	}
+	if forCleanup := cleanupHints(p, grade); forCleanup != nil {
+		hints = forCleanup
 	}
 	for i, hint := range hints {
 		all = append(all, helpText.T("hint", "n", i+1, "of", len(hints), "text", i18n.Text(hint)))
