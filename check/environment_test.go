@@ -2,6 +2,7 @@ package check
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -60,5 +61,24 @@ func TestFailedSecondRoundIsNotCalledATryLock(t *testing.T) {
 	}
 	if hint := Hint(out.Plan, out.Mistake.Run.Trace); hint != "" {
 		t.Errorf("got the hint %q for a run with one client", hint)
+	}
+}
+
+func TestPassListsTheCallsAtWhichKazooRaises(t *testing.T) {
+	polling := environmentRecipe(t, "get-missing")
+	const read = "data, stat = get(my.head, stat = True)"
+	for _, test := range []struct{ name, code, want string }{
+		{"get", polling, `missing for get at \S+:6\. .* kazoo raises NoNodeError`},
+		{"watch_data", strings.Replace(polling, read, "data, stat, _ = watch_data(my.head)", 1), `missing for get at \S+:6\.`},
+		{"set", strings.Replace(polling, "pause(2000)", `pause(2000 if set("/nothing", "") else 1000)`, 1), `and set at \S+:9\.`},
+		{"delete", polling + "    delete(my.head)\n", `and delete at \S+:13\.`},
+		{"exists", editedRecipe(t, "queue", "", ""), ""}, // kazoo's exists returns None too
+	} {
+		out := checkText(t, test.code, Workload{}, Options{Runs: -1})
+		got := strings.Join(NewReport(out, 0).Assumptions, "\n")
+		mentionsKazoo := strings.Contains(got, "kazoo")
+		if !out.Holds() || mentionsKazoo != (test.want != "") || !regexp.MustCompile(test.want).MatchString(got) {
+			t.Errorf("%s: got %s\n%s\nwant a pass that assumes %q", test.name, out.Verdict(out.Plan), got, test.want)
+		}
 	}
 }

@@ -40,6 +40,7 @@ type model struct {
 	unorderedListings map[trace.Spot]bool // see lock.Recipe.UnorderedListings
 
 	// The remaining fields record what the search has encountered.
+	missingZnodes      missingZnodeCalls
 	unmodelledReasons  []string
 	retryingWaits      map[trace.Spot]bool      // waits after whose timeout a lone client has acquired the lock
 	sampledOrders      bool                     // a listing had too many children to try every order
@@ -285,6 +286,7 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 		m.noteOperation(e.Unmodelled, call.At)
 	}
 	m.noteWait(w, i, call.At)
+	m.noteMissingZnode(call, e.Reply)
 	if e.ReadsClock && m.clockRead == nil {
 		m.clockRead = new(call.At)
 	}

@@ -213,7 +213,7 @@ func (s *searcher) finishResult(limit string) {
 	r := s.result
 	r.Complete = limit == "" && r.Mistake == nil
 	r.observations.merge(observations{
-		tolerance:     tolerance{sawFaultError: s.rules.sawFaultError},
+		tolerance:     tolerance{sawFaultError: s.rules.sawFaultError, missingZnodes: s.missingZnodes},
 		unsupported:   s.unsupportedFeature != "",
 		excusedError:  s.rules.excusedError,
 		sawTimeout:    s.rules.sawTimeout,

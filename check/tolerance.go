@@ -14,12 +14,15 @@ type tolerance struct {
 	sawFaultError bool          // a job failed with an error that a fault explains
 	slowLivelock  bool          // clients can retry forever, but only on a slow network; see searcher.canSleepOnTime
 	slowHandover  time.Duration // see Outcome.measureHandover
+
+	missingZnodes missingZnodeCalls // calls that returned None or False for a missing znode
 }
 
 func (t *tolerance) add(other tolerance) {
 	t.sawFaultError = t.sawFaultError || other.sawFaultError
 	t.slowLivelock = t.slowLivelock || other.slowLivelock
 	t.slowHandover = max(t.slowHandover, other.slowHandover)
+	t.missingZnodes = t.missingZnodes.with(other.missingZnodes...)
 }
 
 // warnings describes the tolerated behavior that is probably a bug.

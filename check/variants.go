@@ -146,6 +146,7 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(out.untriedModes != nil, envMsg.T("assume.modes", "modes", quoteModes(out.untriedModes)))
 	add(ContendingClients(p) > 2, envMsg.T("assume.permits"))
 	add(out.sawFaultError, envMsg.T("assume.fault-errors"))
+	add(out.missingZnodes != nil, out.missingZnodes.assumption(p.Recipe))
 	add(out.slowLivelock, envMsg.T("assume.slow-livelock", "pause", longSleep))
 	return all
 }
