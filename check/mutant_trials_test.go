@@ -46,6 +46,10 @@ func (tr mutantTrial) withFault(f Fault) mutantTrial {
 func mutantTrials(p *scenarios.Plan) (all []mutantTrial) {
 	few := max(2, ContendingClients(p))
 	for _, c := range Survey(p) {
+		if c.faults[Deletion]+c.faults[Takeover]+c.faults[clockJump] > 0 { // with writes, a token would hide an overlap
+			c.Workload.Writes = false
+			c.Flags = strings.TrimSuffix(c.Flags, " --writes")
+		}
 		all = append(all, mutantTrial{Case: c, clients: few})
 		if c.Name == "no-faults" || c.Name == "timeout" || c.faults[Crash]+c.faults[Expiry]+c.faults[partition] > 0 {
 			all = append(all, mutantTrial{Case: c, clients: few + 1})

@@ -30,13 +30,14 @@ func (c *Case) Options(o Options) Options {
 // Survey returns a case without faults, a case for each fault that applies to the plan's service, and cases for the
 // workloads that expose other bugs. It includes a partition only if the recipe defines a "holds" function, and a clock
 // jump only if the recipe reads the wall clock or can be checked only by random runs. It includes a second round
-// only if no job specifies its rounds.
+// only if no job specifies its rounds. If the recipe stores a fencing token, holders write to the account in every case
+// whose fault can take the lock from them.
 func Survey(p *scenarios.Plan) []Case {
 	cases := []Case{{Name: "no-faults", Flags: "--crash 0"}}
 	for f := range numAllFaults {
 		c := Case{Name: f.String(), Flags: fmt.Sprintf("--%v 1", f)}
 		c.faults[f] = 1
-		testsToken := f == Expiry && p.Recipe.Mentions(".fence") // only writes show whether the token makes an expiry harmless
+		testsToken := f.canTakeLock() && p.Recipe.Mentions(".fence") // only writes show whether the token makes that harmless
 		if f == partition || testsToken {
 			c.Flags += " --writes"
 			c.Workload.Writes = true
@@ -54,6 +55,11 @@ func Survey(p *scenarios.Plan) []Case {
 		return cases
 	}
 	return append(cases, Case{Name: "second-round", Flags: "--crash 0 --rounds 2", Workload: Workload{Rounds: 2}})
+}
+
+// canTakeLock reports whether the fault can take the lock from a holder that goes on running.
+func (f Fault) canTakeLock() bool {
+	return slices.Contains([]Fault{Expiry, Deletion, Takeover, partition, clockJump}, f)
 }
 
 func (f Fault) isWorthSurveying(p *scenarios.Plan) bool {

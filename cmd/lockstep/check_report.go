@@ -148,6 +148,7 @@ func printCounterexample(w io.Writer, f *check.Finding) {
 type surveyRow struct {
 	Case    string `json:"case"`
 	Command string `json:"command,omitempty"` // command line that opens the counterexample, if any
+	Writes  bool   `json:"writes,omitempty"`  // the holders read and update the account
 	check.Report
 }
 
@@ -161,6 +162,7 @@ func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name stri
 	var outcomes []*check.Outcome
 	var rows []surveyRow
 	var commands []string
+	var addedWrites []string // the cases that write to the account although neither the flags nor the scenario ask for it
 	for _, sc := range check.Survey(p) {
 		load := sc.Workload
 		if exceeds(load, c.workload) {
@@ -172,7 +174,10 @@ func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name stri
 		if err != nil {
 			return err
 		}
-		row := surveyRow{Case: sc.Name, Report: check.NewReport(out, c.retries)}
+		row := surveyRow{Case: sc.Name, Writes: out.Plan.UsesAccount(), Report: check.NewReport(out, c.retries)}
+		if sc.Workload.Writes && !c.workload.Writes && !p.UsesAccount() {
+			addedWrites = append(addedWrites, sc.Name)
+		}
 		if out.Found() != nil {
 			row.Command = fmt.Sprintf("%s check %s %s%s --tui", invocation(), shellQuote(name), sharedFlags(cmd), sc.Flags)
 			commands = append(commands, "  "+row.Command)
@@ -184,6 +189,10 @@ func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name stri
 		outcomes, rows = append(outcomes, out), append(rows, row)
 	}
 	fmt.Fprintln(w)
+	if addedWrites != nil {
+		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.List(addedWrites)))
+		fmt.Fprintln(w)
+	}
 	printDetails(w, check.SurveyDetails(p, outcomes))
 	if commands != nil {
 		fmt.Fprintf(w, "\n%s\n%s\n", checkText.T("survey.open"), strings.Join(commands, "\n"))
