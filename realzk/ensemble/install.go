@@ -17,7 +17,7 @@ type Install struct {
 }
 
 const installHint = "On Debian or Ubuntu, run: apt install default-jre-headless libzookeeper-java. With Homebrew, run: brew install zookeeper. " +
-	"Otherwise, install Java, unpack a release from zookeeper.apache.org and set ZOOKEEPER_HOME to its directory"
+	"Otherwise, install Java, unpack a -bin archive from zookeeper.apache.org and set ZOOKEEPER_HOME to its directory"
 
 // Find locates ZooKeeper (ZOOKEEPER_HOME, or a Homebrew or Debian package) and Java (JAVA_HOME,
 // Homebrew's OpenJDK, or PATH). The error explains what to install.
@@ -47,7 +47,7 @@ func findJava() (string, error) {
 	// Try Homebrew's OpenJDK before PATH. Homebrew does not add it to PATH, and the java that macOS provides there is
 	// only a stub.
 	for _, home := range zkhome.Candidates() {
-		if java, err := exec.LookPath(filepath.Join(home, "..", "openjdk", "bin", "java")); err == nil {
+		if java, err := exec.LookPath(zkhome.HomebrewJava(home)); err == nil {
 			return java, nil
 		}
 	}
@@ -65,9 +65,21 @@ func findJars() ([]string, error) {
 		}
 	}
 	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
-		return nil, fmt.Errorf("ZOOKEEPER_HOME is %s, but it contains no lib/zookeeper-*.jar. Set it to an installation of ZooKeeper 3.5 or later", home)
+		return nil, fmt.Errorf("ZOOKEEPER_HOME is %s, but it contains no lib/zookeeper-*.jar. %s", home, homeAdvice(home))
 	}
 	return nil, fmt.Errorf("ZooKeeper was not found. %s", installHint)
+}
+
+// homeAdvice says how to correct a value of ZOOKEEPER_HOME that is not an installation.
+func homeAdvice(home string) string {
+	const takeBinary = "Download apache-zookeeper-VERSION-bin.tar.gz, with -bin in its name, unpack it and set ZOOKEEPER_HOME to that directory"
+	if zkhome.IsSource(home) {
+		return "It holds ZooKeeper's source code. " + takeBinary
+	}
+	if release := zkhome.NearbyRelease(home); release != "" {
+		return "Set it to " + release
+	}
+	return "It must be an installation of ZooKeeper 3.5 or later. " + takeBinary
 }
 
 // classpathIn returns the classpath of the ZooKeeper installation in home, which may be an unpacked release, a Homebrew

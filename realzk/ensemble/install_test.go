@@ -66,6 +66,9 @@ func TestFindResolvesRelativeHomes(t *testing.T) {
 
 func TestFindReportsMissingComponent(t *testing.T) {
 	java, empty := touch(t, "bin/java"), t.TempDir()
+	source := touch(t, "pom.xml", "zookeeper-server/pom.xml", "bin/zkServer.sh")
+	downloads := touch(t, "zk/lib/zookeeper-3.9.3.jar", "zk/bin/zkServer.sh")
+	release := filepath.Join(downloads, "zk")
 	for _, c := range []struct {
 		name                          string
 		javaHome, path, zookeeperHome string
@@ -73,7 +76,11 @@ func TestFindReportsMissingComponent(t *testing.T) {
 	}{
 		{"no Java", "", empty, empty, []string{"java was not found in PATH", "default-jre-headless"}},
 		{"wrong JAVA_HOME", empty, empty, "", []string{"JAVA_HOME is " + empty, "bin/java cannot be run"}},
-		{"wrong ZOOKEEPER_HOME", java, empty, empty, []string{"ZOOKEEPER_HOME is " + empty, "no lib/zookeeper-*.jar"}},
+		{"wrong ZOOKEEPER_HOME", java, empty, empty, []string{"ZOOKEEPER_HOME is " + empty, "no lib/zookeeper-*.jar", "-bin.tar.gz"}},
+		{"source archive", java, empty, source, []string{"source code", "-bin.tar.gz"}},
+		{"parent of a release", java, empty, downloads, []string{"Set it to " + release}},
+		{"bin directory", java, empty, filepath.Join(release, "bin"), []string{"Set it to " + release}},
+		{"start script", java, empty, filepath.Join(release, "bin/zkServer.sh"), []string{"Set it to " + release}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Setenv("JAVA_HOME", c.javaHome)
@@ -91,11 +98,14 @@ func TestFindReportsMissingComponent(t *testing.T) {
 
 func TestFindInPackageLayouts(t *testing.T) {
 	const brewJar, debianJar = "opt/zookeeper/libexec/lib/zookeeper-3.9.2.jar", "share/java/zookeeper.jar"
-	root := touch(t, brewJar, debianJar, "opt/openjdk/bin/java", "bin/java")
+	const kegJar = "Cellar/zookeeper/3.9.2/libexec/lib/zookeeper-3.9.2.jar"
+	root := touch(t, brewJar, kegJar, debianJar, "opt/openjdk/bin/java", "bin/java")
 	for _, c := range []struct{ variable, dir, jar, java string }{
 		{"HOMEBREW_PREFIX", "", brewJar, "opt/openjdk/bin/java"},
 		{"ZOOKEEPER_HOME", "opt/zookeeper", brewJar, "opt/openjdk/bin/java"},
-		{"ZOOKEEPER_HOME", "opt/zookeeper/libexec", brewJar, "bin/java"},
+		{"ZOOKEEPER_HOME", "opt/zookeeper/libexec", brewJar, "opt/openjdk/bin/java"},
+		{"ZOOKEEPER_HOME", "Cellar/zookeeper/3.9.2", kegJar, "opt/openjdk/bin/java"},
+		{"ZOOKEEPER_HOME", "Cellar/zookeeper/3.9.2/libexec", kegJar, "opt/openjdk/bin/java"},
 		{"ZOOKEEPER_HOME", "share/zookeeper", debianJar, "bin/java"},
 	} {
 		t.Setenv("JAVA_HOME", "")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -28,15 +29,6 @@ type server struct {
 	proc   *supervise.Process // most recent process
 	killed bool               // the kill method has been called since proc started
 	paused bool               // proc is suspended
-}
-
-// javaFlags favour startup time over throughput, with a small heap and only the first compiler tier. Disabling
-// UsePerfData keeps a killed JVM from leaving files in /tmp. Disabling forceSync keeps writes from waiting for a busy
-// disk; the writes of a killed process survive in the page cache.
-var javaFlags = []string{
-	"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m", "-XX:-UsePerfData", "-Dzookeeper.forceSync=no",
-	"-Dorg.slf4j.simpleLogger.showDateTime=true",
-	"-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
 }
 
 const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
@@ -66,8 +58,7 @@ func newServer(install Install, g *supervise.Guard, cfg Config, id int, all []po
 
 // start starts the server's process without waiting until it is ready. No earlier process may be alive.
 func (s *server) start() error {
-	args := append([]string(nil), javaFlags...)
-	args = append(args, s.flags...)
+	args := slices.Concat(javaFlags, memoryFlags(), s.flags)
 	args = append(args, "-cp", strings.Join(s.install.Classpath, string(os.PathListSeparator)), mainClass, s.configFile())
 	proc, err := s.guard.Start(s.dir, s.install.Java, args...)
 	if err != nil {

@@ -40,3 +40,37 @@ func Release(home string) string {
 	}
 	return ""
 }
+
+// NearbyRelease returns a release that contains path or is directly inside it, or "" if there is none.
+func NearbyRelease(path string) string {
+	nearby := []string{filepath.Join(path, ".."), filepath.Join(path, "..", "..")} // as for bin and bin/zkServer.sh
+	entries, _ := os.ReadDir(path)                                                 // path may not be a directory
+	for _, entry := range entries {
+		nearby = append(nearby, filepath.Join(path, entry.Name()))
+	}
+	for _, dir := range nearby {
+		if Release(dir) != "" {
+			return dir
+		}
+	}
+	return ""
+}
+
+// IsSource reports whether dir is the unpacked source archive of ZooKeeper, or a clone of its repository.
+func IsSource(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "zookeeper-server", "pom.xml"))
+	return err == nil
+}
+
+// HomebrewJava returns the path of the java that Homebrew's ZooKeeper depends on, assuming that home is that package.
+// It may be PREFIX/opt/zookeeper, PREFIX/Cellar/zookeeper/VERSION, or the libexec directory of either.
+func HomebrewJava(home string) string {
+	if filepath.Base(home) == "libexec" {
+		home = filepath.Dir(home)
+	}
+	opt := filepath.Dir(home)
+	if cellar := filepath.Dir(opt); filepath.Base(cellar) == "Cellar" {
+		opt = filepath.Join(filepath.Dir(cellar), "opt")
+	}
+	return filepath.Join(opt, "openjdk", "bin", "java")
+}

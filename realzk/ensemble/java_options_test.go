@@ -1,0 +1,25 @@
+package ensemble_test
+
+import (
+	"testing"
+
+	"lockstep/realzk/ensemble"
+	"lockstep/realzk/ensemble/ensembletest"
+)
+
+// Java refuses to start if any of these options is combined with the servers' default flags.
+func TestStartWithUsersJavaOptions(t *testing.T) {
+	for variable, options := range map[string]string{
+		"JAVA_TOOL_OPTIONS": "-XX:+UseG1GC",
+		"JDK_JAVA_OPTIONS":  `-Dfile.encoding=UTF-8 "-Xms160m"`,
+		"_JAVA_OPTIONS":     "-XX:+UseParallelGC",
+	} {
+		t.Run(variable, func(t *testing.T) {
+			t.Setenv(variable, options)
+			e := ensembletest.Start(t, ensemble.Config{})
+			if err := e.AwaitReady(t.Context()); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}
