@@ -207,7 +207,7 @@ func (g *grade) attach(f *check.Finding) *board.Run {
 var plainRecipeName = regexp.MustCompile(`^[\pL\pN_][\pL\pN_.-]*\.star$`)
 
 // loadAnswer returns the exercise's plan with the code in the file as its lock.
-func loadAnswer(exercise *scenarios.Plan, file string) (*scenarios.Plan, error) {
+func loadAnswer(task *scenarios.Plan, file string) (*scenarios.Plan, error) {
 	f, err := scenarios.OpenFile(file)
 	if err != nil {
 		return nil, err
@@ -223,14 +223,14 @@ func loadAnswer(exercise *scenarios.Plan, file string) (*scenarios.Plan, error) 
 	if _, err := lock.Library(name); err == nil || !plainRecipeName.MatchString(name) {
 		name = "answer.star"
 	}
-	p, err := exercise.WithScript(name, textfile.Decode(string(code)))
+	p, err := task.WithScript(name, textfile.Decode(string(code)))
 	if err != nil {
-		return nil, err
+		return nil, exercise.PointToHelpers(err, task, nil)
 	}
 	if p.Lock != name { // a parameter that selects the lock can override the edit
 		return nil, fmt.Errorf("the scenario does not use %s as its lock", file)
 	}
-	p.Mend = exercise.Mend // the answer may have the same file name as the solution
+	p.Mend = task.Mend // the answer may have the same file name as the solution
 	return p, nil
 }
 
