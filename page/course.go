@@ -49,8 +49,10 @@ type stop struct {
 	URL string `json:"url"`
 	Key string `json:"key"` // the name under which the browser records that the stop is finished
 
-	Rewind string `json:"rewind,omitempty"` // see course.Rewind; "" if that is the stop itself
-	Repair bool   `json:"repair,omitempty"`
+	// The other fields serve the counterpart of course.Missed in js/route.js.
+	Repair  bool `json:"repair,omitempty"`
+	Moved   bool `json:"moved,omitempty"`
+	Chapter int  `json:"chapter,omitempty"` // 0 for a screen
 }
 
 // StorageKey returns the name under which the browser records that the item is finished.
@@ -132,11 +134,7 @@ func newSiteCourse(suffix string) *siteCourse {
 		addScreen("chapter-" + strconv.Itoa(c.Number))
 		for i, it := range c.Items {
 			it.Number, it.Of = i+1, len(c.Items)
-			next := stop{ID: it.ID(), URL: it.URL, Key: it.StorageKey(), Repair: it.Repair}
-			if c.Reordered {
-				next.Rewind = c.Items[0].ID()
-			}
-			s.Stops = append(s.Stops, next)
+			s.Stops = append(s.Stops, stop{ID: it.ID(), URL: it.URL, Key: it.StorageKey(), Repair: it.Repair, Moved: it.Moved, Chapter: c.Number})
 		}
 		addScreen("learned-" + strconv.Itoa(c.Number))
 		s.Chapters = append(s.Chapters, c)

@@ -1,7 +1,6 @@
 package page_test
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -83,9 +82,8 @@ func TestReleasedBrowserStorage(t *testing.T) {
 			} else if position == "watch.herd" || course.Successors[position] != "" { // the released course began with watch.herd
 				address = first
 			}
-			address = cmp.Or(b.rewoundAddress(position), address)
 			b.setStorage(map[string]string{"lockstep.course": position})
-			expect(b, continueExpr, address)
+			expect(b, continueExpr, b.currentAddress(position, address))
 		}
 
 		b.setStorage(p.Storage)
@@ -109,9 +107,8 @@ func TestReleasedBrowserStorageWithSteps(t *testing.T) {
 		if successor := course.Successor(position); successor != nil {
 			address = b.addressOf(successor)
 		}
-		address = cmp.Or(b.rewoundAddress(position), address)
 		b.setStorage(map[string]string{"lockstep.position": position})
-		expect(b, continueExpr, address)
+		expect(b, continueExpr, b.currentAddress(position, address))
 	}
 
 	b.setStorage(midway.Storage)
@@ -145,19 +142,21 @@ func TestReleasedStorageFromDisk(t *testing.T) {
 	p := readProfile(t, "18805453", "disk")
 	b.navigate(site)
 	b.setStorage(p.Storage)
-	expect(b, continueExpr, b.rewoundAddress("watch.leader-failover"))
-	b.openItem(site, course.Find("watch.leader-failover"))
+	expect(b, continueExpr, b.addressOf(course.Find("watch.leader-failover")))
+	const announced = `[...document.querySelectorAll("[data-missed]")].filter(a => a.checkVisibility()).map(a => a.dataset.missed).join(" ")`
+	expect(b, announced, "watch.last-check watch.given-up fix.given-up")
+	b.follow("#start", "Continue")
 	b.await(fmt.Sprintf("place === %d", p.Step))
 	b.navigate(site + "index.html")
 	b.expectWork(site, p)
 }
 
-// rewoundAddress returns the address at which a position in a reordered chapter resumes, or "" for any other position.
-func (b *browser) rewoundAddress(position string) string {
-	if start := course.Rewind(position); start != position {
-		return b.addressOf(course.Find(start))
+// currentAddress returns a released address, unless the course now sets parameters of its item, which gives it its own page.
+func (b *browser) currentAddress(position, released string) string {
+	if item := course.Find(position); item != nil && item.Set != nil {
+		return b.addressOf(item)
 	}
-	return ""
+	return released
 }
 
 // addressOf returns the address of an item, from the open index.

@@ -112,14 +112,6 @@ func resume(t *testing.T, opts Options, id string) *driver {
 	t.Helper()
 	d := startCourse(t, opts)
 	d.proceed()
-	if it := course.Find(id); it.Chapter.Reordered { // it resumes at its first unfinished item
-		for range it.Chapter.Items {
-			d.press("up")
-		}
-		for range slices.Index(it.Chapter.Items, it) {
-			d.press("down")
-		}
-	}
 	d.proceed()
 	if d.item == nil || d.item.ID() != id {
 		t.Fatalf("the course does not continue with %s:\n%s", id, uitest.Plain(d.View()))
@@ -172,6 +164,17 @@ func TestOnlyFormerGraduateIsToldOfNewItems(t *testing.T) {
 			t.Errorf("%s: the notice remains after an item has been opened", file)
 		}
 	}
+}
+
+func TestStoredPositionWinsOverMovedItems(t *testing.T) {
+	stored, err := os.ReadFile("../internal/repotest/compat/testdata/18805453/terminal/midway.json")
+	opts := freshHome(t)
+	if err := errors.Join(err, os.WriteFile(opts.Progress, stored, 0o644)); err != nil {
+		t.Fatal(err)
+	}
+	missed := []*course.Item{course.Find("watch.last-check"), course.Find("watch.given-up"), course.Find("fix.given-up")}
+	startCourse(t, opts).expectText(course.MissedNotice(missed))
+	resume(t, opts, "watch.leader-failover").expectText("step 2/")
 }
 
 // Each item is introduced and defines its terms, and Enter leads from each to the next. The exercises, which are slow to

@@ -50,8 +50,6 @@ type Chapter struct {
 	Minutes int
 	Picture string // the lesson whose first question illustrates the chapter in the terminal
 	Items   []*Item
-
-	Reordered bool // its items had another order in a release, so a position in it says nothing about the earlier ones
 }
 
 // Title returns the chapter's title. Like all text in this package, it is in the display language.
@@ -83,6 +81,9 @@ type Item struct {
 
 	// Repair is set for a lesson that shows the messages of the repair that the next item asks for. It hides its code.
 	Repair bool
+
+	// Moved is set for an item that came later in its chapter in a release, so a stored position can be past it.
+	Moved bool
 }
 
 // A Feature is a part of the screen that the course hides until an item introduces it. Its keys always work.

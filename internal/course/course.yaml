@@ -45,10 +45,9 @@
 - name: failures
   minutes: 25
   picture: given-up
-  reordered: true
   items:
-    - {kind: watch, name: given-up}
-    - {kind: fix, name: given-up}
+    - {kind: watch, name: given-up, moved: true}
+    - {kind: fix, name: given-up, moved: true}
     - {kind: watch, name: leader-failover, set: {n: "3"}, terms: [leader, quorum]}
     - {kind: watch, name: redis-failover, terms: [key, live, replica, sentinel]}
     - {kind: break, name: orphan}

@@ -41,23 +41,33 @@ func FinishedFormer(position string, finished func(*Item) bool) bool {
 // AdditionsNotice tells a learner who had finished the former course why there is more to do.
 func AdditionsNotice() string { return i18n.Display.T("course.added") }
 
-// Rewind returns the position from which to look for unfinished items: in a reordered chapter, that of its first item.
-func Rewind(position string) string {
-	if it := cmp.Or(Find(position), Successor(position)); it != nil && it.Chapter.Reordered {
-		return it.Chapter.Items[0].ID()
+// Missed returns the items before a position that the learner has never met, because the course changed after they had
+// passed there. These are repairs whose exercise they have solved, and items that have moved within their current chapter.
+func Missed(position string, finished, hasMet func(*Item) bool) (missed []*Item) {
+	at := cmp.Or(Find(position), Successor(position))
+	if at == nil && position != End {
+		return nil
 	}
-	return position
-}
-
-// MissedRepairs returns the repairs that a learner at the end of the course has never met, although they have solved the
-// exercise that follows. Those were added after the learner had passed them.
-func MissedRepairs(position string, finished, hasMet func(*Item) bool) (missed []*Item) {
 	for _, it := range Items() {
-		if position == End && it.Repair && !hasMet(it) && finished(it.Next()) {
+		if it == at {
+			break
+		}
+		wasAdded := it.Repair && finished(it.Next())
+		wasMoved := it.Moved && at != nil && at.Chapter == it.Chapter
+		if !hasMet(it) && (wasAdded || wasMoved) {
 			missed = append(missed, it)
 		}
 	}
 	return missed
+}
+
+// MissedNotice names the result of [Missed] to a learner who has not finished the course.
+func MissedNotice(missed []*Item) string {
+	var names []string
+	for _, it := range missed {
+		names = append(names, msg.T("missed.item", "title", it.Title(), "chapter", it.Chapter.Number))
+	}
+	return msg.T("missed", "items", i18n.List(names))
 }
 
 // RepairsNotice tells a learner who had finished the course without the repairs what is new.

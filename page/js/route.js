@@ -4,7 +4,7 @@ import { isCompleted, releasedPosition, savedPlace, savedPosition } from "./prog
 
 /**
  * page.stop in Go: an item, or a screen between items, which is finished once it has been seen.
- * @typedef {{id: string, url: string, key: string, rewind?: string, repair?: boolean}} Stop
+ * @typedef {{id: string, url: string, key: string, repair?: boolean, moved?: boolean, chapter?: number}} Stop
  */
 
 /**
@@ -31,23 +31,35 @@ const finishedFormer = () => releasedPosition() === "end" || isCompleted("solved
 /** Reports whether the learner had finished the released course, and has not yet begun what was added since. */
 export const hasNewItems = () => releasedPosition() !== null && !savedPosition() && finishedFormer() && isItem(resume());
 
-/** Reports whether the learner had finished the course before it had its repairs, as course.MissedRepairs does in Go. */
-export const missedRepairs = () => savedPosition() === "end" &&
-  route.stops.some((stop, i) => stop.repair && isOpen(stop) && savedPlace(stop.id) === null && !isOpen(route.stops[i + 1]));
-
 /** Converts the position in the released course, as course.Upgrade does in Go. It returns null for the start. */
 function upgrade() {
   const id = releasedPosition() ?? "";
   return id === "watch.herd" || isCompleted("solved:own-lock") ? null : id;
 }
 
+/** Returns the index of the stop at the learner's stored position, or -1 if there is none. */
+function position() {
+  const id = savedPosition() ?? upgrade() ?? "";
+  return indexOf(route.successors[id] ?? id);
+}
+
+/** Returns the IDs of the items that were added or moved before the learner's position, as course.Missed does in Go. */
+export function missed() {
+  const { stops } = route;
+  const at = Math.max(position(), 0);
+  const passed = stops.slice(0, at).filter((stop, i) => {
+    const wasAdded = stop.repair && !isOpen(stops[i + 1]);
+    const wasMoved = stop.moved && stop.chapter === stops[at].chapter;
+    const hasMet = !isOpen(stop) || savedPlace(stop.id) !== null;
+    return !hasMet && (wasAdded || wasMoved);
+  });
+  return passed.map(stop => stop.id);
+}
+
 /** Returns the first open stop at or after the learner's position, or else the first open item, or else the ending. */
 export function resume() {
   const { stops, start } = route;
-  const id = savedPosition() ?? upgrade() ?? "";
-  const saved = indexOf(route.successors[id] ?? id);
-  const position = stops[saved]?.rewind ? indexOf(stops[saved].rewind) : saved;
-  const from = position < 0 ? indexOf(start.id) : position;
+  const from = position() < 0 ? indexOf(start.id) : position();
   return stops.slice(from).find(isOpen) ?? stops.filter(isItem).find(isOpen) ?? stops[stops.length - 1];
 }
 

@@ -4,7 +4,7 @@ import { byId, html } from "./dom.js";
 import { chooseCommands, offerOwnLock } from "./ending.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
-import { filesFrom, following, hasNewItems, missedRepairs, resume } from "./route.js";
+import { filesFrom, following, hasNewItems, missed, resume } from "./route.js";
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
 const select = (selector, parent = document) => [...parent.querySelectorAll(selector)].filter(e => e instanceof HTMLElement);
@@ -38,6 +38,16 @@ function showSkipped(screen, covered) {
   }
 }
 
+/** Tells a learner whose progress is from an earlier version of the course what they have not seen. */
+function showCourseChanges() {
+  const ids = hasNewItems() ? [] : missed();
+  const isAtEnd = savedPosition() === "end";
+  byId("added").hidden = !hasNewItems();
+  byId("repairs").hidden = ids.length === 0 || !isAtEnd;
+  byId("missed").hidden = ids.length === 0 || isAtEnd;
+  for (const link of select("[data-missed]")) link.hidden = !ids.includes(link.dataset.missed ?? "");
+}
+
 function showProgress() {
   const next = resume();
   prefetch(filesFrom(select(".screen.open")[0]?.dataset.stop ?? next.id));
@@ -45,8 +55,7 @@ function showProgress() {
   start.setAttribute("href", fromIndex(next));
   const [label] = select("[data-started]", start);
   if (savedPosition() || releasedPosition() || items.some(isFinished)) label.textContent = label.dataset.started ?? "";
-  byId("added").hidden = !hasNewItems();
-  byId("repairs").hidden = !missedRepairs();
+  showCourseChanges();
   for (const item of items) select(".completed", item)[0].hidden = !isFinished(item);
   for (const link of select("#map a")) {
     const chapter = byId(addressOf(link).slice(1));

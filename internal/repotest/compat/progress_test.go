@@ -91,7 +91,6 @@ func TestReleasedCoursePositions(t *testing.T) {
 	first := course.Items()[0]
 	finished := string(must(os.ReadFile("testdata/6f4357a9/terminal/finished.json"))(t))
 	expect := func(stored string, want *course.Item) {
-		want = course.Find(course.Rewind(want.ID())) // no item of its chapter is finished
 		file := filepath.Join(t.TempDir(), "progress.json")
 		writeFile(t, file, []byte(stored))
 		if screen := courseScreen(t, file, 0); !strings.Contains(screen, ": "+want.Title()) {
@@ -158,7 +157,7 @@ func TestReleasedCourseProgress(t *testing.T) {
 			next := firstItemNotIn(items)
 			if c.position != "" {
 				unfinished = append([]string{c.skipped}, items[slices.Index(items, c.position):]...)
-				next = findItem(t, course.Rewind(c.position))
+				next = findItem(t, c.position)
 			}
 			file := copyProgress(t, c.release+"/terminal/"+c.name+".json")
 			checkStates(t, file)

@@ -86,19 +86,23 @@ func (m *Model) Finished(it *course.Item) bool {
 	return m.progress.Of(it.Key()) >= progress.Done && m.progress.Of(it.ID()) != progress.Opened
 }
 
+// resume returns the item with which the user continues. The stored position wins over items that they have missed, unless
+// it is the end of the course.
 func (m *Model) resume() *course.Item {
 	if m.progress.Step() == 0 {
-		return course.Resume(course.Rewind(course.Upgrade(m.progress.Position(), m.Finished)), m.Finished)
+		return course.Resume(course.Upgrade(m.progress.Position(), m.Finished), m.Finished)
 	}
-	if missed := m.missedRepairs(); missed != nil {
+	if missed := m.missed(); missed != nil && m.isAtEnd() {
 		return missed[0]
 	}
-	return course.Resume(course.Rewind(m.progress.Position()), m.Finished)
+	return course.Resume(m.progress.Position(), m.Finished)
 }
 
-func (m *Model) missedRepairs() []*course.Item {
+func (m *Model) isAtEnd() bool { return m.progress.Position() == course.End }
+
+func (m *Model) missed() []*course.Item {
 	hasMet := func(it *course.Item) bool { return m.progress.Of(it.Key()) != progress.New }
-	return course.MissedRepairs(m.progress.Position(), m.Finished, hasMet)
+	return course.Missed(m.progress.Position(), m.Finished, hasMet)
 }
 
 func (m *Model) hasSeenFinale() bool { return m.progress.Of(course.Finale) >= progress.Done }
@@ -143,7 +147,7 @@ func (m *Model) selectChapter(number int) {
 // Advance moves past the selected item. If that was new to the user, Advance also passes the finished items that follow;
 // otherwise the user is browsing or repeating them.
 func (m *Model) Advance(wasNew bool) {
-	if m.item.Repair { // a skipped one is not new
+	if m.item.Repair || m.item.Moved { // a skipped one is not announced as missed
 		m.progress.Reach(m.item.Key(), progress.Opened) // the app reports a failure
 	}
 	m.next = m.item.Next()

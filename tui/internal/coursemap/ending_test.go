@@ -84,22 +84,41 @@ func TestEnterStartsTheFinaleOnce(t *testing.T) {
 
 func TestStoredPositionsResume(t *testing.T) {
 	const fence, mark = "watch.last-check", "watch.orphan"
+	notice := func(ids ...string) string {
+		var items []*course.Item
+		for _, id := range ids {
+			items = append(items, course.Find(id))
+		}
+		return course.MissedNotice(items)
+	}
 	for _, test := range []struct {
 		position   string
 		unfinished []string
 		want       string
-		isTold     bool
+		notice     string
 	}{
-		{course.End, []string{fence, mark}, fence, true},
-		{"type.version", []string{fence, "fix.last-check"}, fence, false},
-		{"watch.redis-failover", []string{"watch.redis-failover", "watch.given-up", "fix.given-up", mark}, "watch.given-up", false},
-		{"fix.orphan", []string{fence, mark, "fix.orphan"}, mark, false},
-		{"write.harden", []string{fence, mark, "write.harden"}, "write.harden", false},
+		{course.End, []string{fence, mark}, fence, course.RepairsNotice()},
+		{"type.version", []string{fence, "fix.last-check"}, fence, ""},
+		{"watch.redis-failover", []string{"watch.redis-failover", "watch.given-up", "fix.given-up", mark}, "watch.redis-failover",
+			notice("watch.given-up", "fix.given-up")},
+		{"fix.orphan", []string{fence, mark, "fix.orphan"}, "fix.orphan", notice(fence)},
+		{"write.harden", []string{fence, mark, "write.harden"}, "write.harden", notice(fence, mark)},
+		{"write.harden", []string{"watch.given-up", "fix.given-up", "write.harden"}, "write.harden", ""},
 	} {
 		m := open(t, test.position, test.unfinished...)
-		if isTold := strings.Contains(m.text(), "New since you finished"); m.item.ID() != test.want || isTold != test.isTold {
-			t.Errorf("%s resumes at %s, want %s:\n%s", test.position, m.item.ID(), test.want, m.View())
+		if m.item.ID() != test.want || m.courseChanges() != test.notice || !strings.Contains(m.text(), test.notice) {
+			t.Errorf("%s resumes at %s, want %s with the notice %q:\n%s", test.position, m.item.ID(), test.want, test.notice, m.View())
 		}
+	}
+}
+
+func TestSkippedItemIsNotAnnouncedAsMoved(t *testing.T) {
+	m := open(t, "watch.given-up", "watch.given-up", "fix.given-up", "watch.leader-failover")
+	for _, key := range []string{"enter", "s", "s", "m"} {
+		m.press(key)
+	}
+	if notice := m.courseChanges(); m.item.ID() != "watch.leader-failover" || notice != "" {
+		t.Errorf("the course continues with %s and the notice %q", m.item.ID(), notice)
 	}
 }
 

@@ -29,15 +29,27 @@ func (s shortcut) label() string { return messages.T(s.message) }
 // drawHome draws the first screen. The picture gets the rows that the chapters and the shortcuts leave.
 func (s *sheet) drawHome() {
 	s.add(s.paragraph(look.Normal, messages.T("course.pitch"))...)
-	if s.hasNewItems() {
-		s.add(s.paragraph(look.Voice, course.AdditionsNotice())...)
-	} else if s.missedRepairs() != nil {
-		s.add(s.paragraph(look.Voice, course.RepairsNotice())...)
+	if notice := s.courseChanges(); notice != "" {
+		s.add(s.paragraph(look.Voice, notice)...)
 	}
 	menus := s.homeMenus()
 	s.addReleases(s.room() - len(menus))
 	s.add(menus...)
 	s.addGap(0)
+}
+
+// courseChanges returns what to tell a user whose progress is from an earlier version of the course, or "".
+func (m *Model) courseChanges() string {
+	switch missed := m.missed(); {
+	case m.hasNewItems():
+		return course.AdditionsNotice()
+	case missed == nil:
+		return ""
+	case m.isAtEnd():
+		return course.RepairsNotice()
+	default:
+		return course.MissedNotice(missed)
+	}
 }
 
 // homeMenus renders the chapters and, beside or below them, the shortcuts.
