@@ -30,8 +30,10 @@ func parse(file string, src []byte, recipes *recipeFiles) (*Scenario, error) {
 func (b *binder) validate() (*Scenario, error) {
 	if b.sections != nil {
 		b.errs = append(b.errs, b.tryBind(b.missing, nil)...)
-		for _, values := range b.trialValues() {
-			b.errs = append(b.errs, b.tryBind(b.missing, values)...)
+		for _, v := range b.trialValues() {
+			errs := b.tryBind(b.missing, v.asValues())
+			v.explain(errs)
+			b.errs = append(b.errs, errs...)
 		}
 	}
 	return b.scenario()
@@ -144,19 +146,41 @@ func (b *binder) sourceURLs(n *yamltree.Node) {
 // maxTrials limits the number of non-default values that Parse validates.
 const maxTrials = 16
 
-// trialValues returns the non-default parameter values that Parse validates, one per map.
-func (s *Scenario) trialValues() []map[string]string {
-	var list []map[string]string
+// A trialValue is a parameter value that the user has not chosen, but with which a scenario is bound.
+type trialValue struct {
+	param  string
+	value  any
+	reason string // why the value is tried
+}
+
+func (v trialValue) asValues() map[string]string {
+	return map[string]string{v.param: expression.Format(v.value)}
+}
+
+// explain adds the value and the reason for trying it to the errors that it has caused.
+func (v trialValue) explain(errs []*Error) {
+	for _, e := range errs {
+		e.Found += fmt.Sprintf(" (when %s is %s; %s)", v.param, expression.Format(v.value), v.reason)
+	}
+}
+
+// trialValues returns the non-default parameter values that Parse validates.
+func (s *Scenario) trialValues() []trialValue {
+	var list []trialValue
 	for _, p := range s.Params {
-		values := slices.Clone(p.OneOf)
-		if p.Type == Bool {
-			values = append(values, !p.Default.(bool))
-		}
-		for _, v := range append(values, p.Min, p.Max) {
-			if v != nil && v != p.Default && p.accepts(v) {
-				list = append(list, map[string]string{p.Name: expression.Format(v)})
+		add := func(value any, which string) {
+			if value != nil && value != p.Default && p.accepts(value) {
+				list = append(list, trialValue{p.Name, value, "the file must be valid for " + which})
 			}
 		}
+		for _, value := range p.OneOf {
+			add(value, `every value in "oneof"`)
+		}
+		if p.Type == Bool {
+			add(!p.Default.(bool), "both values of a boolean")
+		}
+		add(p.Min, `the parameter's "min" too`)
+		add(p.Max, `the parameter's "max" too`)
 	}
 	return list[:min(len(list), maxTrials)]
 }
@@ -166,10 +190,5 @@ func (s *Scenario) trialValues() []map[string]string {
 func (s *Scenario) tryBind(missing map[string]bool, values map[string]string) []*Error {
 	b := &binder{Scenario: s, missing: missing}
 	b.bind(values)
-	for _, e := range b.errs {
-		for name, value := range values {
-			e.Found += fmt.Sprintf(" (when %s is %s)", name, value)
-		}
-	}
 	return b.errs
 }

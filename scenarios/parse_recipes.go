@@ -225,7 +225,7 @@ chapter: Your own lock
 goal: Watch several clients acquire the lock in turn.
 
 params:
-  n: {default: 3, min: 1, max: 20000, about: number of clients}
+  n: {default: 3, min: %d, max: 20000, about: number of clients}
   hold: {default: 5s, min: 1ms, max: 1h, about: how long each client holds the lock}
 
 processes: = n
@@ -237,7 +237,7 @@ script:
     do:
       - start: next
       - until: settled
-  # c1 now holds the lock. Uncomment the next line to crash a waiting client.
+  # c1 now holds the lock. Uncomment the next line to crash the second client.
   # - crash: c2
   - until: ended
 
@@ -262,14 +262,14 @@ func defaultScenario(file string, recipes *recipeFiles) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parse(file, defaultScenarioSource(recipe, name), recipes)
+	return parse(file, defaultScenarioSource(recipe, name, 1), recipes)
 }
 
 // ForLock returns a scenario in which several clients acquire the named built-in lock in turn. If there is no such
 // lock, it returns the lesson with that name.
 func ForLock(name string) (*Scenario, error) {
 	if r, ok := lock.Find(name); ok {
-		return parse(name, defaultScenarioSource(r, name), newRecipeFiles("", nil))
+		return parse(name, defaultScenarioSource(r, name, 1), newRecipeFiles("", nil))
 	}
 	if slices.Contains(lessonOrder, name) {
 		return Lesson(name)
@@ -277,12 +277,13 @@ func ForLock(name string) (*Scenario, error) {
 	return nil, unknownNameError(name)
 }
 
-func defaultScenarioSource(r *lock.Recipe, script string) []byte {
+// defaultScenarioSource returns the text of the default scenario, in which n is at least minClients.
+func defaultScenarioSource(r *lock.Recipe, script string, minClients int) []byte {
 	world := ""
 	if service.Of(r.On).Sessions {
 		world = "world: {tick: 500ms, timeout: 2s}       # a session expires after 2 s without a heartbeat\n"
 	}
-	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(r.Title), world, quoteYAML(script))
+	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(r.Title), minClients, world, quoteYAML(script))
 }
 
 // quoteYAML quotes text unless it is safe as a plain YAML scalar.

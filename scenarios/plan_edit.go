@@ -106,7 +106,8 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 	if !ok {
 		return "", nil, unknownNameError(base)
 	}
-	return r.Inlined(), defaultScenarioSource(r, file), nil
+	const minClients = 2 // the step that the scenario suggests names c2, and must be valid for every n
+	return r.Inlined(), defaultScenarioSource(r, file, minClients), nil
 }
 
 // unknownNameError returns the error for a name that is neither a lock nor a lesson.

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -39,6 +40,55 @@ func TestScaffoldMatchesOriginal(t *testing.T) {
 		if at, differ := trace.Difference(mustRecord(t, mustBind(t, original, nil)).Trace, r.Trace); differ {
 			t.Errorf("%s: the copy diverges at event %d", name, at)
 		}
+	}
+}
+
+// suggestedLine matches a step or a key that a template has commented out.
+var suggestedLine = regexp.MustCompile(`(?m)^( *)# (- \w|[a-z_]+: )`)
+
+func TestScaffoldRunsWithSuggestedLines(t *testing.T) {
+	chdirWithFiles(t, nil)
+	suggestions := 0
+	for _, name := range append(append(Names(), lock.Names()...), "") {
+		script, scenario, err := Scaffold(name, "mine.star")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !suggestedLine.Match(scenario) {
+			continue
+		}
+		suggestions++
+		os.WriteFile("mine.star", []byte(script), 0o644)
+		os.WriteFile("mine.yaml", suggestedLine.ReplaceAll(scenario, []byte("$1$2")), 0o644)
+		p := findPlan(t, "mine.yaml")
+		r := mustRecord(t, p)
+		exposesBug := p.Recipe.Faulty && r.Result.MaxHolders > 1
+		if r.Stopped != nil || !r.Result.OK() && !exposesBug {
+			t.Errorf("%q: %+v, %v", name, r.Result.Expectations, r.Stopped)
+		}
+	}
+	if suggestions == 0 {
+		t.Error("no template suggests a line")
+	}
+}
+
+func TestErrorSaysWhyAValueWasTried(t *testing.T) {
+	const rest = "\ntitle: t\nchapter: c\ngoal: g\nlock: queue\nscript: [start: c2]\n"
+	for text, want := range map[string]string{
+		"params: {n: {default: 3, min: 1}}\nprocesses: = n":        `(when n is 1; the file must be valid for the parameter's "min" too)`,
+		"params: {n: {default: 1, max: 3}}\nprocesses: = 4 - n":    `(when n is 3; the file must be valid for the parameter's "max" too)`,
+		"params: {n: {default: 3, oneof: [1, 3]}}\nprocesses: = n": `(when n is 1; the file must be valid for every value in "oneof")`,
+		"params: {solo: false}\nprocesses: '= solo ? 1 : 2'":       "(when solo is true; the file must be valid for both values of a boolean)",
+	} {
+		if _, err := Parse("t.yaml", []byte(text+rest)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", text, err, want)
+		}
+	}
+
+	s := mustParse(t, "params: {n: 3, fewer: false}\nbeside: fewer\nprocesses: '= fewer ? n - 1 : n'"+rest)
+	const want = "(when fewer is true; the run is compared with each other value)"
+	if _, err := mustBind(t, s, map[string]string{"n": "2"}).Alternatives(); err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
 	}
 }
 

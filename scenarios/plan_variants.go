@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"errors"
 	"maps"
 	"slices"
 
@@ -55,8 +56,11 @@ func (p *Plan) variants(param Param) (all []*Plan, err error) {
 		if v == p.Params[param.Name] {
 			continue
 		}
-		other, err := p.withValues(map[string]string{param.Name: expression.Format(v)})
+		trial := trialValue{param.Name, v, "the run is compared with each other value"}
+		other, err := p.withValues(trial.asValues())
 		if err != nil {
+			errs, _ := errors.AsType[Errors](err)
+			trial.explain(errs)
 			return nil, err
 		}
 		all = append(all, other)
