@@ -11,6 +11,7 @@ import (
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/cmd/lockstep/internal/linemode"
+	"lockstep/internal/caveat"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -120,6 +121,7 @@ func (o *runOutput) writeRecording(cmd *cobra.Command, rec *scenarios.Recording)
 func (o *runOutput) stepThrough(cmd *cobra.Command, rec *scenarios.Recording) error {
 	ctx, out := cmd.Context(), cmd.OutOrStdout()
 	printLesson(out, rec.Plan)
+	printCaveats(cmd, rec.Plan, rec.Result)
 	err := linemode.Run(ctx, cmd.InOrStdin(), out, rec, linemode.Options{Detail: o.detail, NoQuiz: o.noQuiz,
 		PrintSummary: func() { printResult(ctx, out, rec.Plan, rec.Result, rec.Trace, o.detail) }})
 	if errors.Is(err, linemode.ErrQuit) {
@@ -156,7 +158,15 @@ func resultError(r *scenarios.Result) error {
 	return &exitError{exitCheckFailed, nil}
 }
 
+// printCaveats uses standard error, so that it can accompany any format.
+func printCaveats(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Result) {
+	for _, text := range caveat.Of(p, r) {
+		cmd.PrintErrln("lockstep:", text)
+	}
+}
+
 func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) error {
+	defer printCaveats(cmd, p, r) // last, so that a long transcript does not scroll them away
 	out := cmd.OutOrStdout()
 	switch *o.format {
 	case "json":

@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
+	"lockstep/internal/caveat"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -125,7 +126,7 @@ func New(rec *scenarios.Recording, opts Options) *Model {
 	if q, ok := m.questionBetween(0, m.currentBranch().eventCount()); ok { // the first step asks a question
 		m.ask(q)
 	}
-	m.notice = cmp.Or(m.report().StopReason(), told.AcquireFailure(rec.Result))
+	m.notice = cmp.Or(m.report().StopReason(), told.AcquireFailure(rec.Result), i18n.JoinSentences(caveat.Of(rec.Plan, rec.Result)...))
 	return m
 }
 

@@ -22,7 +22,7 @@ var layers = []struct{ name, packages string }{
 	{"runtimes", "lock sim internal/real/live"},
 	{"services", "fakezk fakeredis fakedb realzk realredis internal/real/rediscluster internal/real/serverversion internal/zkserver"},
 	{"descriptors", "internal/service"},
-	{"execution", "scenarios check internal/real/backend internal/real/liveredis internal/real/verify internal/exercise internal/stagewatch internal/board internal/replay internal/course internal/limits"},
+	{"execution", "scenarios check internal/real/backend internal/real/liveredis internal/real/verify internal/exercise internal/stagewatch internal/board internal/replay internal/caveat internal/course internal/limits"},
 	{"front ends", "tui page zktest internal/steplog internal/parts internal/scene internal/repotest"},
 	{"commands", "cmd"},
 }

@@ -1,0 +1,95 @@
+// Package caveat says where a run differs from what its scenario and parameters ask for, although nothing has failed. Every
+// front end shows these sentences with the run.
+package caveat
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/service"
+	"lockstep/internal/textfile"
+	"lockstep/scenarios"
+	"lockstep/trace/fault"
+)
+
+var messages = i18n.Area("caveat")
+
+// Of returns the caveats about a run of p, in the display language.
+func Of(p *scenarios.Plan, r *scenarios.Result) (all []string) {
+	isReal := (&scenarios.Recording{Result: r}).Real() // such servers may have other limits than the plan's
+	if text := grantedTimeout(p); text != "" && !isReal {
+		all = append(all, text)
+	}
+	// A lesson omits questions on purpose, and so does a run that the user has changed.
+	if p.Scenario.Lesson() == "" && !r.Diverged() {
+		all = append(all, omittedQuestions(p, r)...)
+	}
+	return all
+}
+
+// grantedTimeout says why the servers grant another session timeout than the clients request. It returns "" if they do not.
+func grantedTimeout(p *scenarios.Plan) string {
+	w := p.World
+	granted := w.TimeoutRange.Negotiate(w.Timeout, w.Tick)
+	if p.Recipe == nil || !service.Of(p.Recipe.On).Sessions || granted == w.Timeout {
+		return ""
+	}
+	var key string
+	switch isRaised := granted > w.Timeout; {
+	case isRaised && w.TimeoutRange.Min != 0:
+		key = "timeout.min"
+	case isRaised:
+		key = "timeout.min.ticks"
+	case w.TimeoutRange.Max != 0:
+		key = "timeout.max"
+	default:
+		key = "timeout.max.ticks"
+	}
+	return messages.T(key, "requested", fault.Duration(w.Timeout), "granted", fault.Duration(granted), "tick", fault.Duration(w.Tick))
+}
+
+// omittedQuestions returns a sentence for each question that is not asked because no choice is its answer.
+func omittedQuestions(p *scenarios.Plan, r *scenarios.Result) (all []string) {
+	questions := questionsIn(p.Script)
+	for _, prediction := range r.Predictions {
+		i := slices.IndexFunc(questions, func(q *scenarios.Question) bool { return q.Ask == prediction.Ask })
+		if !prediction.Withdrawn || i < 0 {
+			continue
+		}
+		q := scenarios.AskedQuestion{Question: questions[i], Answer: prediction.Answer}
+		if len(q.Choices) == 0 || slices.ContainsFunc(q.Choices, q.IsCorrect) { // its premise has withdrawn it
+			continue
+		}
+		if text := describeOmission(p.Scenario, q); !slices.Contains(all, text) { // a script can repeat a question
+			all = append(all, text)
+		}
+	}
+	return all
+}
+
+func describeOmission(s *scenarios.Scenario, q scenarios.AskedQuestion) string {
+	var choices []string
+	for _, choice := range q.Choices {
+		choices = append(choices, strconv.Quote(choice))
+	}
+	text := messages.T("question", "file", s.Location(), "line", q.Pos.Line, "answer", strconv.Quote(q.AnswerText()),
+		"choices", i18n.JoinItems(choices...))
+	for _, char := range strings.Join(q.Choices, "") {
+		if l, ok := textfile.LookalikeOf(char); ok && l.ASCII == "," {
+			return i18n.JoinSentences(text, messages.T("question.comma", "comma", string(char)))
+		}
+	}
+	return text
+}
+
+func questionsIn(script []scenarios.Step) (all []*scenarios.Question) {
+	for _, step := range script {
+		if step.Predict != nil {
+			all = append(all, step.Predict)
+		}
+		all = append(all, questionsIn(step.Do)...)
+	}
+	return all
+}
