@@ -64,7 +64,7 @@ func (b *binder) card(n *yamltree.Node) Card {
 // runRef parses a lesson name or a mapping of parameter values. It omits values that the plan already has, and returns
 // nil if none remain or n is nil.
 func (b *binder) runRef(n *yamltree.Node) *RunRef {
-	if n == nil {
+	if n == nil || b.rejectList(n, "a lesson's name, or a mapping of parameter values such as {n: 100}") {
 		return nil
 	}
 	if n.Kind != yamltree.Mapping {

@@ -56,7 +56,7 @@ func TestCardTextAndErrors(t *testing.T) {
 		"  next: {n: many}":          `"many"; expected an integer`,
 		"  try: herd":                `"herd"; expected parameter values, such as {n: 100}`,
 		"  compare: herds":           `unknown lesson "herds" (did you mean herd?)`,
-		"  compare: [herd]":          "unexpected list; expected a name",
+		"  compare: [herd]":          "unexpected list; expected a lesson's name, or a mapping of parameter values",
 	} {
 		if _, err := Parse("test.yaml", []byte(minimalScenario(turnsCard+saw+"\n", ""))); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", saw, err, want)

@@ -183,6 +183,14 @@ func (b *binder) exerciseFault(n *yamltree.Node, name string) (fault.Kind, bool)
 
 // combined parses the value of the key "combined": a boolean, or a mapping of exceptions.
 func (b *binder) combined(n *yamltree.Node, ex *Exercise) *faultmix.Rules {
+	const forms = "true, false, or a mapping such as {also: [drop reply]}, with the keys also, except, apart and lenient"
+	if b.rejectList(n, forms) {
+		return nil
+	}
+	if _, namesFault := fault.Parse(n.Text); namesFault {
+		b.report(n, n.String(), forms)
+		return nil
+	}
 	rules := &faultmix.Rules{}
 	if n.Kind == yamltree.Mapping {
 		fields, _ := b.fields(n, "exceptions", []string{"also", "except", "apart", "lenient", "election"})

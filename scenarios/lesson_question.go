@@ -63,7 +63,7 @@ func (b *binder) question(n *yamltree.Node) *Question {
 // choices parses either a list of labels or a mapping from answer values to labels.
 func (b *binder) choices(n *yamltree.Node) (values, labels []string) {
 	if n.Kind != yamltree.Mapping || len(n.Fields) == 0 {
-		for _, item := range b.list(n, "choices") {
+		for _, item := range b.list(n, "choices, or a mapping from answers to labels") {
 			if label := b.text(item); !slices.Contains(labels, label) { // computed labels can coincide
 				labels = append(labels, label)
 			}

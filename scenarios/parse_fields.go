@@ -89,6 +89,15 @@ func (b *binder) list(n *yamltree.Node, itemKind string) []*yamltree.Node {
 	return n.Items
 }
 
+// rejectList reports whether n is a list, and records an error if it is. It serves keys whose value has several forms. The
+// parser of one form would name only its own.
+func (b *binder) rejectList(n *yamltree.Node, forms string) bool {
+	if n.Kind == yamltree.Sequence {
+		b.report(n, n.String(), forms)
+	}
+	return n.Kind == yamltree.Sequence
+}
+
 // checkText reports whether n is a non-blank string, and records an error if it is not.
 func (b *binder) checkText(n *yamltree.Node) bool {
 	if n.Kind != yamltree.Scalar || strings.TrimSpace(n.Text) == "" {

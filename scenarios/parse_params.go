@@ -83,6 +83,9 @@ func (b *binder) declareParams(n *yamltree.Node) {
 
 // declareParam parses a parameter's default value and, in the long form, its constraints.
 func (b *binder) declareParam(p *Param, n *yamltree.Node) {
+	if b.rejectList(n, "a default value, or a mapping such as {default: a, oneof: [a, b]}") {
+		return
+	}
 	if n.Kind != yamltree.Mapping {
 		p.Type, p.Default = b.literal(n)
 		return

@@ -16,6 +16,9 @@ import (
 // fault parses the target and arguments of a fault step.
 func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 	f := fault.Fault{Kind: kind}
+	if b.rejectList(n, "one name, or a mapping such as {node: c1}") {
+		return f
+	}
 	fields := map[string]*yamltree.Node{"node": n}
 	if n.Kind == yamltree.Mapping {
 		known := []string{"node"}

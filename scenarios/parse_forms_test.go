@@ -1,0 +1,26 @@
+package scenarios
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestErrorNamesEveryFormOfAValue(t *testing.T) {
+	const (
+		start    = "script: [start: all]\n"
+		exercise = start + "mend: {ask: a, hints: [a], properties: [reuse], "
+	)
+	for text, want := range map[string]string{
+		exercise + "combined: [drop reply]}":                   "or a mapping such as {also: [drop reply]}",
+		exercise + "combined: drop reply}":                     "or a mapping such as {also: [drop reply]}",
+		start + "params: {n: [1, 2]}":                          "a default value, or a mapping such as {default: a",
+		start + "card: {term: a, means: b, next: [queue]}":     "a lesson's name, or a mapping of parameter values",
+		"script: [cut: [c1, zk]]":                              "one name, or a mapping such as {node: c1}",
+		"script: [predict: {ask: a, answer: = 1, choices: 3}]": "a list of choices, or a mapping from answers to labels",
+	} {
+		_, err := Parse("t.yaml", []byte("title: t\nchapter: c\ngoal: g\nlock: queue\nprocesses: 2\n"+text))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", text, err, want)
+		}
+	}
+}
