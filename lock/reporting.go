@@ -111,12 +111,24 @@ func describeLine(line *observe.Line, v starlark.Value, operands []shownOperand)
 	switch {
 	case test == outcome:
 		value = test
+	case isNegatedOperand(line.Test):
+		value = valueText.T("test.negated", "value", describeTerm(line.Test.Terms[0], operands), "result", outcome)
+	case isBool(v) && hasNegation(line.Test): // "not x is True" would read as "not (x is True)"
+		value = valueText.T("test.gives", "test", test, "result", outcome)
 	case isBool(v):
 		value = valueText.T("test", "test", test, "result", outcome)
 	default:
 		value = valueText.T("test.truth", "test", test, "result", outcome)
 	}
 	return value, remarkOnTerm(line.Test, operands)
+}
+
+func isNegatedOperand(t *observe.Term) bool {
+	return t.Op == syntax.NOT && t.Terms[0].Op == syntax.IDENT
+}
+
+func hasNegation(t *observe.Term) bool {
+	return t.Op == syntax.NOT || slices.ContainsFunc(t.Terms, hasNegation)
 }
 
 // describeTerm returns a test with values in place of its operands, and "…" for those that it did not need.

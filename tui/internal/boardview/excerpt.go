@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/board"
+	"lockstep/internal/i18n"
 	"lockstep/tui/look"
 )
 
@@ -119,19 +120,35 @@ func (x *excerpt) lineRows(i int) []string {
 	if x.lines[i].String() == "" {
 		return nil
 	}
-	return wrapLine(x.look, x.lines[i], x.gutter(i), x.width, !x.isWhole[i])
+	rows := wrapLine(x.look, x.lines[i], x.gutter(i), x.width, !x.isWhole[i])
+	if _, others := x.splitClients(i); len(others) > 0 {
+		return x.addClients(rows, others)
+	}
+	return rows
+}
+
+// splitClients returns the names of the clients at a line that fit in the margin, and the other clients.
+func (x *excerpt) splitClients(i int) (inMargin string, others []string) {
+	clients := x.lines[i].Clients
+	if all := strings.Join(clients, ","); look.Width(all) <= x.margin {
+		return all, nil
+	}
+	return x.look.Cut(clients[0], x.margin), clients[1:]
+}
+
+// addClients names further clients that are at a line, after its only row or else below its rows.
+func (x *excerpt) addClients(rows, clients []string) []string {
+	text := "  " + x.look.Transliterate(messages.N("also-here", len(clients), "who", i18n.List(clients)))
+	if len(rows) == 1 && look.Width(rows[0]+text) <= x.width {
+		return []string{rows[0] + x.look.Paint(look.Select, text)}
+	}
+	return append(rows, x.look.Paint(look.Select, x.look.Cut(strings.Repeat(" ", x.margin)+text, x.width)))
 }
 
 // gutter renders the clients that are at a line, a sign for hidden lines above it, and its number.
 func (x *excerpt) gutter(i int) string {
 	l, line := x.look, x.lines[i]
-	clients := strings.Join(line.Clients, ",")
-	if look.Width(clients) > x.margin {
-		clients = l.Cut(line.Clients[0], x.margin)
-		if len(line.Clients) > 1 {
-			clients = l.Cut(line.Clients[0], x.margin-1) + "+"
-		}
-	}
+	clients, _ := x.splitClients(i)
 	above := i - 1
 	for above >= 0 && x.lines[above].String() == "" {
 		above--
