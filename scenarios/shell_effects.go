@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -96,6 +97,40 @@ func (f *shellEffects) add(t *trace.Trace, e *trace.Event) {
 	}
 	for _, change := range e.Changes {
 		f.addChange(t, change)
+	}
+	if renewsSessions(t, e) {
+		f.addRenewals(t)
+	}
+}
+
+// renewsSessions reports whether a server begins to time the sessions at e: a single server restarts, or a leader is elected.
+// Only a session's timeout is stored, not how much of it has passed.
+func renewsSessions(t *trace.Trace, e *trace.Event) bool {
+	if e.Kind == trace.Fault {
+		return e.Fault == fault.Restart && isOnlyServer(t, e.Node)
+	}
+	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
+		c, ok := change.(*trace.DutyChange)
+		return ok && c.New.Kind == trace.Leading && c.Old.Kind != trace.Leading && e.Kind.HasMsg() // setup needs no messages
+	})
+}
+
+func isOnlyServer(t *trace.Trace, node trace.Node) bool {
+	for n, info := range t.Nodes {
+		if isServer := info.Role == trace.Server; isServer != (trace.Node(n) == node) {
+			return false
+		}
+	}
+	return true
+}
+
+// addRenewals names the clients whose sessions are still open.
+func (f *shellEffects) addRenewals(t *trace.Trace) {
+	sessions := t.Head().Sessions
+	for _, id := range slices.Sorted(maps.Keys(sessions)) {
+		if s := sessions[id]; s.State == trace.SessionOpen {
+			f.note("effect.renewed", t.Name(s.Client), "", "")
+		}
 	}
 }
 
