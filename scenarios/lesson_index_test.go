@@ -54,6 +54,28 @@ func TestSearchGivesAnswerOrNothing(t *testing.T) {
 	}
 }
 
+func TestAnswerDoesNotHideLessons(t *testing.T) {
+	for query, want := range map[string]string{
+		"my predecessor node does not exist, do I have the lock": "predecessor-died",
+		"NoNodeException when I watch my predecessor":            "predecessor-died",
+		"前驱节点不存在":                                                "predecessor-died",
+		"NoNode when I release after my session expired":         "session-expiry",
+		"NoAuth in my leader election":                           "election",
+		"Insufficient permission : /lock":                        "",
+	} {
+		var lessons []string
+		for _, m := range Search(query) {
+			lessons = append(lessons, m.Lesson)
+		}
+		if first := catalog().Search(query)[0]; first.Kind != search.Answer {
+			t.Errorf("%s: the first result is %s, not an answer", query, first.Name)
+		}
+		if found := slices.Contains(lessons, want); !found && (want != "" || lessons != nil) {
+			t.Errorf("%s: got the lessons %v, want %q", query, lessons, want)
+		}
+	}
+}
+
 // A phrase of only ignored words would answer every query.
 func TestAnswersMatchOnlyTheirPhrases(t *testing.T) {
 	for i, e := range catalog().Entries {

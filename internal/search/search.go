@@ -106,6 +106,9 @@ const (
 	minPercent  = 60 // a document must reach this percentage of the best score
 )
 
+// maxRelated is the number of lessons that are found for the rest of a query that has an answer.
+const maxRelated = 3
+
 // Search returns the answers to a query, and then the other documents that match it. A query of only ignored words matches
 // nothing.
 func (x *Index) Search(query string) []Result {
@@ -115,23 +118,56 @@ func (x *Index) Search(query string) []Result {
 	}
 	terms := x.terms(words)
 	var answers, others []Result
+	var answered []string
 	for i, entry := range x.Entries {
 		if entry.Kind != Answer {
 			others = append(others, x.match(i, terms))
-		} else if x.isAnswer(i, terms) {
+		} else if matched := x.answeredTerms(i, terms); matched != nil {
 			answers = append(answers, Result{Entry: entry})
+			answered = append(answered, matched...)
 		}
 	}
-	if len(answers) > 0 { // the query is understood, so a document that has only some of its words is about something else
-		others = slices.DeleteFunc(others, func(r Result) bool { return !r.hasAll })
+	if len(answers) == 0 {
+		return rank(others)
 	}
-	return append(answers, rank(others)...)
+	// The query is understood, so a document that has only some of its words is about something else.
+	others = rank(slices.DeleteFunc(others, func(r Result) bool { return !r.hasAll }))
+	if slices.ContainsFunc(others, func(r Result) bool { return r.Kind == Lesson }) {
+		return append(answers, others...)
+	}
+	rest := slices.DeleteFunc(terms, func(term string) bool { return slices.Contains(answered, term) })
+	return slices.Concat(answers, x.relatedLessons(rest), others)
 }
 
-// isAnswer reports whether a query has all the terms of one of an answer's phrases.
-func (x *Index) isAnswer(document int, terms []string) bool {
+// answeredTerms returns the terms of those phrases of an answer that a query has completely.
+func (x *Index) answeredTerms(document int, terms []string) (answered []string) {
 	isMissing := func(term string) bool { return !slices.Contains(terms, term) }
-	return slices.ContainsFunc(x.Documents[document], func(p passage) bool { return !slices.ContainsFunc(p.Terms, isMissing) })
+	for _, phrase := range x.Documents[document] {
+		if !slices.ContainsFunc(phrase.Terms, isMissing) {
+			answered = append(answered, phrase.Terms...)
+		}
+	}
+	return answered
+}
+
+// relatedLessons returns the best lessons for the terms that no answer covers. They describe the situation in which the user
+// met an error, and a lesson rarely names the error itself. A common term alone, such as "lock", describes no situation.
+func (x *Index) relatedLessons(terms []string) []Result {
+	rarity := 0
+	for _, term := range terms {
+		rarity += x.Rarity[term]
+	}
+	if isSpecific := 2*rarity >= x.Unknown; !isSpecific {
+		return nil
+	}
+	var lessons []Result
+	for i, entry := range x.Entries {
+		if entry.Kind == Lesson {
+			lessons = append(lessons, x.match(i, terms))
+		}
+	}
+	lessons = rank(lessons)
+	return lessons[:min(len(lessons), maxRelated)]
 }
 
 // rank returns the results that come close to the best, by kind and then best first. Lessons are measured only against each

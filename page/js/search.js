@@ -28,6 +28,7 @@ const maxPhrase = 6;
 const minCoverage = 40;
 const fullWeight = 2;
 const minPercent = 60;
+const maxRelated = 3;
 const lessonKind = 0;
 const answerKind = 4;
 const lastGroup = 4;
@@ -106,8 +107,9 @@ function covers(index, weights, terms) {
   return 100 * covered >= minCoverage * total;
 }
 
-/** @type {(index: Index, document: number, terms: string[]) => boolean} */
-const isAnswer = (index, document, terms) => index.documents[document].some(phrase => phrase.terms.every(term => terms.includes(term)));
+/** @type {(index: Index, document: number, terms: string[]) => string[]} */
+const answeredTerms = (index, document, terms) =>
+  index.documents[document].filter(phrase => phrase.terms.every(term => terms.includes(term))).flatMap(phrase => phrase.terms);
 
 /** @type {(index: Index, document: number, terms: string[]) => Result} */
 function match(index, document, terms) {
@@ -138,9 +140,21 @@ function match(index, document, terms) {
 export function search(index, query) {
   const words = tokens(splitIdentifiers(index, query)).map((word, i, all) => (i === all.length - 1 ? complete(index, word) : word));
   const terms = termsOf(index, words);
-  const answers = index.entries.filter(({ kind }, i) => kind === answerKind && isAnswer(index, i, terms));
-  const others = index.entries.flatMap(({ kind }, i) => (kind === answerKind ? [] : match(index, i, terms)));
-  return [...answers, ...rank(answers.length > 0 ? others.filter(r => r.hasAll) : others)];
+  const answered = index.entries.map(({ kind }, i) => (kind === answerKind ? answeredTerms(index, i, terms) : []));
+  const answers = index.entries.filter((_, i) => answered[i].length > 0);
+  const matches = index.entries.flatMap(({ kind }, i) => (kind === answerKind ? [] : match(index, i, terms)));
+  if (answers.length === 0) return rank(matches);
+  const others = rank(matches.filter(r => r.hasAll));
+  if (others.some(r => r.kind === lessonKind)) return [...answers, ...others];
+  const rest = terms.filter(term => !answered.flat().includes(term));
+  return [...answers, ...relatedLessons(index, rest), ...others];
+}
+
+/** @type {(index: Index, terms: string[]) => Result[]} */
+function relatedLessons(index, terms) {
+  const rarity = terms.reduce((sum, term) => sum + (Object.hasOwn(index.rarity, term) ? index.rarity[term] : 0), 0);
+  if (2 * rarity < index.unknown) return [];
+  return rank(index.entries.flatMap(({ kind }, i) => (kind === lessonKind ? match(index, i, terms) : []))).slice(0, maxRelated);
 }
 
 /** @type {(results: Result[]) => Result[]} */

@@ -228,7 +228,7 @@ func TestFilterFindsGlossaryTerms(t *testing.T) {
 func TestFilterFindsAnswers(t *testing.T) {
 	d := newDriver(t, 80, 24)
 	d.press("/")
-	d.press("NoAuth", "Errors and symptoms", "▸ · NoAuth", "(ACL)", "-The herd")
+	d.press("NoAuth", "Errors, symptoms and terms", "▸ · NoAuth", "(ACL)", "-The herd")
 	d.press("enter")
 	d.press("enter", "▸ · NoAuth")
 	d.press("esc", "The herd", "-NoAuth")
