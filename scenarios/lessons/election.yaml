@@ -12,7 +12,8 @@ source:
 text: |
   Three clients can run a job, but only one should run it at a time. They use a lock that is never
   released voluntarily: **the holder is the leader**. The leader writes its name to the znode
-  `elected` so that the others can find it.
+  `elected` so that the others can find it. This is the application's leader. The servers of an
+  ensemble elect a leader of their own, which is unrelated (see the lesson `leader-failover`).
 
   c1 is elected, then pauses until its session expires. c2 takes over. When c1 resumes, it still
   thinks it is the leader.
@@ -39,7 +40,7 @@ script:
   - until: settled
   - start: c3
   - until: settled
-  - say: In this leader election, holding the lock makes c1 the leader. c2 is next.
+  - say: In this leader election, holding the lock makes c1 the leader of the application. c2 is next. This has nothing to do with the leader that ZooKeeper's servers elect among themselves.
     when: holders == ['c1'] and c2.waits
   - pause: c1
   - predict:
@@ -62,5 +63,5 @@ expect:
   - max_holders == 2
 card:
   term: Leader election
-  means: Clients choose one of their group to lead until it fails. The leader is the client that holds the lock.
+  means: Clients choose one of their group to lead until it fails. The leader is the client that holds the lock, not the server that leads ZooKeeper's ensemble.
   saw: "clients acting as leader: {{max_holders}}, overlapping for {{overlap_ms}} ms"

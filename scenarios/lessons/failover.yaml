@@ -14,7 +14,8 @@ text: |
   **the server that accepts writes crashes**. It restarts much later.
 
   - **ZooKeeper** acknowledges a write once a majority has it on disk, so the new leader still has
-    the lock. Here, service resumes in about a second. The cost is more messages between servers.
+    the lock. The holder keeps it if it reconnects in time. Here, service resumes in about a
+    second. The cost is more messages between servers.
   - **Redis** acknowledges a write immediately, and its replicas receive it {{lag}} later. If the
     master crashes in between, the new master has no record of the lock, and
     **two clients think they hold it**.

@@ -49,7 +49,7 @@ script:
   - release: c2
   - until: c2 done
   - until: ended
-  - conclude: "{{fenced or fixed ? \"The account rejected c1's late write, because it had seen c2's higher token. Reads carry the token too, so c1 was shut out once c2 had read the balance. c1 gets an error, and can try again.\" : \"c1's late write overwrote c2's deposit. The check was right when it ran, but the write came later.\"}}"
+  - conclude: "{{fenced or fixed ? \"The account rejected c1's late write, because c2's read had carried a higher token. The balance lacks c1's 50, but this time no deposit is lost: c1 gets an error instead of a confirmation, so it can try again.\" : \"c1's late write overwrote c2's deposit. The check was right when it ran, but the write came later.\"}}"
     when: "fenced or fixed ? writes.refused == 1 : writes.late == 1 and account.lost > 0"
 expect:
   - "writes.refused == (fenced or fixed ? 1 : 0)"
@@ -57,7 +57,7 @@ expect:
 card:
   term: Late write
   means: A write that arrives after its sender has lost the lock. Only the protected resource can reject it.
-  saw: "balance {{account.holds}}, amount lost {{account.lost}}"
+  saw: "balance {{account.holds}}, amount lost {{account.lost}}, deposits rejected with an error {{writes.refused}}"
   next: {fenced: true}
 mend:
   ask: Lose no deposit, even if a session expires. In `acquire`, set `my.fence` to a number that the account can use to reject a late write. Faults can coincide.

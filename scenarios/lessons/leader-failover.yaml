@@ -9,8 +9,8 @@ source:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html#sc_leaderElection
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#ch_zkSessions
 text: |
-  A ZooKeeper lock survives the crash of the leader, because a majority of the servers has every
-  session and znode on disk.
+  A ZooKeeper lock survives the crash of the leader if its holder reconnects before its session
+  times out. A majority of the servers has every session and znode on disk.
 
   Here c1 holds the lock, and the other clients are waiting. The leader crashes just before c1
   releases the lock.
@@ -18,6 +18,9 @@ text: |
   - Every client is disconnected, but **a session outlives its connection**.
   - No client can acquire or release the lock until a new leader is elected.
   - Every client that reconnects before its session times out keeps its position in the queue.
+
+  A failover can take too long, as when the leader pauses instead of crashing. A library such as
+  Curator then gives up the session on its own timer, and **its holder loses the lock**.
 params:
   n: {default: 6, min: 2, max: 100, about: number of clients}
   servers: {default: 3, min: 1, max: 5, about: number of servers in the simulated ensemble}
@@ -58,7 +61,7 @@ script:
   - say: "{{servers > 2 ? 'An ensemble needs only a majority, so it does not have to wait for a crashed server.' : 'With fewer than three servers, the clients must wait for a crashed one to return.'}}"
   - restart: leader
   - until: c2 holds
-  - conclude: "{{servers > 2 ? 'The servers elected a leader. Such a failover delays the waiters, but the queue survives it.' : 'A restart delays the waiters, but the queue survives it.'}}"
+  - conclude: "{{servers > 2 ? 'The servers elected a leader. Such a failover delays the waiters, but a client that reconnects in time keeps its place.' : 'A restart delays the waiters, but a client that reconnects in time keeps its place.'}}"
     when: holders == ['c2']
   - until: settled
   - repeat: = n - 1
@@ -74,5 +77,5 @@ expect:
   - c2.acquired_ms > c1.disconnected_ms
 card:
   term: Failover
-  means: Another server takes over from a crashed leader. Sessions and znodes survive because a majority of the servers has them on disk.
+  means: Another server takes over from a crashed leader. A majority of the servers has the sessions and znodes on disk, so they survive if their clients reconnect in time.
   saw: "sessions opened: {{session.open}}, expired: {{session.expired}}"
