@@ -53,7 +53,11 @@ func (out *Outcome) refutedBy(p *scenarios.Plan, broken *Outcome) *Outcome {
 		return broken
 	}
 	stage := len(out.Stages) - 1
-	if broken.hasMistake() {
+	tokenTrial := slices.IndexFunc(p.Trials(), testsZooKeeperToken)
+	switch {
+	case broken.Property == scenarios.Fencing && tokenTrial >= 0: // its hints are about the token, whatever the faults
+		stage = p.Trials()[tokenTrial].Stage
+	case broken.hasMistake():
 		stage = blamedStage(p, broken.Mistake)
 	}
 	broken.Stages = append(out.Stages[:stage], broken.grade())
@@ -151,14 +155,16 @@ func combinedMixes(p *scenarios.Plan) (mixes []faultMix) {
 	return mixes
 }
 
-// splitLostConnection returns one mix with the lost messages and another with the lost connection, if mix has both. A
-// lost connection can itself lose either message, so all three together would use up the search on a few early moves.
+// splitLostConnection takes a lost connection out of a mix that also loses messages, and pairs it with only the timeout.
+// It can itself lose either message, so all of them together would use up the search on a few early moves. What it adds
+// is a client that acts while it has no connection, as when its timeout calls give_up.
 func (mix faultMix) splitLostConnection() []faultMix {
-	withoutMessages := mix.without(mixOfKinds(fault.DropRequest, fault.DropReply))
-	if mix.Budget[LostConnection] == 0 || withoutMessages == mix {
+	losesMessages := mix.Budget[LostRequest]+mix.Budget[LostReply] > 0
+	if mix.Budget[LostConnection] == 0 || !losesMessages {
 		return []faultMix{mix}
 	}
-	return []faultMix{mix.without(mixOfKinds(fault.Disconnect)), withoutMessages}
+	disconnected := faultMix{Budget: Budget{LostConnection: 1}, timeout: mix.timeout}
+	return []faultMix{mix.without(mixOfKinds(fault.Disconnect)), disconnected}
 }
 
 // searchPair searches the runs of two clients under a mix of faults, and returns the outcome if it finds a bug or

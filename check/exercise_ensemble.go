@@ -38,7 +38,9 @@ func (out *Outcome) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Outcom
 		return nil, err
 	}
 	if election != nil && election.ensembleCause == tokenFell && p.Mend.Combined.Election {
-		return out.refutedByElection(p, election), nil
+		broken := &Outcome{Result: &Result{Mistake: election}, Plan: election.Run.Plan, Property: scenarios.Fencing}
+		broken.randomOnly = true // the assumptions of the search do not apply
+		return out.refutedBy(p, broken), nil
 	}
 	lag, err := findLagFailure(ctx, p)
 	if err != nil {
@@ -46,18 +48,6 @@ func (out *Outcome) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Outcom
 	}
 	out.ensembleFailures = slices.DeleteFunc([]*Finding{election, lag}, func(f *Finding) bool { return f == nil })
 	return out, nil
-}
-
-// refutedByElection returns the outcome for a token that has fallen, which fails the first stage that asks for a token.
-func (out *Outcome) refutedByElection(p *scenarios.Plan, f *Finding) *Outcome {
-	broken := &Outcome{Result: &Result{Mistake: f}, Plan: f.Run.Plan, Property: scenarios.Fencing}
-	broken.randomOnly = true // the assumptions of the search do not apply
-	if out.Stages != nil {
-		trials := p.Trials()
-		fencing := trials[slices.IndexFunc(trials, testsZooKeeperToken)]
-		broken.Stages = append(out.Stages[:fencing.Stage], Fail)
-	}
-	return broken
 }
 
 func (r *Result) ensembleNotes() (notes []string) {

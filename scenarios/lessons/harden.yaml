@@ -87,6 +87,3 @@ mend:
             tree: {/lock: {next: 999999998}}
             breaks: {expire: 1}
         - operator-write: {job: {writes: true}}
-        - progress:                     # the request for the token can be lost too
-            job: [{try: [acquire], else: [acquire]}, read, hold, write, release, wait]
-            breaks: {disconnect: 1}
