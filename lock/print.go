@@ -4,8 +4,6 @@ import (
 	"strings"
 
 	"go.starlark.net/starlark"
-
-	"lockstep/mistake"
 )
 
 const (
@@ -33,7 +31,7 @@ func printValues(t *starlark.Thread, b *starlark.Builtin, args starlark.Tuple, k
 	return starlark.None, nil
 }
 
-// printedLine formats the arguments of "print" as one short line that is safe to display.
+// printedLine formats the arguments of "print" as one short line.
 func printedLine(args starlark.Tuple, separator string) string {
 	parts := make([]string, len(args))
 	for i, v := range args {
@@ -42,9 +40,9 @@ func printedLine(args starlark.Tuple, separator string) string {
 			parts[i] = v.String()
 		}
 	}
-	line := []rune(strings.ReplaceAll(strings.Join(parts, separator), "\n", " "))
-	if len(line) > maxPrintLength {
-		line = append(line[:maxPrintLength], '…')
+	line := strings.ReplaceAll(strings.Join(parts, separator), "\n", " ")
+	if characters := []rune(line); len(characters) > maxPrintLength {
+		return string(characters[:maxPrintLength]) + "…"
 	}
-	return mistake.Visible(string(line))
+	return line
 }

@@ -10,7 +10,6 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/lock/internal/observe"
-	"lockstep/mistake"
 	"lockstep/zk"
 )
 
@@ -43,9 +42,9 @@ func (d display) show(v starlark.Value, depth int) string {
 	switch v := v.(type) {
 	case starlark.String:
 		if short, ok := shortName(string(v)); ok && !d.fullNames {
-			return mistake.Visible(abbreviate(short)) // without quotes, because it is not the string itself
+			return abbreviate(short) // without quotes, because it is not the string itself
 		}
-		return mistake.Visible(starlark.String(abbreviate(string(v))).String())
+		return starlark.String(abbreviate(string(v))).String()
 	case starlark.Int:
 		if shallowSize(v) > 1 {
 			return valueText.T("large-number")

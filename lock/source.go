@@ -94,8 +94,8 @@ func (s Source) errorAt(at syntax.Position, err error) *mistake.Error {
 	}
 	lines := strings.Split(s.Text, "\n")
 	line := min(max(int(at.Line), 1), len(lines))
-	return &mistake.Error{File: s.File, Line: line + s.Line, Column: max(int(at.Col), 1) + s.Indent, Found: mistake.Visible(d.found),
-		Expected: mistake.Visible(d.expected), Suggestion: d.suggestion, Source: strings.Repeat(" ", s.Indent) + lines[line-1]}
+	return &mistake.Error{File: s.File, Line: line + s.Line, Column: max(int(at.Col), 1) + s.Indent, Found: d.found,
+		Expected: d.expected, Suggestion: d.suggestion, Source: strings.Repeat(" ", s.Indent) + lines[line-1]}
 }
 
 // errorAt converts err into an error at the given position in one of the recipe's files.

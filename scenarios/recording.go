@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/cells/termtext"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -77,7 +77,7 @@ func (m Move) String() string {
 	case m.Pick != nil:
 		return m.Pick.String()
 	case m.Command != "":
-		return textfile.Escape(m.Command)
+		return termtext.Escape(m.Command)
 	}
 	return "edited lock code"
 }

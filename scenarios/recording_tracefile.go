@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/cells/termtext"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/steps"
@@ -156,7 +156,7 @@ func (r *Recording) metadata() *savedRun {
 
 func toSavedMove(m Move) savedMove {
 	switch {
-	case m.Command != textfile.Escape(m.Command):
+	case m.Command != termtext.Escape(m.Command):
 		return savedMove{At: m.At, Command: strconv.QuoteToASCII(m.Command), Quoted: true}
 	case m.Command != "":
 		return savedMove{At: m.At, Command: m.Command}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
@@ -67,14 +67,7 @@ type ShellLine struct {
 }
 
 // String returns the text in the display language. It may contain tabs and newlines, but no other control characters.
-func (l ShellLine) String() string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) && r != '\n' && r != '\t' {
-			return unicode.ReplacementChar
-		}
-		return r
-	}, l.text())
-}
+func (l ShellLine) String() string { return termtext.Escape(l.text()) }
 
 // Client returns the client that the entry's command addresses.
 func (e ShellEntry) Client() string {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/cells/termtext"
 	"lockstep/scenarios/internal/literal"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
@@ -35,7 +35,7 @@ func isComment(line string) bool { return strings.HasPrefix(strings.TrimSpace(li
 func checkPaths(line string) error {
 	_, text := cutClient(line)
 	for _, word := range zkcli.Split(text) {
-		if escaped := textfile.Escape(word); escaped != word && zk.ValidPath(word+"x") { // a sequential name may end in a slash
+		if escaped := termtext.Escape(word); escaped != word && zk.ValidPath(word+"x") { // a sequential name may end in a slash
 			return shellError("error.invisible", "path", escaped)
 		}
 	}

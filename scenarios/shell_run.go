@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/cells/termtext"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/zkcli"
@@ -155,7 +155,7 @@ func (r *shellRun) execute(ctx context.Context, line string) error {
 		line = zkcli.Redact(line)
 	}
 	entry := ShellEntry{Command: line, From: r.backend.Trace().Len()}
-	r.backend.Say("> " + textfile.Escape(line))
+	r.backend.Say("> " + termtext.Escape(line))
 	switch {
 	case c.fault != nil:
 		if err = r.inject(*c.fault); err == nil {

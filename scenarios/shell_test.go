@@ -50,7 +50,7 @@ func TestShellOutput(t *testing.T) {
 		{"c2: create -e /a|c2: quit|c2: ls /", "[zookeeper]"},
 		{"create -e /a|addauth nobody x|connect|ls /", "[a, zookeeper]"},
 		{"create /a|set /a x 99", "Use set -v 99"},
-		{"create /a \x1b[2J|get /a", "\ufffd[2J"},
+		{"create /a \x1b[2J|get /a", `\x1b[2J`},
 		{"create /a\u200e", `path /a\u200e has an invisible character`},
 		{"create /a|get -sb /a", "-sb needs zkCli 3.9"},
 		{"removewatches /a -p", "-p needs zkCli 3.9"},

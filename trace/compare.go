@@ -15,8 +15,8 @@ func Difference(a, b *Trace) (event int, differ bool) {
 }
 
 // BehaviorDifference is like [Difference], but ignores the fields that only explain or display a run, which vary between
-// versions of Lockstep: an event's cause, a message's purpose, the wording of commands and errors, and the display of a
-// server's keys and rows.
+// versions of Lockstep: an event's cause, a message's purpose, the wording of commands and errors, what a recipe
+// prints, and the display of a server's keys and rows.
 func BehaviorDifference(a, b *Trace) (event int, differ bool) {
 	if !slices.Equal(a.Nodes, b.Nodes) {
 		return 0, true
@@ -33,6 +33,9 @@ func (e *Event) behavior() *Event {
 	hasIgnoredText := m.Class == Request || m.Err != "" || m.Text == "done"
 	if mayBeCommand && hasIgnoredText {
 		b.Msg.Text = ""
+	}
+	if e.Work.What == Prints {
+		b.Work.Path = ""
 	}
 	b.Cause, b.Msg.Aim = -1, NoAim
 	b.Changes = slices.DeleteFunc(slices.Clone(e.Changes), func(c Change) bool {

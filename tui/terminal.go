@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/tui/internal/terminal"
 
 	"github.com/charmbracelet/lipgloss"
@@ -28,22 +29,22 @@ func (a *App) Run() error {
 	outcome := terminal.Run(a.ctx, painted{a})
 	stopGuard()
 	for _, notice := range a.files.Rescue() {
-		fmt.Fprintln(os.Stderr, notice)
+		fmt.Fprintln(termtext.Stderr, notice)
 	}
 	if _, err := os.Stat(a.opts.Locks); err == nil && a.opts.Progress == "" { // the next run will not look there
-		fmt.Fprintln(os.Stderr, messages.T("code.temporary", "dir", a.opts.Locks))
+		fmt.Fprintln(termtext.Stderr, messages.T("code.temporary", "dir", a.opts.Locks))
 	}
 	if outcome.Abandoned {
 		return outcome.Err
 	}
 	if notice := a.progress.Notice(); notice != "" {
-		fmt.Fprintln(os.Stderr, notice)
+		fmt.Fprintln(termtext.Stderr, notice)
 	}
 	if outcome.Err != nil {
 		return outcome.Err
 	}
 	if a.copied != "" { // in case the terminal did not set the clipboard
-		fmt.Println(a.copied)
+		fmt.Fprintln(termtext.Stdout, a.copied)
 	}
 	return a.err
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
@@ -22,7 +23,7 @@ func (a *App) View() string {
 		lines[last] = keybar.Append(a.look, lines[last], keybar.Language(a.look), a.w)
 	}
 	a.targets = click.Extract(lines)
-	return cells.SimplifyEmoji(strings.Join(lines, "\n"))
+	return cells.SimplifyEmoji(termtext.Frame(strings.Join(lines, "\n")))
 }
 
 // withNotice draws the app's own notice above the key bar or, in the shell, above the prompt.

@@ -18,6 +18,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/board"
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/internal/textfile"
@@ -258,12 +259,12 @@ func (g *grade) print(w io.Writer, command string) {
 	}
 	const gradeWidth = 13
 	indent := cells.Pad("", gradeWidth)
-	fmt.Fprintln(w, paintStatus(g.status, cells.Pad(gradeText.T(g.Grade), gradeWidth))+blankControls(line))
+	fmt.Fprintln(w, paintStatus(g.status, cells.Pad(gradeText.T(g.Grade), gradeWidth))+termtext.EscapeLine(line))
 	for _, more := range strings.Split(g.message, "\n")[1:] {
-		fmt.Fprintln(w, indent+blankControls(more))
+		fmt.Fprintln(w, indent+termtext.EscapeLine(more))
 	}
 	for _, warning := range g.Warnings {
-		fmt.Fprintln(w, indent+blankControls(i18n.Diagnostic(warning)))
+		fmt.Fprintln(w, indent+termtext.EscapeLine(i18n.Diagnostic(warning)))
 	}
 	for _, stage := range g.Stages {
 		if g.Grade != "invalid" {
@@ -273,9 +274,4 @@ func (g *grade) print(w io.Writer, command string) {
 	if g.Scope != "" {
 		fmt.Fprintln(w, indent+g.Scope)
 	}
-}
-
-// blankControls replaces control characters with spaces, because a student chooses the file's name and its messages.
-func blankControls(text string) string {
-	return strings.Map(func(r rune) rune { return max(r, ' ') }, text)
 }

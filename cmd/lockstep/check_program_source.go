@@ -5,9 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/cells"
 	"lockstep/trace/story"
 )
 
@@ -21,7 +20,7 @@ func printProgramSteps(w io.Writer, f *program.Finding) {
 	for line := range f.Steps.Transcript() {
 		text := line.Format(width)
 		if position := f.Source.Position(line); position != "" {
-			text += strings.Repeat(" ", max(2, positionColumn-ansi.StringWidth(text))) + position
+			text += strings.Repeat(" ", max(2, positionColumn-cells.Width(text))) + position
 		}
 		fmt.Fprintln(w, paint.line(line.Sort, text))
 	}

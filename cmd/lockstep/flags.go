@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/mistake"
@@ -105,7 +105,7 @@ func bindAndWarn(s *scenarios.Scenario, values map[string]string) (*scenarios.Pl
 	}
 	if _, printed := warnedScenarios.LoadOrStore(s, true); !printed {
 		for _, w := range plan.Warnings() {
-			fmt.Fprintln(os.Stderr, "lockstep:", i18n.Diagnostic(w.Error()))
+			fmt.Fprintln(termtext.Stderr, "lockstep:", i18n.Diagnostic(w.Error()))
 		}
 	}
 	return plan, nil

@@ -13,6 +13,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/tui/userio"
@@ -34,8 +35,9 @@ func Main() int {
 	defer stop()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	out := &cancelWriter{Writer: userio.Writer{Ctx: ctx, To: os.Stdout}, cancel: cancel}
+	out := &cancelWriter{Writer: userio.Writer{Ctx: ctx, To: termtext.Stdout}, cancel: cancel}
 	err := newRootCmd(out).ExecuteContext(ctx)
+	out.flush()
 	if out.err != nil {
 		err = out.err
 	}
@@ -46,18 +48,18 @@ func Main() int {
 	var signalled *signalError
 	switch {
 	case errors.Is(err, context.Canceled) && errors.As(context.Cause(ctx), &signalled), errors.As(err, &signalled):
-		fmt.Fprintln(os.Stderr, "lockstep:", signalled)
+		fmt.Fprintln(termtext.Stderr, "lockstep:", signalled)
 		return signalled.status()
 	case errors.Is(err, tea.ErrInterrupted): // Ctrl-C in raw mode, which sends no signal
-		fmt.Fprintln(os.Stderr, "lockstep:", err)
+		fmt.Fprintln(termtext.Stderr, "lockstep:", err)
 		return (&signalError{syscall.SIGINT}).status()
 	case errors.As(err, &status):
 		if status.err != nil {
-			fmt.Fprintln(os.Stderr, "lockstep:", status.err)
+			fmt.Fprintln(termtext.Stderr, "lockstep:", status.err)
 		}
 		return status.code
 	}
-	fmt.Fprintln(os.Stderr, "lockstep:", i18n.Diagnostic(err.Error()))
+	fmt.Fprintln(termtext.Stderr, "lockstep:", i18n.Diagnostic(err.Error()))
 	if errors.As(err, new(backend.UnavailableError)) || backend.IsLimit(err) {
 		return exitServerUnavailable
 	}
@@ -79,6 +81,14 @@ func (w *cancelWriter) Write(p []byte) (n int, err error) {
 		}
 	}
 	return n, w.err
+}
+
+// flush writes the incomplete character that [termtext.Stdout] may still hold. After a cancellation the output is cut
+// short anyway, and a write may be blocked.
+func (w *cancelWriter) flush() {
+	if w.Ctx.Err() == nil {
+		_, w.err = userio.Await(w.Ctx, func() (any, error) { return nil, termtext.Stdout.Flush() })
+	}
 }
 
 // Exit statuses.

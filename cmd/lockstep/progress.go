@@ -8,6 +8,7 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 )
@@ -31,17 +32,17 @@ func terminalProgress[T any](delay time.Duration, format func(T) string) (report
 	if !term.IsTerminal(os.Stderr.Fd()) {
 		return func(T) {}, func() {}
 	}
-	const clear = "\r\x1b[K"
+	clear := termtext.Sequence("G") + termtext.Sequence("K") // go to the first column, and erase the line
 	next, shown := time.Now().Add(delay), false
 	report = func(value T) {
 		if time.Now().After(next) {
 			next, shown = time.Now().Add(time.Second/4), true
-			fmt.Fprint(os.Stderr, clear+format(value))
+			fmt.Fprint(termtext.Stderr, clear+termtext.EscapeLine(format(value)))
 		}
 	}
 	return report, func() {
 		if shown {
-			fmt.Fprint(os.Stderr, clear)
+			fmt.Fprint(termtext.Stderr, clear)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/tui"
 )
@@ -69,6 +70,7 @@ The check and locks commands describe their own exit statuses.`,
 		},
 	}
 	root.SetOut(out)
+	root.SetErr(termtext.Stderr)
 	root.SetFlagErrorFunc(flagError)
 	addLanguageFlag(root)
 	screen.register(root)

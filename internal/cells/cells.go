@@ -1,5 +1,6 @@
 // Package cells pads and wraps text by its width in terminal cells. Characters of ambiguous width, such as box-drawing
-// characters, take one cell in every locale. The package is intended for Lockstep's own use.
+// characters, take one cell in every locale. Control characters are measured and returned in the visible form that
+// package termtext gives them. The package is intended for Lockstep's own use.
 package cells
 
 import (
@@ -8,32 +9,29 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 	"github.com/rivo/uniseg"
+
+	"lockstep/internal/cells/termtext"
 )
 
-// Width returns the number of cells that a line takes. Escape sequences take none.
+// Width returns the number of cells that a line takes. Sealed sequences take none.
 func Width(s string) int {
-	width := 0
-	for rest := s; rest != ""; {
-		if r, size := utf8.DecodeRuneInString(rest); takesOneCell(r) {
-			width, rest = width+1, rest[size:]
-		} else if after, ok := cutStyle(rest); ok {
-			rest = after
-		} else if strings.HasPrefix(rest, "\x1b_") { // an application program command, such as the mark of a click target
-			_, rest, _ = strings.Cut(rest, "\x1b\\")
-		} else {
-			return ansi.StringWidth(s) // which splits the line into grapheme clusters, and is much slower
-		}
-	}
+	_, width := Measure(s)
 	return width
 }
 
-// cutStyle returns what follows the escape sequence at the start of s, if that sequence sets a text style.
-func cutStyle(s string) (after string, ok bool) {
-	parameters, ok := strings.CutPrefix(s, "\x1b[")
-	if !ok {
-		return s, false
+// Measure returns a line as [termtext.EscapeLine] shows it, and its width.
+func Measure(s string) (line string, width int) {
+	for rest := s; rest != ""; {
+		if r, size := utf8.DecodeRuneInString(rest); takesOneCell(r) {
+			width, rest = width+1, rest[size:]
+		} else if size := termtext.SealedLen(rest); size > 0 {
+			rest = rest[size:]
+		} else {
+			line = termtext.EscapeLine(s)
+			return line, ansi.StringWidth(line) // which splits the line into grapheme clusters, and is much slower
+		}
 	}
-	return strings.CutPrefix(strings.TrimLeft(parameters, "0123456789;"), "m")
+	return s, width
 }
 
 // takesOneCell reports whether r is printable ASCII or a common sign. No such character combines with another.
@@ -59,12 +57,19 @@ func isPrintableASCII(s string) bool {
 }
 
 // Pad appends spaces to make s at least w cells wide.
-func Pad(s string, w int) string { return s + strings.Repeat(" ", max(0, w-Width(s))) }
+func Pad(s string, w int) string {
+	line, width := Measure(s)
+	return line + strings.Repeat(" ", max(0, w-width))
+}
 
 // PadLeft is like Pad, but aligns s to the right.
-func PadLeft(s string, w int) string { return strings.Repeat(" ", max(0, w-Width(s))) + s }
+func PadLeft(s string, w int) string {
+	line, width := Measure(s)
+	return strings.Repeat(" ", max(0, w-width)) + line
+}
 
-// Segments splits a line where it may be broken. Each segment keeps its trailing spaces.
+// Segments splits a line where it may be broken. Each segment keeps its trailing spaces. Unlike the other functions, it
+// leaves control characters as they are, so that the segments add up to the line.
 //
 // Next to a wide character, the Unicode line breaking rules apply. Elsewhere a line breaks only
 // after spaces, which keeps paths, flags and names such as lock-0001 whole.
@@ -125,6 +130,7 @@ func Wrap(text string, w int) []string {
 	}
 	var lines []string
 	for paragraph := range strings.SplitSeq(text, "\n") {
+		paragraph = termtext.EscapeLine(paragraph)
 		if len(paragraph) <= w { // no character takes more cells than bytes
 			lines = append(lines, trimRight(paragraph))
 			continue
@@ -187,8 +193,8 @@ func carryStyles(lines []string) []string {
 	for i := range lines {
 		lines[i], open = open+lines[i], ""
 		if at := strings.LastIndex(lines[i], "\x1b["); at >= 0 {
-			if style, _ := nextCluster(lines[i][at:]); style != ansi.ResetStyle && style != "\x1b[0m" {
-				lines[i], open = lines[i]+ansi.ResetStyle, style
+			if style, _ := nextCluster(lines[i][at:]); style != termtext.Reset {
+				lines[i], open = lines[i]+termtext.Reset, style
 			}
 		}
 	}

@@ -7,7 +7,11 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
+
+	"lockstep/internal/cells/termtext"
 )
+
+var bold = termtext.Style("1")
 
 func TestWrap(t *testing.T) {
 	for _, c := range []struct {
@@ -21,7 +25,8 @@ func TestWrap(t *testing.T) {
 		{"这是监听（watch）。", 12, "这是监听|（watch）。"},
 		{"创建 lock-0001。", 12, "创建|lock-0001。"},
 		{"abcdefgh。", 8, "abcdefg|h。"},
-		{"\x1b[1m羊群效应\x1b[m。", 8, "\x1b[1m羊群效\x1b[m|\x1b[1m应\x1b[m。"},
+		{bold + "羊群效应" + termtext.Reset + "。", 8, bold + "羊群效" + termtext.Reset + "|" + bold + "应" + termtext.Reset + "。"},
+		{"a\x1b[1mb\tc\r", 9, `a\x1b[1mb|c\r`},
 		{"──│● ok", 7, "──│● ok"},
 	} {
 		if got := strings.Join(Wrap(c.text, c.w), "|"); got != c.want {
@@ -60,21 +65,35 @@ func TestWidthAgreesWithGraphemeClusters(t *testing.T) {
 	}
 	others := []rune("\x1b\t\u0301\u200d\ufe0f\u20e3锁🔒")
 	sign := rapid.StringOfN(rapid.RuneFrom(narrow), 1, 3, -1)
-	escape := rapid.SampledFrom([]string{"\x1b[m", "\x1b[0m", "\x1b[1;38;5;204m", "\x1b[4:3m", "\x1b[2K", "\x1b[1", "\x1b["})
+	escape := rapid.SampledFrom([]string{bold, termtext.Reset, termtext.Style("4:3"), termtext.Mark("key"), "\x1b[m", "\x1b[0m", "\x1b[1;38;5;204m", "\x1b[4:3m", "\x1b[2K", "\x1b[1", "\x1b["})
 	piece := rapid.OneOf(sign, sign, escape, rapid.StringOfN(rapid.RuneFrom(others), 1, 1, -1))
 	rapid.Check(t, func(t *rapid.T) {
 		line := strings.Join(rapid.SliceOf(piece).Draw(t, "pieces"), "")
-		if got, want := Width(line), ansi.StringWidth(line); got != want {
+		if got, want := Width(line), ansi.StringWidth(termtext.EscapeLine(line)); got != want {
 			t.Fatalf("Width(%q) = %d, want %d", line, got, want)
 		}
 	})
+}
+
+func TestControlCharactersTakeTheirVisibleWidth(t *testing.T) {
+	const text = "\x1b[8m\u202e\n\xff"
+	for _, c := range []struct{ got, want string }{
+		{Pad(text, 20), `\x1b[8m\u202e \xff  `},
+		{PadLeft(text, 20), `  \x1b[8m\u202e \xff`},
+		{Truncate(text, 8, "…"), `\x1b[8m…`},
+		{TruncateLeft(text, 7), `\u202e \xff`},
+	} {
+		if c.got != c.want {
+			t.Errorf("got %q, want %q", c.got, c.want)
+		}
+	}
 }
 
 func TestSimplifyEmoji(t *testing.T) {
 	for text, want := range map[string]string{
 		"锁 e\u0301 😀": "锁 e\u0301 😀",
 		"a👨‍👩‍👧b":     "a👨b",
-		"\x1b[1m❤️|":  "\x1b[1m❤ |",
+		bold + "❤️|":  bold + "❤ |",
 		"1️⃣|":        "1 |",
 		"🇨🇳|":         "\ufffd\ufffd|",
 	} {

@@ -6,6 +6,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"lockstep/internal/cells/termtext"
 )
 
 // emojiJoiners holds the runes that combine several others into one emoji, or change its width.
@@ -41,13 +43,15 @@ func SimplifyEmoji(text string) string {
 	return simple.String()
 }
 
-// Truncate is [ansi.Truncate], but agrees with [Width] about emoji.
+// Truncate is [ansi.Truncate], but agrees with [Width] about emoji and control characters.
 func Truncate(line string, w int, mark string) string {
-	return ansi.Truncate(SimplifyEmoji(line), w, mark)
+	return ansi.Truncate(SimplifyEmoji(termtext.EscapeLine(line)), w, mark)
 }
 
 // TruncateLeft removes the first n cells of a line, as [Truncate] removes the last.
-func TruncateLeft(line string, n int) string { return ansi.TruncateLeft(SimplifyEmoji(line), n, "") }
+func TruncateLeft(line string, n int) string {
+	return ansi.TruncateLeft(SimplifyEmoji(termtext.EscapeLine(line)), n, "")
+}
 
 func simplify(sequence string) string {
 	width := ansi.StringWidth(sequence)

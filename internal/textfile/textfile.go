@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -93,21 +92,6 @@ func problemAt(text string, offset int, message string) *Problem {
 	before := text[:offset]
 	line := before[strings.LastIndexByte(before, '\n')+1:]
 	return &Problem{1 + strings.Count(before, "\n"), 1 + utf8.RuneCountInString(line), message}
-}
-
-// Escape replaces control characters and invalid UTF-8 with Go escape sequences.
-func Escape(text string) string {
-	var b strings.Builder
-	for {
-		problem, at := trace.FindUnprintable(text)
-		if problem == "" {
-			return b.String() + text
-		}
-		_, size := utf8.DecodeRuneInString(text[at:])
-		b.WriteString(text[:at])
-		b.WriteString(strings.Trim(strconv.QuoteToASCII(text[at:at+size]), `"`))
-		text = text[at+size:]
-	}
 }
 
 // ExpandTabs replaces each tab with four spaces.

@@ -7,7 +7,7 @@ import (
 
 	"lockstep/fakezk/coretrace"
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/textfile"
+	"lockstep/internal/cells/termtext"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -77,7 +77,7 @@ func (r *recorder) add(e trace.Event) int {
 }
 
 // printable is applied to paths. A client can put control characters in them, but a trace that has any cannot be saved.
-func printable(text string) string { return textfile.Escape(text) }
+func printable(text string) string { return termtext.Escape(text) }
 
 // serverNodeName is the server's name in a recording.
 const serverNodeName = "zk"

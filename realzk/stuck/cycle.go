@@ -176,7 +176,7 @@ func (g *waitGraph) diagnoseCycle(holder Entry) (problem Problem, note string) {
 	var paths []string
 	for _, k := range cycle {
 		clients = append(clients, clientLabel(k.holder))
-		paths = append(paths, terminalSafe(k.lock.Path))
+		paths = append(paths, k.lock.Path)
 	}
 	text := msg.T(key, "cycle", strings.Join(clients, " → "), "paths", strings.Join(slices.Compact(paths), ", "))
 	if key != "wrong.cycle" {

@@ -17,7 +17,7 @@ func (s *snapshot) diagnose(l *Lock, graph *waitGraph) {
 		l.addNote(msg.T("note.unconfirmed"))
 	}
 	if path := s.persistentPredecessor(l); path != "" {
-		l.addNote(msg.T("note.persistent", "znode", terminalSafe(zk.Base(path))))
+		l.addNote(msg.T("note.persistent", "znode", zk.Base(path)))
 	}
 	var cycleNote string
 	for _, e := range l.Line {

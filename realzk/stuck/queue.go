@@ -83,7 +83,7 @@ func (s *snapshot) newQueue(dir string, znodes []*znode) *queue {
 	library := slices.ContainsFunc(q.entries, func(c *contender) bool { return c.Library != lockname.Other })
 	exclusive := map[string]bool{} // prefixes whose entries were seen waiting for each other
 	for _, c := range q.entries {
-		if scheme := terminalSafe(cmp.Or(c.Scheme, c.Prefix, c.Number)); (library || c.Scheme != "") && !slices.Contains(q.schemes, scheme) {
+		if scheme := cmp.Or(c.Scheme, c.Prefix, c.Number); (library || c.Scheme != "") && !slices.Contains(q.schemes, scheme) {
 			q.schemes = append(q.schemes, scheme)
 		}
 		if c.Mode != lockname.UnknownMode || !q.isOnlyEntryOfSession(c) {
@@ -174,7 +174,7 @@ func (q *queue) placeBehindNonEntry(c *contender, path string, e *Entry) bool {
 	waits := c.QueuesBehind(name) || c.Library == lockname.Other && isEarlierSibling(path, c.path)
 	// An earlier persistent entry may be a legitimate holder; see [Options.Persistent].
 	if (z == nil || z.persistent()) && !isEarlierSibling(path, c.path) && (waits || c.Library == lockname.Other) {
-		q.addProblem(c, Blocked, msg.T("wrong.blocked", "znode", terminalSafe(name)), path)
+		q.addProblem(c, Blocked, msg.T("wrong.blocked", "znode", name), path)
 	}
 	if waits = waits && (c.index == 0 || q.isOnlyEntryOfSession(c)); waits {
 		e.WaitsFor = path
@@ -199,7 +199,7 @@ func (q *queue) hiddenWaitReason(c *contender) string {
 		return ""
 	}
 	if i := slices.IndexFunc(q.nonEntries, c.QueuesBehind); i >= 0 {
-		return msg.T("undetermined.stranger", "znode", terminalSafe(q.nonEntries[i]))
+		return msg.T("undetermined.stranger", "znode", q.nonEntries[i])
 	}
 	if c.isKazooReader() && slices.ContainsFunc(q.entries[c.index:], (*contender).isKazooWriter) {
 		return msg.T("undetermined.kazoo_reader")
@@ -237,9 +237,9 @@ func (q *queue) placeBehind(c, blocker *contender, e *Entry) (doubt string) {
 	case len(q.schemes) > 1 && c.Scheme != blocker.Scheme:
 		doubt = msg.T("undetermined.also", "entry", q.shortName(c.path))
 	case c.Mode == lockname.UnknownMode:
-		return msg.T("undetermined.mode", "prefix", terminalSafe(c.Prefix))
+		return msg.T("undetermined.mode", "prefix", c.Prefix)
 	case blocker.Mode == lockname.UnknownMode:
-		return msg.T("undetermined.mode", "prefix", terminalSafe(blocker.Prefix))
+		return msg.T("undetermined.mode", "prefix", blocker.Prefix)
 	case c.isCuratorReader():
 		doubt = msg.T("undetermined.curator_reader")
 	case c.isKazooWriter():

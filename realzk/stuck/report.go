@@ -217,13 +217,13 @@ func (s *snapshot) report() *Report {
 		locks[i].names = s.shortNames(&locks[i])
 	}
 	if len(s.denied) > 0 {
-		r.Incomplete = append(r.Incomplete, msg.N("incomplete.denied", len(s.denied), "path", terminalSafe(s.denied[0])))
+		r.Incomplete = append(r.Incomplete, msg.N("incomplete.denied", len(s.denied), "path", s.denied[0]))
 	}
 	if s.truncated {
 		r.Incomplete = append(r.Incomplete, msg.N("incomplete.truncated", maxReads))
 	}
 	if len(other) > 0 {
-		r.Notes = append(r.Notes, msg.N("other", len(other), "path", terminalSafe(other[0])))
+		r.Notes = append(r.Notes, msg.N("other", len(other), "path", other[0]))
 		if !s.allAnswered("wchp") {
 			r.Incomplete = append(r.Incomplete, msg.T("incomplete.watches"))
 		}
@@ -242,7 +242,7 @@ func (s *snapshot) watchedDataNotes(locks []Lock) (notes []string) {
 		if len(notes) == maxProblems || slices.ContainsFunc(locks, func(l Lock) bool { return l.Path == z.path || l.names[z.path] != "" }) {
 			continue
 		}
-		note := msg.N("watched", len(s.watchers[z.path]), "path", terminalSafe(z.path))
+		note := msg.N("watched", len(s.watchers[z.path]), "path", z.path)
 		if z.stat.Cversion == 0 { // see declaredPersistent
 			note += " " + msg.T("watched.advice")
 		}

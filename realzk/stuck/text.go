@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/internal/lockname"
 	"lockstep/trace"
@@ -45,7 +46,7 @@ func (r *Report) Text(now time.Time, paint func(bad bool, text string) string) s
 			fmt.Fprintln(&b, wrap(text))
 		}
 	}
-	return strings.TrimRight(b.String(), "\n") + "\n"
+	return termtext.Escape(strings.TrimRight(b.String(), "\n")) + "\n"
 }
 
 func (e Entry) role() string {
@@ -98,7 +99,7 @@ func (l *Lock) headline() string {
 	case several:
 		key = "head.shared"
 	}
-	return msg.N(key, count["holder"], "path", terminalSafe(l.Path), "who", holder, "waiters", waiters)
+	return msg.N(key, count["holder"], "path", l.Path, "who", holder, "waiters", waiters)
 }
 
 func (l *Lock) writeText(b *strings.Builder, now time.Time, paint func(bad bool, text string) string) {
@@ -199,7 +200,7 @@ func (s *snapshot) shortName(path string) string {
 	if s.isSequential(path) {
 		return sequenceNumber(path)
 	}
-	return terminalSafe(zk.Base(path))
+	return zk.Base(path)
 }
 
 // shortNames returns the value of l.names.
@@ -214,7 +215,7 @@ func (s *snapshot) shortNames(l *Lock) map[string]string {
 
 // shortName returns the name under which the lock's rows show a path.
 func (l *Lock) shortName(path string) string {
-	return cmp.Or(l.names[path], terminalSafe(zk.Base(path)))
+	return cmp.Or(l.names[path], zk.Base(path))
 }
 
 // hasModes reports whether the lock's entries are named as readers or writers.
@@ -233,16 +234,8 @@ func (e Entry) mode() string {
 	case name.Mode == lockname.Exclusive:
 		return msg.T("mode.write")
 	default:
-		return terminalSafe(name.Prefix)
+		return name.Prefix
 	}
-}
-
-// terminalSafe returns text unchanged, or quoted if it contains characters that a terminal would interpret.
-func terminalSafe(text string) string {
-	if unsafeChar, _ := trace.FindUnprintable(text); unsafeChar != "" {
-		return strconv.QuoteToASCII(text)
-	}
-	return text
 }
 
 // shellQuote quotes a path for a shell, if necessary.

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/trace"
 )
 
@@ -131,7 +132,11 @@ func (e *encoder) event(ev *trace.Event) {
 		e.int(int64(w.Count))
 		e.int(int64(w.Of))
 		e.int(w.Number)
-		e.text(w.Path)
+		if w.What == trace.Prints { // the line is only for display, so it need not keep the run from being saved
+			e.text(termtext.Escape(w.Path))
+		} else {
+			e.text(w.Path)
+		}
 	}
 	if fields&hasText != 0 {
 		e.text(ev.Text)

@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
 )
 
 // A Role is the meaning of a piece of text. A [Look] maps each role to a style.
@@ -42,7 +43,7 @@ type Look struct {
 	// MarksClicks is set if the caller removes the marks of click targets from each view. Otherwise screens draw none.
 	MarksClicks bool
 
-	styles        [numRoles]string // escape sequence that starts each role
+	styles        [numRoles]string // sealed sequence that starts each role
 	baseStyle     string           // escape sequence that sets the screen's base colors
 	background    background
 	styled        bool // the terminal supports escape sequences
@@ -102,7 +103,7 @@ func (l *Look) Paint(role Role, text string) string {
 	if text == "" || style == "" {
 		return text
 	}
-	return style + strings.ReplaceAll(text, "\n", reset+"\n"+style) + reset
+	return style + strings.ReplaceAll(text, "\n", termtext.Reset+"\n"+style) + termtext.Reset
 }
 
 // Width returns the width of a line in terminal cells.
@@ -113,16 +114,16 @@ func (l *Look) Cut(s string, w int) string {
 	if w <= 0 {
 		return ""
 	}
-	if Width(s) <= w { // Truncate measures more slowly
-		return s
+	if line, width := cells.Measure(s); width <= w { // Truncate measures more slowly
+		return line
 	}
 	return cells.Truncate(s, w, l.Signs.Cut)
 }
 
 // Fit truncates or pads a line to exactly w cells.
 func (l *Look) Fit(s string, w int) string {
-	if spare := w - Width(s); w > 0 && spare >= 0 { // most lines fit, and need measuring only once
-		return s + strings.Repeat(" ", spare)
+	if line, width := cells.Measure(s); w > 0 && width <= w { // most lines fit, and need measuring only once
+		return line + strings.Repeat(" ", w-width)
 	}
 	return cells.Pad(l.Cut(s, w), w)
 }

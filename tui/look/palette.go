@@ -6,6 +6,8 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
+
+	"lockstep/internal/cells/termtext"
 )
 
 // background identifies the color of the screen behind the text.
@@ -71,8 +73,6 @@ var baseColours = [numBackgrounds]struct{ ansi256, ansi16 string }{
 	whiteBackground: {"38;5;234;48;5;231", "30;47"},
 }
 
-const reset = "\x1b[0m"
-
 // initStyles computes the escape sequences for a color profile and background.
 func (l *Look) initStyles(profile termenv.Profile, bg background) {
 	if profile == termenv.Ascii {
@@ -89,7 +89,7 @@ func (l *Look) initStyles(profile termenv.Profile, bg background) {
 			codes = append(codes, code)
 		}
 		if len(codes) > 0 {
-			l.styles[role] = "\x1b[" + strings.Join(codes, ";") + "m"
+			l.styles[role] = termtext.Style(strings.Join(codes, ";"))
 		}
 	}
 	if bg == blackBackground || bg == whiteBackground {
@@ -136,11 +136,13 @@ func Lines(r *lipgloss.Renderer) *Look {
 	return l
 }
 
-// Ground applies the Look's text and background colors to a whole screen, if it is from [New].
+// Ground applies the Look's text and background colors to a whole screen, if it is from [New]. The screen must have
+// passed through [termtext.Frame].
 func (l *Look) Ground(screen string) string {
 	if l.baseStyle == "" {
 		return screen
 	}
-	replacer := strings.NewReplacer(reset, reset+l.baseStyle, "\x1b[m", reset+l.baseStyle, "\n", reset+"\n"+l.baseStyle)
+	const reset = "\x1b[0m"
+	replacer := strings.NewReplacer(reset, reset+l.baseStyle, "\n", reset+"\n"+l.baseStyle)
 	return l.baseStyle + replacer.Replace(screen) + reset
 }

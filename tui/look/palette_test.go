@@ -11,6 +11,8 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
+
+	"lockstep/internal/cells/termtext"
 )
 
 // palettes lists the 16 base colors of common terminals, and their default light and dark backgrounds.
@@ -138,7 +140,7 @@ func TestScreenContrast(t *testing.T) {
 					l := New(newRenderer(profile, dark), false)
 					for role := range numRoles {
 						s := sgrState{palette: strings.Fields(p.colours), fore: defaults, back: defaults, baseIndex: -1}
-						s.apply(t, l.Ground(l.Paint(role, "x")))
+						s.apply(t, l.Ground(termtext.Frame(l.Paint(role, "x"))))
 						for _, got := range s.contrasts() {
 							if got < minContrast {
 								t.Errorf("%s on #%s, %v, dark %v: role %d has a contrast of %.1f, want %v", p.name, defaults, profile, dark, role, got, minContrast)
@@ -174,7 +176,7 @@ func TestUnpaintedContrast(t *testing.T) {
 				}
 				for role := range numRoles {
 					s := sgrState{palette: strings.Fields(p.colours), fore: fore, back: back, baseIndex: -1, usesTheme: true}
-					s.apply(t, l.Paint(role, "x"))
+					s.apply(t, termtext.Frame(l.Paint(role, "x")))
 					if got, minContrast := slices.Min(s.contrasts()), minContrasts[name]; got < minContrast {
 						t.Errorf("%s on #%s, %s: %v has a contrast of %.1f, want %v", p.name, back, name, role, got, minContrast)
 					}
@@ -186,7 +188,7 @@ func TestUnpaintedContrast(t *testing.T) {
 
 func TestDarkTerminalKeepsItsTheme(t *testing.T) {
 	for profile, want := range map[termenv.Profile]string{termenv.ANSI: "\x1b[33mx\x1b[0m", termenv.ANSI256: "\x1b[38;5;3mx\x1b[0m"} {
-		if got := Unpainted(newRenderer(profile, true), false, true).Paint(Waiter, "x"); got != want {
+		if got := termtext.Frame(Unpainted(newRenderer(profile, true), false, true).Paint(Waiter, "x")); got != want {
 			t.Errorf("profile %v: got %q, want the theme's yellow, %q", profile, got, want)
 		}
 	}
@@ -199,7 +201,7 @@ func TestLineOutputContrast(t *testing.T) {
 		for role := range numRoles {
 			for _, defaults := range [][2]string{{"000000", "ffffff"}, {"ffffff", "000000"}} {
 				s := sgrState{fore: defaults[0], back: defaults[1], baseIndex: -1}
-				s.apply(t, l.Paint(role, "x"))
+				s.apply(t, termtext.Frame(l.Paint(role, "x")))
 				if got := s.contrasts()[0]; got < 4.5 {
 					t.Errorf("%v: on #%s role %d has a contrast of %.2f", profile, defaults[1], role, got)
 				}
@@ -211,7 +213,7 @@ func TestLineOutputContrast(t *testing.T) {
 // The screen's background is restored after each style and on each line.
 func TestBackgroundIsRestored(t *testing.T) {
 	l := New(newRenderer(termenv.ANSI, true), false)
-	got := l.Ground("a" + l.Paint(Title, "b") + "c\nd")
+	got := l.Ground(termtext.Frame("a" + l.Paint(Title, "b") + "c\nd"))
 	want := "\x1b[37;40ma\x1b[1mb\x1b[0m\x1b[37;40mc\x1b[0m\n\x1b[37;40md\x1b[0m"
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)

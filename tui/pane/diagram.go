@@ -118,7 +118,7 @@ func (d *Diagram) Rows(m *Moment) []Row {
 // exportRow converts r to a Row. It reports false if r's node has no column.
 func (s *seqRenderer) exportRow(r *row) (Row, bool) {
 	if r.shape == shapeNarration {
-		return Row{At: r.at, Role: look.Voice, Text: sanitize(r.args[1]), Way: Narration}, true
+		return Row{At: r.at, Role: look.Voice, Text: r.args[1], Way: Narration}, true
 	}
 	if r.shape == shapeExchange && r.count == 1 && r.original != nil {
 		r = r.original

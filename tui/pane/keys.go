@@ -51,7 +51,7 @@ func (*Keys) View(m *Moment, w, h int) []string {
 		r := &rows[i]
 		servers = append(servers, m.nodeName(r.server))
 		if r.note == "" {
-			names, values, ttls = append(names, replaceControls(r.name)), append(values, m.keyValue(r, max(4, w/3))), append(ttls, m.ttlText(r, w))
+			names, values, ttls = append(names, r.name), append(values, m.keyValue(r, max(4, w/3))), append(ttls, m.ttlText(r, w))
 		}
 	}
 	server, name, value := maxWidth(max(3, w/4), servers...), maxWidth(max(4, w/4), names...), maxWidth(max(4, w/3), values...)
@@ -69,7 +69,7 @@ func (*Keys) View(m *Moment, w, h int) []string {
 		}
 		role, colour := r.roles()
 		if name > 0 {
-			line += m.Look.Paint(look.Faint, m.Look.Fit(replaceControls(r.name), name)) + " "
+			line += m.Look.Paint(look.Faint, m.Look.Fit(r.name, name)) + " "
 		}
 		line += m.Look.Paint(role, m.Look.Fit(m.keyValue(r, value), value))
 		marker := ""
@@ -99,7 +99,7 @@ func (*Keys) Says(m *Moment) []Line {
 			return Line{server, {look.Faint, parseForms(r.note).preferred[0]}}
 		}
 		role, mark := r.roles()
-		line := Line{server, {look.Faint, replaceControls(r.name)}, {role, replaceControls(r.key.Text)}}
+		line := Line{server, {look.Faint, r.name}, {role, r.key.Text}}
 		if role != look.Faint {
 			line = append(line, Part{look.Normal, m.ttlText(r, unlimitedWidth)})
 		}
@@ -126,7 +126,7 @@ func (r *keyRow) roles() (key, mark look.Role) {
 // owners is never replaced.
 func (m *Moment) keyValue(r *keyRow, w int) string {
 	owners := m.Trace().Owners(r.key)
-	if text := replaceControls(r.key.Text); look.Width(text) <= w || r.key.Kind == trace.Row || r.key.Kind == trace.OpenRow || len(owners) == 0 {
+	if text := r.key.Text; look.Width(text) <= w || r.key.Kind == trace.Row || r.key.Kind == trace.OpenRow || len(owners) == 0 {
 		return text
 	}
 	if text := strings.Join(m.nodeNames(owners), ", "); look.Width(text) <= w {

@@ -201,7 +201,7 @@ func (s *seqRenderer) narrationLines(text string) []lineCanvas {
 	lead := strings.Repeat(s.m.Look.Signs.Horizontal, 2) + " "
 	const indent = 2
 	var out []lineCanvas
-	for i, line := range look.Wrap(strings.Join(strings.Fields(sanitize(text)), " "), max(1, s.width-indent-3)) {
+	for i, line := range look.Wrap(strings.Join(strings.Fields(text), " "), max(1, s.width-indent-3)) {
 		c := newLineCanvas(s.m.Look, s.width)
 		if i == 0 {
 			c.put(indent, lead, look.Voice)

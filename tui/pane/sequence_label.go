@@ -96,10 +96,10 @@ func (m *Moment) messageLabel(msg *trace.Msg) textForms {
 	case msg.IsCommand():
 		return m.commandLabel(msg)
 	}
-	pairs := []string{"path", sanitize(msg.Path), "name", znodeName(msg.Path), "made", znodeName(msg.Text),
-		"op", story.Operation(msg.Op.String()), "err", sanitize(msg.Err), "class", msg.Class.String()}
+	pairs := []string{"path", msg.Path, "name", znodeName(msg.Path), "made", znodeName(msg.Text),
+		"op", story.Operation(msg.Op.String()), "err", msg.Err, "class", msg.Class.String()}
 	pairs = append(pairs, "list", m.childList(msg), "len", strconv.FormatInt(msg.Number, 10), "mode", modeLetters(msg),
-		"text", sanitize(msg.Text[:min(len(msg.Text), maxLabelBytes)]))
+		"text", msg.Text[:min(len(msg.Text), maxLabelBytes)])
 	if msg.Class == trace.Notice && msg.Op != trace.NoOp { // a Redis notification has no event type
 		pairs = append(pairs, "event", m.label("event."+msg.Op.String()))
 	}

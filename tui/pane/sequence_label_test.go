@@ -12,7 +12,7 @@ import (
 func TestLineCanvasKeepsWidth(t *testing.T) {
 	for _, text := range []string{"e\u0301", "👩‍👩‍👧", "1\ufe0f\u20e3", "\x1b[31mred", "a\tb\nc", "\xff\xfe"} {
 		c := newLineCanvas(&look.Look{Signs: look.Unicode}, 6)
-		c.put(1, sanitize(text), look.Normal)
+		c.put(1, text, look.Normal)
 		if got := c.render(); look.Width(got) != 6 {
 			t.Errorf("%q renders as %q, which is %d cells wide, want 6", text, got, look.Width(got))
 		}

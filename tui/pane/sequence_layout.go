@@ -109,7 +109,7 @@ func (m *Moment) layoutColumns(w int, recent []row) *columnLayout {
 		processes = shown
 	}
 	for _, n := range processes {
-		c.add(n, sanitize(m.Trace().Name(n)))
+		c.add(n, m.Trace().Name(n))
 	}
 	if c.numOverflow > 0 {
 		c.overflow = len(c.columns)

@@ -120,7 +120,7 @@ func (g *rowGrouper) text(r *row) textForms {
 		return textForms{preferred: []string{withCount(out.shortest())}}.withFallback(withCount(out.fit(0))).withFallback(out.fit(0))
 	}
 	if hasName := r.kind == rowFault || r.shape == shapeLocal && r.client != r.from; g.cols.inOverflow(r.client) && !hasName {
-		out = g.m.withNodeName(sanitize(g.m.Trace().Name(r.client)), out)
+		out = g.m.withNodeName(g.m.Trace().Name(r.client), out)
 	}
 	return out
 }

@@ -97,7 +97,7 @@ func (m *Moment) summarizeElection(r *row) bool {
 	}
 	original := *r
 	r.shape, r.key, r.from, r.to, r.original = shapeExchange, key, follower, leader, &original
-	r.args = []string{"who", sanitize(m.Trace().Name(follower)), "leader", sanitize(m.Trace().Name(leader)), "epoch", epoch}
+	r.args = []string{"who", m.Trace().Name(follower), "leader", m.Trace().Name(leader), "epoch", epoch}
 	return true
 }
 
@@ -168,7 +168,7 @@ func (m *Moment) peerLabel(msg *trace.Msg) textForms {
 	if msg.Path != "" {
 		base = znodeName(msg.Path)
 	}
-	text := sanitize(msg.Text[:min(len(msg.Text), maxLabelBytes)])
+	text := msg.Text[:min(len(msg.Text), maxLabelBytes)]
 	first, _, _ := strings.Cut(text, " ")
 	key := "lane.peer." + msg.Op.String()
 	switch {
@@ -178,5 +178,5 @@ func (m *Moment) peerLabel(msg *trace.Msg) textForms {
 		key += ".session"
 	}
 	return m.forms(key, "text", text, "word", first, "zxid", m.formatZxid(msg.Zxid), "count", strconv.FormatUint(uint64(uint32(msg.Zxid)), 10),
-		"name", base, "who", sanitize(m.Trace().Name(msg.About)), "epoch", strconv.FormatInt(msg.Number, 10))
+		"name", base, "who", m.Trace().Name(msg.About), "epoch", strconv.FormatInt(msg.Number, 10))
 }

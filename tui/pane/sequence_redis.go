@@ -16,7 +16,7 @@ func (m *Moment) commandLabel(msg *trace.Msg) textForms {
 		name = msg.Aim.String()
 	}
 	if msg.Op == trace.Other && msg.Class == trace.Request {
-		name, _, _ = strings.Cut(sanitize(msg.Text), " ")
+		name, _, _ = strings.Cut(msg.Text, " ")
 	} else if msg.Op == trace.Other {
 		name = msg.Aim.String()
 	}
@@ -38,8 +38,8 @@ func (m *Moment) commandLabel(msg *trace.Msg) textForms {
 			key = "lane.command"
 		}
 	}
-	command := sanitize(m.Teller.Command(msg))
-	return m.forms(key, "text", command, "key", sanitize(msg.Path), "name", name, "err", sanitize(msg.Err))
+	command := m.Teller.Command(msg)
+	return m.forms(key, "text", command, "key", msg.Path, "name", name, "err", msg.Err)
 }
 
 // summarizeSentinels converts r to a summary row if it is a message in which sentinels agree that the master is down or
@@ -49,7 +49,7 @@ func (m *Moment) summarizeSentinels(r *row) bool {
 	switch r.msg.Op {
 	case trace.AskDown, trace.IsDown:
 		r.kind = rowSuspicion
-		r.key, r.args = "lane.suspects", []string{"about", sanitize(m.Trace().Name(r.msg.About))}
+		r.key, r.args = "lane.suspects", []string{"about", m.Trace().Name(r.msg.About)}
 	case trace.AskVote, trace.GiveVote:
 		r.kind = rowVotes
 		r.key = "lane.votes"

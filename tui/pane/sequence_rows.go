@@ -182,10 +182,10 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 			r.client = w.m.clientEndpoint(e.Node, e.Peer)
 		}
 		f := w.m.Trace().FaultOf(e)
-		text, kind := sanitize(story.FaultName(f)), story.FaultKind(f.Kind)
+		text, kind := story.FaultName(f), story.FaultKind(f.Kind)
 		brief := text
 		if f.Kind.Timed() { // the brief form omits the duration
-			brief = i18n.Display.T("fault", "kind", kind, "node", sanitize(f.Node))
+			brief = i18n.Display.T("fault", "kind", kind, "node", f.Node)
 		}
 		word, _, _ := strings.Cut(kind, " ")
 		r.kind = rowFault
@@ -242,13 +242,13 @@ func (w *walker) phaseRow(e *trace.Event, newRow rowFunc) (row, bool) {
 	case phase == trace.Releasing:
 		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.releases")
 	case phase == trace.Running:
-		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.runs", "text", sanitize(e.Text))
+		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.runs", "text", e.Text)
 	case phase != trace.Done && e.Text != "":
 		key := "lane.fails"
 		if phase != trace.Failed {
 			key = "lane.goes.on"
 		}
-		text := sanitize(i18n.Text(e.Text))
+		text := i18n.Text(e.Text)
 		r, ok := newRow(shapeLocal, s.Fault, look.Bad, key, "text", text, "short", w.m.Look.Cut(text, shortReasonWidth))
 		if phase == trace.Failed {
 			r.kind = rowFailure
@@ -293,7 +293,7 @@ func (w *walker) waitRow(e *trace.Event, newRow rowFunc) (row, bool) {
 		return newRow(shapeLocal, s.Waits, look.Waiter, "lane.waits.none", "name", znodeName(path))
 	}
 	if client := state.Client(z.Owner); client != trace.NoNode {
-		return newRow(shapeLocal, s.Waits, look.Waiter, "lane.waits.owner", "owner", sanitize(w.m.Trace().Name(client)))
+		return newRow(shapeLocal, s.Waits, look.Waiter, "lane.waits.owner", "owner", w.m.Trace().Name(client))
 	}
 	key := "lane.waits.path"
 	if path == w.m.Trace().Root() {
@@ -324,7 +324,7 @@ func (w *walker) sessionRow(e *trace.Event, newRow rowFunc) (row, bool) {
 }
 
 func (w *walker) expiryRow(e *trace.Event, newRow rowFunc) (row, bool) {
-	client := sanitize(w.m.Trace().Name(e.Peer))
+	client := w.m.Trace().Name(e.Peer)
 	if e.Key != "" {
 		return newRow(shapeLocal, w.m.Look.Signs.Expiry, look.Bad, "lane.key.expires", "who", client)
 	}

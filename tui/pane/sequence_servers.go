@@ -51,11 +51,11 @@ func (m *Moment) serverPitch(groups [][]trace.Node) (pitch, last int) {
 
 // groupName returns the heading of a column of servers. For several servers, it names the first and the last.
 func (m *Moment) groupName(group []trace.Node) string {
-	name := sanitize(m.Trace().Name(group[0]))
+	name := m.Trace().Name(group[0])
 	if len(group) == 1 {
 		return name
 	}
-	return m.label("lane.several", "first", name, "last", sanitize(m.Trace().Name(group[len(group)-1])))
+	return m.label("lane.several", "first", name, "last", m.Trace().Name(group[len(group)-1]))
 }
 
 // displayedNode returns the column's first running node, or its first node if none is running.

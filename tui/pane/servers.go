@@ -138,7 +138,7 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 	case life == trace.Paused:
 		r.mode, r.role = m.label("servers.paused"), look.Bad
 	case report.Mode != trace.NoMode:
-		r.mode = m.label("servers."+report.Mode.String(), "why", replaceControls(report.Why))
+		r.mode = m.label("servers."+report.Mode.String(), "why", report.Why)
 		if report.Mode == trace.LeaderMode {
 			r.role = look.Holder
 		}

@@ -101,21 +101,8 @@ func firstFit(w int, forms []string) string {
 	return forms[len(forms)-1]
 }
 
-// replaceControls replaces control characters, which could move the terminal's cursor, with spaces.
-func replaceControls(s string) string {
-	return strings.Map(func(r rune) rune {
-		if r < ' ' || r >= 0x7f && r < 0xa0 {
-			return ' '
-		}
-		return r
-	}, s)
-}
-
-// sanitize is like replaceControls, but also replaces invalid UTF-8 with "?".
-func sanitize(s string) string { return replaceControls(strings.ToValidUTF8(s, "?")) }
-
 // nodeName returns the display name of a node, or "" for NoNode.
-func (m *Moment) nodeName(n trace.Node) string { return replaceControls(m.Trace().Name(n)) }
+func (m *Moment) nodeName(n trace.Node) string { return m.Trace().Name(n) }
 
 // nodeNames returns the display name of each node.
 func (m *Moment) nodeNames(nodes []trace.Node) (names []string) {
@@ -126,7 +113,7 @@ func (m *Moment) nodeNames(nodes []trace.Node) (names []string) {
 }
 
 // znodeName returns the display name of a znode.
-func znodeName(path string) string { return replaceControls(story.ShortName(path)) }
+func znodeName(path string) string { return story.ShortName(path) }
 
 // maxWidth returns the width of the widest text, capped at limit.
 func maxWidth(limit int, texts ...string) int {

@@ -115,7 +115,7 @@ func (Timeline) View(m *Moment, w int) string {
 		}
 		c.put(timelineLeft+x, t.sign, t.role)
 		// Name only past holders, because a future one could reveal a quiz answer.
-		if name := sanitize(m.Trace().Name(t.node)); t.node != trace.NoNode && t.event < m.N() && x+2+look.Width(name) <= free {
+		if name := m.Trace().Name(t.node); t.node != trace.NoNode && t.event < m.N() && x+2+look.Width(name) <= free {
 			c.put(timelineLeft+x+1, name, t.role)
 		}
 		free = x

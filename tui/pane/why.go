@@ -20,13 +20,13 @@ func (*Why) Name() string { return paneText.T("why.name") }
 func (*Why) Help() string { return paneText.T("why.help") }
 
 // Text returns the explanation of the current step, regardless of the pane's size.
-func (*Why) Text(m *Moment) string { return replaceControls(m.Reasons().String()) }
+func (*Why) Text(m *Moment) string { return m.Reasons().String() }
 
 // View draws the explanation. If it does not fit, the least important sentences are dropped.
 func (*Why) View(m *Moment, w, h int) []string {
 	var text string
 	for n := len(m.Reasons()); n > 0; n-- {
-		text = replaceControls(m.Reasons().Text(n))
+		text = m.Reasons().Text(n)
 		if len(look.Wrap(text, w)) <= h {
 			break
 		}

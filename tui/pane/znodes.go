@@ -59,7 +59,7 @@ func (*Znodes) Says(m *Moment) []Line {
 	if absent != nil {
 		return []Line{{{look.Faint, absent.preferred[0]}}}
 	}
-	top := Line{{look.Title, replaceControls(m.root())}, {look.Faint, m.childCountText(root)}}
+	top := Line{{look.Title, m.root()}, {look.Faint, m.childCountText(root)}}
 	if nodes := m.watchers(""); len(nodes) > 0 {
 		top = append(top, Part{look.Note, m.label("znodes.list", "who", m.nameList(nodes, 3))})
 	}
@@ -102,7 +102,7 @@ func (m *Moment) directory() (root trace.Znode, absent *textForms) {
 	}
 	text := parseForms(m.label("znodes.nothing"))
 	if len(m.State().Znodes) > 0 {
-		text = parseForms(m.label("znodes.absent", "path", replaceControls(m.root())))
+		text = parseForms(m.label("znodes.absent", "path", m.root()))
 	}
 	return root, &text
 }
@@ -309,7 +309,7 @@ func (m *Moment) formatZxid(z int64) string {
 func (m *Moment) drawZnodeRows(rows []znodeRow, visible []int, w int) []string {
 	var names, fullNames, owners []string
 	for _, i := range visible {
-		names, fullNames = append(names, m.rowName(&rows[i])), append(fullNames, replaceControls(rows[i].name))
+		names, fullNames = append(names, m.rowName(&rows[i])), append(fullNames, rows[i].name)
 		owner := m.label("znodes.sessionless")
 		if n := rows[i].owner(); n != trace.NoNode {
 			owner = m.nodeName(n)

@@ -12,6 +12,7 @@ import (
 	"github.com/yuin/goldmark/text"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
 	"lockstep/tui/look"
 )
 
@@ -158,5 +159,5 @@ func (r *renderer) paint(s ansi.Style, content string) string {
 	if s == nil || content == "" || !r.look.Styled() {
 		return content
 	}
-	return s.Styled(content)
+	return termtext.Style(strings.Join(s, ";")) + content + termtext.Reset
 }

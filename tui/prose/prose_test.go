@@ -7,6 +7,7 @@ import (
 	xansi "github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -48,7 +49,7 @@ func TestLinesFitAndCloseStyles(t *testing.T) {
 			if got := look.Width(line); got > w {
 				t.Fatalf("a line of %d cells, want at most %d: %q", got, w, line)
 			}
-			if i := strings.LastIndex(line, "\x1b["); i >= 0 && !strings.HasPrefix(line[i:], "\x1b[0m") && !strings.HasPrefix(line[i:], "\x1b[m") {
+			if i := strings.LastIndex(line, "\x1b["); i >= 0 && !strings.HasPrefix(line[i:], termtext.Reset) {
 				t.Fatalf("a style is left open: %q", line)
 			}
 		}

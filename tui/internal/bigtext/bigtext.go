@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/tui/look"
 )
 
@@ -98,7 +99,7 @@ func Solid(l *look.Look, lines []string) []string {
 	solid := make([]string, len(lines))
 	for i, line := range lines {
 		solid[i] = blocks.ReplaceAllStringFunc(line, func(run string) string {
-			return "\x1b[7m" + strings.Repeat(" ", look.Width(run)) + "\x1b[27m"
+			return termtext.Style("7") + strings.Repeat(" ", look.Width(run)) + termtext.Style("27")
 		})
 	}
 	return solid

@@ -5,11 +5,11 @@ package canvas
 import (
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/tui/look"
 )
 
@@ -48,17 +48,18 @@ func (c *Canvas) At(x, y int) *Cell {
 	return &c.cells[y*c.width+x]
 }
 
-// Text draws s on line y starting at column x, and returns the column after it. Control characters are ignored.
+// Text draws s on line y starting at column x, and returns the column after it. Control characters are escaped.
 func (c *Canvas) Text(x, y int, s string, role look.Role) int {
 	if r, n := utf8.DecodeRuneInString(s); n == len(s) && isSimple(r) { // fast path for one common character
 		c.put(x, y, s, 1, role)
 		return x + 1
 	}
 	c.needsFit = true
+	s = termtext.EscapeLine(s)
 	for s != "" {
 		char, w := ansi.FirstGraphemeCluster(s, ansi.GraphemeWidth)
 		s = s[len(char):]
-		if w > 0 && !strings.ContainsFunc(char, unicode.IsControl) {
+		if w > 0 {
 			c.put(x, y, char, w, role)
 			x += w
 		}

@@ -1,16 +1,16 @@
 // Package click lets a screen report its click targets. The screen marks a piece of text where it draws it. Marks take
 // no cells, so they follow the text through frames, columns and overlays. The app removes them from the finished view,
-// and keeps their positions.
+// and keeps their positions. Marks are sealed by package termtext, so a user's text cannot forge one.
 package click
 
 import (
 	"net/url"
-	"regexp"
 	"strconv"
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/tui/internal/keyname"
 	"lockstep/tui/look"
 )
@@ -22,12 +22,6 @@ type Hit struct {
 	X     int // cells from the start of the text
 }
 
-// A mark is an application program command. One with a name starts a target, and an empty one ends it.
-// The name is escaped, because such a command may contain only ASCII.
-const markStart, markEnd = "\x1b_", "\x1b\\"
-
-var markPattern = regexp.MustCompile(`\x1b_[^\x1b]*\x1b\\`)
-
 // Key marks text so that a click on it presses the key with the given name; see [keyname.Parse].
 func Key(l *look.Look, name, text string) string { return mark(l, name, text) }
 
@@ -36,19 +30,20 @@ func Item(l *look.Look, list string, index int, text string) string {
 	return mark(l, list+"#"+strconv.Itoa(index), text)
 }
 
-// mark requires text to be part of one line, without marks of its own.
+// mark requires text to be part of one line, without marks of its own. A mark with a name starts a target, and an empty
+// one ends it. The name is escaped, because a mark may contain only ASCII.
 func mark(l *look.Look, name, text string) string {
 	if !l.MarksClicks || text == "" {
 		return text
 	}
-	return markStart + url.QueryEscape(name) + markEnd + text + markStart + markEnd
+	return termtext.Mark(url.QueryEscape(name)) + text + termtext.Mark("")
 }
 
 // Disable returns lines without their targets, for a screen that a dialog covers.
 func Disable(lines []string) []string {
 	plain := make([]string, len(lines))
 	for i, line := range lines {
-		plain[i] = markPattern.ReplaceAllString(line, "")
+		plain[i] = termtext.WithoutMarks(line)
 	}
 	return plain
 }
@@ -67,7 +62,7 @@ func Extract(lines []string) (targets Targets) {
 		var plain string
 		var open target
 		for {
-			before, rest, found := strings.Cut(line, markStart)
+			before, escaped, rest, found := termtext.CutMark(line)
 			plain += before
 			if !found {
 				break
@@ -78,9 +73,8 @@ func Extract(lines []string) (targets Targets) {
 				targets = append(targets, open)
 			}
 			open = target{y: y, from: x}
-			var escaped string
-			escaped, line, _ = strings.Cut(rest, markEnd)
 			open.name, _ = url.QueryUnescape(escaped)
+			line = rest
 		}
 		lines[y] = plain
 	}

@@ -8,7 +8,6 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
-	"lockstep/mistake"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/help"
@@ -33,7 +32,7 @@ type paragraph struct {
 
 func (m *Model) print(role look.Role, text string) {
 	for line := range strings.SplitSeq(strings.ReplaceAll(text, "\t", "  "), "\n") {
-		m.output = append(m.output, paragraph{role, mistake.Visible(line)})
+		m.output = append(m.output, paragraph{role, line})
 	}
 	m.output = m.output[max(0, len(m.output)-maxParagraphs):]
 }

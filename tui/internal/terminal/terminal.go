@@ -14,6 +14,8 @@ import (
 	"github.com/atotto/clipboard"
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
+
+	"lockstep/internal/cells/termtext"
 )
 
 // Copy is the message that asks for a text to be copied to the clipboard.
@@ -27,7 +29,7 @@ type Outcome struct {
 }
 
 // Run runs a model until it quits or the context is canceled. The model's Update must change it in place. Signals must
-// arrive through the context.
+// arrive through the context. Its View must have passed through [termtext.Frame].
 func Run(ctx context.Context, model tea.Model) Outcome {
 	w := &watchdog{model: model}
 	p := tea.NewProgram(&display{model: w, out: os.Stdout}, tea.WithContext(ctx), tea.WithAltScreen(), tea.WithMouseCellMotion(),
@@ -62,9 +64,10 @@ func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		d.lines = nil
 		restoreMouse = tea.EnableMouseCellMotion // Bubble Tea restores the other modes
 	case Copy:
-		io.WriteString(d.out, ansi.SetSystemClipboard(string(msg)))
+		text := termtext.Escape(string(msg)) // it may be pasted into a terminal
+		io.WriteString(d.out, ansi.SetSystemClipboard(text))
 		if runtime.GOOS == "windows" { // its classic console ignores that sequence
-			clipboard.WriteAll(string(msg)) // the app also prints the text at the end, in case this fails
+			clipboard.WriteAll(text) // the app also prints the text at the end, in case this fails
 		}
 	}
 	_, cmd := d.model.Update(msg)

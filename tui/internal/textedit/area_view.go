@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
 	"lockstep/mistake"
 )
 
@@ -202,7 +203,7 @@ func (a *Area) noteRows(n *Note, rows []row) (note []string, after int) {
 }
 
 // The cursor is drawn in reverse video, which is not a colour, and so is also used under NO_COLOR.
-const cursorOn, cursorOff = "\x1b[7m", "\x1b[0m"
+var cursorOn, cursorOff = termtext.Style("7"), termtext.Reset
 
 func (a *Area) drawRow(r row, style Style) string {
 	var line, run strings.Builder // run holds the characters of one piece

@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -57,7 +58,7 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 		if err := c.emit("m", fmt.Sprintf("step %d", i+1)); err != nil {
 			return err
 		}
-		if err := c.draw(l.Ground(p.View())); err != nil {
+		if err := c.draw(l.Ground(termtext.Frame(p.View()))); err != nil {
 			return err
 		}
 		p.Update(tea.KeyMsg{Type: tea.KeyRight})

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -46,15 +47,16 @@ func newFinding(r *confirmation, v *judge.Violation) *Finding {
 	}
 	f.Run = conclude(f.Steps.Run.Trace, ending...)
 	f.Run.Plan.Scenario.Title = english.T("run.title", "title", englishTitle(v))
-	f.Run.Plan.Scenario.Goal = strings.Join(ending, " ")
+	f.Run.Plan.Scenario.Goal = termtext.Escape(strings.Join(ending, " "))
 	return f
 }
 
-// conclude returns a recording of t that ends with some narration.
+// conclude returns a recording of t that ends with some narration. That may quote the program, and is escaped because
+// a trace that has control characters cannot be saved.
 func conclude(t *trace.Trace, sentences ...string) *scenarios.Recording {
 	t = t.Clone()
 	for _, text := range sentences {
-		t.Add(&trace.Event{At: t.End(), Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: text})
+		t.Add(&trace.Event{At: t.End(), Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: termtext.Escape(text)})
 	}
 	return scenarios.FromCapture(t, 2*time.Second, nil)
 }

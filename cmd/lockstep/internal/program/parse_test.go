@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/trace"
 )
 
@@ -22,7 +23,7 @@ func FuzzParseLine(f *testing.F) {
 		if len(answers) != strings.Count(line, marker) {
 			t.Errorf("got %d answers", len(answers))
 		}
-		if problem, _ := trace.FindUnprintable(displayLine(output)); problem != "" {
+		if problem, _ := trace.FindUnprintable(termtext.Escape(displayLine(output))); problem != "" {
 			t.Errorf("the output contains %s", problem)
 		}
 	})

@@ -11,7 +11,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-	"unicode"
 
 	"lockstep/internal/real/supervise"
 )
@@ -59,17 +58,12 @@ func parseLine(line string) (answers []answer, output string) {
 	return answers, strings.TrimRight(output, " \t\r\n")
 }
 
-// displayLine shortens a line of the program's output and makes it safe for a terminal.
+// displayLine shortens a line of the program's output.
 func displayLine(line string) string {
-	if len(line) > maxLineLen {
-		line = line[:maxLineLen] + "…"
+	if characters := []rune(line); len(characters) > maxLineLen {
+		return string(characters[:maxLineLen]) + "…"
 	}
-	return strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return ' '
-		}
-		return r
-	}, strings.ToValidUTF8(line, ""))
+	return line
 }
 
 // A process is a running copy of the user's program.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/cells/termtext"
 	"lockstep/trace"
 )
 
@@ -128,7 +129,7 @@ func (r *run) settle() {
 		waitsOnWatch := c.In(trace.Acquiring) && c.WaitsOn != "" && !c.awaitsReply()
 		if !r.over() && waitsOnWatch && !r.isShownWaiting(c) {
 			r.server.Record(trace.Event{Kind: trace.Wait, Node: c.node})
-			r.server.Trace().SetWaiting(c.node, true, displayLine(c.WaitsOn))
+			r.server.Trace().SetWaiting(c.node, true, termtext.Escape(displayLine(c.WaitsOn)))
 		}
 	}
 }
