@@ -145,6 +145,7 @@ func TestWholeCourse(t *testing.T) {
 	b.awaitText("#why", "The lock is your answer")
 	b.awaitText(".parts", "write rejected")
 	expect(b, countExpr(".parts .holder"), 5)
+	b.awaitText("#grade", "Your answer passes")
 }
 
 // The finale shows what the learner's lock does, even if that fails.
@@ -166,6 +167,9 @@ func TestFinalePlaysOwnLock(t *testing.T) {
 	b.follow("#finale", "Start the finale")
 	b.awaitText(".parts .bad", "deposit lost")
 	b.awaitText("#why", "The lock is your answer")
+	b.awaitText(".parts .reason .bad", "overwrote c2's deposit of 20")
+	b.awaitText(".caveat", "does not show that the lock is correct")
+	b.awaitText("#grade.bad", "Your answer fails “Harden your lock” in stage")
 	b.follow("#why a", "Next steps")
 	b.await(`document.querySelector("#end.open #own:not([hidden])")`)
 }

@@ -55,16 +55,17 @@ func (b *binder) tree(n *yamltree.Node, to *[]zk.Znode) {
 
 // hasTask reports whether any client's job has a task that satisfies match.
 func (p *Plan) hasTask(match func(*Task) bool) bool {
-	var contains func([]Task) bool
-	contains = func(tasks []Task) bool {
-		return slices.ContainsFunc(tasks, func(t Task) bool { return match(&t) || contains(t.Do) || contains(t.Else) })
-	}
 	for name, tasks := range p.Jobs {
-		if used := name != "" || len(p.Jobs) <= len(p.Processes); used && contains(tasks) {
+		if used := name != "" || len(p.Jobs) <= len(p.Processes); used && containsTask(tasks, match) {
 			return true
 		}
 	}
 	return false
+}
+
+// containsTask reports whether one of the tasks matches, or a task inside one.
+func containsTask(tasks []Task, match func(*Task) bool) bool {
+	return slices.ContainsFunc(tasks, func(t Task) bool { return match(&t) || containsTask(t.Do, match) || containsTask(t.Else, match) })
 }
 
 // UsesAccount reports whether any client reads or writes the account that the lock protects.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/parts/judge"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/sim"
@@ -15,7 +16,7 @@ import (
 )
 
 // Setup returns the backend configuration for the plan. A seed of 0 selects the scenario's seed. If keep is false, the
-// trace counts events without storing them.
+// trace counts events without storing them, unless the script has parts, whose outcomes rest on the events.
 func (p *Plan) Setup(seed uint64, keep bool) Setup {
 	recipe := p.Recipe
 	locks := map[string]int{}
@@ -25,7 +26,7 @@ func (p *Plan) Setup(seed uint64, keep bool) Setup {
 	return Setup{
 		Processes: p.Processes, Program: p.runJob, On: recipe.On, Servers: p.World.Servers, Tree: p.World.Tree,
 		Tick: p.World.Tick, Timeout: p.World.Timeout, TimeoutRange: p.World.TimeoutRange, Latency: p.World.Latency, Jitter: p.World.Jitter,
-		Seed: p.seed(seed), Keep: keep, Locks: locks, Redis: p.World.Redis, Resource: p.UsesAccount(), Table: recipe.Table,
+		Seed: p.seed(seed), Keep: keep || p.hasParts(), Locks: locks, Redis: p.World.Redis, Resource: p.UsesAccount(), Table: recipe.Table,
 	}
 }
 
@@ -236,7 +237,11 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 		if r.awaitsPoller(s) {
 			return &waitSpec{step: s, until: func() bool { _, held := r.holder(); return held }}, nil
 		}
-		ok, err := r.perform(s)
+		perform := r.perform
+		if r.isInPart() && s.Kind == Inject && judge.AimsAtZnode(s.Fault) {
+			perform = r.aimDrop
+		}
+		ok, err := perform(s)
 		if err != nil {
 			return nil, r.plan.positionError(s, err)
 		}
@@ -378,6 +383,7 @@ func (r *runner) result() *Result { return computeResult(r.plan, r.backend, r.se
 
 func (r *runner) fail(s *Step, text, got string) {
 	r.failed = true
+	r.parts.stop = &judge.Stop{Step: text, Client: s.Until.Who}
 	r.expectations = append(r.expectations, ExpectationResult{text, false, got, s.Pos.Line})
 }
 

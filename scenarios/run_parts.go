@@ -3,8 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"lockstep/internal/i18n"
-	"lockstep/trace"
+	"lockstep/internal/parts/judge"
 	"lockstep/trace/view"
 )
 
@@ -12,50 +11,30 @@ import (
 type Part struct {
 	Title string `json:"title"`
 	// Outcome is "survived" or "write rejected" if the lock held, and "deposit lost", "two holders", "client failed" or
-	// "blocked" if it did not. It is "unfinished" if the script could not go on for another reason, and "skipped",
-	// "running" or "not reached" if the part has no result.
-	Outcome string `json:"outcome"`
-	Why     string `json:"why,omitempty"`     // the reason for a skip, in English
-	Balance int64  `json:"balance,omitempty"` // of the account at the end of the part, or 0
-	Event   int    `json:"event"`             // the length of the trace when the part began
+	// "blocked" if it did not. It is "not tested" if the part's fault did not strike as intended, "unfinished" if the
+	// script could not go on for another reason, and "skipped", "running" or "not reached" if the part has no result.
+	Outcome string       `json:"outcome"`
+	Why     string       `json:"why,omitempty"`     // Reason in English, unless the lock held
+	Reason  judge.Reason `json:"reason,omitzero"`   // the evidence for Outcome
+	Balance int64        `json:"balance,omitempty"` // of the account at the end of the part, or 0
+	Event   int          `json:"event"`             // the length of the trace when the part began
 }
 
-// Values of Part.Outcome.
-const (
-	partSurvived      = "survived"
-	partWriteRejected = "write rejected"
-	partDepositLost   = "deposit lost"
-	partTwoHolders    = "two holders"
-	partClientFailed  = "client failed"
-	partBlocked       = "blocked"
-	partUnfinished    = "unfinished"
-	partSkipped       = "skipped"
-	partRunning       = "running"
-	partNotReached    = "not reached"
-)
-
-var partText = i18n.Area("parts")
-
-// partsState holds the parts that have begun. Only the last can be running.
-type partsState struct {
-	begun  []Part
-	step   *Step // that began the last one
-	before partCounts
-}
-
-// partCounts holds the totals that a part may increase.
-type partCounts struct {
-	lost             int64
-	refused, skipped int
-}
-
-func (r *runner) partCounts() partCounts {
-	t := r.backend.Trace()
-	c := partCounts{refused: t.Summary().Writes.Refused, skipped: len(r.skipped)}
-	if a := view.AccountAt(t, t.Len()); a != nil {
-		c.lost = a.Lost()
+func (p *Part) setOutcome(outcome judge.Outcome, reason judge.Reason) {
+	p.Outcome = string(outcome)
+	p.Reason = reason
+	if !outcome.Holds() {
+		p.Why = reason.English()
 	}
-	return c
+}
+
+// partsState holds the parts that have begun. Only the last can be running, and the other fields are about that one.
+type partsState struct {
+	begun   []Part
+	start   int         // the index of its first instruction
+	skipped int         // the number of steps that the run had skipped before it
+	stop    *judge.Stop // the step that failed, or nil
+	aim     aimedDrop
 }
 
 // hasParts reports whether the script has a "part" step. Such a script is written for any lock.
@@ -77,16 +56,16 @@ func partEnd(code []instruction, start int) int {
 }
 
 // whySkipped returns the reason why a backend cannot play the instructions of a part, or "" if it can.
-func whySkipped(b Backend, part []instruction) string {
+func whySkipped(b Backend, part []instruction) judge.Kind {
 	for _, in := range part {
 		if in.step == nil || in.step.Kind != Inject || in.step.Fault.Node != TheLeader {
 			continue
 		}
 		if checkSupported(b, in.step) != nil {
-			return partText.English().T("why.existing")
+			return judge.ExistingServers
 		}
 		if countServers(b.Trace()) == 1 {
-			return partText.English().T("why.standalone")
+			return judge.SingleServer
 		}
 	}
 	return ""
@@ -95,64 +74,50 @@ func whySkipped(b Backend, part []instruction) string {
 // beginPart ends the running part, and begins that of step s. If the backend cannot play that, it moves to its last step.
 func (r *runner) beginPart(s *Step) {
 	r.endPart()
-	end := partEnd(r.code, r.pc)
-	part := Part{Title: s.Text, Outcome: partRunning, Why: whySkipped(r.backend, r.code[r.pc:end]), Event: r.backend.Trace().Len()}
-	if part.Why != "" {
-		part.Outcome = partSkipped
+	start, end := r.pc, partEnd(r.code, r.pc)
+	part := Part{Title: s.Text, Outcome: string(judge.Running), Event: r.backend.Trace().Len()}
+	if why := whySkipped(r.backend, r.code[start:end]); why != "" {
+		part.setOutcome(judge.Skipped, judge.Reason{Kind: why})
 		r.pc = end - 1
 	} else {
 		r.narrate(s)
 	}
-	r.parts = partsState{begun: append(slices.Clip(r.parts.begun), part), step: s, before: r.partCounts()}
+	r.parts = partsState{begun: append(slices.Clip(r.parts.begun), part), start: start, skipped: len(r.skipped)}
 	if r.partHook != nil {
 		r.partHook(r.allParts())
 	}
 }
 
-// endPart judges the running part, if there is one. A part in which the lock does not hold is a failed expectation.
+// endPart judges the running part, if there is one. It is a failed expectation if the lock failed or the script stopped.
 func (r *runner) endPart() {
 	last := len(r.parts.begun) - 1
-	if last < 0 || r.parts.begun[last].Outcome != partRunning {
+	if last < 0 || judge.Outcome(r.parts.begun[last].Outcome) != judge.Running {
 		return
 	}
+	r.cancelAim()
 	r.parts.begun = slices.Clone(r.parts.begun) // a clone of the runner may share them
 	part, t := &r.parts.begun[last], r.backend.Trace()
-	part.Outcome = r.judgePart(part.Event)
+	code := r.code[r.parts.start:partEnd(r.code, r.parts.start)]
+	outcome, reason := judge.Judge(t, part.Event, r.plan.intentOf(code), r.partStop())
+	part.setOutcome(outcome, reason)
 	if a := view.AccountAt(t, t.Len()); a != nil {
 		part.Balance = a.Holds
 	}
-	held := part.Outcome == partSurvived || part.Outcome == partWriteRejected
-	r.expectations = append(r.expectations, ExpectationResult{"part: " + part.Title, held, part.Outcome, r.parts.step.Pos.Line})
+	line := code[0].step.Pos.Line
+	switch failure, failed := reason.Failure(); {
+	case outcome != judge.NotTested:
+		r.expectations = append(r.expectations, ExpectationResult{judge.ExpectationPrefix + part.Title, outcome.Holds(), part.Outcome, line})
+	case failed:
+		r.expectations = append(r.expectations, ExpectationResult{judge.EarlyExpectationPrefix + part.Title, false, string(failure), line})
+	}
 }
 
-// judgePart returns the outcome of the running part, which began at the given event.
-func (r *runner) judgePart(from int) string {
-	t, now, before := r.backend.Trace(), r.partCounts(), r.parts.before
-	stopped := r.failed || now.skipped > before.skipped
-	hasLandmark := func(mark trace.Mark, matches func(trace.Node) bool) bool {
-		return slices.ContainsFunc(t.Summary().Landmarks, func(l trace.Landmark) bool {
-			return l.Event >= from && l.Mark == mark && matches(l.Node)
-		})
+// partStop returns the first step of the running part that failed or was skipped, or nil.
+func (r *runner) partStop() *judge.Stop {
+	if skipped := r.skipped[r.parts.skipped:]; len(skipped) > 0 {
+		return &judge.Stop{Step: skipped[0].Text}
 	}
-	// No lock can keep a client whose session has expired from thinking that it is still the holder.
-	isLocksFault := func(o trace.Overlap) bool {
-		return o.Event >= from && !hasLandmark(trace.ExpiryMark, func(n trace.Node) bool { return slices.Contains(o.Believers, n) })
-	}
-	switch {
-	case now.lost > before.lost:
-		return partDepositLost
-	case slices.ContainsFunc(t.Summary().Violations, isLocksFault):
-		return partTwoHolders
-	case hasLandmark(trace.FailedMark, func(trace.Node) bool { return true }):
-		return partClientFailed
-	case stopped && len(r.result().Waiting) > 0:
-		return partBlocked
-	case stopped:
-		return partUnfinished
-	case now.refused > before.refused:
-		return partWriteRejected
-	}
-	return partSurvived
+	return r.parts.stop
 }
 
 // allParts returns the parts that have begun, followed by those that have not.
@@ -165,7 +130,7 @@ func (p *Plan) withUnreachedParts(begun []Part) (all []Part) {
 		case len(all) < len(begun):
 			all = append(all, begun[len(all)])
 		default:
-			all = append(all, Part{Title: s.Text, Outcome: partNotReached})
+			all = append(all, Part{Title: s.Text, Outcome: string(judge.NotReached)})
 		}
 	}
 	return all

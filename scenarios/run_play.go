@@ -79,6 +79,9 @@ func (p *Play) Step() (bool, error) { return p.step(context.Background()) }
 
 func (p *Play) step(ctx context.Context) (bool, error) {
 	p.runner.checkInvariants()
+	if err := p.runner.injectAimedDrop(); err != nil {
+		return false, err
+	}
 	if moved, err := p.stepScript(); moved || err != nil {
 		return moved, err
 	}
@@ -101,7 +104,7 @@ func (p *Play) step(ctx context.Context) (bool, error) {
 // drain takes up to limit simulator steps in one batch, and returns the number taken. It takes none if the run must be
 // inspected after each step, for example to check an invariant.
 func (p *Play) drain(limit int) int {
-	if p.world == nil || p.wait == nil || !p.wait.canDrain || len(p.runner.invariants) > 0 || p.runner.actionHook != nil {
+	if p.world == nil || p.wait == nil || !p.wait.canDrain || len(p.runner.invariants) > 0 || p.runner.actionHook != nil || p.runner.isInPart() {
 		return 0
 	}
 	return p.world.world.Drain(limit)
@@ -138,11 +141,14 @@ func (p *Play) checkEventLimit() error {
 	if p.progress != nil {
 		p.progress(events)
 	}
-	if p.Trace().Kept() && events > maxEvents {
-		return fmt.Errorf("the run has more than %g million events, too many to keep; use smaller parameters, or use lockstep run --quiet to count events without storing them",
-			float64(maxEvents)/1e6)
+	if !p.Trace().Kept() || events <= maxEvents {
+		return nil
 	}
-	return nil
+	advice := "use smaller parameters"
+	if !p.runner.plan.hasParts() { // parts need their events
+		advice += ", or use lockstep run --quiet to count events without storing them"
+	}
+	return fmt.Errorf("the run has more than %g million events, too many to keep; %s", float64(maxEvents)/1e6, advice)
 }
 
 // waitElapsed reports whether no simulator step is due before the current "wait" step ends.

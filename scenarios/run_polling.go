@@ -70,9 +70,13 @@ func (r *runner) pollsForever(w *waitSpec) bool {
 }
 
 // partCondition is like [runner.condition] for a part, which is written for any lock. A lock that retries without pausing
-// never waits or settles, so it counts as doing both once it has sent many requests.
+// never waits or settles, so it counts as doing both once it has sent many requests. A client that was to be
+// disconnected by a lost reply is not waited for once it has the lock, so that the later parts can run.
 func (r *runner) partCondition(c Condition) func() bool {
 	holds := r.condition(c)
+	if c.State == Disconnected {
+		return func() bool { return holds() || r.hasEvadedDrop(c.Who) }
+	}
 	if c.State != Settled && c.State != Waits {
 		return holds
 	}

@@ -212,6 +212,8 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 		return a.takeShortcut(msg)
 	case coursemap.Finale:
 		return a.openFinale()
+	case finale.OpenBoard:
+		return a.openFinaleBoard(msg)
 	case coursemap.Library:
 		return a.openLibrary()
 	case browser.Play:
@@ -268,7 +270,7 @@ func (a *App) isCurrent(msg tea.Msg) bool {
 		return isActive[*browser.Model](a)
 	case player.Continue, player.Compare, player.Done, player.Quit:
 		return isActive[*player.Model](a) || isActive[*livePlayer](a)
-	case finale.Quit:
+	case finale.Quit, finale.OpenBoard:
 		return isActive[*finale.Model](a)
 	case compare.Quit:
 		return isActive[*compare.Model](a)
@@ -382,6 +384,9 @@ func (a *App) pop() tea.Cmd {
 
 // trackProgress updates the progress of the current lesson if the user has finished it or solved its exercise.
 func (a *App) trackProgress() {
+	if isActive[*finale.Model](a) { // also after the board of an exercise has covered it
+		a.lesson = course.Finale
+	}
 	if a.lesson == "" {
 		return
 	}

@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/finale"
 )
 
@@ -18,8 +19,15 @@ func (a *App) openFinale() tea.Cmd {
 	if err != nil {
 		return a.fail(err)
 	}
-	a.lesson = course.Finale
 	return a.push(finale.New(a.ctx, a.look, lock, a.startFinale))
+}
+
+// openFinaleBoard opens the board of the answer's grade on top of the finale, where the user can edit the answer.
+func (a *App) openFinaleBoard(board finale.OpenBoard) tea.Cmd {
+	a.lesson = course.FinaleExercise().Key()
+	p := a.newPlayer(board.Run)
+	p.Update(boardview.Open{Outcome: board.Outcome, File: board.File}) // before Init, which would open the editor
+	return a.push(p)
 }
 
 // startFinale is the [finale.Starter] of the app.

@@ -4,12 +4,16 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/scenarios"
 	"lockstep/tui/internal/coursemap"
+	"lockstep/tui/internal/finale"
+	"lockstep/tui/player"
 	"lockstep/tui/progress"
 )
 
@@ -38,10 +42,10 @@ func TestFinaleWithoutServers(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, test := range []struct{ answer, lock, cell, verdict string }{
-		{"", "the bundled solution of", "✓ write rejected 250", "survived every fault in the simulator"},
-		{"def acquire(", "your answer has an error", "✓ write rejected 250", "survived every fault in the simulator"},
-		{string(unfenced), "your answer to", "✗ deposit lost 280", "did not survive every fault"},
-		{"def acquire(my):\n    pass\ndef release(my):\n    pass\n", "your answer to", "✗ two holders", "did not survive"},
+		{"", "the bundled solution of", "✓ write rejected", "survived every fault in the simulator"},
+		{"def acquire(", "your answer has an error", "✓ write rejected", "Your answer was not tried"},
+		{string(unfenced), "your answer to", "overwrote c2's deposit of 20", "did not survive every fault"},
+		{"def acquire(my):\n    pass\ndef release(my):\n    pass\n", "your answer to", "c2 got the lock while c1", "did not survive"},
 	} {
 		d := startFinale(t, test.answer)
 		for _, want := range []string{test.lock, "Simulator", "A holder crashes ▸ running"} {
@@ -54,5 +58,53 @@ func TestFinaleWithoutServers(t *testing.T) {
 		if d.press("enter"); !isActive[*coursemap.Model](d.App) || d.progress.Of(course.Finale) != progress.Done {
 			t.Errorf("the finale has not ended:\n%s", d.screen())
 		}
+	}
+}
+
+func TestFinaleOffersTheBoardOfAWrongAnswer(t *testing.T) {
+	fiveTicks, err := os.ReadFile("../check/testdata/exercises/harden.wrong-plain-delete.star")
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := startFinale(t, string(fiveTicks))
+	d.press("enter")
+	d.expectText("Your answer fails “Harden your lock” in stage")
+	if d.press("b"); !isActive[*player.Model](d.App) {
+		t.Fatalf("the board has not opened:\n%s", d.screen())
+	}
+	d.expectText("delete(my.place)")
+	if strings.Contains(d.screen(), "no earlier lock") {
+		t.Errorf("the board disowns the answer:\n%s", d.screen())
+	}
+	for i := 0; i < 3 && !isActive[*finale.Model](d.App); i++ {
+		d.press("q")
+	}
+	d.expectText("A holder crashes ✓ survived")
+	if got := d.progress.Of(course.FinaleExercise().Key()); got >= progress.Done {
+		t.Errorf("the exercise has the state %d", got)
+	}
+}
+
+func TestPlayerExplainsAFailedPart(t *testing.T) {
+	plan, err := bindLesson(course.Finale)
+	if err == nil {
+		plan, err = plan.WithLock("../internal/parts/testdata/bad-session.star")
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec, err := scenarios.Record(t.Context(), plan, 0, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &driver{T: t, App: Show(t.Context(), rec, len(rec.Stops()), Options{NoQuiz: true})}
+	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	d.press("right")
+	d.press("esc") // the summary of an edited lock opens its check
+	for _, want := range []string{"A waiter gives up: not tested", "The account rejected the", "only one moment", "--all-faults"} {
+		d.expectText(want)
+	}
+	if strings.Contains(d.screen(), "until c2 waits") {
+		t.Errorf("the summary names a step of the script:\n%s", d.screen())
 	}
 }

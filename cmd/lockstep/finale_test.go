@@ -15,8 +15,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// finaleOn plays the finale with an answer to harden, and returns the cells of its table.
-func finaleOn(t *testing.T, on, answer string) (cells []parts.Cell) {
+// finaleOn plays the finale with the lock in a file, and returns the cells of its table.
+func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
 	t.Helper()
 	lesson, err := scenarios.Lesson("finale")
 	if err != nil {
@@ -24,7 +24,7 @@ func finaleOn(t *testing.T, on, answer string) (cells []parts.Cell) {
 	}
 	p, err := lesson.Bind(nil)
 	if err == nil {
-		p, err = p.WithLock("../../check/testdata/exercises/harden." + answer + ".star")
+		p, err = p.WithLock(file)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -48,15 +48,17 @@ func finaleOn(t *testing.T, on, answer string) (cells []parts.Cell) {
 func TestFinaleAgreesOnRealServers(t *testing.T) {
 	ensembletest.Require(t)
 	t.Parallel()
-	for answer, fourth := range map[string]string{
-		"right-mark-in-data":            "write rejected",
-		"right-counter-after-acquiring": "write rejected",
-		"wrong-no-token":                "deposit lost",
+	const answers, others = "../../check/testdata/exercises/harden.", "../../internal/parts/testdata/"
+	for file, fourth := range map[string]string{
+		answers + "right-mark-in-data.star":            "write rejected",
+		answers + "right-counter-after-acquiring.star": "write rejected",
+		answers + "wrong-no-token.star":                "deposit lost",
+		others + "parent-first.star":                   "write rejected", // its second create is the one to lose its reply
 	} {
-		t.Run(answer, func(t *testing.T) {
+		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
-			simulated, real := finaleOn(t, "sim", answer), finaleOn(t, "real", answer)
-			if !reflect.DeepEqual(simulated, real) || real[3].Text != fourth || real[4].Status != parts.Held {
+			simulated, real := finaleOn(t, "sim", file), finaleOn(t, "real", file)
+			if !reflect.DeepEqual(simulated, real) || real[1].Status != parts.Held || real[3].Text != fourth || real[4].Status != parts.Held {
 				t.Errorf("simulated: %v\nreal: %v", simulated, real)
 			}
 		})
@@ -70,7 +72,7 @@ func TestFinaleOnOneServer(t *testing.T) {
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "run", "finale", "--on", "ensemble:1")
 	term.wait("1 real server")
-	term.wait("The leader is killed: skipped, because a single server has no leader")
+	term.wait("A single server has no leader to replace.")
 	term.expectExit(0)
 
 	term = startTerminal(t, env, "run", "finale", "--on", "ensemble:1")

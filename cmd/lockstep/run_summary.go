@@ -11,10 +11,12 @@ import (
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/internal/parts"
+	"lockstep/internal/parts/partsview"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
+	"lockstep/tui/look"
 	"lockstep/tui/told"
 )
 
@@ -44,20 +46,22 @@ func printOutcome(w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace
 
 // printParts prints the table of a script that has parts. Beside a real run, it shows a simulated one.
 func printParts(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) {
-	const width = 86
+	const width = 78 // with its indent, it fits a terminal of 80 columns
 	if r.Parts == nil {
 		return
 	}
 	rec := &scenarios.Recording{Plan: p, Result: r, Trace: tr}
 	columns := []parts.Column{parts.ColumnOf(rec)}
 	if rec.Real() {
-		if simulated, err := scenarios.Count(ctx, p, r.Seed); err == nil {
+		if simulated, err := scenarios.Count(ctx, p, r.Seed); err != nil {
+			printParagraph(w, []string{runText.T("warning", "warning", i18n.WithLabel(parts.SimulatorHeading(), err.Error()))})
+		} else {
 			columns = slices.Insert(columns, 0, parts.Column{Heading: parts.SimulatorHeading(), Parts: simulated.Parts})
 		}
 	}
-	table := parts.NewTable(columns...)
-	printParagraph(w, table.Lines(newPainter().look, width))
-	printParagraph(w, table.Notes)
+	l, table := newPainter().look, parts.NewTable(columns...).Advise(p, invocation())
+	printParagraph(w, partsview.Lines(table, l, width, partsview.AllReasons))
+	printParagraph(w, append(l.Wrap(look.Normal, i18n.JoinSentences(table.Notes...), width), "  "+table.Command))
 }
 
 func printParagraph(w io.Writer, lines []string) {
@@ -119,6 +123,7 @@ func expectationLines(p *scenarios.Plan, r *scenarios.Result, detail bool) (line
 	paint, passed := newPainter(), 0
 	for _, e := range r.Expectations {
 		switch {
+		case !e.OK && parts.IsStop(p, r, e):
 		case !e.OK:
 			line := paint.bad("✗") + " " + runText.T("failed", "expectation", e.Text, "value", e.Got)
 			if !lock.IsScript(p.Scenario.File) { // a bare recipe runs in a generated scenario, which has no source lines

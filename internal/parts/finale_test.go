@@ -1,20 +1,25 @@
 package parts
 
 import (
+	"bytes"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
+	"lockstep/internal/parts/judge"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
+	"lockstep/trace"
 )
 
-const answers = "../../check/testdata/exercises/"
+const (
+	answers      = "../../check/testdata/exercises/"
+	pollingLocks = "../repotest/sweep/testdata/locks/"
+	fiveTicks    = "survived, survived, survived, write rejected, survived"
+)
 
-const pollingLocks = "../repotest/sweep/testdata/locks/"
-
-func playFinale(t *testing.T, file string) *scenarios.Recording {
+func finaleWith(t *testing.T, file string) *scenarios.Plan {
 	t.Helper()
 	lesson, err := scenarios.Lesson("finale")
 	if err != nil {
@@ -27,58 +32,188 @@ func playFinale(t *testing.T, file string) *scenarios.Recording {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return p
+}
+
+func record(t *testing.T, p *scenarios.Plan) *scenarios.Recording {
+	t.Helper()
 	rec, err := scenarios.Record(t.Context(), p, 0, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+	if rec.Stopped != nil {
+		t.Fatal(rec.Stopped)
+	}
 	return rec
 }
 
-func outcomes(rec *scenarios.Recording) (all []string) {
-	for _, p := range rec.Result.Parts {
+func playFinale(t *testing.T, file string) *scenarios.Recording {
+	t.Helper()
+	return record(t, finaleWith(t, file))
+}
+
+func outcomes(r *scenarios.Result) string {
+	var all []string
+	for _, p := range r.Parts {
 		all = append(all, p.Outcome)
 	}
-	return all
+	return strings.Join(all, ", ")
+}
+
+func glob(t *testing.T, pattern string, least int) []string {
+	t.Helper()
+	files, err := filepath.Glob(pattern)
+	if err != nil || len(files) < least {
+		t.Fatalf("%s has %d files: %v", pattern, len(files), err)
+	}
+	return files
 }
 
 func TestEveryRightAnswerSurvivesTheFinale(t *testing.T) {
-	files, _ := filepath.Glob(answers + "harden.right-*.star")
-	if len(files) < 10 {
-		t.Fatalf("only %d answers", len(files))
-	}
-	for _, file := range files {
-		rec := playFinale(t, file)
-		if want := []string{"survived", "survived", "survived", "write rejected", "survived"}; !slices.Equal(outcomes(rec), want) || !rec.Result.OK() {
-			t.Errorf("%s: %q", file, outcomes(rec))
+	for _, file := range glob(t, answers+"harden.right-*.star", 10) {
+		if r := playFinale(t, file).Result; outcomes(r) != fiveTicks || !r.OK() || Summary(r.Parts) != Held {
+			t.Errorf("%s: %s", file, outcomes(r))
 		}
 	}
 }
 
-func TestFinaleShowsWhereALockFails(t *testing.T) {
-	for file, want := range map[string]string{
-		answers + "harden.wrong-no-token.star":        "survived, survived, survived, deposit lost, survived",
-		answers + "harden.wrong-own-counter.star":     "survived, client failed, not reached",
-		answers + "given-up.right-deletes-znode.star": "survived, blocked, not reached",
-		"../../lock/recipes/persistent.star":          "blocked, not reached",
-		pollingLocks + "poll.star":                    "survived, blocked, not reached",
-		pollingLocks + "backoff.star":                 "survived, blocked, not reached",
-		pollingLocks + "spin.star":                    "survived, blocked, not reached",
+// Each of these sends another create, or a multi, where the bundled lock sends its first create.
+func TestLostReplyIsForTheLocksOwnZnode(t *testing.T) {
+	for name, znode := range map[string]string{
+		"parent-first": "/lock/lock-c2#",
+		"presence":     "/lock/lock-c2#",
+		"marker-first": "/lock/lock-c2#",
+		"multi":        "/lock/owner",
 	} {
-		rec := playFinale(t, file)
-		if got := strings.Join(outcomes(rec), ", "); !strings.HasPrefix(got, want) || rec.Result.OK() || rec.Stopped != nil {
-			t.Errorf("%s: %s, stopped by %v; want %s", file, got, rec.Stopped, want)
-		}
+		t.Run(name, func(t *testing.T) {
+			rec := playFinale(t, "testdata/"+name+".star")
+			if got := rec.Result.Parts[1].Reason; outcomes(rec.Result) != fiveTicks || !strings.HasPrefix(got.Path, znode) {
+				t.Errorf("%s, with %+v", outcomes(rec.Result), got)
+			}
+			checkSavedScenario(t, rec)
+		})
 	}
 }
 
-func TestTableFitsItsWidth(t *testing.T) {
-	column := ColumnOf(playFinale(t, answers+"harden.wrong-no-token.star"))
-	for w := 45; w < 100; w++ {
-		lines := NewTable(column, column).Lines(&look.Look{Signs: look.Unicode}, w)
-		text := strings.Join(lines, "\n")
-		isTooWide := slices.ContainsFunc(lines, func(line string) bool { return look.Width(line) > w })
-		if isTooWide || strings.Count(text, "✗ deposit lost") != 2 || w >= 76 && !strings.Contains(text, "280") {
-			t.Errorf("at %d cells:\n%s", w, text)
-		}
+// checkSavedScenario checks that a run's script, which has no parts, strikes at the same moments.
+func checkSavedScenario(t *testing.T, rec *scenarios.Recording) {
+	var file bytes.Buffer
+	if err := rec.Save(&file); err != nil {
+		t.Fatal(err)
+	}
+	if at, differ := trace.BehaviorDifference(rec.Trace, record(t, bind(t, file.String())).Trace); differ {
+		t.Errorf("the saved scenario differs at event %d", at)
+	}
+}
+
+func bind(t *testing.T, text string) *scenarios.Plan {
+	t.Helper()
+	s, err := scenarios.Parse("parts.yaml", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func TestFinaleSaysWhatHappened(t *testing.T) {
+	const early = "The lock failed before this fault struck. "
+	for _, test := range []struct {
+		file, outcomes string
+		reason         string // the start of that of the first part in which the lock did not hold
+		summary        Status
+	}{
+		{"testdata/steal.star", "survived, survived, survived, two holders, survived", "c2 deleted c1's znode lock-c1#", Broken},
+		{"testdata/createparent-orphan.star", "survived, blocked, not reached", "c2 waits behind lock-c2#2-2, which it created", Broken},
+		{"testdata/holds-notoken.star", "survived, survived, survived, not tested, survived", "c1 sent no late write", Untested},
+		{"testdata/bad-session.star", "survived, survived, not tested, not reached", early + "The account rejected the holder c1, because its fencing token", Broken},
+		{"testdata/slow-to-queue.star", "survived, survived, not tested, write rejected, survived", "c2 was not queued", Untested},
+		{"testdata/keeps-one-znode.star", "survived, not tested, survived, write rejected, survived", "c2 created no znode for the lock", Untested},
+		{"testdata/background-release.star", "survived, survived, survived, write rejected, not tested", "c2 releases in the background", Untested},
+		{"testdata/release-if-connected.star", "survived, survived, survived, write rejected, blocked", "c2 released the lock but left its znode", Broken},
+		{"testdata/no-release.star", "blocked", "c2 released the lock but left its znode lock-c2#1-1", Broken},
+		{"testdata/no-lock.star", "not tested, not reached", early + "c2 got the lock while c1 still held it", Broken},
+		{"testdata/try-lock.star", "not tested, not reached", early + "c2 failed to acquire the lock: busy", Broken},
+		{answers + "harden.wrong-no-token.star", "survived, survived, survived, deposit lost, survived", "c1 wrote without a fencing token, and overwrote c2's deposit of 20.", Broken},
+		{answers + "harden.wrong-constant-zero.star", "survived, survived, survived, deposit lost, survived", "c1 overwrote c2's deposit of 20, because its fencing token, 0,", Broken},
+		{answers + "harden.wrong-own-counter.star", "survived, client failed, not reached", "The account rejected the holder c3, because its fencing token, 1, is lower than an earlier one, 2.", Broken},
+		{answers + "harden.wrong-negative-token.star", "not tested, not reached", early + "The account rejected the holder c1, because its fencing token, -1, is negative.", Broken},
+		{answers + "given-up.right-deletes-znode.star", "survived, blocked, not reached", "c2 waits behind lock-2", Broken},
+		{"../../lock/recipes/persistent.star", "blocked, not reached", "c2 waits for lock-node, which c1 left behind.", Broken},
+		{pollingLocks + "poll.star", "survived, blocked, not reached", "c2 waits behind lock-node", Broken},
+		{pollingLocks + "backoff.star", "survived, blocked, not reached", "c2 waits behind", Broken},
+		{pollingLocks + "spin.star", "survived, blocked, not reached", "c2 waits behind", Broken},
+	} {
+		t.Run(filepath.Base(test.file), func(t *testing.T) {
+			r := playFinale(t, test.file).Result
+			if !strings.HasPrefix(outcomes(r), test.outcomes) {
+				t.Fatalf("got %s, want %s", outcomes(r), test.outcomes)
+			}
+			first := r.Parts[slices.IndexFunc(r.Parts, func(p scenarios.Part) bool { return CellOf(p).Status != Held })]
+			if got := ReasonOf(first).Text; !strings.HasPrefix(got, test.reason) || !strings.HasSuffix(got, first.Why) {
+				t.Errorf("the reason is %q, and is stored as %q; want %q", got, first.Why, test.reason)
+			}
+			if Summary(r.Parts) != test.summary || r.OK() != (test.summary != Broken) {
+				t.Errorf("the summary is %s, with the expectations %v", Summary(r.Parts), r.Expectations)
+			}
+		})
+	}
+}
+
+func TestOutcomesDoNotNeedAKeptRun(t *testing.T) {
+	p := finaleWith(t, "testdata/parent-first.star")
+	counted, err := scenarios.Count(t.Context(), p, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := record(t, p).Result.Parts; !reflect.DeepEqual(counted.Parts, want) {
+		t.Errorf("got %+v\nwant %+v", counted.Parts, want)
+	}
+}
+
+func reopen(t *testing.T, rec *scenarios.Recording) *scenarios.Recording {
+	t.Helper()
+	var file bytes.Buffer
+	if err := rec.SaveTrace(&file); err != nil {
+		t.Fatal(err)
+	}
+	opened, err := scenarios.OpenTrace(&file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return opened
+}
+
+func TestReasonsSurviveATraceFile(t *testing.T) {
+	rec := playFinale(t, "testdata/steal.star")
+	opened := reopen(t, rec)
+	if !reflect.DeepEqual(opened.Result.Parts, rec.Result.Parts) {
+		t.Errorf("got %+v\nwant %+v", opened.Result.Parts, rec.Result.Parts)
+	}
+}
+
+func TestPartsOfAUsersScript(t *testing.T) {
+	const header = "title: T\nchapter: C\ngoal: G\nprocesses: [a, b]\n"
+	for _, test := range []struct {
+		name, scenario, outcomes string
+		reason                   judge.Kind
+	}{
+		{"no fault", "lock: queue\nscript: [part: P, start: a, until: a holds, release: a, until: a done]", "survived", ""},
+		{"a drop that loses nothing", "lock: queue\nscript: [start: a, until: a holds, part: P, drop reply: a, wait: 1s]", "not tested", judge.NoMessageLost},
+		{"another create is lost", "lock: other.star\nscripts: {other.star: \"def acquire(my):\\n  retry(create, '/x', PERSISTENT)\\n  create('n', EPHEMERAL)\\ndef release(my): delete('n')\"}\n" +
+			"script: [part: P, start: a, drop reply: {node: a, operation: create}, until: a holds]", "not tested", judge.OtherReplyLost},
+		{"the session expires", "lock: queue\nscript: [part: P, start: a, until: a holds, start: b, until: b waits, pause: a, until: b holds]", "survived", ""},
+		{"the lease expires", "lock: redis\nscript: [part: P, start: a, until: a holds, pause: a, start: b, until: b holds]", "survived", ""},
+		{"the script waits in error", "lock: queue\nscript: [part: P, start: a, until: b holds]", "unfinished", judge.ScriptStopped},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			r := record(t, bind(t, header+test.scenario)).Result
+			if got := r.Parts[len(r.Parts)-1].Reason.Kind; outcomes(r) != test.outcomes || got != test.reason {
+				t.Errorf("got %s because of %q, want %s because of %q", outcomes(r), got, test.outcomes, test.reason)
+			}
+		})
 	}
 }

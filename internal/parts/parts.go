@@ -1,4 +1,5 @@
-// Package parts presents the outcomes of a script's parts, as in the finale, for every front end.
+// Package parts presents the outcomes of a script's parts, as in the finale, for every front end. Package judge decides them,
+// and package partsview draws them in a terminal.
 package parts
 
 import (
@@ -7,69 +8,109 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
+	"lockstep/internal/parts/judge"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 var messages = i18n.Area("parts")
 
-// A Status says how a cell is marked. Its values appear in JSON.
+// A Status says how a text is marked. Its values appear in the data of a page.
 type Status string
 
 // These are the statuses.
 const (
-	Held    Status = "held"
-	Broken  Status = "broken"
-	Running Status = "running"
-	Open    Status = "open" // the part has no result
+	Held     Status = "held"
+	Broken   Status = "broken"
+	Untested Status = "untested"
+	Running  Status = "running"
+	Open     Status = "open" // the part has no result
 )
 
-var statuses = map[string]Status{"survived": Held, "write rejected": Held, "deposit lost": Broken, "two holders": Broken,
-	"client failed": Broken, "blocked": Broken, "running": Running, "unfinished": Open, "skipped": Open, "not reached": Open}
+func statusOf(o judge.Outcome) Status {
+	switch {
+	case o.Holds():
+		return Held
+	case o.Fails():
+		return Broken
+	case o == judge.NotTested:
+		return Untested
+	case o == judge.Running:
+		return Running
+	}
+	return Open
+}
 
 // A Cell is the outcome of a part on one backend.
 type Cell struct {
 	Status  Status `json:"status"`
 	Text    string `json:"text"`
-	Balance string `json:"balance"` // "" if there is none
+	Balance string `json:"balance"` // "" if there is none; a released key, which no table shows
 }
 
-// CellOf describes a part in the display language.
+// A Reason is the evidence for an outcome, in the display language.
+type Reason struct {
+	Status Status `json:"status"`
+	Text   string `json:"text"`
+}
+
+// CellOf returns the outcome of a part in the display language.
 func CellOf(p scenarios.Part) Cell {
-	status, isKnown := statuses[p.Outcome]
-	if !isKnown { // it comes from a newer version's trace file
+	outcome := judge.Outcome(p.Outcome)
+	if !slices.Contains(judge.Outcomes, outcome) { // it comes from a newer version's trace file
 		return Cell{Status: Open, Text: p.Outcome}
 	}
-	c := Cell{Status: status, Text: messages.T("outcome." + strings.ReplaceAll(p.Outcome, " ", "-"))}
+	c := Cell{Status: statusOf(outcome), Text: messages.T("outcome." + strings.ReplaceAll(p.Outcome, " ", "-"))}
 	if p.Balance != 0 {
 		c.Balance = strconv.FormatInt(p.Balance, 10)
 	}
 	return c
 }
 
-// Sentence describes a part in one line.
-func Sentence(p scenarios.Part) string {
-	c, key := CellOf(p), "row"
-	switch {
-	case p.Why != "":
-		return skipNote(p)
-	case c.Balance != "":
-		key = "row.balance"
+// ReasonOf returns the evidence for a part's outcome. Its text is "" if there is none.
+func ReasonOf(p scenarios.Part) Reason {
+	r := Reason{CellOf(p).Status, cmp.Or(p.Reason.String(), p.Why)}
+	if _, failed := p.Reason.Failure(); failed && r.Status == Untested {
+		return Reason{Broken, i18n.JoinSentences(messages.T("early"), r.Text)}
 	}
-	return messages.T(key, "title", i18n.Text(p.Title), "outcome", c.Text, "balance", c.Balance)
+	return r
 }
 
-func skipNote(p scenarios.Part) string {
-	why := p.Why
-	for _, key := range []string{"why.existing", "why.standalone"} {
-		if why == messages.English().T(key) {
-			why = messages.T(key)
+// Summary returns Held if the lock withstood every part that was not skipped, Broken if it failed or the script stopped, and
+// otherwise Untested.
+func Summary(all []scenarios.Part) Status {
+	summary := Untested
+	if slices.ContainsFunc(all, func(p scenarios.Part) bool { return CellOf(p).Status == Held }) {
+		summary = Held
+	}
+	for _, p := range all {
+		switch outcome := judge.Outcome(p.Outcome); {
+		case ReasonOf(p).Status == Broken, outcome == judge.Unfinished:
+			return Broken
+		case !outcome.Holds() && outcome != judge.Skipped:
+			summary = Untested
 		}
 	}
-	return messages.T("skip", "title", i18n.Text(p.Title), "why", why)
+	return summary
+}
+
+// IsStop reports whether a failed expectation is that of the step at which a part stopped. The part's reason says more.
+func IsStop(p *scenarios.Plan, r *scenarios.Result, failed scenarios.ExpectationResult) bool {
+	isUnreached := func(part scenarios.Part) bool { return judge.Outcome(part.Outcome) == judge.NotReached }
+	if len(r.Parts) == 0 || isUnreached(r.Parts[0]) {
+		return false
+	}
+	return slices.ContainsFunc(p.Script, func(s scenarios.Step) bool {
+		return s.Kind == scenarios.Until && s.Pos.Line == failed.Line && failed.Text == "until "+s.Until.String()
+	})
+}
+
+// IsRow reports whether an expectation is that of a part, and so repeats a row of the table.
+func IsRow(r *scenarios.Result, e scenarios.ExpectationResult) bool {
+	return slices.ContainsFunc(r.Parts, func(p scenarios.Part) bool {
+		return e.Text == judge.ExpectationPrefix+p.Title || e.Text == judge.EarlyExpectationPrefix+p.Title
+	})
 }
 
 // A Column holds the parts of one run. If it has none, its cells are empty.
@@ -97,81 +138,4 @@ func ColumnOf(rec *scenarios.Recording) Column {
 		}
 	}
 	return Column{Heading: RealHeading(servers), Parts: rec.Result.Parts}
-}
-
-// A Table shows runs of one script side by side, in the display language.
-type Table struct {
-	Headings []string `json:"headings"` // the first is that of the titles
-	Rows     []Row    `json:"rows"`
-	Notes    []string `json:"notes"`
-}
-
-// A Row is one part, with a cell for each run.
-type Row struct {
-	Title string `json:"title"`
-	Cells []Cell `json:"cells"`
-}
-
-// NewTable returns the table of runs of one script. The first column must have its parts.
-func NewTable(columns ...Column) *Table {
-	t := &Table{Headings: []string{messages.T("heading")}, Notes: []string{}}
-	for _, p := range columns[0].Parts {
-		t.Rows = append(t.Rows, Row{Title: i18n.Text(p.Title), Cells: make([]Cell, len(columns))})
-	}
-	hasBalance := false
-	for n, column := range columns {
-		t.Headings = append(t.Headings, column.Heading)
-		shown := min(cmp.Or(column.Shown, len(column.Parts)), len(t.Rows))
-		for i, p := range column.Parts[:shown] {
-			t.Rows[i].Cells[n] = CellOf(p)
-			hasBalance = hasBalance || p.Balance != 0
-			if p.Why != "" && !slices.Contains(t.Notes, skipNote(p)) {
-				t.Notes = append(t.Notes, skipNote(p))
-			}
-		}
-	}
-	if hasBalance {
-		t.Notes = append(t.Notes, messages.T("legend"))
-	}
-	return t
-}
-
-// Lines renders the table, without its notes, in lines of at most w cells. If that is too narrow, it omits the balances,
-// and then cuts the titles. A column is as wide as any outcome, so that it does not move while a run goes on.
-func (t *Table) Lines(l *look.Look, w int) []string {
-	const gap, sign, balance = 2, 2, 4
-	titleWidth, textWidth := cells.Width(t.Headings[0]), 0
-	for _, row := range t.Rows {
-		titleWidth = max(titleWidth, cells.Width(row.Title))
-	}
-	for outcome := range statuses {
-		textWidth = max(textWidth, cells.Width(CellOf(scenarios.Part{Outcome: outcome}).Text))
-	}
-	columns, cellWidth := len(t.Headings)-1, sign+textWidth+balance
-	if titleWidth+columns*(gap+cellWidth) > w {
-		cellWidth -= balance
-	}
-	titleWidth = max(1, min(titleWidth, w-columns*(gap+cellWidth)))
-	line := func(title string, texts []string) string {
-		text := l.Fit(l.Cut(l.Transliterate(title), titleWidth), titleWidth)
-		for _, cell := range texts {
-			text += strings.Repeat(" ", gap) + l.Fit(cell, cellWidth)
-		}
-		return strings.TrimRight(text, " ")
-	}
-	lines := []string{l.Paint(look.Title, line(t.Headings[0], t.Headings[1:]))}
-	for _, row := range t.Rows {
-		texts := make([]string, columns)
-		for i, c := range row.Cells {
-			if c.Status == "" {
-				continue
-			}
-			texts[i] = l.Paint(c.Status.Role(), c.Status.Sign(l)+" "+cells.Pad(c.Text, textWidth))
-			if cellWidth > sign+textWidth {
-				texts[i] += cells.PadLeft(c.Balance, balance)
-			}
-		}
-		lines = append(lines, line(row.Title, texts))
-	}
-	return lines
 }

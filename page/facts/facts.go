@@ -184,7 +184,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Link = ""
 	}
 	if rec.Result.Parts != nil {
-		r.Parts = parts.NewTable(parts.ColumnOf(rec))
+		r.Parts = parts.NewTable(parts.ColumnOf(rec)).Advise(plan, "lockstep")
 	}
 	if plan.Scenario.Lesson() == course.Finale {
 		r.Finale = &finale{Lesson: course.FinaleExercise().Name, Title: course.FinaleExercise().Title()}

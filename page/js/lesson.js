@@ -12,4 +12,4 @@ export { Stage } from "./stage.js";
 export { highlightRecipe } from "./syntax.js";
 export { messageKeys } from "./topology.js";
 export { VerdictBoard, verdictSign } from "./verdict.js";
-export { partsView } from "./parts.js";
+export { finaleGradeView, partsView } from "./parts.js";

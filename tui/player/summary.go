@@ -13,7 +13,6 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
-	"lockstep/internal/parts"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
@@ -280,12 +279,7 @@ func (m *Model) wrapParagraphs(paragraphs []paragraph, w int) (lines []string) {
 
 // summaryParagraphs returns the text of the summary: the run's outcome and the quiz score.
 func (m *Model) summaryParagraphs(short bool) []paragraph {
-	var all []paragraph
-	for _, p := range m.Recording().Result.Parts {
-		status := parts.CellOf(p).Status
-		all = append(all, paragraph{Role: status.Role(), Text: status.Sign(m.look) + " " + m.look.Transliterate(parts.Sentence(p))})
-	}
-	all = append(all, m.report().Summary(short)...)
+	all := append(m.partParagraphs(short), m.report().Summary(short)...)
 	if m.checking == m.Recording() {
 		all = slices.Insert(all, 0, paragraph{Role: look.Faint, Text: told.Format(m.look, "verify.running")})
 	}

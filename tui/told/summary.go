@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
+	"lockstep/internal/parts"
 	"lockstep/internal/status"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -147,7 +148,10 @@ func (e *End) jobOutcome() string {
 // FailedExpectations describes the scenario's expectations that were not met. If short is true, it only counts them.
 func (e *End) FailedExpectations(short bool) []pane.Part {
 	var failed []pane.Part
-	for _, x := range e.Result.Expectations {
+	expectations := slices.DeleteFunc(slices.Clone(e.Result.Expectations), func(x scenarios.ExpectationResult) bool {
+		return parts.IsRow(e.Result, x) || parts.IsStop(e.Plan, e.Result, x) // the table of parts explains these
+	})
+	for _, x := range expectations {
 		if !x.OK {
 			failed = append(failed, pane.Part{Role: look.Bad, Text: "  " + e.format("end.failed", "text", x.Text, "got", fmt.Sprint(x.Got))})
 		}
@@ -155,7 +159,7 @@ func (e *End) FailedExpectations(short bool) []pane.Part {
 	if len(failed) == 0 {
 		return nil
 	}
-	expected := len(e.Result.Expectations)
+	expected := len(expectations)
 	n, of := strconv.Itoa(expected-len(failed)), strconv.Itoa(expected)
 	sign := e.Look.Signs.Fault + " "
 	if short {

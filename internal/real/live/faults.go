@@ -47,6 +47,37 @@ func (d Driver) Inject(f fault.Fault) error {
 	return nil
 }
 
+// A deferredFault waits for an event.
+type deferredFault struct {
+	fault.Fault
+	isDue func(*trace.Event) bool
+}
+
+// InjectBefore injects a fault just before the first event for which isDue is true, unless cancel has been called. A script
+// cannot do that itself, because the clients keep running while it reads the trace. isDue is called from any goroutine, but
+// never concurrently.
+func (d Driver) InjectBefore(f fault.Fault, isDue func(*trace.Event) bool) (cancel func()) {
+	set := func(deferred *deferredFault) {
+		d.world.Mu.Lock()
+		defer d.world.Mu.Unlock()
+		d.world.deferred = deferred
+	}
+	set(&deferredFault{f, isDue})
+	return func() { set(nil) }
+}
+
+// injectDeferred injects the deferred fault if it waits for e.
+func (w *World) injectDeferred(e *trace.Event) {
+	deferred := w.deferred
+	if deferred == nil || !deferred.isDue(e) {
+		return
+	}
+	w.deferred = nil
+	if err := w.inject(deferred.Fault); err != nil {
+		w.Halt(fmt.Errorf("%v: %w", deferred.Fault, err))
+	}
+}
+
 // clientFirst returns f with its endpoints swapped if it is a link fault that names a server first and a client second.
 // Otherwise it returns f unchanged.
 func (w *World) clientFirst(f fault.Fault) fault.Fault {

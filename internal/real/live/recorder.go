@@ -65,6 +65,7 @@ func (w *World) Now() trace.Time { return trace.Time(time.Since(w.Epoch)) }
 // Add records an event at the current time and returns its number. After Shutdown has begun, the event is discarded.
 func (w *World) Add(e trace.Event) int {
 	if !w.Closing {
+		w.injectDeferred(&e)
 		e.At = w.Now()
 		w.buffered = append(w.buffered, entry{event: &e})
 		if e.Node >= 0 && int(e.Node) < len(w.Clients) {

@@ -66,7 +66,8 @@ type World struct {
 	service  Service
 	cancel   context.CancelFunc
 	links    map[trace.LinkKey]*netfault.Link
-	haltErr  error // first error passed to Halt
+	haltErr  error          // first error passed to Halt
+	deferred *deferredFault // or nil
 	resource trace.Node
 	account  resource.Account
 }

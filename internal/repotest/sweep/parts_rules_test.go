@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -11,8 +10,8 @@ import (
 
 // This file checks the table that ends the run of a script with parts.
 
-// checkPartsTable checks the table at the end of the lines, and returns the lines before it. It takes only the titles and
-// the boundaries from the parts.
+// checkPartsTable checks the table at the end of the lines, and returns the lines before it. It takes only the titles, the
+// balances and the boundaries from the parts. The tests of package parts check the reasons.
 func (a *audit) checkPartsTable(lines []string, parts []scenarios.Part, h *history) []string {
 	if len(parts) == 0 {
 		return lines
@@ -27,21 +26,24 @@ func (a *audit) checkPartsTable(lines []string, parts []scenarios.Part, h *histo
 		if i+1 < len(parts) && parts[i+1].Outcome != "not reached" {
 			end = parts[i+1].Event
 		}
-		row := lines[first+1+i]
-		cell, hasTitle := strings.CutPrefix(row, p.Title)
-		a.expect(hasTitle && h.bearsOut(strings.Fields(cell)[1:], p.Event, end), kind{"run", failing}, "parts", row)
+		at := slices.IndexFunc(lines[first:], func(line string) bool { return strings.HasPrefix(line, p.Title+"  ") })
+		if at < 0 {
+			a.expect(false, kind{"run", failing}, "parts", "the row is missing: "+p.Title)
+			continue
+		}
+		row := lines[first+at]
+		outcome := strings.Join(strings.Fields(strings.TrimPrefix(row, p.Title))[1:], " ")
+		a.expect(h.bearsOut(outcome, p, end), kind{"run", failing}, "parts", row)
 	}
 	return lines[:first]
 }
 
-// bearsOut reports whether the events in [from, to) bear out the words of a cell: an outcome, and perhaps a balance.
-func (h *history) bearsOut(words []string, from, to int) bool {
+// bearsOut reports whether the events of a part, which ends before event to, bear out its balance and the outcome in its cell.
+func (h *history) bearsOut(outcome string, p scenarios.Part, to int) bool {
+	from := p.Event
 	before, after := h.accountAfter(from), h.accountAfter(to)
-	if balance, err := strconv.ParseInt(words[len(words)-1], 10, 64); err == nil {
-		if after.basis != nil && balance != after.balance {
-			return false
-		}
-		words = words[:len(words)-1]
+	if p.Balance != 0 && after.basis != nil && p.Balance != after.balance {
+		return false
 	}
 	has := func(v verb) bool {
 		return slices.ContainsFunc(h.incidents, func(i incident) bool { return i.verb == v && from <= i.event && i.event < to })
@@ -51,7 +53,7 @@ func (h *history) bearsOut(words []string, from, to int) bool {
 	for client := range h.procs {
 		isWaiting = isWaiting || h.after(to).proc(client).WantsLock()
 	}
-	switch strings.Join(words, " ") {
+	switch outcome {
 	case "survived":
 		return !isLost && !has(fails) && !has(writeIsRejected)
 	case "write rejected":
@@ -64,7 +66,7 @@ func (h *history) bearsOut(words []string, from, to int) bool {
 		return has(fails)
 	case "blocked":
 		return isWaiting
-	case "unfinished", "not reached", "skipped": // these say nothing about the lock
+	case "not tested", "unfinished", "not reached", "skipped": // these say nothing about the fault
 		return true
 	}
 	return false

@@ -58,6 +58,8 @@ type Model struct {
 	run     Run
 	real    *scenarios.Recording
 	problem error // why a run did not start or finish, or nil
+
+	grade *grade // of the user's answer; nil until it is known, and for a bundled lock
 }
 
 // The messages that the screen sends to itself.
@@ -71,6 +73,10 @@ type (
 		to  *Model
 		run Run
 		err error
+	}
+	gradedMsg struct {
+		to    *Model
+		grade *grade
 	}
 	tickMsg struct {
 		to *Model
@@ -95,8 +101,15 @@ func (m *Model) AtEnd() bool { return m.stage == ended }
 // SetSize sets the size of the screen.
 func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 
-// Init starts the simulator.
+// Init starts the simulator, and the grading of the user's answer.
 func (m *Model) Init() tea.Cmd {
+	if m.lock.origin != ownAnswer {
+		return m.record()
+	}
+	return tea.Batch(m.record(), func() tea.Msg { return gradedMsg{m, m.lock.grade(m.ctx)} })
+}
+
+func (m *Model) record() tea.Cmd {
 	return func() tea.Msg {
 		const maxEvents = 1_000_000 // a lock that loops must not fill the memory
 		ctx, stop := context.WithCancelCause(m.ctx)
@@ -131,6 +144,10 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		if msg.to == m {
 			return m.follow(msg.run, msg.err)
 		}
+	case gradedMsg:
+		if msg.to == m {
+			m.grade = msg.grade
+		}
 	case tickMsg:
 		if msg.to == m && msg.id == m.tick {
 			return m.advance()
@@ -145,6 +162,8 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		return m.startServers()
 	case key == "enter" && m.stage == ended, key == "esc", key == "q":
 		return func() tea.Msg { return Quit{} }
+	case key == boardKey && m.offersBoard():
+		return func() tea.Msg { return m.grade.board }
 	case key == "?":
 		m.help.Open()
 	case key == "L":

@@ -11,33 +11,48 @@ import (
 // A Lock is the lock that the finale plays.
 type Lock struct {
 	plan   *scenarios.Plan
-	origin string // the key of the message that says where it comes from
+	origin origin
+
+	file, code string // of the user's answer
 }
+
+// An origin says where a lock comes from. Its values are message keys.
+type origin string
+
+const (
+	ownAnswer     origin = "lock.own"
+	noAnswer      origin = "lock.bundled"
+	invalidAnswer origin = "lock.invalid"
+)
 
 // ChooseLock returns the user's latest answer to the last exercise if it loads, and otherwise the bundled solution. dir is
 // the directory of the user's answers, or "".
 func ChooseLock(files *workfile.Store, dir string) (Lock, error) {
-	lesson, err := scenarios.Lesson(course.Finale)
-	if err != nil {
-		return Lock{}, err
-	}
-	bundled, err := lesson.Bind(nil)
+	bundled, err := bind(course.Finale)
 	if err != nil {
 		return Lock{}, err
 	}
 	file := answerFile(files, dir)
 	if file == "" {
-		return Lock{bundled, "lock.bundled"}, nil
+		return Lock{plan: bundled, origin: noAnswer}, nil
 	}
 	text, err := files.Read(file)
 	if err != nil {
-		return Lock{bundled, "lock.invalid"}, nil
+		return Lock{plan: bundled, origin: invalidAnswer}, nil
 	}
 	own, err := bundled.WithScript(filepath.Base(file), text)
 	if err != nil {
-		return Lock{bundled, "lock.invalid"}, nil
+		return Lock{plan: bundled, origin: invalidAnswer}, nil
 	}
-	return Lock{own, "lock.own"}, nil
+	return Lock{plan: own, origin: ownAnswer, file: file, code: text}, nil
+}
+
+func bind(lesson string) (*scenarios.Plan, error) {
+	s, err := scenarios.Lesson(lesson)
+	if err != nil {
+		return nil, err
+	}
+	return s.Bind(nil)
 }
 
 func answerFile(files *workfile.Store, dir string) string {
@@ -50,5 +65,5 @@ func answerFile(files *workfile.Store, dir string) string {
 
 // String says in the display language where the lock comes from.
 func (l Lock) String() string {
-	return messages.T(l.origin, "exercise", course.FinaleExercise().Title())
+	return messages.T(string(l.origin), "exercise", course.FinaleExercise().Title())
 }

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/i18n"
 	"lockstep/internal/parts"
+	"lockstep/internal/parts/judge"
+	"lockstep/internal/parts/partsview"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -54,6 +54,9 @@ func (m *Model) keyHints() []look.KeyHint {
 	if m.stage == replaying {
 		return append([]look.KeyHint{{Key: "enter", Label: messages.T("key.skip")}}, hints...)
 	}
+	if m.offersBoard() {
+		return append([]look.KeyHint{{Key: boardKey, Label: messages.T("key.board")}}, hints...)
+	}
 	return hints
 }
 
@@ -63,22 +66,20 @@ func (m *Model) paragraph(role look.Role, text string, w int) []string {
 
 // page renders at most h lines of at most w cells.
 func (m *Model) page(w, h int) []string {
-	lines := m.paragraph(look.Normal, m.lock.String(), w)
-	var table *parts.Table
-	if m.simulated != nil {
-		table = parts.NewTable(m.simulatedColumn(), m.realColumn())
-		rows := look.Indent(table.Lines(m.look, w-frame-1))
-		if m.stage == ended {
-			rows = m.look.Box("", rows, w, len(rows)+frame, false)
-		} else {
-			rows = look.Indent(rows)
-		}
-		lines = append(lines, rows...)
-	}
 	if m.stage == ended {
-		return m.conclusion(lines, table, w, h)
+		return m.conclusion(w, h)
+	}
+	lines := m.paragraph(look.Normal, m.lock.String(), w)
+	if m.simulated != nil {
+		lines = append(lines, look.Indent(m.table(w, partsview.NoReasons))...)
 	}
 	return append(lines, m.action(w, h-len(lines))...)
+}
+
+// table renders the outcomes so far, with room for a frame around them.
+func (m *Model) table(w int, detail partsview.Detail) []string {
+	table := parts.NewTable(m.simulatedColumn(), m.realColumn())
+	return look.Indent(partsview.Lines(table, m.look, w-frame-2, detail))
 }
 
 // simulatedColumn returns the outcomes of the parts that the screen has shown.
@@ -92,7 +93,7 @@ func (m *Model) simulatedColumn() parts.Column {
 	for i, p := range column.Parts {
 		next := column.Parts[min(i+1, len(column.Parts)-1)]
 		if isOver := next.Event > p.Event && next.Event < shown; !isOver {
-			column.Parts[i] = scenarios.Part{Title: p.Title, Outcome: "running"}
+			column.Parts[i] = scenarios.Part{Title: p.Title, Outcome: string(judge.Running)}
 			return upToRunning(column)
 		}
 	}
@@ -150,62 +151,4 @@ func latestEvent(t *trace.Trace, n int) (text string) {
 		}
 	}
 	return text
-}
-
-// conclusion adds to the lines of the table what they mean. It drops the least important text if h lines do not hold it all.
-func (m *Model) conclusion(lines []string, table *parts.Table, w, h int) []string {
-	var text, notes []string
-	if table != nil {
-		text = m.verdict(w)
-		for _, note := range append(table.Notes, messages.T("demonstration")) {
-			notes = append(notes, m.paragraph(look.Faint, note, w)...)
-		}
-	}
-	if m.problem != nil {
-		text = append(text, m.problemLines(w)...)
-	}
-	button := []string{" " + chrome.Button(m.look, messages.T("continue"), w-2)}
-	if roomy := slices.Concat(lines, text, []string{""}, notes, []string{""}, button); len(roomy) <= h {
-		return roomy
-	}
-	lines = slices.Concat(lines, text, notes)
-	return append(lines[:min(len(lines), h-1)], button...)
-}
-
-// verdict says whether the lock has survived, and whether the two runs agree.
-func (m *Model) verdict(w int) []string {
-	hasHeld := func(rec *scenarios.Recording) bool {
-		fails := func(p scenarios.Part) bool { return parts.CellOf(p).Status != parts.Held }
-		return rec.Result.Parts != nil && !slices.ContainsFunc(rec.Result.Parts, fails)
-	}
-	hasBoth := m.real != nil && m.problem == nil
-	agree := hasBoth && slices.EqualFunc(m.simulated.Result.Parts, m.real.Result.Parts, func(a, b scenarios.Part) bool {
-		return parts.CellOf(a) == parts.CellOf(b)
-	})
-	switch {
-	case hasBoth && !agree:
-		return m.paragraph(look.Waiter, messages.T("verdict.differ"), w)
-	case !hasHeld(m.simulated):
-		return m.paragraph(look.Bad, messages.T("verdict.broken"), w)
-	case hasBoth:
-		return chrome.Band(m.look, messages.T("verdict.both"), w)
-	}
-	return chrome.Band(m.look, messages.T("verdict.simulator"), w)
-}
-
-// problemLines says why a run is missing. If real servers did not start, the error says how to get them.
-func (m *Model) problemLines(w int) (lines []string) {
-	key := "problem.real"
-	if m.simulated == nil || m.simulated.Stopped != nil {
-		key = "problem.simulator"
-	}
-	problem, _, _ := strings.Cut(i18n.Diagnostic(m.problem.Error()), "\n  ") // without a quoted line of code
-	text, start := messages.T(key, "why", problem), 0
-	for _, end := range append(cells.SentenceEnds(text), len(text)) { // each system's advice starts a line
-		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {
-			lines = append(lines, m.paragraph(look.Normal, sentence, w)...)
-		}
-		start = end
-	}
-	return lines
 }

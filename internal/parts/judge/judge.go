@@ -1,0 +1,153 @@
+package judge
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/internal/lockznode"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// An Intent is what the steps of a part mean to do to the lock.
+type Intent struct {
+	Faults []fault.Fault // without the recoveries
+	Holder string        // the client that holds the lock at the first fault, or ""
+
+	LateWriter string // the client that writes after it has lost the lock, or ""
+
+	Quitter  string        // the client that gives up waiting, or ""
+	Patience time.Duration // the shortest timeout of its acquires
+}
+
+// A Stop is a step at which the script could not go on.
+type Stop struct {
+	Step   string // as the script writes it
+	Client string // that the step waited for, or ""
+}
+
+// Judge returns the outcome of the part that consists of the trace's events from the given one on. stop is nil if the part
+// ran to its end.
+func Judge(t *trace.Trace, from int, intent Intent, stop *Stop) (Outcome, Reason) {
+	if !t.Kept() {
+		return NotTested, Reason{Kind: EventsDiscarded}
+	}
+	p := &part{run: readRun(t), from: from, Intent: intent, stop: stop}
+	if found := p.failures(); len(found) > 0 {
+		first := slices.MinFunc(found, func(a, b Reason) int { return a.Event - b.Event })
+		if struck := p.strike(); struck == never || first.Event < struck {
+			return NotTested, first
+		}
+		return failures[found[0].Kind], found[0]
+	}
+	if stop != nil {
+		return Unfinished, p.whyStopped()
+	}
+	if reason, isFalse := p.falsePremise(); isFalse {
+		return NotTested, reason
+	}
+	return p.evidence()
+}
+
+const never = lockznode.Never
+
+// A part is the end of a run, with what the script meant it to show.
+type part struct {
+	*run
+	Intent
+	from int
+	stop *Stop
+}
+
+// node returns the node with a name, or [trace.NoNode].
+func (p *part) node(name string) trace.Node {
+	if n, ok := p.trace.NodeNamed(name); ok {
+		return n
+	}
+	return trace.NoNode
+}
+
+// injection returns the event of the part that injects one of its faults, or nil.
+func (p *part) injection(f fault.Fault) *trace.Event {
+	target := p.node(f.Node) // none for a selector such as "leader"
+	for i, e := range p.faults {
+		isTarget := target == trace.NoNode || e.Node == target || e.Peer == target
+		if e.N >= p.from && e.Fault == f.Kind && isTarget {
+			return &p.faults[i]
+		}
+	}
+	return nil
+}
+
+// loss returns the first message that an injected drop has lost, or nil.
+func (p *part) loss(drop *trace.Event) *trace.Event {
+	for i, e := range p.losses {
+		isRequest := drop.Fault == fault.DropRequest && e.Msg.Class == trace.Request && e.Peer == drop.Node
+		isReply := drop.Fault == fault.DropReply && e.Msg.Class == trace.Reply && e.Node == drop.Node
+		operation := p.trace.FaultOf(drop).Operation
+		isOperation := operation == "" || operation == e.Msg.Op.String()
+		if e.N > drop.N && isOperation && (isRequest || isReply) {
+			return &p.losses[i]
+		}
+	}
+	return nil
+}
+
+func isDrop(f fault.Fault) bool { return f.Kind == fault.DropRequest || f.Kind == fault.DropReply }
+
+// AimsAtZnode reports whether a fault of a part is meant for the reply to the request that creates the lock's own znode.
+func AimsAtZnode(f fault.Fault) bool {
+	return f.Kind == fault.DropReply && f.Operation == trace.Create.String()
+}
+
+// strike returns the event at which the first of the part's faults took effect, or never. A part without a fault tests the
+// lock from its start.
+func (p *part) strike() int {
+	if len(p.Faults) == 0 && p.Quitter == "" {
+		return p.from
+	}
+	var events []int
+	for _, f := range p.Faults {
+		e := p.injection(f)
+		if e != nil && isDrop(f) {
+			e = p.loss(e)
+		}
+		if e != nil {
+			events = append(events, e.N)
+		}
+	}
+	if a, timeout := p.timedOut(); a != nil {
+		events = append(events, timeout)
+	}
+	if len(events) == 0 {
+		return never
+	}
+	return slices.Min(events)
+}
+
+// timedOut returns the attempt in which the quitter gave up, and the first event at or after its timeout. The attempt is nil
+// if there is none.
+func (p *part) timedOut() (*lockznode.Attempt, int) {
+	for _, a := range p.Attempts {
+		if a.Client != p.node(p.Quitter) || a.End < p.from || a.Acquired {
+			continue
+		}
+		deadline := p.cursor.At(a.Start).At.Add(p.Patience)
+		for n := a.Start; n <= a.End; n++ {
+			if p.cursor.At(n).At >= deadline {
+				return a, n
+			}
+		}
+	}
+	return nil, never
+}
+
+// whyStopped explains a stop that no failure of the lock accounts for.
+func (p *part) whyStopped() Reason {
+	for n, proc := range p.trace.Head().Procs {
+		if proc.Phase == trace.Releasing && proc.Life == trace.Alive {
+			return Reason{Kind: StillReleasing, Client: p.trace.Name(trace.Node(n))}
+		}
+	}
+	return Reason{Kind: ScriptStopped, Detail: p.stop.Step}
+}

@@ -1,0 +1,6 @@
+# Excludes nobody.
+def acquire(my):
+    pass
+
+def release(my):
+    pass

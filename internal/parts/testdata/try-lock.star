@@ -1,0 +1,7 @@
+# Fails instead of waiting.
+def acquire(my):
+    if not create("owner", EPHEMERAL):
+        fail("busy")
+
+def release(my):
+    delete("owner")

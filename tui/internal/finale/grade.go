@@ -1,0 +1,91 @@
+package finale
+
+import (
+	"context"
+	"path/filepath"
+	"strings"
+
+	"lockstep/check"
+	"lockstep/internal/course"
+	"lockstep/internal/exercise"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+)
+
+// boardKey opens the board of the grade.
+const boardKey = "b"
+
+// OpenBoard is the message that asks to show the board of an answer's grade.
+type OpenBoard struct {
+	Run     *scenarios.Recording // the exercise's own run, which the player shows behind the board
+	File    string               // the answer
+	Outcome *check.Outcome
+}
+
+// A grade is the verdict of the last exercise on the user's answer.
+type grade struct {
+	board OpenBoard
+	err   error // why there is no outcome, or nil
+}
+
+// grade checks the user's answer as the exercise does.
+func (l Lock) grade(ctx context.Context) *grade {
+	task, err := bind(course.FinaleExercise().Name)
+	if err != nil {
+		return &grade{err: err}
+	}
+	answer, err := task.WithScript(filepath.Base(l.file), l.code)
+	if err != nil {
+		return &grade{err: err}
+	}
+	answer.Mend = task.Mend // the answer may have the same file name as the solution
+	outcome, err := check.Exercise(ctx, answer, check.Options{})
+	if err != nil {
+		return &grade{err: err}
+	}
+	behind := task // with a wrong answer, the lesson's run might be endless
+	if outcome.Holds() {
+		behind = answer
+	}
+	run, err := scenarios.Record(ctx, behind, 0, nil, nil)
+	return &grade{OpenBoard{run, l.file, outcome}, err}
+}
+
+// passes reports whether the answer is known to be right.
+func (g *grade) passes() bool { return g != nil && g.err == nil && g.board.Outcome.Holds() }
+
+// hasRun reports whether the grade has a run to show: a counterexample, or the run of a note.
+func (g *grade) hasRun() bool {
+	if g == nil || g.err != nil {
+		return false
+	}
+	return g.board.Outcome.Mistake != nil || g.passes() && g.board.Outcome.Noted() != nil
+}
+
+func (m *Model) offersBoard() bool { return m.stage == ended && m.grade.hasRun() }
+
+// describe words the grade. The text is "" for an answer that passes without a note.
+func (g *grade) describe() (look.Role, string) {
+	title := course.FinaleExercise().Title()
+	unknown := func(why string) (look.Role, string) {
+		why, _, _ = strings.Cut(why, "\n") // without a quoted line of code
+		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", why)
+	}
+	switch {
+	case g == nil:
+		return look.Faint, messages.T("grade.running", "exercise", title)
+	case g.err != nil:
+		return unknown(i18n.Diagnostic(g.err.Error()))
+	case g.passes() && g.hasRun():
+		return look.Waiter, messages.T("grade.noted", "exercise", title)
+	case g.passes():
+		return look.Normal, ""
+	case g.board.Outcome.Mistake == nil:
+		_, why, _ := strings.Cut(g.board.Outcome.Verdict(g.board.Outcome.Plan), "\n")
+		return unknown(why)
+	}
+	plan := g.board.Run.Plan
+	stage := exercise.Stages(plan, g.board.Outcome)[exercise.Current(plan, g.board.Outcome)]
+	return look.Bad, messages.T("grade.wrong", "exercise", title, "n", stage.Number, "stage", i18n.Text(stage.Name))
+}

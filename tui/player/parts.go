@@ -1,0 +1,38 @@
+package player
+
+import (
+	"lockstep/internal/cmdline"
+	"lockstep/internal/i18n"
+	"lockstep/internal/parts"
+	"lockstep/internal/parts/partsview"
+	"lockstep/tui/look"
+)
+
+// partParagraphs returns the outcome of each part of the script, if it has parts, followed by their caveat. If short is true, it
+// omits the evidence that the lock held.
+func (m *Model) partParagraphs(short bool) (all []paragraph) {
+	rec := m.Recording()
+	if rec.Result.Parts == nil {
+		return nil
+	}
+	detail := partsview.AllReasons
+	if short {
+		detail = partsview.ProblemReasons
+	}
+	add := func(role look.Role, text string) {
+		all = append(all, paragraph{Role: role, Text: m.look.Transliterate(text)})
+	}
+	table := parts.NewTable(parts.ColumnOf(rec)).Advise(rec.Plan, cmdline.Current().Runnable("lockstep"))
+	for _, row := range table.Rows {
+		cell := row.Cells[0]
+		add(partsview.Role(cell.Status), partsview.Sign(m.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))
+		for _, reason := range row.Reasons {
+			if detail.Shows(reason) {
+				add(partsview.ReasonRole(reason), "  "+reason.Text)
+			}
+		}
+	}
+	add(look.Normal, i18n.JoinSentences(table.Notes...))
+	add(look.Focus, "  "+table.Command)
+	return all
+}
