@@ -14,6 +14,8 @@ func TestErrorNamesEveryFormOfAValue(t *testing.T) {
 		exercise + "combined: [drop reply]}":                   "or a mapping such as {also: [drop reply]}",
 		exercise + "combined: drop reply}":                     "or a mapping such as {also: [drop reply]}",
 		start + "params: {n: [1, 2]}":                          "a default value, or a mapping such as {default: a",
+		start + "job: 3":                                       "a list of tasks, or a job (a mapping with the keys",
+		start + "job: [acquire: [read]]":                       "a lock or a mode, or a mapping such as",
 		start + "card: {term: a, means: b, next: [queue]}":     "a lesson's name, or a mapping of parameter values",
 		"script: [cut: [c1, zk]]":                              "one name, or a mapping such as {node: c1}",
 		"script: [predict: {ask: a, answer: = 1, choices: 3}]": "a list of choices, or a mapping from answers to labels",

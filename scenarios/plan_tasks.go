@@ -90,7 +90,7 @@ func (b *binder) job(n *yamltree.Node) []Task {
 	}
 	acquire, hold, writes, rounds := Task{Does: doAcquire, Lock: b.plan.Locks[0]}, Task{Does: doHold}, false, 0
 	if n != nil {
-		fields, _ := b.fields(n, "a job", []string{"rounds", "hold", "give_up", "step_back", "writes"})
+		fields, _ := b.fields(n, "a list of tasks, or a job", []string{"rounds", "hold", "give_up", "step_back", "writes"})
 		b.optionalBool(fields["writes"], &writes)
 		b.int(fields["rounds"], 1, maxRounds, &rounds)
 		b.durationOr("order", fields["hold"], &hold.For)
@@ -222,6 +222,9 @@ func (b *binder) taskArgs(t *Task, n, value *yamltree.Node, blocks map[string]*y
 
 // lockArgs parses the arguments of an "acquire" or "release" task: the lock, the mode and, for "acquire", the timeout.
 func (b *binder) lockArgs(t *Task, n, value *yamltree.Node) {
+	if value != nil && b.rejectList(value, "the name of a lock or a mode, or a mapping such as {lock: left, mode: read}") {
+		return
+	}
 	several := len(b.plan.Locks) > 1
 	lockNode := value
 	if value != nil && value.Kind == yamltree.Mapping {

@@ -3,6 +3,7 @@
 package facts
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"reflect"
 	"strings"
 
+	"lockstep/internal/caveat"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
@@ -192,7 +194,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if l := limits.OfRun(rec); l != nil {
 		r.Limits = append([]string{limits.Title()}, l.Paragraphs()...)
 	}
-	r.Edited, r.Warning = rec.Edited(), told.AcquireFailure(rec.Result)
+	r.Edited = rec.Edited()
+	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), i18n.JoinSentences(caveat.Of(plan, rec.Result)...))
 	if r.Exercise = NewExercise(&t.End); r.Exercise != nil {
 		r.Mend = []string{r.Exercise.Task}
 		for _, hint := range plan.Mend.Hints {
