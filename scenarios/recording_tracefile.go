@@ -241,7 +241,7 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 		r.LeftOut = append(r.LeftOut, SkippedStep(l))
 	}
 	r.Result = computeResult(p, src, s.Seed)
-	r.Result.Parts = s.Parts
+	r.Result.Parts = withReasons(s.Parts)
 	for _, e := range s.Expectations {
 		r.Result.Expectations = append(r.Result.Expectations, ExpectationResult(e))
 	}

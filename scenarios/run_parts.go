@@ -28,6 +28,16 @@ func (p *Part) setOutcome(outcome judge.Outcome, reason judge.Reason) {
 	}
 }
 
+// withReasons returns the parts of a trace file, with a Reason for each Why that a release stored without one.
+func withReasons(parts []Part) []Part {
+	for i, p := range parts {
+		if p.Reason.Kind == "" {
+			parts[i].Reason = judge.ReleasedReason(p.Why)
+		}
+	}
+	return parts
+}
+
 // partsState holds the parts that have begun. Only the last can be running, and the other fields are about that one.
 type partsState struct {
 	begun   []Part

@@ -43,7 +43,7 @@ func TestFinaleWithoutServers(t *testing.T) {
 	}
 	for _, test := range []struct{ answer, lock, cell, verdict string }{
 		{"", "the bundled solution of", "✓ write rejected", "survived every fault in the simulator"},
-		{"def acquire(", "your answer has an error", "✓ write rejected", "Your answer was not tried"},
+		{"def acquire(", "has an error: mine.star:1:", "✓ write rejected", "Your answer was not tried"},
 		{string(unfenced), "your answer to", "overwrote c2's deposit of 20", "did not survive every fault"},
 		{"def acquire(my):\n    pass\ndef release(my):\n    pass\n", "your answer to", "c2 got the lock while c1", "did not survive"},
 	} {

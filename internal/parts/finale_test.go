@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/parts/judge"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -192,6 +193,17 @@ func TestReasonsSurviveATraceFile(t *testing.T) {
 	opened := reopen(t, rec)
 	if !reflect.DeepEqual(opened.Result.Parts, rec.Result.Parts) {
 		t.Errorf("got %+v\nwant %+v", opened.Result.Parts, rec.Result.Parts)
+	}
+}
+
+// A release stored only the English text of a skip's reason.
+func TestReleasedSkipIsTranslated(t *testing.T) {
+	rec := record(t, bind(t, "title: T\nchapter: C\ngoal: G\nprocesses: 1\nlock: queue\nscript: [start: c1]"))
+	rec.Result.Parts = []scenarios.Part{{Title: "P", Outcome: "skipped", Why: "a single server has no leader to replace"}}
+	opened := reopen(t, rec)
+	defer i18n.Use("zh")()
+	if got := ReasonOf(opened.Result.Parts[0]).Text; !strings.Contains(got, "单台服务器") {
+		t.Errorf("got %q", got)
 	}
 }
 

@@ -69,8 +69,7 @@ func (m *Model) offersBoard() bool { return m.stage == ended && m.grade.hasRun()
 func (g *grade) describe() (look.Role, string) {
 	title := course.FinaleExercise().Title()
 	unknown := func(why string) (look.Role, string) {
-		why, _, _ = strings.Cut(why, "\n") // without a quoted line of code
-		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", why)
+		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", firstLine(why))
 	}
 	switch {
 	case g == nil:

@@ -2,8 +2,11 @@ package finale
 
 import (
 	"path/filepath"
+	"strings"
 
 	"lockstep/internal/course"
+	"lockstep/internal/exercise"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/workfile"
 )
@@ -14,6 +17,7 @@ type Lock struct {
 	origin origin
 
 	file, code string // of the user's answer
+	problem    error  // why that does not load, or nil
 }
 
 // An origin says where a lock comes from. Its values are message keys.
@@ -38,11 +42,11 @@ func ChooseLock(files *workfile.Store, dir string) (Lock, error) {
 	}
 	text, err := files.Read(file)
 	if err != nil {
-		return Lock{plan: bundled, origin: invalidAnswer}, nil
+		return Lock{plan: bundled, origin: invalidAnswer, problem: err}, nil
 	}
 	own, err := bundled.WithScript(filepath.Base(file), text)
 	if err != nil {
-		return Lock{plan: bundled, origin: invalidAnswer}, nil
+		return Lock{plan: bundled, origin: invalidAnswer, problem: err}, nil
 	}
 	return Lock{plan: own, origin: ownAnswer, file: file, code: text}, nil
 }
@@ -65,5 +69,15 @@ func answerFile(files *workfile.Store, dir string) string {
 
 // String says in the display language where the lock comes from.
 func (l Lock) String() string {
-	return messages.T(string(l.origin), "exercise", course.FinaleExercise().Title())
+	why := ""
+	if l.problem != nil {
+		why = firstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
+	}
+	return messages.T(string(l.origin), "exercise", course.FinaleExercise().Title(), "why", why)
+}
+
+// firstLine returns an error's text without the code that it quotes.
+func firstLine(text string) string {
+	line, _, _ := strings.Cut(text, "\n")
+	return line
 }
