@@ -75,6 +75,18 @@ func TestPassPlaysTheAnswer(t *testing.T) {
 	b.await(`document.querySelector(".verdict .replay").textContent.includes("A lost reply") && board.move.text.includes("c1 acquires")`)
 }
 
+func TestPassReportsAFailedReplay(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.navigate(serveSite(t, nil) + "crash-persistent.html?exercise")
+	b.submit(inlined(t, "herd-short.star"), "passed")
+	b.awaitText(".verdict .replay", "c1's session expires after its crash")
+	// A right answer hardly ever fails, so ask for the replays of other code.
+	b.await(`Boolean(replay([...verdicts.values()].pop(),
+		{ ask: "replays", link: run.link, text: "def release(my): pass\ndef acquire(my): my.name.nope()\n" }))`)
+	b.awaitText(".verdict", "A replay with your lock stopped")
+}
+
 func TestRightAnswerShowsItsNotes(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)

@@ -1,16 +1,19 @@
 // Package replay plays a lock that has passed an exercise through the exercise's faults, and says why it survives them.
-// Each sentence is read from the trace of its run, so it is true of a lock in any style.
+//
+// Each sentence is read from the trace of its run, so it is true of a lock in any style. A fault strikes the lock's own
+// znode, and not a marker or a parent. A run is omitted if that znode cannot be told from the others, or if no sentence fits.
 package replay
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"lockstep/internal/board"
+	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/mistake"
 	"lockstep/scenarios"
-	"lockstep/trace"
-	"lockstep/trace/fault"
 )
 
 var messages = i18n.Area("replay")
@@ -22,95 +25,70 @@ type Replay struct {
 	Board    *board.Run // it opens on the move that bears the sentence out
 	First    int        // index of the move from which to play
 
-	claim claim
 }
 
-// Of returns the replays for the plan of a right answer: one for each stage that has a fault, or else the lesson's
-// script. It omits a run that bears out no sentence, such as one whose script suits only the lesson's own lock.
-func Of(ctx context.Context, answer *scenarios.Plan) (all []Replay) {
-	add := func(stage string, p *scenarios.Plan) {
-		if r, ok := play(ctx, p); ok {
-			r.Stage = i18n.Text(stage)
-			all = append(all, r)
+// Of returns the replays for the plan of a right answer: one for each stage that has a fault or, if none has, one of the
+// lesson's script. failures has a sentence in the display language for each error that stopped a run.
+func Of(ctx context.Context, answer *scenarios.Plan) (all []Replay, failures []string) {
+	for _, s := range scriptsFor(answer) {
+		r, err := s.record(ctx, answer)
+		if err != nil {
+			if text := describeFailure(err); !slices.Contains(failures, text) {
+				failures = append(failures, text)
+			}
+		} else if replay, ok := present(r, s.stage); ok {
+			all = append(all, replay)
 		}
 	}
-	for i, stage := range answer.Mend.Stages {
-		if p := stagePlan(ctx, answer, i); p != nil {
-			add(stage.Name, p)
-		}
-	}
-	if all == nil {
-		add("", lessonPlan(ctx, answer))
-	}
-	return all
+	return all, failures
 }
 
-func play(ctx context.Context, p *scenarios.Plan) (Replay, bool) {
-	rec := record(ctx, p)
-	if rec == nil {
+// present returns the replay of a run, and reports whether a sentence fits it. r may be nil.
+func present(r *run, stage string) (Replay, bool) {
+	if r == nil {
 		return Replay{}, false
 	}
-	c, ok := explain(rec)
+	c, ok := r.explain()
 	if !ok {
 		return Replay{}, false
 	}
-	run := board.NewRun(rec, c.event, rec.Trace.Len())
-	firstFault := slices.IndexFunc(run.Log[:min(run.Opening+1, len(run.Log))], func(e board.Entry) bool { return e.Fault })
-	return Replay{Sentence: c.sentence(), Board: run, First: max(0, firstFault-1), claim: c}, len(run.Log) > 0
+	b := board.NewRun(r.Recording, c.event, r.Trace.Len())
+	firstFault := slices.IndexFunc(b.Log[:min(b.Opening+1, len(b.Log))], func(e board.Entry) bool { return e.Fault })
+	return Replay{Stage: i18n.Text(stage), Sentence: c.sentence(), Board: b, First: max(0, firstFault-1)}, len(b.Log) > 0
 }
 
-// record runs a plan. It returns nil if the run fails, or is too long to watch.
-func record(ctx context.Context, p *scenarios.Plan) *scenarios.Recording {
-	const maxEvents = 50_000
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	rec, err := scenarios.Record(ctx, p, 0, nil, func(events int) {
+// maxEvents is the length of the longest run that is worth watching.
+const maxEvents = 50_000
+
+var errTooLong = errors.New("the run is too long")
+
+// record runs a plan with the given moves. A script is written for one lock, so the runner may adapt it to the answer.
+func record(ctx context.Context, p *scenarios.Plan, moves ...scenarios.Move) (*run, error) {
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	adapt := scenarios.Move{Complete: true, Lasting: true}
+	rec, err := scenarios.Record(ctx, p, 0, append([]scenarios.Move{adapt}, moves...), func(events int) {
 		if events > maxEvents {
-			stop()
+			stop(errTooLong)
 		}
 	})
-	if err != nil || rec.Stopped != nil {
-		return nil
+	switch {
+	case ctx.Err() != nil:
+		return nil, context.Cause(ctx)
+	case err != nil:
+		return nil, err
+	case rec.Stopped != nil:
+		return nil, rec.Stopped
 	}
-	return rec
+	return newRun(rec), nil
 }
 
-// lessonPlan returns the answer's plan. If its script drops a reply, that is limited to the operation whose reply the
-// lesson's own lock loses, because the answer may send another request first.
-func lessonPlan(ctx context.Context, answer *scenarios.Plan) *scenarios.Plan {
-	step := slices.IndexFunc(answer.Script, func(s scenarios.Step) bool {
-		return s.Kind == scenarios.Inject && s.Fault.Kind == fault.DropReply && s.Fault.Operation == ""
-	})
-	if step < 0 {
-		return answer
+func describeFailure(err error) string {
+	if errors.Is(err, errTooLong) {
+		return messages.T("failure.too-long", "n", maxEvents)
 	}
-	operation := lostOperation(ctx, answer)
-	if !slices.Contains(fault.Operations(), operation) {
-		return answer
+	if inRecipe, ok := errors.AsType[*mistake.Error](err); ok {
+		err = inRecipe // without the client and the time, which differ between runs
 	}
-	p := *answer
-	p.Script = slices.Clone(p.Script)
-	p.Script[step].Fault.Operation = operation
-	return &p
-}
-
-// lostOperation returns the operation of the first reply that is lost in the lesson's own run, or "".
-func lostOperation(ctx context.Context, answer *scenarios.Plan) string {
-	lesson, err := scenarios.Lesson(answer.Scenario.Lesson())
-	if err != nil {
-		return ""
-	}
-	own, err := lesson.Bind(answer.Values())
-	if err != nil {
-		return ""
-	}
-	rec := record(ctx, own)
-	if rec == nil {
-		return ""
-	}
-	lost, ok := run{rec}.find(0, isLost(trace.Reply))
-	if !ok {
-		return ""
-	}
-	return lost.Msg.Op.String()
+	return messages.T("failure", "error", board.ErrorText(exercise.ErrorMessage(err)))
 }

@@ -30,8 +30,9 @@ import { button, html } from "./dom.js";
  */
 
 /**
- * simulator.replayView in Go.
+ * simulator.replayView in Go is a Replay or a FailedReplay.
  * @typedef {{stage?: string, sentence: string, first: number, board: import("./board.js").Run}} Replay
+ * @typedef {{failure: string}} FailedReplay
  */
 
 /**
@@ -89,6 +90,9 @@ export class VerdictBoard extends Board {
   #replays = [];
 
   #replayIndex = 0;
+
+  /** @type {string[]} why other runs of that lock cannot be shown */
+  #replayFailures = [];
 
   /** @type {ReturnType<typeof setTimeout> | undefined} advances the replay */
   #timer;
@@ -152,18 +156,21 @@ export class VerdictBoard extends Board {
     this.#stages = verdict.guide.stages ?? [];
     this.#showsNote = false;
     this.#replays = [];
+    this.#replayFailures = [];
     this.announce(undefined);
   }
 
   /**
-   * Plays the replays of a pass, if that is still the verdict.
+   * Plays the replays of a pass and reports those that failed, if that is still the verdict.
    * @param {Verdict} verdict
-   * @param {Replay[]} replays
+   * @param {(Replay | FailedReplay)[]} replays
    */
   showReplays(verdict, replays) {
     if (verdict !== this.#judged || replays.length === 0) return;
-    this.#replays = replays;
-    this.#play(0);
+    this.#replays = replays.flatMap(replay => "failure" in replay ? [] : [replay]);
+    this.#replayFailures = replays.flatMap(replay => "failure" in replay ? [replay.failure] : []);
+    if (this.#replays.length > 0) this.#play(0);
+    else this.#render();
   }
 
   /** The replay on the board, if any. */
@@ -276,7 +283,7 @@ export class VerdictBoard extends Board {
       this.outdated ? html("p", { class: "stale" }, this.#say("board.outdated")) : "",
       html("p", { class: `headline ${role}` }, `${sign} ${headline}`),
       cause ? html("p", {}, cause) : "",
-      ...notes.concat(showsRun ? [] : warnings).map(text => html("p", { class: "note" }, text)),
+      ...notes.concat(showsRun ? [] : warnings, this.#replayFailures).map(text => html("p", { class: "note" }, text)),
     ];
   }
 

@@ -77,8 +77,9 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 	return resp, err
 }
 
-// A replayView is a run that a right answer survives.
+// A replayView is a run that a right answer survives or, if Failure is set, only the reason why a run cannot be shown.
 type replayView struct {
+	Failure  string     `json:"failure,omitempty"`
 	Stage    string     `json:"stage,omitempty"`
 	Sentence string     `json:"sentence"`
 	First    int        `json:"first"`
@@ -95,8 +96,13 @@ func (r *run) replays(ctx context.Context, script string) (views []replayView, e
 		}
 	}
 	views = []replayView{}
-	for _, one := range replay.Of(ctx, plan) {
-		views = append(views, replayView{one.Stage, one.Sentence, one.First, newBoardView(one.Board, nil, scene.NewLayout)})
+	all, failures := replay.Of(ctx, plan)
+	for _, one := range all {
+		views = append(views, replayView{Stage: one.Stage, Sentence: one.Sentence, First: one.First,
+			Board: newBoardView(one.Board, nil, scene.NewLayout)})
+	}
+	for _, text := range failures {
+		views = append(views, replayView{Failure: text})
 	}
 	return views, nil
 }

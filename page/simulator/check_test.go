@@ -115,3 +115,25 @@ func TestBoardDrawsLostReply(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedReplayIsReported(t *testing.T) {
+	r, err := new(Simulator).loadRun(t.Context(), "lesson=own-lock")
+	if err != nil {
+		t.Fatal(err)
+	}
+	views, err := r.replays(t.Context(), "def release(my): pass\ndef acquire(my):\n    my.name.nope()\n")
+	if err != nil || len(views) != 1 || !strings.Contains(views[0].Failure, ".star:3:") {
+		t.Errorf("got %+v, %v; want the error at line 3", views, err)
+	}
+}
+
+func TestLintPointsToAnEarlierAnswer(t *testing.T) {
+	r, err := new(Simulator).loadRun(t.Context(), "lesson=own-lock")
+	if err != nil {
+		t.Fatal(err)
+	}
+	found := r.lint("def release(my): pass\ndef acquire(my):\n    find(my.name)\n")
+	if len(found) != 1 || !strings.Contains(found[0].Message, "your answer to the exercise orphan") {
+		t.Errorf("got %+v", found)
+	}
+}

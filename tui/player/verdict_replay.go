@@ -17,14 +17,17 @@ type replays struct {
 	current int
 	board   *boardview.View
 
+	failures []string // why other runs cannot be shown
+
 	tick int // identifies the timer that may advance the replay
 }
 
 // replaysMsg delivers the replays for a request.
 type replaysMsg struct {
-	screen  *verdictScreen
-	request *replays
-	all     []replay.Replay
+	screen   *verdictScreen
+	request  *replays
+	all      []replay.Replay
+	failures []string
 }
 
 // replayTick advances a replay by one move.
@@ -42,14 +45,21 @@ func (m *Model) requestReplays() tea.Cmd {
 	}
 	request, ctx, plan := &replays{}, m.opts.Context, m.currentBranch().verdict.plan()
 	s.replays = request
-	return func() tea.Msg { return replaysMsg{s, request, replay.Of(ctx, plan)} }
+	return func() tea.Msg {
+		all, failures := replay.Of(ctx, plan)
+		return replaysMsg{s, request, all, failures}
+	}
 }
 
 func (s *verdictScreen) startReplays(msg replaysMsg) tea.Cmd {
-	if s.replays != msg.request || msg.all == nil {
+	if s.replays != msg.request {
 		return nil
 	}
 	s.replays.all = msg.all
+	s.replays.failures = msg.failures
+	if msg.all == nil {
+		return nil
+	}
 	return s.play(0)
 }
 
@@ -102,6 +112,14 @@ func (r *replays) view() *boardview.View {
 		return nil
 	}
 	return r.board
+}
+
+// notes returns a sentence for each error that stopped a replay. r may be nil.
+func (r *replays) notes() []string {
+	if r == nil {
+		return nil
+	}
+	return r.failures
 }
 
 // hasSeveral reports whether there is another replay to turn to. r may be nil.

@@ -62,6 +62,21 @@ func TestContinueDoesNotWaitForTheReplay(t *testing.T) {
 	}
 }
 
+func TestPassReportsAFailedReplay(t *testing.T) {
+	d := passExercise(t, "write.own-lock")
+	// A client fails after a long wait, which only some of the replays have.
+	const slow = "def acquire(my):\n    since = clock()\n    join(my)\n    if clock() - since > 5000:\n        my.nothing()\n\ndef join(my):"
+	plan := d.m.currentBranch().verdict.plan()
+	broken, err := plan.WithScript("mine.star", strings.Replace(plan.Recipe.Inlined(), "def acquire(my):", slow, 1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan.Recipe = broken.Recipe
+	d.m.visibleVerdict().replays = nil
+	d.run(d.m.requestReplays())
+	d.expect("A replay with your lock stopped: mine.star:", "A lost reply", "continue the course")
+}
+
 func TestErrorStaysUnderItsLine(t *testing.T) {
 	d := answerOwnLock(t, strings.Replace(unsortedQueue, "children()", "childs()", 1)).expectError(4)
 	d.expect("╭ your lock: own-lock.star", "    queue = childs()", "^ undefined: childs")

@@ -1,0 +1,15 @@
+# the only sequential znodes are not the lock's
+def start(my):
+    my.is_new = True
+
+def acquire(my):
+    if my.is_new:
+        create("client-", EPHEMERAL_SEQUENTIAL)
+        my.is_new = False
+    while not create("owner", EPHEMERAL):
+        w = watch("owner")
+        if w:
+            wait(w)
+
+def release(my):
+    delete("owner")
