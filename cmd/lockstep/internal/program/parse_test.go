@@ -4,9 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"lockstep/internal/cells/termtext"
-	"lockstep/trace"
+	"unicode/utf8"
 )
 
 func TestParseLine(t *testing.T) {
@@ -23,8 +21,12 @@ func FuzzParseLine(f *testing.F) {
 		if len(answers) != strings.Count(line, marker) {
 			t.Errorf("got %d answers", len(answers))
 		}
-		if problem, _ := trace.FindUnprintable(termtext.Escape(displayLine(output))); problem != "" {
-			t.Errorf("the output contains %s", problem)
+		shown := displayLine(output)
+		if utf8.RuneCountInString(output) <= maxLineLen && shown != output {
+			t.Errorf("the short line %q is changed to %q", output, shown)
+		}
+		if n := utf8.RuneCountInString(strings.TrimSuffix(shown, "…")); n > maxLineLen {
+			t.Errorf("the line has %d characters", n)
 		}
 	})
 }

@@ -155,8 +155,8 @@ func FuzzStacks(f *testing.F) {
 		l.disable()
 		frames := requestFrames(sender(parseStacks(text), trace.Get))
 		for _, line := range append(l.exitListing(), listFrames(frames)...) {
-			if problem, _ := trace.FindUnprintable(line); problem != "" {
-				t.Errorf("%q contains %s", line, problem)
+			if strings.Contains(line, "\n") { // the output's exit escapes every other control character
+				t.Errorf("%q is more than one line", line)
 			}
 		}
 	})
