@@ -58,6 +58,14 @@ func TestOwnZnode(t *testing.T) {
 			[]string{"/lock/lock-0000000001", "/lock/lock-0000000003"}},
 		{"a similar marker afterwards", join + "\n    create('seen-', EPHEMERAL_SEQUENTIAL)" + queue,
 			[]string{"/lock/lock-0000000000", "/lock/lock-0000000002"}},
+		{"a marker with the same stem first", "\n    create('lock_seen-', EPHEMERAL_SEQUENTIAL)" + join + queue,
+			[]string{"/lock/lock-0000000001", "/lock/lock-0000000003"}},
+		{"one znode, after a sequential presence znode", `
+    create("client-", EPHEMERAL_SEQUENTIAL)
+    while not create("owner", EPHEMERAL):
+        pause(100)
+def release(my):
+    delete("owner")`, []string{"/lock/owner", "/lock/owner"}},
 		{"one znode outside the lock's path", `
     while not create("/mutex", EPHEMERAL):
         pause(100)

@@ -3,6 +3,7 @@ package lockznode
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"lockstep/trace"
 	"lockstep/zk"
@@ -11,20 +12,33 @@ import (
 // A Shape is what the own znodes of a lock have in common. It lets a run recognize the request for the next one before
 // the reply is known.
 type Shape struct {
+	form
+	Skip int // the number of znodes of this shape that an attempt creates before its own
+
+	markers []string // the stems of other znodes that have the same form
+}
+
+// A form holds the properties of a znode that do not depend on its name, which may contain a client's name or a random ID.
+type form struct {
 	Op         trace.Op // Create or Multi
 	Sequential bool
-	Skip       int // the number of znodes of this shape that an attempt creates before its own
 
 	parent string
 	mode   trace.ZnodeMode
 }
 
-func shapeOf(z *Znode) Shape {
-	return Shape{Op: z.Request.Op, Sequential: isSequential(z), parent: trace.Parent(z.Path), mode: z.state.Mode}
+func formOf(z *Znode) form {
+	return form{Op: z.Request.Op, Sequential: isSequential(z), parent: trace.Parent(z.Path), mode: z.state.Mode}
 }
 
 func isSequential(z *Znode) bool {
 	return z.Request.Append || z.Request.Op == trace.Multi && zk.SequenceNumber(z.Path) != ""
+}
+
+// stem returns the letters with which a znode's name starts, such as "lock" for /a/lock-0000000007.
+func stem(path string) string {
+	name := path[strings.LastIndexByte(path, '/')+1:]
+	return strings.TrimSuffix(name, strings.TrimLeftFunc(name, unicode.IsLetter))
 }
 
 // Requests reports whether a request asks for a znode of this shape. A trace does not hold the operations of a multi in
@@ -33,14 +47,16 @@ func (s Shape) Requests(m *trace.Msg) bool {
 	if m.Class != trace.Request || m.Op != s.Op {
 		return false
 	}
-	dir := trace.Parent(m.Path + "0") // the name of a sequential znode may be only its number
-	return m.Op == trace.Multi || m.Append == s.Sequential && m.Mode == s.mode && dir == s.parent
+	if m.Op == trace.Multi {
+		return true
+	}
+	parent := trace.Parent(m.Path + "0") // the name of a sequential znode may be only its number
+	return s.form == form{m.Op, m.Append, parent, m.Mode} && !slices.Contains(s.markers, stem(m.Path))
 }
 
 // matching returns the znodes that have this shape.
 func (s Shape) matching(znodes []*Znode) []*Znode {
-	s.Skip = 0
-	return only(znodes, func(z *Znode) bool { return shapeOf(z) == s })
+	return only(znodes, func(z *Znode) bool { return formOf(z) == s.form && !slices.Contains(s.markers, stem(z.Path)) })
 }
 
 // own returns the lock's own znodes among those that an attempt created. After the first, a znode counts only if it
@@ -71,27 +87,54 @@ func (a *Attempt) StartsWith(s Shape) bool {
 	return i >= 0 && s.Skip == 0 && s.Requests(&a.requests[i])
 }
 
-// findShapes learns each hold's shape from the attempts that acquired it, or from the others if none did. Of several, the
-// one with the lowest Skip wins, because contention and faults only add znodes.
+// findShapes learns each hold's shape from the attempts that acquired it, or from the others if none did.
 func (h *History) findShapes() {
 	acquired := map[trace.Hold]bool{}
 	for _, a := range h.Attempts {
 		acquired[a.Hold] = acquired[a.Hold] || a.Acquired
 	}
+	examples := map[trace.Hold][]example{}
 	for _, a := range h.Attempts {
 		if a.Acquired != acquired[a.Hold] {
 			continue
 		}
-		z := h.choose(a)
-		if z == nil {
-			continue
-		}
-		shape := shapeOf(z)
-		shape.Skip = slices.Index(shape.matching(a.created), z)
-		if known, ok := h.shapes[a.Hold]; !ok || shape.Skip < known.Skip {
-			h.shapes[a.Hold] = shape
+		if z := h.choose(a); z != nil {
+			examples[a.Hold] = append(examples[a.Hold], example{a, z})
 		}
 	}
+	for hold, all := range examples {
+		h.shapes[hold] = shapeOf(all)
+	}
+}
+
+// An example is an attempt whose own znode is known.
+type example struct {
+	attempt *Attempt
+	own     *Znode
+}
+
+// shapeOf returns the shape of the examples' znodes. The lowest Skip wins, because contention and faults only add znodes.
+func shapeOf(examples []example) (best Shape) {
+	isOwnStem := map[string]bool{}
+	for _, e := range examples {
+		isOwnStem[stem(e.own.Path)] = true
+	}
+	var markers []string
+	for _, e := range examples {
+		for _, z := range e.attempt.created {
+			if s := stem(z.Path); !isOwnStem[s] && !slices.Contains(markers, s) {
+				markers = append(markers, s)
+			}
+		}
+	}
+	for i, e := range examples {
+		shape := Shape{form: formOf(e.own), markers: markers}
+		shape.Skip = slices.Index(shape.matching(e.attempt.created), e.own)
+		if i == 0 || shape.Skip < best.Skip {
+			best = shape
+		}
+	}
+	return best
 }
 
 // choose returns the one znode of an attempt that can exclude other clients, or nil if there is none or several.
@@ -109,7 +152,9 @@ func (h *History) choose(a *Attempt) *Znode {
 		canExclude := isInLock(z) || isSequential(z) || isCreatedByOthers(z)
 		return isHeld && canExclude && !z.isParent
 	})
-	for _, isLikelier := range []func(*Znode) bool{isInLock, isSequential, isEphemeral, isContended} {
+	isMutex := func(z *Znode) bool { return isCreatedByOthers(z) && (isEphemeral(z) || z.Deleted != Never) }
+	isReleased := func(z *Znode) bool { return a.ReleaseEnd != Never && !z.ExistsAfter(a.ReleaseEnd) }
+	for _, isLikelier := range []func(*Znode) bool{isMutex, isInLock, isSequential, isEphemeral, isContended, isReleased} {
 		if likelier := only(candidates, isLikelier); len(likelier) > 0 {
 			candidates = likelier
 		}

@@ -81,10 +81,11 @@ func TestEveryRightAnswerSurvivesTheFinale(t *testing.T) {
 // Each of these sends another create, or a multi, where the bundled lock sends its first create.
 func TestLostReplyIsForTheLocksOwnZnode(t *testing.T) {
 	for name, znode := range map[string]string{
-		"parent-first": "/lock/lock-c2#",
-		"presence":     "/lock/lock-c2#",
-		"marker-first": "/lock/lock-c2#",
-		"multi":        "/lock/owner",
+		"parent-first":      "/lock/lock-c2#",
+		"presence":          "/lock/lock-c2#",
+		"marker-first":      "/lock/lock-c2#",
+		"numbered-presence": "/lock/lock-c2#",
+		"multi":             "/lock/owner",
 	} {
 		t.Run(name, func(t *testing.T) {
 			rec := playFinale(t, "testdata/"+name+".star")

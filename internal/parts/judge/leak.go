@@ -40,12 +40,20 @@ func (p *part) leftZnode() (*lockznode.Attempt, *lockznode.Znode) {
 			continue
 		}
 		for _, z := range a.OwnAfter(a.ReleaseEnd) {
-			if !p.isDeletedByOwner(a, z) && !p.isBeingDeleted(a, z) {
+			if !p.isDeletedByOwner(a, z) && !p.isBeingDeleted(a, z) && !p.isPassed(a, z) {
 				return a, z
 			}
 		}
 	}
 	return nil, nil
+}
+
+// isPassed reports whether another client has acquired the lock although a released znode still existed, which shows that the
+// znode blocks nobody.
+func (r *run) isPassed(released *lockznode.Attempt, z *lockznode.Znode) bool {
+	return slices.ContainsFunc(r.acquisitions, func(a acquisition) bool {
+		return a.Client != released.Client && a.End > released.ReleaseEnd && z.ExistsAfter(a.End)
+	})
 }
 
 // writesData reports whether a client has set a znode's data in the events [from, to].
