@@ -471,11 +471,11 @@ func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
 	}
 	d := startCourse(t, opts)
 	d.proceed()
-	for range course.Items() { // the chapter's page opens on its first unfinished item
+	for range course.Items() { // the chapter's page opens at the stored position, after the exercise
 		if strings.Contains(d.text(), "▸ ✓") {
 			break
 		}
-		d.press("down")
+		d.press("up")
 	}
 	d.press("enter")
 	d.expectText("✗ c1 times out")
