@@ -35,6 +35,7 @@ func (s *snapshot) diagnose(l *Lock, graph *waitGraph) {
 		l.addNote(cycleNote)
 	}
 	s.noteSelfWait(l)
+	s.noteUnseenHolders(l)
 	if n := s.countLeakedWatches(l); n > 1 { // a single one can be a waiter's, or the result of one race
 		l.addNote(msg.T("note.leaked_watches", "n", n))
 	}
@@ -83,10 +84,12 @@ func mayDelete(l *Lock, e Entry) bool {
 // diagnoseEntry returns the problem with one znode, or the zero value.
 func (s *snapshot) diagnoseEntry(l *Lock, e Entry) Problem {
 	switch {
+	case e.Link == NoSession && !s.declaredPersistent(s.znodes[e.Znode]):
+		return Problem{} // a semaphore's lease, which has a note instead
 	case e.Link == NoSession && !l.Unconfirmed && (e.First || e.Znode == l.Line[0].Znode):
 		return Problem{What: Unowned, Text: msg.T("wrong.unowned")}
 	case e.Link == Gone && e.Ends != nil:
-		return Problem{What: Orphan, Text: msg.T("wrong.orphan.until", "time", e.Ends.UTC().Format("15:04:05 MST"))}
+		return Problem{What: Orphan, Text: msg.T("wrong.orphan.until", "time", e.expiryTime())}
 	case e.Link == Gone:
 		return Problem{What: Orphan, Text: msg.T("wrong.orphan")}
 	case l.Unconfirmed, l.Semaphore, e.Session == "", e.WaitsFor != "":

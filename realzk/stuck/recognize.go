@@ -150,10 +150,10 @@ func (s *snapshot) client(id int64) Client {
 	switch {
 	case c.From != "":
 		c.Link = Open
-	case s.allAnswered("cons") && len(s.clientAddrs) > 0 && len(s.watches[id]) == 0:
-		// Every server answered the "cons" command, and none listed this session. The list must not be empty, because a
-		// usable answer includes the inspector's own session. A session with watches would still be connected.
-		c.Link = Gone
+	case s.isUnseen(id):
+		if s.allAnswered("cons") {
+			c.Link = Gone
+		}
 		if at, ok := s.expiry[id]; ok {
 			c.Ends = &at
 		}

@@ -55,7 +55,7 @@ type Client struct {
 	Session string     `json:"session,omitempty"`
 	Link    Link       `json:"connection"`
 	From    string     `json:"from,omitempty"` // client address, as seen by the server
-	Ends    *time.Time `json:"ends,omitempty"` // when a disconnected session expires, if known
+	Ends    *time.Time `json:"ends,omitempty"` // when the session expires, if that is known and no server lists its connection
 	Says    string     `json:"says,omitempty"` // the znode's data, if it is short and printable
 }
 

@@ -22,6 +22,8 @@ type znode struct {
 	children []string
 	wrapped  bool // a child has a negative sequence number
 	visited  bool
+
+	holdsLeases bool // it is the directory of a kazoo semaphore, and has a gate
 }
 
 func (z *znode) persistent() bool { return z.stat != nil && z.owner == 0 }
@@ -45,8 +47,12 @@ func (s *snapshot) scan() error {
 		}
 	}
 	roots := []string{s.root}
-	if slices.ContainsFunc(root.children, isKazooLease) {
-		roots = append(roots, s.root+kazooGateSuffix)
+	counterpart, err := s.otherHalfOfSemaphore(s.root)
+	if err != nil {
+		return err
+	}
+	if counterpart != "" {
+		roots = append(roots, counterpart)
 	}
 	start := slices.Clone(roots)
 	for _, path := range slices.Sorted(maps.Keys(s.owners)) {
@@ -64,6 +70,9 @@ func (s *snapshot) scan() error {
 		}
 	}
 	if err := s.walk(start); err != nil {
+		return err
+	}
+	if err := s.readKazooLeases(); err != nil {
 		return err
 	}
 	return s.findWatchedData()
@@ -147,7 +156,8 @@ func (s *snapshot) visit(path string) error {
 	if denied {
 		s.denied = append(s.denied, path)
 	}
-	if denied || err == nil && (stat.EphemeralOwner != 0 || s.Persistent) {
+	mayNameOwner := stat.EphemeralOwner != 0 || s.Persistent || s.holdsLeases(zk.Parent(path))
+	if denied || err == nil && mayNameOwner {
 		var data []byte
 		stat, data, err = s.reader.Znode(path) // servers before 3.8.4 and 3.9.2 return the stat despite the ACL
 		z.data = printableData(data)

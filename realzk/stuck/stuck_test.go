@@ -236,6 +236,24 @@ var lockStates = map[string]struct {
 		b.create(dir+"/"+guid(2), zk.Ephemeral)
 		c.enqueue(dir+"-__lock__/"+guid(3)+"__lock__", "")
 	}, ": a first, b first, c waits"},
+	"kazoo semaphore with a persistent lease": {func(dir string, a, b, c *client) {
+		a.create(dir+"/"+guid(1), zk.Persistent)
+		queueAtKazooGate(dir, b, c)
+	}, ": nobody first, b waits, c waits for b"},
+	"declared persistent lease": {func(dir string, a, b, c *client) {
+		a.create(dir+"/"+guid(1), zk.Persistent)
+		queueAtKazooGate(dir, b, c)
+	}, ": nobody first, b waits, c waits for b, nobody is unowned"},
+	"kazoo semaphore with other children": {func(dir string, a, b, c *client) {
+		a.call(&zk.SetDataRequest{Path: dir, Data: []byte("2"), Version: -1})
+		a.create(dir+"/config", zk.Persistent)
+		a.create(dir+"/worker-", zk.EphemeralSequential)
+		queueAtKazooGate(dir, b, c)
+	}, ": nobody first, a first, b waits, c waits for b"},
+	"a lock that is only named like a gate": {func(dir string, a, b, c *client) {
+		a.mkdirs(dir, "jobs", "jobs/first")
+		queueAtKazooGate(dir+"/jobs", b, c)
+	}, "/jobs-__lock__: b first, c waits for b"},
 	"Curator semaphore": {func(dir string, a, b, c *client) {
 		a.mkdirs(dir, "locks", "leases")
 		a.enqueue(dir+"/leases/_c_1-lease-", "")
