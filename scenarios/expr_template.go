@@ -26,6 +26,9 @@ func (b *binder) text(n *yamltree.Node) string {
 			continue
 		}
 		formatted := expression.Format(v)
+		if b.namesUnknownTick(*src) {
+			formatted = unknownTick
+		}
 		b.expandedBytes += len(formatted)
 		if b.expandedBytes > maxExpandedBytes {
 			b.reportIfTaken(n, fmt.Sprintf("expressions produce too much text (the limit is %d MiB)", maxExpandedBytes>>20), "")

@@ -31,6 +31,8 @@ type Plan struct {
 	Seed      uint64 // default random seed, or 0 if unspecified
 
 	forChecker bool // whether the plan was derived for the model checker and differs from its scenario
+
+	existing *serverTiming // of the existing servers that the plan's text describes, or nil
 }
 
 // Overrides returns the parameters that differ from their defaults, in the form "n=100".

@@ -46,12 +46,18 @@ type binder struct {
 	// looseDefaults is set when a parameter's type was inferred from an informal spelling such as True or "10 s". If
 	// strictDefaults is set, such values are parsed as strings instead.
 	looseDefaults, strictDefaults bool
+
+	existing      *serverTiming // see Plan.existing
+	tickParameter string        // the parameter that sets the world's tick, or ""
 }
 
 // Bind assigns the values to the scenario's parameters, using the defaults for the others, and returns the resulting
 // plan. The error is of type [Errors].
-func (s *Scenario) Bind(values map[string]string) (*Plan, error) {
-	b := &binder{Scenario: s}
+func (s *Scenario) Bind(values map[string]string) (*Plan, error) { return s.bindFor(nil, values) }
+
+// bindFor is like [Scenario.Bind], for a run on existing servers unless their timing is nil.
+func (s *Scenario) bindFor(existing *serverTiming, values map[string]string) (*Plan, error) {
+	b := &binder{Scenario: s, existing: existing}
 	b.bind(values)
 	for _, e := range b.errs {
 		if e.File == s.File {
@@ -65,7 +71,7 @@ func (s *Scenario) Bind(values map[string]string) (*Plan, error) {
 }
 
 func (b *binder) bind(values map[string]string) {
-	b.plan = &Plan{Scenario: b.Scenario, Recipe: new(lock.Recipe)}
+	b.plan = &Plan{Scenario: b.Scenario, Recipe: new(lock.Recipe), existing: b.existing}
 	b.assignParams(values)
 	if len(b.errs) > 0 {
 		return
@@ -90,7 +96,7 @@ func (b *binder) bind(values map[string]string) {
 		b.report(s["lock"], "a job acquires the lock, but the recipe does not define acquire and release", "")
 	}
 	b.initResultScopes()
-	b.addNegotiatedTimeout()
+	b.addServerTiming()
 	if n := s["text"]; n != nil && n.Kind == yamltree.Scalar {
 		b.plan.Text = b.text(n)
 	}
@@ -143,6 +149,7 @@ func (b *binder) world(n *yamltree.Node) {
 			"lease", "patience", "disk", "lag", "drift", "sentinels", "down_after", "minSessionTimeout", "maxSessionTimeout"})
 		b.int(fields["servers"], 1, maxServers, &w.Servers)
 		b.duration(fields["tick"], time.Millisecond, &w.Tick)
+		b.tickParameter = b.parameterOf(fields["tick"])
 		b.duration(fields["timeout"], time.Millisecond, &w.Timeout)
 		b.timeoutRange(fields["minSessionTimeout"], fields["maxSessionTimeout"], &w)
 		b.duration(fields["latency"], 0, &w.Latency)
@@ -177,15 +184,6 @@ func (b *binder) world(n *yamltree.Node) {
 	}
 	b.plan.World = w
 	b.plan.Servers = svc.ServerNames(w.Servers, w.Redis.Sentinels)
-}
-
-// addNegotiatedTimeout lets the remaining sections refer to the session timeout that the servers grant, unless a
-// parameter has the same name.
-func (b *binder) addNegotiatedTimeout() {
-	w := b.plan.World
-	values := map[string]any{"session_timeout": w.TimeoutRange.Negotiate(w.Timeout, w.Tick)}
-	maps.Copy(values, b.params.Values)
-	b.params.Values = values
 }
 
 // timeoutRange parses the limits on session timeouts. The world's tick must already be set.

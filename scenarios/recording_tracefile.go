@@ -47,6 +47,7 @@ type savedRun struct {
 	Seed         uint64             `json:"seed"`
 	Tick         string             `json:"tick"`
 	Timeout      string             `json:"timeout"`
+	Existing     *savedServers      `json:"existing,omitempty"` // present if Tick and Timeout are those of existing servers
 	Moves        []savedMove        `json:"moves,omitempty"`
 	Stopped      string             `json:"stopped,omitempty"`
 	Skipped      []savedSkippedStep `json:"left_out,omitempty"`
@@ -54,6 +55,10 @@ type savedRun struct {
 	Withdrawn    []int              `json:"withdrawn,omitempty"` // narration that is not shown; see trace.Trace.Withdraw
 	Expectations []savedExpectation `json:"expectations,omitempty"`
 	Parts        []Part             `json:"parts,omitempty"`
+}
+
+type savedServers struct {
+	IsTickKnown bool `json:"tick_known"`
 }
 
 // savedSource holds the source of a scenario and its recipes, as a trace file embeds them.
@@ -126,6 +131,9 @@ func (r *Recording) metadata() *savedRun {
 	}
 	if s := r.Plan.Scenario; s.source != nil {
 		meta.Scenario = savedSource{s.File, s.isLesson, strings.Join(s.source.Lines, "\n"), s.recipes.all()}
+	}
+	if existing := r.Plan.existing; existing != nil {
+		meta.Existing = &savedServers{existing.isTickKnown}
 	}
 	if r.Captured() {
 		meta.Title, meta.Goal = r.Plan.Scenario.Title, r.Plan.Scenario.Goal
@@ -212,12 +220,7 @@ func metadataError(field, found, expected string) error {
 }
 
 func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
-	p, err := s.plan(t)
-	if err != nil {
-		return nil, err
-	}
-	r := &Recording{Plan: p, Seed: s.Seed, Trace: t, replay: &replayState{}}
-	r.Beats, r.retries = steps.Beats(t)
+	var err error
 	src := staticSource{backend: s.Backend, trace: t}
 	for _, c := range []struct {
 		field, text string
@@ -227,6 +230,16 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 			return nil, metadataError(c.field, fmt.Sprintf("%q", c.text), "a duration such as 2s")
 		}
 	}
+	var existing *serverTiming
+	if s.Existing != nil {
+		existing = &serverTiming{src.timing.Tick, src.timing.Timeout, s.Existing.IsTickKnown}
+	}
+	p, err := s.plan(t, existing)
+	if err != nil {
+		return nil, err
+	}
+	r := &Recording{Plan: p, Seed: s.Seed, Trace: t, replay: &replayState{}}
+	r.Beats, r.retries = steps.Beats(t)
 	if s.Stopped != "" {
 		r.Stopped = errors.New(s.Stopped)
 	}
@@ -272,7 +285,7 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 }
 
 // plan binds the stored scenario, and verifies that its clients are the first nodes of the trace.
-func (s *savedRun) plan(t *trace.Trace) (*Plan, error) {
+func (s *savedRun) plan(t *trace.Trace, existing *serverTiming) (*Plan, error) {
 	if s.Backend == captureBackendName {
 		if problem, _ := trace.FindUnprintable(s.Title + s.Goal); problem != "" {
 			return nil, metadataError("title", problem, "a printable title and goal")
@@ -293,7 +306,7 @@ func (s *savedRun) plan(t *trace.Trace) (*Plan, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot load the scenario stored in the trace: %w", err)
 	}
-	p, err := scenario.Bind(s.Params)
+	p, err := scenario.bindFor(existing, s.Params)
 	if err != nil {
 		return nil, fmt.Errorf("invalid parameters stored in the trace: %w", err)
 	}

@@ -21,10 +21,18 @@ type Live struct {
 }
 
 // Follow starts running a plan in the background. The caller must not use the backend until the run is over, and
-// remains responsible for closing it.
+// remains responsible for closing it. On an existing ensemble, the run's recordings have a plan of their own, whose text
+// and questions describe the timing of that ensemble.
 func Follow(ctx context.Context, p *Plan, b LiveBackend, seed uint64) *Live {
 	l := &Live{plan: p, seed: p.seed(seed), backend: b, done: make(chan struct{}), parts: p.withUnreachedParts(nil)}
 	ctx, l.cancel = context.WithCancel(ctx)
+	p, l.err = p.fittedTo(b)
+	if l.err != nil {
+		l.cancel()
+		close(l.done)
+		return l
+	}
+	l.plan = p
 	go func() {
 		defer close(l.done)
 		defer l.cancel()

@@ -125,7 +125,7 @@ or l to list holders and waiters.`,
 
 // runOne runs a plan and prints the result.
 func runOne(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios.Plan) (*scenarios.Result, error) {
-	if printsLive(c, output) {
+	if printsLive(c, output) || c.target.Existing() {
 		return runLive(cmd, c, output, plan)
 	}
 	if !c.target.Real() && !output.needsEvents() {

@@ -19,9 +19,8 @@ func printsLive(c *runFlags, output *runOutput) bool {
 	return c.target.Real() && *output.format == "text" && !output.quiet && term.IsTerminal(os.Stdout.Fd())
 }
 
-// runLive is like runOne for a run on real servers that prints each event as it happens.
+// runLive is like runOne for a run on real servers. The result describes the timing that those servers have.
 func runLive(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios.Plan) (*scenarios.Result, error) {
-	const interval = 100 * time.Millisecond
 	b, err := c.target.Open(cmd.Context(), plan, plan.Setup(c.seed, true))
 	if err != nil {
 		return nil, err
@@ -30,31 +29,38 @@ func runLive(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios
 	if err := scenarios.Feasible(plan, b); err != nil {
 		return nil, err
 	}
-	if !output.lessonPrinted {
-		printLesson(cmd.OutOrStdout(), plan)
+	servers := b.(scenarios.LiveBackend)
+	run := scenarios.Follow(cmd.Context(), plan, servers, c.seed)
+	own := *output
+	if printsLive(c, output) {
+		printLive(cmd.OutOrStdout(), run, servers, output)
+		own.transcriptPrinted = true
 	}
-	var result *scenarios.Result
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		result, err = scenarios.Run(cmd.Context(), plan, b, c.seed)
-	}()
-	transcript := &liveTranscript{out: cmd.OutOrStdout(), detail: output.detail}
-	for isOver := false; !isOver; {
-		select {
-		case <-done:
-			isOver = true
-		case <-time.After(interval):
-		}
-		transcript.print(b.(scenarios.LiveBackend).Snapshot(), isOver)
-	}
+	<-run.Done()
+	rec, _, err := run.Look()
 	if err != nil {
 		return nil, err
 	}
-	defer warnAboutDialect(cmd, c, plan, result)
-	own := *output
-	own.transcriptPrinted = true
-	return result, own.writeResult(cmd, plan, result, b.Trace())
+	defer warnAboutDialect(cmd, c, rec.Plan, rec.Result)
+	return rec.Result, own.writeResult(cmd, rec.Plan, rec.Result, rec.Trace)
+}
+
+// printLive prints the lesson's text, and then each event as it happens, until the run is over.
+func printLive(out io.Writer, run *scenarios.Live, servers scenarios.LiveBackend, output *runOutput) {
+	const interval = 100 * time.Millisecond
+	if !output.lessonPrinted {
+		start, _, _ := run.Look() // the caller reports an error when the run is over
+		printLesson(out, start.Plan)
+	}
+	transcript := &liveTranscript{out: out, detail: output.detail}
+	for isOver := false; !isOver; {
+		select {
+		case <-run.Done():
+			isOver = true
+		case <-time.After(interval):
+		}
+		transcript.print(servers.Snapshot(), isOver)
+	}
 }
 
 // A liveTranscript prints the transcript of a growing trace.

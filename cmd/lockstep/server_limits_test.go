@@ -28,11 +28,17 @@ const connectionLimit = 14
 // four-letter command but srvr.
 func startLimitedServer(t *testing.T) *ensemble.Ensemble {
 	t.Helper()
+	return startServerWith(t, fmt.Sprintf("maxClientCnxns=%d\nextendedTypesEnabled=false\n4lw.commands.whitelist=srvr\n", connectionLimit))
+}
+
+// startServerWith starts a server whose zoo.cfg ends with the given lines.
+func startServerWith(t *testing.T, settings string) *ensemble.Ensemble {
+	t.Helper()
 	e := ensembletest.Start(t, ensemble.Config{})
 	config := filepath.Join(e.Dir(), "server1", "zoo.cfg")
 	text, err := os.ReadFile(config)
 	if err == nil { // the last value of a key takes precedence
-		text = fmt.Appendf(text, "maxClientCnxns=%d\nextendedTypesEnabled=false\n4lw.commands.whitelist=srvr\n", connectionLimit)
+		text = append(text, settings...)
 		err = os.WriteFile(config, text, 0o600)
 	}
 	if err == nil {

@@ -56,7 +56,7 @@ script:
         present: w2 is still registered
         missing: w2 has disappeared
       answer: "= session.expired > 1 ? 'missing' : 'present'"
-      because: The server expires a session after at least {{timeout}} without a heartbeat, whatever the cause.
+      because: The server expires a session after at least {{session_timeout}} without a heartbeat, whatever the cause.
     when: w1.expired_ms >= 0 and w2.expired_ms < 0
   - wait: = pause
   - resume: w2
@@ -68,6 +68,6 @@ expect:
 card:
   term: Failure detector
   means: A component that suspects a client has crashed when its heartbeats stop. A shorter timeout detects crashes sooner but raises more false alarms.
-  saw: "timeout {{timeout}}: crash detected after {{round((w1.expired_ms - w1.crashed_ms) / 1000)}} s, false alarms {{session.expired - 1}}"
+  saw: "timeout {{T / 1000}}s: crash detected after {{round((w1.expired_ms - w1.crashed_ms) / 1000)}} s, false alarms {{session.expired - 1}}"
   when: w1.crashed_ms >= 0 and w1.expired_ms >= 0
   try: {timeout: 20s}

@@ -8,7 +8,9 @@ import (
 )
 
 // IsLimit reports whether err means that the configuration of an existing ensemble did not allow a run.
-func IsLimit(err error) bool { return errors.As(err, new(*realzk.LimitError)) }
+func IsLimit(err error) bool {
+	return errors.As(err, new(*realzk.LimitError)) || errors.As(err, new(delayError))
+}
 
 // IsConnectionLimit reports whether err means that an existing ensemble did not accept all the connections of a run.
 func IsConnectionLimit(err error) bool {

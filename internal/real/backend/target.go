@@ -48,6 +48,8 @@ type Target struct {
 	size      int  // requested size of the temporary ensemble, or 0
 	pollStats bool // record the servers' own statistics
 
+	logged sync.Map // the texts that logOnce has logged
+
 	mu       sync.Mutex // guards the fields below
 	ensemble *ensemble.Ensemble
 	shape    ensembleShape

@@ -64,6 +64,7 @@ func (t *Target) openZooKeeper(ctx context.Context, p *scenarios.Plan, s scenari
 	if t.Existing() {
 		cfg.Znode = realzk.NewZnode(t.chroot)
 		cfg.Dialer = t.Dialer
+		cfg.Tick = t.reportedTick(ctx)
 		sweep = startSweeper(t.addrs, cfg.Znode, t.Dialer.Security())
 	} else {
 		e, err := t.startEnsemble(ctx, t.shapeFor(p))
@@ -73,14 +74,23 @@ func (t *Target) openZooKeeper(ctx context.Context, p *scenarios.Plan, s scenari
 		cfg.Servers, cfg.Machines, cfg.Tick = e.Addrs(), e, s.Tick
 	}
 	w, err := realzk.New(ctx, cfg)
-	if err == nil {
-		return &zooKeeperRun{w, t, sweep}, nil
+	if err != nil {
+		t.finishCleanup(sweep, leftoverError(err))
+		if errors.As(err, new(*realzk.UnusableError)) {
+			err = UnavailableError{err}
+		}
+		return nil, err
 	}
-	t.finishCleanup(sweep, leftoverError(err))
-	if errors.As(err, new(*realzk.UnusableError)) {
-		err = UnavailableError{err}
+	run := &zooKeeperRun{w, t, sweep}
+	if !t.Existing() || s.Shell {
+		return run, nil
 	}
-	return nil, err
+	existing := &existingRun{run, cfg.Tick > 0}
+	if err := existing.checkTiming(ctx, p, s); err != nil {
+		run.Close()
+		return nil, err
+	}
+	return existing, nil
 }
 
 // startEnsemble returns the temporary ensemble once it is ready. It reuses a running ensemble of the same shape, and
@@ -124,6 +134,15 @@ func (r *zooKeeperRun) Close() error {
 	r.target.finishCleanup(r.sweeper, r.World.Close())
 	return nil
 }
+
+// An existingRun is the run of a scenario on an existing ensemble.
+type existingRun struct {
+	*zooKeeperRun
+	isTickReported bool
+}
+
+// ReportsTick reports whether a server has stated its tickTime. [scenarios.Follow] names no tick otherwise.
+func (r *existingRun) ReportsTick() bool { return r.isTickReported }
 
 // startProxy starts a proxy with one listener for each server, so that faults can be injected into client connections.
 // The caller must close the proxy, even after an error.
