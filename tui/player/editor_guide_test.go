@@ -129,7 +129,7 @@ func TestDraftOfEditedCopyIsOffered(t *testing.T) {
 
 func TestGuideFitsEveryScreen(t *testing.T) {
 	d, _ := openEditable(t, "controller-epoch")
-	d.press("E", "creat(", "ctrl+s", "E")
+	d.press("E", "creat(", "ctrl+s") // the error keeps the editor open
 	for _, size := range [][2]int{{minWidth, minHeight}, {119, 24}, {120, minHeight}, {200, 60}} {
 		d.m.SetSize(size[0], size[1])
 		d.press("ctrl+g", "ctrl+o", "ctrl+l", "y", "esc").expect("creat(", "ctrl+o more")
