@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/caveat"
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/internal/parts"
@@ -145,12 +146,16 @@ func expectationLines(p *scenarios.Plan, r *scenarios.Result, detail bool) (line
 // lessonLines returns the lesson's conclusion, its sources, and the commands to try next.
 func lessonLines(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) []string {
 	runs := []*scenarios.Result{r}
-	if suggested, err := p.RunSuggested(ctx, r); suggested != nil && err == nil {
+	suggested, err := p.RunSuggested(ctx, r)
+	if suggested != nil && err == nil {
 		runs = append(runs, suggested)
 	}
 	var lines []string
 	if p.Card.Describes(r) {
 		lines = p.Card.Lines(runs...)
+	}
+	if err != nil && ctx.Err() == nil {
+		lines = append(lines, caveat.FailedSuggestion(p.Card.Try, err))
 	}
 	if p.Card.Term != "" {
 		switch next := p.Next(); {

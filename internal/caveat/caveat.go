@@ -3,6 +3,7 @@
 package caveat
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,6 +28,12 @@ func Of(p *scenarios.Plan, r *scenarios.Result) (all []string) {
 		all = append(all, omittedQuestions(p, r)...)
 	}
 	return all
+}
+
+// FailedSuggestion says why a run that a summary suggests is not available.
+func FailedSuggestion(run *scenarios.RunRef, err error) string {
+	why, _, _ := strings.Cut(i18n.Diagnostic(err.Error()), "\n") // without the line that it quotes
+	return messages.T("suggestion", "what", cmp.Or(run.Lesson, strings.Join(run.Settings(), " ")), "why", why)
 }
 
 // grantedTimeout says why the servers grant another session timeout than the clients request. It returns "" if they do not.

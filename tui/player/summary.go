@@ -1,7 +1,6 @@
 package player
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"reflect"
@@ -10,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/caveat"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
@@ -125,8 +125,7 @@ func (m *Model) runAlternative() tea.Cmd {
 
 // reportSuggestion says why a run that the summary suggests is not available.
 func (m *Model) reportSuggestion(run *scenarios.RunRef, err error) {
-	what := cmp.Or(run.Lesson, strings.Join(run.Settings(), " "))
-	m.notice = m.format("notice.suggestion.failed", "what", what, "why", errorText(err))
+	m.notice = m.look.Transliterate(caveat.FailedSuggestion(run, err))
 }
 
 func (m *Model) handleAlternative(t alternativeMsg) {

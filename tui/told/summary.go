@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/caveat"
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/internal/parts"
@@ -23,6 +24,8 @@ type End struct {
 	Look    *look.Look
 	Tried   *scenarios.Result // result of the run with alternative parameters, or nil
 	Changed bool              // the user changed the run, so the expectations do not apply
+
+	tryErr error // why there is no Tried, or nil
 }
 
 func (e *End) format(key string, pairs ...string) string { return Format(e.Look, key, pairs...) }
@@ -72,6 +75,9 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	}
 	for _, text := range observations {
 		all = append(all, pane.Part{Role: look.Fresh, Text: i18n.Text(text)})
+	}
+	if e.tryErr != nil {
+		add(caveat.FailedSuggestion(e.Plan.Card.Try, e.tryErr))
 	}
 	if lesson.Hint != "" {
 		add(e.format("end.hint", "text", i18n.Text(lesson.Hint)))

@@ -45,12 +45,10 @@ func NewWalkthrough(rec *scenarios.Recording, l *look.Look) *Walkthrough {
 }
 
 // Try runs the scenario with the alternative parameters that its summary refers to, if any, and stores the result in
-// Tried. It does nothing if the user has intervened in the run, and it ignores errors.
+// Tried. It does nothing if the user has intervened in the run. If that run fails, the summary says why.
 func (w *Walkthrough) Try(ctx context.Context) {
 	if w.Plan.Card.Try != nil && len(w.Moves) == 0 {
-		if result, err := w.Plan.RunSuggested(ctx, w.Result); err == nil {
-			w.Tried = result
-		}
+		w.Tried, w.tryErr = w.Plan.RunSuggested(ctx, w.Result)
 	}
 }
 
