@@ -107,8 +107,10 @@ func (r *runner) endPart() {
 	r.cancelAim()
 	r.parts.begun = slices.Clone(r.parts.begun) // a clone of the runner may share them
 	part, t := &r.parts.begun[last], r.backend.Trace()
-	code := r.code[r.parts.start:partEnd(r.code, r.parts.start)]
-	outcome, reason := judge.Judge(t, part.Event, r.plan.intentOf(code), r.partStop())
+	code := r.partCode()
+	isCutShort := slices.ContainsFunc(code, func(in instruction) bool { return in.step != nil && in.step.Kind == Finish })
+	end := judge.End{Stop: r.partStop(), IsFinal: r.ended && !isCutShort}
+	outcome, reason := judge.Judge(t, part.Event, r.plan.intentOf(code), end)
 	part.setOutcome(outcome, reason)
 	if a := view.AccountAt(t, t.Len()); a != nil {
 		part.Balance = a.Holds
@@ -120,6 +122,11 @@ func (r *runner) endPart() {
 	case failed:
 		r.expectations = append(r.expectations, ExpectationResult{judge.EarlyExpectationPrefix + part.Title, false, string(failure), line})
 	}
+}
+
+// partCode returns the instructions of the running part.
+func (r *runner) partCode() []instruction {
+	return r.code[r.parts.start:partEnd(r.code, r.parts.start)]
 }
 
 // partStop returns the first step of the running part that failed or was skipped, or nil.

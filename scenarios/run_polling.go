@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -67,23 +66,6 @@ func (r *runner) pollsForever(w *waitSpec) bool {
 	}
 	state.cutOff = overdue(max(minPollingTime, 4*r.backend.Timing().Timeout)) && (r.mode.has(adapting) || r.isInPart() || r.hasPoller())
 	return state.cutOff
-}
-
-// partCondition is like [runner.condition] for a part, which is written for any lock. A lock that retries without pausing
-// never waits or settles, so it counts as doing both once it has sent many requests. A client that was to be
-// disconnected by a lost reply is not waited for once it has the lock, so that the later parts can run.
-func (r *runner) partCondition(c Condition) func() bool {
-	holds := r.condition(c)
-	if c.State == Disconnected {
-		return func() bool { return holds() || r.hasEvadedDrop(c.Who) }
-	}
-	if c.State != Settled && c.State != Waits {
-		return holds
-	}
-	requests := func() int { return r.backend.Trace().Head().Counts.Total() }
-	limit := requests() + maxSpins*len(r.plan.Processes)
-	isAcquiring := r.condition(Condition{Who: cmp.Or(c.Who, Somebody), State: Acquiring})
-	return func() bool { return holds() || requests() > limit && isAcquiring() }
 }
 
 // canGoOn reports whether the runner has anything left to do after it abandons the wait w.

@@ -136,6 +136,10 @@ func TestFinaleSaysWhatHappened(t *testing.T) {
 		{"testdata/keeps-one-znode.star", "survived, not tested, survived, write rejected, survived", "c2 created no znode for the lock", Untested},
 		{"testdata/background-release.star", "survived, survived, survived, write rejected, not tested", "c2 releases in the background", Untested},
 		{"testdata/release-if-connected.star", "survived, survived, survived, write rejected, blocked", "c2 released the lock but left its znode", Broken},
+		{"testdata/leak-with-write.star", "survived, survived, survived, write rejected, blocked", "c2 released the lock but left its znode", Broken},
+		{"testdata/never-waits.star", "survived, survived, not tested, write rejected, survived", "c2 did not give up at its timeout", Untested},
+		{"testdata/give-up-hangs.star", "survived, survived, blocked, not reached", "c2 passed its timeout, but its acquire never ended.", Broken},
+		{"testdata/one-token.star", "survived, survived, survived, deposit lost, survived", "c1 overwrote c2's deposit of 20, which c2 had written without", Broken},
 		{"testdata/no-release.star", "blocked", "c2 released the lock but left its znode lock-c2#1-1", Broken},
 		{"testdata/no-lock.star", "not tested, not reached", early + "c2 got the lock while c1 still held it", Broken},
 		{"testdata/try-lock.star", "not tested, not reached", early + "c2 failed to acquire the lock: busy", Broken},
@@ -210,6 +214,7 @@ func TestReleasedSkipIsTranslated(t *testing.T) {
 
 func TestPartsOfAUsersScript(t *testing.T) {
 	const header = "title: T\nchapter: C\ngoal: G\nprocesses: [a, b]\n"
+	const crash = "script: [part: P, start: a, until: a holds, start: b, until: b waits, crash: a"
 	for _, test := range []struct {
 		name, scenario, outcomes string
 		reason                   judge.Kind
@@ -220,6 +225,11 @@ func TestPartsOfAUsersScript(t *testing.T) {
 			"script: [part: P, start: a, drop reply: {node: a, operation: create}, until: a holds]", "not tested", judge.OtherReplyLost},
 		{"the session expires", "lock: queue\nscript: [part: P, start: a, until: a holds, start: b, until: b waits, pause: a, until: b holds]", "survived", ""},
 		{"the lease expires", "lock: redis\nscript: [part: P, start: a, until: a holds, pause: a, start: b, until: b holds]", "survived", ""},
+		{"nothing happens", "lock: queue\nscript: [part: P, wait: 1s]", "not tested", judge.LockUnused},
+		{"nobody follows a crash", "lock: queue\nscript: [part: P, start: a, until: a holds, crash: a]", "not tested", judge.LockUnused},
+		{"a deadlock ends the run", "lock: persistent\n" + crash + ", wait: 60s]", "blocked", judge.WaitsForLeftover},
+		{"the part ends before the expiry", "lock: queue\n" + crash + ", part: Q, until: b holds]", "not tested, survived", ""},
+		{"the holder outlasts a partition", "lock: queue\nscript: [part: P, start: a, until: a holds, cut: a, wait: 1s, heal: a, wait: 9s]", "survived", ""},
 		{"the script waits in error", "lock: queue\nscript: [part: P, start: a, until: b holds]", "unfinished", judge.ScriptStopped},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -5,9 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/fact/recount"
 	"lockstep/internal/lockznode"
-	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -33,16 +31,25 @@ func (p *part) lostDeposit() (Reason, bool) {
 		}
 		r := Reason{Kind: Overwritten, Event: write.event, Client: p.trace.Name(write.client), Other: p.trace.Name(lost[0].Node), Amount: lost[0].Lost}
 		if write.hasToken {
-			r.Kind, r.Token = OverwrittenWithToken, write.token
-			for _, earlier := range p.accesses[:i] {
-				if earlier.client == lost[0].Node && earlier.isWrite && !earlier.rejected {
-					r.OtherToken = earlier.token
-				}
+			victim := latestWrite(p.accesses[:i], lost[0].Node)
+			r.Kind, r.Token, r.OtherToken = OverwrittenWithToken, write.token, victim.token
+			if !victim.hasToken {
+				r.Kind = OverwroteUnfenced
 			}
 		}
 		return r, true
 	}
 	return Reason{}, false
+}
+
+// latestWrite returns the last write of a client that the account accepted.
+func latestWrite(accesses []access, client trace.Node) access {
+	for _, x := range slices.Backward(accesses) {
+		if x.client == client && x.isWrite && !x.rejected {
+			return x
+		}
+	}
+	return access{}
 }
 
 // overlap finds an acquisition after which too many clients hold the lock. A holder whose session or lease has expired does
@@ -139,51 +146,4 @@ func (p *part) caughtError() (Reason, bool) {
 func firstLine(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
 	return line
-}
-
-// stuckClient finds a client that still waits for the lock when the script has stopped.
-func (p *part) stuckClient() (Reason, bool) {
-	waiter := slices.IndexFunc(p.trace.Head().Procs, func(proc trace.Proc) bool {
-		return proc.Phase == trace.Acquiring && proc.Life != trace.Crashed
-	})
-	if p.stop == nil || waiter < 0 {
-		return Reason{}, false
-	}
-	r := Reason{Kind: StillWaits, Event: p.trace.Len() - 1, Client: p.trace.Name(trace.Node(waiter))}
-	if client, orphan := p.orphan(); orphan != nil {
-		return Reason{Kind: WaitsForItself, Event: r.Event, Client: p.trace.Name(client), Path: orphan.Path}, true
-	}
-	client, obstacle, _ := recount.BlockedClient(p.trace)
-	if client == trace.NoNode {
-		return r, true
-	}
-	r.Client, r.Path = p.trace.Name(client), obstacle.Claim.Name
-	isOwnCycle := obstacle.Cause == status.Deadlocked && len(obstacle.Owners) == 1
-	isLeftover := slices.Contains([]status.Cause{status.CrashedOwner, status.FormerOwner, status.LeftBehind}, obstacle.Cause)
-	switch {
-	case obstacle.Cause == status.OwnClaim || isOwnCycle:
-		r.Kind, r.Path = WaitsForItself, cmp.Or(r.Path, p.trace.Head().Procs[client].WaitOn)
-	case isLeftover:
-		r.Kind, r.Other = WaitsForLeftover, p.trace.Name(obstacle.Claim.Owner)
-	case obstacle.Cause == status.MissingZnode:
-		r.Kind, r.Path = WaitsForMissing, obstacle.Path
-	}
-	return r, true
-}
-
-// orphan returns a waiter that is behind its own znode, whose reply was lost. That also explains the wait of a client that polls,
-// which watches nothing. The znode is nil if there is none.
-func (p *part) orphan() (trace.Node, *lockznode.Znode) {
-	existing := map[trace.Node][]*lockznode.Znode{}
-	for _, a := range p.Attempts {
-		existing[a.Client] = append(existing[a.Client], a.OwnAfter(p.trace.Len()-1)...)
-		own := existing[a.Client]
-		if a.End != never || len(own) == 0 || own[0].Lost == never {
-			continue
-		}
-		if shape, _ := p.Shape(a.Hold); !shape.Sequential || len(own) > 1 {
-			return a.Client, own[0]
-		}
-	}
-	return trace.NoNode, nil
 }

@@ -20,19 +20,25 @@ type Intent struct {
 	Patience time.Duration // the shortest timeout of its acquires
 }
 
+// An End says how a part ended.
+type End struct {
+	Stop *Stop // nil if every step was executed
+	// IsFinal is set if the run is over because nothing more happens. A client that waits then waits forever.
+	IsFinal bool
+}
+
 // A Stop is a step at which the script could not go on.
 type Stop struct {
 	Step   string // as the script writes it
 	Client string // that the step waited for, or ""
 }
 
-// Judge returns the outcome of the part that consists of the trace's events from the given one on. stop is nil if the part
-// ran to its end.
-func Judge(t *trace.Trace, from int, intent Intent, stop *Stop) (Outcome, Reason) {
+// Judge returns the outcome of the part that consists of the trace's events from the given one on.
+func Judge(t *trace.Trace, from int, intent Intent, end End) (Outcome, Reason) {
 	if !t.Kept() {
 		return NotTested, Reason{Kind: EventsDiscarded}
 	}
-	p := &part{run: readRun(t), from: from, Intent: intent, stop: stop}
+	p := &part{run: readRun(t), from: from, Intent: intent, stop: end.Stop, isFinal: end.IsFinal}
 	if found := p.failures(); len(found) > 0 {
 		first := slices.MinFunc(found, func(a, b Reason) int { return a.Event - b.Event })
 		if struck := p.strike(); struck == never || first.Event < struck {
@@ -40,7 +46,7 @@ func Judge(t *trace.Trace, from int, intent Intent, stop *Stop) (Outcome, Reason
 		}
 		return failures[found[0].Kind], found[0]
 	}
-	if stop != nil {
+	if p.stop != nil {
 		return Unfinished, p.whyStopped()
 	}
 	if reason, isFalse := p.falsePremise(); isFalse {
@@ -55,8 +61,9 @@ const never = lockznode.Never
 type part struct {
 	*run
 	Intent
-	from int
-	stop *Stop
+	from    int
+	stop    *Stop
+	isFinal bool
 }
 
 // node returns the node with a name, or [trace.NoNode].
@@ -125,15 +132,19 @@ func (p *part) strike() int {
 	return slices.Min(events)
 }
 
-// timedOut returns the attempt in which the quitter gave up, and the first event at or after its timeout. The attempt is nil
-// if there is none.
+// timedOut returns the quitter's attempt that was still running at its timeout, and the first event at or after that. The attempt
+// is nil if there is none.
 func (p *part) timedOut() (*lockznode.Attempt, int) {
 	for _, a := range p.Attempts {
-		if a.Client != p.node(p.Quitter) || a.End < p.from || a.Acquired {
+		last := a.End
+		if last == never {
+			last = p.trace.Len() - 1
+		}
+		if a.Client != p.node(p.Quitter) || last < p.from {
 			continue
 		}
 		deadline := p.cursor.At(a.Start).At.Add(p.Patience)
-		for n := a.Start; n <= a.End; n++ {
+		for n := a.Start; n <= last; n++ {
 			if p.cursor.At(n).At >= deadline {
 				return a, n
 			}

@@ -33,14 +33,15 @@ func (p *part) unfinishedRelease() (Reason, bool) {
 }
 
 // leftZnode returns the first znode that outlives a release in the part, and that its owner does not go on to delete. The znode
-// is nil if there is none. A release that writes data may have marked the znode as free, so it does not count.
+// is nil if there is none.
 func (p *part) leftZnode() (*lockznode.Attempt, *lockznode.Znode) {
 	for _, a := range p.Attempts {
-		if a.ReleaseEnd < p.from || p.writesData(a.Client, a.ReleaseStart, a.ReleaseEnd) {
+		if a.ReleaseEnd < p.from {
 			continue
 		}
 		for _, z := range a.OwnAfter(a.ReleaseEnd) {
-			if !p.isDeletedByOwner(a, z) && !p.isBeingDeleted(a, z) && !p.isPassed(a, z) {
+			isCleanedUp := p.isDeletedByOwner(a, z) || p.isBeingDeleted(a, z)
+			if !isCleanedUp && !p.isPassed(a, z) && !p.isMarkedAsFree(a, z) {
 				return a, z
 			}
 		}
@@ -54,6 +55,20 @@ func (r *run) isPassed(released *lockznode.Attempt, z *lockznode.Znode) bool {
 	return slices.ContainsFunc(r.acquisitions, func(a acquisition) bool {
 		return a.Client != released.Client && a.End > released.ReleaseEnd && z.ExistsAfter(a.End)
 	})
+}
+
+// isMarkedAsFree reports whether a release left its znode on purpose, and wrote data instead. A lock that usually deletes its znode
+// may write data for any other reason, so then only another client that deletes the znode shows the purpose.
+func (r *run) isMarkedAsFree(a *lockznode.Attempt, z *lockznode.Znode) bool {
+	if !r.writesData(a.Client, a.ReleaseStart, a.ReleaseEnd) {
+		return false
+	}
+	usuallyDeletes := slices.ContainsFunc(r.Attempts, func(other *lockznode.Attempt) bool {
+		return other.ReleaseEnd != never && len(other.OwnAfter(other.ReleaseEnd)) < len(other.OwnAfter(other.ReleaseStart))
+	})
+	request := r.deleteOf(z, a.ReleaseStart, z.Deleted)
+	isDeletedByOther := request != nil && request.Node != a.Client
+	return !usuallyDeletes || isDeletedByOther
 }
 
 // writesData reports whether a client has set a znode's data in the events [from, to].

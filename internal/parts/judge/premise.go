@@ -29,12 +29,37 @@ func (p *part) falsePremise() (Reason, bool) {
 	if reason, isUnfinished := p.unfinishedRelease(); isUnfinished {
 		return reason, true
 	}
+	if reason, missed := p.missedTimeout(); missed {
+		return reason, true
+	}
+	return p.missingSequel()
+}
+
+// missingSequel reports whether the part ended before the lock had shown that it still works.
+func (p *part) missingSequel() (Reason, bool) {
+	struck := p.strike()
+	if waiter := p.waiter(); waiter != trace.NoNode && !p.isHeld() && p.nextAcquisition(struck) == nil {
+		return Reason{Kind: EndedWhileWaiting, Client: p.trace.Name(waiter)}, true
+	}
+	isUsed := slices.ContainsFunc(p.Attempts, func(a *lockznode.Attempt) bool {
+		return a.Acquired && (a.End > struck || a.ReleaseEnd > struck)
+	})
+	if isUsed || p.isHeld() {
+		return Reason{}, false
+	}
+	return Reason{Kind: LockUnused}, true
+}
+
+// missedTimeout reports whether the part has a quitter that did not give up while it was queued.
+func (p *part) missedTimeout() (Reason, bool) {
 	if p.Quitter == "" {
 		return Reason{}, false
 	}
 	switch a, timeout := p.timedOut(); {
 	case a == nil:
 		return Reason{Kind: DidNotGiveUp, Client: p.Quitter}, true
+	case a.Acquired || a.End == never:
+		return Reason{Kind: TimeoutIgnored, Event: timeout, Client: p.Quitter}, true
 	case !p.wasQueued(a, timeout):
 		return Reason{Kind: NotQueued, Event: timeout, Client: p.Quitter}, true
 	}

@@ -36,6 +36,7 @@ const (
 const (
 	Overwritten          Kind = "overwritten"
 	OverwrittenWithToken Kind = "overwritten-with-token"
+	OverwroteUnfenced    Kind = "overwrote-unfenced"
 	Overlap              Kind = "overlap"
 	ZnodeStolen          Kind = "znode-stolen"
 	HolderRejected       Kind = "holder-rejected"
@@ -47,6 +48,7 @@ const (
 	WaitsForItself       Kind = "waits-for-itself"
 	WaitsForLeftover     Kind = "waits-for-leftover"
 	WaitsForMissing      Kind = "waits-for-missing"
+	NeverGivesUp         Kind = "never-gives-up"
 	StillWaits           Kind = "still-waits"
 )
 
@@ -61,6 +63,9 @@ const (
 	NotQueued         Kind = "not-queued"
 	NoLateWrite       Kind = "no-late-write"
 	ReleaseUnfinished Kind = "release-unfinished"
+	TimeoutIgnored    Kind = "timeout-ignored"
+	EndedWhileWaiting Kind = "ended-while-waiting"
+	LockUnused        Kind = "lock-unused"
 	EventsDiscarded   Kind = "events-discarded"
 )
 
@@ -76,6 +81,7 @@ const (
 var failures = map[Kind]Outcome{
 	Overwritten:          DepositLost,
 	OverwrittenWithToken: DepositLost,
+	OverwroteUnfenced:    DepositLost,
 	Overlap:              TwoHolders,
 	ZnodeStolen:          TwoHolders,
 	HolderRejected:       ClientFailed,
@@ -87,6 +93,7 @@ var failures = map[Kind]Outcome{
 	WaitsForItself:       Blocked,
 	WaitsForLeftover:     Blocked,
 	WaitsForMissing:      Blocked,
+	NeverGivesUp:         Blocked,
 	StillWaits:           Blocked,
 }
 

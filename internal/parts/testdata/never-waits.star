@@ -1,0 +1,26 @@
+# Lists the queue again without waiting, so it cannot time out.
+def acquire(my):
+    my.mark = "lock-" + unique() + "-"
+    my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)
+    if my.place == LOST:
+        retry(sync)
+        my.place = find(my.mark) or create(my.mark, EPHEMERAL_SEQUENTIAL)
+    while True:
+        queue = by_number(retry(children), "lock-")
+        at = queue.index(my.place)
+        if at == 0:
+            my.fence = retry(exists, my.place).czxid
+            return
+
+def find(mark):
+    for name in retry(children):
+        if name.startswith(mark):
+            return name
+
+def release(my):
+    surely(delete, my.place)
+
+def give_up(my):
+    place = find(my.mark)
+    if place:
+        surely(delete, place)
