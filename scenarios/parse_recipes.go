@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/service"
 	"lockstep/internal/textfile"
 	"lockstep/lock"
@@ -283,7 +284,7 @@ func defaultScenarioSource(r *lock.Recipe, script string, minClients int) []byte
 	if service.Of(r.On).Sessions {
 		world = "world: {tick: 500ms, timeout: 2s}       # a session expires after 2 s without a heartbeat\n"
 	}
-	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(r.Title), minClients, world, quoteYAML(script))
+	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(termtext.Escape(r.Title)), minClients, world, quoteYAML(script))
 }
 
 // quoteYAML quotes text unless it is safe as a plain YAML scalar.

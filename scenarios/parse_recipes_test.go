@@ -144,3 +144,15 @@ func TestDocsRecipeExample(t *testing.T) {
 		t.Errorf("faulty recipe: got %d concurrent holders, want 2", run.Result.MaxHolders)
 	}
 }
+
+// The title of a bare recipe goes into a generated scenario, which may not contain control characters.
+func TestRecipeTitleWithControlCharacterRuns(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "mine.star")
+	code := "\"\"\"A \\x1b[2J title\"\"\"\ndef acquire(my): create(\"a\", EPHEMERAL)\ndef release(my): delete(\"a\")\n"
+	if err := os.WriteFile(file, []byte(code), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	if s, err := Find(file); err != nil || s.Title != `A \x1b[2J title` {
+		t.Errorf("got %+v, %v", s, err)
+	}
+}
