@@ -152,20 +152,23 @@ func (e *End) jobOutcome() string {
 }
 
 // FailedExpectations describes the scenario's expectations that were not met. If short is true, it only counts them.
+// It returns nil if the table of the script's parts explains them all.
 func (e *End) FailedExpectations(short bool) []pane.Part {
 	var failed []pane.Part
-	expectations := slices.DeleteFunc(slices.Clone(e.Result.Expectations), func(x scenarios.ExpectationResult) bool {
-		return parts.IsRow(e.Result, x) || parts.IsStop(e.Plan, e.Result, x) // the table of parts explains these
-	})
-	for _, x := range expectations {
-		if !x.OK {
-			failed = append(failed, pane.Part{Role: look.Bad, Text: "  " + e.format("end.failed", "text", x.Text, "got", fmt.Sprint(x.Got))})
+	explained := 0
+	for _, x := range e.Result.Expectations {
+		if x.OK {
+			continue
 		}
+		if parts.IsRow(e.Result, x) || parts.IsStop(e.Plan, e.Result, x) {
+			explained++
+		}
+		failed = append(failed, pane.Part{Role: look.Bad, Text: "  " + e.format("end.failed", "text", x.Text, "got", fmt.Sprint(x.Got))})
 	}
-	if len(failed) == 0 {
+	if len(failed) == explained {
 		return nil
 	}
-	expected := len(expectations)
+	expected := len(e.Result.Expectations)
 	n, of := strconv.Itoa(expected-len(failed)), strconv.Itoa(expected)
 	sign := e.Look.Signs.Fault + " "
 	if short {
