@@ -170,7 +170,7 @@ func TestFinalePlaysOwnLock(t *testing.T) {
 	b.awaitText(".parts .reason .bad", "overwrote c2's deposit of 20")
 	b.awaitText(".caveat", "does not show that the lock is correct")
 	b.awaitText("#grade.bad", "Your answer fails “Harden your lock” in stage")
-	b.follow("#why a", "Next steps")
+	b.follow("#why > p:last-of-type a", "Next steps")
 	b.await(`document.querySelector("#end.open #own:not([hidden])")`)
 }
 

@@ -72,7 +72,11 @@ func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
 			if strings.Contains(screen, band) != isRight || !hasCaveat || !strings.Contains(screen, "Next steps") {
 				t.Errorf("after the grade:\n%s", m.View())
 			}
-			if isRight {
+			isOpen := strings.Contains(file, ".inconclusive-")
+			if strings.Contains(screen, "Lockstep cannot tell whether your answer passes") != isOpen {
+				t.Errorf("the doubt does not fit the grade:\n%s", m.View())
+			}
+			if isRight || isOpen {
 				return
 			}
 			if !strings.Contains(screen, "Your answer fails “Harden your lock” in stage") {
