@@ -13,8 +13,8 @@ import (
 	"lockstep/tui/look"
 )
 
-// conclusion renders the complete table and what it means. If h lines do not hold it all, it drops the blank lines, then the
-// evidence that the lock held, and then text from the end.
+// conclusion renders the complete table and what it means. If h lines do not hold it all, it drops the blank lines and the
+// frame, then the evidence that the lock held, and then text from the end.
 func (m *Model) conclusion(w, h int) []string {
 	origin := m.paragraph(look.Normal, m.lock.String(), w)
 	var meaning, problem []string
@@ -30,6 +30,7 @@ func (m *Model) conclusion(w, h int) []string {
 	for _, lines := range [][]string{
 		slices.Concat(origin, table, meaning, gap, problem, gap[:min(1, len(problem))], button),
 		slices.Concat(origin, table, meaning, problem, button),
+		slices.Concat(origin, m.unframedTable(w, partsview.AllReasons), meaning, problem, button),
 	} {
 		if len(lines) <= h {
 			return lines
@@ -37,7 +38,7 @@ func (m *Model) conclusion(w, h int) []string {
 	}
 	lines := slices.Concat(origin, m.framedTable(w, partsview.ProblemReasons), meaning, problem)
 	if overflowsBeforeProblem := len(lines)-len(problem) >= h; overflowsBeforeProblem { // the caveat must stay in view
-		lines = slices.Concat(m.unframedTable(w), meaning, problem)
+		lines = slices.Concat(m.unframedTable(w, partsview.ProblemReasons), meaning, problem)
 	}
 	return append(lines[:min(len(lines), h-1)], button...)
 }
@@ -50,11 +51,11 @@ func (m *Model) framedTable(w int, detail partsview.Detail) []string {
 	return m.look.Box("", rows, w, len(rows)+frame, false)
 }
 
-func (m *Model) unframedTable(w int) []string {
+func (m *Model) unframedTable(w int, detail partsview.Detail) []string {
 	if m.simulated == nil {
 		return nil
 	}
-	return m.table(w+frame, partsview.ProblemReasons)
+	return m.table(w+frame, detail)
 }
 
 // verdict says whether the lock has survived, and whether the two runs agree. Five moments prove little, so the band of a

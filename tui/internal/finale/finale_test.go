@@ -72,6 +72,9 @@ func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
 			if strings.Contains(screen, band) != isRight || !hasCaveat || !strings.Contains(screen, "Next steps") {
 				t.Errorf("after the grade:\n%s", m.View())
 			}
+			if isRight && !strings.Contains(screen, "c1 crashed while it held the lock") {
+				t.Errorf("the table lacks its evidence:\n%s", m.View())
+			}
 			isOpen := strings.Contains(file, ".inconclusive-")
 			if strings.Contains(screen, "Lockstep cannot tell whether your answer passes") != isOpen {
 				t.Errorf("the doubt does not fit the grade:\n%s", m.View())
