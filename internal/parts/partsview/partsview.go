@@ -59,6 +59,9 @@ func Lines(t *parts.Table, l *look.Look, w int, detail Detail) []string {
 	for _, outcome := range judge.Outcomes {
 		cellWidth = max(cellWidth, sign+cells.Width(parts.CellOf(scenarios.Part{Outcome: string(outcome)}).Text))
 	}
+	for _, heading := range t.Headings[1:] {
+		cellWidth = max(cellWidth, cells.Width(heading))
+	}
 	columns := len(t.Headings) - 1
 	titleWidth = max(1, min(titleWidth, w-columns*(gap+cellWidth)))
 	line := func(title string, texts []string) string {

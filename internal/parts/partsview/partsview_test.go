@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/parts"
 	"lockstep/internal/parts/judge"
 	"lockstep/scenarios"
@@ -43,5 +44,13 @@ func TestRunsThatDifferEachHaveTheirReason(t *testing.T) {
 		if !strings.Contains(text, want) || strings.Contains(text, "c1 crashed while") {
 			t.Errorf("want %q, and no evidence for a tick:\n%s", want, text)
 		}
+	}
+}
+
+func TestHeadingWiderThanEveryOutcomeIsWhole(t *testing.T) {
+	defer i18n.Use("zh")()
+	real := column(parts.RealHeading(3), judge.DepositLost, overwritten)
+	if heading := Lines(parts.NewTable(real), plain, 76, NoReasons)[0]; !strings.Contains(heading, real.Heading) {
+		t.Errorf("got %q", heading)
 	}
 }
