@@ -47,6 +47,9 @@ func TestLessonsPassWithAllowedValues(t *testing.T) {
 
 // sampleValues returns some allowed values of a parameter: its bounds, and values near to and far from the default.
 func sampleValues(p Param) []any {
+	if p.OneOf != nil {
+		return p.OneOf
+	}
 	switch d := p.Default.(type) {
 	case bool:
 		return []any{true, false}
@@ -55,7 +58,7 @@ func sampleValues(p Param) []any {
 	case int:
 		return slices.DeleteFunc(valuesInRange(p, d/2, d-1, d+1, 2*d, 10*d), func(v any) bool { return v.(int) > 200 })
 	}
-	return p.OneOf
+	return nil
 }
 
 func valuesInRange[T cmp.Ordered](p Param, values ...T) []any {

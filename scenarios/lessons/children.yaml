@@ -19,7 +19,12 @@ text: |
   watches matters too.
 params:
   n: {default: 5, min: 1, max: 2000, about: number of clients}
+  timeout: {default: 6s, min: 100ms, max: 1h, about: session timeout requested by the clients}
+  servers: {default: 1, oneof: [1, 3], about: number of ZooKeeper servers}
 processes: = n
+world:
+  servers: = servers
+  timeout: = timeout
 lock: children
 script:
   - say: "{{n == 1 ? 'One client requests the lock. This time, it watches the whole queue.' : string(n) + ' clients request the lock, one at a time. This time, each watches the whole queue.'}}"

@@ -17,7 +17,7 @@ text: |
 
   A session expires when the server receives no heartbeat for the session timeout, which is
   {{session_timeout}} here. The server checks sessions once per *tick* ({{tick}}), so expiry can be
-  up to one tick late.
+  up to one tick late, or one and a half with several servers.
 
   A shorter timeout frees the lock sooner after a crash, but it is also more likely to take the lock
   from a holder that is still running. The lesson `session-expiry` shows that case.
@@ -28,8 +28,10 @@ params:
   n: {default: 4, min: 2, max: 1000, about: number of clients}
   timeout: {default: 6s, min: 100ms, max: 1h, about: session timeout requested by the clients}
   tick: {default: 2s, min: 50ms, max: 1m, about: interval between session expiry checks (tickTime)}
+  servers: {default: 1, oneof: [1, 3], about: number of ZooKeeper servers}
 processes: = n
 world:
+  servers: = servers
   tick: = tick
   timeout: = timeout
 lock: herd
@@ -46,7 +48,7 @@ script:
         exactly: exactly the timeout
         later: more than the timeout
       answer: "= c1.expired_ms - c1.last_heard_ms < T ? 'sooner' : c1.expired_ms - c1.last_heard_ms == T ? 'exactly' : 'later'"
-      because: The server waits for the whole timeout, because c1 might still be running. It then expires the session at its next tick.
+      because: The server waits for at least the whole timeout, because c1 might still be running. It then expires the session at its next tick.
     when: holders == ['c1'] and len(waiting) > 0
     finally: c1.expired_ms >= 0 and len(acquired) > 1
   - crash: c1
@@ -65,7 +67,9 @@ expect:
   - waiting == []
   - c1.expired_ms - c1.last_heard_ms > T - slack
   - c1.expired_ms - c1.last_heard_ms <= latest_expiry + slack
-  - slack > 0 or c1.expired_ms == (int(floor((c1.last_heard_ms + T) / tick)) + 1) * tick
+  # A single server expires the session at the first tick after the timeout. A leader also acts on a tick, but it may
+  # have heard of c1's last packet half a tick late, and it needs a round trip of 2 ms to commit the expiry.
+  - "slack > 0 or (servers == 1 ? c1.expired_ms == (int(floor((c1.last_heard_ms + T) / tick)) + 1) * tick : c1.expired_ms % tick == 2)"
 card:
   term: Ephemeral znode
   means: A znode that the server deletes when its session is closed or expires. It prevents a crashed holder from blocking other clients forever.

@@ -18,7 +18,12 @@ text: |
   The lesson `crash-ephemeral` shows a lock that survives this crash.
 params:
   n: {default: 4, min: 2, max: 1000, about: number of clients}
+  timeout: {default: 6s, min: 100ms, max: 1h, about: session timeout requested by the clients}
+  servers: {default: 1, oneof: [1, 3], about: number of ZooKeeper servers}
 processes: = n
+world:
+  servers: = servers
+  timeout: = timeout
 lock: persistent
 script:
   - repeat: = n

@@ -23,10 +23,15 @@ text: |
   The lesson `queue` builds a lock that wakes only one waiter per release.
 params:
   n: {default: 5, min: 1, max: 20000, about: number of clients}
+  timeout: {default: 6s, min: 100ms, max: 1h, about: session timeout requested by the clients}
+  servers: {default: 1, oneof: [1, 3], about: number of ZooKeeper servers}
 processes: = n
+world:
+  servers: = servers
+  timeout: = timeout
 lock: herd
 script:
-  - say: "{{n == 1 ? 'One client needs a lock. It requests it from the ZooKeeper server, zk.' : string(n) + ' clients need the same lock. They request it from the ZooKeeper server, zk, one at a time.'}}"
+  - say: "{{n == 1 ? 'One client needs a lock. It requests it from ZooKeeper (zk).' : string(n) + ' clients need the same lock. They request it from ZooKeeper (zk), one at a time.'}}"
   - repeat: = n
     do:
       - start: next

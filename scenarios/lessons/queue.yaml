@@ -24,7 +24,12 @@ text: |
   `lockstep compare herd queue`.
 params:
   n: {default: 5, min: 1, max: 20000, about: number of clients}
+  timeout: {default: 6s, min: 100ms, max: 1h, about: session timeout requested by the clients}
+  servers: {default: 1, oneof: [1, 3], about: number of ZooKeeper servers}
 processes: = n
+world:
+  servers: = servers
+  timeout: = timeout
 lock: queue
 script:
   - say: "{{n == 1 ? 'One client requests the lock. It gets a number that marks its position in the queue.' : string(n) + ' clients request the lock, one at a time. Each gets a number that marks its position in the queue.'}}"

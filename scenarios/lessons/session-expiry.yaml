@@ -30,8 +30,10 @@ text: |
 params:
   timeout: {default: 6s, min: 300ms, max: 1h, about: session timeout requested by the clients}
   tick: {default: 2s, min: 50ms, max: 1m, about: interval between session expiry checks (tickTime)}
+  servers: {default: 1, oneof: [1, 3], about: number of ZooKeeper servers}
 processes: 3
 world:
+  servers: = servers
   tick: = tick
   timeout: = timeout
 lock: queue

@@ -76,7 +76,7 @@ func loadBaseline(t *testing.T) baseline {
 	return b
 }
 
-// check compares got with the baseline. Keys added since the release are allowed.
+// check compares got with the baseline. Keys and parameters added since the release are allowed.
 func (b baseline) check(t *testing.T, name string, got map[string]any) {
 	t.Helper()
 	if b[name] == nil {
@@ -86,10 +86,26 @@ func (b baseline) check(t *testing.T, name string, got map[string]any) {
 		b[name] = got
 	}
 	for key, want := range b[name] {
-		if !reflect.DeepEqual(got[key], want) {
+		value := got[key]
+		if key == "params" {
+			value = releasedParams(value, want)
+		}
+		if !reflect.DeepEqual(value, want) {
 			t.Errorf("%s = %v, released as %v", key, got[key], want)
 		}
 	}
+}
+
+// releasedParams returns the current parameters of a run without those that the released run did not have.
+func releasedParams(current, released any) any {
+	params, isObject := current.(map[string]any)
+	if !isObject {
+		return current
+	}
+	known, _ := released.(map[string]any)
+	params = maps.Clone(params)
+	maps.DeleteFunc(params, func(name string, _ any) bool { return known[name] == nil })
+	return params
 }
 
 func checkSameEvents(t *testing.T, got, want *trace.Trace, upTo int) {
