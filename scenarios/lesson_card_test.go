@@ -42,7 +42,7 @@ func TestCardTextAndErrors(t *testing.T) {
 	} {
 		p := mustBind(t, mustParse(t, minimalScenario(turnsCard+saw+"\n", "")), nil)
 		r := &Result{}
-		r.setObservation(p.Card, map[string]any{"requests": map[string]int{"total": 4}})
+		r.setObservation(p.Card, map[string]any{"requests": map[string]int{"total": 4}}, false)
 		if got := strings.Join(p.Card.Lines(r), "\n"); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/driven/act"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace/fault"
@@ -44,7 +45,7 @@ type link struct {
 
 const (
 	maxLinkBytes = 1 << 20 // maximum length of an encoded link
-	maxLinkMoves = 100
+	maxLinkMoves = 1000
 	linkHint     = "a link such as lesson=queue,set=n=3,step=12"
 	linkedFile   = "linked.yaml" // file name for a scenario that exists only in a link
 )
@@ -132,6 +133,9 @@ func (l *link) setFiles(files map[string]string) {
 
 // encode returns the link as a string, or an error if it exceeds the size limit.
 func (l *link) encode() (string, error) {
+	if !l.shell && len(l.moves) > maxLinkMoves {
+		return "", fmt.Errorf("the run has too many moves for a link (%d; the limit is %d); share a trace file instead", len(l.moves), maxLinkMoves)
+	}
 	text := l.String()
 	if len(text) > maxLinkBytes {
 		return "", fmt.Errorf("the run is too large for a link (%d KiB; the limit is %d); share a trace file instead", len(text)>>10, maxLinkBytes>>10)
@@ -293,6 +297,10 @@ func formatMove(m Move) string {
 	switch {
 	case m.Command != "":
 		return text + " " + commandMarker + m.Command
+	case m.Act != "":
+		return text + " " + driveKeyword + " " + m.Act
+	case m.Fault != nil && m.Drives:
+		return text + " " + driveKeyword + " " + m.String()
 	case m.Fault != nil && m.Lasting && m.Settles:
 		return text + " " + settleKeyword + " " + m.String()
 	case m.Fault != nil && m.Lasting:
@@ -328,12 +336,25 @@ func parseMove(text string) (Move, error) {
 		m.Pick = &Pick{node, from}
 		return m, nil
 	}
+	if action, isDriven := strings.CutPrefix(action, driveKeyword+" "); isDriven {
+		return parseDrivingMove(at, action)
+	}
 	action, m.Settles = strings.CutPrefix(action, settleKeyword+" ")
 	action, m.Lasting = strings.CutPrefix(action, injectKeyword+" ")
 	m.Lasting = m.Lasting || m.Settles
 	f, err := fault.Read(action)
 	m.Fault = &f
 	return m, err
+}
+
+// parseDrivingMove parses the fault or act of a move with Drives set.
+func parseDrivingMove(at int, text string) (Move, error) {
+	if act.Is(text) {
+		_, err := act.Parse(text)
+		return Move{At: at, Act: text, Drives: true}, err
+	}
+	f, err := fault.Read(text)
+	return Move{At: at, Fault: &f, Drives: true}, err
 }
 
 // OpenLink replays the run that a link encodes and returns it with the 1-based step to show. If progress is not nil, it

@@ -31,6 +31,7 @@ type Plan struct {
 	Seed      uint64 // default random seed, or 0 if unspecified
 
 	forChecker bool // whether the plan was derived for the model checker and differs from its scenario
+	givesUp    bool // whether waiters accept the order to give up, which costs time in every wait
 
 	existing *serverTiming // of the existing servers that the plan's text describes, or nil
 }
@@ -94,10 +95,12 @@ const (
 	ExpireFormer  // expire the oldest session that each target had before a restart
 	Finish        // narrate Text and end the run
 	OrderChildren // make the server list children in the order Order
+
+	GiveUp // make Targets stop waiting for the lock
 )
 
 var stepKindNames = [...]string{"say", "start", "until", "release", "repeat", "wait", "inject", "predict", "expect", "take",
-	"fire", "skip", "expire former", "stop", "order children"}
+	"fire", "skip", "expire former", "stop", "order children", "give up"}
 
 // String returns the name of the kind, such as "start".
 func (k StepKind) String() string { return stepKindNames[k] }
@@ -134,4 +137,5 @@ type Step struct {
 
 	premise    premise // when the text of a Say or Predict step is true
 	startsPart bool    // a Say step is the title of a part; see [Part]
+	reportsAct bool    // a Say step is about the user's act, and so is not silenced with the script's text
 }

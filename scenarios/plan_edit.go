@@ -170,7 +170,7 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 	var applied []Move
 	for pending := r.Moves; ; {
 		// This run follows the script as written, only to find the first difference. It may fail after that.
-		next, err := record(ctx, p, r.Seed, applied, r.Trace.Len(), progress)
+		next, err := record(ctx, p, p.castFor(r.Moves), r.Seed, applied, r.Trace.Len(), progress)
 		if err != nil {
 			return nil, 0, err
 		}
@@ -209,8 +209,7 @@ func (r *Recording) applyMovesByTime(ctx context.Context, other *Recording, move
 		if m.isEditMarker() { // narration is already off
 			continue
 		}
-		when, c := other.timeAt(m.At), r.Trace.Cursor()
-		m.At = sort.Search(r.Trace.Len(), func(i int) bool { return c.At(i).At >= when })
+		m.At = r.placeOf(m, other)
 		next, err := r.Branch(ctx, m, progress)
 		switch {
 		case ctx.Err() != nil:
@@ -223,6 +222,16 @@ func (r *Recording) applyMovesByTime(ctx context.Context, other *Recording, move
 	}
 	r.LeftOut = append(r.LeftOut, skipped...)
 	return r, nil
+}
+
+// placeOf returns the number of r's events that precede the time of a move from another run.
+func (r *Recording) placeOf(m Move, other *Recording) int {
+	when := other.timeAt(m.At)
+	if m.drives() && m.At > 0 { // it answers what has just happened, and must follow the user's earlier moves at that time
+		when = other.timeAt(m.At-1) + 1
+	}
+	c := r.Trace.Cursor()
+	return sort.Search(r.Trace.Len(), func(i int) bool { return c.At(i).At >= when })
 }
 
 // timeAt returns the time of an event, or the end of the run if there is no such event.

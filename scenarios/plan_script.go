@@ -17,7 +17,7 @@ const (
 
 // stepKeywords lists the actions that a step can have. Each step has exactly one.
 var stepKeywords = append([]string{"say", "conclude", "start", "until", "release", "go on", "repeat", "if", "wait", "take", "predict", "expect",
-	"fire", "skip", "expire former", "stop", "order children", "part"},
+	"fire", "skip", "expire former", "stop", "order children", "part", "give up"},
 	fault.Words()...)
 
 func (b *binder) script(n *yamltree.Node) {
@@ -90,6 +90,9 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		if !b.plan.hasTask(func(t *Task) bool { return (t.Does == doHold || t.Does == doWait) && t.For == 0 }) {
 			b.reportIfTaken(value, quote(action.Key)+` has no effect because no job waits for it; use "hold: order" in a job`, "")
 		}
+	case "give up":
+		s.Kind, s.Targets = GiveUp, b.targets(value)
+		b.plan.givesUp = true
 	case "wait":
 		s.Kind = Wait
 		b.duration(value, 1, &s.For)

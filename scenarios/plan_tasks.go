@@ -327,6 +327,7 @@ func savedTasks(tasks []Task) []any {
 func (p *Plan) Untimed(retries int) *Plan {
 	c := *p
 	c.Jobs, c.forChecker = map[string][]Task{}, true
+	c.givesUp = false // the checker has its own timeouts, and sends only one kind of order
 	for name, tasks := range p.Jobs {
 		round := withoutDurations(tasks)
 		job := round

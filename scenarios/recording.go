@@ -3,6 +3,7 @@ package scenarios
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 
@@ -47,15 +48,21 @@ func (r *Recording) Origin() *Recording {
 	return r
 }
 
-// A Move is a user's intervention in a run. It sets at most one of Fault, Pick and Command. A move with none marks the
-// point at which an edited lock diverges, and turns off narration.
+// A Move is a user's intervention in a run. It sets at most one of Fault, Pick, Command and Act. A move with none marks
+// the point at which an edited lock diverges, and turns off narration.
 type Move struct {
 	At    int          // number of preceding events; see Recording.Boundary
 	Fault *fault.Fault // the fault or recovery to inject
 	Pick  *Pick        // the simulator step to take next
 	// Command is a line that was typed in a [Shell]. It runs when the previous command has finished.
 	Command string
+	// Act is a move that is not a fault: "release c1", "go on c1", "start c6", "give up c2", "wait 2s" or "delete PATH".
+	// See [Options]. It implies Drives.
+	Act string
 
+	// Drives ends the script, apart from the arrivals of its remaining clients. The move plays out, and the run then rests
+	// until the next move. The scenario's expectations no longer apply.
+	Drives bool
 	// Complete lets every client finish its job after the script ends. It applies only to a move without Fault or Pick.
 	Complete bool
 	// Lasting keeps the rest of the script from undoing or hiding the fault: an impaired holder keeps working, and
@@ -66,8 +73,10 @@ type Move struct {
 	Settles bool
 }
 
-// isEditMarker reports whether the move has no fault, pick or command, and so marks where an edited lock diverges.
-func (m Move) isEditMarker() bool { return m.Fault == nil && m.Pick == nil && m.Command == "" }
+// isEditMarker reports whether the move has no fault, pick, command or act, and so marks where an edited lock diverges.
+func (m Move) isEditMarker() bool {
+	return m.Fault == nil && m.Pick == nil && m.Command == "" && m.Act == ""
+}
 
 // String describes the move, in script syntax for a fault or a pick.
 func (m Move) String() string {
@@ -78,6 +87,8 @@ func (m Move) String() string {
 		return m.Pick.String()
 	case m.Command != "":
 		return termtext.Escape(m.Command)
+	case m.Act != "":
+		return termtext.Escape(m.Act)
 	}
 	return "edited lock code"
 }
@@ -99,7 +110,7 @@ type AskedQuestion struct {
 //
 // If the user has edited the lock, and the script cannot run as written, Record adds a move that lets the script adapt.
 func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress func(events int)) (*Recording, error) {
-	r, err := record(ctx, p, seed, moves, math.MaxInt, progress)
+	r, err := record(ctx, p, p.castFor(moves), seed, moves, math.MaxInt, progress)
 	if err != nil || !r.departsFromOriginal(ctx) {
 		return r, err
 	}
@@ -111,9 +122,9 @@ func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress fu
 }
 
 // record is like Record, but keeps the script's text even if the lock was edited, and abandons the run once it
-// has more than limit events.
-func record(ctx context.Context, p *Plan, seed uint64, moves []Move, limit int, progress func(events int)) (*Recording, error) {
-	play, err := newPlay(p.Setup(seed, true), p, false)
+// has more than limit events. The clients are those of cast; see [Plan.castFor].
+func record(ctx context.Context, p, cast *Plan, seed uint64, moves []Move, limit int, progress func(events int)) (*Recording, error) {
+	play, err := newPlay(cast.Setup(seed, true), p, false)
 	if err != nil {
 		return nil, err
 	}
@@ -182,9 +193,18 @@ func (p *Play) runWithMoves(ctx context.Context, moves []Move, atBoundary func()
 			return &stoppedError{err}
 		}
 		if !more {
-			return nil
+			return unreachedMoveError(moves, p.Trace().Len())
 		}
 	}
+}
+
+// unreachedMoveError returns an error if a move that drives the run is among those that remain at its end. The released kinds of
+// move are ignored there.
+func unreachedMoveError(remaining []Move, events int) error {
+	if i := slices.IndexFunc(remaining, Move.drives); i >= 0 {
+		return fmt.Errorf("%s: the move is at event %d, but the run has only %d events", quote(remaining[i].String()), remaining[i].At, events)
+	}
+	return nil
 }
 
 // Branch returns the run that results from applying m to r. The move takes effect at event r.Boundary(m.At), which
@@ -200,7 +220,12 @@ func (r *Recording) Branch(ctx context.Context, m Move, progress func(events int
 		return nil, err
 	}
 	branch.Parent = r
-	branch.Trace.Share(r.Trace, m.At)
+	if r.Driven() && r.Parent != nil && r.Parent.Plan == r.Plan { // the moves of a driven run form one branch of the script's run
+		branch.Parent = r.Parent
+	}
+	if slices.Equal(branch.Trace.Nodes, r.Trace.Nodes) {
+		branch.Trace.Share(r.Trace, m.At)
+	}
 	return branch, nil
 }
 

@@ -14,6 +14,7 @@ var English = story.Catalogue(choices.Messages.English())
 type Options struct {
 	At     int      // event count at which a move takes effect; see Recording.Boundary
 	Groups []Group  // faults, grouped by node, with the most relevant node first
+	Acts   []Option // moves that are not faults; those that let a client continue its job come first
 	Picks  []Option // simulator steps that could happen next; empty when the run is over
 }
 
@@ -22,13 +23,14 @@ type Group struct {
 	Node    string
 	About   string // the node's current status
 	Options []Option
+	Acts    []Option // the moves that concern the node and are not faults
 }
 
 // An Option is an available move with its description.
 type Option struct {
 	Move Move
-	Text string // the fault in script syntax, or a description of the step
-	Then string // when the step is due; for the consequence of a fault, see Recording.Preview
+	Text string // the fault in script syntax, or a description of the step or act
+	Then string // when the step is due, or what the act does; for the consequence of a move, see Recording.Preview
 }
 
 // Faults returns the options of all groups.
@@ -41,8 +43,8 @@ func (o *Options) Faults() []Option {
 }
 
 // OptionsAt returns the moves that are available at a point of the run. The point is an event count, which is rounded
-// up as by [Recording.Boundary]. The moves are the simulator steps that could happen next, and the faults that can be
-// injected into the relevant nodes. The list follow names additional nodes to offer faults for.
+// up as by [Recording.Boundary]. The moves are the acts and simulator steps that could happen next, and the faults that
+// can be injected into the relevant nodes. The list follow names additional nodes to offer faults for.
 //
 // OptionsAt replays the run up to the given point, so it is slower for later events.
 func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*Options, error) {
@@ -50,7 +52,10 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 		return nil, err
 	}
 	at = r.Boundary(at)
-	play, err := newPlay(r.Plan.Setup(r.Seed, false), r.Plan, false)
+	cast := *r.Plan.castFor(r.Moves)
+	cast.givesUp = cast.givesUp || cast.canInterruptWaits() // to find the clients that could give up
+	setup := cast.Setup(r.Seed, false)
+	play, err := newPlay(setup, r.Plan, false)
 	if err != nil {
 		return nil, err
 	}
@@ -59,14 +64,21 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 	if err := play.runWithMoves(ctx, r.movesBefore(at), before, nil); err != nil {
 		return nil, err
 	}
-	setup := r.Plan.Setup(r.Seed, false)
 	m := choices.At(r.Trace, at, play.world.world, r.Plan.service(), setup.config(), setup.Latency+setup.Jitter)
 	o := &Options{At: at}
 	nodes := m.Relevant(follow)
+	can := play.runner.abilities(&cast)
+	hasActs := !r.IsShell() // its clients do only what is typed
+	if hasActs {
+		o.Acts = actOptions(at, m.Next(can))
+	}
 	for _, n := range nodes {
 		g := Group{Node: r.Trace.Name(n), About: m.Status(n)}
 		for _, f := range m.Faults(n) {
 			g.Options = append(g.Options, Option{Move: Move{At: at, Fault: &f, Lasting: true, Settles: true}, Text: story.FaultName(f)})
+		}
+		if hasActs {
+			g.Acts = actOptions(at, m.ActsOf(can, n))
 		}
 		if len(g.Options) > 0 {
 			o.Groups = append(o.Groups, g)

@@ -15,9 +15,9 @@ const maxPreviewEvents = 100_000
 
 var errTooLargeToPreview = errors.New("the run is too large to preview")
 
-// Preview runs the branch that [Recording.Branch] returns for the fault m, and describes what follows the fault. If m
-// has no fault, Preview describes what follows r's own fault, which must be event number m.At. If the run is too large,
-// the text only says so.
+// Preview runs the branch that [Recording.Branch] returns for the fault or act m, and describes what follows it. For
+// a move that drives the run, that includes the state in which the run rests. If m has neither, Preview describes what
+// follows r's own fault, which must be event number m.At. If the run is too large, the text only says so.
 func (r *Recording) Preview(ctx context.Context, m Move) (string, error) {
 	outcome, err := r.outcome(ctx, m)
 	switch {
@@ -34,7 +34,7 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, erro
 	if r.Trace.Len() > maxPreviewEvents {
 		return nil, errTooLargeToPreview
 	}
-	if m.Fault == nil {
+	if m.Fault == nil && m.Act == "" {
 		if m.At < 0 || m.At >= r.Trace.Len() || r.Trace.Cursor().At(m.At).Kind != trace.Fault {
 			return nil, fmt.Errorf("event %d is not a fault", m.At)
 		}
@@ -62,6 +62,13 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, erro
 		return nil, branch.Stopped
 	case branch.Trace.Len() <= m.At: // a run that stopped with an error has a last boundary that no move reaches
 		return nil, fmt.Errorf("the run ends before event %d", m.At)
+	}
+	if branch.Driven() {
+		subject, isClient := branch.Trace.NodeNamed(m.subject())
+		if !isClient {
+			subject = trace.NoNode
+		}
+		return preview.OfDriven(branch.Trace, m.At, m.Fault != nil, subject, r.Plan.UsesLock()), nil
 	}
 	return preview.Of(branch.Trace, m.At, r.Trace, r.Plan.UsesLock()), nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/scenarios/internal/expression"
+	"lockstep/trace"
 )
 
 // Save writes a scenario that reproduces the events of the run. Its script repeats each action after the same event,
@@ -120,7 +121,7 @@ func (v savedValue) MarshalYAML() ([]byte, error) {
 const branchSuffix = " (branch)"
 
 func (r *Recording) scenarioFile() savedFile {
-	p, s := r.Plan, r.Plan.Scenario
+	p, s := r.Plan.castFor(r.Moves), r.Plan.Scenario
 	title := s.Title
 	if !p.forChecker { // a plan for the model checker already has its own title
 		title = strings.TrimSuffix(title, branchSuffix) + branchSuffix
@@ -159,7 +160,11 @@ func (r *Recording) scenarioFile() savedFile {
 			script.withdrawLast()
 		}
 	}
-	for _, a := range p.Always {
+	invariants := p.Always
+	if r.Driven() { // like the expectations, they were written for the script
+		invariants = nil
+	}
+	for _, a := range invariants {
 		script.keepParams(a.formula)
 		f.Always = append(f.Always, asYAML(a.Text))
 	}
@@ -183,9 +188,17 @@ func (r *Recording) describeBranch() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "A branch of %s:\n", r.Plan.Scenario.description())
 	for _, m := range r.Moves {
-		fmt.Fprintf(&b, "\n- %v s: %v", r.timeAt(m.At), m)
+		fmt.Fprintf(&b, "\n- %v s: %v", r.timeOf(m), m)
 	}
 	return b.String()
+}
+
+// timeOf returns the time of a move. A wait has no event of its own, and begins with the event before it.
+func (r *Recording) timeOf(m Move) trace.Time {
+	if m.Act != "" && m.At > 0 {
+		return r.timeAt(m.At - 1)
+	}
+	return r.timeAt(m.At)
 }
 
 // resultExpectations returns expectations that state the run's main results.

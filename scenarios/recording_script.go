@@ -78,7 +78,7 @@ func (w *scriptWriter) writeAction(s *Step) {
 			word = "conclude"
 		}
 		w.writeStep(word, escapeTemplate(s.Text))
-	case Start, Release:
+	case Start, Release, GiveUp:
 		w.writeStep(s.Kind.String(), s.Targets[0])
 	case Take:
 		take := yaml.MapSlice{{Key: "at", Value: s.Pick.Node}}

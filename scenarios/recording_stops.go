@@ -51,13 +51,16 @@ func (r *Recording) findStops() (stops []Stop) {
 	for _, q := range r.Questions {
 		questions = append(questions, q.Event)
 	}
-	var faults []int // other moves keep the step numbers that released links refer to
+	var moves steps.Moves // other moves keep the step numbers that released links refer to
 	for _, m := range r.Moves {
-		if m.Lasting && m.Fault != nil {
-			faults = append(faults, m.At)
+		switch {
+		case m.drives():
+			moves.Driving = append(moves.Driving, m.At)
+		case m.Lasting && m.Fault != nil:
+			moves.Faults = append(moves.Faults, m.At)
 		}
 	}
-	for _, s := range steps.Group(r.Trace, r.Beats, questions, faults) {
+	for _, s := range steps.Group(r.Trace, r.Beats, questions, moves) {
 		stops = append(stops, Stop{From: s.From, N: s.End, Told: s.NarrateFrom, Alike: s.Clients})
 	}
 	for i, q := range r.Questions {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"lockstep/internal/cells/termtext"
+	"lockstep/internal/driven/act"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/steps"
@@ -74,7 +75,9 @@ type savedMove struct {
 	At    int         `json:"at"`
 	Fault *savedFault `json:"fault,omitempty"`
 	Take  *savedPick  `json:"take,omitempty"`
+	Act   string      `json:"act,omitempty"`
 
+	Drives   bool `json:"drives,omitempty"`
 	Complete bool `json:"complete,omitempty"`
 	Lasting  bool `json:"lasting,omitempty"`
 	Settles  bool `json:"settles,omitempty"`
@@ -168,6 +171,8 @@ func toSavedMove(m Move) savedMove {
 		return savedMove{At: m.At, Command: strconv.QuoteToASCII(m.Command), Quoted: true}
 	case m.Command != "":
 		return savedMove{At: m.At, Command: m.Command}
+	case m.Act != "":
+		return savedMove{At: m.At, Act: m.Act}
 	case m.isEditMarker():
 		return savedMove{At: m.At, Complete: m.Complete, Lasting: m.Complete && m.Lasting}
 	case m.Pick != nil:
@@ -177,7 +182,7 @@ func toSavedMove(m Move) savedMove {
 	if m.Fault.Kind.Timed() {
 		f.By = expression.Format(m.Fault.By)
 	}
-	return savedMove{At: m.At, Fault: f, Lasting: m.Lasting, Settles: m.Settles}
+	return savedMove{At: m.At, Fault: f, Drives: m.Drives, Lasting: m.Lasting, Settles: m.Settles}
 }
 
 // jsonSafe converts infinities and NaN, which JSON cannot represent, to strings.
@@ -234,21 +239,22 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 	if s.Existing != nil {
 		existing = &serverTiming{src.timing.Tick, src.timing.Timeout, s.Existing.IsTickKnown}
 	}
-	p, err := s.plan(t, existing)
-	if err != nil {
-		return nil, err
-	}
-	r := &Recording{Plan: p, Seed: s.Seed, Trace: t, replay: &replayState{}}
-	r.Beats, r.retries = steps.Beats(t)
-	if s.Stopped != "" {
-		r.Stopped = errors.New(s.Stopped)
-	}
+	var moves []Move
 	for i, m := range s.Moves {
 		move, err := m.toMove(t)
 		if err != nil {
 			return nil, metadataError(fmt.Sprintf("moves[%d]", i), err.Error(), "a valid action within the run")
 		}
-		r.Moves = append(r.Moves, move)
+		moves = append(moves, move)
+	}
+	p, err := s.plan(t, existing, moves)
+	if err != nil {
+		return nil, err
+	}
+	r := &Recording{Plan: p, Seed: s.Seed, Moves: moves, Trace: t, replay: &replayState{}}
+	r.Beats, r.retries = steps.Beats(t)
+	if s.Stopped != "" {
+		r.Stopped = errors.New(s.Stopped)
 	}
 	for _, l := range s.Skipped {
 		r.LeftOut = append(r.LeftOut, SkippedStep(l))
@@ -279,13 +285,13 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 	}
 	r.Result.questions, r.Result.diverged = r.Questions, len(r.Moves) > 0
 	if r.Stopped == nil {
-		r.Result.setObservation(p.Card, resultEnv(p, r.Result, t))
+		r.Result.setObservation(p.Card, resultEnv(p, r.Result, t), r.Driven())
 	}
 	return r, nil
 }
 
-// plan binds the stored scenario, and verifies that its clients are the first nodes of the trace.
-func (s *savedRun) plan(t *trace.Trace, existing *serverTiming) (*Plan, error) {
+// plan binds the stored scenario, and verifies that its clients, with those that the moves add, are the first nodes of the trace.
+func (s *savedRun) plan(t *trace.Trace, existing *serverTiming, moves []Move) (*Plan, error) {
 	if s.Backend == captureBackendName {
 		if problem, _ := trace.FindUnprintable(s.Title + s.Goal); problem != "" {
 			return nil, metadataError("title", problem, "a printable title and goal")
@@ -310,13 +316,14 @@ func (s *savedRun) plan(t *trace.Trace, existing *serverTiming) (*Plan, error) {
 	if err != nil {
 		return nil, fmt.Errorf("invalid parameters stored in the trace: %w", err)
 	}
-	expected := fmt.Sprintf("the scenario's %d clients, followed by its servers", len(p.Processes))
-	if len(t.Nodes) <= len(p.Processes) {
+	clients := p.castFor(moves).Processes
+	expected := fmt.Sprintf("the scenario's %d clients, followed by its servers", len(clients))
+	if len(t.Nodes) <= len(clients) {
 		return nil, metadataError("nodes", fmt.Sprintf("%d nodes", len(t.Nodes)), expected)
 	}
 	for i, n := range t.Nodes {
-		isServer, wantServer := n.Serves(), i >= len(p.Processes)
-		if isServer != wantServer || !wantServer && n.Name != p.Processes[i] {
+		isServer, wantServer := n.Serves(), i >= len(clients)
+		if isServer != wantServer || !wantServer && n.Name != clients[i] {
 			return nil, metadataError(fmt.Sprintf("nodes[%d]", i), fmt.Sprintf("the %v %q", n.Role, n.Name), expected)
 		}
 	}
@@ -336,6 +343,9 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 		return Move{At: m.At, Command: command}, nil
 	case m.Command != "":
 		return Move{At: m.At, Command: m.Command}, nil
+	case m.Act != "":
+		_, err := act.Parse(m.Act)
+		return Move{At: m.At, Act: m.Act, Drives: true}, err
 	case m.Take != nil && m.Fault == nil:
 		move.Pick = &Pick{currentName(t, m.Take.At), currentName(t, m.Take.From)}
 		return move, nil
@@ -349,7 +359,7 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 	if !ok {
 		return move, fmt.Errorf("unknown fault %q", m.Fault.Kind)
 	}
-	move.Lasting, move.Settles = m.Lasting, m.Settles
+	move.Drives, move.Lasting, move.Settles = m.Drives, m.Lasting, m.Settles
 	move.Fault = &fault.Fault{Kind: kind, Node: m.Fault.Node, Peer: m.Fault.From, Operation: m.Fault.Operation}
 	if m.Fault.By != "" {
 		by, err := time.ParseDuration(m.Fault.By)

@@ -79,6 +79,7 @@ type runner struct {
 	pc             int
 	loops          []int    // remaining iterations of the enclosing "repeat" steps
 	notStarted     []string // clients that have not started
+	added          []string // clients that moves have added and started; see plan_cast.go
 	expectations   []ExpectationResult
 	invariants     []invariantMonitor
 	questionStates []questionState
@@ -223,7 +224,7 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 	case Say, Predict:
 		if s.startsPart {
 			r.beginPart(s)
-		} else if !r.mode.has(silent) {
+		} else if !r.mode.has(silent) || s.reportsAct {
 			r.narrate(s)
 		}
 	default:
@@ -260,7 +261,7 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 	switch {
 	case w.step == nil:
 		r.ended = true
-	case w.step.awaits(Ended), w.step.awaits(Settled) && r.mode.has(adapting):
+	case w.step.awaits(Ended), w.step.awaits(Settled) && r.mode.has(adapting|driven):
 		r.pc++
 	case w.until != nil && !satisfied && r.mode.has(lenient):
 		r.skip(w.step)
@@ -278,10 +279,27 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 
 // finish evaluates the final expectations and the open questions, and returns the result.
 func (r *runner) finish() *Result {
-	r.endPart()
 	result := r.result()
-	result.Parts = r.allParts()
 	env := resultEnv(r.plan, result, r.backend.Trace())
+	if !r.mode.has(driven) {
+		r.judge(result, env)
+	}
+	for _, q := range r.questionStates {
+		if q.revealedAt == 0 {
+			q.answer = q.evaluate(result, env)
+		}
+		result.Predictions = append(result.Predictions, q.answer)
+	}
+	r.withdrawFalseText(result.Predictions, env)
+	result.questions = r.questions(result)
+	result.setObservation(r.plan.Card, env, r.mode.has(driven))
+	return result
+}
+
+// judge adds the outcomes of the script's parts, invariants and expectations to the result.
+func (r *runner) judge(result *Result, env map[string]any) {
+	r.endPart()
+	result.Parts = r.allParts()
 	for _, w := range r.invariants {
 		if !w.violated {
 			r.expectations = append(r.expectations, w.result(true, true))
@@ -291,16 +309,6 @@ func (r *runner) finish() *Result {
 		r.expect(&r.plan.Expect[i], env)
 	}
 	result.Expectations = append(result.Expectations, r.expectations...)
-	for _, q := range r.questionStates {
-		if q.revealedAt == 0 {
-			q.answer = q.evaluate(result, env)
-		}
-		result.Predictions = append(result.Predictions, q.answer)
-	}
-	r.withdrawFalseText(result.Predictions, env)
-	result.questions = r.questions(result)
-	result.setObservation(r.plan.Card, env)
-	return result
 }
 
 // questions returns the questions asked so far, each with its answer if result contains one.

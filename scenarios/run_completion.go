@@ -23,6 +23,12 @@ func (s *Simulation) awaitsOrder(client string) bool {
 	return err == nil && s.world.AwaitsOrder(n, GoOn)
 }
 
+// canGiveUp reports whether a client is in a wait for the lock that an order can end.
+func (s *Simulation) canGiveUp(client string) bool {
+	n, err := s.node(client)
+	return err == nil && s.world.AwaitsOrder(n, giveUpOrder)
+}
+
 // nextUnfinished returns a client that is waiting for an order to continue its job. It returns false if there is none
 // that the runner should continue. Lock holders come first, because an idle client that continues closes its session,
 // which removes any znode that it has leaked. Other clients are continued only in completing mode.

@@ -22,6 +22,9 @@ const (
 // GoOn is the order that lets a client continue its job, which usually means releasing the lock.
 const GoOn = "go on"
 
+// giveUpOrder is the order that ends a client's wait for the lock.
+const giveUpOrder = "give up"
+
 // A Task is one step of a client's job. The field Does holds the kind of task, such as "acquire", and determines which
 // other fields apply.
 type Task struct {
@@ -75,15 +78,18 @@ type heldLock struct {
 	hold trace.Hold
 }
 
-// runJob runs a client's job and then closes its session. A client whose job fails keeps its session, so that whatever
-// the recipe left behind remains visible.
+// runJob runs a client's job and then closes its session. A client that fails or gives up keeps its session, so that
+// whatever the recipe left behind remains visible.
 func (p *Plan) runJob(proc Process) {
 	proc.Phase(trace.Idle, trace.Hold{}, "")
 	w := p.newWorker(proc)
-	if err := w.doAll(p.Job(proc.Name())); err != nil {
-		w.abandon(err)
-	} else {
+	switch err := w.doAll(p.Job(proc.Name())); err {
+	case nil:
 		w.finish()
+	case errToldToGiveUp: // the user's choice is not a failure
+		w.unwind(0, err)
+	default:
+		w.abandon(err)
 	}
 }
 
@@ -140,6 +146,7 @@ var (
 	errDisconnected     = errors.New("it is disconnected and may have lost the lock")
 	errLockUncertain    = errors.New("it may have lost the lock, so it does not write")
 	errLeaseOverdue     = errors.New("its lease may have expired")
+	errToldToGiveUp     = errors.New(lock.ErrGaveUp.Error())
 )
 
 func (w *worker) doAll(tasks []Task) error {
@@ -230,9 +237,16 @@ func (w *worker) acquire(t *Task) error {
 	if t.For > 0 {
 		timeouts = append(timeouts, w.After(t.For))
 	}
-	err := h.Acquire(timeouts...)
+	interrupts := timeouts
+	if w.plan.givesUp {
+		interrupts = append(interrupts, w.Order(giveUpOrder))
+	}
+	err := h.Acquire(interrupts...)
 	for _, timeout := range timeouts {
 		w.Stop(timeout)
+	}
+	if t.For == 0 && errors.Is(err, lock.ErrGaveUp) { // a task with a timeout treats the order like that timeout
+		return errToldToGiveUp
 	}
 	if err != nil {
 		return err
@@ -280,7 +294,13 @@ func (w *worker) try(t *Task) error {
 	if err == nil {
 		return nil
 	}
-	for len(w.holds) > before {
+	w.unwind(before, err)
+	return w.doAll(t.Else)
+}
+
+// unwind releases all but the first keep locks because of err, and then records that as the reason for the client's phase.
+func (w *worker) unwind(keep int, err error) {
+	for len(w.holds) > keep {
 		h := w.holds[len(w.holds)-1]
 		w.holds = w.holds[:len(w.holds)-1]
 		w.Phase(trace.Releasing, h.hold, "")
@@ -290,7 +310,6 @@ func (w *worker) try(t *Task) error {
 		}
 	}
 	w.endPhase(w.failureReason(err))
-	return w.doAll(t.Else)
 }
 
 // deposit returns the amount that a client adds to the account with each write: 50 for the first client and 20 for the

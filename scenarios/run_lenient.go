@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"lockstep/trace/fault"
 )
@@ -61,6 +62,8 @@ func (r *runner) canPerform(s *Step) bool {
 				return false
 			}
 		}
+	case GiveUp:
+		return !slices.ContainsFunc(s.Targets, func(client string) bool { return !r.simulation.canGiveUp(client) })
 	case Inject:
 		f, err := r.resolveFault(s.Fault)
 		return err == nil && r.simulation.Can(f) == nil
@@ -113,6 +116,8 @@ func (r *runner) skip(s *Step) {
 			}
 		}
 		text = "release" + text
+	case GiveUp:
+		text = s.Kind.String() + " " + strings.Join(s.Targets, " ")
 	case Inject:
 		text = s.Fault.String()
 	case Take:

@@ -119,9 +119,10 @@ func (s *Simulation) Perform(step *Step) error {
 			return errors.New("order children: this step needs a standalone ZooKeeper server")
 		}
 		server.OrderChildren(step.Order)
-	case Start, Release, ExpireFormer:
+	case Start, Release, GiveUp, ExpireFormer:
 		act := map[StepKind]func(string) error{
 			Start: s.Start, Release: func(name string) error { return s.Order(name, GoOn) }, ExpireFormer: s.expireFormer,
+			GiveUp: func(name string) error { return s.Order(name, giveUpOrder) },
 		}[step.Kind]
 		for _, name := range step.Targets {
 			if err := act(name); err != nil {

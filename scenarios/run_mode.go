@@ -3,8 +3,8 @@ package scenarios
 import "errors"
 
 // A mode is the set of ways in which a runner may depart from its script. The zero value follows the script as written.
-// Each move adds to the set, and nothing removes from it. Links replay their moves, so the mode of a released kind of
-// move must not change.
+// Each move adds to the set, and only the end of the script in a driven run removes from it. Links replay their moves, so
+// the mode of a released kind of move must not change.
 type mode uint8
 
 const (
@@ -20,6 +20,8 @@ const (
 	completing
 	// settling releases a new holder only once no message is in flight.
 	settling
+	// driven means that the user's moves have replaced the script. See run_driven.go.
+	driven
 )
 
 var errNeedsSimulator = errors.New("only a simulated run can depart from its script")
@@ -40,6 +42,8 @@ func (m mode) has(modes mode) bool { return m&modes != 0 }
 // mode returns the mode that the runner needs after the move.
 func (m Move) mode() mode {
 	switch {
+	case m.drives():
+		return lenient | silent | faulted | driven
 	case m.Pick != nil:
 		return lenient
 	case m.Complete && m.Lasting:

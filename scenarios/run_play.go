@@ -204,8 +204,17 @@ func (p *Play) Move(m Move) error {
 	if m.Command != "" {
 		return fmt.Errorf("%s: only a shell session can have commands", quote(m.Command))
 	}
+	if p.runner.mode.has(driven) {
+		if m.isEditMarker() { // there is no script to adapt to the edited lock
+			return nil
+		}
+		m.Drives = m.Fault != nil
+	}
 	if err := p.runner.enter(m.mode()); err != nil {
 		return err
+	}
+	if m.drives() {
+		return p.drive(m)
 	}
 	if m.isEditMarker() && !m.Complete {
 		return nil

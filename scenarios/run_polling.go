@@ -64,7 +64,7 @@ func (r *runner) pollsForever(w *waitSpec) bool {
 	case edited && r.canGoOn(w): // the awaited state may well be impossible with this lock
 		return overdue(short)
 	}
-	state.cutOff = overdue(max(minPollingTime, 4*r.backend.Timing().Timeout)) && (r.mode.has(adapting) || r.isInPart() || r.hasPoller())
+	state.cutOff = overdue(max(minPollingTime, 4*r.backend.Timing().Timeout)) && (r.mode.has(adapting|driven) || r.isInPart() || r.hasPoller())
 	return state.cutOff
 }
 

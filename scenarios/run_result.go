@@ -55,10 +55,11 @@ type Result struct {
 	outcomeValues  []string        // the same for the card's outcome
 }
 
-// setObservation fills in Saw from the card's template and the results in env, if the card's premise holds.
-func (r *Result) setObservation(c Card, env map[string]any) {
+// setObservation fills in Saw from the card's template and the results in env, if the card's premise holds. It never
+// does in a driven run.
+func (r *Result) setObservation(c Card, env map[string]any, isDriven bool) {
 	r.outcomeValues = c.outcome.values(env)
-	if r.premiseFailed = !c.premise.holds(env); r.premiseFailed {
+	if r.premiseFailed = isDriven || !c.premise.holds(env); r.premiseFailed {
 		return
 	}
 	r.observedValues = c.observation.values(env)

@@ -18,6 +18,12 @@ func (r *runner) perform(s *Step) (bool, error) {
 		return true, r.start(s)
 	case Release:
 		return r.release(s)
+	case GiveUp:
+		for _, client := range s.Targets {
+			if err := r.giveUp(client); err != nil {
+				return false, err
+			}
+		}
 	case Inject:
 		return r.inject(s)
 	case Take:
@@ -103,6 +109,11 @@ func (r *runner) release(s *Step) (bool, error) {
 func (r *runner) order(name string) error {
 	step := &Step{Kind: Release, Targets: []string{name}}
 	return r.do(step, func() error { return r.backend.Order(name, GoOn) })
+}
+
+func (r *runner) giveUp(name string) error {
+	step := &Step{Kind: GiveUp, Targets: []string{name}}
+	return r.do(step, func() error { return r.backend.Order(name, giveUpOrder) })
 }
 
 // holder returns the client that believes it holds the lock. If there are several, it returns the one that acquired the

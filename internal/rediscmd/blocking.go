@@ -6,13 +6,21 @@ package rediscmd
 import (
 	"errors"
 	"math"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
 // IsBlockingPop reports whether the command with the given upper-case name waits for a list to have an element.
-func IsBlockingPop(name string) bool {
-	return name == "BLPOP" || name == "BRPOP" || name == "BLMOVE" || name == "BRPOPLPUSH"
+func IsBlockingPop(name string) bool { return slices.Contains(blockingPops, name) }
+
+var blockingPops = []string{"BLPOP", "BRPOP", "BLMOVE", "BRPOPLPUSH"}
+
+// MentionsBlockingPop reports whether source code contains the name of such a command, in any case.
+func MentionsBlockingPop(source string) bool {
+	source = strings.ToUpper(source)
+	return slices.ContainsFunc(blockingPops, func(name string) bool { return strings.Contains(source, name) })
 }
 
 // maxBlockMillis caps a command's blocking time at ten years, so that deadlines computed from it do not overflow.

@@ -208,8 +208,8 @@ func TestTruncatedRunNotice(t *testing.T) {
 	rec := *uitest.Record(t, "queue", "n", "2")
 	rec.Stopped = errors.New("the run has more than 12 events, and is not shown further")
 	d := openRecording(t, &rec, Options{NoQuiz: true})
-	d.expect("The script stopped early: the run has more than 12 events").press("right").expectAbsent("stopped early")
-	d.press("end").expect("✗ The script stopped early: the run has more than 12 events")
+	d.expect("The run stopped early: the run has more than 12 events").press("right").expectAbsent("stopped early")
+	d.press("end").expect("✗ The run stopped early: the run has more than 12 events")
 }
 
 // Delaying a server from the start produces a long run, which can be navigated like any other.

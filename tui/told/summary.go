@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/parts"
 	"lockstep/internal/status"
 	"lockstep/scenarios"
+	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
 	"lockstep/tui/look"
@@ -124,7 +125,10 @@ func (e *End) finalStatus() []status.Client {
 func (e *End) jobOutcome() string {
 	groups := map[string][]string{}
 	clients := e.finalStatus()
-	for n, name := range e.Plan.Processes {
+	for n, node := range e.Trace.Nodes {
+		if node.Role != trace.Process {
+			continue
+		}
 		var key string
 		switch c := clients[n]; {
 		case c.Kind == status.Done:
@@ -142,7 +146,7 @@ func (e *End) jobOutcome() string {
 		default:
 			key = "outcome.jobs.unfinished"
 		}
-		groups[key] = append(groups[key], name)
+		groups[key] = append(groups[key], node.Name)
 	}
 	var sentences []string
 	for _, key := range slices.Sorted(maps.Keys(groups)) {

@@ -104,9 +104,9 @@ func (e *End) outcomePart(introduction string) pane.Part {
 // isExercise reports whether the run's lock is the user's answer to an exercise.
 func (e *End) isExercise() bool { return e.Edited() && e.Plan.Mend.Ask != "" }
 
-// hasInjectedFaults reports whether the user has injected any faults into the run.
+// hasInjectedFaults reports whether the user has injected any faults into the run, or made another move that can do harm.
 func (e *End) hasInjectedFaults() bool {
-	return slices.ContainsFunc(e.Moves, func(m scenarios.Move) bool { return m.Fault != nil })
+	return e.Driven() || slices.ContainsFunc(e.Moves, func(m scenarios.Move) bool { return m.Fault != nil })
 }
 
 // otherTrials names the properties of all trials but the first, whose bounds a passing grade reports. It returns "" if

@@ -37,6 +37,7 @@ const (
 	Acquires                         // Node acquires lock Name
 	Reenters                         // Node acquires lock Name, which it already holds
 	Overlaps                         // Node acquires lock Name, although the Holders leave no permit for it
+	Watches                          // in a driven run, Node starts to wait for the znode of the client in Holders
 )
 
 // A Fact is an event that follows the fault.
@@ -75,6 +76,9 @@ type Outcome struct {
 	// Unchanged is set if the run without the fault has the same facts and the same acquisitions at the same times, and
 	// ends in the same way.
 	Unchanged bool
+
+	// IsDriven is set if no script continues after the move, so that the run ends by resting.
+	IsDriven bool
 
 	acquisitions []acquisition
 }
@@ -120,7 +124,8 @@ type scan struct {
 	Outcome
 	fault    trace.Event
 	subject  trace.Node
-	released trace.Time // when a client last called release
+	released trace.Time            // when a client last called release
+	watched  map[trace.Node]string // what each client was waiting for before the move of a driven run
 }
 
 type acquisition struct {
@@ -187,6 +192,8 @@ func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
 		} else if view.At(c).Stale(e.Peer) {
 			s.add(e, Fact{Kind: WritesLate, Node: e.Peer})
 		}
+	case e.Kind == trace.Wait:
+		s.addWatch(e, c)
 	case s.subject == trace.NoNode:
 	case e.Kind == trace.Expired && e.Peer == s.subject && e.Key == "":
 		s.add(e, Fact{Kind: expiryKind(e, c.State().Procs[s.subject]), Node: s.subject})
@@ -276,7 +283,7 @@ func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 		if len(s.Facts) > 0 {
 			told = told.Add(s.Facts[len(s.Facts)-1].After)
 		}
-		f.Untimed = max(s.released, c.Old.Since) > told
+		f.Untimed = max(s.released, c.Old.Since) > told && !s.IsDriven
 		if c.Old.Holds.Contains(f.Name) {
 			f.Kind = Reenters
 		}

@@ -30,6 +30,9 @@ func (o *Outcome) Text() string {
 			clauses = nil
 		}
 	}
+	if o.IsDriven {
+		return i18n.JoinSentences(append(sentences, o.restText()...)...)
+	}
 	switch sentences = append(sentences, o.ending()...); {
 	case len(sentences) > 0 && o.Unchanged:
 		return i18n.JoinSentences(append(sentences, msg.T("anyway"))...)
@@ -120,6 +123,8 @@ func (o *Outcome) clause(f Fact) string {
 		return msg.T("fact.leads", "who", who)
 	case Promoted:
 		return msg.T("fact.promoted", "who", who)
+	case Watches:
+		return msg.T("fact.watches", "who", who, "owner", o.Trace.Name(f.Holders[0]))
 	case Reenters:
 		return msg.T("fact.reenters", "who", who, "lock", lock)
 	case Acquires:

@@ -67,10 +67,14 @@ func (h *history) observe(n trace.Node, a action) bool {
 	return !known
 }
 
+func newHistory() history {
+	return history{map[sequence]int{}, map[trace.Node][]action{}, map[trace.Node]int{}}
+}
+
 // segments merges related beats (see the package documentation) into segments, and marks the segments that show
-// something new. See [Group] for questions and userFaults.
-func segments(t *trace.Trace, beats []Step, questions, userFaults []int) []segment {
-	history := history{map[sequence]int{}, map[trace.Node][]action{}, map[trace.Node]int{}}
+// something new. See [Group] for questions.
+func segments(t *trace.Trace, beats []Step, questions []int, moves Moves) []segment {
+	history := newHistory()
 	violations := t.Summary().Violations
 	c := t.Cursor()
 	c.Seek(beats[0].End)
@@ -79,6 +83,10 @@ func segments(t *trace.Trace, beats []Step, questions, userFaults []int) []segme
 		c.Seek(max(c.N(), beat.From))
 		first := c.At(beat.From)
 		seg := segment{Step: beat, client: trace.NoNode, startTime: first.At}
+		if slices.Contains(moves.Driving, beat.From) { // the answer to the user's question is never a repeat
+			history = newHistory()
+			seg.novel = true
+		}
 		for c.N() < beat.End {
 			e, _ := c.Next()
 			if a, ok := actionOf(e, c); ok {
@@ -109,7 +117,7 @@ func segments(t *trace.Trace, beats []Step, questions, userFaults []int) []segme
 			}
 			seg.novel = seg.novel || slices.ContainsFunc(e.Changes, isRoleChange)
 		}
-		if last := &all[len(all)-1]; seg.continues(last) && !slices.Contains(userFaults, seg.From) {
+		if last := &all[len(all)-1]; seg.continues(last) && !moves.has(seg.From) {
 			last.End, last.novel, last.injectsFault = seg.End, last.novel || seg.novel, last.injectsFault || seg.injectsFault
 			continue
 		}

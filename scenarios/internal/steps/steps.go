@@ -21,10 +21,21 @@ type Step struct {
 	Clients     []trace.Node // clients whose repeated actions are summarized; nil if the step has no summary
 }
 
+// Moves holds the event numbers of the user's moves that must start a step, in ascending order.
+type Moves struct {
+	Faults  []int // faults after which the script continues
+	Driving []int // moves of a driven run
+}
+
+func (m Moves) has(event int) bool {
+	return slices.Contains(m.Faults, event) || slices.Contains(m.Driving, event)
+}
+
 // Group divides a trace into steps. The slices hold event numbers: beatStarts has the first event of each beat (see
-// [Beats]), questions has the events that ask a question, and userFaults has faults that must start a step.
-func Group(t *trace.Trace, beatStarts, questions, userFaults []int) []Step {
-	segs := segments(t, visibleBeats(t, beatStarts, questions, preambleLen(t, len(userFaults) > 0)), questions, userFaults)
+// [Beats]), and questions has the events that ask a question.
+func Group(t *trace.Trace, beatStarts, questions []int, moves Moves) []Step {
+	beats := visibleBeats(t, slices.Concat(beatStarts, moves.Driving), questions, preambleLen(t, moves))
+	segs := segments(t, anchorMoves(t, beats, moves.Driving), questions, moves)
 	steps := []Step{segs[0].Step}
 	for i := 1; i < len(segs); {
 		nextNew := i
@@ -33,7 +44,7 @@ func Group(t *trace.Trace, beatStarts, questions, userFaults []int) []Step {
 		}
 		// Segments that show nothing new join the next novel segment if they have the same client or no client.
 		split := nextNew
-		canJoin := nextNew < len(segs) && !slices.Contains(userFaults, segs[nextNew].From)
+		canJoin := nextNew < len(segs) && !moves.has(segs[nextNew].From)
 		for split > i && canJoin && (segs[split-1].client == trace.NoNode || segs[split-1].client == segs[nextNew].client) {
 			split--
 		}
@@ -93,6 +104,50 @@ func visibleBeats(t *trace.Trace, starts, questions []int, start int) []Step {
 	return beats
 }
 
+// anchorMoves makes each move of a driven run begin a beat that shows something. What directly follows a move may not: a wait
+// begins with heartbeats and retries, and an operator first opens a session. Such events join the next beat.
+func anchorMoves(t *trace.Trace, beats []Step, moves []int) []Step {
+	c := t.Cursor()
+	for _, at := range moves {
+		i, _ := slices.BinarySearchFunc(beats, at, func(b Step, at int) int { return b.From - at })
+		if i == 0 || i == len(beats) {
+			continue
+		}
+		if next := i + 1; next < len(beats) && !slices.Contains(moves, beats[next].From) && onlyPrepares(c, beats[i]) {
+			beats = slices.Delete(beats, i, next)
+		}
+		if !slices.Contains(moves, beats[i].From) {
+			beats[i].From = at
+		}
+	}
+	return beats
+}
+
+// onlyPrepares reports whether a beat has nothing but retries, heartbeats, and the start of a client that does not ask for a
+// lock.
+func onlyPrepares(c *trace.Cursor, beat Step) bool {
+	for c.Seek(beat.From); c.N() < beat.End; {
+		e, _ := c.Next()
+		switch {
+		case e.Kind.HasMsg():
+			if !e.Msg.Again && !e.Msg.Class.Heartbeat() && !e.Msg.Class.ManagesConnection() {
+				return false
+			}
+		case e.Kind == trace.Phase:
+			if e.Text != "" || c.State().Procs[e.Node].Phase != trace.Idle {
+				return false
+			}
+		case e.Kind == trace.SessionUpdate:
+			if c.State().Procs[e.Node].View != trace.Connected {
+				return false
+			}
+		case e.Kind != trace.Work && e.Kind != trace.Wait:
+			return false
+		}
+	}
+	return true
+}
+
 // afterLastMatch searches the event numbers in [from, end) for the last event that satisfies match, and returns its
 // number plus one. If no event matches, it returns the start of the range.
 func afterLastMatch(c *trace.Cursor, from, end int, match func(*trace.Event) bool) int {
@@ -123,12 +178,16 @@ func isIdle(e *trace.Event) bool {
 
 // preambleLen returns the number of events up to and including the first narration, or 0 if there is no narration
 // within the first maxPreambleEvents events. A remark that ends a long run, such as the notice that clients poll forever,
-// introduces nothing. It still counts after a user's fault, because released links depend on those steps.
-func preambleLen(t *trace.Trace, hasUserFaults bool) int {
-	c := t.Cursor()
-	for n := 0; n < min(t.Len(), maxPreambleEvents); n++ {
+// introduces nothing. It still counts after a user's fault, because released links depend on those steps. Nor does
+// anything in a driven run after its first move.
+func preambleLen(t *trace.Trace, moves Moves) int {
+	c, end := t.Cursor(), min(t.Len(), maxPreambleEvents)
+	if len(moves.Driving) > 0 {
+		end = min(end, moves.Driving[0])
+	}
+	for n := range end {
 		e := c.At(n)
-		closes := n == t.Len()-1 && e.At.Sub(0) > 2*time.Minute && !hasUserFaults
+		closes := n == t.Len()-1 && e.At.Sub(0) > 2*time.Minute && len(moves.Faults) == 0
 		if e.Kind == trace.Say && !closes {
 			return n + 1
 		}

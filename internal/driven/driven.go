@@ -1,0 +1,42 @@
+// Package driven holds what the terminal and the pages share about runs that the user drives. It is intended for Lockstep's own
+// use.
+package driven
+
+import (
+	"lockstep/internal/driven/act"
+	"lockstep/scenarios"
+	"lockstep/trace/fault"
+	"lockstep/trace/story"
+)
+
+// Fault returns the move with which the user injects f after the first at events of rec. It ends the script, except in a shell
+// session, which has none.
+func Fault(rec *scenarios.Recording, at int, f fault.Fault) scenarios.Move {
+	if rec.IsShell() {
+		return scenarios.Move{At: at, Fault: &f, Lasting: true, Settles: true}
+	}
+	return scenarios.Move{At: at, Fault: &f, Drives: true}
+}
+
+// Name describes the fault or act of a move in the display language. It returns "" for any other move.
+func Name(m scenarios.Move) string {
+	if m.Fault != nil {
+		return story.FaultName(*m.Fault)
+	}
+	if a, err := act.Parse(m.Act); err == nil {
+		return a.Name()
+	}
+	return ""
+}
+
+// FinishIndex returns the place of "finish" among the acts that can happen next. It comes last, unless no client can continue
+// its job. Choosing the first entry again and again therefore reaches the summary.
+func FinishIndex(acts []scenarios.Option) int {
+	if len(acts) == 0 {
+		return 0
+	}
+	if first, err := act.Parse(acts[0].Move.Act); err == nil && (first.Kind == act.Release || first.Kind == act.GoOn) {
+		return len(acts)
+	}
+	return 0
+}

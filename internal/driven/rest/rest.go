@@ -1,0 +1,54 @@
+// Package rest describes the state in which a driven run waits for the user's next move. It is intended for Lockstep's own use.
+package rest
+
+import (
+	"slices"
+
+	"lockstep/internal/driven/act"
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// Text says that the run in t rests, and names any fault that has yet to take effect.
+func Text(t *trace.Trace) string {
+	return i18n.JoinSentences(append(PendingDrops(t), act.Messages.T("rest"))...)
+}
+
+// A drop is a fault that loses the next request of a client, or the next reply to it.
+type drop struct {
+	kind   fault.Kind
+	client trace.Node
+}
+
+// PendingDrops returns a sentence for each drop that has lost no message by the end of t.
+func PendingDrops(t *trace.Trace) (sentences []string) {
+	var pending []drop
+	for c := t.Cursor(); c.N() < t.Len(); {
+		e, _ := c.Next()
+		d := drop{e.Fault, e.Node}
+		isDrop := d.kind == fault.DropRequest || d.kind == fault.DropReply
+		switch {
+		case e.Kind == trace.Fault && isDrop && !slices.Contains(pending, d):
+			pending = append(pending, d)
+		case e.Kind == trace.Lost:
+			pending = slices.DeleteFunc(pending, func(d drop) bool { return d.matches(e) })
+		}
+	}
+	for _, d := range pending {
+		key := "rest.reply"
+		if d.kind == fault.DropRequest {
+			key = "rest.request"
+		}
+		sentences = append(sentences, act.Messages.T(key, "who", t.Name(d.client)))
+	}
+	return sentences
+}
+
+// matches reports whether the lost message of e is one that the drop was waiting for.
+func (d drop) matches(e *trace.Event) bool {
+	if d.kind == fault.DropRequest {
+		return e.Msg.Class == trace.Request && e.Peer == d.client
+	}
+	return e.Msg.Class == trace.Reply && e.Node == d.client
+}

@@ -1,0 +1,118 @@
+package choices
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/internal/driven/act"
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// Abilities holds what only the runner knows about the clients, which are given by name.
+type Abilities struct {
+	GoesOn    func(client string) bool // it waits for an order to continue its job
+	Releases  func(client string) bool // it releases a lock if it goes on as a holder
+	GivesUp   func(client string) bool // it can give up its wait for the lock
+	Arrival   string                   // the next client that can arrive, or ""
+	Operators []string                 // the scenario's operators that have not started
+}
+
+// An Act is a possible act with a sentence about it.
+type Act struct {
+	act.Act
+	About string
+}
+
+// Next lists at most this many acts of a kind. ActsOf has those of any client.
+const (
+	maxOrders    = 3
+	maxDeletions = 2
+)
+
+// Next returns the acts that can happen next. Those that let a client continue its job come first, with the holders in front.
+func (m *Moment) Next(can *Abilities) (acts []Act) {
+	order := m.state.Holders()
+	for n := range m.config.Clients {
+		order = append(order, trace.Node(n))
+	}
+	for _, n := range order {
+		if a, ok := m.goOn(can, n); ok && len(acts) < maxOrders && !slices.Contains(acts, a) {
+			acts = append(acts, a)
+		}
+	}
+	if can.Arrival != "" {
+		acts = append(acts, Act{act.Act{Kind: act.Start, Client: can.Arrival}, act.Messages.T("about.start")})
+	}
+	for _, operator := range can.Operators[:min(1, len(can.Operators))] {
+		acts = append(acts, Act{act.Act{Kind: act.Start, Client: operator}, act.Messages.T("about.start.operator")})
+	}
+	for _, n := range slices.Concat(m.queue, order) {
+		if a, ok := m.giveUp(can, n); ok {
+			acts = append(acts, a)
+			break
+		}
+	}
+	acts = append(acts, m.wait())
+	deletions := m.deletions(func(c view.Claim) bool { return c.First })
+	return append(acts, deletions[:min(len(deletions), maxDeletions)]...)
+}
+
+// ActsOf returns the acts that concern one node.
+func (m *Moment) ActsOf(can *Abilities, n trace.Node) (acts []Act) {
+	if a, ok := m.goOn(can, n); ok {
+		acts = append(acts, a)
+	}
+	if a, ok := m.giveUp(can, n); ok {
+		acts = append(acts, a)
+	}
+	deletions := m.deletions(func(c view.Claim) bool { return c.Owner == n })
+	return append(acts, deletions[:min(len(deletions), maxDeletions)]...)
+}
+
+func (m *Moment) goOn(can *Abilities, n trace.Node) (Act, bool) {
+	client := m.name(n)
+	switch {
+	case !can.GoesOn(client):
+		return Act{}, false
+	case m.proc(n).IsHolder() && can.Releases(client):
+		return Act{act.Act{Kind: act.Release, Client: client}, act.Messages.T("about.release")}, true
+	}
+	return Act{act.Act{Kind: act.GoOn, Client: client}, act.Messages.T("about.go-on")}, true
+}
+
+func (m *Moment) giveUp(can *Abilities, n trace.Node) (Act, bool) {
+	client := m.name(n)
+	if !can.GivesUp(client) {
+		return Act{}, false
+	}
+	return Act{act.Act{Kind: act.GiveUp, Client: client}, act.Messages.T("about.give-up")}, true
+}
+
+// wait lets a third of the timeout pass, which is one interval between heartbeats or renewals.
+func (m *Moment) wait() Act {
+	timing, _ := m.service.Timing(m.config)
+	d := min(timing.Timeout/3, act.MaxWait)
+	unit := time.Millisecond
+	if d >= time.Second {
+		unit = 100 * time.Millisecond
+	}
+	about := "about.wait.lease"
+	if m.service.Sessions {
+		about = "about.wait"
+	}
+	return Act{act.Act{Kind: act.Wait, For: max(unit, d.Truncate(unit))}, act.Messages.T(about)}
+}
+
+// deletions returns an act for the znode of each claim that matches.
+func (m *Moment) deletions(match func(view.Claim) bool) (acts []Act) {
+	if !m.service.Tree {
+		return nil
+	}
+	for _, c := range m.view.Claims() {
+		if match(c) && c.Owner != trace.NoNode {
+			acts = append(acts, Act{act.Act{Kind: act.Delete, Znode: c.Name}, act.Messages.T("about.delete", "who", m.name(c.Owner))})
+		}
+	}
+	return acts
+}

@@ -1,0 +1,68 @@
+package preview
+
+import (
+	"slices"
+
+	"lockstep/internal/driven/rest"
+	"lockstep/internal/fact/recount"
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// OfDriven returns the outcome of the move that follows the first at events of a driven run. The subject is the client of an
+// act, or NoNode if it has none. It is ignored for a fault.
+func OfDriven(t *trace.Trace, at int, isFault bool, subject trace.Node, usesLock bool) *Outcome {
+	c := t.Cursor()
+	c.Seek(at)
+	start := scan{Outcome: Outcome{UsesLock: usesLock, IsDriven: true}, subject: subject}
+	start.fault.At = c.State().At
+	if isFault {
+		start.fault = c.At(at)
+		start.subject = start.fault.Node
+		at++
+	}
+	if start.subject == trace.NoNode || t.Nodes[start.subject].Role != trace.Process {
+		start.subject = append(c.State().Holders(), trace.NoNode)[0]
+	}
+	start.watched = map[trace.Node]string{}
+	for n, p := range c.State().Procs {
+		start.watched[trace.Node(n)] = p.WaitOn
+	}
+	return &start.run(t, at).Outcome
+}
+
+// addWatch records that a client of a driven run waits for another client's znode than before.
+func (s *scan) addWatch(e *trace.Event, c *trace.Cursor) {
+	path := c.State().Procs[e.Node].WaitOn
+	if !s.IsDriven || path == s.watched[e.Node] || s.count(Watches) > 0 {
+		return
+	}
+	if w := view.At(c).Wait(e.Node); w.Way == view.Watches && view.IsZnode(path) && w.Claim.Owner != trace.NoNode {
+		s.add(e, Fact{Kind: Watches, Node: e.Node, Holders: []trace.Node{w.Claim.Owner}})
+	}
+}
+
+// restText describes the picture at which a driven run rests.
+func (o *Outcome) restText() []string {
+	sentences := rest.PendingDrops(o.Trace)
+	sentences = append(sentences, msg.T("rest"))
+	add := func(key string, nodes []trace.Node) {
+		if len(nodes) > 0 {
+			sentences = append(sentences, msg.N(key, len(nodes), "who", o.names(nodes)))
+		}
+	}
+	isStale := func(n trace.Node) bool { return slices.Contains(o.Stale, n) }
+	holders := slices.DeleteFunc(o.Trace.Head().Holders(), isStale)
+	add("rest.holds", holders)
+	add("rest.stale", o.Stale)
+	if o.UsesLock && len(holders)+len(o.Stale) == 0 {
+		sentences = append(sentences, msg.T("rest.unheld"))
+	}
+	add("rest.releasing", o.Releasing)
+	add("rest.waits", slices.Concat(o.Waiting, o.Blocked))
+	add("rest.finished", o.Finished)
+	if len(o.Waiting) > 0 {
+		sentences = append(sentences, recount.Blocker(o.Trace))
+	}
+	return sentences
+}

@@ -1,0 +1,101 @@
+package scenarios
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/driven/act"
+	"lockstep/internal/rediscmd"
+	"lockstep/lock"
+)
+
+// The moves of a driven run can need clients that the scenario lacks. A trace lists its clients before its servers, so they
+// are added before the run starts. They do nothing until their move, and the script never refers to them.
+
+// castFor returns the plan that provides the clients for a run of p with the given moves. That is p itself unless the moves
+// have acts. It ignores an act that is invalid, which is reported when the run reaches it.
+func (p *Plan) castFor(moves []Move) *Plan {
+	if !slices.ContainsFunc(moves, func(m Move) bool { return m.Act != "" }) || p.Scenario.isShell {
+		return p
+	}
+	cast := *p
+	cast.Jobs = maps.Clone(p.Jobs)
+	var added []string
+	for _, m := range moves {
+		switch a, err := act.Parse(m.Act); {
+		case err != nil:
+		case a.Kind == act.GiveUp:
+			cast.givesUp = p.givesUp || p.canInterruptWaits()
+		case a.Kind == act.Delete && p.service().Tree:
+			name := p.operatorName(added)
+			added = append(added, name)
+			cast.Jobs[name] = []Task{{Does: doDelete, Lock: p.Locks[0], Znode: a.Znode}}
+		case a.Kind == act.Start && a.Client == p.newcomerName(added):
+			added = append(added, a.Client)
+			if model, _ := p.newcomerModel(); p.Jobs[model] != nil {
+				cast.Jobs[a.Client] = p.Jobs[model]
+			}
+		}
+	}
+	cast.Processes = slices.Concat(p.Processes, added)
+	return &cast
+}
+
+// canInterruptWaits reports whether a waiter can accept the order to give up without any other change to the run. A client in a
+// blocking pop cannot.
+func (p *Plan) canInterruptWaits() bool {
+	return !slices.ContainsFunc(p.Recipe.Sources, func(s lock.Source) bool { return rediscmd.MentionsBlockingPop(s.Text) })
+}
+
+// newcomerModel returns the client whose job a new client gets: the last one that acquires a lock or, if none does, the last
+// one with the default job. It returns false if the plan has no room or no job for a new client.
+func (p *Plan) newcomerModel() (client string, ok bool) {
+	usesLock := p.UsesLock()
+	for _, client := range slices.Backward(p.Processes) {
+		job := p.Job(client)
+		_, hasOwnJob := p.Jobs[client]
+		acquires := containsTask(job, func(t *Task) bool { return t.Does == doAcquire })
+		if isTypical := acquires || !usesLock && !hasOwnJob; isTypical && !intervenes(job) {
+			return client, len(p.Processes) < maxProcesses
+		}
+	}
+	return "", false
+}
+
+// newcomerName returns the name of the next new client, such as c6, given the clients that have been added. It returns "" if the
+// plan accepts none.
+func (p *Plan) newcomerName(added []string) string {
+	if _, ok := p.newcomerModel(); !ok {
+		return ""
+	}
+	number := 1
+	for _, client := range p.Processes {
+		if !intervenes(p.Job(client)) {
+			number++
+		}
+	}
+	return p.unusedName("c", number, added)
+}
+
+// operatorName returns the name of the client that deletes the next znode: admin, then admin2, and so on.
+func (p *Plan) operatorName(added []string) string {
+	const name = "admin"
+	if !p.usesName(name, added) {
+		return name
+	}
+	return p.unusedName(name, 2, added)
+}
+
+// unusedName returns the first name that is free among those with the prefix and a number from the given one on.
+func (p *Plan) unusedName(prefix string, number int, added []string) string {
+	for p.usesName(prefix+strconv.Itoa(number), added) {
+		number++
+	}
+	return prefix + strconv.Itoa(number)
+}
+
+func (p *Plan) usesName(name string, added []string) bool {
+	_, isParameter := p.Params[name]
+	return isParameter || slices.Contains(p.Processes, name) || slices.Contains(added, name)
+}

@@ -1,0 +1,203 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"lockstep/internal/driven/act"
+	"lockstep/trace"
+)
+
+// A script would race the user's question: its next release comes a few milliseconds later, long before a session can
+// expire. A [Move] with Drives set therefore replaces the rest of the script. The move plays out, the clients that the
+// script has yet to start arrive, and the run then rests until the next move.
+
+// driveKeyword precedes the fault or act of a move with Drives set in a link.
+const driveKeyword = "do"
+
+// Driven reports whether the user has taken over from the script. See [Move].
+func (r *Recording) Driven() bool { return slices.ContainsFunc(r.Moves, Move.drives) }
+
+// drives reports whether the move ends the script. An act always does.
+func (m Move) drives() bool { return m.Drives || m.Act != "" }
+
+// drive applies a fault or an act in place of the rest of the script.
+func (p *Play) drive(m Move) error {
+	r := p.runner
+	r.dropScript()
+	p.wait, p.waitEnd = nil, 0
+	var next []Step
+	var err error
+	switch {
+	case m.Fault != nil && m.Act != "":
+		err = errors.New("a move cannot be both a fault and an act")
+	case m.Fault != nil:
+		err = p.Inject(*m.Fault)
+	default:
+		next, err = r.performAct(m.Act)
+	}
+	r.code = flatten(append(next, r.remainingArrivals()...), nil)
+	return err
+}
+
+// dropScript discards the script's remaining steps, and everything that judges the run by them.
+func (r *runner) dropScript() {
+	r.mode &^= adapting | completing
+	r.code, r.pc, r.loops = nil, 0, nil
+	r.ended, r.extended, r.failed = false, false, false
+	r.expectations, r.invariants, r.skipped = nil, nil, nil
+	r.parts = partsState{}
+	r.lasting = lastingState{}
+	r.polling.cutOff = false
+	t := r.backend.Trace()
+	r.polling.noteProgress(t, t.End())
+}
+
+// performAct performs the part of an act that takes no time, and returns the steps for the rest.
+func (r *runner) performAct(text string) ([]Step, error) {
+	a, err := act.Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.checkAct(a); err != nil {
+		return nil, fmt.Errorf("%s: %w", quote(text), err)
+	}
+	switch a.Kind {
+	case act.Release, act.GoOn:
+		return nil, r.order(a.Client)
+	case act.GiveUp:
+		return nil, r.giveUp(a.Client)
+	case act.Start:
+		return nil, r.startClient(a.Client)
+	case act.Delete:
+		return nil, r.startClient(r.nextOperator())
+	}
+	passed := Step{Kind: Say, Text: act.Messages.English().T("passed", "n", a.For.Seconds()), reportsAct: true}
+	return []Step{{Kind: Wait, For: a.For}, passed}, nil
+}
+
+// checkAct returns an error if an act is not possible now.
+func (r *runner) checkAct(a act.Act) error {
+	t := r.backend.Trace()
+	if n, exists := t.NodeNamed(a.Client); a.Client != "" && (!exists || t.Nodes[n].Role != trace.Process) {
+		return fmt.Errorf("unknown client %s", quote(a.Client))
+	}
+	switch a.Kind {
+	case act.Release, act.GoOn:
+		if a.Kind == act.Release && !r.proc(a.Client).IsHolder() {
+			return fmt.Errorf("%s does not hold the lock", a.Client)
+		}
+		if !r.simulation.awaitsOrder(a.Client) {
+			return fmt.Errorf("%s is not ready to continue its job", a.Client)
+		}
+	case act.GiveUp:
+		if !r.simulation.canGiveUp(a.Client) {
+			return fmt.Errorf("%s is not in a wait for the lock that it can give up", a.Client)
+		}
+	case act.Start:
+		if r.hasStarted(a.Client) {
+			return fmt.Errorf("%s has already started", a.Client)
+		}
+		if !slices.Contains(r.notStarted, a.Client) && a.Client != r.nextNewcomer() {
+			return fmt.Errorf("unknown client %s", quote(a.Client))
+		}
+	case act.Delete:
+		if t.Kept() && !r.znodeExists(a.Znode) { // only such a trace has the tree; the others replay moves that were accepted
+			return errors.New("there is no such znode")
+		}
+		if _, exists := t.NodeNamed(r.nextOperator()); !exists {
+			return errors.New("the run has no operator")
+		}
+	}
+	return nil
+}
+
+func (r *runner) znodeExists(path string) bool {
+	for key := range r.backend.Trace().Head().Znodes {
+		if key.Path == path {
+			return true
+		}
+	}
+	return false
+}
+
+// hasStarted reports whether the run has a client of that name that has been started.
+func (r *runner) hasStarted(client string) bool {
+	return slices.Contains(r.added, client) || slices.Contains(r.plan.Processes, client) && !slices.Contains(r.notStarted, client)
+}
+
+// startClient starts a client of the scenario, or one that a move has added.
+func (r *runner) startClient(client string) error {
+	if !slices.Contains(r.notStarted, client) {
+		r.added = append(slices.Clip(r.added), client)
+		r.notStarted = append(slices.Clip(r.notStarted), client)
+	}
+	return r.start(&Step{Kind: Start, Targets: []string{client}})
+}
+
+func (r *runner) nextNewcomer() string { return r.plan.newcomerName(r.added) }
+func (r *runner) nextOperator() string { return r.plan.operatorName(r.added) }
+
+// remainingArrivals returns the steps that start the script's remaining clients, each once the run has settled. They omit
+// a client that changes znodes by name, whose start is one of the script's faults.
+func (r *runner) remainingArrivals() (steps []Step) {
+	isPending := map[string]bool{}
+	for _, client := range r.notStarted {
+		isPending[client] = true
+	}
+	for _, client := range r.plan.startOrder() {
+		if isPending[client] && !intervenes(r.plan.Job(client)) {
+			steps = append(steps, Step{Kind: Until, Until: Condition{State: Settled}}, Step{Kind: Start, Targets: []string{client}})
+		}
+	}
+	return steps
+}
+
+// intervenes reports whether a job changes a znode without the lock's recipe, as an operator does.
+func intervenes(job []Task) bool {
+	return containsTask(job, func(t *Task) bool { return t.Znode != "" })
+}
+
+// startOrder returns the clients that the script starts, in that order.
+func (p *Plan) startOrder() (order []string) {
+	isStarted, firstUnstarted := map[string]bool{}, 0
+	start := func(client string) {
+		if !isStarted[client] {
+			isStarted[client] = true
+			order = append(order, client)
+		}
+	}
+	startNext := func(count int) {
+		for ; count > 0 && firstUnstarted < len(p.Processes); firstUnstarted++ {
+			if client := p.Processes[firstUnstarted]; !isStarted[client] {
+				start(client)
+				count--
+			}
+		}
+	}
+	var follow func(steps []Step)
+	follow = func(steps []Step) {
+		for i := range steps {
+			switch s := &steps[i]; {
+			case s.Kind == Repeat:
+				// Once a round has started no client, no later round will.
+				for round, before := 0, -1; round < s.Count && len(order) > before; round++ {
+					before = len(order)
+					follow(s.Do)
+				}
+			case s.Kind != Start:
+			case s.Targets[0] == AllProcesses:
+				startNext(len(p.Processes))
+			case s.Targets[0] == NextProcess:
+				startNext(1)
+			default:
+				for _, client := range s.Targets {
+					start(client)
+				}
+			}
+		}
+	}
+	follow(p.Script)
+	return order
+}
