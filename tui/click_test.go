@@ -41,7 +41,7 @@ func TestKeyBarIsClickable(t *testing.T) {
 	eachLook(t, func(t *testing.T, opts Options) {
 		d := startBrowser(t, opts)
 		for _, c := range []struct{ on, want string }{
-			{"e parameters", "▸ n = 5"}, {"esc back", "enter start"}, {"k select", "▸ · The herd"}, {"j/", "▸ · The queue"},
+			{"e parameters", "▸ n       = 5"}, {"esc back", "enter start"}, {"k select", "▸ · The herd"}, {"j/", "▸ · The queue"},
 			{"k select", "▸ · The herd"}, {"m map", "learning paths"}, {"0  All lessons", "enter start"},
 			{"enter start", "step 1/"}, {"→ next", "step 2/"}, {"back", "step 1/"},
 			{"f fault", "crash zk"}, {"esc back", "→ next"}, {"T view", "sequence diagram"}, {"T view", "topology"},
