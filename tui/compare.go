@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -136,7 +137,7 @@ func runLabels(left, right *scenarios.Recording) [2]string {
 // also returns the two locks to chart. It chooses the first of these plans that exists:
 //   - the alternative that the scenario specifies;
 //   - the same scenario with a boolean parameter inverted;
-//   - a neighbouring lesson with the same number of clients;
+//   - a neighbouring lesson with the same number of clients, and the same setup if it allows that;
 //   - the same scenario with another value for an enumerated parameter;
 //   - the same scenario with a duration doubled.
 func counterpart(rec *scenarios.Recording, alternatives []*scenarios.Plan) (*scenarios.Plan, []compare.Entrant) {
@@ -152,14 +153,32 @@ func counterpart(rec *scenarios.Recording, alternatives []*scenarios.Plan) (*sce
 		return plan, nil
 	}
 	if other := neighbour(s); other != nil && s.HasClientCount() {
-		if plan, err := other.Bind(map[string]string{"n": values["n"]}); err == nil {
-			return plan, []compare.Entrant{compare.Simulated(s.Name(), s, values, rec.Seed), compare.Simulated(other.Name(), other, nil, rec.Seed)}
+		shared := sharedSetup(rec.Plan, other)
+		if plan, err := other.Bind(shared); err == nil {
+			return plan, []compare.Entrant{compare.Simulated(s.Name(), s, values, rec.Seed), compare.Simulated(other.Name(), other, shared, rec.Seed)}
 		}
 	}
 	if plan := varyParam(s, values, scenarios.String); plan != nil {
 		return plan, nil
 	}
 	return varyParam(s, values, scenarios.Duration), nil
+}
+
+// sharedSetup returns the values with which to run another lesson beside p: the number of clients, and any changed
+// number of servers or session timeout that the lesson accepts. Otherwise the comparison would attribute the effect
+// of such a change to the lock.
+func sharedSetup(p *scenarios.Plan, other *scenarios.Scenario) map[string]string {
+	shared := map[string]string{"n": p.Values()["n"]}
+	for _, setting := range p.Overrides() {
+		name, value, _ := strings.Cut(setting, "=")
+		if name != "servers" && name != "timeout" {
+			continue
+		}
+		if _, err := other.Bind(map[string]string{name: value}); err == nil {
+			shared[name] = value
+		}
+	}
+	return shared
 }
 
 // varyParam binds s with a different value for the first parameter of type t that accepts one. It returns nil if there

@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/scenarios"
 	"lockstep/scenarios/matrix"
 	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
@@ -44,6 +45,33 @@ func TestCompareFromPlayer(t *testing.T) {
 	d.press("c", "queue vs. queue, crash c1")
 	d.press("d", "first difference in")
 	d.press("q", "╭ why", "├ crash c1")
+}
+
+func TestNeighbourIsComparedInTheSameSetup(t *testing.T) {
+	for _, c := range []struct {
+		lesson    string
+		values    map[string]string
+		neighbour string
+		want      string
+	}{
+		{"queue", nil, "herd", ""},
+		{"queue", map[string]string{"n": "7", "servers": "3", "timeout": "30s"}, "herd", "n=7 timeout=30s servers=3"},
+		{"crash-ephemeral", map[string]string{"servers": "3", "tick": "1s"}, "crash-persistent", "servers=3"},
+	} {
+		p, err := lessonPlan(t, c.lesson).Scenario.Bind(c.values)
+		if err != nil {
+			t.Fatal(err)
+		}
+		rec, err := scenarios.Record(t.Context(), p, 1, nil, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		other, _ := counterpart(rec, nil)
+		name, got := other.Scenario.Name(), strings.Join(other.Overrides(), " ")
+		if name != c.neighbour || got != c.want {
+			t.Errorf("%s %v is compared with %s %q, want %s %q", c.lesson, c.values, name, got, c.neighbour, c.want)
+		}
+	}
 }
 
 // A matrix cell is compared with the same lock without faults.
