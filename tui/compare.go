@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -12,9 +13,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/driven"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 	"lockstep/tui/compare"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/loading"
@@ -123,10 +124,7 @@ func runLabels(left, right *scenarios.Recording) [2]string {
 			return name + ", " + comparisonText.T("branch.lock", "file", r.Plan.Lock)
 		}
 		if len(r.Moves) > len(other.Moves) {
-			if f := r.Moves[len(r.Moves)-1].Fault; f != nil {
-				return name + ", " + story.FaultName(*f)
-			}
-			return name + ", " + comparisonText.T("branch")
+			return name + ", " + cmp.Or(driven.Name(r.Moves[len(r.Moves)-1]), comparisonText.T("branch"))
 		}
 		return name
 	}

@@ -44,7 +44,8 @@ func TestNoTimersWhenIdle(t *testing.T) {
 	press("/", "╭ filter")
 	press("esc", "The herd")
 	press("g", "step 1/")
-	press("f", "crash zk")
+	press("f", "c1 arrives")
+	press("s", "crash zk")
 	press("enter", "New branch: ")
 	press("c", "crash")
 }

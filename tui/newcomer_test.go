@@ -34,11 +34,11 @@ func TestOpenOneRunOfComparison(t *testing.T) {
 	for range 3 {
 		d.press("right")
 	}
-	d.press("1", "sentinel", "f fault")
+	d.press("1", "sentinel", "f what if")
 	if strings.Contains(uitest.Plain(d.View()), "step 1/") {
 		t.Error("the run did not open at the comparison's step")
 	}
-	d.press("f", "what if")
+	d.press("f", "what if …")
 	d.press("esc")
 	d.press("q", "1-3 open")
 }

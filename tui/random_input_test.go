@@ -136,6 +136,9 @@ func (s *session) nextInputs() []tea.Msg {
 			action{3, one(func() tea.Msg { return keytest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
 	default:
 		actions = append(actions, action{50, oneOf(usefulKeys)})
+		if isActive[*player.Model](s.app) {
+			actions = append(actions, action{12, s.randomMove})
+		}
 	}
 	return choose(r, actions).inputs()
 }
@@ -151,6 +154,13 @@ func choose(r *rand.Rand, actions []action) action {
 		actions = actions[1:]
 	}
 	return actions[0]
+}
+
+// randomMove opens the menu of moves, may pick a node or a tab, and makes a move or changes the set-up.
+func (s *session) randomMove() []tea.Msg {
+	aim := pick(s.random, nil, nil, []string{"1"}, []string{"2"}, []string{"3"}, []string{"s"}, []string{"home", "down"}, []string{"home", "right", "down"})
+	move := pick(s.random, "g", "g", "n", "v", "w", "z", "y", "c", "p", "x", "r", "u", "h", "d", "a", "e", "S", "T", "U", "enter", "enter", " ")
+	return keys(slices.Concat([]string{"f"}, aim, []string{move})...)
 }
 
 // randomEdit types a letter, and presses an editing key before or after it.

@@ -157,9 +157,9 @@ func TestCourseShowsOnlyWhatItHasIntroduced(t *testing.T) {
 		id            string
 		shown, hidden []string
 	}{
-		{"watch.crash-ephemeral", []string{"▇", "╭ sequence diagram", "✗ c1"}, []string{"Your turn", "f fault", "tab pane", "╭ queue", "╭ znodes", "╭ sessions"}},
-		{"watch.queue", []string{"╭ queue", "tab pane"}, []string{"f fault"}},
-		{"watch.session-expiry", []string{"f fault", "╭ sequence diagram"}, nil},
+		{"watch.crash-ephemeral", []string{"▇", "╭ sequence diagram", "✗ c1"}, []string{"Your turn", "f what if", "tab pane", "╭ queue", "╭ znodes", "╭ sessions"}},
+		{"watch.queue", []string{"╭ queue", "tab pane"}, []string{"f what if"}},
+		{"watch.session-expiry", []string{"f what if", "╭ sequence diagram"}, nil},
 		{"watch.redis-failover", []string{"Your turn"}, nil},
 	} {
 		seen := open(c.id).finish()

@@ -1,8 +1,8 @@
 package compare
 
 import (
+	"lockstep/internal/driven"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 )
 
 // labelBranches labels the two runs by their difference if one is a branch of the other.
@@ -12,7 +12,7 @@ func (m *Model) labelBranches() {
 	}
 }
 
-// branchName returns a short label for a run. For a branch, the label names the edit, fault or scheduling choice that
+// branchName returns a short label for a run. For a branch, the label names the edit, fault, act or scheduling choice that
 // created it. Any other run is labeled as the main run.
 func (m *Model) branchName(rec *scenarios.Recording) string {
 	if rec.Parent != nil && rec.Parent.Plan != rec.Plan {
@@ -22,8 +22,8 @@ func (m *Model) branchName(rec *scenarios.Recording) string {
 		return m.format("branch.main")
 	}
 	switch move := rec.Moves[len(rec.Moves)-1]; {
-	case move.Fault != nil:
-		return story.FaultName(*move.Fault)
+	case move.Pick == nil:
+		return driven.Name(move)
 	case move.Pick.From != "":
 		return m.format("branch.pick", "from", move.Pick.From, "to", move.Pick.Node)
 	default:

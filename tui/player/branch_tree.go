@@ -8,37 +8,71 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/driven"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
+	"lockstep/trace"
 )
 
-// enterBranch starts a background job that reruns the current run with an additional move: a fault or a choice of the
-// next event. When the job finishes, the player switches to the new branch and shows the move.
+// enterBranch starts a background job that reruns the current run with an additional move: a fault, an act or a choice
+// of the next event. When the job finishes, the player switches to the resulting branch and shows the move.
 func (m *Model) enterBranch(move scenarios.Move) tea.Cmd {
 	parent, name := m.currentBranch().rec, m.moveName(move)
-	return startJob(m, name, func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
+	return startMoveJob(m, name, func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
 		return parent.Branch(ctx, move, progress)
 	}, func(m *Model, rec *scenarios.Recording, err error) tea.Cmd {
 		if err != nil {
 			m.notice = m.format("notice.branch.failed", "what", name, "why", err.Error())
 			return nil
 		}
-		m.addBranch(rec)
-		m.notice = i18n.JoinSentences(m.format("notice.branch", "what", name), m.report().StopReason())
+		var notice string
+		switch {
+		case m.extendsBranch(rec):
+			m.branches[m.current] = m.branchAtMove(rec, m.currentBranch().parent)
+		case rec.Driven():
+			m.addBranch(rec)
+			notice = m.format("notice.branch.driven", "what", name)
+		default:
+			m.addBranch(rec)
+			notice = m.format("notice.branch", "what", name)
+		}
+		m.notice = i18n.JoinSentences(notice, m.report().StopReason())
 		return nil
 	})
 }
 
+// extendsBranch reports whether rec only adds a move to those with which the user has driven the current branch.
+func (m *Model) extendsBranch(rec *scenarios.Recording) bool {
+	b := m.currentBranch()
+	return b.rec.Driven() && b.parent >= 0 && !m.changesLock(m.current) && len(rec.Moves) > len(b.rec.Moves)
+}
+
 // addBranch adds a branch of the current run and shows the move that created it.
 func (m *Model) addBranch(rec *scenarios.Recording) {
-	parent := m.currentBranch()
 	from := m.current // index of the parent branch; an ancestor if the new branch forks earlier
-	for m.branches[from].parent >= 0 && !m.changesLock(from) && len(m.branches[from].rec.Moves) >= len(rec.Moves) {
+	for m.branches[from].parent >= 0 && !m.changesLock(from) && m.forksBefore(from, rec) {
 		from = m.branches[from].parent
 	}
+	m.branches = append(m.branches, m.branchAtMove(rec, from))
+	m.current = len(m.branches) - 1
+}
+
+// forksBefore reports whether rec has kept none of the moves that branch i added to its parent.
+func (m *Model) forksBefore(i int, rec *scenarios.Recording) bool {
+	kept := len(rec.Moves) - 1
+	return kept <= len(m.branches[m.branches[i].parent].rec.Moves)
+}
+
+// branchAtMove returns a branch that follows from the current one, positioned at its last move. The argument from is the index
+// of its parent.
+func (m *Model) branchAtMove(rec *scenarios.Recording, from int) *branch {
+	parent := m.currentBranch()
 	b := m.newBranch(rec, from)
-	b.follow = parent.follow
+	if parent.follow != trace.NoNode { // an added client changes the numbers of other nodes
+		if n, ok := rec.Trace.NodeNamed(parent.rec.Trace.Name(parent.follow)); ok {
+			b.follow = n
+		}
+	}
 	if parent.rec.Edited() {
 		b.lockFile = parent.lockFile
 	}
@@ -49,8 +83,7 @@ func (m *Model) addBranch(rec *scenarios.Recording) {
 	} else { // show only the chosen message or timer
 		b.seek(scenarios.Stop{From: at, N: at + 1})
 	}
-	m.branches = append(m.branches, b)
-	m.current = len(m.branches) - 1
+	return b
 }
 
 // lastMove returns the move that created the branch.
@@ -59,14 +92,12 @@ func (b *branch) lastMove() scenarios.Move { return b.rec.Moves[len(b.rec.Moves)
 // moveName returns a short description of a move.
 func (m *Model) moveName(move scenarios.Move) string {
 	switch {
-	case move.Fault != nil:
-		return story.FaultName(*move.Fault)
 	case move.Pick != nil && move.Pick.From != "":
 		return m.format("move.pick", "from", move.Pick.From, "to", move.Pick.Node)
 	case move.Pick != nil:
 		return m.format("move.timer", "node", move.Pick.Node)
 	}
-	return ""
+	return driven.Name(move)
 }
 
 // changesLock reports whether branch i reruns its parent with edited lock code.
@@ -82,6 +113,9 @@ func (m *Model) branchName(i int) string {
 	}
 	if m.changesLock(i) {
 		return m.format("move.lock", "file", m.branches[i].rec.Plan.Lock)
+	}
+	if overrides := m.branches[i].rec.Plan.Overrides(); m.changesSetup(i) && overrides != nil {
+		return strings.Join(overrides, " ")
 	}
 	if m.branches[i].parent < 0 || len(m.branches[i].rec.Moves) == 0 {
 		return m.format("branch.main")
@@ -141,12 +175,16 @@ func (m *Model) branchMenu() *menu {
 	return l
 }
 
-// branchDetail describes the user's position in branch i and, if the branch has a move, the time of its last move.
+// branchDetail describes the user's position in branch i and, if the branch has a move, its time. It counts several
+// consecutive moves instead.
 func (m *Model) branchDetail(i int) string {
 	b := m.branches[i]
 	position := m.format("branch.place", "step", strconv.Itoa(b.stepIndex()+1), "of", strconv.Itoa(b.steps.count()))
 	if b.parent < 0 || len(b.rec.Moves) == 0 {
 		return position
+	}
+	if added := len(b.rec.Moves) - len(m.branches[b.parent].rec.Moves); added > 1 && b.rec.Driven() {
+		return fmt.Sprintf("%s, %s", m.format("branch.moves", "n", strconv.Itoa(added)), position)
 	}
 	at := b.rec.Trace.Cursor().At(min(b.lastMove().At, b.rec.Trace.Len()-1)).At
 	return fmt.Sprintf("%s, %s", m.format("branch.at", "t", at.String()), position)

@@ -89,7 +89,7 @@ func TestMessagesBetweenServers(t *testing.T) {
 func TestServerFaults(t *testing.T) {
 	d := openLesson(t, "failover", Options{NoQuiz: true}, "service", "zookeeper")
 	d.press("right", "right", "f", "end").expect("zk2 follows zk3").expect("▸ x cut zk2").press(" ").expect("After ").expectAbsent("{")
-	d.press("home").expect("c1 holds")
+	d.press("home").expect("what happens next?").press("1").expect("c1 holds")
 	d.m.SetSize(100, 60)
 	d.click("zk3─network").expect("zk3 is the leader", "▸ x cut zk3").press(" ").expect("zk2 becomes the leader")
 }

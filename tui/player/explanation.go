@@ -52,6 +52,7 @@ func (m *Model) steadyHeight() int {
 type explanationCache struct {
 	texts        []string // result of collectExplanations; computed lazily
 	width, lines int      // the longest text wraps to this many lines at this width
+	rest         string   // what a driven run says at its last step; computed lazily
 }
 
 // maxScannedSteps limits the number of steps that are examined to size the layout. It is large enough to cover a
@@ -112,19 +113,22 @@ func (m *Model) explanationBox() []string {
 		return m.look.FitAll(nil, w, h)
 	}
 	prompts := m.userPrompts(w - 4)
+	if len(prompts) > h-3 && m.isResting() { // it matters more than a definition
+		prompts = m.restPrompt(w - 4)
+	}
 	prompts = prompts[:min(len(prompts), max(0, h-3))]
 	textHeight := min(h-2-len(prompts), len(m.explanationLines(w-4)))
 	return m.look.Box(m.explanation.Name()+m.newTermsHint(w-4-look.Width(m.explanation.Name())), m.inset(append(m.explanation.View(m.moment(), w-4, textHeight), prompts...)), w, h, false)
 }
 
-// userPrompts renders the lines addressed to the user: definitions, quiz feedback and the invitation to inject a
-// scripted fault.
+// userPrompts renders the lines addressed to the user: definitions, quiz feedback, and the invitation to inject a
+// scripted fault or to make the next move.
 func (m *Model) userPrompts(w int) []string {
 	lines := append(m.definitions(w), m.quizFeedback(w)...)
 	if f, ok := m.scriptedFault(); ok && m.invitesFaults() {
 		lines = append(lines, m.look.Wrap(look.Voice, m.faultPrompt(f), w)...)
 	}
-	return lines
+	return append(lines, m.restPrompt(w)...)
 }
 
 func (m *Model) faultPrompt(f fault.Fault) string {

@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/driven"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -30,8 +31,12 @@ func (m *Model) invitesFaults() bool {
 		return false
 	}
 	b := m.currentBranch()
-	isScheduled := slices.ContainsFunc(b.rec.Plan.Script, func(s scenarios.Step) bool { return s.Kind == scenarios.Take })
-	return len(b.rec.Moves) == 0 && !b.isCounterexample && !isScheduled
+	return len(b.rec.Moves) == 0 && !b.isCounterexample && !isScheduled(b.rec.Plan)
+}
+
+// isScheduled reports whether a script dictates the order of its messages.
+func isScheduled(p *scenarios.Plan) bool {
+	return slices.ContainsFunc(p.Script, func(s scenarios.Step) bool { return s.Kind == scenarios.Take })
 }
 
 // scriptedFaultAt returns the fault at event number n, provided that it happens at the same time as the preceding
@@ -48,7 +53,7 @@ func (m *Model) scriptedFaultAt(n int) (f fault.Fault, ok bool) {
 	return b.rec.Trace.FaultOf(&e), true
 }
 
-// loadOptions starts a background job that lists the faults and events that are possible at the cursor for the most
+// loadOptions starts a background job that lists the moves and events that are possible at the cursor for the most
 // relevant nodes. These always include the followed client and the nodes named in include. If the job succeeds, it
 // passes the list to done.
 func (m *Model) loadOptions(name string, done func(*Model, *scenarios.Options) tea.Cmd, include ...string) tea.Cmd {
@@ -58,7 +63,7 @@ func (m *Model) loadOptions(name string, done func(*Model, *scenarios.Options) t
 	if b.follow != trace.NoNode {
 		include = append(include, b.rec.Trace.Name(b.follow))
 	}
-	return startJob(m, name, func(ctx context.Context, _ func(int)) (*scenarios.Options, error) {
+	return startMoveJob(m, name, func(ctx context.Context, _ func(int)) (*scenarios.Options, error) {
 		return b.rec.OptionsAt(ctx, at, include...)
 	}, func(m *Model, o *scenarios.Options, err error) tea.Cmd {
 		if err != nil {
@@ -77,21 +82,23 @@ func (b *branch) timeAt(n int) trace.Time {
 	return b.cursor.At(min(n, b.rec.Trace.Len()) - 1).At
 }
 
-// openFaultPicker opens the fault picker without a preselected target.
-func openFaultPicker(m *Model) tea.Cmd { return m.pickFault(nil) }
+// openPicker opens the menu of moves without a preselected target.
+func openPicker(m *Model) tea.Cmd { return m.pickMove(nil) }
 
-// pickFault opens the fault picker. If clicked is not nil, that target is preselected.
-func (m *Model) pickFault(clicked *topology.Target) tea.Cmd {
-	return m.loadFaultPicker(clicked, func(*faultPicker) {})
+// pickMove opens the menu of moves. If clicked is not nil, that target is preselected.
+func (m *Model) pickMove(clicked *topology.Target) tea.Cmd {
+	return m.loadPicker(clicked, func(*picker) {})
 }
 
-// loadFaultPicker is like pickFault, and calls then once the picker has loaded.
-func (m *Model) loadFaultPicker(clicked *topology.Target, then func(*faultPicker)) tea.Cmd {
-	open := func(p *faultPicker) {
+// loadPicker is like pickMove, and calls then once the picker is open.
+func (m *Model) loadPicker(clicked *topology.Target, then func(*picker)) tea.Cmd {
+	open := func(p *picker) {
 		p.open(m, clicked)
-		then(p)
+		if m.overlay == overlay(p) {
+			then(p)
+		}
 	}
-	if m.live && m.injector != nil {
+	if m.injectsLive() {
 		open(m.livePicker(clicked))
 		return nil
 	}
@@ -105,37 +112,51 @@ func (m *Model) loadFaultPicker(clicked *topology.Target, then func(*faultPicker
 	}, include...)
 }
 
-// branchPicker returns a picker in which choosing a fault starts a branch. If the script injects a fault next, that
-// fault is preselected, and choosing it continues the current run instead.
-func (m *Model) branchPicker(o *scenarios.Options) *faultPicker {
-	p := &faultPicker{title: m.format("title.faults", "t", m.currentBranch().timeAt(o.At).String()), hint: m.format("keys.faults")}
+// branchPicker returns a picker whose moves start or extend a branch. It opens on what can happen next if the user is already
+// driving or no client has started, and otherwise on the most relevant client.
+func (m *Model) branchPicker(o *scenarios.Options) *picker {
+	rec := m.Recording()
+	p := &picker{title: m.format("title.faults", "t", m.currentBranch().timeAt(o.At).String()), hint: m.format("keys.faults")}
+	p.reorder = func(m *Model) tea.Cmd { return m.showPicks(o, 0) }
+	p.addRunTab(m.format("tab.next"), m.format("tab.next.about"), m.nextEntries(o))
+	p.addRunTab(m.format("tab.setup"), m.format("tab.setup.about"), m.setupEntries())
 	for _, g := range o.Groups {
 		for _, option := range g.Options {
-			p.add(m, *option.Move.Fault, g.About)
+			f := *option.Move.Fault
+			p.add(m, g.Node, g.About, m.branchingEntry(faultEntry(f), driven.Fault(rec, o.At, f)))
+		}
+		for _, e := range m.actEntries(g.Acts) {
+			p.add(m, g.Node, g.About, e)
 		}
 	}
-	next, scripted := m.scriptedFault()
-	isScripted := func(f fault.Fault) bool { return scripted && f == next }
-	if scripted && !p.selectMatching(isScripted) { // not among the options, for example if its client has not started
-		p.add(m, next, m.format("faults.next"))
+	if i := p.firstNodeTab(); i >= 0 && !rec.Driven() && rec.Trace.Nodes[p.tabs[i].Node].Role == trace.Process {
+		p.selectEntry(i, 0)
+	}
+	if f, ok := m.scriptedFault(); ok && !m.isUsersMove(m.currentBranch().eventCount()) {
+		m.selectScriptedFault(p, f)
+	}
+	return p
+}
+
+// isUsersMove reports whether the user has made a move after the first n events of the current run.
+func (m *Model) isUsersMove(n int) bool {
+	return slices.ContainsFunc(m.Recording().Moves, func(move scenarios.Move) bool { return move.At == n && move.Drives })
+}
+
+// selectScriptedFault selects the fault that the run injects next. Choosing it continues the run instead of starting a branch.
+func (m *Model) selectScriptedFault(p *picker, f fault.Fault) {
+	isScripted := func(_ *pickerTab, e *pickerEntry) bool { return e.fault != nil && *e.fault == f }
+	if !p.selectMatching(isScripted) { // not among the options, for example if its client has not started
+		p.add(m, f.Node, m.format("faults.next"), faultEntry(f))
 		p.selectMatching(isScripted)
 	}
-	p.inject = func(m *Model, f fault.Fault) tea.Cmd {
-		if isScripted(f) {
-			m.closeOverlay()
-			return nextStep(m)
-		}
-		return m.enterBranch(scenarios.Move{At: o.At, Fault: &f, Lasting: true, Settles: true})
+	rec, at := m.Recording(), m.currentBranch().eventCount()
+	e := p.selected()
+	e.choose = func(m *Model) tea.Cmd {
+		m.closeOverlay()
+		return nextStep(m)
 	}
-	rec, scriptedAt := m.currentBranch().rec, m.currentBranch().eventCount()
-	p.preview = func(ctx context.Context, f fault.Fault) (string, error) {
-		if isScripted(f) {
-			return rec.Preview(ctx, scenarios.Move{At: scriptedAt})
-		}
-		return rec.Preview(ctx, scenarios.Move{At: o.At, Fault: &f, Lasting: true, Settles: true})
-	}
-	p.reorder = func(m *Model) tea.Cmd { return m.showPicks(o, 0) }
-	return p
+	e.preview = func(ctx context.Context) (string, error) { return rec.Preview(ctx, scenarios.Move{At: at}) }
 }
 
 // openPickMenu lets the user choose which pending message or timer is processed next.

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"strings"
 	"testing"
 
 	"lockstep/scenarios"
@@ -47,4 +48,30 @@ func halfway(rec *scenarios.Recording) *Model {
 	m.SetSize(80, 24)
 	m.currentBranch().seekStep(m.currentBranch().steps.count() / 2)
 	return m
+}
+
+// BenchmarkMoveWithHundredClients measures the time from a key to its frame, including the background work, for the keys that
+// open the menu and make a move.
+func BenchmarkMoveWithHundredClients(b *testing.B) {
+	for _, lesson := range []string{"queue", "herd"} {
+		rec := uitest.Record(b, lesson, "n", "100")
+		for _, keys := range [][]string{{"f"}, {"f", "c"}, {"f", "g"}, {"f", "n"}, {"f", "S"}} {
+			b.Run(lesson+"/"+strings.Join(keys, ""), func(b *testing.B) {
+				for b.Loop() {
+					b.StopTimer()
+					m := New(rec, Options{NoQuiz: true})
+					m.SetSize(80, 24)
+					m.GoToStep(readyStep(rec) + 1)
+					m.View()
+					for i, key := range keys {
+						if i == len(keys)-1 {
+							b.StartTimer()
+						}
+						runCmd(m, m.Update(uitest.Key(key)))
+						m.View()
+					}
+				}
+			})
+		}
+	}
 }

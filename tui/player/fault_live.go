@@ -25,17 +25,19 @@ type FaultInjector interface {
 // SetFaultInjector lets the user inject faults into the live run.
 func (m *Model) SetFaultInjector(injector FaultInjector) { m.injector = injector }
 
+func (m *Model) injectsLive() bool { return m.live && m.injector != nil }
+
 // maxFaultTargets is the maximum number of clients that the live fault picker lists, not counting a clicked one.
 const maxFaultTargets = 6
 
 // livePicker returns a picker whose faults take effect immediately, regardless of the step on the screen.
-func (m *Model) livePicker(clicked *topology.Target) *faultPicker {
+func (m *Model) livePicker(clicked *topology.Target) *picker {
 	m.pause()
 	rec := m.branches[0].rec
 	c := rec.Trace.Cursor()
 	c.Seek(rec.Trace.Len())
 	now, state := view.At(c), c.State()
-	p := &faultPicker{title: m.format("title.breaks"), hint: m.format("keys.breaks")}
+	p := &picker{title: m.format("title.breaks"), hint: m.format("keys.breaks")}
 	offer := func(n trace.Node, about string, kinds []fault.Kind) {
 		link := state.Links[trace.NewLinkKey(n, now.Servers().Shown)]
 		target := fault.State{Started: true, Crashed: state.Procs[n].Life != trace.Alive}
@@ -51,7 +53,9 @@ func (m *Model) livePicker(clicked *topology.Target) *faultPicker {
 			if timeout := state.Sessions[state.Procs[n].Session].Timeout; kind == fault.Delay && timeout > 0 {
 				f.By = min(f.By, time.Duration(timeout/8)*time.Millisecond) // heartbeats must still arrive in time
 			}
-			p.add(m, f, about)
+			e := faultEntry(f)
+			e.choose = func(m *Model) tea.Cmd { return m.injectLive(f) }
+			p.add(m, f.Node, about, e)
 		}
 	}
 	clientFaults, serverFaults := m.injector.Faults()
@@ -69,19 +73,20 @@ func (m *Model) livePicker(clicked *topology.Target) *faultPicker {
 		offer(n, about, clientFaults)
 	}
 	offer(now.Servers().Shown, m.format("breaks.server"), serverFaults)
-	p.inject = func(m *Model, f fault.Fault) tea.Cmd {
-		return startJob(m, story.FaultName(f), func(context.Context, func(int)) (string, error) {
-			return m.injector.Suffer(f)
-		}, func(m *Model, effect string, err error) tea.Cmd {
-			m.SeekLatest() // show the fault's effect
-			m.notice = effect
-			if err != nil {
-				m.notice = m.format("notice.breaks.failed", "why", err.Error())
-			}
-			return nil
-		})
-	}
 	return p
+}
+
+func (m *Model) injectLive(f fault.Fault) tea.Cmd {
+	return startJob(m, story.FaultName(f), func(context.Context, func(int)) (string, error) {
+		return m.injector.Suffer(f)
+	}, func(m *Model, effect string, err error) tea.Cmd {
+		m.SeekLatest() // show the fault's effect
+		m.notice = effect
+		if err != nil {
+			m.notice = m.format("notice.breaks.failed", "why", err.Error())
+		}
+		return nil
+	})
 }
 
 // liveTargets returns up to maxFaultTargets clients to list in the live fault picker. In order of priority, they are

@@ -12,9 +12,9 @@ import (
 func TestFaultMenu(t *testing.T) {
 	d := atFirstHolder(t)
 	before, main := d.content(), d.m.currentBranch().rec
-	d.press("f").expect("what if", "[c1]", "c1 holds", "crash c1", "pause c1")
+	d.press("f").expect("what if …", "[c1]", "c1 holds", "crash c1", "pause c1")
 	d.expectAbsent("Its session", "thinks it")
-	d.press("esc").expectAbsent("what if")
+	d.press("esc").expectAbsent("what if …")
 	if d.content() != before {
 		t.Error("opening the menu changed the screen")
 	}
@@ -67,7 +67,10 @@ func TestFaultOutcomeIsShownInFull(t *testing.T) {
 		if !strings.Contains(flatten(d.press(" ").screen()), outcome) {
 			t.Errorf("the outcome is incomplete:\n%s", d.screen())
 		}
-		d.press("down").expectAbsent("c1 disconnects", "the reply to c1").press(" ").expect("After 17 ms: the reply to")
+		d.press("down").expectAbsent("c1 disconnects", "The drop is waiting").press(" ")
+		if !strings.Contains(flatten(d.screen()), "The drop is waiting for the next reply to c1.") {
+			t.Errorf("the drop does not say that it waits:\n%s", d.screen())
+		}
 	}
 }
 

@@ -27,7 +27,11 @@ func (m *Model) relevance(b binding) relevance {
 	cur := m.currentBranch()
 	switch b.description {
 	case "key.fault":
-		return when(m.live && m.injector != nil, promoted, when(cur.atEnd() || m.opts.Item.Hides(course.Faults), irrelevant, relevant))
+		return m.relevanceOfMoves()
+	case "key.onward":
+		return when(m.isResting(), promoted, relevant)
+	case "key.next":
+		return when(m.isResting(), irrelevant, relevant)
 	case "key.pane":
 		return when(m.opts.Item.Hides(course.Panes), irrelevant, relevant)
 	case "key.landmark":
@@ -59,6 +63,21 @@ func (m *Model) relevance(b binding) relevance {
 	return relevant
 }
 
+// relevanceOfMoves returns the relevance of the key that opens the menu of moves.
+func (m *Model) relevanceOfMoves() relevance {
+	switch {
+	case m.injectsLive():
+		return promoted
+	case m.Recording().Real(), m.isResting(): // at rest, Enter opens the menu
+		return irrelevant
+	case m.scriptedBranch() >= 0:
+		return promoted
+	case m.opts.Item.Hides(course.Faults):
+		return irrelevant
+	}
+	return relevant
+}
+
 // keyBar renders as many key hints as fit, the most relevant first.
 func (m *Model) keyBar() string {
 	if m.overlay != nil {
@@ -72,6 +91,9 @@ func (m *Model) keyBar() string {
 		if b.hint == hintAlways { // reserve room for help and quit
 			last += m.keyHint(b, relevant)
 		}
+	}
+	if m.escapeReturnsToScript() {
+		last = "  " + keybar.Hint(m.look, look.KeyHint{Key: "esc", Label: m.wayBackLabel()}) + last
 	}
 	room := m.w - look.Width(last)
 	add := func(to *string, hint string) {
@@ -97,6 +119,9 @@ func (m *Model) keyHint(b binding, r relevance) string {
 	text := b.description + ".short"
 	if r == promotedUndo {
 		text = b.description + ".undo"
+	}
+	if b.description == "key.fault" && m.injectsLive() {
+		text = "key.fault.live"
 	}
 	return "  " + keybar.Hint(m.look, look.KeyHint{Key: b.label, Label: m.format(text)})
 }

@@ -17,7 +17,7 @@ func TestKeyBarFollowsState(t *testing.T) {
 			}
 		}
 	}
-	check("the start", "→ next", "f fault", "? help  q leave", "-back", "-branches", "-answer")
+	check("the start", "→ next", "f what if", "? help  q leave", "-back", "-branches", "-answer")
 	d.press("right")
 	check("a step", "→ next  ← back")
 	d.press(" ")
@@ -33,7 +33,7 @@ func TestKeyBarFollowsState(t *testing.T) {
 	d.press("f", "enter", "x")
 	check("a fault", "W save", "b branches")
 	d.press("end", "x")
-	check("end of run", "← back", "q leave", "-→ next", "-n skip", "-f fault")
+	check("end of run", "← back", "q leave", "-→ next", "-n skip", "-f what if")
 }
 
 // Pressing z toggles between all panes and the focused pane at full size. The position and the other keys are

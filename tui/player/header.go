@@ -58,7 +58,8 @@ func (m *Model) variantLabel(w int) string {
 	if chosen := rec.Plan.Overrides(); len(chosen) > 0 && !m.hasItemsValues() {
 		labels = append(labels, strings.Join(chosen, " "))
 	}
-	if m.current > 0 && (!m.isCourseExercise() || m.currentBranch().isCounterexample) { // an exercise is always about edited code
+	isBranch := m.current > 0 && !m.changesSetup(m.current)
+	if isBranch && (!m.isCourseExercise() || m.currentBranch().isCounterexample) { // an exercise is always about edited code
 		labels = append(labels, m.look.Signs.Branch+" "+m.branchName(m.current))
 	}
 	text := ""

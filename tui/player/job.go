@@ -33,7 +33,13 @@ type job struct {
 	events  atomic.Int64
 	visible bool // false until the first tick, so that short jobs do not flicker
 	cancel  context.CancelCauseFunc
+
+	keepsKeys bool         // see startMoveJob
+	typed     []tea.KeyMsg // the keys that it has kept
 }
+
+// maxTypedKeys limits the keys that a job keeps, so that one that is held down during a long job does little.
+const maxTypedKeys = 16
 
 // jobMsg reports a job's progress or completion.
 type jobMsg struct {
@@ -58,9 +64,25 @@ func startJob[R any](m *Model, name string, work func(context.Context, func(even
 		if errors.Is(err, context.Canceled) {
 			err = context.Cause(ctx)
 		}
-		return jobMsg{j, func(m *Model) tea.Cmd { return done(m, result, err) }}
+		return jobMsg{j, func(m *Model) tea.Cmd {
+			cmds := []tea.Cmd{done(m, result, err)}
+			if err == nil { // otherwise the keys were meant for another screen, and would hide the error
+				for _, k := range j.typed {
+					cmds = append(cmds, m.handleKey(k))
+				}
+			}
+			return tea.Batch(cmds...)
+		}}
 	}
 	return tea.Batch(run, j.scheduleTick())
+}
+
+// startMoveJob is like startJob, for a part of a move. A move takes several keys, which a user may type faster than the jobs
+// between them finish. Such a job therefore keeps the keys, and handles them when it has finished.
+func startMoveJob[R any](m *Model, name string, work func(context.Context, func(events int)) (R, error), done func(*Model, R, error) tea.Cmd) tea.Cmd {
+	cmd := startJob(m, name, work, done)
+	m.overlay.(*job).keepsKeys = true
+	return cmd
 }
 
 // scheduleTick schedules the next refresh of the job's progress.
@@ -89,6 +111,10 @@ func (j *job) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		j.cancel(context.Canceled)
 		m.closeOverlay()
 		m.notice = m.format("notice.stopped")
+	default:
+		if j.keepsKeys && len(j.typed) < maxTypedKeys {
+			j.typed = append(j.typed, k)
+		}
 	}
 	return nil
 }

@@ -30,8 +30,9 @@ func defaultBindings() []binding {
 	}
 	return []binding{
 		{[]string{"right", "l"}, "→", "key.next", hintIfRoom, nextStep},
-		{[]string{"enter"}, "enter", "key.onward", hintInHelp, nextStep},
+		{[]string{"enter"}, "enter", "key.onward", hintInHelp, goOnward},
 		{[]string{"left", "h"}, "←", "key.prev", hintIfRoom, prevStep},
+		{[]string{"f"}, "f", "key.fault", hintIfRoom, openPicker},
 		{[]string{">", "."}, ">", "key.event", hintInHelp, nextEvent},
 		{[]string{"<", ","}, "<", "key.unevent", hintInHelp, prevEvent},
 		{[]string{" "}, "space", "key.play", hintIfRoom, togglePlayback},
@@ -39,7 +40,6 @@ func defaultBindings() []binding {
 		{[]string{"-", "_"}, "-", "key.slower", hintInHelp, slowDown},
 		{[]string{"n"}, "n", "key.landmark", hintIfRoom, nextKeyEvent},
 		{[]string{"N"}, "N", "key.unlandmark", hintInHelp, prevKeyEvent},
-		{[]string{"f"}, "f", "key.fault", hintIfRoom, openFaultPicker},
 		{[]string{"T"}, "T", "key.view", hintIfRoom, switchView},
 		{[]string{"tab"}, "tab", "key.pane", hintIfRoom, func(m *Model) tea.Cmd { m.cycleFocus(1); return nil }},
 		{[]string{"shift+tab"}, "⇧tab", "key.unpane", hintInHelp, func(m *Model) tea.Cmd { m.cycleFocus(-1); return nil }},
@@ -101,7 +101,7 @@ func (m *Model) leave(msg tea.Msg) tea.Cmd {
 }
 
 // escape undoes the first of these that applies: playback, the filter, following a client, the view of a counterexample,
-// and the zoom. Otherwise it leaves the run.
+// the zoom, and the user's moves or set-up. Otherwise it leaves the run.
 func escape(m *Model) tea.Cmd {
 	switch b := m.currentBranch(); {
 	case m.playing:
@@ -118,6 +118,8 @@ func escape(m *Model) tea.Cmd {
 		return cmd
 	case m.zoomed:
 		m.zoomed = false
+	case m.scriptedBranch() >= 0:
+		m.returnToScript()
 	default:
 		return quit(m)
 	}

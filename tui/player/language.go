@@ -4,7 +4,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/trace/fault"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
 )
@@ -41,12 +40,8 @@ func (m *Model) retranslate() (cmd tea.Cmd) {
 			o.retranslate(m)
 		case *menu:
 			cmd = o.reopen(m, o.selected)
-		case *faultPicker:
-			o.clearPreview()
-			selected := o.selected()
-			cmd = m.loadFaultPicker(&o.targets[o.target].Target, func(p *faultPicker) {
-				p.selectMatching(func(f fault.Fault) bool { return f == selected })
-			})
+		case *picker:
+			cmd = o.reload(m)
 		}
 	}
 	return cmd

@@ -126,8 +126,14 @@ func New(rec *scenarios.Recording, opts Options) *Model {
 	if q, ok := m.questionBetween(0, m.currentBranch().eventCount()); ok { // the first step asks a question
 		m.ask(q)
 	}
-	m.notice = cmp.Or(m.report().StopReason(), told.AcquireFailure(rec.Result), i18n.JoinSentences(caveat.Of(rec.Plan, rec.Result)...))
+	m.notice = m.openingNotice()
 	return m
+}
+
+// openingNotice returns what the user must know before stepping through the current run, or "".
+func (m *Model) openingNotice() string {
+	rec := m.Recording()
+	return cmp.Or(m.report().StopReason(), told.AcquireFailure(rec.Result), i18n.JoinSentences(caveat.Of(rec.Plan, rec.Result)...))
 }
 
 // GoToStep moves to the given step, counting from 1.

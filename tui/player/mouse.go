@@ -8,7 +8,7 @@ import (
 	"lockstep/tui/pane"
 )
 
-// handleMouse handles mouse input. A click focuses a pane, seeks on the timeline, opens the fault picker on a topology
+// handleMouse handles mouse input. A click focuses a pane, seeks on the timeline, opens the menu of moves on a topology
 // target, or selects a list item; a second click activates the item. The wheel steps through the run over the main
 // pane, and acts as the up and down keys elsewhere.
 func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
@@ -45,7 +45,7 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 		switch msg.Button {
 		case tea.MouseButtonLeft:
 			if target := m.targetAt(msg.X, msg.Y); target != nil {
-				return m.pickFault(target)
+				return m.pickMove(target)
 			}
 			m.setFocus(r.pane)
 		case tea.MouseButtonWheelDown:
@@ -87,12 +87,12 @@ func (m *Model) handleWheel(p int, key string, step func(*Model) tea.Cmd) tea.Cm
 
 // clickOverlay handles a click while an overlay is open.
 func (m *Model) clickOverlay(x, y int) tea.Cmd {
-	if p, ok := m.overlay.(*faultPicker); ok && !m.tooSmall() {
+	if p, ok := m.overlay.(*picker); ok && !m.tooSmall() {
 		if _, left, top := m.renderOverlay(); y >= top {
 			return p.clickAt(m, x-left, y-top)
 		}
 		if target := m.targetAt(x, y); target != nil {
-			return m.pickFault(target)
+			return m.pickMove(target)
 		}
 	}
 	c, ok := m.overlay.(clickable)

@@ -16,8 +16,8 @@ import (
 
 var nonAlphanumeric = regexp.MustCompile(`[^\pL0-9]+`)
 
-// promptSave asks where to save the current run. A branch is saved as a scenario file that reproduces it. The original
-// run is saved, as a trace file, only if it cannot be reproduced. If the run is live or needs no saving, promptSave
+// promptSave asks where to save the current run. A branch is saved as a scenario file that reproduces it, unless the
+// name ends in .trace. The original run is saved, as a trace file, only if it cannot be reproduced. If the run is live or needs no saving, promptSave
 // shows a notice instead.
 func promptSave(m *Model) tea.Cmd {
 	m.pause()
@@ -67,7 +67,8 @@ func (m *Model) promptFileName(name string, err error) {
 func (m *Model) saveTo(file string, overwrite bool) {
 	var text bytes.Buffer
 	write, saved := m.currentBranch().rec.Save, "notice.saved"
-	if m.savesTrace() {
+	asTrace := m.savesTrace() || strings.HasSuffix(file, ".trace")
+	if asTrace {
 		write, saved = m.currentBranch().rec.SaveTrace, "notice.saved.trace"
 		file = strings.TrimSuffix(file, ".trace") + ".trace" // trace files are recognized by this suffix
 	}
@@ -91,7 +92,7 @@ func (m *Model) saveTo(file string, overwrite bool) {
 		return
 	}
 	m.currentBranch().saved = true
-	if !m.savesTrace() && !strings.ContainsAny(file, `/\`) && !strings.HasSuffix(file, ".yaml") && !strings.HasSuffix(file, ".yml") {
+	if !asTrace && !strings.ContainsAny(file, `/\`) && !strings.HasSuffix(file, ".yaml") && !strings.HasSuffix(file, ".yml") {
 		file = "./" + file // a bare name would be taken for a lesson
 	}
 	m.notice = m.format(saved, "file", file)

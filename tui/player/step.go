@@ -75,14 +75,24 @@ func (m *Model) advance(to scenarios.Stop) tea.Cmd {
 		return nil
 	}
 	b.seek(to)
-	if b.atEnd() && len(to.Alike) > 0 && !m.live { // the last step only repeats earlier ones
+	if b.atEnd() && len(to.Alike) > 0 && !m.live && !m.isResting() { // the last step only repeats earlier ones
 		return m.openSummary()
 	}
 	return nil
 }
 
-// stepPastEnd handles a move past the last step. It opens the summary, unless the run is still live.
+// stepPastEnd handles a move past the last step. A run that rests stays on the screen, even if the key is held down.
 func (m *Model) stepPastEnd() tea.Cmd {
+	if m.isResting() {
+		m.pause()
+		m.notice = m.format("notice.rest")
+		return nil
+	}
+	return m.showEnd()
+}
+
+// showEnd opens the summary, unless the run is still live.
+func (m *Model) showEnd() tea.Cmd {
 	if m.live {
 		m.pause()
 		m.notice = m.format("notice.live")
@@ -178,7 +188,7 @@ func seekLast(m *Model) tea.Cmd {
 	m.pause()
 	b := m.currentBranch()
 	b.seekStep(b.steps.count() - 1)
-	return m.stepPastEnd()
+	return m.showEnd()
 }
 
 // seekKeyEvent moves to the next step with a matching key event if dir is 1, or to the previous one if it is -1. If

@@ -179,6 +179,9 @@ func (s *summary) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		return openHelp(m)
 	case "esc", "left", "h":
 		m.closeOverlay()
+		if name == "esc" && m.scriptedBranch() >= 0 {
+			m.returnToScript()
+		}
 	default:
 		if action := m.actions[name]; action != nil {
 			m.closeOverlay()
@@ -243,6 +246,9 @@ func (s *summary) actionHints(m *Model, w int) []string {
 	if s.alternative != nil {
 		addRun("e", m.format("offer.try", "values", strings.Join(s.settings, " ")), m.continuesLive)
 	}
+	if m.scriptedBranch() >= 0 {
+		addHint("esc", m.wayBackLabel())
+	}
 	if m.hasVerdict() {
 		addHint("V", m.format("key.verify.short"))
 	}
@@ -300,7 +306,7 @@ func (m *Model) branchReport(b *branch) *told.End {
 func (m *Model) fullSummary(w int) []string {
 	rec := m.currentBranch().rec
 	lines := m.summaryLines(w, false)
-	showsExpectations := rec.Plan.Scenario.Lesson() == "" && !rec.Edited()
+	showsExpectations := rec.Plan.Scenario.Lesson() == "" && !rec.Edited() && !rec.Driven()
 	if m.report().Changed && showsExpectations {
 		lines = append(append(lines, m.wrapParagraphs(m.report().FailedExpectations(false), w)...), m.look.Wrap(look.Faint, m.format("end.branch"), w)...)
 	}

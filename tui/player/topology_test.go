@@ -79,7 +79,7 @@ func TestPickFaultTarget(t *testing.T) {
 	d.m.GoToStep(5)
 	d.press("f").expect("[c1]", "crash c1", "Stop the process").expectAbsent("crash c2", "cut c1")
 	d.press("right").expect("[c1─zk]", "cut c1").expectAbsent("crash c1")
-	d.press("left", "left").expect("crash zk").click("c2─zk").expect("cut c2")
+	d.press("left", "left").expect("[set-up]").press("left", "left").expect("crash zk").click("c2─zk").expect("cut c2")
 	d.click("○ c4").expect("[c4]").press("esc")
 	d.click("[zk]").expect("crash zk").press("esc")
 	d.click("┃").expect("[c1─zk]").press("esc")

@@ -70,7 +70,7 @@ func TestNoTruncationAtAnyWidth(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		d := openRecording(t, uitest.Record(t, lesson), Options{Look: uitest.TruncationLook()})
 		d.m.currentBranch().seekStep(d.m.currentBranch().steps.count() / 2)
-		for _, keys := range [][]string{{"f"}, {"end", "enter"}, {"esc", "b"}, {"home", "enter"}, {"m"}, {"esc", "w"}, {"esc", "i"}, {"esc", "p"}, {"down", "enter"}, {"esc", "G"}} {
+		for _, keys := range [][]string{{"f"}, {"home"}, {"right"}, {"end", "enter"}, {"esc", "b"}, {"home", "enter"}, {"m"}, {"esc", "w"}, {"esc", "i"}, {"esc", "p"}, {"down", "enter"}, {"esc", "G"}} {
 			d.press(keys...)
 			check(d, strings.Join(keys, " "), 90)
 		}

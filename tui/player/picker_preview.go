@@ -6,10 +6,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// previewMsg delivers the preview of a fault to the picker that asked for it.
+// previewMsg delivers the preview of a move to the picker that asked for it.
 type previewMsg struct {
-	ctx    context.Context // canceled once another fault is selected
-	picker *faultPicker
+	ctx    context.Context // canceled once another entry is selected
+	picker *picker
 	text   string
 }
 
@@ -19,16 +19,16 @@ func (msg previewMsg) show() {
 	}
 }
 
-// startPreview runs the branch of the selected fault in the background. The picker remains usable meanwhile.
-func (p *faultPicker) startPreview(m *Model) tea.Cmd {
-	if p.preview == nil || p.outcome != "" {
+// startPreview runs the branch of the selected move in the background. The picker remains usable meanwhile.
+func (p *picker) startPreview(m *Model) tea.Cmd {
+	preview := p.selected().preview
+	if preview == nil || p.cancelPreview != nil {
 		return nil
 	}
 	ctx, cancel := context.WithCancel(m.opts.Context)
 	p.outcome, p.cancelPreview = m.format("job.running"), cancel
-	f := p.selected()
 	return func() tea.Msg {
-		text, err := p.preview(ctx, f)
+		text, err := preview(ctx)
 		if err != nil {
 			text = err.Error()
 		}
@@ -37,9 +37,10 @@ func (p *faultPicker) startPreview(m *Model) tea.Cmd {
 }
 
 // clearPreview hides the preview, and cancels it if it is still running.
-func (p *faultPicker) clearPreview() {
+func (p *picker) clearPreview() {
 	p.outcome = ""
 	if p.cancelPreview != nil {
 		p.cancelPreview()
+		p.cancelPreview = nil
 	}
 }

@@ -1,0 +1,116 @@
+package player
+
+import (
+	"context"
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/driven"
+	"lockstep/internal/driven/act"
+	"lockstep/internal/driven/rest"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+)
+
+// After the user's first move, the script stops and the user drives. The last step of such a run is not its end: the run rests
+// there until the next move.
+
+// isResting reports whether the screen shows the last step of a driven run that can continue.
+func (m *Model) isResting() bool {
+	b := m.currentBranch()
+	return b.atEnd() && b.rec.Driven() && b.rec.Stopped == nil
+}
+
+// goOnward takes the next step or, if the run rests, offers what can happen next.
+func goOnward(m *Model) tea.Cmd {
+	if m.isResting() {
+		return openPicker(m)
+	}
+	return nextStep(m)
+}
+
+// restPrompt renders the lines that say that the run rests, or nil if it does not.
+func (m *Model) restPrompt(w int) []string {
+	if !m.isResting() {
+		return nil
+	}
+	cache := &m.currentBranch().explanations
+	if cache.rest == "" {
+		cache.rest = rest.Text(m.Recording().Trace)
+	}
+	return m.look.Wrap(look.Voice, i18n.JoinSentences(m.look.Transliterate(cache.rest), m.format("rest.prompt")), w)
+}
+
+// actKeys holds the shortcut of each kind of act. No fault has these keys.
+var actKeys = map[act.Kind]string{act.Release: "g", act.GoOn: "g", act.Start: "n", act.GiveUp: "v", act.Wait: "w", act.Delete: "z"}
+
+const finishKey = "y"
+
+// actEntries returns an entry for each act. Of several acts of a kind, only the first has the shortcut.
+func (m *Model) actEntries(acts []scenarios.Option) (entries []pickerEntry) {
+	for _, option := range acts {
+		a, _ := act.Parse(option.Move.Act)
+		e := pickerEntry{name: option.Text, about: option.Then, hasSubject: a.Kind != act.Start && a.Kind != act.Wait}
+		if key := actKeys[a.Kind]; !slices.ContainsFunc(entries, func(other pickerEntry) bool { return other.key == key }) {
+			e.key = key
+		}
+		entries = append(entries, m.branchingEntry(e, option.Move))
+	}
+	return entries
+}
+
+// branchingEntry returns e with the functions that make and preview a move.
+func (m *Model) branchingEntry(e pickerEntry, move scenarios.Move) pickerEntry {
+	rec := m.Recording()
+	e.choose = func(m *Model) tea.Cmd { return m.enterBranch(move) }
+	e.preview = func(ctx context.Context) (string, error) { return rec.Preview(ctx, move) }
+	return e
+}
+
+// nextEntries returns the entries for what can happen next.
+func (m *Model) nextEntries(o *scenarios.Options) []pickerEntry {
+	entries := m.actEntries(o.Acts)
+	if !m.Recording().Driven() {
+		return entries
+	}
+	finish := pickerEntry{key: finishKey, name: act.Messages.T("finish"), about: act.Messages.T("about.finish"), choose: (*Model).Finish}
+	return slices.Insert(entries, driven.FinishIndex(o.Acts), finish)
+}
+
+// scriptedBranch returns the index of the branch that the user has left by driving or by changing the set-up, or -1 if the
+// current branch is no such departure.
+func (m *Model) scriptedBranch() int {
+	i := m.current
+	for m.branches[i].rec.Driven() && m.branches[i].parent >= 0 {
+		i = m.branches[i].parent
+	}
+	switch {
+	case i != m.current:
+		return i
+	case m.changesSetup(i):
+		return 0
+	}
+	return -1
+}
+
+// escapeReturnsToScript reports whether there is a way back, and Esc has nothing else to undo first.
+func (m *Model) escapeReturnsToScript() bool {
+	return m.scriptedBranch() >= 0 && !m.playing && !m.isFiltering() && !m.zoomed
+}
+
+// returnToScript shows the run that the user has left, where they left it.
+func (m *Model) returnToScript() {
+	m.closeOverlay()
+	m.current = m.scriptedBranch()
+	m.notice = m.format("notice.returned")
+}
+
+// wayBackLabel names the run that Esc returns to.
+func (m *Model) wayBackLabel() string {
+	if m.Recording().Plan.Scenario.Lesson() == "" {
+		return m.format("back.scenario")
+	}
+	return m.format("back.lesson")
+}

@@ -1,0 +1,167 @@
+package player
+
+import (
+	"strconv"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/trace"
+	"lockstep/tui/internal/topology"
+)
+
+func (p *picker) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
+	name, typed := k.String(), p.number
+	p.number = 0
+	switch name {
+	case "esc", "q":
+		p.clearPreview()
+		m.closeOverlay()
+	case "left", "shift+tab":
+		p.aimAt(p.tab - 1)
+	case "right", "tab":
+		p.aimAt(p.tab + 1)
+	case "home":
+		p.aimAt(0)
+	case "end":
+		p.aimAt(-1)
+	case "up", "k":
+		p.selectEntry(p.tab, p.entry-1)
+	case "down", "j":
+		p.selectEntry(p.tab, p.entry+1)
+	case " ":
+		return p.startPreview(m)
+	case "enter":
+		return p.choose(m)
+	case "m":
+		if p.reorder != nil {
+			return p.reorder(m)
+		}
+	case "s":
+		p.pickServer(m)
+	case "0", "1", "2", "3", "4", "5", "6", "7", "8", "9":
+		return p.pickClient(m, typed, int(name[0]-'0'))
+	default:
+		if p.selectShortcut(name) {
+			return p.choose(m)
+		}
+		if k.Type == tea.KeyRunes && len(k.Runes) == 1 {
+			p.remark(m.format("picker.key.unknown", "key", name, "tab", p.tabs[p.tab].name))
+		}
+	}
+	return nil
+}
+
+func (p *picker) choose(m *Model) tea.Cmd {
+	p.clearPreview()
+	return p.selected().choose(m)
+}
+
+// remark says why a key did nothing.
+func (p *picker) remark(text string) {
+	p.clearPreview()
+	p.outcome = text
+}
+
+// selectShortcut selects the entry that a key stands for, and reports whether there is one. The selected tab comes first, and
+// then the other tab of its node. A tab about the whole run stands for the holder. Any other node is tried only if the user has
+// chosen none, and never for a move that would harm it.
+func (p *picker) selectShortcut(key string) bool {
+	current := &p.tabs[p.tab]
+	node := current.Node
+	if first := p.firstNodeTab(); !current.isNode() && first >= 0 {
+		node = p.tabs[first].Node
+	}
+	isAimedAtNode := p.isAimed && current.isNode()
+	if p.selected().key == key {
+		return true
+	}
+	for _, applies := range []func(*pickerTab, *pickerEntry) bool{
+		func(tab *pickerTab, _ *pickerEntry) bool { return tab == current },
+		func(tab *pickerTab, _ *pickerEntry) bool { return tab.Node == node },
+		func(_ *pickerTab, e *pickerEntry) bool { return !e.hasSubject || !isAimedAtNode && !e.isHarmful() },
+	} {
+		if p.selectMatching(func(tab *pickerTab, e *pickerEntry) bool { return e.key == key && applies(tab, e) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// pickServer selects a server: the leader at first, and then each of the others. Running servers come before crashed ones.
+func (p *picker) pickServer(m *Model) {
+	b := m.currentBranch()
+	var running, crashed []int
+	for i, tab := range p.tabs {
+		switch {
+		case !tab.isNode() || tab.Link || b.rec.Trace.Nodes[tab.Node].Role != trace.Server:
+		case b.cursor.State().Procs[tab.Node].Life == trace.Crashed:
+			crashed = append(crashed, i)
+		default:
+			running = append(running, i)
+		}
+	}
+	servers := append(running, crashed...)
+	next := 0
+	for i, tab := range servers {
+		if tab == p.tab && p.isAimed {
+			next = (i + 1) % len(servers)
+		}
+	}
+	if len(servers) > 0 {
+		p.aimAt(servers[next])
+	}
+}
+
+// pickClient selects a client by its number. A digit continues the number that was just typed if there is such a client, so
+// that 1 and 2 select c12.
+func (p *picker) pickClient(m *Model, typed, digit int) tea.Cmd {
+	number := 10*typed + digit
+	client, exists := m.clientNumbered(number)
+	if !exists {
+		number = digit
+		client, exists = m.clientNumbered(number)
+	}
+	if !exists {
+		p.remark(m.format("picker.client.unknown", "n", strconv.Itoa(number)))
+		return nil
+	}
+	p.number = number
+	target := topology.Target{Node: client}
+	b := m.currentBranch()
+	switch i := p.indexOfNode(target); {
+	case i >= 0:
+		p.aimAt(i)
+	case !m.live && b.cursor.State().Procs[client].Phase == trace.NotStarted:
+		p.remark(m.format("picker.client.absent", "who", b.rec.Trace.Name(client)))
+	default: // a crowd has tabs for only a few of its clients
+		p.clearPreview()
+		return m.loadPicker(&target, func(fresh *picker) { fresh.number = number })
+	}
+	return nil
+}
+
+// clientNumbered returns the client whose name is c and a number. If the clients have other names, it counts them from 1.
+func (m *Model) clientNumbered(number int) (trace.Node, bool) {
+	if n, ok := m.Recording().Trace.NodeNamed("c" + strconv.Itoa(number)); ok {
+		return n, true
+	}
+	if clients := m.processes(); number >= 1 && number <= len(clients) {
+		return clients[number-1], true
+	}
+	return trace.NoNode, false
+}
+
+// clickAt handles a click at a position in the picker's box. Clicking the selected entry chooses it.
+func (p *picker) clickAt(m *Model, x, y int) tea.Cmd {
+	const inset, firstEntryLine = 2, 2
+	switch x, row := x-inset, y-firstEntryLine; {
+	case row == -1 && x >= 0 && x < len(p.tabAtColumn):
+		p.aimAt(p.tabAtColumn[x])
+	case row < 0 || row >= p.rows:
+	case p.firstRow+row == p.entry:
+		return p.choose(m)
+	default:
+		p.selectEntry(p.tab, p.firstRow+row)
+	}
+	return nil
+}

@@ -1,0 +1,174 @@
+package player
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
+	"lockstep/mistake"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// A preset is a value of a parameter that one key selects.
+type preset struct {
+	key, param string
+	value      any
+	name       string // key of the message that names it
+}
+
+// presets lists the common questions about a set-up. Of those with the same key, the menu has the first that changes the run.
+var presets = []preset{
+	{"S", "servers", 3, "setup.servers"},
+	{"S", "servers", 1, "setup.server"},
+	{"N", "n", 50, "setup.clients"},
+	{"T", "timeout", 2 * time.Second, "setup.timeout"},
+	{"U", "timeout", 30 * time.Second, "setup.timeout"},
+}
+
+// setupEntries returns the entries that start the scenario again with another value of a parameter.
+func (m *Model) setupEntries() (entries []pickerEntry) {
+	plan := m.Recording().Plan
+	params := m.changeableParams()
+	offered := map[string]bool{}
+	offer := func(key, name string, param scenarios.Param, value string) {
+		if setting := param.Name + "=" + value; value != plan.Values()[param.Name] && !offered[setting] {
+			offered[setting] = true
+			entries = append(entries, pickerEntry{key: key, name: name, about: describeParam(param), choose: func(m *Model) tea.Cmd {
+				return m.changeSetup(param, value, func(m *Model, why string) { m.notice = why })
+			}})
+		}
+	}
+	for _, p := range presets {
+		i := slices.IndexFunc(params, func(param scenarios.Param) bool { return param.Name == p.param })
+		isKeyTaken := slices.ContainsFunc(entries, func(e pickerEntry) bool { return e.key == p.key })
+		if i >= 0 && !isKeyTaken && allows(params[i], p.value) {
+			name, value := p.describe()
+			offer(p.key, name, params[i], value)
+		}
+	}
+	for _, param := range params {
+		for _, value := range param.Choices() {
+			offer("", param.Name+" = "+value, param, value)
+		}
+		if param.Choices() == nil {
+			entries = append(entries, pickerEntry{name: param.Name + " = …", about: describeParam(param), choose: func(m *Model) tea.Cmd {
+				m.promptValue(param, plan.Values()[param.Name], "")
+				return nil
+			}})
+		}
+	}
+	return entries
+}
+
+// changeableParams returns the parameters that the menu offers. The script of a counterexample fits only its own values. The
+// course offers only those of the presets, because another one may select the fix that an exercise asks for.
+func (m *Model) changeableParams() []scenarios.Param {
+	plan := m.Recording().Plan
+	if isScheduled(plan) || m.isCourseExercise() || plan.Mend.Blank || m.Recording().IsShell() {
+		return nil
+	}
+	if m.opts.Item == nil {
+		return plan.Scenario.Params
+	}
+	return slices.DeleteFunc(slices.Clone(plan.Scenario.Params), func(param scenarios.Param) bool {
+		return !slices.ContainsFunc(presets, func(p preset) bool { return p.param == param.Name })
+	})
+}
+
+// allows reports whether a parameter accepts a preset's value.
+func allows(param scenarios.Param, value any) bool {
+	if len(param.OneOf) > 0 {
+		return slices.Contains(param.OneOf, value)
+	}
+	switch value := value.(type) {
+	case int:
+		return param.Type == scenarios.Int && isWithin(param, value)
+	case time.Duration:
+		return param.Type == scenarios.Duration && isWithin(param, value)
+	}
+	return false
+}
+
+func isWithin[T int | time.Duration](param scenarios.Param, value T) bool {
+	low, hasLow := param.Min.(T)
+	high, hasHigh := param.Max.(T)
+	return (!hasLow || value >= low) && (!hasHigh || value <= high)
+}
+
+// describe returns the name of a preset in the menu, and its value as for --set.
+func (p preset) describe() (name, value string) {
+	if d, ok := p.value.(time.Duration); ok {
+		return msg.T(p.name, "n", d.Seconds()), fault.Duration(d)
+	}
+	n := p.value.(int)
+	return msg.T(p.name, "n", n), strconv.Itoa(n)
+}
+
+func describeParam(param scenarios.Param) string {
+	if param.About == "" {
+		return param.DisplayAllowed()
+	}
+	return i18n.Text(param.About)
+}
+
+// promptValue asks for the value of a parameter. A non-empty problem says why the previous value was rejected.
+func (m *Model) promptValue(param scenarios.Param, value, problem string) {
+	title := func() string { return param.Name }
+	about := func() string { return m.format("setup.value", "allowed", param.DisplayAllowed()) }
+	p := m.newPrompt(title, about, value, func(m *Model, text string) tea.Cmd {
+		return m.changeSetup(param, strings.TrimSpace(text), func(m *Model, why string) { m.promptValue(param, text, why) })
+	})
+	p.errorText = problem
+	m.overlay = p
+}
+
+// changeSetup runs the scenario again with another value of a parameter, and without the user's moves. If that is not possible, it
+// calls fail with the reason.
+func (m *Model) changeSetup(param scenarios.Param, value string, fail func(m *Model, why string)) tea.Cmd {
+	old := m.currentBranch()
+	return startMoveJob(m, param.Name+"="+value, func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
+		plan, err := old.rec.Plan.Resolve(&scenarios.RunRef{Values: map[string]string{param.Name: value}})
+		if err != nil {
+			return nil, err
+		}
+		return scenarios.Record(ctx, plan, old.rec.Seed, nil, progress)
+	}, func(m *Model, rec *scenarios.Recording, err error) tea.Cmd {
+		if all, ok := errors.AsType[mistake.Errors](err); ok {
+			err = errors.New(all[0].Message())
+		}
+		if err != nil {
+			fail(m, m.format("setup.failed", "why", err.Error()))
+			return nil
+		}
+		b := m.newBranch(rec, -1)
+		b.saved, b.lockFile = true, old.lockFile // it has no moves to lose
+		b.seekStep(readyStep(rec))
+		m.branches, m.current = append(m.branches, b), len(m.branches)
+		m.notice = m.openingNotice()
+		return nil
+	})
+}
+
+// changesSetup reports whether branch i starts the scenario again with other parameters.
+func (m *Model) changesSetup(i int) bool { return i > 0 && m.branches[i].parent < 0 }
+
+// readyStep returns the index of the step before the script's first release or fault. In most lessons, the queue is complete
+// there.
+func readyStep(rec *scenarios.Recording) int {
+	c := rec.Trace.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		releases := e.Kind == trace.Phase && c.State().Procs[e.Node].Phase == trace.Releasing
+		if releases || e.Kind == trace.Fault {
+			return max(0, rec.StopOf(e.N)-1)
+		}
+	}
+	return 0
+}
