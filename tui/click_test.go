@@ -40,6 +40,7 @@ func eachLook(t *testing.T, test func(*testing.T, Options)) {
 func TestKeyBarIsClickable(t *testing.T) {
 	eachLook(t, func(t *testing.T, opts Options) {
 		d := startBrowser(t, opts)
+		d.send(size(120, 30)) // the player's key bar has room for the editor's key
 		for _, c := range []struct{ on, want string }{
 			{"e parameters", "▸ n       = 5"}, {"esc back", "enter start"}, {"k select", "▸ · The herd"}, {"j/", "▸ · The queue"},
 			{"k select", "▸ · The herd"}, {"m map", "learning paths"}, {"0  All lessons", "enter start"},
