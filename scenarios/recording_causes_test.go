@@ -19,7 +19,7 @@ func recordNarrationCase(t *testing.T, name string) *Recording {
 func TestNarrationClaimsOnlyFactsWithTheirCauses(t *testing.T) {
 	for _, c := range []struct{ name, want, unwanted string }{
 		{"watchdog", "c1 cannot renew its lease because c2 now has the lock.", "watchdog stops"},
-		{"give-up", "quick's wait times out, 3 s after its call began. quick deletes lock-1.", "patient's wait times out"},
+		{"give-up", "quick's wait times out, 3 s after its call began. quick is giving up, so it deletes its lock-1.", "patient's wait times out"},
 		{"retried-delete", "c1 retries a request that got no reply (delete lock-0). c1 gets NoNode, because its earlier request", "tries to delete"},
 		{"late-heartbeat", "A delayed heartbeat from c1 arrived at 9.005 s and renewed its session.", "heartbeat from c2"},
 		{"lost-create", "c2 finds lock-c2#1-1 in the list, so its unanswered create did succeed.", "c1 finds"},

@@ -112,6 +112,7 @@ var (
 	FailsWithReason = Failed.single("fails_with_reason")
 	AttemptFailed   = shared(Essential, "attempt_failed")
 	AcquireFails    = AttemptFailed.single("acquire_fails")
+	GivesUp         = shared(Essential, "gives_up")
 
 	UpdateLost        = single(Essential, "update_lost")
 	OverwritesDeposit = UpdateLost.single("overwrites_deposit")
@@ -241,6 +242,7 @@ var (
 	DeletesOthersZnode   = single(Critical, "deletes_others_znode")
 	DeletesWatchersZnode = single(Critical, "deletes_watchers_znode") // of another client, which is notified
 	DeletesOwnClaim      = single(Critical, "deletes_own_claim")      // which was granted the lock, but outside release
+	DeletesToGiveUp      = single(Critical, "deletes_to_give_up")
 	ReapsZnode           = single(Major, "reaps_znode")
 	ClosesSession        = single(Critical, "closes_session")
 	ClosesSessionLate    = single(Critical, "closes_session_late")

@@ -31,12 +31,12 @@ func (s *scanner) phaseChange(e *trace.Event, p *trace.ProcChange) {
 			s.acquisition(e, p.Node)
 		case e.Text == "":
 		case p.Old.Phase == trace.Acquiring:
-			s.add(e, AcquireFails, p.Node, reason)
+			s.addSetback(e, AcquireFails)
 			if c := s.end.ClaimOf(p.Node); c != nil && s.keys == nil && s.state.Procs[p.Node].Phase == trace.Idle {
 				s.add(e, LeavesClaim, p.Node, Fact{Path: c.Name})
 			}
 		default:
-			s.add(e, CallFails, p.Node, reason)
+			s.addSetback(e, CallFails)
 		}
 	case trace.Running:
 		s.add(e, CallsFunction, p.Node, reason)
@@ -53,6 +53,32 @@ func (s *scanner) phaseChange(e *trace.Event, p *trace.ProcChange) {
 			s.add(e, Finishes, p.Node, Fact{})
 		}
 	}
+}
+
+// gaveUpReason is the value by which traces of every version record that a client gave up its wait. It is part of their
+// format, and no message.
+const gaveUpReason = "gave up waiting"
+
+// EndsInGivingUp reports whether e records that a client has given up its wait for a lock.
+func EndsInGivingUp(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == gaveUpReason }
+
+// addSetback reports the error that a client survives in e as a fact of the given kind. Giving up is no error.
+func (s *scanner) addSetback(e *trace.Event, kind *Kind) {
+	if EndsInGivingUp(e) {
+		s.add(e, GivesUp, e.Node, Fact{})
+	} else {
+		s.add(e, kind, e.Node, Fact{Text: e.Text})
+	}
+}
+
+// isGivingUp reports whether a client's call of acquire ends in giving up soon after an event, with no further wait.
+func (s *scanner) isGivingUp(client trace.Node, event int) bool {
+	for n := event + 1; n < min(s.trace.Len(), event+maxLookback); n++ {
+		if e := s.cursor.At(n); e.Node == client && (e.Kind == trace.Phase || e.Kind == trace.Wait) {
+			return EndsInGivingUp(&e)
+		}
+	}
+	return false
 }
 
 func (s *scanner) releaseKind(e *trace.Event, p *trace.ProcChange) *Kind {

@@ -91,8 +91,11 @@ func (s *scanner) belongsToMaker(z trace.Znode, e *trace.Event) bool {
 func (s *scanner) recoveredReleases(e *trace.Event) {
 	for z := range changesOf[*trace.ZnodeChange](e) {
 		client := z.Old.Maker
-		if z.New.Mode != trace.NoZnode || client == trace.NoNode || s.latest(client, ReleasesZnode, DeletesZnode) != nil {
+		if z.New.Mode != trace.NoZnode || client == trace.NoNode || s.latest(client, ReleasesZnode, DeletesZnode, DeletesToGiveUp) != nil {
 			continue
+		}
+		if slices.ContainsFunc(s.facts, func(f Fact) bool { return f.Event == e.N && f.Path == z.Key.Path }) {
+			continue // another client has deleted it
 		}
 		then := s.before(e.N)
 		c := then.ClaimOf(client)
@@ -109,7 +112,11 @@ func (s *scanner) deletionKind(request *trace.Event) *Kind {
 	then := s.before(request.N)
 	path := request.Msg.Path
 	if then.State().Procs[request.Peer].Phase != trace.Releasing {
-		if c := then.ClaimOf(request.Peer); c != nil && c.First && c.Name == path && !s.isRecorded(request.Peer) {
+		switch c := then.ClaimOf(request.Peer); {
+		case c == nil || c.Name != path || s.isRecorded(request.Peer):
+		case s.isGivingUp(request.Peer, request.N):
+			return DeletesToGiveUp
+		case c.First:
 			return DeletesOwnClaim
 		}
 		return DeletesZnode

@@ -146,7 +146,7 @@ func (s *scanner) inferFromNotice(e *trace.Event) bool {
 	if !isReceived(request, trace.Request) || request.Msg.Op != trace.Delete || ChangesData(request) || s.replied[request.N] {
 		return false
 	}
-	if told := s.latest(request.Peer, DeletesZnode, DeletesOwnClaim, ReleasesZnode); told == nil || told.Cause != request.N {
+	if told := s.latest(request.Peer, DeletesZnode, DeletesOwnClaim, DeletesToGiveUp, ReleasesZnode); told == nil || told.Cause != request.N {
 		f := Fact{Cause: request.N, Path: request.Msg.Path, Then: notifies(s.notified[request.N])}
 		s.add(e, s.deletionKind(request), request.Peer, f)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/fact"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -21,12 +22,8 @@ type Wait struct {
 	Periods  []Period          // in order of their start
 }
 
-// timeoutReason is the value by which traces of every version record that an acquire timed out. It is part of their
-// format, and no message.
-const timeoutReason = "gave up waiting"
-
-// IsTimeout reports whether e records that an acquire has timed out.
-func IsTimeout(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == timeoutReason }
+// IsTimeout reports whether e records that a client has given up its wait, after a timeout or on an order.
+func IsTimeout(e *trace.Event) bool { return fact.EndsInGivingUp(e) }
 
 // A Period is a part of a wait with one obstacle.
 type Period struct {
@@ -231,10 +228,14 @@ func (m moment) neverClaimed(n trace.Node) bool {
 	return false
 }
 
-// isZnodeClaim reports whether a change leaves a znode by which client n claims a lock. One that has children is only the
-// parent of such znodes.
+// isZnodeClaim reports whether a change leaves or deletes a znode by which client n claims a lock. One that has children is
+// only the parent of such znodes.
 func (m moment) isZnodeClaim(c *trace.ZnodeChange, n trace.Node) bool {
-	isOwn := c.New.Mode != trace.NoZnode && c.New.Maker == n
+	z := c.New
+	if z.Mode == trace.NoZnode { // a client that has restarted may rely on a znode from before
+		z = c.Old
+	}
+	isOwn := z.Mode != trace.NoZnode && z.Maker == n
 	return isOwn && m.cursor.Trace().EnclosingLock(c.Key.Path) != "" && m.state.Znodes[c.Key].Children == 0
 }
 

@@ -400,9 +400,12 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	return true
 }
 
-// recoveryLine fills in l with the error that a process recovered from, and reports whether there was one.
+// recoveryLine fills in l if a process has given up its wait or recovered from an error, and reports whether it has.
 func (t Teller) recoveryLine(e *trace.Event, l *Line) bool {
-	if e.Text != "" {
+	switch {
+	case fact.EndsInGivingUp(e):
+		l.Text = t.Catalogue.Say("phase.gives.up")
+	case e.Text != "":
 		l.Text = t.Catalogue.Say("phase.goes.on", "why", i18n.Text(e.Text))
 	}
 	return e.Text != ""

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -243,6 +244,8 @@ func (w *walker) phaseRow(e *trace.Event, newRow rowFunc) (row, bool) {
 		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.releases")
 	case phase == trace.Running:
 		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.runs", "text", e.Text)
+	case phase != trace.Failed && status.IsTimeout(e):
+		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.gives.up")
 	case phase != trace.Done && e.Text != "":
 		key := "lane.fails"
 		if phase != trace.Failed {

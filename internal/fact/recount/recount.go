@@ -37,10 +37,10 @@ func Of(t *trace.Trace) Run {
 // String joins the run's [Run.Sentences].
 func (r Run) String() string { return i18n.JoinSentences(r.Sentences()...) }
 
-// Sentences lists the faults, and then the first violation, rejected access and failure and the last lost update.
-// It continues with the waits that a fault or a bug caused, and ends with the stale holders.
+// Sentences lists the faults and an operator's deletions, then the first violation, rejected access and failure and the last
+// lost update. It continues with the waits that a fault or a bug caused, and ends with the stale holders.
 func (r Run) Sentences() []string {
-	sentences := []string{r.faults()}
+	sentences := append([]string{r.faults()}, r.operatorDeletions()...)
 	told := map[*fact.Kind]bool{}
 	for i, f := range r.facts {
 		kind := f.Kind.General()

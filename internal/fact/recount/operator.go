@@ -1,0 +1,63 @@
+package recount
+
+import (
+	"slices"
+
+	"lockstep/internal/service/traits"
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+// maxDeletions is the largest number of an operator's deletions that a summary tells.
+const maxDeletions = 3
+
+// operatorDeletions returns a sentence for each znode of a lock that an operator has deleted. Such a deletion is no fault, but
+// explains the run just as much.
+func (r Run) operatorDeletions() (sentences []string) {
+	t := r.cursor.Trace()
+	if !traits.Of(t).Tree || !slices.ContainsFunc(t.Head().Procs, isOperator) {
+		return nil
+	}
+	requested := map[trace.Node]string{} // the path of each operator's unanswered delete request
+	deleted := map[string]*deletion{}    // by path, while such a request is unanswered
+	for c := t.Cursor(); c.N() < t.Len() && len(sentences) < maxDeletions; {
+		e, _ := c.Next()
+		noteDeletions(e, deleted)
+		if !e.Kind.HasMsg() || e.Msg.Op != trace.Delete || !isOperator(t.Head().Procs[e.Node]) {
+			continue
+		}
+		switch path := requested[e.Node]; {
+		case e.Kind == trace.Send && e.Msg.Class == trace.Request && t.EnclosingLock(e.Msg.Path) != "":
+			requested[e.Node] = e.Msg.Path
+			deleted[e.Msg.Path] = nil
+		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply:
+			if d := deleted[path]; d != nil && e.Msg.Err == "" && d.owner != trace.NoNode && d.owner != e.Node {
+				sentences = append(sentences, text.T("past.deleted", "at", d.at, "who", t.Name(e.Node), "owner", t.Name(d.owner), "znode", story.ShortName(path)))
+			}
+			delete(requested, e.Node)
+		}
+	}
+	return sentences
+}
+
+// isOperator reports whether a client has run a job, but has never requested a lock.
+func isOperator(p trace.Proc) bool { return p.Phase != trace.NotStarted && p.Part.Lock == "" }
+
+// A deletion holds the time at which the first server deleted a znode, and the client that had created it.
+type deletion struct {
+	at    trace.Time
+	owner trace.Node
+}
+
+// noteDeletions fills in the entry of each path that e deletes, if it has an empty one.
+func noteDeletions(e *trace.Event, deleted map[string]*deletion) {
+	for _, change := range e.Changes {
+		z, ok := change.(*trace.ZnodeChange)
+		if !ok || z.New.Mode != trace.NoZnode {
+			continue
+		}
+		if d, isRequested := deleted[z.Key.Path]; isRequested && d == nil {
+			deleted[z.Key.Path] = &deletion{e.At, z.Old.Maker}
+		}
+	}
+}
