@@ -59,6 +59,12 @@
 // skipped if the run ends first. [Recording.WithPlan] replays a run with an edited lock. If that changes
 // the run, the script adapts to the lock and its text is withdrawn.
 //
+// # Driven runs
+//
+// A move with an Act, or with Drives set, ends the script. The move plays out, the clients that the script has yet to start
+// arrive, and the run rests until the next move. Nothing judges it by the scenario's expectations or parts.
+// [Recording.OptionsAt] lists the possible acts. An act can add a client, which changes the node numbers of the servers.
+//
 // # Saving and sharing
 //
 // [Recording.Save] writes a scenario that repeats each action after the same event, with the results as

@@ -100,8 +100,8 @@ func TestInvalidLinks(t *testing.T) {
 		"run=" + bomb:                             "more than 2 MB",
 		"scenario=x.yaml":                         `the link refers to scenario "x.yaml" but does not contain it`,
 		"run=" + pack([]byte("no run")):           "line 1",
-		"lesson=herd," + strings.Repeat("x", maxLinkBytes): "the limit is 1024",
-		"lesson=herd" + strings.Repeat(",move=5", 101):     "at most 100 moves",
+		"lesson=herd," + strings.Repeat("x", maxLinkBytes):        "the limit is 1024",
+		"lesson=herd" + strings.Repeat(",move=5", maxLinkMoves+1): "at most 1000 moves",
 	} {
 		_, _, err := OpenLink(t.Context(), link, nil)
 		if err == nil || !strings.Contains(err.Error(), want) {
@@ -123,6 +123,8 @@ func TestIsLink(t *testing.T) {
 
 func FuzzLink(f *testing.F) {
 	f.Add("lesson=queue,set=n=3,move=57+crash+c1,move=60+take+at+c1+from+zk,move=70,step=12,seed=7")
+	f.Add("lesson=queue,move=104+do+crash+c3,move=150+do+give+up+c2,move=160+do+wait+1.5s,move=170+do+start+c6")
+	f.Add("lesson=queue,move=104+do+delete+%2Flock%2Flock-0000000000,move=130+do+release+c2,move=140+do+go+on+c1")
 	f.Add("scenario=a.yaml,files=" + pack([]byte(`{"a.yaml":"title: x"}`)))
 	f.Fuzz(func(t *testing.T, text string) {
 		l, err := parseLink(text)

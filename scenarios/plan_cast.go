@@ -51,6 +51,9 @@ func (p *Plan) canInterruptWaits() bool {
 // newcomerModel returns the client whose job a new client gets: the last one that acquires a lock or, if none does, the last
 // one with the default job. It returns false if the plan has no room or no job for a new client.
 func (p *Plan) newcomerModel() (client string, ok bool) {
+	if p.World.Redis.Sentinels > 0 { // their random delays depend on their node numbers, so a new client would change the past
+		return "", false
+	}
 	usesLock := p.UsesLock()
 	for _, client := range slices.Backward(p.Processes) {
 		job := p.Job(client)

@@ -231,7 +231,24 @@ func (r *Recording) placeOf(m Move, other *Recording) int {
 		when = other.timeAt(m.At-1) + 1
 	}
 	c := r.Trace.Cursor()
-	return sort.Search(r.Trace.Len(), func(i int) bool { return c.At(i).At >= when })
+	at := sort.Search(r.Trace.Len(), func(i int) bool { return c.At(i).At >= when })
+	if m.drives() { // with a faster lock, the script would otherwise take steps that the move had prevented
+		taken, _ := slices.BinarySearch(other.interventions(), m.At)
+		if events := r.interventions(); taken < len(events) {
+			return min(at, events[taken])
+		}
+	}
+	return at
+}
+
+// interventions returns the number of events before each release and fault of the run.
+func (r *Recording) interventions() (events []int) {
+	for _, a := range r.actions {
+		if a.step.Kind == Release || a.step.Kind == Inject {
+			events = append(events, a.at.events)
+		}
+	}
+	return events
 }
 
 // timeAt returns the time of an event, or the end of the run if there is no such event.

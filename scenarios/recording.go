@@ -142,7 +142,7 @@ func record(ctx context.Context, p, cast *Plan, seed uint64, moves []Move, limit
 	r.Result = play.Result()
 	r.Result.diverged = len(moves) > 0
 	r.Questions = play.runner.questions(r.Result)
-	r.Beats, r.retries = steps.Beats(r.Trace)
+	r.Beats, r.retries = steps.Beats(r.Trace, r.drivingEvents()...)
 	r.LeftOut = play.runner.skipped
 	r.actions = play.actions
 	r.scriptFailed = play.runner.failed || r.Stopped != nil

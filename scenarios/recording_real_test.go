@@ -13,6 +13,31 @@ import (
 	"lockstep/trace"
 )
 
+func TestGiveUpOnRealServers(t *testing.T) {
+	s, err := scenarios.Parse("give-up.yaml", []byte(`
+title: T
+chapter: C
+goal: G
+lock: queue
+processes: 3
+world: {timeout: 4s, tick: 500ms}
+script: [{start: c1}, {until: c1 holds}, {start: c2}, {until: c2 waits}, {start: c3}, {until: c3 waits},
+  {give up: c2}, {until: c2 idle}, {release: c1}, {until: c3 holds}, {release: c3}]
+expect: ['acquired == ["c1", "c3"]']
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	if result, err := scenarios.Run(t.Context(), p, newRealBackend(t, p, e), 1); err != nil || !result.OK() {
+		t.Errorf("got %+v and the error %v", result, err)
+	}
+}
+
 // A run on real servers survives a round trip through a trace file.
 func TestSavedRealRun(t *testing.T) {
 	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})

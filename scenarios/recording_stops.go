@@ -51,12 +51,9 @@ func (r *Recording) findStops() (stops []Stop) {
 	for _, q := range r.Questions {
 		questions = append(questions, q.Event)
 	}
-	var moves steps.Moves // other moves keep the step numbers that released links refer to
+	moves := steps.Moves{Driving: r.drivingEvents()} // other moves keep the step numbers that released links refer to
 	for _, m := range r.Moves {
-		switch {
-		case m.drives():
-			moves.Driving = append(moves.Driving, m.At)
-		case m.Lasting && m.Fault != nil:
+		if m.Lasting && m.Fault != nil && !m.drives() {
 			moves.Faults = append(moves.Faults, m.At)
 		}
 	}

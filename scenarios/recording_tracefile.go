@@ -252,7 +252,7 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 		return nil, err
 	}
 	r := &Recording{Plan: p, Seed: s.Seed, Moves: moves, Trace: t, replay: &replayState{}}
-	r.Beats, r.retries = steps.Beats(t)
+	r.Beats, r.retries = steps.Beats(t, r.drivingEvents()...)
 	if s.Stopped != "" {
 		r.Stopped = errors.New(s.Stopped)
 	}

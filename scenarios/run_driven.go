@@ -22,6 +22,16 @@ func (r *Recording) Driven() bool { return slices.ContainsFunc(r.Moves, Move.dri
 // drives reports whether the move ends the script. An act always does.
 func (m Move) drives() bool { return m.Drives || m.Act != "" }
 
+// drivingEvents returns the event number of each move that drives the run.
+func (r *Recording) drivingEvents() (events []int) {
+	for _, m := range r.Moves {
+		if m.drives() {
+			events = append(events, m.At)
+		}
+	}
+	return events
+}
+
 // drive applies a fault or an act in place of the rest of the script.
 func (p *Play) drive(m Move) error {
 	r := p.runner
@@ -63,18 +73,24 @@ func (r *runner) performAct(text string) ([]Step, error) {
 	if err := r.checkAct(a); err != nil {
 		return nil, fmt.Errorf("%s: %w", quote(text), err)
 	}
+	report := Step{Kind: Say, Text: a.Report(), reportsAct: true}
+	events := r.backend.Trace().Len()
 	switch a.Kind {
-	case act.Release, act.GoOn:
-		return nil, r.order(a.Client)
-	case act.GiveUp:
-		return nil, r.giveUp(a.Client)
+	case act.Wait:
+		return []Step{{Kind: Wait, For: a.For}, report}, nil
 	case act.Start:
 		return nil, r.startClient(a.Client)
 	case act.Delete:
 		return nil, r.startClient(r.nextOperator())
+	case act.GiveUp:
+		err = r.giveUp(a.Client)
+	default:
+		err = r.order(a.Client)
 	}
-	passed := Step{Kind: Say, Text: act.Messages.English().T("passed", "n", a.For.Seconds()), reportsAct: true}
-	return []Step{{Kind: Wait, For: a.For}, passed}, nil
+	if r.backend.Trace().Len() > events {
+		return nil, err
+	}
+	return []Step{report}, err // for example, a client that is disconnected cannot send its next request
 }
 
 // checkAct returns an error if an act is not possible now.

@@ -204,6 +204,9 @@ func (p *Play) Move(m Move) error {
 	if m.Command != "" {
 		return fmt.Errorf("%s: only a shell session can have commands", quote(m.Command))
 	}
+	if p.shell != nil && m.drives() {
+		return fmt.Errorf("%s: a shell session has no script, so it cannot be driven", quote(m.String()))
+	}
 	if p.runner.mode.has(driven) {
 		if m.isEditMarker() { // there is no script to adapt to the edited lock
 			return nil

@@ -18,6 +18,8 @@ const (
 	// maxSpins is the number of requests per client after which a part, or a run with an edited lock, counts as settled.
 	// A lock that retries without pausing always has a request in flight.
 	maxSpins = 20
+	// minSpinRate is the number of requests per second from which clients seem to retry without pausing.
+	minSpinRate = 100
 )
 
 // pollingState is the runner's record of the clients' progress.
@@ -28,6 +30,7 @@ type pollingState struct {
 	since    trace.Time     // the time of the latest progress
 	requests int            // the number of requests up to then
 	cutOff   bool           // whether announceCutoff has a cutoff to report
+	spins    bool           // whether that cutoff came early, because clients retry without pausing
 }
 
 func (s *pollingState) noteProgress(t *trace.Trace, at trace.Time) {
@@ -55,7 +58,15 @@ func (r *runner) pollsForever(w *waitSpec) bool {
 	overdue := func(limit time.Duration) bool {
 		return requests >= minPollingRequests && stalled > max(limit, 2*state.longestTask)
 	}
+	state.spins = false
 	switch edited := r.mode.has(adapting); {
+	case r.mode.has(driven) && w.step.awaits(Settled):
+		return requests > maxSpins*len(t.Nodes)
+	case r.mode.has(driven) && float64(requests) > minSpinRate*stalled.Seconds():
+		// Minutes of such requests after every move would soon reach the event limit. This leaves time for an expiry.
+		state.spins = overdue(r.simulation.quietPeriod)
+		state.cutOff = state.spins
+		return state.cutOff
 	case r.mode.has(faulted):
 	case w.step.awaits(Settled):
 		return edited && requests > maxSpins*len(r.plan.Processes)
@@ -109,6 +120,9 @@ func (r *runner) announceCutoff() {
 	if r.polling.cutOff {
 		r.polling.cutOff = false
 		s := &Step{Kind: Finish, Text: branchText.English().T("cutoff")}
+		if r.polling.spins {
+			s.Text = branchText.English().T("cutoff.spins")
+		}
 		r.do(s, func() error { r.backend.Say(s.Text); return nil })
 	}
 }

@@ -97,6 +97,9 @@ func (s *Simulation) Order(process, order string) error {
 	if err != nil {
 		return err
 	}
+	if order == giveUpOrder { // no event causes it, which is how the trace tells it from a timeout
+		s.world.Place(n).SetCause(-1)
+	}
 	return s.world.Order(n, order)
 }
 

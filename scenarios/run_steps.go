@@ -19,11 +19,7 @@ func (r *runner) perform(s *Step) (bool, error) {
 	case Release:
 		return r.release(s)
 	case GiveUp:
-		for _, client := range s.Targets {
-			if err := r.giveUp(client); err != nil {
-				return false, err
-			}
-		}
+		return r.giveUpAll(s)
 	case Inject:
 		return r.inject(s)
 	case Take:
@@ -77,7 +73,7 @@ func (r *runner) start(s *Step) error {
 			default:
 				r.notStarted = slices.Delete(r.notStarted, i, i+1)
 			}
-			if t := r.backend.Trace(); !r.mode.has(faulted) { // a new client needs its own time to get the lock
+			if t := r.backend.Trace(); !r.mode.has(faulted) || r.mode.has(driven) { // a new client needs its own time to get the lock
 				r.polling.noteProgress(t, t.End())
 			}
 			step := &Step{Kind: Start, Targets: []string{name}}
@@ -109,6 +105,21 @@ func (r *runner) release(s *Step) (bool, error) {
 func (r *runner) order(name string) error {
 	step := &Step{Kind: Release, Targets: []string{name}}
 	return r.do(step, func() error { return r.backend.Order(name, GoOn) })
+}
+
+// giveUpAll performs a "give up" step, which fails for a client that is not acquiring a lock. The order would otherwise end
+// one of its later waits.
+func (r *runner) giveUpAll(s *Step) (bool, error) {
+	for _, client := range s.Targets {
+		if r.proc(client).Phase != trace.Acquiring {
+			r.fail(s, "give up "+client, client+" is not waiting for the lock")
+			return false, nil
+		}
+		if err := r.giveUp(client); err != nil {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 func (r *runner) giveUp(name string) error {

@@ -10,8 +10,8 @@ import (
 // storedMessages lists, by file, the key prefixes of messages that end up in traces, results or
 // exported values. They are formatted in English, and [Text] translates them later.
 var storedMessages = map[string][]string{
-	"acts.txt":    {"passed"},
-	"branch.txt":  {"scripted"},
+	"acts.txt":    {"ordered.", "passed"},
+	"branch.txt":  {"cutoff", "scripted"},
 	"browser.txt": {"claims", "own"},
 	"check.txt":   {"run.", "violation."},
 	"display.txt": {"stored."},

@@ -4,6 +4,7 @@ package act
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -109,4 +110,25 @@ func (a Act) Name() string {
 		return Messages.T(key, "znode", story.ShortName(a.Znode))
 	}
 	return Messages.T(key, "who", a.Client)
+}
+
+// Report returns the narration, in English, of an act that no event shows: a wait, or an order to which the client has no
+// visible reaction. It gives the act a step of its own.
+func (a Act) Report() string {
+	switch a.Kind {
+	case Wait:
+		return Messages.English().T("passed", "n", a.For.Seconds())
+	case GiveUp:
+		return Messages.English().T("ordered.give-up", "who", a.Client)
+	}
+	return Messages.English().T("ordered.go-on", "who", a.Client)
+}
+
+// IsReport reports whether narration comes from [Act.Report]. A saved scenario has it as an ordinary "say" step.
+func IsReport(text string) bool {
+	return slices.ContainsFunc([]string{"passed", "ordered.give-up", "ordered.go-on"}, func(key string) bool {
+		before, rest, _ := strings.Cut(Messages.English()[key], "{")
+		_, after, _ := strings.Cut(rest, "}")
+		return strings.HasPrefix(text, before) && strings.HasSuffix(text, after)
+	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/driven/rest"
 	"lockstep/internal/fact/recount"
+	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -58,11 +59,19 @@ func (o *Outcome) restText() []string {
 	if o.UsesLock && len(holders)+len(o.Stale) == 0 {
 		sentences = append(sentences, msg.T("rest.unheld"))
 	}
+	add("rest.paused", o.inCondition(status.Paused, holders))
+	add("rest.partitioned", o.inCondition(status.CutOff, holders))
 	add("rest.releasing", o.Releasing)
 	add("rest.waits", slices.Concat(o.Waiting, o.Blocked))
 	add("rest.finished", o.Finished)
+	add("rest.running", o.Running)
 	if len(o.Waiting) > 0 {
 		sentences = append(sentences, recount.Blocker(o.Trace))
 	}
 	return sentences
+}
+
+// inCondition returns those of the clients that end the run in a condition.
+func (o *Outcome) inCondition(condition status.Condition, clients []trace.Node) []trace.Node {
+	return slices.DeleteFunc(slices.Clone(clients), func(n trace.Node) bool { return o.final[n].Condition != condition })
 }

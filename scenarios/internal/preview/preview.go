@@ -81,6 +81,7 @@ type Outcome struct {
 	IsDriven bool
 
 	acquisitions []acquisition
+	final        []status.Client // by node, when the run ends
 }
 
 // maxLaterFaults limits the number of LaterFault facts in an outcome.
@@ -144,7 +145,8 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 			s.addChange(e, change)
 		}
 	}
-	for i, client := range status.All(c, view.At(c)) {
+	s.final = status.All(c, view.At(c))
+	for i, client := range s.final {
 		n, p := trace.Node(i), c.State().Procs[i]
 		switch {
 		case client.Kind == status.Crashed:

@@ -8,8 +8,8 @@ import (
 
 // Beats divides a trace into beats. It returns the number of each beat's first event, and the retries that it found in
 // the trace. Heartbeats and failed retries belong to the preceding beat. See the package documentation for the
-// definition of a beat.
-func Beats(t *trace.Trace) ([]int, *Retries) {
+// definition of a beat. Nothing after one of the moves that drive a run begins a beat before that move.
+func Beats(t *trace.Trace, moves ...int) ([]int, *Retries) {
 	f := beatFinder{
 		trace:          t,
 		starts:         []int{0},
@@ -29,6 +29,9 @@ func Beats(t *trace.Trace) ([]int, *Retries) {
 			f.latestStart = *e
 		}
 		if first, found := f.earlierStart(e, c); found {
+			if earlier, _ := slices.BinarySearch(moves, e.N+1); earlier > 0 {
+				first = max(first, moves[earlier-1])
+			}
 			f.insert(first, c)
 		}
 		f.prev = *e

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/driven/act"
 	"lockstep/trace"
 )
 
@@ -35,7 +36,8 @@ func (m Moves) has(event int) bool {
 // [Beats]), and questions has the events that ask a question.
 func Group(t *trace.Trace, beatStarts, questions []int, moves Moves) []Step {
 	beats := visibleBeats(t, slices.Concat(beatStarts, moves.Driving), questions, preambleLen(t, moves))
-	segs := segments(t, anchorMoves(t, beats, moves.Driving), questions, moves)
+	beats, moves.Driving = anchorMoves(t, beats, moves.Driving)
+	segs := segments(t, beats, questions, moves)
 	steps := []Step{segs[0].Step}
 	for i := 1; i < len(segs); {
 		nextNew := i
@@ -104,23 +106,50 @@ func visibleBeats(t *trace.Trace, starts, questions []int, start int) []Step {
 	return beats
 }
 
-// anchorMoves makes each move of a driven run begin a beat that shows something. What directly follows a move may not: a wait
-// begins with heartbeats and retries, and an operator first opens a session. Such events join the next beat.
-func anchorMoves(t *trace.Trace, beats []Step, moves []int) []Step {
+// anchorMoves gives each move of a driven run a beat that shows something, and returns the first event of each such beat. The
+// earlier beats stay as the user saw them before the move.
+func anchorMoves(t *trace.Trace, beats []Step, moves []int) (anchored []Step, starts []int) {
 	c := t.Cursor()
 	for _, at := range moves {
 		i, _ := slices.BinarySearchFunc(beats, at, func(b Step, at int) int { return b.From - at })
 		if i == 0 || i == len(beats) {
 			continue
 		}
+		// A wait begins with heartbeats and retries, and an operator first opens a session. Such events join the next beat.
 		if next := i + 1; next < len(beats) && !slices.Contains(moves, beats[next].From) && onlyPrepares(c, beats[i]) {
 			beats = slices.Delete(beats, i, next)
 		}
 		if !slices.Contains(moves, beats[i].From) {
 			beats[i].From = at
 		}
+		if before := &beats[i-1]; i > 1 && !slices.Contains(starts, before.From) && isCutShort(c, *before, at) {
+			beats[i].From = before.From
+			beats = slices.Delete(beats, i-1, i)
+			i--
+		} else { // a run that rests shows its final counts
+			before.End = afterLastMatch(c, before.End, at, func(e *trace.Event) bool { return !isIdle(e) })
+		}
+		starts = append(starts, beats[i].From)
 	}
-	return beats
+	return beats, starts
+}
+
+// isCutShort reports whether a beat had only just begun when the user made the move at an event. A client can end one beat and
+// make the request of the next in one simulator step, which a move cannot divide.
+func isCutShort(c *trace.Cursor, beat Step, at int) bool {
+	last := c.At(at - 1)
+	c.Seek(at)
+	requestsLock := last.Kind == trace.Phase && c.State().Procs[last.Node].Phase == trace.Acquiring
+	if awaitsReply := last.Kind == trace.Send || requestsLock; beat.End != at || !awaitsReply {
+		return false
+	}
+	previous := c.At(beat.From - 1)
+	for n := beat.From; n < at; n++ {
+		if e := c.At(n); e.Node != previous.Node || e.At != previous.At || e.Kind == trace.Recv {
+			return false
+		}
+	}
+	return true
 }
 
 // onlyPrepares reports whether a beat has nothing but retries, heartbeats, and the start of a client that does not ask for a
@@ -179,7 +208,7 @@ func isIdle(e *trace.Event) bool {
 // preambleLen returns the number of events up to and including the first narration, or 0 if there is no narration
 // within the first maxPreambleEvents events. A remark that ends a long run, such as the notice that clients poll forever,
 // introduces nothing. It still counts after a user's fault, because released links depend on those steps. Nor does
-// anything in a driven run after its first move.
+// anything in a driven run after its first move, or the report of an act in a saved copy of such a run.
 func preambleLen(t *trace.Trace, moves Moves) int {
 	c, end := t.Cursor(), min(t.Len(), maxPreambleEvents)
 	if len(moves.Driving) > 0 {
@@ -188,7 +217,7 @@ func preambleLen(t *trace.Trace, moves Moves) int {
 	for n := range end {
 		e := c.At(n)
 		closes := n == t.Len()-1 && e.At.Sub(0) > 2*time.Minute && len(moves.Faults) == 0
-		if e.Kind == trace.Say && !closes {
+		if e.Kind == trace.Say && !closes && !act.IsReport(e.Text) {
 			return n + 1
 		}
 	}
