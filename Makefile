@@ -170,6 +170,15 @@ sweep:
 	go test ./internal/repotest/sweep -run '^TestSweep(SwappedLocks)?$$/^($(LESSONS))$$' -count=1 -v -timeout 1h -sweep.all \
 	  -sweep.generated=$(GENERATED) -sweep.seed=$(FIRST)
 
+# moves makes every offered move at every step of every lesson, and CHAINS random series of moves for each lesson. It checks
+# each driven run's display, link, saved scenario and trace file. make test checks a sample.
+#   make moves LESSONS=queue CHAINS=100 FIRST=7
+.PHONY: moves
+CHAINS = 4
+moves:
+	GOGC=400 go test ./internal/repotest/sweep -run '^TestMoves$$/^($(LESSONS))$$' -count=1 -v -timeout 2h -sweep.all \
+	  -sweep.chains=$(CHAINS) -sweep.seed=$(FIRST)
+
 # limits runs every lock that is presented as working under every fault, and compares the results with
 # internal/limits/limits.yaml. make test checks a part.
 .PHONY: limits

@@ -39,7 +39,11 @@ func auditDisplay(d *display, base *trace.Trace) *audit {
 	end := claim{fold: final, m: past.after(never)}
 	if d.preview != "" {
 		c := end
-		c.during = past.between(d.branch+1, never)
+		c.during, c.start = past.between(d.branch+1, never), events[d.branch].At
+		if d.rec.Moves[len(d.rec.Moves)-1].Act != "" { // an act has no event of its own
+			c.during, c.start = past.between(d.branch, never), events[d.branch-1].At
+		}
+		c.isDriven = d.rec.Driven()
 		c.branch = d.branch
 		c.original = newFold(base).advance(rawEvents(base))
 		a.checkText(previews, d.preview, c)

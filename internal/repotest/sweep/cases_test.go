@@ -30,7 +30,7 @@ func TestMisexplainedScenarios(t *testing.T) {
 		{"tokenless/no-transaction", `outside a transaction, so its row lock ends`, `invalid|<nil>`},
 		{"read-then-write", `c1 and c2 read "free".*violates`, `thinks it holds`},
 		{"deletes-lowest", `c1 deletes c2's n-1`, `c1 deletes n-1`},
-		{"timeout-leaves-znode", `c2 fails to acquire.*c2's lock-1 still exists`, `c2 acquires`},
+		{"timeout-leaves-znode", `c2 gives up waiting.*c2's lock-1 still exists`, `c2 acquires`},
 		{"tokenless/counter", `c2 repeats INCR`, `c2 acquires`},
 		{"stale-list", `deleted before c2 set this watch`, `sends it no event`},
 		{"futile-reconnects", `c1's attempts to reconnect renewed its session`, `cannot reach`},

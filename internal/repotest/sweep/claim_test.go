@@ -21,8 +21,11 @@ type claim struct {
 	during []incident // the incidents of the step, or of the moment that a preview names
 	later  []incident // the incidents after those
 
-	branch   int   // for a preview, the event of the fault
-	original *fold // for a preview, the end of the run without the fault
+	branch   int        // for a preview, the number of events before the move
+	start    trace.Time // for a preview, the time of the move
+	when     string     // for a clause of a preview, the time that its sentence gives
+	isDriven bool       // for a preview, whether the move has ended the script
+	original *fold      // for a preview, the end of the run without the fault
 	row      queueRow
 }
 

@@ -17,8 +17,8 @@ import (
 // A display holds what the learner sees of an experiment.
 type display struct {
 	rec     *scenarios.Recording
-	preview string // of the learner's fault, if any
-	branch  int    // number of events before the learner's fault, or 0
+	preview string // of the learner's last move, if any
+	branch  int    // number of events before that move, or 0
 	steps   []step // the steps that end after the branch point
 	term    string // the title of the summary
 	summary []string
@@ -64,8 +64,8 @@ func (s step) briefSentence(i int) string { return s.reasons[i : i+1].Text(0) }
 // show walks through a run as the terminal and the pages do.
 func show(rec *scenarios.Recording, preview string) *display {
 	d := &display{rec: rec, preview: preview}
-	if len(rec.Moves) > 0 {
-		d.branch = rec.Moves[0].At
+	if n := len(rec.Moves); n > 0 {
+		d.branch = rec.Moves[n-1].At
 	}
 	c, teller, layout := rec.Trace.Cursor(), story.Of(rec.Trace), scene.NewLayout(rec.Trace)
 	for i, s := range rec.Stops() {

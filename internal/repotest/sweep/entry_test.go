@@ -21,7 +21,7 @@ type entry struct {
 
 // entries returns the entries of a client.
 func (m moment) entries(client trace.Node) (all []entry) {
-	for _, z := range m.znodesOf(client, trace.EphemeralZnode, trace.PersistentZnode, trace.TTLZnode) {
+	for _, z := range m.znodesOf(client, trace.EphemeralZnode, trace.PersistentZnode, trace.TTLZnode, trace.ContainerZnode) {
 		e := entry{z.path, trace.NoNode, z.created, z.Owner, trace.Forever, z.Mode != trace.PersistentZnode}
 		if z.Owner != 0 {
 			e.expires = m.sessions.at(z.Owner, m.n).Deadline

@@ -36,15 +36,16 @@ var lockRules = factRules{
 	fact.ReleasesOffline:     {does(releases), isNow(moment.hasEntry), not(isNow(reachesServer))},
 	fact.ReleasesAfterExpiry: {does(releases), either(isNow(inSession(trace.SessionTimeout)), isNow(sees(trace.SessionExpired)))},
 	fact.FinishesWithClaim:   {occurs(trace.Phase), isNow(inPhase(trace.Done)), ownsZnode, stays(moment.hasEntry)},
-	fact.LeavesClaim:         {givesUp, func(c *evidence) bool { return remains(c) && c.end.znode(c.Path).Maker == c.who }},
+	fact.LeavesClaim:         {endsAttempt, func(c *evidence) bool { return remains(c) && c.end.znode(c.Path).Maker == c.who }},
 	fact.ReleaseIsEmpty:      {doesInStep(finishesRelease), ownsZnode, releasesWithoutRequest},
 	fact.Released:            {isReleasing, either(doesInStep(finishesRelease, losesZnode, losesKey), removesOwnKey, freedLock)},
 	fact.ReleasesZnode:       {isReleasing, deletesZnode},
 
 	fact.Failed:          {does(fails)},
 	fact.FailsWithReason: {does(fails), quotesEvent},
-	fact.AttemptFailed:   {givesUp},
-	fact.AcquireFails:    {givesUp, quotesEvent},
+	fact.AttemptFailed:   {endsAttempt},
+	fact.AcquireFails:    {endsAttempt, quotesEvent},
+	fact.GivesUp:         {occurs(trace.Phase), bySubject, not(does(acquires, fails)), func(c *evidence) bool { return c.e.Text == gaveUp }},
 	fact.CallFails:       {occurs(trace.Phase), quotesEvent, not(does(acquires, fails))},
 
 	fact.NotStarted:     {nobodyHasRequested},
@@ -148,7 +149,16 @@ func reachesServer(m moment, client trace.Node) bool {
 	return m.proc(client).View == trace.Connected && every(m.servers(), func(s trace.Node) bool { return m.runs(s) && !m.link(client, s).Cut })
 }
 
-func givesUp(c *evidence) bool {
+// gaveUp is the text of the event in which a client gives up its wait.
+const gaveUp = "gave up waiting"
+
+// givesUpNext checks that the subject's next change of phase is to give up.
+func givesUpNext(c *evidence) bool {
+	e := c.first(c.e.N, never, func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Node == c.who })
+	return e != nil && e.Text == gaveUp
+}
+
+func endsAttempt(c *evidence) bool {
 	return c.before.proc(c.who).Phase == trace.Acquiring && c.at.proc(c.who).Phase != trace.Acquiring && !c.did(c.who, c.before.n, c.at.n, acquires)
 }
 

@@ -68,6 +68,7 @@ var znodeRules = factRules{
 	fact.Deadlock:           {awaitsZnode, otherOwnsZnode, ofNodes(waitsInRing)},
 
 	fact.DeletesOwnClaim:      {deletesZnode, doesInStep(losesZnode)},
+	fact.DeletesToGiveUp:      {deletesZnode, doesInStep(losesZnode), givesUpNext},
 	fact.DeletesZnode:         {deletesZnode},
 	fact.DeletesOthersZnode:   {deletesZnode, not(otherIsSelf), otherMadeDeleted, ofOther(not(notifiedNow))},
 	fact.DeletesWatchersZnode: {deletesZnode, not(otherIsSelf), otherMadeDeleted},
@@ -256,8 +257,12 @@ func namesWatchers(children bool) check {
 }
 
 func notifiedNow(c *evidence) bool {
+	path := c.Path
+	if c.parent != nil {
+		path = c.parent.Path
+	}
 	return slices.ContainsFunc(c.between(c.e.N, c.end.n), func(i incident) bool {
-		return i.verb == wakes && i.who == c.trace.Name(c.who) && i.what == c.parent.Path && !c.did(c.who, c.e.N, i.event, reconnects)
+		return i.verb == wakes && i.who == c.trace.Name(c.who) && i.what == path && !c.did(c.who, c.e.N, i.event, reconnects)
 	})
 }
 

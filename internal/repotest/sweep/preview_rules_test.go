@@ -10,11 +10,8 @@ import (
 // previewRules cover the sentences of a preview. Their evidence is the end of the run and the incidents after the fault.
 var previewRules = []rule{
 	{timing, "when", func(c claim) bool {
-		if when := c.arg("when"); when != "Later" {
-			start := c.m.events[c.branch].At
-			delay, precision := parseDuration(strings.NewReplacer("After", "", "At once", "0ms").Replace(when))
-			c.during = slices.DeleteFunc(slices.Clone(c.during), func(i incident) bool { return (i.at.Sub(start) - delay).Abs() > precision })
-		}
+		c.when = c.arg("when")
+		c.during = slices.DeleteFunc(slices.Clone(c.during), func(i incident) bool { return !c.isWhen(i.at) })
 		return c.includes("what", previewClauses)
 	}},
 	{holding, "end.stale", is("who", isStale)},
@@ -33,6 +30,60 @@ var previewRules = []rule{
 		return slices.Equal(c.clients(c.wants), c.original.clients(c.original.wants)) &&
 			slices.Equal(c.clients(did(c.incidents, fails)), c.original.clients(did(c.original.incidents, fails)))
 	}},
+}
+
+// restRules cover the sentences about the state in which a driven run rests.
+var restRules = []rule{
+	{waiting, "rest", func(c claim) bool { return c.isDriven }},
+	{holding, "rest.holds", is("who", isGranted)},
+	{holding, "rest.stale", is("who", isStale)},
+	{holding, "rest.unheld", func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
+	{failing, "rest.paused", isAt("who", isPaused)},
+	{failing, "rest.partitioned", isAt("who", moment.isPartitioned)},
+	{waiting, "rest.releasing", isAt("who", inPhase(trace.Releasing))},
+	{waiting, "rest.waits", is("who", isPending)},
+	{waiting, "rest.finished", isAt("who", inPhase(trace.Done))},
+	{waiting, "rest.running", isAt("who", inPhase(trace.Running))},
+}
+
+// pendingDropRules cover the sentences about a drop that has yet to lose a message.
+var pendingDropRules = []rule{
+	{failing, "rest.request", awaitsMessage("drop request", losesRequest)},
+	{failing, "rest.reply", awaitsMessage("drop reply", losesReply)},
+}
+
+// awaitsMessage returns a check that the client has suffered a fault, and has lost no message since the latest such fault.
+func awaitsMessage(fault string, loses verb) func(claim) bool {
+	return func(c claim) bool {
+		for _, i := range slices.Backward(c.incidents) {
+			if i.who == c.arg("who") && (i.verb == loses || i.verb == suffers && i.what == fault) {
+				return i.verb == suffers
+			}
+		}
+		return false
+	}
+}
+
+// isWhen reports whether a time is the one that a preview's sentence gives.
+func (c claim) isWhen(at trace.Time) bool {
+	if c.when == "Later" {
+		return true
+	}
+	delay, precision := parseDuration(strings.NewReplacer("After", "", "At once", "0ms").Replace(c.when))
+	return (at.Sub(c.start) - delay).Abs() <= precision
+}
+
+// watchesOwner checks that the client starts to wait at the sentence's time, for a znode that the owner has created.
+func watchesOwner(c claim) bool {
+	who, owner := c.node("who"), c.node("owner")
+	return nil != c.m.first(c.branch, never, func(e *trace.Event) bool {
+		if e.Kind != trace.Wait || e.Node != who || !c.isWhen(e.At) {
+			return false
+		}
+		then := c.m.after(e.N + 1)
+		z := then.znode(then.proc(who).WaitOn)
+		return z != nil && z.Maker == owner
+	})
 }
 
 var (
@@ -56,6 +107,7 @@ var previewFactRules = []rule{
 	{holding, "fact.reenters", func(c claim) bool {
 		return c.someIncident(acquires, func(i incident) bool { return holdsLock(c.m.after(i.event).proc(c.node("who")), i.what) })
 	}},
+	{waiting, "fact.watches", watchesOwner},
 	{holding, "fact.overlaps", happened("holders", overlaps)},
 	{holding, "fact.releases", happened("who", releases)},
 	{holding, "fact.released", happened("who", finishesRelease)},

@@ -62,6 +62,12 @@ var summaryRules = slices.Concat(waitRules, []rule{
 		c.args = map[string]string{"faults": list}
 		return c.includes("faults", faultLists) && len(faultLists.parse(list))+more == len(about(c.incidents, suffers, ""))
 	}},
+	{deleting, "past.deleted", func(c claim) bool {
+		isDeleted := did(about(c.at("at"), losesZnode, c.arg("znode")), losesZnode)(c.arg("owner"))
+		return isDeleted && slices.ContainsFunc(c.m.requests[c.node("who")], func(x *exchange) bool {
+			return x.request.Op == trace.Delete && isDisplayedAs(x.request.Path, c.arg("znode")) && x.reply.Err == ""
+		})
+	}},
 	{holding, "past.violation past.violation.session past.violation.lease past.violation.key", happenedAt("who", "at", acquires)},
 	{holding, "past.violation past.violation.session past.violation.lease past.violation.key past.permits", happenedAt("names", "at", overlaps)},
 	{counting, "past.permits", func(c claim) bool { return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("n")) }},

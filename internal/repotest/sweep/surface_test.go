@@ -26,7 +26,7 @@ var surfaces []*surface
 var (
 	headlines  = newSurface("headline", " ", ruleBook{"scene": headlineRules})
 	situations = newSurface("situation", " ", ruleBook{"situation": situationRules})
-	previews   = newSurface("preview", " ", ruleBook{"branch": previewRules, "check": blockerRules})
+	previews   = newSurface("preview", " ", ruleBook{"branch": slices.Concat(previewRules, restRules), "acts": pendingDropRules, "check": blockerRules})
 	blockers   = newSurface("blocker", " ", ruleBook{"check": blockerRules})
 	summaries  = newSurface("summary", " ", ruleBook{"summary": summaryRules})
 	runOutputs = newSurface("run", " ", ruleBook{"run": runRules, "summary": summaryRules, "check": blockerRules})
@@ -100,7 +100,7 @@ func (s *surface) judgeReading(st statement, c claim) []ruling {
 
 // sweptMessages gives the keys, by area, of the messages from which the surfaces are built.
 var sweptMessages = map[string]string{"branch": "*", "scene": "*", "situation": "*", "summary": "*", "run": "*",
-	"check": "because.*", "pane": "queue.*", "story": "requests*"}
+	"acts": "rest.*", "check": "because.*", "pane": "queue.*", "story": "requests*"}
 
 // exemptions lists the swept messages that have no rule, as patterns for "area/key". No surface accepts them, except
 // where ownText yields the exact words.
@@ -120,7 +120,7 @@ var exemptions = []struct{ reason, keys string }{
 		`check/because.error* check/because.deleted check/because.overtaken check/because.resources check/because.locked-out
 		check/because.not-released check/because.long-lease check/because.never-returns check/because.requests check/because.invariant*
 		summary/verify.* summary/lock.* summary/end.same summary/end.witnessed summary/end.full summary/end.some summary/end.failed
-		scene/release.* scene/headline.first pane/queue.first* pane/queue.placed branch/cutoff run/dialect.*`},
+		scene/release.* scene/headline.first pane/queue.first* pane/queue.placed branch/cutoff* run/dialect.*`},
 }
 
 func matches(pattern, key string) bool {

@@ -17,8 +17,10 @@ import (
 )
 
 var (
-	all     = flag.Bool("sweep.all", false, "inject every offered fault at every step")
+	all     = flag.Bool("sweep.all", false, "make every offered move at every step")
 	samples = flag.Int("sweep.faults", 6, "number of random faults for each lesson, unless -sweep.all is set")
+
+	maxExamples = flag.Int("sweep.examples", 3, "number of examples to print for each class of problem")
 )
 
 // A report adds up the audits of many experiments.
@@ -166,10 +168,9 @@ func (r *report) print(t *testing.T) {
 		t.Logf("%s checks: %s", surface, strings.Join(counts, ", "))
 	}
 	r.printFacts(t)
-	const maxExamples = 3
 	for _, class := range slices.Sorted(maps.Keys(r.findings)) {
 		found := r.findings[class]
-		t.Errorf("%d false or unchecked statements in %s, such as:\n\t%s", len(found), class, strings.Join(found[:min(maxExamples, len(found))], "\n\t"))
+		t.Errorf("%d false or unchecked statements in %s, such as:\n\t%s", len(found), class, strings.Join(found[:min(*maxExamples, len(found))], "\n\t"))
 	}
 }
 

@@ -35,7 +35,7 @@ var waitRules = []rule{
 	{waiting, "past.wait.acquired", endedWait(func(c claim, end int) bool {
 		return c.m.did(c.node("who"), end, end+1, acquires) && c.holdsNamedLock(c.m.after(end+1), c.node("who"))
 	})},
-	{waiting, "past.wait.timeout", endedWait(func(c claim, end int) bool { return c.m.events[end].Text == "gave up waiting" })},
+	{waiting, "past.wait.timeout", endedWait(func(c claim, end int) bool { return c.m.events[end].Text == gaveUp })},
 	{waiting, "past.wait.failed", endedWait(func(c claim, end int) bool {
 		return !c.m.did(c.node("who"), end, end+1, acquires) && c.m.events[end].Text != ""
 	})},
@@ -123,7 +123,7 @@ func watchesQueuedWriter(m moment, client trace.Node) bool {
 // wait for a holder, because that is ordinary queueing.
 func endsInTimeout(c claim) bool {
 	return slices.ContainsFunc(c.m.calls(c.node("who")), func(w call) bool {
-		if w.to == never || c.m.events[w.to].Text != "gave up waiting" {
+		if w.to == never || c.m.events[w.to].Text != gaveUp {
 			return false
 		}
 		return c.m.events[w.from].At < c.time("to") && c.time("to") <= c.m.events[w.to].At

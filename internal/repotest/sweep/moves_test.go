@@ -1,0 +1,291 @@
+package sweep
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	checker "lockstep/check"
+	"lockstep/internal/driven"
+	"lockstep/internal/repotest/sample"
+	"lockstep/scenarios"
+)
+
+var (
+	moveSamples  = flag.Int("sweep.moves", 2, "number of random first moves for each lesson, unless -sweep.all is set")
+	chainSamples = flag.Int("sweep.chains", 1, "number of random chains of moves for each lesson and number of servers")
+)
+
+// maxChain is the largest number of moves in a chain.
+const maxChain = 6
+
+// A moveReport adds up the checks of many driven runs.
+type moveReport struct {
+	sync.Mutex
+	counts   map[string]int      // runs, by the first word of their last move
+	problems map[string][]string // by class
+}
+
+// TestMoves drives every lesson. Each run must continue its parent, rest, and survive being saved; see [drivenRun.check].
+func TestMoves(t *testing.T) {
+	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
+	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
+	for i, lesson := range scenarios.Names() {
+		t.Run(lesson, func(t *testing.T) {
+			t.Parallel()
+			rng := rand.New(rand.NewPCG(*seed, uint64(i)))
+			base := recordLesson(t, lesson)
+			for _, m := range firstMoves(t, rng, base) {
+				r.try(t, base, m)
+			}
+			for _, start := range withThreeServers(t, base) {
+				for range *chainSamples {
+					r.chain(t, rng, start)
+				}
+			}
+		})
+	}
+}
+
+// Each of these runs once failed a check. Only the full sweep is sure to make their moves.
+func TestMovesThatFailed(t *testing.T) {
+	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
+	defer r.print(t)
+	for _, link := range []string{
+		"lesson=former-session,move=72+do+delete+%2Flock%2Flock-c1-0000000000",
+		"lesson=leader-failover,move=404+do+delete+%2Flock%2Flock-0000000000",
+		"lesson=minority,move=134+do+give+up+c2",
+		"lesson=semaphore,move=158+do+give+up+c4",
+		"lesson=write,move=109+do+crash+c1",
+		"lesson=redis-expire,move=320+do+delay+c2+by+1s",
+		"lesson=table,move=26+do+pause+c2,move=323+do+delay+c3+by+1s,move=352+do+drop+request+c3,move=384+do+release+c1",
+	} {
+		opened, _, err := scenarios.OpenLink(t.Context(), link, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for rec, moves := opened.Parent, opened.Moves; rec != nil && len(moves) > 0; moves = moves[1:] {
+			rec = r.try(t, rec, moves[0])
+		}
+	}
+}
+
+// The script of a counterexample chooses every event, and the plan of a challenge is made for the checker too.
+func TestMovesInOtherRuns(t *testing.T) {
+	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
+	defer r.print(t)
+	rng := rand.New(rand.NewPCG(*seed, 0))
+	runs := []*scenarios.Recording{counterexample(t, "persistent")}
+	for _, name := range sample.Of(t, 2, scenarios.ChallengeNames(), "driven challenges") {
+		challenge, err := scenarios.FindChallenge(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		plan, err := challenge.Plan()
+		if err != nil {
+			t.Fatal(err)
+		}
+		runs = append(runs, record(t, plan))
+	}
+	for _, rec := range runs {
+		shared, _, err := scenarios.OpenLink(t.Context(), linkOf(rec), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.chain(t, rng, shared)
+
+		// The link of the run itself holds a saved scenario without moves, and its trace file is read-only.
+		rec, err = rec.Branch(t.Context(), drawNextMove(t, rng, rec), nil)
+		if err == nil {
+			err = errors.Join(rec.Stopped, drivenRun{Recording: rec, ctx: t.Context(), move: rec.Moves[0]}.checkScenario(), chooseFirstEntries(t, rec))
+		}
+		if err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+// counterexample returns the run in which the checker breaks a lock with one crash.
+func counterexample(t *testing.T, lock string) *scenarios.Recording {
+	s, err := scenarios.ForLock(lock)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := s.Bind(map[string]string{"n": "2"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	sizes, err := checker.PlansBySize(plan, checker.Workload{}, 0, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := checker.Run(t.Context(), sizes, checker.Options{Budget: checker.Budget{checker.Crash: 1}})
+	if err != nil || out.Mistake == nil {
+		t.Fatalf("%s has no counterexample: %v", lock, err)
+	}
+	return out.Mistake.Run
+}
+
+// movesAt returns each move that drives the run and is offered after the given number of events. Every node is followed,
+// because the user can select any.
+func movesAt(t *testing.T, rec *scenarios.Recording, at int) (acts, faults []scenarios.Move) {
+	t.Helper()
+	var nodes []string
+	for _, n := range rec.Trace.Nodes {
+		nodes = append(nodes, n.Name)
+	}
+	options, err := rec.OptionsAt(t.Context(), at, nodes...)
+	if err != nil {
+		t.Fatalf("%s at event %d: %v", linkOf(rec), at, err)
+	}
+	offered := options.Acts
+	for _, g := range options.Groups {
+		offered = append(offered, g.Acts...)
+	}
+	for _, o := range offered {
+		if !slices.Contains(acts, o.Move) {
+			acts = append(acts, o.Move)
+		}
+	}
+	for _, o := range options.Faults() {
+		faults = append(faults, driven.Fault(rec, options.At, *o.Move.Fault))
+	}
+	return acts, faults
+}
+
+// drawMove returns one of the moves after a step. Half of the draws are acts, although there are far more faults.
+func drawMove(t *testing.T, rng *rand.Rand, rec *scenarios.Recording, step scenarios.Stop) scenarios.Move {
+	t.Helper()
+	acts, faults := movesAt(t, rec, step.N)
+	if len(faults) == 0 || rng.IntN(2) == 0 {
+		return pick(rng, acts)
+	}
+	return pick(rng, faults)
+}
+
+// firstMoves returns every move at every step of a run, or a sample.
+func firstMoves(t *testing.T, rng *rand.Rand, base *scenarios.Recording) (moves []scenarios.Move) {
+	if !*all {
+		for range *moveSamples {
+			moves = append(moves, drawMove(t, rng, base, pick(rng, base.Stops())))
+		}
+		return moves
+	}
+	for _, step := range base.Stops() {
+		acts, faults := movesAt(t, base, step.N)
+		moves = slices.Concat(moves, acts, faults)
+	}
+	return moves
+}
+
+// withThreeServers returns a lesson's run and, if it has the parameter, its run on three servers.
+func withThreeServers(t *testing.T, base *scenarios.Recording) []*scenarios.Recording {
+	if servers, ok := base.Plan.Params["servers"]; !ok || servers == 3 {
+		return []*scenarios.Recording{base}
+	}
+	plan, err := base.Plan.Scenario.Bind(map[string]string{"servers": "3"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return []*scenarios.Recording{base, record(t, plan)}
+}
+
+// drawNextMove returns a move that follows those of rec. It is made at rest, or while the previous move plays out.
+func drawNextMove(t *testing.T, rng *rand.Rand, rec *scenarios.Recording) scenarios.Move {
+	steps := rec.Stops()
+	if rec.Driven() {
+		steps = steps[rec.StopOf(rec.Moves[len(rec.Moves)-1].At):]
+		if rng.IntN(2) == 0 {
+			steps = steps[len(steps)-1:]
+		}
+	}
+	return drawMove(t, rng, rec, pick(rng, steps))
+}
+
+// chain makes several random moves, and then lets the clients finish.
+func (r *moveReport) chain(t *testing.T, rng *rand.Rand, rec *scenarios.Recording) {
+	for range 2 + rng.IntN(maxChain-1) {
+		if rec = r.try(t, rec, drawNextMove(t, rng, rec)); rec == nil {
+			return
+		}
+	}
+	if err := chooseFirstEntries(t, rec); err != nil {
+		r.add("first entries", fmt.Sprintf("%s: %v", linkOf(rec), err))
+	}
+}
+
+// chooseFirstEntries chooses the first entry of the menu at rest until that entry is "finish".
+func chooseFirstEntries(t *testing.T, rec *scenarios.Recording) error {
+	const maxEntries = 100 // more than any lesson has holds
+	for range maxEntries {
+		options, err := rec.OptionsAt(t.Context(), rec.Stops()[len(rec.Stops())-1].N)
+		if err != nil || driven.FinishIndex(options.Acts) == 0 {
+			return err
+		}
+		if rec, err = rec.Branch(t.Context(), options.Acts[0].Move, nil); err != nil {
+			return err
+		}
+		if rec.Stopped != nil {
+			return rec.Stopped
+		}
+	}
+	return fmt.Errorf("the run continues after %d of them", maxEntries)
+}
+
+// try makes a move and checks the run. It returns nil if there is no run to continue.
+func (r *moveReport) try(t *testing.T, parent *scenarios.Recording, m scenarios.Move) *scenarios.Recording {
+	r.count(m)
+	rec, err := parent.Branch(t.Context(), m, nil)
+	if err == nil {
+		err = rec.Stopped
+	}
+	if err != nil {
+		r.add("run", fmt.Sprintf("%s with %q at event %d: %v", linkOf(parent), m, m.At, err))
+		return nil
+	}
+	run := drivenRun{Recording: rec, ctx: t.Context(), parent: parent, move: rec.Moves[len(rec.Moves)-1]}
+	for class, err := range run.check() {
+		r.add(class, fmt.Sprintf("%s: %v", linkOf(rec), err))
+	}
+	return rec
+}
+
+func (r *moveReport) count(m scenarios.Move) {
+	r.Lock()
+	defer r.Unlock()
+	word, _, _ := strings.Cut(m.String(), " ")
+	r.counts[word]++
+}
+
+func (r *moveReport) add(class, problem string) {
+	r.Lock()
+	defer r.Unlock()
+	r.problems[class] = append(r.problems[class], problem)
+}
+
+func (r *moveReport) print(t *testing.T) {
+	total := 0
+	for _, n := range r.counts {
+		total += n
+	}
+	t.Logf("%d driven runs, by their last move: %v", total, r.counts)
+	for _, class := range slices.Sorted(maps.Keys(r.problems)) {
+		found := r.problems[class]
+		t.Errorf("%d runs fail the check of their %s, such as:\n\t%s", len(found), class, strings.Join(found[:min(*maxExamples, len(found))], "\n\t"))
+	}
+}
+
+// linkOf returns the link that reproduces a run, or the reason why it has none.
+func linkOf(rec *scenarios.Recording) string {
+	link, err := rec.Link(0)
+	if err != nil {
+		return err.Error()
+	}
+	return link
+}
