@@ -350,6 +350,24 @@ func (o *outcome) quorumReleaseKind(pending bool, answered int) *Kind {
 	return ReleasesOnMasters
 }
 
+// mastersAsked returns the number of masters to which the client has sent the command in this attempt. One whose reply it has
+// stopped waiting for may have no result.
+func (o *outcome) mastersAsked() int {
+	asked := map[trace.Node]bool{}
+	last := o.cmd.decisive.N
+	for n := last; n >= max(0, last-maxLookback); n-- {
+		e := o.cursor.At(n)
+		if !isSent(&e, trace.Request) || e.Node != o.cmd.client {
+			continue
+		}
+		if e.Msg.Text != o.cmd.Text || asked[e.Peer] {
+			break
+		}
+		asked[e.Peer] = true
+	}
+	return len(asked)
+}
+
 // quorumAcquireKind classifies an attempt on several masters, given whether the client still awaits a reply. The fact
 // counts those that have set its key.
 func (o *outcome) quorumAcquireKind(pending bool) *Kind {
@@ -359,7 +377,7 @@ func (o *outcome) quorumAcquireKind(pending bool) *Kind {
 	unused := phase == trace.Acquiring || phase == trace.Failed
 	switch {
 	case f.Count == 0:
-		f.Count = len(o.cmd.results)
+		f.Count = max(len(o.cmd.results), o.mastersAsked())
 		return NoMasterGrants
 	case pending:
 		return AwaitsMasters

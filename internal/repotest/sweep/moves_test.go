@@ -61,6 +61,8 @@ func TestMovesThatFailed(t *testing.T) {
 		"lesson=former-session,move=72+do+delete+%2Flock%2Flock-c1-0000000000",
 		"lesson=leader-failover,move=404+do+delete+%2Flock%2Flock-0000000000",
 		"lesson=minority,move=134+do+give+up+c2",
+		"lesson=redlock,move=6+do+pause+r1",
+		"lesson=redlock-slow,move=6+do+pause+r3",
 		"lesson=semaphore,move=158+do+give+up+c4",
 		"lesson=write,move=109+do+crash+c1",
 		"lesson=redis-expire,move=320+do+delay+c2+by+1s",
