@@ -13,6 +13,8 @@ import (
 
 	"lockstep/internal/caveat"
 	"lockstep/internal/course"
+	"lockstep/internal/driven"
+	"lockstep/internal/driven/rest"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
 	"lockstep/internal/parts"
@@ -62,6 +64,9 @@ type Run struct {
 	Limits  []string `json:"limits,omitempty"`  // a heading and paragraphs that say which faults break the lock
 	Edited  bool     `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
 	Warning string   `json:"warning,omitempty"` // warning that is shown at every step
+
+	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
+	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
 
 	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
 	Topology   *topology   `json:"topology,omitempty"`
@@ -195,6 +200,14 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Limits = append([]string{limits.Title()}, l.Paragraphs()...)
 	}
 	r.Edited = rec.Edited()
+	for _, m := range rec.Moves {
+		if m.Drives || m.Act != "" {
+			r.Moves = append(r.Moves, driven.Name(m))
+		}
+	}
+	if rec.Driven() && t.StopReason() == "" {
+		r.Rest = rest.Text(rec.Trace)
+	}
 	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), i18n.JoinSentences(caveat.Of(plan, rec.Result)...))
 	if r.Exercise = NewExercise(&t.End); r.Exercise != nil {
 		r.Mend = []string{r.Exercise.Task}

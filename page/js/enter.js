@@ -1,7 +1,8 @@
 // Enter presses Continue wherever it has no other job. A button that skips an item is not primary, so Enter leaves it alone.
 
-/** Reports whether Enter belongs to the focused element. */
+/** Reports whether Enter belongs to the focused element, or to a run that the user drives. */
 function isTaken() {
+  if (document.body.matches(".deferring-keys, .driven:not(.ending, .editing)")) return true;
   const focused = document.activeElement;
   if (focused instanceof HTMLTextAreaElement) return focused.value.trim() !== "";
   const controls = "a[href], button:not([aria-disabled=true]), summary, select, input:not([type=range]), #editor";

@@ -1,10 +1,11 @@
 // The modules of a lesson page. page.js and playground.js use them through the global lessonUI.
 
+export { latestMoves, scriptedLink } from "./changes.js";
 export { comparisonSummary, comparisonTabs, nextRun } from "./comparison.js";
 export { courseItem } from "./course.js";
 export { commitDraft, draftVersions, earlierAnswer, expectedDraft, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
 export { codePreview, guideView, solutionView, taskView } from "./exercise.js";
-export { faultPicker } from "./faults.js";
+export { MoveMenu } from "./menu.js";
 export { Playback } from "./playback.js";
 export { chosenPath, markSeen } from "./progress.js";
 export { Simulator } from "./simulator.js";

@@ -73,7 +73,7 @@ export class Stage {
 
   /**
    * Makes clients, servers and links clickable.
-   * @param {(target: import("./faults.js").Target) => void} pick
+   * @param {(target: import("./moves.js").Target) => void} pick
    */
   onPick(pick) {
     this.#host.classList.add("pickable");

@@ -12,11 +12,9 @@ import (
 	"lockstep/check"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene"
 	"lockstep/mistake"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
-	"lockstep/trace/fault"
 	"lockstep/tui/told"
 )
 
@@ -158,92 +156,6 @@ func (r *run) open(ctx context.Context, progress func(events int)) (any, error) 
 		}
 	}
 	return openResponse{data, r.step}, nil
-}
-
-// optionsResponse is the response to an "ideas" request. It lists the changes that the user can make to a run.
-type optionsResponse struct {
-	Groups []optionGroup `json:"groups"` // moves available at the step
-	Params []param       `json:"values"`
-}
-
-// An optionGroup holds the faults that can be injected into a node or into its network link. If Node is empty, it holds
-// the options that change the order of events instead.
-type optionGroup struct {
-	Node        string   `json:"node,omitempty"`
-	Link        bool     `json:"link,omitempty"`
-	Description string   `json:"about"`
-	Options     []option `json:"ideas"`
-}
-
-type option struct {
-	Text        string `json:"text"`
-	Description string `json:"then"`
-	Repairs     bool   `json:"mends,omitempty"`
-	Link        string `json:"link"`
-	Fault       string `json:"fault,omitempty"` // the text of a "preview" request for this option
-}
-
-type param struct {
-	Name        string   `json:"name"`
-	Description string   `json:"about"`
-	Value       string   `json:"value"`
-	Choices     []string `json:"choices,omitempty"`
-}
-
-// eventsAt returns the number of events up to the end of a step, which counts from 1.
-func (r *run) eventsAt(step int) int {
-	stops := r.Stops()
-	return stops[max(1, min(step, len(stops)))-1].N
-}
-
-// preview describes the branch that starts with a fault at the given step. The fault is in script syntax.
-func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
-	f, err := fault.Read(text)
-	if err != nil {
-		return nil, err
-	}
-	outcome, err := r.Preview(ctx, scenarios.Move{At: r.eventsAt(step), Fault: &f, Lasting: true, Settles: true})
-	return map[string]string{"outcome": outcome}, err
-}
-
-func (r *run) options(ctx context.Context, step int, node string) (any, error) {
-	options, err := r.OptionsAt(ctx, r.eventsAt(step), node)
-	if err != nil {
-		return nil, err
-	}
-	linkTo, err := r.LinkTo()
-	if err != nil {
-		return nil, err
-	}
-	var all optionsResponse
-	for _, group := range append(options.Groups, scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}) {
-		for _, link := range []bool{false, true} {
-			g := optionGroup{Node: group.Node, Link: link, Description: group.About}
-			for _, o := range group.Options {
-				if f := o.Move.Fault; link == (f != nil && f.Kind.OnLink()) {
-					item := option{Text: o.Text, Description: o.Then, Link: linkTo(o.Move)}
-					if f != nil {
-						item.Description, item.Repairs, item.Fault = scene.DescribeFault(*f), f.Kind.IsRecovery(), f.String()
-					}
-					g.Options = append(g.Options, item)
-				}
-			}
-			if g.Options != nil {
-				all.Groups = append(all.Groups, g)
-			}
-		}
-	}
-	values := r.Plan.Values()
-	for _, p := range r.Plan.Scenario.Params {
-		v := param{Name: p.Name, Description: i18n.Text(p.About), Value: values[p.Name]}
-		if v.Choices = p.Choices(); v.Choices == nil && v.Description == "" {
-			v.Description = p.DisplayAllowed()
-		} else if v.Choices == nil {
-			v.Description = i18n.WithLabel(v.Description, p.DisplayAllowed())
-		}
-		all.Params = append(all.Params, v)
-	}
-	return all, nil
 }
 
 // changeResponse is the response to a "set" or "lock" request. It links to the resulting run.

@@ -16,6 +16,7 @@ type response struct {
 	Result      string
 	Step        int
 	Steps       []any
+	Acts        []option
 	Groups      []optionGroup
 	Values      []param
 	Lock        string
@@ -48,7 +49,7 @@ func TestOptionsLinkToRuns(t *testing.T) {
 	if len(all.Groups) < 4 || len(all.Values) == 0 || all.Values[0].Value != "3" {
 		t.Fatalf("options = %+v", all)
 	}
-	for _, g := range all.Groups {
+	for _, g := range append(all.Groups, optionGroup{Options: all.Acts}) {
 		for _, i := range g.Options {
 			if o := send(t, &s, Request{Ask: "open", Link: i.Link}); o.Error != "" || o.Step < step || len(o.Steps) < o.Step {
 				t.Errorf("%s: %s opens at step %d of %d: %s", g.Description, i.Text, o.Step, len(o.Steps), o.Error)
@@ -62,13 +63,13 @@ func TestPreview(t *testing.T) {
 	var s Simulator
 	const link, step = "lesson=queue", 5
 	cut := send(t, &s, Request{Ask: "ideas", Link: link, Step: step}).Groups[1].Options[0]
-	if !strings.HasSuffix(cut.Link, "+fault+cut+c1") {
+	if !strings.HasSuffix(cut.Link, "+do+cut+c1") {
 		t.Errorf("link = %s", cut.Link)
 	}
 	if a := send(t, &s, Request{Ask: "preview", Link: link, Step: step, Text: cut.Fault}); !strings.Contains(a.Outcome, "c2 acquires the lock, which c1 also thinks") {
 		t.Errorf("outcome = %q, error = %q", a.Outcome, a.Error)
 	}
-	for _, text := range []string{"", "burn c1", "crash c9", "heal c1"} {
+	for _, text := range []string{"", "burn c1", "crash c9", "heal c1", "release c2", "wait long"} {
 		if a := send(t, &s, Request{Ask: "preview", Link: link, Step: step, Text: text}); a.Error == "" {
 			t.Errorf("%q: got outcome %q, want an error", text, a.Outcome)
 		}

@@ -1,0 +1,192 @@
+package simulator
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/driven"
+	"lockstep/internal/driven/act"
+	"lockstep/internal/i18n"
+	"lockstep/internal/scene"
+	"lockstep/page/facts"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/tui/told"
+)
+
+// optionsResponse is the response to an "ideas" request. It lists the changes that the user can make to a run.
+type optionsResponse struct {
+	Acts   []option      `json:"acts,omitempty"` // what can happen next, apart from faults
+	Groups []optionGroup `json:"groups"`         // moves available at the step
+	Params []param       `json:"values"`
+}
+
+// An optionGroup holds the acts and faults of a node, or the faults of its network link. If Node is empty, it holds
+// the options that change the order of events instead.
+type optionGroup struct {
+	Node        string   `json:"node,omitempty"`
+	Link        bool     `json:"link,omitempty"`
+	Key         string   `json:"key,omitempty"` // selects the node; the servers share one
+	Description string   `json:"about"`
+	Options     []option `json:"ideas"`
+}
+
+type option struct {
+	Text        string `json:"text"`
+	Description string `json:"then"`
+	Key         string `json:"key,omitempty"`
+	Repairs     bool   `json:"mends,omitempty"`
+	Link        string `json:"link"`            // empty for the option that shows the summary
+	Fault       string `json:"fault,omitempty"` // the text of a "preview" request for this fault or act
+}
+
+type param struct {
+	Name        string   `json:"name"`
+	Description string   `json:"about"`
+	Value       string   `json:"value"`
+	Choices     []string `json:"choices,omitempty"`
+}
+
+// The keys of the menu, apart from those of the faults and the clients. They are the same as in the terminal.
+const (
+	serverKey = "s"
+	finishKey = "y"
+)
+
+var actKeys = map[act.Kind]string{act.Release: "g", act.GoOn: "g", act.Start: "n", act.GiveUp: "v", act.Wait: "w", act.Delete: "z"}
+
+// eventsAt returns the number of events up to the end of a step, which counts from 1.
+func (r *run) eventsAt(step int) int {
+	stops := r.Stops()
+	return stops[max(1, min(step, len(stops)))-1].N
+}
+
+// preview describes the branch that starts with a move at the given step. The move is an act, or a fault in script syntax.
+func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
+	move := scenarios.Move{At: r.eventsAt(step), Act: text, Drives: true}
+	if !act.Is(text) {
+		f, err := fault.Read(text)
+		if err != nil {
+			return nil, err
+		}
+		move = driven.Fault(r.Recording, move.At, f)
+	}
+	outcome, err := r.Preview(ctx, move)
+	return map[string]string{"outcome": outcome}, err
+}
+
+func (r *run) options(ctx context.Context, step int, node string) (any, error) {
+	c := r.Trace.Cursor()
+	c.Seek(r.eventsAt(step))
+	keys := nodeKeys(r.Trace.Nodes)
+	follow := []string{node}
+	for n, info := range r.Trace.Nodes {
+		if info.Role == trace.Process && keys[info.Name] != "" && c.State().Procs[n].Phase != trace.Done {
+			follow = append(follow, info.Name) // so that its digit works in a crowd too
+		}
+	}
+	options, err := r.OptionsAt(ctx, c.N(), follow...)
+	if err != nil {
+		return nil, err
+	}
+	linkTo, err := r.LinkTo()
+	if err != nil {
+		return nil, err
+	}
+	all := optionsResponse{Params: r.params()}
+	for _, o := range options.Acts {
+		all.Acts = append(all.Acts, r.newOption(o, linkTo))
+	}
+	if r.Driven() {
+		finish := option{Text: act.Messages.T("finish"), Description: act.Messages.T("about.finish"), Key: finishKey}
+		all.Acts = slices.Insert(all.Acts, driven.FinishIndex(options.Acts), finish)
+	}
+	picks := scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}
+	for _, group := range append(stoppedServersLast(options.Groups, r.Trace, c), picks) {
+		for _, link := range []bool{false, true} {
+			g := optionGroup{Node: group.Node, Link: link, Key: keys[group.Node], Description: group.About}
+			for _, o := range slices.Concat(group.Acts, group.Options) {
+				isOnLink := o.Move.Fault != nil && o.Move.Fault.Kind.OnLink()
+				if isOnLink == link {
+					g.Options = append(g.Options, r.newOption(o, linkTo))
+				}
+			}
+			if g.Options != nil {
+				all.Groups = append(all.Groups, g)
+			}
+		}
+	}
+	return all, nil
+}
+
+func (r *run) newOption(o scenarios.Option, linkTo func(scenarios.Move) string) option {
+	if f := o.Move.Fault; f != nil {
+		return option{Text: o.Text, Description: scene.DescribeFault(*f), Key: f.Kind.Spec().Key, Repairs: f.Kind.IsRecovery(),
+			Link: linkTo(driven.Fault(r.Recording, o.Move.At, *f)), Fault: f.String()}
+	}
+	item := option{Text: o.Text, Description: o.Then, Link: linkTo(o.Move), Fault: o.Move.Act}
+	if a, err := act.Parse(o.Move.Act); err == nil { // otherwise it changes the order of events
+		item.Key = actKeys[a.Kind]
+	}
+	return item
+}
+
+// nodeKeys returns the key that selects each node that has one. The clients c1 to c9 have their own digits, and the other
+// clients take the digits that remain.
+func nodeKeys(nodes []trace.NodeInfo) map[string]string {
+	keys := map[string]string{}
+	var unnumbered []string
+	for _, node := range nodes {
+		switch node.Role {
+		case trace.Server:
+			keys[node.Name] = serverKey
+		case trace.Process:
+			unnumbered = append(unnumbered, node.Name)
+		}
+	}
+	var free []string
+	for n := 1; n <= 9; n++ {
+		digit := strconv.Itoa(n)
+		if i := slices.Index(unnumbered, "c"+digit); i >= 0 {
+			keys[unnumbered[i]] = digit
+			unnumbered = slices.Delete(unnumbered, i, i+1)
+		} else {
+			free = append(free, digit)
+		}
+	}
+	for i := range min(len(free), len(unnumbered)) {
+		keys[unnumbered[i]] = free[i]
+	}
+	return keys
+}
+
+// stoppedServersLast moves the servers that are not running at c to the end, so that serverKey selects a running one first.
+func stoppedServersLast(groups []scenarios.Group, t *trace.Trace, c *trace.Cursor) []scenarios.Group {
+	var others, stopped []scenarios.Group
+	for _, g := range groups {
+		n, _ := t.NodeNamed(g.Node)
+		if t.Nodes[n].Role == trace.Server && c.State().Procs[n].Life != trace.Alive {
+			stopped = append(stopped, g)
+		} else {
+			others = append(others, g)
+		}
+	}
+	return append(others, stopped...)
+}
+
+// params describes the parameters of the run's scenario, with their current values.
+func (r *run) params() (all []param) {
+	values := r.Plan.Values()
+	for _, p := range r.Plan.Scenario.Params {
+		v := param{Name: p.Name, Description: i18n.Text(p.About), Value: values[p.Name], Choices: p.Choices()}
+		if v.Choices == nil && v.Description == "" {
+			v.Description = p.DisplayAllowed()
+		} else if v.Choices == nil {
+			v.Description = i18n.WithLabel(v.Description, p.DisplayAllowed())
+		}
+		all = append(all, v)
+	}
+	return all
+}
