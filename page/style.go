@@ -20,7 +20,12 @@ var mediaQueries = strings.NewReplacer(
 
 var styleComment = regexp.MustCompile(`(?s)\s*/\*.*?\*/`)
 
-// styleSheet returns the style that all pages share, followed by a page's own.
+// styleSpace matches punctuation with the white space that means nothing beside it. A space before a colon is a combinator.
+var styleSpace = regexp.MustCompile(`\s*([{};])\s*|([:,])\s+`)
+
+// styleSheet returns the style that all pages share, followed by a page's own. Every page of a site repeats it, so it has
+// no comments and no layout.
 func styleSheet(own string) string {
-	return mediaQueries.Replace(styleComment.ReplaceAllString(svg.PageStyle()+flightStyle+baseStyle+own, ""))
+	style := styleComment.ReplaceAllString(svg.PageStyle()+flightStyle+baseStyle+own, "")
+	return styleSpace.ReplaceAllString(mediaQueries.Replace(style), "$1$2")
 }
