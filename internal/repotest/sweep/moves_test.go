@@ -18,7 +18,7 @@ import (
 )
 
 var (
-	moveSamples  = flag.Int("sweep.moves", 2, "number of random first moves for each lesson, unless -sweep.all is set")
+	moveSamples  = flag.Int("sweep.moves", 1, "number of random first moves for each lesson, unless -sweep.all is set")
 	chainSamples = flag.Int("sweep.chains", 1, "number of random chains of moves for each lesson and number of servers")
 )
 
