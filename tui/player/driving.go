@@ -48,15 +48,12 @@ var actKeys = map[act.Kind]string{act.Release: "g", act.GoOn: "g", act.Start: "n
 
 const finishKey = "y"
 
-// actEntries returns an entry for each act. Of several acts of a kind, only the first has the shortcut.
+// actEntries returns an entry for each act.
 func (m *Model) actEntries(acts []scenarios.Option) (entries []pickerEntry) {
 	for _, option := range acts {
 		a, _ := act.Parse(option.Move.Act)
-		e := pickerEntry{name: option.Text, about: option.Then, hasSubject: a.Kind != act.Start && a.Kind != act.Wait}
-		if key := actKeys[a.Kind]; !slices.ContainsFunc(entries, func(other pickerEntry) bool { return other.key == key }) {
-			e.key = key
-		}
-		entries = append(entries, m.branchingEntry(e, option.Move))
+		e := pickerEntry{key: actKeys[a.Kind], name: option.Text, about: option.Then, hasSubject: a.Kind != act.Start && a.Kind != act.Wait}
+		entries = appendEntry(entries, m.branchingEntry(e, option.Move))
 	}
 	return entries
 }
@@ -69,14 +66,32 @@ func (m *Model) branchingEntry(e pickerEntry, move scenarios.Move) pickerEntry {
 	return e
 }
 
-// nextEntries returns the entries for what can happen next.
+// nextEntries returns the entries for what can happen next. In a driven run, they include the end of each fault, and of the run.
 func (m *Model) nextEntries(o *scenarios.Options) []pickerEntry {
-	entries := m.actEntries(o.Acts)
-	if !m.Recording().Driven() {
+	rec, entries := m.Recording(), m.actEntries(o.Acts)
+	if !rec.Driven() {
 		return entries
 	}
+	for _, option := range o.Faults() {
+		if f := *option.Move.Fault; f.Kind.IsRecovery() {
+			e := m.branchingEntry(faultEntry(f), driven.Fault(rec, o.At, f))
+			e.shortName = "" // only the full name says which node recovers
+			entries = appendEntry(entries, e)
+		}
+	}
 	finish := pickerEntry{key: finishKey, name: act.Messages.T("finish"), about: act.Messages.T("about.finish"), choose: (*Model).Finish}
-	return slices.Insert(entries, driven.FinishIndex(o.Acts), finish)
+	if driven.FinishIndex(o.Acts) == 0 {
+		return slices.Insert(entries, 0, finish)
+	}
+	return append(entries, finish)
+}
+
+// appendEntry appends e, without its shortcut if an earlier entry has the same one.
+func appendEntry(entries []pickerEntry, e pickerEntry) []pickerEntry {
+	if slices.ContainsFunc(entries, func(other pickerEntry) bool { return other.key == e.key }) {
+		e.key = ""
+	}
+	return append(entries, e)
 }
 
 // scriptedBranch returns the index of the branch that the user has left by driving or by changing the set-up, or -1 if the

@@ -99,11 +99,17 @@ func TestEscapeReturnsToTheLesson(t *testing.T) {
 }
 
 func TestShortcutNeverHitsAnotherClient(t *testing.T) {
-	d := atFullQueue(t).press("f", "3", "g").expect("“c3” has no move with the key g.").expectMoves()
+	d := atFullQueue(t).press("f", "3", "g").expect("c3 has no move with the key g.").press("y").expect("No move has the key y here.").expectMoves()
 	d.press("9").expect("There is no client number 9.").press("n").expectMoves("start c6")
 	atFullQueue(t).press("f", "p", "f", "p").expectMoves("pause c1")
 	atFullQueue(t).press("f", "4", "z").expectMoves("delete /lock/lock-0000000003")
 	openPicture(t, "queue", 2).press("f", "5").expect("c5 has not started yet.")
+}
+
+func TestNextTabOffersRecoveries(t *testing.T) {
+	d := atFullQueue(t).press("f", "3", "p", "f", "2", "p")
+	d.m.SetSize(80, 30)
+	d.press("f").expect("[next]", "u resume c2", "  resume c3").press("3", "u").expectMoves("pause c3", "pause c2", "resume c3")
 }
 
 func TestDigitsPickAnyClient(t *testing.T) {

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"slices"
 	"strconv"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -45,7 +46,7 @@ func (p *picker) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 			return p.choose(m)
 		}
 		if k.Type == tea.KeyRunes && len(k.Runes) == 1 {
-			p.remark(m.format("picker.key.unknown", "key", name, "tab", p.tabs[p.tab].name))
+			p.remark(p.describeUnknownKey(m, name))
 		}
 	}
 	return nil
@@ -54,6 +55,17 @@ func (p *picker) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 func (p *picker) choose(m *Model) tea.Cmd {
 	p.clearPreview()
 	return p.selected().choose(m)
+}
+
+// describeUnknownKey says that a key stands for no move, or only for one of another node than the user has selected.
+func (p *picker) describeUnknownKey(m *Model, key string) string {
+	hasKey := func(tab pickerTab) bool {
+		return slices.ContainsFunc(tab.entries, func(e pickerEntry) bool { return e.key == key })
+	}
+	if tab := p.tabs[p.tab]; tab.isNode() && slices.ContainsFunc(p.tabs, hasKey) {
+		return m.format("picker.key.other", "key", key, "who", m.Recording().Trace.Name(tab.Node))
+	}
+	return m.format("picker.key.unknown", "key", key)
 }
 
 // remark says why a key did nothing.
