@@ -52,10 +52,7 @@ type forecast struct {
 // narrate adds the text of a "say", "conclude" or "predict" step to the trace, and withdraws it if its premise does not
 // hold. It also records the question of a "predict" step, and answers the open questions after a "conclude" step.
 func (r *runner) narrate(s *Step) {
-	t, text := r.backend.Trace(), s.Text
-	if s.Kind == Predict {
-		text = "? " + s.Predict.Ask
-	}
+	t, text := r.backend.Trace(), s.narration()
 	before := t.Len()
 	r.do(s, func() error { r.backend.Say(text); return nil })
 	event := findNarration(t, before)
@@ -70,6 +67,14 @@ func (r *runner) narrate(s *Step) {
 	if s.Concludes {
 		r.answerQuestions()
 	}
+}
+
+// narration returns the text that a "say", "conclude" or "predict" step adds to the trace.
+func (s *Step) narration() string {
+	if s.Kind == Predict {
+		return "? " + s.Predict.Ask
+	}
+	return s.Text
 }
 
 // findNarration returns the index of the Say event that was added after the first n events. On real servers, other

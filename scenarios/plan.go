@@ -93,7 +93,7 @@ const (
 	Fire          // fire a timer of Pick.Node, selected by name (Text) or by number (Count)
 	Skip          // advance the clock by For, so that pending simulator steps run late
 	ExpireFormer  // expire the oldest session that each target had before a restart
-	Finish        // narrate Text and end the run
+	Finish        // narrate Text, if there is any, and end the run
 	OrderChildren // make the server list children in the order Order
 
 	GiveUp // make Targets stop waiting for the lock

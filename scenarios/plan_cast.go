@@ -33,13 +33,23 @@ func (p *Plan) castFor(moves []Move) *Plan {
 			cast.Jobs[name] = []Task{{Does: doDelete, Lock: p.Locks[0], Znode: a.Znode}}
 		case a.Kind == act.Start && a.Client == p.newcomerName(added):
 			added = append(added, a.Client)
-			if model, _ := p.newcomerModel(); p.Jobs[model] != nil {
-				cast.Jobs[a.Client] = p.Jobs[model]
+			model, _ := p.newcomerModel()
+			if job := withoutInitialWaits(p.Job(model)); p.Jobs[model] != nil || len(job) < len(p.Job(model)) {
+				cast.Jobs[a.Client] = job
 			}
 		}
 	}
 	cast.Processes = slices.Concat(p.Processes, added)
 	return &cast
+}
+
+// withoutInitialWaits returns a job without the orders that it awaits before it does anything. They let a script time a client's
+// first request, as the user's move does for a new client.
+func withoutInitialWaits(job []Task) []Task {
+	for len(job) > 1 && job[0].Does == doWait && job[0].For == 0 {
+		job = job[1:]
+	}
+	return job
 }
 
 // canInterruptWaits reports whether a waiter can accept the order to give up without any other change to the run. A client in a

@@ -124,16 +124,28 @@ func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress fu
 // record is like Record, but keeps the script's text even if the lock was edited, and abandons the run once it
 // has more than limit events. The clients are those of cast; see [Plan.castFor].
 func record(ctx context.Context, p, cast *Plan, seed uint64, moves []Move, limit int, progress func(events int)) (*Recording, error) {
+	return recordUntilRest(ctx, p, cast, seed, moves, limit, 0, progress)
+}
+
+// recordUntilRest implements record for a run that rests after restAt events, or 0 if that is not known; see run_driven_rest.go.
+func recordUntilRest(ctx context.Context, p, cast *Plan, seed uint64, moves []Move, limit, restAt int, progress func(events int)) (*Recording, error) {
 	play, err := newPlay(cast.Setup(seed, true), p, false)
 	if err != nil {
 		return nil, err
 	}
 	defer play.Close()
+	play.rest.at = restAt
 	r := &Recording{Plan: p, Seed: p.seed(seed), Moves: moves, Trace: play.Trace()}
 	err = play.runWithMoves(ctx, moves, func() bool {
 		r.boundaries.add(r.Trace.Len())
-		return r.Trace.Len() <= limit
+		if play.movesMade == len(moves) && play.runner.awaitsRest() {
+			play.watchRest()
+		}
+		return r.Trace.Len() <= limit && !play.rest.isOverrun
 	}, progress)
+	if play.rest.isOverrun {
+		return recordUntilRest(ctx, p, cast, seed, moves, limit, play.rest.standstill, progress)
+	}
 	if stopped, ok := errors.AsType[*stoppedError](err); ok {
 		r.Stopped = stopped.error
 	} else if err != nil {
@@ -187,6 +199,7 @@ func (p *Play) runWithMoves(ctx context.Context, moves []Move, atBoundary func()
 				return err
 			}
 			moves = moves[1:]
+			p.movesMade++
 		}
 		more, err := p.step(ctx)
 		if err != nil {

@@ -19,6 +19,9 @@ func (r *runner) abilities(cast *Plan) *choices.Abilities {
 		a.Arrival = r.notStarted[i]
 	} else {
 		a.Arrival = r.nextNewcomer()
+		if len(r.plan.Jobs) > 1 {
+			a.ArrivalModel, _ = r.plan.newcomerModel()
+		}
 	}
 	for _, client := range r.notStarted {
 		if !isTypical(client) {

@@ -155,8 +155,12 @@ func (r *Recording) scenarioFile() savedFile {
 		if a.step.Kind == Finish && i < len(r.actions)-1 { // a later move resumed the run
 			a.step = &Step{Kind: Say, Text: a.step.Text}
 		}
+		isWithdrawn := (a.step.Kind == Say || a.step.Kind == Predict) && r.Trace.Withdrawn(a.eventsAfter-1)
+		if isWithdrawn && a.step.Kind == Predict && r.Driven() { // its answer may be none of its choices, which is a warning
+			a.step = &Step{Kind: Say, Text: a.step.narration()}
+		}
 		script.add(a)
-		if (a.step.Kind == Say || a.step.Kind == Predict) && r.Trace.Withdrawn(a.eventsAfter-1) {
+		if isWithdrawn {
 			script.withdrawLast()
 		}
 	}

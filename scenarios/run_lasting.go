@@ -177,10 +177,8 @@ func (r *runner) unplannedHolder(s *Step) (client string, ok bool) {
 	if !ok || !r.backend.Settled() {
 		return "", false
 	}
-	for link, state := range t.Head().Links {
-		if state.Cut && (t.Name(link.A) == client || t.Name(link.B) == client) {
-			return "", false
-		}
+	if n, _ := t.NodeNamed(client); isPartitioned(t.Head(), n) {
+		return "", false
 	}
 	if awaited := r.proc(s.Until.Who).Phase; awaited == trace.Failed || awaited == trace.Done {
 		return client, true // the script is stuck at this step

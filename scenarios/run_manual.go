@@ -34,7 +34,9 @@ func (b *binder) manualStep(s *Step, action string, value *yamltree.Node) {
 	case Skip:
 		b.duration(value, 1, &s.For)
 	case Finish:
-		s.Text = b.text(value)
+		if value.Kind != yamltree.Null {
+			s.Text = b.text(value)
+		}
 	case ExpireFormer:
 		s.Targets = b.targets(value)
 	case OrderChildren:
@@ -70,7 +72,7 @@ func (s *Step) manualValue() any {
 	case Skip:
 		return expression.Format(s.For)
 	case Finish:
-		return escapeTemplate(s.Text)
+		return escapeOptional(s.Text)
 	case ExpireFormer:
 		return s.Targets
 	case OrderChildren:
@@ -103,8 +105,12 @@ func (s *Simulation) World() *sim.World { return s.world }
 // than selectors. Perform returns an error for "until", "wait", "repeat", "predict" and "expect" steps.
 func (s *Simulation) Perform(step *Step) error {
 	switch step.Kind {
-	case Say, Finish:
+	case Say:
 		s.Say(step.Text)
+	case Finish:
+		if step.Text != "" {
+			s.Say(step.Text)
+		}
 	case Skip:
 		s.world.Skip(step.For)
 	case Inject:

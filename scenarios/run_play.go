@@ -25,6 +25,9 @@ type Play struct {
 	waitEnd trace.Time // time at which the current "wait" step ends
 	actions []action   // all actions so far
 
+	movesMade int // by runWithMoves
+	rest      restState
+
 	lastEventAt trace.Time // time of the latest event or action
 	silentSteps int        // number of simulator steps at the current time that produced no event
 }

@@ -49,13 +49,8 @@ type param struct {
 	Choices     []string `json:"choices,omitempty"`
 }
 
-// The keys of the menu, apart from those of the faults and the clients. They are the same as in the terminal.
-const (
-	serverKey = "s"
-	finishKey = "y"
-)
-
-var actKeys = map[act.Kind]string{act.Release: "g", act.GoOn: "g", act.Start: "n", act.GiveUp: "v", act.Wait: "w", act.Delete: "z"}
+// serverKey selects a server in the menu, as in the terminal.
+const serverKey = "s"
 
 // eventsAt returns the number of events up to the end of a step, which counts from 1.
 func (r *run) eventsAt(step int) int {
@@ -100,7 +95,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 		all.Acts = append(all.Acts, r.newOption(o, linkTo))
 	}
 	if r.Driven() {
-		finish := option{Text: act.Messages.T("finish"), Description: act.Messages.T("about.finish"), Key: finishKey}
+		finish := option{Text: act.Messages.T("finish"), Description: act.Messages.T("about.finish"), Key: act.FinishKey}
 		all.Acts = slices.Insert(all.Acts, driven.FinishIndex(options.Acts), finish)
 	}
 	picks := scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}
@@ -128,7 +123,7 @@ func (r *run) newOption(o scenarios.Option, linkTo func(scenarios.Move) string) 
 	}
 	item := option{Text: o.Text, Description: o.Then, Link: linkTo(o.Move), Fault: o.Move.Act}
 	if a, err := act.Parse(o.Move.Act); err == nil { // otherwise it changes the order of events
-		item.Key = actKeys[a.Kind]
+		item.Key = a.Kind.Key()
 	}
 	return item
 }

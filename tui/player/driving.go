@@ -43,16 +43,11 @@ func (m *Model) restPrompt(w int) []string {
 	return m.look.Wrap(look.Voice, i18n.JoinSentences(m.look.Transliterate(cache.rest), m.format("rest.prompt")), w)
 }
 
-// actKeys holds the shortcut of each kind of act. No fault has these keys.
-var actKeys = map[act.Kind]string{act.Release: "g", act.GoOn: "g", act.Start: "n", act.GiveUp: "v", act.Wait: "w", act.Delete: "z"}
-
-const finishKey = "y"
-
 // actEntries returns an entry for each act.
 func (m *Model) actEntries(acts []scenarios.Option) (entries []pickerEntry) {
 	for _, option := range acts {
 		a, _ := act.Parse(option.Move.Act)
-		e := pickerEntry{key: actKeys[a.Kind], name: option.Text, about: option.Then, hasSubject: a.Kind != act.Start && a.Kind != act.Wait}
+		e := pickerEntry{key: a.Kind.Key(), name: option.Text, about: option.Then, hasSubject: a.Kind != act.Start && a.Kind != act.Wait}
 		entries = appendEntry(entries, m.branchingEntry(e, option.Move))
 	}
 	return entries
@@ -79,7 +74,7 @@ func (m *Model) nextEntries(o *scenarios.Options) []pickerEntry {
 			entries = appendEntry(entries, e)
 		}
 	}
-	finish := pickerEntry{key: finishKey, name: act.Messages.T("finish"), about: act.Messages.T("about.finish"), choose: (*Model).Finish}
+	finish := pickerEntry{key: act.FinishKey, name: act.Messages.T("finish"), about: act.Messages.T("about.finish"), choose: (*Model).Finish}
 	if driven.FinishIndex(o.Acts) == 0 {
 		return slices.Insert(entries, 0, finish)
 	}

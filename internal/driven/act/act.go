@@ -31,6 +31,15 @@ const (
 // keywords holds the first words of each kind of act, as in links and trace files.
 var keywords = [...]string{Release: "release", GoOn: "go on", Start: "start", GiveUp: "give up", Wait: "wait", Delete: "delete"}
 
+// shortcuts holds the key that makes each kind of act in a menu. No fault has one of these keys.
+var shortcuts = [...]string{Release: "g", GoOn: "g", Start: "n", GiveUp: "v", Wait: "w", Delete: "z"}
+
+// Key returns the kind's shortcut.
+func (k Kind) Key() string { return shortcuts[k] }
+
+// FinishKey is the shortcut that ends a driven run.
+const FinishKey = "y"
+
 // MaxWait is the longest time that one act lets pass.
 const MaxWait = time.Hour
 

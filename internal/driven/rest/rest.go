@@ -8,11 +8,18 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/view"
 )
 
 // Text says that the run in t rests, and names any fault that has yet to take effect.
 func Text(t *trace.Trace) string {
-	return i18n.JoinSentences(append(PendingDrops(t), act.Messages.T("rest"))...)
+	c := t.Cursor()
+	c.Seek(t.Len())
+	key := "rest"
+	if slices.ContainsFunc(view.At(c).Claims(), func(claim view.Claim) bool { return claim.Leased }) {
+		key = "rest.lease" // the run rests before that lease could expire
+	}
+	return i18n.JoinSentences(append(PendingDrops(t), act.Messages.T(key))...)
 }
 
 // A drop is a fault that loses the next request of a client, or the next reply to it.

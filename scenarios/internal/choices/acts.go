@@ -16,6 +16,8 @@ type Abilities struct {
 	GivesUp   func(client string) bool // it can give up its wait for the lock
 	Arrival   string                   // the next client that can arrive, or ""
 	Operators []string                 // the scenario's operators that have not started
+
+	ArrivalModel string // the client whose job a new one gets, or "" if all have the same
 }
 
 // An Act is a possible act with a sentence about it.
@@ -42,7 +44,11 @@ func (m *Moment) Next(can *Abilities) (acts []Act) {
 		}
 	}
 	if can.Arrival != "" {
-		acts = append(acts, Act{act.Act{Kind: act.Start, Client: can.Arrival}, act.Messages.T("about.start")})
+		about := act.Messages.T("about.start")
+		if can.ArrivalModel != "" {
+			about = act.Messages.T("about.start.like", "who", can.ArrivalModel)
+		}
+		acts = append(acts, Act{act.Act{Kind: act.Start, Client: can.Arrival}, about})
 	}
 	for _, operator := range can.Operators[:min(1, len(can.Operators))] {
 		acts = append(acts, Act{act.Act{Kind: act.Start, Client: operator}, act.Messages.T("about.start.operator")})
@@ -104,9 +110,9 @@ func (m *Moment) wait() Act {
 	return Act{act.Act{Kind: act.Wait, For: max(unit, d.Truncate(unit))}, act.Messages.T(about)}
 }
 
-// deletions returns an act for the znode of each claim that matches.
+// deletions returns an act for the znode of each claim that matches. There are none while no server could commit a deletion.
 func (m *Moment) deletions(match func(view.Claim) bool) (acts []Act) {
-	if !m.service.Tree {
+	if !m.service.Tree || !m.servers.ExpiresSessions(m.state) {
 		return nil
 	}
 	for _, c := range m.view.Claims() {

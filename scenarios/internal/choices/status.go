@@ -27,6 +27,7 @@ func (m *Moment) Status(n trace.Node) string {
 }
 
 var kindKeys = map[status.Kind]string{
+	status.Running:     "about.running",
 	status.Acquiring:   "about.wants",
 	status.Waiting:     "about.waiting",
 	status.Waking:      "about.wakes",

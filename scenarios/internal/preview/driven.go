@@ -35,7 +35,8 @@ func OfDriven(t *trace.Trace, at int, isFault bool, subject trace.Node, usesLock
 // addWatch records that a client of a driven run waits for another client's znode than before.
 func (s *scan) addWatch(e *trace.Event, c *trace.Cursor) {
 	path := c.State().Procs[e.Node].WaitOn
-	if !s.IsDriven || path == s.watched[e.Node] || s.count(Watches) > 0 {
+	isFirstWatch := s.watched[e.Node] == "" && e.Node != s.subject // of a client that merely arrives
+	if !s.IsDriven || path == s.watched[e.Node] || isFirstWatch || s.count(Watches) > 0 {
 		return
 	}
 	if w := view.At(c).Wait(e.Node); w.Way == view.Watches && view.IsZnode(path) && w.Claim.Owner != trace.NoNode {

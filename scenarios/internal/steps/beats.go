@@ -12,6 +12,7 @@ import (
 func Beats(t *trace.Trace, moves ...int) ([]int, *Retries) {
 	f := beatFinder{
 		trace:          t,
+		moves:          moves,
 		starts:         []int{0},
 		newPhaseClient: trace.NoNode,
 		starting:       map[trace.Node]bool{},
@@ -44,6 +45,7 @@ func Beats(t *trace.Trace, moves ...int) ([]int, *Retries) {
 // A beatFinder holds the state of the scan in Beats.
 type beatFinder struct {
 	trace          *trace.Trace
+	moves          []int // event numbers of the moves that drive the run
 	starts         []int
 	prev           trace.Event
 	latestStart    trace.Event            // the event that began the latest beat, according to beginsBeat
@@ -63,6 +65,9 @@ type command struct {
 // normally e itself. But if e is sent in immediate response to a message, the beat may start with the arrival of that
 // message. It does so for a notification, and for a reply whose request was sent before the latest beat.
 func (f *beatFinder) firstEvent(e *trace.Event) int {
+	if e.Kind == trace.Expired && len(f.moves) > 0 && e.N > f.moves[0] { // released links depend on the steps of other runs
+		return f.proposalOf(e)
+	}
 	if e.Kind != trace.Send || e.Cause != f.prev.N || f.prev.Kind != trace.Recv {
 		return e.N
 	}
@@ -71,6 +76,27 @@ func (f *beatFinder) firstEvent(e *trace.Event) int {
 		return max(f.prev.N, last+1)
 	}
 	return e.N
+}
+
+// proposalOf returns the number of the event with which an ensemble's leader proposed a session's expiry, if only servers have
+// acted since. Otherwise it returns that of the expiry. The previous beat would last until the proposal, and so skip the timeout.
+func (f *beatFinder) proposalOf(expiry *trace.Event) int {
+	first := expiry.N
+	if f.prev.Kind != trace.Work || f.prev.Work.What != trace.Commits {
+		return first
+	}
+	c := f.trace.Cursor()
+	for n := f.prev.N; n > f.starts[len(f.starts)-1]; n-- {
+		e := c.At(n)
+		isBetweenServers := e.Kind.HasMsg() && e.Msg.Class == trace.Peer
+		if !isBetweenServers && !isIdle(&e) || e.At == f.latestStart.At {
+			break
+		}
+		if isBetweenServers && e.Msg.Zxid == f.prev.Work.Number {
+			first = n
+		}
+	}
+	return first
 }
 
 // beginsBeat reports whether e begins a beat.

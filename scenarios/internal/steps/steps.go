@@ -36,6 +36,10 @@ func (m Moves) has(event int) bool {
 // [Beats]), and questions has the events that ask a question.
 func Group(t *trace.Trace, beatStarts, questions []int, moves Moves) []Step {
 	beats := visibleBeats(t, slices.Concat(beatStarts, moves.Driving), questions, preambleLen(t, moves))
+	if len(moves.Driving) == 0 { // the next move of a driven run must not come after retries that no step shows
+		last := &beats[len(beats)-1] // it shows the final counts
+		last.End = afterLastMatch(t.Cursor(), last.End, t.Len(), func(e *trace.Event) bool { return !isIdle(e) })
+	}
 	beats, moves.Driving = anchorMoves(t, beats, moves.Driving)
 	segs := segments(t, beats, questions, moves)
 	steps := []Step{segs[0].Step}
@@ -101,8 +105,6 @@ func visibleBeats(t *trace.Trace, starts, questions []int, start int) []Step {
 			beats = append(beats, Step{From: from, End: n})
 		}
 	}
-	end := &beats[len(beats)-1] // extend the last step, so that it shows the final counts
-	end.End = afterLastMatch(c, end.End, t.Len(), func(e *trace.Event) bool { return !isIdle(e) })
 	return beats
 }
 
@@ -126,7 +128,7 @@ func anchorMoves(t *trace.Trace, beats []Step, moves []int) (anchored []Step, st
 			beats[i].From = before.From
 			beats = slices.Delete(beats, i-1, i)
 			i--
-		} else { // a run that rests shows its final counts
+		} else { // the last step of a script's run extends to its final counts
 			before.End = afterLastMatch(c, before.End, at, func(e *trace.Event) bool { return !isIdle(e) })
 		}
 		starts = append(starts, beats[i].From)
