@@ -76,6 +76,7 @@ func (m *Model) branchAtMove(rec *scenarios.Recording, from int) *branch {
 	if parent.rec.Edited() {
 		b.lockFile = parent.lockFile
 	}
+	b.inheritExplanations(parent)
 	at := b.lastMove().At
 	b.quiz.Inherit(parent.quiz, at) // do not repeat questions from before the fork
 	if b.lastMove().Pick == nil {

@@ -51,6 +51,7 @@ func (m *Model) steadyHeight() int {
 // explanationCache holds the explanations of a run's first steps and the height of the longest.
 type explanationCache struct {
 	texts        []string // result of collectExplanations; computed lazily
+	inherited    []string // those of the texts that the previous branch had already collected
 	width, lines int      // the longest text wraps to this many lines at this width
 	rest         string   // what a driven run says at its last step; computed lazily
 }
@@ -91,11 +92,29 @@ func (m *Model) collectExplanations() []string {
 	for i := range texts {
 		b.step = b.steps.at(i)
 		b.cursor.Seek(b.step.N)
-		texts[i] = strings.Join(m.stepText(unwrapped), "\n")
+		if i < len(b.explanations.inherited) {
+			texts[i] = b.explanations.inherited[i]
+		} else {
+			texts[i] = strings.Join(m.stepText(unwrapped), "\n")
+		}
 		m.observeStep(m.moment())
 	}
 	b.cursor, b.step, b.quiz, b.moment = cursor, step, sheet, moment
 	return texts
+}
+
+// inheritExplanations takes over the texts of the steps that b shares with another branch. With many clients, narrating them again
+// would take most of a move's time.
+func (b *branch) inheritExplanations(other *branch) {
+	shared := 0
+	for shared < min(len(other.explanations.texts), b.steps.count()) {
+		mine, theirs := b.steps.at(shared), other.steps.at(shared)
+		if mine.From != theirs.From || mine.N != theirs.N || mine.N > b.lastMove().At {
+			break
+		}
+		shared++
+	}
+	b.explanations.inherited = other.explanations.texts[:shared]
 }
 
 // stepText returns the explanation of the current step and the prompts below it, wrapped to w cells.
