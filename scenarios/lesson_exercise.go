@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"lockstep/internal/faultmix"
 	"lockstep/internal/service"
@@ -183,7 +184,8 @@ func (b *binder) exerciseFault(n *yamltree.Node, name string) (fault.Kind, bool)
 
 // combined parses the value of the key "combined": a boolean, or a mapping of exceptions.
 func (b *binder) combined(n *yamltree.Node, ex *Exercise) *faultmix.Rules {
-	const forms = "true, false, or a mapping such as {also: [drop reply]}, with the keys also, except, apart and lenient"
+	keys := []string{"also", "except", "apart", "lenient", "election"}
+	forms := "true, false, or a mapping such as {also: [drop reply]}, with the keys " + strings.Join(keys, ", ")
 	if b.rejectList(n, forms) {
 		return nil
 	}
@@ -193,7 +195,7 @@ func (b *binder) combined(n *yamltree.Node, ex *Exercise) *faultmix.Rules {
 	}
 	rules := &faultmix.Rules{}
 	if n.Kind == yamltree.Mapping {
-		fields, _ := b.fields(n, "exceptions", []string{"also", "except", "apart", "lenient", "election"})
+		fields, _ := b.fields(n, "exceptions", keys)
 		rules.Also = b.faultList(fields["also"])
 		rules.Except = b.faultList(fields["except"])
 		rules.Apart = b.faultList(fields["apart"])
