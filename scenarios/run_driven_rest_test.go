@@ -50,7 +50,7 @@ func TestLeaseExpiresOnlyForAReason(t *testing.T) {
 			if len(r.Result.Acquired) != c.acquired || (countExpiries(r) > 0) != c.hasExpired {
 				t.Errorf("acquired by %q, with %d expiries", r.Result.Acquired, countExpiries(r))
 			}
-			if text := rest.Text(r.Trace); !strings.Contains(text, "No lease expires until you let time pass") {
+			if text := rest.Text(r.Trace); !strings.Contains(text, "No lease expires before your next move") {
 				t.Errorf("at rest: %s", text)
 			}
 			var file bytes.Buffer

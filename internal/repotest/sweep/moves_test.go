@@ -66,7 +66,7 @@ func TestMovesThatFailed(t *testing.T) {
 		"lesson=semaphore,move=158+do+give+up+c4",
 		"lesson=write,move=109+do+crash+c1",
 		"lesson=redis-expire,move=320+do+delay+c2+by+1s",
-		"lesson=table,move=26+do+pause+c2,move=323+do+delay+c3+by+1s,move=352+do+drop+request+c3,move=384+do+release+c1",
+		"lesson=table,move=26+do+pause+c2,move=27+do+delay+c3+by+1s,move=28+do+drop+request+c3,move=29+do+release+c1",
 	} {
 		opened, _, err := scenarios.OpenLink(t.Context(), link, nil)
 		if err != nil {

@@ -115,7 +115,7 @@ var exemptions = []struct{ reason, keys string }{
 		scene/crashed scene/paused scene/expired scene/partitioned* scene/disconnected* scene/token scene/delayed`},
 	{"It is help, a prompt or a notice, and says nothing about the events of a run.",
 		`pane/queue.name pane/queue.help scene/fault.* branch/scripted branch/toolarge summary/picks summary/right summary/wrong
-		summary/unanswered summary/score summary/end.score run/quiz.*`},
+		summary/unanswered summary/score summary/end.score run/quiz.* acts/rest.lease`},
 	{"Another feature shows it: the checker, an edit, a comparison, a recording of real clients, a full report or a warning.",
 		`check/because.error* check/because.deleted check/because.overtaken check/because.resources check/because.locked-out
 		check/because.not-released check/because.long-lease check/because.never-returns check/because.requests check/because.invariant*
