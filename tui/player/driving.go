@@ -61,12 +61,14 @@ func (m *Model) branchingEntry(e pickerEntry, move scenarios.Move) pickerEntry {
 	return e
 }
 
-// nextEntries returns the entries for what can happen next. In a driven run, they include the end of each fault, and of the run.
+// nextEntries returns the entries for what can happen next. In a driven run, they include the end of the run, and of each fault.
 func (m *Model) nextEntries(o *scenarios.Options) []pickerEntry {
 	rec, entries := m.Recording(), m.actEntries(o.Acts)
 	if !rec.Driven() {
 		return entries
 	}
+	finish := pickerEntry{key: act.FinishKey, name: act.Messages.T("finish"), about: act.Messages.T("about.finish"), choose: (*Model).Finish}
+	entries = slices.Insert(entries, driven.FinishIndex(o.Acts), finish)
 	for _, option := range o.Faults() {
 		if f := *option.Move.Fault; f.Kind.IsRecovery() {
 			e := m.branchingEntry(faultEntry(f), driven.Fault(rec, o.At, f))
@@ -74,11 +76,7 @@ func (m *Model) nextEntries(o *scenarios.Options) []pickerEntry {
 			entries = appendEntry(entries, e)
 		}
 	}
-	finish := pickerEntry{key: act.FinishKey, name: act.Messages.T("finish"), about: act.Messages.T("about.finish"), choose: (*Model).Finish}
-	if driven.FinishIndex(o.Acts) == 0 {
-		return slices.Insert(entries, 0, finish)
-	}
-	return append(entries, finish)
+	return entries
 }
 
 // appendEntry appends e, without its shortcut if an earlier entry has the same one.

@@ -26,7 +26,7 @@ var questions = []question{
 		shown: []string{"t=4.0", "disconnected", "c3's session expires (", "c4 watches its predecessor, c2's lock-1"},
 		final: []string{"c1 holds the lock.", restsText}, never: []string{"releases the lock", "now holds"}},
 	{name: "the middle waiter gives up", lesson: "queue", start: 5, keys: "f 3 v",
-		shown: []string{"c3 gives up", "deletes lock-2", "c4 watches", "lock-1"},
+		shown: []string{"c3 is giving up, so it deletes its lock-2", "c4 watches", "lock-1"},
 		final: []string{"c1 holds the lock.", "t=0.0", restsText}, never: []string{"expires", "closes its session"}},
 	{name: "two neighbours crash", lesson: "queue", start: 5, keys: "f 3 c f 2 c",
 		shown: []string{"c2's session expires (", "deletes c3's lock-2 and notifies c4", "c4 watches", "lock-0"},
