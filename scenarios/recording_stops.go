@@ -57,7 +57,7 @@ func (r *Recording) findStops() (stops []Stop) {
 			moves.Faults = append(moves.Faults, m.At)
 		}
 	}
-	for _, s := range steps.Group(r.Trace, r.Beats, questions, moves) {
+	for _, s := range steps.Group(r.Trace, r.Beats, r.retries, questions, moves) {
 		stops = append(stops, Stop{From: s.From, N: s.End, Told: s.NarrateFrom, Alike: s.Clients})
 	}
 	for i, q := range r.Questions {

@@ -105,3 +105,10 @@ func TestSavedRunDropsAnOpenQuestion(t *testing.T) {
 		t.Errorf("%d questions were asked, and the file is:\n%s", len(r.Questions), &file)
 	}
 }
+
+func TestRestShowsARefusedRenewal(t *testing.T) {
+	r := driveLesson(t, "watchdog", nil, 12, "release c2")
+	if text := explanations(r); !strings.Contains(text, "c1 cannot renew its lease") {
+		t.Errorf("the refusal is not told:\n%s", text)
+	}
+}

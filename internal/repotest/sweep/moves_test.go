@@ -64,6 +64,7 @@ func TestMovesThatFailed(t *testing.T) {
 		"lesson=redlock,move=6+do+pause+r1",
 		"lesson=redlock-slow,move=6+do+pause+r3",
 		"lesson=semaphore,move=158+do+give+up+c4",
+		"lesson=watchdog,move=81+do+release+c2,move=92+do+release+c1",
 		"lesson=write,move=109+do+crash+c1",
 		"lesson=redis-expire,move=320+do+delay+c2+by+1s",
 		"lesson=table,move=26+do+pause+c2,move=27+do+delay+c3+by+1s,move=28+do+drop+request+c3,move=29+do+release+c1",

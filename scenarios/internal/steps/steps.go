@@ -32,14 +32,18 @@ func (m Moves) has(event int) bool {
 	return slices.Contains(m.Faults, event) || slices.Contains(m.Driving, event)
 }
 
-// Group divides a trace into steps. The slices hold event numbers: beatStarts has the first event of each beat (see
-// [Beats]), and questions has the events that ask a question.
-func Group(t *trace.Trace, beatStarts, questions []int, moves Moves) []Step {
+// Group divides a trace into steps. The slices hold event numbers: beatStarts has the first event of each beat, and
+// questions has the events that ask a question. [Beats] returns beatStarts and retries.
+func Group(t *trace.Trace, beatStarts []int, retries *Retries, questions []int, moves Moves) []Step {
 	beats := visibleBeats(t, slices.Concat(beatStarts, moves.Driving), questions, preambleLen(t, moves))
-	if len(moves.Driving) == 0 { // the next move of a driven run must not come after retries that no step shows
-		last := &beats[len(beats)-1] // it shows the final counts
-		last.End = afterLastMatch(t.Cursor(), last.End, t.Len(), func(e *trace.Event) bool { return !isIdle(e) })
+	isShownLast := func(e *trace.Event) bool { return !isIdle(e) } // so that the last step has the final counts
+	if len(moves.Driving) > 0 {                                    // the next move must not come after retries that show nothing new
+		isShownLast = func(e *trace.Event) bool {
+			return e.Kind == trace.Recv && e.Msg.Class == trace.Reply && !retries.Repeats(t, e)
+		}
 	}
+	last := &beats[len(beats)-1]
+	last.End = afterLastMatch(t.Cursor(), last.End, t.Len(), isShownLast)
 	beats, moves.Driving = anchorMoves(t, beats, moves.Driving)
 	segs := segments(t, beats, questions, moves)
 	steps := []Step{segs[0].Step}
