@@ -46,6 +46,7 @@ type client struct {
 	timeout     time.Duration // requested session timeout, replaced by the negotiated one on connecting
 	session     int64
 	password    [16]byte
+	realSession int64 // if not 0, the session ID that the program sees; see Server.SetMirror
 }
 
 // A call is a request for the server. It comes from the given task, or from the library itself if task is -1.

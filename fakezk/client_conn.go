@@ -58,6 +58,7 @@ func (c *client) handleConnectReply(p *sim.Proc, m *connectReplyMsg) {
 	}
 	c.reconnected = c.session != 0
 	c.session, c.password = m.reply.Session, m.reply.Password
+	c.realSession = m.realSession
 	c.timeout = time.Duration(m.reply.Timeout) * time.Millisecond
 	c.lastRecv = p.Now()
 	c.setState(p, zk.StateConnected)

@@ -1,6 +1,7 @@
 package fakezk
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/lock/simenv"
@@ -33,7 +34,9 @@ func (s *Session) WatchState(includeCurrent bool, states ...zk.State) zk.Source 
 	return source
 }
 
-func (c *client) status() *stateAnswer { return &stateAnswer{c.state, c.session, c.reconnected} }
+func (c *client) status() *stateAnswer {
+	return &stateAnswer{c.state, cmp.Or(c.realSession, c.session), c.reconnected}
+}
 
 func (c *client) watchState(p *sim.Proc, w *stateWatch) {
 	if w.includeCurrent && slices.Contains(w.states, c.state) {

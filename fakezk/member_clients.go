@@ -46,7 +46,7 @@ func (m *Member) finishRevalidation(p sim.Place, session int64, open bool) {
 	delete(m.pendingConnects, session)
 	switch {
 	case !open:
-		p.Send(pending.client, &connectReplyMsg{conn: pending.conn, requestedSession: session})
+		p.Send(pending.client, m.mirrorConnect(&connectReplyMsg{conn: pending.conn, requestedSession: session}))
 		p.Hangup(pending.client, pending.conn)
 	case !m.core.SessionActive(session): // this member has not applied the session's creation yet
 		p.Hangup(pending.client, pending.conn)
@@ -68,7 +68,7 @@ func (m *Member) sendConnectReply(p sim.Place, pending *pendingConnect, reply zk
 		m.connect(sess)
 		delete(m.queues, reply.Session) // drop requests from an earlier connection
 	}
-	p.Send(pending.client, &connectReplyMsg{pending.conn, pending.req.Session, reply})
+	p.Send(pending.client, m.mirrorConnect(&connectReplyMsg{conn: pending.conn, requestedSession: pending.req.Session, reply: reply}))
 	if reply.Session == 0 {
 		p.Hangup(pending.client, pending.conn)
 	}
@@ -111,6 +111,7 @@ func (m *Member) serve(p sim.Place, sess *serverSession) {
 				conn: sess.conn, xid: r.xid, req: r.req, ids: m.core.Identities(sess.session)})
 			return
 		}
+		m.mirrorRequest(sess, r)
 		hdr, body, next := m.core.Request(now(p), sess.session, r.xid, r.req, m)
 		m.respond(p, sess, r, hdr, body, next)
 	}
@@ -120,7 +121,7 @@ func (m *Member) serve(p sim.Place, sess *serverSession) {
 func (m *Member) respond(p sim.Place, sess *serverSession, r *requestMsg, hdr zk.Header, body zk.Reply, next zkcore.Next) {
 	m.queues[sess.session] = m.queues[sess.session][1:]
 	if next != zkcore.Drop && next != zkcore.Silent {
-		p.Send(sess.client, &replyMsg{req: r.req, hdr: hdr, body: body})
+		p.Send(sess.client, &replyMsg{req: r.req, hdr: hdr, body: m.mirrorReply(sess, r, hdr, body)})
 	}
 	if next == zkcore.Close || next == zkcore.Drop {
 		m.core.Disconnect(sess.session)
@@ -151,6 +152,7 @@ func (m *Member) finishSync(p sim.Place, session int64, xid int32) {
 	if s, ok := r.req.(*zk.SyncRequest); ok {
 		body.Path = s.Path
 	}
+	m.mirrorRequest(sess, r)
 	m.respond(p, sess, r, zk.Header{Xid: xid, Zxid: m.core.Zxid()}, body, zkcore.Keep)
 	m.serve(p, sess)
 }
@@ -162,6 +164,7 @@ func (m *Member) apply(p sim.Place, pr *proposal) {
 		p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Commits, Number: t.Zxid}})
 	}
 	m.requester = op.client
+	m.mirrorCommit(op, t)
 	switch {
 	case t.Op == zk.OpCreateSession:
 		m.owners[op.session] = sessionOwner{op.client, op.timeout, p.Cause(), t.Zxid}
@@ -208,7 +211,8 @@ func (m *Member) applyClose(p sim.Place, op *operation, t *zkcore.Txn) {
 		return
 	}
 	if _, r := m.currentRequest(op.session, op.xid); r != nil && !op.expired && op.origin == m.peer.ID() {
-		p.Send(sess.client, &replyMsg{req: r.req, hdr: zk.Header{Xid: op.xid, Zxid: t.Zxid}})
+		hdr := zk.Header{Xid: op.xid, Zxid: t.Zxid}
+		p.Send(sess.client, &replyMsg{req: r.req, hdr: hdr, body: m.mirrorReply(sess, r, hdr, nil)})
 	}
 	delete(m.queues, op.session)
 	m.removeSession(p, op.session)

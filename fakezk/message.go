@@ -22,6 +22,7 @@ type connectReplyMsg struct {
 	conn             int
 	requestedSession int64
 	reply            zk.ConnectReply
+	realSession      int64 // the ID of the session on the server's mirror, or 0
 }
 
 type requestMsg struct {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/mirror"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -38,6 +39,7 @@ type Server struct {
 	forcingExpiry bool                     // the current step is an injected session expiry
 	requester     trace.Node               // client whose request was executed last, or trace.NoNode
 	childOrder    []int                    // see OrderChildren; nil for the order of the core
+	mirror        mirror.Server            // see SetMirror; usually nil
 }
 
 // A serverSession holds the session state that the core does not track.
@@ -63,6 +65,7 @@ func (s *Server) Start(p sim.Place) {
 		sess := s.sessions[session]
 		if sess.connected {
 			s.core.Disconnect(session)
+			s.mirrorDisconnect(sess)
 			sess.connected = false
 		}
 		s.core.Touch(now(p), session)
@@ -161,6 +164,7 @@ func (s *Server) connect(sess *serverSession) {
 
 // disconnect marks a session as disconnected. The session stays open until it expires or is closed.
 func (s *Server) disconnect(sess *serverSession) {
+	s.mirrorDisconnect(sess)
 	s.conns[sess.client] = nil
 	sess.connected = false
 }
@@ -197,6 +201,7 @@ func (s *Server) handleConnect(p sim.Place, from trace.Node, m *connectMsg) {
 		if sess == nil {
 			sess = &serverSession{session: reply.Session}
 			s.sessions[reply.Session] = sess
+			s.mirrorOpen(reply.Session)
 		}
 		sess.client, sess.conn, sess.timeout, sess.lastEvent = from, m.conn, reply.Timeout, p.Cause()
 		s.connect(sess)
@@ -204,7 +209,7 @@ func (s *Server) handleConnect(p sim.Place, from trace.Node, m *connectMsg) {
 			observer{s}.SessionMoved(reply.Session, s.core.Deadline(reply.Session))
 		}
 	}
-	p.Send(from, &connectReplyMsg{m.conn, m.req.Session, reply})
+	p.Send(from, s.mirrorConnect(&connectReplyMsg{conn: m.conn, requestedSession: m.req.Session, reply: reply}))
 	if reply.Session == 0 {
 		p.Hangup(from, m.conn)
 	}
@@ -231,6 +236,7 @@ func (s *Server) handleRequest(p sim.Place, from trace.Node, m *requestMsg) {
 		return // the connection is already closed
 	}
 	sess.lastEvent, s.requester = p.Cause(), from
+	s.mirrorRequest(sess, m)
 	hdr, body, next := s.core.Request(now(p), sess.session, m.xid, m.req, s)
 	if next == zkcore.Silent {
 		return
@@ -238,9 +244,9 @@ func (s *Server) handleRequest(p sim.Place, from trace.Node, m *requestMsg) {
 	switch next {
 	case zkcore.Drop:
 	case zkcore.Greet:
-		p.Send(from, &connectReplyMsg{sess.conn, sess.session, s.core.Greeting(sess.session)})
+		p.Send(from, &connectReplyMsg{conn: sess.conn, requestedSession: sess.session, reply: s.core.Greeting(sess.session)})
 	default:
-		p.Send(from, s.makeReply(m, hdr, body))
+		p.Send(from, s.makeReply(m, hdr, s.mirrorReply(sess, m, hdr, body)))
 	}
 	if next == zkcore.Close || next == zkcore.Drop {
 		s.core.Disconnect(sess.session)
@@ -260,7 +266,7 @@ func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMs
 		}
 		return s.lastPong
 	}
-	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil {
+	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
 		body = s.reorder(*children)
 	}
 	reply := m.reply
@@ -279,6 +285,9 @@ func (s *Server) Event(session int64, e zk.Event) {
 	sess := s.sessions[session]
 	if sess == nil || !sess.connected {
 		return
+	}
+	if s.mirror != nil {
+		s.mirror.Notify(sess.mirrorConn(), e)
 	}
 	if s.lastEventMsg == nil || s.lastEventMsg.event != e {
 		s.lastEventMsg = &eventMsg{e}
@@ -332,6 +341,9 @@ func (s *Server) expire(p sim.Place) {
 // expiry triggers. Unless the expiry was injected, the recorded cause is the last message received from the client.
 func (s *Server) Expiring(session int64) {
 	sess := s.sessions[session]
+	if s.mirror != nil {
+		s.mirror.Expire(session, s.core.Zxid()+1)
+	}
 	if !s.forcingExpiry {
 		s.place.SetCause(sess.lastEvent)
 	}

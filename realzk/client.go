@@ -136,7 +136,7 @@ func (c *client) newWatch(path string, kind trace.WatchKind) *watch {
 	return &watch{Source: live.Source{Process: c.process, Path: path, Text: path}, kind: kind}
 }
 
-func (c *client) resolve(path string) string { return c.world.chroot.resolve(path) }
+func (c *client) resolve(path string) string { return c.world.chroot.Resolve(path) }
 
 func (c *client) Create(path string, data []byte, mode zk.Mode, opts ...zk.CreateOption) (string, error) {
 	r := zk.NewCreate(path, data, mode, nil, 0)
@@ -151,8 +151,8 @@ func (c *client) Create(path string, data []byte, mode zk.Mode, opts ...zk.Creat
 		return "", zk.ErrBadArguments
 	}
 	target := c.resolve(path)
-	if mode.IsSequential() && path == "/" { // name a child of the chroot, not a sibling
-		target += "/"
+	if mode.IsSequential() {
+		target = c.world.chroot.ResolvePrefix(path)
 	}
 	var created string
 	err := c.doWithoutWatch(newCall(r.Code, path), func(lib *gozk.Conn) (err error) {
@@ -170,7 +170,7 @@ func (c *client) Create(path string, data []byte, mode zk.Mode, opts ...zk.Creat
 	if err != nil {
 		return "", err
 	}
-	return c.world.chroot.strip(created), nil
+	return c.world.chroot.Strip(created), nil
 }
 
 func (c *client) Delete(path string, version int32) error {

@@ -164,10 +164,10 @@ func (cn *conn) handleClientFrame(body []byte) {
 	if err != nil {
 		req = &zk.UnknownRequest{} // let the server reject it
 	}
-	cn.world.chroot.stripRequest(req)
+	cn.world.chroot.StripRequest(req)
 	if r, ok := req.(*zk.SetWatchesRequest); ok {
 		cn.client.pendingWatches.amend(r)
-		m.frame = wire.AppendFrame(nil, cn.world.chroot.encode(xid, r))
+		m.frame = wire.AppendFrame(nil, cn.world.chroot.Encode(xid, r))
 	}
 	m.request = &pendingRequest{Request: zkinfer.Request{Xid: xid, Req: req, At: -1}}
 	m.msg = zktrace.Request(req)
@@ -333,7 +333,7 @@ func (cn *conn) handleServerFrame(body []byte) error {
 		if err != nil {
 			return err
 		}
-		e.Path = cn.world.chroot.strip(e.Path)
+		e.Path = cn.world.chroot.Strip(e.Path)
 		cause := cn.eventCause(e)
 		m.msg, m.event = zktrace.Notice(e), &e
 		cn.recordSend(&m, cause)
@@ -364,7 +364,7 @@ func (cn *conn) handleReply(m message, hdr zk.Header, body []byte) error {
 	if err != nil {
 		return err
 	}
-	cn.world.chroot.stripReply(reply)
+	cn.world.chroot.StripReply(reply)
 	m.request, m.reply, m.err = pending, reply, hdr.Err
 	m.msg = zktrace.Reply(pending.Req, hdr, reply)
 	cn.recordSend(&m, pending.At)

@@ -331,7 +331,7 @@ func (c *client) pollWatch(w *watch, cause int) bool {
 		if e.Type == gozk.EventNotWatching {
 			return true // the session has ended, which endSession reports
 		}
-		w.event = zk.Event{Type: zk.EventType(e.Type), State: zk.State(e.State), Path: c.world.chroot.strip(e.Path)}
+		w.event = zk.Event{Type: zk.EventType(e.Type), State: zk.State(e.State), Path: c.world.chroot.Strip(e.Path)}
 		w.Fire(cause)
 		return true
 	default:

@@ -80,7 +80,7 @@ func (o *observer) anyStale() bool {
 func (o *observer) handleEvent(e zk.Event) {
 	o.world.rt.Mu.Lock()
 	defer o.world.rt.Mu.Unlock()
-	o.refresh(o.world.chroot.strip(e.Path))
+	o.refresh(o.world.chroot.Strip(e.Path))
 }
 
 // nextStale returns a directory to list, and the number of listings requested for it so far.
@@ -156,7 +156,7 @@ func (o *observer) serve(ctx context.Context, sess *zkclient.Session) {
 		if ctx.Err() != nil {
 			return
 		}
-		hdr, reply, err := sess.Do(&zk.GetChildrenRequest{Path: o.world.chroot.resolve(dir), Watch: true, WantStat: true})
+		hdr, reply, err := sess.Do(&zk.GetChildrenRequest{Path: o.world.chroot.Resolve(dir), Watch: true, WantStat: true})
 		o.world.rt.Mu.Lock()
 		switch {
 		case errors.Is(err, zk.ErrNoNode), errors.Is(err, zk.ErrNoAuth):

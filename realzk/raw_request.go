@@ -24,7 +24,7 @@ func (c *client) Do(req zk.Request) (zk.Reply, error) {
 		c.world.rt.Mu.Lock()
 		cn := c.conn
 		c.rawRequests++
-		body := c.world.chroot.encode(math.MaxInt32-c.rawRequests, req) // the library's xids count up from 1
+		body := c.world.chroot.Encode(math.MaxInt32-c.rawRequests, req) // the library's xids count up from 1
 		c.world.rt.Mu.Unlock()
 		if cn == nil {
 			return zk.ErrConnectionLoss

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/connstr"
+	"lockstep/internal/zkchroot"
 	"lockstep/internal/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -117,29 +118,20 @@ func (c Cluster) Timing(ctx context.Context) (zk.Timing, error) {
 // trace.
 func (w *World) createTree(sess *zkclient.Session) error {
 	fail := func(path string, err error) error {
-		if errors.Is(err, zk.ErrNoNode) {
-			err = fmt.Errorf("%w: %s does not exist", err, zk.Parent(path))
-		}
-		if errors.Is(err, zk.ErrNoAuth) {
-			err = w.cfg.Dialer.Denied(zk.Parent(path))
-		}
-		return &UnusableError{"creating " + path, []Attempt{{sess.Addr(), err}}}
+		return &UnusableError{"creating " + path, []Attempt{{sess.Addr(), w.cfg.Dialer.ExplainCreate(path, err)}}}
 	}
-	znodes := append([]zk.Znode{{Path: "/"}}, zk.InitialTree(w.cfg.Locks, w.cfg.Tree)...)
-	for _, z := range znodes {
-		_, _, err := sess.Do(zk.NewCreate(w.chroot.resolve(z.Path), z.Data, zk.Persistent, nil, 0))
-		if !errors.As(err, new(zk.Error)) { // the create succeeded, or may have if there was no reply
-			w.mayHaveZnodes = true
-		}
-		if err != nil {
-			return fail(w.chroot.resolve(z.Path), err)
-		}
+	tree := zk.InitialTree(w.cfg.Locks, w.cfg.Tree)
+	failure, failed := errors.AsType[*zkchroot.CreateError](w.chroot.Create(sess, tree))
+	w.mayHaveZnodes = !failed || failure.LeftZnodes
+	if failed {
+		return fail(failure.Path, failure.Err)
 	}
+	znodes := append([]zk.Znode{{Path: "/"}}, tree...)
 	stats := make([]zk.Stat, len(znodes))
 	for i, z := range znodes {
-		_, reply, err := sess.Do(&zk.ExistsRequest{Path: w.chroot.resolve(z.Path)})
+		_, reply, err := sess.Do(&zk.ExistsRequest{Path: w.chroot.Resolve(z.Path)})
 		if err != nil {
-			return fail(w.chroot.resolve(z.Path), err)
+			return fail(w.chroot.Resolve(z.Path), err)
 		}
 		stats[i] = reply.(*zk.StatReply).Stat
 	}

@@ -79,7 +79,7 @@ func (s watchSet) subtract(r *zk.SetWatchesRequest) {
 // restorePersistent sends a setWatches request for amend to fill in, if one is needed and the library may send none.
 func (c *client) restorePersistent() {
 	if len(c.persistent) > 0 && len(c.watches) == 0 {
-		c.conn.handleClientFrame(c.world.chroot.encode(zk.XidSetWatches, &zk.SetWatchesRequest{Code: zk.OpSetWatches}))
+		c.conn.handleClientFrame(c.world.chroot.Encode(zk.XidSetWatches, &zk.SetWatchesRequest{Code: zk.OpSetWatches}))
 	}
 }
 
@@ -90,7 +90,7 @@ func (w *World) flushEvents(zxid int64) {
 	for _, cn := range w.conns {
 		if len(cn.client.persistent) > 0 && cn.responsive() && max(cn.lastZxid, cn.awaitedZxid) < zxid {
 			cn.awaitedZxid = zxid
-			cn.handleClientFrame(w.chroot.encode(zk.XidPing, &zk.PingRequest{}))
+			cn.handleClientFrame(w.chroot.Encode(zk.XidPing, &zk.PingRequest{}))
 		}
 	}
 }

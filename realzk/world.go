@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/live"
+	"lockstep/internal/zkchroot"
 	"lockstep/internal/zkclient"
 	"lockstep/internal/zkinfer"
 	"lockstep/zk"
@@ -74,7 +75,7 @@ type World struct {
 	driver
 	rt     *live.World
 	cfg    Config
-	chroot chroot
+	chroot zkchroot.Root
 	tick   time.Duration
 	// ensemble reports whether the servers form an ensemble. It can be true even if only one address was given.
 	ensemble bool
@@ -130,7 +131,7 @@ func New(ctx context.Context, cfg Config) (*World, error) {
 // newWorld returns a world that has not yet contacted any server.
 func newWorld(cfg Config) *World {
 	w := &World{
-		cfg: cfg, chroot: chroot(cmp.Or(cfg.Znode, NewZnode("/"))), tick: cfg.Tick, timeout: cfg.Timeout,
+		cfg: cfg, chroot: zkchroot.Root(cmp.Or(cfg.Znode, NewZnode("/"))), tick: cfg.Tick, timeout: cfg.Timeout,
 		sessions: map[int64]*session{}, deferredDirs: map[string]bool{}, disabledCommands: map[string]bool{},
 	}
 	w.tree = zkinfer.NewTree(w.recordZnode)

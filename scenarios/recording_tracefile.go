@@ -14,6 +14,7 @@ import (
 
 	"lockstep/internal/cells/termtext"
 	"lockstep/internal/driven/act"
+	"lockstep/internal/mirror/verdict"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/steps"
@@ -56,6 +57,7 @@ type savedRun struct {
 	Withdrawn    []int              `json:"withdrawn,omitempty"` // narration that is not shown; see trace.Trace.Withdraw
 	Expectations []savedExpectation `json:"expectations,omitempty"`
 	Parts        []Part             `json:"parts,omitempty"`
+	Verdict      *verdict.Verdict   `json:"verdict,omitempty"`
 }
 
 type savedServers struct {
@@ -161,7 +163,7 @@ func (r *Recording) metadata() *savedRun {
 	for _, e := range r.Result.Expectations {
 		meta.Expectations = append(meta.Expectations, savedExpectation{e.Text, e.OK, jsonSafe(e.Got), e.Line})
 	}
-	meta.Parts = r.Result.Parts
+	meta.Parts, meta.Verdict = r.Result.Parts, r.Result.Verdict
 	return meta
 }
 
@@ -260,7 +262,7 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 		r.LeftOut = append(r.LeftOut, SkippedStep(l))
 	}
 	r.Result = computeResult(p, src, s.Seed)
-	r.Result.Parts = withReasons(s.Parts)
+	r.Result.Parts, r.Result.Verdict = withReasons(s.Parts), s.Verdict
 	for _, e := range s.Expectations {
 		r.Result.Expectations = append(r.Result.Expectations, ExpectationResult(e))
 	}
@@ -284,7 +286,9 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 		}
 	}
 	r.Result.questions, r.Result.diverged = r.Questions, len(r.Moves) > 0
-	if r.Stopped == nil {
+	if r.Result.endsAtDifference() {
+		r.Result.diverged, r.Result.premiseFailed = true, true
+	} else if r.Stopped == nil {
 		r.Result.setObservation(p.Card, resultEnv(p, r.Result, t), r.Driven())
 	}
 	return r, nil

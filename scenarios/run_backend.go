@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/service"
+	"lockstep/internal/zkchroot"
 	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/trace"
@@ -75,10 +76,8 @@ func (s *Setup) CheckRealZooKeeper() error {
 	if !service.Of(s.On).Tree {
 		return fmt.Errorf("the lock uses %v, not ZooKeeper", s.On)
 	}
-	for _, z := range s.Tree {
-		if z.Next != 0 {
-			return fmt.Errorf("cannot advance the sequence number of %s to %d on real servers", z.Path, z.Next)
-		}
+	if z, found := zkchroot.Unreachable(zk.InitialTree(s.Locks, s.Tree)); found {
+		return fmt.Errorf("cannot advance the sequence number of %s to %d on real servers", z.Path, z.Next)
 	}
 	return nil
 }

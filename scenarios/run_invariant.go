@@ -69,8 +69,9 @@ func (b *binder) invariants(n *yamltree.Node) {
 // An invariantMonitor tracks an [Always] during a run.
 type invariantMonitor struct {
 	*Always
-	states   []ProcNow // client states at the last evaluation; nil before the first
-	violated bool
+	states     []ProcNow // client states at the last evaluation; nil before the first
+	violated   bool
+	falseAfter int // number of events when it became false; 0 if it has not, or could not be evaluated
 }
 
 // checkInvariants records a failure for each invariant that has become false or cannot be evaluated. After the first
@@ -88,6 +89,8 @@ func (r *runner) checkInvariants() {
 		got := fmt.Sprintf("false at %v s, after event %d", r.backend.Trace().End(), r.backend.Trace().Len())
 		if err != nil {
 			got = err.Error()
+		} else {
+			m.falseAfter = r.backend.Trace().Len()
 		}
 		m.violated = true
 		r.expectations = append(r.expectations, m.result(false, got))

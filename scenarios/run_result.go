@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/mirror/verdict"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -46,6 +47,8 @@ type Result struct {
 	AcquireError string `json:"acquire_error,omitempty"`
 	// Saw is the observation that the lesson's card makes about this run.
 	Saw string `json:"saw,omitempty"`
+	// Verdict is set if a real ZooKeeper has followed a simulated run to give this result.
+	Verdict *verdict.Verdict `json:"verdict,omitempty"`
 
 	diverged       bool
 	premiseFailed  bool // the premise of the lesson's card did not hold
@@ -161,10 +164,16 @@ func servedAfter(t *trace.Trace, crash trace.Landmark) int64 {
 	return 0
 }
 
-// OK reports whether every expectation holds.
+// OK reports whether every expectation holds, and the verdict, if there is one, agrees with the simulator.
 func (r *Result) OK() bool {
+	if r.endsAtDifference() {
+		return false
+	}
 	return !slices.ContainsFunc(r.Expectations, func(e ExpectationResult) bool { return !e.OK })
 }
+
+// endsAtDifference reports whether a real ZooKeeper did not follow a simulated run to its end.
+func (r *Result) endsAtDifference() bool { return r.Verdict != nil && !r.Verdict.Agrees() }
 
 // A traceSource provides the data from which a Result is computed. It is a Backend or a staticSource.
 type traceSource interface {

@@ -23,7 +23,8 @@ const tlsTimeout = 10 * time.Second
 // and without credentials.
 type Dialer struct {
 	security Security
-	tls      *tls.Config // nil for plaintext
+	tls      *tls.Config   // nil for plaintext
+	patience time.Duration // replaces ioTimeout, unless it is 0
 }
 
 // NewDialer returns a dialer, or an error if a certificate or key is invalid.
@@ -53,6 +54,31 @@ func (d *Dialer) WithDigests(digests [][]byte) *Dialer {
 	}
 	extended.security.Digests = slices.Concat(extended.security.Digests, digests)
 	return &extended
+}
+
+// WithPatience returns a dialer like d whose sessions wait up to the given time for each response.
+func (d *Dialer) WithPatience(limit time.Duration) *Dialer {
+	patient := d.WithDigests(nil)
+	patient.patience = limit
+	return patient
+}
+
+func (d *Dialer) timeout() time.Duration {
+	if d == nil || d.patience == 0 {
+		return ioTimeout
+	}
+	return d.patience
+}
+
+// ExplainCreate adds the likely cause to a server's refusal to create a znode.
+func (d *Dialer) ExplainCreate(path string, err error) error {
+	switch {
+	case errors.Is(err, zk.ErrNoNode):
+		return fmt.Errorf("%w: %s does not exist", err, zk.Parent(path))
+	case errors.Is(err, zk.ErrNoAuth):
+		return d.Denied(zk.Parent(path))
+	}
+	return err
 }
 
 // UsesTLS reports whether the dialer connects with TLS.
@@ -109,7 +135,7 @@ func (c tlsConn) CloseWrite() error { return c.NetConn().(*net.TCPConn).CloseWri
 // Dial connects to a server, opens a session and sends the dialer's credentials. If req names an existing session, that
 // session is moved to the new connection. If onEvent is not nil, it is called for each watch event.
 func (d *Dialer) Dial(ctx context.Context, addr string, req zk.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
-	nc, err := d.Connect(ctx, addr, ioTimeout)
+	nc, err := d.Connect(ctx, addr, d.timeout())
 	if err != nil {
 		return nil, err
 	}

@@ -24,20 +24,24 @@ const (
 	MaxReply = 32 << 20
 )
 
-var (
-	// ErrUnknownSession is returned if the session to be resumed no longer exists.
-	ErrUnknownSession = errors.New("the server does not recognize the session")
-	errTimeout        = fmt.Errorf("no response within %v", ioTimeout)
-)
+// ErrUnknownSession is returned if the session to be resumed no longer exists.
+var ErrUnknownSession = errors.New("the server does not recognize the session")
+
+// A timeoutError reports that the server did not respond within that time.
+type timeoutError time.Duration
+
+func (e timeoutError) Error() string { return fmt.Sprintf("no response within %v", time.Duration(e)) }
 
 // A Session is a ZooKeeper session on a single connection.
 type Session struct {
-	ID      int64
-	Granted time.Duration // negotiated session timeout
-	Ended   chan struct{} // closed when the connection ends
+	ID       int64
+	Password [16]byte      // needed to resume the session
+	Granted  time.Duration // negotiated session timeout
+	Ended    chan struct{} // closed when the connection ends
 
 	nc         net.Conn
 	dialedAddr string
+	timeout    time.Duration  // of each request
 	onEvent    func(zk.Event) // called for each watch event, on the reader goroutine
 
 	requestMu sync.Mutex // allows one outstanding request at a time
@@ -61,7 +65,7 @@ func Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, onEvent func(
 func (d *Dialer) Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
 	stop := context.AfterFunc(ctx, func() { nc.SetDeadline(time.Unix(1, 0)) })
 	defer stop()
-	nc.SetDeadline(time.Now().Add(ioTimeout))
+	nc.SetDeadline(time.Now().Add(d.timeout()))
 	reply, err := d.requestSession(nc, &req)
 	if err != nil {
 		nc.Close()
@@ -76,7 +80,8 @@ func (d *Dialer) Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, o
 	}
 	nc.SetDeadline(time.Time{})
 	timeout := time.Duration(reply.Timeout) * time.Millisecond
-	s := &Session{ID: reply.Session, nc: nc, Granted: timeout, onEvent: onEvent, replies: make(chan []byte, 1), Ended: make(chan struct{})}
+	s := &Session{ID: reply.Session, Password: reply.Password, nc: nc, timeout: d.timeout(), Granted: timeout, onEvent: onEvent,
+		replies: make(chan []byte, 1), Ended: make(chan struct{})}
 	go s.readLoop()
 	s.pingWG.Go(func() { s.pingLoop(timeout / 3) })
 	return s, nil
@@ -147,7 +152,7 @@ func (s *Session) pingLoop(interval time.Duration) {
 func (s *Session) write(xid int32, req zk.Request) error {
 	s.writeMu.Lock()
 	defer s.writeMu.Unlock()
-	s.nc.SetWriteDeadline(time.Now().Add(ioTimeout))
+	s.nc.SetWriteDeadline(time.Now().Add(s.timeout))
 	_, err := s.nc.Write(wire.AppendFrame(nil, wire.AppendRequest(nil, xid, req)))
 	return err
 }
@@ -183,9 +188,9 @@ func (s *Session) Do(req zk.Request) (zk.Header, zk.Reply, error) {
 			return hdr, nil, hdr.Err
 		}
 		return hdr, reply, nil
-	case <-time.After(ioTimeout):
+	case <-time.After(s.timeout):
 		s.nc.Close()
-		return zk.Header{}, nil, errTimeout
+		return zk.Header{}, nil, timeoutError(s.timeout)
 	}
 }
 

@@ -1,0 +1,96 @@
+// Package verdict describes what a real ZooKeeper did when it followed a simulated run. It is intended for Lockstep's own use.
+//
+// The types are stored in trace files and printed as JSON, so their keys and kinds must not change.
+package verdict
+
+// A Verdict is the result of following a simulated run on a real ZooKeeper. It describes only the real trace, which ends at the
+// first difference.
+type Verdict struct {
+	Server   string `json:"server"`          // such as "ZooKeeper 3.8.0"
+	Replies  int    `json:"replies"`         // to the lock's requests; all are the same as the simulator's
+	Events   int    `json:"watch_events"`    // likewise
+	Expiries int    `json:"forced_expiries"` // sessions that Lockstep ended
+	// ServerFaults counts the faults of a standalone server. Lockstep imitates them on the connections, and the real server keeps
+	// running.
+	ServerFaults int `json:"imitated_server_faults,omitempty"`
+	// SimulatedServers is the size of a simulated ensemble, or 0. One real server answers for all of its members.
+	SimulatedServers int `json:"simulated_servers,omitempty"`
+
+	Outcomes   []Outcome   `json:"outcomes"`             // the most serious first; never empty
+	Difference *Difference `json:"difference,omitempty"` // nil if the runs agree
+}
+
+// Agrees reports whether the real run was the same as the simulated one.
+func (v *Verdict) Agrees() bool { return v.Difference == nil }
+
+// An OutcomeKind names something that happened in the real run.
+type OutcomeKind string
+
+const (
+	Overlap    OutcomeKind = "overlap"     // Clients held the lock at once, which it does not permit
+	LostUpdate OutcomeKind = "lost_update" // the protected account lost a deposit
+	Invariant  OutcomeKind = "invariant"   // the scenario's invariant Text became false
+	Stuck      OutcomeKind = "stuck"       // Clients wait, and nothing that is under way can wake them; see Watches
+	Failed     OutcomeKind = "failed"      // the job of a client ended with the error Text
+	Acquired   OutcomeKind = "acquired"    // Clients, which may be none, acquired the lock in that order
+	Waiting    OutcomeKind = "waiting"     // Clients were still waiting, and may or may not get the lock later
+	Lockless   OutcomeKind = "lockless"    // the scenario uses no lock, and nothing else stands out
+)
+
+// An Outcome is something that happened in the real run.
+type Outcome struct {
+	Kind    OutcomeKind `json:"kind"`
+	Clients []string    `json:"clients,omitempty"`
+	Text    string      `json:"text,omitempty"`
+
+	// Watches holds the server's state for each client of a Stuck outcome.
+	Watches []Watch `json:"watches,omitempty"`
+	// Idle lists the clients of a Stuck outcome's run that have not started, or that await an order of the script.
+	Idle []string `json:"idle,omitempty"`
+}
+
+// A WatchKind says what a waiting client watches.
+type WatchKind string
+
+const (
+	NoWatch    WatchKind = "none"
+	Missing    WatchKind = "missing"    // a znode that does not exist
+	Persistent WatchKind = "persistent" // a znode that no session owns
+	Ephemeral  WatchKind = "ephemeral"  // a znode of Owner, whose session is alive
+	Children   WatchKind = "children"   // the children of a znode
+)
+
+// A Watch is a watch that the real server holds for a client at the end of the run.
+type Watch struct {
+	Client string    `json:"client"`
+	Kind   WatchKind `json:"kind"`
+	Path   string    `json:"path,omitempty"`
+	Owner  string    `json:"owner,omitempty"`
+}
+
+// A DifferenceKind says where the real run and the simulated one part.
+type DifferenceKind string
+
+const (
+	Reply      DifferenceKind = "reply"       // to the request Subject of Client
+	WatchEvent DifferenceKind = "watch_event" // for Client; an empty side sent none
+	State      DifferenceKind = "state"       // of the znode or watch Subject, at the end of the run
+	// ChildOrder means that ZooKeeper listed the children of Subject in another order, and Client then acted differently.
+	ChildOrder DifferenceKind = "child_order"
+	// Course means that Client acted differently, although its replies differed only in session IDs and zxids.
+	Course DifferenceKind = "course"
+	// Lag means that a simulated follower served Client before it had learned of a commit, which a real server cannot be made to do.
+	Lag DifferenceKind = "lag"
+	// Sweep means that ZooKeeper deleted the container or TTL znode Subject, by its own clock.
+	Sweep DifferenceKind = "sweep"
+)
+
+// A Difference is the first point at which the real run is not the simulated one.
+type Difference struct {
+	Kind      DifferenceKind `json:"kind"`
+	Event     int            `json:"event"` // number of events that are the same in both runs
+	Client    string         `json:"client,omitempty"`
+	Subject   string         `json:"subject,omitempty"`
+	Real      string         `json:"real,omitempty"`
+	Simulated string         `json:"simulated,omitempty"`
+}

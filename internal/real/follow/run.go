@@ -1,0 +1,248 @@
+// Package follow makes a real ZooKeeper follow a simulated run. It is intended for Lockstep's own use.
+//
+// The run is simulated a second time, with a [Run] as the mirror of its servers; see package internal/mirror. Each simulated session
+// has a real one, which sends a request at the moment at which the simulated server executes it, and waits for the reply. Nothing
+// is concurrent and no real timer matters, so the load of the machine cannot change a verdict.
+//
+// Three comparisons make the verdict:
+//
+//   - Each reply and watch event is compared with that of the simulated server (replies.go). The client's program then receives the
+//     real reply, with its session IDs, zxids and order of children. Only timestamps and the session timeout stay simulated, because
+//     they belong to the clock.
+//   - Those values could make a client act differently, so the events are compared with those of the first simulation (course.go).
+//   - At the end, the server's znodes and watches are compared with the trace (state.go).
+//
+// All sessions use the same server, also on an ensemble, so every read sees all earlier writes.
+package follow
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"time"
+
+	"lockstep/internal/mirror"
+	"lockstep/internal/mirror/verdict"
+	"lockstep/internal/ordered"
+	"lockstep/internal/zkchroot"
+	"lockstep/internal/zkclient"
+	"lockstep/realzk"
+	"lockstep/scenarios"
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+const (
+	// patience limits the wait for a reply. It is long, because a busy machine is no reason to fail.
+	patience = 30 * time.Second
+	// grace is the time for which the connections outlast an interrupt. A request that is cut short could create a znode after
+	// the cleanup.
+	grace = 2 * time.Second
+	// versionTimeout limits the question for the server's version, which a server may ignore.
+	versionTimeout = 10 * time.Second
+)
+
+// Config says where a run takes place.
+type Config struct {
+	Servers []string
+	Dialer  *zkclient.Dialer // may be nil
+	Znode   string           // the run's chroot, from realzk.NewZnode
+	Remove  bool             // whether Close removes the znodes, which temporary servers do not need
+}
+
+// A ServerError reports that the real server failed during a run. It is no verdict about the run.
+type ServerError struct {
+	Addr string
+	Err  error
+}
+
+func (e *ServerError) Error() string {
+	return fmt.Sprintf("%s failed during the run: %v", e.Addr, e.Err)
+}
+func (e *ServerError) Unwrap() error { return e.Err }
+
+// A Run is one run on a real ZooKeeper. Call Prepare, pass the Run to [scenarios.Recording.Confirm], and call Close in any case.
+type Run struct {
+	cfg       Config
+	root      zkchroot.Root
+	dialer    *zkclient.Dialer
+	simulated *scenarios.Recording
+
+	ctx         context.Context
+	connections context.Context // ends the grace period after ctx, or in Close
+	disconnect  func()
+
+	admin         *zkclient.Session // prepares and inspects the tree
+	addr, server  string            // the address and the version of the server in use
+	mayHaveZnodes bool
+	digests       [][]byte // credentials that clients have added, which the cleanup may need
+
+	world    *sim.World
+	sessions map[int64]*session // by simulated ID
+	zxids    zxidMap
+	course   *course
+	boundary int // number of events before the current step
+
+	difference *verdict.Difference
+	err        error
+}
+
+// New returns a run that will follow a simulated one. It contacts no server.
+func New(ctx context.Context, cfg Config, simulated *scenarios.Recording) *Run {
+	connections, disconnect := context.WithCancel(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() { time.AfterFunc(grace, disconnect) })
+	return &Run{
+		cfg: cfg, root: zkchroot.Root(cfg.Znode), dialer: cfg.Dialer.WithPatience(patience), simulated: simulated,
+		ctx: ctx, connections: connections, disconnect: func() { stop(); disconnect() },
+		sessions: map[int64]*session{}, course: newCourse(simulated.Trace),
+	}
+}
+
+// Prepare connects to a server and creates the run's znodes.
+func (r *Run) Prepare() error {
+	err := r.chooseServer()
+	if err != nil {
+		return err
+	}
+	if r.admin, err = r.dial(zk.ConnectRequest{}, nil); err != nil {
+		return err
+	}
+	err = r.root.Create(r.admin, ordered.InitialTree(r.simulated))
+	failure, failed := errors.AsType[*zkchroot.CreateError](err)
+	r.mayHaveZnodes = !failed || failure.LeftZnodes
+	if failed {
+		return &realzk.UnusableError{Doing: "creating " + failure.Path, Tried: []realzk.Attempt{{Addr: r.addr, Err: r.dialer.ExplainCreate(failure.Path, failure.Err)}}}
+	}
+	hdr, _, err := r.admin.Do(&zk.ExistsRequest{Path: string(r.root)})
+	r.zxids.realSetup = hdr.Zxid
+	r.server = r.askVersion()
+	return err
+}
+
+// chooseServer selects the first server that accepts requests, or explains why none does.
+func (r *Run) chooseServer() error {
+	unusable := &realzk.UnusableError{Doing: "connecting"}
+	for _, addr := range r.cfg.Servers {
+		reader, err := realzk.Cluster{Servers: []string{addr}, Dialer: r.cfg.Dialer}.NewReader(r.ctx)
+		if err == nil {
+			reader.Close()
+			r.addr = realzk.WithPort(addr)
+			return nil
+		}
+		failure, ok := errors.AsType[*realzk.UnusableError](err)
+		if !ok {
+			return err
+		}
+		unusable.Tried = append(unusable.Tried, failure.Tried...)
+	}
+	return unusable
+}
+
+var versionPattern = regexp.MustCompile(`^Zookeeper version: ([\d.]+)`)
+
+// askVersion returns the server's name with its version, or without if the server does not tell it.
+func (r *Run) askVersion() string {
+	ctx, cancel := context.WithTimeout(r.ctx, versionTimeout)
+	defer cancel()
+	answer, _ := r.dialer.Query(ctx, r.addr, "srvr")
+	if m := versionPattern.FindStringSubmatch(answer); m != nil {
+		return "ZooKeeper " + m[1]
+	}
+	return "ZooKeeper"
+}
+
+// Attach makes the run the mirror of a world's servers.
+func (r *Run) Attach(w *sim.World) {
+	r.world = w
+	for n := range w.Trace().Nodes {
+		if server, ok := w.Node(trace.Node(n)).(interface{ SetMirror(mirror.Server) }); ok {
+			server.SetMirror(r)
+		}
+	}
+}
+
+// Proceed reports whether the run may take another step.
+func (r *Run) Proceed() bool {
+	if r.isOver() {
+		return false
+	}
+	r.boundary = r.world.Trace().Len()
+	return r.course.keepsUp(r.world.Trace())
+}
+
+// isOver reports whether the server must get no more requests.
+func (r *Run) isOver() bool { return r.difference != nil || r.err != nil || r.ctx.Err() != nil }
+
+// fail ends the run with an error of the connection, if err is not nil, and reports whether it did.
+func (r *Run) fail(err error) bool {
+	if err != nil {
+		r.err = cmp.Or[error](r.err, &ServerError{r.addr, err})
+	}
+	return err != nil
+}
+
+// differ ends the run before its current step, whose simulated effects did not take place on the real server.
+func (r *Run) differ(d verdict.Difference) {
+	if !r.isOver() {
+		d.Event = r.boundary
+		r.difference = &d
+	}
+}
+
+// Conclude returns the real trace and its verdict. See [scenarios.Recording.Confirm].
+func (r *Run) Conclude(violated map[string]int) (*trace.Trace, *verdict.Verdict, error) {
+	mirrored := r.world.Trace()
+	if !r.isOver() {
+		r.boundary = mirrored.Len()
+	}
+	end := r.boundary
+	if departure := r.course.departure(mirrored, r.boundary, r.difference == nil); departure != nil {
+		r.difference, end = departure, min(departure.Event+1, r.boundary) // the event that departs is real
+	} else {
+		r.compareState()
+		r.blameSweep()
+	}
+	if err := cmp.Or(r.ctx.Err(), r.err); err != nil {
+		return nil, nil, err
+	}
+	t := r.realTrace(mirrored, end)
+	v := tally(t)
+	v.Server, v.Difference = r.server, r.difference
+	if servers := len(r.simulated.Plan.Servers); servers > 1 {
+		v.SimulatedServers = servers
+	}
+	var stuck *verdict.Outcome
+	if v.Agrees() {
+		stuck = findStuck(r.world)
+	}
+	v.Outcomes = outcomes(t, violated, stuck, r.simulated.Plan.UsesLock())
+	return t, v, nil
+}
+
+// Close closes the run's sessions, and removes its znodes if the configuration asks for that. Any error is a
+// [*realzk.CleanupError].
+func (r *Run) Close() error {
+	giveUp := time.AfterFunc(grace, r.disconnect) // a session that stays open expires by itself
+	for _, s := range r.sessions {
+		if !s.ended {
+			s.conn.Close()
+		}
+	}
+	if r.admin != nil {
+		r.admin.Close()
+	}
+	giveUp.Stop()
+	r.disconnect()
+	if !r.cfg.Remove || !r.mayHaveZnodes {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
+	defer cancel()
+	return realzk.Cluster{Servers: r.cfg.Servers, Dialer: r.cfg.Dialer.WithDigests(r.digests)}.Remove(ctx, r.cfg.Znode)
+}
+
+// cleanupTimeout limits the removal of a run's znodes, even if the run was interrupted.
+const cleanupTimeout = 5 * time.Second

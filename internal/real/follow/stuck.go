@@ -1,0 +1,116 @@
+package follow
+
+import (
+	"slices"
+
+	"lockstep/internal/mirror/verdict"
+	"lockstep/scenarios"
+	"lockstep/sim"
+	"lockstep/trace"
+)
+
+// A run that ends with a waiter has only stopped. It is a deadlock if nothing is left that could act: this file goes through
+// everything that can wake a client, and claims nothing if one of them remains.
+
+// findStuck returns the clients that nothing will wake, with their watches. It returns nil if there are none, or if it cannot tell.
+// The world's state must have been confirmed by [Run.compareState].
+func findStuck(w *sim.World) *verdict.Outcome {
+	t := w.Trace()
+	state := t.Head()
+	znodes := newestZnodes(t, state)
+	if hasMessageInFlight(t) || hasDoomedZnode(state, znodes) || hasImpairedLink(state) {
+		return nil
+	}
+	stuck := &verdict.Outcome{Kind: verdict.Stuck}
+	for i, p := range state.Procs {
+		n := trace.Node(i)
+		switch {
+		case t.Nodes[n].Role != trace.Process:
+			if p.Life != trace.Alive {
+				return nil
+			}
+		case p.Life == trace.Crashed:
+		case canAct(w, n, p):
+			return nil
+		case p.Waits():
+			stuck.Clients = append(stuck.Clients, t.Name(n))
+			stuck.Watches = append(stuck.Watches, watchesOf(t, n, znodes)...)
+		case t.Summary().Proc(n).Started < 0 || w.AwaitsOrder(n, scenarios.GoOn):
+			stuck.Idle = append(stuck.Idle, t.Name(n))
+		}
+	}
+	if len(stuck.Clients) == 0 {
+		return nil
+	}
+	return stuck
+}
+
+// canAct reports whether a client will or may still do something: resume, reconnect, wake from a timer, or release its lock.
+func canAct(w *sim.World, n trace.Node, p trace.Proc) bool {
+	willRelease := p.IsHolder() && w.AwaitsOrder(n, scenarios.GoOn)
+	return p.Life == trace.Paused || p.SeeksServer() || len(w.Timers(n, "wake")) > 0 || willRelease
+}
+
+// hasMessageInFlight ignores heartbeats, and messages to a client that has crashed.
+func hasMessageInFlight(t *trace.Trace) bool {
+	c := t.Cursor()
+	for n := range t.Head().InFlight {
+		if e := c.At(n); !e.Msg.Class.Heartbeat() && t.Head().Procs[e.Peer].Life != trace.Crashed {
+			return true
+		}
+	}
+	return false
+}
+
+// hasDoomedZnode reports whether the server will delete a znode by itself: in a sweep, or with a session that no client keeps alive.
+func hasDoomedZnode(state *trace.State, znodes map[string]trace.Znode) bool {
+	for _, z := range znodes {
+		if canBeSwept(z) && z.Children == 0 {
+			return true
+		}
+		keepsOwner := func(p trace.Proc) bool {
+			return p.Session == z.Owner && p.Life == trace.Alive && p.View == trace.Connected
+		}
+		if z.Mode == trace.EphemeralZnode && !slices.ContainsFunc(state.Procs, keepsOwner) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasImpairedLink reports whether a partition or a delay could still cost a client its connection.
+func hasImpairedLink(state *trace.State) bool {
+	isConnected := func(n trace.Node) bool {
+		return state.Procs[n].Life == trace.Alive && state.Procs[n].View == trace.Connected
+	}
+	for key, link := range state.Links {
+		if (link.Cut || link.Delay > 0) && (isConnected(key.A) || isConnected(key.B)) {
+			return true
+		}
+	}
+	return false
+}
+
+// watchesOf describes the watches of a client's session. The result is not empty.
+func watchesOf(t *trace.Trace, client trace.Node, znodes map[string]trace.Znode) (all []verdict.Watch) {
+	state := t.Head()
+	for _, key := range sortedWatches(state) {
+		if key.Session != state.Procs[client].Session {
+			continue
+		}
+		watch := verdict.Watch{Client: t.Name(client), Kind: verdict.Persistent, Path: key.Path}
+		switch z, exists := znodes[key.Path]; {
+		case key.Kind == trace.ChildWatch:
+			watch.Kind = verdict.Children
+		case !exists && key.Path != "/":
+			watch.Kind = verdict.Missing
+		case z.Mode == trace.EphemeralZnode:
+			watch.Kind, watch.Owner = verdict.Ephemeral, t.Name(state.Sessions[z.Owner].Client)
+		}
+		all = append(all, watch)
+	}
+	if len(all) == 0 {
+		return []verdict.Watch{{Client: t.Name(client), Kind: verdict.NoWatch}}
+	}
+	return all
+}
