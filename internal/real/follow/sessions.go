@@ -223,4 +223,5 @@ func (r *Run) rejectExtraEvent(id int64) {
 	}
 }
 
-func describeEvent(kind zk.EventType, path string) string { return fmt.Sprintf("%v %s", kind, path) }
+// describeEvent uses the names of ZooKeeper's event types, such as NodeDeleted.
+func describeEvent(kind zk.EventType, path string) string { return fmt.Sprintf("Node%v %s", kind, path) }
