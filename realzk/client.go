@@ -31,7 +31,7 @@ func (c *client) do(k *call, w *watch, send func(*gozk.Conn) (<-chan libraryEven
 	}
 	k.cause = c.process.Cause
 	c.unsent = append(c.unsent, k)
-	c.activeCalls++
+	c.activeCalls = append(c.activeCalls, k)
 	var err error
 	t.Call(func() int {
 		c.world.rt.Mu.Unlock()
@@ -39,7 +39,7 @@ func (c *client) do(k *call, w *watch, send func(*gozk.Conn) (<-chan libraryEven
 		ch, err = send(c.lib)
 		c.world.rt.Mu.Lock()
 		c.dequeue(k)
-		c.activeCalls--
+		c.activeCalls = slices.DeleteFunc(c.activeCalls, func(other *call) bool { return other == k })
 		if ch != nil && !c.process.Dead {
 			c.addWatch(w, ch)
 		}
@@ -379,7 +379,7 @@ func (c *client) Close() error {
 // session only locally, and the servers keep it until it expires.
 func (c *client) closeSession(cause int) error {
 	c.closing = true // block further requests
-	for c.ready && c.activeCalls > 0 && !c.process.Dead {
+	for c.ready && len(c.activeCalls) > 0 && !c.process.Dead {
 		c.member.Cond.Wait()
 	}
 	c.closing = false

@@ -5,6 +5,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"time"
 
 	"lockstep/internal/real/netfault"
@@ -22,6 +23,7 @@ type clientEnd struct {
 	rest     []byte    // unread part of the current frame
 	deadline time.Time // read deadline
 	idle     bool      // the library is blocked in Read, having handled all earlier frames
+	backlog  bool      // the process has resumed, and has not yet handled everything that became due during its pause
 }
 
 // maxClientFrame limits the size of a frame from the library. The library's own buffer is smaller.
@@ -84,9 +86,17 @@ func missesDeadline(deadline time.Time, arrived bool, due time.Time) bool {
 
 // awaitFrame waits for the next frame and stores it in clientEnd.rest. It fails on a hangup, a deadline or a closed
 // connection.
+//
+// After a pause, frames, timers, orders and the deadline can all be due at once. As in the simulator, they take effect in
+// their original order, and the program reacts to each before the next. Otherwise a race between goroutines would decide
+// whether a request is sent before the client notices that its connection has closed.
 func (cn *conn) awaitFrame() error {
-	end := &cn.clientEnd
+	end, process := &cn.clientEnd, cn.client.process
 	for cn.clientOpen {
+		if end.backlog && cn.client.reacting() {
+			cn.member.Cond.Wait()
+			continue
+		}
 		var wakeAt time.Time
 		if cn.member.Life != trace.Paused {
 			deadline := end.deadline
@@ -96,9 +106,14 @@ func (cn *conn) awaitFrame() error {
 			arrived, due := cn.down.Ready(cn.link()), cn.down.Due(cn.link())
 			switch {
 			case missesDeadline(deadline, arrived, due):
+				if process.FireNextOverdue(deadline) {
+					continue
+				}
 				return cn.fail(os.ErrDeadlineExceeded)
 			case arrived:
-				cn.client.process.FireOverdue(due)
+				if process.FireNextOverdue(due) {
+					continue
+				}
 				m := cn.down.Pop()
 				cn.deliverDown(m)
 				if m.frame == nil {
@@ -106,8 +121,10 @@ func (cn *conn) awaitFrame() error {
 				}
 				end.rest = m.frame
 				return nil
+			case process.FireNextOverdue(time.Time{}):
+				continue
 			}
-			cn.client.process.FireOverdue(time.Time{})
+			end.backlog = false
 			wakeAt = netfault.Earliest(deadline, due)
 		}
 		end.idle = true
@@ -116,6 +133,22 @@ func (cn *conn) awaitFrame() error {
 		end.idle = false
 	}
 	return net.ErrClosed
+}
+
+// resume lets the client handle what became due during its pause. If the library's end of a connection is open, its
+// reader does that; see awaitFrame.
+func (c *client) resume() {
+	if c.conn == nil || !c.conn.clientOpen {
+		c.process.FireOverdue(time.Time{})
+		return
+	}
+	c.conn.clientEnd.backlog = true
+	c.conn.clientEnd.idle = false
+}
+
+// reacting reports whether a task can run, or is about to because its reply has arrived.
+func (c *client) reacting() bool {
+	return c.process.Reacting() || slices.ContainsFunc(c.activeCalls, (*call).answered)
 }
 
 // fail waits until the library has written all the requests that it accepted or has closed the connection, and then

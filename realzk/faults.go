@@ -71,10 +71,8 @@ func (svc service) Apply(op fault.Capability, by time.Duration, n *live.Node, pe
 		c.cause = cause
 		c.kill()
 		svc.watchForExpiry(m.lastSession())
-	case fault.Continue: // if frames are queued, Read interleaves the overdue timers with them
-		if cn := c.conn; cn == nil || !cn.clientOpen || len(cn.down) == 0 {
-			c.process.FireOverdue(time.Time{})
-		}
+	case fault.Continue:
+		c.resume()
 	case fault.Block: // a connect request in flight is lost
 		for _, cn := range svc.conns {
 			if cn.link().Cut && len(cn.up) > 0 && cn.up[0].Value.msg.Class == trace.Open {

@@ -47,7 +47,7 @@ type client struct {
 	libClosed  bool       // the library is closed or being closed
 
 	unsent         []*call      // calls passed to the library but not yet written
-	activeCalls    int          // number of library calls that have not returned
+	activeCalls    []*call      // library calls that have not returned
 	heldTasks      []*live.Task // tasks waiting until they may send a request
 	watches        []*watch
 	persistent     watchSet // persistent watches, which the library does not know
@@ -75,6 +75,8 @@ type call struct {
 }
 
 func newCall(op zk.Op, path string) *call { return &call{op: op, path: path, cause: -1, recvEvent: -1} }
+
+func (k *call) answered() bool { return k.recvEvent >= 0 }
 
 type libraryEvent = gozk.Event
 
@@ -138,7 +140,7 @@ func (c *client) dial(_, index string, timeout time.Duration) (net.Conn, error) 
 	defer c.world.rt.Mu.Unlock()
 	// The library has abandoned the previous connection and failed its pending requests. Once those calls have
 	// returned, the set of watches to restore is final.
-	for !c.stopped() && (c.member.Life == trace.Paused || c.member.expiring || c.activeCalls > 0) {
+	for !c.stopped() && (c.member.Life == trace.Paused || c.member.expiring || len(c.activeCalls) > 0) {
 		c.member.Cond.Wait()
 	}
 	c.pollWatches(c.cause)
@@ -210,6 +212,7 @@ func (c *client) handleEvent(e gozk.Event) {
 		if c.state == zk.StateConnected {
 			c.handleDisconnected()
 		}
+		c.process.FireOverdue(time.Time{}) // the connection or the attempt has ended before them
 	case gozk.StateExpired:
 		c.endSession(zk.StateExpired)
 	}
@@ -260,7 +263,6 @@ func (c *client) handleDisconnected() {
 	c.setState(zk.StateDisconnected)
 	c.conn = nil
 	c.disconnected.Fire(c.cause)
-	c.process.FireOverdue(time.Time{})
 }
 
 // endSession enters a terminal session state, fires all watches, wakes the held tasks and closes the library.
@@ -307,7 +309,7 @@ func (c *client) closeLibrary() {
 	c.member.Cond.Broadcast()
 	c.world.rt.Goroutines.Go(func() {
 		c.world.rt.Mu.Lock()
-		for c.activeCalls > 0 { // closing during a call would race with its reply
+		for len(c.activeCalls) > 0 { // closing during a call would race with its reply
 			c.member.Cond.Wait()
 		}
 		lib, events := c.lib, c.events

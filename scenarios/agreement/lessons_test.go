@@ -26,7 +26,7 @@ var simulatedOnly = map[string]string{
 
 // sampleLessons has a lesson for each topology and kind of fault. Each group runs on its own servers.
 var sampleLessons = map[string][]string{
-	"zookeeper": {"queue", "session-expiry", "crash-ephemeral", "gc-pause", "second-try", "silent-partition", "read-write", "leader-failover"},
+	"zookeeper": {"queue", "session-expiry", "crash-ephemeral", "gc-pause", "second-try", "silent-partition", "read-write", "harden", "leader-failover"},
 	"redis":     {"redis-failover", "redis-lock", "redisson-twice", "redlock-restart"},
 }
 

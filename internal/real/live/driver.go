@@ -48,6 +48,7 @@ func (d Driver) Start(process string) error {
 }
 
 // Order sends the named script command to a client. The client's program receives it by waiting on [Env.Order].
+// A paused client receives it when it resumes, after everything that became due before the order.
 func (d Driver) Order(process, order string) error {
 	d.world.Mu.Lock()
 	defer d.world.Mu.Unlock()
@@ -60,7 +61,7 @@ func (d Driver) Order(process, order string) error {
 	case n.Life == trace.Crashed:
 		return fmt.Errorf("%s %s: it has crashed", order, process)
 	}
-	n.Process.order(order).Fire(-1)
+	n.Process.giveOrder(order)
 	return nil
 }
 

@@ -21,7 +21,7 @@ type Process struct {
 	ready   []*Task
 	orders  map[string]*Source
 	timers  map[*Source]*timer
-	overdue []*timer // timers that expired during a pause
+	overdue []*timer // timers that expired and orders that were given during a pause
 	turns   int      // number of times that a task has blocked or returned
 }
 
@@ -49,8 +49,12 @@ func (p *Process) Run(program func()) {
 	}
 }
 
-// Runnable reports whether a task is running or ready to run, or the main task has yet to start.
-func (p *Process) Runnable() bool { return p.main == nil || p.running != nil || len(p.ready) > 0 }
+// Runnable reports whether the process has work to do: it is reacting, a timer or an order is overdue, or the main task
+// has yet to start.
+func (p *Process) Runnable() bool { return p.main == nil || p.Reacting() || len(p.overdue) > 0 }
+
+// Reacting reports whether a task is running or ready to run. Node.Cond is broadcast when a task blocks or returns.
+func (p *Process) Reacting() bool { return p.running != nil || len(p.ready) > 0 }
 
 // Finished reports whether the main task has started and all tasks have returned.
 func (p *Process) Finished() bool { return p.main != nil && len(p.tasks) == 0 }
@@ -159,6 +163,7 @@ func (p *Process) yield() {
 	p.running = nil
 	p.turns++
 	p.dispatch()
+	p.Node.Cond.Broadcast()
 	p.world.Notify()
 }
 

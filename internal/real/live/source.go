@@ -63,6 +63,15 @@ func (p *Process) order(name string) *Source {
 	return p.orders[name]
 }
 
+// giveOrder delivers an order. During a pause it becomes overdue like a timer, so that it keeps its place in the backlog.
+func (p *Process) giveOrder(name string) {
+	if p.Node.Life == trace.Paused {
+		p.overdue = append(p.overdue, &timer{source: p.order(name), due: time.Now(), cause: -1})
+		return
+	}
+	p.order(name).Fire(-1)
+}
+
 type timer struct {
 	source    *Source
 	handle    *time.Timer
@@ -107,11 +116,22 @@ func (p *Process) stopTimer(s *Source) {
 // were due after it remain pending. After a pause, the backend must interleave calls to FireOverdue with the delivery
 // of held messages, so that both happen in their original order.
 func (p *Process) FireOverdue(until time.Time) {
-	for len(p.overdue) > 0 && (until.IsZero() || !p.overdue[0].due.After(until)) {
-		t := p.overdue[0]
-		p.overdue = p.overdue[1:]
-		t.source.Fire(t.cause)
+	for p.FireNextOverdue(until) {
 	}
+}
+
+// FireNextOverdue is like [Process.FireOverdue], but fires at most one timer. It reports whether it did.
+func (p *Process) FireNextOverdue(until time.Time) bool {
+	if len(p.overdue) == 0 {
+		return false
+	}
+	t := p.overdue[0]
+	if !until.IsZero() && t.due.After(until) {
+		return false
+	}
+	p.overdue = p.overdue[1:]
+	t.source.Fire(t.cause)
+	return true
 }
 
 // Sleeping reports whether the process has a pending timer other than a retry or renewal timer. Such a timer keeps the
