@@ -43,6 +43,7 @@ type conn struct {
 	up               netfault.Queue[message]
 	requestedSession int64             // session ID in the connect request
 	connectSent      bool              // the library has written its connect request
+	closeSent        bool              // the session's close request has been sent; see requestClose
 	pending          []*pendingRequest // requests passed to the server and not yet answered, in order
 	pingEvent        int               // number of the trace event for the last ping's arrival, or -1
 	lastServerRecv   int               // number of the trace event for the last frame's arrival at the server, or -1
@@ -163,6 +164,9 @@ func (cn *conn) handleClientFrame(body []byte) {
 	xid, req, err := wire.DecodeRequest(body)
 	if err != nil {
 		req = &zk.UnknownRequest{} // let the server reject it
+	}
+	if cn.closeSent && req.Op() == zk.OpCloseSession {
+		return
 	}
 	cn.world.chroot.StripRequest(req)
 	if r, ok := req.(*zk.SetWatchesRequest); ok {

@@ -82,6 +82,7 @@ func (svc service) Apply(op fault.Capability, by time.Duration, n *live.Node, pe
 	case fault.ExpireSession:
 		return c.forceExpiry(cause)
 	case fault.CloseSession:
+		c.closing = true // no request that a later step of the script causes may overtake the close
 		svc.rt.Goroutines.Go(func() {
 			svc.rt.Mu.Lock()
 			defer svc.rt.Mu.Unlock()

@@ -51,7 +51,7 @@ type client struct {
 	heldTasks      []*live.Task // tasks waiting until they may send a request
 	watches        []*watch
 	persistent     watchSet // persistent watches, which the library does not know
-	rawRequests    int32    // number of requests sent by Do
+	rawRequests    int32    // number of requests that have bypassed the library
 	authCount      int      // number of credentials that the library resends on every connection
 	pendingAuths   int      // number of resent credentials not yet acknowledged
 	pendingWatches watchSet // watches that setWatches has not yet restored

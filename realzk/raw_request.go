@@ -23,8 +23,7 @@ func (c *client) Do(req zk.Request) (zk.Reply, error) {
 	err := c.doWithoutWatch(k, func(*gozk.Conn) error {
 		c.world.rt.Mu.Lock()
 		cn := c.conn
-		c.rawRequests++
-		body := c.world.chroot.Encode(math.MaxInt32-c.rawRequests, req) // the library's xids count up from 1
+		body := c.encodeRaw(req)
 		c.world.rt.Mu.Unlock()
 		if cn == nil {
 			return zk.ErrConnectionLoss
@@ -35,6 +34,12 @@ func (c *client) Do(req zk.Request) (zk.Reply, error) {
 		return cn.awaitReply(k)
 	})
 	return k.reply, err
+}
+
+// encodeRaw encodes a request that bypasses the library. Its xid counts down, because the library's count up from 1.
+func (c *client) encodeRaw(req zk.Request) []byte {
+	c.rawRequests++
+	return c.world.chroot.Encode(math.MaxInt32-c.rawRequests, req)
 }
 
 // awaitReply blocks until the reply to k has arrived or the library's end has closed.

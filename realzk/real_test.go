@@ -40,6 +40,8 @@ func TestRealStandaloneServer(t *testing.T) {
 		for name, test := range map[string]func(testing.TB, []string){
 			"fault validation":         testFaultValidation,
 			"close by fault":           testCloseFault,
+			"close behind a request":   testCloseBehindRequest,
+			"lost close":               testLostClose,
 			"crash":                    testCrash,
 			"crash of a waiter":        testWaiterCrash,
 			"partition healed in time": testPartitionHealedBeforeExpiry,

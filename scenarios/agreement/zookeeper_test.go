@@ -26,9 +26,17 @@ func TestZooKeeperOperations(t *testing.T) {
 }
 
 func TestPassingPhaseEndsNoWait(t *testing.T) {
+	checkFileAgrees(t, "testdata/idle-between-tries.yaml")
+}
+
+func TestCloseBehindRequest(t *testing.T) {
+	checkFileAgrees(t, "testdata/close-behind-request.yaml")
+}
+
+func checkFileAgrees(t *testing.T, file string) {
 	t.Parallel()
 	requireKnownZooKeeper(t)
-	s, err := scenarios.Find("testdata/idle-between-tries.yaml")
+	s, err := scenarios.Find(file)
 	if err != nil {
 		t.Fatal(err)
 	}
