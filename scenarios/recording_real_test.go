@@ -4,25 +4,29 @@ import (
 	"bytes"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
+	"lockstep/internal/fact"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
+// A waiter can be told to give up, and narration tells that order from a timeout.
 func TestGiveUpOnRealServers(t *testing.T) {
 	s, err := scenarios.Parse("give-up.yaml", []byte(`
 title: T
 chapter: C
 goal: G
 lock: queue
-processes: 3
+processes: {c1: {}, c2: {}, c3: {}, c4: {give_up: 300ms}}
 world: {timeout: 4s, tick: 500ms}
 script: [{start: c1}, {until: c1 holds}, {start: c2}, {until: c2 waits}, {start: c3}, {until: c3 waits},
-  {give up: c2}, {until: c2 idle}, {release: c1}, {until: c3 holds}, {release: c3}]
+  {start: c4}, {until: c4 failed}, {give up: c2}, {until: c2 idle},
+  {release: c1}, {until: c3 holds}, {release: c3}]
 expect: ['acquired == ["c1", "c3"]']
 `))
 	if err != nil {
@@ -33,8 +37,32 @@ expect: ['acquired == ["c1", "c3"]']
 		t.Fatal(err)
 	}
 	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
-	if result, err := scenarios.Run(t.Context(), p, newRealBackend(t, p, e), 1); err != nil || !result.OK() {
+	w := newRealBackend(t, p, e)
+	if result, err := scenarios.Run(t.Context(), p, w, 1); err != nil || !result.OK() {
 		t.Errorf("got %+v and the error %v", result, err)
+	}
+	var timeouts, want []string
+	for c := w.Trace().Cursor(); ; {
+		event, ok := c.Next()
+		if !ok {
+			break
+		}
+		if event.Kind == trace.Wait && w.Trace().Name(event.Node) == "c4" { // on a slow machine, its time can be up before it waits
+			want = []string{"c4"}
+		}
+		for _, change := range event.Changes {
+			if p, ok := change.(*trace.ProcChange); ok && p.Old.Waiting && !p.New.Waiting && p.Node != event.Node {
+				t.Errorf("the wait of %s ends in event %d of %s", w.Trace().Name(p.Node), event.N, w.Trace().Name(event.Node))
+			}
+		}
+		for _, f := range fact.Step(c, c.N()-1, 0, nil) {
+			if f.Kind == fact.WaitTimesOut {
+				timeouts = append(timeouts, w.Trace().Name(f.Who[0]))
+			}
+		}
+	}
+	if !slices.Equal(timeouts, want) {
+		t.Errorf("narration reports timeouts of %v, want %v", timeouts, want)
 	}
 }
 

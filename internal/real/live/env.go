@@ -57,6 +57,9 @@ func (e Env) Wait(sources ...zk.Source) zk.Source {
 	t.waits = list
 	t.Block()
 	t.Repeating = t.wakeSource.periodic
+	if t.wakeSource.kind == firedByOrder {
+		p.Cause = -1
+	}
 	return sources[slices.Index(list, t.wakeSource)]
 }
 

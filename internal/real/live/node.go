@@ -23,6 +23,7 @@ type Node struct {
 	world            *World
 	state            trace.Proc
 	pos, recordedPos trace.Spot // current and last recorded position in the recipe
+	wakePending      bool       // the main task has stopped waiting, but the trace does not show it yet
 	clockSkew        time.Duration
 	uniqueCount      int // number of calls to Env.Unique
 }
@@ -68,7 +69,9 @@ func (n *Node) UpdateState(update func(*trace.Proc)) {
 // MarkWaiting records that the client is waiting on path. It does nothing if the trace already shows that, or if the
 // client's state does not allow waiting; see [trace.Proc.CanWait].
 func (n *Node) MarkWaiting(path string, cause int) {
-	if n.state.CanWait() && !(n.state.Waiting && n.state.WaitOn == path) {
+	isRecorded := n.state.Waiting && n.state.WaitOn == path && !n.wakePending
+	if n.state.CanWait() && !isRecorded {
+		n.wakePending = false
 		n.world.Add(trace.Event{Kind: trace.Wait, Node: n.ID, Peer: trace.NoNode, Cause: cause})
 		n.UpdateState(func(s *trace.Proc) { s.Waiting, s.WaitOn = true, path })
 	}
@@ -76,6 +79,25 @@ func (n *Node) MarkWaiting(path string, cause int) {
 
 // MarkAwake records that the client is no longer waiting.
 func (n *Node) MarkAwake() { n.UpdateState(func(s *trace.Proc) { s.Waiting, s.WaitOn = false, "" }) }
+
+// endWait records the end of the main task's wait. A timer or an order has no event of its own, and the latest event is
+// unrelated, so their effect is recorded with the client's next event.
+func (n *Node) endWait(by sourceKind) {
+	if by == firedByEvent {
+		n.MarkAwake()
+	} else {
+		n.wakePending = n.state.Waiting
+	}
+}
+
+// recordPending attaches the changes that had no event to e, which is the client's latest event.
+func (n *Node) recordPending(e *trace.Event) {
+	if n.wakePending && !e.Msg.Class.Heartbeat() {
+		n.wakePending = false
+		n.MarkAwake()
+	}
+	n.recordPos()
+}
 
 func (n *Node) recordPos() {
 	if now := n.pos; now != n.recordedPos {

@@ -69,7 +69,7 @@ func (w *World) Add(e trace.Event) int {
 		e.At = w.Now()
 		w.buffered = append(w.buffered, entry{event: &e})
 		if e.Node >= 0 && int(e.Node) < len(w.Clients) {
-			w.Clients[e.Node].recordPos()
+			w.Clients[e.Node].recordPending(&e)
 		}
 		w.Notify()
 	}

@@ -15,9 +15,19 @@ type Source struct {
 	Path    string // the awaited znode or Redis channel, if any
 	Counted bool   // each Fire ends one wait; otherwise the source stays fired until Reset
 
+	kind      sourceKind
 	fireCount int
 	periodic  bool // the source is a retry or renewal timer, which does not keep the run from ending
 }
+
+// A sourceKind tells what fires a source, which determines how the trace records the end of a wait.
+type sourceKind uint8
+
+const (
+	firedByEvent sourceKind = iota // the latest event of the trace, such as a notification
+	firedByTimer                   // no event; the cause is the event during which the timer was started
+	firedByOrder                   // no event, and no cause either, which is how narration tells it from a timeout
+)
 
 func (s *Source) String() string  { return s.Text }
 func (s *Source) source() *Source { return s }
@@ -31,7 +41,7 @@ func (s *Source) Fire(cause int) {
 		if slices.Contains(t.waits, s) && s.consume() {
 			t.wakeSource = s
 			if t == p.main && !s.periodic { // a client that polls is still waiting
-				p.Node.MarkAwake()
+				p.Node.endWait(s.kind)
 			}
 			t.Wake(cause)
 		}
@@ -58,7 +68,7 @@ func (s *Source) consume() bool {
 
 func (p *Process) order(name string) *Source {
 	if p.orders[name] == nil {
-		p.orders[name] = &Source{Process: p, Counted: true, Text: "the order to " + name}
+		p.orders[name] = &Source{Process: p, Counted: true, kind: firedByOrder, Text: "the order to " + name}
 	}
 	return p.orders[name]
 }
@@ -83,7 +93,7 @@ type timer struct {
 func (p *Process) startTimer(d time.Duration, periodic bool) *Source {
 	task := p.Enter()
 	defer p.Leave()
-	s := &Source{Process: p, Text: fmt.Sprintf("%v to pass", d), periodic: periodic}
+	s := &Source{Process: p, Text: fmt.Sprintf("%v to pass", d), kind: firedByTimer, periodic: periodic}
 	t := &timer{source: s, due: time.Now().Add(d), cause: p.Cause, startTime: p.world.Now()}
 	if periodic {
 		task.retryTimer = t
