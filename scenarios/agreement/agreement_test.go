@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -75,6 +76,36 @@ func TestExpiryOutsideWindow(t *testing.T) {
 	slow.Timing = zk.Timing{Timeout: time.Second, Tick: 100 * time.Millisecond} // with this timing, the expiry is far too late
 	if r := agreement.Compare(p, sim, slow); r.OK() || !strings.Contains(formatReport(r, true), "more than 1s, at most 1.1s") {
 		t.Error(formatReport(r, false))
+	}
+}
+
+// A row prints the bounds that it checks, which include the tolerance.
+func TestPrintedBoundsAreChecked(t *testing.T) {
+	p := bindLesson(t, "session-expiry", nil)
+	sim := simulate(t, p)
+	c1, _ := sim.Trace.NodeNamed("c1")
+	client := sim.Trace.Summary().Proc(c1)
+	expiry := client.Expired.Sub(client.LastHeard)
+	const tick = 500 * time.Millisecond
+	timeout := expiry - tick - 100*time.Millisecond // the expiry is 100 ms late
+	bounds := func(lower, upper time.Duration) string { return fmt.Sprintf("more than %v, at most %v", lower, upper) }
+	simBounds := bounds(sim.Timing.Timeout, sim.Timing.LatestExpiry())
+	for _, test := range []struct {
+		slack time.Duration
+		rule  string
+		ok    bool
+	}{
+		{250 * time.Millisecond, bounds(timeout-250*time.Millisecond, expiry+150*time.Millisecond), true},
+		{50 * time.Millisecond, "simulated: " + simBounds + "; real: " + bounds(timeout-50*time.Millisecond, expiry-50*time.Millisecond), false},
+		{time.Minute, fmt.Sprint("at most ", timeout+tick+time.Minute), true},
+	} {
+		real := sim
+		real.Timing = zk.Timing{Timeout: timeout, Tick: tick, Slack: test.slack}
+		rows := agreement.Compare(p, sim, real).Rows
+		row := rows[slices.IndexFunc(rows, func(r agreement.Row) bool { return strings.HasSuffix(r.What, "session expiry") })]
+		if row.Rule != test.rule || row.OK != test.ok {
+			t.Errorf("tolerance %v: got %q and %v, want %q and %v", test.slack, row.Rule, row.OK, test.rule, test.ok)
+		}
 	}
 }
 

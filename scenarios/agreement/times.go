@@ -12,21 +12,29 @@ import (
 	"lockstep/zk"
 )
 
-// A window is a range of allowed durations, from the exclusive lower bound to the inclusive upper bound. It is widened
-// on both sides by slack, for scheduling delays.
-type window struct{ lower, upper, slack time.Duration }
+// A window is a range of allowed durations, from the exclusive lower bound to the inclusive upper bound.
+type window struct{ lower, upper time.Duration }
 
-func (w window) contains(d time.Duration) bool { return d > w.lower-w.slack && d <= w.upper+w.slack }
+// widened returns the window with a tolerance for scheduling delays on both sides.
+func (w window) widened(slack time.Duration) window { return window{w.lower - slack, w.upper + slack} }
+
+func (w window) contains(d time.Duration) bool { return d > w.lower && d <= w.upper }
 
 func (w window) String() string {
-	return fmt.Sprintf("more than %v, at most %v", w.lower.Round(time.Millisecond), w.upper.Round(time.Millisecond))
+	upper := fmt.Sprintf("at most %v", w.upper.Round(time.Millisecond))
+	if w.lower < 0 {
+		return upper
+	}
+	return fmt.Sprintf("more than %v, %s", w.lower.Round(time.Millisecond), upper)
 }
 
 // expiryWindow returns the allowed time from a session's last message to its expiry.
-func expiryWindow(t zk.Timing) window { return window{t.Timeout, t.LatestExpiry(), t.Slack} }
+func expiryWindow(t zk.Timing) window { return window{t.Timeout, t.LatestExpiry()}.widened(t.Slack) }
 
 // disconnectWindow returns the allowed time from a partition to the client's disconnect notification.
-func disconnectWindow(t zk.Timing) window { return window{t.Timeout / 3, t.Timeout * 2 / 3, t.Slack} }
+func disconnectWindow(t zk.Timing) window {
+	return window{t.Timeout / 3, t.Timeout * 2 / 3}.widened(t.Slack)
+}
 
 // compareTimes compares the times of session expiry, disconnection and failover.
 func (r *Report) compareTimes(sim, real Side) {
@@ -35,7 +43,7 @@ func (r *Report) compareTimes(sim, real Side) {
 		realExpiry := expiryWindow(real.Timing)
 		if !e.expiryVisible {
 			realExpiry.upper += realzk.ExpiryProbeDelay
-			realExpiry.slack *= 2 // both the probe and its reply may be late
+			realExpiry = realExpiry.widened(real.Timing.Slack) // both the probe and its reply may be late
 		}
 		r.addTime(name+": time from last message to session expiry", s.expiry, e.expiry, expiryWindow(sim.Timing), realExpiry)
 		r.addTime(name+": time from partition to disconnect", s.disconnect, e.disconnect, disconnectWindow(sim.Timing), disconnectWindow(real.Timing))
@@ -64,6 +72,10 @@ func (r *Report) addTime(what string, sim, real time.Duration, simWindow, realWi
 		return
 	}
 	row := Row{What: what, Sim: formatSeconds(sim), Real: formatSeconds(real), Rule: realWindow.String()}
+	// The two runs can have different ticks and numbers of servers, so the real window may not explain the simulated value.
+	if sim >= 0 && !(simWindow.contains(sim) && realWindow.contains(sim)) {
+		row.Rule = fmt.Sprintf("simulated: %v; real: %v", simWindow, realWindow)
+	}
 	row.OK = sim >= 0 && real >= 0 && simWindow.contains(sim) && realWindow.contains(real)
 	r.Rows = append(r.Rows, row)
 }
