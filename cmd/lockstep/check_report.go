@@ -42,8 +42,12 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 	if text && !c.tui {
 		printCounterexample(w, f)
 	}
-	if err := c.saveRun(cmd, f.Run.Save); err != nil || !c.tui {
+	if err := c.saveRun(cmd, f.Run.Save); err != nil {
 		return err
+	}
+	c.offerRealRun(w, f.Run)
+	if !c.tui {
+		return nil
 	}
 	return tui.ShowCheck(cmd.Context(), f.Run, "", out, c.screen.options(cmd)).Run()
 }
@@ -53,8 +57,14 @@ func (c *checkCommand) showCounterexample(cmd *cobra.Command, task *scenarios.Pl
 	if g.finding == nil {
 		return nil
 	}
-	if err := c.saveRun(cmd, g.finding.Run.Save); err != nil || !c.tui {
+	if err := c.saveRun(cmd, g.finding.Run.Save); err != nil {
 		return err
+	}
+	if isOnlyAnswer := cmd.Flags().NArg() == 1; isOnlyAnswer && g.status == check.Fail {
+		c.offerRealRun(cmd.OutOrStdout(), g.finding.Run)
+	}
+	if !c.tui {
+		return nil
 	}
 	plan := task // with a wrong answer, the lesson's run might be endless
 	if g.status == check.Pass {
@@ -88,7 +98,7 @@ func (c *checkCommand) saveRun(cmd *cobra.Command, save func(io.Writer) error) e
 		return err
 	}
 	if c.format == "text" {
-		fmt.Fprintf(cmd.OutOrStdout(), "\n%s\n", checkText.T("saved", "command", invocation()+" play "+shellQuote(c.save.Path)))
+		fmt.Fprintf(cmd.OutOrStdout(), "\n%s\n", checkText.T("saved", "command", invocation()+" play "+fileArgument(c.save.Path)))
 	}
 	return nil
 }

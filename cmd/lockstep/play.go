@@ -86,7 +86,9 @@ SCENARIO is a lesson name, a scenario (.yaml), a lock recipe (.star), a saved
 run (.trace), or a link. Press y in the player to copy a link to the current
 step. Saved runs from real servers are read-only.
 
-Use --on to watch the scenario live on real servers, and --save to keep the run.`,
+Use --on to watch the scenario live on real servers, and --save to keep the run.
+A counterexample, a branch or a won challenge keeps its order of events there,
+and opens with its verdict once it is complete.`,
 		Example: `  lockstep play queue
   lockstep play herd --set n=10
   lockstep play my-scenario.yaml --no-quiz
@@ -100,9 +102,6 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 			if args[0] == "-" {
 				return fmt.Errorf("play -: standard input is needed for keyboard input; specify a lesson or a file")
 			}
-			if isSavedRun(args[0]) {
-				return playSaved(cmd, args[0], &f)
-			}
 			target, err := security.parseTarget(cmd, on)
 			if err != nil {
 				return err
@@ -115,6 +114,12 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 					return err
 				}
 			}
+			if target.Real() {
+				return playReal(cmd, args[0], set, target, &f, save)
+			}
+			if isSavedRun(args[0]) {
+				return playSaved(cmd, args[0], &f)
+			}
 			s, err := loadScenario(cmd, args[0])
 			if err != nil {
 				return err
@@ -126,10 +131,6 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 			if err := requireTerminal(args[0]); err != nil {
 				return err
 			}
-			if target.Real() {
-				target.Log = logTo(cmd)
-				return playLive(cmd, plan, target, &f, save)
-			}
 			lesson := ""
 			if slices.Contains(scenarios.Names(), args[0]) {
 				lesson = args[0]
@@ -139,7 +140,7 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 	}
 	f.register(cmd)
 	cmd.Flags().StringArrayVar(&set, "set", nil, setUsage)
-	cmd.Flags().StringVar(&save.Path, "save", "", "on exit, save the run to a .trace `file` (with --on)")
+	cmd.Flags().StringVar(&save.Path, "save", "", "save the run to a .trace `file` (with --on)")
 	cmd.MarkFlagFilename("save", traceSuffix[1:])
 	cmd.RegisterFlagCompletionFunc("set", completeParams)
 	addOnFlag(cmd, &on, "sim")
@@ -149,7 +150,7 @@ Use --on to watch the scenario live on real servers, and --save to keep the run.
 
 // playSaved opens the player on a saved run, or at the step that a link refers to.
 func playSaved(cmd *cobra.Command, name string, f *screenFlags) error {
-	rec, step, err := openSavedRun(cmd, name, append([]string{"set", "seed", "on", "save"}, securityFlagNames...)...)
+	rec, step, err := openSavedRun(cmd, name, "set", "seed")
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/ordered"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -43,6 +44,11 @@ runs only once if you choose a service (--set service=zookeeper), save the run,
 or select a format other than text. With --on real, ZooKeeper and Redis run on
 real servers, and the database is simulated.
 
+On real servers, a counterexample, a branch or a won challenge keeps the order of
+events that it has in the simulator. ZooKeeper answers each request, and the run
+ends with a verdict. If a reply differs from the simulated one, the run stops
+there, and the exit status is 1.
+
 With --step, each step is printed on one line, which suits screen readers.
 Press Enter for the next step. Type b to go back, d to see the step's messages,
 or l to list holders and waiters.`,
@@ -59,6 +65,7 @@ or l to list holders and waiters.`,
   lockstep run queue --save queue.trace
   lockstep run - < my-scenario.yaml
   lockstep run redis-failover --on real
+  lockstep run counterexample.yaml --on real
   lockstep run herd --on ensemble:3
   lockstep run herd --on zk://127.0.0.1:2181`,
 		Args:              requireOneScenario,
@@ -78,14 +85,7 @@ or l to list holders and waiters.`,
 				output.extraRuns = []*scenarios.Recording{rec}
 			}
 			if isSavedRun(args[0]) {
-				rec, _, err := openSavedRun(cmd, args[0], "set", "seed", "on")
-				if err == nil {
-					err = output.validate()
-				}
-				if err != nil {
-					return err
-				}
-				return output.writeRecording(cmd, rec)
+				return runSaved(cmd, &c, &output, args[0])
 			}
 			s, err := loadScenario(cmd, args[0])
 			if err != nil {
@@ -106,6 +106,13 @@ or l to list holders and waiters.`,
 				defer warnAboutDialect(cmd, &c, plan, rec.Result)
 				return output.writeRecording(cmd, rec)
 			}
+			if c.target.Real() && ordered.Needed(plan, nil) {
+				run, err := realRunOf(cmd.Context(), plan, c.seed)
+				if err != nil {
+					return err
+				}
+				return runReal(cmd, &c, &output, run)
+			}
 			defer c.target.Close()
 			others, err := plan.Alternatives()
 			if err != nil {
@@ -121,6 +128,40 @@ or l to list holders and waiters.`,
 	c.register(cmd, "text", "json", "events", "mermaid", "svg")
 	output.register(cmd)
 	return cmd
+}
+
+// runSaved prints a trace file or a link, or repeats it on the real servers that --on selects.
+func runSaved(cmd *cobra.Command, c *runFlags, output *runOutput, name string) error {
+	if err := output.validate(); err != nil {
+		return err
+	}
+	if c.target.Real() {
+		run, err := openRealRun(cmd, name)
+		if err != nil {
+			return err
+		}
+		return runReal(cmd, c, output, run)
+	}
+	rec, _, err := openSavedRun(cmd, name, "set", "seed")
+	if err != nil {
+		return err
+	}
+	return output.writeRecording(cmd, rec)
+}
+
+// runReal performs one run on real servers and prints the result.
+func runReal(cmd *cobra.Command, c *runFlags, output *runOutput, run realRun) error {
+	if run.ordered == nil {
+		defer c.target.Close()
+		c.seed = run.seed
+		_, err := runOne(cmd, c, output, run.plan)
+		return err
+	}
+	rec, err := run.confirm(cmd.Context(), c.target)
+	if err != nil {
+		return err
+	}
+	return output.writeRecording(cmd, rec)
 }
 
 // runOne runs a plan and prints the result.
@@ -183,6 +224,15 @@ func printLesson(w io.Writer, p *scenarios.Plan) {
 		fmt.Fprintln(w, strings.TrimRight("  "+line, " "))
 	}
 	fmt.Fprintln(w)
+}
+
+// printIntroduction prints the lesson's title, and its text unless that may describe what did not happen.
+func printIntroduction(w io.Writer, p *scenarios.Plan, r *scenarios.Result) {
+	if differsFromSimulation(r) {
+		fmt.Fprintf(w, "%s\n\n", i18n.Text(p.Scenario.Title))
+		return
+	}
+	printLesson(w, p)
 }
 
 // pluralize formats a count with its noun, as in "1 message" or "2 messages".

@@ -12,6 +12,7 @@ import (
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/cmd/lockstep/internal/linemode"
 	"lockstep/internal/caveat"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -111,23 +112,28 @@ func (o *runOutput) writeRecording(cmd *cobra.Command, rec *scenarios.Recording)
 	if err := o.print(cmd, rec.Plan, rec.Result, rec.Trace); err != nil {
 		return err
 	}
-	if rec.Stopped != nil {
-		return rec.Stopped
+	return recordingError(rec)
+}
+
+// recordingError returns the error that stopped a run, or else its [resultError].
+func recordingError(rec *scenarios.Recording) error {
+	if differsFromSimulation(rec.Result) { // the verdict has said why the run stopped
+		return resultError(rec.Result)
 	}
-	return resultError(rec.Result)
+	return cmp.Or(rec.Stopped, resultError(rec.Result))
 }
 
 // stepThrough prints a recording one step at a time.
 func (o *runOutput) stepThrough(cmd *cobra.Command, rec *scenarios.Recording) error {
 	ctx, out := cmd.Context(), cmd.OutOrStdout()
-	printLesson(out, rec.Plan)
+	printIntroduction(out, rec.Plan, rec.Result)
 	printCaveats(cmd, rec.Plan, rec.Result)
 	err := linemode.Run(ctx, cmd.InOrStdin(), out, rec, linemode.Options{Detail: o.detail, NoQuiz: o.noQuiz,
 		PrintSummary: func() { printResult(ctx, out, rec.Plan, rec.Result, rec.Trace, o.detail) }})
 	if errors.Is(err, linemode.ErrQuit) {
 		return nil
 	}
-	return cmp.Or(err, rec.Stopped, resultError(rec.Result))
+	return cmp.Or(err, recordingError(rec))
 }
 
 // writeResult prints a run that has just finished, and saves it if --save is set. It returns an error if an expectation
@@ -150,7 +156,7 @@ func (o *runOutput) saveTrace(cmd *cobra.Command, save func(io.Writer) error) er
 	return o.save.Write(cmd.Context(), save)
 }
 
-// resultError returns an exitError if any of the run's expectations failed, and nil otherwise.
+// resultError returns an exitError if any of the run's expectations failed or its verdict reports a difference.
 func resultError(r *scenarios.Result) error {
 	if r.OK() {
 		return nil
@@ -168,6 +174,9 @@ func printCaveats(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Result) {
 func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) error {
 	defer printCaveats(cmd, p, r) // last, so that a long transcript does not scroll them away
 	out := cmd.OutOrStdout()
+	if showsOnlyEvents := *o.format != "text" && *o.format != "json"; showsOnlyEvents && r.Verdict != nil {
+		defer cmd.PrintErrln("lockstep:", i18n.JoinSentences(r.Verdict.Sentences()...))
+	}
 	switch *o.format {
 	case "json":
 		return printJSON(out, r)
@@ -184,7 +193,7 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 	}
 	if !o.quiet && !o.transcriptPrinted {
 		if !o.lessonPrinted {
-			printLesson(out, p)
+			printIntroduction(out, p, r)
 		}
 		if err := printTranscript(out, tr, o.detail); err != nil {
 			return err
@@ -194,6 +203,9 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 		printOutcome(out, p, r, kept, o.detail)
 	} else {
 		printResult(cmd.Context(), out, p, r, kept, o.detail)
+	}
+	if r.Verdict != nil { // it is the last word on the run
+		return nil
 	}
 	printParts(cmd.Context(), out, p, r, tr)
 	if hint := check.Hint(p, tr); hint != "" && p.Scenario.Lesson() == "" {

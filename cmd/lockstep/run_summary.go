@@ -24,10 +24,13 @@ import (
 var runText = i18n.Area("run")
 
 // printResult prints the summary of a run. It lists passing expectations if detail is set, and otherwise only counts
-// them. The trace is nil if the run's events were not kept.
+// them. The trace is nil if the run's events were not kept. The verdict of an ordered run on real servers comes last.
 func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) {
-	if printOutcome(w, p, r, tr, detail) {
+	if !differsFromSimulation(r) && printOutcome(w, p, r, tr, detail) {
 		printParagraph(w, lessonLines(ctx, p, r))
+	}
+	if r.Verdict != nil {
+		printParagraph(w, verdictLines(r.Verdict))
 	}
 }
 

@@ -21,7 +21,10 @@ const traceSuffix = ".trace"
 func isTrace(name string) bool { return textfile.HasExt(name, traceSuffix) }
 
 // isSavedRun reports whether name is a trace file or a link, rather than a scenario.
-func isSavedRun(name string) bool { return isTrace(name) || scenarios.IsLink(name) }
+func isSavedRun(name string) bool { return isTrace(name) || isLink(name) }
+
+// isLink reports whether name is a link to a run or to a challenge.
+func isLink(name string) bool { return scenarios.IsLink(name) || challengeLink.MatchString(name) }
 
 // checkTraceFile returns an error if a run cannot be saved to f, so that the command can fail before it runs.
 func checkTraceFile(f export.File) error {
@@ -57,6 +60,10 @@ func openSavedRun(cmd *cobra.Command, name string, conflicting ...string) (rec *
 			cmd.PrintErrln("lockstep:", i18n.Area("shell").T("note.redacted"))
 		}
 	}()
+	if challengeLink.MatchString(name) {
+		rec, err = openChallengeWin(cmd.Context(), name)
+		return rec, 0, err
+	}
 	if scenarios.IsLink(name) {
 		report, done := eventProgress()
 		defer done()

@@ -127,6 +127,7 @@ func (c *credentials) checkAccepted(t *testing.T, admin *zkclient.Session, flags
 	for _, format := range []string{"json", "events", "mermaid", "svg"} {
 		c.run(t, "run queue --set n=2 --format "+format+" --on "+target, 0, "c1")
 	}
+	c.run(t, "run "+drivenLink+" --save ordered.trace --on "+target, 0, "gave the same")
 	// These faults make the clients, and Lockstep itself, resume a session on a new connection.
 	c.run(t, "run reconnect.yaml --detail --on "+target, 0, "c2")
 
@@ -148,7 +149,7 @@ func (c *credentials) checkAccepted(t *testing.T, admin *zkclient.Session, flags
 	term.press("q")
 	term.expectExit(0)
 	c.checkNoSecrets(t, "the player's screen", term.written.Bytes())
-	for _, name := range []string{"run.trace", "run.cast", "run.html", "record.trace", "record.html", "play.trace"} {
+	for _, name := range []string{"run.trace", "run.cast", "run.html", "record.trace", "record.html", "play.trace", "ordered.trace"} {
 		c.checkFile(t, filepath.Join(c.dir, name))
 	}
 	c.checkShell(t, target)
@@ -215,9 +216,9 @@ func TestDigestACL(t *testing.T) {
 	c.checkAccepted(t, holdProtectedLock(t, c.dialer(false), addr), "--auth-file auth")
 	c.run(t, authEnvVar+"=alice:"+password+" run queue --quiet --on zk://"+addr+"/app", 0)
 	c.checkRejected(t, addr+"/app", "--auth-file wrong-auth", "password is wrong", sessionCommands...)
-	c.checkRejected(t, addr+"/app", "", "the ACL of /app denies access; for a digest ACL, use --auth-file", "run queue --on")
+	c.checkRejected(t, addr+"/app", "", "the ACL of /app denies access; for a digest ACL, use --auth-file", "run queue --on", "run "+drivenLink+" --on")
 	c.checkRejected(t, addr+"/app", "--auth-file wrong-auth", "password is wrong", "shell --on")
-	c.checkRejected(t, addr+"/missing", "", "/missing does not exist", "run queue --on")
+	c.checkRejected(t, addr+"/missing", "", "/missing does not exist", "run queue --on", "run "+drivenLink+" --on")
 	c.checkRejected(t, addr, "--tls", "the port expects plaintext", allCommands...)
 }
 

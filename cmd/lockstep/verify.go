@@ -24,6 +24,10 @@ requests, lock holders, order of events and timing. Counts and order must match,
 and times must fall within the expected bounds. If the runs disagree, verify
 reports the first difference and exits with status 1.
 
+SCENARIO may also be a saved run or a link. A counterexample, a branch or a won
+challenge keeps its order of events, and every reply is compared. It is skipped
+if a real ZooKeeper cannot follow it.
+
 With no arguments, it verifies every lesson that can run on real servers.
 Redis lessons are skipped if Redis is not installed, unless you pass --on real.
 A --set value applies to each scenario that has that parameter.
@@ -32,6 +36,7 @@ A scenario that an existing ensemble's settings do not allow is skipped. The exi
 status is then 3 if you named the scenario, or if --set made it too large.`,
 		Example: `  lockstep verify
   lockstep verify queue redis-failover
+  lockstep verify counterexample.yaml
   lockstep verify --set timeout=2s --set tick=500ms
   lockstep verify herd --set n=20 --on zk://127.0.0.1:2181`,
 		ValidArgsFunction: completeScenarios,
@@ -43,17 +48,18 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 			if !named {
 				names = scenarios.Names()
 			}
-			plans, err := c.bindAll(cmd, names)
+			cases, err := c.loadCases(cmd, names)
 			if err != nil {
 				return err
 			}
-			c.target.SkipMissing = !cmd.Flags().Changed("on") && slices.ContainsFunc(plans, backend.UsesEnsemble)
+			usesEnsemble := func(c verify.Case) bool { return backend.UsesEnsemble(c.Plan) }
+			c.target.SkipMissing = !cmd.Flags().Changed("on") && slices.ContainsFunc(cases, usesEnsemble)
 			defer c.target.Close()
-			verified, err := verify.All(cmd.Context(), c.target, plans, c.seed, verifyProgress(cmd, len(plans)))
+			verified, err := verify.Cases(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
 			if c.format == "json" {
 				err = cmp.Or(err, printJSON(cmd.OutOrStdout(), verified))
 			} else if len(verified) > 0 {
-				printVerified(cmd.OutOrStdout(), verified, len(plans), c.targetSpec)
+				printVerified(cmd.OutOrStdout(), verified, len(cases), c.targetSpec)
 			}
 			for _, v := range verified {
 				if v.Limit != nil && (named || len(c.set) > 0 && backend.IsConnectionLimit(v.Limit)) {
@@ -70,6 +76,34 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 	}
 	c.register(cmd, "text", "json")
 	return cmd
+}
+
+// loadCases returns the runs that the names of scenarios, trace files and links stand for.
+func (f *runFlags) loadCases(cmd *cobra.Command, names []string) ([]verify.Case, error) {
+	runs := make([]realRun, len(names))
+	var err error
+	for i, name := range names {
+		if isSavedRun(name) {
+			if runs[i], err = openRealRun(cmd, name); err != nil {
+				return nil, err
+			}
+		}
+	}
+	plans, err := f.bindAll(cmd, slices.DeleteFunc(slices.Clone(names), isSavedRun))
+	if err != nil {
+		return nil, err
+	}
+	var cases []verify.Case
+	for i, run := range runs {
+		if !isSavedRun(names[i]) {
+			if run, err = realRunOf(cmd.Context(), plans[0], f.seed); err != nil {
+				return nil, err
+			}
+			plans = plans[1:]
+		}
+		cases = append(cases, verify.Case{Plan: run.plan, Seed: run.seed, Ordered: run.ordered})
+	}
+	return cases, nil
 }
 
 // bindAll loads and binds several scenarios. It is an error if --set names a parameter that none of them has.
@@ -159,7 +193,11 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 			differ++
 			fmt.Fprintf(w, "%s %s: %s\n", paint.bad("✗"), v.Scenario, v.Title)
 		}
-		v.Fprint(w, false)
+		if v.Verdict != nil {
+			fmt.Fprintf(w, "  %s\n", strings.Join(verdictLines(v.Verdict), "\n  "))
+		} else {
+			v.Fprint(w, false)
+		}
 		fmt.Fprintln(w)
 	}
 	if agree+differ+alike > 0 {

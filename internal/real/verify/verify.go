@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/real/backend"
 	"lockstep/internal/zkclient"
 	"lockstep/lock"
@@ -28,7 +29,21 @@ type Result struct {
 
 	// Versions lists the versions that the servers reported, such as "ZooKeeper 3.8.0".
 	Versions []string `json:"server_versions,omitempty"`
+	// Verdict is set for an ordered run that the servers followed. Its Report has no rows.
+	Verdict *verdict.Verdict `json:"verdict,omitempty"`
 	*agreement.Report
+}
+
+func newResult(p *scenarios.Plan) *Result {
+	return &Result{Scenario: p.Scenario.Name(), Title: p.Scenario.Title}
+}
+
+// A Case is a run to compare.
+type Case struct {
+	Plan *scenarios.Plan
+	Seed uint64
+	// Ordered is the simulated run whose order of events the servers must follow. If it is nil, Plan runs on the real clock.
+	Ordered *scenarios.Recording
 }
 
 // FailsAlike reports whether the runs break a rule, such as an expectation, but in the same way.
@@ -41,19 +56,51 @@ func (r *Result) FailsAlike() bool {
 // its time waiting.
 const parallelRuns = 6
 
-// All runs each plan on both the simulator and the target, and returns the comparisons in the order of plans. It calls
-// progress after each plan. If ctx ends or the servers become unavailable, it returns the results so far with an error.
-func All(ctx context.Context, t *backend.Target, plans []*scenarios.Plan, seed uint64, progress func(*Result)) (results []*Result, err error) {
-	results = make([]*Result, len(plans))
+// All is like [Cases] for plans that run on the real clock with the same seed.
+func All(ctx context.Context, t *backend.Target, plans []*scenarios.Plan, seed uint64, progress func(*Result)) ([]*Result, error) {
+	var cases []Case
+	for _, p := range plans {
+		cases = append(cases, Case{Plan: p, Seed: seed})
+	}
+	return Cases(ctx, t, cases, progress)
+}
+
+// Cases runs each case on both the simulator and the target, and returns the comparisons in the order of cases. It calls
+// progress after each case. If ctx ends or the servers become unavailable, it returns the results so far with an error.
+func Cases(ctx context.Context, t *backend.Target, cases []Case, progress func(*Result)) ([]*Result, error) {
+	results := make([]*Result, len(cases))
+	err := compareTimed(ctx, t, cases, results, progress)
+	for i, c := range cases { // one at a time, because each takes a fraction of a second
+		if c.Ordered == nil || err != nil {
+			continue
+		}
+		if results[i], err = compareOrdered(ctx, t, c.Ordered); err == nil {
+			progress(results[i])
+		}
+	}
+	return slices.DeleteFunc(results, func(r *Result) bool { return r == nil }), err
+}
+
+// compareTimed compares the cases that run on the real clock, and stores each result at the index of its case.
+func compareTimed(ctx context.Context, t *backend.Target, cases []Case, results []*Result, progress func(*Result)) error {
+	var plans []*scenarios.Plan
+	var caseOf []int // for each plan, the index of its case
+	for i, c := range cases {
+		if c.Ordered == nil {
+			plans = append(plans, c.Plan)
+			caseOf = append(caseOf, i)
+		}
+	}
 	var mu sync.Mutex
 	var servers sync.RWMutex
 	versions := map[lock.Service][]string{}
 	for _, batch := range t.Batches(plans) {
 		group, batchCtx := errgroup.WithContext(ctx)
 		group.SetLimit(parallelRuns)
-		for _, i := range batch {
+		for _, plan := range batch {
+			i := caseOf[plan]
 			group.Go(func() (err error) {
-				if results[i], err = compareShared(batchCtx, t, plans[i], seed, &servers); err == nil {
+				if results[i], err = compareShared(batchCtx, t, cases[i].Plan, cases[i].Seed, &servers); err == nil {
 					mu.Lock()
 					defer mu.Unlock()
 					progress(results[i])
@@ -61,19 +108,20 @@ func All(ctx context.Context, t *backend.Target, plans []*scenarios.Plan, seed u
 				return err
 			})
 		}
-		if err = group.Wait(); err != nil {
-			break
+		if err := group.Wait(); err != nil {
+			return err
 		}
-		for _, i := range batch { // the runs have ended, so these connections do not count against their limit
-			if service := plans[i].Recipe.On; results[i].Report != nil {
+		for _, plan := range batch { // the runs have ended, so these connections do not count against their limit
+			i := caseOf[plan]
+			if service := plans[plan].Recipe.On; results[i].Report != nil {
 				if len(versions[service]) == 0 {
-					versions[service] = t.ServerVersions(ctx, plans[i])
+					versions[service] = t.ServerVersions(ctx, plans[plan])
 				}
 				results[i].Versions = versions[service]
 			}
 		}
 	}
-	return slices.DeleteFunc(results, func(r *Result) bool { return r == nil }), err
+	return nil
 }
 
 // compareShared calls comparePlan with a read lock on the servers mutex, so that other runs can proceed concurrently.
@@ -97,7 +145,7 @@ func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	r := &Result{Scenario: p.Scenario.Name(), Title: p.Scenario.Title}
+	r := newResult(p)
 	err := t.CheckPlan(p)
 	if err != nil {
 		r.Skipped = err.Error()
@@ -106,12 +154,19 @@ func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed
 	r.Report, err = agreement.Run(ctx, p, seed, func(ctx context.Context, s scenarios.Setup) (scenarios.Backend, error) {
 		return t.Open(ctx, p, s)
 	})
+	if err != nil {
+		return r.withError(ctx, err)
+	}
+	r.Agrees = r.OK()
+	if r.FailsAlike() {
+		r.First = ""
+	}
+	return r, nil
+}
+
+// withError records why a run was skipped or failed. It returns err instead if no later run can succeed either.
+func (r *Result) withError(ctx context.Context, err error) (*Result, error) {
 	switch {
-	case err == nil:
-		r.Agrees = r.OK()
-		if r.FailsAlike() {
-			r.First = ""
-		}
 	case errors.As(err, new(*agreement.UnsupportedError)):
 		r.Skipped = err.Error()
 	case backend.IsLimit(err):

@@ -1,0 +1,36 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"lockstep/check"
+	"lockstep/scenarios"
+)
+
+// challengeLink matches the address of a challenge's page, in any language, with or without moves. Some web servers drop the
+// suffix ".html".
+var challengeLink = regexp.MustCompile(`^([^#]*/)?challenge-[\w-]+((\.[\w-]+)?\.html(#.*)?|(\.[\w-]+)?#(c\d.*)?)$`)
+
+// openChallengeWin returns the run with which the moves of a link win their challenge.
+func openChallengeWin(ctx context.Context, link string) (*scenarios.Recording, error) {
+	c, moves, err := scenarios.OpenChallenge(link)
+	if err != nil {
+		return nil, err
+	}
+	game, err := check.NewGame(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	position, err := game.Play(ctx, moves)
+	if err != nil {
+		return nil, err
+	}
+	if position.Outlook != check.Won {
+		return nil, fmt.Errorf("the link does not win the challenge %s, so it has no run; to continue the challenge, use: %s %s",
+			c.Name, invocation(), shellJoin(slices.Concat([]string{"challenge", c.Name}, moves)))
+	}
+	return position.Run, nil
+}

@@ -1,0 +1,79 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"lockstep/internal/ordered"
+	"lockstep/internal/real/backend"
+	"lockstep/scenarios"
+)
+
+// A realRun describes a run to perform on real servers.
+type realRun struct {
+	plan *scenarios.Plan
+	seed uint64
+	// ordered is the simulated run whose order of events the servers must follow. If it is nil, the plan runs on the real
+	// clock.
+	ordered *scenarios.Recording
+	step    int // the step of ordered at which the player opens, or 0
+}
+
+// realRunOf returns the run of a plan on real servers.
+func realRunOf(ctx context.Context, plan *scenarios.Plan, seed uint64) (run realRun, err error) {
+	run = realRun{plan: plan, seed: seed}
+	if ordered.Needed(plan, nil) {
+		run.ordered, err = record(ctx, plan, seed)
+	}
+	return run, err
+}
+
+// openRealRun returns the run on real servers that repeats a trace file or a link.
+func openRealRun(cmd *cobra.Command, name string) (realRun, error) {
+	rec, step, err := openSavedRun(cmd, name, "set", "seed")
+	if err != nil {
+		return realRun{}, err
+	}
+	if err := checkRepeatable(rec, name); err != nil {
+		return realRun{}, err
+	}
+	run := realRun{plan: rec.Plan, seed: rec.Seed}
+	if ordered.Needed(rec.Plan, rec.Moves) {
+		run.ordered = rec
+		run.step = step
+	}
+	return run, nil
+}
+
+// checkRepeatable returns an error, which says what to do instead, unless rec is the simulated run of a scenario. The
+// name is that of its trace file or link.
+func checkRepeatable(rec *scenarios.Recording, name string) error {
+	subject, argument := name, shellQuote(name)
+	if isLink(name) { // it may fill the screen
+		subject, argument = "the link", "LINK"
+	}
+	switch {
+	case rec.IsShell():
+		return fmt.Errorf("%s is a shell session; to repeat its commands on real servers, use: %s shell %s --on real", subject, invocation(), argument)
+	case rec.Captured():
+		return fmt.Errorf("%s is a recording of real clients, which Lockstep cannot repeat; to view it, use: %s play %s", subject, invocation(), argument)
+	case rec.Real():
+		return fmt.Errorf("%s is already a run on real servers; to repeat it, use the scenario or link that it came from; to view it, use: %s play %s",
+			subject, invocation(), argument)
+	}
+	return nil
+}
+
+// confirm makes the target's ZooKeeper follow the ordered run, and returns the real run with its verdict. It stops any
+// temporary servers.
+func (r realRun) confirm(ctx context.Context, target *backend.Target) (*scenarios.Recording, error) {
+	defer target.Close()
+	rec, err := target.Confirm(ctx, r.ordered)
+	if errors.As(err, new(*ordered.Refusal)) {
+		err = fmt.Errorf("cannot run %s: %w", r.plan.Scenario.Name(), err)
+	}
+	return rec, err
+}

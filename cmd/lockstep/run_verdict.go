@@ -1,0 +1,38 @@
+package main
+
+import (
+	"math"
+	"os"
+
+	"github.com/charmbracelet/x/term"
+
+	"lockstep/internal/mirror/verdict"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+)
+
+// differsFromSimulation reports whether a real server followed an ordered run only up to a difference. What the scenario
+// says about the run then has no evidence.
+func differsFromSimulation(r *scenarios.Result) bool { return r.Verdict != nil && !r.Verdict.Agrees() }
+
+// verdictLines returns the sentences of a verdict for printParagraph. They are wrapped only for a terminal.
+func verdictLines(v *verdict.Verdict) (lines []string) {
+	const margin = 4 // the paragraph's indent, on both sides
+	width := math.MaxInt32
+	if columns, _, err := term.GetSize(os.Stdout.Fd()); err == nil && columns > margin {
+		width = columns - margin
+	}
+	paintHeadline := newPainter().bad
+	if v.Agrees() {
+		paintHeadline = newPainter().good
+	}
+	for i, sentence := range v.Sentences() {
+		for _, line := range look.Wrap(sentence, width) {
+			if i == 0 {
+				line = paintHeadline(line)
+			}
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
