@@ -144,6 +144,8 @@ func (d *Difference) sentence(server string) string {
 		return messages.T("difference.course", args...)
 	case Lag:
 		return messages.T("difference.lag", args...)
+	case LostClose:
+		return messages.T("difference.lost-close", args...)
 	case Sweep:
 		return messages.T("difference.sweep", args...)
 	}

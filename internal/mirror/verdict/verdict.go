@@ -81,6 +81,8 @@ const (
 	Course DifferenceKind = "course"
 	// Lag means that a simulated follower served Client before it had learned of a commit, which a real server cannot be made to do.
 	Lag DifferenceKind = "lag"
+	// LostClose means that the simulated library of Client carried on after its close got no reply, as no real one does.
+	LostClose DifferenceKind = "lost_close"
 	// Sweep means that ZooKeeper deleted the container or TTL znode Subject, by its own clock.
 	Sweep DifferenceKind = "sweep"
 )

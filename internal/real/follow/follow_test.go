@@ -36,6 +36,7 @@ func TestRealServer(t *testing.T) {
 	t.Run("ChangedFrames", s.testChangedFrames)
 	t.Run("ChangedState", s.testChangedState)
 	t.Run("OtherCourse", s.testOtherCourse)
+	t.Run("LostClose", s.testLostClose)
 	t.Run("Interrupts", s.testInterrupts)
 	if left := s.runZnodes(t); len(left) > 0 {
 		t.Errorf("the runs left %v", left)
@@ -348,6 +349,22 @@ def release(my):
 	if len(confirmed.Result.Acquired) > 0 {
 		t.Errorf("%v acquired the lock", confirmed.Result.Acquired)
 	}
+}
+
+func (s server) testLostClose(t *testing.T) {
+	const queued = "processes: 2\nscript: [start: c1, until: c1 holds, start: c2, until: c2 waits, until: settled, "
+	twoHolders := simulate(t, "queue", queued+"cut: c1, close: c1, until: c2 holds]\nexpect: [max_holders == 2]")
+	keptZnode := simulate(t, "queue", queued+"close: c2, disconnect: c2]\nexpect: [c2.waits]")
+	for _, rec := range []*scenarios.Recording{twoHolders, keptZnode} {
+		confirmed := s.confirm(t, rec)
+		expectText(t, confirmed, "did not confirm", "A real client library then stops")
+		expectNoClaim(t, confirmed)
+		if confirmed.Result.MaxHolders > 1 {
+			t.Error(text(confirmed))
+		}
+	}
+	// This session has nothing left that concerns the lock.
+	s.agree(t, simulate(t, "queue", queued+"release: c1, wait: 2500us, disconnect: c1, until: c2 holds]\nexpect: [session.close == 0]"))
 }
 
 // expectNoClaim checks that a run that ends at a difference says nothing that its trace does not show.

@@ -194,21 +194,11 @@ func (r *Run) differ(d verdict.Difference) {
 
 // Conclude returns the real trace and its verdict. See [scenarios.Recording.Confirm].
 func (r *Run) Conclude(violated map[string]int) (*trace.Trace, *verdict.Verdict, error) {
-	mirrored := r.world.Trace()
-	if !r.isOver() {
-		r.boundary = mirrored.Len()
-	}
-	end := r.boundary
-	if departure := r.course.departure(mirrored, r.boundary, r.difference == nil); departure != nil {
-		r.difference, end = departure, min(departure.Event+1, r.boundary) // the event that departs is real
-	} else {
-		r.compareState()
-		r.blameSweep()
-	}
+	end := r.findEnd()
 	if err := cmp.Or(r.ctx.Err(), r.err); err != nil {
 		return nil, nil, err
 	}
-	t := r.realTrace(mirrored, end)
+	t := r.realTrace(r.world.Trace(), end)
 	v := tally(t)
 	v.Server, v.Difference = r.server, r.difference
 	if servers := len(r.simulated.Plan.Servers); servers > 1 {
@@ -220,6 +210,29 @@ func (r *Run) Conclude(violated map[string]int) (*trace.Trace, *verdict.Verdict,
 	}
 	v.Outcomes = outcomes(t, violated, stuck, r.simulated.Plan.UsesLock())
 	return t, v, nil
+}
+
+// findEnd sets r.difference to the earliest difference, if there is one, and returns the number of events that are real.
+func (r *Run) findEnd() (events int) {
+	mirrored := r.world.Trace()
+	if !r.isOver() {
+		r.boundary = mirrored.Len()
+	}
+	events = r.boundary
+	departure := r.course.departure(mirrored, events, r.difference == nil)
+	if departure != nil {
+		events = min(departure.Event+1, events) // the event that departs is real
+	}
+	switch lostClose := findLostClose(mirrored, events); {
+	case lostClose != nil:
+		r.difference, events = lostClose, lostClose.Event
+	case departure != nil:
+		r.difference = departure
+	default:
+		r.compareState()
+		r.blameSweep()
+	}
+	return events
 }
 
 // Close closes the run's sessions, and removes its znodes if the configuration asks for that. Any error is a

@@ -224,4 +224,6 @@ func (r *Run) rejectExtraEvent(id int64) {
 }
 
 // describeEvent uses the names of ZooKeeper's event types, such as NodeDeleted.
-func describeEvent(kind zk.EventType, path string) string { return fmt.Sprintf("Node%v %s", kind, path) }
+func describeEvent(kind zk.EventType, path string) string {
+	return fmt.Sprintf("Node%v %s", kind, path)
+}
