@@ -55,7 +55,7 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 			usesEnsemble := func(c verify.Case) bool { return backend.UsesEnsemble(c.Plan) }
 			c.target.SkipMissing = !cmd.Flags().Changed("on") && slices.ContainsFunc(cases, usesEnsemble)
 			defer c.target.Close()
-			verified, err := verify.Cases(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
+			verified, err := verify.All(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
 			if c.format == "json" {
 				err = cmp.Or(err, printJSON(cmd.OutOrStdout(), verified))
 			} else if len(verified) > 0 {

@@ -102,8 +102,12 @@ func TestMessageCountsMatchRealServers(t *testing.T) {
 }
 
 func checkAllAgree(t *testing.T, on string, plans []*scenarios.Plan) {
+	var cases []verify.Case
+	for _, p := range plans {
+		cases = append(cases, verify.Case{Plan: p, Seed: 1})
+	}
 	agreed := 0
-	_, err := verify.All(t.Context(), newTarget(t, on), plans, 1, func(r *verify.Result) {
+	_, err := verify.All(t.Context(), newTarget(t, on), cases, func(r *verify.Result) {
 		switch {
 		case r.Agrees:
 			agreed++

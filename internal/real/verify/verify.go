@@ -56,18 +56,9 @@ func (r *Result) FailsAlike() bool {
 // its time waiting.
 const parallelRuns = 6
 
-// All is like [Cases] for plans that run on the real clock with the same seed.
-func All(ctx context.Context, t *backend.Target, plans []*scenarios.Plan, seed uint64, progress func(*Result)) ([]*Result, error) {
-	var cases []Case
-	for _, p := range plans {
-		cases = append(cases, Case{Plan: p, Seed: seed})
-	}
-	return Cases(ctx, t, cases, progress)
-}
-
-// Cases runs each case on both the simulator and the target, and returns the comparisons in the order of cases. It calls
+// All runs each case on both the simulator and the target, and returns the comparisons in the order of cases. It calls
 // progress after each case. If ctx ends or the servers become unavailable, it returns the results so far with an error.
-func Cases(ctx context.Context, t *backend.Target, cases []Case, progress func(*Result)) ([]*Result, error) {
+func All(ctx context.Context, t *backend.Target, cases []Case, progress func(*Result)) ([]*Result, error) {
 	results := make([]*Result, len(cases))
 	err := compareTimed(ctx, t, cases, results, progress)
 	for i, c := range cases { // one at a time, because each takes a fraction of a second
