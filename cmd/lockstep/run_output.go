@@ -129,7 +129,10 @@ func (o *runOutput) stepThrough(cmd *cobra.Command, rec *scenarios.Recording) er
 	printIntroduction(out, rec.Plan, rec.Result)
 	printCaveats(cmd, rec.Plan, rec.Result)
 	err := linemode.Run(ctx, cmd.InOrStdin(), out, rec, linemode.Options{Detail: o.detail, NoQuiz: o.noQuiz,
-		PrintSummary: func() { printResult(ctx, out, rec.Plan, rec.Result, rec.Trace, o.detail) }})
+		PrintSummary: func() {
+			printResult(ctx, out, rec.Plan, rec.Result, rec.Trace, o.detail)
+			printServerVerdict(out, rec.Result)
+		}})
 	if errors.Is(err, linemode.ErrQuit) {
 		return nil
 	}
@@ -204,13 +207,11 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 	} else {
 		printResult(cmd.Context(), out, p, r, kept, o.detail)
 	}
-	if r.Verdict != nil { // it is the last word on the run
-		return nil
-	}
 	printParts(cmd.Context(), out, p, r, tr)
-	if hint := check.Hint(p, tr); hint != "" && p.Scenario.Lesson() == "" {
+	if hint := check.Hint(p, tr); hint != "" && p.Scenario.Lesson() == "" && !differsFromSimulation(r) {
 		fmt.Fprintf(out, "\n%s\n", hint)
 	}
+	printServerVerdict(out, r)
 	return nil
 }
 
@@ -226,5 +227,6 @@ func writeCast(cmd *cobra.Command, file export.File, rec *scenarios.Recording) e
 		return err
 	}
 	printResult(cmd.Context(), cmd.OutOrStdout(), rec.Plan, rec.Result, rec.Trace, false)
+	printServerVerdict(cmd.OutOrStdout(), rec.Result)
 	return resultError(rec.Result)
 }

@@ -24,13 +24,10 @@ import (
 var runText = i18n.Area("run")
 
 // printResult prints the summary of a run. It lists passing expectations if detail is set, and otherwise only counts
-// them. The trace is nil if the run's events were not kept. The verdict of an ordered run on real servers comes last.
+// them. The trace is nil if the run's events were not kept.
 func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) {
 	if !differsFromSimulation(r) && printOutcome(w, p, r, tr, detail) {
 		printParagraph(w, lessonLines(ctx, p, r))
-	}
-	if r.Verdict != nil {
-		printParagraph(w, verdictLines(r.Verdict))
 	}
 }
 
@@ -48,7 +45,7 @@ func printOutcome(w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace
 	return !r.Diverged()
 }
 
-// printParts prints the table of a script that has parts. Beside a real run, it shows a simulated one.
+// printParts prints the table of a script that has parts. Beside a run on the real clock, it shows a simulated one.
 func printParts(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) {
 	const width = 78 // with its indent, it fits a terminal of 80 columns
 	if r.Parts == nil {
@@ -56,7 +53,7 @@ func printParts(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenario
 	}
 	rec := &scenarios.Recording{Plan: p, Result: r, Trace: tr}
 	columns := []parts.Column{parts.ColumnOf(rec)}
-	if rec.Real() {
+	if rec.Real() && r.Verdict == nil {
 		if simulated, err := scenarios.Count(ctx, p, r.Seed); err != nil {
 			printParagraph(w, []string{runText.T("warning", "warning", i18n.WithLabel(parts.SimulatorHeading(), err.Error()))})
 		} else {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"math"
 	"os"
 
@@ -14,6 +15,13 @@ import (
 // differsFromSimulation reports whether a real server followed an ordered run only up to a difference. What the scenario
 // says about the run then has no evidence.
 func differsFromSimulation(r *scenarios.Result) bool { return r.Verdict != nil && !r.Verdict.Agrees() }
+
+// printServerVerdict prints the verdict of an ordered run on real servers, and nothing for any other run.
+func printServerVerdict(w io.Writer, r *scenarios.Result) {
+	if r.Verdict != nil {
+		printParagraph(w, verdictLines(r.Verdict))
+	}
+}
 
 // verdictLines returns the sentences of a verdict for printParagraph. They are wrapped only for a terminal.
 func verdictLines(v *verdict.Verdict) (lines []string) {
