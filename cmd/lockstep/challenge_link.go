@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"regexp"
@@ -32,5 +33,24 @@ func openChallengeWin(ctx context.Context, link string) (*scenarios.Recording, e
 		return nil, fmt.Errorf("the link does not win the challenge %s, so it has no run; to continue the challenge, use: %s %s",
 			c.Name, invocation(), shellJoin(slices.Concat([]string{"challenge", c.Name}, moves)))
 	}
-	return position.Run, nil
+	return recordAsScenario(ctx, c, position.Run)
+}
+
+// recordAsScenario repeats a win from a scenario of its own, which has the challenge's name and title. The game's plan has no
+// source, so a trace file of the game's run could not be replayed.
+func recordAsScenario(ctx context.Context, c *scenarios.Challenge, win *scenarios.Recording) (*scenarios.Recording, error) {
+	win.Plan.Scenario.Title = c.Title
+	var source bytes.Buffer
+	if err := win.Save(&source); err != nil {
+		return nil, err
+	}
+	s, err := scenarios.Parse(c.Page()+".yaml", source.Bytes())
+	if err != nil {
+		return nil, err
+	}
+	plan, err := s.Bind(nil)
+	if err != nil {
+		return nil, err
+	}
+	return record(ctx, plan, 0)
 }

@@ -16,8 +16,11 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/scenarios"
 )
 
 const (
@@ -142,7 +145,8 @@ func TestOrderedRuns(t *testing.T) {
 func testOrderedSources(t *testing.T, d workDir, server string) {
 	on := " --on zk://" + server
 	d.run(t, 0, "run --quiet --save driven.trace "+drivenLink)
-	for _, source := range []string{"bug.yaml", drivenLink, "driven.trace", wonChallenge} {
+	d.run(t, 0, "run --quiet --save won.trace "+wonChallenge)
+	for _, source := range []string{"bug.yaml", drivenLink, "driven.trace", wonChallenge, "won.trace"} {
 		out, _ := d.run(t, 0, "run "+source+on)
 		checkHas(t, out, "c1 → zk  create")
 		checkHas(t, lastParagraph(out), "ZooKeeper 3.", "gave the same")
@@ -271,6 +275,24 @@ func testOrderedInterrupt(t *testing.T, d workDir, server string) {
 			checkExitStatus(t, cmd, 130)
 			checkNoProcess(t, "sweep\x00"+relay)
 		})
+	}
+}
+
+// A trace file whose scenario gives another run must not be repeated as that other run.
+func TestTraceOfAnotherRunIsNotRepeated(t *testing.T) {
+	c, moves, err := scenarios.OpenChallenge(wonChallenge)
+	if err != nil {
+		t.Fatal(err)
+	}
+	win := must(must(check.NewGame(t.Context(), c)).Play(t.Context(), moves)).Run
+	other := *win
+	other.Plan = must(must(scenarios.ForLock("queue")).Bind(map[string]string{"n": "2"}))
+	path := filepath.Join(t.TempDir(), "other.trace")
+	if err := (export.File{Path: path}).Write(t.Context(), other.SaveTrace); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := openRealRun(withContext(t), path); err == nil || !strings.Contains(err.Error(), "diverges at event") {
+		t.Errorf("got %v, want an error about the replay", err)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/ordered"
 	"lockstep/internal/real/backend"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // A realRun describes a run to perform on real servers.
@@ -44,8 +45,26 @@ func openRealRun(cmd *cobra.Command, name string) (realRun, error) {
 	if ordered.Needed(rec.Plan, rec.Moves) {
 		run.ordered = rec
 		run.step = step
+		return run, nil
 	}
-	return run, nil
+	return run, checkIsPlansRun(cmd.Context(), rec)
+}
+
+// checkIsPlansRun returns an error unless a saved run is what its plan does in the simulator. On the real clock, only the
+// plan runs, and its result would otherwise be taken for that of the saved run.
+func checkIsPlansRun(ctx context.Context, saved *scenarios.Recording) error {
+	replayed, err := record(ctx, saved.Plan, saved.Seed)
+	if err != nil {
+		return err
+	}
+	difference := trace.BehaviorDifference
+	if saved.Trace.Legacy {
+		difference = trace.TimelineDifference
+	}
+	if at, differs := difference(saved.Trace, replayed.Trace); differs {
+		return fmt.Errorf("cannot repeat the saved run, because a replay of its scenario diverges at event %d; use a scenario file or a link instead", at)
+	}
+	return nil
 }
 
 // checkRepeatable returns an error, which says what to do instead, unless rec is the simulated run of a scenario. The
