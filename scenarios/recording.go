@@ -30,6 +30,7 @@ type Recording struct {
 	// StaleLines is set if the trace's line numbers refer to another version of a bundled recipe.
 	StaleLines bool
 
+	simulated    *Recording // the run that this one repeats on a real ZooKeeper, or nil
 	scriptFailed bool
 	boundaries   boundaries
 	retries      *steps.Retries

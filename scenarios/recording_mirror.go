@@ -46,7 +46,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if err != nil {
 		return nil, err
 	}
-	confirmed := &Recording{Plan: r.Plan, Seed: r.Seed, Moves: slices.Clone(r.Moves), Trace: t, replay: &replayState{}}
+	confirmed := &Recording{Plan: r.Plan, Seed: r.Seed, Moves: slices.Clone(r.Moves), Trace: t, simulated: r, replay: &replayState{}}
 	if v.Agrees() {
 		err = confirmed.adoptResult(r, play.Result(), runErr)
 	} else {

@@ -19,21 +19,30 @@ import (
 // and its expectations state the run's results. Save writes nothing if the run is incomplete, cannot be replayed or is
 // too long for a scenario file.
 func (r *Recording) Save(w io.Writer) error {
+	src, _, err := r.savedScenario("branch.yaml")
+	if err == nil {
+		_, err = w.Write(src)
+	}
+	return err
+}
+
+// savedScenario returns the source that Save writes, and its plan as that of the named file.
+func (r *Recording) savedScenario(file string) ([]byte, *Plan, error) {
 	if r.Stopped != nil {
-		return fmt.Errorf("cannot save an incomplete run: %w", r.Stopped)
+		return nil, nil, fmt.Errorf("cannot save an incomplete run: %w", r.Stopped)
 	}
 	if r.IsShell() {
-		return errors.New("a shell session cannot be saved as a scenario; save it as a trace file")
+		return nil, nil, errors.New("a shell session cannot be saved as a scenario; save it as a trace file")
 	}
 	if err := r.ensureReplayed(context.Background(), nil); err != nil {
-		return err
+		return nil, nil, err
 	}
 	// Strings are quoted where YAML requires it, and multi-line strings become block scalars.
 	src, err := yaml.MarshalWithOptions(r.scenarioFile(), yaml.UseLiteralStyleIfMultiline(true), yaml.IndentSequence(true))
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	s, err := Parse("branch.yaml", src)
+	s, err := Parse(file, src)
 	var saved *Plan
 	if err == nil {
 		saved, err = s.Bind(nil)
@@ -42,10 +51,9 @@ func (r *Recording) Save(w io.Writer) error {
 		err = errors.New("it needs the dialect setting, but the recipe has a variable of that name")
 	}
 	if err != nil {
-		return fmt.Errorf("cannot save this run as a scenario: %w", err)
+		return nil, nil, fmt.Errorf("cannot save this run as a scenario: %w", err)
 	}
-	_, err = w.Write(src)
-	return err
+	return src, saved, nil
 }
 
 // savedFile is the YAML form of a scenario, with its keys in their conventional order.

@@ -126,7 +126,23 @@ type savedExpectation struct {
 
 // SaveTrace writes the run as a trace file, which [OpenTrace] reads.
 func (r *Recording) SaveTrace(w io.Writer) error {
-	return tracefile.Write(w, r.Trace, r.metadata())
+	return tracefile.Write(w, r.Trace, r.withOwnScenario().metadata())
+}
+
+// withOwnScenario returns the run with a scenario that reproduces it. The plan of a counterexample has other clients, jobs and
+// steps than its scenario, so it gets the one that [Recording.Save] writes. If there is none, the run keeps its plan, and will
+// open as read-only.
+func (r *Recording) withOwnScenario() *Recording {
+	if !r.Plan.forChecker {
+		return r
+	}
+	_, saved, err := cmp.Or(r.simulated, r).savedScenario(r.Plan.Scenario.Name() + ".yaml")
+	if err != nil {
+		return r
+	}
+	own := *r
+	own.Plan, own.Moves = saved, nil
+	return &own
 }
 
 func (r *Recording) metadata() *savedRun {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/ordered"
@@ -36,6 +37,7 @@ func TestRealServer(t *testing.T) {
 	t.Run("ChangedFrames", s.testChangedFrames)
 	t.Run("ChangedState", s.testChangedState)
 	t.Run("OtherCourse", s.testOtherCourse)
+	t.Run("Counterexample", s.testCounterexample)
 	t.Run("LostClose", s.testLostClose)
 	t.Run("Interrupts", s.testInterrupts)
 	if left := s.runZnodes(t); len(left) > 0 {
@@ -348,6 +350,38 @@ def release(my):
 	expectText(t, confirmed, "With real session IDs and zxids, the next action of c1 was failed, instead of holding")
 	if len(confirmed.Result.Acquired) > 0 {
 		t.Errorf("%v acquired the lock", confirmed.Result.Acquired)
+	}
+}
+
+// testCounterexample follows the checker's own recording, whose plan has another script than its scenario, and its trace file.
+func (s server) testCounterexample(t *testing.T) {
+	scenario, err := scenarios.ForLock("queue-unchecked")
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := scenario.Bind(map[string]string{"n": "3"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	sizes, err := check.PlansBySize(plan, check.Workload{}, 0, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := check.Run(t.Context(), sizes, check.Options{Budget: check.Budget{check.Crash: 1}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec := out.Mistake.Run
+	var file bytes.Buffer
+	if err := rec.SaveTrace(&file); err != nil {
+		t.Fatal(err)
+	}
+	opened, err := scenarios.OpenTrace(&file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, run := range []*scenarios.Recording{rec, opened} {
+		expectText(t, s.agree(t, run), "both held the lock")
 	}
 }
 
