@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/randomrun"
 	"lockstep/scenarios"
 )
 
@@ -136,14 +137,14 @@ func paramBounds(t *testing.T, lesson string, maxClients int) (all []experiment)
 func drawExperiment(t *testing.T, rng *rand.Rand, maxClients int) experiment {
 	t.Helper()
 	for {
-		lesson := pick(rng, scenarios.Names())
+		lesson := randomrun.Pick(rng, scenarios.Names())
 		if rng.IntN(4) > 0 {
 			base := recordLesson(t, lesson)
 			if faults := faultsAt(t, base, rng.IntN(len(base.Stops()))); len(faults) > 0 {
-				return pick(rng, faults)
+				return randomrun.Pick(rng, faults)
 			}
 		} else if bounds := paramBounds(t, lesson, maxClients); len(bounds) > 0 {
-			x, params := pick(rng, bounds), loadLesson(t, lesson).Params
+			x, params := randomrun.Pick(rng, bounds), loadLesson(t, lesson).Params
 			p := params[slices.IndexFunc(params, func(p scenarios.Param) bool { return p.Name == x.param })]
 			if bound, err := time.ParseDuration(x.value); err == nil && p.Type == scenarios.Duration && rng.IntN(2) == 0 {
 				from := p.Default.(time.Duration)
@@ -153,5 +154,3 @@ func drawExperiment(t *testing.T, rng *rand.Rand, maxClients int) experiment {
 		}
 	}
 }
-
-func pick[T any](rng *rand.Rand, from []T) T { return from[rng.IntN(len(from))] }

@@ -13,6 +13,7 @@ import (
 
 	checker "lockstep/check"
 	"lockstep/internal/driven"
+	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 )
@@ -44,7 +45,7 @@ func TestMoves(t *testing.T) {
 			for _, m := range firstMoves(t, rng, base) {
 				r.try(t, base, m)
 			}
-			for _, start := range withThreeServers(t, base) {
+			for _, start := range randomrun.WithThreeServers(t, base) {
 				for range *chainSamples {
 					r.chain(t, rng, start)
 				}
@@ -104,7 +105,7 @@ func TestMovesInOtherRuns(t *testing.T) {
 		r.chain(t, rng, shared)
 
 		// The link of the run itself holds a saved scenario without moves, and its trace file is read-only.
-		rec, err = rec.Branch(t.Context(), drawNextMove(t, rng, rec), nil)
+		rec, err = rec.Branch(t.Context(), randomrun.DrawNextMove(t, rng, rec), nil)
 		if err == nil {
 			err = errors.Join(rec.Stopped, drivenRun{Recording: rec, ctx: t.Context(), move: rec.Moves[0]}.checkScenario(), chooseFirstEntries(t, rec))
 		}
@@ -135,86 +136,25 @@ func counterexample(t *testing.T, lock string) *scenarios.Recording {
 	return out.Mistake.Run
 }
 
-// movesAt returns each move that drives the run and is offered after the given number of events. Every node is followed,
-// because the user can select any.
-func movesAt(t *testing.T, rec *scenarios.Recording, at int) (acts, faults []scenarios.Move) {
-	t.Helper()
-	var nodes []string
-	for _, n := range rec.Trace.Nodes {
-		nodes = append(nodes, n.Name)
-	}
-	options, err := rec.OptionsAt(t.Context(), at, nodes...)
-	if err != nil {
-		t.Fatalf("%s at event %d: %v", linkOf(rec), at, err)
-	}
-	offered := options.Acts
-	for _, g := range options.Groups {
-		offered = append(offered, g.Acts...)
-	}
-	for _, o := range offered {
-		if !slices.Contains(acts, o.Move) {
-			acts = append(acts, o.Move)
-		}
-	}
-	for _, o := range options.Faults() {
-		faults = append(faults, driven.Fault(rec, options.At, *o.Move.Fault))
-	}
-	return acts, faults
-}
-
-// drawMove returns one of the moves after a step. Half of the draws are acts, although there are far more faults.
-func drawMove(t *testing.T, rng *rand.Rand, rec *scenarios.Recording, step scenarios.Stop) scenarios.Move {
-	t.Helper()
-	acts, faults := movesAt(t, rec, step.N)
-	if len(faults) == 0 || rng.IntN(2) == 0 {
-		return pick(rng, acts)
-	}
-	return pick(rng, faults)
-}
-
 // firstMoves returns every move at every step of a run, or a sample.
 func firstMoves(t *testing.T, rng *rand.Rand, base *scenarios.Recording) (moves []scenarios.Move) {
 	if !*all {
 		for range *moveSamples {
-			moves = append(moves, drawMove(t, rng, base, pick(rng, base.Stops())))
+			moves = append(moves, randomrun.DrawMove(t, rng, base, randomrun.Pick(rng, base.Stops())))
 		}
 		return moves
 	}
 	for _, step := range base.Stops() {
-		acts, faults := movesAt(t, base, step.N)
+		acts, faults := randomrun.MovesAt(t, base, step.N)
 		moves = slices.Concat(moves, acts, faults)
 	}
 	return moves
 }
 
-// withThreeServers returns a lesson's run and, if it has the parameter, its run on three servers.
-func withThreeServers(t *testing.T, base *scenarios.Recording) []*scenarios.Recording {
-	if servers, ok := base.Plan.Params["servers"]; !ok || servers == 3 {
-		return []*scenarios.Recording{base}
-	}
-	plan, err := base.Plan.Scenario.Bind(map[string]string{"servers": "3"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return []*scenarios.Recording{base, record(t, plan)}
-}
-
-// drawNextMove returns a move that follows those of rec. It is made at rest, or while the previous move plays out.
-func drawNextMove(t *testing.T, rng *rand.Rand, rec *scenarios.Recording) scenarios.Move {
-	steps := rec.Stops()
-	if rec.Driven() {
-		steps = steps[rec.StopOf(rec.Moves[len(rec.Moves)-1].At):]
-		if rng.IntN(2) == 0 {
-			steps = steps[len(steps)-1:]
-		}
-	}
-	return drawMove(t, rng, rec, pick(rng, steps))
-}
-
 // chain makes several random moves, and then lets the clients finish.
 func (r *moveReport) chain(t *testing.T, rng *rand.Rand, rec *scenarios.Recording) {
 	for range 2 + rng.IntN(maxChain-1) {
-		if rec = r.try(t, rec, drawNextMove(t, rng, rec)); rec == nil {
+		if rec = r.try(t, rec, randomrun.DrawNextMove(t, rng, rec)); rec == nil {
 			return
 		}
 	}

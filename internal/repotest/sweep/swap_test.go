@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/repotest/randomrun"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -70,7 +71,7 @@ func TestSweepSwappedLocks(t *testing.T) {
 		}
 		if !*all && lesson != "herd" {
 			names = slices.DeleteFunc(names, func(name string) bool { return name == "spin.star" }) // its runs are long
-			names = []string{pick(rand.New(rand.NewPCG(*seed, uint64(i))), names)}
+			names = []string{randomrun.Pick(rand.New(rand.NewPCG(*seed, uint64(i))), names)}
 		}
 		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/repotest/randomrun"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -60,7 +61,7 @@ func experimentsOf(t *testing.T, lesson string) []experiment {
 		rng := rand.New(rand.NewPCG(*seed, uint64(slices.Index(scenarios.Names(), lesson))))
 		for range *samples {
 			if offered := faultsAt(t, base, rng.IntN(len(base.Stops()))); len(offered) > 0 {
-				faults = append(faults, pick(rng, offered))
+				faults = append(faults, randomrun.Pick(rng, offered))
 			}
 		}
 	}
