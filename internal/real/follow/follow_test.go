@@ -32,6 +32,7 @@ func TestRealServer(t *testing.T) {
 	t.Run("Presets", s.testPresets)
 	t.Run("ServerFault", s.testServerFault)
 	t.Run("Invariant", s.testInvariant)
+	t.Run("Resources", s.testResources)
 	t.Run("Stuck", s.testStuck)
 	t.Run("NotStuck", s.testNotStuck)
 	t.Run("ChangedFrames", s.testChangedFrames)
@@ -291,6 +292,35 @@ func (s server) testStuck(t *testing.T) {
 	}
 	rec := simulate(t, "def acquire(my):\n    wait(watch_state(LOST))\ndef release(my):\n    pass\n", "processes: 1\nscript: [start: c1]")
 	expectText(t, s.agree(t, rec), "The server has no watch for c1")
+
+	const hang = "(my):\n    wait(watch(\"/lock\"))\n"
+	for _, recipe := range []string{
+		"def acquire(my):\n    pass\ndef release" + hang,
+		"def acquire(my):\n    pass\ndef release(my):\n    pass\ndef start" + hang,
+	} {
+		rec = simulate(t, recipe, "processes: 1\njob: [acquire, release]\nscript: [start: c1, wait: 1s, stop: End.]")
+		expectText(t, s.agree(t, rec), "c1 is left waiting", "c1 watches /lock, which is not ephemeral")
+	}
+	rec = simulate(t, "queue", "processes: {c1: [acquire, acquire], c2: [wait]}\n"+
+		"script: [start: c1, until: c1 waits, start: c2, wait: 1s, release: c2, stop: c2 is closing its session.]")
+	expectText(t, s.agree(t, rec), "c1 is left waiting")
+}
+
+// testResources has two holders of a multi-lock, which may share the lock but no resource.
+func (s server) testResources(t *testing.T) {
+	const recipe = "places = 9\ndef share(my):\n    return my.mode.split(\"+\")\ndef acquire(my):\n    exists(\"a\")\ndef release(my):\n    pass\n"
+	for first, overlaps := range map[string]bool{
+		"acquire: a+b":                       true,
+		"acquire: a+c":                       false,
+		"acquire: b, release: b":             false,
+		"acquire: a, acquire: b, release: b": false,
+		"acquire: a, acquire: b, release: a": true,
+	} {
+		rec := simulate(t, recipe, "processes: {c1: ["+first+", wait], c2: [acquire: b+d, wait]}\nscript: [start: c1, wait: 1s, start: c2, wait: 1s]")
+		if confirmed := s.agree(t, rec); hasOutcome(confirmed, verdict.Overlap) != overlaps {
+			t.Errorf("after %s: %s", first, text(confirmed))
+		}
+	}
 }
 
 // testNotStuck stops runs in which something could still wake the waiter.
@@ -302,6 +332,7 @@ func (s server) testNotStuck(t *testing.T) {
 		"and after a restart":       "processes: 2\nscript: [" + queued + ", crash: c1, restart: c1, until: settled, stop: End.]",
 		"the holder will resume":    "processes: 2\nscript: [" + queued + ", pause: c1, stop: End.]",
 		"the delete is in flight":   "processes: 2\nscript: [" + queued + ", release: c1, stop: End.]",
+		"the close is in flight":    "processes: 2\njob: [acquire, wait]\nscript: [" + queued + ", release: c1, stop: End.]",
 		"the event is in flight":    "processes: 2\nscript: [" + queued + ", expire: c1, crash: c1, stop: End.]",
 		"the hold has a timer":      "processes: 2\njob: [acquire, hold: 1h, release]\nscript: [" + queued + ", stop: End.]",
 		"the waiter has a timer":    "processes: {c1: [acquire, acquire], c2: [acquire: {within: 1h}]}\nscript: [start: c1, until: c1 waits, start: c2, until: c2 waits, stop: End.]",

@@ -29,12 +29,14 @@ func tally(t *trace.Trace) *verdict.Verdict {
 	return v
 }
 
-// outcomes returns what a real trace shows: its violations if it has any, and otherwise how the clients fared. violated holds the
-// event count at which each invariant became false, and stuck may be nil.
+// outcomes returns what a real trace shows: its violations and its first failed job, or else how the clients fared. violated holds
+// the event count at which each invariant became false, and stuck may be nil.
 func outcomes(t *trace.Trace, violated map[string]int, stuck *verdict.Outcome, usesLock bool) (all []verdict.Outcome) {
 	summary := t.Summary()
 	if len(summary.Violations) > 0 {
 		all = append(all, verdict.Outcome{Kind: verdict.Overlap, Clients: names(t, summary.Violations[0].Believers)})
+	} else if holders := resourceOverlap(t); holders != nil {
+		all = append(all, verdict.Outcome{Kind: verdict.Overlap, Clients: names(t, holders)})
 	}
 	if account := view.AccountAt(t, t.Len()); account != nil && account.Lost() > 0 {
 		all = append(all, verdict.Outcome{Kind: verdict.LostUpdate})
@@ -47,11 +49,12 @@ func outcomes(t *trace.Trace, violated map[string]int, stuck *verdict.Outcome, u
 	if stuck != nil {
 		all = append(all, *stuck)
 	}
-	if len(all) > 0 {
-		return all
-	}
+	hasViolation := len(all) > 0
 	if failure, found := firstFailure(t); found {
 		all = append(all, failure)
+	}
+	if hasViolation {
+		return all
 	}
 	if !usesLock {
 		return append(all, verdict.Outcome{Kind: verdict.Lockless})

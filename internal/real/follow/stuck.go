@@ -18,7 +18,8 @@ func findStuck(w *sim.World) *verdict.Outcome {
 	t := w.Trace()
 	state := t.Head()
 	znodes := newestZnodes(t, state)
-	if hasMessageInFlight(t) || hasDoomedZnode(state, znodes) || hasImpairedLink(state) {
+	leaving := leavingClients(t, znodes)
+	if hasMessageInFlight(t, leaving) || hasDoomedZnode(state, znodes) || hasImpairedLink(state) {
 		return nil
 	}
 	stuck := &verdict.Outcome{Kind: verdict.Stuck}
@@ -29,10 +30,10 @@ func findStuck(w *sim.World) *verdict.Outcome {
 			if p.Life != trace.Alive {
 				return nil
 			}
-		case p.Life == trace.Crashed:
+		case p.Life == trace.Crashed, leaving[n]:
 		case canAct(w, n, p):
 			return nil
-		case p.Waits():
+		case p.Waits(), waitsInStartOrRelease(w, n, p):
 			stuck.Clients = append(stuck.Clients, t.Name(n))
 			stuck.Watches = append(stuck.Watches, watchesOf(t, n, znodes)...)
 		case t.Summary().Proc(n).Started < 0 || w.AwaitsOrder(n, scenarios.GoOn):
@@ -51,11 +52,55 @@ func canAct(w *sim.World, n trace.Node, p trace.Proc) bool {
 	return p.Life == trace.Paused || p.SeeksServer() || len(w.Timers(n, "wake")) > 0 || willRelease
 }
 
-// hasMessageInFlight ignores heartbeats, and messages to a client that has crashed.
-func hasMessageInFlight(t *trace.Trace) bool {
+// waitsInStartOrRelease reports whether a client that cannot act is inside one of these functions, whose waits the trace does not
+// record.
+func waitsInStartOrRelease(w *sim.World, n trace.Node, p trace.Proc) bool {
+	if p.View != trace.Connected || w.AwaitsOrder(n, scenarios.GoOn) {
+		return false
+	}
+	return p.Phase == trace.Releasing || isInFirstPhase(w.Trace(), n)
+}
+
+// isInFirstPhase reports whether a client's job has begun, but has not yet reached a task that changes its phase.
+func isInFirstPhase(t *trace.Trace, client trace.Node) bool {
+	phases := 0
+	c := t.Cursor()
+	for n := range t.Len() {
+		if e := c.At(n); e.Kind == trace.Phase && e.Node == client {
+			phases++
+		}
+	}
+	return phases == 1
+}
+
+// leavingClients returns the clients that are closing a session without znodes, as the checker's operator does after its task. That
+// wakes nobody, and they send nothing more.
+func leavingClients(t *trace.Trace, znodes map[string]trace.Znode) map[trace.Node]bool {
+	state, leaving := t.Head(), map[trace.Node]bool{}
+	c := t.Cursor()
+	for n := range state.InFlight {
+		if e := c.At(n); e.Msg.Class == trace.Close && t.Nodes[e.Node].Role == trace.Process {
+			leaving[e.Node] = true
+		} else if e.Msg.Class == trace.Closed && t.Nodes[e.Peer].Role == trace.Process {
+			leaving[e.Peer] = true
+		}
+	}
+	for _, z := range znodes {
+		if z.Mode == trace.EphemeralZnode {
+			delete(leaving, state.Sessions[z.Owner].Client)
+		}
+	}
+	return leaving
+}
+
+// hasMessageInFlight ignores heartbeats, the close of a leaving client, and messages to a client that has crashed.
+func hasMessageInFlight(t *trace.Trace, leaving map[trace.Node]bool) bool {
 	c := t.Cursor()
 	for n := range t.Head().InFlight {
-		if e := c.At(n); !e.Msg.Class.Heartbeat() && t.Head().Procs[e.Peer].Life != trace.Crashed {
+		e := c.At(n)
+		isHarmlessClose := e.Msg.Class == trace.Close && leaving[e.Node]
+		reachesNobody := leaving[e.Peer] || t.Head().Procs[e.Peer].Life == trace.Crashed
+		if !e.Msg.Class.Heartbeat() && !isHarmlessClose && !reachesNobody {
 			return true
 		}
 	}
