@@ -215,6 +215,16 @@ conformance:
 agreement:
 	LOCKSTEP_REAL=require go test ./scenarios/agreement -run '^TestLessonsMatchRealServers$$' -count=1 -v -timeout 1h -agreement.all
 
+# replays confirms counterexamples, the challenges' wins and random runs on a real ZooKeeper, and compares every reply.
+# A failure prints the command that repeats it. make test confirms a sample.
+#   make replays GROUP=driven CASE=17
+.PHONY: replays
+GROUP = .*
+CASE = .*
+replays:
+	GOGC=400 LOCKSTEP_REAL=require LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays \
+	  -run '^TestReplays$$/^($(GROUP))$$/^($(CASE))$$' -count=1 -v -timeout 2h
+
 # platforms plays the course in Firefox and WebKit, and tests the Windows build under Wine. It needs Debian 13, because
 # Debian 12's Wine cannot run Go programs. It installs the packages that it needs (as root).
 #   make platforms SCREENSHOTS=shots
