@@ -21,6 +21,7 @@ import (
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
 	"lockstep/internal/steptime"
+	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -67,6 +68,8 @@ type Run struct {
 
 	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
 	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
+
+	Confirm *confirm.Offer `json:"confirm,omitempty"`
 
 	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
 	Topology   *topology   `json:"topology,omitempty"`
@@ -200,6 +203,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Limits = append([]string{limits.Title()}, l.Paragraphs()...)
 	}
 	r.Edited = rec.Edited()
+	r.Confirm = confirm.For(rec)
 	for _, m := range rec.Moves {
 		if m.Drives || m.Act != "" {
 			r.Moves = append(r.Moves, driven.Name(m))

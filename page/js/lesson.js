@@ -2,6 +2,7 @@
 
 export { latestMoves, scriptedLink } from "./changes.js";
 export { comparisonSummary, comparisonTabs, nextRun } from "./comparison.js";
+export { confirmView } from "./confirm.js";
 export { courseItem } from "./course.js";
 export { commitDraft, draftVersions, earlierAnswer, expectedDraft, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
 export { codePreview, guideView, solutionView, taskView } from "./exercise.js";

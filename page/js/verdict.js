@@ -1,6 +1,7 @@
 // The verdict on a lock, shown on a board. It belongs to the text that it judged, and is outdated while the editor has another.
 
 import { Board } from "./board.js";
+import { confirmView } from "./confirm.js";
 import { button, html } from "./dom.js";
 
 /** @import { Say } from "./dom.js" */
@@ -27,6 +28,7 @@ import { button, html } from "./dom.js";
  * @property {import("./editor.js").Diagnostic} [problem] an error in the code that only a run has found
  * @property {import("./board.js").Run} [board]
  * @property {string} [link]
+ * @property {import("./confirm.js").Offer} [confirm]
  */
 
 /**
@@ -86,6 +88,9 @@ export class VerdictBoard extends Board {
 
   #showsNote = false;
 
+  /** Holds the command that confirms the counterexample. */
+  #confirm = html("div", {});
+
   /** @type {Replay[]} the runs that the lock of a pass survives */
   #replays = [];
 
@@ -105,6 +110,7 @@ export class VerdictBoard extends Board {
     super(say);
     this.#say = say;
     this.#actions = actions;
+    this.aside.append(this.#confirm);
     /** @param {import("./board.js").Line[]} lines */
     this.onSelect = lines => actions.mark(this.outdated ? [] : lines);
     this.onStep = () => clearTimeout(this.#timer);
@@ -260,6 +266,7 @@ export class VerdictBoard extends Board {
     this.verdict.dataset.result = verdict?.result ?? "";
     this.verdict.replaceChildren(...(verdict ? this.#describe(verdict, Boolean(run)) : [this.#notice ?? ""]), stages, ...this.#caption());
     if (verdict) this.verdict.append(html("p", { class: "choices" }, ...this.#offers(verdict), ...(run ? [] : [details])));
+    this.#confirm.replaceChildren(confirmView(this.outdated ? undefined : verdict?.confirm));
     this.show(run, prefersStill() ? undefined : replay?.first);
     this.tools.replaceChildren(...(run ? [this.#tool("e", this.#say("edit")), this.#valuesTool(), details, this.#tool("p", this.#say("board.player"))] : []));
     if (hadFocus && replay) this.focus(); // the replay has replaced the focused button

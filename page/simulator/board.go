@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
 	"lockstep/mistake"
+	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -34,6 +35,7 @@ type verdictResponse struct {
 	Guide    guide           `json:"guide"`             // the help that fits the verdict
 	Board    *boardView      `json:"board,omitempty"`
 	Link     string          `json:"link,omitempty"` // opens the board's run in the player
+	Confirm  *confirm.Offer  `json:"confirm,omitempty"`
 }
 
 // checkScript checks the run's lock, or else script if there is one. That serves a lock that halts the lesson's run,
@@ -71,6 +73,9 @@ func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
 		resp.Problem = &diagnostic{Line: at.Line, Column: at.Column, Message: i18n.Diagnostic(at.Message())}
 	}
 	resp.Source, _ = i18n.TranslateRecipe(r.Plan.Recipe.Sources[0].Text)
+	if v.Result == exercise.Failed {
+		resp.Confirm = confirm.For(v.Run)
+	}
 	if v.Run != nil && v.Run.Stopped == nil { // a halted run has no link
 		resp.Link, err = v.Run.Link(0)
 	}

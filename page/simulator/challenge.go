@@ -6,6 +6,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/board"
 	"lockstep/internal/scene"
+	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -18,6 +19,7 @@ type challengeResponse struct {
 	Win     *boardView       `json:"win,omitempty"`
 	Picture *picture.Picture `json:"picture"`
 	Replay  string           `json:"replay"` // link of the winning run, or ""
+	Confirm *confirm.Offer   `json:"confirm,omitempty"`
 }
 
 // playChallenge returns the position that a challenge's link describes.
@@ -45,6 +47,7 @@ func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error)
 	resp := challengeResponse{Position: p, Board: b, Picture: picture.Last(p.Trace, newLayout(p.Trace).End(p.From), p.From)}
 	resp.Win = newBoardView(p.Board, p.Run, newLayout) // in the game's layout, so that nothing moves at the win
 	if p.Run != nil {
+		resp.Confirm = confirm.For(p.Run)
 		resp.Replay, err = p.Run.Link(0)
 	}
 	return resp, err

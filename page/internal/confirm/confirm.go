@@ -1,0 +1,47 @@
+// Package confirm gives a page the command that confirms a run on a real ZooKeeper, which a browser cannot start.
+package confirm
+
+import (
+	"errors"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/ordered"
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+var msg = i18n.Area("confirmpage")
+
+// maxLinkLength keeps the link within the 128 KiB that Linux allows for one argument.
+const maxLinkLength = 100_000
+
+// An Offer is the data of js/confirm.js. It has its own labels, so that pages without an offer do not embed them.
+type Offer struct {
+	Title string `json:"title"`
+	Text  string `json:"text"` // introduces the command, or says why there is none
+
+	Link     string `json:"link,omitempty"` // the command's argument
+	Copy     string `json:"copy,omitempty"`
+	Copied   string `json:"copied,omitempty"`
+	Selected string `json:"selected,omitempty"` // replaces Copied if the page may not use the clipboard
+}
+
+// For returns the offer for a run. It returns nil unless rec is a complete run of a ZooKeeper lock whose order of events
+// the simulator chose.
+func For(rec *scenarios.Recording) *Offer {
+	if rec == nil || rec.Real() || rec.Stopped != nil {
+		return nil
+	}
+	if rec.Plan.Recipe.On != lock.ZooKeeper || !ordered.Needed(rec.Plan, rec.Moves) {
+		return nil
+	}
+	if refusal, isRefused := errors.AsType[*ordered.Refusal](ordered.Check(rec)); isRefused {
+		return &Offer{Title: msg.T("title"), Text: msg.T("refused", "why", refusal.Text())}
+	}
+	link, err := rec.Link(0)
+	if err != nil || len(link) > maxLinkLength {
+		return &Offer{Title: msg.T("title"), Text: msg.T("too-long")}
+	}
+	return &Offer{Title: msg.T("title"), Text: msg.T("text"),
+		Link: link, Copy: msg.T("copy"), Copied: msg.T("copied"), Selected: msg.T("selected")}
+}
