@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
@@ -51,17 +52,17 @@ func (g *generator) scenario() string {
 func (g *generator) world() {
 	count := Pick(g.rng, []int{1, 1, 3, 3, 5})
 	var settings []string
-	switch g.recipe.On {
-	case lock.ZooKeeper:
+	switch d := service.Of(g.recipe.On); {
+	case d.Sessions:
 		settings = []string{g.oneOf("timeout: 6s", "timeout: 4s", "timeout: 10s", "tick: 500ms, timeout: 2s")}
-	case lock.Redis:
+	case d.Topology == service.Replicated:
 		settings = []string{"lease: " + g.oneOf("3s", "10s", "30s"), "disk: " + g.oneOf("never", "everysec", "always")}
 		if count > 1 {
 			settings = append(settings, "lag: "+g.oneOf("0s", "500ms"), "down_after: "+g.oneOf("2s", "5s"))
 		}
-	case lock.RedisMasters:
+	case d.Topology == service.Independent:
 		settings, count = []string{"lease: " + g.oneOf("3s", "10s"), "disk: " + g.oneOf("never", "always")}, max(count, 3)
-	case lock.Database:
+	case d.Topology == service.Standalone:
 		settings, count = []string{"lease: " + g.oneOf("3s", "10s", "30s")}, 1
 	}
 	if count > 1 {
@@ -204,7 +205,7 @@ func (g *generator) faultKind() fault.Kind {
 	for _, k := range fault.Kinds() {
 		switch {
 		case k.Needs(fault.Boot | fault.Continue | fault.Unblock): // a recovery
-		case k.Needs(fault.Sessions) && g.recipe.On != lock.ZooKeeper:
+		case k.Needs(fault.Sessions) && !service.Of(g.recipe.On).Sessions:
 		case k.Spec().Undo != nil:
 			kinds = append(kinds, k, k, k)
 		default:

@@ -6,7 +6,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/ordered"
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 )
 
@@ -32,7 +32,7 @@ func For(rec *scenarios.Recording) *Offer {
 	if rec == nil || rec.Real() || rec.Stopped != nil {
 		return nil
 	}
-	if rec.Plan.Recipe.On != lock.ZooKeeper || !ordered.Needed(rec.Plan, rec.Moves) {
+	if !service.Of(rec.Plan.Recipe.On).Tree || !ordered.Needed(rec.Plan, rec.Moves) {
 		return nil
 	}
 	if refusal, isRefused := errors.AsType[*ordered.Refusal](ordered.Check(rec)); isRefused {
