@@ -16,6 +16,7 @@ import (
 	"lockstep/tui/browser"
 	"lockstep/tui/compare"
 	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/finale"
 	"lockstep/tui/internal/terminal"
@@ -49,11 +50,15 @@ type Options struct {
 	Base     string     // base URL of the lesson site, or ""
 	Real     RealRunner // starts runs on real servers; nil if unavailable
 	Chapter  int        // number of the chapter at which [Browse] opens the course, or 0 for its map
+
+	// Confirmer repeats a simulated run on a real ZooKeeper; nil if unavailable. [App.Run] closes it.
+	Confirmer confirm.Servers
 }
 
 // App is a stack of screens. The program exits when the stack is empty.
 type App struct {
 	ctx       context.Context
+	cancel    context.CancelFunc // ends the work that is still in the background
 	opts      Options
 	look      *look.Look
 	progress  *progress.Store
@@ -90,7 +95,8 @@ func newApp(ctx context.Context, opts Options) *App {
 	}
 	l := *cmp.Or(opts.Look, look.New(r, opts.ASCII))
 	l.MarksClicks = true
-	a := &App{ctx: ctx, opts: opts, look: &l, progress: progress.Open(opts.Progress)}
+	a := &App{opts: opts, look: &l, progress: progress.Open(opts.Progress)}
+	a.ctx, a.cancel = context.WithCancel(ctx)
 	a.files = &workfile.Store{}
 	a.firstLanguage = i18n.Language()
 	a.needsIntroduction = opts.Progress != "" && a.progress.Fresh()
@@ -236,6 +242,8 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 		return a.loadNext(msg.Plan)
 	case player.Compare:
 		return a.openComparison(msg.Rec)
+	case confirm.Request:
+		return a.confirm(msg.Run)
 	case compare.Quit:
 		comparison := a.top().(*compare.Model)
 		cmd := a.pop()
@@ -255,9 +263,33 @@ func (a *App) update(msg tea.Msg) tea.Cmd {
 	case player.Quit, browser.Quit, coursemap.Quit, finale.Quit:
 		return a.pop()
 	}
-	cmd := tea.Batch(a.top().Update(msg), a.updateCoveredComparisons(msg))
+	cmd := tea.Batch(a.top().Update(msg), a.updateCoveredScreens(msg))
 	a.trackProgress()
 	return cmd
+}
+
+// updateCoveredScreens passes the results of background work to the screens below the active one that await them.
+func (a *App) updateCoveredScreens(msg tea.Msg) tea.Cmd {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg, click.Hit:
+		return nil
+	}
+	var cmds []tea.Cmd
+	for i := range len(a.screens) - 1 {
+		if a.awaitsResults(i) {
+			cmds = append(cmds, a.screens[i].Update(msg))
+		}
+	}
+	return tea.Batch(cmds...)
+}
+
+// awaitsResults reports whether the covered screen with index i keeps working: a comparison draws its chart, and a player below
+// a confirmation finishes its check.
+func (a *App) awaitsResults(i int) bool {
+	if _, ok := a.screens[i].(*compare.Model); ok {
+		return true
+	}
+	return isPlayer(a.screens[i]) && isConfirmation(a.screens[i+1])
 }
 
 // isCurrent reports whether the screen that sent a request is still the active one. Requests arrive after a delay, so a
@@ -269,7 +301,11 @@ func (a *App) isCurrent(msg tea.Msg) bool {
 	case browser.Play, browser.PlayReal, browser.OpenChallenge, browser.OpenShell, browser.Quit:
 		return isActive[*browser.Model](a)
 	case player.Continue, player.Compare, player.Done, player.Quit:
-		return isActive[*player.Model](a) || isActive[*livePlayer](a)
+		return isPlayer(a.top())
+	case confirm.Request:
+		return a.mayConfirm()
+	case confirm.Quit, confirm.Step:
+		return isConfirmation(a.top()) && !isPlayer(a.top())
 	case finale.Quit, finale.OpenBoard:
 		return isActive[*finale.Model](a)
 	case compare.Quit:
@@ -387,7 +423,7 @@ func (a *App) trackProgress() {
 	if isActive[*finale.Model](a) { // also after the board of an exercise has covered it
 		a.lesson = course.Finale
 	}
-	if a.lesson == "" {
+	if a.lesson == "" || a.isConfirming() { // the real run is not the lesson
 		return
 	}
 	watched := "watch." + a.lesson // see [coursemap.Model.Finished]

@@ -17,7 +17,6 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
-	"lockstep/tui/internal/click"
 	"lockstep/tui/loading"
 	"lockstep/tui/quiz"
 )
@@ -88,21 +87,6 @@ func (a *App) compare(left, right *scenarios.Recording, opts compare.Options) te
 		return a.push(p)
 	}
 	return a.push(compare.New(left, right, opts))
-}
-
-// updateCoveredComparisons passes the results of background work to the comparisons below the active screen.
-func (a *App) updateCoveredComparisons(msg tea.Msg) tea.Cmd {
-	switch msg.(type) {
-	case tea.KeyMsg, tea.MouseMsg, click.Hit:
-		return nil
-	}
-	var cmds []tea.Cmd
-	for _, s := range a.screens {
-		if c, ok := s.(*compare.Model); ok && s != a.top() {
-			cmds = append(cmds, c.Update(msg))
-		}
-	}
-	return tea.Batch(cmds...)
 }
 
 var comparisonText = i18n.Area("comparison")

@@ -40,6 +40,7 @@ var screensByKeys = []struct{ name, item, keys string }{
 	{"game", "break.no-lock", ""},
 	{"game code", "break.no-lock", "c"},
 	{"win", "break.no-lock", "1 2 1 2"},
+	{"no real server", "break.no-lock", "1 2 1 2 Z"},
 	{"task", "type.tree", "a"},
 	{"lesson", "watch.herd", ""},
 	{"notice", "watch.herd", "left"},

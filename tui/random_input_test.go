@@ -58,10 +58,10 @@ var (
 	editingKeys = strings.Fields(`left left right up down home end backspace delete enter tab shift+tab pgup pgdown ctrl+home ctrl+end
 		alt+left alt+right alt+d alt+backspace ctrl+w ctrl+k ctrl+u ctrl+t ctrl+z ctrl+y x`)
 	// commandKeys are the editor's keys that neither move the cursor nor edit.
-	commandKeys = strings.Fields("ctrl+s ctrl+r ctrl+g ctrl+l ctrl+f ctrl+o ctrl+c esc f1 f2")
+	commandKeys = strings.Fields("ctrl+s ctrl+r ctrl+g ctrl+l ctrl+f ctrl+o ctrl+c alt+z esc f1 f2")
 	// usefulKeys get further into a screen than uniformly random keys would.
 	usefulKeys = strings.Fields(`enter enter enter enter right right right right left up down down tab esc y n 1 2 3 4 5 6 7
-		h f f T z b s E w i ! c p G g t / F C m W L ? e d u S R V v o l j = f1 f2 ctrl+g`)
+		h f f T z b s E w i ! c p G g t / F C m W L ? e d u S R V Z Z v o l j = f1 f2 ctrl+g`)
 )
 
 // The smallest window in which every screen is drawn.
@@ -120,6 +120,8 @@ func (s *session) nextInputs() []tea.Msg {
 		actions = append(actions, action{60, oneOf([]string{"y", "n"})})
 	}
 	switch {
+	case isConfirmation(s.app.top()) && !isPlayer(s.app.top()):
+		actions = append(actions, action{50, oneOf([]string{"enter", "enter", "down", "esc", "Z", "?"})})
 	case isActive[*shellScreen](s.app):
 		actions = append(actions,
 			action{20, func() []tea.Msg {
@@ -205,7 +207,7 @@ func (s *session) solution() []tea.Msg {
 			return append(keys("ctrl+e", "ctrl+u"), keytest.Paste("reset\n"+strings.Join(task.Solution, "\n")+"\n"))
 		}
 	case *challengeScreen:
-		return slices.Concat(keys("r"), slices.Repeat(keys("h", "h", "enter"), top.Position.Par))
+		return slices.Concat(keys("r"), slices.Repeat(keys("h", "h", "enter"), top.Position.Par), keys("Z")[:s.random.IntN(2)])
 	case *player.Model:
 		if solution := top.Recording().Plan.Mend.Solution; s.isEditing() && solution != nil { // the old code becomes a string
 			return []tea.Msg{keytest.Named("ctrl+home"), keytest.Paste(solution.Inlined() + "\nr'''"),

@@ -91,6 +91,7 @@ func newSession(t *testing.T, start string, seed uint64) *session {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	opts := Options{Seed: 1, ASCII: r.IntN(8) == 0, Progress: filepath.Join(dir, "progress.json"), Locks: filepath.Join(dir, "locks")}
+	opts.Confirmer = pick(r, agreeing(), agreeing(), differing(), unavailable())
 	if r.IntN(2) == 0 {
 		opts.Look = look.Unpainted(uitest.ColourRenderer(true), opts.ASCII, true)
 	}

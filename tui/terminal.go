@@ -19,6 +19,7 @@ import (
 // Run runs the app in the terminal until the user quits or the context is canceled. It restores the terminal and
 // rescues unsaved code before returning, even after a panic or a hang.
 func (a *App) Run() error {
+	defer a.closeConfirmer()
 	defer a.realRun.close()
 	defer a.closeFinale() // first, because it may be waiting for servers to start
 	if a.opts.Progress == "" {

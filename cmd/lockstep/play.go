@@ -14,6 +14,7 @@ import (
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/cmd/lockstep/internal/termprobe"
 	"lockstep/internal/real/backend"
+	"lockstep/internal/zkclient"
 	"lockstep/scenarios"
 	"lockstep/tui"
 	"lockstep/tui/look"
@@ -28,6 +29,9 @@ type screenFlags struct {
 	noQuiz bool
 	seed   uint64
 	base   string
+
+	on     string           // the real servers that the command has named, or ""
+	dialer *zkclient.Dialer // their credentials; may be nil
 }
 
 // registerLook registers the flags that choose the symbols and colors.
@@ -62,6 +66,7 @@ func (f *screenFlags) look(cmd *cobra.Command) *look.Look {
 func (f *screenFlags) options(cmd *cobra.Command) tui.Options {
 	opts := tui.Options{Look: f.look(cmd), NoQuiz: f.noQuiz, Seed: f.seed, Progress: progress.Path(), Base: f.base,
 		Editor: cmp.Or(os.Getenv("VISUAL"), os.Getenv("EDITOR"))}
+	opts.Confirmer = &screenConfirmer{on: f.on, dialer: f.dialer, log: logTo(cmd)}
 	if opts.Progress != "" {
 		opts.Locks = filepath.Join(filepath.Dir(opts.Progress), "locks")
 	} else { // exercises need a place for their answers; it is created by the first save
@@ -115,6 +120,7 @@ and opens with its verdict once it is complete.`,
 				}
 			}
 			if target.Real() {
+				f.on, f.dialer = on, target.Dialer
 				return playReal(cmd, args[0], set, target, &f, save)
 			}
 			if isSavedRun(args[0]) {

@@ -31,6 +31,9 @@ func openAbout(m *Model) tea.Cmd {
 		if len(lines) > 0 {
 			lines = append(lines, "")
 		}
+		if m.endsAtDifference() {
+			lines = append(append(lines, m.summaryLines(w, false)...), "")
+		}
 		lines = append(append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title))), look.Wrap(i18n.Text(b.rec.Plan.Scenario.Goal), w)...)
 		lines = append(lines, "")
 		if text := b.rec.Plan.Text; text != "" {

@@ -137,7 +137,8 @@ func (m *Model) explanationBox() []string {
 	}
 	prompts = prompts[:min(len(prompts), max(0, h-3))]
 	textHeight := min(h-2-len(prompts), len(m.explanationLines(w-4)))
-	return m.look.Box(m.explanation.Name()+m.newTermsHint(w-4-look.Width(m.explanation.Name())), m.inset(append(m.explanation.View(m.moment(), w-4, textHeight), prompts...)), w, h, false)
+	box := m.look.Box(m.explanation.Name()+m.newTermsHint(w-4-look.Width(m.explanation.Name())), m.inset(append(m.explanation.View(m.moment(), w-4, textHeight), prompts...)), w, h, false)
+	return m.withRunOffer(box)
 }
 
 // userPrompts renders the lines addressed to the user: definitions, quiz feedback, and the invitation to inject a

@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -79,6 +80,8 @@ func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 			f.showsHints, f.endsWithHint = true, true
 		}
 		return nil
+	case name == confirm.Key && m.showsAnswer():
+		return m.confirmCounterexample()
 	case name == "?":
 		return openHelp(m)
 	case name == "esc" && m.showsAnswer():

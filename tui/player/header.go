@@ -18,12 +18,15 @@ func (m *Model) header() string {
 	s := m.currentBranch().rec.Plan.Scenario
 	name := i18n.Text(s.Title)
 	title := [][]string{{m.format("app"), i18n.Text(s.Chapter), name}, {m.format("app"), name}, {name}}
+	if m.endsAtDifference() {
+		title = title[1:]
+	}
 	if it := m.opts.Item; it != nil {
 		name = it.Title()
 		title = [][]string{{m.look.Transliterate(it.Place()), name}, {name}}
 	}
 	if m.isEditing() || m.hidesRun() { // the run's time and step would only distract
-		return m.look.Fit(" "+m.look.Paint(look.Title, strings.Join(slices.DeleteFunc(title[0], isEmpty), m.look.Transliterate(" › "))), m.w)
+		return m.headerBeside(title, m.counterexampleOffer())
 	}
 	variant, backend := m.variantLabel(m.w), m.backendLabel(false)
 	for _, c := range []struct {
@@ -46,6 +49,18 @@ func (m *Model) header() string {
 	right := m.variantLabel(m.w/3) + m.backendLabel(true) + m.position("header.time")
 	room := max(0, m.w-look.Width(right))
 	return m.look.Fit(m.look.Paint(look.Title, m.look.Cut(" "+name, room-1)), room) + m.look.Cut(right, m.w)
+}
+
+// headerBeside renders the first of the titles that fits to the left of a text, or else the beginning of the last.
+func (m *Model) headerBeside(titles [][]string, right string) string {
+	room, left := m.w-look.Width(right), ""
+	for _, parts := range titles {
+		left = " " + strings.Join(slices.DeleteFunc(parts, isEmpty), m.look.Transliterate(" › "))
+		if look.Width(left) <= room {
+			break
+		}
+	}
+	return m.look.Fit(m.look.Paint(look.Title, left), room) + right
 }
 
 func isEmpty(s string) bool { return s == "" }

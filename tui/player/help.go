@@ -5,6 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 )
@@ -20,9 +21,9 @@ func (m *Model) helpLines(w int) []string {
 	for o := m.overlay; o != nil; o = behind(o) {
 		switch o.(type) {
 		case *editor:
-			return help.Table(m.look, m.format("help.editor"), w)
+			return help.Table(m.look, m.format("help.editor")+"\n"+confirm.CounterexampleHelp(confirm.EditorKey), w)
 		case *verdictScreen:
-			keys := m.format("help.verdict")
+			keys := confirm.CounterexampleHelp(confirm.Key) + "\n" + m.format("help.verdict")
 			if m.report().NeedsFix() {
 				keys += "\n" + m.format("help.exercise")
 			}

@@ -4,6 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/trace"
+	"lockstep/tui/internal/confirm"
 )
 
 // hintPolicy determines when a key appears in the key bar.
@@ -48,6 +49,7 @@ func defaultBindings() []binding {
 		{[]string{"s"}, "s", "key.source", hintIfRoom, open(sourcePane)},
 		{[]string{"E"}, "E", "key.edit", hintIfRoom, editLock},
 		{[]string{"V"}, "V", "key.verify", hintInHelp, verifyLock},
+		{[]string{confirm.Key}, confirm.Key, "key.confirm", hintInHelp, confirmRun},
 		{[]string{"w"}, "w", "key.why", hintIfRoom, openExplanation},
 		{[]string{"i"}, "i", "key.about", hintIfRoom, openAbout},
 		{[]string{"!"}, "!", "key.limits", hintInHelp, openLimits},

@@ -133,6 +133,9 @@ func New(rec *scenarios.Recording, opts Options) *Model {
 // openingNotice returns what the user must know before stepping through the current run, or "".
 func (m *Model) openingNotice() string {
 	rec := m.Recording()
+	if m.isConfirmed() {
+		return m.look.Transliterate(rec.Result.Verdict.Sentences()[0])
+	}
 	return cmp.Or(m.report().StopReason(), told.AcquireFailure(rec.Result), i18n.JoinSentences(caveat.Of(rec.Plan, rec.Result)...))
 }
 
@@ -154,7 +157,7 @@ func (m *Model) Notify(text string) { m.notice = text }
 func (m *Model) Init() tea.Cmd {
 	plan := m.Recording().Plan
 	startsInEditor := plan.Mend.Blank || m.isCourseExercise() && len(plan.Overrides()) == 0
-	if startsInEditor && len(m.branches) == 1 && m.Fresh() && m.grade == nil {
+	if startsInEditor && !m.isConfirmed() && len(m.branches) == 1 && m.Fresh() && m.grade == nil {
 		return m.openExercise()
 	}
 	if s := m.visibleVerdict(); s != nil { // nothing ran the command of an update before the program started

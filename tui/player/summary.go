@@ -15,6 +15,7 @@ import (
 	"lockstep/internal/limits"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -37,6 +38,10 @@ type summary struct {
 // openSummary opens the summary of the current run.
 func (m *Model) openSummary() tea.Cmd {
 	m.pause()
+	if m.isConfirmed() { // it shows the verdict, and the simulated run is the place to continue from
+		m.overlay = &summary{}
+		return nil
+	}
 	plan := m.currentBranch().rec.Plan
 	planFor := func(a *scenarios.RunRef) *scenarios.Plan {
 		if a == nil {
@@ -167,6 +172,8 @@ func (s *summary) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		if s.alternative != nil {
 			return m.leave(Continue{s.alternative})
 		}
+	case confirm.Key:
+		return confirmRun(m)
 	case "c":
 		return requestCompare(m)
 	case "m":
@@ -200,7 +207,7 @@ func (s *summary) isBottomOverlay() {}
 func (s *summary) view(m *Model, w, h int) []string {
 	inner := w - 4
 	title := m.format("title.end")
-	if term := m.report().Card().Term; term != "" {
+	if term := m.report().Card().Term; term != "" && !m.isConfirmed() {
 		title = strings.ToUpper(i18n.Text(term))
 	}
 	hints := s.actionHints(m, inner)
@@ -240,7 +247,7 @@ func (s *summary) actionHints(m *Model, w int) []string {
 	if m.hasOpenExercise() && !m.exerciseFollows() && !m.exerciseIsOpen() {
 		addHint("m", m.format("offer.mend"))
 	}
-	if rec := m.currentBranch().rec; !rec.Captured() && (rec.Parent != nil || len(plan.Params) > 0) { // only a branch or a run with parameters can be compared
+	if rec := m.currentBranch().rec; !rec.Captured() && !m.isConfirmed() && (rec.Parent != nil || len(plan.Params) > 0) { // only a branch or a run with parameters can be compared
 		addRun("c", m.format("offer.compare"), false)
 	}
 	if s.alternative != nil {
@@ -248,6 +255,9 @@ func (s *summary) actionHints(m *Model, w int) []string {
 	}
 	if m.scriptedBranch() >= 0 {
 		addHint("esc", m.wayBackLabel())
+	}
+	if hint, ok := m.runOffer(); ok {
+		addHint(hint.Key, hint.Label)
 	}
 	if m.hasVerdict() {
 		addHint("V", m.format("key.verify.short"))
@@ -284,6 +294,9 @@ func (m *Model) wrapParagraphs(paragraphs []paragraph, w int) (lines []string) {
 
 // summaryParagraphs returns the text of the summary: the run's outcome and the quiz score.
 func (m *Model) summaryParagraphs(short bool) []paragraph {
+	if m.isConfirmed() { // nothing else is known to hold for the real run
+		return confirm.Paragraphs(m.look, m.Recording().Result.Verdict)
+	}
 	all := append(m.partParagraphs(short), m.report().Summary(short)...)
 	if m.checking == m.Recording() {
 		all = slices.Insert(all, 0, paragraph{Role: look.Faint, Text: told.Format(m.look, "verify.running")})
@@ -306,7 +319,7 @@ func (m *Model) branchReport(b *branch) *told.End {
 func (m *Model) fullSummary(w int) []string {
 	rec := m.currentBranch().rec
 	lines := m.summaryLines(w, false)
-	showsExpectations := rec.Plan.Scenario.Lesson() == "" && !rec.Edited() && !rec.Driven()
+	showsExpectations := rec.Plan.Scenario.Lesson() == "" && !rec.Edited() && !rec.Driven() && !m.isConfirmed()
 	if m.report().Changed && showsExpectations {
 		lines = append(append(lines, m.wrapParagraphs(m.report().FailedExpectations(false), w)...), m.look.Wrap(look.Faint, m.format("end.branch"), w)...)
 	}

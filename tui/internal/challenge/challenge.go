@@ -15,6 +15,7 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -212,6 +213,11 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		m.fullCode, m.scroll = true, 0
 	case "y":
 		return send(player.Link(m.Challenge.Link(m.site, moves)))
+	case confirm.Key:
+		if m.hasWon() {
+			return confirm.Ask(m.Position.Run)
+		}
+		m.notice = screenText.T("confirm.early")
 	case "L":
 		i18n.Use(i18n.NextLanguage())
 	case "q", "esc":

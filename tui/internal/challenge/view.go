@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
@@ -29,7 +30,7 @@ func (m *Model) helpLines(w int) []string {
 		keys += "\n" + screenText.T("help.picture")
 	}
 	if m.hasWon() {
-		keys += "\n" + screenText.T("help.won")
+		keys += "\n" + screenText.T("help.won") + "\n" + confirm.Help()
 	}
 	return slices.Concat(look.Wrap(messages.T("rules"), w), []string{""}, help.Table(m.look, keys, w))
 }
@@ -121,7 +122,7 @@ func (m *Model) keyBar(lay layout) string {
 	}
 	hints := []look.KeyHint{keyHint("1-9", "key.choose"), keyHint("h", "key.hint"), keyHint("u", "key.undo")}
 	if m.hasWon() {
-		hints = []look.KeyHint{boardview.Hint("←/→", "move"), keyHint("1-9", "key.choose"), keyHint("u", "key.undo")}
+		hints = []look.KeyHint{boardview.Hint("←/→", "move"), confirm.Hint(), keyHint("1-9", "key.choose"), keyHint("u", "key.undo")}
 	}
 	switch {
 	case m.onlyPicture:

@@ -12,6 +12,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 )
@@ -164,6 +165,8 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		return func() tea.Msg { return Quit{} }
 	case key == boardKey && m.offersBoard():
 		return func() tea.Msg { return m.grade.board }
+	case key == confirm.Key && m.counterexample() != nil:
+		return confirm.Ask(m.counterexample())
 	case key == "?":
 		m.help.Open()
 	case key == "L":

@@ -65,6 +65,14 @@ func (g *grade) hasRun() bool {
 
 func (m *Model) offersBoard() bool { return m.stage == ended && m.grade.hasRun() }
 
+// counterexample returns the run that shows the answer to be wrong, once the screen has said so, or nil.
+func (m *Model) counterexample() *scenarios.Recording {
+	if !m.offersBoard() || m.grade.board.Outcome.Mistake == nil {
+		return nil
+	}
+	return m.grade.board.Outcome.Mistake.Run
+}
+
 // describe words the grade. The text is "" for an answer that passes without a note.
 func (g *grade) describe() (look.Role, string) {
 	title := course.FinaleExercise().Title()

@@ -12,6 +12,8 @@ import (
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/confirm"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
@@ -34,8 +36,15 @@ func (m *Model) View() string {
 		header := chrome.Header(m.look, "Lockstep › "+messages.T("title"), m.look.Transliterate(m.backend()), m.w)
 		lines = slices.Concat([]string{header}, body, []string{keybar.Draw(m.look, m.w, m.keyHints()...)})
 	}
-	ownHelp := func(w int) []string { return look.Wrap(m.look.Transliterate(messages.T("help")), w) }
-	return strings.Join(m.help.Over(m.look, lines, m.w, ownHelp), "\n")
+	return strings.Join(m.help.Over(m.look, lines, m.w, m.helpLines), "\n")
+}
+
+func (m *Model) helpLines(w int) []string {
+	lines := look.Wrap(m.look.Transliterate(messages.T("help")), w)
+	if m.counterexample() == nil {
+		return lines
+	}
+	return slices.Concat(lines, []string{""}, help.Table(m.look, confirm.CounterexampleHelp(confirm.Key), w))
 }
 
 // backend names what is on the screen.
@@ -53,6 +62,9 @@ func (m *Model) keyHints() []look.KeyHint {
 	hints := []look.KeyHint{keybar.Back(), keybar.Help()}
 	if m.stage == replaying {
 		return append([]look.KeyHint{{Key: "enter", Label: messages.T("key.skip")}}, hints...)
+	}
+	if m.counterexample() != nil {
+		hints = slices.Insert(hints, 0, look.KeyHint{Key: confirm.Key, Label: messages.T("key.confirm")})
 	}
 	if m.offersBoard() {
 		return append([]look.KeyHint{{Key: boardKey, Label: messages.T("key.board")}}, hints...)

@@ -1,7 +1,11 @@
 // Package keyname converts the name of a key, as a screen shows it, to the message for a press of that key.
 package keyname
 
-import tea "github.com/charmbracelet/bubbletea"
+import (
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+)
 
 var named = map[string]tea.KeyType{
 	"→": tea.KeyRight, "->": tea.KeyRight, "←": tea.KeyLeft, "<-": tea.KeyLeft,
@@ -9,8 +13,13 @@ var named = map[string]tea.KeyType{
 	"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "f1": tea.KeyF1, "f2": tea.KeyF2,
 }
 
-// Parse returns the key with a name such as "q", "→", "space" or "ctrl+s", and reports whether there is one.
+// Parse returns the key with a name such as "q", "→", "space", "ctrl+s" or "alt+z", and reports whether there is one.
 func Parse(name string) (tea.KeyMsg, bool) {
+	if plain, hasAlt := strings.CutPrefix(name, "alt+"); hasAlt {
+		key, ok := Parse(plain)
+		key.Alt = ok
+		return key, ok
+	}
 	if t, ok := named[name]; ok {
 		return tea.KeyMsg{Type: t}, true
 	}

@@ -1,0 +1,77 @@
+package tui
+
+import (
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/scenarios"
+	"lockstep/tui/internal/confirm"
+	"lockstep/tui/internal/finale"
+	"lockstep/tui/player"
+)
+
+// A confirmation shows the verdict of a real ZooKeeper on a simulated run, and then steps through the real run. Both are one
+// screen, so that Esc returns from either to the screen that asked.
+type confirmation struct {
+	screen // the verdict, or the player once the user steps
+	app    *App
+}
+
+// confirm repeats a run on a real ZooKeeper.
+func (a *App) confirm(run *scenarios.Recording) tea.Cmd {
+	return a.push(&confirmation{confirm.New(a.ctx, a.opts.Confirmer, run, a.look), a})
+}
+
+func (c *confirmation) Update(msg tea.Msg) tea.Cmd {
+	switch msg := msg.(type) {
+	case confirm.Quit:
+		return c.app.pop()
+	case confirm.Step:
+		return c.step(msg.Run)
+	}
+	return c.screen.Update(msg)
+}
+
+// step replaces the verdict with a player that belongs to no lesson, and so leads nowhere else.
+func (c *confirmation) step(real *scenarios.Recording) tea.Cmd {
+	a := c.app
+	c.screen = player.New(real, player.Options{Context: a.ctx, Look: a.look, NoQuiz: true, Base: a.opts.Base})
+	c.SetSize(a.w, a.h)
+	return c.Init()
+}
+
+// Busy implements [interruptible].
+func (c *confirmation) Busy() bool { return c.screen.(interruptible).Busy() }
+
+// isPlayer reports whether a screen is a player of any kind.
+func isPlayer(s screen) bool {
+	switch s := s.(type) {
+	case *player.Model, *livePlayer:
+		return true
+	case *confirmation:
+		return isPlayer(s.screen)
+	}
+	return false
+}
+
+func isConfirmation(s screen) bool {
+	_, ok := s.(*confirmation)
+	return ok
+}
+
+// mayConfirm reports whether the active screen is one that sends a [confirm.Request].
+func (a *App) mayConfirm() bool {
+	return isPlayer(a.top()) || isActive[*challengeScreen](a) || isActive[*finale.Model](a)
+}
+
+// isConfirming reports whether a confirmation is open, even below another screen.
+func (a *App) isConfirming() bool { return slices.ContainsFunc(a.screens, isConfirmation) }
+
+// closeConfirmer cancels a confirmation that is still running, and waits until its server has stopped.
+func (a *App) closeConfirmer() {
+	a.cancel()
+	if a.opts.Confirmer != nil {
+		a.opts.Confirmer.Close()
+	}
+}

@@ -1,0 +1,153 @@
+// Package confirm implements the screen that repeats a simulated run on a real ZooKeeper, and shows the verdict.
+package confirm
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/ordered"
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/scrollbox"
+	"lockstep/tui/look"
+)
+
+var (
+	messages   = i18n.Area("confirmation")
+	sharedText = i18n.Area("tui")
+)
+
+var errNoServers = errors.New("no real servers") // the screen words it
+
+// Servers repeats simulated runs on a real ZooKeeper, which it starts when it is first needed.
+type Servers interface {
+	// Confirm returns the real run, whose result has a verdict. It passes progress messages to report. A call may begin
+	// before a canceled one has returned.
+	Confirm(ctx context.Context, run *scenarios.Recording, report func(string)) (*scenarios.Recording, error)
+	// Close waits for the calls of Confirm, whose contexts have ended, and stops the servers.
+	Close()
+}
+
+// Messages that the screen sends to the app.
+type (
+	// Quit asks to close the screen.
+	Quit struct{}
+	// Step asks to open the real run in the player.
+	Step struct{ Run *scenarios.Recording }
+)
+
+// Model is the state of the screen.
+type Model struct {
+	ctx       context.Context
+	cancel    context.CancelFunc
+	servers   Servers // may be nil
+	simulated *scenarios.Recording
+	look      *look.Look
+	help      help.Sheet
+	box       scrollbox.Box
+	w, h      int
+
+	status    atomic.Value // the latest progress message of the servers, a string
+	startTime time.Time
+	result    *result // nil while the user waits
+}
+
+// A result is a real run, or the reason why there is none.
+type result struct {
+	of     *Model
+	real   *scenarios.Recording
+	layout *scene.Layout // of the real run
+	err    error
+}
+
+// tick updates the status and the elapsed time.
+type tick struct{ of *Model }
+
+// New returns a screen that confirms a run when Init is called. servers may be nil.
+func New(ctx context.Context, servers Servers, run *scenarios.Recording, l *look.Look) *Model {
+	m := &Model{servers: servers, simulated: run, look: l, startTime: time.Now()}
+	m.ctx, m.cancel = context.WithCancel(ctx)
+	m.status.Store("")
+	return m
+}
+
+// Init starts the real run.
+func (m *Model) Init() tea.Cmd { return tea.Batch(m.run, m.scheduleTick()) }
+
+func (m *Model) run() tea.Msg {
+	defer m.cancel()
+	if err := ordered.Check(m.simulated); err != nil {
+		return &result{of: m, err: err}
+	}
+	if m.servers == nil {
+		return &result{of: m, err: errNoServers}
+	}
+	real, err := m.servers.Confirm(m.ctx, m.simulated, func(text string) { m.status.Store(text) })
+	if err != nil {
+		return &result{of: m, err: err}
+	}
+	real.Stops() // precompute the steps, which is slow for a long run
+	return &result{of: m, real: real, layout: scene.NewLayout(real.Trace)}
+}
+
+func (m *Model) scheduleTick() tea.Cmd {
+	return tea.Tick(100*time.Millisecond, func(time.Time) tea.Msg { return tick{m} })
+}
+
+// Busy reports whether the user is waiting, in which case Ctrl-C cancels instead of quitting.
+func (m *Model) Busy() bool { return m.result == nil }
+
+// SetSize sets the size of the screen.
+func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
+
+// Update handles a message.
+func (m *Model) Update(msg tea.Msg) tea.Cmd {
+	if m.help.Update(msg) {
+		return nil
+	}
+	switch msg := msg.(type) {
+	case tick:
+		if msg.of == m && m.Busy() {
+			return m.scheduleTick()
+		}
+	case *result:
+		if msg.of == m && !errors.Is(msg.err, context.Canceled) {
+			m.result = msg
+		}
+	case tea.KeyMsg:
+		if !msg.Paste {
+			return m.handleKey(msg.String())
+		}
+	case tea.MouseMsg:
+		m.box.Scroll(click.WheelKey(msg))
+	}
+	return nil
+}
+
+func (m *Model) handleKey(key string) tea.Cmd {
+	switch key {
+	case "esc", "q", "ctrl+c":
+		m.cancel() // the user does not wait for a starting server to stop
+		return func() tea.Msg { return Quit{} }
+	case "enter", "right":
+		if m.hasVerdict() {
+			return func() tea.Msg { return Step{m.result.real} }
+		}
+	case "?":
+		m.help.Open()
+	case "L":
+		i18n.Use(i18n.NextLanguage())
+	default:
+		m.box.Scroll(key)
+	}
+	return nil
+}
+
+func (m *Model) hasVerdict() bool { return m.result != nil && m.result.err == nil }

@@ -1,0 +1,113 @@
+package confirm
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
+	"lockstep/internal/mirror/verdict"
+	"lockstep/internal/ordered"
+	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/keybar"
+	"lockstep/tui/internal/topology"
+	"lockstep/tui/internal/waitscreen"
+	"lockstep/tui/look"
+	"lockstep/tui/pane"
+)
+
+const (
+	frame  = 2 // rows or columns that a box needs for its border
+	margin = 2 // columns between the border and the text, on both sides together
+)
+
+// Paragraphs returns the sentences of a verdict, each with its style.
+func Paragraphs(l *look.Look, v *verdict.Verdict) (all []pane.Part) {
+	for _, sentence := range v.Sentences() {
+		all = append(all, pane.Part{Text: l.Transliterate(sentence)})
+	}
+	all[0].Role = look.Title
+	if !v.Agrees() {
+		all[0].Role = look.Waiter
+	}
+	return all
+}
+
+// View renders the screen.
+func (m *Model) View() string {
+	if m.Busy() {
+		status := cmp.Or(m.status.Load().(string), messages.T("status.running"))
+		status = messages.T("status", "status", status, "seconds", int(time.Since(m.startTime).Seconds()))
+		return waitscreen.View(m.look, &m.help, messages.T("title"), m.look.Transliterate(status), m.w, m.h)
+	}
+	ownHelp := func(w int) []string { return look.Wrap(m.look.Transliterate(messages.T("help")), w) }
+	return strings.Join(m.help.Over(m.look, m.lines(), m.w, ownHelp), "\n")
+}
+
+func (m *Model) lines() []string {
+	const minWidth, minHeight = 30, 6
+	title, paragraphs := m.text()
+	if m.w < minWidth || m.h < minHeight {
+		return keybar.TooSmall(m.look, paragraphs[0].Text, m.w, m.h)
+	}
+	var rows []string
+	width, room := m.w-frame-margin, m.h-2
+	for _, p := range paragraphs {
+		rows = append(rows, m.look.Wrap(p.Role, p.Text, width)...)
+	}
+	body := m.box.View(m.look, title, m.look.FitAll(rows, width, len(rows)), m.w, room)
+	body = append(body, m.picture(room-len(body))...)
+	header := chrome.Header(m.look, messages.T("title"), "", m.w)
+	bar := keybar.Draw(m.look, m.w, m.keyHints(len(rows)+frame > room)...)
+	return slices.Concat([]string{header}, m.look.FitAll(body, m.w, room), []string{bar})
+}
+
+// text returns the verdict, or the reason why there is none.
+func (m *Model) text() (title string, paragraphs []pane.Part) {
+	if m.hasVerdict() {
+		return messages.T("title.verdict"), Paragraphs(m.look, m.result.real.Result.Verdict)
+	}
+	if refusal, ok := errors.AsType[*ordered.Refusal](m.result.err); ok {
+		return messages.T("title.refused"), m.sentences(messages.T("refused", "why", refusal.Text()))
+	}
+	if errors.Is(m.result.err, errNoServers) {
+		return messages.T("title.failed"), m.sentences(sharedText.T("real.unavailable"))
+	}
+	return messages.T("title.failed"), m.sentences(i18n.Diagnostic(m.result.err.Error()))
+}
+
+// sentences makes a paragraph of each sentence, so that each system's advice on installing ZooKeeper starts a line.
+func (m *Model) sentences(text string) (all []pane.Part) {
+	start := 0
+	for _, end := range append(cells.SentenceEnds(text), len(text)) {
+		all = append(all, pane.Part{Text: m.look.Transliterate(strings.TrimSpace(text[start:end]))})
+		start = end
+	}
+	return all
+}
+
+// picture renders the end of the real run in h lines, or returns nil if there is no such run or no room.
+func (m *Model) picture(h int) []string {
+	const minHeight = 10
+	if !m.hasVerdict() || h < minHeight {
+		return nil
+	}
+	t := m.result.real.Trace
+	c := t.Cursor()
+	c.Seek(t.Len())
+	lines := topology.Draw(m.result.layout.At(c, t.Len()), m.look, m.w-frame, h-frame, nil).Lines()
+	return m.look.Box(messages.T("title.picture"), lines, m.w, h, false)
+}
+
+func (m *Model) keyHints(scrolls bool) (hints []look.KeyHint) {
+	if m.hasVerdict() {
+		hints = append(hints, look.KeyHint{Key: "enter", Label: messages.T("key.step")})
+	}
+	if scrolls {
+		hints = append(hints, look.KeyHint{Key: "↑/↓", Label: sharedText.T("key.scroll")})
+	}
+	return append(hints, keybar.Back(), keybar.Help())
+}
