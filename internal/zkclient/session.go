@@ -34,13 +34,13 @@ func (e timeoutError) Error() string { return fmt.Sprintf("no response within %v
 
 // A Session is a ZooKeeper session on a single connection.
 type Session struct {
-	ID       int64
-	Password [16]byte      // needed to resume the session
-	Granted  time.Duration // negotiated session timeout
-	Ended    chan struct{} // closed when the connection ends
+	ID      int64
+	Granted time.Duration // negotiated session timeout
+	Ended   chan struct{} // closed when the connection ends
 
 	nc         net.Conn
 	dialedAddr string
+	password   [16]byte
 	timeout    time.Duration  // of each request
 	onEvent    func(zk.Event) // called for each watch event, on the reader goroutine
 
@@ -80,7 +80,7 @@ func (d *Dialer) Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, o
 	}
 	nc.SetDeadline(time.Time{})
 	timeout := time.Duration(reply.Timeout) * time.Millisecond
-	s := &Session{ID: reply.Session, Password: reply.Password, nc: nc, timeout: d.timeout(), Granted: timeout, onEvent: onEvent,
+	s := &Session{ID: reply.Session, password: reply.Password, nc: nc, timeout: d.timeout(), Granted: timeout, onEvent: onEvent,
 		replies: make(chan []byte, 1), Ended: make(chan struct{})}
 	go s.readLoop()
 	s.pingWG.Go(func() { s.pingLoop(timeout / 3) })
@@ -215,3 +215,8 @@ func (s *Session) Addr() string { return s.nc.RemoteAddr().String() }
 // DialedAddr returns the address that was passed to Dial, or "" for a session from Open. Unlike Addr, it keeps the host
 // name, which TLS verifies.
 func (s *Session) DialedAddr() string { return s.dialedAddr }
+
+// ResumeRequest returns the request that moves a session to a new connection.
+func ResumeRequest(s *Session) zk.ConnectRequest {
+	return zk.ConnectRequest{Session: s.ID, Password: s.password}
+}

@@ -70,7 +70,7 @@ func (r *Run) dial(req zk.ConnectRequest, onEvent func(zk.Event)) (*zkclient.Ses
 // resume moves a session to a new real connection, which has no watches.
 func (r *Run) resume(s *session) error {
 	events := &eventQueue{}
-	conn, err := r.dial(zk.ConnectRequest{Session: s.conn.ID, Password: s.conn.Password}, events.push)
+	conn, err := r.dial(zkclient.ResumeRequest(s.conn), events.push)
 	if err != nil {
 		return err
 	}
