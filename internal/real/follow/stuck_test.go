@@ -1,0 +1,85 @@
+package follow
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"lockstep/internal/mirror/verdict"
+	"lockstep/internal/ordered"
+	"lockstep/scenarios"
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// A stuckProbe stops a simulated run at the first step at which findStuck makes a claim, and tests the claim by letting time pass.
+type stuckProbe struct {
+	t      *testing.T
+	world  *sim.World
+	from   int // the number of events to skip
+	claims int
+}
+
+var errProbed = errors.New("the probe has no verdict")
+
+func (p *stuckProbe) Attach(w *sim.World) { p.world = w }
+
+func (p *stuckProbe) Conclude(map[string]int) (*trace.Trace, *verdict.Verdict, error) {
+	return nil, nil, errProbed
+}
+
+func (p *stuckProbe) Proceed() bool {
+	t := p.world.Trace()
+	if t.Len() < p.from || !p.world.Quiet() {
+		return true
+	}
+	stuck := findStuck(p.world)
+	if stuck == nil {
+		return true
+	}
+	p.claims++
+	claimedAt := t.Len()
+	if err := p.world.RunFor(p.t.Context(), 90*time.Second); err != nil { // longer than a session timeout or a sweep
+		p.t.Fatal(err)
+	}
+	c := t.Cursor()
+	for n := claimedAt; n < t.Len(); n++ {
+		if e := c.At(n); slices.Contains(stuck.Clients, t.Name(e.Node)) && !e.Msg.Class.Heartbeat() {
+			p.t.Errorf("%v are stuck after %d events, but event %d is a %v at %s", stuck.Clients, claimedAt, n, e.Kind, t.Name(e.Node))
+			break
+		}
+	}
+	return false
+}
+
+func TestNothingWakesStuckClients(t *testing.T) {
+	kinds := []fault.Kind{fault.Crash, fault.Expire, fault.Cut, fault.Pause, fault.Close, fault.DropReply, fault.Disconnect}
+	claims, turn := 0, 0
+	for _, name := range scenarios.Names() {
+		rec := lesson(t, name)
+		if ordered.Check(rec) != nil {
+			continue
+		}
+		for _, kind := range kinds {
+			turn++
+			clients := rec.Plan.Processes
+			move := scenarios.Move{At: rec.Beats[turn%len(rec.Beats)], Fault: &fault.Fault{Kind: kind, Node: clients[turn%len(clients)]}, Lasting: true}
+			branch, err := rec.Branch(t.Context(), move, nil)
+			if err != nil { // the fault is impossible at that step
+				continue
+			}
+			t.Run(name+"/"+move.String(), func(t *testing.T) {
+				probe := &stuckProbe{t: t, from: move.At + 1}
+				if _, err := branch.Confirm(t.Context(), probe); err != errProbed {
+					t.Fatal(err)
+				}
+				claims += probe.claims
+			})
+		}
+	}
+	if claims < 30 {
+		t.Errorf("only %d runs have stuck clients", claims)
+	}
+}
