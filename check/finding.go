@@ -228,6 +228,8 @@ func (f *Finding) cause() string {
 		return msg.T("because.error", "at", at, "function", f.failure.Function, "who", f.client, "error", reason)
 	case f.symptom == fencedOut:
 		return recount.Of(f.Run.Trace).Last(fact.AccessRejected)
+	case f.What == UnexpectedError && f.failure.Err != nil && f.function == "": // outside the recipe, as during the hold
+		return msg.T("because.error.job", "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
 	case f.What == UnexpectedError && f.failure.Err != nil:
 		return msg.T("because.error.unplaced", "function", f.function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
 	case f.symptom == unshared, f.symptom == unsharedLivelock, f.symptom == stillTaken, f.symptom == rescued:

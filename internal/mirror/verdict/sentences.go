@@ -58,6 +58,9 @@ func (v *Verdict) method() []string {
 	if v.Expiries > 0 {
 		all[0] = messages.N("method.expiries", v.Expiries)
 	}
+	if v.ReadsRoot {
+		all = append(all, messages.T("method.chroot"))
+	}
 	if v.SimulatedServers > 0 {
 		all = append(all, messages.T("method.ensemble", "servers", v.SimulatedServers))
 	}
@@ -84,6 +87,10 @@ func (o *Outcome) clause() string {
 		return messages.T("outcome.invariant", "text", o.Text)
 	case o.Kind == Stuck:
 		return messages.N("outcome.stuck", n, "clients", clients)
+	case o.Kind == Overtook && n == 2:
+		return messages.T("outcome.overtook", "client", o.Clients[0], "other", o.Clients[1])
+	case o.Kind == Leftover:
+		return messages.T("outcome.leftover", "client", clients, "path", o.Text)
 	case o.Kind == Failed:
 		return messages.T("outcome.failed", "clients", clients, "reason", i18n.Text(o.Text))
 	case o.Kind == Waiting:
@@ -92,8 +99,10 @@ func (o *Outcome) clause() string {
 		return messages.T("outcome.lockless")
 	case o.Kind == Acquired && n == 0:
 		return messages.T("outcome.acquired.none")
+	case o.Kind == Acquired && n == 1:
+		return messages.T("outcome.acquired.only", "client", clients)
 	case o.Kind == Acquired:
-		return messages.N("outcome.acquired", n, "clients", clients)
+		return messages.T("outcome.acquired", "clients", clients)
 	}
 	return string(o.Kind) // from a later version of Lockstep
 }
@@ -140,6 +149,8 @@ func (d *Difference) sentence(server string) string {
 		return messages.T("difference.watch-event", args...)
 	case ChildOrder:
 		return messages.T("difference.child-order", args...)
+	case Chroot:
+		return messages.T("difference.chroot", args...)
 	case Course:
 		return messages.T("difference.course", args...)
 	case Lag:

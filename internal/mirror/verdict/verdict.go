@@ -15,6 +15,8 @@ type Verdict struct {
 	ServerFaults int `json:"imitated_server_faults,omitempty"`
 	// SimulatedServers is the size of a simulated ensemble, or 0. One real server answers for all of its members.
 	SimulatedServers int `json:"simulated_servers,omitempty"`
+	// ReadsRoot is set if a client has read "/". In the run's chroot, that znode lacks the child "zookeeper", which is no difference.
+	ReadsRoot bool `json:"reads_root,omitempty"`
 
 	Outcomes   []Outcome   `json:"outcomes"`             // the most serious first; never empty
 	Difference *Difference `json:"difference,omitempty"` // nil if the runs agree
@@ -31,7 +33,9 @@ const (
 	LostUpdate OutcomeKind = "lost_update" // the protected account lost a deposit
 	Invariant  OutcomeKind = "invariant"   // the scenario's invariant Text became false
 	Stuck      OutcomeKind = "stuck"       // Clients wait, and nothing that is under way can wake them; see Watches
-	Failed     OutcomeKind = "failed"      // the job of a client ended with the error Text
+	Overtook   OutcomeKind = "overtook"    // the first of two Clients got the lock ahead of the second, in a run in which order matters
+	Leftover   OutcomeKind = "leftover"    // the znode Text remains, although its creator, the only one of Clients, no longer uses the lock
+	Failed     OutcomeKind = "failed"      // the jobs of Clients ended with the error Text
 	Acquired   OutcomeKind = "acquired"    // Clients, which may be none, acquired the lock in that order
 	Waiting    OutcomeKind = "waiting"     // Clients were still waiting, and may or may not get the lock later
 	Lockless   OutcomeKind = "lockless"    // the scenario uses no lock, and nothing else stands out
@@ -77,6 +81,8 @@ const (
 	State      DifferenceKind = "state"       // of the znode or watch Subject, at the end of the run
 	// ChildOrder means that ZooKeeper listed the children of Subject in another order, and Client then acted differently.
 	ChildOrder DifferenceKind = "child_order"
+	// Chroot means that Client acted differently after it had read "/"; see [Verdict.ReadsRoot].
+	Chroot DifferenceKind = "chroot"
 	// Course means that Client acted differently, although its replies differed only in session IDs and zxids.
 	Course DifferenceKind = "course"
 	// Lag means that a simulated follower served Client before it had learned of a commit, which a real server cannot be made to do.

@@ -15,8 +15,9 @@ type course struct {
 	compared  int           // number of events that are the same
 	// A lock may build a name from a session ID or a zxid, so the runs can have different names for one znode.
 	realNames, simulatedNames map[string]string
-	reordered                 map[trace.Node]string // the latest znode whose children a client got in another order
-	found                     *verdict.Difference
+	// suspects holds the latest reply to each client that may differ from the simulated one, and so would explain a departure.
+	suspects map[trace.Node]verdict.Difference
+	found    *verdict.Difference
 }
 
 // batch is the number of events that are compared at once. Reading the end of a trace costs as much for one event as for that many.
@@ -24,7 +25,7 @@ const batch = 64
 
 func newCourse(simulated *trace.Trace) *course {
 	return &course{simulated: simulated, cursor: simulated.Cursor(),
-		realNames: map[string]string{}, simulatedNames: map[string]string{}, reordered: map[trace.Node]string{}}
+		realNames: map[string]string{}, simulatedNames: map[string]string{}, suspects: map[trace.Node]verdict.Difference{}}
 }
 
 // keepsUp reports whether the mirrored run is not yet known to depart. It may notice a departure some events late.
@@ -69,8 +70,11 @@ func (c *course) match(simulated, real *trace.Event) bool {
 	if simulated.Kind != trace.Recv || simulated.Msg.Class != trace.Reply {
 		return true
 	}
-	if simulated.Msg.Op == trace.GetChildren && isReordered(&simulated.Msg, &real.Msg) {
-		c.reordered[real.Node] = real.Msg.Path
+	switch {
+	case readsRoot(&real.Msg):
+		c.suspects[real.Node] = verdict.Difference{Kind: verdict.Chroot, Subject: real.Msg.Path}
+	case simulated.Msg.Op == trace.GetChildren && isReordered(&simulated.Msg, &real.Msg):
+		c.suspects[real.Node] = verdict.Difference{Kind: verdict.ChildOrder, Subject: real.Msg.Path}
 	}
 	return simulated.Msg.Op != trace.Create || c.matchName(simulated.Msg.Text, real.Msg.Text)
 }
@@ -84,6 +88,11 @@ func (c *course) matchName(simulated, real string) bool {
 	}
 	c.realNames[simulated], c.simulatedNames[real] = real, simulated
 	return true
+}
+
+// readsRoot reports whether a reply lists or counts the children of "/", of which a chroot lacks one; see systemZnode.
+func readsRoot(reply *trace.Msg) bool {
+	return reply.Path == "/" && slices.Contains([]trace.Op{trace.GetChildren, trace.Exists, trace.Get}, reply.Op)
 }
 
 // isReordered reports whether two listings show the same names in different orders, as far as the trace stores them.
@@ -123,7 +132,7 @@ func (c *course) depart(simulated, real *trace.Event) {
 		switch {
 		case e == nil || e.Node == trace.NoNode:
 		case c.simulated.Nodes[e.Node].Role == trace.Process:
-			if _, isSuspect := c.reordered[client]; !isSuspect {
+			if _, isSuspect := c.suspects[client]; !isSuspect {
 				client = e.Node
 			}
 		case client == trace.NoNode:
@@ -132,8 +141,8 @@ func (c *course) depart(simulated, real *trace.Event) {
 	}
 	c.found = &verdict.Difference{Kind: verdict.Course, Event: c.compared, Client: c.simulated.Name(client),
 		Simulated: describeAction(simulated, client), Real: describeAction(real, client)}
-	if path, isSuspect := c.reordered[client]; isSuspect {
-		c.found.Kind, c.found.Subject = verdict.ChildOrder, path
+	if cause, isSuspect := c.suspects[client]; isSuspect {
+		c.found.Kind, c.found.Subject = cause.Kind, cause.Subject
 	}
 }
 

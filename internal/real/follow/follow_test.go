@@ -33,6 +33,7 @@ func TestRealServer(t *testing.T) {
 	t.Run("ServerFault", s.testServerFault)
 	t.Run("Invariant", s.testInvariant)
 	t.Run("Resources", s.testResources)
+	t.Run("Outcomes", s.testOutcomes)
 	t.Run("Stuck", s.testStuck)
 	t.Run("NotStuck", s.testNotStuck)
 	t.Run("ChangedFrames", s.testChangedFrames)
@@ -163,7 +164,7 @@ func (s server) testLessons(t *testing.T) {
 		confirmed := s.confirm(t, rec)
 		got, want := confirmed.Result, rec.Result
 		isSame := got.OK() && got.MaxHolders == want.MaxHolders && slices.Equal(got.Acquired, want.Acquired) && confirmed.Trace.Len() == rec.Trace.Len()
-		if !isSame || got.Verdict.Expiries != want.Session.Expired || hasOutcome(confirmed, verdict.Overlap) != (len(want.Violations) > 0) {
+		if !isSame || got.Verdict.Expiries != want.Session.Expired || hasOutcome(confirmed, verdict.Overlap) != (len(want.Violations) > 0) || hasOutcome(confirmed, verdict.Overtook) {
 			t.Errorf("%s: %s\n%+v", name, text(confirmed), got)
 		}
 	}
@@ -281,6 +282,26 @@ script: [start: c1, until: c1 holds, start: c2, until: c2 waits, stop: End.]}`))
 	}
 }
 
+func (s server) testOutcomes(t *testing.T) {
+	const polls = "def acquire(my):\n    while not create('owner', %s):\n        pause(1000)\ndef release(my):\n    delete('owner')\n"
+	const cutsIn = "processes: 3\nscript: [start: c1, until: c1 holds, start: c2, until: c2 waits, release: c1, wait: 50ms, start: c3, until: c3 holds, " +
+		"release: c3, until: c2 holds, wait: 1s, stop: End.]"
+	expectText(t, s.agree(t, simulate(t, "in_order = True\n"+fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)), "and c3 acquired the lock ahead of c2, which had asked first.")
+	if unfair := s.agree(t, simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)); hasOutcome(unfair, verdict.Overtook) || hasOutcome(unfair, verdict.Leftover) {
+		t.Error(text(unfair))
+	}
+
+	const crashes = "script: [start: c1, until: c1 holds, crash: c1, start: [c2, c3], wait: %s, stop: End.]"
+	livelock := simulate(t, fmt.Sprintf(polls, "PERSISTENT"), "processes: 3\n"+fmt.Sprintf(crashes, "20s"))
+	expectText(t, s.agree(t, livelock), "c2 and c3 were still waiting", "the server still has /lock/owner, which c1 created")
+	timeouts := simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), "processes: 3\njob: [acquire: {within: 1s}, hold, release]\n"+fmt.Sprintf(crashes, "2s"))
+	confirmed := s.agree(t, timeouts)
+	expectText(t, confirmed, "c2 and c3 failed (gave up waiting)")
+	if hasOutcome(confirmed, verdict.Leftover) { // its session is about to expire
+		t.Error(text(confirmed))
+	}
+}
+
 func (s server) testStuck(t *testing.T) {
 	for name, want := range map[string]string{
 		"two-locks":         "c1 watches /lock/right/lock-0000000000, which lasts as long as c2 keeps its session",
@@ -373,6 +394,11 @@ def release(my):
 	if differences != 1 {
 		t.Errorf("%d orders differ, but the server has exactly one", differences)
 	}
+
+	const countsRoot = "def acquire(my):\n    if len(children('/')) < %d:\n        fail('few')\ndef release(my):\n    pass\n"
+	const holds = "processes: 1\nscript: [start: c1, until: c1 holds]"
+	expectText(t, s.agree(t, simulate(t, fmt.Sprintf(countsRoot, 1), holds)), "/ lacks the child zookeeper")
+	expectText(t, s.confirm(t, simulate(t, fmt.Sprintf(countsRoot, 2), holds)), "c1 read /, and its next action was then failed", "/ lacks the child zookeeper")
 
 	// The simulator's zxids are small, and this server has a history.
 	rec := simulate(t, "def acquire(my):\n    if exists(create('n', EPHEMERAL)).czxid > 10:\n        fail('large')\ndef release(my):\n    pass\n",

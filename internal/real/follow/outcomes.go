@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/ordered"
+	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -18,6 +19,7 @@ func tally(t *trace.Trace) *verdict.Verdict {
 		switch e := c.At(n); {
 		case e.Kind == trace.Send && e.Msg.Class == trace.Reply:
 			v.Replies++
+			v.ReadsRoot = v.ReadsRoot || readsRoot(&e.Msg)
 		case e.Kind == trace.Send && e.Msg.Class == trace.Notice:
 			v.Events++
 		case e.Kind == trace.Expired:
@@ -29,12 +31,31 @@ func tally(t *trace.Trace) *verdict.Verdict {
 	return v
 }
 
-// outcomes returns what a real trace shows: its violations and its first failed job, or else how the clients fared. violated holds
-// the event count at which each invariant became false, and stuck may be nil.
-func outcomes(t *trace.Trace, violated map[string]int, stuck *verdict.Outcome, usesLock bool) (all []verdict.Outcome) {
-	summary := t.Summary()
-	if len(summary.Violations) > 0 {
-		all = append(all, verdict.Outcome{Kind: verdict.Overlap, Clients: names(t, summary.Violations[0].Believers)})
+// outcomes returns what a real trace of a plan shows: its violations and its failed jobs, and without a violation also how the clients
+// fared. violated holds the event count at which each invariant became false, and stuck may be nil.
+func outcomes(p *scenarios.Plan, t *trace.Trace, violated map[string]int, stuck *verdict.Outcome) []verdict.Outcome {
+	grave, failed := violations(t, violated), failures(t)
+	if stuck != nil {
+		grave = append(grave, *stuck)
+	}
+	switch {
+	case len(grave) > 0:
+		return slices.Concat(grave, failed)
+	case !p.UsesLock():
+		return append(failed, verdict.Outcome{Kind: verdict.Lockless})
+	}
+	var left []verdict.Outcome
+	waiting := stillWaiting(t)
+	if len(failed)+len(waiting) > 0 { // the znode may be the reason
+		left = leftovers(t)
+	}
+	acquired := []verdict.Outcome{{Kind: verdict.Acquired, Clients: names(t, t.Summary().Acquired)}}
+	return slices.Concat(overtaking(p, t), failed, acquired, waiting, left)
+}
+
+func violations(t *trace.Trace, violated map[string]int) (all []verdict.Outcome) {
+	if overlaps := t.Summary().Violations; len(overlaps) > 0 {
+		all = append(all, verdict.Outcome{Kind: verdict.Overlap, Clients: names(t, overlaps[0].Believers)})
 	} else if holders := resourceOverlap(t); holders != nil {
 		all = append(all, verdict.Outcome{Kind: verdict.Overlap, Clients: names(t, holders)})
 	}
@@ -46,41 +67,59 @@ func outcomes(t *trace.Trace, violated map[string]int, stuck *verdict.Outcome, u
 			all = append(all, verdict.Outcome{Kind: verdict.Invariant, Text: text})
 		}
 	}
-	if stuck != nil {
-		all = append(all, *stuck)
+	return all
+}
+
+// failures returns the jobs that ended with an error, with one outcome for each error. The first is often only the cause of the one
+// that matters, so a list that is too long keeps its end.
+func failures(t *trace.Trace) (all []verdict.Outcome) {
+	const limit = 3
+	c := t.Cursor()
+	for n := range t.Len() {
+		e := c.At(n)
+		if e.Kind != trace.Phase || shapeOf(&e).phase != trace.Failed {
+			continue
+		}
+		client := t.Name(e.Node)
+		i := slices.IndexFunc(all, func(o verdict.Outcome) bool { return o.Text == e.Text })
+		if i < 0 {
+			all = append(all, verdict.Outcome{Kind: verdict.Failed, Clients: []string{client}, Text: e.Text})
+		} else if !slices.Contains(all[i].Clients, client) {
+			all[i].Clients = append(all[i].Clients, client)
+		}
 	}
-	hasViolation := len(all) > 0
-	if failure, found := firstFailure(t); found {
-		all = append(all, failure)
-	}
-	if hasViolation {
-		return all
-	}
-	if !usesLock {
-		return append(all, verdict.Outcome{Kind: verdict.Lockless})
-	}
-	all = append(all, verdict.Outcome{Kind: verdict.Acquired, Clients: names(t, summary.Acquired)})
+	return all[max(0, len(all)-limit):]
+}
+
+func stillWaiting(t *trace.Trace) []verdict.Outcome {
 	var waiting []string
 	for n, p := range t.Head().Procs {
 		if p.Phase == trace.Acquiring && p.Life != trace.Crashed {
 			waiting = append(waiting, t.Name(trace.Node(n)))
 		}
 	}
-	if len(waiting) > 0 {
-		all = append(all, verdict.Outcome{Kind: verdict.Waiting, Clients: waiting})
+	if len(waiting) == 0 {
+		return nil
 	}
-	return all
+	return []verdict.Outcome{{Kind: verdict.Waiting, Clients: waiting}}
 }
 
-// firstFailure returns the first job that ended with an error.
-func firstFailure(t *trace.Trace) (verdict.Outcome, bool) {
-	c := t.Cursor()
-	for n := range t.Len() {
-		if e := c.At(n); e.Kind == trace.Phase && shapeOf(&e).phase == trace.Failed {
-			return verdict.Outcome{Kind: verdict.Failed, Clients: []string{t.Name(e.Node)}, Text: e.Text}, true
+// leftovers returns the first znode of a lock whose creator no longer uses the lock, if there is one that no expiry is about to delete.
+func leftovers(t *trace.Trace) []verdict.Outcome {
+	state := t.Head()
+	znodes := newestZnodes(t, state)
+	for _, path := range slices.Sorted(maps.Keys(znodes)) {
+		z := znodes[path]
+		if z.Maker == trace.NoNode || z.Children > 0 || t.EnclosingLock(path) == "" || isDoomed(state, z) {
+			continue
+		}
+		maker := state.Procs[z.Maker]
+		isInUse := maker.IsHolder() || slices.Contains([]trace.ProcPhase{trace.Acquiring, trace.Releasing, trace.Running}, maker.Phase)
+		if maker.Life == trace.Crashed || !isInUse {
+			return []verdict.Outcome{{Kind: verdict.Leftover, Clients: []string{t.Name(z.Maker)}, Text: path}}
 		}
 	}
-	return verdict.Outcome{}, false
+	return nil
 }
 
 func names(t *trace.Trace, nodes []trace.Node) (all []string) {

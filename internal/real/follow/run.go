@@ -208,7 +208,7 @@ func (r *Run) Conclude(violated map[string]int) (*trace.Trace, *verdict.Verdict,
 	if v.Agrees() {
 		stuck = findStuck(r.world)
 	}
-	v.Outcomes = outcomes(t, violated, stuck, r.simulated.Plan.UsesLock())
+	v.Outcomes = outcomes(r.simulated.Plan, t, violated, stuck)
 	return t, v, nil
 }
 

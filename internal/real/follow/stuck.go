@@ -107,20 +107,24 @@ func hasMessageInFlight(t *trace.Trace, leaving map[trace.Node]bool) bool {
 	return false
 }
 
-// hasDoomedZnode reports whether the server will delete a znode by itself: in a sweep, or with a session that no client keeps alive.
 func hasDoomedZnode(state *trace.State, znodes map[string]trace.Znode) bool {
 	for _, z := range znodes {
-		if canBeSwept(z) && z.Children == 0 {
-			return true
-		}
-		keepsOwner := func(p trace.Proc) bool {
-			return p.Session == z.Owner && p.Life == trace.Alive && p.View == trace.Connected
-		}
-		if z.Mode == trace.EphemeralZnode && !slices.ContainsFunc(state.Procs, keepsOwner) {
+		if isDoomed(state, z) {
 			return true
 		}
 	}
 	return false
+}
+
+// isDoomed reports whether the server will delete a znode by itself: in a sweep, or with a session that no client keeps alive.
+func isDoomed(state *trace.State, z trace.Znode) bool {
+	if z.Mode != trace.EphemeralZnode {
+		return canBeSwept(z) && z.Children == 0
+	}
+	keepsOwner := func(p trace.Proc) bool {
+		return p.Session == z.Owner && p.Life == trace.Alive && p.View == trace.Connected
+	}
+	return !slices.ContainsFunc(state.Procs, keepsOwner)
 }
 
 // hasImpairedLink reports whether a partition or a delay could still cost a client its connection.

@@ -25,6 +25,8 @@ func (s *subject) isNamedBy(v *verdict.Verdict) bool {
 		return hasOutcome(v, verdict.Overlap)
 	case check.LostUpdate:
 		return hasOutcome(v, verdict.LostUpdate)
+	case check.Overtaken:
+		return hasOutcome(v, verdict.Overtook)
 	case check.InvariantViolated:
 		return hasOutcome(v, verdict.Invariant)
 	case check.UnexpectedError, check.RuntimeError:
@@ -51,7 +53,7 @@ func (s *subject) endsInDeadlock() bool {
 func (s *subject) isEvidentIn(confirmed *scenarios.Recording) bool {
 	hasAside := func(matches func(aside.Aside) bool) bool { return slices.ContainsFunc(confirmed.Trace.Asides, matches) }
 	switch s.violation {
-	case check.Overtaken, check.TooManyRequests: // the order and the number of the requests, which agree
+	case check.TooManyRequests: // the number of requests, which agree
 		return true
 	case check.InvariantViolated: // a rule about the znodes, which agree
 		return len(s.run.Plan.Always) == 0
