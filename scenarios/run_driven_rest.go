@@ -1,8 +1,7 @@
 package scenarios
 
 import (
-	"slices"
-
+	"lockstep/internal/fact"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -75,16 +74,11 @@ func (r *runner) onlyOutstays(expiry trace.Landmark) bool {
 		switch {
 		case renews, e.Kind == trace.Fault && e.Fault == fault.JumpClock:
 			return false
-		case isOwn && slices.ContainsFunc(e.Changes, isAcquisition):
+		case isOwn && fact.IsAcquisition(&e):
 			return true
 		}
 	}
 	return true
-}
-
-func isAcquisition(change trace.Change) bool {
-	c, ok := change.(*trace.ProcChange)
-	return ok && c.Acquires()
 }
 
 // isPartitioned reports whether any link of a node is cut.

@@ -2,16 +2,12 @@ package backend
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"time"
 
 	"lockstep/internal/real/rediscluster"
 	"lockstep/scenarios"
 )
-
-// zooKeeperVersion matches the release number in the output of the "srvr" command.
-var zooKeeperVersion = regexp.MustCompile(`^Zookeeper version: ([\d.]+)`)
 
 // ServerVersions returns the distinct versions of the servers that have just run p, such as "ZooKeeper 3.8.0". It leaves
 // out a server that does not answer.
@@ -25,10 +21,10 @@ func (t *Target) ServerVersions(ctx context.Context, p *scenarios.Plan) (version
 	}
 	for _, addr := range addrs {
 		ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
-		answer, _ := t.Dialer.Query(ctx, addr, "srvr")
+		version := t.Dialer.ServerVersion(ctx, addr)
 		cancel()
-		if m := zooKeeperVersion.FindStringSubmatch(answer); m != nil && !slices.Contains(versions, "ZooKeeper "+m[1]) {
-			versions = append(versions, "ZooKeeper "+m[1])
+		if version != "" && !slices.Contains(versions, version) {
+			versions = append(versions, version)
 		}
 	}
 	return versions

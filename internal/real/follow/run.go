@@ -20,7 +20,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"time"
 
 	"lockstep/internal/mirror"
@@ -43,6 +42,8 @@ const (
 	grace = 2 * time.Second
 	// versionTimeout limits the question for the server's version, which a server may ignore.
 	versionTimeout = 10 * time.Second
+	// cleanupTimeout limits the removal of a run's znodes, even if the run was interrupted.
+	cleanupTimeout = 5 * time.Second
 )
 
 // Config says where a run takes place.
@@ -141,17 +142,11 @@ func (r *Run) chooseServer() error {
 	return unusable
 }
 
-var versionPattern = regexp.MustCompile(`^Zookeeper version: ([\d.]+)`)
-
 // askVersion returns the server's name with its version, or without if the server does not tell it.
 func (r *Run) askVersion() string {
 	ctx, cancel := context.WithTimeout(r.ctx, versionTimeout)
 	defer cancel()
-	answer, _ := r.dialer.Query(ctx, r.addr, "srvr")
-	if m := versionPattern.FindStringSubmatch(answer); m != nil {
-		return "ZooKeeper " + m[1]
-	}
-	return "ZooKeeper"
+	return cmp.Or(r.dialer.ServerVersion(ctx, r.addr), "ZooKeeper")
 }
 
 // Attach makes the run the mirror of a world's servers.
@@ -256,6 +251,3 @@ func (r *Run) Close() error {
 	defer cancel()
 	return realzk.Cluster{Servers: r.cfg.Servers, Dialer: r.cfg.Dialer.WithDigests(r.digests)}.Remove(ctx, r.cfg.Znode)
 }
-
-// cleanupTimeout limits the removal of a run's znodes, even if the run was interrupted.
-const cleanupTimeout = 5 * time.Second
