@@ -197,10 +197,11 @@ func (s server) testChangedState(t *testing.T) {
 // testInterrupts cancels a run, and breaks its connection, at each frame. The caller checks that no znode is left.
 func (s server) testInterrupts(t *testing.T) {
 	rec := simulate(t, "queue-unchecked", twoHolders)
+	isLastOfRun := func(f *frame) bool { return f.answers(zk.OpExists, "/lock-0000000002") } // ends the final comparison
 	frames, lastOfRun := 0, 0
 	s.proxy(t, func(f *frame) {
 		frames++
-		if f.answers(zk.OpExists, "/lock-0000000002") { // the last znode of the final comparison
+		if isLastOfRun(f) {
 			lastOfRun = frames
 		}
 	}).agree(t, rec)
@@ -209,7 +210,8 @@ func (s server) testInterrupts(t *testing.T) {
 	}
 	for at := 1; at <= lastOfRun; at++ {
 		seen := 0
-		isDue := func(*frame) bool { seen++; return seen == at }
+		// A run has one frame less if a watch event arrives before it is needed, so the number alone could miss the run.
+		isDue := func(f *frame) bool { seen++; return seen == at || isLastOfRun(f) }
 		ctx, cancel := context.WithCancel(t.Context())
 		_, err := s.proxy(t, once(isDue, func(*frame) { cancel() })).try(ctx, rec)
 		cancel()
