@@ -166,14 +166,11 @@ func servedAfter(t *trace.Trace, crash trace.Landmark) int64 {
 
 // OK reports whether every expectation holds, and the verdict, if there is one, agrees with the simulator.
 func (r *Result) OK() bool {
-	if r.endsAtDifference() {
+	if r.Verdict.EndsAtDifference() {
 		return false
 	}
 	return !slices.ContainsFunc(r.Expectations, func(e ExpectationResult) bool { return !e.OK })
 }
-
-// endsAtDifference reports whether a real ZooKeeper did not follow a simulated run to its end.
-func (r *Result) endsAtDifference() bool { return r.Verdict != nil && !r.Verdict.Agrees() }
 
 // A traceSource provides the data from which a Result is computed. It is a Backend or a staticSource.
 type traceSource interface {

@@ -117,7 +117,7 @@ func (o *runOutput) writeRecording(cmd *cobra.Command, rec *scenarios.Recording)
 
 // recordingError returns the error that stopped a run, or else its [resultError].
 func recordingError(rec *scenarios.Recording) error {
-	if differsFromSimulation(rec.Result) { // the verdict has said why the run stopped
+	if rec.Result.Verdict.EndsAtDifference() { // the verdict has said why the run stopped
 		return resultError(rec.Result)
 	}
 	return cmp.Or(rec.Stopped, resultError(rec.Result))
@@ -208,7 +208,7 @@ func (o *runOutput) print(cmd *cobra.Command, p *scenarios.Plan, r *scenarios.Re
 		printResult(cmd.Context(), out, p, r, kept, o.detail)
 	}
 	printParts(cmd.Context(), out, p, r, tr)
-	if hint := check.Hint(p, tr); hint != "" && p.Scenario.Lesson() == "" && !differsFromSimulation(r) {
+	if hint := check.Hint(p, tr); hint != "" && p.Scenario.Lesson() == "" && !r.Verdict.EndsAtDifference() {
 		fmt.Fprintf(out, "\n%s\n", hint)
 	}
 	printServerVerdict(out, r)

@@ -26,7 +26,7 @@ var runText = i18n.Area("run")
 // printResult prints the summary of a run. It lists passing expectations if detail is set, and otherwise only counts
 // them. The trace is nil if the run's events were not kept.
 func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) {
-	if !differsFromSimulation(r) && printOutcome(w, p, r, tr, detail) {
+	if !r.Verdict.EndsAtDifference() && printOutcome(w, p, r, tr, detail) {
 		printParagraph(w, lessonLines(ctx, p, r))
 	}
 }

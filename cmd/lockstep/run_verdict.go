@@ -12,10 +12,6 @@ import (
 	"lockstep/tui/look"
 )
 
-// differsFromSimulation reports whether a real server followed an ordered run only up to a difference. What the scenario
-// says about the run then has no evidence.
-func differsFromSimulation(r *scenarios.Result) bool { return r.Verdict != nil && !r.Verdict.Agrees() }
-
 // printServerVerdict prints the verdict of an ordered run on real servers, and nothing for any other run.
 func printServerVerdict(w io.Writer, r *scenarios.Result) {
 	if r.Verdict != nil {

@@ -31,7 +31,7 @@ func openAbout(m *Model) tea.Cmd {
 		if len(lines) > 0 {
 			lines = append(lines, "")
 		}
-		if m.endsAtDifference() {
+		if m.Recording().Result.Verdict.EndsAtDifference() {
 			lines = append(append(lines, m.summaryLines(w, false)...), "")
 		}
 		lines = append(append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title))), look.Wrap(i18n.Text(b.rec.Plan.Scenario.Goal), w)...)

@@ -16,12 +16,6 @@ import (
 // isConfirmed reports whether a real ZooKeeper has produced the current run by following a simulated one.
 func (m *Model) isConfirmed() bool { return m.Recording().Result.Verdict != nil }
 
-// endsAtDifference reports whether a real ZooKeeper has not followed the simulated run to its end. The scenario's chapter and goal
-// then describe a run that did not take place.
-func (m *Model) endsAtDifference() bool {
-	return m.isConfirmed() && !m.Recording().Result.Verdict.Agrees()
-}
-
 // confirmRun repeats the run on the screen on a real ZooKeeper. If the run is the result of that, it shows the verdict.
 func confirmRun(m *Model) tea.Cmd {
 	m.pause()

@@ -18,7 +18,7 @@ func (m *Model) header() string {
 	s := m.currentBranch().rec.Plan.Scenario
 	name := i18n.Text(s.Title)
 	title := [][]string{{m.format("app"), i18n.Text(s.Chapter), name}, {m.format("app"), name}, {name}}
-	if m.endsAtDifference() {
+	if m.Recording().Result.Verdict.EndsAtDifference() {
 		title = title[1:]
 	}
 	if it := m.opts.Item; it != nil {

@@ -25,6 +25,10 @@ type Verdict struct {
 // Agrees reports whether the real run was the same as the simulated one.
 func (v *Verdict) Agrees() bool { return v.Difference == nil }
 
+// EndsAtDifference reports whether a real ZooKeeper followed a run only up to a difference. What the scenario says about the run then
+// has no evidence. v may be nil, for a run without a verdict.
+func (v *Verdict) EndsAtDifference() bool { return v != nil && !v.Agrees() }
+
 // An OutcomeKind names something that happened in the real run.
 type OutcomeKind string
 

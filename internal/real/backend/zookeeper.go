@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/ordered"
 	"lockstep/internal/zkserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
@@ -35,9 +34,6 @@ type ensembleShape struct {
 // three servers, unless the plan uses several servers or injects a fault that involves a server. Such a plan gets the
 // number of servers that it specifies.
 func (t *Target) shapeFor(p *scenarios.Plan) ensembleShape {
-	if ordered.Needed(p, nil) {
-		return t.orderedShape()
-	}
 	servers := 3
 	if p.World.Servers > 1 || p.BreaksServers() || targetsServerLink(p, p.Script) {
 		servers = p.World.Servers

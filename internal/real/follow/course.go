@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/trace"
 )
@@ -117,10 +118,8 @@ type shape struct {
 func shapeOf(e *trace.Event) shape {
 	s := shape{at: e.At, kind: e.Kind, node: e.Node, peer: e.Peer, class: e.Msg.Class, op: e.Msg.Op, mode: e.Msg.Mode,
 		watch: e.Msg.Watch, failed: e.Msg.Err != ""}
-	for _, change := range e.Changes {
-		if p, ok := change.(*trace.ProcChange); ok && e.Kind == trace.Phase {
-			s.phase = p.New.Phase
-		}
+	if change, ok := fact.LastProcChange(e); ok && e.Kind == trace.Phase {
+		s.phase = change.New.Phase
 	}
 	return s
 }

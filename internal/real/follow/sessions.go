@@ -23,10 +23,9 @@ type session struct {
 	events *eventQueue // of conn
 	ended  bool
 
-	isNew       bool         // no client has been connected to it yet
 	isConnected bool         // a simulated server has a connection for it
 	number      int          // of the latest simulated connection
-	applied     func() int64 // the last zxid that the server of that connection has applied
+	applied     func() int64 // the last zxid that the server of that connection has applied; nil before the first
 
 	replies map[int32]realReply // by xid, until the simulated server replies
 }
@@ -103,7 +102,7 @@ func (r *Run) Open(id, zxid int64) {
 		return
 	}
 	r.zxids.begin(zxid)
-	s := &session{events: &eventQueue{}, isNew: true, replies: map[int32]realReply{}}
+	s := &session{events: &eventQueue{}, replies: map[int32]realReply{}}
 	conn, err := r.dial(zk.ConnectRequest{}, s.events.push)
 	if !r.fail(err) {
 		s.conn = conn
@@ -140,9 +139,9 @@ func (r *Run) Connect(c mirror.Conn, applied func() int64) (realID int64) {
 	if c.Number < s.number { // the client has abandoned this attempt, and a later one has succeeded
 		return s.conn.ID
 	}
+	isFirstConnection := s.applied == nil
 	s.isConnected, s.number, s.applied = true, c.Number, applied
-	if s.isNew {
-		s.isNew = false
+	if isFirstConnection {
 		return s.conn.ID
 	}
 	switch err := r.resume(s); {

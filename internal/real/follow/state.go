@@ -25,19 +25,25 @@ func (r *Run) compareState() {
 		}
 	}
 	for _, key := range sortedWatches(state) {
-		if s := r.sessions[key.Session]; s != nil && s.isConnected && !s.ended && !r.lags(s) {
+		if r.hasComparableWatches(key.Session) {
 			r.compareWatch(key.Session, key.Path, key.Kind, true)
 		}
 	}
 	for _, p := range state.Procs {
-		s := r.sessions[p.Session]
-		if s != nil && s.isConnected && !s.ended && !r.lags(s) && p.Waits() && p.WaitOn != "" && !hasWatch(state, p.Session, p.WaitOn) {
+		if r.hasComparableWatches(p.Session) && p.Waits() && p.WaitOn != "" && !hasWatch(state, p.Session, p.WaitOn) {
 			r.compareWatch(p.Session, p.WaitOn, trace.PersistentWatch, false)
 		}
 	}
 	if !r.isOver() {
 		r.compareTree(newestZnodes(r.world.Trace(), state))
 	}
+}
+
+// hasComparableWatches reports whether a session must have the same watches on both servers. The real server keeps those of a lost
+// connection, and fires others before a lagging follower does.
+func (r *Run) hasComparableWatches(id int64) bool {
+	s := r.sessions[id]
+	return s != nil && s.isConnected && !s.ended && !r.lags(s)
 }
 
 func sortedWatches(state *trace.State) []trace.WatchKey {
