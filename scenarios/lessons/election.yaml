@@ -52,7 +52,7 @@ script:
     finally: c1.expired_ms >= 0 and c2.acquired_ms >= 0
   - until: c2 holds
   - until: settled
-  - conclude: c1 resumes, unaware that c2 has replaced it as leader.
+  - conclude: c1 is unaware that c2 has replaced it as leader.
     when: c1.holds and c2.holds
   - resume: c1
   - until: ended

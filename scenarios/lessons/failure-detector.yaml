@@ -47,7 +47,7 @@ script:
     when: m.waits
   - crash: w1
   - until: ended
-  - say: w2 is healthy, but it now pauses for {{pause}} to collect garbage.
+  - say: Garbage collection can stop even a healthy worker, in this case for {{pause}}.
     when: w2.view == 'connected'
   - pause: w2
   - predict:

@@ -34,12 +34,12 @@ script:
   - wait: 1s
   - if: = orderly
     do:
-      - say: c1 closes its session before it exits.
+      - say: An orderly shutdown ends the session without waiting for its timeout.
         when: c1.view == 'connected'
       - close: c1
       - wait: 10ms
     else:
-      - say: The holder's process fails.
+      - say: A process can fail while it holds the lock.
         when: c1.holds
         finally: c1.crashed_ms >= 0
   - crash: c1

@@ -71,7 +71,7 @@ script:
   - wait: = timeout
   - release: c2
   - until: c2 done
-  - say: The partition heals.
+  - say: A client learns the state of its session only when it reaches a server again.
   - heal: c1
   - until: c1 expired
 expect:

@@ -63,7 +63,7 @@ script:
     finally: "writes.late == (fixed ? 0 : 1)"
   - release: c2
   - wait: 10s
-  - say: The partition heals.
+  - say: A server that rejoins the ensemble first catches up with the leader.
   - heal: {node: zk1, from: zk2}
   - heal: {node: zk1, from: zk3}
 expect:

@@ -59,7 +59,7 @@ script:
     when: c1.phase == 'done'
   - go on: [c2, c3]
   - wait: = far + duration('1s')
-  - say: The link between zk2 and zk3 recovers.
+  - say: A slow link delays the writes on their way to a server, but does not reorder them.
     when: far > duration('0s')
   - delay: {node: zk2, from: zk3, by: 0s}
   - until: c2 done
