@@ -42,7 +42,7 @@ func TestSheetScoring(t *testing.T) {
 		t.Errorf("in the end the score is %d of %d", right, total)
 	}
 	for n, want := range map[int]string{
-		5: "", 9: "✗ You answered “1”. Correct answer: “2”. So it is.", 12: "? The answer is “c1”. So it is.\n✓ Correct: “c2”. So it is.",
+		5: "", 9: "✗ You answered “1”. Correct answer: “2”. So it is.", 12: "Who?\n? The answer is “c1”. So it is.\n✓ Correct: “c2”. So it is.",
 	} {
 		if got := strings.Join(s.Verdicts(l, n, 80), "\n"); got != want {
 			t.Errorf("after %d events: %q, want %q", n, got, want)

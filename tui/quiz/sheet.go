@@ -108,13 +108,17 @@ func (s *Sheet) Prediction(l *look.Look, n int) string {
 }
 
 // Verdicts renders the correct answers that the run reveals after exactly n events, each with the user's answer, if
-// any, and an explanation.
+// any, and an explanation. A question that the user has jumped past is shown before its answer.
 func (s *Sheet) Verdicts(l *look.Look, n, w int) []string {
 	var lines []string
 	for i, q := range s.Questions {
-		if s.revealAt[i] == n && !q.Withdrawn {
-			lines = append(lines, s.verdict(l, i, q.Because, w)...)
+		if s.revealAt[i] != n || q.Withdrawn {
+			continue
 		}
+		if s.Replies[i] == (Reply{}) {
+			lines = append(lines, l.Wrap(look.Faint, i18n.Text(q.Ask), w)...)
+		}
+		lines = append(lines, s.verdict(l, i, q.Because, w)...)
 	}
 	return lines
 }
