@@ -66,8 +66,10 @@ func (e Entry) Contents() (long, short string) {
 // MarkHolder shows a client of a shell session as the holder of a lock. The token is 0 if it has none.
 func (c *Client) MarkHolder(stale bool, token int) {
 	c.State, c.Label = Holding, msg.T("client.holding")
+	c.Brief = c.Label
 	if stale {
 		c.State, c.Label = Stale, msg.T("client.stale")
+		c.Brief = msg.T("client.stale.short")
 	}
 	if token > 0 {
 		c.Token = msg.T("token", "token", token)

@@ -70,10 +70,12 @@ func (s *sheet) textHeight(it *course.Item, w int) int {
 // chapterPicture returns h lines of w cells, or nil if the picture does not fit.
 func (s *sheet) chapterPicture(w, h int) []string {
 	scene := chapterScene(s.item.Chapter)
-	if scene == nil {
+	if scene == nil || h < int(topology.Compact) {
 		return nil
 	}
-	return topology.Figure(scene, s.look, w, h)
+	picture := topology.Lock{Scene: scene}.Draw(s.look, w, topology.SizeFor(h)).Lines()
+	above := make([]string, (h-len(picture))/2)
+	return s.look.FitAll(append(above, picture...), w, h)
 }
 
 func (s *sheet) itemsBox(w, h int) []string {

@@ -70,6 +70,7 @@ func firstRelease(lesson string) *release {
 			r.woken++
 		} else if c.State == scene.Active { // the server has deleted its znode, and only the reply is outstanding
 			r.scene.Clients[i].Label = messages.T("course.picture.released")
+			r.scene.Clients[i].Brief = r.scene.Clients[i].Label
 		}
 	}
 	withoutKinds(r.scene)

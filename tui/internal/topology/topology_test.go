@@ -1,15 +1,22 @@
 package topology
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"unicode"
+	"unicode/utf8"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/canvas"
+	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
 )
@@ -24,34 +31,85 @@ func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) 
 	return all
 }
 
-// draw renders s, and fails if a cell is drawn twice or lies outside the picture.
-func draw(t *testing.T, s *scene.Scene, l *look.Look, w, h int) (*Picture, string) {
+// draw renders s, and fails if a cell is drawn twice or lies outside the picture, if a box is broken, or if two labels touch.
+func draw(t *testing.T, s *scene.Scene, l *look.Look, w, h int, run ...*scene.Scene) (*Picture, string) {
 	t.Helper()
-	p := Draw(s, l, w, h, nil)
+	p := Draw(s, l, w, h, nil, run...)
 	text := strings.Join(p.Lines(), "\n")
 	if p.canvas.Skipped > 0 || strings.Contains(text, uitest.TruncationMark) {
 		t.Fatalf("%d cells overlap or are clipped at %dx%d:\n%s", p.canvas.Skipped, w, h, text)
 	}
+	if faults := append(picturetest.Faults(p.Lines()), touchingLabels(p)...); len(faults) > 0 && !s.Tree {
+		t.Fatalf("at %dx%d, %s:\n%s", w, h, faults[0], text)
+	}
 	return p, text
 }
 
-// The sizes are those of the pane in an 80x24 terminal, alone and in comparisons, and at 140x45.
+// touchingLabels describes the places at which the text of one client, server or entry adjoins that of another.
+func touchingLabels(p *Picture) (faults []string) {
+	isText := func(c *canvas.Cell) bool {
+		r, _ := utf8.DecodeRuneInString(c.Text)
+		isLine := r >= '─' && r <= '╿'
+		isSign := strings.ContainsRune("+-|=#.:^vX▲△▼!●✗◆○▸·", r) // of a wire, or a dot of a crowd
+		return c.Text != " " && !isLine && !isSign
+	}
+	for y := range p.height {
+		for x := 1; x < p.width; x++ {
+			left, right := p.canvas.At(x-1, y), p.canvas.At(x, y)
+			if isText(left) && isText(right) && !reflect.DeepEqual(left.Tag, right.Tag) {
+				faults = append(faults, fmt.Sprintf("two labels touch at column %d of line %d", x+1, y+1))
+			}
+		}
+	}
+	return faults
+}
+
+// paneSizes holds the sizes of the pane in terminals of 60, 80 and 120 columns, alone and in comparisons.
+var paneSizes = [][2]int{{60, 9}, {60, 13}, {80, 8}, {80, 12}, {120, 8}, {120, 13}, {40, 11}, {40, 13}, {26, 14}}
+
 func TestEveryStepFits(t *testing.T) {
+	for _, language := range []string{"en", "zh"} {
+		for _, lesson := range scenarios.Names() {
+			t.Run(language+"/"+lesson, func(t *testing.T) {
+				defer i18n.Use(language)()
+				run := scenes(t, lesson)
+				for _, size := range paneSizes {
+					checkSteadyClients(t, run, size[0], size[1])
+				}
+			})
+		}
+	}
+}
+
+// checkSteadyClients checks that every scene of a run fits, and shows each client in the same cells.
+func checkSteadyClients(t *testing.T, run []*scene.Scene, w, h int) {
+	t.Helper()
+	var first *seating
+	for _, s := range run {
+		p, text := draw(t, s, uitest.TruncationLook(), w, h, run...)
+		for _, c := range s.Clients {
+			if !showsClient(p, c) {
+				t.Fatalf("%s is missing:\n%s", c.Name, text)
+			}
+		}
+		seats := newSeating(s, w, Boxed, s.Account != nil)
+		if first = cmp.Or(first, seats); !reflect.DeepEqual(seats, first) {
+			t.Fatalf("the clients have moved:\n%s", text)
+		}
+	}
+}
+
+func TestEveryStepHasItsWires(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			for _, s := range scenes(t, lesson) {
-				for _, size := range [][2]int{{78, 8}, {78, 9}, {78, 10}, {78, 11}, {78, 12}, {78, 13}, {78, 14}, {38, 11}, {24, 12}, {94, 34}} {
-					p, text := draw(t, s, uitest.TruncationLook(), size[0], size[1])
-					for _, c := range s.Clients {
-						if !showsClient(p, c) {
-							t.Fatalf("%s is missing:\n%s", c.Name, text)
-						}
-					}
-				}
-				if _, text := draw(t, s, &look.Look{Signs: look.ASCII}, 78, 14); strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII }) {
+				if _, text := draw(t, s, &look.Look{Signs: look.ASCII}, 80, 12); strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII }) {
 					t.Fatalf("not ASCII:\n%s", text)
 				}
-				checkWires(t, s)
+				if !s.Tree && !checkWires(t, s, 80) {
+					_, text := draw(t, s, uitest.TruncationLook(), 80, 12)
+					t.Fatalf("the wires do not fit:\n%s", text)
+				}
 			}
 		})
 	}
@@ -69,31 +127,35 @@ func showsClient(p *Picture, c scene.Client) bool {
 	return false
 }
 
-// checkWires checks that the lines of a graph end at the clients and entries of the scene's edges.
-func checkWires(t *testing.T, s *scene.Scene) {
-	if s.SharedSlots > maxSharedColumns && s.PrivateRows > 0 {
-		return // drawn as a list
+// checkWires reports whether a Boxed picture has room for the wires of s. If so, it checks that they end at the clients and
+// entries of the scene's edges.
+func checkWires(t *testing.T, s *scene.Scene, w int) bool {
+	seats := newSeating(s, w, Boxed, s.Account != nil)
+	if seats.isCrowd() {
+		return false
 	}
-	g := newGraph(s, rect{0, 0, 78, 11}, graphSize{1, 2, 2}, false, true)
-	if g == nil {
-		t.Fatalf("no room for a graph: %s", s.Text())
+	g, ok := seats.arrange(s, newPicture(s, uitest.TruncationLook(), 0, 0).entryRow(seats, seats.inside))
+	if !ok {
+		return false
 	}
-	nets, ok := g.route(s)
 	boxAt := func(boxes []rect, x int) int {
 		return slices.IndexFunc(boxes, func(r rect) bool { return x >= r.x && x < r.x+r.w })
 	}
 	got, want := map[[2]int]bool{}, map[[2]int]bool{}
-	for _, n := range nets {
+	for _, n := range g.nets {
 		for _, x := range n.bottoms {
-			got[[2]int{boxAt(g.clients, x), boxAt(g.entries, n.top)}] = true
+			for _, top := range n.tops {
+				got[[2]int{boxAt(g.clients, x), boxAt(g.entries, top)}] = true
+			}
 		}
 	}
 	for _, e := range s.Edges {
 		want[[2]int{e.Client, e.Entry}] = true
 	}
-	if !ok || !maps.Equal(got, want) {
-		t.Fatalf("lines join %v (routed: %v), want %v", got, ok, want)
+	if !maps.Equal(got, want) {
+		t.Fatalf("lines join %v, want %v", got, want)
 	}
+	return true
 }
 
 func TestDrawFitsAnySize(t *testing.T) {
@@ -114,7 +176,7 @@ func TestGridMarksNotifiedClients(t *testing.T) {
 		all := scenes(t, lesson, "n", "100")
 		release := all[slices.IndexFunc(all, func(s *scene.Scene) bool { return s.Notifications > 0 })]
 		for _, w := range []int{78, 38} {
-			if _, text := draw(t, release, uitest.TruncationLook(), w, 11); strings.Count(text, "◆") != want {
+			if _, text := draw(t, release, uitest.TruncationLook(), w, 12); strings.Count(text, "◆")-strings.Count(text, "◆ notified") != want {
 				t.Errorf("%s: want %d notified clients:\n%s", lesson, want, text)
 			}
 		}
@@ -168,7 +230,7 @@ func TestNarrowPanesStayReadable(t *testing.T) {
 		want   []string
 	}{
 		{"queue", 38, 11, []string{"✗#0", "lock-1"}},
-		{"failover", 24, 12, []string{"key: c1", "no key", "s1"}},
+		{"failover", 26, 14, []string{"key: c1", "no key", "s1"}},
 		{"failover", 78, 9, []string{"r1 key: c1", "r2 no key"}},
 		{"leader-failover", 78, 12, []string{"△", "suspended watch"}},
 	} {

@@ -8,6 +8,28 @@ import (
 	"lockstep/tui/look"
 )
 
+// drawOutline fills the picture with a scene that is a tree: the headline, the servers and the counts, the znodes and the
+// clients, and the traffic or the legend.
+func (p *Picture) drawOutline() {
+	const minTreeHeight, roomyHeight = 5, 22
+	top := p.captionHeight(max(1, p.height-minTreeHeight-1))
+	p.drawCaption(0, top)
+	if p.height-top > 2 {
+		p.drawTitle(rect{-1, top, p.width + 2, 1}, p.serverRows(p.width, Compact), p.counts())
+		top++
+	}
+	footer := 0
+	if p.height >= roomyHeight {
+		footer = 2
+	} else if p.height-top > minTreeHeight+1 {
+		footer = 1
+	}
+	if figure := (rect{0, top, p.width, p.height - top - footer}); figure.h > 0 {
+		p.drawTree(figure)
+	}
+	p.drawFooter(p.height-footer, []string{msg.T("legend.tree")}, nil)
+}
+
 // drawTree draws the znodes as an outline, with one line for each, above a list of the clients.
 func (p *Picture) drawTree(r rect) {
 	s := p.scene
@@ -109,7 +131,7 @@ func (p *Picture) clientLines(w int) [][]clientItem {
 	for _, c := range p.scene.Clients {
 		symbol := clientSymbol(c)
 		name := symbol.sign + " " + c.Name
-		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), c.Token, clientNote(c, w/2)),
+		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), c.Token, fit(w/2, faultNotes(c)...)),
 			join(" ", name, clientLabel(c, w), c.Token), abbreviate(name, w)))
 		if used+look.Width(text) > w || lines == nil {
 			lines, used = append(lines, nil), 0

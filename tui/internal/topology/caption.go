@@ -1,0 +1,147 @@
+package topology
+
+import (
+	"slices"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/scene"
+	"lockstep/trace/story"
+	"lockstep/tui/look"
+)
+
+// Draw draws s in h lines of w cells: the picture of the lock, its headline, and the traffic or the legend. It highlights
+// selected unless that is nil. The size of the picture depends only on w and h. For run, see [Lock].
+func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scene.Scene) *Picture {
+	p := newPicture(s, l, w, h, run...)
+	p.selected = selected
+	switch {
+	case w < minWidth || h == 0:
+		return p
+	case s.Tree:
+		p.drawOutline()
+		return p
+	case h < int(Compact):
+		p.drawCaption(0, h)
+		return p
+	}
+	size := Compact
+	if h >= PaneHeight(w, Boxed) {
+		size = Boxed
+	}
+	counts := p.counts()
+	seats, hasCounts := p.drawLock(size, nil, counts)
+	if hasCounts {
+		counts = nil
+	}
+	top := int(size)
+	lines := p.captionHeight(h - top)
+	if lines == h-top && lines > 1 && p.fitsCaption(lines-1) {
+		lines-- // the footer has a better use for the last line
+	}
+	p.drawCaption(top, lines)
+	p.drawFooter(top+lines, p.legend(seats.isCrowd()), counts)
+	return p
+}
+
+// PaneHeight returns the height at which [Draw] has room for a picture of the given size, its headline and one more line.
+func PaneHeight(w int, size Size) int { return int(size) + usualCaptionHeight(w) + 1 }
+
+func usualCaptionHeight(w int) int {
+	const usualLength, maxLines = 70, 3
+	return min(ceilDiv(usualLength, max(1, w-2)), maxLines)
+}
+
+// captionHeight returns the number of lines, up to limit, that fits every headline of the run.
+func (p *Picture) captionHeight(limit int) int {
+	lines, w := usualCaptionHeight(p.width), p.width-2
+	for _, s := range p.run {
+		if look.Width(s.Headline) > w {
+			lines = max(lines, len(look.Wrap(s.Headline, w)))
+		}
+	}
+	return min(lines, limit)
+}
+
+// fitsCaption reports whether the headline of the scene fits in the given number of lines.
+func (p *Picture) fitsCaption(lines int) bool {
+	return len(look.Wrap(p.scene.Headline, p.width-2)) <= lines
+}
+
+// drawCaption draws the scene's headline and, if it fits, its outlook, in h lines from line top.
+func (p *Picture) drawCaption(top, h int) {
+	if h == 0 {
+		return
+	}
+	p.endTarget()
+	s, w, role := p.scene, p.width-2, look.Title
+	if s.Alarm {
+		role = look.Bad
+	}
+	lines := look.Wrap(s.Headline, w)
+	if len(lines) > h {
+		lines = lines[:h]
+		lines[h-1] = cells.Truncate(lines[h-1], w-1, "") + "…"
+	}
+	for y, line := range lines {
+		p.text(1, top+y, line, role)
+	}
+	if outlook := look.Wrap(s.Outlook, w); len(lines)+len(outlook) <= h {
+		for y, line := range outlook {
+			p.text(1, top+len(lines)+y, line, look.Note)
+		}
+	} else {
+		x := look.Width(lines[len(lines)-1]) + 1
+		p.text(1+x, top+len(lines)-1, fit(w-x, s.Outlook), look.Note)
+	}
+}
+
+// drawFooter draws the traffic on line y, and the legend on the next. With only one line, the traffic takes the place of
+// the legend. The counts go at the right end of the last of those lines, if they fit.
+func (p *Picture) drawFooter(y int, legend, counts []string) {
+	const spacing = 3
+	if y >= p.height {
+		return
+	}
+	p.endTarget()
+	end := p.drawTraffic(y)
+	if y+1 < p.height {
+		y, end = y+1, 0
+	}
+	if end == 0 {
+		text := fit(p.width-2, legend...)
+		p.text(1, y, text, look.Faint)
+		end = 1 + look.Width(text)
+	}
+	text := fit(p.width-1-end-spacing, counts...)
+	p.text(p.width-1-look.Width(text), y, text, look.Faint)
+}
+
+// Legend returns the forms of the text that explains the wires, the longest first.
+func Legend() []string { return []string{msg.T("legend.lines")} }
+
+// legend returns the forms of the legend for the scene, the longest first.
+func (p *Picture) legend(isCrowd bool) []string {
+	isSuspended := func(e scene.Edge) bool { return e.Kind == scene.Suspended }
+	switch {
+	case p.scene.HasOnlyAccount():
+		return nil
+	case isCrowd:
+		return []string{msg.T("legend.dots")}
+	case slices.ContainsFunc(p.scene.Edges, isSuspended):
+		return append([]string{msg.T("legend.lines") + "  " + msg.T("legend.suspended")}, Legend()...)
+	}
+	return Legend()
+}
+
+// counts returns the forms of the message counts, the longest first.
+func (p *Picture) counts() []string {
+	s := p.scene
+	if s.OnlyRelease || s.HasOnlyAccount() {
+		return nil
+	}
+	requests := story.Thousands(s.Requests)
+	return []string{
+		msg.T("counts", "requests", requests, "notifications", story.Thousands(s.Notifications)),
+		msg.T("counts.short", "requests", requests),
+	}
+}

@@ -1,0 +1,101 @@
+package topology
+
+import (
+	"slices"
+
+	"lockstep/tui/look"
+)
+
+// drawTraffic draws the faulty links, the writes and the messages in flight on line y. It returns the column after them,
+// or 0 if there are none.
+func (p *Picture) drawTraffic(y int) (end int) {
+	const spacing = 3
+	s, x := p.scene, 1
+	add := func(text string, role look.Role) {
+		if text == "" {
+			return
+		}
+		p.text(x, y, text, role)
+		end = x + look.Width(text)
+		x = end + spacing
+	}
+	if len(s.Links) > 0 {
+		var links routes
+		for _, l := range s.Links {
+			arrow := "───"
+			if l.Cut {
+				arrow = "─╳─"
+			}
+			links.add(s.Name(l.A), arrow, s.Name(l.B), l.Label)
+		}
+		text := fit(p.width-2, links.format(true), links.format(false), msg.N("links", len(s.Links)))
+		add(text, look.Bad)
+	}
+	if len(s.Writes) > 0 {
+		var writes routes
+		role := look.Fresh
+		for _, m := range s.Writes {
+			writes.add(s.Name(m.From), "─▶", s.Name(m.To), m.Label)
+			if m.Rejected {
+				role = look.Bad
+			}
+		}
+		text := fit(p.width-1-x, writes.format(true), writes.format(false))
+		add(text, role)
+	}
+	if len(s.Messages) > 0 {
+		var messages routes
+		for _, m := range s.Messages {
+			arrow := "┄▷"
+			if m.Blocked {
+				arrow = "┄╳"
+			}
+			messages.add(s.Name(m.From), arrow, s.Name(m.To), m.Label)
+		}
+		add(fit(p.width-1-x, msg.T("flight", "messages", messages.format(true)),
+			msg.T("flight", "messages", messages.format(false)), msg.N("flight.count", len(s.Messages))), look.Note)
+	}
+	return end
+}
+
+// routes groups links or messages that share a label and one end.
+type routes []route
+
+type route struct {
+	from, to     []string
+	arrow, label string
+}
+
+func (rs *routes) add(from, arrow, to, label string) {
+	for i := range *rs {
+		switch r := &(*rs)[i]; {
+		case r.label != label, r.arrow != arrow:
+		case slices.Contains(r.from, from) && slices.Contains(r.to, to):
+			return
+		case len(r.from) == 1 && r.from[0] == from:
+			r.to = append(r.to, to)
+			return
+		case len(r.to) == 1 && r.to[0] == to:
+			r.from = append(r.from, from)
+			return
+		}
+	}
+	*rs = append(*rs, route{[]string{from}, []string{to}, arrow, label})
+}
+
+func (rs routes) format(labels bool) (text string) {
+	for _, r := range rs {
+		text = join("; ", text, join(" ", shortNameList(r.from), r.arrow, shortNameList(r.to)))
+		if labels {
+			text += " (" + r.label + ")"
+		}
+	}
+	return text
+}
+
+func shortNameList(names []string) string {
+	if len(names) > 5 {
+		return names[0] + " " + msg.N("more", len(names)-1)
+	}
+	return join(", ", names...)
+}
