@@ -1,6 +1,9 @@
 package scene
 
-import "lockstep/trace"
+import (
+	"lockstep/internal/service/traits"
+	"lockstep/trace"
+)
 
 // Latest returns the scene at the end of a shell session's trace, without the clients that have not been used. The
 // current step starts at the event numbered from. Unlike [NewLayout], it reads earlier events only to find the znodes' data.
@@ -13,7 +16,7 @@ func Latest(t *trace.Trace, from int) *Scene {
 		linked[key.A], linked[key.B] = true, true
 	}
 	isUsed := func(n trace.Node) bool { return state.Procs[n] != trace.Proc{} || linked[n] }
-	l := &Layout{trace: t, column: map[trace.Node]int{}}
+	l := &Layout{trace: t, service: traits.Of(t), column: map[trace.Node]int{}}
 	for i, info := range t.Nodes {
 		n := trace.Node(i)
 		if info.Role == trace.Process && isUsed(n) {
