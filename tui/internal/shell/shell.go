@@ -1,5 +1,5 @@
-// Package shell implements the screen of the interactive shell: a prompt and its output beside the topology, under the
-// goal of the task if there is one.
+// Package shell implements the screen of the interactive shell: a picture of the session, the goal of the task if there
+// is one, and a prompt with its output.
 package shell
 
 import (
@@ -47,6 +47,7 @@ type Model struct {
 	mu      sync.Mutex         // held while session is in use
 	session *scenarios.Shell
 	task    *scenarios.ShellTask // nil in the sandbox
+	picture *taskPicture         // nil if the screen shows an outline
 	real    bool
 
 	queue   []job              // jobs that have not started
@@ -104,6 +105,12 @@ func New(ctx context.Context, session *scenarios.Shell, saved *scenarios.Recordi
 			err := s.Load(ctx, saved)
 			return slices.Clone(s.Entries()), err
 		}}
+	}
+	if m.task != nil {
+		var err error
+		if m.picture, err = newTaskPicture(ctx, m.task); err != nil {
+			m.print(look.Bad, err.Error())
+		}
 	}
 	return m
 }

@@ -80,6 +80,18 @@ func (d *driver) expect(texts ...string) *driver {
 	return d
 }
 
+// expectWords checks that the screen contains each text, with any white space between its words.
+func (d *driver) expectWords(texts ...string) *driver {
+	d.Helper()
+	screen := uitest.Plain(d.View())
+	for _, text := range texts {
+		if !strings.Contains(strings.Join(strings.Fields(screen), " "), text) {
+			d.Fatalf("want %q:\n%s", text, screen)
+		}
+	}
+	return d
+}
+
 func TestPrompt(t *testing.T) {
 	d := open(t, "")
 	d.press("cre", "tab").expect("> create │").press("/城市", "enter").expect("Created /城市")
@@ -120,13 +132,13 @@ func TestTopologyFollowsSession(t *testing.T) {
 func TestPictureShowsWhatTheTaskIsAbout(t *testing.T) {
 	d := open(t, "version").expect(`"0" version 0`)
 	d.paste("set /counter 1\nc2: set -v 0 /counter 7\n").expect(`"1" version 1`).paste("reset\n").expect(`"0" version 0`)
-	d = open(t, "fencing").expect("c1 HOLDER token 5")
-	d.paste("pause c1\nsleep 10s\nc2: create -e /lock\nc2: set -v 1 /data 9\n").expect("c1 STALE HOLDER token 5", "c2 HOLDER token 9")
-	d.paste("c2: set -v 2 /data 9\n").expect("c1 STALE HOLDER token 5", "c2 HOLDER token 9")
+	d = open(t, "fencing").expectWords("c1 HOLDER ] [ · c2 ] token 5")
+	d.paste("pause c1\nsleep 10s\nc2: create -e /lock\nc2: set -v 1 /data 9\n").expectWords("c1 STALE HOLDER ] [ ● c2 HOLDER ]", "token 5 token 9")
+	d.paste("c2: set -v 2 /data 9\n").expectWords("c1 STALE HOLDER ] [ ● c2 HOLDER ]", "token 5 token 9")
 	d.paste("c2: close\n").expect("-c2 HOLDER")
 
 	d = open(t, "herd")
-	d.paste("c2: stat -w /lock\nc3: stat -w /lock\nc4: stat -w /lock\ndelete /lock\n").expect("lock  deleted")
+	d.paste("c2: stat -w /lock\nc3: stat -w /lock\nc4: stat -w /lock\ndelete /lock\n").expect("/lock deleted")
 
 	d = open(t, "queue-recheck").expect("-HOLDER")
 	d.paste("create -e -s /queue/n-\nc2: create -e -s /queue/n-\nc3: create -e -s /queue/n-\n").expect("c1 HOLDER", "-c2 HOLDER")

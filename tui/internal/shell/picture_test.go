@@ -1,0 +1,98 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/internal/topology/picturetest"
+	"lockstep/tui/uitest"
+)
+
+func TestPictureIsSteadyInEveryTask(t *testing.T) {
+	clients := map[string]string{"ephemeral": "c1", "watch": "c1 c2", "version": "c1 c2", "lock": "c1 c2", "herd": "c1 c2 c3 c4",
+		"queue-recheck": "c1 c2 c3", "fencing": "c1 c2"}
+	defer i18n.Use(i18n.Language())()
+	for _, language := range i18n.Languages() {
+		i18n.Use(language)
+		for _, name := range scenarios.TaskNames()[1:] { // the first is about the tree
+			for _, size := range []struct{ w, h, picture int }{{minWidth, minHeight, 6}, {80, 24, 6}, {120, 36, 10}} {
+				d := open(t, name)
+				d.SetSize(size.w, size.h)
+				steady := picturetest.Steady{Height: size.picture, Clients: strings.Fields(clients[name])}
+				steady.Check(t, d.View())
+				for _, line := range append(d.task.Solution, "undo", "reset", "create -s /stray-", "ls -w /", "expire c1") {
+					steady.Check(t, d.press(line, "enter").expect("> │").View())
+				}
+			}
+		}
+	}
+}
+
+func TestPictureMakesRoomForANewClient(t *testing.T) {
+	d := open(t, "lock")
+	steady := picturetest.Steady{Height: 6, Clients: []string{"c1", "c2", "c9"}}
+	for _, line := range []string{"c9: create -e /lock", "undo", "c2: create -e /lock", "reset"} {
+		steady.Check(t, d.press(line, "enter").View())
+	}
+}
+
+func TestPictureCountsTheZnodesThatDoNotFit(t *testing.T) {
+	d := open(t, "lock").paste("create -e /lock\n")
+	for i := range 30 {
+		d.paste(fmt.Sprintf("create /a%d\n", i))
+	}
+	d.expect("[/lock ", " /a29 ", "26 more znodes")
+	d.SetSize(120, 36)
+	d.expect("23 more znodes")
+}
+
+// openOwn starts a user's task with the given settings and solution. Its only step is to delete a znode.
+func openOwn(t *testing.T, settings, solution string) *driver {
+	text := "title: Mine\ngoal: Delete it.\nsteps:\n  - say: Delete it.\n    when: op == \"delete\"\n" + settings +
+		"\nsolution: |\n  " + strings.ReplaceAll(solution, "; ", "\n  ") + "\n"
+	task, err := scenarios.ParseTask(t.Context(), "mine.yaml", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	session, err := scenarios.NewTaskShell(t.Context(), task)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &driver{TB: t, Model: New(t.Context(), session, nil, uitest.TruncationLook())}
+	t.Cleanup(d.Close)
+	d.SetSize(80, 24)
+	return d
+}
+
+func TestOwnTaskGetsTheFormThatSuitsIt(t *testing.T) {
+	for _, test := range []struct {
+		name, settings, solution string
+		clients                  string // "" for an outline
+	}{
+		{"hierarchy", "", "create /a; create /a/b; delete /a/b", ""},
+		{"many znodes", "", "create /a; create /b; create /c; create /d; create /e; delete /a", ""},
+		{"members", "setup: create /group", "c5: create -e /group/x; c3: ls -w /group; c5: delete /group/x", "c1 c3 c5"},
+		{"lock in a hierarchy", "lock: /app/locks/a", "c2: create /app; c2: create /app/locks; c2: create -e /app/locks/a; c2: delete /app/locks/a", "c1 c2"},
+		{"queue beside data", "lock: /q/", "create /q; create /data 1; c2: create -e -s /q/n-; c2: delete /q/n-0000000000", "c1 c2"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			d := openOwn(t, test.settings, test.solution)
+			steady := picturetest.Steady{Height: 6, Clients: strings.Fields(test.clients)}
+			for _, line := range d.task.Solution {
+				if test.clients == "" {
+					d.expect("\n /", "-╭ ZooKeeper")
+				} else {
+					steady.Check(t, d.View())
+				}
+				d.press(line, "enter")
+			}
+		})
+	}
+}
+
+func TestTreeTaskKeepsItsOutline(t *testing.T) {
+	open(t, "tree").paste("create /app\ncreate /app/host db1\n").expect("╰ app", "  ╰ host", "-╭ ZooKeeper")
+}
