@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/board"
 	"lockstep/internal/replay"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/look"
@@ -67,7 +68,11 @@ func (s *verdictScreen) startReplays(msg replaysMsg) tea.Cmd {
 func (s *verdictScreen) play(i int) tea.Cmd {
 	r := s.replays
 	r.current = i % len(r.all)
-	r.board = boardview.NewReplay(r.all[r.current].Board)
+	var series []*board.Run
+	for _, each := range r.all {
+		series = append(series, each.Board)
+	}
+	r.board = boardview.NewReplay(series[r.current], series)
 	r.board.Move = r.all[r.current].First
 	return s.scheduleTick()
 }
@@ -125,12 +130,20 @@ func (r *replays) notes() []string {
 // hasSeveral reports whether there is another replay to turn to. r may be nil.
 func (r *replays) hasSeveral() bool { return r != nil && len(r.all) > 1 }
 
-// caption renders the stage and the sentence of the current replay in lines of at most w cells.
-func (r *replays) caption(m *Model, w int) []string {
-	now := r.all[r.current]
+// caption renders the stage and the sentence of the replay with index i in lines of at most w cells.
+func (r *replays) caption(m *Model, i, w int) []string {
+	now := r.all[i]
 	lead := m.format("replay.lesson")
 	if now.Stage != "" {
-		lead = m.format("replay.stage", "n", strconv.Itoa(r.current+1), "of", strconv.Itoa(len(r.all)), "name", now.Stage)
+		lead = m.format("replay.stage", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(r.all)), "name", now.Stage)
 	}
 	return append(m.look.Wrap(look.Faint, lead, w), m.look.Wrap(look.Normal, m.look.Transliterate(now.Sentence), w)...)
+}
+
+// maxCaptionHeight returns the number of lines of the longest caption.
+func (r *replays) maxCaptionHeight(m *Model, w int) (h int) {
+	for i := range r.all {
+		h = max(h, len(r.caption(m, i, w)))
+	}
+	return h
 }

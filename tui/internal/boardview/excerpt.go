@@ -178,7 +178,7 @@ func (x *excerpt) moveRows(i int) []string {
 	switch {
 	case i == x.view.Move:
 		sign, role = l.Signs.Point, look.Select
-	case i == run.Breaking && !x.view.isReplay:
+	case i == run.Breaking && !x.view.isReplay():
 		sign, role = l.Signs.Fault, look.Bad
 	case run.Log[i].Fault:
 		sign, role = "!", look.Waiter
