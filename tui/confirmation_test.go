@@ -20,6 +20,7 @@ import (
 	"lockstep/trace"
 	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/player"
 	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
@@ -342,5 +343,17 @@ func TestRealRunDoesNotFinishTheLesson(t *testing.T) {
 	d.expectAfter("", append([]string{"c"}, rightKeys(200)...)...) // nor does a comparison that it opens
 	if got := d.progress.Of(course.Find("watch.queue").Key()); got != progress.Opened {
 		t.Errorf("the lesson has the state %d", got)
+	}
+}
+
+func TestConfirmationHasThePictureAboveItsVerdict(t *testing.T) {
+	d := startShow(t, uitest.Record(t, "queue", "n", "3"))
+	d.opts.Confirmer = agreeing()
+	d.press("Z", "gave the same")
+	for _, window := range []tea.WindowSizeMsg{size(80, 24), size(120, 36)} {
+		d.send(window)
+		steady := picturetest.Steady{Height: 10, Clients: []string{"c1", "c2", "c3"}}
+		steady.Check(t, d.screen())
+		d.expectText("the end of the real run")
 	}
 }

@@ -52,8 +52,9 @@ type Model struct {
 
 	stage     stage
 	simulated *scenarios.Recording
-	step      int // index of the simulated run's step on the screen
-	tick      int // identifies the timer that may advance the screen
+	form      form // of the picture; set with simulated
+	step      int  // index of the simulated run's step on the screen
+	tick      int  // identifies the timer that may advance the screen
 
 	status  atomic.Value // the latest progress message of the servers, a string
 	run     Run
@@ -185,6 +186,7 @@ func (m *Model) replay(rec *scenarios.Recording, err error) tea.Cmd {
 		return m.end(err)
 	}
 	m.simulated, m.stage = rec, replaying
+	m.form = m.newForm()
 	return m.schedule()
 }
 
