@@ -380,8 +380,12 @@ func TestTaskScreen(t *testing.T) {
 		d := startAt(t, freshHome(t), it.ID())
 		s := d.top().(*shellScreen)
 		d.expectText(s.Task().Text)
+		picture := "╭ ZooKeeper"
+		if it.Name == "tree" {
+			picture = "╰ app"
+		}
 		for _, line := range s.Task().Solution {
-			d.expectAfter("[zk]", line, "enter")
+			d.expectAfter(picture, line, "enter")
 			uitest.CheckSize(t, d.View(), 80, 24)
 			p, _ := s.Progress()
 			if n := strings.Count(d.text(), s.Task().Summary(p)); n != 1 || strings.Contains(d.text(), "╮╭") {
