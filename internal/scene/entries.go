@@ -2,6 +2,8 @@ package scene
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -87,10 +89,10 @@ func (b *builder) changesOnRelease(path string) bool {
 // that are ephemeral or have a reserved position in the layout.
 func (b *builder) addEntries() {
 	for _, c := range b.view.Claims() {
-		e := b.connect(Owns, c.Owner, c.Name)
+		e := b.connect(Owns, c.Owner, b.pathOf(c))
 		e.Grants = e.Grants || b.grantsLock(c) // several clients can have a claim on one key
 		e.former = c.Former && !b.hasKeys
-		if c.Leased && e.Missing { // a key's first claim is the one with the most servers
+		if c.Leased && e.Missing {
 			b.describeKey(e, c)
 		}
 	}
@@ -109,6 +111,20 @@ func (b *builder) addEntries() {
 	}
 }
 
+// pathOf returns the path of the entry that shows a claim.
+func (l *Layout) pathOf(c view.Claim) string {
+	if c.Of > 1 {
+		return l.copiesPath(c.Name, c.Owner)
+	}
+	return c.Name
+}
+
+// copiesPath returns the path of the entry for a client's copies of a key on independent masters. Each client has an entry
+// of its own, because other masters may store the same key for another client.
+func (l *Layout) copiesPath(key string, owner trace.Node) string {
+	return key + " " + l.trace.Name(owner)
+}
+
 // grantsLock reports whether the servers consider the owner of a claim to be a lock holder.
 func (b *builder) grantsLock(c view.Claim) bool { return c.First && b.canHoldLock(c.Owner) }
 
@@ -121,6 +137,7 @@ func (b *builder) canHoldLock(n trace.Node) bool {
 // describeKey sets the label and the timer of a key, row or database lock from a claim on it.
 func (b *builder) describeKey(e *Entry, c view.Claim) {
 	expires := c.Ends != trace.Forever
+	e.Name = c.Name
 	e.Missing = false
 	e.Tied = c.Open || expires
 	switch {
@@ -130,6 +147,7 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 		e.partial = true
 		e.crashedCopies = b.countCrashedCopies(c)
 		e.Label = msg.T("entry.quorum", "who", b.trace.Name(c.Owner), "has", c.Has, "of", c.Of)
+		e.Brief = storedText.T("masters", "has", c.Has, "of", c.Of)
 	case !expires:
 		e.Label = msg.T("entry.forever")
 	default:
@@ -138,6 +156,32 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 	if expires {
 		e.Timer = newTimer(c.Ends.Sub(b.state.At), b.leases[c.Name], true)
 	}
+	if masters := view.Masters(b.state); len(masters) == 1 {
+		b.describeMembers(e, b.state.Keys[trace.KeyKey{Server: masters[0], Name: c.Name}])
+	}
+}
+
+// describeMembers sets the contents of a list, set or sorted set: its first members in the server's order, or more briefly
+// their owners.
+func (b *builder) describeMembers(e *Entry, key trace.Key) {
+	if !key.Kind.HasMembers() {
+		return
+	}
+	var owners []string
+	for _, n := range b.trace.Owners(key) {
+		owners = append(owners, b.trace.Name(n))
+	}
+	e.members = firstWords(strings.Fields(key.Text))
+	e.memberOwners = firstWords(owners)
+}
+
+// firstWords joins the first few words, and counts the rest.
+func firstWords(words []string) string {
+	const most = 5
+	if len(words) <= most {
+		return strings.Join(words, " ")
+	}
+	return strings.Join(words[:most], " ") + " +" + strconv.Itoa(len(words)-most)
 }
 
 // countCrashedCopies returns the number of crashed masters that have the key of a claim.

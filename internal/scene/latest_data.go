@@ -48,19 +48,25 @@ func asksToWrite(m *trace.Msg, path string) bool {
 	return m.Class == trace.Request && isWrite && strings.HasPrefix(path, m.Path)
 }
 
-// Contents describes the entry's data and version, or returns "" if they are not known.
+// Contents describes the entry's members, or its data and version. It returns "" if they are not known.
 // It also returns a shorter form.
 func (e Entry) Contents() (long, short string) {
+	if e.members != "" {
+		return e.members, e.memberOwners
+	}
 	if e.Data == "" && e.Version == 0 {
 		return "", ""
 	}
-	const maxData = 14
-	data := []rune(e.Data)
-	if len(data) > maxData {
-		data = append(data[:maxData-1], '…')
-	}
-	args := []any{"data", string(data), "version", e.Version}
+	args := []any{"data", shortenData(e.Data), "version", e.Version}
 	return strings.TrimSpace(msg.T("tree.contents", args...)), strings.TrimSpace(msg.T("tree.contents.short", args...))
+}
+
+func shortenData(data string) string {
+	const maxData = 14
+	if runes := []rune(data); len(runes) > maxData {
+		return string(runes[:maxData-1]) + "…"
+	}
+	return data
 }
 
 // MarkHolder shows a client of a shell session as the holder of a lock. The token is 0 if it has none.

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/view"
 )
 
 // pathUsage summarizes how a run uses one path.
@@ -23,6 +24,7 @@ func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
 	sessions := map[trace.Node]int64{} // the current session of each client
+	roles := trace.State{Duties: map[trace.Node]trace.Duty{}}
 	c := l.trace.Cursor()
 	for n := range min(l.trace.Len(), maxLayoutEvents) {
 		use := func(path string) *pathUsage {
@@ -48,19 +50,34 @@ func (l *Layout) scan() []*pathUsage {
 			case *trace.WatchChange:
 				use(change.Key.Path).watched = true
 			case *trace.KeyChange:
-				key := change.New
-				isOwned := key.Kind != trace.NoKey && len(l.trace.Owners(key)) > 0
-				if !isOwned {
-					continue
-				}
-				name := use(change.Key.Name).path
-				if key.Expires != trace.Forever {
-					l.leases[name] = max(l.leases[name], key.Expires.Sub(e.At))
-				}
+				l.noteKey(use, change, e.At, len(view.Masters(&roles)) > 1)
+			case *trace.DutyChange:
+				roles.Duties[change.Server] = change.New
 			}
 		}
 	}
 	return order
+}
+
+// noteKey records a change to a key, if a client owns it. use returns the usage of a path.
+func (l *Layout) noteKey(use func(path string) *pathUsage, change *trace.KeyChange, at trace.Time, hasIndependentMasters bool) {
+	name, key := change.Key.Name, change.New
+	owners := l.trace.Owners(key)
+	if len(owners) == 0 {
+		return
+	}
+	if key.Expires != trace.Forever {
+		l.leases[name] = max(l.leases[name], key.Expires.Sub(at))
+	}
+	if !hasIndependentMasters {
+		use(name)
+		return
+	}
+	for _, owner := range owners {
+		u := use(l.copiesPath(name, owner))
+		u.creator = owner
+		u.last = maxLayoutEvents
+	}
 }
 
 // noteZnode records that event n leaves z at the path of u.

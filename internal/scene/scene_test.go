@@ -70,13 +70,21 @@ func checkOwners(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 	for at, key := range state.Keys {
 		if slices.Contains(view.Masters(state), at.Server) {
 			for _, n := range c.Trace().Owners(key) {
-				want[relation{n, at.Name}] = true
+				want[relation{n, keyPath(c, at.Name, n)}] = true
 			}
 		}
 	}
 	if got := edges(s, scene.Owns); !maps.Equal(got, want) {
 		t.Errorf("owners = %v, want %v", got, want)
 	}
+}
+
+// keyPath returns the path of the entry for a client's key. Independent masters can store one key for different clients.
+func keyPath(c *trace.Cursor, key string, owner trace.Node) string {
+	if len(view.Masters(c.State())) > 1 {
+		return key + " " + c.Trace().Name(owner)
+	}
+	return key
 }
 
 func checkWatches(t *testing.T, c *trace.Cursor, s *scene.Scene) {

@@ -63,8 +63,12 @@ func (s *Scene) Text() string {
 		if s.Tree {
 			e.Name = e.Path
 		}
-		status(e.Name, e.Label)
+		contents, _ := e.Contents()
+		status(e.Name, e.Label, contents)
 		lines = append(lines, s.describeEntry(i)...)
+	}
+	if len(s.Entries) == 0 && s.Service != "" {
+		status(s.Service, s.Vacancy)
 	}
 	if more > 0 {
 		lines = append(lines, msg.N("text.more", more))

@@ -55,7 +55,7 @@ func (b *builder) addWaitWithoutWatch(n trace.Node) {
 		lock := b.trace.LockOf(c.Lock)
 		isOfAnotherLock := lock != "" && lock != p.Part.Lock
 		if c.First && !isOfAnotherLock {
-			b.connect(kind, n, c.Name)
+			b.connect(kind, n, b.pathOf(c))
 		}
 	}
 }

@@ -23,13 +23,16 @@ const (
 
 func (h Hop) topic() topic {
 	switch class := h.Msg.Class; {
-	case class.IsLockTraffic(), class == trace.Access, class == trace.Accessed:
+	case class.IsLockTraffic(), class == trace.Access, class == trace.Accessed, h.Stage:
 		return lockTopic
 	case h.Kind == Peer:
 		return serverTopic
 	}
 	return sessionTopic
 }
+
+// IsBackground reports whether the message passes between servers whose protocol is not the subject of the picture.
+func (h Hop) IsBackground() bool { return h.Kind == Peer && !h.Stage }
 
 // Fails reports whether the message is lost, or held back by a partition.
 func (h Hop) Fails() bool { return h.Fate == Lost || h.Fate == Blocked }
@@ -140,11 +143,11 @@ func (w Wave) involves(n trace.Node) bool {
 	return slices.ContainsFunc(w, func(h Hop) bool { return h.From == n || h.To == n })
 }
 
-// resembles reports whether two messages differ at most in their ends and their data. The messages between servers all
-// count as alike, because their protocol is not the subject of a picture.
+// resembles reports whether two messages differ at most in their ends and their data. Background messages all count
+// as alike.
 func (h Hop) resembles(other Hop) bool {
-	if h.Kind == Peer || other.Kind == Peer {
-		return h.Kind == other.Kind
+	if h.IsBackground() || other.IsBackground() {
+		return h.IsBackground() == other.IsBackground()
 	}
 	a, b := &h.Msg, &other.Msg
 	sameOperation := a.Class == b.Class && a.Op == b.Op && a.Aim == b.Aim && a.Watch == b.Watch
@@ -152,13 +155,13 @@ func (h Hop) resembles(other Hop) bool {
 	return sameOperation && sameOutcome
 }
 
-// travelsWith reports whether h is played in the wave that an earlier hop leads. Failures and the messages between servers
+// travelsWith reports whether h is played in the wave that an earlier hop leads. Failures and background messages
 // need not be simultaneous, so that a long outage or election takes one wave.
 func (h Hop) travelsWith(earlier Hop) bool {
 	if !h.resembles(earlier) {
 		return false
 	}
-	return h.Kind == Peer || h.Fails() || h.accompanies(earlier)
+	return h.IsBackground() || h.Fails() || h.accompanies(earlier)
 }
 
 // accompanies reports whether h was sent before an earlier hop ended, and ends about as soon.

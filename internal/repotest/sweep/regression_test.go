@@ -54,7 +54,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"abandoned attempt", "redlock-error", 1, "crash r1", "c1 has asked 1 of 5 masters", "each master in turn"},
 		{"delay of some links", "redis-failover", 10, "delay s1 by 1s", "between s1 and r1, r2, s2 and s3", "to and from"},
 		{"definition", "redlock-error", 0, "fixed=true", "SUMMARY: Definition: Keys left behind", "SUMMARY: Keys"},
-		{"key on a minority", "redlock-slow", 6, "delay c1 by 0s", "c1 and c2 each have a claim on it", "own it"},
+		{"key on a minority", "redlock-slow", 6, "delay c1 by 0s", "c1 on 1/5 masters. c1 has a claim on it", "owns it"},
 		{"overlapping holders", "semaphore", 1, "close c2", "c4 acquires the lock. c3 releases the lock. c5 acquires", "c4 acquires and releases"},
 		{"several locks", "multi-lock", 0, "fixed=true", "c1 and c3 hold locks", "hold the lock"},
 		{"no lock", "barrier", 2, "expire c1", "its session has expired", "using the lock"},

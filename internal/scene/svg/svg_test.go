@@ -165,6 +165,35 @@ func TestNarrowLabelsAreWhole(t *testing.T) {
 	}
 }
 
+func TestAccountIsNeverCut(t *testing.T) {
+	for _, lesson := range scenarios.Names() {
+		for i, s := range scenes(t, lesson) {
+			for _, width := range widths {
+				checkAccountIsWhole(t, s, Draw(s, width))
+				if t.Failed() {
+					t.Fatalf("%s, step %d, width %d", lesson, i+1, width)
+				}
+			}
+		}
+	}
+}
+
+func checkAccountIsWhole(t *testing.T, s *scene.Scene, p Picture) {
+	for _, account := range s.Servers {
+		if !account.Resource {
+			continue
+		}
+		i := slices.IndexFunc(p.Shapes, func(e Element) bool { return e.Attrs["data-node"] == account.Name })
+		lines := texts(p.Shapes[i].Children)
+		for clause := range strings.SplitSeq(account.Note, ", ") {
+			inLine := func(line string) bool { return strings.Contains(strings.ReplaceAll(line, "\u00a0", " "), clause) }
+			if !slices.ContainsFunc(lines, inLine) {
+				t.Errorf("the account's lines %q cut %q", lines, clause)
+			}
+		}
+	}
+}
+
 func TestRingNamesHeadAndTail(t *testing.T) {
 	if !slices.ContainsFunc(scenes(t, "queue", "n", "100"), func(s *scene.Scene) bool {
 		all := texts(Draw(s, Wide).Shapes)

@@ -3,6 +3,8 @@ package topology
 import (
 	"slices"
 
+	"lockstep/internal/scene"
+	"lockstep/trace"
 	"lockstep/tui/look"
 )
 
@@ -45,7 +47,7 @@ func (p *Picture) drawTraffic(y int) (end int) {
 	}
 	if len(s.Messages) > 0 {
 		var messages routes
-		for _, m := range s.Messages {
+		for _, m := range mergeLabels(s.Messages) {
 			arrow := "┄▷"
 			if m.Blocked {
 				arrow = "┄╳"
@@ -56,6 +58,25 @@ func (p *Picture) drawTraffic(y int) (end int) {
 			msg.T("flight", "messages", messages.format(false)), msg.N("flight.count", len(s.Messages))), look.Note)
 	}
 	return end
+}
+
+// mergeLabels returns one message for each sender and recipient, with the distinct labels of all that travel between them.
+func mergeLabels(messages []scene.Message) (merged []scene.Message) {
+	type ends struct{ from, to trace.Node }
+	labels := map[ends][]string{}
+	for _, m := range messages {
+		key := ends{m.From, m.To}
+		if labels[key] == nil {
+			merged = append(merged, m)
+		}
+		if !slices.Contains(labels[key], m.Label) {
+			labels[key] = append(labels[key], m.Label)
+		}
+	}
+	for i, m := range merged {
+		merged[i].Label = join(", ", labels[ends{m.From, m.To}]...)
+	}
+	return merged
 }
 
 // routes groups links or messages that share a label and one end.

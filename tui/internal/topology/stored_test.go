@@ -1,0 +1,33 @@
+package topology
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/tui/uitest"
+)
+
+func TestPictureShowsWhatServersStore(t *testing.T) {
+	for _, c := range []struct {
+		lesson string
+		step   int
+		want   []string
+	}{
+		{"table", 5, []string{"no rows or locks"}},
+		{"redis-semaphore", 7, []string{"B#1=2"}},
+		{"redlock-clock", 4, []string{"2/5 masters 9.88 s", "3/5 masters 9.99 s"}},
+		{"write", 3, []string{`"new", ack sent`, `"old", behind`, `"new", 1 ack`, "zk3 ┄▷ zk2 (proposal, commit)"}},
+		{"write", 7, []string{"zk2 ┄▷ zk3 (ack)"}},
+	} {
+		run := scenes(t, c.lesson)
+		for _, size := range []Size{Compact, Boxed} {
+			const width = 80
+			_, text := draw(t, run[c.step-1], uitest.PlainLook(false), width, PaneHeight(width, size), run...)
+			for _, want := range c.want {
+				if !strings.Contains(text, want) {
+					t.Errorf("%s, step %d lacks %q:\n%s", c.lesson, c.step, want, text)
+				}
+			}
+		}
+	}
+}
