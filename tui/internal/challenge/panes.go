@@ -1,0 +1,144 @@
+package challenge
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
+	"lockstep/tui/internal/chrome"
+	"lockstep/tui/look"
+)
+
+// gameView renders the picture and the panes beneath it in h lines.
+func (m *Model) gameView(lay layout, h int) []string {
+	if lay.arrangement == deposits {
+		return m.depositsView(lay, h)
+	}
+	picture := m.lockPicture(lay.size).Lines()
+	if lay.arrangement == beside {
+		return append(picture, m.panesBeside(lay, h-len(picture))...)
+	}
+	return append(picture, m.panesStacked(lay, h-len(picture))...)
+}
+
+// depositsView renders the goal or the win, then the picture, and at the bottom the menu and the log.
+func (m *Model) depositsView(lay layout, h int) []string {
+	top := m.goal()
+	if m.hasWon() {
+		top = append(chrome.Band(m.look, m.Position.Verdict[0], m.w), m.explanation()...)
+	}
+	log, overflow := m.logBox(m.w-lay.menuWidth, lay.menuHeight)
+	if overflow != nil {
+		top = overflow
+	}
+	h -= lay.menuHeight
+	above := m.look.FitAll(append(top, m.depositsPicture(max(0, h-len(top)))...), m.w, h)
+	return append(above, look.Beside(m.menuList(lay.menuWidth, lay.menuHeight), log)...)
+}
+
+// panesBeside renders the goal or the win above two columns. The explanation of a win takes its rows from the code.
+func (m *Model) panesBeside(lay layout, h int) []string {
+	goalRows, codeWidth := len(m.goal()), m.w-lay.menuWidth
+	h -= goalRows
+	log, overflow := m.logBox(lay.menuWidth, h-lay.menuHeight)
+	top := m.headline()
+	if overflow != nil {
+		top = overflow
+	}
+	var why []string
+	if m.hasWon() {
+		text := m.paragraph(look.Normal, m.Position.Board.Cause, codeWidth-frame)
+		why = m.look.Box(screenText.T("why"), text, codeWidth, len(text)+frame, false)
+	}
+	left := append(m.codeBox(lay, codeWidth, h-len(why)), why...)
+	right := append(m.menuList(lay.menuWidth, lay.menuHeight), log...)
+	columns := look.Beside(m.look.FitAll(left, codeWidth, h), m.look.FitAll(right, lay.menuWidth, h))
+	return append(m.look.FitAll(top, m.w, goalRows), columns...)
+}
+
+// panesStacked renders the goal or the win, the code, the menu and the log. Only the code gives up rows to a long text.
+func (m *Model) panesStacked(lay layout, h int) []string {
+	logHeight := min(lay.logHeight, h-lay.menuHeight-1) // an enlarged picture leaves at least a row for the goal
+	log, overflow := m.logPane(m.w, logHeight)
+	top := m.headline()
+	switch {
+	case overflow != nil:
+		top = overflow
+	case m.showsWinningMove(), m.hasWon() && lay.arrangement == stacked: // without frames, earlier moves need the rows
+		top = append(top, m.explanation()...)
+	}
+	h -= lay.menuHeight + logHeight
+	codeHeight := max(0, h-len(top))
+	var code, menu []string
+	if lay.arrangement == stacked {
+		code, menu = m.framedCodeAndMenu(lay, codeHeight)
+	} else {
+		code, menu = m.unframedCodeAndMenu(lay, codeHeight)
+	}
+	return slices.Concat(m.look.FitAll(append(top, code...), m.w, h), menu, log)
+}
+
+// framedCodeAndMenu renders the code in h lines, and the menu, whose frame closes that of the code.
+func (m *Model) framedCodeAndMenu(lay layout, h int) (code, menu []string) {
+	l := m.look
+	title, options := m.menuGrid(m.w - frame)
+	menu = l.Box(title, options, m.w, lay.menuHeight, true)
+	listing, rows := m.layOutCode(lay.narrowIndent, m.w-frame), h-1
+	if rows < 1 {
+		return nil, menu
+	}
+	menu[0] = withEnds(l, menu[0], l.Signs.FromLeft, l.Signs.FromRight)
+	divider := chrome.WithFooter(l, menu[:1], m.showAllHint(listing, rows))
+	return l.Box(messages.T("code"), listing.Excerpt(rows), m.w, rows+frame, false)[:h], append(divider, menu[1:]...)
+}
+
+// unframedCodeAndMenu renders the code in at most h lines, and the menu beneath a rule.
+func (m *Model) unframedCodeAndMenu(lay layout, h int) (code, menu []string) {
+	l := m.look
+	title, options := m.menuGrid(m.w)
+	listing := m.layOutCode(lay.narrowIndent, m.w)
+	rule := withEnds(l, l.Box(title, nil, m.w, frame, true)[0], l.Signs.Horizontal, l.Signs.Horizontal)
+	menu = append(chrome.WithFooter(l, []string{rule}, m.showAllHint(listing, h)), options...)
+	return m.unframedCode(listing, h), menu
+}
+
+// withEnds replaces the corners of a box's top border.
+func withEnds(l *look.Look, border, left, right string) string {
+	return strings.Replace(strings.Replace(border, l.Signs.TopLeft, left, 1), l.Signs.TopRight, right, 1)
+}
+
+// headline renders the goal or, in one line, the win. A shorter form of the win leaves the damage to the picture.
+func (m *Model) headline() []string {
+	if !m.hasWon() {
+		return m.goal()
+	}
+	p := m.Position
+	if band := chrome.Band(m.look, p.Verdict[0], m.w); len(band) == 1 {
+		return band
+	}
+	return chrome.Band(m.look, screenText.T("won.short", "n", len(p.Moves), "par", p.Par), m.w)
+}
+
+func (m *Model) goal() []string { return m.sentences(look.Title, i18n.Text(m.Challenge.Goal)) }
+
+func (m *Model) explanation() []string { return m.sentences(look.Normal, m.Position.Board.Cause) }
+
+// sentences wraps a text to the window. If it needs two lines anyway, it starts the second with the last sentence.
+func (m *Model) sentences(role look.Role, text string) []string {
+	lines, ends := m.paragraph(role, text, m.w), cells.SentenceEnds(text)
+	if len(lines) != 2 || ends == nil {
+		return lines
+	}
+	last := ends[len(ends)-1]
+	split := append(m.paragraph(role, text[:last], m.w), m.paragraph(role, strings.TrimSpace(text[last:]), m.w)...)
+	if len(split) == len(lines) {
+		return split
+	}
+	return lines
+}
+
+// paragraph wraps text to w cells, including a margin on each side.
+func (m *Model) paragraph(role look.Role, text string, w int) []string {
+	return look.Indent(m.look.Wrap(role, m.look.Transliterate(text), w-2))
+}

@@ -1,0 +1,79 @@
+package challenge
+
+import (
+	"cmp"
+	"strconv"
+
+	"lockstep/internal/course"
+	"lockstep/internal/scene"
+	"lockstep/lock/resource"
+	"lockstep/trace"
+	"lockstep/trace/view"
+	"lockstep/tui/internal/topology"
+)
+
+// lockPicture renders the lock at the full width of the window.
+func (m *Model) lockPicture(size topology.Size) *topology.Picture {
+	s, cursor := m.scene()
+	picture := topology.Lock{Scene: s, Stake: m.damage()}
+	if m.hasAccount {
+		s.Account = accountAt(cursor)
+	} else if picture.Stake == nil {
+		picture.Stake = &topology.Stake{Title: screenText.T("holders"), Figure: strconv.Itoa(len(cursor.State().Holders()))}
+	}
+	return picture.Draw(m.look, m.w, size)
+}
+
+// depositsPicture renders a game without a lock in h lines.
+func (m *Model) depositsPicture(h int) []string {
+	s, cursor := m.scene()
+	return topology.Deposits{Scene: s, Account: accountAt(cursor), Damage: m.damage()}.Draw(m.look, m.w, h)
+}
+
+// scene describes the latest move or, after a win, the selected one. The cursor is at the end of that move.
+func (m *Model) scene() (*scene.Scene, *trace.Cursor) {
+	t := m.Position.Trace
+	from, to := m.Position.From, t.Len()
+	if m.hasWon() {
+		entry := m.Position.Board.Log[m.move]
+		from, to = entry.From, entry.To
+	}
+	cursor := t.Cursor()
+	cursor.Seek(to)
+	s := scene.NewChallengeLayout(t, m.Challenge.Faults["lost-reply"]).At(cursor, from)
+	if m.Item.Hides(course.Timers) {
+		s.HideTimers()
+	}
+	return s, cursor
+}
+
+// accountAt returns the account, also before any client has used it.
+func accountAt(c *trace.Cursor) *view.Account {
+	return cmp.Or(view.AccountAt(c.Trace(), c.N()), &view.Account{Holds: resource.InitialBalance})
+}
+
+// damage describes what the winning run has broken. It returns nil unless the screen shows the winning move.
+func (m *Model) damage() *topology.Stake {
+	if !m.showsWinningMove() {
+		return nil
+	}
+	t, run := m.Position.Trace, m.Position.Board
+	account, holders := view.AccountAt(t, t.Len()), run.Holders(run.Breaking)
+	damage := &topology.Stake{Broken: true}
+	switch {
+	case account != nil && account.Lost() > 0:
+		amounts := []any{"balance", account.Holds, "due", account.Due}
+		damage.Title = screenText.T("damage.lost")
+		damage.Figure = strconv.FormatInt(-account.Lost(), 10)
+		damage.Captions = []string{screenText.T("damage.balance", amounts...), screenText.T("damage.balance.short", amounts...)}
+	case len(holders) > 1:
+		damage.Title = screenText.T("damage.holders")
+		damage.Figure = strconv.Itoa(len(holders))
+		damage.Captions = []string{screenText.T("damage.one-lock")}
+	default:
+		damage.Title = screenText.T("damage.stuck")
+		damage.Figure = "∞"
+		damage.Captions = []string{screenText.T("damage.forever"), screenText.T("damage.forever.short")}
+	}
+	return damage
+}
