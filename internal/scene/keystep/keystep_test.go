@@ -1,0 +1,83 @@
+package keystep
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/scene"
+	"lockstep/scenarios"
+)
+
+func record(t *testing.T, lesson string, values map[string]string) *scenarios.Recording {
+	t.Helper()
+	s, err := scenarios.Lesson(lesson)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := s.Bind(values)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec, err := scenarios.Record(t.Context(), plan, 1, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rec
+}
+
+func sceneOf(rec *scenarios.Recording, key Step) *scene.Scene {
+	step, cursor := rec.Stops()[key.Index], rec.Trace.Cursor()
+	cursor.Seek(step.N)
+	return scene.NewLayout(rec.Trace).At(cursor, step.From)
+}
+
+func TestStepShowsTheResult(t *testing.T) {
+	for _, c := range []struct {
+		lesson         string
+		values         map[string]string
+		what, headline string
+	}{
+		{"herd", nil, "4 clients are notified", "No client holds the lock."},
+		{"herd", map[string]string{"n": "100"}, "99 clients are notified", "No client holds the lock."},
+		{"herd", map[string]string{"n": "1"}, "the lock is held", "c1 holds the lock."},
+		{"queue", nil, "1 client is notified", "c2's lock-1 is first in line"},
+		{"crash-ephemeral", nil, "a fault", "c1 has crashed. lock-node expires in"},
+		{"session-expiry", nil, "too many holders", "2 HOLDERS: c1 and c2"},
+		{"gc-pause", nil, "money is lost", "c1 wrongly thinks"},
+		{"gc-pause", map[string]string{"fenced": "true"}, "a write is rejected", "c1 wrongly thinks"},
+		{"two-locks", nil, "the end of the run", "DEADLOCK"},
+		{"read-write", nil, "2 holders at once", "ann and ben hold the lock."},
+	} {
+		rec := record(t, c.lesson, c.values)
+		key := Of(rec)
+		if headline := sceneOf(rec, key).Headline; key.what() != c.what || !strings.Contains(headline, c.headline) {
+			t.Errorf("%s %v: %s Its headline is %q; want %q and %q", c.lesson, c.values, key.Caption(), headline, c.what, c.headline)
+		}
+	}
+}
+
+func TestNoLessonEndsOnAnEmptyPicture(t *testing.T) {
+	isBusy := func(c scene.Client) bool { return c.State != scene.Idle && c.State != scene.Completed }
+	for _, lesson := range scenarios.Names() {
+		rec := record(t, lesson, nil)
+		key := Of(rec)
+		s := sceneOf(rec, key)
+		if len(s.Entries) == 0 && len(s.Writes) == 0 && !slices.ContainsFunc(s.Clients, isBusy) {
+			t.Errorf("%s: %s It is empty:\n%s", lesson, key.Caption(), s.Text())
+		}
+	}
+}
+
+func TestEveryReasonIsTranslated(t *testing.T) {
+	for _, r := range rules {
+		step := Step{Index: 5, reason: r.reason, count: 2}
+		english := step.what()
+		restore := i18n.Use("zh")
+		if !msg.Has(r.reason) || step.what() == english || !strings.Contains(step.Caption(), "第 6 步") {
+			t.Errorf("%s: the Chinese caption is %q", r.reason, step.Caption())
+		}
+		restore()
+	}
+}
