@@ -62,6 +62,17 @@ func TestTopologyPlayback(t *testing.T) {
 	b.checkFailoverComparison()
 }
 
+func TestSummaryShowsItsStep(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.open(uitest.Record(t, "session-expiry"))
+	expect(b, `go(card), document.querySelector(".pictured").innerText`, "The picture shows step 6: too many holders.")
+	expect(b, `document.querySelector(".scene").ariaLabel.includes("2 HOLDERS")`, true)
+	expect(b, `switchView(), document.querySelector(".pictured").offsetHeight`, 0)
+	expect(b, `switchView(), back(), document.querySelector(".scene").ariaLabel.includes("No client holds the lock.")`, true)
+	expect(b, countExpr(".pictured"), 0)
+}
+
 // checkFailoverComparison steps through the failover lesson for every service, on a page that has no simulator.
 func (b *browser) checkFailoverComparison() {
 	b.open(uitest.Record(b, "failover"))

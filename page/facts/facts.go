@@ -19,6 +19,7 @@ import (
 	"lockstep/internal/limits"
 	"lockstep/internal/parts"
 	"lockstep/internal/scene"
+	"lockstep/internal/scene/keystep"
 	"lockstep/internal/scene/svg"
 	"lockstep/internal/steptime"
 	"lockstep/page/internal/confirm"
@@ -84,6 +85,22 @@ type topology struct {
 	Wide   *svg.Film `json:"wide"`
 	Narrow *svg.Film `json:"narrow"`
 	Lines  *[]Line   `json:"lines"` // the distinct lines of the panes of all moments
+	Key    *keyStep  `json:"key,omitempty"`
+}
+
+// A keyStep is the frame that the page shows with the summary.
+type keyStep struct {
+	Step    int    `json:"step"` // counting from 0
+	Caption string `json:"caption"`
+}
+
+// keyStepOf returns the step that the summary is about. A confirmed run has none, because its summary is the verdict on its end.
+func keyStepOf(rec *scenarios.Recording) *keyStep {
+	if rec.Result.Verdict != nil {
+		return nil
+	}
+	key := keystep.Of(rec)
+	return &keyStep{key.Index, key.Caption()}
 }
 
 type column struct {
@@ -239,7 +256,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	}
 	moving := picture.New(rec.Trace, svg.Wide)
 	within := newMomentEncoder(rec)
-	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{moving.Wide, moving.Narrow, &within.lines}
+	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{moving.Wide, moving.Narrow, &within.lines, keyStepOf(rec)}
 	layout := scene.NewLayout(rec.Trace).WithCost()
 	enc, shown := stepEncoder{panes: map[string][]Line{}}, 0
 	for i, at := range t.Steps() {

@@ -26,6 +26,11 @@ export class Stage {
     }).observe(this.#host);
   }
 
+  /** Whether the user has selected the sequence diagram. */
+  get showsSequence() {
+    return this.#wantsSequence;
+  }
+
   /** Selects the other view for the next call of show. */
   toggle() {
     this.#wantsSequence = !this.#wantsSequence;
