@@ -108,7 +108,7 @@ func TestCompareScreen(t *testing.T) {
 // A lesson that compares several runs opens on the comparison, and is done once the user has stepped through it.
 func TestLessonOpensOnComparison(t *testing.T) {
 	d := startPlayer(t, "failover")
-	d.press("right", "╭ redis", "╭ zookeeper", "╭ database", "by time", "╭ why")
+	d.press("right", "redis  step", "zookeeper  step", "database  step", "╭ Redis", "╭ ZooKeeper", "╭ database", "by time", "╭ why")
 	if at := d.progress.Of("failover"); at != progress.Opened {
 		t.Errorf("progress = %v, want Opened", at)
 	}
@@ -131,7 +131,7 @@ func TestEndOfLearningPath(t *testing.T) {
 	d.press("m", "Twenty minutes")
 	d.press("2", "0 of 7 done")
 	d.press("G", "▸ · Database, Redis or ZooKeeper?")
-	d.press("enter", "╭ zookeeper")
+	d.press("enter", "zookeeper  1/")
 	d.press("q", "╭ why")
 	d.press("end", "COMMITTED WRITE", "enter run again with service=database")
 	d.press("enter", "service=database")

@@ -101,10 +101,16 @@ func TestPlayerExplainsAFailedPart(t *testing.T) {
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	d.press("right")
 	d.press("esc") // the summary of an edited lock opens its check
-	for _, want := range []string{"A waiter gives up: not tested", "The account rejected the", "only one moment", "--all-faults"} {
+	for _, want := range []string{"A waiter gives up: not tested", "The account rejected the", "a client has failed", "↓"} {
 		d.expectText(want)
 	}
-	if strings.Contains(d.screen(), "until c2 waits") {
+	top := d.screen()
+	for range 4 {
+		d.press("down")
+	}
+	d.expectText("only one moment")
+	d.expectText("--all-faults")
+	if strings.Contains(top+d.screen(), "until c2 waits") {
 		t.Errorf("the summary names a step of the script:\n%s", d.screen())
 	}
 }

@@ -12,89 +12,42 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
 )
 
-// A grid is a screen with one rune for each cell.
-type grid [][]rune
+// A client's name follows the sign of its state.
+var clientLabel = regexp.MustCompile(`[●○◆▸·✗!] (c\d+|[A-Z])\b`)
 
-func newGrid(screen string) (g grid) {
-	for line := range strings.SplitSeq(uitest.Plain(screen), "\n") {
-		var row []rune
-		for _, r := range line {
-			row = append(row, slices.Repeat([]rune{r}, look.Width(string(r)))...)
-		}
-		g = append(g, row)
+// picturePlaces describes where the pictures on a screen have their frames and their clients' boxes or bars.
+func picturePlaces(screen string) map[string]string {
+	lines := strings.Split(uitest.Plain(screen), "\n")
+	startsWith := func(corner string) func(string) bool {
+		return func(line string) bool { return strings.HasPrefix(line, corner) }
 	}
-	return g
-}
-
-// boxAt returns the bottom right corner of the box whose top left corner is at x and y, or false if it is not closed.
-func (g grid) boxAt(x, y int) (right, bottom int, ok bool) {
-	right = x + slices.IndexFunc(g[y][x:], func(r rune) bool { return r == '╮' || r == '╗' })
-	bottom = y + 1
-	for strings.ContainsRune("│║┆", g[bottom][x]) {
-		bottom++
+	top, bottom := slices.IndexFunc(lines, startsWith("╭")), slices.IndexFunc(lines, startsWith("╰"))
+	size := topology.Boxed
+	if bottom-top < 3 {
+		size = topology.Compact
 	}
-	return right, bottom, strings.ContainsRune("╰╚", g[bottom][x])
-}
-
-var (
-	boxedClient = regexp.MustCompile(`[│║┆] *[●○◆▸·✗!] (c\d+|[A-Z])\b`)
-	bareClient  = regexp.MustCompile(`[●○◆▸·✗!] (c\d+|[A-Z])\b`)
-	server      = regexp.MustCompile(`\[[★✗]?(zk\d*|[rs]\d|account)\b[^]]*]|╭─* [★✗]?(zk\d|[rs]\d|account) ─*╮|[★✗]?\b([rs]\d)\b( \S+)*`)
-)
-
-// places describes where each picture on the screen has its frame, its clients and its servers. A client that a
-// dialog partly covers is left out.
-func (g grid) places() map[string]string {
-	places := map[string]string{}
-	for left, n := 0, 0; left < len(g[1]); n++ {
-		right, bottom, _ := g.boxAt(left, 1)
-		if n > 0 && right-left < len(g[1])/2-1 { // a side pane
-			break
+	picture := lines[top : top+int(size)]
+	corner := look.Width(lines[top][:strings.Index(lines[top], "╮")])
+	places := map[string]string{"frame": fmt.Sprintf("lines %d to %d, up to column %d", top, bottom, corner)}
+	seen := map[string]int{}
+	for y, line := range picture[bottom-top+1:] {
+		for _, m := range clientLabel.FindAllStringSubmatchIndex(line, -1) {
+			name := line[m[2]:m[3]]
+			seen[name]++
+			place := fmt.Sprint("line ", y, ", number ", len(places))
+			if size == topology.Boxed {
+				place += fmt.Sprint(", column ", look.Width(line[:strings.LastIndexAny(line[:m[0]], "│║┆")+1]))
+			}
+			places[fmt.Sprint(name, " of picture ", seen[name])] = place
 		}
-		places[fmt.Sprint(n, " frame")] = fmt.Sprint(left, right, bottom)
-		for y := 3; y < bottom; y++ {
-			line := string(g[y][left+1 : right])
-			column := func(i int) int { return left + 1 + len([]rune(line[:i])) }
-			note := func(name, place string) {
-				if key := fmt.Sprint(n, " ", name); places[key] == "" {
-					places[key] = fmt.Sprintf("line %d, %s", y, place)
-				}
-			}
-			for _, m := range boxedClient.FindAllStringSubmatchIndex(line, -1) {
-				if x := column(m[0]); strings.ContainsRune("╭╔", g[y-1][x]) {
-					boxRight, boxBottom, closed := g.boxAt(x, y-1)
-					if !closed || boxBottom >= bottom {
-						note(line[m[2]:m[3]], covered)
-					}
-					note(line[m[2]:m[3]], fmt.Sprint("box ", x, boxRight, boxBottom))
-				}
-			}
-			for _, m := range bareClient.FindAllStringSubmatchIndex(line, -1) {
-				note(line[m[2]:m[3]], fmt.Sprint("column ", column(m[0])))
-			}
-			for _, m := range server.FindAllStringSubmatchIndex(line, -1) {
-				x, name := column(m[0]), ""
-				for i := 2; name == ""; i += 2 {
-					if m[i] >= 0 {
-						name = line[m[i]:m[i+1]]
-					}
-				}
-				if y < 8 && !strings.Contains(string(g[y]), ". ") {
-					note(name, fmt.Sprint("center ", x+(column(m[1])-x)/2))
-				}
-			}
-		}
-		left = right + 1
 	}
-	maps.DeleteFunc(places, func(_, place string) bool { return strings.HasSuffix(place, covered) })
 	return places
 }
-
-const covered = "covered"
 
 // The test answers each question with its first choice and then with its last, so that it sees both kinds of verdict.
 func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
@@ -118,22 +71,19 @@ func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
 	}
 }
 
-// checkSteady steps to the end of a lesson. Only the closing summary may cover the picture's last lines.
+// checkSteady steps to the end of a lesson.
 func checkSteady(d *driver, downs int) {
-	first := newGrid(d.View()).places()
-	if len(first) < 3 { // the frame, a server and a client
+	first := picturePlaces(d.View())
+	if len(first) < 2 { // the frame and a client
 		d.Errorf("found only %v in:\n%s", first, uitest.Plain(d.View()))
 	}
 	for {
 		screen := uitest.Plain(d.View())
 		keyBar := screen[strings.LastIndex(screen, "\n"):]
 		ended := strings.Contains(keyBar, course.ContinueLabel())
-		places := newGrid(screen).places()
-		for name, want := range first {
-			if got, visible := places[name]; got != want && (!ended || visible && !strings.HasSuffix(name, "frame")) {
-				d.Errorf("%s was at %q and is now at %q:\n%s", name, want, got, screen)
-				return
-			}
+		if places := picturePlaces(screen); !maps.Equal(places, first) {
+			d.Errorf("the places were %v and are now %v:\n%s", first, places, screen)
+			return
 		}
 		if ended {
 			return

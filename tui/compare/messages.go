@@ -5,7 +5,7 @@ import (
 	"lockstep/trace/story"
 )
 
-var msg = i18n.Area("comparison")
+var msg, topologyMessages = i18n.Area("comparison"), i18n.Area("topology")
 
 // English holds the messages of the comparison, by key.
 var English = story.Catalogue(msg.English())

@@ -42,6 +42,9 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 			continue
 		}
 		m.notice = ""
+		if r.pane == sequenceBeneath {
+			r.pane = mainPane
+		}
 		switch msg.Button {
 		case tea.MouseButtonLeft:
 			if target := m.targetAt(msg.X, msg.Y); target != nil {
@@ -93,6 +96,11 @@ func (m *Model) clickOverlay(x, y int) tea.Cmd {
 		}
 		if target := m.targetAt(x, y); target != nil {
 			return m.pickMove(target)
+		}
+	}
+	if _, ok := m.overlay.(*summary); ok && !m.tooSmall() {
+		if target := m.targetAt(x, y); target != nil && y < m.figureBottom() {
+			return m.pickMoveFromSummary(target)
 		}
 	}
 	c, ok := m.overlay.(clickable)

@@ -42,18 +42,25 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 		bottom++
 	}
 	box = m.overlay.view(m, m.w, bottom-1)
-	x, y = look.Middle(box, m.w, bottom-1) // leave the header uncovered
-	return box, x, y + 1
+	x, y = look.Middle(box, m.w, bottom-1)
+	y++ // leave the header uncovered
+	if m.showsPicture() && !m.isEditing() && len(box) <= bottom-m.figureBottom() {
+		y = max(y, min(1+m.pictureHeight(m.w), bottom-len(box)))
+	}
+	return box, x, y
 }
 
 // hidesRun reports whether a verdict or an answer has taken the place of the panes and the timeline.
 func (m *Model) hidesRun() bool { return m.visibleVerdict() != nil || m.showsAnswer() }
 
-// renderBottomOverlay renders the overlay that replaces the explanation. The overlay may grow as long as part of the
-// panes stays visible.
+// renderBottomOverlay renders the overlay that replaces the explanation. The overlay may grow as long as the picture, or else a
+// part of the panes, stays visible.
 func (m *Model) renderBottomOverlay() []string {
 	const minVisible = 4
-	return m.overlay.view(m, m.w, m.h-3-minVisible)
+	if m.showsPicture() {
+		return m.overlay.view(m, m.w, m.h-2-m.figureBottom())
+	}
+	return m.overlay.view(m, m.w, m.h-frameRows-minVisible)
 }
 
 // bottomOverlayHeight returns the height of the open overlay if it is at the bottom, and otherwise 0.

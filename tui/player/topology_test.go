@@ -1,6 +1,7 @@
 package player
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -22,10 +23,16 @@ func openSmall(t *testing.T, lesson string, params ...string) *driver {
 
 func TestFirstLessonsOpenOnTopology(t *testing.T) {
 	for _, lesson := range append(scenarios.Names()[:4], "crash-persistent", "crash-ephemeral") {
-		d := openSmall(t, lesson).expect("╭ topology", "requests ", "notifications ", "T view").expectAbsent("╭ queue")
-		d.press("T").expect("╭ sequence diagram").press("T").expect("╭ topology")
-		d.press("2").expect("╭ topology", "╭ queue").press("1").expectAbsent("╭ queue")
+		d := openSmall(t, lesson).expect("╭ ZooKeeper", "requests ", "notifications ", "T view").expectAbsent("╭ queue")
+		d.press("T").expect("╭ sequence diagram").press("T").expect("╭ ZooKeeper")
+		d.press("2").expect("╭ ZooKeeper", "╭ queue").press("1").expectAbsent("╭ queue")
 	}
+}
+
+// showsAbbreviated reports whether a picture has a name without its middle, as in a narrow box.
+func showsAbbreviated(picture, name string) bool {
+	abbreviations := regexp.MustCompile(`([\w/-]{3,})…([\w/-]{3,})`).FindAllStringSubmatch(picture, -1)
+	return slices.ContainsFunc(abbreviations, func(m []string) bool { return strings.HasPrefix(name, m[1]) && strings.HasSuffix(name, m[2]) })
 }
 
 func TestTopologyShowsEverythingAt80x24(t *testing.T) {
@@ -37,16 +44,27 @@ func TestTopologyShowsEverythingAt80x24(t *testing.T) {
 			layout := scene.NewLayout(b.rec.Trace)
 			for step := range b.steps.count() {
 				b.seekStep(step)
-				s, body := layout.At(b.cursor, b.step.From), uitest.Text(d.m.body())
+				s, body := layout.At(b.cursor, b.step.From), uitest.Text(d.m.drawPane(d.m.layout()[0]))
 				want := []string{s.Headline}
 				for _, c := range s.Clients {
 					want = append(want, c.Name)
 				}
 				for _, e := range s.Entries {
-					want = append(want, e.Name)
+					if !showsAbbreviated(body, e.Name) {
+						want = append(want, e.Name)
+					}
 				}
-				for _, server := range s.Servers {
-					want = append(want, server.Name)
+				servers := slices.DeleteFunc(s.Servers, func(s scene.Server) bool { return s.Resource })
+				if len(servers) == 1 { // the frame's title stands for it
+					want = append(want, s.Service)
+				}
+				for _, server := range servers {
+					if len(servers) > 1 {
+						want = append(want, server.Name)
+					}
+				}
+				if s.Account != nil {
+					want = append(want, "account")
 				}
 				for _, text := range want {
 					if !strings.Contains(body, text) || strings.Contains(body, uitest.TruncationMark) {
@@ -81,7 +99,7 @@ func TestPickFaultTarget(t *testing.T) {
 	d.press("right").expect("[c1─zk]", "cut c1").expectAbsent("crash c1")
 	d.press("left", "left").expect("[set-up]").press("left", "left").expect("crash zk").click("c2─zk").expect("cut c2")
 	d.click("○ c4").expect("[c4]").press("esc")
-	d.click("[zk]").expect("crash zk").press("esc")
+	d.click("ZooKeeper").expect("crash zk").press("esc")
 	d.click("┃").expect("[c1─zk]").press("esc")
 	d.click("○ c3").press("x").expect("New branch: cut c3.", "c3 ─╳─ zk")
 
@@ -131,5 +149,18 @@ func TestLessonsOpenOnTheTopology(t *testing.T) {
 		if !New(uitest.Record(t, lesson), Options{}).topologyVisible() {
 			t.Errorf("%s opens on the sequence diagram", lesson)
 		}
+	}
+}
+
+func TestOnlyCounterexamplesOpenOnTheSequenceDiagram(t *testing.T) {
+	own := *uitest.Record(t, "herd")
+	plan := *own.Plan
+	own.Plan, plan.Scenario = &plan, &scenarios.Scenario{}
+	if !New(&own, Options{}).topologyVisible() {
+		t.Error("a user's scenario opens on the sequence diagram")
+	}
+	plan.Script = append(slices.Clip(plan.Script), scenarios.Step{Kind: scenarios.Take})
+	if New(&own, Options{}).topologyVisible() {
+		t.Error("a scenario that orders its messages opens on the topology")
 	}
 }

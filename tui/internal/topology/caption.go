@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/internal/cells"
@@ -108,7 +109,11 @@ func (p *Picture) drawFooter(y int, legend, counts []string) {
 		y, end = y+1, 0
 	}
 	if end == 0 {
-		text := fit(p.width-2, legend...)
+		room := p.width - 2
+		if len(counts) > 0 {
+			room -= look.Width(counts[0]) + spacing
+		}
+		text := cmp.Or(fit(room, legend...), fit(p.width-2, legend...))
 		p.text(1, y, text, look.Faint)
 		end = 1 + look.Width(text)
 	}
@@ -128,7 +133,7 @@ func (p *Picture) legend(isCrowd bool) []string {
 	case isCrowd:
 		return []string{msg.T("legend.dots")}
 	case slices.ContainsFunc(p.scene.Edges, isSuspended):
-		return append([]string{msg.T("legend.lines") + "  " + msg.T("legend.suspended")}, Legend()...)
+		return append([]string{msg.T("legend.lines") + "  " + msg.T("legend.suspended"), msg.T("legend.suspended")}, Legend()...)
 	}
 	return Legend()
 }
