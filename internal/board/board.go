@@ -21,7 +21,7 @@ var messages = i18n.Area("challenge")
 type Board struct {
 	Code   []Line   `json:"listing"`
 	Log    []string `json:"log"` // one entry for each move
-	Znodes string   `json:"-"`   // the lock's znodes and the account's balance, for a screen without room for the picture
+	Znodes string   `json:"-"`   // the lock's znodes and the account's balance, for plain text
 }
 
 // New describes the end of a challenge's run. It reveals the line at fault only if the run has won.

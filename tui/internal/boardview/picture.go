@@ -1,7 +1,6 @@
 package boardview
 
 import (
-	"strconv"
 
 	"lockstep/internal/board"
 	"lockstep/internal/scene"
@@ -56,7 +55,7 @@ func (v *View) drawPicture(l *look.Look, w int, size topology.Size) []string {
 	lock := topology.Lock{Scene: p.lineup.Arrange(p.layout.At(cursor, v.Entry().From)), Run: p.scenes}
 	if p.hasAccount && lock.Scene.Account == nil { // the clients would otherwise spread into the account's columns
 		holders := len(v.Run.Holders(v.Move))
-		lock.Stake = &topology.Stake{Title: messages.T("holders"), Figure: strconv.Itoa(holders)}
+		lock.Stake = topology.Holders(holders)
 	}
 	return lock.Draw(l, w, size).Lines()
 }

@@ -19,7 +19,7 @@ func (m *Model) lockPicture(size topology.Size) *topology.Picture {
 	if m.hasAccount {
 		s.Account = accountAt(cursor)
 	} else if picture.Stake == nil {
-		picture.Stake = &topology.Stake{Title: screenText.T("holders"), Figure: strconv.Itoa(len(cursor.State().Holders()))}
+		picture.Stake = topology.Holders(len(cursor.State().Holders()))
 	}
 	return picture.Draw(m.look, m.w, size)
 }

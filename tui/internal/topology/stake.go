@@ -17,6 +17,9 @@ type Stake struct {
 	Broken   bool
 }
 
+// Holders returns the stake of a run without an account: the number of clients that hold the lock.
+func Holders(n int) *Stake { return &Stake{Title: msg.T("holders"), Figure: strconv.Itoa(n)} }
+
 const stakeHeight = frameHeight + int(bigtext.Small)
 
 // stakeWidth returns the width of the stake in a picture of w cells, or 0 if it has no room for one.
