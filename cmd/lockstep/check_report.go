@@ -13,11 +13,11 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui"
-	"lockstep/tui/look"
 )
 
 var checkText = i18n.Area("check")
@@ -112,7 +112,7 @@ func paintStatus(s check.Status, text string) string {
 // line.
 func printHanging(w io.Writer, label string, indent int, paragraphs ...string) {
 	for _, paragraph := range paragraphs {
-		for _, line := range look.Wrap(paragraph, verdictWidth-indent) {
+		for _, line := range reflow.Paragraphs(paragraph, reflow.Stdout.Width(verdictWidth)-indent) {
 			fmt.Fprintln(w, cells.Pad(label, indent)+line)
 			label = ""
 		}
@@ -128,7 +128,7 @@ func (c *checkCommand) printVerdict(w io.Writer, out *check.Outcome) {
 }
 
 func printHeadline(w io.Writer, status check.Status, text string) {
-	for _, line := range look.Wrap(text, verdictWidth) {
+	for _, line := range reflow.Paragraphs(text, reflow.Stdout.Width(verdictWidth)) {
 		fmt.Fprintln(w, paintStatus(status, line))
 	}
 }

@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios/claims"
-	"lockstep/tui/look"
 )
 
 func newClaimsCmd() *cobra.Command {
@@ -24,7 +24,8 @@ them. The claims are also listed in the lesson browser.`,
 			if err != nil {
 				return err
 			}
-			out := cmd.OutOrStdout()
+			const indent = "    "
+			out, width := cmd.OutOrStdout(), reflow.Stdout.Width(90)
 			for i, c := range all {
 				if err := c.Judge(cmd.Context()); err != nil {
 					return err
@@ -32,14 +33,14 @@ them. The claims are also listed in the lesson browser.`,
 				if i > 0 {
 					fmt.Fprintln(out)
 				}
-				for _, line := range look.Wrap(i18n.Quote(i18n.Text(c.Says))+" "+i18n.Sentence(c.Verdict()), 90) {
+				for _, line := range reflow.Paragraphs(i18n.Quote(i18n.Text(c.Says))+" "+i18n.Sentence(c.Verdict()), width) {
 					fmt.Fprintln(out, line)
 				}
 				for _, r := range c.Runs {
-					for _, line := range look.Wrap(i18n.Text(r.Saw), 86) {
-						fmt.Fprintln(out, "    "+line)
+					for _, line := range reflow.Paragraphs(i18n.Text(r.Saw), width-len(indent)) {
+						fmt.Fprintln(out, indent+line)
 					}
-					fmt.Fprintln(out, "    "+r.PlayCommand())
+					fmt.Fprintln(out, indent+r.PlayCommand())
 				}
 			}
 			return nil

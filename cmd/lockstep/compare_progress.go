@@ -8,7 +8,7 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/ordered"
 	"lockstep/scenarios"
 )
@@ -28,7 +28,7 @@ func (c *comparer) runPlan(p *scenarios.Plan) (*scenarios.Result, scenarios.Back
 		return compareStatus(p.Scenario.Name(), len(p.Processes), len(backend.Trace().Summary().Acquired), time.Since(start))
 	}
 	report, done := func(int) {}, func() {}
-	if c.progress == termtext.Stderr && term.IsTerminal(os.Stderr.Fd()) {
+	if c.progress == reflow.Stderr && term.IsTerminal(os.Stderr.Fd()) {
 		report, done = terminalProgress(time.Second, status)
 	} else if c.progress != nil {
 		report = logProgress(c.progress, status)

@@ -9,7 +9,7 @@ import (
 	"github.com/muesli/termenv"
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/tui"
 )
@@ -32,7 +32,7 @@ func enableEscapes() (restore func()) {
 // program exits, and would take an error message with it.
 func keepWindowOpen() {
 	if mousetrap.StartedByExplorer() && tui.CheckTerminal() == nil {
-		fmt.Fprintln(termtext.Stderr, i18n.Display.T("window.close"))
+		fmt.Fprintln(reflow.Stderr, i18n.Display.T("window.close"))
 		bufio.NewReader(os.Stdin).ReadString('\n') // any input or error ends the wait
 	}
 }

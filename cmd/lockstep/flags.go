@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/mistake"
@@ -105,7 +105,7 @@ func bindAndWarn(s *scenarios.Scenario, values map[string]string) (*scenarios.Pl
 	}
 	if _, printed := warnedScenarios.LoadOrStore(s, true); !printed {
 		for _, w := range plan.Warnings() {
-			fmt.Fprintln(termtext.Stderr, "lockstep:", i18n.Diagnostic(w.Error()))
+			fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.Diagnostic(w.Error()))
 		}
 	}
 	return plan, nil

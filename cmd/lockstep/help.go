@@ -1,6 +1,8 @@
 package main
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -27,14 +29,77 @@ var flagGroups = map[string][]flagGroup{
 	},
 }
 
-func init() { cobra.AddTemplateFunc("flagSections", flagSections) }
+func init() {
+	cobra.AddTemplateFunc("commandSections", commandSections)
+	cobra.AddTemplateFunc("flagSections", flagSections)
+}
 
-// groupFlagsInHelp makes the help of root and its subcommands wrap their flags and list them by group.
-func groupFlagsInHelp(root *cobra.Command) {
-	root.SetUsageTemplate(strings.NewReplacer(
-		"Flags:\n{{.LocalFlags.FlagUsages ", "{{flagSections . ",
-		".InheritedFlags.FlagUsages ", ".InheritedFlags.FlagUsagesWrapped 80 ",
-	).Replace(root.UsageTemplate()))
+// usageTemplate lists a command's subcommands before its examples and flags, because they are what a new user looks for.
+const usageTemplate = `Usage:{{if .Runnable}}
+  {{.UseLine}}{{end}}{{if .HasAvailableSubCommands}}
+  {{.CommandPath}} [command]{{end}}{{if .Aliases}}
+
+Aliases:
+  {{.NameAndAliases}}{{end}}{{if .HasAvailableSubCommands}}
+
+{{commandSections .}}{{end}}{{if .HasExample}}
+
+Examples:
+{{.Example}}{{end}}{{if .HasAvailableLocalFlags}}
+
+{{flagSections . | trimTrailingWhitespaces}}{{end}}{{if .HasAvailableInheritedFlags}}
+
+Global Flags:
+{{.InheritedFlags.FlagUsagesWrapped 80 | trimTrailingWhitespaces}}{{end}}{{if not .HasParent}}
+
+` + rootEpilogue + `{{end}}{{if .HasAvailableSubCommands}}
+
+Use "{{.CommandPath}} [command] --help" for more information about a command.{{end}}
+`
+
+// setUpHelp sets the layout of the help of root and its subcommands, and makes it point out an unknown topic.
+func setUpHelp(root *cobra.Command) {
+	root.SetUsageTemplate(usageTemplate)
+	root.InitDefaultHelpCmd()
+	help, _, _ := root.Find([]string{"help"})
+	printHelp := help.Run
+	help.Run = func(cmd *cobra.Command, args []string) {
+		printHelp(cmd, args)
+		if topic, rest, _ := root.Find(args); len(rest) > 0 { // last, so that the help does not scroll it away
+			cmd.PrintErrln("\nlockstep:", unknownTopic(topic, rest[0]))
+		}
+	}
+}
+
+// unknownTopic says that the help of parent stands in for a topic that is not one of its subcommands.
+func unknownTopic(parent *cobra.Command, topic string) string {
+	text := fmt.Sprintf("unknown help topic %q; the help above is that of %s", topic, parent.CommandPath())
+	parent.SuggestionsMinimumDistance = 2
+	if suggestions := parent.SuggestionsFor(topic); len(suggestions) > 0 {
+		text += fmt.Sprintf(" (did you mean %s?)", suggestions[0])
+	}
+	return text
+}
+
+// commandSections returns the part of the help that lists the subcommands of cmd, by group.
+func commandSections(cmd *cobra.Command) string {
+	others := &cobra.Group{Title: "Additional Commands:"}
+	if len(cmd.Groups()) == 0 {
+		others.Title = "Available Commands:"
+	}
+	var sections []string
+	for _, group := range append(slices.Clone(cmd.Groups()), others) {
+		section := group.Title
+		for _, sub := range cmd.Commands() {
+			if isListed := sub.IsAvailableCommand() || sub.Name() == "help"; isListed && sub.GroupID == group.ID {
+				section += fmt.Sprintf("\n  %-*s %s", sub.NamePadding(), sub.Name(), sub.Short)
+			}
+		}
+		if section != group.Title {
+			sections = append(sections, section)
+		}
+	}
+	return strings.Join(sections, "\n\n")
 }
 
 // flagSections returns the part of the help that lists the flags that cmd declares.

@@ -65,3 +65,34 @@ func TestCheckHelpGroupsFlagsByMode(t *testing.T) {
 		}
 	})
 }
+
+func TestRootHelpListsTheCommandsFirst(t *testing.T) {
+	help := helpOf(t)
+	commands := strings.Index(help, "\n  list ")
+	for _, later := range []string{"Examples:", "Flags:", "Exit status:"} {
+		if at := strings.Index(help, later); commands < 0 || at < commands {
+			t.Errorf("%q does not follow the commands:\n%s", later, help)
+		}
+	}
+}
+
+func TestHelpPointsOutAnUnknownTopic(t *testing.T) {
+	for topic, want := range map[string]string{
+		"scenarios":     `unknown help topic "scenarios"; the help above is that of lockstep` + "\n",
+		"chek":          "(did you mean check?)",
+		"ensemble strt": `"strt"; the help above is that of lockstep ensemble (did you mean start?)`,
+		"run":           "",
+	} {
+		var out, diagnostics strings.Builder
+		root := newRootCmd(&out)
+		root.SetErr(&diagnostics)
+		root.PersistentPreRunE = nil // it would set the language of the process
+		root.SetArgs(append([]string{"help"}, strings.Fields(topic)...))
+		if err := root.Execute(); err != nil || out.Len() == 0 {
+			t.Errorf("help %s printed %d bytes: %v", topic, out.Len(), err)
+		}
+		if got := diagnostics.String(); !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("help %s: got the diagnostic %q, want %q", topic, got, want)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/helptext"
 	"lockstep/internal/i18n/locale"
@@ -25,6 +26,7 @@ func addLanguageFlag(root *cobra.Command) {
 		if format, _ := cmd.Flags().GetString("format"); format == "json" || format == "events" {
 			tag = i18n.SourceLanguage // machine-readable output is not translated
 		}
+		reflow.Stdout.SetVerbatim(printsForPrograms(cmd))
 		i18n.Use(tag)
 		return nil
 	}
@@ -39,8 +41,19 @@ func addLanguageFlag(root *cobra.Command) {
 		if err != nil {
 			tag = i18n.SourceLanguage
 		}
-		fmt.Fprint(out, helptext.Map(english.String(), func(text string) string { return i18n.TextIn(tag, text) }))
+		help := helptext.Map(english.String(), func(text string) string { return i18n.TextIn(tag, text) }, reflow.Stdout.Width(helpWidth))
+		fmt.Fprint(out, help)
 	})
+}
+
+// printsForPrograms reports whether the output of a command is in a format for another program, such as JSON or a shell's
+// completion script.
+func printsForPrograms(cmd *cobra.Command) bool {
+	if format, err := cmd.Flags().GetString("format"); err == nil {
+		return format != "text"
+	}
+	isScript := cmd.HasParent() && cmd.Parent().Name() == "completion"
+	return isScript || cmd.Name() == cobra.ShellCompRequestCmd
 }
 
 // chosenLanguage returns the language that --lang or else the locale selects.

@@ -31,6 +31,6 @@ func TestHelpIsTranslated(t *testing.T) {
 				t.Errorf("the help of %q has the English text %q", command, text)
 			}
 			return text
-		})
+		}, helpWidth)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/internal/search"
 	"lockstep/scenarios"
@@ -40,12 +41,12 @@ func listLessons(ctx context.Context, w io.Writer, query string) error {
 	if strings.TrimSpace(query) != "" {
 		return printMatches(w, query, activities)
 	}
-	chapter := ""
-	for _, name := range scenarios.Names() {
-		s, err := scenarios.Lesson(name)
-		if err != nil {
-			return err
-		}
+	lessons, err := loadLessons(scenarios.Names())
+	if err != nil {
+		return err
+	}
+	chapter, columns := "", newListColumns(lessons)
+	for _, s := range lessons {
 		if s.Chapter != chapter {
 			if chapter != "" {
 				fmt.Fprintln(w)
@@ -53,7 +54,7 @@ func listLessons(ctx context.Context, w io.Writer, query string) error {
 			chapter = s.Chapter
 			fmt.Fprintln(w, i18n.Text(chapter))
 		}
-		printListEntry(w, s)
+		columns.printEntry(w, s)
 	}
 	_, err = fmt.Fprintf(w, "\n%s\n%s\n", strings.Join(activityChapters(activities), "\n"), i18n.Display.T("list.course", "command", invocation()))
 	return err
@@ -86,16 +87,59 @@ func subcommandOf(a scenarios.Activity) string {
 	return "shell"
 }
 
-// nameWidth returns the width of the column of lesson names.
-func nameWidth() (width int) {
-	for _, name := range scenarios.Names() {
-		width = max(width, len(name))
+// listColumns holds the widths of the columns of lessons' names and titles.
+type listColumns struct{ name, title int }
+
+func newListColumns(lessons []*scenarios.Scenario) (c listColumns) {
+	for _, s := range lessons {
+		c.name = max(c.name, len(s.Name()))
+		c.title = max(c.title, cells.Width(i18n.Text(s.Title)))
 	}
-	return width
+	return c
 }
 
-func printListEntry(w io.Writer, s *scenarios.Scenario) {
-	fmt.Fprintf(w, "  %-*s %s %s\n", nameWidth(), s.Name(), cells.Pad(i18n.Text(s.Title), 46), i18n.JoinItems(s.DisplayTags()...))
+func loadLessons(names []string) (lessons []*scenarios.Scenario, err error) {
+	for _, name := range names {
+		s, err := scenarios.Lesson(name)
+		if err != nil {
+			return nil, err
+		}
+		lessons = append(lessons, s)
+	}
+	return lessons, nil
+}
+
+// printLessonMatches prints the lessons that a search has found, each above the question that it answers.
+func printLessonMatches(w io.Writer, results []search.Result) error {
+	var names []string
+	for _, r := range results {
+		names = append(names, r.Name)
+	}
+	lessons, err := loadLessons(names)
+	if err != nil {
+		return err
+	}
+	columns := newListColumns(lessons)
+	for i, s := range lessons {
+		columns.printEntry(w, s)
+		if question := results[i].Question; question != "" {
+			fmt.Fprintf(w, "  %*s  %s\n", columns.name, "", i18n.Text(question))
+		}
+	}
+	return nil
+}
+
+// printEntry prints a lesson's name and title, and as many of its tags as fit on the line.
+func (c listColumns) printEntry(w io.Writer, s *scenarios.Scenario) {
+	line := fmt.Sprintf("  %-*s  %s", c.name, s.Name(), i18n.Text(s.Title))
+	beforeTags := cells.Pad(line, len("  ")+c.name+len("  ")+c.title) + "  "
+	for tags := s.DisplayTags(); len(tags) > 0; tags = tags[:len(tags)-1] {
+		if tagged := beforeTags + i18n.JoinItems(tags...); reflow.Stdout.Fits(tagged) {
+			line = tagged
+			break
+		}
+	}
+	fmt.Fprintln(w, line)
 }
 
 // printMatches prints the results of a search, with one section for each kind.
@@ -122,6 +166,8 @@ func printMatches(w io.Writer, query string, activities []scenarios.Activity) er
 // printSection prints results of one kind.
 func printSection(w io.Writer, results []search.Result, activities []scenarios.Activity) error {
 	switch results[0].Kind {
+	case search.Lesson:
+		return printLessonMatches(w, results)
 	case search.Claim:
 		fmt.Fprintln(w, i18n.Display.T("list.claims"))
 	case search.Term:
@@ -132,15 +178,6 @@ func printSection(w io.Writer, results []search.Result, activities []scenarios.A
 	var found []scenarios.Activity
 	for _, r := range results {
 		switch title, text := r.Describe(); r.Kind {
-		case search.Lesson:
-			s, err := scenarios.Lesson(r.Name)
-			if err != nil {
-				return err
-			}
-			printListEntry(w, s)
-			if r.Question != "" {
-				fmt.Fprintf(w, "  %*s %s\n", nameWidth(), "", i18n.Text(r.Question))
-			}
 		case search.Activity:
 			found = append(found, activities[slices.IndexFunc(activities, func(a scenarios.Activity) bool { return a.Key == r.Name })])
 		case search.Claim:

@@ -13,6 +13,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
@@ -35,7 +36,7 @@ func Main() int {
 	defer stop()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	out := &cancelWriter{Writer: userio.Writer{Ctx: ctx, To: termtext.Stdout}, cancel: cancel}
+	out := &cancelWriter{Writer: userio.Writer{Ctx: ctx, To: reflow.Stdout}, cancel: cancel}
 	err := newRootCmd(out).ExecuteContext(ctx)
 	out.flush()
 	if out.err != nil {
@@ -48,18 +49,18 @@ func Main() int {
 	var signalled *signalError
 	switch {
 	case errors.Is(err, context.Canceled) && errors.As(context.Cause(ctx), &signalled), errors.As(err, &signalled):
-		fmt.Fprintln(termtext.Stderr, "lockstep:", signalled)
+		fmt.Fprintln(reflow.Stderr, "lockstep:", signalled)
 		return signalled.status()
 	case errors.Is(err, tea.ErrInterrupted): // Ctrl-C in raw mode, which sends no signal
-		fmt.Fprintln(termtext.Stderr, "lockstep:", err)
+		fmt.Fprintln(reflow.Stderr, "lockstep:", err)
 		return (&signalError{syscall.SIGINT}).status()
 	case errors.As(err, &status):
 		if status.err != nil {
-			fmt.Fprintln(termtext.Stderr, "lockstep:", status.err)
+			fmt.Fprintln(reflow.Stderr, "lockstep:", status.err)
 		}
 		return status.code
 	}
-	fmt.Fprintln(termtext.Stderr, "lockstep:", i18n.Diagnostic(err.Error()))
+	fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.Diagnostic(err.Error()))
 	if errors.As(err, new(backend.UnavailableError)) || backend.IsLimit(err) {
 		return exitServerUnavailable
 	}

@@ -88,7 +88,7 @@ func manPage(cmd *cobra.Command, version string) string {
 	if cmd.HasAvailableSubCommands() {
 		fmt.Fprintf(&page, "%s COMMAND [flags]\n", escapeRoff(cmd.CommandPath()))
 	}
-	fmt.Fprintf(&page, ".SH DESCRIPTION\n%s", roffText(cmp.Or(cmd.Long, cmd.Short)))
+	fmt.Fprintf(&page, ".SH DESCRIPTION\n%s", roffText(cmp.Or(longHelp(cmd), cmd.Short)))
 
 	if cmd.HasAvailableSubCommands() {
 		page.WriteString(".SH COMMANDS\n")

@@ -3,11 +3,14 @@ package main
 import (
 	"context"
 	"fmt"
+	"math"
 	"os"
 	"time"
 
 	"github.com/charmbracelet/x/term"
 
+	"lockstep/internal/cells"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cells/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -37,7 +40,8 @@ func terminalProgress[T any](delay time.Duration, format func(T) string) (report
 	report = func(value T) {
 		if time.Now().After(next) {
 			next, shown = time.Now().Add(time.Second/4), true
-			fmt.Fprint(termtext.Stderr, clear+termtext.EscapeLine(format(value)))
+			line := termtext.EscapeLine(format(value))
+			fmt.Fprint(termtext.Stderr, clear+cells.Truncate(line, reflow.Stderr.Width(math.MaxInt)-1, "…")) // clear erases only one row
 		}
 	}
 	return report, func() {

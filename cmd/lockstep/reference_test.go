@@ -109,13 +109,21 @@ func isCtlAlias(cmd *cobra.Command) bool {
 	return slices.ContainsFunc(ctlAliases, func(a ctlAlias) bool { return a.use == cmd.Use })
 }
 
+// longHelp returns the paragraphs of a command's help, including those that follow its flags.
+func longHelp(cmd *cobra.Command) string {
+	if cmd.HasParent() {
+		return cmd.Long
+	}
+	return cmd.Long + "\n\n" + rootEpilogue
+}
+
 // writeDescription writes a command's heading, usage line and description, and a link to its guide.
 func writeDescription(w io.Writer, cmd *cobra.Command) {
 	heading := "##"
 	if cmd.HasParent() && cmd.Parent().HasParent() {
 		heading = "###"
 	}
-	text := strings.TrimSuffix(cmd.UseLine(), " [flags]") + "\n\n" + cmp.Or(cmd.Long, cmd.Short)
+	text := strings.TrimSuffix(cmd.UseLine(), " [flags]") + "\n\n" + cmp.Or(longHelp(cmd), cmd.Short)
 	fmt.Fprintf(w, "\n%s %s\n\n```text\n%s\n```\n", heading, cmd.CommandPath(), text)
 	if guide, ok := guides[cmd.Name()]; ok {
 		fmt.Fprintf(w, "\nSee also the [guide](%s).\n", guide)
@@ -148,7 +156,7 @@ func helpSource(root *cobra.Command) string {
 	for _, cmd := range commandTree(root) {
 		paragraphs = append(paragraphs, "## "+cmd.CommandPath(), cmd.Short)
 		if cmd.Long != "" {
-			paragraphs = append(paragraphs, cmd.Long)
+			paragraphs = append(paragraphs, longHelp(cmd))
 		}
 		for _, group := range flagGroups[cmd.CommandPath()] {
 			paragraphs = append(paragraphs, group.title)

@@ -2,14 +2,9 @@ package main
 
 import (
 	"io"
-	"math"
-	"os"
-
-	"github.com/charmbracelet/x/term"
 
 	"lockstep/internal/mirror/verdict"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
 // printServerVerdict prints the verdict of an ordered run on real servers, and nothing for any other run.
@@ -19,24 +14,13 @@ func printServerVerdict(w io.Writer, r *scenarios.Result) {
 	}
 }
 
-// verdictLines returns the sentences of a verdict for printParagraph. They are wrapped only for a terminal.
-func verdictLines(v *verdict.Verdict) (lines []string) {
-	const margin = 4 // the paragraph's indent, on both sides
-	width := math.MaxInt32
-	if columns, _, err := term.GetSize(os.Stdout.Fd()); err == nil && columns > margin {
-		width = columns - margin
-	}
+// verdictLines returns the sentences of a verdict for printParagraph.
+func verdictLines(v *verdict.Verdict) []string {
 	paintHeadline := newPainter().bad
 	if v.Agrees() {
 		paintHeadline = newPainter().good
 	}
-	for i, sentence := range v.Sentences() {
-		for _, line := range look.Wrap(sentence, width) {
-			if i == 0 {
-				line = paintHeadline(line)
-			}
-			lines = append(lines, line)
-		}
-	}
+	lines := v.Sentences()
+	lines[0] = paintHeadline(lines[0])
 	return lines
 }

@@ -4,19 +4,22 @@ package helptext
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/reflow"
 )
 
-const helpWidth = 80
+// minTextWidth keeps a row readable in a terminal that has little room beside the first column.
+const minTextWidth = 16
 
 // helpRow matches the first column of a row in a table of commands, flags or values.
 var helpRow = regexp.MustCompile(`^ +\S.*?  +`)
 
 // Map applies f to each paragraph of a command's help and to the second column of each table row, and wraps the
-// results that differ. Other indented lines, such as examples, are kept.
-func Map(help string, f func(string) string) string {
+// results to width cells if they differ or are too wide. Other indented lines, such as examples, are kept.
+func Map(help string, f func(string) string, width int) string {
 	var result []string
 	for lines := strings.Split(help, "\n"); len(lines) > 0; {
 		lead := helpRow.FindString(lines[0])
@@ -35,10 +38,11 @@ func Map(help string, f func(string) string) string {
 			}
 			text += " " + rest
 		}
-		if mapped := f(text); mapped == text {
+		isTooWide := func(line string) bool { return cells.Width(line) > width }
+		if mapped := f(text); mapped == text && !slices.ContainsFunc(lines[:n], isTooWide) {
 			result = append(result, lines[:n]...)
 		} else {
-			result = append(result, lead+strings.Join(cells.Wrap(mapped, helpWidth-len(margin)), "\n"+margin))
+			result = append(result, lead+strings.Join(reflow.Paragraphs(mapped, max(minTextWidth, width-len(margin))), "\n"+margin))
 		}
 		lines = lines[n:]
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ func (c corpus) addHelp(_, help string) error {
 	}
 	for section := range strings.SplitSeq(help, "\n## ") {
 		_, text, _ := strings.Cut(section, "\n")
-		helptext.Map(text, add)
+		helptext.Map(text, add, math.MaxInt)
 	}
 	return nil
 }

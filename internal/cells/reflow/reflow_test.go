@@ -1,0 +1,105 @@
+package reflow
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
+)
+
+func TestLine(t *testing.T) {
+	const link = "https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks"
+	for name, c := range map[string]struct{ line, want string }{
+		"event": {
+			"   10.000  zk       expires c1's session: last contact at 2.003",
+			"   10.000  zk       expires c1's session: last\n                    contact at 2.003"},
+		"remark": {
+			"   10.005  ── A crashed holder blocks the others for a while.",
+			"   10.005  ── A crashed holder blocks the others\n              for a while."},
+		"item": {
+			"  ✓ the lock becomes available within eight seconds of the crash",
+			"  ✓ the lock becomes available within eight\n    seconds of the crash"},
+		"error": {
+			"lockstep: mine.yaml:4:3: unknown key clients; expected processes",
+			"lockstep: mine.yaml:4:3: unknown key clients;\n  expected processes"},
+		"column without room": {
+			"  crash-persistent-and-more     Deadlock after the holder crashes",
+			"  crash-persistent-and-more     Deadlock after the\n    holder crashes"},
+		"Chinese": {
+			"    0.004  c1       持有锁：它创建了这个节点，其他客户端都在等待。",
+			"    0.004  c1       持有锁：它创建了这个节点，其他\n                    客户端都在等待。"},
+		"link": {"  Source: " + link, "  Source:\n  " + link},
+		"command": {
+			"  lockstep check queue-marked --lost-reply 1 --again 1 --tui",
+			"  lockstep check queue-marked --lost-reply 1 --again 1 --tui"},
+		"command with quotes": {
+			`  lockstep list --find "why is my ephemeral node still there?"`,
+			`  lockstep list --find "why is my ephemeral node still there?"`},
+		"command before a column": {
+			"$ lockstep challenge queue-unchecked  Wake the wrong client",
+			"$ lockstep challenge queue-unchecked  Wake the\n  wrong client"},
+		"command in a sentence": {
+			"To see the run again, type go run ./cmd/lockstep play mine.yaml --set n=3 in a terminal of any size.",
+			"To see the run again, type\n  go run ./cmd/lockstep play mine.yaml --set n=3\n  in a terminal of any size."},
+		"marked": {
+			"Connect to the servers with " + Keep("zkCli.sh -server 127.0.0.1:2181") + ".",
+			"Connect to the servers with\n  zkCli.sh -server 127.0.0.1:2181."},
+	} {
+		if got := strings.Join(Line(c.line, 50), "\n"); got != c.want {
+			t.Errorf("%s: got\n%s\nwant\n%s", name, got, c.want)
+		}
+	}
+}
+
+func TestStylesTakeNoRoom(t *testing.T) {
+	paint := func(s string) string { return termtext.Style("1") + s + termtext.Reset }
+	got := Line(paint("   10.000  zk       expires c1's session: last contact at 2.003"), 50)
+	want := paint("   10.000  zk       expires c1's session: last\n                    contact at 2.003")
+	if strings.Join(got, "\n") != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestWriter(t *testing.T) {
+	const long = "one two three four five six seven eight nine ten"
+	for _, c := range []struct {
+		columns  int
+		verbatim bool
+		want     string
+	}{
+		{30, false, "one two three four five six\n  seven eight nine ten\n> "},
+		{30, true, long + "\n> "},
+		{0, false, long + "\n> "},
+	} {
+		var out strings.Builder
+		w := NewWriter(&out, func() int { return c.columns })
+		w.SetVerbatim(c.verbatim)
+		if n, err := fmt.Fprint(w, long+"\n> "); n != len(long)+3 || err != nil {
+			t.Errorf("wrote %d bytes: %v", n, err)
+		}
+		if out.String() != c.want {
+			t.Errorf("%d columns, verbatim %t: got %q, want %q", c.columns, c.verbatim, out.String(), c.want)
+		}
+	}
+}
+
+func FuzzLine(f *testing.F) {
+	f.Add("  1. run lockstep play 'a b' to see 锁，再见  https://example.org/a", uint8(12))
+	f.Add("lockstep -\" \x1b[8m\tx", uint8(0))
+	f.Fuzz(func(t *testing.T, line string, w uint8) {
+		if !utf8.ValidString(line) || strings.ContainsAny(line, "\n\x1b") {
+			line = strings.NewReplacer("\n", "", "\x1b", "").Replace(strings.ToValidUTF8(line, "?"))
+		}
+		lines := Line(line, int(w))
+		withoutSpaces := func(s string) string { return strings.ReplaceAll(s, " ", "") }
+		if got := withoutSpaces(strings.Join(lines, "")); got != withoutSpaces(line) {
+			t.Errorf("%q became %q", line, lines)
+		}
+		if cells.Width(line) <= int(w) && len(lines) > 1 {
+			t.Errorf("%q fits in %d cells, but became %q", line, w, lines)
+		}
+	})
+}
