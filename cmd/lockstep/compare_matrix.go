@@ -8,8 +8,18 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/lock"
+	"lockstep/mistake"
 	"lockstep/scenarios/matrix"
 )
+
+// checkMatrixFormat returns an error unless the fault matrix can be printed in the given format.
+func checkMatrixFormat(format string) error {
+	formats := []string{"text", "json", "markdown"}
+	if !slices.Contains(formats, format) {
+		return fmt.Errorf("--format %s: with --matrix, expected %s", format, mistake.Either(formats))
+	}
+	return nil
+}
 
 // compareMatrix runs each of the given locks against every fault and prints the table. If no locks are given, it uses
 // [matrix.Locks].
@@ -35,7 +45,7 @@ func compareMatrix(cmd *cobra.Command, c *runFlags, locks []string) error {
 	case "markdown":
 		t.Markdown(out)
 	default:
-		t.Fprint(out)
+		t.FprintWidth(out, tableWidth())
 	}
 	return nil
 }

@@ -3,14 +3,13 @@ package main
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells"
+	"lockstep/cmd/lockstep/internal/costs"
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/scenarios"
@@ -72,50 +71,8 @@ func variantsCard(plans []*scenarios.Plan, results []*scenarios.Result) []string
 
 // printSideBySide prints a table of run statistics, with one column per run.
 func printSideBySide(w io.Writer, names []string, results []*scenarios.Result) {
-	figures, width := scenarios.Figures(results...), 20
-	if len(names) > 2 {
-		width = 0
-		for _, f := range append(figures, scenarios.Figure{Values: names}) {
-			for _, v := range f.Values {
-				width = max(width, cells.Width(v))
-			}
-		}
-	}
-	line := func(label string, values []string) {
-		fmt.Fprint(w, "  ", cells.Pad(label, 34))
-		for _, v := range values {
-			fmt.Fprint(w, "  ", cells.PadLeft(v, width))
-		}
-		fmt.Fprintln(w)
-	}
 	fmt.Fprintln(w)
-	line(i18n.Display.T("beside.title"), names)
-	for _, f := range figures {
-		line(f.Label, f.Values)
+	for _, line := range costs.SideBySide(names, scenarios.Figures(results...), tableWidth()) {
+		fmt.Fprintln(w, line)
 	}
-}
-
-// compareOnce runs each scenario once, without varying its number of clients, and prints the results side by side or as
-// JSON.
-func (c *comparer) compareOnce(cmd *cobra.Command, names []string) error {
-	var results []*scenarios.Result
-	var failure error
-	for _, name := range names {
-		plan, err := c.flags.bind(c.scenarios[name])
-		if err != nil {
-			return err
-		}
-		r, b, err := c.runPlan(plan)
-		if err != nil {
-			return err
-		}
-		closeBackend(b, cmd)
-		failure = cmp.Or(resultError(r), failure)
-		results = append(results, r)
-	}
-	if c.flags.format == "json" {
-		return errors.Join(printJSON(cmd.OutOrStdout(), results), failure)
-	}
-	printSideBySide(cmd.OutOrStdout(), names, results)
-	return failure
 }

@@ -103,7 +103,9 @@ func TestServerLimits(t *testing.T) {
 			t.Fatalf("skipped %+v, want n=100 because of maxClientCnxns", got.Skipped)
 		}
 		var text strings.Builder
-		printCosts(&text, &got)
+		if err := got.WriteText(&text, costs.Terminal{Width: 80, Paint: newPainter().line}); err != nil {
+			t.Fatal(err)
+		}
 		if !strings.Contains(text.String(), "Skipped n = 100: the servers refused that many connections. The likely cause is maxClientCnxns.") {
 			t.Errorf("the table does not name the skipped size:\n%s", &text)
 		}

@@ -3,6 +3,7 @@ package matrix
 import (
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 
@@ -63,32 +64,50 @@ func legend() string {
 // maxColumns is the number of locks shown side by side on a terminal.
 const maxColumns = 5
 
-// Fprint writes the table for a terminal, with a column for each lock. It starts a new block after maxColumns locks,
-// and between locks on services with and without leases.
-func (t *Table) Fprint(w io.Writer) {
-	var groups [][]int
-	for i, name := range t.Locks {
-		r, _ := lock.Find(name)
-		if last := len(groups) - 1; last >= 0 && len(groups[last]) < maxColumns {
-			if first, _ := lock.Find(t.Locks[groups[last][0]]); service.Of(first.On).Leases == service.Of(r.On).Leases {
-				groups[last] = append(groups[last], i)
-				continue
-			}
-		}
-		groups = append(groups, []int{i})
+// headingWidth is the width of the column of faults on a terminal, in cells.
+const headingWidth = 24
+
+// columnWidth returns the width of a lock's column on a terminal, in cells.
+func columnWidth(lock string) int { return max(10, len(lock)+1) }
+
+// blocks returns the indexes of the locks in each block of the table. A new block starts after maxColumns locks, before a
+// column that would not fit in width cells, and between locks on services with and without leases.
+func (t *Table) blocks(width int) (blocks [][]int) {
+	hasLeases := func(i int) bool {
+		r, _ := lock.Find(t.Locks[i])
+		return service.Of(r.On).Leases
 	}
-	for _, columns := range groups {
-		fmt.Fprintf(w, "%-24s", "")
-		for _, i := range columns {
-			fmt.Fprint(w, pad(t.Locks[i], max(10, len(t.Locks[i])+1)))
+	used := 0
+	for i, name := range t.Locks {
+		last := len(blocks) - 1
+		used += columnWidth(name)
+		if i > 0 && len(blocks[last]) < maxColumns && used <= width && hasLeases(i) == hasLeases(i-1) {
+			blocks[last] = append(blocks[last], i)
+			continue
 		}
-		fmt.Fprintln(w)
-		for j := range t.Faults {
-			line := pad(t.heading(j), 24)
+		blocks = append(blocks, []int{i})
+		used = headingWidth + columnWidth(name)
+	}
+	return blocks
+}
+
+// Fprint is like [Table.FprintWidth] for a terminal of any width.
+func (t *Table) Fprint(w io.Writer) { t.FprintWidth(w, math.MaxInt) }
+
+// FprintWidth writes the table for a terminal of width cells, with a column for each lock. It leaves the sentences below
+// the table for w to wrap.
+func (t *Table) FprintWidth(w io.Writer, width int) {
+	for _, columns := range t.blocks(width) {
+		printRow := func(heading string, text func(lock int) string) {
+			line := pad(heading, headingWidth)
 			for _, i := range columns {
-				line += pad(t.Cells[i][j].text(), max(10, len(t.Locks[i])+1))
+				line += pad(text(i), columnWidth(t.Locks[i]))
 			}
 			fmt.Fprintln(w, strings.TrimRight(line, " "))
+		}
+		printRow("", func(i int) string { return t.Locks[i] })
+		for j := range t.Faults {
+			printRow(t.heading(j), func(i int) string { return t.Cells[i][j].text() })
 		}
 		fmt.Fprintln(w)
 	}

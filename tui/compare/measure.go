@@ -41,6 +41,9 @@ func Simulated(name string, s *scenarios.Scenario, values map[string]string, see
 		if len(result.Waiting) > 0 {
 			return 0, ErrStuck
 		}
+		if len(result.Violations) > 0 || result.AcquireError != "" { // a broken lock must not look cheap
+			return 0, errors.New("the run does not complete correctly")
+		}
 		return result.Requests["total"], nil
 	}}
 }

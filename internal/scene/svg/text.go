@@ -47,6 +47,11 @@ func (l label) fit(width float64) label {
 		l.text = scene.Abbreviate(l.text)
 	}
 	l.size = max(minFontSize, float64(int(min(l.size, width/max(0.1, textWidth(l.text))))))
+	return l.elide(width)
+}
+
+// elide replaces as much of the middle of the text by an ellipsis as it takes to fit the label in width.
+func (l label) elide(width float64) label {
 	runes := []rune(l.text)
 	for keep := min(len(runes)-1, int(width)); keep >= 0 && textWidth(l.text)*l.size > width; keep-- {
 		l.text = string(runes[:keep/2]) + "…" + string(runes[len(runes)-(keep+1)/2:])

@@ -1,0 +1,197 @@
+package costs
+
+import (
+	"encoding/csv"
+	"encoding/xml"
+	"html"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/extension"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace/story"
+)
+
+// measure returns a table in which the first scenario has quadratic costs, and the given outcome from 10 clients on.
+func measure(t *testing.T, first *Outcome, names ...string) *Table {
+	t.Helper()
+	table, err := Measure(names, []int{2, 10, 2000}, func(name string, n int) (Cost, error) {
+		cost := Cost{Requests: 5 * n, WatchEvents: n, Messages: 11 * n, Outcome: Outcome{Acquisitions: n}}
+		if name == names[0] {
+			cost = Cost{Requests: n * n, WatchEvents: n * n, Messages: 3 * n * n, Outcome: cost.Outcome}
+			if first != nil && n >= 10 {
+				cost.Outcome = *first
+			}
+		}
+		return cost, nil
+	}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return table
+}
+
+// once is like measure for one run of each scenario.
+func once(t *testing.T, first *Outcome, names ...string) *Table {
+	results := slices.Repeat([]*scenarios.Result{{Backend: "sim"}}, len(names))
+	return Once(names, measure(t, first, names...).Rows[1].Costs, scenarios.Figures(results...))
+}
+
+func written(t *testing.T, write func(io.Writer) error) string {
+	t.Helper()
+	var b strings.Builder
+	if err := write(&b); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+func textOf(t *testing.T, table *Table, width int) string {
+	plain := func(_ story.Sort, text string) string { return text }
+	return written(t, func(w io.Writer) error { return table.WriteText(w, Terminal{width, plain}) })
+}
+
+// slideOf parses a table's SVG, and returns its visible lines of text and the names of its series.
+func slideOf(t *testing.T, table *Table) (texts, series []string) {
+	t.Helper()
+	var slide struct {
+		Texts  []string `xml:"text"`
+		Series []string `xml:"g>title"`
+	}
+	if err := xml.Unmarshal([]byte(written(t, table.WriteSVG)), &slide); err != nil {
+		t.Fatal(err)
+	}
+	return slide.Texts, slide.Series
+}
+
+func TestTablesFitTheTerminal(t *testing.T) {
+	long := strings.Repeat("some/long-directory/", 7) + "lock.yaml"
+	for _, language := range i18n.Languages() {
+		t.Cleanup(i18n.Use(language))
+		for _, names := range [][]string{{"a", "b"}, {long, "我的锁/" + strings.Repeat("队列", 20), "c\nd"}, strings.Fields(strings.Repeat("crash-persistent ", 9))} {
+			flawed := &Outcome{Violations: 2, Waiting: 1000, FailedExpectations: 1}
+			for _, table := range []*Table{measure(t, nil, names...), measure(t, flawed, names...), once(t, nil, names...), once(t, flawed, names...)} {
+				for _, width := range []int{60, 80, 120} {
+					text := textOf(t, table, width)
+					for line := range strings.SplitSeq(text, "\n") {
+						isInTable := strings.HasPrefix(line, gap)
+						if isInTable && cells.Width(line) > width {
+							t.Errorf("%s: %q is wider than %d cells", language, line, width)
+						}
+					}
+					if wantsBars := table.isSized() && table.incomparableRow() == nil; wantsBars != strings.Contains(text, "███████") {
+						t.Errorf("%s, %d cells: want bars: %v, got\n%s", language, width, wantsBars, text)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestDifferentOutcomesComeFirst(t *testing.T) {
+	for _, c := range []struct {
+		outcome        Outcome
+		code, sentence string
+	}{
+		{Outcome{Waiting: 9}, "waiting", "9 clients are still waiting"},
+		{Outcome{Violations: 1}, "violation", "Mutual exclusion is violated once."},
+		{Outcome{Violations: 2, LateWrites: 1}, "violation late_write", "Mutual exclusion is violated 2 times."},
+		{Outcome{FailedAcquires: 3}, "acquire_failed", "3 attempts to acquire the lock fail."},
+		{Outcome{FailedExpectations: 1}, "expectation_failed", "1 expectation fails."},
+		{Outcome{Acquisitions: 4}, "completed", "The lock is acquired 4 times"},
+		{Outcome{}, "completed", "No client acquires a lock."},
+	} {
+		for headline, table := range map[string]*Table{
+			"With 2000 clients, the outcomes differ.": measure(t, &c.outcome, "a", "b"),
+			"The outcomes differ.":                    once(t, &c.outcome, "a", "b"),
+		} {
+			texts, series := slideOf(t, table)
+			if series != nil {
+				t.Errorf("%s: the slide has a chart of %v", c.code, series)
+			}
+			for _, output := range []string{textOf(t, table, 120), written(t, table.WriteMarkdown), strings.Join(texts, " ")} {
+				lead, _, _ := strings.Cut(output, "requests")
+				if !strings.HasPrefix(lead, headline) || !strings.Contains(lead, c.sentence) {
+					t.Errorf("want %q and %q first, got\n%s", headline, c.sentence, output)
+				}
+				if strings.ContainsAny(output, "█▏") || strings.Contains(output, "needs") {
+					t.Errorf("%s: the costs are compared:\n%s", c.code, output)
+				}
+			}
+			if output := written(t, table.WriteCSV); !strings.Contains(output, ","+c.code+"\n") {
+				t.Errorf("want the outcome %q, got\n%s", c.code, output)
+			}
+		}
+	}
+}
+
+func TestEquallyFlawedRunsAreNotSaidToDiffer(t *testing.T) {
+	text := textOf(t, measure(t, &Outcome{Waiting: 1}, "a", "a"), 80)
+	if !strings.HasPrefix(text, "With 2000 clients, no run completes correctly.") {
+		t.Errorf("got\n%s", text)
+	}
+}
+
+func TestNamesStayTextInMarkdownAndSVG(t *testing.T) {
+	markdown := goldmark.New(goldmark.WithExtensions(extension.GFM))
+	for _, name := range []string{"a|b", `a\|b`, "`a``", " a ", "[a](b)", "![a](b)", "www.example.com", "<b>&amp;</b>", "]]><!--", "*a*_b_~~c~~",
+		"# a", "a\n\n- b\r\x1b[31m\x00\xff\u202e", `a\`} {
+		shown := termtext.EscapeLine(name)
+		flawed := &Outcome{Waiting: 1}
+		for table, want := range map[*Table]int{measure(t, nil, name, "x"): 4, measure(t, flawed, name, "x"): 4, once(t, flawed, name, "x"): 2} {
+			page := written(t, func(w io.Writer) error { return markdown.Convert([]byte(written(t, table.WriteMarkdown)), w) })
+			if got := strings.Count(page, "<code>"+html.EscapeString(shown)+"</code>"); got != want {
+				t.Errorf("%q appears %d times, want %d:\n%s", name, got, want, page)
+			}
+			slideOf(t, table)
+		}
+		if _, series := slideOf(t, measure(t, nil, name, "x")); !slices.Equal(series, []string{shown, "x"}) {
+			t.Errorf("the slide of %q has the series %q", name, series)
+		}
+	}
+}
+
+func TestNamesStayTextInASpreadsheet(t *testing.T) {
+	for name, want := range map[string]string{
+		"crash-persistent": "crash-persistent",
+		"1.yaml":           "1.yaml",
+		`a,"b"`:            `a,"b"`,
+		"a\nb":             "a b",
+		"=1+1":             "'=1+1",
+		"+a":               "'+a",
+		"-":                "'-",
+		"@SUM(A1)":         "'@SUM(A1)",
+		"＝a":               "'＝a",
+		"\t=a":             "' =a",
+		"\r=a":             `\r=a`,
+		"a;=b":             "a;'=b",
+		"007":              "'007",
+		"3-4":              "'3-4",
+		"true":             "'true",
+	} {
+		records, err := csv.NewReader(strings.NewReader(written(t, measure(t, nil, name, "x").WriteCSV))).ReadAll()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := records[1][1]; got != want {
+			t.Errorf("%q is written as %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestSkippedSizesAreNamed(t *testing.T) {
+	table := measure(t, nil, "a", "b")
+	table.Skipped = &Skipped{Sizes: []int{3000, 4000}}
+	for _, output := range []string{textOf(t, table, 80), written(t, table.WriteMarkdown), written(t, table.WriteSVG)} {
+		if !strings.Contains(output, "Skipped n = 3000, 4000") {
+			t.Errorf("got\n%s", output)
+		}
+	}
+}
