@@ -5,11 +5,11 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/real/backend"
 	"lockstep/realzk/ensemble/remote"
 )
@@ -33,7 +33,7 @@ connections and sessions.`,
 			if format == "json" {
 				err = printJSON(cmd.OutOrStdout(), all)
 			} else {
-				err = printStatuses(cmd.OutOrStdout(), all)
+				printStatuses(cmd.OutOrStdout(), all)
 			}
 			if err == nil && len(all) == 0 {
 				return noEnsembleError()
@@ -72,7 +72,7 @@ func queryStatuses(cmd *cobra.Command, name string) ([]*remote.Status, error) {
 }
 
 // printStatuses prints the status of each ensemble, with a table of its servers unless it is still starting.
-func printStatuses(w io.Writer, all []*remote.Status) error {
+func printStatuses(w io.Writer, all []*remote.Status) {
 	for i, s := range all {
 		if i > 0 {
 			fmt.Fprintln(w)
@@ -83,17 +83,13 @@ func printStatuses(w io.Writer, all []*remote.Status) error {
 		}
 		fmt.Fprintf(w, "ensemble %s: %s\n", s.Name, s.Connect)
 		fmt.Fprintf(w, "tick %v, process %d, data and logs in %s\n\n", time.Duration(s.TickMS)*time.Millisecond, s.Owner, s.Dir)
-		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-		fmt.Fprintln(table, "server\taddress\tpid\tstate\tmode\tzxid\tconnections\tsessions")
+		table := reflow.Table{Rows: [][]string{{"server", "address", "pid", "state", "mode", "zxid", "connections", "sessions"}}}
 		for _, server := range s.Servers {
-			fmt.Fprintln(table, strings.Join(serverRow(server), "\t"))
+			table.Rows = append(table.Rows, serverRow(server))
 		}
-		if err := table.Flush(); err != nil {
-			return err
-		}
+		fmt.Fprintln(w, strings.Join(table.Lines(reflow.Columns(w)), "\n"))
 		printProblems(w, s)
 	}
-	return nil
 }
 
 // serverRow returns a server's row of the status table, with a dash for each unknown value.

@@ -129,11 +129,15 @@ func printLessonMatches(w io.Writer, results []search.Result) error {
 	return nil
 }
 
+// minTagsWidth is the least room for the column of tags. With less, only a few lessons would have a tag.
+const minTagsWidth = 16
+
 // printEntry prints a lesson's name and title, and as many of its tags as fit on the line.
 func (c listColumns) printEntry(w io.Writer, s *scenarios.Scenario) {
 	line := fmt.Sprintf("  %-*s  %s", c.name, s.Name(), i18n.Text(s.Title))
 	beforeTags := cells.Pad(line, len("  ")+c.name+len("  ")+c.title) + "  "
-	for tags := s.DisplayTags(); len(tags) > 0; tags = tags[:len(tags)-1] {
+	hasRoom := reflow.Stdout.Fits(beforeTags + strings.Repeat(" ", minTagsWidth))
+	for tags := s.DisplayTags(); hasRoom && len(tags) > 0; tags = tags[:len(tags)-1] {
 		if tagged := beforeTags + i18n.JoinItems(tags...); reflow.Stdout.Fits(tagged) {
 			line = tagged
 			break

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/capture"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/real/connstr"
 	"lockstep/realzk/stuck"
 	"lockstep/zk"
@@ -75,13 +76,7 @@ and 3 if no server is usable or the credentials do not allow reading PATH.`,
 			if format == "json" {
 				err = printJSON(cmd.OutOrStdout(), r)
 			} else {
-				paint := newPainter()
-				_, err = io.WriteString(cmd.OutOrStdout(), r.Text(time.Now(), func(bad bool, text string) string {
-					if bad {
-						return paint.bad(text)
-					}
-					return paint.good(text)
-				}))
+				_, err = io.WriteString(cmd.OutOrStdout(), formatLocks(r))
 			}
 			if err == nil && r.HasProblems() {
 				err = &exitError{code: exitCheckFailed}
@@ -103,4 +98,31 @@ and 3 if no server is usable or the credentials do not allow reading PATH.`,
 	cmd.Flags().BoolVar(&options.Persistent, "persistent", false, "treat PATH as a lock built from persistent znodes")
 	security.register(cmd)
 	return cmd
+}
+
+// formatLocks returns a report in color, with the commands of its remedies marked as text to copy.
+func formatLocks(r *stuck.Report) string {
+	paint := newPainter()
+	text := r.Text(time.Now(), func(bad bool, text string) string {
+		if bad {
+			return paint.bad(text)
+		}
+		return paint.good(text)
+	})
+	isRemedy := map[string]bool{}
+	for _, l := range r.Locks {
+		if l.Free != nil {
+			isRemedy[l.Free.Command] = true
+		}
+		for _, problem := range l.Wrong {
+			isRemedy[problem.Free.Command] = true
+		}
+	}
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if line != "" && isRemedy[strings.TrimSpace(line)] {
+			lines[i] = reflow.Keep(line)
+		}
+	}
+	return strings.Join(lines, "\n")
 }

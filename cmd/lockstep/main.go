@@ -5,6 +5,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,6 +40,7 @@ func Main() int {
 	out := &cancelWriter{Writer: userio.Writer{Ctx: ctx, To: reflow.Stdout}, cancel: cancel}
 	err := newRootCmd(out).ExecuteContext(ctx)
 	out.flush()
+	defer reflow.Stderr.Flush() // there is nowhere to report a failure
 	if out.err != nil {
 		err = out.err
 	}
@@ -84,11 +86,14 @@ func (w *cancelWriter) Write(p []byte) (n int, err error) {
 	return n, w.err
 }
 
-// flush writes the incomplete character that [termtext.Stdout] may still hold. After a cancellation the output is cut
+// Columns returns the width to which the output is wrapped. See [reflow.Columns].
+func (w *cancelWriter) Columns() int { return reflow.Columns(w.To) }
+
+// flush writes the incomplete line or character that the output may still hold. After a cancellation the output is cut
 // short anyway, and a write may be blocked.
 func (w *cancelWriter) flush() {
 	if w.Ctx.Err() == nil {
-		_, w.err = userio.Await(w.Ctx, func() (any, error) { return nil, termtext.Stdout.Flush() })
+		_, w.err = userio.Await(w.Ctx, func() (any, error) { return nil, cmp.Or(reflow.Stdout.Flush(), termtext.Stdout.Flush()) })
 	}
 }
 

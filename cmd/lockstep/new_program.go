@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
 	"lockstep/tui/userio"
@@ -68,7 +69,11 @@ func printForEachShell(w io.Writer, commands func(cmdline.Shell) []string) {
 		if shell.OnWindows() {
 			separator = "\n  " // Windows PowerShell has no &&
 		}
-		versions = append(versions, strings.Join(commands(shell), separator))
+		var whole []string
+		for _, command := range strings.Split(strings.Join(commands(shell), separator), "\n") {
+			whole = append(whole, reflow.Keep(command))
+		}
+		versions = append(versions, strings.Join(whole, "\n"))
 	}
 	if !slices.ContainsFunc(versions, func(version string) bool { return version != versions[0] }) {
 		fmt.Fprintf(w, "  %s\n", versions[0])

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/linemode"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/textfile"
 	"lockstep/scenarios"
 	"lockstep/tui"
@@ -95,7 +96,7 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 				return tui.RunShell(ctx, shell, saved, screen.options(cmd))
 			}
 			defer shell.Close()
-			return linemode.Shell(ctx, shell, saved, cmd.InOrStdin(), cmd.OutOrStdout(), interactive)
+			return linemode.Shell(ctx, shell, saved, reflow.Stdout.FlushBefore(cmd.InOrStdin()), cmd.OutOrStdout(), interactive)
 		},
 	}
 	addOnFlag(cmd, &on, "sim")

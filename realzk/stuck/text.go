@@ -6,10 +6,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
-	"unicode/utf8"
 
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/internal/lockname"
@@ -25,13 +24,13 @@ const (
 	maxEntries  = 10
 )
 
-// Text formats the report for a terminal. The paint function may color the headlines.
+// Text formats the report, with each paragraph on one line. The paint function may color the headlines.
 func (r *Report) Text(now time.Time, paint func(bad bool, text string) string) string {
 	var b strings.Builder
 	if len(r.Incomplete) > 0 {
 		fmt.Fprintln(&b, paint(true, msg.T("incomplete")))
 		for _, text := range r.Incomplete {
-			fmt.Fprintln(&b, " ", wrap(text))
+			fmt.Fprintln(&b, " ", text)
 		}
 		b.WriteString("\n")
 	} else if len(r.Locks) == 0 {
@@ -43,7 +42,7 @@ func (r *Report) Text(now time.Time, paint func(bad bool, text string) string) s
 	}
 	for _, text := range slices.Concat(r.Notes, r.Unknown) {
 		if !slices.Contains(r.Incomplete, text) {
-			fmt.Fprintln(&b, wrap(text))
+			fmt.Fprintln(&b, text)
 		}
 	}
 	return termtext.Escape(strings.TrimRight(b.String(), "\n")) + "\n"
@@ -110,7 +109,7 @@ func (l *Lock) writeText(b *strings.Builder, now time.Time, paint func(bad bool,
 			intro = msg.T("remedy.find", "host", r.On)
 		}
 		if r.Command != "" {
-			fmt.Fprintf(b, "  %s\n      %s\n", wrap(intro), r.Command)
+			fmt.Fprintf(b, "  %s\n      %s\n", intro, r.Command)
 		}
 	}
 	for i, problem := range l.Wrong {
@@ -122,21 +121,34 @@ func (l *Lock) writeText(b *strings.Builder, now time.Time, paint func(bad bool,
 		if e := l.entry(problem.Znode); e.Says != "" {
 			data = fmt.Sprintf(" %q", e.Says)
 		}
-		fmt.Fprintf(b, "  %s\n", wrap(l.shortName(problem.Znode)+data+": "+problem.Text))
+		fmt.Fprintf(b, "  %s\n", l.shortName(problem.Znode)+data+": "+problem.Text)
 		remedy(problem.Free)
 	}
-	hasModes := l.hasModes()
-	lines := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
-	for i, e := range l.Line {
-		if i == maxEntries {
-			fmt.Fprintln(lines, " ", msg.N("more.rows", len(l.Line)-i))
-			break
+	l.writeEntries(b, now)
+	if len(l.Undetermined) > 0 {
+		key := "undetermined"
+		if slices.ContainsFunc(l.Line, func(e Entry) bool { return e.First }) {
+			key = "undetermined.others"
 		}
-		role, since, data := msg.T("role."+e.role()), "", ""
+		fmt.Fprintln(b, " ", msg.T(key, "reasons", strings.Join(l.Undetermined, " ")))
+	}
+	for _, note := range l.Notes {
+		fmt.Fprintln(b, " ", note)
+	}
+	if len(l.Wrong) == 0 && l.Free != nil && !l.Unconfirmed {
+		remedy(*l.Free)
+	}
+}
+
+// writeEntries writes a table of the lock's holders and waiters.
+func (l *Lock) writeEntries(b *strings.Builder, now time.Time) {
+	table, hasModes := reflow.Table{Indent: "  "}, l.hasModes()
+	for _, e := range l.Line[:min(len(l.Line), maxEntries)] {
+		row := []string{msg.T("role." + e.role())}
 		if hasModes {
-			role += "\t" + e.mode()
+			row = append(row, e.mode())
 		}
-		znode := l.shortName(e.Znode)
+		znode, since, client := l.shortName(e.Znode), "", clientLabel(e)
 		if e.WaitsFor != "" {
 			znode = strings.TrimSpace(znode + " → " + l.shortName(e.WaitsFor))
 		}
@@ -144,23 +156,15 @@ func (l *Lock) writeText(b *strings.Builder, now time.Time, paint func(bad bool,
 			since = story.Span(max(now.Sub(*e.Since), 0))
 		}
 		if e.Says != "" {
-			data = fmt.Sprintf("  %q", e.Says)
+			client += fmt.Sprintf("  %q", e.Says)
 		}
-		fmt.Fprintf(lines, "  %s\t%s\t%s\t%s%s\n", role, znode, since, clientLabel(e), data)
+		table.Rows = append(table.Rows, append(row, znode, since, client))
 	}
-	lines.Flush()
-	if len(l.Undetermined) > 0 {
-		key := "undetermined"
-		if slices.ContainsFunc(l.Line, func(e Entry) bool { return e.First }) {
-			key = "undetermined.others"
-		}
-		fmt.Fprintln(b, " ", wrap(msg.T(key, "reasons", strings.Join(l.Undetermined, " "))))
+	for _, line := range table.Lines(0) {
+		fmt.Fprintln(b, line)
 	}
-	for _, note := range l.Notes {
-		fmt.Fprintln(b, " ", wrap(note))
-	}
-	if len(l.Wrong) == 0 && l.Free != nil && !l.Unconfirmed {
-		remedy(*l.Free)
+	if omitted := len(l.Line) - maxEntries; omitted > 0 {
+		fmt.Fprintln(b, " ", msg.N("more.rows", omitted))
 	}
 }
 
@@ -174,25 +178,6 @@ func clientLabel(e Entry) string {
 		return msg.T("who.gone", "session", e.Session)
 	}
 	return cmp.Or(e.From, e.Session, msg.T("who.unknown"))
-}
-
-// wrap breaks text into lines at spaces, and indents all lines but the first.
-func wrap(text string) string {
-	const width = 76
-	var b strings.Builder
-	used := 0
-	for word := range strings.FieldsSeq(text) {
-		n := utf8.RuneCountInString(word)
-		used += 1 + n
-		if used > width {
-			b.WriteString("\n  ")
-			used = n
-		} else if b.Len() > 0 {
-			b.WriteString(" ")
-		}
-		b.WriteString(word)
-	}
-	return b.String()
 }
 
 // shortName returns the sequence number of a sequential znode, and the name of any other.

@@ -27,11 +27,6 @@ func Write(w io.Writer, t *trace.Trace, teller Teller, paint func(Sort, string) 
 		if paint != nil {
 			text = paint(l.Sort, text)
 		}
-		if b.Available() <= len(text) { // w may wrap lines, and so needs each in one piece
-			if err := b.Flush(); err != nil {
-				return err
-			}
-		}
 		if _, err := fmt.Fprintln(b, text); err != nil {
 			return err // stop early, because the transcript may be long
 		}

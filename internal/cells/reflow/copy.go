@@ -12,8 +12,8 @@ import (
 
 const keepStart, keepEnd = "keep", "/keep"
 
-// Keep marks a text that the user may copy, such as a command, so that it is not wrapped. The marks take no cells, and
-// [termtext.Writer] removes them.
+// Keep marks a text that the user may copy, such as another program's command, so that it is not wrapped. The marks take
+// no cells. Wrapping removes them, and so does [termtext.Writer].
 func Keep(text string) string { return termtext.Mark(keepStart) + text + termtext.Mark(keepEnd) }
 
 // spans holds the start and end offsets of parts of a line.
@@ -42,33 +42,72 @@ func spansToCopy(marked string) (line string, whole spans) {
 var (
 	// commandStart matches the program's name in each form that package cmdline gives it, up to its first argument.
 	commandStart = regexp.MustCompile(`(?:go run \./cmd/|& '[^']*|"[^" ][^"]*\\)?lockstep(?:\.exe)?['"]? [a-z-]`)
-	// argument matches a space and a word of a shell, which may have quoted parts.
-	argument = regexp.MustCompile(`^ (?:'[^']*'|"[^"]*"|[^ ])+`)
+	// introduction matches the text before a command that is set apart from prose: a margin, a prompt or a colon.
+	introduction = regexp.MustCompile(`(?:^ *\$?|[:：]) *$`)
+	// argument matches a space and a word of a shell, which may have quoted parts. Chinese punctuation ends it, because
+	// no space follows that.
+	argument = regexp.MustCompile(`^ (?:'[^']*'|"[^"]*"|[^ 。，；：、（）”])+`)
 	// proseWord matches an argument that is really the next word of the sentence around a command.
-	proseWord = regexp.MustCompile(`^ (?:\(.*|\p{Han}.*|to|and|or|in|on|for|from|if|with|which|is|then|first|again|instead)[.,]?$`)
-	// clauseEnd matches an argument that ends a clause, or the quotation of a command.
-	clauseEnd = regexp.MustCompile("[.,;:)`。，；）”]$")
+	proseWord = regexp.MustCompile(`^ (?:\(.*|\p{Han}+|a|the|to|and|or|in|on|for|from|if|with|which|is|then|first|again|instead)[.,]?$`)
+	// plainWord matches an argument that could be a subcommand, a lesson or a word of prose.
+	plainWord = regexp.MustCompile(`^ [a-z]+$`)
+	// clauseEnd matches an argument that ends a clause.
+	clauseEnd = regexp.MustCompile(`[\w'"][.,;:)]+$`)
 )
 
-// commands returns the lockstep commands in a line. One that starts the line ends with its field. One inside a sentence ends
-// where the sentence goes on.
+// maxPlainWords is the longest run of plain words in a command, as in "compare herd queue". A longer one is prose.
+const maxPlainWords = 3
+
+// commands returns the lockstep commands in a line. One in quotes ends with them, and one that is set apart ends with
+// its field. One inside a sentence ends where the sentence goes on.
 func commands(line string) (found spans) {
 	for _, match := range commandStart.FindAllStringIndex(line, -1) {
 		start := match[0]
-		before := strings.TrimSpace(ansi.Strip(line[:start]))
-		isInSentence := before != "" && before != "$"
-		end := strings.LastIndexByte(line[:match[1]], ' ')
-		for {
-			next := argument.FindString(line[end:])
-			if next == "" || isInSentence && proseWord.MatchString(next) {
-				break
-			}
-			end += len(next)
-			if isInSentence && clauseEnd.MatchString(next) {
-				break
-			}
-		}
-		found = append(found, [2]int{start, end})
+		arguments := strings.LastIndexByte(line[:match[1]], ' ')
+		length := argumentsLength(ansi.Strip(line[:start]), line[arguments:])
+		found = append(found, [2]int{start, arguments + length})
 	}
 	return found
+}
+
+// argumentsLength returns the length of the arguments at the start of text, given what precedes their command.
+func argumentsLength(before, text string) int {
+	for _, quote := range []string{`"`, "`"} {
+		if end := strings.Index(text, quote); end >= 0 && strings.HasSuffix(before, quote) {
+			return end
+		}
+	}
+	if introduction.MatchString(before) {
+		return lengthApart(text)
+	}
+	return lengthInSentence(text)
+}
+
+// lengthApart returns the length of the arguments at the start of text, for a command that is set apart from prose.
+func lengthApart(text string) (length int) {
+	for {
+		next := argument.FindString(text[length:])
+		if next == "" {
+			return length
+		}
+		length += len(next)
+	}
+}
+
+// lengthInSentence is like lengthApart for a command that is followed by the rest of a sentence.
+func lengthInSentence(text string) (length int) {
+	for plainWords := 0; ; {
+		next := argument.FindString(text[length:])
+		plainWords++
+		if !plainWord.MatchString(next) {
+			plainWords = 0
+		}
+		if next == "" || proseWord.MatchString(next) || plainWords > maxPlainWords {
+			return length
+		}
+		length += len(next)
+		if clauseEnd.MatchString(next) {
+			return length
+		}
+	}
 }

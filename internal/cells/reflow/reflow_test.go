@@ -2,6 +2,7 @@ package reflow
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -27,7 +28,13 @@ func TestLine(t *testing.T) {
 			"lockstep: mine.yaml:4:3: unknown key clients;\n  expected processes"},
 		"column without room": {
 			"  crash-persistent-and-more     Deadlock after the holder crashes",
-			"  crash-persistent-and-more     Deadlock after the\n    holder crashes"},
+			"  crash-persistent-and-more\n    Deadlock after the holder crashes"},
+		"comment": {
+			"# c1 creates the znode, which the server deletes with the session.",
+			"# c1 creates the znode, which the server deletes\n#   with the session."},
+		"code": {
+			` c1,c2|     my.place = create("lock-", EPHEMERAL_SEQUENTIAL)`,
+			" c1,c2|     my.place = create(\"lock-\",\n      |       EPHEMERAL_SEQUENTIAL)"},
 		"Chinese": {
 			"    0.004  c1       持有锁：它创建了这个节点，其他客户端都在等待。",
 			"    0.004  c1       持有锁：它创建了这个节点，其他\n                    客户端都在等待。"},
@@ -40,7 +47,19 @@ func TestLine(t *testing.T) {
 			`  lockstep list --find "why is my ephemeral node still there?"`},
 		"command before a column": {
 			"$ lockstep challenge queue-unchecked  Wake the wrong client",
-			"$ lockstep challenge queue-unchecked  Wake the\n  wrong client"},
+			"$ lockstep challenge queue-unchecked\n  Wake the wrong client"},
+		"command after a colon": {
+			"To repeat it: lockstep check --clients 2 -- java -cp . Main first to last",
+			"To repeat it:\n  lockstep check --clients 2 -- java -cp . Main first to last"},
+		"command before Chinese": {
+			"请运行 lockstep check，然后等待检查结束，再打开它找到的反例。",
+			"请运行 lockstep check，然后等待检查结束，再打开它\n  找到的反例。"},
+		"quoted command": {
+			`"lockstep serve" supports only "crash server" and "restart server".`,
+			`"lockstep serve" supports only "crash server" and` + "\n" + `  "restart server".`},
+		"mention of a command": {
+			"The command lockstep locks shows who holds each lock under that path.",
+			"The command lockstep locks shows who holds each\n  lock under that path."},
 		"command in a sentence": {
 			"To see the run again, type go run ./cmd/lockstep play mine.yaml --set n=3 in a terminal of any size.",
 			"To see the run again, type\n  go run ./cmd/lockstep play mine.yaml --set n=3\n  in a terminal of any size."},
@@ -77,11 +96,28 @@ func TestWriter(t *testing.T) {
 		var out strings.Builder
 		w := NewWriter(&out, func() int { return c.columns })
 		w.SetVerbatim(c.verbatim)
-		if n, err := fmt.Fprint(w, long+"\n> "); n != len(long)+3 || err != nil {
-			t.Errorf("wrote %d bytes: %v", n, err)
+		for _, piece := range strings.SplitAfter(long+"\n> ", " ") {
+			if n, err := fmt.Fprint(w, piece); n != len(piece) || err != nil {
+				t.Errorf("wrote %d bytes of %q: %v", n, piece, err)
+			}
+		}
+		if _, err := io.ReadAll(w.FlushBefore(strings.NewReader("answer"))); err != nil {
+			t.Error(err)
 		}
 		if out.String() != c.want {
 			t.Errorf("%d columns, verbatim %t: got %q, want %q", c.columns, c.verbatim, out.String(), c.want)
+		}
+	}
+}
+
+func TestCaretKeepsItsPlace(t *testing.T) {
+	for _, before := range []string{"", strings.Repeat("a ", 30), strings.Repeat("锁", 30), "a" + strings.Repeat("锁", 30) + "b"} {
+		source := "  " + before + "typo" + strings.Repeat(" and more", 10)
+		caret := strings.Repeat(" ", cells.Width("  "+before)) + "^"
+		source, caret, _ = strings.Cut(fit(source+"\n"+caret, 40), "\n")
+		kept, _, found := strings.Cut(source, "typo")
+		if !found || cells.Width(source) > 40 || caret != strings.Repeat(" ", cells.Width(kept))+"^" {
+			t.Errorf("got\n%s\n%s", source, caret)
 		}
 	}
 }
@@ -95,7 +131,12 @@ func FuzzLine(f *testing.F) {
 		}
 		lines := Line(line, int(w))
 		withoutSpaces := func(s string) string { return strings.ReplaceAll(s, " ", "") }
-		if got := withoutSpaces(strings.Join(lines, "")); got != withoutSpaces(line) {
+		_, gutter := gutters(line)
+		joined := lines[0]
+		for _, next := range lines[1:] {
+			joined += strings.TrimPrefix(next, gutter)
+		}
+		if withoutSpaces(joined) != withoutSpaces(line) {
 			t.Errorf("%q became %q", line, lines)
 		}
 		if cells.Width(line) <= int(w) && len(lines) > 1 {

@@ -4,6 +4,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/charmbracelet/x/term"
@@ -32,12 +33,23 @@ func columnsOf(fd uintptr) func() int {
 	}
 }
 
-// A Writer wraps lines to the width of a terminal. It takes each write to start a line, so that a prompt appears at once.
-// A caller must therefore write a line in one piece. It is safe for concurrent use if the underlying writer is.
+// Columns returns the width to which w wraps lines, or 0 if it does not.
+func Columns(w io.Writer) int {
+	if wrapper, ok := w.(interface{ Columns() int }); ok {
+		return wrapper.Columns()
+	}
+	return 0
+}
+
+// A Writer wraps lines to the width of a terminal. It holds back the start of a line until the line ends or
+// [Writer.Flush] is called. It is safe for concurrent use.
 type Writer struct {
 	to       io.Writer
 	columns  func() int
 	verbatim atomic.Bool
+
+	mu      sync.Mutex
+	pending string // the start of a line
 }
 
 // NewWriter returns a Writer for a terminal that columns measures. If that returns 0, lines stay whole.
@@ -69,18 +81,52 @@ func (w *Writer) Fits(line string) bool {
 }
 
 func (w *Writer) Write(p []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	columns := w.Columns()
-	if columns == 0 {
+	if columns == 0 && w.pending == "" {
 		return w.to.Write(p)
 	}
-	lines := strings.Split(string(p), "\n")
-	for i, line := range lines {
-		if len(line) > columns && cells.Width(line) > columns { // no character takes more cells than bytes
-			lines[i] = strings.Join(Line(line, columns), "\n")
-		}
-	}
-	if _, err := io.WriteString(w.to, strings.Join(lines, "\n")); err != nil {
+	text := w.pending + string(p)
+	end := strings.LastIndexByte(text, '\n') + 1
+	w.pending = text[end:]
+	if err := w.write(text[:end], columns); err != nil {
 		return 0, err
 	}
 	return len(p), nil
+}
+
+// Flush writes the line that has not ended yet, such as a prompt.
+func (w *Writer) Flush() error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	text := w.pending
+	w.pending = ""
+	return w.write(text, w.Columns())
+}
+
+func (w *Writer) write(text string, columns int) error {
+	if text == "" {
+		return nil
+	}
+	if columns > 0 {
+		text = fit(text, columns)
+	}
+	_, err := io.WriteString(w.to, text)
+	return err
+}
+
+// FlushBefore returns a reader that flushes w before each read from in, so that a prompt appears before it is answered.
+func (w *Writer) FlushBefore(in io.Reader) io.Reader { return promptedReader{in, w} }
+
+type promptedReader struct {
+	in      io.Reader
+	prompts *Writer
+}
+
+func (r promptedReader) Read(p []byte) (int, error) {
+	if err := r.prompts.Flush(); err != nil {
+		return 0, err
+	}
+	return r.in.Read(p)
 }
