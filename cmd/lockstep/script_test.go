@@ -12,7 +12,10 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	testscript.Main(englishLocale{m}, map[string]func(){"lockstep": func() { os.Exit(Main()) }})
+	testscript.Main(englishLocale{m}, map[string]func(){
+		"lockstep":      func() { os.Exit(Main()) },
+		"careless-lock": carelessLock,
+	})
 }
 
 // englishLocale runs the tests, and the programs that they start, independently of the developer's locale.
