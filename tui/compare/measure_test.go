@@ -1,0 +1,32 @@
+package compare
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/scenarios"
+)
+
+// A lock that admits two holders must not get a bar, which would make it look cheap.
+func TestViolationHasNoRequestCount(t *testing.T) {
+	s, err := scenarios.Parse("paused.yaml", []byte(`title: Paused
+chapter: Test
+goal: The holder outlasts its session.
+params:
+  n: {default: 2, about: number of clients}
+processes: = n
+lock: queue
+script:
+  - start: all
+  - until: settled
+  - pause: c1
+  - wait: 1m
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	requests, err := Simulated("paused", s, nil, 1).Requests(t.Context(), 2)
+	if err == nil || !strings.Contains(err.Error(), "does not complete correctly") {
+		t.Errorf("got %d requests and the error %v", requests, err)
+	}
+}
