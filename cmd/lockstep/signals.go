@@ -26,21 +26,21 @@ func (e *signalError) Error() string {
 // status returns the exit status for the signal, following the shell convention.
 func (e *signalError) status() int { return 128 + int(e.signal) }
 
-// notifyContext returns a context that is canceled by SIGINT, SIGTERM or SIGHUP, with a signalError as its cause.
-// SIGINT does not cancel it while a child process is using the terminal. A further signal after signalDebounce exits
-// the program immediately.
+// notifyContext returns a context that is canceled by SIGINT, SIGQUIT, SIGTERM or SIGHUP, with a signalError as its
+// cause. A signal that a key sends does not cancel it while a child process is using the terminal. A further signal after
+// signalDebounce exits the program immediately.
 func notifyContext(parent context.Context) (context.Context, func()) {
 	checkPidfd()
 	ctx, cancel := context.WithCancelCause(parent)
 	signals := make(chan os.Signal, 1)
-	for _, s := range []os.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP} {
+	for _, s := range []os.Signal{syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM, syscall.SIGHUP} {
 		if !signal.Ignored(s) { // an ignored signal stays ignored, as under nohup
 			signal.Notify(signals, s)
 		}
 	}
 	go func() {
 		s := <-signals
-		for s == syscall.SIGINT && userio.TerminalLent() {
+		for isSentByKey(s) && userio.TerminalLent() {
 			s = <-signals
 		}
 		cancel(&signalError{s.(syscall.Signal)})
@@ -53,6 +53,9 @@ func notifyContext(parent context.Context) (context.Context, func()) {
 	}()
 	return ctx, func() { cancel(nil) }
 }
+
+// isSentByKey reports whether the terminal sends a signal to all of its foreground processes when a key is pressed.
+func isSentByKey(s os.Signal) bool { return s == syscall.SIGINT || s == syscall.SIGQUIT }
 
 // signalDebounce is the interval within which repeated signals count as one. A single interrupt can arrive twice,
 // because timeout(1) signals both the program and its process group, and other parents forward signals that the group

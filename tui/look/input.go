@@ -1,6 +1,9 @@
 package look
 
-import "lockstep/internal/cells"
+import (
+	"lockstep/internal/cells"
+	"lockstep/internal/cells/termtext"
+)
 
 // Input draws the part of a text field around its cursor, in at most w cells. The cursor is before rune number at. It
 // is drawn as a bar, so that it is visible without colors.
@@ -9,5 +12,9 @@ func (l *Look) Input(value string, at, w int) string {
 	for from > 0 && Width(string(text[from-1:at])) < w {
 		from--
 	}
-	return cells.Truncate(string(text[from:at])+l.Paint(Focus, l.Signs.Vertical)+string(text[at:]), w, "")
+	cursor := l.Paint(Focus, l.Signs.Vertical)
+	if l.MarksClicks { // the app reads the marks
+		cursor = termtext.Caret + cursor
+	}
+	return cells.Truncate(string(text[from:at])+cursor+string(text[at:]), w, "")
 }

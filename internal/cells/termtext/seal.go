@@ -37,6 +37,9 @@ func Sequence(body string) string { return sealedSequence + body }
 // Mark returns a sealed note of a position in a line. It takes no cells. The name must be printable ASCII.
 func Mark(name string) string { return sealedMark + name + commandEnd }
 
+// Caret is the [Mark] of the place at which typed text appears.
+var Caret = Mark("|")
+
 // CutMark returns the text around the first [Mark] in text, and the name of that mark.
 func CutMark(text string) (before, name, after string, found bool) {
 	before, after, found = strings.Cut(text, sealedMark)

@@ -29,11 +29,17 @@ type Outcome struct {
 }
 
 // Run runs a model until it quits or the context is canceled. The model's Update must change it in place. Signals must
-// arrive through the context. Its View must have passed through [termtext.Frame].
+// arrive through the context, apart from SIGTSTP. Its View must have passed through [termtext.Frame]. If it has a method
+// that returns its [Caret], the cursor follows that.
+//
+// A command that the model runs with [tea.Exec] is offered a wrapper of standard output, and must use [os.Stdout] instead.
 func Run(ctx context.Context, model tea.Model) Outcome {
 	w := &watchdog{model: model}
-	p := tea.NewProgram(&display{model: w, out: os.Stdout}, tea.WithContext(ctx), tea.WithAltScreen(), tea.WithMouseCellMotion(),
-		tea.WithoutSignalHandler(), tea.WithFPS(1), tea.WithFilter(replaceSuspend))
+	out := &output{File: os.Stdout}
+	p := tea.NewProgram(&display{model: w, out: out}, tea.WithOutput(out), tea.WithContext(ctx), tea.WithAltScreen(),
+		tea.WithMouseCellMotion(), tea.WithoutSignalHandler(), tea.WithFPS(1), tea.WithFilter(replaceSuspend))
+	release := catchStops(p)
+	defer release()
 	_, err := p.Run()
 	return Outcome{cmp.Or(w.err, err), w.isLate}
 }
@@ -42,18 +48,27 @@ func Run(ctx context.Context, model tea.Model) Outcome {
 // once a second. Its default of 60 times a second would keep the CPU busy while the app is idle.
 type display struct {
 	model  tea.Model
-	out    io.Writer
+	out    *output
 	lines  []string // current contents of the terminal
 	pastes pasteDetector
+	ss3    ss3Decoder
 }
 
 func (d *display) Init() tea.Cmd { return d.model.Init() }
 
 func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	var cmds []tea.Cmd
+	for _, msg := range d.ss3.decode(msg, time.Now()) {
+		cmds = append(cmds, d.update(msg))
+	}
+	return d, tea.Batch(cmds...)
+}
+
+func (d *display) update(msg tea.Msg) tea.Cmd {
 	msg = d.pastes.mark(msg, time.Now())
 	if runtime.GOOS == "windows" {
 		if msg = fromWindowsConsole(msg); msg == nil {
-			return d, nil
+			return nil
 		}
 	}
 	var restoreMouse tea.Cmd
@@ -71,7 +86,7 @@ func (d *display) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		}
 	}
 	_, cmd := d.model.Update(msg)
-	return d, tea.Batch(cmd, restoreMouse)
+	return tea.Batch(cmd, restoreMouse)
 }
 
 // View writes the changed lines to the terminal and returns the whole view.
@@ -85,7 +100,7 @@ func (d *display) View() string {
 		}
 	}
 	d.lines = lines
-	io.WriteString(d.out, changed.String())
+	d.out.draw(changed.String(), caretOf(d.model))
 	d.pastes.drawn(time.Now())
 	return strings.Join(lines, "\n")
 }

@@ -17,21 +17,37 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
+	"github.com/charmbracelet/x/term"
 	"github.com/creack/pty"
 
 	"lockstep/tui/internal/keytest"
+	"lockstep/tui/userio"
 )
 
 // faulty is a model whose keys make it misbehave. It shows its latest message.
-type faulty struct{ view string }
+type faulty struct {
+	view  string
+	keys  []string
+	caret Caret
+}
 
+func (f *faulty) Caret() Caret { return f.caret }
 func (*faulty) Init() tea.Cmd  { return nil }
 func (f *faulty) View() string { return "ready\n" + f.view }
 
 func (f *faulty) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	f.view = fmt.Sprintf("%T", msg)
 	key, _ := msg.(tea.KeyMsg)
+	if key.String() != "ctrl+@" { // the zero value
+		f.keys = append(f.keys, key.String())
+	}
 	switch key.String() {
+	case "k":
+		f.view = fmt.Sprint(f.keys)
+	case "t":
+		f.caret = Caret{Column: 7, Row: 1}
+	case "e": // an editor that the user suspends
+		return f, tea.Exec(lent{exec.Command("sh", "-c", "kill -TSTP 0; echo edited")}, nil)
 	case "u":
 		panic("on purpose")
 	case "c":
@@ -49,10 +65,19 @@ func (f *faulty) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return f, nil
 }
 
+// lent is a command that borrows the terminal.
+type lent struct{ *exec.Cmd }
+
+func (lent) SetStdin(io.Reader)    {}
+func (c lent) SetStdout(io.Writer) { c.Stdout = os.Stdout }
+func (lent) SetStderr(io.Writer)   {}
+func (c lent) Run() error          { return userio.LendTerminal(c.Cmd.Run) }
+
 // TestMain runs a faulty model instead of the tests if LOCKSTEP_TEST_FAULTY is set.
 func TestMain(m *testing.M) {
 	if os.Getenv("LOCKSTEP_TEST_FAULTY") != "" {
 		ctx, _ := signal.NotifyContext(context.Background(), syscall.SIGTERM)
+		fmt.Printf("pid %d\n", os.Getpid())
 		fmt.Println("Run:", Run(ctx, &faulty{}).Err)
 		os.Exit(0)
 	}
@@ -167,6 +192,57 @@ func TestResumeRestoresTheMouse(t *testing.T) {
 	c.expectEnd("Run: <nil>")
 }
 
+func TestStopSignalRestoresTerminal(t *testing.T) {
+	t.Parallel()
+	c := start(t, "bash", "-c", `set -m; "$0"; echo suspended; fg`, os.Args[0])
+	var pid int
+	if _, err := fmt.Sscanf(c.written[strings.Index(c.written, "pid "):], "pid %d", &pid); err != nil {
+		t.Fatal(err)
+	}
+	syscall.Kill(pid, syscall.SIGTSTP)
+	for _, want := range []string{ansi.ShowCursor, ansi.ResetModeMouseButtonEvent, ansi.ResetModeAltScreenSaveCursor, "suspended\r\n",
+		ansi.SetModeAltScreenSaveCursor, "ready", ansi.SetModeMouseButtonEvent} {
+		c.await(want)
+	}
+	c.WriteString(ctrlC)
+	c.expectEnd("Run: <nil>")
+}
+
+// The shell gets the terminal back only if the program stops along with its editor.
+func TestSuspendedEditorStopsTheProgram(t *testing.T) {
+	t.Parallel()
+	c := start(t, "bash", "-c", `set -m; "$0"; echo suspended; fg`, os.Args[0])
+	c.WriteString("e")
+	for _, want := range []string{"suspended", "edited", "ready"} {
+		c.await(want)
+	}
+	c.WriteString(ctrlC)
+	c.expectEnd("Run: <nil>")
+}
+
+func TestApplicationModeKeys(t *testing.T) {
+	t.Parallel()
+	c := start(t, os.Args[0])
+	c.WriteString("\x1bOH\x1bOF\x1bOA\x1bOE\x1bOq\x1bOM\x1bOHk")
+	c.await("[home end up 1 enter home k]")
+	c.WriteString(ctrlC)
+	c.expectEnd("Run: <nil>")
+}
+
+func TestCursorStaysAtTheCaret(t *testing.T) {
+	t.Parallel()
+	c := start(t, os.Args[0])
+	c.WriteString("t")
+	caret := ansi.CursorPosition(7, 1)
+	c.await(caret)
+	c.await(ansi.CursorPosition(0, 2) + caret) // the end of Bubble Tea's own frame
+	c.WriteString(ctrlC)
+	c.expectEnd("Run: <nil>")
+	if _, after, _ := strings.Cut(c.written, ansi.ResetModeAltScreenSaveCursor); strings.Contains(after, caret) {
+		t.Errorf("the cursor moves on the shell's screen: %q", after)
+	}
+}
+
 // slow is a model that records its keys, and waits for a signal before it handles "s".
 type slow struct {
 	faulty
@@ -207,10 +283,18 @@ func firstMessage(cmd tea.Cmd) tea.Msg {
 	return msg
 }
 
+// A recorder is a terminal that keeps what is written to it.
+type recorder struct {
+	term.File
+	text strings.Builder
+}
+
+func (r *recorder) Write(p []byte) (int, error) { return r.text.Write(p) }
+
 // Changed lines are drawn immediately, and all lines are redrawn after a resize or resume.
 func TestChangesAreDrawnImmediately(t *testing.T) {
-	var out strings.Builder
-	d := &display{model: &faulty{}, out: &out}
+	var out recorder
+	d := &display{model: &faulty{}, out: &output{File: &out}}
 	line := func(y int, text string) string { return ansi.CursorPosition(1, y) + "\x1b[?7l" + text + "\x1b[?7h" } // which cannot wrap
 	for _, c := range []struct {
 		msg  tea.Msg
@@ -221,10 +305,10 @@ func TestChangesAreDrawnImmediately(t *testing.T) {
 		{keytest.Named("x"), ""},
 		{tea.ResumeMsg{}, line(1, "ready") + line(2, "tea.ResumeMsg")},
 	} {
-		out.Reset()
+		out.text.Reset()
 		d.Update(c.msg)
-		if d.View(); out.String() != c.want {
-			t.Errorf("after %T, drew %q, want %q", c.msg, out.String(), c.want)
+		if d.View(); out.text.String() != c.want {
+			t.Errorf("after %T, drew %q, want %q", c.msg, out.text.String(), c.want)
 		}
 	}
 }

@@ -26,6 +26,7 @@ const (
 type watchdog struct {
 	model tea.Model
 	view  string // the latest frame
+	caret Caret  // of that frame
 	err   error  // why the watchdog ended the program, or nil
 
 	queue    []tea.Msg // messages that the model has not finished with; it is working on the first
@@ -35,8 +36,9 @@ type watchdog struct {
 
 // A frame is the model's response to a message.
 type frame struct {
-	cmd  tea.Cmd
-	view string
+	cmd   tea.Cmd
+	view  string
+	caret Caret
 }
 
 // A deadline ends the program unless the model has finished with this many messages.
@@ -48,6 +50,8 @@ func (w *watchdog) Init() tea.Cmd {
 }
 
 func (w *watchdog) View() string { return w.view }
+
+func (w *watchdog) Caret() Caret { return w.caret }
 
 func (w *watchdog) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	var cmds []tea.Cmd
@@ -79,7 +83,8 @@ func (w *watchdog) deliver(msg tea.Msg) tea.Cmd {
 	go func() {
 		result <- recovering(func() tea.Msg {
 			_, cmd := w.model.Update(msg)
-			return frame{catchPanics(cmd), w.model.View()}
+			view := w.model.View()
+			return frame{catchPanics(cmd), view, caretOf(w.model)}
 		})
 	}()
 	w.isLate = true
@@ -96,6 +101,7 @@ func (w *watchdog) deliver(msg tea.Msg) tea.Cmd {
 
 func (w *watchdog) accept(f frame) tea.Cmd {
 	w.view = f.view
+	w.caret = f.caret
 	w.queue = w.queue[1:]
 	w.finished++
 	w.isLate = false

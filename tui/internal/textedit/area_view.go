@@ -131,6 +131,8 @@ func (a *Area) ScrollCursorToTop() { a.cursorToTop = true }
 type Style struct {
 	Color func(line string) []Piece
 	Note  *Note
+
+	MarksCaret bool // put a [termtext.Caret] before the cursor
 }
 
 // A Piece is a part of a line with one color.
@@ -222,6 +224,9 @@ func (a *Area) drawRow(r row, style Style) string {
 		switch isEnd := at == len(a.text) || a.text[at] == '\n'; {
 		case at <= a.cursor && a.cursor < at+size:
 			flush()
+			if style.MarksCaret {
+				line.WriteString(termtext.Caret)
+			}
 			line.WriteString(cursorOn + shown + cursorOff)
 		case !isEnd:
 			run.WriteString(shown)

@@ -22,9 +22,9 @@ func RunClient(command []string, addr string) error {
 	}
 	forwarded := []os.Signal{syscall.SIGTERM, syscall.SIGHUP}
 	if terminal, err := os.Open("/dev/tty"); err == nil {
-		terminal.Close() // the terminal already delivers Ctrl-C to the command
+		terminal.Close() // the terminal already delivers Ctrl-C and Ctrl-\ to the command
 	} else {
-		forwarded = append(forwarded, syscall.SIGINT)
+		forwarded = append(forwarded, syscall.SIGINT, syscall.SIGQUIT)
 	}
 	signals := make(chan os.Signal, 10)
 	defer close(signals)
