@@ -160,7 +160,7 @@ func TestConfirmFromEveryScreen(t *testing.T) {
 				t.Errorf("the key is not named:\n%s", d.screen())
 			}
 			d.press("f1")
-			for i := 0; !regexp.MustCompile(regexp.QuoteMeta(o.key) + `  +[a-z ]+ on a real ZooKeeper`).MatchString(d.screen()); i++ {
+			for i := 0; !regexp.MustCompile(regexp.QuoteMeta(o.key) + `(, esc Z)?  +[a-z ]+ on a real ZooKeeper`).MatchString(d.screen()); i++ {
 				if d.press("down"); i > 100 {
 					t.Fatalf("the help does not name the key:\n%s", d.screen())
 				}

@@ -453,7 +453,7 @@ func TestEnterLeadsThroughExercise(t *testing.T) {
 		t.Errorf("the grade is missing, or is mixed with remarks on the run: %s", text)
 	}
 	d.expectAfter("ctrl+s save", "enter")
-	d.expectAfter("←/→ move", "esc")
+	d.expectAfter("←/→ move", "esc", "esc")
 	d.expectAfter("enter edit your code", "p", "end")
 	d.expectAfter("ctrl+s save", "enter")
 

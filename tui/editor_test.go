@@ -79,7 +79,7 @@ func TestTypingSurvivesAKill(t *testing.T) {
 
 		d = startAt(t, opts, it.ID())
 		d.expectAfter("# after it")
-		d.expectAfter("", "esc", "y")
+		d.expectAfter("", "esc", "esc", "y")
 		if d = startAt(t, opts, it.ID()); strings.Contains(d.screen(), "Restored") {
 			t.Errorf("%s: a discarded draft is restored:\n%s", it.ID(), d.screen())
 		}
@@ -124,7 +124,7 @@ func TestUndoFollowsTheLanguage(t *testing.T) {
 	defer i18n.Use("en")()
 	d := openItem(t, "write.harden")
 	d.expectAfter("the create may have succeeded", "f2", "x", "f2", "ctrl+z")
-	if d.press("esc"); yesKey.MatchString(d.lastLine()) {
+	if d.pressEach("esc esc"); yesKey.MatchString(d.lastLine()) {
 		t.Errorf("Esc asks although nothing has changed:\n%s", d.screen())
 	}
 }

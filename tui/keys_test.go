@@ -42,6 +42,7 @@ var screensByKeys = []struct{ name, item, keys string }{
 	{"win", "break.no-lock", "1 2 1 2"},
 	{"no real server", "break.no-lock", "1 2 1 2 Z"},
 	{"task", "type.tree", "a"},
+	{"task's menu", "type.tree", "?"},
 	{"lesson", "watch.herd", ""},
 	{"notice", "watch.herd", "left"},
 	{"question", "watch.herd", "n n n"},
@@ -54,8 +55,9 @@ var screensByKeys = []struct{ name, item, keys string }{
 	{"comparison", "watch.herd", "c"},
 	{"first difference", "watch.herd", "c d"},
 	{"editor", "fix.crash-persistent", "x"},
-	{"discard", "fix.crash-persistent", "x esc"},
-	{"exercise's task", "fix.crash-persistent", "esc"},
+	{"editor's menu", "fix.crash-persistent", "x esc"},
+	{"discard", "fix.crash-persistent", "x esc esc"},
+	{"exercise's task", "fix.crash-persistent", "esc esc"},
 	{"error", "fix.crash-persistent", "x ctrl+s"},
 	{"verdict", "fix.crash-persistent", "ctrl+s"},
 	{"counterexample", "fix.crash-persistent", "ctrl+s p"},
@@ -181,7 +183,7 @@ func TestHintKey(t *testing.T) {
 			t.Errorf("%s has no hint:\n%s", it.ID(), d.screen())
 		}
 	}
-	for _, keys := range [][]string{{"esc"}, {"ctrl+s"}, {"ctrl+s", "p"}, {"ctrl+f"}} {
+	for _, keys := range [][]string{{"esc"}, {"esc", "esc"}, {"ctrl+s"}, {"ctrl+s", "p"}, {"ctrl+f"}} {
 		openItem(t, "fix.crash-persistent").expectAfter("Hint 1", append(keys, "ctrl+g")...)
 	}
 	openItem(t, "type.tree").expectAfter("> abc", "abc", "ctrl+g")

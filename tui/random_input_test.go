@@ -59,6 +59,8 @@ var (
 		alt+left alt+right alt+d alt+backspace ctrl+w ctrl+k ctrl+u ctrl+t ctrl+z ctrl+y x`)
 	// commandKeys are the editor's keys that neither move the cursor nor edit.
 	commandKeys = strings.Fields("ctrl+s ctrl+r ctrl+g ctrl+l ctrl+f ctrl+o ctrl+c alt+z esc f1 f2")
+	// menuKeys are the keys of the editor's menu and the shell's.
+	menuKeys = strings.Fields("enter up down s e h m r U Y R S Z L ? c u d ! x")
 	// usefulKeys get further into a screen than uniformly random keys would.
 	usefulKeys = strings.Fields(`enter enter enter enter right right right right left up down down tab esc y n 1 2 3 4 5 6 7
 		h f f T z b s E w i ! c p G g t / F C m W L ? e d u S R V Z Z v o l j = f1 f2 ctrl+g`)
@@ -128,12 +130,14 @@ func (s *session) nextInputs() []tea.Msg {
 				return append(keys("ctrl+u"), keytest.Paste(pick(r, shellLines...)), keytest.Named("enter"))
 			}},
 			action{20, s.randomEdit},
+			action{4, func() []tea.Msg { return keys("ctrl+u", "?", pick(r, menuKeys...)) }},
 			action{4, oneOf([]string{"esc", "ctrl+d", "ctrl+c", "ctrl+g", "f1", "f2"})})
 	case s.isEditing():
 		actions = append(actions,
 			action{35, oneOf(editingKeys)},
 			action{8, oneOf(commandKeys)},
-			action{3, func() []tea.Msg { return keys("esc", "y") }},
+			action{3, func() []tea.Msg { return keys("esc", "esc", "y") }},
+			action{5, func() []tea.Msg { return keys("esc", pick(r, menuKeys...)) }},
 			action{3, func() []tea.Msg { return append([]tea.Msg{smallSize(r)}, keys(pick(r, commandKeys...), "y")...) }},
 			action{3, one(func() tea.Msg { return keytest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
 	default:

@@ -196,7 +196,7 @@ func TestTerminalRestoredOnExit(t *testing.T) {
 	}
 	term.checkRestored()
 
-	for _, s := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP} {
+	for _, s := range []syscall.Signal{syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM, syscall.SIGHUP} {
 		if signal.Ignored(s) { // for example, SIGHUP under nohup; the program would ignore it too
 			continue
 		}

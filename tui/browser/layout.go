@@ -158,7 +158,7 @@ func (m *Model) scrollHint(hasMoreBelow bool) string {
 	case hasMoreBelow:
 		return keybar.Hint(m.look, look.KeyHint{Key: "space", Label: messages.T("key.scroll")})
 	case m.textTop > 0:
-		return keybar.Hint(m.look, look.KeyHint{Key: "pgup", Label: messages.T("key.scroll")})
+		return keybar.Hint(m.look, look.KeyHint{Key: "K", Label: messages.T("key.scroll")})
 	}
 	return ""
 }

@@ -66,7 +66,7 @@ func (m *Model) helpLines(w int) []string {
 	const column = 11
 	var lines []string
 	for _, k := range []struct{ keys, label string }{
-		{"enter", "help.enter"}, {"j k arrows", "help.choose"}, {"space pgup", "help.page"}, {"/", "help.filter"},
+		{"enter", "help.enter"}, {"j k arrows", "help.choose"}, {"space J K", "help.page"}, {"/", "help.filter"},
 		{"m", "help.map"}, {"r", "help.real"}, {"e", "help.params"}, {"o", "help.open"}, {"tab", "help.tab"},
 		{"R", "help.reset"}, {"q esc", "help.quit"}, {"mouse", "help.mouse"},
 	} {

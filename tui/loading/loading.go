@@ -88,6 +88,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		switch msg.String() {
 		case "esc", "q", "ctrl+c":
 			m.Cancel()
+		case "?":
+			m.help.Open()
 		}
 	}
 	return nil

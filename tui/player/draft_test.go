@@ -39,7 +39,7 @@ func TestSaveAndRestoreDraft(t *testing.T) {
 		t.Errorf("saved a draft without changes: %s", notice)
 	}
 	file := d.m.currentBranch().lockFile
-	d.press("# mine", "enter", "esc").m.SaveDraft() // while the discard prompt is open
+	d.press("# mine", "enter", "esc", "esc").m.SaveDraft() // while the discard prompt is open
 	d = openLesson(t, "herd", Options{NoQuiz: true, Locks: copies})
 	d.press("E").expect("Restored your unsaved changes", "# mine").press("ctrl+s")
 	if _, err := os.Stat(file + ".draft"); !os.IsNotExist(err) || !strings.HasPrefix(readFile(t, file), "# mine\n") {
@@ -55,7 +55,7 @@ func TestOutdatedDraftIsOnlyOffered(t *testing.T) {
 		t.Fatal(err)
 	}
 	d = openLesson(t, "herd", Options{NoQuiz: true, Locks: copies})
-	d.press("E").expect("Restore them?").press("n").expectAbsent("# mine").press("esc", "E", "y").expect("# mine")
+	d.press("E").expect("Restore them?").press("n").expectAbsent("# mine").press("esc", "esc", "E", "y").expect("# mine")
 	d.press("ctrl+s").expect("has changed on disk")
 }
 
@@ -96,7 +96,7 @@ func TestReleasedExerciseDraftIsOffered(t *testing.T) {
 
 func TestEditorPreservesText(t *testing.T) {
 	d, _ := openEditable(t, "herd")
-	file := d.press("E", "esc").lockFile()
+	file := d.press("E", "esc", "esc").lockFile()
 	crlf := strings.ReplaceAll(readFile(t, file), "\n", "\r\n")
 	for _, text := range []string{crlf, "# GBK: \xd5\xc5\n" + crlf} {
 		d.submit(text)

@@ -85,8 +85,8 @@ func (d *driver) typeText(text string) *driver {
 // Closing the editor asks before discarding changes, and does not write them.
 func TestCloseEditorConfirmsDiscard(t *testing.T) {
 	d, copies := openEditable(t, "queue")
-	d.press("E", "esc").expectAbsent("ctrl+s").press("E", "x", "ctrl+c").expect("Discard your changes?")
-	d.press("n").expect(`  1 x"""A queue`).press("esc", "y").expectAbsent("ctrl+s", "x\"\"\"")
+	d.press("E", "esc", "esc").expectAbsent("ctrl+s").press("E", "x", "ctrl+c").expect("Discard your changes?")
+	d.press("n").expect(`  1 x"""A queue`).press("esc", "esc", "y").expectAbsent("ctrl+s", "x\"\"\"")
 	if files, _ := os.ReadDir(copies); len(files) > 0 {
 		t.Errorf("%v remain without a saved edit", files)
 	}
@@ -107,7 +107,7 @@ func TestLockErrorsAreReported(t *testing.T) {
 		d, _ := openEditable(t, "queue")
 		d.press("right", "right")
 		before := d.m.currentBranch().eventCount()
-		d.press("E", "esc").replace(c.old, c.by)
+		d.press("E", "esc", "esc").replace(c.old, c.by)
 		d.m.opts.Editor = "vi"
 		d.run(d.update(editorExitMsg{}))
 		d.m.opts.Editor = ""
@@ -127,7 +127,7 @@ func TestEditWithoutEffectKeepsPosition(t *testing.T) {
 	d, _ := openEditable(t, "queue", "n", "3")
 	d.press("n")
 	position := d.m.currentBranch().eventCount()
-	d.press("E", "esc").replace("        surely(delete, my.place) ", "        pass  # or ") // no client gives up in this run
+	d.press("E", "esc", "esc").replace("        surely(delete, my.place) ", "        pass  # or ") // no client gives up in this run
 	d.run(d.update(editorExitMsg{}))
 	d.press("esc").expect("does not change this run").press("enter")
 	if d.m.currentBranch().eventCount() != position || !strings.Contains(d.m.currentBranch().rec.Plan.Recipe.Sources[0].Text, "pass  # or") {
@@ -149,7 +149,7 @@ func TestUserFileIsEditedInPlace(t *testing.T) {
 			t.Fatal(err)
 		}
 		d := openRecording(t, uitest.RecordScenario(t, s), Options{Locks: "copies"})
-		d.press("E").expect("╭ your lock: mine.star").press("esc")
+		d.press("E").expect("╭ your lock: mine.star").press("esc", "esc")
 		if d.m.currentBranch().lockFile != "mine.star" {
 			t.Errorf("%s: E changes %s", file, d.m.currentBranch().lockFile)
 		}
@@ -162,7 +162,7 @@ func TestUserFileIsEditedInPlace(t *testing.T) {
 // A new copy of a lock never overwrites an edited copy.
 func TestEditedCopyIsNotOverwritten(t *testing.T) {
 	d, copies := openEditable(t, "queue")
-	d.press("E", "esc").replace("predecessor", "news")
+	d.press("E", "esc", "esc").replace("predecessor", "news")
 	for range 2 {
 		d = openLesson(t, "queue", Options{NoQuiz: true, Locks: copies})
 		d.press("E").expect("queue-2.star").press("ctrl+s")
@@ -177,7 +177,7 @@ func TestEditedCopyIsNotOverwritten(t *testing.T) {
 // built-in editor.
 func TestExternalEditorFailure(t *testing.T) {
 	d, _ := openEditable(t, "queue")
-	d.press("E", "esc")
+	d.press("E", "esc", "esc")
 	d.m.opts.Editor = "vi -e"
 	d.run(d.update(editorExitMsg{errors.New("exit status 1")}))
 	d.expect("vi -e failed: exit status 1.", "Your saved changes are in").press("esc")

@@ -12,7 +12,8 @@ import (
 
 // Every key returns at every position of a few short texts, and undo reverses what it has done.
 func TestEveryKeyAtEveryPosition(t *testing.T) {
-	commands := strings.Fields("esc ctrl+c ctrl+s ctrl+r ctrl+l ctrl+f ctrl+z ctrl+y f1")
+	commands := strings.Fields("esc ctrl+c ctrl+s ctrl+r ctrl+l ctrl+f ctrl+z ctrl+y f1 alt+enter alt+up alt+down " +
+		"alt+esc alt+s alt+r alt+U alt+Y alt+R alt+S alt+L alt+?")
 	send := func(d *driver, name string, times int) {
 		for range times {
 			d.m.Update(keytest.Named(name))

@@ -71,10 +71,13 @@ func (m *Model) answerView(h int) []string {
 	return m.look.Box(m.format("title.answer"), m.inset(lines), m.w, h, false)
 }
 
+// referenceKey opens the function reference.
+const referenceKey = "r"
+
 // handleExerciseKey handles the keys that the task and the verdict share, and reports whether name is one of them.
 func (m *Model) handleExerciseKey(name string) (cmd tea.Cmd, ok bool) {
 	switch {
-	case name == "ctrl+f":
+	case name == referenceKey, name == "ctrl+f":
 		m.showReference()
 	case name == "S" && m.report().HasSolution():
 		m.showSolution(m.savedCode())

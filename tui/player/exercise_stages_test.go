@@ -100,7 +100,7 @@ func TestOpenExerciseReportsSuccess(t *testing.T) {
 	d.m.opts.Item = course.Find("fix.crash-persistent")
 	d.run(d.m.Init())
 	starter := d.editorText()
-	d.press("esc").expect("Fix the lock", "enter edit code").press("enter")
+	d.press("esc", "esc").expect("Fix the lock", "enter edit code").press("enter")
 	d.answer(starter).expectResult(exercise.Failed).press("enter")
 	if len(d.sent) > 0 {
 		t.Errorf("sent %v for a wrong answer", d.sent)
@@ -120,7 +120,7 @@ func TestOpenExerciseReportsSuccess(t *testing.T) {
 func TestOpenExerciseWithExternalEditor(t *testing.T) {
 	d := openLesson(t, "own-lock", Options{NoQuiz: true, Locks: t.TempDir(), Editor: "vi"})
 	d.run(d.m.Init())
-	d.expect("Write a fair lock", "Ctrl-F").press("ctrl+f").expect("create(name, mode)").press("esc").expect("E edit code")
+	d.expect("Write a fair lock", "r to list").press("r").expect("create(name, mode)").press("esc").expect("E edit code")
 }
 
 // storedAnswer returns one of the grader's test answers.

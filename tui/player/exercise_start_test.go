@@ -45,7 +45,7 @@ func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {
 			if got := d.press("e", "ctrl+r", "y").editorText(); got != own {
 				t.Errorf("a reset gives\n%s", got)
 			}
-			if got := d.press("esc", "y", "R").editorText(); got != own {
+			if got := d.press("esc", "esc", "y", "R").editorText(); got != own {
 				t.Errorf("starting again gives\n%s", got)
 			}
 		})

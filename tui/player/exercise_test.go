@@ -21,7 +21,7 @@ func init() { checkTimeout = time.Hour } // verdicts must not depend on machine 
 // submit replaces the lock code and runs it.
 func (d *driver) submit(code string) *driver {
 	d.t.Helper()
-	if err := os.WriteFile(d.press("E", "esc").lockFile(), []byte(code), 0o644); err != nil {
+	if err := os.WriteFile(d.press("E", "esc", "esc").lockFile(), []byte(code), 0o644); err != nil {
 		d.t.Fatal(err)
 	}
 	return d.press("E", "ctrl+s")

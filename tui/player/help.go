@@ -19,11 +19,11 @@ func openHelp(m *Model) tea.Cmd {
 // helpLines renders the help for what is on the screen.
 func (m *Model) helpLines(w int) []string {
 	for o := m.overlay; o != nil; o = behind(o) {
-		switch o.(type) {
+		switch o := o.(type) {
 		case *editor:
-			return help.Table(m.look, m.format("help.editor")+"\n"+confirm.CounterexampleHelp(confirm.EditorKey), w)
+			return help.Table(m.look, o.actions(m).Help("esc")+"\n"+m.format("help.editor"), w)
 		case *verdictScreen:
-			keys := confirm.CounterexampleHelp(confirm.Key) + "\n" + m.format("help.verdict")
+			keys := confirm.CounterexampleHelp() + "\n" + m.format("help.verdict")
 			if m.report().NeedsFix() {
 				keys += "\n" + m.format("help.exercise")
 			}

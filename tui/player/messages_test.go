@@ -35,7 +35,8 @@ func TestCatalogueMatchesUsage(t *testing.T) {
 		}
 	}
 	for key := range English {
-		if !strings.Contains(src, `"`+strings.TrimSuffix(strings.TrimSuffix(key, ".short"), ".undo")+`"`) {
+		binding := strings.TrimSuffix(strings.TrimSuffix(key, ".short"), ".undo")
+		if !strings.Contains(src, `"`+key+`"`) && !strings.Contains(src, `"`+binding+`"`) {
 			t.Errorf("message %q is unused", key)
 		}
 	}

@@ -121,7 +121,7 @@ func TestEscapeFromAVerdictReturnsToTheCode(t *testing.T) {
 	d := open("").answer(unsortedQueue).expectBoard()
 	d.press("esc").expect("ctrl+s save", "queue = children()")
 
-	if d.press("esc").expectBoard().press("esc"); len(d.sent) != 1 {
+	if d.press("esc", "esc").expectBoard().press("esc"); len(d.sent) != 1 {
 		t.Errorf("back at the verdict, Esc sends %v, want Quit", d.sent)
 	}
 
@@ -136,7 +136,7 @@ func TestVerdictBecomesOutdated(t *testing.T) {
 	d := answerOwnLock(t, unsortedQueue)
 	d.press("e").expect("1 ✗").expectAbsent("Outdated:").typeText("!").expect("1 ✗", "Outdated: ✗")
 	d.press("ctrl+z").expectAbsent("Outdated:").typeText("!").press("ctrl+s").expectError(4).expectAbsent("╭ the code")
-	d.press("esc").expect("Outdated:", "1 ✗").expectBoard()
+	d.press("esc", "esc").expect("Outdated:", "1 ✗").expectBoard()
 	d.press("e").answer(unsortedQueue).expectBoard().expectAbsent("Outdated:")
 }
 

@@ -37,7 +37,7 @@ func TestSolveExercise(t *testing.T) {
 	d.press("G", "right").expect("m fix this lock").press("m").expect("a client waits until it is first in the queue", "h hint")
 	d.press("h").expect("What does a waiter know").press("h", "h").expect("again after each wakeup").expectAbsent("h hint").press("h").expect("again after each wakeup").press("esc")
 	change := func(old, by string) {
-		d.press("E", "esc").replace(old, by).press("E", "ctrl+s")
+		d.press("E", "esc", "esc").replace(old, by).press("E", "ctrl+s")
 	}
 	change("    if at > 0:", "    while at > 0:") // still wrong: the loop reuses a stale list of children
 	d.expectResult(exercise.Failed).expectBoard()

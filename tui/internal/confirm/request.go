@@ -28,5 +28,5 @@ func Offer() look.KeyHint { return look.KeyHint{Key: Key, Label: messages.T("key
 // Help returns the line for [Key] in a table of keys.
 func Help() string { return Key + "  " + messages.T("key.help") }
 
-// CounterexampleHelp is like [Help], for a key that confirms a counterexample which is not on the screen.
-func CounterexampleHelp(key string) string { return key + "  " + messages.T("key.help.counterexample") }
+// CounterexampleHelp is like [Help], where [Key] confirms a counterexample which is not on the screen.
+func CounterexampleHelp() string { return Key + "  " + messages.T("key.help.counterexample") }

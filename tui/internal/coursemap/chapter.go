@@ -98,11 +98,11 @@ func (s *sheet) textBox(w, h int) []string {
 	if len(text) <= rows {
 		return s.box(s.item.Title(), text, w, h, false)
 	}
-	visible, key := text[:rows], "pgdn"
+	visible := text[:rows]
 	if s.scrolled == s.item {
-		visible, key = text[len(text)-rows:], "pgup"
+		visible = text[len(text)-rows:]
 	}
-	scroll := keybar.Hint(s.look, look.KeyHint{Key: key, Label: messages.T("key.scroll")})
+	scroll := keybar.Hint(s.look, look.KeyHint{Key: "tab", Label: messages.T("key.scroll")})
 	return chrome.WithFooter(s.look, s.box(s.item.Title(), visible, w, h, false), scroll)
 }
 

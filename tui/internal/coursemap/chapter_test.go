@@ -21,7 +21,10 @@ func TestLongTextScrolls(t *testing.T) {
 			}
 		}
 	}
-	expect("Now give this lock", "pgdn scroll")
-	m.Update(tea.KeyMsg{Type: tea.KeyPgDown})
-	expect("czxid:", "pgup scroll")
+	for _, keys := range [][2]tea.KeyType{{tea.KeyTab, tea.KeyTab}, {tea.KeyPgDown, tea.KeyPgUp}} {
+		m.Update(tea.KeyMsg{Type: keys[0]})
+		expect("czxid:", "tab scroll")
+		m.Update(tea.KeyMsg{Type: keys[1]})
+		expect("Now give this lock", "tab scroll")
+	}
 }

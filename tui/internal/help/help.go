@@ -1,5 +1,6 @@
 // Package help implements the sheet that F1 opens on every screen. The sheet lies over the screen and leaves its state
-// alone, so it can also be opened over a dialog or a text field.
+// alone, so it can also be opened over a dialog or a text field. The package also has the menu of a screen's
+// actions, for a screen on which the user types.
 package help
 
 import (
@@ -30,14 +31,39 @@ func (s *Sheet) Open() { *s = Sheet{isOpen: true} }
 // IsOpen reports whether the sheet covers the screen.
 func (s *Sheet) IsOpen() bool { return s.isOpen }
 
+// Action returns the action that opens the sheet.
+func (s *Sheet) Action() Action {
+	return Action{Key: "?", Shortcut: "f1", Label: messages.T("key.help"), isCommon: true, Run: func() tea.Cmd {
+		s.Open()
+		return nil
+	}}
+}
+
+const languageKey = "L"
+
+// LanguageAction returns the action that switches the language.
+func LanguageAction(l *look.Look) Action {
+	hint := keybar.Language(l)
+	return Action{Key: languageKey, Shortcut: hint.Key, Label: hint.Label, isCommon: true, Run: switchLanguage}
+}
+
+// switchLanguage needs no command, because the app notices the change and tells its screens.
+func switchLanguage() tea.Cmd {
+	i18n.Use(i18n.NextLanguage())
+	return nil
+}
+
 // Update opens the sheet on F1. While it is open, it takes all keys and the mouse, and any key that does not scroll
-// closes it. Update reports whether it has used the message.
+// or switch the language closes it. Update reports whether it has used the message.
 func (s *Sheet) Update(msg tea.Msg) bool {
 	switch msg := msg.(type) {
 	case tea.KeyMsg:
 		switch {
 		case msg.Type == tea.KeyCtrlC: // which must have its usual effect
 			s.isOpen = false
+		case s.isOpen && msg.String() == languageKey: // some screens have another use for this key
+			switchLanguage()
+			return true
 		case s.isOpen:
 			s.isOpen = s.box.Scroll(msg.String())
 			return true

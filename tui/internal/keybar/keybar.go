@@ -18,8 +18,8 @@ import (
 
 var messages = i18n.Area("tui")
 
-// Help returns the hint for the help, on a screen where "?" means something else.
-func Help() look.KeyHint { return look.KeyHint{Key: "f1", Label: messages.T("key.help")} }
+// Help returns the hint for the help.
+func Help() look.KeyHint { return look.KeyHint{Key: "?", Label: messages.T("key.help")} }
 
 // Back returns the hint for Esc.
 func Back() look.KeyHint { return look.KeyHint{Key: "esc", Label: messages.T("key.back")} }
@@ -76,7 +76,7 @@ const (
 	leaves
 )
 
-var ranks = map[string]int{"?": helps, "f1": helps, "f2": switchesLanguage, "esc": leaves, "q": leaves}
+var ranks = map[string]int{"?": helps, "H": helps, "f1": helps, "f2": switchesLanguage, "esc": leaves, "q": leaves}
 
 func rankOf(hint string, index int) int {
 	rank := ranks[keyOf(hint)]

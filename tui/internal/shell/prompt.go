@@ -19,7 +19,21 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 	leaving := m.leaving
 	m.notice, m.leaving = "", false
 	if msg.Paste {
+		m.menu.Close()
 		return m.paste(string(msg.Runes))
+	}
+	if msg.Type == tea.KeyCtrlC && m.isUnfinished() { // the app quits on a second Ctrl-C
+		m.askToLeave("Ctrl-C")
+	}
+	if m.tooSmall() { // the menu is not drawn
+		m.menu.Close()
+	}
+	if cmd, used := m.menu.Key(msg, m.actions()); used {
+		return cmd
+	}
+	if msg.String() == menuKey && m.input.String() == "" {
+		m.menu.Open()
+		return nil
 	}
 	switch msg.Type {
 	case tea.KeyEnter, tea.KeyCtrlJ:
@@ -30,19 +44,6 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		m.moveInHistory(-1)
 	case tea.KeyDown, tea.KeyCtrlN:
 		m.moveInHistory(1)
-	case tea.KeyPgUp:
-		m.scrollBy(m.pageHeight)
-	case tea.KeyPgDown:
-		m.scrollBy(-m.pageHeight)
-	case tea.KeyCtrlO:
-		m.printLimits()
-	case tea.KeyCtrlC:
-		m.interrupt()
-		if m.isUnfinished() { // the app quits on a second Ctrl-C
-			m.askToLeave("Ctrl-C")
-		}
-	case tea.KeyCtrlG:
-		return m.hint()
 	case tea.KeyCtrlZ:
 		return tea.Suspend
 	case tea.KeyEsc:

@@ -61,6 +61,7 @@ type Model struct {
 	draft   string // the line that was being typed before the history was opened
 	notice  string // shown above the prompt until the next key press
 	help    help.Sheet
+	menu    help.Menu
 	leaving bool // the user has been asked whether to leave, and the same key again closes the screen
 
 	output     []paragraph
