@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -46,7 +47,7 @@ var answerSamples = map[string]any{
 
 // question parses the value of a "predict" step.
 func (b *binder) question(n *yamltree.Node) *Question {
-	fields, ok := b.fields(n, "a question", []string{"ask", "choices", "answer", "because"}, "ask", "answer")
+	fields, ok := b.fieldsIn(guess.Question, n, "a question", []string{"ask", "choices", "answer", "because"}, "ask", "answer")
 	if !ok {
 		return nil
 	}

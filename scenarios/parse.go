@@ -1,12 +1,14 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -76,7 +78,7 @@ func (b *binder) scenario() (*Scenario, error) {
 
 // header parses the top-level mapping, and those of its sections that do not depend on parameters.
 func (b *binder) header(root *yamltree.Node) {
-	if root.Has("steps") && !root.Has("script") && (root.Has("solution") || !root.Has("lock")) {
+	if isShellTask(root) {
 		b.report(root, "this file is a task, not a scenario; open it with lockstep shell "+b.File, "")
 		return
 	}
@@ -87,13 +89,12 @@ func (b *binder) header(root *yamltree.Node) {
 			}
 		}
 	}
-	sections, ok := b.fields(root, "a scenario", sectionNames, "title", "chapter", "goal", "lock",
-		"processes", "script")
+	sections, ok := b.fieldsIn(guess.Top, root, "a scenario", sectionNames, "lock", "processes", "script")
 	if !ok {
 		return
 	}
 	b.sections = sections
-	b.Title = b.line(sections["title"])
+	b.Title = cmp.Or(b.line(sections["title"]), b.Name())
 	b.Chapter = b.line(sections["chapter"])
 	b.Goal = b.line(sections["goal"])
 	if n := sections["source"]; n != nil {
@@ -125,6 +126,18 @@ func (b *binder) header(root *yamltree.Node) {
 	if n := sections["beside"]; n != nil {
 		b.comparisonParam(n)
 	}
+}
+
+// isShellTask reports whether a file is a task for the shell. The key "steps" is not enough, because it is a common guess at
+// "script". Only a task has a solution, and only its steps all have a condition.
+func isShellTask(root *yamltree.Node) bool {
+	i := slices.IndexFunc(root.Fields, func(f yamltree.Field) bool { return f.Key == "steps" })
+	if i < 0 || root.Has("script") {
+		return false
+	}
+	steps := root.Fields[i].Value.Items
+	lacksCondition := func(step *yamltree.Node) bool { return !step.Has("when") }
+	return root.Has("solution") || len(steps) > 0 && !slices.ContainsFunc(steps, lacksCondition)
 }
 
 // sourceURLs parses one URL or a list of URLs.

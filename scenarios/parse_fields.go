@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"lockstep/internal/textfile"
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -43,47 +45,77 @@ func (b *binder) reportUnknown(n *yamltree.Node, what, word string, candidates [
 	b.errs[len(b.errs)-1].Suggestion = mistake.Nearest(word, candidates)
 }
 
+// reportUnknownIn is like [binder.reportUnknown], but also recognizes the common guesses at a place.
+func (b *binder) reportUnknownIn(at guess.Place, n *yamltree.Node, what, word string, candidates []string) {
+	b.reportUnknown(n, what, word, candidates)
+	b.suggest(b.describeHint(at, meaningOf(at, word, candidates)))
+}
+
 // fields returns the known entries of a mapping by key, and records errors for unknown and missing keys. If n is not a
 // mapping, it records an error and returns false.
 func (b *binder) fields(n *yamltree.Node, what string, known []string, required ...string) (map[string]*yamltree.Node, bool) {
+	return b.fieldsIn(guess.Other, n, what, known, required...)
+}
+
+// fieldsIn is like [binder.fields], but also recognizes the common guesses at a place.
+func (b *binder) fieldsIn(at guess.Place, n *yamltree.Node, what string, known []string, required ...string) (map[string]*yamltree.Node, bool) {
 	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), fmt.Sprintf("%s (a mapping with the keys %s)", what, strings.Join(known, ", ")))
 		return nil, false
 	}
 	fields := map[string]*yamltree.Node{}
-	var suggested []string
 	for _, f := range n.Fields {
-		if !slices.Contains(known, f.Key) {
-			b.reportUnknown(&yamltree.Node{Pos: f.Pos}, "key", f.Key, known)
-			suggested = append(suggested, mistake.Nearest(f.Key, known))
-			continue
+		key := f.Key
+		if !slices.Contains(known, key) {
+			key = b.reportUnknownKey(at, n, f, "key", known)
 		}
-		fields[f.Key] = f.Value
-	}
-	var absent []string
-	for _, key := range required {
-		if fields[key] == nil && !slices.Contains(suggested, key) {
-			absent = append(absent, quote(key))
+		if key != "" && fields[key] == nil {
+			fields[key] = f.Value
 		}
 	}
-	if len(absent) > 0 {
-		noun := "key"
-		if len(absent) > 1 {
-			noun = "keys"
-		}
-		b.report(n, fmt.Sprintf("%s requires the %s %s", what, noun, strings.Join(absent, ", ")), "")
+	absent := slices.DeleteFunc(slices.Clone(required), func(key string) bool { return fields[key] != nil })
+	if len(absent) == 0 {
+		return fields, true
 	}
+	pos := n.Pos
+	if len(n.Fields) > 0 && n.Fields[0].Pos == pos && !slices.Contains(known, n.Fields[0].Key) {
+		pos.Column += utf8.RuneCountInString(n.Fields[0].Key) // the unknown key has an error, and each position shows only one
+	}
+	b.reportAt(pos, missingKeysMessage(at, what, absent), "")
 	return fields, true
+}
+
+// requiredSections holds an example of each top-level key that a scenario must have.
+var requiredSections = map[string]string{"lock": "lock: queue", "processes": "processes: 3", "script": "script: [start: all]"}
+
+func missingKeysMessage(at guess.Place, what string, absent []string) string {
+	var keys, examples []string
+	for _, key := range absent {
+		keys = append(keys, quote(key))
+		examples = append(examples, quote(requiredSections[key]))
+	}
+	noun := "key"
+	if len(absent) > 1 {
+		noun = "keys"
+	}
+	message := fmt.Sprintf("%s requires the %s %s", what, noun, strings.Join(keys, ", "))
+	if at == guess.Top {
+		message += "; for example, add " + strings.Join(examples, " and ")
+	}
+	return message
 }
 
 // list returns the items of a non-empty list. For any other node, it reports an error and returns nil.
 func (b *binder) list(n *yamltree.Node, itemKind string) []*yamltree.Node {
 	if n.Kind != yamltree.Sequence || len(n.Items) == 0 {
-		found := n.String()
-		if n.Kind == yamltree.Sequence {
+		found, expected := n.String(), "a list of "+itemKind
+		switch n.Kind {
+		case yamltree.Sequence:
 			found = "empty list"
+		case yamltree.Scalar, yamltree.Mapping:
+			expected += `, each on its own line after "- "`
 		}
-		b.report(n, found, "a list of "+itemKind)
+		b.report(n, found, expected)
 		return nil
 	}
 	return n.Items

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/literal"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
@@ -90,7 +91,7 @@ func (b *binder) declareParam(p *Param, n *yamltree.Node) {
 		p.Type, p.Default = b.literal(n)
 		return
 	}
-	fields, ok := b.fields(n, "a parameter", []string{"default", "about", "min", "max", "oneof"}, "default")
+	fields, ok := b.fieldsIn(guess.Param, n, "a parameter", []string{"default", "about", "min", "max", "oneof"}, "default")
 	if !ok || fields["default"] == nil {
 		return
 	}

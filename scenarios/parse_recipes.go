@@ -18,6 +18,7 @@ import (
 	"lockstep/internal/service"
 	"lockstep/internal/textfile"
 	"lockstep/lock"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -187,7 +188,7 @@ func (b *binder) lock(n *yamltree.Node) {
 	} else if textfile.HasExt(name, ".py", ".txt") {
 		b.report(n, "the name of a recipe file must end in .star; rename it to "+quote(recipeFileName(name)), "")
 	} else {
-		b.reportUnknown(n, "lock", word, lock.Names())
+		b.reportUnknownIn(guess.Lock, n, "lock", word, lock.Names())
 	}
 }
 
@@ -221,12 +222,13 @@ func inlineRecipe(s *yamltree.Source, n *yamltree.Node) lock.Source {
 
 // defaultScenarioFormat is the format string for the scenario that runs a bare recipe: several clients acquire the lock
 // in turn. The default hold time exceeds the session timeout of two seconds, so that a fault has time to take effect.
+// The suggested step has no space after its "#", so that it is aligned once that character is deleted.
 const defaultScenarioFormat = `title: %s
 chapter: Your own lock
 goal: Watch several clients acquire the lock in turn.
 
 params:
-  n: {default: 3, min: %d, max: 20000, about: number of clients}
+  n: {default: 3, min: 1, max: 20000, about: number of clients}
   hold: {default: 5s, min: 1ms, max: 1h, about: how long each client holds the lock}
 
 processes: = n
@@ -238,8 +240,8 @@ script:
     do:
       - start: next
       - until: settled
-  # c1 now holds the lock. Uncomment the next line to crash the second client.
-  # - crash: c2
+  # c1 now holds the lock. Uncomment the next line to crash it.
+  #- crash: c1
   - until: ended
 
 expect:
@@ -263,14 +265,14 @@ func defaultScenario(file string, recipes *recipeFiles) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parse(file, defaultScenarioSource(recipe, name, 1), recipes)
+	return parse(file, defaultScenarioSource(recipe, name), recipes)
 }
 
 // ForLock returns a scenario in which several clients acquire the named built-in lock in turn. If there is no such
 // lock, it returns the lesson with that name.
 func ForLock(name string) (*Scenario, error) {
 	if r, ok := lock.Find(name); ok {
-		return parse(name, defaultScenarioSource(r, name, 1), newRecipeFiles("", nil))
+		return parse(name, defaultScenarioSource(r, name), newRecipeFiles("", nil))
 	}
 	if slices.Contains(lessonOrder, name) {
 		return Lesson(name)
@@ -278,13 +280,13 @@ func ForLock(name string) (*Scenario, error) {
 	return nil, unknownNameError(name)
 }
 
-// defaultScenarioSource returns the text of the default scenario, in which n is at least minClients.
-func defaultScenarioSource(r *lock.Recipe, script string, minClients int) []byte {
+// defaultScenarioSource returns the text of the default scenario.
+func defaultScenarioSource(r *lock.Recipe, script string) []byte {
 	world := ""
 	if service.Of(r.On).Sessions {
 		world = "world: {tick: 500ms, timeout: 2s}       # a session expires after 2 s without a heartbeat\n"
 	}
-	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(termtext.Escape(r.Title)), minClients, world, quoteYAML(script))
+	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(termtext.Escape(r.Title)), world, quoteYAML(script))
 }
 
 // quoteYAML quotes text unless it is safe as a plain YAML scalar.

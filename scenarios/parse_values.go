@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -56,7 +57,7 @@ func (b *binder) formula(p exprSource, in expression.Scope) (*expression.Formula
 	}
 	b.reportAt(at, exprErr.Found, exprErr.Expected)
 	e := b.errs[len(b.errs)-1]
-	e.Suggestion = exprErr.Suggestion
+	b.suggest(cmp.Or(expressionMeant(p.text, exprErr.Offset, in), exprErr.Suggestion))
 	if exprErr.Found == expression.UnexpectedEnd && !p.node.Quoted && strings.Contains(e.Source, " #") {
 		e.Found += "; quote an expression that contains #, which otherwise starts a YAML comment"
 	}
@@ -83,11 +84,12 @@ func (b *binder) eval(p exprSource) (any, bool) {
 // resultExpr compiles an expression over the results of a run. A leading "=" is optional.
 func (b *binder) resultExpr(n *yamltree.Node, in expression.Scope) (f *expression.Formula, text string, ok bool) {
 	if n.Kind != yamltree.Scalar {
-		found := n.String()
-		if n.Kind == yamltree.Mapping {
+		found, meant := n.String(), comparisonMeant(n, in)
+		if n.Kind == yamltree.Mapping && meant == "" {
 			found += ` (quote an expression that contains ": ")`
 		}
 		b.report(n, found, "an expression such as max_holders == 1")
+		b.suggest(meant)
 		return nil, "", false
 	}
 	text = strings.TrimSpace(n.Text)

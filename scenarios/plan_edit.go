@@ -106,8 +106,7 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 	if !ok {
 		return "", nil, unknownNameError(base)
 	}
-	const minClients = 2 // the step that the scenario suggests names c2, and must be valid for every n
-	return r.Inlined(), defaultScenarioSource(r, file, minClients), nil
+	return r.Inlined(), defaultScenarioSource(r, file), nil
 }
 
 // unknownNameError returns the error for a name that is neither a lock nor a lesson.

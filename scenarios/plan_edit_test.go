@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -40,35 +39,6 @@ func TestScaffoldMatchesOriginal(t *testing.T) {
 		if at, differ := trace.Difference(mustRecord(t, mustBind(t, original, nil)).Trace, r.Trace); differ {
 			t.Errorf("%s: the copy diverges at event %d", name, at)
 		}
-	}
-}
-
-// suggestedLine matches a step or a key that a template has commented out.
-var suggestedLine = regexp.MustCompile(`(?m)^( *)# (- \w|[a-z_]+: )`)
-
-func TestScaffoldRunsWithSuggestedLines(t *testing.T) {
-	chdirWithFiles(t, nil)
-	suggestions := 0
-	for _, name := range append(append(Names(), lock.Names()...), "") {
-		script, scenario, err := Scaffold(name, "mine.star")
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !suggestedLine.Match(scenario) {
-			continue
-		}
-		suggestions++
-		os.WriteFile("mine.star", []byte(script), 0o644)
-		os.WriteFile("mine.yaml", suggestedLine.ReplaceAll(scenario, []byte("$1$2")), 0o644)
-		p := findPlan(t, "mine.yaml")
-		r := mustRecord(t, p)
-		exposesBug := p.Recipe.Faulty && r.Result.MaxHolders > 1
-		if r.Stopped != nil || !r.Result.OK() && !exposesBug {
-			t.Errorf("%q: %+v, %v", name, r.Result.Expectations, r.Stopped)
-		}
-	}
-	if suggestions == 0 {
-		t.Error("no template suggests a line")
 	}
 }
 

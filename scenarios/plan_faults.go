@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -9,6 +8,7 @@ import (
 	"lockstep/internal/service"
 	"lockstep/lock/resource"
 	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
@@ -31,10 +31,10 @@ func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 		if kind == fault.DropReply {
 			known = append(known, "operation")
 		}
-		fields, _ = b.fields(n, "the "+kind.String()+" fault", known, "node")
+		fields, _ = b.fieldsIn(guess.Fault, n, "the "+kind.String()+" fault", known, "node")
 	}
 	if kind.Timed() && fields["by"] == nil {
-		b.report(n, kind.String()+` requires the key "by"`, fmt.Sprintf("a mapping such as {node: %s, by: 50ms}", cmp.Or(cmp.Or(b.plan.Processes...), "c1")))
+		b.report(n, kind.String()+` requires the key "by"`, fmt.Sprintf("a mapping such as {node: %s, by: 50ms}", b.someClient()))
 	}
 	if node := fields["node"]; node != nil {
 		f.Node = b.faultTarget(kind, node)

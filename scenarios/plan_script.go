@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/mistake"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
@@ -65,8 +66,12 @@ func (b *binder) stepList(n *yamltree.Node) []Step {
 // step parses one step. It returns no steps if the action is missing or malformed, and the steps of the selected branch
 // for an "if" step.
 func (b *binder) step(n *yamltree.Node) []Step {
+	if n.Kind == yamltree.Scalar && n.Text == Finish.String() { // the only step that needs no value
+		return []Step{{Pos: Pos(n.Pos), Kind: Finish}}
+	}
 	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), `a step such as "start: all"`)
+		b.suggest(entryWithColon(guess.Step, n.Text, stepKeywords))
 		return nil
 	}
 	action, blocks, ok := b.action(n)
@@ -74,7 +79,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		return nil
 	}
 	s := Step{Pos: Pos(action.Pos)}
-	value := action.Value
+	value, firstError := action.Value, len(b.errs)
 	switch action.Key {
 	case "say", "conclude":
 		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.Key == "conclude"
@@ -117,6 +122,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		kind, _ := fault.Parse(action.Key)
 		s.Kind, s.Fault = Inject, b.fault(kind, value)
 	}
+	b.suggestWaitingStep(action, firstError)
 	return []Step{s}
 }
 
@@ -124,13 +130,16 @@ func (b *binder) step(n *yamltree.Node) []Step {
 // if the step does not have exactly one action, or has a key that its action does not allow.
 func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[string]*yamltree.Node, ok bool) {
 	blocks = map[string]*yamltree.Node{}
+	hasUnknownKey := false
 	for _, f := range n.Fields {
+		if !isBlockKey(f.Key) && !slices.Contains(stepKeywords, f.Key) {
+			hasUnknownKey = true
+			f.Key = b.reportUnknownStep(n, f)
+		}
 		switch {
-		case f.Key == "do" || f.Key == "else" || slices.Contains(premiseKeys, f.Key):
+		case f.Key == "":
+		case isBlockKey(f.Key):
 			blocks[f.Key] = f.Value
-		case !slices.Contains(stepKeywords, f.Key):
-			b.reportUnknown(&yamltree.Node{Pos: f.Pos}, "step", f.Key, stepKeywords)
-			return yamltree.Field{}, nil, false
 		case action.Key != "":
 			b.reportAt(f.Pos, fmt.Sprintf(`step has two actions, %q and %q; start each step with "- "`, action.Key, f.Key), "")
 			return yamltree.Field{}, nil, false
@@ -139,7 +148,9 @@ func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[str
 		}
 	}
 	if action.Key == "" {
-		b.report(n, "step has no action", mistake.Either(stepKeywords))
+		if !hasUnknownKey {
+			b.report(n, "step has no action", mistake.Either(stepKeywords))
+		}
 		return yamltree.Field{}, nil, false
 	}
 	allowed := map[string][]string{"repeat": {"do"}, "if": {"do", "else"}, "say": premiseKeys, "conclude": premiseKeys, "predict": premiseKeys}[action.Key]
@@ -150,6 +161,27 @@ func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[str
 		}
 	}
 	return action, blocks, true
+}
+
+// isBlockKey reports whether a key accompanies the action of a step.
+func isBlockKey(key string) bool {
+	return key == "do" || key == "else" || slices.Contains(premiseKeys, key)
+}
+
+// reportUnknownStep is like [binder.reportUnknownKey], for a key of the step n.
+func (b *binder) reportUnknownStep(n *yamltree.Node, f yamltree.Field) (meant string) {
+	inverted := entryWithColon(guess.Step, f.Value.Text+" "+f.Key, stepKeywords) // for a step such as "c1: crash"
+	mayBeClient := b.clientsUnknown && inverted != "" && meaningOf(guess.Step, f.Key, stepKeywords) == guess.Hint{}
+	if mayBeClient || slices.Contains(b.plan.Processes, f.Key) {
+		b.reportAt(f.Pos, "a step starts with its action, not with a client", `a step such as "start: `+f.Key+`"`)
+		b.suggest(inverted)
+		return ""
+	}
+	known := stepKeywords
+	if len(n.Fields) > 1 {
+		known = append(slices.Clip(known), "do")
+	}
+	return b.reportUnknownKey(guess.Step, n, f, "step", known)
 }
 
 // block parses the "do" list of a "repeat" or "if" step.

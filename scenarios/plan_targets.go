@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/mistake"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -60,6 +60,9 @@ func (b *binder) targets(n *yamltree.Node, selectors ...string) []string {
 			}
 		case slices.Contains(names[:i], word):
 			b.reportIfTaken(at, "duplicate client "+quote(word), "")
+		case n.Kind == yamltree.Scalar && strings.Contains(word, ","):
+			b.report(at, "a list of clients needs brackets", "")
+			b.suggest("[" + word + "]")
 		default:
 			b.checkNodeName(at, "client", word, selectors, b.plan.Processes)
 		}
@@ -73,7 +76,7 @@ func (b *binder) checkNodeName(n *yamltree.Node, what, word string, selectors, n
 	if b.clientsUnknown || b.inUntakenBranch || slices.Contains(nodes, word) {
 		return
 	}
-	b.reportUnknown(n, what, word, slices.Concat(selectors, nodes))
+	b.reportUnknownIn(guess.Node, n, what, word, slices.Concat(selectors, nodes))
 }
 
 // condition parses the value of an "until" step.
@@ -90,7 +93,7 @@ func (b *binder) condition(n *yamltree.Node) Condition {
 			return Condition{State: state}
 		}
 		b.report(n, n.String(), expected)
-		b.errs[len(b.errs)-1].Suggestion = mistake.Nearest(words[0], stateNames[:Idle])
+		b.suggest(conditionMeant(text))
 	case 2:
 		if words[0] == Happened.String() {
 			return Condition{State: Happened, Event: b.eventCount(n, words[1])}
@@ -98,11 +101,12 @@ func (b *binder) condition(n *yamltree.Node) Condition {
 		b.checkNodeName(n, "client", words[0], nil, slices.Concat([]string{Somebody, Everybody, Nobody}, b.plan.Processes))
 		state, ok := findState(words[1], false)
 		if !ok {
-			b.reportUnknown(n, "state", words[1], stateNames[Idle:])
+			b.reportUnknownIn(guess.ClientState, n, "state", words[1], stateNames[Idle:])
 		}
 		return Condition{Who: words[0], State: state}
 	default:
 		b.report(n, n.String(), expected)
+		b.suggest(conditionMeant(text))
 	}
 	return Condition{}
 }

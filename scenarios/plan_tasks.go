@@ -11,6 +11,7 @@ import (
 
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/zk"
 )
@@ -90,7 +91,7 @@ func (b *binder) job(n *yamltree.Node) []Task {
 	}
 	acquire, hold, writes, rounds := Task{Does: doAcquire, Lock: b.plan.Locks[0]}, Task{Does: doHold}, false, 0
 	if n != nil {
-		fields, _ := b.fields(n, "a list of tasks, or a job", []string{"rounds", "hold", "give_up", "step_back", "writes"})
+		fields, _ := b.fieldsIn(guess.Job, n, "a list of tasks, or a job", []string{"rounds", "hold", "give_up", "step_back", "writes"})
 		b.optionalBool(fields["writes"], &writes)
 		b.int(fields["rounds"], 1, maxRounds, &rounds)
 		b.durationOr("order", fields["hold"], &hold.For)
@@ -144,8 +145,15 @@ func (b *binder) task(n *yamltree.Node) (t Task, ok bool) {
 		return t, false
 	}
 	if !slices.Contains(taskKeywords, action.Key) {
-		b.reportUnknown(&yamltree.Node{Pos: action.Pos}, "task", action.Key, taskKeywords)
-		return t, false
+		meant := b.reportUnknownKey(guess.Task, n, action, "task", taskKeywords)
+		if withColon := entryWithColon(guess.Task, action.Key, taskKeywords); withColon != "" {
+			b.suggest(withColon)
+			return t, false
+		}
+		if meant == "" {
+			return t, false
+		}
+		action.Key = meant
 	}
 	t.Does, t.Lock = action.Key, b.plan.Locks[0]
 	value := action.Value
@@ -173,7 +181,7 @@ func (b *binder) taskArgs(t *Task, n, value *yamltree.Node, blocks map[string]*y
 		b.lockArgs(t, n, value)
 	case doHold, doWait:
 		if value != nil && value.Kind == yamltree.Mapping && t.Does == doHold {
-			fields, _ := b.fields(value, "a hold", []string{"for", "step_back"})
+			fields, _ := b.fieldsIn(guess.Hold, value, "a hold", []string{"for", "step_back"})
 			b.durationOr("order", fields["for"], &t.For)
 			b.durationOr("never", fields["step_back"], &t.StepBack)
 		} else {
@@ -232,7 +240,7 @@ func (b *binder) lockArgs(t *Task, n, value *yamltree.Node) {
 		if t.Does == doRelease {
 			known = known[:2]
 		}
-		fields, _ := b.fields(value, "the "+t.Does+" task", known)
+		fields, _ := b.fieldsIn(guess.Acquire, value, "the "+t.Does+" task", known)
 		b.durationOr("never", fields["within"], &t.For)
 		if f := fields["mode"]; f != nil {
 			t.Mode, _ = b.word(f)

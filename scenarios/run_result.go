@@ -53,6 +53,7 @@ type Result struct {
 	diverged       bool
 	premiseFailed  bool // the premise of the lesson's card did not hold
 	timing         zk.Timing
+	earlySteps     []Step
 	questions      []AskedQuestion // parallel to Predictions
 	observedValues []string        // values of the expressions in Saw; nil if the run did not finish
 	outcomeValues  []string        // the same for the card's outcome

@@ -80,6 +80,7 @@ func (r *runner) start(s *Step) error {
 			if err := r.do(step, func() error { return r.backend.Start(name) }); err != nil {
 				return err
 			}
+			r.justStarted = append(r.justStarted, name)
 		}
 	}
 	return nil

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -18,9 +19,9 @@ type Scenario struct {
 	isShell    bool      // whether it stands in for a shell session, which has no source
 	editedLock string    // name of the user's recipe that replaces the lock, or ""
 	unedited   *Scenario // the scenario before the lock was replaced, or nil
-	Title      string
-	Chapter    string // the heading under which the lesson is listed
-	Goal       string // the learning objective
+	Title      string    // defaults to the file's name
+	Chapter    string    // the heading under which the lesson is listed, or ""
+	Goal       string    // the learning objective, or ""
 	Tags       []string
 	Questions  []string // what users ask that the scenario answers, in their words
 	Source     string   // the first of Sources, or ""
@@ -167,6 +168,6 @@ func (s *Scenario) WithExpectation(cond, observation string) *Scenario {
 	c.sections = maps.Clone(s.sections)
 	c.sections["expect"] = &yamltree.Node{Kind: yamltree.Sequence, Items: []*yamltree.Node{line(cond)}}
 	c.sections["card"] = &yamltree.Node{Kind: yamltree.Mapping, Fields: []yamltree.Field{
-		{Key: "term", Value: line(s.Title)}, {Key: "means", Value: line(s.Goal)}, {Key: "saw", Value: line(observation)}}}
+		{Key: "term", Value: line(s.Title)}, {Key: "means", Value: line(cmp.Or(s.Goal, s.Title))}, {Key: "saw", Value: line(observation)}}}
 	return &c
 }

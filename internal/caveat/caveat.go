@@ -26,8 +26,19 @@ func Of(p *scenarios.Plan, r *scenarios.Result) (all []string) {
 	// A lesson omits questions on purpose, and so does a run that the user has changed.
 	if p.Scenario.Lesson() == "" && !r.Diverged() {
 		all = append(all, omittedQuestions(p, r)...)
+		for _, step := range r.EarlySteps() {
+			all = append(all, describeEarlyStep(p.Scenario, step))
+		}
 	}
 	return all
+}
+
+func describeEarlyStep(s *scenarios.Scenario, step scenarios.Step) string {
+	action := step.Kind.String()
+	if step.Kind == scenarios.Inject {
+		action = step.Fault.Kind.String()
+	}
+	return messages.T("early", "action", action, "file", s.Location(), "line", step.Pos.Line, "client", step.Targets[0])
 }
 
 // FailedSuggestion says why a run that a summary suggests is not available.

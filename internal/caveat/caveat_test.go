@@ -57,8 +57,14 @@ func TestLessonsHaveNoCaveats(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := caveatsOf(t, s); got != "" {
-			t.Errorf("%s: %s", name, got)
+		p := bind(t, s)
+		r, err := scenarios.Count(t.Context(), p, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		// Of omits a lesson's early steps, but would show those of a user's copy.
+		if got := Of(p, r); got != nil || r.EarlySteps() != nil {
+			t.Errorf("%s: caveats %q, early steps %+v", name, got, r.EarlySteps())
 		}
 	}
 }

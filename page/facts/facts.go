@@ -206,7 +206,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		t.Try(ctx)
 	}
 	r := &Run{Title: i18n.Text(plan.Scenario.Title), Chapter: i18n.Text(plan.Scenario.Chapter), Term: i18n.Text(t.Card().Term),
-		End: Parts(t.Summary(false)), Say: maps.Clone(msg.All()), Sources: plan.Scenario.Sources, About: i18n.Text(plan.Scenario.Goal)}
+		End: Parts(t.Summary(false)), Say: maps.Clone(msg.All()), Sources: plan.Scenario.Sources, About: i18n.Text(cmp.Or(plan.Scenario.Goal, plan.Scenario.Title))}
 	if r.Link, _ = rec.Link(0); len(r.Link) > maxLinkLength {
 		r.Link = ""
 	}

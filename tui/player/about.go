@@ -34,7 +34,10 @@ func openAbout(m *Model) tea.Cmd {
 		if m.Recording().Result.Verdict.EndsAtDifference() {
 			lines = append(append(lines, m.summaryLines(w, false)...), "")
 		}
-		lines = append(append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title))), look.Wrap(i18n.Text(b.rec.Plan.Scenario.Goal), w)...)
+		lines = append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title)))
+		if goal := b.rec.Plan.Scenario.Goal; goal != "" {
+			lines = append(lines, look.Wrap(i18n.Text(goal), w)...)
+		}
 		lines = append(lines, "")
 		if text := b.rec.Plan.Text; text != "" {
 			lines = append(append(lines, lesson.Draw(scenarios.ExpandTitles(text), w)...), "")

@@ -234,7 +234,7 @@ func (s *Source) parse(tokens token.Tokens) (ast.Node, *mistake.Error) {
 	return file.Docs[0].Body, nil
 }
 
-const scenarioHint = "a scenario with keys such as title, lock and script"
+const scenarioHint = "a scenario with keys such as lock, processes and script"
 
 func (s *Source) invalidYAMLError() *mistake.Error {
 	s.parserError = s.ErrorAt(Pos{1, 1}, invalidYAML, scenarioHint)
@@ -243,6 +243,9 @@ func (s *Source) invalidYAMLError() *mistake.Error {
 
 func (s *Source) syntaxError(err error) *mistake.Error {
 	if posErr, ok := errors.AsType[yaml.Error](err); ok && posErr.GetToken() != nil {
+		if e := s.layoutError(posErr.GetToken().Position.Line); e != nil {
+			return e
+		}
 		s.parserError = s.ErrorAt(tokenPos(posErr.GetToken()), invalidYAML+": "+posErr.GetMessage(),
 			`consistent indentation, and quotes around text that contains ": " or starts with a quote or bracket`)
 		return s.parserError

@@ -1,0 +1,81 @@
+package yamltree
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"lockstep/mistake"
+)
+
+var (
+	crampedItem  = regexp.MustCompile(`^ *-\pL[\w ]*:`)       // as in "-wait: 1s"
+	keyWithValue = regexp.MustCompile(`^ *\w+: +[\w=][^:]*$`) // a plain value, which cannot contain a key
+	keyLine      = regexp.MustCompile(`^ *\w+:( |$)`)
+)
+
+// layoutError names the cause if the YAML parser has rejected the given line because of a misplaced space, which the parser's
+// own message does not mention. It returns nil otherwise.
+func (s *Source) layoutError(line int) *mistake.Error {
+	if line < 1 || line > len(s.Lines) {
+		return nil
+	}
+	switch text := s.Lines[line-1]; {
+	case isItem(text):
+		return s.misalignedItem(line)
+	case crampedItem.MatchString(text):
+		return s.ErrorAt(Pos{line, indentation(text) + 2}, `missing space after "-"`, "")
+	case keyWithValue.MatchString(text):
+		return s.overindentedKey(line + 1) // the parser has taken the next line for a part of this one's value
+	}
+	return nil
+}
+
+// overindentedKey returns an error if the given line has a key that is indented further than the previous line, or else nil.
+func (s *Source) overindentedKey(line int) *mistake.Error {
+	if line > len(s.Lines) || !keyLine.MatchString(s.Lines[line-1]) {
+		return nil
+	}
+	indent := indentation(s.Lines[line-1])
+	if indent <= indentation(s.Lines[line-2]) {
+		return nil
+	}
+	return s.ErrorAt(Pos{line, indent + 1}, fmt.Sprintf("this key is indented further than the one on line %d, which already has a value; align them", line-1), "")
+}
+
+// misalignedItem returns an error if the dash on the given line is not below that of an earlier item, or else nil.
+func (s *Source) misalignedItem(line int) *mistake.Error {
+	indent := indentation(s.Lines[line-1])
+	nearest := 0 // the line of the open item whose indentation is closest
+	distanceTo := func(other int) int {
+		difference := indentation(s.Lines[other-1]) - indent
+		return max(difference, -difference)
+	}
+	for _, open := range s.openItems(line) {
+		if nearest == 0 || distanceTo(open) <= distanceTo(nearest) {
+			nearest = open
+		}
+	}
+	if nearest == 0 || distanceTo(nearest) == 0 {
+		return nil
+	}
+	return s.ErrorAt(Pos{line, indent + 1}, fmt.Sprintf(`this "-" is in column %d, but the one on line %d is in column %d; align the items of a list`,
+		indent+1, nearest, indentation(s.Lines[nearest-1])+1), "")
+}
+
+// openItems returns the lines of the list items that have not ended before the given line, the innermost first.
+func (s *Source) openItems(line int) (open []int) {
+	kinds := classifyLines(s.Lines)
+	limit := MaxFileBytes // an item is open if every later entry is indented further
+	for i := line - 2; i >= 0; i-- {
+		if indent := indentation(s.Lines[i]); kinds[i] == entryLine && indent < limit {
+			limit = indent
+			if isItem(s.Lines[i]) {
+				open = append(open, i+1)
+			}
+		}
+	}
+	return open
+}
+
+func isItem(line string) bool { return strings.HasPrefix(strings.TrimLeft(line, " "), "- ") }

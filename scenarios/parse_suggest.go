@@ -1,0 +1,187 @@
+package scenarios
+
+import (
+	"cmp"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/mistake"
+	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/guess"
+	"lockstep/scenarios/internal/yamltree"
+)
+
+// This file finds what the author of an invalid scenario probably meant.
+
+// suggest adds a suggestion to the latest error. It does nothing if text is "".
+func (b *binder) suggest(text string) {
+	if text != "" {
+		b.errs[len(b.errs)-1].Suggestion = mistake.Visible(text)
+	}
+}
+
+// meaningOf returns the hint for a word that is not among the candidates, or the zero Hint. A common guess comes before a
+// similar spelling, which may be a coincidence, as with "clock" and "close".
+func meaningOf(at guess.Place, word string, candidates []string) guess.Hint {
+	if hint, ok := guess.For(at, word, func(right string) bool { return slices.Contains(candidates, right) }); ok {
+		return hint
+	}
+	return guess.Hint{Word: mistake.Nearest(word, candidates)}
+}
+
+// describeHint returns the text that follows "did you mean" for a hint at a place.
+func (b *binder) describeHint(at guess.Place, hint guess.Hint) string {
+	if hint.Example == "" {
+		return hint.Word
+	}
+	text := strings.ReplaceAll(hint.Example, "c1", b.someClient())
+	if cmp.Or(hint.MovesTo, at) == guess.Step {
+		text = "- " + text
+	}
+	switch text = `"` + text + `"`; hint.MovesTo {
+	case guess.Top:
+		return text + " at the top level"
+	case guess.Step:
+		return text + " in the script"
+	}
+	return text
+}
+
+// someClient returns the name of a client for use in an example.
+func (b *binder) someClient() string {
+	if b.plan == nil || len(b.plan.Processes) == 0 {
+		return "c1"
+	}
+	return b.plan.Processes[0]
+}
+
+// reportUnknownKey records an error for a key of the mapping n that is not among the known ones. It returns the key that was
+// probably meant, or "". The caller validates the value under that key, so that one run finds the errors inside it too.
+func (b *binder) reportUnknownKey(at guess.Place, n *yamltree.Node, f yamltree.Field, what string, known []string) (meant string) {
+	b.reportUnknown(&yamltree.Node{Pos: f.Pos}, what, f.Key, known)
+	hint := meaningOf(at, f.Key, slices.DeleteFunc(slices.Clone(known), n.Has)) // "nodes" beside "processes" means servers
+	if hint == (guess.Hint{}) {
+		b.suggest(meaningOf(at, f.Key, known).Word)
+		return ""
+	}
+	b.suggest(b.describeHint(at, hint))
+	return hint.Word
+}
+
+// entryWithColon returns the step or task that a text such as "crash c1" or "sleep:1s" stands for, in quotes, or "".
+func entryWithColon(at guess.Place, text string, keywords []string) string {
+	words := strings.Fields(strings.Replace(text, ":", " ", 1))
+	const maxKeywordLen = 2 // in words, as in "drop reply"
+	for length := min(maxKeywordLen, len(words)-1); length > 0; length-- {
+		key := strings.Join(words[:length], " ")
+		if !slices.Contains(keywords, key) {
+			key = guess.Word(at, key)
+		}
+		if key != "" {
+			return quote(key + ": " + strings.Join(words[length:], " "))
+		}
+	}
+	return ""
+}
+
+// waitingSteps lists the steps whose names can be read as "let time pass".
+var waitingSteps = []string{"wait", "until", "delay", "pause"}
+
+// suggestWaitingStep replaces the errors that a step has caused, from b.errs[first] on, if its value is valid for "wait" or
+// "until".
+func (b *binder) suggestWaitingStep(action yamltree.Field, first int) {
+	if len(b.errs) == first || !slices.Contains(waitingSteps, action.Key) {
+		return
+	}
+	value, meant := action.Value, ""
+	switch {
+	case b.accepts(func(trial *binder) { trial.duration(value, 1, new(time.Duration)) }):
+		meant = "wait"
+	case b.accepts(func(trial *binder) { trial.condition(value) }):
+		meant = "until"
+	default:
+		return
+	}
+	b.errs = b.errs[:first]
+	b.report(value, value.String()+" for "+quote(action.Key), "")
+	b.suggest(quote(meant + ": " + value.Text))
+}
+
+// accepts reports whether parse finds no error. It records none.
+func (b *binder) accepts(parse func(trial *binder)) bool {
+	trial := *b
+	trial.errs = nil
+	trial.inUntakenBranch = false
+	parse(&trial)
+	return len(trial.errs) == 0
+}
+
+// fillerWords are the words of a sentence such as "c1 is holding the lock" that a condition omits.
+var fillerWords = []string{"is", "are", "the", "lock"}
+
+// conditionMeant returns the condition that a text such as "finished", "c1.holds" or "c1 has the lock" stands for, or "".
+func conditionMeant(text string) string {
+	words := slices.DeleteFunc(strings.Fields(strings.ReplaceAll(text, ".", " ")), func(w string) bool { return slices.Contains(fillerWords, w) })
+	switch len(words) {
+	case 1:
+		return meaningOf(guess.RunState, words[0], stateNames[:Idle]).Word
+	case 2:
+		if state := meaningOf(guess.ClientState, words[1], stateNames[Idle:]).Word; state != "" {
+			return words[0] + " " + state
+		}
+	}
+	return ""
+}
+
+// faultyToken splits the rest of an expression after its first name or single "=".
+var faultyToken = regexp.MustCompile(`^(\w+|=)(.*)$`)
+
+// expressionMeant returns a boolean expression that differs from text only in the token at offset, in quotes, or "".
+func expressionMeant(text string, offset int, in expression.Scope) string {
+	runes := []rune(text)
+	offset = min(max(offset, 0), len(runes))
+	match := faultyToken.FindStringSubmatch(string(runes[offset:]))
+	if match == nil {
+		return ""
+	}
+	before, token, after := string(runes[:offset]), match[1], match[2]
+
+	var candidates []string
+	if token == "=" {
+		candidates = append(candidates, before+"=="+after)
+	}
+	if result := guess.Word(guess.Result, token); result != "" {
+		candidates = append(candidates, before+result+after)
+	}
+	// A condition of "until", such as "c1 holds the lock", has a space where an expression has a dot.
+	field := cmp.Or(guess.Word(guess.ClientField, token), token)
+	candidates = append(candidates, strings.TrimRight(before, ". ")+"."+field+strings.TrimSuffix(after, " the lock"))
+	return firstValidCondition(in, candidates...)
+}
+
+// comparisonMeant returns the expression that a mapping such as {max_holders: 1} stands for, in quotes, or "".
+func comparisonMeant(n *yamltree.Node, in expression.Scope) string {
+	if len(n.Fields) != 1 || n.Fields[0].Value.Kind != yamltree.Scalar {
+		return ""
+	}
+	name, value := n.Fields[0].Key, n.Fields[0].Value.Text
+	result := cmp.Or(guess.Word(guess.Result, name), name)
+	field := cmp.Or(guess.Word(guess.ClientField, name), name)
+	if value == "true" { // "mutual_exclusion: true"
+		return firstValidCondition(in, result)
+	}
+	return firstValidCondition(in, result+" == "+value, value+"."+field) // the second is for "holder: c1"
+}
+
+// firstValidCondition returns the first candidate that is a boolean expression, in quotes, or "".
+func firstValidCondition(in expression.Scope, candidates ...string) string {
+	for _, text := range candidates {
+		if f, err := expression.Compile(text, in); err == nil && f.ResultType == reflect.TypeFor[bool]() {
+			return `"` + text + `"`
+		}
+	}
+	return ""
+}

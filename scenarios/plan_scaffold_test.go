@@ -1,0 +1,70 @@
+package scenarios
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/lock"
+)
+
+// suggestedLine matches a comment that holds a step, a key, an assignment or a call instead of prose.
+var suggestedLine = regexp.MustCompile(`^ *# *(- |[a-z_ ]+:( \S+)?$|[a-z_.]+ = |[a-z_.]+\(.*\)$)`)
+
+// uncommented returns the texts that result from uncommenting each suggested line of text, and all of them.
+func uncommented(text string) (versions []string) {
+	lines := strings.Split(text, "\n")
+	for _, marker := range []*regexp.Regexp{regexp.MustCompile(`^( *)# ?`), regexp.MustCompile(`^( *)#`)} {
+		all := slices.Clone(lines)
+		for i, line := range lines {
+			if suggestedLine.MatchString(line) {
+				all[i] = marker.ReplaceAllString(line, "$1")
+				one := slices.Clone(lines)
+				one[i] = all[i]
+				versions = append(versions, strings.Join(one, "\n"))
+			}
+		}
+		versions = append(versions, strings.Join(all, "\n"))
+	}
+	slices.Sort(versions)
+	return slices.DeleteFunc(slices.Compact(versions), func(version string) bool { return version == text })
+}
+
+func TestTemplatesRunWithTheirSuggestions(t *testing.T) {
+	dir := t.TempDir()
+	run := func(base, recipe, scenario string) {
+		if err := os.WriteFile(filepath.Join(dir, "mine.star"), []byte(recipe), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		s, err := Read(filepath.Join(dir, "mine.yaml"), strings.NewReader(scenario))
+		if err != nil {
+			t.Errorf("new %s: %v", base, err)
+			return
+		}
+		p := mustBind(t, s, nil)
+		r, err := Count(t.Context(), p, 0)
+		if err != nil || !r.OK() || r.EarlySteps() != nil || p.Warnings() != nil {
+			t.Errorf("new %s: error %v, warnings %v, result %+v", base, err, p.Warnings(), r)
+		}
+	}
+	for _, base := range slices.Concat([]string{""}, lock.Names(), lessonOrder) {
+		recipe, source, err := Scaffold(base, "mine.star")
+		if err != nil {
+			t.Fatal(err)
+		}
+		scenario := string(source)
+		versions := uncommented(scenario)
+		if strings.Contains(scenario, "Uncomment") && len(versions) == 0 {
+			t.Errorf("new %s: the test does not recognize the suggested line", base)
+		}
+		for _, version := range versions {
+			run(base, recipe, version)
+		}
+		for _, version := range uncommented(recipe) {
+			run(base, version, scenario)
+		}
+	}
+}

@@ -1,0 +1,5 @@
+lock: zookeeper
+clients:
+  - name: alice
+script:
+  - alice: acquire

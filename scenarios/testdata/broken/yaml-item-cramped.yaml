@@ -1,0 +1,5 @@
+lock: queue
+processes: 2
+script:
+  - start: c1
+  -wait: 1s

@@ -1,0 +1,4 @@
+lock: queue
+  processes: 2
+script:
+  - start: c1
