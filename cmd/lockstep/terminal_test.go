@@ -33,11 +33,16 @@ type terminal struct {
 // startTerminal runs the program in an 80x24 terminal.
 func startTerminal(t *testing.T, env []string, args ...string) *terminal {
 	t.Helper()
-	cmd := programCommand(t, args...)
+	return startInTerminal(t, programCommand(t, args...), 80, env)
+}
+
+// startInTerminal starts a command in a terminal with 24 rows.
+func startInTerminal(t *testing.T, cmd *exec.Cmd, columns int, env []string) *terminal {
+	t.Helper()
 	// With this TERM, the program does not query the terminal's colors, which the test would not answer.
 	cmd.Env = append(os.Environ(), "TERM=screen-256color", "LC_ALL=C.UTF-8", "XDG_CONFIG_HOME="+t.TempDir())
 	cmd.Env = append(cmd.Env, env...)
-	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 24, Cols: 80})
+	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 24, Cols: uint16(columns)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -214,7 +219,7 @@ func TestTerminalRestoredOnExit(t *testing.T) {
 // A dumb terminal gets its own error message, rather than the one for redirected output.
 func TestDumbTerminal(t *testing.T) {
 	term := startTerminal(t, []string{"TERM=dumb"}, "play", "queue")
-	term.wait("terminal, but TERM is dumb; for plain text, use: ")
+	term.wait("terminal, but TERM is dumb; for plain text,")
 	term.wait("run queue --step")
 	term.expectExit(2)
 }

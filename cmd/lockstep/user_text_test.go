@@ -18,6 +18,7 @@ import (
 	"github.com/muesli/termenv"
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cells/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -66,6 +67,9 @@ func printed(t *testing.T, input string, args ...string) (stdout, stderr string)
 	defer replace(&os.Stdin, in)()
 	defer replace(&termtext.Stdout, termtext.NewWriter(&out))()
 	defer replace(&termtext.Stderr, termtext.NewWriter(&errOut))()
+	pipeWidth := func() int { return 0 }
+	defer replace(&reflow.Stdout, reflow.NewWriter(termtext.Stdout, pipeWidth))()
+	defer replace(&reflow.Stderr, reflow.NewWriter(termtext.Stderr, pipeWidth))()
 	defer lipgloss.SetColorProfile(lipgloss.ColorProfile())
 	lipgloss.SetColorProfile(termenv.ANSI256)
 

@@ -115,6 +115,7 @@ var formatCases = []printCase{
 	{line: "run crash-ephemeral --format json", isForPrograms: true},
 	{line: "run crash-ephemeral --format mermaid", isForPrograms: true},
 	{line: "compare --matrix queue --format markdown", isForPrograms: true},
+	{line: "compare herd queue --n 2,3 --format svg", isForPrograms: true},
 	{line: "completion bash", isForPrograms: true},
 	{line: "completion fish", isForPrograms: true},
 	{line: "completion powershell", isForPrograms: true},

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,7 +14,6 @@ import (
 	"testing"
 
 	"github.com/charmbracelet/x/ansi"
-	"github.com/creack/pty"
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n"
@@ -228,7 +226,7 @@ func isTextToCopy(line string) bool {
 var (
 	linkStart       = regexp.MustCompile(`^(?:\w+://|lesson=|shell=)`)
 	lockstepCommand = regexp.MustCompile(`^(?:lockstep|go run \./cmd/lockstep)((?: [!-~]+)+)$`)
-	otherCommand    = regexp.MustCompile(`^(?:zkCli\.sh -server|sudo ss|javac|mvn|go build|source|echo) `)
+	otherCommand    = regexp.MustCompile(`^(?:zkCli\.sh -server|sudo ss|apt install|javac|mvn|go build|source|echo) `)
 )
 
 // isCommand reports whether text is a command line that Lockstep's parser accepts, or runs a program that Lockstep suggests.
@@ -254,21 +252,4 @@ func commandsIn(output string) (commands []string) {
 		}
 	}
 	return commands
-}
-
-// startInTerminal starts a command in a terminal with 24 rows.
-func startInTerminal(t *testing.T, cmd *exec.Cmd, columns int, env []string) *terminal {
-	t.Helper()
-	cmd.Env = slices.Concat(os.Environ(), []string{"TERM=screen-256color"}, env)
-	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 24, Cols: uint16(columns)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	term := &terminal{T: t, file: file, cmd: cmd, updated: make(chan struct{}, 1)}
-	go term.readOutput()
-	t.Cleanup(func() {
-		cmd.Process.Kill()
-		file.Close()
-	})
-	return term
 }

@@ -42,6 +42,8 @@ func spansToCopy(marked string) (line string, whole spans) {
 var (
 	// commandStart matches the program's name in each form that package cmdline gives it, up to its first argument.
 	commandStart = regexp.MustCompile(`(?:go run \./cmd/|& '[^']*|"[^" ][^"]*\\)?lockstep(?:\.exe)?['"]? [a-z-]`)
+	// installCommand matches the other programs' commands that errors suggest. Errors are plain text, which cannot use Keep.
+	installCommand = regexp.MustCompile(`\b(?:(?:apt|brew|mvn) install|go generate)(?: [\w./-]*\w)*`)
 	// introduction matches the text before a command that is set apart from prose: a margin, a prompt or a colon.
 	introduction = regexp.MustCompile(`(?:^ *\$?|[:：]) *$`)
 	// argument matches a space and a word of a shell, which may have quoted parts. Chinese punctuation ends it, because
@@ -58,9 +60,12 @@ var (
 // maxPlainWords is the longest run of plain words in a command, as in "compare herd queue". A longer one is prose.
 const maxPlainWords = 3
 
-// commands returns the lockstep commands in a line. One in quotes ends with them, and one that is set apart ends with
-// its field. One inside a sentence ends where the sentence goes on.
+// commands returns the commands in a line. One in quotes ends with them, and one that is set apart ends with its
+// field. One inside a sentence ends where the sentence goes on.
 func commands(line string) (found spans) {
+	for _, match := range installCommand.FindAllStringIndex(line, -1) {
+		found = append(found, [2]int(match))
+	}
 	for _, match := range commandStart.FindAllStringIndex(line, -1) {
 		start := match[0]
 		arguments := strings.LastIndexByte(line[:match[1]], ' ')

@@ -57,6 +57,9 @@ func TestLine(t *testing.T) {
 		"quoted command": {
 			`"lockstep serve" supports only "crash server" and "restart server".`,
 			`"lockstep serve" supports only "crash server" and` + "\n" + `  "restart server".`},
+		"package manager": {
+			"java was not found. On Debian, run: apt install default-jre-headless. Then try it again.",
+			"java was not found. On Debian, run:\n  apt install default-jre-headless. Then try it\n  again."},
 		"mention of a command": {
 			"The command lockstep locks shows who holds each lock under that path.",
 			"The command lockstep locks shows who holds each\n  lock under that path."},

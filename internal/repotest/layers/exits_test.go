@@ -47,7 +47,7 @@ func TestOutputLeavesThroughTermtext(t *testing.T) {
 		}
 		source, err := fs.ReadFile(root, name)
 		for _, use := range rawWrites(string(source)) {
-			t.Errorf("%s uses %s; write to termtext.Stdout or termtext.Stderr, which escape users' text", name, use)
+			t.Errorf("%s uses %s; write to reflow.Stdout or reflow.Stderr, which escape users' text", name, use)
 		}
 		return err
 	})
