@@ -109,8 +109,8 @@ func (s *scanner) election(e *trace.Event) {
 	}
 }
 
-// elected returns the server that becomes the leader in e after an election, or NoNode.
-func elected(e *trace.Event) trace.Node {
+// Elected returns the server that becomes the leader in e after an election, or NoNode.
+func Elected(e *trace.Event) trace.Node {
 	for d := range changesOf[*trace.DutyChange](e) {
 		if d.New.Kind == trace.Leading && e.Kind.HasMsg() { // the first leader is chosen at setup, without messages
 			return d.Server

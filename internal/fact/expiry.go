@@ -70,7 +70,7 @@ func (s *scanner) ensembleTimeoutKind(e, last *trace.Event, f *Fact) *Kind {
 		if elapsed > f.Timeout*3/2 { // the longest timeout, rounded up to a tick
 			break
 		}
-		if elapsed >= f.Timeout && elected(&past) != trace.NoNode {
+		if elapsed >= f.Timeout && Elected(&past) != trace.NoNode {
 			f.Time = past.At
 			return TimesOutAfterVote
 		}

@@ -132,7 +132,7 @@ func (s *scanner) index() {
 			s.replied[e.Cause] = true
 		case isReceived(e, trace.Reply) && s.short:
 			s.answered[Origin(s.cursor, *e).N] = true
-		case elected(e) != trace.NoNode && len(s.voters) > 0:
+		case Elected(e) != trace.NoNode && len(s.voters) > 0:
 			decided = true
 		case isSelfVote(e) && e.N >= s.detailFrom && !decided && !slices.Contains(s.voters, e.Node):
 			s.voters = append(s.voters, e.Node)

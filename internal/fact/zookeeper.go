@@ -8,7 +8,7 @@ import (
 
 // zooKeeperEvent finds the facts of an event that is specific to ZooKeeper.
 func (s *scanner) zooKeeperEvent(e *trace.Event) {
-	if leader := elected(e); leader != trace.NoNode {
+	if leader := Elected(e); leader != trace.NoNode {
 		s.add(e, WinsElection, leader, Fact{Number: s.epochOf(leader, e.N)})
 	}
 	switch class := e.Msg.Class; {

@@ -84,6 +84,7 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 	switch e.Kind {
 	case trace.Send, trace.Recv, trace.Lost:
 		ok = t.messageLine(c, e, &l)
+		ok = t.electionLine(c, e, &l, ok)
 	case trace.Phase:
 		ok = t.phaseLine(c, e, &l)
 	case trace.Wait:
@@ -120,6 +121,26 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		l.Text += t.Catalogue.Say("inferred")
 	}
 	return l, ok
+}
+
+// electionLine adds the result of an election to l, if the message in e decides one. The result takes the place of a
+// message that is not shown. It reports whether to show the line.
+func (t Teller) electionLine(c *trace.Cursor, e *trace.Event, l *Line, showsMessage bool) bool {
+	if e.Msg.Class != trace.Peer {
+		return showsMessage
+	}
+	leader := fact.Elected(e)
+	if leader == trace.NoNode {
+		return showsMessage
+	}
+	name := c.Trace().Name(leader)
+	if showsMessage {
+		l.Text = t.Catalogue.Say("elected.after", "message", l.Text, "who", name)
+	} else {
+		*l = Line{At: e.At, Node: name, Text: t.Catalogue.Say("elected")}
+	}
+	l.Sort = Other
+	return true
 }
 
 // IsRepair reports whether a fault event repairs an earlier fault: a node resumes or restarts, or a link is healed or
