@@ -57,6 +57,7 @@ type Result struct {
 	questions      []AskedQuestion // parallel to Predictions
 	observedValues []string        // values of the expressions in Saw; nil if the run did not finish
 	outcomeValues  []string        // the same for the card's outcome
+	resultValues   []string        // and for its result
 }
 
 // setObservation fills in Saw from the card's template and the results in env, if the card's premise holds. It never
@@ -66,6 +67,7 @@ func (r *Result) setObservation(c Card, env map[string]any, isDriven bool) {
 	if r.premiseFailed = isDriven || !c.premise.holds(env); r.premiseFailed {
 		return
 	}
+	r.resultValues = c.result.values(env)
 	r.observedValues = c.observation.values(env)
 	r.Saw = strings.TrimSpace(c.observation.render(r.observedValues, make([]int, len(r.observedValues))))
 }

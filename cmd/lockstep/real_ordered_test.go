@@ -76,9 +76,10 @@ func checkHas(t *testing.T, text string, want ...string) {
 	}
 }
 
-func lastParagraph(text string) string {
-	paragraphs := strings.Split(text, "\n\n")
-	return paragraphs[len(paragraphs)-1]
+// verdictOf returns the output of a run from the first line of its verdict.
+func verdictOf(text string) string {
+	_, verdict, _ := strings.Cut("\n"+text, "\nZooKeeper 3.")
+	return verdict
 }
 
 // startRelay returns the address of a relay to a server. It passes all that the server sends through edit.
@@ -149,10 +150,10 @@ func testOrderedSources(t *testing.T, d workDir, server string) {
 	for _, source := range []string{"bug.yaml", drivenLink, "driven.trace", wonChallenge, "won.trace"} {
 		out, _ := d.run(t, 0, "run "+source+on)
 		checkHas(t, out, "c1 → zk  create")
-		checkHas(t, lastParagraph(out), "ZooKeeper 3.", "gave the same")
+		checkHas(t, verdictOf(out), "gave the same")
 	}
 	out, _ := d.run(t, exitCheckFailed, "run "+branchLink+on) // as in the simulator, the lesson's expectations fail
-	checkHas(t, lastParagraph(out), "gave the same")
+	checkHas(t, verdictOf(out), "gave the same")
 
 	out, _ = d.run(t, 0, "run lesson=queue,set=n=2,seed=7 --format json"+on)
 	checkHas(t, out, `"seed": 7`, `"n": 2`)
@@ -164,12 +165,12 @@ func testOrderedSources(t *testing.T, d workDir, server string) {
 func testOrderedFormats(t *testing.T, d workDir, server string) {
 	run := "run bug.yaml --on zk://" + server
 	printed, _ := d.run(t, 0, run+" --save real.trace")
-	if again, _ := d.run(t, 0, "run real.trace"); lastParagraph(again) != lastParagraph(printed) {
-		t.Errorf("the saved run ends with:\n%s\nwant:\n%s", lastParagraph(again), lastParagraph(printed))
+	if again, _ := d.run(t, 0, "run real.trace"); verdictOf(again) != verdictOf(printed) {
+		t.Errorf("the saved run ends with:\n%s\nwant:\n%s", verdictOf(again), verdictOf(printed))
 	}
 	for _, line := range []string{run + " --quiet", "run real.trace --cast real.cast"} {
 		out, _ := d.run(t, 0, line)
-		checkHas(t, lastParagraph(out), bothHeld)
+		checkHas(t, verdictOf(out), bothHeld)
 	}
 	out, _ := d.run(t, 0, run+" --format json")
 	checkHas(t, out, `"verdict"`, `"replies": 6`)

@@ -6,187 +6,174 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 
-	"lockstep/internal/caveat"
-	"lockstep/internal/fact/recount"
+	"lockstep/check"
+	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/internal/parts"
 	"lockstep/internal/parts/partsview"
 	"lockstep/lock"
 	"lockstep/scenarios"
-	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 var runText = i18n.Area("run")
 
-// printResult prints the summary of a run. It lists passing expectations if detail is set, and otherwise only counts
-// them. The trace is nil if the run's events were not kept.
-func printResult(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) {
-	if !r.Verdict.EndsAtDifference() && printOutcome(w, p, r, tr, detail) {
-		printParagraph(w, lessonLines(ctx, p, r))
+// A summary prints the paragraphs that end a run: its result, the evidence for that, and then the lesson's conclusion.
+type summary struct {
+	out         io.Writer
+	followsText bool // the next paragraph needs an empty line before it
+	quiet       bool // stop before the lesson's conclusion
+	detail      bool // list passing expectations and sources
+	answers     bool // list the quiz questions with their answers
+}
+
+// print prints the summary of one run.
+func (s *summary) print(ctx context.Context, rec *scenarios.Recording) {
+	p, r := rec.Plan, rec.Result
+	if r.Verdict != nil {
+		lines := verdictLines(r.Verdict)
+		s.paragraph(lines[:1]...)
+		s.indented(lines[1:]...)
+	} else {
+		s.paragraph(resultLines(rec)...)
+	}
+	if r.Verdict.EndsAtDifference() { // the run is incomplete, so its counts would mislead
+		s.printParts(ctx, rec)
+		return
+	}
+	s.indented(explanationLines(rec)...)
+	s.indented(slices.Concat(countLines(r), s.expectationLines(p, r), passedLines(s.unlisted(r)))...)
+	s.printExtras(ctx, rec)
+	if !s.quiet && hasWorkingLock(r) {
+		s.printConclusion(ctx, p, r)
 	}
 }
 
-// printOutcome prints the part of the summary that is about this run. It reports whether the lesson's summary applies.
-func printOutcome(w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace, detail bool) bool {
-	printParagraph(w, append(outcomeLines(p, r, tr), expectationLines(p, r, detail)...))
-	if failure := told.AcquireFailure(r); failure != "" {
-		lines := []string{newPainter().bad("✗ " + failure)}
-		if r.OK() { // only the expectations decide the verdict and the exit status
-			lines = []string{newPainter().bad(runText.T("warning", "warning", failure)), runText.T("unchecked", "command", invocation()+" check")}
-		}
-		printParagraph(w, lines)
-		return false // the lesson's summary assumes a working lock
+// hasWorkingLock reports whether a run has the lock and the faults that a lesson's conclusion assumes.
+func hasWorkingLock(r *scenarios.Result) bool { return r.AcquireError == "" && !r.Diverged() }
+
+// paragraph prints the lines, if there are any.
+func (s *summary) paragraph(lines ...string) {
+	if len(lines) == 0 {
+		return
 	}
-	return !r.Diverged()
+	if s.followsText {
+		fmt.Fprintln(s.out)
+	}
+	s.followsText = true
+	for _, line := range lines {
+		fmt.Fprintln(s.out, line)
+	}
+}
+
+// indented is like paragraph, for lines that support the result.
+func (s *summary) indented(lines ...string) { s.paragraph(indentAll(lines)...) }
+
+func indentAll(lines []string) (indented []string) {
+	for _, line := range lines {
+		indented = append(indented, "  "+line)
+	}
+	return indented
+}
+
+// printExtras prints the paragraphs that only some runs have: quiz answers, the table of parts, and advice on the recipe.
+func (s *summary) printExtras(ctx context.Context, rec *scenarios.Recording) {
+	if s.answers {
+		s.indented(answerLines(rec.Result)...)
+	}
+	s.printParts(ctx, rec)
+	if rec.Plan.Scenario.Lesson() != "" {
+		return
+	}
+	if hint := check.Hint(rec.Plan, rec.Trace); hint != "" {
+		s.paragraph(hint)
+	}
 }
 
 // printParts prints the table of a script that has parts. Beside a run on the real clock, it shows a simulated one.
-func printParts(ctx context.Context, w io.Writer, p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) {
-	const width = 78 // with its indent, it fits a terminal of 80 columns
+func (s *summary) printParts(ctx context.Context, rec *scenarios.Recording) {
+	p, r := rec.Plan, rec.Result
 	if r.Parts == nil {
 		return
 	}
-	rec := &scenarios.Recording{Plan: p, Result: r, Trace: tr}
 	columns := []parts.Column{parts.ColumnOf(rec)}
 	if rec.Real() && r.Verdict == nil {
 		if simulated, err := scenarios.Count(ctx, p, r.Seed); err != nil {
-			printParagraph(w, []string{runText.T("warning", "warning", i18n.WithLabel(parts.SimulatorHeading(), err.Error()))})
+			s.indented(runText.T("warning", "warning", i18n.WithLabel(parts.SimulatorHeading(), err.Error())))
 		} else {
 			columns = slices.Insert(columns, 0, parts.Column{Heading: parts.SimulatorHeading(), Parts: simulated.Parts})
 		}
 	}
+	width := reflow.Stdout.Width(80) - len("  ")
 	l, table := newPainter().look, parts.NewTable(columns...).Advise(p, invocation())
-	printParagraph(w, partsview.Lines(table, l, width, partsview.AllReasons))
-	printParagraph(w, append(l.Wrap(look.Normal, i18n.JoinSentences(table.Notes...), width), "  "+table.Command))
+	s.indented(partsview.Lines(table, l, width, partsview.AllReasons)...)
+	s.indented(append(l.Wrap(look.Normal, i18n.JoinSentences(table.Notes...), width), "  "+table.Command)...)
 }
 
-func printParagraph(w io.Writer, lines []string) {
-	if len(lines) > 0 {
-		fmt.Fprintf(w, "\n  %s\n", strings.Join(lines, "\n  "))
-	}
-}
-
-func outcomeLines(p *scenarios.Plan, r *scenarios.Result, tr *trace.Trace) []string {
-	paint := newPainter()
+// countLines returns the numbers of requests, watch events and messages.
+func countLines(r *scenarios.Result) []string {
 	lines := []string{story.Requests(r.Requests, r.Failed)}
 	switch {
-	case r.WatchEvents == 0 || len(r.Acquired) == 0:
+	case r.WatchEvents == 0 || len(r.Acquired) == 0: // without a lock, no wakeup can be called unnecessary
 	case r.InVain > 0:
 		lines = append(lines, runText.N("watch.wasted", r.WatchEvents, "wasted", r.InVain))
 	default:
 		lines = append(lines, runText.N("watch.useful", r.WatchEvents))
 	}
-	lines = append(lines, runText.N("messages", r.Messages))
-	if len(r.Waiting) > 0 {
-		lines = append(lines, runText.T("waiting", "clients", story.List(r.Waiting)))
-	}
-	recounted := tr != nil && (r.Diverged() || !p.Card.Describes(r) || p.Card.Term == "") // no lesson tells this run
-	switch {
-	case recounted:
-		if len(r.Acquired) > 0 && len(r.Violations) == 0 {
-			lines = append(lines, i18n.Area("summary").T("outcome.safe"))
-		}
-		lines = append(lines, recount.Of(tr).Sentences()...)
-	case len(r.Waiting) > 0 && tr != nil:
-		if reason := recount.Blocker(tr); reason != "" {
-			lines = append(lines, reason)
-		}
-	}
-	if r.OverlapMS > 0 {
-		lines = append(lines, paint.bad(runText.T("overlap", "ms", r.OverlapMS, "holders", r.MaxHolders)))
-	}
-	if a := r.Account; a.Lost > 0 {
-		lines = append(lines, paint.bad(runText.T("balance.wrong", "balance", a.Holds, "due", a.Due, "lost", a.Lost)))
-	} else if a.Due > 0 {
-		lines = append(lines, runText.T("balance.right", "balance", a.Holds))
-	}
-	for _, crash := range r.ServerCrashes {
-		if !recounted && p.World.Servers > 1 { // a single server is down until the script restarts it
-			lines = append(lines, describeCrash(crash))
-		}
-	}
-	for _, q := range r.Predictions {
-		if q.Withdrawn {
-			continue
-		}
-		lines = append(lines, strings.TrimSpace("? "+runText.T("question", "question", i18n.Text(q.Ask),
-			"answer", i18n.Choice(q.Ask, q.Label), "reason", i18n.Text(q.Because))))
-	}
-	return lines
+	return append(lines, runText.N("messages", r.Messages))
 }
 
-func expectationLines(p *scenarios.Plan, r *scenarios.Result, detail bool) (lines []string) {
-	paint, passed := newPainter(), 0
+// expectationLines lists the expectations that failed, and with --detail also those that passed.
+func (s *summary) expectationLines(p *scenarios.Plan, r *scenarios.Result) (lines []string) {
+	paint := newPainter()
 	for _, e := range r.Expectations {
 		switch {
-		case !e.OK && parts.IsStop(p, r, e):
-		case !e.OK:
+		case e.OK && s.detail:
+			lines = append(lines, paint.good("✓")+" "+e.Text)
+		case !e.OK && !parts.IsStop(p, r, e): // the table of parts reports a stop
 			line := paint.bad("✗") + " " + runText.T("failed", "expectation", e.Text, "value", e.Got)
 			if !lock.IsScript(p.Scenario.File) { // a bare recipe runs in a generated scenario, which has no source lines
 				line += fmt.Sprintf("  (%s:%d)", p.Scenario.Location(), e.Line)
 			}
 			lines = append(lines, line)
-		case detail:
-			lines = append(lines, paint.good("✓")+" "+e.Text)
-		default:
-			passed++
 		}
-	}
-	if passed > 0 {
-		lines = append(lines, paint.good("✓")+" "+runText.N("passed", passed))
 	}
 	return lines
 }
 
-// lessonLines returns the lesson's conclusion, its sources, and the commands to try next.
-func lessonLines(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) []string {
-	runs := []*scenarios.Result{r}
-	suggested, err := p.RunSuggested(ctx, r)
-	if suggested != nil && err == nil {
-		runs = append(runs, suggested)
+// unlisted returns the number of passing expectations that expectationLines omits.
+func (s *summary) unlisted(r *scenarios.Result) int {
+	if s.detail {
+		return 0
 	}
-	var lines []string
-	if p.Card.Describes(r) {
-		lines = p.Card.Lines(runs...)
-	}
-	if err != nil && ctx.Err() == nil {
-		lines = append(lines, caveat.FailedSuggestion(p.Card.Try, err))
-	}
-	if p.Card.Term != "" {
-		switch next := p.Next(); {
-		case next == nil || p.Card.Hint != "":
-		case next.Lesson != "":
-			lines = append(lines, runText.T("next.lesson", "command", invocation()+" run "+next.Lesson))
-		default:
-			lines = append(lines, runText.T("next.flags", "flags", "--set "+strings.Join(next.Settings(), " --set ")))
-		}
-		if name, other := p.Scenario.Lesson(), p.Card.Compare; other != nil && other.Lesson != "" && name != "" {
-			lines = append(lines, runText.T("compare", "command", invocation()+" compare "+name+" "+other.Lesson))
-		}
-	}
-	return append(lines, sourceLines(p)...)
+	return len(r.Expectations) - countFailed(r)
 }
 
-func sourceLines(p *scenarios.Plan) (lines []string) {
-	for _, url := range p.Scenario.Sources {
-		lines = append(lines, runText.T("source", "url", url))
+func countFailed(r *scenarios.Result) (n int) {
+	for _, e := range r.Expectations {
+		if !e.OK {
+			n++
+		}
+	}
+	return n
+}
+
+func passedLines(passed int) []string {
+	if passed == 0 {
+		return nil
+	}
+	return []string{newPainter().good("✓") + " " + runText.N("passed", passed)}
+}
+
+func answerLines(r *scenarios.Result) (lines []string) {
+	for _, q := range r.Predictions {
+		if q.Withdrawn {
+			continue
+		}
+		text := runText.T("question", "question", i18n.Text(q.Ask), "answer", i18n.Choice(q.Ask, q.Label), "reason", i18n.Text(q.Because))
+		lines = append(lines, strings.TrimSpace("? "+text))
 	}
 	return lines
-}
-
-// describeCrash describes how a server's crash affected the clients.
-func describeCrash(c scenarios.ServerCrash) string {
-	text := runText.T("crash", "server", c.Server, "at", trace.Time(c.AtMS*int64(time.Millisecond)).String())
-	switch {
-	case c.ServedAfterMS < 0:
-		return i18n.JoinSentences(text, runText.T("crash.down"))
-	case c.ServedAfterMS > 0:
-		return i18n.JoinSentences(text, runText.T("crash.outage", "ms", c.ServedAfterMS))
-	}
-	return text
 }

@@ -3,8 +3,8 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
-	"io"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -15,64 +15,114 @@ import (
 	"lockstep/scenarios"
 )
 
-// runVariants runs plans that differ in one parameter, and prints their results side by side. Without transcripts, that
-// table comes first. What the runs have in common is printed once.
+// A variant is one of several runs that differ in one parameter.
+type variant struct {
+	*scenarios.Recording
+	isSubstitute bool // it was simulated, although the others ran on real servers
+}
+
+// besideValue returns the value of the parameter in which the variants of p differ.
+func besideValue(p *scenarios.Plan) string { return fmt.Sprint(p.Params[p.Scenario.Beside]) }
+
+func besideSetting(p *scenarios.Plan) string { return p.Scenario.Beside + " = " + besideValue(p) }
+
+// runVariants runs plans that differ in one parameter. It prints their transcripts, and then one summary of them all.
 func runVariants(cmd *cobra.Command, c *runFlags, output *runOutput, plans []*scenarios.Plan) error {
-	var results []*scenarios.Result
-	var names []string
-	var failure error
 	out := cmd.OutOrStdout()
-	var summaries bytes.Buffer
-	if output.quiet {
-		cmd.SetOut(&summaries)
-		defer cmd.SetOut(out)
-	} else {
+	if !output.quiet {
 		printLesson(out, plans[0])
 	}
-	output.lessonPrinted, output.isVariant = true, true
+	output.lessonPrinted = true
+	var variants []variant
+	var failure error
 	for i, p := range plans {
-		value := fmt.Sprint(p.Params[p.Scenario.Beside])
-		name := p.Scenario.Beside + " = " + value
-		if i > 0 || output.quiet {
-			fmt.Fprintln(cmd.OutOrStdout())
-		}
-		fmt.Fprintln(cmd.OutOrStdout(), i18n.Display.T("beside.run", "setting", name))
-		if !output.quiet {
-			fmt.Fprintln(out)
-		}
 		flags := *c
-		if !backend.HasRealServers(p) && c.target.Real() && slices.ContainsFunc(plans, backend.HasRealServers) {
-			fmt.Fprintf(cmd.OutOrStdout(), "%s\n\n", i18n.Display.T("beside.simulated"))
+		isSubstitute := !backend.HasRealServers(p) && c.target.Real() && slices.ContainsFunc(plans, backend.HasRealServers)
+		if isSubstitute {
 			flags.target = new(backend.Target)
 		}
+		if !output.quiet {
+			if i > 0 {
+				fmt.Fprintln(out)
+			}
+			fmt.Fprintf(out, "%s\n\n", i18n.Display.T("beside.run", "setting", besideSetting(p)))
+		}
+		output.collect = func(rec *scenarios.Recording) { variants = append(variants, variant{rec, isSubstitute}) }
 		r, err := runOne(cmd, &flags, output, p)
-		if r == nil {
-			summaries.WriteTo(out)
+		if len(variants) <= i { // the run could not be completed or printed
+			if len(variants) > 0 {
+				output.newSummary(out).printVariants(cmd.Context(), variants)
+			}
 			return err
 		}
-		failure = cmp.Or(err, failure)
-		if len(plans) > 2 { // shorten the headings so that the columns fit
-			name = value
-		}
-		results, names = append(results, r), append(names, name)
+		failure = cmp.Or(resultError(r), failure)
 	}
-	printSideBySide(out, names, results)
-	summaries.WriteTo(out)
-	printParagraph(out, append(variantsCard(plans, results), sourceLines(plans[0])...))
+	output.newSummary(out).printVariants(cmd.Context(), variants)
 	return failure
 }
 
-// variantsCard returns the lesson's conclusion, with its observation on each run that it describes.
-func variantsCard(plans []*scenarios.Plan, results []*scenarios.Result) []string {
-	card := plans[0].Card
-	card.Hint = "" // it leads to a run that has just been printed
-	return card.Lines(slices.DeleteFunc(slices.Clone(results), func(r *scenarios.Result) bool { return !card.Describes(r) })...)
+// printVariants prints the summary of several runs. What they have in common is printed once.
+func (s *summary) printVariants(ctx context.Context, variants []variant) {
+	s.paragraph(variantResults(variants)...)
+	var names []string
+	var results []*scenarios.Result
+	passed := 0
+	for _, v := range variants {
+		name := besideSetting(v.Plan)
+		if len(variants) > 2 { // shorten the headings so that the columns fit
+			name = besideValue(v.Plan)
+		}
+		names = append(names, name)
+		results = append(results, v.Result)
+		passed += s.unlisted(v.Result)
+	}
+	s.paragraph(costs.SideBySide(names, scenarios.Figures(results...), tableWidth())...)
+	s.indented(passedLines(passed)...)
+	for _, v := range variants {
+		s.printVariantDetails(ctx, v)
+	}
+	if s.quiet {
+		return
+	}
+	first := variants[0].Plan
+	if first.Card.Term != "" {
+		s.paragraph(definition(first.Card))
+	}
+	s.printSources(first)
 }
 
-// printSideBySide prints a table of run statistics, with one column per run.
-func printSideBySide(w io.Writer, names []string, results []*scenarios.Result) {
-	fmt.Fprintln(w)
-	for _, line := range costs.SideBySide(names, scenarios.Figures(results...), tableWidth()) {
-		fmt.Fprintln(w, line)
+// variantResults returns a line with the result of each run. Those in which something went wrong come first.
+func variantResults(variants []variant) []string {
+	var problems, others []string
+	for _, v := range variants {
+		line := runText.T("variant", "setting", besideSetting(v.Plan), "result", i18n.JoinSentences(resultLines(v.Recording)...))
+		if len(problemLines(v.Recording)) > 0 {
+			problems = append(problems, line)
+		} else {
+			others = append(others, line)
+		}
+	}
+	return append(problems, others...)
+}
+
+// printVariantDetails prints what the table omits about a run, under a heading. It prints nothing if there is nothing to add.
+func (s *summary) printVariantDetails(ctx context.Context, v variant) {
+	var text bytes.Buffer
+	details := *s
+	details.out = &text
+	if v.isSubstitute {
+		details.indented(i18n.Display.T("beside.simulated"))
+	}
+	if s.detail || v.Plan.Scenario.Lesson() == "" { // a lesson's table and definition explain its runs
+		details.indented(explanationLines(v.Recording)...)
+	}
+	if s.detail {
+		details.indented(countLines(v.Result)...)
+	}
+	details.indented(s.expectationLines(v.Plan, v.Result)...)
+	details.printExtras(ctx, v.Recording)
+	if text.Len() > 0 {
+		s.paragraph(i18n.Display.T("beside.run", "setting", besideSetting(v.Plan)))
+		text.WriteTo(s.out)
 	}
 }

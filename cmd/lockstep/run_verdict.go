@@ -1,20 +1,8 @@
 package main
 
-import (
-	"io"
+import "lockstep/internal/mirror/verdict"
 
-	"lockstep/internal/mirror/verdict"
-	"lockstep/scenarios"
-)
-
-// printServerVerdict prints the verdict of an ordered run on real servers, and nothing for any other run.
-func printServerVerdict(w io.Writer, r *scenarios.Result) {
-	if r.Verdict != nil {
-		printParagraph(w, verdictLines(r.Verdict))
-	}
-}
-
-// verdictLines returns the sentences of a verdict for printParagraph.
+// verdictLines returns the sentences of a verdict, with the first one in color.
 func verdictLines(v *verdict.Verdict) []string {
 	paintHeadline := newPainter().bad
 	if v.Agrees() {

@@ -8,7 +8,7 @@ questions:
 source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
 text: |
   Many articles show a lock like this one. It is short and passes a quick test, but it contains
-  **three** of the bugs from the previous lessons.
+  **three** common bugs.
 
   This run exposes only the first bug. Read the code to find the other two.
 

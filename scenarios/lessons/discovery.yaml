@@ -51,5 +51,6 @@ expect:
 card:
   term: Service discovery
   means: Clients find each other by watching a list of ephemeral znodes. Every membership change notifies all of them.
+  result: Keeping {{n}} members up to date took {{watch_events}} notifications.
   saw: "{{n}} clients: {{watch_events}} notifications, {{requests.get_children}} getChildren calls"
   try: {n: 100}

@@ -68,6 +68,7 @@ expect:
 card:
   term: Failure detector
   means: A component that suspects a client has crashed when its heartbeats stop. A shorter timeout detects crashes sooner but raises more false alarms.
+  result: "{{w2.expired_ms >= 0 ? 'w2 only paused, but lost its session just like w1, which crashed.' : 'Only w1, which crashed, lost its session.'}}"
   saw: "timeout {{T / 1000}}s: crash detected after {{round((w1.expired_ms - w1.crashed_ms) / 1000)}} s, false alarms {{session.expired - 1}}"
   when: w1.crashed_ms >= 0 and w1.expired_ms >= 0
   try: {timeout: 20s}

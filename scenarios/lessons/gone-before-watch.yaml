@@ -9,8 +9,8 @@ source:
   - https://github.com/Netflix/curator/issues/115
   - https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
 text: |
-  c2 has a slow connection. It calls `getChildren`, finds c1 ahead of it and calls `exists` to watch
-  c1's znode.
+  c2 queues for a lock over a slow connection. It calls `getChildren`, finds c1 ahead of it and
+  calls `exists` to watch c1's znode.
 
   c1 releases the lock before that request arrives. `exists` reports that the znode is missing but
   still sets a watch, which will fire if the znode is **created**. Later clients get higher sequence

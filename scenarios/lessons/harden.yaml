@@ -6,12 +6,12 @@ questions:
   - What does my own lock still get wrong?
 source: https://zookeeper.apache.org/doc/r3.9.3/recipes.html#sc_recipes_Locks
 text: |
-  The lock in this run passes the five stages of `own-lock`, but it cannot protect an account from
-  a holder whose session has expired.
+  The lock in this run is fair and survives a crash, but it cannot protect an account from a holder
+  whose session has expired.
 
-  Continue with your answer to `own-lock`, or with its solution. Lockstep repeats those five stages
-  and adds three: a lost request or connection, an operator's write to the holder's znode, and a
-  fencing token under an expiry and a leader election.
+  Continue with your answer to the exercise `own-lock`, or with its solution. Lockstep repeats its
+  five stages and adds three: a lost request or connection, an operator's write to the holder's
+  znode, and a fencing token under an expiry and a leader election.
 processes: 2
 lock: queue-complete.star
 job: {writes: true}

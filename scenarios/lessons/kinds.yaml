@@ -72,4 +72,5 @@ expect:
 card:
   term: Container znode
   means: A znode that the server deletes after its last child is deleted, so that an unused lock leaves nothing behind. By default, the cleanup runs once a minute.
+  result: The server itself deleted {{watch_events}} of the watched znodes.
   saw: "watched znodes deleted by c1: {{requests.delete}}, by the server: {{watch_events}}"

@@ -79,4 +79,5 @@ expect:
 card:
   term: Quorum
   means: A majority of the servers. A write commits only when a quorum has logged it, so a minority cannot change anything.
+  result: The lock was unavailable without a quorum, but no session expired.
   saw: "sessions expired: {{session.expired}}, max concurrent holders: {{max_holders}}"

@@ -9,8 +9,8 @@ source:
   - https://github.com/redisson/redisson/issues/5070
   - https://github.com/redisson/redisson/blob/66863978b4a92093b97c1f8c96f182a77e81d50e/redisson/src/main/java/org/redisson/RedissonLock.java
 text: |
-  Instead of polling, waiters subscribe to a channel on which the holder announces the release.
-  Redis does not store these messages, so a client that has **not yet subscribed** misses them.
+  This lock's waiters subscribe to a channel on which the holder announces the release. Redis does
+  not store these messages, so a client that has **not yet subscribed** misses them.
 
   c2 fails to acquire the lock and sends `SUBSCRIBE`. c1 releases the lock before that command
   reaches the server. Although the lock is free, c2 waits until c1's lease would have expired.
@@ -55,5 +55,6 @@ expect:
 card:
   term: Lost wakeup
   means: A notification that is sent after a client checks the lock but before it subscribes. The client must check again after subscribing.
+  result: c2 got the lock {{c2.acquired_ms - c1.released_ms}} ms after c1 had released it.
   saw: 'c2 waited for {{(c2.acquired_ms < 0 ? duration_ms : c2.acquired_ms) - c2.started_ms}} ms'
   next: {fixed: true}

@@ -43,6 +43,7 @@ expect:
 card:
   term: Fair lock
   means: A lock that clients get in order of arrival, also called FIFO order (first in, first out).
+  result: c3 got the lock before c2, although it arrived later.
   saw: "clients that got the lock: {{len(acquired)}} of 3"
 mend:
   ask: Write a fair lock, which clients get one at a time, in order of arrival. Define `acquire(my)` and `release(my)`, then run the code. Faults can coincide.

@@ -7,8 +7,8 @@ questions:
   - Why call getChildren again after the previous node is deleted?
 source: https://github.com/Netflix/curator/issues/115
 text: |
-  Four clients are in the queue when the second one, c2, crashes. Its session expires and its znode
-  is deleted, which wakes c3.
+  Four clients are in a lock's queue when the second one, c2, crashes. Its session expires and its
+  znode is deleted, which wakes c3.
 
   The `NodeDeleted` event means only that c3's predecessor has left the queue. The `queue-unchecked`
   recipe assumes that the lock is now free, so c3 proceeds while c1 still holds the lock. A write to

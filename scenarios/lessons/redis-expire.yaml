@@ -9,8 +9,8 @@ source:
   - https://github.com/redis/redis-py/issues/818
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
-  c1 sets the key with one command and its time to live (TTL) with another. If c1 crashes between
-  the two, the key **never expires**, and the other clients poll forever.
+  c1 sets a Redis lock's key with one command and its time to live (TTL) with another. If c1 crashes
+  between the two, the key **never expires**, and the other clients poll forever.
 
   With `fixed=true`, a single `SET` command does both. A crash then blocks the other clients only
   for the rest of the lease.

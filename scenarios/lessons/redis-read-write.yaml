@@ -7,9 +7,9 @@ questions:
   - Is a read/write lock in Redis fair?
 source: https://redisson.pro/docs/data-and-services/locks-and-synchronizers/
 text: |
-  The key is a hash with one field per holder. An atomic script checks the current holders, then
-  grants or refuses the lock. **Readers share** the lock and writers get exclusive access, as in the
-  lesson `read-write`.
+  This Redis lock is a hash with one field per holder. An atomic script checks the current holders,
+  then grants or refuses the lock. **Readers share** the lock and writers get exclusive access, as
+  in the lesson `read-write`.
 
   This lock has no **queue**, however. A new reader can always join the current readers, while a
   writer must retry until there are none. If readers keep overlapping, the writer never gets the
@@ -59,4 +59,5 @@ expect:
 card:
   term: Starvation
   means: A client waits indefinitely because other clients keep getting the lock first.
+  result: Two readers overtook wim, the waiting writer.
   saw: "max concurrent readers: {{max_holders}}; wim acquired at {{wim.acquired_ms}} ms"

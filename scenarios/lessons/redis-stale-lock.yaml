@@ -7,8 +7,8 @@ questions:
   - Can I store a timestamp as the value of a lock?
 source: https://github.com/redis/redis-doc/blob/029c381d062108b9e2b91f41758b849ab22a5b23/commands/setnx.md
 text: |
-  This lock uses no TTL. The holder writes an expiry time into the key, and a waiter that finds a
-  **stale lock**, one whose time has passed, takes it over.
+  This Redis lock has no TTL. The holder writes an expiry time into its key, and a waiter that finds
+  a **stale lock**, one whose time has passed, takes it over.
 
   After a holder crashes, two other clients sometimes run the same job at once. Their clocks agree,
   and both are within their leases. Find the cause and fix the lock.

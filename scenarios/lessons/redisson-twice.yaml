@@ -54,5 +54,6 @@ expect:
 card:
   term: Hold count
   means: The number of acquires that the holder has not yet matched with a release. Redisson stores it in the lock's key.
+  result: c1 acquired the lock twice, and c2 got it after both releases.
   saw: "c1 acquired the lock {{count(acquired, # == 'c1')}} times before c2 got it"
   when: acquired == ['c1', 'c1', 'c2']

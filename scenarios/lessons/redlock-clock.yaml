@@ -9,8 +9,9 @@ source:
   - https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
-  c1 can reach only r1, r2 and r3, and sets its key on all three. Then **r3's clock** is adjusted
-  forward, and the key on r3 expires early. c2 can now form a second majority from r3, r4 and r5.
+  Redlock needs a key on three of five Redis masters. c1 reaches only r1, r2 and r3. Then **r3's
+  clock** is adjusted forward, and the key on r3 expires early. c2 can now form a second majority
+  from r3, r4 and r5.
 
   No server has crashed. Redis expires keys by the wall clock, so the lock is only as reliable as
   the servers' clocks.

@@ -7,9 +7,9 @@ questions:
   - Why unlock on every master after a failed attempt?
 source: https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
-  c1 sets its key on r1 through r4, but r5 does not reply. The client treats this **error** as fatal
-  and abandons the attempt without deleting the four keys. No client, not even c1, can acquire the
-  lock until they expire.
+  c1 sets its Redlock key on four Redis masters, but the fifth does not reply. The client treats
+  this **error** as fatal and abandons the attempt without deleting the four keys. No client, not
+  even c1, can acquire the lock until they expire.
 
   With `fixed=true`, an unreachable master counts as one missing vote, and a client deletes its keys
   after a failed attempt.
@@ -43,5 +43,6 @@ expect:
 card:
   term: Orphaned lock
   means: Keys left behind by a failed acquire. No client holds the lock, but none can acquire it until the keys expire.
+  result: c1 waited {{c1.acquired_ms - c1.started_ms}} ms for a lock that no client held.
   saw: 'c1 waited for {{(c1.acquired_ms < 0 ? duration_ms : c1.acquired_ms) - c1.started_ms}} ms'
   next: {fixed: true}

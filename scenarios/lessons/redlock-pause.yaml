@@ -7,9 +7,9 @@ questions:
   - Why does Kleppmann say that a pause breaks Redlock?
 source: https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html
 text: |
-  c1 sets its key on all five masters, but **pauses** before it reads the last reply. The keys
-  expire, and c2 acquires the lock. When c1 resumes, it reads the reply and thinks it holds the lock
-  too.
+  c1 sets its Redlock key on all five Redis masters, but **pauses** before it reads the last reply.
+  The keys expire, and c2 acquires the lock. When c1 resumes, it reads the reply and thinks it holds
+  the lock too.
 
   With `fixed=true`, c1 checks the elapsed time, as Redlock requires, and discards the expired
   attempt. This protects against a pause **before** the check.

@@ -7,8 +7,9 @@ questions:
   - Why should a crashed master delay its restart?
 source: https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
-  c1 can reach only r1, r2 and r3, and sets its key on all three. Then r3 crashes and restarts.
-  Without persistence, it comes back empty, so c2 can form a second majority from r3, r4 and r5.
+  Redlock needs a key on three of five Redis masters. c1 reaches only r1, r2 and r3. Then r3 crashes
+  and restarts. Without persistence, it comes back empty, so c2 can form a second majority from r3,
+  r4 and r5.
 
   With `fixed=true`, r3 stays down for **longer than the lease**, so any lock it granted has
   expired when it returns. `disk=always` also works, but every write must then wait for `fsync`.

@@ -9,9 +9,9 @@ source:
   - https://github.com/go-redsync/redsync/issues/72
   - https://redis.io/docs/latest/develop/use/patterns/distributed-locks/
 text: |
-  c1 needs three replies and quickly gets four, but its recipe waits for the fifth. That reply takes
-  ten seconds, and the lease lasts only eight. By the time c1 thinks it holds the lock, most of its
-  keys have expired.
+  Redlock needs three of five Redis masters. c1 quickly gets four replies, but its recipe waits for
+  the fifth. That reply takes ten seconds, and the lease lasts only eight. By the time c1 thinks it
+  holds the lock, most of its keys have expired.
 
   With `fixed=true`, c1 waits at most 50 ms for each master, then checks how much of the lease
   remains.

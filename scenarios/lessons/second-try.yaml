@@ -7,8 +7,8 @@ questions:
   - Why does a retry leave a duplicate sequential node?
 source: https://github.com/samuel/go-zookeeper/issues/229
 text: |
-  c1 creates its znode, then loses its connection during `getChildren`. The acquire fails with
-  `ConnectionLoss`, but the session survives, and so does the znode.
+  c1 creates its znode in a lock's queue, then loses its connection during `getChildren`. The
+  acquire fails with `ConnectionLoss`, but the session survives, and so does the znode.
 
   c1 retries. It creates a second znode and waits for the predecessor, which is its own znode from
   the first attempt. The lock in go-zookeeper 1.0.4 has this bug.

@@ -71,5 +71,6 @@ expect:
 card:
   term: Replication
   means: Each server keeps a copy of the data. A write commits when a majority has logged it, and the remaining servers catch up later.
+  result: "{{requests.get > 2 ? 'A client read the old value after the write had succeeded.' : 'Both readers saw the new value at once.'}}"
   saw: "delay {{far}}: {{requests.get}} reads in all to see the new value, {{slack > 0 ? 'an unknown number of' : peer_messages}} messages between servers"
   try: {far: 0s}

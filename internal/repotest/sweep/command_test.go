@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"log"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -57,8 +58,11 @@ func isPrinted(x experiment) bool {
 	return *all && crc32.ChecksumIEEE([]byte(x.String()))%oneIn == 0
 }
 
-// summaryStart matches the first line of the summary, which counts the requests.
-var summaryStart = regexp.MustCompile(`\n\n  \d+ requests?(:|\n)`)
+// transcriptEnd matches the last line of a transcript, which starts with a time, and the empty line after it.
+var transcriptEnd = regexp.MustCompile(`(?s)^.*\n *\d+\.\d{3}  .*?\n\n`)
+
+// requestsLine matches the line of a summary that counts the requests.
+var requestsLine = regexp.MustCompile(`^\d+ requests?(:|$)`)
 
 // printSummary returns what the run command prints after the transcript of a run.
 func printSummary(t *testing.T, rec *scenarios.Recording) string {
@@ -73,35 +77,38 @@ func printSummary(t *testing.T, rec *scenarios.Recording) string {
 	run := exec.Command(filepath.Join(commandDir, "lockstep"), "run", link)
 	run.Env = []string{"HOME=" + commandDir, "PATH=" + commandDir}
 	out, err := run.Output() // a failed expectation is an error too
-	start := summaryStart.FindIndex(out)
-	if start == nil {
+	transcript := transcriptEnd.Find(out)
+	if transcript == nil {
 		t.Fatalf("lockstep run %s printed no summary (%v):\n%s", link, err, out)
 	}
-	return string(out[start[0]:])
+	return string(out[len(transcript):])
 }
 
 // checkPrinted checks the summary that the run command has printed.
 func (a *audit) checkPrinted(d *display, c claim) {
 	lines := a.checkPartsTable(trimmedLines([]string{d.printed}), d.rec.Result.Parts, c.m.history)
-	a.checkText(requestCounts, strings.Replace(lines[0], ":", ",", 1), c)
-	a.checkSummary(runOutputs, lines[1:], ownPrintedText(d.rec), c)
+	i := slices.IndexFunc(lines, requestsLine.MatchString)
+	if i < 0 {
+		a.expect(false, kind{"run", counting}, "requests", "the count is missing")
+		return
+	}
+	a.checkText(requestCounts, strings.Replace(lines[i], ":", ",", 1), c)
+	a.checkSummary(runOutputs, slices.Delete(lines, i, i+1), ownPrintedText(d.rec), c)
 }
 
 // ownPrintedText is like ownText for the run command. It includes the advice on a user's recipe, which package check tests.
 func ownPrintedText(rec *scenarios.Recording) []string {
 	msg, p, r := i18n.Area("run"), rec.Plan, rec.Result
-	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", "lockstep check"), checker.Hint(p, rec.Trace)}
-	for _, q := range r.Predictions {
-		lines = append(lines, msg.T("question", "question", q.Ask, "answer", q.Label, "reason", q.Because))
+	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", "lockstep check"), checker.Hint(p, rec.Trace),
+		msg.N("unmet", len(r.Expectations)-countPassed(r)), p.Card.Result(r), p.Card.Outcome(r)}
+	if rec.Stopped != nil {
+		lines = append(lines, msg.T("stopped"))
 	}
 	for _, e := range r.Expectations {
 		lines = append(lines, msg.T("failed", "expectation", e.Text, "value", e.Got)+fmt.Sprintf("  (%s:%d)", filepath.Base(p.Scenario.Location()), e.Line))
 	}
 	if r.Diverged() {
 		return lines
-	}
-	for _, url := range p.Scenario.Sources {
-		lines = append(lines, msg.T("source", "url", url))
 	}
 	if next := p.Next(); next != nil {
 		lines = append(lines, msg.T("next.lesson", "command", "lockstep run "+next.Lesson),
@@ -114,10 +121,10 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	if suggested, _ := p.RunSuggested(context.Background(), r); suggested != nil {
 		runs = append(runs, suggested)
 	}
-	return append(lines, p.Card.Lines(runs...)...)
+	return slices.Concat(lines, p.Card.Lines(runs...), p.Card.Observations(r))
 }
 
-// requestCounts parses the first line of the summary.
+// requestCounts parses the line that counts the requests.
 var requestCounts = newSurface("run", ", ", ruleBook{"story": {
 	{counting, "requests", func(c claim) bool { return c.counts("n", c.requests) }},
 	{counting, "requests.kind requests.kind.failed", func(c claim) bool {
@@ -144,9 +151,39 @@ var runRules = []rule{
 	{counting, "messages", func(c claim) bool { return c.counts("n", c.messages) }},
 	{counting, "watch.useful watch.wasted", func(c claim) bool { return c.counts("n", c.notifications) }},
 	{notifying, "watch.useful watch.wasted", func(c claim) bool { return max(0, c.number("wasted")) == c.notifications-c.m.countWakeupsThatWon() }},
-	{waiting, "waiting", areAll("clients", (*fold).wants)},
-	{holding, "overlap", func(c claim) bool { return c.number("holders") == c.maxHolders }},
-	{timing, "overlap", func(c claim) bool {
+	{waiting, "waiting", func(c claim) bool {
+		if c.previous.key == "deadlock" { // it has named the others
+			return c.each("clients", c.wants)
+		}
+		return c.exactly("clients", c.clients(c.wants))
+	}},
+	{blaming, "deadlock", isDeadlock("clients")},
+	{holding, "acquired acquired.shared acquired.several", func(c claim) bool { return c.maxHolders == 0 }},
+	{holding, "acquired acquired.several", func(c claim) bool { return c.exactly("clients", c.clients(did(c.incidents, acquires))) }},
+	{holding, "acquired.shared", func(c claim) bool { return c.number("holders") == c.m.mostHolders() }},
+	{counting, "finished", func(c claim) bool {
+		isDone := func(name string) bool { return c.procs[name].Phase == trace.Done && !c.crashed(name) }
+		return c.number("done") == len(c.clients(isDone)) && c.counts("n", len(c.clients(func(string) bool { return true })))
+	}},
+	{holding, "overlap overlap.permits", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
+	{counting, "overlap.permits", func(c claim) bool {
+		return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("permits"))
+	}},
+	{holding, "overlap.most", func(c claim) bool { return c.number("holders") == c.maxHolders }},
+	{holding, "overlap.open", func(c claim) bool { return len(c.conflicting()) > 0 }},
+	{counting, "overlap.time", func(c claim) bool {
+		_, edges := c.m.overlapTime()
+		return c.counts("n", edges/2)
+	}},
+	{counting, "rejected", func(c claim) bool {
+		isRejection := func(i incident) bool {
+			return i.verb == writeIsRejected && c.m.exchanges[i.event].request.Op == trace.Set
+		}
+		return c.counts("n", len(slices.DeleteFunc(slices.Clone(c.incidents), func(i incident) bool { return !isRejection(i) })))
+	}},
+	{failing, "leader", isLastSuccessor(leads)},
+	{failing, "master", isLastSuccessor(replacesMaster)},
+	{timing, "overlap.time", func(c claim) bool {
 		total, periods := c.m.overlapTime()
 		return (total - time.Duration(c.number("ms"))*time.Millisecond).Abs() <= time.Duration(periods)*time.Millisecond
 	}},
@@ -161,10 +198,36 @@ var runRules = []rule{
 	}},
 	{failing, "warning", includes("warning", summaries)},
 	{failing, "crash", func(c claim) bool {
-		return slices.ContainsFunc(c.at("at"), func(i incident) bool { return i.verb == suffers && i.what == "crash" && i.who == c.arg("server") })
+		return c.each("servers", did(about(c.at("at"), suffers, "crash"), suffers))
 	}},
 	{timing, "crash.down", func(c claim) bool { return c.servedAfterCrash() < 0 }},
 	{timing, "crash.outage", func(c claim) bool { return near(c.servedAfterCrash(), time.Duration(c.number("ms"))*time.Millisecond) }},
+}
+
+// isLastSuccessor returns a check of the number of servers that took over with the verb, and of the last one's name.
+func isLastSuccessor(v verb) func(claim) bool {
+	return func(c claim) bool {
+		var servers []string
+		for _, i := range c.incidents {
+			if i.verb == v && i.at > 0 {
+				servers = append(servers, i.who)
+			}
+		}
+		if v == replacesMaster { // several sentinels can announce one promotion
+			servers = slices.Compact(servers)
+		}
+		return len(servers) > 0 && c.counts("n", len(servers)) && c.arg("server") == servers[len(servers)-1]
+	}
+}
+
+// mostHolders returns the largest number of clients that believed they held a lock at one time.
+func (h *history) mostHolders() (most int) {
+	f := newFold(h.trace)
+	for n := range h.events {
+		f.advance(h.events[:n+1])
+		most = max(most, len(f.clients(f.believes)))
+	}
+	return most
 }
 
 // countWakeupsThatWon returns the number of calls of acquire that waited, received a notification and succeeded.
@@ -180,7 +243,7 @@ func (h *history) countWakeupsThatWon() (n int) {
 	return n
 }
 
-// overlapTime returns how long some lock had too many holders, and in how many periods.
+// overlapTime returns how long some lock had too many holders, and how often that began or ended.
 func (h *history) overlapTime() (total time.Duration, periods int) {
 	f, overlapping := newFold(h.trace), false
 	for n := range h.events {
@@ -201,7 +264,8 @@ func (h *history) overlapTime() (total time.Duration, periods int) {
 func (c claim) servedAfterCrash() time.Duration {
 	c.statement = c.previous
 	crashes := about(c.at("at"), suffers, "crash")
-	i := slices.IndexFunc(crashes, func(i incident) bool { return i.who == c.arg("server") })
+	servers, _ := c.list("servers")
+	i := slices.IndexFunc(crashes, func(i incident) bool { return slices.Contains(servers, i.who) })
 	if i < 0 {
 		return 0
 	}

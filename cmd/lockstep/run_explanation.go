@@ -1,0 +1,144 @@
+package main
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/internal/fact"
+	"lockstep/internal/fact/recount"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// hasLesson reports whether a lesson explains the run, so that the summary need not recount it.
+func hasLesson(p *scenarios.Plan, r *scenarios.Result) bool {
+	return p.Card.Term != "" && p.Card.Describes(r)
+}
+
+// explanationLines returns what led to the result of a run, and what became of the servers and the account.
+func explanationLines(rec *scenarios.Recording) []string {
+	p, r, t := rec.Plan, rec.Result, rec.Trace
+	var lines []string
+	if t.Kept() && !hasLesson(p, r) {
+		lines = slices.Concat(recount.Of(t).Sentences(), successorLines(t))
+	} else {
+		lines = slices.Concat(crashLines(p, r), successorLines(t), rejectionLines(r))
+	}
+	if r.Verdict != nil { // it has taken the place of the result, but lacks the amounts
+		lines = append(lines, lossLines(r)...)
+	}
+	return slices.Concat(lines, accountLines(r), observationLines(p, r))
+}
+
+// crashLines says how the crashes of servers affected the clients. Crashes with the same time and effect share a line.
+func crashLines(p *scenarios.Plan, r *scenarios.Result) (lines []string) {
+	if p.World.Servers <= 1 { // a single server is down until the script restarts it
+		return nil
+	}
+	for crashes := r.ServerCrashes; len(crashes) > 0; {
+		first := crashes[0]
+		var servers []string
+		for len(crashes) > 0 && crashes[0].AtMS == first.AtMS && crashes[0].ServedAfterMS == first.ServedAfterMS {
+			servers = append(servers, crashes[0].Server)
+			crashes = crashes[1:]
+		}
+		at := trace.Time(time.Duration(first.AtMS) * time.Millisecond)
+		crash := runText.T("crash", "servers", i18n.List(servers), "at", at.String())
+		lines = append(lines, i18n.JoinSentences(crash, describeOutage(first.ServedAfterMS)))
+	}
+	return lines
+}
+
+// describeOutage words a [scenarios.ServerCrash.ServedAfterMS]. It returns "" if there was no outage.
+func describeOutage(servedAfterMS int64) string {
+	switch {
+	case servedAfterMS < 0:
+		return runText.T("crash.down")
+	case servedAfterMS > 0:
+		return runText.T("crash.outage", "ms", servedAfterMS)
+	}
+	return ""
+}
+
+// successorLines names the server that last became ZooKeeper's leader or Redis's master after a fault.
+func successorLines(t *trace.Trace) (lines []string) {
+	start := firstFault(t)
+	if start < 0 || !t.Kept() {
+		return nil
+	}
+	var leaders, masters []trace.Node
+	reported := trace.NoNode // the last real server that has called itself the leader
+	c := t.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		leader := fact.Elected(e)
+		if reportsLeading(c, e) && e.Node != reported {
+			if reported != trace.NoNode {
+				leader = e.Node
+			}
+			reported = e.Node
+		}
+		switch {
+		case e.N < start:
+		case leader != trace.NoNode:
+			leaders = append(leaders, leader)
+		case e.Kind == trace.Work && e.Work.What == trace.Replaces:
+			masters = append(masters, e.Work.About)
+		}
+	}
+	masters = slices.Compact(masters) // several sentinels can announce one promotion
+	if n := len(leaders); n > 0 {
+		lines = append(lines, runText.N("leader", n, "server", t.Name(leaders[n-1])))
+	}
+	if n := len(masters); n > 0 {
+		lines = append(lines, runText.N("master", n, "server", t.Name(masters[n-1])))
+	}
+	return lines
+}
+
+// reportsLeading reports whether a real server says in e that it is the leader. Its election is not in the trace.
+func reportsLeading(c *trace.Cursor, e *trace.Event) bool {
+	return e.Kind == trace.Work && e.Work.What == trace.Reports && c.State().Reports[e.Node].Mode == trace.LeaderMode
+}
+
+// firstFault returns the number of the first event that injects a fault, or -1.
+func firstFault(t *trace.Trace) int {
+	for _, l := range t.Summary().Landmarks {
+		if l.Mark == trace.FaultMark {
+			return l.Event
+		}
+	}
+	return -1
+}
+
+// accountLines describes an account that has lost nothing. A loss is part of the result.
+func accountLines(r *scenarios.Result) []string {
+	if r.Account.Due <= 0 || r.Account.Lost > 0 {
+		return nil
+	}
+	return []string{runText.T("balance.right", "balance", r.Account.Holds)}
+}
+
+// rejectionLines counts the writes that the account has rejected.
+func rejectionLines(r *scenarios.Result) []string {
+	if r.Writes.Refused == 0 {
+		return nil
+	}
+	return []string{runText.N("rejected", r.Writes.Refused)}
+}
+
+// observationLines returns what the card of a user's scenario says about the run. The observations of the built-in lessons
+// only repeat the result or the counts, and so does one that has a "result" beside it.
+func observationLines(p *scenarios.Plan, r *scenarios.Result) []string {
+	if p.Scenario.Lesson() != "" || !hasLesson(p, r) || p.Card.Result(r) != "" {
+		return nil
+	}
+	return translateAll(p.Card.Observations(r))
+}
+
+func translateAll(texts []string) (translated []string) {
+	for _, text := range texts {
+		translated = append(translated, i18n.Text(text))
+	}
+	return translated
+}
