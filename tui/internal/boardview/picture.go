@@ -1,7 +1,6 @@
 package boardview
 
 import (
-
 	"lockstep/internal/board"
 	"lockstep/internal/scene"
 	"lockstep/tui/internal/topology"

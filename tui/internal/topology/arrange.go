@@ -21,20 +21,46 @@ type spot struct {
 	center, width int
 }
 
-// arrange places the entries of s in a row, and reports whether their wires fit. A queue reads from left to right, unless
-// that makes too many wires cross. Each of its znodes then stays above its owner.
+// arrange places the entries of s in a row, and reports whether they have wires. Those must fit, and be easy to follow.
 func (seats *seating) arrange(s *scene.Scene, row rect) (g *graph, isRouted bool) {
-	inOrder := seats.graph(s, row, true)
-	if inOrder.route(s) {
-		return inOrder, true
-	}
-	if aboveOwners := seats.graph(s, row, false); aboveOwners.route(s) {
-		return aboveOwners, true
-	}
-	return inOrder, false
+	g = seats.graph(s, row)
+	return g, !isShuffled(s) && g.route(s)
 }
 
-func (seats *seating) graph(s *scene.Scene, row rect, inQueueOrder bool) *graph {
+// isShuffled reports whether the order of a queue is so unlike that of the clients that the wires of ownership would be a
+// tangle. That happens when a client queues again. The wires of two znodes that have exchanged places are easy to follow.
+func isShuffled(s *scene.Scene) bool {
+	const maxDisplaced = 2
+	var owners []int // from left to right
+	for _, entry := range s.InQueueOrder(privatePlaces(s)) {
+		ownsIt := func(e scene.Edge) bool { return e.Kind == scene.Owns && e.Entry == entry }
+		if i := slices.IndexFunc(s.Edges, ownsIt); i >= 0 {
+			owners = append(owners, s.Edges[i].Client)
+		}
+	}
+	displaced := 0
+	for i, client := range slices.Sorted(slices.Values(owners)) {
+		if owners[i] != client {
+			displaced++
+		}
+	}
+	return displaced > maxDisplaced
+}
+
+// privatePlaces returns the indexes of the private entries, ordered by the places that the scene gives them.
+func privatePlaces(s *scene.Scene) (entries []int) {
+	for i, e := range s.Entries {
+		if !e.Shared {
+			entries = append(entries, i)
+		}
+	}
+	slices.SortStableFunc(entries, func(a, b int) int {
+		return cmp.Or(cmp.Compare(s.Entries[a].Slot, s.Entries[b].Slot), cmp.Compare(s.Entries[a].Row, s.Entries[b].Row))
+	})
+	return entries
+}
+
+func (seats *seating) graph(s *scene.Scene, row rect) *graph {
 	below := row.y + row.h
 	g := &graph{
 		clients: seats.clients,
@@ -42,7 +68,7 @@ func (seats *seating) graph(s *scene.Scene, row rect, inQueueOrder bool) *graph 
 		channel: rect{row.x, below, row.w, seats.clients[0].y - below},
 	}
 	g.border = g.channel.h - 2
-	private := seats.privateSpots(s, inQueueOrder)
+	private := seats.privateSpots(s)
 	spots := append(seats.sharedSpots(s, len(private) > 0), private...)
 	if most := (row.w + 1) / (minEntryWidth + 1); len(spots) > most {
 		row.w -= look.Width(hiddenLabel(len(spots)))
@@ -90,38 +116,20 @@ func (seats *seating) sharedSpots(s *scene.Scene, hasQueue bool) (spots []spot) 
 	return spots
 }
 
-// privateSpots returns the spots of the private entries, from left to right. Each is above its owner. If inQueueOrder is
-// set, the znodes of a queue then exchange their spots.
-func (seats *seating) privateSpots(s *scene.Scene, inQueueOrder bool) []spot {
-	columnOf := make([]int, len(s.Entries))
-	var order []int
-	for i, e := range s.Entries {
-		if !e.Shared {
-			order = append(order, i)
-			columnOf[i] = min(e.Slot, len(seats.columns)-1)
-		}
-	}
-	for _, e := range s.Edges {
-		if e.Kind == scene.Owns && !inQueueOrder {
-			columnOf[e.Entry] = e.Client
-		}
-	}
-	slices.SortStableFunc(order, func(a, b int) int {
-		return cmp.Or(cmp.Compare(columnOf[a], columnOf[b]), cmp.Compare(s.Entries[a].Row, s.Entries[b].Row))
-	})
+// privateSpots returns the spots of the private entries, from left to right. They are above the owners, but the znodes of a
+// queue exchange their spots to be in order.
+func (seats *seating) privateSpots(s *scene.Scene) []spot {
+	columnOf := func(entry int) int { return min(s.Entries[entry].Slot, len(seats.columns)-1) }
+	places := privatePlaces(s)
 	inColumn := make([]int, len(seats.columns))
-	for _, i := range order {
-		inColumn[columnOf[i]]++
-	}
-	shown := order
-	if inQueueOrder {
-		shown = s.InQueueOrder(order)
+	for _, i := range places {
+		inColumn[columnOf(i)]++
 	}
 	room := seats.inside.w / (len(seats.shared) + len(seats.columns))
-	spots := make([]spot, len(order))
-	for at, i := range order {
-		column := columnOf[i]
-		spots[at] = spot{shown[at], seats.columns[column].center(), widthIn(room/inColumn[column], s.Entries[shown[at]])}
+	spots := make([]spot, len(places))
+	for at, entry := range s.InQueueOrder(places) {
+		column := columnOf(places[at])
+		spots[at] = spot{entry, seats.columns[column].center(), widthIn(room/inColumn[column], s.Entries[entry])}
 	}
 	return spots
 }

@@ -110,6 +110,7 @@ func (p *Picture) drawEntriesAndWires(seats *seating, room rect) {
 	if isRouted {
 		p.drawWires(g.nets, g.channel)
 	} else {
+		p.drawOwnerNames(g.entries, seats.frame.h-1)
 		p.drawWireNames(seats.columns)
 	}
 }
@@ -126,7 +127,7 @@ func (p *Picture) entryRow(seats *seating, room rect) rect {
 	}
 	chosen := 0
 	for _, s := range p.run {
-		if chosen == len(rows)-1 || s.Tree || len(s.Clients) != len(seats.clients) {
+		if chosen == len(rows)-1 || s.Tree || len(s.Clients) != len(seats.clients) || isShuffled(s) {
 			continue
 		}
 		fitsWires := func(row rect) bool {

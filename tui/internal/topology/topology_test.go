@@ -242,3 +242,40 @@ func TestNarrowPanesStayReadable(t *testing.T) {
 		}
 	}
 }
+
+// rotated returns a scene in which c1 has queued again, behind the other clients.
+func rotated(t *testing.T, n string) *scene.Scene {
+	all := scenes(t, "queue", "n", n)
+	s := all[slices.IndexFunc(all, func(s *scene.Scene) bool { return len(s.Entries) == len(s.Clients) })]
+	for i := range s.Edges {
+		s.Edges[i].Client = (s.Edges[i].Client + 1) % len(s.Clients)
+	}
+	return s
+}
+
+func TestShuffledQueueStaysInOrder(t *testing.T) {
+	for _, h := range []int{8, 13} {
+		_, text := draw(t, rotated(t, "4"), uitest.TruncationLook(), 80, h)
+		for _, want := range []string{`lock-0.*lock-1.*lock-2.*lock-3`, `by c2 .* by c3 .* by c4 .* by c1 `, `┃ lock-3.*┃ lock-0`} {
+			if !regexp.MustCompile(want).MatchString(text) {
+				t.Errorf("no line matches %s:\n%s", want, text)
+			}
+		}
+	}
+	if !checkWires(t, rotated(t, "2"), 80) {
+		t.Error("two znodes that have exchanged places have no wires")
+	}
+}
+
+func TestShortenedNamesDiffer(t *testing.T) {
+	s := scenes(t, "queue", "n", "3")[2]
+	for i, zone := range []string{"eu", "us", "za"} {
+		s.Clients[i].Name = "worker-of-the-pool-" + zone + "-in-the-payment-service"
+	}
+	for _, h := range []int{8, 13} {
+		_, text := draw(t, s, uitest.TruncationLook(), 60, h)
+		if !regexp.MustCompile(`…-eu-.*…-us-.*…-za-`).MatchString(text) {
+			t.Errorf("the clients look alike:\n%s", text)
+		}
+	}
+}
