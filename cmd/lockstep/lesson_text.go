@@ -1,0 +1,32 @@
+package main
+
+import (
+	"math"
+	"regexp"
+	"strings"
+
+	"github.com/charmbracelet/lipgloss"
+
+	"lockstep/internal/cells/reflow"
+	"lockstep/tui/look"
+	"lockstep/tui/prose"
+)
+
+var listItem = regexp.MustCompile(`^(?:•|\d+\.) `)
+
+// lessonLines renders a lesson's Markdown, and wraps its prose to width cells. The renderer's own layout is for a screen,
+// where it may break a command and cut off the end of a line of code.
+func lessonLines(markdown string, width int) (lines []string) {
+	const unlimited = math.MaxInt32
+	for _, line := range prose.New(look.Lines(lipgloss.DefaultRenderer())).Draw(markdown, unlimited) {
+		switch isCode := strings.HasPrefix(line, " "); {
+		case isCode:
+			lines = append(lines, line)
+		case listItem.MatchString(line):
+			lines = append(lines, reflow.Line(line, width)...)
+		default:
+			lines = append(lines, reflow.Paragraphs(line, width)...)
+		}
+	}
+	return lines
+}
