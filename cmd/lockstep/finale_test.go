@@ -84,7 +84,7 @@ func TestFinaleOnOneServer(t *testing.T) {
 
 func TestInterruptedFinaleLeavesNoServer(t *testing.T) {
 	ensembletest.Require(t)
-	for what, seen := range map[string]string{"while the servers start": "starting", "while it runs": "c1 holds the lock"} {
+	for what, seen := range map[string]string{"while the servers start": "starting", "while it runs": "HOLDER"} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()
 			dir, env := privateTempDir(t)
