@@ -11,8 +11,11 @@ import (
 // standstill before that expiry, which then happens only if the user lets time pass. It takes one run to find that point, and
 // another to stop there.
 
-// restState follows a run on a service with leases, from the end of its last move.
+// restState follows a driven run to its rest. Except for awaitedFailover, it applies to a service with leases, from the end of the
+// last move.
 type restState struct {
+	awaitedFailover bool // the current wait has continued although the run was inactive; see [Simulation.isFailingOver]
+
 	at int // the event count at which to rest, or 0 if that is not known
 
 	standstill int        // the event count at which the run last settled after some activity, or 0
