@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 	"lockstep/trace/view"
 	"lockstep/tui/uitest"
 )
@@ -25,7 +26,14 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 		want   string
 	}{
 		{"table", 5, "database: no rows or locks."},
-		{"redis-semaphore", 5, "Redis: nothing with a known owner."}, // only the counter exists
+		{"redis-semaphore", 5, "Redis: only the key lock:tickets."},
+		{"missed-change", 1, `setting: persistent, "slow"`},
+		{"missed-change", 4, `setting: persistent, "fast"`},
+		{"missed-change", 5, `setting: persistent, "faster"`},
+		{"election", 6, `elected: persistent, "c2"`},
+		{"redisson-twice", 2, "hold count 2"},
+		{"redisson-twice", 5, "hold count 1"},
+		{"write", 7, `zk2: follower, sent "old", now "new".`},
 		{"redis-semaphore", 7, "lock: no expiry, B#1=2."},
 		{"redis-semaphore", 9, "lock: no expiry, A#1=1 B#1=2 C#1=3."},
 		{"redlock-clock", 4, "lock: c2 on 3/5 masters. c2 has a claim on it."},
@@ -95,6 +103,59 @@ func TestStaleCopyIsShown(t *testing.T) {
 	}
 }
 
+func TestSyncShowsTheStaleCopy(t *testing.T) {
+	isStale := func(s *scene.Scene) bool {
+		return s.Servers[0].Note == "has lock-0" && s.Servers[2].Note == "no lock-0"
+	}
+	if !slices.ContainsFunc(stepScenes(uitest.Record(t, "stale-read", "fixed", "true")), isStale) {
+		t.Error("no step shows that only zk1 still has the deleted znode")
+	}
+}
+
+func TestMoveKeepsWhatServersStore(t *testing.T) {
+	for lesson, first := range map[string]string{"write": `setting = "old"`, "stale-read": "has lock-0"} {
+		rec := uitest.Record(t, lesson)
+		layout := scene.NewLayout(rec.Trace)
+		for _, stop := range rec.Stops()[:3] {
+			for _, node := range []string{"c2", "zk1", "zk3"} {
+				move := scenarios.Move{At: stop.N, Fault: &fault.Fault{Kind: fault.Crash, Node: node}, Drives: true}
+				branch, err := rec.Branch(t.Context(), move, nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				next, c := layout.Next(branch.Trace), branch.Trace.Cursor()
+				for i, step := range branch.Stops() {
+					c.Seek(step.N)
+					s := next.At(c, step.From)
+					note := s.Servers[1].Note
+					losesZnode := lesson == "write" && len(s.Entries) == 0
+					if s.Tree || losesZnode || note == "" || i == 0 && note != first {
+						t.Fatalf("%s, %v, step %d: %s", lesson, move, i+1, s.Text())
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestVacancyNamesUndrawnZnodes(t *testing.T) {
+	if got := scene.NewLayout(uitest.Record(t, "multi-lock").Trace).End(0).Vacancy; got != "only the znodes left and right" {
+		t.Errorf("the frame says %q", got)
+	}
+}
+
+func TestOnlyDelayedFollowerIsBehind(t *testing.T) {
+	run := uitest.Record(t, "write").Trace
+	layout, c := scene.NewLayout(run), run.Cursor()
+	for _, ok := c.Next(); ok; _, ok = c.Next() {
+		servers := layout.At(c, c.N()).Servers
+		isBehind := func(i int) bool { return strings.Contains(servers[i].Note, "behind") }
+		if isProposed := strings.Contains(servers[2].Note, "proposing"); isBehind(0) || isProposed && !isBehind(1) {
+			t.Fatalf("after %d events, the servers are %+v", c.N(), servers)
+		}
+	}
+}
+
 // No client reads the first value here, so the trace has only its version.
 func TestCopiesInAnotherScenario(t *testing.T) {
 	source, err := scenarios.Read("mine.yaml", strings.NewReader(`
@@ -119,7 +180,7 @@ script:
 	values := []string{"version 0", `"second"`, `"a value that…`}
 	layout, c := scene.NewLayout(run), run.Cursor()
 	for _, ok := c.Next(); ok; _, ok = c.Next() {
-		for _, server := range layout.At(c, 0).Servers {
+		for _, server := range layout.At(c, c.N()).Servers {
 			z, exists := c.State().Znodes[trace.ZnodeKey{Server: server.Node, Path: "/lock/mode"}]
 			if exists && server.Brief != values[z.Version] {
 				t.Fatalf("after %d events, %s shows %q, want %q", c.N(), server.Name, server.Brief, values[z.Version])

@@ -162,8 +162,12 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 }
 
 // describeMembers sets the contents of a list, set or sorted set: its first members in the server's order, or more briefly
-// their owners.
+// their owners. For a hash that counts its owner's acquisitions, the contents are that count.
 func (b *builder) describeMembers(e *Entry, key trace.Key) {
+	if count := onlyValue(key); count != "" && b.values.counters[e.Name] {
+		e.members, e.memberOwners = storedText.T("count", "count", count), count
+		e.Nested = count != "1"
+	}
 	if !key.Kind.HasMembers() {
 		return
 	}

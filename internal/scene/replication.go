@@ -4,17 +4,15 @@ import (
 	"slices"
 
 	"lockstep/internal/fact"
-	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
 	"lockstep/trace/view"
 )
 
 // A replication follows one znode across the servers of an ensemble, in a run that is about their copies of it.
 type replication struct {
-	path   string
-	values map[int64]string // quoted data, by the transaction that wrote it; only what some message of the run carries
-	writes []*proposal      // the proposals to set the znode, in order; none if the run is about its existence
+	path    string
+	hasData bool        // the run is about the znode's data, not about its existence
+	writes  []*proposal // the proposals to set the znode, in order
 }
 
 // A proposal is a write on its way through the ensemble. Events are given by their numbers.
@@ -27,34 +25,62 @@ type proposal struct {
 	obsolete int                // when a later leader takes over, or maxLayoutEvents
 }
 
-// followCopies sets l.replication. A znode whose data is followed gets a position, although no client owns or watches it.
-func (l *Layout) followCopies() {
-	r := l.findReplication()
-	if r != nil && len(r.writes) > 0 && !l.hasPosition(r.path) {
-		l.shared = append(l.shared, r.path)
+// followCopies sets l.replication, if the run has an ensemble. It follows the same znode as previous, which may be nil. A znode
+// whose data is followed gets a position, although no client owns or watches it.
+func (l *Layout) followCopies(previous *Layout) {
+	servers := view.ServersAt(l.trace.Cursor()).Nodes
+	if l.hasKeys || len(servers) < 2 {
+		return
 	}
-	l.replication = r
+	var path string
+	if previous != nil && previous.replication != nil {
+		path = previous.replication.path
+	} else if path = l.findReplicated(servers); path == "" {
+		return
+	}
+	l.replication = l.follow(path)
+	if l.replication.hasData && !l.hasPosition(path) {
+		l.shared = append(l.shared, path)
+	}
 }
 
-// findReplication returns the znode whose copies a run is about, or nil. That is the first znode that
+// findReplicated returns the path of the znode whose copies a run is about, or "". That is the first znode that
 //
-//   - a client sets, if no client requests a lock, or
-//   - a server reports from an outdated copy, while its link to a server with a newer one is partitioned or delayed.
+//   - has data from the start or is set by a client, if no client requests a lock, or
+//   - is outdated on a server that a client asks for it, because a link to a newer copy is partitioned or delayed.
 //
 // Followers on a healthy network lag for a moment after every write, which would only distract from a lock.
-func (l *Layout) findReplication() *replication {
-	c := l.trace.Cursor()
-	servers := view.ServersAt(c).Nodes
-	if l.hasKeys || len(servers) < 2 {
-		return nil
+func (l *Layout) findReplicated(servers []trace.Node) string {
+	if !l.hasLock && len(l.values.paths) > 0 {
+		return l.values.paths[0]
 	}
+	c := l.trace.Cursor()
 	for e, ok := c.Next(); ok && e.N < maxLayoutEvents; e, ok = c.Next() {
-		isDataWrite := !l.hasLock && e.Msg.Op == trace.Propose && setsZnode(c, e)
-		if isDataWrite || isStaleReply(c.State(), e, servers) {
-			return l.follow(e.Msg.Path)
+		for _, path := range requestedZnodes(c.State(), e) {
+			if isOutdated(c.State(), e.Node, path, servers) {
+				return path
+			}
 		}
 	}
-	return nil
+	return ""
+}
+
+// requestedZnodes returns the path that a server reads in e. If e is a request to sync, which precedes a read that may never
+// be sent, it returns the paths of the znodes that the client has created on that server.
+func requestedZnodes(state *trace.State, e *trace.Event) (paths []string) {
+	isRead := e.Msg.Op == trace.Get || e.Msg.Op == trace.Exists
+	switch {
+	case e.Kind == trace.Send && e.Msg.Class == trace.Reply && isRead:
+		return []string{e.Msg.Path}
+	case e.Kind == trace.Recv && e.Msg.Class == trace.Request && e.Msg.Op == trace.Sync:
+		for at, z := range state.Znodes {
+			if at.Server == e.Node && z.Maker == e.Peer {
+				paths = append(paths, at.Path)
+			}
+		}
+		slices.Sort(paths)
+	}
+	return paths
 }
 
 // setsZnode reports whether a message between servers results from a request to set the znode that it names.
@@ -63,38 +89,31 @@ func setsZnode(c *trace.Cursor, e *trace.Event) bool {
 	return request.Class == trace.Request && request.Op == trace.Set && request.Path == e.Msg.Path
 }
 
-// isStaleReply reports whether e answers a read from a copy that a faulty link has kept out of date.
-func isStaleReply(state *trace.State, e *trace.Event, servers []trace.Node) bool {
-	isRead := e.Msg.Op == trace.Get || e.Msg.Op == trace.Exists
-	if e.Kind != trace.Send || e.Msg.Class != trace.Reply || !isRead {
-		return false
-	}
-	copyOn := func(server trace.Node, path string) trace.Znode {
-		return state.Znodes[trace.ZnodeKey{Server: server, Path: path}]
+// isOutdated reports whether a faulty link has kept a server's copy of a znode out of date.
+func isOutdated(state *trace.State, server trace.Node, path string, servers []trace.Node) bool {
+	copyOn := func(n trace.Node, path string) trace.Znode {
+		return state.Znodes[trace.ZnodeKey{Server: n, Path: path}]
 	}
 	// A creation or deletion is recorded in the parent.
-	lastChange := func(server trace.Node) int64 {
-		return max(copyOn(server, e.Msg.Path).Mzxid, copyOn(server, trace.Parent(e.Msg.Path)).Pzxid)
-	}
+	lastChange := func(n trace.Node) int64 { return max(copyOn(n, path).Mzxid, copyOn(n, trace.Parent(path)).Pzxid) }
 	return slices.ContainsFunc(servers, func(other trace.Node) bool {
-		link := state.Links[trace.NewLinkKey(e.Node, other)]
-		isFaulty := link.Cut || link.Delay > 0
-		differs := copyOn(other, e.Msg.Path).Mzxid != copyOn(e.Node, e.Msg.Path).Mzxid
-		return isFaulty && differs && lastChange(other) > lastChange(e.Node)
+		differs := copyOn(other, path).Mzxid != copyOn(server, path).Mzxid
+		return hasFaultyLink(state, server, other) && differs && lastChange(other) > lastChange(server)
 	})
 }
 
-// follow collects the values of the znode at path, and the progress of each write to it.
+func hasFaultyLink(state *trace.State, a, b trace.Node) bool {
+	link := state.Links[trace.NewLinkKey(a, b)]
+	return link.Cut || link.Delay > 0
+}
+
+// follow collects the progress of each write to the znode at path.
 func (l *Layout) follow(path string) *replication {
-	r := &replication{path: path, values: map[int64]string{}}
+	r := &replication{path: path, hasData: l.values.has(path)}
 	c := l.trace.Cursor()
 	for e, ok := c.Next(); ok && e.N < maxLayoutEvents; e, ok = c.Next() {
-		isSend := e.Kind == trace.Send
-		switch m := &e.Msg; {
-		case m.Class == trace.Peer:
+		if e.Msg.Class == trace.Peer {
 			r.notePeerMessage(c, e)
-		case isSend && m.Class == trace.Reply && m.Op == trace.Get && m.Path == path && m.Err == "":
-			r.values[c.State().Znodes[trace.ZnodeKey{Server: e.Node, Path: path}].Mzxid] = m.Text
 		}
 	}
 	return r
@@ -108,7 +127,6 @@ func (r *replication) notePeerMessage(c *trace.Cursor, e *trace.Event) {
 			earlier.obsolete = min(earlier.obsolete, e.N)
 		}
 	case op == trace.Propose && isSend && p == nil && e.Msg.Path == r.path && setsZnode(c, e):
-		r.values[e.Msg.Zxid] = fact.Origin(c, *e).Msg.Text
 		r.writes = append(r.writes, &proposal{zxid: e.Msg.Zxid, leader: e.Node, sent: e.N, acked: map[trace.Node]int{}, obsolete: maxLayoutEvents})
 	case op != trace.Ack || p == nil:
 	case isSend:
@@ -162,70 +180,6 @@ var stageLabels = map[trace.Op]string{
 	trace.Propose: "message.proposal",
 	trace.Ack:     "message.ack",
 	trace.Commit:  "message.commit",
-}
-
-// addCopies gives each server a note about its copy of the followed znode. If the run is about the znode's data, it also
-// adds the most recent copy to the entries.
-func (b *builder) addCopies() {
-	r := b.replication
-	if r == nil || b.cursor.N() > maxLayoutEvents {
-		return
-	}
-	for i := range b.Servers {
-		s := &b.Servers[i]
-		if s.Resource {
-			continue
-		}
-		s.Note, s.Brief = r.describeCopy(b.state.Znodes[trace.ZnodeKey{Server: s.Node, Path: r.path}])
-		if stage := b.describeStage(s); stage != "" {
-			s.Note = i18n.JoinClauses(s.Brief, stage)
-		}
-	}
-	if z := b.znode(r.path); len(r.writes) > 0 && z.Mode != trace.NoZnode {
-		e := b.editEntry(r.path)
-		e.Data = r.values[z.Mzxid]
-		e.Version = int(z.Version)
-	}
-}
-
-// describeCopy returns a note about one server's copy of the znode, and a shorter form. A value that no message of the run
-// carries is known only by its version.
-func (r *replication) describeCopy(z trace.Znode) (note, brief string) {
-	name := story.ShortName(r.path)
-	switch {
-	case z.Mode == trace.NoZnode:
-		return storedText.T("copy.lacks", "entry", name), msg.T("entry.missing")
-	case len(r.writes) == 0:
-		return storedText.T("copy.has", "entry", name), name
-	}
-	value := shortenData(r.values[z.Mzxid])
-	if value == "" {
-		value = storedText.T("copy.version", "version", z.Version)
-	}
-	return storedText.T("copy.value", "entry", name, "value", value), value
-}
-
-// describeStage says how far the latest write has come on a running server, or returns "".
-func (b *builder) describeStage(s *Server) string {
-	n := b.cursor.N()
-	p := b.replication.current(n)
-	if p == nil || s.Down {
-		return ""
-	}
-	if s.Node == p.leader {
-		if acks, _ := slices.BinarySearch(p.counted, n); acks > 0 {
-			return storedText.N("stage.acks", acks)
-		}
-		return storedText.T("stage.proposed")
-	}
-	if sent, ok := p.acked[s.Node]; ok && sent < n {
-		return storedText.T("stage.acked")
-	}
-	isOnItsWay := func(e trace.Event) bool { return e.Peer == s.Node && e.Msg.Op == trace.Propose && e.Msg.Zxid == p.zxid }
-	if slices.ContainsFunc(b.inFlight, isOnItsWay) {
-		return storedText.T("stage.behind")
-	}
-	return ""
 }
 
 // MarkStages sets [Hop.Stage] for the messages between servers that carry a write which the run is about. They then play

@@ -19,7 +19,7 @@ type pathUsage struct {
 }
 
 // scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
-// l.leases, l.contacts, l.deleted, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
+// l.leases, l.values, l.contacts, l.deleted, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
 func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
@@ -34,8 +34,9 @@ func (l *Layout) scan() []*pathUsage {
 			}
 			return byPath[path]
 		}
-		e := c.At(n)
-		l.noteContact(&e)
+		e, _ := c.Next()
+		l.noteContact(e)
+		l.values.note(c, e)
 		l.hasQueue = l.hasQueue || e.Msg.Append
 		if e.Kind == trace.Fault && e.Fault == fault.Expire {
 			l.forced[sessions[e.Node]] = n
@@ -113,7 +114,8 @@ func (l *Layout) noteContact(e *trace.Event) {
 	}
 }
 
-// isLeaf reports whether a client created the znode and it has never had children.
+// isLeaf reports whether a znode has never had children, and either a client created it or it has data from the start.
 func isLeaf(z trace.Znode) bool {
-	return z.Maker != trace.NoNode && z.Children == 0 && z.Pzxid <= z.Czxid
+	isChildless := z.Children == 0 && z.Pzxid <= z.Czxid
+	return isChildless && (z.Maker != trace.NoNode || isPreset(z))
 }

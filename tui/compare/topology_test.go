@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -37,6 +38,9 @@ func TestCompareThreeRuns(t *testing.T) {
 				}
 			}
 			d.wantText("max concurrent holders       2       1          1")
+			if d.topologyVisible && regexp.MustCompile("no (keys|znodes|rows or locks)").MatchString(d.View()) {
+				t.Errorf("the results stand under an empty picture:\n%s", d.View())
+			}
 			if asked != 3 || !d.AtEnd() {
 				t.Errorf("%v %v: %d questions, AtEnd = %v", size, keys, asked, d.AtEnd())
 			}

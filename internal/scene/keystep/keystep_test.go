@@ -48,12 +48,30 @@ func TestStepShowsTheResult(t *testing.T) {
 		{"gc-pause", nil, "money is lost", "c1 wrongly thinks"},
 		{"gc-pause", map[string]string{"fenced": "true"}, "a write is rejected", "c1 wrongly thinks"},
 		{"two-locks", nil, "the end of the run", "DEADLOCK"},
-		{"read-write", nil, "2 holders at once", "ann and ben hold the lock."},
+		{"failover", map[string]string{"service": "database"}, "a fault", "c1"},
+		{"read-write", nil, "2 clients share the lock", "ann and ben hold the lock."},
 	} {
 		rec := record(t, c.lesson, c.values)
 		key := Of(rec)
 		if headline := sceneOf(rec, key).Headline; key.what() != c.what || !strings.Contains(headline, c.headline) {
 			t.Errorf("%s %v: %s Its headline is %q; want %q and %q", c.lesson, c.values, key.Caption(), headline, c.what, c.headline)
+		}
+	}
+}
+
+func TestStepShowsTheTerm(t *testing.T) {
+	for lesson, want := range map[string]string{
+		"redlock-error":    "step 5: 1 client waits",
+		"missed-unlock":    "step 8: 1 client waits",
+		"redis-read-write": "step 8: 1 client waits",
+		"semaphore":        "step 1: 2 clients share the lock",
+		"given-up":         "step 3:",
+		"multi-lock":       "step 1: 1 client waits",
+		"redisson-twice":   "step 2: a nested acquire",
+		"write":            "step 3: a server is behind",
+	} {
+		if got := Of(record(t, lesson, nil)).Caption(); !strings.Contains(got, want) {
+			t.Errorf("%s: %s Want %q", lesson, got, want)
 		}
 	}
 }

@@ -13,8 +13,8 @@ type rule struct {
 	evidence func(moment) int // how much of it a moment shows, or 0
 }
 
-// rules lists the kinds of result from the most serious to the most ordinary: damage, a broken guarantee, a fault that the lock
-// survived, and normal operation.
+// rules lists the kinds of result from the most serious to the most ordinary: damage, a broken guarantee, what the lesson's
+// term names, a fault that the lock survived, and normal operation.
 var rules = []rule{
 	{"lost", moment.lostDeposits},
 	{"rejected", moment.rejectedWrites},
@@ -22,6 +22,9 @@ var rules = []rule{
 	{"end", moment.finalWaiters},
 	{"problem", moment.problem},
 	{"failed", moment.failedClients},
+	{"lags", moment.laggingServers},
+	{"nested", moment.nestedHolds},
+	{"waiting", moment.waitersAtTerm},
 	{"expiry", moment.expiry},
 	{"fault", moment.fault},
 	{"shared", moment.sharingHolders},
@@ -67,6 +70,23 @@ func (m moment) failedClients() int {
 	return count(m.Clients, func(c scene.Client) bool { return c.State == scene.Failed })
 }
 
+func (m moment) laggingServers() int {
+	return count(m.Servers, func(s scene.Server) bool { return s.Lags })
+}
+
+func (m moment) nestedHolds() int {
+	return count(m.Entries, func(e scene.Entry) bool { return e.Nested })
+}
+
+// waitersAtTerm counts the clients that wait for the lock while the lesson names the term of its summary, such as "starvation".
+// After a notification or an expiry, such a remark looks back at an earlier step.
+func (m moment) waitersAtTerm() int {
+	if !m.namesTerm || m.Notifications > 0 || m.followsExpiry || len(m.result.Acquired) == 0 {
+		return 0
+	}
+	return m.waiters()
+}
+
 func (m moment) expiry() int { return m.showsMark(trace.ExpiryMark) }
 
 func (m moment) fault() int {
@@ -83,10 +103,10 @@ func (m moment) showsMark(kinds ...trace.Mark) int {
 
 // sharingHolders counts the holders of a lock that admits several.
 func (m moment) sharingHolders() int {
-	if m.result.MaxHolders < 2 || m.holders() < 2 {
+	if m.sharers < 2 {
 		return 0
 	}
-	return m.holders()
+	return min(m.sharers, m.holders())
 }
 
 // notifiedClients ignores a picture that no longer has what the notifications were about.

@@ -17,7 +17,7 @@ func TestPictureShowsWhatServersStore(t *testing.T) {
 		{"redis-semaphore", 7, []string{"B#1=2"}},
 		{"redlock-clock", 4, []string{"2/5 masters 9.88 s", "3/5 masters 9.99 s"}},
 		{"write", 3, []string{`"new", ack sent`, `"old", behind`, `"new", 1 ack`, "zk3 ┄▷ zk2 (proposal, commit)"}},
-		{"write", 7, []string{"zk2 ┄▷ zk3 (ack)"}},
+		{"write", 7, []string{"zk2 ┄▷ zk3 (ack)", `"old", now "new"`}},
 	} {
 		run := scenes(t, c.lesson)
 		for _, size := range []Size{Compact, Boxed} {
