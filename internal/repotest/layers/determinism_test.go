@@ -1,0 +1,131 @@
+package layers
+
+import (
+	"go/ast"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The packages in deterministicPackages, except those in realTimePackages, must not read the wall clock, start
+// goroutines, do I/O or use global randomness. They may use only each other and what this file lists.
+const (
+	deterministicPackages = "lock sim check fakezk fakeredis fakedb internal/service"
+	realTimePackages      = "fakeredis/redistest"
+)
+
+// allowedModulePackages lists the other packages of this module that may be imported. An entry covers its subdirectories.
+const allowedModulePackages = `database mistake redis scenarios trace zk internal/aside internal/board internal/fact
+	internal/i18n internal/mirror internal/rediscmd internal/stagewatch internal/status internal/textfile internal/zkversion`
+
+// allowedImports lists the packages from outside this module whose names may all be used.
+const allowedImports = `bytes cmp crypto/sha1 embed encoding/base64 encoding/binary errors fmt io/fs iter maps math
+	math/big math/bits path reflect regexp slices sort strconv strings unicode unicode/utf16 unicode/utf8 unique
+	go.starlark.net/resolve go.starlark.net/starlark go.starlark.net/syntax`
+
+// allowedNames lists the names that may be used from packages that also have nondeterministic ones.
+var allowedNames = map[string]string{
+	"context":      "Background CancelFunc Canceled Context DeadlineExceeded",
+	"hash/maphash": "String",
+	"math/rand/v2": "New NewPCG Rand",
+	"sync":         "Once OnceValue Pool",
+	"time":         "Date Duration Hour Microsecond Millisecond Minute Nanosecond Second Time UTC UnixMilli",
+}
+
+// exemptions lists the further imports and names that single files may use.
+var exemptions = map[string]string{
+	"check/check.go":            "context.WithDeadline time.Until", // divides the caller's time limit
+	"fakezk/door/deprecated.go": "lockstep/internal/zkserver",      // keeps the released names of the network server
+	"fakezk/zkcore/index.go":    "maphash.MakeSeed",                // affects only the placement of entries in an index
+}
+
+func hasField(list, field string) bool { return slices.Contains(strings.Fields(list), field) }
+
+func mustBeDeterministic(name string) bool {
+	return longestMatch(deterministicPackages, name) > longestMatch(realTimePackages, name)
+}
+
+// isAllowedImport reports whether deterministic code may use every name of a package.
+func isAllowedImport(imported string) bool {
+	if name, inModule := strings.CutPrefix(imported, "lockstep/"); inModule {
+		return mustBeDeterministic(name) || longestMatch(allowedModulePackages, name) > 0
+	}
+	return hasField(allowedImports, imported)
+}
+
+// nondeterminism describes each import, name and statement in a file that deterministic code may not use.
+func nondeterminism(name string, file *ast.File) (found []string) {
+	restricted := map[string]string{} // the allowed names, by the name of the imported package
+	for _, spec := range file.Imports {
+		imported := strings.Trim(spec.Path.Value, "\"`")
+		names, isRestricted := allowedNames[imported]
+		switch {
+		case isRestricted && spec.Name != nil: // its uses would not be recognized
+			found = append(found, "imports "+imported+" as "+spec.Name.Name)
+		case isRestricted:
+			restricted[path.Base(strings.TrimSuffix(imported, "/v2"))] = names
+		case !isAllowedImport(imported) && !hasField(exemptions[name], imported):
+			found = append(found, "imports "+imported)
+		}
+	}
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.GoStmt:
+			found = append(found, "starts a goroutine")
+		case *ast.SelectorExpr:
+			pkg, ok := n.X.(*ast.Ident)
+			if !ok {
+				break
+			}
+			names, isRestricted := restricted[pkg.Name]
+			used := pkg.Name + "." + n.Sel.Name
+			if isRestricted && !hasField(names, n.Sel.Name) && !hasField(exemptions[name], used) {
+				found = append(found, "uses "+used)
+			}
+		}
+		return true
+	})
+	return found
+}
+
+func TestNondeterminismIsRejected(t *testing.T) {
+	for _, c := range []struct{ source, want string }{
+		{`import "time"; var _ = time.Now()`, "uses time.Now"},
+		{`import "time"; var _ = time.After(time.Second)`, "uses time.After"},
+		{`import "time"; var sleep = time.Sleep`, "uses time.Sleep"},
+		{`import "time"; var _ = time.Until(t)`, "uses time.Until"}, // only another file is exempt
+		{`import "math/rand/v2"; var _ = rand.Perm(3)`, "uses rand.Perm"},
+		{`import "context"; var _, _ = context.WithTimeout(ctx, 1)`, "uses context.WithTimeout"},
+		{`import "sync"; var tasks sync.WaitGroup`, "uses sync.WaitGroup"},
+		{`import clock "time"; var _ = clock.Now()`, "imports time as clock"},
+		{`import . "time"; var _ = Now()`, "imports time as ."},
+		{`import "crypto/rand"`, "imports crypto/rand"},
+		{`import "math/rand"`, "imports math/rand"},
+		{`import "net"`, "imports net"},
+		{`import system "os"`, "imports os"},
+		{`import "lockstep/internal/real/live"`, "imports lockstep/internal/real/live"},
+		{`func f() { go f() }`, "starts a goroutine"},
+	} {
+		want := []string{"must be deterministic, but " + c.want}
+		if got := violations(t, "sim/a.go", []byte("package p; "+c.source)); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", c.source, got, want)
+		}
+	}
+}
+
+func TestAllowedUsesAreAccepted(t *testing.T) {
+	for _, c := range []struct{ file, source string }{
+		{"sim/a.go", `import "time"; var _ time.Duration = time.Second`},
+		{"sim/a.go", `import "math/rand/v2"; var _ = rand.New(rand.NewPCG(1, 2)).Perm(3)`},
+		{"sim/a.go", `import "time"; var _ = w.time.Now()`},
+		{"lock/a.go", `import intern "unique"`},
+		{"check/check.go", `import "time"; var _ = time.Until(t)`},
+		{"fakeredis/redistest/a.go", `import "net"`},
+		{"tui/a.go", `import "time"; var _ = time.Now()`},
+	} {
+		if got := violations(t, c.file, []byte("package p; "+c.source)); got != nil {
+			t.Errorf("%s with %q: got %q, want no violation", c.file, c.source, got)
+		}
+	}
+}
