@@ -63,6 +63,22 @@ func TestSearchChecksTokenOrderAfterExpiry(t *testing.T) {
 	}
 }
 
+// A holder whose token is too low is rejected at its read, so the run has no rejected write to point at.
+func TestRejectedHolderIsLocatedAtItsRead(t *testing.T) {
+	r := mustSearch(t, Workload{Writes: true}.Apply(lockPlan(t, "redis-fenced", 2, 0)), Options{Budget: oneExpiry})
+	f := r.Mistake
+	if f == nil || f.symptom != fencedOut {
+		t.Fatalf("got %s, want a rejected holder", shortVerdict(r))
+	}
+	run, event := f.Run.Trace, f.locate().event
+	if event == run.Len() {
+		t.Fatal("no event shows the rejection")
+	}
+	if e := run.Cursor().At(event); e.Msg.Op != trace.Get || e.Msg.Err == "" || run.Name(e.Peer) != f.client {
+		t.Errorf("event %d has the message %+v for %s, want a rejected read of %s", event, e.Msg, run.Name(e.Peer), f.client)
+	}
+}
+
 func TestHardenRunShowsTheLateWrite(t *testing.T) {
 	starter := lessonPlan(t, "harden")
 	solved, err := starter.WithScript("answer.star", starter.Mend.Solution.Inlined())

@@ -33,7 +33,7 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 	client := reply.Peer
 	isWrite := reply.Msg.Op == trace.Set
 	f := Fact{Peer: reply.Node, Other: successor(c.Trace(), client, reply.N)}
-	if reply.Msg.Err != "" {
+	if IsRejectedAccess(reply) {
 		f.Number = c.At(max(0, reply.Cause)).Msg.Number
 		return at(reply, TokenRejected, client, f)
 	}

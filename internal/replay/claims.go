@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/board"
+	"lockstep/internal/fact"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -77,9 +78,7 @@ func (r *run) explainer() func() (claim, bool) {
 
 // rejectedWrite finds a write that the account rejects because it has seen another client's higher token.
 func (r *run) rejectedWrite() (claim, bool) {
-	refusal, ok := r.find(0, func(e *trace.Event) bool {
-		return e.Kind == trace.Send && e.Msg.Class == trace.Accessed && e.Msg.Op == trace.Set && e.Msg.Err != ""
-	})
+	refusal, ok := r.find(0, fact.IsRejectedWrite)
 	if !ok {
 		return claim{}, false
 	}

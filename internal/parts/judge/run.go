@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/lockznode"
 	"lockstep/trace"
 )
@@ -80,8 +81,8 @@ func readRun(t *trace.Trace) *run {
 			asked[e.Node] = *m
 		case m.Class == trace.Accessed:
 			request := asked[e.Peer]
-			r.accesses = append(r.accesses, access{event: e.N, client: e.Peer, isWrite: m.Op == trace.Set, rejected: m.Err != "",
-				hasToken: request.HasToken(), token: request.Number})
+			r.accesses = append(r.accesses, access{event: e.N, client: e.Peer, isWrite: m.Op == trace.Set,
+				rejected: fact.IsRejectedAccess(e), hasToken: request.HasToken(), token: request.Number})
 		case m.Class == trace.Request && (m.Op == trace.Delete || m.Op == trace.Multi):
 			r.deletes = append(r.deletes, *e)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/fact"
 	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -188,14 +189,10 @@ func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
 	switch {
 	case e.Kind == trace.Fault:
 		s.add(e, Fact{Kind: LaterFault, Node: e.Node, Fault: s.Trace.FaultOf(e)})
-	case e.Kind == trace.Send && e.Msg.Class == trace.Accessed && e.Msg.Op == trace.Set:
-		if e.Msg.Err != "" {
-			s.add(e, Fact{Kind: WriteRejected, Node: e.Peer})
-		} else if view.At(c).Stale(e.Peer) {
-			s.add(e, Fact{Kind: WritesLate, Node: e.Peer})
-		}
-	case e.Kind == trace.Wait:
-		s.addWatch(e, c)
+	case fact.IsRejectedWrite(e):
+		s.add(e, Fact{Kind: WriteRejected, Node: e.Peer})
+	case fact.IsAcceptedWrite(e) && view.At(c).Stale(e.Peer):
+		s.add(e, Fact{Kind: WritesLate, Node: e.Peer})
 	case s.subject == trace.NoNode:
 	case e.Kind == trace.Expired && e.Peer == s.subject && e.Key == "":
 		s.add(e, Fact{Kind: expiryKind(e, c.State().Procs[s.subject]), Node: s.subject})
