@@ -1,10 +1,10 @@
 package pane
 
 import (
-	"slices"
 	"strings"
 
 	"lockstep/lock"
+	"lockstep/tui/internal/linediff"
 	"lockstep/tui/look"
 )
 
@@ -29,17 +29,29 @@ func (m *Moment) recipeVersions() (before, after *lock.Recipe, title string) {
 func (s *Source) drawDiff(m *Moment, w, h int) []string {
 	before, after, title := m.recipeVersions()
 	rows := []string{m.Look.Paint(look.Title, title)}
-	for _, l := range diffLines(functionLines(before), functionLines(after)) {
-		role := map[string]look.Role{"-": look.Bad, "+": look.Mend, " ": look.Normal}[l.sign]
-		for i, text := range m.wrapCode(l.Code, l.Comment, role, w-3) {
-			if i > 0 {
-				l.sign = " "
-			}
-			rows = append(rows, m.Look.Paint(role, l.sign)+" "+text)
+	from, to := functionLines(before), functionLines(after)
+	for _, l := range linediff.All(comparableCode(from), comparableCode(to)) {
+		switch l.Sign {
+		case linediff.Removed:
+			rows = append(rows, m.diffRows(l.Sign, from[l.From], look.Bad, w)...)
+		case linediff.Added:
+			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Mend, w)...)
+		case linediff.Unchanged:
+			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Normal, w)...)
 		}
 	}
 	s.top = max(0, min(s.top, len(rows)-h))
 	return m.Look.FitAll(rows[s.top:min(len(rows), s.top+h)], w, h)
+}
+
+// diffRows wraps one line of a diff. Only its first row has the sign.
+func (m *Moment) diffRows(sign linediff.Sign, l lock.Line, role look.Role, w int) (rows []string) {
+	margin := string(sign)
+	for _, text := range m.wrapCode(l.Code, l.Comment, role, w-3) {
+		rows = append(rows, m.Look.Paint(role, margin)+" "+text)
+		margin = " "
+	}
+	return rows
 }
 
 // functionLines returns the lines of code in a recipe's function definitions.
@@ -57,42 +69,11 @@ func functionLines(r *lock.Recipe) []lock.Line {
 	return lines
 }
 
-// A diffLine is a line that is unchanged (" "), removed ("-") or added ("+").
-type diffLine struct {
-	lock.Line
-	sign string
-}
-
-// diffLines returns a minimal line diff between from and to, ignoring indentation and comments.
-func diffLines(from, to []lock.Line) []diffLine {
-	same := func(i, j int) bool { return strings.TrimSpace(from[i].Code) == strings.TrimSpace(to[j].Code) }
-	// common[i][j] is the length of the longest common subsequence of from[i:] and to[j:].
-	common := make([][]int, len(from)+1)
-	for i := range common {
-		common[i] = make([]int, len(to)+1)
+// comparableCode returns the code of each line without its indentation and comment, which the diff ignores.
+func comparableCode(lines []lock.Line) []string {
+	code := make([]string, len(lines))
+	for i, l := range lines {
+		code[i] = strings.TrimSpace(l.Code)
 	}
-	for i := range slices.Backward(from) {
-		for j := range slices.Backward(to) {
-			if same(i, j) {
-				common[i][j] = common[i+1][j+1] + 1
-			} else {
-				common[i][j] = max(common[i+1][j], common[i][j+1])
-			}
-		}
-	}
-	var all []diffLine
-	for i, j := 0, 0; i < len(from) || j < len(to); {
-		switch {
-		case i < len(from) && j < len(to) && same(i, j):
-			all = append(all, diffLine{to[j], " "})
-			i, j = i+1, j+1
-		case j == len(to) || i < len(from) && common[i+1][j] >= common[i][j+1]:
-			all = append(all, diffLine{from[i], "-"})
-			i++
-		default:
-			all = append(all, diffLine{to[j], "+"})
-			j++
-		}
-	}
-	return all
+	return code
 }

@@ -1,17 +1,14 @@
 package told
 
 import (
-	"fmt"
-	"slices"
 	"strings"
-
-	"github.com/rogpeppe/go-internal/diff"
 
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/internal/service/traits"
 	"lockstep/lock"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/linediff"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
@@ -60,38 +57,33 @@ func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 		solution = sources[0].Text // code has none of the comment lines that Inlined adds
 	}
 	to, toCode := comparableLines(solution)
-	unified := diff.Diff("", fromCode, "", toCode)
-	if unified == nil {
+	hunks := linediff.Hunks(fromCode, toCode)
+	if hunks == nil {
 		return exerciseText.T("solution.same"), nil
 	}
-	const headerLines = 3
-	var i, j int // the current lines of from and to, counting from 1
-	for _, line := range slices.Collect(strings.Lines(string(unified)))[headerLines:] {
-		switch line[0] {
-		case '@':
-			fmt.Sscanf(line, "@@ -%d,%d +%d", &i, new(int), &j)
-			if j > 1 {
-				lines = append(lines, pane.Part{Role: look.Faint, Text: e.Look.Signs.Ellipsis})
+	for _, hunk := range hunks {
+		if hunk[0].To > 0 {
+			lines = append(lines, pane.Part{Role: look.Faint, Text: e.Look.Signs.Ellipsis})
+		}
+		for _, l := range hunk {
+			switch l.Sign {
+			case linediff.Removed:
+				lines = append(lines, pane.Part{Role: look.Bad, Text: "- " + from[l.From]})
+			case linediff.Added:
+				lines = append(lines, pane.Part{Role: look.Mend, Text: "+ " + to[l.To]})
+			case linediff.Unchanged:
+				lines = append(lines, pane.Part{Text: "  " + to[l.To]})
 			}
-		case '-':
-			lines = append(lines, pane.Part{Role: look.Bad, Text: "- " + from[i-1]})
-			i++
-		case '+':
-			lines = append(lines, pane.Part{Role: look.Mend, Text: "+ " + to[j-1]})
-			j++
-		default:
-			lines = append(lines, pane.Part{Text: "  " + to[j-1]})
-			i, j = i+1, j+1
 		}
 	}
 	return exerciseText.T("solution.legend"), lines
 }
 
-// comparableLines returns the lines of a recipe in the display language, and the same lines as one text without comments.
-func comparableLines(source string) (lines []string, code []byte) {
+// comparableLines returns the lines of a recipe in the display language, and the same lines without comments.
+func comparableLines(source string) (lines, code []string) {
 	source, _ = i18n.TranslateRecipe(strings.TrimRight(strings.ReplaceAll(source, "\r\n", "\n"), " \n"))
 	for line := range strings.SplitSeq(i18n.MapComments(source, func(string) string { return "" }), "\n") {
-		code = fmt.Appendln(code, strings.TrimRight(line, " #"))
+		code = append(code, strings.TrimRight(line, " #"))
 	}
 	return strings.Split(source, "\n"), code
 }

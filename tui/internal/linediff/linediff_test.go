@@ -1,0 +1,73 @@
+package linediff
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Each letter is a line.
+var examples = []struct{ from, to, hunks, all string }{
+	{"", "", "", ""},
+	{"ab", "ab", "", " a b"},
+	{"", "ab", "+a+b", "+a+b"},
+	{"ab", "", "-a-b", "-a-b"},
+	{"abcdefghi", "abcdXfghi", " b c d-e+X f g h", " a b c d-e+X f g h i"},
+	{"abcdefghi", "bcdefghiX", "-a b c d| g h i+X", "-a b c d e f g h i+X"},
+	{"@-+", "@+", " @-- +", " @-- +"},
+}
+
+func format(lines []Line, from, to []string) string {
+	var b strings.Builder
+	for _, l := range lines {
+		b.WriteString(string(l.Sign))
+		if l.Sign == Removed {
+			b.WriteString(from[l.From])
+		} else {
+			b.WriteString(to[l.To])
+		}
+	}
+	return b.String()
+}
+
+func TestExamples(t *testing.T) {
+	for _, test := range examples {
+		from, to := strings.Split(test.from, ""), strings.Split(test.to, "")
+		var hunks []string
+		for _, hunk := range Hunks(from, to) {
+			hunks = append(hunks, format(hunk, from, to))
+		}
+		if got := strings.Join(hunks, "|"); got != test.hunks {
+			t.Errorf("Hunks(%q, %q) = %q, want %q", from, to, got, test.hunks)
+		}
+		if got := format(All(from, to), from, to); got != test.all {
+			t.Errorf("All(%q, %q) = %q, want %q", from, to, got, test.all)
+		}
+	}
+}
+
+// A diff has each line of both lists once and in order, and calls only equal lines unchanged.
+func FuzzAll(f *testing.F) {
+	for _, test := range examples {
+		f.Add(test.from, test.to)
+	}
+	f.Fuzz(func(t *testing.T, a, b string) {
+		split := func(s string) []string { return strings.Split(strings.ReplaceAll(s, "\n", ""), "") }
+		from, to := split(a), split(b)
+		var gotFrom, gotTo []string
+		for _, l := range All(from, to) {
+			if l.Sign != Added {
+				gotFrom = append(gotFrom, from[l.From])
+			}
+			if l.Sign != Removed {
+				gotTo = append(gotTo, to[l.To])
+			}
+			if l.Sign == Unchanged && from[l.From] != to[l.To] {
+				t.Errorf("%q is reported as unchanged, but became %q", from[l.From], to[l.To])
+			}
+		}
+		if !slices.Equal(gotFrom, from) || !slices.Equal(gotTo, to) {
+			t.Errorf("the diff goes from %q to %q, want from %q to %q", gotFrom, gotTo, from, to)
+		}
+	})
+}
