@@ -6,7 +6,6 @@ import (
 	"iter"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 )
 
@@ -79,22 +78,6 @@ func LanguageName(tag string) string {
 
 // Credit returns the translation credit for the display language. It is empty for English.
 func Credit() string { return commonText.T("language.credit") }
-
-// Cached returns a function that caches the result of f separately for each display language.
-func Cached[T any](f func() T) func() T {
-	var values cache[string, T]
-	return func() T { return values.get(Language(), f) }
-}
-
-type cache[K comparable, V any] struct{ values sync.Map }
-
-func (c *cache[K, V]) get(key K, compute func() V) V {
-	v, ok := c.values.Load(key)
-	if !ok {
-		v, _ = c.values.LoadOrStore(key, compute())
-	}
-	return v.(V)
-}
 
 // readMessages parses a file of a language folder. It treats a missing file as empty.
 func readMessages(tag, name string) Messages {
