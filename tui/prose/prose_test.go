@@ -40,6 +40,14 @@ func TestDraw(t *testing.T) {
 	}
 }
 
+// Some releases of goldmark, such as v1.7.17, panic on this input.
+func TestDrawTabInQuote(t *testing.T) {
+	got := New(&look.Look{Signs: look.Unicode}).Draw("> \t`", 20)
+	if len(got) != 1 || !strings.Contains(got[0], "`") {
+		t.Errorf("got %q, want one line with the backquote", got)
+	}
+}
+
 // No line is too wide, and no style extends past the end of a line.
 func TestLinesFitAndCloseStyles(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
