@@ -121,6 +121,12 @@ dist-test: dist
 check-workflows:
 	actionlint
 
+# vulncheck reports the known vulnerabilities that the code can reach. It is not part of check or .ci/run, because it
+# needs access to the Go vulnerability database.
+.PHONY: vulncheck
+vulncheck:
+	go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+
 # golden rewrites the golden transcripts. Read the diff before you commit it.
 golden:
 	go test ./scenarios -run Golden -update

@@ -47,6 +47,18 @@ jobs:
         env:
           LOCKSTEP_REAL: require
 
+  # The scheduled run also finds vulnerabilities that were published after the last push.
+  vulncheck:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+          check-latest: true # the runner's cached release may lack fixes to the standard library
+      - run: make vulncheck
+
   # The commands of a first session, each in the system's own shell. They need only Go.
   first-session:
     timeout-minutes: 45
