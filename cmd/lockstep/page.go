@@ -77,7 +77,7 @@ Each page is written in every language; --lang chooses that of index.html.`,
 	f.StringVarP(&out.Path, "output", "o", "", "`path` of the output file, or of the directory with --all")
 	f.BoolVar(&out.Force, "force", false, "overwrite existing files")
 	f.BoolVar(&all, "all", false, "export every lesson, with an index page")
-	f.BoolVar(&playground, "playground", false, "embed the simulator so that readers can change the run (adds 8 to 11 MB)")
+	f.BoolVar(&playground, "playground", false, "embed the simulator so that readers can change the run (adds 11 to 15 MB)")
 	f.StringArrayVar(&c.set, "set", nil, setUsage)
 	f.Uint64Var(&c.seed, "seed", 0, seedUsage)
 	cmd.RegisterFlagCompletionFunc("set", completeParams)

@@ -48,6 +48,12 @@ func (t term) pattern() *regexp.Regexp {
 	return regexp.MustCompile(`(?i)\b` + word)
 }
 
+// uses reports whether a translation has word, other than as a gloss in parentheses after the term.
+func (t term) uses(translation, word string) bool {
+	gloss := t.chinese + "（" + word + "）"
+	return strings.Contains(strings.ReplaceAll(translation, gloss, ""), word)
+}
+
 // isSearchText reports whether an entry lists what users might type, which includes other translations on purpose.
 func isSearchText(f *file, e entry) bool {
 	return f.name == "synonyms.txt" || e.key == "tags" || strings.HasPrefix(e.key, "question")
@@ -66,7 +72,7 @@ func TestChineseUsesOneTranslationPerTerm(t *testing.T) {
 					if isSearchText(f, e) {
 						continue
 					}
-					if strings.Contains(f.translations[e.key], word) && pattern.MatchString(e.english) {
+					if term.uses(f.translations[e.key], word) && pattern.MatchString(e.english) {
 						t.Errorf("zh/%s: %s translates %q as %s, want %s", f.name, e.key, term.english, word, term.chinese)
 					}
 				}
