@@ -1,9 +1,3 @@
-// Package database defines the client interface for SQL locks, and an [Engine] that models PostgreSQL's locking at READ
-// COMMITTED. It is intended for Lockstep's own use.
-//
-// The engine keeps rows, transactions and locks in plain Go values, so a clone is cheap. SQLite holds no state: it
-// evaluates each step of a statement on the rows that the engine passes to it. With [Options.SQLiteOnly], the engine
-// models SQLite's locking instead.
 package database
 
 import (

@@ -1,6 +1,3 @@
-// Package page renders a run as a self-contained HTML file that works without a server. A page shows the same steps and
-// explanations as the terminal player, and can embed the simulator so that users can modify the run. It is intended for
-// Lockstep's own use.
 package page
 
 import (

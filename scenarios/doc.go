@@ -59,11 +59,23 @@
 // skipped if the run ends first. [Recording.WithPlan] replays a run with an edited lock. If that changes
 // the run, the script adapts to the lock and its text is withdrawn.
 //
+// Each move adds to the runner's mode (run_mode.go), which says how far it may depart from the script. Only a simulated
+// run can have a mode. Text whose premise is false stays in the trace, hidden. To preview a move, package
+// scenarios/internal/preview describes the trace of its branch.
+//
+// For real servers, [Follow] provides snapshots of the run in progress.
+//
 // # Driven runs
 //
 // A move with an Act, or with Drives set, ends the script. The move plays out, the clients that the script has yet to start
 // arrive, and the run rests until the next move. Nothing judges it by the scenario's expectations or parts.
 // [Recording.OptionsAt] lists the possible acts. An act can add a client, which changes the node numbers of the servers.
+//
+// # The shell
+//
+// A command that is typed in the shell is also a move. A [Shell] applies it to the running world, and undoes it by
+// replaying the others. Package scenarios/internal/zkcli runs the commands on any ZooKeeper client. A task's judge
+// (shell_task_judge.go) matches steps and mistakes against the operations in the trace, so any correct route counts.
 //
 // # Saving and sharing
 //
@@ -71,4 +83,7 @@
 // expectations. [Recording.SaveTrace] writes the events themselves. A saved trace can be branched only
 // if replaying it produces the same events, which rules out runs on real servers. [Recording.Link]
 // encodes a run as a URL fragment for [OpenLink]; docs/sharing.md describes the format.
+//
+// Links refer to event and step numbers, and every say, conclude and predict step is an event. A released lesson may
+// therefore reword those steps, but not add, remove or reorder them.
 package scenarios

@@ -17,6 +17,11 @@
 // [World.Choices]. The simulator does not depend on the wall clock, goroutine order, global randomness or map order, so
 // a run is reproducible if its nodes are deterministic too.
 //
+// [World.Take] lets the user or a counterexample choose another order than that in which items are due.
+//
+// Clients and servers are both nodes, so a crash, pause or partition means the same for either. A fault that is specific
+// to a service, such as session expiry, is passed to the node.
+//
 // A process ([Proc]) is a node that runs blocking code on coroutines. A crash unwinds the coroutines with a private
 // panic, and deferred calls cannot affect the world.
 //
@@ -24,5 +29,5 @@
 // node crashes, its messages in flight still arrive, followed by a [Hangup] on each of its connections.
 //
 // Cloning and fingerprinting of worlds are kept for compatibility, and no Lockstep command uses them. To branch a run,
-// Lockstep replays it from the start.
+// Lockstep replays it from the start, because a coroutine cannot be copied.
 package sim

@@ -10,4 +10,21 @@
 // of the state to make seeking fast.
 //
 // Import this package to inspect the result of a run, or to record a run from a new backend.
+//
+// # What is recorded
+//
+// A message is counted when it is sent. Heartbeats, session setup and a client library's own requests are counted
+// separately from the lock's traffic, so that simulated and real runs give the same counts. A run that needs only
+// totals can discard its events.
+//
+// A recipe's timers, calls and errors are not events. A small simulated run records them as asides (package
+// internal/aside), which the board reads.
+//
+// # Related packages
+//
+//   - trace/view derives holders, waiters, stale holders and deadlocks from the servers' state.
+//   - internal/status alone decides each client's status and why it waits. Every view only words its answer.
+//   - internal/lockznode finds the znode with which a client takes a lock, among the others that it creates.
+//   - trace/fault describes each fault once, as operations that a backend implements or rejects.
+//   - trace/tracefile writes trace files, and reads every released version.
 package trace

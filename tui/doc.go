@@ -18,4 +18,19 @@
 // main screen is in package tui/player, and its panes are in tui/pane. A screen draws a moment of a [scenarios.Recording],
 // and never talks to a server. The caller passes a live run to Watch, and the UI starts further ones through
 // [Options.Real].
+//
+// Package tui/told selects the panes, glossary terms and summary for both this UI and the pages.
+//
+// # Shared parts
+//
+// These packages in tui/internal serve every screen:
+//
+//   - terminal runs the app behind a watchdog, so that an interrupt ends it even if it hangs. It also keeps the cursor
+//     at the caret, for input methods.
+//   - keybar draws the last line, which always names a key that leaves.
+//   - help has the sheet that F1 opens, and the menu of actions on a screen where the user types.
+//   - chrome draws the header, the button and the band of a win, and bigtext draws large figures.
+//   - click finds the click targets that a screen has marked.
+//   - textedit implements all text fields.
+//   - workfile stores the user's code.
 package tui

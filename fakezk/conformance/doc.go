@@ -20,4 +20,25 @@
 // confirms that all replies and events have arrived. To test expiry, a step waits for the real
 // server and then expires the simulated session. A sequence is retried if the machine stalls long
 // enough to expire a session unintentionally.
+//
+// # Excluded cases
+//
+// The generator excludes the cases in which a real server is nondeterministic or fails:
+//
+//   - After closeSession, an unknown opcode or failed authentication, it may answer further requests. The model never
+//     does.
+//   - If closeSession comes right after a create, the order of deletions varies.
+//   - Requests right after setACL or a malformed multi may see the old ACL or the prepared part.
+//   - The reply to an authentication can overtake those of the requests just before it.
+//   - In 3.9, a check outside a multi is an unknown opcode, whose reply can overtake those of the requests next to it.
+//   - When a connected session expires, its last events may be lost.
+//   - For an ACL entry with a null ID, it reports the first invalid entry. The model calls the request malformed.
+//   - After createSession as a request with a short timeout, the session expires unless another packet arrives.
+//   - After addWatch with a null path, the connection cannot be closed.
+//   - createTTL with a negative TTL and a non-TTL mode stops it. The model returns BadArguments.
+//
+// # Other tests
+//
+// Other tests repeat the comparison over TCP, replay captured exchanges, and cover four-letter commands, handshakes and
+// cleanup.
 package conformance

@@ -13,7 +13,7 @@ import (
 )
 
 // This file defines the cases that sequences exclude, because the real server's response depends on timing or because
-// they break the server. See docs/fidelity.md for the list.
+// they break the server. The package comment lists them.
 
 // safeToSend reports whether a possibly corrupted request, as far as it can be decoded, modifies nothing outside the
 // sequence's root and does not harm the real server.

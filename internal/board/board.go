@@ -1,5 +1,3 @@
-// Package board describes a run for the terminal, the pages and plain text: the lock's code with each client's place in
-// it, and the moves as sentences. A [Run] is a finished run that breaks a lock, and a [Board] is a position of a challenge.
 package board
 
 import (

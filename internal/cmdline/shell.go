@@ -1,5 +1,3 @@
-// Package cmdline writes commands and paths as the user's shell expects them, and expands the file patterns that
-// Windows shells leave to the program. It is intended for Lockstep's own use.
 package cmdline
 
 import (

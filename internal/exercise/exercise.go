@@ -1,4 +1,3 @@
-// Package exercise presents the stages and hints of an exercise, and locates its code, for every front end.
 package exercise
 
 import (

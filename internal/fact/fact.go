@@ -1,11 +1,3 @@
-// Package fact derives typed facts from the events of a trace, for every view that says what happened in a run.
-//
-// [Step] returns the facts of one step in event order, and [Outline] the key facts of any range of events. [Select]
-// chooses among them by kind. Package story then words them. This package contains no prose, and never depends on the
-// name of a recipe, so the facts also hold for user-written locks and recorded clients.
-//
-// A fact about an event describes the state at that event. A fact about a lasting condition, such as a wait or a
-// deadline, is reported only if the condition still holds at the end of the step, which is what the picture shows.
 package fact
 
 import (

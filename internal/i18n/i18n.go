@@ -1,37 +1,3 @@
-// Package i18n holds the text that Lockstep displays. It is intended for Lockstep's own use.
-//
-// Messages are embedded from messages/LANGUAGE/AREA.txt. A file looks like this:
-//
-//	# A comment.
-//	acquired = {who} holds the lock.
-//	waiting = {n} clients are waiting.
-//	waiting[one] = One client is waiting.
-//	expired = The key expires.
-//	expired@database = The row's lease expires.
-//	long = An indented line continues the message,
-//	    and is joined to it with a space.
-//	exact = "A Go string literal keeps outer spaces and\nline breaks. "
-//
-// The suffix [one] marks the singular form, and @SERVICE a variant that replaces the whole message
-// for that service. They combine as key[one]@SERVICE. A placeholder is a lower-case name in braces;
-// any other brace is ordinary text.
-//
-// A package declares its area once and formats messages at display time:
-//
-//	var msg = i18n.Area("player")
-//
-//	msg.T("acquired", "who", name)
-//	msg.N("waiting", len(waiters))
-//	msg.For("database").T("expired")
-//
-// Write whole sentences, and never base a decision on the text of a message.
-//
-// Text that is stored, in a scenario, trace, link or JSON result, is always English. [Text] translates
-// it when it is displayed. docs/translating.md describes the folders of other languages.
-//
-// This package's tests check every call with a literal key against the files. To cover computed
-// keys too, a missing message or placeholder value panics in Lockstep's own tests; see [Strict].
-// Otherwise, the key or placeholder is displayed instead.
 package i18n
 
 import (

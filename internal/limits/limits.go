@@ -1,5 +1,3 @@
-// Package limits says which faults break each lock that Lockstep presents as working. The declarations are in
-// limits.yaml, and this package's tests compare them with runs.
 package limits
 
 import (

@@ -1,7 +1,3 @@
-// Package service describes the services that a lock can use: ZooKeeper, Redis and a SQL database. It is intended for
-// Lockstep's own use.
-//
-// Code that depends on the service reads a field of its [Descriptor] instead of comparing [lock.Service] values.
 package service
 
 import (

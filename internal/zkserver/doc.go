@@ -5,6 +5,8 @@
 // [NewProxy] is a proxy: it forwards bytes unchanged to real servers and infers their state from the
 // traffic. In both cases, [Server.Record] captures the activity as a trace.
 //
+// To check a user's program, package cmd/lockstep/internal/program steps one [Manual] for each schedule.
+//
 // # Concurrency
 //
 // One mutex guards the server, and it is never held while waiting for a client. Each connection has

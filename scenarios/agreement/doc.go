@@ -4,4 +4,16 @@
 // Requests and replies must match, and times must fall within the bounds that ZooKeeper's timing rules imply. The
 // comparison ignores session IDs, zxids and the timing of heartbeats. For a lock that does not guarantee FIFO order, it
 // also ignores which of the notified clients acquires the lock first.
+//
+// # Polling and renewals
+//
+// An operation counts as polled if a client sends the same request three times in one acquire without being notified.
+//
+// A timer sends the renewals of a lease, so their number depends on timing. The last renewal of a hold may come just
+// before the release in one run, and be too late in the other. The comparison therefore allows a difference of one
+// renewal for each hold on each server. Real timers also run late, so it allows a further fraction of the count: the
+// tolerance divided by the renewal period.
+//
+// The first difference that is reported is never a renewal, a refused retry of a Redis command, or the time left on a
+// lease.
 package agreement

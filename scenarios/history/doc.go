@@ -7,6 +7,14 @@
 // produces a trace. [Read] extracts the history of calls and returns, and [Check] uses porcupine to
 // test whether it is linearizable.
 //
+// # Properties
+//
+//   - Mutual exclusion: no client acquires the lock until the previous holder releases it or loses its session.
+//   - FIFO order: with the locks queue and children, clients acquire the lock in order of arrival.
+//   - Fencing: the register rejects outdated tokens.
+//   - No lost updates: the increments are linearizable.
+//   - Progress: all work completes once the faults are cleared, unless a holder of the lock persistent crashed.
+//
 // # Stale holders
 //
 // A paused or partitioned client can learn too late that its session has expired, so it may think it holds the lock
@@ -20,4 +28,9 @@
 // after other clients have reacted to it. The check then assumes the earliest possible time: one
 // session timeout after the servers last heard from the client. The leader can miss a message that
 // a follower received, so the check uses the disappearance of the session's znode if that is earlier.
+//
+// # Controls
+//
+// The tests must detect the lock queue-unchecked, and a register that ignores tokens. TestGCPausesNeedFencing loses
+// updates without fencing and with only writes fenced, and none with both reads and writes fenced.
 package history

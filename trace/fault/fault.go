@@ -1,10 +1,3 @@
-// Package fault defines the faults that can be injected into a run, and their text form.
-//
-// Scenario scripts, the player, the model checker and real servers all use these definitions, so a
-// fault such as "cut c1 from zk" has the same meaning everywhere. One table describes each
-// kind of fault (see [Spec]), and backends implement only the operations that the table refers to.
-//
-// Users may import this package to inject faults and to read them from a trace.
 package fault
 
 import (

@@ -1,10 +1,3 @@
-// Package termtext keeps users' text from acting on a terminal. It is intended for Lockstep's own use.
-//
-// Text keeps its exact value inside Lockstep. It leaves through [Stdout], [Stderr] or [Frame], which replace each control
-// character with a visible escape, such as \x1b. Package cells measures and cuts text as those exits will show it.
-//
-// Lockstep's own escape sequences travel in the same strings. [Style], [Sequence] and [Mark] put a seal into them: a
-// random number that no input can know. The exits obey only sealed sequences, and remove the seal.
 package termtext
 
 import (

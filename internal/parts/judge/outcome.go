@@ -1,7 +1,3 @@
-// Package judge decides the outcome of one part of a script from the events of its run.
-//
-// A result needs evidence. A lock survives a part only if the trace shows that the part's fault struck as intended, and a
-// failure belongs to that fault only if it came afterwards. Otherwise the outcome is [NotTested], with a [Reason].
 package judge
 
 // An Outcome is the result of a part. Its values appear in JSON and in trace files, and are released.

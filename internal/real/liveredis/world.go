@@ -1,13 +1,3 @@
-// Package liveredis runs scenarios on real Redis servers and sentinels, and produces the same kind of trace as the
-// simulator. It is intended for Lockstep's own use.
-//
-// Every message passes through an in-process network, which records it and injects faults. A client's command crosses
-// that network and is then sent on the client's own connection. Servers and sentinels know each other
-// only by the addresses of proxies, which feed the same network.
-//
-// Keys, TTLs, roles and failovers are read from the servers on separate connections. One goroutine delivers a message
-// and reads its effects while it holds the world's mutex, so each change is attributed to the right event and no fault
-// can separate the two.
 package liveredis
 
 import (

@@ -1,5 +1,3 @@
-// Package supervise runs local server processes that are killed when this process exits, and reserves ports for them.
-// It is intended for Lockstep's own use.
 package supervise
 
 import (

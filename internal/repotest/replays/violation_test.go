@@ -49,7 +49,7 @@ func (s *subject) endsInDeadlock() bool {
 }
 
 // isEvidentIn reports whether a real run that agrees with the simulator shows a violation for which a verdict has no outcome.
-// Most are of an exercise's own rules, which the saved scenario lacks. docs/fidelity.md lists them.
+// Most are of an exercise's own rules, which the saved scenario lacks. The package comment lists them.
 func (s *subject) isEvidentIn(confirmed *scenarios.Recording) bool {
 	hasAside := func(matches func(aside.Aside) bool) bool { return slices.ContainsFunc(confirmed.Trace.Asides, matches) }
 	switch s.violation {

@@ -1,8 +1,3 @@
-// Package judge decides what the runs of a program show about its lock.
-//
-// A run is described by a [Record]. [Judge] turns a record into a typed violation, [Learn] collects what several records
-// show together, and [Findings] keeps one violation for each cause. All three are pure functions: the package has no
-// clock, does no I/O and contains no wording.
 package judge
 
 import (

@@ -1,0 +1,70 @@
+// Package i18n holds the text that Lockstep displays. It is intended for Lockstep's own use.
+//
+// Messages are embedded from messages/LANGUAGE/AREA.txt. A file looks like this:
+//
+//	# A comment.
+//	acquired = {who} holds the lock.
+//	waiting = {n} clients are waiting.
+//	waiting[one] = One client is waiting.
+//	expired = The key expires.
+//	expired@database = The row's lease expires.
+//	long = An indented line continues the message,
+//	    and is joined to it with a space.
+//	exact = "A Go string literal keeps outer spaces and\nline breaks. "
+//
+// The suffix [one] marks the singular form, and @SERVICE a variant that replaces the whole message
+// for that service. They combine as key[one]@SERVICE. A placeholder is a lower-case name in braces;
+// any other brace is ordinary text.
+//
+// A package declares its area once and formats messages at display time:
+//
+//	var msg = i18n.Area("player")
+//
+//	msg.T("acquired", "who", name)
+//	msg.N("waiting", len(waiters))
+//	msg.For("database").T("expired")
+//
+// Write whole sentences, and never base a decision on the text of a message.
+//
+// Text that is stored, in a scenario, trace, link or JSON result, is always English. [Text] translates
+// it when it is displayed. docs/translating.md describes the folders of other languages.
+//
+// This package's tests check every call with a literal key against the files. To cover computed
+// keys too, a missing message or placeholder value panics in Lockstep's own tests; see [Strict].
+// Otherwise, the key or placeholder is displayed instead.
+//
+// # Where each text comes from
+//
+// This list gives what decides each text on the screen and, in parentheses, where its words are. To find any other
+// text, search messages/en for its words, and then the source for its key.
+//
+//   - A step's narration: internal/fact (narration.txt)
+//   - The transcript, and the log under the key w: trace/story (story.txt)
+//   - A lesson's own sentences, questions and closing card: the lesson's script (scenarios/lessons)
+//   - The picture's headline and labels: internal/scene, from internal/status (scene.txt, stored.txt)
+//   - The picture's legend: internal/scene/svg, tui/internal/topology (svg.txt, topology.txt)
+//   - Side panes, and the labels of messages: tui/pane (pane.txt)
+//   - A move's preview: scenarios/internal/preview (branch.txt)
+//   - A run's summary: internal/fact/recount, tui/told (summary.txt)
+//   - The result and counts that "lockstep run" prints: cmd/lockstep (run.txt)
+//   - The step shown above the summary: internal/scene/keystep (keystep.txt)
+//   - Why a timeout differs or a question is omitted: internal/caveat (caveat.txt)
+//   - The board's log: internal/board (board.txt)
+//   - A check's verdict: check (check.txt)
+//   - A finding about a program: cmd/lockstep/internal/program (program.txt)
+//   - A task's steps, hints and advice: the task's file (scenarios/tasks)
+//   - The finale's table: internal/parts/judge (parts.txt)
+//   - Introductions and definitions in the course: internal/course (course.txt, glossary.txt)
+//
+// # Writing translatable code
+//
+//   - To display a message, call msg.T at display time, and never in a package-level variable.
+//   - To store a message in an event or result, call msg.English().T, and list its key in stored_text.go.
+//   - To display a recipe's error or warning, call [Diagnostic], and add a pattern for each new clause to
+//     diagnostic.txt.
+//   - To join sentences or list items, call [JoinSentences], [JoinClauses] or [JoinItems].
+//   - To estimate reading time, call [WordCount].
+//   - To pad or wrap text, use package internal/cells.
+//
+// The display language is global to the process, so a test that calls [Use] must not be parallel.
+package i18n

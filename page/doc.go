@@ -1,0 +1,24 @@
+// Package page renders a run as a self-contained HTML file that works without a server. A page shows the same steps and
+// explanations as the terminal player, and can embed the simulator so that users can modify the run. It is intended for
+// Lockstep's own use.
+//
+// # Data and pictures
+//
+// Package page/facts converts a run to JSON, which this package embeds in the page. Package internal/scene/svg lays out
+// the topology view in Go, and the modules in page/js only display and animate its shapes. style.go defines the kinds
+// of window for which the style sheets have layouts.
+//
+// # The playground
+//
+// A playground adds page/worker, the simulator compiled to WebAssembly. Every action there produces a new link, so the
+// browser's Back button acts as undo. Pages insert the simulator's output as text, never as markup.
+//
+// The simulator embeds only English, and each page supplies its own translation. A page grades all stages of an
+// exercise in order in one worker, because two workers are no faster on two cores.
+//
+// # The site
+//
+// Go renders the course from course.html, and scripts add only the stored progress. They reach the storage through
+// js/local.js, because from disk it may be that of a shared frame. js/versions.js keeps tabs from overwriting each
+// other's work. js/search.js repeats the scoring of package internal/search.
+package page
