@@ -269,13 +269,17 @@ func defaultScenario(file string, recipes *recipeFiles) (*Scenario, error) {
 }
 
 // ForLock returns a scenario in which several clients acquire the named built-in lock in turn. If there is no such
-// lock, it returns the lesson with that name.
+// lock, it returns the lesson with that name, or else the scenario for a recipe that only lessons use.
 func ForLock(name string) (*Scenario, error) {
 	if r, ok := lock.Find(name); ok {
 		return parse(name, defaultScenarioSource(r, name), newRecipeFiles("", nil))
 	}
 	if slices.Contains(lessonOrder, name) {
 		return Lesson(name)
+	}
+	file := name + ".star"
+	if r, err := lock.Read(file, lock.Library); err == nil {
+		return parse(file, defaultScenarioSource(r, file), newRecipeFiles("", nil))
 	}
 	return nil, unknownNameError(name)
 }

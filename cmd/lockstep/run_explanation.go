@@ -2,6 +2,7 @@ package main
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/internal/fact"
@@ -28,7 +29,18 @@ func explanationLines(rec *scenarios.Recording) []string {
 	if r.Verdict != nil { // it has taken the place of the result, but lacks the amounts
 		lines = append(lines, lossLines(r)...)
 	}
-	return slices.Concat(lines, accountLines(r), observationLines(p, r))
+	lines = slices.Concat(lines, accountLines(r), observationLines(p, r))
+	if r.Verdict != nil {
+		return lines
+	}
+	return withoutRepeats(lines, resultLines(rec))
+}
+
+// withoutRepeats removes the lines with which one of the earlier lines starts.
+func withoutRepeats(lines, earlier []string) []string {
+	return slices.DeleteFunc(lines, func(line string) bool {
+		return slices.ContainsFunc(earlier, func(e string) bool { return strings.HasPrefix(e, line) })
+	})
 }
 
 // crashLines says how the crashes of servers affected the clients. Crashes with the same time and effect share a line.
@@ -128,9 +140,9 @@ func rejectionLines(r *scenarios.Result) []string {
 }
 
 // observationLines returns what the card of a user's scenario says about the run. The observations of the built-in lessons
-// only repeat the result or the counts, and so does one that has a "result" beside it.
+// only repeat the result or the counts.
 func observationLines(p *scenarios.Plan, r *scenarios.Result) []string {
-	if p.Scenario.Lesson() != "" || !hasLesson(p, r) || p.Card.Result(r) != "" {
+	if p.Scenario.Lesson() != "" || !hasLesson(p, r) {
 		return nil
 	}
 	return translateAll(p.Card.Observations(r))

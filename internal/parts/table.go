@@ -3,6 +3,7 @@ package parts
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
@@ -76,16 +77,24 @@ func Caveat() string { return messages.T("caveat") }
 // runs Lockstep.
 func (t *Table) Advise(p *scenarios.Plan, program string) *Table {
 	const placeholder = "my-lock.star"
-	file, introduction := p.LockFile(), messages.T("check")
-	main := p.Recipe.Sources[0]
-	switch bundled, err := lock.Library(main.File); {
-	case file != "":
-	case err == nil && bundled == main.Text:
-		file = main.File
-	default: // the code is in a link or a scenario
-		file, introduction = placeholder, messages.T("check.save", "file", placeholder)
+	argument, introduction := CheckArgument(p), messages.T("check")
+	if argument == "" {
+		argument, introduction = placeholder, messages.T("check.save", "file", placeholder)
 	}
 	t.Notes = []string{Caveat(), introduction}
-	t.Command = program + " check " + cmdline.Current().Quote(file) + " --all-faults"
+	t.Command = program + " check " + argument + " --all-faults"
 	return t
+}
+
+// CheckArgument returns the argument, quoted for the shell, with which "lockstep check" finds the plan's lock. It returns ""
+// if the lock's code is only in a link or a scenario.
+func CheckArgument(p *scenarios.Plan) string {
+	if file := p.LockFile(); file != "" {
+		return cmdline.Current().Quote(file)
+	}
+	main := p.Recipe.Sources[0]
+	if bundled, err := lock.Library(main.File); err == nil && bundled == main.Text {
+		return strings.TrimSuffix(main.File, ".star") // with the extension, it would name a file on disk
+	}
+	return ""
 }

@@ -18,7 +18,7 @@ const (
 )
 
 // waits tells the first deadlock, the wait that faults or bugs prolonged most, and one wait that timed out or is stuck.
-// It says nothing about clients that merely took turns.
+// It names the other clients that timed out, and says nothing about clients that merely took turns.
 func (r Run) waits() (sentences []string) {
 	waits := status.Waits(r.cursor.Trace())
 	blocked, _, reason := BlockedClient(r.cursor.Trace())
@@ -36,18 +36,40 @@ func (r Run) waits() (sentences []string) {
 		isStuck := w.End == nil && w.Client == blocked
 		return isStuck || w.TimedOut
 	})
+	var told []*status.Wait
 	for i, w := range waits {
 		isWorst := i == 0 && timeLost(w) > 0
 		if !isWorst && i != unsuccessful {
 			continue
 		}
+		told = append(told, w)
 		sentences = append(sentences, r.outcome(w))
 		for _, p := range mainPeriods(w) {
 			isTold := func(s string) bool { return slices.Contains(sentences, s) }
 			sentences = append(sentences, slices.DeleteFunc(r.period(w, p), isTold)...)
 		}
 	}
-	return sentences
+	return append(sentences, r.timeouts(waits, told))
+}
+
+// timeouts names every client that gave up a wait. It returns "" if the waits that have been told name them all.
+func (r Run) timeouts(all, told []*status.Wait) string {
+	clients := timedOut(all)
+	if slices.Equal(clients, timedOut(told)) {
+		return ""
+	}
+	return text.N("past.timeouts", len(clients), "who", r.names(clients))
+}
+
+// timedOut returns the clients that gave up one of the waits, in order.
+func timedOut(waits []*status.Wait) (clients []trace.Node) {
+	for _, w := range waits {
+		if w.TimedOut {
+			clients = append(clients, w.Client)
+		}
+	}
+	slices.Sort(clients)
+	return slices.Compact(clients)
 }
 
 // outcome returns the sentence that says how long a wait lasted and how it ended.

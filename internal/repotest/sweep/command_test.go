@@ -19,6 +19,7 @@ import (
 
 	checker "lockstep/check"
 	"lockstep/internal/i18n"
+	"lockstep/internal/parts"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -99,8 +100,12 @@ func (a *audit) checkPrinted(d *display, c claim) {
 // ownPrintedText is like ownText for the run command. It includes the advice on a user's recipe, which package check tests.
 func ownPrintedText(rec *scenarios.Recording) []string {
 	msg, p, r := i18n.Area("run"), rec.Plan, rec.Result
-	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", "lockstep check"), checker.Hint(p, rec.Trace),
+	check := "lockstep check " + cmp.Or(parts.CheckArgument(p), "--help")
+	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
 		msg.N("unmet", len(r.Expectations)-countPassed(r)), p.Card.Result(r), p.Card.Outcome(r)}
+	if parts.Summary(r.Parts) == parts.Held { // checkPartsTable checks each part
+		lines = append(lines, msg.N("survived", len(r.Parts)))
+	}
 	if rec.Stopped != nil {
 		lines = append(lines, msg.T("stopped"))
 	}
@@ -157,6 +162,11 @@ var runRules = []rule{
 		}
 		return c.exactly("clients", c.clients(c.wants))
 	}},
+	{waiting, "queued", func(c claim) bool { return c.exactly("clients", c.clients(c.wants)) }},
+	{holding, "queued", is("holders", (*fold).believes)},
+	{failing, "errored", is("clients", hasFailed)},
+	{failing, "expired.lease", happenedAt("who", "at", losesLease)},
+	{failing, "expired.session", happenedAt("who", "at", losesSession)},
 	{blaming, "deadlock", isDeadlock("clients")},
 	{holding, "acquired acquired.shared acquired.several", func(c claim) bool { return c.maxHolders == 0 }},
 	{holding, "acquired acquired.several", func(c claim) bool { return c.exactly("clients", c.clients(did(c.incidents, acquires))) }},

@@ -36,6 +36,11 @@ var waitRules = []rule{
 		return c.m.did(c.node("who"), end, end+1, acquires) && c.holdsNamedLock(c.m.after(end+1), c.node("who"))
 	})},
 	{waiting, "past.wait.timeout", endedWait(func(c claim, end int) bool { return c.m.events[end].Text == gaveUp })},
+	{waiting, "past.timeouts", func(c claim) bool {
+		return c.eachNode("who", func(n trace.Node) bool {
+			return slices.ContainsFunc(c.m.calls(n), func(w call) bool { return w.to != never && c.m.events[w.to].Text == gaveUp })
+		})
+	}},
 	{waiting, "past.wait.failed", endedWait(func(c claim, end int) bool {
 		return !c.m.did(c.node("who"), end, end+1, acquires) && c.m.events[end].Text != ""
 	})},
