@@ -40,13 +40,19 @@ func waitersOf(rec *scenarios.Recording) waiterLines {
 
 // ordinaryWaiters describes waiters of which none is known to be stuck.
 func ordinaryWaiters(rec *scenarios.Recording) waiterLines {
-	waiting, holders := rec.Result.Waiting, awaitedHolders(rec.Trace)
-	finishedScript := rec.Stopped == nil && !rec.Captured() && !rec.IsShell()
-	if len(holders) == 0 || !finishedScript {
+	waiting, holders := rec.Result.Waiting, namesOf(rec.Trace, awaitedHolders(rec.Trace))
+	switch {
+	case len(holders) == 0:
 		return waiterLines{unexplained: []string{describeWaiting(waiting)}}
+	case !followedScript(rec):
+		return waiterLines{queued: []string{outcomeText.T("outcome.queued", "holders", i18n.List(holders), "who", i18n.List(waiting))}}
 	}
-	return waiterLines{queued: []string{runText.N("queued", len(holders),
-		"holders", i18n.List(namesOf(rec.Trace, holders)), "clients", i18n.List(waiting))}}
+	return waiterLines{queued: []string{runText.N("queued", len(holders), "holders", i18n.List(holders), "clients", i18n.List(waiting))}}
+}
+
+// followedScript reports whether a script, rather than a user or an error, decided when a run ended.
+func followedScript(rec *scenarios.Recording) bool {
+	return rec.Stopped == nil && !rec.Captured() && !rec.IsShell() && !rec.Result.Diverged()
 }
 
 // awaitedHolders returns the holders for which clients wait at the end of a run. It returns nil if a client waits for
