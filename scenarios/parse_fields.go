@@ -48,7 +48,7 @@ func (b *binder) reportUnknown(n *yamltree.Node, what, word string, candidates [
 // reportUnknownIn is like [binder.reportUnknown], but also recognizes the common guesses at a place.
 func (b *binder) reportUnknownIn(at guess.Place, n *yamltree.Node, what, word string, candidates []string) {
 	b.reportUnknown(n, what, word, candidates)
-	b.suggest(b.describeHint(at, meaningOf(at, word, candidates)))
+	b.suggest(meaningOf(at, word, candidates))
 }
 
 // fields returns the known entries of a mapping by key, and records errors for unknown and missing keys. If n is not a

@@ -23,52 +23,32 @@ func (b *binder) suggest(text string) {
 	}
 }
 
-// meaningOf returns the hint for a word that is not among the candidates, or the zero Hint. A common guess comes before a
-// similar spelling, which may be a coincidence, as with "clock" and "close".
-func meaningOf(at guess.Place, word string, candidates []string) guess.Hint {
-	if hint, ok := guess.For(at, word, func(right string) bool { return slices.Contains(candidates, right) }); ok {
-		return hint
+// meaningOf returns the candidate that an unknown word stands for, or "". A common guess comes before a similar spelling,
+// which may be a coincidence, as with "clock" and "close".
+func meaningOf(at guess.Place, word string, candidates []string) string {
+	for _, hint := range guess.For(at, word) {
+		if hint.Word != "" && slices.Contains(candidates, hint.Word) {
+			return hint.Word
+		}
 	}
-	return guess.Hint{Word: mistake.Nearest(word, candidates)}
-}
-
-// describeHint returns the text that follows "did you mean" for a hint at a place.
-func (b *binder) describeHint(at guess.Place, hint guess.Hint) string {
-	if hint.Example == "" {
-		return hint.Word
-	}
-	text := strings.ReplaceAll(hint.Example, "c1", b.someClient())
-	if cmp.Or(hint.MovesTo, at) == guess.Step {
-		text = "- " + text
-	}
-	switch text = `"` + text + `"`; hint.MovesTo {
-	case guess.Top:
-		return text + " at the top level"
-	case guess.Step:
-		return text + " in the script"
-	}
-	return text
-}
-
-// someClient returns the name of a client for use in an example.
-func (b *binder) someClient() string {
-	if b.plan == nil || len(b.plan.Processes) == 0 {
-		return "c1"
-	}
-	return b.plan.Processes[0]
+	return mistake.Nearest(word, candidates)
 }
 
 // reportUnknownKey records an error for a key of the mapping n that is not among the known ones. It returns the key that was
 // probably meant, or "". The caller validates the value under that key, so that one run finds the errors inside it too.
 func (b *binder) reportUnknownKey(at guess.Place, n *yamltree.Node, f yamltree.Field, what string, known []string) (meant string) {
 	b.reportUnknown(&yamltree.Node{Pos: f.Pos}, what, f.Key, known)
-	hint := meaningOf(at, f.Key, slices.DeleteFunc(slices.Clone(known), n.Has)) // "nodes" beside "processes" means servers
-	if hint == (guess.Hint{}) {
-		b.suggest(meaningOf(at, f.Key, known).Word)
+	usable := slices.DeleteFunc(slices.Clone(known), func(key string) bool {
+		hasNoEffect := at == guess.World && !b.mayUseSetting(n, key)
+		return n.Has(key) || hasNoEffect // "nodes" beside "processes" means servers
+	})
+	if examples := b.examplesFor(at, n, f, usable); examples != "" {
+		b.suggest(examples)
 		return ""
 	}
-	b.suggest(b.describeHint(at, hint))
-	return hint.Word
+	meant = meaningOf(at, f.Key, usable)
+	b.suggest(cmp.Or(meant, meaningOf(at, f.Key, known)))
+	return meant
 }
 
 // entryWithColon returns the step or task that a text such as "crash c1" or "sleep:1s" stands for, in quotes, or "".
@@ -127,9 +107,9 @@ func conditionMeant(text string) string {
 	words := slices.DeleteFunc(strings.Fields(strings.ReplaceAll(text, ".", " ")), func(w string) bool { return slices.Contains(fillerWords, w) })
 	switch len(words) {
 	case 1:
-		return meaningOf(guess.RunState, words[0], stateNames[:Idle]).Word
+		return meaningOf(guess.RunState, words[0], stateNames[:Idle])
 	case 2:
-		if state := meaningOf(guess.ClientState, words[1], stateNames[Idle:]).Word; state != "" {
+		if state := meaningOf(guess.ClientState, words[1], stateNames[Idle:]); state != "" {
 			return words[0] + " " + state
 		}
 	}

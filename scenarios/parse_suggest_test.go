@@ -45,21 +45,22 @@ var placeFormats = map[guess.Place][]string{
 	guess.ClientField: {"expect: [c1.%s]", `expect: ['c1.%s == "done"']`},
 }
 
-// isFirstChoice reports whether hint is the one that a guess gets where every word is usable.
-func isFirstChoice(at guess.Place, word string, hint guess.Hint) bool {
-	first, _ := guess.For(at, word, func(string) bool { return true })
-	return first == hint
+// sampleOf returns a hint's example with its own values.
+func sampleOf(hint guess.Hint) string {
+	return hint.Fill(func(_ guess.Form, sample string) string { return sample })
 }
 
 func TestEveryGuessGetsAValidSuggestion(t *testing.T) {
 	guess.Each(func(at guess.Place, word string, hint guess.Hint) {
 		if hint.Example != "" {
 			format := placeFormats[cmp.Or(hint.MovesTo, at)][0]
-			if errs := errorsOf(scenarioWith(fmt.Sprintf(format, hint.Example))); errs != nil {
+			if errs := errorsOf(scenarioWith(fmt.Sprintf(format, sampleOf(hint)))); errs != nil {
 				t.Errorf("the example for %q is invalid: %v", word, errs)
 			}
 		}
-		if !isFirstChoice(at, word, hint) {
+		isFirstChoice := guess.For(at, word)[0] == hint
+		yieldsToWord := hint.Example != "" && guess.Word(at, word) != ""
+		if !isFirstChoice || yieldsToWord {
 			return
 		}
 		if !slices.ContainsFunc(placeFormats[at], func(format string) bool { return leadsTo(at, format, word, hint) }) {
@@ -77,7 +78,8 @@ func leadsTo(at guess.Place, format, word string, hint guess.Hint) bool {
 		}
 		return errorsOf(fmt.Sprintf(format, word+": x")) // alone, so that the right key is not taken
 	}
-	isSuggested := slices.ContainsFunc(parse(word), func(e *Error) bool { return strings.Contains(e.Suggestion, cmp.Or(hint.Word, hint.Example)) })
+	start, _, _ := strings.Cut(hint.Example, "<") // the value x may fill a slot
+	isSuggested := slices.ContainsFunc(parse(word), func(e *Error) bool { return strings.Contains(e.Suggestion, cmp.Or(hint.Word, start)) })
 	switch {
 	case !isSuggested || hint.Word == "":
 		return isSuggested
@@ -93,9 +95,9 @@ func leadsTo(at guess.Place, format, word string, hint guess.Hint) bool {
 func TestSuggestionsForOtherForms(t *testing.T) {
 	for entry, want := range map[string]string{
 		"nodes: 3":                            `"world: {servers: 3}"`, // "processes" is taken
-		"Session-Timeout: 2s":                 `"world: {timeout: 6s}"`,
+		"Session-Timeout: 2s":                 `"world: {timeout: 2s}"`,
 		"faults: [crash]":                     `"- crash: c1" in the script`,
-		"job: {sessionTimeout: 2s}":           `"world: {timeout: 6s}" at the top level`,
+		"job: {sessionTimeout: 2s}":           `"world: {timeout: 2s}" at the top level`,
 		"job: [acquire, sleep 2s]":            `"wait: 2s"`,
 		"script: [crash c1]":                  `"crash: c1"`,
 		"script: [drop reply c2]":             `"drop reply: c2"`,
@@ -117,6 +119,37 @@ func TestSuggestionsForOtherForms(t *testing.T) {
 		"expect: [holder: c2]":                `"c2.holds"`,
 		"expect: [c2 holds the lock]":         `"c2.holds"`,
 		"always: [mutual_exclusion]":          "", // an invariant cannot use results
+	} {
+		if errs := errorsOf(scenarioWith(entry)); len(errs) != 1 || errs[0].Suggestion != want {
+			t.Errorf("%s: got %v, want one error that suggests %s", entry, errs, want)
+		}
+	}
+}
+
+func TestSuggestionsKeepTheValueAndItsMeaning(t *testing.T) {
+	const onRedis = "lock: redis\n"
+	for entry, want := range map[string]string{
+		"timeout: 20s":                    `"world: {timeout: 20s}"`,
+		"timeout: soon":                   `"world: {timeout: 6s}"`,
+		"ttl: 20s":                        `"world: {timeout: 20s}"`,
+		onRedis + "timeout: 20s":          `"world: {lease: 20s}"`,
+		onRedis + "job: {ttl: 3s}":        `"world: {lease: 3s}" at the top level`,
+		onRedis + "world: {ttl: 3s}":      "lease",
+		onRedis + "tick: 1s":              "",
+		"world: {ttl: 3s}":                "timeout",
+		"world: {clients: 4}":             `"processes: 4" at the top level`,
+		"world: {clients: [ann, bob]}":    `"processes: [ann, bob]" at the top level`,
+		"world: {seed: 42}":               `"seed: 42" at the top level`,
+		"znodes: {/a: 'x, y'}":            `"world: {tree: {/a: 'x, y'}}"`,
+		"backend: postgres":               `"lock: table"`,
+		"kill: c2":                        `"- crash: c2" in the script`,
+		"script: [timeout: c2]":           `"- expire: c2" or "- give up: c2"`,
+		"script: [timeout: 5s]":           `"- wait: 5s"`,
+		"script: [sleep: c2]":             `"- pause: c2"`,
+		"script: [sleep: 5s]":             "wait",
+		"script: [slow: c2]":              `"- delay: {node: c2, by: 50ms}"`,
+		"script: [slow: 1s]":              `"- delay: {node: c1, by: 1s}"`,
+		"script: [title: 'Next: c1 too']": `"- say: 'Next: c1 too'"`,
 	} {
 		if errs := errorsOf(scenarioWith(entry)); len(errs) != 1 || errs[0].Suggestion != want {
 			t.Errorf("%s: got %v, want one error that suggests %s", entry, errs, want)

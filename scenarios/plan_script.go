@@ -171,7 +171,8 @@ func isBlockKey(key string) bool {
 // reportUnknownStep is like [binder.reportUnknownKey], for a key of the step n.
 func (b *binder) reportUnknownStep(n *yamltree.Node, f yamltree.Field) (meant string) {
 	inverted := entryWithColon(guess.Step, f.Value.Text+" "+f.Key, stepKeywords) // for a step such as "c1: crash"
-	mayBeClient := b.clientsUnknown && inverted != "" && meaningOf(guess.Step, f.Key, stepKeywords) == guess.Hint{}
+	resemblesStep := guess.For(guess.Step, f.Key) != nil || meaningOf(guess.Step, f.Key, stepKeywords) != ""
+	mayBeClient := b.clientsUnknown && inverted != "" && !resemblesStep
 	if mayBeClient || slices.Contains(b.plan.Processes, f.Key) {
 		b.reportAt(f.Pos, "a step starts with its action, not with a client", `a step such as "start: `+f.Key+`"`)
 		b.suggest(inverted)

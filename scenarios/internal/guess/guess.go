@@ -3,6 +3,7 @@
 package guess
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -34,25 +35,55 @@ const (
 // A Hint says what to write instead of a guess. It has either a Word or an Example.
 type Hint struct {
 	Word    string // replaces the guess, which can keep its value
-	Example string // replaces the guess and its value; it calls the client c1
+	Example string // replaces the guess and its value; it calls the client c1, and has slots such as <duration 6s>
 	MovesTo Place  // where the Example belongs, or Other if it belongs where the guess is
+	Setting string // the key of "world" that the Example sets, or ""
 }
 
-// For returns the first hint for a word at a place. It skips a hint whose Word is not usable.
-func For(at Place, word string, isUsable func(word string) bool) (Hint, bool) {
+// A Form is the kind of value that a slot of an example takes.
+type Form string
+
+// The forms.
+const (
+	Duration Form = "duration"
+	Count    Form = "count"
+	Clients  Form = "clients" // a count, a list or a mapping
+	Target   Form = "target"  // a client or a server
+	LockName Form = "lock"
+	List     Form = "list"
+	Mapping  Form = "mapping"
+	Text     Form = "text"
+)
+
+var slot = regexp.MustCompile(`<(\w+) ([^>]+)>`)
+
+// Fill returns the example with each slot replaced by the result of value.
+func (h Hint) Fill(value func(form Form, sample string) string) string {
+	return slot.ReplaceAllStringFunc(h.Example, func(text string) string {
+		match := slot.FindStringSubmatch(text)
+		return value(Form(match[1]), match[2])
+	})
+}
+
+// For returns the hints for a word at a place, the likeliest first.
+func For(at Place, word string) (hints []Hint) {
 	word = normalize(word)
 	for _, e := range table[at] {
-		if slices.Contains(strings.Fields(e.guesses), word) && (e.Word == "" || isUsable(e.Word)) {
-			return e.Hint, true
+		if slices.Contains(strings.Fields(e.guesses), word) {
+			hints = append(hints, e.Hint)
 		}
 	}
-	return Hint{}, false
+	return hints
 }
 
-// Word returns the word that replaces a guess at a place, or "".
+// Word returns the likeliest word that replaces a guess at a place, or "".
 func Word(at Place, word string) string {
-	hint, _ := For(at, word, func(string) bool { return true })
-	return hint.Word
+	for _, hint := range For(at, word) {
+		if hint.Word != "" {
+			return hint.Word
+		}
+	}
+	return ""
 }
 
 var separators = strings.NewReplacer("_", "", "-", "", " ", "")
