@@ -15,7 +15,8 @@ type Figure struct {
 	Values []string
 }
 
-// Figures returns the metrics for comparing the runs, with labels in the display language.
+// Figures returns the metrics for comparing the runs, with labels in the display language. A metric that does not
+// apply to a run is a dash, and one that applies to none is omitted.
 func Figures(runs ...*Result) []Figure {
 	var all []Figure
 	add := func(key string, value func(*Result) string) {
@@ -24,6 +25,17 @@ func Figures(runs ...*Result) []Figure {
 			f.Values = append(f.Values, value(r))
 		}
 		all = append(all, f)
+	}
+	addWhere := func(applies func(*Result) bool, key string, value func(*Result) string) {
+		if !slices.ContainsFunc(runs, applies) {
+			return
+		}
+		add(key, func(r *Result) string {
+			if !applies(r) {
+				return "-"
+			}
+			return value(r)
+		})
 	}
 	if slices.ContainsFunc(runs, func(r *Result) bool { return r.Backend != simBackendName }) {
 		add("servers", func(r *Result) string {
@@ -35,16 +47,21 @@ func Figures(runs ...*Result) []Figure {
 	}
 	add("holders", func(r *Result) string { return strconv.Itoa(r.MaxHolders) })
 	add("violations", func(r *Result) string { return strconv.Itoa(len(r.Violations)) })
-	if slices.ContainsFunc(runs, func(r *Result) bool { return r.Account.Due > 0 }) {
-		add("balance", func(r *Result) string { return strconv.FormatInt(r.Account.Holds, 10) })
-		add("lost", func(r *Result) string { return strconv.FormatInt(r.Account.Lost, 10) })
-	}
+	addWhere((*Result).usesAccount, "balance", func(r *Result) string { return strconv.FormatInt(r.Account.Holds, 10) })
+	addWhere((*Result).usesAccount, "lost", func(r *Result) string { return strconv.FormatInt(r.Account.Lost, 10) })
 	add("acquisitions", func(r *Result) string { return strconv.Itoa(len(r.Acquired)) })
-	add("downtime", func(r *Result) string { return r.serverFigure(fmt.Sprintf("%.2f s", float64(r.UnservedMS)/1000)) })
+	addWhere((*Result).hasServerFault, "downtime", func(r *Result) string {
+		return r.serverFigure(fmt.Sprintf("%.2f s", float64(r.UnservedMS)/1000))
+	})
 	add("requests", func(r *Result) string { return strconv.Itoa(r.Requests["total"]) })
 	add("peer", func(r *Result) string { return r.serverFigure(strconv.Itoa(r.PeerMessages)) })
 	return all
 }
+
+func (r *Result) usesAccount() bool { return r.Account.Due > 0 }
+
+// hasServerFault reports whether a server has crashed, or has caused an outage by pausing.
+func (r *Result) hasServerFault() bool { return len(r.ServerCrashes) > 0 || r.UnservedMS > 0 }
 
 // serverFigure returns value, or a "not measured" label if the run used a real ensemble, whose elections and internal
 // traffic are not recorded.

@@ -26,3 +26,21 @@ func TestAccountFigures(t *testing.T) {
 		}
 	}
 }
+
+func TestFiguresThatDoNotApply(t *testing.T) {
+	account := &Result{Backend: simBackendName, Account: Account{Holds: 150, Due: 170, Lost: 20}}
+	crash := &Result{Backend: simBackendName, ServerCrashes: []ServerCrash{{Server: "zk2"}}}
+	valuesOf := func(label string, runs ...*Result) string {
+		for _, f := range Figures(runs...) {
+			if f.Label == label {
+				return strings.Join(f.Values, ", ")
+			}
+		}
+		return "omitted"
+	}
+	const downtime = "server fault to next reply"
+	got := []string{valuesOf("account balance", account, crash), valuesOf(downtime, account, crash), valuesOf(downtime, account, account)}
+	if want := []string{"150, -", "-, 0.00 s", "omitted"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
