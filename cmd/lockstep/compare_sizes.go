@@ -1,10 +1,13 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+
+	"lockstep/scenarios"
 )
 
 // The default numbers of clients. A table shows where the costs cross, and a chart needs enough points for a curve.
@@ -13,11 +16,55 @@ var (
 	chartSizes = []int{2, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100}
 )
 
-func defaultSizes(format string) []int {
-	if format == "svg" {
-		return chartSizes
+// defaultSizes returns the default sizes for the format, adapted to the values that each scenario allows for n.
+func (c *comparer) defaultSizes() ([]int, error) {
+	var params []scenarios.Param
+	for _, s := range c.scenarios {
+		if s.HasClientCount() {
+			params = append(params, s.Params[slices.IndexFunc(s.Params, func(p scenarios.Param) bool { return p.Name == "n" })])
+		}
 	}
-	return tableSizes
+	sizes := tableSizes
+	if c.flags.format == "svg" {
+		sizes = chartSizes
+	}
+	if sizes = adaptSizes(sizes, params); len(sizes) == 0 {
+		return nil, errors.New("the scenarios allow no common value for their parameter n")
+	}
+	return sizes, nil
+}
+
+// adaptSizes replaces each size that a parameter refuses with the nearest one that all allow, if there is one.
+func adaptSizes(sizes []int, params []scenarios.Param) (adapted []int) {
+	candidates := slices.Clone(sizes)
+	for _, p := range params {
+		for _, limit := range append([]any{p.Min, p.Max}, p.OneOf...) {
+			if n, ok := limit.(int); ok && n >= 1 {
+				candidates = append(candidates, n)
+			}
+		}
+	}
+	candidates = slices.DeleteFunc(ascending(candidates), func(n int) bool {
+		return slices.ContainsFunc(params, func(p scenarios.Param) bool { return !allows(p, n) })
+	})
+	if len(candidates) == 0 {
+		return nil
+	}
+	for _, size := range sizes {
+		distance := func(n int) int { return max(n-size, size-n) }
+		adapted = append(adapted, slices.MinFunc(candidates, func(a, b int) int { return distance(a) - distance(b) }))
+	}
+	return ascending(adapted)
+}
+
+func allows(p scenarios.Param, n int) bool {
+	if least, ok := p.Min.(int); ok && n < least {
+		return false
+	}
+	if most, ok := p.Max.(int); ok && n > most {
+		return false
+	}
+	return len(p.OneOf) == 0 || slices.Contains(p.OneOf, any(n))
 }
 
 // sizesInSet returns the numbers of clients in each --set n=…, which takes the same values as --n.

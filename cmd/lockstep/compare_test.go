@@ -11,6 +11,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/costs"
 	"lockstep/scenarios"
+	"lockstep/tui/compare"
 )
 
 // compareOutput returns what compare prints for the given arguments.
@@ -65,6 +66,24 @@ func TestCompareCSVHasTheNumbersOfJSON(t *testing.T) {
 		want = append(want, fmt.Sprintf(",%s,%d,%d,%d,%d", r.Scenario, r.Requests["total"], r.WatchEvents, r.Messages, len(r.Waiting)))
 	}
 	checkCompareCSV(t, once, want)
+}
+
+func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
+	first := map[int]costs.Outcome{}
+	for _, c := range []struct {
+		outcome costs.Outcome
+		want    error
+	}{
+		{costs.Outcome{Acquisitions: 1, Stuck: 2}, compare.ErrStuck},
+		{costs.Outcome{Acquisitions: 3, Finished: 3}, nil},
+		{costs.Outcome{Watching: 3}, compare.ErrIncomparable},
+		{costs.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, compare.ErrIncomparable},
+		{costs.Outcome{Acquisitions: 3, Finished: 2}, nil},
+	} {
+		if _, err := chartedRequests(costs.Cost{Outcome: c.outcome}, first, 3); err != c.want {
+			t.Errorf("%+v: got %v, want %v", c.outcome, err, c.want)
+		}
+	}
 }
 
 func TestCompareSVGShowsTheCurves(t *testing.T) {

@@ -14,9 +14,10 @@ import (
 
 // Special values that replace a request count.
 const (
-	Unknown = -1 // not measured yet
-	Failed  = -2 // could not be measured
-	Stuck   = -3 // a client waits forever
+	Unknown      = -1 // not measured yet
+	Failed       = -2 // could not be measured
+	Stuck        = -3 // a client waits forever
+	Incomparable = -4 // the run does other work than those beside it
 )
 
 // A row holds each lock's request count for one number of clients.
@@ -196,6 +197,8 @@ func (c *Chart) cell(l *look.Look, messages story.Catalogue, count int, fraction
 		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.Say("chart.failed")), w)
 	case Stuck:
 		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.Say("chart.stuck")), w)
+	case Incomparable:
+		return l.Cut(l.Paint(look.Faint, messages.Say("chart.incomparable")), w)
 	}
 	text := strconv.Itoa(count)
 	room := w - digits - 1

@@ -23,8 +23,11 @@ type Entrant struct {
 // ErrStuck reports that a client waits forever, which makes the request count meaningless.
 var ErrStuck = errors.New("a client waits forever")
 
+// ErrIncomparable reports that a run does other work than those beside it, so that its request count would mislead.
+var ErrIncomparable = errors.New("the run does different work")
+
 // Simulated returns an Entrant that simulates scenario s, which must have a parameter named "n" for the number of
-// clients. The other parameters are taken from values.
+// clients. The other parameters are taken from values. A run has a count only if it has one acquisition per client.
 func Simulated(name string, s *scenarios.Scenario, values map[string]string, seed uint64) Entrant {
 	return Entrant{name, func(ctx context.Context, n int) (int, error) {
 		all := map[string]string{}
@@ -43,6 +46,9 @@ func Simulated(name string, s *scenarios.Scenario, values map[string]string, see
 		}
 		if len(result.Violations) > 0 || result.AcquireError != "" { // a broken lock must not look cheap
 			return 0, errors.New("the run does not complete correctly")
+		}
+		if len(result.Acquired) != n {
+			return 0, ErrIncomparable
 		}
 		return result.Requests["total"], nil
 	}}
@@ -82,6 +88,8 @@ func (m *Model) recordMeasurement(result measurementMsg) tea.Cmd {
 	switch {
 	case errors.Is(result.err, ErrStuck):
 		result.requests = chart.Stuck
+	case errors.Is(result.err, ErrIncomparable):
+		result.requests = chart.Incomparable
 	case result.err != nil:
 		result.requests = chart.Failed
 	}

@@ -30,3 +30,13 @@ script:
 		t.Errorf("got %d requests and the error %v", requests, err)
 	}
 }
+
+func TestRunWithoutALockHasNoRequestCount(t *testing.T) {
+	s, err := scenarios.Lesson("discovery")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if requests, err := Simulated("discovery", s, nil, 1).Requests(t.Context(), 3); err != ErrIncomparable {
+		t.Errorf("got %d requests and the error %v", requests, err)
+	}
+}

@@ -168,11 +168,11 @@ func looksAmbiguous(names []string, blocks []textBlock) bool {
 
 // A Finding is a statement about something that has a name.
 type Finding struct {
-	Name, Text string
-	IsBad      bool
+	Name, Text    string
+	IsBad, IsGood bool // at most one is set
 }
 
-// WriteFindings writes a slide that lists findings, each with a cross or a tick.
+// WriteFindings writes a slide that lists findings, each with a cross, a tick or a dash.
 func (s Slide) WriteFindings(w io.Writer, findings []Finding) error {
 	const height = slideBodyBottom - slideBodyTop
 	const maxRowHeight = 150
@@ -197,12 +197,15 @@ func (s Slide) WriteFindings(w io.Writer, findings []Finding) error {
 	return s.write(w, strings.Join(description, " "), body)
 }
 
-// sign returns a cross or a tick that extends r from p. It is a path, because a font may lack these characters.
+// sign returns a cross, a tick or a dash that extends r from p. It is a path, because a font may lack these characters.
 func (f Finding) sign(p point, r float64) Element {
 	if f.IsBad {
 		falling := pathThrough(point{p.x - r, p.y - r}, point{p.x + r, p.y + r})
 		rising := pathThrough(point{p.x - r, p.y + r}, point{p.x + r, p.y - r})
 		return stroke(falling+" "+rising, slideBad, 5)
+	}
+	if !f.IsGood {
+		return stroke(pathThrough(point{p.x - r, p.y}, point{p.x + r, p.y}), slideInk, 5)
 	}
 	return stroke(pathThrough(point{p.x - r, p.y}, point{p.x - r/3, p.y + r}, point{p.x + r, p.y - r}), slideGood, 5)
 }

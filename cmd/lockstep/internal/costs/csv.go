@@ -12,7 +12,7 @@ import (
 
 // WriteCSV writes a record for each run. The headings and values are the same in every language.
 func (t *Table) WriteCSV(w io.Writer) error {
-	records := [][]string{{"n", "scenario", "requests", "watch_events", "messages", "waiting", "acquisitions", "outcome"}}
+	records := [][]string{{"n", "scenario", "requests", "watch_events", "messages", "waiting", "unfinished", "acquisitions", "outcome"}}
 	for _, r := range t.Rows {
 		n := ""
 		if t.isSized() {
@@ -20,7 +20,8 @@ func (t *Table) WriteCSV(w io.Writer) error {
 		}
 		for i, cost := range r.Costs {
 			run := []string{n, spreadsheetText(t.Scenarios[i])}
-			outcome := []string{strconv.Itoa(cost.Waiting), strconv.Itoa(cost.Outcome.Acquisitions), cost.Outcome.code()}
+			outcome := []string{strconv.Itoa(cost.Waiting), strconv.Itoa(cost.Outcome.unfinished()),
+				strconv.Itoa(cost.Outcome.Acquisitions), cost.Outcome.code()}
 			records = append(records, slices.Concat(run, cost.counts(), outcome))
 		}
 	}

@@ -23,7 +23,7 @@ import (
 func measure(t *testing.T, first *Outcome, names ...string) *Table {
 	t.Helper()
 	table, err := Measure(names, []int{2, 10, 2000}, func(name string, n int) (Cost, error) {
-		cost := Cost{Requests: 5 * n, WatchEvents: n, Messages: 11 * n, Outcome: Outcome{Acquisitions: n}}
+		cost := Cost{Requests: 5 * n, WatchEvents: n, Messages: 11 * n, Outcome: Outcome{Acquisitions: n, Finished: n}}
 		if name == names[0] {
 			cost = Cost{Requests: n * n, WatchEvents: n * n, Messages: 3 * n * n, Outcome: cost.Outcome}
 			if first != nil && n >= 10 {
@@ -76,7 +76,7 @@ func TestTablesFitTheTerminal(t *testing.T) {
 	for _, language := range i18n.Languages() {
 		t.Cleanup(i18n.Use(language))
 		for _, names := range [][]string{{"a", "b"}, {long, "我的锁/" + strings.Repeat("队列", 20), "c\nd"}, strings.Fields(strings.Repeat("crash-persistent ", 9))} {
-			flawed := &Outcome{Violations: 2, Waiting: 1000, FailedExpectations: 1}
+			flawed := &Outcome{Violations: 2, Stuck: 1000, FailedExpectations: 1}
 			for _, table := range []*Table{measure(t, nil, names...), measure(t, flawed, names...), once(t, nil, names...), once(t, flawed, names...)} {
 				for _, width := range []int{60, 80, 120} {
 					text := textOf(t, table, width)
@@ -96,21 +96,25 @@ func TestTablesFitTheTerminal(t *testing.T) {
 }
 
 func TestDifferentOutcomesComeFirst(t *testing.T) {
+	const differ, work = "the outcomes differ.", "the runs do different amounts of work."
 	for _, c := range []struct {
-		outcome        Outcome
-		code, sentence string
+		outcome                  Outcome
+		headline, code, sentence string
 	}{
-		{Outcome{Waiting: 9}, "waiting", "9 clients are still waiting"},
-		{Outcome{Violations: 1}, "violation", "Mutual exclusion is violated once."},
-		{Outcome{Violations: 2, LateWrites: 1}, "violation late_write", "Mutual exclusion is violated 2 times."},
-		{Outcome{FailedAcquires: 3}, "acquire_failed", "3 attempts to acquire the lock fail."},
-		{Outcome{FailedExpectations: 1}, "expectation_failed", "1 expectation fails."},
-		{Outcome{Acquisitions: 4}, "completed", "The lock is acquired 4 times"},
-		{Outcome{}, "completed", "No client acquires a lock."},
+		{Outcome{Stuck: 9}, differ, "stuck", "9 clients are stuck"},
+		{Outcome{Violations: 1, Finished: 2}, differ, "violation", "Mutual exclusion is violated once."},
+		{Outcome{Violations: 2, LateWrites: 1, Finished: 2}, differ, "violation late_write", "Mutual exclusion is violated 2 times."},
+		{Outcome{Lost: 20, Finished: 2}, differ, "loss", "The account loses 20."},
+		{Outcome{Errors: 1, FailedAcquires: 1}, differ, "error acquire_failed", "1 job ends with an error."},
+		{Outcome{FailedExpectations: 1, Finished: 2}, differ, "expectation_failed", "1 expectation fails."},
+		{Outcome{Waiting: 9}, work, "waiting", "9 clients are still waiting"},
+		{Outcome{Acquisitions: 4, Finished: 4}, work, "completed", "The lock is acquired 4 times"},
+		{Outcome{Finished: 4}, work, "completed", "4 clients finish their jobs."},
+		{Outcome{}, work, "none_finished", "No client acquires a lock."},
 	} {
 		for headline, table := range map[string]*Table{
-			"With 2000 clients, the outcomes differ.": measure(t, &c.outcome, "a", "b"),
-			"The outcomes differ.":                    once(t, &c.outcome, "a", "b"),
+			"With 2000 clients, " + c.headline: measure(t, &c.outcome, "a", "b"),
+			"T" + c.headline[1:]:               once(t, &c.outcome, "a", "b"),
 		} {
 			texts, series := slideOf(t, table)
 			if series != nil {
@@ -133,9 +137,29 @@ func TestDifferentOutcomesComeFirst(t *testing.T) {
 }
 
 func TestEquallyFlawedRunsAreNotSaidToDiffer(t *testing.T) {
-	text := textOf(t, measure(t, &Outcome{Waiting: 1}, "a", "a"), 80)
+	text := textOf(t, measure(t, &Outcome{Stuck: 1}, "a", "a"), 80)
 	if !strings.HasPrefix(text, "With 2000 clients, no run completes correctly.") {
 		t.Errorf("got\n%s", text)
+	}
+}
+
+func TestRanking(t *testing.T) {
+	for want, second := range map[string][]int{ // the first scenario always has 5
+		"a needs no more messages than b at any size shown.":                      {5, 6, 5},
+		"b needs no more messages than a at any size shown.":                      {5, 4, 4},
+		"With 3 or more clients, b needs fewer messages than a.":                  {6, 4, 4},
+		"With 10 or more clients, a needs fewer messages than b, but not with 3.": {4, 5, 6},
+		"With 10 clients, b needs as many messages as a.":                         {6, 4, 5},
+	} {
+		var rows []Row
+		for i, n := range []int{2, 3, 10} {
+			rows = append(rows, Row{n, []Cost{{Messages: 5}, {Messages: second[i]}}})
+		}
+		names := []string{"a", "b"}
+		k := rank(rows, 1, func(c Cost) int { return c.Messages })
+		if got := k.describe("messages", names[k.winner], names[k.loser]); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }
 
@@ -145,7 +169,7 @@ func TestNamesStayTextInMarkdownAndSVG(t *testing.T) {
 		"# a", "a\n\n- b\r\x1b[31m\x00\xff\u202e", `a\`} {
 		shown := termtext.EscapeLine(name)
 		flawed := &Outcome{Waiting: 1}
-		for table, want := range map[*Table]int{measure(t, nil, name, "x"): 4, measure(t, flawed, name, "x"): 4, once(t, flawed, name, "x"): 2} {
+		for table, want := range map[*Table]int{measure(t, nil, name, "x"): 5, measure(t, flawed, name, "x"): 4, once(t, flawed, name, "x"): 2} {
 			page := written(t, func(w io.Writer) error { return markdown.Convert([]byte(written(t, table.WriteMarkdown)), w) })
 			if got := strings.Count(page, "<code>"+html.EscapeString(shown)+"</code>"); got != want {
 				t.Errorf("%q appears %d times, want %d:\n%s", name, got, want, page)

@@ -34,7 +34,7 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 		}
 		b.WriteString("|\n")
 	}
-	for _, sentence := range append(t.conclusions(codeSpan, codeSpan), t.SkippedNote()) {
+	for _, sentence := range append(t.conclusions(codeSpan, codeSpan), t.sharedOutcomeNote(), t.SkippedNote()) {
 		if sentence != "" {
 			fmt.Fprintf(&b, "\n%s\n", sentence)
 		}

@@ -5,122 +5,115 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/scenarios"
-	"lockstep/trace"
 )
 
-// An Outcome records how a run ended. The zero value is a correct run that uses no lock.
+// An Outcome records how a run ended.
 type Outcome struct {
 	Acquisitions       int
 	Violations         int // intervals with more holders than the lock permits
 	LateWrites         int // writes that were accepted after another client had acquired the lock
-	Waiting            int // clients that still wait at the end, which may only mean that the script ends early
-	FailedAcquires     int
+	Lost               int // the amount that is missing from the account
 	FailedExpectations int
+	GaveUp             int // attempts to acquire that the client ended, after a timeout or on an order
+	FailedAcquires     int // other attempts that ended without the lock
+
+	// Each client that has started and has not crashed is counted in exactly one of these.
+	Finished int
+	Errors   int // its job has ended with an error
+	Stuck    int // the events show that its wait cannot end
+	Queued   int // the events show that it waits for a holder
+	Waiting  int // it waits for a lock, and the run does not show why
+	Watching int // it waits for something other than a lock, which may be its whole job
+	Holding  int
+	Busy     int // any other client whose job has not finished
 }
 
-func outcomeOf(r *scenarios.Result, t *trace.Trace) Outcome {
-	o := Outcome{
-		Acquisitions:   len(r.Acquired),
-		Violations:     len(r.Violations),
-		LateWrites:     r.Writes.Late,
-		Waiting:        len(r.Waiting),
-		FailedAcquires: t.Summary().FailedAcquires,
-	}
-	for _, x := range r.Expectations {
-		if !x.OK {
-			o.FailedExpectations++
-		}
-	}
-	return o
+// unfinished returns the number of clients that have started, and have neither finished nor crashed.
+func (o Outcome) unfinished() int {
+	return o.Errors + o.Stuck + o.Queued + o.Waiting + o.Watching + o.Holding + o.Busy
 }
 
-// A flaw is a reason why a run did not complete correctly.
-type flaw struct {
+// A remark is a fact about a run.
+type remark struct {
 	code     string // the same in every language
 	count    int
 	sentence string
 }
 
-// flaws returns the flaws of a run, the most serious first.
-func (o Outcome) flaws() []flaw {
-	all := []flaw{
-		{"violation", o.Violations, msg.N("outcome.violation", o.Violations)},
-		{"late_write", o.LateWrites, msg.N("outcome.late_write", o.LateWrites)},
-		{"waiting", o.Waiting, msg.N("outcome.waiting", o.Waiting)},
-		{"acquire_failed", o.FailedAcquires, msg.N("outcome.acquire_failed", o.FailedAcquires)},
-		{"expectation_failed", o.FailedExpectations, msg.N("outcome.expectation_failed", o.FailedExpectations)},
-	}
-	return slices.DeleteFunc(all, func(f flaw) bool { return f.count == 0 })
+func present(all []remark) []remark {
+	return slices.DeleteFunc(all, func(r remark) bool { return r.count == 0 })
 }
 
-// IsFlawed reports whether the run did not complete correctly.
+// flaws returns what went wrong in a run, the most serious first.
+func (o Outcome) flaws() []remark {
+	return present([]remark{
+		{"violation", o.Violations, msg.N("outcome.violation", o.Violations)},
+		{"late_write", o.LateWrites, msg.N("outcome.late_write", o.LateWrites)},
+		{"loss", o.Lost, msg.T("outcome.loss", "amount", o.Lost)},
+		{"stuck", o.Stuck, msg.N("outcome.stuck", o.Stuck)},
+		{"error", o.Errors, msg.N("outcome.error", o.Errors)},
+		{"expectation_failed", o.FailedExpectations, msg.N("outcome.expectation_failed", o.FailedExpectations)},
+	})
+}
+
+// observations returns the facts that a script may well intend.
+func (o Outcome) observations() []remark {
+	all := present([]remark{
+		{"holding", o.Holding, msg.N("outcome.holding", o.Holding)},
+		{"queued", o.Queued, msg.N("outcome.queued", o.Queued)},
+		{"waiting", o.Waiting, msg.N("outcome.waiting", o.Waiting)},
+		{"watching", o.Watching, msg.N("outcome.watching", o.Watching)},
+		{"unfinished", o.Busy, msg.N("outcome.unfinished", o.Busy)},
+		{"gave_up", o.GaveUp, msg.N("outcome.gave_up", o.GaveUp)},
+		{"acquire_failed", o.FailedAcquires, msg.N("outcome.acquire_failed", o.FailedAcquires)},
+	})
+	if o.Finished+o.unfinished() == 0 { // each client has crashed or never started
+		all = append(all, remark{"none_finished", 1, msg.T("outcome.none_finished")})
+	}
+	return all
+}
+
+// IsFlawed reports whether something went wrong in the run.
 func (o Outcome) IsFlawed() bool { return len(o.flaws()) > 0 }
+
+// isCompleted reports whether nothing went wrong, and the clients that ran to the end have finished their jobs.
+func (o Outcome) isCompleted() bool { return !o.IsFlawed() && o.Finished > 0 && o.unfinished() == 0 }
 
 // code names the outcome for a program.
 func (o Outcome) code() string {
-	if !o.IsFlawed() {
-		return "completed"
-	}
 	var codes []string
-	for _, f := range o.flaws() {
-		codes = append(codes, f.code)
+	if o.isCompleted() {
+		codes = append(codes, "completed")
+	}
+	for _, r := range append(o.flaws(), o.observations()...) {
+		codes = append(codes, r.code)
 	}
 	return strings.Join(codes, " ")
 }
 
-// describe returns the outcome in whole sentences.
+// describe returns the outcome in whole sentences: the flaws, or else the work done and the observations.
 func (o Outcome) describe() string {
-	var sentences []string
-	for _, f := range o.flaws() {
-		sentences = append(sentences, f.sentence)
-	}
-	switch {
-	case sentences != nil:
-		return i18n.JoinSentences(sentences...)
-	case o.Acquisitions == 0:
-		return msg.T("outcome.unused")
-	}
-	return msg.N("outcome.completed", o.Acquisitions)
-}
-
-// sign marks an outcome without relying on color.
-func (o Outcome) sign() string {
 	if o.IsFlawed() {
-		return "✗"
+		return i18n.JoinSentences(sentencesOf(o.flaws())...)
 	}
-	return "✓"
+	return i18n.JoinSentences(append([]string{o.describeWork()}, sentencesOf(o.observations())...)...)
 }
 
-// outcomesDiffer reports whether the runs of a row did not all end alike.
-func (r *Row) outcomesDiffer() bool {
-	return slices.ContainsFunc(r.Costs, func(c Cost) bool { return c.Outcome != r.Costs[0].Outcome })
-}
-
-// isComparable reports whether the runs of a row did the same work, and did it correctly. Otherwise a lock would look
-// cheap for the work that it left undone.
-func (r *Row) isComparable() bool { return !r.outcomesDiffer() && !r.Costs[0].Outcome.IsFlawed() }
-
-// headline says why the costs of a row cannot be compared.
-func (r *Row) headline() string {
+func (o Outcome) describeWork() string {
 	switch {
-	case r.outcomesDiffer() && r.N == unsized:
-		return msg.T("differ")
-	case r.outcomesDiffer():
-		return msg.N("differ.size", r.N)
-	case r.N == unsized:
-		return msg.T("flawed")
+	case o.Acquisitions > 0 && o.isCompleted():
+		return msg.N("outcome.completed", o.Acquisitions)
+	case o.Acquisitions > 0:
+		return msg.N("outcome.acquired", o.Acquisitions)
+	case o.Finished > 0:
+		return i18n.JoinSentences(msg.T("outcome.unused"), msg.N("outcome.finished", o.Finished))
 	}
-	return msg.N("flawed.size", r.N)
+	return msg.T("outcome.unused")
 }
 
-// incomparableRow returns the largest row whose costs cannot be compared, or nil if there is none. Every format for
-// people starts with the outcomes of that row, and then has no chart and names no winner.
-func (t *Table) incomparableRow() *Row {
-	for _, r := range slices.Backward(t.Rows) {
-		if !r.isComparable() {
-			return &r
-		}
+func sentencesOf(remarks []remark) (sentences []string) {
+	for _, r := range remarks {
+		sentences = append(sentences, r.sentence)
 	}
-	return nil
+	return sentences
 }

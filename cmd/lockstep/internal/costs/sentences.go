@@ -19,23 +19,15 @@ func (c Cost) counts() []string {
 	return []string{strconv.Itoa(c.Requests), strconv.Itoa(c.WatchEvents), strconv.Itoa(c.Messages)}
 }
 
-// conclusions compares each other scenario with the first, if the costs can be compared. It formats the name of the
-// cheaper scenario with winner, and the other name with loser.
-func (t *Table) conclusions(winner, loser func(name string) string) (sentences []string) {
-	if t.incomparableRow() != nil {
-		return nil
+// sharedOutcomeNote describes the largest runs if their costs can be compared although they did not simply complete.
+// Otherwise it is empty.
+func (t *Table) sharedOutcomeNote() string {
+	r := t.Rows[len(t.Rows)-1]
+	outcome := r.Costs[0].Outcome
+	if t.incomparableRow() != nil || len(outcome.observations()) == 0 {
+		return ""
 	}
-	for _, x := range t.Crossovers {
-		switch x.Cheaper {
-		case "":
-			sentences = append(sentences, msg.N("crossover", x.N, "lock", winner(x.To), "other", loser(x.From)))
-		case x.From:
-			sentences = append(sentences, msg.T("cheaper", "lock", winner(x.From), "other", loser(x.To)))
-		default:
-			sentences = append(sentences, msg.T("cheaper", "lock", winner(x.To), "other", loser(x.From)))
-		}
-	}
-	return sentences
+	return i18n.JoinSentences(r.either(msg.T("alike"), msg.N("alike.size", r.N)), outcome.describe())
 }
 
 // SkippedNote names the sizes that have no row. It is empty if there are none.

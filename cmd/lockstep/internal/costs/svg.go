@@ -20,7 +20,8 @@ func (t *Table) WriteSVG(w io.Writer) error {
 		slide.Subtitle = msg.T("incomparable")
 		var findings []svg.Finding
 		for i, cost := range r.Costs {
-			findings = append(findings, svg.Finding{Name: names[i], Text: cost.Outcome.describe(), IsBad: cost.Outcome.IsFlawed()})
+			o := cost.Outcome
+			findings = append(findings, svg.Finding{Name: names[i], Text: o.describe(), IsBad: o.IsFlawed(), IsGood: o.isCompleted()})
 		}
 		return slide.WriteFindings(w, findings)
 	}

@@ -52,6 +52,7 @@ func (t *Table) WriteText(w io.Writer, term Terminal) error {
 	}
 	winner := func(name string) string { return term.Paint(story.Hold, termtext.EscapeLine(name)) }
 	add(t.conclusions(winner, termtext.EscapeLine)...)
+	add(t.sharedOutcomeNote())
 	add(t.SkippedNote())
 	_, err := io.WriteString(w, strings.Join(paragraphs, "\n"))
 	return err
@@ -81,11 +82,15 @@ func (t *Table) outcomeLines(r *Row, term Terminal) (lines []string) {
 	return lines
 }
 
+// paintSign marks an outcome without relying on color.
 func (term Terminal) paintSign(o Outcome) string {
-	if o.IsFlawed() {
-		return term.Paint(story.Bad, o.sign())
+	switch {
+	case o.IsFlawed():
+		return term.Paint(story.Bad, "✗")
+	case o.isCompleted():
+		return term.Paint(story.Hold, "✓")
 	}
-	return term.Paint(story.Hold, o.sign())
+	return "·"
 }
 
 // costLines returns a table with a line for each run. A line ends with a bar for its messages or, if the costs cannot be
