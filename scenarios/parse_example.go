@@ -33,9 +33,6 @@ func (b *binder) examplesFor(at guess.Place, n *yamltree.Node, f yamltree.Field,
 			fitting = append(fitting, text)
 		}
 		fallback = cmp.Or(fallback, text)
-		if hint.Setting != "" { // the next one is for another service
-			break
-		}
 	}
 	return cmp.Or(strings.Join(fitting, " or "), fallback)
 }

@@ -10,11 +10,11 @@ import (
 	"lockstep/scenarios/internal/guess"
 )
 
-// scenarioWith returns a valid scenario to which a top-level entry has been added, or in which it replaces one.
+// scenarioWith returns a valid scenario to which top-level entries have been added, or in which they replace others.
 func scenarioWith(entry string) string {
-	key, _, _ := strings.Cut(entry, ":")
 	lines := slices.DeleteFunc([]string{"lock: queue", "processes: 2", "script: [start: all]"}, func(line string) bool {
-		return strings.HasPrefix(line, key+":")
+		key, _, _ := strings.Cut(line, ":")
+		return strings.Contains("\n"+entry, "\n"+key+":")
 	})
 	return strings.Join(append(lines, entry), "\n")
 }
@@ -144,6 +144,7 @@ func TestSuggestionsKeepTheValueAndItsMeaning(t *testing.T) {
 		"backend: postgres":               `"lock: table"`,
 		"kill: c2":                        `"- crash: c2" in the script`,
 		"script: [timeout: c2]":           `"- expire: c2" or "- give up: c2"`,
+		onRedis + "script: [timeout: c2]": `"- give up: c2"`,
 		"script: [timeout: 5s]":           `"- wait: 5s"`,
 		"script: [sleep: c2]":             `"- pause: c2"`,
 		"script: [sleep: 5s]":             "wait",

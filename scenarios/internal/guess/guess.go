@@ -37,7 +37,7 @@ type Hint struct {
 	Word    string // replaces the guess, which can keep its value
 	Example string // replaces the guess and its value; it calls the client c1, and has slots such as <duration 6s>
 	MovesTo Place  // where the Example belongs, or Other if it belongs where the guess is
-	Setting string // the key of "world" that the Example sets, or ""
+	Setting string // a key of "world" that must apply to the lock for the Example to work, or ""
 }
 
 // A Form is the kind of value that a slot of an example takes.

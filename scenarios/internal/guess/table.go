@@ -130,7 +130,7 @@ var table = [...][]entry{
 		word("predict", "quiz"),
 		example("say: <text c1 goes first>", "name title description text"),
 		example("wait: <duration 2s>", "at after time for duration hold timeout"),
-		example("expire: <target c1>", "timeout"),
+		{Hint{Example: "expire: <target c1>", Setting: "timeout"}, "timeout"}, // only sessions expire
 		example("give up: <target c1>", "timeout"),
 		example("delay: {node: <target c1>, by: <duration 50ms>}", "latency lag slow"),
 		example("jump clock: {node: <target c1>, by: <duration 5s>}", "clock skew clockskew clockjump drift"),
