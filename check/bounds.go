@@ -135,7 +135,7 @@ func (m *monitor) measureHolds() {
 
 // isHolding reports whether client i holds the lock and is free to release it.
 func (m *monitor) isHolding(i int) bool {
-	return len(m.holds[i]) > 0 && m.world.AwaitsOrder(trace.Node(i), scenarios.GoOn)
+	return len(m.holds[i]) > 0 && m.world.AwaitsOrder(m.nodes.clients[i], scenarios.GoOn)
 }
 
 // measureDelays must be called before a script step. If the step advances the clock past overdue messages and timers,
@@ -146,7 +146,7 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 	}
 	m.measureHolds()
 	d := step.For
-	if i := slices.Index(m.plan.Processes[:len(m.history)], step.Pick.Node); step.Kind == scenarios.Fire && i >= 0 {
+	if i := slices.Index(m.clientNames, step.Pick.Node); step.Kind == scenarios.Fire && i >= 0 {
 		d = m.measureSleep(i, step)
 	}
 	live, abandoned := m.leasesEndingWithin(d)
@@ -170,7 +170,7 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 // measureSleep returns the time until the sleep or blocking request that a Fire step ends for client i is due. It
 // records whether the client's acquire times out before then.
 func (m *monitor) measureSleep(i int, step *scenarios.Step) time.Duration {
-	node := trace.Node(i)
+	node := m.nodes.clients[i]
 	timers := m.world.Timers(node, "wake")
 	var due time.Duration
 	if step.Count > 0 && step.Count <= len(timers) {
@@ -204,7 +204,7 @@ func (m *monitor) leasesEndingWithin(d time.Duration) (live, abandoned bool) {
 
 // nextDue returns the time at which client i's next message, sleep or step of a SQL statement is due, or forever.
 func (m *monitor) nextDue(i int) time.Duration {
-	node := trace.Node(i)
+	node := m.nodes.clients[i]
 	pending := m.world.Timers(node, "wake")
 	for _, c := range m.world.Choices() {
 		involvesClient := c.From == node || c.Node == node
@@ -250,7 +250,7 @@ func (m *monitor) spareIdleTime() time.Duration {
 	if spare := m.spareLeaseTime(); spare != forever {
 		return spare
 	}
-	if sweeps := m.world.Timers(m.serverNode(0), "sweep"); len(sweeps) > 0 {
+	if sweeps := m.world.Timers(m.nodes.standalone(), "sweep"); len(sweeps) > 0 {
 		return time.Duration(sweeps[0].Due) - m.now()
 	}
 	return 0

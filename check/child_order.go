@@ -13,6 +13,18 @@ import (
 // ZooKeeper lists children in no particular order. If a recipe can observe the order of a listing, the search has one
 // serve move for each order, whose argument is an index into store.ChildOrders.
 
+// Reduction: orders of children.
+//
+// Invariant: a listing has a single move only if it has fewer than two names, or if its line only sorts, counts or
+// searches them; see [lock.Recipe.UnorderedListings].
+//
+// Soundness: every order of such a listing leads to the same behavior of the client.
+//
+// Weakens: beyond store.MaxPermuted children, the search tries only the rotations and their reversals. The verdict then
+// lists that as an assumption.
+//
+// Tests: TestEnvironmentDependentBugs, TestSampledOrdersCoverEveryPair, TestUnorderedListings.
+
 // childOrders returns the orders in which the server may answer client i's first pending request. It returns nil unless
 // the request is a listing of several children whose order the recipe can observe.
 func (m *model) childOrders(w *world, i int) [][]int {
@@ -24,7 +36,7 @@ func (m *model) childOrders(w *world, i int) [][]int {
 	if !ok || len(reply.Children) < 2 {
 		return nil
 	}
-	m.sampledOrders = m.sampledOrders || len(reply.Children) > store.MaxPermuted
+	m.observed.sampledOrders = m.observed.sampledOrders || len(reply.Children) > store.MaxPermuted
 	return store.ChildOrders(len(reply.Children))
 }
 

@@ -157,7 +157,7 @@ func runInterruptedWrite(ctx context.Context, p *scenarios.Plan, index int) (run
 	s.direct = func(r *timedRun) {
 		writes := 0
 		r.onRequest = func(client trace.Node, op trace.Op) {
-			if client != 0 || !isWrite(op) {
+			if client != r.nodes.clients[0] || !isWrite(op) {
 				return
 			}
 			if writes == index {

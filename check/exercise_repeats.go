@@ -7,6 +7,15 @@ import (
 	"lockstep/scenarios"
 )
 
+// Reduction: repeated trials.
+//
+// Invariant: the grader reuses an outcome only if it held, and only for a trial with an equal plan and goal.
+//
+// Soundness: the search is deterministic, and within one grade it depends on nothing else but its limits. The timed run
+// of a trial is not reused.
+//
+// Tests: TestOnlyEqualWorkloadsShareASearch, TestTrialsWithOtherGoalsAreSearched.
+
 // heldTrials remembers the trials of one answer that have held. Several properties often share a workload, as fifo, no-herd
 // and wakeup do in own-lock, and searching it again would find nothing new.
 type heldTrials []heldTrial

@@ -101,7 +101,7 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 	if m.sawFault || m.outlivedLease {
 		f.timing = cmp.Or(f.timing, afterFault)
 	}
-	return f.recordScript(ctx, plan, m.script, seed)
+	return f.recordScript(ctx, m.operator.withRecordedJob(plan), m.script, seed)
 }
 
 // recordScript is like record for a finding that lacks only its run.

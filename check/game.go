@@ -114,8 +114,8 @@ func (g *Game) shortestWin(played []move) (rest []move, doubt error) {
 	for range (&searcher{model: g.model, graph: states, result: new(Result)}).components() {
 		return nil, errors.New(gameText.T("doubt.cycle")) // it may be a livelock, which no finite game can show
 	}
-	if len(g.unmodelledReasons) > 0 {
-		doubt = errors.New(g.unmodelledReasons[0])
+	if len(g.observed.unmodelledReasons) > 0 {
+		doubt = errors.New(g.observed.unmodelledReasons[0])
 	}
 	return nil, doubt
 }

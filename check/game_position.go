@@ -188,7 +188,7 @@ func (g *Game) moveNumber(mv move) int {
 	rows := []moveKind{serve}
 	for f, n := range g.options.Budget {
 		if n > 0 {
-			rows = append(rows, firstFault+moveKind(f))
+			rows = append(rows, injections[f])
 		}
 	}
 	rows = append(rows, reconnect, expireSession, fire)

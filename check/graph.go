@@ -6,6 +6,16 @@ import (
 	"lockstep/check/internal/store"
 )
 
+// Reduction: state table.
+//
+// Invariant: two states share an index only if every field of their clients, histories, server and fault budget is
+// equal, or if a rankIndex finds them equivalent. The hash only selects the rows to compare.
+//
+// Soundness: equal states have the same futures, so each needs to be expanded once. A hash collision costs time, but
+// never merges states.
+//
+// Tests: TestGraphSeparatesStatesWithEqualHashes.
+
 // graph holds the states found so far, in breadth-first order. Each state is stored as a row of IDs of interned values:
 // one for each client and one for the rest of the state. States are compared exactly, never by hash alone.
 type graph struct {

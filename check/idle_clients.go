@@ -26,8 +26,17 @@ func withIdleEnd(p *scenarios.Plan) *scenarios.Plan {
 	})
 }
 
-// reliesOnClose reports whether the end of a client's job is about to clean up after the recipe. Until that happens, an
-// idle client is indistinguishable from a finished one, so the search can omit the states that [withIdleEnd] adds.
+// Reduction: idle clients.
+//
+// Invariant: the search omits the final "wait" only while no state has a background task, or a client that closes a
+// session that owns a record. At the first such state, it starts over with [withIdleEnd].
+//
+// Soundness: an idle client without tasks and records sends nothing and blocks nobody, so the other clients cannot tell
+// it from a finished one. A task that appears in no state is missed; see the gap of the immediate close in model.go.
+//
+// Tests: TestEnvironmentDependentBugs, TestBackgroundTasksOutliveTheJob.
+
+// reliesOnClose reports whether the end of a client's job is about to clean up after the recipe.
 func (m *model) reliesOnClose(w *world) bool {
 	for i := range w.clients {
 		needsCleanup := w.clients[i].Background || w.closesWithRecords(i)
@@ -48,7 +57,7 @@ func (w *world) closesWithRecords(i int) bool {
 
 // staysIdle reports whether client i of a random run is idle and has chosen to remain so.
 func (r *timedRun) staysIdle(i int) bool {
-	return r.clients[i].stays && r.proc(i).Phase == trace.Idle && r.world.AwaitsOrder(trace.Node(i), scenarios.GoOn)
+	return r.clients[i].stays && r.proc(i).Phase == trace.Idle && r.world.AwaitsOrder(r.nodes.clients[i], scenarios.GoOn)
 }
 
 // sessionAbandoned reports whether client i has stopped using its current session, which the server may still keep.

@@ -10,6 +10,17 @@ import (
 	"lockstep/trace"
 )
 
+// Reduction: lease aging.
+//
+// Invariant: the time charged to a lease since its last renewal is the sum of its owner's sleeps and of the holds for
+// which it has waited. Overlapping holds count once. Round trips, polls for another client's release, and timers that
+// are pending together count as no time.
+//
+// Weakens: a PASS assumes that a lease has room for the time that is not charged. Charging too much only adds runs,
+// which their replay rejects.
+//
+// Tests: TestTTLAgesWhileClientsWait, TestSleepsConsumeLease, TestSleepInTransaction.
+
 // leaseUsage records how much time has elapsed on a client's leases, not counting the time for which it holds the lock.
 type leaseUsage struct {
 	timeUsed       durationMap // time used, keyed by record name

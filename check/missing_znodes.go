@@ -54,7 +54,7 @@ func (m *model) noteMissingZnode(call client.Call, reply *store.Message) {
 	default:
 		return
 	}
-	m.missingZnodes = m.missingZnodes.with(missingZnodeCall{call.At, function})
+	m.observed.missingZnodes = m.observed.missingZnodes.with(missingZnodeCall{call.At, function})
 }
 
 // assumption describes the calls, which are in recipe r.

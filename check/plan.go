@@ -36,6 +36,17 @@ func Plan(p *scenarios.Plan, retries int) (*scenarios.Plan, error) {
 	}), nil
 }
 
+// Reduction: bounded workloads.
+//
+// Invariant: the search explores the clients, rounds and faults that it is given, and no more. All clients start in the
+// initial state, and a late arrival is a delayed first request. A client that never arrives is covered only by a
+// smaller plan or by a crash.
+//
+// Weakens: a PASS holds only within the bounds that the verdict prints. A second round and later sequence numbers are
+// tried separately, with few clients and no faults; see variants.go.
+//
+// Tests: TestSmallerPlansAreChecked, TestVariantsAreSavedAndReported.
+
 // PlansBySize prepares the plans for [Run]: p and, if its number of clients is a parameter, every smaller version. If
 // mixed is true, the clients use every combination of the lock's modes instead of the scenario's job, if that job is a
 // single acquire, hold and release. For retries, see [Plan].
@@ -83,6 +94,15 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 // InOrder reports whether FIFO order is checked for p. That is the case if the recipe promises it and the plan has
 // exactly one lock.
 func InOrder(p *scenarios.Plan) bool { return p.Recipe.InOrder && len(p.Locks) == 1 }
+
+// Reduction: one server.
+//
+// Invariant: the search has one server, whatever the scenario specifies. It does not run for a recipe or a fault that
+// needs several.
+//
+// Weakens: a PASS assumes that reads are never stale, as the verdict says. A check without a search never passes.
+//
+// Tests: TestPartitionsAndClockJumpsNeverPass.
 
 // unsearchableReason returns the reason why only random runs can check a plan, or "" if the search can check it.
 func unsearchableReason(p *scenarios.Plan, o *Options) string {

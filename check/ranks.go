@@ -9,13 +9,22 @@ import (
 	"lockstep/check/internal/store"
 )
 
-// This file makes the search finite for a ZooKeeper recipe whose retries consume sequence numbers, versions or zxids.
-// Two states are equivalent if they differ only in those numbers, and the numbers are in the same order. The graph
-// keeps the first state of each class, so every path from the initial state remains an actual run.
+// Reduction: counters by rank.
 //
-// Equivalent states behave alike under two conditions. The recipe must only compare the numbers with each other; see
-// [lock.Unobserved]. And a counter may be incremented only while no number of its kind is greater, because the order
-// does not tell how soon it would catch up. If either condition fails, the search starts over with exact numbers.
+// This makes the search finite for a ZooKeeper recipe whose retries consume sequence numbers, versions or zxids. It
+// starts only once a counter has grown more than it would without retries; see counterMonitor.
+//
+// Invariant: two states are equivalent if they differ only in those numbers, and the numbers are in the same order. The
+// graph keeps the first state of each class, so every path from the initial state remains an actual run.
+//
+// Soundness: equivalent states behave alike under two conditions. The recipe must only compare the numbers with each
+// other; see [lock.Unobserved]. And a counter may be incremented only while no number of its kind is greater, because
+// the order does not tell how soon it would catch up. If the recipe cuts a number's digits or a counter may catch up,
+// checkCounters starts the search over with exact numbers.
+//
+// Weakens: a counter never overflows, and never gains a digit. withLaterSequence tries one such gain.
+//
+// Tests: TestRanksKeepTheOrderOfCounters, TestRanksGiveWayToExactCounters, TestUnobserved.
 
 // rankIndex finds the state of a graph that is equivalent to a new one.
 type rankIndex struct {

@@ -56,7 +56,7 @@ func (r *replay) simulateServe(i int) {
 	r.exchangeNotices(i)
 	switch wait := r.state.server.Wait(r.state.session(i)); {
 	case !r.state.server.Running(r.state.session(i)):
-		r.deliverNext(r.serverNode(0), trace.Node(i))
+		r.deliverNext(r.nodes.standalone(), r.nodes.clients[i])
 	case wait == nil || r.state.cancelsStatement(i):
 		r.fireOnServer(i, "resume")
 	case wait.Deadlock:
@@ -67,13 +67,13 @@ func (r *replay) simulateServe(i int) {
 // fireOnServer fires one of the timers that the server has set for client i's blocked request. meaning selects the
 // timer, such as "resume" or "deadlock".
 func (r *replay) fireOnServer(i int, meaning string) {
-	timers := r.world.BlockTimers(trace.Node(i))
+	timers := r.world.BlockTimers(r.nodes.clients[i])
 	k := slices.IndexFunc(timers, func(t sim.Choice) bool { return r.world.Meaning(t) == meaning })
 	if k < 0 {
 		r.err = errDiverged
 		return
 	}
-	r.observe(timers[k], func() { r.fireTimer(trace.Node(i), scenarios.Step{Text: meaning}) })
+	r.observe(timers[k], func() { r.fireTimer(r.nodes.clients[i], scenarios.Step{Text: meaning}) })
 }
 
 // exchangeNotices delivers the messages that defer or cancel client i's SQL statement. The model has no moves for these
@@ -87,7 +87,7 @@ func (r *replay) exchangeNotices(i int) {
 		}
 		return isNotice
 	}
-	for deliver(trace.Node(i), r.serverNode(0)) || deliver(r.serverNode(0), trace.Node(i)) {
+	for deliver(r.nodes.clients[i], r.nodes.standalone()) || deliver(r.nodes.standalone(), r.nodes.clients[i]) {
 	}
 }
 
@@ -100,10 +100,11 @@ type statementServer interface {
 // resumedClient returns the client whose blocked statement is resumed by the simulator choice c, or -1 if there is
 // none.
 func (m *monitor) resumedClient(c sim.Choice) int {
-	if s, ok := m.world.Node(c.Node).(statementServer); ok && c.Message == nil {
-		return int(s.BlockedClient(c.Timer))
+	s, ok := m.world.Node(c.Node).(statementServer)
+	if !ok || c.Message != nil {
+		return -1
 	}
-	return -1
+	return slices.Index(m.nodes.clients, s.BlockedClient(c.Timer))
 }
 
 // requestChanges returns the changes that a request, or one step of it, has made on a server.
@@ -114,7 +115,7 @@ func (m *monitor) requestChanges(server, requester int) []store.Change {
 	if timestampsAreLeases && len(changes) > 0 && m.lastRequests[requester] != nil {
 		store.MarkOutdated(changes, m.lastRequests[requester].Describe().Text, m.serverTime(server), m.plan.World.Redis.Lease)
 	}
-	if s, ok := m.world.Node(m.serverNode(server)).(statementServer); ok {
+	if s, ok := m.world.Node(m.nodes.servers[server]).(statementServer); ok {
 		store.MarkStalled(changes, s.StatementClock(), m.serverTime(server), m.plan.World.Redis.Lease)
 	}
 	return changes

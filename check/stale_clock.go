@@ -12,7 +12,7 @@ import (
 // reading of the server's clock that it took before the wait. The wait uses up part of such a lease. The model would
 // miss this, because its clock does not advance during a wait. For the clients' clocks, see noteWallClock.
 func (m *model) noteStaleReadings(w *world, holder int) {
-	mayBeStale := w.server.ClockExposed() && !m.readsWallClock && !m.keepsClockReading
+	mayBeStale := w.server.ClockExposed() && !m.readsWallClock && !m.observed.keepsClockReading
 	if w.inSoloRun || !mayBeStale || len(w.holds[holder]) == 0 {
 		return
 	}
@@ -25,8 +25,8 @@ func (m *model) noteStaleReadings(w *world, holder int) {
 			for _, late := range m.leasesAfterWait(w, i, holder, time.Second) {
 				for _, lease := range prompt {
 					sameWrite := lease.name == late.name && lease.at == late.at
-					if sameWrite && late.remaining < lease.remaining && !m.keepsClockReading {
-						m.keepsClockReading = true
+					if sameWrite && late.remaining < lease.remaining && !m.observed.keepsClockReading {
+						m.observed.keepsClockReading = true
 						m.noteUnmodelled(msg.T("unmodelled.stale-reading", "at", position(m.recipe, late.at)))
 					}
 				}

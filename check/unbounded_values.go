@@ -9,6 +9,14 @@ import (
 	"lockstep/check/internal/store"
 )
 
+// Reduction: early stops.
+//
+// Invariant: a search that stops at a growing value, or at a limit on states, memory or time, is not Complete.
+//
+// Weakens: a PASS or a FAIL may become INCONCLUSIVE. Neither can become the other.
+//
+// Tests: TestSearchLimitsAndCancellation, TestSearchWithoutRandomRuns.
+
 // These limits detect a variable or record that grows without bound. The search counts the distinct values that each
 // one takes on a path, and stops if the count exceeds the limit plus the number of acquires. A wrong guess can make the
 // verdict inconclusive, but never incorrect.

@@ -8,6 +8,19 @@ import (
 	"lockstep/check/internal/store"
 )
 
+// Reduction: reused tokens.
+//
+// Invariant: unique() returns the client's lowest token that occurs nowhere in the server, in a client or in the
+// arriving message. A loop that draws a token for each attempt therefore returns to an earlier state.
+//
+// Soundness: no copy of a reused token is left to compare it with, so every test for equality has the same result as
+// with a new one.
+//
+// Weakens: a PASS does not cover a recipe that orders or parses its own tokens, or that keeps one only in a form that
+// scan does not recognize, such as a hash.
+//
+// Tests: TestTokensInUseAreNotReused.
+
 // tokenIndex finds the results of unique() that a state still contains; see client.Input.Tokens.
 type tokenIndex struct {
 	names []string

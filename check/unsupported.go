@@ -32,6 +32,15 @@ var alternatives = map[string]string{
 // timeFields lists the fields of a stat that the search does not model.
 var timeFields = []string{".ctime", ".mtime"}
 
+// Reduction: unmodelled operations.
+//
+// Invariant: an operation whose result depends on something outside the state, such as clock() or the text of a
+// published message, gets a fixed result and adds a doubt.
+//
+// Weakens: a PASS becomes INCONCLUSIVE. A FAIL stands, because the simulator has reproduced it.
+//
+// Tests: TestUnmodelledOperationsNameAnAlternative.
+
 // noteOperation records that the recipe uses an operation that the simulator runs but the search does not model.
 func (m *model) noteOperation(operation string, at trace.Spot) {
 	if operation == store.StatTimes && m.noteTimeFields() {

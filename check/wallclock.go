@@ -8,6 +8,16 @@ import (
 	"lockstep/scenarios"
 )
 
+// Reduction: one clock.
+//
+// Invariant: every client reads the server's clock, which does not advance during a wait. Without Expiry faults, it
+// also does not advance while a request carries a fresh reading.
+//
+// Weakens: a PASS assumes that the clocks agree, and that such a request is not delayed. A recipe that keeps a reading
+// could measure the time that the model omits, so noteWallClock and noteStaleReadings make its check inconclusive.
+//
+// Tests: TestKeptClockReadingsAreInconclusive.
+
 // noteWallClock makes the check inconclusive if transition t uses wall_clock() in a way that the model cannot
 // represent.
 //
@@ -16,13 +26,13 @@ import (
 // also measure elapsed time or distinguish two clients, which the model would miss. To detect such a reading,
 // noteWallClock repeats the transition a millisecond earlier and compares the variables.
 func (m *model) noteWallClock(i int, from *client.State, in client.Input, t *client.Transition) {
-	if m.clockRead == nil {
-		m.clockRead = t.ClockRead
+	if m.observed.clockRead == nil {
+		m.observed.clockRead = t.ClockRead
 	}
 	if m.instantTimestamps && from.SendsTimestamp && t.To.SendsTimestamp { // the clock might never be able to advance
 		m.noteUnmodelled(msg.T("unmodelled.stamps", "at", position(m.recipe, *t.ClockRead)))
 	}
-	if m.keepsClockReading {
+	if m.observed.keepsClockReading {
 		return
 	}
 	if !serviceOf(m.plan).Leases { // only keys and rows are searched for timestamps
@@ -30,8 +40,8 @@ func (m *model) noteWallClock(i int, from *client.State, in client.Input, t *cli
 	}
 	in.Now--
 	earlier := m.automata[i].Step(from, in)
-	m.keepsClockReading = !slices.Equal(earlier.To.Variables, t.To.Variables)
-	if m.keepsClockReading {
+	m.observed.keepsClockReading = !slices.Equal(earlier.To.Variables, t.To.Variables)
+	if m.observed.keepsClockReading {
 		m.noteUnmodelled(msg.T("unmodelled.wall-clock", "at", position(m.recipe, *t.ClockRead)))
 	}
 }
@@ -52,7 +62,7 @@ func (m *model) blocksClockAdvance(w *world, mv move) bool {
 
 // clockFrozen reports whether the recipe reads a clock that never advances. This happens if the model has recognized no
 // stored timestamp. A cycle of states may then be an ordinary wait for time to pass.
-func (m *model) clockFrozen() bool { return m.clockRead != nil && !m.sawTimestamps }
+func (m *model) clockFrozen() bool { return m.observed.clockRead != nil && !m.observed.sawTimestamps }
 
 // postponeStarts restarts each client that has not made a move yet, so that it reads the current time. This matches a
 // replay, which starts each client at its first move.

@@ -9,8 +9,18 @@ import (
 	"lockstep/scenarios"
 )
 
-// visibleStat returns the znode metadata that can affect a recipe. The language has no reflection, so a recipe cannot
-// observe a field that it does not name.
+// Reduction: hidden metadata.
+//
+// Invariant: a field of a stat, the type of a watch event and the state RECONNECTED are part of a state only if the
+// recipe's source can read them. Otherwise they are zero in every reply.
+//
+// Soundness: the language has no reflection and a stat prints without its fields, so a recipe can read a field only by
+// naming it. Three uses escape the source: comparing whole stats, and passing a version or a sequence flag indirectly.
+// Each is detected when it runs, and makes the check inconclusive.
+//
+// Tests: TestSearchModelsZooKeeperDetails, TestReductionsPreserveVerdicts.
+
+// visibleStat returns the znode metadata that can affect a recipe.
 func visibleStat(r *lock.Recipe, o *Options) store.VisibleStat {
 	_, session := r.Uses("session_id")
 	return store.VisibleStat{

@@ -48,10 +48,10 @@ func ExtractCounters(text string) (template string, counters []Counter) {
 	return template, counters
 }
 
-// znodeCounters holds a znode's next sequence number and its version.
+// znodeCounters holds a znode's next sequence number and its version. The zxid belongs to the server, so it stays 0.
 type znodeCounters struct {
 	path   string
-	values [Zxid]int32
+	values [NumCounterKinds]int32
 }
 
 func nextSequence(stat zk.Stat) int32 { return (stat.Cversion + stat.NumChildren) / 2 }
@@ -59,7 +59,7 @@ func nextSequence(stat zk.Stat) int32 { return (stat.Cversion + stat.NumChildren
 func (s *zkServer) counters() []znodeCounters {
 	if s.cachedCounters == nil {
 		for z := range s.core.Znodes() {
-			values := [Zxid]int32{Sequence: nextSequence(z.Stat), Version: z.Stat.Version + offsets[Version]}
+			values := [NumCounterKinds]int32{Sequence: nextSequence(z.Stat), Version: z.Stat.Version + offsets[Version]}
 			s.cachedCounters = append(s.cachedCounters, znodeCounters{z.Path, values})
 		}
 	}

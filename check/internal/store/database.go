@@ -19,6 +19,16 @@ type sqlServer struct {
 	reusesSerials bool
 }
 
+// Reduction: reused serials.
+//
+// Invariant: if the recipe's source cannot read a serial column, the column takes the lowest free number. A loop of
+// failed inserts then returns to an earlier state.
+//
+// Soundness: the numbers remain unique, and nothing else about them is observed. A statement that is put together at
+// run time and does read the column makes the check inconclusive.
+//
+// Tests: TestSerialsThatAreReadKeepGrowing.
+
 // NewDatabase returns a model of PostgreSQL at READ COMMITTED, for a recipe with the given table and source text.
 func NewDatabase(table, source string, lease time.Duration) (*Model, error) {
 	engine, err := database.New(table)

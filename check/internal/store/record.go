@@ -54,7 +54,9 @@ func (r *Record) appendKey(key []byte) []byte {
 }
 
 // CanExpire reports whether the server can remove the record without a request and while every session stays open.
-func (r *Record) CanExpire() bool { return r.Kind >= Volatile }
+func (r *Record) CanExpire() bool {
+	return r.Kind == Volatile || r.Kind == Container || r.Kind == Timestamp
+}
 
 // TimestampExpired reports whether the record is a timestamp that has expired at time now.
 func (r *Record) TimestampExpired(now int64) bool {

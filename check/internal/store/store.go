@@ -228,6 +228,20 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 	return e
 }
 
+// Reduction: server states.
+//
+// Invariant: a state's key holds its records and everything else that a request can observe. It omits the order in
+// which unrelated znodes were created, and the sessions that own nothing. Until a client may have read the clock, it
+// holds timestamps relative to the clock, and only the order of those that are out of date.
+//
+// Soundness: states with equal keys answer every request alike. Shifting the clock and all timestamps together changes
+// no comparison between them. Once a reply contains a time, the key holds absolute times.
+//
+// Weakens: a failed write and a closed session use up no zxid of their own, so a PASS assumes that a recipe relies only
+// on the order of zxids.
+//
+// Tests: TestSearchWithoutRandomRuns, TestSearchModelsZooKeeperDetails.
+
 func (m *Model) intern(s *State, rest string) *State {
 	key := []byte(rest)
 	for _, r := range s.Records {

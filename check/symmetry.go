@@ -1,0 +1,68 @@
+package check
+
+import (
+	"reflect"
+
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+// Reduction: interchangeable clients.
+//
+// Two adjacent clients are twins if they are interchangeable, are in the same state and have not made a move. Of a row
+// of twins, only the first may move and only the last may crash. States are never renamed or sorted, so this saves only
+// the orders in which clients first move. Clients are not interchangeable if:
+//
+//   - their jobs differ, including their modes and hold times;
+//   - the recipe mentions my.name, which it cannot read in any other way;
+//   - the recipe calls unique(), whose results contain the name, unless it runs on ZooKeeper and only tests them for
+//     equality (see [lock.Unobserved]);
+//   - the recipe can read a session ID, because those are ordered;
+//   - the scenario has invariants, which name clients; or
+//   - [Options.Apart] is set, as it is for a game and for a goal that names the clients that must share the lock.
+//
+// Invariant: swapping two twins maps the state to itself. A client that has not moved has had no request executed, so
+// no record, watch or history of another client refers to it. Finished clients can be twins too, but their only move is
+// an account write that is still in flight, which is the same for both.
+//
+// Soundness: take a run in which the second twin moves first, and swap the two from that state on. The result is a run
+// that the search explores. It has the same violation, because the remaining properties treat all clients alike. The
+// same holds for a crash. The omitted moves make no cycle fair and no state a deadlock, because the first twin keeps
+// the same obligations.
+//
+// Mixes relies on a similar symmetry among clients with different modes, but does not check these conditions; see the
+// gap in workload.go.
+//
+// Tests: TestClientsThatDifferAreNotInterchangeable, TestOnlyOneTwinMoves, TestReductionsPreserveVerdicts.
+
+// allowsSymmetry reports whether neither the recipe nor the properties can tell apart two clients with the same job.
+func allowsSymmetry(p *scenarios.Plan, r *lock.Recipe, o *Options) bool {
+	invariantsNameClients := len(p.Always) > 0
+	return !o.Apart && !invariantsNameClients && !observesClientName(r)
+}
+
+// observesClientName reports whether a recipe can depend on its client's name, which is also part of each result of
+// unique().
+func observesClientName(r *lock.Recipe) bool {
+	if r.Mentions(".name") {
+		return true
+	}
+	return r.Mentions("unique") && !r.Unobserved().Tokens
+}
+
+func haveSameJob(p *scenarios.Plan, i, k int) bool {
+	return reflect.DeepEqual(p.Job(p.Processes[i]), p.Job(p.Processes[k]))
+}
+
+// hasTwin reports whether clients i and k are twins. Clients that newModel did not find interchangeable have separate
+// automata, so their states are never equal. Neither are states that hold different session IDs.
+func (m *model) hasTwin(w *world, i, k int) bool {
+	if k < 0 || k >= len(w.clients) || w.clients[i].started {
+		return false
+	}
+	twin := w.clients[k]
+	if m.tokenTwins[max(i, k)] && twin.ID == w.clients[i].ID { // each has its own automaton
+		twin.State = w.clients[i].State
+	}
+	return w.clients[i] == twin && w.history[i] == w.history[k]
+}
