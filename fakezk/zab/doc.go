@@ -54,4 +54,10 @@
 //
 // Names follow org.apache.zookeeper.server.quorum and Junqueira, Reed and Serafini, "Zab:
 // High-performance broadcast for primary-backup systems" (DSN 2011).
+//
+// # Testing
+//
+// "make test" checks the invariants on a sample of random schedules. For a longer run:
+//
+//	go test ./fakezk/zab -run TestRandomSchedules -zab.schedules 100000
 package zab

@@ -33,4 +33,11 @@
 //
 // The tests must detect the lock queue-unchecked, and a register that ignores tokens. TestGCPausesNeedFencing loses
 // updates without fencing and with only writes fenced, and none with both reads and writes fenced.
+//
+// # Longer runs
+//
+// "make test" runs a sample. "make histories" runs more on three real servers, and this command does so in the
+// simulator:
+//
+//	go test ./scenarios/history -skip TestRealEnsembleHistories -history.times 12
 package history
