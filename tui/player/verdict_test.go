@@ -79,7 +79,7 @@ func TestFailedAnswerOpensOnTheBreakingMove(t *testing.T) {
 	if d.press("e"); d.m.overlay.(*editor).area.Cursor().Line != 2 {
 		t.Errorf("the editor is not at the marked line:\n%s", d.screen())
 	}
-	d.press("esc").m.SetSize(140, 45)
+	d.press("esc", "esc").m.SetSize(140, 45)
 	d.expect("╭ ZooKeeper", "! c1", "! c2").expectBoard()
 }
 
