@@ -91,8 +91,11 @@ func (b *binder) someClient() string {
 	return b.plan.Processes[0]
 }
 
-// valueAs returns a value as it is written in a slot, or "" if it has another form.
+// valueAs returns a value as it is written in a slot, or "" if it has another form. A bare keyword has no value: n is nil.
 func (b *binder) valueAs(form guess.Form, n *yamltree.Node) string {
+	if n == nil {
+		return ""
+	}
 	isOfType := func(t Type) bool {
 		_, err := t.parse(n.Text)
 		return n.Kind == yamltree.Scalar && err == nil || isComputed(n)

@@ -69,6 +69,30 @@ func TestEveryGuessGetsAValidSuggestion(t *testing.T) {
 	})
 }
 
+// A guess may come without a value, or with one of any form.
+func TestGuessesTakeAnyValue(t *testing.T) {
+	guess.Each(func(at guess.Place, word string, _ guess.Hint) {
+		if at >= guess.Lock { // not a key
+			return
+		}
+		for _, format := range placeFormats[at] {
+			bareItem := strings.Replace(format, "[{%s}]", "[%s]", 1)
+			entries := []string{fmt.Sprintf(bareItem, word)}
+			for _, value := range []string{"", "[]", "{}"} {
+				entries = append(entries, fmt.Sprintf(format, word+": "+value))
+			}
+			for _, entry := range entries {
+				if _, err := Parse("t.yaml", []byte(scenarioWith(entry))); err != nil && errorsOf(scenarioWith(entry)) == nil {
+					t.Errorf("the error for %q has no position: %v", entry, err)
+				}
+			}
+		}
+	})
+	if errs := errorsOf(scenarioWith("job: [acquire, crash]")); !strings.Contains(fmt.Sprint(errs), "in the script") {
+		t.Errorf("a fault in a job gets the errors %v", errs)
+	}
+}
+
 // leadsTo reports whether a guess in the given entry gets its hint, and whether the hint's word is valid there.
 func leadsTo(at guess.Place, format, word string, hint guess.Hint) bool {
 	isKey := at < guess.Lock
