@@ -69,19 +69,26 @@ func TestCompareCSVHasTheNumbersOfJSON(t *testing.T) {
 }
 
 func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
-	first := map[int]costs.Outcome{}
+	completed := costs.Outcome{Acquisitions: 3, Finished: 3}
 	for _, c := range []struct {
-		outcome costs.Outcome
-		want    error
+		other                    costs.Outcome
+		wantOther, wantCompleted error
 	}{
-		{costs.Outcome{Acquisitions: 1, Stuck: 2}, compare.ErrStuck},
-		{costs.Outcome{Acquisitions: 3, Finished: 3}, nil},
-		{costs.Outcome{Watching: 3}, compare.ErrIncomparable},
-		{costs.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, compare.ErrIncomparable},
-		{costs.Outcome{Acquisitions: 3, Finished: 2}, nil},
+		{costs.Outcome{Acquisitions: 1, Stuck: 2}, compare.ErrStuck, nil},
+		{costs.Outcome{Watching: 3}, compare.ErrIncomparable, compare.ErrIncomparable},
+		{costs.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, compare.ErrIncomparable, compare.ErrIncomparable},
+		{costs.Outcome{Acquisitions: 3, Finished: 2}, nil, nil},
 	} {
-		if _, err := chartedRequests(costs.Cost{Outcome: c.outcome}, first, 3); err != c.want {
-			t.Errorf("%+v: got %v, want %v", c.outcome, err, c.want)
+		for column := range 2 { // of the other run
+			runs := make([]chartedRun, 2)
+			runs[column].Outcome = c.other
+			runs[1-column].Outcome = completed
+			if _, err := chartedRequests(runs, column); err != c.wantOther {
+				t.Errorf("%+v in column %d: got %v, want %v", c.other, column, err, c.wantOther)
+			}
+			if _, err := chartedRequests(runs, 1-column); err != c.wantCompleted {
+				t.Errorf("beside %+v in column %d: got %v, want %v", c.other, column, err, c.wantCompleted)
+			}
 		}
 	}
 }

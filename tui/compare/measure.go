@@ -27,7 +27,7 @@ var ErrStuck = errors.New("a client waits forever")
 var ErrIncomparable = errors.New("the run does different work")
 
 // Simulated returns an Entrant that simulates scenario s, which must have a parameter named "n" for the number of
-// clients. The other parameters are taken from values. A run has a count only if it has one acquisition per client.
+// clients. The other parameters are taken from values. A run has no count if it has fewer acquisitions than clients.
 func Simulated(name string, s *scenarios.Scenario, values map[string]string, seed uint64) Entrant {
 	return Entrant{name, func(ctx context.Context, n int) (int, error) {
 		all := map[string]string{}
@@ -44,10 +44,11 @@ func Simulated(name string, s *scenarios.Scenario, values map[string]string, see
 		if len(result.Waiting) > 0 {
 			return 0, ErrStuck
 		}
-		if len(result.Violations) > 0 || result.AcquireError != "" { // a broken lock must not look cheap
+		isUnsafe := len(result.Violations) > 0 || result.Writes.Late > 0 || result.Account.Lost > 0
+		if isUnsafe || result.AcquireError != "" { // a broken lock must not look cheap
 			return 0, errors.New("the run does not complete correctly")
 		}
-		if len(result.Acquired) != n {
+		if len(result.Acquired) < n {
 			return 0, ErrIncomparable
 		}
 		return result.Requests["total"], nil

@@ -40,3 +40,19 @@ func TestRunWithoutALockHasNoRequestCount(t *testing.T) {
 		t.Errorf("got %d requests and the error %v", requests, err)
 	}
 }
+
+func TestRunWithRoundsHasARequestCount(t *testing.T) {
+	s, err := scenarios.Parse("rounds.yaml", []byte(`params:
+  n: {default: 2, about: number of clients}
+processes: = n
+lock: queue
+job: {rounds: 2, hold: 10ms}
+script: [start: all, wait: 5s]
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if requests, err := Simulated("rounds", s, nil, 1).Requests(t.Context(), 2); err != nil || requests == 0 {
+		t.Errorf("got %d requests and the error %v", requests, err)
+	}
+}
