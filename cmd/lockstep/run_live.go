@@ -47,11 +47,11 @@ func runLive(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios
 // printLive prints the lesson's text, and then each event as it happens, until the run is over.
 func printLive(out io.Writer, run *scenarios.Live, servers scenarios.LiveBackend, output *runOutput) error {
 	const interval = 100 * time.Millisecond
+	start, _, _ := run.Look() // the caller reports an error when the run is over
 	if !output.lessonPrinted {
-		start, _, _ := run.Look() // the caller reports an error when the run is over
 		printLesson(out, start.Plan)
 	}
-	lines := &transcript{out: out, detail: output.detail}
+	lines := &transcript{out: out, script: start.Plan.Script, detail: output.detail}
 	seen := 0 // the number of events at the previous look
 	for isOver := false; !isOver; {
 		select {

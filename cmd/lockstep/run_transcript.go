@@ -4,8 +4,10 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
+	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
 )
@@ -13,6 +15,7 @@ import (
 // A transcript prints the events of a trace, which may still be growing. It uses color if the output is a terminal.
 type transcript struct {
 	out     io.Writer
+	script  []scenarios.Step
 	detail  bool
 	printed int // the number of events so far
 }
@@ -26,7 +29,7 @@ func (p *transcript) printUpTo(t *trace.Trace, end int) error {
 	for c.Seek(p.printed); p.printed < end; p.printed++ {
 		e, _ := c.Next()
 		line, isTold := narrator.Tell(c, e)
-		if !isTold || isQuestion(line) {
+		if !isTold || p.isQuestion(e) {
 			continue
 		}
 		text := paint.line(line.Sort, line.Format(width))
@@ -37,7 +40,16 @@ func (p *transcript) printUpTo(t *trace.Trace, end int) error {
 	return out.Flush()
 }
 
-// isQuestion reports whether a line has the mark of a quiz question; see [story.Narration]. Only --step can take an answer.
-func isQuestion(l story.Line) bool {
-	return l.Sort == story.Narrator && strings.HasPrefix(l.Text, "? ")
+// isQuestion reports whether an event asks a quiz question, which only --step can take an answer to. A "say" step may start
+// with the same mark.
+func (p *transcript) isQuestion(e *trace.Event) bool {
+	hasMark := e.Kind == trace.Say && strings.HasPrefix(e.Text, "? ") // see [story.Narration]
+	return hasMark && !says(p.script, e.Text)
+}
+
+func says(script []scenarios.Step, text string) bool {
+	return slices.ContainsFunc(script, func(s scenarios.Step) bool {
+		isThisStep := s.Kind == scenarios.Say && s.Text == text
+		return isThisStep || says(s.Do, text)
+	})
 }
