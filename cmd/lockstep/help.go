@@ -91,7 +91,8 @@ func commandSections(cmd *cobra.Command) string {
 	for _, group := range append(slices.Clone(cmd.Groups()), others) {
 		section := group.Title
 		for _, sub := range cmd.Commands() {
-			if isListed := sub.IsAvailableCommand() || sub.Name() == "help"; isListed && sub.GroupID == group.ID {
+			isListed := sub.IsAvailableCommand() || sub.Name() == "help"
+			if isListed && sub.GroupID == group.ID {
 				section += fmt.Sprintf("\n  %-*s %s", sub.NamePadding(), sub.Name(), sub.Short)
 			}
 		}

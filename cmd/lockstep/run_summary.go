@@ -107,7 +107,8 @@ func (s *summary) printParts(ctx context.Context, rec *scenarios.Recording) {
 		}
 	}
 	width := reflow.Stdout.Width(80) - len("  ")
-	l, table := newPainter().look, parts.NewTable(columns...).Advise(p, invocation())
+	l := newPainter().look
+	table := parts.NewTable(columns...).Advise(p, invocation())
 	s.indented(partsview.Lines(table, l, width, partsview.AllReasons)...)
 	s.indented(append(l.Wrap(look.Normal, i18n.JoinSentences(table.Notes...), width), "  "+table.Command)...)
 }

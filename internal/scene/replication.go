@@ -35,7 +35,10 @@ func (l *Layout) followCopies(previous *Layout) {
 	var path string
 	if previous != nil && previous.replication != nil {
 		path = previous.replication.path
-	} else if path = l.findReplicated(servers); path == "" {
+	} else {
+		path = l.findReplicated(servers)
+	}
+	if path == "" {
 		return
 	}
 	l.replication = l.follow(path)

@@ -40,8 +40,7 @@ func (b *builder) valueSent(server trace.Node, from int) string {
 	}
 	for n := b.cursor.N() - 1; n >= max(from, b.cursor.N()-maxLookBackEvents); n-- {
 		e := b.cursor.At(n)
-		answersRead := e.Kind == trace.Send && e.Msg.Class == trace.Reply && e.Msg.Op == trace.Get && e.Msg.Err == ""
-		if answersRead && e.Node == server && e.Msg.Path == b.replication.path {
+		if answersRead(&e) && e.Node == server && e.Msg.Path == b.replication.path {
 			return e.Msg.Text
 		}
 	}

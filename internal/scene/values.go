@@ -30,9 +30,14 @@ func newValues() values {
 	return values{data: map[revision]string{}, initial: map[string]int64{}, counters: map[string]bool{}}
 }
 
+// answersRead reports whether a server sends the data of a znode in e.
+func answersRead(e *trace.Event) bool {
+	return e.Kind == trace.Send && e.Msg.Class == trace.Reply && e.Msg.Op == trace.Get && e.Msg.Err == ""
+}
+
 // note records what e, the latest event of c, reveals.
 func (v *values) note(c *trace.Cursor, e *trace.Event) {
-	if m := &e.Msg; e.Kind == trace.Send && m.Class == trace.Reply && m.Op == trace.Get && m.Err == "" && v.has(m.Path) {
+	if m := &e.Msg; answersRead(e) && v.has(m.Path) {
 		v.data[revision{m.Path, c.State().Znodes[trace.ZnodeKey{Server: e.Node, Path: m.Path}].Mzxid}] = m.Text
 	}
 	for _, change := range e.Changes {

@@ -256,7 +256,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	}
 	moving := picture.New(rec.Trace, svg.Wide)
 	within := newMomentEncoder(rec)
-	r.Lesson, r.Topology = plan.Scenario.Lesson(), &topology{moving.Wide, moving.Narrow, &within.lines, keyStepOf(rec)}
+	r.Lesson = plan.Scenario.Lesson()
+	r.Topology = &topology{moving.Wide, moving.Narrow, &within.lines, keyStepOf(rec)}
 	layout := scene.NewLayout(rec.Trace).WithCost()
 	enc, shown := stepEncoder{panes: map[string][]Line{}}, 0
 	for i, at := range t.Steps() {

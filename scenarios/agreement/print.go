@@ -26,7 +26,7 @@ func (r *Report) Fprint(w io.Writer, onlyDifferences bool) {
 		}
 		table.Rows = append(table.Rows, cells)
 	}
-	if hasRows := len(table.Rows) > 1; hasRows {
+	if len(table.Rows) > 1 { // more than the heading
 		fmt.Fprintln(w, strings.Join(table.Lines(reflow.Columns(w)), "\n"))
 	}
 	if r.Attempt > 1 {

@@ -176,7 +176,8 @@ func stack(words []word, w, indent int) {
 func fill(words []word, w, indent int) (lines []string) {
 	line, used, hasText := "", 0, false
 	for _, word := range words {
-		if overflows := used+word.width > w; hasText && (overflows || word.startsLine) {
+		needsNewLine := word.startsLine || used+word.width > w
+		if hasText && needsNewLine {
 			lines = append(lines, trimSpaces(line))
 			used = indentFor(word, w, indent, words[0])
 			line = strings.Repeat(" ", used)

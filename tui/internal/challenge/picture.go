@@ -49,7 +49,7 @@ func (m *Model) scene() (*scene.Scene, *trace.Cursor) {
 
 // accountAt returns the account, also before any client has used it.
 func accountAt(c *trace.Cursor) *view.Account {
-	return cmp.Or(view.AccountAt(c.Trace(), c.N()), &view.Account{Holds: resource.InitialBalance})
+	return cmp.Or(view.AccountAt(c.Trace(), c.N()), &view.Account{Holds: resource.InitialBalance, Due: resource.InitialBalance})
 }
 
 // damage describes what the winning run has broken. It returns nil unless the screen shows the winning move.
