@@ -9,12 +9,12 @@ import (
 
 // Reduction: interchangeable clients.
 //
-// Two adjacent clients are twins if they are interchangeable, are in the same state and have not made a move. Of a row
-// of twins, only the first may move and only the last may crash. States are never renamed or sorted, so this saves only
-// the orders in which clients first move. Clients are not interchangeable if:
+// Two adjacent clients are twins if they are interchangeable, are in the same state and have not made a move, or have
+// both finished. Of a row of twins, only the first may move and only the last may crash. States are never renamed or
+// sorted, so this saves only the orders in which clients first move. Clients are not interchangeable if:
 //
 //   - their jobs differ, including their modes and hold times;
-//   - the recipe mentions my.name, which it cannot read in any other way;
+//   - the recipe mentions any field called name, because my.name is its only way to read its own;
 //   - the recipe calls unique(), whose results contain the name, unless it runs on ZooKeeper and only tests them for
 //     equality (see [lock.Unobserved]);
 //   - the recipe can read a session ID, because those are ordered;
@@ -35,7 +35,8 @@ import (
 //
 // Tests: TestClientsThatDifferAreNotInterchangeable, TestOnlyOneTwinMoves, TestReductionsPreserveVerdicts.
 
-// allowsSymmetry reports whether neither the recipe nor the properties can tell apart two clients with the same job.
+// allowsSymmetry reports whether neither the recipe nor the properties can tell apart two clients with the same job by
+// their names. Session IDs are part of the clients' states, so hasTwin sees those.
 func allowsSymmetry(p *scenarios.Plan, r *lock.Recipe, o *Options) bool {
 	invariantsNameClients := len(p.Always) > 0
 	return !o.Apart && !invariantsNameClients && !observesClientName(r)
@@ -56,12 +57,17 @@ func haveSameJob(p *scenarios.Plan, i, k int) bool {
 
 // hasTwin reports whether clients i and k are twins. Clients that newModel did not find interchangeable have separate
 // automata, so their states are never equal. Neither are states that hold different session IDs.
+//
+// Interchangeable clients share an automaton, unless their tokens need one each. Their states are then compared by
+// number. That is sound, because two such clients that have not moved have run the same code on the same input, and two
+// that have finished run nothing more. The number of a finished state says nothing about the other automaton's states.
 func (m *model) hasTwin(w *world, i, k int) bool {
 	if k < 0 || k >= len(w.clients) || w.clients[i].started {
 		return false
 	}
 	twin := w.clients[k]
-	if m.tokenTwins[max(i, k)] && twin.ID == w.clients[i].ID { // each has its own automaton
+	isAtSameStage := twin.ID == w.clients[i].ID && twin.Finished == w.clients[i].Finished
+	if m.tokenTwins[max(i, k)] && isAtSameStage {
 		twin.State = w.clients[i].State
 	}
 	return w.clients[i] == twin && w.history[i] == w.history[k]
