@@ -11,7 +11,7 @@ import (
 )
 
 func TestCopiedLinkComesWithItsCommand(t *testing.T) {
-	defer i18n.Use(i18n.Language())
+	defer i18n.Use(i18n.Language())()
 	withoutSpaces := func(text string) string { return strings.Join(strings.Fields(text), "") }
 	for _, c := range []struct {
 		subcommand string

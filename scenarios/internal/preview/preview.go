@@ -193,6 +193,8 @@ func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
 		s.add(e, Fact{Kind: WriteRejected, Node: e.Peer})
 	case fact.IsAcceptedWrite(e) && view.At(c).Stale(e.Peer):
 		s.add(e, Fact{Kind: WritesLate, Node: e.Peer})
+	case e.Kind == trace.Wait:
+		s.addWatch(e, c)
 	case s.subject == trace.NoNode:
 	case e.Kind == trace.Expired && e.Peer == s.subject && e.Key == "":
 		s.add(e, Fact{Kind: expiryKind(e, c.State().Procs[s.subject]), Node: s.subject})
