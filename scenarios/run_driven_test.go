@@ -150,6 +150,14 @@ func TestPreviewNamesImpairedHolder(t *testing.T) {
 	}
 }
 
+func TestPreviewNamesANewWatch(t *testing.T) {
+	r := recordLesson(t, "queue", nil)
+	text, err := r.Preview(t.Context(), moveAt(t, r.Stops()[4].N, "crash c3"))
+	if want := "c4 watches c2's znode"; err != nil || !strings.Contains(text, want) {
+		t.Errorf("got %q and the error %v, want %q", text, err, want)
+	}
+}
+
 const silentQueue = "lock: queue\nprocesses: 3\nscript:\n  - repeat: 3\n    do: [{start: next}, {until: settled}]\n"
 
 // The first narration normally ends a scenario's first step, but not if it only reports a wait.
