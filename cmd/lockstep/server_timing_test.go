@@ -42,8 +42,8 @@ func TestTextNamesTimingOfExistingServer(t *testing.T) {
 			}
 			text := "Timeout " + c.timeout + ", tick " + c.tick + "."
 			question := "Every " + c.tick + " after " + c.timeout + "?"
-			runOnLimitedServer(t, "run "+scenario+" --save "+saved+on, 0, text, question, "timeout of 20s instead of 6s", c.notice)
-			runOnLimitedServer(t, "run "+saved, 0, text, question)
+			runOnLimitedServer(t, "run "+scenario+" --detail --save "+saved+on, 0, text, question, "timeout of 20s instead of 6s", c.notice)
+			runOnLimitedServer(t, "run "+saved+" --detail", 0, text, question)
 			runOnLimitedServer(t, "run "+scenario+" --format json"+on, 0, question)
 
 			term := startTerminal(t, nil, strings.Fields("run "+scenario+on)...)

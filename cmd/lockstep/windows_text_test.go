@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/cmdline"
 )
 
@@ -23,7 +24,7 @@ func runInEmptyDir(t *testing.T, shell cmdline.Shell, files []string, args ...st
 	root := newRootCmd(&out)
 	root.SetArgs(append([]string{"--lang", "en"}, args...))
 	err := root.ExecuteContext(t.Context())
-	return strings.ReplaceAll(out.String(), invocation()+" check", "lockstep check"), err
+	return strings.ReplaceAll(termtext.WithoutMarks(out.String()), invocation()+" check", "lockstep check"), err
 }
 
 func TestJavaCommandsForWindows(t *testing.T) {

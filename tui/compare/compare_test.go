@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"pgregory.net/rapid"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -263,6 +264,7 @@ func (discard) Write(p []byte) (int, error) { return len(p), nil }
 
 // The view fills the window exactly, for any size and any sequence of keys.
 func TestViewFillsWindow(t *testing.T) {
+	defer i18n.Use("en")() // in the help, L switches the language
 	recs := []*scenarios.Recording{uitest.Record(t, "herd"), uitest.Record(t, "queue"), uitest.Record(t, "children", "n", "40"),
 		uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "session-expiry"), uitest.Record(t, "predecessor-died")}
 	keys := []string{"right", "left", "n", "N", "d", "=", "L", "c", "up", "down", "g", "G", "?", "esc", "enter", "p"}
