@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 )
@@ -47,6 +49,15 @@ func TestExerciseWithPlainKeys(t *testing.T) {
 func (d *driver) caretFollows(text string) bool {
 	lines := strings.Split(d.screen(), "\n")
 	return d.caret.Row > 0 && strings.HasSuffix(string([]rune(lines[d.caret.Row-1])[:d.caret.Column-1]), text)
+}
+
+func TestPasteClosesTheEditorsMenu(t *testing.T) {
+	d := openItem(t, "fix.crash-persistent")
+	d.expectAfter("keep editing", "esc")
+	d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("# pasted\n"), Paste: true})
+	if screen := d.screen(); !strings.Contains(screen, "# pasted") || strings.Contains(screen, "keep editing") {
+		t.Errorf("the paste has not reached the code:\n%s", screen)
+	}
 }
 
 func TestEditorNamesItsMenu(t *testing.T) {

@@ -66,6 +66,9 @@ func TranslateRecipe(source string) (translated string, restore func(edited stri
 		return comment
 	})
 	translated = mapProse(source, func(comment string) string {
+		if strings.Contains(comment, "  ") {
+			return comment // Text ignores spacing, so a translation would hide the user's edit
+		}
 		text := Text(comment)
 		if other, taken := originals[text]; taken && other != comment || strings.Count(text, `"`) > strings.Count(comment, `"`) {
 			return comment // a translation that is ambiguous or adds quotes could not be reversed

@@ -78,6 +78,10 @@ func TestTranslateRecipe(t *testing.T) {
 	if got := restore("# 我的\n" + got); got != "# 我的\n"+sampleRecipe {
 		t.Errorf("restored:\n%s", got)
 	}
+	const edited = "pass # it   crashes"
+	if got, _ := TranslateRecipe(edited); got != edited {
+		t.Errorf("an edited comment became %q", got)
+	}
 }
 
 func FuzzStoredText(f *testing.F) {

@@ -71,6 +71,9 @@ func (m *Menu) Key(k tea.KeyMsg, actions Actions) (cmd tea.Cmd, used bool) {
 	if i := slices.IndexFunc(actions, func(a Action) bool { return a.Shortcut != "" && a.Shortcut == name }); i >= 0 {
 		return m.run(actions[i]), true
 	}
+	if k.Paste { // it belongs in the text beneath, and must not be lost
+		m.Close()
+	}
 	if !m.isOpen {
 		return nil, false
 	}
