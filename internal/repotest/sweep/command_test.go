@@ -173,7 +173,7 @@ var runRules = []rule{
 	{holding, "acquired.shared", func(c claim) bool { return c.number("holders") == c.m.mostHolders() }},
 	{counting, "finished", func(c claim) bool {
 		isDone := func(name string) bool { return c.procs[name].Phase == trace.Done && !c.crashed(name) }
-		return c.number("done") == len(c.clients(isDone)) && c.counts("n", len(c.clients(func(string) bool { return true })))
+		return c.number("done") == len(c.clients(isDone)) && c.counts("n", c.processes)
 	}},
 	{holding, "overlap overlap.permits", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
 	{counting, "overlap.permits", func(c claim) bool {

@@ -57,8 +57,9 @@ type incident struct {
 
 // A fold is the state of a run after some of its events, with the incidents so far.
 type fold struct {
-	names   []string
-	permits map[string]int
+	names     []string
+	processes int // the number of nodes that are clients
+	permits   map[string]int
 
 	events    int
 	now       trace.Time
@@ -89,6 +90,9 @@ func newFold(t *trace.Trace) *fold {
 		master: trace.NoNode, unheard: map[trace.Node]bool{}, writers: map[string]string{}}
 	for _, n := range t.Nodes {
 		f.names = append(f.names, n.Name)
+		if n.Role == trace.Process {
+			f.processes++
+		}
 	}
 	return f
 }
