@@ -33,8 +33,8 @@ func TestEarlyStepAndItsRemedy(t *testing.T) {
 			if !strings.Contains(got, "step at line 6 of t.yaml comes directly after") || !strings.Contains(got, "“- until: settled”") {
 				t.Errorf("%s, %s: got %q", lock, step, got)
 			}
-			mended := parse(t, lock, "start: all", "until: settled", "expect: (c1.holds or c1.waits) and (c2.holds or c2.waits)", step)
-			r, err := scenarios.Count(t.Context(), bind(t, mended), 0)
+			fixed := parse(t, lock, "start: all", "until: settled", "expect: (c1.holds or c1.waits) and (c2.holds or c2.waits)", step)
+			r, err := scenarios.Count(t.Context(), bind(t, fixed), 0)
 			if err != nil || !r.OK() || r.EarlySteps() != nil {
 				t.Errorf("%s, %s, with the remedy: error %v, result %+v", lock, step, err, r)
 			}
