@@ -17,8 +17,9 @@ func hasLesson(p *scenarios.Plan, r *scenarios.Result) bool {
 	return p.Card.Term != "" && p.Card.Describes(r)
 }
 
-// explanationLines returns what led to the result of a run, and what became of the servers and the account.
-func explanationLines(rec *scenarios.Recording) []string {
+// explanationLines returns what led to the result of a run, and what became of the servers and the account. It omits
+// what the lines of the result already say.
+func explanationLines(rec *scenarios.Recording, result []string) []string {
 	p, r, t := rec.Plan, rec.Result, rec.Trace
 	var lines []string
 	if t.Kept() && !hasLesson(p, r) {
@@ -33,7 +34,7 @@ func explanationLines(rec *scenarios.Recording) []string {
 	if r.Verdict != nil {
 		return lines
 	}
-	return withoutRepeats(lines, resultLines(rec))
+	return withoutRepeats(lines, result)
 }
 
 // withoutRepeats removes the lines with which one of the earlier lines starts.

@@ -32,18 +32,20 @@ type summary struct {
 // print prints the summary of one run.
 func (s *summary) print(ctx context.Context, rec *scenarios.Recording) {
 	p, r := rec.Plan, rec.Result
+	var result []string
 	if r.Verdict != nil {
 		lines := verdictLines(r.Verdict)
 		s.paragraph(lines[:1]...)
 		s.indented(lines[1:]...)
 	} else {
-		s.paragraph(resultLines(rec)...)
+		result, _ = resultLines(rec)
+		s.paragraph(result...)
 	}
 	if r.Verdict.EndsAtDifference() { // the run is incomplete, so its counts would mislead
 		s.printParts(ctx, rec)
 		return
 	}
-	s.indented(explanationLines(rec)...)
+	s.indented(explanationLines(rec, result)...)
 	s.indented(slices.Concat(countLines(r), s.expectationLines(p, r), passedLines(s.unlisted(r)))...)
 	s.printExtras(ctx, rec)
 	if !s.quiet && hasWorkingLock(r) {

@@ -95,8 +95,9 @@ func (s *summary) printVariants(ctx context.Context, variants []variant) {
 func variantResults(variants []variant) []string {
 	var problems, others []string
 	for _, v := range variants {
-		line := runText.T("variant", "setting", besideSetting(v.Plan), "result", i18n.JoinSentences(resultLines(v.Recording)...))
-		if len(problemLines(v.Recording)) > 0 {
+		result, hasProblem := resultLines(v.Recording)
+		line := runText.T("variant", "setting", besideSetting(v.Plan), "result", i18n.JoinSentences(result...))
+		if hasProblem {
 			problems = append(problems, line)
 		} else {
 			others = append(others, line)
@@ -114,7 +115,8 @@ func (s *summary) printVariantDetails(ctx context.Context, v variant) {
 		details.indented(i18n.Display.T("beside.simulated"))
 	}
 	if s.detail || v.Plan.Scenario.Lesson() == "" { // a lesson's table and definition explain its runs
-		details.indented(explanationLines(v.Recording)...)
+		result, _ := resultLines(v.Recording)
+		details.indented(explanationLines(v.Recording, result)...)
 	}
 	if s.detail {
 		details.indented(countLines(v.Result)...)
