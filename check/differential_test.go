@@ -169,6 +169,23 @@ func (d *differentialTest) checkRestyling(s specimen, out *Outcome) {
 	}
 }
 
+// A recipe that ignores a repeated release needs a new token for each round. With the client's name as its token, it
+// passes one round, and the second round that a check adds by default finds the bug.
+func TestSecondRoundFindsReusedToken(t *testing.T) {
+	text := strings.ReplaceAll(readBase(t, "redis/token-list").Inlined(), "unique()", "my.name")
+	p, err := recipePlan(text, 2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	searchOnly := Options{Runs: -1}
+	if out := mustCheck(t, p, Workload{Rounds: 1}, searchOnly); out.Status() != Pass {
+		t.Errorf("with one round: %s, want PASS", out.Verdict(p))
+	}
+	if out := mustCheck(t, p, Workload{}, searchOnly); out.Status() != Fail {
+		t.Errorf("by default: %s, want FAIL", out.Verdict(p))
+	}
+}
+
 func transcript(f *Finding) string {
 	var b strings.Builder
 	for line := range f.Transcript() {

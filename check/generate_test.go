@@ -58,7 +58,13 @@ type restyling struct {
 	suffix  string
 	// Some styles are equivalent only in a correct lock. Polling repairs a missed notification, for example.
 	onlyIfCorrect bool
+	// unless is text whose presence in a recipe makes the style a real change.
+	unless string
 }
+
+// nameAsToken makes each client use the same token in every round. That breaks a recipe that keeps a set of used tokens,
+// as TestSecondRoundFindsReusedToken shows.
+var nameAsToken = restyling{name: "name as token", changes: rewrites(`unique\(\)`, "my.name"), onlyIfCorrect: true, unless: `"sadd"`}
 
 var restylings = []restyling{
 	{name: "column names", changes: rewrites(`\bends\b`, "valid_until", `\bowner\b`, "locked_by")},
@@ -70,14 +76,17 @@ var restylings = []restyling{
 	{name: "closures", changes: rewrites(`^def acquire\(my\)`, "def take_lock(my)"),
 		suffix: "def acquire(my):\n    def run():\n        return take_lock(my)\n    return [f() for f in [run]][0]\n"},
 	{name: "unused counter", changes: rewrites(`^( +)(while .*:) *$`, "${1}tries = 0\n$1$2\n$1    tries += 1")},
-	{name: "name as token", changes: rewrites(`unique\(\)`, "my.name"), onlyIfCorrect: true},
+	nameAsToken,
 	{name: "polling", changes: rewrites(`wait\((departure|change)\)`, "while wait($1, timeout = 300) == None: pass")},
 	{name: "bounded retries", onlyIfCorrect: true, changes: rewrites(`^( +)while not (attempt.*): *\n +pause\(200\) *\n`,
 		"${1}for _ in range(400):\n$1    got = $2\n$1    if got:\n$1        break\n$1    pause(200)\n${1}if not got:\n$1    fail('timed out')\n")},
 }
 
-// apply returns the restyled text, or "" if the restyling has nothing to change.
+// apply returns the restyled text, or "" if the restyling does not fit or has nothing to change.
 func (r *restyling) apply(text string) string {
+	if r.unless != "" && strings.Contains(text, r.unless) {
+		return ""
+	}
 	styled := text
 	for _, c := range r.changes {
 		styled = c.from.ReplaceAllString(styled, c.to)
