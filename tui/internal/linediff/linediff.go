@@ -3,11 +3,9 @@
 package linediff
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/rogpeppe/go-internal/diff"
+	"github.com/aymanbagabas/go-udiff/lcs"
 )
 
 // A Sign says which of the lists have a line. It is the line's prefix in a unified diff.
@@ -27,70 +25,46 @@ type Line struct {
 	From, To int
 }
 
-// next returns the position that follows l, as an unchanged line.
-func (l Line) next() Line {
-	if l.Sign != Added {
-		l.From++
-	}
-	if l.Sign != Removed {
-		l.To++
-	}
-	l.Sign = Unchanged
-	return l
-}
-
-// Hunks returns each group of changes with the unchanged lines around it, or nil if the lists are equal. No line may
-// contain a newline.
-func Hunks(from, to []string) (hunks [][]Line) {
-	unified := diff.Diff("", join(from), "", join(to))
-	if unified == nil {
-		return nil
-	}
-	const headerLines = 3
-	var line Line
-	for _, text := range slices.Collect(strings.Lines(string(unified)))[headerLines:] {
-		if strings.HasPrefix(text, "@@") {
-			line = hunkStart(text)
-			hunks = append(hunks, nil)
-			continue
-		}
-		line.Sign = Sign(text[:1])
-		last := len(hunks) - 1
-		hunks[last] = append(hunks[last], line)
-		line = line.next()
-	}
-	return hunks
-}
-
-// All is like [Hunks], but returns every line of both lists.
+// All returns every line of both lists. It keeps as many lines unchanged as it can, unless the lists differ in more than
+// about 100 lines.
 func All(from, to []string) (lines []Line) {
-	next := Line{Sign: Unchanged}
-	addUnchanged := func(end int) {
-		for ; next.From < end; next = next.next() {
-			lines = append(lines, next)
+	var i, j int
+	keepUntil := func(end int) {
+		for ; i < end; i, j = i+1, j+1 {
+			lines = append(lines, Line{Unchanged, i, j})
 		}
 	}
-	for _, hunk := range Hunks(from, to) {
-		addUnchanged(hunk[0].From)
-		lines = append(lines, hunk...)
-		next = hunk[len(hunk)-1].next()
+	for _, change := range lcs.DiffLines(from, to) {
+		keepUntil(change.Start)
+		for ; i < change.End; i++ {
+			lines = append(lines, Line{Removed, i, j})
+		}
+		for ; j < change.ReplEnd; j++ {
+			lines = append(lines, Line{Added, i, j})
+		}
 	}
-	addUnchanged(len(from))
+	keepUntil(len(from))
 	return lines
 }
 
-func join(lines []string) (text []byte) {
-	for _, line := range lines {
-		text = fmt.Appendln(text, line)
-	}
-	return text
-}
+// contextLines is the number of unchanged lines that a hunk has on each side of a change.
+const contextLines = 3
 
-// hunkStart returns the position in a hunk's header. The header counts lines from 1, and has 0 for an empty list.
-func hunkStart(header string) Line {
-	var from, length, to int
-	if _, err := fmt.Sscanf(header, "@@ -%d,%d +%d", &from, &length, &to); err != nil {
-		panic(err) // package diff wrote the header
+// Hunks returns each group of changes with the unchanged lines around it, or nil if the lists are equal.
+func Hunks(from, to []string) (hunks [][]Line) {
+	lines := All(from, to)
+	inHunk := false
+	for i, line := range lines {
+		nearby := lines[max(0, i-contextLines):min(len(lines), i+contextLines+1)]
+		if !slices.ContainsFunc(nearby, func(l Line) bool { return l.Sign != Unchanged }) {
+			inHunk = false
+			continue
+		}
+		if !inHunk {
+			hunks, inHunk = append(hunks, nil), true
+		}
+		last := len(hunks) - 1
+		hunks[last] = append(hunks[last], line)
 	}
-	return Line{From: max(0, from-1), To: max(0, to-1)}
+	return hunks
 }

@@ -14,7 +14,7 @@ var examples = []struct{ from, to, hunks, all string }{
 	{"ab", "", "-a-b", "-a-b"},
 	{"abcdefghi", "abcdXfghi", " b c d-e+X f g h", " a b c d-e+X f g h i"},
 	{"abcdefghi", "bcdefghiX", "-a b c d| g h i+X", "-a b c d e f g h i+X"},
-	{"@-+", "@+", " @-- +", " @-- +"},
+	{"XaaY", "ZaaW", "-X+Z a a-Y+W", "-X+Z a a-Y+W"}, // a repeated line between changes stays unchanged
 }
 
 func format(lines []Line, from, to []string) string {
@@ -52,8 +52,7 @@ func FuzzAll(f *testing.F) {
 		f.Add(test.from, test.to)
 	}
 	f.Fuzz(func(t *testing.T, a, b string) {
-		split := func(s string) []string { return strings.Split(strings.ReplaceAll(s, "\n", ""), "") }
-		from, to := split(a), split(b)
+		from, to := strings.Split(a, ""), strings.Split(b, "")
 		var gotFrom, gotTo []string
 		for _, l := range All(from, to) {
 			if l.Sign != Added {
