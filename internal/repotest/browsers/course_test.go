@@ -153,6 +153,7 @@ func testReleasedSharedStorage(t *testing.T, site string) {
 	var profile struct {
 		Storage, Sessions, Drafts map[string]string
 		Marks                     []string
+		Continue                  string
 	}
 	text, err := os.ReadFile("../compat/testdata/18805453/browser/disk.json")
 	if err != nil {
@@ -173,9 +174,8 @@ func testReleasedSharedStorage(t *testing.T, site string) {
 			t.Errorf("%s is marked as finished: %v, want %v", item.ID(), got, want)
 		}
 	}
-	const next = "given-up.html?course" // the profile is in chapter 6, which resumes at its first unfinished item
-	if !b.has(fmt.Sprintf("#start[href=%q]", next)) {
-		t.Errorf("the course does not continue with %s", next)
+	if !b.has(fmt.Sprintf("#start[href=%q]", profile.Continue)) {
+		t.Errorf("the course does not continue with %s", profile.Continue)
 	}
 	for page, command := range profile.Sessions {
 		b.open(site + page)
