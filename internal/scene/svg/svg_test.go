@@ -39,6 +39,7 @@ func TestEveryStepLayout(t *testing.T) {
 					checkBoxes(t, s, l, p)
 					checkArrows(t, s, l, p)
 					checkLegend(t, p)
+					checkMessageLabels(t, p)
 					if t.Failed() {
 						t.Fatalf("at step %d, width %d", i+1, width)
 					}
@@ -59,6 +60,33 @@ func checkBoxes(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 		}
 		if slices.ContainsFunc(boxes[:i], func(other box) bool { return b.overlaps(other) }) {
 			t.Errorf("the box at %v overlaps another", b)
+		}
+	}
+}
+
+// checkMessageLabels verifies that the labels of messages stay apart, even in a wide font.
+func checkMessageLabels(t *testing.T, p Picture) {
+	number := func(e Element, name string) (n float64) {
+		if _, err := fmt.Sscan(fmt.Sprint(e.Attrs[name]), &n); err != nil {
+			t.Fatal(err)
+		}
+		return n
+	}
+	var placed []box
+	for _, shape := range p.Shapes {
+		for _, e := range shape.Children {
+			if e.Tag != "text" || !strings.HasPrefix(shape.Attrs["class"].(string), "message") {
+				continue
+			}
+			size := number(e, "font-size")
+			b := box{point{number(e, "x"), number(e, "y")}, textWidth(e.Text) * size, size}
+			if e.Attrs["class"] == "halo strong" {
+				b.w *= boldWidth
+			}
+			if slices.ContainsFunc(placed, b.overlaps) {
+				t.Errorf("the label %q overlaps another", e.Text)
+			}
+			placed = append(placed, b)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package svg
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -11,6 +12,7 @@ import (
 const (
 	minFontSize = 10
 	lineHeight  = 1.2
+	boldWidth   = 1.12 // relative to textWidth
 )
 
 // textWidth estimates the width of text in ems. The viewer chooses the font, so the estimate assumes a wide font.
@@ -38,6 +40,14 @@ func textWidth(text string) (width float64) {
 type label struct {
 	text, class string
 	size        float64
+}
+
+// stretch returns the factor by which the label is wider than textWidth estimates, because of its weight.
+func (l label) stretch() float64 {
+	if slices.Contains(strings.Fields(l.class), "strong") {
+		return boldWidth
+	}
+	return 1
 }
 
 // fit reduces the font size, down to minFontSize, until the label fits in width. If that is not enough, it abbreviates
