@@ -153,7 +153,7 @@ func testReleasedSharedStorage(t *testing.T, site string) {
 	var profile struct {
 		Storage, Sessions, Drafts map[string]string
 		Marks                     []string
-		Continue                  string
+		Step                      int // at which Continue opens the lesson, counting from 0
 	}
 	text, err := os.ReadFile("../compat/testdata/18805453/browser/disk.json")
 	if err != nil {
@@ -174,9 +174,11 @@ func testReleasedSharedStorage(t *testing.T, site string) {
 			t.Errorf("%s is marked as finished: %v, want %v", item.ID(), got, want)
 		}
 	}
-	if !b.has(fmt.Sprintf("#start[href=%q]", profile.Continue)) {
-		t.Errorf("the course does not continue with %s", profile.Continue)
-	}
+	// An item's address can change between releases, so follow Continue and check where it leads.
+	b.pressContinue()
+	b.awaitItem(course.Find(profile.Storage["lockstep.position"]))
+	b.await(fmt.Sprintf(`document.getElementById("count").textContent.startsWith("%d / ")`, profile.Step+1))
+
 	for page, command := range profile.Sessions {
 		b.open(site + page)
 		b.awaitText("#output", command)
