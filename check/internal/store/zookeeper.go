@@ -219,9 +219,11 @@ func (s *zkServer) inspect() ([]Record, string) {
 }
 
 // ZnodeRecords returns a record for each znode outside /zookeeper, in the order of [znodes].
-func ZnodeRecords(core *zkcore.Core) (records []Record) {
-	for _, z := range znodes(core) {
-		records = append(records, znodeRecord(z))
+func ZnodeRecords(core *zkcore.Core) []Record {
+	all := znodes(core)
+	records := make([]Record, len(all))
+	for i, z := range all {
+		records[i] = znodeRecord(z)
 	}
 	return records
 }
@@ -231,7 +233,8 @@ func ZnodeRecords(core *zkcore.Core) (records []Record) {
 // order of unrelated requests.
 func znodes(core *zkcore.Core) (all []*zkcore.Znode) {
 	for z := range core.Znodes() {
-		if !strings.HasPrefix(z.Path+"/", "/zookeeper/") {
+		isReserved := z.Path == "/zookeeper" || strings.HasPrefix(z.Path, "/zookeeper/")
+		if !isReserved {
 			all = append(all, z)
 		}
 	}
@@ -241,14 +244,22 @@ func znodes(core *zkcore.Core) (all []*zkcore.Znode) {
 	return all
 }
 
+// compareWithoutDigits compares two strings as if their digits had been removed.
 func compareWithoutDigits(a, b string) int {
-	isDigit := func(r rune) bool { return '0' <= r && r <= '9' }
 	for ; ; a, b = a[1:], b[1:] {
-		a, b = strings.TrimLeftFunc(a, isDigit), strings.TrimLeftFunc(b, isDigit)
+		a, b = trimLeadingDigits(a), trimLeadingDigits(b)
 		if a == "" || b == "" || a[0] != b[0] {
 			return strings.Compare(a, b)
 		}
 	}
+}
+
+// trimLeadingDigits is called for each byte of each path that is compared, so it avoids decoding runes.
+func trimLeadingDigits(s string) string {
+	for s != "" && '0' <= s[0] && s[0] <= '9' {
+		s = s[1:]
+	}
+	return s
 }
 
 func znodeRecord(z *zkcore.Znode) Record {
