@@ -69,7 +69,8 @@
 //
 // These have a known gap, through which the search may miss a violation within the printed bounds:
 //
-//   - Combinations of modes (workload.go): clients get their modes in one order, even if the recipe reads their names.
+//   - Combinations of modes (workload.go): clients get their modes in one order, even if the recipe can tell them apart
+//     by their names, tokens or session IDs.
 //   - Faults in one move (fault_moves.go): no client acts between a request and the loss of its reply.
 //   - Immediate close (model.go): a session that owns nothing closes at once, with any hold or task that has just
 //     begun.

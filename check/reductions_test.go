@@ -10,6 +10,7 @@ import (
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
 	"lockstep/lock"
+	"lockstep/lock/resource"
 	"lockstep/scenarios"
 )
 
@@ -120,6 +121,31 @@ func TestOnlyOneTwinMoves(t *testing.T) {
 		w := m.initialState(oneCrash)
 		for _, mv := range c.path {
 			m.apply(w, mv)
+		}
+		if got := m.enabledMoves(w, nil); !slices.Equal(got, c.want) {
+			t.Errorf("%s: got the moves %v, want %v", c.name, got, c.want)
+		}
+	}
+}
+
+func TestFinishedTwinsHaveEqualWrites(t *testing.T) {
+	write := func(i uint8) move { return move{kind: access, client: i} }
+	for _, c := range []struct {
+		name   string
+		tokens [2]int64 // fencing token of each crashed client's write in flight
+		want   []move
+	}{
+		{"equal writes", [2]int64{1, 1}, []move{write(0)}},
+		{"different writes", [2]int64{1, 2}, []move{write(0), write(1)}},
+	} {
+		m := mustModel(t, builtInPlan(t, "queue", 2), Options{})
+		w := m.initialState(Budget{Crash: 2})
+		for i, token := range c.tokens {
+			m.apply(w, faultMove(Crash, i, 0))
+			w.clients[i].pendingWrite = resource.Access{Write: true, Token: token}
+		}
+		if !w.clients[0].Finished || !w.clients[1].Finished {
+			t.Fatalf("%s: the crashed clients have not finished", c.name)
 		}
 		if got := m.enabledMoves(w, nil); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got the moves %v, want %v", c.name, got, c.want)

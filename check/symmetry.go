@@ -9,21 +9,25 @@ import (
 
 // Reduction: interchangeable clients.
 //
-// Two adjacent clients are twins if they are interchangeable, are in the same state and have not made a move, or have
-// both finished. Of a row of twins, only the first may move and only the last may crash. States are never renamed or
-// sorted, so this saves only the orders in which clients first move. Clients are not interchangeable if:
+// Two adjacent clients are twins if they are interchangeable, have the same state and history, and either have not made
+// a move or have both finished. Of a row of twins, only the last may crash, and only the first may move or suffer any
+// other fault. States are never renamed or sorted, so this saves only the orders in which clients first move. Clients
+// are not interchangeable if:
 //
 //   - their jobs differ, including their modes and hold times;
 //   - the recipe mentions any field called name, because my.name is its only way to read its own;
-//   - the recipe calls unique(), whose results contain the name, unless it runs on ZooKeeper and only tests them for
+//   - the recipe mentions unique, whose results contain the name, unless it runs on ZooKeeper and only tests them for
 //     equality (see [lock.Unobserved]);
-//   - the recipe can read a session ID, because those are ordered;
+//   - the recipe can read a session ID, because those are ordered (applyInput then puts each ID in its client's state);
 //   - the scenario has invariants, which name clients; or
 //   - [Options.Apart] is set, as it is for a game and for a goal that names the clients that must share the lock.
 //
-// Invariant: swapping two twins maps the state to itself. A client that has not moved has had no request executed, so
-// no record, watch or history of another client refers to it. Finished clients can be twins too, but their only move is
-// an account write that is still in flight, which is the same for both.
+// The conditions on the recipe come from its source, so they apply even if no run reaches the code that meets them; see
+// [lock.Recipe.Mentions].
+//
+// Invariant: swapping two twins, along with their tokens, maps the state to itself. A client that has not moved has had
+// no request executed, so no record, watch or history of another client refers to it. Finished clients can be twins
+// too, but their only move is an account write that is still in flight, which is the same for both.
 //
 // Soundness: take a run in which the second twin moves first, and swap the two from that state on. The result is a run
 // that the search explores. It has the same violation, because the remaining properties treat all clients alike. The
@@ -33,7 +37,8 @@ import (
 // Mixes relies on a similar symmetry among clients with different modes, but does not check these conditions; see the
 // gap in workload.go.
 //
-// Tests: TestClientsThatDifferAreNotInterchangeable, TestOnlyOneTwinMoves, TestReductionsPreserveVerdicts.
+// Tests: TestClientsThatDifferAreNotInterchangeable, TestOnlyOneTwinMoves, TestFinishedTwinsHaveEqualWrites,
+// TestReductionsPreserveVerdicts.
 
 // allowsSymmetry reports whether neither the recipe nor the properties can tell apart two clients with the same job by
 // their names. Session IDs are part of the clients' states, so hasTwin sees those.
