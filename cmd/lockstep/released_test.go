@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/csv"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -121,4 +122,24 @@ func addKeys(keys map[string]bool, path string, v any) {
 	default:
 		keys[fmt.Sprintf("%s %T", path, v)] = true
 	}
+}
+
+// The columns of compare's CSV keep their names and positions, and each run keeps its values.
+func TestReleasedCSV(t *testing.T) {
+	current := map[string]bool{}
+	for _, args := range []string{"herd queue --n 2,3", "session-expiry gc-pause crash-persistent given-up"} {
+		records, err := csv.NewReader(bytes.NewReader(compareOutput(t, args+" --format csv"))).ReadAll()
+		if err != nil || len(records) < 2 {
+			t.Fatalf("compare %s: got the records %q and the error %v", args, records, err)
+		}
+		for i, column := range records[0] {
+			current[fmt.Sprintf("column %d: %s", i+1, column)] = true
+			for row, record := range records[1:] {
+				for word := range strings.FieldsSeq(record[i]) { // an outcome may gain words
+					current[fmt.Sprintf("compare %s: row %d: %s %s", args, row+1, column, word)] = true
+				}
+			}
+		}
+	}
+	checkReleased(t, "compare-csv", current)
 }

@@ -8,9 +8,9 @@
 // # Recording a release
 //
 // Give the release a directory in each baseline that CONTRIBUTING.md names, and list that in the tests. Copy into it
-// the adapters, task files, traces, course items and progress that the release writes, except for files that an earlier
-// release has. Then run this command. It records the new names, links, answers and results, and never drops a released
-// name or changes a recorded result.
+// the adapters, task files, traces, saved scenarios, course items and progress that the release writes, except for files
+// that an earlier release has. Then run this command. It records the new names, links, answers and results, and never
+// drops a released name or changes a recorded result.
 //
 //	go test ./internal/repotest/compat ./cmd/lockstep -run Released -release
 package compat

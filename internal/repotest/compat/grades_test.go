@@ -71,7 +71,8 @@ func saveNewAnswers(t *testing.T, dir string) {
 	}
 }
 
-// The exercises differ only in the key "combined". Their lock survives a lost request or a lost reply, but not both.
+// The exercises of a release differ only in the key "combined". The lock of a9cd0619 survives a lost request or a lost
+// reply, but not both. The token of 0da75be7 falls after an election.
 func TestReleasedExerciseFiles(t *testing.T) {
 	t.Parallel()
 	list := func(dir string) []string { return must(fs.Glob(os.DirFS(dir), "exercises/*.yaml"))(t) }

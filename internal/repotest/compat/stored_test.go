@@ -22,7 +22,9 @@ import (
 
 // storedDirs holds a directory for each release, oldest first, with what its users can have stored. A directory
 // leaves out whatever an earlier one covers.
-var storedDirs = []string{"testdata/2f46741b/", "testdata/6f4357a9/", "testdata/704ea940/", "testdata/18805453/", "testdata/a9cd0619/"}
+var storedDirs = []string{
+	"testdata/2f46741b/", "testdata/6f4357a9/", "testdata/704ea940/", "testdata/18805453/", "testdata/a9cd0619/", "testdata/0da75be7/",
+}
 
 // readTable returns the text of a table, or "" if the release added nothing to the tables of that name.
 func readTable(t *testing.T, file string) string {
@@ -254,7 +256,9 @@ func TestReleasedTracesKeepSteps(t *testing.T) {
 		if r.IsShell() {
 			return describeSession(t, r)
 		}
-		must(r.OptionsAt(t.Context(), r.Trace.Len()))(t) // replays the run, as a branch does
+		if !r.Real() {
+			must(r.OptionsAt(t.Context(), r.Trace.Len()))(t) // replays the run, as a branch does
+		}
 		return describeRun(r)
 	})
 }

@@ -1,0 +1,130 @@
+package compat
+
+import (
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/driven/act"
+	"lockstep/scenarios"
+)
+
+// A driven run keeps its moves, events and steps, whether it is stored as a link or as a trace file.
+func TestReleasedDrivenRuns(t *testing.T) {
+	t.Parallel()
+	list := func(dir string) []string {
+		return append(drawDrivenLinks(t, recordedInputs(t, "driven.tsv")), storedTraces(t, dir, (*scenarios.Recording).Driven)...)
+	}
+	checkTables(t, "driven.tsv", list, func(t *testing.T, dir, input string) string {
+		if filepath.Ext(input) == ".trace" {
+			return describeDriven(openStored(t, dir, input))
+		}
+		r, step := openLink(t, input)
+		return fmt.Sprintf("step=%d %s", step, describeDriven(r))
+	})
+}
+
+func describeDriven(r *scenarios.Recording) string {
+	var moves []string
+	for _, m := range r.Moves {
+		moves = append(moves, fmt.Sprintf("%d %s", m.At, m))
+	}
+	return fmt.Sprintf("driven=%v moves=%q %s", r.Driven(), moves, describeEnd(r))
+}
+
+// describeEnd identifies a run, and shows whether all of its script or moves took effect.
+func describeEnd(r *scenarios.Recording) string {
+	return fmt.Sprintf("%s skipped=%d stopped=%v", describeRun(r), len(r.LeftOut), r.Stopped != nil)
+}
+
+// The directory "saved" of a release holds the driven runs that its player saved as scenarios, and scenarios that use its
+// new steps.
+func TestReleasedSavedScenarios(t *testing.T) {
+	t.Parallel()
+	list := func(dir string) []string { return must(fs.Glob(os.DirFS(dir), "saved/*.yaml"))(t) }
+	checkTables(t, "saved.tsv", list, func(t *testing.T, dir, name string) string {
+		r := openStored(t, dir, name)
+		var passed []bool
+		for _, e := range r.Result.Expectations {
+			passed = append(passed, e.OK)
+		}
+		return fmt.Sprintf("%s expectations=%v", describeEnd(r), passed)
+	})
+}
+
+// A trace of a run that a real ZooKeeper followed keeps its verdict.
+func TestReleasedVerdicts(t *testing.T) {
+	t.Parallel()
+	list := func(dir string) []string {
+		return storedTraces(t, dir, func(r *scenarios.Recording) bool { return r.Result.Verdict != nil })
+	}
+	checkTables(t, "verdicts.tsv", list, func(t *testing.T, dir, name string) string {
+		v := openStored(t, dir, name).Result.Verdict
+		if v == nil {
+			return "no verdict"
+		}
+		var outcomes []string
+		for _, o := range v.Outcomes {
+			outcomes = append(outcomes, fmt.Sprint(o.Kind, o.Clients))
+		}
+		return fmt.Sprintf("server=%q agrees=%v replies=%d events=%d outcomes=%q", v.Server, v.Agrees(), v.Replies, v.Events, outcomes)
+	})
+}
+
+// storedTraces returns the names of the traces in a release's archive whose runs satisfy keep.
+func storedTraces(t *testing.T, dir string, keep func(*scenarios.Recording) bool) []string {
+	names := must(fs.Glob(openArchive(t, filepath.Base(dir)+"/traces"), "*.trace"))(t)
+	return slices.DeleteFunc(names, func(name string) bool { return !keep(openStored(t, dir, name)) })
+}
+
+// drawDrivenLinks returns a link to a driven run of each lesson that no recorded link opens.
+func drawDrivenLinks(t *testing.T, recorded []string) (links []string) {
+	uses := map[string]int{}
+	for i, name := range scenarios.Names() {
+		opensLesson := func(link string) bool { return strings.HasPrefix(link, "lesson="+name+",") }
+		if slices.ContainsFunc(recorded, opensLesson) {
+			continue
+		}
+		rng := rand.New(rand.NewPCG(3, uint64(i)))
+		r, _ := openLink(t, "lesson="+name)
+		stops := r.Stops()
+		at := stops[rng.IntN(len(stops))].N
+		for range 4 {
+			moves := drivingMoves(must(r.OptionsAt(t.Context(), at))(t))
+			if len(moves) == 0 {
+				break
+			}
+			// The least used kind goes first, so that few links cover every kind.
+			rng.Shuffle(len(moves), func(i, j int) { moves[i], moves[j] = moves[j], moves[i] })
+			m := slices.MinFunc(moves, func(a, b scenarios.Move) int { return uses[kindOf(t, a)] - uses[kindOf(t, b)] })
+			uses[kindOf(t, m)]++
+			r = must(r.Branch(t.Context(), m, nil))(t)
+			at = r.Trace.Len()
+		}
+		if r.Driven() {
+			links = append(links, must(r.Link(rng.IntN(len(r.Stops()))))(t))
+		}
+	}
+	return links
+}
+
+// drivingMoves returns the faults and acts among the options, as moves that end the script.
+func drivingMoves(options *scenarios.Options) (moves []scenarios.Move) {
+	for _, o := range slices.Concat(options.Faults(), options.Acts) {
+		moves = append(moves, scenarios.Move{At: o.Move.At, Fault: o.Move.Fault, Act: o.Move.Act, Drives: true})
+	}
+	return moves
+}
+
+// kindOf identifies the kind of a fault or an act.
+func kindOf(t *testing.T, m scenarios.Move) string {
+	if m.Fault != nil {
+		return fmt.Sprint("fault ", m.Fault.Kind)
+	}
+	return fmt.Sprint("act ", must(act.Parse(m.Act))(t).Kind)
+}
