@@ -24,7 +24,7 @@ func TestSubtleCases(t *testing.T) {
 	}
 	ciRuns := map[string]int{"optimist-once": 12, "resumes-leading": 24} // to reach the fault that shows the bug
 	for _, c := range []struct {
-		file          string
+		file          string // without its extension, and with any arguments
 		always, fails bool
 		budget        *check.Budget
 		want, wrong   string // parts of the report
@@ -49,6 +49,11 @@ func TestSubtleCases(t *testing.T) {
 		{"release-raises", false, false, &check.Budget{check.LostRequest: 1}, "assumes that a client exits", "left behind"},
 		{"own-timeout", false, false, new(check.Budget), "caused by LockTimeout", "herd"},
 		{"stops-client", false, true, new(check.Budget), "had closed its session", "sort differently"},
+		{"timed EmptyRelease", false, true, nil, "left /jobs/", "/clients"},
+		{"timed OnlyChild", false, true, nil, "for most of that call", "never returns"},
+		{"timed StepsDown", false, false, nil, "still needs a fencing token", "holds answered no"},
+		{"timed TryRaises", false, false, nil, "the lock's own timeout", "never timed out"},
+		{"timed SlowPoller", false, false, nil, "Longest wait", "never acquired"},
 		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {
@@ -56,7 +61,8 @@ func TestSubtleCases(t *testing.T) {
 		}
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
-			o := options(python[0], filepath.Join(dir, c.file+".py"))
+			words := strings.Fields(c.file)
+			o := options(append([]string{python[0], filepath.Join(dir, words[0]+".py")}, words[1:]...)...)
 			o.Budget = c.budget
 			if c.file == "impatient" {
 				o.Hold = 10 * time.Second

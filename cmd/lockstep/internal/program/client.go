@@ -215,6 +215,7 @@ func (r *run) serveRoutine(c *client) {
 // flush delivers a client's held messages in one write, and closes the connections that the server has ended.
 func (r *run) flush(c *client) {
 	r.observeWait(c)
+	r.observeDelay(c)
 	if c.held(trace.Notice) > 0 {
 		r.observe(c, judge.Event{Kind: judge.Notified, Silence: time.Since(c.activeTime)})
 		defer r.stopWaiting(c)

@@ -23,6 +23,9 @@ func (r *run) observe(c *client, e judge.Event) {
 func (r *run) add(e judge.Event) {
 	r.record.Events = append(r.record.Events, e)
 	r.seen.Apply(e)
+	if r.seen.Undecided {
+		r.abandon(msg.T("abandoned.ttl"))
+	}
 }
 
 // process passes a client's next request to the server.
@@ -95,9 +98,6 @@ func (r *run) observeZnodes(c *client) {
 // observeStall ends a run that cannot finish.
 func (r *run) observeStall() {
 	r.add(judge.Event{Kind: judge.Stalled, Took: r.sinceProgress().duration(), Churn: r.stall.churn})
-	if r.seen.Undecided {
-		r.abandon(msg.T("abandoned.ttl"))
-	}
 	if r.stall.trace != nil {
 		r.trace = r.stall.trace
 		r.steps = r.steps[:r.stall.steps]

@@ -43,6 +43,7 @@ type totals struct {
 	cases       map[action]caseTotals // by the run's main fault
 	observed    judge.Notes
 	timedOut    bool
+	tooBusy     bool // even in a second look, delays have used up the lock's own timeout
 	allowedExit error
 }
 
@@ -188,6 +189,9 @@ func (out *Outcome) bounds() string {
 
 func (out *Outcome) assumptions() []string {
 	all := []string{msg.T("assume.sessions"), msg.T("assume.errors")}
+	if out.Finding == nil {
+		all = append(all, msg.T("assume.fencing"))
+	}
 	if !out.isolated && out.Finding == nil {
 		all = append(all, msg.T("assume.shared"))
 	}
@@ -306,6 +310,9 @@ func (out *Outcome) doubts() (all []string) {
 		all = append(all, msg.T("note.no-timeouts"))
 	} else if out.neverTimedOut() {
 		all = append(all, msg.T("note.never-timed-out", "time", out.options.timeout()))
+	}
+	if out.tooBusy {
+		all = append(all, msg.T("note.too-busy"))
 	}
 	if out.observed.OwnTimeout != "" {
 		all = append(all, msg.T("note.own-timeout", "error", displayLine(out.observed.OwnTimeout)))

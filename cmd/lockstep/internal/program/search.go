@@ -19,6 +19,8 @@ const (
 	minRuns        = 36
 
 	maxSearches = 4 // a search is repeated if it may have caused false alarms
+
+	maxSecondLooks = 12 // so few runs at a time do not slow a program down
 )
 
 // A mode says how much a search does to avoid false alarms.
@@ -35,7 +37,8 @@ type search struct {
 	inquiring sync.WaitGroup
 	slots     chan struct{} // limits the inquiries that run at once
 
-	randomRuns int // that have been planned
+	randomRuns int       // that have been planned
+	doubtful   []*result // runs in which the lock's own timeout may have hidden a stall
 
 	next   mode // of the next search
 	repeat bool
@@ -92,14 +95,44 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 	s.hosts.runAll(ctx, s.plannedRuns(), more, func(i int, h *host) {
 		script, strategy := s.planNext(i)
 		r := s.execute(ctx, h, s.searchPace(), script, strategy)
-		q := s.examine(inquiryCtx, r, strategy.tour)
-		if q == nil {
-			return
+		s.startInquiry(s.examine(inquiryCtx, r, strategy.tour), r)
+	})
+	if s.overlap() > 1 {
+		s.takeSecondLook(ctx, inquiryCtx)
+	}
+}
+
+// startInquiry investigates the violation of a run, unless q is nil.
+func (s *search) startInquiry(q *inquiry, r *run) {
+	if q == nil {
+		return
+	}
+	if s.fixedPort != nil {
+		s.hosts.stop() // its abandoned clients could connect to the inquiry's runs
+	}
+	s.spawn(&s.inquiring, func() { s.investigate(q, r) })
+}
+
+// takeSecondLook repeats the most doubtful runs once the others have ended. Overlapping runs slow the program down, but
+// not the lock's own timeout, which may thus have ended a stall before it was long enough to count.
+func (s *search) takeSecondLook(ctx, inquiryCtx context.Context) {
+	slices.SortFunc(s.doubtful, func(a, b *result) int {
+		return cmp.Or(cmp.Compare(b.verdict.IdleBeforeTimeout, a.verdict.IdleBeforeTimeout), a.steps.compare(b.steps))
+	})
+	s.hosts.stop() // its old clients would slow these runs down too
+	looks := min(len(s.doubtful), maxSecondLooks)
+	delayed := 0
+	s.hosts.runAll(ctx, looks, func(int) bool { return true }, func(i int, h *host) {
+		r := s.execute(ctx, h, s.searchPace(), s.doubtful[i].steps, plainStrategy())
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if r.verdict.DelayedTimeout {
+			delayed++
+			s.out.tooBusy = 2*delayed > looks
 		}
-		if s.fixedPort != nil {
-			s.hosts.stop() // its abandoned clients could connect to the inquiry's runs
+		if v := r.verdict.Violation; v != nil {
+			s.startInquiry(s.openInquiry(inquiryCtx, v), r) // does not block, because the runs overlap
 		}
-		s.spawn(&s.inquiring, func() { s.investigate(q, r) })
 	})
 }
 
@@ -157,6 +190,9 @@ func (s *search) examine(ctx context.Context, r *run, t *tour) *inquiry {
 	}
 	switch {
 	case r.verdict.Violation == nil:
+		if r.verdict.IdleBeforeTimeout > 0 || r.verdict.DelayedTimeout {
+			s.doubtful = append(s.doubtful, &r.result)
+		}
 		return nil
 	case s.isolation < newProcesses && slices.ContainsFunc(r.clients, (*client).usesOldConnection):
 		s.restart(mode{isolation: newProcesses})

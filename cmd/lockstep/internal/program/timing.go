@@ -28,6 +28,8 @@ const (
 	longTimeout    = time.Minute
 	reconnectTime  = 4 * time.Second // libraries pause for up to 2 s before they reconnect
 
+	briefQuiet ticks = 6 // see pace.quiet
+
 	longWait    = 5 // multiple of the patience for a program that is starting, or may be in its first long sleep
 	openWait    = 3 // multiple of the patience for a client that is connecting
 	sleepFactor = 3 // the patience is at least this multiple of the longest sleep that has been seen
@@ -39,12 +41,13 @@ type pace struct {
 	quiet      ticks         // silence after which the run continues without any other client
 	patience   ticks         // time without progress after which the run has stalled
 	mayPoll    bool          // allow for a lock that polls at an unknown interval
+	racing     bool          // the schedule ends a call with a timeout, whose time Lockstep must not use up
 	alone      bool          // there is only one client
 	showOutput bool          // each client has its own process, whose output belongs in the trace
 }
 
 func (ch *checker) searchPace() pace {
-	p := pace{grace: 3 * time.Millisecond, quiet: 6, patience: toTicks(ch.Patience), mayPoll: ch.patient}
+	p := pace{grace: 3 * time.Millisecond, quiet: briefQuiet, patience: toTicks(ch.Patience), mayPoll: ch.patient}
 	if !ch.patient {
 		p.patience /= 4
 	}
@@ -52,7 +55,7 @@ func (ch *checker) searchPace() pace {
 }
 
 func (ch *checker) shrinkPace() pace {
-	return pace{grace: tick / 2, quiet: 6, patience: toTicks(ch.Patience) / 8}
+	return pace{grace: tick / 2, quiet: briefQuiet, patience: toTicks(ch.Patience) / 8}
 }
 
 func (ch *checker) confirmPace() pace {
@@ -89,6 +92,34 @@ func (r *run) observeWait(c *client) {
 	}
 }
 
+// observeDelay records that Lockstep is about to deliver a reply for which an acquire has had to wait. It uses real time too.
+// A client that repeats a request has already had its answer.
+func (r *run) observeDelay(c *client) {
+	isFirstAnswer := c.held(trace.Reply) > 0 && c.repeats == 0
+	if delay := time.Since(c.activeTime); c.In(trace.Acquiring) && isFirstAnswer && delay > shortestWait {
+		r.observe(c, judge.Event{Kind: judge.Delayed, Took: delay})
+	}
+}
+
+// observeTick records that the program's clock has advanced while some client is acquiring the lock. It omits the ticks that
+// the run has missed, because nothing is known about them.
+func (r *run) observeTick() {
+	now := r.host.now()
+	if now == r.lastTick || len(r.waiters()) == 0 {
+		return
+	}
+	r.lastTick = now
+	r.add(judge.Event{Kind: judge.Ticked, Client: -1, Took: tick, Queued: slices.ContainsFunc(r.clients, r.holdsBack)})
+}
+
+// holdsBack reports whether Lockstep has yet to pass on a message that may let c get further. A client that spins always
+// has a request waiting, but has seen the answer before.
+func (r *run) holdsBack(c *client) bool {
+	spins := c.repeats >= judge.MinRepeats && r.isRepeat(step{client: c.Index, action: serve})
+	hasNews := len(c.requests) > 0 && !spins
+	return hasNews || r.can(step{client: c.Index, action: deliver})
+}
+
 // touch ends a client's silence.
 func (r *run) touch(c *client) {
 	c.activeAt = r.host.now()
@@ -106,6 +137,7 @@ func (r *run) wait(until func() bool) {
 			(<-r.events)()
 		}
 		r.observeExits()
+		r.observeTick()
 		for r.seen.NeedsSurvey() && !r.surveying && !r.over() {
 			r.survey(r.clients[0], 0)
 		}
@@ -158,8 +190,10 @@ func (r *run) reacting(c *client) bool {
 		return false
 	case r.stall.churn && c.repeats > 0: // waiting for a client that backs off would make it collide again
 		return false
-	case c.WaitsOn != "":
+	case c.WaitsOn != "", r.racing && c.repeats > 0:
 		return time.Since(c.activeTime) < r.grace
+	case r.racing:
+		return r.silence(c) <= briefQuiet
 	}
 	return r.silence(c) <= r.quiet
 }
@@ -275,8 +309,14 @@ func (r *run) stalled() bool {
 	return !slices.ContainsFunc(r.clients, hasTimeLeft)
 }
 
-// finished reports whether all clients are done and have cleaned up.
+// finished reports whether the run is done, and no client is due a last chance.
 func (r *run) finished() bool {
+	isDue := r.seen.LockedOut != nil && !r.layout.singleUse
+	return r.isDone() && !isDue
+}
+
+// isDone reports whether all clients have made their calls and have cleaned up.
+func (r *run) isDone() bool {
 	hasWork := func(c *client) bool {
 		willAcquire := !c.Crashed && c.rounds > 0
 		return c.Active() || willAcquire

@@ -56,6 +56,8 @@ func TestVerdicts(t *testing.T) {
 		{"panics", &check.Budget{check.LostReply: 1}, "", []judge.Symptom{judge.Exit}, "had not expired"},
 		{"stale-flag", &check.Budget{check.LostReply: 1}, "", []judge.Symptom{judge.StaleState}, "and it carried on"},
 		{"no-release", nil, "1o,2o,1a,1s,1s,1r,2a", []judge.Symptom{judge.Orphan}, "release returned without sending a request"},
+		{"no-release+times-out", nil, "1o,2o,1a,1s,1s,1r,2a", []judge.Symptom{judge.Orphan}, "gave up again"},
+		{"only-child+times-out", nil, "1o,2o,1a,2a,1s,2s,1s,2s,1s,2s", []judge.Symptom{judge.SelfWait}, "for most of that call"},
 		{"keeps-holding", &check.Budget{check.Expiry: 1}, "", []judge.Symptom{judge.KeepsHolding}, "still answered yes"},
 		{"asks-server", &check.Budget{check.Expiry: 1}, "", nil, ""},
 		{"asks-server+no-recheck", nil, "1o,2o,3o,1a,1s,1s,2a,2s,2s,2s,3a,3s,3s,3s,2C,3d", nil, ""}, // c3 says that it is not first
@@ -70,6 +72,9 @@ func TestVerdicts(t *testing.T) {
 			o.Budget = c.budget
 			if c.schedule != "" {
 				o.Schedule, o.Runs = mustParse(t, c.schedule), 4
+			}
+			if strings.HasSuffix(c.variant, "times-out") {
+				o.Patience = 4 * time.Second // so that the lock's timeout comes first
 			}
 			out := mustCheck(t, o)
 			if got := symptomsOf(out); !slices.Equal(got, c.want) {
@@ -107,6 +112,12 @@ func TestVerdicts(t *testing.T) {
 			}
 		})
 	}
+	t.Run("a try may raise after a delay", func(t *testing.T) {
+		t.Parallel()
+		o := quick("try-raises")
+		o.Schedule, o.Runs, o.GiveUp = mustParse(t, "1o,1t"), 2, time.Millisecond
+		expect(t, mustCheck(t, o), "", "")
+	})
 	t.Run("the headline says that try never timed out", func(t *testing.T) {
 		t.Parallel()
 		o := quick("try-blocks")
@@ -212,6 +223,21 @@ func TestAssumedExitIsShown(t *testing.T) {
 	got := fmt.Sprint(out.doubts())
 	if !strings.Contains(got, "assumes that a client exits") || !strings.Contains(got, "ConnectionLoss") {
 		t.Errorf("got the notes %s, want the assumption and the error", got)
+	}
+}
+
+func TestOnlyACleanReportMentionsFencing(t *testing.T) {
+	for _, out := range []*Outcome{{}, {Finding: new(Finding)}} {
+		if got := fmt.Sprint(out.assumptions()); strings.Contains(got, "fencing token") != (out.Finding == nil) {
+			t.Errorf("with the finding %v, the assumptions are %s", out.Finding, got)
+		}
+	}
+}
+
+func TestBusyMachineIsShown(t *testing.T) {
+	out := &Outcome{totals: totals{tooBusy: true}}
+	if got := fmt.Sprint(out.doubts()); !strings.Contains(got, "longer timeout") {
+		t.Errorf("got the notes %s, want advice on the timeout", got)
 	}
 }
 

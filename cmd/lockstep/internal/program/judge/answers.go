@@ -36,13 +36,13 @@ const (
 func IsProgrammingError(text string) bool { return programmingError.MatchString(text) }
 
 // mayReportTimeout reports whether the error of a call can be the lock's way to give up.
-func (c *Client) mayReportTimeout(text string) bool {
-	return c.Phase == trace.Acquiring && c.mayHaveTimedOut() && !IsProgrammingError(text)
+func (c *Client) mayReportTimeout(e Event) bool {
+	return c.Phase == trace.Acquiring && c.mayHaveTimedOut(e) && !IsProgrammingError(e.Text)
 }
 
 // reportsTimeout reports whether the error of a call can be the lock's way to give up, and says that it is.
-func (c *Client) reportsTimeout(text string) bool {
-	return c.mayReportTimeout(text) && timeoutWords.MatchString(znodePath.ReplaceAllString(text, " "))
+func (c *Client) reportsTimeout(e Event) bool {
+	return c.mayReportTimeout(e) && timeoutWords.MatchString(znodePath.ReplaceAllString(e.Text, " "))
 }
 
 // answer judges the return of a call.
@@ -55,13 +55,13 @@ func (s *State) answer(c *Client, e Event) {
 	switch {
 	case e.Kind == Unsupported:
 		s.fallBackToAcquire(c)
-	case e.Kind == Failed && c.reportsTimeout(e.Text):
+	case e.Kind == Failed && c.reportsTimeout(e):
 		s.Notes.OwnTimeout = e.Text
-		s.checkTimeout(c)
+		s.checkTimeout(c, e)
 	case e.Kind == Failed:
-		s.checkError(c, e.Text)
+		s.checkError(c, e)
 	case e.Kind == TimedOut:
-		s.checkTimeout(c)
+		s.checkTimeout(c, e)
 	case acquiring:
 		s.checkAcquire(c, e)
 	default:
@@ -106,6 +106,9 @@ func (s *State) checkAcquire(c *Client, e Event) {
 	c.entry = s.entryOf(c, e)
 	s.setPhase(c, trace.Holding)
 	s.Notes.Acquired = true
+	s.LockedOut = nil
+	s.noteSleep(c)
+	s.endStall()
 	if c.woken {
 		*s.Evidence.wakes(c.call) = true
 		*s.known.wakes(c.call) = true
@@ -123,25 +126,11 @@ func (s *State) checkAcquire(c *Client, e Event) {
 	}
 }
 
-// checkTimeout checks that a client that has given up had a reason to. A short timeout can run out on any lock.
-func (s *State) checkTimeout(c *Client) {
-	hadReason := c.Timed || c.contended || c.Excused
-	if !hadReason {
-		cause := Refused
-		if c.woken {
-			cause = Woken
-		}
-		s.report(Violation{Property: Availability, Symptom: Refusal, Reasons: []Reason{c.because(cause, "")}})
-	}
-	s.gaveUp = true
-	s.setPhase(c, trace.Idle)
-}
-
 // checkError checks that a fault excuses the failure of a call.
-func (s *State) checkError(c *Client, text string) {
+func (s *State) checkError(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
-	mayBeTimeout := c.mayReportTimeout(text)
-	c.failure = Reason{Cause: CallFailed, Who: c.Index, Phase: c.Phase, Text: text}
+	mayBeTimeout := c.mayReportTimeout(e)
+	c.failure = Reason{Cause: CallFailed, Who: c.Index, Phase: c.Phase, Text: e.Text}
 	s.setPhase(c, trace.Failed)
 	if c.Excused {
 		return
@@ -155,7 +144,7 @@ func (s *State) checkError(c *Client, text string) {
 	case c.Robbed:
 		v.Symptom = Theft
 		v.Reasons = slices.Concat(v.Reasons, s.theft)
-	case mayBeTimeout && !c.woken:
+	case mayBeTimeout && c.contended && !c.woken:
 		v.Reasons = append(v.Reasons, c.because(MayBeTimeout, ""))
 	case c.Fault != 0 && v.Symptom == Failure: // c is not excused, so the fault came before this acquire
 		v.Reasons = append(v.Reasons, c.because(HadRecovered, ""))

@@ -1,6 +1,10 @@
 package judge
 
-import "lockstep/trace"
+import (
+	"time"
+
+	"lockstep/trace"
+)
 
 // A Client is what the events so far show about one user of the lock. The scheduler reads its exported fields.
 type Client struct {
@@ -44,6 +48,13 @@ type Attempt struct {
 	woken     bool     // a notification has ended a wait
 	watched   bool     // a notification has reached the call, so a watcher has run
 
+	elapsed    time.Duration // of its acquire, on the program's clock
+	idleFor    time.Duration // the most of that time that one stall has taken
+	stalledFor time.Duration // the same, but only for a stall that is noticeable, and that no sleep explains
+	stalledBy  *Violation    // the diagnosis of that stall
+	delay      time.Duration // for which Lockstep has kept its acquire waiting for replies
+	restedFor  time.Duration // for which the lock was left alone before the call, if that is a last chance
+
 	acquireSent bool // its acquire has sent a request, which may have been lost
 	lastRequest trace.Msg
 	polled      bool // that request was one of several retries
@@ -74,9 +85,6 @@ func (c *Client) Holds() bool { return c.In(trace.Holding) && !c.Stale }
 
 // waitedForRival reports whether the client's acquire has blocked, slept or polled, and the lock may have been taken.
 func (c *Client) waitedForRival() bool { return c.contended && (c.waited || c.polled) }
-
-// mayHaveTimedOut reports whether the client's acquire has waited for another client, with no fault to explain an error.
-func (c *Client) mayHaveTimedOut() bool { return c.waitedForRival() && !c.Excused }
 
 // overtakes reports whether other is still in the queue, which it joined before c called acquire.
 func (c *Client) overtakes(other *Client) bool {

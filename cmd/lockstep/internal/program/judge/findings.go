@@ -12,6 +12,7 @@ import (
 // Knowledge is what records show about a lock that changes the verdict on other records.
 type Knowledge struct {
 	AcquireWakes, TryWakes bool // the call has succeeded after a notification
+	Sleeps                 bool // an acquire without watches has succeeded after it had let a free lock wait
 	IgnoresOrder           bool // two clients have held the lock without a fault, with their names in the right order
 }
 
@@ -26,6 +27,7 @@ func (k *Knowledge) wakes(call Kind) *bool {
 func (k *Knowledge) add(o Knowledge) {
 	k.AcquireWakes = k.AcquireWakes || o.AcquireWakes
 	k.TryWakes = k.TryWakes || o.TryWakes
+	k.Sleeps = k.Sleeps || o.Sleeps
 	k.IgnoresOrder = k.IgnoresOrder || o.IgnoresOrder
 }
 
@@ -120,11 +122,13 @@ func (v *Violation) Explains(other *Violation) bool {
 		return other.order == ordersDiffer
 	case other.Symptom == Misordered:
 		return v.order == orderIrrelevant
+	case v.isVagueStall() && other.isVagueStall(): // one may have ended in a timeout, and the other not
 	case v.Symptom != other.Symptom:
 		return false
 	case v.Symptom == Theft: // prefer a run that goes on to a second holder
 		return v.Property == Exclusion || other.Property != Exclusion
-	case v.Symptom == Stuck && v.Triggers == AfterLossInAcquire && other.Triggers&AfterExpiry != 0:
+	}
+	if v.Symptom == Stuck && v.Triggers == AfterLossInAcquire && other.Triggers&AfterExpiry != 0 {
 		return true // an expiry also ends the connection
 	}
 	needsNoOtherFault := v.Triggers&^other.Triggers == 0
@@ -143,12 +147,26 @@ func (v *Violation) Hides(other *Violation) bool {
 }
 
 // Vague reports whether the cause of v is unknown.
-func (v *Violation) Vague() bool { return v.Symptom == TwoHolders || v.Symptom == Stuck }
+func (v *Violation) Vague() bool { return v.Symptom == TwoHolders || v.isVagueStall() }
+
+func (v *Violation) isVagueStall() bool {
+	hasNoCause := v.Symptom == Stuck || v.Symptom == Refusal
+	return hasNoCause && v.isStall()
+}
+
+// isStall reports whether clients have waited for a free lock, until either the patience or their own time ran out. Which
+// runs out first depends on the pace of the run.
+func (v *Violation) isStall() bool {
+	timedOut := v.Property == Availability && v.Timed
+	return v.Property == Progress || timedOut
+}
 
 // RecursIn reports whether other, from a replay or a simpler schedule, is the same violation. Only a replay records the
 // output that shows an exception.
 func (v *Violation) RecursIn(other *Violation) bool {
 	switch {
+	case v.isVagueStall():
+		return other.isStall()
 	case v.Vague() || other.Symptom == WatcherFailed:
 		return v.Property == other.Property
 	case v.Symptom == Failure || v.Symptom == Theft:

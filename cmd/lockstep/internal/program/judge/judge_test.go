@@ -72,6 +72,13 @@ func parse(t *testing.T, script string) *Record {
 			e.Kind, e.Msg.New = Connected, true
 		case "ok-late":
 			e.Kind, e.Took, e.Silence = Succeeded, 8*time.Second, 8*time.Second
+		case "idle", "held-back", "delayed", "rest":
+			e.Kind = map[string]Kind{"idle": Ticked, "held-back": Ticked, "delayed": Delayed, "rest": Rested}[word]
+			e.Queued = word == "held-back"
+			e.Took, _ = time.ParseDuration(e.Text)
+		case "timeout-late", "error-late":
+			e.Kind = plainKinds[strings.TrimSuffix(word, "-late")]
+			e.Took = 3 * time.Second
 		case "says", "still-says":
 			e.Kind = Surveyed
 			for _, answer := range words[2:] {
@@ -105,6 +112,16 @@ const (
 	anyOrder = held + "2 acquire; 2 create b-1; 2 list /l; 2 ok"
 	stopped  = queued + "1 release; 1 delete a-0; 1 close; 1 ok; 2 notify; "
 	nextWins = "2 acquire; 2 create b-1; 2 list /l; 2 ok"
+
+	bothQueue  = "1 acquire; 1 create a-0; 2 acquire; 2 create b-1; 1 list /l; 2 list /l; "
+	deadlocked = bothQueue + "1 watch b-1; 2 watch a-0; "
+	oneGivesUp = "1 delete a-0; 1 timeout"
+	asleep     = held + "2 acquire; 2 create b-1; 2 list /l; 1 release; 1 delete a-0; 1 ok; 1 idle 2s; "
+	wakesUp    = asleep + "2 list /l; 2 ok"
+	neverLooks = asleep + "2 delete b-1; 2 timeout"
+	pollsOn    = bothQueue + "1 idle 1s; 1 list /l; 2 list /l; 1 idle 2s; " + oneGivesUp
+	tryAgain   = "2 acquire; 2 create b-2; 2 list /l; 2 watch a-0; 1 idle 3s; 2 delete b-2; 2 timeout"
+	lockedOut  = queued + "1 release; 1 ok; 1 idle 3s; 2 delete b-1; 2 timeout"
 )
 
 // rules gives, for each script, the property, symptom, triggers and causes of its violation, or "" if it has none.
@@ -166,6 +183,44 @@ var rules = []struct{ name, script, want string }{
 	{"giving up on a held lock", queued + "2 timeout", ""},
 	{"giving up when woken", wokenGivesUp, "availability gives-up 0 [woken]"},
 	{"giving up when woken, with high numbers", "1 ten; " + wokenGivesUp, "availability gives-up 128 [woken]"},
+	{"a deadlock that times out", deadlocked + "1 idle 3s; " + oneGivesUp, "availability gives-up 0 [watched watched gave-up-in-stall]"},
+	{"a deadlock that raises a timeout", deadlocked + "1 idle 3s; 1 error timed out", "availability gives-up 0 [watched watched gave-up-in-stall]"},
+	{"a deadlock with a health check", deadlocked + "1 idle 1s; 1 get /; 1 idle 2s; " + oneGivesUp,
+		"availability gives-up 0 [watched watched gave-up-in-stall]"},
+	{"a stall that is too short", deadlocked + "1 idle 400ms; " + oneGivesUp, ""},
+	{"a stall that Lockstep causes", deadlocked + "1 held-back 3s; " + oneGivesUp, ""},
+	{"a stall after a longer delay", deadlocked + "1 held-back 2s; 1 idle 1s; " + oneGivesUp, ""},
+	{"a stall behind a client that is recovering", deadlocked + "2 disconnect; 1 idle 3s; " + oneGivesUp, ""},
+	{"a timeout in a long hold", queued + "1 idle 3s; 2 timeout", ""},
+	{"a timeout in a slow release", queued + "1 release; 1 idle 3s; 2 timeout", ""},
+	{"a short stall after a long hold", queued + "1 idle 2s; 1 release; 1 delete a-0; 1 ok; 1 idle 1s; 2 timeout", ""},
+	{"a wait for a crashed holder's lease", queued + "1 crash; 1 loses a-0; 2 notify; 1 idle 3s; 2 timeout", ""},
+	{"a stall after a waiter's crash", third + "2 crash; 2 loses b-1; 3 notify; 3 list /l; 1 release; 1 delete a-0; 1 ok; 1 idle 3s; 3 timeout",
+		"availability gives-up 1 [gave-up-in-stall]"},
+	{"a self-wait that raises a timeout", "1 acquire; 1 create a-0; 1 watch a-0; 1 idle 3s; 1 error timed out",
+		"availability self-wait 0 [own gave-up-in-stall]"},
+	{"a missed deletion that times out", held + "2 acquire; 2 create b-1; 1 release; 1 delete a-0; 1 ok; 2 watch a-0; 1 idle 3s; 2 timeout",
+		"availability missed-deletion 0 [missed gave-up-in-stall]"},
+	{"a lost wakeup that costs the next waiter its time", third + "1 release; 1 delete a-0; 1 ok; 2 notify; 1 idle 3s; 2 list /l; 2 ok; 3 timeout",
+		"availability lost-wakeup 0 [ignored gave-up-in-stall]"},
+	{"a waiter that never looks again", neverLooks, "availability gives-up 0 [gave-up-in-stall]"},
+	{"livelock", bothQueue + "1 idle 1s; 2 delete b-1; 2 create b-2; 1 idle 1s; 2 delete b-2; 2 create b-3; 1 idle 1s; " + oneGivesUp, ""},
+	{"a znode that may yet be deleted", lockedOut, ""},
+	{"giving up when woken behind its own old znode", queued + "1 release; 1 ok; 1 acquire; 1 create a-2; 1 watch b-1; " +
+		"2 delete b-1; 2 timeout; 1 notify; 1 timeout", ""},
+	{"a last chance that fails", lockedOut + "; 2 rest 12s; " + tryAgain, "leftover orphan 0 [empty-release left gave-up-again]"},
+	{"a last chance after a burst", gaveUpInBurst + "3 acquire; 3 timeout; 3 rest 12s; 3 acquire; 3 timeout",
+		"leftover orphan 264 [error left gave-up-again lost-in-a-row]"},
+	{"a last chance without a znode", held + "1 crash; 1 loses a-0; 2 acquire; 2 timeout; 2 rest 12s; 2 acquire; 2 timeout",
+		"availability gives-up 1 [gave-up-again]"},
+	{"a last chance with a fault", lockedOut + "; 2 rest 12s; 2 acquire; 2 lose-request create; 2 timeout", ""},
+	{"a delayed acquire", "1 acquire; 1 held-back 3s; 1 delayed 3s; 1 timeout-late", ""},
+	{"a delayed acquire that raises", "1 acquire; 1 held-back 3s; 1 delayed 3s; 1 error-late timed out", ""},
+	{"an acquire on a busy machine", "1 acquire; 1 held-back 400ms; 1 timeout-late", ""},
+	{"a short delay", "1 acquire; 1 held-back 3s; 1 delayed 1s; 1 timeout-late", "availability gives-up 0 [refused]"},
+	{"a delay of a long timeout", "1 try-long; 1 delayed 3s; 1 timeout-late", "availability gives-up 0 [refused]"},
+	{"a short timeout that raises", "1 try; 1 error timed out", ""},
+	{"a short timeout with another error", "1 try; 1 error closed", "error error 32 [error]"},
 	{"an error", "1 acquire; 1 error KeyError", "error error 0 [error]"},
 	{"an error after a fault", "1 acquire; 1 lose-request create; 1 error ConnectionLoss", ""},
 	{"an error after recovery", "1 acquire; 1 lose-request create; 1 error ConnectionLoss; 1 reacquire; 1 error closed", "error error 8 [error recovered]"},
@@ -270,6 +325,42 @@ func TestNotes(t *testing.T) {
 	}
 }
 
+func TestLockedOut(t *testing.T) {
+	for _, c := range []struct {
+		name, script string
+		want         bool
+	}{
+		{"giving up on a free lock", lockedOut, true},
+		{"giving up on a held lock", queued + "2 timeout", false},
+		{"giving up after a fault", held + "1 release; 1 ok; 2 acquire; 2 lose-request create; 2 timeout", false},
+		{"a later acquire", lockedOut + "; 1 delete a-0; 3 acquire; 3 ok", false},
+		{"a later crash", lockedOut + "; 2 acquire; 2 crash", false},
+		{"a second last chance", lockedOut + "; 2 rest 12s; 2 acquire; 2 timeout-late", false},
+	} {
+		r := parse(t, c.script)
+		s := NewState(r.Layout, Knowledge{})
+		for _, e := range r.Events {
+			s.Apply(e)
+		}
+		if got := s.LockedOut != nil; got != c.want {
+			t.Errorf("%s: got %v, want %v", c.name, got, c.want)
+		}
+	}
+}
+
+// The search may run out of patience before a lock's timeout, and the more patient replay after it.
+func TestStallRecursAsTimeout(t *testing.T) {
+	violation := func(script string) *Violation { return Judge(parse(t, script), Knowledge{}).Violation }
+	stuck := violation(deadlocked + "1 stall")
+	timedOut := violation(deadlocked + "1 idle 5s; " + oneGivesUp)
+	if !stuck.RecursIn(timedOut) || !timedOut.RecursIn(stuck) {
+		t.Errorf("%s and %s are taken for different violations", describe(stuck), describe(timedOut))
+	}
+	if refusal := violation("1 acquire; 1 timeout"); stuck.RecursIn(refusal) {
+		t.Errorf("%s is taken for a stall", describe(refusal))
+	}
+}
+
 func TestRetriesUsedUp(t *testing.T) {
 	const (
 		inAcquire = held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 connect; 2 lose-request list; 2 connect; "
@@ -310,6 +401,10 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 		scripts, want []string
 	}{
 		{"a call that can succeed when woken", []string{wokenGivesUp, handover}, nil},
+		{"a lock that sleeps", []string{neverLooks, wakesUp}, nil},
+		{"a lock that sleeps, and polls a free lock", []string{pollsOn, wakesUp}, []string{"availability gives-up 0 [gave-up-in-stall]"}},
+		{"a deadlock with and without a timeout", []string{deadlocked + "1 stall", deadlocked + "1 idle 3s; " + oneGivesUp},
+			[]string{"progress stuck 0 [blocked]"}},
 		{"names that matter", []string{byNameAfterCrash, byName}, []string{"exclusion sorted-by-name 0 [both]"}},
 		{"names that do not matter", []string{byName, anyOrder}, []string{"exclusion two-holders 0 [both]"}},
 		{"the worst comes first", []string{"1 acquire; 1 error KeyError", released + "2 notify; 1 stall", queued + "1 hold; 2 ok"},

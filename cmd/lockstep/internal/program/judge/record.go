@@ -84,6 +84,7 @@ const (
 	Connected // the server answers a request to open or resume a session
 	Notified  // a notification is delivered
 	Waited    // the client has been silent although it was not waiting for a reply
+	Delayed   // Lockstep has kept the client waiting for a reply for Took
 	Printed
 	Exited
 	Created // Client is -1 for a znode that no client has created
@@ -103,6 +104,8 @@ const (
 
 	// Lockstep observes the whole run.
 	Surveyed // the holders have answered "holds"; if Took is not 0, Client has had that long to step down
+	Ticked   // the program's clock has advanced by Took; if Queued is set, Lockstep is holding a message back
+	Rested   // no call has been made for Took, so that a client that is locked out gets its last chance
 	Stalled
 	Finished
 )

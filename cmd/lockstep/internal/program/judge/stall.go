@@ -33,25 +33,52 @@ func (s *State) checkStall(e Event) {
 	if len(busy) > 0 && e.Took > 0 {
 		v.Reasons = append(v.Reasons, Reason{Cause: NoProgress, Time: e.Took})
 	}
-	if i := slices.IndexFunc(busy, func(c *Client) bool { return c.exception != nil }); i >= 0 {
-		v.Reasons = append(v.Reasons, busy[i].because(PrintedException, ""))
-		v.Output = busy[i].exception[:min(len(busy[i].exception), maxExceptionLines)]
-	}
+	v.addException(busy)
 	v.Timed = true
 	s.report(*v)
 }
 
+// addException quotes the first exception that one of the busy clients has printed during its call, if any.
+func (v *Violation) addException(busy []*Client) {
+	if i := slices.IndexFunc(busy, func(c *Client) bool { return c.exception != nil }); i >= 0 {
+		v.Reasons = append(v.Reasons, busy[i].because(PrintedException, ""))
+		v.Output = busy[i].exception[:min(len(busy[i].exception), maxExceptionLines)]
+	}
+}
+
+// isLeftover reports whether no call in progress has created a claim.
+func (s *State) isLeftover(path string) bool {
+	owner := s.znodes[path].owner
+	return !owner.Busy() || slices.Contains(owner.oldClaims, path)
+}
+
+// suspects returns the claims, starting with those that most likely block the busy clients. If the layout shows no claims,
+// they are guesses, and may include znodes that are meant to stay.
+func (s *State) suspects(busy []*Client) []string {
+	var watched, fromAcquire, others []string
+	for _, path := range s.Claims() {
+		switch {
+		case slices.ContainsFunc(busy, func(c *Client) bool { return c.hasWatched(path) }):
+			watched = append(watched, path)
+		case s.znodes[path].round > 0:
+			fromAcquire = append(fromAcquire, path)
+		default:
+			others = append(others, path)
+		}
+	}
+	return slices.Concat(watched, fromAcquire, others)
+}
+
 // findLeftover returns the violation of a znode that no call in progress has created, or nil.
 func (s *State) findLeftover(busy []*Client) *Violation {
-	for _, path := range s.Claims() {
+	for _, path := range s.suspects(busy) {
 		z := s.znodes[path]
 		owner := z.owner
 		if z.mode == trace.TTLZnode {
 			s.Undecided = true
 			return nil
 		}
-		inUse := owner.Busy() && !slices.Contains(owner.oldClaims, path)
-		if inUse {
+		if !s.isLeftover(path) {
 			continue
 		}
 		if owner.HadBurst && len(busy) == 0 { // no library can promise a cleanup without a connection, and this one harms nobody

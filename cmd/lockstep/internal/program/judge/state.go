@@ -3,6 +3,7 @@ package judge
 import (
 	"regexp"
 	"slices"
+	"time"
 
 	"lockstep/trace"
 )
@@ -18,6 +19,10 @@ type Verdict struct {
 	Notes     Notes
 
 	RetriesUsedUp bool // a burst has made its call give up
+
+	// These fields describe the acquires that the lock's own timeout has ended, without a fault.
+	IdleBeforeTimeout time.Duration // the longest stall in one of them, however short
+	DelayedTimeout    bool          // Lockstep or a busy machine has used up most of one's time
 }
 
 // Judge returns the verdict on a record, given what is known about the lock from other records.
@@ -32,7 +37,8 @@ func Judge(r *Record, known Knowledge) Verdict {
 // A State is the result of the events so far. A run keeps one, to choose its steps and to know when to stop.
 type State struct {
 	Verdict
-	Clients []*Client
+	Clients   []*Client
+	LockedOut *Client // it has given up on a free lock that no client has acquired since, and is due a last chance
 
 	layout   Layout
 	known    Knowledge
@@ -42,6 +48,11 @@ type State struct {
 	tries    int      // timed acquires
 	gaveUp   bool     // some acquire has timed out
 	triggers Triggers // of the other faults
+
+	stall             stall
+	interruptedWinner bool // a fault has affected a client that may have won the lock
+	hadLastChance     bool
+	rest              time.Duration // before the next acquire, if that is a last chance
 
 	acquireSent  bool            // some acquire has sent a request
 	repeated     map[request]int // how often each request was sent since something last changed
@@ -58,7 +69,9 @@ type request struct {
 
 // NewState returns the state before the first event.
 func NewState(l Layout, known Knowledge) *State {
-	return &State{layout: l, known: known, znodes: map[string]*znode{}, repeated: map[request]int{}}
+	s := &State{layout: l, known: known, znodes: map[string]*znode{}, repeated: map[request]int{}}
+	s.endStall()
+	return s
 }
 
 // Apply advances the state by one event.
@@ -87,6 +100,8 @@ func (s *State) Apply(e Event) {
 		s.notify(c, e)
 	case Waited:
 		c.waited = true
+	case Delayed:
+		c.delay += e.Took
 	case Printed:
 		c.noteOutput(e.Text)
 	case Exited:
@@ -105,6 +120,10 @@ func (s *State) Apply(e Event) {
 		s.triggers |= AfterHighSequence
 	case Surveyed:
 		s.checkBeliefs(c, e)
+	case Ticked:
+		s.tick(e)
+	case Rested:
+		s.grantLastChance(e)
 	case Stalled:
 		s.checkStall(e)
 	case Finished:
@@ -142,7 +161,10 @@ func (s *State) startAcquire(c *Client, e Event) {
 	if c.In(trace.Failed) && c.failure.Phase == trace.Releasing {
 		c.carriedOn = &Reason{Cause: CarriedOn, Who: c.Index, Text: c.failure.Text}
 	}
-	c.Attempt = Attempt{call: e.Kind, Timed: e.Kind == Try, startedAt: s.events, oldClaims: s.ClaimsOf(c)}
+	c.Attempt = Attempt{call: e.Kind, Timed: e.Kind == Try, startedAt: s.events, oldClaims: s.ClaimsOf(c), restedFor: s.rest}
+	s.rest = 0
+	delete(s.stall.spent, c)
+	delete(s.stall.looked, c)
 	if e.Recovered {
 		c.Excused = false // the call starts on a working connection, so an earlier fault cannot explain its failure
 	}
@@ -216,6 +238,10 @@ func (s *State) serveAcquire(c *Client, e Event) {
 func (s *State) notePolling(c *Client, m trace.Msg) {
 	q := request{c.Index, m.Op, m.Path}
 	s.repeated[q]++
+	isHealthCheck := m.Path == "/" || !s.layout.revealsLock(m)
+	if s.repeated[q] > 1 && !isHealthCheck {
+		s.stall.looked[c] = true
+	}
 	if s.repeated[q] > MinRepeats && s.faults == 0 {
 		s.Notes.Polls = true
 	}
@@ -280,7 +306,8 @@ func (c *Client) awaitsNotification(e Event) bool { return c.WaitsOn != "" && !e
 // succeed after a notification.
 func (s *State) mustAcquireWhenWoken(c *Client) bool {
 	knownToWake := *s.known.wakes(c.call)
-	return s.faults == 0 && !knownToWake && !s.hasRivals(c)
+	isFree := !s.hasRivals(c) && !slices.ContainsFunc(s.Claims(), s.isLeftover)
+	return s.faults == 0 && !knownToWake && isFree
 }
 
 func (s *State) inject(c *Client, e Event) {
@@ -290,6 +317,12 @@ func (s *State) inject(c *Client, e Event) {
 	s.faults++
 	s.triggers |= triggerOf(c, e)
 	s.noteRequest(c, e.Msg)
+	if s.mayHaveWon(c) {
+		s.interruptedWinner = true
+	}
+	if s.LockedOut == c { // the fault would excuse its last chance
+		s.LockedOut = nil
+	}
 	c.Fault = e.Kind
 	c.Excused = true
 	c.lastRequest = trace.Msg{}

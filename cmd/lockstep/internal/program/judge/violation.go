@@ -157,6 +157,9 @@ const (
 	MayBeTimeout  Cause = "may-be-timeout"
 	Refused       Cause = "refused"
 	Woken         Cause = "woken"
+	GaveUpInStall Cause = "gave-up-in-stall"
+	GaveUpAgain   Cause = "gave-up-again"
+	Watched       Cause = "watched"
 	ProcessExited Cause = "exited"
 
 	// A run cannot finish.

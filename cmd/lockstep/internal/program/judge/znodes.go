@@ -32,6 +32,9 @@ func (s *State) changeZnode(c *Client, e Event) {
 			z.isClaim = s.layout.isClaim(e.Path, e.Mode)
 		}
 		s.znodes[e.Path] = z
+		if z.isClaim {
+			s.endStall()
+		}
 	case Deleted:
 		z := s.znodes[e.Path]
 		if z.owner != c && z.isNeeded() {
@@ -39,6 +42,7 @@ func (s *State) changeZnode(c *Client, e Event) {
 		}
 		if z.isClaim {
 			z.owner.abandonWatches()
+			s.endStall()
 		}
 		delete(s.znodes, e.Path)
 	}

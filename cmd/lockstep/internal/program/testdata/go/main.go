@@ -163,6 +163,8 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 		at := slices.Index(names, l.mine)
 		if at < 0 {
 			return false, zk.ErrSessionExpired
+		} else if has("only-child") && len(names) > 1 {
+			at = max(at, 1)
 		} else if at == 0 {
 			return true, nil
 		} else if variant == "herd" {
@@ -219,10 +221,10 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 }
 
 func (l *lock) release() error {
-	switch variant {
-	case "static":
+	switch {
+	case variant == "static":
 		return l.delete(dir + "/" + static.Load().(string))
-	case "no-release":
+	case has("no-release"):
 		return nil
 	}
 	return l.delete(dir + "/" + l.mine)

@@ -16,7 +16,18 @@ func has(bug string) bool { return slices.Contains(strings.Split(variant, "+"), 
 // misuse returns a client that adds the variant's bug around the queue lock.
 func misuse(c client, l *lock) client {
 	acquire := c.acquire
+	if has("times-out") {
+		c.acquire = func() error { return l.acquireWithin(2 * time.Second) }
+	}
 	switch variant {
+	case "try-raises": // checks its deadline before it checks the queue
+		c.tryAcquire = func(timeout time.Duration) (bool, error) {
+			start := time.Now()
+			if _, err := l.children(); err == nil && time.Since(start) > timeout {
+				return false, errors.New("timed out")
+			}
+			return l.acquire(timeout)
+		}
 	case "try-never-acquires":
 		c.tryAcquire = func(time.Duration) (bool, error) { return false, errors.Join(l.enqueue(), l.release()) }
 	case "requeues": // forgets its znode whenever it has to wait
@@ -144,6 +155,14 @@ func misuse(c client, l *lock) client {
 		}
 	}
 	return c
+}
+
+// acquireWithin reports a timeout as an error.
+func (l *lock) acquireWithin(timeout time.Duration) error {
+	if ok, err := l.acquire(timeout); ok || err != nil {
+		return err
+	}
+	return errors.New("timed out")
 }
 
 // enqueueAlone joins the queue and reports whether the queue was empty.
