@@ -16,7 +16,7 @@ import (
 // Reduction: orders of children.
 //
 // Invariant: a listing has a single move only if it has fewer than two names, or if its line only sorts, counts or
-// searches them; see [lock.Recipe.UnorderedListings].
+// searches them; see [lock.Recipe.UnorderedListings]. Sorting with by_number counts only while no two numbers are equal.
 //
 // Soundness: every order of such a listing leads to the same behavior of the client.
 //
@@ -29,7 +29,11 @@ import (
 // the request is a listing of several children whose order the recipe can observe.
 func (m *model) childOrders(w *world, i int) [][]int {
 	call := w.clients[i].Calls[0]
-	if _, lists := call.ZK.(*zk.GetChildrenRequest); !lists || m.unorderedListings[call.At] {
+	if _, lists := call.ZK.(*zk.GetChildrenRequest); !lists {
+		return nil
+	}
+	orderBreaksTies := m.sortsByNumber && w.server.HasTiedNumbers
+	if !orderBreaksTies && m.unorderedListings[call.At] {
 		return nil
 	}
 	reply, ok := m.preview(w, i).Reply.ZK.(*zk.ChildrenReply)

@@ -32,7 +32,7 @@ func withIdleEnd(p *scenarios.Plan) *scenarios.Plan {
 // session that owns a record. At the first such state, it starts over with [withIdleEnd].
 //
 // Soundness: an idle client without tasks and records sends nothing and blocks nobody, so the other clients cannot tell
-// it from a finished one. A task that appears in no state is missed; see the gap of the immediate close in model.go.
+// it from a finished one. Every task appears in some state, because a close that ends one is never immediate.
 //
 // Tests: TestEnvironmentDependentBugs, TestBackgroundTasksOutliveTheJob.
 

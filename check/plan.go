@@ -59,7 +59,6 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 			return nil, err
 		}
 	}
-	const maxMixes = 500
 	modes := len(p.JobVariants())
 	if declared := p.Recipe.DeclaredModes(); mixed && declared != nil {
 		modes = len(declared)

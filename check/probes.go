@@ -43,7 +43,7 @@ import (
 // a bug.
 var probes = []func(*prober, context.Context) (*Outcome, error){
 	(*prober).release,       // Does a release free the lock sooner than a crash? (release.go)
-	(*prober).untriedModes,  // Does the recipe test a mode that no client uses? (modes.go)
+	(*prober).untriedModes,  // Is there a mode, or an order of modes, that no clients use? (modes.go, workload.go)
 	(*prober).randomRuns,    // Does the simulator agree with the search? (random.go)
 	(*prober).slowHandover,  // Does a waiter get a released lock promptly? (tolerance.go)
 	(*prober).secondRound,   // Can a client acquire the lock again? (variants.go)
@@ -94,6 +94,7 @@ func (pr *prober) release(ctx context.Context) (*Outcome, error) {
 
 func (pr *prober) untriedModes(context.Context) (*Outcome, error) {
 	pr.out.noteUntriedModes(pr.largestPlans())
+	pr.out.noteUntriedOrders(pr.largestPlans())
 	return nil, nil
 }
 

@@ -77,7 +77,8 @@ func (r *timedRun) injectOutage(f fault.Fault, d time.Duration) bool {
 }
 
 func (r *timedRun) deleteRandomZnode(choice int) bool {
-	znodes := slices.DeleteFunc(slices.Clone(r.records[0]), func(z store.Record) bool { return !deletable(&z, r.sim.Trace().Places) })
+	deletable := lockZnodes{paths: r.sim.Trace().Places}
+	znodes := slices.DeleteFunc(slices.Clone(r.records[0]), func(z store.Record) bool { return !deletable.has(&z) })
 	possible := len(znodes) > 0 && r.world.AwaitsOrder(r.nodes.operator, scenarios.GoOn)
 	if possible {
 		r.operate("delete", znodes[choice%len(znodes)].Name)

@@ -119,6 +119,9 @@ func (x *rankIndex) areHighest(counters []store.Counter, state int) bool {
 
 var recordNumbers = regexp.MustCompile(`#[0-9]+|[0-9]{10}$`)
 
+// withoutNumbers returns a record's name without its sequence number and the numbers of its tokens.
+func withoutNumbers(name string) string { return recordNumbers.ReplaceAllString(name, "#") }
+
 // recordIdentity identifies a record without the numbers of its tokens and its sequence number. Those differ between
 // equivalent states, and between the model and the simulator.
 type recordIdentity struct {
@@ -127,9 +130,9 @@ type recordIdentity struct {
 }
 
 func identify(records []store.Record, k int) recordIdentity {
-	id := recordIdentity{name: recordNumbers.ReplaceAllString(records[k].Name, "#")}
+	id := recordIdentity{name: withoutNumbers(records[k].Name)}
 	for _, r := range records[:k] {
-		if recordNumbers.ReplaceAllString(r.Name, "#") == id.name {
+		if withoutNumbers(r.Name) == id.name {
 			id.older++
 		}
 	}

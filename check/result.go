@@ -44,6 +44,8 @@ type Options struct {
 	replaceParent bool             // an operator may replace the lock's empty parent; see tryReplacedParent
 	ignoreStuck   bool             // the search reports no blocked client; see searchPastExcusedBlocks
 	goal          goal
+
+	temporaryZnodes nameSet // what an earlier search in this check has found; see lockZnodes
 }
 
 func (o *Options) requestLimit(p *scenarios.Plan) int { return cmp.Or(o.Requests, p.Mend.Requests) }

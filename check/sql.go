@@ -110,6 +110,7 @@ func (m *monitor) resumedClient(c sim.Choice) int {
 // requestChanges returns the changes that a request, or one step of it, has made on a server.
 func (m *monitor) requestChanges(server, requester int) []store.Change {
 	changes := m.inspect(server)
+	store.MarkForeign(changes, int(m.proc(requester).Session))
 	m.noteInterference(requester, changes)
 	timestampsAreLeases := m.sawTimestamps && serviceOf(m.plan).Leases
 	if timestampsAreLeases && len(changes) > 0 && m.lastRequests[requester] != nil {

@@ -20,19 +20,26 @@ func (m *model) noteStaleReadings(w *world, holder int) {
 		if c := &w.clients[i]; i == holder || !c.started || c.Proc.Phase != trace.Acquiring {
 			continue
 		}
-		m.cachedBool(w, move{access, uint8(i), uint16(holder)}, func(*soloRun) bool {
-			prompt := m.leasesAfterWait(w, i, holder, 0)
-			for _, late := range m.leasesAfterWait(w, i, holder, time.Second) {
-				for _, lease := range prompt {
-					sameWrite := lease.name == late.name && lease.at == late.at
-					if sameWrite && late.remaining < lease.remaining && !m.observed.keepsClockReading {
-						m.observed.keepsClockReading = true
-						m.noteUnmodelled(msg.T("unmodelled.stale-reading", "at", position(m.recipe, late.at)))
-					}
-				}
+		q := w.timingQuery(move{access, uint8(i), uint16(holder)})
+		q.other = w.clients[holder].State
+		if _, compared := m.timingCache[q]; !compared {
+			m.timingCache[q] = 0
+			m.compareLeases(w, i, holder)
+		}
+	}
+}
+
+// compareLeases implements noteStaleReadings for one waiter, by comparing its leases with and without a wait.
+func (m *model) compareLeases(w *world, waiter, holder int) {
+	prompt := m.leasesAfterWait(w, waiter, holder, 0)
+	for _, late := range m.leasesAfterWait(w, waiter, holder, time.Second) {
+		for _, lease := range prompt {
+			sameWrite := lease.name == late.name && lease.at == late.at
+			if sameWrite && late.remaining < lease.remaining && !m.observed.keepsClockReading {
+				m.observed.keepsClockReading = true
+				m.noteUnmodelled(msg.T("unmodelled.stale-reading", "at", position(m.recipe, late.at)))
 			}
-			return true
-		})
+		}
 	}
 }
 

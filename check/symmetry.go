@@ -34,9 +34,6 @@ import (
 // same holds for a crash. The omitted moves make no cycle fair and no state a deadlock, because the first twin keeps
 // the same obligations.
 //
-// Mixes relies on a similar symmetry among clients with different modes, but does not check these conditions; see the
-// gap in workload.go.
-//
 // Tests: TestClientsThatDifferAreNotInterchangeable, TestOnlyOneTwinMoves, TestFinishedTwinsHaveEqualWrites,
 // TestReductionsPreserveVerdicts.
 
@@ -45,6 +42,12 @@ import (
 func allowsSymmetry(p *scenarios.Plan, r *lock.Recipe, o *Options) bool {
 	invariantsNameClients := len(p.Always) > 0
 	return !o.Apart && !invariantsNameClients && !observesClientName(r)
+}
+
+// tellsClientsApart reports whether a client's name or session ID may affect the recipe or the properties.
+func tellsClientsApart(p *scenarios.Plan) bool {
+	var o Options
+	return !allowsSymmetry(p, p.Recipe, &o) || visibleStat(p.Recipe, &o).Sessions
 }
 
 // observesClientName reports whether a recipe can depend on its client's name, which is also part of each result of

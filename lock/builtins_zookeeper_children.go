@@ -53,6 +53,7 @@ type childNames struct {
 	target      string // name that was searched for
 	targetIndex int    // index of target, or -1 if it is absent
 	predecessor string // name that precedes target
+	tied        bool   // another name may have the number of target or of predecessor
 }
 
 func byNumber(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
@@ -123,6 +124,7 @@ func (n *childNames) scan(target string) {
 	size, at, lower, first, before := 0, -1, 0, "", ""
 	lowest, nearest := sequenceKey{head: math.MaxUint64}, sequenceKey{}
 	matcher := n.prefixMatcher
+	n.tied = false
 	for _, name := range n.list {
 		r, ok := matcher.key(name)
 		if !ok {
@@ -137,11 +139,15 @@ func (n *childNames) scan(target string) {
 		case r == targetKey:
 			if name == target {
 				at = 0
+			} else {
+				n.tied = true
 			}
 		default:
 			lower++
 			if before == "" || r.greater(nearest) {
 				before, nearest = name, r
+			} else if r == nearest {
+				n.tied = true
 			}
 		}
 	}
@@ -195,6 +201,7 @@ func (n *childNames) Index(i int) starlark.Value {
 	switch {
 	case n.items != nil:
 		return n.items.Index(i)
+	case n.tied: // positions must agree with the result of indexOf
 	case n.bySequence && i == 0:
 		return starlark.String(n.first)
 	case n.bySequence && i == n.targetIndex-1:
@@ -244,6 +251,9 @@ func (n *childNames) indexOf(name string) int {
 	}
 	if n.size < 0 || n.target != name {
 		n.scan(name)
+	}
+	if n.tied { // one pass cannot order equal numbers by name
+		return slices.Index(n.names(), name)
 	}
 	return n.targetIndex
 }

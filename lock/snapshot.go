@@ -122,8 +122,12 @@ func (s *Snapshot) writeFrame(f starlark.DebugFrame, a *instrument.Analysis) {
 }
 
 // limitTo applies a variable's ceiling to its value. It replaces an irrelevant number or string with the zero value of
-// its type.
-func limitTo(c instrument.Ceiling, v starlark.Value) starlark.Value {
+// its type, unless the recipe parses that string.
+func limitTo(use instrument.Use, v starlark.Value) starlark.Value {
+	c := use.Ceiling
+	if use.IsParsed && is[starlark.String](v) {
+		return v
+	}
 	if n, ok := v.(starlark.Int); ok && c != instrument.Irrelevant {
 		if i, small := n.Int64(); small && i > int64(c) {
 			return starlark.MakeInt64(int64(c))
@@ -167,13 +171,13 @@ func (s *Snapshot) writeUsed(v starlark.Value, use instrument.Use) {
 	} else if table, ok := v.(*starlark.List); ok && use.IsTable {
 		s.printf("(table")
 		for x := range table.Elements() {
-			s.writeValue(limitTo(instrument.Irrelevant, x))
+			s.writeValue(limitTo(use, x))
 		}
 		s.printf(")")
 	} else if d, ok := v.(*starlark.Dict); ok && use.Ceiling == instrument.Irrelevant {
 		s.writeUsedEntries(d)
 	} else {
-		s.writeValue(limitTo(use.Ceiling, v))
+		s.writeValue(limitTo(use, v))
 	}
 }
 

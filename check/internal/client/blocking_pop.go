@@ -25,7 +25,7 @@ func (p *process) deliver(in Input) {
 		p.inbox = append(p.inbox, Input{Kind: Reply, Message: in.Message})
 	default:
 		p.inbox = append(p.inbox, in)
-		if !p.DelayedDelivery && len(p.inbox) == 1 {
+		if !p.DelayedDelivery && !p.hungUp && len(p.inbox) == 1 {
 			p.receive()
 		}
 	}

@@ -16,6 +16,7 @@ type connection struct {
 	// has responded on the current connection.
 	connected     bool
 	lostWhileIdle bool // the database connection broke between two statements
+	hungUp        bool // the server has closed the connection, but the client has not noticed
 
 	pop                       *blockedPop
 	watches                   []*source
@@ -37,6 +38,10 @@ type call struct {
 }
 
 func (p *process) receive() {
+	if p.hungUp {
+		p.disconnect()
+		return
+	}
 	in := p.inbox[0]
 	p.inbox = p.inbox[1:]
 	if in.Kind == Notify {
@@ -109,6 +114,7 @@ func (p *process) failCalls(reply *store.Message) {
 }
 
 func (p *process) disconnect() {
+	p.hungUp = false
 	if p.Service.Sessions {
 		if !p.connected {
 			return

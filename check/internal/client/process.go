@@ -99,6 +99,8 @@ func (p *process) handleInput(in Input) {
 		p.ready = append(p.ready, p.tasks[0])
 	case Disconnect:
 		p.disconnect()
+	case Hangup:
+		p.hungUp = true
 	case Reconnect:
 		p.reconnect(in.Arg == 1)
 	}

@@ -2,6 +2,7 @@ package store
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/zk"
 )
@@ -61,4 +62,19 @@ func (m *Model) Reorder(reply *Message, order int) *Message {
 		}
 	}
 	return m.reordered[reply][order]
+}
+
+// hasTiedNumbers reports whether two children of one znode end in the same sequence number.
+func hasTiedNumbers(records []Record) bool {
+	type child struct{ parent, number string }
+	seen := make([]child, 0, 16)
+	for k := range records {
+		name := records[k].Name
+		c := child{parent: name[:strings.LastIndexByte(name, '/')+1], number: zk.SequenceNumber(name)}
+		if c.number != "" && slices.Contains(seen, c) {
+			return true
+		}
+		seen = append(seen, c)
+	}
+	return false
 }

@@ -89,6 +89,14 @@ type Change struct {
 	Record
 	Type      ChangeType
 	Shortened bool // the write makes the record expire earlier than it would have
+	Foreign   bool // the record is an ephemeral znode of another session than the writer's; see MarkForeign
+}
+
+// MarkForeign marks the changes to ephemeral znodes that the requesting session does not own.
+func MarkForeign(changes []Change, session int) {
+	for i, c := range changes {
+		changes[i].Foreign = c.Kind == Ephemeral && c.Session != session
+	}
 }
 
 // Find returns the index of the named record, or -1.
@@ -108,9 +116,9 @@ func Diff(before, after []Record) (changes []Change) {
 		case i < 0 || before[i].Czxid != r.Czxid:
 			changes = append(changes, Change{Record: r, Type: Written})
 		case before[i].Value != r.Value:
-			changes = append(changes, Change{r, Written, r.expiresBefore(&before[i])})
+			changes = append(changes, Change{Record: r, Type: Written, Shortened: r.expiresBefore(&before[i])})
 		case before[i].ExpiresAt != r.ExpiresAt:
-			changes = append(changes, Change{r, Renewed, r.expiresBefore(&before[i])})
+			changes = append(changes, Change{Record: r, Type: Renewed, Shortened: r.expiresBefore(&before[i])})
 		}
 	}
 	return changes

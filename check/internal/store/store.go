@@ -124,6 +124,8 @@ type State struct {
 	Key     string
 	Records []Record
 
+	HasTiedNumbers bool // two children of one znode end in the same sequence number
+
 	now          int64 // server clock in Unix milliseconds
 	clockExposed bool  // clients may have read the clock, so absolute times matter
 	server       server
@@ -220,6 +222,7 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 			e.Renewals = append(e.Renewals, r.Name)
 		}
 	}
+	MarkForeign(e.Changes, int(op.Session))
 	e.Reply = m.internMessage(e.Reply)
 	for i := range e.Notifications {
 		e.Notifications[i].Message = m.internMessage(e.Notifications[i].Message)
@@ -256,6 +259,7 @@ func (m *Model) intern(s *State, rest string) *State {
 		return known
 	}
 	s.ID = uint32(len(m.States))
+	s.HasTiedNumbers = hasTiedNumbers(s.Records)
 	s.next = map[Op]*Effect{}
 	m.States = append(m.States, s)
 	m.byKey[s.Key] = s

@@ -224,6 +224,7 @@ func ZnodeRecords(core *zkcore.Core) []Record {
 	records := make([]Record, len(all))
 	for i, z := range all {
 		records[i] = znodeRecord(z)
+		records[i].Session = int(z.Stat.EphemeralOwner)
 	}
 	return records
 }

@@ -18,15 +18,17 @@ type Relevance struct {
 	inputs      map[slot][]input     // the slots from which the value of each slot is computed
 	destination map[syntax.Expr]slot // the slot that the value of each computation ends up in
 	ceilings    map[slot]Ceiling
+	parsed      map[slot]bool // the slots whose strings may reach int() or float()
 	owners      map[slot]ownership
 	globals     starlark.StringDict
 }
 
 // Use tells how much of a value can influence what a recipe does.
 type Use struct {
-	Ceiling Ceiling
-	IsLog   bool // the value is None, or a list that has no aliases and whose elements are never read
-	IsTable bool // the value is None, or a list that has no aliases and whose elements are irrelevant
+	Ceiling  Ceiling
+	IsParsed bool // a string matters even if the Ceiling is Irrelevant, because its conversion to a number can fail
+	IsLog    bool // the value is None, or a list that has no aliases and whose elements are never read
+	IsTable  bool // the value is None, or a list that has no aliases and whose elements are irrelevant
 }
 
 // Whole is the use of a value that matters in every detail.
@@ -43,6 +45,8 @@ var (
 	decision = slot{name: "(decision)"} // a condition, a request or anything else that is not one of the following
 	delay    = slot{name: "(delay)"}
 	message  = slot{name: "(message)"}
+
+	conversion = slot{name: "(conversion)"} // an argument of int() or float(), whatever becomes of the result
 )
 
 // argumentUses lists the built-ins whose arguments do not feed a decision.
@@ -51,7 +55,15 @@ var argumentUses = map[string]slot{"pause": delay, "fail": message, "print": mes
 // Relevance analyzes the program, given any known globals of its first file. If ignoreDelays is true, the length of a
 // pause is irrelevant.
 func (p *Program) Relevance(globals starlark.StringDict, ignoreDelays bool) *Relevance {
-	r := &Relevance{p, map[slot][]input{}, map[syntax.Expr]slot{}, map[slot]Ceiling{}, p.findOwners(), globals}
+	r := &Relevance{
+		Program:     p,
+		inputs:      map[slot][]input{},
+		destination: map[syntax.Expr]slot{},
+		ceilings:    map[slot]Ceiling{},
+		parsed:      map[slot]bool{},
+		owners:      p.findOwners(),
+		globals:     globals,
+	}
 	p.eachStatement(r.addStatement)
 	for _, a := range p.aliases {
 		r.addInput(a[0], a[1], inherited)
@@ -59,6 +71,7 @@ func (p *Program) Relevance(globals starlark.StringDict, ignoreDelays bool) *Rel
 	for _, def := range slices.Concat(p.functions[slot{name: "share"}], p.functions[slot{name: "holds"}]) {
 		r.addInput(decision, resultSlot(def), exact)
 	}
+	r.markParsed(conversion)
 	r.raise(decision, exact)
 	r.raise(fieldSlot("fence"), exact)
 	if !ignoreDelays {
@@ -75,7 +88,22 @@ func (r *Relevance) Field(name string) Use { return r.use(fieldSlot(name)) }
 
 func (r *Relevance) use(s slot) Use {
 	irrelevant := r.ceilings[s] == Irrelevant
-	return Use{Ceiling: r.ceilings[s], IsLog: irrelevant && r.owners[s] == newLists, IsTable: irrelevant && r.owners[s] == tables}
+	return Use{
+		Ceiling:  r.ceilings[s],
+		IsParsed: r.parsed[s],
+		IsLog:    irrelevant && r.owners[s] == newLists,
+		IsTable:  irrelevant && r.owners[s] == tables,
+	}
+}
+
+// markParsed records that the strings in s, and in the slots from which it is computed, may be converted to numbers.
+func (r *Relevance) markParsed(s slot) {
+	if !r.parsed[s] {
+		r.parsed[s] = true
+		for _, in := range r.inputs[s] {
+			r.markParsed(in.from)
+		}
+	}
 }
 
 // IgnoresDelays reports whether the length of a pause can depend on what the ceiling of a variable, field or key hides.
@@ -136,7 +164,8 @@ func (r *Relevance) addStatement(s syntax.Stmt, def *syntax.DefStmt) {
 	}
 }
 
-// onlyPrints reports whether every statement is a call of print whose arguments have no side effects.
+// onlyPrints reports whether every statement is a call of print whose arguments have no side effects. The failure of a
+// conversion or a subscript counts as one.
 func onlyPrints(body []syntax.Stmt) bool {
 	return !slices.ContainsFunc(body, func(s syntax.Stmt) bool {
 		statement, ok := s.(*syntax.ExprStmt)
@@ -151,9 +180,10 @@ func onlyPrints(body []syntax.Stmt) bool {
 func mayHaveEffects(list []*syntax.Expr) bool {
 	return slices.ContainsFunc(list, func(e *syntax.Expr) bool {
 		if inputs, ok := computation(*e); ok {
-			return mayHaveEffects(inputs)
+			return isConversion(*e) || mayHaveEffects(inputs)
 		}
-		return HasCall(*e)
+		_, isSubscript := (*e).(*syntax.IndexExpr)
+		return isSubscript || HasCall(*e)
 	})
 }
 
@@ -200,6 +230,12 @@ func (r *Relevance) add(e syntax.Expr, to slot) { r.addUpTo(e, to, inherited) }
 func (r *Relevance) addUpTo(e syntax.Expr, to slot, c Ceiling) {
 	if inputs, ok := computation(e); ok {
 		r.destination[e] = to
+		if isConversion(e) {
+			argument := slot{SiteOf(syntax.Start(e)), "converted"}
+			r.addInput(to, argument, exact)
+			r.addInput(conversion, argument, exact)
+			to = argument
+		}
 		for _, x := range inputs {
 			if isSummary(e) {
 				r.addSummary(*x, to, exact)
@@ -232,6 +268,12 @@ func (r *Relevance) addUpTo(e syntax.Expr, to slot, c Ceiling) {
 	for _, x := range operands(e) {
 		r.addUpTo(*x, decision, r.operandCeiling(e, exact))
 	}
+}
+
+// isConversion reports whether e is a call of int or float, which fails on a string that is not a number.
+func isConversion(e syntax.Expr) bool {
+	call, ok := e.(*syntax.CallExpr)
+	return ok && slices.Contains([]string{"int", "float"}, builtinName(call.Fn))
 }
 
 func (r *Relevance) addCall(e *syntax.CallExpr, to slot, c Ceiling) {
