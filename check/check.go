@@ -122,7 +122,8 @@ func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *
 	}
 	for _, out.Plan = range mixes {
 		share := (max(runs, 0) + len(mixes) - 1) / len(mixes)
-		progressProved := proved && out.Plan.World.Servers == 1 // the search models only one server
+		isModelled := out.Plan.World.Servers == 1
+		progressProved := proved && isModelled && !out.slowLivelock
 		if err := randomRuns(ctx, out.Plan, o, share, progressProved, out.Result); err != nil || out.Mistake != nil {
 			return err
 		}

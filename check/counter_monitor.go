@@ -19,11 +19,7 @@ type counterMonitor struct {
 
 func (s *searcher) monitorCounters() {
 	p, o := s.plan, s.options
-	if o.ranked != (store.CounterSet{}) {
-		s.graph.ranks = &rankIndex{graph: s.graph, states: map[string]int{}, templates: map[string]uint32{}}
-		return
-	}
-	if !serviceOf(p).Tree || o.exactCounters {
+	if s.graph.ranks != nil || !serviceOf(p).Tree || o.exactCounters {
 		return
 	}
 	unobserved := s.recipe.Unobserved()

@@ -32,6 +32,6 @@ func Example() {
 		fmt.Printf("crashes=%d: %s\n", crashes, out.Verdict(out.Plan))
 	}
 	// Output:
-	// crashes=0: PASS: no violation in any interleaving within the bounds.
+	// crashes=0: PASS: no violation within the bounds and assumptions of this check.
 	// crashes=1: FAIL: a client waits forever.
 }

@@ -48,6 +48,8 @@ const (
 	stalledRun               // a random run made no progress for stallTime
 	livelock                 // the run ends in a cycle that can repeat forever
 	lockedOut                // the client timed out on a free lock
+	failsOnFreeLock          // like lockedOut, but the client only paused, so its error may not be a timeout
+	blockedByWaiters         // the client gave up, and no schedule would have let every waiter acquire the lock
 	notReleased              // the client is locked out, because a release frees the lock no sooner than a crash
 	fencedOut                // the account rejected the token of a valid holder; see clientHistory.fencedOut
 	stillTaken               // the latecomer in an exercise timed out although the lock had been released
@@ -145,6 +147,8 @@ func (f *Finding) closingText() string {
 		return msg.English().T("run.end.stall", "minutes", stallTime.Minutes())
 	case f.symptom == lockedOut, f.symptom == notReleased:
 		return msg.English().T("run.end.locked-out", "who", f.client)
+	case f.symptom == failsOnFreeLock, f.symptom == blockedByWaiters:
+		return msg.English().T("run.end.gives-up", "who", f.client)
 	case f.What == Stuck && f.symptom != rescued:
 		return msg.English().T("run.end.deadlock")
 	}
@@ -197,8 +201,10 @@ func (f *Finding) describe(text i18n.Messages) string {
 		return text.T("violation.rescued")
 	case f.symptom == notReleased:
 		return text.T("violation.not-released")
-	case f.symptom == lockedOut:
+	case f.symptom == lockedOut, f.symptom == failsOnFreeLock:
 		return text.T("violation.locked-out")
+	case f.symptom == blockedByWaiters:
+		return text.T("violation.blocked-by-waiters")
 	}
 	return text.T("violation." + violationKeys[f.What])
 }
@@ -255,6 +261,11 @@ func (f *Finding) cause() string {
 		return msg.T("because.not-released", "who", f.client)
 	case f.symptom == lockedOut:
 		return msg.T("because.locked-out", "who", f.client)
+	case f.symptom == failsOnFreeLock:
+		at := position(f.Run.Plan.Recipe, f.failure.At)
+		return msg.T("because.fails-on-free-lock", "at", at, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
+	case f.symptom == blockedByWaiters:
+		return msg.T("because.blocked-by-waiters", "who", f.client)
 	case f.What == Stuck:
 		return cmp.Or(recount.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
 	}

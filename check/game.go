@@ -111,7 +111,7 @@ func (g *Game) shortestWin(played []move) (rest []move, doubt error) {
 		}
 		states.firstEdge = append(states.firstEdge, uint32(len(states.edges)))
 	}
-	for range (&searcher{model: g.model, graph: states, result: new(Result)}).components() {
+	for range (&searcher{model: g.model, graph: states, result: new(Result)}).components(states.size, states.successors) {
 		return nil, errors.New(gameText.T("doubt.cycle")) // it may be a livelock, which no finite game can show
 	}
 	if len(g.observed.unmodelledReasons) > 0 {

@@ -89,6 +89,7 @@ func (g *graph) load(state int, w *world) *world {
 	w.server = s.server
 	w.faultsLeft = s.faultsLeft
 	w.violation = violation{}
+	w.gaveUp = false
 	return w
 }
 

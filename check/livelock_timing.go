@@ -6,42 +6,234 @@ import (
 	"lockstep/check/internal/client"
 )
 
-// longSleep is a delay that outlasts the attempts of all clients on a fast network.
-const longSleep = 25 * soloRoundTrip
+// The search lets timers fire in any order. Clients that back off would then appear to livelock, because the attempt of
+// one could always last through the pause of another. This file repeats a component with clocks, as on a fast network:
+//
+//   - A long sleep of a client's main task ends exactly when its time is up, unless something else wakes the task first.
+//   - Time passes only while no such sleeper is waiting for a message.
+//
+// All other timers still fire in any order, so a background task neither causes nor hides a livelock. It is enough to
+// let time pass in multiples of the greatest common divisor of the sleeps, because simultaneous moves occur in any order.
 
-// canSleepOnTime reports whether the long sleeps in a strongly connected component can elapse on a fast network. That
-// takes a state in which none of the sleepers has a request in flight. Without this rule, clients that back off would
-// appear to livelock, because the attempt of one could always last through the sleep of another.
-func (s *searcher) canSleepOnTime(states []uint32) bool {
-	var sleepers uint16     // bit set of the clients that sleep for long with nothing else to do
-	var activeSets []uint16 // for each state, the bit set of the clients with a message in flight
+const (
+	// longSleep is a delay that outlasts the attempts of all clients on a fast network. Longer ones are rounded to a
+	// multiple of it, because such attempts can make up for a smaller difference.
+	longSleep = 25 * soloRoundTrip
+	// maxTimedStates limits the states with clocks for one component.
+	maxTimedStates = 100_000
+	// unknownRest stands for the rest of a sleep that began before the run entered the component.
+	unknownRest = -1
+)
+
+// longSleepOf returns the index of the timer that ends a long pause or wait of a client's main task, or -1.
+func longSleepOf(c *client.State) int {
+	return slices.IndexFunc(c.Timers, func(t client.Timer) bool {
+		isSleep := !t.Deadline && !t.OfJob && !t.OfTask
+		return isSleep && t.After >= longSleep
+	})
+}
+
+// sleepView is what the clocks need to know about a state of the graph.
+type sleepView struct {
+	timers  [MaxClients]int   // result of longSleepOf
+	lengths [MaxClients]int32 // length of that sleep in units of longSleep, or 0
+	active  uint16            // bit set of the clients whose main task has a message in flight
+}
+
+func (w *world) sleepView() (v sleepView) {
+	for i := range w.clients {
+		c := &w.clients[i]
+		v.timers[i] = longSleepOf(c.State)
+		if k := v.timers[i]; k >= 0 {
+			v.lengths[i] = int32(c.Timers[k].After.Round(longSleep) / longSleep)
+		}
+		isBlocked := len(c.Calls) > 0 && !w.canServe(i)
+		if c.CanReceive || c.MainHasRequest && !isBlocked {
+			v.active |= 1 << i
+		}
+	}
+	return v
+}
+
+// endsSleep reports whether a move fires the timer of its client's long sleep.
+func (v *sleepView) endsSleep(mv move) bool {
+	return mv.kind == fire && int(mv.arg) == v.timers[mv.client]
+}
+
+// timedState is a state of the graph, together with the rest of each client's long sleep in units of longSleep.
+type timedState struct {
+	state uint32
+	rest  [MaxClients]int32
+}
+
+// timedCycles is a component of the graph with clocks.
+type timedCycles struct {
+	untimed  *component
+	views    map[uint32]*sleepView
+	sleepers uint16 // bit set of the clients that have a long sleep end within the component
+	tick     int32  // greatest common divisor of their sleeps
+
+	states []timedState
+	index  map[timedState]uint32
+	arcs   [][]arc // indexed like states; they lead to such indexes
+}
+
+// findTimedCycle returns a fair cycle that can repeat on a fast network, and the state in which it starts. The given
+// states, in ascending order, must form a component that has a fair cycle. If no such cycle is found, findTimedCycle
+// adds an assumption or a doubt to the result.
+func (s *searcher) findTimedCycle(states []uint32) (entry uint32, cycle []move) {
+	t := s.newTimedCycles(states)
+	if t.sleepers == 0 {
+		return states[0], t.untimed.bestFairCycle(states[0])
+	}
+	for len(t.arcs) < len(t.states) && len(t.states) < maxTimedStates {
+		if len(t.arcs)%64 == 0 && s.limitWith(len(t.states), t.memoryUsage()) != "" {
+			break
+		}
+		t.expandNext()
+	}
+	for members := range s.components(len(t.states), t.successors) {
+		first := slices.Min(members)
+		isEarlier := cycle == nil || t.states[first].state < entry
+		if !isEarlier {
+			continue
+		}
+		if found := t.subgraph(members).bestFairCycle(first); found != nil {
+			entry = t.states[first].state
+			cycle = found
+		}
+	}
+	switch {
+	case cycle != nil, s.limit != "":
+	case len(t.arcs) < len(t.states):
+		s.noteUnmodelled(msg.T("doubt.timed-cycles"))
+	default:
+		s.result.slowLivelock = true
+	}
+	return entry, cycle
+}
+
+func (s *searcher) newTimedCycles(states []uint32) *timedCycles {
+	t := &timedCycles{untimed: s.buildComponent(states), views: map[uint32]*sleepView{}, index: map[timedState]uint32{}}
 	w := s.newWorld()
 	for _, state := range states {
-		var active uint16
-		for i, c := range s.graph.load(int(state), w).clients {
-			if w.hasMessageInFlight(i) {
-				active |= 1 << i
-			} else if sleepsLong(c.Timers) {
-				sleepers |= 1 << i
+		v := new(s.graph.load(int(state), w).sleepView())
+		t.views[state] = v
+		for _, a := range t.untimed.arcs[state] {
+			if v.endsSleep(a.move) {
+				t.sleepers |= 1 << a.client
+				t.tick = gcd(t.tick, v.lengths[a.client])
 			}
 		}
-		activeSets = append(activeSets, active)
 	}
-	return slices.ContainsFunc(activeSets, func(active uint16) bool { return active&sleepers == 0 })
+	for _, state := range states {
+		start := timedState{state: state}
+		for i, length := range t.views[state].lengths {
+			if length > 0 {
+				start.rest[i] = unknownRest
+			}
+		}
+		t.add(start)
+	}
+	return t
 }
 
-// hasMessageInFlight reports whether a message is on its way to client i, or the server can serve one of its requests.
-// Unlike canMove, it counts the request of a client that has yet to reconnect.
-func (w *world) hasMessageInFlight(i int) bool {
-	c := &w.clients[i]
-	if c.CanReceive {
-		return true
+func gcd(a, b int32) int32 {
+	for b != 0 {
+		a, b = b, a%b
 	}
-	return len(c.Calls) > 0 && w.canServe(i)
+	return a
 }
 
-// sleepsLong reports whether a client has timers, none of which wakes it before longSleep. A deadline wakes no client.
-func sleepsLong(timers []client.Timer) bool {
-	wakesSoon := func(t client.Timer) bool { return !t.Deadline && t.After < longSleep }
-	return len(timers) > 0 && !slices.ContainsFunc(timers, wakesSoon)
+func (t *timedCycles) memoryUsage() int {
+	const perState = 600 // the state, its entry in the index, and a few arcs
+	return perState * len(t.states)
+}
+
+func (t *timedCycles) add(s timedState) uint32 {
+	id, known := t.index[s]
+	if !known {
+		id = uint32(len(t.states))
+		t.index[s] = id
+		t.states = append(t.states, s)
+	}
+	return id
+}
+
+// expandNext computes the arcs of the first state that has none yet.
+func (t *timedCycles) expandNext() {
+	from := t.states[len(t.arcs)]
+	view := t.views[from.state]
+	var arcs []arc
+	for _, a := range t.untimed.arcs[from.state] {
+		if view.endsSleep(a.move) && from.rest[a.client] > 0 {
+			continue
+		}
+		to := timedState{state: a.to, rest: t.views[a.to].lengths}
+		for i, kept := range a.keptSleeps {
+			if kept {
+				to.rest[i] = from.rest[i]
+			}
+		}
+		a.to = t.add(to)
+		arcs = append(arcs, a)
+	}
+	if later, canPass := t.passTime(from); canPass {
+		arcs = append(arcs, arc{to: t.add(later), isTick: true})
+	}
+	t.arcs = append(t.arcs, arcs)
+}
+
+// passTime returns the state at the next moment at which a sleep can end. It returns false if a sleeper must move first,
+// or if no clock is running.
+func (t *timedCycles) passTime(s timedState) (timedState, bool) {
+	view := t.views[s.state]
+	if view.active&t.sleepers != 0 {
+		return s, false
+	}
+	var running []int32
+	for i, rest := range s.rest {
+		switch {
+		case view.lengths[i] == 0:
+		case rest == unknownRest:
+			running = append(running, t.tick)
+		default:
+			running = append(running, rest)
+		}
+	}
+	if len(running) == 0 || slices.Min(running) == 0 {
+		return s, false
+	}
+	later := s
+	for i, rest := range s.rest {
+		if rest > 0 {
+			later.rest[i] -= slices.Min(running)
+		}
+	}
+	return later, later != s
+}
+
+func (t *timedCycles) successors(id uint32) (list []uint32) {
+	if int(id) < len(t.arcs) {
+		for _, a := range t.arcs[id] {
+			list = append(list, a.to)
+		}
+	}
+	return list
+}
+
+// subgraph returns the component that consists of the given states with clocks.
+func (t *timedCycles) subgraph(members []uint32) *component {
+	c := &component{arcs: map[uint32][]arc{}, pending: map[uint32][]obligation{}}
+	for _, id := range members {
+		c.pending[id] = t.untimed.pending[t.states[id].state]
+	}
+	for _, id := range members {
+		for _, a := range t.arcs[id] {
+			if _, inside := c.pending[a.to]; inside {
+				c.arcs[id] = append(c.arcs[id], a)
+			}
+		}
+	}
+	return c
 }

@@ -32,7 +32,7 @@ func (s *searcher) findRescue(state int, w *world, enabled []move) {
 		if !waitsWithTimer || pausesNormally {
 			continue
 		}
-		run := s.waitAlone(w, i)
+		run := s.acquireAlone(w, i)
 		if len(run.state.clients[i].Holds) == 0 {
 			continue
 		}
@@ -51,6 +51,25 @@ func (s *searcher) findRescue(state int, w *world, enabled []move) {
 		}
 		return
 	}
+}
+
+// acquireAlone runs a waiter until its acquire ends or it is blocked. The job's timeout comes only when the client has
+// nothing else to try.
+func (m *model) acquireAlone(w *world, waiter int) *soloRun {
+	run := m.newSoloRun(w, waiter)
+	for c := &run.state.clients[waiter]; c.Proc.Phase == trace.Acquiring && !run.acquireFailed; {
+		for k, t := range c.Timers {
+			if t.OfJob {
+				run.due[k] = forever
+			}
+		}
+		mv, ok := run.next(maxSoloMoves)
+		if !ok {
+			break
+		}
+		run.apply(run.state, mv)
+	}
+	return run
 }
 
 // awaitsTimer reports whether no client holds the lock, and nothing but a timer is bound to happen. It disregards the

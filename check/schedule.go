@@ -17,6 +17,8 @@ type schedule struct {
 	order    []int // order in which the server lists children, or nil for its own
 	maxSteps int   // replaces maxRunSteps, unless it is 0
 
+	outwaitsStalls bool // see timedRun.mayBeOnlySlow
+
 	// direct, if set, is called before the run starts. It arranges the faults of a run that is not random.
 	direct func(*timedRun)
 }

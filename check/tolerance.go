@@ -12,7 +12,7 @@ import (
 // among its assumptions or warnings.
 type tolerance struct {
 	sawFaultError bool          // a job failed with an error that a fault explains
-	slowLivelock  bool          // clients can retry forever, but only on a slow network; see searcher.canSleepOnTime
+	slowLivelock  bool          // clients can retry forever, but only on a slow network; see searcher.findTimedCycle
 	slowHandover  time.Duration // see Outcome.measureHandover
 
 	missingZnodes missingZnodeCalls // calls that returned None or False for a missing znode

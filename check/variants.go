@@ -144,6 +144,7 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(out.sampledOrders, envMsg.T("assume.child-order", "n", store.MaxPermuted))
 	add(out.randomOnly && observesChildOrder(p), envMsg.T("assume.hash-order"))
 	add(out.untriedModes != nil, envMsg.T("assume.modes", "modes", quoteModes(out.untriedModes)))
+	add(out.Budget[Deletion] > 0, envMsg.T("assume.deletion"))
 	add(ContendingClients(p) > 2, envMsg.T("assume.permits"))
 	add(out.sawFaultError, envMsg.T("assume.fault-errors"))
 	add(out.missingZnodes != nil, out.missingZnodes.assumption(p.Recipe))

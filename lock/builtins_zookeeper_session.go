@@ -41,9 +41,14 @@ func (s connectionState) equals(v starlark.Value) bool {
 
 // usesSession reports whether a file refers to a built-in that concerns the session. Such a recipe starts only once
 // the client has connected, so that there always is a session.
-func (m *module) usesSession() (found bool) {
+func (m *module) usesSession() bool {
+	return m.usesBuiltin("session_id", "state", "stop", "watch_state")
+}
+
+// usesBuiltin reports whether a file refers to one of the named built-ins.
+func (m *module) usesBuiltin(names ...string) (found bool) {
 	syntax.Walk(m.tree, func(n syntax.Node) bool {
-		if id, ok := n.(*syntax.Ident); ok && slices.Contains([]string{"session_id", "state", "stop", "watch_state"}, id.Name) {
+		if id, ok := n.(*syntax.Ident); ok && slices.Contains(names, id.Name) {
 			found = found || m.builtinOf(id) != nil
 		}
 		return !found

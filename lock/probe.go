@@ -7,6 +7,7 @@ import (
 	"go.starlark.net/starlark"
 
 	"lockstep/database"
+	"lockstep/internal/aside"
 	"lockstep/trace"
 )
 
@@ -24,6 +25,23 @@ type Probe interface {
 	TaskFailed(r Return)
 }
 
+// timeProbe is an optional interface of a [Probe]. TimePassed is called with the argument of noteTimePassed.
+type timeProbe interface {
+	TimePassed(aside.Kind)
+}
+
+// noteTimePassed records that the running entry point, if any, has used some of its time. kind is PauseEnd, WaitTimeout
+// or DeadlinePassed. It is not called for a pause before the entry point's first request, which only delays its start.
+func (l *Lock) noteTimePassed(kind aside.Kind) {
+	if !l.inEntryPoint {
+		return
+	}
+	l.timePassed = true
+	if p, ok := l.probe.(timeProbe); ok {
+		p.TimePassed(kind)
+	}
+}
+
 // Return describes how a call into a recipe ended.
 type Return struct {
 	Function string
@@ -34,7 +52,7 @@ type Return struct {
 	At       trace.Spot // position at which Err occurred
 	Explicit bool       // Err comes from fail("reason")
 	// TimedOut is set if the client gave up waiting, a SQL statement in "acquire" timed out, or the recipe called
-	// fail("reason") after a timeout or after reading the clock.
+	// fail("reason") after a timeout, after reading the clock, or after a pause that followed a request.
 	TimedOut bool
 }
 

@@ -157,8 +157,8 @@ func (d *deadline) Attr(name string) (starlark.Value, error) {
 func (d *deadline) passed() bool {
 	l := d.lock
 	passed := l.env.Passed(d.since, d.duration)
-	l.timePassed = l.timePassed || passed && l.inEntryPoint
 	if passed {
+		l.noteTimePassed(aside.DeadlinePassed)
 		l.recordAt(l.mainThread, aside.DeadlinePassed, d.duration)
 	}
 	return passed

@@ -25,6 +25,7 @@ type process struct {
 	current       *task
 	timers        []*source // pending timers, oldest first
 	marks         []*source // deadlines, indexed by lock.Mark
+	jobTimer      *source   // the job's latest timer, such as the timeout of an acquire, or nil if it has none in this phase
 	orders        source
 	access        *resource.Access
 	accessRefused bool // the account refused the latest request
@@ -33,7 +34,8 @@ type process struct {
 	// cannot grow without bound because jobs are finite.
 	journal []byte
 
-	events  []Event // events caused by the current input
+	events  []Event   // events caused by the current input
+	noticed []timerID // timeouts and deadlines that the current input has let the recipe see
 	tokens  uint64
 	ops     int // number of operations caused by the current input
 	haltErr error
@@ -72,6 +74,7 @@ func newProcess(a *Automaton) *process {
 // handleInput applies an input to the process, and then runs its tasks until none is ready or the process halts.
 func (p *process) handleInput(in Input) {
 	p.events = nil
+	p.noticed = nil
 	p.tokens = in.Tokens
 	p.ops = 0
 	p.now = in.Now

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/aside"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -28,6 +29,16 @@ const (
 	ReleaseStarted                    // a release starts
 	Released                          // the client neither holds nor requests any lock
 	Failed                            // an error other than a timeout ended the job or a background task
+	CallTimedOut                      // a call of the recipe other than "give_up" fails after it has used time
+)
+
+// TimeUse says how much of its time a call of the recipe has used.
+type TimeUse uint8
+
+const (
+	NoTimeUsed     TimeUse = iota
+	Paused                 // a pause has ended, other than one before the call's first request
+	ReachedTimeout         // a wait has timed out, or a deadline or the job's timeout has passed
 )
 
 // Event is a change in a client's state that is relevant to the checked properties.
@@ -36,6 +47,7 @@ type Event struct {
 	Holds     []Hold // the client's holds after the event
 	Requested trace.Hold
 	Failure   lock.Return
+	Time      TimeUse // set only for CallTimedOut
 }
 
 // Tracker wraps the process of a client and reports its progress as events. Both the exhaustive search and the
@@ -45,7 +57,8 @@ type Tracker struct {
 	Report func(Event)
 
 	Holds    []Hold
-	Function string // recipe entry point that is running, or ""
+	Function string  // recipe entry point that is running, or ""
+	Time     TimeUse // of the entry point that is running
 	// Failure is the result of the latest recipe call. Calls of "give_up" and successful calls of "share" leave it
 	// unchanged. If the job fails while Failure.Err is nil, Failure holds the job's error instead.
 	Failure lock.Return
@@ -82,6 +95,13 @@ func (t *Tracker) Leave(l *lock.Lock, r lock.Return) {
 	if r.Function != "give_up" && !isSuccessfulShare {
 		t.Failure = r
 	}
+	if r.TimedOut && r.Function != "give_up" {
+		if !r.Explicit { // the job's timeout, or that of a statement
+			t.Time = ReachedTimeout
+		}
+		t.Report(Event{Kind: CallTimedOut, Holds: t.Holds, Failure: r, Time: t.Time})
+	}
+	t.Time = NoTimeUsed
 	if r.Function == "acquire" && r.Err != nil {
 		t.Report(Event{Kind: AcquireAbandoned, Holds: t.Holds, Failure: r})
 	}
@@ -103,6 +123,27 @@ func (t *Tracker) TaskFailed(r lock.Return) {
 func (t *Tracker) After(d time.Duration) zk.Source {
 	t.hasJobTimer = true
 	return t.Process.After(d)
+}
+
+// Passed implements lock.Env. It also sees the end of a widened loop, which TimePassed does not.
+func (t *Tracker) Passed(since lock.Mark, d time.Duration) bool {
+	passed := t.Process.Passed(since, d)
+	if passed && t.Function != "" {
+		t.Time = ReachedTimeout
+	}
+	return passed
+}
+
+// TimePassed is called by the lock when the running entry point has used time.
+func (t *Tracker) TimePassed(kind aside.Kind) {
+	if kind == aside.PauseEnd {
+		t.Time = max(t.Time, Paused)
+	} else {
+		t.Time = ReachedTimeout
+	}
+	if e, ok := t.Process.(env); ok && kind == aside.WaitTimeout {
+		e.noticed = append(e.noticed, timerID{wait: e.current.pos})
+	}
 }
 
 // Waiting implements lock.Probe.

@@ -1,0 +1,109 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"lockstep/check/internal/client"
+	"lockstep/scenarios"
+	"lockstep/sim"
+	"lockstep/trace"
+)
+
+const (
+	// maxLockOutSteps limits the steps that a replay takes while it waits for a client to give up.
+	maxLockOutSteps = 200_000
+	// maxShownSteps limits how many of those steps a counterexample keeps, so that a polling loop stays readable.
+	maxShownSteps = 15
+)
+
+// confirmLockOut lets the clients run with their real timers, and reports a violation once one of them gives up. It
+// returns the time at which the script ends.
+func (r *replay) confirmLockOut() (elapsed time.Duration) {
+	r.gaveUpLast = violation{}
+	shown := len(r.script) + maxShownSteps
+	for range maxLockOutSteps {
+		if len(r.script) <= shown {
+			elapsed = r.now()
+		}
+		r.script = r.script[:min(len(r.script), shown)]
+		if r.gaveUpLast.kind != NoViolation {
+			r.report(r.gaveUpLast)
+			break
+		}
+		if r.err != nil || r.model.ctx.Err() != nil || !r.takeEarliestStep() {
+			break
+		}
+	}
+	return elapsed
+}
+
+// lockOut returns the violation for an event in which client i gives up although the state was not solvable.
+func (m *monitor) lockOut(i int, e *client.Event) violation {
+	v := violation{kind: Stuck, client: i, failure: e.Failure, symptom: lockedOut}
+	switch {
+	case e.Failure.Function != "acquire":
+		v.kind = UnexpectedError
+		v.symptom = plainViolation
+	case m.hasRival(i):
+		v.symptom = blockedByWaiters
+	case e.Time == client.Paused:
+		v.symptom = failsOnFreeLock
+	}
+	return v
+}
+
+// hasRival reports whether a client other than i holds the lock or is trying to acquire it.
+func (m *monitor) hasRival(i int) bool {
+	for k := range m.trackers {
+		if k != i && (len(m.holds[k]) > 0 || m.proc(k).WantsLock()) {
+			return true
+		}
+	}
+	return false
+}
+
+// takeEarliestStep lets a holder release the lock, or else takes the step of a client that is due first. It returns
+// false if there is no such step.
+func (r *replay) takeEarliestStep() bool {
+	var steps []sim.Choice
+	for i, node := range r.nodes.clients {
+		if r.isHolding(i) && !r.goal.mustShare(i) {
+			r.performAt(scenarios.Release, node)
+			return true
+		}
+		if r.proc(i).Life == trace.Alive {
+			steps = append(steps, r.pendingSteps(node)...)
+		}
+	}
+	if len(steps) == 0 {
+		return false
+	}
+	r.take(slices.MinFunc(steps, func(a, b sim.Choice) int { return cmp.Compare(a.Due, b.Due) }))
+	return true
+}
+
+// pendingSteps returns the messages to and from a client, and the timers that can wake it. It omits heartbeats.
+func (r *replay) pendingSteps(node trace.Node) []sim.Choice {
+	messages := slices.DeleteFunc(r.world.Choices(), func(c sim.Choice) bool {
+		involvesClient := c.Node == node || c.From == node
+		return c.Message == nil || !involvesClient
+	})
+	return slices.Concat(messages, r.world.Timers(node, "wake"), r.world.Timers(node, "retry"), r.world.BlockTimers(node))
+}
+
+// take performs one of the results of pendingSteps.
+func (r *replay) take(c sim.Choice) {
+	switch role, _ := r.nodes.roleOf(c.Node); {
+	case c.Message != nil:
+		r.deliverNext(c.Node, c.From)
+	case role == serverRole:
+		blocked := r.world.Node(c.Node).(sim.Blocker).BlockedClient(c.Timer)
+		r.fireOnServer(slices.Index(r.nodes.clients, blocked), r.world.Meaning(c))
+	case r.world.Meaning(c) == "retry":
+		r.fireTimer(c.Node, scenarios.Step{Text: "retry"})
+	default:
+		r.fireTimer(c.Node, scenarios.Step{Count: 1 + slices.Index(r.world.Timers(c.Node, "wake"), c)})
+	}
+}
