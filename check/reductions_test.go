@@ -170,83 +170,90 @@ def acquire(my):
 def release(my):
     delete(my.node)`
 
-func TestMixesCoverEveryMultiset(t *testing.T) {
-	var got []string
-	for _, p := range Mixes(mustPlan(t, readerAndWriter, 3)) {
+// modesOf returns, for each plan, the first letters of its clients' modes.
+func modesOf(mixes []*scenarios.Plan) (all []string) {
+	for _, p := range mixes {
 		var modes string
 		for _, name := range p.Processes {
 			modes += p.Job(name)[0].Mode[:1]
 		}
-		got = append(got, modes)
+		all = append(all, modes)
 	}
-	if want := []string{"rrr", "rrw", "rww", "www"}; !slices.Equal(got, want) {
+	return all
+}
+
+func TestMixesCoverEveryMultiset(t *testing.T) {
+	anonymous := strings.ReplaceAll(readerAndWriter, "my.name", `"c"`)
+	if got, want := modesOf(Mixes(mustPlan(t, anonymous, 3))), []string{"rrr", "rrw", "rww", "www"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
-// Each case shows a violation that the search misses, as the "Gap" of its reduction says. Whoever closes a gap must
-// remove its case, and update that comment and doc.go.
-func TestKnownGaps(t *testing.T) {
-	wantMissed := func(t *testing.T, r *Result) {
-		t.Helper()
-		if r.Status() != Pass {
-			t.Errorf("the gap is closed: %s", r.Verdict(nil))
+func TestClientsThatDifferTryEveryOrderOfModes(t *testing.T) {
+	p := mustPlan(t, readerAndWriter, 2)
+	if got, want := modesOf(Mixes(p)), []string{"rr", "rw", "ww", "wr"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if out := mustCheck(t, p, Workload{}, Options{Runs: -1}); out.Mistake == nil || out.Mistake.What != TooManyHolders {
+		t.Errorf("got %s\nwant too many holders", out.Verdict(p))
+	}
+}
+
+func TestUntriedOrdersOfModesAreInconclusive(t *testing.T) {
+	anonymous := strings.ReplaceAll(readerAndWriter, "my.name", `"c"`)
+	for _, c := range []struct {
+		name, recipe string
+		clients      int
+		wantMixes    int
+		wantDoubt    bool
+	}{
+		{"every order", readerAndWriter, 8, 256, false},
+		{"too many orders", readerAndWriter, 9, 10, true},
+		{"interchangeable clients", anonymous, 9, 10, false},
+	} {
+		mixes := Mixes(mustPlan(t, c.recipe, c.clients))
+		out := &Outcome{Result: &Result{}}
+		out.noteUntriedOrders(mixes)
+		if len(mixes) != c.wantMixes || (out.Doubts != nil) != c.wantDoubt {
+			t.Errorf("%s: got %d mixes and the doubts %v", c.name, len(mixes), out.Doubts)
 		}
 	}
-	t.Run("combinations of modes", func(t *testing.T) {
-		p := mustPlan(t, readerAndWriter, 2)
-		wantViolation(t, jobInModes(p, "write", "read"), Options{}, TooManyHolders)
-		wantMissed(t, mustCheck(t, p, Workload{}, Options{Runs: -1}).Result)
-	})
-	t.Run("faults in one move", func(t *testing.T) {
-		p := mustPlan(t, `service = "database"
-table = "marks (name TEXT PRIMARY KEY)"
-def take():
-    got = attempt(sql, "SELECT pg_try_advisory_lock(1)")
-    return got if got == LOST else got[0][0]
+}
+
+func TestClientsActBeforeAReplyIsLost(t *testing.T) {
+	// The lost requests of c1's two tasks create a and b. A client that sees only a tells c1 to skip the lock.
+	const twoTasks = `def mark(my):
+    my.lost = attempt(create, "b") == LOST
 def acquire(my):
-    got = take()
-    if got == LOST:
-        pause(50)
-        if sql("SELECT name FROM marks"):
+    if my.name == "c1":
+        background(mark, my)
+        if attempt(create, "a") == LOST and retry(exists, "between") and retry(exists, "b") and my.lost:
             return
-    while got == LOST or not got:
-        if got != LOST:
-            attempt(sql, "INSERT INTO marks VALUES ('busy') ON CONFLICT DO NOTHING")
+    elif [name for name in sorted(retry(children)) if name in "ab"] == ["a"]:
+        retry(create, "between")
+    while not create("mutex", EPHEMERAL):
         pause(100)
-        got = take()
 def release(my):
-    attempt(sql, "SELECT pg_advisory_unlock(1)")`, 2)
-		o := Options{Budget: oneLostReply}
-		together := schedule{
-			clients: []clientSchedule{{hold: time.Second}, {hold: time.Second}},
-			faults:  []scheduledFault{{kind: LostReply}},
+    retry(delete, "mutex")`
+	for name, c := range map[string]struct {
+		recipe string
+		want   ViolationKind
+	}{
+		"between two requests": {twoTasks, TooManyHolders},
+		"before the close":     {readBase(t, "cases/database-lost-reply").Inlined(), NeedsFencing},
+	} {
+		p := mustPlan(t, c.recipe, 2)
+		r := mustSearch(t, p, Options{Budget: oneLostReply, ignoreStuck: true})
+		if f := r.Found(); f == nil || f.What != c.want {
+			t.Errorf("%s: got %s\nwant the violation %q", name, r.Verdict(p), c.want.shortName())
 		}
-		run, err := runSchedule(t.Context(), randomRunPlan(p, &o), newRules(p, &o), newTimeBounds(p, &o), together, true)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if run.violation.kind == NoViolation {
-			t.Error("the simulator finds no violation")
-		}
-		wantMissed(t, mustSearch(t, p, o))
-	})
-	t.Run("immediate close of a holder", func(t *testing.T) {
-		p := mustPlan(t, "def acquire(my):\n    exists('x')\ndef release(my):\n    pass", 2)
-		p = p.WithJobs([][]scenarios.Task{{{Does: "acquire"}}, {{Does: "acquire"}}})
-		wantViolation(t, p, Options{Late: true}, TooManyHolders)
-		wantMissed(t, mustSearch(t, p, Options{}))
-	})
-	t.Run("immediate close with a new task", func(t *testing.T) {
-		p := mustPlan(t, retakingLock+"delete('mutex'); background(retake)", 2)
-		wantViolation(t, withIdleEnd(p), Options{}, Stuck)
-		wantMissed(t, mustSearch(t, p, Options{}))
-	})
-	t.Run("cached solo runs", func(t *testing.T) {
-		if !timingCacheDiffers(t, Workload{Writes: true}.Apply(builtInPlan(t, "redis-fenced", 2))) {
-			t.Error("the gap is closed")
-		}
-	})
+	}
+}
+
+func TestCloseEndsHoldsAndTasksInAMoveOfItsOwn(t *testing.T) {
+	p := mustPlan(t, "def acquire(my):\n    exists('x')\ndef release(my):\n    pass", 2)
+	wantViolation(t, p.WithJobs([][]scenarios.Task{{{Does: "acquire"}}, {{Does: "acquire"}}}), Options{}, TooManyHolders)
+	wantViolation(t, mustPlan(t, retakingLock+"delete('mutex'); background(retake)", 2), Options{}, Stuck)
 }
 
 func TestDeliveryIsDelayedWhereItShows(t *testing.T) {
@@ -484,6 +491,7 @@ background(renew)`), 2)}
 	for _, name := range []string{"redis", "redisson", "redis-fenced", "table-lease"} {
 		plans[name] = builtInPlan(t, name, 2)
 	}
+	plans["holder that writes"] = Workload{Writes: true}.Apply(builtInPlan(t, "redis-fenced", 2))
 	for name, p := range plans {
 		if timingCacheDiffers(t, p) {
 			t.Errorf("%s: a cached answer changes the moves", name)
