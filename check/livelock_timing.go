@@ -87,7 +87,7 @@ func (s *searcher) findTimedCycle(states []uint32) (entry uint32, cycle []move) 
 		return states[0], t.untimed.bestFairCycle(states[0])
 	}
 	for len(t.arcs) < len(t.states) && len(t.states) < maxTimedStates {
-		if len(t.arcs)%64 == 0 && s.limitWith(len(t.states), t.memoryUsage()) != "" {
+		if len(t.arcs)%64 == 0 && s.stopsSidePass(len(t.states), t.memoryUsage()) {
 			break
 		}
 		t.expandNext()
@@ -104,7 +104,7 @@ func (s *searcher) findTimedCycle(states []uint32) (entry uint32, cycle []move) 
 		}
 	}
 	switch {
-	case cycle != nil, s.limit != "":
+	case cycle != nil, s.sideLimit != "":
 	case len(t.arcs) < len(t.states):
 		s.noteUnmodelled(msg.T("doubt.timed-cycles"))
 	default:

@@ -131,7 +131,7 @@ func (r *reachability) from(start *world, maxSteps int) (result answer) {
 func (r *reachability) isAim(w *world) bool { return r.aim != requireGivingUp && w.busyClient() < 0 }
 
 // isExhausted reports whether this search has reached one of the caller's limits.
-func (r *reachability) isExhausted() bool { return r.limitWith(r.states.size, 0) != "" }
+func (r *reachability) isExhausted() bool { return r.stopsSidePass(r.states.size, 0) }
 
 // add returns the index of a state, which is probably similar to the state with the index parent.
 func (r *reachability) add(w *world, parent int) int {

@@ -18,25 +18,43 @@ const (
 	maxShownSteps = 15
 )
 
-// confirmLockOut lets the clients run with their real timers, and reports a violation once one of them gives up. It
-// returns the time at which the script ends.
-func (r *replay) confirmLockOut() (elapsed time.Duration) {
+// confirmLockOut lets the clients run with their real timers, and reports a violation once one of them gives up. The
+// script keeps only the first steps. confirmLockOut returns the time at which it ends, and the time that it omits.
+//
+// With pacing.skippedWait, it skips that time after the first steps instead, so that the script can show the timeout.
+func (r *replay) confirmLockOut() (elapsed, omitted time.Duration) {
 	r.gaveUpLast = violation{}
-	shown := len(r.script) + maxShownSteps
-	for range maxLockOutSteps {
-		if len(r.script) <= shown {
-			elapsed = r.now()
-		}
-		r.script = r.script[:min(len(r.script), shown)]
-		if r.gaveUpLast.kind != NoViolation {
-			r.report(r.gaveUpLast)
-			break
-		}
-		if r.err != nil || r.model.ctx.Err() != nil || !r.takeEarliestStep() {
-			break
+	for progress := -1; progress != r.progress; { // the steps do not repeat while clients acquire or release
+		progress = r.progress
+		r.runUntilGivingUp(maxShownSteps)
+	}
+	if r.skippedWait > 0 {
+		r.narrate(msg.English().T("run.repeats"))
+		r.skipTime(r.skippedWait)
+		r.runUntilGivingUp(maxShownSteps)
+	}
+	elapsed = r.now()
+	shown := len(r.script)
+	for steps := 0; r.skippedWait == 0 && steps < maxLockOutSteps && r.runUntilGivingUp(1); steps++ {
+		r.script = r.script[:shown]
+	}
+	r.script = r.script[:shown]
+	if r.gaveUpLast.kind != NoViolation {
+		r.report(r.gaveUpLast)
+	}
+	return elapsed, r.now() - elapsed
+}
+
+// runUntilGivingUp takes up to the given number of steps. It returns false if it stops early, because a client has given
+// up or none can go on.
+func (r *replay) runUntilGivingUp(steps int) bool {
+	for range steps {
+		hasFailed := r.err != nil || r.model.ctx.Err() != nil
+		if hasFailed || r.gaveUpLast.kind != NoViolation || !r.takeEarliestStep() {
+			return false
 		}
 	}
-	return elapsed
+	return true
 }
 
 // lockOut returns the violation for an event in which client i gives up although the state was not solvable.

@@ -112,8 +112,15 @@ func checkSavedCounterexample(t *testing.T, f *Finding) {
 		t.Fatal(err)
 	}
 	run, err := scenarios.Record(t.Context(), p, 0, nil, nil)
-	if err != nil || run.Stopped != nil || !run.Result.OK() || run.Trace.Len() != f.Run.Trace.Len() {
-		t.Errorf("the saved counterexample produces a different run: %v\n%s", err, &file)
+	if err != nil {
+		t.Fatalf("the saved counterexample does not run: %v\n%s", err, &file)
+	}
+	endsAlike := run.Stopped == nil && run.Result.OK()
+	if f.What == RuntimeError {
+		endsAlike = run.Stopped != nil
+	}
+	if !endsAlike || run.Trace.Len() != f.Run.Trace.Len() {
+		t.Errorf("the saved counterexample produces a different run: %v\n%s", run.Stopped, &file)
 	}
 }
 
