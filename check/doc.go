@@ -4,14 +4,23 @@
 // A verdict rests on two engines that check the same properties (properties.go):
 //
 //   - The exhaustive search explores every interleaving of the clients and every placement of the faults in the budget,
-//     in abstract time. model.go and moves.go define the transitions, timing.go the assumptions about time, search.go
-//     the breadth-first search and liveness.go the detection of fair cycles. The abstraction may add behaviors, so
-//     replay.go reproduces each counterexample in the simulator before it is reported.
-//   - Random runs (random.go, schedule.go) use the ordinary simulator with real timers. They can refute a lock but never
-//     prove it, and they also cover clusters and clocks, which the search does not.
+//     in abstract time. model.go and moves.go define the transitions, timing.go the assumptions about time, and search.go
+//     the breadth-first search. The abstraction may add behaviors, so replay.go reproduces each counterexample in the
+//     simulator before it is reported.
+//   - Random runs (random.go, schedule.go) use the ordinary simulator with real timers. They never prove a lock, but a
+//     violation that they find overrules the search. They also cover clusters and clocks, which the search does not.
 //
 // [Run] combines both engines with the additional runs that probes.go lists. docs/checking.md explains what a pass does
 // and does not prove.
+//
+// # Progress
+//
+// The search has three rules for progress, which are the same for every service:
+//
+//   - A deadlock is a state in which a client is busy and nothing is bound to happen; see search.go.
+//   - A livelock is a fair cycle that can repeat on a fast network; see liveness.go.
+//   - A lock-out is a state from which some call must give up, although no client is out of time; see lockout.go. A
+//     timeout therefore hides no deadlock.
 //
 // # Reductions
 //
@@ -28,13 +37,18 @@
 //
 //   - Interchangeable clients (symmetry.go): of the clients that have the same job and have not moved, only one moves
 //     first. This does not apply if the recipe or a property can tell them apart, as by a name or a session ID.
-//   - Prompt delivery (model.go): a message arrives in the move that sends it.
+//   - Combinations of modes (workload.go): interchangeable clients get their modes in one order.
+//   - Prompt delivery (model.go): a message arrives in the move that sends it, unless it is a hangup that ends a hold.
+//   - Faults in one move (fault_moves.go): no client acts between a request and the loss of its reply, unless the
+//     server changes again in between.
+//   - Immediate close (model.go): a session closes at once if that ends no record, hold or task.
 //   - Erased history (model.go): a state forgets what no property can still read.
 //   - Idle clients (idle_clients.go): a client closes its session after its job, unless a state shows that this would
 //     end a task or delete a record.
 //   - State table (graph.go): each state is expanded once, and compared in full.
 //   - Dead variables (internal/client/snapshot.go): a client's state omits the values that cannot affect it.
 //   - Memoized transitions (internal/client/automaton.go): each input is computed once in each state.
+//   - Cached solo runs (timing.go): a question about time is answered once for each state that it depends on.
 //   - Account without a balance (internal/client/env.go): only who has seen the latest write is kept.
 //   - Hidden metadata (zookeeper.go): a state omits the fields of a stat that the recipe never names.
 //   - Reused serials (internal/store/database.go): a serial column that nothing reads takes the lowest free number.
@@ -58,7 +72,8 @@
 //   - One clock (wallclock.go): all clocks agree, and do not advance during a wait.
 //   - Ignored delays (search.go): a state omits backoff counters.
 //   - Livelocks on a fast network (liveness.go): a cycle that needs late messages forever is no violation.
-//   - Needless timeouts (lockout.go): a timeout is a violation only if the waiter is alone.
+//   - Giving up is not progress (lockout.go): a call may give up if another schedule would have saved it, or once it has
+//     used some of a fixed number of tries.
 //
 // These may leave a check inconclusive, but never make it pass:
 //
@@ -66,15 +81,6 @@
 //   - Early stops (unbounded_values.go): the search ends at a limit, or at a value that keeps growing.
 //   - Unmodelled operations (unsupported.go): an operation outside the model adds a doubt.
 //   - Random schedules (random.go): the second engine samples runs, and shrinks those that fail.
-//
-// These have a known gap, through which the search may miss a violation within the printed bounds:
-//
-//   - Combinations of modes (workload.go): clients get their modes in one order, even if the recipe can tell them apart
-//     by their names, tokens or session IDs.
-//   - Faults in one move (fault_moves.go): no client acts between a request and the loss of its reply.
-//   - Immediate close (model.go): a session that owns nothing closes at once, with any hold or task that has just
-//     begun.
-//   - Cached solo runs (timing.go): a question about time is answered once, whatever the state of the account.
 //
 // # The course
 //

@@ -50,6 +50,7 @@ const (
 	lockedOut                // the client timed out on a free lock
 	failsOnFreeLock          // like lockedOut, but the client only paused, so its error may not be a timeout
 	blockedByWaiters         // the client gave up, and no schedule would have let every waiter acquire the lock
+	cannotFinish             // like blockedByWaiters, but the run ends before any client gives up
 	notReleased              // the client is locked out, because a release frees the lock no sooner than a crash
 	fencedOut                // the account rejected the token of a valid holder; see clientHistory.fencedOut
 	stillTaken               // the latecomer in an exercise timed out although the lock had been released
@@ -149,6 +150,8 @@ func (f *Finding) closingText() string {
 		return msg.English().T("run.end.locked-out", "who", f.client)
 	case f.symptom == failsOnFreeLock, f.symptom == blockedByWaiters:
 		return msg.English().T("run.end.gives-up", "who", f.client)
+	case f.symptom == cannotFinish:
+		return msg.English().T("run.end.cannot-finish", "who", f.client)
 	case f.What == Stuck && f.symptom != rescued:
 		return msg.English().T("run.end.deadlock")
 	}
@@ -205,6 +208,8 @@ func (f *Finding) describe(text i18n.Messages) string {
 		return text.T("violation.locked-out")
 	case f.symptom == blockedByWaiters:
 		return text.T("violation.blocked-by-waiters")
+	case f.symptom == cannotFinish:
+		return text.T("violation.cannot-finish")
 	}
 	return text.T("violation." + violationKeys[f.What])
 }
@@ -266,6 +271,8 @@ func (f *Finding) cause() string {
 		return msg.T("because.fails-on-free-lock", "at", at, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
 	case f.symptom == blockedByWaiters:
 		return msg.T("because.blocked-by-waiters", "who", f.client)
+	case f.symptom == cannotFinish:
+		return msg.T("because.cannot-finish", "who", f.client, "function", f.function)
 	case f.What == Stuck:
 		return cmp.Or(recount.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
 	}

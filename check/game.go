@@ -28,9 +28,9 @@ type Game struct {
 // NewGame prepares a challenge, and finds its par.
 func NewGame(ctx context.Context, c *scenarios.Challenge) (*Game, error) {
 	g := &Game{challenge: c, options: Options{
-		Apart:         true, // the player may move any client first
-		promptHangups: true, // a link to a position lists its moves, so a game cannot gain any
-		MostStates:    maxGameStates,
+		Apart:        true, // the player may move any client first
+		alwaysPrompt: true, // a link to a position lists its moves, so a game cannot gain any
+		MostStates:   maxGameStates,
 	}}
 	for _, flag := range slices.Sorted(maps.Keys(c.Faults)) {
 		f := slices.IndexFunc(faultTable[:NumFaults], func(s faultSpec) bool { return s.flag == flag })

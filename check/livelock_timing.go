@@ -10,7 +10,7 @@ import (
 // one could always last through the pause of another. This file repeats a component with clocks, as on a fast network:
 //
 //   - A long sleep of a client's main task ends exactly when its time is up, unless something else wakes the task first.
-//   - Time passes only while no such sleeper is waiting for a message.
+//   - Time passes only while no such sleeper is waiting for a message, unless it keeps repeating its requests.
 //
 // All other timers still fire in any order, so a background task neither causes nor hides a livelock. It is enough to
 // let time pass in multiples of the greatest common divisor of the sleeps, because simultaneous moves occur in any order.
@@ -35,9 +35,10 @@ func longSleepOf(c *client.State) int {
 
 // sleepView is what the clocks need to know about a state of the graph.
 type sleepView struct {
-	timers  [MaxClients]int   // result of longSleepOf
-	lengths [MaxClients]int32 // length of that sleep in units of longSleep, or 0
-	active  uint16            // bit set of the clients whose main task has a message in flight
+	timers   [MaxClients]int   // result of longSleepOf
+	lengths  [MaxClients]int32 // length of that sleep in units of longSleep, or 0
+	active   uint16            // bit set of the clients whose main task has a message in flight
+	spinning uint16            // bit set of the active clients that repeat their requests until another client moves
 }
 
 func (w *world) sleepView() (v sleepView) {
@@ -127,6 +128,11 @@ func (s *searcher) newTimedCycles(states []uint32) *timedCycles {
 		}
 	}
 	for _, state := range states {
+		for i := range w.clients {
+			if t.spins(state, i) {
+				t.views[state].spinning |= 1 << i
+			}
+		}
 		start := timedState{state: state}
 		for i, length := range t.views[state].lengths {
 			if length > 0 {
@@ -136,6 +142,24 @@ func (s *searcher) newTimedCycles(states []uint32) *timedCycles {
 		t.add(start)
 	}
 	return t
+}
+
+// spins reports whether the requests of client i lead from a state back to it, while its main task never sleeps.
+func (t *timedCycles) spins(start uint32, i int) bool {
+	const maxLap = 32 // requests
+	isRequest := func(a arc) bool { return a.hasClient() && int(a.client) == i && !a.isTimer() }
+	state := start
+	for range maxLap {
+		k := slices.IndexFunc(t.untimed.arcs[state], isRequest)
+		if k < 0 || t.views[state].active&(1<<i) == 0 {
+			return false
+		}
+		state = t.untimed.arcs[state][k].to
+		if state == start {
+			return true
+		}
+	}
+	return false
 }
 
 func gcd(a, b int32) int32 {
@@ -188,7 +212,7 @@ func (t *timedCycles) expandNext() {
 // or if no clock is running.
 func (t *timedCycles) passTime(s timedState) (timedState, bool) {
 	view := t.views[s.state]
-	if view.active&t.sleepers != 0 {
+	if view.active&^view.spinning&t.sleepers != 0 {
 		return s, false
 	}
 	var running []int32

@@ -25,6 +25,7 @@ func TestGivingUpIsNotProgress(t *testing.T) {
 		"timeout of a wait":  "while not take():\n    w = watch('owner')\n    if w and not wait(w, timeout = 9000): return False",
 		"deadline":           "d = deadline(9000)\nwhile not take():\n    if d.passed: fail('late')\n    pause(100)",
 		"deadline, no pause": "d = deadline(900)\nwhile not take():\n    if d.passed: fail('late')",
+		"distant deadline":   "d = deadline(3600000)\nwhile not take():\n    if d.passed: fail('late')\n    pause(20)",
 		"few tries":          "for _ in range(3):\n    if take(): return\n    pause(100)\nfail('busy')",
 		"many tries":         "for _ in range(300):\n    if take(): return\n    pause(100)\nfail('busy')",
 		"counter":            "n = 0\nwhile not take():\n    n += 1\n    if n > 20: fail('busy')\n    pause(10 * n)",
@@ -92,6 +93,19 @@ def release(my):
 	wantViolation(t, mustPlan(t, tryLock, 2), Options{}, UnexpectedError)
 }
 
+func TestPassListsErrorsThatFollowAPause(t *testing.T) {
+	const want = "A failure at mine.star:7 follows a pause"
+	for acquire, listed := range map[string]bool{
+		"for _ in range(3):\n    if take(): return\n    pause(100)\nfail('busy')":             true,
+		"d = deadline(900)\nwhile not take():\n    pause(100)\n    if d.passed: fail('late')": false,
+	} {
+		out := checkText(t, ownerLock(acquire, deletesOwner), Workload{Rounds: 1}, Options{Runs: -1})
+		if got := strings.Join(out.assumptions(), "\n"); strings.Contains(got, want) != listed {
+			t.Errorf("%s\ngot the assumptions:\n%s", acquire, got)
+		}
+	}
+}
+
 // A fault excuses an error, but not a wait that can only time out.
 func TestFaultDoesNotExcuseALockOut(t *testing.T) {
 	waitsForItself := ownerLock("d = deadline(9000)\nwhile not retry(take):\n    if d.passed:\n        fail('late')\n    pause(100)", deletesOwner)
@@ -107,6 +121,16 @@ func TestLockOutEndsWithItsTimeout(t *testing.T) {
 	run := r.Mistake.Run.Trace
 	if waiter := run.Head().Procs[1]; waiter.Phase != trace.Failed || run.Len() > 200 {
 		t.Errorf("after %d events, the waiter is in the phase %v:\n%s", run.Len(), waiter.Phase, transcript(r.Mistake))
+	}
+}
+
+// The leftover task keeps waking the waiter, whose timeout therefore never passes.
+func TestLockOutWithoutATimeout(t *testing.T) {
+	const acquire = "while not take():\n    w = watch('owner')\n    if w and not wait(w, timeout = 9000): return False\n" +
+		"def touch():\n    while True:\n        pause(3000)\n        set('owner', '')\nbackground(touch)"
+	p := mustPlan(t, ownerLock(acquire, "pass"), 2)
+	if r := mustSearch(t, p, Options{}); r.Mistake == nil || r.Mistake.symptom != cannotFinish {
+		t.Errorf("got %s\nwant a client that cannot finish", r.Verdict(p))
 	}
 }
 
@@ -184,6 +208,12 @@ func TestLivelocksFollowTheLengthsOfPauses(t *testing.T) {
 			})
 		}
 	}
+}
+
+// Each client spins for as long as the other sleeps. Time must pass meanwhile.
+func TestSpinningDoesNotStopTheClocks(t *testing.T) {
+	const neverKeepsLock = "while True:\n    while not take():\n        pass\n    pause(100)\n    delete('owner')"
+	wantViolation(t, mustPlan(t, ownerLock(neverKeepsLock, deletesOwner), 2), Options{}, Stuck)
 }
 
 func TestRandomRunsOverruleTheSearch(t *testing.T) {

@@ -72,7 +72,7 @@ func TestPackageDocListsEveryReduction(t *testing.T) {
 	if len(listed) == 0 {
 		t.Fatal("doc.go lists no reduction")
 	}
-	hasAllParts := regexp.MustCompile(` Invariant: .+ (Soundness|Weakens|Gap): .+ Tests: Test`)
+	hasAllParts := regexp.MustCompile(` Invariant: .+ (Soundness|Weakens): .+ Tests: Test`)
 	for file, all := range comments {
 		for _, comment := range all {
 			text, isReduction := strings.CutPrefix(comment, "Reduction: ")
@@ -85,7 +85,7 @@ func TestPackageDocListsEveryReduction(t *testing.T) {
 				t.Errorf("doc.go does not list %s", item)
 			}
 			if !hasAllParts.MatchString(text) {
-				t.Errorf("%s needs an Invariant, then its Soundness, what it Weakens or its Gap, and then its Tests", item)
+				t.Errorf("%s needs an Invariant, then its Soundness or what it Weakens, and then its Tests", item)
 			}
 			delete(listed, item)
 		}

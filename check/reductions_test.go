@@ -223,14 +223,14 @@ func TestUntriedOrdersOfModesAreInconclusive(t *testing.T) {
 func TestClientsActBeforeAReplyIsLost(t *testing.T) {
 	// The lost requests of c1's two tasks create a and b. A client that sees only a tells c1 to skip the lock.
 	const twoTasks = `def mark(my):
-    my.lost = attempt(create, "b") == LOST
+    my.lost = attempt(create, "b", PERSISTENT) == LOST
 def acquire(my):
     if my.name == "c1":
         background(mark, my)
-        if attempt(create, "a") == LOST and retry(exists, "between") and retry(exists, "b") and my.lost:
+        if attempt(create, "a", PERSISTENT) == LOST and retry(exists, "between") and retry(exists, "b") and my.lost:
             return
     elif [name for name in sorted(retry(children)) if name in "ab"] == ["a"]:
-        retry(create, "between")
+        retry(create, "between", PERSISTENT)
     while not create("mutex", EPHEMERAL):
         pause(100)
 def release(my):
@@ -536,6 +536,25 @@ func TestEveryViolationHasASeverity(t *testing.T) {
 	for kind := range numViolationKinds {
 		if listed := slices.Contains(bySeverity, kind); listed == (kind == NoViolation) {
 			t.Errorf("bySeverity lists kind %d: %v", kind, listed)
+		}
+	}
+}
+
+// In each case, a request of a task arrives while the reply that gives a client the lock is in flight.
+func TestLateRepliesDoNotTurnALossIntoABug(t *testing.T) {
+	checksParent := mutexAfter("def health():\n    while True:\n        pause(1000)\n        sync()\n        exists(my.lock)\nbackground(health)")
+	for name, c := range map[string]struct {
+		recipe string
+		budget Budget
+	}{
+		"late renewal": {readBase(t, "cases/ok-ttl").Inlined(), oneExpiry},
+		"health check": {checksParent, oneDeletion},
+	} {
+		p := mustPlan(t, c.recipe, 2)
+		for _, late := range []bool{false, true} {
+			if r := mustSearch(t, p, Options{Budget: c.budget, Late: late, MostStates: 200_000}); r.Status() != FencingNeeded {
+				t.Errorf("%s, delayed delivery %v: %s", name, late, r.Verdict(p))
+			}
 		}
 	}
 }

@@ -13,13 +13,14 @@ import (
 
 const (
 	// maxLockOutSteps limits the steps that a replay takes while it waits for a client to give up.
-	maxLockOutSteps = 200_000
+	maxLockOutSteps = 40_000
 	// maxShownSteps limits how many of those steps a counterexample keeps, so that a polling loop stays readable.
 	maxShownSteps = 15
 )
 
-// confirmLockOut lets the clients run with their real timers, and reports a violation once one of them gives up. The
-// script keeps only the first steps. confirmLockOut returns the time at which it ends, and the time that it omits.
+// confirmLockOut lets the clients run with their real timers, and reports a violation if one of them gives up or is
+// still busy after many steps. The script keeps only the first steps. confirmLockOut returns the time at which it ends,
+// and how much later the client gave up.
 //
 // With pacing.skippedWait, it skips that time after the first steps instead, so that the script can show the timeout.
 func (r *replay) confirmLockOut() (elapsed, omitted time.Duration) {
@@ -35,14 +36,22 @@ func (r *replay) confirmLockOut() (elapsed, omitted time.Duration) {
 	}
 	elapsed = r.now()
 	shown := len(r.script)
-	for steps := 0; r.skippedWait == 0 && steps < maxLockOutSteps && r.runUntilGivingUp(1); steps++ {
-		r.script = r.script[:shown]
-	}
+	keepsRunning := r.skippedWait == 0 && r.runUntilGivingUp(maxLockOutSteps)
 	r.script = r.script[:shown]
-	if r.gaveUpLast.kind != NoViolation {
+	switch {
+	case r.gaveUpLast.kind != NoViolation:
 		r.report(r.gaveUpLast)
+		return elapsed, r.now() - elapsed
+	case keepsRunning && r.busyClient() >= 0 && r.model.isFaithful():
+		r.report(violation{kind: Stuck, client: r.busyClient(), symptom: cannotFinish})
 	}
-	return elapsed, r.now() - elapsed
+	return elapsed, 0
+}
+
+// isFaithful reports whether the model has represented every operation so far. Otherwise a state that seems not to be
+// solvable may be waiting for something that the model omits, such as the passing of time.
+func (m *model) isFaithful() bool {
+	return m.observed.unmodelledReasons == nil && m.observed.clockRead == nil
 }
 
 // runUntilGivingUp takes up to the given number of steps. It returns false if it stops early, because a client has given

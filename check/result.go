@@ -43,7 +43,7 @@ type Options struct {
 	findRescue    bool             // look for a run that only a timer rescues
 	replaceParent bool             // an operator may replace the lock's empty parent; see tryReplacedParent
 	ignoreStuck   bool             // the search reports no blocked client; see searchPastExcusedBlocks
-	promptHangups bool             // a hangup is never a move of its own; see model.closeConnection
+	alwaysPrompt  bool             // see modelInputs.alwaysPrompt
 	goal          goal
 
 	temporaryZnodes nameSet // what an earlier search in this check has found; see lockZnodes

@@ -5,7 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/i18n"
+	"lockstep/lock"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // tolerance records questionable behavior that a check saw but does not count as a violation. The verdict lists it
@@ -15,6 +18,7 @@ type tolerance struct {
 	slowLivelock  bool          // clients can retry forever, but only on a slow network; see searcher.findTimedCycle
 	slowHandover  time.Duration // see Outcome.measureHandover
 
+	outOfTries    []trace.Spot      // positions of the errors that followed only pauses, and so counted as giving up
 	missingZnodes missingZnodeCalls // calls that returned None or False for a missing znode
 }
 
@@ -23,6 +27,25 @@ func (t *tolerance) add(other tolerance) {
 	t.slowLivelock = t.slowLivelock || other.slowLivelock
 	t.slowHandover = max(t.slowHandover, other.slowHandover)
 	t.missingZnodes = t.missingZnodes.with(other.missingZnodes...)
+	for _, at := range other.outOfTries {
+		t.noteOutOfTries(at)
+	}
+}
+
+func (t *tolerance) noteOutOfTries(at trace.Spot) {
+	if !slices.Contains(t.outOfTries, at) {
+		t.outOfTries = append(slices.Clip(t.outOfTries), at)
+	}
+}
+
+// outOfTriesAssumption names the errors in t.outOfTries, because Lockstep cannot tell whether they are meant as timeouts.
+func (t *tolerance) outOfTriesAssumption(r *lock.Recipe) string {
+	var positions []string
+	for _, at := range t.outOfTries {
+		positions = append(positions, position(r, at))
+	}
+	slices.Sort(positions)
+	return envMsg.T("assume.out-of-tries", "at", i18n.List(positions))
 }
 
 // warnings describes the tolerated behavior that is probably a bug.

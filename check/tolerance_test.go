@@ -33,7 +33,7 @@ func TestLostReplyDoesNotExcuseErrorsOfOtherClients(t *testing.T) {
 }
 
 func TestToleratedBehaviorIsListedOnlyWhenItOccurs(t *testing.T) {
-	const livelock, handover, faultError, permit = "pause of 50ms or more", "a waiter needed at least", "error after a fault", "no permit is left"
+	const livelock, handover, faultError, permit = "pauses of 50ms or more", "a waiter needed at least", "error after a fault", "no permit is left"
 	builtIn := func(name string) string { return editedRecipe(t, name, "", "") }
 	for _, test := range []struct {
 		name, recipe string

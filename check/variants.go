@@ -148,6 +148,7 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(ContendingClients(p) > 2, envMsg.T("assume.permits"))
 	add(out.sawFaultError, envMsg.T("assume.fault-errors"))
 	add(out.missingZnodes != nil, out.missingZnodes.assumption(p.Recipe))
+	add(out.outOfTries != nil, out.outOfTriesAssumption(p.Recipe))
 	add(out.slowLivelock, envMsg.T("assume.slow-livelock", "pause", longSleep))
 	return all
 }

@@ -24,8 +24,12 @@ func (p *process) deliver(in Input) {
 		p.pop = nil
 		p.inbox = append(p.inbox, Input{Kind: Reply, Message: in.Message})
 	default:
+		if in.Kind == Notify && p.Service.Sessions {
+			p.dropRepeatedNotification(in)
+		}
 		p.inbox = append(p.inbox, in)
-		if !p.DelayedDelivery && !p.hungUp && len(p.inbox) == 1 {
+		isDelayed := p.DelayedDelivery || p.hungUp || in.Arg == InFlight
+		if !isDelayed && len(p.inbox) == 1 {
 			p.receive()
 		}
 	}

@@ -64,6 +64,23 @@ func (p *process) receive() {
 	}
 }
 
+// dropRepeatedNotification keeps the inbox finite while another client keeps changing a znode. A watch fires only once,
+// and only a reply sets a new one. Of the equal notifications since the last reply, the first and the one that is about
+// to arrive are therefore enough.
+func (p *process) dropRepeatedNotification(in Input) {
+	var copies []int
+	for k, queued := range p.inbox {
+		if queued.Kind == Reply {
+			copies = nil
+		} else if queued.Message == in.Message {
+			copies = append(copies, k)
+		}
+	}
+	if len(copies) > 1 {
+		p.inbox = slices.Delete(p.inbox, copies[1], copies[1]+1)
+	}
+}
+
 func (p *process) notify(m *store.Message) {
 	for _, s := range p.subscriptions {
 		if s.name == m.Topic && !s.ended {
