@@ -153,6 +153,19 @@ RECIPES = 2000
 differential:
 	go test ./check -run '^TestEnginesAgreeOnGeneratedRecipes$$' -count=1 -v -timeout 2h -check.recipes=$(RECIPES)
 
+# laws adds harmless features, such as a timeout or a health check, to the correct and broken locks of
+# check/testdata/laws, and checks that no verdict changes. make test checks a sample.
+.PHONY: laws explorer
+laws:
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./check -run '^TestHarmlessFeaturesChangeNoVerdict$$' -count=1 -v -timeout 2h
+
+# explorer compares the checker's search with an unreduced explorer, for two clients of each built-in lock and of each
+# lock in check/testdata/laws and check/testdata/cases. CAP limits the explorer's states for one lock and one fault.
+# make test checks a sample.
+CAP = 4000
+explorer:
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./check -run '^TestExplorer' -count=1 -v -timeout 2h -check.cap=$(CAP)
+
 # mutants checks that the checker rejects every mutant of the built-in locks that are not marked faulty, or that the
 # mutant is listed in check/testdata/surviving-mutants.txt. make test checks a sample.
 #   make mutants LOCKS='queue|redis'
