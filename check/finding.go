@@ -204,8 +204,10 @@ func (f *Finding) describe(text i18n.Messages) string {
 		return text.T("violation.rescued")
 	case f.symptom == notReleased:
 		return text.T("violation.not-released")
-	case f.symptom == lockedOut, f.symptom == failsOnFreeLock:
+	case f.symptom == lockedOut:
 		return text.T("violation.locked-out")
+	case f.symptom == failsOnFreeLock:
+		return text.T("violation.fails-on-free-lock")
 	case f.symptom == blockedByWaiters:
 		return text.T("violation.blocked-by-waiters")
 	case f.symptom == cannotFinish:

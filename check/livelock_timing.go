@@ -2,23 +2,25 @@ package check
 
 import (
 	"slices"
+	"time"
 
 	"lockstep/check/internal/client"
 )
 
 // The search lets timers fire in any order. Clients that back off would then appear to livelock, because the attempt of
-// one could always last through the pause of another. This file repeats a component with clocks, as on a fast network:
+// one could always last through the pause of another. This file explores a cyclic part of the graph again, and gives
+// each sleeper a clock, as on a fast network:
 //
 //   - A long sleep of a client's main task ends exactly when its time is up, unless something else wakes the task first.
 //   - Time passes only while no such sleeper is waiting for a message, unless it keeps repeating its requests.
 //
-// All other timers still fire in any order, so a background task neither causes nor hides a livelock. It is enough to
-// let time pass in multiples of the greatest common divisor of the sleeps, because simultaneous moves occur in any order.
+// All other timers still fire in any order, so a background task hides no livelock. It is enough to let time pass in
+// multiples of the greatest common divisor of the sleeps, because simultaneous moves occur in any order.
 
 const (
 	// longSleep is a delay that outlasts the attempts of all clients on a fast network. Longer ones are rounded to a
 	// multiple of it, because such attempts can make up for a smaller difference.
-	longSleep = 25 * soloRoundTrip
+	longSleep = 50 * time.Millisecond
 	// maxTimedStates limits the states with clocks for one component.
 	maxTimedStates = 100_000
 	// unknownRest stands for the rest of a sleep that began before the run entered the component.
@@ -27,10 +29,7 @@ const (
 
 // longSleepOf returns the index of the timer that ends a long pause or wait of a client's main task, or -1.
 func longSleepOf(c *client.State) int {
-	return slices.IndexFunc(c.Timers, func(t client.Timer) bool {
-		isSleep := !t.Deadline && !t.OfJob && !t.OfTask
-		return isSleep && t.After >= longSleep
-	})
+	return slices.IndexFunc(c.Timers, func(t client.Timer) bool { return t.OfMain() && t.After >= longSleep })
 }
 
 // sleepView is what the clocks need to know about a state of the graph.
@@ -77,6 +76,8 @@ type timedCycles struct {
 	states []timedState
 	index  map[timedState]uint32
 	arcs   [][]arc // indexed like states; they lead to such indexes
+
+	hasTicks bool // time passes in some state, so the lengths of the sleeps matter
 }
 
 // findTimedCycle returns a fair cycle that can repeat on a fast network, and the state in which it starts. The given
@@ -106,6 +107,8 @@ func (s *searcher) findTimedCycle(states []uint32) (entry uint32, cycle []move) 
 	}
 	switch {
 	case cycle != nil, s.sideLimit != "":
+	case t.hasTicks && s.ignoresDelays(): // later pauses may have other lengths than the states show
+		s.tooCoarse = true
 	case len(t.arcs) < len(t.states):
 		s.noteUnmodelled(msg.T("doubt.timed-cycles"))
 	default:
@@ -204,6 +207,7 @@ func (t *timedCycles) expandNext() {
 	}
 	if later, canPass := t.passTime(from); canPass {
 		arcs = append(arcs, arc{to: t.add(later), isTick: true})
+		t.hasTicks = true
 	}
 	t.arcs = append(t.arcs, arcs)
 }

@@ -31,8 +31,8 @@ func (l *lockZnodes) has(r *store.Record) bool {
 	return l.temporary != "" && l.temporary.has(withoutNumbers(r.Name))
 }
 
-// noteTemporaryZnodes records the znodes that a client's request has deleted, but that an operator may not delete yet.
-// The search is then repeated with an operator who may.
+// noteTemporaryZnodes records the znodes that a client's request has deleted and that m.deletable lacks. The search is
+// then repeated, so that an operator can delete them too.
 func (m *model) noteTemporaryZnodes(changes []store.Change) {
 	for _, change := range changes {
 		change.Composite = false // its children may have been deleted in the same multi

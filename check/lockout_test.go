@@ -31,7 +31,7 @@ func TestGivingUpIsNotProgress(t *testing.T) {
 		"counter":            "n = 0\nwhile not take():\n    n += 1\n    if n > 20: fail('busy')\n    pause(10 * n)",
 		"opening pauses":     "pause(10)\npause(20)\nfor _ in range(2):\n    if take(): return\n    pause(100)\nfail('busy')",
 		"watchdog": "my.late = False\ndef watchdog():\n    pause(9000)\n    my.late = True\nbackground(watchdog)\n" +
-			"while not take():\n    pause(100)\n    if my.late: fail('late')",
+			"while not take():\n    if my.late: fail('late')\n    pause(100)",
 		"task that acquires": "def elect():\n    while not take():\n        pause(100)\n    my.leads = True\nif not my.began:\n" +
 			"    my.began = True\n    background(elect)\nfor _ in range(30):\n    if my.leads: return\n    pause(1000)\nfail('late')",
 	} {
@@ -56,6 +56,24 @@ func TestGivingUpIsNotProgress(t *testing.T) {
 	}
 }
 
+func TestTimeThatAStateDoesNotShow(t *testing.T) {
+	const startsWatchdog = "def watchdog(my):\n    pause(9000)\n    my.late = True\ndef start(my):\n    background(watchdog, my)\n"
+	olderTask := startsWatchdog + ownerLock("while not take():\n    pause(100)\n    if my.late: fail('late')", deletesOwner)
+	for name, c := range map[string]struct {
+		recipe  string
+		clients int
+		want    Status
+	}{
+		"task of an earlier call": {olderTask, 2, Pass},
+		"wall clock":              {readBase(t, "ports/redis-semaphore").Inlined(), 3, Inconclusive},
+	} {
+		p := mustPlan(t, c.recipe, c.clients)
+		if r := mustSearch(t, p, Options{MostStates: 20_000}); r.Status() != c.want {
+			t.Errorf("%s: got %s\nwant %s", name, r.Verdict(p), c.want.Label())
+		}
+	}
+}
+
 // In each case, the waiter breaks the lock only after one of its own timers.
 func TestLockOutsAfterATimer(t *testing.T) {
 	const ignoresSuccess = "if take(): return\npause(100)\ntake()\n"
@@ -72,6 +90,19 @@ func TestLockOutsAfterATimer(t *testing.T) {
 			p := c.workload.Apply(mustPlan(t, ownerLock(ignoresSuccess+c.rest, deletesOwner), 2))
 			wantViolation(t, p, Options{}, Stuck)
 		})
+	}
+}
+
+// The clients deadlock after a pause that has used none of their tries.
+func TestRoutinePausesUseNoTime(t *testing.T) {
+	const settles = "ensure_path('flags')\npause(100)\ncreate('flags/' + my.name, EPHEMERAL)\nfor _ in range(3):\n" +
+		"    if len(children('flags')) == 1: return\n    %s\n    pause(1000)\n    %s\ndelete('flags/' + my.name)\nfail('busy')"
+	const lowersFlag, raisesFlag = "delete('flags/' + my.name)", "create('flags/' + my.name, EPHEMERAL)"
+	wantViolation(t, mustPlan(t, ownerLock(fmt.Sprintf(settles, "pass", "pass"), lowersFlag), 2), Options{}, Stuck)
+
+	p := mustPlan(t, ownerLock(fmt.Sprintf(settles, lowersFlag, raisesFlag), lowersFlag), 2)
+	if r := mustSearch(t, p, Options{}); r.Status() != Pass {
+		t.Errorf("clients that yield: %s", r.Verdict(p))
 	}
 }
 
@@ -187,6 +218,7 @@ func TestLivelocksFollowTheLengthsOfPauses(t *testing.T) {
 	}{
 		"equal pauses":           {"pause(100)", 2, Fail},
 		"nearly equal pauses":    {"pause(1000 + int(my.name[1:]))", 2, Fail},
+		"pauses that converge":   {"pause(my.delay or 100 * int(my.name[1:]))\nmy.delay = 400", 2, Fail},
 		"equal sums":             {"pause(100 * int(my.name[1:]))\npause(300 - 100 * int(my.name[1:]))", 2, Fail},
 		"wait with a timeout":    {"w = watch(others[0])\nif w: wait(w, timeout = 1000)", 2, Fail},
 		"different pauses":       {"pause(100 * int(my.name[1:]))", 2, Pass},

@@ -23,6 +23,7 @@ import (
 //	expiresDuringRelease    Does the lease outlast the release? (lease_aging.go)
 //	noteSleepInTransaction  Does a sleep in a transaction use up a lease? (lease_aging.go)
 //	noteStaleReadings       Does a lease start from a clock reading taken before a wait? (stale_clock.go)
+//	routinePauses           Does this client pause even if the lock is free? (used_time.go)
 //	acquireAlone            Does a timer alone give this waiter the lock? (rescue.go)
 //
 // Two more repeat a transition or the search itself:

@@ -160,7 +160,7 @@ func (w *world) delayOf(mv move) time.Duration {
 		return 0
 	}
 	t := w.clients[mv.client].Timers[mv.arg]
-	if t.OfTask || t.OfJob || t.Deadline {
+	if !t.OfMain() {
 		return forever
 	}
 	return t.After + time.Nanosecond

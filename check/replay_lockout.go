@@ -18,12 +18,12 @@ const (
 	maxShownSteps = 15
 )
 
-// confirmLockOut lets the clients run with their real timers, and reports a violation if one of them gives up or is
-// still busy after many steps. The script keeps only the first steps. confirmLockOut returns the time at which it ends,
+// awaitGivingUp lets the clients run with their real timers, and reports a violation if one of them gives up or is
+// still busy after many steps. The script keeps only the first steps. awaitGivingUp returns the time at which it ends,
 // and how much later the client gave up.
 //
 // With pacing.skippedWait, it skips that time after the first steps instead, so that the script can show the timeout.
-func (r *replay) confirmLockOut() (elapsed, omitted time.Duration) {
+func (r *replay) awaitGivingUp() (elapsed, omitted time.Duration) {
 	r.gaveUpLast = violation{}
 	for progress := -1; progress != r.progress; { // the steps do not repeat while clients acquire or release
 		progress = r.progress

@@ -66,7 +66,7 @@ func TestSearchWithoutRandomRuns(t *testing.T) {
 		"retries outlast a lease": {redisRecipe("for _ in range(60):\n    if take(my): return\n    pause(500)"), Fail, "more clients"},
 		"deadline":                {redisRecipe("d = deadline(30000)\n" + poll + "    if d.passed: fail('timeout')"), Pass, ""},
 		"retry if too slow":       {redisRecipe("while True:\n    d = deadline(1000)\n    if take(my) and not d.passed: return\n    release(my)\n    pause(100)"), Pass, ""},
-		"timeout hides no TTL":    {redisRecipe("for _ in range(30):\n    if set(my.lock, my.token, nx = True): return\n    pause(50)\nfail('timeout')"), Fail, "stays unavailable"},
+		"timeout hides no TTL":    {redisRecipe("for _ in range(30):\n    if set(my.lock, my.token, nx = True): return\n    pause(50)\nfail('timeout')"), Fail, "fails although no client holds the lock"},
 		"seconds as milliseconds": {redisRecipe("while not set(my.lock, my.token, nx = True, px = 30):\n    pause(100)"), FencingNeeded, ""},
 		"steals an old lease":     {redisRecipe(poll + `    eval("if redis.call('pttl', KEYS[1]) < 7000 then redis.call('del', KEYS[1]) end", [my.lock], [])`), Fail, "more clients"},
 		"swallowed command":       {redisRecipe(`eval("redis.pcall('xadd', KEYS[1])", [my.lock], [])` + "\n" + poll), Inconclusive, "mine.star:9:9: XADD (line 1 of the Lua script) is unsupported"},

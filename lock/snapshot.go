@@ -77,6 +77,9 @@ func (s *Snapshot) printf(format string, args ...any) { s.Key = fmt.Appendf(s.Ke
 func (s *Snapshot) writeThread(h *hiddenState) {
 	depth := h.thread.CallStackDepth()
 	s.printf("thread;")
+	if h.thread != h.lock.mainThread && h.lock.servesRunningCall(h.thread) {
+		s.printf("of the call;")
+	}
 	for i := range depth {
 		switch f := h.thread.DebugFrame(i); callee := f.Callable().(type) {
 		case *builtin:

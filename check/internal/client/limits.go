@@ -17,19 +17,19 @@ type timerID struct {
 // job's timeout, or a deadline or a wait's timeout after which no client has acquired the lock. Any other timer is part
 // of how the recipe works, as a pause between two attempts is.
 type Limits struct {
-	useful map[timerID]bool // the timers after which some acquire has succeeded
+	precedesSuccess map[timerID]bool // the timers after which some acquire has succeeded
 }
 
 // FindLimits classifies the timers by the transitions of the automata, which must have been explored completely.
 func FindLimits(automata []*Automaton) Limits {
-	l := Limits{useful: map[timerID]bool{}}
+	l := Limits{precedesSuccess: map[timerID]bool{}}
 	for _, a := range slices.Compact(slices.Clone(automata)) {
 		canAcquire := a.statesThatCanAcquire()
 		for _, s := range a.States {
 			for _, t := range s.next {
 				if t.has(Acquired) || t.continuesAcquire() && canAcquire[t.To.ID] {
 					for _, id := range t.noticed {
-						l.useful[id] = true
+						l.precedesSuccess[id] = true
 					}
 				}
 			}
@@ -38,19 +38,19 @@ func FindLimits(automata []*Automaton) Limits {
 	return l
 }
 
-// Includes reports whether a timer that is pending in state s is a limit.
-func (l Limits) Includes(s *State, t Timer) bool {
+// IsLimit reports whether a timer that is pending in state s is a limit.
+func (l Limits) IsLimit(s *State, t Timer) bool {
 	switch {
 	case t.OfJob:
 		return true
 	case t.Deadline:
-		return !l.useful[timerID{deadline: t.After}]
+		return !l.precedesSuccess[timerID{deadline: t.After}]
 	}
-	return !t.OfTask && s.Listening && l.IncludesWait(s)
+	return !t.OfTask && s.Listening && l.IsLimitOfWait(s)
 }
 
-// IncludesWait reports whether the timeout of the wait or the SQL statement in which the main task is blocked is a limit.
-func (l Limits) IncludesWait(s *State) bool { return !l.useful[timerID{wait: s.At}] }
+// IsLimitOfWait reports whether the timeout of the wait or the SQL statement in which the main task is blocked is a limit.
+func (l Limits) IsLimitOfWait(s *State) bool { return !l.precedesSuccess[timerID{wait: s.At}] }
 
 // statesThatCanAcquire reports, for each state, whether some inputs make its current acquire succeed.
 func (a *Automaton) statesThatCanAcquire() []bool {
