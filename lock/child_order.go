@@ -9,8 +9,9 @@ import (
 )
 
 // UnorderedListings returns the lines that list the children of a znode but cannot observe their order, because they
-// only sort, count or search the names. For by_number, that assumes that no two names have the same number. It returns no lines if the recipe has background tasks, whose requests are not
-// always attributed to their own line. The second result reports whether any other listing exists.
+// only sort, count or search the names. For by_number, that assumes that no two names have the same number. It returns
+// no lines if the recipe has background tasks, whose requests are not always attributed to their own line. The second
+// result reports whether any other listing exists.
 func (r *Recipe) UnorderedListings() (lines map[trace.Spot]bool, others bool) {
 	var listings []*syntax.Ident
 	blind := map[syntax.Expr]bool{}            // expressions whose order does not matter to the enclosing node
