@@ -52,7 +52,7 @@ func checkBoard(t *testing.T, f *Finding) {
 	if reason := b.Reason(); len(strings.Fields(reason)) > 40 || strings.HasPrefix(b.Headline, "In this run") {
 		report("want a specific reason of at most 40 words")
 	}
-	if strings.Contains(b.Headline, " hold the lock") {
+	if !b.HeadlineIsError && strings.Contains(b.Headline, " hold the lock") { // an error may have any text
 		for _, who := range regexp.MustCompile(`\bc\d+\b`).FindAllString(b.Headline, -1) {
 			if !slices.Contains(b.Holders(b.Breaking), who) {
 				report("%s does not hold the lock after the breaking move", who)
