@@ -20,7 +20,7 @@
 //   - A deadlock is a state in which a client is busy and nothing is bound to happen; see search.go.
 //   - A livelock is a fair cycle that can repeat on a fast network; see liveness.go.
 //   - A lock-out is a state from which some call must give up, although no client is out of time; see lockout.go. A
-//     timeout therefore hides no deadlock.
+//     timeout therefore hides no deadlock. If a waiter's states never repeat, endless_wait.go asks the simulator.
 //
 // # Reductions
 //

@@ -165,6 +165,19 @@ func TestLockOutWithoutATimeout(t *testing.T) {
 	}
 }
 
+func TestLockOutWhoseStatesNeverRepeat(t *testing.T) {
+	const drawsTokens = "d = deadline(3000)\nwhile not d.passed:\n    my.fence = incr('fence')\n" +
+		"    if set(my.lock, my.token, nx = True): return\n    pause(100)\nfail('late')"
+	const requeues = "d = deadline(3000)\nwhile not d.passed:\n    my.node = create('n-', EPHEMERAL_SEQUENTIAL)\n" +
+		"    if min(children()) == my.node: return\n    pause(100)\nfail('late')"
+	for name, recipe := range map[string]string{
+		"counter without a TTL": redisRecipe(drawsTokens),
+		"znode for each try":    ownerLock(requeues, "pass"),
+	} {
+		t.Run(name, func(t *testing.T) { wantViolation(t, mustPlan(t, recipe, 2), Options{Budget: oneCrash}, Stuck) })
+	}
+}
+
 func TestLockOutSearchObeysLimits(t *testing.T) {
 	p := mustPlan(t, ownerLock("n = 0\nwhile not take():\n    n += 1\n    if n > 200: fail('busy')\n    pause(10)", "pass"), 2)
 	p = withIdleEnd(p)

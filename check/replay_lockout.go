@@ -14,6 +14,8 @@ import (
 const (
 	// maxLockOutSteps limits the steps that a replay takes while it waits for a client to give up.
 	maxLockOutSteps = 40_000
+	// maxLockOutRecords ends such a replay if the client keeps creating records, which makes each step slower.
+	maxLockOutRecords = 3 * maxSoloRecords
 	// maxShownSteps limits how many of those steps a counterexample keeps, so that a polling loop stays readable.
 	maxShownSteps = 15
 )
@@ -59,7 +61,8 @@ func (m *model) isFaithful() bool {
 func (r *replay) runUntilGivingUp(steps int) bool {
 	for range steps {
 		hasFailed := r.err != nil || r.model.ctx.Err() != nil
-		if hasFailed || r.gaveUpLast.kind != NoViolation || !r.takeEarliestStep() {
+		isTooSlow := len(r.records[0]) > maxLockOutRecords
+		if hasFailed || isTooSlow || r.gaveUpLast.kind != NoViolation || !r.takeEarliestStep() {
 			return false
 		}
 	}

@@ -1,0 +1,52 @@
+package check
+
+import (
+	"slices"
+
+	"lockstep/check/internal/client"
+	"lockstep/trace"
+)
+
+// If each attempt of a waiter changes the server, as by incrementing a counter, its states never repeat, and no search
+// can show that they are not solvable. The simulator can still refute the lock in one case: the waiter has the lock to
+// itself and all of its time, nothing is left to expire, and it gives up.
+
+const (
+	// maxLoneSteps is the number of moves after which a lone waiter's search for a solution counts as endless.
+	maxLoneSteps = 1000
+	// maxEndlessWaits limits how many such waits one search replays.
+	maxEndlessWaits = 4
+)
+
+// examineEndlessWait reports a lock-out if w has a lone waiter that has no known solution and gives up in the simulator.
+func (s *searcher) examineEndlessWait(state int, w *world, enabled []move) {
+	isWanted := !s.options.ignoreStuck && s.lockOuts.endlessWaits < maxEndlessWaits
+	if !isWanted || !w.hasLoneWaiter(enabled) || s.done() {
+		return
+	}
+	isTimeLimit := func(t client.Timer) bool { return t.OfJob || t.Deadline }
+	mayGiveUp := s.observed.sawTimeout || slices.ContainsFunc(w.clients[w.busyClient()].Timers, isTimeLimit)
+	if !mayGiveUp {
+		return
+	}
+	if s.lockOuts.solutions.from(w, maxLoneSteps) != undecided || s.isOutOfTime(state) {
+		return
+	}
+	s.lockOuts.endlessWaits++
+	c := counterexample{violation: violation{kind: Stuck, client: w.busyClient(), symptom: lockedOut}, path: s.graph.path(state)}
+	if f := s.reproduce(&c, s.options); f != nil && f.symptom != cannotFinish {
+		f.suffered.Budget = faultsIn(c.path)
+		s.result.Mistake = f
+	}
+}
+
+// hasLoneWaiter reports whether one client is acquiring the lock and has used no time, while no other client holds or
+// wants the lock, and nothing is left to expire.
+func (w *world) hasLoneWaiter(enabled []move) bool {
+	if w.countBusyClients() != 1 || w.hasUsedTime() || w.clients[w.busyClient()].Proc.Phase != trace.Acquiring {
+		return false
+	}
+	isHolder := func(c clientState) bool { return len(c.Holds) > 0 }
+	isExpiry := func(mv move) bool { return mv.kind == expireRecord || mv.kind == expireSession }
+	return !slices.ContainsFunc(w.clients, isHolder) && !slices.ContainsFunc(enabled, isExpiry)
+}
