@@ -25,19 +25,29 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 	}
 	parents := map[znode]string{}
 	phases := make([]trace.ProcPhase, len(t.Nodes))
-	waited := false                  // some client has waited
-	faults := false                  // some fault has occurred
-	started := map[trace.Node]bool{} // clients that have requested the lock
+	type request struct {
+		op         trace.Op
+		path, text string
+	}
+	sent := make([][]request, len(t.Nodes)) // by each client, in its current phase
+	waited := false                         // some client has waited, or has repeated a request
+	faults := false                         // some fault has occurred
+	started := map[trace.Node]bool{}        // clients that have requested the lock
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		switch m := &e.Msg; {
 		case e.Kind == trace.Wait:
 			waited = true
+		case e.Kind == trace.Send && m.Class == trace.Request && !waited:
+			r := request{m.Op, m.Path, m.Text}
+			waited = slices.Contains(sent[e.Node], r)
+			sent[e.Node] = append(sent[e.Node], r)
 		case e.Kind == trace.Fault:
 			faults = true
 		case e.Kind == trace.Phase:
 			before, phase := phases[e.Node], c.State().Procs[e.Node].Phase
 			phases[e.Node] = phase
+			sent[e.Node] = nil
 			if phase == trace.Acquiring {
 				started[e.Node] = true
 			}

@@ -153,6 +153,9 @@ func TestLockOutEndsWithItsTimeout(t *testing.T) {
 	if waiter := run.Head().Procs[1]; waiter.Phase != trace.Failed || run.Len() > 200 {
 		t.Errorf("after %d events, the waiter is in the phase %v:\n%s", run.Len(), waiter.Phase, transcript(r.Mistake))
 	}
+	if hint := Hint(p, run); hint != "" {
+		t.Errorf("a lock that retries gets the hint %q", hint)
+	}
 }
 
 // The leftover task keeps waking the waiter, whose timeout therefore never passes.
