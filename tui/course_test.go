@@ -482,8 +482,8 @@ func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
 		d.press("up")
 	}
 	d.press("enter")
-	d.expectText("✗ c1 times out")
-	d.expectText("which c2 left behind")
+	d.expectText("✗ c2 waits forever")
+	d.expectText("which c1 left behind")
 	if !startCourse(t, opts).course.Finished(item) {
 		t.Error("the exercise is no longer finished")
 	}
