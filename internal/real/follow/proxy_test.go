@@ -27,7 +27,10 @@ type frame struct {
 }
 
 // proxy returns a server that forwards to s, and calls change for each frame from s. The calls are not concurrent.
-func (s server) proxy(t *testing.T, change func(*frame)) server {
+func (s server) proxy(t *testing.T, change func(*frame)) server { return s.proxyBoth(t, nil, change) }
+
+// proxyBoth is like proxy, and also calls changeRequest for each request, unless it is nil.
+func (s server) proxyBoth(t *testing.T, changeRequest func(zk.Request), change func(*frame)) server {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -35,18 +38,27 @@ func (s server) proxy(t *testing.T, change func(*frame)) server {
 	var connections sync.WaitGroup
 	t.Cleanup(func() { l.Close(); connections.Wait() })
 	var mu sync.Mutex
+	rewrite := func(body []byte, xid int32, req zk.Request) []byte {
+		if changeRequest == nil {
+			return body
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		changeRequest(req)
+		return wire.AppendRequest(nil, xid, req)
+	}
 	connections.Go(func() {
 		for client, err := l.Accept(); err == nil; client, err = l.Accept() {
 			connections.Go(func() {
 				defer client.Close()
-				s.forward(client, func(f *frame) { mu.Lock(); defer mu.Unlock(); change(f) })
+				s.forward(client, rewrite, func(f *frame) { mu.Lock(); defer mu.Unlock(); change(f) })
 			})
 		}
 	})
 	return server(l.Addr().String())
 }
 
-func (s server) forward(client net.Conn, change func(*frame)) {
+func (s server) forward(client net.Conn, rewrite func([]byte, int32, zk.Request) []byte, change func(*frame)) {
 	upstream, err := net.Dial("tcp", string(s))
 	if err != nil {
 		return
@@ -61,6 +73,7 @@ func (s server) forward(client net.Conn, change func(*frame)) {
 				return
 			}
 			if xid, req, err := wire.DecodeRequest(body); err == nil && !isFirst {
+				body = rewrite(body, xid, req)
 				requests.Store(xid, req)
 			}
 			upstream.Write(wire.AppendFrame(nil, body))
@@ -171,7 +184,7 @@ func (s server) testChangedFrames(t *testing.T) {
 // testChangedState checks that a deadlock needs the evidence of the server.
 func (s server) testChangedState(t *testing.T) {
 	rec := lesson(t, "crash-persistent")
-	lacksWatch := once(func(f *frame) bool { return f.answers(zk.OpCheckWatches, "") }, func(f *frame) { f.hdr.Err = zk.ErrNoWatcher })
+	lacksWatch := once(func(f *frame) bool { return f.answers(zk.OpRemoveWatches, "") }, func(f *frame) { f.hdr.Err = zk.ErrNoWatcher })
 	lacksZnode := func(f *frame) {
 		if f.answers(zk.OpExists, "/lock-node") && !f.request.(*zk.ExistsRequest).Watch {
 			f.hdr.Err, f.body = zk.ErrNoNode, nil

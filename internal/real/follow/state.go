@@ -24,14 +24,14 @@ func (r *Run) compareState() {
 			r.rejectExtraEvent(id)
 		}
 	}
-	for _, key := range sortedWatches(state) {
-		if r.hasComparableWatches(key.Session) {
-			r.compareWatch(key.Session, key.Path, key.Kind, true)
+	for _, w := range distinctWatches(state) {
+		if r.hasComparableWatches(w.session) {
+			r.compareWatch(w, true)
 		}
 	}
 	for _, p := range state.Procs {
 		if r.hasComparableWatches(p.Session) && p.Waits() && p.WaitOn != "" && !hasWatch(state, p.Session, p.WaitOn) {
-			r.compareWatch(p.Session, p.WaitOn, trace.PersistentWatch, false)
+			r.compareWatch(watch{p.Session, p.WaitOn, zk.WatcherAny}, false)
 		}
 	}
 	if !r.isOver() {
@@ -46,10 +46,34 @@ func (r *Run) hasComparableWatches(id int64) bool {
 	return s != nil && s.isConnected && !s.ended && !r.lags(s)
 }
 
+// A watch is a session's watch as the real server stores it.
+type watch struct {
+	session int64 // simulated ID
+	path    string
+	kind    zk.WatcherType
+}
+
+// distinctWatches returns each watch of a state once. The trace can list one twice, because it tells the servers of an ensemble
+// apart, and a data watch from a watch on a missing znode.
+func distinctWatches(state *trace.State) (all []watch) {
+	for _, key := range sortedWatches(state) {
+		all = append(all, watch{key.Session, key.Path, watcherType(key.Kind)})
+	}
+	return slices.Compact(all)
+}
+
 func sortedWatches(state *trace.State) []trace.WatchKey {
 	return slices.SortedFunc(maps.Keys(state.Watches), func(a, b trace.WatchKey) int {
 		return cmp.Or(cmp.Compare(a.Session, b.Session), cmp.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind))
 	})
+}
+
+// watcherType returns the type of a one-time watch. Only the shell sets other watches, and its sessions are not followed.
+func watcherType(kind trace.WatchKind) zk.WatcherType {
+	if kind == trace.ChildWatch {
+		return zk.WatcherChildren
+	}
+	return zk.WatcherData
 }
 
 func hasWatch(state *trace.State, session int64, path string) bool {
@@ -61,29 +85,24 @@ func hasWatch(state *trace.State, session int64, path string) bool {
 	return false
 }
 
-// compareWatch asks the server whether a session has a watch. A persistent kind stands for any watch on the path.
-func (r *Run) compareWatch(id int64, path string, kind trace.WatchKind, isExpected bool) {
+// compareWatch finds out whether the server has a watch by removing it, so it can be called only once for each, at the end of the
+// run. The request checkWatches cannot tell, because before ZooKeeper 3.9 any session's watch on the path satisfies it.
+func (r *Run) compareWatch(w watch, isExpected bool) {
 	if r.isOver() {
 		return
 	}
-	req := &zk.CheckWatchesRequest{Path: path, Type: zk.WatcherAny}
-	switch kind {
-	case trace.DataWatch, trace.ExistWatch:
-		req.Type = zk.WatcherData
-	case trace.ChildWatch:
-		req.Type = zk.WatcherChildren
-	}
 	describe := func(isSet bool) string {
 		if isSet {
-			return "watched by " + r.clientOf(id)
+			return "watched by " + r.clientOf(w.session)
 		}
-		return "not watched by " + r.clientOf(id)
+		return "not watched by " + r.clientOf(w.session)
 	}
-	switch code := r.do(r.sessions[id], req).hdr.Err; {
+	code := r.do(r.sessions[w.session], &zk.RemoveWatchesRequest{Path: w.path, Type: w.kind}).hdr.Err
+	switch {
 	case code != zk.OK && code != zk.ErrNoWatcher:
-		r.fail(fmt.Errorf("checking the watch on %s: %w", path, code))
+		r.fail(fmt.Errorf("checking the watch on %s: %w", w.path, code))
 	case (code == zk.OK) != isExpected:
-		r.differ(verdict.Difference{Kind: verdict.State, Subject: path, Real: describe(!isExpected), Simulated: describe(isExpected)})
+		r.differ(verdict.Difference{Kind: verdict.State, Subject: w.path, Real: describe(!isExpected), Simulated: describe(isExpected)})
 	}
 }
 
