@@ -245,7 +245,7 @@ func TestLeaderThatQueuesAgainIsUncertain(t *testing.T) {
 		{"/election", "n_", "holders cannot be determined"},
 		{"/election", "UUID-latch-", "holders cannot be determined"},
 		{"/leader", "HEX__lock__", "holders cannot be determined"},
-		{"/m", "UUID-lock-", "held by"}, // two threads share a Curator client
+		{"/m", "UUID-lock-", "held or abandoned by"}, // two threads may share a Curator client
 	} {
 		addr, join := startServer(t), queueOf(test.prefix)
 		a, b := connect(t, addr), connect(t, addr)

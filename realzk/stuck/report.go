@@ -36,7 +36,8 @@ type Lock struct {
 	Unconfirmed bool     `json:"unconfirmed,omitempty"` // the znodes may not be a lock at all
 	Notes       []string `json:"notes,omitempty"`       // observations that may be harmless
 
-	names map[string]string // the short name of each znode in Line, by path
+	names    map[string]string // the short name of each znode in Line, by path
+	selfWait selfWait
 }
 
 // Entry is a holder, waiter or watcher of a lock.

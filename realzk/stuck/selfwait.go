@@ -8,7 +8,22 @@ import (
 )
 
 // This file finds the sessions that seem to wait for their own znodes, as a client does that has retried a create after
-// losing the reply. That is only ever a note, because another thread of the client may hold the lock.
+// losing the reply. The headline and a note say so, but it is not a problem, because another thread of the client may hold the lock.
+
+// A selfWait is the evidence that a session waits for itself.
+type selfWait struct {
+	kind  selfWaitKind
+	entry Entry // of that session
+}
+
+type selfWaitKind int
+
+const (
+	noSelfWait            selfWaitKind = iota
+	queuedBehindOwn                    // the entry is a waiter, and its session also has an entry at the front
+	watchesOwnPredecessor              // the entry's predecessor belongs to the same session, which watches it
+	watchesOwnLock                     // the lock is a single znode, which its owner watches
+)
 
 // ownPredecessor returns the earlier entry of the same session for which z seems to wait, or "". A session that also watches
 // z itself may only be guarding each of its znodes against deletion, as the members of a registry do.
@@ -36,29 +51,53 @@ func (s *snapshot) noteSelfWait(l *Lock) {
 	if slices.ContainsFunc(l.Wrong, isDuplicate) {
 		return
 	}
-	note := s.selfWaitNote(l)
-	if l.mayWaitForItself() {
-		note = cmp.Or(note, msg.T("note.same_session"))
-		l.doubtSelfBlockedLeader()
+	watch := s.findOwnWatch(l)
+	l.selfWait = cmp.Or(l.findEntryBehindOwn(), watch)
+	switch {
+	case watch.kind == watchesOwnLock:
+		l.addNote(msg.T("note.own_watch"))
+	case watch.kind == watchesOwnPredecessor:
+		l.addNote(msg.T("note.own_predecessor", "entry", s.shortName(watch.entry.Znode), "znode", s.shortName(watch.entry.WaitsFor)))
+	case l.mayWaitForItself():
+		l.addNote(msg.T("note.same_session"))
 	}
-	if note != "" {
-		l.addNote(note)
+	if l.mayWaitForItself() {
+		l.doubtSelfBlockedLeader()
 	}
 }
 
-// selfWaitNote describes the first session of a lock that seems to wait for its own znode, or returns "".
-func (s *snapshot) selfWaitNote(l *Lock) string {
+// findOwnWatch returns the first session of a lock whose watch suggests that it waits for its own znode, or the zero value.
+func (s *snapshot) findOwnWatch(l *Lock) selfWait {
 	for _, e := range l.Line {
 		z := s.znodes[e.Znode]
 		switch {
 		case z == nil || l.Semaphore:
 		case e.Znode == l.Path && s.watchesOwn(z) && lockname.PurposeOf(z.path) == lockname.Locking:
-			return msg.T("note.own_watch") // a leader commonly watches its own znode, so an election gets no note
+			return selfWait{watchesOwnLock, e} // a leader commonly watches its own znode, so an election does not count
 		case e.WaitsFor != "" && e.WaitsFor == s.ownPredecessor(z):
-			return msg.T("note.own_predecessor", "entry", s.shortName(z.path), "znode", s.shortName(e.WaitsFor))
+			return selfWait{watchesOwnPredecessor, e}
 		}
 	}
-	return ""
+	return selfWait{}
+}
+
+// findEntryBehindOwn returns the first waiter whose session also has an entry at the front of the queue, or the zero value. This
+// needs no list of watches. A semaphore does not count, because any other holder can free a permit.
+func (l *Lock) findEntryBehindOwn() selfWait {
+	if l.Semaphore {
+		return selfWait{}
+	}
+	atFront := map[string]bool{}
+	for _, e := range l.Line {
+		switch {
+		case e.Session == "":
+		case e.First:
+			atFront[e.Session] = true
+		case e.role() == "waiter" && atFront[e.Session]:
+			return selfWait{queuedBehindOwn, e}
+		}
+	}
+	return selfWait{}
 }
 
 // mayWaitForItself reports whether a session has an entry that may hold the lock and another that may be waiting.

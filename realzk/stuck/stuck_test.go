@@ -407,7 +407,9 @@ func TestInspectLockStates(t *testing.T) { testLockStates(t, startServer(t)) }
 
 // A real server must produce the same reports as the simulated one.
 func TestInspectLockStatesOnRealServer(t *testing.T) {
-	testLockStates(t, ensembletest.Start(t, ensemble.Config{}).Addrs()[0])
+	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
+	testLockStates(t, addr)
+	testSelfWaitHeadlines(t, addr)
 }
 
 // Most servers allow only srvr. The inspector then walks the tree, infers predecessors from the queue order, and does

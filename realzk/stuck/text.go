@@ -97,8 +97,25 @@ func (l *Lock) headline() string {
 		key = "head.unconfirmed"
 	case several:
 		key = "head.shared"
+	case l.selfWait.kind == queuedBehindOwn: // the client may not know that the first znode is its own
+		return msg.T("head.held_or_abandoned", "path", l.Path, "who", holder, "waiters", waiters)
 	}
-	return msg.N(key, count["holder"], "path", l.Path, "who", holder, "waiters", waiters)
+	headline := msg.N(key, count["holder"], "path", l.Path, "who", holder, "waiters", waiters)
+	if len(l.Wrong) > 0 {
+		return headline
+	}
+	return l.selfWait.addTo(headline)
+}
+
+// addTo returns a headline with the evidence of a self-wait, if there is any.
+func (w selfWait) addTo(headline string) string {
+	switch w.kind {
+	case queuedBehindOwn, watchesOwnPredecessor:
+		return msg.T("head.behind_own", "headline", headline, "who", clientLabel(w.entry))
+	case watchesOwnLock:
+		return msg.T("head.own_watch", "headline", headline)
+	}
+	return headline
 }
 
 func (l *Lock) writeText(b *strings.Builder, now time.Time, paint func(bad bool, text string) string) {
