@@ -135,7 +135,8 @@ type Step struct {
 	Pick      Pick
 	Order     []int // see [fakezk.Server.OrderChildren]
 
-	premise    premise // when the text of a Say or Predict step is true
-	startsPart bool    // a Say step is the title of a part; see [Part]
-	reportsAct bool    // a Say step is about the user's act, and so is not silenced with the script's text
+	premise    premise    // when the text of a Say or Predict step is true
+	startsPart bool       // a Say step is the title of a part; see [Part]
+	report     reportMark // whether a Say step of a script repeats the report of an act; see [Plan.isReport]
+	reportsAct bool       // a Say step is about the user's act, and so is not silenced with the script's text
 }

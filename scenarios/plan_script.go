@@ -84,6 +84,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 	case "say", "conclude":
 		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.Key == "conclude"
 		s.premise = b.premise(blocks)
+		s.report = b.reportMark(blocks[reportKey])
 	case "part":
 		s.Kind, s.Text, s.startsPart = Say, b.text(value), true
 	case "start":
@@ -153,7 +154,7 @@ func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[str
 		}
 		return yamltree.Field{}, nil, false
 	}
-	allowed := map[string][]string{"repeat": {"do"}, "if": {"do", "else"}, "say": premiseKeys, "conclude": premiseKeys, "predict": premiseKeys}[action.Key]
+	allowed := blockKeys[action.Key]
 	for _, f := range n.Fields {
 		if _, other := blocks[f.Key]; other && !slices.Contains(allowed, f.Key) {
 			b.reportAt(f.Pos, fmt.Sprintf("%q cannot be used with %q", f.Key, action.Key), "")
@@ -163,9 +164,18 @@ func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[str
 	return action, blocks, true
 }
 
+// blockKeys lists the keys that may accompany each action.
+var blockKeys = map[string][]string{
+	"repeat":   {"do"},
+	"if":       {"do", "else"},
+	"say":      append([]string{reportKey}, premiseKeys...),
+	"conclude": premiseKeys,
+	"predict":  premiseKeys,
+}
+
 // isBlockKey reports whether a key accompanies the action of a step.
 func isBlockKey(key string) bool {
-	return key == "do" || key == "else" || slices.Contains(premiseKeys, key)
+	return key == "do" || key == "else" || key == reportKey || slices.Contains(premiseKeys, key)
 }
 
 // reportUnknownStep is like [binder.reportUnknownKey], for a key of the step n.

@@ -37,6 +37,15 @@ func (w *scriptWriter) add(a action) {
 	w.last = &Step{Kind: a.step.Kind, Targets: slices.Clone(a.step.Targets)}
 }
 
+// markLast says whether the last step, a "say" step with the given text, reports a move. Other narration needs a mark only if it
+// reads like a report in a released file.
+func (w *scriptWriter) markLast(isReport bool, text string) {
+	if isReport || releasedReport.MatchString(text) {
+		last := &w.file.Script[len(w.file.Script)-1]
+		*last = append(*last, yaml.MapItem{Key: reportKey, Value: isReport})
+	}
+}
+
 // withdrawLast gives the last step a premise that never holds.
 func (w *scriptWriter) withdrawLast() {
 	last := &w.file.Script[len(w.file.Script)-1]

@@ -52,6 +52,7 @@ func (r *Recording) findStops() (stops []Stop) {
 		questions = append(questions, q.Event)
 	}
 	moves := steps.Moves{Driving: r.drivingEvents()} // other moves keep the step numbers that released links refer to
+	moves.Reports = r.Plan.openingReports()
 	for _, m := range r.Moves {
 		if m.Lasting && m.Fault != nil && !m.drives() {
 			moves.Faults = append(moves.Faults, m.At)

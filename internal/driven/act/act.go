@@ -4,7 +4,6 @@ package act
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -131,13 +130,4 @@ func (a Act) Report() string {
 		return Messages.English().T("ordered.give-up", "who", a.Client)
 	}
 	return Messages.English().T("ordered.go-on", "who", a.Client)
-}
-
-// IsReport reports whether narration comes from [Act.Report]. A saved scenario has it as an ordinary "say" step.
-func IsReport(text string) bool {
-	return slices.ContainsFunc([]string{"passed", "ordered.give-up", "ordered.go-on"}, func(key string) bool {
-		before, rest, _ := strings.Cut(Messages.English()[key], "{")
-		_, after, _ := strings.Cut(rest, "}")
-		return strings.HasPrefix(text, before) && strings.HasSuffix(text, after)
-	})
 }

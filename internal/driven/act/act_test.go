@@ -24,17 +24,6 @@ func TestParseErrors(t *testing.T) {
 	}
 }
 
-func TestIsReport(t *testing.T) {
-	for _, a := range []Act{{Kind: Wait, For: MaxWait}, {Kind: GiveUp, Client: "c2"}, {Kind: Release, Client: "c1"}} {
-		if !IsReport(a.Report()) {
-			t.Errorf("%q is not recognized", a.Report())
-		}
-	}
-	if IsReport("You have waited long enough.") {
-		t.Error("a scenario's own narration counts as a report")
-	}
-}
-
 func FuzzParse(f *testing.F) {
 	for _, text := range []string{"release c1", "go on B", "start c6", "give up c2", "wait 1m30.5s", "wait 1000001ns", "delete /lock/a b"} {
 		f.Add(text)

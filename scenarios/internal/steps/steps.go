@@ -5,10 +5,10 @@
 package steps
 
 import (
+	"maps"
 	"slices"
 	"time"
 
-	"lockstep/internal/driven/act"
 	"lockstep/trace"
 )
 
@@ -26,6 +26,9 @@ type Step struct {
 type Moves struct {
 	Faults  []int // faults after which the script continues
 	Driving []int // moves of a driven run
+
+	// Reports counts, by text, the reports of moves that the script of a saved run makes before any other narration.
+	Reports map[string]int
 }
 
 func (m Moves) has(event int) bool {
@@ -220,10 +223,15 @@ func preambleLen(t *trace.Trace, moves Moves) int {
 	if len(moves.Driving) > 0 {
 		end = min(end, moves.Driving[0])
 	}
+	reports := maps.Clone(moves.Reports)
 	for n := range end {
 		e := c.At(n)
 		closes := n == t.Len()-1 && e.At.Sub(0) > 2*time.Minute && len(moves.Faults) == 0
-		if e.Kind == trace.Say && !closes && !act.IsReport(e.Text) {
+		switch {
+		case e.Kind != trace.Say, closes:
+		case reports[e.Text] > 0:
+			reports[e.Text]--
+		default:
 			return n + 1
 		}
 	}
