@@ -1,5 +1,5 @@
-// Package caveat says where a run differs from what its scenario and parameters ask for, although nothing has failed. Every
-// front end shows these sentences with the run.
+// Package caveat says where a run differs from what its scenario and parameters ask for, or from what a real client would do,
+// although nothing has failed. Every front end shows these sentences with the run.
 package caveat
 
 import (
@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/lostclose"
 	"lockstep/internal/service"
 	"lockstep/internal/textfile"
 	"lockstep/scenarios"
@@ -17,7 +18,32 @@ import (
 
 var messages = i18n.Area("caveat")
 
-// Of returns the caveats about a run of p, in the display language.
+// OfRecording returns the caveats of [Of], followed by those that only the run's events show.
+func OfRecording(rec *scenarios.Recording) []string {
+	all := Of(rec.Plan, rec.Result)
+	if text := describeLostClose(rec); text != "" {
+		all = append(all, text)
+	}
+	return all
+}
+
+// describeLostClose says where the simulated client library departs from real ones. It returns "" if it does not, and for a run on
+// real servers, which either uses a real library or has a verdict that says so.
+func describeLostClose(rec *scenarios.Recording) string {
+	if rec.Real() || !hasSessions(rec.Plan) {
+		return ""
+	}
+	point := lostclose.Find(rec.Trace, rec.Trace.Len())
+	if point == nil {
+		return ""
+	}
+	return messages.T("lost-close", "client", point.Client, "time", point.At.String())
+}
+
+// hasSessions reports whether the plan runs a lock on a service that has sessions.
+func hasSessions(p *scenarios.Plan) bool { return p.Recipe != nil && service.Of(p.Recipe.On).Sessions }
+
+// Of returns the caveats about a run of p that its result shows, in the display language.
 func Of(p *scenarios.Plan, r *scenarios.Result) (all []string) {
 	isReal := (&scenarios.Recording{Result: r}).Real() // such servers may have other limits than the plan's
 	if text := grantedTimeout(p); text != "" && !isReal {
@@ -51,7 +77,7 @@ func FailedSuggestion(run *scenarios.RunRef, err error) string {
 func grantedTimeout(p *scenarios.Plan) string {
 	w := p.World
 	granted := w.TimeoutRange.Negotiate(w.Timeout, w.Tick)
-	if p.Recipe == nil || !service.Of(p.Recipe.On).Sessions || granted == w.Timeout {
+	if !hasSessions(p) || granted == w.Timeout {
 		return ""
 	}
 	var key string
