@@ -129,6 +129,7 @@ func TestAnswers(t *testing.T) {
 			if want == Pass {
 				checkParentNote(t, out, string(code))
 				checkEnsembleNote(t, out, string(code))
+				checkNoRestartNote(t, out)
 			}
 			if want == Fail {
 				// A run that halts at a runtime error cannot be saved, so it has no link.

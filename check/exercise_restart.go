@@ -1,0 +1,57 @@
+package check
+
+import (
+	"context"
+
+	"lockstep/scenarios"
+)
+
+// A client that restarts has the same name, but a new session. Until the old session expires, its znodes remain, and a lock
+// that takes one of them for its own loses it without notice. No exercise asks an answer to survive that, so it is a note.
+
+// restartStates limits the search of [Outcome.tryRestart], which is breadth-first, so that it adds little to a grade's time.
+const restartStates = 1000
+
+// tryRestart searches the runs of two clients, one of which restarts. The result is the note for a right answer, or nil if the
+// search finds no failing run with a restart.
+func (out *Outcome) tryRestart(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
+	if !needsRestartSearch(p) {
+		return nil, nil
+	}
+	o.Budget = Budget{Restart: 1}
+	o.MostStates = min(o.MostStates, restartStates)
+	o.Runs = -1
+	o.findRescue = false
+	o.skipVariants = true
+	acquire, release := firstRound(p)
+	job := []scenarios.Task{acquire, {Does: "hold"}, release}
+	plan := unscripted(p, job, job)
+	plan.Mend.Breaks = nil
+	plan.Mend.Again = 0
+	trial, err := runTrial(ctx, scenarios.Trial{Property: scenarios.Exclusion, Plan: plan}, o)
+	if err != nil {
+		return nil, err
+	}
+	if !trial.hasMistake() || trial.Mistake.suffered.Budget[Restart] == 0 {
+		return nil, nil
+	}
+	out.restartFailure = trial.Mistake
+	return []string{restartNote(trial.Mistake)}, nil
+}
+
+// restartNote claims two holders only if the run has them. The search stops at its first failure, which may be another.
+func restartNote(f *Finding) string {
+	if f.What == TooManyHolders {
+		return gradeText.T("note.restart.holders")
+	}
+	return gradeText.T("note.restart.lock")
+}
+
+// needsRestartSearch reports whether the exercise asks a lock with sessions to survive a crash, but not a restart.
+func needsRestartSearch(p *scenarios.Plan) bool {
+	if p.Mend.Combined == nil || !serviceOf(p).Sessions {
+		return false
+	}
+	faults := allFaults(p).Budget
+	return faults[Crash] > 0 && faults[Restart] == 0
+}
