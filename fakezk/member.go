@@ -394,6 +394,9 @@ func (o memberObserver) recordSession(id int64, state trace.SessionState, deadli
 	if !known || o.member.peer.Status().Role != zab.Leading {
 		return
 	}
+	if recorded := o.trace().Head().Sessions[id].State; recorded == trace.SessionEnded || recorded == trace.SessionTimeout {
+		return // a deposed leader still renews a session that its successor has ended
+	}
 	o.trace().SetSession(id, trace.Session{State: state, Client: owner.client,
 		Timeout: owner.timeout, Deadline: trace.Time(deadline) * 1e6})
 }
