@@ -304,10 +304,11 @@ func (cn *conn) handleConnectReply(body []byte) error {
 	if err != nil {
 		return err
 	}
-	if reply.Session == 0 {
-		if s := cn.world.sessions[cn.requestedSession]; s != nil {
-			s.expire(0)
-		}
+	if cn.requestedSession != 0 || cn.world.serverFaulted {
+		cn.world.leader.refresh()
+	}
+	if s := cn.world.sessions[cn.requestedSession]; s != nil && reply.Session == 0 {
+		s.handleRefusal(cn.server)
 	}
 	m := message{frame: wire.AppendFrame(nil, body), msg: zktrace.Opened(cn.requestedSession, reply)}
 	cn.recordSend(&m, cn.connectEvent)
@@ -371,6 +372,9 @@ func (cn *conn) handleReply(m message, hdr zk.Header, body []byte) error {
 	cn.world.chroot.StripReply(reply)
 	m.request, m.reply, m.err = pending, reply, hdr.Err
 	m.msg = zktrace.Reply(pending.Req, hdr, reply)
+	if cn.world.serverFaulted { // the observer may be disconnected, or connected to a server that lags
+		cn.world.explainMissingZnodes(pending.Req, hdr, reply)
+	}
 	cn.recordSend(&m, pending.At)
 	cn.haltIfDisabled(pending.Req.Op(), hdr.Err)
 	cn.watches.HandleReply(pending.Req, hdr)
@@ -447,7 +451,7 @@ func (cn *conn) closeSocket() {
 	cn.serverOpen = false
 	cn.socket.Close()
 	cn.dropInFlight(true, false)
-	cn.pending = nil
+	cn.abandonPending()
 	cn.watches.Clear()
 	cn.world.conns = slices.DeleteFunc(cn.world.conns, func(other *conn) bool { return other == cn })
 	cn.member.Cond.Broadcast()

@@ -27,8 +27,9 @@
 // with and without them, and never contains the credentials.
 //
 // No frame announces a session's expiry. A separate connection watches the lock directories, and
-// events derived from it are marked as inferred. For live views, the servers are also polled once a
-// second with the "mntr", "cons", "wchs" and "dump" commands, where permitted.
+// events derived from it are marked as inferred. An expiry is recorded only on the evidence that
+// expiry.go lists, and is attributed to the leader, which the command "srvr" reveals. With Config.Ask,
+// the servers are also polled once a second with "mntr", "cons", "wchs" and "dump", where permitted.
 //
 // # Faults
 //

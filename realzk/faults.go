@@ -115,7 +115,7 @@ func (c *client) forceExpiry(faultEvent int) error {
 		c.member.Cond.Broadcast()
 	}()
 	req := zk.ConnectRequest{Timeout: int32(s.timeout.Milliseconds()), Session: s.id, Password: s.password}
-	addr := w.runningAddr(s.conn.server)
+	addr := w.servers[w.servingServer(s.conn.server)].addr
 	w.rt.Mu.Unlock()
 	r, err := w.cfg.Dialer.Dial(w.rt.Ctx, addr, req, nil)
 	var zxid int64

@@ -262,6 +262,14 @@ func testWaiterCrash(t testing.TB, addrs []string) {
 	}
 }
 
+// A paused waiter of the herd recipe owns no znode either. The server's hangup is no evidence, but its list of sessions is.
+func testWaiterPause(t testing.TB, addrs []string) {
+	d := startHolderAndWaiter(t, addrs, "herd")
+	d.inject(fault.Pause, "c2")
+	d.runUntil("expired", func() bool { return d.Trace().Head().Counts.Expired == 1 })
+	d.checkExpiryTime("c2")
+}
+
 func testPause(t testing.TB, addrs []string) {
 	// Events that become due during a pause are delivered afterwards in order: first the watch event, then the timer.
 	var first, second string

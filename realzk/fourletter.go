@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"strings"
+	"sync"
 	"time"
 
 	"lockstep/trace"
@@ -25,25 +26,9 @@ const (
 func (w *World) pollStats() {
 	ticker := time.NewTicker(statsInterval)
 	defer ticker.Stop()
-	last := make([]trace.Report, len(w.servers))
 	for {
 		for i := range w.servers {
-			w.rt.Mu.Lock()
-			s, life := w.servers[i], w.servers[i].Life
-			w.rt.Mu.Unlock()
-			if life != trace.Alive {
-				last[i] = trace.Report{}
-				continue
-			}
-			report := w.queryStats(i)
-			w.rt.Mu.Lock()
-			if report != last[i] && w.servers[i].Life == trace.Alive && w.rt.Ctx.Err() == nil {
-				last[i] = report
-				w.rt.Add(trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
-				report.At = w.rt.Now()
-				w.rt.Change(func(t *trace.Trace) { t.SetReport(s.ID, report) })
-			}
-			w.rt.Mu.Unlock()
+			w.pollServer(i)
 		}
 		select {
 		case <-w.rt.Ctx.Done():
@@ -53,6 +38,64 @@ func (w *World) pollStats() {
 	}
 }
 
+// pollServer queries server i if it is running, and returns its report, which it also records if it has changed. The caller
+// must not hold the mutex.
+func (w *World) pollServer(i int) trace.Report {
+	s := w.servers[i]
+	w.rt.Mu.Lock()
+	defer w.rt.Mu.Unlock()
+	if s.Life != trace.Alive {
+		w.reports[i] = trace.Report{}
+		return trace.Report{}
+	}
+	w.rt.Mu.Unlock()
+	report := w.queryStats(i)
+	w.rt.Mu.Lock()
+	if report == w.reports[i] || s.Life != trace.Alive || w.rt.Ctx.Err() != nil {
+		return report
+	}
+	w.reports[i] = report
+	w.rt.Add(trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
+	report.At = w.rt.Now()
+	w.rt.Change(func(t *trace.Trace) { t.SetReport(s.ID, report) })
+	return report
+}
+
+// statsContext returns the context for the commands to one server.
+func (w *World) statsContext() (context.Context, context.CancelFunc) {
+	timeout := statsTimeout
+	if w.cfg.Dialer.UsesTLS() {
+		timeout *= 3 // each command needs its own TLS handshake
+	}
+	return context.WithTimeout(w.rt.Ctx, timeout)
+}
+
+// ask sends one command to server i, and returns its output, or "" if that fails. The caller must not hold the mutex.
+func (w *World) ask(i int, command string) string {
+	ctx, cancel := w.statsContext()
+	defer cancel()
+	output, err := w.cfg.Dialer.Query(ctx, w.servers[i].addr, command)
+	if err != nil {
+		return ""
+	}
+	return output
+}
+
+// askRunning is like ask for all running servers at once. The result has an element for every server.
+func (w *World) askRunning(command string) []string {
+	outputs := make([]string, len(w.servers))
+	var queries sync.WaitGroup
+	w.rt.Mu.Lock()
+	for i, s := range w.servers {
+		if s.Life == trace.Alive {
+			queries.Go(func() { outputs[i] = w.ask(i, command) })
+		}
+	}
+	w.rt.Mu.Unlock()
+	queries.Wait()
+	return outputs
+}
+
 // serverModes maps the mode names that servers report to their trace values.
 var serverModes = map[string]trace.ServerMode{"leader": trace.LeaderMode, "follower": trace.FollowerMode,
 	"standalone": trace.StandaloneMode, "observer": trace.ObserverMode}
@@ -60,11 +103,7 @@ var serverModes = map[string]trace.ServerMode{"leader": trace.LeaderMode, "follo
 // queryStats returns the statistics of server i. By default, ZooKeeper allows only the "srvr" command, so the values
 // that a disallowed command would provide are derived from the tapped connections.
 func (w *World) queryStats(i int) trace.Report {
-	timeout := statsTimeout
-	if w.cfg.Dialer.UsesTLS() {
-		timeout *= 3 // each command needs its own TLS handshake
-	}
-	ctx, cancel := context.WithTimeout(w.rt.Ctx, timeout)
+	ctx, cancel := w.statsContext()
 	defer cancel()
 	var firstErr error
 	query := func(command string) (string, bool) {

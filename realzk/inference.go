@@ -2,9 +2,8 @@ package realzk
 
 import (
 	"cmp"
-	"time"
+	"slices"
 
-	"lockstep/internal/real/netfault"
 	"lockstep/internal/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -38,6 +37,9 @@ func (cn *conn) applyReply(req zkinfer.Request, hdr zk.Header, reply zk.Reply) {
 		if _, closes := req.Req.(*zk.CloseRequest); closes && hdr.Err == zk.OK {
 			cn.session.close(hdr.Zxid, req.At)
 		}
+		if cn.session.ended { // the reply to a create can be read after the end of its session
+			cn.session.deleteZnodes(0, cn.session.expiryEvent)
+		}
 	}
 	cn.world.recheckDeferred(req.Req)
 }
@@ -66,22 +68,19 @@ func (cn *conn) pendingSetWatches() *pendingRequest {
 	return nil
 }
 
-// listTimeout limits how long a watch event waits for the observer to list the affected directory.
-const listTimeout = 250 * time.Millisecond
-
 // eventCause returns the number of the trace event that caused a watch event, or -1 if it is unknown.
 func (cn *conn) eventCause(e zk.Event) int {
 	if req := cn.pendingSetWatches(); req != nil {
+		lastSeen := req.Req.(*zk.SetWatchesRequest).RelativeZxid
+		if e.Type == zk.EventDeleted && cn.world.tree.ExistedAt(e.Path, lastSeen) {
+			cn.world.explainDeletion(e.Path)
+		}
 		return req.At
 	}
 	cause, found := cn.knownCause(e)
 	if !found && e.Type == zk.EventChildrenChanged {
 		// A child was probably deleted when its session ended. A new listing shows which one.
-		cn.world.observer.refresh(e.Path)
-		deadline := time.Now().Add(listTimeout)
-		for cn.world.observer.isStale(e.Path) && time.Now().Before(deadline) && !cn.world.rt.Closing {
-			netfault.Wait(cn.world.observer.listCond, deadline)
-		}
+		cn.world.observer.awaitListing(e.Path)
 		cause, _ = cn.knownCause(e)
 	}
 	return cause
@@ -99,39 +98,104 @@ func (cn *conn) knownCause(e zk.Event) (cause int, found bool) {
 }
 
 // explainDeletion returns the number of the trace event that explains why a znode is missing. If a pending request may
-// have deleted the znode, that event is the request's arrival. Otherwise explainDeletion records an inferred session
-// expiry or deletion.
+// have deleted the znode, that event is the request's arrival. Otherwise explainDeletion records an inferred
+// deletion or, if no request can have caused that, the expiry of the znode's owner.
 func (w *World) explainDeletion(path string) int {
 	if at, found := w.tree.FindPendingWrite(zk.EventDeleted, path, w.pendingRequests); found {
 		w.deferredDirs[zk.Parent(path)] = true
 		return at
 	}
-	if s := w.sessions[w.tree.Owner(path)]; s != nil && !s.ended {
-		expiryIsPlausible := s.forcedExpiry || s.mayHaveExpired() || s.renewalInDoubt()
-		if expiryIsPlausible {
-			return s.expire(0)
+	owner := w.sessions[w.tree.Owner(path)]
+	hasOwner := owner != nil && !owner.ended
+	cause, mayBeRequested := w.tree.FindPendingWrite(zk.EventDeleted, path, slices.Values(w.lostWrites))
+	if !mayBeRequested {
+		if hasOwner && owner.isExpiryPlausible() {
+			return owner.expire(0)
 		}
+		cause = -1
 	}
 	action := trace.WorkInfo{What: trace.ZnodeDeleted, Path: path}
 	switch w.Trace().Head().Znodes[trace.ZnodeKey{Server: w.servers[0].ID, Path: path}].Mode {
 	case trace.ContainerZnode, trace.TTLZnode:
 		action.What = trace.ZnodeReaped
 	}
-	n := w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Inferred: true, Work: action})
+	n := w.rt.Add(trace.Event{Kind: trace.Work, Node: w.leaderOr(0), Peer: trace.NoNode, Cause: cause, Inferred: true, Work: action})
 	w.tree.Delete(path, 0, n)
 	w.observer.refresh(zk.Parent(path))
+	if hasOwner && owner.isAbandoned {
+		w.watchForExpiry(owner) // the observer can no longer report its end
+	}
 	return n
+}
+
+// explainMissingZnodes calls explainDeletion for each znode that a reply shows to have been deleted.
+func (w *World) explainMissingZnodes(req zk.Request, hdr zk.Header, reply zk.Reply) {
+	explain := func(path string) {
+		if w.tree.ExistedAt(path, hdr.Zxid) {
+			w.explainDeletion(path)
+		}
+	}
+	switch r := req.(type) {
+	case *zk.GetChildrenRequest:
+		if list, ok := reply.(*zk.ChildrenReply); ok {
+			w.tree.Compare(r.Path, list.Children, 0, hdr.Zxid, explain)
+		}
+	case *zk.CreateRequest:
+		if created, ok := reply.(*zk.CreateReply); ok {
+			explain(created.Path) // its name was free
+		}
+	case *zk.ExistsRequest, *zk.GetDataRequest, *zk.DeleteRequest:
+		if hdr.Err == zk.ErrNoNode {
+			explain(*zk.PathOf(req))
+		}
+	}
+}
+
+// abandonPending gives up the requests of a connection that has ended. The servers may still have carried them out, so
+// those that delete znodes remain in w.lostWrites until the observer has seen their outcome.
+func (cn *conn) abandonPending() {
+	for _, req := range cn.pending {
+		if cn.session == nil || !mayDelete(req.Req) {
+			continue
+		}
+		req.By = zkinfer.Client{Node: cn.member.ID, Session: cn.session.id}
+		cn.world.lostWrites = append(cn.world.lostWrites, req.Request)
+		cn.world.observer.refreshAll()
+		if req.Req.Op() == zk.OpCloseSession {
+			cn.session.lostClose = true
+		}
+	}
+	cn.pending = nil
+}
+
+// forgetLostWrites is called when the observer has listed every directory since the last write was lost. A session whose
+// znodes are still listed was not closed.
+func (w *World) forgetLostWrites() {
+	for _, req := range w.lostWrites {
+		if s := w.sessions[req.By.Session]; len(s.observedDirs()) > 0 {
+			s.lostClose = false
+		}
+	}
+	w.lostWrites = nil
+}
+
+func mayDelete(req zk.Request) bool {
+	switch req.(type) {
+	case *zk.DeleteRequest, *zk.MultiRequest, *zk.CloseRequest:
+		return true
+	}
+	return false
 }
 
 // recheckDeferred asks the observer to list the directories in w.deferredDirs again, if req is a request that can
 // delete znodes. It is called after the reply to req. A deletion in each of those directories was attributed to a
 // pending request, which may since have failed.
 func (w *World) recheckDeferred(req zk.Request) {
-	switch req.(type) {
-	case *zk.DeleteRequest, *zk.MultiRequest, *zk.CloseRequest:
-		for dir := range w.deferredDirs {
-			w.observer.refresh(dir)
-		}
-		clear(w.deferredDirs)
+	if !mayDelete(req) {
+		return
 	}
+	for dir := range w.deferredDirs {
+		w.observer.refresh(dir)
+	}
+	clear(w.deferredDirs)
 }

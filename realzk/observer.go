@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/internal/real/netfault"
 	"lockstep/internal/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -59,6 +60,26 @@ func (o *observer) refresh(dir string) {
 	select {
 	case o.signal <- struct{}{}:
 	default:
+	}
+}
+
+func (o *observer) refreshAll() {
+	for dir := range o.dirs {
+		o.refresh(dir)
+	}
+}
+
+// listTimeout limits how long a message waits for the observer to list the directories that may explain it.
+const listTimeout = 250 * time.Millisecond
+
+// awaitListing requests new listings of directories, and waits briefly for them. It releases the mutex meanwhile.
+func (o *observer) awaitListing(dirs ...string) {
+	for _, dir := range dirs {
+		o.refresh(dir)
+	}
+	deadline := time.Now().Add(listTimeout)
+	for slices.ContainsFunc(dirs, o.isStale) && time.Now().Before(deadline) && !o.world.rt.Closing {
+		netfault.Wait(o.listCond, deadline)
 	}
 }
 
@@ -122,9 +143,10 @@ func (o *observer) run(sess *zkclient.Session) {
 			}
 		}
 		o.world.rt.Mu.Lock()
-		for dir := range o.dirs {
-			o.refresh(dir)
-		}
+		o.world.timeoutsRestarted = time.Now()
+		o.world.leader.refresh()
+		o.world.leader.await() // the first listing may reveal an expiry
+		o.refreshAll()
 		o.world.rt.Mu.Unlock()
 	}
 }
@@ -153,7 +175,7 @@ func (o *observer) serve(ctx context.Context, sess *zkclient.Session) {
 				return
 			}
 		}
-		if ctx.Err() != nil {
+		if ctx.Err() != nil || o.catchUp(sess) != nil {
 			return
 		}
 		hdr, reply, err := sess.Do(&zk.GetChildrenRequest{Path: o.world.chroot.Resolve(dir), Watch: true, WantStat: true})
@@ -171,8 +193,24 @@ func (o *observer) serve(ctx context.Context, sess *zkclient.Session) {
 			o.world.tree.Compare(dir, list.Children, list.Stat.Pzxid, hdr.Zxid, func(path string) { o.world.explainDeletion(path) })
 			d.requested = requested // ignore the refreshes that this listing itself triggered
 		}
+		if !o.anyStale() {
+			o.world.forgetLostWrites()
+		}
 		o.listCond.Broadcast()
 		o.world.rt.Notify()
 		o.world.rt.Mu.Unlock()
 	}
+}
+
+// catchUp makes the observer's server apply the lost writes that the leader has accepted, so that the next listing shows
+// their outcome.
+func (o *observer) catchUp(sess *zkclient.Session) error {
+	o.world.rt.Mu.Lock()
+	hasLostWrites := len(o.world.lostWrites) > 0
+	o.world.rt.Mu.Unlock()
+	if !hasLostWrites {
+		return nil
+	}
+	_, _, err := sess.Do(&zk.SyncRequest{Path: o.world.chroot.Resolve("/")})
+	return err
 }

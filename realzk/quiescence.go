@@ -22,7 +22,7 @@ func (svc service) Quiet() bool {
 			return false
 		}
 	}
-	return !svc.observer.anyStale()
+	return !svc.observer.anyStale() && !svc.leader.isSearching
 }
 
 // quiet reports whether the client can do nothing until another node acts or a fault is cleared.

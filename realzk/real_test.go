@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/lock"
 	"lockstep/realzk"
@@ -56,6 +57,7 @@ func TestRealStandaloneServer(t *testing.T) {
 			"panic":                    testPanic,
 			"pause":                    testPause,
 			"pause past the timeout":   testPausePastTimeout,
+			"pause without a znode":    testWaiterPause,
 			"reconnecting":             testSettledWaitsForReconnect,
 			"restart":                  testRestart,
 			"timing":                   testTimingDetection,
@@ -89,6 +91,7 @@ func newWorld(t testing.TB, cfg realzk.Config) driver {
 		if err := w.Close(); err != nil {
 			t.Error(err)
 		}
+		tracelaws.Assert(t, w.Trace())
 	})
 	if a, ok := t.(*attempt); ok {
 		a.watch(w)

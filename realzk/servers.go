@@ -67,6 +67,7 @@ func (w *World) checkServerFault(f fault.Fault) error {
 // applyServerFault performs an operation on server i or on its links to peers.
 func (w *World) applyServerFault(i int, op fault.Capability, by time.Duration, peers []*live.Node) (err error) {
 	w.serverFaulted = true
+	w.timeoutsRestarted = time.Now()
 	machines := w.cfg.Machines
 	switch op {
 	case fault.Kill:
@@ -126,13 +127,17 @@ func (w *World) lacksQuorum(i int) bool {
 	return 2*reached <= len(w.servers)
 }
 
-// runningAddr returns the address of server i or, if it is not running, of the next server that is.
-func (w *World) runningAddr(i int) string {
-	for range w.servers {
-		if w.servers[i].Life == trace.Alive {
-			break
+// servingServer returns i if that server is running and reaches a quorum, and otherwise the next server that does. If
+// there is none, it returns i.
+func (w *World) servingServer(i int) int {
+	for offset := range w.servers {
+		next := (i + offset) % len(w.servers)
+		if w.canServe(next) {
+			return next
 		}
-		i = (i + 1) % len(w.servers)
 	}
-	return w.servers[i].addr
+	return i
 }
+
+// canServe reports whether server i is running and reaches a quorum.
+func (w *World) canServe(i int) bool { return w.servers[i].Life == trace.Alive && !w.lacksQuorum(i) }

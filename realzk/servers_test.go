@@ -25,6 +25,7 @@ func TestServersUnderFaults(t *testing.T) {
 		{"leader killed", testLeaderKilled},
 		{"leader paused", testLeaderPaused},
 		{"leader partitioned", testLeaderPartitioned},
+		{"leader expires sessions", testLeaderExpiresSessions},
 		{"no majority", testQuorumLoss},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -121,6 +122,24 @@ func testLeaderPartitioned(t *testing.T, e *ensemble.Ensemble) {
 	d.settle()
 	d.inject(fault.Heal, leader)
 	d.checkHandoffs(3)
+}
+
+// Only the leader expires a session, whichever server its client uses. That also holds after a failover.
+func testLeaderExpiresSessions(t *testing.T, e *ensemble.Ensemble) {
+	d := startQueue(t, e, 3)
+	checkExpiry := func(client string) {
+		t.Helper()
+		d.inject(fault.Crash, client)
+		d.runUntil(client+" has expired", func() bool { return d.Trace().Summary().Proc(d.node(client)).Expired >= 0 })
+		expiry := d.mustFind("the expiry", func(e *trace.Event) bool { return e.Kind == trace.Expired && e.Peer == d.node(client) })
+		if got, want := d.Trace().Name(expiry.Node), d.leader(); got != want {
+			t.Errorf("%s expires %s's session, but %s is the leader\n%s", got, client, want, d.dump())
+		}
+	}
+	checkExpiry("c1")
+	checkExpiry("c2")
+	d.inject(fault.Crash, d.leader())
+	checkExpiry("c3")
 }
 
 // Without a quorum no client makes progress, but no session or queue position is lost.

@@ -1,11 +1,8 @@
 package realzk
 
 import (
-	"errors"
-	"slices"
 	"time"
 
-	"lockstep/internal/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -27,6 +24,10 @@ type session struct {
 	ended        bool
 	expiryEvent  int  // number of the trace event for the expiry, or -1
 	probePending bool // a probe for the expiry is pending
+	isAbandoned  bool // the client may never ask a server about the session again
+	isProbed     bool // watchForExpiry has started its goroutine, which has not returned
+	isRefused    bool // a server has refused to resume the session
+	lostClose    bool // a server has received the close request, whose outcome is unknown
 }
 
 // attachSession records that a server has opened or resumed a session on a connection.
@@ -39,13 +40,16 @@ func (w *World) attachSession(cn *conn, r *zk.ConnectReply) *session {
 	s.conn, s.password = cn, r.Password
 	s.timeout = time.Duration(r.Timeout) * time.Millisecond
 	w.timeout = max(w.timeout, s.timeout)
+	s.lostClose = false
+	s.isAbandoned = false
+	s.probePending = false
 	s.touch(cn.connectEvent)
 	return s
 }
 
 // touch renews the session's deadline, because a server has received or is about to receive one of its frames. It does
-// nothing if the session has ended. It also does nothing if the server lacks a quorum, because the leader would not
-// learn of the frame.
+// nothing if the session has ended. It also does nothing if the server lacks a quorum. Such a server may be a leader that
+// renews the session, but the other servers do not learn of the frame.
 func (s *session) touch(event int) {
 	if s.ended || s.world.lacksQuorum(s.conn.server) {
 		return
@@ -75,29 +79,18 @@ func (s *session) close(zxid int64, cause int) {
 	}
 	s.ended = true
 	s.record(trace.SessionEnded)
+	s.deleteZnodes(zxid, cause)
+}
+
+// deleteZnodes records the deletion of the session's ephemeral znodes.
+func (s *session) deleteZnodes(zxid int64, cause int) {
 	for _, path := range s.world.tree.OwnedBy(s.id) {
 		s.world.tree.Delete(path, zxid, cause)
 	}
 }
 
-// mayHaveExpired reports whether the session has been silent long enough to have expired. If its server lacks a quorum,
-// the threshold is half a tick shorter, because the server may not have reported the last frames to the leader.
-func (s *session) mayHaveExpired() bool {
-	minSilence := s.timeout
-	if s.world.lacksQuorum(s.conn.server) {
-		minSilence -= s.world.tick / 2
-	}
-	return s.silentFor(minSilence)
-}
-
-func (s *session) silentFor(d time.Duration) bool { return time.Since(s.lastActive) >= d }
-
-// renewalInDoubt reports whether a recent frame may have arrived too late to renew the session. A follower answers
-// frames at once but reports them to the leader only every half tick, and the leader may expire the session first.
-func (s *session) renewalInDoubt() bool { return time.Since(s.lastLate) < s.timeout }
-
 // expire records that the session has expired, by timeout or by force, in transaction zxid (0 if unknown). It returns
-// the event number, or -1 if the session had already ended.
+// the event number, or -1 if the session had already ended. The caller must have evidence; see expiry.go.
 func (s *session) expire(zxid int64) int {
 	if s.ended {
 		return -1
@@ -107,22 +100,14 @@ func (s *session) expire(zxid int64) int {
 	if s.forcedExpiry {
 		cause = s.faultEvent
 	}
-	n := s.world.rt.Add(trace.Event{Kind: trace.Expired, Node: s.conn.node(), Peer: s.member.ID, Cause: cause, Inferred: true})
-	s.expiryEvent = n
+	leader := s.world.leaderOr(s.conn.server)
+	s.expiryEvent = s.world.rt.Add(trace.Event{Kind: trace.Expired, Node: leader, Peer: s.member.ID, Cause: cause, Inferred: true})
 	s.record(trace.SessionTimeout)
-	for _, path := range s.world.tree.OwnedBy(s.id) {
-		s.world.tree.Delete(path, zxid, n)
-		s.world.observer.refresh(zk.Parent(path))
+	for _, dir := range s.observedDirs() {
+		s.world.observer.refresh(dir)
 	}
-	return n
-}
-
-// handleConnClosed is called when the server closes the session's connection. It records an expiry if the session has
-// been silent for long enough, unless a forced expiry is in progress.
-func (s *session) handleConnClosed() {
-	if s.mayHaveExpired() && !s.forcedExpiry {
-		s.expire(0)
-	}
+	s.deleteZnodes(zxid, s.expiryEvent)
+	return s.expiryEvent
 }
 
 // timing returns the world's timing with this session's own timeout.
@@ -130,54 +115,4 @@ func (s *session) timing() zk.Timing {
 	t := s.world.timing()
 	t.Timeout = s.timeout
 	return t
-}
-
-// ExpiryProbeDelay is the time between a session's latest possible expiry and the probe that checks whether it has
-// expired. The probe is sent only if nothing else reveals the expiry. It counts as session activity, so an early probe
-// would keep the session alive.
-const ExpiryProbeDelay = 500 * time.Millisecond
-
-// watchForExpiry detects the expiry of an abandoned session, whose process has crashed or has closed it while
-// disconnected. If the session has ephemeral znodes, the observer usually sees their deletion. Otherwise a server is
-// probed once the session should have expired.
-func (w *World) watchForExpiry(s *session) {
-	if s == nil || s.ended {
-		return
-	}
-	s.probePending = true
-	probeDelay := func() time.Duration { return s.timing().LatestExpiry() + ExpiryProbeDelay + w.maxJitter }
-	wait := time.Until(s.lastActive) + probeDelay()
-	w.rt.Goroutines.Go(func() {
-		for {
-			select {
-			case <-time.After(wait):
-			case <-w.rt.Ctx.Done():
-				return
-			}
-			w.rt.Mu.Lock()
-			done := s.ended || slices.ContainsFunc(w.tree.OwnedBy(s.id), w.observer.seesDeletion) || s.conn.serverOpen
-			req := zk.ConnectRequest{Timeout: int32(s.timeout.Milliseconds()), Session: s.id, Password: s.password}
-			addr := w.runningAddr(s.conn.server)
-			w.rt.Mu.Unlock()
-			var err error
-			if !done {
-				var r *zkclient.Session
-				if r, err = w.cfg.Dialer.Dial(w.rt.Ctx, addr, req, nil); err == nil { // the session is still alive, and the probe has renewed it
-					r.Disconnect()
-				}
-			}
-			w.rt.Mu.Lock()
-			if errors.Is(err, zkclient.ErrUnknownSession) {
-				s.expire(0)
-				done = true
-			}
-			s.probePending = !done && err == nil
-			wait = probeDelay()
-			w.rt.Notify()
-			w.rt.Mu.Unlock()
-			if done {
-				return
-			}
-		}
-	})
 }

@@ -364,33 +364,6 @@ func TestDroppedReply(t *testing.T) {
 	}
 }
 
-// A hangup by the server implies an expiry only if the session has been silent for its timeout.
-func TestExpiryInferredFromHangup(t *testing.T) {
-	for _, silent := range []bool{true, false} {
-		f := newTap(t)
-		f.open()
-		f.request(zk.NewCreate("/top/lock/a", nil, zk.Ephemeral, nil, 0))
-		f.reply(5, zk.OK, &zk.CreateReply{Path: "/top/lock/a"})
-		f.read()
-		if silent {
-			f.Lock()
-			f.conn.session.lastActive = time.Now().Add(-4 * time.Second)
-			f.Unlock()
-		}
-		f.server.Close()
-		if _, err := f.conn.Read(make([]byte, 4)); err != io.EOF {
-			t.Errorf("the library reads %v, want EOF", err)
-		}
-		dump := f.dump()
-		if got := strings.Contains(dump, "9 expired zk c1 (inferred) because of 6\n10 send zk c1 hangup because of 9\n"); got != silent {
-			t.Errorf("silent = %v: the trace is\n%s", silent, dump)
-		}
-		if _, exists := f.w.Trace().Head().Znodes[trace.ZnodeKey{Server: 2, Path: "/lock/a"}]; exists == silent {
-			t.Errorf("silent = %v: ephemeral znode exists = %v", silent, exists)
-		}
-	}
-}
-
 // A znode that is missing from the observer's listing counts as deleted only if the listing is recent and no pending
 // request explains it.
 func TestZnodeMissingFromListing(t *testing.T) {

@@ -45,8 +45,8 @@ func (w *World) outageError() error {
 	if w.allFinished() {
 		return nil
 	}
-	for i, s := range w.servers {
-		if s.Life == trace.Alive && !w.lacksQuorum(i) {
+	for i := range w.servers {
+		if w.canServe(i) {
 			return w.observer.dialErr
 		}
 	}

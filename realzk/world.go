@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/zkchroot"
 	"lockstep/internal/zkclient"
 	"lockstep/internal/zkinfer"
+	"lockstep/trace"
 	"lockstep/zk"
 )
 
@@ -92,11 +93,17 @@ type World struct {
 	sessions      map[int64]*session
 	conns         []*conn // connections with an open socket, oldest first
 	observer      *observer
-	timeout       time.Duration   // longest session timeout that the servers have granted
-	serverFaulted bool            // a fault was injected into a server or a link between servers
-	maxJitter     time.Duration   // worst scheduling delay; see measureJitter
-	deferredDirs  map[string]bool // directories with a deletion attributed to a pending request
-	clientDigests [][]byte        // credentials that clients have added, which the cleanup may need
+	leader        *leaderTracker
+	lostWrites    []zkinfer.Request // requests that may have deleted znodes, and whose replies will never come
+	reports       []trace.Report    // the latest report of each running server
+	timeout       time.Duration     // longest session timeout that the servers have granted
+	serverFaulted bool              // a fault was injected into a server or a link between servers
+	maxJitter     time.Duration     // worst scheduling delay; see measureJitter
+	deferredDirs  map[string]bool   // directories with a deletion attributed to a pending request
+	clientDigests [][]byte          // credentials that clients have added, which the cleanup may need
+
+	// timeoutsRestarted is the last time at which an election may have given every session its full timeout again.
+	timeoutsRestarted time.Time
 
 	disabledCommands map[string]bool // four-letter commands that a server did not allow
 }
@@ -148,6 +155,8 @@ func newWorld(cfg Config) *World {
 		w.servers = append(w.servers, server{n, WithPort(cfg.Servers[i])})
 	}
 	w.observer = newObserver(w)
+	w.leader = newLeaderTracker(w)
+	w.reports = make([]trace.Report, len(w.servers))
 	return w
 }
 
@@ -158,6 +167,7 @@ func (w *World) open(ctx context.Context) error {
 		return err
 	}
 	if err = w.detectTiming(ctx, sess); err == nil {
+		w.leader.update()
 		err = w.createTree(sess)
 	}
 	if ctx.Err() != nil {
@@ -173,6 +183,7 @@ func (w *World) open(ctx context.Context) error {
 	w.rt.Goroutines.Go(func() { w.observer.run(sess) })
 	w.rt.Goroutines.Go(w.measureJitter)
 	if w.cfg.Ask {
+		w.leader.recordReport() // before the script can inject a fault into it
 		w.rt.Goroutines.Go(w.pollStats)
 	}
 	return nil

@@ -85,8 +85,9 @@ func successorLines(t *trace.Trace) (lines []string) {
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		leader := fact.Elected(e)
-		if reportsLeading(c, e) && e.Node != reported {
-			if reported != trace.NoNode {
+		if before, ok := modeBeforeLeading(e); ok {
+			isSuccessor := reported != trace.NoNode && reported != e.Node
+			if isSuccessor || before == trace.Refuses { // a leader that was merely slow to answer has not been elected again
 				leader = e.Node
 			}
 			reported = e.Node
@@ -109,9 +110,15 @@ func successorLines(t *trace.Trace) (lines []string) {
 	return lines
 }
 
-// reportsLeading reports whether a real server says in e that it is the leader. Its election is not in the trace.
-func reportsLeading(c *trace.Cursor, e *trace.Event) bool {
-	return e.Kind == trace.Work && e.Work.What == trace.Reports && c.State().Reports[e.Node].Mode == trace.LeaderMode
+// modeBeforeLeading returns the previous mode of a real server that says in e that it has become the leader. Its election is
+// not in the trace. A deposed leader may repeat its claim for a while, which does not count.
+func modeBeforeLeading(e *trace.Event) (before trace.ServerMode, ok bool) {
+	for _, change := range e.Changes {
+		if r, isReport := change.(*trace.ReportChange); isReport && r.New.Mode == trace.LeaderMode {
+			return r.Old.Mode, r.Old.Mode != trace.LeaderMode
+		}
+	}
+	return trace.NoMode, false
 }
 
 // firstFault returns the number of the first event that injects a fault, or -1.

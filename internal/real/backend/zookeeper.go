@@ -59,7 +59,7 @@ func ZooKeeperConfig(s scenarios.Setup, addrs []string) realzk.Config {
 
 func (t *Target) openZooKeeper(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (scenarios.LiveBackend, error) {
 	cfg := ZooKeeperConfig(s, t.addrs)
-	cfg.Ask = t.pollStats
+	cfg.Ask = t.pollStats || s.Keep && p.BreaksServers() // only the reports show a new leader in the trace
 	var sweep *sweeper
 	if t.Existing() {
 		cfg.Znode = realzk.NewZnode(t.chroot)
