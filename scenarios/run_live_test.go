@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/backend"
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
@@ -126,6 +127,7 @@ func newRealBackend(t *testing.T, p *scenarios.Plan, e *ensemble.Ensemble) *real
 		if err := w.Close(); err != nil {
 			t.Error(err)
 		}
+		tracelaws.Assert(t, w.Trace())
 	})
 	return w
 }

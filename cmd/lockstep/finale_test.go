@@ -34,7 +34,7 @@ func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
 		t.Fatal(err)
 	}
 	defer target.Close()
-	result, b, err := (&runFlags{target: target}).runPlan(t.Context(), p, false)
+	result, b, err := (&runFlags{target: target}).runPlan(t.Context(), p, target.Real()) // TestMain checks a real run's events
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,12 +8,13 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"lockstep/internal/repotest/tracelaws/realruns"
 	"lockstep/realzk/realtest"
 )
 
 func TestMain(m *testing.M) {
 	testscript.Main(englishLocale{m}, map[string]func(){
-		"lockstep":      func() { os.Exit(Main()) },
+		"lockstep":      func() { os.Exit(realruns.Check(Main)) },
 		"careless-lock": carelessLock,
 	})
 }
@@ -23,7 +24,7 @@ type englishLocale struct{ *testing.M }
 
 func (m englishLocale) Run() int {
 	os.Setenv("LC_ALL", "C.UTF-8")
-	return m.M.Run()
+	return realruns.Check(m.M.Run)
 }
 
 // TestScripts runs the command-line scripts in testdata/script, each of which covers one topic.

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tracelaws/realruns"
 	"lockstep/scenarios"
 	"lockstep/scenarios/agreement"
 	"lockstep/trace/fault"
@@ -20,7 +21,7 @@ import (
 // Runs on real servers mostly wait, so TestMain allows more parallel tests than there are processors.
 func TestMain(m *testing.M) {
 	flag.Set("test.parallel", "8")
-	os.Exit(m.Run())
+	os.Exit(realruns.Check(m.Run))
 }
 
 func mustLesson(t *testing.T, name string) *scenarios.Scenario {

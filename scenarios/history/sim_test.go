@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -92,6 +93,7 @@ func (cfg runConfig) simulate(t testing.TB, seed uint64, schedule Schedule) (Out
 }
 
 func (cfg runConfig) check(t testing.TB, tr *trace.Trace) Verdict {
+	tracelaws.Assert(t, tr)
 	return Check(Read(tr), cfg.claims(t))
 }
 

@@ -52,5 +52,8 @@ func (t *Target) Confirm(ctx context.Context, rec *scenarios.Recording) (*scenar
 	if errors.As(err, new(*follow.ServerError)) {
 		err = Unavailable(ctx, err)
 	}
+	if err == nil {
+		OnTrace(rec.Plan, confirmed.Trace)
+	}
 	return confirmed, err
 }

@@ -64,7 +64,11 @@ func (t *Target) openReal(ctx context.Context, p *scenarios.Plan, s scenarios.Se
 			return nil, UnavailableError{err}
 		}
 	}
-	return d.open(t, ctx, p, s)
+	b, err := d.open(t, ctx, p, s)
+	if err == nil {
+		OnTrace(p, b.Trace())
+	}
+	return b, err
 }
 
 // UsesEnsemble reports whether p would run on ZooKeeper servers.

@@ -17,6 +17,7 @@ import (
 	"lockstep/internal/zkclient"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 var messages = i18n.Area("backend")
@@ -28,6 +29,10 @@ const Usage = "sim (the simulator), real (temporary ZooKeeper or Redis servers, 
 // EnsembleSizes lists the supported numbers of ZooKeeper servers. They are odd, because an even number tolerates no
 // more crashes than the odd number below it.
 var EnsembleSizes = []int{1, 3, 5}
+
+// OnTrace receives the trace of every run on real servers, for tests that check it. The trace is complete once the run has
+// been closed. OnTrace may be called concurrently, and must not be replaced while a run starts.
+var OnTrace = func(*scenarios.Plan, *trace.Trace) {}
 
 // A Target selects the backend on which scenarios run. The zero value is the simulator. A temporary ensemble starts
 // with the first run that needs it, is shared with later runs, and stops in Close.

@@ -14,6 +14,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/ordered"
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zkchroot"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
@@ -66,6 +67,7 @@ func (s server) confirm(t *testing.T, rec *scenarios.Recording) *scenarios.Recor
 	if err != nil {
 		t.Fatal(err)
 	}
+	tracelaws.Assert(t, confirmed.Trace)
 	var file bytes.Buffer
 	if err := confirmed.SaveTrace(&file); err != nil {
 		t.Fatal(err)

@@ -13,6 +13,7 @@ import (
 
 	"lockstep/internal/real/rediscluster"
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/realzk/realtest"
 	"lockstep/redis"
 	"lockstep/scenarios"
@@ -40,7 +41,12 @@ func openWorld(t *testing.T, s scenarios.Setup) *world {
 	realtest.Need(t, "a real Redis", rediscluster.CheckInstalled())
 	b, err := New(t.Context(), s)
 	must(t, err)
-	t.Cleanup(func() { must(t, b.Close()) })
+	t.Cleanup(func() {
+		must(t, b.Close())
+		if b.Trace().Kept() {
+			tracelaws.Assert(t, b.Trace())
+		}
+	})
 	return b.(*world)
 }
 

@@ -15,6 +15,7 @@ import (
 	"lockstep/fakeredis/redistest"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/real/backend"
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zkserver"
 	"lockstep/lock"
 	"lockstep/realzk/ensemble/ensembletest"
@@ -74,7 +75,7 @@ func scenario(backendName, settings string, requirements ...func(testing.TB)) fu
 		t.Cleanup(target.Close)
 		ctx := context.WithoutCancel(t.Context()) // the ensemble outlives each subtest
 		return func(t *testing.T, p *probe) system {
-			setup := plan.Setup(1, false)
+			setup := plan.Setup(1, target.Real())
 			setup.Program = func(process scenarios.Process) {
 				for {
 					start := process.Now()
@@ -87,6 +88,9 @@ func scenario(backendName, settings string, requirements ...func(testing.TB)) fu
 			t.Cleanup(func() {
 				if err := b.Close(); err != nil {
 					t.Error(err)
+				}
+				if target.Real() {
+					tracelaws.Assert(t, b.Trace())
 				}
 			})
 			inject := func(f fault.Fault) error {

@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/ordered"
 	"lockstep/internal/real/backend"
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 )
@@ -110,6 +111,7 @@ func replay(t *testing.T, target *backend.Target, s *subject) result {
 	if s.violation != check.NoViolation && !ordered.Needed(s.run.Plan, s.run.Moves) {
 		t.Error("lockstep run would play the counterexample on the real clock")
 	}
+	tracelaws.Assert(t, s.run.Trace)
 	confirmed, err := target.Confirm(t.Context(), s.run)
 	if refusal, ok := errors.AsType[*ordered.Refusal](err); ok {
 		if !slices.Contains(expectedRefusals, refusal.Reason) {
@@ -122,6 +124,7 @@ func replay(t *testing.T, target *backend.Target, s *subject) result {
 		t.Errorf("%v\n%s", err, linkOf(s.run))
 		return result{status: differed, cause: "error"}
 	}
+	tracelaws.Assert(t, confirmed.Trace)
 	v := confirmed.Result.Verdict
 	res := result{status: reproduced, replies: v.Replies, hasClientFault: hasClientFault(s.run), isEnsemble: v.SimulatedServers > 0}
 	text := strings.Join(v.Sentences(), " ")

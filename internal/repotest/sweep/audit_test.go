@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/scene"
+	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -33,6 +35,7 @@ func newAudit() *audit {
 // auditDisplay checks everything in d. If d has a preview, base is the run without the fault.
 func auditDisplay(d *display, base *trace.Trace) *audit {
 	a := newAudit()
+	a.checkLaws(d.rec)
 	events := rawEvents(d.rec.Trace)
 	final, state := newFold(d.rec.Trace).advance(events), newFold(d.rec.Trace)
 	past := newHistory(d.rec.Trace, events, final)
@@ -70,6 +73,15 @@ func auditDisplay(d *display, base *trace.Trace) *audit {
 		a.checkPrinted(d, end)
 	}
 	return a
+}
+
+// checkLaws checks that the trace does not contradict itself, which the other rules take for granted.
+func (a *audit) checkLaws(rec *scenarios.Recording) {
+	releasesWrongMode := strings.HasSuffix(rec.Plan.Scenario.File, "wrong-release.yaml") // its job does that on purpose
+	for _, v := range tracelaws.Check(rec.Trace) {
+		isIntended := releasesWrongMode && v.Law == tracelaws.ReleaseMatchesGrant
+		a.expect(isIntended, kind{"trace", "laws"}, string(v.Law), v)
+	}
 }
 
 // expect records the check of one statement.

@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/real/backend"
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zkversion"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
@@ -21,7 +22,11 @@ func TestOnExistingEnsemble(t *testing.T) {
 	version := serverversion.ZooKeeper(t, addrs[0])
 	// Target.Open is not used, because it would run this test binary again as its cleanup process.
 	shell, err := scenarios.NewRealShell(t.Context(), func(ctx context.Context, _ *scenarios.Plan, s scenarios.Setup) (scenarios.Backend, error) {
-		return realzk.New(ctx, backend.ZooKeeperConfig(s, addrs))
+		w, err := realzk.New(ctx, backend.ZooKeeperConfig(s, addrs))
+		if err == nil {
+			t.Cleanup(func() { tracelaws.Assert(t, w.Trace()) })
+		}
+		return w, err
 	})
 	if err != nil {
 		t.Fatal(err)
