@@ -59,6 +59,7 @@ type Attempt struct {
 	lastRequest trace.Msg
 	polled      bool // that request was one of several retries
 	unanswered  bool // a fault has failed that request
+	foundNone   bool // that request was to watch a znode, which did not exist
 	notified    bool // a notification has reached the call since that request
 	lostWatch   bool // since that request, its session has expired while it waited for a notification
 

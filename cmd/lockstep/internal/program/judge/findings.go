@@ -14,6 +14,7 @@ type Knowledge struct {
 	AcquireWakes, TryWakes bool // the call has succeeded after a notification
 	Sleeps                 bool // an acquire without watches has succeeded after it had let a free lock wait
 	IgnoresOrder           bool // two clients have held the lock without a fault, with their names in the right order
+	Rechecks               bool // a waiter has listed the queue again after the znode that it watched was deleted
 }
 
 func (k *Knowledge) wakes(call Kind) *bool {
@@ -29,6 +30,7 @@ func (k *Knowledge) add(o Knowledge) {
 	k.TryWakes = k.TryWakes || o.TryWakes
 	k.Sleeps = k.Sleeps || o.Sleeps
 	k.IgnoresOrder = k.IgnoresOrder || o.IgnoresOrder
+	k.Rechecks = k.Rechecks || o.Rechecks
 }
 
 // Learn returns k with what the records add to it.

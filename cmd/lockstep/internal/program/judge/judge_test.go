@@ -395,7 +395,12 @@ func conclude(records []*Record) (described []string) {
 }
 
 func TestRecordsAreJudgedTogether(t *testing.T) {
-	const byNameAfterCrash = "3 crash; " + byName
+	const (
+		byNameAfterCrash   = "3 crash; " + byName
+		thirdEnters        = third + "2 crash; 2 loses b-1; 3 notify; 3 ok"
+		looksAgain         = third + "2 crash; 2 loses b-1; 3 notify; 3 list /l"
+		findsNoPredecessor = queued + "3 acquire; 3 create c-2; 3 list /l; 2 crash; 2 loses b-1; 3 watch b-1; 3 ok"
+	)
 	for _, c := range []struct {
 		name          string
 		scripts, want []string
@@ -407,6 +412,10 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 			[]string{"progress stuck 0 [blocked]"}},
 		{"names that matter", []string{byNameAfterCrash, byName}, []string{"exclusion sorted-by-name 0 [both]"}},
 		{"names that do not matter", []string{byName, anyOrder}, []string{"exclusion two-holders 0 [both]"}},
+		{"a lock that looks again, and times out as its predecessor leaves", []string{thirdEnters, looksAgain},
+			[]string{"exclusion two-holders 1 [both]"}},
+		{"a lock that looks again, unless its predecessor is already gone", []string{findsNoPredecessor, looksAgain},
+			[]string{"exclusion no-recheck 1 [unchecked both]"}},
 		{"the worst comes first", []string{"1 acquire; 1 error KeyError", released + "2 notify; 1 stall", queued + "1 hold; 2 ok"},
 			[]string{"exclusion two-holders 64 [unnotified both]", "progress lost-wakeup 0 [blocked ignored]", "error error 0 [error]"}},
 		{"errors that differ in a name", []string{"1 acquire; 1 error no lock-1", "2 acquire; 2 error no lock-22"}, []string{"error error 0 [error]"}},

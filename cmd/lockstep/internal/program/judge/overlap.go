@@ -166,9 +166,19 @@ func (s *State) lostClaimToExpiry(c *Client) bool {
 }
 
 // skippedRecheck reports whether c has taken a change to the znode that it waited for as its turn. That is wrong if the
-// znode's owner can have left the queue without ever holding the lock.
+// znode's owner can have left the queue without ever holding the lock. If the lock is known to look again when it is
+// notified, then its wait has ended for another reason, such as a timeout at the same moment.
 func (s *State) skippedRecheck(c *Client) bool {
 	someoneLeft := s.triggers&(AfterCrash|AfterExpiry) != 0 || s.gaveUp
 	sentNothingSinceChange := c.notified || s.missedDeletion(c)
-	return someoneLeft && sentNothingSinceChange
+	mayTrustNotification := c.foundNone || !s.known.Rechecks
+	return someoneLeft && sentNothingSinceChange && mayTrustNotification
+}
+
+// noteRecheck records whether request m of c lists the queue because the znode that c watched has been deleted.
+func (s *State) noteRecheck(c *Client, m trace.Msg) {
+	followsDeletion := c.notified && c.lastRequest.Watch && s.znodes[c.lastRequest.Path] == nil
+	if followsDeletion && m.Op == trace.GetChildren && c.Fault == 0 {
+		s.Evidence.Rechecks = true
+	}
 }

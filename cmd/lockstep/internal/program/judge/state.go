@@ -217,7 +217,9 @@ func (s *State) serve(c *Client, e Event) {
 func (s *State) serveAcquire(c *Client, e Event) {
 	m := e.Msg
 	s.acquireSent = true
+	s.noteRecheck(c, m)
 	c.lastRequest = m
+	c.foundNone = m.Watch && s.znodes[m.Path] == nil
 	c.polled = e.Repeats >= MinRepeats
 	c.notified = false
 	c.unanswered = false
