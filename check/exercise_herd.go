@@ -2,13 +2,11 @@ package check
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"time"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/findings"
 	"lockstep/scenarios"
-	"lockstep/trace"
 	"lockstep/trace/story"
 )
 
@@ -18,8 +16,6 @@ const (
 	arrivalInterval = 20 * time.Millisecond
 	longHold        = 20 * time.Second // a watch with a longer timeout is a precaution rather than polling
 	shortHold       = 200 * time.Millisecond
-	// pollInterval separates polling from an immediate second look, as when a predecessor is gone before it is watched.
-	pollInterval = 500 * time.Millisecond
 )
 
 // findHerd records in out a run in which a release wakes several waiters, or in which a waiter polls.
@@ -31,17 +27,19 @@ func (out *Outcome) findHerd(ctx context.Context, p *scenarios.Plan) error {
 	if err != nil {
 		return err
 	}
-	f, event := firstNeedlessWakeup(run.Trace)
-	if f == nil {
+	found, ok := needlessWakeup(run)
+	if !ok {
 		if run.Stopped != nil {
 			out.addDoubt(run.Stopped.Error())
 		}
 		return nil
 	}
 	// End the counterexample once the woken clients have reacted.
-	rest := time.Duration(run.Trace.Cursor().At(event).At) + arrivalInterval - time.Duration(len(p.Processes))*arrivalInterval
+	rest := time.Duration(run.Trace.Cursor().At(found.Event).At) + arrivalInterval - time.Duration(len(p.Processes))*arrivalInterval
 	script := append(arrivals, scenarios.Step{Kind: scenarios.Wait, For: max(rest, arrivalInterval)})
+	f := wakeupFinding(found)
 	f.steps = len(script)
+	p.Promises.NoHerd = true
 	if f.recordScript(ctx, p, script, 0) == nil {
 		out.addDoubt(msg.T("doubt.unrecorded", "violation", f.describe(messagesFor(p))))
 		return ctx.Err()
@@ -70,52 +68,13 @@ func queueingPlan(p *scenarios.Plan) *scenarios.Plan {
 	return p
 }
 
-// firstNeedlessWakeup returns the first violation of [scenarios.NoHerd] in a trace and its event, or nil. A waiter polls
-// if it repeats a request later without having been notified. A pause that repeats nothing only makes it slow.
-func firstNeedlessWakeup(t *trace.Trace) (f *Finding, event int) {
-	c := t.Cursor()
-	isIn := func(phase trace.ProcPhase, n trace.Node) bool {
-		return n != trace.NoNode && t.Nodes[n].Role == trace.Process && c.State().Procs[n].Phase == phase
+// wakeupFinding returns the checker's form of a finding about a herd or about polling.
+func wakeupFinding(found findings.Finding) *Finding {
+	if found.Kind == findings.Polling {
+		cause := gradeText.T("polling", "who", found.Client(), "request", story.Operation(found.Text))
+		return &Finding{What: TooManyRequests, symptom: polling, client: found.Client(), interference: cause}
 	}
-	type request struct {
-		client trace.Node
-		op     trace.Op
-		path   string
-	}
-	firstSent := map[request]trace.Time{} // in the client's current acquire, since its last notification
-	woken := map[int]trace.Node{}         // the first waiter that each request notified, by the request's event
-	for n := range t.Len() {
-		e := c.At(n)
-		c.Seek(n + 1)
-		switch {
-		case e.Kind == trace.Recv && e.Msg.Class == trace.Notice, e.Kind == trace.Phase:
-			maps.DeleteFunc(firstSent, func(r request, _ trace.Time) bool { return r.client == e.Node })
-		case e.Kind != trace.Send:
-		case e.Msg.Class == trace.Request && isIn(trace.Acquiring, e.Node):
-			r := request{e.Node, e.Msg.Op, e.Msg.Path}
-			if first, ok := firstSent[r]; !ok {
-				firstSent[r] = e.At
-			} else if time.Duration(e.At-first) > pollInterval {
-				cause := gradeText.T("polling", "who", t.Name(e.Node), "request", story.Operation(e.Msg.Op.String()))
-				return &Finding{What: TooManyRequests, symptom: polling, client: t.Name(e.Node), interference: cause}, n
-			}
-		case e.Msg.Class == trace.Notice && isIn(trace.Acquiring, e.Peer):
-			origin := fact.Origin(c, e)
-			first, ok := woken[origin.Cause]
-			if ok && first != e.Peer && isIn(trace.Releasing, origin.Peer) {
-				waiters := []string{t.Name(first)}
-				for later := n; later < t.Len() && c.At(later).At == e.At; later++ {
-					notice := c.At(later)
-					isSameRelease := notice.Kind == trace.Send && notice.Msg.Class == trace.Notice && notice.Cause == e.Cause
-					if name := t.Name(notice.Peer); isSameRelease && isIn(trace.Acquiring, notice.Peer) && !slices.Contains(waiters, name) {
-						waiters = append(waiters, name)
-					}
-				}
-				cause := gradeText.T("herd", "holder", t.Name(origin.Peer), "waiters", story.List(waiters))
-				return &Finding{What: TooManyRequests, symptom: herd, client: t.Name(e.Peer), interference: cause}, n
-			}
-			woken[origin.Cause] = e.Peer
-		}
-	}
-	return nil, t.Len()
+	waiters := found.Clients[1:]
+	cause := gradeText.T("herd", "holder", found.Client(), "waiters", story.List(waiters))
+	return &Finding{What: TooManyRequests, symptom: herd, client: waiters[1], interference: cause}
 }

@@ -40,6 +40,7 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	latecomerFailed := f != nil && f.What == UnexpectedError && f.client == latecomer
 	if latecomerFailed && !slices.Contains(f.Run.Result.Acquired, latecomer) {
 		f.symptom = stillTaken
+		timed.Promises.Progress = true // so that the latecomer's timeout counts when the run is judged
 	}
 	out.setScriptFailure(f, timed, scenarios.Reuse)
 	return err

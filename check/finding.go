@@ -104,7 +104,9 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 	if m.sawFault || m.outlivedLease {
 		f.timing = cmp.Or(f.timing, afterFault)
 	}
-	return f.recordScript(ctx, m.operator.withRecordedJob(plan), m.script, seed)
+	recorded := *m.operator.withRecordedJob(plan)
+	recorded.Promises.Promises = m.promisesOf(f, plan)
+	return f.recordScript(ctx, &recorded, m.script, seed)
 }
 
 // recordScript is like record for a finding that lacks only its run.

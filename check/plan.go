@@ -92,7 +92,9 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 
 // InOrder reports whether FIFO order is checked for p. That is the case if the recipe promises it and the plan has
 // exactly one lock.
-func InOrder(p *scenarios.Plan) bool { return p.Recipe.InOrder && len(p.Locks) == 1 }
+func InOrder(p *scenarios.Plan) bool {
+	return (p.Recipe.InOrder || p.Promises.FIFO) && len(p.Locks) == 1
+}
 
 // Reduction: one server.
 //

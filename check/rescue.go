@@ -3,6 +3,7 @@ package check
 import (
 	"slices"
 
+	"lockstep/internal/findings"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -93,6 +94,6 @@ func (r *Result) rescueNotes() []string {
 
 // polls reports whether a pause takes the place of a notification. One that follows a wakeup only makes a lock slow.
 func (f *Finding) polls() bool {
-	first, _ := firstNeedlessWakeup(f.Run.Trace)
-	return first != nil && first.symptom == polling && first.client == f.client
+	first, ok := needlessWakeup(f.Run)
+	return ok && first.Kind == findings.Polling && first.Client() == f.client
 }

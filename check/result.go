@@ -49,7 +49,9 @@ type Options struct {
 	temporaryZnodes nameSet // what an earlier search in this check has found; see lockZnodes
 }
 
-func (o *Options) requestLimit(p *scenarios.Plan) int { return cmp.Or(o.Requests, p.Mend.Requests) }
+func (o *Options) requestLimit(p *scenarios.Plan) int {
+	return cmp.Or(o.Requests, p.Mend.Requests, p.Promises.Requests)
+}
 
 // Size describes how much of the state space a search has explored.
 type Size struct {

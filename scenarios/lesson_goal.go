@@ -138,10 +138,7 @@ func (b *binder) trial(n *yamltree.Node) (s trialSpec) {
 		s.breaks = b.faultCounts(n)
 	}
 	if n := fields["znode"]; n != nil {
-		var ok bool
-		if s.znode, ok = b.word(n); ok && !zk.ValidPath(s.znode) {
-			b.report(n, "invalid znode path "+quote(s.znode), "an absolute path such as "+Root+"/leader")
-		}
+		s.znode = b.znodePath(n)
 	}
 	switch together := fields["together"]; {
 	case s.property == Sharing && together == nil:

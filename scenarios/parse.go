@@ -14,7 +14,7 @@ import (
 
 // sectionNames lists the top-level keys of a scenario file in their conventional order.
 var sectionNames = []string{"title", "chapter", "goal", "tags", "questions", "source", "text", "params", "beside", "seed",
-	"world", "lock", "locks", "scripts", "processes", "job", "script", "always", "expect", "card", "mend"}
+	"world", "lock", "locks", "scripts", "processes", "job", "script", "always", "promises", "expect", "card", "mend"}
 
 // Parse reads and validates a scenario. It checks the default parameter values, and then up to 16 other values, one
 // parameter at a time: the other value of a boolean, each value in a "oneof" list, and the "min" and "max" bounds.

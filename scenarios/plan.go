@@ -26,6 +26,7 @@ type Plan struct {
 	Script    []Step
 	Always    []Always
 	Expect    []Expectation // checked when the run has ended
+	Promises  promises      // rules by which a run is judged, apart from those of every lock; intended for Lockstep's own use
 	Card      Card
 	Mend      Exercise
 	Seed      uint64 // default random seed, or 0 if unspecified

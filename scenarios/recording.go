@@ -34,7 +34,8 @@ type Recording struct {
 	scriptFailed bool
 	boundaries   boundaries
 	retries      *steps.Retries
-	stops        []Stop // computed lazily by Stops
+	stops        []Stop   // computed lazily by Stops
+	judged       judgment // computed lazily by Findings
 	actions      []action
 	// replay is nil if Record made the recording. Otherwise boundaries and actions are empty until the run has been
 	// replayed; see ensureReplayed.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"lockstep/internal/mirror/verdict"
 	"lockstep/scenarios/internal/steps"
@@ -21,9 +20,9 @@ type follower interface {
 	Attach(*sim.World)
 	// Proceed is called between steps, and reports whether the run may continue.
 	Proceed() bool
-	// Conclude is called after the last step, with the invariants that became false and the events at which they did. It returns
-	// the real trace.
-	Conclude(violated map[string]int) (*trace.Trace, *verdict.Verdict, error)
+	// Conclude is called after the last step. It returns the real trace, and its verdict, which may leave the outcomes to the judge.
+	// Its argument is always nil, and remains because the signature of [Recording.Confirm] is released.
+	Conclude(map[string]int) (*trace.Trace, *verdict.Verdict, error)
 }
 
 // Confirm repeats a simulated run with the replies of a real ZooKeeper, and returns the real run, whose result has a verdict. It
@@ -42,17 +41,22 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	t, v, err := f.Conclude(play.runner.violatedInvariants())
+	t, v, err := f.Conclude(nil)
 	if err != nil {
 		return nil, err
 	}
 	confirmed := &Recording{Plan: r.Plan, Seed: r.Seed, Moves: slices.Clone(r.Moves), Trace: t, simulated: r, replay: &replayState{}}
+	play.runner.checkInvariants()
 	if v.Agrees() {
 		err = confirmed.adoptResult(r, play.Result(), runErr)
 	} else {
 		confirmed.keepOnlyFacts(staticSource{realBackendName, play.world.Timing(), t})
+		confirmed.Result.ending.FalseInvariants = play.runner.falseInvariants()
 	}
 	confirmed.Result.Backend, confirmed.Result.Verdict = realBackendName, v
+	if v.Outcomes == nil {
+		v.Outcomes = verdict.OutcomesOf(t, confirmed.Findings(), r.Plan.UsesLock())
+	}
 	confirmed.Beats, confirmed.retries = steps.Beats(t, confirmed.drivingEvents()...)
 	return confirmed, err
 }
@@ -86,16 +90,4 @@ func (r *Recording) keepOnlyFacts(source traceSource) {
 	for i := range r.Moves { // the later ones are kept, because they may have added clients
 		r.Moves[i].At = min(r.Moves[i].At, r.Trace.Len())
 	}
-}
-
-// violatedInvariants returns the text of each invariant that has become false, with the number of events at that point.
-func (r *runner) violatedInvariants() map[string]int {
-	r.checkInvariants()
-	violated := map[string]int{}
-	for _, m := range r.invariants {
-		if m.falseAfter > 0 {
-			violated[strings.TrimSpace(m.Text)] = m.falseAfter
-		}
-	}
-	return violated
 }

@@ -14,6 +14,7 @@ import (
 
 	"lockstep/internal/cells/termtext"
 	"lockstep/internal/driven/act"
+	"lockstep/internal/findings"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
@@ -58,6 +59,7 @@ type savedRun struct {
 	Expectations []savedExpectation `json:"expectations,omitempty"`
 	Parts        []Part             `json:"parts,omitempty"`
 	Verdict      *verdict.Verdict   `json:"verdict,omitempty"`
+	Ending       *findings.Ending   `json:"ending,omitempty"` // absent in the files of earlier releases
 }
 
 type savedServers struct {
@@ -180,6 +182,7 @@ func (r *Recording) metadata() *savedRun {
 		meta.Expectations = append(meta.Expectations, savedExpectation{e.Text, e.OK, jsonSafe(e.Got), e.Line})
 	}
 	meta.Parts, meta.Verdict = r.Result.Parts, r.Result.Verdict
+	meta.Ending = new(r.ending())
 	return meta
 }
 
@@ -279,6 +282,7 @@ func (s *savedRun) toRecording(t *trace.Trace) (*Recording, error) {
 	}
 	r.Result = computeResult(p, src, s.Seed)
 	r.Result.Parts, r.Result.Verdict = withReasons(s.Parts), s.Verdict
+	r.Result.ending = *cmp.Or(s.Ending, new(releasedEnding(s.Expectations)))
 	for _, e := range s.Expectations {
 		r.Result.Expectations = append(r.Result.Expectations, ExpectationResult(e))
 	}

@@ -74,6 +74,12 @@ type invariantMonitor struct {
 	falseAfter int // number of events when it became false; 0 if it has not, or could not be evaluated
 }
 
+// The text and the value of the expectation of an invariant. Released trace files store them in this form.
+const (
+	invariantPrefix      = "always "
+	falseInvariantFormat = "false at %v s, after event %d"
+)
+
 // checkInvariants records a failure for each invariant that has become false or cannot be evaluated. After the first
 // call, it evaluates an invariant only when the state of a client that it refers to has changed.
 func (r *runner) checkInvariants() {
@@ -86,7 +92,7 @@ func (r *runner) checkInvariants() {
 		if ok {
 			continue
 		}
-		got := fmt.Sprintf("false at %v s, after event %d", r.backend.Trace().End(), r.backend.Trace().Len())
+		got := fmt.Sprintf(falseInvariantFormat, r.backend.Trace().End(), r.backend.Trace().Len())
 		if err != nil {
 			got = err.Error()
 		} else {
@@ -114,5 +120,5 @@ func (m *invariantMonitor) refresh(t *trace.Trace) bool {
 }
 
 func (inv *Always) result(ok bool, got any) ExpectationResult {
-	return ExpectationResult{"always " + inv.Text, ok, got, inv.Pos.Line}
+	return ExpectationResult{invariantPrefix + inv.Text, ok, got, inv.Pos.Line}
 }

@@ -88,10 +88,12 @@ func (l *Live) Look() (rec *Recording, over bool, err error) {
 	if l.latest == nil || l.latest.Trace.Len() < t.Len() {
 		l.latest = NewRecording(l.plan, computeResult(l.plan, staticSource{l.backend.Name(), l.backend.Timing(), t}, l.seed), t)
 		l.latest.Result.Parts = l.parts
+		l.latest.Result.isLive = true
 	}
 	if err != nil && l.latest.Stopped == nil {
 		stopped := *l.latest
 		stopped.Stopped = err
+		stopped.judged = judgment{}
 		l.latest = &stopped
 	}
 	return l.latest, over, err

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"slices"
 
+	"lockstep/internal/findings"
 	"lockstep/internal/parts/judge"
 	"lockstep/trace/view"
 )
@@ -109,8 +110,9 @@ func (r *runner) endPart() {
 	part, t := &r.parts.begun[last], r.backend.Trace()
 	code := r.partCode()
 	isCutShort := slices.ContainsFunc(code, func(in instruction) bool { return in.step != nil && in.step.Kind == Finish })
-	end := judge.End{Stop: r.partStop(), IsFinal: r.ended && !isCutShort}
-	outcome, reason := judge.Judge(t, part.Event, r.plan.intentOf(code), end)
+	run := r.plan.runToJudge(t, findings.Ending{IsFinal: r.ended && !isCutShort})
+	run.From = part.Event
+	outcome, reason := judge.Judge(run, r.plan.intentOf(code), r.partStop())
 	part.setOutcome(outcome, reason)
 	if a := view.AccountAt(t, t.Len()); a != nil {
 		part.Balance = a.Holds

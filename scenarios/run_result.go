@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/findings"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
@@ -52,6 +53,8 @@ type Result struct {
 
 	diverged       bool
 	premiseFailed  bool // the premise of the lesson's card did not hold
+	isLive         bool // the run is still going on
+	ending         findings.Ending
 	timing         zk.Timing
 	earlySteps     []Step
 	questions      []AskedQuestion // parallel to Predictions

@@ -272,6 +272,7 @@ func (e *encoder) proc(p *Proc) {
 	e.string(p.Part.Lock)
 	e.int(int64(p.Part.Share))
 	e.string(string(p.Holds))
+	e.string(string(p.resources))
 }
 
 func (d *decoder) proc() Proc {
@@ -283,6 +284,7 @@ func (d *decoder) proc() Proc {
 	p.Since = Time(d.int())
 	p.Part = Hold{d.string(), int32(d.int())}
 	p.Holds = Holds(d.string())
+	p.resources = heldResources(d.string())
 	return p
 }
 

@@ -101,8 +101,22 @@ func (e *Event) equal(f *Event) bool {
 // can have different line numbers and older traces do not record them.
 func sameChanges(a, b []Change) bool {
 	return slices.EqualFunc(withoutPositions(a), withoutPositions(b), func(c, d Change) bool {
+		c, d = withoutResources(c), withoutResources(d)
 		return reflect.ValueOf(c).Elem().Equal(reflect.ValueOf(d).Elem()) // every Change points to a comparable struct
 	})
+}
+
+// withoutResources returns a change without the resources of a multi-lock. They come from the text of events, in which
+// older traces do not name them.
+func withoutResources(c Change) Change {
+	p, isProc := c.(*ProcChange)
+	if !isProc || p.Old.resources == "" && p.New.resources == "" {
+		return c
+	}
+	plain := *p
+	plain.Old.resources = ""
+	plain.New.resources = ""
+	return &plain
 }
 
 // withoutPositions returns a copy of changes that omits every [SpotChange].

@@ -350,7 +350,8 @@ type WorkInfo struct {
 }
 
 // An Event is one entry of a trace. Its details are stored in typed fields. Text is for display only, and program logic
-// must not depend on it. The exception is the operation of a fault, which [Trace.FaultOf] returns.
+// must not depend on it. The exceptions are the operation of a fault, which [Trace.FaultOf] returns, and the resources of a
+// multi-lock, which [Trace.Conflicting] takes into account.
 type Event struct {
 	N        int // index in the trace
 	At       Time

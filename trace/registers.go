@@ -66,6 +66,8 @@ type Proc struct {
 	Since   Time // when the current phase began
 	Part    Hold // the latest hold that was requested, acquired or released
 	Holds   Holds
+
+	resources heldResources // set by Trace.SetProc
 }
 
 // Spot is a source position in a recipe.

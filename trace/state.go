@@ -66,20 +66,33 @@ func (s *State) Holders() []Node {
 	return nodes
 }
 
-// ExceedsPermits reports whether the holders among procs take more permits than some lock has.
-func (t *Trace) ExceedsPermits(procs []Proc) bool {
+// ExceedsPermits reports whether procs has any [Trace.Conflicting] holders.
+func (t *Trace) ExceedsPermits(procs []Proc) bool { return len(t.Conflicting(procs)) > 0 }
+
+// Conflicting returns the holders among procs that violate mutual exclusion, in node order. They hold a lock whose permits
+// are exceeded, or the same resource of a multi-lock as another.
+func (t *Trace) Conflicting(procs []Proc) []Node {
+	holders := (&State{Procs: procs}).Holders()
+	all := t.overPermits(procs, holders)
+	for _, c := range contests(procs, holders) {
+		all = append(all, c.holders...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// overPermits returns those of the holders that hold a lock whose permits they exceed.
+func (t *Trace) overPermits(procs []Proc, holders []Node) (all []Node) {
 	for lock, permits := range t.Places {
 		taken := 0
-		for i := range procs {
-			if p := &procs[i]; p.IsHolder() {
-				taken += p.Holds.Permits(lock, permits)
-			}
+		for _, n := range holders {
+			taken += procs[n].Holds.Permits(lock, permits)
 		}
 		if taken > permits {
-			return true
+			all = append(all, slices.DeleteFunc(slices.Clone(holders), func(n Node) bool { return !procs[n].Holds.Contains(lock) })...)
 		}
 	}
-	return false
+	return all
 }
 
 // EnclosingLock returns name if it is one of the run's locks, or else the nearest ancestor of name that is a lock. It

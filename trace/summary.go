@@ -31,11 +31,12 @@ type Landmark struct {
 	Node  Node // the node concerned
 }
 
-// An Overlap is a period during which the holders of a lock exceeded its permits.
+// An Overlap is a period during which the holders of a lock exceeded its permits, or held the same resource.
 type Overlap struct {
 	From, To  Time // To is Forever until the overlap ends
 	Event     int  // index of the event that started the overlap
 	Believers []Node
+	Resource  string // the resource of a multi-lock that both Believers hold, or "" if they exceed the permits
 }
 
 // ProcSummary records the times of the milestones of a process. Except for LastHeard, each time is that of the first
@@ -47,12 +48,13 @@ type ProcSummary struct {
 	ToldExpired                 Time
 	Expired                     Time // when the process's session or lease expired
 	Crashed                     Time
-	hasWaited                   bool // the process has waited since it last requested the lock
-	wasNotified                 bool // since its latest request for a lock
-	restarted                   bool // the process was restarted, so its messages belong to a new session
+	hasWaited                   bool   // the process has waited since it last requested the lock
+	wasNotified                 bool   // since its latest request for a lock
+	restarted                   bool   // the process was restarted, so its messages belong to a new session
+	requestedResources          string // of its latest request for a lock; see resources.go
 }
 
-var emptyProcSummary = ProcSummary{-1, -1, -1, -1, -1, -1, -1, -1, false, false, false}
+var emptyProcSummary = ProcSummary{-1, -1, -1, -1, -1, -1, -1, -1, false, false, false, ""}
 
 // Proc returns the summary of process n.
 func (s *Summary) Proc(n Node) ProcSummary {
@@ -296,23 +298,21 @@ func (s *Summary) updateHolders(t *Trace, n Node, old, cur Proc) {
 	case old.Holds == cur.Holds || !after:
 		return
 	}
-	var violators []Node // holders of locks whose permits are exceeded
-	for lock, permits := range t.Places {
-		holders, taken := 0, 0
+	for lock := range t.Places {
+		holders := 0
 		for _, b := range s.Believers {
-			if held := t.head.Procs[b].Holds.Permits(lock, permits); held > 0 {
-				holders++
-				taken += held
-			}
+			holders += int(b2i(t.head.Procs[b].Holds.Contains(lock)))
 		}
 		s.MaxHolders = max(s.MaxHolders, holders)
-		if taken > permits {
-			violators = append(violators, slices.DeleteFunc(slices.Clone(s.Believers), func(b Node) bool { return !t.head.Procs[b].Holds.Contains(lock) })...)
-		}
+	}
+	var resource string
+	violators := t.overPermits(t.head.Procs, s.Believers)
+	if all := contests(t.head.Procs, s.Believers); len(violators) == 0 && len(all) > 0 {
+		resource, violators = all[0].resource, all[0].holders
 	}
 	switch {
 	case len(violators) > 0 && !s.overLimit:
-		s.Violations = append(s.Violations, Overlap{t.lastTime, Forever, t.numEvents - 1, violators})
+		s.Violations = append(s.Violations, Overlap{t.lastTime, Forever, t.numEvents - 1, violators, resource})
 		s.markLatest(t, ViolationMark, n)
 	case len(violators) == 0 && s.overLimit:
 		s.Violations[len(s.Violations)-1].To = t.lastTime

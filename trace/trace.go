@@ -293,6 +293,7 @@ func (t *Trace) closeEvent() {
 // SetProc records the new state of a process or server.
 func (t *Trace) SetProc(n Node, p Proc) {
 	old := t.head.Procs[n]
+	p.resources = t.resourcesAfter(n, &old, &p)
 	if old == p {
 		return
 	}

@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/findings"
 	"lockstep/internal/i18n"
+	"lockstep/internal/status"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -12,25 +14,32 @@ import (
 // maxErrors is the largest number of errors that a summary quotes.
 const maxErrors = 3
 
-// errorLines quotes the first errors with which jobs ended, and names the other clients that stopped with one.
+// errorLines quotes the most serious errors with which jobs ended, and names the other clients that stopped with one.
 func errorLines(rec *scenarios.Recording) (lines []string) {
 	t := rec.Trace
-	unquoted := clientsIn(t, trace.Failed)
+	errs := slices.DeleteFunc(rec.Findings().All(findings.Error), func(f findings.Finding) bool { return f.InBackground })
+	var quoted []findings.Finding
 	var facts []fact.Fact
-	if len(unquoted) > 0 && t.Kept() {
+	if len(errs) > 0 && t.Kept() {
+		quoted = errs[:min(len(errs), maxErrors)]
 		facts = fact.Outline(t.Cursor(), 0, t.Len())
 	}
-	for i, f := range facts {
-		if f.Kind.General() != fact.Failed || len(lines) == maxErrors {
-			continue
+	for _, f := range quoted {
+		client, _ := t.NodeNamed(f.Client())
+		earlier := slices.DeleteFunc(slices.Clone(facts), func(later fact.Fact) bool { return later.Event > f.Event })
+		failure := outcomeText.T("past.failed", "at", t.Cursor().At(f.Event).At, "who", f.Client(), "why", i18n.Text(f.Text))
+		lines = append(lines, i18n.JoinSentences(failure, describeExpiry(t, client, earlier)))
+	}
+	var unquoted []string
+	for _, f := range errs[len(quoted):] {
+		client, _ := t.NodeNamed(f.Client())
+		isQuoted := slices.ContainsFunc(quoted, func(q findings.Finding) bool { return q.Client() == f.Client() })
+		if !isQuoted && status.Own(t.Head().Procs[client]).Kind == status.Failed { // it has not crashed or restarted since
+			unquoted = append(unquoted, f.Client())
 		}
-		who := t.Name(f.Who[0])
-		unquoted = slices.DeleteFunc(unquoted, func(name string) bool { return name == who })
-		failure := outcomeText.T("past.failed", "at", f.At, "who", who, "why", i18n.Text(f.Text))
-		lines = append(lines, i18n.JoinSentences(failure, describeExpiry(t, f.Who[0], facts[:i])))
 	}
 	if len(unquoted) > 0 {
-		lines = append(lines, runText.T("errored", "clients", i18n.List(unquoted)))
+		lines = append(lines, runText.T("errored", "clients", i18n.List(inNodeOrder(t, unquoted))))
 	}
 	return lines
 }

@@ -135,7 +135,7 @@ func (s *summary) expectationLines(p *scenarios.Plan, r *scenarios.Result) (line
 		switch {
 		case e.OK && s.detail:
 			lines = append(lines, paint.good("✓")+" "+e.Text)
-		case !e.OK && !parts.IsStop(p, r, e): // the table of parts reports a stop
+		case isListed(p, r, e):
 			line := paint.bad("✗") + " " + runText.T("failed", "expectation", e.Text, "value", e.Got)
 			if !lock.IsScript(p.Scenario.File) { // a bare recipe runs in a generated scenario, which has no source lines
 				line += fmt.Sprintf("  (%s:%d)", p.Scenario.Location(), e.Line)
@@ -152,6 +152,20 @@ func (s *summary) unlisted(r *scenarios.Result) int {
 		return 0
 	}
 	return len(r.Expectations) - countFailed(r)
+}
+
+// isListed reports whether a summary lists an expectation as failed. The table of parts reports a stop.
+func isListed(p *scenarios.Plan, r *scenarios.Result, e scenarios.ExpectationResult) bool {
+	return !e.OK && !parts.IsStop(p, r, e)
+}
+
+func countListed(p *scenarios.Plan, r *scenarios.Result) (n int) {
+	for _, e := range r.Expectations {
+		if isListed(p, r, e) {
+			n++
+		}
+	}
+	return n
 }
 
 func countFailed(r *scenarios.Result) (n int) {

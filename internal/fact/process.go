@@ -62,6 +62,10 @@ const gaveUpReason = "gave up waiting"
 // EndsInGivingUp reports whether e records that a client has given up its wait for a lock.
 func EndsInGivingUp(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == gaveUpReason }
 
+// WithheldWriteReason is the text of the event in which a job skips its write because the recipe's "holds" has not confirmed
+// the lock. Trace files store it, so it cannot be reworded.
+const WithheldWriteReason = "it may have lost the lock, so it does not write"
+
 // addSetback reports the error that a client survives in e as a fact of the given kind. Giving up is no error.
 func (s *scanner) addSetback(e *trace.Event, kind *Kind) {
 	if EndsInGivingUp(e) {
@@ -168,8 +172,9 @@ func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
 			return v.Believers
 		case v.Event < e.N && persists: // the client may be joining an overlap
 			then := s.after(e.N)
-			if procs := then.Only(then.State().Procs[n].Part.Lock).State(); s.trace.ExceedsPermits(procs.Procs) {
-				return append(slices.DeleteFunc(procs.Holders(), func(holder trace.Node) bool { return holder == n }), n)
+			procs := then.Only(then.State().Procs[n].Part.Lock).State().Procs
+			if holders := s.trace.Conflicting(procs); slices.Contains(holders, n) {
+				return append(slices.DeleteFunc(holders, func(holder trace.Node) bool { return holder == n }), n)
 			}
 		}
 	}

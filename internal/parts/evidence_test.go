@@ -123,9 +123,12 @@ var evidence = []func(s stretch) bool{
 			return false
 		}
 		hasExpired := successor.before.Sessions[cut.before.Procs[c1].Session].State == trace.SessionTimeout
-		return hasExpired && rest.has(func(m moment) bool {
+		isRejected := rest.has(func(m moment) bool {
 			return m.Kind == trace.Send && m.Msg.Class == trace.Accessed && m.Peer == c1 && m.Msg.Op == trace.Set && m.Msg.Err != ""
 		})
+		hasToken := s.has(func(m moment) bool { return m.Node == c1 && m.Msg.HasToken() })
+		isWithheld := rest.has(func(m moment) bool { return m.Node == c1 && strings.HasSuffix(m.Text, "does not write") })
+		return hasExpired && (isRejected || hasToken && isWithheld)
 	},
 	func(s stretch) bool { // The leader is killed.
 		c2 := s.node("c2")

@@ -130,7 +130,8 @@ func TestFinaleSaysWhatHappened(t *testing.T) {
 	}{
 		{"testdata/steal.star", "survived, survived, survived, two holders, survived", "c2 deleted c1's znode lock-c1#", Broken},
 		{"testdata/createparent-orphan.star", "survived, blocked, not reached", "c2 waits behind lock-c2#2-2, which it created", Broken},
-		{"testdata/holds-notoken.star", "survived, survived, survived, not tested, survived", "c1 sent no late write", Untested},
+		{"testdata/holds-notoken.star", "survived, survived, survived, not tested, survived", "holds() stopped c1's late write", Untested},
+		{"testdata/second-acquire.star", "survived, not tested, not reached", early + "c2 waits for c1's znode n-2, but has no znode of its own", Broken},
 		{"testdata/bad-session.star", "survived, survived, not tested, not reached", early + "The account rejected the holder c1, because its fencing token", Broken},
 		{"testdata/slow-to-queue.star", "survived, survived, not tested, write rejected, survived", "c2 was not queued", Untested},
 		{"testdata/keeps-one-znode.star", "survived, not tested, survived, write rejected, survived", "c2 created no znode for the lock", Untested},
@@ -166,6 +167,15 @@ func TestFinaleSaysWhatHappened(t *testing.T) {
 				t.Errorf("the summary is %s, with the expectations %v", Summary(r.Parts), r.Expectations)
 			}
 		})
+	}
+}
+
+// The check does not make the write safe, so the reason must say what was left untested.
+func TestHoldsCanStopTheLateWrite(t *testing.T) {
+	r := playFinale(t, "testdata/holds.star").Result
+	part := r.Parts[3]
+	if Summary(r.Parts) != Held || part.Reason.Kind != judge.LateWriteWithheld || !strings.Contains(ReasonOf(part).Text, "nothing tested the fencing token") {
+		t.Errorf("%s, with %+v", outcomes(r), part)
 	}
 }
 

@@ -24,11 +24,14 @@ const (
 	Unserved                  // the servers have an [Outage]
 	Stalled                   // no claim blocks it, but its Condition does
 	Held                      // the Owners hold the lock
-	Preceded                  // Claim blocks it, and its owner is acquiring or releasing the lock
+	Preceded                  // Claim blocks it, and its owner is acquiring or releasing the lock, or has yet to request it
 )
 
 // isOrdinary reports whether the cause also occurs when clients merely take turns.
 func (c Cause) isOrdinary() bool { return c == Held || c == Preceded }
+
+// IsUnusual reports whether the cause is known, and more than a wait for one's turn.
+func (c Cause) IsUnusual() bool { return c != Unknown && !c.isOrdinary() }
 
 // Outranks reports whether c is more unusual than other, and so explains a wait better. Neither may be [Unknown].
 func (c Cause) Outranks(other Cause) bool { return c < other }
@@ -110,6 +113,25 @@ func Obstacles(t *trace.Trace, v *view.View, clients []Client) []Obstacle {
 		}
 	}
 	return obstacles
+}
+
+// MostBlocked returns the acquiring client with the most unusual obstacle, or [trace.NoNode] if all merely wait for their
+// turns. Of several, it prefers one that waits for the obstacle directly. The obstacles are the result of [Obstacles] for v.
+func MostBlocked(v *view.View, obstacles []Obstacle) (trace.Node, Obstacle) {
+	waitsDirectly := func(n trace.Node, o Obstacle) bool { return v.Wait(n).On == o.Claim.Name }
+	blocked, first := trace.NoNode, Obstacle{Cause: Held}
+	for i, o := range obstacles {
+		n := trace.Node(i)
+		if v.State().Procs[n].Phase != trace.Acquiring || o.Cause == Unknown {
+			continue
+		}
+		ties := o.Cause == first.Cause && blocked != trace.NoNode
+		isCloser := ties && waitsDirectly(n, o) && !waitsDirectly(blocked, first)
+		if o.Cause.Outranks(first.Cause) || isCloser {
+			blocked, first = n, o
+		}
+	}
+	return blocked, first
 }
 
 type queues struct {
@@ -283,6 +305,8 @@ func CauseOf(c view.Claim, owner Client) Cause {
 		return CrashedOwner
 	case c.Former:
 		return FormerOwner
+	case owner.IsPreparing:
+		return Preceded
 	case owner.Kind == Idle, owner.Kind == Done, owner.Kind == Failed:
 		return LeftBehind
 	case owner.Believes():

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/fact"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 	"lockstep/trace/view"
 )
 
@@ -55,6 +56,8 @@ type Client struct {
 	// A holder can also request another lock and wait for it, so these two are independent of Kind.
 	Requests bool // inside acquire
 	Blocked  bool // waits for a notification or a timer
+
+	IsPreparing bool // its session has made a claim in advance, and it has yet to call acquire
 
 	Granted   bool       // nothing blocks its main claim; see [view.View.HasLock]
 	OldMaster trace.Node // a running master that the sentinels no longer name and that has its key, or NoNode
@@ -154,7 +157,22 @@ func (m moment) refine(c *Client, n trace.Node) {
 	case c.Kind == Idle && isRecorded(p):
 		c.Kind = m.recordedKind(n)
 		c.Blocked = c.Kind == Waiting
+	case c.Kind == Idle && p.Phase == trace.Idle:
+		c.IsPreparing = m.hasClaim(n, m.isEphemeral) && m.hasOnlyStarted(n)
 	}
+}
+
+func (m moment) isEphemeral(c view.Claim) bool {
+	return m.state.Znodes[trace.ZnodeKey{Server: m.view.Servers().Shown, Path: c.Name}].Mode == trace.EphemeralZnode
+}
+
+// hasOnlyStarted reports whether idle client n has not requested a lock since it started or last restarted.
+func (m moment) hasOnlyStarted(n trace.Node) bool {
+	p := m.state.Procs[n]
+	restartsIt := func(l trace.Landmark) bool {
+		return l.Mark == trace.FaultMark && l.Node == n && l.At == p.Since && m.cursor.At(l.Event).Fault == fault.Restart
+	}
+	return p.Part.Lock == "" || slices.ContainsFunc(m.cursor.Trace().Summary().Landmarks, restartsIt)
 }
 
 // awaitsGrant reports whether a claim has yet to be granted. A lease does not count, because one that is not granted may

@@ -398,7 +398,7 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		if len(c.Trace().Places) > 1 {
 			state = view.At(c).Only(p.Part.Lock).State()
 		}
-		if holders := state.Holders(); c.Trace().ExceedsPermits(state.Procs) {
+		if holders := c.Trace().Conflicting(state.Procs); slices.Contains(holders, e.Node) {
 			l.Sort = Bad
 			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Text(e.Text), "count", fmt.Sprint(len(holders)),
 				"names", i18n.JoinItems(nodeNames(c, holders)...))

@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/findings"
 	"lockstep/scenarios"
 	"lockstep/tui/chart"
 )
@@ -27,7 +28,8 @@ var ErrStuck = errors.New("a client waits forever")
 var ErrIncomparable = errors.New("the run does different work")
 
 // Simulated returns an Entrant that simulates scenario s, which must have a parameter named "n" for the number of
-// clients. The other parameters are taken from values. A run has no count if it has fewer acquisitions than clients.
+// clients. The other parameters are taken from values. A run has no count if a client still waits at its end, or if it
+// has fewer acquisitions than clients.
 func Simulated(name string, s *scenarios.Scenario, values map[string]string, seed uint64) Entrant {
 	return Entrant{name, func(ctx context.Context, n int) (int, error) {
 		all := map[string]string{}
@@ -37,22 +39,49 @@ func Simulated(name string, s *scenarios.Scenario, values map[string]string, see
 		if err != nil {
 			return 0, err
 		}
-		result, err := scenarios.Count(ctx, plan, seed)
+		run, err := judgedRun(ctx, plan, seed)
 		if err != nil {
 			return 0, err
 		}
-		if len(result.Waiting) > 0 {
-			return 0, ErrStuck
-		}
-		isUnsafe := len(result.Violations) > 0 || result.Writes.Late > 0 || result.Account.Lost > 0
-		if isUnsafe || result.AcquireError != "" { // a broken lock must not look cheap
-			return 0, errors.New("the run does not complete correctly")
-		}
-		if len(result.Acquired) < n {
-			return 0, ErrIncomparable
-		}
-		return result.Requests["total"], nil
+		return requestsOf(run, n)
 	}}
+}
+
+// judgedRun simulates a plan. It keeps the events only if a client waits or fails, because only they show why.
+func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenarios.Recording, error) {
+	const maxEvents = 2_000_000 // bounds the memory
+	world, err := scenarios.Simulate(plan.Setup(seed, false), false)
+	if err != nil {
+		return nil, err
+	}
+	defer world.Close()
+	result, err := scenarios.Run(ctx, plan, world, seed)
+	if err != nil {
+		return nil, err
+	}
+	run := &scenarios.Recording{Plan: plan, Result: result, Trace: world.Trace()}
+	_, fails := run.Findings().First(findings.Error)
+	if needsEvents := fails || len(run.Findings().Waits) > 0; !needsEvents || run.Trace.Kept() || run.Trace.Len() > maxEvents {
+		return run, nil
+	}
+	return scenarios.Record(ctx, plan, seed, nil, nil)
+}
+
+// requestsOf returns the number of requests of a run with n clients, or the reason why that would mislead.
+func requestsOf(run *scenarios.Recording, n int) (int, error) {
+	report, result := run.Findings(), run.Result
+	if f, waits := report.First(findings.Progress); waits && f.Status == findings.Violation {
+		return 0, ErrStuck
+	}
+	_, overlaps := report.First(findings.Exclusion)
+	isBroken := overlaps || len(report.Violations()) > 0 || result.AcquireError != ""
+	switch {
+	case isBroken: // it must not look cheap
+		return 0, errors.New("the run does not complete correctly")
+	case len(result.Waiting) > 0, len(result.Acquired) < n:
+		return 0, ErrIncomparable
+	}
+	return result.Requests["total"], nil
 }
 
 // A measurementMsg reports a lock's request count for one number of clients.

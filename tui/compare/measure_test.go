@@ -56,3 +56,20 @@ script: [start: all, wait: 5s]
 		t.Errorf("got %d requests and the error %v", requests, err)
 	}
 }
+
+func TestOnlyAnEndlessWaitIsADeadlock(t *testing.T) {
+	const header = "params: {n: {default: 2, about: number of clients}}\nprocesses: = n\n"
+	for rest, want := range map[string]error{
+		"lock: queue\nscript: [start: all]":                                             ErrIncomparable, // behind a holder
+		"lock: queue\nscript: [start: all, until: c1 holds, release: c1, stop: End.]":   ErrIncomparable, // during a handover
+		"lock: persistent\nscript: [start: c1, until: c1 holds, start: all, crash: c1]": ErrStuck,
+	} {
+		s, err := scenarios.Parse("waiters.yaml", []byte(header+rest))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := Simulated("waiters", s, nil, 1).Requests(t.Context(), 3); err != want {
+			t.Errorf("%s: got %v, want %v", rest, err, want)
+		}
+	}
+}

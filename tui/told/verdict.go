@@ -7,6 +7,8 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/exercise"
+	"lockstep/internal/findings"
+	"lockstep/internal/findings/wording"
 	"lockstep/internal/i18n"
 	"lockstep/internal/status"
 	"lockstep/scenarios"
@@ -26,7 +28,7 @@ func AcquireFailure(r *scenarios.Result) string {
 
 // outcome describes the run, and reports whether the lock failed in it.
 func (e *End) outcome() (text string, failed bool) {
-	r := e.Result
+	r, report := e.Result, e.Findings()
 	var holders, errored []string
 	for n, c := range e.finalStatus() {
 		switch name := e.Trace.Name(trace.Node(n)); {
@@ -36,26 +38,51 @@ func (e *End) outcome() (text string, failed bool) {
 			holders = append(holders, name)
 		}
 	}
-	switch {
-	case !e.Plan.UsesLock():
-		return e.jobOutcome(), len(errored) > 0 && e.isExercise() && !e.hasInjectedFaults()
+	errorsCount := len(errored) > 0 && e.isExercise() && !e.hasInjectedFaults()
+	_, overlaps := report.First(findings.Exclusion)
+	switch violations := report.Violations(); {
+	case !e.Plan.UsesLock() && !slices.ContainsFunc(violations, isInvariant):
+		return e.jobOutcome(), errorsCount
 	case r.AcquireError != "":
 		return AcquireFailure(r), true
-	case len(r.Violations) > 0 && !e.overlapIsHarmless():
-		return e.format("outcome.broken", "n", strconv.Itoa(e.largestOverlap())), true
+	case len(violations) > 0 && violations[0].Kind != findings.Exclusion:
+		return i18n.JoinSentences(e.violationSentence(violations[0]), e.overlapSentence()), true
+	case overlaps && !e.overlapIsHarmless():
+		return e.overlapSentence(), true
 	case len(r.Waiting) > 0 && len(holders) > 0:
 		return e.format("outcome.queued", "holders", story.List(holders), "who", story.List(r.Waiting)), false
 	case len(r.Waiting) > 0:
 		return e.format("outcome.waits", "who", story.List(r.Waiting)), true
-	case len(errored) > 0: // errors count as a failure only in an exercise without injected faults
-		return e.format("outcome.errored", "who", story.List(errored)), e.isExercise() && !e.hasInjectedFaults()
+	case len(errored) > 0:
+		return e.format("outcome.errored", "who", story.List(errored)), errorsCount
 	case len(r.Acquired) == 0:
 		return e.format("outcome.unused"), false
-	case len(r.Violations) > 0:
+	case overlaps:
 		return e.format("outcome.overlap", "n", strconv.Itoa(e.largestOverlap())), false
 	}
 	return e.format("outcome.holds"), false
 }
+
+// violationSentence leaves the obstacle of a wait to the recount of the run, which follows the outcome.
+func (e *End) violationSentence(f findings.Finding) string {
+	if !wording.IsDeadlock(f) {
+		f.Obstacle = status.Obstacle{}
+	}
+	return wording.Sentence(e.Trace, f)
+}
+
+// overlapSentence says that the lock had too many holders, or returns "" if it had not.
+func (e *End) overlapSentence() string {
+	switch f, overlaps := e.Findings().First(findings.Exclusion); {
+	case !overlaps:
+		return ""
+	case f.Resource != "":
+		return wording.Sentence(e.Trace, f)
+	}
+	return e.format("outcome.broken", "n", strconv.Itoa(e.largestOverlap()))
+}
+
+func isInvariant(f findings.Finding) bool { return f.Kind == findings.Invariant }
 
 // largestOverlap returns the largest number of clients in a violation. If a lock has several permits, more clients may
 // have shared it legitimately at another time.
@@ -91,7 +118,7 @@ func (e *End) Outcome(key string) pane.Part { return e.outcomePart(e.format(key)
 func (e *End) outcomePart(introduction string) pane.Part {
 	text, failed := e.outcome()
 	var safety string
-	if len(e.Result.Acquired) > 0 && len(e.Result.Violations) == 0 {
+	if len(e.Result.Acquired) > 0 && !slices.ContainsFunc(e.Findings().Findings, spoilsGoodNews) {
 		safety = e.format("outcome.safe")
 	}
 	part := pane.Part{Text: i18n.JoinSentences(introduction, safety, text)}
@@ -99,6 +126,12 @@ func (e *End) outcomePart(introduction string) pane.Part {
 		part.Role = look.Bad
 	}
 	return part
+}
+
+// spoilsGoodNews reports whether a finding makes it wrong or misleading to start by saying that the lock was safe.
+func spoilsGoodNews(f findings.Finding) bool {
+	mayBeBug := f.Kind == findings.Error && f.Status == findings.Undecided
+	return f.Status == findings.Violation || f.Kind == findings.Exclusion || mayBeBug
 }
 
 // isExercise reports whether the run's lock is the user's answer to an exercise.

@@ -31,33 +31,23 @@ func Blocker(t *trace.Trace) string {
 	return reason
 }
 
-// BlockedClient is like [Blocker], but also returns the client and its obstacle. It prefers the most unusual reason, and
-// then a client that waits for the obstacle directly. The wait for a holder needs no explanation.
+// BlockedClient is like [Blocker], but also returns the client and its obstacle; see [status.MostBlocked].
 func BlockedClient(t *trace.Trace) (trace.Node, status.Obstacle, string) {
-	r := Run{cursor: t.Cursor()}
-	r.cursor.Seek(t.Len())
-	v := view.At(r.cursor)
-	blocked, first := trace.NoNode, status.Obstacle{Cause: status.Held}
-	for i, o := range status.Obstacles(t, v, status.All(r.cursor, v)) {
-		n := trace.Node(i)
-		if v.State().Procs[n].Phase != trace.Acquiring || o.Cause == status.Unknown {
-			continue
-		}
-		ties := o.Cause == first.Cause && blocked != trace.NoNode
-		isCloser := ties && waitsDirectly(v, n, o) && !waitsDirectly(v, blocked, first)
-		if o.Cause.Outranks(first.Cause) || isCloser {
-			blocked, first = n, o
-		}
-	}
-	if blocked == trace.NoNode {
-		return blocked, first, ""
-	}
-	return blocked, first, r.obstacle(checkText, "because.", blocked, first)
+	c := t.Cursor()
+	c.Seek(t.Len())
+	v := view.At(c)
+	blocked, obstacle := status.MostBlocked(v, status.Obstacles(t, v, status.All(c, v)))
+	return blocked, obstacle, Obstacle(t, blocked, obstacle)
 }
 
-// waitsDirectly reports whether client n waits for the claim of its obstacle, and not for one that is queued behind it.
-func waitsDirectly(v *view.View, n trace.Node, o status.Obstacle) bool {
-	return v.Wait(n).On == o.Claim.Name
+// Obstacle returns a sentence about what blocks a client at the end of a run. It returns "" if that is not unusual.
+func Obstacle(t *trace.Trace, client trace.Node, o status.Obstacle) string {
+	if !o.Cause.IsUnusual() {
+		return ""
+	}
+	r := Run{cursor: t.Cursor()}
+	r.cursor.Seek(t.Len())
+	return r.obstacle(checkText, "because.", client, o)
 }
 
 var (

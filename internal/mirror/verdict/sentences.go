@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
+	"lockstep/trace/story"
 )
 
 var messages = i18n.Area("verdict")
@@ -35,6 +36,9 @@ func (v *Verdict) agreement() []string {
 	if v.Replies == 0 {
 		all[0] = messages.T("same.no-requests", "server", v.Server, "outcome", v.Outcomes[0].clause())
 	}
+	if v.SimulatedTimestamps { // it limits the headline
+		all = append(all, messages.T("timestamps"))
+	}
 	all = append(all, v.Outcomes[0].evidence()...)
 	for _, o := range v.Outcomes[1:] {
 		all = append(all, messages.T("also", "outcome", o.clause()))
@@ -58,6 +62,9 @@ func (v *Verdict) method() []string {
 	if v.Expiries > 0 {
 		all[0] = messages.N("method.expiries", v.Expiries)
 	}
+	if v.SimulatedAccount {
+		all = append(all, messages.T("method.account"))
+	}
 	if v.ReadsRoot {
 		all = append(all, messages.T("method.chroot"))
 	}
@@ -71,12 +78,27 @@ func (v *Verdict) method() []string {
 }
 
 func (o *Outcome) isViolation() bool {
-	return o.Kind == Overlap || o.Kind == LostUpdate || o.Kind == Invariant
+	return !slices.Contains([]OutcomeKind{Failed, Acquired, Waiting, Lockless, Leftover}, o.Kind)
+}
+
+// findingKeys gives the messages of the outcomes that have one form.
+var findingKeys = map[OutcomeKind]string{
+	HolderRejected:  "outcome.holder-rejected",
+	Unshared:        "outcome.unshared",
+	LockedOut:       "outcome.locked-out",
+	TimerWakeup:     "outcome.timer-wakeup",
+	TooManyRequests: "outcome.requests",
+	Herd:            "outcome.herd",
+	Polling:         "outcome.polling",
+	UnrelatedZnode:  "outcome.unrelated-znode",
+	MissingZnode:    "outcome.missing-znode",
 }
 
 func (o *Outcome) clause() string {
 	n, clients := len(o.Clients), i18n.List(o.Clients)
 	switch {
+	case o.Kind == Overlap && o.Text != "":
+		return messages.T("outcome.overlap.resource", "clients", clients, "resource", o.Text)
 	case o.Kind == Overlap && n == 2:
 		return messages.T("outcome.overlap.two", "clients", clients)
 	case o.Kind == Overlap:
@@ -103,6 +125,9 @@ func (o *Outcome) clause() string {
 		return messages.T("outcome.acquired.only", "client", clients)
 	case o.Kind == Acquired:
 		return messages.T("outcome.acquired", "clients", clients)
+	case findingKeys[o.Kind] != "" && n > 0:
+		return messages.T(findingKeys[o.Kind], "client", o.Clients[0], "others", i18n.List(o.Clients[1:]), "text", o.Text,
+			"operation", story.Operation(o.Text))
 	}
 	return string(o.Kind) // from a later version of Lockstep
 }
@@ -117,6 +142,9 @@ func (o *Outcome) evidence() (all []string) {
 	}
 	if omitted := len(o.Watches) - maxWatches; omitted > 0 {
 		all = append(all, messages.N("watch.more", omitted))
+	}
+	if o.waitsOnlyForItself() {
+		return append(all, messages.T("stuck.own", "client", o.Clients[0]))
 	}
 	if len(o.Idle) > 0 {
 		return append(all, messages.N("stuck.unless", len(o.Idle), "clients", i18n.List(o.Clients), "idle", i18n.List(o.Idle)))

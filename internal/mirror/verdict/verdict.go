@@ -17,6 +17,10 @@ type Verdict struct {
 	SimulatedServers int `json:"simulated_servers,omitempty"`
 	// ReadsRoot is set if a client has read "/". In the run's chroot, that znode lacks the child "zookeeper", which is no difference.
 	ReadsRoot bool `json:"reads_root,omitempty"`
+	// SimulatedAccount is set if the clients have used the protected account, which is never real.
+	SimulatedAccount bool `json:"simulated_account,omitempty"`
+	// SimulatedTimestamps is set if the recipe may read a znode's ctime or mtime. It gets those of the simulated clock.
+	SimulatedTimestamps bool `json:"simulated_timestamps,omitempty"`
 
 	Outcomes   []Outcome   `json:"outcomes"`             // the most serious first; never empty
 	Difference *Difference `json:"difference,omitempty"` // nil if the runs agree
@@ -33,7 +37,7 @@ func (v *Verdict) EndsAtDifference() bool { return v != nil && !v.Agrees() }
 type OutcomeKind string
 
 const (
-	Overlap    OutcomeKind = "overlap"     // Clients held the lock at once, which it does not permit
+	Overlap    OutcomeKind = "overlap"     // Clients held the lock at once, which it does not permit, or held its resource Text
 	LostUpdate OutcomeKind = "lost_update" // the protected account lost a deposit
 	Invariant  OutcomeKind = "invariant"   // the scenario's invariant Text became false
 	Stuck      OutcomeKind = "stuck"       // Clients wait, and nothing that is under way can wake them; see Watches
@@ -43,6 +47,17 @@ const (
 	Acquired   OutcomeKind = "acquired"    // Clients, which may be none, acquired the lock in that order
 	Waiting    OutcomeKind = "waiting"     // Clients were still waiting, and may or may not get the lock later
 	Lockless   OutcomeKind = "lockless"    // the scenario uses no lock, and nothing else stands out
+
+	// Each of these states the finding of package internal/findings that has the same meaning.
+	HolderRejected  OutcomeKind = "holder_rejected"
+	Unshared        OutcomeKind = "unshared"
+	LockedOut       OutcomeKind = "locked_out"
+	TimerWakeup     OutcomeKind = "timer_wakeup"
+	TooManyRequests OutcomeKind = "too_many_requests" // Text is the limit
+	Herd            OutcomeKind = "herd"
+	Polling         OutcomeKind = "polling"         // Text is the operation
+	UnrelatedZnode  OutcomeKind = "unrelated_znode" // Text is the path
+	MissingZnode    OutcomeKind = "missing_znode"   // Text is the path
 )
 
 // An Outcome is something that happened in the real run.

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/lockznode"
+	"lockstep/internal/findings"
+	"lockstep/internal/findings/history"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
-// failures returns the first failure of each sort in the part, the gravest first.
+// failures returns the reason for the first finding of each sort in the part, the gravest first.
 func (p *part) failures() (found []Reason) {
 	for _, find := range []func() (Reason, bool){p.lostDeposit, p.overlap, p.rejectedHolder, p.jobError, p.leak, p.stuckClient} {
 		if reason, ok := find(); ok {
@@ -20,109 +20,94 @@ func (p *part) failures() (found []Reason) {
 	return found
 }
 
-func (p *part) lostDeposit() (Reason, bool) {
-	for i, write := range p.accesses {
-		if write.event < p.from {
-			continue
+// earliest returns the first finding of a kind that matches, and reports whether there is one.
+func (p *part) earliest(kind findings.Kind, matches func(findings.Finding) bool) (first findings.Finding, ok bool) {
+	for _, f := range p.report.All(kind) {
+		if matches(f) && (!ok || f.Event < first.Event) {
+			first, ok = f, true
 		}
-		lost := view.Overwritten(p.trace, write.event)
-		if len(lost) == 0 {
-			continue
-		}
-		r := Reason{Kind: Overwritten, Event: write.event, Client: p.trace.Name(write.client), Other: p.trace.Name(lost[0].Node), Amount: lost[0].Lost}
-		if write.hasToken {
-			victim := latestWrite(p.accesses[:i], lost[0].Node)
-			r.Kind, r.Token, r.OtherToken = OverwrittenWithToken, write.token, victim.token
-			if !victim.hasToken {
-				r.Kind = OverwroteUnfenced
-			}
-		}
-		return r, true
 	}
-	return Reason{}, false
+	return first, ok
 }
 
-// latestWrite returns the last write of a client that the account accepted.
-func latestWrite(accesses []access, client trace.Node) access {
-	for _, x := range slices.Backward(accesses) {
-		if x.client == client && x.isWrite && !x.rejected {
+func (p *part) lostDeposit() (Reason, bool) {
+	f, ok := p.report.First(findings.LostUpdate)
+	if !ok {
+		return Reason{}, false
+	}
+	r := Reason{Kind: Overwritten, Event: f.Event, Client: f.Clients[0], Other: f.Clients[1], Amount: f.Amount}
+	if write := p.latestWrite(r.Client, f.Event); write.HasToken {
+		victim := p.latestWrite(r.Other, f.Event-1)
+		r.Kind, r.Token, r.OtherToken = OverwrittenWithToken, write.Token, victim.Token
+		if !victim.HasToken {
+			r.Kind = OverwroteUnfenced
+		}
+	}
+	return r, true
+}
+
+// latestWrite returns the last write of a client that the account accepted by an event.
+func (p *part) latestWrite(client string, event int) history.Access {
+	for _, x := range slices.Backward(p.Accesses) {
+		if x.Event <= event && x.Client == p.node(client) && x.IsWrite && !x.Rejected {
 			return x
 		}
 	}
-	return access{}
+	return history.Access{}
 }
 
-// overlap finds an acquisition after which too many clients hold the lock. A holder whose session or lease has expired does
-// not count, because no lock can keep it from thinking that it still holds the lock.
+// overlap disregards a holder whose session or lease has expired, because no lock can keep it from thinking that it still
+// holds the lock. Any other fault of the part is what the lock is meant to survive.
 func (p *part) overlap() (Reason, bool) {
-	for _, a := range p.acquisitions {
-		if a.End < p.from {
-			continue
-		}
-		procs := slices.Clone(a.procs)
-		var other *lockznode.Attempt
-		for n, proc := range procs {
-			held := p.acquisitionOf(trace.Node(n), a.End)
-			switch {
-			case held == nil || !proc.IsHolder():
-			case p.hasExpired(held, a.End):
-				procs[n] = trace.Proc{}
-			case held.Client != a.Client && proc.Holds.Contains(a.Hold.Lock):
-				other = held
-			}
-		}
-		if other != nil && p.trace.ExceedsPermits(procs) {
-			return p.explainOverlap(a.Attempt, other), true
+	f, ok := p.earliest(findings.Exclusion, func(f findings.Finding) bool { return f.Excuse != findings.Expiry })
+	if !ok {
+		return Reason{}, false
+	}
+	a := p.LatestAcquisition(f.Event)
+	r := Reason{Kind: Overlap, Event: f.Event, Client: p.Trace.Name(a.Client)}
+	for _, name := range f.Clients {
+		holder := p.AcquisitionOf(p.node(name), f.Event)
+		if holder != a && !p.HasExpired(holder, f.Event) {
+			r.Other = name
 		}
 	}
-	return Reason{}, false
-}
-
-func (p *part) explainOverlap(a, holder *lockznode.Attempt) Reason {
-	r := Reason{Kind: Overlap, Event: a.End, Client: p.trace.Name(a.Client), Other: p.trace.Name(holder.Client)}
+	holder := p.AcquisitionOf(p.node(r.Other), f.Event)
+	if holder == nil {
+		return r, true
+	}
 	for _, z := range holder.OwnAfter(holder.End) {
 		if z.ExistsAfter(a.End) {
 			continue
 		}
-		if request := p.deleteOf(z, a.Start, z.Deleted); request != nil && request.Node == a.Client {
+		if request := p.DeleteOf(z, a.Start, z.Deleted); request != nil && request.Node == a.Client {
 			r.Kind, r.Path = ZnodeStolen, z.Path
 		}
 	}
-	return r
+	return r, true
 }
 
-// rejectedHolder finds an access that the account rejected, although its client had the lock last and had not lost it. A job
-// can catch that error, but the lock is useless to that client.
 func (p *part) rejectedHolder() (Reason, bool) {
-	var highest access
-	for _, x := range p.accesses {
-		if !x.rejected && x.token >= highest.token {
-			highest = x
-		}
-		if !x.rejected || x.event < p.from {
-			continue
-		}
-		a := p.latestAcquisition(x.event, anyClient)
-		if a == nil || a.Client != x.client || p.hasExpired(a, x.event) {
-			continue
-		}
-		r := Reason{Kind: HolderRejected, Event: x.event, Client: p.trace.Name(x.client), Token: x.token, OtherToken: highest.token}
-		if x.token < 0 {
-			r.Kind = NegativeToken
-		}
-		return r, true
+	f, ok := p.report.First(findings.TokenOrder)
+	r := Reason{Kind: HolderRejected, Event: f.Event, Client: f.Client(), Token: f.Token, OtherToken: f.OtherToken}
+	if f.Token < 0 {
+		r.Kind = NegativeToken
 	}
-	return Reason{}, false
+	return r, ok
 }
 
+// jobError counts an excused error too, because a part expects its clients to go on after the fault.
 func (p *part) jobError() (Reason, bool) {
-	for _, e := range p.jobErrors {
-		if e.event >= p.from {
-			kind := map[trace.ProcPhase]Kind{trace.Acquiring: AcquireFailed, trace.Releasing: ReleaseFailed}[e.during]
-			return Reason{Kind: cmp.Or(kind, JobFailed), Event: e.event, Client: p.trace.Name(e.client), Detail: firstLine(e.text)}, true
-		}
+	f, ok := p.earliest(findings.Error, func(f findings.Finding) bool { return !f.InBackground })
+	if !ok {
+		return p.caughtError()
 	}
-	return p.caughtError()
+	kind := map[trace.ProcPhase]Kind{trace.Acquiring: AcquireFailed, trace.Releasing: ReleaseFailed}[f.During]
+	return Reason{Kind: cmp.Or(kind, JobFailed), Event: f.Event, Client: f.Client(), Detail: firstLine(f.Text)}, true
+}
+
+func (p *part) leak() (Reason, bool) {
+	f, ok := p.report.First(findings.Leak)
+	return Reason{Kind: ZnodeLeaked, Event: f.Event, Client: f.Client(), Path: f.Path}, ok && f.Status == findings.Violation
 }
 
 // caughtError finds an acquire whose error the job caught, if the script has stopped because it needed that client.
@@ -134,10 +119,10 @@ func (p *part) caughtError() (Reason, bool) {
 		if a.Client != p.node(p.stop.Client) {
 			continue
 		}
-		if a.End < p.from || a.Acquired || p.cursor.At(a.End).Kind != trace.Phase {
+		if a.End < p.from || a.Acquired || p.Event(a.End).Kind != trace.Phase {
 			break
 		}
-		return Reason{Kind: AcquireFailed, Event: a.End, Client: p.stop.Client, Detail: firstLine(p.cursor.At(a.End).Text)}, true
+		return Reason{Kind: AcquireFailed, Event: a.End, Client: p.stop.Client, Detail: firstLine(p.Event(a.End).Text)}, true
 	}
 	return Reason{}, false
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/findings"
+	"lockstep/internal/findings/history"
 	"lockstep/internal/lockznode"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -20,25 +22,18 @@ type Intent struct {
 	Patience time.Duration // the shortest timeout of its acquires
 }
 
-// An End says how a part ended.
-type End struct {
-	Stop *Stop // nil if every step was executed
-	// IsFinal is set if the run is over because nothing more happens. A client that waits then waits forever.
-	IsFinal bool
-}
-
 // A Stop is a step at which the script could not go on.
 type Stop struct {
 	Step   string // as the script writes it
 	Client string // that the step waited for, or ""
 }
 
-// Judge returns the outcome of the part that consists of the trace's events from the given one on.
-func Judge(t *trace.Trace, from int, intent Intent, end End) (Outcome, Reason) {
-	if !t.Kept() {
+// Judge returns the outcome of the part that starts at run.From. stop is nil if every step was executed.
+func Judge(run findings.Run, intent Intent, stop *Stop) (Outcome, Reason) {
+	if !run.Trace.Kept() {
 		return NotTested, Reason{Kind: EventsDiscarded}
 	}
-	p := &part{run: readRun(t), from: from, Intent: intent, stop: end.Stop, isFinal: end.IsFinal}
+	p := &part{Run: history.Read(run.Trace), report: findings.Of(run), intent: intent, from: run.From, stop: stop}
 	if found := p.failures(); len(found) > 0 {
 		first := slices.MinFunc(found, func(a, b Reason) int { return a.Event - b.Event })
 		if struck := p.strike(); struck == never || first.Event < struck {
@@ -59,16 +54,16 @@ const never = lockznode.Never
 
 // A part is the end of a run, with what the script meant it to show.
 type part struct {
-	*run
-	Intent
-	from    int
-	stop    *Stop
-	isFinal bool
+	*history.Run
+	report *findings.Report
+	intent Intent
+	from   int
+	stop   *Stop
 }
 
 // node returns the node with a name, or [trace.NoNode].
 func (p *part) node(name string) trace.Node {
-	if n, ok := p.trace.NodeNamed(name); ok {
+	if n, ok := p.Trace.NodeNamed(name); ok {
 		return n
 	}
 	return trace.NoNode
@@ -77,10 +72,10 @@ func (p *part) node(name string) trace.Node {
 // injection returns the event of the part that injects one of its faults, or nil.
 func (p *part) injection(f fault.Fault) *trace.Event {
 	target := p.node(f.Node) // none for a selector such as "leader"
-	for i, e := range p.faults {
+	for i, e := range p.Faults {
 		isTarget := target == trace.NoNode || e.Node == target || e.Peer == target
 		if e.N >= p.from && e.Fault == f.Kind && isTarget {
-			return &p.faults[i]
+			return &p.Faults[i]
 		}
 	}
 	return nil
@@ -88,13 +83,13 @@ func (p *part) injection(f fault.Fault) *trace.Event {
 
 // loss returns the first message that an injected drop has lost, or nil.
 func (p *part) loss(drop *trace.Event) *trace.Event {
-	for i, e := range p.losses {
+	for i, e := range p.LostMessages {
 		isRequest := drop.Fault == fault.DropRequest && e.Msg.Class == trace.Request && e.Peer == drop.Node
 		isReply := drop.Fault == fault.DropReply && e.Msg.Class == trace.Reply && e.Node == drop.Node
-		operation := p.trace.FaultOf(drop).Operation
+		operation := p.Trace.FaultOf(drop).Operation
 		isOperation := operation == "" || operation == e.Msg.Op.String()
 		if e.N > drop.N && isOperation && (isRequest || isReply) {
-			return &p.losses[i]
+			return &p.LostMessages[i]
 		}
 	}
 	return nil
@@ -110,11 +105,11 @@ func AimsAtZnode(f fault.Fault) bool {
 // strike returns the event at which the first of the part's faults took effect, or never. A part without a fault tests the
 // lock from its start.
 func (p *part) strike() int {
-	if len(p.Faults) == 0 && p.Quitter == "" {
+	if len(p.intent.Faults) == 0 && p.intent.Quitter == "" {
 		return p.from
 	}
 	var events []int
-	for _, f := range p.Faults {
+	for _, f := range p.intent.Faults {
 		e := p.injection(f)
 		if e != nil && isDrop(f) {
 			e = p.loss(e)
@@ -138,14 +133,14 @@ func (p *part) timedOut() (*lockznode.Attempt, int) {
 	for _, a := range p.Attempts {
 		last := a.End
 		if last == never {
-			last = p.trace.Len() - 1
+			last = p.Trace.Len() - 1
 		}
-		if a.Client != p.node(p.Quitter) || last < p.from {
+		if a.Client != p.node(p.intent.Quitter) || last < p.from {
 			continue
 		}
-		deadline := p.cursor.At(a.Start).At.Add(p.Patience)
+		deadline := p.Event(a.Start).At.Add(p.intent.Patience)
 		for n := a.Start; n <= last; n++ {
-			if p.cursor.At(n).At >= deadline {
+			if p.Event(n).At >= deadline {
 				return a, n
 			}
 		}
@@ -155,9 +150,9 @@ func (p *part) timedOut() (*lockznode.Attempt, int) {
 
 // whyStopped explains a stop that no failure of the lock accounts for.
 func (p *part) whyStopped() Reason {
-	for n, proc := range p.trace.Head().Procs {
+	for n, proc := range p.Trace.Head().Procs {
 		if proc.Phase == trace.Releasing && proc.Life == trace.Alive {
-			return Reason{Kind: StillReleasing, Client: p.trace.Name(trace.Node(n))}
+			return Reason{Kind: StillReleasing, Client: p.Trace.Name(trace.Node(n))}
 		}
 	}
 	return Reason{Kind: ScriptStopped, Detail: p.stop.Step}

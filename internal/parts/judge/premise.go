@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/fact"
+	"lockstep/internal/findings"
+	"lockstep/internal/findings/history"
 	"lockstep/internal/lockznode"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -12,22 +15,22 @@ import (
 
 // falsePremise returns the first way in which the part did not go as its script intends, and reports whether there is one.
 func (p *part) falsePremise() (Reason, bool) {
-	for _, f := range p.Faults {
+	for _, f := range p.intent.Faults {
 		if reason, missed := p.missedFault(f); missed {
 			return reason, true
 		}
 	}
-	if p.Holder != "" && len(p.Faults) > 0 {
-		before := p.injection(p.Faults[0]).N - 1
-		if !p.stateAfter(before).Procs[p.node(p.Holder)].IsHolder() {
-			return Reason{Kind: NotHolder, Event: before + 1, Client: p.Holder}, true
+	if p.intent.Holder != "" && len(p.intent.Faults) > 0 {
+		before := p.injection(p.intent.Faults[0]).N - 1
+		if !p.StateAfter(before).Procs[p.node(p.intent.Holder)].IsHolder() {
+			return Reason{Kind: NotHolder, Event: before + 1, Client: p.intent.Holder}, true
 		}
 	}
-	if p.LateWriter != "" && p.lateWrite() == nil {
-		return Reason{Kind: NoLateWrite, Client: p.LateWriter}, true
-	}
-	if reason, isUnfinished := p.unfinishedRelease(); isUnfinished {
+	if reason, missed := p.missedLateWrite(); missed {
 		return reason, true
+	}
+	if f, ok := p.report.First(findings.Leak); ok { // it is undecided, or the part would have failed
+		return Reason{Kind: ReleaseUnfinished, Event: f.Event, Client: f.Client(), Path: f.Path}, true
 	}
 	if reason, missed := p.missedTimeout(); missed {
 		return reason, true
@@ -38,8 +41,8 @@ func (p *part) falsePremise() (Reason, bool) {
 // missingSequel reports whether the part ended before the lock had shown that it still works.
 func (p *part) missingSequel() (Reason, bool) {
 	struck := p.strike()
-	if waiter := p.waiter(); waiter != trace.NoNode && !p.isHeld() && p.nextAcquisition(struck) == nil {
-		return Reason{Kind: EndedWhileWaiting, Client: p.trace.Name(waiter)}, true
+	if waiter := p.waiter(); waiter != trace.NoNode && !p.isHeld() && p.NextAcquisition(struck) == nil {
+		return Reason{Kind: EndedWhileWaiting, Client: p.Trace.Name(waiter)}, true
 	}
 	isUsed := slices.ContainsFunc(p.Attempts, func(a *lockznode.Attempt) bool {
 		return a.Acquired && (a.End > struck || a.ReleaseEnd > struck)
@@ -52,16 +55,16 @@ func (p *part) missingSequel() (Reason, bool) {
 
 // missedTimeout reports whether the part has a quitter that did not give up while it was queued.
 func (p *part) missedTimeout() (Reason, bool) {
-	if p.Quitter == "" {
+	if p.intent.Quitter == "" {
 		return Reason{}, false
 	}
 	switch a, timeout := p.timedOut(); {
 	case a == nil:
-		return Reason{Kind: DidNotGiveUp, Client: p.Quitter}, true
+		return Reason{Kind: DidNotGiveUp, Client: p.intent.Quitter}, true
 	case a.Acquired || a.End == never:
-		return Reason{Kind: TimeoutIgnored, Event: timeout, Client: p.Quitter}, true
+		return Reason{Kind: TimeoutIgnored, Event: timeout, Client: p.intent.Quitter}, true
 	case !p.wasQueued(a, timeout):
-		return Reason{Kind: NotQueued, Event: timeout, Client: p.Quitter}, true
+		return Reason{Kind: NotQueued, Event: timeout, Client: p.intent.Quitter}, true
 	}
 	return Reason{}, false
 }
@@ -78,11 +81,11 @@ func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 		return Reason{Kind: NoZnodeCreated, Client: f.Node}, true
 	case AimsAtZnode(f) && p.znodeOf(lost) == nil:
 		request := strings.TrimSpace(story.Operation(lost.Msg.Op.String()) + " " + lost.Msg.Path)
-		return Reason{Kind: OtherReplyLost, Event: lost.N, Client: p.trace.Name(lost.Node), Detail: request}, true
+		return Reason{Kind: OtherReplyLost, Event: lost.N, Client: p.Trace.Name(lost.Node), Detail: request}, true
 	case injected == nil:
 		return Reason{Kind: NoFault, Detail: f.String()}, true
 	case isDrop(f) && lost == nil:
-		return Reason{Kind: NoMessageLost, Client: p.trace.Name(injected.Node)}, true
+		return Reason{Kind: NoMessageLost, Client: p.Trace.Name(injected.Node)}, true
 	}
 	return Reason{}, false
 }
@@ -98,16 +101,42 @@ func (p *part) znodeOf(lost *trace.Event) *lockznode.Znode {
 }
 
 // lateWrite returns the late writer's first write after another client had taken the lock from it, or nil.
-func (p *part) lateWrite() *access {
-	for i, x := range p.accesses {
-		if x.event < p.from || !x.isWrite || x.client != p.node(p.LateWriter) {
+func (p *part) lateWrite() *history.Access {
+	for i, x := range p.Accesses {
+		if x.Event < p.from || !x.IsWrite || x.Client != p.node(p.intent.LateWriter) {
 			continue
 		}
-		if a := p.latestAcquisition(x.event, anyClient); a != nil && a.Client != x.client {
-			return &p.accesses[i]
+		if a := p.LatestAcquisition(x.Event); a != nil && a.Client != x.Client {
+			return &p.Accesses[i]
 		}
 	}
 	return nil
+}
+
+// withheldWrite returns the reason for a late writer that "holds" has kept from writing, and reports whether there is one.
+func (p *part) withheldWrite() (Reason, bool) {
+	writer := p.node(p.intent.LateWriter)
+	if writer == trace.NoNode || p.lateWrite() != nil {
+		return Reason{}, false
+	}
+	for n := p.from; n < p.Trace.Len(); n++ {
+		if e := p.Event(n); e.Kind == trace.Phase && e.Node == writer && e.Text == fact.WithheldWriteReason {
+			return Reason{Kind: LateWriteWithheld, Event: n, Client: p.intent.LateWriter}, true
+		}
+	}
+	return Reason{}, false
+}
+
+// missedLateWrite reports whether the part has a late writer that sent no write. A lock whose "holds" stopped it gets the
+// credit only if it also sends fencing tokens, because the check alone cannot protect the account.
+func (p *part) missedLateWrite() (Reason, bool) {
+	if p.intent.LateWriter == "" || p.lateWrite() != nil {
+		return Reason{}, false
+	}
+	if reason, isWithheld := p.withheldWrite(); isWithheld {
+		return reason, !slices.ContainsFunc(p.Accesses, func(x history.Access) bool { return x.HasToken })
+	}
+	return Reason{Kind: NoLateWrite, Client: p.intent.LateWriter}, true
 }
 
 // wasQueued reports whether a waiter was competing for the lock just before its timeout. In a queue, it must have a znode. Any
@@ -117,7 +146,7 @@ func (p *part) wasQueued(a *lockznode.Attempt, timeout int) bool {
 		return len(a.OwnAfter(timeout-1)) > 0
 	}
 	for n := a.Start; n < timeout; n++ {
-		if e := p.cursor.At(n); e.Kind == trace.Send && e.Node == a.Client && e.Msg.Class == trace.Request {
+		if e := p.Event(n); e.Kind == trace.Send && e.Node == a.Client && e.Msg.Class == trace.Request {
 			return true
 		}
 	}
@@ -126,40 +155,43 @@ func (p *part) wasQueued(a *lockznode.Attempt, timeout int) bool {
 
 // evidence returns the outcome of a part whose premise holds, and in which the lock did not fail.
 func (p *part) evidence() (Outcome, Reason) {
-	if write := p.lateWrite(); write != nil && write.rejected {
-		successor := p.latestAcquisition(write.event, anyClient).Client
-		return WriteRejected, Reason{Kind: LateWriteRejected, Event: write.event, Client: p.LateWriter, Other: p.trace.Name(successor)}
+	if write := p.lateWrite(); write != nil && write.Rejected {
+		successor := p.LatestAcquisition(write.Event).Client
+		return WriteRejected, Reason{Kind: LateWriteRejected, Event: write.Event, Client: p.intent.LateWriter, Other: p.Trace.Name(successor)}
 	}
-	if slices.ContainsFunc(p.accesses, func(x access) bool { return x.event >= p.from && x.isWrite && x.rejected }) {
+	if slices.ContainsFunc(p.Accesses, func(x history.Access) bool { return x.Event >= p.from && x.IsWrite && x.Rejected }) {
 		return WriteRejected, Reason{}
 	}
+	if reason, isWithheld := p.withheldWrite(); isWithheld {
+		return Survived, reason
+	}
 	reason := p.describeStrike()
-	next := p.nextAcquisition(reason.Event)
+	next := p.NextAcquisition(reason.Event)
 	if reason.Kind == "" || next == nil {
 		return Survived, Reason{}
 	}
-	reason.Other = p.trace.Name(next.Client)
+	reason.Other = p.Trace.Name(next.Client)
 	return Survived, reason
 }
 
 // describeStrike returns what the part's first fault did, or the zero value if there is no sentence for it.
 func (p *part) describeStrike() Reason {
-	if len(p.Faults) == 0 {
+	if len(p.intent.Faults) == 0 {
 		if a, _ := p.timedOut(); a != nil {
-			return Reason{Kind: WaiterGaveUp, Event: a.End, Client: p.Quitter}
+			return Reason{Kind: WaiterGaveUp, Event: a.End, Client: p.intent.Quitter}
 		}
 		return Reason{}
 	}
-	f := p.Faults[0]
+	f := p.intent.Faults[0]
 	e := p.injection(f)
-	switch crashes := f.Kind == fault.Crash && p.Holder != ""; {
+	switch crashes := f.Kind == fault.Crash && p.intent.Holder != ""; {
 	case AimsAtZnode(f):
 		lost := p.loss(e)
-		return Reason{Kind: ReplyLost, Event: lost.N, Client: p.trace.Name(lost.Node), Path: p.znodeOf(lost).Path}
-	case crashes && e.Node == p.node(p.Holder):
-		return Reason{Kind: HolderCrashed, Event: e.N, Client: p.Holder}
-	case crashes && p.trace.Nodes[e.Node].Role == trace.Server:
-		return Reason{Kind: ServerCrashed, Event: e.N, Client: p.Holder, Server: p.trace.Name(e.Node)}
+		return Reason{Kind: ReplyLost, Event: lost.N, Client: p.Trace.Name(lost.Node), Path: p.znodeOf(lost).Path}
+	case crashes && e.Node == p.node(p.intent.Holder):
+		return Reason{Kind: HolderCrashed, Event: e.N, Client: p.intent.Holder}
+	case crashes && p.Trace.Nodes[e.Node].Role == trace.Server:
+		return Reason{Kind: ServerCrashed, Event: e.N, Client: p.intent.Holder, Server: p.Trace.Name(e.Node)}
 	}
 	return Reason{}
 }

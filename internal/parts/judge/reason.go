@@ -30,6 +30,7 @@ const (
 	ReplyLost         Kind = "reply-lost"
 	WaiterGaveUp      Kind = "waiter-gave-up"
 	LateWriteRejected Kind = "late-write-rejected"
+	LateWriteWithheld Kind = "late-write-withheld"
 )
 
 // Failures of the lock.
@@ -48,6 +49,7 @@ const (
 	WaitsForItself       Kind = "waits-for-itself"
 	WaitsForLeftover     Kind = "waits-for-leftover"
 	WaitsForMissing      Kind = "waits-for-missing"
+	WaitsWithoutZnode    Kind = "waits-without-znode"
 	NeverGivesUp         Kind = "never-gives-up"
 	StillWaits           Kind = "still-waits"
 )
@@ -93,6 +95,7 @@ var failures = map[Kind]Outcome{
 	WaitsForItself:       Blocked,
 	WaitsForLeftover:     Blocked,
 	WaitsForMissing:      Blocked,
+	WaitsWithoutZnode:    Blocked,
 	NeverGivesUp:         Blocked,
 	StillWaits:           Blocked,
 }

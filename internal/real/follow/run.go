@@ -173,7 +173,7 @@ func (r *Run) differ(d verdict.Difference) {
 }
 
 // Conclude returns the real trace and its verdict. See [scenarios.Recording.Confirm].
-func (r *Run) Conclude(violated map[string]int) (*trace.Trace, *verdict.Verdict, error) {
+func (r *Run) Conclude(map[string]int) (*trace.Trace, *verdict.Verdict, error) {
 	end := r.findEnd()
 	if err := cmp.Or(r.ctx.Err(), r.err); err != nil {
 		return nil, nil, err
@@ -184,11 +184,7 @@ func (r *Run) Conclude(violated map[string]int) (*trace.Trace, *verdict.Verdict,
 	if servers := len(r.simulated.Plan.Servers); servers > 1 {
 		v.SimulatedServers = servers
 	}
-	var stuck *verdict.Outcome
-	if v.Agrees() {
-		stuck = findStuck(r.world)
-	}
-	v.Outcomes = outcomes(r.simulated.Plan, t, violated, stuck)
+	v.SimulatedTimestamps = r.simulated.Plan.Recipe.Mentions(".ctime", ".mtime")
 	return t, v, nil
 }
 

@@ -66,15 +66,21 @@ func exerciseOf(file string) string {
 // notWrong matches the answers for which other tests require another grade. They take the longest to grade.
 var notWrong = regexp.MustCompile(`\.(right-.*|inconclusive-.*|solution)\.star$|^internal/replay/`)
 
-// answerCases grades every answer to a ZooKeeper exercise that may be wrong.
-func answerCases(t *testing.T) (cases []testCase) {
+// A serviceFilter selects the locks of a group by their service.
+type serviceFilter func(lock.Service) bool
+
+func onZooKeeper(s lock.Service) bool     { return s == lock.ZooKeeper }
+func onOtherServices(s lock.Service) bool { return s != lock.ZooKeeper }
+
+// answerCases grades every answer to an exercise that may be wrong.
+func answerCases(t *testing.T, uses serviceFilter) (cases []testCase) {
 	for _, file := range testdataRecipes(t) {
 		lesson := exerciseOf(file)
 		if lesson == "" || notWrong.MatchString(file) {
 			continue
 		}
 		exercise := lessonPlan(t, lesson)
-		if exercise.Recipe.On != lock.ZooKeeper {
+		if !uses(exercise.Recipe.On) {
 			continue
 		}
 		code, err := os.ReadFile(filepath.Join(root, file))
@@ -107,17 +113,14 @@ func grade(t *testing.T, exercise *scenarios.Plan, code string) *subject {
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := counterexample(t, out.Mistake)
-	if found != nil {
-		found.isGraded = true
-	}
-	return found
+	return counterexample(t, out.Mistake)
 }
 
-// bundledLockCases checks the built-in ZooKeeper locks that have a known bug, or those that have none.
-func bundledLockCases(t *testing.T, faulty bool) (cases []testCase) {
-	for _, r := range zooKeeperLocks() {
-		if r.Faulty != faulty {
+// bundledLockCases checks the built-in locks that have a known bug, or those that have none.
+func bundledLockCases(t *testing.T, uses serviceFilter, faulty bool) (cases []testCase) {
+	for _, name := range lock.Names() {
+		r, _ := lock.Find(name)
+		if !r.IsLock() || !uses(r.On) || r.Faulty != faulty {
 			continue
 		}
 		s, err := scenarios.ForLock(r.Name)
@@ -129,8 +132,8 @@ func bundledLockCases(t *testing.T, faulty bool) (cases []testCase) {
 	return cases
 }
 
-// otherLockCases checks the ZooKeeper locks in the testdata that answer no exercise, such as ports of published locks.
-func otherLockCases(t *testing.T) (cases []testCase) {
+// otherLockCases checks the locks in the testdata that answer no exercise, such as ports of published locks.
+func otherLockCases(t *testing.T, uses serviceFilter) (cases []testCase) {
 	for _, file := range testdataRecipes(t) {
 		if exerciseOf(file) != "" {
 			continue
@@ -140,7 +143,7 @@ func otherLockCases(t *testing.T) (cases []testCase) {
 			continue // many of the files test error messages
 		}
 		plan, err := s.Bind(nil)
-		if err == nil && plan.Recipe.On == lock.ZooKeeper && plan.Recipe.IsLock() && !strings.HasPrefix(file, brokenRecipes) {
+		if err == nil && uses(plan.Recipe.On) && plan.Recipe.IsLock() && !strings.HasPrefix(file, brokenRecipes) {
 			cases = append(cases, surveyCases(caseName(file), plan)...)
 		}
 	}
@@ -195,14 +198,11 @@ func counterexample(t testing.TB, f *check.Finding) *subject {
 	if f == nil {
 		return nil
 	}
-	if f.What == check.RuntimeError { // the run halts, so it cannot be saved
-		return &subject{run: f.Run, violation: f.What}
-	}
 	var file bytes.Buffer
 	if err := f.Run.Save(&file); err != nil {
 		t.Fatal(err)
 	}
-	return &subject{run: recordSource(t, file.Bytes()), violation: f.What}
+	return &subject{run: recordSource(t, file.Bytes()), violation: f.What, description: f.String(), file: file.Bytes()}
 }
 
 // challengeCases wins every challenge, including the one that only released links open.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -22,7 +23,9 @@ import (
 type subject struct {
 	run       *scenarios.Recording
 	violation check.ViolationKind // that the checker reported, if the run is a counterexample
-	isGraded  bool                // the checker applied the rules of an exercise
+
+	description string // of the violation, in the words of the checker
+	file        []byte // that "check --save" wrote
 }
 
 // A testCase finds its subject only when it runs, because that takes longer than the replay. find returns nil if the
@@ -30,6 +33,20 @@ type subject struct {
 type testCase struct {
 	name string
 	find func(*testing.T) *subject
+}
+
+// subjects holds the results of find, which several tests need.
+var subjects sync.Map
+
+// subject is like find, but searches only once.
+func (c testCase) subject(t *testing.T, group string) *subject {
+	key := group + "/" + c.name
+	s, isKnown := subjects.Load(key)
+	if !isKnown {
+		s = c.find(t)
+		subjects.Store(key, s)
+	}
+	return s.(*subject)
 }
 
 // A demand is what a group's runs must achieve, apart from having no unexplained difference.
@@ -50,10 +67,10 @@ type group struct {
 
 var groups = []group{
 	{"challenges", allReproduce, 100, challengeCases},
-	{"answers", mostReproduce, 60, answerCases},
-	{"faulty-locks", mostReproduce, 60, func(t *testing.T) []testCase { return bundledLockCases(t, true) }},
-	{"working-locks", mostReproduce, 40, func(t *testing.T) []testCase { return bundledLockCases(t, false) }},
-	{"other-locks", mostReproduce, 100, otherLockCases},
+	{"answers", mostReproduce, 60, func(t *testing.T) []testCase { return answerCases(t, onZooKeeper) }},
+	{"faulty-locks", mostReproduce, 60, func(t *testing.T) []testCase { return bundledLockCases(t, onZooKeeper, true) }},
+	{"working-locks", mostReproduce, 40, func(t *testing.T) []testCase { return bundledLockCases(t, onZooKeeper, false) }},
+	{"other-locks", mostReproduce, 100, func(t *testing.T) []testCase { return otherLockCases(t, onZooKeeper) }},
 	{"driven", enoughFaults, 60, drivenCases},
 	{"generated", enoughFaults, 60, generatedCases},
 }
@@ -80,7 +97,7 @@ func TestReplays(t *testing.T) {
 							t.Logf("to repeat: make replays GROUP=%s CASE=%s", g.name, c.name)
 						}
 					})
-					counts.add(replay(t, target, c.find(t)))
+					counts.add(replay(t, target, c.subject(t, g.name)))
 				})
 			}
 		})
@@ -138,9 +155,6 @@ func replay(t *testing.T, target *backend.Target, s *subject) result {
 			t.Errorf("after event %d: %s\n%s", v.Difference.Event, text, linkOf(s.run))
 		}
 	case s.isNamedBy(v):
-	case s.isEvidentIn(confirmed):
-		res.isUnnamed = true
-		t.Logf("the verdict does not name %q: %s", s.violation, text)
 	default:
 		res.status, res.cause = differed, "outcome"
 		t.Errorf("the checker found %q, but the verdict is: %s\n%s", s.violation, text, linkOf(s.run))

@@ -32,7 +32,6 @@ type result struct {
 	status         status
 	cause          string // of a difference or a refusal
 	replies        int
-	isUnnamed      bool // the run reproduced, but the verdict has no outcome for its violation
 	hasClientFault bool
 	isEnsemble     bool
 }
@@ -93,16 +92,15 @@ func (r *report) addGroup(g group, chosen, total int) *tally {
 func (r *report) String() string {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "group\tcases\tno run\treproduced\tunnamed\tdiffered\trefused\tclient fault\tensemble\treplies")
+	fmt.Fprintln(w, "group\tcases\tno run\treproduced\tdiffered\trefused\tclient fault\tensemble\treplies")
 	for _, g := range r.groups {
 		replies := 0
 		for _, res := range g.results {
 			replies += res.replies
 		}
-		unnamed := g.count(func(r result) bool { return r.isUnnamed })
 		ensembles := g.count(func(r result) bool { return r.isEnsemble })
-		fmt.Fprintf(w, "%s\t%d of %d\t%d\t%d\t%d\t%s\t%s\t%d\t%d\t%d\n", g.name, len(g.results), g.total, g.with(noRun),
-			g.with(reproduced), unnamed, g.describe(differed), g.describe(refused), g.faultyRuns(), ensembles, replies)
+		fmt.Fprintf(w, "%s\t%d of %d\t%d\t%d\t%s\t%s\t%d\t%d\t%d\n", g.name, len(g.results), g.total, g.with(noRun),
+			g.with(reproduced), g.describe(differed), g.describe(refused), g.faultyRuns(), ensembles, replies)
 	}
 	w.Flush()
 	return b.String()

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/aside"
 	"lockstep/internal/i18n"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/scenarios"
@@ -28,14 +27,16 @@ func (s *subject) isNamedBy(v *verdict.Verdict) bool {
 	case check.Overtaken:
 		return hasOutcome(v, verdict.Overtook)
 	case check.InvariantViolated:
-		return hasOutcome(v, verdict.Invariant)
+		return hasOutcome(v, verdict.Invariant, verdict.UnrelatedZnode, verdict.MissingZnode)
+	case check.TooManyRequests:
+		return hasOutcome(v, verdict.TooManyRequests, verdict.Herd, verdict.Polling)
 	case check.UnexpectedError, check.RuntimeError:
-		return hasOutcome(v, verdict.Failed)
+		return hasOutcome(v, verdict.Failed, verdict.HolderRejected)
 	case check.Stuck:
 		if s.endsInDeadlock() {
 			return hasOutcome(v, verdict.Stuck)
 		}
-		return hasOutcome(v, verdict.Stuck, verdict.Waiting, verdict.Failed) // the client polls, waits for a sharer or times out
+		return hasOutcome(v, verdict.Stuck, verdict.Waiting, verdict.Unshared, verdict.LockedOut, verdict.TimerWakeup)
 	}
 	return false
 }
@@ -46,25 +47,6 @@ func (s *subject) endsInDeadlock() bool {
 	canRelease := func(p trace.Proc) bool { return p.IsHolder() && p.Phase == trace.Holding }
 	return script[len(script)-1].Text == i18n.Area("check").English().T("run.end.deadlock") &&
 		!slices.ContainsFunc(s.run.Trace.Head().Procs, canRelease)
-}
-
-// isEvidentIn reports whether a real run that agrees with the simulator shows a violation for which a verdict has no outcome.
-// Most are of an exercise's own rules, which the saved scenario lacks. The package comment lists them.
-func (s *subject) isEvidentIn(confirmed *scenarios.Recording) bool {
-	hasAside := func(matches func(aside.Aside) bool) bool { return slices.ContainsFunc(confirmed.Trace.Asides, matches) }
-	switch s.violation {
-	case check.TooManyRequests: // the number of requests, which agree
-		return true
-	case check.InvariantViolated: // a rule about the znodes, which agree
-		return len(s.run.Plan.Always) == 0
-	case check.TooManyHolders: // the answer gives itself more permits than the exercise allows
-		return s.isGraded && confirmed.Result.MaxHolders > 1
-	case check.UnexpectedError: // a background task fails, and the job goes on
-		return hasAside(func(a aside.Aside) bool { return a.Kind == aside.Return && a.Function == "background" && a.Text != "" })
-	case check.Stuck: // only a timer wakes the waiter
-		return s.isGraded && !s.endsInDeadlock() && hasAside(func(a aside.Aside) bool { return a.Kind == aside.WaitTimeout || a.Kind == aside.PauseEnd })
-	}
-	return false
 }
 
 // checkStuck tests a verdict's claim that nothing will wake some clients, by continuing the simulated run.

@@ -102,7 +102,7 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	msg, p, r := i18n.Area("run"), rec.Plan, rec.Result
 	check := "lockstep check " + cmp.Or(parts.CheckArgument(p), "--help")
 	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
-		msg.N("unmet", len(r.Expectations)-countPassed(r)), p.Card.Result(r), p.Card.Outcome(r)}
+		msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r)}
 	if parts.Summary(r.Parts) == parts.Held { // checkPartsTable checks each part
 		lines = append(lines, msg.N("survived", len(r.Parts)))
 	}
@@ -127,6 +127,16 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 		runs = append(runs, suggested)
 	}
 	return slices.Concat(lines, p.Card.Lines(runs...), p.Card.Observations(r))
+}
+
+// countListed returns the number of failed expectations, without those for which the table of parts stands in.
+func countListed(p *scenarios.Plan, r *scenarios.Result) (n int) {
+	for _, e := range r.Expectations {
+		if !e.OK && !parts.IsStop(p, r, e) {
+			n++
+		}
+	}
+	return n
 }
 
 // requestCounts parses the line that counts the requests.
@@ -156,18 +166,11 @@ var runRules = []rule{
 	{counting, "messages", func(c claim) bool { return c.counts("n", c.messages) }},
 	{counting, "watch.useful watch.wasted", func(c claim) bool { return c.counts("n", c.notifications) }},
 	{notifying, "watch.useful watch.wasted", func(c claim) bool { return max(0, c.number("wasted")) == c.notifications-c.m.countWakeupsThatWon() }},
-	{waiting, "waiting", func(c claim) bool {
-		if c.previous.key == "deadlock" { // it has named the others
-			return c.each("clients", c.wants)
-		}
-		return c.exactly("clients", c.clients(c.wants))
-	}},
 	{waiting, "queued", func(c claim) bool { return c.exactly("clients", c.clients(c.wants)) }},
 	{holding, "queued", is("holders", (*fold).believes)},
 	{failing, "errored", is("clients", hasFailed)},
 	{failing, "expired.lease", happenedAt("who", "at", losesLease)},
 	{failing, "expired.session", happenedAt("who", "at", losesSession)},
-	{blaming, "deadlock", isDeadlock("clients")},
 	{holding, "acquired acquired.shared acquired.several", func(c claim) bool { return c.maxHolders == 0 }},
 	{holding, "acquired acquired.several", func(c claim) bool { return c.exactly("clients", c.clients(did(c.incidents, acquires))) }},
 	{holding, "acquired.shared", func(c claim) bool { return c.number("holders") == c.m.mostHolders() }},
@@ -175,7 +178,7 @@ var runRules = []rule{
 		isDone := func(name string) bool { return c.procs[name].Phase == trace.Done && !c.crashed(name) }
 		return c.number("done") == len(c.clients(isDone)) && c.counts("n", c.processes)
 	}},
-	{holding, "overlap overlap.permits", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
+	{holding, "overlap.permits", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
 	{counting, "overlap.permits", func(c claim) bool {
 		return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("permits"))
 	}},

@@ -73,6 +73,8 @@ type fold struct {
 	created   map[znodeID]bool
 	writers   map[string]string   // the client that last set each znode's data, by path
 	unheard   map[trace.Node]bool // the clients whose acquire has not reached a server yet
+	requested map[string]string   // the resources of each client's latest request, as its event lists them
+	resources map[string][]string // likewise, for each of its holds
 	master    trace.Node          // the latest server that a sentinel promoted
 
 	requests, notifications, messages, maxHolders int
@@ -85,7 +87,8 @@ type znodeID struct {
 }
 
 func newFold(t *trace.Trace) *fold {
-	f := &fold{permits: t.Places, procs: map[string]trace.Proc{}, duties: map[string]trace.Duty{}, sessions: map[int64]trace.Session{},
+	f := &fold{requested: map[string]string{}, resources: map[string][]string{},
+		permits: t.Places, procs: map[string]trace.Proc{}, duties: map[string]trace.Duty{}, sessions: map[int64]trace.Session{},
 		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{},
 		master: trace.NoNode, unheard: map[trace.Node]bool{}, writers: map[string]string{}}
 	for _, n := range t.Nodes {
@@ -159,6 +162,8 @@ func (f *fold) applyEvent(e *trace.Event) {
 		f.note(e.Peer, losesLease, f.name(e.Node))
 	case e.Kind == trace.Fault:
 		f.note(e.Node, suffers, e.Fault.String())
+	case e.Kind == trace.Phase:
+		f.noteResources(e)
 	}
 }
 
@@ -307,7 +312,7 @@ func (f *fold) conflicting() (all []string) {
 			all = slices.AppendSeq(all, maps.Keys(taken))
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
+	return slices.Compact(slices.Sorted(slices.Values(append(all, f.sharingResources()...))))
 }
 
 // hasWatch reports whether a server has a watch for the client on a znode or on its children. A crashed server has none.

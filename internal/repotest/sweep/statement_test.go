@@ -39,7 +39,7 @@ const (
 )
 
 var (
-	placeholder = regexp.MustCompile(`\{([a-z]+)\}`)
+	placeholder = regexp.MustCompile(`\{([a-z_]+)\}`)
 	// valuePatterns gives the text that a placeholder can hold, if that is less than any phrase.
 	valuePatterns = map[string]string{
 		"who": nodesPattern, "clients": nodesPattern, "holders": nodesPattern, "owner": nodesPattern, "server": nodesPattern,

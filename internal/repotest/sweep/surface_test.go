@@ -28,8 +28,8 @@ var (
 	situations = newSurface("situation", " ", ruleBook{"situation": situationRules})
 	previews   = newSurface("preview", " ", ruleBook{"branch": slices.Concat(previewRules, restRules), "acts": pendingDropRules, "check": blockerRules})
 	blockers   = newSurface("blocker", " ", ruleBook{"check": blockerRules})
-	summaries  = newSurface("summary", " ", ruleBook{"summary": summaryRules})
-	runOutputs = newSurface("run", " ", ruleBook{"run": runRules, "summary": summaryRules, "check": blockerRules})
+	summaries  = newSurface("summary", " ", ruleBook{"summary": summaryRules, "findings": findingRules})
+	runOutputs = newSurface("run", " ", ruleBook{"run": runRules, "summary": summaryRules, "check": blockerRules, "findings": findingRules})
 	queueRows  = newSurface("queue", "", ruleBook{"pane": slices.Concat(queueStatusRules, queueCompoundRules)})
 	queueNotes = newSurface("queue", "", ruleBook{"pane": queueNoteRules})
 )
@@ -99,7 +99,7 @@ func (s *surface) judgeReading(st statement, c claim) []ruling {
 }
 
 // sweptMessages gives the keys, by area, of the messages from which the surfaces are built.
-var sweptMessages = map[string]string{"branch": "*", "scene": "*", "situation": "*", "summary": "*", "run": "*",
+var sweptMessages = map[string]string{"branch": "*", "scene": "*", "situation": "*", "summary": "*", "run": "*", "findings": "*",
 	"acts": "rest.*", "check": "because.*", "pane": "queue.*", "story": "requests*"}
 
 // exemptions lists the swept messages that have no rule, as patterns for "area/key". No surface accepts them, except
@@ -116,6 +116,9 @@ var exemptions = []struct{ reason, keys string }{
 	{"It is help, a prompt or a notice, and says nothing about the events of a run.",
 		`pane/queue.name pane/queue.help scene/fault.* branch/scripted branch/toolarge summary/picks summary/right summary/wrong
 		summary/unanswered summary/score summary/end.score run/quiz.* acts/rest.lease`},
+	{"It needs a promise, a faulty recipe or a run without events, which no experiment has. Package internal/findings tests it.",
+		`findings/sharing findings/locked-out* findings/wakeup findings/requests findings/herd findings/polling findings/invariant
+		findings/unrelated-znode findings/missing-znode findings/runtime-error findings/error.* findings/not-judged`},
 	{"Another feature shows it: the checker, an edit, a comparison, a recording of real clients, a full report or a warning.",
 		`check/because.error* check/because.deleted check/because.overtaken check/because.resources check/because.locked-out
 		check/because.fails-on-free-lock check/because.blocked-by-waiters check/because.cannot-finish

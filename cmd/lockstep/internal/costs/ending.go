@@ -2,21 +2,24 @@ package costs
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/fact"
-	"lockstep/internal/status"
+	"lockstep/internal/findings"
+	"lockstep/internal/findings/wording"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // An ending holds the evidence on how the clients end a run. A trace without events gives only their phases.
 type ending struct {
-	trace      *trace.Trace
-	isCutShort bool                // the script can stop the run before the servers have dealt with a fault
-	obstacles  []status.Obstacle   // by node
-	gaveUp     map[trace.Node]bool // whether the client entered its latest phase by giving up
+	trace    *trace.Trace
+	outlooks map[trace.Node]findings.Outlook // of the clients that wait
+	gaveUp   map[trace.Node]bool             // whether the client entered its latest phase by giving up
 }
+
+// countedKinds are the kinds of finding for which an [Outcome] has a count.
+var countedKinds = []findings.Kind{findings.LostUpdate, findings.Exclusion, findings.Error, findings.Progress}
 
 func outcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) Outcome {
 	o := Outcome{
@@ -31,7 +34,16 @@ func outcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) Outcome {
 			o.FailedExpectations++
 		}
 	}
-	e := ending{trace: t, isCutShort: hasStop(p.Script), obstacles: make([]status.Obstacle, len(t.Head().Procs))}
+	report := (&scenarios.Recording{Plan: p, Result: r, Trace: t}).Findings()
+	for _, f := range report.Violations() {
+		if o.other.count == 0 && !slices.Contains(countedKinds, f.Kind) {
+			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, wording.Sentence(t, f)}
+		}
+	}
+	e := ending{trace: t, outlooks: map[trace.Node]findings.Outlook{}}
+	for _, w := range report.Waits {
+		e.outlooks[w.Client] = w.Outlook
+	}
 	if t.Kept() {
 		e.readEvents(&o)
 	}
@@ -48,11 +60,7 @@ func outcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) Outcome {
 // why an attempt to acquire the lock has ended.
 func (o Outcome) NeedsEvents() bool { return o.Waiting+o.Watching+o.FailedAcquires+o.Errors > 0 }
 
-func hasStop(script []scenarios.Step) bool {
-	return slices.ContainsFunc(script, func(s scenarios.Step) bool { return s.Kind == scenarios.Finish || hasStop(s.Do) })
-}
-
-// readEvents finds the obstacles, and tells the attempts that were given up from those that failed.
+// readEvents tells the attempts that were given up from those that failed.
 func (e *ending) readEvents(o *Outcome) {
 	e.gaveUp = map[trace.Node]bool{}
 	wasAcquiring := map[trace.Node]bool{}
@@ -73,8 +81,6 @@ func (e *ending) readEvents(o *Outcome) {
 		}
 		wasAcquiring[n] = phase == trace.Acquiring
 	}
-	v := view.At(cursor)
-	e.obstacles = status.Obstacles(e.trace, v, status.All(cursor, v))
 }
 
 func (e *ending) countClient(o *Outcome, n trace.Node) {
@@ -84,9 +90,9 @@ func (e *ending) countClient(o *Outcome, n trace.Node) {
 		o.Finished++
 	case p.Phase == trace.Failed && !e.mayHaveGivenUp(n):
 		o.Errors++
-	case e.isStuck(n):
+	case e.outlooks[n] == findings.Endless, e.outlooks[n] == findings.Impaired:
 		o.Stuck++
-	case p.Phase == trace.Acquiring && e.obstacles[n].Cause == status.Held:
+	case e.outlooks[n] == findings.Queued:
 		o.Queued++
 	case p.Phase == trace.Acquiring:
 		o.Waiting++
@@ -105,31 +111,4 @@ func (e *ending) mayHaveGivenUp(n trace.Node) bool {
 		return e.gaveUp[n]
 	}
 	return e.trace.Summary().FailedAcquires > 0
-}
-
-// isStuck reports whether client n has an obstacle that outlasts the run, and that is more than a wait for its turn.
-func (e *ending) isStuck(n trace.Node) bool {
-	p := e.trace.Head().Procs[n]
-	cause := e.obstacles[n].Cause
-	switch {
-	case cause == status.Deadlocked:
-		return true
-	case e.isCutShort || p.Life == trace.Paused:
-		return false
-	case p.Phase != trace.Acquiring: // a watch on an existing znode may be the client's whole job
-		return cause == status.MissingZnode && !e.hasClientInReserve()
-	}
-	return !slices.Contains([]status.Cause{status.Unknown, status.Held, status.Preceded}, cause)
-}
-
-// hasClientInReserve reports whether a client could still act if the script started it, resumed it or let it go on.
-func (e *ending) hasClientInReserve() bool {
-	for n, p := range e.trace.Head().Procs {
-		isOver := p.Life == trace.Crashed || p.Phase == trace.Done || p.Phase == trace.Failed
-		isBlocked := p.Waits() && p.Life == trace.Alive
-		if e.trace.Nodes[n].Role == trace.Process && !isOver && !isBlocked {
-			return true
-		}
-	}
-	return false
 }

@@ -17,6 +17,8 @@ type Outcome struct {
 	GaveUp             int // attempts to acquire that the client ended, after a timeout or on an order
 	FailedAcquires     int // other attempts that ended without the lock
 
+	other remark // the most serious violation that has no count of its own, such as one of FIFO order
+
 	// Each client that has started and has not crashed is counted in exactly one of these.
 	Finished int
 	Errors   int // its job has ended with an error
@@ -50,6 +52,7 @@ func (o Outcome) flaws() []remark {
 		{"violation", o.Violations, msg.N("outcome.violation", o.Violations)},
 		{"late_write", o.LateWrites, msg.N("outcome.late_write", o.LateWrites)},
 		{"loss", o.Lost, msg.T("outcome.loss", "amount", o.Lost)},
+		o.other,
 		{"stuck", o.Stuck, msg.N("outcome.stuck", o.Stuck)},
 		{"error", o.Errors, msg.N("outcome.error", o.Errors)},
 		{"expectation_failed", o.FailedExpectations, msg.N("outcome.expectation_failed", o.FailedExpectations)},

@@ -1,47 +1,55 @@
-package judge
+package findings
 
 import (
 	"slices"
 	"time"
 
+	"lockstep/internal/findings/history"
 	"lockstep/internal/lockznode"
 	"lockstep/trace"
 )
 
 // leak finds a znode that outlives its owner's release. It blocks the queue for as long as the session lasts, even if the
 // script happens to end that session at once.
-func (p *part) leak() (Reason, bool) {
-	a, z := p.leftZnode()
-	if z == nil || p.releasesInBackground() {
-		return Reason{}, false
-	}
-	return Reason{Kind: ZnodeLeaked, Event: a.ReleaseEnd, Client: p.trace.Name(a.Client), Path: z.Path}, true
-}
-
-// unfinishedRelease finds a znode that a lock which releases in the background has yet to delete. The trace does not show
-// whether it would have. A release that has only just returned is left to the next part, whose clients it would block.
-func (p *part) unfinishedRelease() (Reason, bool) {
+//
+// The trace does not show whether a lock that releases in the background would have deleted the znode. If its release has
+// only just returned, there is no finding yet.
+func (j *judge) leak() []Finding {
 	const grace = 500 * time.Millisecond // a real client's background task starts some time after release has returned
-	a, z := p.leftZnode()
+	if !j.Cleanup {
+		return nil
+	}
+	r := releases{j.history()}
+	a, z := r.leftZnode(j.From)
 	if z == nil {
-		return Reason{}, false
+		return nil
 	}
-	if z.Deleted == never && p.trace.End().Sub(p.cursor.At(a.ReleaseEnd).At) < grace {
-		return Reason{}, false
+	f := j.violation(Leak, a.ReleaseEnd, a.Client)
+	f.Path = z.Path
+	if !r.releasesInBackground() {
+		return []Finding{f}
 	}
-	return Reason{Kind: ReleaseUnfinished, Event: a.ReleaseEnd, Client: p.trace.Name(a.Client), Path: z.Path}, true
+	if z.Deleted == history.Never && j.Trace.End().Sub(r.Event(a.ReleaseEnd).At) < grace {
+		return nil
+	}
+	f.Status = Undecided
+	f.InBackground = true
+	return []Finding{f}
 }
 
-// leftZnode returns the first znode that outlives a release in the part, and that its owner does not go on to delete. The znode
-// is nil if there is none.
-func (p *part) leftZnode() (*lockznode.Attempt, *lockznode.Znode) {
-	for _, a := range p.Attempts {
-		if a.ReleaseEnd < p.from {
+// releases answers questions about what the releases of a run did to their znodes.
+type releases struct{ *history.Run }
+
+// leftZnode returns the first znode that outlives a release from an event on, and that its owner does not go on to delete.
+// The znode is nil if there is none.
+func (r releases) leftZnode(from int) (*lockznode.Attempt, *lockznode.Znode) {
+	for _, a := range r.Attempts {
+		if a.ReleaseEnd < from {
 			continue
 		}
 		for _, z := range a.OwnAfter(a.ReleaseEnd) {
-			isCleanedUp := p.isDeletedByOwner(a, z) || p.isBeingDeleted(a, z)
-			if !isCleanedUp && !p.isPassed(a, z) && !p.isMarkedAsFree(a, z) {
+			isCleanedUp := r.isDeletedByOwner(a, z) || r.isBeingDeleted(a, z)
+			if !isCleanedUp && !r.isPassed(a, z) && !r.isMarkedAsFree(a, z) {
 				return a, z
 			}
 		}
@@ -51,30 +59,30 @@ func (p *part) leftZnode() (*lockznode.Attempt, *lockznode.Znode) {
 
 // isPassed reports whether another client has acquired the lock although a released znode still existed, which shows that the
 // znode blocks nobody.
-func (r *run) isPassed(released *lockznode.Attempt, z *lockznode.Znode) bool {
-	return slices.ContainsFunc(r.acquisitions, func(a acquisition) bool {
+func (r releases) isPassed(released *lockznode.Attempt, z *lockznode.Znode) bool {
+	return slices.ContainsFunc(r.Acquisitions, func(a *lockznode.Attempt) bool {
 		return a.Client != released.Client && a.End > released.ReleaseEnd && z.ExistsAfter(a.End)
 	})
 }
 
 // isMarkedAsFree reports whether a release left its znode on purpose, and wrote data instead. A lock that usually deletes its znode
 // may write data for any other reason, so then only another client that deletes the znode shows the purpose.
-func (r *run) isMarkedAsFree(a *lockznode.Attempt, z *lockznode.Znode) bool {
+func (r releases) isMarkedAsFree(a *lockznode.Attempt, z *lockznode.Znode) bool {
 	if !r.writesData(a.Client, a.ReleaseStart, a.ReleaseEnd) {
 		return false
 	}
 	usuallyDeletes := slices.ContainsFunc(r.Attempts, func(other *lockznode.Attempt) bool {
-		return other.ReleaseEnd != never && len(other.OwnAfter(other.ReleaseEnd)) < len(other.OwnAfter(other.ReleaseStart))
+		return other.ReleaseEnd != history.Never && len(other.OwnAfter(other.ReleaseEnd)) < len(other.OwnAfter(other.ReleaseStart))
 	})
-	request := r.deleteOf(z, a.ReleaseStart, z.Deleted)
+	request := r.DeleteOf(z, a.ReleaseStart, z.Deleted)
 	isDeletedByOther := request != nil && request.Node != a.Client
 	return !usuallyDeletes || isDeletedByOther
 }
 
 // writesData reports whether a client has set a znode's data in the events [from, to].
-func (r *run) writesData(client trace.Node, from, to int) bool {
+func (r releases) writesData(client trace.Node, from, to int) bool {
 	for n := from; n <= to; n++ {
-		e := r.cursor.At(n)
+		e := r.Event(n)
 		isReply := e.Kind == trace.Recv && e.Node == client && e.Msg.Class == trace.Reply
 		if isReply && e.Msg.Op == trace.Set && e.Msg.Err == "" {
 			return true
@@ -84,31 +92,31 @@ func (r *run) writesData(client trace.Node, from, to int) bool {
 }
 
 // releasesInBackground reports whether any client has deleted its znode after release returned.
-func (r *run) releasesInBackground() bool {
+func (r releases) releasesInBackground() bool {
 	return slices.ContainsFunc(r.Attempts, func(a *lockznode.Attempt) bool {
 		isDeleted := func(z *lockznode.Znode) bool { return r.isDeletedByOwner(a, z) }
-		return a.ReleaseEnd != never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isDeleted)
+		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isDeleted)
 	})
 }
 
 // isDeletedByOwner reports whether a request of a release deleted a znode, rather than another client or the end of the session.
-func (r *run) isDeletedByOwner(a *lockznode.Attempt, z *lockznode.Znode) bool {
-	if z.Deleted == never {
+func (r releases) isDeletedByOwner(a *lockznode.Attempt, z *lockznode.Znode) bool {
+	if z.Deleted == history.Never {
 		return false
 	}
-	request := r.deleteOf(z, a.ReleaseStart, z.Deleted)
-	return request != nil && request.Node == a.Client && r.stateAfter(z.Deleted).Sessions[a.Session].State == trace.SessionOpen
+	request := r.DeleteOf(z, a.ReleaseStart, z.Deleted)
+	return request != nil && request.Node == a.Client && r.StateAfter(z.Deleted).Sessions[a.Session].State == trace.SessionOpen
 }
 
 // isBeingDeleted reports whether a request of a release to delete a znode is still on its way when the trace ends.
-func (r *run) isBeingDeleted(a *lockznode.Attempt, z *lockznode.Znode) bool {
-	last := r.trace.Len() - 1
-	request := r.deleteOf(z, a.ReleaseStart, last)
-	if z.Deleted != never || request == nil || request.Node != a.Client {
+func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.Znode) bool {
+	last := r.Trace.Len() - 1
+	request := r.DeleteOf(z, a.ReleaseStart, last)
+	if z.Deleted != history.Never || request == nil || request.Node != a.Client {
 		return false
 	}
 	for n := request.N; n <= last; n++ {
-		e := r.cursor.At(n)
+		e := r.Event(n)
 		isAnswered := e.Kind == trace.Recv && e.Node == a.Client && e.Msg.Class == trace.Reply
 		isLost := e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() && (e.Node == a.Client || e.Peer == a.Client)
 		if isAnswered || isLost {

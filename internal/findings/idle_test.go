@@ -1,4 +1,4 @@
-package follow
+package findings_test
 
 import (
 	"errors"
@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/findings"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/ordered"
 	"lockstep/scenarios"
@@ -14,7 +15,8 @@ import (
 	"lockstep/trace/fault"
 )
 
-// A stuckProbe stops a simulated run at the first step at which findStuck makes a claim, and tests the claim by letting time pass.
+// A stuckProbe stops a simulated run at the first step at which the judge says that nothing will wake a client, and tests
+// that by letting time pass.
 type stuckProbe struct {
 	t      *testing.T
 	world  *sim.World
@@ -35,7 +37,7 @@ func (p *stuckProbe) Proceed() bool {
 	if t.Len() < p.from || !p.world.Quiet() {
 		return true
 	}
-	stuck := findStuck(p.world)
+	stuck := p.findStuck()
 	if stuck == nil {
 		return true
 	}
@@ -46,19 +48,42 @@ func (p *stuckProbe) Proceed() bool {
 	}
 	c := t.Cursor()
 	for n := claimedAt; n < t.Len(); n++ {
-		if e := c.At(n); slices.Contains(stuck.Clients, t.Name(e.Node)) && !e.Msg.Class.Heartbeat() {
-			p.t.Errorf("%v are stuck after %d events, but event %d is a %v at %s", stuck.Clients, claimedAt, n, e.Kind, t.Name(e.Node))
+		if e := c.At(n); slices.Contains(stuck, t.Name(e.Node)) && !e.Msg.Class.Heartbeat() {
+			p.t.Errorf("%v are stuck after %d events, but event %d is a %v at %s", stuck, claimedAt, n, e.Kind, t.Name(e.Node))
 			break
 		}
 	}
 	return false
 }
 
+func (p *stuckProbe) findStuck() (clients []string) {
+	t, pending := p.world.Trace(), &findings.Pending{}
+	for n := range trace.Node(len(t.Nodes)) {
+		if len(p.world.Timers(n, "wake")) > 0 {
+			pending.Timers = append(pending.Timers, n)
+		}
+		if p.world.AwaitsOrder(n, scenarios.GoOn) {
+			pending.Orders = append(pending.Orders, n)
+		}
+	}
+	report := findings.Of(findings.Run{Trace: t, Ending: findings.Ending{Pending: pending}})
+	for _, w := range report.Waits {
+		if report.IsIdle {
+			clients = append(clients, t.Name(w.Client))
+		}
+	}
+	return clients
+}
+
 func TestNothingWakesStuckClients(t *testing.T) {
 	kinds := []fault.Kind{fault.Crash, fault.Expire, fault.Cut, fault.Pause, fault.Close, fault.DropReply, fault.Disconnect}
 	claims, turn := 0, 0
 	for _, name := range scenarios.Names() {
-		rec := lesson(t, name)
+		s, err := scenarios.Lesson(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		rec := recordScenario(t, s)
 		if ordered.Check(rec) != nil {
 			continue
 		}

@@ -1,0 +1,69 @@
+package findings
+
+import "lockstep/trace"
+
+// Promises are the rules of a run, apart from those that every lock must keep. The zero value adds none.
+type Promises struct {
+	FIFO bool // clients acquire the lock in order of arrival
+	// Progress makes the end of the run a deadline. By then, each client that has requested the lock has got it, or waits
+	// for a holder.
+	Progress bool
+	NoHerd   bool // a release wakes at most one waiter, and no waiter polls
+	Wakeup   bool // no waiter relies on a timer to notice that the lock is free
+	Recovery bool // a fault does not excuse an acquire that fails
+	Cleanup  bool // a release deletes its znode
+
+	Requests  int      // the most requests of one acquire, or 0 for no limit
+	Together  []string // clients that must be able to hold the lock at once
+	Znode     string   // a znode that each holder must have created, or ""
+	Unrelated []string // znodes that no request may change
+}
+
+// needEvents reports whether a promise can be broken without a trace in the run's summary.
+func (p *Promises) needEvents() bool {
+	aboutZnodes := p.Cleanup || p.Znode != "" || p.Unrelated != nil
+	aboutTraffic := p.NoHerd || p.Wakeup || p.Requests > 0
+	return p.FIFO || p.Progress || aboutZnodes || aboutTraffic
+}
+
+// An Ending holds what a trace does not say about its run, and how that ended.
+type Ending struct {
+	// IsFinal is set if the run is over because nothing more happens, and not because a step, a user or an error stopped it.
+	IsFinal bool `json:"-"`
+	// RecipeError is the runtime error with which the recipe stopped the run, or "".
+	RecipeError string `json:"recipe_error,omitempty"`
+	// FalseInvariants maps each invariant that became false to the number of events at that point.
+	FalseInvariants map[string]int `json:"false_invariants,omitempty"`
+	// TaskErrors lists the failures of background tasks, which are not events.
+	TaskErrors []TaskError `json:"task_errors,omitempty"`
+	// Pending is nil if the backend cannot look into its clients.
+	Pending *Pending `json:"pending,omitempty"`
+}
+
+// A TaskError is the failure of a client's background task, just after an event.
+type TaskError struct {
+	Event  int        `json:"event"`
+	Client trace.Node `json:"client"`
+	Text   string     `json:"text"`
+}
+
+// Pending lists the clients that something other than a message can wake.
+type Pending struct {
+	Timers []trace.Node `json:"timers,omitempty"` // a timer of their recipe or job is running
+	Orders []trace.Node `json:"orders,omitempty"` // they wait for the script to let them go on
+}
+
+// A Run is the input of the judge.
+type Run struct {
+	Trace *trace.Trace
+	Promises
+	Ending
+	// Operators are the clients whose job is to delete znodes. What they do is a fault, and not part of the lock.
+	Operators []string
+	// ReadsClock is set if the recipe may keep a lease as a timestamp.
+	ReadsClock bool
+	// HasBackgroundTasks is set if the recipe starts any. Only a trace that keeps its events shows their errors.
+	HasBackgroundTasks bool
+	// From is the first event to judge. Earlier ones count only as evidence.
+	From int
+}

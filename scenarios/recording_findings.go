@@ -1,0 +1,160 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/internal/aside"
+	"lockstep/internal/findings"
+	"lockstep/lock"
+	"lockstep/mistake"
+	"lockstep/trace"
+)
+
+// Findings returns the judgment of the run, which the caller must not modify. It is intended for Lockstep's own use.
+func (r *Recording) Findings() *findings.Report {
+	if r.judged.report == nil || r.judged.events != r.Trace.Len() {
+		r.judged = judgment{r.Trace.Len(), findings.Of(r.runToJudge())}
+	}
+	return r.judged.report
+}
+
+// A judgment is the report on a number of events.
+type judgment struct {
+	events int
+	report *findings.Report
+}
+
+func (r *Recording) runToJudge() findings.Run {
+	run := r.Plan.castFor(r.Moves).runToJudge(r.Trace, r.ending())
+	run.Progress = r.keepsDeadline()
+	return run
+}
+
+// keepsDeadline reports whether the promise of progress applies. It is about the end of the script, which any move changes
+// except one that only lets the clients finish their jobs.
+func (r *Recording) keepsDeadline() bool {
+	changesEnd := func(m Move) bool { return m != Move{Complete: true} }
+	return r.Plan.Promises.Progress && !slices.ContainsFunc(r.Moves, changesEnd) && !r.Result.Verdict.EndsAtDifference()
+}
+
+// ending completes what the runner has noted about the end of the run.
+func (r *Recording) ending() findings.Ending {
+	ending := r.Result.ending
+	if recipeError, ok := errors.AsType[*mistake.Error](r.Stopped); ok && r.Plan.isRecipeFile(recipeError.File) {
+		ending.RecipeError = recipeError.Message()
+	}
+	for _, a := range r.Trace.Asides { // a trace file has none, and stores these errors in its ending
+		if a.Kind == aside.Return && a.Function == "background" && a.Text != "" {
+			ending.TaskErrors = append(ending.TaskErrors, findings.TaskError{Event: a.Before - 1, Client: trace.Node(a.Node), Text: a.Text})
+		}
+	}
+	isOpenEnded := r.Captured() || r.IsShell() || r.Driven() || r.Result.isLive
+	wasStopped := r.Stopped != nil || r.Result.Verdict.EndsAtDifference() || hasStop(r.Plan.Script)
+	ending.IsFinal = !isOpenEnded && !wasStopped
+	return ending
+}
+
+func hasStop(script []Step) bool {
+	return slices.ContainsFunc(script, func(s Step) bool { return s.Kind == Finish || hasStop(s.Do) })
+}
+
+func (p *Plan) isRecipeFile(file string) bool {
+	return slices.ContainsFunc(p.Recipe.Sources, func(s lock.Source) bool { return s.File == file })
+}
+
+// runToJudge returns a trace of the plan with what the judge needs to know beside it.
+func (p *Plan) runToJudge(t *trace.Trace, ending findings.Ending) findings.Run {
+	run := findings.Run{Trace: t, Promises: p.Promises.Promises, Ending: ending}
+	run.FIFO = run.FIFO || p.Recipe.InOrder
+	run.Cleanup = p.hasParts()
+	run.ReadsClock = readsClock(p.Recipe)
+	_, run.HasBackgroundTasks = p.Recipe.Uses("background")
+	for _, name := range p.Processes {
+		if isOperatorJob(p.Job(name)) {
+			run.Operators = append(run.Operators, name)
+		}
+	}
+	return run
+}
+
+// serverClock matches the SQL and Lua with which a recipe reads a server's clock.
+var serverClock = regexp.MustCompile(`(?i)\bnow\(\)|_timestamp\b|['"]time['"]`)
+
+func readsClock(r *lock.Recipe) bool {
+	asksServer := func(s lock.Source) bool { return serverClock.MatchString(s.Text) }
+	return r.Mentions("wall_clock", ".ctime", ".mtime") || slices.ContainsFunc(r.Sources, asksServer)
+}
+
+// isOperatorJob reports whether a job deletes or replaces znodes, and runs none of the recipe's code.
+func isOperatorJob(job []Task) bool {
+	deletes := func(t *Task) bool { return t.Does == doDelete || t.Does == doReplace }
+	usesRecipe := func(t *Task) bool { return t.Does == doAcquire || t.Does == doRun }
+	return containsTask(job, deletes) && !containsTask(job, usesRecipe)
+}
+
+// ending returns what only the runner knows about the run so far.
+func (r *runner) ending() findings.Ending {
+	return findings.Ending{FalseInvariants: r.falseInvariants(), Pending: r.pending()}
+}
+
+// falseInvariants returns the text of each invariant that has become false, with the number of events at that point.
+func (r *runner) falseInvariants() (all map[string]int) {
+	for _, m := range r.invariants {
+		if m.falseAfter == 0 {
+			continue
+		}
+		if all == nil {
+			all = map[string]int{}
+		}
+		all[strings.TrimSpace(m.Text)] = m.falseAfter
+	}
+	return all
+}
+
+// maxInspectedClients limits the cost of [runner.pending], which searches the simulator's agenda for each client.
+const maxInspectedClients = 200
+
+// pending returns the clients that a timer or an order can wake. It returns nil if that is unknown.
+func (r *runner) pending() *findings.Pending {
+	t := r.backend.Trace()
+	if r.simulation == nil || len(r.plan.Processes) > maxInspectedClients {
+		return nil
+	}
+	world, pending := r.simulation.world, &findings.Pending{}
+	for i, info := range t.Nodes {
+		n := trace.Node(i)
+		if phase := t.Head().Procs[n].Phase; info.Role != trace.Process || phase == trace.NotStarted || phase == trace.Done {
+			continue
+		}
+		if len(world.Timers(n, "wake")) > 0 {
+			pending.Timers = append(pending.Timers, n)
+		}
+		if world.AwaitsOrder(n, GoOn) {
+			pending.Orders = append(pending.Orders, n)
+		}
+	}
+	return pending
+}
+
+// releasedEnding returns the ending of a trace file that stores none. Its failed expectations tell which invariants
+// became false, and when.
+func releasedEnding(expectations []savedExpectation) (ending findings.Ending) {
+	for _, e := range expectations {
+		text, isInvariant := strings.CutPrefix(e.Text, invariantPrefix)
+		got, _ := e.Got.(string)
+		var at string
+		var events int
+		if _, err := fmt.Sscanf(got, falseInvariantFormat, &at, &events); !isInvariant || err != nil {
+			continue
+		}
+		if ending.FalseInvariants == nil {
+			ending.FalseInvariants = map[string]int{}
+		}
+		ending.FalseInvariants[strings.TrimSpace(text)] = events
+	}
+	return ending
+}
