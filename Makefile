@@ -244,6 +244,13 @@ replays:
 	GOGC=400 LOCKSTEP_REAL=require LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays \
 	  -run '^TestReplays$$/^($(GROUP))$$/^($(CASE))$$' -count=1 -v -timeout 2h
 
+# headlines saves the counterexample of every faulty lock and wrong answer in the testdata, and checks that "lockstep run"
+# leads with the checker's violation. It lists the runs that lead with another finding. make test tries a sample.
+.PHONY: headlines
+headlines:
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays -run '^TestHeadlines$$/^($(GROUP))$$/^($(CASE))$$' \
+	  -count=1 -v -timeout 2h
+
 # platforms plays the course in Firefox and WebKit, and tests the Windows build under Wine. It needs Debian 13, because
 # Debian 12's Wine cannot run Go programs. It installs the packages that it needs (as root).
 #   make platforms SCREENSHOTS=shots

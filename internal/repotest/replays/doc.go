@@ -4,10 +4,6 @@
 // The only accepted difference is the order of children. The tests fail on any other, or if less than 95 % of the
 // counterexamples that are not refused reproduce.
 //
-// A verdict has no outcome for these violations, so the tests look for them in the real run itself:
-//
-//   - An acquire makes too many requests.
-//   - Only a timer wakes a waiter.
-//   - An answer breaks its exercise's rule about znodes or permits.
-//   - A background task fails.
+// The package also tests the judge of traces against the checker. It saves each counterexample, on any service, and checks
+// that "lockstep run" leads with the checker's violation. make headlines tries all of them.
 package replays
