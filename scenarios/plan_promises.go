@@ -3,6 +3,7 @@ package scenarios
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/goccy/go-yaml"
 
@@ -162,4 +163,21 @@ func (p promises) saved() (items []any) {
 	add(string(UnrelatedZnodes), allAsYAML(p.Unrelated), p.Unrelated != nil)
 	add(promisePermitsOf, asYAML(p.PermitsOf), p.PermitsOf != "")
 	return items
+}
+
+// releasedPromises returns the promises of a counterexample that was saved before it could list them. Only the text of its
+// card says which one it breaks. These texts are part of those files, and no messages.
+func releasedPromises(c Card) (p findings.Promises) {
+	switch strings.TrimPrefix(c.Means, "In this run, ") {
+	case "a client gets the lock ahead of one that was already waiting (FIFO order).":
+		p.FIFO = true
+	case "a release wakes more than one waiter (herd effect).", "a waiter polls the server.":
+		p.NoHerd = true
+	case "only a timer wakes a waiter although no client holds the lock.":
+		p.Wakeup = true
+	case "a client waits forever.", "a client retries or waits forever in a repeating cycle (livelock).",
+		"the lock stays unavailable although no client holds it.", "release does not free the lock.":
+		p.Progress = true
+	}
+	return p
 }

@@ -12,10 +12,11 @@
 //   - The account loses no update, and accepts a holder that has not lost the lock (account.go).
 //   - The holders fit the lock's permits, and no two hold the same resource (exclusion.go).
 //   - No job or background task ends with an error (errors.go).
-//   - No client waits for something that will not come (waits.go).
+//   - No client waits for something that will not come (waits.go, idle.go).
+//   - The scenario's invariants stay true.
 //
-// The others apply only if they are among the [Promises]: FIFO order (order.go), the limits on requests and wakeups
-// (traffic.go), the rules about znodes (znodes.go, leak.go), and the scenario's invariants.
+// The others apply only if they are among the [Promises]: FIFO order (order.go), sharing and progress (deadline.go), the
+// limits on requests and wakeups (traffic.go), and the rules about znodes (znodes.go, leak.go).
 //
 // # Evidence
 //

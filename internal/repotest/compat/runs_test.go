@@ -178,6 +178,7 @@ func TestReleasedTraces(t *testing.T) {
 	b := loadBaseline(t)
 	forEachTrace(t, os.DirFS("testdata/released"), 6, func(t *testing.T, name string, r *scenarios.Recording) {
 		b.check(t, name, stableFields(t, r))
+		checkJudged(t, r)
 		checkBranch(t, r)
 	})
 }
@@ -188,6 +189,7 @@ func TestReleasedLessons(t *testing.T) {
 	b := loadBaseline(t)
 	forEachTrace(t, openArchive(t, "lessons-v3"), 74, func(t *testing.T, name string, r *scenarios.Recording) {
 		b.check(t, "v3/"+name, stableFields(t, r))
+		checkJudged(t, r)
 		checkBranch(t, r)
 		t.Run("current", func(t *testing.T) {
 			link := strings.Join(append([]string{"lesson=" + r.Plan.Scenario.Name()}, r.Plan.Overrides()...), ",set=")
@@ -197,6 +199,7 @@ func TestReleasedLessons(t *testing.T) {
 			}
 			checkSameEvents(t, current.Trace, r.Trace, r.Trace.Len())
 			b.check(t, "v3/"+name, stableFields(t, current))
+			checkSameFindings(t, r, current)
 		})
 	})
 }
@@ -214,6 +217,7 @@ func TestReleasedLinks(t *testing.T) {
 				got := stableFields(t, r)
 				got["step"] = float64(step)
 				b.check(t, name, got)
+				checkJudged(t, r)
 				checkBranch(t, r)
 			})
 		}
@@ -227,6 +231,7 @@ func TestReleasedFiles(t *testing.T) {
 			plan := must(must(scenarios.Find("testdata/released/" + name))(t).Bind(nil))(t)
 			r := must(scenarios.Record(t.Context(), plan, 0, nil, nil))(t)
 			b.check(t, name, stableFields(t, r))
+			checkJudged(t, r)
 			checkBranch(t, r)
 		})
 	}
@@ -266,5 +271,6 @@ func checkPrintedResult(t *testing.T, dir fs.FS, name string, r *scenarios.Recor
 	delete(want, "expectations")
 	delete(want, "predictions")
 	baseline{name: want}.check(t, name, stableFields(t, r))
+	checkJudged(t, r)
 	checkBranch(t, r)
 }
