@@ -242,6 +242,7 @@ func (w *walker) phaseRow(e *trace.Event, newRow rowFunc) (row, bool) {
 		return newRow(shapeLocal, s.Holds, look.Holder, "lane.holds")
 	case phase == trace.Releasing:
 		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.releases")
+	case phase == trace.Acquiring: // its text names resources, and is no error
 	case phase == trace.Running:
 		return newRow(shapeLocal, s.FromLeft, look.Normal, "lane.runs", "text", e.Text)
 	case phase != trace.Failed && status.IsTimeout(e):

@@ -122,6 +122,16 @@ func TestSequenceDiagramLostReply(t *testing.T) {
 }
 
 // TestSequenceDiagramFaults checks how each kind of fault is drawn when it is injected while c1 holds the lock.
+func TestRequestForResourcesIsNoError(t *testing.T) {
+	rec := uitest.Record(t, "multi-lock")
+	m := uitest.At(rec, 0)
+	m.Cursor.Seek(eventsUntilMark(rec, trace.AcquiredMark))
+	screen := sequenceScreen(m, 100, 40)
+	if !strings.Contains(screen, "holds the lock") || strings.Contains(screen, "error") {
+		t.Errorf("got\n%s", screen)
+	}
+}
+
 func TestSequenceDiagramFaults(t *testing.T) {
 	rec := uitest.Record(t, "queue", "n", "2")
 	at := eventsUntilMark(rec, trace.AcquiredMark)
