@@ -118,13 +118,13 @@ func (r *runner) falseInvariants() (all map[string]int) {
 // maxInspectedClients limits the cost of [runner.pending], which searches the simulator's agenda for each client.
 const maxInspectedClients = 200
 
-// pending returns the clients that a timer or an order can wake. It returns nil if that is unknown.
-func (r *runner) pending() *findings.Pending {
+// pending returns the clients that a timer or an order can wake.
+func (r *runner) pending() findings.Pending {
 	t := r.backend.Trace()
 	if r.simulation == nil || len(r.plan.Processes) > maxInspectedClients {
-		return nil
+		return findings.Pending{}
 	}
-	world, pending := r.simulation.world, &findings.Pending{}
+	world, pending := r.simulation.world, findings.Pending{IsKnown: true}
 	for i, info := range t.Nodes {
 		n := trace.Node(i)
 		if phase := t.Head().Procs[n].Phase; info.Role != trace.Process || phase == trace.NotStarted || phase == trace.Done {

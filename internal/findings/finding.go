@@ -101,7 +101,7 @@ func (f Finding) Client() string {
 
 // A Report is the judgment of a run.
 type Report struct {
-	// Findings has the violations first, and then the excused and the undecided findings, each by severity. It has every
+	// Findings has the violations first, and then the other findings, each by severity. It has every
 	// error, and the first of any other kind with the same status and excuse.
 	Findings []Finding
 	// Waits has an entry for each client that the run leaves waiting.

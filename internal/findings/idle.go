@@ -13,7 +13,7 @@ import (
 
 // isIdle reports whether no message, expiry, reconnection, timer or release is to come.
 func (j *judge) isIdle(end *trace.Cursor) bool {
-	if j.Pending == nil || !traits.Of(j.Trace).Tree {
+	if !j.Pending.IsKnown || !traits.Of(j.Trace).Tree {
 		return false
 	}
 	state := end.State()
@@ -46,7 +46,7 @@ func (j *judge) canAct(n trace.Node, p trace.Proc) bool {
 }
 
 func (j *judge) awaitsOrder(n trace.Node) bool {
-	return j.Pending != nil && slices.Contains(j.Pending.Orders, n)
+	return slices.Contains(j.Pending.Orders, n)
 }
 
 // messagesInFlight returns the Send events of the messages that are on their way, without heartbeats.

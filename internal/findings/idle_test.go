@@ -57,7 +57,7 @@ func (p *stuckProbe) Proceed() bool {
 }
 
 func (p *stuckProbe) findStuck() (clients []string) {
-	t, pending := p.world.Trace(), &findings.Pending{}
+	t, pending := p.world.Trace(), findings.Pending{IsKnown: true}
 	for n := range trace.Node(len(t.Nodes)) {
 		if len(p.world.Timers(n, "wake")) > 0 {
 			pending.Timers = append(pending.Timers, n)

@@ -23,14 +23,21 @@ func Of(run Run) *Report {
 		report.Findings = append(report.Findings, rule()...)
 	}
 	report.Findings = withoutEchoes(report.Findings)
-	slices.SortStableFunc(report.Findings, func(a, b Finding) int {
-		return cmp.Or(rank(byCertainty, a.Status, b.Status), rank(bySeverity, a.Kind, b.Kind))
-	})
+	slices.SortStableFunc(report.Findings, compareFindings)
 	if j.Trace.Kept() && (len(report.Waits) > 0 || len(report.All(Error)) > 0) {
 		report.Leftover = j.leftover()
 	}
 	report.NeedsEvents = !j.Trace.Kept() && j.mayHideFindings(report)
 	return report
+}
+
+// compareFindings puts the violations first, and otherwise orders findings by severity and then by certainty.
+func compareFindings(a, b Finding) int {
+	certainty := rank(byCertainty, a.Status, b.Status)
+	if a.Status == Violation || b.Status == Violation {
+		return cmp.Or(certainty, rank(bySeverity, a.Kind, b.Kind))
+	}
+	return cmp.Or(rank(bySeverity, a.Kind, b.Kind), certainty)
 }
 
 func rank[T comparable](order []T, a, b T) int {

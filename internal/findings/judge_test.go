@@ -102,6 +102,8 @@ var ruleTests = []struct {
 			"\nprocesses: 2\nscript: [start: c1, until: c1 holds, start: c2, until: c2 holds]", []string{"excused exclusion c1 c2 (expiry)"}, ""},
 	{"a lease that is a timestamp", "lock: redis-takeover-atomic\nprocesses: 2\nscript: [start: c1, until: c1 holds, start: c2, until: c2 holds]",
 		[]string{"undecided exclusion c1 c2"}, ""},
+	{"an overlap precedes an excused error", "lock: redis-takeover-atomic\nprocesses: 3\nscript: [drop request: c3, start: c3, until: settled, " +
+		"start: c1, until: c1 holds, start: c2, until: c2 holds]", []string{"undecided exclusion c1 c2", "excused error c3 (fault)"}, ""},
 
 	{"one resource", mine(resources) + "processes: {c1: [acquire: left+right, hold], c2: [acquire: right, hold]}\nscript: [" + queueUp + "]",
 		[]string{"violation exclusion c1 c2"}, "c1 and c2 both held right"},

@@ -36,8 +36,7 @@ type Ending struct {
 	FalseInvariants map[string]int `json:"false_invariants,omitempty"`
 	// TaskErrors lists the failures of background tasks, which are not events.
 	TaskErrors []TaskError `json:"task_errors,omitempty"`
-	// Pending is nil if the backend cannot look into its clients.
-	Pending *Pending `json:"pending,omitempty"`
+	Pending    Pending     `json:"pending,omitzero"`
 }
 
 // A TaskError is the failure of a client's background task, just after an event.
@@ -49,8 +48,9 @@ type TaskError struct {
 
 // Pending lists the clients that something other than a message can wake.
 type Pending struct {
-	Timers []trace.Node `json:"timers,omitempty"` // a timer of their recipe or job is running
-	Orders []trace.Node `json:"orders,omitempty"` // they wait for the script to let them go on
+	IsKnown bool         `json:"known"`            // false if the backend cannot look into its clients
+	Timers  []trace.Node `json:"timers,omitempty"` // a timer of their recipe or job is running
+	Orders  []trace.Node `json:"orders,omitempty"` // they wait for the script to let them go on
 }
 
 // A Run is the input of the judge.

@@ -118,7 +118,7 @@ func (e *End) Outcome(key string) pane.Part { return e.outcomePart(e.format(key)
 func (e *End) outcomePart(introduction string) pane.Part {
 	text, failed := e.outcome()
 	var safety string
-	if len(e.Result.Acquired) > 0 && !slices.ContainsFunc(e.Findings().Findings, spoilsGoodNews) {
+	if len(e.Result.Acquired) > 0 && !slices.ContainsFunc(e.Findings().Findings, e.spoilsGoodNews) {
 		safety = e.format("outcome.safe")
 	}
 	part := pane.Part{Text: i18n.JoinSentences(introduction, safety, text)}
@@ -129,8 +129,10 @@ func (e *End) outcomePart(introduction string) pane.Part {
 }
 
 // spoilsGoodNews reports whether a finding makes it wrong or misleading to start by saying that the lock was safe.
-func spoilsGoodNews(f findings.Finding) bool {
-	mayBeBug := f.Kind == findings.Error && f.Status == findings.Undecided
+func (e *End) spoilsGoodNews(f findings.Finding) bool {
+	isFault := func(l trace.Landmark) bool { return l.Mark == trace.FaultMark }
+	hasFaults := e.hasInjectedFaults() || slices.ContainsFunc(e.Trace.Summary().Landmarks, isFault)
+	mayBeBug := f.Kind == findings.Error && (f.Status == findings.Undecided || !hasFaults)
 	return f.Status == findings.Violation || f.Kind == findings.Exclusion || mayBeBug
 }
 

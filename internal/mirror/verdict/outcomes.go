@@ -44,7 +44,8 @@ func OutcomesOf(t *trace.Trace, report *findings.Report, usesLock bool) (all []O
 			all = append(all, stuck(t, report))
 		case f.Kind == findings.Progress && f.Status == findings.Violation:
 			all = append(all, Outcome{Kind: Waiting, Clients: f.Clients})
-		case outcomeKinds[f.Kind] != "" && f.Status != findings.Undecided && !hasKind(all, outcomeKinds[f.Kind]):
+		case f.Kind == findings.Leak && f.Status == findings.Undecided: // the znode may yet be deleted
+		case outcomeKinds[f.Kind] != "" && !hasKind(all, outcomeKinds[f.Kind]):
 			all = append(all, outcomeOf(f))
 		}
 	}
