@@ -63,7 +63,7 @@
     sampled: [slow, slow-connection, slow-server-crash]
 - name: multi
   cases:
-    two-holders: [expiry, delete]
+    two-holders: [expiry, delete, slow-pause, slow-partition]
     stuck: [lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-request, restart, timeout, second-round]
     sampled: [slow]
