@@ -251,6 +251,12 @@ headlines:
 	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays -run '^TestHeadlines$$/^($(GROUP))$$/^($(CASE))$$' \
 	  -count=1 -v -timeout 2h
 
+# causes checks that no correct lock in the testdata is blamed for an expiry or for an operator's deletion. make test
+# checks a sample.
+.PHONY: causes
+causes:
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays -run '^TestCorrectLocksAreNotBlamed$$' -count=1 -v -timeout 1h
+
 # platforms plays the course in Firefox and WebKit, and tests the Windows build under Wine. It needs Debian 13, because
 # Debian 12's Wine cannot run Go programs. It installs the packages that it needs (as root).
 #   make platforms SCREENSHOTS=shots

@@ -49,8 +49,12 @@ func checkBoard(t *testing.T, f *Finding) {
 			report("the script fires %d timers of %s, but the log has %d", fired, who, told)
 		}
 	}
-	if reason := b.Reason(); len(strings.Fields(reason)) > 40 || strings.HasPrefix(b.Headline, "In this run") {
-		report("want a specific reason of at most 40 words")
+	maxWords := 40
+	if b.Diagnosis != nil { // the reason always has the cause, and quotes its line
+		maxWords = 55 + len(strings.Fields(b.Diagnosis.Source.Code))
+	}
+	if reason := b.Reason(); len(strings.Fields(reason)) > maxWords || strings.HasPrefix(b.Headline, "In this run") {
+		report("want a specific reason of at most %d words", maxWords)
 	}
 	if !b.HeadlineIsError && strings.Contains(b.Headline, " hold the lock") { // an error may have any text
 		for _, who := range regexp.MustCompile(`\bc\d+\b`).FindAllString(b.Headline, -1) {

@@ -221,7 +221,16 @@ func (f *Finding) describe(text i18n.Messages) string {
 // Explanation explains how the counterexample ends, with a hint for common mistakes. It returns "" if there is nothing
 // to add to the transcript.
 func (f *Finding) Explanation() string {
-	return strings.TrimSpace(strings.Join(append([]string{f.cause()}, f.advice()...), "\n"))
+	return strings.TrimSpace(strings.Join(append([]string{f.ending()}, f.advice()...), "\n"))
+}
+
+// remarks returns what [Finding.Explanation] adds to a known cause: an error with its position, and the hints.
+func (f *Finding) remarks() string {
+	isLocksError := f.What == UnexpectedError && f.symptom != fencedOut
+	if isLocksError || f.What == RuntimeError {
+		return f.Explanation()
+	}
+	return strings.Join(f.advice(), "\n")
 }
 
 // advice returns hints for common mistakes, and says if the counterexample uses a longer lease.
@@ -233,7 +242,8 @@ func (f *Finding) advice() []string {
 	return slices.DeleteFunc(append(lines, Hint(f.Run.Plan, f.Run.Trace)), func(line string) bool { return line == "" })
 }
 
-func (f *Finding) cause() string {
+// ending says how the violation shows at the end of the run.
+func (f *Finding) ending() string {
 	switch {
 	case f.What == RuntimeError:
 		return f.Run.Stopped.Error()

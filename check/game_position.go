@@ -93,7 +93,7 @@ func (p *Position) setWin(c *scenarios.Challenge, win *Finding) (err error) {
 	p.Run = win.Run
 	explanation := i18n.Text(c.Conclusion)
 	if win.What == Stuck { // any other cause repeats the log with times, and a game has no clock
-		explanation = i18n.JoinSentences(win.cause(), explanation)
+		explanation = i18n.JoinSentences(win.ending(), explanation)
 	}
 	v := win.locate()
 	p.Board = board.NewWin(win.Run.Plan, p.Trace)

@@ -73,7 +73,7 @@ func checkDefaultMode(p *scenarios.Plan) error {
 			return nil
 		}
 	}
-	return errors.New(envMsg.T("error.default-mode", "cause", r.Mistake.cause(), "modes", quoteModes(modes)))
+	return errors.New(envMsg.T("error.default-mode", "cause", r.Mistake.ending(), "modes", quoteModes(modes)))
 }
 
 func quoteModes(modes []string) string { return `"` + strings.Join(modes, `", "`) + `"` }

@@ -1,5 +1,7 @@
 package check
 
+import "lockstep/internal/cause"
+
 // Report is the machine-readable outcome of a check.
 type Report struct {
 	Lock      string         `json:"lock"`
@@ -24,6 +26,8 @@ type Report struct {
 	NotTried    []string `json:"faults_not_tried,omitempty"`
 	Unfired     []string `json:"faults_never_fired,omitempty"` // requested faults that were never injected
 	Unreached   []int    `json:"lines_not_reached,omitempty"`  // lines of the recipe that never ran
+
+	Cause *cause.Report `json:"cause,omitempty"` // the mistake that the counterexample shows, if that is known
 }
 
 // NewReport returns the report for an outcome. retries is the value that was passed to [Plan].
@@ -55,6 +59,7 @@ func NewReport(r *Outcome, retries int) Report {
 		report.Found = f.String()
 		report.Steps = f.Steps()
 		report.Property = violationKeys[f.What]
+		report.Cause = f.Diagnosis().Report()
 	}
 	return report
 }

@@ -23,20 +23,28 @@ func (l *Lock) recordAt(t *starlark.Thread, kind aside.Kind, d time.Duration) {
 		return
 	}
 	stack := t.CallStack()
-	if origin, isTask := t.Local(originKey).(syntax.Position); isTask {
+	origin, isTask := t.Local(originKey).(syntax.Position)
+	if isTask {
 		stack = append(starlark.CallStack{{Pos: origin}}, stack...)
 	}
-	l.recordIn(stack, aside.Aside{Kind: kind, Duration: d})
+	a := aside.Aside{Kind: kind, Duration: d, InTask: isTask}
+	if l.reporter != nil {
+		a.CallerLine = l.callerOfWrapper(t)
+	}
+	l.recordIn(stack, a)
 }
 
-func (l *Lock) recordIn(stack starlark.CallStack, a aside.Aside) {
+func (l *Lock) recordIn(stack starlark.CallStack, a aside.Aside) { l.record(l.locate(stack, a)) }
+
+// locate returns a with the lines of the main file that are on a call stack.
+func (l *Lock) locate(stack starlark.CallStack, a aside.Aside) aside.Aside {
 	for _, frame := range stack {
 		if frame.Pos.Line > 0 && frame.Pos.Filename() == l.recipe.Sources[0].File {
 			a.Line = frame.Pos.Line
 			a.OuterLine = cmp.Or(a.OuterLine, a.Line)
 		}
 	}
-	l.record(a)
+	return a
 }
 
 // recordCall records the start of an entry point, at the line of its definition.

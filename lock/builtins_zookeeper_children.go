@@ -9,6 +9,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/internal/aside"
 	"lockstep/zk"
 )
 
@@ -56,7 +57,15 @@ type childNames struct {
 	tied        bool   // another name may have the number of target or of predecessor
 }
 
-func byNumber(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+func byNumber(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
+	names, err := sortBySequence(l, a)
+	if err == nil && l != nil && l.reporter != nil {
+		l.reporter.noteOrder(t, aside.SortedByKey, starlark.Elements(names))
+	}
+	return names, err
+}
+
+func sortBySequence(l *Lock, a arguments) (*childNames, error) {
 	n := &childNames{bySequence: true, prefixMatcher: newPrefixMatcher(string(a.get(1).(starlark.String))), size: -1}
 	if from, ok := a.get(0).(*childNames); ok && from.items == nil {
 		n.childList = from.childList

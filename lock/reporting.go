@@ -47,14 +47,23 @@ func (r *reporter) recordAfterValues(a aside.Aside) {
 
 // set replaces the pending value of a line. One with a remark stays, because a later round of a loop would hide it.
 func (r *reporter) set(line *observe.Line, value, remark string) {
-	next := aside.Aside{Kind: aside.Ran, Line: line.Number, Text: value, Remark: remark}
-	if i := slices.IndexFunc(r.pending, func(a aside.Aside) bool { return a.Line == line.Number }); i >= 0 {
-		if r.pending[i].Remark != "" {
-			next = r.pending[i]
-		}
+	next := aside.Aside{Kind: aside.Ran, Line: line.Number, Test: testOf(line), IsLoop: line.IsLoop, Text: value, Remark: remark}
+	if i := r.indexOf(next); i >= 0 && r.pending[i].Remark != "" {
+		next = r.pending[i]
+	}
+	r.replace(next)
+}
+
+// replace appends a to the pending asides, and removes an earlier one of the same kind and line.
+func (r *reporter) replace(a aside.Aside) {
+	if i := r.indexOf(a); i >= 0 {
 		r.pending = slices.Delete(r.pending, i, i+1)
 	}
-	r.pending = append(r.pending, next)
+	r.pending = append(r.pending, a)
+}
+
+func (r *reporter) indexOf(a aside.Aside) int {
+	return slices.IndexFunc(r.pending, func(p aside.Aside) bool { return p.Kind == a.Kind && p.Line == a.Line })
 }
 
 // A shownOperand is an operand of a running line. Its text is taken at once, because the rest of the line may change it.
@@ -84,6 +93,7 @@ var reportingHooks = starlark.StringDict{
 	observe.End: reportingHook(observe.End, func(t *task, line *observe.Line, args starlark.Tuple) {
 		value, remark := describeLine(line, args[1], t.shownOperands[line])
 		t.lock.reporter.set(line, value, remark)
+		t.lock.reporter.noteStored(line, args[1])
 	}),
 }
 

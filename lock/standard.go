@@ -20,6 +20,9 @@ func standardFunctions() starlark.StringDict {
 		"max", "min", "ord", "range", "repr", "reversed", "sorted", "str", "tuple", "zip"} {
 		all[name] = guardBuiltin(starlark.Universe[name].(*starlark.Builtin))
 	}
+	for _, name := range []string{"sorted", "min"} {
+		all[name] = reportingOrder(all[name].(*starlark.Builtin))
+	}
 	all["print"] = starlark.NewBuiltin("print", printValues)
 	all["type"] = starlark.NewBuiltin("type", typeName)
 	return all

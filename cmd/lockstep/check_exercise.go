@@ -17,6 +17,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/board"
+	"lockstep/internal/cause"
 	"lockstep/internal/cells"
 	"lockstep/internal/cells/termtext"
 	"lockstep/internal/exercise"
@@ -40,7 +41,8 @@ type grade struct {
 	Warnings       []string `json:"warnings,omitempty"`       // valid code that is probably a slip, whatever the grade
 	Counterexample string   `json:"counterexample,omitempty"` // link that the play command opens
 
-	Log    []board.Entry    `json:"log,omitempty"` // the counterexample, or the run of a note
+	Cause  *cause.Report    `json:"cause,omitempty"` // of a wrong answer, without the fix
+	Log    []board.Entry    `json:"log,omitempty"`   // the counterexample, or the run of a note
 	Stages []exercise.Stage `json:"stages,omitempty"`
 
 	message string // of the first error of an invalid answer, in the display language
@@ -193,7 +195,9 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 		return grade{File: file, Grade: "inconclusive", Reason: strings.ReplaceAll(details, "\n", " "), status: check.Inconclusive}
 	}
 	g = grade{File: file, Grade: "wrong", Property: string(out.Property), status: check.Fail}
-	g.Reason = g.attach(out.Mistake).Reason()
+	b := g.attach(out.Mistake)
+	g.Reason = b.Reason()
+	g.Cause = b.Diagnosis.ReportWithoutFix()
 	return g
 }
 

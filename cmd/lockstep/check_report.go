@@ -12,8 +12,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockstep/check"
+	"lockstep/internal/cause"
 	"lockstep/internal/cells"
 	"lockstep/internal/cells/reflow"
+	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -149,8 +151,32 @@ func printSteps(w io.Writer, heading string, f *check.Finding) {
 
 func printCounterexample(w io.Writer, f *check.Finding) {
 	printSteps(w, checkText.T("counterexample"), f)
-	if reason := f.Explanation(); reason != "" {
-		fmt.Fprintf(w, "\n%s\n", reason)
+	diagnosis, explanation := f.Diagnosis(), f.Explanation()
+	if diagnosis != nil {
+		explanation = diagnosis.Remarks
+	}
+	if explanation != "" {
+		fmt.Fprintf(w, "\n%s\n", explanation)
+	}
+	if diagnosis != nil {
+		fmt.Fprintln(w)
+		printDiagnosis(w, diagnosis)
+	}
+}
+
+// printDiagnosis prints the cause, the faulty line, the fix and the lesson.
+func printDiagnosis(w io.Writer, d *cause.Diagnosis) {
+	const indent = 8
+	for _, row := range d.Rows(invocation()) {
+		label := ""
+		if row.Label != "" {
+			label = strings.TrimSpace(i18n.WithLabel(row.Label, ""))
+		}
+		if row.IsVerbatim {
+			fmt.Fprintln(w, cells.Pad(label, indent)+termtext.EscapeLine(row.Text))
+		} else {
+			printHanging(w, label, indent, termtext.EscapeLine(row.Text))
+		}
 	}
 }
 

@@ -11,7 +11,8 @@
 // # Choosing moves and lines
 //
 // The board opens at the last move of the suspect, which is one of the clients that the verdict names. If a fault
-// struck one of them, that client is the suspect. Otherwise, it is the last one named. See [Run.Blame].
+// struck one of them, that client is the suspect. Otherwise, it is the last one named. See [Run.Blame]. If the cause of
+// the failure is known, its client is the suspect, and its line is marked. See [Run.Explain].
 //
 // A front end that lacks room shows parts of the board in the order of [Run.Focus]:
 //

@@ -49,7 +49,7 @@ func (f *focus) addCauses(selected int) {
 	log := f.run.Log
 	f.addMove(selected)
 	f.addMove(f.run.Breaking)
-	f.addLines(func(l Line) bool { return l.Marked || l.AtFault || l.Notes != nil || l.Remark != "" })
+	f.addLines(func(l Line) bool { return l.Marked || l.IsCause || l.AtFault || l.Notes != nil || l.Remark != "" })
 	for _, i := range f.past {
 		if log[i].Fault {
 			f.addMove(i)

@@ -8,10 +8,10 @@ import (
 	"lockstep/trace"
 )
 
-// replayWithValues returns the asides of a recording, with the values of the recipe's lines between them. The values
+// ReplayWithValues returns the asides of a recording, with the values of the recipe's lines between them. The values
 // come from a second run, so that the search never pays for them. If that run differs, the values would not describe
 // the recording, and it returns the recording's own asides and false.
-func replayWithValues(rec *scenarios.Recording) (asides []aside.Aside, ok bool) {
+func ReplayWithValues(rec *scenarios.Recording) (asides []aside.Aside, ok bool) {
 	own, plan := rec.Trace.Asides, *rec.Plan
 	if len(own) == 0 || len(plan.Recipe.Sources) == 0 {
 		return own, false
@@ -43,6 +43,7 @@ func mergeValues(own, replayed []aside.Aside) (merged []aside.Aside, ok bool) {
 			return own, false
 		}
 		merged = append(merged, own[next])
+		merged[len(merged)-1].CallerLine = a.CallerLine // only the replay looks for it
 		next++
 	}
 	if next < len(own) {

@@ -3,6 +3,7 @@ package board
 import (
 	"slices"
 
+	"lockstep/internal/brief"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -43,7 +44,7 @@ func (l *logger) say(key string, n trace.Node, args ...any) sentence {
 // sayRequest returns a sentence about a client's request to a server.
 func (l *logger) sayRequest(key string, client, server trace.Node, m *trace.Msg, args ...any) sentence {
 	s := l.say(key, client, append(args, "request", l.describeRequest(server, m))...)
-	s = s.about(l.Trace().Name(server), m.Op.String(), Name(m.Path))
+	s = s.about(l.Trace().Name(server), m.Op.String(), brief.Name(m.Path))
 	if isQuoted(m) {
 		return s.about(m.Text)
 	}
@@ -52,7 +53,7 @@ func (l *logger) sayRequest(key string, client, server trace.Node, m *trace.Msg,
 
 // sayError returns a sentence about the error with which a client's function fails, or with which the client stops.
 func (l *logger) sayError(key string, n trace.Node, function, err string) sentence {
-	s := l.say(key, n, "function", function, "error", ErrorText(err)).about(function, err)
+	s := l.say(key, n, "function", function, "error", brief.Error(err)).about(function, err)
 	s.reportsError = true
 	return s
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/brief"
 	"lockstep/internal/fact"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -15,33 +16,6 @@ import (
 
 var logText = i18n.Area("board")
 
-// Name returns the short name of a znode or key. A long one loses its middle, and so keeps its sequence number.
-func Name(path string) string {
-	const head, tail = 14, 14
-	name := []rune(story.ShortName(path))
-	if len(name) > head+tail+1 {
-		return string(name[:head]) + "…" + string(name[len(name)-tail:])
-	}
-	return string(name)
-}
-
-// Brief shortens a text that a recipe or a scenario has chosen, so that it fits into a sentence.
-func Brief(text string) string { return shorten(text, 24, 160) }
-
-func shorten(text string, maxWords, maxRunes int) string {
-	words := strings.Fields(text)
-	short := []rune(strings.Join(words[:min(len(words), maxWords)], " "))
-	if len(words) > maxWords || len(short) > maxRunes {
-		return string(short[:min(len(short), maxRunes)]) + "…"
-	}
-	return string(short)
-}
-
-// ErrorText returns an English error message in the display language, short and without a final period.
-func ErrorText(english string) string {
-	return strings.TrimRight(Brief(i18n.Diagnostic(i18n.Text(english))), ".。")
-}
-
 func seconds(d time.Duration) string { return story.Teller{Catalogue: story.English}.Seconds(d) }
 
 // describeRequest returns a phrase for a request to the given server.
@@ -49,7 +23,7 @@ func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {
 	if m.Class == trace.Access {
 		return logText.T("account.request." + m.Op.String())
 	}
-	text := story.Operation(m.Op.String()) + " " + Name(m.Path)
+	text := story.Operation(m.Op.String()) + " " + brief.Name(m.Path)
 	if isQuoted(m) {
 		text = l.literal(m)
 	}
@@ -73,7 +47,7 @@ func (l *logger) literal(m *trace.Msg) string {
 	if m.Class == trace.Reply && m.Text == "done" && slices.Contains([]string{"INSERT", "UPDATE", "DELETE"}, m.Op.String()) {
 		raw.Text = "0 rows" // traces store no count for a write that changed nothing
 	}
-	return shorten(story.Of(l.Trace()).Command(&raw), 60, 300)
+	return brief.Limit(story.Of(l.Trace()).Command(&raw), 60, 300)
 }
 
 // describeOutcome returns a sentence for a request and its reply. If late is true, an earlier entry has the request.
@@ -89,7 +63,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case request.Watch:
 		key += ".watch"
 	}
-	znode, value := Name(reply.Path), Brief(cmp.Or(reply.Text, request.Text))
+	znode, value := brief.Name(reply.Path), brief.Text(cmp.Or(reply.Text, request.Text))
 	var data []string // of the znode or its children, if the sentence shows it
 	switch {
 	case reply.Err != "":
@@ -99,7 +73,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case reply.Op == trace.Get, reply.Op == trace.Set:
 		data = []string{value}
 	case reply.Op == trace.Create:
-		znode = Name(fact.CreatedPath(reply))
+		znode = brief.Name(fact.CreatedPath(reply))
 	case reply.Op == trace.GetChildren:
 		data = shortNames(reply.Names())
 		value = describeChildren(reply)
@@ -120,7 +94,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 
 func shortNames(paths []string) (names []string) {
 	for _, path := range paths {
-		names = append(names, Name(path))
+		names = append(names, brief.Name(path))
 	}
 	return names
 }
@@ -174,7 +148,7 @@ func Request(t *trace.Trace, who string) string {
 		case !messages.Has(key):
 			key = "request.other"
 		}
-		return messages.T(key, "sum", e.Msg.Text, "znode", Name(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
+		return messages.T(key, "sum", e.Msg.Text, "znode", brief.Name(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
 	}
 	return ""
 }

@@ -51,6 +51,7 @@
 //   - Why a timeout differs or a question is omitted: internal/caveat (caveat.txt)
 //   - The board's log: internal/board (board.txt)
 //   - A check's verdict: check (check.txt)
+//   - The cause of a failure, and its fix: internal/cause (cause.txt)
 //   - A finding about a program: cmd/lockstep/internal/program (program.txt)
 //   - A task's steps, hints and advice: the task's file (scenarios/tasks)
 //   - The finale's table: internal/parts/judge (parts.txt)

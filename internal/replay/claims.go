@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"lockstep/internal/board"
+	"lockstep/internal/brief"
 	"lockstep/internal/fact"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -25,7 +25,7 @@ type claim struct {
 }
 
 func (c claim) sentence() string {
-	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", board.Name(c.znode),
+	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", brief.Name(c.znode),
 		"operation", story.Operation(c.operation), "token", story.Token(c.token), "other_token", story.Token(c.otherToken))
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"lockstep/internal/board"
+	"lockstep/internal/brief"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/mistake"
@@ -90,5 +91,5 @@ func describeFailure(err error) string {
 	if inRecipe, ok := errors.AsType[*mistake.Error](err); ok {
 		err = inRecipe // without the client and the time, which differ between runs
 	}
-	return messages.T("failure", "error", board.ErrorText(exercise.ErrorMessage(err)))
+	return messages.T("failure", "error", brief.Error(exercise.ErrorMessage(err)))
 }

@@ -15,6 +15,7 @@ import { LivePicture } from "./picture.js";
  * @property {string} comment
  * @property {string[] | null} clients
  * @property {boolean} [atFault]
+ * @property {boolean} [isCause] the cause of the failure names this line
  * @property {boolean} [marked]
  * @property {number} number counts from 1 in the main file, and is 0 for any other line
  * @property {string} [value]
@@ -54,10 +55,11 @@ import { LivePicture } from "./picture.js";
  */
 export function listingRows(lines) {
   return lines.map(line => {
-    const { spans, comment, clients, atFault, marked, number, unused } = line;
+    const { spans, comment, clients, atFault, isCause, marked, number, unused } = line;
     const code = html("code", {}, ...(spans ?? []).map(({ text, kind }) => html("span", { class: kind }, text)), html("i", {}, comment));
     code.append(...annotations(line));
     const classes = [clients ? "current" : "", atFault ? "at-fault" : "", marked ? "marked" : "", unused ? "unused" : ""];
+    if (isCause) classes.push("is-cause");
     return html("div", { class: classes.join(" ") }, html("b", {}, clients?.join(" ") ?? ""), html("small", {}, String(number || "")), code);
   });
 }
@@ -142,6 +144,11 @@ export class Board {
   /** The selected move, if the board shows a run. */
   get move() {
     return this.#run?.moves[this.#selected];
+  }
+
+  /** Whether the selected move is the one on which the run opens. */
+  get isOnOpening() {
+    return this.#selected === this.#run?.opening;
   }
 
   /** @returns {Line[]} the listing after the selected move */

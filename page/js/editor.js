@@ -40,7 +40,9 @@ const theme = EditorView.theme({
   ".cm-clients .cm-gutterElement": { paddingLeft: "4px" },
   ".cm-occupied": { background: "color-mix(in srgb, var(--waiter) 10%, transparent)" },
   ".cm-marked": { background: "color-mix(in srgb, var(--voice) 16%, transparent)", boxShadow: "inset 3px 0 var(--voice)" },
+  ".cm-cause": { background: "color-mix(in srgb, var(--bad) 14%, transparent)", boxShadow: "inset 3px 0 var(--bad)" },
   "@media (forced-colors: active)": {
+    ".cm-cause": { outline: "2px dotted", outlineOffset: "-2px" },
     ".cm-occupied": { outline: "1px dashed", outlineOffset: "-1px" },
     ".cm-marked": { outline: "2px solid Highlight", outlineOffset: "-2px" },
   },
@@ -96,6 +98,7 @@ class Annotations extends WidgetType {
  */
 function decorate({ from, to }, line) {
   const classes = [line.marked ? "cm-marked" : line.clients && "cm-occupied", line.unused && "cm-unused"].filter(Boolean);
+  if (line.isCause) classes.push("cm-cause");
   return [
     ...(classes.length > 0 ? [Decoration.line({ class: classes.join(" ") }).range(from)] : []),
     ...(annotations(line).length > 0 ? [Decoration.widget({ widget: new Annotations(line), side: 1 }).range(to)] : []),

@@ -212,10 +212,11 @@ export class VerdictBoard extends Board {
     return Boolean(action) || super.press(key);
   }
 
-  /** The marked line, or else that of a client, because a fault runs no line. */
+  /** On the opening move, the faulty line. Otherwise the marked line, or else that of a client, because a fault runs no line. */
   get #place() {
     const { lines } = this;
-    return lines.find(line => line.marked) ?? lines.find(line => line.clients);
+    const faulty = this.isOnOpening ? lines.find(line => line.isCause) : undefined;
+    return faulty ?? lines.find(line => line.marked) ?? lines.find(line => line.clients);
   }
 
   /** @returns {Record<string, (() => void) | undefined>} what the board can do now, by key */

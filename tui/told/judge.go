@@ -29,6 +29,9 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	case err == nil && v.Mistake != nil:
 		j.Result = exercise.Failed
 		show(&j, v.Mistake)
+		if e.Plan.Mend.Ask == "" { // the fix of an exercise is a hint that the learner asks for
+			j.Board.AddFix()
+		}
 		j.Headline, j.Cause = j.Board.Headline, j.Board.Cause
 	case err == nil && v.Holds() && failed && !scriptDecides && !e.hasInjectedFaults():
 		e.pass(&j, v)

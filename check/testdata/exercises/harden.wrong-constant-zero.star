@@ -1,6 +1,6 @@
 # A constant 0 is a token, but the same for all.
 # Stage: 8
-# Explanation: Two clients send the same token, 0,
+# Explanation: sent the same token, 0,
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
     my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)

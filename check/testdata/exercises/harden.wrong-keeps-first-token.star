@@ -1,6 +1,6 @@
 # Reuses its first token in a later round.
 # Stage: 8
-# Explanation: c1's token, 999999998, is lower
+# Explanation: its token, 999999998, is lower
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
     my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)

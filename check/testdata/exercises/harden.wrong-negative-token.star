@@ -1,6 +1,6 @@
 # The first token is -1.
 # Stage: 8
-# Explanation: c1's token, -1, is negative.
+# Explanation: c1's token, -1, is negative
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
     my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)

@@ -1,6 +1,6 @@
 # Each client counts only its own turns.
 # Stage: 8
-# Explanation: Two clients send the same token, 1,
+# Explanation: sent the same token, 1,
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
     my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)

@@ -1,6 +1,6 @@
 # Does not convert the sequence number.
 # Stage: 8
-# Explanation: my.fence was "0000000000", not an integer
+# Explanation: my.fence was "0000000000", which is not an integer
 def acquire(my):
     my.mark = "lock-" + unique() + "-"
     my.place = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL)

@@ -1,4 +1,4 @@
-# Explanation: waits for its own znode
+# Explanation: never learned that this znode was its own
 def acquire(my):
     while attempt(wait_in_line, my) == LOST:
         if my.place:

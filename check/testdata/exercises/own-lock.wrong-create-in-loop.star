@@ -15,4 +15,4 @@ def release(my):
 # Explanation: 3: c2 creates lock-1.
 # Explanation: 3: c2 creates lock-2.
 # Explanation: c2 watches lock-1. c2 waits.
-# Explanation: c2 waits for its own znode.
+# Explanation: in the queue, and never deleted the first.

@@ -10,4 +10,4 @@ def release(my):
 
 # Explanation: 5: c2's wait times out after 5 s.
 # Explanation: 6: c2 deletes lock-node.
-# Explanation: c2 deleted lock-node, which belonged to c1.
+# Explanation: c2 deleted c1's lock-node

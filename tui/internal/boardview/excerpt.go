@@ -157,6 +157,12 @@ func (x *excerpt) gutter(i int) string {
 	if line.Marked {
 		pointer, role = l.Signs.Point, look.Select
 	}
+	if line.IsCause {
+		role = look.Bad
+	}
+	if line.IsCause && !line.Marked {
+		pointer = l.Signs.Fault
+	}
 	if line.Number > 0 {
 		number = fmt.Sprintf("%2d", line.Number)
 	}

@@ -1,0 +1,522 @@
+# Each case gives a lock one bug. The lock without that bug is what the fix of the kind advises, and it must pass the same
+# check. The locks are model-written, and the causes model-labelled.
+#
+#   kind    the cause that the check must name
+#   lock    one of the locks below
+#   edits   pairs of a text that occurs exactly once, and its replacement
+#   both    like edits, but for the lock with and without the bug
+#   flags   of the check; exercise names an exercise that grades the lock instead
+#   line    a part of the line that the check must name, if any
+#   job     the job of a scenario, if the case needs one; world is its world
+
+locks:
+  queue: |
+    def acquire(my):
+        my.node = create("lock-" + unique() + "-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            queue = sorted(children(), key = lambda name: name[-10:])
+            at = queue.index(my.node)
+            if at == 0:
+                my.fence = int(my.node[-10:])
+                return
+            ahead = watch(queue[at - 1])
+            if ahead:
+                wait(ahead)
+
+    def release(my):
+        delete(my.node)    # leave
+
+    def give_up(my):
+        if my.node:
+            delete(my.node)
+
+  marked: |
+    def acquire(my):
+        my.mark = "lock-" + unique() + "-"
+        my.node = None
+        while not my.node:
+            my.node = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)
+        while True:
+            queue = by_number(retry(children), "lock-")
+            at = queue.index(my.node)
+            if at == 0:
+                return
+            ahead = retry(watch, queue[at - 1])
+            if ahead:
+                wait(ahead)
+
+    def find(mark):
+        retry(sync)
+        for name in retry(children):
+            if name.startswith(mark):
+                return name
+
+    def release(my):
+        surely(delete, my.node)
+
+    def give_up(my):
+        found = find(my.mark)
+        if found:
+            surely(delete, found)
+
+  single: |
+    def acquire(my):
+        while not create("owner", EPHEMERAL):
+            taken = watch("owner")
+            if taken:
+                wait(taken)
+
+    def release(my):
+        delete("owner")
+
+  owner: |
+    def is_mine():
+        stat = retry(exists, "owner")
+        return stat != None and stat.ephemeralOwner == session_id()
+
+    def acquire(my):
+        while True:
+            if attempt(create, "owner", EPHEMERAL) or is_mine():
+                return
+            taken = retry(watch, "owner")
+            if taken:
+                wait(taken)
+
+    def release(my):
+        while is_mine():    # a lost delete may have been executed
+            attempt(delete, "owner")
+
+    def give_up(my):
+        release(my)
+
+  nested: |
+    def acquire(my):
+        my.node = create("queue/lock-", EPHEMERAL_SEQUENTIAL, parents = True)
+        while True:
+            queue = sorted(children("queue"))
+            if queue[0] == my.node:
+                return
+            ahead = watch("queue/" + queue[queue.index(my.node) - 1])
+            if ahead:
+                wait(ahead)
+
+    def release(my):
+        delete("queue/" + my.node)
+
+  children: |
+    def acquire(my):
+        my.node = create("lock-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            names, changed = watch_children()
+            if sorted(names)[0] == my.node:
+                return
+            wait(changed)
+
+    def release(my):
+        delete(my.node)
+
+  counted: |
+    load("queue.star", enter = "acquire", leave = "release")
+
+    def acquire(my):
+        if not my.holds:
+            enter(my)
+        my.holds = (my.holds or 0) + 1
+
+    def release(my):
+        my.holds -= 1
+        if my.holds == 0:
+            leave(my)
+
+  version: |
+    def acquire(my):
+        create("holder", value = "nobody")
+        while True:
+            holder, stat, changed = watch_data("holder")
+            if holder != "nobody":
+                wait(changed)
+            elif catch("BadVersion", set, "holder", my.name, version = stat.version):
+                return
+
+    def release(my):
+        set("holder", "nobody")
+
+  two: |
+    def acquire(my):
+        for name in sorted(["left", "right"] if my.name == "c1" else ["right", "left"]):
+            while not create(name, EPHEMERAL):
+                taken = watch(name)
+                if taken:
+                    wait(taken)
+
+    def release(my):
+        delete("left")
+        delete("right")
+
+  polling: |
+    def acquire(my):
+        for _ in range(3):
+            if create("owner", EPHEMERAL):
+                return
+            pause(1000)
+        fail("timeout")
+
+    def release(my):
+        delete("owner")
+
+cases:
+  - kind: no-request
+    lock: single
+    edits: ['while not create("owner", EPHEMERAL):', 'while my.busy:']
+    line: while my.busy
+  - kind: stale-state
+    lock: counted
+    edits: ["    my.holds -= 1\n    if my.holds == 0:\n        leave(my)", "    leave(my)"]
+    line: if not my.holds
+  - kind: stale-name
+    lock: marked
+    edits: ["    my.node = None\n", ""]
+    line: while not my.node
+  - kind: former-session
+    lock: marked
+    edits: [unique(), my.name, my.node = None, my.node = find(my.mark)]
+    flags: --restart 1
+    line: my.node = find
+  - kind: ignored-loss
+    lock: owner
+    edits: ['attempt(create, "owner", EPHEMERAL) or is_mine()', 'attempt(create, "owner", EPHEMERAL) != None']
+    flags: --lost-request 1
+    line: attempt(create
+  - kind: assumed-create
+    lock: marked
+    edits: [while not my.node, if not my.node]
+    flags: --lost-request 1
+    line: attempt(create
+  - kind: timeout-as-turn
+    lock: queue
+    edits: [wait(ahead), "if not wait(ahead, timeout = 2000):\n                return"]
+    line: wait(ahead
+  - kind: loop-ended
+    lock: polling
+    edits: ["    fail(\"timeout\")\n", ""]
+    line: for _ in range(3)
+  - kind: loop-ended
+    lock: queue
+    edits: ['    fail("timeout")', "    pass"]
+    both: ["    while True:", "    limit = deadline(2000)\n    while not limit.passed:", "wait(ahead)\n", "wait(ahead)\n    fail(\"timeout\")\n"]
+    line: limit.passed
+  - kind: wrong-path
+    lock: nested
+    edits: ['watch("queue/" + ', watch(, "wait(ahead)\n", "wait(ahead)\n        else:\n            return\n"]
+    line: ahead = watch
+  - kind: no-recheck
+    lock: queue
+    edits: [wait(ahead), "wait(ahead)\n            return"]
+    line: wait(ahead)
+  - kind: no-recheck    # a sort by name that decides nothing is not the cause
+    lock: queue
+    edits: [wait(ahead), "wait(ahead)\n            return"]
+    both: ["        at = ", "        print(sorted(queue))\n        at = ", unique(), '{"c1": "z", "c2": "y"}.get(my.name, "x")']
+    line: wait(ahead)
+  - kind: change-as-turn
+    lock: queue
+    edits: [wait(ahead), "wait(ahead)\n            return"]
+    both: ["            my.fence =", "            set(my.node, \"held\")\n            my.fence ="]
+    flags: --clients 2 --crash 0
+    line: wait(ahead)
+  - kind: no-second-create
+    lock: single
+    edits: [while not, if not]
+    line: watch("owner")
+  - kind: no-wait
+    lock: queue
+    edits: [wait(ahead), return]
+    line: if ahead
+  - kind: ignored-refusal
+    lock: polling
+    edits: ["if create(\"owner\", EPHEMERAL):", "create(\"owner\", EPHEMERAL)\n        if True:"]
+    line: create("owner"
+  - kind: check-then-create
+    lock: polling
+    edits: ["if create(\"owner\", EPHEMERAL):", "if not exists(\"owner\"):\n            create(\"owner\", EPHEMERAL)"]
+    line: create("owner"
+  - kind: check-then-set
+    lock: version
+    edits: [", version = stat.version", ""]
+    flags: --crash 0
+    line: elif catch
+  - kind: mistaken-owner
+    lock: owner
+    edits: [== session_id(), "!= 0"]
+    line: stat.ephemeralOwner
+  - kind: mistaken-owner
+    lock: marked
+    edits: [' + unique() + "-"', ""]
+    flags: --lost-request 1
+    line: or find(my.mark)
+  - kind: deleted-own
+    lock: queue
+    edits: ["            return\n", "            delete(my.node)\n            return\n"]
+    line: delete(my.node)
+  - kind: early-release
+    lock: counted
+    edits: [if my.holds == 0, if my.holds == 1]
+    job: "[acquire, acquire, release, hold: 1s, release]"
+    line: leave(my)
+  - kind: no-znode
+    lock: polling
+    edits: ["if create(\"owner\", EPHEMERAL):", "if (my.name == \"c1\" and create(\"owner\", EPHEMERAL)) or not exists(\"owner\"):"]
+    line: not exists
+  - kind: no-listing
+    lock: children
+    edits: [while True, while False]
+    line: my.node = create
+  - kind: early-listing
+    lock: children
+    edits: ["    my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n", "    others = children()\n    my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n    if not others:\n        return\n"]
+    line: others = children()
+  - kind: wrong-directory
+    lock: nested
+    edits: ['sorted(children("queue"))', 'sorted([name for name in children() if name != "queue"] + [my.node])']
+    line: children()
+  - kind: sorted-by-name
+    lock: queue
+    edits: [", key = lambda name: name[-10:]", ""]
+    line: sorted(children())
+  - kind: wrong-sort-key
+    lock: queue
+    edits: ["name: name[-10:]", 'name: name.split("-")[1]']
+    line: sorted(children()
+  - kind: unsorted
+    lock: children
+    edits: ["sorted(names)[0]", "names[0]"]
+    line: watch_children
+  - kind: overlooked
+    lock: marked
+    edits: ['retry(children), "lock-"', "retry(children), my.mark"]
+    line: by_number
+  - kind: wrong-test
+    lock: queue
+    edits: [at == 0, at <= 1]
+    line: at <= 1
+
+  - kind: waits-for-deleted
+    lock: single
+    edits: [if taken, if True]
+    line: wait(taken)
+  - kind: wrong-path
+    lock: nested
+    edits: ['watch("queue/" + ', watch(, if ahead, if True]
+    line: ahead = watch
+  - kind: waits-for-itself
+    lock: queue
+    edits: ["queue[at - 1]", "queue[at]"]
+    line: watch(queue[at])
+  - kind: not-reentrant
+    lock: counted
+    edits: [if not my.holds, if True]
+    job: "[acquire, acquire, release, release]"
+    line: enter(my)
+  - kind: waits-for-successor
+    lock: queue
+    edits: ["queue[at - 1]", "queue[at + 1] if at + 1 < len(queue) else queue[at - 1]"]
+    line: ahead = watch
+  - kind: missed-turn
+    lock: children
+    edits: ["sorted(names)[0] == my.node", "names == [my.node]"]
+    line: names == [my.node]
+  - kind: watches-parent
+    lock: queue
+    edits: ["watch(queue[at - 1])", watch(my.lock)]
+    line: watch(my.lock)
+  - kind: late-child-watch
+    lock: children
+    edits: ["names, changed = watch_children()", names = children(), wait(changed), "wait(watch_children()[1])"]
+    line: wait(watch_children()
+  - kind: stale-listing
+    lock: queue
+    edits: ["    while True:\n        queue = sorted(children(), key = lambda name: name[-10:])\n", "    queue = sorted(children(), key = lambda name: name[-10:])\n    while True:\n"]
+    line: queue = sorted
+  - kind: foreign-child
+    lock: marked
+    edits: ['by_number(retry(children), "lock-")', "sorted(retry(children), key = lambda name: name[-10:])"]
+    world: '{tree: {/lock/.about: note}}'
+    line: queue = sorted
+  - kind: lock-order
+    lock: two
+    edits: [in sorted(, in list(]
+    flags: --clients 2
+    line: create(name
+
+  - kind: deletes-in-acquire
+    lock: single
+    edits: [wait(taken), "wait(taken, timeout = 2000) or delete(\"owner\")"]
+    line: or delete
+  - kind: deletes-in-give-up
+    lock: owner
+    edits: ["give_up(my):\n    release(my)", "give_up(my):\n    delete(\"owner\")"]
+    flags: --give-up 2s
+    line: delete("owner")
+  - kind: deletes-in-release
+    lock: children
+    edits: [delete(my.node), "for name in children():\n        delete(name)"]
+    line: delete(name)
+  - kind: repeated-delete
+    lock: owner
+    edits: ["while is_mine():    # a lost delete may have been executed\n        attempt(", retry(, "give_up(my):\n    release(my)", "give_up(my):\n    pass"]
+    flags: --lost-reply 1
+    line: retry(delete
+
+  - kind: persistent
+    lock: single
+    edits: [EPHEMERAL, PERSISTENT]
+    line: PERSISTENT
+  - kind: orphan
+    lock: marked
+    edits: [" or find(my.mark)", ""]
+    flags: --lost-reply 1
+    line: attempt(create
+  - kind: orphan    # the line is that of the call, and not that of a helper for retries
+    lock: marked
+    edits: ["attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)", "again(create, my.mark, EPHEMERAL_SEQUENTIAL)"]
+    both: ["def find(mark):", "def again(request, *arguments):\n    return retry(request, *arguments)\n\ndef find(mark):"]
+    flags: --lost-reply 1
+    line: again(create
+  - kind: own-as-rival
+    lock: owner
+    edits: [" or is_mine():\n            return", ":\n            return"]
+    flags: --lost-reply 1
+    line: attempt(create
+  - kind: unrecognized-orphan
+    lock: marked
+    edits: [name.startswith(mark), name == mark]
+    flags: --lost-reply 1
+    line: name == mark
+  - kind: second-znode
+    lock: children
+    edits: ["    my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n    while True:\n", "    while True:\n        my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n"]
+    line: my.node = create
+  - kind: lost-cleanup
+    lock: marked
+    edits: ["surely(delete, my.node)", "attempt(delete, my.node)"]
+    flags: --lost-request 1
+    line: attempt(delete
+  - kind: wrong-delete
+    lock: nested
+    edits: ['delete("queue/" + ', delete(]
+    line: delete(my.node)
+  - kind: refused-delete
+    lock: queue
+    edits: ["delete(my.node)    # leave", 'catch("BadVersion", delete, my.node, version = 1)']
+    line: catch(
+  - kind: late-create
+    lock: single
+    edits: ["    my.held = False\n    delete(\"owner\")", "    delete(\"owner\")\n    my.held = False"]
+    both:
+      - "def release(my):\n"
+      - "    my.held = True\n    background(guard, my)\n\ndef guard(my):\n    wait(watch(\"owner\"))\n    if my.held:\n        create(\"owner\", EPHEMERAL)\n\ndef release(my):\n    my.held = False\n"
+    flags: --clients 2 --crash 0
+    line: create("owner"
+  - kind: not-released
+    lock: queue
+    edits: ["delete(my.node)    # leave", my.node = None]
+    line: def release
+  - kind: no-cleanup
+    lock: queue
+    edits: ["\ndef give_up(my):\n    if my.node:\n        delete(my.node)\n", ""]
+    flags: --give-up 2s
+    line: wait(ahead)
+
+  - kind: no-token
+    lock: queue
+    edits: ["            my.fence = exists(my.node).czxid\n", ""]
+    both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: return
+  - kind: invalid-token
+    lock: queue
+    edits: [exists(my.node).czxid, my.node]
+    both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
+  - kind: negative-token
+    lock: queue
+    edits: [exists(my.node).czxid, "-1"]
+    both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
+  - kind: shared-token
+    lock: queue
+    edits: [.czxid, .version]
+    both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
+  - kind: falling-token
+    lock: queue
+    edits: [exists(my.node).czxid, "100 - int(my.node[-10:])"]
+    both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
+
+  - kind: no-parent
+    lock: nested
+    edits: [", parents = True", ""]
+    line: my.node = create
+  - kind: no-directory
+    lock: nested
+    edits: ['children("queue")', 'children("/queue")']
+    line: children("/queue")
+  - kind: deleted-parent
+    lock: nested
+    edits: [", parents = True", "", "def acquire(my):\n", "def acquire(my):\n    ensure_path(\"queue\")\n"]
+    both: ['delete("queue/" + my.node)', "delete(\"queue/\" + my.node)\n    catch(\"NotEmpty\", delete, \"queue\")"]
+    flags: --clients 2
+    line: my.node = create
+  - kind: vanished
+    lock: queue
+    edits: [if ahead, if ahead.stat.version == 0]
+    line: ahead = watch
+  - kind: unhandled-loss
+    lock: marked
+    edits: ["by_number(retry(children)", "by_number(attempt(children)"]
+    flags: --lost-reply 1
+    line: attempt(children)
+  - kind: unknown-name
+    lock: marked
+    edits: ["    found = find(my.mark)\n    if found:\n        surely(delete, found)", "    surely(delete, my.node)"]
+    both: ["attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)", "create(my.mark, EPHEMERAL_SEQUENTIAL)"]
+    flags: --lost-reply 1
+    line: surely(delete, my.node)
+
+  - kind: no-queue
+    lock: children
+    edits: ['my.node = create("lock-", EPHEMERAL_SEQUENTIAL)', 'my.node = "owner"', "sorted(names)[0] == my.node", 'create("owner", EPHEMERAL)']
+    both: ["def acquire(my):", "in_order = True\n\ndef acquire(my):"]
+    line: create("owner"
+  - kind: jumped-queue
+    lock: queue
+    edits: ["    while True:\n", "    if create(\"/owner\", EPHEMERAL):\n        return\n    while True:\n"]
+    both:
+      - "def acquire(my):"
+      - "in_order = True\n\ndef acquire(my):"
+      - "            my.fence = int(my.node[-10:])\n"
+      - "            while not create(\"/owner\", EPHEMERAL):\n                pause(100)\n"
+      - "delete(my.node)    # leave"
+      - "delete(\"/owner\")\n    delete(my.node)"
+    flags: --crash 0
+    line: if create(
+  - kind: rejoined
+    lock: queue
+    both: ["def acquire(my):", "in_order = True\n\ndef acquire(my):"]
+    edits: [wait(ahead), "wait(ahead)\n        else:\n            delete(my.node)\n            my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)"]
+    line: delete(my.node)
+  - kind: shared-watch
+    lock: marked
+    edits: ["queue[at - 1]", "queue[0]"]
+    exercise: own-lock
+    line: ahead = retry
+  - kind: polls
+    lock: marked
+    edits: [wait(ahead), "wait(ahead, timeout = 500)"]
+    exercise: own-lock
+    line: wait(ahead

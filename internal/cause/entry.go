@@ -1,0 +1,298 @@
+package cause
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/trace"
+)
+
+// OfEntry explains why an acquire has returned although it was not the client's turn. The caller must have established
+// that, for example with [Acquire.IsOutOfTurn]: a correct lock can take some of the steps that the rules describe.
+func OfEntry(a Acquire) Cause {
+	return firstKnown(a.fromStaleState, a.afterLoss, a.afterExpiry, a.withoutRequest, a.withFormerZnode, a.withoutQueueing,
+		a.afterMisordering, a.afterWrongPath, a.afterDeadline, a.afterLastRound,
+		a.afterWait, a.afterRefusal, a.withoutWaiting, a.withoutZnode, a.withoutListing, a.despiteListing)
+}
+
+// OfUnorderedEntry is like [OfEntry] for a lock whose znodes do not show whose turn it is. It has only the rules that
+// describe no correct lock.
+func OfUnorderedEntry(a Acquire) Cause {
+	return firstKnown(a.fromStaleState, a.withoutRequest, a.afterBlindWrite, a.withoutLooking)
+}
+
+func firstKnown(rules ...func() Cause) Cause {
+	for _, rule := range rules {
+		if c := rule(); c.IsKnown() {
+			return c
+		}
+	}
+	return Cause{}
+}
+
+// IsOutOfTurn reports whether the znodes show that the client has no right to the lock: it has none from its own session,
+// or a rival's is ahead.
+func (a *Acquire) IsOutOfTurn() bool {
+	_, _, isBehind := a.rivalAhead()
+	return isBehind || !slices.ContainsFunc(a.Own, isCurrent)
+}
+
+func isCurrent(z Znode) bool { return !z.Former }
+
+// rivalAhead returns the client's first znode in a queue, and the nearest znode of a rival that is ahead of it.
+func (a *Acquire) rivalAhead() (own, rival Znode, ok bool) {
+	for _, own := range a.Own {
+		isFirstInQueue := !slices.ContainsFunc(a.Own, func(z Znode) bool { return z.Precedes(own) })
+		for _, rival := range slices.Backward(a.Rivals) {
+			if isFirstInQueue && rival.Precedes(own) {
+				return own, rival, true
+			}
+		}
+	}
+	return Znode{}, Znode{}, false
+}
+
+// fromStaleState finds a client that believes that it still holds the lock.
+func (a *Acquire) fromStaleState() Cause {
+	if !a.HasHeld || len(a.Own) > 0 || slices.ContainsFunc(a.Steps, isRequest) {
+		return Cause{}
+	}
+	return a.blame(StaleState, a.Start.Test())
+}
+
+func (a *Acquire) withoutRequest() Cause {
+	if slices.ContainsFunc(a.Steps, isRequest) {
+		return Cause{}
+	}
+	return a.blame(NoRequest, cmp.Or(a.Start.Test(), a.Start.Last))
+}
+
+// withFormerZnode finds a client that has restarted, and has taken the znode of its former session for its own.
+func (a *Acquire) withFormerZnode() Cause {
+	if len(a.Own) == 0 || slices.ContainsFunc(a.Own, isCurrent) {
+		return Cause{}
+	}
+	return a.blame(FormerSession, a.adoption(a.Own[0])).about(a.Own[0])
+}
+
+// adoption returns the line at which the client has taken a znode for its own, or 0. That is the line that keeps its name,
+// or else the test after the first reply that showed the znode.
+func (a *Acquire) adoption(z Znode) int {
+	if line := a.keeps(z); line != 0 {
+		return line
+	}
+	for _, s := range a.Steps {
+		isAboutZnode := isRead(s) && s.Path == z.Path
+		if isAboutZnode || s.Lists(z.Path) {
+			return cmp.Or(s.Then.Test(), s.Line)
+		}
+	}
+	return 0
+}
+
+// afterLoss finds a client that has taken the lack of a reply for a success.
+func (a *Acquire) afterLoss() Cause {
+	last, i := a.last(isRequest)
+	if i < 0 || last.Outcome != Unanswered {
+		return Cause{}
+	}
+	return a.blame(IgnoredLoss, cmp.Or(last.Then.Test(), last.Line)).at(last)
+}
+
+func (a *Acquire) afterExpiry() Cause {
+	if !a.Expired || len(a.Own) > 0 {
+		return Cause{}
+	}
+	return a.blame(ExpiredWaiter, 0)
+}
+
+func (a *Acquire) withoutQueueing() Cause { return OfQueueing(*a) }
+
+// afterWrongPath finds a client that has looked for a rival's znode in the wrong directory, and so believes that it is gone.
+func (a *Acquire) afterWrongPath() Cause {
+	last, _ := a.last(isRequest)
+	if !a.hasWrongPath(last) {
+		return Cause{}
+	}
+	return a.blame(WrongPath, last.Line).at(last)
+}
+
+// afterDeadline finds a client that has entered because its time was up.
+func (a *Acquire) afterDeadline() Cause {
+	line := a.Steps[len(a.Steps)-1].Then.Deadline
+	rival, hasRival := a.obstacleAtEntry()
+	if line == 0 || !hasRival {
+		return Cause{}
+	}
+	return a.blame(LoopEnded, line).about(rival)
+}
+
+// afterLastRound finds a client that has entered after a step which, earlier in the call, only made it try again. Its loop
+// must have ended.
+func (a *Acquire) afterLastRound() Cause {
+	last := a.Steps[len(a.Steps)-1]
+	isSetback := slices.Contains([]Outcome{Notified, TimedOut, Taken, Missing}, last.Outcome)
+	isSame := func(s Step) bool { return s.Line == last.Line && s.Op == last.Op && s.Outcome == last.Outcome }
+	_, i := lastStep(a.Steps[:len(a.Steps)-1], isSame)
+	rival, hasRival := a.obstacleAtEntry()
+	if !isSetback || last.Line == 0 || i < 0 || !hasRival {
+		return Cause{}
+	}
+	loop, _ := lastStep(a.Steps[i:], func(s Step) bool { return s.Line == last.Line && s.Then.Loop != 0 })
+	line := cmp.Or(loop.Then.Loop, last.Then.Comparison) // the loop's own bound, or the test before a "break"
+	if line == 0 {
+		return Cause{}
+	}
+	return a.blame(LoopEnded, line).about(rival)
+}
+
+// obstacleAtEntry returns the znode of a rival that is ahead in the queue, or that the client has last asked for.
+func (a *Acquire) obstacleAtEntry() (Znode, bool) {
+	if _, rival, isBehind := a.rivalAhead(); isBehind {
+		return rival, true
+	}
+	for _, s := range slices.Backward(a.LastRound()) {
+		if rival, ok := find(a.Rivals, s.Path); ok {
+			return rival, true
+		}
+	}
+	return Znode{}, false
+}
+
+// afterWait finds a client that has taken the end of a wait for its turn, without examining the lock again.
+func (a *Acquire) afterWait() Cause {
+	request, i := a.last(isRequest)
+	waits := a.Steps[i+1:]
+	wait, w := lastStep(waits, func(s Step) bool { return s.Action == Wait })
+	watch, hasWatch := lastStep(a.LastRound(), isWatch)
+	foundDeleted := isRead(request) && request.Outcome == Missing && request.Existed
+	switch {
+	case w >= 0 && wait.Outcome == Notified && hasWatch >= 0:
+		return a.afterChange(watch, wait.Line)
+	case w >= 0 && wait.Outcome == TimedOut:
+		return a.afterTimeout(wait)
+	case w >= 0:
+		return Cause{}
+	case foundDeleted:
+		return a.afterChange(request, request.Line)
+	case len(waits) > 0:
+		return a.afterTimeout(waits[len(waits)-1])
+	}
+	return Cause{}
+}
+
+// afterChange explains an entry after the client has learned that the znode of a request has changed or is deleted.
+func (a *Acquire) afterChange(request Step, line int) Cause {
+	own, rival, _ := a.rivalAhead()
+	_, stillExists := find(a.Rivals, request.Path)
+	hasQueued := slices.ContainsFunc(a.Steps, func(s Step) bool { return isCreate(s) && s.Outcome == Succeeded })
+	switch {
+	case len(a.Own) == 0 && hasQueued:
+		return Cause{} // it has lost its znode, which matters more
+	case len(a.Own) == 0:
+		return a.blame(NoSecondCreate, line).at(request)
+	case stillExists:
+		return a.blame(ChangeAsTurn, line).at(request)
+	}
+	c := a.blame(NoRecheck, line).about(rival).with(own)
+	c.Operation = request.Op.String()
+	return c
+}
+
+func (a *Acquire) afterTimeout(wait Step) Cause {
+	rival, ok := a.obstacleAtEntry()
+	if !ok {
+		return Cause{}
+	}
+	return a.blame(TimeoutAsTurn, wait.Line).about(rival)
+}
+
+// afterRefusal finds a client that has entered although its last create found the znode of a rival.
+func (a *Acquire) afterRefusal() Cause {
+	create, i := a.last(isCreate)
+	_, isRivals := find(a.Rivals, create.Path)
+	neededZnode := isRivals || len(a.Own) == 0
+	if create.Outcome != Taken || create.Creator == a.Client || !neededZnode {
+		return Cause{}
+	}
+	for _, s := range a.Steps[i+1:] {
+		switch examinesZnode := isRead(s) && s.Path == create.Path && s.Outcome == Succeeded; {
+		case examinesZnode && s.Then.Comparison != 0 && s.Then.Comparison != create.Then.Comparison:
+			return a.blame(MistakenOwner, s.Then.Comparison).at(s)
+		case !examinesZnode || s.Watch:
+			return Cause{}
+		}
+	}
+	if i > 0 && a.Steps[i-1].foundFree(create.Path) {
+		return a.blame(CheckThenCreate, create.Line).at(create)
+	}
+	return a.blame(IgnoredRefusal, create.Line).at(create)
+}
+
+// foundFree reports whether the reply to s has shown that there is no znode at a path.
+func (s Step) foundFree(path string) bool {
+	if isListing(s) {
+		return s.Path == trace.Parent(path) && s.Children != nil && !s.Lists(path)
+	}
+	return isRead(s) && s.Path == path && s.Outcome == Missing
+}
+
+// withoutWaiting finds a client whose last step has set a watch on the znode of a rival.
+func (a *Acquire) withoutWaiting() Cause {
+	last := a.Steps[len(a.Steps)-1]
+	rival, isRivals := find(a.Rivals, last.Path)
+	if !last.Watch || !isRead(last) || !isRivals {
+		return Cause{}
+	}
+	return a.blame(NoWait, cmp.Or(last.Then.Test(), last.Line)).about(rival)
+}
+
+func (a *Acquire) withoutZnode() Cause {
+	if len(a.Own) > 0 {
+		return Cause{}
+	}
+	create, i := a.last(isCreate)
+	deletion, d := a.last(func(s Step) bool { return isDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
+	switch {
+	case d > i:
+		return a.blame(DeletedOwn, deletion.Line).at(deletion)
+	case create.Outcome == Unanswered:
+		return a.afterLostCreate(create)
+	}
+	last, _ := a.last(isRequest)
+	return a.blame(NoZnode, cmp.Or(last.Then.Test(), last.Line))
+}
+
+// afterLostCreate explains the entry of a client whose create has not been executed.
+func (a *Acquire) afterLostCreate(create Step) Cause {
+	for _, rival := range a.Rivals {
+		examinesRival := func(s Step) bool { return isRead(s) && s.Path == rival.Path && s.Then.Comparison != 0 }
+		if slices.ContainsFunc(a.Steps, examinesRival) {
+			return a.blame(MistakenOwner, a.adoption(rival)).about(rival)
+		}
+	}
+	return a.blame(IgnoredLoss, create.Line).at(create)
+}
+
+// withoutLooking finds a client that has only created a znode, whose name no rival uses.
+func (a *Acquire) withoutLooking() Cause {
+	isUncontended := func(s Step) bool { return isCreate(s) && s.Outcome == Succeeded }
+	if len(a.Own) != 1 || len(a.Rivals) == 0 || len(a.Steps) != 1 || !isUncontended(a.Steps[0]) {
+		return Cause{}
+	}
+	return a.blame(NoListing, a.Own[0].Line).about(a.Rivals[0]).with(a.Own[0])
+}
+
+// afterBlindWrite finds a client that has read a znode and then set it, although a rival had set it in between.
+func (a *Acquire) afterBlindWrite() Cause {
+	write, i := a.last(isRequest)
+	if write.Op != trace.Set || write.Outcome != Succeeded || write.Overwrote == "" {
+		return Cause{}
+	}
+	if _, read := lastStep(a.Steps[:i], func(s Step) bool { return isRead(s) && s.Path == write.Path }); read < 0 {
+		return Cause{}
+	}
+	c := a.blame(CheckThenSet, write.Line).at(write)
+	c.Other = write.Overwrote
+	return c
+}

@@ -1,0 +1,45 @@
+package cause
+
+// A Token is the fencing token that a holder has sent to the account.
+type Token struct {
+	Client string
+	IsSent bool
+	Number int64
+	Fence  Stored // the latest assignment to my.fence; the zero value if there was none, or if it is unknown
+	Return int    // the line at which its acquire returned, or 0
+}
+
+// OfToken explains why the account could not tell two holders apart, or has rejected the right one. later is the token of
+// the holder that got the lock after the other.
+func OfToken(earlier, later Token) Cause {
+	for _, t := range []Token{earlier, later} {
+		if c := t.flaw(); c.IsKnown() {
+			return c
+		}
+	}
+	c := Cause{Client: later.Client, Other: earlier.Client, Token: later.Number, OtherToken: earlier.Number, Line: later.Fence.Line}
+	switch {
+	case later.Number == earlier.Number:
+		c.Kind = SharedToken
+	case later.Number < earlier.Number:
+		c.Kind = FallingToken
+	}
+	return c.orUnknown()
+}
+
+// flaw finds a token that is wrong whatever the others are.
+func (t Token) flaw() Cause {
+	c := Cause{Client: t.Client, Line: t.Fence.Line}
+	switch {
+	case !t.IsSent && t.Fence.Line != 0:
+		c.Kind = InvalidToken
+		c.Value = t.Fence.Shown
+	case !t.IsSent:
+		c.Kind = NoToken
+		c.Line = t.Return
+	case t.Number < 0:
+		c.Kind = NegativeToken
+		c.Token = t.Number
+	}
+	return c.orUnknown()
+}
