@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/cause"
 	"lockstep/internal/findings"
 	"lockstep/internal/findings/history"
 	"lockstep/trace"
@@ -36,6 +37,7 @@ func (p *part) lostDeposit() (Reason, bool) {
 		return Reason{}, false
 	}
 	r := Reason{Kind: Overwritten, Event: f.Event, Client: f.Clients[0], Other: f.Clients[1], Amount: f.Amount}
+	r.Cause = p.causeOf(f.Kind, r.Client)
 	if write := p.latestWrite(r.Client, f.Event); write.HasToken {
 		victim := p.latestWrite(r.Other, f.Event-1)
 		r.Kind, r.Token, r.OtherToken = OverwrittenWithToken, write.Token, victim.Token
@@ -71,28 +73,24 @@ func (p *part) overlap() (Reason, bool) {
 			r.Other = name
 		}
 	}
-	holder := p.AcquisitionOf(p.node(r.Other), f.Event)
-	if holder == nil {
-		return r, true
-	}
-	for _, z := range holder.OwnAfter(holder.End) {
-		if z.ExistsAfter(a.End) {
-			continue
-		}
-		if request := p.DeleteOf(z, a.Start, z.Deleted); request != nil && request.Node == a.Client {
-			r.Kind, r.Path = ZnodeStolen, z.Path
-		}
+	r.Cause = p.causeOf(f.Kind, r.Client)
+	if r.Cause.Kind == cause.DeletesInAcquire && r.Cause.Client == r.Client && r.Cause.Other == r.Other {
+		r.Kind, r.Path = ZnodeStolen, r.Cause.Znode
 	}
 	return r, true
 }
 
 func (p *part) rejectedHolder() (Reason, bool) {
 	f, ok := p.report.First(findings.TokenOrder)
+	if !ok {
+		return Reason{}, false
+	}
 	r := Reason{Kind: HolderRejected, Event: f.Event, Client: f.Client(), Token: f.Token, OtherToken: f.OtherToken}
+	r.Cause = p.causeOf(f.Kind, r.Client)
 	if f.Token < 0 {
 		r.Kind = NegativeToken
 	}
-	return r, ok
+	return r, true
 }
 
 // jobError counts an excused error too, because a part expects its clients to go on after the fault.
@@ -102,12 +100,16 @@ func (p *part) jobError() (Reason, bool) {
 		return p.caughtError()
 	}
 	kind := map[trace.ProcPhase]Kind{trace.Acquiring: AcquireFailed, trace.Releasing: ReleaseFailed}[f.During]
-	return Reason{Kind: cmp.Or(kind, JobFailed), Event: f.Event, Client: f.Client(), Detail: firstLine(f.Text)}, true
+	return Reason{Kind: cmp.Or(kind, JobFailed), Event: f.Event, Client: f.Client(), Detail: firstLine(f.Text),
+		Cause: p.causeOf(f.Kind, f.Client())}, true
 }
 
 func (p *part) leak() (Reason, bool) {
 	f, ok := p.report.First(findings.Leak)
-	return Reason{Kind: ZnodeLeaked, Event: f.Event, Client: f.Client(), Path: f.Path}, ok && f.Status == findings.Violation
+	if !ok || f.Status != findings.Violation {
+		return Reason{}, false
+	}
+	return Reason{Kind: ZnodeLeaked, Event: f.Event, Client: f.Client(), Path: f.Path, Cause: p.causeOf(f.Kind, f.Client())}, true
 }
 
 // caughtError finds an acquire whose error the job caught, if the script has stopped because it needed that client.

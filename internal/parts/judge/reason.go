@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"lockstep/internal/cause"
 	"lockstep/internal/i18n"
 	"lockstep/trace/story"
 )
@@ -18,6 +19,8 @@ type Reason struct {
 	Amount     int64 `json:"amount,omitempty"`
 	Token      int64 `json:"token,omitempty"`       // the fencing token of Client
 	OtherToken int64 `json:"other_token,omitempty"` // and that of Other
+
+	Cause cause.Cause `json:"cause,omitzero"` // of a failure, if the run shows it
 }
 
 // A Kind says what a [Reason] states. Its values appear in JSON and in trace files, and name messages.
@@ -111,19 +114,26 @@ var messages = i18n.Area("parts")
 
 // String states the reason in the display language. It returns "" for the zero value, and for a kind from a newer version.
 func (r Reason) String() string {
-	return r.format(messages.All(), i18n.Diagnostic(i18n.Text(r.Detail)))
+	return r.format(messages.All(), i18n.Diagnostic(i18n.Text(r.Detail)), r.Cause.String())
 }
 
 // English is like [Reason.String] for text that is stored.
-func (r Reason) English() string { return r.format(messages.English(), r.Detail) }
+func (r Reason) English() string { return r.format(messages.English(), r.Detail, r.Cause.English()) }
 
-func (r Reason) format(catalog i18n.Messages, detail string) string {
+func (r Reason) format(catalog i18n.Messages, detail, mistake string) string {
 	key := "reason." + string(r.Kind)
 	if !catalog.Has(key) {
 		return ""
 	}
-	return catalog.T(key, "who", r.Client, "other", r.Other, "server", r.Server, "znode", story.ShortName(r.Path), "detail", detail,
+	text := catalog.T(key, "who", r.Client, "other", r.Other, "server", r.Server, "znode", story.ShortName(r.Path), "detail", detail,
 		"amount", r.Amount, "token", story.Token(r.Token), "other_token", story.Token(r.OtherToken))
+	switch {
+	case !r.addsCause() || mistake == "":
+		return text
+	case detail != "":
+		return catalog.T("with-cause.error", "reason", text, "cause", mistake)
+	}
+	return catalog.T("with-cause", "reason", text, "cause", mistake)
 }
 
 // ReleasedReason returns the reason for a skip in a trace file of a release that stored only its English text.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/cause"
 	"lockstep/internal/findings"
-	"lockstep/internal/lockznode"
 	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -47,8 +47,10 @@ func (p *part) explainWait(f findings.Finding) Reason {
 	if a, _ := p.timedOut(); a != nil && a.End == never {
 		return Reason{Kind: NeverGivesUp, Event: r.Event, Client: p.intent.Quitter}
 	}
-	if client, orphan := p.orphan(); orphan != nil {
-		return Reason{Kind: WaitsForItself, Event: r.Event, Client: p.Trace.Name(client), Path: orphan.Path}
+	r.Cause = p.causeOf(findings.Progress, r.Client)
+	if p.waitsBehindOrphan(r.Cause) {
+		r.Kind, r.Client, r.Path = WaitsForItself, r.Cause.Client, r.Cause.Znode
+		return r
 	}
 	obstacle := f.Obstacle
 	isOwnCycle := obstacle.Cause == status.Deadlocked && len(obstacle.Owners) == 1
@@ -71,19 +73,8 @@ func (p *part) hasClaim(client string) bool {
 	return view.At(p.After(p.Trace.Len()-1)).ClaimOf(p.node(client)) != nil
 }
 
-// orphan returns a waiter that is behind its own znode, whose reply was lost. That also explains the wait of a client that polls,
-// which watches nothing. The znode is nil if there is none.
-func (p *part) orphan() (trace.Node, *lockznode.Znode) {
-	existing := map[trace.Node][]*lockznode.Znode{}
-	for _, a := range p.Attempts {
-		existing[a.Client] = append(existing[a.Client], a.OwnAfter(p.Trace.Len()-1)...)
-		own := existing[a.Client]
-		if a.End != never || len(own) == 0 || own[0].Lost == never {
-			continue
-		}
-		if shape, _ := p.Shape(a.Hold); !shape.Sequential || len(own) > 1 {
-			return a.Client, own[0]
-		}
-	}
-	return trace.NoNode, nil
+// waitsBehindOrphan reports whether a cause is a znode whose reply was lost, and whose creator still waits. That also
+// explains the wait of a client that polls, which watches nothing.
+func (p *part) waitsBehindOrphan(c cause.Cause) bool {
+	return c.Kind.IsOrphan() && p.Trace.Head().Procs[p.node(c.Client)].Phase == trace.Acquiring
 }
