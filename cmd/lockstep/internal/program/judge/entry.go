@@ -2,8 +2,9 @@ package judge
 
 import (
 	"cmp"
+	"slices"
 
-	"lockstep/trace"
+	"lockstep/internal/cause"
 )
 
 // This file finds what is wrong with the way in which an acquire has succeeded.
@@ -28,20 +29,22 @@ func (s *State) entryOf(c *Client, e Event) entry {
 	}
 }
 
+// entryFlaw returns what is wrong with the last request of c, whatever has followed it.
 func (s *State) entryFlaw(c *Client, e Event) Cause {
-	last := c.lastRequest
-	switch {
-	case e.Queued: // the last request is asynchronous, and has not been served
+	if e.Queued { // the last request is asynchronous, and has not been served
 		return ""
-	case !c.acquireSent:
+	}
+	a := s.acquireOf(c)
+	a.Steps = slices.DeleteFunc(a.Steps, func(step cause.Step) bool { return step.Action == cause.Wait })
+	a.Expired = false
+	switch kind := cause.OfEntry(a).Kind; {
+	case kind == cause.NoRequest, kind == cause.StaleState:
 		return NoRequest
 	case c.Fault != 0: // a library may have sent requests or events of its own
 		return ""
-	case !s.isForeignClaim(last.Path, c):
-		return ""
-	case last.Op == trace.Create:
+	case kind == cause.IgnoredRefusal:
 		return CreateFailed
-	case last.Watch && !c.notified:
+	case kind == cause.NoWait && !c.notified:
 		return Unnotified
 	}
 	return ""

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/cause"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // This file decides whether two clients hold the lock, and why.
@@ -109,11 +109,11 @@ func (s *State) compareOrders(c, holder *Client) order {
 	if len(mine) == 0 || len(theirs) == 0 {
 		return orderUnknown
 	}
-	a, b := mine[0], theirs[0]
-	if zk.SequenceNumber(a) == "" || zk.SequenceNumber(b) == "" {
+	a, b := s.describe(mine[0]), s.describe(theirs[0])
+	if !a.IsSequential() || !b.IsSequential() {
 		return orderUnknown
 	}
-	differ := (a < b) != (zk.SequenceNumber(a) < zk.SequenceNumber(b))
+	differ := cause.NamesMislead(a, b)
 	if !differ && s.isPlain() {
 		s.Evidence.IgnoresOrder = true
 		s.known.IgnoresOrder = true
@@ -135,44 +135,35 @@ func (s *State) diagnoseOverlap(c, holder *Client) (Symptom, []Reason) {
 		return Theft, s.theft
 	}
 	for _, o := range []*Client{c, holder} {
-		switch {
-		case s.reliesOnOldState(o):
+		switch kind := s.mistakeOf(o); {
+		case kind == cause.StaleState:
 			return StaleState, []Reason{o.because(NoRequest, "")}
-		case o.unanswered:
+		case kind == cause.IgnoredLoss:
 			return IgnoredLoss, []Reason{o.because(Unanswered, "")}
 		case o.lostSeveralInARow() && !s.MayHaveClaim(o): // its library has given up and cleaned up
 			return IgnoredLoss, []Reason{o.because(NoZnode, "")}
-		case s.lostClaimToExpiry(o):
+		case kind == cause.ExpiredWaiter:
 			return ExpiredWaiter, []Reason{o.because(ExpiredInAcquire, "")}
 		}
 	}
 	for _, o := range []*Client{c, holder} { // the waiter that skips the queue may have returned first
-		if s.skippedRecheck(o) {
+		if s.mistakeOf(o).TakesChangeAsTurn() && s.mayHaveTrustedChange(o) {
 			return NoRecheck, []Reason{o.because(Unchecked, "")}
 		}
 	}
 	return TwoHolders, s.explainEntries(c, holder)
 }
 
-// reliesOnOldState reports whether c has acquired the lock after a failed release, without a request and without a znode.
-func (s *State) reliesOnOldState(c *Client) bool {
-	sentNothing := c.lastRequest.Op == trace.NoOp && !c.unanswered
-	return c.carriedOn != nil && sentNothing && !s.HasClaim(c)
-}
+// mistakeOf returns the way in which c has entered, in case that was wrong.
+func (s *State) mistakeOf(c *Client) cause.Kind { return cause.OfEntry(s.acquireOf(c)).Kind }
 
-// lostClaimToExpiry reports whether an expiry has interrupted the current attempt of c, and has left it without a znode.
-func (s *State) lostClaimToExpiry(c *Client) bool {
-	return c.Fault == Expiry && c.Excused && !s.HasClaim(c)
-}
-
-// skippedRecheck reports whether c has taken a change to the znode that it waited for as its turn. That is wrong if the
-// znode's owner can have left the queue without ever holding the lock. If the lock is known to look again when it is
-// notified, then its wait has ended for another reason, such as a timeout at the same moment.
-func (s *State) skippedRecheck(c *Client) bool {
+// mayHaveTrustedChange reports whether a change to the znode that c waited for can have misled it. That needs an owner that
+// has left the queue without ever holding the lock. If the lock is known to look again when it is notified, then its wait
+// has ended for another reason, such as a timeout at the same moment.
+func (s *State) mayHaveTrustedChange(c *Client) bool {
 	someoneLeft := s.triggers&(AfterCrash|AfterExpiry) != 0 || s.gaveUp
-	sentNothingSinceChange := c.notified || s.missedDeletion(c)
 	mayTrustNotification := c.foundNone || !s.known.Rechecks
-	return someoneLeft && sentNothingSinceChange && mayTrustNotification
+	return someoneLeft && mayTrustNotification
 }
 
 // noteRecheck records whether request m of c lists the queue because the znode that c watched has been deleted.

@@ -3,8 +3,8 @@ package judge
 import (
 	"slices"
 
+	"lockstep/internal/cause"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // This file explains why a run cannot finish.
@@ -85,8 +85,8 @@ func (s *State) findLeftover(busy []*Client) *Violation {
 			continue
 		}
 		v := &Violation{Property: Cleanup, Symptom: Orphan, errorKey: owner.failure.errorKey()}
-		sessionEnded := owner.Crashed || owner.Expired
-		if sessionEnded && z.mode != trace.EphemeralZnode {
+		leftover := cause.Leftover{Znode: s.describe(path), SessionEnded: owner.Crashed || owner.Expired}
+		if cause.OfLeftover(leftover).Kind == cause.Persistent {
 			v.Symptom = Persistent
 		}
 		if owner.Phase == trace.Failed {
@@ -110,16 +110,16 @@ func (s *State) findStuck(busy []*Client, churn bool) *Violation {
 		return &Violation{Property: Progress, Symptom: symptom, Reasons: append([]Reason{c.because(Blocked, "")}, reasons...)}
 	}
 	for _, c := range busy {
-		switch own := s.ownObstacle(c); {
-		case own != "" && s.knowsZnode(c, own):
-			return stuck(c, SelfWait, c.because(OwnZnode, own))
-		case own != "":
-			return stuck(c, Orphan, c.because(OwnZnode, own))
+		switch found := cause.OfWait(s.waiterOf(c)); {
+		case found.Kind == cause.WaitsForItself && len(s.ClaimsOf(c)) == 1:
+			return stuck(c, SelfWait, c.because(OwnZnode, found.Znode))
+		case found.Kind == cause.WaitsForItself, found.Kind == cause.SecondZnode, found.Kind.IsOrphan():
+			return stuck(c, Orphan, c.because(OwnZnode, found.Znode))
 		case c.watcherFailed():
 			return stuck(c, WatcherFailed)
-		case s.missedDeletion(c):
-			return stuck(c, MissedWatch, c.because(Missed, c.lastRequest.Path))
-		case s.ignoresNotification(c):
+		case found.Kind == cause.WaitsForDeleted:
+			return stuck(c, MissedWatch, c.because(Missed, found.Znode))
+		case found.Kind == cause.IgnoredNotification:
 			return stuck(c, LostWakeup, c.because(Ignored, ""))
 		}
 	}
@@ -154,29 +154,4 @@ func likelyBlocker(busy []*Client) *Client {
 func (c *Client) watcherFailed() bool {
 	raised := c.exception != nil && c.Fault == 0
 	return raised && c.watched && c.WaitsOn == ""
-}
-
-// ignoresNotification reports whether the acquire of c has sent no request since a notification, in a run without faults.
-func (s *State) ignoresNotification(c *Client) bool {
-	return c.In(trace.Acquiring) && c.notified && s.faults == 0
-}
-
-// ownObstacle returns a znode of c that c waits for, polls or has queued behind, or "". A lock may use several queues.
-func (s *State) ownObstacle(c *Client) string {
-	mine := s.ClaimsOf(c)
-	for i, path := range mine {
-		queuedTwice := i+1 < len(mine) && ClaimKey(path) == ClaimKey(mine[i+1])
-		polls := c.repeats > 0 && path == c.lastRequest.Path
-		if queuedTwice || polls || path == c.WaitsOn {
-			return path
-		}
-	}
-	return ""
-}
-
-// knowsZnode reports whether path is c's only znode, and no lost reply can have left it behind.
-func (s *State) knowsZnode(c *Client, path string) bool {
-	// Retrying a sequential create leaves a second znode. Retrying a plain one finds the first, and takes it for a rival's.
-	mayBeUnknown := c.Fault != 0 && zk.SequenceNumber(path) == ""
-	return len(s.ClaimsOf(c)) == 1 && !mayBeUnknown
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/cause"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -74,13 +75,13 @@ func (s *State) noteTheft(thief, owner *Client, e Event) {
 		return
 	}
 	s.robbedHolder = owner.Holds()
-	cause := DeletedForeign
-	if thief.repeatsDelete {
-		cause = DeletedAgain
+	reason := DeletedForeign
+	if cause.OfDeletion(cause.Deletion{FollowsLoss: thief.repeatsDelete}).Kind == cause.RepeatedDelete {
+		reason = DeletedAgain
 	} else if owner.Holds() {
-		cause = DeletedHolders
+		reason = DeletedHolders
 	}
-	s.theft = []Reason{thief.becauseOf(cause, owner, e.Path)}
+	s.theft = []Reason{thief.becauseOf(reason, owner, e.Path)}
 	if e.Text != "" {
 		s.theft = append(s.theft, Reason{Cause: DeletePosition, Text: e.Text})
 	}
