@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/cause"
 	"lockstep/tui/uitest"
 )
 
@@ -70,6 +71,17 @@ func (b *browser) reload() {
 // uncovered returns a condition that holds if the start of an element is on the screen, and neither clipped nor covered.
 func uncovered(element string) string {
 	return `(e => (r => e.contains(e.getRootNode().elementFromPoint(r.left + 5, r.top + 5)))(e.getBoundingClientRect()))(` + element + `)`
+}
+
+func TestBoardNamesTheCause(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.navigate(site + "own-lock.html?exercise")
+	b.submit(unsortedLock, "failed")
+	b.awaitText(".verdict", "entered because the server listed lock-1 first, but c1's lock-0 has a lower sequence number. See line 4.")
+	expect(b, `editor.dom.querySelector(".cm-cause").textContent.includes("queue = children()")`, true)
+	expect(b, fmt.Sprintf(`document.body.textContent.includes(%q)`, cause.Unsorted.Fix()), false)
 }
 
 func TestBoardOfFailedAnswer(t *testing.T) {
