@@ -52,6 +52,9 @@ func (f *Finding) findCause(asides []aside.Aside) cause.Cause {
 	if f.What == RuntimeError { // it halts the run, whichever client has it
 		failure.Client = ""
 	}
+	if isAboutAccount := f.What == LostUpdate || f.symptom == fencedOut; f.ensembleCause != "" && !isAboutAccount {
+		return cause.Cause{} // a stale read has misled the client, and the rules would blame what it did next
+	}
 	found := fromtrace.Find(f.Run.Trace, asides, failure)
 	if found.Kind == cause.NoToken && f.Run.Plan.Mend.Solution != nil && !f.isAboutFencing() {
 		return cause.Cause{} // the exercise has another answer
