@@ -79,7 +79,7 @@ func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
 
 	b.navigate(site + "given-up.html?exercise")
 	b.submit(string(formerlyRight), "failed")
-	b.awaitText(".verdict", "which c1 left behind")
+	b.awaitText(".verdict", "lock-0 is persistent")
 	b.navigate(site + "index.html")
 	expect(b, marksExpr+".join()", earned)
 }

@@ -483,7 +483,7 @@ func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
 	}
 	d.press("enter")
 	d.expectText("✗ c2 waits forever")
-	d.expectText("which c1 left behind")
+	d.expectText("lock-0 is persistent")
 	if !startCourse(t, opts).course.Finished(item) {
 		t.Error("the exercise is no longer finished")
 	}
