@@ -16,6 +16,8 @@ import (
 
 func testOf(line *observe.Line) aside.Test {
 	switch {
+	case line.Ranks:
+		return aside.Ranking
 	case line.Compares:
 		return aside.Comparison
 	case line.Role == observe.Test:

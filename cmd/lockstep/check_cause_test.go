@@ -217,7 +217,15 @@ func TestExerciseDoesNotGiveTheFixAway(t *testing.T) {
 }
 
 func TestSymptomsWithoutACause(t *testing.T) {
-	for _, args := range []string{"queue --expiry 1", "queue --delete 1", "herd --delete 1", "redis-naive"} {
+	const cases = "../../check/testdata/cases/"
+	for _, args := range []string{
+		"queue --expiry 1",
+		"queue --delete 1",
+		"herd --delete 1",
+		"redis-naive",
+		cases + "livelock-wait-timeout.star --clients 2", // the cycle ends just after a client has created its znode
+		cases + "every-waiter-fails.star",                // a waiter reads its own znode, but does not wait for it
+	} {
 		report := checkJSON[check.Report](t, strings.Fields(args)...)
 		if report.Found == "" || report.Cause != nil {
 			t.Errorf("%s: found %q with the cause %+v, want a symptom alone", args, report.Found, report.Cause)

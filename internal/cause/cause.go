@@ -14,7 +14,7 @@ type Cause struct {
 	Own    string `json:"own,omitempty"`   // the path of the client's own znode, if that is another one
 
 	Operation  string `json:"operation,omitempty"` // of the request concerned
-	Value      string `json:"value,omitempty"`     // of my.fence, or an error
+	Value      string `json:"value,omitempty"`     // of my.fence, or an error or a second path
 	Token      int64  `json:"token,omitempty"`
 	OtherToken int64  `json:"other_token,omitempty"`
 
@@ -47,6 +47,7 @@ const (
 	CheckThenCreate Kind = "check-then-create"
 	CheckThenSet    Kind = "check-then-set"
 	MistakenOwner   Kind = "mistaken-owner"
+	MisreadOwner    Kind = "misread-owner"
 	DeletedOwn      Kind = "deleted-own"
 	EarlyRelease    Kind = "early-release"
 	NoZnode         Kind = "no-znode"
@@ -147,6 +148,7 @@ var lessons = map[Kind]string{
 	CheckThenCreate: "herd",
 	CheckThenSet:    "",
 	MistakenOwner:   "orphan",
+	MisreadOwner:    "all-standby",
 	DeletedOwn:      "",
 	EarlyRelease:    "reentrant",
 	NoZnode:         "queue",

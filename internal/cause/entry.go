@@ -11,6 +11,7 @@ import (
 // that, for example with [Acquire.IsOutOfTurn]: a correct lock can take some of the steps that the rules describe.
 func OfEntry(a Acquire) Cause {
 	return firstKnown(a.fromStaleState, a.afterLoss, a.afterExpiry, a.withoutRequest, a.withFormerZnode, a.withoutQueueing,
+		// From here on, the acquire has a step.
 		a.afterMisordering, a.afterWrongPath, a.afterDeadline, a.afterLastRound,
 		a.afterWait, a.afterRefusal, a.withoutWaiting, a.withoutZnode, a.withoutListing, a.despiteListing)
 }
@@ -164,10 +165,13 @@ func (a *Acquire) afterWait() Cause {
 	request, i := a.last(isRequest)
 	waits := a.Steps[i+1:]
 	wait, w := lastStep(waits, func(s Step) bool { return s.Action == Wait })
-	watch, hasWatch := lastStep(a.LastRound(), isWatch)
+	watch, _ := lastStep(a.LastRound(), isWatch)
+	changed, isRivalZnode := find(a.Rivals, wait.Notice.Path)
 	foundDeleted := isRead(request) && request.Outcome == Missing && request.Existed
 	switch {
-	case w >= 0 && wait.Outcome == Notified && hasWatch >= 0:
+	case wait.Outcome == Notified && wait.Notice.Op == trace.Set && isRivalZnode:
+		return a.blame(ChangeAsTurn, wait.Line).about(changed)
+	case wait.Outcome == Notified && wait.Notice.Op != trace.Set && watch.Watch:
 		return a.afterChange(watch, wait.Line)
 	case w >= 0 && wait.Outcome == TimedOut:
 		return a.afterTimeout(wait)
@@ -181,18 +185,16 @@ func (a *Acquire) afterWait() Cause {
 	return Cause{}
 }
 
-// afterChange explains an entry after the client has learned that the znode of a request has changed or is deleted.
+// afterChange explains an entry after the client has learned that the znode of a request is deleted, or that its children
+// have changed.
 func (a *Acquire) afterChange(request Step, line int) Cause {
 	own, rival, _ := a.rivalAhead()
-	_, stillExists := find(a.Rivals, request.Path)
 	hasQueued := slices.ContainsFunc(a.Steps, func(s Step) bool { return isCreate(s) && s.Outcome == Succeeded })
 	switch {
 	case len(a.Own) == 0 && hasQueued:
 		return Cause{} // it has lost its znode, which matters more
 	case len(a.Own) == 0:
 		return a.blame(NoSecondCreate, line).at(request)
-	case stillExists:
-		return a.blame(ChangeAsTurn, line).at(request)
 	}
 	c := a.blame(NoRecheck, line).about(rival).with(own)
 	c.Operation = request.Op.String()
@@ -210,15 +212,15 @@ func (a *Acquire) afterTimeout(wait Step) Cause {
 // afterRefusal finds a client that has entered although its last create found the znode of a rival.
 func (a *Acquire) afterRefusal() Cause {
 	create, i := a.last(isCreate)
-	_, isRivals := find(a.Rivals, create.Path)
-	neededZnode := isRivals || len(a.Own) == 0
+	_, isRivalZnode := find(a.Rivals, create.Path)
+	neededZnode := isRivalZnode || len(a.Own) == 0
 	if create.Outcome != Taken || create.Creator == a.Client || !neededZnode {
 		return Cause{}
 	}
 	for _, s := range a.Steps[i+1:] {
 		switch examinesZnode := isRead(s) && s.Path == create.Path && s.Outcome == Succeeded; {
 		case examinesZnode && s.Then.Comparison != 0 && s.Then.Comparison != create.Then.Comparison:
-			return a.blame(MistakenOwner, s.Then.Comparison).at(s)
+			return a.blame(MisreadOwner, s.Then.Comparison).at(s)
 		case !examinesZnode || s.Watch:
 			return Cause{}
 		}
@@ -240,8 +242,8 @@ func (s Step) foundFree(path string) bool {
 // withoutWaiting finds a client whose last step has set a watch on the znode of a rival.
 func (a *Acquire) withoutWaiting() Cause {
 	last := a.Steps[len(a.Steps)-1]
-	rival, isRivals := find(a.Rivals, last.Path)
-	if !last.Watch || !isRead(last) || !isRivals {
+	rival, isRivalZnode := find(a.Rivals, last.Path)
+	if !last.Watch || !isRead(last) || !isRivalZnode {
 		return Cause{}
 	}
 	return a.blame(NoWait, cmp.Or(last.Then.Test(), last.Line)).about(rival)
@@ -259,8 +261,8 @@ func (a *Acquire) withoutZnode() Cause {
 	case create.Outcome == Unanswered:
 		return a.afterLostCreate(create)
 	}
-	last, _ := a.last(isRequest)
-	return a.blame(NoZnode, cmp.Or(last.Then.Test(), last.Line))
+	decision, _ := a.last(func(s Step) bool { return s.Then.Test() != 0 })
+	return a.blame(NoZnode, decision.Then.Test())
 }
 
 // afterLostCreate explains the entry of a client whose create has not been executed.
@@ -268,7 +270,7 @@ func (a *Acquire) afterLostCreate(create Step) Cause {
 	for _, rival := range a.Rivals {
 		examinesRival := func(s Step) bool { return isRead(s) && s.Path == rival.Path && s.Then.Comparison != 0 }
 		if slices.ContainsFunc(a.Steps, examinesRival) {
-			return a.blame(MistakenOwner, a.adoption(rival)).about(rival)
+			return a.blame(MisreadOwner, a.adoption(rival)).about(rival)
 		}
 	}
 	return a.blame(IgnoredLoss, create.Line).at(create)
@@ -279,6 +281,9 @@ func (a *Acquire) withoutLooking() Cause {
 	isUncontended := func(s Step) bool { return isCreate(s) && s.Outcome == Succeeded }
 	if len(a.Own) != 1 || len(a.Rivals) == 0 || len(a.Steps) != 1 || !isUncontended(a.Steps[0]) {
 		return Cause{}
+	}
+	if a.IsShared && !a.Own[0].IsSequential() {
+		return Cause{} // the names may be those of different resources
 	}
 	return a.blame(NoListing, a.Own[0].Line).about(a.Rivals[0]).with(a.Own[0])
 }

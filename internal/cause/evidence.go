@@ -30,6 +30,8 @@ type Step struct {
 	ParentDeleter string // for a create, the client that had deleted the parent, or ""
 	Created       string // for a create, the path of the new znode, even if the reply was lost
 
+	Notice trace.Msg // that has ended a wait, if it is known
+
 	Then Code // what the client's code did before its next step
 }
 
@@ -62,11 +64,12 @@ const (
 
 // Code describes the lines that a client ran between two steps.
 type Code struct {
-	Condition  int // the last line that tested a value, or 0
-	Comparison int // the last line that compared values, or 0
-	Loop       int // the first line that continued a loop, or 0
-	Deadline   int // the line that found that a deadline had passed, or 0
-	Last       int // the last line, or 0
+	Condition  int  // the last line that tested a value, or 0
+	Comparison int  // the last line that compared values, or 0
+	Ranks      bool // some line tested whether one value is lower than another
+	Loop       int  // the first line that continued a loop, or 0
+	Deadline   int  // the line that found that a deadline had passed, or 0
+	Last       int  // the last line, or 0
 	Orders     []Order
 	Stored     []Stored
 }
@@ -109,14 +112,14 @@ type Znode struct {
 // IsSequential reports whether the znode has a sequence number.
 func (z Znode) IsSequential() bool { return zk.SequenceNumber(z.Path) != "" }
 
-// SharesQueue reports whether two znodes are sequential children of one parent.
-func (z Znode) SharesQueue(other Znode) bool {
+// sharesQueue reports whether two znodes are sequential children of one parent.
+func (z Znode) sharesQueue(other Znode) bool {
 	return z.IsSequential() && other.IsSequential() && trace.Parent(z.Path) == trace.Parent(other.Path)
 }
 
 // Precedes reports whether z is ahead of another znode in one queue.
 func (z Znode) Precedes(other Znode) bool {
-	return z.SharesQueue(other) && zk.SequenceNumber(z.Path) < zk.SequenceNumber(other.Path)
+	return z.sharesQueue(other) && zk.SequenceNumber(z.Path) < zk.SequenceNumber(other.Path)
 }
 
 // An Acquire is what a run shows about a call of acquire, at the moment when it returns or is found to be blocked.
@@ -129,14 +132,14 @@ type Acquire struct {
 	Rivals []Znode // likewise for the clients that it must wait for
 	Former []Znode // those of the client's earlier sessions, even if they have been deleted
 
-	Deleted   string   // the znode that its previous acquire created before it listed the queue, if that has been deleted
-	OwnFields []string // the fields in which clients keep the names of their own znodes
+	DeletedPlace string   // the znode that its previous acquire created before it listed the queue, if that has been deleted
+	OwnFields    []string // the fields in which clients keep the names of their own znodes
 
 	IsShared bool // several clients may hold the lock at once, so the prefixes of its znodes may be modes
 	HasHeld  bool // the client has acquired and released the lock before, and needed a request for that
-	Expired  bool // its session has expired during the call
+	Expired  bool // its session has expired during the call; only a program can go on after that
 
-	IsAsleep bool // it has had time to act on its last step
+	HadTime bool // it has had time to act on its last step; a recipe needs none
 }
 
 // last returns the latest step that matches, and its index. The index is -1 if there is none.

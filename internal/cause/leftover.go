@@ -30,7 +30,7 @@ type Cleanup struct {
 
 // OfLeftover explains why a znode has not been deleted.
 func OfLeftover(l Leftover) Cause {
-	return firstKnown(l.isLate, l.outlivesSession, l.isUnknown, l.wasReplaced, l.afterLoss, l.afterError, l.afterRefusal,
+	return firstKnown(l.createdLate, l.outlivesSession, l.afterLostCreate, l.wasReplaced, l.afterLoss, l.afterError, l.afterRefusal,
 		l.afterWrongDelete, l.withoutDelete)
 }
 
@@ -43,7 +43,7 @@ func (l *Leftover) isDeletedBy(s Step) bool { return isDelete(s) && s.Path == l.
 // mayBeDeletedBy includes any multi, because a trace does not hold its operations in typed form.
 func (l *Leftover) mayBeDeletedBy(s Step) bool { return l.isDeletedBy(s) || s.Op == trace.Multi }
 
-func (l *Leftover) isLate() Cause {
+func (l *Leftover) createdLate() Cause {
 	if !l.IsLate {
 		return Cause{}
 	}
@@ -57,8 +57,8 @@ func (l *Leftover) outlivesSession() Cause {
 	return l.blame(Persistent, l.Line)
 }
 
-// isUnknown finds a znode whose creator has never learned that it exists.
-func (l *Leftover) isUnknown() Cause {
+// afterLostCreate finds a znode whose creator has never learned that it exists.
+func (l *Leftover) afterLostCreate() Cause {
 	isNamed := func(s Step) bool {
 		_, isKept := s.stored(l.Path)
 		return isKept || l.isDeletedBy(s)

@@ -34,10 +34,10 @@ func (a *Acquire) disregardsOrder(own Znode) bool {
 
 // misordering finds the sort that has put one znode before another, although its sequence number is higher.
 func (a *Acquire) misordering(later, earlier Znode) Cause {
-	order, ok := a.lastOrder()
+	order, _ := a.lastOrder()
 	laterAt, earlierAt := order.index(later), order.index(earlier)
 	switch {
-	case !ok, laterAt < 0, earlierAt < laterAt:
+	case laterAt < 0, earlierAt < laterAt:
 		return Cause{}
 	case order.ByName:
 		return a.blame(SortedByName, order.Line)
@@ -112,9 +112,9 @@ func (a *Acquire) despiteListing() Cause {
 	case len(orders) > 0 && omits(orders, listing, rival):
 		c = a.blame(Overlooked, orders[len(orders)-1].Line)
 	case len(orders) > 0, listing.Then.Last == 0: // it has sorted correctly, or the run does not show its code
-	case isFirstByName && !isFirstInReply:
+	case isFirstByName && !isFirstInReply && listing.Then.Ranks:
 		c = a.blame(SortedByName, test)
-	case isFirstInReply && !isFirstByName && !a.IsShared:
+	case isFirstInReply && !a.IsShared && !listing.Then.Ranks:
 		c = a.blame(Unsorted, listing.Line)
 	}
 	return c.about(rival).with(own)

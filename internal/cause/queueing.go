@@ -60,11 +60,11 @@ func (a *Acquire) assumesLostCreate() Cause {
 // reusesName finds a client that has skipped the create with which its earlier acquire began.
 func (a *Acquire) reusesName() Cause {
 	_, created := a.last(func(s Step) bool { return s.Sequential })
-	if _, listed := a.last(isListing); a.Deleted == "" || created >= 0 || listed < 0 {
+	if _, listed := a.last(isListing); a.DeletedPlace == "" || created >= 0 || listed < 0 {
 		return Cause{}
 	}
-	kept, _ := Step{Then: a.Start}.stored(a.Deleted)
+	kept, _ := Step{Then: a.Start}.stored(a.DeletedPlace)
 	c := a.blame(StaleName, cmp.Or(kept.Line, a.Start.Test()))
-	c.Znode = a.Deleted
+	c.Znode = a.DeletedPlace
 	return c
 }

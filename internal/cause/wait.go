@@ -219,7 +219,7 @@ func (a *Acquire) keepsRejoining() Cause {
 
 // ignoresNotification finds a client that has sent no request since its watch fired.
 func (a *Acquire) ignoresNotification() Cause {
-	if wait, waits := a.lastWait(); !waits || wait.Outcome != Notified || !a.IsAsleep {
+	if wait, waits := a.lastWait(); !waits || wait.Outcome != Notified || !a.HadTime {
 		return Cause{}
 	}
 	return a.blame(IgnoredNotification, 0)

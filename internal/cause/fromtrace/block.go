@@ -25,12 +25,12 @@ func (r *run) explainBlockAt(event int, first trace.Node) cause.Cause {
 	}
 	var all []cause.Acquire
 	for _, c := range waiters {
-		if !r.isUnblamable(c, event) && !r.wasRobbed(c, event) {
+		if !r.isExcused(c, event) && !r.wasRobbed(c, event) {
 			all = append(all, r.waiterAt(c, event))
 		}
 	}
 	for _, a := range all {
-		if found := cause.OfWait(a); found.IsKnown() && r.isConclusive(found, event) {
+		if found := cause.OfWait(a); found.IsKnown() && r.isConclusive(found, a, event) {
 			return found
 		}
 	}
@@ -44,10 +44,17 @@ func (r *run) explainBlockAt(event int, first trace.Node) cause.Cause {
 	return cause.Cause{}
 }
 
-// isConclusive reports whether a client's wait can be its own mistake. While another holds the lock, that may be the reason.
-func (r *run) isConclusive(c cause.Cause, event int) bool {
-	isHeldByOther := slices.ContainsFunc(r.StateAfter(event).Holders(), func(n trace.Node) bool { return r.name(n) != c.Client })
-	return !isHeldByOther || c.Kind != cause.MissedTurn && c.Kind != cause.WatchesParent
+// isConclusive reports whether the run rules out the innocent readings of a cause of a's wait.
+func (r *run) isConclusive(c cause.Cause, a cause.Acquire, event int) bool {
+	switch c.Kind {
+	case cause.MissedTurn, cause.WatchesParent: // while another client holds the lock, that may be the reason
+		return !slices.ContainsFunc(r.StateAfter(event).Holders(), func(n trace.Node) bool { return r.name(n) != c.Client })
+	case cause.WaitsForItself: // a client may also just have created its znode, or be checking that it still exists
+		return slices.ContainsFunc(a.LastRound(), func(s cause.Step) bool {
+			return s.Path == c.Znode && (s.Watch || s.Outcome == cause.Taken)
+		})
+	}
+	return true
 }
 
 // waitersAt returns the acquires that are in progress at an event, starting with that of the given client.
@@ -102,12 +109,12 @@ func (r *run) blocks(z *znode, a cause.Acquire) bool {
 		}
 	}
 	listing, _ := a.LastListing()
-	isAhead := func(own cause.Znode) bool { return own.Precedes(cause.Znode{Path: z.path}) && r.isOwnedByCall(own, a) }
+	isAhead := func(own cause.Znode) bool { return own.Precedes(cause.Znode{Path: z.path}) && hasCreated(own, a) }
 	return listing.Lists(z.path) && z.isTransient() && !slices.ContainsFunc(a.Own, isAhead)
 }
 
-// isOwnedByCall reports whether an acquire has itself created one of its client's znodes.
-func (r *run) isOwnedByCall(z cause.Znode, a cause.Acquire) bool {
+// hasCreated reports whether an acquire has itself created one of its client's znodes.
+func hasCreated(z cause.Znode, a cause.Acquire) bool {
 	return slices.ContainsFunc(a.Steps, func(s cause.Step) bool { return s.Created == z.Path })
 }
 

@@ -96,6 +96,9 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 		Own:      r.describeAll(r.claimsOf(c.client), event),
 		Rivals:   r.describeAll(rivals, event),
 	}
+	if !slices.ContainsFunc(a.Steps, isRequest) { // whatever it has asked for is all that it knows
+		a.Steps = c.stepsAt(event)
+	}
 	a.HasHeld = slices.ContainsFunc(r.calls, func(earlier *call) bool {
 		return earlier.client == c.client && earlier.acquired && earlier.end < c.start && len(earlier.steps) > 0
 	})
@@ -104,7 +107,7 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 			a.Former = append(a.Former, shown)
 		}
 	}
-	a.Deleted = r.deletedPlace(c)
+	a.DeletedPlace = r.deletedPlace(c)
 	a.OwnFields = r.ownFields()
 	return a
 }
@@ -149,9 +152,9 @@ func (r *run) concernsLock(s cause.Step) bool {
 	return s.Path != "/" && !s.IsParent
 }
 
-// isUnblamable reports whether something that no lock can prevent has happened to a call by an event: its session has
+// isExcused reports whether something that no lock can prevent has happened to a call by an event: its session has
 // expired, or an operator or the server has deleted one of its znodes.
-func (r *run) isUnblamable(c *call, event int) bool {
+func (r *run) isExcused(c *call, event int) bool {
 	if r.StateAfter(event).Sessions[c.session].State == trace.SessionTimeout {
 		return true
 	}
@@ -167,3 +170,5 @@ func (r *run) isRemovedFromOutside(z *znode) bool {
 	}
 	return !slices.ContainsFunc(r.calls, func(c *call) bool { return c.client == z.deleter })
 }
+
+func isRequest(s cause.Step) bool { return s.Action == cause.Request }

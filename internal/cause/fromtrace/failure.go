@@ -22,7 +22,7 @@ func (r *run) explainError(client trace.Node, from int) cause.Cause {
 	}
 	found := cause.OfError(r.describeFailure(failed, acquire, event))
 	switch {
-	case r.isUnblamable(acquire, event):
+	case r.isExcused(acquire, event):
 		return cause.Cause{}
 	case r.wasRobbed(acquire, event):
 		return r.explainTheft([]*call{acquire}, event)

@@ -7,11 +7,11 @@ import (
 	"lockstep/trace"
 )
 
-// explainOvertaking explains the last acquisition by a client that asked for the lock after the given waiter.
+// explainOvertaking explains the last acquisition during which the given client was still waiting.
 func (r *run) explainOvertaking(waiter trace.Node) cause.Cause {
 	for _, a := range slices.Backward(r.Acquisitions) {
 		overtaken, winner := r.acquireOf(waiter, a.End), r.acquireOf(a.Client, a.End)
-		if overtaken == nil || overtaken.end <= a.End || r.isUnblamable(overtaken, a.End) {
+		if overtaken == nil || winner == nil || overtaken.end <= a.End || r.isExcused(overtaken, a.End) {
 			continue
 		}
 		return cause.OfOvertaking(r.entryOf(winner, r.claimsOf(waiter)), r.waiterAt(overtaken, a.End))
@@ -33,10 +33,14 @@ func (r *run) lastTimer(client trace.Node) *step {
 // explainRescue explains why only a timer has woken a client.
 func (r *run) explainRescue(client trace.Node) cause.Cause {
 	timer := r.lastTimer(client)
-	if timer == nil {
+	if timer == nil || r.isExcused(timer.call, timer.end) {
 		return cause.Cause{}
 	}
-	return cause.OfWait(r.waiterAt(timer.call, timer.end))
+	a := r.waiterAt(timer.call, timer.end)
+	if found := cause.OfWait(a); r.isConclusive(found, a, timer.end) {
+		return found
+	}
+	return cause.Cause{}
 }
 
 func (r *run) explainPolling(client trace.Node) cause.Cause {

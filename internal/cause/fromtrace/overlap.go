@@ -23,7 +23,7 @@ func (r *run) explainOverlap(from int) cause.Cause {
 func (r *run) conflictAt(event int) (holders []*call) {
 	procs := slices.Clone(r.StateAfter(event).Procs)
 	for n := range procs {
-		if c := r.holdOf(trace.Node(n), event); c == nil || r.isUnblamable(c, event) {
+		if c := r.holdOf(trace.Node(n), event); c == nil || r.isExcused(c, event) {
 			procs[n].Holds = ""
 		}
 	}
@@ -54,8 +54,8 @@ func (r *run) explainTheft(victims []*call, event int) cause.Cause {
 	}
 	z := slices.MinFunc(stolen, func(a, b *znode) int { return a.deleted - b.deleted })
 	request := z.deletion
-	if r.isUnblamable(r.acquireOf(z.deleter, request.start), z.deleted) {
-		return cause.Cause{} // it has deleted the successor of its own znode
+	if thief := r.acquireOf(z.deleter, request.start); thief == nil || r.isExcused(thief, z.deleted) {
+		return cause.Cause{} // it had lost its own znode, and another client had reused the name
 	}
 	followsLoss := slices.ContainsFunc(request.call.steps, func(s *step) bool {
 		return s.start < request.start && s.Op == request.Op && s.Path == request.Path && s.Outcome == cause.Unanswered
@@ -81,7 +81,7 @@ func (r *run) isStolen(z *znode) bool {
 	}
 	c := z.request.call
 	isInUse := c.end > z.deleted || c == r.holdOf(c.client, z.deleted)
-	return isInUse && !r.isUnblamable(c, z.deleted)
+	return isInUse && !r.isExcused(c, z.deleted)
 }
 
 // explainEntries finds the holder that has entered out of turn, or has given up its znode since.
@@ -156,7 +156,7 @@ func (r *run) entryOf(c *call, rivals []*znode) cause.Acquire {
 		}
 		return true
 	}
-	if steps := only(a.Steps, decides); slices.ContainsFunc(steps, func(s cause.Step) bool { return s.Action == cause.Request }) {
+	if steps := only(a.Steps, decides); slices.ContainsFunc(steps, isRequest) {
 		a.Steps = steps
 	}
 	return a

@@ -20,14 +20,14 @@ type reader struct {
 
 // A client holds the reader's place in the calls of one process.
 type client struct {
-	call       *call   // in progress, or nil
-	latest     *call   // the background tasks that a call has started count as part of it
-	line       int     // of the latest built-in that sends requests
-	outerLine  int     // of the entry point that has led to that line
-	sent       []*step // the requests that await a reply, oldest first
-	wait       *step   // in progress, or nil
-	unfinished []int   // the lines that have begun before the latest step, and have no value yet
-	notified   bool    // a notification has arrived since the latest request for a watch
+	call       *call     // in progress, or nil
+	latest     *call     // the background tasks that a call has started count as part of it
+	line       int       // of the latest built-in that sends requests
+	outerLine  int       // of the entry point that has led to that line
+	sent       []*step   // the requests that await a reply, oldest first
+	wait       *step     // in progress, or nil
+	unfinished []int     // the lines that have begun before the latest step, and have no value yet
+	notice     trace.Msg // the latest notification since the latest request for a watch, or the zero value
 }
 
 // read returns the run of a trace. It needs no asides, but then has no lines and cannot tell give_up from acquire.
@@ -68,7 +68,7 @@ func (r *reader) readEvent(e *trace.Event) {
 	case e.Kind == trace.Lost && m.Class == trace.Request:
 		r.answer(e.Peer, e, cause.Unanswered)
 	case e.Kind == trace.Recv && m.Class == trace.Notice:
-		r.clients[e.Node].notified = true
+		r.clients[e.Node].notice = *m
 	case e.Kind == trace.Wait && !r.hasAsides:
 		r.startWait(e.Node, cause.Step{Action: cause.Wait}, e.N)
 	}
@@ -116,7 +116,7 @@ func (r *reader) readRequest(e *trace.Event) {
 	}
 	c.sent = append(c.sent, s)
 	if s.Watch {
-		c.notified = false
+		c.notice = trace.Msg{}
 	}
 }
 
@@ -153,8 +153,9 @@ func (c *client) endWait(event int) {
 	if c.wait == nil {
 		return
 	}
-	if c.wait.Action == cause.Wait && c.notified {
+	if c.wait.Action == cause.Wait && c.notice.Class == trace.Notice {
 		c.wait.Outcome = cause.Notified
+		c.wait.Notice = c.notice
 	}
 	c.wait.end = event
 	c.wait = nil

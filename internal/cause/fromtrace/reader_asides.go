@@ -62,7 +62,7 @@ func (r *reader) readCall(n trace.Node, a *aside.Aside) {
 		fallthrough
 	case "acquire", "release":
 		c.call.line = int(a.Line)
-		c.call.opening = cause.Code{} // "share" may have run
+		c.call.opening = cause.Code{} // forget the lines of the entry point "share", which runs just before
 	}
 }
 
@@ -90,11 +90,12 @@ func (c *client) readValue(a *aside.Aside) {
 	}
 }
 
-// readLine notes a line that has run. One that began before the latest step encloses those after it, and so says less about
-// the decision than they do.
+// readLine notes a line that has run. A line that calls a helper, as in "if try_lock(my):", ends after the helper's
+// lines. The helper's own test says more about the decision, so it is kept.
 func (c *client) readLine(code *cause.Code, a *aside.Aside) {
 	line := int(a.Line)
 	code.Last = line
+	code.Ranks = code.Ranks || a.Test == aside.Ranking
 	encloses := slices.Contains(c.unfinished, line)
 	if a.IsLoop && code.Loop == 0 && !encloses {
 		code.Loop = line
@@ -105,7 +106,7 @@ func (c *client) readLine(code *cause.Code, a *aside.Aside) {
 	case a.Text == "":
 		c.unfinished = append(c.unfinished, line)
 	case encloses && code.Test() != 0:
-	case a.Test == aside.Comparison:
+	case a.Test == aside.Comparison, a.Test == aside.Ranking:
 		code.Comparison = line
 	default:
 		code.Condition = line

@@ -89,7 +89,7 @@ func (r *run) turnOf(x history.Access) int {
 // services than ZooKeeper, the trace does not always show that, so it is assumed.
 func (r *run) hasLostLock(x history.Access, event int) bool {
 	c := r.acquireOf(x.Client, x.Event)
-	return !traits.Of(r.Trace).Tree || c != nil && (r.isUnblamable(c, event) || r.crashOf(x.Client, c.start) <= event)
+	return !traits.Of(r.Trace).Tree || c != nil && (r.isExcused(c, event) || r.crashOf(x.Client, c.start) <= event)
 }
 
 func (r *run) tokenOf(x history.Access) cause.Token {

@@ -39,6 +39,7 @@ type Line struct {
 	Operands int    // number of operands
 	Field    string // that the statement sets, if any
 	IsLoop   bool   // it is the header of a loop that can end by itself
+	Ranks    bool   // it contains <, >, <= or >=
 	Compares bool   // the statement, without its blocks, contains a comparison
 
 	ReadsDigits bool // it may take a name apart or order names as text, so their digits matter
@@ -97,7 +98,8 @@ func (r *rewriter) newSite(s syntax.Stmt) *site {
 	if n := len(r.lines); n > 0 && r.lines[n-1].Number == at.Line {
 		return nil
 	}
-	line := &Line{Number: at.Line, ReadsDigits: readsDigits(s), Field: assignedField(s), Compares: compares(s), IsLoop: isBoundedLoop(s)}
+	line := &Line{Number: at.Line, ReadsDigits: readsDigits(s), Field: assignedField(s), Compares: compares(s),
+		Ranks: ranks(s), IsLoop: isBoundedLoop(s)}
 	r.lines = append(r.lines, line)
 	return &site{Line: line, index: len(r.lines) - 1, at: at}
 }

@@ -1,6 +1,8 @@
 package observe
 
 import (
+	"slices"
+
 	"go.starlark.net/syntax"
 
 	"lockstep/lock/internal/instrument"
@@ -55,4 +57,18 @@ func testsEmptiness(e *syntax.BinaryExpr) bool {
 	call, isCall := e.X.(*syntax.CallExpr)
 	zero, isLiteral := e.Y.(*syntax.Literal)
 	return isCall && calledName(call) == "len" && isLiteral && zero.Raw == "0"
+}
+
+// ranks reports whether a statement, without its blocks, tests whether one value is lower than another.
+func ranks(s syntax.Stmt) (found bool) {
+	syntax.Walk(s, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case syntax.Stmt:
+			return n == s
+		case *syntax.BinaryExpr:
+			found = found || slices.Contains([]syntax.Token{syntax.LT, syntax.GT, syntax.LE, syntax.GE}, n.Op) && !testsEmptiness(n)
+		}
+		return true
+	})
+	return found
 }

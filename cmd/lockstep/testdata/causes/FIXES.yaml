@@ -245,7 +245,7 @@ cases:
     edits: [", version = stat.version", ""]
     flags: --crash 0
     line: elif catch
-  - kind: mistaken-owner
+  - kind: misread-owner
     lock: owner
     edits: [== session_id(), "!= 0"]
     line: stat.ephemeralOwner
@@ -299,6 +299,18 @@ cases:
     lock: queue
     edits: [at == 0, at <= 1]
     line: at <= 1
+
+  - kind: wrong-test    # it needs no sort, so the order of the reply is not the cause
+    lock: children
+    edits: ["< 1:", "< 2:"]
+    both: ["sorted(names)[0] == my.node:", "len([name for name in names if name < my.node]) < 1:"]
+    line: name < my.node
+  - kind: change-as-turn
+    lock: single
+    edits: [wait(taken), "wait(taken)\n            return"]
+    both: ["\ndef release", "    set(\"owner\", my.name)\n\ndef release"]
+    flags: --clients 2 --crash 0
+    line: wait(taken)
 
   - kind: waits-for-deleted
     lock: single

@@ -63,7 +63,7 @@ func (s *State) waiterOf(c *Client) cause.Acquire {
 	if c.acquireSent && !polls && c.WaitsOn == "" && !s.missedDeletion(c) {
 		a.Steps[0].Path = "" // its last request does not show what it waits for
 	}
-	a.IsAsleep = c.In(trace.Acquiring) && s.faults == 0
+	a.HadTime = c.In(trace.Acquiring) && s.faults == 0
 	for i, z := range a.Own {
 		// Retrying a sequential create leaves a second znode. Retrying a plain one finds the first, and takes it for a rival's.
 		isFirstOfSeveral := i == 0 && len(a.Own) > 1
