@@ -68,7 +68,7 @@ func TestChallengeFitsAnyWindow(t *testing.T) {
 		for _, size := range [][2]int{{0, 0}, {20, 5}, {60, 18}, {200, 60}, {80, 24}} {
 			d.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 			screen := uitest.Plain(d.View())
-			if size[0] >= 60 && (strings.Count(screen, "\n") != size[1]-1 || !strings.Contains(screen, "esc ")) {
+			if size[0] >= 60 && (strings.Count(screen, "\n") != size[1]-1 || !leaveKey.MatchString(d.lastLine())) {
 				t.Fatalf("after %s at %v:\n%s", key, size, screen)
 			}
 			if i := strings.IndexFunc(screen, func(r rune) bool { return r > '~' }); i >= 0 {

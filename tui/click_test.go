@@ -45,7 +45,7 @@ func TestKeyBarIsClickable(t *testing.T) {
 			{"e parameters", "▸ n       = 5"}, {"esc back", "enter start"}, {"k select", "▸ · The herd"}, {"j/", "▸ · The queue"},
 			{"k select", "▸ · The herd"}, {"m map", "learning paths"}, {"0  All lessons", "enter start"},
 			{"enter start", "step 1/"}, {"→ next", "step 2/"}, {"back", "step 1/"},
-			{"f what if", "c1 arrives"}, {"esc back", "→ next"}, {"T view", "▸ sequence diagram"}, {"T view", "╭ ZooKeeper"},
+			{"f what if", "c1 arrives"}, {"esc close", "→ next"}, {"T view", "▸ sequence diagram"}, {"T view", "╭ ZooKeeper"},
 			{"E edit", "ctrl+s save"}, {"ctrl+f functions", "↑/↓ scroll"}, {"esc back", "ctrl+s save"},
 			{"esc menu", "keep editing"}, {"leave the editor", "→ next"},
 			{"q leave", "enter start"},

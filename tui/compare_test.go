@@ -41,7 +41,7 @@ func TestCompareFromPlayer(t *testing.T) {
 	d = startPlayer(t, "queue")
 	d.press("n")
 	d.press("f", "what if …")
-	d.press("enter", "crash c1")
+	d.press("c", "crash c1")
 	d.press("c", "queue vs. queue, crash c1")
 	d.press("d", "first difference in")
 	d.press("q", "╭ why", "├ crash c1")

@@ -193,7 +193,7 @@ func TestCourseIntroducesItemsAndTerms(t *testing.T) {
 			d.expectText(it.Introduction())
 			seen := d.text()
 			if it.IsExercise() {
-				d.press("s")
+				d.press(">")
 			} else {
 				d.proceed()
 				seen += d.finish()
@@ -216,7 +216,7 @@ func TestCourseIntroducesItemsAndTerms(t *testing.T) {
 func TestSkipAndRepeatItems(t *testing.T) {
 	opts := freshHome(t)
 	d := startCourse(t, opts)
-	d.expectAfter("▸ ○ Type     A one-time watch", "1", "s", "s")
+	d.expectAfter("▸ ○ Type     A one-time watch", "1", ">", ">")
 	d = startCourse(t, opts)
 	d.expectAfter("Continue: A one-time watch")
 	d.expectAfter("Solved", "enter", "enter", "c2: get -w /config", "enter", "set /config a", "enter", "set /config b", "enter")
@@ -225,11 +225,11 @@ func TestSkipAndRepeatItems(t *testing.T) {
 	d.expectAfter("▸ ✓ Type     A one-time watch", "esc")
 	d.expectAfter("Solved", "up", "enter", "create /a", "enter", "create /a/b 1", "enter", "create /a/c", "enter", "c2: get /a/b", "enter")
 	d.expectAfter("▸ ○ Type     An ephemeral znode", "enter") // passes the finished item between them
-	d.expectAfter("You skipped 3 items", "s", "s")
+	d.expectAfter("You skipped 3 items", ">", ">")
 	d.expectAfter("Chapter 2: When the holder crashes", "enter")
 	d.expectAfter("", "m", "7")
 	for range course.Chapters()[6].Items {
-		d.press("s")
+		d.press(">")
 	}
 	d.expectAfter("What this chapter teaches")
 	d.expectAfter(fmt.Sprintf("You skipped %d items", len(course.Items())-2), "enter")
@@ -433,7 +433,7 @@ func checkCoursePages(t *testing.T, w, h int) {
 		}
 		for range chapter.Items {
 			checkPage()
-			d.press("s")
+			d.press(">")
 		}
 		checkPage()
 		d.press("enter")

@@ -28,7 +28,7 @@ func TestFirstLaunchDefinesTerms(t *testing.T) {
 
 func TestOpenOneRunOfComparison(t *testing.T) {
 	d := startPlayer(t, "failover")
-	d.press("L", "no chart")
+	d.press("S", "no chart")
 	d.press("right", "1-3 open")
 	d.press("f", "Press 1-3 to open one")
 	for range 3 {

@@ -226,8 +226,6 @@ func TestHelpAndLanguageWithPlainKeys(t *testing.T) {
 	onEveryScreen(t, func(d *driver) {
 		ways := []string{"?", "esc ?", "esc ?"} // a dialog may cover the editor
 		switch d.top().(type) {
-		case *challengeScreen:
-			ways = []string{"H"}
 		case *shellScreen:
 			ways = []string{"enter ? ?"}
 		}

@@ -164,7 +164,7 @@ func choose(r *rand.Rand, actions []action) action {
 
 // randomMove opens the menu of moves, may pick a node or a tab, and makes a move or changes the set-up.
 func (s *session) randomMove() []tea.Msg {
-	aim := pick(s.random, nil, nil, []string{"1"}, []string{"2"}, []string{"3"}, []string{"s"}, []string{"home", "down"}, []string{"home", "right", "down"})
+	aim := pick(s.random, nil, nil, []string{"1"}, []string{"2"}, []string{"3"}, []string{"s"}, []string{"home", "down"}, []string{"end"}, []string{"0"}, []string{"home", "right", "down"})
 	move := pick(s.random, "g", "g", "n", "v", "w", "z", "y", "c", "p", "x", "r", "u", "h", "d", "a", "e", "S", "T", "U", "enter", "enter", " ")
 	return keys(slices.Concat([]string{"f"}, aim, []string{move})...)
 }

@@ -80,11 +80,11 @@ var captures = []capture{
 	},
 	{
 		"faults",
-		80, 24, launchPlay("queue"), append(rightKeys(4), "f", " "), []string{"After 8.0 s: c1's session expires"},
+		80, 24, launchPlay("queue"), append(rightKeys(4), "f", "1", "down", "down", " "), []string{"After 8.0 s: c1's session expires"},
 	},
 	{
 		"branch",
-		100, 30, launchPlay("queue"), append(rightKeys(4), "f", "enter", "n", "n"), []string{"├ crash c1", "● c2"},
+		100, 30, launchPlay("queue"), append(rightKeys(4), "f", "c", "n", "n"), []string{"├ crash c1", "● c2"},
 	},
 	{
 		"board",

@@ -36,7 +36,7 @@ type saveFunc = func(name string, content func(io.Writer) error) error
 func (s *shellScreen) Update(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
 	case shell.Quit:
-		return s.app.pop()
+		return s.app.back()
 	case shell.Next:
 		s.app.pop()
 		return s.app.openShell(string(msg), s.save)

@@ -183,7 +183,7 @@ func TestChartScalesAndCrossover(t *testing.T) {
 	}
 	// With 100 clients, the herd lock sends twenty times as many requests, and its bar is twenty times as long.
 	d.wantText(strings.Repeat("▇", 47)+" 10100", " ▇▇ 498", " │ 48 ")
-	d.press("L").wantText("logarithmic", strings.Repeat("▇", 32)+" 498").press("L").wantText("linear scale")
+	d.press("S").wantText("logarithmic", strings.Repeat("▇", 32)+" 498").press("S").wantText("linear scale")
 	d.press("c").wantNoText("requests for n clients").press("c").wantText("requests for n clients")
 }
 
@@ -267,7 +267,7 @@ func TestViewFillsWindow(t *testing.T) {
 	defer i18n.Use("en")() // in the help, L switches the language
 	recs := []*scenarios.Recording{uitest.Record(t, "herd"), uitest.Record(t, "queue"), uitest.Record(t, "children", "n", "40"),
 		uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "session-expiry"), uitest.Record(t, "predecessor-died")}
-	keys := []string{"right", "left", "n", "N", "d", "=", "L", "c", "up", "down", "g", "G", "?", "esc", "enter", "p"}
+	keys := []string{"right", "left", "n", "N", "d", "=", "S", "c", "up", "down", "g", "G", "?", "esc", "enter", "p"}
 	long := Entrant{strings.Repeat("a lock with a long name ", 4), func(_ context.Context, n int) (int, error) { return n * n * 1000, nil }}
 	short := Entrant{"b", func(_ context.Context, n int) (int, error) { return 50 * n, nil }}
 	rapid.Check(t, func(t *rapid.T) {

@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/i18n"
 )
 
 // A binding associates keys with an action. The status bar, the help screen and the key handler all use the same
@@ -20,8 +21,8 @@ type binding struct {
 }
 
 var bindings = []binding{
-	{[]string{"right", "l", "enter", " "}, "→", "key.next", "help.next", func(m *Model) { m.step(1) }},
-	{[]string{"left", "h"}, "←", "key.prev", "help.prev", func(m *Model) { m.step(-1) }},
+	{[]string{"right", "enter", " "}, "→", "key.next", "help.next", func(m *Model) { m.step(1) }},
+	{[]string{"left"}, "←", "key.prev", "help.prev", func(m *Model) { m.step(-1) }},
 	{[]string{"n"}, "n", "key.landmark", "help.landmark", func(m *Model) { m.seekKeyEvent(1) }},
 	{[]string{"N"}, "N", "", "help.unlandmark", func(m *Model) { m.seekKeyEvent(-1) }},
 	{nil, "1-3", "key.open", "help.open", nil},
@@ -29,7 +30,7 @@ var bindings = []binding{
 	{[]string{"d"}, "d", "key.difference", "help.difference", (*Model).seekDifference},
 	{[]string{"="}, "=", "key.sync", "help.sync", (*Model).toggleAlignment},
 	{[]string{"p"}, "p", "", "help.predict", (*Model).predict},
-	{[]string{"L"}, "L", "key.scale", "help.scale", (*Model).toggleScale},
+	{[]string{"S"}, "S", "key.scale", "help.scale", (*Model).toggleScale},
 	{[]string{"w"}, "", "", "", func(m *Model) { m.swapped, m.chartHidden = !m.swapped, false }},
 	{[]string{"c"}, "c/w", "", "help.chart", func(m *Model) { m.chartHidden = !m.chartHidden }},
 	{[]string{"up", "k"}, "↑/↓", "", "help.scroll", func(m *Model) { m.chartOffset = max(0, m.chartOffset-1) }},
@@ -52,6 +53,9 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	switch name {
 	case "?":
 		m.help.Open()
+		return nil
+	case "L":
+		i18n.Use(i18n.NextLanguage())
 		return nil
 	case "enter":
 		if m.atLastStep() {

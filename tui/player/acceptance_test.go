@@ -31,7 +31,7 @@ func TestHolderCrash(t *testing.T) {
 		d.press("right")
 	}
 	before := d.content()
-	d.press("f").expect("crash c1").press(" ").expect("c1's session expires", "c2 acquires").press("enter").expect("New branch: crash c1.")
+	d.press("f").selectMove("c crash c1").press(" ").expect("c1's session expires", "c2 acquires").press("enter").expect("New branch: crash c1.")
 
 	// The screen shows the session's remaining time.
 	d.expect("lock-0  crashed, 7.98 s left").press("right").expect("c1's session expires").press("left").expect("7.98 s left")

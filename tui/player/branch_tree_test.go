@@ -215,7 +215,7 @@ func TestTruncatedRunNotice(t *testing.T) {
 // Delaying a server from the start produces a long run, which can be navigated like any other.
 func TestBranchWithSlowServer(t *testing.T) {
 	d := openLesson(t, "failover", Options{NoQuiz: true}, "service", "zookeeper")
-	d.press("f", "s", "right").expect("l delay zk3 by 1s").press("l").expect("New branch: delay zk3 by 1s.")
+	d.press("f", "0").expect("l delay zk3 by 1s").press("l").expect("New branch: delay zk3 by 1s.")
 	for range 30 {
 		d.press("right")
 	}

@@ -63,12 +63,12 @@ func TestEnterAloneReachesTheSummary(t *testing.T) {
 
 func TestRightArrowAtRestMakesNoMove(t *testing.T) {
 	d := atFullQueue(t).press("f", "3", "c").rest()
-	for _, key := range []string{"right", "right", "l", ">", "right"} {
+	for _, key := range []string{"right", "right", ">", "right"} {
 		d.press(key).expect("The run rests here.", "c1 holds the lock.", "enter what next")
 	}
 	d.expectMoves("crash c3")
 	d.press("enter").expect("[next]", "▸ g c1 releases", "n c6 arrives", "v c2 gives up", "w wait 2 s", "z delete lock-0", "y finish")
-	d.press("right").expect("[set-up]").press("home", "y").expect("end of run", "The run ended with the lock still held")
+	d.press("left").expect("[set-up]").press("home", "y").expect("end of run", "The run ended with the lock still held")
 }
 
 func TestDrivenRunStepsBackAndForks(t *testing.T) {
@@ -103,7 +103,7 @@ func TestShortcutNeverHitsAnotherClient(t *testing.T) {
 	d.press("9").expect("There is no client number 9.").press("n").expectMoves("start c6")
 	atFullQueue(t).press("f", "p", "f", "p").expectMoves("pause c1")
 	atFullQueue(t).press("f", "4", "z").expectMoves("delete /lock/lock-0000000003")
-	openPicture(t, "queue", 2).press("f", "5").expect("c5 has not started yet.")
+	openPicture(t, "queue", 2).press("f", "5").expect("c5 is not running.")
 }
 
 func TestNextTabOffersRecoveries(t *testing.T) {
@@ -142,12 +142,12 @@ func TestArmedDropSaysThatItWaits(t *testing.T) {
 }
 
 func TestSetUpTakesAnyValue(t *testing.T) {
-	d := atFullQueue(t).press("f", "home", "right", "down", "down", "down", "down").expect("▸   n = …")
+	d := atFullQueue(t).press("f", "end", "down", "down", "down", "down").expect("▸   n = …")
 	d.press("enter").expect("Enter an integer from 1 to").press("backspace", "x", "enter").expect("Cannot use this value")
 	d.press("backspace", "7", "enter").expect("n=7", "c7", "c1 holds the lock.")
 	d.press("f", "S").expect("n=7 servers=3").press("f", "S").expectAbsent("servers=")
 
-	d = openPicture(t, "predecessor-died", 1).press("f", "home", "right").expect("fixed = true").click("fixed = true")
+	d = openPicture(t, "predecessor-died", 1).press("f", "end").expect("fixed = true").click("fixed = true")
 	if d.m.overlay != nil { // the first click only selects
 		d.press("enter")
 	}
@@ -164,7 +164,7 @@ func TestCourseOffersMovesWithTheFaults(t *testing.T) {
 		if offered := strings.Contains(d.footer(), "f what if"); offered != (it.Chapter.Number >= 5) {
 			t.Errorf("%s in chapter %d: the key bar is %q", it.ID(), it.Chapter.Number, d.footer())
 		}
-		d.press("f", "home", "right").expectAbsent("fixed =").press("w").expect("esc to lesson")
+		d.press("f", "end").expectAbsent("fixed =").press("w").expect("esc to lesson")
 	}
 }
 

@@ -88,10 +88,10 @@ func TestMessagesBetweenServers(t *testing.T) {
 // The fault picker shows each server's role and how losing it affects the others.
 func TestServerFaults(t *testing.T) {
 	d := openLesson(t, "failover", Options{NoQuiz: true}, "service", "zookeeper")
-	d.press("right", "right", "f", "end").expect("zk2 follows zk3").expect("▸ x cut zk2").press(" ").expect("After ").expectAbsent("{")
+	d.press("right", "right", "f", "end", "left", "left").expect("zk2 follows zk3").selectMove("x cut zk2").press(" ").expect("After ").expectAbsent("{")
 	d.press("home").expect("what happens next?").press("1").expect("c1 holds")
 	d.m.SetSize(100, 60)
-	d.click("zk3─network").expect("zk3 is the leader", "▸ x cut zk3").press(" ").expect("zk2 becomes the leader")
+	d.press("0").expect("zk3 is the leader").selectMove("x cut zk3").press(" ").expect("zk2 becomes the leader")
 }
 
 // Sessions do not expire while there is no leader. No pane may show a countdown, and the explanation must not say that

@@ -9,10 +9,22 @@ import (
 	"lockstep/tui/uitest"
 )
 
+// selectMove moves down the open tab of the picker until the selected entry starts with a text.
+func (d *driver) selectMove(text string) *driver {
+	d.t.Helper()
+	p := d.m.overlay.(*picker)
+	for range p.tabs[p.tab].entries {
+		if !strings.Contains(d.screen(), "▸ "+text) {
+			d.press("down")
+		}
+	}
+	return d.expect("▸ " + text)
+}
+
 func TestFaultMenu(t *testing.T) {
 	d := atFirstHolder(t)
 	before, main := d.content(), d.m.currentBranch().rec
-	d.press("f").expect("what if …", "[c1]", "c1 holds", "crash c1", "pause c1")
+	d.press("f").expect("what if …", "[next]", "crash c1", "pause c1")
 	d.expectAbsent("Its session", "thinks it")
 	d.press("esc").expectAbsent("what if …")
 	if d.content() != before {
@@ -63,7 +75,7 @@ func TestFaultOutcomeIsShownInFull(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {60, 18}} {
 		d := atFirstHolder(t)
 		d.m.SetSize(size[0], size[1])
-		d.press("f", "right").expect("[c1─zk]", "▸ x cut ", "space outcome", "esc back").expectAbsent("c1 disconnects")
+		d.press("f", "right").selectMove("x cut").expect("[c1]", "esc close").expectAbsent("c1 disconnects")
 		if !strings.Contains(flatten(d.press(" ").screen()), outcome) {
 			t.Errorf("the outcome is incomplete:\n%s", d.screen())
 		}
@@ -76,7 +88,7 @@ func TestFaultOutcomeIsShownInFull(t *testing.T) {
 
 // The picker responds while a preview is running, and ignores the preview of a fault that is no longer selected.
 func TestLatePreviewIsIgnored(t *testing.T) {
-	d := atFirstHolder(t).press("f")
+	d := atFirstHolder(t).press("f").selectMove("c crash")
 	pending := d.update(uitest.Key(" "))
 	d.expect("Working").press("down").expect("▸ p pause c1").expectAbsent("Working")
 	d.run(pending)

@@ -88,7 +88,7 @@ func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		return quit(m)
 	case m.showsAnswer() && !slices.Contains([]string{"q", "E", "V"}, name): // any other key would uncover the lesson
 		return nil
-	case slices.Contains([]string{"enter", "esc", "right", "l", " "}, name): // these keys only close the overlay, to reveal the explanation
+	case slices.Contains([]string{"enter", "esc", "right", " "}, name): // these keys only close the overlay, to reveal the explanation
 	case m.actions[name] != nil:
 		m.closeOverlay()
 		return m.actions[name](m)

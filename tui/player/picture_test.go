@@ -182,7 +182,7 @@ func TestDialogsNeverCoverPartOfThePicture(t *testing.T) {
 
 func TestSummaryShowsTheStepThatItIsAbout(t *testing.T) {
 	d := openSmall(t, "session-expiry").press("G")
-	d.expect("step 12/12", "above: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
+	d.expect("summary, showing step 6/12", "above: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
 	d.press("w", "esc").expect("above: step 6")
 	d.press("left").expect("step 12/12", "No client holds the lock.").expectAbsent("above:", "lock-1")
 	d.press("T", "G").expect("SESSION EXPIRY").expectAbsent("above:")
@@ -199,7 +199,7 @@ func TestLongSummaryScrollsBeneathThePicture(t *testing.T) {
 }
 
 func TestMoveFromSummaryAppliesToTheStepShown(t *testing.T) {
-	openSmall(t, "session-expiry").press("G", "f").expect("step 6/12", "what if", "2 HOLDERS")
+	openSmall(t, "session-expiry").press("G", "f").expect("step 6/12", "what if", "STALE HOLDER")
 	openSmall(t, "queue").press("G").click("○ c4").expect("step 7/10", "[c4]", "crash c4")
 	openSmall(t, "queue").press("G", "left", "f").expect("step 10/10", "what if")
 }

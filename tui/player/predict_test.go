@@ -128,3 +128,9 @@ func TestEveryScriptedFaultCanBeInjected(t *testing.T) {
 		t.Error("no lesson has a scripted fault")
 	}
 }
+
+func TestRightArrowSubmitsOnlyASelectedAnswer(t *testing.T) {
+	d := openLesson(t, "queue", Options{}, "n", "3").press("n", "n")
+	d.press("right").expect("3  c3").expectAbsent("You answered")
+	d.press("3", "right", "right").expect("You answered “c3”.")
+}

@@ -103,7 +103,7 @@ func (d *driver) click(text string) *driver {
 // In every list, a click selects an item and a second click activates it.
 func TestClicksInLists(t *testing.T) {
 	d := atFirstHolder(t)
-	d.press("f").click("c1 holds").expect("▸ c crash c1").click("pause c1").expect("▸ p pause c1").click("pause c1").expect("New branch: pause c1.")
+	d.press("f").click("crash c1").expect("▸ c crash c1").click("pause c1").expect("▸ p pause c1").click("pause c1").expect("New branch: pause c1.")
 	d.press("b").click("main").expect("▸   main").click("main").expect("Switched to branch “main”.")
 	d.press("m").click("c2 → zk").expect("New branch: ")
 	d = openLesson(t, "queue", Options{}, "n", "3")
@@ -132,7 +132,7 @@ func TestCountsPaneHasLowPriority(t *testing.T) {
 		d.press("right")
 	}
 	d.expect("╭ counts")
-	d.press("f", "enter").expect("╭ sessions", "○ c5  lock-4", "c5 connected").expectAbsent("╭ counts", "… and")
+	d.press("f", "c").expect("╭ sessions", "○ c5  lock-4", "c5 connected").expectAbsent("╭ counts", "… and")
 	d.press("5").expect("╭ counts")
 	d = openLesson(t, "minority", Options{NoQuiz: true})
 	for !strings.Contains(d.screen(), "crash zk2") {

@@ -15,8 +15,8 @@ import (
 func TestStepKeys(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true}, "n", "3")
 	d.expect("step 1/", "t=0.000s")
-	d.press("enter").expect("step 2/").press("right").expect("step 3/").press("l").expect("step 4/")
-	d.press("left").expect("step 3/").press("h").expect("step 2/")
+	d.press("enter").expect("step 2/").press("right").expect("step 3/").press("right").expect("step 4/")
+	d.press("left").expect("step 3/").press("h").expect("step 3/").press("left").expect("step 2/")
 	d.press("left", "left").expect("step 1/", "This is the first step.")
 	d.press("right").expectAbsent("This is the first step.")
 	d.press("end").expect("PREDECESSOR WATCH", "end of run")

@@ -89,5 +89,5 @@ script:
 // A run without parameters offers no comparison until the user injects a fault.
 func TestSummaryWithoutComparison(t *testing.T) {
 	d := openLesson(t, "kinds", Options{NoQuiz: true}).press("end").expect("CONTAINER ZNODE", "enter next:").expectAbsent("side by side")
-	d.press("esc", "g", "right", "f").expect("▸ c crash").press("enter", "end").expect("side by side")
+	d.press("esc", "g", "right", "f").expect("c crash").press("c", "end").expect("side by side")
 }

@@ -95,17 +95,17 @@ func TestInFlightArrowsReachRecipients(t *testing.T) {
 func TestPickFaultTarget(t *testing.T) {
 	d := openSmall(t, "queue")
 	d.m.GoToStep(5)
-	d.press("f").expect("[c1]", "crash c1", "Stop the process").expectAbsent("crash c2", "cut c1")
-	d.press("right").expect("[c1─zk]", "cut c1").expectAbsent("crash c1")
-	d.press("left", "left").expect("[set-up]").press("left", "left").expect("crash zk").click("c2─zk").expect("cut c2")
+	d.press("f").expect("[next]", "crash c1", "cut c1").expectAbsent("crash c2")
+	d.press("right").expect("[c1]").selectMove("c crash c1").expect("Stop the process")
+	d.press("left", "left").expect("[set-up]").press("left").expect("crash zk").press("2").expect("cut c2")
 	d.click("○ c4").expect("[c4]").press("esc")
 	d.click("ZooKeeper").expect("crash zk").press("esc")
-	d.click("┃").expect("[c1─zk]").press("esc")
+	d.click("┃").expect("[c1]", "▸ x cut c1").press("esc")
 	d.click("○ c3").press("x").expect("New branch: cut c3.", "c3 ─╳─ zk")
 
 	d = openSmall(t, "herd", "n", "30").click("· c20").expect("No fault can be injected into c20")
 	d.m.GoToStep(5)
-	d.click("○ c20").press("enter").expect("New branch: crash c20.", "✗ c20")
+	d.click("○ c20").press("c").expect("New branch: crash c20.", "✗ c20")
 }
 
 func TestEveryFaultHasKeyAndDescription(t *testing.T) {
@@ -163,4 +163,17 @@ func TestOnlyCounterexamplesOpenOnTheSequenceDiagram(t *testing.T) {
 	if New(&own, Options{}).topologyVisible() {
 		t.Error("a scenario that orders its messages opens on the topology")
 	}
+}
+
+func TestPictureNamesEachClientsServer(t *testing.T) {
+	d := openLesson(t, "queue", Options{NoQuiz: true}, "servers", "3", "n", "3")
+	d.m.SetSize(80, 24)
+	if !d.m.topologyVisible() {
+		d.press("T")
+	}
+	d.press("n", "right", "right").expect("on zk1", "on zk2", "on ★zk3")
+	d.m.SetSize(60, 18)
+	d.expect("c1@zk1", "c2@zk2", "c3@zk3")
+
+	openPicture(t, "queue", 5).expectAbsent("on zk", "@zk")
 }

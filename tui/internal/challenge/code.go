@@ -57,7 +57,7 @@ func (m *Model) showAllHint(code *boardview.Code, rows int) string {
 	if len(code.Rows) <= rows {
 		return ""
 	}
-	return keybar.Hint(m.look, look.KeyHint{Key: "c", Label: screenText.T("key.all")})
+	return keybar.Hint(m.look, look.KeyHint{Key: "s", Label: screenText.T("key.all")})
 }
 
 // margin returns the width of the names of all clients, such as "c1,c2".

@@ -114,7 +114,7 @@ func TestStoredPositionsResume(t *testing.T) {
 
 func TestSkippedItemIsNotAnnouncedAsMoved(t *testing.T) {
 	m := open(t, "watch.given-up", "watch.given-up", "fix.given-up", "watch.leader-failover")
-	for _, key := range []string{"enter", "s", "s", "m"} {
+	for _, key := range []string{"enter", ">", ">", "m"} {
 		m.press(key)
 	}
 	if notice := m.courseChanges(); m.item.ID() != "watch.leader-failover" || notice != "" {
@@ -125,7 +125,7 @@ func TestSkippedItemIsNotAnnouncedAsMoved(t *testing.T) {
 func TestSkippedRepairIsNotNew(t *testing.T) {
 	m := open(t, "watch.last-check", "watch.last-check")
 	m.press("enter")
-	m.press("s")
+	m.press(">")
 	if m.press("m"); m.item != nil || strings.Contains(m.text(), "New since") {
 		t.Errorf("the home screen returns to the skipped item:\n%s", m.View())
 	}

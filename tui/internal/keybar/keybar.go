@@ -76,7 +76,7 @@ const (
 	leaves
 )
 
-var ranks = map[string]int{"?": helps, "H": helps, "f1": helps, "f2": switchesLanguage, "esc": leaves, "q": leaves}
+var ranks = map[string]int{"?": helps, "f1": helps, "f2": switchesLanguage, "esc": leaves, "q": leaves}
 
 func rankOf(hint string, index int) int {
 	rank := ranks[keyOf(hint)]

@@ -1,0 +1,53 @@
+package tui
+
+import "testing"
+
+func (d *driver) escapeRepeatedly() {
+	d.Helper()
+	for range 20 {
+		if d.press("esc"); d.quit {
+			d.Fatal("Esc has ended the program")
+		}
+	}
+}
+
+func TestEscapeNeverQuitsTheCourse(t *testing.T) {
+	onEveryScreen(t, (*driver).escapeRepeatedly)
+}
+
+// A screen that a command opens directly has none below it.
+func TestEscapeNeverClosesTheLastScreen(t *testing.T) {
+	for name, open := range map[string]func(*testing.T) *App{
+		"lesson": func(t *testing.T) *App { return Play(t.Context(), lessonPlan(t, "queue"), "queue", Options{Seed: 1}) },
+		"failover": func(t *testing.T) *App {
+			return Play(t.Context(), lessonPlan(t, "failover"), "failover", Options{Seed: 1})
+		},
+		"challenge": func(t *testing.T) *App {
+			a := newApp(t.Context(), Options{})
+			a.openChallenge("no-lock")
+			return a
+		},
+		"shell": func(t *testing.T) *App {
+			a := newApp(t.Context(), Options{})
+			a.openShell("tree", ShellSaver(t.Context(), false))
+			return a
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := &driver{t, open(t), false}
+			d.send(size(80, 24))
+			d.runCmd(d.Init())
+			d.escapeRepeatedly()
+			d.press("esc", "There is no screen to go back to.")
+		})
+	}
+}
+
+func TestEscapeClosesAPaneBeforeTheLesson(t *testing.T) {
+	d := openItem(t, "watch.herd")
+	before := d.screen()
+	d.press("s", "def acquire", "esc close")
+	if d.press("esc"); d.screen() != before {
+		t.Errorf("got\n%s\nwant\n%s", d.screen(), before)
+	}
+}
