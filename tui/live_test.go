@@ -88,7 +88,7 @@ func TestWatchClients(t *testing.T) {
 	d.press("T")
 	d.press("f")
 	d.press("end", "the server", "c crash zk")
-	d.press("home", "c2 is first in line", "e expire c2")
+	d.press("2", "c2 is first in line", "e expire c2")
 	d.press("e", "has expired")
 	refresh("✗ expire c2", "the queue is empty")
 }

@@ -46,7 +46,7 @@ func TestShowSavedRun(t *testing.T) {
 	d.press("left") // from the summary to the last step
 	d.press("left")
 	d.press("f", "crash c2")
-	d.press("enter", "crash c2")
+	d.press("c", "New branch: crash c2")
 	d.press("c", "crash c2") // compare the branch with its parent
 }
 
