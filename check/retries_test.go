@@ -30,6 +30,18 @@ func TestSearchSeesContainersThatDecide(t *testing.T) {
 	}
 }
 
+// A backoff that the states omit must keep the value with which its state was first reached. If it grew with every visit,
+// it would exceed the limit of pause.
+func TestIgnoredDelaysDoNotGrow(t *testing.T) {
+	p, err := recipePlan(readBase(t, "retries/parsed-numbers").Inlined(), 2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := mustSearch(t, p, Options{Budget: Budget{Restart: 1}}); !r.Holds() {
+		t.Error(r.Verdict(p))
+	}
+}
+
 // expiringContext is always close to its deadline but is never done, so only the search runs out of time.
 type expiringContext struct{ context.Context }
 

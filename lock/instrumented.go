@@ -27,7 +27,9 @@ func (r *Recipe) Instrumented(a Abstraction) (*Recipe, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.widenLoops, c.reached = a.WidenLoops, make([]bool, len(c.analysis.Statements))
+	c.widenLoops = a.WidenLoops
+	c.ignoresDelays = a.IgnoreDelays && c.IgnoresDelays()
+	c.reached = make([]bool, len(c.analysis.Statements))
 	return c, nil
 }
 
@@ -71,11 +73,17 @@ type operand struct {
 // callInstrumented runs a built-in with its arguments recorded as part of the client's state.
 func (b *builtin) callInstrumented(t *starlark.Thread, a arguments, kwargs []starlark.Tuple) (starlark.Value, error) {
 	defer taskOf(t).hidden.discard(t.CallStackDepth())
-	retainOperands(t, a.positional...)
-	for _, n := range kwargs {
-		retainOperands(t, n...)
+	l := taskOf(t).lock
+	isIgnored := func(keyword string) bool { return l.recipe.ignoresDelays && instrument.IsDelay(b.name, keyword) }
+	if !isIgnored("") {
+		retainOperands(t, a.positional...)
 	}
-	return b.impl(taskOf(t).lock, t, a)
+	for _, pair := range kwargs {
+		if keyword, _ := starlark.AsString(pair[0]); !isIgnored(keyword) {
+			retainOperands(t, pair...)
+		}
+	}
+	return b.impl(l, t, a)
 }
 
 // retainOperands makes values part of the client's state until the running built-in returns. A built-in that blocks

@@ -52,6 +52,11 @@ var (
 // argumentUses lists the built-ins whose arguments do not feed a decision.
 var argumentUses = map[string]slot{"pause": delay, "fail": message, "print": message}
 
+// IsDelay reports whether an argument of a built-in is the length of a pause or a wait. The keyword is "" for a positional one.
+func IsDelay(builtin, keyword string) bool {
+	return argumentUses[builtin] == delay || builtin == "wait" && keyword == "timeout"
+}
+
 // Relevance analyzes the program, given any known globals of its first file. If ignoreDelays is true, the length of a
 // pause is irrelevant.
 func (p *Program) Relevance(globals starlark.StringDict, ignoreDelays bool) *Relevance {
@@ -287,7 +292,7 @@ func (r *Relevance) addCall(e *syntax.CallExpr, to slot, c Ceiling) {
 	if defs == nil {
 		r.add(e.Fn, decision)
 		for _, arg := range e.Args {
-			if keyword, value := splitArgument(arg); keyword == "timeout" && builtinName(e.Fn) == "wait" {
+			if keyword, value := splitArgument(arg); IsDelay(builtinName(e.Fn), keyword) {
 				r.add(value, delay)
 			} else {
 				r.add(value, decision)
