@@ -21,19 +21,26 @@ import (
 
 const causesDir = "testdata/causes"
 
-// runCheck returns the standard output of "lockstep check". A failed check is no error.
-func runCheck(t *testing.T, args ...string) []byte {
-	t.Helper()
+// executeCheck returns the standard output and the error of "lockstep check".
+func executeCheck(t *testing.T, args ...string) ([]byte, error) {
 	var out bytes.Buffer
 	cmd := newCheckCmd()
 	cmd.SetArgs(args)
 	cmd.SetOut(&out)
 	cmd.SetErr(io.Discard)
 	cmd.SilenceUsage = true
-	if err := cmd.ExecuteContext(t.Context()); err != nil && out.Len() == 0 {
+	err := cmd.ExecuteContext(t.Context())
+	return out.Bytes(), err
+}
+
+// runCheck returns the standard output of "lockstep check". A failed check is no error.
+func runCheck(t *testing.T, args ...string) []byte {
+	t.Helper()
+	out, err := executeCheck(t, args...)
+	if err != nil && len(out) == 0 {
 		t.Fatalf("check %s: %v", strings.Join(args, " "), err)
 	}
-	return out.Bytes()
+	return out
 }
 
 func checkJSON[T any](t *testing.T, args ...string) (result T) {

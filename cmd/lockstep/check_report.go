@@ -151,17 +151,19 @@ func printSteps(w io.Writer, heading string, f *check.Finding) {
 
 func printCounterexample(w io.Writer, f *check.Finding) {
 	printSteps(w, checkText.T("counterexample"), f)
-	diagnosis, explanation := f.Diagnosis(), f.Explanation()
-	if diagnosis != nil {
-		explanation = diagnosis.Remarks
+	printParagraph := func(text string) {
+		if text != "" {
+			fmt.Fprintf(w, "\n%s\n", text)
+		}
 	}
-	if explanation != "" {
-		fmt.Fprintf(w, "\n%s\n", explanation)
+	diagnosis := f.Diagnosis()
+	if diagnosis == nil {
+		printParagraph(f.Explanation())
+		return
 	}
-	if diagnosis != nil {
-		fmt.Fprintln(w)
-		printDiagnosis(w, diagnosis)
-	}
+	printParagraph(diagnosis.Remarks)
+	fmt.Fprintln(w)
+	printDiagnosis(w, diagnosis)
 }
 
 // printDiagnosis prints the cause, the faulty line, the fix and the lesson.

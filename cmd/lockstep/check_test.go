@@ -1,9 +1,7 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -32,15 +30,9 @@ func TestCheckCorpusVerdicts(t *testing.T) {
 				t.Parallel()
 				args := strings.Fields(fields[0] + " --format json")
 				args[0] = filepath.Join(filepath.Dir(table), args[0])
-				var out bytes.Buffer
-				cmd := newCheckCmd()
-				cmd.SetArgs(args)
-				cmd.SetOut(&out)
-				cmd.SetErr(io.Discard)
-				cmd.SilenceUsage = true
-				failure := cmd.ExecuteContext(t.Context())
+				out, failure := executeCheck(t, args...)
 				report := check.Report{Verdict: "refused"}
-				if err := json.Unmarshal(out.Bytes(), &report); err != nil && failure == nil {
+				if err := json.Unmarshal(out, &report); err != nil && failure == nil {
 					t.Fatal(err)
 				}
 				if !slices.Contains(strings.Split(fields[1], "|"), report.Verdict) {
@@ -68,15 +60,9 @@ func TestAllFaultsObeysExplicitBounds(t *testing.T) {
 		{"redisson --clients 1", "long-hold", true},
 		{"redisson --clients 1 --hold 2s", "long-hold", false},
 	} {
-		var out bytes.Buffer
-		cmd := newCheckCmd()
-		cmd.SetArgs(strings.Fields(test.args + " --all-faults --runs 1 --format json"))
-		cmd.SetOut(&out)
-		cmd.SetErr(io.Discard)
-		cmd.SilenceUsage = true
-		failure := cmd.ExecuteContext(t.Context())
+		out, failure := executeCheck(t, strings.Fields(test.args+" --all-faults --runs 1 --format json")...)
 		var table struct{ Cases []surveyRow }
-		if err := json.Unmarshal(out.Bytes(), &table); err != nil {
+		if err := json.Unmarshal(out, &table); err != nil {
 			t.Fatalf("%s: %v, %v", test.args, err, failure)
 		}
 		if got := slices.ContainsFunc(table.Cases, func(row surveyRow) bool { return row.Case == test.name }); got != test.want {

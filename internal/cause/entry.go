@@ -55,14 +55,14 @@ func (a *Acquire) rivalAhead() (own, rival Znode, ok bool) {
 
 // fromStaleState finds a client that believes that it still holds the lock.
 func (a *Acquire) fromStaleState() Cause {
-	if !a.HasHeld || len(a.Own) > 0 || slices.ContainsFunc(a.Steps, isRequest) {
+	if !a.HasHeld || len(a.Own) > 0 || slices.ContainsFunc(a.Steps, IsRequest) {
 		return Cause{}
 	}
 	return a.blame(StaleState, a.Start.Test())
 }
 
 func (a *Acquire) withoutRequest() Cause {
-	if slices.ContainsFunc(a.Steps, isRequest) {
+	if slices.ContainsFunc(a.Steps, IsRequest) {
 		return Cause{}
 	}
 	return a.blame(NoRequest, cmp.Or(a.Start.Test(), a.Start.Last))
@@ -93,7 +93,7 @@ func (a *Acquire) adoption(z Znode) int {
 
 // afterLoss finds a client that has taken the lack of a reply for a success.
 func (a *Acquire) afterLoss() Cause {
-	last, i := a.last(isRequest)
+	last, i := a.last(IsRequest)
 	if i < 0 || last.Outcome != Unanswered {
 		return Cause{}
 	}
@@ -111,7 +111,7 @@ func (a *Acquire) withoutQueueing() Cause { return OfQueueing(*a) }
 
 // afterWrongPath finds a client that has looked for a rival's znode in the wrong directory, and so believes that it is gone.
 func (a *Acquire) afterWrongPath() Cause {
-	last, _ := a.last(isRequest)
+	last, _ := a.last(IsRequest)
 	if !a.hasWrongPath(last) {
 		return Cause{}
 	}
@@ -162,7 +162,7 @@ func (a *Acquire) obstacleAtEntry() (Znode, bool) {
 
 // afterWait finds a client that has taken the end of a wait for its turn, without examining the lock again.
 func (a *Acquire) afterWait() Cause {
-	request, i := a.last(isRequest)
+	request, i := a.last(IsRequest)
 	waits := a.Steps[i+1:]
 	wait, w := lastStep(waits, func(s Step) bool { return s.Action == Wait })
 	watch, _ := lastStep(a.LastRound(), isWatch)
@@ -254,7 +254,7 @@ func (a *Acquire) withoutZnode() Cause {
 		return Cause{}
 	}
 	create, i := a.last(isCreate)
-	deletion, d := a.last(func(s Step) bool { return isDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
+	deletion, d := a.last(func(s Step) bool { return IsDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
 	switch {
 	case d > i:
 		return a.blame(DeletedOwn, deletion.Line).at(deletion)
@@ -290,7 +290,7 @@ func (a *Acquire) withoutLooking() Cause {
 
 // afterBlindWrite finds a client that has read a znode and then set it, although a rival had set it in between.
 func (a *Acquire) afterBlindWrite() Cause {
-	write, i := a.last(isRequest)
+	write, i := a.last(IsRequest)
 	if write.Op != trace.Set || write.Outcome != Succeeded || write.Overwrote == "" {
 		return Cause{}
 	}

@@ -23,7 +23,7 @@ func OfError(f Failure) Cause {
 	c := Cause{Client: f.Client, Line: last.Line}.at(last)
 	isOwnRequest := f.Call != InGiveUp || f.CleanupSteps > 0
 	switch {
-	case i < 0 || !isRequest(last):
+	case i < 0 || !IsRequest(last):
 	case !isOwnRequest && isCreate(last) && last.Outcome == Unanswered:
 		c.Kind = UnknownName
 		c.Line = f.Line

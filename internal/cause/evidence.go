@@ -104,9 +104,9 @@ type Znode struct {
 	Line      int    // of the create
 	Ephemeral bool
 
-	Unnamed bool // the reply to its create was lost
-	Former  bool // it belongs to an earlier session of its creator
-	Held    bool // its creator holds a lock with it
+	ReplyLost bool // its create had no reply
+	Former    bool // it belongs to an earlier session of its creator
+	Held      bool // its creator holds a lock with it
 }
 
 // IsSequential reports whether the znode has a sequence number.
@@ -159,7 +159,7 @@ func lastStep(steps []Step, matches func(Step) bool) (Step, int) {
 func (a *Acquire) LastRound() []Step {
 	_, end := a.last(isFinishedRequest)
 	start := end + 1
-	for ; start > 0 && isRequest(a.Steps[start-1]); start-- {
+	for ; start > 0 && IsRequest(a.Steps[start-1]); start-- {
 		if slices.ContainsFunc(a.Steps[start:end+1], a.Steps[start-1].isRepeatedBy) {
 			break
 		}
@@ -206,14 +206,16 @@ func find(znodes []Znode, path string) (Znode, bool) {
 	return znodes[i], true
 }
 
-func isRequest(s Step) bool { return s.Action == Request }
+// IsRequest reports whether a step is a request, and not a wait or a pause.
+func IsRequest(s Step) bool { return s.Action == Request }
 
 // isFinishedRequest excludes a request that is in flight, as when a run ends in a cycle.
-func isFinishedRequest(s Step) bool { return isRequest(s) && s.Outcome != Pending }
+func isFinishedRequest(s Step) bool { return IsRequest(s) && s.Outcome != Pending }
 
-func isCreate(s Step) bool { return isRequest(s) && s.Op == trace.Create }
+func isCreate(s Step) bool { return IsRequest(s) && s.Op == trace.Create }
 
-func isDelete(s Step) bool { return isRequest(s) && s.Op == trace.Delete }
+// IsDelete reports whether a step is a request to delete a znode.
+func IsDelete(s Step) bool { return IsRequest(s) && s.Op == trace.Delete }
 
 func isListing(s Step) bool { return s.Op == trace.GetChildren && s.Outcome == Succeeded }
 

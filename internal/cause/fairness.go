@@ -22,7 +22,7 @@ func OfOvertaking(winner, waiter Acquire) Cause {
 	}
 	refused, i := waiter.last(func(s Step) bool { return isCreate(s) && s.Outcome == Taken })
 	_, winnerHasIt := find(winner.Own, refused.Path)
-	deletion, d := waiter.last(func(s Step) bool { return isDelete(s) && s.Creator == waiter.Client })
+	deletion, d := waiter.last(func(s Step) bool { return IsDelete(s) && s.Creator == waiter.Client })
 	switch {
 	case len(places) == 0 && i >= 0 && winnerHasIt:
 		return waiter.blame(NoQueue, refused.Line).about(Znode{Path: refused.Path, Creator: winner.Client})

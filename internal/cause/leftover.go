@@ -38,7 +38,7 @@ func (l *Leftover) blame(kind Kind, line int) Cause {
 	return Cause{Kind: kind, Client: l.Creator, Znode: l.Path, Line: line}
 }
 
-func (l *Leftover) isDeletedBy(s Step) bool { return isDelete(s) && s.Path == l.Path }
+func (l *Leftover) isDeletedBy(s Step) bool { return IsDelete(s) && s.Path == l.Path }
 
 // mayBeDeletedBy includes any multi, because a trace does not hold its operations in typed form.
 func (l *Leftover) mayBeDeletedBy(s Step) bool { return l.isDeletedBy(s) || s.Op == trace.Multi }
@@ -64,17 +64,17 @@ func (l *Leftover) afterLostCreate() Cause {
 		return isKept || l.isDeletedBy(s)
 	}
 	hasLearned := slices.ContainsFunc(l.Steps, isNamed) || slices.ContainsFunc(l.Cleanup.Steps, isNamed)
-	if !l.Unnamed || hasLearned {
+	if !l.ReplyLost || hasLearned {
 		return Cause{}
 	}
 	if l.Cleanup.Call == InRelease && !l.wasReplaced().IsKnown() {
 		return Cause{} // it has held the lock with this znode
 	}
-	return ofUnnamed(l.Znode, l.Steps)
+	return ofLostCreate(l.Znode, l.Steps)
 }
 
-// ofUnnamed explains a znode whose create had no reply. steps are those of the acquire that created it.
-func ofUnnamed(z Znode, steps []Step) Cause {
+// ofLostCreate explains a znode whose create had no reply. steps are those of the acquire that created it.
+func ofLostCreate(z Znode, steps []Step) Cause {
 	c := Cause{Kind: Orphan, Client: z.Creator, Znode: z.Path, Line: z.Line}
 	isLostCreate := func(s Step) bool { return isCreate(s) && s.Outcome == Unanswered }
 	later := steps[slices.IndexFunc(steps, isLostCreate)+1:]
@@ -106,7 +106,7 @@ func (l *Leftover) wasReplaced() Cause {
 
 // afterLoss finds a cleanup that has ended with a request that had no reply.
 func (l *Leftover) afterLoss() Cause {
-	last, _ := lastStep(l.Cleanup.Steps, isRequest)
+	last, _ := lastStep(l.Cleanup.Steps, IsRequest)
 	if last.Outcome != Unanswered {
 		return Cause{}
 	}
@@ -135,7 +135,7 @@ func (l *Leftover) afterRefusal() Cause {
 }
 
 func (l *Leftover) afterWrongDelete() Cause {
-	wrong, i := lastStep(l.Cleanup.Steps, func(s Step) bool { return isDelete(s) && s.Outcome == Missing })
+	wrong, i := lastStep(l.Cleanup.Steps, func(s Step) bool { return IsDelete(s) && s.Outcome == Missing })
 	if i < 0 || slices.ContainsFunc(l.Cleanup.Steps, l.mayBeDeletedBy) {
 		return Cause{}
 	}
@@ -149,7 +149,7 @@ func (l *Leftover) withoutDelete() Cause {
 	if slices.ContainsFunc(l.Cleanup.Steps, l.mayBeDeletedBy) {
 		return Cause{}
 	}
-	last, _ := lastStep(l.Cleanup.Steps, isRequest)
+	last, _ := lastStep(l.Cleanup.Steps, IsRequest)
 	line := cmp.Or(last.Then.Test(), l.Cleanup.Start.Test(), last.Line, l.Cleanup.Line)
 	if l.Cleanup.Call == InRelease {
 		return l.blame(NotReleased, line)

@@ -30,7 +30,7 @@ func (a *Acquire) obstacle() (Step, bool) {
 
 // lastWait returns the wait that follows the client's last request, and reports whether there is one.
 func (a *Acquire) lastWait() (Step, bool) {
-	_, i := a.last(isRequest)
+	_, i := a.last(IsRequest)
 	wait, w := lastStep(a.Steps[i+1:], func(s Step) bool { return s.Action == Wait })
 	return wait, w >= 0
 }
@@ -47,8 +47,8 @@ func (a *Acquire) behindItself() Cause {
 			return a.blame(NotReentrant, a.Own[i+1+second].Line).about(first)
 		case first.Held:
 			return a.blame(NotReentrant, first.Line).about(first)
-		case first.Unnamed && (second >= 0 || !first.IsSequential()):
-			return ofUnnamed(first, a.Steps)
+		case first.ReplyLost && (second >= 0 || !first.IsSequential()):
+			return ofLostCreate(first, a.Steps)
 		case second >= 0:
 			return a.blame(SecondZnode, a.Own[i+1+second].Line).about(first).with(a.Own[i+1+second])
 		}
@@ -64,14 +64,14 @@ func (a *Acquire) missesTurn() Cause {
 	}
 	own, isFirst := a.firstIn(listing)
 	isElsewhere := func(s Step) bool {
-		return isRequest(s) && s.Path != listing.Path && trace.Parent(s.Path) != listing.Path
+		return IsRequest(s) && s.Path != listing.Path && trace.Parent(s.Path) != listing.Path
 	}
 	if !isFirst || slices.ContainsFunc(a.Steps[i+1:], isElsewhere) {
 		return Cause{} // a lock may have a second stage
 	}
 	for _, rival := range a.Rivals {
 		if c := a.misordering(rival, own); c.IsKnown() && own.Precedes(rival) {
-			return c.swapped(own, rival)
+			return c.withOwnFirst(own, rival)
 		}
 	}
 	if a.followsUnwatchedListing(i) {
@@ -88,8 +88,8 @@ func (a *Acquire) missesTurn() Cause {
 	return a.blame(MissedTurn, test).with(own)
 }
 
-// swapped completes a misordering in which the client's own znode is the earlier one. Its message calls the later one Own.
-func (c Cause) swapped(own, rival Znode) Cause {
+// withOwnFirst completes a misordering in which the client's own znode is the earlier one. Its message calls the later one Own.
+func (c Cause) withOwnFirst(own, rival Znode) Cause {
 	c.Znode = own.Path
 	c.Own = rival.Path
 	return c
@@ -105,7 +105,7 @@ func (a *Acquire) repeatsListing(i int) bool {
 func (a *Acquire) firstIn(listing Step) (Znode, bool) {
 	for _, own := range a.Own {
 		isAhead := func(path string) bool { return Znode{Path: path}.Precedes(own) }
-		if own.IsSequential() && !own.Unnamed && listing.Lists(own.Path) && !slices.ContainsFunc(listing.Children, isAhead) {
+		if own.IsSequential() && !own.ReplyLost && listing.Lists(own.Path) && !slices.ContainsFunc(listing.Children, isAhead) {
 			return own, true
 		}
 	}
@@ -166,7 +166,7 @@ func (a *Acquire) waitsForSuccessor() Cause {
 		return Cause{}
 	}
 	if c := a.misordering(rival, a.Own[0]); c.IsKnown() {
-		return c.swapped(a.Own[0], rival)
+		return c.withOwnFirst(a.Own[0], rival)
 	}
 	return a.blame(WaitsForSuccessor, request.Line).about(rival).with(a.Own[0])
 }
@@ -209,7 +209,7 @@ func (a *Acquire) usesStaleListing() Cause {
 
 // keepsRejoining finds a client that moves to the back of the queue although it has not run out of time.
 func (a *Acquire) keepsRejoining() Cause {
-	deletion, i := a.last(func(s Step) bool { return isDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
+	deletion, i := a.last(func(s Step) bool { return IsDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
 	_, created := a.last(func(s Step) bool { return s.Sequential })
 	if i < 0 || created < i || slices.ContainsFunc(a.Steps, func(s Step) bool { return s.Outcome == TimedOut }) {
 		return Cause{}

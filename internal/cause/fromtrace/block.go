@@ -15,17 +15,13 @@ func (r *run) explainBlock(client trace.Node) cause.Cause {
 	if c := r.acquireOf(client, event); c != nil && !c.acquired && c.end != never && r.crashOf(client, c.start) == never {
 		event = c.end
 	}
-	return r.explainBlockAt(event, client)
-}
-
-func (r *run) explainBlockAt(event int, first trace.Node) cause.Cause {
-	waiters := r.waitersAt(event, first)
+	waiters := r.waitersAt(event, client)
 	if found := cmp.Or(r.explainTheft(waiters, event), r.explainLeftover(waiters, event)); found.IsKnown() {
 		return found
 	}
 	var all []cause.Acquire
 	for _, c := range waiters {
-		if !r.isExcused(c, event) && !r.wasRobbed(c, event) {
+		if !r.isExcused(c, event) && !r.hasStolenZnode(c, event) {
 			all = append(all, r.waiterAt(c, event))
 		}
 	}
@@ -186,7 +182,7 @@ func (r *run) isBeingDeleted(z *znode, event int) bool {
 
 func describeCleanup(c, acquire *call, event int) cause.Cleanup {
 	if c == acquire {
-		return cause.Cleanup{Call: cause.InAcquire, Line: c.errorLine, Steps: only(c.stepsAt(event), isDelete)}
+		return cause.Cleanup{Call: cause.InAcquire, Line: c.errorLine, Steps: only(c.stepsAt(event), cause.IsDelete)}
 	}
 	cleanup := cause.Cleanup{Call: c.Call, Start: c.opening, Line: c.line, Error: c.errorText, ErrorLine: c.errorLine}
 	for _, s := range c.steps { // including those of background tasks, after its end
@@ -196,8 +192,6 @@ func describeCleanup(c, acquire *call, event int) cause.Cleanup {
 	}
 	return cleanup
 }
-
-func isDelete(s cause.Step) bool { return s.Op == trace.Delete }
 
 // explainLeak explains the first znode that a client has left behind, whether or not it blocks anyone.
 func (r *run) explainLeak(client trace.Node) cause.Cause {

@@ -33,7 +33,7 @@ func (r *run) describe(z *znode, event int) cause.Znode {
 	}
 	creation := z.request.call
 	shown.Line = z.request.Line
-	shown.Unnamed = z.request.Outcome == cause.Unanswered
+	shown.ReplyLost = z.request.Outcome == cause.Unanswered
 	shown.Former = r.hasRestarted(creation.client, creation.start, event)
 	shown.Held = creation.acquired && creation.end <= event && r.releaseOf(creation, event) == nil && !shown.Former
 	return shown
@@ -96,7 +96,7 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 		Own:      r.describeAll(r.claimsOf(c.client), event),
 		Rivals:   r.describeAll(rivals, event),
 	}
-	if !slices.ContainsFunc(a.Steps, isRequest) { // whatever it has asked for is all that it knows
+	if !slices.ContainsFunc(a.Steps, cause.IsRequest) { // whatever it has asked for is all that it knows
 		a.Steps = c.stepsAt(event)
 	}
 	a.HasHeld = slices.ContainsFunc(r.calls, func(earlier *call) bool {
@@ -116,7 +116,7 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 // any listing and it has been deleted since. Otherwise it returns "".
 func (r *run) deletedPlace(c *call) string {
 	z := latest(r.claimsOf(c.client), func(z *znode) bool { return z.created < c.start })
-	if z == nil || !isSequential(z.path) || z.deleted > c.start || r.hasRestarted(c.client, z.created, c.start) {
+	if z == nil || !z.isSequential() || z.deleted > c.start || r.hasRestarted(c.client, z.created, c.start) {
 		return ""
 	}
 	listsFirst := func(s *step) bool { return s.Op == trace.GetChildren && s.start < z.request.start }
@@ -155,10 +155,7 @@ func (r *run) concernsLock(s cause.Step) bool {
 // isExcused reports whether something that no lock can prevent has happened to a call by an event: its session has
 // expired, or an operator or the server has deleted one of its znodes.
 func (r *run) isExcused(c *call, event int) bool {
-	if r.StateAfter(event).Sessions[c.session].State == trace.SessionTimeout {
-		return true
-	}
-	return slices.ContainsFunc(r.znodes, func(z *znode) bool {
+	return r.hasExpired(c, event) || slices.ContainsFunc(r.znodes, func(z *znode) bool {
 		return z.request != nil && z.request.call == c && z.deleted <= event && r.isRemovedFromOutside(z)
 	})
 }
@@ -170,5 +167,3 @@ func (r *run) isRemovedFromOutside(z *znode) bool {
 	}
 	return !slices.ContainsFunc(r.calls, func(c *call) bool { return c.client == z.deleter })
 }
-
-func isRequest(s cause.Step) bool { return s.Action == cause.Request }

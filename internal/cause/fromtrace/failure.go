@@ -24,7 +24,7 @@ func (r *run) explainError(client trace.Node, from int) cause.Cause {
 	switch {
 	case r.isExcused(acquire, event):
 		return cause.Cause{}
-	case r.wasRobbed(acquire, event):
+	case r.hasStolenZnode(acquire, event):
 		return r.explainTheft([]*call{acquire}, event)
 	case acquire.acquired && len(acquire.steps) == 0:
 		if entry := cause.OfEntry(r.entryOf(acquire, nil)); entry.Kind == cause.StaleState {

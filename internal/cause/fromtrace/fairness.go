@@ -30,8 +30,8 @@ func (r *run) lastTimer(client trace.Node) *step {
 	return nil
 }
 
-// explainRescue explains why only a timer has woken a client.
-func (r *run) explainRescue(client trace.Node) cause.Cause {
+// explainMissedWakeup explains why only a timer has woken a client.
+func (r *run) explainMissedWakeup(client trace.Node) cause.Cause {
 	timer := r.lastTimer(client)
 	if timer == nil || r.isExcused(timer.call, timer.end) {
 		return cause.Cause{}

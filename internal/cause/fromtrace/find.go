@@ -2,8 +2,9 @@
 // evidence, and asks package cause.
 //
 // The failure chooses the duties to examine: a leftover znode cannot explain two holders, and a wrong entry cannot explain
-// a deadlock. Among the breaches that fit, the first one counts. A client is never blamed once its session has expired or
-// an operator has deleted its znode, because no lock survives that.
+// a deadlock. Among the breaches that fit, the first one counts. A client is not blamed for entering, waiting or failing
+// after its session has expired or an operator has deleted its znode, because no lock survives that. It is still blamed for
+// a znode that it leaves behind, because every lock can avoid that.
 package fromtrace
 
 import (
@@ -31,14 +32,13 @@ func Find(t *trace.Trace, asides []aside.Aside, f Failure) cause.Cause {
 	if !t.Kept() || t.Len() == 0 {
 		return cause.Cause{}
 	}
-	r := read(t, asides)
-	isAboutAccount := f.Kind == findings.LostUpdate || f.Kind == findings.TokenOrder
 	if !traits.Of(t).Tree {
-		if isAboutAccount {
-			return r.explainToken(f)
+		if f.Kind == findings.LostUpdate || f.Kind == findings.TokenOrder {
+			return read(t, asides).explainToken(f)
 		}
 		return cause.Cause{}
 	}
+	r := read(t, asides)
 	client := r.node(f.Client)
 	switch f.Kind {
 	case findings.Exclusion:
@@ -54,7 +54,7 @@ func Find(t *trace.Trace, asides []aside.Aside, f Failure) cause.Cause {
 	case findings.FIFO:
 		return r.explainOvertaking(client)
 	case findings.Wakeup:
-		return r.explainRescue(client)
+		return r.explainMissedWakeup(client)
 	case findings.Herd:
 		return r.explainHerd(client)
 	case findings.Polling:

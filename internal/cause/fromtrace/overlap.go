@@ -88,7 +88,7 @@ func (r *run) isStolen(z *znode) bool {
 func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 	var clients []trace.Node
 	for _, c := range holders {
-		if r.wasRobbed(c, event) {
+		if r.hasStolenZnode(c, event) {
 			return cause.Cause{} // explainTheft has excused the thief
 		}
 		clients = append(clients, c.client)
@@ -116,7 +116,8 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 	return cause.Cause{}
 }
 
-func (r *run) wasRobbed(c *call, event int) bool {
+// hasStolenZnode reports whether another client has deleted a znode of an acquire by an event, while it was in use.
+func (r *run) hasStolenZnode(c *call, event int) bool {
 	return slices.ContainsFunc(r.claims, func(z *znode) bool { return z.request.call == c && z.deleted <= event && r.isStolen(z) })
 }
 
@@ -138,9 +139,7 @@ func (r *run) lastInQueue(holders []*call) *call {
 // of the client's own znode for a token.
 func (r *run) entryOf(c *call, rivals []*znode) cause.Acquire {
 	a := r.acquireAt(c, c.end, rivals)
-	isRivals := func(s cause.Step) bool {
-		return s.Creator != a.Client && slices.ContainsFunc(r.claims, func(z *znode) bool { return z.path == s.Path })
-	}
+	namesRival := func(s cause.Step) bool { return s.Creator != a.Client && r.isClaimed(s.Path) }
 	decides := func(s cause.Step) bool {
 		switch {
 		case s.Action != cause.Request:
@@ -148,15 +147,15 @@ func (r *run) entryOf(c *call, rivals []*znode) cause.Acquire {
 		case s.Outcome == cause.Pending: // a background task has sent it
 			return false
 		case s.Op == trace.Exists, s.Op == trace.Get:
-			return isRivals(s) || s.Watch && s.Creator != a.Client || len(a.Own) == 0
+			return namesRival(s) || s.Watch && s.Creator != a.Client || len(a.Own) == 0
 		case s.Op == trace.Set:
 			return len(r.claims) == 0
 		case s.Op == trace.Create:
-			return len(r.claims) == 0 || s.Outcome == cause.Unanswered || isRivals(s) || r.isClaimed(s.Created)
+			return len(r.claims) == 0 || s.Outcome == cause.Unanswered || namesRival(s) || r.isClaimed(s.Created)
 		}
 		return true
 	}
-	if steps := only(a.Steps, decides); slices.ContainsFunc(steps, isRequest) {
+	if steps := only(a.Steps, decides); slices.ContainsFunc(steps, cause.IsRequest) {
 		a.Steps = steps
 	}
 	return a

@@ -6,12 +6,9 @@ import (
 	"lockstep/internal/cause"
 	"lockstep/internal/fact"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // This file follows the znodes, and links them to the requests that change them.
-
-func isSequential(path string) bool { return zk.SequenceNumber(path) != "" }
 
 // readZnode handles a change on one server. Of several servers, the first to make it counts.
 func (r *reader) readZnode(e *trace.Event, c *trace.ZnodeChange) {

@@ -1,6 +1,7 @@
 package fromtrace
 
 import (
+	"math"
 	"slices"
 
 	"lockstep/internal/cause"
@@ -18,7 +19,7 @@ type run struct {
 }
 
 // never is the moment of something that has not happened. It comes after every event.
-const never = int(^uint(0) >> 1)
+const never = math.MaxInt
 
 // A call is an acquire, a give_up or a release.
 type call struct {
@@ -67,12 +68,14 @@ func (z *znode) existsAfter(event int) bool { return z.created <= event && event
 
 func (z *znode) creator() trace.Node { return z.state.Maker }
 
+func (z *znode) isSequential() bool { return cause.Znode{Path: z.path}.IsSequential() }
+
 // isData reports whether clients share the znode and change its value, as they do with a counter.
 func (z *znode) isData() bool { return !z.isTransient() && len(z.writes) > 0 }
 
 // isTransient reports whether the znode belongs to one session or has a sequence number, so that it is not meant to stay.
 func (z *znode) isTransient() bool {
-	return z.state.Mode == trace.EphemeralZnode || z.state.Mode == trace.TTLZnode || isSequential(z.path)
+	return z.state.Mode == trace.EphemeralZnode || z.state.Mode == trace.TTLZnode || z.isSequential()
 }
 
 // mayBeClaim reports whether a client may hold the lock with the znode, or queue for it.
