@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/page/simulator"
 	"lockstep/scenarios"
 )
@@ -19,6 +20,7 @@ import (
 type activityPage struct {
 	template, style, script string
 	scriptFile              string // the file that holds script in a site
+	screen                  *keys.Screen
 
 	// The page embeds the response to its first request, and shows it while the simulator loads.
 	first simulator.Request
@@ -45,7 +47,7 @@ func (p activityPage) write(ctx context.Context, w io.Writer, at placement) erro
 	} else if code, err = simulatorJSON(simulators[0]); err != nil {
 		return err
 	}
-	return fillTemplate(w, p.template, p.style, p.script, simulatorPolicy, at, slices.Concat(p.pairs, []string{
+	return fillTemplate(w, p.template, p.style, p.script, simulatorPolicy, at, []*keys.Screen{p.screen}, slices.Concat(p.pairs, []string{
 		"{{title}}", html.EscapeString(p.title), "{{about}}", html.EscapeString(p.about), "{{data}}", string(data),
 		"{{first}}", string(first), "{{simulator}}", code, "{{translation}}", translationResource(at.inSite())})...)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/page/simulator"
 	"lockstep/scenarios"
 	"lockstep/tui/told"
@@ -39,6 +40,6 @@ func challengePage(c *scenarios.Challenge, suffix string) activityPage {
 	data.Messages["server-side"] = i18n.Area("course").T("server-side")
 	pairs := append(messagePairs("challenge", challengeText), "{{lesson}}", c.Lesson+suffix)
 	return activityPage{template: challengeTemplate, style: shellStyle + boardStyle + challengeStyle, script: challengeBundle, scriptFile: challengeScript,
-		first: simulator.Request{Ask: "challenge", Link: c.Name},
+		screen: keys.PageChallenge, first: simulator.Request{Ask: "challenge", Link: c.Name},
 		title: i18n.Text(c.Title), about: i18n.Text(c.Goal), data: data, pairs: pairs}
 }

@@ -6,7 +6,7 @@
 //
 // Package page/facts converts a run to JSON, which this package embeds in the page. Package internal/scene/svg lays out
 // the topology view in Go, and the modules in page/js only display and animate its shapes. style.go defines the kinds
-// of window for which the style sheets have layouts.
+// of window for which the style sheets have layouts. keys.go embeds the table of keys, which js/keys.js reads.
 //
 // # The playground
 //

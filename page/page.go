@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/internal/service"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
@@ -173,7 +174,9 @@ func writePage(ctx context.Context, w io.Writer, r *facts.Run, simulator, script
 		return fmt.Errorf("the page would be %d MB, but the limit is %d MB; use smaller parameter values", len(data)>>20, maxDataBytes>>20)
 	}
 	translation, extraPolicy, style, starter := "null", "", pageStyle, "null"
+	screens := []*keys.Screen{keys.PagePlayer}
 	if simulator != noSimulator {
+		screens = append(screens, keys.PageMoves, keys.PageBoard, keys.PageEditor)
 		if starter, err = starterJSON(ctx, r); err != nil {
 			return err
 		}
@@ -182,13 +185,18 @@ func writePage(ctx context.Context, w io.Writer, r *facts.Run, simulator, script
 	} else if at.inSite() {
 		extraPolicy = " 'strict-dynamic'"
 	}
-	return fillTemplate(w, pageTemplate, style, script, extraPolicy, at, "{{title}}", html.EscapeString(r.Title), "{{about}}", html.EscapeString(r.About),
+	return fillTemplate(w, pageTemplate, style, script, extraPolicy, at, screens, "{{title}}", html.EscapeString(r.Title), "{{about}}", html.EscapeString(r.About),
 		"{{facts}}", string(data), "{{starter}}", html.EscapeString(starter), "{{simulator}}", simulator, "{{translation}}", translation)
 }
 
 // fillTemplate writes tmpl with its placeholders replaced. The page's Content Security Policy allows the given style
-// and script. extraPolicy is appended to its script-src directive, and may allow more.
-func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at placement, pairs ...string) error {
+// and script. extraPolicy is appended to its script-src directive, and may allow more. The page gets the keys of the given screens.
+func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at placement, screens []*keys.Screen, pairs ...string) error {
+	table, err := keyTableJSON(screens)
+	if err != nil {
+		return err
+	}
+	pairs = append(pairs, "{{key-table}}", table)
 	shared := ""
 	if at.script != "" {
 		shared = scriptURL(at.script, script)
@@ -203,7 +211,7 @@ func fillTemplate(w io.Writer, tmpl, style, script, extraPolicy string, at place
 	pairs = append(pairs, "{{style}}", style, "{{script}}", script, "{{lang}}", i18n.Language(), "{{credit}}", html.EscapeString(i18n.Credit()),
 		"{{policy}}", "default-src 'none'; base-uri 'none'; form-action 'none'; style-src "+cspHash(style)+"; script-src "+cspHash(script)+extraPolicy)
 	pairs = append(pairs, messagePairs("say", msg)...)
-	_, err := strings.NewReplacer(pairs...).WriteString(w, tmpl)
+	_, err = strings.NewReplacer(pairs...).WriteString(w, tmpl)
 	return err
 }
 

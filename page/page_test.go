@@ -61,8 +61,8 @@ func TestSizeLimits(t *testing.T) {
 			t.Errorf("%s has %d bytes, want at most %d", what, size[0], size[1])
 		}
 	}
-	if n := strings.Count(herd.String(), "</script>"); n != 4 {
-		t.Errorf("page has %d closing script tags, want 4", n)
+	if n := strings.Count(herd.String(), "</script>"); n != 5 {
+		t.Errorf("page has %d closing script tags, want 5", n)
 	}
 }
 

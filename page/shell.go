@@ -9,6 +9,8 @@ import (
 	"io"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/internal/limits"
 	"lockstep/page/simulator"
 	"lockstep/scenarios"
@@ -58,7 +60,8 @@ func WriteShell(w io.Writer, task *scenarios.ShellTask, link string) error {
 func shellPage(task *scenarios.ShellTask, link string) activityPage {
 	data := shellData{Key: scenarios.SandboxKey, Link: link, Introduction: promptText.T("introduction"), Messages: scriptMessages(shellText)}
 	p := activityPage{template: shellTemplate, style: shellStyle, script: shellBundle, scriptFile: shellScript, data: &data,
-		pairs: messagePairs("shell", shellText), title: promptText.T("sandbox"), about: i18n.Display.T("stored.sandbox.goal")}
+		screen: keys.PageShell, pairs: append(messagePairs("shell", shellText), "{{legend}}", html.EscapeString(keytext.Legend(keys.PageShell))),
+		title: promptText.T("sandbox"), about: i18n.Display.T("stored.sandbox.goal")}
 	if task != nil {
 		p.title, p.about = i18n.Text(task.Title), i18n.Text(task.Goal)
 		data.Key, data.Task, data.Introduction = "", task.Source, task.Introduction()

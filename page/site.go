@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/told"
 )
@@ -215,7 +216,7 @@ func (s site) renderIndex(ctx context.Context, w io.Writer, entries []indexEntry
 		}
 		pairs = append(pairs, "{{"+name+"}}", part)
 	}
-	return fillTemplate(w, indexTemplate, indexStyle, homeBundle, " 'strict-dynamic'", at, pairs...)
+	return fillTemplate(w, indexTemplate, indexStyle, homeBundle, " 'strict-dynamic'", at, []*keys.Screen{keys.PageHome}, pairs...)
 }
 
 // place returns the placement of the named page, which shows rec if it is a lesson.

@@ -232,10 +232,10 @@ func TestPlayOpensLesson(t *testing.T) {
 
 func TestPlayCancelledWhileLoading(t *testing.T) {
 	d := &driver{t, Play(t.Context(), lessonPlan(t, "queue"), "queue", Options{Seed: 1}), false}
-	d.press("esc")
+	d.press("q")
 	d.runCmd(d.Init())
 	if !d.quit || d.Err() != nil {
-		t.Errorf("after Esc while loading: quit = %v, err = %v", d.quit, d.Err())
+		t.Errorf("after q while loading: quit = %v, err = %v", d.quit, d.Err())
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	d = &driver{t, Play(ctx, lessonPlan(t, "queue"), "queue", Options{Seed: 1}), false}

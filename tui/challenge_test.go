@@ -36,7 +36,7 @@ func TestChallengesFromTheList(t *testing.T) {
 	d.expectAfter("queue = sorted(children())")
 	d.expectAfter("# bug: sorts by name")
 	d.expectAfter("▸ 3. ", "left")
-	d.expectAfter("T code", "T")
+	d.expectAfter("T shrink", "T")
 	d.expectAfter("more clients hold the lock", "2")
 	d.expectAfter("", "q", "3")
 	if next := d.top().(*challengeScreen).Challenge.Name; next != "one-znode" {

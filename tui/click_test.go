@@ -40,12 +40,12 @@ func eachLook(t *testing.T, test func(*testing.T, Options)) {
 func TestKeyBarIsClickable(t *testing.T) {
 	eachLook(t, func(t *testing.T, opts Options) {
 		d := startBrowser(t, opts)
-		d.send(size(120, 30)) // the player's key bar has room for the editor's key
+		d.send(size(120, 30))
 		for _, c := range []struct{ on, want string }{
-			{"e parameters", "▸ n       = 5"}, {"esc back", "enter start"}, {"k select", "▸ · The herd"}, {"j/", "▸ · The queue"},
-			{"k select", "▸ · The herd"}, {"m map", "learning paths"}, {"0  All lessons", "enter start"},
+			{"e parameters", "▸ n       = 5"}, {"esc back", "enter start"}, {"↑/", "▸ · The herd"}, {"↓ select", "▸ · The queue"},
+			{"↑/", "▸ · The herd"}, {"m map", "learning paths"}, {"0  All lessons", "enter start"},
 			{"enter start", "step 1/"}, {"→ next", "step 2/"}, {"back", "step 1/"},
-			{"f what if", "c1 arrives"}, {"esc close", "→ next"}, {"T view", "▸ sequence diagram"}, {"T view", "╭ ZooKeeper"},
+			{"f what if", "c1 arrives"}, {"esc close", "→ next"}, {"s code", "def acquire"},
 			{"E edit", "ctrl+s save"}, {"ctrl+f functions", "↑/↓ scroll"}, {"esc back", "ctrl+s save"},
 			{"esc menu", "keep editing"}, {"leave the editor", "→ next"},
 			{"q leave", "enter start"},
@@ -86,7 +86,7 @@ func TestClickMovesTheEditorsCursor(t *testing.T) {
 func TestCoveredTargetsAreNotClickable(t *testing.T) {
 	d := startCourse(t, Options{})
 	d.send(tea.WindowSizeMsg{Width: 120, Height: 36})
-	d.press("f1", "On every screen")
-	d.clickOn("7 Your own lock", "On every screen")
+	d.press("f1", "Twelve keys")
+	d.clickOn("7 Your own lock", "Twelve keys")
 	d.press("esc", "or go straight to")
 }

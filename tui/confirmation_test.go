@@ -89,14 +89,19 @@ func openItemAndPress(id, keys string) func(*testing.T) *driver {
 
 func shownRun(d *driver) *scenarios.Recording { return d.top().(*player.Model).Recording() }
 
+// origins avoids the first three chapters, which do not name the key.
 var origins = []origin{
-	{"won challenge", "Z", openItemAndPress("break.no-lock", "1 2 1 2 left"),
-		func(d *driver) *scenarios.Recording { return d.top().(*challengeScreen).Position.Run }},
-	{"failing board", "Z", openItemAndPress("fix.crash-persistent", "ctrl+s left"), nil},
-	{"editor", "alt+z", openItemAndPress("fix.crash-persistent", "ctrl+s e Z down"), nil},
-	{"counterexample in the player", "Z", openItemAndPress("fix.crash-persistent", "ctrl+s p left"), shownRun},
-	{"driven run", "Z", openItemAndPress("watch.queue", "right right right right f c right"), shownRun},
-	{"summary of a driven run", "Z", openItemAndPress("watch.queue", "right right right right f c G f y"), shownRun},
+	{"won challenge", "Z", func(t *testing.T) *driver {
+		d := openItem(t, "break.queue-unchecked")
+		d.finish()
+		d.press("left")
+		return d
+	}, func(d *driver) *scenarios.Recording { return d.top().(*challengeScreen).Position.Run }},
+	{"failing board", "Z", openItemAndPress("fix.predecessor-died", "ctrl+s left"), nil},
+	{"editor", "alt+z", openItemAndPress("fix.predecessor-died", "ctrl+s e Z down"), nil},
+	{"counterexample in the player", "Z", openItemAndPress("fix.predecessor-died", "ctrl+s p left"), shownRun},
+	{"driven run", "Z", openItemAndPress("watch.queue", "q l j enter right right right right f c right"), shownRun},
+	{"summary of a driven run", "Z", openItemAndPress("watch.queue", "q l j enter right right right right f c G f y"), shownRun},
 	{"check", "Z", func(t *testing.T) *driver {
 		out := checkSortedByName(t)
 		d := &driver{T: t, App: ShowCheck(t.Context(), out.Found().Run, "", out, Options{})}
@@ -259,7 +264,7 @@ func TestCounterexampleSurvivesATraceFile(t *testing.T) {
 
 func TestClickOnTheOffer(t *testing.T) {
 	for keys, offer := range map[string]string{"ctrl+s": "Z real", "ctrl+s e": "alt+z real", "ctrl+s p": "Z run this"} {
-		d := openItemAndPress("fix.crash-persistent", keys)(t)
+		d := openItemAndPress("fix.predecessor-died", keys)(t)
 		d.opts.Confirmer = agreeing()
 		d.clickOn(offer, "gave the same")
 	}

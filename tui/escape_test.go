@@ -51,3 +51,15 @@ func TestEscapeClosesAPaneBeforeTheLesson(t *testing.T) {
 		t.Errorf("got\n%s\nwant\n%s", d.screen(), before)
 	}
 }
+
+func TestEscapeDoesNotCancelTheOnlyRun(t *testing.T) {
+	d := &driver{t, Play(t.Context(), lessonPlan(t, "queue"), "queue", Options{Seed: 1}), false}
+	d.send(size(80, 24))
+	d.escapeRepeatedly()
+	d.expectText("There is no screen to go back to.")
+	d.runCmd(d.Init())
+	d.expectText("The queue lock")
+	if d.quit || !isPlayer(d.top()) {
+		t.Errorf("the run has not opened:\n%s", d.screen())
+	}
+}

@@ -42,7 +42,7 @@ var screensByKeys = []struct{ name, item, keys string }{
 	{"win", "break.no-lock", "1 2 1 2"},
 	{"no real server", "break.no-lock", "1 2 1 2 Z"},
 	{"task", "type.tree", "a"},
-	{"task's menu", "type.tree", "?"},
+	{"task's menu", "type.tree", "tab"},
 	{"lesson", "watch.herd", ""},
 	{"notice", "watch.herd", "left"},
 	{"question", "watch.herd", "n n n"},
@@ -77,7 +77,7 @@ func onEveryScreen(t *testing.T, check func(*driver)) {
 func TestHelpOnEveryScreen(t *testing.T) {
 	onEveryScreen(t, func(d *driver) {
 		d.press("f1", "╭ help")
-		d.press("end", "On every screen", "f2      switch the language")
+		d.press("end", "Also while you type", "f2      switch the language")
 		d.press("esc")
 		before := d.screen() // without any notice
 		d.expectAfter("", "f1", "f1")

@@ -17,6 +17,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 )
 
 // A plain key is Esc, Tab, Enter, an arrow or a printable key. Editors and multiplexers take the others, so this file checks
@@ -83,54 +84,49 @@ type detour struct{ item, before, special, plain string }
 
 const openLessonWithExercise = "q l / crash-persistent enter enter esc"
 
-// detours has an entry for each binding that does not list a plain key beside its special key, by file and key.
+// detours has an entry for each binding that lists no plain key beside its special key, by screen and action.
 var detours = map[string]detour{
-	"keys.go KeyF2":                          {"watch.herd", "c", "f2", "? L esc"},
-	"internal/help/help.go KeyF1":            {"break.no-lock", "", "f1", "H"},
-	"browser/keys.go ctrl+n":                 {"watch.herd", "q l", "ctrl+n", "down"},
-	"browser/keys.go ctrl+p":                 {"watch.herd", "q l j", "ctrl+p", "up"},
-	"browser/keys.go home":                   {"watch.herd", "q l j", "home", "g"},
-	"browser/keys.go end":                    {"watch.herd", "q l", "end", "G"},
-	"browser/keys.go pgdown":                 {"watch.herd", "q l G k", "pgdown", "j"},
-	"browser/keys.go pgup":                   {"watch.herd", "q l g j", "pgup", "k"},
-	"browser/keys.go ctrl+d":                 {"watch.herd", "q l", "ctrl+d", "space"},
-	"browser/keys.go ctrl+f":                 {"watch.herd", "q l", "ctrl+f", "space"},
-	"browser/keys.go ctrl+u":                 {"watch.herd", "q l J", "ctrl+u", "K"},
-	"browser/keys.go ctrl+b":                 {"watch.herd", "q l J", "ctrl+b", "K"},
-	"pane/source.go pgup":                    {"watch.herd", "s down", "pgup", "up"},
-	"pane/source.go pgdown":                  {"watch.herd", "s", "pgdown", strings.Repeat("down ", 10)},
-	"pane/sequence.go pgup":                  {"watch.herd", "right right right right esc T", "pgup pgup pgup", strings.Repeat("up ", 30)},
-	"pane/sequence.go pgdown":                {"watch.herd", "right right right right esc T up", "pgdown", "down"},
-	"player/keys.go shift+tab":               {"watch.herd", "tab", "shift+tab", "1"},
-	"player/menu.go home":                    {"watch.herd", "right f c b", "home", "up"},
-	"player/menu.go end":                     {"watch.herd", "right f c b up", "end", "down"},
-	"player/picker_input.go home":            {"watch.herd", "right f home right", "home", "left"},
-	"player/picker_input.go end":             {"watch.herd", "right f home", "end", "left"},
-	"player/model.go KeyCtrlG":               {"fix.crash-persistent", "esc r", "ctrl+g", "esc esc h"},
-	"player/model.go ctrl+g":                 {"watch.herd", openLessonWithExercise + " G esc", "ctrl+g", "G m h"},
-	"player/summary.go ctrl+g":               {"watch.herd", openLessonWithExercise + " G", "ctrl+g", "m h"},
-	"player/exercise.go ctrl+f":              {"fix.crash-persistent", "esc esc", "ctrl+f", "r"},
-	"player/feedback.go ctrl+g":              {"fix.crash-persistent", "esc esc", "ctrl+g", "h"},
-	"internal/challenge/challenge.go ctrl+g": {"break.no-lock", "c", "ctrl+g", "esc h"},
-	"internal/shell/prompt.go KeyCtrlD":      {"type.tree", "", "ctrl+d", "esc"},
+	"everywhere language":  {"watch.herd", "c", "f2", "L"},
+	"everywhere help":      {"break.no-lock", "", "f1", "?"},
+	"everywhere hint":      {"break.no-lock", "s", "ctrl+g", "h"},
+	"library page-down":    {"watch.herd", "q l G k", "pgdown", "j"},
+	"library page-up":      {"watch.herd", "q l g j", "pgup", "k"},
+	"library text-up":      {"watch.herd", "q l J", "ctrl+u", "K"},
+	"player page-up":       {"watch.herd", "s down", "pgup", "up"},
+	"player page-down":     {"watch.herd", "s", "pgdown", strings.Repeat("down ", 10)},
+	"player previous-pane": {"watch.herd", "tab", "shift+tab", "esc"},
+	"pager page-up":        {"watch.herd", "i down", "pgup", "up"},
+	"events first":         {"watch.herd", "right f c b", "home", "up"},
+	"events last":          {"watch.herd", "right f c b up", "end", "down"},
+	"moves first":          {"watch.herd", "right f home right", "home", "left"},
+	"moves last":           {"watch.herd", "right f home", "end", "left"},
+	"shell leave":          {"type.tree", "", "ctrl+d", "esc"},
+
+	// Special keys that have a plain key beside them, but in a situation of their own.
+	"diagram's page up":   {"watch.herd", "right right right right esc T", "pgup pgup pgup", strings.Repeat("up ", 30)},
+	"diagram's page down": {"watch.herd", "right right right right esc T up", "pgdown", "down"},
+	"hint behind a pager": {"fix.crash-persistent", "esc r", "ctrl+g", "h"},
+	"hint in a lesson":    {"watch.herd", openLessonWithExercise + " G esc", "ctrl+g", "h"},
+	"hint at the summary": {"watch.herd", openLessonWithExercise + " G", "ctrl+g", "m h"},
+	"functions in a task": {"fix.crash-persistent", "esc esc", "ctrl+f", "r"},
+	"hint in a task":      {"fix.crash-persistent", "esc esc", "ctrl+g", "h"},
 
 	// Both screens with a menu, and the Esc that arrives together with the next key.
 	"editor's undo":    {"fix.crash-persistent", "x", "ctrl+z", "esc U"},
 	"editor's redo":    {"fix.crash-persistent", "x esc U", "ctrl+y", "esc Y"},
 	"hurried Esc":      {"fix.crash-persistent", "", "alt+h", "esc h"},
 	"hurried arrow":    {"fix.crash-persistent", "", "alt+down", "esc down"},
-	"shell's hint":     {"type.tree", "", "ctrl+g", "? down enter"},
-	"shell's output":   {"type.tree", "help enter", "pgup", "? u"},
-	"shell's language": {"type.tree", "", "f2", "? L"},
+	"shell's hint":     {"type.tree", "", "ctrl+g", "tab down enter"},
+	"shell's output":   {"type.tree", "help enter", "pgup", "tab u"},
+	"shell's language": {"type.tree", "", "f2", "tab L"},
 }
 
 // needsNoDetour matches the other bindings of special keys.
 var needsNoDetour = regexp.MustCompile(strings.Join([]string{
-	`^internal/(terminal|keyname|keytest|keybar)/`,  // these convert or name keys, and bind none
-	`^internal/textedit/`,                           // faster ways to move and delete
-	` KeyCtrl[CZ]$`,                                 // the terminal's interrupt and suspension; Esc and q also quit
-	`^app.go KeyF2$`,                                // only keeps a notice
-	`^internal/coursemap/coursemap.go pg(up|down)$`, // see TestLongTextScrolls there
+	`^page-`, // a page has a button for each action
+	` (dedent|word-left|word-right|delete-word|delete-rest|clear)$`, // faster ways to move and delete
+	` interrupt$`,              // Esc and q also cancel or quit
+	`^chapter page-(up|down)$`, // see TestLongTextScrolls in package coursemap
 }, "|"))
 
 func TestDetoursLeadToTheSameScreen(t *testing.T) {
@@ -162,8 +158,33 @@ func (d *driver) pressEach(keys string) {
 	}
 }
 
-// The shortcuts in a list of actions are not bindings in this sense, because a menu offers each of those actions.
-func TestNoBindingNeedsASpecialKey(t *testing.T) {
+func TestNoActionNeedsASpecialKey(t *testing.T) {
+	isPlain := func(key string) bool { return !specialKey.MatchString(key) }
+	for _, s := range keys.Screens() {
+		for _, b := range s.Bindings {
+			name := s.Name + " " + string(b.Action)
+			_, hasDetour := detours[name]
+			isInMenu := s.Menu.Key(b.Action) != ""
+			if !slices.ContainsFunc(b.Keys, isPlain) && !isInMenu && !hasDetour && !needsNoDetour.MatchString(name) {
+				t.Errorf("%s: bind a plain key beside %v, or add the way around it to detours", name, b.Keys)
+			}
+		}
+	}
+}
+
+// keyName matches the name or the Bubble Tea constant of a key that no other string is likely to equal.
+var keyName = regexp.MustCompile(`^(enter|esc|tab|up|down|left|right|Key(Enter|Esc|Tab|Up|Down|Left|Right))$|` + specialKey.String())
+
+// mayNameKeys matches the files and keys that do not bind an action.
+var mayNameKeys = regexp.MustCompile(strings.Join([]string{
+	`^internal/(terminal|keyname|keytest|textedit)/`, // these convert keys, or edit text
+	` KeyCtrl[CZ]$`,                        // the terminal's interrupt and suspension
+	`^(app|keys).go Key(F2|Esc|Enter)$`,    // the app only observes them
+	`^player/editor_(actions|history).go `, // the keys that follow a hurried Esc, and those that type
+}, "|"))
+
+// A screen that compared a key's name would have a binding that the help and the manual lack.
+func TestOnlyTheTableBindsKeys(t *testing.T) {
 	err := filepath.WalkDir(".", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
@@ -173,14 +194,9 @@ func TestNoBindingNeedsASpecialKey(t *testing.T) {
 			return err
 		}
 		for node := range ast.Preorder(file) {
-			keys := keysBoundBy(node)
-			if slices.ContainsFunc(keys, func(key string) bool { return !specialKey.MatchString(key) }) {
-				continue
-			}
-			for _, key := range keys {
-				binding := filepath.ToSlash(path) + " " + key
-				if _, ok := detours[binding]; !ok && !needsNoDetour.MatchString(binding) {
-					t.Errorf("%s: bind a plain key beside it, or add the way around it to detours", binding)
+			for _, key := range comparedIn(node) {
+				if binding := filepath.ToSlash(path) + " " + key; keyName.MatchString(key) && !mayNameKeys.MatchString(binding) {
+					t.Errorf("%s: ask package keys for the action instead", binding)
 				}
 			}
 		}
@@ -191,8 +207,8 @@ func TestNoBindingNeedsASpecialKey(t *testing.T) {
 	}
 }
 
-// keysBoundBy returns the strings and key constants that a case, a comparison, a map's key or a list treats alike.
-func keysBoundBy(node ast.Node) (keys []string) {
+// comparedIn returns the strings and key constants of a case, a comparison, a map's key or a list.
+func comparedIn(node ast.Node) (names []string) {
 	var operands []ast.Expr
 	switch n := node.(type) {
 	case *ast.CaseClause:
@@ -210,15 +226,15 @@ func keysBoundBy(node ast.Node) (keys []string) {
 		switch o := operand.(type) {
 		case *ast.BasicLit:
 			if text, err := strconv.Unquote(o.Value); err == nil {
-				keys = append(keys, text)
+				names = append(names, text)
 			}
 		case *ast.SelectorExpr:
 			if strings.HasPrefix(o.Sel.Name, "Key") {
-				keys = append(keys, o.Sel.Name)
+				names = append(names, o.Sel.Name)
 			}
 		}
 	}
-	return keys
+	return names
 }
 
 // Where "?" is text, Esc first closes the field or opens the editor's menu.
@@ -227,7 +243,7 @@ func TestHelpAndLanguageWithPlainKeys(t *testing.T) {
 		ways := []string{"?", "esc ?", "esc ?"} // a dialog may cover the editor
 		switch d.top().(type) {
 		case *shellScreen:
-			ways = []string{"enter ? ?"}
+			ways = []string{"enter ?", "esc ?"}
 		}
 		screen := d.top()
 		for _, keys := range ways {

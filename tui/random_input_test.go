@@ -71,7 +71,7 @@ const fullWidth, fullHeight = 60, 18
 
 func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 
-func keys(names ...string) (all []tea.Msg) {
+func presses(names ...string) (all []tea.Msg) {
 	for _, name := range names {
 		all = append(all, keytest.Named(name))
 	}
@@ -104,7 +104,7 @@ type action struct {
 func (s *session) nextInputs() []tea.Msg {
 	r := s.random
 	one := func(f func() tea.Msg) func() []tea.Msg { return func() []tea.Msg { return []tea.Msg{f()} } }
-	oneOf := func(names []string) func() []tea.Msg { return func() []tea.Msg { return keys(pick(r, names...)) } }
+	oneOf := func(names []string) func() []tea.Msg { return func() []tea.Msg { return presses(pick(r, names...)) } }
 	resize := one(func() tea.Msg { return randomSize(r) })
 	actions := []action{
 		{25, one(func() tea.Msg { return pick(r, keytest.All()...) })},
@@ -112,7 +112,7 @@ func (s *session) nextInputs() []tea.Msg {
 		{4, one(s.randomPaste)},
 		{3, resize},
 		{2, s.solution},
-		{2, func() []tea.Msg { return slices.Concat(keys("/"), s.randomEdit(), keys("esc")) }},
+		{2, func() []tea.Msg { return slices.Concat(presses("/"), s.randomEdit(), presses("esc")) }},
 		{1, one(func() tea.Msg { return pick[tea.Msg](r, waitForProgress{}, waitForProgress{}, killAndRestart{}) })},
 	}
 	if s.isSmall() {
@@ -127,18 +127,18 @@ func (s *session) nextInputs() []tea.Msg {
 	case isActive[*shellScreen](s.app):
 		actions = append(actions,
 			action{20, func() []tea.Msg {
-				return append(keys("ctrl+u"), keytest.Paste(pick(r, shellLines...)), keytest.Named("enter"))
+				return append(presses("ctrl+u"), keytest.Paste(pick(r, shellLines...)), keytest.Named("enter"))
 			}},
 			action{20, s.randomEdit},
-			action{4, func() []tea.Msg { return keys("ctrl+u", "?", pick(r, menuKeys...)) }},
+			action{4, func() []tea.Msg { return presses("ctrl+u", "tab", pick(r, menuKeys...)) }},
 			action{4, oneOf([]string{"esc", "ctrl+d", "ctrl+c", "ctrl+g", "f1", "f2"})})
 	case s.isEditing():
 		actions = append(actions,
 			action{35, oneOf(editingKeys)},
 			action{8, oneOf(commandKeys)},
-			action{3, func() []tea.Msg { return keys("esc", "esc", "y") }},
-			action{5, func() []tea.Msg { return keys("esc", pick(r, menuKeys...)) }},
-			action{3, func() []tea.Msg { return append([]tea.Msg{smallSize(r)}, keys(pick(r, commandKeys...), "y")...) }},
+			action{3, func() []tea.Msg { return presses("esc", "esc", "y") }},
+			action{5, func() []tea.Msg { return presses("esc", pick(r, menuKeys...)) }},
+			action{3, func() []tea.Msg { return append([]tea.Msg{smallSize(r)}, presses(pick(r, commandKeys...), "y")...) }},
 			action{3, one(func() tea.Msg { return keytest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
 	default:
 		actions = append(actions, action{50, oneOf(usefulKeys)})
@@ -166,12 +166,12 @@ func choose(r *rand.Rand, actions []action) action {
 func (s *session) randomMove() []tea.Msg {
 	aim := pick(s.random, nil, nil, []string{"1"}, []string{"2"}, []string{"3"}, []string{"s"}, []string{"home", "down"}, []string{"end"}, []string{"0"}, []string{"home", "right", "down"})
 	move := pick(s.random, "g", "g", "n", "v", "w", "z", "y", "c", "p", "x", "r", "u", "h", "d", "a", "e", "S", "T", "U", "enter", "enter", " ")
-	return keys(slices.Concat([]string{"f"}, aim, []string{move})...)
+	return presses(slices.Concat([]string{"f"}, aim, []string{move})...)
 }
 
 // randomEdit types a letter, and presses an editing key before or after it.
 func (s *session) randomEdit() []tea.Msg {
-	return keys("a", pick(s.random, "left", "right", "home"), pick(s.random, editingKeys...))
+	return presses("a", pick(s.random, "left", "right", "home"), pick(s.random, editingKeys...))
 }
 
 // marker starts a pasted word that must then be found on disk.
@@ -208,17 +208,17 @@ func (s *session) solution() []tea.Msg {
 	switch top := s.app.top().(type) {
 	case *shellScreen:
 		if task := top.Task(); task != nil {
-			return append(keys("ctrl+e", "ctrl+u"), keytest.Paste("reset\n"+strings.Join(task.Solution, "\n")+"\n"))
+			return append(presses("ctrl+e", "ctrl+u"), keytest.Paste("reset\n"+strings.Join(task.Solution, "\n")+"\n"))
 		}
 	case *challengeScreen:
-		return slices.Concat(keys("r"), slices.Repeat(keys("h", "h", "enter"), top.Position.Par), keys("Z")[:s.random.IntN(2)])
+		return slices.Concat(presses("r"), slices.Repeat(presses("h", "h", "enter"), top.Position.Par), presses("Z")[:s.random.IntN(2)])
 	case *player.Model:
 		if solution := top.Recording().Plan.Mend.Solution; s.isEditing() && solution != nil { // the old code becomes a string
 			return []tea.Msg{keytest.Named("ctrl+home"), keytest.Paste(solution.Inlined() + "\nr'''"),
 				keytest.Named("ctrl+end"), keytest.Paste("\n'''"), keytest.Named("ctrl+s")}
 		}
 	}
-	return slices.Repeat(keys("enter"), 8)
+	return slices.Repeat(presses("enter"), 8)
 }
 
 // isSafe reports whether an input cannot name a file outside the session's directory. Once a key may have opened a

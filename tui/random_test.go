@@ -133,14 +133,14 @@ func (s *session) launch(window tea.WindowSizeMsg) {
 	}
 	s.app, s.cancel = app, cancel
 	s.quit, s.pending = false, nil
-	opening := keys()
+	opening := presses()
 	switch it := course.Find(s.start); {
 	case s.start == "library":
-		opening = keys("l")
+		opening = presses("l")
 	case s.start == "comparison":
-		opening = keys("l", "enter", "c")
+		opening = presses("l", "enter", "c")
 	case it != nil:
-		opening = keys(keysToOpen(app, it)...)
+		opening = presses(keysToOpen(app, it)...)
 	}
 	for _, msg := range append([]tea.Msg{window}, opening...) {
 		s.update(msg)

@@ -11,6 +11,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
 	"lockstep/tui/progress"
@@ -177,12 +180,32 @@ func TestScreensDocIsUpToDate(t *testing.T) {
 	for _, c := range captures {
 		screens[c.title] = "```text\n" + c.screen(t) + "\n```"
 	}
-	manual := template.Must(template.ParseFiles("testdata/screens.tmpl")).Option("missingkey=error")
+	manual := template.Must(template.New("screens.tmpl").Funcs(template.FuncMap{
+		"core": func() string { return keyTable(keytext.CoreRows()) },
+		"keys": func(screen string) string { return keyTable(keytext.Rows(keys.Named(screen))) },
+	}).ParseFiles("testdata/screens.tmpl")).Option("missingkey=error")
 	var b bytes.Buffer
 	if err := manual.Execute(&b, screens); err != nil {
 		t.Fatal(err)
 	}
 	checkGolden(t, filepath.Join("..", "docs", "screens.md"), b.Bytes())
+}
+
+// keyTable returns rows of the help as a table in Markdown.
+func keyTable(rows []keytext.Row) string {
+	lines := []string{"| Key | Action |", "|---|---|"}
+	for _, r := range rows {
+		var names []string
+		for _, key := range r.Keys {
+			name := keys.InProse(key)
+			if len(key) == 1 {
+				name = "`" + name + "`"
+			}
+			names = append(names, name)
+		}
+		lines = append(lines, "| "+strings.Join(names, " ")+" | "+i18n.Sentence(r.Text)+" |")
+	}
+	return strings.Join(lines, "\n")
 }
 
 // checkGolden fails unless file contains want. With -update, it rewrites the file instead.

@@ -121,8 +121,9 @@ func TestCourseShowsOnlyWhatItHasIntroduced(t *testing.T) {
 	}
 
 	d := open("watch.herd")
-	d.press("3", "znodes ─")
-	d.expectAfter("╭ znodes", "1", "right", "right")
+	d.press("tab")
+	d.press("tab", "znodes ─")
+	d.expectAfter("znodes ─", "right", "right")
 	d.press("f", "crash c1")
 	open("watch.herd").press("tab", "queue ─")
 }

@@ -31,7 +31,7 @@
   minutes: 10
   picture: queue
   items:
-    - {kind: break, name: queue-unchecked}
+    - {kind: break, name: queue-unchecked, introduces: [tools]}
     - {kind: fix, name: predecessor-died}
     - {kind: break, name: queue-unseen}
 - name: losing

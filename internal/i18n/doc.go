@@ -16,6 +16,8 @@
 // for that service. They combine as key[one]@SERVICE. A placeholder is a lower-case name in braces;
 // any other brace is ordinary text.
 //
+// A message never spells the name of a key. It has a reference such as {key.player.edit}; see package internal/keys.
+//
 // A package declares its area once and formats messages at display time:
 //
 //	var msg = i18n.Area("player")

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+
+	"lockstep/internal/keys"
 )
 
 // files contains the directory "messages", which has a subdirectory for each language.
@@ -86,6 +88,9 @@ func readMessages(tag, name string) Messages {
 	m, err := Parse(path, cmp.Or(installedFiles[path], string(data)))
 	if err != nil {
 		panic(err) // the files are embedded, and tests parse all of them
+	}
+	for key, text := range m {
+		m[key] = keys.ExpandReferences(text)
 	}
 	return m
 }

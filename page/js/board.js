@@ -203,15 +203,15 @@ export class Board {
   }
 
   /**
-   * Steps through the run, and reports whether the key does that.
-   * @param {string} key
+   * Steps through the run, and reports whether a key's action does that.
+   * @param {string} action
    */
-  press(key) {
+  perform(action) {
     /** @type {Record<string, number>} */
-    const targets = { ArrowLeft: this.#selected - 1, ArrowRight: this.#selected + 1, Home: 0, End: Infinity };
+    const targets = { previous: this.#selected - 1, next: this.#selected + 1, first: 0, last: Infinity };
     if (!this.#run) return false;
-    if (!(key in targets)) return this.#picture.press(key, direction => this.#step(this.#selected + direction));
-    this.#step(targets[key]);
+    if (!(action in targets)) return this.#picture.perform(action, direction => this.#step(this.#selected + direction));
+    this.#step(targets[action]);
     return true;
   }
 

@@ -11,6 +11,7 @@ import { tags } from "@lezer/highlight";
 import { annotations } from "./annotations.js";
 import { html } from "./dom.js";
 import { ranked, spanOf } from "./focus.js";
+import { keysOf } from "./keys.js";
 
 export { undo } from "@codemirror/commands";
 
@@ -210,6 +211,12 @@ export function replaceText(view, text) {
   view.focus();
 }
 
+/** @type {Record<string, string>} CodeMirror's names for the parts of a key's name in the table */
+const keyParts = { ctrl: "Mod", enter: "Enter", esc: "Escape", f1: "F1" };
+
+/** @param {string} key */
+const editorKeyName = key => key.split("+").map(part => keyParts[part] ?? part).join("-");
+
 /**
  * Opens an editor in an empty element.
  * @param {HTMLElement} host
@@ -224,6 +231,9 @@ export function replaceText(view, text) {
  * @param {() => void} options.onHelp moves the focus to the help, because Tab indents
  */
 export function openEditor(host, { text, opensAt, label, lint, onChange, onRun, onClose, onHelp }) {
+  /** @type {(name: string, action: () => void) => import("@codemirror/view").KeyBinding[]} */
+  const bindAll = (name, action) => keysOf("page-editor", name).map(key => bind(editorKeyName(key), action));
+
   /** @type {(key: string, action: () => void) => import("@codemirror/view").KeyBinding} */
   const bind = (key, action) => ({
     key,
@@ -248,7 +258,7 @@ export function openEditor(host, { text, opensAt, label, lint, onChange, onRun, 
       indentUnit.of("    "),
       syntaxHighlighting(highlighting),
       theme,
-      keymap.of([bind("Mod-Enter", onRun), bind("Mod-s", onRun), bind("Escape", onClose), bind("F1", onHelp)]),
+      keymap.of([...bindAll("run", onRun), ...bindAll("back", onClose), ...bindAll("guide", onHelp)]),
       keymap.of([indentWithTab, ...defaultKeymap, ...historyKeymap]),
       linter(async ({ state }) => (await lint(state.doc.toString())).map(found => locate(state, found))),
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),

@@ -3,9 +3,10 @@
 import { chart } from "./chart.js";
 import { courseItem } from "./course.js";
 import { byId, formatter, html, reducedMotion } from "./dom.js";
+import { actionOf, leavePage, showKeyHelp } from "./keys.js";
 import { Playback } from "./playback.js";
 import { choosePath, isCompleted, markCompleted, onProgress } from "./progress.js";
-import { startScreens } from "./screens.js";
+import { chooseRow, startScreens } from "./screens.js";
 import { search } from "./search.js";
 import { Topology } from "./topology.js";
 
@@ -159,9 +160,14 @@ new IntersectionObserver(entries => {
 }).observe(byId("comparison"));
 document.addEventListener("visibilitychange", followVisibility);
 phaseButtons.forEach((button, i) => button.addEventListener("click", () => showPhase(i)));
-addEventListener("keydown", ({ key, target, altKey, metaKey }) => {
-  const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
-  if (step && !altKey && !metaKey && target !== slider && isComparing()) showPhase(phase + step);
+addEventListener("keydown", ({ key, target, ctrlKey, altKey, metaKey }) => {
+  if (ctrlKey || altKey || metaKey || target === slider || target === searchBox) return;
+  const action = actionOf("page-home", key);
+  const step = { previous: -1, next: 1 }[action];
+  if (step && isComparing()) showPhase(phase + step);
+  else if (action === "choose") chooseRow(Number(key));
+  else if (action === "help") showKeyHelp("page-home");
+  else if ((action === "back" || action === "leave") && location.hash) leavePage();
 });
 
 byId("figures").prepend(

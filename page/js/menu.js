@@ -1,6 +1,7 @@
 // The menu of moves: a dialog beside the picture, and the keys that go to it.
 
 import { byId, html } from "./dom.js";
+import { actionOf, keyHelp } from "./keys.js";
 import { MovePicker } from "./moves.js";
 
 /** @import { Actions, Options, Target } from "./moves.js" */
@@ -133,9 +134,18 @@ export class MoveMenu {
       if (!repeat) this.#typedAhead.push(key);
       return true;
     }
-    if (this.#isOpen) return (repeat && !isArrow) || Boolean(this.#picker?.press(key)); // a held key makes no move
+    if (this.#isOpen) return (repeat && !isArrow) || this.#pressInMenu(key); // a held key makes no move
     if (key !== "Enter" || this.#dialog.open || !this.#player.rests() || isOnControl()) return false;
     if (!repeat) this.open();
+    return true;
+  }
+
+  /** @param {string} key */
+  #pressInMenu(key) {
+    const action = actionOf("page-moves", key);
+    if (action === "leave") this.#dialog.close();
+    else if (action === "help") this.#player.dialog(...keyHelp("page-moves"));
+    else return Boolean(this.#picker?.press(key));
     return true;
   }
 

@@ -1,7 +1,8 @@
-// The content of the menu of moves. It has a tab for what can happen next, one for the set-up, one for each client and server,
-// and one for the order of events.
+// The content of the menu of moves. It has a tab for what can happen next, one for each client and server, one for the
+// order of events and one for the set-up. No move changes their order.
 
 import { button, html } from "./dom.js";
+import { actionOf, keysOf, legendOf } from "./keys.js";
 
 /**
  * A node, or its network link. Message deliveries and timers have no node.
@@ -12,7 +13,7 @@ import { button, html } from "./dom.js";
  * simulator.option, simulator.optionGroup and simulator.optionsResponse in Go.
  * @typedef {{text: string, then: string, link: string, key?: string, mends?: boolean, fault?: string}} Move
  * @typedef {Target & {about: string, key?: string, ideas: Move[]}} Group
- * @typedef {{acts?: Move[], groups: Group[] | null, values: unknown[] | null}} Options
+ * @typedef {{acts?: Move[], groups: Group[] | null, clients?: string[], servers?: string[], values: unknown[] | null}} Options
  */
 
 /**
@@ -34,7 +35,7 @@ import { button, html } from "./dom.js";
 /** The keys of the moves that concern no running client, and so work on every tab: arrive, wait and finish. */
 const generalKeys = ["n", "w", "y"];
 
-const setupKey = "S";
+const keyScreen = "page-moves";
 
 /** @type {(list: unknown[], index: number) => number} */
 const wrap = (list, index) => (index + list.length) % list.length;
@@ -44,8 +45,11 @@ export class MovePicker {
   #say;
   #actions;
 
-  /** @type {Tab[]} */
+  /** @type {Tab[]} the most relevant first */
   #tabs = [];
+
+  /** @type {Tab[]} in the order of their buttons; a client that is not running has one without moves */
+  #row;
 
   /** @type {Tab | undefined} */
   #selected;
@@ -53,7 +57,7 @@ export class MovePicker {
   /** @type {Tab | undefined} */
   #next;
 
-  /** @type {HTMLElement[]} one for each tab */
+  /** @type {HTMLElement[]} one for each tab of the row */
   #buttons;
 
   /** The position of the move that has the focus at first. */
@@ -65,19 +69,24 @@ export class MovePicker {
    * @param {import("./dom.js").Say} say
    * @param {Actions} actions
    */
-  constructor({ acts, groups, values }, target, say, actions) {
+  constructor({ acts, groups, clients = [], servers = [], values }, target, say, actions) {
     this.#say = say;
     this.#actions = actions;
     if (acts) {
       this.#next = { label: say("moves.next"), moves: acts };
       this.#tabs.push(this.#next);
     }
-    if (values) this.#tabs.push({ label: say("moves.setup"), key: setupKey, about: actions.setup(values), moves: [] });
     for (const group of groups ?? []) this.#addGroup(group, target);
+    if (values) this.#tabs.push({ label: say("moves.setup"), key: keysOf(keyScreen, "setup")[0], about: actions.setup(values), moves: [] });
 
-    this.#buttons = this.#tabs.map(tab => this.#tabButton(tab));
+    const tabOf = (/** @type {string} */ node) => this.#tabs.find(tab => tab.node === node) ?? { label: node, node, moves: [] };
+    const left = [...(this.#next ? [this.#next] : []), ...clients.map(tabOf)];
+    const right = [...servers.map(tabOf), ...this.#tabs.filter(tab => !tab.node && tab !== this.#next)];
+    this.#row = [...left, ...right];
+    this.#buttons = this.#row.map(tab => this.#tabButton(tab));
+    this.#buttons[left.length]?.classList.add("at-end");
     const tabs = html("div", { class: "targets", role: "group", "aria-label": say("moves.tabs") }, ...this.#buttons);
-    this.element = html("div", { class: "picker" }, tabs, this.#list, html("p", { class: "faint keys" }, say("keys.moves")));
+    this.element = html("div", { class: "picker" }, tabs, this.#list, html("p", { class: "faint keys" }, legendOf(keyScreen)));
 
     const first = this.#tabs.find(tab => !target || tab.node === target.node);
     if (first) this.#select(first);
@@ -102,6 +111,7 @@ export class MovePicker {
   /** @param {Tab} tab */
   #tabButton(tab) {
     const element = button(tab.label, () => this.#select(tab), tab.key ? { "aria-keyshortcuts": tab.key } : {});
+    element.toggleAttribute("disabled", !this.#tabs.includes(tab));
     const hasUnobviousDigit = tab.key && /\d/.test(tab.key) && tab.label !== `c${tab.key}`;
     if (hasUnobviousDigit) element.prepend(html("kbd", { "aria-hidden": "true" }, tab.key ?? ""));
     return element;
@@ -110,7 +120,7 @@ export class MovePicker {
   /** @param {Tab} tab */
   #select(tab) {
     this.#selected = tab;
-    this.#buttons.forEach((element, i) => (element.ariaPressed = String(this.#tabs[i] === tab)));
+    this.#buttons.forEach((element, i) => (element.ariaPressed = String(this.#row[i] === tab)));
     const ownsKey = (/** @type {Move} */ move) => tab.moves.find(other => other.key === move.key) === move;
     this.#list.replaceChildren(tab.about ?? "", ...tab.moves.map(move => this.#item(move, ownsKey(move) ? move.key : undefined)));
     this.#list.scrollTop = 0;
@@ -164,19 +174,23 @@ export class MovePicker {
    */
   press(key) {
     const focused = this.#anchors.findIndex(anchor => anchor.parentElement?.contains(document.activeElement));
-    switch (key) {
-      case "ArrowDown":
+    const action = actionOf(keyScreen, key);
+    const enabled = this.#row.filter(tab => this.#tabs.includes(tab));
+    switch (action) {
+      case "down":
         this.focus(wrap(this.#anchors, focused + 1));
         return true;
-      case "ArrowUp":
+      case "up":
         this.focus(wrap(this.#anchors, Math.max(focused, 0) - 1));
         return true;
-      case "ArrowRight":
-        return this.#cycle(this.#tabs, 1);
-      case "ArrowLeft":
-        return this.#cycle(this.#tabs, -1);
+      case "next":
+        return this.#cycle(enabled, 1);
+      case "previous":
+        return this.#cycle(enabled, -1);
+      case "server":
+        return this.#cycle(this.#tabs.filter(tab => tab.key === keysOf(keyScreen, action)[0]), 1);
     }
-    const move = key === "Enter" ? this.#selected?.moves[this.#anchors.findIndex(a => a === document.activeElement)] : this.#moveFor(key);
+    const move = action === "proceed" ? this.#selected?.moves[this.#anchors.findIndex(a => a === document.activeElement)] : this.#moveFor(key);
     if (!move) return this.#cycle(this.#tabs.filter(tab => tab.key === key), 1);
     this.#actions.choose(move.link);
     return true;

@@ -1,6 +1,9 @@
 // The topology of a run that the simulator has drawn: a single frame of a run in progress, or one for each move of a board.
 
-import { messageKeys, Topology } from "./topology.js";
+import { Topology } from "./topology.js";
+
+/** @type {Record<string, 1 | -1 | undefined>} the directions of the actions that step by one message */
+const directions = { "next-message": 1, "previous-message": -1 };
 
 /** @import { Film } from "./topology.js" */
 
@@ -59,12 +62,12 @@ export class LivePicture {
   }
 
   /**
-   * Steps by one message if the key does that, and reports whether it does.
-   * @param {string} key
+   * Steps by one message if that is a key's action, and reports whether it is.
+   * @param {string} action
    * @param {(direction: number) => void} leave shows the neighboring frame
    */
-  press(key, leave = () => {}) {
-    const direction = messageKeys[key];
+  perform(action, leave = () => {}) {
+    const direction = directions[action];
     if (direction) this.#topology.step(direction, () => leave(direction));
     return Boolean(direction);
   }

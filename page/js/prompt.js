@@ -1,5 +1,7 @@
 // The shell's command line. It is a text area, because an input element would drop the line breaks of pasted text.
 
+import { actionOf } from "./keys.js";
+
 const maxHistory = 500;
 
 /** The prompts of zkCli and of Lockstep; shellui.promptPattern in Go. */
@@ -66,17 +68,18 @@ export class Prompt {
   /** @param {KeyboardEvent} event */
   #actionFor({ key, keyCode, isComposing, shiftKey, ctrlKey, altKey, metaKey }) {
     if (isComposing || keyCode === 229) return undefined; // the key belongs to an input method; Safari sets only keyCode
-    if (key === "Enter") return () => this.submit();
+    const action = actionOf("page-shell", key);
+    if (action === "proceed") return () => this.submit();
     if (shiftKey || ctrlKey || altKey || metaKey) return undefined;
     return {
-      Tab: this.text ? () => this.complete() : undefined, // in an empty prompt, Tab moves the focus
-      ArrowUp: () => this.recall(1),
-      ArrowDown: () => this.recall(-1),
-      Escape: () => {
+      complete: this.text ? () => this.complete() : undefined, // in an empty prompt, Tab moves the focus
+      up: () => this.recall(1),
+      down: () => this.recall(-1),
+      back: () => {
         this.text = "";
         this.#handlers.cancel();
       },
-    }[key];
+    }[action];
   }
 
   submit() {

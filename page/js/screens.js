@@ -94,6 +94,16 @@ function showScreen() {
   markCompleted(key);
 }
 
+/**
+ * Opens a chapter of the front or, in a chapter, selects an item.
+ * @param {number} number counts from 1
+ */
+export function chooseRow(number) {
+  const [open] = select(".screen.open");
+  if (open) select("a[data-stop]", open)[number - 1]?.focus();
+  else select("#map a")[number - 1]?.click();
+}
+
 /** Shows the screens and the progress, and keeps them up to date. */
 export function startScreens() {
   for (const link of select(".chapter a")) {

@@ -3,6 +3,7 @@
 import { Board } from "./board.js";
 import { confirmView } from "./confirm.js";
 import { button, html } from "./dom.js";
+import { keysOf } from "./keys.js";
 
 /** @import { Say } from "./dom.js" */
 
@@ -50,6 +51,9 @@ import { button, html } from "./dom.js";
 /** The time for which a replay shows each move, and its last one, in milliseconds. */
 const perMove = 900;
 const perSentence = 4000;
+
+/** @param {string} action */
+const keyOf = action => keysOf("page-board", action)[0];
 
 const looks = {
   passed: { sign: "✓", role: "holder" },
@@ -205,11 +209,11 @@ export class VerdictBoard extends Board {
     if (this.outdated !== before) this.#render();
   }
 
-  /** @param {string} key */
-  press(key) {
-    const action = this.#commands[key.toLowerCase()];
-    action?.();
-    return Boolean(action) || super.press(key);
+  /** @param {string} action */
+  perform(action) {
+    const command = this.#commands[action];
+    command?.();
+    return Boolean(command) || super.perform(action);
   }
 
   /** On the opening move, the faulty line. Otherwise the marked line, or else that of a client, because a fault runs no line. */
@@ -219,37 +223,38 @@ export class VerdictBoard extends Board {
     return faulty ?? lines.find(line => line.marked) ?? lines.find(line => line.clients);
   }
 
-  /** @returns {Record<string, (() => void) | undefined>} what the board can do now, by key */
+  /** @returns {Record<string, (() => void) | undefined>} what the board can do now, by action */
   get #commands() {
     const { details, link } = (!this.#notice && this.#judged) || {};
     return {
-      e: () => this.#actions.edit(this.outdated ? undefined : this.#place),
-      v: this.move?.subject && (() => this.#toggleValues()),
-      d: details && (() => this.#actions.dialog(html("h2", {}, this.#say("board.details")), ...details.map(text => html("p", {}, text)))),
-      n: this.#replay && this.#replays.length > 1 ? () => this.#play(this.#replayIndex + 1) : undefined,
-      p: link && !this.#replay ? () => this.#actions.play(link, this.move?.step ?? 1) : undefined,
+      edit: () => this.#actions.edit(this.outdated ? undefined : this.#place),
+      values: this.move?.subject && (() => this.#toggleValues()),
+      details: details && (() => this.#actions.dialog(html("h2", {}, this.#say("board.details")), ...details.map(text => html("p", {}, text)))),
+      "next-replay": this.#replay && this.#replays.length > 1 ? () => this.#play(this.#replayIndex + 1) : undefined,
+      "open-run": link && !this.#replay ? () => this.#actions.play(link, this.move?.step ?? 1) : undefined,
     };
   }
 
   /**
-   * @param {string} key
+   * @param {string} action
    * @param {string} label
    */
-  #tool(key, label) {
-    const action = this.#commands[key];
-    if (!action) return "";
-    const element = button(label, action, { "aria-keyshortcuts": key });
+  #tool(action, label) {
+    const command = this.#commands[action];
+    if (!command) return "";
+    const key = keyOf(action);
+    const element = button(label, command, { "aria-keyshortcuts": key });
     element.prepend(html("kbd", { "aria-hidden": "true" }, key));
     return element;
   }
 
   #toggleValues() {
     this.toggleValues();
-    this.tools.querySelector("[aria-keyshortcuts=v]")?.setAttribute("aria-pressed", String(this.showsValues));
+    this.tools.querySelector(`[aria-keyshortcuts="${keyOf("values")}"]`)?.setAttribute("aria-pressed", String(this.showsValues));
   }
 
   #valuesTool() {
-    const element = this.#tool("v", this.#say("board.values"));
+    const element = this.#tool("values", this.#say("board.values"));
     if (element) element.ariaPressed = String(this.showsValues);
     return element;
   }
@@ -261,7 +266,7 @@ export class VerdictBoard extends Board {
     const stages = this.#stages.length > 0 && !replay ? stageList(this.#stages) : ""; // the headline says that all have passed
     const hadFocus = this.verdict.contains(document.activeElement) || this.tools.contains(document.activeElement);
     clearTimeout(this.#timer);
-    const details = this.#tool("d", this.#say("board.details"));
+    const details = this.#tool("details", this.#say("board.details"));
     this.element.classList.toggle("outdated", Boolean(verdict) && this.outdated);
     this.element.classList.toggle("judged", Boolean(verdict));
     this.verdict.dataset.result = verdict?.result ?? "";
@@ -269,7 +274,7 @@ export class VerdictBoard extends Board {
     if (verdict) this.verdict.append(html("p", { class: "choices" }, ...this.#offers(verdict), ...(run ? [] : [details])));
     this.#confirm.replaceChildren(confirmView(this.outdated ? undefined : verdict?.confirm));
     this.show(run, prefersStill() ? undefined : replay?.first);
-    this.tools.replaceChildren(...(run ? [this.#tool("e", this.#say("edit")), this.#valuesTool(), details, this.#tool("p", this.#say("board.player"))] : []));
+    this.tools.replaceChildren(...(run ? [this.#tool("edit", this.#say("edit")), this.#valuesTool(), details, this.#tool("open-run", this.#say("board.player"))] : []));
     if (hadFocus && replay) this.focus(); // the replay has replaced the focused button
   }
 
@@ -299,7 +304,8 @@ export class VerdictBoard extends Board {
   #offers({ result, board }) {
     if (result !== "passed") return [];
     const onward = (!this.outdated && this.#actions.onward()) || "";
-    const next = this.#commands.n ? button(this.#say("board.replay.next"), this.#commands.n, { "aria-keyshortcuts": "n" }) : "";
+    const playNext = this.#commands["next-replay"];
+    const next = playNext ? button(this.#say("board.replay.next"), playNext, { "aria-keyshortcuts": keyOf("next-replay") }) : "";
     if (!board) return [onward, next];
     const toggle = () => {
       this.#showsNote = !this.#showsNote;

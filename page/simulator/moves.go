@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/driven"
 	"lockstep/internal/driven/act"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/internal/scene"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
@@ -18,9 +19,11 @@ import (
 
 // optionsResponse is the response to an "ideas" request. It lists the changes that the user can make to a run.
 type optionsResponse struct {
-	Acts   []option      `json:"acts,omitempty"` // what can happen next, apart from faults
-	Groups []optionGroup `json:"groups"`         // moves available at the step
-	Params []param       `json:"values"`
+	Acts    []option      `json:"acts,omitempty"`    // what can happen next, apart from faults
+	Groups  []optionGroup `json:"groups"`            // moves available at the step
+	Clients []string      `json:"clients,omitempty"` // the nodes that have tabs, in their order
+	Servers []string      `json:"servers,omitempty"`
+	Params  []param       `json:"values"`
 }
 
 // An optionGroup holds the acts and faults of a node, or the faults of its network link. If Node is empty, it holds
@@ -49,8 +52,8 @@ type param struct {
 	Choices     []string `json:"choices,omitempty"`
 }
 
-// serverKey selects a server in the menu, as in the terminal.
-const serverKey = "s"
+// serverKey selects a server in the menu.
+var serverKey = keys.PageMoves.Key(keys.Server)
 
 // eventsAt returns the number of events up to the end of a step, which counts from 1.
 func (r *run) eventsAt(step int) int {
@@ -75,10 +78,10 @@ func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
 func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 	c := r.Trace.Cursor()
 	c.Seek(r.eventsAt(step))
-	keys := nodeKeys(r.Trace.Nodes)
+	keyOf := nodeKeys(r.Trace.Nodes)
 	follow := []string{node}
 	for n, info := range r.Trace.Nodes {
-		if info.Role == trace.Process && keys[info.Name] != "" && c.State().Procs[n].Phase != trace.Done {
+		if info.Role == trace.Process && keyOf[info.Name] != "" && c.State().Procs[n].Phase != trace.Done {
 			follow = append(follow, info.Name) // so that its digit works in a crowd too
 		}
 	}
@@ -101,7 +104,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 	picks := scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}
 	for _, group := range append(stoppedServersLast(options.Groups, r.Trace, c), picks) {
 		for _, link := range []bool{false, true} {
-			g := optionGroup{Node: group.Node, Link: link, Key: keys[group.Node], Description: group.About}
+			g := optionGroup{Node: group.Node, Link: link, Key: keyOf[group.Node], Description: group.About}
 			for _, o := range slices.Concat(group.Acts, group.Options) {
 				isOnLink := o.Move.Fault != nil && o.Move.Fault.Kind.OnLink()
 				if isOnLink == link {
@@ -113,7 +116,23 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 			}
 		}
 	}
+	all.Clients, all.Servers = r.tabs(all.Groups, keyOf)
 	return all, nil
+}
+
+// tabs returns the nodes that have a tab in the menu, in an order that no move changes. A node with a key keeps its tab while
+// it has no moves.
+func (r *run) tabs(groups []optionGroup, keyOf map[string]string) (clients, servers []string) {
+	for _, node := range r.Trace.Nodes {
+		hasMoves := slices.ContainsFunc(groups, func(g optionGroup) bool { return g.Node == node.Name })
+		switch {
+		case node.Role == trace.Process && (hasMoves || keyOf[node.Name] != ""):
+			clients = append(clients, node.Name)
+		case hasMoves || keyOf[node.Name] != "":
+			servers = append(servers, node.Name)
+		}
+	}
+	return clients, servers
 }
 
 func (r *run) newOption(o scenarios.Option, linkTo func(scenarios.Move) string) option {
@@ -131,12 +150,12 @@ func (r *run) newOption(o scenarios.Option, linkTo func(scenarios.Move) string) 
 // nodeKeys returns the key that selects each node that has one. The clients c1 to c9 have their own digits, and the other
 // clients take the digits that remain.
 func nodeKeys(nodes []trace.NodeInfo) map[string]string {
-	keys := map[string]string{}
+	keyOf := map[string]string{}
 	var unnumbered []string
 	for _, node := range nodes {
 		switch node.Role {
 		case trace.Server:
-			keys[node.Name] = serverKey
+			keyOf[node.Name] = serverKey
 		case trace.Process:
 			unnumbered = append(unnumbered, node.Name)
 		}
@@ -145,16 +164,16 @@ func nodeKeys(nodes []trace.NodeInfo) map[string]string {
 	for n := 1; n <= 9; n++ {
 		digit := strconv.Itoa(n)
 		if i := slices.Index(unnumbered, "c"+digit); i >= 0 {
-			keys[unnumbered[i]] = digit
+			keyOf[unnumbered[i]] = digit
 			unnumbered = slices.Delete(unnumbered, i, i+1)
 		} else {
 			free = append(free, digit)
 		}
 	}
 	for i := range min(len(free), len(unnumbered)) {
-		keys[unnumbered[i]] = free[i]
+		keyOf[unnumbered[i]] = free[i]
 	}
-	return keys
+	return keyOf
 }
 
 // stoppedServersLast moves the servers that are not running at c to the end, so that serverKey selects a running one first.

@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/textedit"
@@ -142,7 +143,7 @@ func (m *Model) MarkSolved(lesson string) {
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if m.help.Update(msg) {
+	if m.help.Update(msg, m.screen()) {
 		return nil
 	}
 	switch msg := msg.(type) {
@@ -176,7 +177,7 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 	case m.editingFilter:
 		return m.handleFilterKey(msg)
 	}
-	if action := actions[msg.String()]; action != nil {
+	if action := actions[keys.Library.ActionOf(msg.String())]; action != nil {
 		return action(m)
 	}
 	return nil

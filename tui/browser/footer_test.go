@@ -8,7 +8,7 @@ import (
 // While a dialog is open, the footer shows its keys.
 func TestFooterShowsDialogKeys(t *testing.T) {
 	for key, want := range map[string]string{
-		"R": "y reset  esc cancel", "e": "enter start", "o": "enter open  tab complete  esc back", "?": "↑/↓ scroll  esc back",
+		"R": "y yes  esc no", "e": "enter start", "o": "enter open  tab complete  esc back", "?": "↑/↓ scroll  esc back",
 	} {
 		d := newDriver(t, 80, 24)
 		d.press(key)

@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/tui/internal/textedit"
@@ -47,19 +48,19 @@ func (m *Model) editParams() tea.Cmd {
 
 func (f *paramForm) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 	n := len(f.fields)
-	switch msg.String() {
-	case "esc":
+	switch action := keys.ParameterForm.ActionOf(msg.String()); action {
+	case keys.Back:
 		m.overlay = nil
-	case "up", "shift+tab", "ctrl+p":
+	case keys.Up:
 		f.focus = (f.focus + n - 1) % n
-	case "down", "tab", "ctrl+n":
+	case keys.Down:
 		f.focus = (f.focus + 1) % n
-	case "enter":
+	case keys.Proceed:
 		return f.start(m)
-	case "left", "right", " ":
+	case keys.Previous, keys.Next:
 		if choices := f.choices(f.focus); choices != nil {
 			delta := 1
-			if msg.String() == "left" {
+			if action == keys.Previous {
 				delta = len(choices) - 1
 			}
 			at := slices.Index(choices, f.fields[f.focus].String())
@@ -106,12 +107,7 @@ func (f *paramForm) start(m *Model) tea.Cmd {
 	return m.start(plan)
 }
 
-func (f *paramForm) hintsMessageKey() string {
-	if f.choices(f.focus) != nil {
-		return "form.switch"
-	}
-	return "form.keys"
-}
+func (*paramForm) screen() *keys.Screen { return keys.ParameterForm }
 
 func (f *paramForm) view(m *Model, w, h int) []string {
 	var lines []string

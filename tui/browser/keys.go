@@ -5,33 +5,46 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 )
 
-// actions maps keys to the browser's actions. The filter and the dialogs handle their own keys.
-var actions = map[string]func(*Model) tea.Cmd{
-	"enter": (*Model).startSelected,
-	"j":     moveSelection(1), "down": moveSelection(1), "ctrl+n": moveSelection(1),
-	"k": moveSelection(-1), "up": moveSelection(-1), "ctrl+p": moveSelection(-1),
-	"g": moveSelection(-1 << 20), "home": moveSelection(-1 << 20),
-	"G": moveSelection(1 << 20), "end": moveSelection(1 << 20),
-	"pgdown": turnPage(1), "pgup": turnPage(-1),
-	" ": scrollPage(1), "ctrl+d": scrollPage(1), "ctrl+f": scrollPage(1),
-	"ctrl+u": scrollPage(-1), "ctrl+b": scrollPage(-1),
-	"J": scroll(1), "K": scroll(-1),
-	"/":   func(m *Model) tea.Cmd { m.editingFilter = true; return nil },
-	"esc": (*Model).escape,
-	"m":   func(m *Model) tea.Cmd { m.ShowPaths(); return nil },
-	"r":   (*Model).startReal,
-	"e":   (*Model).editParams,
-	"o":   func(m *Model) tea.Cmd { m.overlay = &openDialog{path: newInput("")}; return nil },
-	"tab": func(m *Model) tea.Cmd { m.showText = !m.showText; return nil },
-	"L":   func(*Model) tea.Cmd { i18n.Use(i18n.NextLanguage()); return nil },
-	"R":   func(m *Model) tea.Cmd { m.overlay = resetDialog{}; return nil },
-	"?":   func(m *Model) tea.Cmd { m.help.Open(); return nil },
-	"q":   (*Model).quit,
+// actions implements [keys.Library]. The filter and the dialogs handle their own keys.
+var actions = map[keys.Action]func(*Model) tea.Cmd{
+	keys.Proceed:    (*Model).startSelected,
+	keys.Up:         moveSelection(-1),
+	keys.Down:       moveSelection(1),
+	keys.First:      moveSelection(-1 << 20),
+	keys.Last:       moveSelection(1 << 20),
+	keys.PageUp:     turnPage(-1),
+	keys.PageDown:   turnPage(1),
+	keys.TextUp:     scrollPage(-1),
+	keys.TextDown:   scrollPage(1),
+	keys.LineUp:     scroll(-1),
+	keys.LineDown:   scroll(1),
+	keys.Filter:     func(m *Model) tea.Cmd { m.editingFilter = true; return nil },
+	keys.Paths:      func(m *Model) tea.Cmd { m.ShowPaths(); return nil },
+	keys.Real:       (*Model).startReal,
+	keys.Parameters: (*Model).editParams,
+	keys.OpenFile:   func(m *Model) tea.Cmd { m.overlay = &openDialog{path: newInput("")}; return nil },
+	keys.NextPane:   func(m *Model) tea.Cmd { m.showText = !m.showText; return nil },
+	keys.Reset:      func(m *Model) tea.Cmd { m.overlay = resetDialog{}; return nil },
+	keys.Back:       (*Model).escape,
+	keys.Leave:      (*Model).quit,
+}
+
+// screen returns the keys of what is in front.
+func (m *Model) screen() *keys.Screen {
+	switch {
+	case m.loading != nil:
+		return keys.Job
+	case m.overlay != nil:
+		return m.overlay.screen()
+	case m.editingFilter:
+		return keys.LibraryFilter
+	}
+	return keys.Library
 }
 
 func (*Model) quit() tea.Cmd { return func() tea.Msg { return Quit{} } }
@@ -118,26 +131,18 @@ func (m *Model) startReal() tea.Cmd {
 
 // handleFilterKey handles a key while the filter has the focus.
 func (m *Model) handleFilterKey(msg tea.KeyMsg) tea.Cmd {
-	switch msg.String() {
-	case "esc":
+	switch action := keys.LibraryFilter.ActionOf(msg.String()); {
+	case action == keys.Back:
 		m.editingFilter, m.filter = false, newInput("")
 		m.applyFilter()
-	case "enter":
+	case action == keys.Proceed, msg.Type == tea.KeyBackspace && m.filter.String() == "":
 		m.editingFilter = false
-	case "up", "ctrl+p":
+	case action == keys.Up:
 		m.selectIndex(m.selected - 1)
-	case "down", "ctrl+n":
+	case action == keys.Down:
 		m.selectIndex(m.selected + 1)
-	case "backspace":
-		if m.filter.String() == "" {
-			m.editingFilter = false
-			return nil
-		}
-		fallthrough
-	default:
-		if m.filter.Key(msg) {
-			m.applyFilter()
-		}
+	case m.filter.Key(msg):
+		m.applyFilter()
 	}
 	return nil
 }
@@ -170,23 +175,26 @@ func (m *Model) handleMouse(msg tea.MouseEvent) tea.Cmd {
 	return nil
 }
 
-// keyBar renders as many key hints as fit, the most useful first. The hints for help and quit are always included.
-func (m *Model) keyBar() string {
-	type hint struct{ key, label string }
-	hints := []hint{{"enter", "key.start"}, {"j/k", "key.choose"}, {"/", "key.filter"}, {"m", "key.map"}, {"e", "key.params"}, {"o", "key.open"}}
-	if a := m.areas(); a.list.h == 0 {
-		hints = append(hints[:1:1], append([]hint{{"tab", "key.list"}, {"space", "key.scroll"}}, hints[1:]...)...)
-	} else if a.text.h == 0 {
-		hints = append(hints[:1:1], append([]hint{{"tab", "key.text"}}, hints[1:]...)...)
-	} else {
-		hints = append(hints, hint{"space", "key.scroll"}, hint{"R", "key.reset"})
+// keyHints returns the entries of the key bar.
+func (m *Model) keyHints() []look.KeyHint {
+	screen := m.screen()
+	hints := keybar.Of(screen)
+	switch form, isForm := m.overlay.(*paramForm); {
+	case isForm && form.choices(form.focus) != nil:
+		hints[slices.Index(screen.Bar, keys.Clear)] = keybar.ForPair(screen, keys.Previous)
+	case screen == keys.LibraryFilter:
+		hints = slices.Insert(hints, 0, look.KeyHint{Label: messages.T("filter.how")})
+	case screen != keys.Library:
+	case m.areas().list.h == 0:
+		hints = withPaneHint(messages.T("key.list"))
+	case m.areas().text.h == 0:
+		hints = withPaneHint(messages.T("key.text"))
 	}
-	if m.opts.Real {
-		hints = append(hints, hint{"r", "key.real"})
-	}
-	var all []look.KeyHint
-	for _, h := range append(hints, hint{"?", "key.help"}, hint{"q", "key.quit"}) {
-		all = append(all, look.KeyHint{Key: h.key, Label: messages.T(h.label)})
-	}
-	return keybar.Draw(m.look, m.w, all...)
+	return hints
+}
+
+// withPaneHint returns the key bar of a window that shows either the list or the text.
+func withPaneHint(label string) []look.KeyHint {
+	hints := keybar.Hints(keys.Library, keys.Proceed, keys.Up, keys.Filter, keys.Paths, keys.Help, keys.Leave)
+	return slices.Insert(hints, 1, keybar.Labelled(keys.Library, keys.NextPane, label))
 }

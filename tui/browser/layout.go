@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
@@ -63,7 +64,7 @@ func (m *Model) areas() areas {
 
 // View renders the screen at the size set by [Model.SetSize].
 func (m *Model) View() string {
-	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.helpLines), "\n")
+	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.screen(), m.helpNotes), "\n")
 }
 
 func (m *Model) lines() []string {
@@ -114,15 +115,10 @@ func (m *Model) header() string {
 
 // footer renders the last line of the screen, which shows the recording progress or the key hints.
 func (m *Model) footer() string {
-	switch {
-	case m.loading != nil:
-		return m.justify(" "+m.loading.Line(), keybar.Join(m.look, keybar.Parse(messages.T("loading.keys"))...)+" ")
-	case m.overlay != nil:
-		return keybar.Draw(m.look, m.w, keybar.Parse(messages.T(m.overlay.hintsMessageKey()))...)
-	case m.editingFilter:
-		return keybar.Draw(m.look, m.w, keybar.Parse(messages.T("filter.keys"))...)
+	if m.loading != nil {
+		return m.justify(" "+m.loading.Line(), keybar.Join(m.look, m.keyHints()...)+" ")
 	}
-	return m.keyBar()
+	return keybar.Draw(m.look, m.w, m.keyHints()...)
 }
 
 // justify returns a full-width line with the first string at its left edge and the second at its right edge.
@@ -156,9 +152,9 @@ func (m *Model) textView(r rect) []string {
 func (m *Model) scrollHint(hasMoreBelow bool) string {
 	switch {
 	case hasMoreBelow:
-		return keybar.Hint(m.look, look.KeyHint{Key: "space", Label: messages.T("key.scroll")})
+		return keybar.Hint(m.look, keybar.For(keys.Library, keys.TextDown))
 	case m.textTop > 0:
-		return keybar.Hint(m.look, look.KeyHint{Key: "K", Label: messages.T("key.scroll")})
+		return keybar.Hint(m.look, keybar.For(keys.Library, keys.LineUp))
 	}
 	return ""
 }
@@ -191,7 +187,7 @@ func (m *Model) paramsView(r rect) []string {
 	e := m.selectedEntry()
 	lines := m.paramLines(r.w - 4)
 	if e != nil && len(e.scenario.Params) > 0 {
-		title += " " + m.look.Signs.Horizontal + " " + click.Key(m.look, "e", messages.T("params.edit"))
+		title += " " + m.look.Signs.Horizontal + " " + click.Key(m.look, keys.Library.Key(keys.Parameters), messages.T("params.edit"))
 	}
 	if room := r.h - 2; len(lines) > room && room > 0 {
 		lines = append(lines[:room-1:room-1], m.look.Paint(look.Faint, messages.T("params.more", "n", strconv.Itoa(len(lines)-room+1))))

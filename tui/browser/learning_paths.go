@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
@@ -20,7 +21,7 @@ type pathsDialog struct{}
 // ShowPaths opens the overview of chapters and learning paths.
 func (m *Model) ShowPaths() { m.overlay = pathsDialog{} }
 
-func (pathsDialog) hintsMessageKey() string { return "map.keys" }
+func (pathsDialog) screen() *keys.Screen { return keys.LearningPaths }
 
 func (pathsDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 	m.overlay = nil

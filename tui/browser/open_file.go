@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
@@ -22,12 +23,12 @@ type openDialog struct {
 }
 
 func (d *openDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
-	switch msg.String() {
-	case "esc":
+	switch keys.FilePrompt.ActionOf(msg.String()) {
+	case keys.Back:
 		m.overlay = nil
-	case "tab":
+	case keys.Complete:
 		d.complete()
-	case "enter":
+	case keys.Proceed:
 		if strings.TrimSpace(d.path.String()) == "" {
 			d.err = messages.T("open.nothing")
 			return nil
@@ -150,7 +151,7 @@ func (m *Model) addFile(s *scenarios.Scenario) {
 	m.selectIndex(slices.Index(m.visible, at))
 }
 
-func (*openDialog) hintsMessageKey() string { return "open.keys" }
+func (*openDialog) screen() *keys.Screen { return keys.FilePrompt }
 
 func (d *openDialog) view(m *Model, w, h int) []string {
 	lines := append(look.Wrap(messages.T("open.ask"), w-4), "", "  "+d.path.View(m.look, w-8), "")

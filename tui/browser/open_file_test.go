@@ -90,7 +90,7 @@ func TestChoiceParametersCycle(t *testing.T) {
 	writeFile(t, file, userScenario+"params:\n  safe: {default: false}\n  mode: {default: b, oneof: [a, b, c]}\n  n: {default: 2}\n")
 	d.press(file)
 	d.press("enter", "safe = false")
-	d.press("e", "▸ safe = ◀ false ▶", "space change value")
+	d.press("e", "▸ safe = ◀ false ▶", "←/→ change value")
 	d.press("x", "◀ false ▶")
 	d.press(" ", "◀ true ▶")
 	d.press("left", "◀ false ▶")

@@ -3,6 +3,7 @@ package browser
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/keys"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
 )
@@ -10,8 +11,7 @@ import (
 // An overlay is a dialog that is drawn over the screen and receives key presses in its place.
 type overlay interface {
 	handleKey(m *Model, msg tea.KeyMsg) tea.Cmd
-	// hintsMessageKey returns the catalogue key of the message that lists the dialog's keyboard shortcuts.
-	hintsMessageKey() string
+	screen() *keys.Screen
 	// view renders the dialog in at most w by h cells.
 	view(m *Model, w, h int) []string
 }
@@ -30,7 +30,7 @@ type resetDialog struct{}
 
 func (resetDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 	m.overlay = nil
-	if msg.String() != "y" && msg.String() != "Y" {
+	if keys.YesOrNo.ActionOf(msg.String()) != keys.Yes {
 		return nil
 	}
 	if err := m.progress.Reset(); err != nil {
@@ -42,7 +42,7 @@ func (resetDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 	return nil
 }
 
-func (resetDialog) hintsMessageKey() string { return "reset.keys" }
+func (resetDialog) screen() *keys.Screen { return keys.YesOrNo }
 
 func (resetDialog) view(m *Model, w, h int) []string {
 	ask := messages.T("reset.ask")
@@ -55,30 +55,16 @@ type errorDialog struct{ text string }
 
 func (errorDialog) handleKey(m *Model, _ tea.KeyMsg) tea.Cmd { m.overlay = nil; return nil }
 
-func (errorDialog) hintsMessageKey() string { return "failed.keys" }
+func (errorDialog) screen() *keys.Screen { return keys.Notice }
 
 func (d errorDialog) view(m *Model, w, h int) []string {
 	return m.box(messages.T("failed"), m.errorLines(d.text, w-4), w, h)
 }
 
-// helpLines lists the keys.
-func (m *Model) helpLines(w int) []string {
-	const column = 11
-	var lines []string
-	for _, k := range []struct{ keys, label string }{
-		{"enter", "help.enter"}, {"j k arrows", "help.choose"}, {"space J K", "help.page"}, {"/", "help.filter"},
-		{"m", "help.map"}, {"r", "help.real"}, {"e", "help.params"}, {"o", "help.open"}, {"tab", "help.tab"},
-		{"R", "help.reset"}, {"q esc", "help.quit"}, {"mouse", "help.mouse"},
-	} {
-		for i, line := range look.Wrap(messages.T(k.label), max(1, w-column)) {
-			key := ""
-			if i == 0 {
-				key = k.keys
-			}
-			lines = append(lines, m.look.Paint(look.Key, m.look.Fit(key, column))+line)
-		}
-	}
+// helpNotes explains the mouse, and the marks of progress.
+func (m *Model) helpNotes(w int) []string {
 	s := progressSymbols[m.isASCII()]
-	return append(lines, m.look.Fit(s[progress.New], column)+
-		messages.T("help.progress", "opened", s[progress.Opened], "done", s[progress.Done], "mended", s[progress.Solved]))
+	marks := messages.T("help.progress", "new", s[progress.New], "opened", s[progress.Opened], "done", s[progress.Done],
+		"mended", s[progress.Solved])
+	return append(look.Wrap(messages.T("help.mouse"), w), marks)
 }

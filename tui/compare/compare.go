@@ -130,7 +130,7 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 
 // Update handles a Bubble Tea message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if m.help.Update(msg) {
+	if m.help.Update(msg, m.screen()) {
 		return nil
 	}
 	switch msg := msg.(type) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
@@ -136,5 +137,5 @@ func (m *Model) explanationTitle() string {
 	if m.chart == nil || !m.showsExplanation() {
 		return m.format("why")
 	}
-	return m.format("why") + "  " + click.Key(m.look, "w", m.format("chart.show"))
+	return m.format("why") + "  " + click.Key(m.look, keys.Comparison.Key(keys.Explain), m.format("chart.show"))
 }

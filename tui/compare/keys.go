@@ -7,76 +7,101 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
-	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
+	"lockstep/tui/internal/keybar"
+	"lockstep/tui/look"
 )
 
-// A binding associates keys with an action. The status bar, the help screen and the key handler all use the same
-// bindings.
-type binding struct {
-	keys   []string // Bubble Tea key names
-	label  string
-	hint   string // message key of the status bar hint, or ""
-	help   string // message key of the help text, or ""
-	action func(*Model)
+// screen returns the keys of what is in front.
+func (m *Model) screen() *keys.Screen {
+	if m.prompt == nil {
+		return keys.Comparison
+	}
+	q := m.prompt.pending[0]
+	return keys.OfQuestion(q.run.quiz.Questions[q.index].Choices)
 }
 
-var bindings = []binding{
-	{[]string{"right", "enter", " "}, "→", "key.next", "help.next", func(m *Model) { m.step(1) }},
-	{[]string{"left"}, "←", "key.prev", "help.prev", func(m *Model) { m.step(-1) }},
-	{[]string{"n"}, "n", "key.landmark", "help.landmark", func(m *Model) { m.seekKeyEvent(1) }},
-	{[]string{"N"}, "N", "", "help.unlandmark", func(m *Model) { m.seekKeyEvent(-1) }},
-	{nil, "1-3", "key.open", "help.open", nil},
-	{[]string{"T"}, "T", "key.view", "help.view", func(m *Model) { m.topologyVisible = !m.topologyVisible }},
-	{[]string{"d"}, "d", "key.difference", "help.difference", (*Model).seekDifference},
-	{[]string{"="}, "=", "key.sync", "help.sync", (*Model).toggleAlignment},
-	{[]string{"p"}, "p", "", "help.predict", (*Model).predict},
-	{[]string{"S"}, "S", "key.scale", "help.scale", (*Model).toggleScale},
-	{[]string{"w"}, "", "", "", func(m *Model) { m.swapped, m.chartHidden = !m.swapped, false }},
-	{[]string{"c"}, "c/w", "", "help.chart", func(m *Model) { m.chartHidden = !m.chartHidden }},
-	{[]string{"up", "k"}, "↑/↓", "", "help.scroll", func(m *Model) { m.chartOffset = max(0, m.chartOffset-1) }},
-	{[]string{"down", "j"}, "", "", "", func(m *Model) { m.chartOffset++ }},
-	{[]string{"home", "g"}, "g/G", "", "help.home", func(m *Model) { m.seek(0) }},
-	{[]string{"end", "G"}, "", "", "", func(m *Model) { m.seek(len(m.positions) - 1) }},
-}
+// singleRunActions lists the player's actions that a user may well try in a comparison.
+var singleRunActions = []keys.Action{keys.WhatIf, keys.Code, keys.Edit, keys.Verify, keys.Copy, keys.About, keys.Reorder, keys.Save}
 
 func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	m.notice = ""
-	if m.prompt != nil {
+	name := k.String()
+	if m.prompt != nil && !keys.SkipsQuestion(m.screen().ActionOf(name)) {
 		m.handlePromptKey(k)
 		return nil
 	}
-	name := k.String()
-	if m.endsItem() && (name == "enter" || name == "right") {
+	m.prompt = nil
+	switch action := keys.Comparison.ActionOf(name); {
+	case m.endsItem() && (action == keys.Proceed || action == keys.Next):
 		m.cancel()
 		return func() tea.Msg { return course.Continue{} }
-	}
-	switch name {
-	case "?":
-		m.help.Open()
-		return nil
-	case "L":
-		i18n.Use(i18n.NextLanguage())
-		return nil
-	case "enter":
-		if m.atLastStep() {
-			return m.quit()
-		}
-	case "q", "esc":
+	case action == keys.Proceed && m.atLastStep(), action == keys.Leave, action == keys.Back:
 		return m.quit()
-	case "1", "2", "3":
+	case action == keys.Choose:
 		return m.openRun(int(name[0] - '1'))
-	case "f", "E", "V", "y", "i", "s", "m", "W": // the player's keys
-		if m.opts.Open != nil {
-			m.notice = m.format("open.first", "key", name, "keys", m.runKeys())
-		}
-	}
-	for _, b := range bindings {
-		if slices.Contains(b.keys, name) {
-			b.action(m)
-			return nil
-		}
+	case m.opts.Open != nil && slices.Contains(singleRunActions, keys.Player.ActionOf(name)):
+		m.notice = m.format("open.first", "key", name, "keys", m.runKeys())
+	default:
+		m.perform(action)
 	}
 	return nil
+}
+
+// perform carries out an action that stays on this screen.
+func (m *Model) perform(action keys.Action) {
+	switch action {
+	case keys.Next, keys.Proceed:
+		m.step(1)
+	case keys.Previous:
+		m.step(-1)
+	case keys.NextKeyEvent:
+		m.seekKeyEvent(1)
+	case keys.PreviousKeyEvent:
+		m.seekKeyEvent(-1)
+	case keys.First:
+		m.seek(0)
+	case keys.Last:
+		m.seek(len(m.positions) - 1)
+	case keys.Difference:
+		m.seekDifference()
+	case keys.View:
+		m.topologyVisible = !m.topologyVisible
+	case keys.Align:
+		m.toggleAlignment()
+	case keys.Predict:
+		m.predict()
+	case keys.Scale:
+		m.toggleScale()
+	case keys.Explain:
+		m.swapped = !m.swapped
+		m.chartHidden = false
+	case keys.Chart:
+		m.chartHidden = !m.chartHidden
+	case keys.Up:
+		m.chartOffset = max(0, m.chartOffset-1)
+	case keys.Down:
+		m.chartOffset++
+	}
+}
+
+// statusBar renders the key bar.
+func (m *Model) statusBar() string {
+	screen := m.screen()
+	hints := keybar.Hints(keys.Comparison, keys.Next, keys.Previous, keys.Difference, keys.Help, keys.Leave)
+	switch {
+	case m.prompt != nil:
+		hints = keybar.Of(screen)
+	case m.endsItem():
+		hints = append([]look.KeyHint{keybar.Labelled(screen, keys.Proceed, course.ContinueLabel())},
+			keybar.Hints(screen, keys.Previous, keys.Help, keys.Leave)...)
+	case m.atDifference():
+		here := m.look.Paint(look.Voice, m.format("difference.here"))
+		return keybar.Fit(m.look, " "+here+"  "+keybar.Join(m.look, keybar.Hints(screen, keys.Leave, keys.Next)...), m.w)
+	case m.opts.Open != nil:
+		hints = slices.Insert(hints, 2, look.KeyHint{Key: m.runKeys(), Label: keybar.For(screen, keys.Choose).Label})
+	}
+	return keybar.Draw(m.look, m.w, hints...)
 }
 
 // endsItem reports whether the next step continues the course.
@@ -102,25 +127,6 @@ func (m *Model) toggleScale() {
 	if m.showsExplanation() { // reveal the chart
 		m.swapped = !m.swapped
 	}
-}
-
-// availableBindings returns the bindings that have an effect in this comparison.
-func (m *Model) availableBindings() (all []binding) {
-	for _, b := range bindings {
-		switch b.help {
-		case "help.scale", "help.scroll":
-			if m.chart == nil {
-				continue
-			}
-		case "help.open":
-			b.label = m.runKeys()
-			if m.opts.Open == nil {
-				continue
-			}
-		}
-		all = append(all, b)
-	}
-	return all
 }
 
 func (m *Model) quit() tea.Cmd {

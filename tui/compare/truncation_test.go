@@ -53,7 +53,7 @@ func (d *driver) checkNotTruncated() {
 	d.t.Helper()
 	view := d.View()
 	if d.help.IsOpen() { // text hidden by the help box does not count
-		view = strings.Join(d.helpLines(d.w-4), "\n")
+		view = strings.Join(d.help.Over(d.look, make([]string, 200), d.w, d.Model.screen(), nil), "\n")
 	}
 	for _, line := range strings.Split(uitest.Plain(view), "\n") {
 		if strings.Contains(line, uitest.TruncationMark) {

@@ -11,6 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/internal/help"
@@ -76,7 +77,7 @@ func (m *Model) Busy() bool { return true }
 // Update handles a message. It schedules the next refresh on a tick, and cancels the recording if the user presses Esc,
 // "q" or Ctrl-C.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if m.help.Update(msg) {
+	if m.help.Update(msg, keys.Waiting) {
 		return nil
 	}
 	switch msg := msg.(type) {
@@ -85,11 +86,9 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 			return m.scheduleTick()
 		}
 	case tea.KeyMsg:
-		switch msg.String() {
-		case "esc", "q", "ctrl+c":
+		switch keys.Waiting.ActionOf(msg.String()) {
+		case keys.Back, keys.Leave, keys.Interrupt:
 			m.Cancel()
-		case "?":
-			m.help.Open()
 		}
 	}
 	return nil
@@ -105,5 +104,5 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = w, h }
 
 // View renders the progress screen.
 func (m *Model) View() string {
-	return waitscreen.View(m.look, &m.help, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h)
+	return waitscreen.View(m.look, &m.help, keys.Waiting, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 )
@@ -38,14 +39,14 @@ func (l *Lanes) Help() string {
 func (l *Lanes) Key(m *Moment, key string) bool {
 	l.resetIfMoved(m)
 	page := max(1, l.pageHeight-1)
-	switch key {
-	case "up", "k":
+	switch keys.Player.ActionOf(key) {
+	case keys.Up:
 		l.offset++
-	case "down", "j":
+	case keys.Down:
 		l.offset--
-	case "pgup":
+	case keys.PageUp:
 		l.offset += page
-	case "pgdown":
+	case keys.PageDown:
 		l.offset -= page
 	default:
 		return false

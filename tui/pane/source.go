@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/keys"
 	"lockstep/trace"
 	"lockstep/tui/look"
 )
@@ -32,19 +33,19 @@ func (*Source) Help() string { return paneText.T("source.help") }
 
 // Key implements [Keyed]. It scrolls the code and toggles the diff.
 func (s *Source) Key(m *Moment, key string) bool {
-	switch key {
-	case "d":
+	switch keys.Player.ActionOf(key) {
+	case keys.Diff:
 		if before, _, _ := m.recipeVersions(); before == nil {
 			return false
 		}
 		s.showDiff, s.top = !s.showDiff, 0
-	case "up", "k":
+	case keys.Up:
 		s.top--
-	case "down", "j":
+	case keys.Down:
 		s.top++
-	case "pgup":
+	case keys.PageUp:
 		s.top -= 10
-	case "pgdown":
+	case keys.PageDown:
 		s.top += 10
 	default:
 		return false

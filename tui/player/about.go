@@ -4,6 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/prose"
@@ -15,7 +16,7 @@ import (
 func openAbout(m *Model) tea.Cmd {
 	m.pause()
 	lesson, terms := prose.New(m.look), prose.New(m.look)
-	m.overlay = &pager{title: m.phrase("title.about"), maxWidth: 88, closeKey: "i", text: func(m *Model, w int) []string {
+	m.overlay = &pager{title: m.phrase("title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(m *Model, w int) []string {
 		var lines []string
 		addGlossary := func(title string, words []told.Term) {
 			list := ""

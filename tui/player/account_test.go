@@ -42,9 +42,9 @@ func TestLostUpdateIsVisible(t *testing.T) {
 func TestAccountStaysVisible(t *testing.T) {
 	d := openLesson(t, "gc-pause", Options{NoQuiz: true})
 	d.m.SetSize(80, 24)
-	d.stepUntil("╭ account").press("3").expect("╭ ▸ znodes", "╭ account", "╭ queue")
-	d.press("7").expect("╭ ▸ account", "╭ znodes").press("?").expect("This pane: account", "the resource that the lock protects.").press("esc")
-	d.press("7").expectAbsent("╭ account").expect("╭ znodes").press("7").expect("╭ account")
+	d.stepUntil("╭ account").focus(znodesPane).expect("╭ ▸ znodes", "╭ account", "╭ queue")
+	d.focus(accountPane).expect("╭ ▸ account", "╭ queue").press("?", "G").expect("This pane: account", "the resource that the lock protects.").press("esc")
+	d.press("esc").expectAbsent("╭ account").expect("╭ queue").focus(accountPane).focus(mainPane).expect("╭ account").focus(accountPane)
 	d.m.SetSize(60, 18)
 	d.expect("╭ ▸ account", "balance 100")
 	openLesson(t, "queue", Options{NoQuiz: true}).press("end").expectAbsent("╭ account")

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/driven"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -133,7 +134,7 @@ func openBranchMenu(m *Model) tea.Cmd {
 
 func (m *Model) branchMenu() *menu {
 	var order []int
-	l := &menu{title: m.format("title.branches"), hint: m.format("keys.branches")}
+	l := &menu{title: m.format("title.branches"), keys: keys.BranchList}
 	var list func(parent, depth int)
 	list = func(parent, depth int) {
 		for i, b := range m.branches {
@@ -159,10 +160,7 @@ func (m *Model) branchMenu() *menu {
 		m.notice = m.format("notice.switched", "what", m.branchName(m.current))
 		return nil
 	}
-	l.onKey = func(m *Model, key string) tea.Cmd {
-		if key != "W" {
-			return nil
-		}
+	l.onSave = func(m *Model) tea.Cmd {
 		m.closeOverlay()
 		m.current = order[l.selected]
 		return promptSave(m)

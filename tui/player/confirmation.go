@@ -3,7 +3,10 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course"
 	"lockstep/internal/exercise"
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/internal/ordered"
 	"lockstep/internal/service/traits"
 	"lockstep/scenarios"
@@ -21,7 +24,7 @@ func confirmRun(m *Model) tea.Cmd {
 	m.pause()
 	switch rec := m.Recording(); {
 	case m.isConfirmed():
-		m.overlay = &pager{title: m.phrase("key.verify.short"), maxWidth: 76, closeKey: confirm.Key, previous: m.overlay,
+		m.overlay = &pager{title: m.phrase("title.verdict"), maxWidth: 76, closeKey: keys.Player.Key(keys.Confirm), previous: m.overlay,
 			text: func(m *Model, w int) []string {
 				return m.wrapParagraphs(confirm.Paragraphs(m.look, rec.Result.Verdict), w)
 			}}
@@ -45,8 +48,8 @@ func (m *Model) confirmCounterexample() tea.Cmd {
 }
 
 // invitesConfirmation reports whether to name the key beside a run, which may be nil. Only a tree of znodes can be confirmed.
-func invitesConfirmation(run *scenarios.Recording) bool {
-	return run != nil && !run.Real() && traits.Of(run.Trace).Tree
+func (m *Model) invitesConfirmation(run *scenarios.Recording) bool {
+	return run != nil && !run.Real() && traits.Of(run.Trace).Tree && !m.opts.Item.Hides(course.Tools)
 }
 
 // runOffer returns the hint for confirming the current run, and reports whether to show it. A lesson's own run has none, because it
@@ -54,23 +57,43 @@ func invitesConfirmation(run *scenarios.Recording) bool {
 func (m *Model) runOffer() (hint look.KeyHint, ok bool) {
 	rec := m.Recording()
 	if m.isConfirmed() {
-		return look.KeyHint{Key: confirm.Key, Label: m.format("key.verify.short")}, true
+		return keybar.Labelled(keys.Player, keys.Confirm, m.format("title.verdict")), true
 	}
 	isUsers := m.current > 0 || m.currentBranch().isCounterexample || ordered.Needed(rec.Plan, rec.Moves)
-	return confirm.Offer(), isUsers && invitesConfirmation(rec)
+	return keybar.Labelled(keys.Player, keys.Confirm, keytext.Label("confirm")), isUsers && m.invitesConfirmation(rec)
 }
 
-// withRunOffer writes the hint of [Model.runOffer] into the bottom border of a box. The key bar has no room for it.
-func (m *Model) withRunOffer(box []string) []string {
-	if hint, ok := m.runOffer(); ok && m.overlay == nil {
-		return chrome.WithFooter(m.look, box, keybar.Hint(m.look, hint))
+// branchOffers returns the hints for listing and saving the user's branches, where a branch rests or ends.
+func (m *Model) branchOffers() []look.KeyHint {
+	switch b := m.currentBranch(); {
+	case m.current == 0, !b.atEnd(), m.opts.Item.Hides(course.Tools):
+		return nil
+	case b.saved:
+		return keybar.Hints(keys.Player, keys.Branches)
 	}
-	return box
+	return keybar.Hints(keys.Player, keys.Branches, keys.Save)
+}
+
+// withRunOffer writes the hints of [Model.branchOffers] and [Model.runOffer] into the bottom border of a box. The key bar has
+// no room for them.
+func (m *Model) withRunOffer(box []string) []string {
+	const corners = 8
+	hints := m.branchOffers()
+	if hint, ok := m.runOffer(); ok {
+		hints = append(hints, hint)
+	}
+	for len(hints) > 1 && look.Width(keybar.Join(m.look, hints...)) > m.w-corners {
+		hints = hints[:len(hints)-1]
+	}
+	if hints == nil || m.overlay != nil {
+		return box
+	}
+	return chrome.WithFooter(m.look, box, keybar.Join(m.look, hints...))
 }
 
 // counterexampleOffer renders the hint for confirming the run of the verdict that the board or the editor shows, or returns "".
 func (m *Model) counterexampleOffer() string {
-	hint := confirm.Hint()
+	hint := keybar.For(keys.Board, keys.Confirm)
 	var run *scenarios.Recording
 	switch o := m.overlay.(type) {
 	case *verdictScreen:
@@ -79,10 +102,10 @@ func (m *Model) counterexampleOffer() string {
 		}
 	case *editor:
 		if o.guide.verdict.Result == exercise.Failed {
-			run, hint.Key = o.guide.verdict.Run, confirm.EditorKey
+			run, hint.Key = o.guide.verdict.Run, keys.Editor.Key(keys.Confirm)
 		}
 	}
-	if !invitesConfirmation(run) {
+	if !m.invitesConfirmation(run) {
 		return ""
 	}
 	return "  " + keybar.Hint(m.look, hint) + " "

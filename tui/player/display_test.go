@@ -142,6 +142,7 @@ func TestFocusWithoutColours(t *testing.T) {
 			}
 			d.expect(c.sign + name).press("tab")
 		}
+		d.focus(mainPane)
 	}
 }
 

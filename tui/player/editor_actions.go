@@ -5,12 +5,11 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/confirm"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/help"
 )
 
-// actions lists what the editor does besides editing. No key is a letter that edits the text together with Alt; see
-// [followsEscape].
+// actions lists what the editor does besides editing.
 func (e *editor) actions(m *Model) help.Actions {
 	with := func(action func(*Model) tea.Cmd) func() tea.Cmd {
 		return func() tea.Cmd { return action(m) }
@@ -21,22 +20,21 @@ func (e *editor) actions(m *Model) help.Actions {
 			return nil
 		}
 	}
-	return help.Actions{
-		{Key: "s", Shortcut: "ctrl+s", Label: m.format("action.run"), Run: with(e.save)},
-		{Key: "e", Label: m.format("action.resume"), Run: func() tea.Cmd { return nil }},
-		{Key: "h", Shortcut: "ctrl+g", Label: m.format("action.hint"), Run: do(e.showHint), Hidden: !m.report().NeedsFix()},
-		{Key: "m", Shortcut: "ctrl+o", Label: m.format("action.guide"), Run: do(e.turnGuide)},
-		{Key: referenceKey, Shortcut: "ctrl+f", Label: m.format("action.reference"), Run: do((*Model).showReference)},
-		{Key: "U", Shortcut: "ctrl+z", Label: m.format("action.undo"), Run: do(e.undo)},
-		{Key: "Y", Shortcut: "ctrl+y", Label: m.format("action.redo"), Run: do(e.redo)},
-		{Key: "R", Shortcut: "ctrl+r", Label: m.format("action.reset"), Run: do(e.offerReset)},
-		{Key: "S", Shortcut: "ctrl+l", Label: m.format("action.solution"), Run: do(e.offerSolution), Hidden: !m.report().HasSolution()},
-		{Key: confirm.Key, Shortcut: confirm.EditorKey, Label: m.format("action.confirm"), Run: m.confirmCounterexample,
-			Hidden: e.guide.verdict.Run == nil},
+	return help.Actions{Screen: keys.Editor, List: []help.Action{
+		{Action: keys.Run, Run: with(e.save)},
+		{Action: keys.Resume, Run: func() tea.Cmd { return nil }},
+		{Action: keys.Hint, Run: do(e.showHint), Hidden: !m.report().NeedsFix()},
+		{Action: keys.Guide, Run: do(e.turnGuide)},
+		{Action: keys.Reference, Run: do((*Model).showReference)},
+		{Action: keys.Undo, Run: do(e.undo)},
+		{Action: keys.Redo, Run: do(e.redo)},
+		{Action: keys.Restart, Run: do(e.offerReset)},
+		{Action: keys.Solution, Run: do(e.offerSolution), Hidden: !m.report().HasSolution()},
+		{Action: keys.Confirm, Run: m.confirmCounterexample, Hidden: e.guide.verdict.Run == nil},
 		help.LanguageAction(m.look),
 		m.help.Action(),
-		{Key: "esc", Shortcut: "ctrl+c", Label: m.format("action.leave"), Run: with(e.leave)},
-	}
+		{Action: keys.Back, Run: with(e.leave)},
+	}}
 }
 
 // followsEscape reports whether k is Esc and then a key of the menu. If they are pressed in quick succession, a multiplexer

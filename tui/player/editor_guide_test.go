@@ -54,7 +54,7 @@ func TestGuidePagesHoldWholeEntries(t *testing.T) {
 	d.m.SetSize(80, 24)
 	d.run(d.m.Init())
 	needed, _ := exercise.Reference(d.m.Recording())
-	unseen := append(needed, d.m.opts.Item.Introduction(), "Press ctrl+f for the other functions")
+	unseen := append(needed, d.m.opts.Item.Introduction(), "Press Ctrl-F for the other functions")
 	for range len(unseen) {
 		unseen = slices.DeleteFunc(unseen, func(entry string) bool { return strings.Contains(words(d.screen()), words(entry)) })
 		d.press("ctrl+o")
@@ -69,7 +69,7 @@ func TestGuideListsOnlyTheFunctionsOfASmallFix(t *testing.T) {
 	d.m.opts.Item = course.Find("fix.crash-persistent")
 	d.m.SetSize(140, 60)
 	d.run(d.m.Init())
-	d.expect("create(name, mode)", "PERSISTENT, EPHEMERAL", "delete(name)", "watch(name)", "wait(source)", "ctrl+f for the other")
+	d.expect("create(name, mode)", "PERSISTENT, EPHEMERAL", "delete(name)", "watch(name)", "wait(source)", "Ctrl-F for the other")
 	d.expectAbsent("by_number", "attempt(", "transaction()")
 	d.press("ctrl+f").expect("by_number", "attempt(", "transaction()")
 }

@@ -13,7 +13,7 @@ import (
 func TestServersPaneOpens(t *testing.T) {
 	d := openLesson(t, "leader-failover", Options{NoQuiz: true}, "n", "2")
 	d.m.SetSize(110, 34)
-	d.expect("╭ servers", "zk1 follower", "zk3 leader").press("6").expect("▸ servers").press("6").expectAbsent("╭ servers")
+	d.expect("╭ servers", "zk1 follower", "zk3 leader").focus(serversPane).expect("▸ servers").press("esc").expectAbsent("╭ servers")
 	d = openLesson(t, "leader-failover", Options{NoQuiz: true}, "n", "2")
 	d.m.SetSize(110, 40)
 	d.stepUntil("crash zk3")
@@ -98,7 +98,8 @@ func TestServerFaults(t *testing.T) {
 // c1 deletes its znode.
 func TestNoCountdownWithoutLeader(t *testing.T) {
 	d := openLesson(t, "minority", Options{NoQuiz: true})
-	d.press("4", "6")
+	d.m.panes[sessionsPane].opened = true
+	d.focus(serversPane)
 	d.m.SetSize(100, 40)
 	d.stepUntil("so c1's release must wait")
 	for !strings.Contains(d.screen(), "restart zk2 ✓") {

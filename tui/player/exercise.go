@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/internal/limits"
 	"lockstep/internal/textfile"
 	"lockstep/mistake"
@@ -71,17 +72,14 @@ func (m *Model) answerView(h int) []string {
 	return m.look.Box(m.format("title.answer"), m.inset(lines), m.w, h, false)
 }
 
-// referenceKey opens the function reference.
-const referenceKey = "r"
-
-// handleExerciseKey handles the keys that the task and the verdict share, and reports whether name is one of them.
-func (m *Model) handleExerciseKey(name string) (cmd tea.Cmd, ok bool) {
+// handleExerciseAction handles the keys that the task and the verdict share, and reports whether name is one of them.
+func (m *Model) handleExerciseAction(action keys.Action) (cmd tea.Cmd, ok bool) {
 	switch {
-	case name == referenceKey, name == "ctrl+f":
+	case action == keys.Reference:
 		m.showReference()
-	case name == "S" && m.report().HasSolution():
+	case action == keys.Solution && m.report().HasSolution():
 		m.showSolution(m.savedCode())
-	case name == "R" && m.report().NeedsFix() && m.branches[0].rec.Plan.LockFile() == "":
+	case action == keys.Restart && m.report().NeedsFix() && m.branches[0].rec.Plan.LockFile() == "":
 		m.closeOverlay()
 		return restartExercise(m), true
 	default:
@@ -198,7 +196,7 @@ func (m *Model) showSolution(code string) {
 
 // showReference shows the function reference. Closing it restores the current overlay.
 func (m *Model) showReference() {
-	m.overlay = &pager{title: m.phrase("title.reference"), maxWidth: 100, closeKey: "ctrl+f", previous: m.overlay,
+	m.overlay = &pager{title: m.phrase("title.reference"), maxWidth: 100, closeKey: keys.Editor.Key(keys.Reference), previous: m.overlay,
 		text: func(m *Model, w int) []string {
 			return slices.Concat(referenceEntries(m, m.report().Reference(), w)...)
 		}}

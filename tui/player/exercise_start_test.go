@@ -91,7 +91,7 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 		d.run(d.m.openExercise())
 		d.answer(string(code)).expectResult(exercise.Passed)
 		if strings.Contains(string(code), "# Depends on the parent") {
-			d.expect("Note: this token fails", "b show the run of the note").press("b").expect("the run: move", "replaced the empty parent")
+			d.expect("Note: this token fails", "b run of the note").press("b").expect("the run: move", "replaced the empty parent")
 		} else if strings.Contains(string(code), "# On an ensemble") {
 			d.expect("Note: this token can fall", "b show the run of the note").press("b").expect("the run: move", "zk3 crashes")
 		} else {

@@ -7,7 +7,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"lockstep/tui/internal/confirm"
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -42,56 +43,61 @@ func (f *feedback) paragraphs(m *Model) []paragraph {
 
 func (*feedback) isBottomOverlay() {}
 
+func (*feedback) screen() *keys.Screen { return keys.Task }
+
 func (f *feedback) keyHints(m *Model) []look.KeyHint {
-	edit, leave := m.format("keys.lock"), m.format("keys.leave")
-	var help []string
-	if m.nextHint() != "" && !m.solvesExercise(m.currentBranch()) {
-		help = append(help, m.format("keys.hint"))
-	}
-	if m.report().HasSolution() {
-		help = append(help, m.format("keys.solution"))
-	}
-	var enter string
+	edit := keybar.Labelled(keys.Task, keys.Edit, keytext.Label("edit-code"))
+	var hints []look.KeyHint
 	switch {
 	case m.awaitsGrade():
-		help = nil
+		hints = []look.KeyHint{edit}
 	case m.isCourseExercise():
-		enter, edit = m.format("keys.edit"), ""
+		hints = append([]look.KeyHint{keybar.Labelled(keys.Task, keys.Proceed, edit.Label)}, m.assistanceHints()...)
 	default:
-		enter = m.format("keys.onward")
+		proceed := keybar.Labelled(keys.Task, keys.Proceed, keytext.Label("continue"))
+		hints = slices.Concat([]look.KeyHint{proceed}, m.assistanceHints(), []look.KeyHint{edit})
 	}
-	return keybar.Parse(slices.Concat([]string{enter}, help, []string{edit, leave})...)
+	return append(hints, keybar.Hints(keys.Task, keys.Help, keys.Leave)...)
+}
+
+// assistanceHints returns the keys for the next hint and the solution, as far as the exercise has them.
+func (m *Model) assistanceHints() (hints []look.KeyHint) {
+	if m.nextHint() != "" && !m.solvesExercise(m.currentBranch()) {
+		hints = append(hints, keybar.For(keys.Task, keys.Hint))
+	}
+	if m.report().HasSolution() {
+		hints = append(hints, keybar.For(keys.Task, keys.Solution))
+	}
+	return hints
 }
 
 func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
-	name := k.String()
-	if cmd, ok := m.handleExerciseKey(name); ok {
+	action := keys.Task.ActionOf(k.String())
+	if cmd, ok := m.handleExerciseAction(action); ok {
 		return cmd
 	}
-	asksForHint := name == "h" || name == "ctrl+g"
+	uncoversLesson := !slices.Contains([]keys.Action{keys.Leave, keys.Edit, keys.Verify}, action)
+	onlyCloses := slices.Contains([]keys.Action{keys.Proceed, keys.Back, keys.Next, keys.Play}, action) // to reveal the explanation
 	switch {
-	case name == "enter" && m.awaitsGrade():
+	case action == keys.Proceed && m.awaitsGrade():
 		return nil
-	case name == "enter" && m.isCourseExercise():
+	case action == keys.Proceed && m.isCourseExercise():
 		m.closeOverlay()
 		return editLock(m)
-	case asksForHint && m.Recording().Plan.Mend.Ask != "":
+	case action == keys.Hint && m.Recording().Plan.Mend.Ask != "":
 		if m.revealHint() != "" {
 			f.showsHints, f.endsWithHint = true, true
 		}
 		return nil
-	case name == confirm.Key && m.showsAnswer():
+	case action == keys.Confirm && m.showsAnswer():
 		return m.confirmCounterexample()
-	case name == "?":
-		return openHelp(m)
-	case name == "esc" && m.showsAnswer():
+	case action == keys.Back && m.showsAnswer():
 		return quit(m)
-	case m.showsAnswer() && !slices.Contains([]string{"q", "E", "V"}, name): // any other key would uncover the lesson
+	case uncoversLesson && m.showsAnswer():
 		return nil
-	case slices.Contains([]string{"enter", "esc", "right", " "}, name): // these keys only close the overlay, to reveal the explanation
-	case m.actions[name] != nil:
+	case !onlyCloses && m.actions[action] != nil:
 		m.closeOverlay()
-		return m.actions[name](m)
+		return m.actions[action](m)
 	}
 	m.closeOverlay()
 	return nil

@@ -17,23 +17,24 @@ func TestKeyBarFollowsState(t *testing.T) {
 			}
 		}
 	}
-	check("the start", "→ next", "f what if", "? help  q leave", "-back", "-branches", "-answer")
+	check("the start", "→ next", "← back", "f what if", "s code", "? help  q leave", "-branches", "-answer")
 	d.press("right")
 	check("a step", "→ next  ← back")
 	d.press(" ")
-	check("playing", "space pause  + faster  - slower")
+	check("playing", "space pause")
 	d.press(" ")
-	check("a stop", "space play", "-faster")
+	check("a stop", "s code", "-pause")
 	d.press("F", "x")
-	check("following", "only c1  esc show all")
+	check("following", "esc show all (now only c1)")
 	d.press("esc", "x")
 	check("unfollowing", "-show all")
 	d.press("n", "n", "esc", "x")
 	check("a postponed question", "p answer")
 	d.press("f", "enter", "x")
-	check("a fault", "W save", "b branches")
+	check("a fault", "esc to lesson")
 	d.press("end", "x")
-	check("end of run", "← back", "q leave", "-→ next", "-n skip", "-f what if")
+	check("end of run", "← back", "q leave", "-→ next", "-f what if")
+	d.expect("b branches", "W save")
 }
 
 // Pressing z toggles between all panes and the focused pane at full size. The position and the other keys are
@@ -44,16 +45,29 @@ func TestZoomPane(t *testing.T) {
 		d.m.SetSize(size[0], size[1])
 		d.press("right", "right")
 		before := d.content()
-		d.press("z").expect("╭ sequence diagram", "step 3/", "z all panes").expectAbsent("╭ queue", "╭ why")
+		d.press("z").expect("╭ sequence diagram", "step 3/", "esc all panes").expectAbsent("╭ queue", "╭ why")
 		if lines := strings.Split(d.screen(), "\n"); !strings.HasPrefix(lines[len(lines)-3], "╰") || !strings.HasSuffix(lines[1], "─╮") {
 			t.Errorf("%v: the main pane does not fill the screen:\n%s", size, d.screen())
 		}
 		d.press("right").expect("step 4/").press("left").expect("step 3/")
-		d.press("tab").expect("╭ queue").expectAbsent("╭ sequence diagram").press("5").expect("╭ counts").press("5", "1").expect("╭ sequence diagram")
+		d.press("tab").expect("╭ queue").expectAbsent("╭ sequence diagram").focus(countsPane).expect("╭ counts").focus(mainPane).expect("╭ sequence diagram")
 		d.press("w").expect("╭ why").press("esc").expectAbsent("╭ why")
 		d.press("z")
 		if d.content() != before {
 			t.Errorf("%v: the screen changed:\n%s\nwant\n%s", size, d.screen(), before)
 		}
 	}
+}
+
+// focus presses Tab until a pane has the focus.
+func (d *driver) focus(pane int) *driver {
+	d.t.Helper()
+	for range numPanes {
+		if d.m.focus == pane {
+			return d
+		}
+		d.press("tab")
+	}
+	d.t.Fatalf("Tab does not reach pane %d:\n%s", pane, d.screen())
+	return d
 }

@@ -9,7 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/keybar"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/look"
 )
@@ -103,11 +103,11 @@ func (m *Model) handleJob(msg jobMsg) tea.Cmd {
 	return msg.finish(m)
 }
 
-func (j *job) keyHints(m *Model) []look.KeyHint { return keybar.Parse(m.format("keys.job")) }
+func (*job) screen() *keys.Screen { return keys.Job }
 
 func (j *job) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
-	switch k.String() {
-	case "esc", "q", "ctrl+c":
+	switch keys.Job.ActionOf(k.String()) {
+	case keys.Back, keys.Leave, keys.Interrupt:
 		j.cancel(context.Canceled)
 		m.closeOverlay()
 		m.notice = m.format("notice.stopped")

@@ -16,12 +16,6 @@ func (m *Model) phrase(key string, pairs ...string) phrase {
 	return func() string { return m.format(key, pairs...) }
 }
 
-// switchLanguage selects the next language.
-func switchLanguage(m *Model) tea.Cmd {
-	i18n.Use(i18n.NextLanguage())
-	return m.retranslate()
-}
-
 // retranslate replaces the text that was cached in the previous language.
 func (m *Model) retranslate() (cmd tea.Cmd) {
 	if m.language == i18n.Language() {
@@ -45,15 +39,4 @@ func (m *Model) retranslate() (cmd tea.Cmd) {
 		}
 	}
 	return cmd
-}
-
-// overlayAllowsLanguageSwitch reports whether "L" switches the language in the open overlay. In others, it may be typed.
-func (m *Model) overlayAllowsLanguageSwitch() bool {
-	switch o := m.overlay.(type) {
-	case *summary, *verdictScreen:
-		return true
-	case *quizDialog:
-		return len(m.currentBranch().quiz.Questions[o.index].Choices) > 0
-	}
-	return false
 }

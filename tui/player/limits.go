@@ -3,6 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/keys"
 	"lockstep/internal/limits"
 	"lockstep/tui/look"
 )
@@ -15,7 +16,7 @@ func openLimits(m *Model) tea.Cmd {
 		return nil
 	}
 	m.pause()
-	m.overlay = &pager{title: limits.Title, maxWidth: 88, closeKey: "!", text: func(m *Model, w int) []string { return m.limitLines(l, w) }}
+	m.overlay = &pager{title: limits.Title, maxWidth: 88, closeKey: keys.Player.Key(keys.Limits), text: func(m *Model, w int) []string { return m.limitLines(l, w) }}
 	return nil
 }
 

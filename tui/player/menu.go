@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/keybar"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
@@ -25,38 +25,37 @@ type menu struct {
 	intro    string
 	items    []menuItem
 	selected int
-	hint     string // text for the key bar
+	keys     *keys.Screen
 	onChoose func(m *Model, i int) tea.Cmd
-	onKey    func(m *Model, key string) tea.Cmd   // handles keys that the menu itself does not; may be nil
+	onSave   func(m *Model) tea.Cmd               // nil unless keys has that action
 	reopen   func(m *Model, selected int) tea.Cmd // opens the menu again in another language
 	lines    list.Lines
 }
 
-func (mn *menu) keyHints(*Model) []look.KeyHint { return keybar.Parse(mn.hint) }
+func (mn *menu) screen() *keys.Screen { return mn.keys }
 
 func (mn *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
-	switch name := k.String(); name {
-	case "esc", "q":
+	switch name := k.String(); mn.keys.ActionOf(name) {
+	case keys.Back, keys.Leave:
 		m.closeOverlay()
-	case "up", "k", "shift+tab":
+	case keys.Up:
 		mn.selected = max(0, mn.selected-1)
-	case "down", "j", "tab":
+	case keys.Down:
 		mn.selected = max(0, min(mn.selected+1, len(mn.items)-1))
-	case "home":
+	case keys.First:
 		mn.selected = 0
-	case "end":
+	case keys.Last:
 		mn.selected = max(0, len(mn.items)-1)
-	case "enter":
+	case keys.Proceed:
 		if mn.selected < len(mn.items) {
 			return mn.onChoose(m, mn.selected)
 		}
+	case keys.Save:
+		return mn.onSave(m)
 	default:
 		if i := slices.IndexFunc(mn.items, func(item menuItem) bool { return item.key == name }); i >= 0 {
 			mn.selected = i
 			return mn.onChoose(m, i)
-		}
-		if mn.onKey != nil {
-			return mn.onKey(m, name)
 		}
 	}
 	return nil

@@ -29,14 +29,8 @@ func TestCatalogueMatchesUsage(t *testing.T) {
 			t.Errorf("the catalogue has no %q", m[1])
 		}
 	}
-	for _, b := range defaultBindings() {
-		if English[b.description] == "" || b.hint != hintInHelp && English[b.description+".short"] == "" {
-			t.Errorf("the catalogue has no description of key %s", b.label)
-		}
-	}
 	for key := range English {
-		binding := strings.TrimSuffix(strings.TrimSuffix(key, ".short"), ".undo")
-		if !strings.Contains(src, `"`+key+`"`) && !strings.Contains(src, `"`+binding+`"`) {
+		if !strings.Contains(src, `"`+key+`"`) {
 			t.Errorf("message %q is unused", key)
 		}
 	}

@@ -3,6 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/keys"
 	"lockstep/tui/look"
 )
 
@@ -12,7 +13,12 @@ type overlay interface {
 	handleKey(m *Model, k tea.KeyMsg) tea.Cmd
 	// view renders the overlay, including its border, in at most h lines of equal width that are at most w cells wide.
 	view(m *Model, w, h int) []string
-	// keyHints returns the hints for the key bar.
+	// screen returns the overlay's keys.
+	screen() *keys.Screen
+}
+
+// A hinter is an overlay whose key bar depends on the situation.
+type hinter interface {
 	keyHints(m *Model) []look.KeyHint
 }
 

@@ -5,9 +5,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/keybar"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/scrollbox"
-	"lockstep/tui/look"
 )
 
 // pager is an overlay that shows scrollable text.
@@ -16,16 +15,17 @@ type pager struct {
 	// text renders the content at width w.
 	text     func(m *Model, w int) []string
 	maxWidth int
-	closeKey string  // an additional key that closes the pager, usually the one that opened it
+	closeKey string  // the key that has opened the pager, which also closes it; may be ""
 	previous overlay // overlay to restore on closing, or nil
 	box      scrollbox.Box
 }
 
-func (p *pager) keyHints(m *Model) []look.KeyHint { return keybar.Parse(m.format("keys.page")) }
+func (*pager) screen() *keys.Screen { return keys.Pager }
 
 func (p *pager) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	name := k.String()
-	if !p.box.Scroll(name) && slices.Contains([]string{"esc", "q", "enter", p.closeKey}, name) {
+	closes := slices.Contains([]keys.Action{keys.Back, keys.Leave, keys.Proceed}, keys.Pager.ActionOf(name))
+	if !p.box.Scroll(name) && (closes || name == p.closeKey) {
 		m.overlay = p.previous
 	}
 	return nil

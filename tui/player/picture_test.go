@@ -157,9 +157,9 @@ func TestPanesOpenBeneathThePicture(t *testing.T) {
 	w := watchPicture(t, uitest.Record(t, "session-expiry"), [2]int{120, 36}, Options{NoQuiz: true})
 	w.play("right").expect("╭ sequence diagram", "╭ sessions")
 	w.play("s").expect("╭ ▸ source")
-	w.play("s", "5").expect("╭ ▸ counts", "╭ sequence diagram")
+	w.play("s").focus(countsPane).expect("╭ ▸ counts", "╭ sequence diagram")
 	w.click("sequence diagram").expectAbsent("╭ ▸ counts")
-	w.press("2", "z").expect("╭ ▸ queue").expectAbsent("╭ ZooKeeper")
+	w.focus(queuePane).press("z").expect("╭ ▸ queue").expectAbsent("╭ ZooKeeper")
 }
 
 func TestDialogsNeverCoverPartOfThePicture(t *testing.T) {

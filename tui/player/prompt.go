@@ -3,7 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/keybar"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
@@ -24,14 +24,14 @@ func (m *Model) newPrompt(title, description phrase, text string, onSubmit func(
 	return &prompt{title: title, description: description, input: textedit.NewLine(text, maxLength), onSubmit: onSubmit}
 }
 
-func (p *prompt) keyHints(m *Model) []look.KeyHint { return keybar.Parse(m.format("keys.prompt")) }
+func (*prompt) screen() *keys.Screen { return keys.Prompt }
 
 func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
-	switch k.String() {
-	case "esc":
+	switch keys.Prompt.ActionOf(k.String()) {
+	case keys.Back:
 		m.closeOverlay()
 		return nil
-	case "enter":
+	case keys.Proceed:
 		m.closeOverlay()
 		return p.onSubmit(m, p.input.String())
 	}
@@ -56,16 +56,14 @@ type confirmDialog struct {
 	previous  overlay // overlay to restore if the user declines, or nil
 }
 
-func (d *confirmDialog) keyHints(m *Model) []look.KeyHint {
-	return keybar.Parse(m.format("keys.yesno"))
-}
+func (*confirmDialog) screen() *keys.Screen { return keys.YesOrNo }
 
 func (d *confirmDialog) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
-	switch k.String() {
-	case "y", "Y":
+	switch keys.YesOrNo.ActionOf(k.String()) {
+	case keys.Yes:
 		m.closeOverlay()
 		return d.onConfirm(m)
-	case "n", "N", "esc", "q":
+	case keys.No, keys.Back, keys.Leave:
 		m.overlay = d.previous
 	}
 	return nil

@@ -29,10 +29,10 @@ func TestPanesOpenWhenNeeded(t *testing.T) {
 
 func TestPaneKeys(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true})
-	d.press("4").expect("╭ sessions").press("4").expectAbsent("╭ sessions").press("s").expect("╭ source").press("s").expectAbsent("╭ source")
+	d.focus(sessionsPane).expect("╭ sessions").press("esc").expectAbsent("╭ sessions").press("s").expect("╭ source").press("s").expectAbsent("╭ source")
 	d.m.SetSize(80, 24)
-	d.expect("╭ queue").press("tab").expect("╭ queue").press("5").expect("╭ counts", "╭ queue")
-	d.press("shift+tab").expect("╭ ▸ queue").press("tab").expect("╭ ▸ counts").press("2").expect("╭ queue")
+	d.expect("╭ queue").press("tab").expect("╭ queue").focus(countsPane).expect("╭ counts", "╭ queue")
+	d.press("shift+tab").expect("╭ ▸ sessions").press("tab").expect("╭ ▸ counts").focus(queuePane).expect("╭ queue")
 	d.m.SetSize(160, 50)
 	d.press("s").expect("╭ source", "╭ queue", "╭ sequence diagram")
 }
@@ -133,7 +133,7 @@ func TestCountsPaneHasLowPriority(t *testing.T) {
 	}
 	d.expect("╭ counts")
 	d.press("f", "c").expect("╭ sessions", "○ c5  lock-4", "c5 connected").expectAbsent("╭ counts", "… and")
-	d.press("5").expect("╭ counts")
+	d.focus(countsPane).expect("╭ counts")
 	d = openLesson(t, "minority", Options{NoQuiz: true})
 	for !strings.Contains(d.screen(), "crash zk2") {
 		d.press("right")

@@ -25,7 +25,7 @@ func TestFirstLessonsOpenOnTopology(t *testing.T) {
 	for _, lesson := range append(scenarios.Names()[:4], "crash-persistent", "crash-ephemeral") {
 		d := openSmall(t, lesson).expect("╭ ZooKeeper", "requests ", "notifications ", "T view").expectAbsent("╭ queue")
 		d.press("T").expect("╭ sequence diagram").press("T").expect("╭ ZooKeeper")
-		d.press("2").expect("╭ ZooKeeper", "╭ queue").press("1").expectAbsent("╭ queue")
+		d.press("tab").expect("╭ ZooKeeper", "╭ queue").press("esc").expectAbsent("╭ queue")
 	}
 }
 

@@ -3,6 +3,8 @@ package boardview
 import (
 	"slices"
 
+	"lockstep/internal/keys"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 )
@@ -34,12 +36,12 @@ func hasRoomForAll(h int) bool { return h >= fullBoardHeight+int(topology.Compac
 // showsCode reports whether the view includes the code if it has h lines. Otherwise the picture takes its room.
 func (v *View) showsCode(h int) bool { return hasRoomForAll(h) || v.toggled == v.isReplay() }
 
-// ToggleHint returns the hint for T in a view of h lines.
+// ToggleHint returns the hint for the key that switches between the code and the picture, in a view of h lines.
 func (v *View) ToggleHint(h int) look.KeyHint {
 	if v.showsCode(h) {
-		return Hint("T", "picture")
+		return keybar.For(keys.Board, keys.View)
 	}
-	return Hint("T", "code")
+	return keybar.For(keys.Board, keys.Code)
 }
 
 // pictureSize returns the size of the picture in a view of h lines, or 0 if it is hidden. It depends on neither the move

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"lockstep/internal/board"
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
@@ -57,7 +59,7 @@ func (m *Model) showAllHint(code *boardview.Code, rows int) string {
 	if len(code.Rows) <= rows {
 		return ""
 	}
-	return keybar.Hint(m.look, look.KeyHint{Key: "s", Label: screenText.T("key.all")})
+	return keybar.Hint(m.look, keybar.Labelled(keys.Challenge, keys.Code, keytext.Label("show-all")))
 }
 
 // margin returns the width of the names of all clients, such as "c1,c2".

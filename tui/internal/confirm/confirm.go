@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/internal/ordered"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
@@ -109,7 +110,7 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if m.help.Update(msg) {
+	if m.help.Update(msg, keys.Confirmation) {
 		return nil
 	}
 	switch msg := msg.(type) {
@@ -132,18 +133,14 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 }
 
 func (m *Model) handleKey(key string) tea.Cmd {
-	switch key {
-	case "esc", "q", "ctrl+c":
+	switch keys.Confirmation.ActionOf(key) {
+	case keys.Back, keys.Leave, keys.Interrupt:
 		m.cancel() // the user does not wait for a starting server to stop
 		return func() tea.Msg { return Quit{} }
-	case "enter", "right":
+	case keys.Proceed, keys.Next:
 		if m.hasVerdict() {
 			return func() tea.Msg { return Step{m.result.real} }
 		}
-	case "?":
-		m.help.Open()
-	case "L":
-		i18n.Use(i18n.NextLanguage())
 	default:
 		m.box.Scroll(key)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/bigtext"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
@@ -102,7 +103,7 @@ func (s *sheet) textBox(w, h int) []string {
 	if s.scrolled == s.item {
 		visible = text[len(text)-rows:]
 	}
-	scroll := keybar.Hint(s.look, look.KeyHint{Key: "tab", Label: messages.T("key.scroll")})
+	scroll := keybar.Hint(s.look, keybar.For(keys.Chapter, keys.Scroll))
 	return chrome.WithFooter(s.look, s.box(s.item.Title(), visible, w, h, false), scroll)
 }
 

@@ -77,8 +77,8 @@ func TestEnterStartsTheFinaleOnce(t *testing.T) {
 		t.Errorf("Enter sends %T", got)
 	}
 	m.progress.Reach(course.Finale, progress.Done)
-	if enter, f := m.press("enter"), m.press("f"); enter != (Library{}) || f != (Finale{}) {
-		t.Errorf("after the finale, Enter sends %T and f sends %T", enter, f)
+	if enter, f := m.press("enter"), m.press("F"); enter != (Library{}) || f != (Finale{}) {
+		t.Errorf("after the finale, Enter sends %T and F sends %T", enter, f)
 	}
 }
 

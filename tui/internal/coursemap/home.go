@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/topology"
@@ -13,15 +14,15 @@ import (
 
 // A shortcut is a key of the home screen that leads past the course.
 type shortcut struct {
-	key     string
+	action  keys.Action
 	to      Shortcut
 	message string
 }
 
 var shortcuts = []shortcut{
-	{"s", StepThroughQueue, "course.shortcut.step"},
-	{"c", CompareWithHerd, "course.shortcut.compare"},
-	{"r", RunOnRealServers, "course.shortcut.real"},
+	{keys.StepQueue, StepThroughQueue, "course.shortcut.step"},
+	{keys.Compare, CompareWithHerd, "course.shortcut.compare"},
+	{keys.Real, RunOnRealServers, "course.shortcut.real"},
 }
 
 func (s shortcut) label() string { return messages.T(s.message) }
@@ -79,9 +80,9 @@ func (s *sheet) homeMenus() []string {
 func (s *sheet) shortcutRows(w int) (entries [][]string) {
 	for _, sc := range shortcuts {
 		var rows []string
-		lead := s.look.Paint(look.Focus, sc.key) + "  "
+		lead := s.look.Paint(look.Focus, keys.Home.Key(sc.action)) + "  "
 		for _, line := range look.Wrap(sc.label(), w-look.Width(lead)) {
-			rows = append(rows, click.Key(s.look, sc.key, s.look.Fit(lead+line, w)))
+			rows = append(rows, click.Key(s.look, keys.Home.Key(sc.action), s.look.Fit(lead+line, w)))
 			lead = "   "
 		}
 		entries = append(entries, rows)

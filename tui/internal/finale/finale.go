@@ -11,6 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/help"
@@ -130,7 +131,7 @@ func (m *Model) record() tea.Cmd {
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if m.help.Update(msg) {
+	if m.help.Update(msg, keys.FinaleRun) {
 		return nil
 	}
 	switch msg := msg.(type) {
@@ -159,19 +160,15 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 }
 
 func (m *Model) handleKey(key string) tea.Cmd {
-	switch {
-	case key == "enter" && m.stage == replaying:
+	switch action := keys.FinaleRun.ActionOf(key); {
+	case action == keys.Proceed && m.stage == replaying:
 		return m.startServers()
-	case key == "enter" && m.stage == ended, key == "esc", key == "q":
+	case action == keys.Proceed && m.stage == ended, action == keys.Back, action == keys.Leave:
 		return func() tea.Msg { return Quit{} }
-	case key == boardKey && m.offersBoard():
+	case action == keys.OpenBoard && m.offersBoard():
 		return func() tea.Msg { return m.grade.board }
-	case key == confirm.Key && m.counterexample() != nil:
+	case action == keys.Confirm && m.counterexample() != nil:
 		return confirm.Ask(m.counterexample())
-	case key == "?":
-		m.help.Open()
-	case key == "L":
-		i18n.Use(i18n.NextLanguage())
 	}
 	return nil
 }

@@ -85,7 +85,7 @@ func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
 			if !strings.Contains(screen, "Your answer fails “Harden your lock” in stage") {
 				t.Errorf("no stage is named:\n%s", m.View())
 			}
-			cmd := m.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(boardKey)})
+			cmd := m.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("b")})
 			if cmd == nil || cmd().(OpenBoard).Outcome.Mistake == nil {
 				t.Error("the key opens no counterexample")
 			}

@@ -13,9 +13,6 @@ import (
 	"lockstep/tui/look"
 )
 
-// boardKey opens the board of the grade.
-const boardKey = "b"
-
 // OpenBoard is the message that asks to show the board of an answer's grade.
 type OpenBoard struct {
 	Run     *scenarios.Recording // the exercise's own run, which the player shows behind the board

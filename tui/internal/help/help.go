@@ -1,15 +1,15 @@
-// Package help implements the sheet that F1 opens on every screen. The sheet lies over the screen and leaves its state
+// Package help implements the help of every screen, as a sheet. The sheet lies over the screen and leaves its state
 // alone, so it can also be opened over a dialog or a text field. The package also has the menu of a screen's
 // actions, for a screen on which the user types.
 package help
 
 import (
 	"slices"
-	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
@@ -33,18 +33,15 @@ func (s *Sheet) IsOpen() bool { return s.isOpen }
 
 // Action returns the action that opens the sheet.
 func (s *Sheet) Action() Action {
-	return Action{Key: "?", Shortcut: "f1", Label: messages.T("key.help"), isCommon: true, Run: func() tea.Cmd {
+	return Action{Action: keys.Help, Run: func() tea.Cmd {
 		s.Open()
 		return nil
 	}}
 }
 
-const languageKey = "L"
-
 // LanguageAction returns the action that switches the language.
 func LanguageAction(l *look.Look) Action {
-	hint := keybar.Language(l)
-	return Action{Key: languageKey, Shortcut: hint.Key, Label: hint.Label, isCommon: true, Run: switchLanguage}
+	return Action{Action: keys.Language, Run: switchLanguage, label: keybar.Language(l).Label}
 }
 
 // switchLanguage needs no command, because the app notices the change and tells its screens.
@@ -53,24 +50,13 @@ func switchLanguage() tea.Cmd {
 	return nil
 }
 
-// Update opens the sheet on F1. While it is open, it takes all keys and the mouse, and any key that does not scroll
-// or switch the language closes it. Update reports whether it has used the message.
-func (s *Sheet) Update(msg tea.Msg) bool {
+// Update handles the keys of a screen that open the sheet and switch the language. While the sheet is open, it takes all keys
+// and the mouse, and any key that does not scroll or switch the language closes it. Update reports whether it has used the
+// message.
+func (s *Sheet) Update(msg tea.Msg, screen *keys.Screen) bool {
 	switch msg := msg.(type) {
 	case tea.KeyMsg:
-		switch {
-		case msg.Type == tea.KeyCtrlC: // which must have its usual effect
-			s.isOpen = false
-		case s.isOpen && msg.String() == languageKey: // some screens have another use for this key
-			switchLanguage()
-			return true
-		case s.isOpen:
-			s.isOpen = s.box.Scroll(msg.String())
-			return true
-		case msg.Type == tea.KeyF1:
-			s.Open()
-			return true
-		}
+		return s.handleKey(msg.String(), screen)
 	case tea.MouseMsg:
 		s.box.Scroll(click.WheelKey(msg))
 		return s.isOpen
@@ -78,46 +64,49 @@ func (s *Sheet) Update(msg tea.Msg) bool {
 	return false
 }
 
-// Over returns the lines of a screen that is w cells wide, with the sheet over them if it is open. text renders the
-// screen's own help in lines of at most the given width; the keys that every screen has follow it.
-func (s *Sheet) Over(l *look.Look, screen []string, w int, text func(w int) []string) []string {
-	const maxWidth, minHeight = 92, 5
-	if !s.isOpen || len(screen) == 0 {
-		return screen
+func (s *Sheet) handleKey(name string, screen *keys.Screen) bool {
+	if s.isOpen {
+		screen = keys.Pager
 	}
-	bar := keybar.Draw(l, w, look.KeyHint{Key: "↑/↓", Label: messages.T("key.scroll")}, keybar.Back())
-	last := len(screen) - 1
-	if len(screen) < minHeight {
-		return append(click.Disable(screen[:last]), bar)
+	action, global := screen.ActionOf(name), keys.Everywhere.ActionOf(name)
+	if screen.IsTyped {
+		action = keys.None
 	}
-	inner := max(1, min(w-4, maxWidth))
-	lines := text(inner)
-	if len(lines) > 0 {
-		lines = append(lines, "")
+	switch {
+	case global == keys.Interrupt: // which must have its usual effect
+		s.isOpen = false
+		return false
+	case action == keys.Language:
+		switchLanguage()
+	case s.isOpen:
+		s.isOpen = s.box.Scroll(name)
+	case action == keys.Help, global == keys.Help:
+		s.Open()
+	default:
+		return false
 	}
-	lines = append(lines, l.Paint(look.Title, messages.T("help.everywhere")))
-	lines = append(lines, Table(l, messages.T("help.common"), inner)...)
-	body := screen[1:last]
-	box := s.box.View(l, messages.T("help.title"), lines, w, len(body))
-	return slices.Concat(screen[:1], chrome.CoverMiddle(l, body, box, w), []string{bar})
+	return true
 }
 
-// Table renders a list of keys in lines of at most w cells. Each line of text has keys, two or more spaces, and what
-// those keys do.
-func Table(l *look.Look, text string, w int) (lines []string) {
-	var keys, effects []string
-	column := 0
-	for row := range strings.SplitSeq(l.Transliterate(text), "\n") {
-		key, effect, _ := strings.Cut(row, "  ")
-		keys = append(keys, key)
-		effects = append(effects, strings.TrimSpace(effect))
-		column = max(column, look.Width(key)+2)
+// Over returns the lines of a screen that is w cells wide, with the sheet over them if it is open. The sheet starts with the
+// twelve keys. notes renders what the screen adds after its own keys, in lines of at most the given width, and may be nil.
+func (s *Sheet) Over(l *look.Look, lines []string, w int, screen *keys.Screen, notes func(w int) []string) []string {
+	const maxWidth, minHeight = 92, 5
+	if !s.isOpen || len(lines) == 0 {
+		return lines
 	}
-	for i, key := range keys {
-		for _, line := range look.Wrap(effects[i], max(2, w-column)) {
-			lines = append(lines, l.Fit(l.Paint(look.Key, key), column)+line)
-			key = ""
-		}
+	bar := keybar.Draw(l, w, keybar.Of(keys.Pager)...)
+	last := len(lines) - 1
+	if len(lines) < minHeight {
+		return append(click.Disable(lines[:last]), bar)
 	}
-	return lines
+	inner := max(1, min(w-4, maxWidth))
+	text := append(section(l, "core", coreRows(screen), inner), section(l, "screen", ownRows(screen), inner)...)
+	if notes != nil {
+		text = slices.Concat(text, notes(inner), []string{""})
+	}
+	text = append(text, section(l, "everywhere", ownRows(keys.Everywhere), inner)...)
+	body := lines[1:last]
+	box := s.box.View(l, messages.T("help.title"), text[:len(text)-1], w, len(body))
+	return slices.Concat(lines[:1], chrome.CoverMiddle(l, body, box, w), []string{bar})
 }

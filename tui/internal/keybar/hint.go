@@ -1,12 +1,12 @@
 package keybar
 
 import (
-	"regexp"
 	"strings"
 
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/internal/keyname"
 	"lockstep/tui/look"
 )
 
@@ -17,22 +17,22 @@ func Hint(l *look.Look, h look.KeyHint) string {
 	if h.Key == "" {
 		return label
 	}
-	keys := splitKeys(l.Transliterate(h.Key))
-	for i, key := range keys {
+	names := splitKeys(l.Transliterate(h.Key))
+	for i, key := range names {
 		text := l.Paint(look.Key, key)
-		if i == len(keys)-1 {
+		if i == len(names)-1 {
 			text += " " + label
 		}
-		keys[i] = click.Key(l, key, text)
+		names[i] = click.Key(l, key, text)
 	}
-	return strings.Join(keys, l.Paint(look.Key, "/"))
+	return strings.Join(names, l.Paint(look.Key, "/"))
 }
 
-func splitKeys(keys string) []string {
-	if keys == "/" {
-		return []string{keys}
+func splitKeys(list string) []string {
+	if list == "/" {
+		return []string{list}
 	}
-	return strings.Split(keys, "/")
+	return strings.Split(list, "/")
 }
 
 // Join draws hints on one line.
@@ -49,19 +49,24 @@ func button(l *look.Look, h look.KeyHint) string {
 	return click.Key(l, h.Key, chrome.Fill(l, look.Voice, " "+h.Key+" "+l.Transliterate(h.Label)+" "))
 }
 
-var hintSeparator = regexp.MustCompile(` {2,}`)
+// For returns the hint for an action of a screen.
+func For(s *keys.Screen, a keys.Action) look.KeyHint { return look.KeyHint(keytext.HintFor(s, a)) }
 
-// Parse returns the hints of messages such as "y yes   esc no". A part that does not start with a key is only a label.
-func Parse(messages ...string) (hints []look.KeyHint) {
-	for _, message := range messages {
-		for _, part := range hintSeparator.Split(message, -1) {
-			keys, label, _ := strings.Cut(part, " ")
-			if _, isKey := keyname.Parse(splitKeys(keys)[0]); isKey {
-				hints = append(hints, look.KeyHint{Key: keys, Label: label})
-			} else if part != "" {
-				hints = append(hints, look.KeyHint{Label: part})
-			}
-		}
+// ForPair returns one hint for an action and its opposite.
+func ForPair(s *keys.Screen, a keys.Action) look.KeyHint { return look.KeyHint(keytext.PairFor(s, a)) }
+
+// Labelled returns the hint for an action, with a label that depends on the situation.
+func Labelled(s *keys.Screen, a keys.Action, label string) look.KeyHint {
+	return look.KeyHint{Key: keys.InBar(s.Key(a)), Label: label}
+}
+
+// Hints returns the hints for several actions of a screen.
+func Hints(s *keys.Screen, actions ...keys.Action) (hints []look.KeyHint) {
+	for _, a := range actions {
+		hints = append(hints, For(s, a))
 	}
 	return hints
 }
+
+// Of returns the hints of a screen's usual bar.
+func Of(s *keys.Screen) []look.KeyHint { return Hints(s, s.Bar...) }

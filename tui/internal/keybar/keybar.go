@@ -12,17 +12,13 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 )
 
-var messages = i18n.Area("tui")
-
-// Help returns the hint for the help.
-func Help() look.KeyHint { return look.KeyHint{Key: "?", Label: messages.T("key.help")} }
-
-// Back returns the hint for Esc.
-func Back() look.KeyHint { return look.KeyHint{Key: "esc", Label: messages.T("key.back")} }
+// MaxHints is the number of entries that a bar may have. The help lists the other keys.
+const MaxHints = 7
 
 // Language returns the hint for switching the language, which names the next language in that language.
 func Language(l *look.Look) look.KeyHint {
@@ -30,25 +26,27 @@ func Language(l *look.Look) look.KeyHint {
 	if l.Signs == look.ASCII && look.Width(name) != len(name) {
 		name = i18n.NextLanguage()
 	}
-	return look.KeyHint{Key: "f2", Label: name}
+	return Labelled(keys.Everywhere, keys.Language, name)
 }
 
 // Draw returns a bar of w cells. If the hints do not fit, it drops some as [Fit] does. A leading hint for Enter is the
 // screen's button.
 func Draw(l *look.Look, w int, hints ...look.KeyHint) string {
-	if len(hints) > 0 && hints[0].Key == "enter" && l.Styled() {
+	if len(hints) > 0 && hints[0].Key == keys.CoreKey(keys.Proceed) && l.Styled() {
 		return Fit(l, button(l, hints[0])+"  "+Join(l, hints[1:]...), w)
 	}
 	return Fit(l, " "+Join(l, hints...), w)
 }
 
-// Append adds a hint to a bar of w cells, unless the bar already names its key.
+// Append adds a hint to a bar of w cells, unless the bar already names its key. In a full bar, it replaces the last of the
+// least essential hints.
 func Append(l *look.Look, bar string, hint look.KeyHint, w int) string {
 	hints := split(bar)
 	if slices.ContainsFunc(hints, func(h string) bool { return keyOf(h) == hint.Key }) {
 		return bar
 	}
-	return Fit(l, strings.Join(hints, "")+"  "+Hint(l, hint), w)
+	drop(hints, func() bool { return len(split(ansi.Strip(join(hints)))) >= MaxHints })
+	return Fit(l, strings.TrimRight(strings.Join(hints, ""), " ")+"  "+Hint(l, hint), w)
 }
 
 // Fit makes a bar exactly w cells wide. It drops the last of the least essential hints until the rest fit.
@@ -57,14 +55,19 @@ func Fit(l *look.Look, bar string, w int) string {
 		return l.Fit(bar, w)
 	}
 	hints := split(bar)
+	drop(hints, func() bool { return look.Width(join(hints)) > w })
+	return l.Fit(join(hints), w)
+}
+
+// drop empties the last of the least essential hints for as long as there are too many.
+func drop(hints []string, areTooMany func() bool) {
 	for rank := range leaves {
-		for i := len(hints) - 1; i >= 0 && look.Width(join(hints)) > w; i-- {
+		for i := len(hints) - 1; i >= 0 && areTooMany(); i-- {
 			if rankOf(hints[i], i) == rank {
 				hints[i] = strings.Join(stylePattern.FindAllString(hints[i], -1), "") // a style may span several hints
 			}
 		}
 	}
-	return l.Fit(join(hints), w)
 }
 
 // The ranks of hints, from the least to the most essential.
@@ -76,7 +79,13 @@ const (
 	leaves
 )
 
-var ranks = map[string]int{"?": helps, "f1": helps, "f2": switchesLanguage, "esc": leaves, "q": leaves}
+var ranks = map[string]int{
+	keys.CoreKey(keys.Help):            helps,
+	keys.Everywhere.Key(keys.Help):     helps,
+	keys.Everywhere.Key(keys.Language): switchesLanguage,
+	keys.CoreKey(keys.Back):            leaves,
+	keys.CoreKey(keys.Leave):           leaves,
+}
 
 func rankOf(hint string, index int) int {
 	rank := ranks[keyOf(hint)]
@@ -146,5 +155,5 @@ func Plain(l *look.Look, text string, hints []look.KeyHint, w, h int) []string {
 
 // TooSmall renders a screen that says which window it needs, and how to leave.
 func TooSmall(l *look.Look, text string, w, h int) []string {
-	return Plain(l, text, []look.KeyHint{Back()}, w, h)
+	return Plain(l, text, Hints(keys.Pager, keys.Back), w, h)
 }

@@ -4,6 +4,7 @@ package scrollbox
 import (
 	"slices"
 
+	"lockstep/internal/keys"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
 )
@@ -27,18 +28,18 @@ type Box struct{ top, maxTop int }
 // Scroll handles a key, and reports whether it is one that scrolls.
 func (b *Box) Scroll(key string) bool {
 	const page = 10
-	switch key {
-	case "down", "j":
+	switch keys.Pager.ActionOf(key) {
+	case keys.Down:
 		b.top++
-	case "up", "k":
+	case keys.Up:
 		b.top--
-	case "pgdown", " ", "right":
+	case keys.PageDown, keys.Next:
 		b.top += page
-	case "pgup", "left":
+	case keys.PageUp, keys.Previous:
 		b.top -= page
-	case "home", "g":
+	case keys.First:
 		b.top = 0
-	case "end", "G":
+	case keys.Last:
 		b.top = b.maxTop
 	default:
 		return false

@@ -6,6 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/keys"
 	"lockstep/internal/shellui"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -23,7 +24,7 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		return m.paste(string(msg.Runes))
 	}
 	if msg.Type == tea.KeyCtrlC && m.isUnfinished() { // the app quits on a second Ctrl-C
-		m.askToLeave("Ctrl-C")
+		m.askToLeave(keys.Interrupt)
 	}
 	if m.tooSmall() { // the menu is not drawn
 		m.menu.Close()
@@ -31,42 +32,43 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 	if cmd, used := m.menu.Key(msg, m.actions()); used {
 		return cmd
 	}
-	if msg.String() == menuKey && m.input.String() == "" {
-		m.menu.Open()
-		return nil
-	}
-	switch msg.Type {
-	case tea.KeyEnter, tea.KeyCtrlJ:
+	isEmpty := m.input.String() == ""
+	switch action := keys.Shell.ActionOf(msg.String()); {
+	case action == keys.Proceed:
 		return m.submit()
-	case tea.KeyTab:
+	case action == keys.Help && isEmpty: // no command starts with that key
+		m.help.Open()
+	case action == keys.Complete && isEmpty:
+		m.menu.Open()
+	case action == keys.Complete:
 		m.complete()
-	case tea.KeyUp, tea.KeyCtrlP:
+	case action == keys.Up:
 		m.moveInHistory(-1)
-	case tea.KeyDown, tea.KeyCtrlN:
+	case action == keys.Down:
 		m.moveInHistory(1)
-	case tea.KeyCtrlZ:
+	case action == keys.Back, action == keys.Leave && isEmpty:
+		return m.leave(action, leaving)
+	case msg.Type == tea.KeyCtrlZ:
 		return tea.Suspend
-	case tea.KeyEsc:
-		return m.leave("Esc", leaving)
 	default:
-		if msg.Type == tea.KeyCtrlD && m.input.String() == "" {
-			return m.leave("Ctrl-D", leaving)
-		}
 		m.input.Key(msg)
 	}
 	return nil
 }
 
 // leave closes the screen. If that would lose work and the user has not confirmed, it asks for the key again.
-func (m *Model) leave(key string, confirmed bool) tea.Cmd {
+func (m *Model) leave(action keys.Action, confirmed bool) tea.Cmd {
 	if confirmed || !m.Busy() {
 		return send(Quit{})
 	}
-	m.askToLeave(key)
+	m.askToLeave(action)
 	return nil
 }
 
-func (m *Model) askToLeave(key string) { m.notice, m.leaving = messages.T("leave", "key", key), true }
+func (m *Model) askToLeave(action keys.Action) {
+	m.notice = messages.T("leave", "key", keys.InProse(keys.Shell.Key(action)))
+	m.leaving = true
+}
 
 // hint runs the task's hint command, and leaves the prompt as it is.
 func (m *Model) hint() tea.Cmd {

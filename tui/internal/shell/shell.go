@@ -14,6 +14,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
@@ -170,7 +171,7 @@ func (m *Model) running() bool { return m.cancel != nil && !m.polling || len(m.q
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if m.help.Update(msg) {
+	if m.help.Update(msg, keys.Shell) {
 		return nil
 	}
 	switch msg := msg.(type) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
@@ -13,13 +14,13 @@ import (
 var messages = i18n.Area("tui")
 
 // View renders a title, a status and the key that cancels.
-func View(l *look.Look, sheet *help.Sheet, title, status string, w, h int) string {
+func View(l *look.Look, sheet *help.Sheet, screen *keys.Screen, title, status string, w, h int) string {
 	lines := make([]string, h)
 	if h > 0 {
 		lines[0] = " " + l.Paint(look.Title, title)
 		lines[h/2] = " " + status
-		lines[h-1] = keybar.Draw(l, w, look.KeyHint{Key: "esc", Label: messages.T("stop")})
+		lines[h-1] = keybar.Draw(l, w, keybar.Of(screen)...)
 	}
-	ownHelp := func(w int) []string { return look.Wrap(messages.T("help.waiting"), w) }
-	return strings.Join(sheet.Over(l, l.FitAll(lines, w, h), w, ownHelp), "\n")
+	notes := func(w int) []string { return look.Wrap(messages.T("help.waiting"), w) }
+	return strings.Join(sheet.Over(l, l.FitAll(lines, w, h), w, screen, notes), "\n")
 }

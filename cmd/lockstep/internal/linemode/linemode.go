@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/internal/steplog"
 	"lockstep/internal/steptime"
 	"lockstep/scenarios"
@@ -90,7 +92,7 @@ func (s *stepper) loop(ctx context.Context, lines <-chan string) error {
 			return ctx.Err()
 		case text, ok = <-lines:
 		}
-		switch {
+		switch action := commandOf(text); {
 		case !ok && !s.finished: // print the summary anyway, to explain the exit status
 			if s.current < len(s.steps) {
 				fmt.Fprintln(s.out, stepText.T("eof"))
@@ -101,15 +103,15 @@ func (s *stepper) loop(ctx context.Context, lines <-chan string) error {
 			return nil
 		case text == "":
 			s.forward()
-		case text == "?":
-			fmt.Fprintln(s.out, stepText.T("keys"))
-		case text == "q":
+		case action == keys.Help:
+			s.printHelp()
+		case action == keys.Leave:
 			return ErrQuit
-		case text == "l":
+		case action == keys.Holders:
 			fmt.Fprintln(s.out, s.narrator.Status(s.cursor))
-		case text == "d":
+		case action == keys.Details:
 			s.printMessages()
-		case text == "b":
+		case action == keys.Previous:
 			s.back()
 		case s.quiz.openQuestion >= 0:
 			s.quiz.answer(text)
@@ -117,6 +119,20 @@ func (s *stepper) loop(ctx context.Context, lines <-chan string) error {
 		default:
 			fmt.Fprintln(s.out, stepText.T("unknown", "command", strconv.Quote(text)))
 		}
+	}
+}
+
+// commandOf returns the action of a line that is one key, or [keys.None].
+func commandOf(line string) keys.Action {
+	if len(line) != 1 {
+		return keys.None
+	}
+	return keys.Lines.ActionOf(line)
+}
+
+func (s *stepper) printHelp() {
+	for _, b := range keys.Lines.Bindings {
+		fmt.Fprintf(s.out, "%-7s%s\n", keys.InProse(b.Keys[0]), keytext.Describe(keys.Lines, b.Action))
 	}
 }
 
