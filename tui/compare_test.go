@@ -157,10 +157,9 @@ func TestAnswersAreSharedBetweenScreens(t *testing.T) {
 		}
 		t.Fatalf("no %q:\n%s", to, uitest.Plain(d.View()))
 	}
-	step("Your prediction for service=database")
-	d.expectAfter("", "1", "enter")
 	step("Your prediction for service=redis")
 	d.expectAfter("You answered “2” for service=redis. Your prediction for service=zookeeper:", "2", "enter")
+	d.expectAfter("Your prediction for service=database", "1", "enter")
 	d.expectAfter("", "1", "enter")
 	d.press("q", "╭ why")
 	step("✓ Correct: “2”.")

@@ -95,7 +95,7 @@ var captures = []capture{
 	},
 	{
 		"compare-quiz",
-		80, 24, launchPlay("failover"), append(rightKeys(20), "1", "enter", "right", "right", "2", "enter"), []string{"You answered “2” for service=redis. Your prediction for service=zookeeper:"},
+		80, 24, launchPlay("failover"), append(rightKeys(4), "2", "enter"), []string{"You answered “2” for service=redis. Your prediction for service=zookeeper:"},
 	},
 	{
 		"compare",

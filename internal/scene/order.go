@@ -28,6 +28,22 @@ func (l *Layout) orderClients(usage []*pathUsage) {
 	}
 }
 
+// NewLayoutBeside returns the layout for t on a screen that also shows other runs. A run without a queue orders its clients as
+// the first run that has one, because only the wires of a queue depend on that order.
+func NewLayoutBeside(t *trace.Trace, others []*trace.Trace) *Layout {
+	l := NewLayout(t)
+	if l.privateRows > 0 || l.isTree() {
+		return l
+	}
+	for _, other := range others {
+		if beside := NewLayout(other); beside.hasQueue && !beside.isTree() {
+			l.keepOrder(beside)
+			break
+		}
+	}
+	return l
+}
+
 // keepOrder reorders the clients as in an earlier layout. The clients that it does not have come last.
 func (l *Layout) keepOrder(earlier *Layout) {
 	columns := map[string]int{} // by name, because another run may number its nodes differently

@@ -3,6 +3,7 @@ package compare
 import (
 	"slices"
 	"sort"
+	"time"
 
 	"lockstep/trace"
 )
@@ -58,22 +59,57 @@ func alignByTime(sides ...*side) alignment {
 	var at position
 	a := alignment{positions: []position{at}}
 	for {
-		t, atKeyEvent := trace.Forever, false
+		t := trace.Forever
 		for i, s := range sides {
 			t = min(t, s.nextTime(at[i]))
 		}
 		if t == trace.Forever {
 			return a
 		}
+		to := positionAt(t, at, sides)
+		if len(sides) > 2 {
+			to = positionAround(t, at, sides)
+		}
+		atKeyEvent := false
 		for i, s := range sides {
-			to := s.lastStepBy(t, at[i])
-			at[i], atKeyEvent = to, atKeyEvent || s.passesKeyEvent(at[i], to)
+			atKeyEvent = atKeyEvent || s.passesKeyEvent(at[i], to[i])
 		}
 		if atKeyEvent {
 			a.keyEventSteps = append(a.keyEventSteps, len(a.positions))
 		}
+		at = to
 		a.positions = append(a.positions, at)
 	}
+}
+
+// positionAt returns the position after from in which each run has taken its steps up to time t.
+func positionAt(t trace.Time, from position, sides []*side) (to position) {
+	for i, s := range sides {
+		to[i] = s.lastStepBy(t, from[i], s.changesQuiz)
+	}
+	return to
+}
+
+// simultaneous is the time within which the steps of three runs appear together. It covers the differences between the
+// latencies of the services, which would otherwise make one column lag behind the others.
+const simultaneous = trace.Time(50 * time.Millisecond)
+
+// positionAround returns the position after from in which each run has taken its steps that are simultaneous with time t, up
+// to its next milestone. A run that has none joins in if its next step is simultaneous with one that another run has taken.
+func positionAround(t trace.Time, from position, sides []*side) (to position) {
+	latest := t
+	for i, s := range sides {
+		to[i] = s.lastStepBy(t+simultaneous, from[i], s.isMilestone)
+		if to[i] > from[i] {
+			latest = max(latest, s.timeAt(to[i]))
+		}
+	}
+	for i, s := range sides {
+		if to[i] == from[i] {
+			to[i] = s.lastStepBy(latest+simultaneous, from[i], s.isMilestone)
+		}
+	}
+	return to
 }
 
 // position returns the index of each run's current step.
@@ -104,7 +140,24 @@ func (m *Model) seek(index int) {
 	m.index = max(0, min(index, len(m.positions)-1))
 	for i, s := range m.sides {
 		s.seek(m.positions[m.index][i])
+		if len(m.sides) > 2 && m.index > 0 {
+			s.showSince(m.positions[m.index-1][i], m.eventsShown(m.index-1, i), m.eventsShown(m.index, i))
+		}
 	}
+}
+
+// eventsShown returns the number of events of run i that the position with the given index shows.
+func (m *Model) eventsShown(index, i int) int {
+	at := m.positions[index]
+	if len(m.sides) > 2 && m.byTime {
+		return m.sides[i].eventsBy(m.timeOf(at), at[i])
+	}
+	return m.sides[i].eventsAt(at[i])
+}
+
+// hasAdvanced reports whether the current position shows more of run i than the previous one.
+func (m *Model) hasAdvanced(i int) bool {
+	return m.index == 0 || m.eventsShown(m.index-1, i) != m.eventsShown(m.index, i)
 }
 
 // forward advances to m.positions[target]. If a quiz question is due on the way, it stops there and asks it.
@@ -134,10 +187,13 @@ func (m *Model) step(delta int) {
 	}
 }
 
-// now returns the latest of the runs' current times.
-func (m *Model) now() (t trace.Time) {
-	for _, s := range m.sides {
-		t = max(t, s.timeAt(s.index))
+// now returns the time of the current position.
+func (m *Model) now() trace.Time { return m.timeOf(m.position()) }
+
+// timeOf returns the latest of the runs' times at a position.
+func (m *Model) timeOf(at position) (t trace.Time) {
+	for i, s := range m.sides {
+		t = max(t, s.timeAt(at[i]))
 	}
 	return t
 }

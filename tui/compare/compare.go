@@ -90,6 +90,13 @@ func New(left, right *scenarios.Recording, opts Options) *Model {
 		m.sides = append(m.sides, newSide(opts.Third, opts.ThirdName))
 	}
 	m.topologyVisible = topology.IsDefault(left) || opts.Third != nil
+	for _, s := range m.sides {
+		for _, other := range m.sides {
+			if other != s {
+				s.topology.Beside = append(s.topology.Beside, other.rec.Trace)
+			}
+		}
+	}
 	m.labelBranches()
 	if !m.opts.NoQuiz && m.left.label != m.right.label { // runs with the same label get no quiz
 		m.left.initQuiz(m.opts.Quiz[0])

@@ -37,13 +37,12 @@ func (m *Model) drawExplanation(h int) []string {
 // drawNarration explains the runs in one box of at most h lines. Runs that did not advance in this step are left out.
 func (m *Model) drawNarration(h int) []string {
 	var moved []*side
-	nameWidth := 0
 	for i, s := range m.sides {
-		if m.index == 0 || m.positions[m.index-1][i] != s.index {
+		if m.hasAdvanced(i) {
 			moved = append(moved, s)
 		}
-		nameWidth = min(max(nameWidth, look.Width(s.paramValue())+2), m.w/3)
 	}
+	nameWidth := m.nameWidth()
 	h = min(h, max(maxExplanationHeight+1, m.h/4, min(chartHeight, m.reservedHeight(m.h-2))))
 	w, perRun := m.w-4-nameWidth, (h-2)/len(moved)
 	var lines []string
@@ -68,6 +67,14 @@ func (m *Model) drawNarration(h int) []string {
 		return nil
 	}
 	return m.look.Box(m.explanationTitle(), lines, m.w, h, false)
+}
+
+// nameWidth returns the width of the column that names the runs in their narration, including the gap after it.
+func (m *Model) nameWidth() (w int) {
+	for _, s := range m.sides {
+		w = max(w, look.Width(s.paramValue())+2)
+	}
+	return min(w, m.w/3)
 }
 
 func (m *Model) drawRunExplanation(s *side, w, h int) []string {

@@ -1,8 +1,6 @@
 package pane
 
 import (
-	"slices"
-
 	"lockstep/internal/cells"
 	"lockstep/tui/look"
 )
@@ -31,22 +29,5 @@ func (*Why) View(m *Moment, w, h int) []string {
 			break
 		}
 	}
-	return m.Look.FitAll(m.paragraph(text, w, h), w, h)
-}
-
-// paragraph wraps text into at most h lines, provided that w and h are positive. Text that does not fit is elided after
-// the last complete sentence, or within the first sentence if even that is too long.
-func (m *Moment) paragraph(text string, w, h int) []string {
-	lines := look.Wrap(text, w)
-	if len(lines) <= h || h <= 0 || w <= 0 {
-		return lines
-	}
-	ellipsis := " " + m.Look.Signs.Ellipsis
-	for _, end := range slices.Backward(cells.SentenceEnds(text)) {
-		if kept := look.Wrap(text[:end]+ellipsis, w); len(kept) <= h {
-			return kept
-		}
-	}
-	last := look.Wrap(lines[h-1], max(1, w-look.Width(ellipsis)))
-	return append(lines[:h-1], last[0]+ellipsis)
+	return m.Look.FitAll(cells.WrapWithin(text, w, h, m.Look.Signs.Ellipsis), w, h)
 }
