@@ -107,7 +107,7 @@ func TestCompareSVGShowsTheCurves(t *testing.T) {
 	if err := xml.Unmarshal(compareOutput(t, "herd queue --format svg"), &slide); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"Messages by number of clients", "Number of clients", "Messages per run"} {
+	for _, want := range []string{"ZooKeeper locks: Messages by number of clients", "Number of clients", "Messages per run"} {
 		if !slices.Contains(slide.Texts, want) {
 			t.Errorf("%q is not among %q", want, slide.Texts)
 		}

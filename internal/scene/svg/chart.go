@@ -24,17 +24,17 @@ const (
 	labelGap   = 14
 )
 
-// WriteLines writes a slide with a line for each series, labelled at its end. The chart needs at least two values of X.
+// WriteLines writes a slide with a line for each series, labelled at its end. Markers stand only for data, so the labels
+// have none. The chart needs at least two values of X.
 func (s Slide) WriteLines(w io.Writer, c Chart) error {
-	const leaderWidth, sampleWidth = 44, 72
+	const leaderWidth = 56
 	names, nameWidth := fitNames(c.Names, plotBottom-plotTop)
 	size := names[0].size
 	nameX := slideWidth - slideMargin - c.valueWidth(size) - labelGap - nameWidth
-	sampleX := nameX - labelGap - sampleWidth
 
 	y := newAxis(c.maxY(), plotBottom, plotTop).rounded()
 	left := slideMargin + slideTextSize + 2*labelGap + textWidth(groupDigits(y.limit))*tickSize
-	x := newAxis(c.X[len(c.X)-1], left, sampleX-leaderWidth)
+	x := newAxis(c.X[len(c.X)-1], left, nameX-leaderWidth)
 	body := slices.Concat(y.drawVertical(c.YTitle, x), x.drawHorizontal(c.XTitle))
 
 	var ends, heights []float64
@@ -49,13 +49,11 @@ func (s Slide) WriteLines(w io.Writer, c Chart) error {
 		}
 		pen := penFor(i)
 		shapes := []Element{title(c.Names[i])}
-		shapes = append(shapes, stroke(pathThrough(point{x.to + labelGap, ends[i]}, point{sampleX - 6, labelY}), slideFaint, 1))
+		shapes = append(shapes, stroke(pathThrough(point{x.to + labelGap, ends[i]}, point{nameX - labelGap/2, labelY}), slideFaint, 1))
 		shapes = append(shapes, pen.line(points...))
 		for _, p := range points {
 			shapes = append(shapes, pen.markerAt(p))
 		}
-		shapes = append(shapes, pen.line(point{sampleX, labelY}, point{sampleX + sampleWidth, labelY}))
-		shapes = append(shapes, pen.markerAt(point{sampleX + sampleWidth/2, labelY}))
 		shapes = append(shapes, names[i].draw(point{nameX, labelY}, pen.color)...)
 		value := label{text: groupDigits(c.last(i)), size: size}
 		shapes = append(shapes, bold(slideText(value, point{slideWidth - slideMargin, labelY}, "end", pen.color)))

@@ -79,6 +79,19 @@ func TestSlideLabelsDoNotCollide(t *testing.T) {
 	}
 }
 
+func TestOnlyDataPointsHaveMarkers(t *testing.T) {
+	c := Chart{Names: []string{"a", "b"}, X: []int{2, 5, 10}, Y: [][]int{{1, 2, 3}, {4, 5, 6}}}
+	var b strings.Builder
+	if err := (Slide{Title: "Title"}).WriteLines(&b, c); err != nil {
+		t.Fatal(err)
+	}
+	for i, name := range c.Names {
+		if got := strings.Count(b.String(), penFor(i).marker.path); got != len(c.X) {
+			t.Errorf("%s has %d markers for %d points", name, got, len(c.X))
+		}
+	}
+}
+
 func TestShortenedNamesStayDistinct(t *testing.T) {
 	padding := strings.Repeat("x", 60)
 	blocks, _ := fitNames([]string{padding + "a" + padding, padding + "b" + padding}, 400)

@@ -219,3 +219,23 @@ func TestSkippedSizesAreNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestSlideTitleNamesTheServices(t *testing.T) {
+	for want, services := range map[string][]string{
+		"ZooKeeper locks: Messages by number of clients":              {"zookeeper", "zookeeper"},
+		"Redis and SQL database locks: Messages by number of clients": {"redis", "database"},
+		"Messages by number of clients":                               {"zookeeper", ""},
+	} {
+		table := measure(t, nil, "a", "b")
+		for i, service := range services {
+			table.Rows[0].Costs[i].service = service
+		}
+		var b strings.Builder
+		if err := table.WriteSVG(&b); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(b.String(), "<title>"+want+"</title>") {
+			t.Errorf("the slide for %q lacks the title %q", services, want)
+		}
+	}
+}

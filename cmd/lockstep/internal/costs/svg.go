@@ -2,8 +2,10 @@ package costs
 
 import (
 	"io"
+	"slices"
 
 	"lockstep/internal/cells/termtext"
+	"lockstep/internal/i18n"
 	"lockstep/internal/scene/svg"
 )
 
@@ -16,7 +18,7 @@ func (t *Table) WriteSVG(w io.Writer) error {
 	}
 	slide := svg.Slide{Subtitle: msg.T("counted"), Footnote: t.SkippedNote()}
 	if r := t.incomparableRow(); r != nil {
-		slide.Title = r.headline()
+		slide.Title = t.withSubject(r.headline())
 		slide.Subtitle = msg.T("incomparable")
 		var findings []svg.Finding
 		for i, cost := range r.Costs {
@@ -35,12 +37,27 @@ func (t *Table) WriteSVG(w io.Writer) error {
 	}
 	switch {
 	case len(t.Rows) > 1:
-		slide.Title = msg.T("title.curve")
+		slide.Title = t.withSubject(msg.T("title.curve"))
 		return slide.WriteLines(w, chart)
 	case t.isSized():
-		slide.Title = msg.N("title.size", t.Rows[0].N)
+		slide.Title = t.withSubject(msg.N("title.size", t.Rows[0].N))
 	default:
-		slide.Title = msg.T("title.once")
+		slide.Title = t.withSubject(msg.T("title.once"))
 	}
 	return slide.WriteBars(w, chart)
+}
+
+// withSubject says in a slide's title whose locks it compares, because a slide is seen without the command that made it. It
+// returns the title unchanged if a scenario uses no lock.
+func (t *Table) withSubject(title string) string {
+	var services []string
+	for _, cost := range t.Rows[0].Costs {
+		if cost.service == "" {
+			return title
+		}
+		if name := msg.T("service." + cost.service); !slices.Contains(services, name) {
+			services = append(services, name)
+		}
+	}
+	return i18n.WithLabel(msg.T("subject", "services", i18n.List(services)), title)
 }
