@@ -1,0 +1,58 @@
+package rest
+
+import (
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// IsArrival reports whether a client starts its job in e.
+func IsArrival(e *trace.Event) bool {
+	return slices.ContainsFunc(e.Changes, func(c trace.Change) bool {
+		p, ok := c.(*trace.ProcChange)
+		return ok && p.Node == e.Node && p.Old.Phase == trace.NotStarted && p.New.Phase != trace.NotStarted
+	})
+}
+
+// outrunNewcomer returns the client that has arrived since the last release, while the lock was still free, and has then lost
+// the race to create its znode. It returns NoNode if there is none, or if a fault or a second newcomer has had a part in that.
+func outrunNewcomer(t *trace.Trace) trace.Node {
+	release := -1
+	for _, l := range t.Summary().Landmarks {
+		if l.Mark == trace.ReleasedMark {
+			release = l.Event
+		}
+	}
+	if release < 0 {
+		return trace.NoNode
+	}
+	newcomer, hasLost := trace.NoNode, false
+	c := t.Cursor()
+	for c.Seek(release); c.N() < t.Len(); {
+		e, _ := c.Next()
+		switch {
+		case e.Kind == trace.Fault:
+			return trace.NoNode
+		case IsArrival(e):
+			isSecond, node := newcomer != trace.NoNode, e.Node
+			if isSecond || isClaimedByContender(c) {
+				return trace.NoNode
+			}
+			newcomer = node
+		case e.Kind == trace.Recv && e.Node == newcomer && e.Msg.Op == trace.Create && e.Msg.Err == "NodeExists":
+			hasLost = true
+		}
+	}
+	if !hasLost {
+		return trace.NoNode
+	}
+	return newcomer
+}
+
+// isClaimedByContender reports whether any client but one that is releasing has a claim at the cursor.
+func isClaimedByContender(c *trace.Cursor) bool {
+	return slices.ContainsFunc(view.At(c).Claims(), func(claim view.Claim) bool {
+		return c.State().Procs[claim.Owner].Phase != trace.Releasing
+	})
+}
