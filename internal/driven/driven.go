@@ -3,7 +3,10 @@
 package driven
 
 import (
+	"slices"
+
 	"lockstep/internal/driven/act"
+	"lockstep/internal/driven/rest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -27,6 +30,22 @@ func Name(m scenarios.Move) string {
 		return a.Name()
 	}
 	return ""
+}
+
+// Arrivals returns the clients that the script still starts after the last move of a driven run, in that order.
+func Arrivals(rec *scenarios.Recording) (clients []string) {
+	move := rec.Moves[len(rec.Moves)-1]
+	a, _ := act.Parse(move.Act)
+	for c, n := rec.Trace.Cursor(), move.At; n < rec.Trace.Len(); n++ {
+		e := c.At(n)
+		if !rest.IsArrival(&e) {
+			continue
+		}
+		if name := rec.Trace.Name(e.Node); name != a.Client && slices.Contains(rec.Plan.Processes, name) {
+			clients = append(clients, name)
+		}
+	}
+	return clients
 }
 
 // FinishIndex returns the place of "finish" among the acts that can happen next. It comes last, unless no client can continue

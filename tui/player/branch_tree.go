@@ -32,7 +32,7 @@ func (m *Model) enterBranch(move scenarios.Move) tea.Cmd {
 			m.branches[m.current] = m.branchAtMove(rec, m.currentBranch().parent)
 		case rec.Driven():
 			m.addBranch(rec)
-			notice = m.format("notice.branch.driven", "what", name)
+			notice = m.takeoverNotice(name)
 		default:
 			m.addBranch(rec)
 			notice = m.format("notice.branch", "what", name)
