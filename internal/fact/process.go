@@ -75,10 +75,10 @@ func (s *scanner) addSetback(e *trace.Event, kind *Kind) {
 	}
 }
 
-// isGivingUp reports whether a client's call of acquire ends in giving up soon after an event, with no further wait.
-func (s *scanner) isGivingUp(client trace.Node, event int) bool {
-	for n := event + 1; n < min(s.trace.Len(), event+maxLookback); n++ {
-		if e := s.cursor.At(n); e.Node == client && (e.Kind == trace.Phase || e.Kind == trace.Wait) {
+// IsGivingUp reports whether a client's call of acquire ends in giving up soon after an event, with no further wait.
+func IsGivingUp(c *trace.Cursor, client trace.Node, event int) bool {
+	for n := event + 1; n < min(c.Trace().Len(), event+maxLookback); n++ {
+		if e := c.At(n); e.Node == client && (e.Kind == trace.Phase || e.Kind == trace.Wait) {
 			return EndsInGivingUp(&e)
 		}
 	}

@@ -114,7 +114,7 @@ func (s *scanner) deletionKind(request *trace.Event) *Kind {
 	if then.State().Procs[request.Peer].Phase != trace.Releasing {
 		switch c := then.ClaimOf(request.Peer); {
 		case c == nil || c.Name != path || s.isRecorded(request.Peer):
-		case s.isGivingUp(request.Peer, request.N):
+		case IsGivingUp(s.cursor, request.Peer, request.N):
 			return DeletesToGiveUp
 		case c.First:
 			return DeletesOwnClaim

@@ -7,7 +7,8 @@ import (
 )
 
 // abbreviated lists the messages that have a short form, whose key ends in ".short".
-var abbreviated = []string{"partitioned", "disconnected", "entry.persistent", "entry.ephemeral", "entry.container", "entry.uncommitted"}
+var abbreviated = []string{"partitioned", "disconnected", "client.session",
+	"entry.persistent", "entry.ephemeral", "entry.container", "entry.uncommitted"}
 
 // Abbreviate replaces the long status words in a label with their short forms.
 func Abbreviate(label string) string {

@@ -23,6 +23,9 @@ func (b *builder) obstacle() string {
 		case o.Cause == status.FormerOwner:
 			return b.claimSentence("outlook.former", o.Claim, b.blockedBy(o.Claim))
 		case o.Cause == status.LeftBehind && b.statuses[o.Claim.Owner].Kind == status.Failed: // it may still be releasing
+			if b.isKeptAliveBy(o.Claim.Owner)(o.Claim) {
+				return b.claimSentence("outlook.stopped.session", o.Claim, b.blockedBy(o.Claim))
+			}
 			return b.claimSentence("outlook.stopped", o.Claim, b.blockedBy(o.Claim))
 		case o.Cause == status.LeftBehind:
 			return b.claimSentence("outlook.abandoned", o.Claim, b.blockedBy(o.Claim))

@@ -18,7 +18,7 @@ func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {
 		faults []string
 		want   string
 	}{
-		{"herd", []string{"drop reply c2"}, "c2 has stopped, but its znode lock-node still blocks c3, c4 and c5."},
+		{"herd", []string{"drop reply c2"}, "c2 failed, but its open session keeps znode lock-node, which blocks c3, c4 and c5."},
 		{"crash-persistent", []string{"close c1"}, "c1 has stopped, but its znode lock-node still blocks c2, c3 and c4."},
 		{"queue", []string{"crash zk"}, "c2, c3, c4 and c5 are waiting, and zk is unavailable."},
 		{"redis-lock", []string{"pause redis"}, "c3 is waiting, and redis is unavailable."},

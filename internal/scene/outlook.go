@@ -12,8 +12,8 @@ import (
 
 // outlook returns a sentence about the waiters: who is waking, what keeps them waiting, or who will wake next.
 func (b *builder) outlook(above headline) string {
-	if names := b.namesOf(func(c status.Client) bool { return c.Kind == status.Waking }); len(names) > 0 {
-		return clientSentence("outlook.notified", names)
+	if slices.ContainsFunc(b.statuses, func(c status.Client) bool { return c.Kind == status.Waking }) {
+		return clientSentence("outlook.notified", b.namesOf(func(c status.Client) bool { return c.HasWakeup }))
 	}
 	if text := cmp.Or(above.outlook, b.oldMasterUsers(), b.stalled()); text != "" {
 		return text

@@ -58,6 +58,8 @@ type Client struct {
 	Blocked  bool // waits for a notification or a timer
 
 	IsPreparing bool // its session has made a claim in advance, and it has yet to call acquire
+	IsGivingUp  bool // it is still inside acquire, but only to delete its znode
+	HasWakeup   bool // a notification is in flight that will reach it while it waits or is inside acquire
 
 	Granted   bool       // nothing blocks its main claim; see [view.View.HasLock]
 	OldMaster trace.Node // a running master that the sentinels no longer name and that has its key, or NoNode
@@ -252,24 +254,48 @@ func (m moment) markOldMasters(clients []Client) {
 	}
 }
 
-// applyMessage corrects the status of a waiter whose wait a message in flight may end. The event is the message's Send.
+// applyMessage corrects the status of a client by a message in flight, whose Send is e.
 func (m moment) applyMessage(clients []Client, e *trace.Event) {
 	n := e.Peer
 	if e.Msg.Class == trace.Request {
 		n = e.Node
 	}
 	c := &clients[n]
-	target := m.state.Procs[n].WaitOn
-	if c.Kind != Waiting {
-		return
+	switch c.Kind {
+	case Acquiring:
+		m.applyToAcquirer(c, n, e)
+	case Waiting:
+		m.applyToWaiter(c, n, e)
 	}
+}
+
+// reaches reports whether a notification that is sent in e can reach its recipient, which has status c.
+func (m moment) reaches(c *Client, e *trace.Event) bool {
+	return c.Condition == Healthy && !m.state.Links[trace.NewLinkKey(e.Node, e.Peer)].Cut
+}
+
+// applyToAcquirer adds what a message in flight shows about client n, which is inside acquire and not blocked.
+func (m moment) applyToAcquirer(c *Client, n trace.Node, e *trace.Event) {
+	switch e.Msg.Class {
+	case trace.Notice:
+		c.HasWakeup = c.HasWakeup || m.reaches(c, e)
+	case trace.Request, trace.Reply:
+		if e.Msg.Op == trace.Delete && fact.IsGivingUp(m.cursor, n, m.cursor.N()-1) {
+			c.IsGivingUp = true
+		}
+	}
+}
+
+// applyToWaiter corrects the status of client n, whose wait a message in flight may end.
+func (m moment) applyToWaiter(c *Client, n trace.Node, e *trace.Event) {
+	target := m.state.Procs[n].WaitOn
 	switch e.Msg.Class {
 	case trace.Notice:
 		waitsOutsideTree := target != "" && !view.IsZnode(target) // on a channel, a list or a database lock
 		awaited := target == e.Msg.Path || waitsOutsideTree
-		arrives := c.Condition == Healthy && !m.state.Links[trace.NewLinkKey(e.Node, n)].Cut
-		if awaited && arrives {
+		if awaited && m.reaches(c, e) {
 			c.Kind = Waking
+			c.HasWakeup = true
 		}
 	case trace.Request, trace.Reply:
 		// The trace shows a client as waiting throughout its retries and blocking statements, even one that succeeds.

@@ -345,6 +345,8 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 		return "queue.again"
 	case c.Kind == status.Waiting:
 		return m.waitKey(n)
+	case c.IsGivingUp:
+		return "queue.giving_up"
 	case c.Kind == status.Acquiring && c.Granted:
 		return "queue.asks.granted"
 	case c.Kind == status.Waking && c.Granted:

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"time"
 
 	"lockstep/internal/caveat"
 	"lockstep/internal/fact/recount"
@@ -88,7 +89,7 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	}
 	if e.modified() {
 		all = append(all, e.outcomePart(""))
-		add(recount.Of(e.Trace).String())
+		add(e.keyFacts())
 		add(i18n.Text(e.Plan.Card.Outcome(e.Result)))
 		return append(all, e.counts())
 	}
@@ -98,10 +99,25 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 		} else {
 			all = append(all, e.outcomePart(""))
 		}
-		add(recount.Of(e.Trace).String())
+		add(e.keyFacts())
 		all = append(all, e.counts())
 	}
 	return append(all, e.FailedExpectations(short)...)
+}
+
+// keyFacts recounts the run. The steps omit an idle end, so if that counts toward a wait, it also relates the time of the last
+// step to that of the end.
+func (e *End) keyFacts() string {
+	const minIdleEnd = time.Second
+	run, steps := recount.Of(e.Trace), e.Stops()
+	if len(steps) == 0 || steps[len(steps)-1].N == 0 {
+		return run.String()
+	}
+	lastStep, end := e.Trace.Cursor().At(steps[len(steps)-1].N-1).At, e.Trace.End()
+	if end.Sub(lastStep) < minIdleEnd || !run.EndsInProlongedWait() {
+		return run.String()
+	}
+	return i18n.JoinSentences(run.String(), e.format("end.idle", "from", lastStep.String(), "to", end.String()))
 }
 
 // counts returns the run's totals.

@@ -52,6 +52,11 @@ func (r Run) waits() (sentences []string) {
 	return append(sentences, r.timeouts(waits, told))
 }
 
+// EndsInProlongedWait reports whether a fault or a bug has prolonged a wait that is still open at the end of the run.
+func (r Run) EndsInProlongedWait() bool {
+	return slices.ContainsFunc(status.Waits(r.cursor.Trace()), func(w *status.Wait) bool { return w.End == nil && timeLost(w) > 0 })
+}
+
 // timeouts names every client that gave up a wait. It returns "" if the waits that have been told name them all.
 func (r Run) timeouts(all, told []*status.Wait) string {
 	clients := timedOut(all)

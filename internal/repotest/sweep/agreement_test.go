@@ -95,7 +95,9 @@ func disagreements(t *testing.T, rec *scenarios.Recording, s step, seen map[stri
 		for _, readings := range statements {
 			st := readings[0]
 			names, _ := claim{statement: st, trial: &trial{}}.list("who")
-			if said, ok := headlineMeanings[st.key]; ok && slices.Contains(names, c.Name) && said != meaning {
+			said, ok := headlineMeanings[st.key]
+			isNotifiedWhileRunning := said == "waking" && c.Notified && c.State == scene.Active
+			if ok && slices.Contains(names, c.Name) && said != meaning && !isNotifiedWhileRunning {
 				differs("headline", st.text)
 			}
 		}

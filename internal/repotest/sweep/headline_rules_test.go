@@ -27,7 +27,10 @@ var headlineRules = []rule{
 	}},
 	{blaming, "headline.releasing headline.blocked", blocks(func(claim, entry) bool { return true })},
 	{blaming, "outlook.abandoned", blocks(isLeftBehind)},
-	{blaming, "outlook.stopped", blocks(func(c claim, e entry) bool { return hasFailed(c.fold, c.arg("owner")) && c.m.outlivesOutage(e) })},
+	{failing, "outlook.stopped.session", isAt("owner", func(m moment, n trace.Node) bool {
+		return m.proc(n).Life == trace.Alive && m.session(n).State == trace.SessionOpen
+	})},
+	{blaming, "outlook.stopped outlook.stopped.session", blocks(func(c claim, e entry) bool { return hasFailed(c.fold, c.arg("owner")) && c.m.outlivesOutage(e) })},
 	{blaming, "outlook.former", blocks(isFormerEntry)},
 	{waiting, "outlook.former", func(c claim) bool {
 		return c.each("who", func(name string) bool { return name != c.arg("owner") || c.waits(name) })
@@ -85,7 +88,7 @@ var headlineRules = []rule{
 		})) > 0
 	}},
 	{waiting, "outlook.next", func(c claim) bool { return len(c.clients(c.believes)) <= 1 }},
-	{notifying, "outlook.notified", is("who", isWaking)},
+	{notifying, "outlook.notified", is("who", hasWakeup)},
 }
 
 // outages parses the reason why the servers cannot grant a lock.
@@ -120,7 +123,12 @@ func (f *fold) hasKeyOn(client, server string) bool {
 }
 
 func isWaking(f *fold, client string) bool {
-	return f.waits(client) && !isDown(f, client) && f.awaitsNotification(client)
+	return f.waits(client) && hasWakeup(f, client)
+}
+
+// hasWakeup reports whether a notification is on its way to a client that waits or is inside acquire.
+func hasWakeup(f *fold, client string) bool {
+	return isPending(f, client) && !isDown(f, client) && f.awaitsNotification(client)
 }
 
 // awaitsNotification reports whether a notification is on its way to a client.

@@ -135,7 +135,7 @@ var queueStatusRules = []rule{
 		someEntry(func(claim, entry) bool { return true })},
 	{ordering, "queue.unaware queue.wakes.granted queue.asks.granted queue.tries.granted queue.crashed.stays.first", someEntry(isFirstInLine)},
 
-	{waiting, "queue.again queue.again.waits queue.asks queue.asks.connecting queue.asks.some queue.asks.granted queue.asks.granted.leased",
+	{waiting, "queue.again queue.again.waits queue.giving_up queue.asks queue.asks.connecting queue.asks.some queue.asks.granted queue.asks.granted.leased",
 		func(c claim) bool { return c.wantsHere(c.row.client) }},
 	{waiting, `queue.again.waits queue.unaware queue.waits queue.waits.for queue.waits.itself queue.waits.ghost queue.waits.outage
 		queue.waits.change queue.waits.list queue.tries queue.tries.granted queue.tries.own queue.tries.some queue.expects queue.pops

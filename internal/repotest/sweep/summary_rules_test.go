@@ -40,6 +40,13 @@ var summaryRules = slices.Concat(waitRules, []rule{
 	{holding, "outcome.queued", is("holders", isGranted)},
 	{waiting, "outcome.holds outcome.overlap", func(c claim) bool { return len(c.clients(c.wants)) == 0 }},
 	{waiting, "outcome.waits outcome.queued", areAll("who", (*fold).wants)},
+	{timing, "end.idle", func(c claim) bool {
+		from, to := c.time("from").Milliseconds(), c.time("to").Milliseconds()
+		changesLockLater := func(i incident) bool {
+			return i.at.Milliseconds() > from && slices.Contains([]verb{acquires, losesSession, losesZnode}, i.verb)
+		}
+		return from < to && to == c.now.Milliseconds() && !slices.ContainsFunc(c.incidents, changesLockLater)
+	}},
 	{failing, "outcome.errored", is("who", hasFailed)},
 	{waiting, "outcome.jobs.done", isAt("who", inPhase(trace.Done))},
 	{waiting, "outcome.jobs.idle", isAt("who", inPhase(trace.Idle, trace.NotStarted))},

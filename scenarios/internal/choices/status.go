@@ -46,6 +46,8 @@ func (m *Moment) clientStatus(n trace.Node) string {
 	c := m.clients[n]
 	key, owner := cmp.Or(kindKeys[c.Kind], "about.idle"), trace.NoNode
 	switch w := m.view.Wait(n); {
+	case c.IsGivingUp:
+		key = "about.giving_up"
 	case c.Kind == status.Split:
 		owner = c.OldMaster
 	case c.Kind == status.Waiting && w.Way == view.Watches:
