@@ -35,11 +35,13 @@ func outrunNewcomer(t *trace.Trace) trace.Node {
 		case e.Kind == trace.Fault:
 			return trace.NoNode
 		case IsArrival(e):
-			isSecond, node := newcomer != trace.NoNode, e.Node
-			if isSecond || isClaimedByContender(c) {
+			if newcomer != trace.NoNode {
 				return trace.NoNode
 			}
-			newcomer = node
+			newcomer = e.Node
+			if isClaimedByContender(c) {
+				return trace.NoNode
+			}
 		case e.Kind == trace.Recv && e.Node == newcomer && e.Msg.Op == trace.Create && e.Msg.Err == "NodeExists":
 			hasLost = true
 		}

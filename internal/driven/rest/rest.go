@@ -11,7 +11,7 @@ import (
 	"lockstep/trace/view"
 )
 
-// Text says that the run in t rests. It names any fault that has yet to take effect, and any newcomer that could have won.
+// Text says that the run in t rests, or else that its newcomer could have won. It names any fault that has yet to take effect.
 func Text(t *trace.Trace) string {
 	c := t.Cursor()
 	c.Seek(t.Len())
@@ -19,11 +19,11 @@ func Text(t *trace.Trace) string {
 	if slices.ContainsFunc(view.At(c).Claims(), func(claim view.Claim) bool { return claim.Leased }) {
 		key = "rest.lease" // the run rests before that lease could expire
 	}
-	sentences := PendingDrops(t)
+	text := act.Messages.T(key)
 	if newcomer := outrunNewcomer(t); newcomer != trace.NoNode {
-		sentences = append(sentences, act.Messages.T("newcomer.outrun", "who", t.Name(newcomer)))
+		text = act.Messages.T("newcomer.outrun", "who", t.Name(newcomer))
 	}
-	return i18n.JoinSentences(append(sentences, act.Messages.T(key))...)
+	return i18n.JoinSentences(append(PendingDrops(t), text)...)
 }
 
 // A drop is a fault that loses the next request of a client, or the next reply to it.
