@@ -43,11 +43,12 @@ const slideFormat = `<svg xmlns="http://www.w3.org/2000/svg" role="img" width="%
 // write writes the slide with the given body. The description is for readers who cannot see it.
 func (s Slide) write(w io.Writer, description string, body []Element) error {
 	const width = slideWidth - 2*slideMargin
+	const boldWidening = 1.15 // by which bold text exceeds its estimated width
 	all := []Element{
 		title(s.Title),
 		{Tag: "desc", Text: description},
 		{Tag: "rect", Attrs: attrs{"width": slideWidth, "height": slideHeight, "fill": "#fff"}},
-		bold(slideText(label{text: s.Title, size: 44}.fit(width), point{slideMargin, 62}, "start", slideInk)),
+		bold(slideText(label{text: s.Title, size: 44}.fit(width/boldWidening), point{slideMargin, 62}, "start", slideInk)),
 		slideText(label{text: s.Subtitle, size: slideTextSize}.fit(width), point{slideMargin, 114}, "start", slideFaint),
 	}
 	if s.Footnote != "" {
