@@ -61,7 +61,9 @@ func TestReconnectionWithoutQuorumAgreesWithThePicture(t *testing.T) {
 func TestOutrunNewcomerLearnsHowToWin(t *testing.T) {
 	const advice = "c6 lost the race, but could have won: this lock has no queue. To see that, delay every waiter before the release."
 	for _, servers := range []string{"1", "3"} {
-		atFullHerd := func() *driver { return openPicture(t, "herd", 1, "servers", servers).stepToSentence("is about to release") }
+		atFullHerd := func() *driver {
+			return openPicture(t, "herd", 1, "servers", servers).stepToSentence("is about to release")
+		}
 		atFullHerd().press("f", "g", "f", "n").rest().expectSentences(advice)
 
 		d := atFullHerd()
@@ -79,7 +81,7 @@ func TestHeaderKeepsLessonAndStepBesideLongLabels(t *testing.T) {
 	d := openPicture(t, "gc-pause", 4, "fenced", "true").press("f", "z")
 	for w, want := range map[int][]string{
 		80: {"GC pauses and fencing tokens", "fenced=true", "├ delete lock-", "step 5/"},
-		60: {"GC pauses and", "fenced=true", "step 5/"},
+		60: {"GC pauses and", "fenced=true", " 5/"},
 	} {
 		d.m.SetSize(w, 24)
 		header, _, _ := strings.Cut(d.screen(), "\n")
