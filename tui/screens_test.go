@@ -11,7 +11,6 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
 	"lockstep/internal/keys/keytext"
 	"lockstep/scenarios"
@@ -203,7 +202,7 @@ func keyTable(rows []keytext.Row) string {
 			}
 			names = append(names, name)
 		}
-		lines = append(lines, "| "+strings.Join(names, " ")+" | "+i18n.Sentence(r.Text)+" |")
+		lines = append(lines, "| "+strings.Join(names, " ")+" | "+strings.ToUpper(r.Text[:1])+r.Text[1:]+". |")
 	}
 	return strings.Join(lines, "\n")
 }

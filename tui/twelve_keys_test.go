@@ -146,7 +146,7 @@ func TestDigitsOpenNoPane(t *testing.T) {
 		t.Errorf("got\n%s", d.screen())
 	}
 	for _, title := range []string{"queue", "znodes", "sessions", "counts", "servers"} {
-		d.press("tab", "╭ "+title)
+		d.press("tab", "╭ ▸ "+title)
 	}
 	if d.press("tab"); d.screen() != before {
 		t.Errorf("Tab does not lead back to the picture:\n%s", d.screen())

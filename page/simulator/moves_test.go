@@ -48,7 +48,7 @@ func TestNodeKeys(t *testing.T) {
 	for _, name := range []string{"reader", "c1", "admin", "c3"} {
 		nodes = append(nodes, trace.NodeInfo{Name: name, Role: trace.Process})
 	}
-	want := map[string]string{"zk": "s", "c1": "1", "reader": "2", "c3": "3", "admin": "4"}
+	want := map[string]string{"zk": "0", "c1": "1", "reader": "2", "c3": "3", "admin": "4"}
 	if got := nodeKeys(nodes); !maps.Equal(got, want) {
 		t.Errorf("keys = %v, want %v", got, want)
 	}

@@ -1,0 +1,88 @@
+package page_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/tui/uitest"
+)
+
+// expectTwelveKeys checks that the open dialog starts with the twelve keys, and then closes it with q.
+func (b *browser) expectTwelveKeys() {
+	b.Helper()
+	b.awaitText("dialog[open] h2", "Twelve keys")
+	expect(b, `[...document.querySelector("dialog[open] table").rows].map(row => row.cells[0].innerText).join(" ")`,
+		"← → ↑ ↓ Enter Esc 1–9 f s h ? q")
+	b.hit("q")
+	b.await(`!document.querySelector("dialog[open]")`)
+}
+
+func TestTwelveKeysInALesson(t *testing.T) {
+	b := openDrivable(t, desktop)
+	b.hit("?")
+	b.expectTwelveKeys()
+
+	b.visitLink("lesson=queue,step=5")
+	tabs := `[...document.querySelectorAll(".targets button")].map(tab => tab.lastChild.textContent).join(" ")`
+	const order = "Next c1 c2 c3 c4 c5 zk"
+	for _, move := range []string{"g", "3c"} {
+		b.hit("f")
+		b.await(menuReady)
+		b.awaitText(".targets [aria-pressed=true]", "Next")
+		expect(b, tabs+".slice(0, "+strconv.Itoa(len(order))+")", order)
+		b.hit("0")
+		b.awaitText(".targets [aria-pressed=true]", "zk")
+		b.hit("q")
+		b.await(`!$("about").open`)
+		b.hit("f" + move)
+		b.await(`run.moves && !document.body.matches(".deferring-keys") && !$("about").open`)
+	}
+
+	b.hit("s")
+	b.await(`document.body.matches(".recipe")`)
+	b.hit(kb.Escape)
+	b.await(`!document.body.matches(".recipe") && run.moves`)
+	b.hit(strings.Repeat(kb.Escape, 20))
+	b.await(`!run.moves && location.pathname.endsWith("queue.html")`)
+	b.leaveBy(func() { b.hit("q") })
+	b.await(`document.getElementById("map")`)
+}
+
+func TestDigitOnlySelectsAnAnswer(t *testing.T) {
+	b := startBrowser(t)
+	b.open(uitest.Record(t, "queue"))
+	b.await(`go(steps.findIndex(step => step.asks.length > 0)), open(place) !== undefined`)
+	b.hit("2")
+	expect(b, `open(place) !== undefined && document.activeElement.innerText.endsWith("c2")`, true)
+	b.hit(kb.ArrowDown)
+	b.hit(kb.ArrowRight)
+	expect(b, `Object.values(given).join()`, "c3")
+}
+
+func TestTwelveKeysOutsideLessons(t *testing.T) {
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	b.navigate(site + "index.html")
+	b.hit("?")
+	b.expectTwelveKeys()
+	b.hit("3")
+	b.await(`location.hash === "#chapter-3" && document.querySelector("#chapter-3.open")`)
+	b.hit(kb.Escape)
+	b.await(`!document.querySelector(".screen.open")`)
+
+	b.navigate(site + "challenge-persistent.html")
+	b.awaitGame()
+	b.hit("?")
+	b.expectTwelveKeys()
+	b.hit("1")
+	b.awaitText("#score", "moves: 1")
+	b.hit(kb.ArrowLeft)
+	b.awaitText("#score", "moves: 0")
+	b.hit(kb.Escape + kb.ArrowDown + kb.ArrowRight)
+	b.awaitText("#log", "c2 acquires the lock")
+	b.hit("s")
+	expect(b, `document.activeElement.id`, "lines")
+}
