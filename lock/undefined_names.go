@@ -3,6 +3,7 @@ package lock
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -87,8 +88,11 @@ func (m *module) undefinedName(name string, at syntax.Position, names []string) 
 	if slices.Contains(names, name) {
 		return diagnosticf("undefined: %s; %s", name, m.scopeHint(name, at))
 	}
+	if hint := m.hint(snakeCase(name)); hint != "" && !slices.Contains(names, snakeCase(name)) {
+		return diagnosticf("undefined: %s; %s", name, hint)
+	}
 	d := diagnosticf("undefined: %s", name)
-	d.suggestion = mistake.Nearest(name, names)
+	d.suggestion = m.listedName(mistake.Nearest(name, names))
 	if d.suggestion == "" && m.service == ZooKeeper {
 		d.suggestion = nearestMode(name)
 	}
@@ -97,6 +101,22 @@ func (m *module) undefinedName(name string, at syntax.Position, names []string) 
 		return diagnosticf("undefined: %s; %s", name, hint)
 	}
 	return d
+}
+
+// listedName returns the name under which the editor's list of functions has a built-in. Any other name stays as it is.
+func (m *module) listedName(name string) string {
+	if name == "get_children" && m.service == ZooKeeper {
+		return "children"
+	}
+	return name
+}
+
+// wordBoundary matches the last letter of a word in a name such as getData, and the first of the next.
+var wordBoundary = regexp.MustCompile(`([a-z])([A-Z])`)
+
+// snakeCase respells a name from Java, such as getData, as Python would have it.
+func snakeCase(name string) string {
+	return wordBoundary.ReplaceAllStringFunc(name, func(pair string) string { return pair[:1] + "_" + strings.ToLower(pair[1:]) })
 }
 
 // receiverHint returns advice for a name that is used like the client object of a library, as zk is in "zk.create". It

@@ -61,6 +61,22 @@ var commonReference = []referenceEntry{
 	{"name.startswith(text)", "prefix"},
 }
 
+// rareReference lists the remaining built-ins of a service. Few locks need them, but an error may suggest one.
+var rareReference = map[string][]referenceEntry{
+	"zookeeper": {
+		{"watch_children()", "zookeeper.watch-children"},
+		{"watch_data(name)", "zookeeper.watch-data"},
+		{"ensure_path(name)", "zookeeper.ensure-path"},
+		{"state()", "zookeeper.state"},
+		{"watch_state(state)", "zookeeper.watch-state"},
+		{"stop()", "zookeeper.stop"},
+		{"deadline(ms)", "deadline"},
+		{"clock()", "monotonic-clock"},
+		{"wall_clock()", "clock"},
+		{"background(function, …)", "background"},
+	},
+}
+
 // outlineReference explains what existing code would show. It comes first if the learner starts from an empty file.
 var outlineReference = []referenceEntry{
 	{"def acquire(my):", "acquire"},
@@ -69,11 +85,13 @@ var outlineReference = []referenceEntry{
 	{"while True:", "syntax"},
 }
 
-// Reference returns a short reference of the functions that a run's recipe can use, with each entry in Markdown. A small
-// fix needs only the functions of its starter and its solution, so the others are returned separately.
+// Reference returns a short reference of the functions that a run's recipe can use, with each entry in Markdown. The
+// functions that the learner is unlikely to need are returned separately. A small fix needs only those of its starter and
+// its solution.
 func Reference(rec *scenarios.Recording) (needed, others []string) {
 	mend := rec.Plan.Mend
-	functions := slices.Concat(serviceReference[traits.Of(rec.Trace).Messages], commonReference)
+	service := traits.Of(rec.Trace).Messages
+	functions := slices.Concat(serviceReference[service], commonReference)
 	if mend.Blank {
 		functions = slices.Concat(outlineReference, functions)
 	}
@@ -83,15 +101,19 @@ func Reference(rec *scenarios.Recording) (needed, others []string) {
 		used = words.FindAllString(comments.ReplaceAllString(rec.Plan.Starter()+"\n"+mend.Solution.Inlined(), ""), -1)
 	}
 	for _, f := range functions {
-		entry := "**`" + f.call + "`** " + helpText.T(f.key)
 		if !isSmallFix || slices.Contains(used, f.function()) {
-			needed = append(needed, entry)
+			needed = append(needed, f.markdown())
 		} else {
-			others = append(others, entry)
+			others = append(others, f.markdown())
 		}
+	}
+	for _, f := range rareReference[service] {
+		others = append(others, f.markdown())
 	}
 	return needed, others
 }
+
+func (e referenceEntry) markdown() string { return "**`" + e.call + "`** " + helpText.T(e.key) }
 
 var (
 	words    = regexp.MustCompile(`\w+`)

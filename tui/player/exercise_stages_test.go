@@ -29,7 +29,7 @@ func TestOwnLockFromEmptyFile(t *testing.T) {
 	d.m.SetSize(80, 24)
 	d.run(d.m.Init())
 	d.expect("Task: Write a fair lock", "ctrl+f functions").expectAbsent("lock-node")
-	d.press("ctrl+f").expect("by_number(names, prefix)").press("end").expect("attempt(function", "LOST", "give_up(my)", "unique()").press("esc")
+	d.press("ctrl+f").expect("by_number(names, prefix)").press("pgdown", "pgdown", "pgdown").expect("attempt(function", "LOST", "give_up(my)", "unique()").press("esc")
 	d.press("ctrl+s").expect("missing function acquire(my)").press("ctrl+end").typeText("def")
 	if text := d.editorText(); !strings.HasSuffix(text, "\ndef") {
 		t.Errorf("typing does not continue below the comment: %q", text)
