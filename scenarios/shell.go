@@ -206,7 +206,7 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 		note = taskActions[words[0]](s.judge, before)
 	default:
 		if err = s.append(ctx, line); err == nil {
-			entry = s.withFeedback(s.run.entries[len(s.run.entries)-1])
+			entry = s.withFullPath(s.withFeedback(s.run.entries[len(s.run.entries)-1]))
 		} else if c, invalid := parseShellCommand(line, s.run.plan.Processes); invalid == nil {
 			entry.rejected = c.fault == nil && c.sleep == 0 // help and typos get their answer even if the client has stopped
 		}

@@ -16,6 +16,7 @@ import (
 // shellEffects summarizes the events of one command as a sentence.
 type shellEffects struct {
 	slept   time.Duration
+	tick    time.Duration   // the interval at which the server looks for expired sessions, or 0 if it is unknown
 	isFault bool            // whether the command is a fault; on real servers, "connect" also injects some
 	clauses []*effectClause // in the order in which they first occurred
 	// request describes the last request. It is used if the request got no reply or had no other effect.
@@ -144,9 +145,27 @@ func (f *shellEffects) addFault(t *trace.Trace, e *trace.Event) {
 	default:
 		f.note(key, who, "", "")
 		if !e.Fault.IsRecovery() && session.State == trace.SessionOpen {
-			f.note("effect.lingers", who, "", expression.Format(time.Duration(session.Timeout)*time.Millisecond))
+			f.noteLingering(who, time.Duration(session.Timeout)*time.Millisecond)
 		}
 	}
+}
+
+// noteLingering says how long the session of a silent client lasts. The picture's timer counts to the server's check, so
+// the timeout alone would contradict it.
+func (f *shellEffects) noteLingering(who string, timeout time.Duration) {
+	if f.tick == 0 {
+		f.note("effect.lingers", who, "", expression.Format(timeout))
+		return
+	}
+	f.note("effect.expires", who, "", expiryDelay{timeout, f.tick})
+}
+
+// An expiryDelay describes the silence after which a session expires, in the display language.
+type expiryDelay struct{ timeout, tick time.Duration }
+
+func (d expiryDelay) String() string {
+	return shellText.T("effect.expires.delay", "timeout", expression.Format(d.timeout),
+		"most", expression.Format(d.timeout+d.tick), "tick", expression.Format(d.tick))
 }
 
 func (f *shellEffects) addMessage(t *trace.Trace, e *trace.Event) {

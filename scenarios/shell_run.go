@@ -175,6 +175,9 @@ func (r *shellRun) execute(ctx context.Context, line string) error {
 		return err
 	}
 	effects := &shellEffects{slept: c.sleep, isFault: c.fault != nil, usedWatches: map[trace.Node]bool{}}
+	if r.play != nil {
+		effects.tick = r.plan.World.Tick
+	}
 	entry.Lines = append(r.collect(c.client, effects), ShellLine{Kind: ShellEffect, text: effects.sentence})
 	entry.To = r.seen
 	r.entries = append(r.entries, entry)

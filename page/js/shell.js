@@ -107,7 +107,7 @@ function entryElement(entry) {
 /** @param {...HTMLElement} elements */
 function print(...elements) {
   output.append(...elements);
-  while (output.childElementCount > maxEntries) output.firstElementChild?.remove();
+  while (output.childElementCount > maxEntries) output.children[1].remove(); // the introduction stays
   scrollToEnd();
 }
 
@@ -162,7 +162,7 @@ function enqueue(job) {
 /** Opens the session and repeats the lines that have been executed. If the link is invalid, it starts without it. */
 async function open() {
   /** @type {Entry[]} */
-  const entries = [[page.introduction]];
+  const entries = [];
   /** @type {Response} */
   let response = await simulator.ask({ ask: "shell.open", text: page.task });
   try {
@@ -178,7 +178,7 @@ async function open() {
   current = response;
   show(response);
   output.replaceChildren();
-  print(...entries.slice(-maxEntries).map(entryElement));
+  print(entryElement([page.introduction]), ...entries.slice(-maxEntries).map(entryElement));
 }
 
 /** @param {string} line */

@@ -31,7 +31,7 @@ steps:
     unless: op == "delete" && error == "" && czxid == made.czxid
     hints:
       - The server cannot tell a crash from a delay, so it ends a session only after a timeout.
-      - Use crash on the znode's creator, and then sleep for longer than the 6s timeout.
+      - Use crash on the znode's creator, and then sleep for more than 8s. The server checks the 6s timeout only every 2s.
       - If c1 created the znode, type crash c1 and then sleep 10s
     mistakes:
       - when: op == "delete" && error == "" && czxid == made.czxid
@@ -45,7 +45,7 @@ steps:
         say: "{{client}} came back before the timeout, so its session and {{made.path}} survive."
       - when: (op in ["restart", "get", "exists", "get_children"] || error == "NodeExists") && made.client in silent
         say: >-
-          {{made.path}} still exists, because the server ends {{made.client}}'s session only after at least 6s of silence.
+          {{made.path}} still exists, because the server ends {{made.client}}'s session only after 6s to 8s of silence.
           Let time pass with sleep.
         advice: true
       - when: op == "sleep" && made.client not in silent

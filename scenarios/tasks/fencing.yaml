@@ -18,7 +18,7 @@ steps:
     when: op == "expire" && client == "c1" && "/lock" in owned
     hints:
       - A client that is paused sends no heartbeats, so to the server it looks as if it had crashed.
-      - Use pause on the holder, and then sleep for longer than the 6s timeout.
+      - Use pause on the holder, and then sleep for more than 8s. The server checks the 6s timeout only every 2s.
       - Type pause c1 and then sleep 10s
     mistakes:
       - when: client == "c1" && (op == "delete" && error == "" && path == "/lock" && creator == "c1" || op == "close" && "/lock" in owned)
@@ -29,7 +29,7 @@ steps:
         say: The session that must expire is c1's, and stopping {{client}} does not affect it.
         advice: true
       - when: op in ["resume", "heal"] && client == "c1" && client not in silent
-        say: c1 came back before the 6s timeout, so its session did not expire.
+        say: c1 came back before the server found it timed out, so its session did not expire.
       - when: op == "set" && error == "" && path == "/data" && client == "c1" && "/lock" in holding
         say: The server accepted c1's write, and c1 still holds /lock, so it is not stale yet. First make its session expire.
         advice: true

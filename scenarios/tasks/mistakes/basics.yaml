@@ -22,8 +22,7 @@
   advice: true
 - when: op == "sleep" && len(silent) > 0
   say: >-
-    {{silent[0]}}'s session is still open, because the server waits until it has heard nothing for the 6s timeout. Sleep
-    longer.
+    {{silent[0]}}'s session is still open, because the server ends it only after 6s to 8s of silence. Sleep longer.
   advice: true
 - when: op == "sleep"
   say: This wait ended no session, because a running client sends heartbeats, which keep its session and znodes alive.

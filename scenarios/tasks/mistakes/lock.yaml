@@ -24,7 +24,7 @@
   advice: true
 - when: error == "NodeExists" && ephemeral && creator in silent
   say: >-
-    {{path}} still exists, because the server ends {{creator}}'s session only after at least 6s of silence. Let time pass with sleep.
+    {{path}} still exists, because the server ends {{creator}}'s session only after 6s to 8s of silence. Let time pass with sleep.
   advice: true
 - when: error == "NodeExists" && client == creator
   say: "{{client}} already holds {{path}}, so it competed only with itself. A waiter needs a session of its own."

@@ -70,6 +70,9 @@ type Model struct {
 	scroll     int // number of output lines below the visible ones
 	introduced int // number of paragraphs of the introduction, with which the output starts
 	reveal     int // number of latest paragraphs whose start the next View scrolls to
+
+	instructions int // number of paragraphs of the task's text, with which the introduction starts
+	answerLength int // number of lines with which Lockstep has answered the last command, such as help
 }
 
 // A job uses the session, and returns the entries to show.

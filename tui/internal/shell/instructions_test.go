@@ -1,0 +1,76 @@
+package shell
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
+	"lockstep/tui/uitest"
+)
+
+func (d *driver) showsInstructions() bool {
+	squeeze := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	return strings.Contains(squeeze(uitest.Plain(d.View())), squeeze(d.taskText()))
+}
+
+func TestOutputLeavesTheInstructionsInView(t *testing.T) {
+	defer i18n.Use(i18n.Language())()
+	for _, language := range i18n.Languages() {
+		i18n.Use(language)
+		for _, item := range course.Items() {
+			if item.Kind != course.Type {
+				continue
+			}
+			d := open(t, item.Name)
+			for _, line := range d.task.Solution {
+				if d.paste("c2: stat /\n").expect("numChildren = "); !d.showsInstructions() {
+					t.Errorf("%s, before %q: stat hides the instructions:\n%s", item.Name, line, uitest.Plain(d.View()))
+				}
+				d.paste(line + "\n")
+			}
+		}
+	}
+}
+
+func TestStatFitsBelowTheInstructions(t *testing.T) {
+	open(t, "ephemeral").paste("create -e /worker\nstat /worker\n").expect("The option -e", "cZxid = ", "ephemeralOwner = ", "numChildren = 0")
+}
+
+func TestInstructionsMakeRoomForHelp(t *testing.T) {
+	d := open(t, "ephemeral").paste("help\n").expect("delete PATH", "More: help all")
+	if d.paste("ls /\n"); !d.showsInstructions() {
+		t.Errorf("the instructions do not return:\n%s", uitest.Plain(d.View()))
+	}
+}
+
+func TestTaskGivesTheFullNameOfAZnodeInThePicture(t *testing.T) {
+	d := open(t, "queue-recheck").paste("create -e -s /queue/n-\nc2: create -e -s /queue/n-\n").expect(" n-0 ")
+	d.paste("c2: stat -w /queue/n-0\n").expect("but /queue/n-0000000000 does", "-shows what exists")
+}
+
+func TestTimerIsWithinTheStatedTime(t *testing.T) {
+	for _, fault := range []string{"crash", "pause", "cut"} {
+		d := open(t, "ephemeral").paste("create -e /worker\n" + fault + " c1\n").expect("expires after 6s to 8s")
+		timer := regexp.MustCompile(`▇ ([\d.]+) s`).FindStringSubmatch(uitest.Plain(d.View()))
+		if timer == nil {
+			t.Fatalf("%s: no timer:\n%s", fault, uitest.Plain(d.View()))
+		}
+		if seconds, err := strconv.ParseFloat(timer[1], 64); err != nil || seconds < 6 || seconds > 8 {
+			t.Errorf("%s: the timer shows %s s", fault, timer[1])
+		}
+	}
+}
+
+func TestSleepingAsLongAsTheHintSaysEndsTheSession(t *testing.T) {
+	for _, idle := range []int{1, 700, 1999, 2000, 3300} {
+		d := open(t, "ephemeral").paste(fmt.Sprintf("create -e /worker\nsleep %dms\ncrash c1\nhint\nhint\n", idle)).expect("than 8s")
+		if d.paste("sleep 8001ms\n"); !d.progress.Solved {
+			t.Errorf("after %d ms without a command, the session outlasts the hint's time", idle)
+		}
+	}
+	open(t, "ephemeral").paste("create -e /worker\ncrash c1\nsleep 7s\n").expect("is still open", "8s of silence")
+}

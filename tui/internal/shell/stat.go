@@ -1,0 +1,32 @@
+package shell
+
+import (
+	"regexp"
+
+	"lockstep/tui/look"
+)
+
+// statField matches a line of a stat as zkCli prints it, which is the same in every language.
+var statField = regexp.MustCompile(`^([cmp]Zxid|[cm]time|cversion|dataVersion|aclVersion|ephemeralOwner|dataLength|numChildren) = [ -~]{1,32}$`)
+
+// printStatField adds a field to the stat with which the output ends, or else starts one.
+func (m *Model) printStatField(field string) {
+	if n := len(m.output); n == 0 || m.output[n-1].fields == nil {
+		m.output = append(m.output, paragraph{})
+	}
+	stat := &m.output[len(m.output)-1]
+	stat.fields = append(stat.fields, field)
+}
+
+// fieldRows puts as many fields as fit in each row of w cells.
+func fieldRows(fields []string, w int) (rows []string) {
+	const separator = "   "
+	for _, field := range fields {
+		if last := len(rows) - 1; last >= 0 && look.Width(rows[last]+separator+field) <= w {
+			rows[last] += separator + field
+		} else {
+			rows = append(rows, field)
+		}
+	}
+	return rows
+}
