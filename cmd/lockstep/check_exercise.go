@@ -45,10 +45,11 @@ type grade struct {
 	Log    []board.Entry    `json:"log,omitempty"`   // the counterexample, or the run of a note
 	Stages []exercise.Stage `json:"stages,omitempty"`
 
-	message string // of the first error of an invalid answer, in the display language
-	status  check.Status
-	finding *check.Finding
-	outcome *check.Outcome
+	message     string // of the first error of an invalid answer, in the display language
+	preparation string // names the items of the course that the failed stage needs, in the display language
+	status      check.Status
+	finding     *check.Finding
+	outcome     *check.Outcome
 }
 
 // gradeFlags lists the flags of the check command that apply to --exercise. The exercise determines the rest.
@@ -164,6 +165,7 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 	defer func() {
 		g.Warnings = warnings
 		g.Stages = exercise.Stages(task, out)
+		g.preparation = exercise.Preparation(task, g.Stages)
 		g.outcome = out
 	}()
 	invalid := func(err error) grade {
@@ -274,6 +276,9 @@ func (g *grade) print(w io.Writer, command string) {
 		if g.Grade != "invalid" {
 			fmt.Fprintln(w, indent+stage.String())
 		}
+	}
+	if g.Grade == "wrong" && g.preparation != "" {
+		fmt.Fprintln(w, indent+g.preparation)
 	}
 	if g.Scope != "" {
 		fmt.Fprintln(w, indent+g.Scope)

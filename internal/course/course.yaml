@@ -2,6 +2,7 @@
 # Nothing may give away a later challenge or prediction, or the code of a later exercise. An item's terms are the keys of the
 # glossary entries that it is the first to use.
 # The parts of the screen that it introduces are hidden in earlier items.
+# The stages that an item prepares for are those of harden, the first five of which are also those of own-lock.
 # The minutes are estimates.
 - name: one-znode
   minutes: 15
@@ -25,15 +26,15 @@
   items:
     - {kind: watch, name: herd, terms: [herd]}
     - {kind: watch, name: queue, terms: [sequential], introduces: [panes]}
-    - {kind: type, name: queue-recheck}
+    - {kind: type, name: queue-recheck, prepares: [1, 3]}
     - {kind: compare, name: queue}
 - name: races
   minutes: 10
   picture: queue
   items:
     - {kind: break, name: queue-unchecked, introduces: [tools]}
-    - {kind: fix, name: predecessor-died}
-    - {kind: break, name: queue-unseen}
+    - {kind: fix, name: predecessor-died, prepares: [2, 7]}
+    - {kind: break, name: queue-unseen, prepares: [3]}
 - name: losing
   minutes: 20
   picture: session-expiry
@@ -41,18 +42,18 @@
     - {kind: watch, name: session-expiry, terms: [disconnected], introduces: [faults]}
     - {kind: break, name: last-check}
     - {kind: watch, name: last-check, set: {fenced: "true"}, repair: true, terms: [fencing]}
-    - {kind: fix, name: last-check, terms: [czxid]}
+    - {kind: fix, name: last-check, terms: [czxid], prepares: [8]}
 - name: failures
   minutes: 25
   picture: given-up
   items:
     - {kind: watch, name: given-up, moved: true}
-    - {kind: fix, name: given-up, moved: true}
+    - {kind: fix, name: given-up, moved: true, prepares: [4]}
     - {kind: watch, name: leader-failover, set: {n: "3"}, terms: [leader, quorum]}
     - {kind: watch, name: redis-failover, terms: [key, live, replica, sentinel]}
-    - {kind: break, name: orphan}
+    - {kind: break, name: orphan, prepares: [6]}
     - {kind: watch, name: orphan, set: {fixed: "true"}, repair: true}
-    - {kind: fix, name: orphan}
+    - {kind: fix, name: orphan, prepares: [5]}
 - name: own-lock
   minutes: 45
   picture: queue

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/check"
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
@@ -60,6 +61,15 @@ func Current(p *scenarios.Plan, grade *check.Outcome) int {
 		return i
 	}
 	return max(0, len(stages)-1)
+}
+
+// Preparation names the items of the course that teach what the failed stage needs. It returns "" if no stage has failed.
+func Preparation(p *scenarios.Plan, stages []Stage) string {
+	i := slices.IndexFunc(stages, func(s Stage) bool { return s.Result == Failed })
+	if i < 0 {
+		return ""
+	}
+	return course.Preparation(p.Scenario.Lesson(), stages[i].Number)
 }
 
 // Hints returns the hints of the current stage, or else those of the whole exercise, numbered and in Markdown.

@@ -26,10 +26,11 @@ type editorResponse struct {
 
 // A guide is the help next to the editor.
 type guide struct {
-	Exercise  *facts.Exercise `json:"exercise,omitempty"`
-	Stages    []stage         `json:"stages,omitempty"`
-	Reference []string        `json:"reference"`
-	Others    []string        `json:"others,omitempty"` // entries of the reference that the exercise does not need
+	Exercise    *facts.Exercise `json:"exercise,omitempty"`
+	Stages      []stage         `json:"stages,omitempty"`
+	Preparation string          `json:"preparation,omitempty"` // names the items of the course that the failed stage needs
+	Reference   []string        `json:"reference"`
+	Others      []string        `json:"others,omitempty"` // entries of the reference that the exercise does not need
 }
 
 type stage struct {
@@ -46,7 +47,9 @@ func (r *run) guide(grade *check.Outcome) guide {
 	if g.Exercise != nil {
 		g.Exercise.Hints = exercise.Hints(r.Plan, grade)
 	}
-	for _, s := range exercise.Stages(r.Plan, grade) {
+	stages := exercise.Stages(r.Plan, grade)
+	g.Preparation = exercise.Preparation(r.Plan, stages)
+	for _, s := range stages {
 		g.Stages = append(g.Stages, stage{i18n.Text(s.Name), s.Result, s.String()})
 	}
 	return g
