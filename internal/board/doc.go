@@ -17,8 +17,9 @@
 // A front end that lacks room shows parts of the board in the order of [Run.Focus]:
 //
 //  1. The selected move, and the move that breaks the lock.
-//  2. The lines that are marked or at fault, or have a note or a remark.
-//  3. The faults, and the latest move of another client that touches what the failure is about.
+//  2. On the opening move, the faulty line. Then the marked line, and those that are at fault or have a note or a remark.
+//  3. The faults, the latest move of another client that touches what the failure is about, and the latest in which
+//     another client acquires the lock.
 //  4. The lines that ran just after a fault, set a field of "my", or belong to a function that nothing calls.
 //  5. The fields of "my".
 //  6. The client's earlier moves with their lines, and the other moves that touch the failure, the latest first.

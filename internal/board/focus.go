@@ -44,18 +44,36 @@ type focus struct {
 	parts  []Part
 }
 
-// addCauses adds the failure, every fault, the lines with notes, and the move of another client that the client ran into.
+// addCauses adds the failure, the lines with marks or notes, every fault, and the moves of other clients that the client
+// ran into.
 func (f *focus) addCauses(selected int) {
 	log := f.run.Log
 	f.addMove(selected)
 	f.addMove(f.run.Breaking)
-	f.addLines(func(l Line) bool { return l.Marked || l.IsCause || l.AtFault || l.Notes != nil || l.Remark != "" })
+	if selected == f.run.Opening { // the verdict refers to that line
+		f.addLines(func(l Line) bool { return l.IsCause })
+	}
+	f.addLines(func(l Line) bool { return l.Marked })
+	f.addLines(func(l Line) bool { return l.IsCause || l.AtFault || l.Notes != nil || l.Remark != "" })
 	for _, i := range f.past {
 		if log[i].Fault {
 			f.addMove(i)
 		}
 	}
 	f.addLatestOnFailure(func(e *Entry) bool { return !e.isBy(f.client) })
+	f.addRivalAcquisition()
+}
+
+// addRivalAcquisition adds the latest move in which another client acquires the lock. Without it, that client would seem
+// to act without the lock.
+func (f *focus) addRivalAcquisition() {
+	isRival := func(client string) bool { return client != f.client }
+	for _, i := range f.past {
+		if slices.ContainsFunc(f.run.Log[i].acquirers, isRival) {
+			f.addMove(i)
+			return
+		}
+	}
 }
 
 // addLatestOnFailure adds the latest further move that matches and [focus.touchesFailure].

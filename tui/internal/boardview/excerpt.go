@@ -177,23 +177,31 @@ func (x *excerpt) gapSign(followsGap bool) string {
 	return " "
 }
 
+// faultSign marks a move in which a fault strikes.
+const faultSign = "!"
+
+func (x *excerpt) moveSign(i int) (string, look.Role) {
+	switch run := x.view.Run; {
+	case i == x.view.Move:
+		return x.look.Signs.Point, look.Select
+	case i == run.Breaking && !x.view.isReplay():
+		return x.look.Signs.Fault, look.Bad
+	case run.Log[i].Fault:
+		return faultSign, look.Waiter
+	}
+	return " ", look.Normal
+}
+
+func (x *excerpt) followsHiddenMove(i int) bool { return i > 0 && !x.hasMove[i-1] }
+
 // moveRows renders a move after a sign for hidden moves before it.
 func (x *excerpt) moveRows(i int) []string {
-	l, run := x.look, x.view.Run
-	sign, role := " ", look.Normal
-	switch {
-	case i == x.view.Move:
-		sign, role = l.Signs.Point, look.Select
-	case i == run.Breaking && !x.view.isReplay():
-		sign, role = l.Signs.Fault, look.Bad
-	case run.Log[i].Fault:
-		sign, role = "!", look.Waiter
-	}
-	rows := moveRows(l, run.Log, i, sign, role, x.width-1)
+	sign, role := x.moveSign(i)
+	rows := moveRows(x.look, x.view.Run.Log, i, sign, role, x.width-1)
 	for n := range rows {
-		rows[n] = x.gapSign(n == 0 && i > 0 && !x.hasMove[i-1]) + rows[n]
+		rows[n] = x.gapSign(n == 0 && x.followsHiddenMove(i)) + rows[n]
 	}
-	return clickable(l, rows, i)
+	return clickable(x.look, rows, i)
 }
 
 func (x *excerpt) code() (rows []string) {
