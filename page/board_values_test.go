@@ -28,11 +28,11 @@ func TestBoardShowsValues(t *testing.T) {
 	b.await(inEditor(".line-value.fresh") + `.includes("→ 0 == 0 is True")`)
 	expect(b, inEditor(".line-note"), "! note: this line discards its value, so it has no effect")
 	expect(b, inEditor(".cm-unused .line-value"), "(lines 10 to 12 never ran)")
-	b.awaitText(".fields", `c2's valuesmy.place = lock-1my.text = "<img src=x>"`)
+	b.awaitText(".fields", `c2:my.place = lock-1my.text = "<img src=x>"`)
 	expect(b, inEditor(".line-value")+`.includes("<img src=x>") && !editor.dom.querySelector("img[src]") && !document.querySelector("img")`, true)
 
 	b.do(chromedp.KeyEvent(kb.Home))
-	b.awaitText(".fields", `c1's valuesmy.place = lock-0`)
+	b.awaitText(".fields", `c1:my.place = lock-0`)
 	expect(b, inEditor(".line-value")+`.includes("0 == 0")`, false)
 
 	const isPressed = `document.querySelector(".tools [aria-keyshortcuts=v]").ariaPressed`
@@ -41,7 +41,9 @@ func TestBoardShowsValues(t *testing.T) {
 	expect(b, inEditor(".line-note")+` !== ""`, true)
 	b.click(".tools button", "Values")
 	expect(b, isPressed, "true")
-	b.awaitText(".fields", "c1's values")
+	b.awaitText(".fields", "c1:")
+	expect(b, `board.code.dataset.subject`, "→ c1's values")
+	expect(b, `document.body.textContent.includes("→ c1's values")`, false) // only the code's heading says so
 }
 
 func TestErrorAppearsUnderItsLine(t *testing.T) {

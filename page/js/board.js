@@ -258,8 +258,8 @@ export class Board {
   #showCode() {
     const { move, lines } = this;
     const subject = this.showsValues ? move?.subject : undefined;
-    const fields = subject ? [html("small", {}, this.#say("board.subject", { who: subject.client })), ...subject.fields.map(text => html("code", {}, text))] : [];
-    this.#fields.replaceChildren(...fields);
+    this.#fields.replaceChildren(...(subject?.fields ?? []).map(text => html("code", {}, text)));
+    if (subject?.fields.length) this.#fields.prepend(html("small", {}, this.#say("board.fields", { who: subject.client })));
     this.code.dataset.subject = subject ? this.#say("board.subject", { who: subject.client }) : "";
     this.#listing.replaceChildren(...listingRows(lines));
     this.onSelect(lines);

@@ -138,7 +138,9 @@ function revealRanked(view) {
   const { doc } = view.state;
   const { scrollTop, clientHeight } = view.scrollDOM;
   const lines = ranked(view.state.field(marks)).filter(({ number }) => number <= doc.lines);
-  const span = spanOf(lines.map(line => view.lineBlockAt(doc.line(line.number).from)), clientHeight);
+  const blocks = lines.map(line => view.lineBlockAt(doc.line(line.number).from));
+  const padding = view.documentPadding.top; // the positions of blocks exclude it
+  const span = spanOf(blocks.map(({ top, bottom }) => ({ top: top + padding, bottom: bottom + padding })), clientHeight);
   if (!span || (span.top >= scrollTop && span.bottom <= scrollTop + clientHeight)) return;
   view.scrollDOM.scrollTo({ top: Math.min(span.top, (span.top + span.bottom - clientHeight) / 2) });
 }

@@ -14,5 +14,6 @@ export { pressInQuiz } from "./quiz.js";
 export { Simulator } from "./simulator.js";
 export { Stage } from "./stage.js";
 export { highlightRecipe } from "./syntax.js";
+export { Timeline } from "./timeline.js";
 export { VerdictBoard, verdictSign } from "./verdict.js";
 export { finaleGradeView, partsView } from "./parts.js";

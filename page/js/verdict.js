@@ -23,7 +23,7 @@ import { keysOf } from "./keys.js";
  * @property {string[]} [notes]
  * @property {string[]} [warnings]
  * @property {string[]} [details]
- * @property {{stages?: Stage[]}} guide
+ * @property {{stages?: Stage[], preparation?: string}} guide
  * @property {string} source
  * @property {string} [typed]
  * @property {import("./editor.js").Diagnostic} [problem] an error in the code that only a run has found
@@ -216,11 +216,12 @@ export class VerdictBoard extends Board {
     return Boolean(command) || super.perform(action);
   }
 
-  /** On the opening move, the faulty line. Otherwise the marked line, or else that of a client, because a fault runs no line. */
+  /** The faulty line, unless the user has selected another move that marks a line. Without either, the line of a client. */
   get #place() {
     const { lines } = this;
-    const faulty = this.isOnOpening ? lines.find(line => line.isCause) : undefined;
-    return faulty ?? lines.find(line => line.marked) ?? lines.find(line => line.clients);
+    const marked = lines.find(line => line.marked);
+    if (marked && !this.isOnOpening) return marked;
+    return lines.find(line => line.isCause) ?? marked ?? lines.find(line => line.clients);
   }
 
   /** @returns {Record<string, (() => void) | undefined>} what the board can do now, by action */
@@ -290,12 +291,13 @@ export class VerdictBoard extends Board {
    * @param {Verdict} verdict
    * @param {boolean} showsRun whose listing has the warnings beside their lines
    */
-  #describe({ result, headline, cause, notes = [], warnings = [] }, showsRun) {
+  #describe({ result, headline, cause, guide, notes = [], warnings = [] }, showsRun) {
     const { sign, role } = looks[result];
     return [
       this.outdated ? html("p", { class: "stale" }, this.#say("board.outdated")) : "",
       html("p", { class: `headline ${role}` }, `${sign} ${headline}`),
       cause ? html("p", {}, cause) : "",
+      guide.preparation ? html("p", { class: "preparation faint" }, guide.preparation) : "",
       ...notes.concat(showsRun ? [] : warnings, this.#replayFailures).map(text => html("p", { class: "note" }, text)),
     ];
   }
