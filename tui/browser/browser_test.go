@@ -160,8 +160,8 @@ func TestNavigation(t *testing.T) {
 	d.press("pgup", "1-12 of")
 	d.press("J", "2-13 of")
 	d.press("j", "1-12 of")
-	d.press("?", "search by keyword")
-	d.press("G", "select the first or the last lesson", "◐ started")
+	d.press("?", "◐ started")
+	d.press("G", "select the first or the last lesson")
 	d.press("x", "-select the first")
 	d.press("q")
 	if _, ok := d.cmd().(Quit); !ok {
@@ -374,8 +374,7 @@ func TestASCIIOnly(t *testing.T) {
 	store.Reach("queue", progress.Opened)
 	d := &driver{t, newBrowser(t, Options{Look: &look.Look{Signs: look.ASCII}, Progress: store}, 80, 24), nil}
 	d.check("the start", "v The herd", "> ~ The queue", ". Child watches", "+ lessons ")
-	d.press("?")
-	d.press("G", "~ started   v done")
+	d.press("?", "~ started   v done")
 	d.press("?")
 	d.press("g")
 	d.SetSize(240, 70)

@@ -43,7 +43,7 @@ func TestAccountStaysVisible(t *testing.T) {
 	d := openLesson(t, "gc-pause", Options{NoQuiz: true})
 	d.m.SetSize(80, 24)
 	d.stepUntil("╭ account").focus(znodesPane).expect("╭ ▸ znodes", "╭ account", "╭ queue")
-	d.focus(accountPane).expect("╭ ▸ account", "╭ queue").press("?", "G").expect("This pane: account", "the resource that the lock protects.").press("esc")
+	d.focus(accountPane).expect("╭ ▸ account", "╭ queue").expectInHelp("This pane: account", "the resource that the lock protects.")
 	d.press("esc").expectAbsent("╭ account").expect("╭ queue").focus(accountPane).focus(mainPane).expect("╭ account").focus(accountPane)
 	d.m.SetSize(60, 18)
 	d.expect("╭ ▸ account", "balance 100")

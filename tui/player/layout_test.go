@@ -119,7 +119,7 @@ func TestReassignedColumnIsMarked(t *testing.T) {
 				}
 			}
 		}
-		d.press("g", "?", "G").expect("◀ column previously showed another client")
+		d.press("g").expectInHelp("◀ column previously showed another client")
 	}
 	if changed == 0 {
 		t.Error("no column changes")

@@ -35,7 +35,7 @@ func TestRedisPanes(t *testing.T) {
 	d.m.SetSize(110, 40)
 	d.expect("a lock is a key", "╭ keys").expectAbsent("╭ leases", "╭ znodes")
 	d.stepUntil("crash c2")
-	d.expect("╭ leases", "c2 crashed").expectAbsent("╭ sessions").press("?").expect("show or hide the keys", "show or hide the leases").press("esc")
+	d.expect("╭ leases", "c2 crashed").expectAbsent("╭ sessions").focus(sessionsPane).expectInHelp("This pane: leases").focus(znodesPane).expectInHelp("This pane: keys")
 	d = openLesson(t, "redlock", Options{NoQuiz: true})
 	d.m.SetSize(110, 36)
 	d.stepUntil("● hold")

@@ -47,15 +47,17 @@ func TestWindowTooSmall(t *testing.T) {
 
 func TestHelpOverlay(t *testing.T) {
 	d := openLesson(t, "queue", Options{})
-	d.press("?").expect("This pane: sequence diagram", "(E,S) creates an ephemeral sequential znode", "All keys", "next step (also l)").press("?").expectAbsent("All keys")
-	d.press("tab", "?").expect("This pane: queue").press("esc").expectAbsent("All keys")
+	d.press("?").expect("Twelve keys", "This pane: sequence diagram").press("?").expectAbsent("Twelve keys")
+	d.expectInHelp("(E,S) creates an ephemeral sequential znode", "Click a pane", "On this screen", "go to a given step or time")
+	d.press("tab", "?").expect("This pane: queue").press("esc").expectAbsent("Twelve keys")
 	d.m.SetSize(60, 18)
-	d.press("?").expect("This pane: queue", "Shows the lock holder", "All keys", "1–14 of ", "↓")
-	d.press("pgdown", "pgdown", "pgdown").expectAbsent("This pane: queue").expect("↑")
-	for range 60 {
+	d.press("?").expect("Twelve keys", "1–14 of ", "↓")
+	d.press("pgdown").expect("This pane: queue", "Shows the lock holder")
+	d.press("pgdown", "pgdown").expectAbsent("This pane: queue").expect("↑")
+	for range 80 {
 		d.press("down")
 	}
-	d.expect("Click a pane").expectAbsent("↓ ─").press("q").expectAbsent("Click a pane")
+	d.expect("Also while you type").expectAbsent("↓ ─").press("q").expectAbsent("Also while you type")
 	if len(d.sent) != 0 {
 		t.Errorf("q left the run from the help: %v", d.sent)
 	}
@@ -108,7 +110,7 @@ func TestClicksInLists(t *testing.T) {
 	d.press("m").click("c2 → zk").expect("New branch: ")
 	d = openLesson(t, "queue", Options{}, "n", "3")
 	d.press("n", "n").click("3  c3").expect("▸ 3  c3").click("3  c3").press("right").expect("✗ You answered “c3”. Correct answer: “c2”.")
-	d.press("?").click("All keys").expect("All keys")
+	d.press("?").click("Twelve keys").expect("Twelve keys")
 }
 
 func TestASCIIOnly(t *testing.T) {
@@ -139,4 +141,17 @@ func TestCountsPaneHasLowPriority(t *testing.T) {
 		d.press("right")
 	}
 	d.expect("zk1 no leader", "zk2 down", "zk3 down")
+}
+
+// expectInHelp opens the help, scrolls until it has shown each text in turn, and closes it.
+func (d *driver) expectInHelp(texts ...string) *driver {
+	d.t.Helper()
+	d.press("?")
+	for _, text := range texts {
+		for i := 0; i < 100 && !strings.Contains(d.screen(), text); i++ {
+			d.press("down")
+		}
+		d.expect(text)
+	}
+	return d.press("esc")
 }

@@ -5,12 +5,10 @@ import (
 
 	"lockstep/internal/board"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 )
-
-// valuesKey hides and shows the values beside the code.
-const valuesKey = "v"
 
 // codeBox frames the rows of the code. Its border says whose values they show, and which clients hold the lock.
 func (v *View) codeBox(l *look.Look, subject *board.Subject, rows []string, w, h int) []string {
@@ -25,6 +23,7 @@ func (v *View) codeBox(l *look.Look, subject *board.Subject, rows []string, w, h
 	if !v.hidesValues {
 		title, keyTitle = messages.T("code.values", "who", subject.Client), "code.key.hide"
 	}
+	valuesKey := keys.Board.Key(keys.Values)
 	if withKey := messages.T(keyTitle, "title", title, "key", valuesKey); fitsBorder(l, withKey, labels, w) {
 		title = withKey
 	}

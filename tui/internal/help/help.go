@@ -89,7 +89,7 @@ func (s *Sheet) handleKey(name string, screen *keys.Screen) bool {
 }
 
 // Over returns the lines of a screen that is w cells wide, with the sheet over them if it is open. The sheet starts with the
-// twelve keys. notes renders what the screen adds after its own keys, in lines of at most the given width, and may be nil.
+// twelve keys. notes renders what follows them, in lines of at most the given width, and may be nil.
 func (s *Sheet) Over(l *look.Look, lines []string, w int, screen *keys.Screen, notes func(w int) []string) []string {
 	const maxWidth, minHeight = 92, 5
 	if !s.isOpen || len(lines) == 0 {
@@ -101,11 +101,11 @@ func (s *Sheet) Over(l *look.Look, lines []string, w int, screen *keys.Screen, n
 		return append(click.Disable(lines[:last]), bar)
 	}
 	inner := max(1, min(w-4, maxWidth))
-	text := append(section(l, "core", coreRows(screen), inner), section(l, "screen", ownRows(screen), inner)...)
+	text := section(l, "core", coreRows(screen), inner)
 	if notes != nil {
 		text = slices.Concat(text, notes(inner), []string{""})
 	}
-	text = append(text, section(l, "everywhere", ownRows(keys.Everywhere), inner)...)
+	text = slices.Concat(text, section(l, "screen", ownRows(screen), inner), section(l, "everywhere", ownRows(keys.Everywhere), inner))
 	body := lines[1:last]
 	box := s.box.View(l, messages.T("help.title"), text[:len(text)-1], w, len(body))
 	return slices.Concat(lines[:1], chrome.CoverMiddle(l, body, box, w), []string{bar})
