@@ -59,7 +59,7 @@ func TestDigitOnlySelectsAnAnswer(t *testing.T) {
 	expect(b, `open(place) !== undefined && document.activeElement.innerText.endsWith("c2")`, true)
 	b.hit(kb.ArrowDown)
 	b.hit(kb.ArrowRight)
-	expect(b, `Object.values(given).join()`, "c3")
+	expect(b, `Object.entries(given).map(([q, answer]) => run.asks[q].choices.indexOf(answer) + 1).join()`, "3")
 }
 
 func TestTwelveKeysOutsideLessons(t *testing.T) {

@@ -27,8 +27,8 @@
 //
 //   - terminal runs the app behind a watchdog, so that an interrupt ends it even if it hangs. It also keeps the cursor
 //     at the caret, for input methods.
-//   - keybar draws the last line, which always names a key that leaves.
-//   - help has the sheet that F1 opens, and the menu of actions on a screen where the user types.
+//   - keybar draws the last line, which always names a key that leaves. Package internal/keys defines the keys.
+//   - help has the sheet that lists the keys, and the menu of actions on a screen where the user types.
 //   - chrome draws the header, the button and the band of a win, and bigtext draws large figures.
 //   - click finds the click targets that a screen has marked.
 //   - textedit implements all text fields.

@@ -93,7 +93,7 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 		if strings.Contains(string(code), "# Depends on the parent") {
 			d.expect("Note: this token fails", "b run of the note").press("b").expect("the run: move", "replaced the empty parent")
 		} else if strings.Contains(string(code), "# On an ensemble") {
-			d.expect("Note: this token can fall", "b show the run of the note").press("b").expect("the run: move", "zk3 crashes")
+			d.expect("Note: this token can fall", "b run of the note").press("b").expect("the run: move", "zk3 crashes")
 		} else {
 			d.finishReplay().expect("is higher than c1's", "rejects c1's write of 150").expectAbsent("Note:")
 		}

@@ -23,7 +23,7 @@ func openSmall(t *testing.T, lesson string, params ...string) *driver {
 
 func TestFirstLessonsOpenOnTopology(t *testing.T) {
 	for _, lesson := range append(scenarios.Names()[:4], "crash-persistent", "crash-ephemeral") {
-		d := openSmall(t, lesson).expect("╭ ZooKeeper", "requests ", "notifications ", "s code").expectAbsent("╭ queue")
+		d := openSmall(t, lesson).expect("╭ ZooKeeper", "requests ", "notifications ", "? help").expectAbsent("╭ queue")
 		d.press("T").expect("╭ sequence diagram").press("T").expect("╭ ZooKeeper")
 		d.press("tab").expect("╭ ZooKeeper", "╭ queue").press("esc").expectAbsent("╭ queue")
 	}
