@@ -63,3 +63,23 @@ func TestEscapeDoesNotCancelTheOnlyRun(t *testing.T) {
 		t.Errorf("the run has not opened:\n%s", d.screen())
 	}
 }
+
+// After each of these, the user has something unsaved, which Esc must neither discard nor ask about.
+func TestEscapeAsksNothingOnTheLastScreen(t *testing.T) {
+	for _, keys := range []string{"right right right right f 3 c", "right m 2"} {
+		d := &driver{t, Play(t.Context(), lessonPlan(t, "queue"), "queue", Options{Seed: 1}), false}
+		d.send(size(80, 24))
+		d.runCmd(d.Init())
+		d.pressEach(keys)
+		d.expectText("esc to lesson")
+		d.press("esc", "You are back where you left this run.")
+		d.press("esc", "There is no screen to go back to.")
+		d.press("q", "You have unsaved branches.")
+	}
+
+	d := &driver{t, newApp(t.Context(), Options{}), false}
+	d.openShell("tree", ShellSaver(t.Context(), false))
+	d.send(size(80, 24))
+	d.expectAfter("quit leave", "cre")
+	d.press("esc", "Type quit to leave.", "> cre")
+}

@@ -132,7 +132,7 @@ func TestEveryScreenNamesAKeyToLeave(t *testing.T) {
 }
 
 func TestFirstDifferenceNamesAKeyToLeave(t *testing.T) {
-	openItem(t, "watch.herd").expectAfter("first difference in requests or notifications  q leave", "c", "d")
+	openItem(t, "watch.herd").expectAfter("first difference in requests or notifications  → next  ? help  q leave", "c", "d")
 }
 
 func TestEscapeLeadsHome(t *testing.T) {

@@ -96,8 +96,8 @@ var detours = map[string]detour{
 	"player page-down":     {"watch.herd", "s", "pgdown", strings.Repeat("down ", 10)},
 	"player previous-pane": {"watch.herd", "tab", "shift+tab", "esc"},
 	"pager page-up":        {"watch.herd", "i down", "pgup", "up"},
-	"events first":         {"watch.herd", "right f c b", "home", "up"},
-	"events last":          {"watch.herd", "right f c b up", "end", "down"},
+	"list first":           {"watch.herd", "right f c b", "home", "up"},
+	"list last":            {"watch.herd", "right f c b up", "end", "down"},
 	"moves first":          {"watch.herd", "right f home right", "home", "left"},
 	"moves last":           {"watch.herd", "right f home", "end", "left"},
 	"shell leave":          {"type.tree", "", "ctrl+d", "esc"},
@@ -161,8 +161,12 @@ func (d *driver) pressEach(keys string) {
 func TestNoActionNeedsASpecialKey(t *testing.T) {
 	isPlain := func(key string) bool { return !specialKey.MatchString(key) }
 	for _, s := range keys.Screens() {
-		for _, b := range s.Bindings {
-			name := s.Name + " " + string(b.Action)
+		for _, b := range s.All() {
+			owner := s
+			if s.Base.Key(b.Action) == b.Keys[0] {
+				owner = s.Base
+			}
+			name := owner.Name + " " + string(b.Action)
 			_, hasDetour := detours[name]
 			isInMenu := s.Menu.Key(b.Action) != ""
 			if !slices.ContainsFunc(b.Keys, isPlain) && !isInMenu && !hasDetour && !needsNoDetour.MatchString(name) {

@@ -288,7 +288,7 @@ func (s *session) keyBar() string { return s.frame[strings.LastIndex(s.frame, "\
 var (
 	yesKey        = regexp.MustCompile(`^ y \S`)
 	doubledBorder = regexp.MustCompile(`(?m)^╰─.*\n╰─`)
-	leaveKey      = regexp.MustCompile(`(^ |  )(esc|q) [^ …~]`)
+	leaveKey      = regexp.MustCompile(`(^ |  )(esc|q|quit) [^ …~]`)
 )
 
 func (s *session) asksYesOrNo() bool { return yesKey.MatchString(s.keyBar()) }

@@ -192,3 +192,23 @@ func TestFirstChaptersAdvertiseNoAdvancedKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestQuestionSurvivesAStepBack(t *testing.T) {
+	const question = "what do you think?"
+	for _, lesson := range []string{"queue", "failover"} {
+		d := &driver{t, Play(t.Context(), lessonPlan(t, lesson), lesson, Options{Seed: 1}), false}
+		d.send(size(80, 24))
+		d.runCmd(d.Init())
+		for i := 0; i < 20 && !strings.Contains(d.screen(), question); i++ {
+			d.press("right")
+		}
+		d.press("s", question)
+		if d.press("left"); strings.Contains(d.screen(), question) {
+			t.Errorf("%s: the question is still open:\n%s", lesson, d.screen())
+		}
+		for i := 0; i < 2 && !strings.Contains(d.screen(), question); i++ { // a comparison asks before it steps on
+			d.press("right")
+		}
+		d.expectText(question)
+	}
+}

@@ -116,14 +116,17 @@ var Moves = &Screen{Name: "moves", Bar: []Action{Proceed, Up, Choose, Server, Pr
 
 var serverTab = Binding{Action: Server, Keys: []string{"0", "s"}, Exception: "s is a hidden alias, and the menu has no code to show"}
 
-// EventList is the list from which the user picks the next message or timer.
-var EventList = &Screen{Name: "events", Bar: []Action{Proceed, Up, Back}, Bindings: []Binding{
+// list has the keys that the player's lists share.
+var list = &Screen{Name: "list", Bindings: []Binding{
 	core(Up, "k", "shift+tab"), core(Down, "j", "tab"), core(Proceed), core(Back), core(Help), core(Leave),
 	bind(First, "home"), bind(Last, "end"), language,
 }}
 
+// EventList is the list from which the user picks the next message or timer.
+var EventList = &Screen{Name: "events", Base: list, Bar: []Action{Proceed, Up, Back}, Bindings: []Binding{core(Choose)}}
+
 // BranchList is the list of a run's branches.
-var BranchList = &Screen{Name: "branches", Base: EventList, Bar: []Action{Proceed, Up, Save, Back}, Bindings: []Binding{
+var BranchList = &Screen{Name: "branches", Base: list, Bar: []Action{Proceed, Up, Save, Back}, Bindings: []Binding{
 	bind(Save, "W"),
 }}
 
@@ -146,9 +149,6 @@ func OfQuestion(choices []string) *Screen {
 	return Question
 }
 
-// SkipsQuestion reports whether an action closes a prediction, and then applies to the run behind it.
-func SkipsQuestion(a Action) bool { return a == Previous || a == WhatIf || a == Code || a == Leave }
-
 // Board shows a verdict, and the run that it is about.
 var Board = &Screen{Name: "board", Bindings: []Binding{
 	core(Previous), core(Next), up, down, core(Proceed), core(Back), core(Code), hint, core(Help), core(Leave),
@@ -169,7 +169,7 @@ var Editor = &Screen{Name: "editor", IsTyped: true, Menu: EditorMenu, Opener: Me
 
 // menu has the keys that the menus of the typed screens share.
 var menu = &Screen{Name: "menu", Bindings: []Binding{
-	core(Up), core(Down, "tab"), core(Proceed), core(Back), core(Hint), core(Help), language,
+	core(Up), core(Down, "tab"), core(Proceed), core(Back), core(Hint), core(Help), core(Leave), language,
 }}
 
 // EditorMenu is the editor's menu.

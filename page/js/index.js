@@ -6,7 +6,7 @@ import { byId, formatter, html, reducedMotion } from "./dom.js";
 import { actionOf, leavePage, showKeyHelp } from "./keys.js";
 import { Playback } from "./playback.js";
 import { choosePath, isCompleted, markCompleted, onProgress } from "./progress.js";
-import { chooseRow, startScreens } from "./screens.js";
+import { chooseRow, pressContinue, startScreens } from "./screens.js";
 import { search } from "./search.js";
 import { Topology } from "./topology.js";
 
@@ -167,7 +167,8 @@ addEventListener("keydown", ({ key, target, ctrlKey, altKey, metaKey }) => {
   if (step && isComparing()) showPhase(phase + step);
   else if (action === "choose") chooseRow(Number(key));
   else if (action === "help") showKeyHelp("page-home");
-  else if ((action === "back" || action === "leave") && location.hash) leavePage();
+  else if (action === "next") pressContinue();
+  else if (["previous", "back", "leave"].includes(action) && location.hash) leavePage();
 });
 
 byId("figures").prepend(

@@ -1,7 +1,7 @@
 // The menu of moves: a dialog beside the picture, and the keys that go to it.
 
 import { byId, html } from "./dom.js";
-import { actionOf, keyHelp } from "./keys.js";
+import { actionOf, showKeyHelp } from "./keys.js";
 import { MovePicker } from "./moves.js";
 
 /** @import { Actions, Options, Target } from "./moves.js" */
@@ -113,7 +113,8 @@ export class MoveMenu {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
-    if (event.ctrlKey || event.altKey || event.metaKey || isTyping() || !this.#press(event)) return;
+    const isCovered = document.querySelector("dialog[open]:not(#about)"); // by the help
+    if (event.ctrlKey || event.altKey || event.metaKey || isTyping() || isCovered || !this.#press(event)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
   }
@@ -144,7 +145,7 @@ export class MoveMenu {
   #pressInMenu(key) {
     const action = actionOf("page-moves", key);
     if (action === "leave") this.#dialog.close();
-    else if (action === "help") this.#player.dialog(...keyHelp("page-moves"));
+    else if (action === "help") showKeyHelp("page-moves");
     else return Boolean(this.#picker?.press(key));
     return true;
   }

@@ -25,8 +25,13 @@ func (pathsDialog) screen() *keys.Screen { return keys.LearningPaths }
 
 func (pathsDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 	m.overlay = nil
-	if n, err := strconv.Atoi(msg.String()); err == nil && n >= 0 && n <= len(scenarios.Ways) {
-		m.selectPath(n)
+	switch key := msg.String(); keys.LearningPaths.ActionOf(key) {
+	case keys.Lessons:
+		m.selectPath(0)
+	case keys.Choose:
+		if n := int(key[0] - '0'); n <= len(scenarios.Ways) {
+			m.selectPath(n)
+		}
 	}
 	return nil
 }

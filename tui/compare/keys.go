@@ -27,11 +27,16 @@ var singleRunActions = []keys.Action{keys.WhatIf, keys.Code, keys.Edit, keys.Ver
 func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	m.notice = ""
 	name := k.String()
-	if m.prompt != nil && !keys.SkipsQuestion(m.screen().ActionOf(name)) {
-		m.handlePromptKey(k)
-		return nil
+	if m.prompt != nil {
+		switch m.screen().ActionOf(name) {
+		case keys.Previous:
+			m.postponeQuestion()
+		case keys.WhatIf, keys.Code, keys.Leave: // the question stays open
+		default:
+			m.handlePromptKey(k)
+			return nil
+		}
 	}
-	m.prompt = nil
 	switch action := keys.Comparison.ActionOf(name); {
 	case m.endsItem() && (action == keys.Proceed || action == keys.Next):
 		m.cancel()
@@ -97,11 +102,22 @@ func (m *Model) statusBar() string {
 			keybar.Hints(screen, keys.Previous, keys.Help, keys.Leave)...)
 	case m.atDifference():
 		here := m.look.Paint(look.Voice, m.format("difference.here"))
-		return keybar.Fit(m.look, " "+here+"  "+keybar.Join(m.look, keybar.Hints(screen, keys.Leave, keys.Next)...), m.w)
+		return keybar.Fit(m.look, " "+here+"  "+keybar.Join(m.look, keybar.Hints(screen, keys.Next, keys.Previous, keys.Help, keys.Leave)...), m.w)
 	case m.opts.Open != nil:
 		hints = slices.Insert(hints, 2, look.KeyHint{Key: m.runKeys(), Label: keybar.For(screen, keys.Choose).Label})
 	}
 	return keybar.Draw(m.look, m.w, hints...)
+}
+
+// unavailableActions returns the actions that have no effect in this comparison.
+func (m *Model) unavailableActions() (actions []keys.Action) {
+	if m.chart == nil {
+		actions = append(actions, keys.Scale, keys.Chart, keys.Explain)
+	}
+	if m.opts.Open == nil {
+		actions = append(actions, keys.Choose)
+	}
+	return actions
 }
 
 // endsItem reports whether the next step continues the course.

@@ -72,7 +72,7 @@ func (m *Model) answerView(h int) []string {
 	return m.look.Box(m.format("title.answer"), m.inset(lines), m.w, h, false)
 }
 
-// handleExerciseAction handles the keys that the task and the verdict share, and reports whether name is one of them.
+// handleExerciseAction performs the actions that the task and the verdict share, and reports whether action is one of them.
 func (m *Model) handleExerciseAction(action keys.Action) (cmd tea.Cmd, ok bool) {
 	switch {
 	case action == keys.Reference:

@@ -76,8 +76,10 @@ func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	if cmd, ok := m.handleExerciseAction(action); ok {
 		return cmd
 	}
+	// An exercise hides its lesson, which most of the player's actions would uncover.
 	uncoversLesson := !slices.Contains([]keys.Action{keys.Leave, keys.Edit, keys.Verify}, action)
-	onlyCloses := slices.Contains([]keys.Action{keys.Proceed, keys.Back, keys.Next, keys.Play}, action) // to reveal the explanation
+	// A step would skip the explanation that the overlay covers.
+	onlyCloses := slices.Contains([]keys.Action{keys.Proceed, keys.Back, keys.Next, keys.Play}, action)
 	switch {
 	case action == keys.Proceed && m.awaitsGrade():
 		return nil
@@ -92,7 +94,7 @@ func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	case action == keys.Confirm && m.showsAnswer():
 		return m.confirmCounterexample()
 	case action == keys.Back && m.showsAnswer():
-		return quit(m)
+		return goBack(m)
 	case uncoversLesson && m.showsAnswer():
 		return nil
 	case !onlyCloses && m.actions[action] != nil:

@@ -3,12 +3,13 @@ package player
 import (
 	"slices"
 
+	"lockstep/internal/keys"
 	"lockstep/tui/look"
 )
 
-// helpNotes explains the focused pane, the timeline and the mouse. It returns nil if the run is hidden.
+// helpNotes explains the focused pane, the timeline and the mouse. It returns nil if a dialog has taken their place.
 func (m *Model) helpNotes() func(w int) []string {
-	if m.hidesRun() || m.isEditing() {
+	if screen := m.screen(); screen != keys.Player && screen != keys.Summary && screen != keys.Question {
 		return nil
 	}
 	return func(w int) []string {

@@ -14,7 +14,7 @@ import (
 
 // menuItem is an entry in a menu.
 type menuItem struct {
-	key    string // shortcut key, or ""
+	key    string // the digit that chooses it, or ""
 	text   string
 	detail string // secondary text, such as the effect of choosing the item
 }
@@ -52,7 +52,7 @@ func (mn *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		}
 	case keys.Save:
 		return mn.onSave(m)
-	default:
+	case keys.Choose:
 		if i := slices.IndexFunc(mn.items, func(item menuItem) bool { return item.key == name }); i >= 0 {
 			mn.selected = i
 			return mn.onChoose(m, i)

@@ -15,7 +15,7 @@ type pager struct {
 	// text renders the content at width w.
 	text     func(m *Model, w int) []string
 	maxWidth int
-	closeKey string  // the key that has opened the pager, which also closes it; may be ""
+	closeKey string  // a key that opens the pager, and so also closes it; may be ""
 	previous overlay // overlay to restore on closing, or nil
 	box      scrollbox.Box
 }

@@ -90,7 +90,9 @@ func (s *Sheet) handleKey(name string, screen *keys.Screen) bool {
 
 // Over returns the lines of a screen that is w cells wide, with the sheet over them if it is open. The sheet starts with the
 // twelve keys. notes renders what follows them, in lines of at most the given width, and may be nil.
-func (s *Sheet) Over(l *look.Look, lines []string, w int, screen *keys.Screen, notes func(w int) []string) []string {
+// The sheet omits the actions that are unavailable.
+func (s *Sheet) Over(l *look.Look, lines []string, w int, screen *keys.Screen, notes func(w int) []string,
+	unavailable ...keys.Action) []string {
 	const maxWidth, minHeight = 92, 5
 	if !s.isOpen || len(lines) == 0 {
 		return lines
@@ -105,7 +107,8 @@ func (s *Sheet) Over(l *look.Look, lines []string, w int, screen *keys.Screen, n
 	if notes != nil {
 		text = slices.Concat(text, notes(inner), []string{""})
 	}
-	text = slices.Concat(text, section(l, "screen", ownRows(screen), inner), section(l, "everywhere", ownRows(keys.Everywhere), inner))
+	text = slices.Concat(text, section(l, "screen", ownRows(screen, unavailable...), inner),
+		section(l, "everywhere", ownRows(keys.Everywhere), inner))
 	body := lines[1:last]
 	box := s.box.View(l, messages.T("help.title"), text[:len(text)-1], w, len(body))
 	return slices.Concat(lines[:1], chrome.CoverMiddle(l, body, box, w), []string{bar})

@@ -83,7 +83,7 @@ func (m *Menu) Key(k tea.KeyMsg, actions Actions) (cmd tea.Cmd, used bool) {
 		m.selected = visible[(at+n-1)%n].Action
 	case keys.Down:
 		m.selected = visible[(at+1)%n].Action
-	case keys.Back:
+	case keys.Back, keys.Leave:
 		m.Close()
 	}
 	return nil, true
@@ -105,17 +105,23 @@ func (m *Menu) Over(l *look.Look, lines []string, w int, actions Actions) []stri
 	labelOf := func(a Action) string {
 		return l.Transliterate(cmp.Or(a.label, keytext.DescribeInMenu(screen, a.Action)))
 	}
+	shortcutOf := func(a Action) string {
+		if key := screen.Key(a.Action); key != screen.Menu.Key(a.Action) {
+			return keys.InBar(key)
+		}
+		return ""
+	}
 	var keyWidth, labelWidth, shortcutWidth int
 	for _, a := range visible {
 		keyWidth = max(keyWidth, look.Width(screen.Menu.Key(a.Action))+2)
 		labelWidth = max(labelWidth, look.Width(labelOf(a))+2)
-		shortcutWidth = max(shortcutWidth, look.Width(keys.InBar(screen.Key(a.Action))))
+		shortcutWidth = max(shortcutWidth, look.Width(shortcutOf(a)))
 	}
 	rows := make([]string, len(visible))
 	for i, a := range visible {
 		key := l.Fit(screen.Menu.Key(a.Action), keyWidth)
 		label := l.Fit(labelOf(a), labelWidth)
-		shortcut := l.Fit(keys.InBar(screen.Key(a.Action)), shortcutWidth)
+		shortcut := l.Fit(shortcutOf(a), shortcutWidth)
 		row := "  " + l.Paint(look.Key, key) + label + l.Paint(look.Faint, shortcut)
 		if i == m.position(visible) {
 			row = l.Paint(look.Select, l.Signs.Point+" "+key+label+shortcut)

@@ -24,11 +24,15 @@ func coreRows(screen *keys.Screen) (rows []row) {
 }
 
 // ownRows lists what a screen adds to the twelve keys. A shortcut is followed by the way to its action through the menu.
-func ownRows(screen *keys.Screen) (rows []row) {
+func ownRows(screen *keys.Screen, unavailable ...keys.Action) (rows []row) {
 	for _, r := range keytext.Rows(screen) {
+		if slices.Contains(unavailable, r.Actions[0]) {
+			continue
+		}
 		list := keyList(r)
 		isCore := keys.Binding{Action: r.Actions[0], Keys: r.Keys}.IsCore()
-		if key := screen.Menu.Key(r.Actions[0]); key != "" && !isCore && len(r.Actions) == 1 {
+		closesMenu := r.Actions[0] == keys.Leave
+		if key := screen.Menu.Key(r.Actions[0]); key != "" && !isCore && !closesMenu && len(r.Actions) == 1 {
 			list += ", " + screen.Key(screen.Opener) + " " + key
 		}
 		rows = append(rows, row{keys: list, text: r.Text})

@@ -79,11 +79,15 @@ const (
 	leaves
 )
 
+// QuitCommand leaves a shell that Esc does not close.
+const QuitCommand = "quit"
+
 var ranks = map[string]int{
 	keys.CoreKey(keys.Help):            helps,
 	keys.Everywhere.Key(keys.Help):     helps,
 	keys.Everywhere.Key(keys.Language): switchesLanguage,
 	keys.CoreKey(keys.Back):            leaves,
+	QuitCommand:                        leaves,
 	keys.CoreKey(keys.Leave):           leaves,
 }
 

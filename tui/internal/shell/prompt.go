@@ -58,7 +58,8 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 
 // leave closes the screen. If that would lose work and the user has not confirmed, it asks for the key again.
 func (m *Model) leave(action keys.Action, confirmed bool) tea.Cmd {
-	if confirmed || !m.Busy() {
+	isRefused := action == keys.Back && m.isLastScreen // by the app
+	if confirmed || isRefused || !m.Busy() {
 		return send(Quit{})
 	}
 	m.askToLeave(action)

@@ -19,6 +19,7 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/lastscreen"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -63,7 +64,9 @@ type Model struct {
 	notice  string // shown above the prompt until the next key press
 	help    help.Sheet
 	menu    help.Menu
-	leaving bool // the user has been asked whether to leave, and the same key again closes the screen
+
+	isLastScreen bool // see [lastscreen.Notice]
+	leaving      bool // the user has been asked whether to leave, and the same key again closes the screen
 
 	output     []paragraph
 	pageHeight int // number of lines by which PgUp scrolls, so that none is skipped
@@ -178,6 +181,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	switch msg := msg.(type) {
+	case lastscreen.Notice:
+		m.isLastScreen = true
 	case tea.KeyMsg:
 		return m.handleKey(msg)
 	case tea.MouseMsg:
