@@ -69,7 +69,7 @@ export function keyHelp(screen, isAvailable = () => true) {
   const { coreHeading, screenHeading, core, screens } = table();
   const works = (/** @type {string} */ action) => action in screens[screen].keys && isAvailable(action);
   const own = screens[screen].rows.filter(([action]) => works(action));
-  return [...section(coreHeading, core, works), ...section(screenHeading, own, works)];
+  return html("div", { class: "key-help" }, ...section(coreHeading, core, works), ...section(screenHeading, own, works));
 }
 
 /**
@@ -79,7 +79,7 @@ export function keyHelp(screen, isAvailable = () => true) {
 export function showKeyHelp(screen) {
   const close = html("form", { method: "dialog" }, html("button", { "aria-label": table().close }, "×"));
   const dialog = document.createElement("dialog");
-  dialog.append(close, ...keyHelp(screen));
+  dialog.append(close, keyHelp(screen));
   dialog.addEventListener("close", () => dialog.remove());
   dialog.addEventListener("keydown", event => {
     event.stopPropagation();
