@@ -49,7 +49,7 @@ func TestFocusSurvivesItsControl(t *testing.T) {
 
 	b.navigate(site + "herd.html")
 	run(b, chromedp.Evaluate[bool](ask))
-	b.hit("2")
+	b.hit("2" + kb.ArrowRight)
 	expect(b, focused, "why")
 
 	b.activate("#recipe")

@@ -160,7 +160,7 @@ func TestLessonPageInBrowser(t *testing.T) {
 		for step, stop := range rec.Stops() {
 			m := momentAt(rec, step)
 			if question != "" {
-				b.press(c.key, step) // answer the question
+				b.press(c.key+kb.Enter, step) // answer the question
 			} else if step > 0 {
 				b.press(kb.ArrowRight, step)
 			}

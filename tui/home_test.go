@@ -66,8 +66,9 @@ func TestCopyShowsItsText(t *testing.T) {
 
 func TestHiddenTextNamesItsKey(t *testing.T) {
 	d := startAt(t, freshHome(t), "type.tree")
-	d.expectAfter("pgup earlier output", "stat /", "enter")
-	d.expectAfter("ZooKeeper stores small values", "pgup", "pgup")
+	d.expectAfter("pgup earlier output", "stat /", "enter", "stat /", "enter")
+	d.expectAfter("> stat /", "pgup", "pgup")
+	d.expectText("ZooKeeper stores small values")
 	d.expectText("pgdn")
 
 	d = startAt(t, freshHome(t), "fix.orphan")

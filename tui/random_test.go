@@ -23,6 +23,8 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/keys"
+	"lockstep/internal/keys/keytext"
 	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keytest"
@@ -402,7 +404,9 @@ func (s *session) showsHelp() bool {
 	return strings.Contains(s.frame, " "+messages.T("help.title")+" ") && isHelpBar(s.keyBar())
 }
 
-func isHelpBar(bar string) bool { return strings.Contains(bar, " "+messages.T("key.scroll")+"  esc ") }
+func isHelpBar(bar string) bool {
+	return strings.Contains(bar, " "+keytext.HintFor(keys.Pager, keys.Up).Label+"  esc ")
+}
 
 // checkHelpAndLanguage checks F1 and F2, wherever the session has ended.
 func (s *session) checkHelpAndLanguage() {
@@ -414,7 +418,7 @@ func (s *session) checkHelpAndLanguage() {
 		next := i18n.NextLanguage()
 		s.press("f2")
 		s.press("end")
-		if i18n.Language() != next || !strings.Contains(s.frame, messages.T("help.everywhere")) {
+		if i18n.Language() != next || !strings.Contains(s.frame, keytext.Heading("everywhere")) {
 			s.fail("F1 and F2 do not show the help in %s", next)
 		}
 	}

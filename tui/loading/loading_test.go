@@ -64,7 +64,7 @@ func TestView(t *testing.T) {
 		uitest.CheckSize(t, m.View(), size[0], size[1])
 	}
 	m.SetSize(80, 24)
-	if s := uitest.Plain(m.View()); !strings.Contains(s, "Running: 0 events so far") || !strings.Contains(s, "esc cancel") {
+	if s := uitest.Plain(m.View()); !strings.Contains(s, "Running: 0 events so far") || !strings.Contains(s, "q cancel") {
 		t.Errorf("the screen is\n%s", s)
 	}
 	if m.Update(tea.WindowSizeMsg{}) != nil {
