@@ -32,7 +32,8 @@ func TestRealServersUnavailable(t *testing.T) {
 		t.Errorf("tried %q, want redlock: the backend decides what it can run", tried)
 	}
 	d.press("x")
-	d.press("?", "ZooKeeper or Redis")
+	d.press("?")
+	d.press("pgdown", "run the lesson on real servers")
 }
 
 // The startup screen shows the servers' progress and can be canceled.

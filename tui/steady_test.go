@@ -107,8 +107,8 @@ func TestCourseShowsOnlyWhatItHasIntroduced(t *testing.T) {
 		id            string
 		shown, hidden []string
 	}{
-		{"watch.crash-ephemeral", []string{"▇", "╭ sequence diagram", "✗ c1"}, []string{"Your turn", "f what if", "tab pane", "╭ queue", "╭ znodes", "╭ sessions"}},
-		{"watch.queue", []string{"╭ queue", "tab pane"}, []string{"f what if"}},
+		{"watch.crash-ephemeral", []string{"▇", "╭ sequence diagram", "✗ c1"}, []string{"Your turn", "f what if", "╭ queue", "╭ znodes", "╭ sessions"}},
+		{"watch.queue", []string{"╭ queue", "s code"}, []string{"f what if"}},
 		{"watch.session-expiry", []string{"f what if", "╭ sequence diagram"}, nil},
 		{"watch.redis-failover", []string{"Your turn"}, nil},
 	} {
