@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/findings"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 )
@@ -30,7 +31,7 @@ func (out *Outcome) findHerd(ctx context.Context, p *scenarios.Plan) error {
 	found, ok := needlessWakeup(run)
 	if !ok {
 		if run.Stopped != nil {
-			out.addDoubt(run.Stopped.Error())
+			out.addDoubt(i18n.ErrorText(run.Stopped))
 		}
 		return nil
 	}

@@ -246,17 +246,17 @@ func (f *Finding) advice() []string {
 func (f *Finding) ending() string {
 	switch {
 	case f.What == RuntimeError:
-		return f.Run.Stopped.Error()
+		return i18n.ErrorText(f.Run.Stopped)
 	case f.What == UnexpectedError && f.failure.At.Line > 0:
 		at := position(f.Run.Plan.Recipe, f.failure.At)
-		reason := i18n.Text(fmt.Sprint(f.failure.Err))
+		reason := i18n.Reason(fmt.Sprint(f.failure.Err))
 		return msg.T("because.error", "at", at, "function", f.failure.Function, "who", f.client, "error", reason)
 	case f.symptom == fencedOut:
 		return recount.Of(f.Run.Trace).Last(fact.AccessRejected)
 	case f.What == UnexpectedError && f.failure.Err != nil && f.function == "": // outside the recipe, as during the hold
-		return msg.T("because.error.job", "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
+		return msg.T("because.error.job", "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
 	case f.What == UnexpectedError && f.failure.Err != nil:
-		return msg.T("because.error.unplaced", "function", f.function, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
+		return msg.T("because.error.unplaced", "function", f.function, "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
 	case f.symptom == unshared, f.symptom == unsharedLivelock, f.symptom == stillTaken, f.symptom == rescued:
 		return boardText.T("headline."+stuckKeys[f.symptom], "who", f.client)
 	case f.symptom == herd, f.symptom == polling:
@@ -282,7 +282,7 @@ func (f *Finding) ending() string {
 		return msg.T("because.locked-out", "who", f.client)
 	case f.symptom == failsOnFreeLock:
 		at := position(f.Run.Plan.Recipe, f.failure.At)
-		return msg.T("because.fails-on-free-lock", "at", at, "who", f.client, "error", i18n.Text(fmt.Sprint(f.failure.Err)))
+		return msg.T("because.fails-on-free-lock", "at", at, "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
 	case f.symptom == blockedByWaiters:
 		return msg.T("because.blocked-by-waiters", "who", f.client)
 	case f.symptom == cannotFinish:

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"lockstep/check/internal/store"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -58,7 +59,7 @@ func replacedParentNote(trial *Outcome) string {
 func undecidedParentNote(trial *Outcome) string {
 	why := gradeText.T("note.parent.too-large")
 	if len(trial.Doubts) > 0 {
-		why = trial.Doubts[0].Error()
+		why = i18n.ErrorText(trial.Doubts[0])
 	}
 	return gradeText.T("note.parent.unknown", "why", why)
 }

@@ -18,7 +18,7 @@ func unsupportedReason(err error) string {
 	if !ok || !errors.Is(err, errors.ErrUnsupported) {
 		return ""
 	}
-	line, _, _ := strings.Cut(at.Error(), "\n")
+	line, _, _ := strings.Cut(i18n.ErrorText(at), "\n")
 	return msg.T("doubt.unsupported", "error", strings.TrimSuffix(line, "."))
 }
 

@@ -58,7 +58,7 @@ func (r *Result) Verdict(*scenarios.Plan) string {
 func (r *Result) reasons() (all []string) {
 	for _, reason := range r.Doubts {
 		if r.Mistake == nil {
-			all = append(all, reason.Error())
+			all = append(all, i18n.ErrorText(reason))
 		}
 	}
 	return all

@@ -17,7 +17,10 @@ const (
 	ErrBusy Error = "database is locked"
 	// ErrUnavailable is returned by builds for the browser that do not include SQLite. See [Available].
 	ErrUnavailable Error = "this page does not include the SQL engine; open a database lesson such as table.html"
+)
 
+//i18n:ignore PostgreSQL's own words
+const (
 	ErrDuplicate        Error = "duplicate key value violates unique constraint (SQLSTATE 23505)"
 	ErrLockNotAvailable Error = "could not obtain lock (SQLSTATE 55P03)"
 	ErrDeadlock         Error = "deadlock detected (SQLSTATE 40P01)"

@@ -23,6 +23,7 @@ type redisCommand struct {
 // decoder converts the reply to a command into the value that redis-py returns.
 type decoder func(args []string, r redis.Reply) starlark.Value
 
+//i18n:ignore the syntax of commands
 var redisCommands = []redisCommand{
 	{"execute_command(command, argument …)", "command argument", asIs},
 

@@ -2,6 +2,7 @@ package lock
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -85,22 +86,25 @@ var luaHintKeys = map[string]string{"!": "lua.not", "=": "lua.equal", "&": "lua.
 
 // luaSyntaxError describes a syntax error in an embedded Lua script.
 func luaSyntaxError(e *lua.Error) *diagnostic {
-	const prefix = "Lua syntax error: "
+	return diagnosticf("Lua syntax error: %s", luaProblem(e))
+}
+
+func luaProblem(e *lua.Error) string {
 	switch hint := hintFor(luaHintKeys[e.Near]); {
 	case e.Open.Word != "":
-		return diagnosticf(prefix+"%q has no matching %q", e.Open.Word, e.Open.End)
+		return fmt.Sprintf("%q has no matching %q", e.Open.Word, e.Open.End)
 	case e.Found == "unfinished string":
-		return diagnosticf(prefix + "string has no closing quote")
+		return "string has no closing quote"
 	case hint != "":
-		return diagnosticf(prefix+"unexpected %q; %s", e.Near, hint)
+		return fmt.Sprintf("unexpected %q; %s", e.Near, hint)
 	case e.Near == lua.End && e.Found != "syntax error":
-		return diagnosticf(prefix+"%s", e.Found)
+		return e.Found
 	case e.Near == lua.End:
-		return diagnosticf(prefix + "unexpected end of script")
+		return "unexpected end of script"
 	case !utf8.ValidString(e.Near):
-		return diagnosticf(prefix + "non-ASCII characters are allowed only in strings and comments")
+		return "non-ASCII characters are allowed only in strings and comments"
 	}
-	return diagnosticf(prefix+"unexpected %q", e.Near)
+	return fmt.Sprintf("unexpected %q", e.Near)
 }
 
 // tokenName returns the name that diagnostics use for a Starlark token.

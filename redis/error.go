@@ -9,6 +9,7 @@ import (
 // under [errors.Is].
 type Error string
 
+//i18n:ignore Redis's own words
 const (
 	// ErrWrongType means that the key holds a value of another type.
 	ErrWrongType Error = "WRONGTYPE Operation against a key holding the wrong kind of value"

@@ -54,7 +54,7 @@ func (b *binder) splitTemplate(n *yamltree.Node) iter.Seq2[string, *exprSource] 
 		for found {
 			inside, after, closed := strings.Cut(rest, "}}")
 			if !closed {
-				b.reportAt(b.source.Locate(n, "{{"+strings.SplitN(inside, "\n", 2)[0]), "unclosed {{", "}} after the expression")
+				b.reportAt(b.source.Locate(n, "{{"+strings.SplitN(inside, "\n", 2)[0]), `unclosed "{{"`, `"}}" after the expression`)
 				break
 			}
 			if !yield(before, templateExpr(n, inside)) {

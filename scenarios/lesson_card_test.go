@@ -49,7 +49,7 @@ func TestCardTextAndErrors(t *testing.T) {
 	}
 	for saw, want := range map[string]string{
 		"  saw: '{{request.total}}'": "did you mean requests?",
-		"  saw: '{{n'":               "unclosed {{",
+		"  saw: '{{n'":               `unclosed "{{"`,
 		"  see: x":                   `unknown key "see"; expected term, means, result, saw, outcome, next, compare, try or when`,
 		"  next: '{{max_holders}}'":  "max_holders",
 		"  next: {m: 4}":             `unknown parameter "m"; expected fixed or n`,

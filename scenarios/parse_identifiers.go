@@ -19,8 +19,8 @@ func isValidName(name string) bool {
 const validNameHint = "up to 32 letters, digits, underscores or hyphens, starting with a letter"
 
 // nameClashMessage returns the error message for a name that already has another meaning.
-func nameClashMessage(kind, name, meaning string) string {
-	return fmt.Sprintf("cannot use %q as a %s name: it is %s", name, kind, meaning)
+func nameClashMessage(what, name, meaning string) string {
+	return fmt.Sprintf("cannot use %q as a %s name: it is %s", name, what, meaning)
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

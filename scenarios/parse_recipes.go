@@ -223,6 +223,8 @@ func inlineRecipe(s *yamltree.Source, n *yamltree.Node) lock.Source {
 // defaultScenarioFormat is the format string for the scenario that runs a bare recipe: several clients acquire the lock
 // in turn. The default hold time exceeds the session timeout of two seconds, so that a fault has time to take effect.
 // The suggested step has no space after its "#", so that it is aligned once that character is deleted.
+//
+//i18n:ignore a scenario
 const defaultScenarioFormat = `title: %s
 chapter: Your own lock
 goal: Watch several clients acquire the lock in turn.

@@ -300,7 +300,7 @@ func (s *Shell) save(ctx context.Context, args []string) (func() string, error) 
 		return nil, err
 	}
 	if err := s.Save(name, r.SaveTrace); err != nil {
-		return nil, shellError("error.save", "file", name, "reason", err.Error())
+		return nil, shellError("error.save", "file", name, "reason", displayedError{err})
 	}
 	return shellNote("note.saved", "file", name), nil
 }
@@ -315,7 +315,7 @@ func (s *Shell) link(ctx context.Context, args []string) (func() string, error) 
 	}
 	link, err := r.Link(0)
 	if err != nil {
-		return nil, shellError("error.link", "reason", err.Error())
+		return nil, shellError("error.link", "reason", displayedError{err})
 	}
 	return shellNote("note.link", "link", link), nil
 }

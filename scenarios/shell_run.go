@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/cells/termtext"
+	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/zkcli"
@@ -219,14 +220,14 @@ func (r *shellRun) checkFault(f fault.Fault) error {
 		err = r.play.world.world.Can(f)
 	}
 	if err != nil {
-		return shellError("error.fault", "reason", err.Error())
+		return shellError("error.fault", "reason", displayedError{err})
 	}
 	return nil
 }
 
 func (r *shellRun) inject(f fault.Fault) error {
 	if err := r.backend.Inject(f); err != nil {
-		return shellError("error.fault", "reason", err.Error()) // real servers cannot check a fault in advance
+		return shellError("error.fault", "reason", displayedError{err}) // real servers cannot check a fault in advance
 	}
 	r.noteFault(f)
 	return nil
@@ -405,3 +406,8 @@ func (r refusal) Error() string { return r() }
 func shellError(key string, args ...any) error {
 	return refusal(shellNote(key, args...))
 }
+
+// A displayedError is an argument of a message. It is translated whenever the message is formatted.
+type displayedError struct{ err error }
+
+func (e displayedError) String() string { return i18n.ErrorText(e.err) }

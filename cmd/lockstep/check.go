@@ -77,7 +77,7 @@ are right. For a single answer, --tui and --save open and save the counterexampl
 			if isProgram(cmd, args) {
 				return c.checkProgram(cmd, args)
 			}
-			if err := rejectFlags(cmd, programOnlyFlags, "applies only to a program, as in check -- COMMAND"); err != nil {
+			if err := rejectFlags(cmd, programOnlyFlags, "--%s applies only to a program, as in check -- COMMAND"); err != nil {
 				return err
 			}
 			if cmd.Flags().Changed("exercise") {
@@ -127,6 +127,7 @@ type faultFlag struct {
 	name, usage string
 }
 
+//i18n:ignore help
 func (c *checkCommand) faultFlags() (all []faultFlag) {
 	for f, usage := range [check.NumFaults]string{
 		check.Crash:          "maximum number of client crashes (default 1 if no other fault is given)",

@@ -55,10 +55,10 @@ func logProgress(w io.Writer, status func(int) string) func(int) {
 
 // compareStatus describes a run in progress. Its estimate of the remaining time assumes one acquisition per client.
 func compareStatus(name string, clients, acquired int, elapsed time.Duration) string {
-	text := fmt.Sprintf("%s, n=%d: %d acquired in %v", name, clients, acquired, elapsed.Round(time.Second))
+	text := runText.T("progress.acquired", "name", name, "clients", clients, "acquired", acquired, "elapsed", elapsed.Round(time.Second))
 	if acquired > 1 && acquired < clients {
 		left := elapsed / time.Duration(acquired) * time.Duration(clients-acquired)
-		text += fmt.Sprintf("; about %v left at this rate", max(left.Round(time.Second), time.Second))
+		text = runText.T("progress.left", "progress", text, "left", max(left.Round(time.Second), time.Second))
 	}
 	return text
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/capture"
+	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/internal/real/connstr"
 	"lockstep/mistake"
@@ -73,7 +74,7 @@ In an ensemble, SERVER is "leader", "follower" or a name such as zk1.
 				return fmt.Errorf("ctl: %w", err)
 			}
 			reply, err := backend.ControlServer(cmd.Context(), target.Servers[0], target.Chroot, line)
-			cmd.Print(reply)
+			cmd.Print(i18n.Diagnostic(reply))
 			return err
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {

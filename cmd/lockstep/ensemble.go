@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/mistake"
 	"lockstep/realzk/ensemble/remote"
@@ -63,7 +64,7 @@ func controlEnsemble(cmd *cobra.Command, name string, r remote.Request) error {
 	if err != nil {
 		return err
 	}
-	cmd.Println(reply.Done)
+	cmd.Println(i18n.Diagnostic(reply.Done))
 	return nil
 }
 
@@ -105,7 +106,7 @@ func runningEnsembles(cmd *cobra.Command) ([]string, error) {
 		return nil, &exitError{exitServerUnavailable, err}
 	}
 	for _, name := range dead {
-		cmd.PrintErrf("lockstep: ensemble %s has stopped because the process that owned it died\n", name)
+		logTo(cmd)(fmt.Sprintf("ensemble %s has stopped because the process that owned it died", name))
 	}
 	return live, nil
 }

@@ -18,6 +18,7 @@ type ctlAlias struct {
 	minArgs, maxArgs    int
 }
 
+//i18n:ignore help
 var ctlAliases = []ctlAlias{
 	{"kill SERVER", "Kill a server with SIGKILL", "kill leader", fault.Crash, 1, 1},
 	{"restart SERVER", "Restart a killed server", "restart 2", fault.Restart, 1, 1},

@@ -99,11 +99,11 @@ func (p *startupPrinter) print(status backend.Startup) error {
 	logf, self := p.cmd.PrintErrf, invocation()
 	switch {
 	case status.Address == nil && status.Ready == 0:
-		logf("Starting %s.\n", pluralize(status.Total, "ZooKeeper server"))
+		logf("%s\n", servingText.N("ensemble.starting", status.Total))
 	case status.Address == nil:
-		logf("%d of %d ready.\n", status.Ready, status.Total)
+		logf("%s\n", servingText.T("ensemble.progress", "ready", status.Ready, "total", status.Total))
 	default:
-		logf("\nEnsemble %s is ready:\n\n", status.Address.Name)
+		logf("\n%s\n\n", servingText.T("ensemble.ready", "name", status.Address.Name))
 		if _, err := fmt.Fprintln(p.cmd.OutOrStdout(), status.Address.Connect); err != nil {
 			return err
 		}
@@ -111,8 +111,11 @@ func (p *startupPrinter) print(status backend.Startup) error {
 		if live, err := runningEnsembles(p.cmd); err == nil && len(live) > 1 {
 			nameFlag = " --name " + status.Address.Name
 		}
-		logf("\nAny user on this machine can connect, but only you can inject server faults.\nData and logs are in %s\n\nTry one of these commands:\n\n", status.Address.Dir)
+		logf("\n%s\n", servingText.T("ensemble.access"))
+		logf("%s\n", servingText.T("ensemble.data", "dir", status.Address.Dir))
+		logf("\n%s\n\n", servingText.T("ensemble.next"))
 		logf("  %s run queue --on %s\n", self, status.Address.Connect)
+		//i18n:ignore command lines
 		for _, next := range []string{"ctl expire /path/of/a/lock", "ctl crash leader", "ensemble status", "ensemble stop"} {
 			logf("  %s %s%s\n", self, next, nameFlag)
 		}

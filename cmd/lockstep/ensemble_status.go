@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/cells/reflow"
+	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/realzk/ensemble/remote"
 )
@@ -72,6 +73,8 @@ func queryStatuses(cmd *cobra.Command, name string) ([]*remote.Status, error) {
 }
 
 // printStatuses prints the status of each ensemble, with a table of its servers unless it is still starting.
+//
+//i18n:ignore a report that is only in English
 func printStatuses(w io.Writer, all []*remote.Status) {
 	for i, s := range all {
 		if i > 0 {
@@ -109,11 +112,13 @@ func serverRow(s remote.ServerStatus) []string {
 }
 
 // printProblems prints server errors and network partitions.
+//
+//i18n:ignore a report that is only in English
 func printProblems(w io.Writer, s *remote.Status) {
 	var lines []string
 	for _, server := range s.Servers {
 		if server.Error != "" {
-			lines = append(lines, fmt.Sprintf("%s: %s", server.Name, server.Error))
+			lines = append(lines, fmt.Sprintf("%s: %s", server.Name, i18n.Diagnostic(server.Error)))
 		}
 	}
 	for _, cut := range s.Cut {

@@ -48,9 +48,9 @@ func (f *runFlags) register(cmd *cobra.Command, formats ...string) {
 	addFormatFlag(cmd, &f.format, formats...)
 }
 
-// logTo returns a function that prints a diagnostic to the command's standard error.
+// logTo returns a function that translates a diagnostic, and prints it to the command's standard error.
 func logTo(cmd *cobra.Command) func(string) {
-	return func(text string) { cmd.PrintErrln("lockstep:", text) }
+	return func(text string) { cmd.PrintErrln("lockstep:", i18n.Diagnostic(text)) }
 }
 
 // addFormatFlag registers the --format flag, which accepts the given formats.
@@ -105,7 +105,7 @@ func bindAndWarn(s *scenarios.Scenario, values map[string]string) (*scenarios.Pl
 	}
 	if _, printed := warnedScenarios.LoadOrStore(s, true); !printed {
 		for _, w := range plan.Warnings() {
-			fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.Diagnostic(w.Error()))
+			fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.ErrorText(w))
 		}
 	}
 	return plan, nil

@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"lockstep/internal/i18n"
 )
 
 const helpWidth = 80
@@ -18,6 +20,8 @@ type flagGroup struct {
 }
 
 // flagGroups holds the groups of each command that has several modes, keyed by the command's path.
+//
+//i18n:ignore help
 var flagGroups = map[string][]flagGroup{
 	"lockstep check": {
 		{"Flags for every mode:", "format tui save force strict help"},
@@ -35,6 +39,8 @@ func init() {
 }
 
 // usageTemplate lists a command's subcommands before its examples and flags, because they are what a new user looks for.
+//
+//i18n:ignore help
 const usageTemplate = `Usage:{{if .Runnable}}
   {{.UseLine}}{{end}}{{if .HasAvailableSubCommands}}
   {{.CommandPath}} [command]{{end}}{{if .Aliases}}
@@ -66,7 +72,7 @@ func setUpHelp(root *cobra.Command) {
 	help.Run = func(cmd *cobra.Command, args []string) {
 		printHelp(cmd, args)
 		if topic, rest, _ := root.Find(args); len(rest) > 0 { // last, so that the help does not scroll it away
-			cmd.PrintErrln("\nlockstep:", unknownTopic(topic, rest[0]))
+			cmd.PrintErrln("\nlockstep:", i18n.Diagnostic(unknownTopic(topic, rest[0])))
 		}
 	}
 }
@@ -82,6 +88,8 @@ func unknownTopic(parent *cobra.Command, topic string) string {
 }
 
 // commandSections returns the part of the help that lists the subcommands of cmd, by group.
+//
+//i18n:ignore help
 func commandSections(cmd *cobra.Command) string {
 	others := &cobra.Group{Title: "Additional Commands:"}
 	if len(cmd.Groups()) == 0 {
@@ -104,6 +112,8 @@ func commandSections(cmd *cobra.Command) string {
 }
 
 // flagSections returns the part of the help that lists the flags that cmd declares.
+//
+//i18n:ignore help
 func flagSections(cmd *cobra.Command) string {
 	var sections []string
 	for _, group := range flagGroups[cmd.CommandPath()] {

@@ -68,3 +68,24 @@ func chosenLanguage(root *cobra.Command) (string, error) {
 	}
 	return tag, nil
 }
+
+// errorLanguage returns the language for the error that ends a command. It reads the arguments itself, because parsing
+// stops at the first invalid flag, which may precede --lang. Unlike the output, the error is translated in every format.
+func errorLanguage(args []string) string {
+	language := locale.System(os.Getenv)
+	for i, arg := range args {
+		value, hasValue := strings.CutPrefix(arg, "--lang=")
+		switch {
+		case arg == "--": // the rest is another program's command line
+			return language
+		case arg == "--lang" && i+1 < len(args):
+			value = args[i+1]
+		case !hasValue:
+			continue
+		}
+		if tag, err := locale.Parse(value); err == nil {
+			language = tag
+		}
+	}
+	return language
+}

@@ -7,8 +7,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/capture"
+	"lockstep/internal/i18n"
 	"lockstep/tui"
 )
+
+var servingText = i18n.Area("serving")
 
 // listenFlags holds the flags that the serve and record commands share.
 type listenFlags struct{ capture.Options }
@@ -59,7 +62,7 @@ func (f *listenFlags) serve(cmd *cobra.Command, e capture.Endpoint, command []st
 		if len(command) > 0 {
 			return runClientCommand(command, addr)
 		}
-		cmd.PrintErrf("%s Press Ctrl-C to stop.\n\n", readyMessage)
+		cmd.PrintErrf("%s\n\n", readyMessage)
 		if _, err := fmt.Fprintln(cmd.OutOrStdout(), addr); err != nil {
 			return err
 		}
@@ -67,7 +70,7 @@ func (f *listenFlags) serve(cmd *cobra.Command, e capture.Endpoint, command []st
 		if addr != defaultAddress {
 			serverFlag = " --server " + addr
 		}
-		cmd.PrintErrf("\nTo inject a fault, run this in another terminal:\n\n  %s ctl expire /path/to/lock%s\n\n", invocation(), serverFlag)
+		cmd.PrintErrf("\n%s\n\n  %s ctl expire /path/to/lock%s\n\n", servingText.T("inject"), invocation(), serverFlag)
 		<-cmd.Context().Done()
 		return cmd.Context().Err()
 	})

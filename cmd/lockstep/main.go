@@ -47,27 +47,30 @@ func Main() int {
 	if err == nil {
 		return 0
 	}
+	i18n.Use(errorLanguage(os.Args[1:]))
 	var status *exitError
 	var signalled *signalError
 	switch {
 	case errors.Is(err, context.Canceled) && errors.As(context.Cause(ctx), &signalled), errors.As(err, &signalled):
-		fmt.Fprintln(reflow.Stderr, "lockstep:", signalled)
+		printError(signalled)
 		return signalled.status()
 	case errors.Is(err, tea.ErrInterrupted): // Ctrl-C in raw mode, which sends no signal
-		fmt.Fprintln(reflow.Stderr, "lockstep:", err)
+		printError(err)
 		return (&signalError{syscall.SIGINT}).status()
 	case errors.As(err, &status):
 		if status.err != nil {
-			fmt.Fprintln(reflow.Stderr, "lockstep:", status.err)
+			printError(status.err)
 		}
 		return status.code
 	}
-	fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.Diagnostic(err.Error()))
+	printError(err)
 	if errors.As(err, new(backend.UnavailableError)) || backend.IsLimit(err) {
 		return exitServerUnavailable
 	}
 	return exitInvalidInput
 }
+
+func printError(err error) { fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.ErrorText(err)) }
 
 // cancelWriter wraps standard output. It records the first write error and cancels the command, so that callers need
 // not check each write.

@@ -26,7 +26,7 @@ func record(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenarios.
 // eventProgress uses [terminalProgress] to show the number of events so far, once an operation has taken more than a
 // second.
 func eventProgress() (report func(events int), done func()) {
-	return terminalProgress(time.Second, func(events int) string { return story.Thousands(events) + " events so far" })
+	return terminalProgress(time.Second, func(events int) string { return runText.T("progress.events", "events", story.Thousands(events)) })
 }
 
 // terminalProgress shows a progress line on standard error, if that is a terminal, once an operation has taken longer

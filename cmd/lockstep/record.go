@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/capture"
+	"lockstep/internal/i18n"
 	"lockstep/internal/real/connstr"
 	"lockstep/realzk"
 )
@@ -71,7 +72,7 @@ own sessions, so clients must send theirs.`,
 			if err != nil {
 				return err
 			}
-			return f.serve(cmd, proxy, command, target.Chroot, "The proxy is forwarding connections to "+strings.Join(servers, ", ")+".")
+			return f.serve(cmd, proxy, command, target.Chroot, servingText.T("ready.proxy", "servers", i18n.JoinItems(servers...)))
 		},
 	}
 	f.register(cmd, "127.0.0.1:2182")

@@ -27,7 +27,7 @@ func errorLines(rec *scenarios.Recording) (lines []string) {
 	for _, f := range quoted {
 		client, _ := t.NodeNamed(f.Client())
 		earlier := slices.DeleteFunc(slices.Clone(facts), func(later fact.Fact) bool { return later.Event > f.Event })
-		failure := outcomeText.T("past.failed", "at", t.Cursor().At(f.Event).At, "who", f.Client(), "why", i18n.Text(f.Text))
+		failure := outcomeText.T("past.failed", "at", t.Cursor().At(f.Event).At, "who", f.Client(), "why", i18n.Reason(f.Text))
 		lines = append(lines, i18n.JoinSentences(failure, describeExpiry(t, client, earlier)))
 	}
 	var unquoted []string

@@ -54,7 +54,7 @@ live. The recording is saved periodically and again on exit.`,
 			if err := f.validate(cmd, command); err != nil {
 				return err
 			}
-			return f.serve(cmd, capture.InMemory(s), command, "", "The ZooKeeper test server is ready.")
+			return f.serve(cmd, capture.InMemory(s), command, "", servingText.T("ready.server"))
 		},
 	}
 	f.register(cmd, defaultAddress)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/internal/real/verify"
 	"lockstep/scenarios"
@@ -159,10 +160,11 @@ func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
 		case r.Failed != "":
 			outcome = "failed"
 		case r.FailsAlike():
-			outcome = "failed alike in the simulator and on real servers"
+			outcome = "alike"
 		}
 		done++
-		cmd.PrintErrf("lockstep: %d of %d: %s: %s\n", done, total, r.Scenario, outcome)
+		outcome = servingText.T("verify.outcome." + outcome)
+		cmd.PrintErrln("lockstep:", servingText.T("verify.progress", "done", done, "total", total, "name", r.Scenario, "outcome", outcome))
 	}
 }
 
@@ -177,21 +179,21 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 		switch {
 		case v.Skipped != "":
 			skipped++
-			fmt.Fprintf(w, "- %s: skipped: %s\n\n", v.Scenario, v.Skipped)
+			fmt.Fprintf(w, "- %s\n\n", servingText.T("verify.skipped", "name", v.Scenario, "reason", i18n.Diagnostic(v.Skipped)))
 			continue
 		case v.Failed != "":
 			differ++
-			fmt.Fprintf(w, "%s %s: failed to run: %s\n\n", paint.bad("✗"), v.Scenario, v.Failed)
+			fmt.Fprintf(w, "%s %s\n\n", paint.bad("✗"), servingText.T("verify.failed", "name", v.Scenario, "reason", i18n.Diagnostic(v.Failed)))
 			continue
 		case v.Agrees:
 			agree++
-			fmt.Fprintf(w, "%s %s: %s\n", paint.good("✓"), v.Scenario, v.Title)
+			fmt.Fprintf(w, "%s %s: %s\n", paint.good("✓"), v.Scenario, i18n.Text(v.Title))
 		case v.FailsAlike():
 			alike++
-			fmt.Fprintf(w, "%s %s: both runs fail the same expectations, and agree otherwise\n", paint.bad("✗"), v.Scenario)
+			fmt.Fprintf(w, "%s %s\n", paint.bad("✗"), servingText.T("verify.alike", "name", v.Scenario))
 		default:
 			differ++
-			fmt.Fprintf(w, "%s %s: %s\n", paint.bad("✗"), v.Scenario, v.Title)
+			fmt.Fprintf(w, "%s %s: %s\n", paint.bad("✗"), v.Scenario, i18n.Text(v.Title))
 		}
 		if v.Verdict != nil {
 			fmt.Fprintf(w, "  %s\n", strings.Join(verdictLines(v.Verdict), "\n  "))
@@ -202,23 +204,24 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 	}
 	if agree+differ+alike > 0 {
 		slices.Sort(versions)
-		fmt.Fprintf(w, "Server versions: %s.\n", cmp.Or(strings.Join(slices.Compact(versions), ", "), "not reported"))
+		reported := cmp.Or(i18n.JoinItems(slices.Compact(versions)...), servingText.T("verify.versions.unknown"))
+		fmt.Fprintln(w, servingText.T("verify.versions", "versions", reported))
 	}
 	if on == "real" {
-		on = "real servers"
+		on = servingText.T("verify.real")
 	}
-	fmt.Fprintf(w, "Simulator compared with %s: %s matched", on, pluralize(agree, "scenario"))
+	counts := []string{servingText.N("verify.count.matched", agree)}
 	if differ > 0 {
-		fmt.Fprintf(w, ", %s", paint.bad(fmt.Sprintf("%d differed", differ)))
+		counts = append(counts, paint.bad(servingText.N("verify.count.differed", differ)))
 	}
 	if alike > 0 {
-		fmt.Fprintf(w, ", %s", paint.bad(fmt.Sprintf("%d failed alike", alike)))
+		counts = append(counts, paint.bad(servingText.N("verify.count.alike", alike)))
 	}
 	if skipped > 0 {
-		fmt.Fprintf(w, ", %d skipped", skipped)
+		counts = append(counts, servingText.N("verify.count.skipped", skipped))
 	}
 	if total > len(all) {
-		fmt.Fprintf(w, ", %d not run", total-len(all))
+		counts = append(counts, servingText.N("verify.count.unrun", total-len(all)))
 	}
-	fmt.Fprintln(w, ".")
+	fmt.Fprintln(w, servingText.T("verify.summary", "target", on, "counts", i18n.JoinClauses(counts...)))
 }

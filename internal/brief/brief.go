@@ -33,5 +33,5 @@ func Limit(text string, maxWords, maxRunes int) string {
 
 // Error returns an English error message in the display language, short and without a final period.
 func Error(english string) string {
-	return strings.TrimRight(Text(i18n.Diagnostic(i18n.Text(english))), ".。")
+	return strings.TrimRight(Text(i18n.Reason(english)), ".。")
 }

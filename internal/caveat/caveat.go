@@ -69,7 +69,7 @@ func describeEarlyStep(s *scenarios.Scenario, step scenarios.Step) string {
 
 // FailedSuggestion says why a run that a summary suggests is not available.
 func FailedSuggestion(run *scenarios.RunRef, err error) string {
-	why, _, _ := strings.Cut(i18n.Diagnostic(err.Error()), "\n") // without the line that it quotes
+	why, _, _ := strings.Cut(i18n.ErrorText(err), "\n") // without the line that it quotes
 	return messages.T("suggestion", "what", cmp.Or(run.Lesson, strings.Join(run.Settings(), " ")), "why", why)
 }
 

@@ -1,92 +1,94 @@
 package i18n
 
 import (
-	"cmp"
+	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// diagnosticFiles hold the clauses of which the errors and warnings of recipes consist.
-var diagnosticFiles = []string{"diagnostic.txt", "recipe.txt"}
+// diagnosticMessages lists, by file, the key prefixes of the messages that are formatted in English as parts of errors.
+// The files in a language's folder errors/, which translate the Go source, have such messages only.
+var diagnosticMessages = map[string][]string{
+	"backend.txt":    {"unsupported"},
+	"diagnostic.txt": {""},
+	"display.txt":    {"allowed."},
+	"liveredis.txt":  {""},
+	"recipe.txt":     {""},
+	"server.txt":     {""},
+	"verdict.txt":    {"refusal."},
+}
 
-// positionPrefix matches a line of an error up to the end of its position.
-var positionPrefix = regexp.MustCompile(`^.*?\S:\d+(:\d+)?: `)
+// positionPrefix matches a line of an error up to the end of its position in a file.
+var positionPrefix = regexp.MustCompile(`^[^"]*?\S:\d+:\d+: |^\S+\.\w*[a-z]:\d+: `)
 
-// Diagnostic translates the text of a recipe's errors or warnings, with or without positions and source lines. They are
-// made in English, because some come from the interpreter and some are stored. A message is a list of clauses that are
-// separated by semicolons, and each is looked up by its content. A message that starts with an unknown clause is
-// returned as it is.
+// ErrorText returns the text of an error in the display language; see [Diagnostic].
+func ErrorText(err error) string { return Diagnostic(err.Error()) }
+
+// Reason translates the stored reason why a job failed or gave up. That is a recipe's own text, or an error.
+func Reason(english string) string { return Diagnostic(Text(english)) }
+
+// Diagnostic translates the text of errors or warnings, with or without positions and source lines.
+//
+// Errors are made in English, because they are stored, sent between processes, and partly written by libraries. Each line
+// is therefore recognized by its content: it is matched with a pattern, whose placeholders may match further patterns.
+// Whatever no pattern describes is returned as it is, as are quotations and indented lines. That preserves the words of
+// a user or a server.
 func Diagnostic(english string) string {
 	if Language() == SourceLanguage {
 		return english
 	}
-	book, lines := clauseBookOf(Language()), strings.Split(english, "\n")
+	patterns := patternsOf(Language())
+	lines := strings.Split(english, "\n")
 	for i, line := range lines {
-		if isSource := strings.HasPrefix(line, " "); !isSource && len(line) <= maxPhraseLen {
+		if isQuoted := strings.HasPrefix(line, " "); !isQuoted && len(line) <= maxPhraseLen {
 			position := positionPrefix.FindString(line)
-			lines[i] = position + book.translate(line[len(position):])
+			lines[i] = position + translateLine(patterns, line[len(position):])
 		}
 	}
 	return strings.Join(lines, "\n")
 }
 
-// A clause is a translation and a pattern for its English text. The pattern has a group for each placeholder, and a
-// last one for the clauses that follow.
-type clause struct {
-	translation
-	pattern *regexp.Regexp
-}
+var patternsByLanguage cache[string, []*pattern]
 
-// A clauseBook lists clauses, the most specific first.
-type clauseBook []clause
-
-var clauseBooks cache[string, clauseBook]
-
-// placeholderPatterns holds the patterns of the placeholders that may contain spaces. The values of {text} and {kind}
-// are themselves translated.
-var placeholderPatterns = map[string]string{"code": `.+`, "text": `.+?`, "kind": `.+?`, "value": `.+?`, "feature": `.+?`, "alternative": `.+?`}
-
-var placeholder = regexp.MustCompile(`\\\{\w+\\\}`) // in the result of regexp.QuoteMeta
-
-func clauseBookOf(tag string) clauseBook {
-	return clauseBooks.get(tag, func() (book clauseBook) {
-		for _, file := range diagnosticFiles {
-			for _, t := range translations(tag, file) {
-				pattern := placeholder.ReplaceAllStringFunc(regexp.QuoteMeta(t.english), func(p string) string {
-					name := strings.Trim(p, `\{}`)
-					return "(?P<" + name + ">" + cmp.Or(placeholderPatterns[name], `\S+?`) + ")"
-				})
-				book = append(book, clause{t, regexp.MustCompile("^" + pattern + "(?:; (.*))?$")})
+// patternsOf returns a language's patterns in a fixed order, which decides between equally good matches.
+func patternsOf(tag string) []*pattern {
+	return patternsByLanguage.get(tag, func() (patterns []*pattern) {
+		load := func(file string, prefixes ...string) {
+			for key, t := range translations(tag, file) {
+				if hasAnyPrefix(key, prefixes) && t.text != t.english {
+					patterns = append(patterns, compilePattern(t))
+				}
 			}
 		}
-		slices.SortFunc(book, func(a, b clause) int {
-			return cmp.Or(len(b.english)-len(a.english), strings.Compare(a.english, b.english), strings.Compare(a.text, b.text))
+		for file, prefixes := range diagnosticMessages {
+			load(file, prefixes...)
+		}
+		for _, file := range filesIn(tag, "errors") {
+			load(file, "")
+		}
+		slices.SortFunc(patterns, func(a, b *pattern) int {
+			return strings.Compare(a.english+"\x00"+a.text, b.english+"\x00"+b.text)
 		})
-		return book
+		return patterns
 	})
 }
 
-func (b clauseBook) translate(english string) string {
-	for _, c := range b {
-		groups := c.pattern.FindStringSubmatch(english)
-		if groups == nil {
-			continue
-		}
-		var args []string
-		last := len(groups) - 1
-		for i := 1; i < last; i++ {
-			name, value := c.pattern.SubexpNames()[i], groups[i]
-			if name == "text" || name == "kind" {
-				value = b.translate(value)
-			}
-			args = append(args, name, value)
-		}
-		text, _ := Expand(c.text, args...)
-		if groups[last] == "" {
-			return text
-		}
-		return JoinClauses(text, b.translate(groups[last]))
+func hasAnyPrefix(key string, prefixes []string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) })
+}
+
+// filesIn returns the names of the files in a directory of a language's folder, such as "lessons/herd.txt".
+func filesIn(tag, dir string) (names []string) {
+	folder := "messages/" + tag + "/"
+	entries, _ := fs.ReadDir(files, folder+dir) // a language need not have the directory
+	for _, entry := range entries {
+		names = append(names, dir+"/"+entry.Name())
 	}
-	return english
+	for path := range installedFiles {
+		if strings.HasPrefix(path, folder+dir+"/") {
+			names = append(names, strings.TrimPrefix(path, folder))
+		}
+	}
+	return names
 }

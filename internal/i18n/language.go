@@ -51,10 +51,16 @@ func Languages() []string {
 	return tags
 }
 
-// LanguageFiles returns the contents of a language's files, by path.
+// nativeOnly lists the files of a language whose errors cannot occur in a browser.
+var nativeOnly = []string{"errors/commands.txt", "errors/servers.txt"}
+
+// LanguageFiles returns the contents of the files of a language that the browser's simulator needs, by path.
 func LanguageFiles(tag string) map[string]string {
 	folder := map[string]string{}
 	fs.WalkDir(files, "messages/"+tag, func(path string, _ fs.DirEntry, _ error) error {
+		if slices.ContainsFunc(nativeOnly, func(name string) bool { return strings.HasSuffix(path, name) }) {
+			return nil
+		}
 		if data, err := fs.ReadFile(files, path); err == nil { // ReadFile fails for directories, which are skipped
 			folder[path] = string(data)
 		}

@@ -2,7 +2,6 @@ package i18n
 
 import (
 	"cmp"
-	"io/fs"
 	"slices"
 	"strings"
 )
@@ -20,6 +19,7 @@ var storedMessages = map[string][]string{
 	"matrix.txt":  {"fault."},
 	"program.txt": {"because.", "run.", "symptom.", "trigger.", "violation."},
 	"recipe.txt":  {"entry."},
+	"server.txt":  {"client."},
 	"shell.txt":   {"plan."},
 }
 
@@ -83,19 +83,13 @@ func phrasebookOf(tag string) *phrasebook {
 				_, p.names = Expand[string](t.english)
 				if strings.TrimRight(key, "0123456789.") == "choice" {
 					book.choices = append(book.choices, p)
-				} else if slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
+				} else if hasAnyPrefix(key, prefixes) {
 					all = append(all, p)
 				}
 			}
 		}
-		lessons, _ := fs.ReadDir(files, "messages/"+tag+"/lessons")
-		for _, f := range lessons {
-			load("lessons/"+f.Name(), "")
-		}
-		for path := range installedFiles {
-			if name, ok := strings.CutPrefix(path, "messages/"+tag+"/lessons/"); ok {
-				load("lessons/"+name, "")
-			}
+		for _, file := range filesIn(tag, "lessons") {
+			load(file, "")
 		}
 		for file, prefixes := range storedMessages {
 			load(file, prefixes...)

@@ -105,9 +105,9 @@ func (mb memoryBackend) perform(op fault.Capability, session int64) error {
 	case op == fault.ExpireSession:
 		return mb.expire(session)
 	case op == fault.Kill && mb.down:
-		return errors.New(msg.T("fault.down"))
+		return errors.New(msg.English().T("fault.down"))
 	case op == fault.Boot && !mb.down:
-		return errors.New(msg.T("fault.up"))
+		return errors.New(msg.English().T("fault.up"))
 	}
 	mb.recorder.recordFault(op.Kind(), session, 0)
 	if mb.down = op == fault.Kill; mb.down {

@@ -33,14 +33,14 @@ const (
 func (s *Server) inject(kind fault.Kind, session int64, delay time.Duration) error {
 	switch {
 	case kind.Needs(fault.SetLatency) && delay < 0:
-		return errors.New(msg.T("fault.negative"))
+		return errors.New(msg.English().T("fault.negative"))
 	case clientCapabilities.Supports(kind):
 	case s.core == nil:
 		return errors.New(proxyFaultMsg(kind))
 	case !serverCapabilities.Supports(kind):
-		return errors.New(msg.T("fault.unsupported", "fault", kind))
+		return errors.New(msg.English().T("fault.unsupported", "fault", kind))
 	case session != allSessions:
-		return errors.New(msg.T("fault.server_only", "fault", kind))
+		return errors.New(msg.English().T("fault.server_only", "fault", kind))
 	}
 	return kind.Apply(func(op fault.Capability) error {
 		switch {
@@ -191,7 +191,7 @@ func (s *Server) Suffer(f fault.Fault) (result string, err error) {
 	case !serverCapabilities.Supports(f.Kind):
 		return s.injectClientFault(f)
 	case f.Node != targetServer && f.Node != serverNodeName:
-		return "", errors.New(msg.T("fault.server_only", "fault", f.Kind))
+		return "", errors.New(msg.English().T("fault.server_only", "fault", f.Kind))
 	}
 	return faultAppliedMsg(f, allSessions), s.Inject(f.Kind, allSessions, 0)
 }
@@ -216,7 +216,7 @@ func (s *Server) injectClientFault(f fault.Fault) (string, error) {
 		return "", errors.New(noPeerMsg(f))
 	}
 	if f.Operation != "" {
-		return "", errors.New(msg.T("fault.operation", "fault", f))
+		return "", errors.New(msg.English().T("fault.operation", "fault", f))
 	}
 	sessions, err := s.Find(f.Node)
 	if err != nil {

@@ -12,6 +12,8 @@ import (
 	"lockstep/zk/wire"
 )
 
+// msg is formatted in English, because replies go to other processes, and narration is stored. A command translates what it
+// displays.
 var msg = i18n.Area("server")
 
 const (
@@ -28,21 +30,21 @@ func faultAppliedMsg(f fault.Fault, session int64) string {
 	if !msg.Has(key) {
 		return f.String()
 	}
-	return msg.T(key, "session", trace.SessionID(session), "delay", fault.Duration(f.By))
+	return msg.English().T(key, "session", trace.SessionID(session), "delay", fault.Duration(f.By))
 }
 
 // noPeerMsg explains that a fault cannot name a peer, because a client has only one link.
 func noPeerMsg(f fault.Fault) string {
-	return msg.T("fault.from", "fault", f)
+	return msg.English().T("fault.from", "fault", f)
 }
 
 // unknownTargetMsg explains why name matches no session, and lists some of the open sessions.
 func (s *Server) unknownTargetMsg(name string) string {
 	if first := s.lockHolder(name); first != 0 {
-		return msg.T("target.bypasses", "session", trace.SessionID(first), "name", name)
+		return msg.English().T("target.bypasses", "session", trace.SessionID(first), "name", name)
 	}
 	if strings.HasPrefix(name, "/") {
-		return msg.T("target.unheld", "name", name)
+		return msg.English().T("target.unheld", "name", name)
 	}
 	var examples []string
 	for _, id := range s.backend.sessions() {
@@ -55,43 +57,43 @@ func (s *Server) unknownTargetMsg(name string) string {
 		}
 	}
 	if examples == nil {
-		return msg.T("target.no_sessions", "name", name)
+		return msg.English().T("target.no_sessions", "name", name)
 	}
-	return msg.T("target.unknown", "name", name, "sessions", strings.Join(examples, ", "))
+	return msg.English().T("target.unknown", "name", name, "sessions", strings.Join(examples, ", "))
 }
 
 // clientConnectedMsg announces a new client.
 func clientConnectedMsg(name string, from net.Addr) string {
-	return msg.T("client.connects", "name", name, "address", from)
+	return msg.English().T("client.connects", "name", name, "address", from)
 }
 
 // externalClientMsg announces a client that bypasses the proxy and is known only from its znodes.
 func externalClientMsg(name string, session int64) string {
-	return msg.T("client.bypasses", "name", name, "session", trace.SessionID(session))
+	return msg.English().T("client.bypasses", "name", name, "session", trace.SessionID(session))
 }
 
 func tooManyConnsMsg(client net.Addr) string {
-	return msg.T("log.too_many", "client", client, "n", maxConns)
+	return msg.English().T("log.too_many", "client", client, "n", maxConns)
 }
 
 // proxyFaultMsg explains that the proxy cannot apply a fault to real servers.
 func proxyFaultMsg(kind fault.Kind) string {
-	return msg.T("fault.proxy", "fault", kind)
+	return msg.English().T("fault.proxy", "fault", kind)
 }
 
 func unreachableMsg(client net.Addr, err error) string {
-	return msg.T("log.unreachable", "client", client, "error", strings.ReplaceAll(err.Error(), "\n", "; "))
+	return msg.English().T("log.unreachable", "client", client, "error", strings.ReplaceAll(err.Error(), "\n", "; "))
 }
 
 func unknownProtocolMsg(client net.Addr, size int32) string {
 	if size>>16 == tlsPrefix {
-		return msg.T("log.forwarded_tls", "client", client)
+		return msg.English().T("log.forwarded_tls", "client", client)
 	}
-	return msg.T("log.forwarded", "client", client)
+	return msg.English().T("log.forwarded", "client", client)
 }
 
 func backlogMsg(client net.Addr) string {
-	return msg.T("log.backlog", "client", client, "n", maxBacklog>>20)
+	return msg.English().T("log.backlog", "client", client, "n", maxBacklog>>20)
 }
 
 // tlsPrefix is the value of the first two bytes of a TLS handshake, read as a big-endian integer.
@@ -99,19 +101,19 @@ const tlsPrefix = 0x1603
 
 func badFrameMsg(client net.Addr, e *wire.FrameSizeError) string {
 	if e.Size>>16 == tlsPrefix {
-		return msg.T("log.tls", "client", client)
+		return msg.English().T("log.tls", "client", client)
 	}
-	return msg.T("log.frame", "client", client, "size", e.Size, "limit", e.Max)
+	return msg.English().T("log.frame", "client", client, "size", e.Size, "limit", e.Max)
 }
 
 func laterZxidMsg(client net.Addr, seen, last int64) string {
-	return msg.T("log.later_zxid", "client", client, "seen", fmt.Sprintf("%#x", seen), "last", fmt.Sprintf("%#x", last))
+	return msg.English().T("log.later_zxid", "client", client, "seen", fmt.Sprintf("%#x", seen), "last", fmt.Sprintf("%#x", last))
 }
 
 func noSASLMsg(client net.Addr) string {
-	return msg.T("log.sasl", "client", client)
+	return msg.English().T("log.sasl", "client", client)
 }
 
 func lostWatchMsg(session int64, path string, op zk.Op) string {
-	return msg.T("log.lost_watch", "session", trace.SessionID(session), "path", printable(path), "request", op)
+	return msg.English().T("log.lost_watch", "session", trace.SessionID(session), "path", printable(path), "request", op)
 }

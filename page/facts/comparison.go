@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -68,6 +69,6 @@ func Compare(ctx context.Context, rec *scenarios.Recording, progress func(events
 func (r *Run) SetComparison(c *Comparison, err error) {
 	r.Comparison = c
 	if err != nil {
-		r.End = append(r.End, part{Text: msg.T("compare.failed", "why", err.Error())})
+		r.End = append(r.End, part{Text: msg.T("compare.failed", "why", i18n.ErrorText(err))})
 	}
 }

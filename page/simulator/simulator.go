@@ -63,7 +63,7 @@ func (s *Simulator) Handle(ctx context.Context, request []byte) []byte {
 		resp, err = s.dispatch(ctx, &req)
 	}
 	if err != nil {
-		resp = map[string]string{"error": i18n.Diagnostic(err.Error())}
+		resp = map[string]string{"error": i18n.ErrorText(err)}
 	}
 	text, _ := json.Marshal(resp)
 	return text
@@ -211,7 +211,7 @@ func (r *run) lint(script string) []diagnostic {
 		}
 	}
 	if err != nil && len(found) == 0 {
-		found = append(found, diagnostic{1, 1, i18n.Diagnostic(err.Error()), false})
+		found = append(found, diagnostic{1, 1, i18n.ErrorText(err), false})
 	}
 	return found
 }

@@ -79,6 +79,6 @@ func (e *Ensemble) Resume(i int) error {
 	})
 }
 
-func (s *server) stateError(want string, got State) error {
-	return fmt.Errorf("server %d is not %s (state: %v)", s.id, want, got)
+func (s *server) stateError(what string, got State) error {
+	return fmt.Errorf("server %d is not %s (state: %v)", s.id, what, got)
 }

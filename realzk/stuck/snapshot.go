@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/zkclient"
 	"lockstep/realzk"
 	"lockstep/zk/fourletter"
@@ -153,7 +154,7 @@ func (s *snapshot) limitations() (texts []string) {
 				refused = append(refused, f.server)
 			} else if !slices.Contains(unreachable, f.server) {
 				unreachable = append(unreachable, f.server)
-				texts = append(texts, msg.T("unknown.unreachable", "server", f.server, "error", f.err))
+				texts = append(texts, msg.T("unknown.unreachable", "server", f.server, "error", i18n.ErrorText(f.err)))
 			}
 		}
 		if refused != nil {

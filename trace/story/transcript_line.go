@@ -394,13 +394,13 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 			return t.recoveryLine(e, l)
 		}
 		l.Sort = Hold
-		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Text(e.Text))
+		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text))
 		if len(c.Trace().Places) > 1 {
 			state = view.At(c).Only(p.Part.Lock).State()
 		}
 		if holders := c.Trace().Conflicting(state.Procs); slices.Contains(holders, e.Node) {
 			l.Sort = Bad
-			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Text(e.Text), "count", fmt.Sprint(len(holders)),
+			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text), "count", fmt.Sprint(len(holders)),
 				"names", i18n.JoinItems(nodeNames(c, holders)...))
 		}
 	case trace.Releasing:
@@ -409,7 +409,7 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		l.Text = t.Catalogue.Say("phase.running", "what", e.Text)
 	case trace.Failed:
 		l.Sort = Bad
-		l.Text = t.Catalogue.Say("phase.failed", "why", i18n.Text(e.Text))
+		l.Text = t.Catalogue.Say("phase.failed", "why", i18n.Reason(e.Text))
 	case trace.Done:
 		if !t.Detailed {
 			return false
@@ -427,7 +427,7 @@ func (t Teller) recoveryLine(e *trace.Event, l *Line) bool {
 	case fact.EndsInGivingUp(e):
 		l.Text = t.Catalogue.Say("phase.gives.up")
 	case e.Text != "":
-		l.Text = t.Catalogue.Say("phase.goes.on", "why", i18n.Text(e.Text))
+		l.Text = t.Catalogue.Say("phase.goes.on", "why", i18n.Reason(e.Text))
 	}
 	return e.Text != ""
 }

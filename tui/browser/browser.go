@@ -201,7 +201,7 @@ func (m *Model) handleRecorded(done loading.Done) tea.Cmd {
 		m.setNotice("stopped")
 		return nil
 	case done.Err != nil:
-		m.showError(done.Err.Error())
+		m.showError(i18n.ErrorText(done.Err))
 		return nil
 	}
 	lesson := ""

@@ -48,12 +48,12 @@ func (m *Model) judgeClaim(e *entry) string {
 	c := *e.claim
 	c.Runs = slices.Clone(c.Runs) // Judge modifies the runs in place
 	if err := c.Judge(m.opts.Context); err != nil {
-		return err.Error()
+		return i18n.ErrorText(err)
 	}
 	if refuting := slices.IndexFunc(c.Runs, func(r claims.Run) bool { return !r.Speaks }); refuting > 0 {
 		s, err := c.Runs[refuting].Scenario()
 		if err != nil {
-			return err.Error()
+			return i18n.ErrorText(err)
 		}
 		e.setRun(&c.Runs[refuting], s)
 	}

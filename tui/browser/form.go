@@ -147,7 +147,7 @@ func (f *paramForm) view(m *Model, w, h int) []string {
 	}
 	for _, e := range f.errs {
 		if !reported[e] {
-			lines = append(lines, m.errorLines(e.Error(), w-4)...)
+			lines = append(lines, m.errorLines(i18n.ErrorText(e), w-4)...)
 			to = len(lines)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
@@ -105,7 +106,7 @@ func (m *Model) startSelected() tea.Cmd {
 	}
 	plan, err := e.plan()
 	if err != nil {
-		m.showError(err.Error())
+		m.showError(i18n.ErrorText(err))
 		return nil
 	}
 	return m.start(plan)
@@ -123,7 +124,7 @@ func (m *Model) startReal() tea.Cmd {
 	}
 	plan, err := e.plan()
 	if err != nil {
-		m.showError(err.Error())
+		m.showError(i18n.ErrorText(err))
 		return nil
 	}
 	return func() tea.Msg { return PlayReal{plan} }

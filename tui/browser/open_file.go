@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/textedit"
@@ -35,14 +36,14 @@ func (d *openDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 		}
 		s, err := scenarios.Find(expandPath(d.path.String()))
 		if err != nil {
-			d.err = err.Error()
+			d.err = i18n.ErrorText(err)
 			return nil
 		}
 		m.overlay = nil
 		m.addFile(s)
 		m.setNotice("open.done")
 		if err := m.progress.Remember(absPath(s.File)); err != nil {
-			m.showError(messages.T("open.unsaved", "why", err.Error()))
+			m.showError(messages.T("open.unsaved", "why", i18n.ErrorText(err)))
 		}
 	default:
 		if d.path.Key(msg) {
@@ -59,7 +60,7 @@ func (d *openDialog) complete() {
 	d.err, d.matches = "", nil
 	files, err := os.ReadDir(expandPath(dir))
 	if err != nil {
-		d.err = err.Error()
+		d.err = i18n.ErrorText(err)
 		return
 	}
 	var names []string

@@ -3,6 +3,7 @@ package browser
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
@@ -34,7 +35,7 @@ func (resetDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 		return nil
 	}
 	if err := m.progress.Reset(); err != nil {
-		m.showError(err.Error())
+		m.showError(i18n.ErrorText(err))
 		return nil
 	}
 	m.selectUnfinished(0)

@@ -23,7 +23,7 @@ func (m *Model) enterBranch(move scenarios.Move) tea.Cmd {
 		return parent.Branch(ctx, move, progress)
 	}, func(m *Model, rec *scenarios.Recording, err error) tea.Cmd {
 		if err != nil {
-			m.notice = m.format("notice.branch.failed", "what", name, "why", err.Error())
+			m.notice = m.format("notice.branch.failed", "what", name, "why", i18n.ErrorText(err))
 			return nil
 		}
 		var notice string

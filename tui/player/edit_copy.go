@@ -82,7 +82,7 @@ func (m *Model) startOf(rec *scenarios.Recording) (code, note string) {
 func (m *Model) readEarlier(file string) (code, problem string) {
 	code, err := m.files.Read(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return "", m.format("notice.unreadable", "why", err.Error())
+		return "", m.format("notice.unreadable", "why", i18n.ErrorText(err))
 	}
 	return code, ""
 }
@@ -120,7 +120,7 @@ func restartExercise(m *Model) tea.Cmd {
 	code, _ := m.startOf(m.branches[0].rec)
 	file, err := m.newCopy(m.branches[0].rec.Plan, code)
 	if err != nil {
-		m.notice = m.format("notice.lock.fixed", "why", err.Error())
+		m.notice = m.format("notice.lock.fixed", "why", i18n.ErrorText(err))
 		return nil
 	}
 	b := m.currentBranch()

@@ -3,6 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui/told"
 )
 
@@ -14,7 +15,7 @@ func copyLink(m *Model) tea.Cmd {
 	b := m.currentBranch()
 	text, err := b.rec.Link(b.stepIndex() + 1)
 	if err != nil {
-		m.notice = m.format("notice.link.failed", "why", err.Error())
+		m.notice = m.format("notice.link.failed", "why", i18n.ErrorText(err))
 		return nil
 	}
 	text = told.Address(m.opts.Base, b.rec, text)

@@ -4,6 +4,8 @@ import (
 	"context"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
 )
 
 // previewMsg delivers the preview of a move to the picker that asked for it.
@@ -30,7 +32,7 @@ func (p *picker) startPreview(m *Model) tea.Cmd {
 	return func() tea.Msg {
 		text, err := preview(ctx)
 		if err != nil {
-			text = err.Error()
+			text = i18n.ErrorText(err)
 		}
 		return previewMsg{ctx, p, text}
 	}

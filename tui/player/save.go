@@ -11,6 +11,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/i18n"
 	"lockstep/tui/userio"
 )
 
@@ -58,7 +59,7 @@ func (m *Model) promptFileName(name string, err error) {
 		if path, ok := errors.AsType[*fs.PathError](err); ok { // the prompt already shows the path
 			err = path.Err
 		}
-		p.errorText = m.format("save.failed", "why", err.Error())
+		p.errorText = m.format("save.failed", "why", i18n.ErrorText(err))
 	}
 	m.overlay = p
 }

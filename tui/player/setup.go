@@ -145,7 +145,7 @@ func (m *Model) changeSetup(param scenarios.Param, value string, fail func(m *Mo
 			err = errors.New(all[0].Message())
 		}
 		if err != nil {
-			fail(m, m.format("setup.failed", "why", err.Error()))
+			fail(m, m.format("setup.failed", "why", i18n.ErrorText(err)))
 			return nil
 		}
 		b := m.newBranch(rec, -1)

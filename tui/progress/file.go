@@ -165,7 +165,7 @@ func (s *Store) backUp(cause error) error {
 		os.Remove(backup)
 		return err
 	}
-	s.notice = msg.T("progress.damaged", "why", cause, "file", backup)
+	s.notice = msg.T("progress.damaged", "why", i18n.ErrorText(cause), "file", backup)
 	return nil
 }
 

@@ -41,7 +41,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 		j.Board.Headline, j.Board.Cause = j.Headline, j.Cause
 		return j
 	case err != nil:
-		j.Headline = e.format("verify.not", "why", err.Error())
+		j.Headline = e.format("verify.not", "why", i18n.ErrorText(err))
 		return j
 	case !v.Holds():
 		if len(v.Doubts) > 0 {
@@ -59,7 +59,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 // invalidCodeVerdict shows an error and the line that it quotes. It omits the caret below that line, because a page
 // sets a verdict in a proportional font.
 func invalidCodeVerdict(err error) exercise.Verdict {
-	message, quote, _ := strings.Cut(i18n.Diagnostic(err.Error()), "\n")
+	message, quote, _ := strings.Cut(i18n.ErrorText(err), "\n")
 	code, _, _ := strings.Cut(quote, "\n")
 	return exercise.Verdict{Result: exercise.Failed, Headline: message, Cause: strings.TrimSpace(code)}
 }

@@ -204,7 +204,7 @@ func (e *End) StopReason() string {
 		return ""
 	}
 	if e.Captured() {
-		return e.format("end.full", "why", e.Stopped.Error())
+		return e.format("end.full", "why", i18n.ErrorText(e.Stopped))
 	}
-	return e.format("end.stopped", "why", e.Stopped.Error())
+	return e.format("end.stopped", "why", i18n.ErrorText(e.Stopped))
 }

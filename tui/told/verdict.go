@@ -23,7 +23,7 @@ func AcquireFailure(r *scenarios.Result) string {
 	if r.AcquireError == "" {
 		return ""
 	}
-	return msg.T("outcome.errors", "error", i18n.Text(r.AcquireError))
+	return msg.T("outcome.errors", "error", i18n.Reason(r.AcquireError))
 }
 
 // outcome describes the run, and reports whether the lock failed in it.

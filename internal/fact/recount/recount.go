@@ -138,7 +138,7 @@ func (r Run) sentence(i int) string {
 	case fact.AccessRejected:
 		return text.T("past.rejected", "at", f.At, "who", r.names(f.Who), "token", story.Token(f.Number))
 	case fact.Failed:
-		return text.T("past.failed", "at", f.At, "who", r.names(f.Who), "why", i18n.Text(f.Text))
+		return text.T("past.failed", "at", f.At, "who", r.names(f.Who), "why", i18n.Reason(f.Text))
 	}
 	return ""
 }

@@ -24,7 +24,7 @@ func Sentence(t *trace.Trace, f findings.Finding) string {
 		others = f.Clients[1:]
 	}
 	return messages.T(string(f.Kind)+variant(f), "client", f.Client(), "clients", i18n.List(f.Clients), "others", i18n.List(others),
-		"resource", f.Resource, "path", f.Path, "text", f.Text, "error", i18n.Diagnostic(i18n.Text(f.Text)),
+		"resource", f.Resource, "path", f.Path, "text", f.Text, "error", i18n.Reason(f.Text),
 		"operation", story.Operation(f.Text), "amount", f.Amount, "token", story.Token(f.Token), "other_token", story.Token(f.OtherToken))
 }
 

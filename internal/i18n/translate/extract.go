@@ -47,23 +47,19 @@ func extract(root string) (corpus, error) {
 			}
 		}
 	}
-	return c, nil
+	return c, c.addErrors(root)
 }
-
-// optionalMark is the comment that exempts the rest of an English message file from translation.
-const optionalMark = "# Translation is optional."
 
 func (c corpus) addMessages(area, data string) error {
 	m, err := i18n.Parse(area, data)
-	note, optional := "", false
+	note := ""
 	for line := range strings.Lines(data) {
 		key, _, _ := strings.Cut(line, "=")
 		if key = strings.TrimRight(key, " "); m.Has(key) {
-			c[area+".txt"] = append(c[area+".txt"], entry{key: key, english: m[key], note: note, optional: optional || strings.Contains(key, "[one]")})
+			c[area+".txt"] = append(c[area+".txt"], entry{key: key, english: m[key], note: note, optional: strings.Contains(key, "[one]")})
 			note = ""
 		} else if comment, ok := strings.CutPrefix(line, "#"); ok {
 			note = strings.TrimSpace(note + comment)
-			optional = optional || strings.HasPrefix(line, optionalMark)
 		}
 	}
 	return err

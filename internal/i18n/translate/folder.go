@@ -39,7 +39,7 @@ func load(root, language string) ([]*file, error) {
 		return nil, err
 	}
 	dir := filepath.Join(root, messagesDir, language)
-	for _, pattern := range []string{"*.txt", "lessons/*.txt"} {
+	for _, pattern := range []string{"*.txt", "lessons/*.txt", "errors/*.txt"} {
 		names, _ := fs.Glob(os.DirFS(dir), pattern)
 		for _, name := range names {
 			if _, ok := english[name]; !ok {

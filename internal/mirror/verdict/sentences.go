@@ -114,7 +114,7 @@ func (o *Outcome) clause() string {
 	case o.Kind == Leftover:
 		return messages.T("outcome.leftover", "client", clients, "path", o.Text)
 	case o.Kind == Failed:
-		return messages.T("outcome.failed", "clients", clients, "reason", i18n.Text(o.Text))
+		return messages.T("outcome.failed", "clients", clients, "reason", i18n.Reason(o.Text))
 	case o.Kind == Waiting:
 		return messages.N("outcome.waiting", n, "clients", clients)
 	case o.Kind == Lockless:

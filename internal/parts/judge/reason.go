@@ -114,7 +114,7 @@ var messages = i18n.Area("parts")
 
 // String states the reason in the display language. It returns "" for the zero value, and for a kind from a newer version.
 func (r Reason) String() string {
-	return r.format(messages.All(), i18n.Diagnostic(i18n.Text(r.Detail)), r.Cause.String())
+	return r.format(messages.All(), i18n.Reason(r.Detail), r.Cause.String())
 }
 
 // English is like [Reason.String] for text that is stored.

@@ -28,15 +28,15 @@ const (
 func (svc service) Check(f fault.Fault) error {
 	switch s := svc.rt.Server(f.Node); {
 	case s != nil && f.Kind.Needs(fault.Boot) && svc.setup.Redis.Disk == fakeredis.EverySecond && !svc.servers[s.Index].sentinel:
-		return errors.New(msg.T("page.cache"))
+		return errors.New(msg.English().T("page.cache"))
 	case s == nil && clientCapabilities.Supports(f.Kind), s != nil && serverCapabilities.Supports(f.Kind):
 		return nil
 	case f.Kind.Needs(fault.Sessions):
-		return errors.New(msg.T("no.session"))
+		return errors.New(msg.English().T("no.session"))
 	case f.Kind.Needs(fault.Clocks):
-		return errors.New(msg.T("clock"))
+		return errors.New(msg.English().T("clock"))
 	case f.Kind.Needs(fault.Connections):
-		return errors.New(msg.T("needs.client"))
+		return errors.New(msg.English().T("needs.client"))
 	}
 	return fault.ErrUnsupported
 }

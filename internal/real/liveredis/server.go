@@ -116,7 +116,7 @@ func (s *server) inspect(cause int, read func() error) {
 	for err := read(); err != nil; err = s.attach(cause) {
 		if !time.Now().Before(deadline) {
 			s.detach()
-			s.world.rt.Halt(fmt.Errorf("%s (%w)", msg.T("unresponsive", "server", s.Name), err))
+			s.world.rt.Halt(fmt.Errorf("%s (%w)", msg.English().T("unresponsive", "server", s.Name), err))
 			return
 		}
 		time.Sleep(time.Millisecond)

@@ -32,7 +32,7 @@ type service struct{ *world }
 
 func newWorld(s scenarios.Setup) (*world, error) {
 	if s.Redis.Drift != 0 {
-		return nil, errors.New(msg.T("drift"))
+		return nil, errors.New(msg.English().T("drift"))
 	}
 	w := &world{setup: s}
 	names := scenarios.ServerNames(s.On, scenarios.World{Servers: s.Servers, Redis: s.Redis})
@@ -112,7 +112,7 @@ func (w *world) startRecording() error {
 // poll handles unsolicited output from the servers. It also fails the run if deliveries are running too late.
 func (w *world) poll() {
 	if w.started && w.net.maxLateness > responseTimeout {
-		w.rt.Halt(errors.New(msg.T("overloaded", "late", w.net.maxLateness.Round(time.Second).String())))
+		w.rt.Halt(errors.New(msg.English().T("overloaded", "late", w.net.maxLateness.Round(time.Second).String())))
 	}
 	for _, s := range w.servers {
 		if s.Life == trace.Alive && s.events != nil && s.hasOutput() {
@@ -147,7 +147,7 @@ func (w *world) Leader() (string, error) {
 			return s.Name, nil
 		}
 	}
-	return "", errors.New(msg.T("no.leader"))
+	return "", errors.New(msg.English().T("no.leader"))
 }
 
 func (w *world) Start(client string) error {

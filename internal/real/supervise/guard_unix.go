@@ -32,6 +32,8 @@ type Guard struct {
 
 // guardScript is the shell script that a Guard runs. Its argument is the directory to create and later remove, or ""
 // for none. It retries the removal because a dying server may still be writing.
+//
+//i18n:ignore a shell script
 const guardScript = `
 trap '' HUP INT TERM PIPE
 test -z "$1" || mkdir -m 700 -- "$1" || exit

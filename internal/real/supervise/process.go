@@ -77,5 +77,6 @@ func (p *Process) Await(ctx context.Context, ready func() bool) error {
 func (p *Process) WithLog(err error) error {
 	log, _ := os.ReadFile(p.logPath) // err is still useful without the log
 	log = bytes.ReplaceAll(log, []byte("\r\n"), []byte("\n"))
-	return fmt.Errorf("%w; last lines of its log:\n%s", err, bytes.TrimSpace(log[max(0, len(log)-2000):]))
+	tail := bytes.TrimSpace(log[max(0, len(log)-2000):])
+	return fmt.Errorf("%w; last lines of its log:\n  %s", err, bytes.ReplaceAll(tail, []byte("\n"), []byte("\n  ")))
 }

@@ -158,7 +158,7 @@ func applyLinkFault(ctx context.Context, e controller, op fault.Capability, f fa
 	if len(e.Addrs()) == 1 {
 		return "", fmt.Errorf("%v: a standalone server has no links to other servers", f)
 	}
-	subject, peer := "the links from "+name+" to the other servers are ", -1
+	peer, peerName := -1, ""
 	if f.Peer != "" {
 		s, err := ParseServer(f.Peer)
 		if err == nil {
@@ -170,7 +170,7 @@ func applyLinkFault(ctx context.Context, e controller, op fault.Capability, f fa
 		if peer == i {
 			return "", fmt.Errorf("%v: specify two different servers", f)
 		}
-		subject = fmt.Sprintf("the link between %s and %s is ", name, displayName(s, peer))
+		peerName = displayName(s, peer)
 	}
 	for other := range e.Addrs() {
 		if other == i || peer >= 0 && other != peer {
@@ -186,11 +186,15 @@ func applyLinkFault(ctx context.Context, e controller, op fault.Capability, f fa
 			return "", err
 		}
 	}
+	what := "restored"
 	switch op {
 	case fault.SetLatency:
-		return subject + "delayed by " + fault.Duration(f.By), nil
+		what = "delayed by " + fault.Duration(f.By)
 	case fault.Block:
-		return subject + "cut", nil
+		what = "cut"
 	}
-	return subject + "restored", nil
+	if peer < 0 {
+		return fmt.Sprintf("the links from %s to the other servers are %s", name, what), nil
+	}
+	return fmt.Sprintf("the link between %s and %s is %s", name, peerName, what), nil
 }

@@ -118,7 +118,7 @@ func (o *Outcome) clause(f Fact) string {
 	case WriteRejected:
 		return msg.T("fact.write.rejected", "who", who)
 	case Fails:
-		return msg.T("fact.fails", "who", who, "why", i18n.Text(f.Reason))
+		return msg.T("fact.fails", "who", who, "why", i18n.Reason(f.Reason))
 	case Leads:
 		return msg.T("fact.leads", "who", who)
 	case Promoted:

@@ -103,7 +103,7 @@ func (m *Model) problemLines(w int) (lines []string) {
 	if m.simulated == nil || m.simulated.Stopped != nil {
 		key = "problem.simulator"
 	}
-	problem, _, _ := strings.Cut(i18n.Diagnostic(m.problem.Error()), "\n  ") // without a quoted line of code
+	problem, _, _ := strings.Cut(i18n.ErrorText(m.problem), "\n  ") // without a quoted line of code
 	text, start := messages.T(key, "why", problem), 0
 	for _, end := range append(cells.SentenceEnds(text), len(text)) { // each system's advice starts a line
 		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {

@@ -80,7 +80,7 @@ func (g *grade) describe() (look.Role, string) {
 	case g == nil:
 		return look.Faint, messages.T("grade.running", "exercise", title)
 	case g.err != nil:
-		return unknown(i18n.Diagnostic(g.err.Error()))
+		return unknown(i18n.ErrorText(g.err))
 	case g.passes() && g.hasRun():
 		return look.Waiter, messages.T("grade.noted", "exercise", title)
 	case g.passes():

@@ -117,7 +117,7 @@ func New(ctx context.Context, session *scenarios.Shell, saved *scenarios.Recordi
 	if m.task != nil {
 		var err error
 		if m.picture, err = newTaskPicture(ctx, m.task); err != nil {
-			m.print(look.Bad, err.Error())
+			m.print(look.Bad, i18n.ErrorText(err))
 		}
 	}
 	return m
@@ -275,8 +275,8 @@ func (m *Model) finishJob(done jobDone) tea.Cmd {
 	case done.err == nil:
 	case !errors.Is(done.err, context.Canceled):
 		m.queue = nil
-		if n := len(m.output); !polled || n == 0 || m.output[n-1].text != done.err.Error() { // report a lasting failure once
-			m.print(look.Bad, done.err.Error())
+		if n := len(m.output); !polled || n == 0 || m.output[n-1].text != i18n.ErrorText(done.err) { // report a lasting failure once
+			m.print(look.Bad, i18n.ErrorText(done.err))
 		}
 	case !polled:
 		m.print(look.Bad, messages.T("canceled"))

@@ -159,7 +159,7 @@ func (s *Store) Rescue() (notices []string) {
 func rescue(name, text string) (notice string) {
 	path, err := userio.WriteNew(filepath.Join(os.TempDir(), name), []byte(text))
 	if err != nil {
-		return messages.T("unsaved.follows", "why", err, "text", text)
+		return messages.T("unsaved.follows", "why", i18n.ErrorText(err), "text", text)
 	}
 	return savedIn(path)
 }

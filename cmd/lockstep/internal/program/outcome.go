@@ -279,7 +279,7 @@ func (out *Outcome) doubts() (all []string) {
 	}
 	if out.Finding != nil {
 		if out.aborted != nil {
-			reason, _, _ := strings.Cut(out.aborted.Error(), "\n")
+			reason, _, _ := strings.Cut(i18n.ErrorText(out.aborted), "\n")
 			all = append(all, msg.T("note.aborted", "reason", reason))
 		} else if out.interrupted {
 			all = append(all, msg.T("note.interrupted"))
@@ -288,7 +288,7 @@ func (out *Outcome) doubts() (all []string) {
 	}
 	if out.lostExit != nil {
 		all = append(all, msg.T("note.exit"))
-		all = append(all, strings.Split(out.lostExit.Error(), "\n")[1:]...)
+		all = append(all, strings.Split(i18n.ErrorText(out.lostExit), "\n")[1:]...)
 	}
 	if text := out.coverage.explainOutlasted(); text != "" {
 		all = append(all, text)
@@ -298,7 +298,7 @@ func (out *Outcome) doubts() (all []string) {
 	}
 	if out.allowedExit != nil {
 		all = append(all, msg.T("note.allowed-exit"))
-		all = append(all, strings.Split(out.allowedExit.Error(), "\n")[1:]...)
+		all = append(all, strings.Split(i18n.ErrorText(out.allowedExit), "\n")[1:]...)
 	}
 	for _, reason := range slices.Sorted(maps.Keys(out.abandoned)) {
 		all = append(all, msg.T("note.abandoned", "n", out.abandoned[reason], "reason", reason))

@@ -1,0 +1,208 @@
+package i18n
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A line of an error can often be matched in several ways. The best match has:
+//
+//  1. the most letters in the fixed text of its patterns, so that the least English remains;
+//  2. then the fewest unrecognized clauses, so that "line: a; b" is not split inside a user's code;
+//  3. then the least text inside sentences, so that in "cannot open a; try b", the advice is not part of the name.
+
+// A match is a translation of a part of a line.
+type match struct {
+	text         string
+	letters      int
+	unrecognized int
+	embedded     int
+}
+
+func (m match) isRecognized() bool { return m.letters > 0 }
+
+func (m match) isBetterThan(other match) bool {
+	return cmp.Or(m.letters-other.letters, other.unrecognized-m.unrecognized, other.embedded-m.embedded) > 0
+}
+
+func (m *match) add(part match) {
+	m.letters += part.letters
+	m.unrecognized += part.unrecognized
+	m.embedded += part.embedded
+}
+
+// A span is the part of a line from start up to end, in bytes.
+type span struct{ start, end int }
+
+// maxSplits bounds the work on one line, which may quote any text. Once it is used up, the best match so far counts.
+const maxSplits = 200_000
+
+// A matcher translates one line.
+type matcher struct {
+	line     string
+	patterns []*pattern // those that may occur in the line
+	nesting  nesting
+	best     map[span]match
+	splits   int // the ends of slots that have been tried
+}
+
+func translateLine(patterns []*pattern, line string) string {
+	m := matcher{line: line, nesting: nestingOf(line), best: map[span]match{}}
+	for _, p := range patterns {
+		if p.mayOccurIn(line) {
+			m.patterns = append(m.patterns, p)
+		}
+	}
+	return m.translate(span{0, len(line)}).text
+}
+
+func (m *matcher) text(s span) string { return m.line[s.start:s.end] }
+
+// translate returns the best match for a span, or its own text if no pattern matches.
+func (m *matcher) translate(s span) match {
+	if best, ok := m.best[s]; ok {
+		return best
+	}
+	best := match{text: m.text(s)}
+	for _, p := range m.patterns {
+		if !strings.HasPrefix(m.text(s), p.head) {
+			continue
+		}
+		m.fill(p, span{s.start + len(p.head), s.end}, nil, func(values []span) {
+			if candidate, ok := m.apply(p, values); ok && candidate.isBetterThan(best) {
+				best = candidate
+			}
+		})
+	}
+	m.best[s] = best
+	return best
+}
+
+// fill calls yield for each way to divide rest among the slots of p that have no value yet.
+func (m *matcher) fill(p *pattern, rest span, values []span, yield func(values []span)) {
+	if len(values) == len(p.slots) {
+		if rest.start == rest.end {
+			yield(values)
+		}
+		return
+	}
+	s := p.slots[len(values)]
+	end := rest.start
+	if isLast := len(values) == len(p.slots)-1; isLast {
+		end = max(end, rest.end-len(s.tail))
+	}
+	for ; end <= rest.end && m.splits < maxSplits; end++ {
+		distance := strings.Index(m.line[end:rest.end], s.tail)
+		if distance < 0 {
+			return
+		}
+		m.splits++
+		end += distance
+		if value := (span{rest.start, end}); m.fits(s.typ, value) {
+			m.fill(p, span{end + len(s.tail), rest.end}, append(slices.Clip(values), value), yield)
+		}
+	}
+}
+
+// fits reports whether a span may be the value of a slot.
+func (m *matcher) fits(typ slotType, value span) bool {
+	text := m.text(value)
+	switch {
+	case !m.nesting.isBalanced(value):
+		return false
+	case typ == wordSlot:
+		return text != "" && !strings.Contains(text, " ")
+	case typ == quotedSlot:
+		return m.nesting.isQuotation(value)
+	}
+	return true
+}
+
+// prose matches two English words in a row.
+var prose = regexp.MustCompile(`\b[A-Za-z][a-z]* [a-z]{2,}($|[ ,.])`)
+
+// apply translates a pattern with the values of its slots. It reports false if the pattern is weak, and a value suggests
+// that it has matched by chance.
+func (m *matcher) apply(p *pattern, values []span) (match, bool) {
+	whole := match{letters: p.letters}
+	var args []string
+	hasEvidence := !p.isWeak() || p.head != ""
+	for i, s := range p.slots {
+		value, isQuotation := m.valueOf(s.typ, values[i]), m.nesting.isQuotation(values[i])
+		isOpen := s.typ >= textSlot
+		isForeign := isOpen && !value.isRecognized() && !isQuotation
+		switch {
+		case p.isClause(i) && isForeign:
+			whole.unrecognized++
+		case p.isClause(i):
+		case p.isWeak() && isForeign && (p.words == 0 || prose.MatchString(value.text)):
+			return match{}, false
+		case isOpen:
+			whole.embedded += len(m.text(values[i]))
+		}
+		hasEvidence = hasEvidence || value.isRecognized() || isQuotation
+		whole.add(value)
+		args = append(args, s.name, value.text)
+	}
+	whole.text, _ = Expand(p.text, args...)
+	return whole, hasEvidence
+}
+
+// valueOf translates the value of a slot as far as its type allows.
+func (m *matcher) valueOf(typ slotType, value span) match {
+	kept := match{text: m.text(value)}
+	isOneWord := !strings.Contains(kept.text, " ")
+	switch {
+	case typ < textSlot, m.nesting.isInsideQuotation(value), isOneWord && typ != kindSlot:
+		return kept
+	case typ == choicesSlot:
+		return m.translateChoices(value)
+	}
+	return m.translate(value)
+}
+
+// translateChoices translates a span as a whole or as a list such as "a, b or c", whichever matches better.
+func (m *matcher) translateChoices(s span) match {
+	best := m.translate(s)
+	items, hasOr := m.splitList(s)
+	if len(items) < 2 {
+		return best
+	}
+	list := match{letters: 1} // even a list of names has been recognized
+	var texts []string
+	for _, item := range items {
+		value := m.valueOf(textSlot, item)
+		list.add(value)
+		texts = append(texts, value.text)
+	}
+	list.text = JoinItems(texts...)
+	if last := len(texts) - 1; hasOr {
+		list.text = commonText.T("list.or", "first", JoinItems(texts[:last]...), "last", texts[last])
+	}
+	if list.isBetterThan(best) {
+		return list
+	}
+	return best
+}
+
+var listSeparator = regexp.MustCompile(`,? or |, `)
+
+// splitList divides a span at the commas and the "or" of a list, and reports whether "or" precedes the last item.
+func (m *matcher) splitList(s span) (items []span, hasOr bool) {
+	start := s.start
+	for _, at := range listSeparator.FindAllStringIndex(m.text(s), -1) {
+		item := span{start, s.start + at[0]}
+		if !m.nesting.isBalanced(item) {
+			continue
+		}
+		if hasOr {
+			return nil, false // the list goes on after "or", so it is a sentence
+		}
+		items = append(items, item)
+		start = s.start + at[1]
+		hasOr = strings.Contains(m.line[item.end:start], "or")
+	}
+	return append(items, span{start, s.end}), hasOr
+}

@@ -1,0 +1,72 @@
+package i18n
+
+import (
+	"strings"
+	"testing"
+	"unicode/utf8"
+)
+
+func TestDiagnostic(t *testing.T) {
+	defer Use("zh")()
+	for _, c := range []struct{ rule, english, want string }{
+		{"positions and source lines are kept", "a b.yaml:9:5: unknown step \"kill\" (did you mean crash?)\n  - kill: no such file\n    ^",
+			"a b.yaml:9:5: 未知的步骤 \"kill\"（你是想写 crash 吗？）\n  - kill: no such file\n    ^"},
+		{"a list of names", `unknown client "x"; expected all, give up or c1`, `未知的客户端 "x"；应为 all、give up 或 c1`},
+		{"a number is not split", `invalid value "0"; expected an integer from 1 to 20000, a list of names, or a mapping from names to jobs`,
+			`值 "0" 无效；应为 1 到 20000 之间的整数、名称列表，或从名称到任务的映射`},
+		{"advice is not part of a name", "cannot use 1 as the name argument of delete; call it with parentheses, as in f(…)",
+			"不能把 1 用作 delete 的 name 参数；" + Area("recipe").T("argument.uncalled", "function", "f")},
+		{"a library's error", "--save a/b: open a/b: permission denied", "--save a/b：无法打开 a/b：没有权限"},
+		{"a server's words are kept", "creating /a: Not a read-only call", "创建 /a 时出错：Not a read-only call"},
+		{"a quotation is kept", `unknown key "a list; no such file"`, `未知的键 "a list; no such file"`},
+		{"a word of the user's is kept", "key: no such file", "key：文件不存在"},
+		{"a name with a conjunction is kept", "this or that.yaml: no such file", "this or that.yaml：文件不存在"},
+		{"code is kept", "change the line to: if x: a(); b()", Area("recipe").T("edit.replace", "code", "if x: a(); b()")},
+		{"a value is kept", "acquire returned [1, 2]", "acquire 返回了 [1, 2]"},
+		{"a user's sentence is kept", "write the report first, or stop: it is late", "write the report first, or stop: it is late"},
+	} {
+		if got := Diagnostic(c.english); got != c.want {
+			t.Errorf("%s:\ngot  %s\nwant %s", c.rule, got, c.want)
+		}
+	}
+}
+
+// Each pattern is recognized by itself, and with advice after it. This fails if another pattern takes its place.
+func TestEveryPatternIsRecognized(t *testing.T) {
+	defer Use("zh")()
+	const advice, translatedAdvice = "; use smaller parameters", "；请减小参数值"
+	for _, p := range patternsOf("zh") {
+		if p.isWeak() && p.head == "" || !strings.Contains(p.english, " ") {
+			continue // it is recognized only as a part of another one
+		}
+		var args []string
+		for i, s := range p.slots {
+			value := "V" + string(rune('a'+i))
+			if s.typ == quotedSlot {
+				value = `"` + value + `"`
+			}
+			args = append(args, s.name, value)
+		}
+		english, _ := Expand(p.english, args...)
+		if got := translateLine(patternsOf("zh"), english); got == english {
+			t.Errorf("%q is not translated", english)
+		}
+		endsInCode := len(p.slots) > 0 && p.slots[len(p.slots)-1].name == "code"
+		if got := translateLine(patternsOf("zh"), english+advice); !endsInCode && !strings.HasSuffix(got, translatedAdvice) {
+			t.Errorf("%q is translated as %q", english+advice, got)
+		}
+	}
+}
+
+func FuzzDiagnostic(f *testing.F) {
+	f.Add(`a.yaml:1:1: unknown key "x" (did you mean y?)`)
+	f.Add(`unexpected curly quote “ (U+201C); replace it with a straight quote (")`)
+	f.Add(strings.Repeat("a list: a dict, a name or (", 70))
+	f.Cleanup(Use("zh"))
+	f.Fuzz(func(t *testing.T, english string) {
+		got := Diagnostic(english)
+		if strings.Count(got, "\n") != strings.Count(english, "\n") || utf8.ValidString(english) && !utf8.ValidString(got) {
+			t.Errorf("Diagnostic(%q) = %q", english, got)
+		}
+	})
+}
