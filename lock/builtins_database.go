@@ -42,7 +42,7 @@ func execSQL(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		if err != nil {
 			return nil, err
 		}
-		if f, ok := value.(float64); ok && s.SQLiteOnly { // in the SQLite dialect, numeric parameters are truncated to integers
+		if f, ok := value.(float64); ok && s.SQLiteOnly && fitsInt64(f) { // in the SQLite dialect, numeric parameters are truncated to integers
 			value = int64(f)
 		}
 		s.Values = append(s.Values, value)

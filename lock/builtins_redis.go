@@ -102,10 +102,10 @@ func defineMastersBuiltins(table map[string]starlark.Value) {
 }
 
 // textsOf applies textOf to each element of a list or tuple. It returns nil for an omitted argument.
-func textsOf(v starlark.Value) (list []string) {
+func textsOf(t *starlark.Thread, v starlark.Value) (list []string) {
 	if items, ok := v.(starlark.Iterable); ok {
 		for item := range starlark.Elements(items) {
-			list = append(list, textOf(item))
+			list = append(list, textOf(checkedItem(t, item)))
 		}
 	}
 	return list

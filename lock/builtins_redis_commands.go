@@ -164,7 +164,7 @@ func (c redisCommand) bind(target commandTarget) *builtin {
 	b.impl = func(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		var args []string
 		for _, item := range template {
-			args = append(args, encodeItem(b, a, item)...)
+			args = append(args, encodeItem(t, b, a, item)...)
 		}
 		switch {
 		case b.name == "execute_command": // as in redis-py, the name may include a subcommand
@@ -190,7 +190,7 @@ func (c redisCommand) bind(target commandTarget) *builtin {
 //	X:name  the keyword X, then the argument; only X if the argument is True
 //	#name   the length of a list, then its items; the values of a dict follow WEIGHTS
 //	~name   a dict with each value before its key
-func encodeItem(b *builtin, a arguments, item string) (args []string) {
+func encodeItem(t *starlark.Thread, b *builtin, a arguments, item string) (args []string) {
 	name, fallback, _ := strings.Cut(strings.TrimLeft(item, "#~"), "=")
 	if keyword, rest, ok := strings.Cut(name, ":"); ok {
 		args, name = []string{keyword}, rest
@@ -218,19 +218,20 @@ func encodeItem(b *builtin, a arguments, item string) (args []string) {
 		}
 		return append(args, strings.ToUpper(name))[:1]
 	case *starlark.Dict:
-		return append(args, encodeDict(v, item[0])...)
+		return append(args, encodeDict(t, v, item[0])...)
 	case starlark.Iterable:
 		for x := range starlark.Elements(v) {
-			args = append(args, format(x))
+			args = append(args, format(checkedItem(t, x)))
 		}
 		return args
 	}
 	return append(args, format(v))
 }
 
-func encodeDict(d *starlark.Dict, style byte) (args []string) {
+func encodeDict(t *starlark.Thread, d *starlark.Dict, style byte) (args []string) {
 	weights := []string{"WEIGHTS"}
 	for key, value := range d.Entries() {
+		key, value := checkedItem(t, key), checkedItem(t, value)
 		switch style {
 		case '#':
 			args, weights = append(args, textOf(key)), append(weights, exactText(value))

@@ -77,7 +77,7 @@ func (p *pipeline) watch(l *Lock, t *starlark.Thread, a arguments) (starlark.Val
 	if err := p.claimConnection(l, t); err != nil {
 		return nil, err
 	}
-	names := append([]string{textOf(a.get(0))}, textsOf(a.rest())...)
+	names := append([]string{textOf(a.get(0))}, textsOf(t, a.rest())...)
 	l.watchingPipelines[p.server], p.watched = p, slices.Compact(slices.Sorted(slices.Values(append(p.watched, names...))))
 	return p.server.submit(l, t, redisRequest{append([]string{"WATCH"}, names...), asBool})
 }

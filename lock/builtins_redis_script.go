@@ -27,8 +27,8 @@ func (s redisServer) registerScript(_ *Lock, _ *starlark.Thread, source argument
 		if err != nil {
 			return nil, err
 		}
-		names := textsOf(a.get(0))
-		call := redisRequest{slices.Concat([]string{"EVALSHA", textOf(sha), strconv.Itoa(len(names))}, names, textsOf(a.get(1))), asIs}
+		names := textsOf(t, a.get(0))
+		call := redisRequest{slices.Concat([]string{"EVALSHA", textOf(sha), strconv.Itoa(len(names))}, names, textsOf(t, a.get(1))), asIs}
 		if v, err := s.submit(l, t, call); !errors.Is(err, redis.ErrNoScript) {
 			return v, err
 		}

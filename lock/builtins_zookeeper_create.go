@@ -91,12 +91,12 @@ func createMode(a arguments) (mode zk.Mode, err error) {
 
 // createData returns the new znode's data, which is either the second argument or the "value" argument. It returns nil
 // if the call passes no data.
-func createData(a arguments) []byte {
+func createData(t *starlark.Thread, a arguments) []byte {
 	if text, ok := a.get(modeParam).(starlark.String); ok {
 		return []byte(text)
 	}
 	if value := a.get(valueParam); !isOmitted(value) {
-		return []byte(textOf(value))
+		return znodeData(t, value)
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.beforeBlocking(t); err != nil {
 		return nil, err
 	}
-	path, data := l.path(a.get(0)), createData(a)
+	path, data := l.path(a.get(0)), createData(t, a)
 	var options []zk.CreateOption
 	if mode.IsTTL() {
 		options = append(options, zk.WithTTL(createTTL(a)))

@@ -56,9 +56,9 @@ func (m *multiRequest) add(op zk.Request) (starlark.Value, error) {
 	return m, nil
 }
 
-func (m *multiRequest) create(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
+func (m *multiRequest) create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	mode, err := createMode(a)
-	r := zk.NewCreate(l.path(a.get(0)), createData(a), mode, nil, createTTL(a))
+	r := zk.NewCreate(l.path(a.get(0)), createData(t, a), mode, nil, createTTL(a))
 	switch _, parents := parentMode(a); {
 	case err != nil:
 		return nil, err
@@ -74,8 +74,8 @@ func (m *multiRequest) delete(l *Lock, _ *starlark.Thread, a arguments) (starlar
 	return m.add(&zk.DeleteRequest{Path: l.path(a.get(0)), Version: versionOf(a.get(1))})
 }
 
-func (m *multiRequest) setData(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {
-	return m.add(&zk.SetDataRequest{Path: l.path(a.get(0)), Data: []byte(textOf(a.get(1))), Version: versionOf(a.get(2))})
+func (m *multiRequest) setData(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
+	return m.add(&zk.SetDataRequest{Path: l.path(a.get(0)), Data: znodeData(t, a.get(1)), Version: versionOf(a.get(2))})
 }
 
 func (m *multiRequest) check(l *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {

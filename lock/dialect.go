@@ -61,6 +61,7 @@ func (r *Recipe) reread(rd *reader) (*Recipe, error) {
 		return nil, err
 	}
 	c.Name, c.InOrder = r.Name, r.InOrder
+	c.valueLog = r.valueLog
 	if r.sharingFrom != nil {
 		c.adoptSharing(r.sharingFrom)
 	}

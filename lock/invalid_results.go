@@ -1,6 +1,7 @@
 package lock
 
 import (
+	"math/big"
 	"slices"
 
 	"go.starlark.net/starlark"
@@ -38,7 +39,7 @@ func (r *Recipe) locateResult(entryPoint string, result starlark.Value) (at synt
 			suspects = slips.Returns(def.Body)
 		}
 	})
-	suspects = slices.DeleteFunc(suspects, func(s *syntax.ReturnStmt) bool { return !mayReturn(s, result) })
+	suspects = slices.DeleteFunc(suspects, func(s *syntax.ReturnStmt) bool { return !mayEvaluateTo(s.Result, result) })
 	if len(suspects) == 1 {
 		return suspects[0].Return, suspects
 	}
@@ -53,12 +54,16 @@ func returnsLiteral(s *syntax.ReturnStmt) bool {
 	return ok
 }
 
-// mayReturn reports whether a statement can return v. It rules out only other constants.
-func mayReturn(s *syntax.ReturnStmt, v starlark.Value) bool {
-	switch e := s.Result.(type) {
+// mayEvaluateTo reports whether an expression can have the value v. It rules out only other constants. A nil expression is
+// the result of a bare "return".
+func mayEvaluateTo(e syntax.Expr, v starlark.Value) bool {
+	switch e := e.(type) {
 	case nil:
 		return v == starlark.None
 	case *syntax.Literal:
+		if n, isBig := e.Value.(*big.Int); isBig {
+			return n.String() == v.String()
+		}
 		return scalarValue(e.Value).String() == v.String()
 	case *syntax.Ident:
 		return !isConstant(e.Name) || e.Name == v.String()

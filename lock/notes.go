@@ -12,11 +12,14 @@ import (
 
 // asSlipsFile returns a checked module in the form that package slips takes.
 func (m *module) asSlipsFile(isMain bool) slips.File {
-	loads := slices.ContainsFunc(m.tree.Stmts, func(s syntax.Stmt) bool {
+	return slips.File{Tree: m.tree, Text: m.Text, IsZooKeeper: m.service == ZooKeeper, CoercesSQL: m.service == Database, IsAlone: isMain && !m.hasLoad()}
+}
+
+func (m *module) hasLoad() bool {
+	return slices.ContainsFunc(m.tree.Stmts, func(s syntax.Stmt) bool {
 		_, isLoad := s.(*syntax.LoadStmt)
 		return isLoad
 	})
-	return slips.File{Tree: m.tree, Text: m.Text, IsZooKeeper: m.service == ZooKeeper, CoercesSQL: m.service == Database, IsAlone: isMain && !loads}
 }
 
 // notes returns a warning for each slip in a checked module, unless its line has one of the given warnings, which say more.

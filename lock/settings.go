@@ -31,6 +31,7 @@ func applyPlaces(r *Recipe, v starlark.Value) (expected string) {
 		return "a positive integer"
 	}
 	r.Places = n
+	r.setsPlaces = true
 	return ""
 }
 
@@ -67,6 +68,7 @@ func (m *module) configure(r *Recipe) error {
 			return errorList(err)
 		}
 	}
+	m.checkModes(r)
 	isLock := m.globals["acquire"] != nil || m.globals["release"] != nil || len(r.RunnableFuncs()) == 0
 	for _, p := range entryPoints {
 		if m.globals[p.name] == nil && p.required && isLock {
@@ -83,10 +85,13 @@ func (m *module) configure(r *Recipe) error {
 // ordinary variable that happens to have a setting's name.
 func (m *module) applySetting(r *Recipe, s setting) *mistake.Error {
 	a := m.findAssignment(s.name)
+	value := m.globals[s.name]
 	if a == nil {
+		if value != nil && s.name != "table" && s.apply(new(Recipe), value) == "" { // a missing table is an error elsewhere
+			r.warnings = append(r.warnings, m.warningAt(m.findGlobal(s.name).NamePos, "warning.not-assigned", "name", s.name))
+		}
 		return nil
 	}
-	value := m.globals[s.name]
 	expected := s.apply(r, value)
 	if expected == "" {
 		return nil
@@ -96,4 +101,15 @@ func (m *module) applySetting(r *Recipe, s setting) *mistake.Error {
 		return nil
 	}
 	return m.errorAt(syntax.Start(a.RHS), newDiagnostic("invalid value "+value.String()+" for "+s.name, expected))
+}
+
+// checkModes warns about a value of "modes" that Recipe.DeclaredModes ignores, unless the recipe itself reads it.
+func (m *module) checkModes(r *Recipe) {
+	a := m.findAssignment("modes")
+	if a == nil || r.DeclaredModes() != nil || m.reads(a.LHS.(*syntax.Ident)) {
+		return
+	}
+	if value := m.globals["modes"]; bool(value.Truth()) {
+		r.warnings = append(r.warnings, m.warningAt(syntax.Start(a.RHS), "warning.modes"))
+	}
 }

@@ -51,7 +51,7 @@ func (s *Snapshot) Add(l *Lock) {
 		s.Opaque = "stat == stat"
 	}
 	for _, f := range slices.SortedFunc(slices.Values(l.vars.fields), func(a, b field) int { return strings.Compare(a.name, b.name) }) {
-		if f.value != starlark.None && (f.name == "fence" || l.recipe.analysis.Fields[f.name]) {
+		if f.value != starlark.None && (f.name == fenceField || l.recipe.analysis.Fields[f.name]) {
 			s.writeVariable("my."+f.name, trace.Spot{}, f.value, s.relevance.Field(f.name))
 		}
 	}

@@ -15,7 +15,10 @@ import (
 
 // Warnings returns diagnostics for code that is valid but probably does not do what its author intended, such as code
 // that behaves differently with a Python client, a "dialect" setting that is ignored, or a line without effect.
-func (r *Recipe) Warnings() []*mistake.Error { return slices.Clone(r.warnings) }
+//
+// The list ends with the unusable values that runs of the recipe have computed so far, such as a fencing token that is
+// out of range. A run or a check can therefore extend it.
+func (r *Recipe) Warnings() []*mistake.Error { return slices.Concat(r.warnings, r.valueLog.sorted()) }
 
 // warningAt returns a warning with the message of the given key.
 func (m *module) warningAt(at syntax.Position, key string, args ...any) *mistake.Error {

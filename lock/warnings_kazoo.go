@@ -126,11 +126,14 @@ func (m *module) isSharedName(e syntax.Expr) bool {
 	return m.constantValue(e) != nil || variableKey(e) == "lock"
 }
 
-// mayNoticeOwner reports whether the file catches NodeExists, reads a znode, or uses the variable other than to delete
-// a znode. The variable may be nil.
+// mayNoticeOwner reports whether the file catches NodeExists, reads a znode's data or owner, uses the variable other than
+// to delete a znode, or loads a file that might do so. The variable may be nil.
 func (m *module) mayNoticeOwner(variable syntax.Expr) (found bool) {
 	key := variableKey(variable)
 	if variable != nil && key == nil { // the uses of a target such as a dict item cannot be followed
+		return true
+	}
+	if m.mentionsField("ephemeralOwner") || m.hasLoad() {
 		return true
 	}
 	syntax.Walk(m.tree, func(n syntax.Node) bool {

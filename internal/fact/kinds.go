@@ -121,6 +121,7 @@ var (
 	DepositsLate      = WroteLate.single("deposits_late")
 	AccessRejected    = shared(Essential, "access_rejected")
 	TokenRejected     = AccessRejected.single("token_rejected")
+	NegativeToken     = AccessRejected.single("negative_token")
 	StaleTokenRefused = AccessRejected.single("stale_token_refused")
 
 	BecameLeader = single(Essential, "became_leader")

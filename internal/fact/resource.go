@@ -35,6 +35,9 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 	f := Fact{Peer: reply.Node, Other: successor(c.Trace(), client, reply.N)}
 	if IsRejectedAccess(reply) {
 		f.Number = c.At(max(0, reply.Cause)).Msg.Number
+		if f.Number < 0 {
+			return at(reply, NegativeToken, client, f)
+		}
 		return at(reply, TokenRejected, client, f)
 	}
 	read, write, late := ReadsResource, WritesResource, WritesLate

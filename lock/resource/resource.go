@@ -33,6 +33,12 @@ const InitialBalance = 100
 // ErrStale is returned for an access whose fencing token is lower than one that the account has seen.
 var ErrStale = errors.New("the account has seen a newer token")
 
+// negativeTokenError takes the place of ErrStale for a negative token, which even a new account rejects.
+type negativeTokenError struct{}
+
+func (negativeTokenError) Error() string        { return "the account rejects a negative token" }
+func (negativeTokenError) Is(target error) bool { return target == ErrStale }
+
 // Account is the state of the resource, in both simulated and real runs. It is not safe for concurrent use.
 type Account struct {
 	balance  int64
@@ -103,9 +109,12 @@ func (v Verdict) Tag() trace.Tag {
 	return trace.Tag{Class: trace.Accessed, Op: v.op(), Failed: v.Refused}
 }
 
-// Err returns [ErrStale] if the access was refused, and nil otherwise.
+// Err returns an error that matches [ErrStale] if the access was refused, and nil otherwise.
 func (v Verdict) Err() error {
-	if v.Refused {
+	switch {
+	case v.Refused && v.Token < 0:
+		return negativeTokenError{}
+	case v.Refused:
 		return ErrStale
 	}
 	return nil

@@ -12,6 +12,8 @@ func (t Teller) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 	m, key := &e.Msg, "reply.access"
 	lost := t.describeLostDeposits(c.Trace(), view.Overwritten(c.Trace(), replySendIndex(e)))
 	switch {
+	case m.Err != "" && answeredToken(c, e) < 0:
+		key += ".negative"
 	case m.Err != "":
 		key += ".stale"
 	case lost != "":
@@ -20,6 +22,15 @@ func (t Teller) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 		key += ".holds"
 	}
 	return t.Catalogue.Say(key, "sum", fmt.Sprint(m.Number), "lost", lost, "resource", c.Trace().Name(sender(e)))
+}
+
+// answeredToken returns the fencing token of the access that the message of e answers, or 0 if the trace does not show it.
+func answeredToken(c *trace.Cursor, e *trace.Event) int64 {
+	arrival := c.At(max(0, replySendIndex(e))).Cause
+	if request := c.At(max(0, arrival)).Msg; request.HasToken() {
+		return request.Number
+	}
+	return 0
 }
 
 // replySendIndex returns the index of the event in which the message of e was sent.

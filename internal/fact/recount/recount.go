@@ -136,7 +136,11 @@ func (r Run) sentence(i int) string {
 		}
 		return text.N("past.overwritten", len(victims), "at", f.At, "who", r.names(f.Who), "names", r.names(victims))
 	case fact.AccessRejected:
-		return text.T("past.rejected", "at", f.At, "who", r.names(f.Who), "token", story.Token(f.Number))
+		key := "past.rejected"
+		if f.Number < 0 {
+			key = "past.rejected.negative"
+		}
+		return text.T(key, "at", f.At, "who", r.names(f.Who), "token", story.Token(f.Number))
 	case fact.Failed:
 		return text.T("past.failed", "at", f.At, "who", r.names(f.Who), "why", i18n.Reason(f.Text))
 	}

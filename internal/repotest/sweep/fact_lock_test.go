@@ -75,6 +75,7 @@ var lockRules = factRules{
 	fact.DepositsLate:      {does(writes), otherAcquiredLater, statesDeposit},
 	fact.AccessRejected:    {does(writeIsRejected)},
 	fact.TokenRejected:     {does(writeIsRejected), presentsToken, sawHigherToken},
+	fact.NegativeToken:     {does(writeIsRejected), presentsToken},
 	fact.StaleTokenRefused: {does(writeIsRejected), presentsToken, sawHigherToken, not(isNow(isSoleOwner))},
 }
 

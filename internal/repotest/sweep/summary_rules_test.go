@@ -100,6 +100,10 @@ var summaryRules = slices.Concat(waitRules, []rule{
 		token, _ := strconv.ParseInt(c.arg("token"), 0, 64)
 		return c.someIncident(writeIsRejected, func(i incident) bool { return c.m.exchanges[i.event].request.Number == token })
 	}},
+	{failing, "past.rejected.negative", func(c claim) bool {
+		c.during = c.at("at")
+		return c.someIncident(writeIsRejected, func(i incident) bool { return c.m.exchanges[i.event].request.Number < 0 })
+	}},
 	{failing, "past.failed", func(c claim) bool {
 		c.during = c.at("at")
 		return c.someIncident(fails, c.givesReason)
