@@ -18,7 +18,7 @@ import (
 // Error describes a problem in a file, or in a value supplied for a scenario parameter.
 type Error struct {
 	File         string
-	Line, Column int    // 1-based; 0 if the error is about Param
+	Line, Column int    // 1-based; 0 if the error is about Param, or has no position
 	Param        string // the parameter that was given an invalid value, or ""
 	Found        string // description of the problem
 	Expected     string // description of the valid input, or ""
@@ -45,7 +45,7 @@ func (e *Error) Error() string {
 	switch {
 	case e.Line > 0:
 		fmt.Fprintf(&b, "%s:%d:%d: ", e.File, e.Line, e.Column)
-	case strings.HasSuffix(e.Found, "parameter "+e.Param): // do not name it twice
+	case e.Param == "", strings.HasSuffix(e.Found, "parameter "+e.Param): // do not name it twice
 		fmt.Fprintf(&b, "%s: ", e.File)
 	default:
 		fmt.Fprintf(&b, "%s: parameter %s: ", e.File, e.Param)

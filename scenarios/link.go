@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"bytes"
+	"cmp"
 	"compress/flate"
 	"context"
 	"encoding/base64"
@@ -41,6 +42,8 @@ type link struct {
 	seed        uint64
 	moves       []Move
 	step        int // 1-based; 0 if unspecified
+
+	fields []linkField // of a parsed link
 }
 
 const (
@@ -239,6 +242,7 @@ func parseLink(text string) (*link, error) {
 		if err != nil {
 			return nil, fmt.Errorf("invalid link field %s: %w", quote(part), err)
 		}
+		l.fields = append(l.fields, linkField{key, part})
 	}
 	if size := len(l.lesson) + len(l.scenario) + len(l.run); size == 0 && !l.shell {
 		return nil, fmt.Errorf("the link has no lesson, scenario or run; expected %s", linkHint)
@@ -342,7 +346,10 @@ func parseMove(text string) (Move, error) {
 	action, m.Settles = strings.CutPrefix(action, settleKeyword+" ")
 	action, m.Lasting = strings.CutPrefix(action, injectKeyword+" ")
 	m.Lasting = m.Lasting || m.Settles
-	f, err := fault.Read(action)
+	if act.Is(action) {
+		return m, fmt.Errorf("the move %s is not a fault, so it needs the word \"do\", as in %s", quote(action), escape(formatMove(Move{At: at, Act: action})))
+	}
+	f, err := readMoveFault(action, []string{driveKeyword, injectKeyword, settleKeyword, "take"})
 	m.Fault = &f
 	return m, err
 }
@@ -353,8 +360,25 @@ func parseDrivingMove(at int, text string) (Move, error) {
 		_, err := act.Parse(text)
 		return Move{At: at, Act: text, Drives: true}, err
 	}
-	f, err := fault.Read(text)
+	f, err := readMoveFault(text, act.Keywords())
 	return Move{At: at, Fault: &f, Drives: true}, err
+}
+
+// readMoveFault is like [fault.Read] for a move that may also start with one of the other words. If it starts with none, the
+// error offers them too.
+func readMoveFault(text string, others []string) (fault.Fault, error) {
+	f, err := fault.Read(text)
+	isFault := slices.ContainsFunc(fault.Words(), func(name string) bool { return strings.HasPrefix(text+" ", name+" ") })
+	if err == nil || isFault {
+		return f, err
+	}
+	known := slices.Concat(others, fault.Words())
+	words := strings.Split(text, " ")
+	meant := cmp.Or(mistake.Nearest(words[0], known), mistake.Nearest(strings.Join(words[:min(2, len(words))], " "), known))
+	if meant != "" && meant != words[0] {
+		return f, fmt.Errorf("unknown move %s%s", quote(text), mistake.DidYouMean(meant))
+	}
+	return f, fmt.Errorf("unknown move %s; expected %s", quote(text), mistake.Either(known))
 }
 
 // OpenLink replays the run that a link encodes and returns it with the 1-based step to show. If progress is not nil, it
@@ -367,6 +391,11 @@ func OpenLink(ctx context.Context, text string, progress func(events int)) (*Rec
 	rec, err := l.replay(ctx, progress)
 	if err != nil {
 		return nil, 0, err
+	}
+	if warnings := l.warnings(rec); warnings != nil {
+		plan := *rec.Plan // another recording may share it
+		plan.linkWarnings = warnings
+		rec.Plan = &plan
 	}
 	if l.step == 0 && l.moves != nil {
 		l.step = rec.StopOf(l.moves[len(l.moves)-1].At) + 1

@@ -90,7 +90,7 @@ func TestInvalidLinks(t *testing.T) {
 		"lesson=herd,seed=-1":                     `invalid link field "seed=-1": `,
 		"lesson=herd,step=x":                      `invalid link field "step=x": `,
 		"lesson=herd,move=x":                      "expected an event number",
-		"lesson=herd,move=5+burn+c1":              "expected a fault and a target",
+		"lesson=herd,move=5+burn+c1":              `unknown move "burn c1"`,
 		"lesson=herd,move=5+crash+c9":             "c9",
 		"lesson=herd,move=5+take+at+c9":           "c9",
 		"lesson=herd,lock=x.star":                 "x.star",

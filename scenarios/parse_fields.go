@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -130,6 +131,9 @@ func (b *binder) rejectList(n *yamltree.Node, forms string) bool {
 	return n.Kind == yamltree.Sequence
 }
 
+// startsWithHash matches a line whose value starts like "#1".
+var startsWithHash = regexp.MustCompile(`[:-] #[^\s#]`)
+
 // checkText reports whether n is a non-blank string, and records an error if it is not.
 func (b *binder) checkText(n *yamltree.Node) bool {
 	if n.Kind != yamltree.Scalar || strings.TrimSpace(n.Text) == "" {
@@ -138,6 +142,9 @@ func (b *binder) checkText(n *yamltree.Node) bool {
 			found += ` (quote text that contains ": ")`
 		}
 		b.report(n, found, "a string")
+		if e := b.errs[len(b.errs)-1]; n.Kind == yamltree.Null && startsWithHash.MatchString(e.Source) {
+			e.Found, e.Expected = `the value is a YAML comment; put text that starts with "#" in quotes`, ""
+		}
 		return false
 	}
 	return true

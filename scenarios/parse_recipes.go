@@ -173,7 +173,10 @@ func (b *binder) lock(n *yamltree.Node) {
 		b.plan.Lock = n.Text
 		return
 	}
-	word, ok := b.word(n)
+	word, ok := n.Text, true
+	if !isRecipeFileName(n.Text) {
+		word, ok = b.word(n)
+	}
 	if !ok {
 		return
 	}
@@ -190,6 +193,13 @@ func (b *binder) lock(n *yamltree.Node) {
 	} else {
 		b.reportUnknownIn(guess.Lock, n, "lock", word, lock.Names())
 	}
+}
+
+// isRecipeFileName reports whether the text of a "lock" section names a file, even if it starts with "=". An expression can
+// have that extension only within quotes.
+func isRecipeFileName(text string) bool {
+	name, _, _ := strings.Cut(text, "?")
+	return lock.IsScript(name) && !strings.ContainsAny(name, "\"'`")
 }
 
 // loadRecipe calls read and stores the recipe in the plan, or reports the errors.
@@ -263,6 +273,9 @@ func readRecipeFile(file string) (*Scenario, error) {
 // defaultScenario returns the default scenario for a recipe file, which it loads through recipes.
 func defaultScenario(file string, recipes *recipeFiles) (*Scenario, error) {
 	name := filepath.Base(file)
+	if strings.Contains(name, "?") {
+		return nil, fmt.Errorf(`the name of the recipe file %s contains "?", which starts a list of settings; rename the file`, quote(name))
+	}
 	recipe, err := lock.Read(name, recipes.open)
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 	"regexp"
 	"slices"
@@ -11,7 +12,9 @@ import (
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
+	"lockstep/scenarios/internal/literal"
 	"lockstep/scenarios/internal/yamltree"
+	"lockstep/trace/fault"
 )
 
 // This file finds what the author of an invalid scenario probably meant.
@@ -37,6 +40,10 @@ func meaningOf(at guess.Place, word string, candidates []string) string {
 // reportUnknownKey records an error for a key of the mapping n that is not among the known ones. It returns the key that was
 // probably meant, or "". The caller validates the value under that key, so that one run finds the errors inside it too.
 func (b *binder) reportUnknownKey(at guess.Place, n *yamltree.Node, f yamltree.Field, what string, known []string) (meant string) {
+	if at == guess.Top && n.Has("script") && slices.Contains(stepKeywords, f.Key) && f.Value.Kind == yamltree.Scalar {
+		b.reportAt(f.Pos, fmt.Sprintf(`%s is a step; put it in "script", and start it with "- "`, quote(f.Key)), "")
+		return ""
+	}
 	b.reportUnknown(&yamltree.Node{Pos: f.Pos}, what, f.Key, known)
 	usable := slices.DeleteFunc(slices.Clone(known), func(key string) bool {
 		hasNoEffect := at == guess.World && !b.mayUseSetting(n, key)
@@ -65,6 +72,55 @@ func entryWithColon(at guess.Place, text string, keywords []string) string {
 		}
 	}
 	return ""
+}
+
+// connectives are the words that join the parts of a fault in a line such as "cut zk1 from zk2".
+var connectives = []string{"from", "to", "and", "by", "for"}
+
+// faultMeant returns the step that a fault's value such as "zk1 from zk2" or "c1 by 50ms" stands for, in quotes, or "". That
+// form is valid in the shell and in ctl.
+func (b *binder) faultMeant(kind fault.Kind, text string) string {
+	words := strings.Fields(strings.ReplaceAll(text, ",", " "))
+	nodes := slices.Concat(b.plan.Processes, b.plan.Servers, []string{TheHolder, TheLeader})
+	if len(words) < 2 || !slices.Contains(nodes, words[0]) {
+		return ""
+	}
+	unused := faultKeys(kind)[1:]
+	entries := []string{"node: " + words[0]}
+	for _, word := range words[1:] {
+		_, durationErr := literal.Duration(word)
+		var key string
+		switch {
+		case slices.Contains(connectives, word):
+			continue
+		case slices.Contains(nodes, word):
+			key = "from"
+		case slices.Contains(fault.Operations(), word):
+			key = "operation"
+		case durationErr == nil:
+			key = "by"
+		}
+		i := slices.Index(unused, key)
+		if i < 0 {
+			return ""
+		}
+		unused = slices.Delete(unused, i, i+1)
+		entries = append(entries, key+": "+word)
+	}
+	if len(entries) == 1 {
+		return ""
+	}
+	return `"` + kind.String() + ": {" + strings.Join(entries, ", ") + `}"`
+}
+
+// stepMeant returns the step that a text without a colon stands for, in quotes, or "".
+func (b *binder) stepMeant(text string) string {
+	for kind, name := range fault.Words() {
+		if value, ok := strings.CutPrefix(text, name+" "); ok {
+			return cmp.Or(b.faultMeant(fault.Kind(kind), value), entryWithColon(guess.Step, text, stepKeywords))
+		}
+	}
+	return entryWithColon(guess.Step, text, stepKeywords)
 }
 
 // waitingSteps lists the steps whose names can be read as "let time pass".

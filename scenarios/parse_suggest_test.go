@@ -217,3 +217,29 @@ func TestStopThatNamesANodeHasAWarning(t *testing.T) {
 		}
 	}
 }
+
+func TestMalformedStepsNameTheirCause(t *testing.T) {
+	for script, want := range map[string]string{
+		"  - start: all\n  until: settled":     "6:3: this line is aligned with the list item on line 5, but has no dash",
+		"  start: all\n  - until: settled":     "5:3: this line is aligned with the list item on line 6, but has no dash",
+		"  - start: all\n  stop":               "6:3: this line is aligned",
+		"- start: all\nuntil: settled\n- stop": "6:1: this line is aligned",
+		"- start: all\nuntil: settled":         `6:1: "until" is a step`,
+		"  - start: all\n  * until: settled":   `6:3: a list item starts with "- ", not with "*"`,
+		"  * start: all":                       `5:3: a list item starts with "- ", not with "*"`,
+		"  1. start: all":                      `not with "1."`,
+		"  - cut: zk1 from zk2":                `"cut: {node: zk1, from: zk2}"`,
+		"  - cut zk1 from zk2":                 `"cut: {node: zk1, from: zk2}"`,
+		"  - heal: zk1, zk2":                   `"heal: {node: zk1, from: zk2}"`,
+		"  - delay: c1 by 50ms":                `"delay: {node: c1, by: 50ms}"`,
+		"  - drop reply: c1 for create":        `"drop reply: {node: c1, operation: create}"`,
+		"  - cut: zk1\n    from: zk2":          `6:5: "from" belongs in the mapping of the fault`,
+		"  - say: #1 holds the lock":           `put text that starts with "#" in quotes`,
+		"  - wait: 2000h":                      "expected a duration from 1ns to 1000h",
+	} {
+		_, err := Parse("test.yaml", []byte("lock: queue\nprocesses: 2\nworld: {servers: 3}\nscript:\n"+script+"\n"))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", script, err, want)
+		}
+	}
+}

@@ -47,6 +47,9 @@ func (b *binder) formula(p exprSource, in expression.Scope) (*expression.Formula
 	f, exprErr := expression.Compile(p.text, in)
 	switch {
 	case exprErr == nil:
+		if !b.inUntakenBranch && b.plan != nil {
+			b.plan.formulas = append(b.plan.formulas, placedFormula{f, p.node.Pos})
+		}
 		return f, true
 	case exprErr == expression.ErrMissing:
 		return nil, false
@@ -185,7 +188,9 @@ func (b *binder) checkDuration(n *yamltree.Node, v any, desc, expected string, l
 		return
 	}
 	if text, isText := v.(string); isText {
-		v, _ = Duration.parse(text)
+		if d, err := literal.Duration(text); err == nil {
+			v = d
+		}
 	}
 	d, ok := v.(time.Duration)
 	switch {

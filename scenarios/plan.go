@@ -35,6 +35,9 @@ type Plan struct {
 	givesUp    bool // whether waiters accept the order to give up, which costs time in every wait
 
 	existing *serverTiming // of the existing servers that the plan's text describes, or nil
+
+	formulas     []placedFormula // the plan's expressions, which may overflow when they are evaluated
+	linkWarnings []*Error        // about the link from which the plan comes
 }
 
 // Overrides returns the parameters that differ from their defaults, in the form "n=100".

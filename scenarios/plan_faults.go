@@ -19,19 +19,14 @@ func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 	if b.rejectList(n, "one name, or a mapping such as {node: c1}") {
 		return f
 	}
+	if meant := b.faultMeant(kind, n.Text); meant != "" && !b.inUntakenBranch {
+		b.report(n, "a fault with more than a target needs a mapping", "")
+		b.suggest(meant)
+		return f
+	}
 	fields := map[string]*yamltree.Node{"node": n}
 	if n.Kind == yamltree.Mapping {
-		known := []string{"node"}
-		if kind.OnLink() {
-			known = append(known, "from")
-		}
-		if kind.Timed() {
-			known = append(known, "by")
-		}
-		if kind == fault.DropReply {
-			known = append(known, "operation")
-		}
-		fields, _ = b.fieldsIn(guess.Fault, n, "the "+kind.String()+" fault", known, "node")
+		fields, _ = b.fieldsIn(guess.Fault, n, "the "+kind.String()+" fault", faultKeys(kind), "node")
 	}
 	if kind.Timed() && fields["by"] == nil {
 		b.report(n, kind.String()+` requires the key "by"`, fmt.Sprintf("a mapping such as {node: %s, by: 50ms}", b.someClient()))
@@ -51,6 +46,21 @@ func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 	}
 	b.duration(fields["by"], minBy, &f.By)
 	return f
+}
+
+// faultKeys returns the keys of a fault's mapping.
+func faultKeys(kind fault.Kind) []string {
+	keys := []string{"node"}
+	if kind.OnLink() {
+		keys = append(keys, "from")
+	}
+	if kind.Timed() {
+		keys = append(keys, "by")
+	}
+	if kind == fault.DropReply {
+		keys = append(keys, "operation")
+	}
+	return keys
 }
 
 // operation parses the operation whose reply a fault drops.

@@ -71,7 +71,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 	}
 	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), `a step such as "start: all"`)
-		b.suggest(entryWithColon(guess.Step, n.Text, stepKeywords))
+		b.suggest(b.stepMeant(n.Text))
 		return nil
 	}
 	action, blocks, ok := b.action(n)
@@ -180,6 +180,10 @@ func isBlockKey(key string) bool {
 
 // reportUnknownStep is like [binder.reportUnknownKey], for a key of the step n.
 func (b *binder) reportUnknownStep(n *yamltree.Node, f yamltree.Field) (meant string) {
+	if kind, isFault := fault.Parse(n.Fields[0].Key); isFault && slices.Contains(faultKeys(kind), f.Key) {
+		b.reportAt(f.Pos, fmt.Sprintf(`%s belongs in the mapping of the fault, as in "%v: {node: NAME, %s: VALUE}"`, quote(f.Key), kind, f.Key), "")
+		return ""
+	}
 	inverted := entryWithColon(guess.Step, f.Value.Text+" "+f.Key, stepKeywords) // for a step such as "c1: crash"
 	resemblesStep := guess.For(guess.Step, f.Key) != nil || meaningOf(guess.Step, f.Key, stepKeywords) != ""
 	mayBeClient := b.clientsUnknown && inverted != "" && !resemblesStep

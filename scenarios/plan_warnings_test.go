@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -69,6 +70,42 @@ func TestLessonsHaveNoWarnings(t *testing.T) {
 	for name, p := range plans {
 		if w := p.Warnings(); w != nil {
 			t.Errorf("%s: %v", name, w)
+		}
+	}
+}
+
+func TestWarningsForChangedValues(t *testing.T) {
+	for step, want := range map[string]string{
+		"stop: false":                                `5:5: warning: "stop" always ends the run, and only prints "false"`,
+		"stop: No":                                   "always ends the run",
+		"stop: = 1 > 2":                              "always ends the run",
+		"stop: 5s":                                   `add the step "wait: 5s"`,
+		"stop: holder":                               `"crash: holder"`,
+		"say: client #1 holds the lock":              `5:17: warning: YAML drops "#1 holds the lock"`,
+		"say: 客户端 #1":                                `5:14: warning: YAML drops "#1"`,
+		"say: the\n      C# client #two":             `6:17: warning: YAML drops "#two"`,
+		"say: hello # a comment, #1":                 "",
+		"say: hello    #comment":                     "",
+		`say: "client #1"`:                           "",
+		"say: |\n      client #1":                    "",
+		"wait: 1s #comment":                          "",
+		"say: '{{ 4294967296 * 4294967296 }}'":       "5:10: warning: the arithmetic in this expression overflows",
+		"say: '{{ 9223372036854775807 + 1 }}'":       "overflows",
+		"say: '{{ -9223372036854775807 - 2 }}'":      "overflows",
+		"say: '{{ abs(-9223372036854775807 - 1) }}'": "overflows",
+		"say: '{{ sum([9223372036854775807, 1]) }}'": "overflows",
+		`say: '{{ duration("2000000h") + duration("2000000h") }}'`:                         "overflows",
+		"expect: duration_ms + 9223372036854775807 + 1 < 0":                                "overflows",
+		"say: '{{ 9223372036854775806 + 1 }} {{ 1e300 * 2 }}'":                             "",
+		`expect: 'sum([1, 2], # * 2) == 6 && -abs(-2) + 1.5 == -0.5 && "a" + "b" == "ab"'`: "",
+	} {
+		p := mustBind(t, mustParse(t, "lock: queue\nprocesses: 1\nscript:\n  - start: all\n  - "+step+"\n"), nil)
+		rec, err := Record(t.Context(), p, 0, nil, nil)
+		if err != nil || !rec.Result.OK() {
+			t.Fatalf("%s: the run failed (error %v)", step, err)
+		}
+		if got := p.Warnings(); len(got) != min(1, len(want)) || !strings.Contains(fmt.Sprint(got), want) {
+			t.Errorf("%s: got %v, want %q", step, got, want)
 		}
 	}
 }

@@ -62,7 +62,7 @@ func TestImpossibleMoves(t *testing.T) {
 		"lesson=redis-failover,move=45+do+start+c3":              `unknown client "c3"`,
 		"lesson=queue,move=9999+do+wait+1s":                      "the move is at event 9999, but the run has only",
 		"lesson=queue,move=104+do+wait+soon":                     "expected a duration from 1ms to 1h",
-		"lesson=queue,move=104+do+dance":                         "expected a fault and a target",
+		"lesson=queue,move=104+do+dance":                         `unknown move "dance"`,
 		"shell=" + pack([]byte("9 do wait 1s")):                  "a shell session has no script",
 		"shell=" + pack([]byte("9 do crash c1")):                 "a shell session has no script",
 	} {

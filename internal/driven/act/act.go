@@ -4,6 +4,7 @@ package act
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -29,6 +30,9 @@ const (
 
 // keywords holds the first words of each kind of act, as in links and trace files.
 var keywords = [...]string{Release: "release", GoOn: "go on", Start: "start", GiveUp: "give up", Wait: "wait", Delete: "delete"}
+
+// Keywords returns the first words of each kind of act.
+func Keywords() []string { return slices.Clone(keywords[:]) }
 
 // shortcuts holds the key that makes each kind of act in a menu. No fault has one of these keys.
 var shortcuts = [...]string{Release: "g", GoOn: "g", Start: "n", GiveUp: "v", Wait: "w", Delete: "z"}

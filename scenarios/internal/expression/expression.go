@@ -14,6 +14,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/expr-lang/expr"
@@ -140,6 +141,8 @@ type Formula struct {
 	ResultType reflect.Type
 	Names      []string // names of the variables that the expression uses
 	Fields     []string // names of the fields that it selects from them
+
+	overflowed atomic.Bool
 }
 
 // Compile checks an expression against a scope and compiles it. It resolves names before checking types, so that
@@ -180,6 +183,7 @@ func Compile(text string, in Scope) (*Formula, *Error) {
 	if f.ResultType, err = new(checker.Checker).PatchAndCheck(tree, config); err != nil {
 		return nil, toExprError(err)
 	}
+	ast.Walk(&tree.Node, overflowPatcher{f, config})
 	if f.program, err = compiler.Compile(tree, config); err != nil {
 		return nil, toExprError(err)
 	}

@@ -105,6 +105,9 @@ func (s *Source) ExplainLookalikes(errs []*mistake.Error, itemKeys []string) []*
 	if inSyntax != nil {
 		return inSyntax // the errors in errs are probably consequences of these
 	}
+	for i, e := range errs {
+		errs[i] = s.explainBullet(e, kinds)
+	}
 	explained := map[lookalikeOnLine]bool{}
 	for i, e := range errs {
 		if e.File != s.File || e.Line < 1 || e.Line > len(kinds) || kinds[e.Line-1] == blockLine {
