@@ -18,10 +18,11 @@ func (r TimeoutRange) bounds(tick time.Duration) (low, high time.Duration) {
 	return cmp.Or(r.Min, 2*tick), cmp.Or(r.Max, 20*tick)
 }
 
-// Negotiate returns the session timeout that a server with the given tickTime grants.
+// Negotiate returns the session timeout that a server with the given tickTime grants. It is never longer than the protocol
+// can encode.
 func (r TimeoutRange) Negotiate(requested, tick time.Duration) time.Duration {
 	low, high := r.bounds(tick)
-	return min(max(requested, low), high)
+	return min(max(requested, low), high, maxSessionTimeout)
 }
 
 // Validate returns an error if a server with the given tickTime cannot use the range.

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -174,6 +175,9 @@ func (c *checkCommand) validate(cmd *cobra.Command) error {
 		if value := cmd.Flags().Lookup(name).Value.String(); value[0] == '-' {
 			return fmt.Errorf("--%s %s: the value must not be negative", name, value)
 		}
+	}
+	if most := math.MaxInt32 - 1; c.options.Requests > most { // the checker counts one further, in 32 bits
+		return fmt.Errorf("--requests %d: expected a whole number from 0 to %d", c.options.Requests, most)
 	}
 	if longest := 1000 * time.Hour; max(c.workload.Hold, c.workload.Timeout) > longest {
 		return fmt.Errorf("--hold and --give-up must not exceed %v", longest)

@@ -161,9 +161,7 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 
 func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits check.Options) (g grade) {
 	var out *check.Outcome
-	var warnings []string
 	defer func() {
-		g.Warnings = warnings
 		g.Stages = exercise.Stages(task, out)
 		g.preparation = exercise.Preparation(task, g.Stages)
 		g.outcome = out
@@ -176,9 +174,11 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 	if err != nil {
 		return invalid(err)
 	}
-	for _, w := range p.Recipe.Warnings() {
-		warnings = append(warnings, exercise.ErrorMessage(w))
-	}
+	defer func() { // the check's runs can add warnings
+		for _, w := range p.Recipe.Warnings() {
+			g.Warnings = append(g.Warnings, exercise.ErrorMessage(w))
+		}
+	}()
 	out, err = check.Exercise(ctx, p, limits)
 	switch {
 	case errors.Is(err, lock.ErrInvalidCode):

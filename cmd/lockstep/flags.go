@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
 	"lockstep/mistake"
@@ -96,23 +94,15 @@ func (f *runFlags) bind(s *scenarios.Scenario, extra ...string) (*scenarios.Plan
 	return bindAndWarn(s, values)
 }
 
-// bindAndWarn returns the plan for a scenario with the given parameter values. It prints the plan's warnings, but only
-// once per scenario.
+// bindAndWarn returns the plan for a scenario with the given parameter values. It prints the plan's warnings.
 func bindAndWarn(s *scenarios.Scenario, values map[string]string) (*scenarios.Plan, error) {
 	plan, err := s.Bind(values)
 	if err != nil {
 		return nil, err
 	}
-	if _, printed := warnedScenarios.LoadOrStore(s, true); !printed {
-		for _, w := range plan.Warnings() {
-			fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.ErrorText(w))
-		}
-	}
+	warnings.watch(plan)
 	return plan, nil
 }
-
-// warnedScenarios is the set of scenarios whose warnings have been printed.
-var warnedScenarios sync.Map
 
 // hasParam reports whether --set assigns the named parameter.
 func (f *runFlags) hasParam(name string) bool {

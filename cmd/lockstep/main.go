@@ -41,6 +41,7 @@ func Main() int {
 	err := newRootCmd(out).ExecuteContext(ctx)
 	out.flush()
 	defer reflow.Stderr.Flush() // there is nowhere to report a failure
+	warnings.flush()
 	if out.err != nil {
 		err = out.err
 	}

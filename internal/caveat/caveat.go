@@ -4,6 +4,7 @@ package caveat
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +26,16 @@ func OfRecording(rec *scenarios.Recording) []string {
 		all = append(all, text)
 	}
 	return all
+}
+
+// Notice returns the warnings of a run's plan and its caveats as one text, for a front end that has no standard error.
+func Notice(rec *scenarios.Recording) string {
+	var all []string
+	for _, w := range rec.Plan.Warnings() {
+		text, _, _ := strings.Cut(w.Error(), "\n") // without the line that it quotes
+		all = append(all, messages.T("warning", "text", i18n.Diagnostic(text)))
+	}
+	return i18n.JoinSentences(append(all, OfRecording(rec)...)...)
 }
 
 // describeLostClose says where the simulated client library departs from real ones. It returns "" if it does not, and for a run on
@@ -82,6 +93,8 @@ func grantedTimeout(p *scenarios.Plan) string {
 	}
 	var key string
 	switch isRaised := granted > w.Timeout; {
+	case granted.Milliseconds() == math.MaxInt32:
+		key = "timeout.protocol"
 	case isRaised && w.TimeoutRange.Min != 0:
 		key = "timeout.min"
 	case isRaised:

@@ -229,7 +229,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if rec.Driven() && t.StopReason() == "" {
 		r.Rest = rest.Text(rec.Trace)
 	}
-	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), i18n.JoinSentences(caveat.OfRecording(rec)...))
+	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), caveat.Notice(rec))
 	if r.Exercise = NewExercise(&t.End); r.Exercise != nil {
 		r.Mend = []string{r.Exercise.Task}
 		for _, hint := range plan.Mend.Hints {
