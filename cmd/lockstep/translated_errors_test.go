@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,34 +13,51 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"lockstep/internal/repotest/untranslated"
+	"lockstep/scenarios"
 )
 
-// invalidFiles matches the files that hold the expected error of an invalid scenario or recipe.
-var invalidFiles = []string{"../../scenarios/testdata/broken/*.err", "../../scenarios/testdata/recipes/*.err"}
-
+// TestInvalidFilesAreExplainedInChinese runs each scenario and recipe in the repository's testdata that has an error or a warning.
 func TestInvalidFilesAreExplainedInChinese(t *testing.T) {
 	t.Parallel()
-	for _, pattern := range invalidFiles {
-		expectations, _ := filepath.Glob(pattern)
-		if len(expectations) == 0 {
-			t.Fatalf("no file matches %s", pattern)
+	invalid := 0
+	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
+		if err == nil && (d.Name() == "node_modules" || d.Name() == ".git") {
+			return fs.SkipDir
 		}
-		for _, expectation := range expectations {
-			inputs, _ := filepath.Glob(strings.TrimSuffix(expectation, "err") + "[sy]*") // .star or .yaml
-			if len(inputs) != 1 {
-				t.Fatalf("%s belongs to the files %q, want one", expectation, inputs)
-			}
-			run := exec.Command("lockstep", "run", "--quiet", filepath.Base(inputs[0]), "--lang", "zh")
-			var stderr strings.Builder
-			run.Dir, run.Stderr = filepath.Dir(inputs[0]), &stderr
-			if err := run.Run(); err == nil && stderr.Len() == 0 {
-				t.Errorf("%s has no error", inputs[0])
-			}
-			if english := untranslated.Find(stderr.String(), ""); len(english) > 0 {
-				t.Errorf("%s: %q is English in:\n%s", inputs[0], english, &stderr)
-			}
+		if err != nil || !isInvalidTestFile(path) {
+			return err
 		}
+		invalid++
+		run := exec.Command("lockstep", "run", "--quiet", d.Name(), "--lang", "zh")
+		var stderr strings.Builder
+		run.Dir, run.Stderr = filepath.Dir(path), &stderr
+		if err := run.Run(); stderr.Len() == 0 {
+			t.Errorf("%s prints no error, and its result is %v", path, err)
+		}
+		if english := untranslated.Find(stderr.String(), ""); len(english) > 0 {
+			t.Errorf("%s: %q is English in:\n%s", path, english, &stderr)
+		}
+		return nil
+	})
+	if err != nil || invalid == 0 {
+		t.Fatalf("found %d invalid files: %v", invalid, err)
 	}
+}
+
+func isInvalidTestFile(path string) bool {
+	extension := filepath.Ext(path)
+	if !strings.Contains(path, "testdata") || extension != ".star" && extension != ".yaml" {
+		return false
+	}
+	if _, err := os.Stat(strings.TrimSuffix(path, extension) + ".err"); err == nil { // the error may occur only at run time
+		return true
+	}
+	s, err := scenarios.Find(path)
+	if err != nil {
+		return true
+	}
+	plan, err := s.Bind(nil)
+	return err != nil || len(plan.Warnings()) > 0
 }
 
 // TestInvalidCommandsAreExplainedInChinese repeats each command of the scripts that is expected to print an error.
@@ -90,6 +108,7 @@ func invalidCommands(script string) string {
 }
 
 func explainInChinese(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Setenv("LC_ALL", "zh_CN.UTF-8")                                // for a lockstep that the command starts
 	ts.Exec("lockstep", append([]string{"--lang", "zh"}, args...)...) // the script itself checks the exit status
 	if english := untranslated.Find(ts.ReadFile("stderr"), strings.Join(args, " ")); len(english) > 0 {
 		ts.Fatalf("%q is English", english)

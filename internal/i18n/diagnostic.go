@@ -19,8 +19,8 @@ var diagnosticMessages = map[string][]string{
 	"verdict.txt":    {"refusal."},
 }
 
-// positionPrefix matches a line of an error up to the end of its position in a file.
-var positionPrefix = regexp.MustCompile(`^[^"]*?\S:\d+:\d+: |^\S+\.\w*[a-z]:\d+: `)
+// positionPrefix matches the position that starts a line. Its groups are the name of the file, and the rest of the position.
+var positionPrefix = regexp.MustCompile(`^((?:[^":]|:[^" ])+?)(:\d+:\d+: )`)
 
 // ErrorText returns the text of an error in the display language; see [Diagnostic].
 func ErrorText(err error) string { return Diagnostic(err.Error()) }
@@ -42,11 +42,23 @@ func Diagnostic(english string) string {
 	lines := strings.Split(english, "\n")
 	for i, line := range lines {
 		if isQuoted := strings.HasPrefix(line, " "); !isQuoted && len(line) <= maxPhraseLen {
-			position := positionPrefix.FindString(line)
-			lines[i] = position + translateLine(patterns, line[len(position):])
+			lines[i] = translatePositioned(patterns, line)
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// translatePositioned keeps the form of a position, so that editors can follow it. A built-in file has a phrase as its name.
+func translatePositioned(patterns []*pattern, line string) string {
+	position := positionPrefix.FindStringSubmatch(line)
+	if position == nil {
+		return translateLine(patterns, line)
+	}
+	file := position[1]
+	if strings.Contains(file, " ") {
+		file = translateLine(patterns, file)
+	}
+	return file + position[2] + translateLine(patterns, line[len(position[0]):])
 }
 
 var patternsByLanguage cache[string, []*pattern]
@@ -56,7 +68,7 @@ func patternsOf(tag string) []*pattern {
 	return patternsByLanguage.get(tag, func() (patterns []*pattern) {
 		load := func(file string, prefixes ...string) {
 			for key, t := range translations(tag, file) {
-				if hasAnyPrefix(key, prefixes) && t.text != t.english {
+				if hasAnyPrefix(key, prefixes) && !isKeyword(t) {
 					patterns = append(patterns, compilePattern(t))
 				}
 			}
@@ -73,6 +85,10 @@ func patternsOf(tag string) []*pattern {
 		return patterns
 	})
 }
+
+// isKeyword reports whether a translation only keeps a phrase such as "give up". One with a placeholder, such as
+// "--tui {text}", may still hold other text.
+func isKeyword(t translation) bool { return t.text == t.english && !placeholder.MatchString(t.english) }
 
 func hasAnyPrefix(key string, prefixes []string) bool {
 	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) })

@@ -123,31 +123,55 @@ func (m *matcher) fits(typ slotType, value span) bool {
 // prose matches two English words in a row.
 var prose = regexp.MustCompile(`\b[A-Za-z][a-z]* [a-z]{2,}($|[ ,.])`)
 
-// apply translates a pattern with the values of its slots. It reports false if the pattern is weak, and a value suggests
-// that it has matched by chance.
+// apply translates a pattern with the values of its slots. It reports false if the pattern has probably matched by chance.
 func (m *matcher) apply(p *pattern, values []span) (match, bool) {
 	whole := match{letters: p.letters}
 	var args []string
-	hasEvidence := !p.isWeak() || p.head != ""
+	var clues evidence
 	for i, s := range p.slots {
-		value, isQuotation := m.valueOf(s.typ, values[i]), m.nesting.isQuotation(values[i])
-		isOpen := s.typ >= textSlot
-		isForeign := isOpen && !value.isRecognized() && !isQuotation
+		value := m.valueOf(s.typ, values[i])
+		isKnown := value.isRecognized() || m.nesting.isQuotation(values[i])
+		isOpen, isClause := s.typ >= textSlot, p.isClause(i)
 		switch {
-		case p.isClause(i) && isForeign:
-			whole.unrecognized++
-		case p.isClause(i):
-		case p.isWeak() && isForeign && (p.words == 0 || prose.MatchString(value.text)):
-			return match{}, false
-		case isOpen:
+		case isOpen && !isClause:
 			whole.embedded += len(m.text(values[i]))
+		case isOpen && !isKnown:
+			whole.unrecognized++
 		}
-		hasEvidence = hasEvidence || value.isRecognized() || isQuotation
+		clues.note(isKnown, isOpen && !isClause, value.text)
 		whole.add(value)
 		args = append(args, s.name, value.text)
 	}
 	whole.text, _ = Expand(p.text, args...)
-	return whole, hasEvidence
+	return whole, !p.isWeak() || clues.confirms(p)
+}
+
+// evidence sums up what the values of a weak pattern say about its match.
+type evidence struct {
+	hasKnownValue       bool // a value is recognized or quoted
+	hasProse            bool // another value reads as English, so it may be the user's sentence
+	hasUnknownOperand   bool // such a value is part of the pattern's own sentence
+	hasProseAsAnOperand bool
+}
+
+func (e *evidence) note(isKnown, isOperand bool, text string) {
+	if isKnown {
+		e.hasKnownValue = true
+		return
+	}
+	isProse := prose.MatchString(text)
+	e.hasProse = e.hasProse || isProse
+	e.hasUnknownOperand = e.hasUnknownOperand || isOperand
+	e.hasProseAsAnOperand = e.hasProseAsAnOperand || isProse && isOperand
+}
+
+// confirms reports whether a weak pattern has really matched. One that starts with a placeholder, such as
+// "{text} or {text2}", needs more evidence than one that starts with a word, such as "creating {text}".
+func (e evidence) confirms(p *pattern) bool {
+	if p.head == "" && p.slots[0].typ >= textSlot {
+		return e.hasKnownValue && !e.hasUnknownOperand
+	}
+	return !e.hasProseAsAnOperand && (e.hasKnownValue || !e.hasProse)
 }
 
 // valueOf translates the value of a slot as far as its type allows.

@@ -100,7 +100,8 @@ func (p *pattern) textBefore(slot int) string {
 func (p *pattern) isClause(slot int) bool {
 	before, after := p.textBefore(slot), p.slots[slot].tail
 	startsClause := slot == 0 && before == "" || clauseStart.MatchString(before)
-	endsClause := slot == len(p.slots)-1 && after == "" || clauseEnd.MatchString(after)
+	endsBothTexts := slot == len(p.slots)-1 && after == "" && strings.HasSuffix(p.text, "{"+p.slots[slot].name+"}")
+	endsClause := endsBothTexts || clauseEnd.MatchString(after)
 	return startsClause && endsClause
 }
 

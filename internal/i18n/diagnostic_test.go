@@ -36,8 +36,8 @@ func TestEveryPatternIsRecognized(t *testing.T) {
 	defer Use("zh")()
 	const advice, translatedAdvice = "; use smaller parameters", "；请减小参数值"
 	for _, p := range patternsOf("zh") {
-		if p.isWeak() && p.head == "" || !strings.Contains(p.english, " ") {
-			continue // it is recognized only as a part of another one
+		if p.isWeak() && p.head == "" || p.text == p.english {
+			continue // it is recognized only by what it holds
 		}
 		var args []string
 		for i, s := range p.slots {

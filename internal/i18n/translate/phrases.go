@@ -135,19 +135,17 @@ var silentCalls = regexp.MustCompile(`^(regexp\.|panic$|(strings|bytes)\.(Has|Co
 func (f *phraseFinder) visitCall(call *ast.CallExpr) bool {
 	if silentCalls.MatchString(types.ExprString(call.Fun)) {
 		for _, arg := range call.Args {
-			if _, isCall := arg.(*ast.CallExpr); isCall {
-				ast.Inspect(arg, f.visit)
-			}
+			f.visitOperands(arg)
 		}
 		return false
 	}
 	ast.Inspect(call.Fun, f.visit)
 	name := calleeName(call)
-	isWholeError := types.ExprString(call.Fun) == "errors.New"
+	makesError := name == "Errorf" || types.ExprString(call.Fun) == "errors.New"
 	for i, arg := range call.Args {
 		switch {
-		case isWholeError, slices.Contains(f.kindParameters[name], i):
-			f.add(patternOf(arg, nil), hasWord)
+		case makesError && i == 0, slices.Contains(f.kindParameters[name], i):
+			f.add(patternOf(arg, call.Args[i+1:]), hasWord)
 			f.visitOperands(arg)
 		case isFormat(arg):
 			f.add(patternOf(arg, call.Args[i+1:]), isProse)

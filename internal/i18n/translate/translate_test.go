@@ -33,7 +33,7 @@ func TestTranslationWorkflow(t *testing.T) {
 		}
 	}
 	const english, translated = messagesDir + "/en/area.txt", messagesDir + "/xx/area.txt"
-	write(english, "holds = {who} holds it.\n"+optionalMark+"\nother = text")
+	write(english, "holds = {who} holds it.\nholds[one] = It is held.")
 	write("lock/recipes/a.star", `why = "%d masters granted it"  # count the votes`)
 	write("scenarios/lessons/a.yaml", `script: [say: "{{n}} wait{{n > 1 ? ' for ' + string(2 * n) + ' ms' : 's'}}."]`)
 	write("scenarios/tasks/a.yaml", "title: Task")

@@ -36,6 +36,7 @@ var allowedNames = map[string]string{
 // exemptions lists the further imports and names that single files may use.
 var exemptions = map[string]string{
 	"check/check.go":            "context.WithDeadline time.Until", // divides the caller's time limit
+	"lock/warnings_values.go":   "sync.Mutex",                      // guards a set that no run reads, and that is listed in sorted order
 	"fakezk/door/deprecated.go": "lockstep/internal/zkserver",      // keeps the released names of the network server
 	"fakezk/zkcore/index.go":    "maphash.MakeSeed",                // affects only the placement of entries in an index
 }

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -51,6 +52,7 @@ func Find(output, input string) (fragments []string) {
 			fragments = append(fragments, line)
 			continue
 		}
+		line, _, _ = strings.Cut(line, "改为：") // a corrected line of code follows
 		fragments = append(fragments, findInLine(quotation.ReplaceAllString(line, `""`), input)...)
 	}
 	return fragments
@@ -70,9 +72,9 @@ func findInLine(line, input string) (fragments []string) {
 	return fragments
 }
 
-// isKept reports whether words in a row are a command line, or whether each pair of them is meant to stay or is the user's.
+// isKept reports whether words in a row are a command or a step, or whether each pair of them is meant to stay or is the user's.
 func isKept(words []string, input string) bool {
-	if words[0] == "lockstep" {
+	if slices.Contains([]string{"lockstep", "run", "take", "from"}, words[0]) {
 		return true
 	}
 	for i := 1; i < len(words); i++ {

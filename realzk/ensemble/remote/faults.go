@@ -57,7 +57,7 @@ func applyFault(ctx context.Context, e controller, f fault.Fault) (result string
 	case err != nil && !f.Kind.OnMachine():
 		return "", true, nil
 	case err != nil:
-		return "", false, fmt.Errorf("%v %w", f.Kind, err)
+		return "", false, fmt.Errorf("%v: %w", f.Kind, err)
 	case f.Kind.IsRecovery() && f.Kind.OnMachine() && s.number() == 0:
 		return "", false, fmt.Errorf("%v: a stopped server has no role; specify it by number, as in 2 or zk2", f)
 	}

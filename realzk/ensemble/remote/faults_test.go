@@ -107,7 +107,7 @@ func TestApplyFaultDefersClientFaults(t *testing.T) {
 func TestApplyFaultErrors(t *testing.T) {
 	for line, text := range map[string]string{
 		"crash zk4":           "unknown server zk4; expected zk1 to zk3",
-		"crash king":          `crash "king": expected leader, follower or a server number such as 2 or zk2`,
+		"crash king":          `crash: "king": expected leader, follower or a server number such as 2 or zk2`,
 		"restart leader":      "restart leader: a stopped server has no role; specify it by number, as in 2 or zk2",
 		"cut zk2 from leader": "cut zk2 from leader: specify two different servers",
 		"cut zk2 from c1":     `cut zk2 from c1: "c1": expected leader, follower or a server number such as 2 or zk2`,

@@ -86,7 +86,7 @@ func TestOwnerLifecycle(t *testing.T) {
 	}{
 		{expire.Fault, Reply{Done: "clients suffer expire /lock"}},
 		{"crash 1", Reply{Done: "zk1 was killed"}},
-		{"crash /lock", Reply{Error: `crash "/lock": expected leader, follower or a server number such as 2 or zk2`}},
+		{"crash /lock", Reply{Error: `crash: "/lock": expected leader, follower or a server number such as 2 or zk2`}},
 	} {
 		if got := mustAsk(t, "1", Request{Do: Break, Fault: c.fault}); got != c.want {
 			t.Errorf("%s: got %+v, want %+v", c.fault, got, c.want)
