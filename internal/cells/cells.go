@@ -72,7 +72,7 @@ func PadLeft(s string, w int) string {
 // leaves control characters as they are, so that the segments add up to the line.
 //
 // Next to a wide character, the Unicode line breaking rules apply. Elsewhere a line breaks only
-// after spaces, which keeps paths, flags and names such as lock-0001 whole.
+// after spaces, which keeps paths, flags and names such as lock-0001 whole. Chinese punctuation always stays with its text.
 func Segments(line string) []string {
 	if isPrintableASCII(line) && !strings.Contains(line+" ", "  ") { // fast path for the common case
 		return strings.SplitAfter(line, " ")
@@ -80,6 +80,7 @@ func Segments(line string) []string {
 	var allowed map[int]bool // break opportunities, by offset in the unstyled text
 	var segments []string
 	start, offset, previous, previousWidth := 0, 0, "", 0
+	lastVisible := "" // the last cluster other than a space
 	for i := 0; i < len(line); {
 		cluster, width := nextCluster(line[i:])
 		if cluster[0] != ansi.ESC {
@@ -90,8 +91,11 @@ func Segments(line string) []string {
 				}
 				breaks = allowed[offset]
 			}
-			if breaks {
+			if breaks && mayBreak(lastVisible, cluster) {
 				segments, start = append(segments, line[start:i]), i
+			}
+			if cluster != " " {
+				lastVisible = cluster
 			}
 			offset, previous, previousWidth = offset+len(cluster), cluster, width
 		}
@@ -147,7 +151,7 @@ func Wrap(text string, w int) []string {
 				add(segment, width)
 				continue
 			}
-			for _, piece := range splitSegment(segment, w) {
+			for _, piece := range Split(segment, w) {
 				add(piece, Width(piece))
 			}
 		}
@@ -164,26 +168,33 @@ func trimRight(s string) string {
 	return ansi.Truncate(s, Width(strings.TrimRight(ansi.Strip(s), " ")), "")
 }
 
-// splitSegment cuts a segment into pieces of at most w cells, not counting trailing spaces, unless a single character
-// is wider than w. A wide character inside a segment is usually closing punctuation, which should not start a line, so
-// the preceding narrow character moves with it to the next piece.
-func splitSegment(segment string, w int) (pieces []string) {
-	start, narrow, used := 0, 0, 0
-	for i := 0; i < len(segment); {
-		cluster, width := nextCluster(segment[i:])
-		if used+width > w && used > 0 && width > 0 && cluster != " " {
-			end := i
-			if width > 1 && narrow > start && Width(segment[narrow:i])+width <= w {
-				end = narrow
-			}
-			pieces, start, used = append(pieces, segment[start:end]), end, Width(segment[end:i])
+// Split cuts text into pieces of at most w cells, not counting trailing spaces, unless a single character is wider than
+// w. It cuts inside words, but respects punctuation as [BreakBefore] does.
+func Split(text string, w int) (pieces []string) {
+	for {
+		limit := fittingLength(text, w)
+		if limit == len(text) {
+			return append(pieces, text)
 		}
-		if width == 1 {
-			narrow = i
-		}
-		i, used = i+len(cluster), used+width
+		end := BreakBefore(text, limit)
+		pieces = append(pieces, text[:end])
+		text = text[end:]
 	}
-	return append(pieces, segment[start:])
+}
+
+// fittingLength returns the length of the start of text that fits in w cells, with the spaces that follow it. That
+// includes at least one character.
+func fittingLength(text string, w int) int {
+	used := 0
+	for i := 0; i < len(text); {
+		cluster, width := nextCluster(text[i:])
+		if used+width > w && used > 0 && width > 0 && cluster != " " {
+			return i
+		}
+		i += len(cluster)
+		used += width
+	}
+	return len(text)
 }
 
 // carryStyles closes any style that is open at the end of a line and reopens it on the next. It assumes that styles do

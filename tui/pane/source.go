@@ -216,7 +216,7 @@ func breakAt(text string, w int) int {
 			return at
 		}
 	}
-	return fits
+	return cells.BreakBefore(text, fits)
 }
 
 // scroll keeps activeRow, the row of the most recently active client, in view unless the user has scrolled since the

@@ -26,3 +26,14 @@ func TestWrapCodeByCells(t *testing.T) {
 		}
 	}
 }
+
+func TestWrapCodeKeepsPunctuationWithItsText(t *testing.T) {
+	m := &Moment{Look: &look.Look{Signs: look.Unicode}}
+	for w := 12; w < 40; w++ {
+		for _, row := range m.wrapCode("", "# 见（abcdefghijklmnopqrstuvwxyz）。", look.Normal, w) {
+			if row = strings.TrimSpace(row); strings.HasSuffix(row, "（") || strings.IndexAny(row, "）。") == 0 {
+				t.Errorf("width %d: bad row %q", w, row)
+			}
+		}
+	}
+}

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/internal/cells"
 	"lockstep/internal/keys"
 	"lockstep/internal/keys/keytext"
 	"lockstep/tui/internal/keybar"
@@ -132,7 +132,7 @@ func wrapWithSource(text string, w int) []string {
 			continue
 		}
 		if !strings.Contains(text, "^") { // a command, whose path must be shown whole
-			lines = append(lines, strings.Split(ansi.Hardwrap(line, w, true), "\n")...)
+			lines = append(lines, cells.Split(line, w)...)
 			continue
 		}
 		lines = append(lines, line)

@@ -67,9 +67,9 @@ func (a *Area) rowEnd(start, end int) int {
 		used += cells.Width(shown)
 		if used > a.width && at > start {
 			if afterSpace > 0 {
-				return afterSpace
+				at = afterSpace
 			}
-			return at
+			return start + cells.BreakBefore(a.text[start:end-1], at-start)
 		}
 		at += size
 		if shown != " " {

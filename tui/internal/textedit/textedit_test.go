@@ -112,6 +112,14 @@ func TestWrapAndScroll(t *testing.T) {
 	}
 }
 
+func TestWrapKeepsPunctuationWithItsText(t *testing.T) {
+	a := newArea("锁锁锁锁（锁锁锁锁）。|")
+	want := "  1 锁锁锁锁\n    （锁锁锁\n    锁）。"
+	if got := uitest.Text(a.View(14, 9, Style{})); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
 // checkArea checks that the cursor is at a valid position, and that a view fits and shows it once.
 func checkArea(t *testing.T, a *Area, w, h int) {
 	t.Helper()
