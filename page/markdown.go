@@ -6,6 +6,8 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
+
+	"lockstep/internal/mdtext"
 )
 
 // markdownElements converts Markdown into the tree from which a page builds DOM elements: strings, and lists that start
@@ -20,7 +22,7 @@ func childElements(parent ast.Node, source []byte) (all []any) {
 		element := ""
 		switch n := n.(type) {
 		case *ast.Text:
-			content := string(n.Value(source))
+			content := mdtext.Of(n, source)
 			if n.SoftLineBreak() || n.HardLineBreak() {
 				content += " "
 			}
@@ -36,7 +38,7 @@ func childElements(parent ast.Node, source []byte) (all []any) {
 			all = append(all, string(n.Segments.Value(source)))
 			continue
 		case *ast.Link:
-			all = append(append(all, childElements(n, source)...), " "+string(n.Destination))
+			all = append(append(all, childElements(n, source)...), " "+mdtext.Decode(string(n.Destination)))
 			continue
 		case *ast.Emphasis:
 			element = []string{"em", "strong"}[min(n.Level, 2)-1]

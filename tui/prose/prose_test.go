@@ -40,6 +40,13 @@ func TestDraw(t *testing.T) {
 	}
 }
 
+func TestDrawDecodesEscapesOutsideCode(t *testing.T) {
+	got := New(&look.Look{Signs: look.ASCII}).Draw("\\*a\\* **R&amp;D** &rarr; `\\*&amp;` [b\\_c](/?d&amp;e)", 80)
+	if want := "*a* R&D -> `\\*&amp;` b_c /?d&e"; strings.Join(got, "\n") != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // Some releases of goldmark, such as v1.7.17, panic on this input.
 func TestDrawTabInQuote(t *testing.T) {
 	got := New(&look.Look{Signs: look.Unicode}).Draw("> \t`", 20)
