@@ -154,7 +154,7 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 		e.Label = msg.T("entry.lease")
 	}
 	if expires {
-		e.Timer = newTimer(c.Ends.Sub(b.state.At), b.leases[c.Name], true)
+		e.Timer = newTimer(c.Ends.Sub(b.now), b.leases[c.Name], true)
 	}
 	if masters := view.Masters(b.state); len(masters) == 1 {
 		b.describeMembers(e, b.state.Keys[trace.KeyKey{Server: masters[0], Name: c.Name}])

@@ -21,7 +21,7 @@ func playShell(t *testing.T, commands string) (trees []*scene.Scene) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		trees = append(trees, scene.Latest(session.Trace(), entry.From))
+		trees = append(trees, scene.Latest(session.Trace(), entry.From, session.Trace().End()))
 	}
 	return trees
 }

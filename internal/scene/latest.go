@@ -6,8 +6,9 @@ import (
 )
 
 // Latest returns the scene at the end of a shell session's trace, without the clients that have not been used. The
-// current step starts at the event numbered from. Unlike [NewLayout], it reads earlier events only to find the znodes' data.
-func Latest(t *trace.Trace, from int) *Scene {
+// current step starts at the event numbered from, and timers count from now. Unlike [NewLayout], it reads earlier events
+// only to find the znodes' data.
+func Latest(t *trace.Trace, from int, now trace.Time) *Scene {
 	c := t.Cursor()
 	c.Seek(t.Len())
 	state := c.State()
@@ -23,7 +24,7 @@ func Latest(t *trace.Trace, from int) *Scene {
 			l.addClient(n)
 		}
 	}
-	s := l.At(c, from)
+	s := l.build(c, from, now)
 	s.addData(c)
 	return s
 }

@@ -52,7 +52,7 @@ func TestTreeGrowsAroundItsClients(t *testing.T) {
 		rec := uitest.RecordShell(t, commands[:i+1]...)
 		c := rec.Trace.Cursor()
 		c.Seek(rec.Trace.Len())
-		s := scene.Latest(rec.Trace, 0)
+		s := scene.Latest(rec.Trace, 0, rec.Trace.End())
 		checkTags(t, s, scene.Hops(c, 0), pane.MessageLabeler(rec.Trace))
 		c1 := newLayout(s, Half).nodes[s.Clients[0].Node]
 		if i == 0 {

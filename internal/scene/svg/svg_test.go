@@ -258,7 +258,7 @@ func TestTreeLinesDoNotCross(t *testing.T) {
 		{"create /a; create /b; c2: get -w /a; c2: get -w /b; c3: get -w /a; c3: get -w /b", 1},
 	} {
 		rec := uitest.RecordShell(t, strings.Split(c.commands, "; ")...)
-		s := scene.Latest(rec.Trace, rec.Trace.Len())
+		s := scene.Latest(rec.Trace, rec.Trace.Len(), rec.Trace.End())
 		for _, width := range []int{Narrow, Half, Wide} {
 			p := Draw(s, width)
 			checkLegend(t, p)

@@ -65,6 +65,12 @@ func TestTimerIsWithinTheStatedTime(t *testing.T) {
 	}
 }
 
+func TestTimerRunsDuringAnIdleSleep(t *testing.T) {
+	d := open(t, "ephemeral").paste("create -e /worker\ncrash c1\n").expect("7.99 s")
+	d.paste("sleep 7s\n").expect(" 99", " ms", "-7.99 s")
+	d.paste("undo\nsleep 2s\n").expect("5.99 s")
+}
+
 func TestSleepingAsLongAsTheHintSaysEndsTheSession(t *testing.T) {
 	for _, idle := range []int{1, 700, 1999, 2000, 3300} {
 		d := open(t, "ephemeral").paste(fmt.Sprintf("create -e /worker\nsleep %dms\ncrash c1\nhint\nhint\n", idle)).expect("than 8s")
