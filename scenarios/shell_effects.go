@@ -24,6 +24,7 @@ type shellEffects struct {
 	requests    int
 	hasOutcome  bool // whether a znode, a watch or an ACL changed
 	usedWatches map[trace.Node]bool
+	watches     pendingWatches // before the event that is being added
 }
 
 // An effectClause is one kind of effect, with every client and path that it applies to.
@@ -99,8 +100,19 @@ func (f *shellEffects) add(t *trace.Trace, e *trace.Event) {
 	for _, change := range e.Changes {
 		f.addChange(t, change)
 	}
+	f.addDroppedWatches(t, e)
 	if renewsSessions(t, e) {
 		f.addRenewals(t)
+	}
+}
+
+// addDroppedWatches names the clients whose sessions expire at e while they wait for a notification.
+func (f *shellEffects) addDroppedWatches(t *trace.Trace, e *trace.Event) {
+	for _, change := range e.Changes {
+		c, ok := change.(*trace.SessionChange)
+		if ok && c.New.State == trace.SessionTimeout && f.watches.includes(c.ID) {
+			f.note("effect.watches_dropped", t.Name(c.New.Client), "", "")
+		}
 	}
 }
 
@@ -144,6 +156,9 @@ func (f *shellEffects) addFault(t *trace.Trace, e *trace.Event) {
 		f.note("effect.fault", who, "", t.FaultOf(e).String())
 	default:
 		f.note(key, who, "", "")
+		if e.Fault == fault.Crash && session.State == trace.SessionOpen {
+			f.note("effect.may_reconnect", who, "", "")
+		}
 		if !e.Fault.IsRecovery() && session.State == trace.SessionOpen {
 			f.noteLingering(who, time.Duration(session.Timeout)*time.Millisecond)
 		}

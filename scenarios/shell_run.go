@@ -40,7 +40,8 @@ type shellRun struct {
 	clients map[string]*shellClient
 	entries []ShellEntry // one for each command so far
 	cursor  *trace.Cursor
-	seen    int // number of events that have been reported
+	seen    int            // number of events that have been reported
+	watches pendingWatches // after those events
 
 	// During a replay, pending holds the moves that remain, and atBoundary is called between simulator steps.
 	pending    []Move
@@ -80,7 +81,7 @@ func (c *console) Hint(text func() string) {
 
 // newShellRun returns a run of a shell plan, and changes the setup to provide its clients.
 func newShellRun(p *Plan, s *Setup) *shellRun {
-	r := &shellRun{plan: p, clients: map[string]*shellClient{}}
+	r := &shellRun{plan: p, clients: map[string]*shellClient{}, watches: pendingWatches{}}
 	for _, name := range p.Processes {
 		r.clients[name] = new(shellClient)
 	}
@@ -175,7 +176,7 @@ func (r *shellRun) execute(ctx context.Context, line string) error {
 	if err != nil {
 		return err
 	}
-	effects := &shellEffects{slept: c.sleep, isFault: c.fault != nil, usedWatches: map[trace.Node]bool{}}
+	effects := &shellEffects{slept: c.sleep, isFault: c.fault != nil, usedWatches: map[trace.Node]bool{}, watches: r.watches}
 	if r.play != nil {
 		effects.tick = r.plan.World.Tick
 	}
@@ -354,6 +355,7 @@ func (r *shellRun) collect(first string, effects *shellEffects) (lines []ShellLi
 		if effects != nil {
 			effects.add(t, &e)
 		}
+		r.watches.update(t, &e)
 		if event, ok := watcherEvent(&e); ok {
 			c := r.clients[t.Name(e.Node)].console
 			c.events = append(c.events, event)

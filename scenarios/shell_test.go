@@ -70,6 +70,33 @@ func TestShellOutput(t *testing.T) {
 	}
 }
 
+func TestShellExplainsWhatEndsWithASession(t *testing.T) {
+	const closed, dropped = "a closed connection does not end a session", "c1's watches were dropped"
+	for lines, want := range map[string]string{
+		"ls /|crash c1":                            closed,
+		"ls /|pause c1":                            "",
+		"ls /|crash zk":                            "",
+		"ls /|crash c1|sleep 10s":                  "",
+		"ls -w /|crash c1|sleep 10s":               dropped,
+		"ls -w /|pause c1|sleep 10s":               dropped,
+		"stat -w /a|cut c1|sleep 10s":              dropped,
+		"ls -w /|disconnect c1|expire c1":          dropped,
+		"ls -w /|c2: create /a|expire c1":          "",
+		"ls -w /|removewatches /|expire c1":        "",
+		"ls -w /|close|connect|expire c1":          "",
+		"ls -w /|undo|ls /|expire c1":              "",
+		"addWatch /|c2: create /a|expire c1":       dropped,
+		"ls -w /|get -w /|c2: create /a|expire c1": dropped,
+	} {
+		got := typeLines(t, newTestShell(t), strings.Split(lines, "|")...)
+		for _, clause := range []string{closed, dropped} {
+			if strings.Contains(got, clause) != (clause == want) {
+				t.Errorf("%q printed %q, want the explanation %q", lines, got, want)
+			}
+		}
+	}
+}
+
 func TestShellReopens(t *testing.T) {
 	s := newTestShell(t)
 	var file bytes.Buffer
