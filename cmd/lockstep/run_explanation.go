@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/trace/story"
 )
 
 // hasLesson reports whether a lesson explains the run, so that the summary need not recount it.
@@ -69,10 +70,13 @@ func describeOutage(servedAfterMS int64) string {
 	case servedAfterMS < 0:
 		return runText.T("crash.down")
 	case servedAfterMS > 0:
-		return runText.T("crash.outage", "ms", servedAfterMS)
+		return runText.T("crash.outage", "time", formatMilliseconds(servedAfterMS))
 	}
 	return ""
 }
+
+// formatMilliseconds returns a duration of a result in a unit that suits its length.
+func formatMilliseconds(ms int64) string { return story.Span(time.Duration(ms) * time.Millisecond) }
 
 // successorLines names the server that last became ZooKeeper's leader or Redis's master after a fault.
 func successorLines(t *trace.Trace) (lines []string) {

@@ -4,7 +4,6 @@ package caveat
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,14 +13,13 @@ import (
 	"lockstep/internal/service"
 	"lockstep/internal/textfile"
 	"lockstep/scenarios"
-	"lockstep/trace/fault"
 )
 
 var messages = i18n.Area("caveat")
 
-// OfRecording returns the caveats of [Of], followed by those that only the run's events show.
+// OfRecording returns the caveats of [Of], and those that only the run's events show.
 func OfRecording(rec *scenarios.Recording) []string {
-	all := Of(rec.Plan, rec.Result)
+	all := append(realTimeout(rec), Of(rec.Plan, rec.Result)...)
 	if text := describeLostClose(rec); text != "" {
 		all = append(all, text)
 	}
@@ -57,8 +55,8 @@ func hasSessions(p *scenarios.Plan) bool { return p.Recipe != nil && service.Of(
 // Of returns the caveats about a run of p that its result shows, in the display language.
 func Of(p *scenarios.Plan, r *scenarios.Result) (all []string) {
 	isReal := (&scenarios.Recording{Result: r}).Real() // such servers may have other limits than the plan's
-	if text := grantedTimeout(p); text != "" && !isReal {
-		all = append(all, text)
+	if !isReal {
+		all = simulatedTimeout(p)
 	}
 	// A lesson omits questions on purpose, and so does a run that the user has changed.
 	if p.Scenario.Lesson() == "" && !r.Diverged() {
@@ -82,29 +80,6 @@ func describeEarlyStep(s *scenarios.Scenario, step scenarios.Step) string {
 func FailedSuggestion(run *scenarios.RunRef, err error) string {
 	why, _, _ := strings.Cut(i18n.ErrorText(err), "\n") // without the line that it quotes
 	return messages.T("suggestion", "what", cmp.Or(run.Lesson, strings.Join(run.Settings(), " ")), "why", why)
-}
-
-// grantedTimeout says why the servers grant another session timeout than the clients request. It returns "" if they do not.
-func grantedTimeout(p *scenarios.Plan) string {
-	w := p.World
-	granted := w.TimeoutRange.Negotiate(w.Timeout, w.Tick)
-	if !hasSessions(p) || granted == w.Timeout {
-		return ""
-	}
-	var key string
-	switch isRaised := granted > w.Timeout; {
-	case granted.Milliseconds() == math.MaxInt32:
-		key = "timeout.protocol"
-	case isRaised && w.TimeoutRange.Min != 0:
-		key = "timeout.min"
-	case isRaised:
-		key = "timeout.min.ticks"
-	case w.TimeoutRange.Max != 0:
-		key = "timeout.max"
-	default:
-		key = "timeout.max.ticks"
-	}
-	return messages.T(key, "requested", fault.Duration(w.Timeout), "granted", fault.Duration(granted), "tick", fault.Duration(w.Tick))
 }
 
 // omittedQuestions returns a sentence for each question that is not asked because no choice is its answer.

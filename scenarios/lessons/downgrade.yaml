@@ -60,7 +60,7 @@ expect:
 card:
   term: Downgrade
   means: Exchanging a write lock for a read lock with no other writer in between. The client must keep its position in the queue until it finishes reading.
-  saw: "{{violations == 0 ? 'no other client held the write lock' : 'w2 held the write lock for ' + string(overlap_ms) + ' ms'}} while w1 was reading"
+  saw: "{{violations == 0 ? 'no other client held the write lock' : 'w2 held the write lock for ' + string(overlap_ms * duration('1ms'))}} while w1 was reading"
   next: {fixed: true}
 mend:
   ask: Fix the lock so that no other client can write while a former writer is reading. Ordinary readers must still share the lock.

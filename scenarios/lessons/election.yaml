@@ -64,4 +64,4 @@ expect:
 card:
   term: Leader election
   means: Clients choose one of their group to lead until it fails. The leader is the client that holds the lock, not the server that leads ZooKeeper's ensemble.
-  saw: "clients acting as leader: {{max_holders}}, overlapping for {{overlap_ms}} ms"
+  saw: "clients acting as leader: {{max_holders}}, overlapping for {{overlap_ms * duration('1ms')}}"

@@ -73,7 +73,7 @@ expect:
 card:
   term: Stale znode
   means: An ephemeral znode left by a crashed client. It remains until the old session expires, even if the client has restarted.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true}
 mend:
   ask: Fix the lock so that a restarted client gets it again, but relies only on a znode from its current session. A client may also crash and never return.

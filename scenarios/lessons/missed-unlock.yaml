@@ -55,6 +55,6 @@ expect:
 card:
   term: Lost wakeup
   means: A notification that is sent after a client checks the lock but before it subscribes. The client must check again after subscribing.
-  result: "{{fixed ? 'c2 missed the release, but got the lock when it retried.' : 'c2 got the lock ' + string(c2.acquired_ms - c1.released_ms) + ' ms after c1 had released it.'}}"
-  saw: 'c2 waited for {{(c2.acquired_ms < 0 ? duration_ms : c2.acquired_ms) - c2.started_ms}} ms'
+  result: "{{fixed ? 'c2 missed the release, but got the lock when it retried.' : 'c2 got the lock ' + string((c2.acquired_ms - c1.released_ms) * duration('1ms')) + ' after c1 had released it.'}}"
+  saw: 'c2 waited for {{((c2.acquired_ms < 0 ? duration_ms : c2.acquired_ms) - c2.started_ms) * duration(''1ms'')}}'
   next: {fixed: true}

@@ -60,7 +60,7 @@ expect:
 card:
   term: Spurious wakeup
   means: A wakeup that comes before a client's turn. The client must check the queue again after every wakeup.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true}
 mend:
   ask: Fix the lock so that a client waits until it is first in the queue, even if other clients crash. Keep the order of arrival. Crashes can coincide.

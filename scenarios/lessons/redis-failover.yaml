@@ -63,5 +63,5 @@ expect:
 card:
   term: Asynchronous replication
   means: The master acknowledges a write before its replicas receive it. If the master crashes in between, an acknowledged write can be lost.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {wait: true}

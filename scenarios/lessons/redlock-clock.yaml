@@ -60,5 +60,5 @@ expect:
 card:
   term: Monotonic clock
   means: A clock that measures elapsed time and cannot be set. A wall clock can jump, which may expire a lease early.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true}

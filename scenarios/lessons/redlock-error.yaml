@@ -43,6 +43,6 @@ expect:
 card:
   term: Orphaned lock
   means: Keys left behind by a failed acquire. No client holds the lock, but none can acquire it until the keys expire.
-  result: "{{fixed ? 'c1 got the lock at once, although r5 was down.' : 'c1 waited ' + string(c1.acquired_ms - c1.started_ms) + ' ms for a lock that no client held.'}}"
-  saw: 'c1 waited for {{(c1.acquired_ms < 0 ? duration_ms : c1.acquired_ms) - c1.started_ms}} ms'
+  result: "{{fixed ? 'c1 got the lock at once, although r5 was down.' : 'c1 waited ' + string((c1.acquired_ms - c1.started_ms) * duration('1ms')) + ' for a lock that no client held.'}}"
+  saw: 'c1 waited for {{((c1.acquired_ms < 0 ? duration_ms : c1.acquired_ms) - c1.started_ms) * duration(''1ms'')}}'
   next: {fixed: true}

@@ -61,5 +61,5 @@ expect:
 card:
   term: Process pause
   means: A period in which a process does not run, such as during garbage collection. It can outlast a lease without the process noticing.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true, when: "= fixed ? 'after' : 'before'"}

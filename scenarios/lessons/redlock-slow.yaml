@@ -60,5 +60,5 @@ expect:
 card:
   term: Validity time
   means: The part of a lease that remains after the lock is acquired. Time spent waiting for replies counts against the lease.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true}

@@ -84,5 +84,5 @@ expect:
 card:
   term: Suspended
   means: The state of a disconnected client, which may already have lost its session and its lock. Stopping work in this state makes two holders less likely, but not impossible.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true}

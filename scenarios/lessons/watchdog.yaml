@@ -63,5 +63,5 @@ expect:
 card:
   term: Watchdog
   means: A background task that periodically renews the holder's lease. If the whole process pauses, the watchdog pauses too.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms) + '' ms'' : ''''}}'
+  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {pause: 10s}

@@ -198,7 +198,8 @@ var runRules = []rule{
 	{failing, "master", isLastSuccessor(replacesMaster)},
 	{timing, "overlap.time", func(c claim) bool {
 		total, periods := c.m.overlapTime()
-		return (total - time.Duration(c.number("ms"))*time.Millisecond).Abs() <= time.Duration(periods)*time.Millisecond
+		shown, precision := parseDuration(c.arg("time"))
+		return (total - shown).Abs() <= precision+time.Duration(periods)*time.Millisecond
 	}},
 	{counting, "balance.right balance.wrong", func(c claim) bool {
 		a := c.m.account()
@@ -214,7 +215,7 @@ var runRules = []rule{
 		return c.each("servers", did(about(c.at("at"), suffers, "crash"), suffers))
 	}},
 	{timing, "crash.down", func(c claim) bool { return c.servedAfterCrash() < 0 }},
-	{timing, "crash.outage", func(c claim) bool { return near(c.servedAfterCrash(), time.Duration(c.number("ms"))*time.Millisecond) }},
+	{timing, "crash.outage", func(c claim) bool { return c.lasts("time", c.servedAfterCrash()) }},
 }
 
 // isLastSuccessor returns a check of the number of servers that took over with the verb, and of the last one's name.

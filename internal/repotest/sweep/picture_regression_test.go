@@ -48,8 +48,8 @@ func TestMisleadingPreviews(t *testing.T) {
 // Each experiment once had a quiz or summary that its events did not support.
 func TestMisleadingLessonText(t *testing.T) {
 	checkStatements(t, []statementCase{
-		{"start without a session", "missed-unlock", 0, "fixed=true", "c2 waited for 8008 ms", "8011"},
-		{"start at time zero", "redlock-error", 0, "fixed=true", "c1 waited for 10 ms", "11 ms"},
+		{"start without a session", "missed-unlock", 0, "fixed=true", "c2 waited for 8.008s", "8.011"},
+		{"start at time zero", "redlock-error", 0, "fixed=true", "c1 waited for 10ms", "11ms"},
 		{"idle worker", "failure-detector", 3, "close m", "The run ended with w2 idle", "did not finish"},
 		{"polling reader", "write", 1, "delay zk3 by 1s", "c2 and c3 did not finish", "still waiting"},
 		{"orderly restart", "former-session", 0, "orderly=true", "Closing the session deleted the old znode", "misses the difference"},
