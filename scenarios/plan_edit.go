@@ -100,13 +100,19 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 			return "", nil, err
 		}
 		scenario, err = p.sourceWithLock(file)
-		return p.Starter(), scenario, err
+		return p.Starter(), cardResult().ReplaceAll(scenario, []byte("$1")), err
 	}
 	r, ok := lock.Find(cmp.Or(base, "queue"))
 	if !ok {
 		return "", nil, unknownNameError(base)
 	}
 	return r.Inlined(), defaultScenarioSource(r, file), nil
+}
+
+// cardResult matches a lesson's card up to the end of its "result", which has no effect in a copy. The first group is the
+// text before that key.
+func cardResult() *regexp.Regexp {
+	return regexp.MustCompile(`(?m)^(card:\n(?: .*\n)*?)  result:.*\n(?:   .*\n)*`)
 }
 
 // unknownNameError returns the error for a name that is neither a lock nor a lesson.

@@ -68,3 +68,22 @@ func TestTemplatesRunWithTheirSuggestions(t *testing.T) {
 		}
 	}
 }
+
+func TestScaffoldOmitsOnlyTheResultOfACard(t *testing.T) {
+	for _, name := range lessonOrder {
+		_, source, err := Scaffold(name, "mine.star")
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := Lesson(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, card, _ := strings.Cut(string(source), "\ncard:")
+		for _, f := range s.sections["card"].Fields {
+			if isCopied := strings.Contains(card, "\n  "+f.Key+":"); isCopied == (f.Key == "result") {
+				t.Errorf("new %s: the card's %q is copied: %v", name, f.Key, isCopied)
+			}
+		}
+	}
+}

@@ -16,8 +16,8 @@ func (s *snapshot) diagnose(l *Lock, graph *waitGraph) {
 	if l.Unconfirmed {
 		l.addNote(msg.T("note.unconfirmed"))
 	}
-	if path := s.persistentPredecessor(l); path != "" {
-		l.addNote(msg.T("note.persistent", "znode", zk.Base(path)))
+	if path := s.persistentPredecessor(l); path != "" && !s.isDeclaredPath(l.Path) {
+		l.addNote(msg.T(s.adviceKey("note.persistent", "note.persistent.path"), "znode", zk.Base(path)))
 	}
 	var cycleNote string
 	for _, e := range l.Line {

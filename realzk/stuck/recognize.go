@@ -70,6 +70,9 @@ func (s *snapshot) declaredPersistent(z *znode) bool {
 		(z.path == s.root || zk.Parent(z.path) == s.root)
 }
 
+// isDeclaredPath reports whether the user has already declared path to be a lock built from persistent znodes.
+func (s *snapshot) isDeclaredPath(path string) bool { return s.Persistent && path == s.root }
+
 // watchPattern classifies the watches among a directory's entries. It sets chained if a session watches an entry ahead
 // of one of its own, as lock waiters do. It sets registry if a session watches an entry behind all of its own, as
 // members of a service registry do.

@@ -233,8 +233,31 @@ func (s *snapshot) report() *Report {
 	if len(locks)+len(r.Notes)+len(r.Incomplete) == 0 && s.root != "/" && !s.Persistent {
 		r.Notes = append(r.Notes, msg.T("data"))
 	}
+	if dir := s.firstSubdirectory(); len(locks)+len(r.Notes) == 0 && s.Persistent && dir != "" {
+		r.Notes = append(r.Notes, msg.T("data.deeper", "path", s.root, "dir", dir))
+	}
 	r.Unknown = append(s.limitations(), r.Incomplete...)
 	return r
+}
+
+// adviceKey selects the advice on how to inspect a persistent znode. If [Options.Persistent] is already set, only the path
+// has to change.
+func (s *snapshot) adviceKey(addFlag, changePath string) string {
+	if s.Persistent {
+		return changePath
+	}
+	return addFlag
+}
+
+// firstSubdirectory returns the first child of the root that is known to have children, or "".
+func (s *snapshot) firstSubdirectory() (first string) {
+	for path, z := range s.znodes {
+		isSubdirectory := zk.Parent(path) == s.root && len(z.children) > 0
+		if isSubdirectory && (first == "" || path < first) {
+			first = path
+		}
+	}
+	return first
 }
 
 // watchedDataNotes names the first few watched persistent znodes that the locks do not mention.
@@ -245,7 +268,7 @@ func (s *snapshot) watchedDataNotes(locks []Lock) (notes []string) {
 		}
 		note := msg.N("watched", len(s.watchers[z.path]), "path", z.path)
 		if z.stat.Cversion == 0 { // see declaredPersistent
-			note += " " + msg.T("watched.advice")
+			note += " " + msg.T(s.adviceKey("watched.advice", "watched.advice.path"))
 		}
 		notes = append(notes, note)
 	}

@@ -153,8 +153,8 @@ func (s *snapshot) semaphore(path string, leases, waiters []*znode) Lock {
 		if e.First = i < len(leases); !e.First {
 			e.WaitsFor = s.watchedPredecessor(z)
 		}
-		if z.persistent() && !s.declaredPersistent(z) {
-			l.addNote(msg.T("note.persistent_lease"))
+		if z.persistent() && !s.isDeclaredPath(zk.Parent(z.path)) {
+			l.addNote(msg.T(s.adviceKey("note.persistent_lease", "note.persistent_lease.path")))
 		}
 		l.Line = append(l.Line, e)
 	}

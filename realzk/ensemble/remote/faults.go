@@ -7,9 +7,12 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/i18n"
 	"lockstep/realzk/ensemble"
 	"lockstep/trace/fault"
 )
+
+var messages = i18n.Area("server")
 
 // controller is the subset of the methods of ensemble.Ensemble that an Owner uses.
 type controller interface {
@@ -47,13 +50,8 @@ func applyFault(ctx context.Context, e controller, f fault.Fault) (result string
 	s, err := ParseServer(f.Node)
 	switch {
 	case f.Kind == fault.Heal && f.Node == allTargets:
-		err = nil
-		for a := range e.Addrs() {
-			for b := range a {
-				err = errors.Join(err, e.Cut(b, a, false))
-			}
-		}
-		return "", true, err
+		result, err = healServers(e)
+		return result, true, err
 	case err != nil && !f.Kind.OnMachine():
 		return "", true, nil
 	case err != nil:
@@ -75,6 +73,20 @@ func applyFault(ctx context.Context, e controller, f fault.Fault) (result string
 		return err
 	})
 	return strings.Join(results, "\n"), false, err
+}
+
+// healServers restores every link between the servers. Its result names the links that were cut, and is "" if none was.
+func healServers(e controller) (result string, err error) {
+	var lines []string
+	for _, link := range e.Cuts() {
+		lines = append(lines, messages.T("done.heal.link", "server", Numbered(link[0]+1), "peer", Numbered(link[1]+1)))
+	}
+	for a := range e.Addrs() {
+		for b := range a {
+			err = errors.Join(err, e.Cut(b, a, false))
+		}
+	}
+	return strings.Join(lines, "\n"), err
 }
 
 // perform carries out one operation of a fault on server i, and returns a description of the result.

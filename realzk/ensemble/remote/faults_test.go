@@ -98,9 +98,24 @@ func TestApplyFaultDefersClientFaults(t *testing.T) {
 		"cut /lock": nil, "expire 0x100": nil, "delay all by 1s": nil, "cut all": nil, "heal all": {"heal[0 1]", "heal[0 2]", "heal[1 2]"},
 	} {
 		e := &fakeEnsemble{}
-		if text, clients, err := applyFault(t.Context(), e, parseFault(t, line)); text != "" || !clients || err != nil || !reflect.DeepEqual(e.calls, calls) {
+		if text, clients, err := applyFault(t.Context(), e, parseFault(t, line)); (text == "") != (calls == nil) || !clients || err != nil || !reflect.DeepEqual(e.calls, calls) {
 			t.Errorf("%s did %v and returned %q (%v), want %v", line, e.calls, text, err, calls)
 		}
+	}
+}
+
+func TestHealAllNamesTheRestoredLinks(t *testing.T) {
+	var applied []string
+	o := &Owner{clientFaults: func(f fault.Fault) (string, error) {
+		applied = append(applied, f.String())
+		return "about the clients", nil
+	}}
+	const want = "the link between zk1 and zk3 is restored\nno partitions remain"
+	if got, err := o.injectFault(&fakeEnsemble{}, "heal all"); got != want || err != nil {
+		t.Errorf("got %q (%v), want %q", got, err, want)
+	}
+	if !slices.Equal(applied, []string{"heal all"}) {
+		t.Errorf("the clients got %q, want heal all", applied)
 	}
 }
 

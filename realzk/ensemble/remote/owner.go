@@ -224,10 +224,15 @@ func (o *Owner) injectFault(e controller, line string) (string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), faultTimeout)
 	defer cancel()
 	done, forClients, err := applyFault(ctx, e, f)
-	if err == nil && forClients {
-		done, err = o.clientFaults(f)
+	if err != nil || !forClients {
+		return done, err
 	}
-	return done, err
+	clientsDone, err := o.clientFaults(f)
+	if done == "" || err != nil {
+		return clientsDone, err
+	}
+	// "heal all" has restored links between servers. The clients' reply would imply that they were partitioned too.
+	return done + "\n" + messages.T("done.heal.everything"), nil
 }
 
 func (o *Owner) status(ctx context.Context, e controller) *Status {
