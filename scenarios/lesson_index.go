@@ -79,7 +79,13 @@ func searchDocuments() (documents []search.Document, err error) {
 		if err != nil {
 			return nil, err
 		}
-		add(search.Lesson, name, s.passages())
+		p, err := s.Bind(nil)
+		if err != nil {
+			return nil, err
+		}
+		// Most lessons take the name of their service for granted.
+		passages := append(s.passages(), search.Passage{Text: p.service().Messages, Weight: tagWeight})
+		documents = append(documents, search.Document{Entry: search.Entry{Kind: search.Lesson, Name: name}, Passages: passages, Cues: p.searchCues()})
 	}
 	activities, err := Activities(context.Background())
 	if err != nil {
@@ -110,6 +116,15 @@ func searchDocuments() (documents []search.Document, err error) {
 	return documents, nil
 }
 
+// searchCues returns the phrases that ask for a lesson on Redis or a database, and nil for one on ZooKeeper. A symptom alone
+// is taken to be about ZooKeeper.
+func (p *Plan) searchCues() []string {
+	if p.service().Sessions {
+		return nil
+	}
+	return []string{p.Scenario.Name(), "redis", "redisson", "redlock", "setnx", "database"}
+}
+
 // answeredPhrases returns a passage for each phrase that an answer lists under the given key, in any language.
 func answeredPhrases(key string) (passages []search.Passage) {
 	for _, language := range i18n.Languages() {
@@ -138,11 +153,6 @@ func (s *Scenario) passages() (passages []search.Passage) {
 		}
 	}
 	add(titleWeight, s.Name())
-	if s.source != nil {
-		if p, err := s.Bind(nil); err == nil { // most lessons take the name of their service for granted
-			add(tagWeight, p.service().Messages)
-		}
-	}
 	var texts []string
 	for _, language := range languages {
 		translate := func(english string) string { return i18n.TextIn(language, english) }

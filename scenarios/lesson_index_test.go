@@ -99,13 +99,36 @@ func TestSearchFindsEveryLesson(t *testing.T) {
 		if got := bestMatch(name).Lesson; got != name {
 			t.Errorf("a search for %s finds %q first; choose a more distinctive name", name, got)
 		}
+		service := ""
+		if p := mustBind(t, s, nil); p.searchCues() != nil {
+			service = p.service().Messages + ": "
+		}
 		for _, question := range s.Questions {
 			for _, language := range i18n.Languages() {
-				query := i18n.TextIn(language, question)
+				query := service + i18n.TextIn(language, question)
 				if got := bestMatch(query); got.Lesson != name {
 					t.Errorf("a search for %q finds %q first, want %s; reword the question or add tags", query, got.Lesson, name)
 				}
 			}
+		}
+	}
+}
+
+func TestSymptomFindsZooKeeperLessonFirst(t *testing.T) {
+	for symptom, other := range map[string]string{
+		"waiter never wakes up":       "missed-unlock",
+		"deleted someone else's lock": "redis-delete",
+		"lock lost after restart":     "redlock-restart",
+		"锁过期了任务还没执行完":                 "watchdog",
+	} {
+		if findPlan(t, bestMatch(symptom).Lesson).searchCues() != nil {
+			t.Errorf("%s: got %v, want a ZooKeeper lesson first", symptom, Search(symptom))
+		}
+		if !slices.ContainsFunc(Search(symptom), func(m Match) bool { return m.Lesson == other }) {
+			t.Errorf("%s: got %v, want %s among them", symptom, Search(symptom), other)
+		}
+		if got := bestMatch("redis " + symptom).Lesson; got != other {
+			t.Errorf("redis %s: got %s first, want %s", symptom, got, other)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func newListCmd() *cobra.Command {
   lockstep list --find "why is my ephemeral node still there?"`,
 		Args: requireNoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return listLessons(cmd.Context(), cmd.OutOrStdout(), query)
+			return listLessons(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr(), query)
 		},
 	}
 	cmd.Flags().StringVar(&query, "find", "", "list what matches a question or a few `words`, best first")
@@ -33,13 +33,13 @@ func newListCmd() *cobra.Command {
 }
 
 // listLessons prints the lessons and activities by chapter or, given a query, those that match it.
-func listLessons(ctx context.Context, w io.Writer, query string) error {
+func listLessons(ctx context.Context, w, stderr io.Writer, query string) error {
 	activities, err := scenarios.Activities(ctx)
 	if err != nil {
 		return err
 	}
 	if strings.TrimSpace(query) != "" {
-		return printMatches(w, query, activities)
+		return printMatches(w, stderr, query, activities)
 	}
 	lessons, err := loadLessons(scenarios.Names())
 	if err != nil {
@@ -146,10 +146,14 @@ func (c listColumns) printEntry(w io.Writer, s *scenarios.Scenario) {
 	fmt.Fprintln(w, line)
 }
 
-// printMatches prints the results of a search, with one section for each kind.
-func printMatches(w io.Writer, query string, activities []scenarios.Activity) error {
+// printMatches prints the results of a search, with one section for each kind. If there are none, it offers the chapters
+// on stderr, so that a script does not take them for results.
+func printMatches(w, stderr io.Writer, query string, activities []scenarios.Activity) error {
 	results := search.Catalog().Search(query)
 	if len(results) == 0 {
+		if err := printChapters(stderr); err != nil {
+			return err
+		}
 		return fmt.Errorf("--find %q: no lessons match; run lockstep list to see them all", query)
 	}
 	for len(results) > 0 {
@@ -162,6 +166,24 @@ func printMatches(w io.Writer, query string, activities []scenarios.Activity) er
 		}
 		if results = results[n:]; len(results) > 0 {
 			fmt.Fprintln(w)
+		}
+	}
+	return nil
+}
+
+// printChapters prints each chapter with the names of its lessons.
+func printChapters(w io.Writer) error {
+	lessons, err := loadLessons(scenarios.Names())
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(w, i18n.Display.T("list.browse", "command", invocation()))
+	var names []string
+	for i, s := range lessons {
+		names = append(names, s.Name())
+		if endsChapter := i+1 == len(lessons) || lessons[i+1].Chapter != s.Chapter; endsChapter {
+			printHanging(w, "- ", 2, i18n.WithLabel(i18n.Text(s.Chapter), i18n.JoinItems(names...)))
+			names = nil
 		}
 	}
 	return nil

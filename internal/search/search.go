@@ -23,6 +23,8 @@ type Passage struct {
 type Document struct {
 	Entry
 	Passages []Passage
+	// Cues is set for a lesson on a side topic. Unless a query has one of these phrases, the lesson follows those on the main topic.
+	Cues []string
 }
 
 // An Index holds the terms of a set of documents.
@@ -33,6 +35,7 @@ type Index struct {
 	Unknown   int               `json:"unknown"` // the rarity of a term that no document has
 	Documents [][]passage       `json:"documents"`
 	Entries   []Entry           `json:"entries"` // in the order of Documents
+	Cues      [][][]string      `json:"cues"`    // the terms of each document's cues
 }
 
 type passage struct {
@@ -82,6 +85,11 @@ func New(synonyms map[string][]string, documents []Document) *Index {
 		}
 		x.Documents = append(x.Documents, passages)
 		x.Entries = append(x.Entries, document.Entry)
+		cues := [][]string{}
+		for _, cue := range document.Cues {
+			cues = append(cues, x.terms(tokens(cue)))
+		}
+		x.Cues = append(x.Cues, cues)
 	}
 	rarity := func(uses float64) int { return int(10 * math.Log(1+2*lessons/max(uses, 1))) }
 	for term, n := range frequency {
@@ -98,6 +106,7 @@ type Result struct {
 	Question string // the question that resembles the query, or "" if another passage resembles it more
 	score    int
 	hasAll   bool // the document has every term of the query
+	isAside  bool // the document has cues, and the query has none of them
 }
 
 const (
@@ -171,18 +180,25 @@ func (x *Index) relatedLessons(terms []string) []Result {
 }
 
 // rank returns the results that come close to the best, by kind and then best first. Lessons are measured only against each
-// other, and come last if none is a good match.
+// other, and come last if none is a good match. Those on a side topic follow the others, of which the best is always kept.
 func rank(results []Result) []Result {
-	best, bestLesson := 0, 0
+	best, bestLesson, bestMain := 0, 0, 0
 	for _, r := range results {
 		best = max(best, r.score)
 		if r.Kind == Lesson {
 			bestLesson = max(bestLesson, r.score)
 		}
+		if r.Kind == Lesson && !r.isAside {
+			bestMain = max(bestMain, r.score)
+		}
 	}
 	isClose := func(score, best int) bool { return score > 0 && 100*score >= minPercent*best }
 	results = slices.DeleteFunc(results, func(r Result) bool {
-		return !isClose(r.score, best) && !(r.Kind == Lesson && isClose(r.score, bestLesson))
+		if r.Kind != Lesson {
+			return !isClose(r.score, best)
+		}
+		isBestMain := !r.isAside && r.score > 0 && r.score == bestMain
+		return !isBestMain && !isClose(r.score, bestLesson)
 	})
 	group := func(r Result) Kind {
 		if r.Kind == Lesson && !isClose(bestLesson, best) {
@@ -190,7 +206,15 @@ func rank(results []Result) []Result {
 		}
 		return r.Kind
 	}
-	slices.SortStableFunc(results, func(a, b Result) int { return cmp.Or(cmp.Compare(group(a), group(b)), b.score-a.score) })
+	topic := func(r Result) int {
+		if r.isAside {
+			return 1
+		}
+		return 0
+	}
+	slices.SortStableFunc(results, func(a, b Result) int {
+		return cmp.Or(cmp.Compare(group(a), group(b)), topic(a)-topic(b), b.score-a.score)
+	})
 	return results
 }
 
@@ -198,7 +222,7 @@ func rank(results []Result) []Result {
 // resembles the query most counts again, so that words which occur together beat words which are scattered. The
 // sum is scaled by the fraction of the terms that the document has.
 func (x *Index) match(document int, terms []string) Result {
-	r := Result{Entry: x.Entries[document]}
+	r := Result{Entry: x.Entries[document], isAside: x.isAside(document, terms)}
 	weights := map[string]int{}
 	for _, p := range x.Documents[document] {
 		shared, rarity := 0, 0
@@ -221,6 +245,14 @@ func (x *Index) match(document int, terms []string) Result {
 	}
 	r.score = r.score * len(weights) / max(1, len(terms))
 	return r
+}
+
+// isAside reports whether a document is on a side topic that a query does not ask for.
+func (x *Index) isAside(document int, terms []string) bool {
+	isMissing := func(term string) bool { return !slices.Contains(terms, term) }
+	isInQuery := func(cue []string) bool { return !slices.ContainsFunc(cue, isMissing) }
+	cues := x.Cues[document]
+	return len(cues) > 0 && !slices.ContainsFunc(cues, isInQuery)
 }
 
 // covers reports whether a document, which has terms with the given weights, is about enough of what a query asks. Rare

@@ -7,7 +7,7 @@
 
 /**
  * search.Result in Go.
- * @typedef {Entry & {score: number, hasAll: boolean}} Result
+ * @typedef {Entry & {score: number, hasAll: boolean, isAside: boolean}} Result
  */
 
 /**
@@ -19,6 +19,7 @@
  *   unknown: number,
  *   documents: {weight: number, terms: string[]}[][],
  *   entries: Entry[],
+ *   cues: string[][][],
  * }} Index
  */
 
@@ -126,7 +127,9 @@ function match(index, document, terms) {
     const size = Math.max(1, shared.length + passage.terms.length);
     total = Math.max(total, Math.floor((2 * passage.weight * rarity * shared.length) / size));
   }
-  const entry = index.entries[document];
+  const cues = index.cues[document];
+  const isAside = cues.length > 0 && !cues.some(cue => cue.every(term => terms.includes(term)));
+  const entry = { ...index.entries[document], isAside };
   if (!covers(index, weights, terms)) return { ...entry, score: 0, hasAll: false };
   for (const [term, weight] of weights) total += weight * index.rarity[term];
   const score = Math.floor((total * weights.size) / Math.max(1, terms.length));
@@ -161,11 +164,14 @@ function relatedLessons(index, terms) {
 function rank(results) {
   const best = Math.max(...results.map(r => r.score));
   const bestLesson = Math.max(...results.filter(r => r.kind === lessonKind).map(r => r.score));
+  const bestMain = Math.max(...results.filter(r => r.kind === lessonKind && !r.isAside).map(r => r.score));
+  /** @type {(result: Result) => boolean} */
+  const isBestMain = r => r.kind === lessonKind && !r.isAside && r.score > 0 && r.score === bestMain;
   /** @type {(points: number, top: number) => boolean} */
   const isClose = (points, top) => points > 0 && 100 * points >= minPercent * top;
   /** @type {(entry: Entry) => number} */
   const group = ({ kind }) => (kind === lessonKind && !isClose(bestLesson, best) ? lastGroup : kind);
   return results
-    .filter(r => isClose(r.score, r.kind === lessonKind ? bestLesson : best))
-    .sort((a, b) => group(a) - group(b) || b.score - a.score);
+    .filter(r => isBestMain(r) || isClose(r.score, r.kind === lessonKind ? bestLesson : best))
+    .sort((a, b) => group(a) - group(b) || Number(a.isAside) - Number(b.isAside) || b.score - a.score);
 }
