@@ -168,3 +168,25 @@ func TestWrappedCallsHaveMessages(t *testing.T) {
 		}
 	}
 }
+
+// The terminal UI and the pages only display errors, so they must translate each one.
+func TestFrontEndsTranslateErrors(t *testing.T) {
+	untranslated := regexp.MustCompile(`(?m)^.*("why", |showError\(|notice = |print\(look\.Bad, )[\w.]+\.Error\(\).*$`)
+	checked := 0
+	for _, dir := range []string{"../../tui", "../../page"} {
+		err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
+			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+				return err
+			}
+			source, err := os.ReadFile(path)
+			for _, line := range untranslated.FindAll(source, -1) {
+				t.Errorf("%s: use ErrorText in: %s", path, line)
+			}
+			checked++
+			return err
+		})
+		if err != nil || checked == 0 {
+			t.Fatalf("%s: checked %d files: %v", dir, checked, err)
+		}
+	}
+}
