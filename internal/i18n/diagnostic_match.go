@@ -138,7 +138,11 @@ func (m *matcher) apply(p *pattern, values []span) (match, bool) {
 		case isOpen && !isKnown:
 			whole.unrecognized++
 		}
-		clues.note(isKnown, isOpen && !isClause, value.text)
+		if isKnown {
+			clues.hasKnownValue = true
+		} else if !isClause {
+			clues.noteUnknown(isOpen, value.text)
+		}
 		whole.add(value)
 		args = append(args, s.name, value.text)
 	}
@@ -146,32 +150,30 @@ func (m *matcher) apply(p *pattern, values []span) (match, bool) {
 	return whole, !p.isWeak() || clues.confirms(p)
 }
 
-// evidence sums up what the values of a weak pattern say about its match.
+// evidence sums up what the values of a weak pattern say about its match. An unknown clause says nothing, because it may be
+// a server's words.
 type evidence struct {
-	hasKnownValue       bool // a value is recognized or quoted
-	hasProse            bool // another value reads as English, so it may be the user's sentence
-	hasUnknownOperand   bool // such a value is part of the pattern's own sentence
-	hasProseAsAnOperand bool
+	hasKnownValue  bool // a value is recognized or quoted
+	hasUnknownText bool // a value that could be translated is not
+	hasProse       bool // an unknown value reads as English, so the whole may be the user's own sentence
+	hasProseAsText bool // both of the above hold for one value
 }
 
-func (e *evidence) note(isKnown, isOperand bool, text string) {
-	if isKnown {
-		e.hasKnownValue = true
-		return
-	}
+func (e *evidence) noteUnknown(isOpen bool, text string) {
 	isProse := prose.MatchString(text)
+	e.hasUnknownText = e.hasUnknownText || isOpen
 	e.hasProse = e.hasProse || isProse
-	e.hasUnknownOperand = e.hasUnknownOperand || isOperand
-	e.hasProseAsAnOperand = e.hasProseAsAnOperand || isProse && isOperand
+	e.hasProseAsText = e.hasProseAsText || isProse && isOpen
 }
 
-// confirms reports whether a weak pattern has really matched. One that starts with a placeholder, such as
-// "{text} or {text2}", needs more evidence than one that starts with a word, such as "creating {text}".
+// confirms reports whether a weak pattern has really matched. One that starts with any text, such as "{text} or {text2}",
+// needs more evidence than one that starts with a word, such as "creating {text}".
 func (e evidence) confirms(p *pattern) bool {
 	if p.head == "" && p.slots[0].typ >= textSlot {
-		return e.hasKnownValue && !e.hasUnknownOperand
+		return e.hasKnownValue && !e.hasUnknownText
 	}
-	return !e.hasProseAsAnOperand && (e.hasKnownValue || !e.hasProse)
+	isPlausible := e.hasKnownValue || !e.hasProse
+	return isPlausible && !e.hasProseAsText
 }
 
 // valueOf translates the value of a slot as far as its type allows.

@@ -70,6 +70,9 @@ func compilePattern(t translation) *pattern {
 		p.letters += len(word)
 		p.words++
 	}
+	if t.text == t.english {
+		p.letters = 0 // it removes no English, and counts only by what it holds
+	}
 	return p
 }
 

@@ -79,7 +79,7 @@ func applyFault(ctx context.Context, e controller, f fault.Fault) (result string
 func healServers(e controller) (result string, err error) {
 	var lines []string
 	for _, link := range e.Cuts() {
-		lines = append(lines, messages.T("done.heal.link", "server", Numbered(link[0]+1), "peer", Numbered(link[1]+1)))
+		lines = append(lines, messages.English().T("done.heal.link", "server", Numbered(link[0]+1), "peer", Numbered(link[1]+1)))
 	}
 	for a := range e.Addrs() {
 		for b := range a {

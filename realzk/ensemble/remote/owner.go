@@ -232,7 +232,7 @@ func (o *Owner) injectFault(e controller, line string) (string, error) {
 		return clientsDone, err
 	}
 	// "heal all" has restored links between servers. The clients' reply would imply that they were partitioned too.
-	return done + "\n" + messages.T("done.heal.everything"), nil
+	return done + "\n" + messages.English().T("done.heal.everything"), nil
 }
 
 func (o *Owner) status(ctx context.Context, e controller) *Status {
