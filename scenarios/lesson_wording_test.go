@@ -29,7 +29,7 @@ expect: [c1.expired_ms >= 0]
 		t.Errorf("the holder keeps its lock without reconnecting: %+v", r.Result.Expectations)
 	}
 
-	claim := regexp.MustCompile(`[^.。|]*(lock survives (a failover|the crash|the loss)|loses no ZooKeeper lock|ZooKeeper 的?锁就?能经受住)[^.。|]*`)
+	claim := regexp.MustCompile(`[^.。|]*(lock survives (a failover|the crash|the loss)|loses no ZooKeeper lock|ZooKeeper 锁[就也]不会)[^.。|]*`)
 	for _, file := range []string{"../README.md", "../README.zh-CN.md", "../docs/primer.md", "lessons/leader-failover.yaml",
 		"../internal/i18n/messages/en/course.txt", "../internal/i18n/messages/zh/course.txt"} {
 		text, err := os.ReadFile(file)
