@@ -149,6 +149,7 @@ libraries:
 	go test ./zktest/libraries -run '^TestLibrariesDocIsUpToDate$$' -count=1 -update
 
 # differential checks generated recipes with both of the checker's engines and compares the verdicts.
+#   make differential RECIPES=200
 RECIPES = 2000
 differential:
 	go test ./check -run '^TestEnginesAgreeOnGeneratedRecipes$$' -count=1 -v -timeout 2h -check.recipes=$(RECIPES)
@@ -211,7 +212,7 @@ speed:
 	  go build -C "$$dir" -o old ./cmd/lockstep && go build -o "$$dir/new" ./cmd/lockstep && \
 	  go test ./cmd/lockstep -run '^$$' -bench Herd -benchtime 21x -baseline "$$dir/old" -candidate "$$dir/new"
 
-# spin compares the checker's CPU time with that of the Spin model checker.
+# spin compares the checker's CPU time with that of the Spin model checker. It needs spin and a C compiler.
 spin:
 	go build -o dist/lockstep ./cmd/lockstep
 	check/testdata/spin.sh dist/lockstep
@@ -304,7 +305,8 @@ histories:
 	  -history.seed=$(SEED) -history.schedules=$(SCHEDULES) -history.save=$(abspath $(TRACES))
 
 # fuzz runs each fuzz target for FUZZTIME. Failing inputs are saved in the package's testdata. It first sends INPUTS
-# random inputs to the terminal UI; a failure there prints the command that replays it.
+# random inputs to the terminal UI, which must cause no panic, hang, misfit frame or lost work. A failure there prints the
+# command that replays it.
 #   make fuzz-tui INPUTS=50000 FIRST=100
 .PHONY: fuzz-tui
 FUZZTIME = 1m
