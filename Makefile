@@ -212,7 +212,8 @@ speed:
 	  go build -C "$$dir" -o old ./cmd/lockstep && go build -o "$$dir/new" ./cmd/lockstep && \
 	  go test ./cmd/lockstep -run '^$$' -bench Herd -benchtime 21x -baseline "$$dir/old" -candidate "$$dir/new"
 
-# spin compares the checker's CPU time with that of the Spin model checker. It needs spin and a C compiler.
+# spin compares the checker's CPU time with that of the Spin model checker, for 5 to 8 clients. Spin's time includes
+# compiling its verifier, and Lockstep's includes the random runs. It needs spin and a C compiler.
 spin:
 	go build -o dist/lockstep ./cmd/lockstep
 	check/testdata/spin.sh dist/lockstep
