@@ -4,12 +4,12 @@ import (
 	"io"
 	"os"
 	"strings"
-	"sync"
 	"sync/atomic"
 
 	"github.com/charmbracelet/x/term"
 
 	"lockstep/internal/cells"
+	"lockstep/internal/cells/holdback"
 	"lockstep/internal/cells/termtext"
 )
 
@@ -42,18 +42,20 @@ func Columns(w io.Writer) int {
 }
 
 // A Writer wraps lines to the width of a terminal. It holds back the start of a line until the line ends or
-// [Writer.Flush] is called. It is safe for concurrent use.
+// Flush is called. It is safe for concurrent use.
 type Writer struct {
+	*holdback.Writer
 	to       io.Writer
 	columns  func() int
 	verbatim atomic.Bool
-
-	mu      sync.Mutex
-	pending string // the start of a line
 }
 
 // NewWriter returns a Writer for a terminal that columns measures. If that returns 0, lines stay whole.
-func NewWriter(to io.Writer, columns func() int) *Writer { return &Writer{to: to, columns: columns} }
+func NewWriter(to io.Writer, columns func() int) *Writer {
+	w := &Writer{to: to, columns: columns}
+	w.Writer = holdback.NewWriter(w.completeLen, w.emit)
+	return w
+}
 
 // SetVerbatim turns wrapping off or on. Output in a format for programs, such as JSON, must not be wrapped.
 func (w *Writer) SetVerbatim(verbatim bool) { w.verbatim.Store(verbatim) }
@@ -80,36 +82,16 @@ func (w *Writer) Fits(line string) bool {
 	return columns == 0 || cells.Width(line) <= columns
 }
 
-func (w *Writer) Write(p []byte) (int, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	columns := w.Columns()
-	if columns == 0 && w.pending == "" {
-		return w.to.Write(p)
+// completeLen returns the length of the text that can be written now. Wrapping needs whole lines.
+func (w *Writer) completeLen(text string) int {
+	if w.Columns() == 0 {
+		return len(text)
 	}
-	text := w.pending + string(p)
-	end := strings.LastIndexByte(text, '\n') + 1
-	w.pending = text[end:]
-	if err := w.write(text[:end], columns); err != nil {
-		return 0, err
-	}
-	return len(p), nil
+	return strings.LastIndexByte(text, '\n') + 1
 }
 
-// Flush writes the line that has not ended yet, such as a prompt.
-func (w *Writer) Flush() error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	text := w.pending
-	w.pending = ""
-	return w.write(text, w.Columns())
-}
-
-func (w *Writer) write(text string, columns int) error {
-	if text == "" {
-		return nil
-	}
-	if columns > 0 {
+func (w *Writer) emit(text string) error {
+	if columns := w.Columns(); columns > 0 {
 		text = fit(text, columns)
 	}
 	_, err := io.WriteString(w.to, text)

@@ -4,8 +4,9 @@ import (
 	"io"
 	"os"
 	"strings"
-	"sync"
 	"unicode/utf8"
+
+	"lockstep/internal/cells/holdback"
 )
 
 // Stdout and Stderr are the exits of printed output. They escape even if the output is a pipe or a file, which may end
@@ -21,44 +22,17 @@ func Frame(view string) string {
 	return unseal(strings.ReplaceAll(Escape(view), "\t", " "))
 }
 
-// A Writer escapes text as [Escape] does, and unseals Lockstep's own sequences. It is safe for concurrent use.
-type Writer struct {
-	mu sync.Mutex
-	to io.Writer
-	// pending is the start of a character or a sealed sequence. A buffered caller may split either between two writes.
-	pending string
-}
+// A Writer escapes text as [Escape] does, and unseals Lockstep's own sequences. A buffered caller may split a character or
+// a sealed sequence between two writes, so it holds back the start of either until the rest arrives or Flush is called. It is
+// safe for concurrent use.
+type Writer struct{ *holdback.Writer }
 
 // NewWriter returns a Writer that writes to w.
-func NewWriter(w io.Writer) *Writer { return &Writer{to: w} }
-
-func (w *Writer) Write(p []byte) (int, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	text := w.pending + string(p)
-	end := completeLen(text)
-	w.pending = text[end:]
-	if err := w.write(text[:end]); err != nil {
-		return 0, err
-	}
-	return len(p), nil
-}
-
-// Flush writes the incomplete character or sequence at the end of the output, if there is one.
-func (w *Writer) Flush() error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	text := w.pending
-	w.pending = ""
-	return w.write(text)
-}
-
-func (w *Writer) write(text string) error {
-	if text == "" {
-		return nil
-	}
-	_, err := io.WriteString(w.to, unseal(Escape(text)))
-	return err
+func NewWriter(w io.Writer) *Writer {
+	return &Writer{holdback.NewWriter(completeLen, func(text string) error {
+		_, err := io.WriteString(w, unseal(Escape(text)))
+		return err
+	})}
 }
 
 // completeLen returns the length of text without the incomplete sealed sequence or character at its end.
