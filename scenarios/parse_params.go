@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/paramvalue"
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
@@ -103,7 +104,7 @@ func (b *binder) declareParam(p *Param, n *yamltree.Node) {
 		p.About = b.line(about)
 	}
 	p.Min, p.Max = b.paramBound(p, "min", fields["min"]), b.paramBound(p, "max", fields["max"])
-	if p.Min != nil && p.Max != nil && less(p.Max, p.Min) {
+	if p.Min != nil && p.Max != nil && paramvalue.Less(p.Max, p.Min) {
 		b.report(fields["max"], fmt.Sprintf("max (%s) is less than min (%s)", expression.Format(p.Max), expression.Format(p.Min)), "")
 		return
 	}

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/paramvalue"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -141,22 +141,7 @@ func (p Param) allowed(language string) string {
 }
 
 // accepts reports whether v, which must have the parameter's type, satisfies its constraints.
-func (p Param) accepts(v any) bool {
-	if p.Min != nil && less(v, p.Min) || p.Max != nil && less(p.Max, v) {
-		return false
-	}
-	return len(p.OneOf) == 0 || slices.Contains(p.OneOf, v)
-}
-
-func less(a, b any) bool {
-	switch a := a.(type) {
-	case int:
-		return a < b.(int)
-	case time.Duration:
-		return a < b.(time.Duration)
-	}
-	return false
-}
+func (p Param) accepts(v any) bool { return paramvalue.Allowed(v, p.Min, p.Max, p.OneOf) }
 
 // WithExpectation returns a copy of the scenario whose only final expectation is the expression cond, and whose card
 // shows the given observation. The observation is text with {{expressions}}, which can use the same names as cond.

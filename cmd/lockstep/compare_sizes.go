@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/paramvalue"
 	"lockstep/scenarios"
 )
 
@@ -45,7 +46,7 @@ func adaptSizes(sizes []int, params []scenarios.Param) (adapted []int) {
 		}
 	}
 	candidates = slices.DeleteFunc(ascending(candidates), func(n int) bool {
-		return slices.ContainsFunc(params, func(p scenarios.Param) bool { return !allows(p, n) })
+		return slices.ContainsFunc(params, func(p scenarios.Param) bool { return !paramvalue.Allowed(n, p.Min, p.Max, p.OneOf) })
 	})
 	if len(candidates) == 0 {
 		return nil
@@ -55,16 +56,6 @@ func adaptSizes(sizes []int, params []scenarios.Param) (adapted []int) {
 		adapted = append(adapted, slices.MinFunc(candidates, func(a, b int) int { return distance(a) - distance(b) }))
 	}
 	return ascending(adapted)
-}
-
-func allows(p scenarios.Param, n int) bool {
-	if least, ok := p.Min.(int); ok && n < least {
-		return false
-	}
-	if most, ok := p.Max.(int); ok && n > most {
-		return false
-	}
-	return len(p.OneOf) == 0 || slices.Contains(p.OneOf, any(n))
 }
 
 // sizesInSet returns the numbers of clients in each --set n=…, which takes the same values as --n.

@@ -3,6 +3,7 @@ package player
 import (
 	"context"
 	"errors"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/paramvalue"
 	"lockstep/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -49,7 +51,7 @@ func (m *Model) setupEntries() (entries []pickerEntry) {
 	for _, p := range presets {
 		i := slices.IndexFunc(params, func(param scenarios.Param) bool { return param.Name == p.param })
 		isKeyTaken := slices.ContainsFunc(entries, func(e pickerEntry) bool { return e.key == p.key })
-		if i >= 0 && !isKeyTaken && allows(params[i], p.value) {
+		if i >= 0 && !isKeyTaken && p.fits(params[i]) {
 			name, value := p.describe()
 			offer(p.key, name, params[i], value)
 		}
@@ -83,24 +85,10 @@ func (m *Model) changeableParams() []scenarios.Param {
 	})
 }
 
-// allows reports whether a parameter accepts a preset's value.
-func allows(param scenarios.Param, value any) bool {
-	if len(param.OneOf) > 0 {
-		return slices.Contains(param.OneOf, value)
-	}
-	switch value := value.(type) {
-	case int:
-		return param.Type == scenarios.Int && isWithin(param, value)
-	case time.Duration:
-		return param.Type == scenarios.Duration && isWithin(param, value)
-	}
-	return false
-}
-
-func isWithin[T int | time.Duration](param scenarios.Param, value T) bool {
-	low, hasLow := param.Min.(T)
-	high, hasHigh := param.Max.(T)
-	return (!hasLow || value >= low) && (!hasHigh || value <= high)
+// fits reports whether a parameter accepts the preset's value. A scenario may give the preset's name to one of another type.
+func (p preset) fits(param scenarios.Param) bool {
+	isSameType := reflect.TypeOf(p.value) == reflect.TypeOf(param.Default)
+	return isSameType && paramvalue.Allowed(p.value, param.Min, param.Max, param.OneOf)
 }
 
 // describe returns the name of a preset in the menu, and its value as for --set.
