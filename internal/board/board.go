@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/accountview"
 	"lockstep/internal/i18n"
-	"lockstep/lock/resource"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 var messages = i18n.Area("challenge")
@@ -38,7 +37,7 @@ func describeState(p *scenarios.Plan, t *trace.Trace) string {
 		parts = append(parts, describeZnodes(t))
 	}
 	if p.UsesAccount() {
-		account := cmp.Or(view.AccountAt(t, t.Len()), &view.Account{Holds: resource.InitialBalance})
+		account := accountview.At(t, t.Len())
 		parts = append(parts, messages.T("account", "balance", account.Holds))
 	}
 	return strings.Join(parts, "   ")

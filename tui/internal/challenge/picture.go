@@ -1,12 +1,11 @@
 package challenge
 
 import (
-	"cmp"
 	"strconv"
 
+	"lockstep/internal/accountview"
 	"lockstep/internal/course"
 	"lockstep/internal/scene"
-	"lockstep/lock/resource"
 	"lockstep/trace"
 	"lockstep/trace/view"
 	"lockstep/tui/internal/topology"
@@ -17,7 +16,7 @@ func (m *Model) lockPicture(size topology.Size) *topology.Picture {
 	s, cursor := m.scene()
 	picture := topology.Lock{Scene: s, Stake: m.damage()}
 	if m.hasAccount {
-		s.Account = accountAt(cursor)
+		s.Account = accountview.At(cursor.Trace(), cursor.N())
 	} else if picture.Stake == nil {
 		picture.Stake = topology.Holders(len(cursor.State().Holders()))
 	}
@@ -27,7 +26,7 @@ func (m *Model) lockPicture(size topology.Size) *topology.Picture {
 // depositsPicture renders a game without a lock in h lines.
 func (m *Model) depositsPicture(h int) []string {
 	s, cursor := m.scene()
-	return topology.Deposits{Scene: s, Account: accountAt(cursor), Damage: m.damage()}.Draw(m.look, m.w, h)
+	return topology.Deposits{Scene: s, Account: accountview.At(cursor.Trace(), cursor.N()), Damage: m.damage()}.Draw(m.look, m.w, h)
 }
 
 // scene describes the latest move or, after a win, the selected one. The cursor is at the end of that move.
@@ -45,11 +44,6 @@ func (m *Model) scene() (*scene.Scene, *trace.Cursor) {
 		s.HideTimers()
 	}
 	return s, cursor
-}
-
-// accountAt returns the account, also before any client has used it.
-func accountAt(c *trace.Cursor) *view.Account {
-	return cmp.Or(view.AccountAt(c.Trace(), c.N()), &view.Account{Holds: resource.InitialBalance, Due: resource.InitialBalance})
 }
 
 // damage describes what the winning run has broken. It returns nil unless the screen shows the winning move.
