@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/lockname"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -22,7 +23,7 @@ func (s *Shell) withFullPath(e ShellEntry) ShellEntry {
 			continue
 		}
 		key := "hint.full_path"
-		if zk.SequenceNumber(full) != "" {
+		if lockname.IsSequential(full) {
 			key = "hint.full_number"
 		}
 		isAdvice := func(l ShellLine) bool { return l.Kind == ShellHint && l.Client == e.Client() }
@@ -56,17 +57,17 @@ func missedPaths(t *trace.Trace, e ShellEntry) (paths []string) {
 // fullPath returns the path of the only znode that typed abbreviates, or "". A znode under the typed parent takes
 // precedence over others.
 func fullPath(state *trace.State, typed string) string {
-	name := lastElement(typed)
+	name := zk.Base(typed)
 	anywhere, underParent := map[string]bool{}, map[string]bool{}
 	for key := range state.Znodes {
 		if key.Path == typed {
 			return ""
 		}
-		if !abbreviates(name, lastElement(key.Path)) {
+		if !abbreviates(name, zk.Base(key.Path)) {
 			continue
 		}
 		anywhere[key.Path] = true
-		if strings.TrimSuffix(typed, name) == strings.TrimSuffix(key.Path, lastElement(key.Path)) {
+		if strings.TrimSuffix(typed, name) == strings.TrimSuffix(key.Path, zk.Base(key.Path)) {
 			underParent[key.Path] = true
 		}
 	}
@@ -77,8 +78,6 @@ func fullPath(state *trace.State, typed string) string {
 	}
 	return ""
 }
-
-func lastElement(path string) string { return path[strings.LastIndexByte(path, '/')+1:] }
 
 // abbreviates reports whether typed is a znode's name, apart from the leading zeros of a sequence number or that whole
 // number.

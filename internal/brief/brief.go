@@ -31,6 +31,12 @@ func Limit(text string, maxWords, maxRunes int) string {
 	return string(short)
 }
 
+// FirstLine returns the first line of a text. For an error, that omits the code that it quotes.
+func FirstLine(text string) string {
+	line, _, _ := strings.Cut(text, "\n")
+	return line
+}
+
 // Error returns an English error message in the display language, short and without a final period.
 func Error(english string) string {
 	return strings.TrimRight(Text(i18n.Reason(english)), ".。")

@@ -3,6 +3,7 @@ package cause
 import (
 	"slices"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -110,7 +111,7 @@ type Znode struct {
 }
 
 // IsSequential reports whether the znode has a sequence number.
-func (z Znode) IsSequential() bool { return zk.SequenceNumber(z.Path) != "" }
+func (z Znode) IsSequential() bool { return lockname.IsSequential(z.Path) }
 
 // sharesQueue reports whether two znodes are sequential children of one parent.
 func (z Znode) sharesQueue(other Znode) bool {

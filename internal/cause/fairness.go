@@ -3,6 +3,7 @@ package cause
 import (
 	"slices"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 )
 
@@ -16,7 +17,7 @@ func OfOvertaking(winner, waiter Acquire) Cause {
 	}
 	var places []Step
 	for _, s := range waiter.Steps {
-		if (Znode{Path: s.Created}).IsSequential() {
+		if lockname.IsSequential(s.Created) {
 			places = append(places, s)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/brief"
 	"lockstep/internal/i18n"
 	"lockstep/internal/lostclose"
 	"lockstep/internal/service"
@@ -30,7 +31,7 @@ func OfRecording(rec *scenarios.Recording) []string {
 func Notice(rec *scenarios.Recording) string {
 	var all []string
 	for _, w := range rec.Plan.Warnings() {
-		text, _, _ := strings.Cut(w.Error(), "\n") // without the line that it quotes
+		text := brief.FirstLine(w.Error())
 		all = append(all, messages.T("warning", "text", i18n.Diagnostic(text)))
 	}
 	return i18n.JoinSentences(append(all, OfRecording(rec)...)...)
@@ -78,7 +79,7 @@ func describeEarlyStep(s *scenarios.Scenario, step scenarios.Step) string {
 
 // FailedSuggestion says why a run that a summary suggests is not available.
 func FailedSuggestion(run *scenarios.RunRef, err error) string {
-	why, _, _ := strings.Cut(i18n.ErrorText(err), "\n") // without the line that it quotes
+	why := brief.FirstLine(i18n.ErrorText(err))
 	return messages.T("suggestion", "what", cmp.Or(run.Lesson, strings.Join(run.Settings(), " ")), "why", why)
 }
 

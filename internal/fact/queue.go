@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 	"lockstep/trace/view"
 	"lockstep/zk"
@@ -24,12 +25,12 @@ func (s *scanner) children(e, request *trace.Event) {
 	if claim == nil {
 		created = s.createdZnode(e)
 	}
-	noQueue := claim == nil && !isSequential(created) && f.Next != Enqueues
+	noQueue := claim == nil && !lockname.IsSequential(created) && f.Next != Enqueues
 	listsDeleted := slices.Contains(names, created) // a lagging server can list a deleted znode
 	switch {
 	case !s.listsQueue(then, e, dir, claim), noQueue, listsDeleted:
 		s.add(e, ListsChildren, n, Fact{Paths: slices.Sorted(slices.Values(names)), Total: int(e.Msg.Number)})
-	case claim == nil && isSequential(created):
+	case claim == nil && lockname.IsSequential(created):
 		s.add(e, LostPlace, n, f)
 	case claim == nil:
 		s.add(e, NotQueued, n, f)
@@ -65,7 +66,7 @@ func (s *scanner) revealsCreate(list *trace.Event, znode string) bool {
 func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool, f Fact) {
 	permits := s.trace.Places[trace.Parent(f.Own)]
 	switch {
-	case len(ahead) == 0 && isSequential(f.Own):
+	case len(ahead) == 0 && lockname.IsSequential(f.Own):
 		s.add(e, IsFirst, e.Node, f)
 	case len(ahead) == 0:
 		s.add(e, FindsNoneAhead, e.Node, f)
@@ -97,7 +98,7 @@ func claimIn(v *view.View, dir string, n trace.Node) (found *view.Claim) {
 // listsQueue reports whether a getChildren reply for dir tells the client its position in a lock's queue. Otherwise the
 // client is listing something else, such as the members of a group or a barrier.
 func (s *scanner) listsQueue(v *view.View, list *trace.Event, dir string, claim *view.Claim) bool {
-	numbered := claim != nil && isSequential(claim.Name)
+	numbered := claim != nil && lockname.IsSequential(claim.Name)
 	switch v.State().Procs[list.Node].Phase {
 	case trace.Running:
 		return numbered
@@ -117,7 +118,7 @@ func (s *scanner) listsQueue(v *view.View, list *trace.Event, dir string, claim 
 func predecessors(v *view.View, list *trace.Event, claim *view.Claim) (ahead []string) {
 	if names := list.Msg.Names(); len(names) == int(list.Msg.Number) {
 		for _, name := range names {
-			if isSequential(name) && zk.SequenceNumber(name) < zk.SequenceNumber(claim.Name) {
+			if lockname.IsSequential(name) && zk.SequenceNumber(name) < zk.SequenceNumber(claim.Name) {
 				ahead = append(ahead, claim.Lock+"/"+name)
 			}
 		}

@@ -7,7 +7,6 @@ import (
 
 	"lockstep/trace"
 	"lockstep/trace/view"
-	"lockstep/zk"
 )
 
 // This file finds what a ZooKeeper client learns from a reply.
@@ -85,8 +84,6 @@ func (s *scanner) writeReply(e, request *trace.Event) {
 
 // CreatedPath returns the path of the znode in a create reply, which may contain only the base name.
 func CreatedPath(m *trace.Msg) string { return path.Join(trace.Parent(m.Path), trace.Base(m.Text)) }
-
-func isSequential(path string) bool { return zk.SequenceNumber(path) != "" }
 
 // created reports a new znode.
 func (s *scanner) created(e, request *trace.Event) {

@@ -3,8 +3,8 @@ package findings
 import (
 	"slices"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // A client has arrived once it has made a request, and then waits, has created a sequential znode or has acquired the
@@ -72,7 +72,7 @@ func (j *judge) orderEvent(q *queue, e *trace.Event) {
 
 func (j *judge) orderZnode(q *queue, e *trace.Event, c *trace.ZnodeChange) {
 	switch {
-	case c.Old.Mode == trace.NoZnode && j.isClient(c.New.Maker) && zk.SequenceNumber(c.Key.Path) != "":
+	case c.Old.Mode == trace.NoZnode && j.isClient(c.New.Maker) && lockname.IsSequential(c.Key.Path):
 		q.arrive(c.New.Maker, e.N)
 	case c.New.Mode == trace.NoZnode && j.isClient(c.Old.Maker) && j.isOperatorDeletion(e):
 		q.leave(c.Old.Maker)

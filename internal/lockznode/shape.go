@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // A Shape is what the own znodes of a lock have in common. It lets a run recognize the request for the next one before
@@ -32,7 +32,7 @@ func formOf(z *Znode) form {
 }
 
 func isSequential(z *Znode) bool {
-	return z.Request.Append || z.Request.Op == trace.Multi && zk.SequenceNumber(z.Path) != ""
+	return z.Request.Append || z.Request.Op == trace.Multi && lockname.IsSequential(z.Path)
 }
 
 // stem returns the letters with which a znode's name starts, such as "lock" for /a/lock-0000000007.

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"lockstep/internal/lockname"
 	"lockstep/internal/lockznode"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -19,7 +20,7 @@ func (r *run) timeout() (claim, bool) {
 		// In a lock with one znode, a waiter has none.
 		c.key = "timeout.unqueued"
 		c.znode, ok = r.ownZnode(acquired.Node, acquired)
-		return c, ok && !isSequential(c.znode) && len(attempt.Own) == 0
+		return c, ok && !lockname.IsSequential(c.znode) && len(attempt.Own) == 0
 	}
 	deletion, isDeleted := r.find(timeout.N+1, before(acquired), deletes(c.znode))
 	if !isDeleted {

@@ -3,6 +3,7 @@ package replay
 import (
 	"cmp"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -77,15 +78,13 @@ func (r *run) hasQueuedAgain(client trace.Node, path string, e trace.Event) bool
 	state := r.after(e)
 	first := znodeIn(state, path)
 	for key, z := range state.Znodes {
-		sharesQueue := isSequential(path) && isSequential(key.Path) && trace.Parent(key.Path) == trace.Parent(path)
+		sharesQueue := lockname.IsSequential(path) && lockname.IsSequential(key.Path) && trace.Parent(key.Path) == trace.Parent(path)
 		if sharesQueue && z.Maker == client && z.Czxid > first.Czxid {
 			return true
 		}
 	}
 	return false
 }
-
-func isSequential(path string) bool { return zk.SequenceNumber(path) != "" }
 
 // deleter returns the client whose request caused the deletion of a znode, or NoNode if a session ended instead.
 func (r *run) deleter(deletion trace.Event) trace.Node {

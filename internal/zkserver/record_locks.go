@@ -30,13 +30,13 @@ func (r *recorder) detectContention(c *tracedClient, m trace.Msg) {
 	ownedByOther := z.Mode == trace.EphemeralZnode && z.Owner != c.session
 	switch {
 	case m.Op == trace.Create && m.Mode == trace.EphemeralZnode && !m.Append:
-		if zk.SequenceNumber(use.path) != "" {
+		if lockname.IsSequential(use.path) {
 			r.nonSequential[use.path] = true
 		}
 		if ownedByOther || r.sawOwned[use] {
 			r.addContender(c.node, trace.Hold{Lock: use.path}, 1)
 		}
-	case ownedByOther && zk.SequenceNumber(use.path) == "", ownedByOther && r.nonSequential[use.path]:
+	case ownedByOther && !lockname.IsSequential(use.path), ownedByOther && r.nonSequential[use.path]:
 		r.sawOwned[use] = true
 	}
 }
@@ -44,7 +44,7 @@ func (r *recorder) detectContention(c *tracedClient, m trace.Msg) {
 // inferLock determines which lock, if any, a client's ephemeral znode belongs to, and records the client as a contender
 // for that lock.
 func (r *recorder) inferLock(client trace.Node, path string) {
-	if zk.SequenceNumber(path) == "" || r.nonSequential[path] {
+	if !lockname.IsSequential(path) || r.nonSequential[path] {
 		if r.trace.Places[path] > 0 || lockname.IsLockPath(path) {
 			r.addContender(client, trace.Hold{Lock: path}, 1)
 		}

@@ -6,7 +6,6 @@ import (
 
 	"lockstep/internal/lockname"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // IsZnode reports whether name is a znode path rather than, for example, a Redis channel or a database row.
@@ -101,7 +100,7 @@ func (v *View) lockOfZnode(path string, z trace.Znode) string {
 
 // looksLikeEntry reports whether a znode has a sequence number, or is ephemeral and has a path that suggests a lock.
 func looksLikeEntry(path string, z trace.Znode) bool {
-	if zk.SequenceNumber(path) != "" {
+	if lockname.IsSequential(path) {
 		return true
 	}
 	return z.Mode == trace.EphemeralZnode && lockname.IsLockPath(path)

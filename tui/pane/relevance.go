@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/faultkind"
 	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -102,7 +103,7 @@ func (m *Moment) topicsInRange(from, to int) (found topics) {
 
 func (m *Moment) eventTopics(e *trace.Event) topics {
 	switch {
-	case e.Kind == trace.Fault && (e.Fault == fault.Delay || e.Fault == fault.DropReply || e.Fault == fault.DropRequest):
+	case e.Kind == trace.Fault && (e.Fault == fault.Delay || faultkind.IsDrop(e.Fault)):
 		return serversTopic
 	case e.Kind == trace.Fault, e.Kind == trace.Expired:
 		return dataTopic | lifetimeTopic | serversTopic

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/cause"
 	"lockstep/internal/findings/history"
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 )
 
@@ -68,7 +69,7 @@ func (z *znode) existsAfter(event int) bool { return z.created <= event && event
 
 func (z *znode) creator() trace.Node { return z.state.Maker }
 
-func (z *znode) isSequential() bool { return cause.Znode{Path: z.path}.IsSequential() }
+func (z *znode) isSequential() bool { return lockname.IsSequential(z.path) }
 
 // isData reports whether clients share the znode and change its value, as they do with a counter.
 func (z *znode) isData() bool { return !z.isTransient() && len(z.writes) > 0 }

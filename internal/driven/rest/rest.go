@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/driven/act"
+	"lockstep/internal/faultkind"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -38,9 +39,8 @@ func PendingDrops(t *trace.Trace) (sentences []string) {
 	for c := t.Cursor(); c.N() < t.Len(); {
 		e, _ := c.Next()
 		d := drop{e.Fault, e.Node}
-		isDrop := d.kind == fault.DropRequest || d.kind == fault.DropReply
 		switch {
-		case e.Kind == trace.Fault && isDrop && !slices.Contains(pending, d):
+		case e.Kind == trace.Fault && faultkind.IsDrop(d.kind) && !slices.Contains(pending, d):
 			pending = append(pending, d)
 		case e.Kind == trace.Lost:
 			pending = slices.DeleteFunc(pending, func(d drop) bool { return d.matches(e) })

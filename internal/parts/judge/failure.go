@@ -3,8 +3,8 @@ package judge
 import (
 	"cmp"
 	"slices"
-	"strings"
 
+	"lockstep/internal/brief"
 	"lockstep/internal/cause"
 	"lockstep/internal/findings"
 	"lockstep/internal/findings/history"
@@ -100,7 +100,7 @@ func (p *part) jobError() (Reason, bool) {
 		return p.caughtError()
 	}
 	kind := map[trace.ProcPhase]Kind{trace.Acquiring: AcquireFailed, trace.Releasing: ReleaseFailed}[f.During]
-	return Reason{Kind: cmp.Or(kind, JobFailed), Event: f.Event, Client: f.Client(), Detail: firstLine(f.Text),
+	return Reason{Kind: cmp.Or(kind, JobFailed), Event: f.Event, Client: f.Client(), Detail: brief.FirstLine(f.Text),
 		Cause: p.causeOf(f.Kind, f.Client())}, true
 }
 
@@ -124,13 +124,7 @@ func (p *part) caughtError() (Reason, bool) {
 		if a.End < p.from || a.Acquired || p.Event(a.End).Kind != trace.Phase {
 			break
 		}
-		return Reason{Kind: AcquireFailed, Event: a.End, Client: p.stop.Client, Detail: firstLine(p.Event(a.End).Text)}, true
+		return Reason{Kind: AcquireFailed, Event: a.End, Client: p.stop.Client, Detail: brief.FirstLine(p.Event(a.End).Text)}, true
 	}
 	return Reason{}, false
-}
-
-// firstLine returns an error without the code that it quotes.
-func firstLine(text string) string {
-	line, _, _ := strings.Cut(text, "\n")
-	return line
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/faultkind"
 	"lockstep/internal/findings"
 	"lockstep/internal/findings/history"
 	"lockstep/internal/lockznode"
@@ -95,8 +96,6 @@ func (p *part) loss(drop *trace.Event) *trace.Event {
 	return nil
 }
 
-func isDrop(f fault.Fault) bool { return f.Kind == fault.DropRequest || f.Kind == fault.DropReply }
-
 // AimsAtZnode reports whether a fault of a part is meant for the reply to the request that creates the lock's own znode.
 func AimsAtZnode(f fault.Fault) bool {
 	return f.Kind == fault.DropReply && f.Operation == trace.Create.String()
@@ -111,7 +110,7 @@ func (p *part) strike() int {
 	var events []int
 	for _, f := range p.intent.Faults {
 		e := p.injection(f)
-		if e != nil && isDrop(f) {
+		if e != nil && faultkind.IsDrop(f.Kind) {
 			e = p.loss(e)
 		}
 		if e != nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/faultkind"
 	"lockstep/internal/findings"
 	"lockstep/internal/findings/history"
 	"lockstep/internal/lockznode"
@@ -73,7 +74,7 @@ func (p *part) missedTimeout() (Reason, bool) {
 func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 	var lost *trace.Event
 	injected := p.injection(f)
-	if injected != nil && isDrop(f) {
+	if injected != nil && faultkind.IsDrop(f.Kind) {
 		lost = p.loss(injected)
 	}
 	switch {
@@ -84,7 +85,7 @@ func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 		return Reason{Kind: OtherReplyLost, Event: lost.N, Client: p.Trace.Name(lost.Node), Detail: request}, true
 	case injected == nil:
 		return Reason{Kind: NoFault, Detail: f.String()}, true
-	case isDrop(f) && lost == nil:
+	case faultkind.IsDrop(f.Kind) && lost == nil:
 		return Reason{Kind: NoMessageLost, Client: p.Trace.Name(injected.Node)}, true
 	}
 	return Reason{}, false

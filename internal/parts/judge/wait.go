@@ -6,10 +6,10 @@ import (
 
 	"lockstep/internal/cause"
 	"lockstep/internal/findings"
+	"lockstep/internal/lockname"
 	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
-	"lockstep/zk"
 )
 
 // waiter returns a client that is acquiring the lock when the trace ends, or [trace.NoNode].
@@ -62,7 +62,7 @@ func (p *part) explainWait(f findings.Finding) Reason {
 		r.Kind, r.Path, r.Other = WaitsForLeftover, obstacle.Claim.Name, p.Trace.Name(obstacle.Claim.Owner)
 	case obstacle.Cause == status.MissingZnode:
 		r.Kind, r.Path = WaitsForMissing, obstacle.Path
-	case zk.SequenceNumber(obstacle.Claim.Name) != "" && !p.hasClaim(r.Client):
+	case lockname.IsSequential(obstacle.Claim.Name) && !p.hasClaim(r.Client):
 		r.Kind, r.Path, r.Other = WaitsWithoutZnode, obstacle.Claim.Name, p.Trace.Name(obstacle.Claim.Owner)
 	}
 	return r

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"lockstep/internal/brief"
 	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/trace"
@@ -108,7 +108,7 @@ func (e Env) Halt(reason error) {
 	defer e.process.Leave()
 	w := e.process.world
 	w.Halt(fmt.Errorf("%s, at %v s: %w", e.Name(), w.Now(), reason))
-	text, _, _ := strings.Cut(reason.Error(), "\n")
+	text := brief.FirstLine(reason.Error())
 	e.process.setPhase(trace.Failed, trace.Hold{}, text)
 	panic(killSignal{})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/check"
+	"lockstep/internal/brief"
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
@@ -74,7 +75,7 @@ func (m *Model) counterexample() *scenarios.Recording {
 func (g *grade) describe() (look.Role, string) {
 	title := course.FinaleExercise().Title()
 	unknown := func(why string) (look.Role, string) {
-		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", firstLine(why))
+		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", brief.FirstLine(why))
 	}
 	switch {
 	case g == nil:

@@ -2,8 +2,8 @@ package finale
 
 import (
 	"path/filepath"
-	"strings"
 
+	"lockstep/internal/brief"
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
@@ -71,13 +71,7 @@ func answerFile(files *workfile.Store, dir string) string {
 func (l Lock) String() string {
 	why := ""
 	if l.problem != nil {
-		why = firstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
+		why = brief.FirstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
 	}
 	return messages.T(string(l.origin), "exercise", course.FinaleExercise().Title(), "why", why)
-}
-
-// firstLine returns an error's text without the code that it quotes.
-func firstLine(text string) string {
-	line, _, _ := strings.Cut(text, "\n")
-	return line
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -110,7 +111,7 @@ func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
 		}
 		if len(l.Claims) == 0 || l.Claims[judge.ClaimKey(path)] {
 			l.Lock = path
-			if zk.SequenceNumber(path) != "" {
+			if lockname.IsSequential(path) {
 				l.Lock = zk.Parent(path)
 			}
 		}

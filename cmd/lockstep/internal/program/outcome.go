@@ -8,6 +8,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/brief"
 	"lockstep/internal/i18n"
 	"lockstep/trace/story"
 )
@@ -279,7 +280,7 @@ func (out *Outcome) doubts() (all []string) {
 	}
 	if out.Finding != nil {
 		if out.aborted != nil {
-			reason, _, _ := strings.Cut(i18n.ErrorText(out.aborted), "\n")
+			reason := brief.FirstLine(i18n.ErrorText(out.aborted))
 			all = append(all, msg.T("note.aborted", "reason", reason))
 		} else if out.interrupted {
 			all = append(all, msg.T("note.interrupted"))

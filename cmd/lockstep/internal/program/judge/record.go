@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -27,7 +28,7 @@ type Layout struct {
 
 // ClaimKey returns the same string for all sequential znodes of one parent, and otherwise the path.
 func ClaimKey(path string) string {
-	if zk.SequenceNumber(path) != "" {
+	if lockname.IsSequential(path) {
 		return zk.Parent(path) + "/"
 	}
 	return path

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/cause"
+	"lockstep/internal/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -53,7 +54,7 @@ func (s *State) changeZnode(c *Client, e Event) {
 // claims, it guesses from the kind of znode.
 func (l *Layout) isClaim(path string, mode trace.ZnodeMode) bool {
 	if len(l.Claims) == 0 {
-		return mode == trace.EphemeralZnode || zk.SequenceNumber(path) != ""
+		return mode == trace.EphemeralZnode || lockname.IsSequential(path)
 	}
 	return l.Claims[ClaimKey(path)]
 }
