@@ -91,12 +91,18 @@ func Credit() string { return commonText.T("language.credit") }
 func readMessages(tag, name string) Messages {
 	path := "messages/" + tag + "/" + name
 	data, _ := fs.ReadFile(files, path)
-	m, err := Parse(path, cmp.Or(installedFiles[path], string(data)))
+	source := cmp.Or(installedFiles[path], string(data))
+	m, err := Parse(path, source)
 	if err != nil {
 		panic(err) // the files are embedded, and tests parse all of them
 	}
+	if !keys.HasReferences(source) { // most files have none, and loading them is part of every start
+		return m
+	}
 	for key, text := range m {
-		m[key] = keys.ExpandReferences(text)
+		if keys.HasReferences(text) {
+			m[key] = keys.ExpandReferences(text)
+		}
 	}
 	return m
 }

@@ -63,10 +63,10 @@ func find(bindings []Binding, a Action) (Binding, bool) {
 // CoreKey returns the one of the twelve keys that has an action.
 func CoreKey(a Action) string { return core(a).Keys[0] }
 
-// IsCore reports whether a binding is that of one of the twelve keys.
-func (b Binding) IsCore() bool {
-	c, ok := find(Core, b.Action)
-	return ok && c.Keys[0] == b.Keys[0]
+// IsCore reports whether a key is one of the twelve, and a is its usual action.
+func IsCore(a Action, key string) bool {
+	c, ok := find(Core, a)
+	return ok && c.Keys[0] == key
 }
 
 // ActionOf returns the action of the key with a Bubble Tea name, or [None].
@@ -113,7 +113,7 @@ func (s *Screen) Key(a Action) string {
 
 // Named returns the screen with a name, or nil.
 func Named(name string) *Screen {
-	for _, s := range Screens() {
+	for _, s := range screens {
 		if s.Name == name {
 			return s
 		}
@@ -121,8 +121,10 @@ func Named(name string) *Screen {
 	return nil
 }
 
-// Screens returns the whole table.
-func Screens() []*Screen { return slices.Concat(terminalScreens, browserScreens) }
+var screens = slices.Concat(terminalScreens, browserScreens)
+
+// Screens returns the whole table. The caller must not modify it.
+func Screens() []*Screen { return screens }
 
 var symbols = map[string]string{"left": "←", "right": "→", "up": "↑", "down": "↓", "pgdown": "pgdn"}
 

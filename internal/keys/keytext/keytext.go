@@ -34,16 +34,21 @@ func PairFor(s *keys.Screen, a keys.Action) Hint {
 func Label(name string) string { return messages.T("label." + name) }
 
 // Legend returns a screen's key bar as a line of text, for a page.
-func Legend(s *keys.Screen) string {
+func Legend(s *keys.Screen) string { return barLine(s, keys.InProse, " · ") }
+
+// PlainBar returns a screen's key bar as a line of text, for a terminal.
+func PlainBar(s *keys.Screen) string { return barLine(s, keys.InBar, "   ") }
+
+func barLine(s *keys.Screen, keyName func(string) string, separator string) string {
 	var entries []string
 	for _, a := range s.Bar {
-		key := keys.InProse(s.Key(a))
+		key := keyName(s.Key(a))
 		if a == keys.Up {
-			key += "/" + keys.InProse(s.Key(keys.Down))
+			key += "/" + keyName(s.Key(keys.Down))
 		}
 		entries = append(entries, key+" "+HintFor(s, a).Label)
 	}
-	return strings.Join(entries, " · ")
+	return strings.Join(entries, separator)
 }
 
 // Describe says what an action does on a screen.
@@ -81,6 +86,9 @@ type Row struct {
 	Text    string
 }
 
+// IsCore reports whether a row is that of one of the twelve keys.
+func (r Row) IsCore() bool { return keys.IsCore(r.Actions[0], r.Keys[0]) }
+
 // CoreRows describes the twelve keys.
 func CoreRows() []Row { return describe(nil, rowsOf(keys.Core)) }
 
@@ -90,9 +98,8 @@ func Rows(s *keys.Screen) []Row {
 	isCommon := func(r Row) bool {
 		a := r.Actions[0]
 		_, hasOwnWords := variantOf(s, string(a))
-		isCore := keys.Binding{Action: a, Keys: r.Keys}.IsCore()
 		isEverywhere := s != keys.Everywhere && keys.Everywhere.Key(a) == r.Keys[0]
-		return (isCore || isEverywhere) && !hasOwnWords
+		return (r.IsCore() || isEverywhere) && !hasOwnWords
 	}
 	return describe(s, slices.DeleteFunc(rowsOf(s.All()), isCommon))
 }

@@ -30,9 +30,8 @@ func ownRows(screen *keys.Screen, unavailable ...keys.Action) (rows []row) {
 			continue
 		}
 		list := keyList(r)
-		isCore := keys.Binding{Action: r.Actions[0], Keys: r.Keys}.IsCore()
 		closesMenu := r.Actions[0] == keys.Leave
-		if key := screen.Menu.Key(r.Actions[0]); key != "" && !isCore && !closesMenu && len(r.Actions) == 1 {
+		if key := screen.Menu.Key(r.Actions[0]); key != "" && !r.IsCore() && !closesMenu && len(r.Actions) == 1 {
 			list += ", " + screen.Key(screen.Opener) + " " + key
 		}
 		rows = append(rows, row{keys: list, text: r.Text})
