@@ -67,7 +67,7 @@ func alignByTime(sides ...*side) alignment {
 			return a
 		}
 		to := positionAt(t, at, sides)
-		if len(sides) > 2 {
+		if isThreeWay(sides) {
 			to = positionAround(t, at, sides)
 		}
 		atKeyEvent := false
@@ -140,7 +140,7 @@ func (m *Model) seek(index int) {
 	m.index = max(0, min(index, len(m.positions)-1))
 	for i, s := range m.sides {
 		s.seek(m.positions[m.index][i])
-		if len(m.sides) > 2 && m.index > 0 {
+		if isThreeWay(m.sides) && m.index > 0 {
 			s.showSince(m.positions[m.index-1][i], m.eventsShown(m.index-1, i), m.eventsShown(m.index, i))
 		}
 	}
@@ -149,7 +149,7 @@ func (m *Model) seek(index int) {
 // eventsShown returns the number of events of run i that the position with the given index shows.
 func (m *Model) eventsShown(index, i int) int {
 	at := m.positions[index]
-	if len(m.sides) > 2 && m.byTime {
+	if isThreeWay(m.sides) && m.byTime {
 		return m.sides[i].eventsBy(m.timeOf(at), at[i])
 	}
 	return m.sides[i].eventsAt(at[i])

@@ -24,7 +24,7 @@ func (m *Model) drawExplanation(h int) []string {
 			return lines
 		}
 	}
-	if len(m.sides) > 2 || m.topologyVisible && m.w < sideBySideWidth {
+	if isThreeWay(m.sides) || m.topologyVisible && m.w < sideBySideWidth {
 		return m.drawNarration(h)
 	}
 	if h < minExplanationHeight || m.w < sideBySideWidth {
@@ -48,7 +48,7 @@ func (m *Model) drawNarration(h int) []string {
 	var lines []string
 	for _, s := range moved {
 		var text []string
-		if len(m.sides) > 2 {
+		if isThreeWay(m.sides) {
 			if text = m.verdicts(s, w); len(text) > perRun {
 				text = s.quiz.Results(m.look, w)
 			}
@@ -89,7 +89,7 @@ func (m *Model) drawResults(h int) []string {
 	var results []*scenarios.Result
 	for _, s := range m.sides {
 		name := s.shortLabel()
-		if len(m.sides) > 2 {
+		if isThreeWay(m.sides) {
 			name = s.paramValue()
 		}
 		rows[0], results = append(rows[0], name), append(results, s.rec.Result)
@@ -121,7 +121,7 @@ func (m *Model) drawResults(h int) []string {
 		}
 		lines = append(lines, line)
 	}
-	if len(m.sides) > 2 {
+	if isThreeWay(m.sides) {
 		for _, s := range m.sides {
 			name := " " + s.paramValue() + ": "
 			if scores := s.quiz.Results(m.look, m.w-3-look.Width(name)); len(scores) == 1 && len(lines)+3 <= h {

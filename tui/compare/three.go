@@ -10,10 +10,13 @@ import (
 // Three pictures share the lines beneath them. From the top, the screen has the titles and the pictures, their captions, in a
 // tall window their sequence diagrams, and one box that takes the remaining lines.
 
+// isThreeWay reports whether a comparison has three runs instead of two.
+func isThreeWay(sides []*side) bool { return len(sides) > 2 }
+
 // sharesCaptions reports whether the screen shows three pictures of locks. An outline of znodes has no caption to share.
 func (m *Model) sharesCaptions() bool {
 	isOutline := func(s *side) bool { return s.topology.IsOutline(s.rec) }
-	return len(m.sides) > 2 && m.topologyVisible && !slices.ContainsFunc(m.sides, isOutline)
+	return isThreeWay(m.sides) && m.topologyVisible && !slices.ContainsFunc(m.sides, isOutline)
 }
 
 // pictureColumns returns the picture of each run.
