@@ -17,23 +17,17 @@ import (
 
 // Names of the server settings that a [LimitError] can report.
 const (
-	MaxClientCnxns       = "maxClientCnxns"
+	MaxClientCnxns       = zkclient.MaxClientCnxns
 	ExtendedTypesEnabled = "extendedTypesEnabled"
 )
 
-// LimitError reports that the servers' configuration does not allow a run to continue.
-type LimitError struct {
-	Setting string // name of the setting in zoo.cfg
-	message string
-}
-
-func (e *LimitError) Error() string { return e.message }
+// LimitError reports that the servers' configuration does not allow a run to continue. Its field Setting is the name
+// of the setting in zoo.cfg.
+type LimitError = zkclient.LimitError
 
 // connectionLimitError returns the error for a connection that the server at addr dropped while it served others.
 func (w *World) connectionLimitError(addr string) error {
-	return &LimitError{MaxClientCnxns, fmt.Sprintf("%s refused a connection while the ensemble was serving others; "+
-		"the likely cause is %s, which limits the connections from one address (60 by default); "+
-		"this run needs one for each client (%d) and one or two more", addr, MaxClientCnxns, len(w.members))}
+	return zkclient.ConnectionLimitError(addr, fmt.Sprintf("this run needs one for each client (%d) and one or two more", len(w.members)))
 }
 
 // droppedHint returns a suffix for an error message that lists the usual reasons why a server drops a connection. It
@@ -117,8 +111,8 @@ func (w *World) explainDropped(addr string, err error) error {
 // haltIfDisabled ends the run if a reply shows that the server has turned off a feature that the request needs.
 func (cn *conn) haltIfDisabled(op zk.Op, code zk.Error) {
 	if op == zk.OpCreateTTL && code == zk.ErrUnimplemented && !cn.world.cfg.AllowNoTTL {
-		cn.world.rt.Halt(&LimitError{ExtendedTypesEnabled, fmt.Sprintf("%s has TTL znodes turned off, which is ZooKeeper's default; "+
-			"set %s=true in zoo.cfg on every server, or use --on real", cn.world.servers[cn.server].addr, ExtendedTypesEnabled)})
+		cn.world.rt.Halt(zkclient.NewLimitError(ExtendedTypesEnabled, fmt.Sprintf("%s has TTL znodes turned off, which is ZooKeeper's default; "+
+			"set %s=true in zoo.cfg on every server, or use --on real", cn.world.servers[cn.server].addr, ExtendedTypesEnabled)))
 	}
 }
 

@@ -121,9 +121,9 @@ func (w *World) createTree(sess *zkclient.Session) error {
 		return &UnusableError{"creating " + path, []Attempt{{sess.Addr(), w.cfg.Dialer.ExplainCreate(path, err)}}}
 	}
 	tree := zk.InitialTree(w.cfg.Locks, w.cfg.Tree)
-	failure, failed := errors.AsType[*zkchroot.CreateError](w.chroot.Create(sess, tree))
-	w.mayHaveZnodes = !failed || failure.LeftZnodes
-	if failed {
+	var err error
+	w.mayHaveZnodes, err = w.chroot.Create(sess, tree)
+	if failure, ok := errors.AsType[*zkchroot.CreateError](err); ok {
 		return fail(failure.Path, failure.Err)
 	}
 	znodes := append([]zk.Znode{{Path: "/"}}, tree...)

@@ -80,6 +80,19 @@ func runOnLimitedServer(t *testing.T, args string, status int, want ...string) s
 	return stdout.String()
 }
 
+// writeOrderedScenario returns the path of a scenario in which the clients queue for a lock. Its last step makes a real
+// server follow the simulator.
+func writeOrderedScenario(t *testing.T, name string, clients int) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), name+".yaml")
+	text := fmt.Sprintf("title: Queue\nchapter: Tests\ngoal: Test.\nlock: queue\nprocesses: %d\n"+
+		"script: [start: all, until: settled, stop: End.]\n", clients)
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
 // The subtests share the server's connections, so they run one at a time.
 func TestServerLimits(t *testing.T) {
 	ensembletest.Require(t)
@@ -117,6 +130,10 @@ func TestServerLimits(t *testing.T) {
 	})
 	t.Run("verify runs what fits alone", func(t *testing.T) {
 		runOnLimitedServer(t, "verify queue queue --set n=10"+on, 0, "2 scenarios matched.")
+	})
+	t.Run("verify skips a followed run and continues", func(t *testing.T) {
+		large, small := writeOrderedScenario(t, "large", 2*connectionLimit), writeOrderedScenario(t, "small", 2)
+		runOnLimitedServer(t, "verify "+large+" "+small+on, exitServerUnavailable, "large: skipped", tooMany, "1 scenario matched")
 	})
 	t.Run("TTL znodes", func(t *testing.T) {
 		runOnLimitedServer(t, "run kinds --quiet"+on, exitServerUnavailable, "extendedTypesEnabled=true")

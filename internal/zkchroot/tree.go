@@ -25,8 +25,6 @@ type Session interface {
 type CreateError struct {
 	Path string // on the servers
 	Err  error
-	// LeftZnodes reports whether the root may exist, and so needs to be removed.
-	LeftZnodes bool
 }
 
 func (e *CreateError) Error() string { return "creating " + e.Path + ": " + e.Err.Error() }
@@ -55,12 +53,12 @@ func missingSteps(tree []zk.Znode, z zk.Znode) int {
 }
 
 // Create creates the root and a tree from [zk.InitialTree] beneath it. It ignores a sequence number that is
-// [Unreachable]. Any error is a [*CreateError].
-func (c Root) Create(s Session, tree []zk.Znode) error {
+// [Unreachable]. It reports whether the root may exist, and so needs to be removed. Any error is a [*CreateError].
+func (c Root) Create(s Session, tree []zk.Znode) (mayExist bool, err error) {
 	for i, z := range slices.Concat([]zk.Znode{{Path: "/"}}, tree) {
 		if _, _, err := s.Do(zk.NewCreate(c.Resolve(z.Path), z.Data, zk.Persistent, nil, 0)); err != nil {
 			isRejected := errors.As(err, new(zk.Error)) // without a reply, the request may have succeeded
-			return &CreateError{c.Resolve(z.Path), err, i > 0 || !isRejected}
+			return i > 0 || !isRejected, &CreateError{c.Resolve(z.Path), err}
 		}
 	}
 	for _, z := range tree {
@@ -69,10 +67,10 @@ func (c Root) Create(s Session, tree []zk.Znode) error {
 		}
 		child := zk.Join(c.Resolve(z.Path), rand.Text())
 		if err := createAndDelete(s, child, missingSteps(tree, z)); err != nil {
-			return &CreateError{child, err, true}
+			return true, &CreateError{child, err}
 		}
 	}
-	return nil
+	return true, nil
 }
 
 // createAndDelete creates a znode and deletes it again, a number of times.

@@ -29,7 +29,7 @@ func (t *Target) Confirm(ctx context.Context, rec *scenarios.Recording) (*scenar
 	if err := cmp.Or(ordered.Check(rec), t.CheckSystem()); err != nil {
 		return nil, err
 	}
-	cfg := follow.Config{Servers: t.addrs, Dialer: t.Dialer, Znode: realzk.NewZnode(cmp.Or(t.chroot, "/")), Remove: t.Existing()}
+	cfg := follow.Config{Servers: t.addrs, Dialer: t.Dialer, Znode: realzk.NewZnode(cmp.Or(t.chroot, "/")), Existing: t.Existing()}
 	var sweep *sweeper
 	if t.Existing() {
 		sweep = startSweeper(t.addrs, cfg.Znode, t.Dialer.Security())

@@ -46,6 +46,7 @@ func TestRealServer(t *testing.T) {
 	t.Run("OtherCourse", s.testOtherCourse)
 	t.Run("Counterexample", s.testCounterexample)
 	t.Run("LostClose", s.testLostClose)
+	t.Run("ConnectionLimit", s.testConnectionLimit)
 	t.Run("Interrupts", s.testInterrupts)
 	if left := s.runZnodes(t); len(left) > 0 {
 		t.Errorf("the runs left %v", left)
@@ -56,7 +57,7 @@ func TestRealServer(t *testing.T) {
 type server string
 
 func (s server) try(ctx context.Context, rec *scenarios.Recording) (confirmed *scenarios.Recording, err error) {
-	run := New(ctx, Config{Servers: []string{string(s)}, Znode: realzk.NewZnode("/"), Remove: true}, rec)
+	run := New(ctx, Config{Servers: []string{string(s)}, Znode: realzk.NewZnode("/"), Existing: true}, rec)
 	defer func() { err = errors.Join(err, run.Close()) }()
 	if err := run.Prepare(); err != nil {
 		return nil, err

@@ -36,7 +36,8 @@ type Config struct {
 	Servers []string
 	Dialer  *zkclient.Dialer // may be nil
 	Znode   string           // the run's chroot, from realzk.NewZnode
-	Remove  bool             // whether Close removes the znodes, which temporary servers do not need
+	// Existing is false for temporary servers, which have no connection limit and need no removal of znodes.
+	Existing bool
 }
 
 // A ServerError reports that the real server failed during a run. It is no verdict about the run.
@@ -94,12 +95,10 @@ func (r *Run) Prepare() error {
 		return err
 	}
 	if r.admin, err = r.dial(zk.ConnectRequest{}, nil); err != nil {
-		return err
+		return &realzk.UnusableError{Doing: "connecting", Tried: []realzk.Attempt{{Addr: r.addr, Err: err}}}
 	}
-	err = r.root.Create(r.admin, ordered.InitialTree(r.simulated))
-	failure, failed := errors.AsType[*zkchroot.CreateError](err)
-	r.mayHaveZnodes = !failed || failure.LeftZnodes
-	if failed {
+	r.mayHaveZnodes, err = r.root.Create(r.admin, ordered.InitialTree(r.simulated))
+	if failure, ok := errors.AsType[*zkchroot.CreateError](err); ok {
 		return &realzk.UnusableError{Doing: "creating " + failure.Path, Tried: []realzk.Attempt{{Addr: r.addr, Err: r.dialer.ExplainCreate(failure.Path, failure.Err)}}}
 	}
 	hdr, _, err := r.admin.Do(&zk.ExistsRequest{Path: string(r.root)})
@@ -158,10 +157,14 @@ func (r *Run) isOver() bool { return r.difference != nil || r.err != nil || r.ct
 
 // fail ends the run with an error of the connection, if err is not nil, and reports whether it did.
 func (r *Run) fail(err error) bool {
-	if err != nil {
-		r.err = cmp.Or[error](r.err, &ServerError{r.addr, err})
+	if err == nil {
+		return false
 	}
-	return err != nil
+	if !errors.As(err, new(*realzk.LimitError)) { // a server that enforces a limit has not failed
+		err = &ServerError{r.addr, err}
+	}
+	r.err = cmp.Or(r.err, err)
+	return true
 }
 
 // differ ends the run before its current step, whose simulated effects did not take place on the real server.
@@ -211,7 +214,7 @@ func (r *Run) findEnd() (events int) {
 	return events
 }
 
-// Close closes the run's sessions, and removes its znodes if the configuration asks for that. Any error is a
+// Close closes the run's sessions, and removes its znodes from an existing ensemble. Any error is a
 // [*realzk.CleanupError].
 func (r *Run) Close() error {
 	giveUp := time.AfterFunc(grace, r.disconnect) // a session that stays open expires by itself
@@ -225,7 +228,7 @@ func (r *Run) Close() error {
 	}
 	giveUp.Stop()
 	r.disconnect()
-	if !r.cfg.Remove || !r.mayHaveZnodes {
+	if !r.cfg.Existing || !r.mayHaveZnodes {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)

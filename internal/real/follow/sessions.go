@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/mirror"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/zkclient"
-	"lockstep/realzk"
 	"lockstep/zk"
 )
 
@@ -56,14 +55,23 @@ func (q *eventQueue) pop() (e zk.Event, ok bool) {
 func (r *Run) dial(req zk.ConnectRequest, onEvent func(zk.Event)) (*zkclient.Session, error) {
 	req.Timeout = math.MaxInt32
 	conn, err := r.dialer.Dial(r.connections, r.addr, req, onEvent)
-	if zkclient.Dropped(err) {
-		return nil, fmt.Errorf("%w; the likely cause is %s, which limits the connections from one address (60 by default); "+
-			"this run needs one for each session and two more", err, realzk.MaxClientCnxns)
+	if r.isConnectionLimit(err) {
+		return nil, zkclient.ConnectionLimitError(r.addr, "this run needs one for each session and two more")
 	}
 	if err == nil {
 		context.AfterFunc(r.connections, conn.Disconnect)
 	}
 	return conn, err
+}
+
+// isConnectionLimit reports whether a dial appears to have failed because of the server's connection limit. A server that
+// fails also drops new connections, but it does not answer on the established ones.
+func (r *Run) isConnectionLimit(dialErr error) bool {
+	if !r.cfg.Existing || r.admin == nil || !zkclient.Dropped(dialErr) {
+		return false
+	}
+	_, _, err := r.admin.Do(&zk.ExistsRequest{Path: string(r.root)})
+	return err == nil
 }
 
 // resume moves a session to a new real connection, which has no watches.
