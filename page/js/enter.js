@@ -9,13 +9,18 @@ function isTaken() {
   return Boolean(document.querySelector("dialog[open]") ?? focused?.matches(controls));
 }
 
+/** Presses the button that continues the course, and reports whether the screen has one. */
+export function pressContinue() {
+  const button = [...document.querySelectorAll(".onward.primary, #start")].find(link => link.getClientRects().length > 0);
+  if (!(button instanceof HTMLElement)) return false;
+  button.click();
+  return true;
+}
+
 addEventListener("keydown", event => {
   const { key, repeat, isComposing, shiftKey, ctrlKey, altKey, metaKey } = event;
   if (key !== "Enter" || repeat || isComposing || shiftKey || ctrlKey || altKey || metaKey || isTaken()) return;
-  const button = [...document.querySelectorAll(".onward.primary, #start")].find(link => link.getClientRects().length > 0);
-  if (!(button instanceof HTMLElement)) return;
-  event.preventDefault();
-  button.click();
+  if (pressContinue()) event.preventDefault();
 }, true);
 
 for (const type of ["focusin", "focusout", "input", "keyup"]) {

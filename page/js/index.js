@@ -3,10 +3,11 @@
 import { chart } from "./chart.js";
 import { courseItem } from "./course.js";
 import { byId, formatter, html, reducedMotion } from "./dom.js";
+import { pressContinue } from "./enter.js";
 import { actionOf, leavePage, showKeyHelp } from "./keys.js";
 import { Playback } from "./playback.js";
 import { choosePath, isCompleted, markCompleted, onProgress } from "./progress.js";
-import { chooseRow, pressContinue, startScreens } from "./screens.js";
+import { chooseRow, startScreens } from "./screens.js";
 import { search } from "./search.js";
 import { Topology } from "./topology.js";
 

@@ -104,11 +104,6 @@ export function chooseRow(number) {
   else select("#map a")[number - 1]?.click();
 }
 
-/** Presses the button that continues the course, if the screen has one. */
-export function pressContinue() {
-  select(".onward.primary, #start").find(link => link.getClientRects().length > 0)?.click();
-}
-
 /** Shows the screens and the progress, and keeps them up to date. */
 export function startScreens() {
   for (const link of select(".chapter a")) {
