@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockstep/check/internal/store"
+	"lockstep/internal/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -151,10 +152,10 @@ func (r *exploredRun) clientBranches(i int) (all []branch) {
 	if r.proc(i).Life != trace.Alive {
 		return nil
 	}
-	for k := range r.world.Timers(node, "wake") {
+	for k := range r.world.Timers(node, timerlabel.Wake) {
 		all = append(all, branch{kind: wakeClient, client: i, arg: k + 1})
 	}
-	if len(r.world.Timers(node, "retry")) > 0 {
+	if len(r.world.Timers(node, timerlabel.Retry)) > 0 {
 		all = append(all, branch{kind: redial, client: i})
 	}
 	switch {
@@ -276,7 +277,7 @@ func (r *exploredRun) take(b branch) {
 		c.wakeups++
 		c.log.add(b)
 	case redial:
-		r.fireTimer(node, scenarios.Step{Text: "retry"})
+		r.fireTimer(node, scenarios.Step{Text: timerlabel.Retry})
 		c.log.add(b)
 	case endHold:
 		r.performAt(scenarios.Release, node)

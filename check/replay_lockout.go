@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/check/internal/client"
+	"lockstep/internal/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -120,7 +121,9 @@ func (r *replay) pendingSteps(node trace.Node) []sim.Choice {
 		involvesClient := c.Node == node || c.From == node
 		return c.Message == nil || !involvesClient
 	})
-	return slices.Concat(messages, r.world.Timers(node, "wake"), r.world.Timers(node, "retry"), r.world.BlockTimers(node))
+	wakes := r.world.Timers(node, timerlabel.Wake)
+	retries := r.world.Timers(node, timerlabel.Retry)
+	return slices.Concat(messages, wakes, retries, r.world.BlockTimers(node))
 }
 
 // take performs one of the results of pendingSteps.
@@ -131,9 +134,9 @@ func (r *replay) take(c sim.Choice) {
 	case role == serverRole:
 		blocked := r.world.Node(c.Node).(sim.Blocker).BlockedClient(c.Timer)
 		r.fireOnServer(slices.Index(r.nodes.clients, blocked), r.world.Meaning(c))
-	case r.world.Meaning(c) == "retry":
-		r.fireTimer(c.Node, scenarios.Step{Text: "retry"})
+	case r.world.Meaning(c) == timerlabel.Retry:
+		r.fireTimer(c.Node, scenarios.Step{Text: timerlabel.Retry})
 	default:
-		r.fireTimer(c.Node, scenarios.Step{Count: 1 + slices.Index(r.world.Timers(c.Node, "wake"), c)})
+		r.fireTimer(c.Node, scenarios.Step{Count: 1 + slices.Index(r.world.Timers(c.Node, timerlabel.Wake), c)})
 	}
 }

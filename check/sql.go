@@ -5,6 +5,7 @@ import (
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
+	"lockstep/internal/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -58,9 +59,9 @@ func (r *replay) simulateServe(i int) {
 	case !r.state.server.Running(r.state.session(i)):
 		r.deliverNext(r.nodes.standalone(), r.nodes.clients[i])
 	case wait == nil || r.state.cancelsStatement(i):
-		r.fireOnServer(i, "resume")
+		r.fireOnServer(i, timerlabel.Resume)
 	case wait.Deadlock:
-		r.fireOnServer(i, "deadlock")
+		r.fireOnServer(i, timerlabel.Deadlock)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/database"
+	"lockstep/internal/timerlabel"
 	"lockstep/lock/simenv"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -54,7 +55,12 @@ const (
 	timerTimeout
 )
 
-var timerPurposes = [...]string{timerExpire: "expire", timerResume: "resume", timerDeadlock: "deadlock", timerTimeout: "block"}
+var timerPurposes = [...]string{
+	timerExpire:   "expire",
+	timerResume:   timerlabel.Resume,
+	timerDeadlock: timerlabel.Deadlock,
+	timerTimeout:  timerlabel.Block,
+}
 
 // Fire handles a timer that continues or ends a statement, or that marks the expiry of a row.
 func (s *Server) Fire(p sim.Place, t sim.Timer) {

@@ -1,6 +1,7 @@
 package fakeredis
 
 import (
+	"lockstep/internal/timerlabel"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -12,7 +13,7 @@ func (s *Server) Meaning(t sim.Timer) string {
 		return sim.Stale
 	}
 	return [...]string{timerExpiry: "expire", timerDisk: "disk", timerSync: "join", timerWait: "answer", timerLag: "lag",
-		timerPop: "block"}[t.Kind]
+		timerPop: timerlabel.Block}[t.Kind]
 }
 
 // Meaning returns a one-word label for a sentinel's timer.

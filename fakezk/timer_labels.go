@@ -1,6 +1,7 @@
 package fakezk
 
 import (
+	"lockstep/internal/timerlabel"
 	"lockstep/sim"
 	"lockstep/zk"
 )
@@ -16,12 +17,12 @@ func (c *client) Meaning(t sim.Timer) string {
 	case current && c.dialing && t.Kind == timerConnect:
 		return "connect"
 	case current && !c.dialing && !connected && t.Kind == timerRetry:
-		return "retry"
+		return timerlabel.Retry
 	}
 	return sim.Stale
 }
 
 // Meaning implements [sim.TimerLabeler].
 func (s *Server) Meaning(t sim.Timer) string {
-	return [...]string{timerExpiry: "expiry", timerSweep: "sweep", timerTick: "tick", timerRefused: "refused"}[t.Kind]
+	return [...]string{timerExpiry: "expiry", timerSweep: timerlabel.Sweep, timerTick: "tick", timerRefused: "refused"}[t.Kind]
 }

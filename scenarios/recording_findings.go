@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/aside"
 	"lockstep/internal/findings"
+	"lockstep/internal/timerlabel"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace"
@@ -130,7 +131,7 @@ func (r *runner) pending() findings.Pending {
 		if phase := t.Head().Procs[n].Phase; info.Role != trace.Process || phase == trace.NotStarted || phase == trace.Done {
 			continue
 		}
-		if len(world.Timers(n, "wake")) > 0 {
+		if len(world.Timers(n, timerlabel.Wake)) > 0 {
 			pending.Timers = append(pending.Timers, n)
 		}
 		if world.AwaitsOrder(n, GoOn) {

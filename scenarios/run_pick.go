@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/timerlabel"
 	"lockstep/lock/resource"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
@@ -125,7 +126,7 @@ func (s *Simulation) resolvePick(p Pick) (take func(), err error) {
 // Deprecated: Use [Play.Choices], which lists every step that can be taken next.
 func (s *Simulation) NextRoutineStep() (Pick, bool) {
 	for _, c := range s.world.Choices() {
-		if c.Message != nil && !c.Message.Tag().Class.Heartbeat() || s.world.Meaning(c) == "wake" {
+		if c.Message != nil && !c.Message.Tag().Class.Heartbeat() || s.world.Meaning(c) == timerlabel.Wake {
 			continue
 		}
 		p := Pick{Node: s.Trace().Name(c.Node)}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/timerlabel"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -125,7 +126,7 @@ func (p *Proc) Fire(place Place, t Timer) {
 func (p *Proc) Meaning(t Timer) string {
 	switch t.Kind {
 	case timerWake:
-		return "wake"
+		return timerlabel.Wake
 	case timerRequestTimeout:
 		if p.connForRequest(t.Arg) == nil {
 			return Stale

@@ -1,0 +1,20 @@
+// Package timerlabel names the timers that the checker and the scenario runner look up in a simulated world. It is intended
+// for Lockstep's own use.
+//
+// A node returns a label from its Meaning method; see sim.TimerLabeler. A label is also the end of the key of a "timer."
+// message. Saved scenarios contain every label here except Wake, so the values must not change.
+package timerlabel
+
+// Timers of a client.
+const (
+	Wake  = "wake"  // set by the client's program, as for a sleep or the timeout of a wait
+	Retry = "retry" // the ZooKeeper library tries to reconnect
+)
+
+// Timers of a server.
+const (
+	Sweep    = "sweep"    // ZooKeeper deletes unused container and TTL znodes
+	Block    = "block"    // a blocked request times out
+	Resume   = "resume"   // the database continues a statement
+	Deadlock = "deadlock" // the database checks a waiting statement for a deadlock
+)
