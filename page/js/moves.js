@@ -13,7 +13,13 @@ import { actionOf, keysOf, legendOf } from "./keys.js";
  * simulator.option, simulator.optionGroup and simulator.optionsResponse in Go.
  * @typedef {{text: string, then: string, link: string, key?: string, mends?: boolean, fault?: string}} Move
  * @typedef {Target & {about: string, key?: string, ideas: Move[]}} Group
- * @typedef {{acts?: Move[], groups: Group[] | null, clients?: string[], servers?: string[], values: unknown[] | null}} Options
+ * @typedef {object} Options
+ * @property {Move[]} [acts]
+ * @property {Group[] | null} groups
+ * @property {string[]} [clients]
+ * @property {string[]} [servers]
+ * @property {unknown[] | null} values
+ * @property {string[]} generalKeys
  */
 
 /**
@@ -32,9 +38,6 @@ import { actionOf, keysOf, legendOf } from "./keys.js";
  * @property {(values: unknown[]) => HTMLElement} setup returns the form for the parameters
  */
 
-/** The keys of the moves that concern no running client, and so work on every tab: arrive, wait and finish. */
-const generalKeys = ["n", "w", "y"];
-
 const keyScreen = "page-moves";
 
 /** @type {(list: unknown[], index: number) => number} */
@@ -44,6 +47,9 @@ export class MovePicker {
   #list = html("div", { class: "ideas", "aria-live": "polite" });
   #say;
   #actions;
+
+  /** The keys of the moves that concern no running client, and so work on every tab. */
+  #generalKeys;
 
   /** @type {Tab[]} the most relevant first */
   #tabs = [];
@@ -69,9 +75,10 @@ export class MovePicker {
    * @param {import("./dom.js").Say} say
    * @param {Actions} actions
    */
-  constructor({ acts, groups, clients = [], servers = [], values }, target, say, actions) {
+  constructor({ acts, groups, clients = [], servers = [], values, generalKeys }, target, say, actions) {
     this.#say = say;
     this.#actions = actions;
+    this.#generalKeys = generalKeys;
     if (acts) {
       this.#next = { label: say("moves.next"), moves: acts };
       this.#tabs.push(this.#next);
@@ -217,7 +224,7 @@ export class MovePicker {
   #moveFor(key) {
     let tabs = [this.#selected];
     if (this.#selected === this.#next) tabs = this.#tabs;
-    else if (generalKeys.includes(key)) tabs = [this.#next];
+    else if (this.#generalKeys.includes(key)) tabs = [this.#next];
     return tabs.flatMap(tab => tab?.moves ?? []).find(move => move.key === key);
   }
 }

@@ -24,6 +24,8 @@ type optionsResponse struct {
 	Clients []string      `json:"clients,omitempty"` // the nodes that have tabs, in their order
 	Servers []string      `json:"servers,omitempty"`
 	Params  []param       `json:"values"`
+
+	GeneralKeys []string `json:"generalKeys"` // the keys that make a move of Acts on every tab
 }
 
 // An optionGroup holds the acts and faults of a node, or the faults of its network link. If Node is empty, it holds
@@ -93,7 +95,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := optionsResponse{Params: r.params()}
+	all := optionsResponse{Params: r.params(), GeneralKeys: act.GeneralKeys()}
 	for _, o := range options.Acts {
 		all.Acts = append(all.Acts, r.newOption(o, linkTo))
 	}

@@ -16,6 +16,13 @@ func keysOf(options []option) (keys string) {
 	return keys
 }
 
+func TestGeneralKeys(t *testing.T) {
+	keys := send(t, new(Simulator), Request{Ask: "ideas", Link: "lesson=queue", Step: 5}).GeneralKeys
+	if got, want := strings.Join(keys, " "), "n w y"; got != want {
+		t.Errorf("keys that work on every tab = %q, want %q", got, want)
+	}
+}
+
 // Only a driven run can be finished, and every act has a preview.
 func TestNextMoves(t *testing.T) {
 	var s Simulator

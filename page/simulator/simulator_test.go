@@ -17,6 +17,7 @@ type response struct {
 	Step        int
 	Steps       []any
 	Acts        []option
+	GeneralKeys []string
 	Groups      []optionGroup
 	Values      []param
 	Lock        string

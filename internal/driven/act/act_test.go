@@ -3,7 +3,41 @@ package act
 import (
 	"strings"
 	"testing"
+
+	"lockstep/trace/fault"
 )
+
+func TestEveryKind(t *testing.T) {
+	cases := [len(table)]struct{ text, name, report string }{
+		Release: {"release c1", "c1 releases", "You tell c1 to go on, but it sends nothing yet."},
+		GoOn:    {"go on c1", "c1 goes on", "You tell c1 to go on, but it sends nothing yet."},
+		Start:   {"start c6", "c6 arrives", ""},
+		GiveUp:  {"give up c2", "c2 gives up", "You tell c2 to give up, but it sends nothing yet."},
+		Wait:    {"wait 2s", "wait 2 s", "You have waited 2 s."},
+		Delete:  {"delete /lock/a", "delete a", ""},
+	}
+	for kind, c := range cases {
+		a, err := Parse(c.text)
+		if err != nil || a.Kind != Kind(kind) {
+			t.Fatalf("Parse(%q) = %+v, %v; want kind %d", c.text, a, err, kind)
+		}
+		if a.String() != c.text || a.Name() != c.name || a.Report() != c.report {
+			t.Errorf("got %q, %q and %q, want %q", a, a.Name(), a.Report(), c)
+		}
+	}
+}
+
+func TestNoFaultHasTheKeyOfAnAct(t *testing.T) {
+	isTaken := map[string]bool{FinishKey: true}
+	for _, s := range table {
+		isTaken[s.key] = true
+	}
+	for _, kind := range fault.Kinds() {
+		if key := kind.Spec().Key; isTaken[key] {
+			t.Errorf("%v has the key %q", kind, key)
+		}
+	}
+}
 
 func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
