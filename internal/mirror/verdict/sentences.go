@@ -179,7 +179,7 @@ func (d *Difference) sentence(server string) string {
 		return messages.T("difference.child-order", args...)
 	case Chroot:
 		return messages.T("difference.chroot", args...)
-	case Course:
+	case Behavior:
 		return messages.T("difference.course", args...)
 	case Lag:
 		return messages.T("difference.lag", args...)

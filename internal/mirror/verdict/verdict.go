@@ -102,8 +102,8 @@ const (
 	ChildOrder DifferenceKind = "child_order"
 	// Chroot means that Client acted differently after it had read "/"; see [Verdict.ReadsRoot].
 	Chroot DifferenceKind = "chroot"
-	// Course means that Client acted differently, although its replies differed only in session IDs and zxids.
-	Course DifferenceKind = "course"
+	// Behavior means that Client acted differently, although its replies differed only in session IDs and zxids.
+	Behavior DifferenceKind = "course"
 	// Lag means that a simulated follower served Client before it had learned of a commit, which a real server cannot be made to do.
 	Lag DifferenceKind = "lag"
 	// LostClose means that the simulated library of Client carried on after its close got no reply, as no real one does.

@@ -12,7 +12,7 @@
 //   - Each reply and watch event is compared with that of the simulated server (replies.go). The client's program then receives the
 //     real reply, with its session IDs, zxids and order of children. Only timestamps and the session timeout stay simulated, because
 //     they belong to the clock.
-//   - Those values could make a client act differently, so the events are compared with those of the first simulation (course.go).
+//   - Those values could make a client act differently, so the events are compared with those of the first simulation (events.go).
 //   - At the end, the server's znodes and watches are compared with the trace (state.go).
 //
 // All sessions use the same server, also on an ensemble, so every read sees all earlier writes.

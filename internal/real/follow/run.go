@@ -70,7 +70,7 @@ type Run struct {
 	world    *sim.World
 	sessions map[int64]*session // by simulated ID
 	zxids    zxidMap
-	course   *course
+	comparer *eventComparer
 	boundary int // number of events before the current step
 
 	difference *verdict.Difference
@@ -84,7 +84,7 @@ func New(ctx context.Context, cfg Config, simulated *scenarios.Recording) *Run {
 	return &Run{
 		cfg: cfg, root: zkchroot.Root(cfg.Znode), dialer: cfg.Dialer.WithPatience(patience), simulated: simulated,
 		ctx: ctx, connections: connections, disconnect: func() { stop(); disconnect() },
-		sessions: map[int64]*session{}, course: newCourse(simulated.Trace),
+		sessions: map[int64]*session{}, comparer: newEventComparer(simulated.Trace),
 	}
 }
 
@@ -149,7 +149,7 @@ func (r *Run) Proceed() bool {
 		return false
 	}
 	r.boundary = r.world.Trace().Len()
-	return r.course.keepsUp(r.world.Trace())
+	return r.comparer.matchesSoFar(r.world.Trace())
 }
 
 // isOver reports whether the server must get no more requests.
@@ -198,15 +198,15 @@ func (r *Run) findEnd() (events int) {
 		r.boundary = mirrored.Len()
 	}
 	events = r.boundary
-	departure := r.course.departure(mirrored, events, r.difference == nil)
-	if departure != nil {
-		events = min(departure.Event+1, events) // the event that departs is real
+	mismatch := r.comparer.firstDifference(mirrored, events, r.difference == nil)
+	if mismatch != nil {
+		events = min(mismatch.Event+1, events) // the event that differs is real
 	}
 	switch lostClose := findLostClose(mirrored, events); {
 	case lostClose != nil:
 		r.difference, events = lostClose, lostClose.Event
-	case departure != nil:
-		r.difference = departure
+	case mismatch != nil:
+		r.difference = mismatch
 	default:
 		r.compareState()
 		r.blameSweep()

@@ -9,55 +9,60 @@ import (
 	"lockstep/trace"
 )
 
-// A course compares the events of a mirrored run with those of the simulated run that it repeats.
-type course struct {
+// An eventComparer compares the events of a mirrored run with those of the simulated run that it repeats.
+type eventComparer struct {
 	simulated *trace.Trace
 	cursor    *trace.Cursor // of simulated
 	compared  int           // number of events that are the same
 	// A lock may build a name from a session ID or a zxid, so the runs can have different names for one znode.
 	realNames, simulatedNames map[string]string
-	// suspects holds the latest reply to each client that may differ from the simulated one, and so would explain a departure.
+	// suspects holds the latest reply to each client that may differ from the simulated one, and so would explain a later difference.
 	suspects map[trace.Node]verdict.Difference
 	found    *verdict.Difference
 }
 
-// batch is the number of events that are compared at once. Reading the end of a trace costs as much for one event as for that many.
-const batch = 64
+// batchSize is the number of events that are compared at once. Reading the end of a trace costs as much for one event as for that many.
+const batchSize = 64
 
-func newCourse(simulated *trace.Trace) *course {
-	return &course{simulated: simulated, cursor: simulated.Cursor(),
-		realNames: map[string]string{}, simulatedNames: map[string]string{}, suspects: map[trace.Node]verdict.Difference{}}
+func newEventComparer(simulated *trace.Trace) *eventComparer {
+	return &eventComparer{
+		simulated:      simulated,
+		cursor:         simulated.Cursor(),
+		realNames:      map[string]string{},
+		simulatedNames: map[string]string{},
+		suspects:       map[trace.Node]verdict.Difference{},
+	}
 }
 
-// keepsUp reports whether the mirrored run is not yet known to depart. It may notice a departure some events late.
-func (c *course) keepsUp(mirrored *trace.Trace) bool {
-	if mirrored.Len() >= c.compared+batch {
-		c.departure(mirrored, mirrored.Len(), false)
+// matchesSoFar reports whether no difference has been found. It compares events in batches, so it may notice one late.
+func (c *eventComparer) matchesSoFar(mirrored *trace.Trace) bool {
+	if mirrored.Len() >= c.compared+batchSize {
+		c.firstDifference(mirrored, mirrored.Len(), false)
 	}
 	return c.found == nil
 }
 
-// departure returns the first difference among a number of events, or nil. If the run is complete, missing events count too.
-func (c *course) departure(mirrored *trace.Trace, events int, isComplete bool) *verdict.Difference {
+// firstDifference returns the first difference among a number of events, or nil. If the run is complete, missing events count too.
+func (c *eventComparer) firstDifference(mirrored *trace.Trace, events int, isComplete bool) *verdict.Difference {
 	cursor := mirrored.Cursor()
 	for c.found == nil && c.compared < events {
 		real := new(cursor.At(c.compared))
 		if c.compared == c.simulated.Len() {
-			c.depart(nil, real)
+			c.recordDifference(nil, real)
 		} else if simulated := new(c.cursor.At(c.compared)); c.match(simulated, real) {
 			c.compared++
 		} else {
-			c.depart(simulated, real)
+			c.recordDifference(simulated, real)
 		}
 	}
 	if c.found == nil && isComplete && c.compared < c.simulated.Len() {
-		c.depart(new(c.cursor.At(c.compared)), nil)
+		c.recordDifference(new(c.cursor.At(c.compared)), nil)
 	}
 	return c.found
 }
 
 // match reports whether two events are the same, apart from the values that a real server chooses.
-func (c *course) match(simulated, real *trace.Event) bool {
+func (c *eventComparer) match(simulated, real *trace.Event) bool {
 	if shapeOf(simulated) != shapeOf(real) || !c.matchName(simulated.Msg.Path, real.Msg.Path) {
 		return false
 	}
@@ -81,7 +86,7 @@ func (c *course) match(simulated, real *trace.Event) bool {
 }
 
 // matchName reports whether two paths stand for the same znode. Two paths that are both new do.
-func (c *course) matchName(simulated, real string) bool {
+func (c *eventComparer) matchName(simulated, real string) bool {
 	knownReal, isSimulatedKnown := c.realNames[simulated]
 	_, isRealKnown := c.simulatedNames[real]
 	if isSimulatedKnown || isRealKnown {
@@ -102,7 +107,7 @@ func isReordered(simulated, real *trace.Msg) bool {
 	return !slices.Equal(a, b) && slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
-// A shape holds the parts of an event that cannot depend on session IDs or zxids, unless the run has taken another course.
+// A shape holds the parts of an event that cannot depend on session IDs or zxids, unless a client has acted differently.
 type shape struct {
 	at         trace.Time
 	kind       trace.Kind
@@ -124,8 +129,8 @@ func shapeOf(e *trace.Event) shape {
 	return s
 }
 
-// depart records the first pair of events that differ. One of them is nil if its run has ended.
-func (c *course) depart(simulated, real *trace.Event) {
+// recordDifference records the first pair of events that differ. One of them is nil if its run has ended.
+func (c *eventComparer) recordDifference(simulated, real *trace.Event) {
 	client := trace.NoNode
 	for _, e := range []*trace.Event{simulated, real} {
 		switch {
@@ -138,7 +143,7 @@ func (c *course) depart(simulated, real *trace.Event) {
 			client = e.Peer
 		}
 	}
-	c.found = &verdict.Difference{Kind: verdict.Course, Event: c.compared, Client: c.simulated.Name(client),
+	c.found = &verdict.Difference{Kind: verdict.Behavior, Event: c.compared, Client: c.simulated.Name(client),
 		Simulated: describeAction(simulated, client), Real: describeAction(real, client)}
 	if cause, isSuspect := c.suspects[client]; isSuspect {
 		c.found.Kind, c.found.Subject = cause.Kind, cause.Subject
