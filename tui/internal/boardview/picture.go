@@ -54,7 +54,7 @@ func (v *View) drawPicture(l *look.Look, w int, size topology.Size) []string {
 	lock := topology.Lock{Scene: p.lineup.Arrange(p.layout.At(cursor, v.Entry().From)), Run: p.scenes}
 	if p.hasAccount && lock.Scene.Account == nil { // the clients would otherwise spread into the account's columns
 		holders := len(v.Run.Holders(v.Move))
-		lock.Stake = topology.Holders(holders)
+		lock.Readout = topology.Holders(holders)
 	}
 	return lock.Draw(l, w, size).Lines()
 }

@@ -14,11 +14,11 @@ import (
 // lockPicture renders the lock at the full width of the window.
 func (m *Model) lockPicture(size topology.Size) *topology.Picture {
 	s, cursor := m.scene()
-	picture := topology.Lock{Scene: s, Stake: m.damage()}
+	picture := topology.Lock{Scene: s, Readout: m.damage()}
 	if m.hasAccount {
 		s.Account = accountview.At(cursor.Trace(), cursor.N())
-	} else if picture.Stake == nil {
-		picture.Stake = topology.Holders(len(cursor.State().Holders()))
+	} else if picture.Readout == nil {
+		picture.Readout = topology.Holders(len(cursor.State().Holders()))
 	}
 	return picture.Draw(m.look, m.w, size)
 }
@@ -47,13 +47,13 @@ func (m *Model) scene() (*scene.Scene, *trace.Cursor) {
 }
 
 // damage describes what the winning run has broken. It returns nil unless the screen shows the winning move.
-func (m *Model) damage() *topology.Stake {
+func (m *Model) damage() *topology.Readout {
 	if !m.showsWinningMove() {
 		return nil
 	}
 	t, run := m.Position.Trace, m.Position.Board
 	account, holders := view.AccountAt(t, t.Len()), run.Holders(run.Breaking)
-	damage := &topology.Stake{Broken: true}
+	damage := &topology.Readout{Broken: true}
 	switch {
 	case account != nil && account.Lost() > 0:
 		amounts := []any{"balance", account.Holds, "due", account.Due}

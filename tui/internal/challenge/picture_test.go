@@ -131,7 +131,7 @@ func labelFaults(lines []string) []string { return collision.FindAllString(uites
 var holderLabel = regexp.MustCompile(`c\d (HOLDER|STALE|EARLY)`)
 
 // The count agrees with the game's judge: it exceeds one exactly when a second holder has won the game.
-func TestStakeCountsTheHolders(t *testing.T) {
+func TestReadoutCountsTheHolders(t *testing.T) {
 	defer i18n.Use("en")()
 	forEachLock(t, func(t *testing.T, m *Model) {
 		if m.hasAccount {

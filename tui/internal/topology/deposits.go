@@ -15,7 +15,7 @@ import (
 type Deposits struct {
 	Scene   *scene.Scene
 	Account *view.Account
-	Damage  *Stake // nil before a win
+	Damage  *Readout // nil before a win
 }
 
 const minWireHeight, maxWireHeight = 1, 3
@@ -49,11 +49,11 @@ func (s Deposits) damageWidth(l *look.Look, size bigtext.Size) int {
 func (s Deposits) drawOnlyDamage(p *Picture) {
 	size := s.damageSize(p.canvas.Look, p.width, p.height)
 	h := frameHeight + int(size)
-	s.drawStake(p, rect{0, max(0, p.height-h) / 2, p.width, h}, size, nil)
+	s.drawReadout(p, rect{0, max(0, p.height-h) / 2, p.width, h}, size, nil)
 }
 
-// drawStake draws the account or the damage in the middle of a row, and the clients' accesses above it.
-func (s Deposits) drawStake(p *Picture, row rect, size bigtext.Size, clients []rect) {
+// drawReadout draws the account or the damage in the middle of a row, and the clients' accesses above it.
+func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.Size, clients []rect) {
 	const overhang = 13 // leaves room for the labels of the outer wires
 	width := 0
 	if clients != nil {
@@ -95,7 +95,7 @@ func (s Deposits) drawDeposits(p *Picture) {
 		cards = append(cards, row.column(i, n).narrow(cardWidth))
 		s.drawCard(p, i, cards[i])
 	}
-	s.drawStake(p, rect{0, top + cardHeight + wire, p.width, foot}, size, cards)
+	s.drawReadout(p, rect{0, top + cardHeight + wire, p.width, foot}, size, cards)
 }
 
 func (s Deposits) drawCard(p *Picture, client int, r rect) {

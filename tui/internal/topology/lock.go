@@ -39,8 +39,8 @@ type Lock struct {
 	// Run holds the other scenes that the screen can show, if they are known. The entries then have the same form in all.
 	Run []*scene.Scene
 
-	// Stake takes the place of the account. It narrows the frame, so a screen has one in every move or in none.
-	Stake *Stake
+	// Readout takes the place of the account. It narrows the frame, so a screen has one in every move or in none.
+	Readout *Readout
 
 	Selected *Target  // the target to highlight, or nil
 	Asides   []string // alternatives for the right end of the frame's title, the longest first
@@ -54,18 +54,18 @@ func (k Lock) Draw(l *look.Look, w int, size Size) *Picture {
 	p := newPicture(k.Scene, l, max(0, w), int(size), k.Run...)
 	p.selected = k.Selected
 	if w >= minWidth {
-		p.drawLock(size, k.Stake, k.Asides)
+		p.drawLock(size, k.Readout, k.Asides)
 	}
 	return p
 }
 
 // drawLock draws the scene at the top of the picture. It returns its seating, and reports whether an aside fits.
-func (p *Picture) drawLock(size Size, stake *Stake, asides []string) (_ *seating, hasAside bool) {
+func (p *Picture) drawLock(size Size, readout *Readout, asides []string) (_ *seating, hasAside bool) {
 	s := p.scene
-	if stake == nil {
-		stake = accountStake(s)
+	if readout == nil {
+		readout = accountReadout(s)
 	}
-	seats := newSeating(s, p.width, size, stake != nil)
+	seats := newSeating(s, p.width, size, readout != nil)
 	servers := p.serverRows(seats.frame.w, size)
 	hasAside = p.drawTitle(seats.frame, servers, asides)
 	room := seats.inside
@@ -88,8 +88,8 @@ func (p *Picture) drawLock(size Size, stake *Stake, asides []string) (_ *seating
 		frame = dottedBorder
 	}
 	p.behind(func() { p.box(seats.frame, frame, look.Faint, make([]string, seats.frame.h)...) })
-	if seats.stake.w > 0 {
-		p.drawStake(stake, seats.stake)
+	if seats.readout.w > 0 {
+		p.drawReadout(readout, seats.readout)
 	}
 	return seats, hasAside
 }

@@ -12,20 +12,20 @@ const (
 	clientWidth    = 22
 )
 
-// A seating holds the places of the frame, the stake and the clients. Nothing that happens in a run changes it, because
+// A seating holds the places of the frame, the readout and the clients. Nothing that happens in a run changes it, because
 // it depends on neither the entries nor the states of the clients.
 type seating struct {
 	frame, inside rect
-	stake         rect   // of no width if there is none
+	readout       rect   // of no width if there is none
 	shared        []rect // the columns for shared entries beside a queue
 	columns       []rect // of the clients; nil for a crowd
 	clients       []rect // the clients' boxes or bars, each in the middle of its column
 }
 
-func newSeating(s *scene.Scene, w int, size Size, hasStake bool) *seating {
+func newSeating(s *scene.Scene, w int, size Size, hasReadout bool) *seating {
 	seats := &seating{frame: rect{0, 0, w, frameHeight + size.itemHeight()}}
-	if width := stakeWidth(w); hasStake && width > 0 {
-		seats.stake = rect{w - width, 0, width, stakeHeight}
+	if width := readoutWidth(w); hasReadout && width > 0 {
+		seats.readout = rect{w - width, 0, width, readoutHeight}
 		seats.frame.w -= width + 1
 	}
 	seats.inside = rect{1, 1, seats.frame.w - 2, size.itemHeight()}
