@@ -40,11 +40,11 @@ func (b *browser) awaitMoves(moves ...string) {
 	b.await(fmt.Sprintf(`run.moves?.join() === %q && !document.body.matches(".deferring-keys")`, strings.Join(moves, ",")))
 }
 
-// watch advances until the run rests, and checks that the narration on the way contains the given texts in order.
+// watch advances until the run is idle, and checks that the narration on the way contains the given texts in order.
 func (b *browser) watch(advance func(), want ...string) {
 	b.Helper()
 	told := b.text("#why")
-	for !run(b, chromedp.Evaluate[bool](`rests()`)) {
+	for !run(b, chromedp.Evaluate[bool](`awaitsMove()`)) {
 		step := run(b, chromedp.Evaluate[int](`place`))
 		advance()
 		b.awaitStep(step + 1)
@@ -103,7 +103,7 @@ func TestMovesByKeyboard(t *testing.T) {
 	b.expectQueue("c1 c2 c3 c4 c5")
 	b.watch(b.pressRight, "c3 crashes", "expires", "c4", "watches", "lock-1")
 	b.expectQueue("c1 c2 c4 c5")
-	b.checkRest()
+	b.checkIdle()
 	b.checkEnterReachesSummary()
 	b.click("#changed a", "back to the lesson")
 	b.await(`run === own`)
@@ -146,8 +146,8 @@ func TestMovesByKeyboard(t *testing.T) {
 	expect(b, countExpr(".server.down"), 2)
 }
 
-// checkRest checks that nothing but a move leaves the picture at which a run rests, apart from stepping back.
-func (b *browser) checkRest() {
+// checkIdle checks that nothing but a move leaves the picture at which a run is idle, apart from stepping back.
+func (b *browser) checkIdle() {
 	b.Helper()
 	address, last := b.address(), run(b, chromedp.Evaluate[int](`place`))
 	b.hit(kb.ArrowRight + " l>>p")
@@ -167,7 +167,7 @@ func (b *browser) checkRest() {
 	b.compare(momentAt(rec, step-1))
 }
 
-// checkEnterReachesSummary presses only Enter in a run that rests with c1, c2, c4 and c5 in the queue.
+// checkEnterReachesSummary presses only Enter in a run that is idle with c1, c2, c4 and c5 in the queue.
 func (b *browser) checkEnterReachesSummary() {
 	b.Helper()
 	const idle = `!document.body.matches(".deferring-keys")`

@@ -67,8 +67,8 @@
 //
 // # Driven runs
 //
-// A move with an Act, or with Drives set, ends the script. The move plays out, the clients that the script has yet to start
-// arrive, and the run rests until the next move. Nothing judges it by the scenario's expectations or parts.
+// A move with an Act, or with Drives set, ends the script. The move takes effect, the clients that the script has yet to start
+// arrive, and the run is idle until the next move. Nothing judges it by the scenario's expectations or parts.
 // [Recording.OptionsAt] lists the possible acts. An act can add a client, which changes the node numbers of the servers.
 //
 // # The shell

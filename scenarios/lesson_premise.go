@@ -130,7 +130,7 @@ func (r *Recording) departsFromOriginal(ctx context.Context) bool {
 	if err != nil {
 		return true
 	}
-	original, err := record(ctx, unedited, unedited.castFor(r.Moves), r.Seed, r.Moves, r.Trace.Len(), nil)
+	original, err := record(ctx, unedited, unedited.withActs(r.Moves), r.Seed, r.Moves, r.Trace.Len(), nil)
 	if err != nil {
 		return true
 	}

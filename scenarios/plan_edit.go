@@ -175,7 +175,7 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 	var applied []Move
 	for pending := r.Moves; ; {
 		// This run follows the script as written, only to find the first difference. It may fail after that.
-		next, err := record(ctx, p, p.castFor(r.Moves), r.Seed, applied, r.Trace.Len(), progress)
+		next, err := record(ctx, p, p.withActs(r.Moves), r.Seed, applied, r.Trace.Len(), progress)
 		if err != nil {
 			return nil, 0, err
 		}

@@ -62,7 +62,7 @@ type Move struct {
 	// See [Options]. It implies Drives.
 	Act string
 
-	// Drives ends the script, apart from the arrivals of its remaining clients. The move plays out, and the run then rests
+	// Drives ends the script, apart from the arrivals of its remaining clients. The move takes effect, and the run is then idle
 	// until the next move. The scenario's expectations no longer apply.
 	Drives bool
 	// Complete lets every client finish its job after the script ends. It applies only to a move without Fault or Pick.
@@ -112,7 +112,7 @@ type AskedQuestion struct {
 //
 // If the user has edited the lock, and the script cannot run as written, Record adds a move that lets the script adapt.
 func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress func(events int)) (*Recording, error) {
-	r, err := record(ctx, p, p.castFor(moves), seed, moves, math.MaxInt, progress)
+	r, err := record(ctx, p, p.withActs(moves), seed, moves, math.MaxInt, progress)
 	if err != nil || !r.departsFromOriginal(ctx) {
 		return r, err
 	}
@@ -124,29 +124,29 @@ func Record(ctx context.Context, p *Plan, seed uint64, moves []Move, progress fu
 }
 
 // record is like Record, but keeps the script's text even if the lock was edited, and abandons the run once it
-// has more than limit events. The clients are those of cast; see [Plan.castFor].
-func record(ctx context.Context, p, cast *Plan, seed uint64, moves []Move, limit int, progress func(events int)) (*Recording, error) {
-	return recordUntilRest(ctx, p, cast, seed, moves, limit, 0, progress)
+// has more than limit events. The clients are those of extended; see [Plan.withActs].
+func record(ctx context.Context, p, extended *Plan, seed uint64, moves []Move, limit int, progress func(events int)) (*Recording, error) {
+	return recordUntilIdle(ctx, p, extended, seed, moves, limit, 0, progress)
 }
 
-// recordUntilRest implements record for a run that rests after restAt events, or 0 if that is not known; see run_driven_rest.go.
-func recordUntilRest(ctx context.Context, p, cast *Plan, seed uint64, moves []Move, limit, restAt int, progress func(events int)) (*Recording, error) {
-	play, err := newPlay(cast.Setup(seed, true), p, false)
+// recordUntilIdle implements record for a run that must stop after stopAt events, or 0 if that is not known; see run_driven_idle.go.
+func recordUntilIdle(ctx context.Context, p, extended *Plan, seed uint64, moves []Move, limit, stopAt int, progress func(events int)) (*Recording, error) {
+	play, err := newPlay(extended.Setup(seed, true), p, false)
 	if err != nil {
 		return nil, err
 	}
 	defer play.Close()
-	play.rest.at = restAt
+	play.idle.stopAt = stopAt
 	r := &Recording{Plan: p, Seed: p.seed(seed), Moves: moves, Trace: play.Trace()}
 	err = play.runWithMoves(ctx, moves, func() bool {
 		r.boundaries.add(r.Trace.Len())
-		if play.movesMade == len(moves) && play.runner.awaitsRest() {
-			play.watchRest()
+		if play.movesMade == len(moves) && play.runner.needsIdlePoint() {
+			play.trackIdlePoint()
 		}
-		return r.Trace.Len() <= limit && !play.rest.isOverrun
+		return r.Trace.Len() <= limit && !play.idle.mustRerun
 	}, progress)
-	if play.rest.isOverrun {
-		return recordUntilRest(ctx, p, cast, seed, moves, limit, play.rest.standstill, progress)
+	if play.idle.mustRerun {
+		return recordUntilIdle(ctx, p, extended, seed, moves, limit, play.idle.lastSettled, progress)
 	}
 	if stopped, ok := errors.AsType[*stoppedError](err); ok {
 		r.Stopped = stopped.error

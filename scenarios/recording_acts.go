@@ -7,20 +7,20 @@ import (
 	"lockstep/scenarios/internal/choices"
 )
 
-// abilities returns what the clients of a replayed run can be told to do.
-func (r *runner) abilities(cast *Plan) *choices.Abilities {
+// abilities returns the orders that the clients of a replayed run can accept. extended is the result of [Plan.withActs].
+func (r *runner) abilities(extended *Plan) *choices.Abilities {
 	a := &choices.Abilities{
 		GoesOn:   r.simulation.awaitsOrder,
 		GivesUp:  r.simulation.canGiveUp,
-		Releases: func(client string) bool { return releasesAfterEachHold(cast.Job(client)) },
+		Releases: func(client string) bool { return releasesAfterEachHold(extended.Job(client)) },
 	}
-	isTypical := func(client string) bool { return !intervenes(r.plan.Job(client)) }
+	isTypical := func(client string) bool { return !changesNamedZnode(r.plan.Job(client)) }
 	if i := slices.IndexFunc(r.notStarted, isTypical); i >= 0 {
 		a.Arrival = r.notStarted[i]
 	} else {
-		a.Arrival = r.nextNewcomer()
+		a.Arrival = r.nextNewClient()
 		if len(r.plan.Jobs) > 1 {
-			a.ArrivalModel, _ = r.plan.newcomerModel()
+			a.ArrivalModel, _ = r.plan.newClientModel()
 		}
 	}
 	for _, client := range r.notStarted {

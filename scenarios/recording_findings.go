@@ -30,7 +30,7 @@ type judgment struct {
 }
 
 func (r *Recording) runToJudge() findings.Run {
-	run := r.Plan.castFor(r.Moves).runToJudge(r.Trace, r.ending())
+	run := r.Plan.withActs(r.Moves).runToJudge(r.Trace, r.ending())
 	run.Progress = r.keepsDeadline()
 	return run
 }

@@ -31,7 +31,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if err := r.ensureReplayed(ctx, nil); err != nil {
 		return nil, err
 	}
-	play, err := newPlay(r.Plan.castFor(r.Moves).Setup(r.Seed, true), r.Plan, false)
+	play, err := newPlay(r.Plan.withActs(r.Moves).Setup(r.Seed, true), r.Plan, false)
 	if err != nil {
 		return nil, err
 	}

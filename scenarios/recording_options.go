@@ -52,9 +52,9 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 		return nil, err
 	}
 	at = r.Boundary(at)
-	cast := *r.Plan.castFor(r.Moves)
-	cast.givesUp = cast.givesUp || cast.canInterruptWaits() // to find the clients that could give up
-	setup := cast.Setup(r.Seed, false)
+	extended := *r.Plan.withActs(r.Moves)
+	extended.givesUp = extended.givesUp || extended.canInterruptWaits() // to find the clients that could give up
+	setup := extended.Setup(r.Seed, false)
 	play, err := newPlay(setup, r.Plan, false)
 	if err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func (r *Recording) OptionsAt(ctx context.Context, at int, follow ...string) (*O
 	m := choices.At(r.Trace, at, play.world.world, r.Plan.service(), setup.config(), setup.Latency+setup.Jitter)
 	o := &Options{At: at}
 	nodes := m.Relevant(follow)
-	can := play.runner.abilities(&cast)
+	can := play.runner.abilities(&extended)
 	hasActs := !r.IsShell() // its clients do only what is typed
 	if hasActs {
 		o.Acts = actOptions(at, m.Next(can))

@@ -16,7 +16,7 @@ const maxPreviewEvents = 100_000
 var errTooLargeToPreview = errors.New("the run is too large to preview")
 
 // Preview runs the branch that [Recording.Branch] returns for the fault or act m, and describes what follows it. For
-// a move that drives the run, that includes the state in which the run rests. If m has neither, Preview describes what
+// a move that drives the run, that includes the state in which the run becomes idle. If m has neither, Preview describes what
 // follows r's own fault, which must be event number m.At. If the run is too large, the text only says so.
 func (r *Recording) Preview(ctx context.Context, m Move) (string, error) {
 	outcome, err := r.outcome(ctx, m)

@@ -340,7 +340,7 @@ func (s *savedRun) plan(t *trace.Trace, existing *serverTiming, moves []Move) (*
 	if err != nil {
 		return nil, fmt.Errorf("invalid parameters stored in the trace: %w", err)
 	}
-	clients := p.castFor(moves).Processes
+	clients := p.withActs(moves).Processes
 	expected := fmt.Sprintf("the scenario's %d clients, followed by its servers", len(clients))
 	if len(t.Nodes) <= len(clients) {
 		return nil, metadataError("nodes", fmt.Sprintf("%d nodes", len(t.Nodes)), expected)

@@ -9,9 +9,10 @@ import (
 	"lockstep/trace"
 )
 
-// A script would race the user's question: its next release comes a few milliseconds later, long before a session can
-// expire. A [Move] with Drives set therefore replaces the rest of the script. The move plays out, the clients that the
-// script has yet to start arrive, and the run then rests until the next move.
+// If the script continued after a user's move, it could hide the move's effect. For example, it would release a partitioned
+// holder within milliseconds, long before that holder's session expires. A [Move] with Drives set therefore replaces the rest of
+// the script. The move takes effect, the clients that the script has yet to start arrive, and the run is then idle until the next
+// move.
 
 // driveKeyword precedes the fault or act of a move with Drives set in a link.
 const driveKeyword = "do"
@@ -36,7 +37,8 @@ func (r *Recording) drivingEvents() (events []int) {
 func (p *Play) drive(m Move) error {
 	r := p.runner
 	r.dropScript()
-	p.wait, p.waitEnd = nil, 0
+	p.wait = nil
+	p.waitEnd = 0
 	var next []Step
 	var err error
 	switch {
@@ -54,9 +56,15 @@ func (p *Play) drive(m Move) error {
 // dropScript discards the script's remaining steps, and everything that judges the run by them.
 func (r *runner) dropScript() {
 	r.mode &^= adapting | completing
-	r.code, r.pc, r.loops = nil, 0, nil
-	r.ended, r.extended, r.failed = false, false, false
-	r.expectations, r.invariants, r.skipped = nil, nil, nil
+	r.code = nil
+	r.pc = 0
+	r.loops = nil
+	r.ended = false
+	r.extended = false
+	r.failed = false
+	r.expectations = nil
+	r.invariants = nil
+	r.skipped = nil
 	r.parts = partsState{}
 	r.lasting = lastingState{}
 	r.polling.cutOff = false
@@ -115,11 +123,11 @@ func (r *runner) checkAct(a act.Act) error {
 		if r.hasStarted(a.Client) {
 			return fmt.Errorf("%s has already started", a.Client)
 		}
-		if !slices.Contains(r.notStarted, a.Client) && a.Client != r.nextNewcomer() {
+		if !slices.Contains(r.notStarted, a.Client) && a.Client != r.nextNewClient() {
 			return fmt.Errorf("unknown client %s", quote(a.Client))
 		}
 	case act.Delete:
-		if t.Kept() && !r.znodeExists(a.Znode) { // only such a trace has the tree; the others replay moves that were accepted
+		if t.Kept() && !r.znodeExists(a.Znode) { // a run that keeps no events has no tree, and only replays accepted moves
 			return errors.New("there is no such znode")
 		}
 		if _, exists := t.NodeNamed(r.nextOperator()); !exists {
@@ -140,7 +148,10 @@ func (r *runner) znodeExists(path string) bool {
 
 // hasStarted reports whether the run has a client of that name that has been started.
 func (r *runner) hasStarted(client string) bool {
-	return slices.Contains(r.added, client) || slices.Contains(r.plan.Processes, client) && !slices.Contains(r.notStarted, client)
+	if slices.Contains(r.added, client) {
+		return true
+	}
+	return slices.Contains(r.plan.Processes, client) && !slices.Contains(r.notStarted, client)
 }
 
 // startClient starts a client of the scenario, or one that a move has added.
@@ -152,26 +163,26 @@ func (r *runner) startClient(client string) error {
 	return r.start(&Step{Kind: Start, Targets: []string{client}})
 }
 
-func (r *runner) nextNewcomer() string { return r.plan.newcomerName(r.added) }
-func (r *runner) nextOperator() string { return r.plan.operatorName(r.added) }
+func (r *runner) nextNewClient() string { return r.plan.newClientName(r.added) }
+func (r *runner) nextOperator() string  { return r.plan.operatorName(r.added) }
 
 // remainingArrivals returns the steps that start the script's remaining clients, each once the run has settled. They omit
-// a client that changes znodes by name, whose start is one of the script's faults.
+// operators, because starting one is a fault of the script.
 func (r *runner) remainingArrivals() (steps []Step) {
 	isPending := map[string]bool{}
 	for _, client := range r.notStarted {
 		isPending[client] = true
 	}
 	for _, client := range r.plan.startOrder() {
-		if isPending[client] && !intervenes(r.plan.Job(client)) {
+		if isPending[client] && !changesNamedZnode(r.plan.Job(client)) {
 			steps = append(steps, Step{Kind: Until, Until: Condition{State: Settled}}, Step{Kind: Start, Targets: []string{client}})
 		}
 	}
 	return steps
 }
 
-// intervenes reports whether a job changes a znode without the lock's recipe, as an operator does.
-func intervenes(job []Task) bool {
+// changesNamedZnode reports whether a job changes a znode without the lock's recipe, as an operator does.
+func changesNamedZnode(job []Task) bool {
 	return containsTask(job, func(t *Task) bool { return t.Znode != "" })
 }
 

@@ -7,7 +7,7 @@ import (
 )
 
 // The servers of an ensemble notice a partition or a paused leader only after syncLimit, which can be later than any session
-// expires. The run is inactive until then, but a driven run must not rest, because the election would follow by itself.
+// expires. The run is inactive until then, but a driven run must not stop, because the election needs no further move.
 
 // isFailingOver reports whether a server of an ensemble is about to change its role. It gives up after the time allowed for an
 // election, because a partial partition can make servers change their roles forever.

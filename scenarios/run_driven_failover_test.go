@@ -9,18 +9,18 @@ import (
 	"lockstep/trace"
 )
 
-func TestRunRestsAfterFailover(t *testing.T) {
+func TestRunIsIdleOnlyAfterFailover(t *testing.T) {
 	for _, timeout := range []string{"4s", "6s"} {
 		for _, move := range []string{"cut zk3", "cut zk1", "pause zk3", "crash zk3"} {
 			t.Run(timeout+" "+move, func(t *testing.T) {
 				values := map[string]string{"n": "3", "timeout": timeout}
 				r := driveLesson(t, "leader-failover", values, 1, move)
 				later := driveLesson(t, "leader-failover", values, 1, move, "wait 60s")
-				if atRest, final := r.Trace.Head().Duties, later.Trace.Head().Duties; !maps.Equal(atRest, final) {
-					t.Errorf("the roles are %v at rest, and %v a minute later", atRest, final)
+				if whenIdle, final := r.Trace.Head().Duties, later.Trace.Head().Duties; !maps.Equal(whenIdle, final) {
+					t.Errorf("the roles are %v when idle, and %v a minute later", whenIdle, final)
 				}
 				if !slices.Equal(r.Result.Acquired, later.Result.Acquired) || countExpiries(r) != countExpiries(later) {
-					t.Errorf("acquired by %q with %d expiries at rest, and by %q with %d a minute later",
+					t.Errorf("acquired by %q with %d expiries when idle, and by %q with %d a minute later",
 						r.Result.Acquired, countExpiries(r), later.Result.Acquired, countExpiries(later))
 				}
 				var file bytes.Buffer

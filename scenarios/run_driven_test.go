@@ -27,7 +27,7 @@ func moveAt(t *testing.T, at int, text string) Move {
 // restingAt returns the number of events that the last step of a run shows.
 func restingAt(r *Recording) int { return r.Stops()[len(r.Stops())-1].N }
 
-// driveFrom makes the first move after the given number of events, and each later one at rest.
+// driveFrom makes the first move after the given number of events, and each later one once the run is idle.
 func driveFrom(t *testing.T, r *Recording, at int, moves ...string) *Recording {
 	t.Helper()
 	for _, text := range moves {
@@ -184,14 +184,14 @@ func TestEditLockOfDrivenRun(t *testing.T) {
 	if at <= 0 || !edited.Driven() || edited.Stopped != nil || len(edited.LeftOut) > 0 {
 		t.Fatalf("the run differs at event %d, stops with %v and skips %v", at, edited.Stopped, edited.LeftOut)
 	}
-	if _, hasNewcomer := edited.Trace.NodeNamed("c6"); !hasNewcomer || edited.Result.MaxHolders != 2 {
+	if _, hasNewClient := edited.Trace.NodeNamed("c6"); !hasNewClient || edited.Result.MaxHolders != 2 {
 		t.Errorf("want c6 and two holders, got the nodes %v and %d holders", edited.Trace.Nodes, edited.Result.MaxHolders)
 	}
 	checkLink(t, edited, 1)
 
 	// This lock differs from its first request on, so every move is placed by its time.
 	herd, _ := mustRerun(t, r, withLock(t, r.Plan, recordLesson(t, "herd", nil).Plan.Recipe.Inlined()))
-	if _, hasNewcomer := herd.Trace.NodeNamed("c6"); !hasNewcomer || herd.Stopped != nil || len(herd.Result.Acquired) != 2 {
+	if _, hasNewClient := herd.Trace.NodeNamed("c6"); !hasNewClient || herd.Stopped != nil || len(herd.Result.Acquired) != 2 {
 		t.Errorf("got the moves %v, the acquisitions %v and the error %v; skipped %v", herd.Moves, herd.Result.Acquired, herd.Stopped, herd.LeftOut)
 	}
 	checkLink(t, herd, 1)
@@ -207,7 +207,7 @@ def release(my):
 `
 
 // A client that retries without pausing never lets the run settle.
-func TestDrivenRunRestsWithSpinningLock(t *testing.T) {
+func TestDrivenRunEndsWithSpinningLock(t *testing.T) {
 	r := recordLesson(t, "queue", map[string]string{"n": "3"})
 	r, _ = mustRerun(t, r, withLock(t, r.Plan, spinLock))
 	r = driveFrom(t, r, eventAfter(t, r, trace.AcquiredMark), "wait 1ms", "release c1")

@@ -153,8 +153,8 @@ func (r *runner) handingOver(s *Step) bool {
 	})
 }
 
-// awaitHolder handles a step that waits for a client to hold the lock. Meanwhile it releases unplanned holders, which
-// would otherwise outstay their leases.
+// awaitHolder handles a step that waits for a client to hold the lock. Meanwhile it releases unplanned holders, whose
+// leases would otherwise expire.
 func (r *runner) awaitHolder(s *Step) (w *waitSpec, handled bool, err error) {
 	holds := r.condition(s.Until)
 	if holds() {

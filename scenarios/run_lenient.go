@@ -8,7 +8,7 @@ import (
 	"lockstep/trace/fault"
 )
 
-// A script assumes a particular course of events. After a move, the script may ask for something impossible, such as a
+// A script assumes a particular order of events. After a move, the script may ask for something impossible, such as a
 // release by the holder when no client holds the lock yet. A lenient runner waits until the step becomes possible, and
 // skips the step if the run ends first.
 

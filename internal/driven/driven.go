@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"lockstep/internal/driven/act"
-	"lockstep/internal/driven/rest"
+	"lockstep/internal/driven/idle"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -38,7 +38,7 @@ func Arrivals(rec *scenarios.Recording) (clients []string) {
 	a, _ := act.Parse(move.Act)
 	for c, n := rec.Trace.Cursor(), move.At; n < rec.Trace.Len(); n++ {
 		e := c.At(n)
-		if !rest.IsArrival(&e) {
+		if !idle.IsArrival(&e) {
 			continue
 		}
 		if name := rec.Trace.Name(e.Node); name != a.Client && slices.Contains(rec.Plan.Processes, name) {

@@ -14,7 +14,7 @@ import (
 	"lockstep/internal/caveat"
 	"lockstep/internal/course"
 	"lockstep/internal/driven"
-	"lockstep/internal/driven/rest"
+	"lockstep/internal/driven/idle"
 	"lockstep/internal/i18n"
 	"lockstep/internal/limits"
 	"lockstep/internal/parts"
@@ -227,7 +227,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		}
 	}
 	if rec.Driven() && t.StopReason() == "" {
-		r.Rest = rest.Text(rec.Trace)
+		r.Rest = idle.Text(rec.Trace)
 	}
 	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), caveat.Notice(rec))
 	if r.Exercise = NewExercise(&t.End); r.Exercise != nil {

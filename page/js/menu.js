@@ -12,7 +12,7 @@ import { MovePicker } from "./moves.js";
  * @property {(...content: Node[]) => void} dialog shows the page's dialog
  * @property {(target?: Target) => Promise<Options>} options lists the moves at the current step
  * @property {(link: string) => Promise<void> | void} open shows a run, or the summary if link is empty
- * @property {() => boolean} rests reports whether the run waits for the next move at the current step
+ * @property {() => boolean} awaitsMove reports whether the run waits for the next move at the current step
  * @property {Actions["preview"]} preview
  * @property {Actions["setup"]} setup
  */
@@ -82,7 +82,7 @@ export class MoveMenu {
    * Returns the notice that ends the last step of a driven run.
    * @param {string} text
    */
-  restView(text) {
+  idleView(text) {
     const key = html("kbd", { "aria-hidden": "true" }, "Enter");
     const opener = html("button", { class: "button primary", "aria-keyshortcuts": "Enter" }, this.#say("moves.choose"), " ", key);
     opener.addEventListener("click", () => this.open());
@@ -136,7 +136,7 @@ export class MoveMenu {
       return true;
     }
     if (this.#isOpen) return (repeat && !isArrow) || this.#pressInMenu(key); // a held key makes no move
-    if (key !== "Enter" || this.#dialog.open || !this.#player.rests() || isOnControl()) return false;
+    if (key !== "Enter" || this.#dialog.open || !this.#player.awaitsMove() || isOnControl()) return false;
     if (!repeat) this.open();
     return true;
   }

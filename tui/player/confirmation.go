@@ -63,7 +63,7 @@ func (m *Model) runOffer() (hint look.KeyHint, ok bool) {
 	return keybar.Labelled(keys.Player, keys.Confirm, keytext.Label("confirm")), isUsers && m.invitesConfirmation(rec)
 }
 
-// branchOffers returns the hints for listing and saving the user's branches, where a branch rests or ends.
+// branchOffers returns the hints for listing and saving the user's branches, where a branch is idle or ends.
 func (m *Model) branchOffers() []look.KeyHint {
 	switch b := m.currentBranch(); {
 	case m.current == 0, !b.atEnd(), m.opts.Item.Hides(course.Tools):

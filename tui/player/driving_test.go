@@ -17,8 +17,8 @@ import (
 
 func atFullQueue(t *testing.T) *driver { return openPicture(t, "queue", 5) }
 
-// rest steps to the end of the current run.
-func (d *driver) rest() *driver {
+// stepToEnd steps to the end of the current run.
+func (d *driver) stepToEnd() *driver {
 	d.t.Helper()
 	for !d.m.currentBranch().atEnd() {
 		d.press("right")
@@ -61,8 +61,8 @@ func TestEnterAloneReachesTheSummary(t *testing.T) {
 	}
 }
 
-func TestRightArrowAtRestMakesNoMove(t *testing.T) {
-	d := atFullQueue(t).press("f", "3", "c").rest()
+func TestRightArrowWhenIdleMakesNoMove(t *testing.T) {
+	d := atFullQueue(t).press("f", "3", "c").stepToEnd()
 	for _, key := range []string{"right", "right", ">", "right"} {
 		d.press(key).expect("The run rests here.", "c1 holds the lock.", "enter what next")
 	}
@@ -72,7 +72,7 @@ func TestRightArrowAtRestMakesNoMove(t *testing.T) {
 }
 
 func TestDrivenRunStepsBackAndForks(t *testing.T) {
-	d := atFullQueue(t).press("f", "3", "c").rest().press("f", "g").rest().press("f", "n").expectMoves("crash c3", "release c1", "start c6")
+	d := atFullQueue(t).press("f", "3", "c").stepToEnd().press("f", "g").stepToEnd().press("f", "n").expectMoves("crash c3", "release c1", "start c6")
 	d.press("b").expect("c6 arrives", "3 moves").press("esc", "g").expect("step 1/")
 	d.m.GoToStep(6)
 	d.expect("c3 crashes").press("f", "r").expectMoves("crash c3", "restart c3")
@@ -90,7 +90,7 @@ func TestEscapeReturnsToTheLesson(t *testing.T) {
 		d := atFullQueue(t)
 		d.m.SetSize(size[0], size[1])
 		before := d.content()
-		d.press("f", "S").expect("esc to lesson").press("f", "s", "c").expect("esc to lesson").rest().expect("esc to lesson", "enter what next", restsText)
+		d.press("f", "S").expect("esc to lesson").press("f", "s", "c").expect("esc to lesson").stepToEnd().expect("esc to lesson", "enter what next", idleText)
 		d.press("esc").expect("servers=3").expectMoves().press("esc", "x").expectAbsent("esc to lesson")
 		if d.content() != before || d.sent != nil {
 			t.Errorf("the screen is not as it was left:\n%s", d.screen())
@@ -130,7 +130,7 @@ func TestMovesCanBeTypedAhead(t *testing.T) {
 }
 
 func TestEarlyMoveKeepsTheArrivals(t *testing.T) {
-	d := openPicture(t, "queue", 1).press("f").expect("[next]", "c1 arrives").expectAbsent("finish").press("enter").rest()
+	d := openPicture(t, "queue", 1).press("f").expect("[next]", "c1 arrives").expectAbsent("finish").press("enter").stepToEnd()
 	if r := d.m.Recording().Result; !slices.Equal(r.Acquired, []string{"c1"}) || len(r.Waiting) != 4 {
 		t.Errorf("acquired %q, waiting %q; want c1 and the other four", r.Acquired, r.Waiting)
 	}
@@ -138,7 +138,7 @@ func TestEarlyMoveKeepsTheArrivals(t *testing.T) {
 
 func TestArmedDropSaysThatItWaits(t *testing.T) {
 	d := atFullQueue(t).press("f", "a", "x").expect("The drop is waiting for c1's next request.")
-	d.press("enter", "enter").rest().expectAbsent("The drop is waiting")
+	d.press("enter", "enter").stepToEnd().expectAbsent("The drop is waiting")
 }
 
 func TestSetUpTakesAnyValue(t *testing.T) {
@@ -170,7 +170,7 @@ func TestCourseOffersMovesWithTheFaults(t *testing.T) {
 
 func TestDrivenRunIsSaved(t *testing.T) {
 	t.Chdir(t.TempDir())
-	d := atFullQueue(t).press("f", "n").rest().press("f", "z").rest().press("f", "3", "v")
+	d := atFullQueue(t).press("f", "n").stepToEnd().press("f", "z").stepToEnd().press("f", "3", "v")
 	want := d.m.Recording()
 	d.press("W").expect("queue-c3-gives-up.yaml").press("enter").expect("Saved.")
 	d.press("W", "ctrl+u").press(strings.Split("run.trace", "")...).press("enter").expect("lockstep play run.trace")
@@ -200,7 +200,7 @@ func TestDrivenRunIsSaved(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	openRecording(t, reopened, Options{NoQuiz: true}).rest().press("enter", "enter").
+	openRecording(t, reopened, Options{NoQuiz: true}).stepToEnd().press("enter", "enter").
 		expectMoves("start c6", "delete /lock/lock-0000000000", "give up c3", "release c1")
 }
 

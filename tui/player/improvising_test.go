@@ -26,7 +26,7 @@ func (d *driver) stepToSentence(text string) *driver {
 }
 
 func blockedByFailedClient(t *testing.T) *driver {
-	return openPicture(t, "queue", 4).press("f", "3", "d").rest().press("f", "g").rest().press("f", "g").rest()
+	return openPicture(t, "queue", 4).press("f", "3", "d").stepToEnd().press("f", "g").stepToEnd().press("f", "g").stepToEnd()
 }
 
 func TestFailedClientWithOpenSessionDoesNotLookCrashed(t *testing.T) {
@@ -38,12 +38,12 @@ func TestFailedClientWithOpenSessionDoesNotLookCrashed(t *testing.T) {
 func TestSummaryRelatesItsEndToTheLastStep(t *testing.T) {
 	d := blockedByFailedClient(t).expect("1.044s").press("f", "y")
 	d.expectSentences("From 1.041 s to 13.020 s", "The steps end at 1.044 s, because nothing changed from then until 13.020 s.")
-	atFullQueue(t).press("f", "g").rest().press("f", "y").expectAbsent("The steps end")
+	atFullQueue(t).press("f", "g").stepToEnd().press("f", "y").expectAbsent("The steps end")
 }
 
 func TestFirstMoveAnnouncesRemainingArrivals(t *testing.T) {
-	openPicture(t, "queue", 4).press("f", "3", "d").expect("c4 and c5 will still arrive.").expectAbsent("has stopped").rest().expect("○ c5")
-	openPicture(t, "redis-lock", 3).press("f", "p").expect("c3 will still arrive.").rest().expect("c3")
+	openPicture(t, "queue", 4).press("f", "3", "d").expect("c4 and c5 will still arrive.").expectAbsent("has stopped").stepToEnd().expect("○ c5")
+	openPicture(t, "redis-lock", 3).press("f", "p").expect("c3 will still arrive.").stepToEnd().expect("c3")
 	openPicture(t, "queue", 2, "n", "9").press("f", "p").expect(" clients will still arrive.")
 	atFullQueue(t).press("f", "n").expect("New branch: c6 arrives. The script has stopped")
 }
@@ -54,27 +54,27 @@ func TestWaiterThatGivesUpIsShownAsTheTextDescribesIt(t *testing.T) {
 }
 
 func TestReconnectionWithoutQuorumAgreesWithThePicture(t *testing.T) {
-	d := openPicture(t, "queue", 6, "servers", "3").press("f", "0", "left", "c").rest().press("f", "0", "left", "left", "c")
+	d := openPicture(t, "queue", 6, "servers", "3").press("f", "0", "left", "c").stepToEnd().press("f", "0", "left", "left", "c")
 	d.stepToSentence("reconnect to zk3 before that server notices that it has lost its quorum.").expect("zk3 looking").expectAbsent("not yet")
 }
 
-func TestOutrunNewcomerLearnsHowToWin(t *testing.T) {
+func TestArrivalThatLostRaceGetsAdvice(t *testing.T) {
 	const advice = "c6 lost the race, but could have won: this lock has no queue. To see that, delay every waiter before the release."
 	for _, servers := range []string{"1", "3"} {
 		atFullHerd := func() *driver {
 			return openPicture(t, "herd", 1, "servers", servers).stepToSentence("is about to release")
 		}
-		atFullHerd().press("f", "g", "f", "n").rest().expectSentences(advice)
+		atFullHerd().press("f", "g", "f", "n").stepToEnd().expectSentences(advice)
 
 		d := atFullHerd()
 		for _, waiter := range []string{"2", "3", "4", "5"} {
-			d.press("f", waiter, "l").rest()
+			d.press("f", waiter, "l").stepToEnd()
 		}
-		d.press("f", "g", "f", "n").rest().expect("c6 holds the lock.").expectAbsent("could have won")
+		d.press("f", "g", "f", "n").stepToEnd().expect("c6 holds the lock.").expectAbsent("could have won")
 
-		atFullHerd().press("f", "g").rest().press("f", "n").rest().expectAbsent("could have won") // the lock was taken
+		atFullHerd().press("f", "g").stepToEnd().press("f", "n").stepToEnd().expectAbsent("could have won") // the lock was taken
 	}
-	atFullQueue(t).press("f", "g", "f", "n").rest().expectAbsent("could have won")
+	atFullQueue(t).press("f", "g", "f", "n").stepToEnd().expectAbsent("could have won")
 }
 
 func TestHeaderKeepsLessonAndStepBesideLongLabels(t *testing.T) {

@@ -49,7 +49,7 @@ func TestTabsKeepTheirPlaces(t *testing.T) {
 	}
 }
 
-// makeRandomMove makes a move of a client or a server, and steps to the point at which the run rests.
+// makeRandomMove makes a move of a client or a server, and steps to the point at which the run is idle.
 func (d *driver) makeRandomMove(p *picker, random *rand.Rand) {
 	var tabs []int
 	for i, tab := range p.tabs {

@@ -16,48 +16,48 @@ type question struct {
 	shown, final, never []string
 }
 
-const restsText = "Nothing more happens by itself."
+const idleText = "Nothing more happens by itself."
 
 var questions = []question{
 	{name: "the middle waiter crashes", lesson: "queue", start: 5, keys: "f 3 c",
 		shown: []string{"Its ephemeral znode remains", "c3's session expires (", "c4 wakes up", "c4 finds 2 znodes ahead", "c4 watches its predecessor, c2's lock-1"},
-		final: []string{"c1 holds the lock.", restsText}, never: []string{"releases the lock", "now holds"}},
+		final: []string{"c1 holds the lock.", idleText}, never: []string{"releases the lock", "now holds"}},
 	{name: "the middle waiter is partitioned", lesson: "queue", start: 5, keys: "f 3 x",
 		shown: []string{"t=4.0", "disconnected", "c3's session expires (", "c4 watches its predecessor, c2's lock-1"},
-		final: []string{"c1 holds the lock.", restsText}, never: []string{"releases the lock", "now holds"}},
+		final: []string{"c1 holds the lock.", idleText}, never: []string{"releases the lock", "now holds"}},
 	{name: "the middle waiter gives up", lesson: "queue", start: 5, keys: "f 3 v",
 		shown: []string{"c3 is giving up, so it deletes its lock-2", "c4 watches", "lock-1"},
-		final: []string{"c1 holds the lock.", "t=0.0", restsText}, never: []string{"expires", "closes its session"}},
+		final: []string{"c1 holds the lock.", "t=0.0", idleText}, never: []string{"expires", "closes its session"}},
 	{name: "two neighbours crash", lesson: "queue", start: 5, keys: "f 3 c f 2 c",
 		shown: []string{"c2's session expires (", "deletes c3's lock-2 and notifies c4", "c4 watches", "lock-0"},
-		final: []string{"c1 holds the lock.", "notifications 1", restsText}, never: []string{"now holds"}},
+		final: []string{"c1 holds the lock.", "notifications 1", idleText}, never: []string{"now holds"}},
 	{name: "the holder pauses briefly", lesson: "queue", start: 5, keys: "f p f w f u",
 		shown: []string{"c1 pauses", "You have waited 2 s.", "c1 resumes"},
-		final: []string{"c1 holds the lock.", "notifications 0", restsText}, never: []string{"wakes up"}},
+		final: []string{"c1 holds the lock.", "notifications 0", idleText}, never: []string{"wakes up"}},
 	{name: "the holder pauses for too long", lesson: "session-expiry", start: 1, keys: "f p right right f u",
 		shown: []string{"c1's session expires (", "c2 now holds the lock", "c1 and c2 now think they hold the lock", "c1 resumes", "session has expired"},
-		final: []string{"c2 holds the lock.", restsText}},
+		final: []string{"c2 holds the lock.", idleText}},
 	{name: "the holder returns in time", lesson: "session-expiry", start: 1, keys: "f x right f h",
 		shown: []string{"disconnected", "reconnects"},
-		final: []string{"c1 holds the lock.", restsText}, never: []string{"now holds"}},
+		final: []string{"c1 holds the lock.", idleText}, never: []string{"now holds"}},
 	{name: "the crashed holder restarts", lesson: "queue", start: 5, keys: "f c f r",
 		shown: []string{"c1 restarts", "lock-5", "c1 watches its predecessor, c5's lock-4", "lock-0 and notifies c2", "c2 now holds the lock"},
-		final: []string{"c2 holds the lock.", restsText}},
+		final: []string{"c2 holds the lock.", idleText}},
 	{name: "a latecomer arrives during a handover", lesson: "queue", start: 5, keys: "f g f n",
 		shown: []string{"c6 requests the lock", "c2 now holds the lock", "lock-5", "c6 watches its predecessor, c5's lock-4"},
-		final: []string{"c2 holds the lock.", restsText}},
+		final: []string{"c2 holds the lock.", idleText}},
 	{name: "the leader crashes", lesson: "queue", start: 5, keys: "f S f s c",
 		shown: []string{"★zk3 leader", "zk3 crashed", "zk2 wins the election", "reconnect, and their sessions have not expired"},
-		final: []string{"c1 holds the lock. Next to wake: c2.", "notifications 0", restsText}},
+		final: []string{"c1 holds the lock. Next to wake: c2.", "notifications 0", idleText}},
 	{name: "a majority crashes", lesson: "queue", start: 5, keys: "f S f s c f s c",
-		final: []string{"zk3 crashed", "zk1 crashed", "c1", "HOLDER", "notifications 0", restsText}, never: []string{"session expires (", "now holds"}},
+		final: []string{"zk3 crashed", "zk1 crashed", "c1", "HOLDER", "notifications 0", idleText}, never: []string{"session expires (", "now holds"}},
 	{name: "the timeout is 2 s", lesson: "crash-ephemeral", start: 1, keys: "f T f c",
 		shown: []string{"The session timeout is 4s, not the 2s requested", "lock-node expires in 4.97 s", "c2 now holds the lock"}},
 	{name: "there are 50 clients", lesson: "herd", start: 4, keys: "f N",
 		shown: []string{"n=50", "notifies 49 watchers", "get NodeExists"}},
 	{name: "an operator deletes the holder's znode", lesson: "session-expiry", start: 1, keys: "f z",
 		shown: []string{"admin deletes c1's lock-0, but c1 is not notified", "c1 and c2 now think they hold the lock"},
-		final: []string{restsText}},
+		final: []string{idleText}},
 }
 
 // variations holds the second halves of the questions that have two.
@@ -65,7 +65,7 @@ var variations = []question{
 	{name: "the timeout is 30 s", lesson: "crash-ephemeral", start: 1, keys: "f U f c",
 		shown: []string{"timeout=30s", "lock-node expires in 2", "c2 now holds the lock"}},
 	{name: "an operator ends a deadlock", lesson: "crash-persistent", start: 1, keys: "right f z",
-		shown: []string{"c1 has crashed", "admin deletes", "c2 now holds the lock"}, final: []string{"c2 holds the lock.", restsText}},
+		shown: []string{"c1 has crashed", "admin deletes", "c2 now holds the lock"}, final: []string{"c2 holds the lock.", idleText}},
 }
 
 func (q question) keyCount() int {

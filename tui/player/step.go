@@ -75,15 +75,15 @@ func (m *Model) advance(to scenarios.Stop) tea.Cmd {
 		return nil
 	}
 	b.seek(to)
-	if b.atEnd() && len(to.Alike) > 0 && !m.live && !m.isResting() { // the last step only repeats earlier ones
+	if b.atEnd() && len(to.Alike) > 0 && !m.live && !m.awaitsMove() { // the last step only repeats earlier ones
 		return m.openSummary()
 	}
 	return nil
 }
 
-// stepPastEnd handles a move past the last step. A run that rests stays on the screen, even if the key is held down.
+// stepPastEnd handles a move past the last step. A run that is idle stays on the screen, even if the key is held down.
 func (m *Model) stepPastEnd() tea.Cmd {
-	if m.isResting() {
+	if m.awaitsMove() {
 		m.pause()
 		m.notice = m.format("notice.rest")
 		return nil

@@ -64,7 +64,7 @@ func WithThreeServers(t testing.TB, base *scenarios.Recording) []*scenarios.Reco
 	return []*scenarios.Recording{base, three}
 }
 
-// DrawNextMove returns a move that follows those of rec. It is made at rest, or while the previous move plays out.
+// DrawNextMove returns a move that follows those of rec. It is made when the run is idle, or while the previous move takes effect.
 func DrawNextMove(t testing.TB, rng *rand.Rand, rec *scenarios.Recording) scenarios.Move {
 	steps := rec.Stops()
 	if rec.Driven() {

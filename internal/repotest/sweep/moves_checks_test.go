@@ -30,7 +30,7 @@ func (r drivenRun) check() map[string]error {
 		"move's step":    r.checkStepOfMove,
 		"script's end":   r.checkScriptEnded,
 		"arrivals":       r.checkArrivals,
-		"options":        r.checkOptionsAtRest,
+		"options":        r.checkOptionsWhenIdle,
 		"link":           r.checkLink,
 		"scenario":       r.checkScenario,
 		"trace file":     r.checkTraceFile,
@@ -141,7 +141,7 @@ func hasStarted(t *trace.Trace, client trace.Node) bool {
 	return false
 }
 
-func (r drivenRun) checkOptionsAtRest() error {
+func (r drivenRun) checkOptionsWhenIdle() error {
 	options, err := r.OptionsAt(r.ctx, r.Stops()[len(r.Stops())-1].N)
 	if err == nil && len(options.Acts) == 0 {
 		return errors.New("there is no act")

@@ -33,7 +33,7 @@ type moveReport struct {
 	problems map[string][]string // by class
 }
 
-// TestMoves drives every lesson. Each run must continue its parent, rest, and survive being saved; see [drivenRun.check].
+// TestMoves drives every lesson. Each run must continue its parent, become idle, and survive being saved; see [drivenRun.check].
 func TestMoves(t *testing.T) {
 	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
 	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
@@ -163,7 +163,7 @@ func (r *moveReport) chain(t *testing.T, rng *rand.Rand, rec *scenarios.Recordin
 	}
 }
 
-// chooseFirstEntries chooses the first entry of the menu at rest until that entry is "finish".
+// chooseFirstEntries chooses the first entry of the menu of an idle run until that entry is "finish".
 func chooseFirstEntries(t *testing.T, rec *scenarios.Recording) error {
 	const maxEntries = 100 // more than any lesson has holds
 	for range maxEntries {

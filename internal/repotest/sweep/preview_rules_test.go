@@ -32,8 +32,8 @@ var previewRules = []rule{
 	}},
 }
 
-// restRules cover the sentences about the state in which a driven run rests.
-var restRules = []rule{
+// idleRules cover the sentences about the state in which a driven run is idle.
+var idleRules = []rule{
 	{waiting, "rest", func(c claim) bool { return c.isDriven }},
 	{holding, "rest.holds", is("who", isGranted)},
 	{holding, "rest.stale", is("who", isStale)},

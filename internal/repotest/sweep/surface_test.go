@@ -26,7 +26,7 @@ var surfaces []*surface
 var (
 	headlines  = newSurface("headline", " ", ruleBook{"scene": headlineRules})
 	situations = newSurface("situation", " ", ruleBook{"situation": situationRules})
-	previews   = newSurface("preview", " ", ruleBook{"branch": slices.Concat(previewRules, restRules), "acts": pendingDropRules, "check": blockerRules})
+	previews   = newSurface("preview", " ", ruleBook{"branch": slices.Concat(previewRules, idleRules), "acts": pendingDropRules, "check": blockerRules})
 	blockers   = newSurface("blocker", " ", ruleBook{"check": blockerRules})
 	summaries  = newSurface("summary", " ", ruleBook{"summary": summaryRules, "findings": findingRules})
 	runOutputs = newSurface("run", " ", ruleBook{"run": runRules, "summary": summaryRules, "check": blockerRules, "findings": findingRules})

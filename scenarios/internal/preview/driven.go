@@ -3,7 +3,7 @@ package preview
 import (
 	"slices"
 
-	"lockstep/internal/driven/rest"
+	"lockstep/internal/driven/idle"
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/status"
 	"lockstep/trace"
@@ -44,9 +44,9 @@ func (s *scan) addWatch(e *trace.Event, c *trace.Cursor) {
 	}
 }
 
-// restText describes the picture at which a driven run rests.
-func (o *Outcome) restText() []string {
-	sentences := rest.PendingDrops(o.Trace)
+// idleText describes the state in which a driven run becomes idle.
+func (o *Outcome) idleText() []string {
+	sentences := idle.PendingDrops(o.Trace)
 	sentences = append(sentences, msg.T("rest"))
 	add := func(key string, nodes []trace.Node) {
 		if len(nodes) > 0 {

@@ -78,7 +78,7 @@ type Outcome struct {
 	// ends in the same way.
 	Unchanged bool
 
-	// IsDriven is set if no script continues after the move, so that the run ends by resting.
+	// IsDriven is set if no script continues after the move, so that the run ends when it is idle.
 	IsDriven bool
 
 	acquisitions []acquisition

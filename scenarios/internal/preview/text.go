@@ -31,7 +31,7 @@ func (o *Outcome) Text() string {
 		}
 	}
 	if o.IsDriven {
-		return i18n.JoinSentences(append(sentences, o.restText()...)...)
+		return i18n.JoinSentences(append(sentences, o.idleText()...)...)
 	}
 	switch sentences = append(sentences, o.ending()...); {
 	case len(sentences) > 0 && o.Unchanged:

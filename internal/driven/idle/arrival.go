@@ -1,4 +1,4 @@
-package rest
+package idle
 
 import (
 	"slices"
@@ -15,9 +15,9 @@ func IsArrival(e *trace.Event) bool {
 	})
 }
 
-// outrunNewcomer returns the client that has arrived since the last release, while the lock was still free, and has then lost
-// the race to create its znode. It returns NoNode if there is none, or if a fault or a second newcomer has had a part in that.
-func outrunNewcomer(t *trace.Trace) trace.Node {
+// arrivalThatLostRace returns the client that has arrived since the last release, while the lock was still free, and has then lost
+// the race to create its znode. It returns NoNode if there is none, or if a fault or a second arrival was involved.
+func arrivalThatLostRace(t *trace.Trace) trace.Node {
 	release := -1
 	for _, l := range t.Summary().Landmarks {
 		if l.Mark == trace.ReleasedMark {
@@ -27,7 +27,8 @@ func outrunNewcomer(t *trace.Trace) trace.Node {
 	if release < 0 {
 		return trace.NoNode
 	}
-	newcomer, hasLost := trace.NoNode, false
+	arrived := trace.NoNode
+	hasLost := false
 	c := t.Cursor()
 	for c.Seek(release); c.N() < t.Len(); {
 		e, _ := c.Next()
@@ -35,21 +36,21 @@ func outrunNewcomer(t *trace.Trace) trace.Node {
 		case e.Kind == trace.Fault:
 			return trace.NoNode
 		case IsArrival(e):
-			if newcomer != trace.NoNode {
+			if arrived != trace.NoNode {
 				return trace.NoNode
 			}
-			newcomer = e.Node
+			arrived = e.Node
 			if isClaimedByContender(c) {
 				return trace.NoNode
 			}
-		case e.Kind == trace.Recv && e.Node == newcomer && e.Msg.Op == trace.Create && e.Msg.Err == "NodeExists":
+		case e.Kind == trace.Recv && e.Node == arrived && e.Msg.Op == trace.Create && e.Msg.Err == "NodeExists":
 			hasLost = true
 		}
 	}
 	if !hasLost {
 		return trace.NoNode
 	}
-	return newcomer
+	return arrived
 }
 
 // isClaimedByContender reports whether any client but one that is releasing has a claim at the cursor.

@@ -1,5 +1,5 @@
-// Package rest describes the state in which a driven run waits for the user's next move. It is intended for Lockstep's own use.
-package rest
+// Package idle describes the state in which a driven run waits for the user's next move. It is intended for Lockstep's own use.
+package idle
 
 import (
 	"slices"
@@ -12,17 +12,18 @@ import (
 	"lockstep/trace/view"
 )
 
-// Text says that the run in t rests, or else that its newcomer could have won. It names any fault that has yet to take effect.
+// Text says that the run in t is idle or, if a client has just arrived and lost the race for the lock, that it could have won. It
+// names any fault that has yet to take effect.
 func Text(t *trace.Trace) string {
 	c := t.Cursor()
 	c.Seek(t.Len())
 	key := "rest"
 	if slices.ContainsFunc(view.At(c).Claims(), func(claim view.Claim) bool { return claim.Leased }) {
-		key = "rest.lease" // the run rests before that lease could expire
+		key = "rest.lease" // the run stops before that lease could expire
 	}
 	text := act.Messages.T(key)
-	if newcomer := outrunNewcomer(t); newcomer != trace.NoNode {
-		text = act.Messages.T("newcomer.outrun", "who", t.Name(newcomer))
+	if loser := arrivalThatLostRace(t); loser != trace.NoNode {
+		text = act.Messages.T("newcomer.outrun", "who", t.Name(loser))
 	}
 	return i18n.JoinSentences(append(PendingDrops(t), text)...)
 }

@@ -13,34 +13,34 @@ import (
 // The moves of a driven run can need clients that the scenario lacks. A trace lists its clients before its servers, so they
 // are added before the run starts. They do nothing until their move, and the script never refers to them.
 
-// castFor returns the plan that provides the clients for a run of p with the given moves. That is p itself unless the moves
-// have acts. It ignores an act that is invalid, which is reported when the run reaches it.
-func (p *Plan) castFor(moves []Move) *Plan {
+// withActs returns p extended with the clients and jobs that the acts among the moves need, or p itself if there are no acts.
+// It ignores an act that is invalid, which is reported when the run reaches it.
+func (p *Plan) withActs(moves []Move) *Plan {
 	if !slices.ContainsFunc(moves, func(m Move) bool { return m.Act != "" }) || p.Scenario.isShell {
 		return p
 	}
-	cast := *p
-	cast.Jobs = maps.Clone(p.Jobs)
+	extended := *p
+	extended.Jobs = maps.Clone(p.Jobs)
 	var added []string
 	for _, m := range moves {
 		switch a, err := act.Parse(m.Act); {
 		case err != nil:
 		case a.Kind == act.GiveUp:
-			cast.givesUp = p.givesUp || p.canInterruptWaits()
+			extended.givesUp = p.givesUp || p.canInterruptWaits()
 		case a.Kind == act.Delete && p.service().Tree:
 			name := p.operatorName(added)
 			added = append(added, name)
-			cast.Jobs[name] = []Task{{Does: doDelete, Lock: p.Locks[0], Znode: a.Znode}}
-		case a.Kind == act.Start && a.Client == p.newcomerName(added):
+			extended.Jobs[name] = []Task{{Does: doDelete, Lock: p.Locks[0], Znode: a.Znode}}
+		case a.Kind == act.Start && a.Client == p.newClientName(added):
 			added = append(added, a.Client)
-			model, _ := p.newcomerModel()
+			model, _ := p.newClientModel()
 			if job := withoutInitialWaits(p.Job(model)); p.Jobs[model] != nil || len(job) < len(p.Job(model)) {
-				cast.Jobs[a.Client] = job
+				extended.Jobs[a.Client] = job
 			}
 		}
 	}
-	cast.Processes = slices.Concat(p.Processes, added)
-	return &cast
+	extended.Processes = slices.Concat(p.Processes, added)
+	return &extended
 }
 
 // withoutInitialWaits returns a job without the orders that it awaits before it does anything. They let a script time a client's
@@ -58,10 +58,10 @@ func (p *Plan) canInterruptWaits() bool {
 	return !slices.ContainsFunc(p.Recipe.Sources, func(s lock.Source) bool { return rediscmd.MentionsBlockingPop(s.Text) })
 }
 
-// newcomerModel returns the client whose job a new client gets: the last one that acquires a lock or, if none does, the last
+// newClientModel returns the client whose job a new client gets: the last one that acquires a lock or, if none does, the last
 // one with the default job. It returns false if the plan has no room or no job for a new client.
-func (p *Plan) newcomerModel() (client string, ok bool) {
-	if p.World.Redis.Sentinels > 0 { // their random delays depend on their node numbers, so a new client would change the past
+func (p *Plan) newClientModel() (client string, ok bool) {
+	if p.World.Redis.Sentinels > 0 { // their random delays depend on their node numbers, so a new client would change earlier events
 		return "", false
 	}
 	usesLock := p.UsesLock()
@@ -69,22 +69,22 @@ func (p *Plan) newcomerModel() (client string, ok bool) {
 		job := p.Job(client)
 		_, hasOwnJob := p.Jobs[client]
 		acquires := containsTask(job, func(t *Task) bool { return t.Does == doAcquire })
-		if isTypical := acquires || !usesLock && !hasOwnJob; isTypical && !intervenes(job) {
+		if isTypical := acquires || !usesLock && !hasOwnJob; isTypical && !changesNamedZnode(job) {
 			return client, len(p.Processes) < maxProcesses
 		}
 	}
 	return "", false
 }
 
-// newcomerName returns the name of the next new client, such as c6, given the clients that have been added. It returns "" if the
+// newClientName returns the name of the next new client, such as c6, given the clients that have been added. It returns "" if the
 // plan accepts none.
-func (p *Plan) newcomerName(added []string) string {
-	if _, ok := p.newcomerModel(); !ok {
+func (p *Plan) newClientName(added []string) string {
+	if _, ok := p.newClientModel(); !ok {
 		return ""
 	}
 	number := 1
 	for _, client := range p.Processes {
-		if !intervenes(p.Job(client)) {
+		if !changesNamedZnode(p.Job(client)) {
 			number++
 		}
 	}

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/driven/rest"
+	"lockstep/internal/driven/idle"
 	"lockstep/trace"
 )
 
-// driveLesson makes moves in a lesson: the first after a step, which counts from 1, and the others at rest.
+// driveLesson makes moves in a lesson: the first after a step, which counts from 1, and the others once the run is idle.
 func driveLesson(t *testing.T, lesson string, values map[string]string, step int, moves ...string) *Recording {
 	t.Helper()
 	r := recordLesson(t, lesson, values)
@@ -50,8 +50,8 @@ func TestLeaseExpiresOnlyForAReason(t *testing.T) {
 			if len(r.Result.Acquired) != c.acquired || (countExpiries(r) > 0) != c.hasExpired {
 				t.Errorf("acquired by %q, with %d expiries", r.Result.Acquired, countExpiries(r))
 			}
-			if text := rest.Text(r.Trace); !strings.Contains(text, "No lease expires before your next move") {
-				t.Errorf("at rest: %s", text)
+			if text := idle.Text(r.Trace); !strings.Contains(text, "No lease expires before your next move") {
+				t.Errorf("when idle: %s", text)
 			}
 			var file bytes.Buffer
 			if err := r.Save(&file); err != nil {
@@ -68,10 +68,10 @@ func TestLeaseExpiresOnlyForAReason(t *testing.T) {
 // stepEnd returns the time at the end of step i, which counts from 0.
 func stepEnd(r *Recording, i int) time.Duration { return r.timeAt(r.Stops()[i].N - 1).Sub(0) }
 
-func TestRestDoesNotSkipRetries(t *testing.T) {
+func TestIdlePointDoesNotSkipRetries(t *testing.T) {
 	r := driveLesson(t, "table", nil, 3, "wait 3s")
 	if end := stepEnd(r, len(r.Stops())-1); end > 4*time.Second {
-		t.Errorf("the run rests at %v after a wait of 3s", end)
+		t.Errorf("the run is idle at %v after a wait of 3s", end)
 	}
 }
 
@@ -106,7 +106,7 @@ func TestSavedRunDropsAnOpenQuestion(t *testing.T) {
 	}
 }
 
-func TestRestShowsARefusedRenewal(t *testing.T) {
+func TestIdlePointShowsARefusedRenewal(t *testing.T) {
 	r := driveLesson(t, "watchdog", nil, 12, "release c2")
 	if text := explanations(r); !strings.Contains(text, "c1 cannot renew its lease") {
 		t.Errorf("the refusal is not told:\n%s", text)

@@ -1,0 +1,98 @@
+package scenarios
+
+import (
+	"lockstep/internal/fact"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// A driven run normally continues until it is inactive, and then waits for the next move. With leases, that is too late: a holder
+// that is waiting for the user would lose its lease, and so would each of its successors, as if the move had broken the lock.
+//
+// Such a run therefore stops at its idle point: the last time that it settles before that expiry. The lease then expires only if
+// the user lets time pass. The point is known only once the lease has expired, so a first run finds it, and a second stops there.
+
+// An idleSearch finds the idle point of a driven run with leases. It starts when the last move is complete.
+type idleSearch struct {
+	stopAt int // the event count of the idle point in the second run, and 0 in the first
+
+	lastSettled int        // the event count at which the run last settled after some activity, or 0
+	lastActive  trace.Time // the time of the latest activity up to then
+	landmarks   int        // the number of key events that have been examined
+	isBusy      bool       // there has been activity since lastSettled
+	mustRerun   bool       // the run has passed its idle point, which is lastSettled
+}
+
+// needsIdlePoint reports whether the run is driven, uses leases, and has performed all its steps without having ended.
+func (r *runner) needsIdlePoint() bool {
+	return r.mode.has(driven) && r.pc == len(r.code) && !r.ended && r.plan.service().Leases
+}
+
+// trackIdlePoint is called after each step. In the first run, it looks for the idle point, and sets mustRerun once it is found.
+// In the second, it ends the run at that point.
+func (p *Play) trackIdlePoint() {
+	t, search := p.Trace(), &p.idle
+	if search.stopAt > 0 {
+		if t.Len() >= search.stopAt {
+			p.markPosition(&Step{Kind: Finish})
+			p.wait = nil
+			p.runner.ended = true
+		}
+		return
+	}
+	summary := t.Summary()
+	if search.lastSettled == 0 {
+		search.landmarks = len(summary.Landmarks)
+		search.isBusy = true
+	}
+	for _, l := range summary.Landmarks[search.landmarks:] {
+		if l.Mark == trace.ExpiryMark && p.runner.expiredAwaitingUser(l) {
+			search.mustRerun = true
+			return
+		}
+		search.isBusy = true
+	}
+	search.landmarks = len(summary.Landmarks)
+	search.isBusy = search.isBusy || summary.Active != search.lastActive
+	if search.isBusy && p.world.Settled() {
+		search.lastSettled = t.Len()
+		search.lastActive = summary.Active
+		search.isBusy = false
+	}
+}
+
+// expiredAwaitingUser reports whether a lease has expired only because its holder was waiting for the user's order to release. That
+// is not so if the holder is partitioned, if it has tried to renew the lease, or if a clock has jumped.
+func (r *runner) expiredAwaitingUser(expiry trace.Landmark) bool {
+	t := r.backend.Trace()
+	if expiry.Node == trace.NoNode {
+		return false
+	}
+	holder := t.Head().Procs[expiry.Node]
+	if !holder.IsHolder() || !r.simulation.awaitsOrder(t.Name(expiry.Node)) || isPartitioned(t.Head(), expiry.Node) {
+		return false
+	}
+	c := t.Cursor()
+	for n := expiry.Event; n >= 0; n-- {
+		e := c.At(n)
+		isOwn := e.Node == expiry.Node
+		renews := isOwn && e.Kind == trace.Send && e.Msg.IsCommand()
+		switch {
+		case renews, e.Kind == trace.Fault && e.Fault == fault.JumpClock:
+			return false
+		case isOwn && fact.IsAcquisition(&e):
+			return true
+		}
+	}
+	return true
+}
+
+// isPartitioned reports whether a partition affects any link of a node.
+func isPartitioned(state *trace.State, n trace.Node) bool {
+	for key, link := range state.Links {
+		if link.Cut && (key.A == n || key.B == n) {
+			return true
+		}
+	}
+	return false
+}
