@@ -3,8 +3,19 @@ package scenarios
 import "errors"
 
 // A mode is the set of ways in which a runner may depart from its script. The zero value follows the script as written.
-// Each move adds to the set, and only the end of the script in a driven run removes from it. Links replay their moves, so
-// the mode of a released kind of move must not change.
+// Each move adds to the set, and only [runner.dropScript] removes from it. Links replay their moves, so the mode
+// of a released kind of move must not change.
+//
+// [Move.mode] adds the modes of the first row that matches the move:
+//
+//	Move                     lenient  silent  adapting  faulted  completing  settling  driven
+//	Drives, or an Act        x        x       removed   x        removed     -         x
+//	Pick                     x        -       -         -        -           -         -
+//	Complete, Lasting        x        x       x         -        x           -         -
+//	Complete                 x        x       -         -        x           -         -
+//	Fault, Lasting, Settles  x        x       x         x        -           x         -
+//	Fault, Lasting           x        x       x         x        -           -         -
+//	any other                x        x       -         -        -           -         -
 type mode uint8
 
 const (
