@@ -64,7 +64,7 @@ func TestEnterAloneReachesTheSummary(t *testing.T) {
 func TestRightArrowWhenIdleMakesNoMove(t *testing.T) {
 	d := atFullQueue(t).press("f", "3", "c").stepToEnd()
 	for _, key := range []string{"right", "right", ">", "right"} {
-		d.press(key).expect("The run rests here.", "c1 holds the lock.", "enter what next")
+		d.press(key).expect("The run is idle here.", "c1 holds the lock.", "enter what next")
 	}
 	d.expectMoves("crash c3")
 	d.press("enter").expect("[next]", "▸ g c1 releases", "n c6 arrives", "v c2 gives up", "w wait 2 s", "z delete lock-0", "y finish")

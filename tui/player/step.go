@@ -85,7 +85,7 @@ func (m *Model) advance(to scenarios.Stop) tea.Cmd {
 func (m *Model) stepPastEnd() tea.Cmd {
 	if m.awaitsMove() {
 		m.pause()
-		m.notice = m.format("notice.rest")
+		m.notice = m.format("notice.idle-run")
 		return nil
 	}
 	return m.showEnd()

@@ -17,13 +17,13 @@ import (
 func Text(t *trace.Trace) string {
 	c := t.Cursor()
 	c.Seek(t.Len())
-	key := "rest"
+	key := "idle"
 	if slices.ContainsFunc(view.At(c).Claims(), func(claim view.Claim) bool { return claim.Leased }) {
-		key = "rest.lease" // the run stops before that lease could expire
+		key = "idle.lease" // the run stops before that lease could expire
 	}
 	text := act.Messages.T(key)
 	if loser := arrivalThatLostRace(t); loser != trace.NoNode {
-		text = act.Messages.T("newcomer.outrun", "who", t.Name(loser))
+		text = act.Messages.T("new-client.lost-race", "who", t.Name(loser))
 	}
 	return i18n.JoinSentences(append(PendingDrops(t), text)...)
 }
@@ -48,9 +48,9 @@ func PendingDrops(t *trace.Trace) (sentences []string) {
 		}
 	}
 	for _, d := range pending {
-		key := "rest.reply"
+		key := "idle.reply"
 		if d.kind == fault.DropRequest {
-			key = "rest.request"
+			key = "idle.request"
 		}
 		sentences = append(sentences, act.Messages.T(key, "who", t.Name(d.client)))
 	}

@@ -34,22 +34,22 @@ var previewRules = []rule{
 
 // idleRules cover the sentences about the state in which a driven run is idle.
 var idleRules = []rule{
-	{waiting, "rest", func(c claim) bool { return c.isDriven }},
-	{holding, "rest.holds", is("who", isGranted)},
-	{holding, "rest.stale", is("who", isStale)},
-	{holding, "rest.unheld", func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
-	{failing, "rest.paused", isAt("who", isPaused)},
-	{failing, "rest.partitioned", isAt("who", moment.isPartitioned)},
-	{waiting, "rest.releasing", isAt("who", inPhase(trace.Releasing))},
-	{waiting, "rest.waits", is("who", isPending)},
-	{waiting, "rest.finished", isAt("who", inPhase(trace.Done))},
-	{waiting, "rest.running", isAt("who", inPhase(trace.Running))},
+	{waiting, "idle", func(c claim) bool { return c.isDriven }},
+	{holding, "idle.holds", is("who", isGranted)},
+	{holding, "idle.stale", is("who", isStale)},
+	{holding, "idle.unheld", func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
+	{failing, "idle.paused", isAt("who", isPaused)},
+	{failing, "idle.partitioned", isAt("who", moment.isPartitioned)},
+	{waiting, "idle.releasing", isAt("who", inPhase(trace.Releasing))},
+	{waiting, "idle.waits", is("who", isPending)},
+	{waiting, "idle.finished", isAt("who", inPhase(trace.Done))},
+	{waiting, "idle.running", isAt("who", inPhase(trace.Running))},
 }
 
 // pendingDropRules cover the sentences about a drop that has yet to lose a message.
 var pendingDropRules = []rule{
-	{failing, "rest.request", awaitsMessage("drop request", losesRequest)},
-	{failing, "rest.reply", awaitsMessage("drop reply", losesReply)},
+	{failing, "idle.request", awaitsMessage("drop request", losesRequest)},
+	{failing, "idle.reply", awaitsMessage("drop reply", losesReply)},
 }
 
 // awaitsMessage returns a check that the client has suffered a fault, and has lost no message since the latest such fault.

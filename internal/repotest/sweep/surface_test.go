@@ -100,7 +100,7 @@ func (s *surface) judgeReading(st statement, c claim) []ruling {
 
 // sweptMessages gives the keys, by area, of the messages from which the surfaces are built.
 var sweptMessages = map[string]string{"branch": "*", "scene": "*", "situation": "*", "summary": "*", "run": "*", "findings": "*",
-	"acts": "rest.*", "check": "because.*", "pane": "queue.*", "story": "requests*"}
+	"acts": "idle.*", "check": "because.*", "pane": "queue.*", "story": "requests*"}
 
 // exemptions lists the swept messages that have no rule, as patterns for "area/key". No surface accepts them, except
 // where ownText yields the exact words.

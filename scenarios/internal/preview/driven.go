@@ -47,7 +47,7 @@ func (s *scan) addWatch(e *trace.Event, c *trace.Cursor) {
 // idleText describes the state in which a driven run becomes idle.
 func (o *Outcome) idleText() []string {
 	sentences := idle.PendingDrops(o.Trace)
-	sentences = append(sentences, msg.T("rest"))
+	sentences = append(sentences, msg.T("idle"))
 	add := func(key string, nodes []trace.Node) {
 		if len(nodes) > 0 {
 			sentences = append(sentences, msg.N(key, len(nodes), "who", o.names(nodes)))
@@ -55,17 +55,17 @@ func (o *Outcome) idleText() []string {
 	}
 	isStale := func(n trace.Node) bool { return slices.Contains(o.Stale, n) }
 	holders := slices.DeleteFunc(o.Trace.Head().Holders(), isStale)
-	add("rest.holds", holders)
-	add("rest.stale", o.Stale)
+	add("idle.holds", holders)
+	add("idle.stale", o.Stale)
 	if o.UsesLock && len(holders)+len(o.Stale) == 0 {
-		sentences = append(sentences, msg.T("rest.unheld"))
+		sentences = append(sentences, msg.T("idle.unheld"))
 	}
-	add("rest.paused", o.inCondition(status.Paused, holders))
-	add("rest.partitioned", o.inCondition(status.CutOff, holders))
-	add("rest.releasing", o.Releasing)
-	add("rest.waits", slices.Concat(o.Waiting, o.Blocked))
-	add("rest.finished", o.Finished)
-	add("rest.running", o.Running)
+	add("idle.paused", o.inCondition(status.Paused, holders))
+	add("idle.partitioned", o.inCondition(status.CutOff, holders))
+	add("idle.releasing", o.Releasing)
+	add("idle.waits", slices.Concat(o.Waiting, o.Blocked))
+	add("idle.finished", o.Finished)
+	add("idle.running", o.Running)
 	if len(o.Waiting) > 0 {
 		sentences = append(sentences, recount.Blocker(o.Trace))
 	}
