@@ -136,9 +136,9 @@ func (s *summary) expectationLines(p *scenarios.Plan, r *scenarios.Result) (line
 		case e.OK && s.detail:
 			lines = append(lines, paint.good("✓")+" "+e.Text)
 		case isListed(p, r, e):
-			line := paint.bad("✗") + " " + runText.T("failed", "expectation", e.Text, "value", e.Got)
+			line := paint.bad("✗") + " " + runText.T("failed", "expectation", e.Text, "value", i18n.Observed(e.Got))
 			if !lock.IsScript(p.Scenario.File) { // a bare recipe runs in a generated scenario, which has no source lines
-				line += fmt.Sprintf("  (%s:%d)", p.Scenario.Location(), e.Line)
+				line += fmt.Sprintf("  (%s:%d)", i18n.Diagnostic(p.Scenario.Location()), e.Line)
 			}
 			lines = append(lines, line)
 		}

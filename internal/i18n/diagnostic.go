@@ -1,6 +1,7 @@
 package i18n
 
 import (
+	"fmt"
 	"io/fs"
 	"regexp"
 	"slices"
@@ -27,6 +28,15 @@ func ErrorText(err error) string { return Diagnostic(err.Error()) }
 
 // Reason translates the stored reason why a job failed or gave up. That is a recipe's own text, or an error.
 func Reason(english string) string { return Diagnostic(Text(english)) }
+
+// Observed formats what a failed expectation got. That is the value of an expression, which is kept, or the text of an error.
+func Observed(got any) string {
+	text := fmt.Sprint(got)
+	if _, isText := got.(string); !isText || strings.Count(text, " ") < 2 { // a name or a state, such as "not started"
+		return text
+	}
+	return Diagnostic(text)
+}
 
 // Diagnostic translates the text of errors or warnings, with or without positions and source lines.
 //

@@ -10,13 +10,15 @@ import (
 // A line of an error can often be matched in several ways. The best match has:
 //
 //  1. the most letters in the fixed text of its patterns, so that the least English remains;
-//  2. then the fewest unrecognized clauses, so that "line: a; b" is not split inside a user's code;
-//  3. then the least text inside sentences, so that in "cannot open a; try b", the advice is not part of the name.
+//  2. then the fewest subjects with a colon, so that in "a: b is missing", the sentence starts after the colon;
+//  3. then the fewest unrecognized clauses, so that "line: a; b" is not split inside a user's code;
+//  4. then the least text inside sentences, so that in "cannot open a; try b", the advice is not part of the name.
 
 // A match is a translation of a part of a line.
 type match struct {
 	text         string
 	letters      int
+	colons       int
 	unrecognized int
 	embedded     int
 }
@@ -24,11 +26,17 @@ type match struct {
 func (m match) isRecognized() bool { return m.letters > 0 }
 
 func (m match) isBetterThan(other match) bool {
-	return cmp.Or(m.letters-other.letters, other.unrecognized-m.unrecognized, other.embedded-m.embedded) > 0
+	return cmp.Or(
+		m.letters-other.letters,
+		other.colons-m.colons,
+		other.unrecognized-m.unrecognized,
+		other.embedded-m.embedded,
+	) > 0
 }
 
 func (m *match) add(part match) {
 	m.letters += part.letters
+	m.colons += part.colons
 	m.unrecognized += part.unrecognized
 	m.embedded += part.embedded
 }
@@ -116,6 +124,10 @@ func (m *matcher) fits(typ slotType, value span) bool {
 		return text != "" && !strings.Contains(text, " ")
 	case typ == quotedSlot:
 		return m.nesting.isQuotation(value)
+	case typ >= textSlot && strings.HasSuffix(text, " "):
+		// A library's error may end in a space. Any other space joins the value to what follows, as in "a ? b : c".
+		rest := m.line[value.end:]
+		return rest == "" || strings.HasPrefix(rest, "; ")
 	}
 	return true
 }
@@ -126,6 +138,13 @@ var prose = regexp.MustCompile(`\b[A-Za-z][a-z]* [a-z]{2,}($|[ ,.])`)
 // apply translates a pattern with the values of its slots. It reports false if the pattern has probably matched by chance.
 func (m *matcher) apply(p *pattern, values []span) (match, bool) {
 	whole := match{letters: p.letters}
+	if p.startsWithSubject() {
+		subject := m.text(values[0])
+		if strings.HasSuffix(subject, ":") {
+			return match{}, false // it is a prefix, such as a position
+		}
+		whole.colons = strings.Count(subject, ": ")
+	}
 	var args []string
 	var clues evidence
 	for i, s := range p.slots {
@@ -133,6 +152,7 @@ func (m *matcher) apply(p *pattern, values []span) (match, bool) {
 		isKnown := value.isRecognized() || m.nesting.isQuotation(values[i])
 		isOpen, isClause := s.typ >= textSlot, p.isClause(i)
 		switch {
+		case s.typ == choicesSlot && p.endsWith(i): // all the rest belongs to it, as in "expected a number from 1 to 9"
 		case isOpen && !isClause:
 			whole.embedded += len(m.text(values[i]))
 		case isOpen && !isKnown:
@@ -196,7 +216,7 @@ func (m *matcher) translateChoices(s span) match {
 	if len(items) < 2 {
 		return best
 	}
-	list := match{letters: 1} // even a list of names has been recognized
+	var list match
 	var texts []string
 	for _, item := range items {
 		value := m.valueOf(textSlot, item)
@@ -207,11 +227,26 @@ func (m *matcher) translateChoices(s span) match {
 	if last := len(texts) - 1; hasOr {
 		list.text = commonText.T("list.or", "first", JoinItems(texts[:last]...), "last", texts[last])
 	}
+	switch {
+	case hasOr && len(items) > 2 && !slices.ContainsFunc(items, m.isPhrase):
+		list.letters = letterCount(m.text(s)) // no pattern that covers only some of the names can do better
+	case hasOr || !best.isRecognized():
+		list.letters++ // even a list of unknown phrases has been recognized
+	case list.letters <= best.letters:
+		return best // the commas belong to a phrase, as in "one of a, b"
+	}
 	if list.isBetterThan(best) {
 		return list
 	}
 	return best
 }
+
+// isPhrase reports whether a span is more than one word or quotation.
+func (m *matcher) isPhrase(s span) bool {
+	return strings.Contains(m.text(s), " ") && !m.nesting.isQuotation(s)
+}
+
+func letterCount(text string) int { return len(strings.Join(englishWord.FindAllString(text, -1), "")) }
 
 var listSeparator = regexp.MustCompile(`,? or |, `)
 

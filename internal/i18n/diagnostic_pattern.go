@@ -90,6 +90,9 @@ func (p *pattern) mayOccurIn(line string) bool {
 // with "{text} or {text2}".
 func (p *pattern) isWeak() bool { return p.words < 2 }
 
+// startsWithSubject reports whether the pattern starts with a slot that is part of a sentence, as "{text} is missing" does.
+func (p *pattern) startsWithSubject() bool { return p.head == "" && len(p.slots) > 0 && !p.isClause(0) }
+
 // textBefore returns the fixed text before a slot.
 func (p *pattern) textBefore(slot int) string {
 	if slot == 0 {
@@ -103,9 +106,14 @@ func (p *pattern) textBefore(slot int) string {
 func (p *pattern) isClause(slot int) bool {
 	before, after := p.textBefore(slot), p.slots[slot].tail
 	startsClause := slot == 0 && before == "" || clauseStart.MatchString(before)
-	endsBothTexts := slot == len(p.slots)-1 && after == "" && strings.HasSuffix(p.text, "{"+p.slots[slot].name+"}")
-	endsClause := endsBothTexts || clauseEnd.MatchString(after)
+	endsClause := p.endsWith(slot) || clauseEnd.MatchString(after)
 	return startsClause && endsClause
+}
+
+// endsWith reports whether a slot ends both the English text and its translation.
+func (p *pattern) endsWith(slot int) bool {
+	isLast := slot == len(p.slots)-1 && p.slots[slot].tail == ""
+	return isLast && strings.HasSuffix(p.text, "{"+p.slots[slot].name+"}")
 }
 
 var (

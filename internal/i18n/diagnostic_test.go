@@ -23,10 +23,30 @@ func TestDiagnostic(t *testing.T) {
 		{"a name with a conjunction is kept", "this or that.yaml: no such file", "this or that.yaml：文件不存在"},
 		{"code is kept", "change the line to: if x: a(); b()", Area("recipe").T("edit.replace", "code", "if x: a(); b()")},
 		{"a value is kept", "acquire returned [1, 2]", "acquire 返回了 [1, 2]"},
+		{"a position is not part of a subject", "a.star:2:9: max: string > int not implemented", "a.star:2:9: max：不支持比较 string > int"},
+		{"a prefix is not a subject", "c1, at 0.000 s: a.star:2:9: index: substring not found", "c1，0.000 s 时：a.star:2:9: index：没有找到这个子串"},
+		{"a verb is not part of a subject", `invalid value "x"; expected a duration from 0s to 1h`, `值 "x" 无效；应为 0s 到 1h 之间的时长`},
+		{"a subject may be a phrase", "the table option ENGINE is unsupported in Lockstep; leave it out", "Lockstep 不支持表选项 ENGINE；请去掉它"},
+		{"a colon in code is kept", "n ? 1 : 2 evaluates to 2", "n ? 1 : 2 的计算结果是 2"},
+		{"a list inside a phrase", "invalid default a; expected one of b, c", "默认值 a 无效；应为 b, c 之一"},
+		{"a list of quotations", `unknown service "x"; expected "a", "b", "c d" or "e"`, `未知的服务 "x"；应为 "a"、"b"、"c d" 或 "e"`},
 		{"a user's sentence is kept", "write the report first, or stop: it is late", "write the report first, or stop: it is late"},
 	} {
 		if got := Diagnostic(c.english); got != c.want {
 			t.Errorf("%s:\ngot  %s\nwant %s", c.rule, got, c.want)
+		}
+	}
+}
+
+func TestObservedTranslatesErrorsButNotValues(t *testing.T) {
+	defer Use("zh")()
+	for got, want := range map[any]string{
+		14:                         "14",
+		"not started":              "not started",
+		"no client holds the lock": "没有客户端持有锁",
+	} {
+		if text := Observed(got); text != want {
+			t.Errorf("Observed(%v) = %q, want %q", got, text, want)
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package told
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -183,7 +182,7 @@ func (e *End) FailedExpectations(short bool) []pane.Part {
 		if parts.IsRow(e.Result, x) || parts.IsStop(e.Plan, e.Result, x) {
 			explained++
 		}
-		failed = append(failed, pane.Part{Role: look.Bad, Text: "  " + e.format("end.failed", "text", x.Text, "got", fmt.Sprint(x.Got))})
+		failed = append(failed, pane.Part{Role: look.Bad, Text: "  " + e.format("end.failed", "text", x.Text, "got", i18n.Observed(x.Got))})
 	}
 	if len(failed) == explained {
 		return nil
