@@ -1,4 +1,5 @@
 # make install  builds lockstep, including the browser playground, and installs it in GOBIN
+# make test-short  runs the quick tests, which need only Go
 # make test     runs all tests; those that need a missing server or client are skipped
 # make check    runs gofmt, vet, staticcheck, go mod tidy -diff, ESLint and tsc
 # make deps     installs the Debian packages for tests against real servers and clients, Node.js, and the npm packages (as root)
@@ -30,8 +31,14 @@ packages:
 	  apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $$missing; \
 	else echo "already installed: $(PACKAGES)"; fi
 
+# TESTFLAGS are passed to go test, as in make test TESTFLAGS=-json.
 test: simulator
-	go test -timeout 1h ./...
+	go test -timeout 1h $(TESTFLAGS) ./...
+
+# test-short leaves out the tests that call sample.SkipIfShort, and those that need more than Go.
+.PHONY: test-short
+test-short:
+	GOGC=400 LOCKSTEP_REAL=skip go test -short -vet=off $(TESTFLAGS) ./...
 
 # test-build only fills the build cache, so that test and check can run side by side without compiling a package twice.
 .PHONY: test-build exhaustive
