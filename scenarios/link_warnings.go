@@ -12,7 +12,7 @@ import (
 // A link that Lockstep writes has no warnings. They are for links that a user has edited.
 
 // linkFile takes the place of a file name in a warning about a link.
-const linkFile = "link"
+const linkFile = "the link"
 
 // A linkField is one KEY=VALUE part of a link.
 type linkField struct {

@@ -16,7 +16,7 @@ func TestEditedLinksAreExplained(t *testing.T) {
 		"move=14+delay+c1+by+-5s":           "expected a duration from 0s to 1000h",
 		"move=14+jump+clock+c1+by+2562047h": "expected a duration from -1000h to 1000h",
 		"move=99999+crash+c1":               "the run ends earlier",
-		"seed=2,seed=3":                     `link: warning: the field "seed=2" has no effect`,
+		"seed=2,seed=3":                     `the link: warning: the field "seed=2" has no effect`,
 		"scenario=a.yaml":                   "another field of the link determines the run",
 		"set=n=2,move=14+crash+c1,step=2":   "[]",
 	} {

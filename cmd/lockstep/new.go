@@ -66,6 +66,9 @@ are left for you to write. Existing files are never overwritten.`,
 // either.
 func createFromTemplate(cmd *cobra.Command, from, name string) error {
 	name = textfile.TrimExt(name, ".star", ".yaml", ".yml")
+	if _, base := filepath.Split(name); base == "" {
+		return errors.New("--name: the file name is empty")
+	}
 	files := [2]string{name + ".star", name + ".yaml"}
 	script, scenario, err := scenarios.Scaffold(from, filepath.Base(files[0]))
 	if err != nil {

@@ -31,6 +31,7 @@ func PointToHelpers(err error, p *scenarios.Plan, saved func(lesson string) stri
 		if it := findHelper(name, p.Scenario.Lesson(), saved); it != nil {
 			advice := i18n.Area("recipe").English().T("error.earlier", "name", it.Name,
 				"chapter", it.Chapter.Number, "item", slices.Index(it.Chapter.Items, it)+1)
+			//i18n:ignore it joins clauses that are translated already
 			e.Found = "undefined: " + name + "; " + advice + lineEnd + e.Found[len(match[0]):]
 			e.Suggestion = ""
 		}

@@ -108,10 +108,18 @@ func (m *matcher) fill(p *pattern, rest span, values []span, yield func(values [
 		}
 		m.splits++
 		end += distance
+		if p.runsOn(len(values)) && !startsRemark(m.line[end:rest.end]) {
+			continue
+		}
 		if value := (span{rest.start, end}); m.fits(s.typ, value) {
 			m.fill(p, span{end + len(s.tail), rest.end}, append(slices.Clip(values), value), yield)
 		}
 	}
+}
+
+// startsRemark reports whether a text is empty, or is one that the source attaches to another without a separator of its own.
+func startsRemark(text string) bool {
+	return text == "" || strings.HasPrefix(text, " (") || strings.HasPrefix(text, "; ")
 }
 
 // fits reports whether a span may be the value of a slot.

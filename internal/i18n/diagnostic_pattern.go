@@ -110,6 +110,11 @@ func (p *pattern) isClause(slot int) bool {
 	return startsClause && endsClause
 }
 
+// runsOn reports whether a slot for any text is directly followed by another slot, as in "{text}{text2}".
+func (p *pattern) runsOn(slot int) bool {
+	return slot < len(p.slots)-1 && p.slots[slot].tail == "" && p.slots[slot].typ >= textSlot
+}
+
 // endsWith reports whether a slot ends both the English text and its translation.
 func (p *pattern) endsWith(slot int) bool {
 	isLast := slot == len(p.slots)-1 && p.slots[slot].tail == ""

@@ -48,7 +48,7 @@ func Find(output, input string) (fragments []string) {
 		}
 	}
 	for _, line := range lines {
-		if !strings.ContainsFunc(line, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
+		if !strings.ContainsFunc(line, isChinese) {
 			fragments = append(fragments, line)
 			continue
 		}
@@ -57,6 +57,9 @@ func Find(output, input string) (fragments []string) {
 	}
 	return fragments
 }
+
+// isChinese includes a colon, because a line may consist of a title such as "Redlock" and names.
+func isChinese(r rune) bool { return unicode.Is(unicode.Han, r) || r == '：' }
 
 func findInLine(line, input string) (fragments []string) {
 	for _, m := range errorWord.FindAllStringSubmatch(line, -1) {
