@@ -55,7 +55,7 @@ func (out *Outcome) refutedBy(p *scenarios.Plan, broken *Outcome) *Outcome {
 	stage := len(out.Stages) - 1
 	tokenTrial := slices.IndexFunc(p.Trials(), testsZooKeeperToken)
 	switch {
-	case broken.Property == scenarios.Fencing && tokenTrial >= 0: // its hints are about the token, whatever the faults
+	case broken.Property == scenarios.Fencing && tokenTrial >= 0: // its hints are about the token, regardless of the faults
 		stage = p.Trials()[tokenTrial].Stage
 	case broken.hasMistake():
 		stage = blamedStage(p, broken.Mistake)

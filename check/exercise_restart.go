@@ -7,7 +7,7 @@ import (
 )
 
 // A client that restarts has the same name, but a new session. Until the old session expires, its znodes remain, and a lock
-// that takes one of them for its own loses it without notice. No exercise asks an answer to survive that, so it is a note.
+// that mistakes one of them for its own loses it without notice. No exercise asks an answer to survive that, so it is a note.
 
 // restartStates limits the search of [Outcome.tryRestart], which is breadth-first, so that it adds little to a grade's time.
 const restartStates = 1000

@@ -98,7 +98,7 @@ func InOrder(p *scenarios.Plan) bool {
 
 // Reduction: one server.
 //
-// Invariant: the search has one server, whatever the scenario specifies. It does not run for a recipe or a fault that
+// Invariant: the search has one server, regardless of what the scenario specifies. It does not run for a recipe or a fault that
 // needs several.
 //
 // Weakens: a PASS assumes that reads are never stale, as the verdict says. A check without a search never passes.

@@ -17,7 +17,7 @@ import (
 )
 
 // Snapshot encodes the state of a blocked client: its call stacks, its live variables and the fields of "my". Clients
-// with equal snapshots behave alike, whatever their histories. The recipe must come from [Recipe.Instrumented].
+// with equal snapshots behave alike, regardless of their histories. The recipe must come from [Recipe.Instrumented].
 type Snapshot struct {
 	// Source and Deadline encode values that belong to the Env. They are called only for reachable values.
 	Source   func(zk.Source) string

@@ -11,7 +11,7 @@ import (
 )
 
 // markdownElements converts Markdown into the tree from which a page builds DOM elements: strings, and lists that start
-// with a tag name. Only the tags named in this file are produced, whatever the input.
+// with a tag name. Only the tags named in this file are produced, regardless of the input.
 func markdownElements(source string) []any {
 	p := []byte(source)
 	return childElements(goldmark.DefaultParser().Parse(text.NewReader(p)), p)

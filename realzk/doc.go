@@ -4,7 +4,8 @@
 //
 //   - [New] connects to an ensemble and returns a [World], which is a backend for scenarios.Run. The example plays one plan
 //     on the fake server and on a World.
-//   - [Process.Place] gives a client's program its session, a [zk.Client]. Package fakezk implements the same interface.
+//   - [Process.Place] returns the environment for a client's program, which holds its session as a [zk.Client]. Package
+//     fakezk implements the same interface.
 //   - [World.Close] ends the sessions and removes the run's znodes.
 //
 // Package realzk/ensemble starts local servers. The other names are intended for Lockstep's own use.
@@ -28,8 +29,8 @@
 //
 // No frame announces a session's expiry. A separate connection watches the lock directories, and
 // events derived from it are marked as inferred. An expiry is recorded only on the evidence that
-// expiry.go lists, and is attributed to the leader, which the command "srvr" reveals. With Config.Ask,
-// the servers are also polled once a second with "mntr", "cons", "wchs" and "dump", where permitted.
+// expiry.go lists, and is attributed to the leader, which the command "srvr" reveals. If [Config.Ask] is
+// set, the servers' statistics are also polled once a second with "mntr", "cons", "wchs" and "dump", where permitted.
 //
 // # Faults
 //

@@ -12,7 +12,7 @@ import (
 type Part struct {
 	Title string `json:"title"`
 	// Outcome is "survived" or "write rejected" if the lock held, and "deposit lost", "two holders", "client failed" or
-	// "blocked" if it did not. It is "not tested" if the part's fault did not strike as intended, "unfinished" if the
+	// "blocked" if it did not. It is "not tested" if the part's fault did not occur as intended, "unfinished" if the
 	// script could not go on for another reason, and "skipped", "running" or "not reached" if the part has no result.
 	Outcome string       `json:"outcome"`
 	Why     string       `json:"why,omitempty"`     // Reason in English, unless the lock held

@@ -100,7 +100,7 @@ func (r *runner) injectAimedDrop() error {
 	return nil
 }
 
-// cancelAim forgets a fault that is still held back, so that it cannot strike in a later part.
+// cancelAim discards a fault that is still pending, so that it cannot occur in a later part.
 func (r *runner) cancelAim() {
 	if cancel := r.parts.aim.cancel; cancel != nil {
 		cancel()

@@ -95,11 +95,11 @@ func (a *App) trackShell(s *shell.Model) {
 	default:
 		key = scenarios.TaskKey(task.Name)
 	}
-	a.reach(key, state)
+	a.saveProgress(key, state)
 }
 
-// reach saves the progress in a lesson or another activity.
-func (a *App) reach(key string, state progress.State) {
+// saveProgress saves the progress in a lesson or another activity.
+func (a *App) saveProgress(key string, state progress.State) {
 	if a.browser != nil && state >= progress.Done {
 		a.browser.MarkFinished(key)
 	}

@@ -15,7 +15,7 @@ import (
 // suffix ".html".
 var challengeLink = regexp.MustCompile(`^([^#]*/)?challenge-[\w-]+((\.[\w-]+)?\.html(#.*)?|(\.[\w-]+)?#(c\d.*)?)$`)
 
-// openChallengeWin returns the run with which the moves of a link win their challenge.
+// openChallengeWin plays the moves in a challenge link and returns the run. It returns an error if they do not win.
 func openChallengeWin(ctx context.Context, link string) (*scenarios.Recording, error) {
 	c, moves, err := scenarios.OpenChallenge(link)
 	if err != nil {
@@ -36,8 +36,8 @@ func openChallengeWin(ctx context.Context, link string) (*scenarios.Recording, e
 	return recordAsScenario(ctx, c, position.Run)
 }
 
-// recordAsScenario repeats a win from a scenario of its own, which has the challenge's name and title. The game's plan has no
-// source, so a trace file of the game's run could not be replayed.
+// recordAsScenario converts a winning run to a scenario with the challenge's name and title, and records that scenario. The
+// game's plan has no source text, so a trace file of the original run could not be replayed.
 func recordAsScenario(ctx context.Context, c *scenarios.Challenge, win *scenarios.Recording) (*scenarios.Recording, error) {
 	win.Plan.Scenario.Title = c.Title
 	var source bytes.Buffer

@@ -38,7 +38,7 @@ type grade struct {
 	Reason         string   `json:"reason,omitempty"`
 	Notes          []string `json:"notes,omitempty"`
 	Scope          string   `json:"scope,omitempty"`          // what the search of a right answer leaves out
-	Warnings       []string `json:"warnings,omitempty"`       // valid code that is probably a slip, whatever the grade
+	Warnings       []string `json:"warnings,omitempty"`       // valid code that is probably a mistake, regardless of the grade
 	Counterexample string   `json:"counterexample,omitempty"` // link that the play command opens
 
 	Cause  *cause.Report    `json:"cause,omitempty"` // of a wrong answer, without the fix

@@ -61,7 +61,7 @@ func listLessons(ctx context.Context, w, stderr io.Writer, query string) error {
 }
 
 // activityChapters returns the text of each chapter that has one of the activities. It shows each as the command that
-// starts it. These lines are not indented, because scripts take the first word of an indented line for a lesson's name.
+// starts it. These lines are not indented, because scripts read the first word of an indented line as a lesson's name.
 func activityChapters(activities []scenarios.Activity) (chapters []string) {
 	width := 0
 	for _, a := range activities {

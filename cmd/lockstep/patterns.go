@@ -10,8 +10,8 @@ import (
 	"lockstep/internal/textfile"
 )
 
-// withPatterns makes a command expand patterns such as *.star in its arguments, if the shell leaves that to the program.
-func withPatterns(cmd *cobra.Command) *cobra.Command {
+// withGlobExpansion makes a command expand patterns such as *.star in its arguments, if the shell leaves that to the program.
+func withGlobExpansion(cmd *cobra.Command) *cobra.Command {
 	if cmd.Args != nil {
 		cmd.Args = expandingPatterns(cmd.Args)
 	}

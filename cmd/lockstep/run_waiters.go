@@ -11,7 +11,7 @@ import (
 // waitLine states a finding about clients that still wait when a run ends.
 func waitLine(rec *scenarios.Recording, f findings.Finding) string {
 	isSuspect := f.Status == findings.Violation || f.Obstacle.Cause.IsUnusual()
-	if !wording.IsDeadlock(f) && !hasLesson(rec.Plan, rec.Result) { // the explanation recounts the obstacle
+	if !wording.IsDeadlock(f) && !hasLesson(rec.Plan, rec.Result) { // the explanation describes what blocks the waiter
 		f.Obstacle = status.Obstacle{}
 	}
 	line := wording.Sentence(rec.Trace, f)

@@ -60,7 +60,7 @@ func (f *focus) addCauses(selected int) {
 			f.addMove(i)
 		}
 	}
-	f.addLatestOnFailure(func(e *Entry) bool { return !e.isBy(f.client) })
+	f.addLatestRelated(func(e *Entry) bool { return !e.isBy(f.client) })
 	f.addRivalAcquisition()
 }
 
@@ -76,23 +76,23 @@ func (f *focus) addRivalAcquisition() {
 	}
 }
 
-// addLatestOnFailure adds the latest further move that matches and [focus.touchesFailure].
-func (f *focus) addLatestOnFailure(matches func(*Entry) bool) {
+// addLatestRelated adds the latest move not yet added that satisfies both matches and [focus.isRelatedToFailure].
+func (f *focus) addLatestRelated(matches func(*Entry) bool) {
 	for _, i := range f.past {
-		if e := &f.run.Log[i]; !f.hasMove(i) && matches(e) && f.touchesFailure(e) {
+		if e := &f.run.Log[i]; !f.hasMove(i) && matches(e) && f.isRelatedToFailure(e) {
 			f.addMove(i)
 			return
 		}
 	}
 }
 
-// addHistory goes back in time through the client's moves, each with its lines, and the moves on what the failure is about.
+// addHistory adds the client's moves with their lines, and the moves related to the failure, the latest first.
 func (f *focus) addHistory(selected int) {
-	f.addLatestOnFailure(func(e *Entry) bool { return e.isBy(f.client) })
+	f.addLatestRelated(func(e *Entry) bool { return e.isBy(f.client) })
 	for _, i := range f.past {
 		e := &f.run.Log[i]
 		isOwn := e.isBy(f.client) && !e.isRoutine()
-		if isOwn || f.touchesFailure(e) {
+		if isOwn || f.isRelatedToFailure(e) {
 			f.addMove(i)
 		}
 		if i > selected { // its lines have no values yet
@@ -106,9 +106,9 @@ func (f *focus) addHistory(selected int) {
 	}
 }
 
-// touchesFailure reports whether a move uses the account, if the breaking move does. Otherwise it reports whether the
+// isRelatedToFailure reports whether a move uses the account, if the breaking move does. Otherwise it reports whether the
 // move changes a znode that the verdict or the breaking move names.
-func (f *focus) touchesFailure(e *Entry) bool {
+func (f *focus) isRelatedToFailure(e *Entry) bool {
 	breaking := &f.run.Log[f.run.Breaking]
 	if breaking.usesAccount {
 		return e.usesAccount

@@ -63,13 +63,13 @@ type clientHistory struct {
 	unplaced   []lineValue // lines that belong to the client's next move
 	hasChanged bool        // since the last snapshot
 	lastLine   int         // of the running entry point, or 0
-	recovery   []int       // the moves in which it has run code since a fault struck it; nil if none has
+	recovery   []int       // the moves in which it has run code since a fault affected it; nil if none has
 }
 
 // recoveryMoves is the number of moves in which a client typically handles a fault, such as a sync, a listing and a delete.
 const recoveryMoves = 3
 
-// noteFault records that a fault or a timeout has struck a client. A nil h records nothing.
+// noteFault records that a fault or a timeout has affected a client. A nil h records nothing.
 func (h *history) noteFault(who string) {
 	if h != nil && h.clients[who] != nil {
 		h.clients[who].recovery = []int{}

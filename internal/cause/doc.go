@@ -6,7 +6,7 @@
 //   - Enter only in your turn: [OfEntry], in entry.go and order.go.
 //   - Wait only for something that will come: [OfWait], in wait.go.
 //   - Delete only your own znode: [OfDeletion], in deletion.go.
-//   - Leave nothing behind: [OfLeftover], in leftover.go.
+//   - Delete your znode when done: [OfLeftover], in leftover.go.
 //   - Send rising fencing tokens: [OfToken], in token.go.
 //
 // [OfError] explains an error by the reply that preceded it, and fairness.go has the rules about order and wakeups.

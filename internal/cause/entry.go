@@ -7,21 +7,24 @@ import (
 	"lockstep/trace"
 )
 
-// OfEntry explains why an acquire has returned although it was not the client's turn. The caller must have established
-// that, for example with [Acquire.IsOutOfTurn]: a correct lock can take some of the steps that the rules describe.
+// OfEntry explains why a client entered the critical section out of turn, that is, why its acquire returned too early.
+// The caller must first establish that it did, for example with [Acquire.IsOutOfTurn], because some rules also match a
+// correct lock.
 func OfEntry(a Acquire) Cause {
-	return firstKnown(a.fromStaleState, a.afterLoss, a.afterExpiry, a.withoutRequest, a.withFormerZnode, a.withoutQueueing,
-		// From here on, the acquire has a step.
-		a.afterMisordering, a.afterWrongPath, a.afterDeadline, a.afterLastRound,
-		a.afterWait, a.afterRefusal, a.withoutWaiting, a.withoutZnode, a.withoutListing, a.despiteListing)
+	return firstKnown(a.fromStaleState, a.afterUnansweredRequest, a.afterExpiry, a.withoutRequest, a.withFormerZnode,
+		a.withoutQueueing,
+		// The remaining rules may assume that a.Steps is not empty, because withoutRequest did not match.
+		a.afterMisordering, a.afterWrongPath, a.afterDeadline, a.afterLastRetry,
+		a.afterWait, a.afterNodeExists, a.withoutWaiting, a.withoutZnode, a.withoutListing, a.despiteListing)
 }
 
-// OfUnorderedEntry is like [OfEntry] for a lock whose znodes do not show whose turn it is. It has only the rules that
-// describe no correct lock.
+// OfUnorderedEntry is like [OfEntry] for a lock whose znodes do not show whose turn it is. It applies only the rules that
+// never match a correct lock.
 func OfUnorderedEntry(a Acquire) Cause {
-	return firstKnown(a.fromStaleState, a.withoutRequest, a.afterBlindWrite, a.withoutLooking)
+	return firstKnown(a.fromStaleState, a.withoutRequest, a.afterBlindWrite, a.withoutRivalCheck)
 }
 
+// firstKnown returns the cause from the first rule that matches. A rule that does not match returns the zero Cause.
 func firstKnown(rules ...func() Cause) Cause {
 	for _, rule := range rules {
 		if c := rule(); c.IsKnown() {
@@ -31,8 +34,8 @@ func firstKnown(rules ...func() Cause) Cause {
 	return Cause{}
 }
 
-// IsOutOfTurn reports whether the znodes show that the client has no right to the lock: it has none from its own session,
-// or a rival's is ahead.
+// IsOutOfTurn reports whether the znodes show that the client has no right to the lock: its current session owns no
+// znode, or a rival's znode is ahead of its own.
 func (a *Acquire) IsOutOfTurn() bool {
 	_, _, isBehind := a.rivalAhead()
 	return isBehind || !slices.ContainsFunc(a.Own, isCurrent)
@@ -53,7 +56,7 @@ func (a *Acquire) rivalAhead() (own, rival Znode, ok bool) {
 	return Znode{}, Znode{}, false
 }
 
-// fromStaleState finds a client that believes that it still holds the lock.
+// fromStaleState detects a client that believes that it still holds the lock.
 func (a *Acquire) fromStaleState() Cause {
 	if !a.HasHeld || len(a.Own) > 0 || slices.ContainsFunc(a.Steps, IsRequest) {
 		return Cause{}
@@ -68,18 +71,18 @@ func (a *Acquire) withoutRequest() Cause {
 	return a.blame(NoRequest, cmp.Or(a.Start.Test(), a.Start.Last))
 }
 
-// withFormerZnode finds a client that has restarted, and has taken the znode of its former session for its own.
+// withFormerZnode detects a client that restarted and mistook the znode of its former session for its own.
 func (a *Acquire) withFormerZnode() Cause {
 	if len(a.Own) == 0 || slices.ContainsFunc(a.Own, isCurrent) {
 		return Cause{}
 	}
-	return a.blame(FormerSession, a.adoption(a.Own[0])).about(a.Own[0])
+	return a.blame(FormerSession, a.adoptionLine(a.Own[0])).about(a.Own[0])
 }
 
-// adoption returns the line at which the client has taken a znode for its own, or 0. That is the line that keeps its name,
-// or else the test after the first reply that showed the znode.
-func (a *Acquire) adoption(z Znode) int {
-	if line := a.keeps(z); line != 0 {
+// adoptionLine returns the line at which the client mistook z for its own znode, or 0. That is the line that stored the
+// name of z, or else the condition evaluated after the first reply that showed z.
+func (a *Acquire) adoptionLine(z Znode) int {
+	if line := a.assignmentLine(z); line != 0 {
 		return line
 	}
 	for _, s := range a.Steps {
@@ -91,8 +94,8 @@ func (a *Acquire) adoption(z Znode) int {
 	return 0
 }
 
-// afterLoss finds a client that has taken the lack of a reply for a success.
-func (a *Acquire) afterLoss() Cause {
+// afterUnansweredRequest detects a client that treated an unanswered request as successful.
+func (a *Acquire) afterUnansweredRequest() Cause {
 	last, i := a.last(IsRequest)
 	if i < 0 || last.Outcome != Unanswered {
 		return Cause{}
@@ -109,7 +112,7 @@ func (a *Acquire) afterExpiry() Cause {
 
 func (a *Acquire) withoutQueueing() Cause { return OfQueueing(*a) }
 
-// afterWrongPath finds a client that has looked for a rival's znode in the wrong directory, and so believes that it is gone.
+// afterWrongPath detects a client that has looked for a rival's znode in the wrong directory, and so believes that it is gone.
 func (a *Acquire) afterWrongPath() Cause {
 	last, _ := a.last(IsRequest)
 	if !a.hasWrongPath(last) {
@@ -118,25 +121,25 @@ func (a *Acquire) afterWrongPath() Cause {
 	return a.blame(WrongPath, last.Line).at(last)
 }
 
-// afterDeadline finds a client that has entered because its time was up.
+// afterDeadline detects a client that has entered because its time was up.
 func (a *Acquire) afterDeadline() Cause {
 	line := a.Steps[len(a.Steps)-1].Then.Deadline
-	rival, hasRival := a.obstacleAtEntry()
+	rival, hasRival := a.blockingRival()
 	if line == 0 || !hasRival {
 		return Cause{}
 	}
 	return a.blame(LoopEnded, line).about(rival)
 }
 
-// afterLastRound finds a client that has entered after a step which, earlier in the call, only made it try again. Its loop
-// must have ended.
-func (a *Acquire) afterLastRound() Cause {
+// afterLastRetry detects a client that entered because its retry loop ended: its last step had the same
+// outcome as an earlier one that caused a retry.
+func (a *Acquire) afterLastRetry() Cause {
 	last := a.Steps[len(a.Steps)-1]
-	isSetback := slices.Contains([]Outcome{Notified, TimedOut, Taken, Missing}, last.Outcome)
+	isRetryable := slices.Contains([]Outcome{Notified, TimedOut, Taken, Missing}, last.Outcome)
 	isSame := func(s Step) bool { return s.Line == last.Line && s.Op == last.Op && s.Outcome == last.Outcome }
 	_, i := lastStep(a.Steps[:len(a.Steps)-1], isSame)
-	rival, hasRival := a.obstacleAtEntry()
-	if !isSetback || last.Line == 0 || i < 0 || !hasRival {
+	rival, hasRival := a.blockingRival()
+	if !isRetryable || last.Line == 0 || i < 0 || !hasRival {
 		return Cause{}
 	}
 	loop, _ := lastStep(a.Steps[i:], func(s Step) bool { return s.Line == last.Line && s.Then.Loop != 0 })
@@ -147,8 +150,9 @@ func (a *Acquire) afterLastRound() Cause {
 	return a.blame(LoopEnded, line).about(rival)
 }
 
-// obstacleAtEntry returns the znode of a rival that is ahead in the queue, or that the client has last asked for.
-func (a *Acquire) obstacleAtEntry() (Znode, bool) {
+// blockingRival returns the rival's znode that should have blocked the client: the one ahead of it in the queue, or
+// else the one that it requested most recently.
+func (a *Acquire) blockingRival() (Znode, bool) {
 	if _, rival, isBehind := a.rivalAhead(); isBehind {
 		return rival, true
 	}
@@ -160,7 +164,7 @@ func (a *Acquire) obstacleAtEntry() (Znode, bool) {
 	return Znode{}, false
 }
 
-// afterWait finds a client that has taken the end of a wait for its turn, without examining the lock again.
+// afterWait detects a client that entered as soon as a wait ended, without checking the lock again.
 func (a *Acquire) afterWait() Cause {
 	request, i := a.last(IsRequest)
 	waits := a.Steps[i+1:]
@@ -192,7 +196,7 @@ func (a *Acquire) afterChange(request Step, line int) Cause {
 	hasQueued := slices.ContainsFunc(a.Steps, func(s Step) bool { return isCreate(s) && s.Outcome == Succeeded })
 	switch {
 	case len(a.Own) == 0 && hasQueued:
-		return Cause{} // it has lost its znode, which matters more
+		return Cause{} // its znode is gone, which withoutZnode reports
 	case len(a.Own) == 0:
 		return a.blame(NoSecondCreate, line).at(request)
 	}
@@ -202,15 +206,15 @@ func (a *Acquire) afterChange(request Step, line int) Cause {
 }
 
 func (a *Acquire) afterTimeout(wait Step) Cause {
-	rival, ok := a.obstacleAtEntry()
+	rival, ok := a.blockingRival()
 	if !ok {
 		return Cause{}
 	}
 	return a.blame(TimeoutAsTurn, wait.Line).about(rival)
 }
 
-// afterRefusal finds a client that has entered although its last create found the znode of a rival.
-func (a *Acquire) afterRefusal() Cause {
+// afterNodeExists detects a client that has entered although its last create found the znode of a rival.
+func (a *Acquire) afterNodeExists() Cause {
 	create, i := a.last(isCreate)
 	_, isRivalZnode := find(a.Rivals, create.Path)
 	neededZnode := isRivalZnode || len(a.Own) == 0
@@ -239,7 +243,7 @@ func (s Step) foundFree(path string) bool {
 	return isRead(s) && s.Path == path && s.Outcome == Missing
 }
 
-// withoutWaiting finds a client whose last step has set a watch on the znode of a rival.
+// withoutWaiting detects a client whose last step has set a watch on the znode of a rival.
 func (a *Acquire) withoutWaiting() Cause {
 	last := a.Steps[len(a.Steps)-1]
 	rival, isRivalZnode := find(a.Rivals, last.Path)
@@ -270,14 +274,15 @@ func (a *Acquire) afterLostCreate(create Step) Cause {
 	for _, rival := range a.Rivals {
 		examinesRival := func(s Step) bool { return isRead(s) && s.Path == rival.Path && s.Then.Comparison != 0 }
 		if slices.ContainsFunc(a.Steps, examinesRival) {
-			return a.blame(MisreadOwner, a.adoption(rival)).about(rival)
+			return a.blame(MisreadOwner, a.adoptionLine(rival)).about(rival)
 		}
 	}
 	return a.blame(IgnoredLoss, create.Line).at(create)
 }
 
-// withoutLooking finds a client that has only created a znode, whose name no rival uses.
-func (a *Acquire) withoutLooking() Cause {
+// withoutRivalCheck detects a client that created a znode with a name that no rival uses, and entered without
+// checking for rivals.
+func (a *Acquire) withoutRivalCheck() Cause {
 	isUncontended := func(s Step) bool { return isCreate(s) && s.Outcome == Succeeded }
 	if len(a.Own) != 1 || len(a.Rivals) == 0 || len(a.Steps) != 1 || !isUncontended(a.Steps[0]) {
 		return Cause{}
@@ -288,7 +293,7 @@ func (a *Acquire) withoutLooking() Cause {
 	return a.blame(NoListing, a.Own[0].Line).about(a.Rivals[0]).with(a.Own[0])
 }
 
-// afterBlindWrite finds a client that has read a znode and then set it, although a rival had set it in between.
+// afterBlindWrite detects a client that has read a znode and then set it, although a rival had set it in between.
 func (a *Acquire) afterBlindWrite() Cause {
 	write, i := a.last(IsRequest)
 	if write.Op != trace.Set || write.Outcome != Succeeded || write.Overwrote == "" {

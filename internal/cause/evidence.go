@@ -90,7 +90,7 @@ type Order struct {
 	ByName bool     // they were compared as text
 }
 
-// A Stored is a value that a client has kept for later calls.
+// A Stored records an assignment to a field of "my", which keeps a value for later calls.
 type Stored struct {
 	Line  int
 	Field string
@@ -155,8 +155,8 @@ func lastStep(steps []Step, matches func(Step) bool) (Step, int) {
 	return Step{}, -1
 }
 
-// LastRound returns the requests with which the client has last examined the lock. They begin after a wait, or where the
-// client repeats itself.
+// LastRound returns the requests of the client's latest check of the lock. A round begins after a wait, or where the
+// client repeats a request.
 func (a *Acquire) LastRound() []Step {
 	_, end := a.last(isFinishedRequest)
 	start := end + 1
@@ -230,7 +230,7 @@ func (s Step) isRepeatedBy(later Step) bool { return s.Op == later.Op && s.Path 
 // Lists reports whether s is a listing whose reply has a path.
 func (s Step) Lists(path string) bool { return slices.Contains(s.Children, path) }
 
-// stored returns the assignment that has kept the name of a znode after s, and reports whether there is one.
+// stored returns the assignment that stored the name of a znode after s, and reports whether there is one.
 func (s Step) stored(path string) (Stored, bool) {
 	for _, v := range s.Then.Stored {
 		if trace.Base(v.Text) == trace.Base(path) {
@@ -240,7 +240,7 @@ func (s Step) stored(path string) (Stored, bool) {
 	return Stored{}, false
 }
 
-// examines reports whether the client has applied a test to a znode that the reply to s shows.
+// examines reports whether the client evaluated a condition on a znode that the reply to s shows.
 func (s Step) examines(z Znode) bool {
 	if s.Lists(z.Path) {
 		return s.Then.Test() != 0

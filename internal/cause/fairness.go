@@ -33,7 +33,7 @@ func OfOvertaking(winner, waiter Acquire) Cause {
 	return Cause{}
 }
 
-// jumpsQueue finds a client that has taken the lock's one znode without a listing, although a rival has a place in a queue.
+// jumpsQueue detects a client that has taken the lock's one znode without a listing, although a rival has a place in a queue.
 func (a *Acquire) jumpsQueue() Cause {
 	create, _ := a.last(isCreate)
 	own, hasTaken := find(a.Own, create.Path)
@@ -45,7 +45,7 @@ func (a *Acquire) jumpsQueue() Cause {
 	return a.blame(JumpedQueue, create.Line).about(a.Rivals[place]).with(own)
 }
 
-// OfHerd finds two waiters that watch the same znode, so that one release wakes both.
+// OfHerd detects two waiters that watch the same znode, so that one release wakes both.
 func OfHerd(a, b Acquire) Cause {
 	for _, watch := range a.watches() {
 		if !slices.ContainsFunc(b.watches(), watch.isRepeatedBy) {

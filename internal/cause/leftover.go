@@ -30,8 +30,8 @@ type Cleanup struct {
 
 // OfLeftover explains why a znode has not been deleted.
 func OfLeftover(l Leftover) Cause {
-	return firstKnown(l.createdLate, l.outlivesSession, l.afterLostCreate, l.wasReplaced, l.afterLoss, l.afterError, l.afterRefusal,
-		l.afterWrongDelete, l.withoutDelete)
+	return firstKnown(l.createdLate, l.outlivesSession, l.afterLostCreate, l.wasReplaced, l.afterUnansweredRequest,
+		l.afterError, l.afterRefusal, l.afterWrongDelete, l.withoutDelete)
 }
 
 func (l *Leftover) blame(kind Kind, line int) Cause {
@@ -57,7 +57,7 @@ func (l *Leftover) outlivesSession() Cause {
 	return l.blame(Persistent, l.Line)
 }
 
-// afterLostCreate finds a znode whose creator has never learned that it exists.
+// afterLostCreate detects a znode whose creator has never learned that it exists.
 func (l *Leftover) afterLostCreate() Cause {
 	isNamed := func(s Step) bool {
 		_, isKept := s.stored(l.Path)
@@ -93,7 +93,7 @@ func ofLostCreate(z Znode, steps []Step) Cause {
 	return c
 }
 
-// wasReplaced finds a znode whose creator has joined the same queue again in the same acquire.
+// wasReplaced detects a znode whose creator has joined the same queue again in the same acquire.
 func (l *Leftover) wasReplaced() Cause {
 	for _, s := range l.Steps {
 		second := Znode{Path: s.Created}
@@ -104,8 +104,8 @@ func (l *Leftover) wasReplaced() Cause {
 	return Cause{}
 }
 
-// afterLoss finds a cleanup that has ended with a request that had no reply.
-func (l *Leftover) afterLoss() Cause {
+// afterUnansweredRequest detects a cleanup that has ended with a request that had no reply.
+func (l *Leftover) afterUnansweredRequest() Cause {
 	last, _ := lastStep(l.Cleanup.Steps, IsRequest)
 	if last.Outcome != Unanswered {
 		return Cause{}
@@ -144,7 +144,7 @@ func (l *Leftover) afterWrongDelete() Cause {
 	return c
 }
 
-// withoutDelete finds a cleanup that has not tried to delete the znode. The line is the test that skipped the delete.
+// withoutDelete detects a cleanup that has not tried to delete the znode. It blames the condition that skipped the delete.
 func (l *Leftover) withoutDelete() Cause {
 	if slices.ContainsFunc(l.Cleanup.Steps, l.mayBeDeletedBy) {
 		return Cause{}

@@ -16,7 +16,7 @@ func NamesMislead(a, b Znode) bool {
 	return (a.Path < b.Path) != (zk.SequenceNumber(a.Path) < zk.SequenceNumber(b.Path))
 }
 
-// afterMisordering finds a client that has sorted its own znode before the rival's.
+// afterMisordering detects a client that has sorted its own znode before the rival's.
 func (a *Acquire) afterMisordering() Cause {
 	own, rival, isBehind := a.rivalAhead()
 	if !isBehind || a.disregardsOrder(own) {
@@ -72,7 +72,7 @@ func (o Order) index(z Znode) int { return slices.Index(o.Names, trace.Base(z.Pa
 
 func (o Order) has(z Znode) bool { return o.index(z) >= 0 }
 
-// withoutListing finds a client that has not listed the queue since the rival joined it.
+// withoutListing detects a client that has not listed the queue since the rival joined it.
 func (a *Acquire) withoutListing() Cause {
 	own, rival, isBehind := a.rivalAhead()
 	if !isBehind {
@@ -96,7 +96,7 @@ func (a *Acquire) withoutListing() Cause {
 	return c.about(rival).with(own).orUnknown()
 }
 
-// despiteListing finds a client that has entered although its last listing had the rival's znode.
+// despiteListing detects a client that has entered although its last listing had the rival's znode.
 func (a *Acquire) despiteListing() Cause {
 	own, rival, isBehind := a.rivalAhead()
 	listing, i := a.last(func(s Step) bool { return isListing(s) && s.Path == trace.Parent(own.Path) })

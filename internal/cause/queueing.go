@@ -6,7 +6,7 @@ import (
 )
 
 // OfQueueing explains why a client acts as if it had a place in the queue, although it has created no znode. That can end in
-// a wrong entry, an endless wait or an error.
+// an acquisition out of turn, an endless wait or an error.
 func OfQueueing(a Acquire) Cause {
 	hasCreated := slices.ContainsFunc(a.Steps, func(s Step) bool { return s.Sequential && s.Created != "" })
 	if hasCreated || slices.ContainsFunc(a.Own, isCurrent) {
@@ -15,28 +15,29 @@ func OfQueueing(a Acquire) Cause {
 	return firstKnown(a.adoptsFormerZnode, a.adoptsRivalZnode, a.assumesLostCreate, a.reusesName)
 }
 
-// adoptsFormerZnode finds a client that has restarted, and has kept the name of its former session's znode.
+// adoptsFormerZnode detects a client that restarted and stored the name of its former session's znode.
 func (a *Acquire) adoptsFormerZnode() Cause {
 	for _, z := range a.Former {
-		if line := a.keeps(z); line != 0 {
+		if line := a.assignmentLine(z); line != 0 {
 			return a.blame(FormerSession, line).about(z)
 		}
 	}
 	return Cause{}
 }
 
-// adoptsRivalZnode finds a client that has kept the name of a rival's znode where it would have created its own.
+// adoptsRivalZnode detects a client that stored the name of a rival's znode instead of creating its own.
 func (a *Acquire) adoptsRivalZnode() Cause {
 	for _, z := range a.Rivals {
-		if line := a.keeps(z); line != 0 && z.IsSequential() {
+		if line := a.assignmentLine(z); line != 0 && z.IsSequential() {
 			return a.blame(MistakenOwner, line).about(z)
 		}
 	}
 	return Cause{}
 }
 
-// keeps returns the line that has stored the name of a znode from a listing in the field for the client's own znode, or 0.
-func (a *Acquire) keeps(z Znode) int {
+// assignmentLine returns the line that assigned the name of z, taken from a listing, to the field for the client's own
+// znode. It returns 0 if there is no such line.
+func (a *Acquire) assignmentLine(z Znode) int {
 	isOwnField := func(v Stored) bool { return len(a.OwnFields) == 0 || slices.Contains(a.OwnFields, v.Field) }
 	hasListed := false
 	for _, s := range a.Steps {
@@ -48,7 +49,7 @@ func (a *Acquire) keeps(z Znode) int {
 	return 0
 }
 
-// assumesLostCreate finds a client that has listed the queue after a create that the server has never executed.
+// assumesLostCreate detects a client that has listed the queue after a create that the server has never executed.
 func (a *Acquire) assumesLostCreate() Cause {
 	create, i := a.last(isCreate)
 	if _, listed := a.last(isListing); !create.Sequential || create.Outcome != Unanswered || listed < i {
@@ -57,7 +58,7 @@ func (a *Acquire) assumesLostCreate() Cause {
 	return a.blame(AssumedCreate, create.Line)
 }
 
-// reusesName finds a client that has skipped the create with which its earlier acquire began.
+// reusesName detects a client that has skipped the create with which its earlier acquire began.
 func (a *Acquire) reusesName() Cause {
 	_, created := a.last(func(s Step) bool { return s.Sequential })
 	if _, listed := a.last(isListing); a.DeletedPlace == "" || created >= 0 || listed < 0 {

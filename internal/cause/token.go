@@ -1,6 +1,6 @@
 package cause
 
-// A Token is the fencing token that a holder has sent to the account.
+// A Token is the fencing token that a holder has sent to the account, the resource that the lock protects.
 type Token struct {
 	Client string
 	IsSent bool
@@ -9,11 +9,11 @@ type Token struct {
 	Return int    // the line at which its acquire returned, or 0
 }
 
-// OfToken explains why the account could not tell two holders apart, or has rejected the right one. later is the token of
-// the holder that got the lock after the other.
+// OfToken explains why the account could not tell two holders apart, or rejected the current holder. The tokens are
+// given in the order in which their holders acquired the lock.
 func OfToken(earlier, later Token) Cause {
 	for _, t := range []Token{earlier, later} {
-		if c := t.flaw(); c.IsKnown() {
+		if c := t.checkValue(); c.IsKnown() {
 			return c
 		}
 	}
@@ -27,8 +27,8 @@ func OfToken(earlier, later Token) Cause {
 	return c.orUnknown()
 }
 
-// flaw finds a token that is wrong whatever the others are.
-func (t Token) flaw() Cause {
+// checkValue detects a token that is missing, invalid or negative.
+func (t Token) checkValue() Cause {
 	c := Cause{Client: t.Client, Line: t.Fence.Line}
 	switch {
 	case !t.IsSent && t.Fence.Line != 0:

@@ -19,8 +19,8 @@ func (a *Acquire) watches() []Step {
 	return slices.DeleteFunc(slices.Clone(a.LastRound()), func(s Step) bool { return !s.Watch })
 }
 
-// obstacle returns the request that shows what the client waits for: its only watch or, if it polls, its last request.
-func (a *Acquire) obstacle() (Step, bool) {
+// blockingRequest returns the request that shows what the client waits for: its only watch or, if it polls, its last request.
+func (a *Acquire) blockingRequest() (Step, bool) {
 	if watches := a.watches(); len(watches) > 0 {
 		return watches[0], len(watches) == 1
 	}
@@ -35,12 +35,12 @@ func (a *Acquire) lastWait() (Step, bool) {
 	return wait, w >= 0
 }
 
-// behindItself finds a client that has queued twice, or that asks for a znode which it already has.
+// behindItself detects a client that has queued twice, or that asks for a znode which it already has.
 func (a *Acquire) behindItself() Cause {
-	obstacle, _ := a.obstacle()
+	blocking, _ := a.blockingRequest()
 	for i, first := range a.Own {
 		second := slices.IndexFunc(a.Own[i+1:], first.Precedes)
-		isObstacle := obstacle.Path == first.Path
+		isObstacle := blocking.Path == first.Path
 		switch {
 		case second < 0 && !isObstacle, first.Former:
 		case first.Held && second >= 0:
@@ -56,7 +56,7 @@ func (a *Acquire) behindItself() Cause {
 	return Cause{}
 }
 
-// missesTurn finds a client that goes on waiting although its last listing has shown that its znode is first.
+// missesTurn detects a client that goes on waiting although its last listing has shown that its znode is first.
 func (a *Acquire) missesTurn() Cause {
 	listing, i := a.last(isListing)
 	if i < 0 || i == len(a.Steps)-1 && !a.repeatsListing(i) {
@@ -122,9 +122,9 @@ func (a *Acquire) followsUnwatchedListing(i int) bool {
 	return isListing(earlier) && !earlier.Watch && !slices.Equal(earlier.Children, listing.Children)
 }
 
-// waitsForMissing finds a client that has been told that a znode does not exist, and waits for it all the same.
+// waitsForMissing detects a client that waits for a znode although a reply showed that it does not exist.
 func (a *Acquire) waitsForMissing() Cause {
-	request, ok := a.obstacle()
+	request, ok := a.blockingRequest()
 	if !ok || !isRead(request) || request.Outcome != Missing {
 		return Cause{}
 	}
@@ -150,7 +150,7 @@ func (a *Acquire) hasWrongPath(request Step) bool {
 }
 
 func (a *Acquire) waitsForItself() Cause {
-	request, ok := a.obstacle()
+	request, ok := a.blockingRequest()
 	own, isOwn := find(a.Own, request.Path)
 	if !ok || !isOwn || own.Former {
 		return Cause{}
@@ -158,9 +158,9 @@ func (a *Acquire) waitsForItself() Cause {
 	return a.blame(WaitsForItself, request.Line).about(own)
 }
 
-// waitsForSuccessor finds a client that waits for a znode behind its own, whose creator must wait for it in turn.
+// waitsForSuccessor detects a client that waits for a znode behind its own, whose creator must wait for it in turn.
 func (a *Acquire) waitsForSuccessor() Cause {
-	request, ok := a.obstacle()
+	request, ok := a.blockingRequest()
 	rival, isRivals := find(a.Rivals, request.Path)
 	if !ok || !isRivals || len(a.Own) != 1 || !a.Own[0].Precedes(rival) {
 		return Cause{}
@@ -171,9 +171,9 @@ func (a *Acquire) waitsForSuccessor() Cause {
 	return a.blame(WaitsForSuccessor, request.Line).about(rival).with(a.Own[0])
 }
 
-// waitsForForeign finds a client that takes a child for a contender although it is not part of the lock.
+// waitsForForeign detects a client that treats a child znode as a contender although it is not part of the lock.
 func (a *Acquire) waitsForForeign() Cause {
-	request, ok := a.obstacle()
+	request, ok := a.blockingRequest()
 	foreign, exists := find(a.Rivals, request.Path)
 	listing, _ := a.LastListing()
 	if !ok || !exists || foreign.Creator != "" || !listing.Lists(foreign.Path) {
@@ -183,16 +183,16 @@ func (a *Acquire) waitsForForeign() Cause {
 	return a.blame(ForeignChild, cmp.Or(order.Line, listing.Line)).about(foreign)
 }
 
-// watchesParent finds a client that expects a watch on the data of a znode to fire when a child is deleted.
+// watchesParent detects a client that expects a watch on the data of a znode to fire when a child is deleted.
 func (a *Acquire) watchesParent() Cause {
-	request, ok := a.obstacle()
+	request, ok := a.blockingRequest()
 	if _, waits := a.lastWait(); !ok || !waits || !isRead(request) || !request.Watch || !request.IsParent {
 		return Cause{}
 	}
 	return a.blame(WatchesParent, request.Line).at(request)
 }
 
-// usesStaleListing finds a client that keeps asking for a deleted znode, and does not list the queue again.
+// usesStaleListing detects a client that keeps asking for a deleted znode, and does not list the queue again.
 func (a *Acquire) usesStaleListing() Cause {
 	listing, i := a.last(isListing)
 	isMiss := func(s Step) bool { return isRead(s) && s.Outcome == Missing && listing.Lists(s.Path) }
@@ -207,7 +207,7 @@ func (a *Acquire) usesStaleListing() Cause {
 	return a.blame(StaleListing, listing.Line).at(request)
 }
 
-// keepsRejoining finds a client that moves to the back of the queue although it has not run out of time.
+// keepsRejoining detects a client that moves to the back of the queue although it has not run out of time.
 func (a *Acquire) keepsRejoining() Cause {
 	deletion, i := a.last(func(s Step) bool { return IsDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
 	_, created := a.last(func(s Step) bool { return s.Sequential })
@@ -217,7 +217,7 @@ func (a *Acquire) keepsRejoining() Cause {
 	return a.blame(Rejoined, deletion.Line).at(deletion)
 }
 
-// ignoresNotification finds a client that has sent no request since its watch fired.
+// ignoresNotification detects a client that has sent no request since its watch fired.
 func (a *Acquire) ignoresNotification() Cause {
 	if wait, waits := a.lastWait(); !waits || wait.Outcome != Notified || !a.HadTime {
 		return Cause{}
@@ -225,7 +225,7 @@ func (a *Acquire) ignoresNotification() Cause {
 	return a.blame(IgnoredNotification, 0)
 }
 
-// OfDeadlock finds two clients each of which is first in one queue, and waits behind the other in a second one.
+// OfDeadlock detects two clients each of which is first in one queue, and waits behind the other in a second one.
 func OfDeadlock(a, b Acquire) Cause {
 	awaited, ok := a.behind(b)
 	kept, isMutual := b.behind(a)
@@ -242,7 +242,7 @@ func OfDeadlock(a, b Acquire) Cause {
 
 // behind returns the znode of another client that the client has queued behind or failed to create, and now waits for.
 func (a *Acquire) behind(other Acquire) (Znode, bool) {
-	request, _ := a.obstacle()
+	request, _ := a.blockingRequest()
 	awaited, ok := find(other.Own, request.Path)
 	if !ok {
 		return Znode{}, false

@@ -43,7 +43,7 @@ func SimplifyEmoji(text string) string {
 	return simple.String()
 }
 
-// Truncate is [ansi.Truncate], but agrees with [Width] about emoji and control characters.
+// Truncate is like [ansi.Truncate], but measures emoji and control characters as [Width] does.
 func Truncate(line string, w int, mark string) string {
 	return ansi.Truncate(SimplifyEmoji(termtext.EscapeLine(line)), w, mark)
 }

@@ -9,7 +9,7 @@ import (
 
 // The rules of this file concern promises that must have been kept when the run ends.
 
-// unshared finds a client that waits for holders with which it should share the lock. It may have to wait while any other
+// unshared detects a client that waits for holders with which it should share the lock. It may have to wait while any other
 // client wants the lock.
 func (j *judge) unshared(waits []Wait) []Finding {
 	mustShare := func(n trace.Node) bool { return slices.Contains(j.Together, j.Trace.Name(n)) }

@@ -27,7 +27,7 @@ type queue struct {
 	permits int          // of the lock
 }
 
-// overtaking finds a client that acquires the lock ahead of an earlier one. That shows only when the earlier one acquires
+// overtaking detects a client that acquires the lock ahead of an earlier one. That shows only when the earlier one acquires
 // it too, because until then it may be giving up.
 func (j *judge) overtaking() []Finding {
 	if !j.FIFO || len(j.Trace.Places) != 1 {

@@ -118,7 +118,7 @@ func wokenWith(c *trace.Cursor, first *trace.Event) (waiters []trace.Node) {
 	return waiters
 }
 
-// rescue finds a waiter that a timer wakes while the lock is free, and that then acquires it without a notification.
+// rescue detects a waiter that a timer wakes while the lock is free, and that then acquires it without a notification.
 func (j *judge) rescue() []Finding {
 	if !j.Wakeup {
 		return nil

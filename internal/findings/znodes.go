@@ -36,7 +36,7 @@ func isWriteOrDeletion(c *trace.ZnodeChange) bool {
 	return c.Old.Mode != trace.NoZnode && (c.New.Mode == trace.NoZnode || c.New.Version != c.Old.Version)
 }
 
-// missingZnode finds a client that acquires the lock without having created the promised znode. After a fault, it may have
+// missingZnode detects a client that acquires the lock without having created the promised znode. After a fault, it may have
 // lost that znode.
 func (j *judge) missingZnode() []Finding {
 	if j.Znode == "" {

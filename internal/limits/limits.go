@@ -24,7 +24,7 @@ type outcome string
 const (
 	twoHolders outcome = "two-holders"
 	lostUpdate outcome = "lost-update"
-	fencedOut  outcome = "fenced-out" // the account rejects the rightful holder
+	fencedOut  outcome = "fenced-out" // the protected resource rejects the current holder's token
 	stuck      outcome = "stuck"
 	overtaken  outcome = "overtaken"
 	failed     outcome = "error"
@@ -45,6 +45,7 @@ type Lock struct {
 	Cases map[outcome][]string // the names of the cases, by outcome
 }
 
+// declared returns the results that limits.yaml lists for each lock.
 var declared = sync.OnceValue(func() (all []*Lock) {
 	if err := yaml.UnmarshalWithOptions(source, &all, yaml.Strict()); err != nil {
 		panic(err)

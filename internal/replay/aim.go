@@ -71,7 +71,7 @@ func needsAim(s scenarios.Step) bool {
 //
 //   - If the client holds the lock, it is the request with which the client releases its znode.
 //   - Otherwise a lost reply is that to the request that creates the znode.
-//   - A lost request is the one after that, because an earlier loss would leave nothing behind.
+//   - A lost request is the one after that, because an earlier loss would leave no state on the server.
 func (r *run) findTarget(drop trace.Event) (target, bool) {
 	client := drop.Node
 	i := slices.IndexFunc(r.history.Attempts, func(a *lockznode.Attempt) bool {

@@ -15,7 +15,7 @@ type claim struct {
 	key   string // of the message
 	event int    // the one that shows it best
 
-	who     string // the client that the fault strikes
+	who     string // the client that the fault affects
 	other   string // the client that gets the lock, or that keeps waiting
 	holder  string // the client for which other waits
 	deleter string // the client that deletes the znode of who

@@ -78,20 +78,20 @@ func (r *run) operatorWrite() (claim, bool) {
 	return r.keepsWaiting("operator-write", request, request)
 }
 
-// keepsWaiting finds the client that is waiting when a fault strikes, and that gets the lock next, but only once the
+// keepsWaiting finds the client that is waiting when a fault occurs, and that gets the lock next, but only once the
 // holder has begun to release it. effect is the event by which the fault may wake that client.
-func (r *run) keepsWaiting(key string, struck, effect trace.Event) (claim, bool) {
-	holders := r.after(struck).Holders()
-	acquired, ok := r.find(struck.N, isAcquisition)
+func (r *run) keepsWaiting(key string, faultEvent, effect trace.Event) (claim, bool) {
+	holders := r.after(faultEvent).Holders()
+	acquired, ok := r.find(faultEvent.N, isAcquisition)
 	if len(holders) != 1 || !ok {
 		return claim{}, false
 	}
-	release := r.attemptAt(holders[0], struck).ReleaseStart
-	waitsThroughout := r.attemptAt(acquired.Node, acquired).Start < struck.N
+	release := r.attemptAt(holders[0], faultEvent).ReleaseStart
+	waitsThroughout := r.attemptAt(acquired.Node, acquired).Start < faultEvent.N
 	if !waitsThroughout || !isBetween(release, effect.N, acquired.N) {
 		return claim{}, false
 	}
-	c := claim{key: key, event: release - 1, who: r.name(struck.Node), other: r.name(acquired.Node), holder: r.name(holders[0])}
+	c := claim{key: key, event: release - 1, who: r.name(faultEvent.Node), other: r.name(acquired.Node), holder: r.name(holders[0])}
 	isEffect := func(e *trace.Event) bool { return r.origin(*e).N == effect.N }
 	if _, ok := r.find(effect.N, before(r.event(release)), wakes(acquired.Node), isEffect); ok {
 		c.key += ".woken"

@@ -1,6 +1,6 @@
 // Package replay plays a lock that has passed an exercise through the exercise's faults, and says why it survives them.
 //
-// Each sentence is read from the trace of its run, so it is true of a lock in any style. A fault strikes the lock's own
+// Each sentence is read from the trace of its run, so it is true of a lock in any style. A fault targets the lock's own
 // znode, and not a marker or a parent. A run is omitted if that znode cannot be told from the others, or if no sentence fits.
 package replay
 

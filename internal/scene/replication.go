@@ -166,8 +166,8 @@ func (r *replication) current(n int) *proposal {
 	return nil
 }
 
-// carries reports whether a message between servers is a stage of a write to the znode.
-func (r *replication) carries(m *trace.Msg) bool {
+// isWriteStage reports whether a message between servers is a stage of a write to the znode.
+func (r *replication) isWriteStage(m *trace.Msg) bool {
 	if r == nil || m.Class != trace.Peer || len(r.writes) == 0 {
 		return false
 	}
@@ -189,6 +189,6 @@ var stageLabels = map[trace.Op]string{
 // one stage after another, like the traffic of a lock.
 func (s *Scene) MarkStages(hops []Hop) {
 	for i := range hops {
-		hops[i].Stage = s.layout.replication.carries(&hops[i].Msg)
+		hops[i].Stage = s.layout.replication.isWriteStage(&hops[i].Msg)
 	}
 }

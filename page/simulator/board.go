@@ -27,7 +27,7 @@ type verdictResponse struct {
 	Headline string          `json:"headline"`
 	Cause    string          `json:"cause,omitempty"`
 	Notes    []string        `json:"notes,omitempty"`
-	Warnings []string        `json:"warnings,omitempty"` // about the code, whatever the result
+	Warnings []string        `json:"warnings,omitempty"` // about the code, regardless of the result
 	Details  []string        `json:"details,omitempty"`
 	Problem  *diagnostic     `json:"problem,omitempty"` // an error in the code that only a run has found
 	Source   string          `json:"source"`            // the judged code, to which the board's line numbers refer

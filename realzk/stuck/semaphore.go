@@ -22,7 +22,7 @@ func isKazooLease(name string) bool { return len(name) == 32 && lockname.GUID(na
 func isCuratorLease(name string) bool { return strings.Contains(name, "-lease-") }
 
 // otherHalfOfSemaphore returns the gate if dir holds the leases of a kazoo semaphore, or the leases if dir is the gate of
-// a Curator semaphore. Otherwise it returns "". The scan must include that half, or it would take a waiter for a holder.
+// a Curator semaphore. Otherwise it returns "". The scan must include that half, or it would mistake a waiter for a holder.
 func (s *snapshot) otherHalfOfSemaphore(dir string) (string, error) {
 	switch isKazoo, err := s.isKazooSemaphore(dir); {
 	case err != nil:

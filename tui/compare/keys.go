@@ -38,7 +38,7 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		}
 	}
 	switch action := keys.Comparison.ActionOf(name); {
-	case m.endsItem() && (action == keys.Proceed || action == keys.Next):
+	case m.continuesCourse() && (action == keys.Proceed || action == keys.Next):
 		m.cancel()
 		return func() tea.Msg { return course.Continue{} }
 	case action == keys.Proceed && m.atLastStep(), action == keys.Leave, action == keys.Back:
@@ -97,7 +97,7 @@ func (m *Model) statusBar() string {
 	switch {
 	case m.prompt != nil:
 		hints = keybar.Of(screen)
-	case m.endsItem():
+	case m.continuesCourse():
 		hints = append([]look.KeyHint{keybar.Labelled(screen, keys.Proceed, course.ContinueLabel())},
 			keybar.Hints(screen, keys.Previous, keys.Help, keys.Leave)...)
 	case m.atDifference():
@@ -120,8 +120,8 @@ func (m *Model) unavailableActions() (actions []keys.Action) {
 	return actions
 }
 
-// endsItem reports whether the next step continues the course.
-func (m *Model) endsItem() bool { return m.opts.Item != nil && m.atLastStep() }
+// continuesCourse reports whether the next step continues the course.
+func (m *Model) continuesCourse() bool { return m.opts.Item != nil && m.atLastStep() }
 
 // runKeys returns the range of keys that open a run.
 func (m *Model) runKeys() string { return "1-" + strconv.Itoa(len(m.sides)) }

@@ -13,8 +13,9 @@ import (
 // isThreeWay reports whether a comparison has three runs instead of two.
 func isThreeWay(sides []*side) bool { return len(sides) > 2 }
 
-// sharesCaptions reports whether the screen shows three pictures of locks. An outline of znodes has no caption to share.
-func (m *Model) sharesCaptions() bool {
+// showsThreePictures reports whether the screen shows three pictures of locks, which share their captions. It is
+// false if any run is drawn as a tree of znodes, which has no caption.
+func (m *Model) showsThreePictures() bool {
 	isOutline := func(s *side) bool { return s.topology.IsOutline(s.rec) }
 	return isThreeWay(m.sides) && m.topologyVisible && !slices.ContainsFunc(m.sides, isOutline)
 }

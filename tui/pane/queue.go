@@ -421,7 +421,7 @@ func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim,
 		return text
 	case c.Condition == status.Expired && !c.Requests && c.Kind != status.Holding:
 		return text
-	case c.Mistaken(): // if space is short, this matters more than the condition
+	case c.Mistaken(): // if space is short, this takes priority over the condition
 		both := parseForms(m.label("queue.state", "state", m.label(key), "what", text.preferred[0]))
 		text.preferred = append(both.preferred[:1], text.preferred...)
 		return text

@@ -59,7 +59,7 @@ func (m *Model) findDraft(file string) (d foundDraft, ok bool) {
 		d.isShared = true
 	}
 	d.path = path
-	text, problem := m.readEarlier(path)
+	text, problem := m.readSavedCode(path)
 	if problem != "" {
 		m.notice = problem
 	}

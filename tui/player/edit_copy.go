@@ -63,13 +63,14 @@ func (m *Model) draftedCopy() string {
 	return workfile.FileOf(draft)
 }
 
-// startingCode is [exercise.Start] for the current run.
-func (m *Model) startingCode() (code, note string) { return m.startOf(m.Recording()) }
+// startingCode returns the code that the editor starts with for the current run, and a note on which code was chosen.
+func (m *Model) startingCode() (code, note string) { return m.startingCodeFor(m.Recording()) }
 
-// startOf is [exercise.Start], given the user's latest answer to the lesson that rec continues.
-func (m *Model) startOf(rec *scenarios.Recording) (code, note string) {
+// startingCodeFor is like startingCode, but for rec. If rec's exercise continues a lesson, the code may be the user's latest
+// answer to that lesson; see [exercise.Start].
+func (m *Model) startingCodeFor(rec *scenarios.Recording) (code, note string) {
 	file, _ := m.files.Newest(workfile.AnswerDir(m.opts.Locks, rec.Plan.Mend.Continues), `.*\.star`)
-	earlier, problem := m.readEarlier(file)
+	earlier, problem := m.readSavedCode(file)
 	code, note = exercise.Start(rec, earlier)
 	if note != "" && problem != "" { // only an exercise that continues another has a note
 		note = i18n.JoinSentences(problem, note)
@@ -77,9 +78,9 @@ func (m *Model) startOf(rec *scenarios.Recording) (code, note string) {
 	return code, note
 }
 
-// readEarlier returns the code that an earlier session left in a file, or a sentence that says why it cannot be read. A
+// readSavedCode returns the code that an earlier session left in a file, or a sentence that says why it cannot be read. A
 // missing file is like an empty one.
-func (m *Model) readEarlier(file string) (code, problem string) {
+func (m *Model) readSavedCode(file string) (code, problem string) {
 	code, err := m.files.Read(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", m.format("notice.unreadable", "why", i18n.ErrorText(err))
@@ -111,13 +112,13 @@ func (m *Model) originalCode(file string) string {
 	if plan.LockFile() == file {
 		return plan.Recipe.Sources[0].Text
 	}
-	code, _ := m.startOf(m.branches[0].rec)
+	code, _ := m.startingCodeFor(m.branches[0].rec)
 	return code
 }
 
 // restartExercise edits a fresh copy of the exercise's original lock. Earlier answers stay on disk.
 func restartExercise(m *Model) tea.Cmd {
-	code, _ := m.startOf(m.branches[0].rec)
+	code, _ := m.startingCodeFor(m.branches[0].rec)
 	file, err := m.newCopy(m.branches[0].rec.Plan, code)
 	if err != nil {
 		m.notice = m.format("notice.lock.fixed", "why", i18n.ErrorText(err))
@@ -135,7 +136,7 @@ func copyPattern(p *scenarios.Plan) string {
 }
 
 // newCopy returns the path for a copy of a plan's lock: a free one, or that of an existing copy with the same contents. It
-// does not write the file, so that looking at the code leaves nothing behind; see [branch.writeCopy].
+// does not write the file, so that merely viewing the code creates no file; see [branch.writeCopy].
 func (m *Model) newCopy(p *scenarios.Plan, text string) (string, error) {
 	dir := m.copyDir()
 	if dir == "" {

@@ -91,8 +91,8 @@ func (m *Model) handleExerciseAction(action keys.Action) (cmd tea.Cmd, ok bool) 
 // isExercise reports whether the player was opened on a lock that the user is asked to fix or write.
 func (m *Model) isExercise() bool { return m.branchReport(m.branches[0]).NeedsFix() }
 
-// isCourseExercise reports whether the player was opened for an exercise of the course. The grade then matters more
-// than the run, and Enter leads to the next thing to do.
+// isCourseExercise reports whether the player was opened for an exercise of the course. The grade then takes priority
+// over the run, and Enter leads to the next thing to do.
 func (m *Model) isCourseExercise() bool { return m.opts.Item != nil && m.opts.Item.IsExercise() }
 
 // awaitsGrade reports whether the answer to an exercise is being checked.

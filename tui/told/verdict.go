@@ -63,7 +63,8 @@ func (e *End) outcome() (text string, failed bool) {
 	return e.format("outcome.holds"), false
 }
 
-// violationSentence leaves the obstacle of a wait to the recount of the run, which follows the outcome.
+// violationSentence describes a finding. Except for a deadlock, it omits what blocks a waiter, because the summary of the
+// run that follows explains that.
 func (e *End) violationSentence(f findings.Finding) string {
 	if !wording.IsDeadlock(f) {
 		f.Obstacle = status.Obstacle{}

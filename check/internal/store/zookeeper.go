@@ -230,7 +230,7 @@ func ZnodeRecords(core *zkcore.Core) []Record {
 }
 
 // znodes returns the znodes outside /zookeeper. Those whose paths differ only in digits are in order of creation, which
-// identifies them whatever their numbers. The others are in order of path, so that states do not differ merely in the
+// identifies them regardless of their numbers. The others are in order of path, so that states do not differ merely in the
 // order of unrelated requests.
 func znodes(core *zkcore.Core) (all []*zkcore.Znode) {
 	for z := range core.Znodes() {

@@ -165,7 +165,7 @@ func (r *run) isClaimed(path string) bool {
 	return slices.ContainsFunc(r.claims, func(z *znode) bool { return z.path == path })
 }
 
-// explainAbandonment finds a holder that has deleted its only znode before its release.
+// explainAbandonment detects a holder that has deleted its only znode before its release.
 func (r *run) explainAbandonment(c *call, event int) cause.Cause {
 	own := only(r.claims, func(z *znode) bool { return z.request.call == c && z.existsAfter(c.end) })
 	if len(own) != 1 || own[0].deleted > event || own[0].deleter != c.client || own[0].deletion == nil {

@@ -2,7 +2,7 @@
 //
 // Package internal/findings says what the lock did wrong. This package adds the part's premises, and the reasons.
 //
-// A result needs evidence. A lock survives a part only if the trace shows that the part's fault struck as intended, and a
+// A result needs evidence. A lock survives a part only if the trace shows that the part's fault occurred as intended, and a
 // failure belongs to that fault only if it came afterwards. Otherwise the outcome is [NotTested], with a [Reason].
 //
 // # What a part intends

@@ -37,7 +37,7 @@ func Judge(run findings.Run, intent Intent, stop *Stop) (Outcome, Reason) {
 	p := &part{Run: history.Read(run.Trace), report: findings.Of(run), intent: intent, from: run.From, stop: stop}
 	if found := p.failures(); len(found) > 0 {
 		first := slices.MinFunc(found, func(a, b Reason) int { return a.Event - b.Event })
-		if struck := p.strike(); struck == never || first.Event < struck {
+		if faultEvent := p.firstFaultEvent(); faultEvent == never || first.Event < faultEvent {
 			return NotTested, first
 		}
 		return failures[found[0].Kind], found[0]
@@ -101,9 +101,9 @@ func AimsAtZnode(f fault.Fault) bool {
 	return f.Kind == fault.DropReply && f.Operation == trace.Create.String()
 }
 
-// strike returns the event at which the first of the part's faults took effect, or never. A part without a fault tests the
-// lock from its start.
-func (p *part) strike() int {
+// firstFaultEvent returns the event at which the first of the part's faults took effect, or never. A part without a
+// fault tests the lock from its start.
+func (p *part) firstFaultEvent() int {
 	if len(p.intent.Faults) == 0 && p.intent.Quitter == "" {
 		return p.from
 	}

@@ -41,12 +41,12 @@ func (p *part) falsePremise() (Reason, bool) {
 
 // missingSequel reports whether the part ended before the lock had shown that it still works.
 func (p *part) missingSequel() (Reason, bool) {
-	struck := p.strike()
-	if waiter := p.waiter(); waiter != trace.NoNode && !p.isHeld() && p.NextAcquisition(struck) == nil {
+	faultEvent := p.firstFaultEvent()
+	if waiter := p.waiter(); waiter != trace.NoNode && !p.isHeld() && p.NextAcquisition(faultEvent) == nil {
 		return Reason{Kind: EndedWhileWaiting, Client: p.Trace.Name(waiter)}, true
 	}
 	isUsed := slices.ContainsFunc(p.Attempts, func(a *lockznode.Attempt) bool {
-		return a.Acquired && (a.End > struck || a.ReleaseEnd > struck)
+		return a.Acquired && (a.End > faultEvent || a.ReleaseEnd > faultEvent)
 	})
 	if isUsed || p.isHeld() {
 		return Reason{}, false

@@ -57,7 +57,7 @@ const (
 	StillWaits           Kind = "still-waits"
 )
 
-// Reasons why a fault did not strike as intended.
+// Reasons why a fault did not occur as intended.
 const (
 	NoFault           Kind = "no-fault"
 	NotHolder         Kind = "not-holder"

@@ -28,7 +28,7 @@ func (p *part) isHeld() bool {
 	})
 }
 
-// stuckClient finds a client that waits for the lock forever. The script may also have stopped because it needs a waiter.
+// stuckClient detects a client that waits for the lock forever. The script may also have stopped because it needs a waiter.
 func (p *part) stuckClient() (Reason, bool) {
 	if p.waiter() == trace.NoNode {
 		return Reason{}, false

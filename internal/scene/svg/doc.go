@@ -23,7 +23,7 @@
 // moment.
 //
 // A step animates the messages about the lock and the account. If there are none, it animates those between servers or,
-// failing that, those about sessions. Lost and blocked messages are animated whatever they are about. Replies that only
+// failing that, those about sessions. Lost and blocked messages are animated regardless of their subject. Replies that only
 // confirm a delete, a watch or a write are left out.
 //
 // Similar messages travel as one wave. If a step has more than six waves, it animates one round of the repeated

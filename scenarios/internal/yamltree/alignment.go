@@ -33,7 +33,7 @@ func (s *Source) layoutError(line int) *mistake.Error {
 	case crampedItem.MatchString(text):
 		return s.ErrorAt(Pos{line, indentation(text) + 2}, `missing space after "-"`, "")
 	case keyWithValue.MatchString(text):
-		return s.overindentedKey(line + 1) // the parser has taken the next line for a part of this one's value
+		return s.overindentedKey(line + 1) // the parser read the next line as part of this line's value
 	}
 	return nil
 }

@@ -177,7 +177,7 @@ func (x *excerpt) gapSign(followsGap bool) string {
 	return " "
 }
 
-// faultSign marks a move in which a fault strikes.
+// faultSign marks a move in which a fault occurs.
 const faultSign = "!"
 
 func (x *excerpt) moveSign(i int) (string, look.Role) {

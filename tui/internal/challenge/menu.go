@@ -12,7 +12,7 @@ import (
 	"lockstep/tui/look"
 )
 
-// menuRows names the options as click targets.
+// menuRows is the ID that identifies the menu's options in mouse clicks.
 const menuRows = "menu"
 
 // menuTitle names the menu, and the range [from, to) of its options that is visible if that is not all of them.
@@ -27,11 +27,11 @@ func (m *Model) menuTitle(from, to int) string {
 // menuList renders the options one below the other. If they do not all fit, it shows those around the selected one.
 func (m *Model) menuList(w, h int) []string {
 	inner, margin := w-frame, ""
-	if !m.hasLock() { // no code competes for the width
+	if !m.hasLock() { // no code is shown, so there is room for a margin
 		margin = " "
 	}
 	var rows []string
-	if m.endsItem() {
+	if m.continuesCourse() {
 		rows = []string{" " + chrome.Button(m.look, course.ContinueLabel(), inner-1)}
 	}
 	var options [][]string
@@ -46,7 +46,7 @@ func (m *Model) menuList(w, h int) []string {
 // optionRows renders the option with the given index in rows of w cells.
 func (m *Model) optionRows(o option, index int, margin string, w int) (rows []string) {
 	role, sign := look.Normal, " "
-	if index == m.selected && !m.endsItem() {
+	if index == m.selected && !m.continuesCourse() {
 		role, sign = look.Select, m.look.Signs.Point
 	} else if o.Fault {
 		role = look.Bad
@@ -68,7 +68,7 @@ type gridColumn struct {
 // menuGrid renders the options in rows of w cells, with a row for each client and a column for each kind of move. If the
 // columns do not all fit, it shows those around the selected option.
 func (m *Model) menuGrid(w int) (title string, rows []string) {
-	const steadyWidth = 33 // fits any step, so the second column stays in place while the steps change
+	const firstColumnWidth = 33 // fits the label of any step, so the second column does not move when the labels change
 	options, columns := m.options(), m.gridColumns()
 	rows = make([]string, m.gridRows())
 	if len(columns) == 0 {
@@ -82,8 +82,8 @@ func (m *Model) menuGrid(w int) (title string, rows []string) {
 		}
 	}
 	spare := w - totalWidth(columns)
-	columns[0].width = min(columns[0].width+spare, max(columns[0].width, steadyWidth))
-	if m.endsItem() {
+	columns[0].width = min(columns[0].width+spare, max(columns[0].width, firstColumnWidth))
+	if m.continuesCourse() {
 		rows[0] = " " + chrome.Button(m.look, course.ContinueLabel(), columns[0].width-1)
 	}
 	x := 0
@@ -112,10 +112,11 @@ func (m *Model) gridColumns() (columns []gridColumn) {
 	return columns
 }
 
-// gridCell returns the place of an option, which follows from its number and so is the same in every position.
+// gridCell returns the column and row of an option. They depend on its number, so the option stays in the same cell as
+// the game proceeds.
 func (m *Model) gridCell(o option) (column, row int) {
 	cell := o.Number - 1
-	if m.endsItem() { // the button comes first
+	if m.continuesCourse() { // the button comes first
 		cell++
 	}
 	return cell / m.gridRows(), cell % m.gridRows()

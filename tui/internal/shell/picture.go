@@ -12,19 +12,19 @@ import (
 )
 
 const (
-	znodeWidth = 15 // cells that the row gives each znode at least, so that its name stays legible
-	// maxRowZnodes is the number of znodes that a solution may need at once, unless it has more clients than that.
+	znodeWidth = 15 // minimum width of a znode in the row, in cells, so that its name stays legible
+	// maxRowZnodes is the maximum number of znodes in a row. A solution with more clients may have one per client.
 	maxRowZnodes = 4
 )
 
 // A taskPicture draws a task's znodes in a row above its clients, as a lesson does.
 type taskPicture struct {
-	layout   *scene.FlatLayout // has the clients of the solution from the start
-	solution []*scene.Scene    // after each command of the solution, as rows
+	layout   *scene.FlatLayout // reserves a column for every client in the solution
+	solution []*scene.Scene    // the flattened scene after the setup and after each command of the solution
 }
 
-// newTaskPicture returns the picture for a task, or nil if an outline suits the task better. That is so if its
-// solution makes no client a holder, and has znodes that form a hierarchy or are too many for a row.
+// newTaskPicture returns the picture for a task, or nil if the znodes are better shown as an indented tree. That is the
+// case if no client holds a lock during the solution, and the znodes form a hierarchy or do not fit in a row.
 func newTaskPicture(ctx context.Context, task *scenarios.ShellTask) (*taskPicture, error) {
 	trees, err := playSolution(ctx, task)
 	if err != nil {
@@ -66,12 +66,12 @@ func playSolution(ctx context.Context, task *scenarios.ShellTask) ([]*scene.Scen
 	return trees, nil
 }
 
-// draw renders a session's tree. The title counts the znodes that do not fit, or else has the legend.
+// draw renders a session's tree. The title shows the number of znodes that do not fit, or the legend if all fit.
 func (p *taskPicture) draw(l *look.Look, tree *scene.Scene, w int, size topology.Size) []string {
 	row, omitted := p.layout.Flatten(tree, max(w/znodeWidth, len(tree.Clients)))
-	asides := topology.Legend()
+	titleNotes := topology.Legend()
 	if omitted > 0 {
-		asides = []string{messages.N("omitted", omitted)}
+		titleNotes = []string{messages.N("omitted", omitted)}
 	}
-	return topology.Lock{Scene: row, Run: p.solution, Asides: asides}.Draw(l, w, size).Lines()
+	return topology.Lock{Scene: row, Run: p.solution, Asides: titleNotes}.Draw(l, w, size).Lines()
 }

@@ -45,7 +45,8 @@ func (c Caret) sequence() string {
 	return ansi.CursorPosition(c.Column, c.Row)
 }
 
-// An output is the terminal as both [display] and Bubble Tea's renderer write to it. It ends each drawing at the caret.
+// An output wraps the terminal file that [display] and Bubble Tea's renderer share. It moves the cursor to the caret
+// after each frame.
 type output struct {
 	term.File
 
@@ -63,8 +64,9 @@ func (o *output) draw(changes string, caret Caret) {
 	}
 }
 
-// Write returns the cursor to the caret after a frame of the renderer, which starts at the top left and leaves the cursor
-// on the last line. Other writes switch modes, and may come after the program has left its screen.
+// Write writes p and, if p is a frame from the renderer, moves the cursor back to the caret. A frame starts at the top left
+// and leaves the cursor on the last line. Other writes switch terminal modes and may come after the program has left its
+// screen, so Write does not move the cursor after them.
 func (o *output) Write(p []byte) (int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -37,7 +37,7 @@ func (p *Picture) drawEntryBar(e scene.Entry, r rect) {
 		p.centered(r, 0, "✗"+shortEntryName(e, r.w-1), role)
 	case e.Missing:
 		p.box(r, border{"┄", "┄", 4: "┄"}, role, join(" ", name, details))
-	case name != e.Name && look.Width(e.Name) <= r.w: // the name matters more than its brackets
+	case name != e.Name && look.Width(e.Name) <= r.w: // drop the brackets rather than truncate the name
 		p.centered(r, 0, e.Name, role)
 	case r.w > entryWidth: // the line shows that it spans the clients
 		p.box(r, border{"[", "]", 4: "─"}, role, join(" ", name, details))

@@ -59,15 +59,15 @@ func (k Lock) Draw(l *look.Look, w int, size Size) *Picture {
 	return p
 }
 
-// drawLock draws the scene at the top of the picture. It returns its seating, and reports whether an aside fits.
-func (p *Picture) drawLock(size Size, readout *Readout, asides []string) (_ *seating, hasAside bool) {
+// drawLock draws the scene at the top of the picture. It returns its seating, and reports whether one of titleNotes fits.
+func (p *Picture) drawLock(size Size, readout *Readout, titleNotes []string) (_ *seating, hasNote bool) {
 	s := p.scene
 	if readout == nil {
 		readout = accountReadout(s)
 	}
 	seats := newSeating(s, p.width, size, readout != nil)
 	servers := p.serverRows(seats.frame.w, size)
-	hasAside = p.drawTitle(seats.frame, servers, asides)
+	hasNote = p.drawTitle(seats.frame, servers, titleNotes)
 	room := seats.inside
 	room.y += servers.lines
 	room.h -= servers.lines
@@ -91,7 +91,7 @@ func (p *Picture) drawLock(size Size, readout *Readout, asides []string) (_ *sea
 	if seats.readout.w > 0 {
 		p.drawReadout(readout, seats.readout)
 	}
-	return seats, hasAside
+	return seats, hasNote
 }
 
 // drawEntriesAndWires draws the entries in the given part of the frame, and joins them to the clients.

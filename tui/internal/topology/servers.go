@@ -45,9 +45,9 @@ func (p *Picture) everNoted(server scene.Server) bool {
 
 func (p *Picture) serviceName() string { return join(" ", p.scene.Service, p.scene.Directory) }
 
-// drawTitle draws the service and its servers at the top of a frame. The first of asides that fits goes at the right end,
+// drawTitle draws the service and its servers at the top of a frame. The first of titleNotes that fits goes at the right end,
 // and it reports whether one does.
-func (p *Picture) drawTitle(frame rect, servers serverRows, asides []string) (hasAside bool) {
+func (p *Picture) drawTitle(frame rect, servers serverRows, titleNotes []string) (hasNote bool) {
 	r := rect{frame.x + 1, frame.y, frame.w - 2, 1}
 	name, role := p.serviceName(), look.Title
 	p.endTarget()
@@ -74,11 +74,11 @@ func (p *Picture) drawTitle(frame rect, servers serverRows, asides []string) (ha
 		p.centered(at, 1, fit(at.w-1, noteForms(s)...), role)
 	}
 	p.endTarget()
-	aside := fit(r.w-used-padding, asides...)
-	if aside != "" {
-		p.text(r.x+r.w-look.Width(aside)-3, r.y, " "+aside+" ", look.Faint)
+	note := fit(r.w-used-padding, titleNotes...)
+	if note != "" {
+		p.text(r.x+r.w-look.Width(note)-3, r.y, " "+note+" ", look.Faint)
 	}
-	return aside != ""
+	return note != ""
 }
 
 // drawTitleServers draws servers at the left of r, and returns the width that they take. Their notes go on the next line

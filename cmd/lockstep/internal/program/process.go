@@ -17,8 +17,8 @@ import (
 
 const (
 	marker  = "@lockstep "
-	pingID  = "0"     // never opened
-	holdsID = "holds" // takes the place of an ID in the announcement of that call
+	pingID  = "0"     // the client ID of pings; no client is opened with it
+	holdsID = "holds" // replaces the client ID when a program announces that it supports the call "holds"
 
 	// A process floods its output if it prints more than outputAllowance bytes, plus outputPerCall for each call.
 	outputAllowance, outputPerCall = 8 << 20, 64 << 10
@@ -73,7 +73,7 @@ type process struct {
 	exited chan struct{} // closed once the process has exited and its output has been read
 
 	locator     locator
-	offersHolds atomic.Bool
+	offersHolds atomic.Bool // the program has announced that it supports the call "holds"
 
 	mu       sync.Mutex
 	handlers map[string]func(answer) // by client ID

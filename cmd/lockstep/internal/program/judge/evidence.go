@@ -65,7 +65,7 @@ func (s *State) waiterOf(c *Client) cause.Acquire {
 	}
 	a.HadTime = c.In(trace.Acquiring) && s.faults == 0
 	for i, z := range a.Own {
-		// Retrying a sequential create leaves a second znode. Retrying a plain one finds the first, and takes it for a rival's.
+		// Retrying a sequential create leaves a second znode. Retrying a plain one finds the first, and mistakes it for a rival's.
 		isFirstOfSeveral := i == 0 && len(a.Own) > 1
 		a.Own[i].ReplyLost = isFirstOfSeveral || c.Fault != 0 && !z.IsSequential()
 	}
