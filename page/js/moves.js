@@ -1,5 +1,5 @@
 // The content of the menu of moves. It has a tab for what can happen next, one for each client and server, one for the
-// order of events and one for the set-up. No move changes their order.
+// order of events and one for the set-up. The tabs always keep that order.
 
 import { button, html } from "./dom.js";
 import { actionOf, keysOf, legendOf } from "./keys.js";
@@ -119,8 +119,9 @@ export class MovePicker {
   #tabButton(tab) {
     const element = button(tab.label, () => this.#select(tab), tab.key ? { "aria-keyshortcuts": tab.key } : {});
     element.toggleAttribute("disabled", !this.#tabs.includes(tab));
-    const hasUnobviousDigit = tab.key && /\d/.test(tab.key) && tab.label !== `c${tab.key}`;
-    if (hasUnobviousDigit) element.prepend(html("kbd", { "aria-hidden": "true" }, tab.key ?? ""));
+    // The key of a client such as c2 is evident from its name.
+    const needsKeyLabel = tab.key && /\d/.test(tab.key) && tab.label !== `c${tab.key}`;
+    if (needsKeyLabel) element.prepend(html("kbd", { "aria-hidden": "true" }, tab.key ?? ""));
     return element;
   }
 
