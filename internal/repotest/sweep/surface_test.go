@@ -115,7 +115,7 @@ var exemptions = []struct{ reason, keys string }{
 		scene/crashed scene/paused scene/expired scene/partitioned* scene/disconnected* scene/token scene/delayed scene/service.* scene/vacancy.*`},
 	{"It is help, a prompt or a notice, and says nothing about the events of a run.",
 		`pane/queue.name pane/queue.help scene/fault.* branch/scripted branch/toolarge summary/picks summary/right summary/wrong
-		summary/unanswered summary/score summary/end.score run/quiz.* acts/rest.lease`},
+		summary/unanswered summary/score summary/end.score run/quiz.* run/progress.* acts/idle.lease`},
 	{"It needs a promise, a faulty recipe or a run without events, which no experiment has. Package internal/findings tests it.",
 		`findings/sharing findings/locked-out* findings/wakeup findings/requests findings/herd findings/polling findings/invariant
 		findings/unrelated-znode findings/missing-znode findings/runtime-error findings/error.* findings/not-judged`},
