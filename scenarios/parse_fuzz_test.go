@@ -59,6 +59,7 @@ func FuzzParse(f *testing.F) {
 func stripPlan(p *Plan) Plan {
 	c := *p
 	c.Scenario = nil
+	c.formulas = nil
 	c.Script = stripSteps(p.Script)
 	c.Expect = nil
 	for _, e := range p.Expect {
