@@ -165,8 +165,11 @@ func TestMisbehavingClientIsIsolated(t *testing.T) {
 		many = wire.AppendFrame(many, wire.AppendRequest(nil, 1, &zk.GetChildrenRequest{Path: "/"}))
 	}
 	lazy.nc.Write(many)
-	timeout := time.After(time.Minute)
-	for done := false; !done; {
+	const maxEvents = 1000 // 500 MB, far more than the limit and the sockets' buffers
+	for events, done := 0, false; !done; events++ {
+		if events == maxEvents {
+			t.Fatalf("the client that does not read was not disconnected after %d events", events)
+		}
 		good.want("set", good.roundTrip(&zk.SetDataRequest{Path: path, Version: -1}), "ok")
 		select {
 		case got := <-logs:
@@ -174,8 +177,6 @@ func TestMisbehavingClientIsIsolated(t *testing.T) {
 			if !strings.Contains(got, "16 MB of data is waiting") {
 				t.Errorf("the server logged %q", got)
 			}
-		case <-timeout:
-			t.Fatal("the client that does not read was not disconnected within a minute")
 		default:
 		}
 		s.do(func() {
