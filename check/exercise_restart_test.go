@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -28,6 +29,7 @@ func restartAnswer(t *testing.T, name string) string {
 }
 
 func TestRestartGetsANote(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	for _, test := range []struct {
 		lesson, answer string

@@ -42,6 +42,7 @@ const (
 // TestExplorerAgreesWithSearch compares the search with the unreduced explorer, for two clients and at most one fault.
 // "make explorer" tries every lock under every fault.
 func TestExplorerAgreesWithSearch(t *testing.T) {
+	sample.SkipIfShort(t)
 	all := explorerTrials(t)
 	tried := 0
 	locks := map[string]bool{}

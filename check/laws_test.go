@@ -25,6 +25,7 @@ type lawTrial struct {
 // TestHarmlessFeaturesChangeNoVerdict checks each case of the corpus as it is, and with features that real locks have.
 // The verdict must always be the stated one. "make laws" tries every combination.
 func TestHarmlessFeaturesChangeNoVerdict(t *testing.T) {
+	sample.SkipIfShort(t)
 	var all []lawTrial
 	for _, c := range readCorpus(t) {
 		all = append(all, lawTrials(t, c)...)

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"lockstep/internal/repotest/sample"
 )
 
 // Three holds of 5 s each must fit into the TTL of a queue, unless the waiters renew it.
@@ -80,6 +82,7 @@ background(renew)`
 
 // With two permits, four clients need only two consecutive holds of 5 s.
 func TestOverlappingHoldsCountOnce(t *testing.T) {
+	sample.SkipIfShort(t)
 	const semaphore = `service = "redis"
 places = 2
 def share(my):

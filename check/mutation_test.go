@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/lock"
 )
 
@@ -19,6 +20,7 @@ const survivorsFile = "testdata/surviving-mutants.txt"
 // TestMutants checks that the checker rejects every mutant of every correct built-in lock, except for the harmless ones
 // in survivorsFile. It also checks the board of each counterexample against its trace.
 func TestMutants(t *testing.T) {
+	sample.SkipIfShort(t)
 	listed := readSurvivors(t)
 	for _, r := range correctRecipes(t) {
 		name, text := strings.TrimSuffix(r.Name, ".star"), r.Inlined()

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 )
@@ -15,6 +16,7 @@ import (
 var setupLessons = []string{"queue", "herd", "children", "crash-persistent", "crash-ephemeral", "session-expiry"}
 
 func TestLessonsHoldInEverySetup(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, name := range setupLessons {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"lockstep/internal/repotest/sample"
 )
 
 // planWithCustomJob returns a plan and a setup in which client c3 calls job before its normal program.
@@ -31,6 +33,7 @@ func planWithCustomJob(t *testing.T, keep bool, job func(Process)) (*Plan, Setup
 
 // A client in an infinite loop stops the run with an error that names it.
 func TestInfiniteLoopStopsRun(t *testing.T) {
+	sample.SkipIfShort(t)
 	for name, c := range map[string]struct {
 		job func(Process)
 	}{

@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -85,6 +86,7 @@ func TestPlayMatchesRun(t *testing.T) {
 
 // A run can be cloned at any step, and changes to one copy do not affect the others.
 func TestCloneAtAnyStep(t *testing.T) {
+	sample.SkipIfShort(t)
 	// The checks are repeated for every variant of every lesson, so a few suffice. Use -rapid.checks for more.
 	if checks := flag.Lookup("rapid.checks"); checks.Value.String() == checks.DefValue {
 		checks.Value.Set("15")
@@ -168,6 +170,7 @@ func TestCloseLeaksNoGoroutines(t *testing.T) {
 
 // A cursor reaches the same state at each event, regardless of the direction from which it arrives.
 func TestSeekToAnyEvent(t *testing.T) {
+	sample.SkipIfShort(t)
 	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			play := startPlay(t, plan)

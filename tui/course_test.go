@@ -14,6 +14,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/player"
 	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
@@ -250,6 +251,7 @@ func TestCourseUsesReleasedProgress(t *testing.T) {
 }
 
 func TestFormerGraduatePlaysOnlyNewItems(t *testing.T) {
+	sample.SkipIfShort(t)
 	const released = "../internal/repotest/compat/testdata/6f4357a9/"
 	former, err := os.ReadFile(released + "course-items.txt")
 	stored, err2 := os.ReadFile(released + "terminal/finished.json")

@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/keytest"
 	"lockstep/tui/uitest"
 )
@@ -24,6 +25,7 @@ func (d *driver) hurry(names ...string) {
 
 // The code has a line of every length up to the window's width. Undo must pass them all to put the cursor back.
 func TestEditorAtEveryWidthAndLineLength(t *testing.T) {
+	sample.SkipIfShort(t)
 	d := openItem(t, "write.own-lock")
 	for _, unit := range []string{"x", "锁"} {
 		for w := 60; w <= 200; w++ {
@@ -44,6 +46,7 @@ func TestEditorAtEveryWidthAndLineLength(t *testing.T) {
 }
 
 func TestEveryExerciseOpensAtEveryWidth(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, language := range i18n.Languages() {
 		defer i18n.Use(language)()
 		for _, it := range course.Items() {

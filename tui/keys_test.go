@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keytest"
 	"lockstep/tui/uitest"
@@ -89,6 +90,7 @@ func TestHelpOnEveryScreen(t *testing.T) {
 
 // After F2, a screen is as if the program had started in that language, except that it names the way back.
 func TestLanguageOnEveryScreen(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, c := range screensByKeys {
 		t.Run(c.name, func(t *testing.T) {
 			open := func(language string) *driver {

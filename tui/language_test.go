@@ -12,6 +12,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/player"
 	"lockstep/tui/uitest"
@@ -65,6 +66,7 @@ func checkScreen(t *testing.T, screen string) {
 }
 
 func TestEveryStepInChinese(t *testing.T) {
+	sample.SkipIfShort(t)
 	defer i18n.Use("zh")()
 	for _, name := range scenarios.Names() {
 		t.Run(name, func(t *testing.T) {

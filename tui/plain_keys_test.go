@@ -18,6 +18,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
+	"lockstep/internal/repotest/sample"
 )
 
 // A plain key is Esc, Tab, Enter, an arrow or a printable key. Editors and multiplexers take the others, so this file checks
@@ -130,6 +131,7 @@ var needsNoDetour = regexp.MustCompile(strings.Join([]string{
 }, "|"))
 
 func TestDetoursLeadToTheSameScreen(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, name := range slices.Sorted(maps.Keys(detours)) {
 		t.Run(name, func(t *testing.T) {
 			c := detours[name]

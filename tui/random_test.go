@@ -25,6 +25,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
 	"lockstep/internal/keys/keytext"
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keytest"
@@ -44,6 +45,7 @@ const sessionLength = 100
 
 // TestRandomInput drives the whole app from every item of the course, in every language. A seed determines all inputs.
 func TestRandomInput(t *testing.T) {
+	sample.SkipIfShort(t)
 	starts := []string{"home", "library", "comparison"}
 	for _, it := range course.Items() {
 		starts = append(starts, it.ID())

@@ -12,6 +12,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -51,6 +52,7 @@ func picturePlaces(screen string) map[string]string {
 
 // The test answers each question with its first choice and then with its last, so that it sees both kinds of verdict.
 func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, it := range course.Items() {
 		if it.Kind != course.Watch && it.Kind != course.Compare {
 			continue

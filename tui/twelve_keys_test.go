@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/player"
@@ -70,6 +71,7 @@ func (b beginner) finish() {
 }
 
 func TestCourseNeedsOnlyTheTwelveKeys(t *testing.T) {
+	sample.SkipIfShort(t)
 	d := startCourse(t, freshHome(t))
 	b := beginner{d}
 	for _, it := range course.Items() {

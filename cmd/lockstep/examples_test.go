@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/fakeredis/redistest"
+	"lockstep/internal/repotest/sample"
 	"lockstep/page"
 	"lockstep/realzk/ensemble/ensembletest"
 )
@@ -35,6 +36,7 @@ var (
 // those in testdata/examples. Each must succeed, unless its comment gives another exit status. The commands that
 // whyNotRun excludes are only parsed.
 func TestManualExamples(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	pages, _ := filepath.Glob("../../docs/*.md")
 	top, _ := filepath.Glob("../../*.md")

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 )
 
 func TestNewPrintsTaskAndCommandOfEveryExercise(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	unspaced := func(text string) string { return strings.Join(strings.Fields(text), "") } // the task is wrapped
 	for _, name := range exerciseNames() {

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/repotest/sample"
 	"lockstep/realzk/realtest"
 )
 
@@ -126,6 +127,7 @@ func (p *project) run(status int, command string) string {
 
 // TestSourceLocations requires every line that a lock marks with "@", allows those marked with "?", and allows no other.
 func TestSourceLocations(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	kinds := map[string][]string{"stuck": {"blocked", "thread"}, "error": {"error", "cause"}, "exit": {"exit"}}
 	for _, c := range []struct{ name, language, endings, schedule string }{
@@ -191,6 +193,7 @@ func TestMavenWithPlainClient(t *testing.T) {
 }
 
 func TestBlankLocks(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	for _, language := range program.Languages {
 		t.Run(language, func(t *testing.T) {

@@ -29,8 +29,12 @@ func (m englishLocale) Run() int {
 
 // TestScripts runs the command-line scripts in testdata/script, each of which covers one topic.
 func TestScripts(t *testing.T) {
+	scripts, _ := filepath.Glob("testdata/script/*.txtar")
+	if testing.Short() {
+		scripts = []string{"testdata/script/errors.txtar", "testdata/script/first.txtar", "testdata/script/run.txtar"}
+	}
 	testscript.Run(t, testscript.Params{
-		Dir:   "testdata/script",
+		Files: scripts,
 		Setup: func(env *testscript.Env) error { env.Setenv("ESCAPE", "\x1b[31m"); return nil }, // scripts cannot contain an escape character
 	})
 }

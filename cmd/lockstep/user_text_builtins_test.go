@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"go.starlark.net/starlark"
+
+	"lockstep/internal/repotest/sample"
 )
 
 // A builtinFamily is the built-ins that some files of package lock define, and the means to call them.
@@ -165,6 +167,7 @@ func (f builtinFamily) check(t *testing.T, s signature) (exists bool) {
 }
 
 func TestTextThroughEveryBuiltin(t *testing.T) {
+	sample.SkipIfShort(t)
 	called := map[signature]bool{}
 	for _, family := range builtinFamilies {
 		for _, s := range signaturesIn(t, family.files) {
@@ -179,6 +182,7 @@ func TestTextThroughEveryBuiltin(t *testing.T) {
 }
 
 func TestTextThroughEveryStarlarkFunction(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, name := range slices.Sorted(maps.Keys(starlark.Universe)) {
 		if _, isFunction := starlark.Universe[name].(starlark.Callable); isFunction {
 			t.Run(name, func(t *testing.T) {

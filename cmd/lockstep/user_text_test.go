@@ -20,6 +20,7 @@ import (
 
 	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cells/termtext"
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui"
@@ -222,6 +223,7 @@ def release(my):
 }
 
 func TestRecipeTextIsShownByEveryCommand(t *testing.T) {
+	sample.SkipIfShort(t)
 	file := writeTemp(t, "mine.star", failingRecipe(hostile))
 	rec, err := recordFile(t, file)
 	if err != nil {
@@ -338,6 +340,7 @@ func TestRecipeTextIsNoClickTarget(t *testing.T) {
 }
 
 func TestArgumentsAndShellInputAreShown(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, c := range []struct {
 		input string
 		args  []string

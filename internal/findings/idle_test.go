@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/findings"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/ordered"
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
@@ -77,6 +78,7 @@ func (p *stuckProbe) findStuck() (clients []string) {
 }
 
 func TestNothingWakesStuckClients(t *testing.T) {
+	sample.SkipIfShort(t)
 	kinds := []fault.Kind{fault.Crash, fault.Expire, fault.Cut, fault.Pause, fault.Close, fault.DropReply, fault.Disconnect}
 	claims, turn := 0, 0
 	for _, name := range scenarios.Names() {

@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/fact"
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -216,6 +217,7 @@ func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
 }
 
 func TestDeclaredLimits(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, l := range presentedLocks(t) {
 		if !*checkAll && !slices.Contains(quickLocks, l.name) {
 			continue

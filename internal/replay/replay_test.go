@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 )
 
@@ -98,6 +99,7 @@ var unexplained = map[string]string{
 }
 
 func TestRightAnswers(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, name := range scenarios.Names() {
 		p := bindLesson(t, name)
 		if p.Mend.Solution == nil {

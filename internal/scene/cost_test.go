@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
@@ -33,6 +34,7 @@ func TestReleaseCost(t *testing.T) {
 
 // Once the lock has changed hands, the figure stays as it is until the next release, whatever else is sent.
 func TestReleaseCostEndsWithHandover(t *testing.T) {
+	sample.SkipIfShort(t)
 	laterRequests := 0
 	for _, lesson := range scenarios.Names() {
 		var settled *scene.Scene

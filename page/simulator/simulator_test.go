@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -99,6 +100,7 @@ func TestSetKeepsEditAndDropsMoves(t *testing.T) {
 
 // The recipe of every lesson can be edited.
 func TestEveryRecipeIsEditable(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range scenarios.Names() {
 		var s Simulator
 		link := "lesson=" + lesson

@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/tui/quiz"
 	"lockstep/tui/uitest"
@@ -164,6 +165,7 @@ func TestStepBackThroughQuestions(t *testing.T) {
 
 // With either alignment, every lesson's question is asked and its answer is scored.
 func TestEveryQuestionIsAsked(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, name := range scenarios.Names() {
 		for _, keys := range [][]string{nil, {"="}} {
 			d := open(t, uitest.Record(t, name), uitest.Record(t, "queue", "n", "3"), Options{Names: [2]string{name, "other"}})

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/uitest"
 )
 
@@ -16,6 +17,7 @@ func TestHerdAndQueueOpenOnTopology(t *testing.T) {
 }
 
 func TestCompareThreeRuns(t *testing.T) {
+	sample.SkipIfShort(t)
 	redis, zookeeper := uitest.Record(t, "failover"), uitest.Record(t, "failover", "service", "zookeeper")
 	opts := Options{Look: uitest.TruncationLook(), Names: [2]string{"redis", "zookeeper"},
 		Third: uitest.Record(t, "failover", "service", "database"), ThirdName: "database"}

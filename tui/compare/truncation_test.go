@@ -11,6 +11,7 @@ import (
 
 // No text is truncated when two runs are compared.
 func TestViewIsNotTruncated(t *testing.T) {
+	sample.SkipIfShort(t)
 	names := scenarios.Names()
 	recs := make([]*scenarios.Recording, len(names))
 	for i, name := range names {

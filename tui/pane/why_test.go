@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/scenarios/matrix"
 	"lockstep/tui/pane"
@@ -55,6 +56,7 @@ func TestExplanationTranscripts(t *testing.T) {
 
 // When stepping by single events, every step has an explanation with no unfilled placeholders.
 func TestEveryEventHasExplanation(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range scenarios.Names() {
 		r := uitest.Record(t, lesson)
 		m := uitest.At(r, 0)
@@ -155,6 +157,7 @@ func TestExplanationTruncatesAtSentence(t *testing.T) {
 
 // After any fault injected halfway through a run, every event has an explanation and every pane still renders.
 func TestPanesAfterEveryFault(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range []string{"queue", "herd", "crash-persistent", "redis-lock"} {
 		r := uitest.Record(t, lesson)
 		options, err := r.OptionsAt(context.Background(), r.Trace.Len()/2)

@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/repotest/exercisetest"
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/uitest"
 )
@@ -134,6 +135,7 @@ func storedAnswer(t *testing.T, name string) string {
 }
 
 func TestPassOfHardenStatesItsLimits(t *testing.T) {
+	sample.SkipIfShort(t)
 	d, _ := openEditable(t, "harden")
 	d.m.SetSize(80, 24)
 	d.run(d.m.openExercise())

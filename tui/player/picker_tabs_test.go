@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 )
 
@@ -18,6 +19,7 @@ func tabColumns(p *picker) map[string]int {
 }
 
 func TestTabsKeepTheirPlaces(t *testing.T) {
+	sample.SkipIfShort(t)
 	const moves = 4
 	for i, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {

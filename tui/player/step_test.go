@@ -78,6 +78,7 @@ func TestSeekKeyEvent(t *testing.T) {
 
 // A step looks the same whether it is reached with →, n or N, and n and N stop only at key events.
 func TestStepRenderingIgnoresNavigationPath(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		d := openRecording(t, rec, Options{NoQuiz: true})
@@ -188,6 +189,7 @@ func TestPlayback(t *testing.T) {
 }
 
 func TestSteppingIsReversible(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		for _, size := range sample.FirstAnd(t, 1, [][2]int{{80, 24}, {100, 30}, {160, 50}}, lesson) {
@@ -236,6 +238,7 @@ func TestViewFillsWindow(t *testing.T) {
 
 // Every stop of the > key changes the sequence diagram or the explanation.
 func TestStepByEventAlwaysChangesView(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range scenarios.Names() {
 		d := openLesson(t, lesson, Options{NoQuiz: true})
 		last := ""

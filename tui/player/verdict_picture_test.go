@@ -3,6 +3,7 @@ package player
 import (
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/uitest"
 )
@@ -33,6 +34,7 @@ func TestBoardHasASteadyPicture(t *testing.T) {
 }
 
 func TestPictureIsSteadyThroughAllReplays(t *testing.T) {
+	sample.SkipIfShort(t)
 	for item, clients := range map[string][]string{
 		"write.own-lock": {"c1", "c2", "c3"},
 		"write.harden":   {"c1", "c2", "c3"}, // only some of its replays have an account

@@ -21,6 +21,8 @@ import (
 	"golang.org/x/exp/apidiff"
 	"golang.org/x/tools/go/gcexportdata"
 	"golang.org/x/tools/go/packages"
+
+	"lockstep/internal/repotest/sample"
 )
 
 const module = "lockstep"
@@ -32,6 +34,7 @@ var rewordedConstant = regexp.MustCompile(`value changed from "[^"]* .* to "`)
 var listedName = regexp.MustCompile(`(?m)^[^#\n].*\n?`)
 
 func TestReleasedAPI(t *testing.T) {
+	sample.SkipIfShort(t)
 	all := must(packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedFiles | packages.NeedTypes, Dir: "../../.."}, "./..."))(t)
 	if packages.PrintErrors(all) > 0 {
 		t.Fatal("the module does not compile")

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -239,6 +240,7 @@ func TestReleasedFiles(t *testing.T) {
 
 // Each legacy trace is compared with the result printed by the build that wrote it.
 func TestLegacyTraces(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, version := range []string{"v1", "v2"} {
 		t.Run(version, func(t *testing.T) {
 			dir := openArchive(t, "lessons-"+version)

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/packages"
+
+	"lockstep/internal/repotest/sample"
 )
 
 const program = "lockstep/cmd/lockstep"
@@ -23,6 +25,7 @@ func (s system) environment() []string {
 }
 
 func TestTypeChecks(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, s := range systems {
 		for _, err := range typeErrors(t, s, nil) {
 			t.Errorf("%s: %v", s.os, err)

@@ -59,6 +59,7 @@ func counterexampleGroups() []group {
 
 // TestHeadlines saves each counterexample, and checks that "lockstep run" and the player show what the checker has found.
 func TestHeadlines(t *testing.T) {
+	sample.SkipIfShort(t)
 	binary := filepath.Join(t.TempDir(), "lockstep")
 	if out, err := exec.Command("go", "build", "-o", binary, "lockstep/cmd/lockstep").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -1,9 +1,14 @@
 package sweep
 
-import "testing"
+import (
+	"testing"
+
+	"lockstep/internal/repotest/sample"
+)
 
 // These runs have the sentences of a result that few others have.
 func TestPrintedResultsAreTrue(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range []string{"election", "redlock-slow", "controller-epoch", "foreign-child", "finale", "testdata/cases/impatient.yaml"} {
 		t.Run(lesson, func(t *testing.T) {
 			rec := recordLesson(t, lesson)

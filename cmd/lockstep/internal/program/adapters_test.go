@@ -8,10 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/repotest/sample"
 )
 
 // TestAdaptersReportCauses runs the programs in testdata/causes, whose open fails with the error that its address names.
 func TestAdaptersReportCauses(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	for _, c := range []struct {
 		language, file string

@@ -12,11 +12,13 @@ import (
 	"time"
 
 	"lockstep/check"
+	"lockstep/internal/repotest/sample"
 )
 
 // TestSubtleCases checks the programs in testdata/cases, which once had a wrong verdict or explanation. Without -all, it
 // checks only those whose bugs the Go variants lack.
 func TestSubtleCases(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	python, dir := build(t, "python", false)
 	if err := os.CopyFS(dir, os.DirFS("testdata/cases")); err != nil {
@@ -102,6 +104,7 @@ func manualElection(t *testing.T, language string) []string {
 }
 
 func TestElectionsOfTheManual(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	for _, language := range []string{"java", "python"} {
 		t.Run(language, func(t *testing.T) {

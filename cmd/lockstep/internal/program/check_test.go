@@ -16,6 +16,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/repotest/sample"
 	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 )
@@ -197,6 +198,7 @@ var variants = []struct {
 }
 
 func TestVariants(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	for _, language := range Languages {
 		t.Run(language, func(t *testing.T) {
@@ -235,6 +237,7 @@ func TestVariants(t *testing.T) {
 }
 
 func TestScaffoldsAreCorrect(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	for _, language := range Languages {
 		if !*all && language != "go" {
@@ -254,6 +257,7 @@ func TestScaffoldsAreCorrect(t *testing.T) {
 }
 
 func TestOptions(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	lock := command[0]
@@ -358,6 +362,7 @@ func TestOptions(t *testing.T) {
 
 // TestListen is not parallel, because another test could take the port between two checks.
 func TestListen(t *testing.T) {
+	sample.SkipIfShort(t)
 	command, _ := build(t, "go", true)
 	lock := command[0]
 	l, err := net.Listen("tcp", "127.0.0.1:0")

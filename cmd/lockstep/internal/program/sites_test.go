@@ -9,10 +9,12 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 )
 
 func TestSitesAreCovered(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	queueSites := []string{"create #1 of acquire", "getChildren #1 of acquire", "exists #1 of acquire", "delete #1 of release",
@@ -70,6 +72,7 @@ func TestSitesAreCovered(t *testing.T) {
 }
 
 func TestBurstsUseUpRetries(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	for _, c := range []struct {

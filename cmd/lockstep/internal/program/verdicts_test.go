@@ -13,6 +13,7 @@ import (
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/sample"
 )
 
 func symptomsOf(out *Outcome) (all []judge.Symptom) {
@@ -23,6 +24,7 @@ func symptomsOf(out *Outcome) (all []judge.Symptom) {
 }
 
 func TestVerdicts(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	quick := func(variant string) Options {
