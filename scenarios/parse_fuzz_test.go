@@ -55,17 +55,33 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
-// stripPlan returns a copy of p without its scenario and the compiled expressions of its script and expectations.
+// stripPlan returns a copy of p without its scenario and the compiled expressions of its script, card and expectations.
 func stripPlan(p *Plan) Plan {
 	c := *p
 	c.Scenario = nil
 	c.formulas = nil
+	c.Card.result = stripTemplate(p.Card.result)
+	c.Card.observation = stripTemplate(p.Card.observation)
+	c.Card.outcome = stripTemplate(p.Card.outcome)
+	c.Card.premise = stripExpectation(p.Card.premise)
 	c.Script = stripSteps(p.Script)
 	c.Expect = nil
 	for _, e := range p.Expect {
 		c.Expect = append(c.Expect, Expectation{Pos: e.Pos, Text: e.Text})
 	}
 	return c
+}
+
+// stripTemplate keeps the names that each formula uses, but not its program, whose functions are never equal.
+func stripTemplate(t template) template {
+	stripped := template{params: t.params}
+	for _, part := range t.parts {
+		if f := part.formula; f != nil {
+			part.formula = &expression.Formula{ResultType: f.ResultType, Names: f.Names, Fields: f.Fields}
+		}
+		stripped.parts = append(stripped.parts, part)
+	}
+	return stripped
 }
 
 func stripExpectation(e *Expectation) *Expectation {
