@@ -280,21 +280,31 @@ func defaultScenario(file string, recipes *recipeFiles) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parse(file, defaultScenarioSource(recipe, name), recipes)
+	return parseDefaultScenario(file, defaultScenarioSource(recipe, name), recipes)
+}
+
+// parseDefaultScenario is like [parse], but does not try the bounds of the parameters. They are the same for every
+// recipe, and binding 20,000 clients takes far longer than the rest.
+func parseDefaultScenario(file string, src []byte, recipes *recipeFiles) (*Scenario, error) {
+	b := parseOutline(file, src, recipes)
+	if b.sections != nil {
+		b.errs = append(b.errs, b.tryBind(b.missing, nil)...)
+	}
+	return b.scenario()
 }
 
 // ForLock returns a scenario in which several clients acquire the named built-in lock in turn. If there is no such
 // lock, it returns the lesson with that name, or else the scenario for a recipe that only lessons use.
 func ForLock(name string) (*Scenario, error) {
 	if r, ok := lock.Find(name); ok {
-		return parse(name, defaultScenarioSource(r, name), newRecipeFiles("", nil))
+		return parseDefaultScenario(name, defaultScenarioSource(r, name), newRecipeFiles("", nil))
 	}
 	if slices.Contains(lessonOrder, name) {
 		return Lesson(name)
 	}
 	file := name + ".star"
 	if r, err := lock.Read(file, lock.Library); err == nil {
-		return parse(file, defaultScenarioSource(r, file), newRecipeFiles("", nil))
+		return parseDefaultScenario(file, defaultScenarioSource(r, file), newRecipeFiles("", nil))
 	}
 	return nil, unknownNameError(name)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -154,5 +155,15 @@ func TestRecipeTitleWithControlCharacterRuns(t *testing.T) {
 	}
 	if s, err := Find(file); err != nil || s.Title != `A \x1b[2J title` {
 		t.Errorf("got %+v, %v", s, err)
+	}
+}
+
+// ForLock does not try the bounds of the default scenario's parameters, so this test does.
+func TestDefaultScenarioIsValidAtItsBounds(t *testing.T) {
+	for _, name := range lock.Names() {
+		recipe, _ := lock.Find(name)
+		if _, err := parse(name, defaultScenarioSource(recipe, name), newRecipeFiles("", nil)); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }
