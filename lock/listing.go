@@ -19,11 +19,13 @@ type Line struct {
 // Listing returns the recipe's source for display, followed by the definitions that it uses from other files. Tabs are
 // expanded. It returns nil for a recipe without source.
 func (r *Recipe) Listing() []Line {
-	lines := r.rawListing()
-	for i, l := range lines {
-		lines[i].Code, lines[i].Comment = textfile.ExpandTabs(l.Code), textfile.ExpandTabs(l.Comment)
-	}
-	return lines
+	r.listingOnce.Do(func() {
+		r.listing = r.rawListing()
+		for i, l := range r.listing {
+			r.listing[i].Code, r.listing[i].Comment = textfile.ExpandTabs(l.Code), textfile.ExpandTabs(l.Comment)
+		}
+	})
+	return slices.Clone(r.listing)
 }
 
 func (r *Recipe) rawListing() []Line {
@@ -53,14 +55,13 @@ func (r *Recipe) rawListing() []Line {
 
 // Lines returns the number of lines in the listing that contain code.
 func (r *Recipe) Lines() int {
-	r.linesOnce.Do(func() {
-		for _, l := range r.Listing() {
-			if strings.TrimSpace(l.Code) != "" {
-				r.lines++
-			}
+	count := 0
+	for _, l := range r.Listing() {
+		if strings.TrimSpace(l.Code) != "" {
+			count++
 		}
-	})
-	return r.lines
+	}
+	return count
 }
 
 // definedName returns the name that a top-level statement defines, or "".
