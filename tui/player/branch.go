@@ -22,6 +22,7 @@ type branch struct {
 	follow           trace.Node
 	quiz             *quiz.Sheet
 	isCounterexample bool              // the run is a counterexample for the parent's lock
+	needsFix         bool              // the scenario asks the user to fix the run's lock
 	saved            bool              // quitting does not lose the branch, so no warning is needed
 	lockFile         string            // the file in which the user edits the lock, or ""
 	verdict          *verdict          // result of checking the lock, or nil
@@ -42,6 +43,7 @@ type branch struct {
 func (m *Model) newBranch(rec *scenarios.Recording, parent int) *branch {
 	b := &branch{rec: rec, parent: parent, cursor: rec.Trace.Cursor(), steps: rec.Stops(), follow: trace.NoNode,
 		paneOpensAt: told.NewPaneSchedule(rec), terms: told.Terms(rec)}
+	b.needsFix = m.branchReport(b).NeedsFix()
 	b.quiz = quiz.New(rec.Questions, b.steps)
 	b.visited = make([]bool, b.steps.count())
 	b.seekStep(0)

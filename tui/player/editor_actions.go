@@ -23,7 +23,7 @@ func (e *editor) actions(m *Model) help.Actions {
 	return help.Actions{Screen: keys.Editor, List: []help.Action{
 		{Action: keys.Run, Run: with(e.save)},
 		{Action: keys.Resume, Run: func() tea.Cmd { return nil }},
-		{Action: keys.Hint, Run: do(e.showHint), Hidden: !m.report().NeedsFix()},
+		{Action: keys.Hint, Run: do(e.showHint), Hidden: !m.currentBranch().needsFix},
 		{Action: keys.Guide, Run: do(e.turnGuide)},
 		{Action: keys.Reference, Run: do((*Model).showReference)},
 		{Action: keys.Undo, Run: do(e.undo)},

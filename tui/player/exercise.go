@@ -79,7 +79,7 @@ func (m *Model) handleExerciseAction(action keys.Action) (cmd tea.Cmd, ok bool) 
 		m.showReference()
 	case action == keys.Solution && m.report().HasSolution():
 		m.showSolution(m.savedCode())
-	case action == keys.Restart && m.report().NeedsFix() && m.branches[0].rec.Plan.LockFile() == "":
+	case action == keys.Restart && m.currentBranch().needsFix && m.branches[0].rec.Plan.LockFile() == "":
 		m.closeOverlay()
 		return restartExercise(m), true
 	default:
@@ -89,7 +89,7 @@ func (m *Model) handleExerciseAction(action keys.Action) (cmd tea.Cmd, ok bool) 
 }
 
 // isExercise reports whether the player was opened on a lock that the user is asked to fix or write.
-func (m *Model) isExercise() bool { return m.branchReport(m.branches[0]).NeedsFix() }
+func (m *Model) isExercise() bool { return m.branches[0].needsFix }
 
 // isCourseExercise reports whether the player was opened for an exercise of the course. The grade then takes priority
 // over the run, and Enter leads to the next thing to do.
@@ -120,7 +120,7 @@ func (m *Model) offerHint() tea.Cmd {
 
 // hasOpenExercise reports whether the current run has an exercise that its lock does not solve yet.
 func (m *Model) hasOpenExercise() bool {
-	return m.report().NeedsFix() && !m.solvesExercise(m.currentBranch())
+	return m.currentBranch().needsFix && !m.solvesExercise(m.currentBranch())
 }
 
 // solvesExercise reports whether a branch's lock is a confirmed solution to the exercise.
@@ -146,7 +146,7 @@ func (m *Model) nextHint() string {
 
 // revealHint reveals the exercise's next hint, if there is one. It returns the latest hint, or "" if there is none.
 func (m *Model) revealHint() string {
-	if m.report().NeedsFix() && m.nextHint() != "" {
+	if m.currentBranch().needsFix && m.nextHint() != "" {
 		m.hintsShown[m.stage()]++
 	}
 	return m.latestHint()
