@@ -1,11 +1,8 @@
 package main
 
 import (
-	"fmt"
 	"sync"
 
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -33,20 +30,22 @@ func (w *warningPrinter) watch(p *scenarios.Plan) {
 	w.print(p)
 }
 
-// flush prints the warnings that runs have added.
+// flush prints the warnings that runs have added, and forgets the plans.
 func (w *warningPrinter) flush() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, s := range w.scenarios {
 		w.print(w.latest[s])
 	}
+	w.scenarios = nil
+	clear(w.latest)
 }
 
 func (w *warningPrinter) print(p *scenarios.Plan) {
 	for _, warning := range p.Warnings() {
 		if text := warning.Error(); !w.printed[text] {
 			w.printed[text] = true
-			fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.Diagnostic(text))
+			printError(warning)
 		}
 	}
 }
