@@ -132,7 +132,7 @@ func (m *matcher) fits(typ slotType, value span) bool {
 		return text != "" && !strings.Contains(text, " ")
 	case typ == quotedSlot:
 		return m.nesting.isQuotation(value)
-	case typ >= textSlot && strings.HasSuffix(text, " "):
+	case typ.isTranslated() && strings.HasSuffix(text, " "):
 		// A library's error may end in a space. Any other space joins the value to what follows, as in "a ? b : c".
 		rest := m.line[value.end:]
 		return rest == "" || strings.HasPrefix(rest, "; ")
@@ -158,7 +158,7 @@ func (m *matcher) apply(p *pattern, values []span) (match, bool) {
 	for i, s := range p.slots {
 		value := m.valueOf(s.typ, values[i])
 		isKnown := value.isRecognized() || m.nesting.isQuotation(values[i])
-		isOpen, isClause := s.typ >= textSlot, p.isClause(i)
+		isOpen, isClause := s.typ.isTranslated(), p.isClause(i)
 		switch {
 		case s.typ == choicesSlot && p.endsWith(i): // all the rest belongs to it, as in "expected a number from 1 to 9"
 		case isOpen && !isClause:
@@ -197,7 +197,7 @@ func (e *evidence) noteUnknown(isOpen bool, text string) {
 // confirms reports whether a weak pattern has really matched. One that starts with any text, such as "{text} or {text2}",
 // needs more evidence than one that starts with a word, such as "creating {text}".
 func (e evidence) confirms(p *pattern) bool {
-	if p.head == "" && p.slots[0].typ >= textSlot {
+	if p.head == "" && p.slots[0].typ.isTranslated() {
 		return e.hasKnownValue && !e.hasUnknownText
 	}
 	isPlausible := e.hasKnownValue || !e.hasProse
@@ -209,7 +209,7 @@ func (m *matcher) valueOf(typ slotType, value span) match {
 	kept := match{text: m.text(value)}
 	isOneWord := !strings.Contains(kept.text, " ")
 	switch {
-	case typ < textSlot, m.nesting.isInsideQuotation(value), isOneWord && typ != kindSlot:
+	case !typ.isTranslated(), m.nesting.isInsideQuotation(value), isOneWord && typ != kindSlot:
 		return kept
 	case typ == choicesSlot:
 		return m.translateChoices(value)

@@ -17,6 +17,9 @@ const (
 	choicesSlot                  // like textSlot, or a list such as "a, b or c"
 )
 
+// isTranslated reports whether the text in a slot of this type may be matched with further patterns.
+func (t slotType) isTranslated() bool { return t == textSlot || t == kindSlot || t == choicesSlot }
+
 // slotTypes gives the type of a placeholder by its name, without any final digits. Any other name is a wordSlot.
 var slotTypes = map[string]slotType{
 	"quoted":      quotedSlot,
@@ -112,7 +115,7 @@ func (p *pattern) isClause(slot int) bool {
 
 // runsOn reports whether a slot for any text is directly followed by another slot, as in "{text}{text2}".
 func (p *pattern) runsOn(slot int) bool {
-	return slot < len(p.slots)-1 && p.slots[slot].tail == "" && p.slots[slot].typ >= textSlot
+	return slot < len(p.slots)-1 && p.slots[slot].tail == "" && p.slots[slot].typ.isTranslated()
 }
 
 // endsWith reports whether a slot ends both the English text and its translation.
