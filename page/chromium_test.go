@@ -34,9 +34,9 @@ var unusedFeatures = []string{
 	"SpareRendererForSitePerProcess",
 }
 
-// baselineCompilerOnly stops V8 from optimizing WebAssembly. Most tests leave a page too soon to gain from that, and it can
-// double their CPU time.
-var baselineCompilerOnly = chromedp.Flag("js-flags", "--no-wasm-tier-up --no-wasm-dynamic-tiering")
+// optimizeOnlyHotCode makes V8 optimize a WebAssembly function only after it has run for long, as the checker's do. Most
+// tests leave a page too soon to gain from optimizing the rest, which can double their CPU time.
+var optimizeOnlyHotCode = chromedp.Flag("js-flags", "--wasm-tiering-budget=200000000")
 
 // reuseRenderers keeps Chromium from starting a process each time that a test returns to a site.
 var reuseRenderers = chromedp.Flag("process-per-site", true)
@@ -89,7 +89,7 @@ func launchChromium(t testing.TB, program string, extra ...chromedp.ExecAllocato
 	return chromium{tab, stop}
 }
 
-// startLearnersBrowser starts a new Chromium like a learner's: the full browser, which optimizes WebAssembly.
+// startLearnersBrowser starts a new Chromium like a learner's: the full browser, with the usual settings of V8.
 func startLearnersBrowser(t testing.TB) *browser {
 	t.Helper()
 	c := launchChromium(t, fullBrowser)
@@ -115,7 +115,7 @@ func startBrowser(t *testing.T) *browser {
 	select {
 	case c = <-idle:
 	default:
-		c = launchChromium(t, lightestBrowser(), baselineCompilerOnly, reuseRenderers)
+		c = launchChromium(t, lightestBrowser(), optimizeOnlyHotCode, reuseRenderers)
 		c.keepSimulatorCompiled(t)
 	}
 	tab, closeTab := chromedp.NewContext(c.firstTab)
