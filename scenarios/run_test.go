@@ -177,3 +177,26 @@ func jsonOf(t testing.TB, v any) string {
 	}
 	return string(b)
 }
+
+func TestFalseExpectationsFailTheRun(t *testing.T) {
+	const scenario = `processes: 2
+lock: queue
+script:
+  - start: all
+  - until: settled
+  - expect: max_holders == 2
+  - until: ended
+expect:
+  - max_holders == 1
+  - violations == 1
+`
+	_, r := mustSimulate(t, mustBind(t, mustParse(t, scenario), nil), 1)
+	want := []ExpectationResult{
+		{Text: "max_holders == 2", OK: false, Got: 1, Line: 6},
+		{Text: "max_holders == 1", OK: true, Got: 1, Line: 9},
+		{Text: "violations == 1", OK: false, Got: 0, Line: 10},
+	}
+	if r.OK() || !slices.Equal(r.Expectations, want) {
+		t.Errorf("got OK %v and %+v, want a failure and %+v", r.OK(), r.Expectations, want)
+	}
+}
