@@ -36,9 +36,10 @@ test: simulator
 	go test -timeout 1h $(TESTFLAGS) ./...
 
 # test-short leaves out the tests that call sample.SkipIfShort, and those that need more than Go.
+# It collects garbage rarely, because the linker and most tests have small heaps.
 .PHONY: test-short
 test-short:
-	GOGC=400 LOCKSTEP_REAL=skip go test -short -vet=off $(TESTFLAGS) ./...
+	GOGC=1600 GOMEMLIMIT=1GiB LOCKSTEP_REAL=skip go test -short -vet=off $(TESTFLAGS) ./...
 
 # test-build only fills the build cache, so that test and check can run side by side without compiling a package twice.
 .PHONY: test-build exhaustive

@@ -142,6 +142,7 @@ def release(my):
 }
 
 func TestSleepInTransaction(t *testing.T) {
+	sample.SkipIfShort(t)
 	const recipe = `service = "database"
 table = "locks (name TEXT PRIMARY KEY, owner TEXT, ends TIMESTAMPTZ)"
 def acquire(my):

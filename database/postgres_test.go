@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"lockstep/database"
+	"lockstep/internal/repotest/sample"
 	"lockstep/lock"
 )
 
@@ -137,6 +138,7 @@ func (p *comparison) run(client, statement string) {
 }
 
 func TestEngineMatchesPostgres(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	server := startPostgres(t)
 	t.Run("scripted", func(t *testing.T) { testScripts(t, server) })

@@ -15,6 +15,7 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 )
@@ -47,6 +48,7 @@ var siteFiles = sync.OnceValues(func() (map[string]func() (string, error), error
 // needSite returns siteFiles. It skips or fails the test if the simulator has not been built.
 func needSite(t testing.TB) map[string]func() (string, error) {
 	t.Helper()
+	sample.SkipIfShort(t) // the site records every lesson
 	if !page.HasSimulator() {
 		realtest.Need(t, "The course", page.ErrNoSimulator)
 	}

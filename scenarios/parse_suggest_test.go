@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios/internal/guess"
 )
 
@@ -71,6 +72,7 @@ func TestEveryGuessGetsAValidSuggestion(t *testing.T) {
 
 // A guess may come without a value, or with one of any form.
 func TestGuessesTakeAnyValue(t *testing.T) {
+	sample.SkipIfShort(t)
 	guess.Each(func(at guess.Place, word string, _ guess.Hint) {
 		if at >= guess.Lock { // not a key
 			return

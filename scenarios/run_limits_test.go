@@ -75,6 +75,7 @@ func TestInfiniteLoopStopsRun(t *testing.T) {
 
 // Loops that get slower as they run must be stopped long before the limit on calls, whether or not events are kept.
 func TestRunawayRecipes(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, c := range []struct{ service, servers, body, want string }{
 		{"zookeeper", "1", `"a" * 1000000; exists("a")`, "steps without returning"},
 		{"zookeeper", "1", `create("a", EPHEMERAL_SEQUENTIAL); children(); pause(100)`, "keeps creating znodes"},

@@ -67,6 +67,7 @@ const allSteps = -1
 
 // Stepping through a Play produces the same run as Run.
 func TestPlayMatchesRun(t *testing.T) {
+	sample.SkipIfShort(t)
 	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			play := startPlay(t, plan)

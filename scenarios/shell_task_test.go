@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 )
 
@@ -267,6 +268,7 @@ func FuzzParseTask(f *testing.F) {
 
 // At each point of a task's solution, any command that undoes a step must say why.
 func TestLostStepHasAReason(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, name := range scenarios.TaskNames() {
 		s := newTaskShell(t, name)
 		paths := map[string]bool{}

@@ -1,6 +1,10 @@
 package tui
 
-import "testing"
+import (
+	"testing"
+
+	"lockstep/internal/repotest/sample"
+)
 
 func (d *driver) escapeRepeatedly() {
 	d.Helper()
@@ -12,6 +16,7 @@ func (d *driver) escapeRepeatedly() {
 }
 
 func TestEscapeNeverQuitsTheCourse(t *testing.T) {
+	sample.SkipIfShort(t)
 	onEveryScreen(t, (*driver).escapeRepeatedly)
 }
 

@@ -76,6 +76,7 @@ func onEveryScreen(t *testing.T, check func(*driver)) {
 }
 
 func TestHelpOnEveryScreen(t *testing.T) {
+	sample.SkipIfShort(t)
 	onEveryScreen(t, func(d *driver) {
 		d.press("f1", "╭ help")
 		d.press("end", "Also while you type", "f2      switch the language")
@@ -124,6 +125,7 @@ func TestAccidentalLanguageSwitchNamesTheWayBack(t *testing.T) {
 }
 
 func TestEveryScreenNamesAKeyToLeave(t *testing.T) {
+	sample.SkipIfShort(t)
 	onEveryScreen(t, func(d *driver) {
 		for _, window := range []tea.WindowSizeMsg{size(80, 24), size(60, 18), size(59, 24), size(30, 5)} {
 			if d.send(window); !leaveKey.MatchString(d.lastLine()) {
@@ -193,6 +195,7 @@ func TestHintKey(t *testing.T) {
 
 // Each field takes each key at each position of a few short texts.
 func TestEveryKeyInEveryLineField(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, c := range []struct{ item, keys string }{
 		{"type.tree", ""}, {"watch.herd", "/"}, {"watch.herd", "q l /"}, {"watch.herd", "q l e"}, {"watch.herd", "q l o"},
 	} {

@@ -95,6 +95,7 @@ func TestEveryStepInChinese(t *testing.T) {
 }
 
 func TestLessonListInChinese(t *testing.T) {
+	sample.SkipIfShort(t)
 	defer i18n.Use("en")()
 	d := startBrowser(t, Options{})
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})

@@ -245,6 +245,7 @@ func comparedIn(node ast.Node) (names []string) {
 
 // Where "?" is text, Esc first closes the field or opens the editor's menu.
 func TestHelpAndLanguageWithPlainKeys(t *testing.T) {
+	sample.SkipIfShort(t)
 	onEveryScreen(t, func(d *driver) {
 		ways := []string{"?", "esc ?", "esc ?"} // a dialog may cover the editor
 		switch d.top().(type) {

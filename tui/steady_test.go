@@ -131,6 +131,7 @@ func TestCourseShowsOnlyWhatItHasIntroduced(t *testing.T) {
 }
 
 func TestComparisonNeverFavorsTheHerd(t *testing.T) {
+	sample.SkipIfShort(t)
 	requests := regexp.MustCompile(`requests (\d+) |(\d+) requests?\b`)
 	for _, view := range []string{"", "T"} {
 		for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 45}} {

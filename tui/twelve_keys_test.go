@@ -97,6 +97,7 @@ func TestCourseNeedsOnlyTheTwelveKeys(t *testing.T) {
 var barEntry = regexp.MustCompile(`[^ ]+( [^ ]+)*`)
 
 func TestKeyBarsAreShort(t *testing.T) {
+	sample.SkipIfShort(t)
 	onEveryScreen(t, func(d *driver) {
 		d.send(size(200, 50))
 		for range 2 { // the other language adds the way back
@@ -128,6 +129,7 @@ func TestPlayersKeyBar(t *testing.T) {
 }
 
 func TestHelpStartsWithTheTwelveKeys(t *testing.T) {
+	sample.SkipIfShort(t)
 	want := []string{"Twelve keys", "← →", "↑ ↓", "enter", "esc", "1-9", "f", "s", "h", "?", "q"}
 	onEveryScreen(t, func(d *driver) {
 		d.press("f1")

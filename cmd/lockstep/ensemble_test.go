@@ -14,6 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/ensemble/remote"
@@ -21,6 +22,7 @@ import (
 
 // TestEnsembleScripts runs the scripts in testdata/ensemble. Those in the "real" subdirectory start real servers.
 func TestEnsembleScripts(t *testing.T) {
+	sample.SkipIfShort(t)
 	t.Parallel()
 	for _, dir := range []string{"testdata/ensemble/wrong", "testdata/ensemble/real"} {
 		t.Run(filepath.Base(dir), func(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/page"
 	"lockstep/realzk/realtest"
 )
@@ -35,6 +36,7 @@ func TestSiteWithoutSimulator(t *testing.T) {
 }
 
 func TestPageSelectsShell(t *testing.T) {
+	sample.SkipIfShort(t)
 	if !page.HasSimulator() {
 		realtest.Need(t, "A shell page", page.ErrNoSimulator)
 	}

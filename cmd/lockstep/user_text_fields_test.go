@@ -148,6 +148,7 @@ func TestTextInEveryFieldOfATrace(t *testing.T) {
 
 // Like the previous test, this one goes past the parser.
 func TestTextInEveryFieldOfAPlan(t *testing.T) {
+	sample.SkipIfShort(t)
 	p := &poisoner{hostile, map[string]bool{}}
 	printing, err := recordFile(t, writeTemp(t, "mine.star", failingRecipe("text")))
 	if err != nil {

@@ -10,10 +10,12 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/zktest"
 )
 
 func TestTextFromAServer(t *testing.T) {
+	sample.SkipIfShort(t)
 	server := zktest.Start(t)
 	conn, _, err := gozk.Connect([]string{server.Addr()}, 40*time.Second, gozk.WithLogger(log.New(io.Discard, "", 0)))
 	if err != nil {

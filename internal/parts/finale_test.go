@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/parts/judge"
+	"lockstep/internal/repotest/sample"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -122,6 +123,7 @@ func bind(t *testing.T, text string) *scenarios.Plan {
 }
 
 func TestFinaleSaysWhatHappened(t *testing.T) {
+	sample.SkipIfShort(t)
 	const early = "The lock failed before this fault struck. "
 	for _, test := range []struct {
 		file, outcomes string

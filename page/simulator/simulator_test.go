@@ -45,6 +45,7 @@ func send(t *testing.T, s *Simulator, req Request) (a response) {
 
 // Each option at a step links to a run that opens no earlier than that step.
 func TestOptionsLinkToRuns(t *testing.T) {
+	sample.SkipIfShort(t)
 	var s Simulator
 	const link, step = "lesson=queue,set=n=3", 4
 	all := send(t, &s, Request{Ask: "ideas", Link: link, Step: step})

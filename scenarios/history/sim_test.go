@@ -223,6 +223,7 @@ func TestAllFaultsWithoutFencing(t *testing.T) {
 
 // Long pauses of the holder lose increments unless both reads and writes are fenced.
 func TestGCPausesNeedFencing(t *testing.T) {
+	sample.SkipIfShort(t)
 	lost := func(f Fencing) int {
 		return runConfig{recipe: "queue", fencing: f, mix: GCPauses}.simulateMany(t, 200).StaleLosses
 	}

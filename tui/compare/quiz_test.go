@@ -140,6 +140,7 @@ func TestNoQuizSuppressesQuestions(t *testing.T) {
 
 // With either alignment, stepping back through questions and answers shows the same screens as stepping forward.
 func TestStepBackThroughQuestions(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, answer := range []string{"1", "esc"} {
 		for _, keys := range [][]string{nil, {"="}} {
 			d := openFailover(t, Options{})

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 	"lockstep/tui/uitest"
 )
@@ -107,6 +108,7 @@ func TestThreeRunsSayNothingTwice(t *testing.T) {
 }
 
 func TestThreePicturesWasteNoLines(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, language := range i18n.Languages() {
 		restore := i18n.Use(language)
 		for _, size := range [][2]int{{60, 18}, {80, 24}, {120, 36}} {

@@ -209,6 +209,7 @@ func TestMoveFromSummaryAppliesToTheStepShown(t *testing.T) {
 }
 
 func TestEveryLessonNamesTheStepAboveItsSummary(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range scenarios.Names() {
 		d := openSmall(t, lesson)
 		d.press("G")

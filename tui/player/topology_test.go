@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
@@ -36,6 +37,7 @@ func showsAbbreviated(picture, name string) bool {
 }
 
 func TestTopologyShowsEverythingAt80x24(t *testing.T) {
+	sample.SkipIfShort(t)
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			d := openSmall(t, lesson)

@@ -187,6 +187,7 @@ func TestReleasedTraces(t *testing.T) {
 // A link names a lesson, event numbers and a step, so the current lesson must have the same events and steps as the
 // released one. Each trace also contains its scenario file, which must still load and run.
 func TestReleasedLessons(t *testing.T) {
+	sample.SkipIfShort(t)
 	b := loadBaseline(t)
 	forEachTrace(t, openArchive(t, "lessons-v3"), 74, func(t *testing.T, name string, r *scenarios.Recording) {
 		b.check(t, "v3/"+name, stableFields(t, r))

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 )
 
@@ -431,6 +432,7 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 }
 
 func TestOrderOfRecordsDoesNotMatter(t *testing.T) {
+	sample.SkipIfShort(t)
 	var all []*Record
 	for _, rule := range rules {
 		all = append(all, parse(t, rule.script))
