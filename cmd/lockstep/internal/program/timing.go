@@ -298,11 +298,16 @@ func (r *run) patienceFor(c *client) ticks {
 	return max(limit, sleepFactor*ticks(r.longestSleep.Load()))
 }
 
+// canProgress reports whether c has a step that is no repeat. It looks beyond the client's next request, because a health
+// check may be waiting when a release is due.
+func (r *run) canProgress(c *client) bool {
+	return slices.ContainsFunc(r.possibleSteps(c), func(st step) bool { return !r.isRepeat(st) })
+}
+
 // stalled reports whether the run has made no progress for too long, although no client holds the lock.
 func (r *run) stalled() bool {
 	opening := r.clients[len(r.clients)-1].Phase == trace.NotStarted
-	makesProgress := func(st step) bool { return !r.isRepeat(st) }
-	if !opening && slices.ContainsFunc(r.enabled(), makesProgress) {
+	if !opening && slices.ContainsFunc(r.clients, r.canProgress) {
 		return false
 	}
 	hasTimeLeft := func(c *client) bool { return r.sinceProgress() <= r.patienceFor(c) }

@@ -2,7 +2,7 @@
 import sys
 
 from kazoo.client import KazooState
-from kazoo.exceptions import LockTimeout
+from kazoo.exceptions import KazooException, LockTimeout
 
 from common import *
 
@@ -82,6 +82,22 @@ class SlowPoller(Timed):
 
     def wait_for(self, name, seconds):
         time.sleep(2)
+
+
+class BusyHealthCheck(Timed):
+    """Correct. Its health checks overlap, so the client always has a request that waits for the server."""
+
+    def __init__(self, zk):
+        super().__init__(zk)
+        for _ in range(3):
+            threading.Thread(target=self.check_health, daemon=True).start()
+
+    def check_health(self):
+        while self.zk.client_state != "CLOSED":
+            try:
+                self.zk.exists("/")
+            except KazooException:
+                time.sleep(0.02)
 
 
 serve(globals()[sys.argv[1]])
