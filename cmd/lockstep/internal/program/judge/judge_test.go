@@ -303,6 +303,7 @@ func TestNotes(t *testing.T) {
 		{"a long wait", held + "2 acquire; 2 wait; 1 release; 1 ok; 2 ok-late", Notes{LongestWait: 8 * time.Second}},
 		{"a leader that is never told", deposed + "1 still-says yes yes -", Notes{Untold: true}},
 		{"polling", held + "2 acquire; 2 list /l; 2 list /l; 2 list /l; 2 list /l", Notes{Polls: true}},
+		{"a health check", held + "2 acquire; 2 get /; 2 get /; 2 get /; 2 get /", Notes{}},
 		{"reading after changes", held + "2 acquire; 2 get /l; 2 get /l; 1 changes a-0; 2 get /l; 2 get /l", Notes{}},
 		{"a herd", third + "3 watch a-0; " + wakesBoth, Notes{Wakeups: 2}},
 		{"a herd that watches the children", held + "2 acquire; 2 watch-list /l; 3 acquire; 3 watch-list /l; " + wakesBoth, Notes{Wakeups: 2}},

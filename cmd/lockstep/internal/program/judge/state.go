@@ -241,7 +241,10 @@ func (s *State) notePolling(c *Client, m trace.Msg) {
 	q := request{c.Index, m.Op, m.Path}
 	s.repeated[q]++
 	isHealthCheck := m.Path == "/" || !s.layout.revealsLock(m)
-	if s.repeated[q] > 1 && !isHealthCheck {
+	if isHealthCheck {
+		return
+	}
+	if s.repeated[q] > 1 {
 		s.stall.looked[c] = true
 	}
 	if s.repeated[q] > MinRepeats && s.faults == 0 {
