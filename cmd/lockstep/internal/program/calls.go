@@ -47,6 +47,7 @@ func (r *run) startCall(c *client, a action) {
 // showPhase adds the phase that a client has entered to the trace.
 func (r *run) showPhase(c *client, reason string) {
 	r.server.SetPhase(c.node, c.Phase, r.layout.Lock, reason)
+	c.background.notePrompt()
 	r.touch(c)
 	r.resetStall()
 }

@@ -56,7 +56,7 @@ func TestSubtleCases(t *testing.T) {
 		{"timed StepsDown", false, false, nil, "still needs a fencing token", "holds answered no"},
 		{"timed TryRaises", false, false, nil, "the lock's own timeout", "never timed out"},
 		{"timed SlowPoller", false, false, nil, "Longest wait", "never acquired"},
-		{"timed BusyHealthCheck", true, false, new(check.Budget), "no violation", "It polls"},
+		{"timed Timed busy_health", true, false, new(check.Budget), "no violation", "It polls"},
 		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {

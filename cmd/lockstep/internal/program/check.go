@@ -65,6 +65,7 @@ type checker struct {
 	// The runs share what they learn about the program. It affects their timing and their calls, but no verdict.
 	usesWatches, noTimeouts atomic.Bool
 	longestSleep            atomic.Int64 // in ticks
+	tasks                   taskRequests
 
 	mu        sync.Mutex
 	known     judge.Knowledge
@@ -194,6 +195,7 @@ func (ch *checker) outcome() *Outcome {
 	out.layout = ch.layout
 	out.isolated = ch.isolation > sharedProcess
 	out.noTimeouts = ch.noTimeouts.Load()
+	out.tasks = ch.tasks.describe()
 	out.unconfirmed = ch.unconfirmed()
 	for _, f := range ch.judged() {
 		i := slices.IndexFunc(ch.inquiries, func(q *inquiry) bool { return q.result != nil && q.result.record == f.Record })

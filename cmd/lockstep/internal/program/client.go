@@ -28,6 +28,7 @@ type client struct {
 	links           []*link
 	requests        []request // received but not yet processed
 	reconnecting    bool
+	background      background
 
 	callStep int // the index of the step that made its latest call
 	callTime time.Time
@@ -51,6 +52,8 @@ type request struct {
 	link  *link
 	frame []byte
 	msg   trace.Msg
+
+	preceding []request // the background requests that the server must process first
 }
 
 func (c *client) connected() bool {
@@ -104,7 +107,7 @@ func (r *run) readConn(c *client, nc net.Conn) {
 		if c != nil {
 			l.ManualConn = r.server.Connect(c.node, nc)
 			c.links = append(c.links, l)
-			r.receive(c, request{l, frame, zktrace.Open(hello)})
+			r.receive(c, request{link: l, frame: frame, msg: zktrace.Open(hello)})
 		}
 	})
 	for {
@@ -124,14 +127,14 @@ func (l *link) readRequest(in *bufio.Reader) request {
 	for {
 		frame, err := wire.ReadFrame(in, wire.MaxFrame)
 		if err != nil {
-			return request{l, nil, trace.Msg{Class: trace.Hangup}}
+			return request{link: l, msg: trace.Msg{Class: trace.Hangup}}
 		}
 		xid, decoded, err := wire.DecodeRequest(frame)
 		if err != nil {
-			return request{l, frame, trace.Msg{Class: trace.Request, Op: trace.Other}}
+			return request{link: l, frame: frame, msg: trace.Msg{Class: trace.Request, Op: trace.Other}}
 		}
 		if m := zktrace.Request(decoded); m.Class != trace.Ping {
-			return request{l, frame, m}
+			return request{link: l, frame: frame, msg: m}
 		}
 		pong := wire.AppendReply(nil, zk.Header{Xid: xid}, nil)
 		l.nc.Write(wire.AppendFrame(nil, pong)) // the next read reports any failure
@@ -173,6 +176,10 @@ func (r *run) receive(c *client, q request) {
 	if c == nil || c.Crashed || q.link.Closed() {
 		return
 	}
+	if r.divertBackground(c, q) {
+		return
+	}
+	q.preceding = c.background.take()
 	r.observeWait(c)
 	if r.mayBeAsleep(c) {
 		r.observeSilence(r.silence(c))
@@ -202,9 +209,7 @@ func (r *run) mayBeAsleep(c *client) bool {
 // serveRoutine processes the requests whose order is not worth exploring: those of open, and a library's own traffic.
 func (r *run) serveRoutine(c *client) {
 	for len(c.requests) > 0 {
-		m := c.next()
-		routine := m.New || m.Class == trace.Upkeep || m.Class == trace.Hangup || strings.HasPrefix(m.Path, "/zookeeper/")
-		if !routine && c.Phase != trace.NotStarted {
+		if !isRoutine(c.next()) && c.Phase != trace.NotStarted {
 			return
 		}
 		r.process(c, 0)
@@ -212,14 +217,26 @@ func (r *run) serveRoutine(c *client) {
 	}
 }
 
-// flush delivers a client's held messages in one write, and closes the connections that the server has ended.
+// isRoutine reports whether a message is a library's own traffic.
+func isRoutine(m trace.Msg) bool {
+	return m.New || m.Class == trace.Upkeep || m.Class == trace.Hangup || strings.HasPrefix(m.Path, "/zookeeper/")
+}
+
+// flush delivers a client's held messages, and records that.
 func (r *run) flush(c *client) {
 	r.observeWait(c)
 	r.observeDelay(c)
 	if c.held(trace.Notice) > 0 {
 		r.observe(c, judge.Event{Kind: judge.Notified, Silence: time.Since(c.activeTime)})
+		c.background.notePrompt()
 		defer r.stopWaiting(c)
 	}
+	r.send(c)
+	r.touch(c)
+}
+
+// send delivers a client's held messages in one write, and closes the connections that the server has ended.
+func (r *run) send(c *client) {
 	for _, l := range c.links {
 		if data := l.Deliver(); len(data) > 0 {
 			l.nc.SetWriteDeadline(time.Now().Add(r.Patience))
@@ -231,7 +248,6 @@ func (r *run) flush(c *client) {
 		}
 	}
 	c.requests = slices.DeleteFunc(c.requests, func(q request) bool { return q.link.Closed() })
-	r.touch(c)
 }
 
 // discard loses a client's held messages.

@@ -41,7 +41,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 		}
 		c := r.clients[0]
 		v := r.verdict.Violation
-		missing := ch.layout.learn(r.server.Trace(), v != nil)
+		missing := ch.layout.learn(r.server.Trace(), &ch.tasks, v != nil)
 		switch {
 		case len(c.links) == 0:
 			return ch.unconnectedError(c, v)
@@ -75,12 +75,14 @@ func (ch *checker) runAlone(ctx context.Context, h *host, p pace, retry bool, ro
 		}
 		defer h.stop()
 	}
-	return ch.execute(ctx, h, p, nil, plainStrategy(rounds)), context.Cause(ctx)
+	s := plainStrategy(rounds)
+	s.surveysTasks = true
+	return ch.execute(ctx, h, p, nil, s), context.Cause(ctx)
 }
 
 // learn sets the lock and the claims from the trace of a single client. It returns a znode that the client needed but
 // never created, or "".
-func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
+func (l *layout) learn(t *trace.Trace, tasks *taskRequests, failed bool) (missing string) {
 	var needed, created []string
 	existed := map[string]bool{"/": true}
 	isParent := map[string]bool{}
@@ -104,7 +106,12 @@ func (l *layout) learn(t *trace.Trace, failed bool) (missing string) {
 	}
 	l.Claims = map[string]bool{}
 	l.Lock = "/"
+	l.Scratch = map[string]bool{}
 	for _, path := range created {
+		if tasks.has(trace.Msg{Op: trace.Delete, Path: path}) {
+			l.Scratch[judge.PathPattern(path)] = true
+			continue
+		}
 		_, remains := t.Head().Znodes[trace.ZnodeKey{Server: t.Server(), Path: path}]
 		if !remains && !isParent[path] {
 			l.Claims[judge.ClaimKey(path)] = true

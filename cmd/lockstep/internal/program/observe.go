@@ -32,6 +32,7 @@ func (r *run) add(e judge.Event) {
 func (r *run) process(c *client, drop fault.Kind) {
 	q := c.requests[0]
 	c.requests = c.requests[1:]
+	r.processBackground(c, q.preceding)
 	r.locate(c, q)
 	if q.msg.Class == trace.Open {
 		r.observe(c, judge.Event{Kind: judge.Connected, Msg: q.msg})
@@ -40,7 +41,11 @@ func (r *run) process(c *client, drop fault.Kind) {
 		first := min(9, max(1, 11-len(r.clients))) // the clients reach 10 together
 		r.server.SkipSequence(zk.Parent(q.msg.Path+"x"), int32(first))
 	}
-	q.link.Receive(q.frame, drop)
+	if polls := c.repeats > judge.MinRepeats && isPlainRead(q.msg); polls && drop == 0 {
+		q.link.ReceiveRepeat(q.frame)
+	} else {
+		q.link.Receive(q.frame, drop)
+	}
 	r.observeZnodes(c)
 }
 
@@ -60,13 +65,14 @@ func (r *run) serve(c *client, drop fault.Kind) {
 	if drop != 0 {
 		return
 	}
+	c.background.lastServed = m
 	var woken []int
 	for _, o := range unnotified {
 		if o.held(trace.Notice) > 0 {
 			woken = append(woken, o.Index)
 		}
 	}
-	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: woken})
+	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: woken, Recurring: r.tasks.has(m)})
 	if m.Watch && c.Phase == trace.Acquiring {
 		r.usesWatches.Store(true)
 	}

@@ -21,6 +21,7 @@ type Outcome struct {
 	coverage     coverage
 	options      Options
 	layout       layout
+	tasks        []string // the requests of background tasks
 	inquiries    []*inquiry
 	rejected     map[judge.Property]Schedule // violations that did not recur
 	raced        bool                        // one of them was a lost wakeup, although the client had its own process
@@ -198,6 +199,9 @@ func (out *Outcome) assumptions() []string {
 	}
 	if out.layout.Holds {
 		all = append(all, msg.T("assume.holds"))
+	}
+	if len(out.tasks) > 0 {
+		all = append(all, msg.T("assume.background", "requests", i18n.JoinItems(out.tasks...)))
 	}
 	if out.layout.singleUse {
 		all = append(all, msg.T("assume.single-use"))

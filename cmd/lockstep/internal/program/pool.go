@@ -8,6 +8,9 @@ import (
 const (
 	maxOverlap  = 100 // runs at a time in a shared process
 	runsPerHost = 400 // limits the clients that a process has abandoned
+
+	// maxOverlapWithTasks is lower, because a client with a background task uses the CPU even while it waits.
+	maxOverlapWithTasks = 20
 )
 
 // isolation is how well the search separates clients, which matters if the lock has static state or exits.
@@ -22,6 +25,9 @@ const (
 func (ch *checker) overlap() int {
 	if ch.fixedPort != nil || ch.isolation > sharedProcess {
 		return 1
+	}
+	if ch.tasks.any() {
+		return maxOverlapWithTasks
 	}
 	return maxOverlap
 }
@@ -59,9 +65,12 @@ func (p *pool) hostIsSpent() bool {
 func (p *pool) runAll(ctx context.Context, n int, more func(i int) bool, job func(i int, h *host)) {
 	var wg sync.WaitGroup
 	defer wg.Wait()
-	slots := make(chan struct{}, p.overlap())
+	running := 0
+	ended := make(chan struct{}, maxOverlap)
 	for i := range n {
-		slots <- struct{}{}
+		for ; running >= p.overlap(); running-- { // the limit falls if a run reveals a background task
+			<-ended
+		}
 		if ctx.Err() != nil || !more(i) {
 			return
 		}
@@ -81,7 +90,11 @@ func (p *pool) runAll(ctx context.Context, n int, more func(i int) bool, job fun
 		}
 		p.runs++
 		h := p.host
-		wg.Go(func() { job(i, h); <-slots })
+		running++
+		wg.Go(func() {
+			job(i, h)
+			ended <- struct{}{}
+		})
 	}
 }
 

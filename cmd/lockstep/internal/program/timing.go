@@ -113,11 +113,17 @@ func (r *run) observeTick() {
 }
 
 // holdsBack reports whether Lockstep has yet to pass on a message that may let c get further. A client that spins always
-// has a request waiting, but has seen the answer before.
+// has a message waiting, but has had the same one before.
 func (r *run) holdsBack(c *client) bool {
-	spins := c.repeats >= judge.MinRepeats && r.isRepeat(step{client: c.Index, action: serve})
-	hasNews := len(c.requests) > 0 && !spins
-	return hasNews || r.can(step{client: c.Index, action: deliver})
+	spins := c.repeats >= judge.MinRepeats
+	for _, a := range []action{serve, deliver} {
+		st := step{client: c.Index, action: a}
+		isNews := !spins || !r.isRepeat(st)
+		if r.can(st) && isNews {
+			return true
+		}
+	}
+	return false
 }
 
 // touch ends a client's silence.
@@ -136,6 +142,7 @@ func (r *run) wait(until func() bool) {
 		for n := len(r.events); n > 0 && !r.over(); n-- {
 			(<-r.events)()
 		}
+		r.serveBackground()
 		r.observeExits()
 		r.observeTick()
 		for r.seen.NeedsSurvey() && !r.surveying && !r.over() {
@@ -298,8 +305,8 @@ func (r *run) patienceFor(c *client) ticks {
 	return max(limit, sleepFactor*ticks(r.longestSleep.Load()))
 }
 
-// canProgress reports whether c has a step that is no repeat. It looks beyond the client's next request, because a health
-// check may be waiting when a release is due.
+// canProgress reports whether c has a step that is no repeat. It looks beyond the client's next request, because the renewal
+// of a lease may be waiting when a release is due.
 func (r *run) canProgress(c *client) bool {
 	return slices.ContainsFunc(r.possibleSteps(c), func(st step) bool { return !r.isRepeat(st) })
 }

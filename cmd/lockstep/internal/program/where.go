@@ -49,6 +49,8 @@ type servedRequest struct {
 	event  int     // length of the trace before the request was served
 	frames []Frame // the sender, or nil if it is unknown
 	unsure bool
+
+	background bool
 }
 
 // locate records the line that sent a request, which is about to be served. Only a confirming replay asks, because only
@@ -155,6 +157,7 @@ func labelled(stacks []stack, label string) []stack {
 // source matches the served requests with the lines of the counterexample.
 func (l *locations) source(f *check.Finding) Source {
 	frames := map[trace.Time][]Frame{}
+	isBackground := map[trace.Time]bool{}
 	cursor := f.Run.Trace.Cursor()
 	next := 0
 	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
@@ -164,12 +167,13 @@ func (l *locations) source(f *check.Finding) Source {
 		if next > 0 && e.Kind == trace.Send && e.Msg.Class == trace.Request {
 			if q := l.served[next-1]; q.client.node == e.Node && q.msg.Op == e.Msg.Op && !q.unsure {
 				frames[e.At] = requestFrames(q.frames)
+				isBackground[e.At] = q.background
 			}
 		}
 	}
 	s := Source{Stacks: l.stacks, senders: map[trace.Time]Frame{}, last: map[string]story.Line{}}
 	for line := range f.Transcript() {
-		if line.Arrow != "→" {
+		if line.Arrow != "→" || isBackground[line.At] {
 			continue
 		}
 		s.last[line.Node] = line

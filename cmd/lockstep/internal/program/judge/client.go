@@ -48,15 +48,18 @@ type Attempt struct {
 	woken     bool     // a notification has ended a wait
 	watched   bool     // a notification has reached the call, so a watcher has run
 
-	elapsed    time.Duration // of its acquire, on the program's clock
-	idleFor    time.Duration // the most of that time that one stall has taken
-	stalledFor time.Duration // the same, but only for a stall that is noticeable, and that no sleep explains
-	stalledBy  *Violation    // the diagnosis of that stall
-	delay      time.Duration // for which Lockstep has kept its acquire waiting for replies
-	restedFor  time.Duration // for which the lock was left alone before the call, if that is a last chance
+	elapsed     time.Duration // of its acquire, on the program's clock
+	idleFor     time.Duration // the most of that time that one stall has taken
+	stalledFor  time.Duration // the same, but only for a stall that is noticeable, and that no sleep explains
+	stalledBy   *Violation    // the diagnosis of that stall
+	sleptFor    time.Duration // the same as idleFor, but only since a rival's claim was last deleted
+	delay       time.Duration // for which Lockstep has kept its acquire waiting for replies
+	heldBackFor time.Duration // that would have been a stall, had Lockstep not held some client's message back
+	restedFor   time.Duration // for which the lock was left alone before the call, if that is a last chance
 
 	acquireSent bool // its acquire has sent a request, which may have been lost
 	lastRequest trace.Msg
+	mayBeTask   bool // a background task may have sent that request
 	polled      bool // that request was one of several retries
 	unanswered  bool // a fault has failed that request
 	foundNone   bool // that request was to watch a znode, which did not exist

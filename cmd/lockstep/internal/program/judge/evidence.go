@@ -59,7 +59,7 @@ func (s *State) waiterOf(c *Client) cause.Acquire {
 	if !c.notified {
 		a.Steps = append(a.Steps, cause.Step{Action: cause.Wait})
 	}
-	polls := c.repeats > 0
+	polls := c.repeats > 0 && !c.mayBeTask
 	if c.acquireSent && !polls && c.WaitsOn == "" && !s.missedDeletion(c) {
 		a.Steps[0].Path = "" // its last request does not show what it waits for
 	}

@@ -61,6 +61,12 @@ func parse(t *testing.T, script string) *Record {
 			served := &r.Events[len(r.Events)-1]
 			served.Woken = append(served.Woken, e.Client)
 			continue
+		case "recurs": // a background task also sends the request of the step before
+			r.Events[len(r.Events)-1].Recurring = true
+			continue
+		case "repeats": // the request of the step before
+			r.Events[len(r.Events)-1].Repeats = MinRepeats
+			continue
 		case "close":
 			e.Kind, e.Msg.Class = Served, trace.Close
 		case "ok-early":
@@ -256,6 +262,9 @@ var rules = []struct{ name, script, want string }{
 	{"a session that lapses", queued + "1 disconnect; 1 release; 1 ok; 1 lapse; 1 loses a-0; 2 notify; 2 list /l; 2 ok; 1 finish", ""},
 	{"a second znode", "1 acquire; 1 lose-reply create; 1 create a-0; 1 create a-1; 1 watch a-0; 1 stall", "progress orphan 4 [blocked own]"},
 	{"a watch on its own znode", "1 acquire; 1 create a-0; 1 watch a-0; 1 stall", "progress self-wait 0 [blocked own]"},
+	{"polling its own znode", bothQueue + "1 get a-0; 1 repeats; 1 stall", "progress self-wait 0 [blocked own]"},
+	{"a task that reads its client's znode", bothQueue + "1 get a-0; 1 repeats; 1 recurs; 1 stall", "progress stuck 0 [blocked]"},
+	{"a stall behind a holder", queued + "1 stall", ""},
 	{"a missed deletion", released + "2 notify; 2 watch a-0; 1 stall", "progress missed-deletion 0 [blocked missed]"},
 	{"a lost wakeup", released + "2 notify; 1 stall", "progress lost-wakeup 0 [blocked ignored]"},
 	{"an exception in a watcher", released + "2 notify; 2 watch a-0; 2 print Traceback (most recent call last):; 2 print KeyError; 1 stall",
@@ -304,6 +313,8 @@ func TestNotes(t *testing.T) {
 		{"a leader that is never told", deposed + "1 still-says yes yes -", Notes{Untold: true}},
 		{"polling", held + "2 acquire; 2 list /l; 2 list /l; 2 list /l; 2 list /l", Notes{Polls: true}},
 		{"a health check", held + "2 acquire; 2 get /; 2 get /; 2 get /; 2 get /", Notes{}},
+		{"a task that lists the queue", held + "2 acquire" + strings.Repeat("; 2 list /l; 2 recurs", 4), Notes{}},
+		{"polling beside a heartbeat", held + "2 acquire" + strings.Repeat("; 2 list /l; 1 changes /beat", 4), Notes{Polls: true}},
 		{"reading after changes", held + "2 acquire; 2 get /l; 2 get /l; 1 changes a-0; 2 get /l; 2 get /l", Notes{}},
 		{"a herd", third + "3 watch a-0; " + wakesBoth, Notes{Wakeups: 2}},
 		{"a herd that watches the children", held + "2 acquire; 2 watch-list /l; 3 acquire; 3 watch-list /l; " + wakesBoth, Notes{Wakeups: 2}},
@@ -323,6 +334,43 @@ func TestNotes(t *testing.T) {
 		c.want.Acquired = true
 		if got := Judge(parse(t, c.script), Knowledge{}).Notes; !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: got %+v, want %+v", c.name, got, c.want)
+		}
+	}
+}
+
+func TestHeldBackTimeoutIsDoubtful(t *testing.T) {
+	for script, want := range map[string]bool{
+		deadlocked + "1 held-back 3s; " + oneGivesUp:       true,
+		queued + "1 held-back 3s; 2 delete b-1; 2 timeout": false, // the holder explains it
+	} {
+		if v := Judge(parse(t, script), Knowledge{}); v.DelayedTimeout != want || v.Violation != nil {
+			t.Errorf("%s: got %+v, want no violation and DelayedTimeout = %v", script, v, want)
+		}
+	}
+}
+
+func TestConcerns(t *testing.T) {
+	queue := Layout{Lock: "/app/l", Claims: map[string]bool{"/app/l/": true, "/app/owner": true}}
+	single := Layout{Lock: "/app/l", Claims: map[string]bool{"/app/l": true}}
+	for _, c := range []struct {
+		layout Layout
+		op     trace.Op
+		path   string
+		want   bool
+	}{
+		{queue, trace.Exists, "/", false},
+		{queue, trace.GetChildren, "/", false},
+		{queue, trace.Set, "/app/log", false},
+		{queue, trace.Exists, "/app/l", true},
+		{queue, trace.Create, "/app/l/a-", true},
+		{queue, trace.Get, "/app/owner", true},
+		{queue, trace.Multi, "/other", true},
+		{single, trace.Exists, "/app", false},
+		{single, trace.GetChildren, "/app", true},
+		{Layout{}, trace.Exists, "/", true},
+	} {
+		if got := c.layout.Concerns(trace.Msg{Op: c.op, Path: c.path}); got != c.want {
+			t.Errorf("%v %s with the claims %v: got %v, want %v", c.op, c.path, c.layout.Claims, got, c.want)
 		}
 	}
 }
@@ -410,6 +458,8 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 		{"a call that can succeed when woken", []string{wokenGivesUp, handover}, nil},
 		{"a lock that sleeps", []string{neverLooks, wakesUp}, nil},
 		{"a lock that sleeps, and polls a free lock", []string{pollsOn, wakesUp}, []string{"availability gives-up 0 [gave-up-in-stall]"}},
+		{"a waiter that succeeds only because its rival gives up",
+			[]string{neverLooks, bothQueue + "1 idle 3s; 1 delete a-0; 2 list /l; 2 ok"}, []string{"availability gives-up 0 [gave-up-in-stall]"}},
 		{"a deadlock with and without a timeout", []string{deadlocked + "1 stall", deadlocked + "1 idle 3s; " + oneGivesUp},
 			[]string{"progress stuck 0 [blocked]"}},
 		{"names that matter", []string{byNameAfterCrash, byName}, []string{"exclusion sorted-by-name 0 [both]"}},

@@ -24,7 +24,13 @@ type Layout struct {
 	// Claims holds the [ClaimKey] of each znode that acquire creates and that is deleted by the end of release. Other
 	// znodes, such as parents and counters, are meant to stay.
 	Claims map[string]bool
+
+	// Scratch holds the [PathPattern] of each znode that a background task keeps creating and deleting.
+	Scratch map[string]bool
 }
+
+// PathPattern returns a path without the names that vary, such as those with an ID or a sequence number.
+func PathPattern(path string) string { return variablePart.ReplaceAllString(path, "*") }
 
 // ClaimKey returns the same string for all sequential znodes of one parent, and otherwise the path.
 func ClaimKey(path string) string {
@@ -34,9 +40,33 @@ func ClaimKey(path string) string {
 	return path
 }
 
+// Concerns reports whether a request may read or change the state of the lock. Every request does until the layout is known.
+func (l *Layout) Concerns(m trace.Msg) bool {
+	if m.Op == trace.Multi || m.Op == trace.Other { // the message does not list their paths
+		return true
+	}
+	listsLock := m.Op == trace.GetChildren && isWithin(l.Lock, m.Path) && !l.Claims[l.Lock+"/"]
+	return listsLock || l.contains(m.Path)
+}
+
+// contains reports whether a path is that of the lock, of a claim or of a queue, or lies below one.
+func (l *Layout) contains(path string) bool {
+	for key := range l.Claims {
+		if isWithin(path, key) {
+			return true
+		}
+	}
+	return isWithin(path, l.Lock)
+}
+
+// isWithin reports whether path is dir or lies below it.
+func isWithin(path, dir string) bool {
+	return strings.HasPrefix(path+"/", strings.TrimSuffix(dir, "/")+"/")
+}
+
 // revealsLock reports whether the reply to a request can show who holds the lock.
 func (l *Layout) revealsLock(m trace.Msg) bool {
-	if m.Op == trace.Delete || m.Op == trace.Set {
+	if m.Op == trace.Delete || m.Op == trace.Set || !l.Concerns(m) {
 		return false
 	}
 	return strings.HasPrefix(m.Path, l.Lock) || strings.HasPrefix(l.Lock, m.Path)
@@ -51,6 +81,7 @@ type Event struct {
 	Queued    bool            // the client has a request that has not been served
 	Recovered bool            // the client has a working connection
 	Repeats   int             // steps that the client has repeated since the run last made progress
+	Recurring bool            // a background task sends such requests, so this one may not be the call's
 	Woken     []int           // waiters that the request has notified
 	Path      string          // of a znode
 	Mode      trace.ZnodeMode // of that znode

@@ -18,7 +18,7 @@ func (s *State) checkStall(e Event) {
 	if s.Violation != nil {
 		return
 	}
-	busy := slices.DeleteFunc(slices.Clone(s.Clients), func(c *Client) bool { return !c.Busy() })
+	busy := slices.DeleteFunc(slices.Clone(s.Clients), s.hasReasonToWait)
 	v := s.findLeftover(busy)
 	if v == nil && len(busy) > 0 {
 		v = s.findStuck(busy, e.Churn)
@@ -38,6 +38,12 @@ func (s *State) checkStall(e Event) {
 	s.report(*v)
 }
 
+// hasReasonToWait reports whether c is not to blame for a stall, because it has no call or waits for a holder.
+func (s *State) hasReasonToWait(c *Client) bool {
+	waitsForHolder := c.In(trace.Acquiring) && slices.ContainsFunc(s.Clients, (*Client).Holds)
+	return !c.Busy() || waitsForHolder
+}
+
 // addException quotes the first exception that one of the busy clients has printed during its call, if any.
 func (v *Violation) addException(busy []*Client) {
 	if i := slices.IndexFunc(busy, func(c *Client) bool { return c.exception != nil }); i >= 0 {
@@ -46,10 +52,10 @@ func (v *Violation) addException(busy []*Client) {
 	}
 }
 
-// isLeftover reports whether no call in progress has created a claim.
+// isLeftover reports whether a claim belongs to no call or hold that is in progress.
 func (s *State) isLeftover(path string) bool {
 	owner := s.znodes[path].owner
-	return !owner.Busy() || slices.Contains(owner.oldClaims, path)
+	return !owner.Active() || slices.Contains(owner.oldClaims, path)
 }
 
 // suspects returns the claims, starting with those that most likely block the busy clients. If the layout shows no claims,

@@ -219,6 +219,7 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	s.acquireSent = true
 	s.noteRecheck(c, m)
 	c.lastRequest = m
+	c.mayBeTask = e.Recurring
 	c.foundNone = m.Watch && s.znodes[m.Path] == nil
 	c.polled = e.Repeats >= MinRepeats
 	c.notified = false
@@ -227,7 +228,9 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	if s.layout.revealsLock(m) {
 		c.Stale = false
 	}
-	s.notePolling(c, m)
+	if !e.Recurring {
+		s.notePolling(c, m)
+	}
 	if m.Watch && s.znodes[m.Path] != nil {
 		c.WaitsOn = m.Path
 	}
@@ -238,12 +241,11 @@ func (s *State) serveAcquire(c *Client, e Event) {
 
 // notePolling counts a request of an acquire. Repeating it is polling only if there is no fault to make the client retry.
 func (s *State) notePolling(c *Client, m trace.Msg) {
-	q := request{c.Index, m.Op, m.Path}
-	s.repeated[q]++
-	isHealthCheck := m.Path == "/" || !s.layout.revealsLock(m)
-	if isHealthCheck {
+	if !s.layout.revealsLock(m) {
 		return
 	}
+	q := request{c.Index, m.Op, m.Path}
+	s.repeated[q]++
 	if s.repeated[q] > 1 {
 		s.stall.looked[c] = true
 	}

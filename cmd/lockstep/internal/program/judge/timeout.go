@@ -36,13 +36,20 @@ func (s *State) tick(e Event) {
 	for _, c := range waiters {
 		c.elapsed += e.Took
 	}
-	if e.Queued || !s.hasOnlyWaiters() {
+	if !s.hasOnlyWaiters() {
+		return
+	}
+	if e.Queued {
+		for _, c := range waiters {
+			c.heldBackFor += e.Took
+		}
 		return
 	}
 	s.stall.length += e.Took
 	for _, c := range waiters {
 		s.stall.spent[c] += e.Took
 		c.idleFor = max(c.idleFor, s.stall.spent[c])
+		c.sleptFor = max(c.sleptFor, s.stall.spent[c])
 	}
 	if s.stall.length < noticeable || slices.ContainsFunc(waiters, s.mayBeAsleep) {
 		return
@@ -87,9 +94,18 @@ func (c *Client) usesWatches() bool { return len(c.watches) > 0 || c.watched }
 
 // noteSleep records that the acquire of c has succeeded. If a stall has thus ended without a watch, the lock polls.
 func (s *State) noteSleep(c *Client) {
-	if c.idleFor >= noticeable && !c.usesWatches() {
+	if c.sleptFor >= noticeable && !c.usesWatches() {
 		s.Evidence.Sleeps = true
 		s.known.Sleeps = true
+	}
+}
+
+// forgetSleeps records that a claim of owner has been deleted. The others may have waited for that, instead of sleeping.
+func (s *State) forgetSleeps(owner *Client) {
+	for _, c := range s.Clients {
+		if c != owner {
+			c.sleptFor = 0
+		}
 	}
 }
 
@@ -119,9 +135,10 @@ func withoutBlocked(reasons []Reason) []Reason {
 
 // hasMostlyStalled reports whether one stall has taken most of the client's acquire. Otherwise, a holder or Lockstep may
 // have left it too little time.
-func (c *Client) hasMostlyStalled() bool {
-	return c.stalledFor >= noticeable && 2*c.stalledFor > c.elapsed
-}
+func (c *Client) hasMostlyStalled() bool { return c.isMostOfAcquire(c.stalledFor) }
+
+// isMostOfAcquire reports whether d is noticeable, and is more than half of the client's acquire so far.
+func (c *Client) isMostOfAcquire(d time.Duration) bool { return d >= noticeable && 2*d > c.elapsed }
 
 // wasDelayed reports whether Lockstep or a busy machine has used up most of an acquire that gives up in e. The program's
 // clock falls behind on a busy machine, but the lock's own does not.
@@ -156,7 +173,7 @@ func (s *State) checkTimeout(c *Client, e Event) {
 	}
 	if !c.Timed && !c.Excused {
 		s.IdleBeforeTimeout = max(s.IdleBeforeTimeout, c.idleFor)
-		s.DelayedTimeout = s.DelayedTimeout || c.wasDelayed(e)
+		s.DelayedTimeout = s.DelayedTimeout || c.wasDelayed(e) || c.isMostOfAcquire(c.heldBackFor)
 	}
 	if !s.isTaken() && !c.Excused && !s.hadLastChance {
 		s.LockedOut = c

@@ -21,7 +21,9 @@ type znode struct {
 }
 
 func (s *State) changeZnode(c *Client, e Event) {
-	clear(s.repeated)
+	if s.layout.contains(e.Path) {
+		clear(s.repeated)
+	}
 	for _, o := range s.Clients {
 		o.fireWatches(e)
 	}
@@ -44,6 +46,7 @@ func (s *State) changeZnode(c *Client, e Event) {
 		}
 		if z.isClaim {
 			z.owner.abandonWatches()
+			s.forgetSleeps(z.owner)
 			s.endStall()
 		}
 		delete(s.znodes, e.Path)
@@ -53,6 +56,9 @@ func (s *State) changeZnode(c *Client, e Event) {
 // isClaim reports whether a client holds or queues for the lock with a znode that it has created. If the layout shows no
 // claims, it guesses from the kind of znode.
 func (l *Layout) isClaim(path string, mode trace.ZnodeMode) bool {
+	if l.Scratch[PathPattern(path)] {
+		return false
+	}
 	if len(l.Claims) == 0 {
 		return mode == trace.EphemeralZnode || lockname.IsSequential(path)
 	}
@@ -127,7 +133,7 @@ func (s *State) leakedZnodes() []string {
 	first := map[series]string{}
 	for _, path := range slices.Sorted(maps.Keys(s.znodes)) {
 		z := s.znodes[path]
-		key := series{z.owner, z.session, variablePart.ReplaceAllString(path, "*")}
+		key := series{z.owner, z.session, PathPattern(path)}
 		switch other, seen := first[key]; {
 		case z.round == 0: // no acquire has created it
 		case z.owner.Fault != 0: // a fault may have prevented the cleanup

@@ -1,9 +1,13 @@
-"""A correct queue lock whose acquire gives up after 3 s, and variants of it that the argument selects."""
+"""A correct queue lock whose acquire gives up after 3 s, and variants of it that the first argument selects.
+
+Any further arguments name background tasks from tasks.py.
+"""
 import sys
 
 from kazoo.client import KazooState
-from kazoo.exceptions import KazooException, LockTimeout
+from kazoo.exceptions import LockTimeout
 
+import tasks
 from common import *
 
 
@@ -84,20 +88,29 @@ class SlowPoller(Timed):
         time.sleep(2)
 
 
-class BusyHealthCheck(Timed):
-    """Correct. Its health checks overlap, so the client always has a request that waits for the server."""
+class PollingOnlyChild(OnlyChild):
+    """Deadlocks in the same way, but never stops sending requests."""
 
-    def __init__(self, zk):
-        super().__init__(zk)
-        for _ in range(3):
-            threading.Thread(target=self.check_health, daemon=True).start()
-
-    def check_health(self):
-        while self.zk.client_state != "CLOSED":
-            try:
-                self.zk.exists("/")
-            except KazooException:
-                time.sleep(0.02)
+    def wait_for(self, name, seconds):
+        time.sleep(0.1)
 
 
-serve(globals()[sys.argv[1]])
+class MissesDeletion(Timed):
+    """Waits even if its predecessor is already gone."""
+
+    def wait_for(self, name, seconds):
+        gone = threading.Event()
+        retry(lambda: self.zk.exists(f"{self.path}/{name}", lambda _: gone.set()))
+        if not gone.wait(seconds):
+            self.release()
+            raise LockTimeout("timed out waiting for the lock")
+
+
+def make(zk):
+    lock = globals()[sys.argv[1]](zk)
+    for name in sys.argv[2:]:
+        getattr(tasks, name)(lock)
+    return lock
+
+
+serve(make)
