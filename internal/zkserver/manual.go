@@ -157,9 +157,9 @@ func (mc *ManualConn) Receive(frame []byte, drop fault.Kind) {
 // ReceiveRepeat is like Receive for a request that the client sends regularly. Views of the trace fold such requests.
 func (mc *ManualConn) ReceiveRepeat(frame []byte) {
 	r := mc.c.server.recorder
-	r.isRepeat = true
+	r.marksRepeat = true
 	mc.Receive(frame, 0)
-	r.isRepeat = false
+	r.marksRepeat = false
 }
 
 // Held returns the number of undelivered messages of a class.

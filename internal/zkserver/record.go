@@ -33,7 +33,7 @@ type recorder struct {
 	requester    trace.Node              // client whose request is being processed, or NoNode
 	cause        int                     // index of the event that caused the events being recorded, or -1
 	forcedExpiry bool                    // the current cause is an injected expiry
-	isRepeat     bool                    // the request being processed, and its reply, are marked as repeats
+	marksRepeat  bool                    // the request being processed, and its reply, are marked as repeats
 	deferred     []*trace.Event          // arrivals and losses to record at the next flush
 	narration    string                  // narration to record at the next flush
 
@@ -120,7 +120,7 @@ func (r *recorder) flush() {
 
 // recordReceive records a message from a client, and either its arrival or its loss.
 func (r *recorder) recordReceive(c *tracedClient, m trace.Msg, lost bool) {
-	m.Again = r.isRepeat
+	m.Again = r.marksRepeat
 	e := trace.Event{Kind: trace.Send, Node: c.node, Peer: r.node, Cause: -1, Msg: m}
 	e.Cause = r.add(e)
 	e.Kind, e.Node, e.Peer = trace.Recv, r.node, c.node
@@ -137,7 +137,7 @@ func (r *recorder) recordReceive(c *tracedClient, m trace.Msg, lost bool) {
 // recordSend records that a message was sent to a client. It returns the matching arrival event, which is not yet
 // recorded.
 func (r *recorder) recordSend(c *tracedClient, m trace.Msg) *trace.Event {
-	m.Again = r.isRepeat && m.Class == trace.Reply
+	m.Again = r.marksRepeat && m.Class == trace.Reply
 	sent := r.add(trace.Event{Kind: trace.Send, Node: r.node, Peer: c.node, Cause: r.cause, Msg: m})
 	return &trace.Event{Kind: trace.Recv, Node: c.node, Peer: r.node, Cause: sent, Msg: m}
 }

@@ -18,6 +18,11 @@ import (
 // the client's messages allows. A real server may do the same, so a wrong guess still gives a legal run.
 
 const (
+	// taskStartTime is how long the client that runs alone waits before it acquires the lock. A second run waits for
+	// lateTaskStartTime, so that a task's timer is unlikely to fire during acquire in both.
+	taskStartTime     = 100 * time.Millisecond
+	lateTaskStartTime = 650 * time.Millisecond
+
 	// taskSurveyTime is how long the client that runs alone holds the lock, so that its frequent tasks are known before the
 	// search. The search itself reveals the others.
 	taskSurveyTime = 500 * time.Millisecond
@@ -67,6 +72,11 @@ func (t *taskRequests) all() []requestKind {
 	return slices.Collect(maps.Keys(t.kinds))
 }
 
+// deletes reports whether a task deletes znodes with paths like this one.
+func (t *taskRequests) deletes(path string) bool {
+	return t.has(trace.Msg{Op: trace.Delete, Path: path})
+}
+
 func (t *taskRequests) any() bool { return len(t.all()) > 0 }
 
 func (t *taskRequests) hasOp(op trace.Op) bool {
@@ -86,12 +96,15 @@ func (t *taskRequests) describe() (texts []string) {
 type background struct {
 	requests []request // that have arrived after all of the client's other requests
 	due      ticks     // when they may be served; one turn for each tick keeps a task without pauses from using up the CPU
-	exposed  bool      // the next request counts as the lock's, so that a fault can hit it
 
-	// unprompted counts the requests since the lock last had a reason to send one. It is nil while the lock has.
+	// exposes, unless it is nil, selects a request that counts as the lock's, so that a fault can hit it.
+	exposes func(trace.Op) bool
+
+	// unprompted counts the requests since the client became passive. It is nil while a call is at work.
 	unprompted map[requestKind]int
 
 	lastServed trace.Msg // the lock's latest request since it last had a new reason to send one
+	promptedAt time.Time // of the latest notification, or the latest reply that cannot have been for a task
 }
 
 // isPassive reports whether the lock has no reason to send a request, because it has no call or waits for a notification.
@@ -102,7 +115,7 @@ func (c *client) isPassive() bool {
 	return !c.Busy() || c.WaitsOn != ""
 }
 
-// learnTask counts a request that is not known to be a task's. It is one if a passive client keeps sending it.
+// learnTask counts a request, and attributes its kind to a task once a passive client has kept sending it.
 func (r *run) learnTask(c *client, m trace.Msg) {
 	b := &c.background
 	mayBeRetry := c.Fault != 0
@@ -127,8 +140,9 @@ func (r *run) learnTask(c *client, m trace.Msg) {
 
 // isBackground reports whether a request that c has just sent stays out of the schedule.
 func (r *run) isBackground(c *client, m trace.Msg) bool {
+	isExposed := c.background.exposes != nil && c.background.exposes(m.Op)
 	switch {
-	case !r.tasks.has(m), c.background.exposed:
+	case !r.tasks.has(m), isExposed:
 		return false
 	case !r.layout.Concerns(m):
 		return true
@@ -144,8 +158,8 @@ func (r *run) isBackground(c *client, m trace.Msg) bool {
 // and no znode that it watches exists. That is how a lock looks that has missed a deletion or a notification.
 func (r *run) waitsWithoutWatch(c *client, m trace.Msg) bool {
 	last := c.background.lastServed
-	hadNothingToAsk := last.Watch || kindOf(last) == kindOf(m)
-	return r.usesWatches.Load() && hadNothingToAsk && time.Since(c.activeTime) > shortestWait
+	followsWatchOrItself := last.Watch || kindOf(last) == kindOf(m)
+	return r.usesWatches.Load() && followsWatchOrItself && time.Since(c.background.promptedAt) > shortestWait
 }
 
 // leavesQueueAlone reports whether a request only reads the lock, or renews a claim of c.
@@ -175,8 +189,10 @@ func (r *run) divertBackground(c *client, q request) bool {
 		c.background.requests = append(c.background.requests, q)
 		return true
 	}
-	c.background.exposed = false
-	r.divertQueued(c)
+	c.background.exposes = nil
+	if !r.tasks.has(q.msg) {
+		r.divertQueued(c)
+	}
 	return false
 }
 
@@ -227,12 +243,22 @@ func (r *run) processBackground(c *client, requests []request) {
 		if q.link.Closed() {
 			continue
 		}
+		if kind := kindOf(q.msg); !slices.Contains(r.announced, kind) {
+			r.announced = append(r.announced, kind)
+			r.say(english.T("run.background", "request", kind.String()))
+		}
 		r.locations.add(servedRequest{client: c, msg: q.msg, event: r.server.Trace().Len(), background: true})
 		q.link.ReceiveRepeat(q.frame)
 		if !isPlainRead(q.msg) {
 			r.observeZnodes(c)
 		}
 	}
+}
+
+// awaitTaskStart lets the tasks that open has started take their first turn, which would otherwise look like part of acquire.
+func (r *run) awaitTaskStart() {
+	start := r.host.now()
+	r.serveUntil(nil, func() bool { return r.host.now()-start >= toTicks(r.firstCall) }, nil)
 }
 
 // surveyTasks lets c, which runs alone, hold the lock while its background tasks show themselves.
@@ -248,13 +274,13 @@ func (r *run) surveyTasks(c *client) {
 }
 
 // exposeTask waits for the next background request of a passive client, and queues it as one of the lock's, so that a fault
-// can hit it. A task that mishandles a connection loss can break the lock.
-func (r *run) exposeTask(c *client) {
-	if !c.isPassive() || c.Crashed || !r.tasks.any() {
+// can hit it. A task that mishandles a connection loss can break the lock. op may be NoOp, for any operation.
+func (r *run) exposeTask(c *client, op trace.Op) {
+	if !c.isPassive() || c.Crashed {
 		return
 	}
-	c.background.exposed = true
+	c.background.exposes = func(sent trace.Op) bool { return op == trace.NoOp || sent == op }
 	start := r.host.now()
 	r.wait(func() bool { return len(c.requests) > 0 || r.host.now()-start > toTicks(taskWaitTime) })
-	c.background.exposed = false
+	c.background.exposes = nil
 }

@@ -57,6 +57,7 @@ func TestSubtleCases(t *testing.T) {
 		{"timed TryRaises", false, false, nil, "the lock's own timeout", "never timed out"},
 		{"timed SlowPoller", false, false, nil, "Longest wait", "never acquired"},
 		{"timed Timed busy_health", true, false, new(check.Budget), "no violation", "It polls"},
+		{"timed Timed slow_write_check", false, false, new(check.Budget), "no violation", "did not recur"},
 		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {

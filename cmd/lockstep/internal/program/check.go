@@ -65,7 +65,8 @@ type checker struct {
 	// The runs share what they learn about the program. It affects their timing and their calls, but no verdict.
 	usesWatches, noTimeouts atomic.Bool
 	longestSleep            atomic.Int64 // in ticks
-	tasks                   taskRequests
+
+	tasks taskRequests // shared too; a record notes what was known about them at each event
 
 	mu        sync.Mutex
 	known     judge.Knowledge

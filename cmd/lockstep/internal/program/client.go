@@ -231,6 +231,9 @@ func (r *run) flush(c *client) {
 		c.background.notePrompt()
 		defer r.stopWaiting(c)
 	}
+	if !r.tasks.has(c.background.lastServed) {
+		c.background.promptedAt = time.Now()
+	}
 	r.send(c)
 	r.touch(c)
 }
@@ -247,7 +250,23 @@ func (r *run) send(c *client) {
 			l.nc.Close()
 		}
 	}
-	c.requests = slices.DeleteFunc(c.requests, func(q request) bool { return q.link.Closed() })
+	c.dropClosedRequests()
+}
+
+// dropClosedRequests forgets the requests of the connections that have ended. The background requests before them keep their
+// places, because a task may have a connection of its own.
+func (c *client) dropClosedRequests() {
+	var kept, preceding []request
+	for _, q := range c.requests {
+		preceding = append(preceding, q.preceding...)
+		if !q.link.Closed() {
+			q.preceding = preceding
+			preceding = nil
+			kept = append(kept, q)
+		}
+	}
+	c.requests = kept
+	c.background.requests = append(preceding, c.background.requests...)
 }
 
 // discard loses a client's held messages.

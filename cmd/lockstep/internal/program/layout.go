@@ -19,6 +19,10 @@ type layout struct {
 	judge.Layout
 	parents []string // znodes that the lock needs but does not create
 
+	// hasDoubtfulClaim is set if some claim did not last from acquire to release. It may be that of an inner lock, or a
+	// background task may have run during a call by chance.
+	hasDoubtfulClaim bool
+
 	singleUse     bool // release closes a session, and a second acquire fails
 	linksInOpen   int  // connections that a client makes without waiting for acquire; learned only for a shared port
 	deniesHolding bool // the client answered "no" to holds
@@ -31,6 +35,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 	p.alone = true
 	p.showOutput = false
 	p.mayPoll = false // without contention, there is no reason to sleep
+	p.firstCall = taskStartTime
 	for retry := false; ; retry = true {
 		r, err := ch.runAlone(ctx, h, p, retry, 1)
 		if err != nil {
@@ -41,7 +46,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 		}
 		c := r.clients[0]
 		v := r.verdict.Violation
-		missing := ch.layout.learn(r.server.Trace(), &ch.tasks, v != nil)
+		missing := ch.layout.learn(r.server.Trace(), ch.tasks.deletes, v != nil)
 		switch {
 		case len(c.links) == 0:
 			return ch.unconnectedError(c, v)
@@ -56,10 +61,25 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 				ch.Rounds = 1
 			}
 			return err
+		case v == nil && ch.layout.hasDoubtfulClaim:
+			return ch.confirmClaims(ctx, h, p)
 		default:
 			return nil
 		}
 	}
+}
+
+// confirmClaims runs a client alone once more, with its calls at other times, and keeps the doubtful claims that recur.
+func (ch *checker) confirmClaims(ctx context.Context, h *host, p pace) error {
+	p.firstCall = lateTaskStartTime
+	r, err := ch.runAlone(ctx, h, p, true, 1)
+	if err != nil || r.verdict.Violation != nil || r.abandoned != "" {
+		return err
+	}
+	earlier := ch.layout.Claims
+	mayBeTask := func(path string) bool { return ch.tasks.deletes(path) || !earlier[judge.ClaimKey(path)] }
+	ch.layout.learn(r.server.Trace(), mayBeTask, false)
+	return nil
 }
 
 // canAddParent reports whether creating a missing znode in advance is still worth a try.
@@ -82,10 +102,11 @@ func (ch *checker) runAlone(ctx context.Context, h *host, p pace, retry bool, ro
 
 // learn sets the lock and the claims from the trace of a single client. It returns a znode that the client needed but
 // never created, or "".
-func (l *layout) learn(t *trace.Trace, tasks *taskRequests, failed bool) (missing string) {
+func (l *layout) learn(t *trace.Trace, mayBeTask func(path string) bool, failed bool) (missing string) {
 	var needed, created []string
 	existed := map[string]bool{"/": true}
 	isParent := map[string]bool{}
+	lifetimes := lifetimesIn(t)
 	parentsFirst := func(a, b trace.ZnodeKey) int { return len(a.Path) - len(b.Path) }
 	cursor := t.Cursor()
 	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
@@ -106,15 +127,15 @@ func (l *layout) learn(t *trace.Trace, tasks *taskRequests, failed bool) (missin
 	}
 	l.Claims = map[string]bool{}
 	l.Lock = "/"
-	l.Scratch = map[string]bool{}
+	l.hasDoubtfulClaim = false
 	for _, path := range created {
-		if tasks.has(trace.Msg{Op: trace.Delete, Path: path}) {
-			l.Scratch[judge.PathPattern(path)] = true
+		if lifetimes[path].suggestsTask(mayBeTask(path)) {
 			continue
 		}
 		_, remains := t.Head().Znodes[trace.ZnodeKey{Server: t.Server(), Path: path}]
 		if !remains && !isParent[path] {
 			l.Claims[judge.ClaimKey(path)] = true
+			l.hasDoubtfulClaim = l.hasDoubtfulClaim || !lifetimes[path].spansHold()
 		}
 		if len(l.Claims) == 0 || l.Claims[judge.ClaimKey(path)] {
 			l.Lock = path
@@ -127,4 +148,53 @@ func (l *layout) learn(t *trace.Trace, tasks *taskRequests, failed bool) (missin
 		return needed[i]
 	}
 	return ""
+}
+
+// A lifetime tells when a znode of a client that runs alone has existed.
+type lifetime struct {
+	createdIn, deletedIn trace.ProcPhase // of the client
+	isDeleted            bool
+}
+
+// lifetimesIn returns the lifetime of the first znode at each path.
+func lifetimesIn(t *trace.Trace) map[string]lifetime {
+	all := map[string]lifetime{}
+	phase := trace.NotStarted
+	cursor := t.Cursor()
+	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
+		state := cursor.State()
+		if e.Kind == trace.Phase && phase != trace.Releasing { // a release may go on in the background
+			phase = state.Procs[e.Node].Phase
+		}
+		for key := range state.Znodes {
+			if _, isKnown := all[key.Path]; !isKnown {
+				all[key.Path] = lifetime{createdIn: phase}
+			}
+		}
+		for path, life := range all {
+			if _, exists := state.Znodes[trace.ZnodeKey{Server: t.Server(), Path: path}]; !exists && !life.isDeleted {
+				all[path] = lifetime{createdIn: life.createdIn, deletedIn: phase, isDeleted: true}
+			}
+		}
+	}
+	return all
+}
+
+// spansHold reports whether acquire has created the znode, and release has deleted it.
+func (l lifetime) spansHold() bool {
+	return l.createdIn == trace.Acquiring && l.deletedIn == trace.Releasing
+}
+
+// suggestsTask reports whether the znode belongs to a background task, such as a test of whether the server accepts writes.
+// If the lifetime does not show that, it returns mayBeTask.
+func (l lifetime) suggestsTask(mayBeTask bool) bool {
+	switch {
+	case l.spansHold():
+		return false
+	case !l.isDeleted: // the run may have ended in the middle of the task's turn
+		return mayBeTask && l.createdIn == trace.Releasing
+	case l.createdIn != trace.Acquiring && l.deletedIn != trace.Releasing:
+		return true
+	}
+	return mayBeTask
 }

@@ -72,7 +72,7 @@ func (r *run) serve(c *client, drop fault.Kind) {
 			woken = append(woken, o.Index)
 		}
 	}
-	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: woken, Recurring: r.tasks.has(m)})
+	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: woken, MayBeTask: r.tasks.has(m)})
 	if m.Watch && c.Phase == trace.Acquiring {
 		r.usesWatches.Store(true)
 	}
@@ -96,7 +96,7 @@ func (r *run) observeZnodes(c *client) {
 	for _, path := range slices.Sorted(maps.Keys(r.znodes)) {
 		if _, existed := old[path]; !existed {
 			z := r.znodes[path]
-			r.add(judge.Event{Kind: judge.Created, Client: r.clientAt(z.Maker), Path: path, Mode: z.Mode})
+			r.add(judge.Event{Kind: judge.Created, Client: r.clientAt(z.Maker), Path: path, Mode: z.Mode, MayBeTask: r.tasks.deletes(path)})
 		}
 	}
 }

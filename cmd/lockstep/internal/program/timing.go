@@ -43,6 +43,7 @@ type pace struct {
 	mayPoll    bool          // allow for a lock that polls at an unknown interval
 	racing     bool          // the schedule ends a call with a timeout, whose time Lockstep must not use up
 	alone      bool          // there is only one client
+	firstCall  time.Duration // for which that client waits before it acquires the lock
 	showOutput bool          // each client has its own process, whose output belongs in the trace
 }
 

@@ -52,9 +52,9 @@ type Attempt struct {
 	idleFor     time.Duration // the most of that time that one stall has taken
 	stalledFor  time.Duration // the same, but only for a stall that is noticeable, and that no sleep explains
 	stalledBy   *Violation    // the diagnosis of that stall
-	sleptFor    time.Duration // the same as idleFor, but only since a rival's claim was last deleted
+	sleptFor    time.Duration // its longest stall since a rival's claim was last deleted
 	delay       time.Duration // for which Lockstep has kept its acquire waiting for replies
-	heldBackFor time.Duration // that would have been a stall, had Lockstep not held some client's message back
+	heldBackFor time.Duration // for which the lock was free, but Lockstep held some client's message back
 	restedFor   time.Duration // for which the lock was left alone before the call, if that is a last chance
 
 	acquireSent bool // its acquire has sent a request, which may have been lost

@@ -62,7 +62,7 @@ func parse(t *testing.T, script string) *Record {
 			served.Woken = append(served.Woken, e.Client)
 			continue
 		case "recurs": // a background task also sends the request of the step before
-			r.Events[len(r.Events)-1].Recurring = true
+			r.Events[len(r.Events)-1].MayBeTask = true
 			continue
 		case "repeats": // the request of the step before
 			r.Events[len(r.Events)-1].Repeats = MinRepeats

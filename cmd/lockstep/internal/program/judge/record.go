@@ -24,9 +24,6 @@ type Layout struct {
 	// Claims holds the [ClaimKey] of each znode that acquire creates and that is deleted by the end of release. Other
 	// znodes, such as parents and counters, are meant to stay.
 	Claims map[string]bool
-
-	// Scratch holds the [PathPattern] of each znode that a background task keeps creating and deleting.
-	Scratch map[string]bool
 }
 
 // PathPattern returns a path without the names that vary, such as those with an ID or a sequence number.
@@ -81,7 +78,7 @@ type Event struct {
 	Queued    bool            // the client has a request that has not been served
 	Recovered bool            // the client has a working connection
 	Repeats   int             // steps that the client has repeated since the run last made progress
-	Recurring bool            // a background task sends such requests, so this one may not be the call's
+	MayBeTask bool            // a background task sends such requests, or deletes such znodes
 	Woken     []int           // waiters that the request has notified
 	Path      string          // of a znode
 	Mode      trace.ZnodeMode // of that znode

@@ -18,7 +18,7 @@ func (s *State) checkStall(e Event) {
 	if s.Violation != nil {
 		return
 	}
-	busy := slices.DeleteFunc(slices.Clone(s.Clients), s.hasReasonToWait)
+	busy := slices.DeleteFunc(slices.Clone(s.Clients), s.isBlameless)
 	v := s.findLeftover(busy)
 	if v == nil && len(busy) > 0 {
 		v = s.findStuck(busy, e.Churn)
@@ -38,8 +38,8 @@ func (s *State) checkStall(e Event) {
 	s.report(*v)
 }
 
-// hasReasonToWait reports whether c is not to blame for a stall, because it has no call or waits for a holder.
-func (s *State) hasReasonToWait(c *Client) bool {
+// isBlameless reports whether c is not to blame for a stall, because it has no call or waits for a holder.
+func (s *State) isBlameless(c *Client) bool {
 	waitsForHolder := c.In(trace.Acquiring) && slices.ContainsFunc(s.Clients, (*Client).Holds)
 	return !c.Busy() || waitsForHolder
 }

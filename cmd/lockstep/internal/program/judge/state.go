@@ -219,7 +219,7 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	s.acquireSent = true
 	s.noteRecheck(c, m)
 	c.lastRequest = m
-	c.mayBeTask = e.Recurring
+	c.mayBeTask = e.MayBeTask
 	c.foundNone = m.Watch && s.znodes[m.Path] == nil
 	c.polled = e.Repeats >= MinRepeats
 	c.notified = false
@@ -228,7 +228,7 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	if s.layout.revealsLock(m) {
 		c.Stale = false
 	}
-	if !e.Recurring {
+	if !e.MayBeTask {
 		s.notePolling(c, m)
 	}
 	if m.Watch && s.znodes[m.Path] != nil {

@@ -33,7 +33,8 @@ func (s *State) changeZnode(c *Client, e Event) {
 		if c != nil {
 			z.round = c.round
 			z.session = c.session
-			z.isClaim = s.layout.isClaim(e.Path, e.Mode)
+			belongsToTask := e.MayBeTask && !isWithin(e.Path, s.layout.Lock)
+			z.isClaim = s.layout.isClaim(e.Path, e.Mode) && !belongsToTask
 		}
 		s.znodes[e.Path] = z
 		if z.isClaim {
@@ -56,9 +57,6 @@ func (s *State) changeZnode(c *Client, e Event) {
 // isClaim reports whether a client holds or queues for the lock with a znode that it has created. If the layout shows no
 // claims, it guesses from the kind of znode.
 func (l *Layout) isClaim(path string, mode trace.ZnodeMode) bool {
-	if l.Scratch[PathPattern(path)] {
-		return false
-	}
 	if len(l.Claims) == 0 {
 		return mode == trace.EphemeralZnode || lockname.IsSequential(path)
 	}

@@ -38,10 +38,15 @@ def heartbeat(lock):
     every(0.2, lock, lambda: lock.zk.set(path, str(time.time()).encode()))
 
 
-def write_check(lock):
+def write_check(lock, seconds=0.2):
     """Its znodes come and go, like those of the lock."""
     lock.zk.ensure_path("/checks")
-    every(0.2, lock, lambda: lock.zk.delete(lock.zk.create("/checks/c-", ephemeral=True, sequence=True)))
+    every(seconds, lock, lambda: lock.zk.delete(lock.zk.create("/checks/c-", ephemeral=True, sequence=True)))
+
+
+def slow_write_check(lock):
+    """Runs too rarely to be recognized before the search."""
+    write_check(lock, 1.5)
 
 
 def watchdog(lock):
