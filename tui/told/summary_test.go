@@ -31,6 +31,14 @@ processes:
   fast: [{wait: 1s}, acquire, read, write]
 script: [{start: all}, {until: ended}]
 `, []string{"whose lease had expired", "slow's write overwrote fast's deposit."}},
+		"an error beside two holders": {`
+lock: redis-takeover-atomic
+world: {lease: 3s}
+processes:
+  c1: [acquire, {hold: 8s}, release]
+  c2: [acquire, {hold: {for: 8s, step_back: 1s}}, release]
+script: [{start: c1}, {until: settled}, {start: c2}, {wait: 20s}]
+`, []string{"at the same time. c2 failed: its lease may have expired"}},
 		"dropped reply": {"lock: queue-marked\nprocesses: 1\nscript: [{start: c1}, {until: c1 holds}, {drop reply: c1}, {wait: 1s}, {release: c1}, {until: ended}]",
 			[]string{"(dropped at 1.00"}},
 		"reply lost in a crash": {`

@@ -45,6 +45,8 @@ func (e *End) outcome() (text string, failed bool) {
 		return e.jobOutcome(), errorsCount
 	case r.AcquireError != "":
 		return AcquireFailure(r), true
+	case len(violations) > 0 && quotesError(violations[0]): // an error has no full stop, so no sentence can follow it
+		return i18n.JoinSentences(e.overlapSentence(), e.violationSentence(violations[0])), true
 	case len(violations) > 0 && violations[0].Kind != findings.Exclusion:
 		return i18n.JoinSentences(e.violationSentence(violations[0]), e.overlapSentence()), true
 	case overlaps && !e.overlapIsHarmless():
@@ -81,6 +83,10 @@ func (e *End) overlapSentence() string {
 		return wording.Sentence(e.Trace, f)
 	}
 	return e.format("outcome.broken", "n", strconv.Itoa(e.largestOverlap()))
+}
+
+func quotesError(f findings.Finding) bool {
+	return f.Kind == findings.Error || f.Kind == findings.RuntimeError
 }
 
 func isInvariant(f findings.Finding) bool { return f.Kind == findings.Invariant }
