@@ -187,12 +187,15 @@ func (r *run) stopWaiting(c *client) {
 func (r *run) reacting(c *client) bool {
 	mayOpenSession := c.Busy() && c.Expired && !c.connected()
 	idleAfterFault := c.Excused && !c.Active() && !c.Crashed
+	holdsAfterFault := c.Excused && c.In(trace.Holding)
 	switch {
 	case c.awaitsReply():
 		return false
 	case c.reconnecting, mayOpenSession:
 		return r.silence(c) <= toTicks(reconnectTime)
 	case idleAfterFault: // the library must notice its new connection before the next acquire
+		return r.silence(c) <= r.quiet
+	case holdsAfterFault && r.tasks.any(): // a background task must get to handle the fault before the release
 		return r.silence(c) <= r.quiet
 	case !c.Busy():
 		return false
