@@ -44,7 +44,13 @@ func newMachine(t *testing.T) *machine {
 			"WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe=", // no downloads of .NET or Gecko, and no desktop menus
 		},
 	}
-	// The server and the services start first, or they would inherit the pipes of a test's command and keep them open.
+	// The builds come before the server, because they can take longer than an idle server stays up.
+	built := map[string]string{}
+	for pkg, file := range map[string]string{"lockstep/cmd/lockstep": m.lockstep, "./testdata/standin": m.standin("explorer")} {
+		built[file] = filepath.Join(t.TempDir(), filepath.Base(file))
+		crossCompile(t, ".", pkg, built[file])
+	}
+	// The server and the services start now, or they would inherit the pipes of a test's command and keep them open.
 	t.Cleanup(func() {
 		if err := errors.Join(m.runTool("wineserver", "--kill"), m.runTool("wineserver", "--wait")); err != nil {
 			t.Errorf("stopping the server of %s: %v", prefix, err)
@@ -53,8 +59,10 @@ func newMachine(t *testing.T) *machine {
 	if err := errors.Join(m.runTool("wineserver", "--persistent=600"), m.runTool("wine", "wineboot", "--init")); err != nil {
 		t.Fatal("creating the prefix: ", err)
 	}
-	crossCompile(t, ".", "lockstep/cmd/lockstep", m.lockstep)
-	crossCompile(t, ".", "./testdata/standin", m.standin("explorer"))
+	for file, program := range built {
+		check(t, os.MkdirAll(filepath.Dir(file), 0o777))
+		check(t, os.Rename(program, file))
+	}
 	for _, role := range []string{"linger", "paste", "javac"} {
 		check(t, os.Link(m.standin("explorer"), m.standin(role)))
 	}
