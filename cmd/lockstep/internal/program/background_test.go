@@ -60,6 +60,11 @@ func TestTasksChangeNoVerdict(t *testing.T) {
 					o.Schedule, o.Runs = mustParse(t, c.schedule), 4
 				}
 				out := mustCheck(t, o)
+				if *all && c.want != nil && out.Finding == nil && out.tooBusy {
+					// The report says that it cannot tell. A replay needs much less CPU time, and must still show the bug.
+					o.Schedule, o.Runs = mustParse(t, c.schedule), 4
+					out = mustCheck(t, o)
+				}
 				got := symptomsOf(out)
 				// Right after a failed watch, such a task's request looks like a second look at the lock, so the cause is unknown.
 				if usesLock := slices.Contains([]string{"metrics", "watchdog", "renewal"}, task); usesLock && c.lock == "MissesDeletion" {
