@@ -66,7 +66,8 @@ type Attempt struct {
 	notified    bool // a notification has reached the call since that request
 	lostWatch   bool // since that request, its session has expired while it waited for a notification
 
-	entry entry // once its acquire has succeeded
+	entry         entry  // once its acquire has succeeded
+	deletedInHold string // a claim of its own that it has deleted since then, before its release
 
 	releaseSent   bool // its release has sent a request
 	repeatsDelete bool // the reply to a delete in its release was lost

@@ -13,9 +13,11 @@ import (
 type entry struct {
 	flaw      Cause // what is wrong with the last thing that the call did, or ""
 	path      string
-	hasClaim  bool
+	claims    []string
 	undecided bool // an asynchronous request has not been served, and may yet create a claim
 	closed    bool // see Client.closed
+
+	followsBurst bool // the client had already lost several requests in a row
 }
 
 // entryOf describes c, whose acquire succeeds in e.
@@ -23,9 +25,11 @@ func (s *State) entryOf(c *Client, e Event) entry {
 	return entry{
 		flaw:      s.entryFlaw(c, e),
 		path:      c.lastRequest.Path,
-		hasClaim:  s.HasClaim(c),
+		claims:    s.ClaimsOf(c),
 		undecided: e.Queued,
 		closed:    c.closed,
+
+		followsBurst: c.lostSeveralInARow(),
 	}
 }
 
@@ -50,7 +54,7 @@ func (s *State) entryFlaw(c *Client, e Event) Cause {
 	return ""
 }
 
-// explainEntries returns what is wrong with the entry of c or with that of the holder before it, or nil.
+// explainEntries returns what is wrong with the entry of c or with the entry or the hold of the client before it, or nil.
 func (s *State) explainEntries(c, holder *Client) []Reason {
 	switch {
 	case !s.acquireSent && c.entry.flaw == NoRequest:
@@ -61,6 +65,8 @@ func (s *State) explainEntries(c, holder *Client) []Reason {
 		return c.explainEntry()
 	case holder.entry.flaw != "" && !holder.entry.reusesClaim():
 		return holder.explainEntry()
+	case holder.deletedInHold != "" && !s.HasClaim(holder):
+		return []Reason{holder.because(DeletedOwn, holder.deletedInHold)}
 	}
 	return nil
 }
@@ -68,11 +74,13 @@ func (s *State) explainEntries(c, holder *Client) []Reason {
 // enteredWithoutClaim reports whether c had no claim when it entered, although other had one. If neither had, the lock may
 // use its claims only while it acquires.
 func (c *Client) enteredWithoutClaim(other *Client) bool {
-	return !c.entry.hasClaim && !c.entry.undecided && other.entry.hasClaim
+	return !c.entry.hasClaim() && !c.entry.undecided && other.entry.hasClaim()
 }
 
+func (e entry) hasClaim() bool { return len(e.claims) > 0 }
+
 // reusesClaim reports whether the client has entered with a znode that it already had. A lock may keep it between holds.
-func (e entry) reusesClaim() bool { return e.flaw == NoRequest && e.hasClaim }
+func (e entry) reusesClaim() bool { return e.flaw == NoRequest && e.hasClaim() }
 
 // explainEntry returns the reasons against a client that has entered with a flaw or without a claim.
 func (c *Client) explainEntry() []Reason {

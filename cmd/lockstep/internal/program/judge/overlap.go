@@ -140,7 +140,7 @@ func (s *State) diagnoseOverlap(c, holder *Client) (Symptom, []Reason) {
 			return StaleState, []Reason{o.because(NoRequest, "")}
 		case kind == cause.IgnoredLoss:
 			return IgnoredLoss, []Reason{o.because(Unanswered, "")}
-		case o.lostSeveralInARow() && !s.MayHaveClaim(o): // its library has given up and cleaned up
+		case o.entry.followsBurst && !s.MayHaveClaim(o): // its library has given up and cleaned up
 			return IgnoredLoss, []Reason{o.because(NoZnode, "")}
 		case kind == cause.ExpiredWaiter:
 			return ExpiredWaiter, []Reason{o.because(ExpiredInAcquire, "")}

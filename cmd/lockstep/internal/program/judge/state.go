@@ -210,6 +210,9 @@ func (s *State) serve(c *Client, e Event) {
 	if e.Msg.Class == trace.Request && c.Phase == trace.Acquiring {
 		s.serveAcquire(c, e)
 	}
+	if e.Msg.Op == trace.Delete && c.Holds() && slices.Contains(c.entry.claims, e.Msg.Path) {
+		c.deletedInHold = e.Msg.Path
+	}
 	c.advanceBurst(e.Msg)
 }
 

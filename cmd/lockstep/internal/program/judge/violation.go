@@ -144,6 +144,7 @@ const (
 	CreateFailed     Cause = "create-failed"
 	NoZnode          Cause = "no-znode"
 	ClosedSession    Cause = "closed"
+	DeletedOwn       Cause = "deleted-own"
 
 	// A client deletes another one's znode.
 	DeletedHolders Cause = "deleted"
