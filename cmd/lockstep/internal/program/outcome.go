@@ -45,7 +45,7 @@ type totals struct {
 	cases       map[action]caseTotals // by the run's main fault
 	observed    judge.Notes
 	timedOut    bool
-	tooBusy     bool // even in a second look, delays have used up the lock's own timeout
+	tooBusy     bool // even with few or no other runs at the same time, delays have used up the lock's own timeout
 	allowedExit error
 }
 

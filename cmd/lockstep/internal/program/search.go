@@ -97,9 +97,24 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 		r := s.execute(ctx, h, s.searchPace(), script, strategy)
 		s.startInquiry(s.examine(inquiryCtx, r, strategy.tour), r)
 	})
+	looks := s.doubtful
 	if s.overlap() > 1 {
-		s.takeSecondLook(ctx, inquiryCtx)
+		looks = s.takeSecondLook(ctx, inquiryCtx)
 	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.out.tooBusy = mostWereDelayed(looks)
+}
+
+// mostWereDelayed reports whether delays have used up the lock's own timeout in more than half of the runs.
+func mostWereDelayed(runs []*result) bool {
+	delayed := 0
+	for _, r := range runs {
+		if r.verdict.DelayedTimeout {
+			delayed++
+		}
+	}
+	return 2*delayed > len(runs)
 }
 
 // startInquiry investigates the violation of a run, unless q is nil.
@@ -115,25 +130,22 @@ func (s *search) startInquiry(q *inquiry, r *run) {
 
 // takeSecondLook repeats the most doubtful runs once the others have ended. Overlapping runs slow the program down, but
 // not the lock's own timeout, which may thus have ended a stall before it was long enough to count.
-func (s *search) takeSecondLook(ctx, inquiryCtx context.Context) {
+func (s *search) takeSecondLook(ctx, inquiryCtx context.Context) (repeated []*result) {
 	slices.SortFunc(s.doubtful, func(a, b *result) int {
 		return cmp.Or(cmp.Compare(b.verdict.IdleBeforeTimeout, a.verdict.IdleBeforeTimeout), a.steps.compare(b.steps))
 	})
 	s.hosts.stop() // its old clients would slow these runs down too
 	looks := min(len(s.doubtful), maxSecondLooks)
-	delayed := 0
 	s.hosts.runAll(ctx, looks, func(int) bool { return true }, func(i int, h *host) {
 		r := s.execute(ctx, h, s.searchPace(), s.doubtful[i].steps, plainStrategy())
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if r.verdict.DelayedTimeout {
-			delayed++
-			s.out.tooBusy = 2*delayed > looks
-		}
+		repeated = append(repeated, &r.result)
 		if v := r.verdict.Violation; v != nil {
 			s.startInquiry(s.openInquiry(inquiryCtx, v), r) // does not block, because the runs overlap
 		}
 	})
+	return repeated
 }
 
 // planNext plans schedule number i. Probes and random schedules take turns, so that even a short search has some of each.

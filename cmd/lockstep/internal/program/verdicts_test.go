@@ -268,6 +268,23 @@ func TestTitlesAndChapters(t *testing.T) {
 	}
 }
 
+func TestMostWereDelayed(t *testing.T) {
+	prompt, delayed := new(result), new(result)
+	delayed.verdict.DelayedTimeout = true
+	for i, c := range []struct {
+		runs []*result
+		want bool
+	}{
+		{nil, false},
+		{[]*result{delayed, prompt}, false},
+		{[]*result{delayed, delayed, prompt}, true},
+	} {
+		if got := mostWereDelayed(c.runs); got != c.want {
+			t.Errorf("case %d: got %v, want %v", i, got, c.want)
+		}
+	}
+}
+
 func TestFailureMentionsIsolationAndFewSchedules(t *testing.T) {
 	out := &Outcome{Finding: new(Finding), isolated: true, totals: totals{runs: 18}}
 	for _, want := range []string{"a process for each client", "after 18 of 200 schedules"} {
