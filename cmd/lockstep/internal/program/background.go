@@ -1,14 +1,10 @@
 package program
 
 import (
-	"maps"
 	"slices"
-	"sync"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // This file separates the requests of a background task, such as a health check, from those of the lock. Otherwise, a waiter
@@ -31,67 +27,6 @@ const (
 	taskWaitTime = 2 * time.Second
 )
 
-// A requestKind is the part of a request that is the same for every client, and every time.
-type requestKind struct {
-	op      trace.Op
-	pattern string
-	watch   bool
-}
-
-func kindOf(m trace.Msg) requestKind { return requestKind{m.Op, judge.PathPattern(m.Path), m.Watch} }
-
-func (k requestKind) String() string {
-	return story.Operation(k.op.String()) + " " + displayLine(k.pattern)
-}
-
-// taskRequests holds the kinds of request that the program's background tasks send. It is safe for concurrent use.
-type taskRequests struct {
-	mu    sync.Mutex
-	kinds map[requestKind]bool
-}
-
-func (t *taskRequests) add(m trace.Msg) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.kinds == nil {
-		t.kinds = map[requestKind]bool{}
-	}
-	t.kinds[kindOf(m)] = true
-}
-
-func (t *taskRequests) has(m trace.Msg) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.kinds[kindOf(m)]
-}
-
-// all returns the kinds in no particular order.
-func (t *taskRequests) all() []requestKind {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return slices.Collect(maps.Keys(t.kinds))
-}
-
-// deletes reports whether a task deletes znodes with paths like this one.
-func (t *taskRequests) deletes(path string) bool {
-	return t.has(trace.Msg{Op: trace.Delete, Path: path})
-}
-
-func (t *taskRequests) any() bool { return len(t.all()) > 0 }
-
-func (t *taskRequests) hasOp(op trace.Op) bool {
-	return slices.ContainsFunc(t.all(), func(k requestKind) bool { return k.op == op })
-}
-
-// describe returns the kinds as sorted text.
-func (t *taskRequests) describe() (texts []string) {
-	for _, k := range t.all() {
-		texts = append(texts, k.String())
-	}
-	slices.Sort(texts)
-	return slices.Compact(texts)
-}
-
 // A background holds the state of one client's background tasks.
 type background struct {
 	requests []request // that have arrived after all of the client's other requests
@@ -101,7 +36,7 @@ type background struct {
 	exposes func(trace.Op) bool
 
 	// unprompted counts the requests since the client became passive. It is nil while a call is at work.
-	unprompted map[requestKind]int
+	unprompted requestCounts
 
 	lastServed trace.Msg // the lock's latest request since it last had a new reason to send one
 	promptedAt time.Time // of the latest notification, or the latest reply that cannot have been for a task
@@ -128,13 +63,10 @@ func (r *run) learnTask(c *client, m trace.Msg) {
 		if c.Busy() && c.WaitsOn == "" {
 			return
 		}
-		b.unprompted = map[requestKind]int{}
+		b.unprompted = requestCounts{}
 	}
-	kind := kindOf(m)
-	b.unprompted[kind]++
-	if b.unprompted[kind] >= judge.MinRepeats {
-		r.tasks.add(m)
-		delete(b.unprompted, kind)
+	if kind, recurs := b.unprompted.add(kindOf(m)); recurs {
+		r.tasks.add(kind)
 	}
 }
 
@@ -243,7 +175,7 @@ func (r *run) processBackground(c *client, requests []request) {
 		if q.link.Closed() {
 			continue
 		}
-		if kind := kindOf(q.msg); !slices.Contains(r.announced, kind) {
+		if kind, _ := r.tasks.match(q.msg); !slices.Contains(r.announced, kind) {
 			r.announced = append(r.announced, kind)
 			r.say(english.T("run.background", "request", kind.String()))
 		}

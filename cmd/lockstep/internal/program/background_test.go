@@ -2,8 +2,6 @@ package program
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -14,16 +12,6 @@ import (
 	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 )
-
-// timedOptions returns the options for a lock of testdata/cases/timed.py with a task of tasks.py.
-func timedOptions(t *testing.T, lock, task string) Options {
-	t.Helper()
-	python, dir := build(t, "python", false)
-	if err := os.CopyFS(dir, os.DirFS("testdata/cases")); err != nil {
-		t.Fatal(err)
-	}
-	return options(python[0], filepath.Join(dir, "timed.py"), lock, task)
-}
 
 // TestTasksChangeNoVerdict adds each background task to locks with a timeout. With -all, the search must find each bug by
 // itself. Otherwise, the test replays each lock's schedule beside one task.
@@ -47,12 +35,12 @@ func TestTasksChangeNoVerdict(t *testing.T) {
 	} {
 		tasks := []string{c.task}
 		if *all {
-			tasks = []string{"health", "busy_health", "metrics", "heartbeat", "write_check", "watchdog", "renewal"}
+			tasks = []string{"health", "busy_health", "metrics", "heartbeat", "write_check", "random_names", "watchdog", "renewal"}
 		}
 		for _, task := range tasks {
 			t.Run(c.lock+" "+task, func(t *testing.T) {
 				t.Parallel()
-				o := timedOptions(t, c.lock, task)
+				o := caseOptions(t, "timed", c.lock, task)
 				o.Patience = 4 * time.Second // the lock's timeout still comes first
 				if *all {
 					o.Budget, o.Runs = new(check.Budget), 20
@@ -87,7 +75,7 @@ func TestTasksChangeNoVerdict(t *testing.T) {
 func TestFaultHitsTask(t *testing.T) {
 	sample.SkipIfShort(t)
 	t.Parallel()
-	o := timedOptions(t, "Timed", "jumpy_watchdog")
+	o := caseOptions(t, "timed", "Timed", "jumpy_watchdog")
 	if *all {
 		o.Budget, o.Runs = &check.Budget{check.LostReply: 1}, shortSearch
 	} else {

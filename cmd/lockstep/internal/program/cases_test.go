@@ -15,15 +15,21 @@ import (
 	"lockstep/internal/repotest/sample"
 )
 
+// caseOptions returns the options that run a fresh copy of a program in testdata/cases.
+func caseOptions(t *testing.T, name string, args ...string) Options {
+	t.Helper()
+	python, dir := build(t, "python", false)
+	if err := os.CopyFS(dir, os.DirFS("testdata/cases")); err != nil {
+		t.Fatal(err)
+	}
+	return options(append([]string{python[0], filepath.Join(dir, name+".py")}, args...)...)
+}
+
 // TestSubtleCases checks the programs in testdata/cases, which once had a wrong verdict or explanation. Without -all, it
 // checks only those whose bugs the Go variants lack.
 func TestSubtleCases(t *testing.T) {
 	sample.SkipIfShort(t)
 	t.Parallel()
-	python, dir := build(t, "python", false)
-	if err := os.CopyFS(dir, os.DirFS("testdata/cases")); err != nil {
-		t.Fatal(err)
-	}
 	ciRuns := map[string]int{"optimist-once": 12, "resumes-leading": 24} // to reach the fault that shows the bug
 	for _, c := range []struct {
 		file          string // without its extension, and with any arguments
@@ -66,7 +72,7 @@ func TestSubtleCases(t *testing.T) {
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
 			words := strings.Fields(c.file)
-			o := options(append([]string{python[0], filepath.Join(dir, words[0]+".py")}, words[1:]...)...)
+			o := caseOptions(t, words[0], words[1:]...)
 			o.Budget = c.budget
 			if c.file == "impatient" {
 				o.Hold = 10 * time.Second

@@ -54,19 +54,31 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 			ch.layout.parents = append(ch.layout.parents, missing)
 		case len(r.steps) == 1 && v != nil:
 			return c.process.errorf("the program could not open a client: %s", explain(v)[0])
-		case v == nil && slices.ContainsFunc(c.links, (*link).Closed): // release has closed a session
-			again, err := ch.runAlone(ctx, h, p, true, 2)
-			if err == nil && again.verdict.Violation != nil {
-				ch.layout.singleUse = true
-				ch.Rounds = 1
-			}
-			return err
-		case v == nil && ch.layout.hasDoubtfulClaim:
-			return ch.confirmClaims(ctx, h, p)
+		case v == nil:
+			return ch.refineLayout(ctx, h, p, c)
 		default:
 			return nil
 		}
 	}
+}
+
+// refineLayout settles the questions that the successful run of c has left open, with one more run for each.
+func (ch *checker) refineLayout(ctx context.Context, h *host, p pace, c *client) error {
+	releaseClosesSession := slices.ContainsFunc(c.links, (*link).Closed)
+	if ch.layout.hasDoubtfulClaim {
+		if err := ch.confirmClaims(ctx, h, p); err != nil {
+			return err
+		}
+	}
+	if !releaseClosesSession {
+		return nil
+	}
+	again, err := ch.runAlone(ctx, h, p, true, 2)
+	if err == nil && again.verdict.Violation != nil {
+		ch.layout.singleUse = true
+		ch.Rounds = 1
+	}
+	return err
 }
 
 // confirmClaims runs a client alone once more, with its calls at other times, and keeps the doubtful claims that recur.

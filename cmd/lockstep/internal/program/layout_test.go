@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/sample"
 	"lockstep/trace"
 )
 
@@ -33,7 +34,7 @@ func loneTrace(script string) *trace.Trace {
 
 func TestLayoutOmitsZnodesOfTasks(t *testing.T) {
 	var tasks taskRequests
-	tasks.add(trace.Msg{Op: trace.Delete, Path: "/test9"}) // its pattern matches /lock1 too
+	tasks.add(kindOf(trace.Msg{Op: trace.Delete, Path: "/test9"})) // its pattern matches /lock1 too
 	for _, c := range []struct {
 		name, script string
 		claims       []string
@@ -50,5 +51,16 @@ func TestLayoutOmitsZnodesOfTasks(t *testing.T) {
 		if claims := slices.Sorted(maps.Keys(l.Claims)); l.Lock != "/lock1" || !slices.Equal(claims, c.claims) {
 			t.Errorf("%s: got the lock %s with the claims %q, want /lock1 with %q", c.name, l.Lock, claims, c.claims)
 		}
+	}
+}
+
+func TestSingleUseLayoutOmitsRareTask(t *testing.T) {
+	sample.SkipIfShort(t)
+	t.Parallel()
+	o := caseOptions(t, "rare-task")
+	o.Schedule, o.Runs = mustParse(t, "1o,1a"), 1
+	l := mustCheck(t, o).layout
+	if claims := slices.Sorted(maps.Keys(l.Claims)); !l.singleUse || !slices.Equal(claims, []string{"/jobs/"}) {
+		t.Errorf("got singleUse = %v and the claims %q, want true and only /jobs/", l.singleUse, claims)
 	}
 }

@@ -1,4 +1,6 @@
 """Background tasks that a service may run beside its lock. Only jumpy_watchdog changes whether the lock is correct."""
+import random
+import string
 import threading
 import time
 import uuid
@@ -42,6 +44,16 @@ def write_check(lock, seconds=0.2):
     """Its znodes come and go, like those of the lock."""
     lock.zk.ensure_path("/checks")
     every(seconds, lock, lambda: lock.zk.delete(lock.zk.create("/checks/c-", ephemeral=True, sequence=True)))
+
+
+def random_names(lock):
+    """A write check whose names have no digit."""
+    def check():
+        name = "".join(random.choices(string.ascii_lowercase, k=8))
+        lock.zk.delete(lock.zk.create(f"/checks/{name}", ephemeral=True))
+
+    lock.zk.ensure_path("/checks")
+    every(0.2, lock, check)
 
 
 def slow_write_check(lock):
