@@ -92,6 +92,8 @@ func (c *client) callError(k *call, err error) error {
 		return zk.ErrBadArguments
 	case errors.Is(err, gozk.ErrShortBuffer):
 		return zk.ErrMarshalling // the request is too long for the library's buffer
+	case k.sent && c.state == zk.StateClosed:
+		return zk.ErrConnectionLoss // the request preceded the close, so the server may have applied it
 	case c.ended():
 		return c.endedError()
 	}

@@ -190,6 +190,7 @@ func (c *client) matchCall(req zk.Request) *call {
 	path := zktrace.Request(req).Path
 	for _, k := range c.unsent {
 		if k.op == req.Op() && k.path == path {
+			k.sent = true
 			c.dequeue(k)
 			return k
 		}

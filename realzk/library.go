@@ -68,8 +68,9 @@ type client struct {
 type call struct {
 	op        zk.Op
 	path      string
-	cause     int // number of the trace event that caused the request
-	recvEvent int // number of the trace event for the reply's arrival, or -1
+	sent      bool // the library has written the request
+	cause     int  // number of the trace event that caused the request
+	recvEvent int  // number of the trace event for the reply's arrival, or -1
 	err       zk.Error
 	reply     zk.Reply
 }
