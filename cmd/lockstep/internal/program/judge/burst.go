@@ -41,6 +41,7 @@ func (s *State) noteBurstLoss(c *Client) {
 		return
 	}
 	c.burstLosses++
+	c.attemptLosses++
 	if c.lostSeveralInARow() {
 		s.triggers |= AfterBurst
 	}

@@ -66,6 +66,8 @@ type Attempt struct {
 	notified    bool // a notification has reached the call since that request
 	lostWatch   bool // since that request, its session has expired while it waited for a notification
 
+	attemptLosses int // the part of Client.burstLosses that this attempt has lost
+
 	entry         entry  // once its acquire has succeeded
 	deletedInHold string // a claim of its own that it has deleted since then, before its release
 

@@ -17,7 +17,7 @@ type entry struct {
 	undecided bool // an asynchronous request has not been served, and may yet create a claim
 	closed    bool // see Client.closed
 
-	followsBurst bool // the client had already lost several requests in a row
+	followsBurst bool // this acquire has lost several requests in a row
 }
 
 // entryOf describes c, whose acquire succeeds in e.
@@ -29,7 +29,7 @@ func (s *State) entryOf(c *Client, e Event) entry {
 		undecided: e.Queued,
 		closed:    c.closed,
 
-		followsBurst: c.lostSeveralInARow(),
+		followsBurst: c.attemptLosses > 1,
 	}
 }
 

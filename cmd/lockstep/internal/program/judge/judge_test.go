@@ -249,6 +249,8 @@ var rules = []struct{ name, script, want string }{
 	{"a holder that closes its session", held + "1 loses a-0; 1 close; " + nextWins, "exclusion two-holders 0 [both]"},
 	{"a burst during the hold", held + "1 burst; 1 lose-request get; 1 lose-request get; 1 delete a-0; " + nextWins,
 		"exclusion two-holders 272 [deleted-own false-holder lost-in-a-row]"},
+	{"a burst in an earlier acquire", held + "2 acquire; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
+		"2 acquire; 2 create b-1; 2 delete b-1; 2 ok", "exclusion two-holders 264 [no-znode both lost-in-a-row]"},
 	{"a burst of one loss", held + "2 acquire; 2 burst; 2 lose-request list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
 	{"a harmless znode after a burst", gaveUpInBurst + "1 stall", ""},
 	{"a blocking znode after a burst", gaveUpInBurst + "3 acquire; 3 create c-2; 3 list /l; 3 watch b-1; 1 stall",
