@@ -198,8 +198,8 @@ func (s *State) report(v Violation) {
 		if c.assumedExit {
 			v.Reasons = append(v.Reasons, Reason{Cause: AssumedExit, Who: c.Index, Text: c.failure.Text})
 		}
-		if c.lostSeveralInARow() {
-			v.Reasons = append(v.Reasons, Reason{Cause: LostInARow, Who: c.Index, Text: strconv.Itoa(c.burstLosses)})
+		if c.burstLosses.several() {
+			v.Reasons = append(v.Reasons, Reason{Cause: LostInARow, Who: c.Index, Text: strconv.Itoa(int(c.burstLosses))})
 		}
 	}
 	s.Violation = &v

@@ -14,6 +14,12 @@ const (
 	waitingAgain              // the call has gone back to waiting for the lock, so a retry has succeeded
 )
 
+// A lossCount is a number of requests that a burst has lost.
+type lossCount int
+
+// several reports whether more than one request was lost. If the first loss ends the call, the burst is an ordinary loss.
+func (n lossCount) several() bool { return n > 1 }
+
 // advanceBurst records that a request of c has been served.
 func (c *Client) advanceBurst(m trace.Msg) {
 	switch {
@@ -35,14 +41,15 @@ func (s *State) endBurst(c *Client, e Event) {
 	c.burst = noBurst
 }
 
-// noteBurstLoss counts a lost request if it is part of a burst.
+// noteBurstLoss counts a lost request if it is part of a burst. A loss is separate once a request has got through or the
+// call has returned.
 func (s *State) noteBurstLoss(c *Client) {
-	if !c.HadBurst {
+	if c.burst != losing {
 		return
 	}
 	c.burstLosses++
 	c.attemptLosses++
-	if c.lostSeveralInARow() {
+	if c.burstLosses.several() {
 		s.triggers |= AfterBurst
 	}
 }

@@ -21,7 +21,7 @@ type Client struct {
 
 	round, session int // numbers of the acquires and sessions so far
 	repeats        int // see [Event]
-	burstLosses    int
+	burstLosses    lossCount
 	burst          burstStage // of the call in progress
 	closed         bool       // it has closed a session, and has opened none since
 	failure        Reason     // the latest call that failed
@@ -66,7 +66,7 @@ type Attempt struct {
 	notified    bool // a notification has reached the call since that request
 	lostWatch   bool // since that request, its session has expired while it waited for a notification
 
-	attemptLosses int // the part of Client.burstLosses that this attempt has lost
+	attemptLosses lossCount // the part of Client.burstLosses that this attempt has lost
 
 	entry         entry  // once its acquire has succeeded
 	deletedInHold string // a claim of its own that it has deleted since then, before its release
@@ -98,10 +98,6 @@ func (c *Client) overtakes(other *Client) bool {
 	isQueued := other.In(trace.Acquiring) && other.QueueAt > 0
 	return isQueued && other.QueueAt < c.startedAt
 }
-
-// lostSeveralInARow reports whether a burst has cost the client more than one request. If the first loss ends the call,
-// the burst is an ordinary loss.
-func (c *Client) lostSeveralInARow() bool { return c.burstLosses > 1 }
 
 func (c *Client) because(cause Cause, path string) Reason {
 	return Reason{Cause: cause, Who: c.Index, Phase: c.Phase, Path: path}

@@ -29,7 +29,7 @@ func (s *State) entryOf(c *Client, e Event) entry {
 		undecided: e.Queued,
 		closed:    c.closed,
 
-		followsBurst: c.attemptLosses > 1,
+		followsBurst: c.attemptLosses.several(),
 	}
 }
 

@@ -252,6 +252,13 @@ var rules = []struct{ name, script, want string }{
 	{"a burst in an earlier acquire", held + "2 acquire; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
 		"2 acquire; 2 create b-1; 2 delete b-1; 2 ok", "exclusion two-holders 264 [no-znode both lost-in-a-row]"},
 	{"a burst of one loss", held + "2 acquire; 2 burst; 2 lose-request list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
+	{"a loss in the call after a burst", held + "2 acquire; 2 burst; 2 lose-request list; 2 error ConnectionLoss; " +
+		"2 acquire; 2 lose-request list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
+	{"a loss after a burst and a successful retry", held + "2 acquire; 2 burst; 2 lose-request create; 2 create b-1; 2 lose-request list; 2 ok",
+		"exclusion ignored-failure 8 [unanswered both]"},
+	{"separate losses in the acquire after a burst", held + "2 acquire; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
+		"2 acquire; 2 lose-request create; 2 create b-1; 2 lose-request delete; 2 delete b-1; 2 ok",
+		"exclusion two-holders 264 [no-znode both lost-in-a-row]"},
 	{"a harmless znode after a burst", gaveUpInBurst + "1 stall", ""},
 	{"a blocking znode after a burst", gaveUpInBurst + "3 acquire; 3 create c-2; 3 list /l; 3 watch b-1; 1 stall",
 		"leftover orphan 264 [error left blocked lost-in-a-row]"},
