@@ -55,6 +55,20 @@ func (b *browser) submit(code, want string) {
 	b.await(`run.edited && location.hash === address()`)
 }
 
+// holdReplays keeps the replays of a pass off the board until show is called. They arrive soon after the verdict and
+// replace its stages and warnings, so a test that reads those would otherwise depend on the machine's speed.
+func (b *browser) holdReplays() (show func()) {
+	b.Helper()
+	b.await(`board`)
+	run(b, chromedp.Evaluate[bool](`board.showReplays = (...held) => { window.heldReplays = held; }, true`))
+	return func() {
+		b.Helper()
+		b.await(`window.heldReplays`)
+		run(b, chromedp.Evaluate[bool](`delete board.showReplays, board.showReplays(...heldReplays), true`))
+		b.await(`document.querySelector(".verdict .replay")`)
+	}
+}
+
 // key presses a key without the character event that chromedp.KeyEvent adds, which could end up in the editor.
 func (b *browser) key(key string) {
 	b.Helper()

@@ -94,8 +94,12 @@ func TestRightAnswerShowsItsNotes(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site + "predecessor-died.html?exercise")
+	showReplays := b.holdReplays()
 	b.submit(strings.Replace(unsortedLock, "children()", "by_number(children(), 'lock-')\n        sorted(queue)", 1), "passed")
 	b.awaitText(".verdict", "line 5: note: sorted returns a new value")
+
+	showReplays() // the note moves beside its line
+	b.await(inEditor(".line-note") + `.includes("note: sorted returns a new value")`)
 }
 
 // The observer types as soon as it sees a stage ticked, so that the test does not depend on how long the check takes.

@@ -95,10 +95,14 @@ func TestOwnLockStages(t *testing.T) {
 	b.awaitText(".headline", "wakes")
 	expect(b, `window.solved ?? ""`, "")
 
+	showReplays := b.holdReplays()
 	b.edit("queue[0]", "queue[at - 1]")
 	b.awaitVerdict("passed")
 	expect(b, stageSigns, "✓✓✓✓✓")
 	expect(b, `window.solved`, "own-lock")
+
+	showReplays() // a replay takes the place of the stages
+	expect(b, stageSigns, "")
 }
 
 // On a phone, the editor has most of a screen, Run is always in reach, and a counterexample has its picture.
