@@ -2,6 +2,8 @@ package compat
 
 import (
 	"fmt"
+	"io/fs"
+	"os"
 	"slices"
 	"testing"
 
@@ -23,13 +25,7 @@ func checkJudged(t *testing.T, r *scenarios.Recording) {
 // checkSameFindings compares the judgment of a released trace, which does not say how its run ended, with that of a new run.
 func checkSameFindings(t *testing.T, released, current *scenarios.Recording) {
 	t.Helper()
-	describe := func(r *scenarios.Recording) (all []string) {
-		for _, f := range r.Findings().Findings {
-			all = append(all, fmt.Sprintf("%s %s %v", f.Status, f.Kind, f.Clients))
-		}
-		return all
-	}
-	if got, want := describe(released), describe(current); !slices.Equal(got, want) {
+	if got, want := describeFindings(released), describeFindings(current); !slices.Equal(got, want) {
 		t.Errorf("the released trace has the findings %q, but a new run has %q", got, want)
 	}
 }
@@ -41,4 +37,21 @@ func TestReleasedCounterexampleKeepsItsGoal(t *testing.T) {
 	if found := r.Findings().Violations(); len(found) != 1 || found[0].Kind != findings.FIFO {
 		t.Errorf("got %+v, want an overtaking", found)
 	}
+}
+
+// Together, the files in a release's directory "promises" use every promise.
+func TestReleasedPromises(t *testing.T) {
+	t.Parallel()
+	list := func(dir string) []string { return must(fs.Glob(os.DirFS(dir), "promises/*.yaml"))(t) }
+	checkTables(t, "promises.tsv", list, func(t *testing.T, dir, name string) string {
+		r := recordFile(t, dir+name)
+		return fmt.Sprintf("%s findings=%q", describeRun(r), describeFindings(r))
+	})
+}
+
+func describeFindings(r *scenarios.Recording) (all []string) {
+	for _, f := range r.Findings().Findings {
+		all = append(all, fmt.Sprintf("%s %s %v", f.Status, f.Kind, f.Clients))
+	}
+	return all
 }
