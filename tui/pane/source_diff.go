@@ -44,10 +44,14 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 	return m.Look.FitAll(rows[s.top:min(len(rows), s.top+h)], w, h)
 }
 
-// diffRows wraps one line of a diff. Only its first row has the sign.
+// diffRows wraps one line of a diff. Only the first row of its code has the sign.
 func (m *Moment) diffRows(sign linediff.Sign, l lock.Line, role look.Role, w int) (rows []string) {
+	above, code := m.placeComment(l.Code, l.Comment, role, w-3)
+	for _, text := range above {
+		rows = append(rows, "  "+text)
+	}
 	margin := string(sign)
-	for _, text := range m.wrapCode(l.Code, l.Comment, role, w-3) {
+	for _, text := range code {
 		rows = append(rows, m.Look.Paint(role, margin)+" "+text)
 		margin = " "
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -113,5 +114,46 @@ func TestSourceDiffShowsFix(t *testing.T) {
 	}
 	if m := uitest.At(uitest.Record(t, "queue"), 3); pane.NewSource().Key(m, "d") {
 		t.Error("a diff is available for a correct lock")
+	}
+}
+
+// At the sizes that an 80x24 window leaves, the main lessons show acquire from its first line until a client releases.
+func TestSourceKeepsAcquireInView(t *testing.T) {
+	for _, lesson := range []string{"herd", "queue", "crash-persistent", "crash-ephemeral", "session-expiry", "redis-failover"} {
+		rec := uitest.Record(t, lesson)
+		for _, language := range i18n.Languages() {
+			restore := i18n.Use(language)
+			for h := 13; h <= 16; h++ {
+				p := pane.NewSource()
+				for step := range rec.Stops() {
+					m := uitest.At(rec, step)
+					view := uitest.Text(p.View(m, 78, h))
+					isReleasing := slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Phase == trace.Releasing })
+					if !isReleasing && !strings.Contains(view, "def acquire(") {
+						t.Errorf("%s, step %d, %d lines: acquire is out of view:\n%s", lesson, step, h, view)
+					}
+					if _, active, _ := p.Positions(m); active >= 0 && !strings.Contains(view, "▸") {
+						t.Errorf("%s, step %d, %d lines: no client is in view:\n%s", lesson, step, h, view)
+					}
+				}
+			}
+			restore()
+		}
+	}
+}
+
+func TestSourcePutsCommentsBesideOrAbove(t *testing.T) {
+	view := uitest.Text(pane.NewSource().View(uitest.At(uitest.Record(t, "queue"), 4), 78, 15))
+	var rows []string
+	for row := range strings.Lines(view) {
+		rows = append(rows, strings.TrimSpace(row))
+	}
+	for _, want := range []string{
+		"def acquire(my):\n# the server appends a sequence number\nmy.place = create(",
+		"if departure:  # false if the znode is already deleted\n",
+	} {
+		if !strings.Contains(strings.Join(rows, "\n"), want) {
+			t.Errorf("missing %q in:\n%s", want, view)
+		}
 	}
 }

@@ -159,7 +159,7 @@ func TestArrivingClientTakesTheLastPlace(t *testing.T) {
 func TestPanesOpenBeneathThePicture(t *testing.T) {
 	w := watchPicture(t, uitest.Record(t, "session-expiry"), [2]int{120, 36}, Options{NoQuiz: true})
 	w.play("right").expect("╭ sequence diagram", "╭ sessions")
-	w.play("s").expect("╭ ▸ source")
+	w.play("s").expect("╭ ▸ code")
 	w.play("s").focus(countsPane).expect("╭ ▸ counts", "╭ sequence diagram")
 	w.click("sequence diagram").expectAbsent("╭ ▸ counts")
 	w.focus(queuePane).press("z").expect("╭ ▸ queue").expectAbsent("╭ ZooKeeper")

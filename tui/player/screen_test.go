@@ -14,7 +14,7 @@ func TestInitialPanes(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {100, 30}, {160, 50}} {
 		d := openLesson(t, "queue", Options{})
 		d.m.SetSize(size[0], size[1])
-		d.expect("╭ sequence diagram ─", "╭ queue ─", "╭ why ─").expectAbsent("╭ znodes", "╭ sessions", "╭ counts", "╭ source")
+		d.expect("╭ sequence diagram ─", "╭ queue ─", "╭ why ─").expectAbsent("╭ znodes", "╭ sessions", "╭ counts", "╭ code")
 	}
 }
 
@@ -29,12 +29,12 @@ func TestPanesOpenWhenNeeded(t *testing.T) {
 
 func TestPaneKeys(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true})
-	d.focus(sessionsPane).expect("╭ sessions").press("esc").expectAbsent("╭ sessions").press("s").expect("╭ source").press("s").expectAbsent("╭ source")
+	d.focus(sessionsPane).expect("╭ sessions").press("esc").expectAbsent("╭ sessions").press("s").expect("╭ code").press("s").expectAbsent("╭ code")
 	d.m.SetSize(80, 24)
 	d.expect("╭ queue").press("tab").expect("╭ queue").focus(countsPane).expect("╭ counts", "╭ queue")
 	d.press("shift+tab").expect("╭ ▸ sessions").press("tab").expect("╭ ▸ counts").focus(queuePane).expect("╭ queue")
 	d.m.SetSize(160, 50)
-	d.press("s").expect("╭ source", "╭ queue", "╭ sequence diagram")
+	d.press("s").expect("╭ code", "╭ queue", "╭ sequence diagram")
 }
 
 func TestWindowTooSmall(t *testing.T) {
