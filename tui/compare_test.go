@@ -158,7 +158,7 @@ func TestAnswersAreSharedBetweenScreens(t *testing.T) {
 		t.Fatalf("no %q:\n%s", to, uitest.Plain(d.View()))
 	}
 	step("Your prediction for service=redis")
-	d.expectAfter("You answered “2” for service=redis. Your prediction for service=zookeeper:", "2", "enter")
+	d.expectAfter("Your prediction for service=zookeeper:", "2", "enter")
 	d.expectAfter("Your prediction for service=database", "1", "enter")
 	d.expectAfter("", "1", "enter")
 	d.press("q", "╭ why")
@@ -172,5 +172,5 @@ func TestAnswersAreSharedBetweenScreens(t *testing.T) {
 	d.press("down")
 	d.press("enter")
 	d.press("c")
-	step("You answered “150” for fenced=false. Your prediction for fenced=true:")
+	step("Your prediction for fenced=true:")
 }

@@ -32,7 +32,7 @@ func TestShortcutsLeaveTheCourseUnstarted(t *testing.T) {
 	d := startCourse(t, opts)
 	d.press("s", "The queue lock", "step 1/")
 	d.expectAfter(startButton, "G", "q")
-	d.press("c", "herd", "queue", "requests for n clients")
+	d.press("c", "herd", "queue", "5 clients")
 	d.expectAfter(startButton, "G", "q")
 	d.press("enter", "Lose a deposit", "your move")
 }

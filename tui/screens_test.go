@@ -94,11 +94,11 @@ var captures = []capture{
 	},
 	{
 		"compare-quiz",
-		80, 24, launchPlay("failover"), append(rightKeys(4), "2", "enter"), []string{"You answered “2” for service=redis. Your prediction for service=zookeeper:"},
+		80, 24, launchPlay("failover"), append(rightKeys(4), "2", "enter"), []string{"Your prediction for service=zookeeper:"},
 	},
 	{
 		"compare",
-		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "8", "enter", "2", "enter", "n", "n", "left"}, []string{"4 events, 4 wakeups, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
+		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "8", "enter", "2", "enter", "n", "n", "left"}, []string{"4 notifications, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
 	},
 	{
 		"stale-holder",

@@ -153,13 +153,21 @@ func TestComparisonNeverFavorsTheHerd(t *testing.T) {
 					t.Errorf("the queue has sent %d requests and the herd only %d:\n%s", counts[0], counts[1], uitest.Plain(d.View()))
 				}
 			}
-			for _, want := range []string{"This release: 4 wakeups, 8 requests", "This release: 1 wakeup, 2 requests"} {
+			latest, first := "This release", "First release"
+			if size.Width == 80 {
+				latest, first = "Release", "Release 1"
+			}
+			for _, want := range []string{latest + ": 4 notifications, 8 requests", latest + ": 1 notification, 2 requests"} {
 				if !strings.Contains(seen, want) {
 					t.Errorf("%v %s: no step shows %q", size, view, want)
 				}
 			}
-			d.expectText("First release: 4 wakeups, 8 requests")
-			d.expectText("First release: 1 wakeup, 2 requests")
+			if view == "T" {
+				first = "First release"
+			}
+			for _, want := range []string{first + ":", "4 notifications, 8 requests", "1 notification, 2 requests"} {
+				d.expectText(want)
+			}
 		}
 	}
 }

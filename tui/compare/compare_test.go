@@ -108,14 +108,14 @@ func TestAlignByKeyEvents(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
 	d.wantText("herd vs. queue", "by key event", "step 1/", "no client holds")
 	d.press("n").wantText("c1 holds")
-	d.press("n").wantText("c1 unlocks: 1 event, c2 wakes ")
-	d.press("n").wantText("c1 unlocks: 4 events, 4 wakeups, 1 wins", "c1 unlocks: 1 event, c2 gets the lock")
+	d.press("n").wantText("c1 unlocks: 1 notification, c2 wakes ")
+	d.press("n").wantText("c1 unlocks: 4 notifications, 1 wins", "c1 unlocks: 1 notification, c2 gets the lock")
 	d.press("n").wantText("c5 unlocks: no waiters") // the other clients have already released the lock
-	d.press("left").wantText("c1 unlocks: 4 events, 4 wakeups, 1 wins, 3 lose", "This release: 4 wakeups, 8 requests",
-		"c1 unlocks: 1 event, c2 gets the lock", "This release: 1 wakeup, 2 requests")
+	d.press("left").wantText("c1 unlocks: 4 notifications, 1 wins, 3 lose", "This release: 4 notifications, 8 requests",
+		"c1 unlocks: 1 notification, c2 gets the lock", "This release: 1 notification, 2 requests")
 	d.press("G", "N").wantText("c2 gets the lock")
 	d.press("g").wantText("step 1/").press("left").wantText("This is the first step.")
-	d.press("G").wantText("30 requests: 15 create", "23 requests; 4 events").press("right").wantText("The runs have ended.")
+	d.press("G").wantText("30 requests: 15 create", "23 requests; 4 notifications").press("right").wantText("The runs have ended.")
 }
 
 func TestStepsAreReversible(t *testing.T) {
@@ -147,7 +147,7 @@ func TestAlignByTime(t *testing.T) {
 		d.press("right").wantNoText("Aligned")
 		now := d.now()
 		for _, s := range []*side{d.Model.left, d.right} {
-			if s.timeAt(s.index) > now || s.nextTime(s.index) <= now {
+			if s.timeAt(s.index) > now || s.nextTime(s.index) < now { // steps at the same time have a screen each
 				t.Fatalf("%s is at %v with its next stop at %v, but the current time is %v", s.name, s.timeAt(s.index), s.nextTime(s.index), now)
 			}
 		}
@@ -160,7 +160,7 @@ func TestAlignByTime(t *testing.T) {
 
 func TestFirstDifference(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.press("G", "d").wantText("╭ ≠ herd", "╭ ≠ queue", "first difference in", "1 request: 1 create; 0 events", "2 requests: 1 create, 1 getChildren; 0 events")
+	d.press("G", "d").wantText("╭ ≠ herd", "╭ ≠ queue", "first difference in", "1 request: 1 create; 0 notifications", "2 requests: 1 create, 1 getChildren; 0 notifications")
 	d.press("left").wantNoText("≠")
 
 	same := open(t, uitest.Record(t, "queue"), uitest.Record(t, "queue"), Options{})

@@ -24,7 +24,7 @@ func (m *Model) drawExplanation(h int) []string {
 			return lines
 		}
 	}
-	if isThreeWay(m.sides) || m.topologyVisible && m.w < sideBySideWidth {
+	if isThreeWay(m.sides) {
 		return m.drawNarration(h)
 	}
 	if h < minExplanationHeight || m.w < sideBySideWidth {
@@ -43,7 +43,7 @@ func (m *Model) drawNarration(h int) []string {
 		}
 	}
 	nameWidth := m.nameWidth()
-	h = min(h, max(maxExplanationHeight+1, m.h/4, min(chartHeight, m.reservedHeight(m.h-2))))
+	h = min(h, max(maxExplanationHeight+1, m.h/4))
 	w, perRun := m.w-4-nameWidth, (h-2)/len(moved)
 	var lines []string
 	for _, s := range moved {
@@ -121,9 +121,9 @@ func (m *Model) drawResults(h int) []string {
 		}
 		lines = append(lines, line)
 	}
-	if isThreeWay(m.sides) {
-		for _, s := range m.sides {
-			name := " " + s.paramValue() + ": "
+	if isThreeWay(m.sides) || m.narrates() { // otherwise the status lines have the scores
+		for i, s := range m.sides {
+			name := " " + rows[0][1+i] + ": "
 			if scores := s.quiz.Results(m.look, m.w-3-look.Width(name)); len(scores) == 1 && len(lines)+3 <= h {
 				lines = append(lines, name+scores[0])
 			}
@@ -139,10 +139,12 @@ func (m *Model) drawResults(h int) []string {
 	return m.look.Box(title, lines, m.w, len(lines)+2, false)
 }
 
-// explanationTitle returns the title of an explanation box. It names the key for the chart, if it hides one.
-func (m *Model) explanationTitle() string {
-	if m.chart == nil || !m.showsExplanation() {
-		return m.format("why")
+func (m *Model) explanationTitle() string { return m.withChartKey(m.format("why")) }
+
+// withChartKey adds the key for the chart to the title of a box, if the box hides one.
+func (m *Model) withChartKey(title string) string {
+	if !m.chartTakesTurns() {
+		return title
 	}
-	return m.format("why") + "  " + click.Key(m.look, keys.Comparison.Key(keys.Explain), m.format("chart.show"))
+	return title + "  " + click.Key(m.look, keys.Comparison.Key(keys.Explain), m.format("chart.show"))
 }

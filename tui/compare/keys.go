@@ -31,6 +31,7 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		switch m.screen().ActionOf(name) {
 		case keys.Previous:
 			m.postponeQuestion()
+			return nil
 		case keys.WhatIf, keys.Code, keys.Leave: // the question stays open
 		default:
 			m.handlePromptKey(k)
@@ -38,10 +39,10 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		}
 	}
 	switch action := keys.Comparison.ActionOf(name); {
-	case m.continuesCourse() && (action == keys.Proceed || action == keys.Next):
+	case action == keys.Proceed && m.continuesCourse():
 		m.cancel()
 		return func() tea.Msg { return course.Continue{} }
-	case action == keys.Proceed && m.atLastStep(), action == keys.Leave, action == keys.Back:
+	case action == keys.Proceed && m.atLastPage(), action == keys.Leave, action == keys.Back:
 		return m.quit()
 	case action == keys.Choose:
 		return m.openRun(int(name[0] - '1'))
@@ -67,7 +68,7 @@ func (m *Model) perform(action keys.Action) {
 	case keys.First:
 		m.seek(0)
 	case keys.Last:
-		m.seek(len(m.positions) - 1)
+		m.seekLastPage(len(m.positions) - 1)
 	case keys.Difference:
 		m.seekDifference()
 	case keys.View:
@@ -79,8 +80,8 @@ func (m *Model) perform(action keys.Action) {
 	case keys.Scale:
 		m.toggleScale()
 	case keys.Explain:
-		m.swapped = !m.swapped
 		m.chartHidden = false
+		m.swapChart()
 	case keys.Chart:
 		m.chartHidden = !m.chartHidden
 	case keys.Up:
@@ -106,6 +107,9 @@ func (m *Model) statusBar() string {
 	case m.opts.Open != nil:
 		hints = slices.Insert(hints, 2, look.KeyHint{Key: m.runKeys(), Label: keybar.For(screen, keys.Choose).Label})
 	}
+	if m.prompt == nil && m.opts.Item == nil && m.atLastPage() {
+		hints[0] = keybar.Labelled(screen, keys.Proceed, m.format("close")) // there is no next step
+	}
 	return keybar.Draw(m.look, m.w, hints...)
 }
 
@@ -120,8 +124,8 @@ func (m *Model) unavailableActions() (actions []keys.Action) {
 	return actions
 }
 
-// continuesCourse reports whether the next step continues the course.
-func (m *Model) continuesCourse() bool { return m.opts.Item != nil && m.atLastStep() }
+// continuesCourse reports whether Enter continues the course.
+func (m *Model) continuesCourse() bool { return m.opts.Item != nil && m.atLastPage() }
 
 // runKeys returns the range of keys that open a run.
 func (m *Model) runKeys() string { return "1-" + strconv.Itoa(len(m.sides)) }
@@ -141,7 +145,19 @@ func (m *Model) toggleScale() {
 	}
 	m.logScale = !m.logScale
 	if m.showsExplanation() { // reveal the chart
+		m.swapChart()
+	}
+}
+
+// swapChart shows the chart in place of the explanation, or the reverse. The last step has a page for each.
+func (m *Model) swapChart() {
+	switch {
+	case !m.narrates() || !m.atLastStep():
 		m.swapped = !m.swapped
+	case m.atLastPage():
+		m.page = 0
+	default:
+		m.page = m.lastPage()
 	}
 }
 
@@ -153,6 +169,7 @@ func (m *Model) quit() tea.Cmd {
 // handleMouse handles a mouse press. The wheel steps through the runs, or through the choices of a question. Clicking a
 // choice selects it, and clicking it again submits it.
 func (m *Model) handleMouse(msg tea.MouseMsg) {
+	bottomEnd := m.h - 1 - len(m.noticeRows())
 	m.notice = ""
 	switch {
 	case msg.Button == tea.MouseButtonWheelDown && m.prompt != nil:
@@ -160,7 +177,7 @@ func (m *Model) handleMouse(msg tea.MouseMsg) {
 	case msg.Button == tea.MouseButtonWheelUp && m.prompt != nil:
 		m.handlePromptKey(tea.KeyMsg{Type: tea.KeyUp})
 	case msg.Button == tea.MouseButtonLeft && m.prompt != nil:
-		m.answer(m.prompt.Click(msg.Y - (m.h - 1 - len(m.drawBottom(m.h-2)))))
+		m.answer(m.prompt.Click(msg.Y - (bottomEnd - len(m.drawBottom(m.h-2)))))
 	case msg.Button == tea.MouseButtonWheelDown:
 		m.step(1)
 	case msg.Button == tea.MouseButtonWheelUp:

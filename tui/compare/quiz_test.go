@@ -64,7 +64,7 @@ func TestSharedQuestionIsAskedForBothRuns(t *testing.T) {
 		d.SetSize(size[0], size[1])
 		d.wantNoText("what do you think?").stepToQuestion()
 		d.wantText("what do you think?", "Your prediction for service=redis:", "▸ 1 ", "3", "↑/↓ select  enter submit  esc skip", "c1 holds").wantNoText("crash r", "crash zk", "crashes:")
-		d.press("2", "enter").wantText("You answered “2” for service=redis. Your prediction for service=zookeeper:").wantNoText("crash r", "crash zk", "crashes:")
+		d.press("2", "enter").wantText("Your prediction for service=zookeeper:").wantNoText("crash r", "crash zk", "crashes:")
 		d.press("down", "enter").wantNoText("what do you think?", "You answered")
 		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “2”. It depends on whether the write")
 		d.stepToVerdict(d.right).wantStatus(d.right, "✗ You answered “2”. Correct answer: “1”. It depends on whether the write")
@@ -105,7 +105,7 @@ func TestDistinctQuestionsAreAskedPerRun(t *testing.T) {
 		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “8”. After c1's delete, every")
 	}
 	d := open(t, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral"), Options{})
-	d.wantText("Your prediction for crash-persistent:").press("3", "enter").wantText("Your prediction for crash-ephemeral:").press("2", "enter").wantText("step 2/") // these are asked at the first step
+	d.press("right").wantText("Your prediction for crash-persistent:").press("3", "enter").wantText("Your prediction for crash-ephemeral:").press("2", "enter").wantText("step 2/") // these are asked at the first step
 }
 
 // A skipped question can be answered until the run reveals the answer.
@@ -113,7 +113,7 @@ func TestSkippedQuestionCanBeAnsweredLater(t *testing.T) {
 	d := openFailover(t, Options{})
 	d.press("p").wantText("There is no open question at this step.").stepToQuestion()
 	d.press("esc").wantNoText("what do you think?").wantText("Press p to return to the question.").press("right", "right").wantNoText("what do you think?")
-	d.press("p").wantText("Your prediction for service=redis:").press("2", "enter", "esc").press("p").wantText("You answered “2” for service=redis. Your prediction for service=zookeeper:")
+	d.press("p").wantText("Your prediction for service=redis:").press("2", "enter", "esc").press("p").wantText("Your prediction for service=zookeeper:")
 	d.press("esc", "n").wantNoText("what do you think?")
 	d.stepToVerdict(d.right).wantStatus(d.right, "? The answer is “1”.").press("G").wantStatus(d.right, "").press("p").wantText("There is no open question at this step.")
 }
@@ -124,7 +124,7 @@ func TestPlayerAnswersAreKept(t *testing.T) {
 	sheet := quiz.New(rec.Questions, rec.Stops())
 	sheet.Replies[0] = quiz.Reply{Asked: true, Given: "3"}
 	d := openFailover(t, Options{Quiz: [2]*quiz.Sheet{sheet}}).stepToQuestion()
-	d.wantText("You answered “3” for service=redis. Your prediction for service=zookeeper:").press("1", "enter").wantNoText("what do you think?")
+	d.wantText("Your prediction for service=zookeeper:").press("1", "enter").wantNoText("what do you think?")
 	d.press("G").wantStatus(d.Model.left, "✗ You answered “3”. Correct answer: “2”.").wantStatus(d.right, "✓ Correct: “1”.")
 }
 
@@ -211,7 +211,7 @@ func TestAnswerWithMouse(t *testing.T) {
 	click("│   2")
 	d.wantText("▸ 2")
 	click("│ ▸ 2")
-	d.wantText("You answered “2” for service=redis.")
+	d.wantText("Your prediction for service=zookeeper:")
 	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelDown})
 	d.wantText("▸ 2").press("enter").wantNoText("what do you think?")
 }

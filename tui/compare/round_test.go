@@ -18,7 +18,7 @@ func TestReleaseWithoutWaiters(t *testing.T) {
 // The step of a release already shows the number of notifications, and the summary agrees with the counts.
 func TestReleaseShowsNotificationCount(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.press("n", "n").wantText("c1 unlocks: 4 events, 4 wakeups ", "This release: 4 wakeups, ", "c1 unlocks: 1 event, c2 wakes ", "This release: 1 wakeup, ")
+	d.press("n", "n").wantText("c1 unlocks: 4 notifications ", "This release: 4 notifications, ", "c1 unlocks: 1 notification, c2 wakes ", "This release: 1 notification, ")
 }
 
 // The text "no notifications yet" appears only if a notification follows.

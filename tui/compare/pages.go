@@ -1,0 +1,138 @@
+package compare
+
+import (
+	"slices"
+	"strconv"
+
+	"lockstep/tui/look"
+)
+
+// Beneath the pictures, a step is told in full. If that needs more room than there is, the step has several pages. Its
+// questions follow the last of them.
+
+const (
+	borderHeight = 2
+	// narrationHeight is the usual height of a box that tells all the runs, including its border.
+	narrationHeight = 11
+)
+
+// narrates reports whether the area beneath the runs shows the pages of the step.
+func (m *Model) narrates() bool {
+	prefersChart := m.swapped && m.chartTakesTurns() && !m.atLastStep()
+	return m.topologyVisible && !m.chartHidden && !prefersChart && !isThreeWay(m.sides)
+}
+
+// chartTakesTurns reports whether there is a chart, and the window is too short to show it with the explanation.
+func (m *Model) chartTakesTurns() bool { return m.chart != nil && m.h < minChartAndExplanationHeight }
+
+// lastPage returns the index of the current step's last page.
+func (m *Model) lastPage() int {
+	if !m.narrates() || m.isTooSmall() {
+		return 0
+	}
+	return len(m.pages()) - 1
+}
+
+// atLastPage reports whether nothing follows the current screen.
+func (m *Model) atLastPage() bool { return m.atLastStep() && m.page >= m.lastPage() }
+
+// endsOnChart reports whether the screen is the last page, and that page is the chart.
+func (m *Model) endsOnChart() bool { return m.narrates() && m.chartTakesTurns() && m.atLastPage() }
+
+// pages renders the pages of the current step. There is at least one.
+func (m *Model) pages() [][]string {
+	const minRoom = borderHeight + 2
+	room := max(minRoom, m.h-2-m.describedPictureHeight(m.w/len(m.sides)))
+	var chart []string
+	if m.chart != nil && !m.chartTakesTurns() {
+		chart = m.drawChartBox(max(minRoom, room-maxExplanationHeight))
+	}
+	pages := m.narrationPages(max(minRoom, room-len(chart)))
+	if m.atLastStep() {
+		pages = m.withOutcome(pages, room, len(chart))
+	}
+	for i := range pages {
+		pages[i] = append(pages[i], chart...)
+	}
+	return pages
+}
+
+// withOutcome ends the last step's pages with the chart or the results. A page has the given room, of which some lines are
+// taken. The results may also cover the pictures' captions.
+func (m *Model) withOutcome(pages [][]string, room, taken int) [][]string {
+	if m.chartTakesTurns() {
+		return append(pages, m.drawChartBox(room))
+	}
+	limit := m.h - 2 - titleHeight - int(m.pictureSize()) - taken
+	results, last := m.drawResults(room-taken), len(pages)-1
+	switch {
+	case results == nil, len(results) > limit:
+	case len(pages[last])+len(results) <= room-taken:
+		pages[last] = append(pages[last], results...)
+	default:
+		pages = append(pages, results)
+	}
+	return pages
+}
+
+// narrationPages tells the step in boxes of at most h lines. It adds at most one definition, and only in spare room.
+func (m *Model) narrationPages(h int) [][]string {
+	if len(m.paragraphs(m.definition)) == 1 {
+		if pages := m.boxes(append(m.texts(), m.definition), h); len(pages) == 1 {
+			return pages
+		}
+	}
+	return m.boxes(m.texts(), h)
+}
+
+// boxes renders texts on pages of at most h lines. On a wide screen, each run has its own box if one page is then enough.
+func (m *Model) boxes(texts []text, h int) (pages [][]string) {
+	if m.w >= sideBySideWidth {
+		if page := m.boxPerRun(texts); len(page) <= h {
+			return [][]string{page}
+		}
+	}
+	contents := m.paginate(m.paragraphs(texts...), h-borderHeight)
+	for i, lines := range contents {
+		title := m.format("why")
+		if len(contents) > 1 {
+			title += " " + m.format("place", "i", strconv.Itoa(i+1), "of", strconv.Itoa(len(contents)))
+		}
+		height := max(len(lines)+borderHeight, min(h, narrationHeight))
+		pages = append(pages, m.look.Box(m.withChartKey(title), look.Indent(lines), m.w, height, false))
+	}
+	return pages
+}
+
+// boxPerRun renders texts in a box beneath each run. The boxes grow to hold them.
+func (m *Model) boxPerRun(texts []text) []string {
+	h, contents := maxExplanationHeight, map[*side][]string{}
+	for i, s := range m.sides {
+		for _, render := range texts {
+			contents[s] = append(contents[s], render(s, m.columnsWidth(i, i+1)-4)...)
+		}
+		h = max(h, len(contents[s])+borderHeight)
+	}
+	return m.columns(func(s *side, w int) []string {
+		return m.look.Box(m.explanationTitle(), look.Indent(contents[s]), w, h, false)
+	})
+}
+
+// paginate fills at least one page of at most h lines. It divides only a paragraph that is longer than a page.
+func (m *Model) paginate(paragraphs []paragraph, h int) (pages [][]string) {
+	var page []string
+	for i, p := range paragraphs {
+		name := p.name
+		if i > 0 && name == paragraphs[i-1].name && len(page)+len(p.lines) <= h {
+			name = "" // the page already has it
+		}
+		for part := range slices.Chunk(m.withName(name, p.lines), h) {
+			if len(page)+len(part) > h {
+				pages = append(pages, page)
+				page = nil
+			}
+			page = append(page, part...)
+		}
+	}
+	return append(pages, page)
+}

@@ -1,0 +1,143 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/cells"
+	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
+	"lockstep/scenarios"
+	"lockstep/trace/story"
+	"lockstep/tui/compare"
+	"lockstep/tui/quiz"
+	"lockstep/tui/uitest"
+)
+
+func TestMainComparisonsCutNoText(t *testing.T) {
+	for _, lesson := range []string{"herd", "crash-ephemeral", "session-expiry", "redis-failover"} {
+		checkComparisonText(t, lesson)
+	}
+}
+
+func TestNoComparisonCutsText(t *testing.T) {
+	sample.SkipIfShort(t)
+	for _, lesson := range scenarios.Names() {
+		checkComparisonText(t, lesson)
+	}
+}
+
+// checkComparisonText reads the comparison that a lesson offers: with right answers, with wrong ones, and as in the course.
+func checkComparisonText(t *testing.T, lesson string) {
+	record := func(plan *scenarios.Plan) *scenarios.Recording {
+		rec, err := scenarios.Record(t.Context(), plan, 1, nil, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return rec
+	}
+	left := record(lessonPlan(t, lesson))
+	alternatives, err := left.Plan.Alternatives()
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, entrants := counterpart(left, alternatives)
+	if plan == nil {
+		plan = left.Plan
+	}
+	runs := [2]*scenarios.Recording{left, record(plan)}
+	for _, answers := range []string{"right", "wrong", "none"} {
+		if answers == "none" {
+			withdrawQuestions(runs[0])
+			withdrawQuestions(runs[1])
+		}
+		for _, language := range i18n.Languages() {
+			t.Run(fmt.Sprint(lesson, "/", answers, "/", language), func(t *testing.T) {
+				defer i18n.Use(language)()
+				readComparison(t, runs, entrants, answers)
+			})
+		}
+	}
+}
+
+// readComparison steps through two runs at 80x24, and checks that each of their texts is whole on some screen.
+func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compare.Entrant, answers string) {
+	opts := compare.Options{Look: uitest.PlainLook(false), Names: runLabels(runs[0], runs[1]), Entrants: entrants}
+	opts.NoQuiz = answers == "none" || opts.Names[0] == opts.Names[1]
+	for i, rec := range runs {
+		opts.Quiz[i] = quiz.New(rec.Questions, rec.Stops())
+	}
+	m := compare.New(runs[0], runs[1], opts)
+	m.SetSize(80, 24)
+	var screens []string
+	for leaves := false; !leaves; leaves = m.Update(uitest.Key("enter")) != nil {
+		for _, sheet := range opts.Quiz {
+			replaceAnswers(sheet, answers == "right")
+		}
+		screens = append(screens, uitest.Plain(m.View()))
+		if len(screens) > 1000 {
+			t.Fatal("the comparison does not end")
+		}
+	}
+	if strings.Contains(screens[0], quiz.Format(opts.Look, "title")) {
+		t.Errorf("the comparison asks before it tells:\n%s", screens[0])
+	}
+	squeeze := strings.NewReplacer(" ", "", "\u00a0", "", "\n", "", "│", "").Replace
+	shown := squeeze(strings.Join(screens, ""))
+	for i, rec := range runs {
+		texts := narrationOf(rec)
+		if !opts.NoQuiz {
+			texts = append(texts, quizTextsOf(rec, opts.Quiz[i])...)
+		}
+		for _, text := range texts {
+			if !strings.Contains(shown, squeeze(text)) {
+				t.Errorf("%s: no screen has all of %q", opts.Names[i], text)
+			}
+		}
+	}
+}
+
+// replaceAnswers makes the answers given so far right or wrong.
+func replaceAnswers(sheet *quiz.Sheet, right bool) {
+	for i, q := range sheet.Questions {
+		choice := slices.IndexFunc(q.Choices, func(c string) bool { return q.IsCorrect(c) == right })
+		if choice >= 0 && sheet.Replies[i].Given != "" {
+			sheet.Replies[i].Given = q.Choices[choice]
+		}
+	}
+}
+
+// narrationOf returns every sentence of a run, including its questions.
+func narrationOf(rec *scenarios.Recording) (texts []string) {
+	cursor := rec.Trace.Cursor()
+	for _, step := range rec.Stops() {
+		cursor.Seek(step.N)
+		reasons := story.Of(rec.Trace).Step(cursor, step.From, step.Told, step.Alike)
+		for i := range reasons {
+			text, start := strings.TrimPrefix(reasons[i:i+1].String(), "? "), 0
+			for _, end := range append(cells.SentenceEnds(text), len(text)) {
+				texts = append(texts, text[start:end])
+				start = end
+			}
+		}
+	}
+	return texts
+}
+
+// quizTextsOf returns the choices of a run's questions, and the feedback on the answers.
+func quizTextsOf(rec *scenarios.Recording, sheet *quiz.Sheet) (texts []string) {
+	for _, q := range rec.Questions {
+		for _, choice := range q.Choices {
+			if !q.Withdrawn {
+				texts = append(texts, i18n.Choice(q.Ask, choice))
+			}
+		}
+	}
+	const unwrapped = 10_000
+	for _, step := range rec.Stops() {
+		texts = append(texts, sheet.Verdicts(uitest.PlainLook(false), step.N, unwrapped)...)
+	}
+	return texts
+}
