@@ -66,31 +66,25 @@ type History struct {
 
 // Read returns the history of a trace, which must keep its events.
 func Read(t *trace.Trace) *History {
-	r := &reader{
-		History: &History{shapes: map[trace.Hold]Shape{}, users: map[string][]trace.Node{}},
-		current: map[trace.Node]*Attempt{},
-		latest:  map[trace.Node]*request{},
-		znodes:  map[znodeID]*Znode{},
-	}
+	r := newReader()
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		r.readMessage(e)
-		for _, change := range e.Changes {
-			switch change := change.(type) {
-			case *trace.ProcChange:
-				r.readPhase(e.N, change)
-			case *trace.ZnodeChange:
-				r.readZnode(e, change)
-			}
-		}
+		r.read(e)
 	}
-	r.findShapes()
-	for _, a := range r.Attempts {
-		if shape, ok := r.shapes[a.Hold]; ok {
+	r.findOwn()
+	return r.History
+}
+
+// findOwn sets each attempt's own znodes.
+func (h *History) findOwn() {
+	clear(h.shapes)
+	h.findShapes()
+	for _, a := range h.Attempts {
+		a.Own = nil
+		if shape, ok := h.shapes[a.Hold]; ok {
 			a.Own = shape.own(a.created)
 		}
 	}
-	return r.History
 }
 
 // A reader builds a History from events.
@@ -99,6 +93,27 @@ type reader struct {
 	current map[trace.Node]*Attempt // each client's attempt, until acquire ends
 	latest  map[trace.Node]*request // each client's latest request that can create a znode
 	znodes  map[znodeID]*Znode
+}
+
+func newReader() *reader {
+	return &reader{
+		History: &History{shapes: map[trace.Hold]Shape{}, users: map[string][]trace.Node{}},
+		current: map[trace.Node]*Attempt{},
+		latest:  map[trace.Node]*request{},
+		znodes:  map[znodeID]*Znode{},
+	}
+}
+
+func (r *reader) read(e *trace.Event) {
+	r.readMessage(e)
+	for _, change := range e.Changes {
+		switch change := change.(type) {
+		case *trace.ProcChange:
+			r.readPhase(e.N, change)
+		case *trace.ZnodeChange:
+			r.readZnode(e, change)
+		}
+	}
 }
 
 // A znodeID identifies a znode on every server, even if its path is used again.
@@ -205,9 +220,7 @@ func (r *reader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
 	id := znodeID{c.Key.Path, c.New.Czxid}
 	z := r.znodes[id]
 	if z == nil {
-		if z = r.create(e.N, c); z == nil {
-			return
-		}
+		z = r.create(e.N, c)
 		r.znodes[id] = z
 	}
 	z.isParent = z.isParent || c.New.Children > 0
@@ -216,11 +229,11 @@ func (r *reader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
 	}
 }
 
-// create adds a new znode to the attempt that requested it. It returns nil if there is none.
+// create returns a new znode, and adds it to the attempt that requested it, if there is one.
 func (r *reader) create(event int, c *trace.ZnodeChange) *Znode {
 	req := r.latest[c.New.Maker]
 	if req == nil || !strings.HasPrefix(c.Key.Path, req.msg.Path) { // a multi has no path
-		return nil
+		return &Znode{Path: c.Key.Path, Sent: Never, Lost: Never, Created: event, Deleted: Never, state: c.New}
 	}
 	z := &Znode{Path: c.Key.Path, Request: req.msg, Sent: req.sent, Lost: req.lost, Created: event, Deleted: Never, state: c.New}
 	req.created = append(req.created, z)

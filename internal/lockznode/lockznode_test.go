@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/lockznode"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // queue is the body of an acquire that waits behind the predecessor of my.place.
@@ -27,8 +28,8 @@ def release(my):
 const join = `
     my.place = create("lock-", EPHEMERAL_SEQUENTIAL)`
 
-// history lets c2 wait for c1, and then both release the lock.
-func history(t *testing.T, acquire string) *lockznode.History {
+// run lets c2 wait for c1, and then both release the lock.
+func run(t *testing.T, acquire string) *trace.Trace {
 	const scenario = "title: T\nchapter: C\ngoal: G\nprocesses: 2\nworld: {servers: 3}\nlock: mine.star\nscripts: {mine.star: %s}\n" +
 		"script: [start: c1, until: c1 holds, start: c2, until: c2 waits, release: c1, until: c2 holds, release: c2]"
 	s, err := scenarios.Parse("test.yaml", fmt.Appendf(nil, scenario, strconv.Quote("def acquire(my):"+acquire)))
@@ -43,7 +44,7 @@ func history(t *testing.T, acquire string) *lockznode.History {
 	if err != nil || !rec.Result.OK() {
 		t.Fatalf("%v: %+v", err, rec)
 	}
-	return lockznode.Read(rec.Trace)
+	return rec.Trace
 }
 
 func TestOwnZnode(t *testing.T) {
@@ -85,7 +86,7 @@ def release(my):
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var got []string
-			for _, a := range history(t, test.acquire).Attempts {
+			for _, a := range lockznode.Read(run(t, test.acquire)).Attempts {
 				for _, z := range a.Own {
 					got = append(got, z.Path)
 					if !z.ExistsAfter(a.End) || !z.ExistsAfter(a.ReleaseStart) || z.ExistsAfter(a.ReleaseEnd) {

@@ -141,9 +141,6 @@ func shapeOf(examples []example) (best Shape) {
 func (h *History) choose(a *Attempt) *Znode {
 	isInLock := func(z *Znode) bool { return strings.HasPrefix(z.Path+"/", a.Hold.Lock+"/") }
 	isEphemeral := func(z *Znode) bool { return z.state.Mode == trace.EphemeralZnode }
-	isContended := func(z *Znode) bool {
-		return slices.ContainsFunc(h.users[z.Path], func(client trace.Node) bool { return client != a.Client })
-	}
 	isCreatedByOthers := func(z *Znode) bool {
 		return slices.ContainsFunc(h.Attempts, func(other *Attempt) bool { return other.Client != a.Client && other.asksFor(z.Path) })
 	}
@@ -154,7 +151,7 @@ func (h *History) choose(a *Attempt) *Znode {
 	})
 	isMutex := func(z *Znode) bool { return isCreatedByOthers(z) && (isEphemeral(z) || z.Deleted != Never) }
 	isReleased := func(z *Znode) bool { return a.ReleaseEnd != Never && !z.ExistsAfter(a.ReleaseEnd) }
-	for _, isLikelier := range []func(*Znode) bool{isMutex, isInLock, isSequential, isEphemeral, isContended, isReleased} {
+	for _, isLikelier := range []func(*Znode) bool{isMutex, isInLock, isSequential, isEphemeral, h.isContended, isReleased} {
 		if likelier := only(candidates, isLikelier); len(likelier) > 0 {
 			candidates = likelier
 		}
@@ -163,11 +160,15 @@ func (h *History) choose(a *Attempt) *Znode {
 		return nil
 	}
 	z := candidates[0]
-	isSharedData := z.state.Mode == trace.PersistentZnode && !isSequential(z) && z.state.Version > 0
-	if isSharedData { // such as a counter, or the value of a compare-and-set lock
+	if IsSharedData(z.Path, z.state) {
 		return nil
 	}
 	return z
+}
+
+// isContended reports whether a client other than its creator has named z in a request.
+func (h *History) isContended(z *Znode) bool {
+	return slices.ContainsFunc(h.users[z.Path], func(client trace.Node) bool { return client != z.state.Maker })
 }
 
 // asksFor reports whether the attempt has created a znode, or tried to.

@@ -28,6 +28,7 @@ import (
 	"strings"
 
 	"lockstep/internal/lockname"
+	"lockstep/internal/lockznode"
 	"lockstep/trace"
 )
 
@@ -66,7 +67,8 @@ type View struct {
 
 	lockFilter string // the lock that the view is restricted to, or "" for all locks
 
-	watchers map[watch][]trace.Node // computed lazily by Watchers
+	watchers     map[watch][]trace.Node // computed lazily by Watchers
+	knownMarkers *lockznode.Markers     // computed lazily by markers
 }
 
 // At returns a view of the cursor's position. Expensive results are computed on demand.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/lockname"
+	"lockstep/internal/lockznode"
 	"lockstep/trace"
 )
 
@@ -31,11 +32,11 @@ func (v *View) znodeClaims() []Claim {
 	return claims
 }
 
-// znodeClaim returns the claim that a znode represents, if a process created it for a lock, it has never had
-// children and it holds no shared data. An ephemeral znode's claim ends with its session. Other claims never expire.
+// znodeClaim returns the claim that a znode represents, if a process created it for a lock; see
+// [lockznode.Markers.CanBeClaim]. An ephemeral znode's claim ends with its session. Other claims never expire.
 func (v *View) znodeClaim(path string) (Claim, bool) {
 	z := v.znode(path)
-	if z.Mode == trace.NoZnode || z.Maker == trace.NoNode || z.Children > 0 || z.Pzxid > z.Czxid || holdsSharedData(z) {
+	if !v.markers().CanBeClaim(path, z) {
 		return Claim{}, false
 	}
 	lock := v.lockOfZnode(path, z)
@@ -47,6 +48,14 @@ func (v *View) znodeClaim(path string) (Claim, bool) {
 		c.Ends, c.Former = v.state.Sessions[z.Owner].Deadline, v.state.Procs[z.Maker].Session != z.Owner
 	}
 	return c, true
+}
+
+func (v *View) markers() lockznode.Markers {
+	if v.knownMarkers == nil {
+		markers := lockznode.MarkersOf(v.trace)
+		v.knownMarkers = &markers
+	}
+	return *v.knownMarkers
 }
 
 // isNewParent reports whether an acquiring client has just created z because its attempt to create a child of z failed.
@@ -63,10 +72,6 @@ func (v *View) isNewParent(path string, z trace.Znode) bool {
 	return false
 }
 
-// holdsSharedData reports whether z is a persistent znode that has been updated. Any client may have written it, so it
-// says nothing about its creator's claim to a lock.
-func holdsSharedData(z trace.Znode) bool { return z.Mode == trace.PersistentZnode && z.Version > 0 }
-
 // keepsStateInData reports whether a lock has no claims, but a znode with shared data. Its holder may then be recorded
 // in that data, as in a compare-and-set lock, and the view cannot tell whom the servers grant it.
 func (v *View) keepsStateInData(lock string) bool {
@@ -74,7 +79,7 @@ func (v *View) keepsStateInData(lock string) bool {
 		return false
 	}
 	for at, z := range v.state.Znodes {
-		if holdsSharedData(z) && v.trace.EnclosingLock(at.Path) == lock {
+		if lockznode.IsSharedData(at.Path, z) && v.trace.EnclosingLock(at.Path) == lock {
 			return true
 		}
 	}

@@ -121,7 +121,7 @@ func (r *run) leftoverAt(z *znode, event int) (l cause.Leftover, ok bool) {
 		return l, false
 	case r.isLate(z, event):
 		return cause.Leftover{Znode: r.describe(z, event), IsLate: true}, true
-	case !z.mayBeClaim():
+	case !r.mayBeClaim(z):
 		return l, false
 	}
 	acquire := z.request.call

@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/cause"
 	"lockstep/internal/findings/history"
 	"lockstep/internal/lockname"
+	"lockstep/internal/lockznode"
 	"lockstep/trace"
 )
 
@@ -71,24 +72,22 @@ func (z *znode) creator() trace.Node { return z.state.Maker }
 
 func (z *znode) isSequential() bool { return lockname.IsSequential(z.path) }
 
-// isData reports whether clients share the znode and change its value, as they do with a counter.
-func (z *znode) isData() bool { return !z.isTransient() && len(z.writes) > 0 }
-
 // isTransient reports whether the znode belongs to one session or has a sequence number, so that it is not meant to stay.
 func (z *znode) isTransient() bool {
 	return z.state.Mode == trace.EphemeralZnode || z.state.Mode == trace.TTLZnode || z.isSequential()
 }
 
 // mayBeClaim reports whether a client may hold the lock with the znode, or queue for it.
-func (z *znode) mayBeClaim() bool {
+func (r *run) mayBeClaim(z *znode) bool {
 	isDirectory := z.isParent || z.state.Mode == trace.ContainerZnode
-	return z.request != nil && z.request.call.Call == cause.InAcquire && !isDirectory && !z.isData()
+	isFromAcquire := z.request != nil && z.request.call.Call == cause.InAcquire
+	return isFromAcquire && !isDirectory && lockznode.MarkersOf(r.Trace).CanBeClaim(z.path, z.state)
 }
 
 // findClaims returns the znodes with which clients hold the lock or queue for it, at any moment. If a lock has transient
 // ones, another znode is a claim only if a client deletes its path at some time. Otherwise it is meant to stay.
 func (r *run) findClaims() []*znode {
-	claims := only(r.znodes, (*znode).mayBeClaim)
+	claims := only(r.znodes, r.mayBeClaim)
 	if !slices.ContainsFunc(claims, (*znode).isTransient) {
 		return claims
 	}
