@@ -86,6 +86,7 @@ type Cell struct {
 	Requests int      `json:"requests"`
 
 	failedAcquires int // number of acquires that returned an error
+	footnote       footnote
 }
 
 // Safe reports whether mutual exclusion was preserved.
@@ -136,7 +137,8 @@ func runCell(ctx context.Context, s *scenarios.Scenario, lock, fault string, see
 	return Cell{Lock: lock, Fault: fault, MaxHolders: r.MaxHolders, Violations: len(r.Violations), OverlapMS: r.OverlapMS, Late: r.Writes.Late,
 		Refused: r.Writes.Refused, Lost: countLost(w.Trace()),
 		UnheldMS: w.Trace().Summary().Unheld.Milliseconds(), Waiting: r.Waiting, Acquired: len(r.Acquired),
-		Requests: r.Requests["total"], failedAcquires: w.Trace().Summary().FailedAcquires}, nil
+		Requests: r.Requests["total"], failedAcquires: w.Trace().Summary().FailedAcquires,
+		footnote: footnoteFor(fault, w.Trace())}, nil
 }
 
 // countLost returns the number of holders that had already lost the lock when they released it.

@@ -49,8 +49,8 @@ func formatMS(ms int64) string {
 }
 
 // legend returns a Markdown list that explains the cells.
-func legend() string {
-	return "- " + strings.Join([]string{
+func (t *Table) legend() string {
+	items := []string{
 		msg.T("legend.requests"),
 		msg.T("legend.time"),
 		msg.T("legend.overlap", "label", overlapLabel()),
@@ -58,7 +58,8 @@ func legend() string {
 		msg.T("legend.lost", "label", lostLabel()),
 		msg.T("legend.failed", "label", failedLabel()),
 		msg.T("legend.stuck", "label", stuckLabel()),
-	}, "\n- ")
+	}
+	return "- " + strings.Join(append(items, t.footnoteLegend()...), "\n- ")
 }
 
 // maxColumns is the number of locks shown side by side on a terminal.
@@ -107,11 +108,11 @@ func (t *Table) FprintWidth(w io.Writer, width int) {
 		}
 		printRow("", func(i int) string { return t.Locks[i] })
 		for j := range t.Faults {
-			printRow(t.heading(j), func(i int) string { return t.Cells[i][j].text() })
+			printRow(t.heading(j), func(i int) string { return t.Cells[i][j].text() + t.Cells[i][j].footnoteSuffix() })
 		}
 		fmt.Fprintln(w)
 	}
-	fmt.Fprintf(w, "%s\n\n%s\n", legend(), msg.T("play", "lock", t.Locks[len(t.Locks)-1], "fault", t.Faults[1].Name))
+	fmt.Fprintf(w, "%s\n\n%s\n", t.legend(), msg.T("play", "lock", t.Locks[len(t.Locks)-1], "fault", t.Faults[1].Name))
 }
 
 func pad(s string, width int) string {
@@ -144,7 +145,7 @@ func (t *Table) markdownBlock(w io.Writer, from, to int) {
 			if slices.Contains([]string{overlapLabel(), stuckLabel(), lostLabel(), failedLabel()}, text) {
 				text = "**" + text + "**"
 			}
-			fmt.Fprintf(w, " %s |", text)
+			fmt.Fprintf(w, " %s%s |", text, t.Cells[i][j].footnoteSuffix())
 		}
 		fmt.Fprintln(w)
 	}
@@ -157,7 +158,7 @@ func (t *Table) Markdown(w io.Writer) {
 	for from := 0; from < len(t.Faults); from += maxMarkdownColumns {
 		t.markdownBlock(w, from, min(from+maxMarkdownColumns, len(t.Faults)))
 	}
-	fmt.Fprintf(w, "## %s\n\n%s\n\n## %s\n\n", msg.T("heading.legend"), legend(), msg.T("heading.faults"))
+	fmt.Fprintf(w, "## %s\n\n%s\n\n## %s\n\n", msg.T("heading.legend"), t.legend(), msg.T("heading.faults"))
 	for i := range t.Faults {
 		fmt.Fprintf(w, "- **%s**: %s\n", i18n.Text(t.Faults[i].Title), i18n.Text(t.Faults[i].About))
 	}
