@@ -18,6 +18,7 @@ const maxDirectoryWidth = 24
 type FlatLayout struct {
 	lineup    Lineup
 	directory string         // of the expected queue, or ""
+	hasQueue  bool           // a queue is expected
 	shared    []string       // the paths that have reserved slots
 	owners    map[string]int // the column of the latest owner of each znode that has been in a row
 }
@@ -47,6 +48,7 @@ func NewFlatLayout(expected []*Scene) *FlatLayout {
 		return slices.ContainsFunc(shared, func(other string) bool { return slices.Contains(lineage(other)[1:], path) })
 	}
 	l.shared = slices.DeleteFunc(slices.Clone(shared), isAncestor) // a parent's entry gives way to its child's
+	l.hasQueue = hasQueue
 	if hasQueue {
 		l.lineup.sharedColumns = min(len(l.shared), maxSharedColumns)
 	}
@@ -86,8 +88,11 @@ func (l *FlatLayout) Flatten(tree *Scene, limit int) (flat *Scene, omitted int) 
 	for _, i := range shown {
 		f.addEntry(i)
 	}
-	f.placeShared(l.shared, limit)
 	f.placeQueue(l.owners)
+	if l.hasQueue && f.flat.PrivateRows > 0 {
+		f.placeStrays(l.shared)
+	}
+	f.placeShared(l.shared, limit)
 	return &f.flat, f.countOmitted(shown)
 }
 
@@ -256,4 +261,28 @@ func (f *flattener) placeQueue(owners map[string]int) {
 		f.flat.PrivateRows = max(f.flat.PrivateRows, rows[column])
 	}
 	orderQueues(&f.flat)
+}
+
+// placeStrays puts each unexpected znode, such as a mistyped one, in the column of a client that owns or watches it. To the left
+// of the queue, it would push the queue's znodes away from their owners, and its wire would cross theirs.
+func (f *flattener) placeStrays(expected []string) {
+	for _, edge := range f.flat.Edges {
+		e := &f.flat.Entries[edge.Entry]
+		if !e.Shared || slices.Contains(expected, e.Path) || e.Path == f.flat.Directory {
+			continue
+		}
+		e.Slot, e.Row = edge.Client, f.freeRow(edge.Client)
+		e.Shared = false
+		f.flat.PrivateRows = max(f.flat.PrivateRows, e.Row+1)
+	}
+}
+
+// freeRow returns the row after the last entry in a client's column.
+func (f *flattener) freeRow(column int) (row int) {
+	for _, e := range f.flat.Entries {
+		if !e.Shared && e.Slot == column {
+			row = max(row, e.Row+1)
+		}
+	}
+	return row
 }

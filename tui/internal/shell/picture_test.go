@@ -98,3 +98,24 @@ func TestOwnTaskGetsTheFormThatSuitsIt(t *testing.T) {
 func TestTreeTaskKeepsItsOutline(t *testing.T) {
 	open(t, "tree").paste("create /app\ncreate /app/host db1\n").expect("╰ app", "  ╰ host", "-╭ ZooKeeper")
 }
+
+func TestMistypedZnodeKeepsTheWiresStraight(t *testing.T) {
+	for _, line := range []string{"c2: stat -w /queue/n-0", "c3: stat -w /n-1", "stat -w /queue/x", "c3: create -e /queue/n-"} {
+		d := open(t, "queue-recheck")
+		d.paste(strings.Join(d.task.Solution[:3], "\n") + "\n" + line + "\n")
+		screen := uitest.Plain(d.View())
+		wires := strings.Split(screen, "\n")[4]
+		if strings.Trim(wires, " ┃┆") != "" || len(strings.Fields(wires)) != 4 {
+			t.Errorf("after %s, want four straight wires:\n%s", line, screen)
+		}
+	}
+}
+
+func TestCrashedClientHasOneRunningCountdown(t *testing.T) {
+	for _, task := range []string{"", "ephemeral"} {
+		screen := uitest.Plain(open(t, task).paste("create -e /worker\ncrash c1\nsleep 2s\n").View())
+		if n := strings.Count(screen, "5.99 s"); n != 1 {
+			t.Errorf("the countdown appears %d times:\n%s", n, screen)
+		}
+	}
+}

@@ -2,6 +2,8 @@ package topology
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"lockstep/internal/scene"
 	"lockstep/tui/look"
@@ -11,25 +13,49 @@ import (
 func (p *Picture) drawEntry(i int, r rect) {
 	e := p.scene.Entries[i]
 	p.canvas.Tag = e.Path // sets its cells apart, without making them a target
+	var details string
 	switch r.h {
 	case 1:
-		p.drawEntryBar(e, r)
-		return
+		details = p.drawEntryBar(e, r)
 	case 2:
-		p.centered(r, 0, entryDetails(e, r.w), entryRole(e))
+		details = entryDetails(e, r.w)
+		p.centered(r, 0, details, entryRole(e))
 		nameOnly := scene.Entry{Path: e.Path, Name: e.Name, Grants: e.Grants, Missing: e.Missing}
 		p.drawEntryBar(nameOnly, rect{r.x, r.y + 1, r.w, 1})
-		return
+	default:
+		details = p.drawEntryBox(e, r)
 	}
+	p.noteTimer(i, details)
+}
+
+// noteTimer records whether the text that has been drawn for entry i had room for its timer.
+func (p *Picture) noteTimer(i int, text string) {
+	if timer := p.scene.Entries[i].Timer; timer != nil && strings.Contains(text, timer.Label) {
+		p.timedEntries = append(p.timedEntries, i)
+	}
+}
+
+// showsTimerOf reports whether one of a client's entries has been drawn with the countdown of its session.
+func (p *Picture) showsTimerOf(client int) bool {
+	return slices.ContainsFunc(p.scene.Edges, func(e scene.Edge) bool {
+		return e.Kind == scene.Owns && e.Client == client && slices.Contains(p.timedEntries, e.Entry)
+	})
+}
+
+// drawEntryBox returns the label that it has drawn.
+func (p *Picture) drawEntryBox(e scene.Entry, r rect) string {
 	frame := thinBorder
 	if e.Missing {
 		frame = dottedBorder
 	}
 	long, short := e.Contents()
-	p.box(r, frame, entryRole(e), entryLabel(e, r.w-2), shortEntryName(e, r.w-2), fit(r.w-2, long, short, e.Data))
+	label := entryLabel(e, r.w-2)
+	p.box(r, frame, entryRole(e), label, shortEntryName(e, r.w-2), fit(r.w-2, long, short, e.Data))
+	return label
 }
 
-func (p *Picture) drawEntryBar(e scene.Entry, r rect) {
+// drawEntryBar returns the details that it has drawn after the name.
+func (p *Picture) drawEntryBar(e scene.Entry, r rect) string {
 	role, name := entryRole(e), shortEntryName(e, r.w-2)
 	details := entryDetails(e, r.w-3-look.Width(name))
 	switch {
@@ -39,11 +65,13 @@ func (p *Picture) drawEntryBar(e scene.Entry, r rect) {
 		p.box(r, border{"┄", "┄", 4: "┄"}, role, join(" ", name, details))
 	case name != e.Name && look.Width(e.Name) <= r.w: // drop the brackets rather than truncate the name
 		p.centered(r, 0, e.Name, role)
+		return ""
 	case r.w > entryWidth: // the line shows that it spans the clients
 		p.box(r, border{"[", "]", 4: "─"}, role, join(" ", name, details))
 	default:
 		p.box(r, border{"[", "]", 4: " "}, role, join(" ", name, details))
 	}
+	return details
 }
 
 // entryDetails returns the label and the data of an entry, or as much of them as fits in w cells.

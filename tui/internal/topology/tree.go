@@ -34,16 +34,7 @@ func (p *Picture) drawOutline() {
 func (p *Picture) drawTree(r rect) {
 	s := p.scene
 	r.x, r.w = r.x+1, r.w-2
-	clientLines := p.clientLines(r.w)
-	clientLines = clientLines[:min(len(clientLines), (r.h+1)/3)]
-	room := r.h - len(clientLines)
-	for y, line := range clientLines {
-		x := r.x
-		for _, item := range line {
-			p.text(x, r.y+room+y, item.text, p.beginTarget(item.target, item.role))
-			x += look.Width(item.text) + clientSpacing
-		}
-	}
+	room := r.h - min(len(p.clientLines(r.w)), (r.h+1)/3)
 	p.canvas.Tag = nil
 	rows := s.Outline(room)
 	if len(rows) < len(s.Entries) && room > 1 {
@@ -61,6 +52,16 @@ func (p *Picture) drawTree(r rect) {
 		p.text(r.x+indent, r.y+i, abbreviate(row.Name, nameWidth-indent), entryRole(e))
 		p.drawRowDetails(rect{r.x + nameWidth + 2, r.y + i, r.w - nameWidth - 2, 1}, e, row)
 	}
+	clientLines := p.clientLines(r.w) // now without the countdowns that the rows show
+	clientLines = clientLines[:min(len(clientLines), r.h-room)]
+	for y, line := range clientLines {
+		x := r.x
+		for _, item := range line {
+			p.text(x, r.y+room+y, item.text, p.beginTarget(item.target, item.role))
+			x += look.Width(item.text) + clientSpacing
+		}
+	}
+	p.endTarget()
 }
 
 const (
@@ -92,6 +93,7 @@ func (p *Picture) drawRowDetails(r rect, e scene.Entry, row scene.Row) {
 		text = fit(w, all, join(" ", long, owner), join(" ", short, owner), text)
 	}
 	p.text(r.x, r.y, text, entryRole(e))
+	p.noteTimer(row.Entry, text)
 	if text != "" {
 		r.x += look.Width(text) + 2
 	}
@@ -128,7 +130,8 @@ type clientItem struct {
 func (p *Picture) clientLines(w int) [][]clientItem {
 	var lines [][]clientItem
 	used := w
-	for _, c := range p.scene.Clients {
+	for i := range p.scene.Clients {
+		c := p.client(i)
 		symbol := clientSymbol(c)
 		name := symbol.sign + " " + c.Name
 		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), c.Token, fit(w/2, faultNotes(c)...)),
