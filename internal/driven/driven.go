@@ -5,6 +5,7 @@ package driven
 import (
 	"slices"
 
+	"lockstep/fakeredis"
 	"lockstep/internal/driven/act"
 	"lockstep/internal/driven/idle"
 	"lockstep/scenarios"
@@ -58,4 +59,13 @@ func FinishIndex(acts []scenarios.Option) int {
 		return len(acts)
 	}
 	return 0
+}
+
+// AwaitFailover returns the move that lets enough time pass for a failover, and reports whether one is due at the end of rec.
+func AwaitFailover(rec *scenarios.Recording) (scenarios.Move, bool) {
+	if _, isDue := idle.DueFailover(rec.Trace); !isDue {
+		return scenarios.Move{}, false
+	}
+	wait := act.Act{Kind: act.Wait, For: min(rec.Plan.World.Redis.DownAfter+fakeredis.Failover, act.MaxWait)}
+	return scenarios.Move{At: rec.Trace.Len(), Act: wait.String(), Drives: true}, true
 }

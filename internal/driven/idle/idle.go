@@ -13,7 +13,7 @@ import (
 )
 
 // Text says that the run in t is idle or, if a client has just arrived and lost the race for the lock, that it could have won. It
-// names any fault that has yet to take effect.
+// names any fault or failover that has yet to take effect.
 func Text(t *trace.Trace) string {
 	c := t.Cursor()
 	c.Seek(t.Len())
@@ -24,6 +24,9 @@ func Text(t *trace.Trace) string {
 	text := act.Messages.T(key)
 	if loser := arrivalThatLostRace(t); loser != trace.NoNode {
 		text = act.Messages.T("new-client.lost-race", "who", t.Name(loser))
+	}
+	if master, isDue := DueFailover(t); isDue {
+		text = act.Messages.T("idle.failover", "server", t.Name(master))
 	}
 	return i18n.JoinSentences(append(PendingDrops(t), text)...)
 }
