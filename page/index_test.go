@@ -22,7 +22,7 @@ func (b *browser) prefer(feature, value string) {
 func (b *browser) expectCosts(n int) {
 	b.Helper()
 	for lock, cost := range map[string][2]int{"#herd": {n - 1, 2*n - 2}, "#queue": {1, 2}} {
-		want := fmt.Sprintf("Wakeups %d Requests %d", cost[0], cost[1])
+		want := fmt.Sprintf("Notifications %d Requests %d", cost[0], cost[1])
 		if got := b.pictureText(lock + " .bar"); got != want {
 			b.Errorf("%s shows %q, want %q", lock, got, want)
 		}

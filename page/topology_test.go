@@ -45,7 +45,7 @@ func TestTopologyPlayback(t *testing.T) {
 	expect(b, `document.querySelector(".scene").ariaLabel`, scene.NewLayout(rec.Trace).WithCost().At(m.Cursor, m.From).Text())
 	expect(b, `go(0), [1, 2].map(() => ($("play").click(), $("play").textContent)).join()`, "Pause,Play")
 
-	notified := run(b, chromedp.Evaluate[int](`run.topology.wide.frames.findIndex(f => f.text.includes("Wakeups sent to"))`))
+	notified := run(b, chromedp.Evaluate[int](`run.topology.wide.frames.findIndex(f => f.text.includes("Notifying"))`))
 	scrub := fmt.Sprintf(`go(0), $("place").value = %d, $("place").dispatchEvent(new Event("input")), `, notified+1)
 	expect(b, scrub+`document.getAnimations().length`, 0)
 	expect(b, countExpr(".client.notified"), 4)

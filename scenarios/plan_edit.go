@@ -117,6 +117,9 @@ func cardResult() *regexp.Regexp {
 
 // unknownNameError returns the error for a name that is neither a lock nor a lesson.
 func unknownNameError(name string) error {
+	if isTopic := len(lessonsTagged(name, isSameTag)) > 0; isTopic {
+		return unknownLessonError{name}
+	}
 	suggestion := mistake.Nearest(name, slices.Concat(lock.Names(), lessonOrder))
 	if suggestion != "" {
 		return fmt.Errorf("unknown lock or lesson %q%s", name, mistake.DidYouMean(suggestion))

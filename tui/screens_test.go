@@ -57,7 +57,7 @@ var captures = []capture{
 	},
 	{
 		"answer",
-		80, 24, launchHerd, append(rightKeys(6), "8", "enter", "right", "right"), []string{"wakeups were unnecessary", "✓ Correct: “8”."},
+		80, 24, launchHerd, append(rightKeys(6), "8", "enter", "right", "right"), []string{"notifications were unnecessary", "✓ Correct: “8”."},
 	},
 	{
 		"summary",

@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/cells"
-	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
 	"lockstep/internal/search"
 	"lockstep/scenarios"
@@ -25,27 +24,27 @@ func newListCmd() *cobra.Command {
   lockstep list --find "why is my ephemeral node still there?"`,
 		Args: requireNoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return listLessons(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr(), query)
+			if strings.TrimSpace(query) != "" {
+				return printMatches(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr(), query)
+			}
+			return listLessons(cmd.Context(), cmd.OutOrStdout(), tableWidth())
 		},
 	}
 	cmd.Flags().StringVar(&query, "find", "", "list what matches a question or a few `words`, best first")
 	return cmd
 }
 
-// listLessons prints the lessons and activities by chapter or, given a query, those that match it.
-func listLessons(ctx context.Context, w, stderr io.Writer, query string) error {
+// listLessons prints the lessons and activities by chapter, with the tags that fit in width cells.
+func listLessons(ctx context.Context, w io.Writer, width int) error {
 	activities, err := scenarios.Activities(ctx)
 	if err != nil {
 		return err
-	}
-	if strings.TrimSpace(query) != "" {
-		return printMatches(w, stderr, query, activities)
 	}
 	lessons, err := loadLessons(scenarios.Names())
 	if err != nil {
 		return err
 	}
-	chapter, columns := "", newListColumns(lessons)
+	chapter, columns := "", newListColumns(lessons, width)
 	for _, s := range lessons {
 		if s.Chapter != chapter {
 			if chapter != "" {
@@ -87,10 +86,11 @@ func subcommandOf(a scenarios.Activity) string {
 	return "shell"
 }
 
-// listColumns holds the widths of the columns of lessons' names and titles.
-type listColumns struct{ name, title int }
+// listColumns holds the widths of the columns of lessons' names and titles, and of the whole line.
+type listColumns struct{ name, title, line int }
 
-func newListColumns(lessons []*scenarios.Scenario) (c listColumns) {
+func newListColumns(lessons []*scenarios.Scenario, width int) listColumns {
+	c := listColumns{line: width}
 	for _, s := range lessons {
 		c.name = max(c.name, len(s.Name()))
 		c.title = max(c.title, cells.Width(i18n.Text(s.Title)))
@@ -119,7 +119,7 @@ func printLessonMatches(w io.Writer, results []search.Result) error {
 	if err != nil {
 		return err
 	}
-	columns := newListColumns(lessons)
+	columns := newListColumns(lessons, tableWidth())
 	for i, s := range lessons {
 		columns.printEntry(w, s)
 		if question := results[i].Question; question != "" {
@@ -136,9 +136,9 @@ const minTagsWidth = 16
 func (c listColumns) printEntry(w io.Writer, s *scenarios.Scenario) {
 	line := fmt.Sprintf("  %-*s  %s", c.name, s.Name(), i18n.Text(s.Title))
 	beforeTags := cells.Pad(line, len("  ")+c.name+len("  ")+c.title) + "  "
-	hasRoom := reflow.Stdout.Fits(beforeTags + strings.Repeat(" ", minTagsWidth))
+	hasRoom := cells.Width(beforeTags)+minTagsWidth <= c.line
 	for tags := s.DisplayTags(); hasRoom && len(tags) > 0; tags = tags[:len(tags)-1] {
-		if tagged := beforeTags + i18n.JoinItems(tags...); reflow.Stdout.Fits(tagged) {
+		if tagged := beforeTags + i18n.JoinItems(tags...); cells.Width(tagged) <= c.line {
 			line = tagged
 			break
 		}
@@ -148,7 +148,11 @@ func (c listColumns) printEntry(w io.Writer, s *scenarios.Scenario) {
 
 // printMatches prints the results of a search, with one section for each kind. If there are none, it offers the chapters
 // on stderr, so that a script does not take them for results.
-func printMatches(w, stderr io.Writer, query string, activities []scenarios.Activity) error {
+func printMatches(ctx context.Context, w, stderr io.Writer, query string) error {
+	activities, err := scenarios.Activities(ctx)
+	if err != nil {
+		return err
+	}
 	results := search.Catalog().Search(query)
 	if len(results) == 0 {
 		if err := printChapters(stderr); err != nil {

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -23,10 +25,14 @@ func requireOneScenario(cmd *cobra.Command, args []string) error {
 	case 1:
 		return nil
 	}
-	return fmt.Errorf("%s %s: too many arguments; expected one scenario", cmd.Name(), strings.Join(args, " "))
+	err := fmt.Errorf("%s %s: too many arguments; expected one scenario", cmd.Name(), strings.Join(args, " "))
+	return withSuggestion(err, cmp.Or(flagsForArguments(cmd, args), comparisonOf(cmd, args)))
 }
 
 func requireTwoScenarios(cmd *cobra.Command, args []string) error {
+	if i := slices.IndexFunc(args, isAssignment); i >= 0 {
+		return withSuggestion(requireNoArgs(cmd, args[i:]), flagsForArguments(cmd, args))
+	}
 	if len(args) >= 2 {
 		return nil
 	}
@@ -51,6 +57,8 @@ func rejectUnknownCommand(root *cobra.Command, args []string) error {
 	switch suggestions := root.SuggestionsFor(args[0]); {
 	case slices.Contains(scenarios.Names(), args[0]):
 		text += fmt.Sprintf(" (did you mean run %s?)", args[0])
+	case root.Flags().Lookup(args[0]) != nil:
+		text += mistake.DidYouMean("--" + args[0])
 	case len(suggestions) > 0:
 		text += fmt.Sprintf(" (did you mean %s?)", suggestions[0])
 	}
@@ -94,6 +102,9 @@ func flagError(cmd *cobra.Command, err error) error {
 		flag := "--" + unknown.GetSpecifiedName()
 		if unknown.GetSpecifiedShortnames() != "" {
 			flag = "-" + unknown.GetSpecifiedName()
+		}
+		if meant := flagForSetting(cmd, os.Args[1:], unknown.GetSpecifiedName(), valueAfter(flag, os.Args[1:])); meant != "" {
+			return withSuggestion(fmt.Errorf("unknown flag %s", flag), meant)
 		}
 		return fmt.Errorf("unknown flag %s (see %s --help)", flag,
 			strings.Replace(cmd.CommandPath(), "lockstep", invocation(), 1))

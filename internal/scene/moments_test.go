@@ -33,7 +33,7 @@ func TestPartitionBlocksMessages(t *testing.T) {
 			for _, m := range s.Messages {
 				if m.Label == label && m.Blocked && (s.Name(m.From) == client || s.Name(m.To) == client) {
 					seen = true
-					if strings.Contains(s.Outlook, "Wakeup sent to "+client) {
+					if strings.Contains(s.Outlook, "Notifying "+client) {
 						t.Errorf("after event %d, the notification is blocked, but: %s", n, s.Outlook)
 					}
 				}

@@ -99,7 +99,7 @@ func (r *Report) compareCounts(simSide, realSide Side) {
 		}
 	}
 	r.compareRenewals(simRenewals, realRenewals, realSide.Timing.Slack)
-	r.addEqual("watch events", sim.WatchEvents, real.WatchEvents)
+	r.addEqual("notifications", sim.WatchEvents, real.WatchEvents)
 	r.addCount("messages"+suffix, sim.Messages-simRenewals.messages, real.Messages-realRenewals.messages, anyPolled)
 	if !service.Of(r.Plan.Recipe.On).Sessions {
 		return

@@ -103,7 +103,7 @@
     - lesson: herd
       set: {n: 50}
       test: watch_events == n * (n - 1) / 2
-      saw: "{{n}} releases caused {{watch_events}} wakeups: {{n - 1}} for the first, {{n - 2}} for the second, and so on. This is the herd effect."
+      saw: "{{n}} releases caused {{watch_events}} notifications: {{n - 1}} for the first, {{n - 2}} for the second, and so on. This is the herd effect."
 - says: Clients must poll for a Redis lock.
   runs:
     - lesson: matrix

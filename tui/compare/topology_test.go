@@ -12,7 +12,7 @@ import (
 func TestHerdAndQueueOpenOnTopology(t *testing.T) {
 	d := &driver{t: t, Model: New(uitest.Record(t, "herd"), uitest.Record(t, "queue"), Options{NoQuiz: true})}
 	d.SetSize(80, 24)
-	d.press("n", "n").wantText("Wakeups sent to c2, c3, c4 and c5.", "notifications 4", "Wakeup sent to c2.", "notifications 1")
+	d.press("n", "n").wantText("Notifying c2, c3, c4 and c5.", "notifications 4", "Notifying c2.", "notifications 1")
 	d.press("T").wantText("4 notifications")
 }
 

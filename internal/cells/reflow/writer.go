@@ -8,7 +8,6 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/cells/holdback"
 	"lockstep/internal/cells/termtext"
 )
@@ -74,12 +73,6 @@ func (w *Writer) Width(usual int) int {
 		return min(usual, columns)
 	}
 	return usual
-}
-
-// Fits reports whether w would leave a line whole.
-func (w *Writer) Fits(line string) bool {
-	columns := w.Columns()
-	return columns == 0 || cells.Width(line) <= columns
 }
 
 // completeLen returns the length of the text that can be written now. Wrapping needs whole lines.

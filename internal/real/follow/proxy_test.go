@@ -165,7 +165,7 @@ func (s server) testChangedFrames(t *testing.T) {
 		{isWatch, func(f *frame) { f.stat().Version++ }, 7, "was version=1 from ZooKeeper, but version=0"},
 		{isWatch, func(f *frame) { f.stat().EphemeralOwner = 0 }, 7, "was ephemeralOwner=0x0 from"},
 		{isWatch, func(f *frame) { f.stat().Czxid-- }, 7, "was czxid="},
-		{(*frame).isEvent, func(f *frame) { f.copies = 0 }, 8, "The next watch event for c3 was none from ZooKeeper, but NodeDeleted /lock/lock-0000000001"},
+		{(*frame).isEvent, func(f *frame) { f.copies = 0 }, 8, "The next notification for c3 was none from ZooKeeper, but NodeDeleted /lock/lock-0000000001"},
 		{(*frame).isEvent, func(f *frame) { f.event.Type = zk.EventDataChanged }, 8, "was NodeDataChanged /lock/lock-0000000001 from"},
 	} {
 		confirmed := s.proxy(t, once(c.matches, c.change)).confirm(t, rec)

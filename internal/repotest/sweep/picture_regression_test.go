@@ -22,7 +22,7 @@ func TestMisleadingCaptions(t *testing.T) {
 		{"lost release", "queue", 5, "drop request c1", "c1 is releasing, but its lock-0 still blocks c2, c3, c4 and c5", "No client holds the lock.\nNARRATION: A message"},
 		{"persistent znode after an expiry", "crash-persistent", 1, "expire c1", "No holder, but c1's znode lock-node blocks c2, c3 and c4", "HEADLINE: No client holds"},
 		{"replaced master", "redis-failover", 2, "cut r1", "A holds the lock on r1, but the master is now r2", "HEADLINE: A wrongly"},
-		{"paused first in line", "queue", 5, "pause c2", "No holder, but c2's lock-1 blocks c3, c4 and c5", "Wakeup sent to c2"},
+		{"paused first in line", "queue", 5, "pause c2", "No holder, but c2's lock-1 blocks c3, c4 and c5", "Notifying c2"},
 		{"delayed grant of a database lock", "table-connection", 6, "delay c2 by 1s", "No holder yet: c2 has its database lock", "DEADLOCK"},
 		{"no quorum", "minority", 4, "cut c2", "c2 is waiting, and there is no quorum", "zk3 are unavailable"},
 		{"partitioned waiter", "queue", 5, "cut c2", "c2: waiting, partitioned", "Next to wake: c2"},

@@ -34,6 +34,7 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 		}
 		b.WriteString("|\n")
 	}
+	fmt.Fprintf(&b, "\n%s\n", t.totalNote())
 	for _, sentence := range append(t.conclusions(codeSpan, codeSpan), t.sharedOutcomeNote(), t.SkippedNote()) {
 		if sentence != "" {
 			fmt.Fprintf(&b, "\n%s\n", sentence)

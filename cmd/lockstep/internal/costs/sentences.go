@@ -49,3 +49,15 @@ func (t *Table) NoChartNote() string {
 	}
 	return ""
 }
+
+// totalNote explains the total of the messages, because no column shows the replies.
+func (t *Table) totalNote() string {
+	for _, r := range t.Rows {
+		for _, c := range r.Costs {
+			if replies := c.Messages - c.Requests - c.WatchEvents; replies != c.Requests {
+				return msg.T("counted")
+			}
+		}
+	}
+	return msg.T("counted.sum")
+}

@@ -50,6 +50,7 @@ func (t *Table) WriteText(w io.Writer, term Terminal) error {
 	} else {
 		add(SideBySide(t.Scenarios, t.figures, term.Width)...)
 	}
+	add(t.totalNote())
 	winner := func(name string) string { return term.Paint(story.Hold, termtext.EscapeLine(name)) }
 	add(t.conclusions(winner, termtext.EscapeLine)...)
 	add(t.sharedOutcomeNote())

@@ -1,0 +1,120 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"lockstep/mistake"
+	"lockstep/scenarios"
+)
+
+// clientCountParam is the parameter with which a scenario sets its number of clients.
+const clientCountParam = "n"
+
+// clientCountNames are the names that users try for the number of clients.
+var clientCountNames = []string{clientCountParam, "clients", "processes"}
+
+var assignmentStart = regexp.MustCompile(`^\w+=`)
+
+// withSuggestion adds the right form, if there is one, to a usage error.
+func withSuggestion(err error, meant string) error {
+	return fmt.Errorf("%w%s", err, mistake.DidYouMean(meant))
+}
+
+// isAssignment reports whether an argument has the form NAME=VALUE, and names no file or link.
+func isAssignment(arg string) bool {
+	isFile := scenarios.IsPath(arg) && canReadAgain(arg)
+	return assignmentStart.MatchString(arg) && !isFile && !isSavedRun(arg)
+}
+
+// flagsForArguments returns the flags that arguments such as "n=10" or "10" stand for, or "".
+func flagsForArguments(cmd *cobra.Command, args []string) string {
+	var flags []string
+	for _, arg := range args {
+		flag := ""
+		if isAssignment(arg) {
+			name, value, _ := strings.Cut(arg, "=")
+			flag = flagForSetting(cmd, args, name, value)
+		} else if _, err := strconv.Atoi(arg); err == nil {
+			flag = flagForSetting(cmd, args, clientCountParam, arg)
+		}
+		if flag != "" {
+			flags = append(flags, flag)
+		}
+	}
+	return strings.Join(flags, " ")
+}
+
+// flagForSetting returns the flag that gives a setting a value. It returns "" unless the command, or a scenario among args, has
+// such a setting.
+func flagForSetting(cmd *cobra.Command, args []string, name, value string) string {
+	names := []string{name}
+	if slices.Contains(clientCountNames, name) {
+		names = clientCountNames
+	}
+	value = shellQuote(cmp.Or(value, "VALUE"))
+	for _, name := range names {
+		if f := cmd.Flags().Lookup(name); f != nil && f.Value.Type() != "bool" {
+			return "--" + name + " " + value
+		}
+	}
+	for _, name := range names {
+		takesIt := func(scenario string) bool { return hasParameter(scenario, name) }
+		if cmd.Flags().Lookup("set") != nil && slices.ContainsFunc(args, takesIt) {
+			return "--set " + name + "=" + value
+		}
+	}
+	return ""
+}
+
+// scenarioNamed returns the lesson or file that an argument names, or nil. It never waits for input.
+func scenarioNamed(arg string) *scenarios.Scenario {
+	if !canReadAgain(arg) {
+		return nil
+	}
+	s, err := scenarios.Find(arg)
+	if err != nil {
+		return nil
+	}
+	return s
+}
+
+func hasParameter(scenario, name string) bool {
+	s := scenarioNamed(scenario)
+	return s != nil && slices.ContainsFunc(s.Params, func(p scenarios.Param) bool { return p.Name == name })
+}
+
+// valueAfter returns the value that a command line gives a flag, or "".
+func valueAfter(flag string, words []string) string {
+	for i, word := range words {
+		if value, ok := strings.CutPrefix(word, flag+"="); ok {
+			return value
+		}
+		followsFlag := i > 0 && words[i-1] == flag
+		if followsFlag && !strings.HasPrefix(word, "-") {
+			return word
+		}
+	}
+	return ""
+}
+
+// comparisonOf returns the command that runs or plays several scenarios together, or "".
+func comparisonOf(cmd *cobra.Command, args []string) string {
+	if slices.ContainsFunc(args, func(arg string) bool { return scenarioNamed(arg) == nil }) {
+		return ""
+	}
+	words := append([]string{"compare"}, args...)
+	switch cmd.Name() {
+	case "run":
+		return shellJoin(words)
+	case "play":
+		return shellJoin(append(words, "--tui"))
+	}
+	return ""
+}
