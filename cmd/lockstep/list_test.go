@@ -19,7 +19,7 @@ func TestListColumnsAlign(t *testing.T) {
 		columns := map[[2]int]string{}
 		for _, s := range lessons {
 			var line strings.Builder
-			newListColumns(lessons).printEntry(&line, s)
+			newListColumns(lessons, tableWidth()).printEntry(&line, s)
 			column := func(text string) int { return cells.Width(line.String()[:strings.LastIndex(line.String(), text)]) }
 			tags := column(i18n.JoinItems(s.DisplayTags()...))
 			title := strings.Index(line.String(), " "+i18n.Text(s.Title))

@@ -31,7 +31,9 @@ func requireOneScenario(cmd *cobra.Command, args []string) error {
 
 func requireTwoScenarios(cmd *cobra.Command, args []string) error {
 	if i := slices.IndexFunc(args, isAssignment); i >= 0 {
-		return withSuggestion(requireNoArgs(cmd, args[i:]), flagsForArguments(cmd, args))
+		if meant := flagsForArguments(cmd, args); meant != "" {
+			return withSuggestion(requireNoArgs(cmd, args[i:]), meant)
+		}
 	}
 	if len(args) >= 2 {
 		return nil

@@ -27,10 +27,10 @@ func withSuggestion(err error, meant string) error {
 	return fmt.Errorf("%w%s", err, mistake.DidYouMean(meant))
 }
 
-// isAssignment reports whether an argument has the form NAME=VALUE, and names no file or link.
+// isAssignment reports whether an argument has the form NAME=VALUE, and names no file.
 func isAssignment(arg string) bool {
 	isFile := scenarios.IsPath(arg) && canReadAgain(arg)
-	return assignmentStart.MatchString(arg) && !isFile && !isSavedRun(arg)
+	return assignmentStart.MatchString(arg) && !isFile
 }
 
 // flagsForArguments returns the flags that arguments such as "n=10" or "10" stand for, or "".
