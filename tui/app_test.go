@@ -159,7 +159,7 @@ func TestSummaryActions(t *testing.T) {
 // After the last lesson, the only remaining action is to quit.
 func TestLastLessonOffersQuit(t *testing.T) {
 	d := startPlayer(t, "failover")
-	d.press("q", "╭ why") // close the comparison that opens first
+	d.press("1", "f what if") // one run of the overview
 	d.press("end", "enter run again with service=database")
 	d.press("enter", "service=database", "╭ why")
 	d.press("end", "end of run")

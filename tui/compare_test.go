@@ -108,20 +108,23 @@ func TestCompareScreen(t *testing.T) {
 // A lesson that compares several runs opens on the comparison, and is done once the user has stepped through it.
 func TestLessonOpensOnComparison(t *testing.T) {
 	d := startPlayer(t, "failover")
-	d.press("right", "redis  step", "zookeeper  step", "database  step", "╭ Redis", "╭ ZooKeeper", "╭ database", "by time", "╭ why")
+	d.press("right", "1 Redis", "2 ZooKeeper", "3 Database", "c1's lock", "╭ why")
 	if at := d.progress.Of("failover"); at != progress.Opened {
 		t.Errorf("progress = %v, want Opened", at)
 	}
 	for range 60 {
 		d.press("right")
 	}
-	d.press("right", "The runs have ended.", "max concurrent holders       2       1          1 ")
+	d.press("right", "summary  9/9", "the lock survived")
 	if at := d.progress.Of("failover"); at != progress.Done {
 		t.Errorf("progress at the end = %v, want Done", at)
 	}
 	d.press("enter", "COMMITTED WRITE")
 	if d.quit {
 		t.Error("the program quit instead of showing the summary")
+	}
+	if d.press("q"); !d.quit {
+		t.Error("another screen was hidden beneath the overview")
 	}
 }
 
@@ -131,11 +134,9 @@ func TestEndOfLearningPath(t *testing.T) {
 	d.press("m", "Twenty minutes")
 	d.press("2", "0 of 7 done")
 	d.press("G", "▸ · Database, Redis or ZooKeeper?")
-	d.press("enter", "zookeeper  1/")
-	d.press("q", "╭ why")
-	d.press("end", "COMMITTED WRITE", "enter run again with service=database")
-	d.press("enter", "service=database")
-	d.press("end", "COMMITTED WRITE", "enter finish this learning path")
+	d.press("enter", "2 ZooKeeper")
+	d.press("end", "COMMITTED WRITE")
+	d.press("right", "COMMITTED WRITE")
 	d.press("enter", "╭ learning paths", "0 of 7 done")
 }
 
@@ -157,11 +158,8 @@ func TestAnswersAreSharedBetweenScreens(t *testing.T) {
 		}
 		t.Fatalf("no %q:\n%s", to, uitest.Plain(d.View()))
 	}
-	step("Your prediction for service=redis")
-	d.expectAfter("Your prediction for service=zookeeper:", "2", "enter")
-	d.expectAfter("Your prediction for service=database", "1", "enter")
-	d.expectAfter("", "1", "enter")
-	d.press("q", "╭ why")
+	step("what do you think?")
+	d.expectAfter("f what if", "2", "1", "1", "enter", "g", "1")
 	step("✓ Correct: “2”.")
 
 	d = &driver{T: t}

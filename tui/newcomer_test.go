@@ -28,9 +28,8 @@ func TestFirstLaunchDefinesTerms(t *testing.T) {
 
 func TestOpenOneRunOfComparison(t *testing.T) {
 	d := startPlayer(t, "failover")
-	d.press("S", "no chart")
 	d.press("right", "1-3 open")
-	d.press("f", "Press 1-3 to open one")
+	d.press("f", "Press 1-3 to open it")
 	for range 3 {
 		d.press("right")
 	}
@@ -41,6 +40,8 @@ func TestOpenOneRunOfComparison(t *testing.T) {
 	d.press("f", "what if …")
 	d.press("esc")
 	d.press("q", "1-3 open")
+	d.expectAfter("what if …", "f", "2")
+	d.expectAfter("def ", "esc", "q", "s", "3")
 }
 
 func TestComparisonNarratesSteps(t *testing.T) {

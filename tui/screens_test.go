@@ -94,7 +94,7 @@ var captures = []capture{
 	},
 	{
 		"compare-quiz",
-		80, 24, launchPlay("failover"), append(rightKeys(4), "2", "enter"), []string{"Your prediction for service=zookeeper:"},
+		80, 24, launchPlay("failover"), append(rightKeys(2), "2"), []string{"Redis       1  [2]  3", "▸ ZooKeeper"},
 	},
 	{
 		"compare",

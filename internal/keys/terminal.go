@@ -5,7 +5,7 @@ package keys
 var terminalScreens = []*Screen{
 	Everywhere, Home, Chapter, CourseEnd, Library, LibraryFilter, LearningPaths, ParameterForm, FilePrompt,
 	Player, Summary, Task, Moves, BranchList, EventList, Question, TypedQuestion, Board, Editor, EditorMenu,
-	Comparison, Challenge, Shell, ShellMenu, FinaleRun, Confirmation, Pager, Prompt, YesOrNo, Notice, Waiting, Job, Lines,
+	Comparison, Overview, Challenge, Shell, ShellMenu, FinaleRun, Confirmation, Pager, Prompt, YesOrNo, Notice, Waiting, Job, Lines,
 }
 
 // Bindings that several screens share.
@@ -183,6 +183,12 @@ var Comparison = &Screen{Name: "comparison", Bindings: []Binding{
 	core(Previous), core(Next, "space"), up, down, core(Proceed), core(Back), core(Choose), core(Help), core(Leave),
 	bind(Difference, "d"), bind(PreviousKeyEvent, "N"), bind(NextKeyEvent, "n"), first, last, bind(Align, "="), view,
 	bind(Explain, "w"), bind(Chart, "c"), bind(Scale, "S"), bind(Predict, "p"), language,
+}}
+
+// Overview steps through three runs on one clock.
+var Overview = &Screen{Name: "overview", Bindings: []Binding{
+	core(Previous), core(Next, "space"), up, down, core(Proceed), core(Back), core(Choose), core(WhatIf), core(Code), core(Help),
+	core(Leave), first, last, language,
 }}
 
 // Challenge is the game in which the user breaks a lock.

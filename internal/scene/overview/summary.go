@@ -1,0 +1,140 @@
+package overview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// A Summary compares the outcomes of the runs.
+type Summary struct {
+	Outcomes []Outcome `json:"outcomes"`
+	Footnote string    `json:"footnote,omitempty"`
+	Term     string    `json:"term"`            // the lesson's term, or a general heading
+	Means    string    `json:"means,omitempty"` // its definition
+	Notes    []Note    `json:"notes,omitempty"` // the conclusion of each run
+}
+
+// An Outcome is a row of the table, with one cell for each run.
+type Outcome struct {
+	Label string `json:"label"`
+	Cells []Cell `json:"cells"`
+}
+
+// A Cell is one run's result.
+type Cell struct {
+	Text  string `json:"text"`
+	Alarm bool   `json:"alarm,omitempty"`
+}
+
+func summarize(runs []*run) Summary {
+	card := runs[0].rec.Plan.Card
+	s := Summary{Term: cmp.Or(i18n.Text(card.Term), msg.T("results")), Means: i18n.Text(card.Means)}
+	for _, r := range runs {
+		s.Notes = append(s.Notes, Note{Run: r.index, Text: r.conclusion()})
+	}
+	if isFailover(runs) {
+		s.Outcomes = failoverOutcomes(runs)
+		s.Footnote = describeSettings(runs)
+	} else {
+		s.Outcomes = generalOutcomes(runs)
+	}
+	return s
+}
+
+// conclusion returns the last conclusion of the script that applies to the run, or else describes its final state.
+func (r *run) conclusion() string {
+	for n := r.trace.Len() - 1; n >= 0; n-- {
+		if e := r.cursor.At(n); e.Kind == trace.Say && !r.trace.Withdrawn(n) && concludes(r.rec.Plan.Script, e.Text) {
+			return i18n.Text(e.Text)
+		}
+	}
+	if violations := r.trace.Summary().Violations; len(violations) > 0 {
+		return msg.T("ending.violation", "holders", r.list(violations[0].Believers))
+	}
+	return i18n.JoinSentences(msg.T("ending"), r.layout.End(r.trace.Len()).Headline)
+}
+
+func generalOutcomes(runs []*run) (outcomes []Outcome) {
+	var results []*scenarios.Result
+	for _, r := range runs {
+		results = append(results, r.rec.Result)
+	}
+	for _, figure := range scenarios.Figures(results...) {
+		o := Outcome{Label: figure.Label}
+		for _, value := range figure.Values {
+			o.Cells = append(o.Cells, Cell{Text: value})
+		}
+		outcomes = append(outcomes, o)
+	}
+	return outcomes
+}
+
+func failoverOutcomes(runs []*run) []Outcome {
+	outcome := func(label string, cell func(*run) Cell) Outcome {
+		o := Outcome{Label: label}
+		for _, r := range runs {
+			o.Cells = append(o.Cells, cell(r))
+		}
+		return o
+	}
+	return []Outcome{
+		outcome(msg.T("outcome.copies"), (*run).copiesCell),
+		outcome(msg.T("outcome.survived"), (*run).fateCell),
+		outcome(msg.T("outcome.holders"), (*run).holdersCell),
+		outcome(msg.T("outcome.downtime"), (*run).downtimeCell),
+		outcome(i18n.Display.T("figure.peer"), (*run).messagesCell),
+	}
+}
+
+func (r *run) copiesCell() Cell {
+	return Cell{Text: msg.T("outcome.share", "n", r.outage.copies, "of", len(r.servers))}
+}
+
+func (r *run) fateCell() Cell {
+	switch r.outage.fate {
+	case kept:
+		return Cell{Text: msg.T("outcome.yes")}
+	case lost:
+		return Cell{Text: msg.T("outcome.no"), Alarm: true}
+	}
+	return Cell{Text: "-"}
+}
+
+func (r *run) holdersCell() Cell {
+	return Cell{Text: strconv.Itoa(r.rec.Result.MaxHolders), Alarm: len(r.rec.Result.Violations) > 0}
+}
+
+func (r *run) downtimeCell() Cell {
+	for _, o := range r.trace.Summary().Outages {
+		if o.From == r.cursor.At(r.outage.crash).At && o.To != trace.Forever {
+			return Cell{Text: i18n.Display.T("seconds", "n", fmt.Sprintf("%.1f", o.To.Sub(o.From).Seconds()))}
+		}
+	}
+	return Cell{Text: "-"}
+}
+
+func (r *run) messagesCell() Cell { return Cell{Text: strconv.Itoa(r.rec.Result.PeerMessages)} }
+
+// describeSettings names the settings that determine the downtimes, which would otherwise read as a benchmark.
+func describeSettings(runs []*run) string {
+	settings := []string{msg.T("settings")}
+	for _, r := range runs {
+		var text string
+		switch {
+		case slices.ContainsFunc(r.moments, moment.isPromotion) && r.rec.Plan.World.Redis.DownAfter > 0:
+			text = msg.T("settings.sentinels", "time", seconds(r.rec.Plan.World.Redis.DownAfter))
+		case len(r.servers) == 1 && r.outage.successor != trace.NoNode:
+			text = msg.T("settings.restart", "server", r.list(r.servers), "time", seconds(r.outageLength()))
+		}
+		if text != "" && !slices.Contains(settings, text) {
+			settings = append(settings, text)
+		}
+	}
+	return i18n.JoinSentences(settings...)
+}

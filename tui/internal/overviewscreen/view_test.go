@@ -1,0 +1,92 @@
+package overviewscreen
+
+import (
+	"strings"
+	"testing"
+	"unicode"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+	"lockstep/tui/uitest"
+)
+
+func failoverRuns(t *testing.T, params ...string) (runs []*scenarios.Recording) {
+	for _, service := range []string{"redis", "zookeeper", "database"} {
+		runs = append(runs, uitest.Record(t, "failover", append([]string{"service", service}, params...)...))
+	}
+	return runs
+}
+
+func open(runs []*scenarios.Recording, signs *look.Signs, w, h int) *Model {
+	m := New(runs, Options{Look: &look.Look{Signs: signs}})
+	m.SetSize(w, h)
+	return m
+}
+
+// press presses keys, and returns the resulting screen.
+func (m *Model) press(names string) string {
+	for name := range strings.FieldsSeq(names) {
+		m.Update(uitest.Key(name))
+	}
+	return uitest.Plain(m.View())
+}
+
+// allScreens presses Enter up to the summary.
+func (m *Model) allScreens() []string {
+	screens := []string{m.press("")}
+	for !m.atSummary() {
+		screens = append(screens, m.press("enter"))
+	}
+	return screens
+}
+
+func TestNothingIsCut(t *testing.T) {
+	for _, params := range [][]string{nil, {"lag", "0s"}, {"lag", "10s", "down_after", "1s"}} {
+		runs := failoverRuns(t, params...)
+		for _, language := range []string{"en", "zh"} {
+			restore := i18n.Use(language)
+			for _, size := range [][2]int{{60, 18}, {60, 24}, {80, 24}, {120, 36}} {
+				for _, screen := range open(runs, look.Unicode, size[0], size[1]).allScreens() {
+					lines := strings.Split(screen, "\n")
+					scrollsAtFullSize := size[0] >= 80 && strings.Contains(lines[len(lines)-2], "↑/↓")
+					if strings.Contains(screen, "…") || scrollsAtFullSize || len(lines) != size[1] || widest(lines) > size[0] {
+						t.Errorf("%v does not fit %v:\n%s", params, size, screen)
+					}
+				}
+			}
+			restore()
+		}
+	}
+}
+
+func TestASCII(t *testing.T) {
+	for _, screen := range open(failoverRuns(t), look.ASCII, 80, 24).allScreens() {
+		if strings.ContainsFunc(screen, func(r rune) bool { return r > unicode.MaxASCII }) {
+			t.Errorf("not ASCII:\n%s", screen)
+		}
+	}
+}
+
+func TestPredictions(t *testing.T) {
+	runs := failoverRuns(t)
+	for _, c := range []struct{ keys, want, unwanted string }{
+		{"right", "to submit your answer", "crashed"},
+		{"9 enter right right right", "You answered “1”. Correct answer: “2”.", "✓"},
+		{"2 right right right right", "✓ Correct: “2”.", "You answered"},
+		{"2 down 3 enter end", "your prediction ✓ 2 ✓ 1 ✗ 3 (was 1)", "what do you think?"},
+		{"esc end", "the lock survived NO yes yes", "your prediction"},
+		{"esc left", "what do you think?", "crashed"},
+	} {
+		screen := open(runs, look.Unicode, 80, 24).press("right right " + c.keys)
+		if text := strings.Join(strings.Fields(screen), " "); !strings.Contains(text, c.want) || strings.Contains(text, c.unwanted) {
+			t.Errorf("after %s, want %q and no %q:\n%s", c.keys, c.want, c.unwanted, screen)
+		}
+	}
+}
+
+func TestSmallSummaryScrollsToItsEnd(t *testing.T) {
+	if screen := open(failoverRuns(t), look.Unicode, 60, 18).press("end" + strings.Repeat(" down", 30)); !strings.Contains(screen, "guarantee.") {
+		t.Errorf("the end of the definition is missing:\n%s", screen)
+	}
+}
