@@ -11,7 +11,7 @@ PACKAGES += maven libmaven-compiler-plugin-java libmaven-resources-plugin-java l
 PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 PACKAGES += chromium-headless-shell groff-base man-db zip
 
-.PHONY: all differential mutants spin speed install compat race race-build cross commands deps packages test simulator site check check-js bundle picture dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper programs crowd histories
+.PHONY: all differential mutants spin speed install compat race race-build cross commands deps packages test simulator site check check-js bundle dist golden screens comparison claims libraries fuzz bench conformance kazoo gozookeeper programs crowd histories
 
 all: check test
 
@@ -80,10 +80,6 @@ bundle: page/node_modules/.package-lock.json
 page/node_modules/.package-lock.json: page/package.json page/package-lock.json
 	cd page && npm ci --ignore-scripts --no-audit --no-fund
 
-# picture regenerates the READMEs' comparison of the herd and the queue.
-picture:
-	go test ./cmd/lockstep -run '^TestReadmePicture$$' -count=1 -update
-
 # compat runs only the tests that guard what has been released.
 compat:
 	go test ./internal/repotest/compat ./cmd/lockstep ./cmd/lockstep/internal/program -run 'Released|Legacy'
@@ -140,7 +136,7 @@ golden:
 	go test ./scenarios -run Golden -update
 	go test ./tui/pane -update
 
-# screens regenerates the screen captures in docs/screens.md, and the READMEs' picture of the terminal.
+# screens regenerates the screen captures in docs/screens.md, and the READMEs' pictures.
 screens:
 	go test ./tui -run '^Test(ScreensDoc|ReadmeScreen)IsUpToDate$$' -count=1 -update
 

@@ -164,6 +164,7 @@ func TestLastLessonOffersQuit(t *testing.T) {
 	d.press("enter", "service=database", "╭ why")
 	d.press("end", "end of run")
 	d.press("enter", "Press q to leave")
+	d.press("q", "1-3 open")
 	d.press("q")
 	if !d.quit {
 		t.Error("q does not quit")

@@ -1,9 +1,6 @@
 package tui
 
 import (
-	"slices"
-	"strings"
-
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/keys"
@@ -24,11 +21,6 @@ func overviewPlans(rec *scenarios.Recording) []*scenarios.Plan {
 		return nil
 	}
 	return plans[:others]
-}
-
-// selectsOneRun reports whether the user has set the parameter that the scenario compares.
-func selectsOneRun(p *scenarios.Plan) bool {
-	return slices.ContainsFunc(p.Overrides(), func(setting string) bool { return strings.HasPrefix(setting, p.Scenario.Beside+"=") })
 }
 
 // loadOverview records the plans, and then shows them together with the runs. If one fails, it calls onFailure, which may be nil.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"html"
+	"os"
 	"regexp"
 	"strconv"
 	"strings"
@@ -12,24 +13,62 @@ import (
 	"github.com/muesli/termenv"
 
 	"lockstep/internal/i18n"
+	"lockstep/tui/compare"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
 )
 
-// Each README shows the player in its own language. make screens regenerates the pictures.
+// A readmePicture is a screen of the command that precedes it in the READMEs.
+type readmePicture struct {
+	name, command string
+	steps         int
+	want          string // on the screen, in any language
+	open          func(*testing.T, Options) *App
+}
+
+var readmePictures = []readmePicture{
+	{"terminal", "lockstep play queue", 6, "lock-4", openLessonApp("queue")},
+	{"herd-vs-queue", "lockstep compare herd queue --tui", 7, "◆ c5", openHerdAndQueue},
+	{"failover", "lockstep play failover", 6, "! c2", openLessonApp("failover")},
+}
+
+func openLessonApp(lesson string) func(*testing.T, Options) *App {
+	return func(t *testing.T, opts Options) *App { return Play(t.Context(), lessonPlan(t, lesson), "", opts) }
+}
+
+func openHerdAndQueue(t *testing.T, opts Options) *App {
+	herd, queue := lessonPlan(t, "herd"), lessonPlan(t, "queue")
+	entrants := []compare.Entrant{compare.Simulated("herd", herd.Scenario, nil, 1), compare.Simulated("queue", queue.Scenario, nil, 1)}
+	return Compare(t.Context(), herd, queue, entrants, nil, opts)
+}
+
+// Each README shows its pictures in its own language. make screens regenerates them.
 func TestReadmeScreenIsUpToDate(t *testing.T) {
 	const w, h = 88, 26
-	for language, file := range map[string]string{"en": "../docs/terminal.svg", "zh": "../docs/terminal.zh-CN.svg"} {
-		t.Run(language, func(t *testing.T) {
-			defer i18n.Use(language)()
-			var app *App
-			launch := func(t *testing.T, d *driver) {
-				app = Play(t.Context(), lessonPlan(t, "queue"), "", Options{Seed: 1, NoQuiz: true, Renderer: uitest.ColourRenderer(true)})
-				d.App = app
-			}
-			(&capture{title: "the queue", w: w, h: h, start: launch, keys: rightKeys(6), want: []string{"lock-4"}}).screen(t)
-			checkGolden(t, file, []byte(screenSVG(t, app.View(), w, h)))
-		})
+	for language, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
+		for _, p := range readmePictures {
+			t.Run(language+"/"+p.name, func(t *testing.T) {
+				defer i18n.Use(language)()
+				app := p.open(t, Options{Seed: 1, NoQuiz: true, Renderer: uitest.ColourRenderer(true)})
+				launch := func(_ *testing.T, d *driver) { d.App = app }
+				(&capture{title: p.name, w: w, h: h, start: launch, keys: rightKeys(p.steps), want: []string{p.want}}).screen(t)
+				file := "docs/" + p.name + suffix + ".svg"
+				checkGolden(t, "../"+file, []byte(screenSVG(t, app.View(), w, h)))
+				checkFollowsCommand(t, "../README"+suffix+".md", file, p.command)
+			})
+		}
+	}
+}
+
+// checkFollowsCommand checks that the paragraph above a picture ends with a command.
+func checkFollowsCommand(t *testing.T, readme, picture, command string) {
+	text, err := os.ReadFile(readme)
+	if err != nil {
+		t.Fatal(err)
+	}
+	pattern := regexp.QuoteMeta(command) + `\S*\s+!\[.*\]\(` + regexp.QuoteMeta(picture) + `\)`
+	if !regexp.MustCompile(pattern).Match(text) {
+		t.Errorf("%s does not show %s below %q", readme, picture, command)
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-var update = flag.Bool("update", false, "regenerate docs/commands.md, docs/herd-vs-queue.svg and testdata/help.txt")
+var update = flag.Bool("update", false, "regenerate docs/commands.md and testdata/help.txt")
 
 const referencePreface = `# Command reference
 

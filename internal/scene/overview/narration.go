@@ -155,6 +155,8 @@ func (r *run) describeSurvivors() string {
 		return msg.T("crash.single", "server", r.trace.Name(o.server))
 	case len(survivors) == 0:
 		return r.text.T("crash.uncopied", "who", who)
+	case o.copies == 1:
+		return msg.T("crash.late", "servers", r.list(survivors))
 	}
 	return r.text.N("crash.copied", len(survivors), "servers", r.list(survivors), "who", who)
 }

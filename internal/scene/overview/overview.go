@@ -10,6 +10,7 @@ package overview
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
@@ -95,6 +96,11 @@ func New(recordings []*scenarios.Recording) *Overview {
 	}
 	o.Summary = summarize(runs)
 	return o
+}
+
+// SelectsOneRun reports whether the user has changed the parameter that the scenario compares, and so wants only that run.
+func SelectsOneRun(p *scenarios.Plan) bool {
+	return slices.ContainsFunc(p.Overrides(), func(setting string) bool { return strings.HasPrefix(setting, p.Scenario.Beside+"=") })
 }
 
 // screen advances the runs to a stop, and describes them.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"lockstep/scenarios"
 )
@@ -81,6 +82,7 @@ func TestFailoverIsTrueForAnyParameters(t *testing.T) {
 // checkFailoverText compares the text with the result of the runs, which is computed independently.
 func checkFailoverText(t *testing.T, o *Overview) {
 	isLost := o.Runs[redis].Result.MaxHolders == 2
+	isInFlight := o.Runs[redis].Plan.World.Redis.Lag == 1001*time.Millisecond // the master sends the key just before it crashes
 	for _, c := range []struct {
 		run    int
 		text   string
@@ -90,6 +92,7 @@ func checkFailoverText(t *testing.T, o *Overview) {
 		{redis, "No running server has c1's key", isLost},
 		{redis, "It does not have c1's key", isLost},
 		{redis, "violates mutual exclusion", isLost},
+		{redis, "already on its way", isInFlight},
 		{redis, "2 HOLDERS", isLost},
 		{redis, "the lock has survived", !isLost},
 		{zookeeper, "only after a majority had the znode", true},
@@ -104,6 +107,9 @@ func checkFailoverText(t *testing.T, o *Overview) {
 	want, screens := "[3 of 3 yes 1]", 7
 	if isLost {
 		want, screens = "[1 of 3 NO 2]", 8
+	}
+	if isInFlight {
+		want = "[1 of 3 yes 1]"
 	}
 	var cells []string
 	for _, outcome := range o.Summary.Outcomes[:3] {
